@@ -128,17 +128,22 @@ func protocolOf(at string) string {
 	return ""
 }
 
-// Package names are unique, so that no import needs an alias, and none is a drawer.
+// Public package names are unique, so that no user's import needs an alias, and none is a drawer.
 func TestPackageNames(t *testing.T) {
 	seen := map[string]string{}
 	for _, p := range packages(t) {
 		if p.Name == "main" {
 			continue
 		}
-		if other := seen[p.Name]; other != "" {
+		// The suites have the same shape, so an internal name is unique only among those who can import it.
+		name := p.Name
+		if parent, _, internal := strings.Cut(p.ImportPath, "/internal/"); internal {
+			name = parent + "/" + name
+		}
+		if other := seen[name]; other != "" {
 			t.Errorf("%s and %s are both called %s", other, p.ImportPath, p.Name)
 		}
-		seen[p.Name] = p.ImportPath
+		seen[name] = p.ImportPath
 		if slices.Contains([]string{"util", "utils", "common", "helper", "helpers", "pkg", "misc", "base"}, p.Name) {
 			t.Errorf("%s is named for nothing that it does", p.ImportPath)
 		}
@@ -153,7 +158,7 @@ func TestTopLevel(t *testing.T) {
 	}
 	want := []string{
 		".ci", ".git", ".gitignore", "ARCHITECTURE.md", "LICENSE", "Makefile", "README.md", "cmd", "conformance", "corpus",
-		"fuzz", "go.mod", "go.sum", "impl", "model", "spec",
+		"docs", "fuzz", "go.mod", "go.sum", "impl", "model", "spec",
 	}
 	made := []string{".cache", "assay-report", "lab-report", "assay"} // by the command's defaults, ignored by git
 	for _, e := range entries {

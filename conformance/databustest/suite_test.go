@@ -4,13 +4,15 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/databustest/internal/driver"
+	"github.com/assay/assay/conformance/databustest/internal/tab"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
 // The reference obeys every law that the suite can decide, in both versions. Nothing in the cases races, so that few run twice.
 func TestReference(t *testing.T) {
 	t.Parallel()
-	for _, c := range suitetest.Calibrate(t, Suite(), conformance.Config{}, "databus/tab/fence/*").Cases {
+	for _, c := range suitetest.Calibrate(t, tab.Suite(), conformance.Config{}, "databus/tab/fence/*").Cases {
 		if c.Verdict != conformance.Pass {
 			t.Errorf("%s is %s", c.ID, suitetest.Told(c))
 		}
@@ -21,6 +23,6 @@ func TestReference(t *testing.T) {
 func TestCatalogue(t *testing.T) {
 	t.Parallel()
 	suitetest.Catalogue{
-		Protocol: "databus", Paths: []string{"databus/tab"}, Least: 300, Groups: []string{"fence", "lag", "race", "explore"}, Options: options(),
-	}.Check(t, Suite().Cases)
+		Protocol: "databus", Paths: []string{"databus/tab"}, Least: 300, Groups: []string{"fence", "lag", "race", "explore"}, Options: driver.Options(),
+	}.Check(t, tab.Suite().Cases)
 }

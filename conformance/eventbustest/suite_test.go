@@ -5,6 +5,11 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/bus"
+	"github.com/assay/assay/conformance/eventbustest/internal/client"
+	"github.com/assay/assay/conformance/eventbustest/internal/driver"
+	"github.com/assay/assay/conformance/eventbustest/internal/server"
+	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
@@ -15,26 +20,26 @@ func TestCatalogues(t *testing.T) {
 		suite *conformance.Suite
 		suitetest.Catalogue
 	}{
-		"bus": {busSuite(), suitetest.Catalogue{
+		"bus": {bus.Suite(), suitetest.Catalogue{
 			Paths: []string{"eventbus/bus", "eventbus/parser", "eventbus/reducer"}, Least: 340, Roles: []string{"bus", "reducer"},
 			Groups: []string{
 				"abort", "close", "concurrency", "evict", "id", "limit", "property", "publish", "queue", "replay", "resync", "ring", "subscribe",
 				"warn", "end", "envelope", "frame", "payload", "terminal", "type", "warning",
 			},
-			Options: busOptions(), Whole: true,
+			Options: driver.Options(), Whole: true,
 			Records: map[string]string{"eventbus/bus/property/*": "generated histories are judged by the laws of their dialect alone"},
 		}},
-		"server": {Server(), suitetest.Catalogue{
+		"server": {server.Suite(), suitetest.Catalogue{
 			Paths: []string{"eventbus/server"}, Least: 100, Roles: []string{"sse-server"}, Whole: true,
-			Options: []string{WebSessions, WebPublish, WebShut, WebBurst, WebKeepsFew, WebKeepsMany, WebRing, WebSubscribers, WebCapabilities},
+			Options: []string{wire.WebSessions, wire.WebPublish, wire.WebShut, wire.WebBurst, wire.WebKeepsFew, wire.WebKeepsMany, wire.WebRing, wire.WebSubscribers, wire.WebCapabilities},
 			Groups: []string{
 				"cursor", "end", "epoch", "evict", "frame", "header", "idle", "limit", "query", "replay", "resume", "resync", "ring", "robust",
 				"snapshot", "stamp", "warn",
 			},
 		}},
-		"client": {Client(), suitetest.Catalogue{
+		"client": {client.Suite(), suitetest.Catalogue{
 			Paths: []string{"eventbus/client"}, Least: 180, Roles: []string{"sse-client"}, Whole: true,
-			Options: append([]string{retried}, clientOptions...),
+			Options: append([]string{client.OptionRetried}, client.Options...),
 			Groups:  []string{"parse", "field", "id", "retry", "reconnect", "status", "limit", "deviant"},
 		}},
 	} {
@@ -45,7 +50,7 @@ func TestCatalogues(t *testing.T) {
 	}
 	// What is reached on one way is not run on the other.
 	for name, ways := range map[string][]string{"bus": {"exec"}, "server": {"http", "https"}} {
-		cases := map[string][]conformance.Case{"bus": busCases(), "server": serverCases()}[name]
+		cases := map[string][]conformance.Case{"bus": bus.Cases(), "server": server.Cases()}[name]
 		for _, c := range cases {
 			if n := c.Needs.Transports; n == nil || slices.ContainsFunc(n, func(by string) bool { return !slices.Contains(ways, by) }) {
 				t.Errorf("%s is run over %v, which should be of %v", c.ID, n, ways)

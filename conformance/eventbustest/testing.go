@@ -6,24 +6,29 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/adapters/sseclient"
+	"github.com/assay/assay/conformance/eventbustest/internal/bridge"
+	"github.com/assay/assay/conformance/eventbustest/internal/bus"
+	"github.com/assay/assay/conformance/eventbustest/internal/client"
+	"github.com/assay/assay/conformance/eventbustest/internal/server"
+	"github.com/assay/assay/conformance/internal/suitedef"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
 // TestBus judges a bus inside a Go test, one subtest for each case. A broken law and a doubt fail the subtest; a broken SHOULD and
 // a recorded choice are logged; what does not apply is skipped.
-func TestBus(t *testing.T, f Factory, o suitetest.Options) {
+func TestBus(t *testing.T, f bridge.Factory, o suitetest.Options) {
 	t.Helper()
 	if o.Profile.Deadlines == (conformance.ProfileDeadlines{}) {
-		o.Profile.Deadlines = patient()
+		o.Profile.Deadlines = suitedef.InProcessDeadlines()
 	}
-	inGo(t, busSuite(), serveBus("a bus in Go", f, extras{}), o)
+	inGo(t, bus.Suite(), bridge.Serve("a bus in Go", f, bridge.Extras{}), o)
 }
 
 // TestClient judges a Go client of event streams inside a Go test. Subtests end as those of [TestBus] do. The cases play the server
 // on loopback.
 func TestClient(t *testing.T, library sseclient.Library, o suitetest.Options) {
 	t.Helper()
-	inGo(t, Client(), sseclient.Adapter(library), o)
+	inGo(t, client.Suite(), sseclient.Adapter(library), o)
 }
 
 // TestServer judges a server of event streams over HTTP inside a Go test, at http://HOST:PORT or https://HOST:PORT or, where the
@@ -32,7 +37,7 @@ func TestClient(t *testing.T, library sseclient.Library, o suitetest.Options) {
 // address first.
 func TestServer(t *testing.T, url string, o suitetest.Options) {
 	t.Helper()
-	suitetest.Run(t, Server(), o.Config(suitetest.Target(t, url)))
+	suitetest.Run(t, server.Suite(), o.Config(suitetest.Target(t, url)))
 }
 
 // inGo judges what answers the requests of spec/adapter.md in this process.

@@ -1,44 +1,23 @@
 package stomptest
 
 import (
-	"slices"
-
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client"
+	"github.com/assay/assay/conformance/stomptest/internal/reference"
+	"github.com/assay/assay/conformance/stomptest/internal/server"
+	"github.com/assay/assay/impl/stomp/broker"
 )
 
 // Server returns the suite that judges a STOMP server: laws of the roles codec and server.
-func Server() *conformance.Suite {
-	return &conformance.Suite{
-		Name: "stomp", Protocol: "stomp", Title: "STOMP",
-		Section: Section{},
-		Schemes: []string{"tcp", "tls", "ws", "wss"},
-		Cases: slices.Concat(
-			connectCases(),
-			negotiateCases(),
-			heartBeatCases(),
-			receiptCases(),
-			errorCases(),
-			disconnectCases(),
-			sendCases(),
-			subscribeCases(),
-			unsubscribeCases(),
-			ackCases(),
-			frameCases(),
-			headerCases(),
-			escapeCases(),
-			bodyCases(),
-			limitCases(),
-			robustCases(),
-			cutCases(),
-			nackCases(),
-			transactionCases(),
-			interopCases(),
-			propertyCases(),
-		),
-		Subprotocols: []string{"v12.stomp", "v11.stomp", "v10.stomp"},
-		Reference:    reference,
-		Probe:        probe,
-		Alive:        alive,
-		Death:        "STOMP-DISCONNECT-004",
-	}
-}
+func Server() *conformance.Suite { return server.Suite() }
+
+// Client returns the suite that judges STOMP clients: it plays the broker, fair and deviant, to a testee
+// (spec/testee.md). Laws of the roles codec and client, and on the reference those of reference-client.
+func Client() *conformance.Suite { return client.Suite() }
+
+// ReferenceConfig is how the suite sets up the reference broker: with a login, so that refusing one
+// can be judged, and with heart-beats short enough to watch.
+func ReferenceConfig() broker.Config { return reference.Config() }
+
+// ReferenceProfile is the profile that goes with ReferenceConfig.
+func ReferenceProfile() conformance.Profile { return reference.Profile() }

@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client"
+	"github.com/assay/assay/conformance/stomptest/internal/server"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
@@ -12,7 +14,7 @@ import (
 // skipped. Serve the broker on a loopback address first.
 func TestBroker(t *testing.T, url string, o suitetest.Options) {
 	t.Helper()
-	suitetest.Run(t, Server(), o.Config(suitetest.Target(t, url)))
+	suitetest.Run(t, server.Suite(), o.Config(suitetest.Target(t, url)))
 }
 
 // TestClient judges a client inside a Go test, by playing the broker to a testee, a program with arguments as spec/testee.md asks
@@ -23,5 +25,5 @@ func TestClient(t *testing.T, command []string, o suitetest.Options) {
 	if len(command) > 0 {
 		target = conformance.ExecTarget(command)
 	}
-	suitetest.Run(t, Client(), o.Config(target))
+	suitetest.Run(t, client.Suite(), o.Config(target))
 }

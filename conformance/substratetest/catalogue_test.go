@@ -3,6 +3,8 @@ package substratetest
 import (
 	"testing"
 
+	"github.com/assay/assay/conformance/substratetest/internal/driver"
+	"github.com/assay/assay/conformance/substratetest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
@@ -21,7 +23,7 @@ func TestCatalogue(t *testing.T) {
 			"relay", "feed", "journal",
 		},
 		Roles:   []string{"codec", "receiver", "sender", "acceptor", "peer", "relay", "journal"},
-		Options: append(nodeOptions(), Keys, Stranger, None, Queues, Rejects, Silences, Denials, Commands),
+		Options: append(driver.Options(), wire.Keys, wire.Stranger, wire.None, wire.Queues, wire.Rejects, wire.Silences, wire.Denials, wire.Commands),
 		Hidden: map[string]string{
 			"SUBSTRATE-STORE-007": inside,
 		},

@@ -2,7 +2,7 @@
 // adapter, as spec/adapter.md says.
 //
 // Start with [TestPeer], which judges a listener inside a Go test, or [TestNodes], which judges an engine; [TestStore] and [TestSink]
-// hold a store and a sink to their contracts. Over WebSocket (case_*.go) the suite dials, and plays a peer that can do anything: it has
+// hold a store and a sink to their contracts. Over WebSocket the suite dials, and plays a peer that can do anything: it has
 // a WebSocket, a reader and a writer of frames, and a handshake of its own, so that a frame can be malformed, come twice, too early or
 // in part, and a connection can end at any octet. What the target says is read without regard to what it should say, and then held
 // against the laws.
@@ -38,7 +38,7 @@
 //
 // # What an adapter shows
 //
-// What a black box over a socket cannot show is judged through an adapter (node*.go), under virtual time and with a store that fails: days
+// What a black box over a socket cannot show is judged through an adapter, under virtual time and with a store that fails: days
 // (ledger, tombstones, expiry), the 30 s of a gap, a store that refuses, crashes between two writes, crossings, the local interface, logs,
 // metrics and events, and the relay and journal forms. There the suite plays everything that is around one side of the substrate: its peer,
 // its application, its clock and the moods of its store. The reference is judged on both ways: [ServeReference] is its adapter.

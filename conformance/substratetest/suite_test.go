@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/substratetest/internal/bridge"
+	"github.com/assay/assay/conformance/substratetest/internal/peer"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/substrate/relay"
 	"github.com/assay/assay/impl/substrate/store"
@@ -25,14 +27,14 @@ func TestReference(t *testing.T) {
 // A peer, a store and a sink of a user's own are judged by the entries that they have.
 func TestTargetsOfAUser(t *testing.T) {
 	t.Parallel()
-	address, stop, err := serveReference(asItIs[http.Handler], asItIs)
+	address, stop, err := peer.ServeReference(peer.Unchanged[http.Handler], peer.Unchanged)
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(stop)
 	only := []string{"substrate/peer/verb/*", "SUBSTRATE-AUTH-006"}
-	TestPeer(t, "ws://"+address, suitetest.Options{Profile: Profile(), Only: only, Baseline: &conformance.Baseline{}})
-	TestNodes(t, ServeReference, suitetest.Options{Only: []string{"substrate/node/{seq,local}/*"}})
+	TestPeer(t, "ws://"+address, suitetest.Options{Profile: peer.Profile(), Only: only, Baseline: &conformance.Baseline{}})
+	TestNodes(t, bridge.ServeReference, suitetest.Options{Only: []string{"substrate/node/{seq,local}/*"}})
 	TestStore(t, func(*testing.T) store.Store { return store.NewMemory() }, storetest.Options{})
 	TestSink(t, func(*testing.T) (relay.Sink, func() []relay.Op) {
 		m := &relay.Memory{}
@@ -43,13 +45,13 @@ func TestTargetsOfAUser(t *testing.T) {
 // A target of which nothing is known but its address, which believes whoever comes, is judged by the cases that need no more.
 func TestWithoutAProfile(t *testing.T) {
 	t.Parallel()
-	address, stop, err := serveReference(asItIs[http.Handler], asItIs)
+	address, stop, err := peer.ServeReference(peer.Unchanged[http.Handler], peer.Unchanged)
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(stop)
 	res, err := conformance.Run(t.Context(), Suite(), conformance.Config{
-		Target: suitetest.Target(t, "ws://"+address+referenceNone), Profile: conformance.Profile{Deadlines: Profile().Deadlines},
+		Target: suitetest.Target(t, "ws://"+address+peer.ReferenceNone), Profile: conformance.Profile{Deadlines: peer.Profile().Deadlines},
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -5,6 +5,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapter"
+	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/substratetest/internal/node"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/substrate/relay"
 	"github.com/assay/assay/impl/substrate/relay/relaytest"
@@ -25,11 +27,11 @@ func TestPeer(t *testing.T, url string, o suitetest.Options) {
 func TestNodes(t *testing.T, serve adapter.Adapter, o suitetest.Options) {
 	t.Helper()
 	if o.Profile.Deadlines == (conformance.ProfileDeadlines{}) {
-		o.Profile.Deadlines = patient()
+		o.Profile.Deadlines = suitedef.InProcessDeadlines()
 	}
 	cfg := o.Config(suitetest.InGo())
 	cfg.Adapter = serve
-	suitetest.Run(t, nodeSuite(), cfg)
+	suitetest.Run(t, node.Suite(), cfg)
 }
 
 // TestStore holds a store to its contract: what every engine of the substrate stands on. Open returns an empty store for each call,

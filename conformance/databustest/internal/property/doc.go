@@ -1,0 +1,2 @@
+// Package property generates histories of several tabs and checks their invariants.
+package property

@@ -1,0 +1,189 @@
+package property
+
+import (
+	"fmt"
+	"math/rand"
+
+	"github.com/assay/assay/conformance/databustest/internal/driver"
+)
+
+// What a move of a generated history does.
+const (
+	MoveWant    = "want"    // a tab subscribes a topic, or no longer does
+	movePublish = "publish" // the application of a tab publishes
+	MoveServer  = "server"  // the server does
+	MoveDeliver = "deliver" // a frame arrives, the first of its sender and receiver
+	moveLose    = "lose"    // it is lost
+	moveDrain   = "drain"   // all arrive
+	MovePass    = "pass"    // time passes
+	moveHide    = "hide"    // a page goes away, or comes back
+	moveLook    = "look"    // it becomes hidden, or visible
+	MoveFreeze  = "freeze"  // it sleeps, or wakes
+	moveCrash   = "crash"   // it crashes, and another is opened in its place
+	moveBreak   = "break"   // its transport fails
+	MoveRefuse  = "refuse"  // the storage refuses its next writes
+	MoveSync    = "sync"    // a tab sees the next writes of others
+	MoveFinish  = "finish"  // all faults end, and time settles what they have left
+)
+
+const (
+	moveTabs   = 3
+	moveTopics = 2
+)
+
+// A Move is one command of a generated history: a plain value, chosen before anything is played, so that a history can be shrunk, saved
+// and played again.
+type Move struct {
+	Op    string `json:"op"`
+	Tab   int    `json:"tab,omitempty"`   // from 0
+	Topic int    `json:"topic,omitempty"` // from 0
+	Pick  int    `json:"pick,omitempty"`  // which of the frames that can arrive, from the oldest; of refuse: how many writes; of sync: as well, 0: all
+	MS    int64  `json:"ms,omitempty"`
+}
+
+// String says the move in a few words.
+func (m Move) String() string {
+	switch m.Op {
+	case MoveWant, movePublish:
+		return fmt.Sprintf("%s: %s topic %d", driver.TabName(m.Tab), m.Op, m.Topic)
+	case MoveServer:
+		return fmt.Sprintf("the server publishes topic %d", m.Topic)
+	case MoveDeliver, moveLose:
+		return fmt.Sprintf("%s frame %d", m.Op, m.Pick)
+	case MovePass:
+		return fmt.Sprintf("%d ms pass", m.MS)
+	case moveHide, moveLook, MoveFreeze, moveCrash, moveBreak:
+		return driver.TabName(m.Tab) + ": " + m.Op
+	case MoveRefuse:
+		return fmt.Sprintf("%s: the storage refuses %d writes", driver.TabName(m.Tab), m.Pick)
+	case MoveSync:
+		if m.Pick > 0 {
+			return fmt.Sprintf("%s: sees %d writes of others", driver.TabName(m.Tab), m.Pick)
+		}
+		return driver.TabName(m.Tab) + ": sees all writes"
+	}
+	return m.Op
+}
+
+// Simpler returns moves that do less.
+func (m Move) Simpler() []Move {
+	if m.Pick > 0 && (m.Op != MoveRefuse || m.Pick > 1) {
+		less := m
+		less.Pick--
+		return []Move{less}
+	}
+	return nil
+}
+
+// A tabScene is what a history has come to, as far as it can be known before it is played. It is a value.
+type tabScene struct {
+	Faults bool // frames are late or lost, tabs sleep, storage refuses; otherwise each frame arrives at once
+	Late   bool // a task is flushed when its tab does something again
+	Lags   bool // a tab sees what others write when it is shown that, in the order in which it was written
+	left   int  // moves still to come
+	away   [moveTabs]bool
+	asleep [moveTabs]bool
+	ended  bool
+}
+
+// String tells what may happen.
+func (s tabScene) String() string {
+	switch {
+	case s.Late:
+		return "three tabs with every fault, whose writes come late"
+	case s.Lags:
+		return "three tabs with every fault, whose views stay behind"
+	case s.Faults:
+		return "three tabs with every fault"
+	}
+	return "three tabs whose frames arrive at once"
+}
+
+// Allows reports whether m makes sense.
+func (s tabScene) Allows(m Move) bool {
+	if s.ended || m.Tab < 0 || m.Tab >= moveTabs || m.Topic < 0 || m.Topic >= moveTopics || m.Pick < 0 || m.Pick > 8 {
+		return false
+	}
+	switch m.Op {
+	case MoveWant, movePublish, moveCrash, moveLook, moveBreak:
+		return !s.asleep[m.Tab] && (!s.away[m.Tab] || m.Op == MoveWant || m.Op == moveCrash)
+	case moveHide:
+		return !s.asleep[m.Tab]
+	case MoveServer, MoveFinish:
+		return true
+	case MovePass:
+		return m.MS > 0 && m.MS <= 2*driver.TTL
+	case MoveDeliver, moveLose, moveDrain:
+		return s.Faults
+	case MoveFreeze:
+		return s.Faults && !s.away[m.Tab]
+	case MoveRefuse:
+		return s.Faults && m.Pick > 0 && !s.asleep[m.Tab]
+	case MoveSync:
+		return s.Lags
+	}
+	return false
+}
+
+// After returns the scene that m leads to.
+func (s tabScene) After(m Move) tabScene {
+	s.left--
+	switch m.Op {
+	case moveHide:
+		s.away[m.Tab] = !s.away[m.Tab]
+	case MoveFreeze:
+		s.asleep[m.Tab] = !s.asleep[m.Tab]
+	case moveCrash:
+		s.away[m.Tab] = false
+	case MoveFinish:
+		s.ended = true
+	}
+	return s
+}
+
+// Draw returns a move that makes sense in s; the last one of a history is the end.
+func (s tabScene) Draw(r *rand.Rand) Move {
+	if s.left == 1 {
+		return Move{Op: MoveFinish}
+	}
+	if s.Lags && r.Intn(6) == 0 {
+		return Move{Op: MoveSync, Tab: r.Intn(moveTabs), Pick: r.Intn(4)}
+	}
+	for {
+		if m := drawTabMove(r); s.Allows(m) {
+			return m
+		}
+	}
+}
+
+// drawTabMove returns a random move, which need not make sense.
+func drawTabMove(r *rand.Rand) Move {
+	tab, topic := r.Intn(moveTabs), r.Intn(moveTopics)
+	switch n := r.Intn(100); {
+	case n < 25:
+		return Move{Op: MoveWant, Tab: tab, Topic: topic}
+	case n < 29:
+		return Move{Op: movePublish, Tab: tab, Topic: topic}
+	case n < 36:
+		return Move{Op: MoveServer, Topic: topic}
+	case n < 56:
+		return Move{Op: MoveDeliver, Pick: r.Intn(4)}
+	case n < 60:
+		return Move{Op: moveLose, Pick: r.Intn(4)}
+	case n < 65:
+		return Move{Op: moveDrain}
+	case n < 77:
+		return Move{Op: MovePass, MS: []int64{1, 50, 1000, driver.Heartbeat, driver.Heartbeat, driver.TTL, driver.TTL + 1}[r.Intn(7)]}
+	case n < 84:
+		return Move{Op: moveHide, Tab: tab}
+	case n < 87:
+		return Move{Op: moveLook, Tab: tab}
+	case n < 91:
+		return Move{Op: MoveFreeze, Tab: tab}
+	case n < 94:
+		return Move{Op: moveCrash, Tab: tab}
+	case n < 97:
+		return Move{Op: moveBreak, Tab: tab}
+	}
+	return Move{Op: MoveRefuse, Tab: tab, Pick: 1 + r.Intn(3)}
+}

@@ -1,0 +1,2 @@
+// Package tab holds the cases for data buses, by law group.
+package tab

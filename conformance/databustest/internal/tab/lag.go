@@ -1,0 +1,286 @@
+package tab
+
+import (
+	"fmt"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/databustest/internal/driver"
+	"github.com/assay/assay/conformance/internal/suitedef"
+)
+
+// manyFrames is more than any of these cases needs to come to rest.
+const manyFrames = 300
+
+// lagCases are about tabs that hear of something before they can see it: between processes a browser delivers a frame before the writes
+// that its sender made first.
+func lagCases() []conformance.Case {
+	behind := suitedef.Needs(driver.Replicated)
+	return []conformance.Case{
+		driver.OnlyVersion(driver.Fenced, driver.Case("lag/an-election-is-not-seen-yet", "a SUBSCRIBE comes to a tab that does not see the route yet",
+			suitedef.Laws("DATABUS-FENCE-002", "DATABUS-CONFIRM-002"), behind, electedUnseen)),
+		driver.OnlyVersion(driver.V010, driver.Case("lag/an-election-is-obeyed-unseen", "a SUBSCRIBE comes to a tab that does not see the route yet",
+			suitedef.Laws("DATABUS-CONTROL-004", "DATABUS-UNSUBSCRIBE-005", "DATABUS-RACE-009"), behind, obeyedUnseen)),
+		driver.OnlyVersion(driver.Fenced, driver.Case("lag/two-elections-come-to-rest", "two tabs elect each other, and neither sees the route of the other",
+			suitedef.Laws("DATABUS-LIVE-005"), behind, electionsRest)),
+		driver.OnlyVersion(driver.V010, driver.Case("lag/two-elections-go-round", "two tabs elect each other, and neither sees the route of the other",
+			suitedef.Laws("DATABUS-RACE-009"), behind, electionsGoRound)),
+		driver.Case("lag/a-release-comes-before-its-route", "a ROUTE_RELEASED comes to a tab that does not see its route yet",
+			suitedef.Laws("DATABUS-HANDOFF-005", "DATABUS-HANDOFF-008"), behind, releasedUnseen),
+		driver.Case("lag/a-release-to-a-bystander", "a ROUTE_RELEASED comes before its route to a tab that does not subscribe the topic",
+			suitedef.Laws("DATABUS-HANDOFF-005", "DATABUS-HANDOFF-008"), behind, releasedToBystander),
+		driver.Case("lag/a-registry-comes-before-the-leave", "a tab subscribes a topic whose owner it still sees, although that has left",
+			suitedef.Laws("DATABUS-STICKY-001", "DATABUS-LIVE-002"), behind, subscribesAtALeaver),
+		driver.OnlyVersion(driver.Fenced, driver.Case("lag/an-unsubscribe-is-not-seen-yet", "an UNSUBSCRIBE comes before the removal of its route",
+			suitedef.Laws("DATABUS-FENCE-001", "DATABUS-UNSUBSCRIBE-005"), behind, unsubscribedUnseen)),
+		driver.OnlyVersion(driver.V010, driver.Case("lag/an-unsubscribe-is-obeyed-unseen", "an UNSUBSCRIBE comes before the removal of its route",
+			suitedef.Laws("DATABUS-UNSUBSCRIBE-003", "DATABUS-LIVE-004"), behind, unsubscribeObeyed)),
+		driver.Case("lag/a-subscriber-is-not-seen-by-the-last", "the owner unsubscribes and does not see yet who else subscribes",
+			suitedef.Laws("DATABUS-HEARTBEAT-002", "DATABUS-INV-004"), behind, subscriberUnseen),
+		driver.Case("lag/a-subscriber-is-not-seen-by-a-leaver", "the owner leaves and does not see yet who else subscribes",
+			suitedef.Laws("DATABUS-LIVE-002", "DATABUS-INV-004"), behind, subscriberLeft),
+		driver.Case("lag/a-confirmation-is-not-seen-yet", "a subscriber asks an owner again whose confirmation it does not see",
+			suitedef.Laws("DATABUS-SUBSCRIBE-005", "DATABUS-CONFIRM-002"), behind, asksAgain),
+	}
+}
+
+// apart is an origin whose tabs run, have seen all, and see from now on what they are shown.
+func apart(t *driver.T, names ...string) (o *driver.Origin, tabs []*driver.Tab) {
+	o = t.OriginWith(driver.OriginRequest{Storage: driver.StorageReplicated})
+	for _, name := range names {
+		tabs = append(tabs, o.Tab(name))
+		showAll(o)
+	}
+	return o, tabs
+}
+
+// showWrites has all tabs see what was written.
+func showWrites(o *driver.Origin) {
+	for _, t := range o.Tabs {
+		t.Sync(0)
+	}
+}
+
+// showAll lets frames arrive, each when its receiver has seen all.
+func showAll(o *driver.Origin) driver.Effects {
+	var did driver.Effects
+	for range manyFrames {
+		showWrites(o)
+		flying := o.Wire()
+		if len(flying) == 0 {
+			return did
+		}
+		did = append(did, o.Deliver(flying[0])...)
+	}
+	o.T.Blocked("prerequisite", "more than %d frames follow one another", manyFrames)
+	return nil
+}
+
+// passHeartbeat lets one heartbeat pass in which nobody is behind.
+func passHeartbeat(o *driver.Origin) driver.Effects {
+	did := showAll(o)
+	for range driver.Heartbeat / beatPiece {
+		did = append(did, o.Pass(beatPiece)...)
+		did = append(did, showAll(o)...)
+	}
+	return did
+}
+
+// Times in ms: by how much views are behind that catch up, and how often they do afterwards.
+const (
+	viewLag   = 10
+	beatPiece = 50
+)
+
+// recovers has a tab, and no other, serve a topic within one heartbeat in which views are not behind.
+func recovers(o *driver.Origin, law, why, topic string, by *driver.Tab) {
+	from := o.Snapshot().Now
+	o.Pass(viewLag)
+	did := append(showAll(o), o.Pass(beatPiece-viewLag)...)
+	if served := append(did, passHeartbeat(o)...).By(by).Steps("tsub " + topic); len(served) > 0 {
+		o.T.Note("silence", "%d ms, of which the views were %d ms behind", served[0].At-from, viewLag)
+	}
+	o.Served(law, why, topic, by)
+	r := o.Owner(law, why, topic, by)
+	o.T.Check(r.ConfirmedAt != 0, law, why+": the route of "+topic+" is confirmed", "confirmed", "not confirmed")
+}
+
+// electUnseen has B elect A, which hears of it and sees nothing, and returns what A does.
+func electUnseen(t *driver.T) (o *driver.Origin, a *driver.Tab, did driver.Effects) {
+	o, tabs := apart(t, "A", "B")
+	a, b := tabs[0], tabs[1]
+	b.Subscribe("x")
+	if owner := o.Snapshot().Owner("x"); owner != a.Worker {
+		t.Blocked("prerequisite", "B elects %q, not A", owner)
+	}
+	return o, a, o.Arrive(a).By(a)
+}
+
+func electedUnseen(t *driver.T) {
+	o, a, did := electUnseen(t)
+	t.Equal("DATABUS-FENCE-002", "what A asks its transport for, and posts", "nothing", did.Of(driver.DidTSub, driver.DidTUnsub, driver.DidPost).String())
+	recovers(o, "DATABUS-CONFIRM-002", "asked again", "x", a)
+}
+
+func obeyedUnseen(t *driver.T) {
+	o, a, did := electUnseen(t)
+	t.Equal("DATABUS-CONTROL-004", "the subscriptions at A for a SUBSCRIBE without a route", 1, driver.CountOf(did, "tsub x"))
+	t.Equal("DATABUS-UNSUBSCRIBE-005", "those that the REGISTRY after it ends", 1, driver.CountOf(did, "tunsub x"))
+	recovers(o, "DATABUS-RACE-009", "asked again", "x", a)
+}
+
+// electEachOther has A and B elect each other for one topic. Either has more to do than the other, as far as it can see.
+func electEachOther(t *driver.T) *driver.Origin {
+	o, tabs := apart(t, "B")
+	b := tabs[0]
+	b.Subscribe("q")
+	a := o.Tab("A")
+	showAll(o)
+	a.Subscribe("p1")
+	a.Subscribe("p2")
+	o.Lose()
+	a.Subscribe("x")
+	first := o.Snapshot().Owner("x")
+	b.Subscribe("x")
+	if second := o.Snapshot().Owner("x"); first != b.Worker || second != a.Worker {
+		t.Blocked("prerequisite", "A elects %q and B %q, not each other", first, second)
+	}
+	return o
+}
+
+func electionsRest(t *driver.T) {
+	o := electEachOther(t)
+	o.Do("drain", driver.DrainRequest{Max: manyFrames})
+	t.Equal("DATABUS-LIVE-005", fmt.Sprintf("the frames under way after %d", manyFrames), 0, len(o.Wire()))
+	passHeartbeat(o)
+	o.Single("DATABUS-LIVE-005", "seen by both", "x")
+}
+
+func electionsGoRound(t *driver.T) {
+	o := electEachOther(t)
+	did := o.Do("drain", driver.DrainRequest{Max: manyFrames})
+	t.Check(len(o.Wire()) > 0, "DATABUS-RACE-009", fmt.Sprintf("frames beget frames, and are under way after %d", manyFrames), "some",
+		"none")
+	t.Note("transports", "%d subscriptions and %d releases of one topic in %d frames",
+		driver.CountOf(did, "tsub x"), driver.CountOf(did, "tunsub x"), manyFrames)
+	passHeartbeat(o)
+	o.Single("DATABUS-RACE-009", "seen by both, it heals", "x")
+}
+
+// behindAnOwner has A own x, for itself and one other.
+func behindAnOwner(t *driver.T, other string, names ...string) (o *driver.Origin, tabs []*driver.Tab) {
+	o, tabs = apart(t, names...)
+	a := tabs[0]
+	a.Subscribe("x")
+	showAll(o)
+	for _, x := range tabs {
+		if x.Name == other {
+			x.Subscribe("x")
+		}
+	}
+	showAll(o)
+	o.Served("", "A, which wanted it first, serves x", "x", a)
+	return o, tabs
+}
+
+func releasedUnseen(t *driver.T) {
+	o, tabs := behindAnOwner(t, "B", "A", "B")
+	a, b := tabs[0], tabs[1]
+	o.Pass(1)
+	t.Equal("", "the releases that A posts", 1, driver.CountOf(a.PageHide(), "post ROUTE_RELEASED"))
+	did := o.Arrive(b)
+	t.Equal("DATABUS-HANDOFF-005", "what B subscribes on a release that its route does not speak of", 0, driver.CountOf(did, "tsub x"))
+	recovers(o, "DATABUS-HANDOFF-008", "within a heartbeat", "x", b)
+	t.Equal("DATABUS-HANDOFF-008", "the owner that is gone does not block: whom the route waited for", a.Worker,
+		o.Owner("DATABUS-HANDOFF-008", "still", "x", b).HandoffFrom)
+}
+
+func releasedToBystander(t *driver.T) {
+	o, tabs := behindAnOwner(t, "C", "A", "B", "C")
+	a, b, c := tabs[0], tabs[1], tabs[2]
+	o.Pass(1)
+	t.Equal("", "the releases that A posts", 1, driver.CountOf(a.PageHide(), "post ROUTE_RELEASED"))
+	did := append(o.Arrive(b), o.Arrive(c)...)
+	t.Equal("DATABUS-HANDOFF-005", "what is subscribed on a release that no route speaks of", 0, driver.CountOf(did, "tsub x"))
+	recovers(o, "DATABUS-HANDOFF-008", "within a heartbeat", "x", b)
+}
+
+func subscribesAtALeaver(t *driver.T) {
+	o, tabs := apart(t, "A", "B")
+	a, b := tabs[0], tabs[1]
+	a.Subscribe("x")
+	showAll(o)
+	a.PageHide()
+	o.Arrive(b)
+	did := b.Subscribe("x")
+	t.Equal("DATABUS-STICKY-001", "the routes that B writes, which sees a live owner", 0, len(did.Of(driver.DidWrite).Family("route")))
+	recovers(o, "DATABUS-LIVE-002", "within a heartbeat", "x", b)
+}
+
+// unsubscribeUnseen has B, for whom A owns x, unsubscribe it, and returns what A does that sees nothing of it.
+func unsubscribeUnseen(t *driver.T) (o *driver.Origin, did driver.Effects) {
+	o, tabs := apart(t, "A", "B")
+	a, b := tabs[0], tabs[1]
+	b.Subscribe("x")
+	showAll(o)
+	o.Served("", "A serves x for B", "x", a)
+	b.Unsubscribe("x")
+	return o, o.Arrive(a).By(a)
+}
+
+func unsubscribedUnseen(t *driver.T) {
+	o, did := unsubscribeUnseen(t)
+	t.Equal("DATABUS-FENCE-001", "the releases by A, whose view of the route names it", 0, driver.CountOf(did, "tunsub x"))
+	passHeartbeat(o)
+	o.Served("DATABUS-UNSUBSCRIBE-005", "seen, within a heartbeat", "x")
+}
+
+func unsubscribeObeyed(t *driver.T) {
+	o, did := unsubscribeUnseen(t)
+	t.Equal("DATABUS-UNSUBSCRIBE-003", "the releases by A", 1, driver.CountOf(did, "tunsub x"))
+	passHeartbeat(o)
+	o.Served("DATABUS-LIVE-004", "a heartbeat later", "x")
+}
+
+// unseenBy has B subscribe what A owns, unseen by A, which then goes.
+func unseenBy(t *driver.T, law string, goes func(a *driver.Tab) driver.Effects) {
+	o, tabs := apart(t, "A", "B")
+	a, b := tabs[0], tabs[1]
+	a.Subscribe("x")
+	showAll(o)
+	b.Subscribe("x")
+	goes(a)
+	o.Owner("", "A removes the route that it takes for its own", "x", nil)
+	o.Drain()
+	passHeartbeat(o)
+	o.Single(law, "within a heartbeat", "x")
+	s := o.Snapshot()
+	t.Check(len(s.Served("x")) < 2 && len(s.Assigned("x")) < 2, "DATABUS-INV-004", "who has x, at rest", "at most one",
+		fmt.Sprintf("assigned %v, sent %v", s.Assigned("x"), s.Served("x")))
+}
+
+func subscriberUnseen(t *driver.T) {
+	unseenBy(t, "DATABUS-HEARTBEAT-002", func(a *driver.Tab) driver.Effects { return a.Unsubscribe("x") })
+}
+
+func subscriberLeft(t *driver.T) {
+	unseenBy(t, "DATABUS-LIVE-002", (*driver.Tab).PageHide)
+}
+
+func asksAgain(t *driver.T) {
+	o, tabs := apart(t, "A", "B")
+	a, b := tabs[0], tabs[1]
+	b.Subscribe("x")
+	a.Sync(0)
+	o.Drain()
+	o.Served("", "A serves x for B", "x", a)
+	from := len(o.All)
+	for range 2 {
+		o.Advance(driver.Heartbeat)
+		a.Sync(0)
+	}
+	did := o.All[from:]
+	t.Equal("DATABUS-CONFIRM-002", "how often B asks that does not see the confirmation, in two heartbeats", 2,
+		driver.CountOf(did.By(b), "post CONTROL SUBSCRIBE"))
+	t.Equal("DATABUS-SUBSCRIBE-005", "what A asks its transport for", "nothing", did.By(a).Of(driver.DidTSub, driver.DidTUnsub).String())
+	o.Served("DATABUS-SUBSCRIBE-005", "all the while", "x", a)
+}

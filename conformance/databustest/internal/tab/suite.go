@@ -1,0 +1,42 @@
+package tab
+
+import (
+	"context"
+	"slices"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/databustest/internal/bridge"
+	"github.com/assay/assay/conformance/databustest/internal/driver"
+	"github.com/assay/assay/conformance/databustest/internal/property"
+	"github.com/assay/assay/conformance/internal/suitedef"
+)
+
+// Suite returns the suite that judges data buses, each through an adapter.
+func Suite() *conformance.Suite {
+	return &conformance.Suite{
+		Name: "databus", Protocol: "databus", Title: "Cross-tab data bus", Cases: cases(), Schemes: []string{"exec"},
+		Reference: func(context.Context) (*conformance.Reference, error) {
+			return &conformance.Reference{
+				Adapter: bridge.ServeReference, Transports: []string{"exec"}, Stop: func() {},
+				Profile: conformance.Profile{Name: "ref", Title: "Assay's reference data bus", Deadlines: suitedef.InProcessDeadlines()},
+			}, nil
+		},
+		Probe: probe,
+	}
+}
+
+// cases are all of the suite.
+func cases() []conformance.Case {
+	return slices.Concat(
+		fenceCases(), lagCases(), raceCases(), property.Cases(),
+		keyCases(), recordCases(), routeCases(), ownerCases(), stickyCases(), generationCases(), confirmCases(), identityCases(),
+		subscribeCases(), unsubscribeCases(), publishCases(), gateCases(), controlCases(), eventCases(), registryCases(), cacheCases(),
+		batchCases(), movingCases(),
+	)
+}
+
+// probe greets the adapter and finds out what target and adapter do without.
+func probe(_ context.Context, t *conformance.T) conformance.Capabilities {
+	b := driver.NewT(t)
+	return conformance.Capabilities{Software: b.Hello.Software, Versions: b.Hello.Versions, Absent: b.Hello.Options}
+}

@@ -1,0 +1,23 @@
+package eventbustest
+
+import (
+	"testing"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/adapter"
+	"github.com/assay/assay/conformance/eventbustest/internal/bridge"
+	"github.com/assay/assay/conformance/eventbustest/internal/bus"
+	"github.com/assay/assay/conformance/suitetest"
+)
+
+// The reference bus obeys every law that the suite can decide. The second run is of the cases in which several things happen at once.
+func TestReferenceBus(t *testing.T) {
+	t.Parallel()
+	suitetest.Calibrate(t, bus.Suite(), conformance.Config{}, "eventbus/bus/{abort,concurrency,property}/*")
+}
+
+func TestReferenceKeepsTheFrame(t *testing.T) {
+	for _, broken := range adapter.Check(t.Context(), adapter.Local(bridge.ServeReference, adapter.Config{}), "eventbus") {
+		t.Error(broken)
+	}
+}

@@ -1,0 +1,2 @@
+// Package driver drives an event bus through its adapter. It knows no case.
+package driver

@@ -1,0 +1,283 @@
+package driver
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/assay/assay/conformance/adapter"
+)
+
+// BusSettings set up a bus under judgement; a zero value stands for the target's default.
+type BusSettings struct {
+	RingSize          int // events
+	MaxSubscribers    int
+	MaxQueuedBytes    int // octets of live frames, for each subscriber
+	ReplayBudgetBytes int // octets, dialect later
+	// Raw are options as JSON, over those above: for values that no bus accepts.
+	Raw map[string]string
+}
+
+// A Bus is one bus of the target, reached through the adapter.
+type Bus struct {
+	b    *T
+	Name string
+	subs int
+}
+
+// New makes a bus of the case's dialect.
+func (b *T) New(o BusSettings) *Bus {
+	bus, err := b.TryNew(o)
+	if unsupported, ok := errors.AsType[*adapter.UnsupportedError](err); ok {
+		b.Unsupported("%v", unsupported)
+	}
+	if err != nil {
+		b.Blocked("prerequisite", "a bus cannot be made: %v", err)
+	}
+	return bus
+}
+
+// TryNew is New for options that may be refused: the error is a *adapter.TargetError, or a
+// *adapter.UnsupportedError when the target's language cannot pass such a value.
+func (b *T) TryNew(o BusSettings) (*Bus, error) {
+	bus := &Bus{b: b, Name: b.Unique("bus")}
+	request := map[string]any{"bus": bus.Name}
+	if b.Version() != "" {
+		request["dialect"] = b.Version()
+	}
+	for name, v := range map[string]int{
+		"ringSize": o.RingSize, "maxSubscribers": o.MaxSubscribers, "maxQueuedBytes": o.MaxQueuedBytes, "replayBudgetBytes": o.ReplayBudgetBytes,
+	} {
+		if v != 0 {
+			request[name] = v
+		}
+	}
+	for name, v := range o.Raw {
+		request[name] = json.RawMessage(v)
+	}
+	return bus, b.TryAsk("new", request, nil)
+}
+
+// PlainType is the type of the events that are published by their data alone.
+const PlainType = "note"
+
+// An Event is an event to publish. Type empty stands for plain; Data, Meta and Extra are JSON text, empty for absent.
+type Event struct {
+	Type       string
+	Data       string
+	Originator string
+	Meta       string // an object
+	Extra      string // further members of the envelope, as in `"id":77,"v":9`
+	Special    string // one of the names that replace the data, or the time stamp
+}
+
+// JSON is the event as the request carries it.
+func (e Event) JSON() json.RawMessage {
+	if e.Type == "" {
+		e.Type = PlainType
+	}
+	parts := []string{`"type":` + Quoted(e.Type)}
+	add := func(name, value string) {
+		if value != "" {
+			parts = append(parts, `"`+name+`":`+value)
+		}
+	}
+	add("data", e.Data)
+	if e.Originator != "" {
+		add("originatorClientId", Quoted(e.Originator))
+	}
+	add("_meta", e.Meta)
+	if e.Extra != "" {
+		parts = append(parts, e.Extra)
+	}
+	return json.RawMessage("{" + strings.Join(parts, ",") + "}")
+}
+
+func Quoted(s string) string {
+	raw, err := json.Marshal(s)
+	if err != nil {
+		panic(err)
+	}
+	return string(raw)
+}
+
+// Publish publishes an event with that data, JSON text or empty, in an op of its own. It returns the event as the target
+// returned it, nil for none.
+func (d *Bus) Publish(data string) *Frame { return d.PublishEv(Event{Data: data}) }
+
+// PublishEv is Publish for a whole event.
+func (d *Bus) PublishEv(e Event) *Frame {
+	f, thrown := d.TryPublish(e)
+	if thrown != nil {
+		d.b.Blocked("eventbus/bus/publish/never-throws", "publish threw %s: %s", thrown.Name, thrown.Message)
+	}
+	return f
+}
+
+// TryPublish is PublishEv where publish might throw.
+func (d *Bus) TryPublish(e Event) (*Frame, *adapter.TargetError) {
+	var r publishReply
+	if thrown := d.b.Ask("publish", PublishRequest{Bus: d.Name, Event: e.JSON(), Special: e.Special}, &r); thrown != nil {
+		return nil, thrown
+	}
+	if len(r.Event) == 0 || string(r.Event) == "null" {
+		return nil, nil
+	}
+	return d.b.frames([]json.RawMessage{r.Event})[0], nil
+}
+
+// PublishN publishes n events with data {"k":1} to {"k":n}, each in an op of its own, so that a consumer which waits
+// is served before the next one.
+func (d *Bus) PublishN(n int) []*Frame {
+	out := make([]*Frame, 0, n)
+	for k := range n {
+		out = append(out, d.Publish(fmt.Sprintf(`{"k":%d}`, k+1)))
+	}
+	return out
+}
+
+// Burst publishes n equal small events in one tick: no consumer runs in between.
+func (d *Bus) Burst(n int) { d.BurstEv(n, Event{Data: `{"k":0}`}) }
+
+// BurstEv is Burst with an event of the case's own.
+func (d *Bus) BurstEv(n int, e Event) {
+	d.burst(BurstRequest{Bus: d.Name, Count: n, Event: e.JSON()})
+}
+
+// BurstOf publishes one event for each data, in one tick.
+func (d *Bus) BurstOf(data ...string) {
+	r := BurstRequest{Bus: d.Name}
+	for _, text := range data {
+		r.Events = append(r.Events, Event{Data: text}.JSON())
+	}
+	d.burst(r)
+}
+
+func (d *Bus) burst(r BurstRequest) {
+	if thrown := d.b.Ask("burst", r, &BurstReply{}); thrown != nil {
+		d.b.Blocked("eventbus/bus/publish/never-throws", "publish threw %s: %s", thrown.Name, thrown.Message)
+	}
+}
+
+// Seed seeds history, one event for each data, and returns the events as the target returned them.
+func (d *Bus) Seed(data ...string) []*Frame {
+	request := SeedRequest{Bus: d.Name, Events: []json.RawMessage{}}
+	for _, text := range data {
+		request.Events = append(request.Events, Event{Data: text}.JSON())
+	}
+	var r EventsReply
+	d.b.MustAsk("seed", request, &r)
+	return d.b.frames(r.Events)
+}
+
+// Close closes the bus.
+func (d *Bus) Close() { d.b.MustAsk("close", BusRequest{d.Name}, nil) }
+
+// LastEventID returns the highest id assigned so far.
+func (d *Bus) LastEventID() int64 { return d.State().LastEventID }
+
+// Subscribers returns how many subscriptions are attached.
+func (d *Bus) Subscribers() int { return d.State().SubscriberCount }
+
+// Epoch returns the bus's epoch token; a target without one ends the case as unsupported.
+func (d *Bus) Epoch() string {
+	s := d.State()
+	if s.Epoch == nil {
+		d.b.Unsupported("the bus shows no epoch token")
+	}
+	return *s.Epoch
+}
+
+func (d *Bus) State() StateReply {
+	var r StateReply
+	d.b.MustAsk("state", BusRequest{d.Name}, &r)
+	return r
+}
+
+// A SubOption is one field of a subscription.
+type SubOption func(map[string]any)
+
+// ResumeAfter sets the cursor.
+func ResumeAfter(id int64) SubOption { return func(m map[string]any) { m["lastEventId"] = id } }
+
+// MaxQueued sets the cap on live frames.
+func MaxQueued(n int) SubOption { return func(m map[string]any) { m["maxQueued"] = n } }
+
+// WithEpoch gives an epoch token.
+func WithEpoch(token string) SubOption { return func(m map[string]any) { m["epoch"] = token } }
+
+// Aborted gives a signal that was aborted before.
+func Aborted() SubOption { return func(m map[string]any) { m["aborted"] = true } }
+
+// Diagnose installs a diagnostic callback that returns true, returns false or throws: "true", "false", "throw".
+func Diagnose(what string) SubOption { return func(m map[string]any) { m["diagnose"] = what } }
+
+// A Sub is one subscription of the target, reached through the adapter.
+type Sub struct {
+	b  *T
+	ID string
+}
+
+// Subscribe subscribes; without options the subscription is live only.
+func (d *Bus) Subscribe(options ...SubOption) *Sub {
+	sub, thrown := d.TrySubscribe(options...)
+	if thrown != nil {
+		d.b.Blocked("prerequisite", "subscribe threw %s: %s", thrown.Name, thrown.Message)
+	}
+	return sub
+}
+
+// TrySubscribe is Subscribe where it may be refused.
+func (d *Bus) TrySubscribe(options ...SubOption) (*Sub, *adapter.TargetError) {
+	d.subs++
+	sub := &Sub{b: d.b, ID: fmt.Sprintf("%s-s%d", d.Name, d.subs)}
+	request := map[string]any{"bus": d.Name, "sub": sub.ID}
+	for _, o := range options {
+		o(request)
+	}
+	thrown := d.b.Ask("subscribe", request, nil)
+	return sub, thrown
+}
+
+// Name is how a Callback calls the subscription.
+func (s *Sub) Name() string { return s.ID }
+
+// Next asks up to n times. An ask that finds nothing waits, and is a waiting consumer until it is served.
+func (s *Sub) Next(n int) Items { return s.items("next", n) }
+
+// Poll returns what an ask that waited was given; it never asks anew.
+func (s *Sub) Poll() Items { return s.items("poll", 0) }
+
+// Drain asks until there is nothing more: then an ask waits, or the stream is over.
+func (s *Sub) Drain() Items { return s.items("drain", 0) }
+
+// Park makes the subscription a waiting consumer; that something is there already blocks the case.
+func (s *Sub) Park() {
+	got := s.Next(1)
+	s.b.Check(got.String() == StateParked, "", "the consumer waits", StateParked, got.String())
+}
+
+// Return ends the iteration from the consumer's side, as leaving a loop does.
+func (s *Sub) Return() { s.b.MustAsk("return", SubRequest{Sub: s.ID}, nil) }
+
+// Abort aborts the subscription's signal.
+func (s *Sub) Abort() { s.b.MustAsk("abort", SubRequest{Sub: s.ID}, nil) }
+
+// Listeners returns how many abort listeners the subscription's signal holds.
+func (s *Sub) Listeners() int {
+	var r CountReply
+	s.b.MustAsk("listeners", SubRequest{Sub: s.ID}, &r)
+	return r.Count
+}
+
+func (s *Sub) items(op string, n int) Items {
+	var r ItemsReply
+	s.b.MustAsk(op, SubRequest{Sub: s.ID, Count: n}, &r)
+	switch r.State {
+	case StateReady, StateParked, StateDone:
+	default:
+		s.b.Inconclusive("the adapter calls the state of a subscription %q", r.State)
+	}
+	return Items{Frames: s.b.frames(r.Items), State: r.State}
+}

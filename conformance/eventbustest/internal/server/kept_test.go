@@ -1,0 +1,73 @@
+package server
+
+import (
+	"net/http/httptest"
+	"strings"
+	"testing"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/wire"
+	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/impl/eventbus"
+	"github.com/assay/assay/impl/eventbus/daemon"
+)
+
+// EVENTBUS-RING-005: a ring of any size obeys the laws, whether the profile tells the size or not, and with sessions or without.
+func TestServerWithASmallRing(t *testing.T) {
+	t.Parallel()
+	for _, target := range []struct {
+		ring    int
+		dialect eventbus.Dialect
+		change  func(*wire.HTTP)
+	}{
+		{1, eventbus.Later, func(*wire.HTTP) {}},
+		{1, eventbus.Seed, func(p *wire.HTTP) { p.Ring = 1 }},
+		{2, eventbus.Later, func(p *wire.HTTP) { p.Burst = wire.Request{} }},
+		{5, eventbus.Later, func(p *wire.HTTP) { p.Ring = 5 }},
+		{19, eventbus.Seed, func(*wire.HTTP) {}},
+		{20, eventbus.Later, func(*wire.HTTP) {}},
+		{255, eventbus.Later, func(p *wire.HTTP) { p.Ring = 255 }},
+		{256, eventbus.Later, func(*wire.HTTP) {}},
+	} {
+		d, err := daemon.New(daemon.Config{Dialect: target.dialect, RingSize: target.ring, MaxSessions: 10_000})
+		if err != nil {
+			t.Fatal(err)
+		}
+		server := httptest.NewServer(bursts(d))
+		profile := Profile()
+		profile.Versions = []string{target.dialect.String()}
+		section := conformance.SectionOf[wire.Section](profile)
+		p := &section.HTTP
+		for _, path := range []*string{&p.Events, &p.Open.Path, &p.Publish.Path, &p.Burst.Path, &p.Shut.Path, &p.Capabilities} {
+			*path = strings.TrimPrefix(*path, "/{version}")
+		}
+		p.Ring = 0
+		target.change(p)
+		profile.Sections = []conformance.Section{section}
+		res, err := conformance.Run(t.Context(), Suite(), conformance.Config{Target: suitetest.Target(t, server.URL), Profile: profile, Selection: conformance.Selection{
+			Only: []string{"eventbus/server/{epoch,frame,query,replay,resume,resync,ring,stamp}/*"},
+		}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		keeps := 0
+		for _, c := range res.Cases {
+			switch c.Verdict {
+			case conformance.Fail, conformance.Lax, conformance.Inconclusive, conformance.Blocked:
+				t.Errorf("ring of %d, %v: %s", target.ring, target.dialect, strings.SplitN(suitetest.Told(c), "\n", 2)[0]+" "+c.ID)
+			case conformance.Pass:
+				if strings.HasPrefix(c.ID, "eventbus/server/resume/every-cursor") {
+					keeps = max(keeps, wire.KeptFew)
+				}
+				if strings.HasPrefix(c.ID, "eventbus/server/replay/passes-the-live-cap") {
+					keeps = wire.KeptMany
+				}
+			}
+		}
+		if want := map[bool]int{true: wire.KeptFew}[target.ring >= wire.KeptFew]; target.ring < wire.KeptMany && keeps != want || target.ring >= wire.KeptMany && keeps != wire.KeptMany {
+			t.Errorf("ring of %d: judged as one that keeps %d", target.ring, keeps)
+		}
+		d.Close()
+		server.Close()
+	}
+}

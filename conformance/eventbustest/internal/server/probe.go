@@ -1,0 +1,118 @@
+package server
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/driver"
+	"github.com/assay/assay/conformance/eventbustest/internal/wire"
+)
+
+// epochHeader is where a bus says which instance it is.
+const epochHeader = "X-Qwen-Event-Epoch"
+
+// Probe finds out whether the target serves an event stream at all, in which dialects, and what the profile lets a case
+// do with it.
+func Probe(_ context.Context, t *conformance.T) conformance.Capabilities {
+	// The first session of a target that has just been started can take much longer than any other.
+	w := wire.NewT(t)
+	w.Patience = 4
+	p := w.HTTP()
+	caps := conformance.Capabilities{Missing: map[string]string{}, Absent: map[string]string{}, Settings: map[string]string{}}
+	for option, given := range map[string]bool{
+		wire.WebSessions: p.Open.Given(), wire.WebPublish: p.Publish.Given(), wire.WebBurst: p.Burst.Given(), wire.WebShut: p.Shut.Given(),
+		wire.WebCapabilities: p.Capabilities != "", wire.WebRing: p.Ring > 0 && p.Burst.Given(), wire.WebSubscribers: p.Subscribers > 0,
+	} {
+		if !given {
+			caps.Absent[option] = "the profile does not spell it out"
+		}
+	}
+	if w.Target().URL == nil && p.Events == "" {
+		t.Inconclusive("the profile names no path of events")
+	}
+	x := w.Open()
+	start := time.Now()
+	st := x.Stream("probe", wire.StreamRequest{})
+	if !st.Streams() {
+		t.Inconclusive("GET %s is not answered with an event stream; seen: %s", x.Path(""), st.Answer())
+	}
+	caps.RTT = time.Since(start)
+	caps.Versions = probeDialects(w, st)
+	caps.Software = probeSoftware(w)
+	if p.Publish.Given() {
+		word := x.Publish()
+		if e := st.Await(wire.Containing(word), t.Timing().Reply); e == nil {
+			caps.Missing[wire.WebPublish] = fmt.Sprintf("probe: what was published did not arrive: %s", st.Seen())
+			return caps
+		}
+	}
+	kept := x.Kept()
+	for option, n := range map[string]int{wire.WebKeepsFew: wire.KeptFew, wire.WebKeepsMany: wire.KeptMany} {
+		if kept < n {
+			caps.Absent[option] = fmt.Sprintf("the target keeps %d events for a resumed stream", kept)
+		}
+	}
+	return caps
+}
+
+// probeDialects returns the dialects that the profile claims or, without one, the one that the head of a stream shows.
+func probeDialects(w *wire.T, st *wire.Stream) []string {
+	if claimed := w.Profile().Versions; claimed != nil {
+		var out []string
+		for _, d := range driver.BothDialects {
+			if slices.Contains(claimed, d) {
+				out = append(out, d)
+			}
+		}
+		return out
+	}
+	if _, ok := st.Resp.Field(epochHeader); ok {
+		return driver.LaterOnly
+	}
+	return driver.SeedOnly
+}
+
+// probeSoftware returns what a target says it is in its capabilities; empty if it does not.
+func probeSoftware(w *wire.T) string {
+	doc := capabilities(w, "probe-capabilities")
+	for _, name := range []string{"software", "qwenCodeVersion", "version"} {
+		var s string
+		if json.Unmarshal(doc[name], &s) == nil && s != "" {
+			return wire.Clip(s, 80)
+		}
+	}
+	return ""
+}
+
+// capabilities reads the capabilities document; nil if there is none, or it is no object.
+func capabilities(w *wire.T, name string) map[string]json.RawMessage {
+	path := w.HTTP().Capabilities
+	if path == "" {
+		return nil
+	}
+	r := wire.Request{Method: "GET", Path: path}.Fill("version", w.Dialect())
+	st, err := w.Try(name, r)
+	if err != nil {
+		w.Inconclusive("connection %s cannot be opened: %v", name, err)
+	}
+	st.Read(w.Timing().Reply)
+	st.Close()
+	var doc map[string]json.RawMessage
+	if json.Unmarshal(st.Body, &doc) != nil {
+		return nil
+	}
+	return doc
+}
+
+// Alive opens a session and its stream, the least that a target in working order does.
+func Alive(_ context.Context, t *conformance.T) {
+	w := wire.NewT(t)
+	x := w.Open()
+	if st := x.Stream("alive", wire.StreamRequest{}); !st.Streams() {
+		t.Inconclusive("GET %s is not answered with an event stream; seen: %s", x.Path(""), st.Answer())
+	}
+}

@@ -1,0 +1,228 @@
+package wire
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance"
+)
+
+// T is what a case of an HTTP server works with: the T of the runner, and sessions and event streams over it.
+type T struct {
+	*conformance.T
+	sessions []*Session
+	Patience int // times the reply deadline that an answer may take; 0: 1
+}
+
+// HTTP is what the profile says of the target.
+func (w *T) HTTP() HTTP { return conformance.SectionOf[Section](w.Profile()).HTTP }
+
+// reply is how long an answer may take.
+func (w *T) reply() time.Duration { return time.Duration(max(w.Patience, 1)) * w.Timing().Reply }
+
+// Run makes a case of what is written against T.
+var Run = conformance.With(NewT)
+
+// NewT is what a case works with. Sessions that it has opened are shut when it has ended.
+func NewT(t *conformance.T) *T {
+	w := &T{T: t}
+	t.Cleanup(w.shutAll)
+	return w
+}
+
+// Needs are the needs of a case over HTTP.
+func Needs(options ...string) conformance.Needs {
+	return conformance.Needs{Options: options, Transports: []string{"http", "https"}}
+}
+
+// Option names that a profile can declare unsupported; what it does not spell out is absent.
+const (
+	WebSessions     = "sessions"         // a session of its own for each case
+	WebPublish      = "publish"          // a request that makes the target emit an event
+	WebBurst        = "burst"            // a request that makes it emit many at once
+	WebShut         = "shut"             // a request that ends a session
+	WebCapabilities = "capabilities"     // a document that lists features
+	WebRing         = "ring"             // a known number of events kept for resuming, small enough to overflow
+	WebSubscribers  = "subscriber-limit" // a known number of streams of one session
+	WebKeepsFew     = "keeps-few"        // 20 events or more kept for resuming: a ring may be of any size
+	WebKeepsMany    = "keeps-many"       // 256 or more
+)
+
+// A Session is one session of the target: a bus of its own. The zero id is the one stream of a target without sessions.
+type Session struct {
+	T     *T
+	ID    string
+	Place string // what {version} stands for in its paths
+	Over  bool   // shut by the case
+}
+
+// Open makes a session.
+func (w *T) Open() *Session { return w.OpenAt(w.Dialect()) }
+
+// OpenAt makes a session at a place of the target's.
+func (w *T) OpenAt(place string) *Session {
+	open := w.HTTP().Open
+	x := &Session{T: w, Place: place}
+	if !open.Given() {
+		return x
+	}
+	st := w.request("open", open.Fill("version", place))
+	var answer map[string]json.RawMessage
+	if json.Unmarshal(st.Body, &answer) != nil || json.Unmarshal(answer[open.Session], &x.ID) != nil || x.ID == "" {
+		w.Blocked("prerequisite", "opening a session: expected a JSON answer with the member %q, seen %s", open.Session, st.Answer())
+	}
+	w.sessions = append(w.sessions, x)
+	return x
+}
+
+// Dialect returns the version of the case, or the latest there is.
+func (w *T) Dialect() string {
+	if v := w.Version(); v != "" {
+		return v
+	}
+	if versions := w.Capabilities().Versions; len(versions) > 0 {
+		return versions[len(versions)-1]
+	}
+	return "later"
+}
+
+// fill replaces the words between braces by what the session is.
+func (x *Session) fill(r Request, pairs ...string) Request {
+	return r.Fill(append(pairs, "session", x.ID, "version", x.Place)...)
+}
+
+// Publish makes the target emit at least one event that holds a new word, and returns the word.
+func (x *Session) Publish() string {
+	word := x.T.Unique("p")
+	x.PublishText(word)
+	return word
+}
+
+func (x *Session) PublishText(text string) {
+	x.T.request("publish", x.fill(x.T.HTTP().Publish, "text", text)).Close()
+}
+
+// Burst makes the target emit count events as fast as it can, and returns the word that they hold. A target may answer before
+// it has begun.
+func (x *Session) Burst(count int) string {
+	word := x.T.Unique("b")
+	x.BurstText(count, word)
+	return word
+}
+
+// burstPatience is how many reply deadlines the answer to a request for a burst may take: it is work, and no reply.
+const burstPatience = 10
+
+func (x *Session) BurstText(count int, text string) {
+	x.T.Patience = burstPatience
+	defer func() { x.T.Patience = 0 }()
+	x.T.request("burst", x.fill(x.T.HTTP().Burst, "count", fmt.Sprint(count), "text", text)).Close()
+}
+
+// Came waits until a stream has brought that many events that hold a word. Fewer block the case.
+func (x *Session) Came(st *Stream, count int, word string) {
+	for n := range count {
+		if st.Await(Containing(word), x.T.Timing().Reply) == nil {
+			x.T.Blocked("prerequisite", "a burst of %d events: %d came, %s", count, n, st.Seen())
+		}
+	}
+}
+
+// Shut ends the session.
+func (x *Session) Shut() {
+	x.Over = true
+	x.T.request("shut", x.fill(x.T.HTTP().Shut)).Close()
+}
+
+// request makes a request that the profile spells out and reads the answer. An answer that does not say that it worked blocks
+// the case.
+func (w *T) request(name string, r Request) *Stream {
+	st, err := w.Try(name, r)
+	if err != nil {
+		w.Inconclusive("connection %s cannot be opened: %v", name, err)
+	}
+	st.Read(w.reply())
+	if !r.Worked(st.Resp.Status) {
+		w.Blocked("prerequisite", "%s %s: expected %s, seen %s", r.Method, r.Path, wanted(r), st.Answer())
+	}
+	return st
+}
+
+func wanted(r Request) string {
+	if r.Status != 0 {
+		return fmt.Sprintf("status %d", r.Status)
+	}
+	return "a status of 200 to 299"
+}
+
+// Try sends a request; the error says that no connection could be opened.
+func (w *T) Try(name string, r Request) (*Stream, error) {
+	fields := []Field{{"Connection", "close"}}
+	if r.Body != "" && r.Header["Content-Type"] == "" {
+		fields = append(fields, Field{"Content-Type", "application/json"})
+	}
+	for _, name := range sortedKeys(r.Header) {
+		fields = append(fields, Field{name, r.Header[name]})
+	}
+	return w.send(name, r.Method, r.Path, r.Body, fields)
+}
+
+// send writes one request on a connection of its own.
+func (w *T) send(name, method, path, body string, fields []Field) (*Stream, error) {
+	var b strings.Builder
+	fmt.Fprintf(&b, "%s %s HTTP/1.1\r\nHost: %s\r\n", method, path, w.Target().Address)
+	header := w.HTTP().Header
+	for _, name := range sortedKeys(header) {
+		fmt.Fprintf(&b, "%s: %s\r\n", name, header[name])
+	}
+	for _, f := range fields {
+		fmt.Fprintf(&b, "%s: %s\r\n", f.Name, f.Value)
+	}
+	if method != "GET" {
+		fmt.Fprintf(&b, "Content-Length: %d\r\n", len(body))
+	}
+	b.WriteString("\r\n")
+	b.WriteString(body)
+	return w.SendRaw(name, b.String())
+}
+
+// SendRaw writes octets on a new connection and reads what comes as one response.
+func (w *T) SendRaw(name, octets string) (*Stream, error) {
+	c, err := w.TryDial(name)
+	if err != nil {
+		return nil, err
+	}
+	st := &Stream{Name: name, T: w, Conn: c}
+	// A write that fails is no finding by itself: what the target did shows when the answer is read.
+	_, _ = c.Write([]byte(octets))
+	return st, nil
+}
+
+func sortedKeys(m map[string]string) []string {
+	keys := make([]string, 0, len(m))
+	for k := range m {
+		keys = append(keys, k)
+	}
+	slices.Sort(keys)
+	return keys
+}
+
+// shutAll ends what the case has left open. It gives no verdict: the case has ended.
+func (w *T) shutAll() {
+	shut := w.HTTP().Shut
+	if !shut.Given() || w.Context().Err() != nil {
+		return
+	}
+	for _, x := range w.sessions {
+		if x.Over {
+			continue
+		}
+		if st, err := w.Try("shut", x.fill(shut)); err == nil {
+			st.Read(time.Second)
+			st.Close()
+		}
+	}
+}

@@ -1,0 +1,2 @@
+// Package client holds the cases for STOMP clients, by law group, and steers the testee.
+package client

@@ -1,0 +1,18 @@
+package client
+
+import (
+	"context"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/testees/assay/testee"
+)
+
+// clientReference is our own client behind its testee, inside the process.
+func clientReference(context.Context) (*conformance.Reference, error) {
+	return &conformance.Reference{
+		Testee:  testee.Run,
+		Profile: conformance.Profile{Name: "ref", Title: "Assay's reference client", Versions: wire.AllVersions},
+		Stop:    func() {},
+	}, nil
+}

@@ -1,0 +1,54 @@
+package reference
+
+import (
+	"context"
+	"fmt"
+	"net"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/impl/stomp/broker"
+	"github.com/assay/assay/impl/stomp/heartbeat"
+)
+
+// Config is how the suite sets up the reference broker: with a login, so that refusing one
+// can be judged, and with heart-beats short enough to watch.
+func Config() broker.Config {
+	return broker.Config{
+		Credentials: map[string]string{"assay": "passcode"},
+		HeartBeat:   heartbeat.Pair{Send: 300, Want: 300},
+	}
+}
+
+// Profile is the profile that goes with Config.
+func Profile() conformance.Profile {
+	return conformance.Profile{
+		Name: "ref", Title: "Assay's reference broker", Versions: wire.AllVersions,
+		Sections: []conformance.Section{wire.Section{Login: "assay", Passcode: "passcode", Host: "assay.test"}},
+	}
+}
+
+// Start starts the reference broker on a free port of the loopback interface.
+func Start(context.Context) (*conformance.Reference, error) {
+	b, err := broker.New(Config())
+	if err != nil {
+		return nil, err
+	}
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		return nil, fmt.Errorf("listen: %w", err)
+	}
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		_ = b.Serve(context.Background(), l)
+	}()
+	return &conformance.Reference{
+		Address: l.Addr().String(),
+		Profile: Profile(),
+		Stop: func() {
+			_ = b.Close()
+			<-done
+		},
+	}, nil
+}

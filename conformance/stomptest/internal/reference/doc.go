@@ -1,0 +1,2 @@
+// Package reference starts the reference broker as the suite sets it up.
+package reference

@@ -1,0 +1,35 @@
+package server
+
+import (
+	"testing"
+
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/spec"
+)
+
+const ofItsVersion = "later versions state it: recorded before them"
+
+// The catalogue is as large and as wide as it is said to be, and every MUST and SHOULD law of the roles
+// codec and server that a black box can decide is cited by a case.
+func TestCatalogue(t *testing.T) {
+	t.Parallel()
+	suitetest.Catalogue{
+		Protocol: "stomp", Paths: []string{"stomp/server"}, Least: 150,
+		Groups: []string{
+			"frame", "header", "escape", "body", "connect", "negotiate", "heart-beat", "send", "subscribe", "unsubscribe",
+			"ack", "nack", "transaction", "receipt", "error", "disconnect", "robustness", "interop",
+		},
+		Roles: []string{"codec", "server"}, Levels: []spec.Level{spec.Must, spec.Should},
+		Options: []string{
+			wire.Queues, wire.Topics, wire.Transactions, wire.Nack, wire.ClientIndividual, wire.Acks, wire.HeartBeats, wire.Receipts, wire.Loopback, wire.Redelivery, wire.BinaryBodies, wire.Prefetch,
+			wire.Delivery,
+		},
+		Records: map[string]string{
+			"stomp/server/ambiguity/*":                                              "what is left open is recorded in every version",
+			"stomp/server/frame/commands-are-case-sensitive":                        ofItsVersion,
+			"stomp/server/header/*-case-sensitive":                                  ofItsVersion,
+			"stomp/server/header/first-{*-header,content-length,destination}*-wins": ofItsVersion,
+		},
+	}.Check(t, Suite().Cases)
+}

@@ -1,0 +1,260 @@
+package server
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+// longestBeat bounds the interval that a case is willing to watch.
+const longestBeat = 2 * time.Second
+
+func heartBeatCases() []conformance.Case {
+	return []conformance.Case{
+		{
+			ID:       "stomp/server/heart-beat/header-syntax",
+			Title:    "heart-beat of CONNECTED is two numbers and a comma",
+			Laws:     []string{"STOMP-HEARTBEAT-001"},
+			Versions: wire.Since11,
+			Run: wire.Run(func(s *wire.T) {
+				p := s.Open("a")
+				p.Send(s.ConnectFrame(s.Version(), "heart-beat", offer(s, 1, 1)))
+				f := p.Expect("", "the connection is accepted", "CONNECTED", wire.Is("CONNECTED"))
+				v, ok := f.Lookup("heart-beat")
+				s.Note("heart-beat header", "%q", v)
+				s.Check(!ok || wire.BeatSyntax.MatchString(v), "STOMP-HEARTBEAT-001",
+					"a heart-beat header is two non-negative integers and a comma", "digits,digits", fmt.Sprintf("%q", v))
+			}),
+		},
+		{
+			ID:       "stomp/server/heart-beat/missing-means-none",
+			Title:    "a client that sends no heart-beat header is not timed out",
+			Laws:     []string{"STOMP-HEARTBEAT-002"},
+			Versions: wire.Since11,
+			Run: wire.Run(func(s *wire.T) {
+				p := s.Connect("a")
+				ended := p.Ends(5 * s.Timing().HeartBeat)
+				s.Check(!ended, "STOMP-HEARTBEAT-002", "a missing heart-beat header means 0,0: an idle client is not timed out",
+					"the connection stays open", "connection ended by the target")
+				idleThenUsable(p, ended, "STOMP-HEARTBEAT-002")
+			}),
+		},
+		{
+			ID:       "stomp/server/heart-beat/zero-means-none",
+			Title:    "a client that offers 0,0 is not timed out",
+			Laws:     []string{"STOMP-HEARTBEAT-003"},
+			Versions: wire.Since11,
+			Run: wire.Run(func(s *wire.T) {
+				p := s.Connect("a", "heart-beat", "0,0")
+				ended := p.Ends(5 * s.Timing().HeartBeat)
+				idleThenUsable(p, ended, "STOMP-HEARTBEAT-003")
+			}),
+		},
+		{
+			ID:       "stomp/server/heart-beat/server-keeps-its-promise",
+			Title:    "an idle server sends octets at least every negotiated interval",
+			Laws:     []string{"STOMP-HEARTBEAT-004", "STOMP-HEARTBEAT-003"},
+			Versions: wire.Since11,
+			Needs:    conformance.Needs{Options: []string{wire.HeartBeats}},
+			Alone:    true,
+			Run: wire.Run(func(s *wire.T) {
+				keepsPromise(s)
+			}),
+		},
+		{
+			ID:       "stomp/server/heart-beat/beat-is-one-lf-in-1.1",
+			Title:    "a 1.1 heart-beat is the octet 0x0A and nothing else",
+			Laws:     []string{"STOMP-HEARTBEAT-006"},
+			Versions: wire.Only11,
+			Needs:    conformance.Needs{Options: []string{wire.HeartBeats}},
+			Run: wire.Run(func(s *wire.T) {
+				p, n := beating(s, "0", 1)
+				p.Ends(3 * n)
+				if p.Reader.EOLs+p.Reader.CR == 0 {
+					s.Blocked("stomp/server/heart-beat/server-keeps-its-promise", "no beat arrived in %v", 3*n)
+				}
+				s.Check(p.Reader.CR == 0 && !p.Reader.Partial(), "STOMP-HEARTBEAT-006", "a heart-beat of 1.1 is a single LF",
+					"LF octets only", fmt.Sprintf("%d CR octets among the beats", p.Reader.CR))
+			}),
+		},
+		{
+			ID:       "stomp/server/heart-beat/any-octet-is-a-sign-of-life",
+			Title:    "a client that trickles one long frame is not timed out",
+			Laws:     []string{"STOMP-HEARTBEAT-007"},
+			Versions: wire.Since11,
+			Needs:    conformance.Needs{Options: []string{wire.HeartBeats, wire.Delivery}, Transports: []string{"tcp", "tls"}},
+			Run: wire.Run(func(s *wire.T) {
+				place := s.Place()
+				witness := s.Connect("witness")
+				witness.Subscribe("w", place, "auto")
+				p, n := beating(s, "1", 0)
+				octets := wire.NewFrame("SEND", "destination", place).Carrying("trickled").Encode(s.Version())
+				tail := len(octets) - 8
+				p.Raw(octets[:tail])
+				for _, o := range octets[tail:] {
+					from := time.Now()
+					ended := p.Ends(n / 2)
+					wire.RequirePunctual(s.T, from, n)
+					if ended {
+						s.Stopped(conformance.Break{
+							Law: "STOMP-HEARTBEAT-007", Reason: "any octet is a sign of life, also inside a frame",
+							Expected: "the connection stays open", Seen: fmt.Sprintf("closed while an octet came every %v of an interval of %v", n/2, n),
+						})
+					}
+					p.Raw([]byte{o})
+				}
+				witness.MessageOf("STOMP-HEARTBEAT-007", "a frame that trickles in is processed when it is whole", "trickled")
+			}),
+		},
+		{
+			ID:       "stomp/server/heart-beat/not-dead-before-the-interval",
+			Title:    "a silent client is not given up before the negotiated interval",
+			Laws:     []string{"STOMP-HEARTBEAT-003", "STOMP-HEARTBEAT-008"},
+			Versions: wire.Since11,
+			Needs:    conformance.Needs{Options: []string{wire.HeartBeats}},
+			Run: wire.Run(func(s *wire.T) {
+				// From before the target knows of it: what is late on this side makes its patience look longer, never shorter.
+				from := time.Now()
+				p, n := beating(s, "2", 0)
+				p.Ends(3*n + time.Second)
+				ending, at := p.Socket.Ending()
+				lived := at.Sub(from)
+				switch {
+				case ending == conformance.Open:
+					s.Note("silent client", "kept for over %.1f intervals", float64(time.Since(from))/float64(n))
+				case lived < n-n/10:
+					s.Stopped(conformance.Break{
+						Law: "STOMP-HEARTBEAT-003", Reason: "the interval is the MAX of both sides: a client is alive until it has passed",
+						Expected: fmt.Sprintf("open for %v", n), Seen: fmt.Sprintf("closed after %v", lived.Round(time.Millisecond)),
+					})
+				default:
+					s.Note("silent client", "closed after %.1f intervals", float64(lived)/float64(n))
+				}
+			}),
+		},
+		{
+			ID:       "stomp/server/ambiguity/heart-beat-in-1.0",
+			Title:    "heart-beat header in a 1.0 session",
+			Laws:     []string{"STOMP-HEARTBEAT-016"},
+			Versions: wire.Only10,
+			Run: wire.Run(func(s *wire.T) {
+				p := s.Connect("a", "heart-beat", offer(s, 1, 1))
+				ended := p.Ends(4 * s.Timing().HeartBeat)
+				s.Chose("STOMP-HEARTBEAT-016", "heart-beats are not defined in 1.0", fmt.Sprintf("%d EOLs, connection ended: %v", p.EOLs(), ended))
+			}),
+		},
+		{
+			ID:       "stomp/server/ambiguity/heart-beat-malformed",
+			Title:    "heart-beat values outside the two integers",
+			Laws:     []string{"STOMP-HEARTBEAT-009"},
+			Versions: wire.Since11,
+			Run: wire.Run(func(s *wire.T) {
+				for _, v := range []string{"", ",", "1", "1,2,3", "abc", "1.5,2", "-1,5", "1, 2", "99999999999,0"} {
+					p := s.Open("offer " + v)
+					p.Send(s.ConnectFrame(s.Version(), "heart-beat", v))
+					o := p.Await(wire.Is("CONNECTED"), s.Timing().Reply)
+					seen := o.Kind()
+					if o.Frame != nil {
+						seen = "accepted, heart-beat " + strconv.Quote(o.Frame.Get("heart-beat"))
+						if s.Target().Reference() {
+							s.Check(false, "STOMP-HEARTBEAT-009", "the reference refuses a malformed heart-beat", "ERROR", seen)
+						}
+					}
+					s.Chose("STOMP-HEARTBEAT-009", "what a server does with heart-beat:"+strconv.Quote(v)+" is not defined", seen)
+				}
+			}),
+		},
+	}
+}
+
+// promised is how many idle connections are watched at once: a server's timers may miss a beat on some
+// and not on others, by when each was opened.
+const promised = 12
+
+// keepsPromise watches idle connections for four intervals each. One overrun may be a hiccup of the
+// machine; the promise counts as broken when two connections show one.
+func keepsPromise(s *wire.T) {
+	var (
+		peers []*wire.Conn
+		n     time.Duration
+	)
+	for range promised {
+		p, interval := beating(s, "0", 1)
+		p.Opened = time.Now()
+		n = interval
+		peers = append(peers, p)
+		p.Ends(n / promised)
+	}
+	for deadline := time.Now().Add(4 * n); peers[0].Pull(deadline); {
+	}
+	end := time.Now()
+	late, longest := 0, time.Duration(0)
+	for _, p := range peers {
+		for p.Pull(end) {
+		}
+		ending, _ := p.Socket.Ending()
+		s.Check(ending == conformance.Open, "STOMP-HEARTBEAT-003", "a client that promises no beats is not timed out", "the connection stays open", "connection "+ending.String())
+		gap := wire.LongestGap(p.Opened, p.Arrivals, end)
+		longest = max(longest, gap)
+		if gap > n+wire.BeatTolerance {
+			late++
+		}
+	}
+	s.Note("heart-beats", "longest gap %v at a promise of %v; late on %d of %d connections", longest.Round(time.Millisecond), n, late, promised)
+	s.Step()
+	switch {
+	case late == 1:
+		s.Inconclusive("one connection of %d had a gap of %v at a promise of %v", promised, longest.Round(time.Millisecond), n)
+	case late > 1:
+		s.Broken(conformance.Break{
+			Law: "STOMP-HEARTBEAT-004", Reason: "a server that promised a beat every n ms sends octets at least that often",
+			Expected: fmt.Sprintf("a gap of at most %v, tolerance %v", n, wire.BeatTolerance),
+			Seen:     fmt.Sprintf("gaps of up to %v, on %d of %d connections", longest.Round(time.Millisecond), late, promised), Timed: true,
+		})
+	}
+}
+
+// offer returns a heart-beat header of the case's interval times each factor.
+func offer(s *wire.T, send, want int) string {
+	ms := s.Timing().HeartBeat.Milliseconds()
+	return fmt.Sprintf("%d,%d", int64(send)*ms, int64(want)*ms)
+}
+
+// beating opens a session in which the client promises a beat every send times the case's interval
+// and wants one every want times. It returns the negotiated interval of the direction that is not
+// zero, and ends the case when the target has none or one too long to watch.
+func beating(s *wire.T, send string, want int) (*wire.Conn, time.Duration) {
+	factor, _ := strconv.Atoi(send)
+	p := s.Open("a")
+	p.Send(s.ConnectFrame(s.Version(), "heart-beat", offer(s, factor, want)))
+	f := p.Expect("", "the connection is accepted", "CONNECTED", wire.Is("CONNECTED"))
+	p.Version = s.Version()
+	sx, sy, ok := strings.Cut(f.Get("heart-beat"), ",")
+	can, err1 := strconv.Atoi(sx)
+	wants, err2 := strconv.Atoi(sy)
+	theirs, ours := can, want
+	if factor > 0 {
+		theirs, ours = wants, factor
+	}
+	if !ok || err1 != nil || err2 != nil || theirs <= 0 {
+		s.Unsupported("the target does no heart-beats in this direction: heart-beat:%q", f.Get("heart-beat"))
+	}
+	n := max(time.Duration(theirs)*time.Millisecond, time.Duration(ours)*s.Timing().HeartBeat)
+	if n > longestBeat {
+		s.Unsupported("the target's interval of %v is longer than this case watches (%v)", n, longestBeat)
+	}
+	return p, n
+}
+
+// idleThenUsable breaks law if an idle connection was ended or no longer works.
+func idleThenUsable(p *wire.Conn, ended bool, law string) {
+	const reason = "an idle session without heart-beats goes on working"
+	if ended {
+		p.T.Stopped(conformance.Break{Law: law, Reason: reason, Expected: "the connection stays open", Seen: "connection ended by the target"})
+	}
+	p.Sync()
+}

@@ -1,0 +1,96 @@
+package server
+
+import (
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+// The interop group repeats recorded profiles of real brokers, scenario by scenario. Their laws are of
+// level REFERENCE: a difference on other software is information, never red.
+func interopCases() []conformance.Case {
+	return []conformance.Case{
+		{
+			ID:       "stomp/server/interop/artemis-scenarios",
+			Title:    "the eight scenarios recorded for Artemis 2.57.0",
+			Laws:     []string{"STOMP-INTEROP-004"},
+			Versions: wire.Only12,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks, wire.Transactions}},
+			Run: wire.Run(func(s *wire.T) {
+				const law = "STOMP-INTEROP-004"
+				q := s.Queue()
+				p := s.Connect("a", "heart-beat", "1000,1000")
+				p.Subscribe("s", q, "client")
+				p.Send(wire.NewFrame("SEND", "destination", q, "x", "a:b\nc\\d\r", "x", "second").Carrying("bin\x00\xff"))
+				m := p.Message(law, "a binary message with escaped headers is delivered")
+				s.CheckEqual(law, "a binary body arrives unchanged", "bin\x00\xff", string(m.Body))
+				s.CheckEqual(law, "the first value of a repeated header arrives, decoded", "a:b\nc\\d\r", m.Get("x"))
+				p.Send(p.AckFrame("ACK", m).With("receipt", "ack"))
+				p.Receipt(law, "the ACK is receipted", "ack")
+				for _, end := range []string{"ABORT", "COMMIT"} {
+					tx := s.Unique("tx")
+					p.Send(wire.NewFrame("BEGIN", "transaction", tx))
+					p.Send(wire.NewFrame("SEND", "destination", q, "transaction", tx).Carrying(end))
+					p.Send(wire.NewFrame(end, "transaction", tx, "receipt", end))
+					p.Receipt(law, end+" is receipted", end)
+				}
+				m = p.Message(law, "the committed message is delivered")
+				s.CheckEqual(law, "of two transactions the committed one is delivered", "COMMIT", string(m.Body))
+				p.Confirmed(p.AckFrame("ACK", m))
+				p.Send(wire.NewFrame("DISCONNECT", "receipt", "bye"))
+				p.Receipt(law, "DISCONNECT is receipted", "bye")
+				bad := s.Connect("b")
+				bad.Send(wire.NewFrame("BOGUS"))
+				bad.Error(law, "an unknown command is answered with ERROR")
+			}),
+		},
+		{
+			ID:       "stomp/server/interop/classic-scenarios",
+			Title:    "the scenarios recorded for ActiveMQ Classic 6.3.2",
+			Laws:     []string{"STOMP-INTEROP-007"},
+			Versions: wire.AllVersions,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks, wire.Transactions}},
+			Run: wire.Run(func(s *wire.T) {
+				const law = "STOMP-INTEROP-007"
+				q := s.Queue()
+				p := s.Connect("a")
+				p.Subscribe("s", q, "client")
+				p.Send(wire.NewFrame("SEND", "destination", q).Carrying("bin\x00\xff"))
+				m := p.Message(law, "a binary message is delivered")
+				s.CheckEqual(law, "a binary body arrives unchanged", "bin\x00\xff", string(m.Body))
+				p.Send(p.AckFrame("ACK", m).With("receipt", "ack"))
+				p.Receipt(law, "the ACK of the version is receipted", "ack")
+				for _, end := range []string{"ABORT", "COMMIT"} {
+					tx := s.Unique("tx")
+					p.Send(wire.NewFrame("BEGIN", "transaction", tx))
+					p.Send(wire.NewFrame("SEND", "destination", q, "transaction", tx).Carrying(end))
+					p.Confirmed(wire.NewFrame(end, "transaction", tx))
+				}
+				m = p.Message(law, "the committed message is delivered")
+				s.CheckEqual(law, "of two transactions the committed one is delivered", "COMMIT", string(m.Body))
+				p.Confirmed(p.AckFrame("ACK", m))
+				if s.Section().Login == "" {
+					return
+				}
+				stranger := s.Open("b")
+				stranger.Send(wire.NewFrame("CONNECT", "accept-version", s.Version(), "host", s.Host(), "login", s.Section().Login, "passcode", s.Unique("wrong")))
+				stranger.Refusal(law, "a wrong passcode ends in ERROR or close")
+			}),
+		},
+		{
+			ID:       "stomp/server/interop/transactional-ack-after-abort",
+			Title:    "whether ABORT takes a transactional ACK back",
+			Laws:     []string{"STOMP-INTEROP-006", "STOMP-INTEROP-008"},
+			Versions: wire.AllVersions,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks, wire.Transactions}},
+			Run: wire.Run(func(s *wire.T) {
+				q := ackedIn(s, "ABORT")
+				seen := "the message does not come back: a known limitation of the recorded Artemis profile"
+				if comeBack(s, q)["m"] {
+					seen = "the message comes back"
+				}
+				s.Chose("STOMP-INTEROP-006", "Artemis 2.57.0 is recorded not to roll a transactional ACK back", seen)
+				s.Chose("STOMP-INTEROP-008", "a transactional ACK on ActiveMQ Classic 6.3.2 has no recorded result", seen)
+			}),
+		},
+	}
+}

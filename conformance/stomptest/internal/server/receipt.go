@@ -1,0 +1,197 @@
+package server
+
+import (
+	"fmt"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+const answersReceipt = "a frame that asks for a receipt is answered with one RECEIPT of that id once it is processed"
+
+func receiptCases() []conformance.Case {
+	cases := []conformance.Case{
+		{
+			ID:       "stomp/server/receipt/send",
+			Title:    "SEND with receipt is answered with one RECEIPT",
+			Laws:     []string{"STOMP-RECEIPT-001"},
+			Versions: wire.AllVersions,
+			Run: wire.Run(func(s *wire.T) {
+				p := s.Connect("a")
+				receipted(p, wire.NewFrame("SEND", "destination", s.Topic()).Carrying("x"))
+			}),
+		},
+		{
+			ID:       "stomp/server/receipt/subscribe-and-unsubscribe",
+			Title:    "SUBSCRIBE and UNSUBSCRIBE with receipt are answered",
+			Laws:     []string{"STOMP-RECEIPT-001"},
+			Versions: wire.AllVersions,
+			Run: wire.Run(func(s *wire.T) {
+				p := s.Connect("a")
+				receipted(p, wire.NewFrame("SUBSCRIBE", "id", "1", "destination", s.Place()))
+				receipted(p, wire.NewFrame("UNSUBSCRIBE", "id", "1"))
+			}),
+		},
+		{
+			ID:       "stomp/server/receipt/transaction-frames",
+			Title:    "BEGIN, COMMIT and ABORT with receipt are answered",
+			Laws:     []string{"STOMP-RECEIPT-001"},
+			Versions: wire.AllVersions,
+			Needs:    conformance.Needs{Options: []string{wire.Transactions}},
+			Run: wire.Run(func(s *wire.T) {
+				p := s.Connect("a")
+				for _, end := range []string{"COMMIT", "ABORT"} {
+					tx := s.Unique("tx")
+					receipted(p, wire.NewFrame("BEGIN", "transaction", tx))
+					receipted(p, wire.NewFrame(end, "transaction", tx))
+				}
+			}),
+		},
+		{
+			ID:       "stomp/server/receipt/ack",
+			Title:    "ACK with receipt is answered",
+			Laws:     []string{"STOMP-RECEIPT-001"},
+			Versions: wire.AllVersions,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks}},
+			Run: wire.Run(func(s *wire.T) {
+				q := s.Queue()
+				p := s.Connect("a")
+				p.Subscribe("1", q, "client")
+				s.Connect("b").Deliver(q, "m")
+				receipted(p, p.AckFrame("ACK", p.Message("", "the message arrives")))
+			}),
+		},
+		{
+			ID:       "stomp/server/receipt/nack",
+			Title:    "NACK with receipt is answered",
+			Laws:     []string{"STOMP-RECEIPT-001"},
+			Versions: wire.Since11,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.Nack}},
+			Run: wire.Run(func(s *wire.T) {
+				q := s.Queue()
+				p := s.Connect("a")
+				p.Subscribe("1", q, "client")
+				s.Connect("b").Deliver(q, "m")
+				receipted(p, p.AckFrame("NACK", p.Message("", "the message arrives")))
+			}),
+		},
+		{
+			ID:       "stomp/server/receipt/disconnect",
+			Title:    "DISCONNECT with receipt is answered",
+			Laws:     []string{"STOMP-RECEIPT-001"},
+			Versions: wire.AllVersions,
+			Run: wire.Run(func(s *wire.T) {
+				p := s.Connect("a")
+				receipted(p, wire.NewFrame("DISCONNECT"))
+			}),
+		},
+		{
+			ID:       "stomp/server/receipt/id-is-kept-octet-for-octet",
+			Title:    "receipt-id equals receipt whatever characters it has",
+			Laws:     []string{"STOMP-RECEIPT-001"},
+			Versions: wire.AllVersions,
+			Run: wire.Run(func(s *wire.T) {
+				ids := []string{"0", "a-b_c.d", "with space inside", `{"json":1}`[:6], "x;y=z"}
+				if s.Version() != "1.0" {
+					ids = append(ids, "colon:inside", "back\\slash", "new\nline", "ünïcødé-中", " spaces ")
+				}
+				p := s.Connect("a")
+				for _, id := range ids {
+					id = id + s.Unique("")
+					p.Send(wire.NewFrame("SEND", "destination", s.Topic(), "receipt", id).Carrying("x"))
+					f := p.Expect("STOMP-RECEIPT-001", answersReceipt, fmt.Sprintf("RECEIPT receipt-id:%q", id), wire.Is("RECEIPT"))
+					s.CheckEqual("STOMP-RECEIPT-001", "receipt-id is the octets of the receipt header, after decoding", id, f.Get("receipt-id"))
+				}
+			}),
+		},
+		{
+			ID:       "stomp/server/receipt/exactly-one",
+			Title:    "each receipt is answered once, none without request",
+			Laws:     []string{"STOMP-RECEIPT-001"},
+			Versions: wire.AllVersions,
+			Run: wire.Run(func(s *wire.T) {
+				p := s.Connect("a")
+				topic := s.Topic()
+				want := map[string]int{}
+				for i := range 20 {
+					f := wire.NewFrame("SEND", "destination", topic).Carrying("x")
+					if i%2 == 0 {
+						id := s.Unique("r")
+						want[id] = 1
+						f.With("receipt", id)
+					}
+					p.Send(f)
+				}
+				for range len(want) {
+					f := p.Expect("STOMP-RECEIPT-001", answersReceipt, "RECEIPT", wire.Is("RECEIPT"))
+					id := f.Get("receipt-id")
+					s.Check(want[id] == 1, "STOMP-RECEIPT-001", "a RECEIPT answers a request, once", "a receipt-id asked for and not yet answered", f.String())
+					want[id]--
+				}
+				p.Quiet("STOMP-RECEIPT-001", "no RECEIPT comes without a request", wire.Is("RECEIPT"))
+			}),
+		},
+		{
+			ID:       "stomp/server/receipt/not-for-a-failed-frame",
+			Title:    "a frame that is answered with ERROR gets no RECEIPT",
+			Laws:     []string{"STOMP-RECEIPT-001"},
+			Versions: wire.AllVersions,
+			Run: wire.Run(func(s *wire.T) {
+				p := s.Connect("a")
+				p.Send(wire.NewFrame("SEND", "receipt", "no").Carrying("no destination"))
+				o := p.Await(wire.Is("RECEIPT"), s.Timing().Reply)
+				if o.Frame != nil {
+					// Whether the frame had to fail is the business of the send group.
+					s.Blocked("stomp/server/send/destination-is-required", "a SEND without destination is answered with %s", o)
+				}
+				if o.Ended == conformance.Reset {
+					s.Inconclusive("the connection was reset, which may have swallowed a RECEIPT")
+				}
+				p.Quiet("STOMP-RECEIPT-001", "an ERROR says that the frame was not processed; a RECEIPT would say that it was", wire.Is("RECEIPT"))
+			}),
+		},
+		{
+			ID:       "stomp/server/receipt/covers-earlier-frames",
+			Title:    "after the RECEIPT of the last frame all earlier ones count as received",
+			Laws:     []string{"STOMP-RECEIPT-002"},
+			Versions: wire.Only12,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues}},
+			Run: wire.Run(func(s *wire.T) {
+				q := s.Queue()
+				bodies := wire.NumberedBodies("m", 101)
+				p := s.Connect("a")
+				p.Deliver(q, bodies[:100]...)
+				p.Send(wire.NewFrame("SEND", "destination", q, "receipt", "last").Carrying(bodies[100]))
+				p.Receipt("STOMP-RECEIPT-002", answersReceipt, "last")
+				p.Reset()
+				c := s.Connect("consumer")
+				c.Subscribe("1", q, "auto")
+				for _, b := range bodies {
+					c.MessageOf("STOMP-RECEIPT-002", "every frame sent before one that was receipted has been received by the server", b)
+				}
+			}),
+		},
+	}
+	return cases
+}
+
+// refusedElsewhere names the case that judges a target which refuses a legal frame of a command.
+var refusedElsewhere = map[string]string{
+	"ACK":  "stomp/server/ack/settles-in-client-mode",
+	"NACK": "stomp/server/nack/a-valid-nack-is-accepted",
+}
+
+// receipted sends a frame with a receipt, expects exactly one RECEIPT for it and no second one.
+func receipted(p *wire.Conn, f *wire.Frame) {
+	id := p.T.Unique("r")
+	p.Send(f.With("receipt", id))
+	p.T.Step()
+	o := p.Await(wire.Is("RECEIPT", "receipt-id", id), p.T.Timing().Reply)
+	if prerequisite, ok := refusedElsewhere[f.Command]; ok && o.Error != nil {
+		p.T.Blocked(prerequisite, "a legal %s is answered with %s, and a frame that fails has no RECEIPT", f.Command, o.Kind())
+	}
+	if o.Frame == nil {
+		p.Miss("STOMP-RECEIPT-001", answersReceipt, f.Command+" answered with RECEIPT receipt-id:"+id, o)
+	}
+	p.Quiet("STOMP-RECEIPT-001", "a receipt is answered once", wire.Is("RECEIPT", "receipt-id", id))
+}

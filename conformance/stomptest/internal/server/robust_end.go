@@ -1,0 +1,138 @@
+package server
+
+import (
+	"fmt"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+func robustEndCases() []conformance.Case {
+	return []conformance.Case{
+		{
+			ID:       "stomp/server/robustness/reset-in-each-state",
+			Title:    "a client that resets its connection, whatever the state of the session",
+			Laws:     []string{served, "STOMP-FRAME-001", "STOMP-TX-003"},
+			Versions: wire.AllVersions,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}},
+			Alone:    true,
+			Run:      wire.Run(func(s *wire.T) { leaveInEachState(s, "reset", (*wire.Conn).Reset) }),
+		},
+		{
+			ID:       "stomp/server/robustness/close-in-each-state",
+			Title:    "a client that closes its connection without DISCONNECT, whatever the state of the session",
+			Laws:     []string{served, "STOMP-FRAME-001", "STOMP-TX-003"},
+			Versions: wire.AllVersions,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}},
+			Alone:    true,
+			Run:      wire.Run(func(s *wire.T) { leaveInEachState(s, "close", (*wire.Conn).Close) }),
+		},
+		{
+			ID:       "stomp/server/robustness/half-close",
+			Title:    "a client that closes its sending direction",
+			Laws:     []string{served, "STOMP-FRAME-001"},
+			Versions: wire.AllVersions,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}, Transports: []string{"tcp"}},
+			Alone:    true,
+			Run: wire.Run(func(s *wire.T) {
+				r := newRelay(s)
+				whole := s.Connect("whole")
+				whole.Deliver(r.place, "whole")
+				_ = whole.Socket.CloseWrite()
+				half := s.Connect("half")
+				half.RawString(r.raw("SEND", "", "half")[:len(r.raw("SEND", "", "half"))-1])
+				_ = half.Socket.CloseWrite()
+				early := s.Open("early")
+				_ = early.Socket.CloseWrite()
+				serves(s, "a half-closed connection")
+				s.Note("frame before a half-close", "%s", r.witness.Watch(wire.HasBody("whole"), s.Timing().Quiet))
+				r.witness.Quiet("STOMP-FRAME-001", "a frame without its NUL is not whole and not processed", wire.Is("MESSAGE"))
+			}),
+		},
+		{
+			ID:       "stomp/server/robustness/unfinished-transactions",
+			Title:    "100 transactions that are never finished leave nothing behind",
+			Laws:     []string{"STOMP-TX-003", "STOMP-TX-005", served},
+			Versions: wire.AllVersions,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Transactions}},
+			Alone:    true,
+			Run: wire.Run(func(s *wire.T) {
+				r := newRelay(s)
+				for i, leave := range []func(*wire.Conn){(*wire.Conn).Reset, (*wire.Conn).Close} {
+					p := s.Connect("a")
+					for n := range 50 {
+						tx := fmt.Sprintf("t%d", n)
+						p.Send(wire.NewFrame("BEGIN", "transaction", tx))
+						p.Send(wire.NewFrame("SEND", "destination", r.place, "transaction", tx).Carrying(fmt.Sprintf("staged %d-%d", i, n)))
+					}
+					p.Sync()
+					leave(p)
+				}
+				serves(s, "100 unfinished transactions")
+				law := "STOMP-TX-005"
+				if s.Version() == "1.0" {
+					law = "STOMP-TX-003"
+				}
+				r.witness.Quiet(law, "a transaction that was not committed when its connection failed has no effect", wire.Is("MESSAGE"))
+			}),
+		},
+	}
+}
+
+// leaveInEachState brings sessions into every state, leaves each, and checks that the target serves on
+// and did nothing by half.
+func leaveInEachState(s *wire.T, how string, leave func(*wire.Conn)) {
+	r := newRelay(s)
+	send := r.raw("SEND", "", "half")
+	connect := s.ConnectFrame(s.Version()).Encode(s.Version())
+	states := []struct {
+		name string
+		run  func(p *wire.Conn)
+	}{
+		{"before CONNECT", func(*wire.Conn) {}},
+		{"inside CONNECT", func(p *wire.Conn) { p.Raw(connect[:len(connect)/2]) }},
+		{"before CONNECTED", func(p *wire.Conn) { p.Raw(connect) }},
+		{"inside a command", inside(s, connect, send[:3])},
+		{"inside a header", inside(s, connect, send[:8])},
+		{"inside a body", inside(s, connect, send[:len(send)-2])},
+		{"before the NUL", inside(s, connect, send[:len(send)-1])},
+		{"with a subscription", inside(s, connect, string(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", s.Topic()).Encode(s.Version())))},
+		{"after an ERROR", inside(s, connect, "BOGUS\n\n\x00")},
+		{"after DISCONNECT", inside(s, connect, "DISCONNECT\nreceipt:bye\n\n\x00")},
+	}
+	if s.Has(wire.Transactions) {
+		begin := string(wire.NewFrame("BEGIN", "transaction", "t").Encode(s.Version())) + r.raw("SEND", "transaction:t\n", "staged")
+		states = append(states, []struct {
+			name string
+			run  func(p *wire.Conn)
+		}{
+			{"inside a transaction", inside(s, connect, begin)},
+			{"inside COMMIT", inside(s, connect, begin+"COMMIT\ntransaction:t\n\n")},
+		}...)
+	}
+	for _, state := range states {
+		for range 3 {
+			p := stillDials(s, "leaving", "a client that left "+state.name)
+			state.run(p)
+			leave(p)
+		}
+		s.Step()
+	}
+	serves(s, "a client that left by "+how+" in each state")
+	if m := r.witness.Watch(wire.Is("MESSAGE"), s.Timing().Quiet); m != nil {
+		law, reason := "STOMP-FRAME-001", "a frame without its NUL is not whole and not processed"
+		if string(m.Body) == "staged" {
+			law, reason = "STOMP-TX-003", "no message of a transaction is visible before its COMMIT"
+		}
+		s.Broken(conformance.Break{Law: law, Reason: reason, Expected: "no MESSAGE", Seen: m.String()})
+	}
+}
+
+// inside returns what opens a session and sends octets, which may end anywhere.
+func inside(s *wire.T, connect []byte, octets string) func(*wire.Conn) {
+	return func(p *wire.Conn) {
+		p.Raw(connect)
+		p.Await(wire.Is("CONNECTED"), s.Timing().Reply)
+		p.RawString(octets)
+	}
+}

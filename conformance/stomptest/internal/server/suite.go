@@ -1,0 +1,47 @@
+package server
+
+import (
+	"slices"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/property"
+	"github.com/assay/assay/conformance/stomptest/internal/reference"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+// Suite returns the suite that judges a STOMP server: laws of the roles codec and server.
+func Suite() *conformance.Suite {
+	return &conformance.Suite{
+		Name: "stomp", Protocol: "stomp", Title: "STOMP",
+		Section: wire.Section{},
+		Schemes: []string{"tcp", "tls", "ws", "wss"},
+		Cases: slices.Concat(
+			connectCases(),
+			negotiateCases(),
+			heartBeatCases(),
+			receiptCases(),
+			errorCases(),
+			disconnectCases(),
+			sendCases(),
+			subscribeCases(),
+			unsubscribeCases(),
+			ackCases(),
+			frameCases(),
+			headerCases(),
+			escapeCases(),
+			bodyCases(),
+			limitCases(),
+			robustCases(),
+			cutCases(),
+			nackCases(),
+			transactionCases(),
+			interopCases(),
+			property.Cases(),
+		),
+		Subprotocols: []string{"v12.stomp", "v11.stomp", "v10.stomp"},
+		Reference:    reference.Start,
+		Probe:        wire.Probe,
+		Alive:        wire.Alive,
+		Death:        "STOMP-DISCONNECT-004",
+	}
+}

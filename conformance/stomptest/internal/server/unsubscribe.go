@@ -1,0 +1,140 @@
+package server
+
+import (
+	"fmt"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+func unsubscribeCases() []conformance.Case {
+	return []conformance.Case{
+		{
+			ID:       "stomp/server/unsubscribe/no-message-after-the-receipt",
+			Title:    "once UNSUBSCRIBE is receipted no MESSAGE comes for the subscription",
+			Laws:     []string{"STOMP-UNSUBSCRIBE-003"},
+			Versions: wire.AllVersions,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}},
+			Run: wire.Run(func(s *wire.T) {
+				place := s.Place()
+				c := s.Connect("consumer")
+				c.Subscribe("1", place, "auto")
+				p := s.Connect("producer")
+				p.Deliver(place, "before")
+				c.MessageOf("", "the subscription works", "before")
+				c.Confirmed(wire.NewFrame("UNSUBSCRIBE", "id", "1"))
+				c.Drain(wire.Is("MESSAGE"))
+				p.Deliver(place, wire.NumberedBodies("after", 100)...)
+				p.Sync()
+				c.Quiet("STOMP-UNSUBSCRIBE-003", "a subscription that has been removed gets no further MESSAGE", wire.Is("MESSAGE"))
+			}),
+		},
+		{
+			ID:       "stomp/server/unsubscribe/leaves-other-subscriptions",
+			Title:    "UNSUBSCRIBE removes the subscription that it names and no other",
+			Laws:     []string{"STOMP-UNSUBSCRIBE-003", "STOMP-SEND-004"},
+			Versions: wire.AllVersions,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}},
+			Run: wire.Run(func(s *wire.T) {
+				gone, kept := s.Place(), s.Place()
+				c := s.Connect("consumer")
+				c.Subscribe("1", gone, "auto")
+				c.Subscribe("2", kept, "auto")
+				c.Confirmed(wire.NewFrame("UNSUBSCRIBE", "id", "1"))
+				p := s.Connect("producer")
+				p.Deliver(gone, "gone")
+				p.Deliver(kept, "kept")
+				c.Quiet("STOMP-UNSUBSCRIBE-003", "a subscription that has been removed gets no further MESSAGE", wire.HasBody("gone"))
+				c.MessageOf("STOMP-SEND-004", "the subscription that was not named goes on", "kept")
+			}),
+		},
+		{
+			ID:       "stomp/server/unsubscribe/by-id-or-destination-in-1.0",
+			Title:    "1.0 unsubscribes by destination or by id",
+			Laws:     []string{"STOMP-UNSUBSCRIBE-002"},
+			Versions: wire.Only10,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}},
+			Run: wire.Run(func(s *wire.T) {
+				byPlace, byID := s.Place(), s.Place()
+				c := s.Connect("consumer")
+				c.Send(wire.NewFrame("SUBSCRIBE", "destination", byPlace))
+				c.Send(wire.NewFrame("SUBSCRIBE", "destination", byID, "id", "s"))
+				c.Sync()
+				for _, f := range []*wire.Frame{wire.NewFrame("UNSUBSCRIBE", "destination", byPlace), wire.NewFrame("UNSUBSCRIBE", "id", "s")} {
+					id := s.Unique("r")
+					c.Send(f.With("receipt", id))
+					c.Receipt("STOMP-UNSUBSCRIBE-002", "destination and id both name the subscription to remove: neither is refused", id)
+				}
+				p := s.Connect("producer")
+				p.Deliver(byPlace, "by destination")
+				p.Deliver(byID, "by id")
+				c.Quiet("STOMP-UNSUBSCRIBE-002", "destination and id both name the subscription to remove", wire.Is("MESSAGE"))
+			}),
+		},
+		{
+			ID:       "stomp/server/unsubscribe/topic-with-another-subscriber",
+			Title:    "UNSUBSCRIBE from a topic that others go on listening to",
+			Laws:     []string{"STOMP-UNSUBSCRIBE-003"},
+			Versions: wire.AllVersions,
+			Needs:    conformance.Needs{Options: []string{wire.Topics, wire.Delivery, wire.Receipts}},
+			Run: wire.Run(func(s *wire.T) {
+				topic := s.Topic()
+				other, c := s.Connect("other"), s.Connect("consumer")
+				other.Subscribe("o", topic, "auto")
+				c.Subscribe("1", topic, "auto")
+				c.Confirmed(wire.NewFrame("UNSUBSCRIBE", "id", "1"))
+				s.Connect("producer").Deliver(topic, "after")
+				other.MessageOf("", "the other subscriber gets the message", "after")
+				c.Quiet("STOMP-UNSUBSCRIBE-003", "a subscription that has been removed gets no further MESSAGE", wire.HasBody("after"))
+			}),
+		},
+		{
+			ID:       "stomp/server/unsubscribe/subscribe-again",
+			Title:    "an id is free again after its UNSUBSCRIBE is receipted",
+			Laws:     []string{"STOMP-UNSUBSCRIBE-003", "STOMP-SEND-004"},
+			Versions: wire.Since11,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}},
+			Run: wire.Run(func(s *wire.T) {
+				c := s.Connect("consumer")
+				p := s.Connect("producer")
+				for i := range 3 {
+					place := s.Place()
+					c.Subscribe("same", place, "auto")
+					body := fmt.Sprint("round ", i)
+					p.Deliver(place, body)
+					c.MessageOf("STOMP-SEND-004", "an id that no subscription uses can be used", body)
+					c.Confirmed(wire.NewFrame("UNSUBSCRIBE", "id", "same"))
+				}
+				c.Quiet("STOMP-UNSUBSCRIBE-003", "a subscription that has been removed gets no further MESSAGE", wire.Is("MESSAGE"))
+			}),
+		},
+		{
+			ID:       "stomp/server/ambiguity/unsubscribe-unknown-id",
+			Title:    "UNSUBSCRIBE with an id that no subscription has",
+			Laws:     []string{"STOMP-UNSUBSCRIBE-001"},
+			Versions: wire.AllVersions,
+			Run: wire.Run(func(s *wire.T) {
+				p := s.Connect("a")
+				p.Send(wire.NewFrame("UNSUBSCRIBE", "id", "nobody", "receipt", "r"))
+				s.RecordAnswer("STOMP-UNSUBSCRIBE-001", "UNSUBSCRIBE must name an existing subscription; the reaction is not defined", p.Await(wire.Is("RECEIPT"), s.Timing().Reply))
+			}),
+		},
+		{
+			ID:       "stomp/server/ambiguity/unsettled-after-unsubscribe",
+			Title:    "ACK of a message whose subscription is gone",
+			Laws:     []string{"STOMP-UNSUBSCRIBE-008"},
+			Versions: wire.Since11,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks}},
+			Run: wire.Run(func(s *wire.T) {
+				q := s.Queue()
+				c := s.Connect("consumer")
+				c.Subscribe("1", q, "client")
+				s.Connect("producer").Deliver(q, "m")
+				m := c.Message("", "the message arrives")
+				c.Confirmed(wire.NewFrame("UNSUBSCRIBE", "id", "1"))
+				c.Send(c.AckFrame("ACK", m).With("receipt", "late"))
+				s.RecordAnswer("STOMP-UNSUBSCRIBE-008", "no text says whether a delivered message can be acknowledged after UNSUBSCRIBE", c.Await(wire.Is("RECEIPT"), s.Timing().Reply))
+			}),
+		},
+	}
+}

@@ -1,0 +1,292 @@
+package wire
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/assay/assay/conformance"
+)
+
+// A Conn is one connection of the suite to the target: the client's side of a STOMP session. Its
+// frames wait in an inbox until a case asks for them, so that a frame which arrives early is not
+// lost and the order of unrelated frames does not matter.
+type Conn struct {
+	Name string
+
+	T        *T
+	Socket   *conformance.Conn
+	Reader   Reader
+	Inbox    []*Frame
+	Arrivals []time.Time // of octets, the last maxArrivals of them
+	Version  string      // rules for what is sent
+	Receipts bool        // gives the receipts that a client asks for as soon as its frames are read
+	Opened   time.Time
+}
+
+// Bounds of what a peer keeps.
+const (
+	maxArrivals = 4096
+	maxInbox    = 50_000 // frames that no case has asked for
+)
+
+// Send writes one frame by the session's rules.
+func (p *Conn) Send(f *Frame) { p.Raw(f.Encode(p.Version)) }
+
+// SendAll writes several frames in one piece.
+func (p *Conn) SendAll(frames ...*Frame) {
+	var out []byte
+	for _, f := range frames {
+		out = append(out, f.Encode(p.Version)...)
+	}
+	p.Raw(out)
+}
+
+// Raw writes octets as they are. A write that fails is no finding by itself: what the target did to
+// the connection shows when the case reads.
+func (p *Conn) Raw(octets []byte) { _, _ = p.Socket.Write(octets) }
+
+// RawString is Raw for text.
+func (p *Conn) RawString(octets string) { p.Raw([]byte(octets)) }
+
+// Close ends the connection in an orderly way, without DISCONNECT.
+func (p *Conn) Close() { p.Socket.Close() }
+
+// Reset ends the connection abruptly.
+func (p *Conn) Reset() { p.Socket.Reset() }
+
+// EOLs returns how many EOLs the target has sent between frames so far.
+func (p *Conn) EOLs() int { return p.Reader.EOLs }
+
+// Pull takes in what arrives until deadline; false when nothing did or the connection has ended. What
+// arrived later is kept, but ends the wait: a target that sends without end must not prolong it.
+func (p *Conn) Pull(deadline time.Time) bool {
+	chunk, ok := p.Socket.Next(p.T.T.Context(), deadline)
+	if !ok {
+		return false
+	}
+	if len(p.Inbox) > maxInbox {
+		p.T.T.Inconclusive("the target sent over %d frames that nobody asked for on connection %s", maxInbox, p.Name)
+	}
+	if len(p.Arrivals) == maxArrivals {
+		p.Arrivals = p.Arrivals[1:]
+	}
+	p.Arrivals = append(p.Arrivals, chunk.At)
+	frames := p.Reader.Feed(chunk.Data, chunk.At)
+	p.Inbox = append(p.Inbox, frames...)
+	if p.Receipts {
+		for _, f := range frames {
+			p.Confirm(f)
+		}
+	}
+	return !chunk.At.After(deadline)
+}
+
+// Confirm gives the receipt that a client's frame asks for, if it does.
+func (p *Conn) Confirm(f *Frame) {
+	if id, ok := f.Lookup("receipt"); ok {
+		p.Send(NewFrame("RECEIPT", "receipt-id", id))
+	}
+}
+
+// A Match tells whether a frame is the one waited for.
+type Match func(*Frame) bool
+
+// Is matches frames by command and header values.
+func Is(command string, kv ...string) Match {
+	return func(f *Frame) bool {
+		if f.Command != command {
+			return false
+		}
+		for i := 0; i+1 < len(kv); i += 2 {
+			if v, ok := f.Lookup(kv[i]); !ok || v != kv[i+1] {
+				return false
+			}
+		}
+		return true
+	}
+}
+
+// HasBody matches a MESSAGE with that body.
+func HasBody(body string) Match {
+	return func(f *Frame) bool { return f.Command == "MESSAGE" && string(f.Body) == body }
+}
+
+// Reply is what waiting for a frame came to.
+type Reply struct {
+	Frame *Frame // the frame, nil if it did not come
+	Error *Frame // an ERROR that came instead
+	Ended conformance.Ending
+	Timed bool // the deadline passed with the connection open
+}
+
+// String says what was seen, for a report.
+func (o Reply) String() string {
+	switch {
+	case o.Frame != nil:
+		return o.Frame.String()
+	case o.Error != nil:
+		return o.Error.String()
+	case o.Ended != conformance.Open:
+		return "connection " + o.Ended.String()
+	default:
+		return "nothing"
+	}
+}
+
+// Kind says what was seen without anything that differs from run to run.
+func (o Reply) Kind() string {
+	switch {
+	case o.Frame != nil:
+		return o.Frame.Command
+	case o.Error != nil:
+		return "ERROR"
+	case o.Ended != conformance.Open:
+		return "connection " + o.Ended.String()
+	default:
+		return "no answer"
+	}
+}
+
+// Await waits for the first frame that matches and takes it out of the inbox. It ends early when an
+// ERROR arrives that does not match, or the connection ends. It gives no verdict.
+func (p *Conn) Await(match Match, within time.Duration) Reply {
+	deadline := time.Now().Add(within)
+	for seen := 0; ; {
+		for ; seen < len(p.Inbox); seen++ {
+			f := p.Inbox[seen]
+			if match(f) {
+				p.Inbox = slices.Delete(p.Inbox, seen, seen+1)
+				return Reply{Frame: f}
+			}
+			if f.Command == "ERROR" {
+				p.Inbox = slices.Delete(p.Inbox, seen, seen+1)
+				return Reply{Error: f}
+			}
+		}
+		if !p.Pull(deadline) {
+			if e, _ := p.Socket.Ending(); e != conformance.Open {
+				return Reply{Ended: e}
+			}
+			return Reply{Timed: true}
+		}
+	}
+}
+
+// Expect waits for a frame. When it does not come law is broken and the case ends; with an empty
+// law the frame is a prerequisite, and the case is blocked.
+func (p *Conn) Expect(law, reason, what string, match Match) *Frame {
+	p.T.T.Step()
+	o := p.Await(match, p.T.T.Timing().Reply)
+	if o.Frame == nil {
+		p.Miss(law, reason, what, o)
+	}
+	return o.Frame
+}
+
+func (p *Conn) Miss(law, reason, what string, o Reply) {
+	p.T.T.Missed(conformance.Break{Law: law, Reason: reason, Expected: what, Seen: o.String(), Timed: o.Timed}, o.Ended)
+}
+
+// Receipt waits for the RECEIPT of an id.
+func (p *Conn) Receipt(law, reason, id string) *Frame {
+	return p.Expect(law, reason, "RECEIPT receipt-id:"+id, Is("RECEIPT", "receipt-id", id))
+}
+
+// Message waits for the next MESSAGE.
+func (p *Conn) Message(law, reason string) *Frame {
+	return p.Expect(law, reason, "MESSAGE", Is("MESSAGE"))
+}
+
+// MessageOf waits for the MESSAGE with that body.
+func (p *Conn) MessageOf(law, reason, body string) *Frame {
+	return p.Expect(law, reason, fmt.Sprintf("MESSAGE with body %q", conformance.EscapeMax([]byte(body), 80)), HasBody(body))
+}
+
+// Error waits for an ERROR frame. An end of the connection without it breaks law.
+func (p *Conn) Error(law, reason string) *Frame {
+	p.T.T.Step()
+	o := p.Await(Is("ERROR"), p.T.T.Timing().Reply)
+	if o.Frame == nil {
+		p.Miss(law, reason, "ERROR", o)
+	}
+	return o.Frame
+}
+
+// Refusal waits for an ERROR or for the end of the connection, either of which refuses what was
+// sent. It returns the ERROR, nil if there was none.
+func (p *Conn) Refusal(law, reason string) *Frame {
+	p.T.T.Step()
+	o := p.Await(Is("ERROR"), p.T.T.Timing().Reply)
+	if o.Timed {
+		p.Miss(law, reason, "ERROR or the end of the connection", o)
+	}
+	return o.Frame
+}
+
+// End waits for the target to end the connection; frames that arrive meanwhile stay in the inbox.
+func (p *Conn) End(law, reason string) {
+	p.T.T.Step()
+	if !p.Ends(p.T.T.Timing().Close) {
+		p.T.T.Broken(conformance.Break{
+			Law: law, Reason: reason, Timed: true,
+			Expected: fmt.Sprintf("end of the connection within %v", p.T.T.Timing().Close), Seen: "connection still open",
+		})
+	}
+}
+
+// Ends waits for the end of the connection and tells whether it came. It gives no verdict.
+func (p *Conn) Ends(within time.Duration) bool {
+	deadline := time.Now().Add(within)
+	for p.Pull(deadline) {
+	}
+	e, _ := p.Socket.Ending()
+	return e != conformance.Open
+}
+
+// Quiet watches for the quiet window and breaks law if a frame arrives that matches.
+func (p *Conn) Quiet(law, reason string, match Match) bool {
+	p.T.T.Step()
+	f := p.Watch(match, p.T.T.Timing().Quiet)
+	if f == nil {
+		return true
+	}
+	p.T.T.Broken(conformance.Break{Law: law, Reason: reason, Expected: "no such frame", Seen: f.String()})
+	return false
+}
+
+// Watch waits for a frame that matches, for the whole of within; nil when none came. Unlike Await
+// it does not end early at an ERROR, and records the window of the absence.
+func (p *Conn) Watch(match Match, within time.Duration) *Frame {
+	deadline := time.Now().Add(within)
+	for seen := 0; ; {
+		for ; seen < len(p.Inbox); seen++ {
+			if f := p.Inbox[seen]; match(f) {
+				p.Inbox = slices.Delete(p.Inbox, seen, seen+1)
+				return f
+			}
+		}
+		if !p.Pull(deadline) {
+			p.T.T.Watched(within)
+			return nil
+		}
+	}
+}
+
+// Drain takes every frame that matches out of the inbox, without waiting.
+func (p *Conn) Drain(match Match) []*Frame {
+	for p.Pull(time.Now()) {
+	}
+	var out []*Frame
+	p.Inbox = slices.DeleteFunc(p.Inbox, func(f *Frame) bool {
+		if match(f) {
+			out = append(out, f)
+			return true
+		}
+		return false
+	})
+	return out
+}
+
+// AnyFrame matches every frame.
+func AnyFrame(*Frame) bool { return true }

@@ -1,0 +1,33 @@
+package wire
+
+import (
+	"regexp"
+	"time"
+
+	"github.com/assay/assay/conformance"
+)
+
+// RequirePunctual ends the case when the suite itself was later than a promise of n.
+func RequirePunctual(t *conformance.T, from time.Time, n time.Duration) {
+	if late := time.Since(from); late > n {
+		t.Inconclusive("this machine let %v pass at a promise of %v", late.Round(time.Millisecond), n)
+	}
+}
+
+// BeatTolerance is how much later than promised an octet may arrive before the promise counts as
+// broken (STOMP-HEARTBEAT-004).
+const BeatTolerance = 100 * time.Millisecond
+
+var BeatSyntax = regexp.MustCompile(`^[0-9]+,[0-9]+$`)
+
+// LongestGap returns the longest time without an octet between from and to.
+func LongestGap(from time.Time, arrivals []time.Time, to time.Time) time.Duration {
+	longest, last := time.Duration(0), from
+	for _, at := range append(append([]time.Time(nil), arrivals...), to) {
+		if at.After(last) {
+			longest = max(longest, at.Sub(last))
+			last = at
+		}
+	}
+	return longest
+}

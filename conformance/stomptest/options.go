@@ -1,0 +1,38 @@
+package stomptest
+
+import (
+	"github.com/assay/assay/conformance/stomptest/internal/client"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+// Options of a client: what hello lists (spec/testee.md). Receipts, Nack, Transactions and HeartBeats are
+// among those of servers.
+const (
+	TransactionAcks     = client.TransactionAcks
+	ChoiceOfAck         = client.ChoiceOfAck
+	Binary              = client.Binary
+	OwnHeaders          = client.OwnHeaders
+	UnsubscribeReceipts = client.UnsubscribeReceipts
+	DisconnectReceipts  = client.DisconnectReceipts
+	ErrorEvents         = client.ErrorEvents
+	ClosedEvents        = client.ClosedEvents
+	ChoiceOfVersion     = client.ChoiceOfVersion
+	ChoiceOfID          = client.ChoiceOfID
+)
+
+// Option names that a profile can declare unsupported.
+const (
+	Queues           = wire.Queues           // a destination that keeps messages until one consumer takes each
+	Topics           = wire.Topics           // a destination that gives a message to every subscriber
+	Transactions     = wire.Transactions     // BEGIN, COMMIT, ABORT
+	Nack             = wire.Nack             // NACK
+	ClientIndividual = wire.ClientIndividual // ack mode client-individual
+	Acks             = wire.Acks             // ack modes other than auto
+	HeartBeats       = wire.HeartBeats       // heart-beating other than 0,0
+	Receipts         = wire.Receipts         // RECEIPT on request
+	Loopback         = wire.Loopback         // delivery to the connection that sent
+	Redelivery       = wire.Redelivery       // redelivery of what was not acknowledged
+	BinaryBodies     = wire.BinaryBodies     // bodies that are not UTF-8
+	Prefetch         = wire.Prefetch         // several unacknowledged messages of a subscription in flight
+	Delivery         = wire.Delivery         // MESSAGE to a subscriber; found out by the probe
+)

@@ -1,0 +1,9 @@
+package stomptest
+
+import (
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+// A Section is what a profile says of a STOMP server. The zero value suits one that needs no credentials and spells destinations
+// /queue/NAME and /topic/NAME.
+type Section = wire.Section

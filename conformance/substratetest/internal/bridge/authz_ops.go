@@ -1,0 +1,11 @@
+package bridge
+
+import (
+	"github.com/assay/assay/conformance/substratetest/internal/driver"
+	"github.com/assay/assay/impl/substrate/wire"
+)
+
+// scope asks the rule of scopes, as what authenticates would.
+func (b *nodeBridge) scope(q driver.ScopeRequest) (any, error) {
+	return driver.ScopeReply{Allows: wire.ScopeAllows(q.Matrix, q.Scopes, q.Verb)}, nil
+}

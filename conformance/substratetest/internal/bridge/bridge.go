@@ -1,0 +1,303 @@
+package bridge
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"time"
+
+	"github.com/assay/assay/conformance/adapter"
+	"github.com/assay/assay/conformance/substratetest/internal/driver"
+	"github.com/assay/assay/conformance/substratetest/internal/wire"
+	"github.com/assay/assay/impl/substrate/engine"
+	"github.com/assay/assay/impl/substrate/store"
+	implwire "github.com/assay/assay/impl/substrate/wire"
+)
+
+// ServeReference is the adapter around the engine of the reference, impl/substrate/engine, over its real stores and under a virtual clock:
+// it answers requests from r on w until r ends.
+func ServeReference(ctx context.Context, r io.Reader, w io.Writer) error {
+	return Serve(Hooks{})(ctx, r, w)
+}
+
+var _ adapter.Adapter = ServeReference
+
+// Hooks are where tests make the reference break a law. A nil one changes nothing.
+type Hooks struct {
+	Config func(*engine.Config)
+	Store  func(*Node, store.Store) store.Store       // around the one that refuses
+	Frame  func(*Node, *wire.Frame) *wire.Frame       // of one that comes; nil: it does not
+	Did    func(*Node, driver.Effects) driver.Effects // of what the node did in one request
+	Op     func(n *Node, op string)                   // before the node is asked for it
+	Code   func(code string) string                   // of a refused call or answer
+	Stored func(*Node, *driver.StoredRequest)         // of how a store call of an edge ended
+	Reply  func(op string, v any, err error) (any, error)
+}
+
+// Serve returns the adapter around nodes of the reference.
+func Serve(h Hooks) adapter.Adapter {
+	return func(ctx context.Context, r io.Reader, w io.Writer) error {
+		b := &nodeBridge{hooks: h, nodes: map[string]*Node{}}
+		return errors.Join(adapter.Serve(ctx, r, w, b.handle), b.end())
+	}
+}
+
+// A nodeBridge carries out the operations of spec/adapter.md on nodes of the reference.
+type nodeBridge struct {
+	hooks Hooks
+	nodes map[string]*Node
+	dir   string // of files, made when it is needed
+	files int
+}
+
+// end ends all nodes.
+func (b *nodeBridge) end() error {
+	var faults []error
+	for _, n := range b.nodes {
+		faults = append(faults, n.Disk.close())
+	}
+	if b.dir != "" {
+		faults = append(faults, os.RemoveAll(b.dir))
+	}
+	return errors.Join(faults...)
+}
+
+// handle turns a panic of the target into what was thrown.
+func (b *nodeBridge) handle(_ context.Context, r *adapter.Request) (value any, err error) {
+	defer func() {
+		if v := recover(); v != nil {
+			err = &adapter.TargetError{Name: "panic", Message: fmt.Sprint(v)}
+		}
+	}()
+	if r.Op == "hello" {
+		return adapter.Hello(r, adapter.Greeting{Protocol: "substrate", Software: "assay substrate", Roles: []string{"peer"}})
+	}
+	if do, known := nodeOps()[r.Op]; known {
+		value, err = do(b, r)
+		if h := b.hooks.Reply; h != nil {
+			value, err = h(r.Op, value, err)
+		}
+		return value, err
+	}
+	return nil, &adapter.UnsupportedError{Reason: "no such operation"}
+}
+
+// A nodeOp carries out a request.
+type nodeOp func(b *nodeBridge, r *adapter.Request) (any, error)
+
+// doing decodes a request and carries it out on what it names.
+func doing[Q any](f func(*nodeBridge, Q) (any, error)) nodeOp {
+	return func(b *nodeBridge, r *adapter.Request) (any, error) {
+		return adapter.Op(r, func(q Q) (any, error) { return f(b, q) })
+	}
+}
+
+// bind fixes the request of an operation on a node.
+func bind[Q any](op func(Q, *Node) error, q Q) func(*Node) error {
+	return func(n *Node) error { return op(q, n) }
+}
+
+// nodeOps are the operations but for hello.
+func nodeOps() map[string]nodeOp {
+	ops := map[string]nodeOp{
+		"new":     doing((*nodeBridge).create),
+		"restart": doing((*nodeBridge).restart),
+		"stop":    doing((*nodeBridge).stop),
+		"clock": doing(func(b *nodeBridge, q driver.NodeClockRequest) (any, error) {
+			return b.at(q.Node, "clock", bind(set, q))
+		}),
+		"advance": doing(func(b *nodeBridge, q driver.AdvanceRequest) (any, error) {
+			return b.at(q.Node, "advance", bind(pass, q))
+		}),
+		"connect": doing(func(b *nodeBridge, q driver.ConnRequest) (any, error) {
+			return b.at(q.Node, "connect", bind(connect, q))
+		}),
+		"disconnect": doing(func(b *nodeBridge, q driver.ConnRequest) (any, error) {
+			return b.at(q.Node, "disconnect", bind(disconnect, q))
+		}),
+		"frame": doing(func(b *nodeBridge, q driver.NodeFrameRequest) (any, error) {
+			return b.at(q.Node, "frame", bind(receive, q))
+		}),
+		"gate":   doing(func(b *nodeBridge, q driver.GateRequest) (any, error) { return b.at(q.Node, "gate", bind(replace, q)) }),
+		"refuse": doing((*nodeBridge).refuse),
+		"stored": doing(func(b *nodeBridge, q driver.StoredRequest) (any, error) { return b.at(q.Node, "stored", bind(tell, q)) }),
+		"feed":   doing(func(b *nodeBridge, q driver.FeedRequest) (any, error) { return b.at(q.Node, "feed", bind(push, q)) }),
+		"follow": doing(func(b *nodeBridge, q driver.FollowRequest) (any, error) {
+			return b.at(q.Node, "follow", bind(follow, q))
+		}),
+		"followed": doing((*nodeBridge).followed),
+		"inbox":    doing((*nodeBridge).inbox),
+		"kept":     doing((*nodeBridge).kept),
+		"signals":  doing((*nodeBridge).signals),
+		"config":   doing((*nodeBridge).config),
+		"storage":  doing((*nodeBridge).storage),
+		"greet":    doing((*nodeBridge).greet),
+		"backoff":  doing((*nodeBridge).backoff),
+		"sink":     doing((*nodeBridge).sink),
+		"scope":    doing((*nodeBridge).scope),
+	}
+	for _, verb := range []string{"open", "send", "req", "close"} {
+		ops[verb] = doing(func(b *nodeBridge, q driver.CallRequest) (any, error) { return b.call(verb, q) })
+	}
+	for _, verb := range []string{"accept", "reject", "respond", "end", "fail", "handled"} {
+		ops[verb] = doing(func(b *nodeBridge, q driver.AnswerRequest) (any, error) { return b.answer(verb, q) })
+	}
+	return ops
+}
+
+// A Node is one engine with its store, its clock and what it did.
+type Node struct {
+	b       *nodeBridge
+	name    string
+	Request driver.NewNodeRequest
+	Now     time.Time
+	Engine  *engine.Engine
+	Disk    *refDisk
+	gate    engine.Interceptor
+	Seen    *refSeen
+	did     []*driver.Effect
+	Calls   map[string]string          // names by id
+	Given   map[string]engine.Delivery // by name
+	handed  int
+	Lives   int           // processes, the present one included
+	wall    time.Duration // by which the wall clock was set ahead of the time that has passed
+}
+
+// node returns one that was made.
+func (b *nodeBridge) node(name string) (*Node, error) {
+	n := b.nodes[name]
+	if n == nil {
+		return nil, fmt.Errorf("no node %q", name)
+	}
+	return n, nil
+}
+
+// at does something with a node, writes what follows, and replies what it did.
+func (b *nodeBridge) at(name, op string, do func(*Node) error) (any, error) {
+	n, err := b.node(name)
+	if err != nil {
+		return nil, err
+	}
+	n.asked(op)
+	if err := do(n); err != nil {
+		return nil, n.refused(err)
+	}
+	n.Commit()
+	return driver.EffectsReply{Did: n.took()}, nil
+}
+
+// asked lets a hook know of an operation.
+func (n *Node) asked(op string) {
+	if h := n.b.hooks.Op; h != nil {
+		h(n, op)
+	}
+}
+
+// Commit writes what the engine was told, and takes what follows. What the store said of it shows in what the engine does.
+func (n *Node) Commit() {
+	_ = n.Engine.Commit(n.Now, nil)
+	n.take()
+}
+
+// took hands out what the node did.
+func (n *Node) took() []*driver.Effect {
+	out := append(driver.Effects{}, n.did...)
+	n.did = nil
+	if h := n.b.hooks.Did; h != nil {
+		out = append(driver.Effects{}, h(n, out)...)
+	}
+	return out
+}
+
+// Millis returns how much time has passed since the node was made, in virtual ms.
+func (n *Node) Millis() int64 { return n.Now.UnixMilli() - driver.StartOfTime - n.wall.Milliseconds() }
+
+func (n *Node) Note(d *driver.Effect) {
+	d.At = n.Millis()
+	n.did = append(n.did, d)
+}
+
+// refused words an error of the engine as the page asks for it.
+func (n *Node) refused(err error) error {
+	n.did = nil
+	if e, ok := errors.AsType[*engine.Error](err); ok {
+		return n.coded(e.Code, err)
+	}
+	if e, ok := errors.AsType[*implwire.AddressError](err); ok {
+		return n.coded(e.Code, err)
+	}
+	return err
+}
+
+// mostAtOnce is how often something may fall due at one moment before that counts as endless.
+const mostAtOnce = 1000
+
+// pass lets time go by: what is due is done at its time.
+func pass(q driver.AdvanceRequest, n *Node) error {
+	if q.MS < 0 {
+		return fmt.Errorf("time does not pass by %d ms", q.MS)
+	}
+	end := n.Now.Add(time.Duration(q.MS) * time.Millisecond)
+	for restless := 0; ; restless++ {
+		due, some := n.Engine.Next()
+		if !some || due.After(end) {
+			n.Now = end
+			return nil
+		}
+		// What is due is done at the first whole millisecond at which it is.
+		if whole := time.UnixMilli(due.UnixMilli()).UTC(); whole.Before(due) {
+			due = whole.Add(time.Millisecond)
+		}
+		if due.After(end) {
+			n.Now = end
+			return nil
+		}
+		if due.After(n.Now) {
+			n.Now, restless = due, 0
+		}
+		if restless > mostAtOnce {
+			return fmt.Errorf("more than %d times something is due at %d ms", mostAtOnce, n.Millis())
+		}
+		n.Engine.Tick(n.Now)
+		n.Commit()
+	}
+}
+
+// set sets the wall clock. Nothing is due by that.
+func set(q driver.NodeClockRequest, n *Node) error {
+	to := time.UnixMilli(q.Now).UTC()
+	n.wall += to.Sub(n.Now)
+	n.Now = to
+	return nil
+}
+
+func connect(q driver.ConnRequest, n *Node) error {
+	c := engine.Conn{ID: q.Conn}
+	if copy(c.Epoch[:], q.Epoch) != len(c.Epoch) || len(q.Epoch) != len(c.Epoch) {
+		return fmt.Errorf("an epoch of %d octets", len(q.Epoch))
+	}
+	n.Engine.Connected(n.Now, c)
+	return nil
+}
+
+func disconnect(q driver.ConnRequest, n *Node) error {
+	n.Engine.Disconnected(n.Now, q.Conn)
+	return nil
+}
+
+func receive(q driver.NodeFrameRequest, n *Node) error {
+	raw := q.Octets
+	if h := n.b.hooks.Frame; h != nil {
+		f := wire.Decode(raw)
+		if f.Env != nil {
+			if f = h(n, f); f == nil {
+				return nil
+			}
+			raw = f.Octets()
+		}
+	}
+	n.Engine.Receive(n.Now, q.Conn, raw)
+	return nil
+}

@@ -1,0 +1,2 @@
+// Package bridge is the adapter around the reference engine.
+package bridge

@@ -1,0 +1,14 @@
+package bridge
+
+import (
+	"strings"
+
+	"github.com/assay/assay/impl/substrate/handshake"
+)
+
+var ReferenceKey = handshake.Key([]byte("every peer of the reference.....")[:32])
+
+// ReferenceKeys is who the reference knows.
+func ReferenceKeys(peer string) (handshake.Record, bool) {
+	return handshake.Record{Key: ReferenceKey}, !strings.HasPrefix(peer, "stranger-")
+}

@@ -1,0 +1,308 @@
+package bridge
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strconv"
+	"time"
+
+	"github.com/assay/assay/conformance/adapter"
+	"github.com/assay/assay/conformance/substratetest/internal/driver"
+	"github.com/assay/assay/impl/substrate/engine"
+	"github.com/assay/assay/impl/substrate/store"
+	"github.com/assay/assay/impl/substrate/store/sqlite"
+)
+
+var errDiskFull = errors.New("the disk is full")
+
+// A refDisk is what nodes keep, and what a restart leaves of it. It is that of several nodes where they share it.
+type refDisk struct {
+	store.Store
+	Path string // of a file; empty: none
+	lost bool   // a restart leaves nothing
+	open func(path string) (store.Store, error)
+	Log  *refLog // of a journal
+}
+
+// close ends the use of a store.
+func (d *refDisk) close() error {
+	if d.Store == nil {
+		return nil
+	}
+	s := d.Store
+	d.Store = nil
+	return s.Close()
+}
+
+// die leaves of the store what the death of the process would: nothing, all of it, or what is in the file at this moment, of which a copy
+// is what goes on, with so many octets of a torn record behind it. To close the store would write what it still holds back.
+func (d *refDisk) die(to string, torn int) error {
+	switch {
+	case d.lost:
+		d.Store = store.NewMemory()
+		return nil
+	case d.Path == "":
+		return nil
+	}
+	for _, part := range []string{"", "-wal"} {
+		octets, err := os.ReadFile(d.Path + part)
+		if errors.Is(err, os.ErrNotExist) && part != "" {
+			continue
+		}
+		if d.Log != nil {
+			octets = d.Log.left(octets, torn)
+		}
+		if err == nil {
+			err = os.WriteFile(to+part, octets, 0o600)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if err := d.close(); err != nil {
+		return err
+	}
+	s, err := d.open(to)
+	if err != nil {
+		return err
+	}
+	d.Store, d.Path = s, to
+	return nil
+}
+
+// file returns the path of a new file.
+func (b *nodeBridge) file() (string, error) {
+	if b.dir == "" {
+		dir, err := os.MkdirTemp("", "assay-nodes-")
+		if err != nil {
+			return "", err
+		}
+		b.dir = dir
+	}
+	b.files++
+	return filepath.Join(b.dir, "store"+strconv.Itoa(b.files)), nil
+}
+
+// diskOf opens what a node keeps.
+func (b *nodeBridge) diskOf(q driver.NewNodeRequest) (*refDisk, error) {
+	d := &refDisk{}
+	if q.With != "" {
+		other, err := b.node(q.With)
+		if err != nil {
+			return nil, err
+		}
+		if q.Form != driver.FormJournal {
+			return other.Disk, nil
+		}
+		d.Path = other.Disk.Path
+	}
+	if q.File != "" {
+		return b.fileOf(q.File)
+	}
+	switch {
+	case q.Form == driver.FormRelay:
+		return d, nil
+	case q.Form == driver.FormJournal:
+		d.Log = &refLog{}
+		d.open = func(path string) (store.Store, error) { return d.Log.open(path, q.Quota) }
+	case q.Store == "", q.Store == driver.StoreMemory, q.Store == driver.StoreHost:
+		d.Store, d.lost = store.NewMemory(), q.Store != driver.StoreHost
+		return d, nil
+	case q.Store == driver.StoreFile:
+		d.open = func(path string) (store.Store, error) { return sqlite.Open(path, sqlite.Options{}) }
+	default:
+		return nil, &adapter.UnsupportedError{Reason: "store " + q.Store}
+	}
+	var err error
+	if d.Path == "" {
+		d.Path, err = b.file()
+	}
+	if err == nil {
+		d.Store, err = d.open(d.Path)
+	}
+	return d, err
+}
+
+// create makes a node.
+func (b *nodeBridge) create(q driver.NewNodeRequest) (any, error) {
+	if _, taken := b.nodes[q.Node]; taken || q.Node == "" {
+		return nil, fmt.Errorf("node name %q is empty or taken", q.Node)
+	}
+	gate, err := interceptor(q)
+	if err != nil {
+		return nil, err
+	}
+	if err := observers(q.Observe); err != nil {
+		return nil, err
+	}
+	d, err := b.diskOf(q)
+	if err != nil {
+		return nil, err
+	}
+	n := &Node{
+		b: b, name: q.Node, Request: q, Now: time.UnixMilli(driver.StartOfTime).UTC(), Disk: d, Seen: &refSeen{},
+	}
+	n.gate = gate(n)
+	if err := n.begin(); err != nil {
+		return nil, errors.Join(n.thrown(err), d.close())
+	}
+	b.nodes[q.Node] = n
+	return n.born(), nil
+}
+
+// born replies to new and restart.
+func (n *Node) born() driver.EffectsReply {
+	epoch := n.Engine.Epoch()
+	return driver.EffectsReply{Epoch: epoch[:], Did: n.took()}
+}
+
+// thrown words why a node cannot be made.
+func (n *Node) thrown(err error) error {
+	if e, ok := errors.AsType[*engine.ConfigError](err); ok {
+		return refusedConfig(e.Field, err)
+	}
+	return err
+}
+
+// begin begins a process over what is kept.
+func (n *Node) begin() error {
+	limits, err := limitsOf(n.Request.Limits)
+	if err != nil {
+		return err
+	}
+	cfg := engine.Config{
+		Local: n.Request.Local, Remote: n.Request.Remote, Authorize: engine.AllowAll, Observe: n.Seen.bag(n.Request.Observe), Limits: limits,
+		Feeds: n.Request.Feeds, Journal: n.Request.Form == driver.FormJournal,
+	}
+	if n.Request.Gate != nil {
+		cfg.Authorize = func(c *engine.OpContext) engine.Denial { return n.gate(c) }
+	}
+	if n.Request.Form == driver.FormRelay {
+		cfg.Relay = &engine.Relay{Remembers: store.Horizon}
+		if n.Request.Remembers != nil {
+			cfg.Relay.Remembers = time.Duration(*n.Request.Remembers) * time.Millisecond
+		}
+	} else {
+		cfg.Store = &RefStore{Store: n.Disk.Store, n: n}
+		if h := n.b.hooks.Store; h != nil {
+			cfg.Store = h(n, cfg.Store)
+		}
+	}
+	if h := n.b.hooks.Config; h != nil {
+		h(&cfg)
+	}
+	eng, err := engine.New(n.Now, cfg)
+	if err != nil {
+		return err
+	}
+	n.Lives++
+	n.Engine, n.Calls, n.Given = eng, map[string]string{}, map[string]engine.Delivery{}
+	n.take()
+	return nil
+}
+
+// restart ends the process of a node as a kill does, and begins another over what is kept, some time later.
+func (b *nodeBridge) restart(q driver.RestartRequest) (any, error) {
+	n, err := b.node(q.Node)
+	if err != nil {
+		return nil, err
+	}
+	n.asked("restart")
+	for _, other := range b.nodes {
+		if other != n && other.Disk == n.Disk {
+			return nil, &adapter.UnsupportedError{Reason: "the store of " + n.name + " is in use by " + other.name}
+		}
+	}
+	to := ""
+	if n.Disk.Path != "" {
+		if to, err = b.file(); err != nil {
+			return nil, err
+		}
+	}
+	if q.Torn != 0 && n.Disk.Log == nil {
+		return nil, &adapter.UnsupportedError{Reason: "torn writes of what is no journal"}
+	}
+	if err := n.Disk.die(to, q.Torn); err != nil {
+		return nil, err
+	}
+	n.did, n.Now = nil, n.Now.Add(time.Duration(q.MS)*time.Millisecond)
+	if err := n.begin(); err != nil {
+		return nil, err
+	}
+	return n.born(), nil
+}
+
+// A RefStore is the store of a node, which notes commits and refuses some.
+type RefStore struct {
+	store.Store
+	n *Node
+}
+
+// refusal is which commits of a node are refused.
+type refusal struct {
+	after, Times int
+	reads, late  bool
+	commits      int
+	Refused      int
+}
+
+// refuses counts a commit and reports whether it is refused.
+func (r *refusal) refuses() bool {
+	r.commits++
+	switch {
+	case r.Times == 0:
+		return false
+	case r.after > 0:
+		r.after--
+		return false
+	case r.Times > 0:
+		r.Times--
+	}
+	r.Refused++
+	return true
+}
+
+// Apply implements [store.Store].
+func (s *RefStore) Apply(peer string, b *store.Batch) error {
+	if r := &s.n.Seen.Refusal; r.refuses() {
+		s.n.Note(&driver.Effect{Kind: driver.DidRefused})
+		if !r.late || !b.Durable {
+			return errDiskFull
+		}
+		s.n.Disk.Log.failing = true
+	}
+	if err := s.Store.Apply(peer, b); err != nil {
+		return err
+	}
+	s.n.Note(&driver.Effect{Kind: driver.DidCommit, Durable: b.Durable})
+	return nil
+}
+
+// Committed implements [store.Store].
+func (s *RefStore) Committed(peer string, k store.Key) (store.Entry, bool, error) {
+	if r := &s.n.Seen.Refusal; r.reads && r.refuses() {
+		s.n.Note(&driver.Effect{Kind: driver.DidRefused})
+		return store.Entry{}, false, errDiskFull
+	}
+	return s.Store.Committed(peer, k)
+}
+
+// refuse has the store refuse commits.
+func (b *nodeBridge) refuse(q driver.RefuseRequest) (any, error) {
+	n, err := b.node(q.Node)
+	if err != nil {
+		return nil, err
+	}
+	r := &n.Seen.Refusal
+	if q.After < 0 || q.Times < -1 {
+		return nil, fmt.Errorf("after %d and times %d", q.After, q.Times)
+	}
+	if q.Late && n.Disk.Log == nil {
+		return nil, &adapter.UnsupportedError{Reason: "a late refusal by what is no journal"}
+	}
+	reply := driver.RefuseReply{Commits: r.commits, Refused: r.Refused}
+	r.after, r.Times, r.reads, r.late = q.After, q.Times, q.Reads, q.Late
+	return reply, nil
+}

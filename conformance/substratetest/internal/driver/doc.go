@@ -1,0 +1,2 @@
+// Package driver drives nodes of the substrate through their adapter. It knows no case.
+package driver

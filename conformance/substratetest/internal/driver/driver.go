@@ -1,0 +1,393 @@
+package driver
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/assay/assay/conformance/adapter"
+	"github.com/assay/assay/conformance/substratetest/internal/wire"
+)
+
+// A Node is one side of the substrate behind the adapter; the suite has the peer, the application, the clock and the store's moods.
+type Node struct {
+	T             *T
+	Name          string
+	Local, Remote string
+	Epoch         []byte // that the peer says it has
+	Own           []byte // of the node
+	Conn          string // the live one, empty: none
+	Conns, calls  int
+	Lives         int     // processes before the present one
+	feeding       bool    // it is an edge: what it sends of a stream has no receipt
+	All           Effects // of its whole life
+}
+
+// noted reads the frames among deeds, and writes them into the transcript in words.
+func (n *Node) noted(did []*Effect) Effects {
+	for _, d := range did {
+		if d == nil || !slices.Contains(didKinds(), d.Kind) {
+			n.T.Inconclusive("the adapter tells of a deed that is none: %+v", d)
+		}
+		if d.Kind == DidTransmit {
+			d.Frame = wire.Decode(d.Octets)
+			for _, x := range n.faults(d.Frame) {
+				n.T.Blocked("substrate/peer/wire/frames-are-well-formed", "%s: %s [%s]", x.Text, d.Frame, x.Law)
+			}
+		}
+		n.T.Event(n.Name, d.String())
+	}
+	n.All = append(n.All, did...)
+	return did
+}
+
+// faults returns what is wrong with a frame that the node has sent (SUBSTRATE-FEED-005).
+func (n *Node) faults(f *wire.Frame) []wire.Fault {
+	if !n.feeding || !f.Has("prev") {
+		return f.Faults
+	}
+	return slices.DeleteFunc(slices.Clone(f.Faults), func(x wire.Fault) bool { return x.Text == f.Kind()+" lacks receipt" })
+}
+
+// Do makes a request that nothing speaks against, and returns what the node did.
+func (n *Node) Do(op string, q any) Effects {
+	did, _ := n.ask(op, q)
+	return did
+}
+
+func (n *Node) ask(op string, q any) (Effects, string) {
+	var r EffectsReply
+	n.T.MustAsk(op, q, &r)
+	return n.noted(r.Did), r.ID
+}
+
+// Advance lets virtual time pass, in ms. What is due is done at its time.
+func (n *Node) Advance(ms int64) Effects { return n.Do("advance", AdvanceRequest{n.Name, ms}) }
+
+// Clock sets the wall clock, in ms since the epoch, without any time passing.
+func (n *Node) Clock(now int64) { n.Do("clock", NodeClockRequest{n.Name, now}) }
+
+// Connect brings a fresh connection to ready; one that is live is superseded.
+func (n *Node) Connect() Effects {
+	n.Conns++
+	n.Conn = fmt.Sprintf("%s-c%d", n.Name, n.Conns)
+	return n.Do("connect", ConnRequest{n.Name, n.Conn, n.Epoch})
+}
+
+// Disconnect ends the live connection.
+func (n *Node) Disconnect() Effects {
+	conn := n.Conn
+	n.Conn = ""
+	return n.Do("disconnect", ConnRequest{Node: n.Name, Conn: conn})
+}
+
+// Reconnect is Disconnect and Connect.
+func (n *Node) Reconnect() Effects {
+	did := n.Disconnect()
+	return append(did, n.Connect()...)
+}
+
+// Restart kills the process and begins another over what is kept; the connection is gone with it.
+func (n *Node) Restart() Effects { return n.RestartAfter(0) }
+
+// RestartAfter is Restart with ms of virtual time in between.
+func (n *Node) RestartAfter(ms int64) Effects { return n.restart(RestartRequest{Node: n.Name, MS: ms}) }
+
+// Torn is Restart of a process that dies as it writes to its journal: so many octets of a record are there.
+func (n *Node) Torn(octets int) Effects { return n.restart(RestartRequest{Node: n.Name, Torn: octets}) }
+
+// Stop ends the node as its host does.
+func (n *Node) Stop() {
+	n.Conn = ""
+	n.Do("stop", NodeRequest{n.Name})
+}
+
+func (n *Node) restart(q RestartRequest) Effects {
+	n.Conn = ""
+	n.Lives++
+	var r EffectsReply
+	n.T.MustAsk("restart", q, &r)
+	n.Own = r.Epoch
+	return n.noted(r.Did)
+}
+
+// Gets hands the node a frame on the live connection.
+func (n *Node) Gets(f *wire.Frame) Effects { return n.GetsOn(n.Conn, f) }
+
+// GetsOn is Gets on any connection.
+func (n *Node) GetsOn(conn string, f *wire.Frame) Effects {
+	f.Raw = f.Octets()
+	n.T.Event(n.Name, "gets "+f.String())
+	return n.Do("frame", NodeFrameRequest{n.Name, conn, f.Raw})
+}
+
+// Ack hands the node the ack of a frame that it sent.
+func (n *Node) Ack(f *wire.Frame) Effects { return n.Gets(wire.AckOf(f)) }
+
+// A Call is a call of the application on a node.
+type Call struct {
+	Name, ID string
+	Did      Effects
+}
+
+// Settled returns how it was settled among deeds; nil: it was not.
+func (c *Call) Settled(ds Effects) *Effect {
+	for _, d := range ds.Of(DidSettle) {
+		if d.Call == c.Name {
+			return d
+		}
+	}
+	return nil
+}
+
+// Call makes a call that nothing speaks against.
+func (n *Node) Call(verb, obj string, o CallRequest) *Call {
+	c, refused := n.TryCall(verb, obj, o)
+	if refused != nil {
+		n.T.Blocked("prerequisite", "%s on %s is refused: %s %s", verb, obj, refused.Name, refused.Code)
+	}
+	return c
+}
+
+// A RefusedCall is why a call or an answer never came to be.
+type RefusedCall struct {
+	Name, Code string
+	Did        Effects
+}
+
+func (n *Node) refusedBy(thrown *adapter.TargetError) *RefusedCall {
+	if thrown == nil {
+		return nil
+	}
+	r := &RefusedCall{Name: thrown.Name}
+	if thrown.Name != ErrRefusedCall && thrown.Name != ErrStoreRefused {
+		n.T.Blocked("prerequisite", "the target threw %s: %s", thrown.Name, thrown.Message)
+	}
+	if raw, given := thrown.Members["code"]; given && json.Unmarshal(raw, &r.Code) != nil {
+		n.T.Inconclusive("the code of a refused call is %s", raw)
+	}
+	if raw, given := thrown.Members["did"]; given {
+		var did []*Effect
+		if err := json.Unmarshal(raw, &did); err != nil {
+			n.T.Inconclusive("what the node did besides: %v", err)
+		}
+		r.Did = n.noted(did)
+	}
+	return r
+}
+
+// TryCall is Call where it may be refused.
+func (n *Node) TryCall(verb, obj string, o CallRequest) (*Call, *RefusedCall) {
+	n.calls++
+	o.Node, o.Call, o.Obj = n.Name, fmt.Sprintf("%s-k%d", n.Name, n.calls), obj
+	n.T.Event(n.Name, "the application calls "+verb+" on "+obj)
+	var r EffectsReply
+	if thrown := n.T.Ask(verb, o, &r); thrown != nil {
+		return nil, n.refusedBy(thrown)
+	}
+	return &Call{o.Call, r.ID, n.noted(r.Did)}, nil
+}
+
+// Open, Send, Req and Close are Call with what most cases give.
+func (n *Node) Open(obj, kind string) *Call {
+	return n.Call("open", obj, CallRequest{ObjKind: kind})
+}
+
+// Send sends a text.
+func (n *Node) Send(obj, body string) *Call {
+	return n.Call("send", obj, CallRequest{Body: []byte(body)})
+}
+
+// Req asks a text.
+func (n *Node) Req(obj, body string) *Call {
+	return n.Call("req", obj, CallRequest{Body: []byte(body)})
+}
+
+// Close closes an object.
+func (n *Node) Close(obj string) *Call { return n.Call("close", obj, CallRequest{}) }
+
+// Answer has the application answer a delivery: accept, reject, respond, end, fail or handled.
+func (n *Node) Answer(verb string, d *Effect, o AnswerRequest) Effects {
+	did, refused := n.TryAnswer(verb, d, o)
+	if refused != nil {
+		n.T.Blocked("prerequisite", "%s is refused: %s %s", verb, refused.Name, refused.Code)
+	}
+	return did
+}
+
+// TryAnswer is Answer where it may be refused.
+func (n *Node) TryAnswer(verb string, d *Effect, o AnswerRequest) (Effects, *RefusedCall) {
+	o.Node, o.Delivery = n.Name, d.Delivery
+	n.T.Event(n.Name, "the application says "+verb+" to "+d.String())
+	var r EffectsReply
+	if thrown := n.T.Ask(verb, o, &r); thrown != nil {
+		return nil, n.refusedBy(thrown)
+	}
+	return n.noted(r.Did), nil
+}
+
+// Accept accepts an open that was delivered, Handled is done with a delivery, Respond answers a req.
+func (n *Node) Accept(d *Effect) Effects { return n.Answer("accept", d, AnswerRequest{}) }
+
+// Handled says that the application is done with a delivery.
+func (n *Node) Handled(d *Effect) Effects { return n.Answer("handled", d, AnswerRequest{}) }
+
+// Respond answers a req with a text.
+func (n *Node) Respond(d *Effect, body string) Effects {
+	return n.Answer("respond", d, AnswerRequest{Body: []byte(body)})
+}
+
+// Refuse has the store refuse so many commits after so many that succeed; -1: all of them, 0: none any more. It returns how many commits
+// were tried before.
+func (n *Node) Refuse(after, times int) RefuseReply {
+	return n.RefuseCommits(RefuseRequest{Node: n.Name, After: after, Times: times})
+}
+
+func (n *Node) RefuseCommits(q RefuseRequest) (r RefuseReply) {
+	n.T.MustAsk("refuse", q, &r)
+	return r
+}
+
+// Gate replaces the members of the gate.
+func (n *Node) Gate(members ...GateMember) { n.Do("gate", GateRequest{n.Name, members}) }
+
+// Stored tells an edge how a store call ended.
+func (n *Node) Stored(d *Effect, q StoredRequest) Effects {
+	q.Node, q.Token = n.Name, d.Token
+	return n.Do("stored", q)
+}
+
+// Feed pushes a frame of a stream by an edge.
+func (n *Node) Feed(q FeedRequest) Effects {
+	q.Node = n.Name
+	return n.Do("feed", q)
+}
+
+// Follow makes a stream known to a node that follows feeds.
+func (n *Node) Follow(obj, kind string, last uint64) Effects {
+	return n.Do("follow", FollowRequest{n.Name, obj, kind, last})
+}
+
+// Followed returns the seq of the last frame of a stream that the application is done with.
+func (n *Node) Followed(obj string) uint64 {
+	var r SeqReply
+	n.T.MustAsk("followed", ObjRequest{n.Name, obj}, &r)
+	return r.Seq
+}
+
+// Inbox returns the rows that wait in the inbox of a queue, and then takes the first of them out.
+func (n *Node) Inbox(obj string, take int) []KeptRow {
+	var r RowsReply
+	n.T.MustAsk("inbox", InboxRequest{n.Name, obj, take}, &r)
+	return r.Rows
+}
+
+// Kept returns what the store has.
+func (n *Node) Kept() (r KeptReply) {
+	n.T.MustAsk("kept", NodeRequest{n.Name}, &r)
+	return r
+}
+
+// Signals returns what was observed since the last time.
+func (n *Node) Signals() (r SignalsReply) {
+	n.T.MustAsk("signals", NodeRequest{n.Name}, &r)
+	return r
+}
+
+// Count returns the sum of a counter among measures.
+func (r *SignalsReply) Count(name string) (sum float64) {
+	for _, m := range r.Measures {
+		if m.Name == name && m.As == "count" {
+			sum += m.Value
+		}
+	}
+	return sum
+}
+
+// Config has a side made of a configuration, and returns the field that speaks against it, empty if none does.
+func (t *T) Config(q ConfigRequest) (field string) {
+	thrown := t.Ask("config", q, nil)
+	switch {
+	case thrown == nil:
+		return ""
+	case thrown.Name != ErrConfig || json.Unmarshal(thrown.Members["field"], &field) != nil:
+		t.Blocked("prerequisite", "the target threw %s: %s", thrown.Name, thrown.Message)
+	}
+	return field
+}
+
+// Storage has a listener choose where to keep things.
+func (t *T) Storage(q StorageRequest) (r StorageReply) {
+	t.MustAsk("storage", q, &r)
+	return r
+}
+
+// String says why a call was refused, or that it was not.
+func (r *RefusedCall) String() string {
+	if r == nil {
+		return "it is not refused"
+	}
+	return r.Name + " " + r.Code
+}
+
+// Rows lists what waits in the outbox for the peer, as seqs and bodies.
+func (n *Node) Rows() string {
+	all := []string{}
+	for _, r := range n.Kept().Outbox {
+		all = append(all, fmt.Sprintf("%s %d %s %s", r.Verb, r.Seq, r.ID, r.Body))
+	}
+	return fmt.Sprint(all)
+}
+
+// Drains acks what the node sends of an object, beginning with what it did, until it sends no more, and returns the frames.
+func (n *Node) Drains(o *Object, did Effects) (sent []*wire.Frame) {
+	for range 64 {
+		next := slices.DeleteFunc(did.Frames(), func(f *wire.Frame) bool { return f.Obj() != o.Addr || !f.Durable() })
+		if len(next) == 0 {
+			return sent
+		}
+		if len(next) > 1 {
+			n.T.Blocked("prerequisite", "more than one frame of %s is in flight: %s", o.Addr, did)
+		}
+		sent = append(sent, next[0])
+		did = n.Ack(next[0])
+	}
+	n.T.Blocked("prerequisite", "%s sends more than 64 frames", o.Addr)
+	return nil
+}
+
+// Unwritten makes a call that the journal does not write.
+func (n *Node) Unwritten(law string, q RefuseRequest, verb, obj string, o CallRequest) {
+	before := n.Rows()
+	q.Node = n.Name
+	n.RefuseCommits(q)
+	_, refused := n.TryCall(verb, obj, o)
+	n.RefuseCommits(RefuseRequest{Node: n.Name})
+	if !n.T.Check(refused != nil && refused.Name == ErrStoreRefused, law, "the call fails with what the store says", ErrStoreRefused, fmt.Sprintf("%+v", refused)) {
+		n.T.Stop()
+	}
+	n.Quietly(law, "nothing is on the wire", refused.Did)
+	n.T.Equal("SUBSTRATE-JOURNAL-004", "no row is left", before, n.Rows())
+}
+
+// Measured wants exactly these measurements since the last time, of those whose names are given, separated by spaces and without the
+// prefix of all.
+func (n *Node) Measured(law, reason, names string, want ...string) bool {
+	got := []string{}
+	for _, m := range n.Signals().Measures {
+		if slices.Contains(strings.Fields(names), strings.TrimPrefix(m.Name, "substrate.")) {
+			got = append(got, m.String())
+		}
+	}
+	if want == nil {
+		want = []string{}
+	}
+	return n.T.Equal(law, reason, want, got)
+}
+
+// Quietly wants no frame among deeds.
+func (n *Node) Quietly(law, reason string, got Effects) bool {
+	seen := got.Of(DidTransmit)
+	return n.T.Check(len(seen) == 0, law, reason, "no frame", seen.String())
+}

@@ -1,0 +1,284 @@
+package driver
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/adapter"
+	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/substratetest/internal/wire"
+)
+
+// T is what a case of a node works with: the T of the runner, and nodes behind the adapter. The suite plays the other side of each node
+// and the application on it, so that it decides about every frame, every moment and every write.
+type T struct {
+	*conformance.T
+	Hello adapter.Greeting
+}
+
+// onNode makes a case of what is written against T.
+var onNode = conformance.With(NewT)
+
+// NewT starts the adapter and greets it.
+func NewT(t *conformance.T) *T {
+	return &T{T: t, Hello: t.Greet("substrate", Options())}
+}
+
+// Case is a case of nodes, with the options that it needs.
+func Case(name, title string, laws, options []string, do func(*T)) conformance.Case {
+	return conformance.Case{
+		ID: "substrate/node/" + name, Title: title, Laws: laws, Run: onNode(do),
+		Needs: conformance.Needs{Options: options, Transports: []string{"exec"}},
+	}
+}
+
+// A Setup sets up a node; a zero value stands for the target's default.
+type Setup struct {
+	Local     string // id of the node; empty: node
+	Remote    string // id of the peer; empty: peer
+	Form      string
+	Store     string
+	With      *Node // whose store it shares
+	File      *Node // whose file it opens too
+	Feeds     bool
+	Remembers *int64 // ms
+	Quota     int64  // of a journal, in octets
+	Limits    map[string]int
+	Gate      []GateMember
+	Observe   []string
+}
+
+// New makes a node.
+func (t *T) New(o Setup) *Node {
+	n, thrown := t.TryNew(o)
+	if thrown != nil {
+		t.Blocked("prerequisite", "a node cannot be made: %s: %s", thrown.Name, thrown.Message)
+	}
+	return n
+}
+
+// TryNew is New for a setup that may be refused.
+func (t *T) TryNew(o Setup) (*Node, *adapter.TargetError) {
+	n := &Node{
+		T: t, Name: t.Unique("n"), Local: cmp.Or(o.Local, "node"), Remote: cmp.Or(o.Remote, "peer"), Epoch: []byte("an epoch"),
+		feeding: o.Form == FormRelay,
+	}
+	q := NewNodeRequest{
+		Node: n.Name, Local: n.Local, Remote: n.Remote, Form: o.Form, Store: o.Store, Feeds: o.Feeds, Remembers: o.Remembers,
+		Quota: o.Quota, Limits: o.Limits, Gate: o.Gate, Observe: o.Observe,
+	}
+	if o.With != nil {
+		q.With = o.With.Name
+	}
+	if o.File != nil {
+		q.File = o.File.Name
+	}
+	var r EffectsReply
+	if thrown := t.Ask("new", q, &r); thrown != nil {
+		return nil, thrown
+	}
+	n.Own = r.Epoch
+	n.noted(r.Did)
+	return n, nil
+}
+
+// Durable returns a node that is connected, over a store of the host, which outlives a restart; where there is none, over a file.
+func (t *T) Durable() *Node { return t.Connected(Setup{Store: t.Lasting()}) }
+
+// Lasting returns a kind of store that outlives a restart.
+func (t *T) Lasting() string {
+	if _, none := t.Hello.Options[HostStore]; none {
+		return StoreFile
+	}
+	return StoreHost
+}
+
+// Connected returns a node that is connected.
+func (t *T) Connected(o Setup) *Node {
+	n := t.New(o)
+	n.Connect()
+	return n
+}
+
+// Now wants exactly these deeds of the node, each as its String begins, commits and asks of the gate left out, and says what it saw.
+func (t *T) Now(law, reason string, got Effects, want ...string) bool {
+	seen := got.Outward()
+	ok := len(seen) == len(want)
+	for i := 0; ok && i < len(want); i++ {
+		ok = strings.HasPrefix(seen[i].String(), want[i])
+	}
+	return t.Check(ok, law, reason, listed(want), seen.String())
+}
+
+func listed(want []string) string {
+	if len(want) == 0 {
+		return "nothing"
+	}
+	return strings.Join(want, "; ")
+}
+
+// Effects are what a node did during one request, in order.
+type Effects []*Effect
+
+// Of returns those of a kind.
+func (ds Effects) Of(kind string) (out Effects) {
+	for _, d := range ds {
+		if d.Kind == kind {
+			out = append(out, d)
+		}
+	}
+	return out
+}
+
+// Outward leaves out what nobody outside of the process sees: commits, refused ones, and asks of the gate.
+func (ds Effects) Outward() (out Effects) {
+	for _, d := range ds {
+		switch d.Kind {
+		case DidCommit, DidRefused, DidAsk:
+		default:
+			out = append(out, d)
+		}
+	}
+	return out
+}
+
+// Frames returns what was transmitted, of the kinds given, all if there are none.
+func (ds Effects) Frames(kinds ...string) (out []*wire.Frame) {
+	for _, d := range ds.Of(DidTransmit) {
+		for _, kind := range kinds {
+			if d.Frame.Kind() == kind {
+				out = append(out, d.Frame)
+			}
+		}
+		if len(kinds) == 0 {
+			out = append(out, d.Frame)
+		}
+	}
+	return out
+}
+
+// Events returns the events of a name.
+func (ds Effects) Events(name string) (out Effects) {
+	for _, d := range ds.Of(DidEvent) {
+		if d.Name == name {
+			out = append(out, d)
+		}
+	}
+	return out
+}
+
+// String lists deeds on one line.
+func (ds Effects) String() string {
+	if len(ds) == 0 {
+		return "nothing"
+	}
+	all := make([]string, len(ds))
+	for i, d := range ds {
+		all[i] = d.String()
+	}
+	return strings.Join(all, "; ")
+}
+
+// String says what a deed is: its kind, then what tells it from others, then when it was.
+func (d *Effect) String() string {
+	var b strings.Builder
+	b.WriteString(d.Kind)
+	word := func(name, v string) {
+		if v != "" {
+			fmt.Fprintf(&b, " %s%s", name, v)
+		}
+	}
+	switch d.Kind {
+	case DidTransmit:
+		b.WriteString(" " + d.Frame.String())
+	case DidEnd:
+		fmt.Fprintf(&b, " %d", d.Close)
+	case DidEvent:
+		word("", d.Name)
+	}
+	if d.From != 0 {
+		fmt.Fprintf(&b, " from=%d", d.From)
+	}
+	if d.To != 0 {
+		fmt.Fprintf(&b, " to=%d", d.To)
+	}
+	if d.Kind != DidTransmit {
+		word("", d.Verb)
+		word("", d.Code)
+		word("id=", d.ID)
+		word("obj=", d.Obj)
+		word("", d.Level)
+	}
+	if d.Redelivered {
+		b.WriteString(" again")
+	}
+	if d.Unknown {
+		b.WriteString(" outcome-unknown")
+	}
+	if d.Body != nil {
+		fmt.Fprintf(&b, " body=%s", conformance.EscapeMax(d.Body, 60))
+	}
+	fmt.Fprintf(&b, " at %d ms", d.At)
+	return b.String()
+}
+
+// Asked returns the members of the gate that were asked, in order.
+func (ds Effects) Asked() []int {
+	out := []int{}
+	for _, d := range ds.Of(DidAsk) {
+		if d.Member != nil {
+			out = append(out, *d.Member)
+		}
+	}
+	return out
+}
+
+// First shows the first of deeds, which may be none.
+func (ds Effects) First() string {
+	if len(ds) == 0 || ds[0] == nil {
+		return "nothing"
+	}
+	return ds[0].String()
+}
+
+// StoreNeeds are the options for a kind of store.
+func StoreNeeds(store string) []string {
+	switch store {
+	case StoreFile:
+		return suitedef.Needs(FileStore)
+	case StoreHost:
+		return suitedef.Needs(HostStore)
+	}
+	return nil
+}
+
+// Lacks reports whether the adapter does without an option.
+func (t *T) Lacks(option string) bool {
+	_, none := t.Hello.Options[option]
+	return none
+}
+
+// AnswerFor is what an answer needs.
+func AnswerFor(verb string) (q AnswerRequest) {
+	if verb == "reject" || verb == "fail" {
+		q.Code = "app_error"
+	}
+	return q
+}
+
+// Next acks the first frame among deeds, and returns what follows.
+func (ds Effects) Next(n *Node) Effects {
+	if all := ds.Frames(); len(all) > 0 {
+		return n.Ack(all[0])
+	}
+	return nil
+}
+
+// Times of the schedule of an outbox, in ms.
+const (
+	Day         = 24 * 60 * 60 * 1000
+	Horizon     = 7 * Day
+	SendHorizon = Horizon - 60*60*1000
+)

@@ -1,0 +1,2 @@
+// Package node holds the cases for engines behind an adapter, by law group.
+package node

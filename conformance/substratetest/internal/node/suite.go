@@ -1,0 +1,59 @@
+package node
+
+import (
+	"context"
+	"slices"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/substratetest/internal/bridge"
+	"github.com/assay/assay/conformance/substratetest/internal/driver"
+	"github.com/assay/assay/conformance/substratetest/internal/property"
+)
+
+// Cases are the cases of what is reached through an adapter.
+func Cases() []conformance.Case {
+	return slices.Concat(
+		nodeRelayCases(),
+		nodeFeedCases(),
+		nodeJournalCases(),
+		nodeSeqCases(),
+		nodeOutboxCases(),
+		nodeExpireCases(),
+		nodeFailCases(),
+		nodeDedupeCases(),
+		nodeCrossCases(),
+		nodeAnswerCases(),
+		nodeLocalCases(),
+		property.CrashCases(),
+		property.Cases(),
+		property.PairCases(),
+		nodeConfigCases(),
+		configBackoffCases(),
+		nodeLimitCases(),
+		nodeAnswerLimitCases(),
+		nodeStoreCases(),
+		nodeObserveCases(),
+		nodeAuthzCases(),
+	)
+}
+
+// Suite is the cases of nodes alone, for targets in a Go test.
+func Suite() *conformance.Suite {
+	return &conformance.Suite{
+		Name: "substrate", Protocol: "substrate", Title: "Substrate peer", Cases: Cases(), Schemes: []string{"exec"},
+		Reference: func(context.Context) (*conformance.Reference, error) {
+			return &conformance.Reference{
+				Adapter: bridge.ServeReference, Transports: []string{"exec"}, Stop: func() {},
+				Profile: conformance.Profile{Name: "ref", Title: "Assay's reference peer", Deadlines: suitedef.InProcessDeadlines()},
+			}, nil
+		},
+		Probe: Probe,
+	}
+}
+
+// Probe greets the adapter of nodes and finds out what target and adapter do without.
+func Probe(_ context.Context, t *conformance.T) conformance.Capabilities {
+	n := driver.NewT(t)
+	return conformance.Capabilities{Software: n.Hello.Software, Absent: n.Hello.Options}
+}

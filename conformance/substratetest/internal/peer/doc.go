@@ -1,0 +1,2 @@
+// Package peer holds the cases for peers that listen on a WebSocket, by law group.
+package peer

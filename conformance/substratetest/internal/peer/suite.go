@@ -1,0 +1,74 @@
+package peer
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/substratetest/internal/wire"
+)
+
+// Cases are those of a peer that listens.
+func Cases() []conformance.Case {
+	all := slices.Concat(
+		wireCases(), codecCases(), addrCases(), verbCases(), objCases(), seqCases(), outboxCases(), ackCases(),
+		answerCases(), dedupeCases(), finalityCases(), tombstoneCases(), bounceCases(), handshakeCases(), authCases(),
+		authzCases(), reconnectCases(), cutCases(), faultCases(),
+	)
+	for i := range all {
+		all[i].Needs.Transports = []string{"ws", "wss"}
+	}
+	return all
+}
+
+// one is a case with no needs but what most have.
+func one(name, title string, laws []string, options []string, do func(*wire.T)) conformance.Case {
+	return conformance.Case{
+		ID: "substrate/peer/" + name, Title: title, Laws: laws, Needs: conformance.Needs{Options: options}, Run: wire.Run(do),
+	}
+}
+
+// Probe finds out whether the target can be judged at all: it lets the suite in, accepts an object, and answers a req.
+func Probe(t *conformance.T) conformance.Capabilities {
+	s := wire.NewT(t)
+	p := s.PeerProfile()
+	caps := conformance.Capabilities{Missing: map[string]string{}, Absent: map[string]string{}, Settings: map[string]string{}}
+	for option, given := range map[string]bool{
+		wire.Keys: p.Key != "", wire.Stranger: p.Stranger != "", wire.None: p.None != "" || p.Key == "", wire.Queues: p.Queue != "", wire.Rejects: p.Reject != "",
+		wire.Silences: p.Silent != "", wire.Denials: p.Denied != "", wire.Commands: p.Commands,
+	} {
+		if !given {
+			caps.Absent[option] = "the profile does not spell it out"
+		}
+	}
+	me := s.Party()
+	l, err := me.TryDial()
+	if err != nil {
+		var not *wire.HandshakeError
+		if errors.As(err, &not) {
+			t.Inconclusive("%v: is %s the path of a substrate?", err, me.Path)
+		}
+		t.Inconclusive("no WebSocket can be opened: %v", err)
+	}
+	l.Greet("", "the target takes the suite's peer to ready")
+	o := me.Live("session", p.Session)
+	began := time.Now()
+	if res := o.Ask("", "the application answers a req", []byte("hello"), "res"); string(res.Body) != "hello" {
+		t.Inconclusive("the application answers a req with %q, which should be its own body", wire.ShortHex(res.Body))
+	}
+	caps.RTT = time.Since(began)
+	if id, _ := l.Handshake.OK["peer"].(string); id != "" {
+		caps.Settings["peer"] = id
+	}
+	return caps
+}
+
+// Alive repeats the shortest useful dialogue.
+func Alive(_ context.Context, t *conformance.T) {
+	if suitedef.OverNetwork(t) {
+		wire.NewT(t).Session()
+	}
+}

@@ -1,0 +1,166 @@
+package wire
+
+import (
+	"bytes"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance"
+)
+
+// A Fields is an envelope: what is under "env".
+type Fields map[string]any
+
+// A Frame is one message, to be sent or as it came.
+type Frame struct {
+	Env  Fields
+	Body []byte // nil: none
+	More Fields // keys besides env and body
+
+	Raw    []byte // as it came
+	At     time.Time
+	Faults []Fault // what is wrong with one that came
+}
+
+// A Fault is one way in which a frame that came is malformed, and the law that says so.
+type Fault struct{ Law, Text string }
+
+// NewFrame returns a frame with the names and values of its envelope.
+func NewFrame(kv ...any) *Frame {
+	f := &Frame{Env: Fields{"v": 1}}
+	for i := 0; i+1 < len(kv); i += 2 {
+		f.Env[kv[i].(string)] = kv[i+1]
+	}
+	return f
+}
+
+// With returns a copy of f with a field of the envelope.
+func (f *Frame) With(name string, v any) *Frame {
+	c := f.Copy()
+	c.Env[name] = v
+	return c
+}
+
+// Without returns a copy of f that lacks a field.
+func (f *Frame) Without(name string) *Frame {
+	c := f.Copy()
+	delete(c.Env, name)
+	return c
+}
+
+// Carrying returns a copy of f with a body; nil: with none.
+func (f *Frame) Carrying(body []byte) *Frame {
+	c := f.Copy()
+	c.Body = body
+	return c
+}
+
+func (f *Frame) Copy() *Frame {
+	return &Frame{Env: maps.Clone(f.Env), Body: f.Body, More: maps.Clone(f.More)}
+}
+
+// Octets encodes f as a sender should.
+func (f *Frame) Octets() []byte {
+	top := map[string]any{"env": map[string]any(f.Env)}
+	maps.Copy(top, f.More)
+	if f.Body != nil {
+		top["body"] = f.Body
+	}
+	return Encode(top)
+}
+
+func (f *Frame) Text(name string) string {
+	s, _ := f.Env[name].(string)
+	return s
+}
+
+func (f *Frame) Kind() string    { return f.Text("kind") }
+func (f *Frame) Obj() string     { return f.Text("obj") }
+func (f *Frame) ObjKind() string { return f.Text("objKind") }
+func (f *Frame) ID() string      { return f.Text("id") }
+func (f *Frame) Code() string    { return f.Text("code") }
+
+// Number returns an integer of the envelope, 0 if there is none.
+func (f *Frame) Number(name string) uint64 {
+	switch n := f.Env[name].(type) {
+	case uint64:
+		return n
+	case int:
+		return uint64(n)
+	}
+	return 0
+}
+
+func (f *Frame) Seq() uint64 { return f.Number("seq") }
+
+func (f *Frame) Receipt() []byte {
+	b, _ := f.Env["receipt"].([]byte)
+	return b
+}
+
+// Has reports whether the envelope has a field.
+func (f *Frame) Has(name string) bool {
+	_, ok := f.Env[name]
+	return ok
+}
+
+// Durable reports whether f is an op or an answer: what is acked.
+func (f *Frame) Durable() bool { return f.Kind() != "ack" && f.Has("seq") && f.Has("receipt") }
+
+// Bounce reports whether f is an err that is no op.
+func (f *Frame) Bounce() bool { return f.Kind() == "err" && !f.Has("seq") && !f.Has("receipt") }
+
+// String shows f on one line for a report.
+func (f *Frame) String() string {
+	if f == nil {
+		return "nothing"
+	}
+	if f.Env == nil {
+		return "no frame: " + conformance.EscapeMax(f.Raw, 60)
+	}
+	var b strings.Builder
+	b.WriteString(f.Kind())
+	for _, name := range slices.Sorted(maps.Keys(f.Env)) {
+		switch v := f.Env[name].(type) {
+		case []byte:
+			fmt.Fprintf(&b, " %s=%s", name, ShortHex(v))
+		default:
+			if text := fmt.Sprint(v); name == "kind" || name == "v" && text == "1" {
+				continue
+			} else {
+				fmt.Fprintf(&b, " %s=%s", name, conformance.EscapeMax([]byte(text), 140))
+			}
+		}
+	}
+	if f.Body != nil {
+		fmt.Fprintf(&b, " body=%s", conformance.EscapeMax(f.Body, 80))
+	}
+	return b.String()
+}
+
+// ShortHex shows octets as hexadecimal digits, not too many of them.
+func ShortHex(b []byte) string {
+	if len(b) > 16 {
+		return fmt.Sprintf("%x… (%d octets)", b[:16], len(b))
+	}
+	return fmt.Sprintf("%x", b)
+}
+
+// SameBytes reports whether two messages are one, octet by octet.
+func SameBytes(a, b *Frame) bool { return bytes.Equal(a.Raw, b.Raw) }
+
+// BounceOf returns a bounce of the suite's for an op of the target.
+func BounceOf(f *Frame, code string) *Frame {
+	return NewFrame("kind", "err", "obj", f.Obj(), "objKind", f.ObjKind(), "id", f.ID(), "code", code)
+}
+
+// LedgerClass returns which of the two kinds of entries of a ledger a frame is.
+func LedgerClass(f *Frame) string {
+	if slices.Contains([]string{"open", "close", "send", "req"}, f.Kind()) {
+		return "op"
+	}
+	return "answer"
+}

@@ -1,0 +1,262 @@
+package wire
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance"
+)
+
+// A Link is one connection of a party. What came and was not asked for yet is kept.
+type Link struct {
+	T      *T
+	Party  *Party
+	Name   string
+	Conn   *conformance.Conn
+	Socket *Socket
+
+	Handshake Greeting
+	ready     bool
+	since     time.Time // before it was
+	AutoAck   bool      // what the target sends is acked as soon as it is read
+
+	queue []*Frame // not asked for yet
+	All   []*Frame // all that came
+}
+
+func digest(b []byte) string {
+	sum := sha256.Sum256(b)
+	return hex.EncodeToString(sum[:])
+}
+
+// Post sends a frame.
+func (l *Link) Post(f *Frame) {
+	l.T.Event(l.Name, "> "+f.String())
+	l.Binary(f.Octets())
+}
+
+// Posts sends frames in one packet.
+func (l *Link) Posts(frames ...*Frame) {
+	var octets []byte
+	for _, f := range frames {
+		l.T.Event(l.Name, "> "+f.String())
+		octets = append(octets, WebSocketFrame(OpBinary, true, f.Octets())...)
+	}
+	l.Socket.Write(octets)
+}
+
+// Binary sends a binary message.
+func (l *Link) Binary(payload []byte) { l.Socket.Write(WebSocketFrame(OpBinary, true, payload)) }
+
+// Acks acks something that the target has sent.
+func (l *Link) Acks(f *Frame) { l.Post(AckOf(f)) }
+
+// AckOf returns the ack of an op.
+func AckOf(f *Frame) *Frame {
+	return NewFrame("kind", "ack", "obj", f.Obj(), "objKind", f.ObjKind(), "id", f.ID(), "receipt", f.Receipt())
+}
+
+// Pull waits for what comes until deadline and reports whether anything did.
+func (l *Link) Pull(deadline time.Time) bool {
+	ok := l.Socket.pull(deadline)
+	if !l.ready {
+		return ok
+	}
+	for _, m := range l.Socket.In {
+		f := Decode(m.Payload)
+		if f.At = m.at; m.Op != OpBinary {
+			f.fault("SUBSTRATE-WIRE-001", "it is a text message")
+		}
+		l.T.Event(l.Name, "< "+f.String())
+		l.queue = append(l.queue, f)
+		l.All = append(l.All, f)
+		if l.AutoAck && f.Env != nil && f.Durable() {
+			l.Acks(f)
+		}
+	}
+	l.Socket.In = nil
+	return ok
+}
+
+// Open reports whether the target has not ended the connection, as far as is known.
+func (l *Link) Open() bool {
+	ending, _ := l.Conn.Ending()
+	return ending == conformance.Open && l.Socket.Code == 0 && l.Socket.Why == ""
+}
+
+// Await returns the first frame that matches and takes it out of the queue; nil if none comes in time.
+func (l *Link) Await(match func(*Frame) bool, within time.Duration) *Frame {
+	deadline := time.Now().Add(within)
+	for {
+		for i, f := range l.queue {
+			if match(f) {
+				l.queue = append(l.queue[:i:i], l.queue[i+1:]...)
+				return f
+			}
+		}
+		if !l.Open() || !l.Pull(deadline) {
+			// What came together with the end counts.
+			if n := len(l.queue); n > 0 && match(l.queue[n-1]) {
+				continue
+			}
+			return nil
+		}
+	}
+}
+
+// Expect wants a frame; one that does not come breaks the law, or blocks when there is none.
+func (l *Link) Expect(law, reason, expected string, match func(*Frame) bool) *Frame {
+	l.T.Step()
+	f := l.Await(match, l.T.Timing().Reply)
+	if f == nil {
+		l.Missed(law, reason, expected)
+	}
+	return f
+}
+
+// Missed ends the case over something that did not come.
+func (l *Link) Missed(law, reason, expected string) {
+	ending, _ := l.Conn.Ending()
+	l.T.Missed(conformance.Break{Law: law, Reason: reason, Expected: expected, Seen: l.Heard(), Timed: l.Open()}, ending)
+}
+
+// Heard tells what came that nobody has asked for, and how the connection ended.
+func (l *Link) Heard() string {
+	var said []string
+	for _, f := range l.queue[max(0, len(l.queue)-3):] {
+		said = append(said, f.String())
+	}
+	ending, _ := l.Conn.Ending()
+	switch {
+	case l.Socket.Why != "":
+		said = append(said, l.Socket.Why)
+	case l.Socket.Code != 0:
+		said = append(said, fmt.Sprintf("a close with %d", l.Socket.Code))
+	case ending != conformance.Open:
+		said = append(said, "the connection "+ending.String()+" without a close frame")
+	case len(said) == 0:
+		said = []string{"nothing"}
+	}
+	return strings.Join(said, "; ")
+}
+
+// IsAck matches the ack of an op, whatever its receipt.
+func IsAck(id string) func(*Frame) bool {
+	return func(f *Frame) bool { return f.Kind() == "ack" && f.ID() == id }
+}
+
+// IsBounce matches an err that is no op and names an id.
+func IsBounce(id string) func(*Frame) bool {
+	return func(f *Frame) bool { return f.Bounce() && f.ID() == id }
+}
+
+// IsAnswer matches an answer to an op.
+func IsAnswer(id string) func(*Frame) bool {
+	return func(f *Frame) bool {
+		switch f.Kind() {
+		case "accept", "reject", "res", "end", "err":
+			return f.ID() == id && !f.Bounce()
+		}
+		return false
+	}
+}
+
+// HasID matches whatever names an id.
+func HasID(id string) func(*Frame) bool { return func(f *Frame) bool { return f.ID() == id } }
+
+// Acked wants the ack of an op, with its receipt.
+func (l *Link) Acked(law, reason string, of *Frame) *Frame {
+	return l.Expect(law, reason, "an ack of "+of.ID()+" with receipt "+ShortHex(of.Receipt()), func(f *Frame) bool {
+		return IsAck(of.ID())(f) && bytes.Equal(f.Receipt(), of.Receipt())
+	})
+}
+
+// Answered wants the answer to an op, which has to be of a kind.
+func (l *Link) Answered(law, reason string, to *Frame, kind string) *Frame {
+	f := l.Expect(law, reason, kind+" for "+to.ID(), func(f *Frame) bool { return IsAnswer(to.ID())(f) || IsBounce(to.ID())(f) })
+	if f.Kind() != kind || f.Bounce() {
+		if law == "" {
+			l.T.Blocked("prerequisite", "%s: expected %s, seen %s", reason, kind, f)
+		}
+		l.T.Stopped(conformance.Break{Law: law, Reason: reason, Expected: kind + " for " + to.ID(), Seen: f.String()})
+	}
+	return f
+}
+
+// Bounced wants an op bounced with a code; it must not be acked.
+func (l *Link) Bounced(law, reason string, op *Frame, code string) *Frame {
+	expected := "one err " + code + " without seq and receipt for " + op.ID()
+	f := l.Expect(law, reason, expected, HasID(op.ID()))
+	if !f.Bounce() || f.Code() != code {
+		l.T.Stopped(conformance.Break{Law: law, Reason: reason, Expected: expected, Seen: f.String()})
+	}
+	return f
+}
+
+// Fence waits until the target has dealt with all that was sent: it sends what is always refused. That it is not breaks no law here.
+func (l *Link) Fence() {
+	id := l.T.Unique("fence")
+	l.Post(NewFrame("kind", "fence", "obj", "fence", "objKind", "session", "id", id))
+	l.Await(IsBounce(id), l.T.Timing().Reply)
+}
+
+// Never wants that nothing comes that matches, neither so far nor until the target has dealt with what was sent and the quiet window is
+// over. What comes breaks the law.
+func (l *Link) Never(law, reason string, match func(*Frame) bool) bool {
+	l.Fence()
+	f := l.Await(match, l.T.Timing().Quiet)
+	l.T.Watched(l.T.Timing().Quiet)
+	seen := "nothing"
+	if f != nil {
+		if l.resent(f) {
+			l.T.Inconclusive("%s: so much time has gone by that the target sends again what is not acked: %s", reason, f)
+		}
+		seen = f.String()
+	}
+	return l.T.Check(f == nil, law, reason, "nothing of the kind", seen)
+}
+
+// ResendAfter is when an op that is not acked is sent again (SUBSTRATE-OUTBOX-005).
+const ResendAfter = 10 * time.Second
+
+// resent reports whether a frame may be a copy of one that has come before, because of the time that has gone by.
+func (l *Link) resent(f *Frame) bool {
+	for _, before := range l.All {
+		if before != f && f.Env != nil && f.Durable() && SameBytes(before, f) && f.At.Sub(l.since) >= ResendAfter {
+			return true
+		}
+	}
+	return false
+}
+
+// Up wants that the connection is still served.
+func (l *Link) Up(law, reason string) {
+	id := l.T.Unique("up")
+	l.Post(NewFrame("kind", "fence", "obj", "fence", "objKind", "session", "id", id))
+	l.Expect(law, reason, "the connection is served", IsBounce(id))
+}
+
+// Ends wants that the target ends the connection with one of the codes.
+func (l *Link) Ends(law, reason string, codes ...int) {
+	l.EndsWithin(law, reason, l.T.Timing().Close, codes...)
+}
+
+// EndsWithin is Ends with a patience of the caller's.
+func (l *Link) EndsWithin(law, reason string, within time.Duration, codes ...int) {
+	l.T.Step()
+	for deadline := time.Now().Add(within); l.Open() && l.Pull(deadline); {
+	}
+	for _, code := range codes {
+		if l.Socket.Code == code {
+			return
+		}
+	}
+	l.Missed(law, reason, fmt.Sprintf("the connection is closed with %v", codes))
+}
+
+// Cut ends the connection from this side, abruptly.
+func (l *Link) Cut() { l.Conn.Reset() }
