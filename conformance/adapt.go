@@ -73,8 +73,8 @@ func startAdapterProcess(command string, cfg adapter.Config) (*adapted, error) {
 	if err != nil {
 		return nil, errors.Join(err, in.Close(), requests.Close(), os.RemoveAll(dir))
 	}
-	proc, err := child.Start(child.Config{
-		Name: command, Path: "/bin/sh", Args: []string{"-c", "exec " + command}, Env: os.Environ(),
+	proc, err := startCommand(command, child.Config{
+		Env:     os.Environ(),
 		LogPath: filepath.Join(dir, "errors"), LogLimit: testeeLog, Stdin: in, Stdout: out,
 	})
 	if err != nil {

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/goccy/go-yaml"
-	"github.com/google/renameio/v2"
+	"github.com/google/renameio/v2/maybe"
 )
 
 // A Baseline lists the known deviations of one target.
@@ -216,7 +216,7 @@ func (b *Baseline) Write(file string) error {
 	if err != nil {
 		return fmt.Errorf("baseline: %w", err)
 	}
-	if err := renameio.WriteFile(file, data, 0o644); err != nil {
+	if err := maybe.WriteFile(file, data, 0o644); err != nil {
 		return fmt.Errorf("baseline: %w", err)
 	}
 	return nil

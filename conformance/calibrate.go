@@ -14,7 +14,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/google/renameio/v2"
+	"github.com/google/renameio/v2/maybe"
 
 	"github.com/assay/assay/spec"
 )
@@ -90,7 +90,7 @@ func (c Calibrator) Remember(res *Result, laws *spec.Catalogue) Calibration {
 	if file := c.file(laws); file != "" && cal.Reference == "green" {
 		if data, err := json.Marshal(cal); err == nil && os.MkdirAll(c.Dir, 0o755) == nil {
 			// A calibration that cannot be remembered is made again next time.
-			_ = renameio.WriteFile(file, data, 0o644)
+			_ = maybe.WriteFile(file, data, 0o644)
 			c.forget()
 		}
 	}

@@ -5,8 +5,9 @@ import (
 	"errors"
 	"io"
 	"sync"
-	"syscall"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/neterr"
 )
 
 // Ending says how a connection ended.
@@ -138,7 +139,7 @@ func (c *Conn) finish(err error, now time.Time) {
 		c.ending = Ours
 	case errors.Is(err, io.EOF):
 		c.ending = EOF
-	case errors.Is(err, syscall.ECONNRESET) || errors.Is(err, syscall.EPIPE):
+	case neterr.Reset(err):
 		c.ending = Reset
 	default:
 		c.ending = Broken

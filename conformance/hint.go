@@ -14,13 +14,13 @@ func hint(target Target, reason string) string {
 	}
 	secure := target.Scheme == "tls" || target.Scheme == "wss" || target.Scheme == "https"
 	switch {
-	case has("connection refused"):
+	case has("connection refused", "actively refused"):
 		return "does the target run, and is " + target.Address + " where it listens?"
 	case has("no such host"):
 		return "is the name right?"
 	case secure && has("x509:"):
 		return "a profile names the authority to trust and the name to verify: tls: {ca: FILE, server-name: NAME}"
-	case secure && has("cannot be opened") && has("EOF", "first record does not look like a TLS handshake", "connection reset"):
+	case secure && has("cannot be opened") && has("EOF", "first record does not look like a TLS handshake", "connection reset", "forcibly closed"):
 		return "the TLS handshake failed: does " + target.Address + " speak TLS?"
 	default:
 		return ""

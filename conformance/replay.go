@@ -6,11 +6,12 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
 
-	"github.com/google/renameio/v2"
+	"github.com/google/renameio/v2/maybe"
 )
 
 // ReplayVersion is the version of the replay format.
@@ -94,12 +95,12 @@ func (r *run) writeReplay(res CaseResult) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("replay: %w", err)
 	}
-	name := filepath.Join("replays", strings.NewReplacer("/", "_", "@", "_").Replace(res.ID)+".json")
+	name := path.Join("replays", strings.NewReplacer("/", "_", "@", "_").Replace(res.ID)+".json")
 	file := filepath.Join(r.cfg.Out, name)
 	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
 		return "", fmt.Errorf("replay: %w", err)
 	}
-	if err := renameio.WriteFile(file, append(data, '\n'), 0o644); err != nil {
+	if err := maybe.WriteFile(file, append(data, '\n'), 0o644); err != nil {
 		return "", fmt.Errorf("replay: %w", err)
 	}
 	return name, nil

@@ -83,8 +83,7 @@ func (x *Testee) startProcess() error {
 	if err != nil {
 		return err
 	}
-	x.proc, err = child.Start(child.Config{
-		Name: x.t.env.cfg.Target.Command, Path: "/bin/sh", Args: []string{"-c", "exec " + x.t.env.cfg.Target.Command},
+	x.proc, err = startCommand(x.t.env.cfg.Target.Command, child.Config{
 		Env: append(os.Environ(), "ASSAY_HOST="+host, "ASSAY_PORT="+port, "ASSAY_URL=ws://"+net.JoinHostPort(host, port)+"/"),
 		Dir: "", LogPath: filepath.Join(dir, "output"), LogLimit: testeeLog,
 	})

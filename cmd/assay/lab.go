@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -39,6 +40,14 @@ func (labCommand) Help() string {
 
 Exit status of lab test: 0 all is as the baselines say; 1 a law is broken that they do not list; 2 inconclusive; 3 a baseline is stale or
 expired; 64 usage. Of lab up: 0 it was interrupted; 1 every broker ended by itself.`
+}
+
+// Validate refuses the lab where it cannot run.
+func (labCommand) Validate() error {
+	if runtime.GOOS != "linux" {
+		return fmt.Errorf("needs Linux; on %s start the software yourself and give its address to assay test", runtime.GOOS)
+	}
+	return nil
 }
 
 type labList struct{}

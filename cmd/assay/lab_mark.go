@@ -45,7 +45,11 @@ func (labDown) Run(s streams) error {
 			_ = os.Remove(file)
 			continue
 		}
-		if err := syscall.Kill(pid, syscall.SIGTERM); err != nil {
+		process, err := os.FindProcess(pid)
+		if err == nil {
+			err = process.Signal(syscall.SIGTERM)
+		}
+		if err != nil {
 			return fmt.Errorf("end process %d: %w", pid, err)
 		}
 		n++

@@ -7,7 +7,7 @@ import (
 	"io"
 	"os"
 
-	"github.com/google/renameio/v2"
+	"github.com/google/renameio/v2/maybe"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/lab/platform"
@@ -69,7 +69,7 @@ func (c *labPlatform) write(out io.Writer, r *platform.Report) error {
 	if err := r.Write(&b, c.Format); err != nil {
 		return err
 	}
-	if err := renameio.WriteFile(c.Out, b.Bytes(), 0o644); err != nil {
+	if err := maybe.WriteFile(c.Out, b.Bytes(), 0o644); err != nil {
 		return err
 	}
 	fmt.Fprintln(out, "written:", c.Out)

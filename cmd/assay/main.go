@@ -27,6 +27,7 @@ type cli struct {
 	Report  reportCommand  `cmd:"" help:"Make reports from result files; several make a matrix."`
 	Explore exploreCommand `cmd:"" help:"Explore a machine exhaustively and check its invariants."`
 	Serve   serveCommand   `cmd:"" help:"Run a reference as a server."`
+	Extract extractCommand `cmd:"" help:"Write the built-in testees and adapters into a folder."`
 	Lab     labCommand     `cmd:"" help:"Third-party software on loopback."`
 }
 
@@ -151,8 +152,14 @@ func usage(s streams, err error, help string) int {
 	return conformance.ExitUsage
 }
 
+// version is set by the linker in make dist.
+var version string
+
 // program returns the version of this program as the build recorded it.
 func program() string {
+	if version != "" {
+		return version
+	}
 	if info, ok := debug.ReadBuildInfo(); ok && info.Main.Version != "" && info.Main.Version != "(devel)" {
 		return info.Main.Version
 	}

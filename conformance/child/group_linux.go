@@ -14,8 +14,8 @@ import (
 )
 
 // groupAttr asks for a process group of its own and for death with the parent.
-func groupAttr() (*syscall.SysProcAttr, error) {
-	return &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL}, nil
+func groupAttr() *syscall.SysProcAttr {
+	return &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL}
 }
 
 // awaitExit returns when the child has ended, and leaves it unreaped.
@@ -27,9 +27,6 @@ func awaitExit(pid int) {
 		}
 	}
 }
-
-// signalGroup signals the group of an unreaped child.
-func signalGroup(pid int, sig syscall.Signal) { _ = unix.Kill(-pid, sig) }
 
 // groupRSS adds up the resident pages of every process whose group is pgid.
 func groupRSS(pgid int) (int64, error) {

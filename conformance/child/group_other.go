@@ -1,20 +1,19 @@
-//go:build !linux
+//go:build !linux && !darwin && !windows
 
 package child
 
 import (
 	"errors"
 	"fmt"
+	"os"
+	"os/exec"
 	"runtime"
-	"syscall"
 )
 
-func groupAttr() (*syscall.SysProcAttr, error) {
+func startGroup(*exec.Cmd) (wait func(), err error) {
 	return nil, fmt.Errorf("process supervision on %s: %w", runtime.GOOS, errors.ErrUnsupported)
 }
 
-func awaitExit(int) {}
-
-func signalGroup(int, syscall.Signal) {}
+func terminate(p *os.Process) error { return p.Kill() }
 
 func groupRSS(int) (int64, error) { return 0, errors.ErrUnsupported }

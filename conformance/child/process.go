@@ -7,7 +7,6 @@ import (
 	"os"
 	"os/exec"
 	"runtime"
-	"syscall"
 	"time"
 )
 
@@ -60,10 +59,6 @@ func Start(cfg Config) (*Process, error) {
 	if grace == 0 {
 		grace = DefaultGrace
 	}
-	attr, err := groupAttr()
-	if err != nil {
-		return nil, fmt.Errorf("start %s: %w", cfg.Name, err)
-	}
 	log, err := openCapture(cfg.LogPath, limit)
 	if err != nil {
 		return nil, fmt.Errorf("start %s: %w", cfg.Name, err)
@@ -74,13 +69,12 @@ func Start(cfg Config) (*Process, error) {
 		return nil, fmt.Errorf("start %s: output pipe: %w", cfg.Name, err)
 	}
 	cmd := &exec.Cmd{
-		Path:        cfg.Path,
-		Args:        append([]string{cfg.Path}, cfg.Args...),
-		Env:         append([]string{}, cfg.Env...),
-		Dir:         cfg.Dir,
-		Stdout:      w,
-		Stderr:      w,
-		SysProcAttr: attr,
+		Path:   cfg.Path,
+		Args:   append([]string{cfg.Path}, cfg.Args...),
+		Env:    append([]string{}, cfg.Env...),
+		Dir:    cfg.Dir,
+		Stdout: w,
+		Stderr: w,
 	}
 	if cfg.Stdin != nil {
 		cmd.Stdin = cfg.Stdin
@@ -104,7 +98,7 @@ func (p *Process) own(r, w *os.File, started chan<- error) {
 	defer runtime.UnlockOSThread()
 
 	p.began = time.Now()
-	err := p.cmd.Start()
+	wait, err := startGroup(p.cmd)
 	_ = w.Close()
 	if err != nil {
 		_ = r.Close()
@@ -120,10 +114,7 @@ func (p *Process) own(r, w *os.File, started chan<- error) {
 		defer close(copied)
 		_, _ = io.Copy(p.log, r)
 	}()
-	awaitExit(p.cmd.Process.Pid)
-	// Not reaped yet, the process still holds its number, so the group can be no one else's.
-	signalGroup(p.cmd.Process.Pid, syscall.SIGKILL)
-	_ = p.cmd.Wait()
+	wait()
 	p.state, p.ended = p.cmd.ProcessState, time.Now()
 	// A grandchild that left the group may hold the pipe open for ever.
 	t := time.NewTimer(2 * time.Second)
@@ -178,7 +169,7 @@ func (p *Process) Stop(ctx context.Context) error {
 	if !p.Alive() {
 		return nil
 	}
-	_ = p.cmd.Process.Signal(syscall.SIGTERM)
+	_ = terminate(p.cmd.Process)
 	t := time.NewTimer(p.grace)
 	defer t.Stop()
 	select {
@@ -200,7 +191,7 @@ func (p *Process) Kill() {
 	<-p.done
 }
 
-// RSS returns the resident memory of the process group in bytes; 0 once the process has ended.
+// RSS returns the resident memory of the process group in bytes; 0 once the process has ended. It needs Linux.
 func (p *Process) RSS() (int64, error) {
 	if !p.Alive() {
 		return 0, nil

@@ -12,7 +12,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/google/renameio/v2"
+	"github.com/google/renameio/v2/maybe"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/testees"
@@ -100,7 +100,7 @@ func writeAll(scripts fs.FS, dir string) error {
 		if err != nil {
 			return err
 		}
-		return renameio.WriteFile(to, text, 0o644)
+		return maybe.WriteFile(to, text, 0o644)
 	})
 }
 

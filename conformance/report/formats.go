@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/google/renameio/v2"
+	"github.com/google/renameio/v2/maybe"
 
 	"github.com/assay/assay/conformance"
 )
@@ -107,7 +107,7 @@ func WriteFiles(dir string, names []string, o Options, results ...*conformance.R
 		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 			return paths, fmt.Errorf("report: %w", err)
 		}
-		if err := renameio.WriteFile(path, f.Data, 0o644); err != nil {
+		if err := maybe.WriteFile(path, f.Data, 0o644); err != nil {
 			return paths, fmt.Errorf("report: %w", err)
 		}
 		paths = append(paths, path)

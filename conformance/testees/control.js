@@ -54,3 +54,18 @@ exports.serve = carryOut => {
     }
   });
 };
+
+/**
+ * Finds the node_modules folder that holds a package: one above this file, the working folder's, or the lab's.
+ * The lab's own copy of this file takes the lab's package, whatever else is installed.
+ * @param {string} name
+ * @returns {string} the folder, with a trailing separator
+ */
+exports.modulesWith = (name) => {
+  const path = require('path');
+  const lab = path.resolve(process.env.ASSAY_LAB_DIR || path.join(require('os').homedir(), '.cache/assay/lab'));
+  const own = path.dirname(__dirname) === lab ? [] : [...module.paths, path.resolve('node_modules')];
+  const found = [...own, path.join(lab, 'npm/node_modules')].find((dir) => require('fs').existsSync(path.join(dir, name)));
+  if (!found) throw new Error(`${name} is not installed: run npm install ${name}`);
+  return found + path.sep;
+};

@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"github.com/goccy/go-yaml"
-	"github.com/google/renameio/v2"
+	"github.com/google/renameio/v2/maybe"
 
 	"github.com/assay/assay/conformance"
 )
@@ -101,7 +101,7 @@ func catchAll(t *testing.T, protocol string, list []Mutant) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := renameio.WriteFile(filepath.Join(root, "corpus", protocol, "mutants", recordFile), data, 0o644); err != nil {
+	if err := maybe.WriteFile(filepath.Join(root, "corpus", protocol, "mutants", recordFile), data, 0o644); err != nil {
 		t.Fatal(err)
 	}
 	t.Logf("%d mutants, %d laws seen broken", len(list), len(catches))

@@ -1,8 +1,7 @@
 #!/usr/bin/env node
 // Testee for stompit 1: carries out the orders of Assay with the library, see spec/testee.md.
 'use strict';
-const lab = process.env.ASSAY_LAB_DIR || process.env.HOME + '/.cache/assay/lab';
-const modules = lab + '/npm/node_modules/';
+const modules = require('../control.js').modulesWith('stompit');
 const { address, Events, content, given, serve, within } = require('../control.js');
 const stompit = require(modules + 'stompit');
 

@@ -1,8 +1,7 @@
 #!/usr/bin/env node
 // Testee for @stomp/stompjs 7 over @stomp/tcp-wrapper: carries out the orders of Assay, see spec/testee.md.
 'use strict';
-const lab = process.env.ASSAY_LAB_DIR || process.env.HOME + '/.cache/assay/lab';
-const modules = lab + '/npm/node_modules/';
+const modules = require('../control.js').modulesWith('@stomp/stompjs');
 const need = require('module').createRequire(modules);
 const { address, Events, content, given, serve, within } = require('../control.js');
 const { Client, Versions } = need('@stomp/stompjs');

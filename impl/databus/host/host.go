@@ -7,6 +7,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"runtime"
 	"sync"
 	"time"
 
@@ -59,8 +60,8 @@ func Open(c Config) (*Host, error) {
 	if err != nil {
 		return nil, &ChannelError{"open", dir, err}
 	}
-	// Whoever can write here can forge (DATABUS-LIMIT-005).
-	if info.Mode().Perm()&0o002 != 0 {
+	// Whoever can write here can forge (DATABUS-LIMIT-005). Windows has access lists, and reports 0777 for every folder.
+	if runtime.GOOS != "windows" && info.Mode().Perm()&0o002 != 0 {
 		return nil, &ConfigError{"Dir", fmt.Sprintf("may be written by everybody (%v)", info.Mode().Perm())}
 	}
 	h := &Host{cfg: c, dir: dir, channels: map[*channel]struct{}{}}

@@ -185,7 +185,7 @@ func (p *peer) reach() (conn net.Conn, gone bool) {
 	}
 	conn, err := new(net.Dialer).DialContext(ctx, "unix", path)
 	switch {
-	case errors.Is(err, syscall.ECONNREFUSED):
+	case errors.Is(err, syscall.ECONNREFUSED), errors.Is(err, wsaConnRefused):
 		if os.Remove(path) == nil {
 			p.c.host.count.removed.Add(1)
 		}
@@ -248,3 +248,6 @@ func (p *peer) end() {
 		_ = p.conn.Close()
 	}
 }
+
+// wsaConnRefused is ECONNREFUSED as Windows reports it.
+const wsaConnRefused syscall.Errno = 10061

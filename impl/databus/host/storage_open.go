@@ -6,12 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"net/url"
 	"os"
 	"path/filepath"
 	"syscall"
 
 	driver "modernc.org/sqlite"
+
+	"github.com/assay/assay/impl/internal/fileuri"
 )
 
 const (
@@ -89,11 +90,11 @@ func (s *storage) create(c *Config) error {
 
 // connect returns a database of one connection, which is not made yet.
 func connect(path string, c *Config) (*sql.DB, error) {
-	dsn := url.URL{Scheme: "file", Path: filepath.ToSlash(path), RawQuery: fmt.Sprintf(
+	dsn := fileuri.Of(path, fmt.Sprintf(
 		"mode=rw&_busy_timeout=%d&_dqs=0&_pragma=trusted_schema(0)&_pragma=cell_size_check(1)&_pragma=synchronous(NORMAL)&_txlock=immediate",
 		c.BusyTimeout.Milliseconds(),
-	)}
-	connector, err := driver.NewConnector(dsn.String())
+	))
+	connector, err := driver.NewConnector(dsn)
 	if err != nil {
 		return nil, err
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"testing/iotest"
 
 	peer "github.com/go-stomp/stomp/v3/frame"
 
@@ -79,7 +80,11 @@ var sink int
 
 // runPeer decodes the stream with the peer's reader, its default buffer.
 func runPeer(in *input) {
-	r := peer.NewReader(bytes.NewReader(in.data))
+	var source io.Reader = bytes.NewReader(in.data)
+	if in.chunk == 1 {
+		source = iotest.OneByteReader(source)
+	}
+	r := peer.NewReader(source)
 	n := 0
 	for {
 		f, err := r.Read()

@@ -143,6 +143,8 @@ func decodeContests(in input) []contest {
 	}
 	switch {
 	case in.name == "a":
+		bytewise := in
+		bytewise.chunk = 1
 		small, single := newOurs(true), newOurs(true)
 		cs = append(
 			cs,
@@ -152,8 +154,8 @@ func decodeContests(in input) []contest {
 				ours: side{"1460", func() { small.place(&in, 1460) }},
 			},
 			contest{
-				name: "a octets / 50 M octets/s", goal: 1, unit: float64(len(in.data)), noAlloc: true,
-				base: clock(20 * time.Nanosecond),
+				name: "a byte by byte / go-stomp", goal: 1, unit: float64(len(in.data)), noAlloc: true,
+				base: side{"go-stomp", func() { runPeer(&bytewise) }},
 				ours: side{"1", func() { single.place(&in, 1) }},
 			},
 		)
@@ -207,15 +209,6 @@ func cpu() time.Duration {
 		panic(err)
 	}
 	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
-}
-
-// clock stands for a side that takes exactly this long for each octet of a stream.
-func clock(each time.Duration) side {
-	return side{"clock", func() {
-		for start := cpu(); cpu()-start < streamSize*each; {
-			continue
-		}
-	}}
 }
 
 func copying(data []byte) side {

@@ -196,12 +196,17 @@ func (j *Journal) rewrite() error {
 	if err != nil {
 		return fmt.Errorf("journal %s: %w", j.path, err)
 	}
-	if err := os.Rename(j.path+".new", j.path); err != nil {
-		return fmt.Errorf("journal %s: %w", j.path, errors.Join(err, f.Close()))
+	// Windows renames no file that is open, nor onto one. The new file has all that is alive, so the old one's Close cannot lose anything.
+	if err := f.Close(); err != nil {
+		return fmt.Errorf("journal %s: %w", j.path, err)
 	}
-	old := j.file
-	j.file, j.size, j.synced = f, size, true
-	if err := errors.Join(old.Close(), syncParent(j.path)); err != nil {
+	_ = j.file.Close()
+	if err = os.Rename(j.path+".new", j.path); err == nil {
+		j.size, j.synced = size, true
+		err = syncParent(j.path)
+	}
+	j.file, j.broken = os.OpenFile(j.path, os.O_RDWR, 0)
+	if err := errors.Join(err, j.broken); err != nil {
 		return fmt.Errorf("journal %s: %w", j.path, err)
 	}
 	return nil

@@ -266,11 +266,11 @@ func clustersApart(t *driver.T) {
 	t.Equal(law, "and one of its tabs is published by its owner", `a: tpub x "of b"`, did.Of(driver.DidTPub))
 	for _, d := range o.All.Of(driver.DidPost) {
 		for _, f := range d.Frames {
-			t.Check(openCluster(o, tabs, d.Tab) == openCluster(o, tabs, f.To), law, "no frame leaves its cluster", "two tabs of one", d.Tab+" to "+f.To)
+			t.Check(clusterOf(o, tabs, d.Tab) == clusterOf(o, tabs, f.To), law, "no frame leaves its cluster", "two tabs of one", d.Tab+" to "+f.To)
 		}
 	}
 	for _, d := range o.All.Of(driver.DidWrite, driver.DidRemove) {
-		t.Equal(law, "no tab writes a key of the other cluster", driver.Hash(fmt.Sprint("cluster", openCluster(o, tabs, d.Tab))), hashOf(d.Key))
+		t.Equal(law, "no tab writes a key of the other cluster", driver.Hash(fmt.Sprint("cluster", clusterOf(o, tabs, d.Tab))), hashOf(d.Key))
 	}
 }
 
@@ -282,8 +282,8 @@ func hashOf(key string) string {
 	return key
 }
 
-// openCluster returns the number of the cluster of a tab, of which each has two.
-func openCluster(o *driver.Origin, tabs []*driver.Tab, name string) int {
+// clusterOf returns the number of the cluster of a tab, of which each has two.
+func clusterOf(o *driver.Origin, tabs []*driver.Tab, name string) int {
 	return slices.IndexFunc(tabs, func(t *driver.Tab) bool { return t.Name == name }) / 2
 }
 

@@ -2,15 +2,14 @@ package server
 
 import (
 	"crypto/tls"
-	"errors"
 	"fmt"
 	"net"
 	"slices"
 	"strings"
-	"syscall"
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/neterr"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -28,7 +27,7 @@ func stillDials(s *wire.T, name, after string) *wire.Conn {
 	if err != nil {
 		s.Stopped(conformance.Break{
 			Law: served, Reason: "the server goes on serving others after " + after, Expected: "a connection", Seen: err.Error(),
-			Timed: !errors.Is(err, syscall.ECONNREFUSED),
+			Timed: !neterr.Refused(err),
 		})
 	}
 	p := s.Wrap(name, c)

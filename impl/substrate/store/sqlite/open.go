@@ -6,13 +6,14 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"net/url"
 	"os"
 	"path/filepath"
 	"syscall"
 	"time"
 
 	driver "modernc.org/sqlite"
+
+	"github.com/assay/assay/impl/internal/fileuri"
 )
 
 // Defaults of Options.
@@ -118,7 +119,8 @@ func (s *Store) open(abs string, o Options) error {
 	if _, err := s.ownership.ExecContext(ctx, `BEGIN EXCLUSIVE`); err != nil {
 		return err
 	}
-	if s.writer, err = connect(abs, o, "&_pragma=synchronous(FULL)&_pragma=cache_size(-16384)&_txlock=immediate"); err != nil {
+	// On macOS a plain fsync leaves the data in the drive's cache; other systems ignore fullfsync.
+	if s.writer, err = connect(abs, o, "&_pragma=synchronous(FULL)&_pragma=fullfsync(1)&_pragma=cache_size(-16384)&_txlock=immediate"); err != nil {
 		return err
 	}
 	if s.writerConn, err = s.writer.Conn(ctx); err != nil {
@@ -140,10 +142,10 @@ func (s *Store) open(abs string, o Options) error {
 
 // connect returns a database of one connection, which is not made yet.
 func connect(abs string, o Options, more string) (*sql.DB, error) {
-	dsn := url.URL{Scheme: "file", Path: filepath.ToSlash(abs), RawQuery: fmt.Sprintf(
+	dsn := fileuri.Of(abs, fmt.Sprintf(
 		"_busy_timeout=%d&_dqs=0&_pragma=trusted_schema(0)&_pragma=cell_size_check(1)%s", o.BusyTimeout.Milliseconds(), more,
-	)}
-	connector, err := driver.NewConnector(dsn.String())
+	))
+	connector, err := driver.NewConnector(dsn)
 	if err != nil {
 		return nil, err
 	}

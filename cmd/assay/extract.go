@@ -1,0 +1,44 @@
+package main
+
+import (
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"github.com/assay/assay/conformance/adapters"
+	"github.com/assay/assay/conformance/testees"
+)
+
+type extractCommand struct {
+	Dir string `arg:"" help:"Folder in which to create testees/ and adapters/."`
+}
+
+// Help is shown below the flags.
+func (extractCommand) Help() string {
+	return `Example:
+  assay extract kit
+  assay test stomp-client -- python3 kit/testees/stomp.py/testee.py
+
+Install the library under test yourself. Testees and adapters in Go are commands of this module: use go install.`
+}
+
+// Run executes the command.
+func (c *extractCommand) Run(s streams) error {
+	folders := []struct {
+		path    string
+		scripts fs.FS
+	}{{filepath.Join(c.Dir, "testees"), testees.Scripts}, {filepath.Join(c.Dir, "adapters"), adapters.Scripts}}
+	for _, f := range folders {
+		if _, err := os.Lstat(f.path); err == nil {
+			return usageError{fmt.Errorf("%s exists and may hold your changes: remove it or name another folder", f.path)}
+		}
+	}
+	for _, f := range folders {
+		if err := os.CopyFS(f.path, f.scripts); err != nil {
+			return err
+		}
+		fmt.Fprintln(s.out, "written:", f.path)
+	}
+	return nil
+}
