@@ -2,8 +2,6 @@ package conformance
 
 import (
 	"bytes"
-	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
 	"os"
 	"slices"
@@ -22,9 +20,10 @@ type Baseline struct {
 
 // A BaselineEntry is one known deviation and how it shows.
 type BaselineEntry struct {
-	Case        string  `yaml:"case"`        // id with version
-	Verdict     Verdict `yaml:"verdict"`     // fail, lax, inconclusive or blocked
-	Fingerprint string  `yaml:"fingerprint"` // of how it fails; see CaseResult.Fingerprint
+	Case        string  `yaml:"case"`             // id with version
+	Verdict     Verdict `yaml:"verdict"`          // fail, lax, inconclusive or blocked
+	Fingerprint string  `yaml:"fingerprint"`      // of how it fails; see CaseResult.Fingerprint
+	Checks      string  `yaml:"checks,omitempty"` // the failing checks by law and number; matches when their wording has changed
 	Reason      string  `yaml:"reason"`
 	Link        string  `yaml:"link,omitempty"`    // a law id or an address
 	Expires     string  `yaml:"expires,omitempty"` // YYYY-MM-DD, first day on which the entry no longer excuses
@@ -54,23 +53,6 @@ type Excuse struct {
 // Deviation reports whether v is something that a baseline speaks of.
 func (v Verdict) Deviation() bool {
 	return v == Fail || v == Lax || v == Inconclusive || v == Blocked
-}
-
-// Fingerprint identifies how a case deviates: the laws broken and the expectations behind them, but
-// nothing that differs from run to run. It is empty for a case that does not deviate.
-func (c CaseResult) Fingerprint() string {
-	if !c.Verdict.Deviation() {
-		return ""
-	}
-	var lines []string
-	for _, f := range c.Findings {
-		if f.Verdict.Deviation() {
-			lines = append(lines, f.Law+"\x00"+string(f.Verdict)+"\x00"+f.Reason)
-		}
-	}
-	slices.Sort(lines)
-	sum := sha256.Sum256([]byte(string(c.Verdict) + "\x01" + strings.Join(slices.Compact(lines), "\x01")))
-	return hex.EncodeToString(sum[:6])
 }
 
 // LoadBaseline reads a baseline file. Unknown keys, repeated cases, a verdict that is no deviation,
@@ -144,7 +126,7 @@ func (b *Baseline) Compare(cases []CaseResult, today time.Time, endedEarly bool)
 			d.Fixed = append(d.Fixed, c.ID)
 		case e.Expires != "" && day >= e.Expires:
 			d.Expired = append(d.Expired, c.ID)
-		case e.Verdict != c.Verdict || (e.Fingerprint != "" && e.Fingerprint != c.Fingerprint()):
+		case !e.matches(c):
 			d.Changed = append(d.Changed, c.ID)
 		default:
 			d.Known++
@@ -202,7 +184,7 @@ func (b *Baseline) Update(target string, cases []CaseResult) *Baseline {
 					e.Reason = "observed"
 				}
 			}
-			e.Verdict, e.Fingerprint = c.Verdict, c.Fingerprint()
+			e.Verdict, e.Fingerprint, e.Checks = c.Verdict, c.Fingerprint(), c.checks()
 			out.Entries = append(out.Entries, e)
 		}
 	}

@@ -1,0 +1,119 @@
+package released
+
+import (
+	"flag"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/assay/assay/conformance/internal/reworded"
+)
+
+var tree = flag.String("released-tree", "", "a checkout of the release")
+
+// Released baselines hash the reasons of findings. This finds those that are constants passed as a reason, which is most of them.
+func TestRewordedReasonsAreListed(t *testing.T) {
+	if *tree == "" {
+		t.Skip("needs the released source: run make compat")
+	}
+	now := map[string]bool{}
+	for _, n := range nodes(t, "../..") {
+		addStrings(now, n)
+	}
+	for _, c := range reworded.Changes {
+		now[c.Released] = true
+	}
+	released := reasons(nodes(t, filepath.Join(*tree, "conformance")))
+	if len(released) < 2000 {
+		t.Fatalf("only %d reasons were found", len(released))
+	}
+	for reason := range released {
+		if !now[reason] && strings.Count(reason, " ") > 1 {
+			t.Errorf("%q is gone: list it in conformance/internal/reworded", reason)
+		}
+	}
+}
+
+// nodes returns the syntax of all source below a folder, without tests.
+func nodes(t *testing.T, root string) (all []ast.Node) {
+	t.Helper()
+	check(t, filepath.WalkDir(root, func(name string, _ fs.DirEntry, err error) error {
+		if err != nil || !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go") {
+			return err
+		}
+		f, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.SkipObjectResolution)
+		if err == nil {
+			all = slices.AppendSeq(all, ast.Preorder(f))
+		}
+		return err
+	}))
+	return all
+}
+
+func addStrings(to map[string]bool, in ast.Node) {
+	for n := range ast.Preorder(in) {
+		if lit, ok := n.(*ast.BasicLit); ok && lit.Kind == token.STRING {
+			text, _ := strconv.Unquote(lit.Value)
+			to[text] = true
+		}
+	}
+}
+
+// reasons returns the strings that are given to a field or a parameter called reason, directly or by a constant's name.
+func reasons(all []ast.Node) map[string]bool {
+	positions, constants := map[string][]int{}, map[string][]ast.Expr{}
+	for _, n := range all {
+		switch n := n.(type) {
+		case *ast.FuncDecl:
+			var names []*ast.Ident
+			for _, field := range n.Type.Params.List {
+				names = append(names, field.Names...)
+			}
+			if i := slices.IndexFunc(names, func(id *ast.Ident) bool { return id.Name == "reason" }); i >= 0 {
+				positions[n.Name.Name] = append(positions[n.Name.Name], i)
+			}
+		case *ast.ValueSpec:
+			for i, value := range n.Values {
+				constants[n.Names[i].Name] = append(constants[n.Names[i].Name], value)
+			}
+		}
+	}
+	found := map[string]bool{}
+	add := func(e ast.Expr) {
+		addStrings(found, e)
+		for _, value := range constants[nameOf(e)] {
+			addStrings(found, value)
+		}
+	}
+	for _, n := range all {
+		switch n := n.(type) {
+		case *ast.KeyValueExpr:
+			if strings.EqualFold(nameOf(n.Key), "reason") {
+				add(n.Value)
+			}
+		case *ast.CallExpr:
+			for _, i := range positions[nameOf(n.Fun)] {
+				if i < len(n.Args) {
+					add(n.Args[i])
+				}
+			}
+		}
+	}
+	return found
+}
+
+func nameOf(e ast.Expr) string {
+	switch e := e.(type) {
+	case *ast.Ident:
+		return e.Name
+	case *ast.SelectorExpr:
+		return e.Sel.Name
+	}
+	return ""
+}
