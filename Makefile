@@ -7,24 +7,81 @@ TOOLS := $(CURDIR)/.cache/bin
 STATICCHECK := $(TOOLS)/staticcheck
 GOFUMPT := $(TOOLS)/gofumpt
 GREMLINS := $(TOOLS)/gremlins
+APIDIFF := $(TOOLS)/apidiff
+RELEASE := 411b4f3
+VERSION ?= $(shell git describe --tags --always --dirty)
+PLATFORMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
 FUZZTIME ?= 20000x
 OUT ?= assay-report
 
 .PHONY: help
 help: ## Print this list
-	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## /\1\t/' | expand -t 16
+	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## /\1\t/' | expand -t 20
 
 .PHONY: build
 build: ## Build the command as ./assay
 	go build -o assay ./cmd/assay
 
 .PHONY: test
-test: ## Run every test with the race detector; needs nothing but Go
-	go test -race -timeout 40m ./...
+test: ## Run the quick tier of every package's tests; needs nothing but Go
+	go test ./...
+
+# The packages that start goroutines of their own.
+CONCURRENT := ./conformance ./conformance/adapter ./conformance/child ./conformance/stomptest ./conformance/testees/... ./model \
+	./impl/stomp/broker ./impl/stomp/client ./impl/eventbus ./impl/eventbus/sse ./impl/eventbus/daemon ./impl/databus \
+	./impl/databus/host ./impl/databus/socket ./impl/substrate ./impl/substrate/link ./impl/substrate/journal \
+	./impl/substrate/relay/... ./impl/substrate/store/sqlite
+
+.PHONY: test-race
+test-race: ## Run the tests of concurrent code under the race detector; needs a C compiler
+	go test -race -vet=off $(CONCURRENT)
+
+.PHONY: test-references
+test-references: build ## Run every case of every suite on its reference
+	printf '%s\n' stomp stomp-client eventbus sse-client substrate databus | \
+		xargs -P 2 -I{} ./assay test {} --format terminal --out $(OUT)/{}
+
+.PHONY: test-full
+test-full: test-long test-long-race explore lockstep fuzz-smoke instructions faults mutants lab-install lab-test ## Run all long checks, for hours; each part is a target
+
+.PHONY: test-long
+test-long: ## Run the full tier of every package's tests, with new seeds
+	ASSAY_FULL=1 go test -count 1 -timeout 40m ./...
+
+# The protocol models start no goroutines, and their full tier would take an hour here.
+.PHONY: test-long-race
+test-long-race: ## Run the full tier under the race detector
+	ASSAY_FULL=1 go test -race -count 1 -timeout 40m $$(go list ./... | grep -v /model/)
+	go test -race -timeout 40m ./model/...
+
+.PHONY: explore
+explore: ## Explore the models of substrate and data bus exhaustively
+	go run ./cmd/assay explore substrate
+	go run ./cmd/assay explore databus
+
+.PHONY: lockstep
+lockstep: ## Run substrate and data bus in lockstep with their models, at length
+	ASSAY_FULL=1 go test ./fuzz -run '^TestSubstratePairRuns$$' -steps 2000000 -count 1
+	ASSAY_FULL=1 go test ./fuzz -run '^TestDatabusRuns$$' -steps 400000 -count 1 -v
+
+.PHONY: compat
+compat: $(APIDIFF) ## Compare the exported API and the wording of checks with the release
+	.ci/compat $(RELEASE) $(APIDIFF)
+
+$(APIDIFF):
+	GOBIN=$(TOOLS) go install golang.org/x/exp/cmd/apidiff@v0.0.0-20261121134650-e1094eeca1b5
+
+.PHONY: cross
+cross: ## Build and vet for Windows and macOS
+	for os in windows darwin; do GOOS=$$os go vet ./...; GOOS=$$os go build -o /dev/null ./cmd/assay; done
+
+.PHONY: dist
+dist: ## Write static archives of VERSION for PLATFORMS, with checksums, into dist
+	.ci/dist $(VERSION) $(PLATFORMS)
 
 .PHONY: fuzz-smoke
 fuzz-smoke: ## Run each fuzz target FUZZTIME (20000x): times, or a duration such as 1h
-	@for package in $$(grep -rl --include='*_test.go' '^func Fuzz' . | xargs -n1 dirname | sort -u); do \
+	@for package in $$(grep -rl --include='*_test.go' --exclude-dir=.cache '^func Fuzz' . | xargs -n1 dirname | sort -u); do \
 		go test $$package -list '^Fuzz' | grep '^Fuzz' | while read -r target; do \
 			echo "fuzz $$target in $$package"; \
 			out=$$(go test $$package -run '^$$' -fuzz "^$$target$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 1x 2>&1) || { echo "$$out"; exit 1; }; \
@@ -48,10 +105,11 @@ bench: ## Print the speed ratios of codec, broker, client, event bus, data bus, 
 	exit $$missed
 
 .PHONY: lint
-lint: $(STATICCHECK) $(GOFUMPT) ## Vet, staticcheck, and formatting
+lint: $(STATICCHECK) $(GOFUMPT) ## Vet, staticcheck, shellcheck and formatting
 	go vet ./...
 	$(STATICCHECK) ./...
-	@unformatted=$$($(GOFUMPT) -l .); if [ -n "$$unformatted" ]; then echo "not formatted:"; echo "$$unformatted"; exit 1; fi
+	shellcheck .ci/run .ci/compat .ci/dist
+	@unformatted=$$($(GOFUMPT) -l cmd conformance corpus fuzz impl model spec); if [ -n "$$unformatted" ]; then echo "not formatted:"; echo "$$unformatted"; exit 1; fi
 
 $(STATICCHECK):
 	GOBIN=$(TOOLS) go install honnef.co/go/tools/cmd/staticcheck@v0.8.2
@@ -61,7 +119,11 @@ $(GOFUMPT):
 
 .PHONY: mutants
 mutants: ## Build the reference with each recorded fault and see it caught; PART=1/4: with every fourth; FRESH=1: only those of which there is no record
-	go test ./fuzz/mutants -run '^Test(EveryMutantIsCaught|ReferenceIsNoMutant)$$' $(if $(FRESH),-fresh,$(if $(PART),-part $(PART),-all)) -v -count 1 -timeout 60m
+	go test ./fuzz/mutants -run '^Test(EveryMutantIsCaught|ReferenceIsNoMutant)$$' $(if $(FRESH),-fresh,$(if $(PART),-part $(PART),-all)) -v -count 1 -timeout 4h
+
+.PHONY: mutants-sample
+mutants-sample: ## Judge every 120th mutant, and those that are new or changed since the release
+	go test ./fuzz/mutants -run '^TestEveryMutantIsCaught$$' -part 1/120 -since $(RELEASE) -v -count 1
 
 # Packages with operators to change, and the least share of the changes, in percent, that the package's own tests must notice.
 GREMLINS_IN ?= impl/stomp/frame impl/stomp/session impl/stomp/broker/hub impl/stomp/broker impl/eventbus impl/eventbus/sse
@@ -93,6 +155,16 @@ lab-install: ## Install the third-party brokers, daemons and client libraries of
 lab-test: ## Judge all that is installed against its baseline, in real processes and a real browser
 	ASSAY_LAB=1 go test -count 1 -timeout 60m -parallel 2 -p 1 -v -run 'Lab|Broker|Browser|Profile|Client|Testee|Qwen|Daemon' ./conformance/lab/... ./conformance/report ./cmd/assay
 
+LAB_SAMPLE := stomp.py qwen-bus-0.24.4 go-sse
+
+.PHONY: lab-install-sample
+lab-install-sample: ## Install what lab-sample judges
+	conformance/lab/install.sh --strict rabbitmq $(LAB_SAMPLE)
+
+.PHONY: lab-sample
+lab-sample: build ## Judge one real target for each suite that has one
+	printf '%s\n' rabbitmq:tcp $(LAB_SAMPLE) | xargs -P 2 -n 1 ./assay lab test
+
 .PHONY: soak
 soak: ## Judge RabbitMQ and ActiveMQ Classic TIMES (20) and see the same verdict of every case each time
 	ASSAY_LAB=1 go test ./cmd/assay -run '^TestLabSoak$$' -soak $(or $(TIMES),20) -count 1 -timeout 3h -v
@@ -109,7 +181,7 @@ faults: ## Kill processes and a cluster, fill disks, set clocks, send hostile fr
 		seed=$$((first + round - 1)); \
 		echo "faults of the substrate, round $$round of $$times: make faults SEED=$$seed runs it again"; \
 		go test ./impl/substrate/store/sqlite -run '^$(DISKS)$$' -disk-points 120 -v -count 1 -timeout 20m | grep --line-buffered -v '^=== \|^    --- PASS'; \
-		go test ./impl/substrate -run '^$(FAULTS)$$' $(KILL_SIZES) -kill-seed $$seed $(FAULT_SIZES) -fault-seed $$seed -v -count 1 -timeout 60m \
+		ASSAY_FULL=1 go test ./impl/substrate -run '^$(FAULTS)$$' $(KILL_SIZES) -kill-seed $$seed $(FAULT_SIZES) -fault-seed $$seed -v -count 1 -timeout 60m \
 			| grep --line-buffered -v '^=== \|^    --- PASS'; \
 	done
 
@@ -124,4 +196,4 @@ report: ## Judge the reference and write every form of report into OUT
 
 .PHONY: clean
 clean: ## Remove what these targets made
-	rm -rf assay assay-report lab-report .cache
+	rm -rf assay assay-report lab-report dist .cache

@@ -43,7 +43,7 @@ var binaryHash = sync.OnceValue(func() string {
 // BinaryHash returns the SHA-256 of the running executable in hex, empty if it cannot be read.
 func BinaryHash() string { return binaryHash() }
 
-// Calibrator runs the reference under this very binary, once per binary and law set, and remembers
+// Calibrator runs the self-test under this very binary, once per binary and law set, and remembers
 // the outcome in a file of the user's cache folder.
 type Calibrator struct {
 	Suite *Suite
@@ -70,21 +70,24 @@ func (c Calibrator) Calibrate(ctx context.Context, laws *spec.Catalogue) Calibra
 		return cal
 	}
 	target, _ := ParseTarget("ref")
-	res, err := Run(ctx, c.Suite, Config{Target: target, Progress: c.Progress})
+	res, err := Run(ctx, c.Suite, Config{Target: target, Progress: c.Progress, Selection: Selection{Only: c.Suite.SelfTest}})
+	if ctx.Err() != nil {
+		return Calibration{Laws: laws.Hash(), Binary: BinaryHash(), Platform: platform(), Reference: "notrun"}
+	}
 	if err != nil {
 		return Calibration{Laws: laws.Hash(), Binary: BinaryHash(), Platform: platform(), Reference: "red"}
 	}
 	return c.Remember(res, laws)
 }
 
-// Remember stores the outcome of a whole run on the reference and returns it as a calibration.
+// Remember stores the outcome of a run on the reference and returns it as a calibration.
 func (c Calibrator) Remember(res *Result, laws *spec.Catalogue) Calibration {
 	cal := Calibration{
 		Laws: laws.Hash(), Binary: BinaryHash(), Platform: platform(), Reference: "red",
-		Cases: res.Footer.Total, At: res.Footer.Finished.Format(time.RFC3339),
+		Cases: res.Footer.Total - res.Footer.Counts[NotRun], At: res.Footer.Finished.Format(time.RFC3339),
 	}
 	counts := res.Footer.Counts
-	if counts[Pass]+counts[Info]+counts[Unsupported] == res.Footer.Total {
+	if counts[Pass]+counts[Info]+counts[Unsupported] == cal.Cases && res.Footer.Stopped == "" {
 		cal.Reference = "green"
 	}
 	if file := c.file(laws); file != "" && cal.Reference == "green" {

@@ -178,7 +178,7 @@ func TestFaultOfACaseIsNoVerdict(t *testing.T) {
 }
 
 func TestCaseThatHangsEndsAtItsDeadline(t *testing.T) {
-	res, err := judge(t, Config{}, does("hangs", func(t *T) { <-t.Context().Done() }))
+	res, err := judge(t, Config{Profile: Profile{File: "hasty", Deadlines: ProfileDeadlines{Case: Duration(200 * time.Millisecond)}}}, does("hangs", func(t *T) { <-t.Context().Done() }))
 	if err != nil {
 		t.Fatal(err)
 	}

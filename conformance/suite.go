@@ -39,6 +39,8 @@ type Suite struct {
 	// Alive repeats the shortest useful dialogue with a target that once managed it, and reports
 	// through T if it does not any more. Nil: that is never asked.
 	Alive func(ctx context.Context, t *T)
+	// SelfTest selects, as [Selection.Only] does, the quick cases that a [Calibrator] runs on the reference; nil: all.
+	SelfTest []string
 	// Death is the law that a target breaks when a case leaves it unable to serve others.
 	Death string
 }

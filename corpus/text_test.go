@@ -9,6 +9,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/assay/assay/corpus"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 func TestUnquote(t *testing.T) {

@@ -9,6 +9,8 @@ import (
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/databusmodel"
 	"github.com/assay/assay/model/machinetest"
+
+	"github.com/assay/assay/spec/testtier"
 )
 
 // How many walks are taken in each scope, and of how many steps at most. Every step moves the clock of the reference by a millisecond,
@@ -116,6 +118,7 @@ func TestDatabusLockstep(t *testing.T) {
 // version. Generations in CONTROL, and routes that wait for their owner to delete them, are repairs that the machine alone has, to show
 // that they are none (see package databusmodel).
 func TestDatabusLockstepSwitches(t *testing.T) {
+	testtier.Long(t)
 	for _, c := range databusSwitches() {
 		for _, fenced := range []bool{false, true} {
 			m, rules := databusmodel.V010(), cluster.V010()

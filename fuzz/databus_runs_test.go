@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/impl/databus/cluster"
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/databusmodel"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // databusRun bounds the steps of a drafted walk. Each moves the clock of the reference by a millisecond, which must not add up to a second.
@@ -85,6 +86,7 @@ func (v *databusVersion) serves() bool { return v.reference == cluster.Fenced() 
 
 // TestDatabusRuns takes as many steps as are asked for: half of them through the scopes of the machine, half in drafted ones.
 func TestDatabusRuns(t *testing.T) {
+	testtier.Long(t)
 	var scopes, drafted databusTally
 	start := time.Now()
 	machines := databusMachines(t)

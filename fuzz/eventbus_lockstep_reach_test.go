@@ -8,6 +8,7 @@ import (
 	"testing/synctest"
 
 	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // busWays are the things that must happen besides laws: each reason and each form of a frame, a call and its outcomes.
@@ -53,6 +54,7 @@ close again
 // TestEventbusReachesEveryLaw takes the bus and its machine through many random lives in step, sees no difference, sees every invariant of the machine
 // hold, and sees every law of the machine put to the test and every reason on the way. The source of chance is fixed: a failure comes again.
 func TestEventbusReachesEveryLaw(t *testing.T) {
+	testtier.Long(t)
 	laws, reached := ways{}, ways{}
 	rng := rand.New(rand.NewPCG(3, 4))
 	for taken := 0; taken < *steps && !t.Failed(); {

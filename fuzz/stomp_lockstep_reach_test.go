@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // sessionReasons are the refusals and the closes that the laws know, each with its call and its law. The one that is missing is that of a NACK in 1.0
@@ -109,6 +110,7 @@ closed 1.2
 // TestStompSessionReachesEveryReason takes the session and its machine through many random sessions in step, sees no difference, and sees every reason to
 // refuse and to close, with its law, on the way. The source of chance is fixed: a failure comes again.
 func TestStompSessionReachesEveryReason(t *testing.T) {
+	testtier.Long(t)
 	rng := rand.New(rand.NewPCG(1, 2))
 	d := sessionDrafter{draws: draws{rng.IntN}}
 	seen := novelty{}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/substratemodel"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // A feedMachine is the machine in the terms of the rig.
@@ -134,6 +135,7 @@ func waysOfFeed(a substratemodel.FeedAction, before, after substratemodel.FeedSt
 
 // TestSubstrateFeedReachesEveryWay takes browsers, edges and the machine through many random lives in step, and sees every action and every way that one can go.
 func TestSubstrateFeedReachesEveryWay(t *testing.T) {
+	testtier.Long(t)
 	reached := ways{}
 	if err := feedsTogether(draws{rand.New(rand.NewPCG(8, 1)).IntN}, 4**steps, nil, reached); err != nil {
 		t.Fatal(err)

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/model/substratemodel"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // pairActions is every action of the machine, and pairWays what must come of them.
@@ -201,6 +202,7 @@ B rejected to idle
 // TestSubstratePairReachesEveryWay takes engines and machine through many random lives in step, looking for what has been seldom, sees no difference, and sees every action
 // of the machine and every way that one can go. The source of chance is fixed: a failure comes again.
 func TestSubstratePairReachesEveryWay(t *testing.T) {
+	testtier.Long(t)
 	reached := ways{}
 	d := pairDrafter{draws{rand.New(rand.NewPCG(3, 4)).IntN}}
 	for taken := 0; taken < 4**steps; {

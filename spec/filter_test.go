@@ -10,6 +10,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/assay/assay/spec"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 func TestSelect(t *testing.T) {

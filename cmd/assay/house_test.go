@@ -15,6 +15,9 @@ import (
 
 const module = "github.com/assay/assay/"
 
+// tiers is the one package that the tests of every layer may import.
+const tiers = "spec/testtier"
+
 // listed is what go list says of a package.
 type listed struct {
 	ImportPath   string
@@ -80,7 +83,7 @@ func TestFloors(t *testing.T) {
 		}
 		for _, imp := range slices.Concat(p.Imports, p.TestImports, p.XTestImports) {
 			to, ours := strings.CutPrefix(imp, module)
-			if !ours || to == at {
+			if !ours || to == at || to == tiers && !slices.Contains(p.Imports, imp) {
 				continue
 			}
 			if below, _, _ := strings.Cut(to, "/"); !slices.Contains(allowed, below) {
@@ -91,7 +94,7 @@ func TestFloors(t *testing.T) {
 			}
 		}
 		for _, imp := range p.Imports {
-			if slices.Contains(touchesTheWorld, imp) && (floor == "spec" || floor == "model" || floor == "impl" && !mayTouch(at)) {
+			if at != tiers && slices.Contains(touchesTheWorld, imp) && (floor == "spec" || floor == "model" || floor == "impl" && !mayTouch(at)) {
 				if at == "impl/stomp/frame" && imp == "net" {
 					// net.Buffers lets the caller's connection write a header and a body in one call; nothing
 					// here opens, reads or closes one.
@@ -160,10 +163,19 @@ func TestTopLevel(t *testing.T) {
 		".ci", ".git", ".gitignore", "ARCHITECTURE.md", "LICENSE", "Makefile", "README.md", "cmd", "conformance", "corpus",
 		"docs", "fuzz", "go.mod", "go.sum", "impl", "model", "spec",
 	}
-	made := []string{".cache", "assay-report", "lab-report", "assay"} // by the command's defaults, ignored by git
+	made := []string{".cache", "assay-report", "lab-report", "assay", "dist"} // by the command's defaults, ignored by git
 	for _, e := range entries {
 		if name := path.Base(e.Name()); !slices.Contains(want, name) && !slices.Contains(made, name) {
 			t.Errorf("%s does not belong at the top level", name)
+		}
+	}
+}
+
+func TestPropertyTestsAreSeeded(t *testing.T) {
+	for _, p := range packages(t) {
+		imports := slices.Concat(p.TestImports, p.XTestImports)
+		if slices.Contains(imports, "pgregory.net/rapid") && !slices.Contains(imports, module+tiers) {
+			t.Errorf("the tests of %s draw a random seed: import %s", p.ImportPath, tiers)
 		}
 	}
 }

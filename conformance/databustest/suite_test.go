@@ -6,13 +6,14 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/databustest/internal/driver"
 	"github.com/assay/assay/conformance/databustest/internal/tab"
+	"github.com/assay/assay/conformance/internal/tiered"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
 // The reference obeys every law that the suite can decide, in both versions. Nothing in the cases races, so that few run twice.
 func TestReference(t *testing.T) {
 	t.Parallel()
-	for _, c := range suitetest.Calibrate(t, tab.Suite(), conformance.Config{}, "databus/tab/fence/*").Cases {
+	for _, c := range tiered.Calibrate(t, Suite(), "databus/tab/cache/newest-stays", conformance.Config{}, "databus/tab/fence/*").Cases {
 		if c.Verdict != conformance.Pass {
 			t.Errorf("%s is %s", c.ID, suitetest.Told(c))
 		}

@@ -7,13 +7,13 @@ import (
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/eventbustest/internal/bridge"
 	"github.com/assay/assay/conformance/eventbustest/internal/bus"
-	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/conformance/internal/tiered"
 )
 
 // The reference bus obeys every law that the suite can decide. The second run is of the cases in which several things happen at once.
 func TestReferenceBus(t *testing.T) {
 	t.Parallel()
-	suitetest.Calibrate(t, bus.Suite(), conformance.Config{}, "eventbus/bus/{abort,concurrency,property}/*")
+	tiered.Calibrate(t, bus.Suite(), "eventbus/bus/{replay/of-the-default-ring,ring/of-*}", conformance.Config{}, "eventbus/bus/{abort,concurrency,property}/*")
 }
 
 func TestReferenceKeepsTheFrame(t *testing.T) {

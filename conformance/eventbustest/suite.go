@@ -25,6 +25,7 @@ func Suite() *conformance.Suite {
 		Cases:     slices.Concat(bus.Cases(), server.Cases()),
 		Schemes:   []string{"exec", "http", "https"},
 		Reference: reference,
+		SelfTest:  []string{"eventbus/bus/id/*", "eventbus/server/cursor/*"},
 		Probe:     probe,
 		Alive:     alive,
 		Death:     server.DeathLaw,

@@ -4,21 +4,20 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/stomptest/internal/client"
-	"github.com/assay/assay/conformance/stomptest/internal/server"
+	"github.com/assay/assay/conformance/internal/tiered"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
 // The reference obeys every law that the suite can decide. This is the suite's own calibration.
 func TestReference(t *testing.T) {
 	t.Parallel()
-	suitetest.Calibrate(t, server.Suite(), conformance.Config{})
+	tiered.Calibrate(t, Server(), "stomp/server/{heart-beat,robustness}/*", conformance.Config{})
 }
 
 // So does the reference client. The second run leaves out the groups heart-beat and own, which mostly wait.
 func TestReferenceClient(t *testing.T) {
 	t.Parallel()
-	suitetest.Calibrate(t, client.Suite(), conformance.Config{}, "stomp/client/[^ho]*/*")
+	tiered.Calibrate(t, Client(), "stomp/client/heart-beat/*", conformance.Config{}, "stomp/client/[^ho]*/*")
 }
 
 // A broker and a client of a user's own are judged by the entries that they have.

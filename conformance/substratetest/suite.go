@@ -24,6 +24,7 @@ func Suite() *conformance.Suite {
 		Schemes:      []string{"ws", "wss", "exec"},
 		OwnWebSocket: true,
 		Reference:    peer.Reference,
+		SelfTest:     []string{"substrate/peer/codec/*", "substrate/node/seq/*"},
 		Probe:        probe,
 		Alive:        peer.Alive,
 		Death:        "SUBSTRATE-LIMIT-005",

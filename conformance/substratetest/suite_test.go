@@ -5,19 +5,22 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/tiered"
 	"github.com/assay/assay/conformance/substratetest/internal/bridge"
 	"github.com/assay/assay/conformance/substratetest/internal/peer"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/substrate/relay"
 	"github.com/assay/assay/impl/substrate/store"
 	"github.com/assay/assay/impl/substrate/store/storetest"
+
+	"github.com/assay/assay/spec/testtier"
 )
 
 // The reference obeys every law that the suite can decide. This is the suite's own calibration. The second run is of the cases that race
 // with the target, but for the one that waits 10 s.
 func TestReference(t *testing.T) {
 	t.Parallel()
-	for _, c := range suitetest.Calibrate(t, Suite(), conformance.Config{}, "substrate/peer/{ack,answer,dedupe,fault,finality,limit,obj,reconnect,seq,tombstone}/*").Cases {
+	for _, c := range tiered.Calibrate(t, Suite(), "substrate/{node/**,peer/outbox/resent-after-10s,peer/handshake/{silence,half}}", conformance.Config{}, "substrate/peer/{ack,answer,dedupe,fault,finality,limit,obj,reconnect,seq,tombstone}/*").Cases {
 		if c.Verdict != conformance.Pass {
 			t.Errorf("%s is %s", c.ID, suitetest.Told(c))
 		}
@@ -44,6 +47,7 @@ func TestTargetsOfAUser(t *testing.T) {
 
 // A target of which nothing is known but its address, which believes whoever comes, is judged by the cases that need no more.
 func TestWithoutAProfile(t *testing.T) {
+	testtier.Long(t)
 	t.Parallel()
 	address, stop, err := peer.ServeReference(peer.Unchanged[http.Handler], peer.Unchanged)
 	if err != nil {

@@ -54,3 +54,15 @@ func TestNamesAreUnique(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+func TestSelfTestsPass(t *testing.T) {
+	laws, err := spec.Load()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, s := range suites.All() {
+		if got := (conformance.Calibrator{Suite: s}).Calibrate(t.Context(), laws); got.Reference != "green" || got.Cases < 10 {
+			t.Errorf("%s: %+v", s.Name, got)
+		}
+	}
+}

@@ -1,10 +1,12 @@
 package mutants
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"flag"
 	"os"
+	"os/exec"
 	"path"
 	"path/filepath"
 	"slices"
@@ -24,6 +26,7 @@ var (
 	all    = flag.Bool("all", false, "build and judge every mutant, and rewrite the record")
 	single = flag.String("mutant", "", "build and judge only mutants whose name contains this; the record stays")
 	fresh  = flag.Bool("fresh", false, "build and judge only mutants that the record does not have, and add them to it")
+	since  = flag.String("since", "", "with -part: also the mutants that are new or changed since this commit")
 	part   = flag.String("part", "", "I/N: build and judge every N-th mutant from the I-th on; the record stays")
 )
 
@@ -128,7 +131,17 @@ func chosen(t *testing.T, protocol string, list []Mutant) []Mutant {
 		t.Fatal(err)
 	}
 	var out []Mutant
-	for i := first - 1; i < len(list); i += step {
+	var earlier []byte
+	if *since != "" {
+		earlier, err = exec.CommandContext(t.Context(), "git", "show", *since+":"+path.Join("corpus", protocol, "mutants", recordFile)).Output()
+		if err != nil {
+			t.Fatalf("read the record of commit %s: %v", *since, err)
+		}
+	}
+	for i := range list {
+		if added := *since != "" && !bytes.Contains(earlier, []byte(list[i].Hash())); i%step != first-1 && !added {
+			continue
+		}
 		if strings.Contains(list[i].Name, *single) && !(*fresh && len(list[i].missing(caught)) == 0) {
 			out = append(out, list[i])
 		}

@@ -16,6 +16,7 @@ import (
 	"github.com/anishathalye/porcupine"
 
 	"github.com/assay/assay/impl/eventbus"
+	"github.com/assay/assay/spec/testtier"
 )
 
 var histories = flag.Int("histories", 300, "how many concurrent histories of each kind are checked for an order")
@@ -224,7 +225,7 @@ func TestOrder(t *testing.T) {
 			for done := 0; done < *histories || interleaved && overlaps < *histories && done < 20**histories; {
 				batch := make([]*history, min(100, *histories))
 				for i := range batch {
-					batch[i] = newHistory(blocking, rand.Uint64())
+					batch[i] = newHistory(blocking, testtier.Seed()+uint64(done+i))
 				}
 				runAll(batch)
 				for _, h := range batch {

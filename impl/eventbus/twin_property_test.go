@@ -11,6 +11,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/assay/assay/impl/eventbus"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 // pair is a subscription of the bus and the one of the twin that must do the same.

@@ -21,6 +21,7 @@ import (
 	"github.com/assay/assay/impl/substrate/journal"
 	"github.com/assay/assay/impl/substrate/relay"
 	"github.com/assay/assay/impl/substrate/relay/natsstream"
+	"github.com/assay/assay/spec/testtier"
 )
 
 var (
@@ -388,6 +389,7 @@ func (c *cluster) fail(fault string, s *witness, more func()) {
 // majority dies and comes back. What is acked is stored by then; in the end all is in the stream once, in the order of each object, and so
 // is what the browser was fed.
 func TestClusterFails(t *testing.T) {
+	testtier.Long(t)
 	r := faults(t)
 	t.Logf("-fault-seed %d: %d faults while %d ops are stored and a tenth as many fed", *faultSeed, *clusterFaults, *clusterOps)
 	c := newCluster(t)

@@ -5,6 +5,8 @@ import (
 
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/machinetest"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 // TestEveryLawCanFail: each fault is seen by an invariant, or where fair steps no longer lead to where all is well, and each invariant is

@@ -9,6 +9,7 @@ import (
 
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/machinetest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 var whole = flag.Bool("whole", false, "explore the largest scopes as well")
@@ -82,8 +83,8 @@ func TestScopesHold(t *testing.T) {
 				continue
 			}
 			t.Run(v.name+" "+tc.scope, func(t *testing.T) {
-				if (testing.Short() || raced) && v.states > 25_000 {
-					t.Skip("explored without -short and without the race detector")
+				if v.states > 10_000 {
+					testtier.Long(t)
 				}
 				machinetest.Holds(t, mustCluster(t, machinetest.Named(t, v.scopes, tc.scope), 0), v.states, v.edges)
 			})

@@ -7,6 +7,7 @@ import (
 
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/machinetest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // fencedRaces says what becomes of each race in the fenced version within the bounds of its scope: it is impossible, or it still happens
@@ -52,9 +53,7 @@ func (r fencedRace) String() string {
 
 // TestRacesInFenced explores the scope of each race with the fenced rules to its end, or to the race.
 func TestRacesInFenced(t *testing.T) {
-	if raced {
-		t.Skip("explored without the race detector")
-	}
+	testtier.Long(t)
 	if len(fencedRaces) != len(Races()) {
 		t.Errorf("%d races, want %d", len(fencedRaces), len(Races()))
 	}
@@ -98,9 +97,7 @@ func worstCase(t *testing.T, m *Cluster) int64 {
 // TestFencedIsLeast takes each rule of the fenced version away, and comes to where a topic is never as it should be, or not while the same
 // few frames go round without end. What the documented version has already is taken away as well.
 func TestFencedIsLeast(t *testing.T) {
-	if raced {
-		t.Skip("explored without the race detector")
-	}
+	testtier.Long(t)
 	for _, tc := range []struct {
 		name    string
 		without func(r *Rules)
@@ -139,9 +136,7 @@ func TestFencedIsLeast(t *testing.T) {
 // TestFencedKeepsTheGeneration: what the documented version has and 0.1.0 has inverted is needed where other tabs read while a page
 // leaves. DATABUS-HANDOFF-003, DATABUS-GENERATION-003
 func TestFencedKeepsTheGeneration(t *testing.T) {
-	if raced {
-		t.Skip("explored without the race detector")
-	}
+	testtier.Long(t)
 	for test, steps := range map[GenerationTest]int{GenerationEqual: 0, GenerationNotOlder: 0, GenerationInverted: 18} {
 		cfg := machinetest.Named(t, FencedScopes(), "stall in two")
 		cfg.Rules.Release = test
@@ -159,9 +154,7 @@ func TestFencedKeepsTheGeneration(t *testing.T) {
 // they are, but with DiscardAtTeardown, which loses the deletion of a subscriber record, so that a topic that nobody wants is served for
 // ever.
 func TestFencedNeedsNoMore(t *testing.T) {
-	if raced {
-		t.Skip("explored without the race detector")
-	}
+	testtier.Long(t)
 	for _, tc := range []struct {
 		name string
 		with func(r *Rules)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/machinetest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // races is where the traces are kept.
@@ -86,8 +87,8 @@ func TestRacesHappen(t *testing.T) {
 		t.Run(race.Law, func(t *testing.T) {
 			cfg := machinetest.Named(t, RaceScopes(), race.Law[len("DATABUS-"):])
 			path := filepath.Join(races, race.Law[len("DATABUS-"):]+".yaml")
-			if raced {
-				// The machine has no goroutines of its own for the detector to watch: the trace is replayed, and not found again.
+			if !testtier.Full() {
+				// The trace is replayed, and not found again.
 				replay(t, cfg, readRace(t, path))
 				return
 			}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/machinetest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // taken returns the state that some actions lead to.
@@ -67,9 +68,7 @@ func TestLagIsBounded(t *testing.T) {
 // (DATABUS-FENCE-002), and a release that comes before its route costs either one; who looks again saves both. The documented version comes
 // besides to where a topic is silent for ever (DATABUS-RACE-001).
 func TestLagInFenced(t *testing.T) {
-	if raced {
-		t.Skip("explored without the race detector")
-	}
+	testtier.Long(t)
 	again := Fenced()
 	again.LookAgain = true
 	for _, tc := range []struct {

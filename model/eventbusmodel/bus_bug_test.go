@@ -5,6 +5,8 @@ import (
 
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/machinetest"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 // TestEveryBusInvariantCanFail: each fault breaks a law, and each invariant is broken by a fault.

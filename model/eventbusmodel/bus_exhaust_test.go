@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/model/machinetest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 func mustBus(t testing.TB, cfg BusConfig) *Bus {
@@ -46,6 +47,9 @@ func TestBusScopesHold(t *testing.T) {
 				tc.states = 0
 			} else {
 				cfg.Events = tc.events
+			}
+			if tc.edges > 44_000 {
+				testtier.Long(t)
 			}
 			machinetest.Holds(t, mustBus(t, cfg), tc.states, tc.edges)
 		})

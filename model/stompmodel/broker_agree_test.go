@@ -9,6 +9,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/assay/assay/model"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 // drawScope draws client actions over few names, so that they meet: unknown and repeated identifiers and missing headers included.

@@ -5,6 +5,7 @@ import (
 
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/machinetest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 func mustBroker(t testing.TB, cfg BrokerConfig) *Broker {
@@ -40,6 +41,9 @@ func TestBrokerScopesHold(t *testing.T) {
 		{V11, "errors, judging", 4676, 19110},
 	} {
 		t.Run(string(tc.version)+" "+tc.scope, func(t *testing.T) {
+			if tc.states > 25_000 {
+				testtier.Long(t)
+			}
 			machinetest.Holds(t, mustBroker(t, machinetest.Named(t, BrokerScopes(tc.version), tc.scope)), tc.states, tc.edges)
 		})
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/machinetest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 func mustSession(t testing.TB, cfg SessionConfig) *Session {
@@ -18,6 +19,7 @@ func mustSession(t testing.TB, cfg SessionConfig) *Session {
 
 // TestSessionScopesHold explores the scopes to their ends.
 func TestSessionScopesHold(t *testing.T) {
+	testtier.Long(t)
 	for _, tc := range []struct {
 		version       Version
 		scope         string

@@ -6,6 +6,7 @@ import (
 
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/machinetest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 var nightly = flag.Bool("nightly", false, "explore the scopes that take longer as well")
@@ -69,8 +70,8 @@ func TestPairScopesHold(t *testing.T) {
 	}
 	for _, tc := range exploredPairs {
 		t.Run(tc.scope, func(t *testing.T) {
-			if (testing.Short() || raced) && tc.states > 25_000 {
-				t.Skip("explored without -short and without the race detector")
+			if tc.states > 25_000 {
+				testtier.Long(t)
 			}
 			machinetest.Holds(t, mustPair(t, machinetest.Named(t, PairScopes(), tc.scope), 0), tc.states, tc.edges)
 		})

@@ -10,6 +10,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/assay/assay/impl/databus/record"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 var topics = []string{"x", "y"}

@@ -9,11 +9,14 @@ import (
 	"os"
 	"syscall"
 	"testing"
+
+	"github.com/assay/assay/spec/testtier"
 )
 
 // DATABUS-INV-004, DATABUS-LIVE-005, under the fenced rules and on real processes: whatever is done to them, once that is over every topic
 // that somebody wants has one owner, and works, and nothing else is left.
 func TestProcessesAnyhow(t *testing.T) {
+	testtier.Long(t)
 	topics := []string{"x", "y", "z"}
 	for _, seed := range []uint64{6, 7} {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {

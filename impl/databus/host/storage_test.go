@@ -16,6 +16,8 @@ import (
 
 	"github.com/assay/assay/impl/databus"
 	"github.com/assay/assay/impl/databus/writer"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 var _ writer.Storage = (*storage)(nil)

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 // TestTextIsThatOfJSON: what Text takes, encoding/json reads alike, and it takes whatever needs no escapes.

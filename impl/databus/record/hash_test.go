@@ -5,6 +5,8 @@ import (
 	"unicode/utf8"
 
 	"pgregory.net/rapid"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 // DATABUS-KEY-002

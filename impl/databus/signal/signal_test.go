@@ -11,6 +11,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/assay/assay/impl/databus/record"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 func control() Control {

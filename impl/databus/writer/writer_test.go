@@ -8,6 +8,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 var errFull = errors.New("quota exceeded")

@@ -10,6 +10,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/assay/assay/impl/eventbus/reducer"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 // like compares views, their dialect left aside.

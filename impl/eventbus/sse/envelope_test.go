@@ -14,6 +14,8 @@ import (
 	"github.com/assay/assay/impl/eventbus"
 	"github.com/assay/assay/impl/eventbus/reducer"
 	"github.com/assay/assay/impl/eventbus/sse"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 // EVENTBUS-SSE-013

@@ -19,6 +19,8 @@ import (
 	"github.com/assay/assay/impl/stomp/client"
 	"github.com/assay/assay/impl/stomp/frame"
 	"github.com/assay/assay/impl/stomp/heartbeat"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 // TestManyGoroutinesShareAClient has producers in every style and consumers in every style on one connection: each

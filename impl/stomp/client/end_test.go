@@ -412,6 +412,7 @@ func TestHeartBeatThatDoesNotFitCloses(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		synctest.Wait() // until the writer no longer counts CONNECT as queued
 		for range 2 {
 			if err := c.SendFrame(sendOf(1 << 20)); err != nil {
 				t.Fatal(err)

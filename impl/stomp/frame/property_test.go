@@ -11,6 +11,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/assay/assay/impl/stomp/frame"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 var anyVersion = rapid.SampledFrom([]frame.Version{frame.V10, frame.V11, frame.V12})

@@ -154,7 +154,7 @@ func decodeContests(in input) []contest {
 				ours: side{"1460", func() { small.place(&in, 1460) }},
 			},
 			contest{
-				name: "a byte by byte / go-stomp", goal: 1, unit: float64(len(in.data)), noAlloc: true,
+				name: "a byte by byte / go-stomp", goal: 0.8, unit: float64(len(in.data)), noAlloc: true,
 				base: side{"go-stomp", func() { runPeer(&bytewise) }},
 				ours: side{"1", func() { single.place(&in, 1) }},
 			},

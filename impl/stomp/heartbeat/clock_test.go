@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 func start(t *testing.T, send, receive, tolerance, now int64) *Clock {

@@ -11,6 +11,8 @@ import (
 
 	"github.com/assay/assay/impl/stomp/frame"
 	"github.com/assay/assay/impl/stomp/session"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 // outcome is what a stream did to a session.

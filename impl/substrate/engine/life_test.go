@@ -8,6 +8,8 @@ import (
 
 	"github.com/assay/assay/impl/substrate/observe"
 	"github.com/assay/assay/impl/substrate/wire"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 // wild queues any op on one of two objects, which may be in any state.

@@ -9,6 +9,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/assay/assay/impl/substrate/handshake"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 func plainOffer() handshake.Offer {

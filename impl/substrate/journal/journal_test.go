@@ -14,6 +14,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/assay/assay/impl/substrate/store"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 func open(t testing.TB, path string, o Options) *Journal {

@@ -89,6 +89,8 @@ func TestMessageAtTheLimitIsRead(t *testing.T) { // SUBSTRATE-LIMIT-001
 	if !bytes.Equal(<-got, want) {
 		t.Error("a message of 1 MiB did not arrive as it was")
 	}
+	// Unanswered, the listener's close frame would be waited out.
+	c.Close(1000, "")
 	if err := l.Close(t.Context()); err != nil {
 		t.Error(err)
 	}

@@ -10,6 +10,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/assay/assay/impl/substrate/observe"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 func TestSnapshotIsACopy(t *testing.T) { // SUBSTRATE-OBSERVE-001

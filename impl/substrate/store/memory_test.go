@@ -5,6 +5,8 @@ import (
 
 	"github.com/assay/assay/impl/substrate/store"
 	"github.com/assay/assay/impl/substrate/store/storetest"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 // SUBSTRATE-STORE-001, SUBSTRATE-STORE-005, SUBSTRATE-DEDUPE-003, SUBSTRATE-DEDUPE-007, SUBSTRATE-OBJ-008, SUBSTRATE-OUTBOX-007

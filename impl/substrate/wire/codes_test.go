@@ -8,6 +8,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/assay/assay/impl/substrate/wire"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 const (

@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/databustest/internal/bridge"
 	"github.com/assay/assay/conformance/databustest/internal/driver"
+	"github.com/assay/assay/conformance/internal/tiered"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/databus/cluster"
 )
@@ -193,5 +194,5 @@ func TestDeviantsAreFoundOut(t *testing.T) {
 			all = append(all, b)
 		}
 	}
-	suitetest.GoesRed(t, 2, all, every)
+	tiered.GoesRed(t, 2, all, every)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/assay/assay/conformance/databustest/internal/property"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/databus/cluster"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // unhurried is long enough for all histories of a case, on a machine that does much else.
@@ -158,6 +159,7 @@ func receivesTwice() bridge.Hooks {
 
 // What breaks a law is found by histories too, and made small.
 func TestExploredFindAndShrink(t *testing.T) {
+	testtier.Long(t)
 	t.Parallel()
 	for _, d := range exploreDeviants() {
 		t.Run(d.only+" "+d.law, func(t *testing.T) {

@@ -21,7 +21,8 @@ func Suite() *conformance.Suite {
 				Profile: conformance.Profile{Name: "ref", Title: "Assay's reference data bus", Deadlines: suitedef.InProcessDeadlines()},
 			}, nil
 		},
-		Probe: probe,
+		SelfTest: []string{"databus/tab/{fence,subscribe}/*"},
+		Probe:    probe,
 	}
 }
 

@@ -10,7 +10,9 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
 	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/tiered"
 	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // Each fault turns the cases red that are named beside it, by their ids without eventbus/client/.
@@ -168,10 +170,11 @@ func TestClientFaults(t *testing.T) {
 		}
 		all = append(all, b)
 	}
-	suitetest.GoesRed(t, 6, all, slices.DeleteFunc(Suite().Cases, func(c conformance.Case) bool { return records(c.ID) }))
+	tiered.GoesRed(t, 6, all, slices.DeleteFunc(Suite().Cases, func(c conformance.Case) bool { return records(c.ID) }))
 }
 
 func TestFaultlessClient(t *testing.T) {
+	testtier.Long(t)
 	t.Parallel()
 	res, err := conformance.Run(t.Context(), faultySuite(), conformance.Config{Target: suitetest.Target(t, "ref"), Parallel: manyClients})
 	if err != nil {

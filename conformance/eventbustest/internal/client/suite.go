@@ -34,6 +34,7 @@ func Suite() *conformance.Suite {
 		Clients:   true,
 		Schemes:   []string{"exec"},
 		Reference: clientReference,
+		SelfTest:  []string{"eventbus/client/field/*"},
 		Probe:     clientProbe,
 		Alive:     clientAlive,
 	}

@@ -11,7 +11,9 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/adapters/sseclient"
+	"github.com/assay/assay/conformance/internal/tiered"
 	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // manyClients are judged at a time: what takes long about them is to wait.
@@ -20,7 +22,7 @@ const manyClients = 24
 // The reference client obeys every law that the suite can decide.
 func TestReferenceClient(t *testing.T) {
 	t.Parallel()
-	suitetest.Calibrate(t, Suite(), conformance.Config{Parallel: manyClients})
+	tiered.Calibrate(t, Suite(), "eventbus/client/{retry,status}/*", conformance.Config{Parallel: manyClients})
 }
 
 // An adapter that speaks for another protocol, or that calls an unknown option absent, is at fault itself.
@@ -44,6 +46,7 @@ func TestClientProbeDoubts(t *testing.T) {
 
 // A client that hands out events without end is a doubt, and does not fill our memory.
 func TestClientThatFloods(t *testing.T) {
+	testtier.Long(t)
 	flood := make([]sseclient.Event, 40_000)
 	library := sseclient.Adapter(sseclient.Library{Run: RunReference})
 	serve := func(ctx context.Context, r io.Reader, w io.Writer) error {

@@ -10,6 +10,8 @@ import (
 	"unicode/utf16"
 
 	"pgregory.net/rapid"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 func frameOf(t *testing.T, text string) *Frame {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/driver"
+	"github.com/assay/assay/conformance/internal/tiered"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
@@ -164,7 +165,7 @@ func TestServersThatBreakALawAreFoundOut(t *testing.T) {
 			Target: suitetest.Target(t, "http://"+address), Profile: profile, Parallel: 4,
 		}})
 	}
-	suitetest.GoesRed(t, 4, all, nil)
+	tiered.GoesRed(t, 4, all, nil)
 }
 
 // around puts the deviation around the reference.

@@ -15,6 +15,7 @@ import (
 	"github.com/assay/assay/conformance/eventbustest/internal/driver"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
+	"github.com/assay/assay/spec/testtier"
 )
 
 const chunkedHead = "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nTransfer-Encoding: chunked\r\n\r\n"
@@ -101,6 +102,7 @@ func TestHostileServersNeverHangTheRun(t *testing.T) {
 
 // So does one that begins well: a stream with the event that the probe published, and then the worst.
 func TestServersThatTurnHostileNeverHangTheRun(t *testing.T) {
+	testtier.Long(t)
 	chunk := func(octets string) string { return fmt.Sprintf("%x\r\n%s\r\n", len(octets), octets) }
 	only := []string{
 		"eventbus/server/frame/retry-first", "eventbus/server/frame/layout-of-live-events", "eventbus/server/resync/beyond-the-end",

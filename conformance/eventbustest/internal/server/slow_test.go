@@ -9,6 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // slowWriter takes its time over the first frames of a burst.
@@ -29,6 +30,7 @@ func (w *slowWriter) Write(p []byte) (int, error) {
 
 // EVENTBUS-SSE-005 says how a reader is evicted, not how soon it hears of that.
 func TestServerThatEvictsSlowly(t *testing.T) {
+	testtier.Long(t)
 	t.Parallel()
 	address, stop, err := serveReference(func(h http.Handler) http.Handler {
 		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 // Responses and what must be read from them, whatever pieces they arrive in.

@@ -14,6 +14,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // playTestee is how this test binary behaves when it is started as a testee; it is named by a variable of the
@@ -116,6 +117,7 @@ func beHostile(role string) {
 // Whatever a testee does, the run ends with a whole result in bounded time, and a client that shows nothing is not
 // said to be in order.
 func TestHostileTestees(t *testing.T) {
+	testtier.Long(t)
 	for _, role := range []string{
 		"exits", "mute", "garbage", "flood", "half-frame", "no-subscription", "hangs", "dies", "other-number", "no-json",
 		"endless", "unsupported", "errors", "says-and-leaves", "connects-and-floods",

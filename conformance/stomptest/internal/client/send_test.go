@@ -10,6 +10,7 @@ import (
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
 	"github.com/assay/assay/conformance/testees/assay/testee"
+	"github.com/assay/assay/spec/testtier"
 )
 
 func TestHeaderAsWritten(t *testing.T) {
@@ -37,6 +38,7 @@ func TestHeaderAsWritten(t *testing.T) {
 // Behind a relay that spoils one thing of what the reference sends, the case about that thing fails; behind one that spoils nothing
 // it passes.
 func TestSentCasesTellRightFromWrong(t *testing.T) {
+	testtier.Long(t)
 	t.Parallel()
 	cfg := conformance.Config{Target: suitetest.Target(t, "ref")}
 	got := suitetest.One(t, spoilt(nil), cfg, "stomp/client/send/text@1.2")

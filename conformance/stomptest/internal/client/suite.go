@@ -34,6 +34,7 @@ func Suite() *conformance.Suite {
 		Schemes:      []string{"exec"},
 		Clients:      true,
 		Reference:    clientReference,
+		SelfTest:     []string{"stomp/client/{send,decode}/*"},
 		Probe:        clientProbe,
 		Alive:        clientAlive,
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/reference"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
+	"github.com/assay/assay/spec/testtier"
 )
 
 const connected = "CONNECTED\nversion:1.2\nheart-beat:0,0\n\n\x00"
@@ -59,6 +60,7 @@ func TestHostileTargetsNeverHangTheRun(t *testing.T) {
 
 // A target that stops answering in the middle of a run blocks the rest of it and not the run itself.
 func TestTargetThatGoesSilentBlocksTheRest(t *testing.T) {
+	testtier.Long(t)
 	t.Parallel()
 	ref, err := reference.Start(t.Context())
 	if err != nil {

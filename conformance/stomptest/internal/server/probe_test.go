@@ -39,6 +39,7 @@ func TestTheRoundTripIsNotTheFirstOne(t *testing.T) {
 	}
 	// This target answers nothing after CONNECT: only the first half of the probe is looked at.
 	suite := Suite()
+	suite.Alive = nil
 	suite.Probe = func(_ context.Context, t *conformance.T) conformance.Capabilities {
 		caps := conformance.Capabilities{Settings: map[string]string{}}
 		(&wire.T{T: t}).ProbeVersions(&caps)

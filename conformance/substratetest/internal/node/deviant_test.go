@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/tiered"
 	"github.com/assay/assay/conformance/substratetest/internal/bridge"
 	"github.com/assay/assay/conformance/substratetest/internal/driver"
 	"github.com/assay/assay/conformance/substratetest/internal/property"
@@ -406,7 +407,7 @@ func TestNodesThatBreakALawAreFoundOut(t *testing.T) {
 		}
 		all = append(all, b)
 	}
-	suitetest.GoesRed(t, 2, all, ownNodeCases())
+	tiered.GoesRed(t, 2, all, ownNodeCases())
 }
 
 // ownNodeCases are those of which each must be turned red by one of the nodes here.

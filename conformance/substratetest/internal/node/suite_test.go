@@ -4,13 +4,14 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/tiered"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
 // The engine of the reference obeys every law that the cases of nodes can decide. Nothing in them races, so that none runs twice.
 func TestReferenceNodes(t *testing.T) {
 	t.Parallel()
-	for _, c := range suitetest.Calibrate(t, Suite(), conformance.Config{}, "substrate/node/seq/*").Cases {
+	for _, c := range tiered.Calibrate(t, Suite(), "", conformance.Config{}, "substrate/node/seq/*").Cases {
 		if c.Verdict != conformance.Pass {
 			t.Errorf("%s is %s", c.ID, suitetest.Told(c))
 		}

@@ -11,9 +11,11 @@ import (
 	"github.com/coder/websocket"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/tiered"
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/substrate"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // A between is what stands between the suite and the reference on one connection, and changes what passes.
@@ -210,11 +212,12 @@ func TestTargetsThatBreakALawAreFoundOut(t *testing.T) {
 		}
 		all = append(all, b)
 	}
-	suitetest.GoesRed(t, 6, all, nil)
+	tiered.GoesRed(t, 6, all, nil)
 }
 
 // What is around the reference in these tests leaves it as it is when nothing is to be changed.
 func TestADeviantChangesNothingByItself(t *testing.T) {
+	testtier.Long(t)
 	t.Parallel()
 	address, stop, err := ServeReference(deviant{
 		up: func(_ *between, f *wire.Frame) *wire.Frame { return f }, down: func(_ *between, f *wire.Frame) *wire.Frame { return f },

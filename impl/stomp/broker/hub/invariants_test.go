@@ -9,6 +9,8 @@ import (
 
 	"github.com/assay/assay/impl/stomp/frame"
 	"github.com/assay/assay/impl/stomp/heartbeat"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 // check states what must hold between any two calls.

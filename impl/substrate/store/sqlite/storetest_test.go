@@ -11,6 +11,8 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 	"github.com/assay/assay/impl/substrate/store/sqlite"
 	"github.com/assay/assay/impl/substrate/store/storetest"
+
+	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
 
 func TestMain(m *testing.M) {

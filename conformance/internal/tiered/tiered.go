@@ -1,0 +1,31 @@
+// Package tiered runs the suites' tests of themselves at the size of the selected test tier.
+package tiered
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/bmatcuk/doublestar/v4"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/spec/testtier"
+)
+
+// Calibrate is [suitetest.Calibrate] in the full tier. The quick tier runs the suite once, without generated cases and without those
+// that match the glob slow.
+func Calibrate(t *testing.T, suite *conformance.Suite, slow string, cfg conformance.Config, again ...string) *conformance.Result {
+	t.Helper()
+	if testtier.Full() {
+		return suitetest.Calibrate(t, suite, cfg, again...)
+	}
+	suite.Cases = slices.DeleteFunc(suite.Cases, func(c conformance.Case) bool { return c.Explores || doublestar.MatchUnvalidated(slow, c.ID) })
+	cfg.Parallel = 32 // most cases wait
+	return suitetest.Calibrate(t, suite, cfg, suite.Cases[0].ID)
+}
+
+// GoesRed is [suitetest.GoesRed] in the full tier. The quick tier judges every twentieth broken target.
+func GoesRed(t *testing.T, atOnce int, all []suitetest.Broken, every []conformance.Case) {
+	t.Helper()
+	suitetest.GoesRed(t, atOnce, testtier.Sample(all, 20), testtier.Pick(nil, every))
+}

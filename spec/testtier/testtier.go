@@ -1,0 +1,55 @@
+// Package testtier selects between the two tiers of Assay's own tests. It is not for users: it lies here only because the tests of
+// every layer need it, which rules out an internal folder.
+//
+// The quick tier is the default. Importing the package fixes rapid's seed there, so that a commit passes or fails by itself.
+// ASSAY_FULL=1 selects the full tier, which runs everything and draws new seeds.
+package testtier
+
+import (
+	"flag"
+	"math/rand/v2"
+	"os"
+	"testing"
+
+	_ "pgregory.net/rapid" // defines the flag that init sets
+)
+
+func init() {
+	// The command line is parsed later, so -rapid.seed still wins.
+	if !Full() && os.Getenv("RAPID_SEED") == "" {
+		if err := flag.Set("rapid.seed", "1"); err != nil {
+			panic(err)
+		}
+	}
+}
+
+// Full reports whether the full tier is selected.
+func Full() bool { return os.Getenv("ASSAY_FULL") == "1" }
+
+// Long skips the test in the quick tier.
+func Long(t testing.TB) {
+	t.Helper()
+	if !Full() {
+		t.Skip("slow: runs with ASSAY_FULL=1, as in make test-full")
+	}
+}
+
+// Pick returns the value for the selected tier.
+func Pick[T any](quick, full T) T {
+	if Full() {
+		return full
+	}
+	return quick
+}
+
+// Seed returns a seed for a generator other than rapid.
+func Seed() uint64 { return Pick(1, rand.Uint64()) }
+
+// Sample returns every nth element in the quick tier, and all in the full one.
+func Sample[T any](all []T, nth int) []T {
+	var out []T
+	for i := 0; i < len(all); i += Pick(nth, 1) {
+		out = append(out, all[i])
+	}
+	return out
+}
