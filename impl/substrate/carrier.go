@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/impl/substrate/engine"
 	"github.com/assay/assay/impl/substrate/link"
 	"github.com/assay/assay/impl/substrate/observe"
+	"github.com/assay/assay/impl/substrate/wire"
 )
 
 const (
@@ -26,7 +27,8 @@ const (
 
 // A carrier is a connection of a peer with what waits to be written to it.
 type carrier struct {
-	conn *link.Conn
+	conn              *link.Conn
+	outbound, inbound bodyFilter
 
 	mu    sync.Mutex
 	queue [][]byte
@@ -108,7 +110,7 @@ func (c *carrier) finish() {
 }
 
 // write writes what is pushed until ctx ends or a write fails. A write that takes too long fails, and takes the connection with it.
-func (c *carrier) write(ctx context.Context) {
+func (c *carrier) write(ctx context.Context, p *Peer) {
 	ctx, cut := context.WithCancel(ctx)
 	defer cut()
 	dog := time.AfterFunc(writeTimeout, cut)
@@ -121,6 +123,11 @@ func (c *carrier) write(ctx context.Context) {
 			return
 		}
 		for _, b := range c.take() {
+			b, err := c.outbound.apply(b)
+			if err != nil {
+				p.suiteFailed(c, closeAbnormal, err)
+				return
+			}
 			dog.Reset(writeTimeout)
 			if err := c.conn.Write(ctx, b); err != nil {
 				// Whoever reads has to notice.
@@ -144,6 +151,10 @@ func (c *carrier) read(ctx context.Context, p *Peer) error {
 		}
 		b, err := c.conn.Read(ctx)
 		if err != nil {
+			return err
+		}
+		if b, err = c.inbound.apply(b); err != nil {
+			p.suiteFailed(c, wire.CloseProtocol, err)
 			return err
 		}
 		c.unread.Add(int64(len(b)))
@@ -176,8 +187,9 @@ func (p *Peer) attach(ctx context.Context, conn *link.Conn) {
 	defer cancel()
 	defer context.AfterFunc(p.cut, cancel)()
 	c := newCarrier(conn)
+	c.outbound, c.inbound = p.cfg.bodyFilters(conn.Result())
 	var writer sync.WaitGroup
-	writer.Go(func() { c.write(ctx) })
+	writer.Go(func() { c.write(ctx, p) })
 	p.in <- func(now time.Time) { p.connected(now, c) }
 	err := c.read(ctx, p)
 	cancel()

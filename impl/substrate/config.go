@@ -25,6 +25,12 @@ type Config struct {
 	// Authorize is asked about each inbound operation. It is required; [engine.AllowAll] asks nothing (SUBSTRATE-AUTHZ-001).
 	Authorize engine.Interceptor
 
+	// Seal and Sign are the suites offered for e2eSeal and e2eSign, the preferred one first. Empty: only "none". A body is sealed and
+	// then signed each time it is sent, and may grow by 56 KiB; stores keep it plain. Envelopes and frames without a body are not
+	// covered. An error of a suite ends the connection and leaves the op queued. Suites are called concurrently. An edge (Relay)
+	// negotiates the names and carries bodies as they are.
+	Seal, Sign handshake.Registry
+
 	// Where durable state lives. The first of these four that is there counts, the others are not touched. Without any it is in
 	// memory and not durable: after a restart nothing is known any more, and exactly-once is not claimed across one
 	// (SUBSTRATE-STORE-003).
@@ -128,9 +134,12 @@ func (c *Config) validateHandshake() error {
 			continue
 		}
 		var part *handshake.ConfigError
-		err := handshake.Config{Peer: id.value, Epoch: [8]byte{1}, Auth: c.Auth, Unauthenticated: func() {}}.Validate()
+		err := handshake.Config{Peer: id.value, Epoch: [8]byte{1}, Auth: c.Auth, Seal: c.Seal, Sign: c.Sign, Unauthenticated: func() {}}.Validate()
 		if !errors.As(err, &part) {
 			continue
+		}
+		if part.Field == "Seal" || part.Field == "Sign" {
+			return &ConfigError{Field: part.Field, Problem: part.What, Remedy: "give each suite a name of its own", Err: err}
 		}
 		if part.Field == "Peer" {
 			return &ConfigError{Field: id.field, Problem: part.What, Remedy: "choose another id", Err: err}
@@ -166,7 +175,7 @@ func (c *Config) validateForm() error {
 // handshake returns what this side brings to a handshake.
 func (c *Config) handshake(epoch [8]byte) handshake.Config {
 	return handshake.Config{
-		Peer: c.ID, Epoch: epoch, Auth: c.Auth,
+		Peer: c.ID, Epoch: epoch, Auth: c.Auth, Seal: c.Seal, Sign: c.Sign,
 		Unauthenticated: func() {
 			// SUBSTRATE-AUTH-001
 			c.Observe.Log(observe.Warn, "auth is none: whoever connects is believed", observe.Fields{})

@@ -58,7 +58,7 @@ func (l *lanes) next(obj string, closing bool) func() {
 
 // deliver hands an op to its handler. It is called by the loop.
 func (p *Peer) deliver(d engine.Delivery) {
-	x := op{Peer: p, Object: p.of(&d), ID: d.ID, Redelivered: d.Redelivered, delivery: d}
+	obj := p.of(&d)
 	h := &p.cfg.Handler
 	p.lane(d.Obj, func() {
 		switch {
@@ -68,12 +68,12 @@ func (p *Peer) deliver(d engine.Delivery) {
 		case d.Kind == wire.Open && h.Open == nil:
 			p.refuseOp(d, wire.Unsupported, "")
 		case d.Kind == wire.Open:
-			h.Open(p.life, &Opening{op: x, Kind: d.ObjKind, Cap: d.Cap})
+			h.Open(p.life, &Opening{Peer: p, Object: obj, ID: d.ID, Redelivered: d.Redelivered, delivery: d, Kind: d.ObjKind, Cap: d.Cap})
 			p.handled(d)
 		case d.Kind == wire.Req:
-			p.request(&Request{op: x, Body: d.Body})
+			p.request(&Request{Peer: p, Object: obj, ID: d.ID, Redelivered: d.Redelivered, delivery: d, Body: d.Body})
 		default:
-			p.message(&Message{op: x, Body: d.Body, Kind: d.Kind, Seq: d.Seq, Feed: d.Feed})
+			p.message(&Message{Peer: p, Object: obj, ID: d.ID, Redelivered: d.Redelivered, delivery: d, Body: d.Body, Kind: d.Kind, Seq: d.Seq, Feed: d.Feed})
 		}
 	})
 }

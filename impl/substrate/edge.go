@@ -73,6 +73,7 @@ type follower struct {
 	c         *carrier
 	obj, kind string
 	from      uint64
+	pushed    bool // an event has been pushed since the browser asked
 }
 
 // run pushes until ctx ends. A stream that fails is asked for again: the browser does not know that anything is missing.
@@ -97,22 +98,55 @@ func (f *follower) push(ctx context.Context) error {
 	defer events.Close()
 	for {
 		e, err := events.Next(ctx)
-		if err != nil {
+		invalid := e.Validate()
+		if unreadable, ok := errors.AsType[*relay.UnreadableError](err); ok {
+			e.Seq, invalid = unreadable.Seq, err
+		} else if err != nil {
 			return err
 		}
 		// A browser that takes nothing is not read for.
 		if err := f.c.roomy(ctx, feedAhead); err != nil {
 			return err
 		}
-		if err := f.one(ctx, &e); err != nil {
+		if invalid != nil {
+			err = f.skip(ctx, e.Seq, invalid)
+		} else {
+			err = f.one(ctx, &e)
+		}
+		if err != nil {
 			return err
 		}
 		f.from = e.Seq + 1
 	}
 }
 
-// one pushes an event, and what was trimmed before it (SUBSTRATE-FEED-006). It returns when the frame is where roomy sees it.
+// skip gets past an event that cannot be fed, as if it were trimmed. A new base also skips what the browser has dropped for want of
+// room, so it is sent only when the browser has all that came before. Otherwise the next event shows the gap, and the browser asks again.
+func (f *follower) skip(ctx context.Context, seq uint64, cause error) error {
+	f.p.log(observe.Warn, "an invalid event is skipped", observe.Fields{Obj: f.obj, From: seq, To: seq, Err: cause})
+	if f.pushed {
+		return nil
+	}
+	return f.inLoop(ctx, func(now time.Time) error { return f.p.eng.FeedBase(now, f.obj, f.kind, seq+1) })
+}
+
+// one pushes an event, and what was trimmed before it (SUBSTRATE-FEED-006).
 func (f *follower) one(ctx context.Context, e *relay.Event) error {
+	f.pushed = true
+	return f.inLoop(ctx, func(now time.Time) error {
+		var trimmed error
+		if e.Trimmed {
+			trimmed = f.p.eng.FeedBase(now, f.obj, f.kind, e.Seq)
+		}
+		return errors.Join(trimmed, f.p.eng.Feed(now, engine.FeedFrame{
+			Obj: f.obj, ObjKind: f.kind, Kind: cmp.Or(e.Kind, wire.Send), ID: cmp.Or(e.ID, "feed-"+strconv.FormatUint(e.Seq, 10)),
+			Seq: e.Seq, Prev: e.Prev, Code: e.Code, Msg: e.Msg, Body: e.Body,
+		}))
+	})
+}
+
+// inLoop has the peer's loop push frames. It returns when they are where roomy sees them.
+func (f *follower) inLoop(ctx context.Context, push func(time.Time) error) error {
 	result := make(chan error, 1)
 	err := f.p.post(ctx, func(now time.Time) {
 		if ctx.Err() != nil {
@@ -120,15 +154,7 @@ func (f *follower) one(ctx context.Context, e *relay.Event) error {
 			result <- context.Cause(ctx)
 			return
 		}
-		var trimmed error
-		if e.Trimmed {
-			trimmed = f.p.eng.FeedBase(now, f.obj, f.kind, e.Seq)
-		}
-		pushed := f.p.eng.Feed(now, engine.FeedFrame{
-			Obj: f.obj, ObjKind: f.kind, Kind: cmp.Or(e.Kind, wire.Send), ID: cmp.Or(e.ID, "feed-"+strconv.FormatUint(e.Seq, 10)),
-			Seq: e.Seq, Prev: e.Prev, Code: e.Code, Msg: e.Msg, Body: e.Body,
-		})
-		result <- errors.Join(trimmed, pushed)
+		result <- push(now)
 	})
 	if err != nil {
 		return err
@@ -138,5 +164,17 @@ func (f *follower) one(ctx context.Context, e *relay.Event) error {
 		return err
 	case <-f.p.stopped:
 		return ErrClosed
+	}
+}
+
+// warnOfSink logs what a sink says is weak about its storage.
+func (c *Config) warnOfSink() {
+	if c.Relay == nil {
+		return
+	}
+	if sink, ok := c.Relay.Sink.(interface{ Warnings() []string }); ok {
+		for _, text := range sink.Warnings() {
+			c.Observe.Log(observe.Warn, text, observe.Fields{})
+		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -347,4 +348,41 @@ func TestJournalReload(t *testing.T) {
 			t.Errorf("stored %v %v, want ids %v", got, gotIDs, ids)
 		}
 	})
+}
+
+// An event that no frame can carry is a reported gap. With an inbox of one, the browser has dropped good events before it: they come again.
+func TestFeedGetsPastAnInvalidEvent(t *testing.T) {
+	for _, inbox := range []int{0, 1} {
+		virtual(t, func(w *world) {
+			var m relay.Memory
+			for _, e := range []relay.Message{
+				{Body: []byte("a")},
+				{Body: []byte("b")},
+				{Body: []byte("c")},
+				{ID: "order 17"},
+				{Body: make([]byte, 1_000_000)},
+				{Kind: "err", Code: "x", Msg: strings.Repeat("m", 300)},
+				{Body: []byte("d")},
+			} {
+				m.Publish("me", "news", e)
+			}
+			w.listen(edge(stream{Sink: &m, Feed: &m}))
+			var a record
+			c := browser(w.t, &a, nil)
+			c.Limits.Inbox = inbox
+			must(w.t, w.dial(c).Follow(w.t.Context(), substrate.Session, "news", 0))
+			time.Sleep(2 * time.Minute) // virtual
+			var gaps []uint64
+			a.note(func() {
+				for _, e := range a.event {
+					if e.Name == observe.EventFeedGap {
+						gaps = append(gaps, e.To)
+					}
+				}
+			})
+			if got := a.got("news"); !slices.Equal(got, []string{"a", "b", "c", "d"}) || !slices.Equal(gaps, []uint64{4, 5, 6}) {
+				w.t.Errorf("inbox %d: events %v, gaps %v", inbox, got, gaps)
+			}
+		})
+	}
 }

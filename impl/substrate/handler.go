@@ -40,25 +40,26 @@ const (
 	EventEnded = "link/ended" // it has ended: peer, conn, code of the close if there was one, err
 )
 
-// An op is what the handlers have in common.
-type op struct {
+// An Opening is an object that the peer wants to open.
+type Opening struct {
 	Peer        *Peer
 	Object      *Object
 	ID          string // unique within the ops of the peer
 	Redelivered bool   // it was handed over before, in another process
 	delivery    engine.Delivery
-}
 
-// An Opening is an object that the peer wants to open.
-type Opening struct {
-	op
 	Kind string // session or queue
 	Cap  []byte // the token that the peer gave for the gate; nil: none (SUBSTRATE-AUTHZ-010)
 }
 
 // A Message is a send of the peer.
 type Message struct {
-	op
+	Peer        *Peer
+	Object      *Object
+	ID          string // unique within the ops of the peer
+	Redelivered bool   // it was handed over before, in another process
+	delivery    engine.Delivery
+
 	Body []byte // nil: none; empty and not nil: one of no octets (SUBSTRATE-WIRE-004)
 	// Kind is send, or what else an edge has fed.
 	Kind string
@@ -68,7 +69,12 @@ type Message struct {
 
 // A Request is a req of the peer.
 type Request struct {
-	op
+	Peer        *Peer
+	Object      *Object
+	ID          string // unique within the ops of the peer
+	Redelivered bool   // it was handed over before, in another process
+	delivery    engine.Delivery
+
 	Body []byte // nil: none
 }
 

@@ -70,6 +70,7 @@ func (c *Config) validateListener() error {
 	if err := c.Validate(); err != nil {
 		return err
 	}
+	c.warnOfSink()
 	switch {
 	case c.Remote != "":
 		return &ConfigError{Field: "Remote", Problem: "is given to NewListener", Remedy: "who may come is for Auth to say"}

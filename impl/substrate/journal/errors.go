@@ -44,3 +44,13 @@ type QueueError struct {
 func (e *QueueError) Error() string {
 	return fmt.Sprintf("unsupported: a journal keeps no inbox, and queue %s needs one", e.Obj)
 }
+
+// A NewerError says that a journal has a format of a later version.
+type NewerError struct {
+	Path   string
+	Format uint32
+}
+
+func (e *NewerError) Error() string {
+	return fmt.Sprintf("journal %s: format %d was written by a newer version, this one reads format 1: upgrade to open it", e.Path, e.Format)
+}

@@ -12,6 +12,7 @@ import (
 	"os"
 	"sync"
 
+	"github.com/assay/assay/impl/internal/realpath"
 	"github.com/assay/assay/impl/substrate/store"
 )
 
@@ -52,11 +53,17 @@ type Journal struct {
 
 // Open opens the journal at path and makes it if it is not there. A journal that another process or another Journal of this one has open is a
 // [*LockedError] (SUBSTRATE-JOURNAL-008); a file that is none, or whose middle is damaged, is a [*CorruptError]. An end that was torn by a
-// crash is cut off: nothing in it was ever said to be kept.
+// crash is cut off: nothing in it was ever said to be kept. Damage to the last record alone looks the same. A later format is a
+// [*NewerError]. A file that is refused stays untouched.
 func Open(path string, o Options) (*Journal, error) {
 	if o.Quota < 0 {
 		return nil, fmt.Errorf("journal %s: quota is %d, allowed are 0 for %d, and more", path, o.Quota, DefaultQuota)
 	}
+	resolved, err := realpath.Resolve(path)
+	if err != nil {
+		return nil, fmt.Errorf("journal %s: %w", path, err)
+	}
+	path = resolved
 	lock, err := acquire(path + ".lock")
 	if err != nil {
 		return nil, err

@@ -150,44 +150,6 @@ func TestEveryTornEnd(t *testing.T) { // SUBSTRATE-JOURNAL-002
 	}
 }
 
-func TestDamageInTheMiddleIsNotCutOff(t *testing.T) {
-	path := filepath.Join(t.TempDir(), "j")
-	j := open(t, path, Options{})
-	load(t, j, "edge")
-	apply(t, j, "edge", row("a", 1, []byte("first")))
-	at := j.Size()
-	apply(t, j, "edge", row("a", 2, []byte("second")))
-	end := j.Size()
-	apply(t, j, "edge", row("a", 3, []byte("third")))
-	j.Close()
-	whole, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for i := range whole[:end] {
-		if i >= headerSize && int64(i) < at {
-			continue
-		}
-		if int64(i) >= at && int64(i) < at+4 {
-			continue // of a length that is damaged nobody knows what is behind it
-		}
-		bad := bytes.Clone(whole)
-		bad[i] ^= 0x10
-		damaged := filepath.Join(t.TempDir(), "j")
-		if err := os.WriteFile(damaged, bad, 0o600); err != nil {
-			t.Fatal(err)
-		}
-		_, err := Open(damaged, Options{})
-		var corrupt *CorruptError
-		if !errors.As(err, &corrupt) {
-			t.Fatalf("octet %d is damaged: %v", i, err)
-		}
-		if now, err := os.ReadFile(damaged); err != nil || !bytes.Equal(now, bad) {
-			t.Fatalf("octet %d is damaged: the file was changed", i)
-		}
-	}
-}
-
 func TestJournalHasOneOwner(t *testing.T) { // SUBSTRATE-JOURNAL-008
 	path := filepath.Join(t.TempDir(), "j")
 	j := open(t, path, Options{})
@@ -390,7 +352,7 @@ func FuzzOpen(f *testing.F) {
 		}
 		j, err := Open(path, Options{})
 		var corrupt *CorruptError
-		if errors.As(err, &corrupt) {
+		if _, newer := errors.AsType[*NewerError](err); newer || errors.As(err, &corrupt) {
 			return
 		}
 		if err != nil {

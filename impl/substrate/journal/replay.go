@@ -1,12 +1,15 @@
 package journal
 
 import (
+	"bufio"
 	"encoding/binary"
 	"errors"
 	"fmt"
 	"hash/crc32"
 	"io"
 	"os"
+
+	"github.com/fxamacker/cbor/v2"
 )
 
 // replay reads all that is good in f and cuts off what a crash tore.
@@ -23,6 +26,9 @@ func (j *Journal) replay(f *os.File) error {
 	if _, err := f.ReadAt(head, 0); err != nil {
 		return fmt.Errorf("journal %s: %w", j.path, err)
 	}
+	if name, format := head[:8], binary.LittleEndian.Uint32(head[8:]); string(name) == magic[:8] && format > 1 {
+		return &NewerError{j.path, format}
+	}
 	if string(head) != magic {
 		return &CorruptError{j.path, 0, fmt.Sprintf("begins with %q, a journal with %q", head, magic)}
 	}
@@ -33,7 +39,11 @@ func (j *Journal) replay(f *os.File) error {
 			return fmt.Errorf("journal %s: %w", j.path, err)
 		}
 		if payload == nil {
-			if behind := soundBehind(f, at, size); behind >= 0 {
+			behind, err := soundBehind(f, at, size)
+			if err != nil {
+				return fmt.Errorf("journal %s: %w", j.path, err)
+			}
+			if behind >= 0 {
 				return &CorruptError{j.path, at, fmt.Sprintf("a record that is damaged, with a sound one behind it at %d", behind)}
 			}
 			break
@@ -95,21 +105,43 @@ func frameAt(f io.ReaderAt, at, size int64) (payload []byte, next int64, err err
 	return payload, at + frameSize + n, nil
 }
 
-// soundBehind returns where a sound record follows one that is damaged, or -1. A crash tears only the end of a file: behind it there is
-// none, by the length that the damaged record claims.
-func soundBehind(f io.ReaderAt, at, size int64) int64 {
-	var frame [4]byte
-	if at+frameSize > size {
-		return -1
+// soundBehind returns where a sound record follows one that is damaged, or -1. The damage may be in a length, so every offset is tried.
+func soundBehind(f io.ReaderAt, at, size int64) (int64, error) {
+	if cutShort(f, at, size) {
+		return -1, nil
 	}
-	if _, err := f.ReadAt(frame[:], at); err != nil {
-		return -1
+	r := bufio.NewReader(io.NewSectionReader(f, at, size-at))
+	for ; at+recordStart <= size; at++ {
+		start, err := r.Peek(recordStart)
+		if err != nil {
+			return -1, err
+		}
+		if beginsRecord(start) {
+			if payload, _, err := frameAt(f, at, size); err != nil || payload != nil {
+				return at, err
+			}
+		}
+		_, _ = r.Discard(1) // it was just peeked at
 	}
-	next := at + frameSize + int64(binary.LittleEndian.Uint32(frame[:]))
-	if payload, _, err := frameAt(f, next, size); err != nil || payload == nil {
-		return -1
+	return -1, nil
+}
+
+// recordStart is how many bytes beginsRecord needs.
+const recordStart = frameSize + 2
+
+// beginsRecord spares most offsets a checksum: every payload is a small CBOR map whose first key is 1.
+func beginsRecord(b []byte) bool { return b[frameSize]&0xf0 == 0xa0 && b[frameSize+1] == 1 }
+
+// cutShort reports whether both the length of a record and its CBOR say that it runs past the end of the file. What looks like a
+// record behind its start is then part of a body.
+func cutShort(f io.ReaderAt, at, size int64) bool {
+	start := make([]byte, recordStart)
+	if _, err := f.ReadAt(start, at); err != nil || !beginsRecord(start) {
+		return false
 	}
-	return next
+	claimed, rest := int64(binary.LittleEndian.Uint32(start)), size-at-frameSize
+	return claimed > rest && claimed <= maxPayload &&
+		errors.Is(cbor.NewDecoder(io.NewSectionReader(f, at+frameSize, rest)).Skip(), io.ErrUnexpectedEOF)
 }
 
 // play takes one record over.

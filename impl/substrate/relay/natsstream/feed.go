@@ -7,10 +7,12 @@ import (
 	"fmt"
 	"strconv"
 	"sync"
+	"time"
 
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/assay/assay/impl/substrate/relay"
+	"github.com/assay/assay/impl/substrate/wire"
 )
 
 // maxContended is how often Publish tries again when another publisher of the same object was faster.
@@ -29,12 +31,16 @@ func NewPublisher(js jetstream.JetStream, stream, prefix string) *Publisher {
 }
 
 // Publish appends an event and returns its seq. The event names the one before it, so that a reader can tell one that was lost or
-// trimmed from the events of other objects between them. It fails with what JetStream says, also when others keep being faster.
+// trimmed from the events of other objects between them. It fails with what JetStream says, also when others keep being faster. An
+// event that [relay.Message.Validate] refuses is not stored.
 //
 // After an error the event may be in the stream all the same, or come into it later. One that has an id may be published again: within
 // the duplicate window of the stream an object takes each kind and id once, and Publish returns the seq that it has. Without an id it
 // would be a second event.
 func (p *Publisher) Publish(ctx context.Context, peer, obj string, says relay.Message) (uint64, error) {
+	if err := errors.Join(wire.ValidAddress(peer), wire.ValidAddress(obj), says.Validate()); err != nil {
+		return 0, fmt.Errorf("publish to %q of %q: %w", obj, peer, err)
+	}
 	s, err := p.js.Stream(ctx, p.stream)
 	if err != nil {
 		return 0, fmt.Errorf("publish to %s: %w", obj, err)
@@ -102,6 +108,9 @@ func (e *UnlinkedError) Error() string {
 	return fmt.Sprintf("message %d of stream %s has no sound header %s: only what a publisher of this package writes can be fed", e.Seq, e.Stream, HeaderPrev)
 }
 
+// Unwrap tells an edge that it can go on behind the message.
+func (e *UnlinkedError) Unwrap() error { return &relay.UnreadableError{Seq: e.Seq} }
+
 // Resume reads the events of an object from seq from on.
 func (f *Feed) Resume(ctx context.Context, peer, obj string, from uint64) (relay.Events, error) {
 	c, err := f.js.OrderedConsumer(ctx, f.stream, jetstream.OrderedConsumerConfig{
@@ -114,15 +123,26 @@ func (f *Feed) Resume(ctx context.Context, peer, obj string, from uint64) (relay
 	}
 	messages, err := c.Messages()
 	if err != nil {
+		f.delete(c)
 		return nil, fmt.Errorf("resume %s from %d: %w", obj, from, err)
 	}
-	return &events{messages: messages, stream: f.stream, from: max(from, 1)}, nil
+	return &events{messages: messages, stream: f.stream, from: max(from, 1), delete: func() { f.delete(c) }}, nil
+}
+
+// delete removes a consumer. Where that fails, the server removes it after five idle minutes.
+func (f *Feed) delete(c jetstream.Consumer) {
+	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
+	defer cancel()
+	if info := c.CachedInfo(); info != nil {
+		_ = f.js.DeleteConsumer(ctx, f.stream, info.Name)
+	}
 }
 
 type events struct {
 	messages jetstream.MessagesContext
 	stream   string
 	from     uint64
+	delete   func()
 	once     sync.Once
 }
 
@@ -141,9 +161,10 @@ func (e *events) Next(ctx context.Context) (relay.Event, error) {
 	}
 	h := m.Headers()
 	ev := relay.Event{Seq: meta.Sequence.Stream, Message: relay.Message{
-		Kind: h.Get(HeaderKind), ID: h.Get(HeaderID), Code: h.Get(HeaderCode), Msg: h.Get(HeaderMsg), Body: m.Data(),
+		Kind: h.Get(HeaderKind), ID: h.Get(HeaderID), Code: h.Get(HeaderCode), Msg: MsgOf(h), Body: m.Data(),
 	}}
 	if ev.Prev, err = strconv.ParseUint(h.Get(HeaderPrev), 10, 64); err != nil || ev.Prev >= ev.Seq {
+		e.from = ev.Seq + 1
 		return relay.Event{}, &UnlinkedError{e.stream, ev.Seq}
 	}
 	switch {
@@ -157,4 +178,9 @@ func (e *events) Next(ctx context.Context) (relay.Event, error) {
 	return ev, nil
 }
 
-func (e *events) Close() { e.once.Do(e.messages.Stop) }
+func (e *events) Close() {
+	e.once.Do(func() {
+		e.messages.Stop()
+		e.delete()
+	})
+}

@@ -2,14 +2,20 @@
 //
 // Subjects are PREFIX.PEER.OBJECT, with "=" in the place of each "." of an id or an address, which have none. Whatever is needed to
 // read a message stands in its headers; its data is the body of the op or the event, untouched.
+//
+// By default a NATS server acknowledges a message at once and syncs its files every two minutes, so a power failure can lose acknowledged
+// ops. Set sync_interval to always in the server's jetstream block, or use three replicas that do not lose power together.
 package natsstream
 
 import (
 	"context"
+	"encoding/base64"
+	"errors"
 	"fmt"
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
@@ -19,16 +25,17 @@ import (
 
 // Headers of a message.
 const (
-	HeaderKind    = "Substrate-Kind"
-	HeaderObj     = "Substrate-Obj"
-	HeaderObjKind = "Substrate-Obj-Kind"
-	HeaderPeer    = "Substrate-Peer"
-	HeaderID      = "Substrate-Id"
-	HeaderSeq     = "Substrate-Seq"
-	HeaderCode    = "Substrate-Code"
-	HeaderMsg     = "Substrate-Msg"
-	HeaderNoBody  = "Substrate-No-Body" // present: the op has no body, which is not one of no octets
-	HeaderPrev    = "Substrate-Prev"    // seq of the event before it in the same object
+	HeaderKind      = "Substrate-Kind"
+	HeaderObj       = "Substrate-Obj"
+	HeaderObjKind   = "Substrate-Obj-Kind"
+	HeaderPeer      = "Substrate-Peer"
+	HeaderID        = "Substrate-Id"
+	HeaderSeq       = "Substrate-Seq"
+	HeaderCode      = "Substrate-Code"
+	HeaderMsg       = "Substrate-Msg"
+	HeaderMsgBase64 = "Substrate-Msg-Base64" // beside HeaderMsg, where a header would lose line ends or outer spaces
+	HeaderNoBody    = "Substrate-No-Body"    // present: the op has no body, which is not one of no octets
+	HeaderPrev      = "Substrate-Prev"       // seq of the event before it in the same object
 )
 
 // A Sink stores into a stream, once for each peer, class and id, by JetStream's own message ids.
@@ -37,18 +44,19 @@ type Sink struct {
 	stream string
 	prefix string
 	window time.Duration
+	config *jetstream.StreamConfig
 }
 
 // NewSink returns the sink of a stream that takes PREFIX.> as its subjects. A stream whose duplicate window is shorter than
 // [relay.Window] is refused with a [*relay.ForgetfulError]: an op that a browser sends again after it would be stored twice
-// (SUBSTRATE-RELAY-007).
+// (SUBSTRATE-RELAY-007). So is, with a [*ConfigError], one that cannot keep every op exactly once. See also [Sink.Warnings].
 func NewSink(ctx context.Context, js jetstream.JetStream, stream, prefix string) (*Sink, error) {
 	s, err := js.Stream(ctx, stream)
 	if err != nil {
 		return nil, fmt.Errorf("sink: stream %s: %w", stream, err)
 	}
-	sink := &Sink{js: js, stream: stream, prefix: prefix, window: s.CachedInfo().Config.Duplicates}
-	if err := relay.Check(sink); err != nil {
+	sink := &Sink{js: js, stream: stream, prefix: prefix, window: s.CachedInfo().Config.Duplicates, config: &s.CachedInfo().Config}
+	if err := errors.Join(relay.Check(sink), sink.checkConfig()); err != nil {
 		return nil, fmt.Errorf("sink: stream %s: %w", stream, err)
 	}
 	return sink, nil
@@ -86,11 +94,22 @@ func message(subject string, body []byte, headers ...header) *nats.Msg {
 		if h.value != "" {
 			m.Header.Set(h.name, h.value)
 		}
+		if h.name == HeaderMsg && (strings.TrimSpace(h.value) != h.value || strings.ContainsFunc(h.value, unicode.IsControl)) {
+			m.Header.Set(HeaderMsgBase64, base64.StdEncoding.EncodeToString([]byte(h.value)))
+		}
 	}
 	if body == nil {
 		m.Header.Set(HeaderNoBody, "1")
 	}
 	return m
+}
+
+// MsgOf returns the exact Msg of a stored op or event.
+func MsgOf(h nats.Header) string {
+	if exact, err := base64.StdEncoding.DecodeString(h.Get(HeaderMsgBase64)); err == nil && len(exact) > 0 {
+		return string(exact)
+	}
+	return h.Get(HeaderMsg)
 }
 
 // subject returns where messages of an object go.

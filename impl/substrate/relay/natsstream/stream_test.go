@@ -207,7 +207,7 @@ func TestEventWithAnIDIsPublishedOnce(t *testing.T) {
 	for _, e := range []struct{ obj, kind, id, as string }{
 		{"a", "send", "1", "first"},
 		{"a", "send", "1", "first"},
-		{"a", "ack", "1", "another kind"},
+		{"a", "res", "1", "another kind"},
 		{"b", "send", "1", "another object"},
 		{"a", "", "2", "another id"},
 		{"a", "", "1", "first"},

@@ -8,12 +8,14 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"sync"
 	"syscall"
 	"time"
 
 	driver "modernc.org/sqlite"
 
 	"github.com/assay/assay/impl/internal/fileuri"
+	"github.com/assay/assay/impl/internal/realpath"
 )
 
 // Defaults of Options.
@@ -53,7 +55,8 @@ func (o Options) Validate() error {
 
 // Open opens the file at path, and makes it if it is not there. The store owns the file: Close closes it, and no other store of any
 // process can open it before that. Ownership is a lock on a second, empty file beside it, called path-owner, which the system releases
-// when the process ends (SUBSTRATE-STORE-009). Other programs may read the file at any time.
+// when the process ends (SUBSTRATE-STORE-009). Other programs may read the file at any time. A new file has mode 0600; one that
+// exists keeps its mode. Symbolic links are followed; hard links, as everywhere in SQLite, must not be used.
 //
 // Errors: [ErrForeign] for a file of something else, [ErrNewer] for one of a later version, [ErrLocked], [ErrReadOnly], [ErrCorrupt],
 // [ErrFull], [ErrIO].
@@ -73,7 +76,7 @@ func Open(path string, o Options) (*Store, error) {
 	if o.HeldBytes == 0 {
 		o.HeldBytes = DefaultHeldBytes
 	}
-	abs, err := filepath.Abs(path)
+	abs, err := realpath.Resolve(path)
 	if err != nil {
 		return nil, &Error{Op: "open", Path: path, Kind: ErrIO, Cause: err}
 	}
@@ -107,6 +110,7 @@ func explain(abs string, err error) error {
 
 func (s *Store) open(abs string, o Options) error {
 	ctx := context.Background()
+	createPrivate(abs+"-owner", abs)
 	owner, err := connect(abs+"-owner", o, "")
 	if err != nil {
 		return err
@@ -138,6 +142,21 @@ func (s *Store) open(abs string, o Options) error {
 		return err
 	}
 	return s.prepare(s.reader, writes, statements)
+}
+
+// creating keeps another Open of this process from locking a new file before it is closed again, which would release that lock.
+var creating sync.Mutex
+
+// createPrivate creates the files that are missing with mode 0600, which SQLite passes on to the write-ahead log. What fails here
+// fails again in SQLite, and is explained there.
+func createPrivate(paths ...string) {
+	creating.Lock()
+	defer creating.Unlock()
+	for _, path := range paths {
+		if f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600); err == nil {
+			_ = f.Close()
+		}
+	}
 }
 
 // connect returns a database of one connection, which is not made yet.
