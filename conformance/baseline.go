@@ -1,15 +1,15 @@
 package conformance
 
 import (
-	"bytes"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/goccy/go-yaml"
 	"github.com/google/renameio/v2/maybe"
+
+	"github.com/assay/assay/conformance/internal/input"
 )
 
 // A Baseline lists the known deviations of one target.
@@ -58,7 +58,7 @@ func (v Verdict) Deviation() bool {
 // LoadBaseline reads a baseline file. Unknown keys, repeated cases, a verdict that is no deviation,
 // a missing reason and a malformed date are errors.
 func LoadBaseline(file string) (*Baseline, error) {
-	data, err := os.ReadFile(file)
+	data, err := input.ReadFile(file, input.MaxYAML)
 	if err != nil {
 		return nil, fmt.Errorf("baseline: %w", err)
 	}
@@ -72,7 +72,7 @@ func LoadBaseline(file string) (*Baseline, error) {
 // ParseBaseline reads a baseline from YAML.
 func ParseBaseline(data []byte) (*Baseline, error) {
 	var b Baseline
-	if err := yaml.NewDecoder(bytes.NewReader(data), yaml.Strict()).Decode(&b); err != nil && len(bytes.TrimSpace(data)) > 0 {
+	if err := input.Decode(data, &b, nil); err != nil {
 		return nil, err
 	}
 	seen := map[string]bool{}
@@ -192,11 +192,14 @@ func (b *Baseline) Update(target string, cases []CaseResult) *Baseline {
 	return out
 }
 
-// Write stores b in a file, whole or not at all.
+// Write stores b in a file, whole or not at all, and keeps the file's comments.
 func (b *Baseline) Write(file string) error {
 	data, err := yaml.MarshalWithOptions(b, yaml.IndentSequence(false))
 	if err != nil {
 		return fmt.Errorf("baseline: %w", err)
+	}
+	if old, err := input.ReadFile(file, input.MaxYAML); err == nil {
+		data = withComments(old, data)
 	}
 	if err := maybe.WriteFile(file, data, 0o644); err != nil {
 		return fmt.Errorf("baseline: %w", err)

@@ -1,7 +1,6 @@
 package conformance
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"os"
@@ -12,6 +11,9 @@ import (
 
 	"github.com/goccy/go-yaml"
 	"github.com/goccy/go-yaml/ast"
+
+	"github.com/assay/assay/conformance/internal/input"
+	"github.com/assay/assay/conformance/internal/mask"
 )
 
 // A Profile is what a person tells us about a target. The zero value suits a target of which nothing needs to be told.
@@ -28,11 +30,14 @@ type Profile struct {
 	TLS      ProfileTLS `yaml:"tls"`
 	// Sections are what protocols want to know besides, one of a type. In a file their keys stand beside those above.
 	Sections []Section `yaml:"-"`
+	// Secrets are masked in all results, besides those that the sections name. Values from the environment are put here.
+	Secrets []string `yaml:"-"`
 	// File is where the profile was read from, empty if nowhere.
 	File string `yaml:"-"`
 }
 
-// A Section is a struct with the settings of one protocol. Its fields are keys of a profile, as their yaml tags say.
+// A Section is a struct with the settings of one protocol. Its fields are keys of a profile, as their yaml tags say. One that
+// holds credentials has a method Secrets() []string, and what that returns is masked in all results.
 type Section interface {
 	// Validate reports what is wrong with the section, naming the field.
 	Validate() error
@@ -88,7 +93,7 @@ func (d Duration) MarshalYAML() ([]byte, error) { return []byte(time.Duration(d)
 
 // LoadProfile reads a profile file with the sections of the types given. Other keys are errors, with their line.
 func LoadProfile(file string, sections ...Section) (Profile, error) {
-	data, err := os.ReadFile(file)
+	data, err := input.ReadFile(file, input.MaxYAML)
 	if err != nil {
 		return Profile{}, fmt.Errorf("profile: %w", err)
 	}
@@ -108,15 +113,26 @@ func ParseProfile(data []byte, sections ...Section) (Profile, error) {
 		fields = append(fields, reflect.StructField{Name: fmt.Sprint("Section", i), Type: reflect.TypeOf(s), Tag: `yaml:",inline"`})
 	}
 	all := reflect.New(reflect.StructOf(fields))
-	dec := yaml.NewDecoder(bytes.NewReader(data), yaml.Strict())
-	if err := dec.Decode(all.Interface()); err != nil && len(bytes.TrimSpace(data)) > 0 {
+	var secrets []string
+	env := func(name string) string {
+		secrets = append(secrets, os.Getenv(name))
+		return os.Getenv(name)
+	}
+	if err := input.Decode(data, all.Interface(), env); err != nil {
 		return Profile{}, err
 	}
 	p := all.Elem().Field(0).Interface().(Profile)
+	p.Secrets = secrets
+	if len(p.Versions) == 0 {
+		p.Versions = nil
+	}
 	for i := range sections {
 		p.Sections = append(p.Sections, all.Elem().Field(i+1).Interface().(Section))
 	}
-	return p, p.Validate()
+	if err := p.Validate(); err != nil {
+		return p, errors.New(mask.New(p.secrets(), "").Text(err.Error()))
+	}
+	return p, nil
 }
 
 // Validate reports what is wrong with p, naming the field.

@@ -2,20 +2,20 @@ package conformance
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
-	"io/fs"
-	"os"
 	"path"
 	"path/filepath"
 	"slices"
 	"strings"
 
-	"github.com/google/renameio/v2/maybe"
+	"github.com/assay/assay/conformance/internal/input"
+	"github.com/assay/assay/conformance/internal/outdir"
 )
 
 // ReplayVersion is the version of the replay format.
 const ReplayVersion = 1
+
+const maxReplay = 16 << 20 // bytes
 
 // A Replay is one file that reproduces a finding, whichever engine found it.
 type Replay struct {
@@ -37,11 +37,13 @@ type Replay struct {
 	Steps json.RawMessage `json:"steps,omitempty"`
 	// Wire is what was sent and what the target said, exact up to the transcript's bounds.
 	Wire []Record `json:"wire"`
+	// Origin proves to the user who wrote the file that it is theirs; see [Replay.OwnTarget].
+	Origin []byte `json:"origin,omitempty"`
 }
 
 // ReadReplay reads a replay file.
 func ReadReplay(file string) (*Replay, error) {
-	data, err := os.ReadFile(file)
+	data, err := input.ReadFile(file, maxReplay)
 	if err != nil {
 		return nil, fmt.Errorf("replay: %w", err)
 	}
@@ -55,25 +57,6 @@ func ReadReplay(file string) (*Replay, error) {
 	return &r, nil
 }
 
-// dropReplays removes the replays that an earlier run left in a folder of results: none of them speaks of this run. A
-// file that is no replay stays.
-func dropReplays(dir string) error {
-	entries, err := os.ReadDir(filepath.Join(dir, "replays"))
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("replay: %w", err)
-	}
-	for _, e := range entries {
-		name := filepath.Join(dir, "replays", e.Name())
-		if _, err := ReadReplay(name); err != nil {
-			continue
-		}
-		if err := os.Remove(name); err != nil {
-			return fmt.Errorf("replay: %w", err)
-		}
-	}
-	return nil
-}
-
 // writeReplay stores the replay of a result and returns its name relative to the result file.
 func (r *run) writeReplay(res CaseResult) (string, error) {
 	laws := []string{}
@@ -84,23 +67,23 @@ func (r *run) writeReplay(res CaseResult) (string, error) {
 	}
 	replay := Replay{
 		Type: "replay", Format: ReplayVersion, Engine: "suite", Suite: r.suite.Name, Case: res.ID, Laws: laws,
-		Verdict: res.Verdict, Reason: res.Reason, Findings: res.Findings, Target: r.cfg.Target.Spec,
-		Software: r.caps.Software, Profile: r.cfg.Profile.File, Seed: r.cfg.Seed, Nonce: r.cfg.Nonce,
+		Verdict: res.Verdict, Reason: res.Reason, Findings: res.Findings, Target: r.result.Header.Target,
+		Software: r.result.Header.Software, Profile: r.cfg.Profile.File, Seed: r.cfg.Seed, Nonce: r.cfg.Nonce,
 		Steps: res.steps, Wire: res.Transcript,
 	}
 	if res.steps != nil {
 		replay.Engine = "property"
 	}
+	replay.seal(r.cfg.Target.Spec)
 	data, err := json.MarshalIndent(replay, "", "  ")
 	if err != nil {
 		return "", fmt.Errorf("replay: %w", err)
 	}
 	name := path.Join("replays", strings.NewReplacer("/", "_", "@", "_").Replace(res.ID)+".json")
-	file := filepath.Join(r.cfg.Out, name)
-	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
-		return "", fmt.Errorf("replay: %w", err)
+	if outdir.Same(filepath.Join(r.cfg.Out, name), r.cfg.Keep) {
+		name = strings.TrimSuffix(name, ".json") + ".again.json"
 	}
-	if err := maybe.WriteFile(file, append(data, '\n'), 0o644); err != nil {
+	if err := outdir.Write(r.cfg.Out, name, append(data, '\n')); err != nil {
 		return "", fmt.Errorf("replay: %w", err)
 	}
 	return name, nil

@@ -2,6 +2,7 @@ package conformance
 
 import (
 	"bufio"
+	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -9,6 +10,8 @@ import (
 	"os"
 	"path/filepath"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/input"
 )
 
 // SchemaVersion is the version of the result format described by spec/result.schema.json.
@@ -196,11 +199,11 @@ func ReadResultFile(name string) (*Result, error) {
 func ReadResult(r io.Reader) (*Result, error) {
 	var read resultReader
 	line := 0
-	sc := bufio.NewScanner(r)
+	sc := bufio.NewScanner(input.UTF8(r))
 	sc.Buffer(make([]byte, 0, 64<<10), maxResultLine)
 	for sc.Scan() {
 		line++
-		if len(sc.Bytes()) == 0 {
+		if len(bytes.TrimSpace(sc.Bytes())) == 0 {
 			continue
 		}
 		if err := read.line(sc.Bytes()); err != nil {

@@ -1,51 +1,19 @@
 package conformance
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"net"
 	"os"
 	"path/filepath"
 	"sync"
 	"time"
 
-	"github.com/assay/assay/conformance/adapter"
+	"github.com/assay/assay/conformance/internal/outdir"
 	"github.com/assay/assay/spec"
 )
-
-// A Config says how to run a suite. Target is required to be parsed; every other zero value works.
-type Config struct {
-	Target    Target
-	Profile   Profile
-	Selection Selection
-	Parallel  int    // cases at a time; 0: 8, or 4 of clients, each a process of its own
-	Seed      uint64 // 0: 1
-	Nonce     string // 0: random; makes destination names unique to the run
-	Out       string // folder for result.jsonl and replays; empty: nothing is written
-	Kind      string // evidence kind; empty: in-process for the reference, real otherwise
-	Program   string // version of this program, for the header
-	Baseline  *Baseline
-	// Listen is where a suite for clients plays the server, as HOST:PORT; empty: DefaultListen. With a
-	// port other than 0 cases run one at a time.
-	Listen string
-	// Adapter, if not nil, is the target: something in this process that answers the requests of spec/adapter.md. Target then
-	// only names it.
-	Adapter adapter.Adapter
-	// Calibrate returns the proof that the instrument works; nil: the law set is named and the
-	// reference reported as not run. It is called after the probe has passed.
-	Calibrate func(ctx context.Context, laws *spec.Catalogue) Calibration
-	// Revive restarts a target that stopped answering; nil: the run ends there.
-	Revive func(ctx context.Context) error
-	// Progress is told how far the run is, after every case. It must return at once.
-	Progress func(Progress)
-	// Steps, from a replay, are what a generated experiment repeats instead of generating.
-	Steps json.RawMessage
-	// Command is put before a case's own flags to tell how to run it again.
-	Command string
-}
 
 // A Progress is how far a run is.
 type Progress struct {
@@ -94,6 +62,8 @@ func Run(ctx context.Context, suite *Suite, cfg Config) (*Result, error) {
 			r.cfg.Profile, r.timing = ref.Profile, ref.Profile.Timing()
 		}
 	}
+	r.masker = r.newMasker()
+	r.cfg.Command = r.masker.Text(Redact(cfg.Command))
 	if r.dialer, err = newDialer(r.cfg.Target.carrier(suite), r.cfg.Profile, suite.Subprotocols); err != nil {
 		return nil, err
 	}
@@ -101,8 +71,8 @@ func Run(ctx context.Context, suite *Suite, cfg Config) (*Result, error) {
 		if err := os.MkdirAll(cfg.Out, 0o755); err != nil {
 			return nil, fmt.Errorf("result: %w", err)
 		}
-		if err := dropReplays(cfg.Out); err != nil {
-			return nil, err
+		if err := outdir.Clear(cfg.Out, cfg.Keep); err != nil {
+			return nil, fmt.Errorf("result: %w", err)
 		}
 		f, err := os.Create(filepath.Join(cfg.Out, "result.jsonl"))
 		if err != nil {
@@ -185,27 +155,6 @@ func newRun(suite *Suite, cfg Config, laws *spec.Catalogue) (*run, error) {
 	return r, nil
 }
 
-// fits reports whether a suite can judge such a target, and settles how many cases run at a time.
-func fits(suite *Suite, cfg *Config) error {
-	if err := suite.Judges(cfg.Target); err != nil && cfg.Adapter == nil {
-		return err
-	}
-	if cfg.Listen == "" {
-		return nil
-	}
-	if !suite.Clients {
-		return fmt.Errorf("listen %s: %s plays the client and listens nowhere", cfg.Listen, suite.Name)
-	}
-	_, port, err := net.SplitHostPort(cfg.Listen)
-	if err != nil {
-		return fmt.Errorf("listen %s: %w", cfg.Listen, err)
-	}
-	if port != "0" {
-		cfg.Parallel = 1
-	}
-	return nil
-}
-
 func lowerNonce(s string) string {
 	b := []byte(s)
 	for i, c := range b {
@@ -239,7 +188,7 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 		case !alive:
 			r.record(blank(in, Blocked, r.suite.Name+"/probe: "+r.dead))
 		case reason != "":
-			r.record(blank(in, verdict, reason))
+			r.record(blank(in, verdict, r.masker.Text(reason)))
 		case in.Case.Alone:
 			alone = append(alone, in)
 		default:
@@ -287,13 +236,11 @@ func (r *run) header(ctx context.Context, alive bool) {
 			kind = "in-process"
 		}
 	}
-	name := r.cfg.Profile.Title
-	if name == "" {
-		name = r.cfg.Target.Spec
-	}
+	target := r.masker.Text(Redact(r.cfg.Target.Spec))
+	name := cmp.Or(r.cfg.Profile.Title, target)
 	h := Header{
-		Assay: r.cfg.Program, Suite: r.suite.Name, Title: r.suite.Title, Target: r.cfg.Target.Spec, Name: name, Kind: kind,
-		Profile: r.cfg.Profile.Name, Software: r.caps.Software, Versions: r.caps.Versions,
+		Assay: r.cfg.Program, Suite: r.suite.Name, Title: r.suite.Title, Target: target, Name: name, Kind: kind,
+		Profile: r.cfg.Profile.Name, Software: r.masker.Text(r.caps.Software), Versions: r.caps.Versions,
 		Started: r.started.UTC(), Seed: r.cfg.Seed, Nonce: r.cfg.Nonce, Timing: r.timing,
 		Selection: r.cfg.Selection.Strings(), Command: r.cfg.commandLine(r.cfg.Selection), Scope: Scope,
 		Calibration: Calibration{Laws: r.laws.Hash(), Platform: platform(), Reference: "notrun"},
@@ -446,6 +393,9 @@ func (r *run) finish(ctx context.Context) (*Result, error) {
 	}
 	if r.cfg.Baseline != nil {
 		f.Baseline = r.cfg.Baseline.Compare(r.result.Cases, time.Now(), f.Stopped != "")
+		if r.cfg.Accept && f.Stopped == "" {
+			f.Baseline = r.cfg.Baseline.Update("", r.result.Cases).Compare(r.result.Cases, time.Time{}, false)
+		}
 		f.Exit = f.Baseline.Exit()
 		// Of what a run could not judge to its end it cannot say that nothing differs.
 		if f.Stopped != "" && f.Exit != ExitBroken {

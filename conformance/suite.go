@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -66,8 +67,8 @@ func (s *Suite) Options() []string {
 	return slices.Compact(out)
 }
 
-// Understands returns nil if every option that p lists as unsupported is one of the suite's. A misspelt one would excuse nothing
-// and say nothing.
+// Understands returns nil if every option that p lists as unsupported and every version is one of the suite's. A misspelt one
+// would excuse nothing, or skip cases, and say nothing.
 func (s *Suite) Understands(p Profile) error {
 	options := s.Options()
 	for _, option := range slices.Sorted(maps.Keys(p.Unsupported)) {
@@ -75,7 +76,35 @@ func (s *Suite) Understands(p Profile) error {
 			return fmt.Errorf("unsupported: %q is no option of %s, known: %s", option, s.Name, strings.Join(options, ", "))
 		}
 	}
+	known := versionsOf(Instances(s.Cases))
+	for _, v := range p.Versions {
+		if len(known) > 0 && !slices.Contains(known, v) {
+			return fmt.Errorf("versions: %q is no version of %s, known: %s", v, s.Name, strings.Join(known, ", "))
+		}
+	}
 	return nil
+}
+
+// Ignores returns the keys that p sets and the suite does not read.
+func (s *Suite) Ignores(p Profile) (keys []string) {
+	if len(p.Versions) > 0 && len(versionsOf(Instances(s.Cases))) == 0 {
+		keys = append(keys, "versions")
+	}
+	if p.TLS != (ProfileTLS{}) && slices.Equal(s.Schemes, []string{"exec"}) {
+		keys = append(keys, "tls")
+	}
+	for _, section := range p.Sections {
+		v := reflect.ValueOf(section)
+		if v.Kind() != reflect.Struct || v.Type() == reflect.TypeOf(s.Section) {
+			continue
+		}
+		for field, value := range v.Fields() {
+			if !value.IsZero() {
+				keys = append(keys, field.Tag.Get("yaml"))
+			}
+		}
+	}
+	return keys
 }
 
 // A Reference is our own implementation, running inside the process.

@@ -14,6 +14,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/spec"
 )
 
@@ -56,6 +57,7 @@ type environment struct {
 	laws      *spec.Catalogue
 	caps      Capabilities
 	reference *Reference
+	masker    *mask.Masker
 }
 
 // Capabilities are what the probe found out about a target.
@@ -381,5 +383,5 @@ func (t *T) result(fault *FaultError) CaseResult {
 	case t.ctx.Err() != nil && r.Verdict != Fail:
 		r.Verdict, r.Reason = NotRun, "the run was interrupted"
 	}
-	return r
+	return r.masked(t.env.masker)
 }

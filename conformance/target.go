@@ -1,9 +1,12 @@
 package conformance
 
 import (
+	"errors"
 	"fmt"
 	"net"
 	"net/url"
+	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -17,8 +20,28 @@ type Target struct {
 }
 
 // ParseTarget reads a target: ref (or nothing), tcp://host:port, tls://host:port, ws://…, wss://…,
-// http://…, https://… or exec:COMMAND.
+// http://…, https://… or exec:COMMAND. stomp:// means tcp://; stomp+ssl:// and ssl:// mean tls://.
 func ParseTarget(spec string) (Target, error) {
+	t, err := parseTarget(spec)
+	if err != nil && Redact(spec) != spec {
+		err = errors.New(Redact(err.Error()))
+	}
+	return t, err
+}
+
+// schemeAliases are the spellings in brokers' own documentation.
+var schemeAliases = map[string]string{"stomp": "tcp", "stomp+ssl": "tls", "stomp+tls": "tls", "ssl": "tls"}
+
+// ParseTarget is [ParseTarget], and takes a bare host:port for tcp:// if the suite judges such targets.
+func (s *Suite) ParseTarget(spec string) (Target, error) {
+	_, port, _ := net.SplitHostPort(spec)
+	if _, err := strconv.ParseUint(port, 10, 16); err == nil && slices.Contains(s.Schemes, "tcp") {
+		spec = "tcp://" + spec
+	}
+	return ParseTarget(spec)
+}
+
+func parseTarget(spec string) (Target, error) {
 	if spec == "" || spec == "ref" {
 		return Target{Spec: "ref", Scheme: "ref"}, nil
 	}
@@ -34,6 +57,9 @@ func ParseTarget(spec string) (Target, error) {
 	u, err := url.Parse(spec)
 	if err != nil {
 		return Target{}, fmt.Errorf("target %q: %w", spec, err)
+	}
+	if scheme, ok := schemeAliases[u.Scheme]; ok {
+		u.Scheme = scheme
 	}
 	t := Target{Spec: spec, Scheme: u.Scheme, URL: u, Address: u.Host}
 	port := map[string]string{"tcp": "", "tls": "", "ws": "80", "wss": "443", "http": "80", "https": "443"}

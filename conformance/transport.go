@@ -10,6 +10,7 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"strings"
 	"time"
 	"unicode/utf8"
 
@@ -40,6 +41,8 @@ const maxMessage = 32 << 20
 
 func newDialer(target Target, p Profile, subprotocols []string) (*dialer, error) {
 	d := &dialer{target: target, subprotocols: subprotocols}
+	transport := &http.Transport{Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true}
+	d.client = &http.Client{Transport: transport, CheckRedirect: sameOrigin}
 	if target.Scheme != "tls" && target.Scheme != "wss" && target.Scheme != "https" {
 		return d, nil
 	}
@@ -57,8 +60,19 @@ func newDialer(target Target, p Profile, subprotocols []string) (*dialer, error)
 			return nil, fmt.Errorf("profile: tls.ca: %s: %w", p.TLS.CA, errNoCA)
 		}
 	}
-	d.client = &http.Client{Transport: &http.Transport{TLSClientConfig: d.tls, DisableKeepAlives: true}}
+	transport.TLSClientConfig = d.tls
 	return d, nil
+}
+
+// sameOrigin stops a redirect to another server, which would get the credentials and be judged under the target's name.
+func sameOrigin(next *http.Request, via []*http.Request) error {
+	if from, to := via[0].URL, next.URL; from.Scheme != to.Scheme || !strings.EqualFold(from.Host, to.Host) {
+		return fmt.Errorf("redirected to another origin, %s://%s: if you trust it, give it as the target", strings.Replace(to.Scheme, "http", "ws", 1), to.Host)
+	}
+	if len(via) >= 10 {
+		return errors.New("redirected ten times")
+	}
+	return nil
 }
 
 // Dial opens a byte stream to a target as a run does, whatever carries it. ctx bounds the opening only.

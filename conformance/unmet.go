@@ -8,6 +8,9 @@ import (
 // unmet returns why an instance cannot run on the target and the verdict that this makes; the reason
 // is empty if it can.
 func (r *run) unmet(in Instance) (Verdict, string) {
+	if asked := r.cfg.Profile.Versions; in.Version != "" && len(asked) > 0 && !slices.Contains(asked, in.Version) {
+		return Unsupported, "profile: versions does not list " + in.Version
+	}
 	if in.Version != "" && r.caps.Versions != nil && !slices.Contains(r.caps.Versions, in.Version) {
 		return Unsupported, "the target does not negotiate version " + in.Version
 	}

@@ -393,6 +393,10 @@ func (c *labTest) judge(ctx context.Context, of, name string, cfg conformance.Co
 	cfg.Selection, cfg.Seed = conformance.Selection{Only: c.Only}, c.Seed
 	cfg.Calibrate = conformance.Calibrator{Suite: suite, Dir: conformance.CacheDir()}.Calibrate
 	cfg.Progress = bar.show
+	cfg.Accept = c.WriteBaseline
+	if err := validate(s, suite, cfg); err != nil {
+		return nil, err
+	}
 	res, err := conformance.Run(ctx, suite, cfg)
 	bar.done()
 	if err != nil {
@@ -407,14 +411,13 @@ func (c *labTest) judge(ctx context.Context, of, name string, cfg conformance.Co
 			fmt.Fprintf(s.out, "  %s: %s\n", change.what, id)
 		}
 	}
-	if c.WriteBaseline {
+	if c.WriteBaseline && res.Footer.Stopped == "" {
 		if err := os.MkdirAll(c.Baselines, 0o755); err != nil {
 			return nil, err
 		}
 		if err := baseline.Update(name, res.Cases).Write(file); err != nil {
 			return nil, err
 		}
-		res.Footer.Exit = conformance.ExitHeld
 	}
 	return res, nil
 }

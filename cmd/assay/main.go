@@ -54,6 +54,8 @@ func (e usageError) Unwrap() error { return e.err }
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
+	// The first signal asks for an orderly end. The second ends the process, whatever it is busy with.
+	context.AfterFunc(ctx, stop)
 	os.Exit(execute(ctx, os.Args[1:], terminalStreams(os.Stdout, os.Stderr)))
 }
 
@@ -68,7 +70,7 @@ func execute(ctx context.Context, args []string, s streams) (status int) {
 	exited := -1
 	parser, err := newParser(&c, s, func(code int) { exited = code; panic(exitPanic{}) })
 	if err != nil {
-		fmt.Fprintln(s.err, "assay:", err)
+		s.complain(err)
 		return conformance.ExitUsage
 	}
 	defer func() {
@@ -97,12 +99,12 @@ func execute(ctx context.Context, args []string, s streams) (status int) {
 	case errors.As(err, &code):
 		return int(code)
 	case errors.As(err, &fault):
-		fmt.Fprintln(s.err, "assay:", err)
+		s.complain(err)
 		return conformance.ExitInconclusive
 	case errors.As(err, &misused):
 		return usage(s, err, "assay "+commandName(kctx)+" --help")
 	default:
-		fmt.Fprintln(s.err, "assay:", err)
+		s.complain(err)
 		return conformance.ExitInconclusive
 	}
 }
@@ -147,7 +149,7 @@ func commandName(kctx *kong.Context) string {
 
 // usage says what is wrong with a command line and where its help is.
 func usage(s streams, err error, help string) int {
-	fmt.Fprintln(s.err, "assay:", err)
+	s.complain(err)
 	fmt.Fprintf(s.err, "Run \"%s\".\n", help)
 	return conformance.ExitUsage
 }

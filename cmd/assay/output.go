@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/report"
 )
 
 // resultFile is what a run writes into its folder as it goes.
@@ -53,5 +54,5 @@ func nothingJudged(res *conformance.Result) string {
 			parts = append(parts, fmt.Sprintf("%d %s", n, v))
 		}
 	}
-	return fmt.Sprintf("nothing was judged of %s: %s\n%d cases = %s", res.Header.Target, res.Footer.Stopped, res.Footer.Total, strings.Join(parts, " + "))
+	return fmt.Sprintf("nothing was judged of %s: %s\n%d cases = %s", report.Line(res.Header.Target), report.Line(res.Footer.Stopped), res.Footer.Total, strings.Join(parts, " + "))
 }

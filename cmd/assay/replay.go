@@ -12,7 +12,7 @@ import (
 
 type replayCommand struct {
 	File    string `arg:"" help:"Replay file, as written beside a result."`
-	Target  string `arg:"" optional:"" help:"Another target; left out: the one of the replay."`
+	Target  string `arg:"" optional:"" help:"Another target; left out: the one of the replay, if your own run wrote it."`
 	Profile string `help:"Profile of the target; left out: the one of the replay." placeholder:"FILE"`
 	Out     string `help:"Folder for the result; left out: none is written." placeholder:"DIR"`
 }
@@ -36,12 +36,12 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 	if !ok {
 		return usageError{fmt.Errorf("replay of protocol %q, which this program cannot judge", r.Suite)}
 	}
-	target := c.Target
-	if target == "" {
-		target = r.Target
+	target, err := c.target(r)
+	if err != nil {
+		return usageError{err}
 	}
 	cfg := conformance.Config{Seed: r.Seed, Out: c.Out, Program: program(), Selection: conformance.Selection{Only: []string{r.Case}}}
-	if cfg.Target, err = conformance.ParseTarget(target); err != nil {
+	if cfg.Target, err = suite.ParseTarget(target); err != nil {
 		return usageError{err}
 	}
 	file := c.Profile
@@ -53,10 +53,10 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 			return usageError{err}
 		}
 	}
-	if err := suite.Understands(cfg.Profile); err != nil {
-		return usageError{fmt.Errorf("profile %s: %w", file, err)}
+	cfg.Steps, cfg.Keep = r.Steps, c.File
+	if err := validate(s, suite, cfg); err != nil {
+		return err
 	}
-	cfg.Steps = r.Steps
 	res, err := conformance.Run(ctx, suite, cfg)
 	if err != nil {
 		return err
@@ -69,7 +69,7 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 		if got.Verdict == conformance.NotRun {
 			continue
 		}
-		fmt.Fprintf(s.out, "%s\n  recorded: %s: %s\n  now:      %s: %s\n\n", got.ID, r.Verdict, r.Reason, got.Verdict, got.Reason)
+		fmt.Fprintf(s.out, "%s\n  recorded: %s: %s\n  now:      %s: %s\n\n", got.ID, report.Line(string(r.Verdict)), report.Line(r.Reason), got.Verdict, report.Line(got.Reason))
 	}
 	if err := report.Terminal(s.out, report.Options{Laws: laws, Color: s.color}, res); err != nil {
 		return err
@@ -78,4 +78,23 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 		return statusError(res.Footer.Exit)
 	}
 	return nil
+}
+
+// target returns what to replay against. Only the user's own file may choose a command, an address or a profile.
+func (c *replayCommand) target(r *conformance.Replay) (string, error) {
+	if c.Target != "" {
+		return c.Target, nil
+	}
+	if target, ok := r.OwnTarget(); ok {
+		return target, nil
+	}
+	if (r.Target == "ref" || r.Target == "") && r.Profile == "" {
+		return "ref", nil
+	}
+	command := "assay replay " + conformance.Quote(c.File) + " " + conformance.Quote(r.Target)
+	if r.Profile != "" {
+		command += " --profile " + conformance.Quote(r.Profile)
+	}
+	return "", fmt.Errorf("%s was not written by your own run, so it may not choose what is run or contacted. If you trust this, type it:\n  %s",
+		c.File, report.Line(command))
 }

@@ -39,6 +39,7 @@ func TestScripts(t *testing.T) {
 			}
 			env.Defer(stop)
 			env.Setenv("BROKER", "tcp://"+address)
+			env.Setenv("ADDRESS", address)
 			env.Setenv("BROKEN", broken)
 			return nil
 		},

@@ -1,9 +1,14 @@
 package main
 
 import (
+	"fmt"
 	"os"
+	"strings"
 
 	"golang.org/x/term"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/report"
 )
 
 // terminalStreams returns the streams of a process; colour needs a terminal and no NO_COLOR.
@@ -13,5 +18,12 @@ func terminalStreams(out, err *os.File) streams {
 		in: os.Stdin, out: out, err: err,
 		terminal: term.IsTerminal(int(err.Fd())),
 		color:    !quiet && term.IsTerminal(int(out.Fd())),
+	}
+}
+
+// complain prints an error, which may quote a target, a file or the command line.
+func (s streams) complain(err error) {
+	for line := range strings.SplitSeq("assay: "+conformance.Redact(err.Error()), "\n") {
+		fmt.Fprintln(s.err, report.Line(line))
 	}
 }

@@ -19,7 +19,7 @@ import (
 
 type testCommand struct {
 	Protocol string   `arg:"" help:"What to judge: ${suites}."`
-	Target   string   `arg:"" optional:"" help:"tcp://HOST:PORT, tls://…, ws://…, wss://…; for event buses http://…, https://…; for those, data buses and the substrate exec:COMMAND or -- COMMAND…; for clients exec:COMMAND, or -- COMMAND…; left out: ref, the embedded reference."`
+	Target   string   `arg:"" optional:"" help:"HOST:PORT, tcp://HOST:PORT, tls://…, ws://…, wss://…; for event buses http://…, https://…; for those, data buses and the substrate exec:COMMAND or -- COMMAND…; for clients exec:COMMAND, or -- COMMAND…; left out: ref, the embedded reference."`
 	Command  []string `arg:"" optional:"" help:"Arguments of a command."`
 
 	Profile       string   `help:"Profile of the target: credentials, destination names, options, deadlines; its own baseline applies (spec/profile.md)." placeholder:"FILE"`
@@ -68,7 +68,7 @@ func (c *testCommand) Run(ctx context.Context, s streams) error {
 	if c.List {
 		return c.list(suite, cfg, s.out)
 	}
-	if err := report.Clear(c.Out); err != nil {
+	if err := validate(s, suite, cfg); err != nil {
 		return err
 	}
 	bar := newProgress(s, suite.Name)
@@ -95,7 +95,7 @@ func (c *testCommand) Run(ctx context.Context, s streams) error {
 	case c.WriteBaseline && res.Footer.Stopped != "":
 		return fmt.Errorf("%s is not written: the run ended early: %s", c.Baseline, res.Footer.Stopped)
 	case c.WriteBaseline:
-		known := cfg.Baseline.Update(cfg.Target.Spec, res.Cases)
+		known := cfg.Baseline.Update(res.Header.Target, res.Cases)
 		if err := known.Write(c.Baseline); err != nil {
 			return err
 		}
@@ -103,6 +103,17 @@ func (c *testCommand) Run(ctx context.Context, s streams) error {
 		return nil
 	case res.Footer.Exit != conformance.ExitHeld:
 		return statusError(res.Footer.Exit)
+	}
+	return nil
+}
+
+// validate refuses a wrong setting before anything is touched, and warns of those that have no effect.
+func validate(s streams, suite *conformance.Suite, cfg conformance.Config) error {
+	if err := cfg.Validate(suite); err != nil {
+		return usageError{err}
+	}
+	if keys := suite.Ignores(cfg.Profile); len(keys) > 0 {
+		s.complain(fmt.Errorf("warning: %s ignores these keys of the profile: %s", suite.Name, strings.Join(keys, ", ")))
 	}
 	return nil
 }
@@ -140,7 +151,7 @@ func (c *testCommand) print(s streams, o report.Options, res *conformance.Result
 }
 
 func (c *testCommand) config(suite *conformance.Suite) (conformance.Config, error) {
-	cfg := conformance.Config{Seed: c.Seed, Out: c.Out, Program: program()}
+	cfg := conformance.Config{Seed: c.Seed, Out: c.Out, Program: program(), Accept: c.WriteBaseline}
 	var err error
 	if c.Parallel != nil {
 		// The runner takes 0 for "as you see fit", which nobody means who types it.
@@ -196,7 +207,7 @@ func (c *testCommand) target(suite *conformance.Suite) (conformance.Target, erro
 	case len(c.Command) > 0 && (strings.Contains(c.Target, "://") || strings.HasPrefix(c.Target, "exec:")):
 		return conformance.Target{}, fmt.Errorf("%s is left over: a command is -- COMMAND… or, in one word, exec:'COMMAND…'", c.Command[0])
 	case len(c.Command) == 0 && (!suite.TakesCommands() || names(c.Target)):
-		return conformance.ParseTarget(c.Target)
+		return suite.ParseTarget(c.Target)
 	default:
 		return conformance.ExecTarget(append([]string{c.Target}, c.Command...)), nil
 	}

@@ -37,7 +37,15 @@ func (m *Matrix) badge() badge {
 			protocols = append(protocols, p)
 		}
 	}
-	return newBadge(strings.Join(append(protocols, "conformance"), " "), "case", all, known)
+	b := newBadge(strings.Join(append(protocols, "conformance"), " "), "case", all, known)
+	switch exit := m.Exit(); {
+	case b.Color == "red":
+	case exit == conformance.ExitBroken || exit == conformance.ExitBaseline:
+		b.Message, b.Color = "differs from the baseline", "red"
+	case exit == conformance.ExitInconclusive && (b.Color == "brightgreen" || b.Color == "yellow"):
+		b.Message, b.Color = "incomplete", "orange"
+	}
+	return b
 }
 
 // badges returns the overall badge and one for each law group, by file name.

@@ -113,7 +113,7 @@ func TestPublishedPageNamesOnlyItsOwnReplays(t *testing.T) {
 	}
 }
 
-// A folder of results loses the reports of the run before; another folder, and a file of another name, lose nothing.
+// A folder of results loses the reports of the run before; a file that Assay did not write stays, whatever its name.
 func TestClear(t *testing.T) {
 	dir := t.TempDir()
 	keep := func(names ...string) {
@@ -148,11 +148,14 @@ func TestClear(t *testing.T) {
 	if d := cmp.Diff(before, left()); d != "" {
 		t.Errorf("a folder without a result file lost something (-before +after):\n%s", d)
 	}
-	keep("result.jsonl", "result.txt", "result.html", "result.sarif", "badge.json", "summary.json")
+	keep("result.jsonl")
+	if _, err := report.WriteFiles(dir, []string{"html", "badge"}, report.Options{}, mixed("Alpha")); err != nil {
+		t.Fatal(err)
+	}
 	if err := report.Clear(dir); err != nil {
 		t.Fatal(err)
 	}
-	if d := cmp.Diff([]string{"notes.md", "result.jsonl"}, left()); d != "" {
+	if d := cmp.Diff([]string{"junit.xml", "notes.md", "result.jsonl", "result.md", "badges/x.json"}, left()); d != "" {
 		t.Errorf("after clearing (-want +got):\n%s", d)
 	}
 	if err := report.Clear(filepath.Join(dir, "none")); err != nil {

@@ -55,3 +55,21 @@ func (c Case) known() string {
 	}
 	return s
 }
+
+// difference says how a case differs from the baseline, which makes the run red; empty if it does not.
+func (t *Target) difference(id string) string {
+	switch b := t.Baseline; {
+	case b == nil:
+		return ""
+	case slices.Contains(b.New, id):
+		return "not in the baseline"
+	case slices.Contains(b.Changed, id):
+		return "deviates in another way than the baseline lists"
+	case slices.Contains(b.Expired, id):
+		return "its baseline entry has expired"
+	case slices.Contains(b.Fixed, id):
+		return "no longer deviates: remove its baseline entry"
+	default:
+		return ""
+	}
+}

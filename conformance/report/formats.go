@@ -4,13 +4,11 @@ import (
 	"bytes"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 	"strings"
 
-	"github.com/google/renameio/v2/maybe"
-
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/outdir"
 )
 
 // A File is one file of a report. Name is relative to the report's folder, with slashes.
@@ -104,10 +102,7 @@ func WriteFiles(dir string, names []string, o Options, results ...*conformance.R
 	var paths []string
 	for _, f := range files {
 		path := filepath.Join(dir, filepath.FromSlash(f.Name))
-		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-			return paths, fmt.Errorf("report: %w", err)
-		}
-		if err := maybe.WriteFile(path, f.Data, 0o644); err != nil {
+		if err := outdir.Write(dir, f.Name, f.Data); err != nil {
 			return paths, fmt.Errorf("report: %w", err)
 		}
 		paths = append(paths, path)

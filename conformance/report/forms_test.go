@@ -157,6 +157,13 @@ func TestJUnitKeepsVerdictsApart(t *testing.T) {
 				want[conformance.Inconclusive]--
 			}
 		}
+		switch name {
+		case "baseline": // a lax that differs from it is a failure
+			want[conformance.Lax]--
+			want[conformance.Fail]++
+		case "nothing": // the outcome is an error
+			want[conformance.Inconclusive]++
+		}
 		got := [4]int{suites.Tests, suites.Failures, suites.Errors, suites.Skipped}
 		expect := [4]int{
 			want.Total() + known, want[conformance.Fail], want[conformance.Inconclusive] + want[conformance.Blocked],
@@ -173,7 +180,8 @@ func TestJUnitKeepsVerdictsApart(t *testing.T) {
 				if c.Skipped != nil && c.Skipped.Message == "" {
 					t.Errorf("%s: %s is skipped without a reason", name, c.Name)
 				}
-				if (c.Status == "lax" || c.Status == "info") && (c.SystemOut == nil || c.Failure != nil || c.Error != nil) {
+				differs := c.Failure != nil && c.Failure.Type == "baseline"
+				if (c.Status == "lax" && !differs || c.Status == "info") && (c.SystemOut == nil || c.Failure != nil || c.Error != nil) {
 					t.Errorf("%s: %s is %s and not passed with output", name, c.Name, c.Status)
 				}
 			}
@@ -253,7 +261,7 @@ func TestWriteFiles(t *testing.T) {
 	}
 	var found []string
 	err = filepath.WalkDir(dir, func(path string, d os.DirEntry, err error) error {
-		if err == nil && !d.IsDir() {
+		if err == nil && !d.IsDir() && d.Name() != ".assay-files" {
 			found = append(found, path)
 		}
 		return err

@@ -14,7 +14,8 @@ import (
 // JUnit writes one test suite for each target and one test case for each case. A fail is a failure,
 // inconclusive and blocked are errors, unsupported and notrun are skipped with their reason; pass, lax and
 // info have passed, the latter two with what was found as output. What a baseline excuses is skipped too, with the reason
-// that it gives: a CI system is red for the rest.
+// that it gives: a CI system is red for the rest. Any other difference from the baseline is a failure, and a run that is
+// red for no case's sake gets a test case "outcome" with an error.
 func JUnit(w io.Writer, o Options, results ...*conformance.Result) error {
 	m := o.join(results...)
 	suites := junit.Testsuites{Name: "assay"}
@@ -50,6 +51,9 @@ func JUnit(w io.Writer, o Options, results ...*conformance.Result) error {
 		}
 		for _, c := range t.Cases {
 			s.AddTestcase(m.testcase(t, c))
+		}
+		if t.Exit != conformance.ExitHeld && s.Failures+s.Errors == 0 {
+			s.AddTestcase(junit.Testcase{Name: "outcome", Classname: "assay", Time: "0.000", Error: &junit.Result{Message: exitSentence(t), Type: "exit"}})
 		}
 		suites.AddSuite(s)
 	}
@@ -102,6 +106,10 @@ func (m *Matrix) testcase(t *Target, c Case) junit.Testcase {
 		tc.Skipped = out
 	case conformance.Lax, conformance.Info:
 		tc.SystemOut = &junit.Output{Data: m.caseText(t, c)}
+	}
+	if why := t.difference(c.ID); why != "" && tc.Failure == nil && tc.Error == nil {
+		out.Message, out.Type = why+": "+out.Message, "baseline"
+		tc.Failure, tc.Skipped, tc.SystemOut = out, nil, nil
 	}
 	return tc
 }

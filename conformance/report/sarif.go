@@ -13,7 +13,8 @@ import (
 )
 
 // SARIF writes one SARIF 2.1.0 run for each target, for code-scanning views. A rule is a law; a result is
-// a finding: fail is an error, lax a warning, info a note. What could not be decided is a notification of
+// a finding: fail is an error, lax a warning, info a note. With a baseline, what it excuses is a note and what
+// differs from it an error. What could not be decided is a notification of
 // the invocation, since it is no result about the target.
 func SARIF(w io.Writer, o Options, results ...*conformance.Result) error {
 	m := o.join(results...)
@@ -44,12 +45,12 @@ func (m *Matrix) sarifRun(t *Target) *sarif.Run {
 		driver.WithVersion(t.Header.Assay)
 	}
 	run := sarif.NewRun().WithTool(sarif.NewTool().WithDriver(driver))
-	run.WithAutomationDetails(sarif.NewRunAutomationDetails().WithID("assay/" + t.Header.Suite + "/" + t.Label + "/"))
+	run.WithAutomationDetails(sarif.NewRunAutomationDetails().WithID(m.sarifCategory(t)))
 	run.AddInvocation(m.sarifInvocation(t))
 	run.WithOriginalUriBaseIds(map[string]sarif.ArtifactLocation{sarifBase: *sarif.NewArtifactLocation().WithURI(sourceTree)})
 	run.AddVersionControlProvenance(sarif.NewVersionControlDetails().WithRepositoryURI(repository).
 		WithMappedTo(sarif.NewArtifactLocation().WithURIBaseID(sarifBase)))
-	rules := map[string]int{}
+	rules, seen := map[string]int{}, map[string]int{}
 	for _, v := range []conformance.Verdict{conformance.Fail, conformance.Lax, conformance.Info} {
 		for _, d := range m.Deviations(t, v) {
 			id := firstOf(d.Law.ID, "unknown-law")
@@ -61,9 +62,13 @@ func (m *Matrix) sarifRun(t *Target) *sarif.Run {
 			}
 			result := sarifResult(id, index, d)
 			sarifKnown(result, d)
+			key := d.Case.ID + " " + id
+			seen[key]++
+			result.PartialFingerprints[alertKey] = alertID(key, seen[key])
 			run.AddResult(result)
 		}
 	}
+	sarifOutcome(run, t)
 	run.WithProperties(sarif.NewPropertyBag().
 		Add("target", t.Header.Target).Add("name", t.Header.Name).Add("kind", t.Header.Kind).Add("software", t.Header.Software).
 		Add("calibration", calibrationLine(t.Header)).Add("totals", sum(t.Counts)).Add("scope", t.Header.Scope))

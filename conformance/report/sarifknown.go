@@ -11,10 +11,14 @@ import (
 // sarifKnown says how a finding stands to the baseline, if there is one: what it excuses is unchanged and suppressed.
 func sarifKnown(r *sarif.Result, d Deviation) {
 	b, id := d.Target.Baseline, d.Case.ID
+	if d.Finding.Verdict.Deviation() && d.Target.difference(id) != "" {
+		r.WithLevel(sarif.LevelError)
+	}
 	switch {
 	case b == nil || !d.Case.Verdict.Deviation():
 	case d.Case.Excuse != nil:
-		r.WithBaselineState("unchanged").AddSuppression(
+		// GitHub ignores suppressions, and fails a check by the level alone.
+		r.WithLevel(sarif.LevelNote).WithBaselineState("unchanged").AddSuppression(
 			sarif.NewSuppression().WithKind("external").WithStatus("accepted").WithJustification(d.Case.known()))
 	case slices.Contains(b.New, id):
 		r.WithBaselineState("new")

@@ -79,14 +79,7 @@ func (p *terminal) paint(code, s string) string {
 	return "\x1b[" + code + "m" + s + "\x1b[0m"
 }
 
-// line writes one line. CI systems take a line that begins with two colons or "##[" for a command; text of
-// a target must not become one.
-func (p *terminal) line(s string) {
-	if l := strings.TrimLeft(s, " "); strings.HasPrefix(l, "::") || strings.HasPrefix(l, "##[") {
-		s = s[:len(s)-len(l)] + "· " + l
-	}
-	p.b.WriteString(strings.TrimRight(s, " ") + "\n")
-}
+func (p *terminal) line(s string) { p.b.WriteString(strings.TrimRight(unprefixed(s), " ") + "\n") }
 
 func (p *terminal) target(t *Target) {
 	p.header(t)

@@ -3,6 +3,7 @@ package report
 import (
 	"fmt"
 	"math"
+	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -19,10 +20,27 @@ const (
 // them would cover the lines around it.
 const maxMarks = 4
 
+// logCommand is what GitHub, Azure Pipelines and TeamCity obey anywhere in a line of a log.
+var logCommand = regexp.MustCompile(`##(\w*\[)`)
+
+// Line returns a text from a target or a file as one line that neither a terminal nor a CI system takes for a command.
+func Line(s string) string { return unprefixed(clean(s, maxRecord)) }
+
+// unprefixed keeps a line from beginning with two colons, which GitHub takes for a command.
+func unprefixed(s string) string {
+	if l := strings.TrimLeftFunc(s, unicode.IsSpace); strings.HasPrefix(l, "::") {
+		return s[:len(s)-len(l)] + "· " + l
+	}
+	return s
+}
+
 // clean returns s as one line of visible characters: line ends and tabs become \n, \r and \t, other
 // control characters and invalid octets \xNN, and characters that reorder or hide text \u{N}. What is
 // longer than limit octets is cut and the cut is marked.
 func clean(s string, limit int) string {
+	if strings.Contains(s, "##") {
+		s = logCommand.ReplaceAllString(s, `#\x23$1`)
+	}
 	if plain(s) && len(s) <= limit {
 		return s
 	}

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/report"
 )
 
 // Options say how a target of a user is judged; the zero value: by every case, and nothing is excused.
@@ -61,7 +62,7 @@ func Run(t *testing.T, suite *conformance.Suite, cfg conformance.Config) {
 			excused := cfg.Baseline != nil && !slices.Contains(red, c.ID)
 			switch {
 			case c.Verdict == conformance.Unsupported:
-				t.Skip(c.Reason)
+				t.Skip(report.Line(c.Reason))
 			case c.Verdict == conformance.Pass:
 			case c.Verdict == conformance.Lax || c.Verdict == conformance.Info || excused:
 				t.Log(Told(c))
@@ -111,18 +112,18 @@ func Asked(c conformance.CaseResult) (ops []string) {
 // Told tells a result in a way that stands alone in a log: the verdict, what was found, and the transcript.
 func Told(c conformance.CaseResult) string {
 	var out strings.Builder
-	fmt.Fprintf(&out, "%s: %s", c.Verdict, c.Reason)
+	fmt.Fprintf(&out, "%s: %s", c.Verdict, report.Line(c.Reason))
 	for _, f := range c.Findings {
-		fmt.Fprintf(&out, "\n%s (%s), step %d: %s", f.Law, f.Level, f.Step, f.Reason)
+		fmt.Fprintf(&out, "\n%s (%s), step %d: %s", f.Law, f.Level, f.Step, report.Line(f.Reason))
 		if f.Expected != "" {
-			fmt.Fprintf(&out, "\n  expected %s", f.Expected)
+			fmt.Fprintf(&out, "\n  expected %s", report.Line(f.Expected))
 		}
 		if f.Seen != "" {
-			fmt.Fprintf(&out, "\n  seen     %s", f.Seen)
+			fmt.Fprintf(&out, "\n  seen     %s", report.Line(f.Seen))
 		}
 	}
 	for _, r := range c.Transcript {
-		fmt.Fprintf(&out, "\n  %s %s %s", r.Conn, r.Dir, r.Text)
+		fmt.Fprintf(&out, "\n  %s %s %s", r.Conn, r.Dir, report.Line(r.Text))
 	}
 	return out.String()
 }

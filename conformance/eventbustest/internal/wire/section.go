@@ -6,6 +6,8 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+
+	"github.com/assay/assay/conformance/internal/mask"
 )
 
 // A Section is what a profile says of an event bus.
@@ -136,4 +138,14 @@ func (r Request) validate() error {
 
 func (r Request) holds(word string) bool {
 	return strings.Contains(r.Path, word) || strings.Contains(r.Body, word)
+}
+
+// Secrets returns what must not appear in a result.
+func (p Section) Secrets() []string {
+	h := p.HTTP
+	all := slices.Concat(mask.InHeaders(h.Header), mask.Find(h.Events), mask.Find(h.Capabilities))
+	for _, r := range []Request{h.Open, h.Publish, h.Burst, h.Shut} {
+		all = slices.Concat(all, mask.InHeaders(r.Header), mask.Find(r.Path), mask.Find(r.Body))
+	}
+	return all
 }

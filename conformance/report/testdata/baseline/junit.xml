@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="assay" time="3.001" tests="8" errors="1" skipped="4">
-	<testsuite name="demo on Alpha" tests="8" failures="0" errors="1" id="0" package="demo" skipped="4" time="3.001" timestamp="2026-11-29T12:00:00Z">
+<testsuites name="assay" time="3.001" tests="8" errors="1" failures="1" skipped="4">
+	<testsuite name="demo on Alpha" tests="8" failures="1" errors="1" id="0" package="demo" skipped="4" time="3.001" timestamp="2026-11-29T12:00:00Z">
 		<properties>
 			<property name="target" value="tcp://127.0.0.1:61613"></property>
 			<property name="kind" value="real"></property>
@@ -63,7 +63,7 @@ run again   assay test demo tcp://127.0.0.1:61613 --only 'demo/server/ack/unknow
 		</testcase>
 		<testcase name="layout@1.2" classname="demo.server.frame" time="0.013" status="pass"></testcase>
 		<testcase name="repeated@1.2" classname="demo.server.frame" time="0.013" status="lax">
-			<system-out><![CDATA[verdict     lax
+			<failure message="not in the baseline: the first of repeated headers is used" type="baseline"><![CDATA[verdict     lax
 case        demo/server/frame/repeated@1.2
 title       does frame/repeated@1.2
 target      Alpha at tcp://127.0.0.1:61613
@@ -78,7 +78,7 @@ reason      the first of repeated headers is used
 expected    first
 seen        last
 run again   assay test demo tcp://127.0.0.1:61613 --only 'demo/server/frame/repeated@1.2' --seed 7
-]]></system-out>
+]]></failure>
 		</testcase>
 		<testcase name="unselected" classname="demo.server.frame" time="0.013" status="notrun">
 			<skipped message="notrun: because of frame/unselected"><![CDATA[verdict     notrun

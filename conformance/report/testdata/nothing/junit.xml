@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="assay" time="3.001" tests="3" skipped="3">
-	<testsuite name="demo on Alpha" tests="3" failures="0" errors="0" id="0" package="demo" skipped="3" time="3.001" timestamp="2026-11-29T12:00:00Z">
+<testsuites name="assay" time="3.001" tests="4" errors="1" skipped="3">
+	<testsuite name="demo on Alpha" tests="4" failures="0" errors="1" id="0" package="demo" skipped="3" time="3.001" timestamp="2026-11-29T12:00:00Z">
 		<properties>
 			<property name="target" value="tcp://127.0.0.1:61613"></property>
 			<property name="kind" value="real"></property>
@@ -41,6 +41,9 @@ reason      because of link/close@1.2
 laws        DEMO-LINK-001
 run again   assay test demo tcp://127.0.0.1:61613 --only 'demo/server/link/close@1.2' --seed 7
 ]]></skipped>
+		</testcase>
+		<testcase name="outcome" classname="assay" time="0.000">
+			<error message="exit 2: the run ended early" type="exit"></error>
 		</testcase>
 	</testsuite>
 </testsuites>

@@ -37,3 +37,6 @@ func spell(pattern, fallback, name string) string {
 	}
 	return strings.ReplaceAll(pattern, "{name}", name)
 }
+
+// Secrets returns what must not appear in a result.
+func (p Section) Secrets() []string { return []string{p.Passcode} }

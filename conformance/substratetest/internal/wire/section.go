@@ -91,3 +91,6 @@ func (p Peer) validate() error {
 	}
 	return nil
 }
+
+// Secrets returns what must not appear in a result.
+func (s Section) Secrets() []string { return []string{s.Substrate.Key, string(s.Substrate.secret())} }

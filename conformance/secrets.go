@@ -1,0 +1,78 @@
+package conformance
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/assay/assay/conformance/internal/mask"
+	"github.com/assay/assay/corpus"
+)
+
+// Redact masks the credentials in a text that may quote an address or a command line. Results are masked already.
+func Redact(text string) string { return mask.Found(text) }
+
+func (p Profile) secrets() []string {
+	all := slices.Clone(p.Secrets)
+	for _, s := range p.Sections {
+		if s, ok := s.(interface{ Secrets() []string }); ok {
+			all = append(all, s.Secrets()...)
+		}
+	}
+	return all
+}
+
+// newMasker returns the masker of a run. The laws and the cases supply the words that evidence is made of.
+func (e *environment) newMasker() *mask.Masker {
+	var words []string
+	for _, l := range e.laws.Laws(e.suite.Protocol) {
+		words = append(words, l.Statement)
+	}
+	for _, c := range e.suite.Cases {
+		words = append(words, c.ID, c.Title)
+	}
+	return mask.New(append(e.cfg.Profile.secrets(), mask.Find(e.cfg.Target.Spec)...), strings.Join(words, "\n"))
+}
+
+// masked returns a result without secrets. Every result of a case passes through here before anything else sees it.
+func (c CaseResult) masked(m *mask.Masker) CaseResult {
+	c.Reason = m.Text(c.Reason)
+	for i := range c.Findings {
+		f := &c.Findings[i]
+		f.Reason, f.Expected, f.Seen = m.Text(f.Reason), m.Text(f.Expected), m.Text(f.Seen)
+	}
+	for i, n := range c.Notes {
+		c.Notes[i] = Note{m.Text(n.Key), m.Text(n.Value)}
+	}
+	streams := map[[2]string][]*Record{}
+	for i := range c.Transcript {
+		r := &c.Transcript[i]
+		if key := [2]string{r.Conn, r.Dir}; r.Dir != "-" {
+			streams[key] = append(streams[key], r)
+		} else {
+			r.Text = m.Text(r.Text)
+		}
+	}
+	for _, records := range streams {
+		maskStream(m, records)
+	}
+	return c
+}
+
+// maskStream masks one direction of a connection as a whole, since a secret may be split over any number of writes.
+func maskStream(m *mask.Masker, records []*Record) {
+	var stream []byte
+	spans := make([][2]int, len(records))
+	for i, r := range records {
+		data, _ := corpus.Unquote(r.Text) // Escape wrote it
+		spans[i] = [2]int{len(stream), len(stream) + len(data)}
+		stream = append(stream, data...)
+		if r.Cut || i == len(records)-1 {
+			stream = append(stream, mask.Cut...)
+		}
+	}
+	if masked := m.Text(string(stream)); masked != string(stream) {
+		for i, r := range records {
+			r.Text = Escape([]byte(masked[spans[i][0]:spans[i][1]]))
+		}
+	}
+}
