@@ -16,7 +16,7 @@ type Config struct {
 	Target    Target
 	Profile   Profile
 	Selection Selection
-	Parallel  int    // cases at a time; 0: 8, or 4 of clients, each a process of its own
+	Parallel  int    // cases at a time; 0: the suite's number, else 8, or 4 of clients, each a process of its own
 	Seed      uint64 // 0: 1
 	Nonce     string // 0: random; makes destination names unique to the run
 	Out       string // folder for result.jsonl and replays; empty: nothing is written

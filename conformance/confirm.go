@@ -7,7 +7,7 @@ import (
 	"sync"
 )
 
-// confirmAtOnce is how many suspects are judged again at the same time: fewer than cases run at first,
+// confirmAtOnce is how many suspects are judged again at the same time, or half as many as cases run at first if that is more,
 // so that a target is less loaded when it counts.
 const confirmAtOnce = 4
 
@@ -18,10 +18,10 @@ func (r *run) confirm(ctx context.Context, suspects []suspect) {
 		wg    sync.WaitGroup
 		mu    sync.Mutex
 		moved []suspect
-		slots = make(chan struct{}, min(confirmAtOnce, r.cfg.Parallel))
+		slots = make(chan struct{}, min(max(confirmAtOnce, r.cfg.Parallel/2), r.cfg.Parallel))
 	)
 	for _, s := range suspects {
-		if r.mortal() || s.in.Case.Alone {
+		if r.mortal() {
 			mu.Lock()
 			moved = append(moved, s)
 			mu.Unlock()

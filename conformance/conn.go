@@ -3,6 +3,7 @@ package conformance
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"sync"
 	"time"
@@ -77,7 +78,8 @@ func newConn(name string, s stream, record *Transcript, write time.Duration) *Co
 
 func (c *Conn) pump() {
 	defer close(c.done)
-	buf := make([]byte, 64<<10)
+	// Most connections carry a few hundred bytes, and a run opens thousands.
+	buf := make([]byte, 4<<10)
 	for {
 		for c.paused() {
 			<-c.room
@@ -96,6 +98,9 @@ func (c *Conn) pump() {
 			}
 			c.mu.Unlock()
 			signal(c.wake)
+		}
+		if n == len(buf) && n < 64<<10 {
+			buf = make([]byte, 64<<10)
 		}
 		if err != nil {
 			c.finish(err, now)
@@ -148,6 +153,8 @@ func (c *Conn) finish(err error, now time.Time) {
 	c.mu.Unlock()
 	if e == Broken {
 		c.record.event(c.Name, "broken: "+err.Error())
+	} else if code := c.CloseCode(); code != 0 {
+		c.record.event(c.Name, fmt.Sprintf("%s with WebSocket status %d", e, code))
 	} else {
 		c.record.event(c.Name, e.String())
 	}

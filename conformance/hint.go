@@ -18,6 +18,8 @@ func hint(target Target, reason string) string {
 		return "does the target run, and is " + target.Address + " where it listens?"
 	case has("no such host"):
 		return "is the name right?"
+	case secure && has("certificate required", "bad certificate"):
+		return "the target wants a client certificate: --cert FILE --key FILE"
 	case secure && has("x509:"):
 		return "a profile names the authority to trust and the name to verify: tls: {ca: FILE, server-name: NAME}"
 	case secure && has("cannot be opened") && has("EOF", "first record does not look like a TLS handshake", "connection reset", "forcibly closed"):

@@ -64,6 +64,15 @@ func (x *Listener) Unused() bool {
 	return true
 }
 
+// Dismiss closes the connections that have been spoken on and that no case has asked for.
+func (x *Listener) Dismiss() {
+	for range len(x.spoken) {
+		if c, err := x.Accept("uninvited"); err == nil {
+			c.Close()
+		}
+	}
+}
+
 // end closes the listener and what no case has taken, and waits for all that belongs to it.
 func (x *Listener) end() {
 	_ = x.listener.Close()

@@ -26,8 +26,9 @@ type Profile struct {
 	Unsupported map[string]string `yaml:"unsupported"`
 	Deadlines   ProfileDeadlines  `yaml:"deadlines"`
 	// Baseline is a file of known deviations, relative to the profile. It is applied whenever the command line names no other.
-	Baseline string     `yaml:"baseline"`
-	TLS      ProfileTLS `yaml:"tls"`
+	Baseline  string           `yaml:"baseline"`
+	TLS       ProfileTLS       `yaml:"tls"`
+	WebSocket ProfileWebSocket `yaml:"websocket"`
 	// Sections are what protocols want to know besides, one of a type. In a file their keys stand beside those above.
 	Sections []Section `yaml:"-"`
 	// Secrets are masked in all results, besides those that the sections name. Values from the environment are put here.
@@ -66,6 +67,15 @@ type ProfileDeadlines struct {
 type ProfileTLS struct {
 	CA         string `yaml:"ca"`          // PEM file of the authorities to trust, relative to the profile; default: the system's
 	ServerName string `yaml:"server-name"` // name to verify and to send as SNI; default: the address's host
+	Cert       string `yaml:"cert"`        // PEM file of a client certificate, relative to the profile
+	Key        string `yaml:"key"`         // PEM file of its private key; default: Cert holds both
+}
+
+// ProfileWebSocket says what a WebSocket handshake carries.
+type ProfileWebSocket struct {
+	Header       map[string]string `yaml:"header"`
+	Origin       string            `yaml:"origin"`
+	Subprotocols []string          `yaml:"subprotocols"` // nil: the suite's; empty: none
 }
 
 // A Duration is a time.Duration written as "300ms" in YAML.

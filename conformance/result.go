@@ -28,8 +28,9 @@ type Header struct {
 	Name        string      `json:"name"`            // the profile's title, or the target
 	Kind        string      `json:"kind"`            // "in-process", "scripted-peer" or "real" (STOMP-INTEROP-002)
 	Profile     string      `json:"profile,omitempty"`
-	Software    string      `json:"software,omitempty"` // what the target says it is, when it does
-	Versions    []string    `json:"versions,omitempty"` // protocol versions that the target negotiated
+	Software    string      `json:"software,omitempty"`  // what the target says it is, when it does
+	Versions    []string    `json:"versions,omitempty"`  // protocol versions that the target negotiated
+	Behaviour   []Note      `json:"behaviour,omitempty"` // what the probe saw where the specification leaves a choice
 	Started     time.Time   `json:"started"`
 	Seed        uint64      `json:"seed"`
 	Nonce       string      `json:"nonce"` // makes destination names unique to the run
@@ -112,7 +113,9 @@ type Footer struct {
 	Total    int            `json:"total"`
 	Exit     int            `json:"exit"`
 	Baseline *BaselineDelta `json:"baseline,omitempty"`
-	Stopped  string         `json:"stopped,omitempty"` // why the run ended early, when it did
+	Stopped  string         `json:"stopped,omitempty"`  // why the run ended early, when it did
+	Unspoken []string       `json:"unspoken,omitempty"` // versions that were asked for and that the target does not negotiate
+	Remains  string         `json:"remains,omitempty"`  // what the run may have left on the target, and how to remove it
 }
 
 // A Result is one whole result file.

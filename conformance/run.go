@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 	"time"
 
@@ -57,6 +58,15 @@ func Run(ctx context.Context, suite *Suite, cfg Config) (*Result, error) {
 		r.cfg.Target.Address, r.reference = ref.Address, ref
 		if suite.Clients && ref.Testee == nil && ref.Adapter == nil {
 			return nil, &FaultError{Case: "suite " + suite.Name, Cause: errNoTestee}
+		}
+		if ref.WebSocket != "" {
+			target, err := ParseTarget(ref.WebSocket)
+			if err == nil {
+				r.webSocket, err = newDialer(target, Profile{}, suite.Subprotocols)
+			}
+			if err != nil {
+				return nil, err
+			}
 		}
 		if cfg.Profile.File == "" {
 			r.cfg.Profile, r.timing = ref.Profile, ref.Profile.Timing()
@@ -108,7 +118,7 @@ type run struct {
 
 func newRun(suite *Suite, cfg Config, laws *spec.Catalogue) (*run, error) {
 	if cfg.Parallel == 0 {
-		cfg.Parallel = 8
+		cfg.Parallel = cmp.Or(suite.Parallel, 8)
 		if suite.Clients {
 			cfg.Parallel = 4
 		}
@@ -173,6 +183,7 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 			r.total++
 		}
 	}
+	bearer := r.bearerOf(probe)
 	var parallel, alone []Instance
 	for i, in := range r.instances {
 		verdict, reason := r.unmet(in)
@@ -180,17 +191,16 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 		switch {
 		case idle != "":
 			r.record(blank(in, NotRun, idle))
-		case !alive && probe != nil:
-			first := blank(in, Inconclusive, probe.Reason)
-			first.Transcript = probe.Transcript
-			r.record(first)
-			probe = nil
+		case !alive && i == bearer:
+			r.record(failedProbe(in, probe))
 		case !alive:
 			r.record(blank(in, Blocked, r.suite.Name+"/probe: "+r.dead))
 		case reason != "":
 			r.record(blank(in, verdict, r.masker.Text(reason)))
 		case in.Case.Alone:
 			alone = append(alone, in)
+		case in.Case.Explores: // the longest go first
+			parallel = slices.Insert(parallel, 0, in)
 		default:
 			parallel = append(parallel, in)
 		}
@@ -198,7 +208,16 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 	r.confirm(ctx, r.inParallel(ctx, parallel))
 	// Those that load the target or measure time come last, and each is settled at once: what one of them does
 	// to the target must not be laid at the next one's door.
-	for _, in := range alone {
+	for len(alone) > 0 {
+		in, n := alone[0], 1
+		for r.suite.Parallel > 0 && !r.oneByOne() && n < len(alone) && alone[n].Case == in.Case {
+			n++
+		}
+		versions := alone[:n]
+		if alone = alone[n:]; n > 1 {
+			r.confirm(ctx, r.inParallel(ctx, versions))
+			continue
+		}
 		res, ok := r.first(ctx, in)
 		if !ok {
 			r.settle(ctx, in, res)
@@ -206,26 +225,7 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 		}
 		r.record(res)
 	}
-	return r.finish(ctx)
-}
-
-// probe finds out what the target can do. alive is false when it cannot be judged.
-func (r *run) probe(ctx context.Context) (failed *CaseResult, alive bool) {
-	in := Instance{Case: &Case{ID: r.suite.Name + "/probe", Title: "find out what the target can do"}}
-	in.Case.Run = func(ctx context.Context, t *T) { r.caps = r.suite.Probe(ctx, t) }
-	res, fault := r.perform(ctx, in, r.timing, 1)
-	if fault != nil {
-		r.faults = append(r.faults, fault)
-	}
-	if fault != nil || res.Verdict != Pass {
-		if h := hint(r.cfg.Target, res.Reason); h != "" {
-			res.Reason += "; " + h
-		}
-		r.dead = res.Reason
-		return &res, false
-	}
-	r.timing = r.timing.Measured(r.caps.RTT)
-	return nil, true
+	return r.finish(ctx, r.cleanUp(ctx, alive))
 }
 
 func (r *run) header(ctx context.Context, alive bool) {
@@ -240,8 +240,9 @@ func (r *run) header(ctx context.Context, alive bool) {
 	name := cmp.Or(r.cfg.Profile.Title, target)
 	h := Header{
 		Assay: r.cfg.Program, Suite: r.suite.Name, Title: r.suite.Title, Target: target, Name: name, Kind: kind,
-		Profile: r.cfg.Profile.Name, Software: r.masker.Text(r.caps.Software), Versions: r.caps.Versions,
-		Started: r.started.UTC(), Seed: r.cfg.Seed, Nonce: r.cfg.Nonce, Timing: r.timing,
+		Profile: r.cfg.Profile.Name, Software: r.caps.Software, Versions: r.caps.Versions,
+		Behaviour: r.caps.Behaviour,
+		Started:   r.started.UTC(), Seed: r.cfg.Seed, Nonce: r.cfg.Nonce, Timing: r.timing,
 		Selection: r.cfg.Selection.Strings(), Command: r.cfg.commandLine(r.cfg.Selection), Scope: Scope,
 		Calibration: Calibration{Laws: r.laws.Hash(), Platform: platform(), Reference: "notrun"},
 	}
@@ -381,36 +382,4 @@ func (r *run) record(res CaseResult) {
 	if r.cfg.Progress != nil && res.Verdict != NotRun {
 		r.cfg.Progress(p)
 	}
-}
-
-func (r *run) finish(ctx context.Context) (*Result, error) {
-	f := Footer{
-		Type: "footer", Finished: time.Now().UTC(), Millis: float64(time.Since(r.started).Microseconds()) / 1000,
-		Counts: r.counts, Total: len(r.result.Cases), Exit: r.counts.Exit(), Stopped: r.dead,
-	}
-	if ctx.Err() != nil {
-		f.Stopped, f.Exit = "interrupted", ExitInconclusive
-	}
-	if r.cfg.Baseline != nil {
-		f.Baseline = r.cfg.Baseline.Compare(r.result.Cases, time.Now(), f.Stopped != "")
-		if r.cfg.Accept && f.Stopped == "" {
-			f.Baseline = r.cfg.Baseline.Update("", r.result.Cases).Compare(r.result.Cases, time.Time{}, false)
-		}
-		f.Exit = f.Baseline.Exit()
-		// Of what a run could not judge to its end it cannot say that nothing differs.
-		if f.Stopped != "" && f.Exit != ExitBroken {
-			f.Exit = ExitInconclusive
-		}
-	}
-	if len(r.faults) > 0 && f.Exit == ExitHeld {
-		f.Exit = ExitInconclusive
-	}
-	r.result.Footer = f
-	if r.writer != nil && r.writeErr == nil {
-		r.writeErr = r.writer.Footer(f)
-	}
-	if r.writeErr != nil {
-		return nil, fmt.Errorf("result: %w", r.writeErr)
-	}
-	return &r.result, errors.Join(r.faults...)
 }

@@ -12,7 +12,7 @@ import (
 func Redact(text string) string { return mask.Found(text) }
 
 func (p Profile) secrets() []string {
-	all := slices.Clone(p.Secrets)
+	all := slices.Concat(p.Secrets, mask.InHeaders(p.WebSocket.Header))
 	for _, s := range p.Sections {
 		if s, ok := s.(interface{ Secrets() []string }); ok {
 			all = append(all, s.Secrets()...)

@@ -14,6 +14,8 @@ type Selection struct {
 	// Only are globs over case ids (* stays inside a segment, ** does not) or law ids, which may
 	// hold * too. An instance is selected when any of them matches.
 	Only []string
+	// Skip are patterns like those of Only. An instance that one of them matches is not selected.
+	Skip []string
 	// Version keeps the instances of one protocol version and those that pick their own.
 	Version string
 	// ShardIndex and ShardCount keep every ShardCount-th instance; ShardIndex counts from 1. Zero
@@ -42,6 +44,9 @@ func (s Selection) Strings() []string {
 	for _, o := range s.Only {
 		out = append(out, "--only "+o)
 	}
+	for _, pattern := range s.Skip {
+		out = append(out, "--skip "+pattern)
+	}
 	if s.Version != "" {
 		out = append(out, "--version "+s.Version)
 	}
@@ -61,7 +66,11 @@ func (s Selection) Select(instances []Instance) ([]bool, error) {
 			out[i] = true
 		}
 	}
-	for _, pattern := range s.Only {
+	for n, pattern := range slices.Concat(s.Only, s.Skip) {
+		flag := "--only"
+		if n >= len(s.Only) {
+			flag = "--skip"
+		}
 		match, err := matcher(pattern)
 		if err != nil {
 			return nil, err
@@ -69,11 +78,11 @@ func (s Selection) Select(instances []Instance) ([]bool, error) {
 		hit := false
 		for i, in := range instances {
 			if match(in) {
-				hit, out[i] = true, true
+				hit, out[i] = true, flag == "--only"
 			}
 		}
 		if !hit {
-			return nil, fmt.Errorf("--only %q matches no case: ids begin with %s, and --list shows them all", pattern, beginning(instances))
+			return nil, fmt.Errorf("%s %q matches no case: ids begin with %s, and --list shows them all", flag, pattern, beginning(instances))
 		}
 	}
 	if s.Version != "" {

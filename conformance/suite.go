@@ -42,6 +42,13 @@ type Suite struct {
 	Alive func(ctx context.Context, t *T)
 	// SelfTest selects, as [Selection.Only] does, the quick cases that a [Calibrator] runs on the reference; nil: all.
 	SelfTest []string
+	// Invariants are laws that any case, and the probe, may find broken without citing them.
+	Invariants []string
+	// Parallel is how many cases run at a time unless Config says otherwise; 0: see there. A suite that sets it also has the versions
+	// of a case that needs to be alone run side by side.
+	Parallel int
+	// Cleanup runs after the last case, if the probe passed. It returns what the run may have left there.
+	Cleanup func(ctx context.Context, t *T) (remains string)
 	// Death is the law that a target breaks when a case leaves it unable to serve others.
 	Death string
 }
@@ -93,6 +100,9 @@ func (s *Suite) Ignores(p Profile) (keys []string) {
 	if p.TLS != (ProfileTLS{}) && slices.Equal(s.Schemes, []string{"exec"}) {
 		keys = append(keys, "tls")
 	}
+	if !reflect.ValueOf(p.WebSocket).IsZero() && (s.OwnWebSocket || !slices.Contains(s.Schemes, "ws")) {
+		keys = append(keys, "websocket")
+	}
 	for _, section := range p.Sections {
 		v := reflect.ValueOf(section)
 		if v.Kind() != reflect.Struct || v.Type() == reflect.TypeOf(s.Section) {
@@ -119,4 +129,6 @@ type Reference struct {
 	Adapter adapter.Adapter
 	// Transports are those of Needs.Transports over which the reference can be judged; nil: tcp.
 	Transports []string
+	// WebSocket is its ws:// address, for the cases that need that transport; empty: they are run at Address.
+	WebSocket string
 }

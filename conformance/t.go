@@ -54,6 +54,7 @@ type environment struct {
 	suite     *Suite
 	cfg       Config // nothing is left to a default; on the reference with its address and, unless another is given, its profile
 	dialer    *dialer
+	webSocket *dialer // to Reference.WebSocket
 	laws      *spec.Catalogue
 	caps      Capabilities
 	reference *Reference
@@ -72,6 +73,10 @@ type Capabilities struct {
 	Absent   map[string]string
 	Settings map[string]string // what the probe had to choose, such as the host header
 	RTT      time.Duration     // round trip of one request
+	// Behaviour is what the target was seen to do where the specification leaves it open, for the report.
+	Behaviour []Note
+	// State is the suite's own, shared by all cases of the run.
+	State any
 }
 
 // maxFindings bounds the findings kept of one case.
@@ -144,7 +149,7 @@ func (t *T) Dial(name string) *Conn {
 func (t *T) TryDial(name string) (*Conn, error) {
 	ctx, cancel := context.WithTimeout(t.ctx, t.timing.Reply)
 	defer cancel()
-	s, err := t.env.dialer.dial(ctx)
+	s, err := t.dialer().dial(ctx)
 	if err != nil {
 		t.record.event(name, "not connected: "+err.Error())
 		return nil, err
@@ -154,6 +159,20 @@ func (t *T) TryDial(name string) (*Conn, error) {
 	t.conns = append(t.conns, c)
 	t.mu.Unlock()
 	return c, nil
+}
+
+func (t *T) dialer() *dialer {
+	if by := t.inst.Case.Needs.Transports; t.env.webSocket != nil && by != nil && !slices.Contains(by, "tcp") {
+		return t.env.webSocket
+	}
+	return t.env.dialer
+}
+
+// Found reports whether the case has found law broken.
+func (t *T) Found(law string) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return slices.ContainsFunc(t.findings, func(f Finding) bool { return f.Law == law && f.Verdict.Deviation() })
 }
 
 // Step counts one check and returns its number.
@@ -227,8 +246,12 @@ func (t *T) levelVerdict(id string) Verdict {
 
 func (t *T) add(b Break, v Verdict) {
 	law, _ := t.env.laws.Law(b.Law)
-	if !slices.Contains(t.inst.Case.Laws, b.Law) {
+	if !slices.Contains(t.inst.Case.Laws, b.Law) && !slices.Contains(t.env.suite.Invariants, b.Law) {
 		panic("case decides " + b.Law + " without citing it")
+	}
+	if t.ctx.Err() != nil {
+		// Every wait returns at once by now, so what is missing is not the target's fault.
+		return
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -373,6 +396,11 @@ func (t *T) result(fault *FaultError) CaseResult {
 		Type: "case", ID: t.inst.ID(), Title: t.inst.Case.Title, Verdict: t.verdict, Laws: t.inst.Case.Laws,
 		Version: t.inst.Version, Reason: t.reason, Findings: t.findings, Notes: t.notes, Attempts: t.attempt,
 		Millis: t.record.since(), WindowMS: t.window.Milliseconds(), Transcript: t.record.Records(), steps: t.steps,
+	}
+	for _, f := range r.Findings {
+		if !slices.Contains(r.Laws, f.Law) {
+			r.Laws = append(slices.Clip(r.Laws), f.Law)
+		}
 	}
 	switch {
 	case fault != nil:

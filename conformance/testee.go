@@ -100,6 +100,11 @@ func (x *Testee) Accept(name string) (*Conn, error) {
 	return x.take(name, x.t.timing.Reply, x.t.record, x)
 }
 
+// AcceptWithin is Accept with another deadline.
+func (x *Testee) AcceptWithin(name string, d time.Duration) (*Conn, error) {
+	return x.take(name, d, x.t.record, x)
+}
+
 // AcceptControl is Accept for the connection over which a suite steers the testee: it is waited for as long
 // as an interpreter may need to start, and its octets stay out of the transcript.
 func (x *Testee) AcceptControl(name string) (*Conn, error) {

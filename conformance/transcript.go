@@ -1,6 +1,7 @@
 package conformance
 
 import (
+	"bytes"
 	"strconv"
 	"sync"
 	"time"
@@ -13,6 +14,8 @@ const (
 	maxRecordOctets     = 2 << 10  // octets shown of one record
 	maxTranscriptOctets = 24 << 10 // octets shown of one case
 	maxRecords          = 400
+	maxBlankRecords     = 60 // received records of nothing but line ends
+	maxBlankOctets      = 32 // shown of each
 )
 
 // A Transcript records what went over the wire in one case. It is safe for concurrent use.
@@ -23,6 +26,7 @@ type Transcript struct {
 	records []Record
 	shown   int
 	dropped int
+	blank   int
 }
 
 func newTranscript() *Transcript { return &Transcript{start: time.Now()} }
@@ -31,14 +35,23 @@ func newTranscript() *Transcript { return &Transcript{start: time.Now()} }
 func (t *Transcript) rewind() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.records, t.shown, t.dropped = nil, 0, 0
+	t.records, t.shown, t.dropped, t.blank = nil, 0, 0, 0
 }
 
 // octets records octets sent (">") or received ("<") on a connection.
 func (t *Transcript) octets(conn, dir string, p []byte) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	shown := min(len(p), maxRecordOctets, max(0, maxTranscriptOctets-t.shown))
+	limit := maxRecordOctets
+	if len(p) > 0 && len(bytes.Trim(p, "\r\n")) == 0 && dir == "<" {
+		// Heart-beats without end must not crowd out the frames.
+		if t.blank++; t.blank > maxBlankRecords {
+			t.dropped++
+			return
+		}
+		limit = maxBlankOctets
+	}
+	shown := min(len(p), limit, max(0, maxTranscriptOctets-t.shown))
 	if len(t.records) >= maxRecords || (shown == 0 && len(p) > 0) {
 		t.dropped++
 		return

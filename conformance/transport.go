@@ -1,20 +1,16 @@
 package conformance
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
-	"errors"
 	"fmt"
 	"io"
 	"net"
 	"net/http"
 	"os"
-	"strings"
 	"time"
-	"unicode/utf8"
-
-	"github.com/coder/websocket"
 )
 
 // stream is a connection to a target, whatever carries it.
@@ -34,13 +30,23 @@ type dialer struct {
 	tls          *tls.Config
 	subprotocols []string
 	client       *http.Client
+	header       http.Header
 }
 
 // maxMessage bounds one WebSocket message from a target, in octets.
 const maxMessage = 32 << 20
 
 func newDialer(target Target, p Profile, subprotocols []string) (*dialer, error) {
-	d := &dialer{target: target, subprotocols: subprotocols}
+	d := &dialer{target: target, subprotocols: subprotocols, header: http.Header{}}
+	for name, value := range p.WebSocket.Header {
+		d.header.Set(name, value)
+	}
+	if p.WebSocket.Origin != "" {
+		d.header.Set("Origin", p.WebSocket.Origin)
+	}
+	if p.WebSocket.Subprotocols != nil {
+		d.subprotocols = p.WebSocket.Subprotocols
+	}
 	transport := &http.Transport{Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true}
 	d.client = &http.Client{Transport: transport, CheckRedirect: sameOrigin}
 	if target.Scheme != "tls" && target.Scheme != "wss" && target.Scheme != "https" {
@@ -60,19 +66,15 @@ func newDialer(target Target, p Profile, subprotocols []string) (*dialer, error)
 			return nil, fmt.Errorf("profile: tls.ca: %s: %w", p.TLS.CA, errNoCA)
 		}
 	}
+	if p.TLS.Cert != "" || p.TLS.Key != "" {
+		pair, err := tls.LoadX509KeyPair(p.Path(p.TLS.Cert), p.Path(cmp.Or(p.TLS.Key, p.TLS.Cert)))
+		if err != nil {
+			return nil, fmt.Errorf("profile: tls.cert and tls.key: %w", err)
+		}
+		d.tls.Certificates = []tls.Certificate{pair}
+	}
 	transport.TLSClientConfig = d.tls
 	return d, nil
-}
-
-// sameOrigin stops a redirect to another server, which would get the credentials and be judged under the target's name.
-func sameOrigin(next *http.Request, via []*http.Request) error {
-	if from, to := via[0].URL, next.URL; from.Scheme != to.Scheme || !strings.EqualFold(from.Host, to.Host) {
-		return fmt.Errorf("redirected to another origin, %s://%s: if you trust it, give it as the target", strings.Replace(to.Scheme, "http", "ws", 1), to.Host)
-	}
-	if len(via) >= 10 {
-		return errors.New("redirected ten times")
-	}
-	return nil
 }
 
 // Dial opens a byte stream to a target as a run does, whatever carries it. ctx bounds the opening only.
@@ -101,19 +103,7 @@ func (d *dialer) dial(ctx context.Context) (stream, error) {
 		}
 		return tlsStream{c.(*tls.Conn)}, nil
 	case "ws", "wss":
-		c, resp, err := websocket.Dial(ctx, d.target.URL.String(), &websocket.DialOptions{
-			Subprotocols:    d.subprotocols,
-			HTTPClient:      d.client,
-			CompressionMode: websocket.CompressionDisabled,
-		})
-		if err != nil {
-			if resp != nil {
-				return nil, fmt.Errorf("websocket handshake: status %s: %w", resp.Status, err)
-			}
-			return nil, err
-		}
-		c.SetReadLimit(maxMessage)
-		return &wsStream{conn: c}, nil
+		return d.dialWebSocket(ctx)
 	default:
 		return nil, fmt.Errorf("target %s cannot be dialled", d.target.Spec)
 	}
@@ -134,59 +124,3 @@ func (s tlsStream) Reset() error {
 	}
 	return s.NetConn().Close()
 }
-
-// wsStream carries octets in WebSocket messages. Each Write is one message: text when the octets
-// are UTF-8, since some peers take nothing else, and binary otherwise.
-type wsStream struct {
-	conn  *websocket.Conn
-	rest  io.Reader
-	until time.Time
-}
-
-func (s *wsStream) SetWriteDeadline(t time.Time) error {
-	s.until = t
-	return nil
-}
-
-func (s *wsStream) Read(p []byte) (int, error) {
-	for {
-		if s.rest == nil {
-			_, r, err := s.conn.Reader(context.Background())
-			if err != nil {
-				if code := websocket.CloseStatus(err); code != -1 {
-					return 0, fmt.Errorf("websocket closed with status %d: %w", code, io.EOF)
-				}
-				return 0, err
-			}
-			s.rest = r
-		}
-		n, err := s.rest.Read(p)
-		if errors.Is(err, io.EOF) {
-			s.rest, err = nil, nil
-		}
-		if n > 0 || err != nil {
-			return n, err
-		}
-	}
-}
-
-func (s *wsStream) Write(p []byte) (int, error) {
-	kind := websocket.MessageBinary
-	if utf8.Valid(p) {
-		kind = websocket.MessageText
-	}
-	ctx := context.Background()
-	if !s.until.IsZero() {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithDeadline(ctx, s.until)
-		defer cancel()
-	}
-	if err := s.conn.Write(ctx, kind, p); err != nil {
-		return 0, err
-	}
-	return len(p), nil
-}
-
-func (s *wsStream) CloseWrite() error { return errors.ErrUnsupported }
-func (s *wsStream) Reset() error      { return s.conn.CloseNow() }
-func (s *wsStream) Close() error      { return s.conn.CloseNow() }

@@ -41,9 +41,9 @@ func TestCountsOfTheCatalogue(t *testing.T) {
 		}
 	}
 	want := map[string]int{
-		"all": 809, "withdrawn": 2,
-		"stomp": 274, "stomp MUST": 96, "stomp SHOULD": 19, "stomp MAY": 13, "stomp REFERENCE": 146,
-		"stomp codec": 82, "stomp client": 34, "stomp server": 54, "stomp reference-client": 104,
+		"all": 815, "withdrawn": 2,
+		"stomp": 280, "stomp MUST": 100, "stomp SHOULD": 19, "stomp MAY": 15, "stomp REFERENCE": 146,
+		"stomp codec": 82, "stomp client": 35, "stomp server": 59, "stomp reference-client": 104,
 		"eventbus": 178, "eventbus MUST": 152, "eventbus SHOULD": 15, "eventbus MAY": 2, "eventbus REFERENCE": 9,
 		"eventbus bus": 98, "eventbus sse-server": 23, "eventbus sse-client": 47, "eventbus reducer": 10,
 		"eventbus seed": 159, "eventbus later": 19,
@@ -76,7 +76,7 @@ func TestVersionCountsOfStomp(t *testing.T) {
 func TestGroupsFollowTheFiles(t *testing.T) {
 	c := load(t)
 	want := strings.Fields("FRAME HDR ESC BODY LIMIT CONNECT NEGOTIATE HEARTBEAT CLOCK SEND SUBSCRIBE UNSUBSCRIBE ACK NACK TX " +
-		"RECEIPT ERROR DISCONNECT CLIENT WAIT TLS INTEROP")
+		"RECEIPT ERROR DISCONNECT CLIENT WAIT TLS INTEROP WS")
 	if diff := cmp.Diff(want, c.Groups("stomp")); diff != "" {
 		t.Errorf("groups of stomp differ (-want +got):\n%s", diff)
 	}

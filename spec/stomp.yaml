@@ -1147,6 +1147,15 @@
   source: "MoonSTOMP boundaries: Preface (0.1.2 tick rule); moonstomp client.mbt"
   check: "tick in Fresh, Connecting and Disconnecting at any later time returns empty; with 0,0 negotiated tick never returns an LF and never times out."
   notes: "The texts define no heart-beat in 1.0 or before CONNECTED: extra EOLs there are informational, timing out a peer for their absence fails."
+- id: STOMP-HEARTBEAT-017
+  role: client
+  versions: ["1.1", "1.2"]
+  level: MAY
+  title: "EOLs without negotiated heart-beats"
+  statement: "A client may send EOLs between frames although no heart-beats were negotiated."
+  source: "STOMP 1.1/1.2 spec: Augmented BNF; Heart-beating"
+  check: "Answer with heart-beat:0,0 and count the EOLs of an idle session."
+  notes: "The grammar allows any number. A flood usually comes from a timer that was started with an interval of 0."
 # ---- CLOCK
 - id: STOMP-CLOCK-001
   role: reference-client
@@ -1275,6 +1284,14 @@
   source: "STOMP 1.1/1.2 spec: SEND, Repeated Header Entries"
   check: "A user adds headers; the scripted server decodes each of them to the octets given."
   notes: "Where a library has no way to add headers there is nothing to check."
+- id: STOMP-SEND-009
+  role: server
+  versions: ["1.0", "1.1", "1.2"]
+  level: MAY
+  title: "Order and retention are the server's choice"
+  statement: "A server may reorder messages, drop those that have no subscriber, and give each to one subscriber or to all."
+  source: "STOMP 1.1/1.2 spec: Protocol Overview; SEND"
+  check: "Send a burst of 500, and one message after the consumer has left; record what arrives."
 # ---- SUBSCRIBE
 - id: STOMP-SUBSCRIBE-001
   role: server
@@ -2352,3 +2369,37 @@
   statement: "A peer that trims header spaces, accepts unknown escapes, accepts a signed content-length or accepts a wrong terminator octet differs from the reference in four known ways, and is lax in each."
   source: "MoonSTOMP boundaries: Protocol and backends (frame row); moonstomp docs/reference.zh-CN.md"
   check: "Differential run: exactly these four classes are reported as lax; any other difference is a finding."
+# ---- WS
+- id: STOMP-WS-001
+  role: server
+  versions: ["1.0", "1.1", "1.2"]
+  level: MUST
+  title: "Fragmented messages are joined"
+  statement: "Over WebSocket, a server reads a fragmented message as it reads an unfragmented one."
+  source: "RFC 6455: section 5.4"
+  check: "Send a SEND in three fragments, cut inside a character; it is delivered."
+- id: STOMP-WS-002
+  role: server
+  versions: ["1.0", "1.1", "1.2"]
+  level: MUST
+  title: "Text messages are UTF-8"
+  statement: "Every WebSocket text message that a server sends is valid UTF-8."
+  source: "RFC 6455: sections 5.6 and 8.1"
+  check: "Relay a body of FF FE; it does not come in a text message."
+  notes: "A client must close the connection on such a message, and browsers do."
+- id: STOMP-WS-003
+  role: server
+  versions: ["1.0", "1.1", "1.2"]
+  level: MUST
+  title: "A ping between fragments"
+  statement: "A server answers a ping that comes between two fragments, and still processes the message."
+  source: "RFC 6455: sections 5.4 and 5.5.2"
+  check: "Ping after the first fragment of a SEND; the pong comes and the SEND is delivered."
+- id: STOMP-WS-004
+  role: server
+  versions: ["1.1", "1.2"]
+  level: MUST
+  title: "A heart-beat in a message of its own"
+  statement: "A WebSocket message that holds one EOL is a heart-beat and no error."
+  source: "STOMP 1.1/1.2 spec: Heart-beating; RFC 6455: section 5.6"
+  check: "Send an LF as a message; the session goes on."

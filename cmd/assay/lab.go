@@ -209,7 +209,8 @@ type labTest struct {
 	Names         []string `arg:"" optional:"" help:"Brokers, as NAME or NAME:TRANSPORT, and client libraries; left out: all that are installed, every endpoint."`
 	Out           string   `help:"Folder for the results and the matrix." placeholder:"DIR" default:"lab-report"`
 	Only          []string `help:"As in assay test." placeholder:"GLOB|LAW" sep:"none"`
-	Parallel      int      `help:"Cases at a time (default 8)." placeholder:"N"`
+	Skip          []string `help:"As in assay test." placeholder:"GLOB|LAW" sep:"none"`
+	Parallel      int      `help:"As in assay test." placeholder:"N"`
 	Seed          uint64   `help:"Seed of generated experiments (default 1)." placeholder:"N"`
 	WriteBaseline bool     `help:"Write what deviates now into the baselines of --baselines."`
 	Baselines     string   `help:"Folder of NAME.yaml and NAME-TRANSPORT.yaml baselines (default: conformance/lab/baselines; those built in where that is not)." placeholder:"DIR"`
@@ -374,11 +375,16 @@ func (c *labTest) judge(ctx context.Context, of, name string, cfg conformance.Co
 	if !ok {
 		return nil, fmt.Errorf("%s: no suite is called %q", name, of)
 	}
-	file := filepath.Join(c.Baselines, name+".yaml")
+	known := name
+	if own := cfg.Profile.Baseline; own != "" && name == cfg.Profile.Name {
+		// Set-ups of one broker that differ only in their login share a baseline.
+		known = strings.TrimSuffix(filepath.Base(own), ".yaml")
+	}
+	file := filepath.Join(c.Baselines, known+".yaml")
 	var baseline *conformance.Baseline
 	var err error
 	if c.Baselines == "" {
-		baseline, err = lab.Baseline(name)
+		baseline, err = lab.Baseline(known)
 	} else {
 		baseline, err = conformance.LoadBaseline(file)
 	}
@@ -390,7 +396,7 @@ func (c *labTest) judge(ctx context.Context, of, name string, cfg conformance.Co
 	}
 	bar := newProgress(s, name)
 	cfg.Parallel, cfg.Out, cfg.Baseline, cfg.Program = c.Parallel, filepath.Join(c.Out, name), baseline, program()
-	cfg.Selection, cfg.Seed = conformance.Selection{Only: c.Only}, c.Seed
+	cfg.Selection, cfg.Seed = conformance.Selection{Only: c.Only, Skip: c.Skip}, c.Seed
 	cfg.Calibrate = conformance.Calibrator{Suite: suite, Dir: conformance.CacheDir()}.Calibrate
 	cfg.Progress = bar.show
 	cfg.Accept = c.WriteBaseline
@@ -415,7 +421,7 @@ func (c *labTest) judge(ctx context.Context, of, name string, cfg conformance.Co
 		if err := os.MkdirAll(c.Baselines, 0o755); err != nil {
 			return nil, err
 		}
-		if err := baseline.Update(name, res.Cases).Write(file); err != nil {
+		if err := baseline.Update(known, res.Cases).Write(file); err != nil {
 			return nil, err
 		}
 	}

@@ -15,6 +15,8 @@ type replayCommand struct {
 	Target  string `arg:"" optional:"" help:"Another target; left out: the one of the replay, if your own run wrote it."`
 	Profile string `help:"Profile of the target; left out: the one of the replay." placeholder:"FILE"`
 	Out     string `help:"Folder for the result; left out: none is written." placeholder:"DIR"`
+
+	Access access `embed:"" group:"Access"`
 }
 
 // Help is shown below the flags.
@@ -48,10 +50,8 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 	if file == "" && c.Target == "" {
 		file = r.Profile
 	}
-	if file != "" {
-		if cfg.Profile, err = conformance.LoadProfile(file, suites.Sections()...); err != nil {
-			return usageError{err}
-		}
+	if cfg.Profile, err = c.Access.profile(file, suite); err != nil {
+		return usageError{err}
 	}
 	cfg.Steps, cfg.Keep = r.Steps, c.File
 	if err := validate(s, suite, cfg); err != nil {

@@ -22,11 +22,12 @@ type testCommand struct {
 	Target   string   `arg:"" optional:"" help:"HOST:PORT, tcp://HOST:PORT, tls://…, ws://…, wss://…; for event buses http://…, https://…; for those, data buses and the substrate exec:COMMAND or -- COMMAND…; for clients exec:COMMAND, or -- COMMAND…; left out: ref, the embedded reference."`
 	Command  []string `arg:"" optional:"" help:"Arguments of a command."`
 
-	Profile       string   `help:"Profile of the target: credentials, destination names, options, deadlines; its own baseline applies (spec/profile.md)." placeholder:"FILE"`
+	Profile       string   `help:"Profile of the target: credentials, destination names, options, deadlines; its own baseline applies (spec/profile.md). Or the name of a built-in one, such as rabbitmq." placeholder:"FILE"`
 	Version       string   `help:"Only cases of this protocol version; of the event bus: this dialect, seed or later; of the data bus: v010 or fenced." placeholder:"V"`
 	Only          []string `help:"Only cases that match a glob over case ids (** crosses slashes) or law ids; may be repeated." placeholder:"GLOB|LAW" sep:"none"`
+	Skip          []string `help:"Leave out the cases that match, as for --only." placeholder:"GLOB|LAW" sep:"none"`
 	List          bool     `help:"List the selected cases with their laws and exit."`
-	Parallel      *int     `help:"Cases at a time, 1 to 64 (default 8; of clients 4)." placeholder:"N"`
+	Parallel      *int     `help:"Cases at a time, 1 to 64 (default 8; of STOMP brokers 32; of clients 4)." placeholder:"N"`
 	Seed          uint64   `help:"Seed of generated experiments (default 1)." placeholder:"N"`
 	Out           string   `help:"Folder for result.jsonl, reports and replays; those of an earlier run there are replaced." placeholder:"DIR" default:"assay-report"`
 	Baseline      string   `help:"Known deviations; new, changed, fixed and expired ones are red." placeholder:"FILE"`
@@ -34,6 +35,8 @@ type testCommand struct {
 	Listen        string   `help:"For clients: where to play the server (default 127.0.0.1:0, free ports)." placeholder:"ADDR"`
 	Shard         string   `help:"Run the I-th of N parts." placeholder:"I/N"`
 	Format        []string `help:"Forms to write into --out: terminal (result.txt), md (result.md), html (result.html), junit (junit.xml), sarif (result.sarif), badge (badge.json, badges/), json (summary.json, and on standard output); may be repeated or joined by commas (default terminal,md,html)." placeholder:"F"`
+
+	Access access `embed:"" group:"Access"`
 }
 
 // Help is shown below the flags.
@@ -166,13 +169,11 @@ func (c *testCommand) config(suite *conformance.Suite) (conformance.Config, erro
 		return cfg, err
 	}
 	cfg.Listen = c.Listen
-	if c.Profile != "" {
-		if cfg.Profile, err = conformance.LoadProfile(c.Profile, suites.Sections()...); err != nil {
-			return cfg, err
-		}
-		if err := suite.Understands(cfg.Profile); err != nil {
-			return cfg, fmt.Errorf("profile %s: %w", c.Profile, err)
-		}
+	if cfg.Profile, err = c.Access.profile(c.Profile, suite); err != nil {
+		return cfg, err
+	}
+	if err := suite.Understands(cfg.Profile); err != nil {
+		return cfg, fmt.Errorf("profile %s: %w", c.Profile, err)
 	}
 	for _, name := range c.Format {
 		if _, err := report.FormatByName(name); err != nil {
@@ -183,7 +184,7 @@ func (c *testCommand) config(suite *conformance.Suite) (conformance.Config, erro
 		return cfg, err
 	}
 	cfg.Command = c.again(cfg.Target)
-	cfg.Selection = conformance.Selection{Only: c.Only, Version: c.Version}
+	cfg.Selection = conformance.Selection{Only: c.Only, Skip: c.Skip, Version: c.Version}
 	if c.Shard != "" {
 		if cfg.Selection.ShardIndex, cfg.Selection.ShardCount, err = conformance.ParseShard(c.Shard); err != nil {
 			return cfg, err
@@ -253,7 +254,7 @@ func (c *testCommand) again(target conformance.Target) string {
 	if c.Profile != "" {
 		words = append(words, "--profile", conformance.Quote(c.Profile))
 	}
-	return strings.Join(words, " ")
+	return strings.Join(append(words, c.Access.words()...), " ")
 }
 
 func (c *testCommand) list(suite *conformance.Suite, cfg conformance.Config, w io.Writer) error {

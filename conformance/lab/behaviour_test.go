@@ -63,7 +63,7 @@ type session struct {
 
 func openSession(t *testing.T, ctx context.Context, r *Running) *session {
 	t.Helper()
-	conn, err := dial(ctx, r.Targets[0])
+	conn, err := dial(ctx, r.Targets[0], r.Profile)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -21,7 +21,8 @@ type recipe struct {
 func All() []Broker {
 	brokers := []Broker{
 		rabbitMQ(), activeMQDebian(), activeMQDebianAuth(), activeMQClassic(), artemis(),
-		stompServer(), stompBrokerJS(), goStomp(),
+		stompServer(), stompBrokerJS(), goStomp(), rabbitMQ4(), vertx(),
+		spring(""), spring("bearer"), spring("cookie"), spring("origin"), spring("token"),
 		qwenServe("0.24.4"), qwenServe("0.21.2"),
 	}
 	for i := range brokers {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the brokers, daemons and client libraries of Assay's lab: what Debian, npm, Maven and the Go tool offer
+# Installs the brokers, daemons and client libraries of Assay's lab: what Debian, conda-forge, npm, Maven and the Go tool offer
 # under these names.
 # It can be run again at any time: what is there is left alone. A part that fails is reported and the
 # others go on; with --strict the exit status is 1 if any part failed.
@@ -12,7 +12,7 @@
 # ASSAY_LAB_STEP_SECONDS     limit of one download or install step, default 600
 set -u
 
-brokers="rabbitmq activemq-classic-debian stompserver stomp-broker-js go-stomp activemq-classic artemis"
+brokers="rabbitmq activemq-classic-debian stompserver stomp-broker-js go-stomp activemq-classic artemis rabbitmq4 spring vertx"
 daemons="qwen-serve-0.24.4 qwen-serve-0.21.2"
 clients="assay-client go-stomp-client stomp.py stompjs stompit net-stomp ruby-stomp php-stomp"
 buses="qwen-bus-0.24.4 qwen-bus-0.21.2"
@@ -174,6 +174,28 @@ install_go-stomp() { go_program gostompd ./gostompd; }
 install_activemq-classic() { maven activemq-classic "${ASSAY_LAB_CLASSIC_VERSION:-6.3.1}"; }
 
 install_artemis() { maven artemis "${ASSAY_LAB_ARTEMIS_VERSION:-2.57.0}"; }
+
+# Compiles the launchers in maven/NAME against that class path. A lint warning is an error.
+java_program() {
+	local target=$lab/$1/$2
+	maven "$1" "$2" || return 1
+	command -v javac >/dev/null || apt openjdk-17-jdk-headless || return 1
+	bounded javac -parameters -proc:none -Xlint:all,-classfile,-path -Werror -cp "$target/lib/*" -d "$target/classes" "$here/maven/$1"/*.java >>"$log" 2>&1
+}
+
+install_spring() { java_program spring 3.5.16; }
+
+install_vertx() { java_program vertx 5.2.3; }
+
+install_rabbitmq4() {
+	local version=4.2.5 conda
+	[ -x "$lab/rabbitmq4/$version/lib/rabbitmq/sbin/rabbitmq-server" ] && return 0
+	conda=$(command -v micromamba || command -v mamba || command -v conda) || {
+		say "RabbitMQ 4 comes from conda-forge: install micromamba, mamba or conda first"
+		return 1
+	}
+	bounded "$conda" create -y -p "$lab/rabbitmq4/$version" --override-channels -c conda-forge "rabbitmq-server=$version" >>"$log" 2>&1
+}
 
 install_qwen-serve-0.24.4() {
 	local node

@@ -32,9 +32,6 @@ func TestPlansBindLoopbackOnly(t *testing.T) {
 			}
 			f := found{version: "1", root: "/software", program: "/bin/program"}
 			p, err := b.prepare(o, f, profile, numbers)
-			if b.Name == "rabbitmq" && errors.As(err, new(missingError)) {
-				t.Skip(err)
-			}
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -39,7 +39,7 @@ func Probe(ctx context.Context, suite string, e Endpoint, p conformance.Profile)
 
 // probeSTOMP opens a connection, sends CONNECT with the profile's credentials and returns what the CONNECTED frame said.
 func probeSTOMP(ctx context.Context, e Endpoint, p conformance.Profile) (Connected, error) {
-	conn, err := dial(ctx, e)
+	conn, err := dial(ctx, e, p)
 	if err != nil {
 		return Connected{}, err
 	}
@@ -87,6 +87,11 @@ func connectFrame(p conformance.Profile) []byte {
 			fmt.Fprintf(&b, "%s:%s\n", h[0], h[1])
 		}
 	}
+	if s.Headers != nil {
+		for name, value := range s.Headers.Connect {
+			fmt.Fprintf(&b, "%s:%s\n", name, value)
+		}
+	}
 	b.WriteString("\n\x00")
 	return b.Bytes()
 }
@@ -112,7 +117,7 @@ func readFrame(r io.Reader) ([]byte, error) {
 }
 
 // dial opens a byte stream to the endpoint, whatever its transport.
-func dial(ctx context.Context, e Endpoint) (io.ReadWriteCloser, error) {
+func dial(ctx context.Context, e Endpoint, p conformance.Profile) (io.ReadWriteCloser, error) {
 	if _, err := e.loopback(); err != nil {
 		return nil, err
 	}
@@ -120,5 +125,5 @@ func dial(ctx context.Context, e Endpoint) (io.ReadWriteCloser, error) {
 	if err != nil {
 		return nil, fmt.Errorf("endpoint: %w", err)
 	}
-	return conformance.Dial(ctx, target, conformance.Profile{TLS: conformance.ProfileTLS{CA: e.CAFile}}, stomptest.Server().Subprotocols)
+	return conformance.Dial(ctx, target, conformance.Profile{TLS: conformance.ProfileTLS{CA: e.CAFile}, WebSocket: p.WebSocket}, stomptest.Server().Subprotocols)
 }

@@ -34,7 +34,8 @@ func TestEveryBrokerHasASoundProfile(t *testing.T) {
 		if p.Name != b.Name || p.Title == "" {
 			t.Errorf("%s: the profile is called %q, titled %q", b.Name, p.Name, p.Title)
 		}
-		if p.Baseline != "../baselines/"+b.Name+".yaml" {
+		known := strings.TrimSuffix(strings.TrimPrefix(p.Baseline, "../baselines/"), ".yaml")
+		if _, err := Baseline(known); err != nil || !strings.HasPrefix(b.Name, known) {
 			t.Errorf("%s: baseline %q", b.Name, p.Baseline)
 		}
 		d := p.Deadlines

@@ -3,6 +3,7 @@ package lab
 import (
 	"context"
 	"fmt"
+	"os"
 	"path/filepath"
 	"strings"
 	"time"
@@ -16,11 +17,21 @@ func rabbitMQ() Broker {
 	}
 }
 
+// rabbitMQ4 is RabbitMQ 4 from conda-forge, which brings its own Erlang.
+func rabbitMQ4() Broker {
+	b := rabbitMQ()
+	b.Name = "rabbitmq4"
+	b.find = func(_ context.Context, home string) (found, error) {
+		root, version, err := newest(filepath.Join(home, "rabbitmq4", "*", "lib", "rabbitmq"))
+		return found{version: version, root: root, program: filepath.Join(root, "sbin", "rabbitmq-server"), erlang: filepath.Join(root, "..", "..", "bin")}, err
+	}
+	return b
+}
+
 func findRabbitMQ(context.Context, string) (found, error) {
-	for _, name := range []string{"epmd", "erl"} {
-		if _, err := program(name); err != nil {
-			return found{}, err
-		}
+	epmd, err := program("epmd")
+	if err != nil {
+		return found{}, err
 	}
 	root, version, err := newest("/usr/lib/rabbitmq/lib/rabbitmq_server-*")
 	if err != nil {
@@ -29,7 +40,7 @@ func findRabbitMQ(context.Context, string) (found, error) {
 	// The wrapper in /usr/sbin changes user and folder; the script that it calls does neither.
 	script := filepath.Join(root, "sbin", "rabbitmq-server")
 	plugins := filepath.Join(root, "plugins")
-	return found{version: version, root: root, program: script}, files(script, plugins)
+	return found{version: version, root: root, program: script, erlang: filepath.Dir(epmd)}, files(script, plugins)
 }
 
 func planRabbitMQ(p *plan) error {
@@ -62,10 +73,7 @@ func planRabbitMQ(p *plan) error {
 	if err := p.write("enabled_plugins", "[rabbitmq_stomp,rabbitmq_web_stomp].\n"); err != nil {
 		return err
 	}
-	epmd, err := program("epmd")
-	if err != nil {
-		return err
-	}
+	epmd := filepath.Join(p.erlang, "epmd")
 	env := []string{"ERL_EPMD_ADDRESS=127.0.0.1", fmt.Sprintf("ERL_EPMD_PORT=%d", p.ports[epmdPort])}
 	p.run(command{
 		name: "epmd", path: epmd, env: env, listens: p.addr(epmdPort),
@@ -77,6 +85,7 @@ func planRabbitMQ(p *plan) error {
 			env,
 			// Makes the script become the Erlang machine, which can then be signalled and reaped directly.
 			"RUNNING_UNDER_SYSTEMD=true",
+			"PATH="+p.erlang+":"+os.Getenv("PATH"),
 			"RABBITMQ_NODENAME=stomp@localhost",
 			fmt.Sprintf("RABBITMQ_DIST_PORT=%d", p.ports[dist]),
 			"RABBITMQ_CONFIG_FILE="+p.path("rabbitmq.conf"),

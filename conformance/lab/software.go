@@ -31,6 +31,7 @@ type found struct {
 	version string
 	root    string // the folder of the software itself
 	program string // the interpreter or executable that runs it
+	erlang  string // the folder of erl and epmd
 	model   string // the program that plays the language model, where one is needed
 }
 

@@ -142,6 +142,10 @@ func (out *pageTarget) facts(t *Target) {
 	add("assay", h.Assay)
 	add("timing", timingLine(h))
 	add("calibration", calibrationLine(h))
+	for _, n := range h.Behaviour {
+		add(n.Key, n.Value)
+	}
+	add("cleanup", t.Remains)
 	add("law set", h.Calibration.Laws)
 	add("binary", h.Calibration.Binary)
 	for _, r := range t.Runs {

@@ -32,6 +32,8 @@ type Target struct {
 	Counts   conformance.Counts
 	Exit     int
 	Stopped  string   // why a run ended early, if one did
+	Unspoken []string // versions that were asked for and not judged
+	Remains  string   // what the runs may have left on the target
 	Missing  []string // parts (--shard) of the run that no result holds, as 2/3
 	Baseline *conformance.BaselineDelta
 }
@@ -134,6 +136,8 @@ func (t *Target) add(h conformance.Header, r *conformance.Result) {
 	if t.Stopped == "" {
 		t.Stopped = clean(r.Footer.Stopped, maxText)
 	}
+	t.Remains = firstOf(t.Remains, clean(r.Footer.Remains, maxText))
+	t.Unspoken = slices.Compact(slices.Sorted(slices.Values(append(t.Unspoken, cleanAll(r.Footer.Unspoken, 40)...))))
 	t.addBaseline(r.Footer.Baseline)
 	// Cases join over runs only: inside one run each line counts, or the run's sum would not come out.
 	index := make(map[string]int, len(t.Cases))
@@ -223,7 +227,7 @@ func (t *Target) settle() {
 		return
 	}
 	if t.Baseline == nil {
-		if t.Exit = t.Counts.Exit(); t.Exit == conformance.ExitHeld && t.Stopped != "" {
+		if t.Exit = t.Counts.Exit(); t.Exit == conformance.ExitHeld && (t.Stopped != "" || len(t.Unspoken) > 0) {
 			t.Exit = conformance.ExitInconclusive
 		}
 		return

@@ -69,6 +69,10 @@ func (md *markdown) facts(t *Target) {
 	row("software", mdCell(h.Software))
 	row("versions", mdEscape(strings.Join(h.Versions, ", ")))
 	row("profile", mdCell(h.Profile))
+	for _, n := range h.Behaviour {
+		row(mdCell(n.Key), mdCell(n.Value))
+	}
+	row("cleanup", mdCell(t.Remains))
 	for _, r := range t.Runs {
 		value := fmt.Sprintf("seed %d, nonce %s, started %s", r.Seed, mdCell(r.Nonce), r.Started.UTC().Format("2006-01-02 15:04:05Z"))
 		if len(r.Selection) > 0 {

@@ -31,6 +31,8 @@ type TargetSummary struct {
 	Profile     string                           `json:"profile,omitempty"`
 	Software    string                           `json:"software,omitempty"`
 	Versions    []string                         `json:"versions"`
+	Behaviour   []conformance.Note               `json:"behaviour,omitempty"`
+	Remains     string                           `json:"remains,omitempty"`
 	Seeds       []uint64                         `json:"seeds"`
 	Calibration conformance.Calibration          `json:"calibration"`
 	Counts      map[conformance.Verdict]int      `json:"counts"` // every verdict, zeros included
@@ -113,7 +115,7 @@ func (m *Matrix) targetSummary(ti int, t *Target) TargetSummary {
 		Versions: append([]string{}, h.Versions...), Seeds: []uint64{}, Calibration: h.Calibration,
 		Counts: map[conformance.Verdict]int{}, Groups: map[string]conformance.Counts{}, Total: t.Counts.Total(), Laws: map[string]conformance.Verdict{},
 		Exit: t.Exit, Meaning: exitSentence(t), Stopped: t.Stopped, Baseline: t.Baseline, Missing: t.Missing, Commands: reproduceCommands(t),
-		Findings: []FindingSummary{}, Undecided: []CaseSummary{},
+		Findings: []FindingSummary{}, Undecided: []CaseSummary{}, Behaviour: h.Behaviour, Remains: t.Remains,
 	}
 	for _, v := range conformance.Verdicts() {
 		out.Counts[v] = t.Counts[v]

@@ -93,6 +93,9 @@ func (p *terminal) target(t *Target) {
 	p.info(t)
 	p.baseline(t)
 	p.line("")
+	if t.Remains != "" {
+		p.hang("", "cleanup", t.Remains)
+	}
 	if t.Stopped != "" {
 		p.line(p.paint(violet, "the run ended early: ") + t.Stopped)
 	}
@@ -123,6 +126,9 @@ func (p *terminal) header(t *Target) {
 	field("software", h.Software)
 	field("versions", strings.Join(h.Versions, ", "))
 	field("profile", h.Profile)
+	for _, n := range h.Behaviour {
+		field(n.Key, n.Value)
+	}
 	for _, r := range t.Runs {
 		seed := fmt.Sprintf("%d, nonce %s, %s", r.Seed, r.Nonce, r.Started.UTC().Format("2006-01-02 15:04:05Z"))
 		if len(r.Selection) > 0 {

@@ -38,6 +38,7 @@ func tidyHeader(h conformance.Header) conformance.Header {
 		h.Name = h.Target
 	}
 	h.Scope, h.Command = clean(h.Scope, maxText), tidyCommand(h.Command)
+	h.Behaviour = tidyCase(conformance.CaseResult{Notes: h.Behaviour}).Notes
 	h.Versions = cleanAll(h.Versions, 40)
 	h.Selection = cleanAll(h.Selection, 400)
 	return h

@@ -101,6 +101,9 @@ func exitSentence(t *Target) string {
 	} else if t.Exit == conformance.ExitInconclusive && t.Counts[conformance.Inconclusive]+t.Counts[conformance.Blocked] == 0 {
 		m = "the run decided nothing"
 	}
+	if len(t.Unspoken) > 0 && t.Exit == conformance.ExitInconclusive {
+		m = "version " + strings.Join(t.Unspoken, ", ") + " was asked for and not judged"
+	}
 	if missing := t.missingText(); missing != "" {
 		if t.Exit == conformance.ExitInconclusive && t.Stopped == "" && t.Counts[conformance.Inconclusive]+t.Counts[conformance.Blocked] == 0 {
 			m = missing

@@ -24,6 +24,7 @@ const (
 const (
 	Queues           = wire.Queues           // a destination that keeps messages until one consumer takes each
 	Topics           = wire.Topics           // a destination that gives a message to every subscriber
+	ByteStream       = wire.ByteStream       // frames that span WebSocket messages or share one
 	Transactions     = wire.Transactions     // BEGIN, COMMIT, ABORT
 	Nack             = wire.Nack             // NACK
 	ClientIndividual = wire.ClientIndividual // ack mode client-individual

@@ -7,3 +7,6 @@ import (
 // A Section is what a profile says of a STOMP server. The zero value suits one that needs no credentials and spells destinations
 // /queue/NAME and /topic/NAME.
 type Section = wire.Section
+
+// Headers are added to each frame of a command: the fields Connect, Send and Subscribe map names to values.
+type Headers = wire.Headers

@@ -16,7 +16,7 @@ var secretPatterns = []*regexp.Regexp{
 	regexp.MustCompile(`(?i)(?:` + sensitive + `)[\w-]*=["']?([^\s"'&]+)`),
 	regexp.MustCompile(`(?i)(?:` + sensitive + `)[\w-]*"\s*:\s*"((?:[^"\\]|\\.)+)"`),
 	regexp.MustCompile(`(?i)--[\w-]*(?:password|passcode|token|secret|api-key) +["']?([^\s"']+)`),
-	regexp.MustCompile(`(?i)\bbearer +([^\s"']+)`),
+	regexp.MustCompile(`(?i)\bbearer +([^\s"'.][^\s"']*)`),
 	regexp.MustCompile(`[?&][\w.-]+=([^\s"'&]{16,})`),
 }
 

@@ -11,7 +11,12 @@ type Change struct {
 }
 
 // Changes are all of them.
-var Changes = []Change{}
+var Changes = []Change{
+	{Released: "three messages arrive before the "},
+	{Released: "five messages arrive before the first ACK"},
+	{Released: "DISCONNECT is answered"},
+	{Released: "connecting once more"},
+}
 
 // Original returns a reason in its released wording.
 func Original(reason string) string {

@@ -2146,3 +2146,19 @@
   hash: 6fd438b152e2
   law: STOMP-UNSUBSCRIBE-003
   by: case stomp/server/unsubscribe/topic-with-another-subscriber@1.0
+- mutant: websocket-ignores-pings
+  hash: eb562518db26
+  law: STOMP-WS-003
+  by: case stomp/server/websocket/ping-between-fragments
+- mutant: websocket-reads-one-fragment
+  hash: 0ed3cacfd9e2
+  law: STOMP-WS-001
+  by: case stomp/server/websocket/fragmented-message
+- mutant: websocket-sends-binary-as-text
+  hash: 1a6073ecf7df
+  law: STOMP-WS-002
+  by: case stomp/server/websocket/text-is-utf-8
+- mutant: websocket-takes-a-heart-beat-for-the-end
+  hash: 7d9ddb659ce7
+  law: STOMP-WS-004
+  by: case stomp/server/websocket/heart-beat-message

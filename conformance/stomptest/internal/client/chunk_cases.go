@@ -228,6 +228,13 @@ func clientPackedCases() []conformance.Case {
 				together.p.Pull(time.Now().Add(c.Timing().Quiet / 4))
 				together.p.SendAll(together.MessageFrame("before an ERROR"), wire.NewFrame("ERROR", "message", "over"))
 				r, err := o.Try()
+				// No text orders a library's callbacks: the error and the end may be shown first.
+				for n := 0; n < 3 && err == nil && (r.Event == "error" || r.Event == "closed"); n++ {
+					next, lost := c.Order("receive", fields{"wait": c.Timing().Quiet}).Try()
+					if lost == nil && next.Event == "message" {
+						r = next
+					}
+				}
 				c.Check(err == nil && r.Event == "message" && string(r.Body) == "before an ERROR", "STOMP-FRAME-012",
 					"what follows a frame in its packet does not change it", "the message is delivered", fmt.Sprintf("%s %q %s %v", r.Event, r.Body, r.Error, err))
 			}),

@@ -26,6 +26,25 @@ func clientHeartBeatCases() []conformance.Case {
 	beats := conformance.Needs{Options: []string{wire.HeartBeats}}
 	return []conformance.Case{
 		{
+			ID:       "stomp/client/heart-beat/idle-at-zero",
+			Title:    "a client sends no flood of EOLs when no heart-beats were negotiated",
+			Laws:     []string{"STOMP-HEARTBEAT-017"},
+			Versions: wire.Since11,
+			Run: runClient(func(c *clientT) {
+				for _, offer := range []int{0, 1000} {
+					if offer > 0 && !c.Has(wire.HeartBeats) {
+						break
+					}
+					p := c.ConnectWith(fields{"beats": []int{offer, offer}})
+					p.Ends(c.Timing().Quiet)
+					// Some libraries put an EOL behind each frame.
+					c.Check(p.EOLs() <= 3, "STOMP-HEARTBEAT-017", "an interval of 0 means no heart-beats", "no EOLs",
+						fmt.Sprintf("%d EOLs in %v at heart-beat:0,0", p.EOLs(), c.Timing().Quiet))
+					p.Close()
+				}
+			}),
+		},
+		{
 			ID:    "stomp/client/heart-beat/interval-is-what-the-client-asked",
 			Title: "a server that can beat more often than the client asked need not",
 			Laws:  []string{"STOMP-HEARTBEAT-003"},

@@ -20,17 +20,41 @@ func (c *clientT) Dial(f fields) (*wire.Conn, *wire.Frame, *order) {
 	for k, x := range f {
 		all[k] = x
 	}
+	_, chosen := all["login"]
+	if len(c.subjects) > 0 {
+		c.testee.Dismiss()
+		if !chosen {
+			// A library that reconnects by itself repeats an earlier login, which tells it from the subject that is ordered now.
+			all["login"], all["passcode"] = fmt.Sprint("subject", len(c.subjects)+1), "assay"
+		}
+	}
 	o := c.Order("connect", all)
+	p, got := c.accept(o, v)
+	for login := got.Get("login"); len(c.subjects) > 0 && !chosen && login != all["login"]; login = got.Get("login") {
+		conn, err := c.testee.AcceptWithin("subject", c.Timing().Quiet)
+		if err != nil {
+			break // the testee passes no login on
+		}
+		c.Note("reconnect", "the library opened a connection of its own accord, which is left unanswered")
+		p, got = c.awaitConnect(conn, v)
+	}
+	c.subjects = append(c.subjects, p)
+	return p, got, o
+}
+
+func (c *clientT) accept(o *order, version string) (*wire.Conn, *wire.Frame) {
 	conn, err := c.testee.Accept(fmt.Sprintf("subject-%d", len(c.subjects)+1))
 	if err != nil {
 		r, lost := o.Try()
 		c.Blocked("prerequisite", "the client opens no connection: %v; it reports %q %v", err, r.Error, lost)
 	}
+	return c.awaitConnect(conn, version)
+}
+
+func (c *clientT) awaitConnect(conn *conformance.Conn, v string) (*wire.Conn, *wire.Frame) {
 	p := c.Wrap(conn.Name, conn)
 	p.Version, p.Reader.Version = v, v
-	c.subjects = append(c.subjects, p)
-	got := p.Expect("", "the client connects", "CONNECT", func(f *wire.Frame) bool { return f.Command == "CONNECT" || f.Command == "STOMP" })
-	return p, got, o
+	return p, p.Expect("", "the client connects", "CONNECT", func(f *wire.Frame) bool { return f.Command == "CONNECT" || f.Command == "STOMP" })
 }
 
 // offers reports whether a CONNECT offers a version; one without accept-version offers 1.0.

@@ -10,7 +10,7 @@ import (
 // to name the law when the machine rejects an observation. It gives no verdict.
 type book struct {
 	version  string
-	topic    string // the destination that is a topic
+	topics   []string // the destinations that fan out
 	sessions []*pageSession
 	posts    map[string]*post
 	hands    []*handed
@@ -87,13 +87,15 @@ type handed struct {
 	undone    bool   // it was named in a transaction that was not committed
 }
 
-func newBook(version, topic string, conns int) *book {
-	b := &book{version: version, topic: topic, posts: map[string]*post{}}
+func newBook(version string, topics []string, conns int) *book {
+	b := &book{version: version, topics: topics, posts: map[string]*post{}}
 	for c := range conns {
 		b.open(c).greeted = true
 	}
 	return b
 }
+
+func (b *book) isTopic(dest string) bool { return slices.Contains(b.topics, dest) }
 
 func (b *book) open(conn int) *pageSession {
 	s := &pageSession{conn: conn, receipts: map[string]receiptState{}}

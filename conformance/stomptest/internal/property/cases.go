@@ -27,7 +27,7 @@ func Cases() []conformance.Case {
 	build := func(name, title string, conns int) conformance.Case {
 		return conformance.Case{
 			ID: "stomp/server/property/" + name, Title: title, Laws: laws, Versions: wire.AllVersions, Explores: true,
-			Needs: conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Loopback}},
+			Needs: conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Loopback}},
 			Run:   wire.Run(func(s *wire.T) { property(s, conns) }),
 		}
 	}
@@ -43,11 +43,18 @@ func abilitiesOf(s *wire.T, conns int) abilities {
 	return abilities{
 		peers: conns, version: v, acks: s.Has(wire.Acks), individual: s.Has(wire.ClientIndividual) && v != "1.0",
 		nack: s.Has(wire.Nack) && s.Has(wire.Acks) && v != "1.0", txs: s.Has(wire.Transactions), topics: s.Has(wire.Topics),
+		reorders: s.Known.Reorders,
 	}
 }
 
 // property plays generated sessions over that many connections, or the one of a replay.
 func property(s *wire.T, conns int) {
+	if !s.Receipts("SEND") {
+		s.Blocked("stomp/server/receipt/send", "the model follows a target by its receipts")
+	}
+	if !s.Has(wire.Queues) && !s.Has(wire.Topics) {
+		s.Unsupported("the model knows queues and topics, and the target's destinations are neither")
+	}
 	c := newCampaign(s, abilitiesOf(s, conns))
 	if raw := s.Replaying(); raw != nil {
 		c.replay(raw)

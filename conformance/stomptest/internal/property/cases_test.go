@@ -181,7 +181,7 @@ func TestPropertyLawsAreThoseOfTheCatalogue(t *testing.T) {
 // replayOn repeats steps on the reference.
 func replayOn(t *testing.T, steps, id string) conformance.CaseResult {
 	t.Helper()
-	suite := &conformance.Suite{Name: "stomp", Protocol: "stomp", Cases: Cases(), Reference: reference.Start, Probe: wire.Probe}
+	suite := &conformance.Suite{Name: "stomp", Protocol: "stomp", Cases: Cases(), Reference: reference.Start, Probe: wire.Probe, Invariants: wire.Invariants}
 	return suitetest.One(t, suite, conformance.Config{Target: suitetest.Target(t, "ref"), Steps: json.RawMessage(steps)}, id)
 }
 

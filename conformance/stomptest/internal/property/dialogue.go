@@ -32,7 +32,12 @@ func newDialogue(s *wire.T, number, conns int, redelivers bool) *dialogue {
 		s: s, number: number, version: s.Version(),
 		dests: []string{s.Queue(), s.Queue(), s.Topic()}, peers: make([]*wire.Conn, conns), opened: make([]int, conns),
 	}
-	d.judge = newJudge(d.version, conns, d.dests[topicDest], redelivers)
+	topics := d.dests[topicDest:]
+	if !s.Has(wire.Queues) {
+		d.dests = []string{s.Topic(), s.Topic(), s.Topic()}
+		topics = d.dests
+	}
+	d.judge = newJudge(d.version, conns, topics, redelivers)
 	for c := range conns {
 		if !d.dial(c) {
 			break

@@ -71,7 +71,7 @@ func (d *dialogue) demand() {
 func redelivers(s *wire.T) bool {
 	d := newDialogue(s, 0, 2, false)
 	defer d.close()
-	if d.over != "" || !s.Has(wire.Acks) {
+	if d.over != "" || !s.Has(wire.Acks) || !s.Has(wire.Redelivery) {
 		return false
 	}
 	await := func(c int) bool {

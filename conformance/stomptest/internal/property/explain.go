@@ -101,7 +101,7 @@ func (b *book) explainMessage(s *pageSession, f *wire.Frame) (law, rule string) 
 	}
 	var last *handed
 	for _, h := range b.hands {
-		if h.body != body || p.dest == b.topic && h.sub != sub {
+		if h.body != body || b.isTopic(p.dest) && h.sub != sub {
 			continue
 		}
 		if h.state == handAcked && h.confirmed {
@@ -159,7 +159,7 @@ func (b *book) settledLaw(h *handed) (law, rule string) {
 func (b *book) missing(o stompmodel.Obligation) (law, rule string) {
 	var last *handed
 	for _, h := range b.hands {
-		if h.body == o.Body && b.posts[o.Body].dest != b.topic {
+		if h.body == o.Body && !b.isTopic(b.posts[o.Body].dest) {
 			last = h
 		}
 	}

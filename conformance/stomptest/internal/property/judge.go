@@ -45,17 +45,17 @@ type judge struct {
 }
 
 // newJudge returns the judge of a sequence over that many connections, all of them open.
-func newJudge(version string, conns int, topic string, redelivers bool) *judge {
+func newJudge(version string, conns int, topics []string, redelivers bool) *judge {
 	machine, err := stompmodel.NewBroker(stompmodel.BrokerConfig{
 		Conns: conns, Version: stompmodel.Version(version), Redelivers: redelivers,
-		Topic: func(destination string) bool { return destination == topic },
+		Topic: func(destination string) bool { return slices.Contains(topics, destination) },
 	})
 	if err != nil {
 		panic(fmt.Sprintf("broker machine: %v", err))
 	}
 	acc := model.NewAcceptor(machine, stompmodel.Match)
 	acc.MaxStates = maxPropertyStates
-	return &judge{machine: machine, acc: acc, book: newBook(version, topic, conns)}
+	return &judge{machine: machine, acc: acc, book: newBook(version, topics, conns)}
 }
 
 // sent tells that the client writes f on conn; hand is the delivery that an ACK or NACK names.
@@ -136,7 +136,7 @@ func (j *judge) unmet() *departure {
 	lists := make([][]departure, len(states))
 	for i, s := range states {
 		for _, o := range j.machine.Unmet(s, -1) {
-			if p := j.book.posts[o.Body]; p != nil && p.dest != j.book.topic {
+			if p := j.book.posts[o.Body]; p != nil && !j.book.isTopic(p.dest) {
 				if n := j.book.deliveries(o.Body); n > maxPropertyDeliveries || n > 0 && !j.fresh {
 					continue
 				}

@@ -20,7 +20,7 @@ const (
 )
 
 func newTalk(t *testing.T, version string) *talk {
-	return &talk{t: t, judge: newJudge(version, 2, topicC, true), last: true}
+	return &talk{t: t, judge: newJudge(version, 2, []string{topicC}, true), last: true}
 }
 
 func (k *talk) send(conn int, f *wire.Frame) {

@@ -5,6 +5,7 @@ type abilities struct {
 	peers                               int
 	version                             string
 	acks, individual, nack, txs, topics bool
+	reorders                            bool // so that nobody knows what a cumulative ACK covers
 }
 
 // A scene is what a sequence of moves has come to, as far as it can be known before it is played. It is a
@@ -90,7 +91,7 @@ func (s scene) modeKnown(mode string) bool {
 	case "auto":
 		return true
 	case "client":
-		return s.acks
+		return s.acks && !s.reorders
 	case "client-individual":
 		return s.acks && s.individual
 	}

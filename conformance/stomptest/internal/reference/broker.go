@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"net/http/httptest"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -38,16 +39,20 @@ func Start(context.Context) (*conformance.Reference, error) {
 	if err != nil {
 		return nil, fmt.Errorf("listen: %w", err)
 	}
+	web := httptest.NewServer(b)
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
 		_ = b.Serve(context.Background(), l)
 	}()
 	return &conformance.Reference{
-		Address: l.Addr().String(),
-		Profile: Profile(),
+		Address:    l.Addr().String(),
+		Profile:    Profile(),
+		WebSocket:  "ws://" + web.Listener.Addr().String(),
+		Transports: []string{"tcp", "ws"},
 		Stop: func() {
 			_ = b.Close()
+			web.Close()
 			<-done
 		},
 	}, nil

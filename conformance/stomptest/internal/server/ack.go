@@ -16,9 +16,9 @@ func ackCases() []conformance.Case {
 			Title:    "an ACK in client mode covers the message and all before it on the subscription",
 			Laws:     []string{"STOMP-SUBSCRIBE-006"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks, wire.Prefetch}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.Prefetch}},
 			Run: wire.Run(func(s *wire.T) {
-				q, a, got := threeUnacked(s, "client", "ACK")
+				q, a, got := unacked(s, "client", 3)
 				a.Confirmed(a.AckFrame("ACK", got[1]))
 				a.Reset()
 				back := comeBack(s, q)
@@ -33,7 +33,7 @@ func ackCases() []conformance.Case {
 			Title:    "an ACK in client mode settles nothing of another subscription",
 			Laws:     []string{"STOMP-SUBSCRIBE-006"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks, wire.Redelivery}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.Redelivery}},
 			Run: wire.Run(func(s *wire.T) {
 				mine, other, control := s.Queue(), s.Queue(), s.Queue()
 				a, beside := s.Connect("a"), s.Connect("beside")
@@ -66,9 +66,9 @@ func ackCases() []conformance.Case {
 			Title:    "an ACK in client-individual mode settles the named message alone",
 			Laws:     []string{"STOMP-SUBSCRIBE-007"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks, wire.ClientIndividual, wire.Prefetch}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.ClientIndividual, wire.Prefetch}},
 			Run: wire.Run(func(s *wire.T) {
-				q, a, got := threeUnacked(s, "client-individual", "ACK")
+				q, a, got := unacked(s, "client-individual", 3)
 				a.Confirmed(a.AckFrame("ACK", got[1]))
 				a.Reset()
 				back := comeBack(s, q)
@@ -84,7 +84,7 @@ func ackCases() []conformance.Case {
 			Title:    "a 1.0 ACK by message-id settles the message",
 			Laws:     []string{"STOMP-SUBSCRIBE-005"},
 			Versions: wire.Only10,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Acks}},
 			Run:      wire.Run(func(s *wire.T) { ackSettles(s, "STOMP-SUBSCRIBE-005", "client") }),
 		},
 		{
@@ -92,7 +92,7 @@ func ackCases() []conformance.Case {
 			Title:    "an acknowledged message does not come back",
 			Laws:     []string{"STOMP-SUBSCRIBE-006"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Acks}},
 			Run:      wire.Run(func(s *wire.T) { ackSettles(s, "STOMP-SUBSCRIBE-006", "client") }),
 		},
 		{
@@ -100,7 +100,7 @@ func ackCases() []conformance.Case {
 			Title:    "an individually acknowledged message does not come back",
 			Laws:     []string{"STOMP-SUBSCRIBE-007"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks, wire.ClientIndividual}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Acks, wire.ClientIndividual}},
 			Run:      wire.Run(func(s *wire.T) { ackSettles(s, "STOMP-SUBSCRIBE-007", "client-individual") }),
 		},
 		{
@@ -108,16 +108,11 @@ func ackCases() []conformance.Case {
 			Title:    "individual ACKs are accepted in any order",
 			Laws:     []string{"STOMP-SUBSCRIBE-007"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks, wire.ClientIndividual, wire.Prefetch}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.ClientIndividual, wire.Prefetch}},
 			Run: wire.Run(func(s *wire.T) {
-				q := s.Queue()
-				a := s.Connect("a")
-				a.Deliver(q, wire.NumberedBodies("m", 5)...)
-				a.Subscribe("s", q, "client-individual")
-				got := a.Collect("", "five messages arrive before the first ACK", 5)
+				q, a, got := unacked(s, "client-individual", 5)
 				for _, i := range []int{4, 0, 2, 1, 3} {
-					a.Send(a.AckFrame("ACK", got[i]).With("receipt", fmt.Sprint("r", i)))
-					a.Receipt("STOMP-SUBSCRIBE-007", "an ACK of a message that is neither settled nor covered is accepted", fmt.Sprint("r", i))
+					a.Accepted("STOMP-SUBSCRIBE-007", "an ACK of a message that is neither settled nor covered is accepted", a.AckFrame("ACK", got[i]))
 				}
 				a.Reset()
 				for body := range comeBack(s, q) {
@@ -135,8 +130,7 @@ func ackCases() []conformance.Case {
 				p := s.Connect("a")
 				p.Subscribe("s", s.Place(), "client")
 				ghost := wire.NewFrame("MESSAGE", "message-id", "ghost", "subscription", "s", "ack", "ghost")
-				p.Send(p.AckFrame("ACK", ghost).With("receipt", "r"))
-				s.RecordAnswer("STOMP-ACK-005", "the reaction to an ACK that matches nothing is not defined", p.Await(wire.Is("RECEIPT"), s.Timing().Reply))
+				s.RecordAnswer("STOMP-ACK-005", "the reaction to an ACK that matches nothing is not defined", p.Ask(p.AckFrame("ACK", ghost)))
 			}),
 		},
 		{
@@ -144,16 +138,15 @@ func ackCases() []conformance.Case {
 			Title:    "second ACK of one message",
 			Laws:     []string{"STOMP-ACK-005"},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Acks}},
 			Run: wire.Run(func(s *wire.T) {
-				q := s.Queue()
+				q := s.Place()
 				p := s.Connect("a")
 				p.Subscribe("s", q, "client")
 				s.Connect("producer").Deliver(q, "m")
 				m := p.Message("", "the message arrives")
 				p.Confirmed(p.AckFrame("ACK", m))
-				p.Send(p.AckFrame("ACK", m).With("receipt", "again"))
-				s.RecordAnswer("STOMP-ACK-005", "the reaction to an ACK that matches nothing unsettled is not defined", p.Await(wire.Is("RECEIPT"), s.Timing().Reply))
+				s.RecordAnswer("STOMP-ACK-005", "the reaction to an ACK that matches nothing unsettled is not defined", p.Ask(p.AckFrame("ACK", m)))
 			}),
 		},
 		{
@@ -161,14 +154,13 @@ func ackCases() []conformance.Case {
 			Title:    "ACK on a subscription that needs none",
 			Laws:     []string{"STOMP-ACK-005"},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Acks}},
 			Run: wire.Run(func(s *wire.T) {
-				q := s.Queue()
+				q := s.Place()
 				p := s.Connect("a")
 				p.Subscribe("s", q, "auto")
 				s.Connect("producer").Deliver(q, "m")
-				p.Send(p.AckFrame("ACK", p.Message("", "the message arrives")).With("receipt", "r"))
-				s.RecordAnswer("STOMP-ACK-005", "the reaction to an ACK of an auto subscription is not defined", p.Await(wire.Is("RECEIPT"), s.Timing().Reply))
+				s.RecordAnswer("STOMP-ACK-005", "the reaction to an ACK of an auto subscription is not defined", p.Ask(p.AckFrame("ACK", p.Message("", "the message arrives"))))
 			}),
 		},
 		{
@@ -179,19 +171,23 @@ func ackCases() []conformance.Case {
 			Needs:    conformance.Needs{Options: []string{wire.Acks}},
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")
-				p.Send(wire.NewFrame("ACK", "receipt", "r"))
-				s.RecordAnswer("STOMP-ACK-006", "the identifier is required of the client; the reaction to its absence is not defined", p.Await(wire.Is("RECEIPT"), s.Timing().Reply))
+				s.RecordAnswer("STOMP-ACK-006", "the identifier is required of the client; the reaction to its absence is not defined", p.Ask(wire.NewFrame("ACK")))
 			}),
 		},
 	}
 }
 
-// threeUnacked has three messages delivered to a connection that the command, ACK or NACK, is about to come from.
-func threeUnacked(s *wire.T, mode, command string) (q string, p *wire.Conn, got []*wire.Frame) {
+// unacked has n messages delivered to one connection. Each is sent when the one before has come, so that none can overtake another.
+func unacked(s *wire.T, mode string, n int) (q string, p *wire.Conn, got []*wire.Frame) {
 	q, p = s.Queue(), s.Connect("a")
-	p.Deliver(q, "m1", "m2", "m3")
 	p.Subscribe("s", q, mode)
-	return q, p, p.Collect("", "three messages arrive before the "+command, 3)
+	producer := s.Connect("producer")
+	for i := range n {
+		body := fmt.Sprint("m", i+1)
+		producer.Deliver(q, body)
+		got = append(got, p.MessageOf("", "the message arrives", body))
+	}
+	return q, p, got
 }
 
 // comeBack subscribes to a queue from a connection of its own and returns the bodies of what it still
@@ -212,12 +208,11 @@ func comeBack(s *wire.T, q string) map[string]bool {
 
 // ackSettles acknowledges a message and checks that it does not come back after a reset.
 func ackSettles(s *wire.T, law, mode string) {
-	q := s.Queue()
+	q := s.Place()
 	a := s.Connect("a")
 	a.Subscribe("s", q, mode)
 	s.Connect("producer").Deliver(q, "m")
-	a.Send(a.AckFrame("ACK", a.MessageOf("", "the message arrives", "m")).With("receipt", "r"))
-	a.Receipt(law, "the ACK of a delivered message is accepted", "r")
+	a.Accepted(law, "the ACK of a delivered message is accepted", a.AckFrame("ACK", a.MessageOf("", "the message arrives", "m")))
 	a.Reset()
 	s.Check(!comeBack(s, q)["m"], law, settled, "not redelivered", "m redelivered")
 }

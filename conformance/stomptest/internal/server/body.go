@@ -95,7 +95,7 @@ func bodyContentCases() []conformance.Case {
 			Title:    "a body without content-length ends at the first NUL",
 			Laws:     []string{"STOMP-BODY-005"},
 			Versions: wire.AllVersions,
-			Needs:    relayed,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.ByteStream}},
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
 				p := s.Connect("sender")

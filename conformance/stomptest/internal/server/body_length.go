@@ -15,7 +15,6 @@ func bodyForbiddenCases() []conformance.Case {
 			Title:    "commands other than SEND have no body",
 			Laws:     []string{"STOMP-BODY-001"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
 			Run: wire.Run(func(s *wire.T) {
 				topic := wire.Escape(s.Topic(), s.Version())
 				subscribe, begin := "SUBSCRIBE\nid:1\ndestination:"+topic, "BEGIN\ntransaction:t"
@@ -27,6 +26,9 @@ func bodyForbiddenCases() []conformance.Case {
 					{begin + "\n\n\x00", "ABORT\ntransaction:t"},
 					{"", "DISCONNECT\nreceipt:bye"},
 				} {
+					if !mayUse(s, c.head) {
+						continue
+					}
 					for _, body := range []string{"\n\nxyz", "\ncontent-length:3\n\nxyz"} {
 						bodyForbidden(s, s.Connect("a"), c.before, c.head+body)
 					}
@@ -38,15 +40,14 @@ func bodyForbiddenCases() []conformance.Case {
 			Title:    "ACK has no body",
 			Laws:     []string{"STOMP-BODY-001"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Acks}},
 			Run: wire.Run(func(s *wire.T) {
-				q := s.Queue()
-				s.Connect("sender").Deliver(q, "m1")
+				q := s.Place()
 				p := s.Connect("a")
 				p.Subscribe("s", q, "client")
-				ack := p.AckFrame("ACK", p.Message("", "a message arrives")).Encode(s.Version())
+				s.Connect("sender").Deliver(q, "m1")
+				ack := s.Encode(p.AckFrame("ACK", p.Message("", "a message arrives")))
 				bodyForbidden(s, p, "", strings.TrimSuffix(string(ack), "\n\x00")+"\nxyz")
-				settleAll(s, q)
 			}),
 		},
 		{
@@ -54,16 +55,14 @@ func bodyForbiddenCases() []conformance.Case {
 			Title:    "the body of a 1.0 SUBSCRIBE is ignored",
 			Laws:     []string{"STOMP-BODY-002"},
 			Versions: wire.Only10,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
 				const reason = "a SUBSCRIBE with a body subscribes like one without"
 				for _, lines := range []string{"", "content-length:3\n"} {
 					place := s.Place()
 					p := s.Connect("a")
-					p.RawString("SUBSCRIBE\nid:1\ndestination:" + place + "\n" + lines + "\nxyz\x00")
-					id := s.Unique("sync")
-					p.Send(wire.NewFrame("SEND", "destination", s.Topic(), "receipt", id))
-					p.Receipt("STOMP-BODY-002", reason, id)
+					p.RawString("SUBSCRIBE\nid:1\n" + s.Lines("SUBSCRIBE", place) + lines + "\nxyz\x00")
+					p.SyncUnder("STOMP-BODY-002", reason)
 					s.Connect("sender").Deliver(place, "to the subscription")
 					p.MessageOf("STOMP-BODY-002", reason, "to the subscription")
 				}
@@ -74,7 +73,6 @@ func bodyForbiddenCases() []conformance.Case {
 			Title:    "a content-length of 0 may stand on every 1.2 frame",
 			Laws:     []string{"STOMP-BODY-003", "STOMP-BODY-009"},
 			Versions: wire.Only12,
-			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")
 				const reason = "content-length may stand on every frame, and 0 declares a body of no octets"
@@ -82,9 +80,15 @@ func bodyForbiddenCases() []conformance.Case {
 					wire.NewFrame("SUBSCRIBE", "id", "1", "destination", s.Topic()), wire.NewFrame("UNSUBSCRIBE", "id", "1"),
 					wire.NewFrame("BEGIN", "transaction", "t"), wire.NewFrame("ABORT", "transaction", "t"),
 				} {
-					if o := behind(p, string(f.With("content-length", "0").Encode(s.Version()))); o.Frame == nil {
+					if f.Get("transaction") != "" && !s.Has(wire.Transactions) {
+						continue
+					}
+					if o := behind(p, string(s.Encode(f.With("content-length", "0")))); o.Frame == nil {
 						p.Miss("STOMP-BODY-003", f.Command+": "+reason, "RECEIPT of the frame behind", o)
 					}
+				}
+				if !s.Receipts("DISCONNECT") {
+					return
 				}
 				p.Send(wire.NewFrame("DISCONNECT", "content-length", "0", "receipt", "bye"))
 				p.Receipt("STOMP-BODY-003", "DISCONNECT: "+reason, "bye")
@@ -95,11 +99,9 @@ func bodyForbiddenCases() []conformance.Case {
 			Title:    "a content-length of 0 on a 1.1 frame that has no body",
 			Laws:     []string{"STOMP-BODY-009"},
 			Versions: wire.Only11,
-			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")
-				p.Send(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", s.Topic(), "content-length", "0", "receipt", "r"))
-				s.Chose("STOMP-BODY-009", "1.1 names content-length for SEND, MESSAGE and ERROR only", p.Await(wire.Is("RECEIPT"), s.Timing().Reply).String())
+				s.Chose("STOMP-BODY-009", "1.1 names content-length for SEND, MESSAGE and ERROR only", p.Ask(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", s.Topic(), "content-length", "0")).String())
 			}),
 		},
 		{
@@ -117,7 +119,10 @@ func bodyForbiddenCases() []conformance.Case {
 
 // bodyForbidden sends a frame with a body, its NUL left out, that must have none.
 func bodyForbidden(s *wire.T, p *wire.Conn, before, frame string) {
-	o := behind(p, before+frame+"\x00")
+	if before != "" {
+		p.RawString(before)
+	}
+	o := behind(p, frame+"\x00")
 	p.Close()
 	if command, _, _ := strings.Cut(frame, "\n"); o.Frame != nil {
 		s.Tolerated(conformance.Break{

@@ -23,7 +23,7 @@ func TestCatalogue(t *testing.T) {
 		Roles: []string{"codec", "server"}, Levels: []spec.Level{spec.Must, spec.Should},
 		Options: []string{
 			wire.Queues, wire.Topics, wire.Transactions, wire.Nack, wire.ClientIndividual, wire.Acks, wire.HeartBeats, wire.Receipts, wire.Loopback, wire.Redelivery, wire.BinaryBodies, wire.Prefetch,
-			wire.Delivery,
+			wire.Delivery, wire.ByteStream,
 		},
 		Records: map[string]string{
 			"stomp/server/ambiguity/*":                                              "what is left open is recorded in every version",

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -40,7 +41,8 @@ func connectCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				judged := 0
 				for _, v := range wire.Since11 {
-					if !slices.Contains(s.Profile().Versions, v) && !slices.Contains(s.Capabilities().Versions, v) {
+					// A 1.0 server knows nothing of accept-version. The reference is known not to be one.
+					if !s.Target().Reference() && (s.Best() == "1.0" || !slices.Contains(s.Profile().Versions, v)) && !slices.Contains(s.Capabilities().Versions, v) {
 						continue
 					}
 					judged++
@@ -80,8 +82,8 @@ func connectCases() []conformance.Case {
 				witness := s.Connect("witness")
 				witness.Subscribe("w", place, "auto")
 				p := s.Open("a")
-				p.Send(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", place, "receipt", "early-1"))
-				p.Send(wire.NewFrame("SEND", "destination", place, "receipt", "early-2").Carrying("early"))
+				p.Send(withReceipt(s, wire.NewFrame("SUBSCRIBE", "id", "1", "destination", place), "early-1"))
+				p.Send(withReceipt(s, wire.NewFrame("SEND", "destination", place), "early-2").Carrying("early"))
 				p.Quiet("STOMP-CONNECT-007", "CONNECTED comes before any RECEIPT", wire.Is("RECEIPT"))
 				p.Quiet("STOMP-CONNECT-007", "CONNECTED comes before any MESSAGE", wire.Is("MESSAGE"))
 				// The order of CONNECTED is that of its own connection; what else a server may not do with such frames is in no text.
@@ -101,12 +103,12 @@ func connectCases() []conformance.Case {
 					s.Unsupported("the profile names no login: the target may accept anybody")
 				}
 				p := s.Open("a")
-				p.Send(wire.NewFrame("CONNECT", "accept-version", s.Version(), "host", s.Host(),
-					"login", s.Section().Login, "passcode", s.Unique("wrong")))
+				p.Send(s.ConnectFrame(s.Version()).Without("passcode").With("passcode", s.Unique("wrong")))
 				const reason = "a rejected connection is told why by an ERROR"
 				o := p.Await(wire.Is("CONNECTED"), s.Timing().Reply)
 				if o.Frame != nil {
-					s.Stopped(conformance.Break{Law: "STOMP-CONNECT-008", Reason: "a wrong passcode is refused", Expected: "ERROR", Seen: o.String()})
+					optional(s, conformance.Break{Law: "STOMP-CONNECT-008", Reason: "a wrong passcode is refused", Expected: "ERROR", Seen: o.String()})
+					return
 				}
 				if o.Error == nil {
 					p.Miss("STOMP-CONNECT-008", reason, "ERROR", o)
@@ -153,7 +155,8 @@ func connectCases() []conformance.Case {
 			Versions: wire.Since11,
 			Alone:    true,
 			Run: wire.Run(func(s *wire.T) {
-				for i := range rapidConnections {
+				enough := time.Now().Add(s.Deadline() / 2)
+				for i := 0; i < rapidConnections && time.Now().Before(enough); i++ {
 					p, err := s.TryDial("rapid")
 					if err != nil {
 						s.Stopped(conformance.Break{
@@ -209,7 +212,7 @@ func connectCases() []conformance.Case {
 			Versions: wire.Since11,
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Open("a")
-				f := wire.NewFrame("CONNECT", "accept-version", s.Version(), "host", "no-such-host.invalid")
+				f := s.ConnectFrame(s.Version()).Without("host").With("host", "no-such-host.invalid")
 				choice(s, p, f, "STOMP-CONNECT-009", "an unknown virtual host may be refused or served by a default")
 			}),
 		},
@@ -219,7 +222,7 @@ func connectCases() []conformance.Case {
 			Laws:     []string{"STOMP-CONNECT-001"},
 			Versions: wire.Since11,
 			Run: wire.Run(func(s *wire.T) {
-				choice(s, s.Open("a"), wire.NewFrame("CONNECT", "accept-version", s.Version()), "STOMP-CONNECT-001",
+				choice(s, s.Open("a"), s.ConnectFrame(s.Version()).Without("host"), "STOMP-CONNECT-001",
 					"host is required of the client; no text says what a server does without it")
 			}),
 		},
@@ -228,6 +231,7 @@ func connectCases() []conformance.Case {
 			Title:    "CONNECT that asks for a receipt",
 			Laws:     []string{"STOMP-CONNECT-003"},
 			Versions: wire.AllVersions,
+			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Open("a")
 				p.Send(s.ConnectFrame(s.Version(), "receipt", "c1"))

@@ -49,7 +49,7 @@ func (c *cutting) everywhere() {
 	}
 	witness := s.Connect("witness")
 	witness.Subscribe("w", c.place, "auto")
-	connect := string(s.ConnectFrame(s.Version()).Encode(s.Version()))
+	connect := string(s.Encode(s.ConnectFrame(s.Version())))
 	var attempts []attempt
 	for done := false; !done && len(attempts) < farthest; {
 		frames := c.frames(c, fmt.Sprintf("%04d", len(attempts)))
@@ -68,8 +68,9 @@ func (c *cutting) everywhere() {
 		if c.handshake {
 			p.RawString(octets[:at])
 		} else {
-			p.RawString(connect + octets[:at])
+			p.RawString(connect)
 			p.Expect(served, "the server goes on serving after a connection that was cut", "CONNECTED", wire.Is("CONNECTED"))
+			p.RawString(octets[:at])
 		}
 		leave(p, len(attempts))
 	}
@@ -145,9 +146,9 @@ func (c *cutting) send(number string, kv ...string) string {
 	for i := 0; i < len(kv); i += 2 {
 		f.With(kv[i], kv[i+1])
 	}
-	return string(f.Carrying(bodyOf(number)).Encode(c.s.Version()))
+	return string(c.s.Encode(f.Carrying(bodyOf(number))))
 }
 
 func (c *cutting) frame(command string, kv ...string) string {
-	return string(wire.NewFrame(command, kv...).Encode(c.s.Version()))
+	return string(c.s.Encode(wire.NewFrame(command, kv...)))
 }

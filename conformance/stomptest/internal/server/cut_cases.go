@@ -19,7 +19,7 @@ func cutCase(name, title string, options, laws []string, c cutting) conformance.
 	return conformance.Case{
 		ID: "stomp/server/robustness/cut-" + name, Title: "a connection that is cut at any octet of " + title,
 		Laws:     append([]string{served, "STOMP-FRAME-001", "STOMP-SEND-004"}, laws...),
-		Versions: wire.AllVersions, Needs: conformance.Needs{Options: append([]string{wire.Delivery, wire.Receipts}, options...)},
+		Versions: wire.AllVersions, Needs: conformance.Needs{Options: append([]string{wire.Delivery, wire.ByteStream}, options...)},
 		Run: wire.Run(func(s *wire.T) {
 			c := c
 			c.s = s
@@ -43,13 +43,13 @@ func cutPlainCases() []conformance.Case {
 		cutCase("connect", "CONNECT", nil, nil, cutting{
 			handshake: true, visible: -1,
 			frames: func(c *cutting, _ string) []string {
-				return []string{string(c.s.ConnectFrame(c.s.Version()).Encode(c.s.Version()))}
+				return []string{string(c.s.Encode(c.s.ConnectFrame(c.s.Version())))}
 			},
 		}),
 		cutCase("connect-send", "CONNECT and SEND in one packet", nil, nil, cutting{
 			handshake: true, visible: 1,
 			frames: func(c *cutting, n string) []string {
-				return []string{string(c.s.ConnectFrame(c.s.Version()).Encode(c.s.Version())), c.send(n)}
+				return []string{string(c.s.Encode(c.s.ConnectFrame(c.s.Version()))), c.send(n)}
 			},
 		}),
 		cutCase("send", "SEND", nil, nil, cutting{
@@ -65,7 +65,7 @@ func cutPlainCases() []conformance.Case {
 				return []string{first, c.send(n, "x:y", "a\\b\nc", "größe", "日本")}
 			},
 		}),
-		cutCase("subscribe", "SUBSCRIBE", nil, nil, cutting{
+		cutCase("subscribe", "SUBSCRIBE", []string{wire.Acks}, nil, cutting{
 			visible: -1,
 			frames: func(c *cutting, _ string) []string {
 				return []string{c.frame("SUBSCRIBE", "id", "1", "destination", c.place, "ack", "client")}
@@ -89,7 +89,7 @@ func cutPlainCases() []conformance.Case {
 				return []string{c.frame("BEGIN", "transaction", "t"), c.send(n, "transaction", "t"), c.frame("ABORT", "transaction", "t")}
 			},
 		}),
-		cutCase("disconnect", "SEND and DISCONNECT", nil, nil, cutting{
+		cutCase("disconnect", "SEND and DISCONNECT", []string{wire.Receipts}, nil, cutting{
 			frames: func(c *cutting, n string) []string {
 				return []string{c.send(n), c.frame("DISCONNECT", "receipt", "bye")}
 			},
@@ -102,7 +102,7 @@ func cutSettleCases() []conformance.Case {
 		return conformance.Case{
 			ID: "stomp/server/robustness/cut-" + name, Title: "a connection that is cut at any octet of " + title,
 			Laws:     []string{served, "STOMP-SUBSCRIBE-008", "STOMP-SEND-004"},
-			Versions: versions, Needs: conformance.Needs{Options: append([]string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks}, options...)},
+			Versions: versions, Needs: conformance.Needs{Options: append([]string{wire.Delivery, wire.ByteStream, wire.Queues, wire.Acks, wire.Redelivery}, options...)},
 			Run: wire.Run(func(s *wire.T) { cutSettling(s, command, mode) }),
 		}
 	}
@@ -129,7 +129,7 @@ func cutSettling(s *wire.T, command, mode string) {
 		if p.Version == "1.2" && m.Get("ack") == "" {
 			s.Blocked("prerequisite", "MESSAGE has no ack header to settle it by: %s", m)
 		}
-		octets := string(p.AckFrame(command, m).Encode(p.Version))
+		octets := string(p.Encode(p.AckFrame(command, m)))
 		at := min(n, len(octets))
 		if n > len(octets) {
 			whole = len(octets)

@@ -2,6 +2,7 @@ package server
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -14,17 +15,17 @@ func disconnectCases() []conformance.Case {
 			Title:    "the RECEIPT of DISCONNECT means that everything before it has arrived",
 			Laws:     []string{"STOMP-DISCONNECT-003"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}},
 			Run: wire.Run(func(s *wire.T) {
-				q := s.Queue()
+				q := s.Place()
+				c := s.Connect("consumer")
+				c.Subscribe("1", q, "auto")
 				bodies := wire.NumberedBodies("m", 50)
 				p := s.Connect("a")
 				p.Deliver(q, bodies...)
 				p.Send(wire.NewFrame("DISCONNECT", "receipt", "bye"))
 				p.Receipt("STOMP-DISCONNECT-003", "a DISCONNECT with receipt is answered after all earlier frames have been received", "bye")
 				p.Close()
-				c := s.Connect("consumer")
-				c.Subscribe("1", q, "auto")
 				for _, b := range bodies {
 					c.MessageOf("STOMP-DISCONNECT-003", "what was sent before DISCONNECT reaches a consumer", b)
 				}
@@ -35,14 +36,14 @@ func disconnectCases() []conformance.Case {
 			Title:    "frames in the packet of DISCONNECT are not lost",
 			Laws:     []string{"STOMP-DISCONNECT-003"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.ByteStream}},
 			Run: wire.Run(func(s *wire.T) {
-				q := s.Queue()
+				q := s.Place()
+				c := s.Connect("consumer")
+				c.Subscribe("1", q, "auto")
 				p := s.Connect("a")
 				p.SendAll(wire.NewFrame("SEND", "destination", q).Carrying("one"), wire.NewFrame("SEND", "destination", q).Carrying("two"), wire.NewFrame("DISCONNECT", "receipt", "bye"))
 				p.Receipt("STOMP-DISCONNECT-003", "a DISCONNECT with receipt is answered after all earlier frames have been received", "bye")
-				c := s.Connect("consumer")
-				c.Subscribe("1", q, "auto")
 				for _, b := range []string{"one", "two"} {
 					c.MessageOf("STOMP-DISCONNECT-003", "what was sent before DISCONNECT reaches a consumer", b)
 				}
@@ -53,16 +54,20 @@ func disconnectCases() []conformance.Case {
 			Title:    "connections that are closed or reset at any point do not disturb others",
 			Laws:     []string{"STOMP-DISCONNECT-004"},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.ByteStream}},
 			Run: wire.Run(func(s *wire.T) {
 				place := s.Place()
 				other := s.Connect("other")
 				other.Subscribe("1", place, "auto")
 				sender := s.Connect("sender")
+				send := "SEND\n" + s.Lines("SEND", place)
 				for i, octets := range []string{
-					"", "SE", "SEND\ndest", "SEND\ndestination:" + place + "\n\nhalf a bo", "SEND\ndestination:" + place + "\ncontent-length:100\n\nshort",
-					"BEGIN\ntransaction:t\n\n\x00SEND\ndestination:" + place + "\ntransaction:t\n\nin tx\x00", "SUBSCRIBE\nid:9\ndestination:" + place + "\nack:client\n\n\x00",
+					"", "SE", "SEND\ndest", send + "\nhalf a bo", send + "content-length:100\n\nshort",
+					"BEGIN\ntransaction:t\n\n\x00" + send + "transaction:t\n\nin tx\x00", "SUBSCRIBE\nid:9\n" + s.Lines("SUBSCRIBE", place) + "ack:client\n\n\x00",
 				} {
+					if !mayUse(s, octets) || strings.HasPrefix(octets, "BEGIN") && !holdsBack(s) {
+						continue
+					}
 					p := s.Connect(fmt.Sprintf("abrupt-%d", i))
 					p.RawString(octets)
 					if i%2 == 0 {

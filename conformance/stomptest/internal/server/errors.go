@@ -1,6 +1,9 @@
 package server
 
 import (
+	"iter"
+	"time"
+
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -15,12 +18,35 @@ var offences = []offence{
 	{"an undefined escape", func(s *wire.T) []byte {
 		return []byte("SEND\ndestination:" + wire.Escape(s.Topic(), s.Version()) + "\nx:a\\tb\n\n\x00")
 	}},
-	{"a SEND without destination", func(s *wire.T) []byte { return wire.NewFrame("SEND").Carrying("x").Encode(s.Version()) }},
-	{"an unknown command", func(s *wire.T) []byte { return wire.NewFrame("BOGUS", "destination", s.Topic()).Encode(s.Version()) }},
-	{"a SUBSCRIBE without id and destination", func(s *wire.T) []byte { return wire.NewFrame("SUBSCRIBE").Encode(s.Version()) }},
+	{"a SEND without destination", func(s *wire.T) []byte { return s.Encode(wire.NewFrame("SEND").Carrying("x")) }},
+	{"an unknown command", func(s *wire.T) []byte { return s.Encode(wire.NewFrame("BOGUS", "destination", s.Topic())) }},
+	{"a SUBSCRIBE without id and destination", func(s *wire.T) []byte { return s.Encode(wire.NewFrame("SUBSCRIBE")) }},
 	{"a COMMIT of an unknown transaction", func(s *wire.T) []byte {
-		return wire.NewFrame("COMMIT", "transaction", s.Unique("tx")).Encode(s.Version())
+		return s.Encode(wire.NewFrame("COMMIT", "transaction", s.Unique("tx")))
 	}},
+}
+
+// offend commits each offence on a connection of its own, all at once, so that their deadlines run together.
+func offend(s *wire.T) iter.Seq2[offence, *wire.Conn] {
+	conns := make([]*wire.Conn, len(offences))
+	for i, o := range offences {
+		if octets := o.octets(s); mayUse(s, string(octets)) {
+			conns[i] = s.Connect(o.name)
+			conns[i].Raw(octets)
+			conns[i].Opened = time.Now()
+		}
+	}
+	return func(yield func(offence, *wire.Conn) bool) {
+		for i, p := range conns {
+			if p != nil && !yield(offences[i], p) {
+				return
+			}
+		}
+	}
+}
+
+func awaitError(p *wire.Conn) wire.Reply {
+	return p.Await(wire.Is("ERROR"), max(0, p.T.Timing().Reply-time.Since(p.Opened)))
 }
 
 func errorCases() []conformance.Case {
@@ -32,10 +58,8 @@ func errorCases() []conformance.Case {
 			Versions: wire.Only12,
 			Run: wire.Run(func(s *wire.T) {
 				provoked := 0
-				for _, o := range offences {
-					p := s.Connect(o.name)
-					p.Raw(o.octets(s))
-					if out := p.Await(wire.Is("ERROR"), s.Timing().Reply); out.Frame == nil {
+				for o, p := range offend(s) {
+					if out := awaitError(p); out.Frame == nil {
 						s.Note(o.name, "no ERROR: %s", out)
 						continue
 					}
@@ -71,10 +95,8 @@ func errorCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Run: wire.Run(func(s *wire.T) {
 				provoked := 0
-				for _, o := range offences {
-					p := s.Connect(o.name)
-					p.Raw(o.octets(s))
-					out := p.Await(wire.Is("ERROR"), s.Timing().Reply)
+				for o, p := range offend(s) {
+					out := awaitError(p)
 					if out.Frame == nil {
 						s.Note(o.name, "no ERROR: %s", out)
 						continue
@@ -94,6 +116,7 @@ func errorCases() []conformance.Case {
 			Title:    "an ERROR about a frame with a receipt carries its receipt-id",
 			Laws:     []string{"STOMP-ERROR-004"},
 			Versions: wire.Since11,
+			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")
 				p.Send(wire.NewFrame("SEND", "receipt", "r7").Carrying("no destination"))
@@ -109,6 +132,7 @@ func errorCases() []conformance.Case {
 			Title:    "what a connection is worth after an ERROR that need not close it",
 			Laws:     []string{"STOMP-ERROR-002"},
 			Versions: []string{"1.0", "1.1"},
+			Needs:    conformance.Needs{Options: []string{wire.Transactions}},
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")
 				p.Send(wire.NewFrame("COMMIT", "transaction", s.Unique("tx")))

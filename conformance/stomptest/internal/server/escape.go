@@ -98,10 +98,15 @@ func escapeTableCases() []conformance.Case {
 			Needs:    relayed,
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
+				r.requireHeaders()
+				escapesNames := r.passes(`a:\b`, "1")
 				p := s.Connect("sender")
 				p.RawString(r.raw("SEND", `x:\\n`+"\n"+`y:\\\\c`+"\n"+`z:\\\n`+"\n"+`w:\\\\\\\\`+"\n"+`a\cb:x\\n`+"\n"+`\\n:name`+"\n", "once"))
 				m := r.gets("STOMP-ESC-012", "escapes are decoded once, from left to right", p, "once")
 				for _, h := range []wire.Header{{Name: "x", Value: `\n`}, {Name: "y", Value: `\\c`}, {Name: "z", Value: "\\\n"}, {Name: "w", Value: `\\\\`}, {Name: "a:b", Value: `x\n`}, {Name: `\n`, Value: "name"}} {
+					if len(h.Name) > 1 && !escapesNames {
+						continue
+					}
 					header(s, m, "STOMP-ESC-012", "escapes are decoded once, from left to right, after the line is split at its first colon", h.Name, h.Value)
 				}
 			}),
@@ -199,6 +204,7 @@ func escapeTableCases() []conformance.Case {
 // that its line was written escaped, by the law encode.
 func escaped(s *wire.T, decode, encode string, kv ...string) {
 	r := newRelay(s)
+	r.requireHeaders()
 	p := s.Connect("sender")
 	p.Send(wire.NewFrame("SEND", append([]string{"destination", r.place}, kv...)...).Carrying("escaped"))
 	m := r.gets(decode, "a frame with escapes of its version is legal", p, "escaped")
@@ -221,8 +227,7 @@ func rawCR(s *wire.T, m *wire.Frame) {
 
 // escapedReceipt asks for a receipt under an id that needs escapes.
 func escapedReceipt(s *wire.T, law, id string) {
-	p := s.Connect("a")
-	p.Send(wire.NewFrame("SEND", "destination", s.Topic(), "receipt", id))
+	p := askReceipt(s, id)
 	f := p.Expect(law, "escapes are decoded in the receipt header and encoded in receipt-id", "RECEIPT", wire.Is("RECEIPT"))
 	s.CheckEqual(law, "escapes are decoded in the receipt header and encoded in receipt-id", id, f.Get("receipt-id"))
 }
@@ -301,7 +306,7 @@ func escapeUndefinedCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
 				fatal(s, r.try(variant{`\q in the destination`, func(token string) string {
-					return "SEND\ndestination:" + wire.Escape(r.place, s.Version()) + "\\q\n\n" + token + "\x00"
+					return strings.Replace(r.raw("SEND", "", token), wire.Escape(r.place, s.Version()), wire.Escape(r.place, s.Version())+`\q`, 1)
 				}}))
 			}),
 		},
@@ -310,12 +315,17 @@ func escapeUndefinedCases() []conformance.Case {
 			Title:    "an undefined escape is fatal whatever the command",
 			Laws:     []string{"STOMP-ESC-003"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
 			Run: wire.Run(func(s *wire.T) {
 				for _, head := range []string{"SUBSCRIBE\nid:1\ndestination:" + wire.Escape(s.Topic(), s.Version()), "BEGIN\ntransaction:t", "DISCONNECT"} {
+					if !mayUse(s, head) {
+						continue
+					}
+					if s.Has(wire.Receipts) {
+						head += "\nreceipt:r"
+					}
 					p := s.Connect("a")
 					command, _, _ := strings.Cut(head, "\n")
-					o := behind(p, head+"\nreceipt:r\nx:\\t\n\n\x00")
+					o := behind(p, head+"\nx:\\t\n\n\x00")
 					p.Close()
 					s.Check(o.Frame == nil, "STOMP-ESC-003", "an undefined escape is a fatal error in every frame", command+": ERROR or the end of the connection", command+": "+o.String())
 				}
@@ -348,7 +358,7 @@ func escapeUndefinedCases() []conformance.Case {
 				p := s.Open("a")
 				f := s.ConnectFrame(s.Version())
 				f.Command = "STOMP"
-				octets := strings.Replace(string(f.Encode(s.Version())), "\n\n", "\nx:a\\tb\n\n", 1)
+				octets := strings.Replace(string(s.Encode(f)), "\n\n", "\nx:a\\tb\n\n", 1)
 				p.RawString(octets)
 				o := p.Await(wire.Is("CONNECTED"), s.Timing().Reply)
 				s.Check(o.Frame == nil, "STOMP-ESC-009", "only CONNECT and CONNECTED are exempt from escaping, so that an undefined escape in STOMP is fatal", "ERROR or the end of the connection", o.String())

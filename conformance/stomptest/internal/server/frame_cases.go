@@ -10,10 +10,10 @@ import (
 )
 
 // relayed are the options on which an experiment stands that sends a SEND and looks at its MESSAGE.
-var relayed = conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}}
+var relayed = conformance.Needs{Options: []string{wire.Delivery}}
 
 // bytewise is relayed for experiments on how octets are cut into packets.
-var bytewise = conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}, Transports: []string{"tcp", "tls"}}
+var bytewise = conformance.Needs{Options: []string{wire.Delivery}, Transports: []string{"tcp", "tls"}}
 
 func frameCases() []conformance.Case {
 	return slices.Concat(frameCommandCases(), frameLineCases(), framePacketCases(), frameServerCases())
@@ -26,7 +26,7 @@ func frameCommandCases() []conformance.Case {
 			Title:    "every client command of 1.1 and 1.2 is known",
 			Laws:     []string{"STOMP-FRAME-003"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks, wire.Nack, wire.Transactions}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Acks, wire.Nack, wire.Transactions}},
 			Run:      wire.Run(func(s *wire.T) { commands(s, "STOMP-FRAME-003", "ACK", "NACK") }),
 		},
 		{
@@ -34,7 +34,7 @@ func frameCommandCases() []conformance.Case {
 			Title:    "every client command of 1.0 is known",
 			Laws:     []string{"STOMP-FRAME-002"},
 			Versions: wire.Only10,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks, wire.Transactions}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Acks, wire.Transactions}},
 			Run:      wire.Run(func(s *wire.T) { commands(s, "STOMP-FRAME-002", "ACK") }),
 		},
 		{
@@ -42,22 +42,20 @@ func frameCommandCases() []conformance.Case {
 			Title:    "NACK is no command of 1.0",
 			Laws:     []string{"STOMP-FRAME-002"},
 			Versions: wire.Only10,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Acks, wire.Nack}},
 			Run: wire.Run(func(s *wire.T) {
-				q := s.Queue()
-				s.Connect("sender").Deliver(q, "m1")
+				q := s.Place()
 				p := s.Connect("a")
 				p.Subscribe("s", q, "client")
+				s.Connect("sender").Deliver(q, "m1")
 				m := p.Message("", "a message arrives")
-				p.Send(p.AckFrame("NACK", m).With("receipt", "nack"))
-				o := p.Await(wire.Is("RECEIPT", "receipt-id", "nack"), s.Timing().Reply)
+				o := p.Ask(p.AckFrame("NACK", m))
 				if o.Frame != nil {
 					optional(s, conformance.Break{
 						Law: "STOMP-FRAME-002", Reason: "a 1.0 session has nine client commands and NACK is none of them; no text forbids one more",
 						Expected: "ERROR, the end of the connection, or silence", Seen: o.String(),
 					})
 				}
-				settleAll(s, q)
 			}),
 		},
 		foreignCase("stomp/server/frame/unknown-command-is-not-processed", "a frame with an unknown command is not taken for another command",
@@ -76,9 +74,14 @@ func frameCommandCases() []conformance.Case {
 			Laws:     []string{"STOMP-FRAME-015"},
 			Versions: wire.AllVersions,
 			Run: wire.Run(func(s *wire.T) {
+				control := s.Connect("control")
+				control.Send(wire.NewFrame("DISCONNECT", "x", "1"))
+				usual := control.Watch(wire.Is("ERROR"), s.Timing().Quiet)
 				p := s.Connect("a")
 				p.RawString("DISCONNECT\n\n\x00")
-				p.Quiet("STOMP-FRAME-015", "a DISCONNECT without headers is whole and legal", wire.Is("ERROR"))
+				p.Quiet("STOMP-FRAME-015", "a DISCONNECT without headers is whole and legal", func(f *wire.Frame) bool {
+					return f.Command == "ERROR" && (usual == nil || usual.Get("message") != f.Get("message"))
+				})
 			}),
 		},
 		{
@@ -113,12 +116,12 @@ func foreignCase(id, title string, versions []string, law string, judge func(*wi
 // receipt. A command that is refused is unknown if it is refused as one that is certainly unknown; if
 // not, the target has another reason, which is judged elsewhere.
 func commands(s *wire.T, law string, settle ...string) {
-	q := s.Queue()
+	q := s.Place()
 	bodies := wire.NumberedBodies("m", len(settle))
 	unknown := refusalOf("BOGUS", behind(s.Connect("unknown"), "BOGUS\n\n\x00"))
 	p := s.Connect("a")
 	step := func(f *wire.Frame) bool {
-		o := behind(p, string(f.Encode(s.Version())))
+		o := behind(p, string(s.Encode(f)))
 		if o.Frame != nil {
 			return true
 		}
@@ -129,13 +132,15 @@ func commands(s *wire.T, law string, settle ...string) {
 		p = s.Connect("another")
 		return false
 	}
-	s.Connect("sender").Deliver(q, bodies...)
 	ack := "client"
 	if s.Version() != "1.0" && s.Has(wire.ClientIndividual) {
 		ack = "client-individual"
 	}
 	if step(wire.NewFrame("SUBSCRIBE", "id", "s", "destination", q, "ack", ack)) {
-		for _, command := range settle {
+		p.Sync()
+		sender := s.Connect("sender")
+		for i, command := range settle {
+			sender.Deliver(q, bodies[i])
 			m := p.Await(wire.Is("MESSAGE"), s.Timing().Reply)
 			if m.Frame == nil || !step(p.AckFrame(command, m.Frame)) {
 				break
@@ -149,8 +154,9 @@ func commands(s *wire.T, law string, settle ...string) {
 	step(wire.NewFrame("ABORT", "transaction", "t2"))
 	step(wire.NewFrame("SEND", "destination", s.Topic()).Carrying("x"))
 	p.Send(wire.NewFrame("DISCONNECT"))
-	p.Quiet(law, "DISCONNECT is a command of "+s.Version(), wire.Is("ERROR"))
-	settleAll(s, q)
+	p.Quiet(law, "DISCONNECT is a command of "+s.Version(), func(f *wire.Frame) bool {
+		return f.Command == "ERROR" && refusalOf("DISCONNECT", wire.Reply{Error: f}) == unknown
+	})
 }
 
 // refusalOf names how a command was refused, without the command's own name.
@@ -159,14 +165,6 @@ func refusalOf(command string, o wire.Reply) string {
 		return "ERROR " + strings.ReplaceAll(o.Error.Get("message"), command, "")
 	}
 	return o.String()
-}
-
-// settleAll takes what is left in a queue, so that a run leaves nothing behind.
-func settleAll(s *wire.T, q string) {
-	p := s.Connect("cleaner")
-	p.Send(wire.NewFrame("SUBSCRIBE", "id", "clean", "destination", q, "ack", "auto"))
-	for p.Watch(wire.Is("MESSAGE"), s.Timing().Quiet) != nil {
-	}
 }
 
 func frameLineCases() []conformance.Case {
@@ -197,7 +195,7 @@ func frameLineCases() []conformance.Case {
 			Title:    "1.2 EOLs between frames may be CR LF",
 			Laws:     []string{"STOMP-FRAME-006"},
 			Versions: wire.Only12,
-			Needs:    relayed,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.ByteStream}},
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
 				p := s.Connect("sender")
@@ -300,7 +298,7 @@ func frameLineCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Open("a")
-				lines := strings.ReplaceAll(string(s.ConnectFrame(s.Version()).Encode(s.Version())), "\n", "\r\n")
+				lines := strings.ReplaceAll(string(s.Encode(s.ConnectFrame(s.Version()))), "\n", "\r\n")
 				p.RawString(lines)
 				s.Chose("STOMP-FRAME-006", "no text says how lines end before the version is known", p.Await(wire.Is("CONNECTED"), s.Timing().Reply).String())
 			}),
@@ -311,15 +309,19 @@ func frameLineCases() []conformance.Case {
 // eols sends a frame whose i-th line ends with eol(i), and expects it as if all had been LF.
 func eols(s *wire.T, reason string, eol func(i int) string) {
 	r := newRelay(s)
-	p := s.Connect("sender")
-	lines := []string{"SEND", "destination:" + wire.Escape(r.place, s.Version()), "x:one", `y\c:\r`, "z:", ""}
+	f := r.controlled(sample{
+		octets: r.raw("SEND", "x:one\ny\\c:\\r\nz:\n", "b\r\n"), body: "b\r\n",
+		headers: []wire.Header{{Name: "x", Value: "one"}, {Name: "y:", Value: "\r"}, {Name: "z", Value: ""}},
+	})
+	head, body, _ := strings.Cut(f.octets, "\n\n")
 	var b strings.Builder
-	for i, line := range lines {
+	for i, line := range strings.Split(head+"\n", "\n") {
 		b.WriteString(line + eol(i))
 	}
-	p.RawString(b.String() + "b\r\n\x00")
-	m := r.gets("STOMP-FRAME-006", reason, p, "b\r\n")
-	for _, h := range []wire.Header{{Name: "x", Value: "one"}, {Name: "y:", Value: "\r"}, {Name: "z", Value: ""}} {
+	p := s.Connect("sender")
+	p.RawString(b.String() + body)
+	m := r.gets("STOMP-FRAME-006", reason, p, f.body)
+	for _, h := range f.headers {
 		header(s, m, "STOMP-FRAME-006", "an EOL leaves no CR in a name or value", h.Name, h.Value)
 	}
 }

@@ -24,7 +24,7 @@ func framePacketCases() []conformance.Case {
 						p.RawString(octets[i : i+1])
 					}
 				}
-				trickle(string(s.ConnectFrame(s.Version()).Encode(s.Version())))
+				trickle(string(s.Encode(s.ConnectFrame(s.Version()))))
 				p.Expect("STOMP-FRAME-012", "a CONNECT that arrives octet by octet is whole at its NUL", "CONNECTED", wire.Is("CONNECTED"))
 				p.Version = s.Version()
 				for _, f := range r.samples() {
@@ -63,6 +63,9 @@ func framePacketCases() []conformance.Case {
 				r := newRelay(s)
 				for _, parts := range [][]string{{"BO", "DY"}, {"\xe6", "\x97", "\xa5\xe6\x9c", "\xac"}, {"a\r", "\nb"}, {"\n", "\n\n"}} {
 					body := strings.Join(parts, "")
+					if r.controlled(sample{octets: r.raw("SEND", "", body), body: body}).body != body {
+						continue
+					}
 					p := s.Connect("sender")
 					p.RawString(strings.TrimSuffix(r.raw("SEND", "", ""), "\x00"))
 					for _, part := range parts {
@@ -106,8 +109,8 @@ func framePacketCases() []conformance.Case {
 				r := newRelay(s)
 				place := s.Place()
 				p := s.Open("packed")
-				octets := s.ConnectFrame(s.Version()).Encode(s.Version())
-				octets = append(octets, wire.NewFrame("SUBSCRIBE", "id", "1", "destination", place).Encode(s.Version())...)
+				octets := s.Encode(s.ConnectFrame(s.Version()))
+				octets = append(octets, s.Encode(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", place))...)
 				p.Raw(append(octets, r.raw("SEND", "", "packed")...))
 				const reason = "the frames behind CONNECT in its packet are processed"
 				p.Expect("STOMP-FRAME-012", reason, "CONNECTED", wire.Is("CONNECTED"))
@@ -141,7 +144,7 @@ func framePacketCases() []conformance.Case {
 			Title:    "any number of EOLs may follow a frame",
 			Laws:     []string{"STOMP-FRAME-010"},
 			Versions: wire.AllVersions,
-			Needs:    relayed,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.ByteStream}},
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
 				p := s.Connect("sender")
@@ -205,7 +208,7 @@ func (r *relay) samples() []sample {
 		short.octets = r.raw("SEND", "content-length:3\ny:\\c\n", "a\x00b")
 		short.body, short.headers = "a\x00b", []wire.Header{{Name: "y", Value: ":"}}
 	}
-	return []sample{short, long}
+	return []sample{r.controlled(short), r.controlled(long)}
 }
 
 // relayedAs expects the MESSAGE of a sample.

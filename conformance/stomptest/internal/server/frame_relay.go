@@ -27,16 +27,19 @@ func newRelay(s *wire.T) *relay {
 // raw returns the octets of a frame to the relay's destination: lines are further header lines, each
 // with its EOL.
 func (r *relay) raw(command, lines, body string) string {
-	return command + "\ndestination:" + wire.Escape(r.place, r.s.Version()) + "\n" + lines + "\n" + body + "\x00"
+	return command + "\n" + r.s.Lines("SEND", r.place) + lines + "\n" + body + "\x00"
 }
 
 // gets waits for the MESSAGE with that body, which sender sent. When it does not come law is broken, and
 // the report says what the sender was told.
 func (r *relay) gets(law, reason string, sender *wire.Conn, body string) *wire.Frame {
 	r.s.Step()
-	o := r.witness.Await(wire.HasBody(body), r.s.Timing().Reply)
+	o := r.witness.Await(wire.HasBody(body), r.s.Patience())
 	if o.Frame == nil {
 		told := sender.Await(wire.Is("ERROR"), 0)
+		if told.TooBig() {
+			r.s.Unsupported("%s", told)
+		}
 		r.s.Stopped(conformance.Break{
 			Law: law, Reason: reason, Expected: "MESSAGE with body " + wire.Quoted(body, 80),
 			Seen: fmt.Sprintf("%s; the sender got %s", o, told), Timed: o.Timed && told.Timed,
@@ -127,13 +130,10 @@ func (r *relay) try(variants ...variant) []trial {
 
 func token(i int) string { return fmt.Sprintf("v%02d.", i) }
 
-// behind sends octets and, in the same packet, a SEND with receipt. It returns the first RECEIPT, which
-// tells that the target took the octets and went on, or the refusal.
+// behind is [wire.Conn.Behind] as a step of the case.
 func behind(p *wire.Conn, octets string) wire.Reply {
-	id := p.T.Unique("behind")
-	p.Raw(append([]byte(octets), wire.NewFrame("SEND", "destination", p.T.Topic(), "receipt", id).Encode(p.Version)...))
 	p.T.Step()
-	return p.Await(wire.Is("RECEIPT"), p.T.Timing().Reply)
+	return p.Behind(octets)
 }
 
 // never judges variants that must not be taken for a SEND; judge is Broken, Loose or tolerated.

@@ -25,7 +25,7 @@ func captureSession(s *wire.T) *capture {
 	p.Send(s.ConnectFrame(s.Version()))
 	c.take(p, wire.Is("CONNECTED"), 1)
 	p.Version = s.Version()
-	p.Send(wire.NewFrame("SUBSCRIBE", "id", "s", "destination", place, "receipt", "subscribed"))
+	p.Send(withReceipt(s, wire.NewFrame("SUBSCRIBE", "id", "s", "destination", place), "subscribed"))
 	p.Sync()
 	text := []string{"content-type", "text/plain"}
 	binary := []string{"content-type", "application/octet-stream"}
@@ -41,12 +41,19 @@ func captureSession(s *wire.T) *capture {
 		sender.Send(f)
 	}
 	c.take(p, wire.Is("MESSAGE"), 4)
-	p.Send(wire.NewFrame("UNSUBSCRIBE", "id", "s", "destination", place, "receipt", `colon : backslash \`))
-	p.Send(wire.NewFrame("DISCONNECT", "receipt", "bye"))
-	c.take(p, wire.Is("RECEIPT", "receipt-id", "bye"), 1)
+	p.Send(withReceipt(s, wire.NewFrame("UNSUBSCRIBE", "id", "s", "destination", place), `colon : backslash \`))
+	p.Send(withReceipt(s, wire.NewFrame("DISCONNECT"), "bye"))
+	if s.Receipts("DISCONNECT") {
+		c.take(p, wire.Is("RECEIPT", "receipt-id", "bye"), 1)
+	}
 	q := s.Connect("b")
-	q.Send(wire.NewFrame("BEGIN", "receipt", "refused"))
-	c.take(q, wire.Is("ERROR"), 1)
+	refused := "BEGIN"
+	if !s.Has(wire.Transactions) {
+		refused = "BOGUS"
+	}
+	if o := q.Behind(string(q.Encode(withReceipt(s, wire.NewFrame(refused), "refused")))); o.Error != nil {
+		c.frames = append(c.frames, o.Error)
+	}
 	c.peers = []*wire.Conn{p, q}
 	for _, peer := range c.peers {
 		for f := range untilQuiet(peer) {

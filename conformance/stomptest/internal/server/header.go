@@ -192,20 +192,21 @@ func unnamed(s *wire.T, trials []trial) {
 // renamed returns the variant of a SEND whose destination header has another name.
 func (r *relay) renamed(name string) variant {
 	return variant{fmt.Sprintf("%q", name), func(token string) string {
-		return "SEND\n" + name + ":" + wire.Escape(r.place, r.s.Version()) + "\n\n" + token + "\x00"
+		return strings.Replace(r.raw("SEND", "", token), "destination", name, 1)
 	}}
 }
 
 // redirected returns the variant of a SEND to another destination.
 func (r *relay) redirected(name, destination string) variant {
 	return variant{name, func(token string) string {
-		return "SEND\ndestination:" + wire.Escape(destination, r.s.Version()) + "\n\n" + token + "\x00"
+		return "SEND\n" + r.s.Lines("SEND", destination) + "\n" + token + "\x00"
 	}}
 }
 
 // carries sends a message with user headers and checks that each arrives as it was sent.
 func carries(s *wire.T, law, reason string, kv ...string) {
 	r := newRelay(s)
+	r.requireHeaders()
 	p := s.Connect("sender")
 	p.Send(wire.NewFrame("SEND", append([]string{"destination", r.place}, kv...)...).Carrying("carried"))
 	m := r.gets(law, reason, p, "carried")

@@ -20,6 +20,7 @@ func heartBeatCases() []conformance.Case {
 			Title:    "heart-beat of CONNECTED is two numbers and a comma",
 			Laws:     []string{"STOMP-HEARTBEAT-001"},
 			Versions: wire.Since11,
+			Needs:    conformance.Needs{Options: []string{wire.HeartBeats}},
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Open("a")
 				p.Send(s.ConnectFrame(s.Version(), "heart-beat", offer(s, 1, 1)))
@@ -92,7 +93,7 @@ func heartBeatCases() []conformance.Case {
 				witness := s.Connect("witness")
 				witness.Subscribe("w", place, "auto")
 				p, n := beating(s, "1", 0)
-				octets := wire.NewFrame("SEND", "destination", place).Carrying("trickled").Encode(s.Version())
+				octets := s.Encode(wire.NewFrame("SEND", "destination", place).Carrying("trickled"))
 				tail := len(octets) - 8
 				p.Raw(octets[:tail])
 				for _, o := range octets[tail:] {
@@ -141,6 +142,7 @@ func heartBeatCases() []conformance.Case {
 			Title:    "heart-beat header in a 1.0 session",
 			Laws:     []string{"STOMP-HEARTBEAT-016"},
 			Versions: wire.Only10,
+			Needs:    conformance.Needs{Options: []string{wire.HeartBeats}},
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a", "heart-beat", offer(s, 1, 1))
 				ended := p.Ends(4 * s.Timing().HeartBeat)
@@ -152,6 +154,7 @@ func heartBeatCases() []conformance.Case {
 			Title:    "heart-beat values outside the two integers",
 			Laws:     []string{"STOMP-HEARTBEAT-009"},
 			Versions: wire.Since11,
+			Needs:    conformance.Needs{Options: []string{wire.HeartBeats}},
 			Run: wire.Run(func(s *wire.T) {
 				for _, v := range []string{"", ",", "1", "1,2,3", "abc", "1.5,2", "-1,5", "1, 2", "99999999999,0"} {
 					p := s.Open("offer " + v)

@@ -14,7 +14,7 @@ func interopCases() []conformance.Case {
 			Title:    "the eight scenarios recorded for Artemis 2.57.0",
 			Laws:     []string{"STOMP-INTEROP-004"},
 			Versions: wire.Only12,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks, wire.Transactions}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.Transactions, wire.Receipts, wire.Loopback, wire.BinaryBodies, wire.HeartBeats}},
 			Run: wire.Run(func(s *wire.T) {
 				const law = "STOMP-INTEROP-004"
 				q := s.Queue()
@@ -24,8 +24,7 @@ func interopCases() []conformance.Case {
 				m := p.Message(law, "a binary message with escaped headers is delivered")
 				s.CheckEqual(law, "a binary body arrives unchanged", "bin\x00\xff", string(m.Body))
 				s.CheckEqual(law, "the first value of a repeated header arrives, decoded", "a:b\nc\\d\r", m.Get("x"))
-				p.Send(p.AckFrame("ACK", m).With("receipt", "ack"))
-				p.Receipt(law, "the ACK is receipted", "ack")
+				p.Accepted(law, "the ACK is receipted", p.AckFrame("ACK", m))
 				for _, end := range []string{"ABORT", "COMMIT"} {
 					tx := s.Unique("tx")
 					p.Send(wire.NewFrame("BEGIN", "transaction", tx))
@@ -48,7 +47,7 @@ func interopCases() []conformance.Case {
 			Title:    "the scenarios recorded for ActiveMQ Classic 6.3.2",
 			Laws:     []string{"STOMP-INTEROP-007"},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks, wire.Transactions}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.Transactions, wire.Loopback, wire.BinaryBodies}},
 			Run: wire.Run(func(s *wire.T) {
 				const law = "STOMP-INTEROP-007"
 				q := s.Queue()
@@ -57,8 +56,7 @@ func interopCases() []conformance.Case {
 				p.Send(wire.NewFrame("SEND", "destination", q).Carrying("bin\x00\xff"))
 				m := p.Message(law, "a binary message is delivered")
 				s.CheckEqual(law, "a binary body arrives unchanged", "bin\x00\xff", string(m.Body))
-				p.Send(p.AckFrame("ACK", m).With("receipt", "ack"))
-				p.Receipt(law, "the ACK of the version is receipted", "ack")
+				p.Accepted(law, "the ACK of the version is receipted", p.AckFrame("ACK", m))
 				for _, end := range []string{"ABORT", "COMMIT"} {
 					tx := s.Unique("tx")
 					p.Send(wire.NewFrame("BEGIN", "transaction", tx))
@@ -81,7 +79,7 @@ func interopCases() []conformance.Case {
 			Title:    "whether ABORT takes a transactional ACK back",
 			Laws:     []string{"STOMP-INTEROP-006", "STOMP-INTEROP-008"},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks, wire.Transactions}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.Transactions}},
 			Run: wire.Run(func(s *wire.T) {
 				q := ackedIn(s, "ABORT")
 				seen := "the message does not come back: a known limitation of the recorded Artemis profile"

@@ -38,13 +38,13 @@ func limitCases() []conformance.Case {
 			Title:    "a body of 1 MiB arrives as it was sent, or is refused with ERROR and close",
 			Laws:     []string{"STOMP-SEND-004", "STOMP-LIMIT-019"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Alone:    true,
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
 				p := s.Connect("sender")
 				body := strings.Repeat("0123456789abcdef", mib/16)
-				o := behind(p, string(wire.NewFrame("SEND", "destination", r.place).Carrying(body).Encode(p.Version)))
+				o := behind(p, string(p.Encode(wire.NewFrame("SEND", "destination", r.place).Carrying(body))))
 				if o.Frame == nil {
 					refusedForSize(s, p, "a body of 1 MiB", o)
 					return
@@ -58,7 +58,7 @@ func limitCases() []conformance.Case {
 			Title:    "a content-length of 10 GiB with 10 octets behind it harms nobody else",
 			Laws:     []string{"STOMP-BODY-003", "STOMP-DISCONNECT-004"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Alone:    true,
 			Run: wire.Run(func(s *wire.T) {
 				const reason = "a body has exactly the counted octets; before they have come there is nothing to deliver"
@@ -81,7 +81,7 @@ const largePatience = 4
 func oversizeCase(id, title string, v oversize, more ...string) conformance.Case {
 	return conformance.Case{
 		ID: id, Title: title, Versions: wire.Since11, Laws: append([]string{"STOMP-LIMIT-019", "STOMP-DISCONNECT-004"}, more...),
-		Needs: conformance.Needs{Options: []string{wire.Receipts}}, Alone: true, Run: wire.Run(v.judge),
+		Needs: conformance.Needs{Options: []string{wire.ByteStream}}, Alone: true, Run: wire.Run(v.judge),
 	}
 }
 
@@ -97,7 +97,7 @@ type oversize struct {
 
 // sendTo returns the first lines of a SEND.
 func sendTo(s *wire.T, destination string) string {
-	return "SEND\ndestination:" + wire.Escape(destination, s.Version()) + "\n"
+	return "SEND\n" + s.Lines("SEND", destination)
 }
 
 // judge sends the frame, each time four times larger, and judges by STOMP-LIMIT-019 what comes of it;
@@ -148,6 +148,8 @@ func refusedForSize(s *wire.T, p *wire.Conn, what string, o wire.Reply) {
 	switch {
 	case o.Error != nil:
 		p.End(law, "the ERROR for a limit is followed by the end of the connection")
+	case o.TooBig():
+		s.Chose(law, "the WebSocket has a size limit of its own", what+": "+o.String())
 	case o.Ended == conformance.EOF || o.Timed:
 		s.Broken(conformance.Break{
 			Law: law, Reason: "a server that limits the size of frames says so by ERROR and closes", Expected: what + ": RECEIPT, or ERROR", Seen: what + ": " + o.String(), Timed: o.Timed,
@@ -223,7 +225,7 @@ func referenceLimitCases() []conformance.Case {
 	}
 }
 
-// AnyFrame returns a SUBSCRIBE with two headers of its own and more lines.
+// anyFrame returns a SUBSCRIBE with two headers of its own and more lines.
 func anyFrame(s *wire.T, lines, body string) string {
 	return "SUBSCRIBE\nid:" + s.Unique("s") + "\ndestination:" + s.Topic() + "\n" + lines + "\n" + body + "\x00"
 }

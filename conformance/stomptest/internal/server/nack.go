@@ -1,8 +1,6 @@
 package server
 
 import (
-	"fmt"
-
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -14,14 +12,13 @@ func nackCases() []conformance.Case {
 			Title:    "NACK of a delivered message is no error",
 			Laws:     []string{"STOMP-NACK-002"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks, wire.Nack}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Acks, wire.Nack}},
 			Run: wire.Run(func(s *wire.T) {
-				q := s.Queue()
+				q := s.Place()
 				p := s.Connect("a")
 				p.Subscribe("s", q, "client")
 				s.Connect("producer").Deliver(q, "m")
-				p.Send(p.AckFrame("NACK", p.MessageOf("", "the message arrives", "m")).With("receipt", "r"))
-				p.Receipt("STOMP-NACK-002", "a NACK that names an unsettled message is valid", "r")
+				p.Accepted("STOMP-NACK-002", "a NACK that names an unsettled message is valid", p.AckFrame("NACK", p.MessageOf("", "the message arrives", "m")))
 			}),
 		},
 		{
@@ -29,13 +26,12 @@ func nackCases() []conformance.Case {
 			Title:    "NACK in client-individual mode leaves other messages unsettled",
 			Laws:     []string{"STOMP-NACK-002"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks, wire.ClientIndividual, wire.Nack, wire.Prefetch}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.ClientIndividual, wire.Nack, wire.Prefetch}},
 			Run: wire.Run(func(s *wire.T) {
-				q, p, got := threeUnacked(s, "client-individual", "NACK")
+				q, p, got := unacked(s, "client-individual", 3)
 				p.Confirmed(p.AckFrame("NACK", got[1]))
 				for _, i := range []int{0, 2} {
-					p.Send(p.AckFrame("ACK", got[i]).With("receipt", fmt.Sprint("r", i)))
-					p.Receipt("STOMP-NACK-002", "a NACK applies to the message that it names: the others can still be acknowledged", fmt.Sprint("r", i))
+					p.Accepted("STOMP-NACK-002", "a NACK applies to the message that it names: the others can still be acknowledged", p.AckFrame("ACK", got[i]))
 				}
 				p.Reset()
 				back := comeBack(s, q)
@@ -49,9 +45,9 @@ func nackCases() []conformance.Case {
 			Title:    "NACK in client mode covers earlier messages and no later one",
 			Laws:     []string{"STOMP-NACK-002"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks, wire.Nack, wire.Prefetch}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.Nack, wire.Prefetch}},
 			Run: wire.Run(func(s *wire.T) {
-				q, p, got := threeUnacked(s, "client", "NACK")
+				q, p, got := unacked(s, "client", 3)
 				p.Confirmed(p.AckFrame("NACK", got[1]))
 				p.Quiet("STOMP-NACK-002", "a NACK has no effect on a message delivered later than the one it names", wire.HasBody(string(got[2].Body)))
 				// What becomes of the named message must become of the earlier one, too.
@@ -64,8 +60,7 @@ func nackCases() []conformance.Case {
 				s.Check(!again[named] || again[first], "STOMP-NACK-002", "a NACK in client mode covers the messages before the one it names: what was redelivered is redelivered with them",
 					first+" and "+named+" redelivered", named+" alone redelivered")
 				if !again[named] {
-					p.Send(p.AckFrame("ACK", got[2]).With("receipt", "r3"))
-					p.Receipt("STOMP-NACK-002", "a message delivered later than the one named in NACK can still be acknowledged", "r3")
+					p.Accepted("STOMP-NACK-002", "a message delivered later than the one named in NACK can still be acknowledged", p.AckFrame("ACK", got[2]))
 				}
 				p.Reset()
 				back := comeBack(s, q)
@@ -78,9 +73,9 @@ func nackCases() []conformance.Case {
 			Title:    "what becomes of a NACKed message",
 			Laws:     []string{"STOMP-NACK-003", "STOMP-INTEROP-005", "STOMP-INTEROP-008"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks, wire.Nack}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Acks, wire.Nack}},
 			Run: wire.Run(func(s *wire.T) {
-				q := s.Queue()
+				q := s.Place()
 				p := s.Connect("a")
 				p.Subscribe("s", q, "client")
 				s.Connect("producer").Deliver(q, "m")
@@ -105,10 +100,10 @@ func nackCases() []conformance.Case {
 			Title:    "NACK in a 1.0 session, which does not have it",
 			Laws:     []string{"STOMP-NACK-001"},
 			Versions: wire.Only10,
+			Needs:    conformance.Needs{Options: []string{wire.Nack}},
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")
-				p.Send(wire.NewFrame("NACK", "message-id", "1", "receipt", "r"))
-				s.RecordAnswer("STOMP-NACK-001", "NACK is no 1.0 command; a server may answer ERROR", p.Await(wire.Is("RECEIPT"), s.Timing().Reply))
+				s.RecordAnswer("STOMP-NACK-001", "NACK is no 1.0 command; a server may answer ERROR", p.Ask(wire.NewFrame("NACK", "message-id", "1")))
 			}),
 		},
 	}

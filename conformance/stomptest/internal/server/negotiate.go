@@ -57,11 +57,7 @@ func negotiateCases() []conformance.Case {
 			Laws:  []string{"STOMP-NEGOTIATE-002"},
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Open("a")
-				f := wire.NewFrame("CONNECT", "host", s.Host())
-				if l := s.Section().Login; l != "" {
-					f = wire.NewFrame("CONNECT", "login", l, "passcode", s.Section().Passcode, "host", s.Host())
-				}
-				p.Send(f)
+				p.Send(s.ConnectFrame("").Without("accept-version"))
 				const reason = "a client that names no version supports 1.0 only"
 				o := p.Await(wire.Is("CONNECTED"), s.Timing().Reply)
 				switch {
@@ -120,12 +116,16 @@ func negotiateCases() []conformance.Case {
 				witness := s.Connect("witness")
 				witness.Subscribe("w", place, "auto")
 				p := s.Open("a")
-				send := "SEND\ndestination:" + wire.Escape(place, s.Version()) + "\nx:a\\\\b\n\nswitched\x00"
-				p.Raw(append(s.ConnectFrame(s.Version()).Encode(s.Version()), send...))
+				send := "SEND\n" + s.Lines("SEND", place) + "x:a\\\\b\n\nswitched\x00"
+				p.Raw(append(s.Encode(s.ConnectFrame(s.Version())), send...))
 				m := witness.MessageOf("STOMP-NEGOTIATE-006", "a frame behind CONNECT in the same packet is processed", "switched")
 				want := `a\b`
 				if s.Version() == "1.0" {
 					want = `a\\b`
+				}
+				if m.Get("x") != want && !newRelay(s).passes("x", want) {
+					s.Note("control", "the header is not relayed as sent in a packet of its own either")
+					return
 				}
 				s.CheckEqual("STOMP-NEGOTIATE-006", "octets behind the handshake are read by the rules of the session's version", want, m.Get("x"))
 			}),
@@ -175,7 +175,7 @@ func negotiated(s *wire.T, offer string) {
 	var want string
 	listed := strings.Split(offer, ",")
 	for _, v := range listed {
-		if slices.Contains(s.Capabilities().Versions, v) {
+		if slices.Contains(s.Known.Versions, v) {
 			want = max(want, v)
 		}
 	}

@@ -42,7 +42,7 @@ func TestTheRoundTripIsNotTheFirstOne(t *testing.T) {
 	suite.Alive = nil
 	suite.Probe = func(_ context.Context, t *conformance.T) conformance.Capabilities {
 		caps := conformance.Capabilities{Settings: map[string]string{}}
-		(&wire.T{T: t}).ProbeVersions(&caps)
+		wire.NewT(t).ProbeVersions(&caps)
 		return caps
 	}
 	res, err := conformance.Run(t.Context(), suite, conformance.Config{

@@ -16,6 +16,7 @@ func receiptCases() []conformance.Case {
 			Title:    "SEND with receipt is answered with one RECEIPT",
 			Laws:     []string{"STOMP-RECEIPT-001"},
 			Versions: wire.AllVersions,
+			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")
 				receipted(p, wire.NewFrame("SEND", "destination", s.Topic()).Carrying("x"))
@@ -26,6 +27,7 @@ func receiptCases() []conformance.Case {
 			Title:    "SUBSCRIBE and UNSUBSCRIBE with receipt are answered",
 			Laws:     []string{"STOMP-RECEIPT-001"},
 			Versions: wire.AllVersions,
+			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")
 				receipted(p, wire.NewFrame("SUBSCRIBE", "id", "1", "destination", s.Place()))
@@ -37,7 +39,7 @@ func receiptCases() []conformance.Case {
 			Title:    "BEGIN, COMMIT and ABORT with receipt are answered",
 			Laws:     []string{"STOMP-RECEIPT-001"},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Transactions}},
+			Needs:    conformance.Needs{Options: []string{wire.Transactions, wire.Receipts}},
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")
 				for _, end := range []string{"COMMIT", "ABORT"} {
@@ -52,9 +54,9 @@ func receiptCases() []conformance.Case {
 			Title:    "ACK with receipt is answered",
 			Laws:     []string{"STOMP-RECEIPT-001"},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Acks, wire.Receipts}},
 			Run: wire.Run(func(s *wire.T) {
-				q := s.Queue()
+				q := s.Place()
 				p := s.Connect("a")
 				p.Subscribe("1", q, "client")
 				s.Connect("b").Deliver(q, "m")
@@ -66,9 +68,9 @@ func receiptCases() []conformance.Case {
 			Title:    "NACK with receipt is answered",
 			Laws:     []string{"STOMP-RECEIPT-001"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.Nack}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Acks, wire.Nack, wire.Receipts}},
 			Run: wire.Run(func(s *wire.T) {
-				q := s.Queue()
+				q := s.Place()
 				p := s.Connect("a")
 				p.Subscribe("1", q, "client")
 				s.Connect("b").Deliver(q, "m")
@@ -80,6 +82,7 @@ func receiptCases() []conformance.Case {
 			Title:    "DISCONNECT with receipt is answered",
 			Laws:     []string{"STOMP-RECEIPT-001"},
 			Versions: wire.AllVersions,
+			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")
 				receipted(p, wire.NewFrame("DISCONNECT"))
@@ -90,15 +93,15 @@ func receiptCases() []conformance.Case {
 			Title:    "receipt-id equals receipt whatever characters it has",
 			Laws:     []string{"STOMP-RECEIPT-001"},
 			Versions: wire.AllVersions,
+			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
 			Run: wire.Run(func(s *wire.T) {
 				ids := []string{"0", "a-b_c.d", "with space inside", `{"json":1}`[:6], "x;y=z"}
 				if s.Version() != "1.0" {
 					ids = append(ids, "colon:inside", "back\\slash", "new\nline", "ünïcødé-中", " spaces ")
 				}
-				p := s.Connect("a")
 				for _, id := range ids {
 					id = id + s.Unique("")
-					p.Send(wire.NewFrame("SEND", "destination", s.Topic(), "receipt", id).Carrying("x"))
+					p := askReceipt(s, id)
 					f := p.Expect("STOMP-RECEIPT-001", answersReceipt, fmt.Sprintf("RECEIPT receipt-id:%q", id), wire.Is("RECEIPT"))
 					s.CheckEqual("STOMP-RECEIPT-001", "receipt-id is the octets of the receipt header, after decoding", id, f.Get("receipt-id"))
 				}
@@ -109,6 +112,7 @@ func receiptCases() []conformance.Case {
 			Title:    "each receipt is answered once, none without request",
 			Laws:     []string{"STOMP-RECEIPT-001"},
 			Versions: wire.AllVersions,
+			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")
 				topic := s.Topic()
@@ -136,6 +140,7 @@ func receiptCases() []conformance.Case {
 			Title:    "a frame that is answered with ERROR gets no RECEIPT",
 			Laws:     []string{"STOMP-RECEIPT-001"},
 			Versions: wire.AllVersions,
+			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")
 				p.Send(wire.NewFrame("SEND", "receipt", "no").Carrying("no destination"))
@@ -155,17 +160,20 @@ func receiptCases() []conformance.Case {
 			Title:    "after the RECEIPT of the last frame all earlier ones count as received",
 			Laws:     []string{"STOMP-RECEIPT-002"},
 			Versions: wire.Only12,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}},
 			Run: wire.Run(func(s *wire.T) {
-				q := s.Queue()
+				if !s.Receipts("SEND") {
+					s.Blocked("stomp/server/receipt/send", "a SEND gets no RECEIPT")
+				}
+				q := s.Place()
+				c := s.Connect("consumer")
+				c.Subscribe("1", q, "auto")
 				bodies := wire.NumberedBodies("m", 101)
 				p := s.Connect("a")
 				p.Deliver(q, bodies[:100]...)
 				p.Send(wire.NewFrame("SEND", "destination", q, "receipt", "last").Carrying(bodies[100]))
 				p.Receipt("STOMP-RECEIPT-002", answersReceipt, "last")
 				p.Reset()
-				c := s.Connect("consumer")
-				c.Subscribe("1", q, "auto")
 				for _, b := range bodies {
 					c.MessageOf("STOMP-RECEIPT-002", "every frame sent before one that was receipted has been received by the server", b)
 				}
@@ -194,4 +202,26 @@ func receipted(p *wire.Conn, f *wire.Frame) {
 		p.Miss("STOMP-RECEIPT-001", answersReceipt, f.Command+" answered with RECEIPT receipt-id:"+id, o)
 	}
 	p.Quiet("STOMP-RECEIPT-001", "a receipt is answered once", wire.Is("RECEIPT", "receipt-id", id))
+}
+
+// askReceipt asks a new session for a receipt, by a command that the target gives one for.
+func askReceipt(s *wire.T, id string) *wire.Conn {
+	p := s.Connect("a")
+	switch {
+	case s.Receipts("SEND"):
+		p.Send(wire.NewFrame("SEND", "destination", s.Topic(), "receipt", id).Carrying("x"))
+	case s.Receipts("DISCONNECT"):
+		p.Send(wire.NewFrame("DISCONNECT", "receipt", id))
+	default:
+		s.Blocked("stomp/server/receipt/send", "neither SEND nor DISCONNECT gets a RECEIPT")
+	}
+	return p
+}
+
+// withReceipt asks for a receipt unless the profile says that the target has none.
+func withReceipt(s *wire.T, f *wire.Frame, id string) *wire.Frame {
+	if s.Has(wire.Receipts) {
+		f.With("receipt", id)
+	}
+	return f
 }

@@ -50,14 +50,12 @@ func stillConnects(s *wire.T, name, after string) *wire.Conn {
 func serves(s *wire.T, after string) {
 	reason := "the server goes on serving others after " + after
 	p := stillConnects(s, "after", after)
-	if !s.Has(wire.Delivery) || !s.Has(wire.Receipts) {
+	if !s.Has(wire.Delivery) {
 		return
 	}
 	place := s.Place()
 	p.Send(wire.NewFrame("SUBSCRIBE", "id", "after", "destination", place))
-	id := s.Unique("sync")
-	p.Send(wire.NewFrame("SEND", "destination", s.Topic(), "receipt", id))
-	p.Receipt(served, reason, id)
+	p.SyncUnder(served, reason)
 	sender := stillConnects(s, "after-sender", after)
 	sender.Deliver(place, "still served")
 	p.MessageOf(served, reason, "still served")
@@ -160,7 +158,7 @@ func robustForeignCases() []conformance.Case {
 			ID:    "stomp/server/robustness/error-of-one-is-no-matter-of-others",
 			Title: "an ERROR to one client leaves the sessions of others alone",
 			Laws:  []string{served},
-			Needs: conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}},
+			Needs: conformance.Needs{Options: []string{wire.Delivery}},
 			Alone: true,
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
@@ -229,14 +227,14 @@ func robustLoadCases() []conformance.Case {
 			ID:    "stomp/server/robustness/slow-reader",
 			Title: "a subscriber that does not read does not stop others",
 			Laws:  []string{served},
-			Needs: conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}},
+			Needs: conformance.Needs{Options: []string{wire.Delivery}},
 			Alone: true,
 			Run: wire.Run(func(s *wire.T) {
 				place := s.Place()
 				slow := s.Connect("slow")
 				slow.Subscribe("slow", place, "auto")
 				sender := s.Connect("sender")
-				piece := wire.NewFrame("SEND", "destination", place).Carrying(strings.Repeat("z", 64<<10)).Encode(sender.Version)
+				piece := sender.Encode(wire.NewFrame("SEND", "destination", place).Carrying(strings.Repeat("z", 64<<10)))
 				sent := 0
 				for sent < 384 {
 					// A server may hold up a sender whose messages nobody takes.
@@ -245,6 +243,7 @@ func robustLoadCases() []conformance.Case {
 					}
 					sent++
 				}
+				s.Known.MayHold(place)
 				s.Note("sent to a subscriber that does not read", "%d messages of 64 KiB", sent)
 				serves(s, "a subscriber that does not read")
 				slow.Reset()
@@ -256,13 +255,16 @@ func robustLoadCases() []conformance.Case {
 			Title:    "1000 and up to 64000 EOLs between two frames",
 			Laws:     []string{"STOMP-FRAME-010", served},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
+			Needs:    conformance.Needs{Options: []string{wire.ByteStream}},
 			Alone:    true,
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")
 				for n := 1000; n <= 100000; n *= 2 {
 					start := time.Now()
 					o := behind(p, strings.Repeat("\n", n))
+					if o.TooBig() {
+						break
+					}
 					took := time.Since(start)
 					if o.Frame == nil {
 						p.Miss("STOMP-FRAME-010", "any number of EOLs may stand between frames", fmt.Sprintf("RECEIPT of the frame behind %d EOLs", n), o)
@@ -292,14 +294,14 @@ func robustLoadCases() []conformance.Case {
 			ID:    "stomp/server/robustness/flood-of-sends",
 			Title: "5000 SENDs with receipts, sent before any receipt is read",
 			Laws:  []string{served},
-			Needs: conformance.Needs{Options: []string{wire.Receipts}},
+			Needs: conformance.Needs{Options: []string{wire.Receipts, wire.ByteStream}},
 			Alone: true,
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")
 				topic := s.Topic()
 				var b strings.Builder
 				for i := range 5000 {
-					b.Write(wire.NewFrame("SEND", "destination", topic, "receipt", fmt.Sprint(i)).Carrying("flood").Encode(p.Version))
+					b.Write(p.Encode(wire.NewFrame("SEND", "destination", topic, "receipt", fmt.Sprint(i)).Carrying("flood")))
 				}
 				p.RawString(b.String())
 				serves(s, "a flood of SENDs")
@@ -311,7 +313,7 @@ func robustLoadCases() []conformance.Case {
 			ID:    "stomp/server/robustness/many-subscriptions",
 			Title: "50 subscriptions on one connection, then a reset",
 			Laws:  []string{served},
-			Needs: conformance.Needs{Options: []string{wire.Receipts}},
+			Needs: conformance.Needs{Options: []string{wire.Acks}},
 			Alone: true,
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")

@@ -14,7 +14,7 @@ func robustEndCases() []conformance.Case {
 			Title:    "a client that resets its connection, whatever the state of the session",
 			Laws:     []string{served, "STOMP-FRAME-001", "STOMP-TX-003"},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.ByteStream}},
 			Alone:    true,
 			Run:      wire.Run(func(s *wire.T) { leaveInEachState(s, "reset", (*wire.Conn).Reset) }),
 		},
@@ -23,7 +23,7 @@ func robustEndCases() []conformance.Case {
 			Title:    "a client that closes its connection without DISCONNECT, whatever the state of the session",
 			Laws:     []string{served, "STOMP-FRAME-001", "STOMP-TX-003"},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.ByteStream}},
 			Alone:    true,
 			Run:      wire.Run(func(s *wire.T) { leaveInEachState(s, "close", (*wire.Conn).Close) }),
 		},
@@ -32,7 +32,7 @@ func robustEndCases() []conformance.Case {
 			Title:    "a client that closes its sending direction",
 			Laws:     []string{served, "STOMP-FRAME-001"},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}, Transports: []string{"tcp"}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery}, Transports: []string{"tcp"}},
 			Alone:    true,
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
@@ -54,7 +54,7 @@ func robustEndCases() []conformance.Case {
 			Title:    "100 transactions that are never finished leave nothing behind",
 			Laws:     []string{"STOMP-TX-003", "STOMP-TX-005", served},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Transactions}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Transactions}},
 			Alone:    true,
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
@@ -84,7 +84,7 @@ func robustEndCases() []conformance.Case {
 func leaveInEachState(s *wire.T, how string, leave func(*wire.Conn)) {
 	r := newRelay(s)
 	send := r.raw("SEND", "", "half")
-	connect := s.ConnectFrame(s.Version()).Encode(s.Version())
+	connect := s.Encode(s.ConnectFrame(s.Version()))
 	states := []struct {
 		name string
 		run  func(p *wire.Conn)
@@ -96,12 +96,12 @@ func leaveInEachState(s *wire.T, how string, leave func(*wire.Conn)) {
 		{"inside a header", inside(s, connect, send[:8])},
 		{"inside a body", inside(s, connect, send[:len(send)-2])},
 		{"before the NUL", inside(s, connect, send[:len(send)-1])},
-		{"with a subscription", inside(s, connect, string(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", s.Topic()).Encode(s.Version())))},
+		{"with a subscription", inside(s, connect, string(s.Encode(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", s.Topic()))))},
 		{"after an ERROR", inside(s, connect, "BOGUS\n\n\x00")},
-		{"after DISCONNECT", inside(s, connect, "DISCONNECT\nreceipt:bye\n\n\x00")},
+		{"after DISCONNECT", inside(s, connect, string(s.Encode(withReceipt(s, wire.NewFrame("DISCONNECT"), "bye"))))},
 	}
 	if s.Has(wire.Transactions) {
-		begin := string(wire.NewFrame("BEGIN", "transaction", "t").Encode(s.Version())) + r.raw("SEND", "transaction:t\n", "staged")
+		begin := string(s.Encode(wire.NewFrame("BEGIN", "transaction", "t"))) + r.raw("SEND", "transaction:t\n", "staged")
 		states = append(states, []struct {
 			name string
 			run  func(p *wire.Conn)

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -50,6 +51,10 @@ func sendCases() []conformance.Case {
 				c.Subscribe("1", place, "auto")
 				p := s.Connect("producer")
 				for _, n := range []int{0, 1, 4095, 4096, 4097, 65536} {
+					if limit := s.Known.MaxBody; limit > 0 && n > limit {
+						s.Note("left out", "bodies over %d bytes, which is within the target's limit", limit)
+						break
+					}
 					body := strings.Repeat("0123456789abcdef", n/16+1)[:n]
 					p.Send(wire.NewFrame("SEND", "destination", place).Carrying(body))
 					m := c.Message("STOMP-SEND-004", fmt.Sprintf("a body of %d octets is delivered", n))
@@ -65,6 +70,9 @@ func sendCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.BinaryBodies}},
 			Run: wire.Run(func(s *wire.T) {
+				if limit := s.Known.MaxBody; limit > 0 && limit < 512 {
+					s.Unsupported("the target refuses a body of 512 bytes")
+				}
 				var octets [512]byte
 				for i := range octets {
 					octets[i] = byte(i)
@@ -96,7 +104,7 @@ func sendCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
-				headers := []string{"x-a", "1", "x-empty", "", "x-unicode", "ünïcødé-中-😀", "x-escaped", "a:b\nc\\d", "X-Case", "kept", "x-long", strings.Repeat("v", 1000)}
+				headers := []string{"x-a", "1", "x-empty", "", "x-unicode", "ünïcødé-中-😀", "x-escaped", "a:b\nc\\d", "X-Case", "kept", "x-long", strings.Repeat("v", cmp.Or(s.Known.MaxHeader, 1000))}
 				m := relayedMessage(s, wire.NewFrame("SEND", headers...).Carrying("headers"))
 				for i := 0; i < len(headers); i += 2 {
 					v, ok := m.Lookup(headers[i])
@@ -137,7 +145,7 @@ func sendCases() []conformance.Case {
 				for _, odd := range []string{"with space", "ünï-中", "colon:inside", "UPPER.dots-_~"} {
 					place := s.Place() + odd
 					c := s.Connect("consumer " + odd)
-					c.Send(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", place, "receipt", "s"))
+					c.Send(withReceipt(s, wire.NewFrame("SUBSCRIBE", "id", "1", "destination", place), "s"))
 					if o := c.Await(wire.Is("RECEIPT"), s.Timing().Quiet); o.Error != nil || o.Ended != conformance.Open {
 						s.Note("destination "+odd, "refused: %s", o)
 						continue
@@ -189,8 +197,7 @@ func sendCases() []conformance.Case {
 			Needs:    conformance.Needs{Options: []string{wire.Transactions}},
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")
-				p.Send(wire.NewFrame("SEND", "destination", s.Topic(), "transaction", s.Unique("tx"), "receipt", "r").Carrying("x"))
-				o := p.Await(wire.Is("RECEIPT"), s.Timing().Reply)
+				o := p.Ask(wire.NewFrame("SEND", "destination", s.Topic(), "transaction", s.Unique("tx")).Carrying("x"))
 				s.RecordAnswer("STOMP-TX-007", "what a server does with a SEND in an unknown transaction is not defined", o)
 			}),
 		},
@@ -201,7 +208,7 @@ func sendCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
-				m := relayedMessage(s, wire.NewFrame("SEND", "receipt", "r", "x-user", "1").Carrying("x"))
+				m := relayedMessage(s, withReceipt(s, wire.NewFrame("SEND", "x-user", "1"), "r").Carrying("x"))
 				s.Chose("STOMP-HDR-012", "a server may add headers to a MESSAGE", names(m))
 			}),
 		},

@@ -2,6 +2,7 @@ package server
 
 import (
 	"fmt"
+	"strconv"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -33,7 +34,7 @@ func subscribeCases() []conformance.Case {
 				place := s.Place()
 				c := s.Connect("consumer")
 				c.Send(wire.NewFrame("SUBSCRIBE", "destination", place))
-				c.Sync()
+				c.SyncUnder("STOMP-SEND-004", "a subscription without id is legal in 1.0 and gets what is sent")
 				s.Connect("producer").Deliver(place, "x")
 				c.MessageOf("STOMP-SEND-004", "a subscription without id is legal in 1.0 and gets what is sent", "x")
 			}),
@@ -74,9 +75,9 @@ func subscribeCases() []conformance.Case {
 			Title:    "without ack a message needs no ACK and does not come back",
 			Laws:     []string{"STOMP-SUBSCRIBE-004"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
-				q := s.Queue()
+				q := s.Place()
 				c := s.Connect("consumer")
 				c.Subscribe("1", q, "")
 				p := s.Connect("producer")
@@ -97,10 +98,10 @@ func subscribeCases() []conformance.Case {
 			Title:    "an ack value outside the three is refused, or tolerated",
 			Laws:     []string{"STOMP-SUBSCRIBE-004"},
 			Versions: wire.Since11,
+			Needs:    conformance.Needs{Options: []string{wire.Acks}},
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")
-				p.Send(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", s.Place(), "ack", "bogus", "receipt", "r"))
-				o := p.Await(wire.Is("RECEIPT"), s.Timing().Reply)
+				o := p.Ask(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", s.Place(), "ack", "bogus"))
 				if o.Frame != nil {
 					s.Loose(conformance.Break{
 						Law: "STOMP-SUBSCRIBE-004", Reason: "valid ack values are auto, client and client-individual",
@@ -127,15 +128,14 @@ func subscribeCases() []conformance.Case {
 				seen := map[string]bool{}
 				for range 100 {
 					m := c.Message("", "all messages arrive")
-					want := map[string]string{first: "one", second: "two"}[m.Get("destination")]
+					// By the body: a server may rename a destination.
+					n, _ := strconv.ParseUint(string(m.Body), 10, 8)
+					want := []string{"one", "two"}[n%2]
 					if !s.Check(m.Get("destination") != "" && m.Get("message-id") != "", "STOMP-SUBSCRIBE-010",
 						"a MESSAGE carries destination and message-id", "both headers", m.String()) {
 						return
 					}
 					if s.Version() != "1.0" {
-						if want == "" {
-							want = "one or two"
-						}
 						if !s.Check(m.Get("subscription") == want, "STOMP-SUBSCRIBE-010",
 							"subscription is the id of the subscription that the MESSAGE is for", want, m.String()) {
 							return
@@ -154,9 +154,9 @@ func subscribeCases() []conformance.Case {
 			Title:    "1.2 MESSAGE for a client mode has an ack header of its own",
 			Laws:     []string{"STOMP-SUBSCRIBE-011"},
 			Versions: wire.Only12,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.ClientIndividual}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Acks, wire.ClientIndividual}},
 			Run: wire.Run(func(s *wire.T) {
-				one, two := s.Queue(), s.Queue()
+				one, two := s.Place(), s.Place()
 				c := s.Connect("consumer")
 				c.Subscribe("1", one, "client")
 				c.Subscribe("2", two, "client-individual")
@@ -201,9 +201,9 @@ func subscribeCases() []conformance.Case {
 			Title:    "what was delivered and not acknowledged when the connection failed",
 			Laws:     []string{"STOMP-SUBSCRIBE-008"},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Acks}},
 			Run: wire.Run(func(s *wire.T) {
-				q := s.Queue()
+				q := s.Place()
 				a := s.Connect("a")
 				a.Subscribe("1", q, "client")
 				s.Connect("producer").Deliver(q, "m")
@@ -222,8 +222,7 @@ func subscribeCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")
 				p.Subscribe("1", s.Place(), "auto")
-				p.Send(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", s.Place(), "receipt", "r"))
-				s.RecordAnswer("STOMP-SUBSCRIBE-003", "ids of open subscriptions must differ; the reaction is not defined", p.Await(wire.Is("RECEIPT"), s.Timing().Reply))
+				s.RecordAnswer("STOMP-SUBSCRIBE-003", "ids of open subscriptions must differ; the reaction is not defined", p.Ask(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", s.Place())))
 			}),
 		},
 		{
@@ -242,10 +241,10 @@ func subscribeCases() []conformance.Case {
 			Title:    "ack:client-individual in a 1.0 session",
 			Laws:     []string{"STOMP-SUBSCRIBE-005"},
 			Versions: wire.Only10,
+			Needs:    conformance.Needs{Options: []string{wire.Acks, wire.ClientIndividual}},
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")
-				p.Send(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", s.Place(), "ack", "client-individual", "receipt", "r"))
-				s.RecordAnswer("STOMP-SUBSCRIBE-005", "client-individual is not defined in 1.0", p.Await(wire.Is("RECEIPT"), s.Timing().Reply))
+				s.RecordAnswer("STOMP-SUBSCRIBE-005", "client-individual is not defined in 1.0", p.Ask(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", s.Place(), "ack", "client-individual")))
 			}),
 		},
 	}
@@ -257,7 +256,7 @@ func anonymous(s *wire.T) {
 	const law, reason = "STOMP-SUBSCRIBE-001", "a subscription that cannot be created is answered with ERROR"
 	place := s.Place()
 	p := s.Connect("a")
-	p.Send(wire.NewFrame("SUBSCRIBE", "destination", place, "receipt", "s"))
+	p.Send(withReceipt(s, wire.NewFrame("SUBSCRIBE", "destination", place), "s"))
 	o := p.Await(wire.Is("RECEIPT"), s.Timing().Quiet)
 	if s.Has(wire.Delivery) && o.Error == nil && o.Ended == conformance.Open {
 		s.Connect("producer").Deliver(place, "to no id")
@@ -313,7 +312,6 @@ func modesAccepted(s *wire.T, law string, modes ...string) {
 		m := c.MessageOf(law, fmt.Sprintf("a subscription with ack %q is created and delivers", mode), "mode "+mode)
 		if mode == "client" || mode == "client-individual" {
 			c.Send(c.AckFrame("ACK", m))
-			c.Sync()
 		}
 	}
 }

@@ -36,6 +36,8 @@ func Suite() *conformance.Suite {
 			nackCases(),
 			transactionCases(),
 			interopCases(),
+			deliveryCases(),
+			webSocketCases(),
 			property.Cases(),
 		),
 		Subprotocols: []string{"v12.stomp", "v11.stomp", "v10.stomp"},
@@ -43,6 +45,9 @@ func Suite() *conformance.Suite {
 		SelfTest:     []string{"stomp/server/{negotiate,send,subscribe}/*"},
 		Probe:        wire.Probe,
 		Alive:        wire.Alive,
+		Invariants:   wire.Invariants,
+		Cleanup:      wire.Cleanup,
+		Parallel:     32,
 		Death:        "STOMP-DISCONNECT-004",
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
-var txNeeds = conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Transactions}}
+var txNeeds = conformance.Needs{Options: []string{wire.Delivery, wire.Transactions}}
 
 const atomic = "messages sent in a transaction become visible together at COMMIT and not before"
 
@@ -20,8 +20,15 @@ func transactionCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				for _, command := range []string{"BEGIN", "COMMIT", "ABORT"} {
 					p := s.Connect(command)
-					p.Send(wire.NewFrame(command, "receipt", "r"))
-					p.Error("STOMP-TX-001", command+" requires a transaction header; without it the answer is ERROR")
+					s.Step()
+					// The header is required of the client. No text says how a server refuses.
+					if o := p.Ask(wire.NewFrame(command)); o.Error == nil && p.Watch(wire.Is("ERROR"), s.Timing().Quiet) == nil {
+						s.Tolerated(conformance.Break{
+							Law: "STOMP-TX-001", Reason: command + " requires a transaction header; without it the answer is ERROR",
+							Expected: "ERROR", Seen: o.String(), Timed: o.Timed,
+						})
+						return
+					}
 				}
 			}),
 		},
@@ -30,15 +37,14 @@ func transactionCases() []conformance.Case {
 			Title:    "COMMIT and ABORT of a transaction that is not in progress",
 			Laws:     []string{"STOMP-TX-001", "STOMP-RECEIPT-001"},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Transactions, wire.Receipts}},
+			Needs:    conformance.Needs{Options: []string{wire.Transactions}},
 			Run: wire.Run(func(s *wire.T) {
 				for _, command := range []string{"COMMIT", "ABORT"} {
 					p := s.Connect(command)
-					p.Send(wire.NewFrame(command, "transaction", s.Unique("tx"), "receipt", "r"))
-					o := p.Await(wire.Is("RECEIPT"), s.Timing().Reply)
-					if o.Frame != nil {
+					o := p.Ask(wire.NewFrame(command, "transaction", s.Unique("tx")))
+					if o.Frame != nil && o.Frame.Command == "RECEIPT" {
 						// It may have refused all the same.
-						if e := p.Watch(wire.Is("ERROR"), s.Timing().Quiet); e != nil {
+						if e := p.Watch(wire.Is("ERROR"), s.Timing().Quiet); e != nil && o.Frame.Command == "RECEIPT" {
 							s.Broken(conformance.Break{
 								Law: "STOMP-RECEIPT-001", Reason: "a frame that is answered with ERROR was not processed and has no RECEIPT",
 								Expected: command + ": ERROR alone", Seen: command + ": RECEIPT, then ERROR",
@@ -146,13 +152,14 @@ func transactionCases() []conformance.Case {
 			Title:    "a SEND in a transaction that asks for a receipt gets one, at the latest after COMMIT",
 			Laws:     []string{"STOMP-RECEIPT-001"},
 			Versions: wire.AllVersions,
-			Needs:    txNeeds,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Transactions, wire.Receipts}},
 			Run: wire.Run(func(s *wire.T) {
 				p, tx := s.Connect("a"), s.Unique("tx")
 				p.Send(wire.NewFrame("BEGIN", "transaction", tx))
 				p.Send(wire.NewFrame("SEND", "destination", s.Topic(), "transaction", tx, "receipt", "inside").Carrying("x"))
 				p.Confirmed(wire.NewFrame("COMMIT", "transaction", tx))
 				p.Receipt("STOMP-RECEIPT-001", answersReceipt, "inside")
+				p.Ends(s.Timing().Quiet) // the monitor counts the receipts
 			}),
 		},
 		{
@@ -163,8 +170,7 @@ func transactionCases() []conformance.Case {
 			Needs:    txNeeds,
 			Run: wire.Run(func(s *wire.T) {
 				unfinished(s, func(p *wire.Conn) {
-					p.Send(wire.NewFrame("DISCONNECT", "receipt", "bye"))
-					p.Receipt("", "DISCONNECT is answered", "bye")
+					p.Ask(wire.NewFrame("DISCONNECT"))
 				})
 			}),
 		},
@@ -181,7 +187,7 @@ func transactionCases() []conformance.Case {
 			Title:    "an ACK in a transaction that is aborted has no effect",
 			Laws:     []string{"STOMP-TX-004"},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks, wire.Transactions, wire.Redelivery}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.Transactions, wire.Redelivery}},
 			Run: wire.Run(func(s *wire.T) {
 				q, control := s.Queue(), s.Queue()
 				a, tx := s.Connect("a"), s.Unique("tx")
@@ -208,7 +214,7 @@ func transactionCases() []conformance.Case {
 			Title:    "an ACK in a transaction that is committed settles its message",
 			Laws:     []string{"STOMP-TX-004"},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks, wire.Transactions}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.Transactions}},
 			Run: wire.Run(func(s *wire.T) {
 				q := ackedIn(s, "COMMIT")
 				s.Check(!comeBack(s, q)["m"], "STOMP-TX-004", settled, "not redelivered", "m redelivered")
@@ -223,8 +229,7 @@ func transactionCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				p, tx := s.Connect("a"), s.Unique("tx")
 				p.Send(wire.NewFrame("BEGIN", "transaction", tx))
-				p.Send(wire.NewFrame("BEGIN", "transaction", tx, "receipt", "r"))
-				s.RecordAnswer("STOMP-TX-002", "ids of open transactions must differ; the reaction is not defined", p.Await(wire.Is("RECEIPT"), s.Timing().Reply))
+				s.RecordAnswer("STOMP-TX-002", "ids of open transactions must differ; the reaction is not defined", p.Ask(wire.NewFrame("BEGIN", "transaction", tx)))
 			}),
 		},
 	}

@@ -14,7 +14,7 @@ func unsubscribeCases() []conformance.Case {
 			Title:    "once UNSUBSCRIBE is receipted no MESSAGE comes for the subscription",
 			Laws:     []string{"STOMP-UNSUBSCRIBE-003"},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
 				place := s.Place()
 				c := s.Connect("consumer")
@@ -34,7 +34,7 @@ func unsubscribeCases() []conformance.Case {
 			Title:    "UNSUBSCRIBE removes the subscription that it names and no other",
 			Laws:     []string{"STOMP-UNSUBSCRIBE-003", "STOMP-SEND-004"},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
 				gone, kept := s.Place(), s.Place()
 				c := s.Connect("consumer")
@@ -53,7 +53,7 @@ func unsubscribeCases() []conformance.Case {
 			Title:    "1.0 unsubscribes by destination or by id",
 			Laws:     []string{"STOMP-UNSUBSCRIBE-002"},
 			Versions: wire.Only10,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
 				byPlace, byID := s.Place(), s.Place()
 				c := s.Connect("consumer")
@@ -61,9 +61,7 @@ func unsubscribeCases() []conformance.Case {
 				c.Send(wire.NewFrame("SUBSCRIBE", "destination", byID, "id", "s"))
 				c.Sync()
 				for _, f := range []*wire.Frame{wire.NewFrame("UNSUBSCRIBE", "destination", byPlace), wire.NewFrame("UNSUBSCRIBE", "id", "s")} {
-					id := s.Unique("r")
-					c.Send(f.With("receipt", id))
-					c.Receipt("STOMP-UNSUBSCRIBE-002", "destination and id both name the subscription to remove: neither is refused", id)
+					c.Accepted("STOMP-UNSUBSCRIBE-002", "destination and id both name the subscription to remove: neither is refused", f)
 				}
 				p := s.Connect("producer")
 				p.Deliver(byPlace, "by destination")
@@ -76,7 +74,7 @@ func unsubscribeCases() []conformance.Case {
 			Title:    "UNSUBSCRIBE from a topic that others go on listening to",
 			Laws:     []string{"STOMP-UNSUBSCRIBE-003"},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Topics, wire.Delivery, wire.Receipts}},
+			Needs:    conformance.Needs{Options: []string{wire.Topics, wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
 				topic := s.Topic()
 				other, c := s.Connect("other"), s.Connect("consumer")
@@ -93,7 +91,7 @@ func unsubscribeCases() []conformance.Case {
 			Title:    "an id is free again after its UNSUBSCRIBE is receipted",
 			Laws:     []string{"STOMP-UNSUBSCRIBE-003", "STOMP-SEND-004"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
 				c := s.Connect("consumer")
 				p := s.Connect("producer")
@@ -115,8 +113,7 @@ func unsubscribeCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")
-				p.Send(wire.NewFrame("UNSUBSCRIBE", "id", "nobody", "receipt", "r"))
-				s.RecordAnswer("STOMP-UNSUBSCRIBE-001", "UNSUBSCRIBE must name an existing subscription; the reaction is not defined", p.Await(wire.Is("RECEIPT"), s.Timing().Reply))
+				s.RecordAnswer("STOMP-UNSUBSCRIBE-001", "UNSUBSCRIBE must name an existing subscription; the reaction is not defined", p.Ask(wire.NewFrame("UNSUBSCRIBE", "id", "nobody")))
 			}),
 		},
 		{
@@ -124,16 +121,15 @@ func unsubscribeCases() []conformance.Case {
 			Title:    "ACK of a message whose subscription is gone",
 			Laws:     []string{"STOMP-UNSUBSCRIBE-008"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Queues, wire.Acks}},
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Acks}},
 			Run: wire.Run(func(s *wire.T) {
-				q := s.Queue()
+				q := s.Place()
 				c := s.Connect("consumer")
 				c.Subscribe("1", q, "client")
 				s.Connect("producer").Deliver(q, "m")
 				m := c.Message("", "the message arrives")
 				c.Confirmed(wire.NewFrame("UNSUBSCRIBE", "id", "1"))
-				c.Send(c.AckFrame("ACK", m).With("receipt", "late"))
-				s.RecordAnswer("STOMP-UNSUBSCRIBE-008", "no text says whether a delivered message can be acknowledged after UNSUBSCRIBE", c.Await(wire.Is("RECEIPT"), s.Timing().Reply))
+				s.RecordAnswer("STOMP-UNSUBSCRIBE-008", "no text says whether a delivered message can be acknowledged after UNSUBSCRIBE", c.Ask(c.AckFrame("ACK", m)))
 			}),
 		},
 	}

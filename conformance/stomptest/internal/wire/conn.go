@@ -22,6 +22,9 @@ type Conn struct {
 	Version  string      // rules for what is sent
 	Receipts bool        // gives the receipts that a client asks for as soon as its frames are read
 	Opened   time.Time
+
+	traffic *traffic  // nil: not monitored
+	erred   time.Time // when the first ERROR came
 }
 
 // Bounds of what a peer keeps.
@@ -31,20 +34,23 @@ const (
 )
 
 // Send writes one frame by the session's rules.
-func (p *Conn) Send(f *Frame) { p.Raw(f.Encode(p.Version)) }
+func (p *Conn) Send(f *Frame) { p.Raw(p.Encode(f)) }
 
 // SendAll writes several frames in one piece.
 func (p *Conn) SendAll(frames ...*Frame) {
 	var out []byte
 	for _, f := range frames {
-		out = append(out, f.Encode(p.Version)...)
+		out = append(out, p.Encode(f)...)
 	}
 	p.Raw(out)
 }
 
 // Raw writes octets as they are. A write that fails is no finding by itself: what the target did to
 // the connection shows when the case reads.
-func (p *Conn) Raw(octets []byte) { _, _ = p.Socket.Write(octets) }
+func (p *Conn) Raw(octets []byte) {
+	p.traffic.sent(octets)
+	_, _ = p.Socket.Write(octets)
+}
 
 // RawString is Raw for text.
 func (p *Conn) RawString(octets string) { p.Raw([]byte(octets)) }
@@ -61,12 +67,12 @@ func (p *Conn) EOLs() int { return p.Reader.EOLs }
 // Pull takes in what arrives until deadline; false when nothing did or the connection has ended. What
 // arrived later is kept, but ends the wait: a target that sends without end must not prolong it.
 func (p *Conn) Pull(deadline time.Time) bool {
-	chunk, ok := p.Socket.Next(p.T.T.Context(), deadline)
+	chunk, ok := p.Socket.Next(p.T.Context(), deadline)
 	if !ok {
 		return false
 	}
 	if len(p.Inbox) > maxInbox {
-		p.T.T.Inconclusive("the target sent over %d frames that nobody asked for on connection %s", maxInbox, p.Name)
+		p.T.Inconclusive("the target sent over %d frames that nobody asked for on connection %s", maxInbox, p.Name)
 	}
 	if len(p.Arrivals) == maxArrivals {
 		p.Arrivals = p.Arrivals[1:]
@@ -74,8 +80,12 @@ func (p *Conn) Pull(deadline time.Time) bool {
 	p.Arrivals = append(p.Arrivals, chunk.At)
 	frames := p.Reader.Feed(chunk.Data, chunk.At)
 	p.Inbox = append(p.Inbox, frames...)
-	if p.Receipts {
-		for _, f := range frames {
+	for _, f := range frames {
+		p.traffic.received(f)
+		if f.Command == "ERROR" && p.erred.IsZero() {
+			p.erred = f.At
+		}
+		if p.Receipts {
 			p.Confirm(f)
 		}
 	}
@@ -117,8 +127,12 @@ type Reply struct {
 	Frame *Frame // the frame, nil if it did not come
 	Error *Frame // an ERROR that came instead
 	Ended conformance.Ending
+	Code  int  // of a WebSocket that the target closed
 	Timed bool // the deadline passed with the connection open
 }
+
+// TooBig reports whether a WebSocket was closed for a message's size (RFC 6455, section 7.4.1).
+func (o Reply) TooBig() bool { return o.Code == 1009 }
 
 // String says what was seen, for a report.
 func (o Reply) String() string {
@@ -127,6 +141,10 @@ func (o Reply) String() string {
 		return o.Frame.String()
 	case o.Error != nil:
 		return o.Error.String()
+	case o.TooBig():
+		return "WebSocket closed with status 1009: the message is over a size limit"
+	case o.Code != 0:
+		return fmt.Sprintf("WebSocket closed with status %d", o.Code)
 	case o.Ended != conformance.Open:
 		return "connection " + o.Ended.String()
 	default:
@@ -152,6 +170,7 @@ func (o Reply) Kind() string {
 // ERROR arrives that does not match, or the connection ends. It gives no verdict.
 func (p *Conn) Await(match Match, within time.Duration) Reply {
 	deadline := time.Now().Add(within)
+	var over *Reply
 	for seen := 0; ; {
 		for ; seen < len(p.Inbox); seen++ {
 			f := p.Inbox[seen]
@@ -164,11 +183,18 @@ func (p *Conn) Await(match Match, within time.Duration) Reply {
 				return Reply{Error: f}
 			}
 		}
-		if !p.Pull(deadline) {
-			if e, _ := p.Socket.Ending(); e != conformance.Open {
-				return Reply{Ended: e}
+		if over != nil {
+			return *over
+		}
+		if p.Pull(deadline) {
+			continue
+		}
+		over = &Reply{Timed: true}
+		if e, at := p.Socket.Ending(); e != conformance.Open {
+			// An ERROR and the end may both have come since the deadline. What was sent before the end counts.
+			for p.Pull(at) {
 			}
-			return Reply{Timed: true}
+			over = &Reply{Ended: e, Code: p.Socket.CloseCode()}
 		}
 	}
 }
@@ -176,8 +202,8 @@ func (p *Conn) Await(match Match, within time.Duration) Reply {
 // Expect waits for a frame. When it does not come law is broken and the case ends; with an empty
 // law the frame is a prerequisite, and the case is blocked.
 func (p *Conn) Expect(law, reason, what string, match Match) *Frame {
-	p.T.T.Step()
-	o := p.Await(match, p.T.T.Timing().Reply)
+	p.T.Step()
+	o := p.Await(match, p.T.Patience())
 	if o.Frame == nil {
 		p.Miss(law, reason, what, o)
 	}
@@ -185,7 +211,10 @@ func (p *Conn) Expect(law, reason, what string, match Match) *Frame {
 }
 
 func (p *Conn) Miss(law, reason, what string, o Reply) {
-	p.T.T.Missed(conformance.Break{Law: law, Reason: reason, Expected: what, Seen: o.String(), Timed: o.Timed}, o.Ended)
+	if o.TooBig() {
+		p.T.Unsupported("%s", o)
+	}
+	p.T.Missed(conformance.Break{Law: law, Reason: reason, Expected: what, Seen: o.String(), Timed: o.Timed}, o.Ended)
 }
 
 // Receipt waits for the RECEIPT of an id.
@@ -205,8 +234,8 @@ func (p *Conn) MessageOf(law, reason, body string) *Frame {
 
 // Error waits for an ERROR frame. An end of the connection without it breaks law.
 func (p *Conn) Error(law, reason string) *Frame {
-	p.T.T.Step()
-	o := p.Await(Is("ERROR"), p.T.T.Timing().Reply)
+	p.T.Step()
+	o := p.Await(Is("ERROR"), p.T.Patience())
 	if o.Frame == nil {
 		p.Miss(law, reason, "ERROR", o)
 	}
@@ -216,21 +245,25 @@ func (p *Conn) Error(law, reason string) *Frame {
 // Refusal waits for an ERROR or for the end of the connection, either of which refuses what was
 // sent. It returns the ERROR, nil if there was none.
 func (p *Conn) Refusal(law, reason string) *Frame {
-	p.T.T.Step()
-	o := p.Await(Is("ERROR"), p.T.T.Timing().Reply)
+	p.T.Step()
+	o := p.Await(Is("ERROR"), p.T.Patience())
 	if o.Timed {
 		p.Miss(law, reason, "ERROR or the end of the connection", o)
 	}
 	return o.Frame
 }
 
-// End waits for the target to end the connection; frames that arrive meanwhile stay in the inbox.
+// End waits for the target to end the connection, counting from its ERROR; frames that arrive meanwhile stay in the inbox.
 func (p *Conn) End(law, reason string) {
-	p.T.T.Step()
-	if !p.Ends(p.T.T.Timing().Close) {
-		p.T.T.Broken(conformance.Break{
+	p.T.Step()
+	within := p.T.Timing().Close
+	if !p.erred.IsZero() {
+		within -= time.Since(p.erred)
+	}
+	if !p.Ends(max(0, within)) {
+		p.T.Broken(conformance.Break{
 			Law: law, Reason: reason, Timed: true,
-			Expected: fmt.Sprintf("end of the connection within %v", p.T.T.Timing().Close), Seen: "connection still open",
+			Expected: fmt.Sprintf("end of the connection within %v", p.T.Timing().Close), Seen: "connection still open",
 		})
 	}
 }
@@ -246,12 +279,12 @@ func (p *Conn) Ends(within time.Duration) bool {
 
 // Quiet watches for the quiet window and breaks law if a frame arrives that matches.
 func (p *Conn) Quiet(law, reason string, match Match) bool {
-	p.T.T.Step()
-	f := p.Watch(match, p.T.T.Timing().Quiet)
+	p.T.Step()
+	f := p.Watch(match, p.T.Timing().Quiet)
 	if f == nil {
 		return true
 	}
-	p.T.T.Broken(conformance.Break{Law: law, Reason: reason, Expected: "no such frame", Seen: f.String()})
+	p.T.Broken(conformance.Break{Law: law, Reason: reason, Expected: "no such frame", Seen: f.String()})
 	return false
 }
 
@@ -267,7 +300,7 @@ func (p *Conn) Watch(match Match, within time.Duration) *Frame {
 			}
 		}
 		if !p.Pull(deadline) {
-			p.T.T.Watched(within)
+			p.T.Watched(within)
 			return nil
 		}
 	}

@@ -3,6 +3,7 @@ package wire
 import (
 	"bytes"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -157,5 +158,11 @@ func (f *Frame) InTx(slot int) *Frame {
 	if slot > 0 {
 		f.With("transaction", fmt.Sprintf("t%d", slot))
 	}
+	return f
+}
+
+// Without returns f with no header of that name.
+func (f *Frame) Without(name string) *Frame {
+	f.Headers = slices.DeleteFunc(f.Headers, func(h Header) bool { return h.Name == name })
 	return f
 }

@@ -1,38 +1,35 @@
 package wire
 
 import (
+	"cmp"
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
 )
 
-// Probe finds out which versions the target negotiates and whether receipts and delivery, which most
-// cases stand on, work at all.
+// Probe finds out which versions the target negotiates, and how it behaves where STOMP leaves it a choice.
 func Probe(_ context.Context, t *conformance.T) conformance.Capabilities {
-	caps := conformance.Capabilities{Missing: map[string]string{}, Absent: map[string]string{}, Settings: map[string]string{}}
 	s := NewT(t)
-	host := s.ProbeVersions(&caps)
-	if len(caps.Versions) == 0 {
-		t.Inconclusive("the target answers CONNECT but opens no session in 1.0, 1.1 or 1.2 when that version alone is offered")
-	}
-	s.probeSession(&caps, host)
+	caps := conformance.Capabilities{Missing: map[string]string{}, Absent: s.Known.absent, Settings: map[string]string{}, State: s.Known}
+	s.ProbeVersions(&caps)
+	s.monitor = newMonitor(s)
+	s.probeBehaviour(&caps)
+	s.Known.leave(s.monitor.undrawn)
+	caps.Behaviour = s.Known.notes
 	return caps
 }
 
-// ProbeVersions finds out which versions the target negotiates, and how fast it answers. It returns the host to ask for.
-func (s *T) ProbeVersions(caps *conformance.Capabilities) string {
+// ProbeVersions finds out which versions the target negotiates, and how fast it answers.
+func (s *T) ProbeVersions(caps *conformance.Capabilities) {
 	host, connected := s.probeHost(caps)
-	caps.Settings["host"] = host
-	caps.Software = connected.Get("server")
+	caps.Settings["host"], caps.Software, caps.Versions = host, connected.Get("server"), []string{}
 	for _, v := range AllVersions {
-		if claimed := s.Profile().Versions; claimed != nil && !slices.Contains(claimed, v) {
-			continue
-		}
 		p := s.Open("probe-" + v)
 		start := time.Now()
-		p.Send(s.probeConnect(v, host))
+		p.Send(s.ConnectFrame(v))
 		o := p.Await(Is("CONNECTED"), s.Timing().Reply)
 		p.Close()
 		if o.Frame == nil {
@@ -40,19 +37,41 @@ func (s *T) ProbeVersions(caps *conformance.Capabilities) string {
 		}
 		// The first session of a target can be slow for reasons that never come again.
 		caps.RTT = min(caps.RTT, time.Since(start))
-		if got := o.Frame.Get("version"); got == v || (got == "" && v == "1.0") {
+		if cmp.Or(o.Frame.Get("version"), "1.0") != v {
+			continue
+		}
+		s.Known.Versions = append(s.Known.Versions, v)
+		if asked := s.Profile().Versions; len(asked) == 0 || slices.Contains(asked, v) {
 			caps.Versions = append(caps.Versions, v)
 		}
 	}
-	return host
+	switch got := connected.Get("version"); {
+	case len(caps.Versions) > 0:
+		s.Known.best = slices.Max(caps.Versions)
+	case len(s.Known.Versions) > 0:
+		s.Inconclusive("the profile asks for version %s, and the target speaks %s", strings.Join(s.Profile().Versions, ", "), strings.Join(s.Known.Versions, ", "))
+	case got != "" && !slices.Contains(AllVersions, got):
+		s.Stopped(conformance.Break{
+			Law: "STOMP-NEGOTIATE-003", Reason: "the version chosen is one that the client listed", Expected: "1.0, 1.1 or 1.2", Seen: connected.String(),
+		})
+	default:
+		s.Inconclusive("the target answers CONNECT but opens no session in 1.0, 1.1 or 1.2 when that version alone is offered")
+	}
 }
 
-func (s *T) probeConnect(version, host string) *Frame {
-	f := NewFrame("CONNECT", "accept-version", version, "host", host)
-	if p := s.Section(); p.Login != "" {
-		f.With("login", p.Login).With("passcode", p.Passcode)
+// trySession opens a session in the best version. It returns nil, and gives no verdict, if the target grants none.
+func (s *T) trySession(name string) *Conn {
+	c, err := s.TryDial(name)
+	if err != nil {
+		return nil
 	}
-	return f
+	p := s.Wrap(name, c)
+	p.Version = s.Known.best
+	p.Send(s.ConnectFrame(p.Version))
+	if p.Await(Is("CONNECTED"), s.Timing().Reply).Frame == nil {
+		return nil
+	}
+	return p
 }
 
 // probeHost connects with the host of the profile or, when there is none, with the usual ones until
@@ -66,7 +85,8 @@ func (s *T) probeHost(caps *conformance.Capabilities) (string, *Frame) {
 	for _, host := range hosts {
 		p := s.Open("probe")
 		start := time.Now()
-		p.Send(s.probeConnect("1.0,1.1,1.2", host))
+		s.Known.host = host
+		p.Send(s.ConnectFrame("1.0,1.1,1.2"))
 		last = p.Await(Is("CONNECTED"), s.Timing().Reply)
 		p.Close()
 		if last.Frame != nil {
@@ -85,72 +105,16 @@ func (s *T) probeHost(caps *conformance.Capabilities) (string, *Frame) {
 func (s *T) refused(o Reply) string {
 	switch {
 	case o.Error != nil && s.Section().Login == "":
-		return "; a profile says how to log in: login, passcode, host (--profile)"
+		return "; a profile says how to log in: login, passcode, host (--profile); or pass --login and --passcode, or --connect-header NAME:TOKEN"
 	case o.Error != nil:
 		return "; are login, passcode and host of the profile right?"
 	case o.Ended != conformance.Open && s.Target().Scheme == "tcp":
 		return "; does the port speak STOMP, and without TLS?"
+	case o.Ended == conformance.Broken && s.Target().Scheme == "tls":
+		return "; does it want a client certificate (--cert, --key)?"
 	default:
 		return ""
 	}
-}
-
-// probeSession tries a receipt and a delivery in the best version.
-func (s *T) probeSession(caps *conformance.Capabilities, host string) {
-	version := caps.Versions[len(caps.Versions)-1]
-	open := func(name string) *Conn {
-		p := s.Open(name)
-		p.Send(s.probeConnect(version, host))
-		p.Expect("", "connecting once more", "CONNECTED", Is("CONNECTED"))
-		p.Version = version
-		return p
-	}
-	_, queueless := s.Profile().Unsupported[Queues]
-	_, ackless := s.Profile().Unsupported[Acks]
-	sender, receiver := open("probe-sender"), open("probe-receiver")
-	sender.Send(NewFrame("SEND", "destination", s.Topic(), "receipt", "probe").Carrying("probe"))
-	if o := sender.Await(Is("RECEIPT", "receipt-id", "probe"), s.Timing().Reply); o.Frame == nil {
-		caps.Missing[Receipts] = "stomp/server/receipt/send: a SEND with receipt was answered with " + o.String()
-		sender = open("probe-sender-2")
-	}
-	place := s.Place()
-	receiver.Send(NewFrame("SUBSCRIBE", "id", "probe", "destination", place))
-	for deadline := time.Now().Add(s.Timing().Quiet); receiver.Pull(deadline); {
-	}
-	sender.Send(NewFrame("SEND", "destination", place).Carrying("probe"))
-	if o := receiver.Await(Is("MESSAGE"), s.Timing().Reply); o.Frame == nil {
-		caps.Missing[Delivery] = "stomp/server/send/is-delivered: a subscriber of a destination did not get what was sent there: " + o.String()
-	}
-	if len(caps.Missing) == 0 && !queueless && !ackless {
-		s.probePrefetch(caps, open("probe-prefetch"))
-	}
-	if len(caps.Missing) == 2 {
-		s.Inconclusive("the target answers CONNECT and nothing after it: %s; %s", caps.Missing[Receipts], caps.Missing[Delivery])
-	}
-}
-
-// probePrefetch finds out whether a second message is delivered while the first is unacknowledged. A
-// server may wait: no version says how many messages may be in flight.
-func (s *T) probePrefetch(caps *conformance.Capabilities, p *Conn) {
-	q := s.Queue()
-	p.Deliver(q, "1", "2")
-	p.Send(NewFrame("SUBSCRIBE", "id", "probe", "destination", q, "ack", "client"))
-	var got []*Frame
-	for len(got) < 2 {
-		o := p.Await(Is("MESSAGE"), s.Timing().Reply)
-		if o.Frame == nil {
-			break
-		}
-		got = append(got, o.Frame)
-	}
-	if len(got) == 1 {
-		caps.Absent[Prefetch] = "a second message is not delivered before the first is acknowledged"
-	}
-	for _, m := range got {
-		p.Send(p.AckFrame("ACK", m))
-	}
-	p.Send(NewFrame("DISCONNECT"))
-	p.Ends(s.Timing().Quiet)
 }
 
 // Alive opens a session and waits for a receipt, the least that a target in working order does.

@@ -134,7 +134,7 @@ func (r *Reader) body(f *Frame, at int) (*Frame, int) {
 	if v, ok := f.Lookup("content-length"); ok {
 		n, err := strconv.Atoi(strings.TrimSpace(v))
 		if err == nil && n >= 0 {
-			if len(rest) < n+1 {
+			if len(rest) <= n {
 				return nil, 0
 			}
 			if rest[n] == 0 {

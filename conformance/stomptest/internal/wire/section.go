@@ -2,7 +2,11 @@ package wire
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
+
+	"github.com/assay/assay/conformance/internal/mask"
 )
 
 // A Section is what a profile says of a STOMP server. The zero value suits one that needs no credentials and spells destinations
@@ -13,10 +17,36 @@ type Section struct {
 	Host     string `yaml:"host"`  // value of the host header; default: the address's host
 	Queue    string `yaml:"queue"` // how a queue is spelled; {name} stands for its name
 	Topic    string `yaml:"topic"` // how a topic is spelled
+	// Headers are added to frames; nil: none.
+	Headers *Headers `yaml:"headers"`
+}
+
+// Headers are what a target wants in each frame of a command, such as a token in CONNECT or x-expires in SEND and SUBSCRIBE.
+type Headers struct {
+	Connect   map[string]string `yaml:"connect"`
+	Send      map[string]string `yaml:"send"`
+	Subscribe map[string]string `yaml:"subscribe"`
+}
+
+// of returns the headers of a command in a fixed order.
+func (h *Headers) of(command string) (all []Header) {
+	if h == nil {
+		return nil
+	}
+	given := map[string]map[string]string{"CONNECT": h.Connect, "SEND": h.Send, "SUBSCRIBE": h.Subscribe}[command]
+	for _, name := range slices.Sorted(maps.Keys(given)) {
+		all = append(all, Header{name, given[name]})
+	}
+	return all
 }
 
 // Validate reports what is wrong with p, naming the field.
 func (p Section) Validate() error {
+	for _, h := range append(p.Headers.of("CONNECT"), Header{"login", p.Login}, Header{"passcode", p.Passcode}) {
+		if h.Name == "" || strings.Contains(h.Name, ":") || strings.ContainsAny(h.Name+h.Value, "\n\x00") {
+			return fmt.Errorf("CONNECT cannot carry the header %q: it has a line end or a NUL, or its name a colon", h.Name)
+		}
+	}
 	for _, f := range []struct{ name, pattern string }{{"queue", p.Queue}, {"topic", p.Topic}} {
 		if f.pattern != "" && !strings.Contains(f.pattern, "{name}") {
 			return fmt.Errorf("%s: %q does not contain {name}", f.name, f.pattern)
@@ -39,4 +69,15 @@ func spell(pattern, fallback, name string) string {
 }
 
 // Secrets returns what must not appear in a result.
-func (p Section) Secrets() []string { return []string{p.Passcode} }
+func (p Section) Secrets() []string {
+	all := []string{p.Passcode}
+	if p.Headers != nil {
+		all = append(all, mask.InHeaders(p.Headers.Connect)...)
+	}
+	for _, h := range append(p.Headers.of("SEND"), p.Headers.of("SUBSCRIBE")...) {
+		if mask.Find(h.Name+"=x") != nil {
+			all = append(all, mask.InHeaders(map[string]string{h.Name: h.Value})...)
+		}
+	}
+	return all
+}

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"time"
@@ -9,12 +10,32 @@ import (
 )
 
 // T is what a case of this suite works with: the T of the runner and STOMP sessions over it.
-type T struct{ *conformance.T }
+type T struct {
+	*conformance.T
+	Known *Behaviour // what the probe found
+
+	monitor   *monitor // nil: the suite plays the broker
+	markers   *markers
+	busyUntil time.Time // by when a slow target can have worked off what was sent
+}
 
 // Run makes a case of what is written against T.
-var Run = conformance.With(NewT)
+func Run(run func(*T)) func(context.Context, *conformance.T) {
+	return func(_ context.Context, t *conformance.T) {
+		s := NewT(t)
+		s.monitor = newMonitor(s)
+		defer s.monitor.report()
+		run(s)
+	}
+}
 
-func NewT(t *conformance.T) *T { return &T{t} }
+func NewT(t *conformance.T) *T {
+	known, ok := t.Capabilities().State.(*Behaviour)
+	if !ok {
+		known = newBehaviour()
+	}
+	return &T{T: t, Known: known}
+}
 
 // The versions that cases run under.
 var (
@@ -40,6 +61,7 @@ const (
 	BinaryBodies     = "binary-bodies"     // bodies that are not UTF-8
 	Prefetch         = "prefetch"          // several unacknowledged messages of a subscription in flight
 	Delivery         = "delivery"          // MESSAGE to a subscriber; found out by the probe
+	ByteStream       = "byte-stream"       // frames packed into one WebSocket message, or spread over several; found out by the probe
 )
 
 // Open opens a connection without a CONNECT. Until CONNECTED it speaks by the rules of the case's
@@ -53,7 +75,11 @@ func (s *T) Wrap(name string, c *conformance.Conn) *Conn {
 	if v == "" {
 		v = "1.2"
 	}
-	return &Conn{Name: name, T: s, Socket: c, Reader: Reader{Version: v}, Version: v, Opened: time.Now()}
+	p := &Conn{Name: name, T: s, Socket: c, Reader: Reader{Version: v}, Version: v, Opened: time.Now()}
+	if s.monitor != nil {
+		p.traffic = s.monitor.watch(p)
+	}
+	return p
 }
 
 // Section is what the profile says of STOMP.
@@ -65,7 +91,7 @@ func (s *T) Host() string {
 	if h := s.Section().Host; h != "" {
 		return h
 	}
-	if h := s.Capabilities().Settings["host"]; h != "" {
+	if h := s.Known.host; h != "" {
 		return h
 	}
 	host, _, _ := strings.Cut(s.Target().Address, ":")
@@ -82,9 +108,10 @@ func (s *T) Host() string {
 // more headers appended. A header given twice keeps the first place.
 func (s *T) ConnectFrame(accept string, kv ...string) *Frame {
 	f := NewFrame("CONNECT", "accept-version", accept, "host", s.Host())
-	if p := s.Section(); p.Login != "" {
+	if p := s.Section(); p.Login != "" || p.Passcode != "" {
 		f.With("login", p.Login).With("passcode", p.Passcode)
 	}
+	f.Headers = append(f.Headers, s.Section().Headers.of("CONNECT")...)
 	for i := 0; i+1 < len(kv); i += 2 {
 		f.With(kv[i], kv[i+1])
 	}
@@ -126,44 +153,12 @@ func (s *T) ConnectAs(name, version string, kv ...string) *Conn {
 	return p
 }
 
-// Queue returns the destination of a fresh queue.
-func (s *T) Queue() string { return s.Section().QueueName(s.Unique("q")) }
-
-// Topic returns the destination of a fresh topic.
-func (s *T) Topic() string { return s.Section().TopicName(s.Unique("t")) }
-
-// Place returns a fresh destination for cases that subscribe before they send: a queue, or a topic
-// where the target has no queues.
-func (s *T) Place() string {
-	if _, none := s.Profile().Unsupported[Queues]; none {
-		return s.Topic()
-	}
-	return s.Queue()
-}
-
 // Has reports whether the target manages an option as far as profile and probe know.
 func (s *T) Has(option string) bool {
 	_, unsupported := s.Profile().Unsupported[option]
 	_, missing := s.Capabilities().Missing[option]
 	_, absent := s.Capabilities().Absent[option]
-	return !unsupported && !missing && !absent
-}
-
-// Sync waits until the target has dealt with what p sent: it sends a message that nobody wants with
-// a receipt, since frames of one connection are processed in order. A target without receipts is
-// given the quiet window instead.
-func (p *Conn) Sync() { p.SyncUnder("", "the target deals with the frames sent so far") }
-
-// SyncUnder is Sync where a refusal of what was sent breaks law.
-func (p *Conn) SyncUnder(law, reason string) {
-	if !p.T.Has(Receipts) {
-		for deadline := time.Now().Add(p.T.Timing().Quiet); p.Pull(deadline); {
-		}
-		return
-	}
-	id := p.T.Unique("sync")
-	p.Send(NewFrame("SEND", "destination", p.T.Topic(), "receipt", id).Carrying("sync"))
-	p.Receipt(law, reason, id)
+	return !unsupported && !missing && !absent && s.Known.absent[option] == ""
 }
 
 // Subscribe subscribes and waits until the target has dealt with it. Extra headers follow.
@@ -175,8 +170,10 @@ func (p *Conn) Subscribe(id, destination, ack string, kv ...string) {
 	for i := 0; i+1 < len(kv); i += 2 {
 		f.With(kv[i], kv[i+1])
 	}
-	p.Send(f)
-	p.Sync()
+	p.Confirmed(f)
+	if p.T.Receipts("SUBSCRIBE") {
+		p.Sync()
+	}
 }
 
 // Deliver sends one message for each body.
@@ -184,13 +181,6 @@ func (p *Conn) Deliver(destination string, bodies ...string) {
 	for _, b := range bodies {
 		p.Send(NewFrame("SEND", "destination", destination).Carrying(b))
 	}
-}
-
-// Confirmed sends a frame with a receipt and waits for it, as a prerequisite.
-func (p *Conn) Confirmed(f *Frame) {
-	id := p.T.Unique("r")
-	p.Send(f.With("receipt", id))
-	p.Receipt("", f.Command+" is processed", id)
 }
 
 // AckFrame returns the ACK or NACK of a message by the session's version (STOMP-ACK-001 to -003).

@@ -1,0 +1,134 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"golang.org/x/net/http/httpguts"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest"
+	"github.com/assay/assay/conformance/lab"
+	"github.com/assay/assay/conformance/stomptest"
+	"github.com/assay/assay/conformance/suites"
+)
+
+// access is how to get into a target. Each flag overrides its key of the profile.
+type access struct {
+	Header        []string `help:"Header of each HTTP request or WebSocket handshake; may be repeated." placeholder:"'NAME: VALUE'" sep:"none"`
+	Origin        string   `help:"Origin of the WebSocket handshake." placeholder:"URL"`
+	Subprotocol   []string `help:"WebSocket subprotocols to offer (default: those of STOMP)." placeholder:"NAME"`
+	ConnectHeader []string `help:"Extra header of each STOMP CONNECT; may be repeated." placeholder:"NAME:VALUE" sep:"none"`
+	Login         string   `help:"STOMP login." placeholder:"NAME"`
+	Passcode      string   `help:"STOMP passcode. Other users can see a command line: prefer {env: NAME} in a profile." placeholder:"TEXT"`
+	CA            string   `help:"PEM file of the authorities to trust." placeholder:"FILE"`
+	Cert          string   `help:"PEM file of a client certificate." placeholder:"FILE"`
+	Key           string   `help:"PEM file of its private key." placeholder:"FILE"`
+}
+
+// profile loads a profile and applies the flags.
+func (a access) profile(name string, suite *conformance.Suite) (conformance.Profile, error) {
+	p, err := loadProfile(name)
+	if err != nil {
+		return p, err
+	}
+	stomp, web := conformance.SectionOf[stomptest.Section](p), conformance.SectionOf[eventbustest.Section](p)
+	stomp.Login, stomp.Passcode = cmp.Or(a.Login, stomp.Login), cmp.Or(a.Passcode, stomp.Passcode)
+	if a.ConnectHeader != nil {
+		stomp.Headers = cmp.Or(stomp.Headers, &stomptest.Headers{})
+		if err := setHeaders(&stomp.Headers.Connect, "--connect-header", a.ConnectHeader); err != nil {
+			return p, err
+		}
+	}
+	headers := &p.WebSocket.Header
+	if slices.Contains(suite.Schemes, "http") {
+		headers = &web.HTTP.Header
+	}
+	if err := setHeaders(headers, "--header", a.Header); err != nil {
+		return p, err
+	}
+	for i, section := range p.Sections {
+		switch section.(type) {
+		case stomptest.Section:
+			p.Sections[i] = stomp
+		case eventbustest.Section:
+			p.Sections[i] = web
+		}
+	}
+	p.WebSocket.Origin = cmp.Or(a.Origin, p.WebSocket.Origin)
+	if a.Subprotocol != nil {
+		p.WebSocket.Subprotocols = a.Subprotocol
+	}
+	for key, file := range map[*string]string{&p.TLS.CA: a.CA, &p.TLS.Cert: a.Cert, &p.TLS.Key: a.Key} {
+		if file != "" && err == nil {
+			// A relative name would be looked for beside the profile.
+			*key, err = filepath.Abs(file)
+		}
+	}
+	return p, err
+}
+
+// loadProfile reads a file or, where there is none of that name, the profile of one of the lab's targets.
+func loadProfile(name string) (conformance.Profile, error) {
+	if name == "" {
+		return conformance.Profile{Sections: suites.Sections()}, nil
+	}
+	if info, err := os.Stat(name); err == nil && !info.IsDir() || strings.ContainsAny(name, `/\`) || strings.HasSuffix(name, "ml") {
+		return conformance.LoadProfile(name, suites.Sections()...)
+	}
+	b, err := lab.Find(name)
+	if err != nil {
+		return conformance.Profile{}, fmt.Errorf("profile: there is no such file, and %w", err)
+	}
+	p, err := b.Profile()
+	// Title, versions and baseline describe the lab's installation, not the user's.
+	p.File, p.Title, p.Versions, p.Baseline = name, "", nil, ""
+	return p, err
+}
+
+func setHeaders(headers *map[string]string, flag string, lines []string) error {
+	for _, line := range lines {
+		name, value, ok := strings.Cut(line, ":")
+		if !ok || !httpguts.ValidHeaderFieldName(name) || !httpguts.ValidHeaderFieldValue(value) {
+			return fmt.Errorf("%s takes 'NAME: VALUE' on one line", flag)
+		}
+		if *headers == nil {
+			*headers = map[string]string{}
+		}
+		maps.DeleteFunc(*headers, func(other, _ string) bool { return strings.EqualFold(other, name) })
+		(*headers)[name] = strings.TrimSpace(value)
+	}
+	return nil
+}
+
+// words returns the flags as they are typed again, with asterisks for what may be secret.
+func (a access) words() (words []string) {
+	add := func(flag, value string) {
+		if value != "" {
+			words = append(words, flag, conformance.Quote(value))
+		}
+	}
+	for i, line := range slices.Concat(a.Header, a.ConnectHeader) {
+		name, _, _ := strings.Cut(line, ":")
+		if i < len(a.Header) {
+			add("--header", name+": ***")
+		} else {
+			add("--connect-header", name+":***")
+		}
+	}
+	if a.Passcode != "" {
+		add("--passcode", "***")
+	}
+	add("--login", a.Login)
+	add("--origin", a.Origin)
+	add("--subprotocol", strings.Join(a.Subprotocol, ","))
+	add("--ca", a.CA)
+	add("--cert", a.Cert)
+	add("--key", a.Key)
+	return words
+}

@@ -1,0 +1,73 @@
+package conformance
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+)
+
+// cleanUp has the suite tidy the target, also after an interrupt, and returns what may remain there.
+func (r *run) cleanUp(ctx context.Context, alive bool) (remains string) {
+	if r.suite.Cleanup == nil || !alive || r.cfg.Target.Reference() {
+		return ""
+	}
+	in := Instance{Case: &Case{ID: r.suite.Name + "/cleanup", Run: func(ctx context.Context, t *T) { remains = r.suite.Cleanup(ctx, t) }}}
+	if _, fault := r.perform(context.WithoutCancel(ctx), in, r.timing, 1); fault != nil {
+		r.faults = append(r.faults, fault)
+	}
+	return r.masker.Text(remains)
+}
+
+// unspoken returns the versions that the selection or the profile asks for and that could not be judged.
+func (r *run) unspoken() (versions []string) {
+	asked := r.cfg.Profile.Versions
+	if v := r.cfg.Selection.Version; v != "" {
+		asked = []string{v}
+	}
+	for i, in := range r.instances {
+		v := in.Version
+		named := slices.ContainsFunc(r.cfg.Selection.Only, func(glob string) bool { return strings.HasSuffix(glob, "@"+v) })
+		if r.selected[i] && (named || slices.Contains(asked, v)) && r.caps.Versions != nil && !slices.Contains(r.caps.Versions, v) {
+			versions = append(versions, v)
+		}
+	}
+	slices.Sort(versions)
+	return slices.Compact(versions)
+}
+
+func (r *run) finish(ctx context.Context, remains string) (*Result, error) {
+	f := Footer{
+		Type: "footer", Finished: time.Now().UTC(), Millis: float64(time.Since(r.started).Microseconds()) / 1000,
+		Counts: r.counts, Total: len(r.result.Cases), Exit: r.counts.Exit(), Stopped: r.dead,
+		Remains: remains, Unspoken: r.unspoken(),
+	}
+	if ctx.Err() != nil {
+		f.Stopped, f.Exit = "interrupted", ExitInconclusive
+	}
+	if r.cfg.Baseline != nil {
+		f.Baseline = r.cfg.Baseline.Compare(r.result.Cases, time.Now(), f.Stopped != "")
+		if r.cfg.Accept && f.Stopped == "" {
+			f.Baseline = r.cfg.Baseline.Update("", r.result.Cases).Compare(r.result.Cases, time.Time{}, false)
+		}
+		f.Exit = f.Baseline.Exit()
+		// Of what a run could not judge to its end it cannot say that nothing differs.
+		if f.Stopped != "" && f.Exit != ExitBroken {
+			f.Exit = ExitInconclusive
+		}
+	}
+	nothing := r.counts[Unsupported]+r.counts[NotRun] == f.Total
+	if (len(r.faults) > 0 || len(f.Unspoken) > 0 || nothing) && f.Exit == ExitHeld {
+		f.Exit = ExitInconclusive
+	}
+	r.result.Footer = f
+	if r.writer != nil && r.writeErr == nil {
+		r.writeErr = r.writer.Footer(f)
+	}
+	if r.writeErr != nil {
+		return nil, fmt.Errorf("result: %w", r.writeErr)
+	}
+	return &r.result, errors.Join(r.faults...)
+}

@@ -1,0 +1,76 @@
+package conformance
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/assay/assay/spec"
+)
+
+// probe finds out what the target can do. alive is false when it cannot be judged.
+func (r *run) probe(ctx context.Context) (failed *CaseResult, alive bool) {
+	in := Instance{Case: &Case{ID: r.suite.Name + "/probe", Title: "find out what the target can do"}}
+	in.Case.Run = func(ctx context.Context, t *T) { r.caps = r.suite.Probe(ctx, t) }
+	res, fault := r.perform(ctx, in, r.timing, 1)
+	if fault != nil {
+		r.faults = append(r.faults, fault)
+	}
+	if fault != nil || res.Verdict != Pass {
+		if h := hint(r.cfg.Target, res.Reason); h != "" {
+			res.Reason += "; " + h
+		}
+		r.dead = res.Reason
+		return &res, false
+	}
+	r.caps.Software, r.caps.Behaviour = r.masker.Text(r.caps.Software), CaseResult{Notes: r.caps.Behaviour}.masked(r.masker).Notes
+	r.timing = r.timing.Measured(r.caps.RTT)
+	return nil, true
+}
+
+// bearerOf returns the instance that reports a failed probe: the first that cites the law which it found broken, or else the first.
+func (r *run) bearerOf(probe *CaseResult) int {
+	first := -1
+	for i, in := range r.instances {
+		if probe == nil || r.idle(i, false) != "" {
+			continue
+		}
+		if probe.Verdict != Fail || slices.Contains(in.Case.Laws, probe.Findings[0].Law) {
+			return i
+		}
+		if first < 0 {
+			first = i
+		}
+	}
+	return first
+}
+
+func failedProbe(in Instance, probe *CaseResult) CaseResult {
+	res := blank(in, Inconclusive, probe.Reason)
+	res.Transcript = probe.Transcript
+	if probe.Verdict == Fail {
+		res.Verdict, res.Findings, res.Laws = Fail, probe.Findings, probe.Laws
+	}
+	return res
+}
+
+// Probe finds out what a target can do and runs no case. The texts that it returns hold no secret. The target is not the reference.
+func Probe(ctx context.Context, suite *Suite, cfg Config) (Capabilities, error) {
+	laws, err := spec.Load()
+	if err != nil {
+		return Capabilities{}, err
+	}
+	r, err := newRun(suite, cfg, laws)
+	if err != nil {
+		return Capabilities{}, err
+	}
+	if r.dialer, err = newDialer(cfg.Target.carrier(suite), cfg.Profile, suite.Subprotocols); err != nil {
+		return Capabilities{}, err
+	}
+	r.masker = r.newMasker()
+	if failed, alive := r.probe(ctx); !alive {
+		return Capabilities{}, errors.New(failed.Reason)
+	}
+	r.cleanUp(ctx, true)
+	return r.caps, nil
+}

@@ -1,0 +1,81 @@
+package server
+
+import (
+	"net"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/conformance/suitetest/peer"
+	"github.com/assay/assay/impl/stomp/broker"
+	"github.com/assay/assay/impl/stomp/frame"
+)
+
+func replacing(pattern, with string) *setup {
+	re := regexp.MustCompile(pattern)
+	s := &setup{rewrite: []func(string) string{func(f string) string { return re.ReplaceAllString(f, with) }}}
+	s.profile.Deadlines = conformance.ProfileDeadlines{Reply: conformance.Duration(500 * time.Millisecond), Quiet: conformance.Duration(50 * time.Millisecond)}
+	return s
+}
+
+// A fault is found under its own law, also by a case that is about something else, and under no other.
+func TestFaultsGetTheirOwnLaw(t *testing.T) {
+	t.Parallel()
+	for _, tc := range []struct {
+		broken    *setup
+		only, law string
+	}{
+		{replacing(`(?s)^RECEIPT.*inside.*`, "$0$0"), "transaction/receipt-of-a-send@1.2", "STOMP-RECEIPT-001"},
+		{replacing(`message-id:.*`, "message-id:1"), "body/line-ends@1.2", "STOMP-SUBSCRIBE-010"},
+		{replacing(`\n(\w+)\\c`, "\n$1-"), "{frame/{crlf-lines,mixed-eols,octet-by-octet},escape/{in-names,single-pass}}@1.2", "STOMP-ESC-001"},
+		{replacing(`(?s)^RECEIPT.*`, ""), "{receipt/send,ack/*,unsubscribe/*}@1.2", "STOMP-RECEIPT-001"},
+		{replacing(`^CONNECTED\n`, "${0}version:1.3\n"), "negotiate/single-version", "STOMP-NEGOTIATE-003"},
+	} {
+		t.Run(tc.law, func(t *testing.T) {
+			t.Parallel()
+			cfg := tc.broken.start(t)
+			cfg.Selection.Only = []string{"stomp/server/" + tc.only}
+			res := suitetest.Whole(t, Suite(), cfg, time.Minute)
+			for _, c := range res.Cases {
+				if c.Verdict.Deviation() && (c.Verdict != conformance.Fail || c.Findings[0].Law != tc.law) {
+					t.Errorf("%s is %s", c.ID, suitetest.Told(c))
+				}
+			}
+			if res.Footer.Counts[conformance.Fail] != 1 {
+				t.Errorf("want one fail: %v", res.Footer.Counts)
+			}
+		})
+	}
+}
+
+func TestVersionThatIsNotJudgedIsNotGreen(t *testing.T) {
+	t.Parallel()
+	s := replacing("^$", "")
+	s.config = broker.Config{Versions: []frame.Version{frame.V10}}
+	cfg := s.start(t)
+	cfg.Selection = conformance.Selection{Version: "1.2", Only: []string{"stomp/server/{connect/connected,robustness/http-request}"}}
+	cfg.Baseline = &conformance.Baseline{}
+	if f := suitetest.Whole(t, Suite(), cfg, time.Minute).Footer; f.Exit != conformance.ExitInconclusive || f.Counts[conformance.Pass] != 1 {
+		t.Errorf("%+v", f)
+	}
+}
+
+func TestQueuesAreLeftEmpty(t *testing.T) {
+	t.Parallel()
+	b, err := broker.New(broker.Config{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer b.Close()
+	address := peer.Serve(t, func(c *net.TCPConn, _ <-chan struct{}) { _ = b.ServeConn(t.Context(), c) })
+	res := suitetest.Whole(t, Suite(), conformance.Config{
+		Target: suitetest.Target(t, "tcp://"+address), Selection: conformance.Selection{Only: []string{"stomp/server/{unsubscribe,subscribe}/*"}},
+	}, time.Minute)
+	if n := b.Stats().Messages; n != 0 || !strings.Contains(res.Footer.Remains, wire.Prefix) {
+		t.Errorf("%d messages remain: %s", n, res.Footer.Remains)
+	}
+}

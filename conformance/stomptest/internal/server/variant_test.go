@@ -1,0 +1,237 @@
+package server
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"io"
+	"math/rand/v2"
+	"net"
+	"regexp"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/conformance/suitetest/peer"
+	"github.com/assay/assay/impl/stomp/broker"
+	"github.com/assay/assay/impl/stomp/frame"
+	"github.com/assay/assay/spec/testtier"
+)
+
+// A setup is the reference broker behind a proxy that changes how it behaves.
+type setup struct {
+	config  broker.Config
+	section wire.Section
+	profile conformance.Profile
+
+	forgets  bool                        // what was sent while nobody subscribed
+	swaps    bool                        // neighbouring messages
+	perFrame time.Duration               // before each frame of the broker
+	rewrite  []func(frame string) string // the broker's frames
+	heard    func(*wire.Frame)           // the suite's frames
+}
+
+func (s *setup) start(t *testing.T) conformance.Config {
+	t.Helper()
+	b, err := broker.New(s.config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	inner := peer.Serve(t, func(c *net.TCPConn, _ <-chan struct{}) { _ = b.ServeConn(context.Background(), c) })
+	address := peer.Serve(t, func(client *net.TCPConn, _ <-chan struct{}) {
+		server, err := net.Dial("tcp", inner)
+		if err != nil {
+			return
+		}
+		defer server.Close()
+		var wg sync.WaitGroup
+		wg.Go(func() {
+			s.upstream(b, server, client)
+			_ = server.(*net.TCPConn).CloseWrite()
+		})
+		s.downstream(client, server)
+		_ = client.CloseWrite()
+		wg.Wait()
+	})
+	t.Cleanup(func() { _ = b.Close() })
+	s.profile.Sections = []conformance.Section{s.section}
+	return conformance.Config{Target: suitetest.Target(t, "tcp://"+address), Profile: s.profile}
+}
+
+func (s *setup) upstream(b *broker.Broker, server, client net.Conn) {
+	reader, buf := wire.Reader{Version: "1.2"}, make([]byte, 8<<10)
+	for total := 0; ; {
+		n, err := client.Read(buf)
+		if total += n; total < 64<<10 {
+			for _, f := range reader.Feed(buf[:n], time.Time{}) {
+				if s.heard != nil {
+					s.heard(f)
+				}
+				if s.forgets && f.Command == "SUBSCRIBE" {
+					purge(b, f.Get("destination"))
+				}
+			}
+		}
+		_, _ = server.Write(buf[:n])
+		if err != nil {
+			return
+		}
+	}
+}
+
+// purge empties a queue that has no subscriber.
+func purge(b *broker.Broker, queue string) {
+	if d, ok := b.Destination(queue); !ok || d.Subscriptions > 0 {
+		return
+	}
+	ours, theirs := net.Pipe()
+	defer ours.Close()
+	go func() { _ = b.ServeConn(context.Background(), theirs) }()
+	_, _ = fmt.Fprintf(ours, "CONNECT\n\n\x00SUBSCRIBE\ndestination:%s\n\n\x00DISCONNECT\nreceipt:purged\n\n\x00", queue)
+	for r, text, err := bufio.NewReader(ours), "", error(nil); err == nil && !strings.Contains(text, "purged"); {
+		text, err = r.ReadString(0)
+	}
+}
+
+func (s *setup) downstream(client, server net.Conn) {
+	reader, buf := wire.Reader{Version: "1.2"}, make([]byte, 8<<10)
+	for {
+		n, err := server.Read(buf)
+		frames := reader.Feed(buf[:n], time.Time{})
+		for i := 0; i+1 < len(frames) && s.swaps; i += 2 {
+			if frames[i].Command == "MESSAGE" && frames[i+1].Command == "MESSAGE" {
+				frames[i], frames[i+1] = frames[i+1], frames[i]
+			}
+		}
+		for _, f := range frames {
+			text := string(f.Encode(reader.Version))
+			for _, rewrite := range s.rewrite {
+				text = rewrite(text)
+			}
+			time.Sleep(s.perFrame) // the behaviour under test
+			if _, err := io.WriteString(client, text); err != nil {
+				return
+			}
+		}
+		if err != nil {
+			return
+		}
+	}
+}
+
+func (s *setup) drop(part string) {
+	s.rewrite = append(s.rewrite, func(f string) string {
+		if strings.Contains(f, part) {
+			return ""
+		}
+		return f
+	})
+}
+
+// legal are unusual ways to behave that STOMP allows, each with what the probe must say of it.
+var legal = []struct {
+	name, seen string
+	apply      func(*setup)
+}{
+	{"no-retention", "one subscriber, and is dropped", func(s *setup) { s.forgets = true }},
+	{"fan-out-only", "{queues a message goes to every", func(s *setup) { s.section.Queue = "/topic/{name}" }},
+	{"queues-only", "{topics a message goes to one", func(s *setup) { s.section.Topic = "/queue/{name}" }},
+	{"reordering", "not kept in a burst", func(s *setup) { s.swaps = true }},
+	{"no-redelivery", "does not come back", func(s *setup) { s.drop("\nredelivered:true\n") }},
+	{"small-limits", "4097 bytes is refused", func(s *setup) { s.config.Limits.Frame = frame.Limits{Line: 256, Headers: 16, Body: 1024, Events: 1024} }},
+	{"extra-headers", "", func(s *setup) {
+		s.rewrite = append(s.rewrite, func(f string) string { return strings.Replace(f, "\n", "\nvia:proxy\npriority:4\n", 1) })
+	}},
+	{"slow", "burst of 10 ", func(s *setup) { s.perFrame = 100 * time.Millisecond }},
+}
+
+// acquit runs cases, generated ones included, and fails on every accusation and on every case that is left undecided.
+func acquit(t *testing.T, s *setup, skip ...string) *conformance.Result {
+	t.Helper()
+	cfg := s.start(t)
+	cfg.Selection = conformance.Selection{Only: []string{"stomp/**"}, Skip: skip}
+	if !testtier.Full() {
+		cfg.Selection.Version, cfg.Selection.Skip = "1.2", append(skip, "stomp/server/{robustness,heart-beat,limit,property}/*", "**/rapid-connections")
+	}
+	res := suitetest.Whole(t, Suite(), cfg, time.Hour)
+	for _, c := range res.Cases {
+		if c.Verdict.Deviation() {
+			c.Transcript = nil
+			t.Errorf("%s is %s", c.ID, suitetest.Told(c))
+		}
+	}
+	if res.Footer.Counts[conformance.Pass] < 100 {
+		t.Errorf("too little was judged: %v", res.Footer.Counts)
+	}
+	return res
+}
+
+func TestLegalVariants(t *testing.T) {
+	testtier.Long(t)
+	t.Parallel()
+	for _, v := range legal {
+		t.Run(v.name, func(t *testing.T) {
+			t.Parallel()
+			var s setup
+			v.apply(&s)
+			if seen := fmt.Sprint(acquit(t, &s).Header.Behaviour); !strings.Contains(seen, v.seen) {
+				t.Errorf("the probe does not say %q: %s", v.seen, seen)
+			}
+		})
+	}
+}
+
+func TestLegalCombinations(t *testing.T) {
+	t.Parallel()
+	r := rand.New(rand.NewPCG(testtier.Seed(), 0))
+	for range testtier.Pick(1, 3) {
+		var s setup
+		var names []string
+		for _, i := range r.Perm(len(legal) - 1)[:4] { // not the slow one
+			legal[i].apply(&s)
+			names = append(names, legal[i].name)
+		}
+		t.Run(strings.Join(names, "+"), func(t *testing.T) {
+			t.Parallel()
+			acquit(t, &s)
+		})
+	}
+}
+
+// The cases that are skipped send junk on purpose, and expect nothing of it.
+func TestNoCaseUsesWhatIsDeclaredUnsupported(t *testing.T) {
+	t.Parallel()
+	signs := map[string]string{
+		wire.Receipts: `\nreceipt:`, wire.Transactions: `^(BEGIN|COMMIT|ABORT)\n|\ntransaction:`, wire.Acks: `^ACK\n|\nack:client`,
+		wire.Nack: `^NACK\n`, wire.ClientIndividual: `\nack:client-individual`, wire.HeartBeats: `\nheart-beat:(0,)?[1-9]`,
+		wire.Queues: `:/queue/`, wire.Topics: `:/topic/`,
+	}
+	for _, options := range testtier.Sample([][]string{
+		{wire.Receipts, wire.Transactions},
+		{wire.Receipts, wire.HeartBeats},
+		{wire.Transactions, wire.Topics},
+		{wire.Acks, wire.Queues},
+		{wire.Nack},
+		{wire.ClientIndividual},
+	}, 6) {
+		t.Run(strings.Join(options, "+"), func(t *testing.T) {
+			t.Parallel()
+			s := setup{profile: conformance.Profile{Unsupported: map[string]string{}}}
+			var patterns []string
+			for _, option := range options {
+				s.profile.Unsupported[option], patterns = "on purpose", append(patterns, signs[option])
+			}
+			used := regexp.MustCompile(strings.Join(patterns, "|"))
+			s.heard = func(f *wire.Frame) {
+				if used.Match(f.Raw) {
+					t.Errorf("sent: %.150q", f.Raw)
+				}
+			}
+			acquit(t, &s, "stomp/server/robustness/{mangled-frames,every-client-frame-bare,error-of-one-*}")
+		})
+	}
+}

@@ -1,0 +1,56 @@
+package server
+
+import (
+	"context"
+	"errors"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+func webSocketCases() []conformance.Case {
+	over := func(name, title, law string, run func(*wire.T), options ...string) conformance.Case {
+		return conformance.Case{
+			ID: "stomp/server/websocket/" + name, Title: title, Laws: []string{law}, Run: wire.Run(run),
+			Needs: conformance.Needs{Options: append(options, wire.Delivery), Transports: []string{"ws", "wss"}},
+		}
+	}
+	return []conformance.Case{
+		over("fragmented-message", "a frame in a fragmented WebSocket message is processed", "STOMP-WS-001", func(s *wire.T) {
+			fragmented(s, "STOMP-WS-001", "the fragments of a WebSocket message are joined", false)
+		}),
+		over("text-is-utf-8", "a body that is not UTF-8 is not relayed in a text message", "STOMP-WS-002", func(s *wire.T) {
+			r, p := newRelay(s), s.Connect("sender")
+			p.Deliver(r.place, "\xff\xfe")
+			// The monitor looks at the kind of message.
+			r.witness.Message("", "the message arrives")
+		}, wire.BinaryBodies),
+		over("ping-between-fragments", "a ping inside a fragmented message is answered and harms nothing", "STOMP-WS-003", func(s *wire.T) {
+			fragmented(s, "", "a fragmented message without a ping is processed", false)
+			fragmented(s, "STOMP-WS-003", "a ping between two fragments gets its pong, and the message is processed", true)
+		}),
+		over("heart-beat-message", "a WebSocket message of one EOL is a heart-beat", "STOMP-WS-004", func(s *wire.T) {
+			needsNegotiation(s)
+			p := s.Connect("a", "heart-beat", "60000,0")
+			p.Sync()
+			p.RawString("\n")
+			p.SyncUnder("STOMP-WS-004", "a session goes on after a heart-beat in a message of its own")
+		}, wire.HeartBeats),
+	}
+}
+
+// fragmented sends a SEND whole, as a control, and then cut inside its command and inside a character.
+func fragmented(s *wire.T, law, reason string, ping bool) {
+	r := newRelay(s)
+	f := r.controlled(sample{octets: r.raw("SEND", "", "日本"), body: "日本"})
+	p, octets := s.Connect("sender"), []byte(f.octets)
+	err := p.Socket.WriteFragments(s.Context(), ping, octets[:2], octets[2:len(octets)-2], octets[len(octets)-2:])
+	s.Step()
+	if errors.Is(err, context.DeadlineExceeded) {
+		p.Miss(law, reason, "a pong", wire.Reply{Timed: true})
+	}
+	if r.witness.Await(wire.HasBody(f.body), s.Patience()).Frame == nil {
+		told := p.Await(wire.Is("ERROR"), 0)
+		s.Missed(conformance.Break{Law: law, Reason: reason, Expected: "MESSAGE", Seen: "no MESSAGE; the sender got " + told.String(), Timed: told.Timed}, conformance.Open)
+	}
+}

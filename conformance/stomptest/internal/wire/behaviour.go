@@ -1,0 +1,59 @@
+package wire
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/assay/assay/conformance"
+)
+
+// Behaviour is how a target acts where STOMP leaves it a choice. The probe fills it in, and cases read it.
+type Behaviour struct {
+	Versions  []string // all that it negotiates, whatever the profile asks for
+	Reorders  bool     // messages of one sender were seen to overtake each other
+	MaxBody   int      // the largest body that it was seen to take; 0: it took every size tried
+	MaxHeader int      // the same of a header value
+
+	host, best                 string
+	unreceipted                map[string]bool   // commands
+	absent                     map[string]string // options, with the reason
+	noQueueNames, noTopicNames bool              // nothing is delivered under such a name
+	retains, topicsRetain      bool              // without a subscriber
+	perFrame                   time.Duration     // that it takes for a frame of a burst
+	notes                      []conformance.Note
+
+	mu      sync.Mutex
+	undrawn map[string]bool // destinations that may still hold messages
+}
+
+func newBehaviour() *Behaviour {
+	return &Behaviour{best: "1.2", unreceipted: map[string]bool{}, absent: map[string]string{}, undrawn: map[string]bool{}}
+}
+
+func (b *Behaviour) note(key, format string, args ...any) {
+	b.notes = append(b.notes, conformance.Note{Key: key, Value: fmt.Sprintf(format, args...)})
+}
+
+// leave takes over the balance of messages that a case sent and did not take.
+func (b *Behaviour) leave(balance map[string]int) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for destination, n := range balance {
+		if n > 0 && (strings.Contains(destination, Prefix+"q-") || b.topicsRetain && strings.Contains(destination, Prefix+"t-")) {
+			b.undrawn[strings.TrimLeft(destination, " ")] = true
+		}
+	}
+}
+
+func (b *Behaviour) leftovers() []string {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return slices.Sorted(maps.Keys(b.undrawn))
+}
+
+// MayHold has a destination emptied at the end of the run, for a case that writes past the monitor.
+func (b *Behaviour) MayHold(destination string) { b.leave(map[string]int{destination: 1}) }

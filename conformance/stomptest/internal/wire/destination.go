@@ -1,0 +1,91 @@
+package wire
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/assay/assay/conformance"
+)
+
+// Prefix begins the name of every destination that the suite makes up.
+const Prefix = "assay-"
+
+// Queue returns the destination of a fresh queue.
+func (s *T) Queue() string { return s.Section().QueueName(s.Unique(Prefix + "q")) }
+
+// Topic returns the destination of a fresh topic, or of a queue where the target takes none.
+func (s *T) Topic() string {
+	if s.Known.noTopicNames {
+		return s.Queue()
+	}
+	return s.Section().TopicName(s.Unique(Prefix + "t"))
+}
+
+// Place returns a fresh destination for cases that subscribe before they send: a queue, or a topic where the target takes none.
+func (s *T) Place() string {
+	if s.Known.noQueueNames {
+		return s.Topic()
+	}
+	return s.Queue()
+}
+
+// Encode writes f by the rules of the case's version, with the profile's headers.
+func (s *T) Encode(f *Frame) []byte { return s.withProfile(f).Encode(s.Version()) }
+
+// Encode writes f by the rules of the session, with the profile's headers.
+func (p *Conn) Encode(f *Frame) []byte { return p.T.withProfile(f).Encode(p.Version) }
+
+func (s *T) withProfile(f *Frame) *Frame {
+	if f.Command == "CONNECT" { // ConnectFrame has added them
+		return f
+	}
+	with := *f
+	with.Headers = append(slices.Clip(f.Headers), s.Section().Headers.of(f.Command)...)
+	return &with
+}
+
+// Lines returns the destination's line and the profile's headers, for a frame that a case writes by hand.
+func (s *T) Lines(command, destination string) string {
+	frame := string(s.withProfile(NewFrame(command, "destination", destination)).Encode(cmp.Or(s.Version(), s.Best())))
+	return frame[len(command)+1 : len(frame)-2]
+}
+
+// Cleanup takes the messages that the run left in destinations, and says what may remain.
+func Cleanup(_ context.Context, t *conformance.T) string {
+	s := NewT(t)
+	if !s.Known.retains {
+		return ""
+	}
+	left, taken := s.Known.leftovers(), 0
+	var conns []*Conn
+	unreached := 0
+	for some := range slices.Chunk(left, 16) {
+		p := s.trySession("cleanup")
+		if p == nil {
+			unreached = len(left) - 16*len(conns)
+			break
+		}
+		for i, destination := range some {
+			p.Send(NewFrame("SUBSCRIBE", "id", fmt.Sprint(i), "destination", destination, "ack", "auto"))
+		}
+		if p.Behind("").Frame == nil {
+			unreached += len(some)
+		}
+		conns = append(conns, p)
+	}
+	for before := -1; taken > before && len(conns) > 0; {
+		before = taken
+		conns[0].Ends(s.Timing().Quiet)
+		for _, p := range conns {
+			taken += len(p.Drain(Is("MESSAGE")))
+		}
+	}
+	text := fmt.Sprintf("Took %d leftover messages.", taken)
+	if unreached > 0 {
+		text += fmt.Sprintf(" %d destinations could not be emptied.", unreached)
+	}
+	return text + fmt.Sprintf(" STOMP cannot delete destinations, so %s and dead letters may remain. Remove them with the broker's tools, "+
+		"or let them expire through headers.send and headers.subscribe in the profile.", s.Section().QueueName(Prefix+"*"))
+}

@@ -1,0 +1,292 @@
+package wire
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance"
+)
+
+// probeBehaviour runs the experiments. None gives a verdict, and one whose sessions are refused is left out.
+func (s *T) probeBehaviour(caps *conformance.Capabilities) {
+	s.Known.noTopicNames = !s.Has(Topics) && s.Has(Queues)
+	s.probeReceipts("SEND", "SUBSCRIBE", "UNSUBSCRIBE", "BEGIN", "COMMIT", "ABORT", "DISCONNECT")
+	if s.Target().Reference() {
+		// It is held to all that it promises: a fault of it must not pass for a choice.
+		return
+	}
+	if !s.probeDestinations() {
+		caps.Missing[Delivery] = "stomp/server/send/is-delivered: a subscriber of a destination did not get what was sent there"
+		if !s.Receipts("SEND") {
+			s.Inconclusive("the target answers CONNECT and nothing after it: no RECEIPT, and no MESSAGE at %s or %s; "+
+				"queue and topic in a profile say how it spells destinations", s.Section().QueueName("NAME"), s.Section().TopicName("NAME"))
+		}
+		return
+	}
+	if s.Known.noTopicNames {
+		s.probeReceipts("SEND", "SUBSCRIBE", "UNSUBSCRIBE")
+	}
+	for _, experiment := range []func(sender, receiver *Conn){s.probeOrder, s.probeLoopback, s.probeAcks, s.probeByteStream, s.probeLimits} {
+		if sender, receiver := s.trySession("probe-sender"), s.trySession("probe-receiver"); sender != nil && receiver != nil {
+			experiment(sender, receiver)
+			sender.Close()
+			receiver.Close()
+		}
+	}
+	if missing := slices.Sorted(maps.Keys(s.Known.unreceipted)); len(missing) > 0 {
+		s.Known.note("receipts", "none for %s", strings.Join(missing, ", "))
+	} else if s.Has(Receipts) {
+		s.Known.note("receipts", "for every command tried")
+	}
+	caps.RTT = max(caps.RTT, s.Known.perFrame)
+}
+
+// probeReceipts asks on a connection for each command, so that all unanswered ones share a deadline.
+func (s *T) probeReceipts(commands ...string) {
+	asked := map[string]*Conn{}
+	for _, command := range commands {
+		subscribe, begin := NewFrame("SUBSCRIBE", "id", "1", "destination", s.Topic()), NewFrame("BEGIN", "transaction", "t")
+		frames := map[string][]*Frame{
+			"SEND": {NewFrame("SEND", "destination", s.Topic()).Carrying("probe")}, "DISCONNECT": {NewFrame(command)},
+			"SUBSCRIBE": {subscribe}, "UNSUBSCRIBE": {subscribe, NewFrame(command, "id", "1")},
+			"BEGIN": {begin}, "COMMIT": {begin, NewFrame(command, "transaction", "t")}, "ABORT": {begin, NewFrame(command, "transaction", "t")},
+		}[command]
+		if !s.Has(Receipts) || frames[0] == begin && !s.Has(Transactions) {
+			continue
+		}
+		frames[len(frames)-1].With("receipt", "probe")
+		p := s.trySession("probe-" + strings.ToLower(command))
+		if p == nil {
+			break
+		}
+		for _, f := range frames {
+			p.Send(f)
+		}
+		asked[command] = p
+	}
+	deadline := time.Now().Add(s.Timing().Reply)
+	for command, p := range asked {
+		delete(s.Known.unreceipted, command)
+		if p.Await(Is("RECEIPT", "receipt-id", "probe"), max(0, time.Until(deadline))).Frame == nil {
+			s.Known.unreceipted[command] = true
+		}
+		p.Close()
+	}
+}
+
+// A trial is one destination with a sender and two subscribers.
+type trial struct {
+	option, destination string
+	conns               []*Conn
+	early, late         int // copies received of the message sent before, and after, they subscribed
+}
+
+// probeDestinations finds out what a queue's and a topic's name stand for. It reports whether either delivers.
+func (s *T) probeDestinations() bool {
+	queue, topic := &trial{option: Queues, destination: s.Queue()}, &trial{option: Topics, destination: s.Topic()}
+	trials := slices.DeleteFunc([]*trial{queue, topic}, func(t *trial) bool {
+		if !s.Has(t.option) && (s.Has(Queues) || s.Has(Topics)) {
+			return true
+		}
+		t.conns = []*Conn{s.trySession("probe-sender"), s.trySession("probe-a"), s.trySession("probe-b")}
+		return slices.Contains(t.conns, nil)
+	})
+	// Nothing is known yet to synchronise by, so each step is given the quiet window.
+	step := func(do func(*trial)) {
+		for _, t := range trials {
+			do(t)
+		}
+		time.Sleep(s.Timing().Quiet)
+	}
+	step(func(t *trial) { t.conns[0].Deliver(t.destination, "early") })
+	step(func(t *trial) {
+		for _, p := range t.conns[1:] {
+			p.Send(NewFrame("SUBSCRIBE", "id", "1", "destination", t.destination))
+		}
+	})
+	for round, deadline := 0, time.Now().Add(s.Timing().Reply); time.Now().Before(deadline); round++ {
+		step(func(t *trial) { t.conns[0].Deliver(t.destination, fmt.Sprint("late ", round)) })
+		for _, t := range trials {
+			copies := map[string]int{}
+			for _, m := range append(t.conns[1].Drain(Is("MESSAGE")), t.conns[2].Drain(Is("MESSAGE"))...) {
+				if body := string(m.Body); body == "early" {
+					t.early++
+				} else {
+					copies[body]++
+					t.late = max(t.late, copies[body])
+				}
+			}
+		}
+		if !slices.ContainsFunc(trials, func(t *trial) bool { return t.late == 0 }) {
+			break
+		}
+	}
+	b := s.Known
+	for _, t := range trials {
+		b.note(t.option, "%s", t)
+	}
+	if queue.late+topic.late == 0 {
+		return false
+	}
+	b.noQueueNames, b.noTopicNames, b.retains, b.topicsRetain = queue.late == 0, topic.late == 0, queue.early+topic.early > 0, topic.early > 0
+	if queue.late != 1 || queue.early != 1 {
+		b.absent[Queues] = queue.String()
+	}
+	if topic.late < 2 {
+		b.absent[Topics] = topic.String()
+	}
+	return true
+}
+
+func (t *trial) String() string {
+	if t.late == 0 {
+		return "nothing is delivered under such a name"
+	}
+	return fmt.Sprintf("a message goes to %s subscriber, and is %s when there is none",
+		[]string{"one", "every"}[min(t.late, 2)-1], []string{"dropped", "kept"}[min(t.early, 1)])
+}
+
+// trySubscribe subscribes to a fresh destination, without a verdict.
+func (p *Conn) trySubscribe(mode string) string {
+	place := p.T.Place()
+	p.Ask(NewFrame("SUBSCRIBE", "id", "probe", "destination", place, "ack", mode))
+	return place
+}
+
+// Burst sends 500 messages at once, or fewer to a slow target, and says in which order the subscribed receiver got them.
+func Burst(sender, receiver *Conn, place string) (seen string, overtaken int, perFrame time.Duration) {
+	s := sender.T
+	for _, n := range []int{10, 500} {
+		if time.Duration(n)*perFrame > 3*s.Timing().Reply {
+			break
+		}
+		start, got, last := time.Now(), 0, -1
+		for i := range n {
+			sender.Deliver(place, strconv.Itoa(i))
+		}
+		for overtaken = 0; got < n; got++ {
+			m := receiver.Await(Is("MESSAGE"), s.Timing().Reply).Frame
+			if m == nil {
+				return fmt.Sprintf("%d of a burst of %d arrived", got, n), overtaken, 0
+			}
+			i, _ := strconv.Atoi(string(m.Body))
+			if i < last {
+				overtaken++
+			}
+			last = i
+		}
+		perFrame, seen = time.Since(start)/time.Duration(n), fmt.Sprintf("kept in a burst of %d", n)
+		if overtaken > 0 {
+			seen = fmt.Sprintf("not kept in a burst of %d", n)
+		}
+	}
+	return seen, overtaken, perFrame
+}
+
+func (s *T) probeOrder(sender, receiver *Conn) {
+	seen, overtaken, perFrame := Burst(sender, receiver, receiver.trySubscribe("auto"))
+	s.Known.Reorders, s.Known.perFrame = overtaken > 0, perFrame
+	s.Known.note("order", "%s (%d inversions)", seen, overtaken)
+}
+
+// arrives reports whether a message comes that was sent before, giving up a quiet window after a control message has.
+func (s *T) arrives(body string, sender, receiver *Conn, place string) bool {
+	sender.Deliver(place, "control")
+	receiver.Await(HasBody("control"), s.Timing().Reply)
+	return receiver.Watch(HasBody(body), s.Timing().Quiet+4*s.Known.perFrame) != nil
+}
+
+func (s *T) probeLoopback(sender, receiver *Conn) {
+	place := receiver.trySubscribe("auto")
+	if receiver.Deliver(place, "own"); !s.arrives("own", sender, receiver, place) {
+		s.Known.absent[Loopback] = "a message is not delivered to the connection that sent it"
+	}
+}
+
+// probeAcks looks at prefetch, at the receipts of ACK and NACK, and at what becomes of a message whose consumer leaves.
+func (s *T) probeAcks(sender, receiver *Conn) {
+	if !s.Has(Acks) {
+		return
+	}
+	b, place := s.Known, receiver.trySubscribe("client")
+	sender.Deliver(place, "1")
+	first := receiver.Await(Is("MESSAGE"), s.Timing().Reply).Frame
+	if first == nil {
+		return
+	}
+	sender.Deliver(place, "2")
+	// A pause of the target must not pass for a choice, which would skip cases: what is missing gets three deadlines.
+	patient := 3 * s.Timing().Reply
+	if receiver.Await(Is("MESSAGE"), patient).Frame == nil {
+		b.absent[Prefetch] = "a second message is not delivered before the first is acknowledged"
+	}
+	s.probeSettling(receiver, "ACK", first)
+	if b.absent[Prefetch] != "" {
+		receiver.Await(Is("MESSAGE"), s.Timing().Quiet)
+	}
+	receiver.Close()
+	sender.Ask(NewFrame("SUBSCRIBE", "id", "probe", "destination", place))
+	if s.Has(Queues) && sender.Watch(HasBody("2"), patient) != nil {
+		b.note("redelivery", "an unacknowledged message comes back when its consumer leaves")
+	} else {
+		b.absent[Redelivery] = "an unacknowledged message does not come back to a later subscriber"
+		b.note("redelivery", "%s", b.absent[Redelivery])
+	}
+	if p := s.trySession("probe-nack"); p != nil && s.Has(Nack) && p.Version != "1.0" {
+		sender.Deliver(p.trySubscribe("client"), "3")
+		if m := p.Await(Is("MESSAGE"), s.Timing().Reply).Frame; m != nil {
+			s.probeSettling(p, "NACK", m)
+		}
+	}
+}
+
+func (s *T) probeSettling(p *Conn, command string, m *Frame) {
+	if s.Has(Receipts) && p.Ask(p.AckFrame(command, m)).Timed {
+		s.Known.unreceipted[command] = true
+	}
+}
+
+// probeByteStream finds out whether frames and WebSocket messages are independent. Many servers take one message for one frame, and
+// no specification forbids that.
+func (s *T) probeByteStream(sender, receiver *Conn) {
+	p := s.trySession("probe-stream")
+	if p == nil || !p.Socket.OverWebSocket() {
+		return
+	}
+	place := receiver.trySubscribe("auto")
+	send := func(body string) string {
+		return string(p.Encode(NewFrame("SEND", "destination", place).Carrying(body)))
+	}
+	packed := send("first") + send("second")
+	p.RawString(packed[:len(packed)-3])
+	if s.arrives("first", sender, receiver, place) {
+		if p.RawString(packed[len(packed)-3:]); s.arrives("second", sender, receiver, place) {
+			return
+		}
+	}
+	s.Known.absent[ByteStream] = "each WebSocket message is taken for one frame"
+	s.Known.note("framing", "%s", s.Known.absent[ByteStream])
+}
+
+// probeLimits tries the sizes that ordinary cases use. Only a refusal is a limit: silence is for a case to judge.
+func (s *T) probeLimits(first, second *Conn) {
+	largest := func(p *Conn, what string, fill func(*Frame, string) *Frame, sizes ...int) (int, string) {
+		taken := 1
+		for _, n := range sizes {
+			o := p.Behind(string(p.Encode(fill(NewFrame("SEND", "destination", s.Topic()), strings.Repeat("x", n)))))
+			if o.Frame == nil && !o.Timed {
+				return taken, fmt.Sprintf("a %s of %d bytes is refused (%s)", what, n, o)
+			}
+			taken = n
+		}
+		return 0, fmt.Sprintf("a %s of %d bytes is not refused", what, taken)
+	}
+	var body, header string
+	s.Known.MaxBody, body = largest(first, "body", (*Frame).Carrying, 256, 512, 4097, 65536)
+	s.Known.MaxHeader, header = largest(second, "header", func(f *Frame, v string) *Frame { return f.With("x-long", v).Carrying("x") }, 100, 1000)
+	s.Known.note("limits", "%s; %s", body, header)
+}

@@ -1,0 +1,115 @@
+package wire
+
+import "time"
+
+// Receipts reports whether the target answers a command's request for a receipt.
+func (s *T) Receipts(command string) bool { return s.Has(Receipts) && !s.Known.unreceipted[command] }
+
+// Patience returns how long an answer may take: the reply deadline, after the time that a slow target needs for what was sent.
+func (s *T) Patience() time.Duration { return s.Timing().Reply + max(0, time.Until(s.busyUntil)) }
+
+// Behind sends bytes and then a SEND that shows that the target took them and went on: by its receipt, or by arriving as a marker
+// message. The reply has a Frame if so, and otherwise the refusal.
+func (p *Conn) Behind(octets string) Reply {
+	s := p.T
+	id := s.Unique("sync")
+	last := NewFrame("SEND", "destination", s.Topic(), "receipt", id).Carrying("sync")
+	if !s.Receipts("SEND") {
+		if !s.openMarkers() {
+			return Reply{Timed: true}
+		}
+		last = NewFrame("SEND", "destination", s.markers.destination).Carrying(id)
+	}
+	// No text says that a WebSocket message may hold two frames.
+	if p.Socket.OverWebSocket() && octets != "" {
+		p.RawString(octets)
+		p.Send(last)
+	} else {
+		p.RawString(octets + string(p.Encode(last)))
+	}
+	// A DISCONNECT among the bytes has its own receipt, and none follows.
+	answers := func(f *Frame) bool { return f.Command == "RECEIPT" && (octets != "" || f.Get("receipt-id") == id) }
+	if s.Receipts("SEND") {
+		return p.Await(answers, s.Patience())
+	}
+	for deadline := time.Now().Add(s.Patience()); time.Now().Before(deadline) && s.Context().Err() == nil; {
+		marker := s.markers.conn.Await(HasBody(id), time.Millisecond).Frame
+		if o := p.Await(answers, time.Millisecond); !o.Timed {
+			return o
+		}
+		if marker != nil {
+			return Reply{Frame: NewFrame("no ERROR")}
+		}
+	}
+	return Reply{Timed: true}
+}
+
+// markers is a subscription on a connection of its own, at which marker messages arrive.
+type markers struct {
+	conn        *Conn
+	destination string
+}
+
+// openMarkers subscribes, and sends until something arrives: nothing else shows that the subscription exists.
+func (s *T) openMarkers() bool {
+	if s.markers != nil {
+		return true
+	}
+	m, sender := &markers{s.trySession("markers"), s.Topic()}, s.trySession("markers-sender")
+	if m.conn == nil || sender == nil {
+		return false
+	}
+	defer sender.Close()
+	m.conn.Send(NewFrame("SUBSCRIBE", "id", "markers", "destination", m.destination))
+	for wait := 5 * time.Millisecond; wait < s.Timing().Reply && s.markers == nil; wait *= 2 {
+		sender.Deliver(m.destination, "subscribed?")
+		if m.conn.Await(Is("MESSAGE"), wait).Frame != nil {
+			s.markers = m
+		}
+	}
+	return s.markers != nil
+}
+
+// barrier waits until the target has dealt with what p sent. A marker may overtake earlier frames in a target that works on several
+// at once, so those get a moment more, and then a second marker.
+func (p *Conn) barrier() Reply {
+	o := p.Behind("")
+	if o.Frame == nil || p.T.Receipts("SEND") {
+		return o
+	}
+	p.Ends(p.T.Timing().Quiet / 6)
+	return p.Behind("")
+}
+
+// Sync waits until the target has dealt with what p sent, as a prerequisite.
+func (p *Conn) Sync() { p.SyncUnder("", "the target deals with the frames sent so far") }
+
+// SyncUnder is Sync where a refusal of what was sent breaks law.
+func (p *Conn) SyncUnder(law, reason string) {
+	p.T.Step()
+	if o := p.barrier(); o.Frame == nil {
+		p.Miss(law, reason, "the session goes on", o)
+	}
+}
+
+// Ask sends f and returns whether the target took it: by its receipt where it gives one, otherwise by going on.
+func (p *Conn) Ask(f *Frame) Reply {
+	if !p.T.Receipts(f.Command) {
+		p.Send(f)
+		return p.barrier()
+	}
+	id := p.T.Unique("r")
+	p.Send(f.With("receipt", id))
+	return p.Await(Is("RECEIPT", "receipt-id", id), p.T.Patience())
+}
+
+// Accepted sends a frame whose refusal breaks law.
+func (p *Conn) Accepted(law, reason string, f *Frame) {
+	p.T.Step()
+	if o := p.Ask(f); o.Frame == nil {
+		p.Miss(law, reason, f.Command+" is accepted", o)
+	}
+}
+
+// Confirmed sends a frame and waits until the target has dealt with it, as a prerequisite.
+func (p *Conn) Confirmed(f *Frame) { p.Accepted("", f.Command+" is processed", f) }

@@ -1,0 +1,174 @@
+package conformance
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"sync/atomic"
+	"time"
+	"unicode/utf8"
+
+	"github.com/coder/websocket"
+)
+
+func (d *dialer) dialWebSocket(ctx context.Context) (stream, error) {
+	c, resp, err := websocket.Dial(ctx, d.target.URL.String(), &websocket.DialOptions{
+		Subprotocols: d.subprotocols, HTTPClient: d.client, HTTPHeader: d.header, Host: d.header.Get("Host"),
+		CompressionMode: websocket.CompressionDisabled,
+	})
+	if err != nil && resp != nil && resp.StatusCode != http.StatusSwitchingProtocols {
+		return nil, fmt.Errorf("WebSocket handshake refused with %s. %s", resp.Status, d.remedy(ctx, resp.StatusCode))
+	}
+	if err != nil {
+		return nil, err
+	}
+	c.SetReadLimit(maxMessage)
+	return &wsStream{conn: c}, nil
+}
+
+func (d *dialer) remedy(ctx context.Context, status int) string {
+	const login = "credentials with --header 'Authorization: Bearer ...' or --header 'Cookie: ...' (in a profile: websocket.header)"
+	switch {
+	case status == http.StatusUnauthorized:
+		return "Pass " + login
+	case status == http.StatusForbidden:
+		return "Pass an allowed origin with --origin https://HOST, or " + login
+	case d.isSockJS(ctx):
+		return "This is a SockJS base URL; its raw endpoint is " + d.target.URL.JoinPath("websocket").String()
+	default:
+		return "Check the path, and whether the server wants a --subprotocol or a login"
+	}
+}
+
+// isSockJS asks for the document that every SockJS base URL has.
+func (d *dialer) isSockJS(ctx context.Context) bool {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http"+strings.TrimPrefix(d.target.URL.JoinPath("info").String(), "ws"), nil)
+	if err != nil {
+		return false
+	}
+	request.Header = d.header.Clone()
+	resp, err := d.client.Do(request)
+	if err != nil {
+		return false
+	}
+	defer resp.Body.Close()
+	var info struct{ Entropy json.Number }
+	return json.NewDecoder(io.LimitReader(resp.Body, 4096)).Decode(&info) == nil && info.Entropy != ""
+}
+
+// sameOrigin stops a redirect to another server, which would get the credentials and be judged under the target's name.
+func sameOrigin(next *http.Request, via []*http.Request) error {
+	if from, to := via[0].URL, next.URL; from.Scheme != to.Scheme || !strings.EqualFold(from.Host, to.Host) {
+		return fmt.Errorf("redirected to another origin, %s://%s: if you trust it, give it as the target", strings.Replace(to.Scheme, "http", "ws", 1), to.Host)
+	}
+	if len(via) >= 10 {
+		return errors.New("redirected ten times")
+	}
+	return nil
+}
+
+// wsStream carries octets in WebSocket messages. Each Write is one message: text when the octets
+// are UTF-8, since some peers take nothing else, and binary otherwise.
+type wsStream struct {
+	conn  *websocket.Conn
+	rest  []byte
+	until time.Time
+
+	code    atomic.Int32
+	invalid atomic.Pointer[[]byte]
+}
+
+func (s *wsStream) SetWriteDeadline(t time.Time) error {
+	s.until = t
+	return nil
+}
+
+func (s *wsStream) Read(p []byte) (int, error) {
+	for len(s.rest) == 0 {
+		kind, message, err := s.conn.Read(context.Background())
+		if code := websocket.CloseStatus(err); code != -1 {
+			s.code.Store(int32(code))
+			return 0, io.EOF
+		} else if err != nil {
+			return 0, err
+		}
+		if kind == websocket.MessageText && !utf8.Valid(message) {
+			s.invalid.CompareAndSwap(nil, &message)
+		}
+		s.rest = message
+	}
+	n := copy(p, s.rest)
+	s.rest = s.rest[n:]
+	return n, nil
+}
+
+func (s *wsStream) Write(p []byte) (int, error) {
+	kind := websocket.MessageBinary
+	if utf8.Valid(p) {
+		kind = websocket.MessageText
+	}
+	ctx := context.Background()
+	if !s.until.IsZero() {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithDeadline(ctx, s.until)
+		defer cancel()
+	}
+	if err := s.conn.Write(ctx, kind, p); err != nil {
+		return 0, err
+	}
+	return len(p), nil
+}
+
+func (s *wsStream) CloseWrite() error { return errors.ErrUnsupported }
+func (s *wsStream) Reset() error      { return s.conn.CloseNow() }
+func (s *wsStream) Close() error      { return s.conn.CloseNow() }
+
+// OverWebSocket reports whether the connection is a WebSocket.
+func (c *Conn) OverWebSocket() bool {
+	_, ok := c.stream.(*wsStream)
+	return ok
+}
+
+// CloseCode returns the status with which the target closed a WebSocket; 0 if it did not.
+func (c *Conn) CloseCode() int {
+	if s, ok := c.stream.(*wsStream); ok {
+		return int(s.code.Load())
+	}
+	return 0
+}
+
+// InvalidText returns the first WebSocket text message of the target that was not UTF-8; nil if there was none.
+func (c *Conn) InvalidText() []byte {
+	if s, ok := c.stream.(*wsStream); ok && s.invalid.Load() != nil {
+		return *s.invalid.Load()
+	}
+	return nil
+}
+
+// WriteFragments sends one WebSocket text message with a fragment for each part. With ping, a ping follows the first fragment and its
+// pong is waited for.
+func (c *Conn) WriteFragments(ctx context.Context, ping bool, parts ...[]byte) error {
+	s, ok := c.stream.(*wsStream)
+	if !ok {
+		return errors.ErrUnsupported
+	}
+	ctx, cancel := context.WithTimeout(ctx, c.write)
+	defer cancel()
+	c.record.event(c.Name, fmt.Sprintf("one WebSocket message in %d fragments and an empty final one", len(parts)))
+	w, err := s.conn.Writer(ctx, websocket.MessageText)
+	for i := 0; i < len(parts) && err == nil; i++ {
+		c.record.octets(c.Name, ">", parts[i])
+		if _, err = w.Write(parts[i]); err == nil && ping && i == 0 {
+			c.record.event(c.Name, "ping")
+			err = s.conn.Ping(ctx)
+		}
+	}
+	if err != nil {
+		return err
+	}
+	return w.Close()
+}
