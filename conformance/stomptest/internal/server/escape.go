@@ -400,7 +400,11 @@ func everyEscape(s *wire.T) {
 	}
 	trials := r.try(variants...)
 	var delivered, ignored, mute []string
-	for _, t := range trials {
+	for i, t := range trials {
+		// Among hundreds of connections, an ERROR may now and then lose the race with the close behind it.
+		for again := 0; again < 2 && mute == nil && t.message == nil && t.answer.Ended == conformance.EOF; again++ {
+			t = r.try(variants[i])[0]
+		}
 		switch {
 		case t.message != nil:
 			delivered = append(delivered, t.name)

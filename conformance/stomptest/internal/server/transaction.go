@@ -78,6 +78,9 @@ func transactionCases() []conformance.Case {
 				}
 				p.Sync()
 				c.Quiet("STOMP-TX-003", atomic, wire.Is("MESSAGE"))
+				if s.Found("STOMP-TX-003") {
+					return // what came early is not missing afterwards
+				}
 				p.Confirmed(wire.NewFrame("COMMIT", "transaction", tx))
 				for _, body := range []string{"one", "two", "three"} {
 					c.MessageOf("STOMP-TX-003", "after COMMIT every message of the transaction is delivered", body)
