@@ -38,7 +38,7 @@ test-race: ## Run the tests of concurrent code under the race detector; needs a 
 
 .PHONY: test-references
 test-references: build ## Run every case of every suite on its reference
-	printf '%s\n' stomp stomp-client eventbus sse-client substrate databus | \
+	printf '%s\n' stomp stomp-client eventbus sse-client sse-server substrate databus | \
 		xargs -P 2 -I{} ./assay test {} --format terminal --out $(OUT)/{}
 
 .PHONY: test-full
@@ -105,10 +105,11 @@ bench: ## Print the speed ratios of codec, broker, client, event bus, data bus, 
 	exit $$missed
 
 .PHONY: lint
-lint: $(STATICCHECK) $(GOFUMPT) ## Vet, staticcheck, shellcheck and formatting
+lint: $(STATICCHECK) $(GOFUMPT) ## Vet, staticcheck, shellcheck, formatting, and the lab's Python and JavaScript
 	go vet ./...
 	$(STATICCHECK) ./...
-	shellcheck .ci/run .ci/compat .ci/dist
+	shellcheck .ci/run .ci/compat .ci/dist .ci/lint-scripts
+	.ci/lint-scripts
 	@unformatted=$$($(GOFUMPT) -l cmd conformance corpus fuzz impl model spec); if [ -n "$$unformatted" ]; then echo "not formatted:"; echo "$$unformatted"; exit 1; fi
 
 $(STATICCHECK):
@@ -155,7 +156,7 @@ lab-install: ## Install the third-party brokers, daemons and client libraries of
 lab-test: ## Judge all that is installed against its baseline, in real processes and a real browser
 	ASSAY_LAB=1 go test -count 1 -timeout 60m -parallel 2 -p 1 -v -run 'Lab|Broker|Browser|Profile|Client|Testee|Qwen|Daemon' ./conformance/lab/... ./conformance/report ./cmd/assay
 
-LAB_SAMPLE := stomp.py qwen-bus-0.24.4 go-sse
+LAB_SAMPLE := stomp.py qwen-bus-0.24.4 go-sse sse-starlette
 
 .PHONY: lab-install-sample
 lab-install-sample: ## Install what lab-sample judges

@@ -82,7 +82,8 @@ var notInAStream = map[string]string{
 }
 
 func TestEveryLawOfStreamsHasVectors(t *testing.T) {
-	covers(t, "eventbus", citations(t), func(l spec.Law) bool { return l.Role != "bus" }, notInAStream, 48)
+	// Vectors are what a reader is given; the role stream-server only writes.
+	covers(t, "eventbus", citations(t), func(l spec.Law) bool { return l.Role != "bus" && l.Role != "stream-server" }, notInAStream, 48)
 }
 
 func TestEventbusVectorsAreMany(t *testing.T) {

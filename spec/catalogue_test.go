@@ -41,12 +41,12 @@ func TestCountsOfTheCatalogue(t *testing.T) {
 		}
 	}
 	want := map[string]int{
-		"all": 815, "withdrawn": 2,
+		"all": 829, "withdrawn": 2,
 		"stomp": 280, "stomp MUST": 100, "stomp SHOULD": 19, "stomp MAY": 15, "stomp REFERENCE": 146,
 		"stomp codec": 82, "stomp client": 35, "stomp server": 59, "stomp reference-client": 104,
-		"eventbus": 178, "eventbus MUST": 152, "eventbus SHOULD": 15, "eventbus MAY": 2, "eventbus REFERENCE": 9,
-		"eventbus bus": 98, "eventbus sse-server": 23, "eventbus sse-client": 47, "eventbus reducer": 10,
-		"eventbus seed": 159, "eventbus later": 19,
+		"eventbus": 192, "eventbus MUST": 163, "eventbus SHOULD": 18, "eventbus MAY": 2, "eventbus REFERENCE": 9,
+		"eventbus bus": 98, "eventbus sse-server": 23, "eventbus sse-client": 47, "eventbus reducer": 10, "eventbus stream-server": 14,
+		"eventbus seed": 173, "eventbus later": 19,
 		"substrate": 193, "substrate MUST": 189, "substrate SHOULD": 2, "substrate REFERENCE": 2, "substrate decision": 92,
 		"substrate codec": 8, "substrate peer": 68, "substrate sender": 26, "substrate receiver": 60,
 		"substrate acceptor": 6, "substrate relay": 14, "substrate journal": 8, "substrate model": 3,
@@ -67,7 +67,7 @@ func TestVersionCountsOfStomp(t *testing.T) {
 			}
 		}
 	}
-	want := map[string]int{"1.0": 169 + 1 + 14, "1.1": 169 + 1 + 62 + 7, "1.2": 169 + 62 + 21}
+	want := map[string]int{"1.0": 173 + 1 + 14, "1.1": 173 + 1 + 64 + 7, "1.2": 173 + 64 + 21}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("laws per version differ (-want +got):\n%s", diff)
 	}
@@ -80,7 +80,7 @@ func TestGroupsFollowTheFiles(t *testing.T) {
 	if diff := cmp.Diff(want, c.Groups("stomp")); diff != "" {
 		t.Errorf("groups of stomp differ (-want +got):\n%s", diff)
 	}
-	for protocol, n := range map[string]int{"eventbus": 17, "substrate": 24, "databus": 31, "mqtt": 0} {
+	for protocol, n := range map[string]int{"eventbus": 19, "substrate": 24, "databus": 31, "mqtt": 0} {
 		if got := len(c.Groups(protocol)); got != n {
 			t.Errorf("groups of %s: got %d, want %d", protocol, got, n)
 		}

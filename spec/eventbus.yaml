@@ -1,5 +1,5 @@
 # The laws of the qwen-code EventBus: the per-session bus, the SSE route that serves it, the SSE client that reads it and the
-# reducer that applies its events.
+# reducer that applies its events. The role stream-server is any server of Server-Sent Events.
 #
 # source     a heading of the EventBus document (the seed, in Russian), or the qwen-code source where that text is silent; for
 #            the group WHATWG, which binds any client of an event stream, a section of the HTML standard.
@@ -1877,3 +1877,129 @@
   check: 'One data line of 64 KiB, 1 MiB and 8 MiB, and 10000 data lines: delivered whole, or not delivered and told.
     A shortened one breaks the law of the data lines.'
   notes: 'Section numbers are those of 2025; SSE-015 bounds the seed''s own client at 16 Mi units.'
+- id: EVENTBUS-STREAM-001
+  role: stream-server
+  level: MUST
+  versions: [seed, later]
+  since: seed
+  title: A stream has status 200
+  statement: "A GET that is answered with an event stream has status 200."
+  source: "HTML standard: 9.2.2 The EventSource interface"
+  check: "Read the status. Refusals and redirects are not judged."
+- id: EVENTBUS-STREAM-002
+  role: stream-server
+  level: MUST
+  versions: [seed, later]
+  since: seed
+  title: The media type is text/event-stream
+  statement: "A response that carries events has the media type text/event-stream."
+  source: "HTML standard: 9.2.2 The EventSource interface"
+  check: "Read Content-Type of a response whose body parses as events."
+- id: EVENTBUS-STREAM-003
+  role: stream-server
+  level: MUST
+  versions: [seed, later]
+  since: seed
+  title: A stream is UTF-8
+  statement: "Every line of an event stream is valid UTF-8."
+  source: "HTML standard: 9.2.5 Parsing an event stream"
+  check: "Read a stream, with non-ASCII text where it can be published."
+- id: EVENTBUS-STREAM-004
+  role: stream-server
+  level: SHOULD
+  versions: [seed, later]
+  since: seed
+  title: No line is one that browsers ignore
+  statement: "Each line is a comment or a data, event, id or retry field. An id has no NUL and a retry has only digits."
+  source: "HTML standard: 9.2.6 Interpreting an event stream"
+  check: "Read a stream. Other lines are grammatical, but usually data that has lost its prefix."
+- id: EVENTBUS-STREAM-005
+  role: stream-server
+  level: MUST
+  versions: [seed, later]
+  since: seed
+  title: A stream does not end inside an event
+  statement: "The body is framed as its headers say, and a response that ends in order ends its last event with a blank line."
+  source: "HTML standard: 9.2.5 Parsing an event stream; RFC 9112: section 6"
+  check: "Read a stream to its end, if it has one."
+- id: EVENTBUS-STREAM-006
+  role: stream-server
+  level: MUST
+  versions: [seed, later]
+  since: seed
+  title: An event does not wait for later ones
+  statement: "A published event is completed and sent without waiting for more output."
+  source: "HTML standard: 9.2.5 Parsing an event stream"
+  check: "Publish one event. It counts as held back only if it stays away and then arrives as soon as more follow."
+- id: EVENTBUS-STREAM-007
+  role: stream-server
+  level: MUST
+  versions: [seed, later]
+  since: seed
+  title: Compression does not hold events back
+  statement: "A client that accepts gzip, as browsers do, gets events as one does that does not."
+  source: "HTML standard: 9.2.5 Parsing an event stream; RFC 9110: section 8.4"
+  check: "Compare a stream asked for with Accept-Encoding gzip with an uncompressed control."
+- id: EVENTBUS-DELIVERY-001
+  role: stream-server
+  level: MUST
+  versions: [seed, later]
+  since: seed
+  title: Published text survives
+  statement: "Text that a server accepts reaches a browser unchanged, except that CR LF and CR become LF."
+  source: "HTML standard: 9.2.6 Interpreting an event stream"
+  check: "Publish line ends, leading spaces, non-ASCII and large text. A lost final line feed is lax; refusing and escaping are recorded."
+- id: EVENTBUS-DELIVERY-002
+  role: stream-server
+  level: MUST
+  versions: [seed, later]
+  since: seed
+  title: Text cannot forge a field or an event
+  statement: "No published text sets the id or type of an event, or starts another event."
+  source: "HTML standard: 9.2.6 Interpreting an event stream"
+  check: "Publish text that holds field lines and a blank line."
+- id: EVENTBUS-DELIVERY-003
+  role: stream-server
+  level: MUST
+  versions: [seed, later]
+  since: seed
+  title: Every subscriber gets every event in order
+  statement: "An open stream that is being read brings each published event once, in the order of publishing."
+  source: "EventBus document: Обязанности"
+  check: "Publish numbered events one after another and compare each stream with the bus model."
+- id: EVENTBUS-DELIVERY-004
+  role: stream-server
+  level: MUST
+  versions: [seed, later]
+  since: seed
+  title: Resuming gives exactly the missed events
+  statement: "A server that replays, or whose profile promises it, sends exactly the events after Last-Event-ID while it still keeps them."
+  source: "HTML standard: 9.2.4 The Last-Event-ID header; EventBus document: Обязанности"
+  check: "Resume after missing events, after a cut, and during publishing; compare with the bus model."
+- id: EVENTBUS-DELIVERY-005
+  role: stream-server
+  level: SHOULD
+  versions: [seed, later]
+  since: seed
+  title: Issued ids can be resumed from
+  statement: "A server that gives its events ids replays what a client missed after one."
+  source: "HTML standard: 9.2.4 The Last-Event-ID header"
+  check: "Miss events and resume. The standard does not require replay, so a profile can declare it unsupported."
+- id: EVENTBUS-DELIVERY-006
+  role: stream-server
+  level: SHOULD
+  versions: [seed, later]
+  since: seed
+  title: A stalled reader does not hold up others
+  statement: "A client that stops reading delays neither publishing nor other streams."
+  source: "EventBus document: Обязанности"
+  check: "Stop reading one of two streams and publish 16 MB."
+- id: EVENTBUS-DELIVERY-007
+  role: stream-server
+  level: MUST
+  versions: [seed, later]
+  since: seed
+  title: A stalled reader gets no silent gap
+  statement: "A client that falls behind gets every event, an event that tells it of the gap, or the end of its stream."
+  source: "EventBus document: Обязанности"
+  check: "Stop reading, publish 16 MB, and read on."

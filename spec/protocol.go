@@ -24,7 +24,7 @@ func dialects() []dialect {
 		},
 		{
 			name: "eventbus", prefix: "EVENTBUS",
-			roles:    []string{"bus", "sse-server", "sse-client", "reducer"},
+			roles:    []string{"bus", "sse-server", "sse-client", "reducer", "stream-server"},
 			versions: []string{"seed", "later"},
 			required: []string{"id", "role", "level", "versions", "since", "title", "statement", "source", "check"},
 			optional: []string{"kind", "notes", "withdrawn"},

@@ -21,6 +21,7 @@ import (
 // access is how to get into a target. Each flag overrides its key of the profile.
 type access struct {
 	Header        []string `help:"Header of each HTTP request or WebSocket handshake; may be repeated." placeholder:"'NAME: VALUE'" sep:"none"`
+	Data          string   `help:"Start each event stream with a POST of this body." placeholder:"BODY"`
 	Origin        string   `help:"Origin of the WebSocket handshake." placeholder:"URL"`
 	Subprotocol   []string `help:"WebSocket subprotocols to offer (default: those of STOMP)." placeholder:"NAME"`
 	ConnectHeader []string `help:"Extra header of each STOMP CONNECT; may be repeated." placeholder:"NAME:VALUE" sep:"none"`
@@ -44,6 +45,9 @@ func (a access) profile(name string, suite *conformance.Suite) (conformance.Prof
 		if err := setHeaders(&stomp.Headers.Connect, "--connect-header", a.ConnectHeader); err != nil {
 			return p, err
 		}
+	}
+	if a.Data != "" {
+		web.HTTP.Stream.Method, web.HTTP.Stream.Body = "POST", a.Data
 	}
 	headers := &p.WebSocket.Header
 	if slices.Contains(suite.Schemes, "http") {
@@ -112,6 +116,9 @@ func (a access) words() (words []string) {
 		if value != "" {
 			words = append(words, flag, conformance.Quote(value))
 		}
+	}
+	if a.Data != "" {
+		add("--data", "***")
 	}
 	for i, line := range slices.Concat(a.Header, a.ConnectHeader) {
 		name, _, _ := strings.Cut(line, ":")

@@ -53,6 +53,7 @@ func (testCommand) Help() string {
   assay test databus -- node adapter.mjs               judge the cross-tab bus that adapter.mjs drives
   assay test substrate ws://127.0.0.1:7801/ --profile peer.yaml
   assay test substrate -- node adapter.mjs             judge the engine that adapter.mjs drives
+  assay test sse-server http://127.0.0.1:8000/events   judge any server of Server-Sent Events
   assay test sse-client -- node adapter.mjs            judge the reader of event streams that adapter.mjs drives
 
 Exit status: 0 all held; 1 a law is broken; 2 inconclusive; 3 the baseline is stale or expired; 64 usage.`

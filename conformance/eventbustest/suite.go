@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance/eventbustest/internal/bus"
 	"github.com/assay/assay/conformance/eventbustest/internal/client"
 	"github.com/assay/assay/conformance/eventbustest/internal/server"
+	"github.com/assay/assay/conformance/eventbustest/internal/sseserver"
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
@@ -21,14 +22,15 @@ import (
 func Suite() *conformance.Suite {
 	return &conformance.Suite{
 		Name: "eventbus", Protocol: "eventbus", Title: "Event bus",
-		Section:   wire.Section{},
-		Cases:     slices.Concat(bus.Cases(), server.Cases()),
-		Schemes:   []string{"exec", "http", "https"},
-		Reference: reference,
-		SelfTest:  []string{"eventbus/bus/id/*", "eventbus/server/cursor/*"},
-		Probe:     probe,
-		Alive:     alive,
-		Death:     server.DeathLaw,
+		Section:    wire.Section{},
+		Cases:      slices.Concat(bus.Cases(), server.Cases()),
+		Schemes:    []string{"exec", "http", "https"},
+		Reference:  reference,
+		SelfTest:   []string{"eventbus/bus/id/*", "eventbus/server/cursor/*"},
+		Probe:      probe,
+		Alive:      alive,
+		Invariants: []string{wire.LossLaw},
+		Death:      server.DeathLaw,
 	}
 }
 
@@ -68,6 +70,10 @@ func alive(ctx context.Context, t *conformance.T) {
 // Server returns the suite that judges an HTTP server of event streams: laws of the role sse-server, and those of the role bus
 // that show over HTTP.
 func Server() *conformance.Suite { return server.Suite() }
+
+// SSEServer returns the suite that judges any server of Server-Sent Events: by the HTML standard and HTTP and, where the profile
+// says how to publish, by what it delivers and replays.
+func SSEServer() *conformance.Suite { return sseserver.Suite() }
 
 // Client returns the suite that judges clients of event streams: it plays the HTTP server, fair and deviant, octet by octet, and
 // pulls what the client made of it through an adapter (spec/adapter.md). Laws of the role sse-client: those of the HTML standard,

@@ -1,6 +1,7 @@
 package eventbustest
 
 import (
+	"net/http"
 	"testing"
 
 	"github.com/assay/assay/conformance"
@@ -10,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance/eventbustest/internal/bus"
 	"github.com/assay/assay/conformance/eventbustest/internal/client"
 	"github.com/assay/assay/conformance/eventbustest/internal/server"
+	"github.com/assay/assay/conformance/eventbustest/internal/sseserver"
 	"github.com/assay/assay/conformance/internal/suitedef"
 	"github.com/assay/assay/conformance/suitetest"
 )
@@ -38,6 +40,18 @@ func TestClient(t *testing.T, library sseclient.Library, o suitetest.Options) {
 func TestServer(t *testing.T, url string, o suitetest.Options) {
 	t.Helper()
 	suitetest.Run(t, server.Suite(), o.Config(suitetest.Target(t, url)))
+}
+
+// TestHandler serves h on loopback and judges the event stream at path by [SSEServer]. Delivery and replay are judged if the
+// profile has a [Section] that says how to publish.
+func TestHandler(t *testing.T, h http.Handler, path string, o suitetest.Options) {
+	t.Helper()
+	address, stop, err := sseserver.Serve(h)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(stop)
+	suitetest.Run(t, sseserver.Suite(), o.Config(suitetest.Target(t, "http://"+address+path)))
 }
 
 // inGo judges what answers the requests of spec/adapter.md in this process.

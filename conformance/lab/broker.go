@@ -25,6 +25,7 @@ func All() []Broker {
 		spring(""), spring("bearer"), spring("cookie"), spring("origin"), spring("token"),
 		qwenServe("0.24.4"), qwenServe("0.21.2"),
 	}
+	brokers = append(brokers, sseServers()...)
 	for i := range brokers {
 		brokers[i].complete("stomp")
 	}

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the brokers, daemons and client libraries of Assay's lab: what Debian, conda-forge, npm, Maven and the Go tool offer
+# Installs the brokers, daemons and client libraries of Assay's lab: what Debian, conda-forge, PyPI, npm, Maven and the Go tool offer
 # under these names.
 # It can be run again at any time: what is there is left alone. A part that fails is reported and the
 # others go on; with --strict the exit status is 1 if any part failed.
@@ -17,7 +17,8 @@ daemons="qwen-serve-0.24.4 qwen-serve-0.21.2"
 clients="assay-client go-stomp-client stomp.py stompjs stompit net-stomp ruby-stomp php-stomp"
 buses="qwen-bus-0.24.4 qwen-bus-0.21.2"
 sse_clients="go-sse r3labs-sse launchdarkly-eventsource eventsource node-eventsource qwen-sdk chromium-eventsource"
-all="$brokers $daemons $clients $buses $sse_clients"
+sse_servers="sse-starlette starlette-0.45.3 starlette-0.46.0 mcp-sdk mcp-sdk-1.18.0 fastify-sse-4.1.0 fastify-sse-4.2.2 go-sse-server spring-sse"
+all="$brokers $daemons $sse_servers $clients $buses $sse_clients"
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 lab=${ASSAY_LAB_DIR:-$HOME/.cache/assay/lab}
 limit=${ASSAY_LAB_STEP_SECONDS:-600}
@@ -249,6 +250,32 @@ install_node-eventsource() { sse_npm; }
 install_qwen-sdk() { sse_npm; }
 
 install_chromium-eventsource() { apt chromium && go_program adapter-chromium-eventsource ../adapters/sse-browser; }
+
+# Puts Python packages and uvicorn into a folder of the lab.
+pip_folder() {
+	local folder=$lab/$1
+	shift
+	[ -x "$lab/venv/bin/pip" ] || python3 -m venv "$lab/venv" >>"$log" 2>&1 || { apt python3-venv && python3 -m venv "$lab/venv"; } || return 1
+	[ -d "$folder/uvicorn" ] || bounded "$lab/venv/bin/pip" install --target "$folder" uvicorn==0.58.0 "$@" >>"$log" 2>&1
+}
+
+install_sse-starlette() { pip_folder sse-starlette sse-starlette==4.0.1 starlette==1.11.2; }
+
+install_starlette-0.45.3() { pip_folder starlette-0.45.3 starlette==0.45.3; }
+
+install_starlette-0.46.0() { pip_folder starlette-0.46.0 starlette==0.46.0; }
+
+install_mcp-sdk() { npm_folder mcp-sdk "$(node22)" @modelcontextprotocol/sdk@1.32.3; }
+
+install_mcp-sdk-1.18.0() { npm_folder mcp-sdk-1.18.0 "$(node22)" @modelcontextprotocol/sdk@1.18.0; }
+
+install_fastify-sse-4.1.0() { npm_folder fastify-sse-4.1.0 "$(node22)" fastify@5.12.10 fastify-sse-v2@4.1.0; }
+
+install_fastify-sse-4.2.2() { npm_folder fastify-sse-4.2.2 "$(node22)" fastify@5.12.10 fastify-sse-v2@4.2.2; }
+
+install_go-sse-server() { go_program gossed ./internal/gossed; }
+
+install_spring-sse() { install_spring; }
 
 mkdir -p "$lab/log" || exit 1
 failed=()

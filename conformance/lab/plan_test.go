@@ -40,7 +40,7 @@ func TestPlansBindLoopbackOnly(t *testing.T) {
 				text.WriteString(strings.Join(append(p.env(c.env), c.args...), "\n"))
 			}
 			err = filepath.WalkDir(p.dir, func(path string, d os.DirEntry, err error) error {
-				if err != nil || d.IsDir() {
+				if err != nil || !d.Type().IsRegular() {
 					return err
 				}
 				raw, err := os.ReadFile(path)

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest"
 	"github.com/assay/assay/conformance/stomptest"
 )
 
@@ -32,6 +33,15 @@ func Probe(ctx context.Context, suite string, e Endpoint, p conformance.Profile)
 		return probeSTOMP(ctx, e, p)
 	case "eventbus":
 		return probeHTTP(ctx, e, p)
+	case "sse-server":
+		// A stream may stay silent until there is an event, so the profile's first request stands in for it.
+		h := conformance.SectionOf[eventbustest.Section](p).HTTP
+		first := h.Publish
+		if h.Open.Given() {
+			first = h.Open
+		}
+		_, err := ask(ctx, e, h, first.Fill("text", "ready", "request", "0"))
+		return Connected{}, err
 	default:
 		return Connected{}, fmt.Errorf("endpoint %s: nothing tells whether a target of suite %q is ready", e.URL, suite)
 	}

@@ -55,7 +55,9 @@ func ask(ctx context.Context, e Endpoint, p eventbustest.HTTP, r eventbustest.Re
 	}
 	req.Header.Set("Content-Type", "application/json")
 	for name, value := range p.Header {
-		req.Header.Set(name, value)
+		if !strings.Contains(value, "{session}") {
+			req.Header.Set(name, value)
+		}
 	}
 	for name, value := range r.Header {
 		req.Header.Set(name, value)

@@ -2,6 +2,9 @@
 package suites
 
 import (
+	"reflect"
+	"slices"
+
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/databustest"
 	"github.com/assay/assay/conformance/eventbustest"
@@ -12,7 +15,8 @@ import (
 // All returns every suite in the order of their names, made afresh, so that a caller may change what it gets.
 func All() []*conformance.Suite {
 	return []*conformance.Suite{
-		databustest.Suite(), eventbustest.Suite(), eventbustest.Client(), stomptest.Server(), stomptest.Client(), substratetest.Suite(),
+		databustest.Suite(), eventbustest.Suite(), eventbustest.Client(), eventbustest.SSEServer(),
+		stomptest.Server(), stomptest.Client(), substratetest.Suite(),
 	}
 }
 
@@ -30,7 +34,8 @@ func Named(name string) (*conformance.Suite, bool) {
 func Sections() []conformance.Section {
 	var out []conformance.Section
 	for _, s := range All() {
-		if s.Section != nil {
+		listed := func(o conformance.Section) bool { return reflect.TypeOf(o) == reflect.TypeOf(s.Section) }
+		if s.Section != nil && !slices.ContainsFunc(out, listed) {
 			out = append(out, s.Section)
 		}
 	}

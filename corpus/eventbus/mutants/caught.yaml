@@ -1262,6 +1262,62 @@
   hash: 4e011f2d9f72
   law: EVENTBUS-SUBSCRIBE-002
   by: case eventbus/bus/subscribe/live-only-behind-history@later
+- mutant: text-stream-drops-every-17th
+  hash: cf1f3dfe4fa2
+  law: EVENTBUS-DELIVERY-003
+  by: case eventbus/sse/delivery/after-another-leaves
+- mutant: text-stream-ends-inside-an-event
+  hash: "175392013227"
+  law: EVENTBUS-STREAM-005
+  by: case eventbus/sse/stream/complete
+- mutant: text-stream-goes-on-after-eviction
+  hash: 115ff4003a18
+  law: EVENTBUS-DELIVERY-007
+  by: case eventbus/sse/stall/no-silent-gap
+- mutant: text-stream-gzip-sends-only-its-header
+  hash: 5d21305ca036
+  law: EVENTBUS-STREAM-007
+  by: case eventbus/sse/stream/events-arrive-with-gzip
+- mutant: text-stream-ignores-last-event-id
+  hash: e3ff955e5f60
+  law: EVENTBUS-DELIVERY-005
+  by: case eventbus/sse/resume/ids-are-honoured
+- mutant: text-stream-latin-1
+  hash: 1e8eb0c681b7
+  law: EVENTBUS-STREAM-003
+  by: case eventbus/sse/stream/utf-8
+- mutant: text-stream-never-flushes
+  hash: a616331b285e
+  law: EVENTBUS-STREAM-006
+  by: case eventbus/sse/stream/events-arrive
+- mutant: text-stream-one-data-prefix
+  hash: 97f06c122901
+  law: EVENTBUS-DELIVERY-002
+  by: case eventbus/sse/data/cannot-forge-with-cr
+- mutant: text-stream-plain-type
+  hash: bf7b08089246
+  law: EVENTBUS-STREAM-002
+  by: case eventbus/sse/stream/media-type
+- mutant: text-stream-replays-one-too-many
+  hash: 478f37750db4
+  law: EVENTBUS-DELIVERY-004
+  by: case eventbus/sse/resume/after-a-cut
+- mutant: text-stream-retry-with-a-unit
+  hash: 59cee369d9ec
+  law: EVENTBUS-STREAM-004
+  by: case eventbus/sse/stream/no-ignored-lines
+- mutant: text-stream-status-201
+  hash: baf41e2e3efa
+  law: EVENTBUS-STREAM-001
+  by: case eventbus/sse/stream/status
+- mutant: text-stream-trims
+  hash: 996489fe8159
+  law: EVENTBUS-DELIVERY-001
+  by: case eventbus/sse/data/leading-spaces
+- mutant: text-stream-writes-under-one-lock
+  hash: eaac000943c2
+  law: EVENTBUS-DELIVERY-006
+  by: case eventbus/sse/stall/holds-up-nobody
 - mutant: warn-0.75-is-rounded-down
   hash: d5a6f4da5455
   law: EVENTBUS-WARN-001

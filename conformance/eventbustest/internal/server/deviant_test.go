@@ -60,6 +60,12 @@ func cursor(change func(int64) int64) func(*http.Request) {
 }
 
 var deviantServers = []deviantServer{
+	{law: "EVENTBUS-PUBLISH-006", name: "an event is lost", block: func(b []byte) []byte {
+		if bytes.HasPrefix(b, []byte("id: 2\n")) {
+			return nil
+		}
+		return b
+	}},
 	{law: "EVENTBUS-SSE-003", name: "no retry block", block: replacing("retry: 3000\n\n", "")},
 	{law: "EVENTBUS-SSE-001", name: "lines end with CR LF", block: replacing("\n", "\r\n")},
 	{law: "EVENTBUS-SSE-001", name: "no event line", block: func(b []byte) []byte {

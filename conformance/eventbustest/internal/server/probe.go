@@ -38,9 +38,12 @@ func Probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	start := time.Now()
 	st := x.Stream("probe", wire.StreamRequest{})
 	if !st.Streams() {
-		t.Inconclusive("GET %s is not answered with an event stream; seen: %s", x.Path(""), st.Answer())
+		t.Inconclusive("GET %s is not answered with an event stream; seen: %s. %s", x.Path(""), st.Answer(), otherSuite)
 	}
 	caps.RTT = time.Since(start)
+	if !t.Target().Reference() && !speaksQwen(x, st) {
+		t.Inconclusive("this server sends neither the event envelopes of qwen-code nor its epoch header. %s", otherSuite)
+	}
 	caps.Versions = probeDialects(w, st)
 	caps.Software = probeSoftware(w)
 	if p.Publish.Given() {
@@ -57,6 +60,27 @@ func Probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 		}
 	}
 	return caps
+}
+
+const otherSuite = "The eventbus suite tests the conventions of qwen-code; for any other server use: assay test sse-server"
+
+// speaksQwen looks for any one sign of the dialect, so that a faulty server of it is still judged.
+func speaksQwen(x *wire.Session, live *wire.Stream) bool {
+	if _, ok := live.Resp.Field(epochHeader); ok {
+		return true
+	}
+	sign := func(e *wire.Event) bool {
+		return e.Kind() == "replay_complete" || e.Envelope["v"] != nil && e.Envelope["type"] != nil
+	}
+	resumed := x.Stream("dialect", wire.StreamRequest{After: "0"})
+	defer resumed.Close()
+	if resumed.Await(sign, x.T.Timing().Reply) != nil {
+		return true
+	}
+	if x.T.HTTP().Publish.Given() {
+		x.Publish()
+	}
+	return live.Await(sign, x.T.Timing().Reply) != nil
 }
 
 // probeDialects returns the dialects that the profile claims or, without one, the one that the head of a stream shows.

@@ -12,13 +12,14 @@ import (
 func Suite() *conformance.Suite {
 	return &conformance.Suite{
 		Name: "eventbus", Protocol: "eventbus", Title: "Event streams over HTTP",
-		Section:   wire.Section{},
-		Cases:     Cases(),
-		Schemes:   []string{"http", "https"},
-		Reference: Reference,
-		Probe:     Probe,
-		Alive:     Alive,
-		Death:     DeathLaw,
+		Section:    wire.Section{},
+		Cases:      Cases(),
+		Schemes:    []string{"http", "https"},
+		Reference:  Reference,
+		Probe:      Probe,
+		Alive:      Alive,
+		Invariants: []string{wire.LossLaw},
+		Death:      DeathLaw,
 	}
 }
 

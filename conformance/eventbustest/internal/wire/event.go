@@ -23,7 +23,8 @@ type Event struct {
 	EventLines []string
 	dataLines  []string
 	others     []string // names of other fields, comments as ":"
-	at         time.Time
+	At         time.Time
+	LastID     string // what a browser would send as Last-Event-ID after this event
 
 	Envelope map[string]json.RawMessage
 	Fault    string // why the data is no envelope
@@ -44,6 +45,8 @@ type blockReader struct {
 	line     []byte
 	block    webBlock
 	afterCR  bool
+	begun    bool // the first line has ended
+	lastID   string
 	total    int64 // octets of the body
 	size     int   // of the block
 	Comments []Comment
@@ -89,6 +92,9 @@ func (r *blockReader) feed(body []byte, at time.Time) []*Event {
 			break
 		}
 		r.line = append(r.line, body[:i]...)
+		if !r.begun {
+			r.line, r.begun = bytes.TrimPrefix(r.line, []byte("\uFEFF")), true
+		}
 		r.afterCR = body[i] == '\r'
 		r.block.Raw = append(append(r.block.Raw, r.line...), body[i])
 		body = body[i+1:]
@@ -112,7 +118,7 @@ func (r *blockReader) feed(body []byte, at time.Time) []*Event {
 func (r *blockReader) Rest() []byte { return append(slices.Clone(r.block.Raw), r.line...) }
 
 func (r *blockReader) dispatch(at time.Time) *Event {
-	e := &Event{webBlock: r.block, at: at}
+	e := &Event{webBlock: r.block, At: at}
 	r.block, r.size = webBlock{}, 0
 	for _, line := range e.Lines {
 		name, value, _ := strings.Cut(line, ":")
@@ -120,6 +126,9 @@ func (r *blockReader) dispatch(at time.Time) *Event {
 		switch name {
 		case "id":
 			e.IDLines = append(e.IDLines, value)
+			if !strings.Contains(value, "\x00") {
+				r.lastID = value
+			}
 		case "event":
 			e.EventLines = append(e.EventLines, value)
 		case "data":
@@ -136,6 +145,7 @@ func (r *blockReader) dispatch(at time.Time) *Event {
 		}
 		return nil
 	}
+	e.LastID = r.lastID
 	e.open()
 	return e
 }

@@ -22,7 +22,7 @@ func (x *Session) Kept() int {
 	if !x.emits() {
 		return KeptMany
 	}
-	resumed, err := x.ask("kept", StreamRequest{After: "0", Query: "maxQueued=2048"})
+	resumed, err := x.Ask("kept", StreamRequest{After: "0", Query: "maxQueued=2048"})
 	if err != nil || resumed.Await(OfKind("replay_complete"), w.Timing().Reply) == nil {
 		return KeptMany
 	}
@@ -45,7 +45,7 @@ func (x *Session) emits() bool {
 	}
 	word := w.Unique("k")
 	order = x.fill(order, "text", word, "count", fmt.Sprint(count))
-	live, err := x.ask("keeping", StreamRequest{Query: "maxQueued=2048"})
+	live, err := x.Ask("keeping", StreamRequest{Query: "maxQueued=2048"})
 	if err != nil {
 		return false
 	}

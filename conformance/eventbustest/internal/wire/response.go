@@ -29,6 +29,9 @@ func (e bodyEnd) String() string {
 // Clean reports whether a client takes the response for complete.
 func (e bodyEnd) Clean() bool { return e == BodyWhole || e == bodyUnframed }
 
+// Malformed reports whether the framing or the content coding is broken.
+func (e bodyEnd) Malformed() bool { return e == bodyBad }
+
 // Bounds of what one response may hold outside of its body, in octets.
 const (
 	maxWebHead        = 64 << 10

@@ -3,7 +3,6 @@ package wire
 import (
 	"fmt"
 	"net/http"
-	"net/url"
 	"slices"
 	"strings"
 
@@ -26,6 +25,10 @@ func (p Section) Validate() error { return p.HTTP.validate() }
 type HTTP struct {
 	// Events is the path of an event stream, with its query; empty: that of the target's address.
 	Events string `yaml:"events"`
+	// Stream is the request that starts a stream, where that is no plain GET. Its path may be left to Events.
+	Stream Request `yaml:"stream"`
+	// Init follows Open, for sessions that must be confirmed before use.
+	Init Request `yaml:"init"`
 	// Open makes a session of its own for each case; absent: all cases share one stream.
 	Open Request `yaml:"open"`
 	// Publish makes the target emit events, at least one of which holds {text}.
@@ -54,6 +57,8 @@ type Request struct {
 	Status int `yaml:"status"`
 	// Session is the member of a JSON answer that holds the session's id.
 	Session string `yaml:"session"`
+	// SessionHeader is the response header that holds it instead.
+	SessionHeader string `yaml:"session-header"`
 	// Events is how many events one such request makes, at the least; 0: 1.
 	Events int `yaml:"events"`
 }
@@ -69,38 +74,22 @@ func (r Request) Worked(status int) bool {
 	return status >= 200 && status <= 299
 }
 
-// Fill returns the request with the words between braces replaced. Pairs are word, value. In the path a value is escaped, so that
-// a session's id can be any text; in body and headers it stands as it is.
-func (r Request) Fill(pairs ...string) Request {
-	var plain, escaped []string
-	for i := 0; i+1 < len(pairs); i += 2 {
-		word, value := "{"+pairs[i]+"}", pairs[i+1]
-		plain = append(plain, word, value)
-		escaped = append(escaped, word, url.PathEscape(value))
-	}
-	replace := strings.NewReplacer(plain...).Replace
-	r.Path, r.Body = strings.NewReplacer(escaped...).Replace(r.Path), replace(r.Body)
-	header := make(map[string]string, len(r.Header))
-	for name, value := range r.Header {
-		header[name] = replace(value)
-	}
-	r.Header = header
-	return r
-}
-
 // validate reports what is wrong with p, naming the field.
 func (p HTTP) validate() error {
+	if p.Stream.Given() && p.Stream.Path == "" {
+		p.Stream.Path = "/"
+	}
 	for _, f := range []struct {
 		name string
 		r    Request
-	}{{"open", p.Open}, {"publish", p.Publish}, {"burst", p.Burst}, {"shut", p.Shut}} {
+	}{{"stream", p.Stream}, {"init", p.Init}, {"open", p.Open}, {"publish", p.Publish}, {"burst", p.Burst}, {"shut", p.Shut}} {
 		if err := f.r.validate(); err != nil {
 			return fmt.Errorf("http: %s: %w", f.name, err)
 		}
 	}
 	switch {
-	case p.Open.Given() && p.Open.Session == "":
-		return fmt.Errorf("http: open: session is empty: it names the member that holds the session's id")
+	case p.Open.Given() && p.Open.Session == "" && p.Open.SessionHeader == "":
+		return fmt.Errorf("http: open: session is empty: it names the member that holds the session's id, or session-header the header")
 	case p.Publish.Given() && !p.Publish.holds("{text}"):
 		return fmt.Errorf("http: publish: neither path nor body holds {text}")
 	case p.Burst.Given() && !p.Burst.holds("{count}"):
@@ -144,7 +133,7 @@ func (r Request) holds(word string) bool {
 func (p Section) Secrets() []string {
 	h := p.HTTP
 	all := slices.Concat(mask.InHeaders(h.Header), mask.Find(h.Events), mask.Find(h.Capabilities))
-	for _, r := range []Request{h.Open, h.Publish, h.Burst, h.Shut} {
+	for _, r := range []Request{h.Stream, h.Init, h.Open, h.Publish, h.Burst, h.Shut} {
 		all = slices.Concat(all, mask.InHeaders(r.Header), mask.Find(r.Path), mask.Find(r.Body))
 	}
 	return all

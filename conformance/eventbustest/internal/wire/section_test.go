@@ -21,3 +21,12 @@ func TestFillEscapesThePath(t *testing.T) {
 		}
 	}
 }
+
+func TestFillEscapesForItsPlace(t *testing.T) {
+	for body, want := range map[string]string{`{"n":{count},"t":"{text}"}`: `{"n":2,"t":"a+ \"\n"}`, "{text}": "a+ \"\n"} {
+		got := Request{Path: "/p?t={text}", Body: body}.Fill("text", "a+ \"\n", "count", "2")
+		if got.Body != want || got.Path != "/p?t=a%2B%20%22%0A" {
+			t.Errorf("%+v", got)
+		}
+	}
+}

@@ -1,8 +1,10 @@
 package wire
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -14,6 +16,7 @@ import (
 type T struct {
 	*conformance.T
 	sessions []*Session
+	requests int
 	Patience int // times the reply deadline that an answer may take; 0: 1
 }
 
@@ -69,12 +72,19 @@ func (w *T) OpenAt(place string) *Session {
 	if !open.Given() {
 		return x
 	}
-	st := w.request("open", open.Fill("version", place))
+	st := w.request("open", x.fill(open))
 	var answer map[string]json.RawMessage
-	if json.Unmarshal(st.Body, &answer) != nil || json.Unmarshal(answer[open.Session], &x.ID) != nil || x.ID == "" {
+	if open.SessionHeader != "" {
+		if x.ID, _ = st.Resp.Field(open.SessionHeader); x.ID == "" {
+			w.Blocked("prerequisite", "opening a session: expected the header %s, seen %s", open.SessionHeader, st.Answer())
+		}
+	} else if json.Unmarshal(st.Body, &answer) != nil || json.Unmarshal(answer[open.Session], &x.ID) != nil || x.ID == "" {
 		w.Blocked("prerequisite", "opening a session: expected a JSON answer with the member %q, seen %s", open.Session, st.Answer())
 	}
 	w.sessions = append(w.sessions, x)
+	if r := w.HTTP().Init; r.Given() {
+		w.request("init", x.fill(r)).Close()
+	}
 	return x
 }
 
@@ -91,7 +101,18 @@ func (w *T) Dialect() string {
 
 // fill replaces the words between braces by what the session is.
 func (x *Session) fill(r Request, pairs ...string) Request {
-	return r.Fill(append(pairs, "session", x.ID, "version", x.Place)...)
+	x.T.requests++
+	return r.withHeaders(x.T.HTTP().Header, x.ID != "").Fill(append(pairs, "session", x.ID, "version", x.Place, "request", fmt.Sprint(x.T.requests))...)
+}
+
+// Offer asks the target to publish a text and returns its answer, which may be a refusal or overdue.
+func (x *Session) Offer(text string) *Stream {
+	st, err := x.T.Try("publish", x.fill(x.T.HTTP().Publish, "text", text))
+	if err != nil {
+		x.T.Inconclusive("connection publish cannot be opened: %v", err)
+	}
+	st.Read(x.T.reply())
+	return st
 }
 
 // Publish makes the target emit at least one event that holds a new word, and returns the word.
@@ -126,6 +147,7 @@ func (x *Session) BurstText(count int, text string) {
 func (x *Session) Came(st *Stream, count int, word string) {
 	for n := range count {
 		if st.Await(Containing(word), x.T.Timing().Reply) == nil {
+			x.checkLoss(st)
 			x.T.Blocked("prerequisite", "a burst of %d events: %d came, %s", count, n, st.Seen())
 		}
 	}
@@ -160,33 +182,37 @@ func wanted(r Request) string {
 
 // Try sends a request; the error says that no connection could be opened.
 func (w *T) Try(name string, r Request) (*Stream, error) {
-	fields := []Field{{"Connection", "close"}}
-	if r.Body != "" && r.Header["Content-Type"] == "" {
-		fields = append(fields, Field{"Content-Type", "application/json"})
-	}
-	for _, name := range sortedKeys(r.Header) {
-		fields = append(fields, Field{name, r.Header[name]})
-	}
-	return w.send(name, r.Method, r.Path, r.Body, fields)
+	return w.send(name, r, []Field{{"Connection", "close"}})
 }
 
-// send writes one request on a connection of its own.
-func (w *T) send(name, method, path, body string, fields []Field) (*Stream, error) {
+// oneLine keeps a target's session id from adding lines to a request.
+var oneLine = strings.NewReplacer("\r", " ", "\n", " ").Replace
+
+// send writes one request on a connection of its own. Fields replace the profile's headers of the same name.
+func (w *T) send(name string, r Request, fields []Field) (*Stream, error) {
+	header := r.withHeaders(w.HTTP().Header, false).Header
+	if r.Body != "" && header["Content-Type"] == "" {
+		header["Content-Type"] = "text/plain; charset=utf-8"
+		if json.Valid([]byte(r.Body)) {
+			header["Content-Type"] = "application/json"
+		}
+	}
+	if r.Method != "GET" || r.Body != "" {
+		header["Content-Length"] = fmt.Sprint(len(r.Body))
+	}
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s %s HTTP/1.1\r\nHost: %s\r\n", method, path, w.Target().Address)
-	header := w.HTTP().Header
+	fmt.Fprintf(&b, "%s %s HTTP/1.1\r\nHost: %s\r\n", r.Method, r.Path, oneLine(cmp.Or(header["Host"], w.Target().Address)))
+	delete(header, "Host")
+	for _, f := range fields {
+		delete(header, http.CanonicalHeaderKey(f.Name))
+	}
 	for _, name := range sortedKeys(header) {
-		fmt.Fprintf(&b, "%s: %s\r\n", name, header[name])
+		fmt.Fprintf(&b, "%s: %s\r\n", name, oneLine(header[name]))
 	}
 	for _, f := range fields {
 		fmt.Fprintf(&b, "%s: %s\r\n", f.Name, f.Value)
 	}
-	if method != "GET" {
-		fmt.Fprintf(&b, "Content-Length: %d\r\n", len(body))
-	}
-	b.WriteString("\r\n")
-	b.WriteString(body)
-	return w.SendRaw(name, b.String())
+	return w.SendRaw(name, b.String()+"\r\n"+r.Body)
 }
 
 // SendRaw writes octets on a new connection and reads what comes as one response.

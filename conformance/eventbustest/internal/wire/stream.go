@@ -2,6 +2,7 @@ package wire
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -23,6 +24,11 @@ type Stream struct {
 	Events []*Event // all that arrived
 	Next   int      // the first that no expectation has gone past
 	closed bool     // by the case
+
+	// AnyType has a successful answer parsed as events whatever its media type.
+	AnyType    bool
+	compressed []byte
+	inflated   int
 }
 
 // Bounds of what is kept of one response.
@@ -40,7 +46,7 @@ type StreamRequest struct {
 
 // Stream asks for the session's event stream and waits for the head of the answer.
 func (x *Session) Stream(name string, a StreamRequest) *Stream {
-	st, err := x.ask(name, a)
+	st, err := x.Ask(name, a)
 	if err != nil {
 		x.T.Inconclusive("connection %s cannot be opened: %v", name, err)
 	}
@@ -48,18 +54,23 @@ func (x *Session) Stream(name string, a StreamRequest) *Stream {
 	return st
 }
 
-// ask asks for the event stream without waiting.
-func (x *Session) ask(name string, a StreamRequest) (*Stream, error) {
-	fields := []Field{{"Accept", "text/event-stream"}}
+// Ask asks for the event stream without waiting.
+func (x *Session) Ask(name string, a StreamRequest) (*Stream, error) {
+	r := x.fill(x.T.HTTP().Stream, "text", "assay")
+	r.Method, r.Path = cmp.Or(r.Method, "GET"), x.Path(a.Query)
+	if !strings.Contains(r.Header["Accept"], "text/event-stream") {
+		r.Header["Accept"] = "text/event-stream"
+	}
+	var fields []Field
 	if a.After != "" {
 		fields = append(fields, Field{"Last-Event-ID", a.After})
 	}
-	return x.T.send(name, "GET", x.Path(a.Query), "", append(fields, a.Fields...))
+	return x.T.send(name, r, append(fields, a.Fields...))
 }
 
 // Path returns the path of the event stream with a query added to it.
 func (x *Session) Path(query string) string {
-	path := x.T.HTTP().Events
+	path := cmp.Or(x.T.HTTP().Stream.Path, x.T.HTTP().Events)
 	if path == "" {
 		path = x.T.Target().URL.RequestURI()
 	}
@@ -87,10 +98,13 @@ func (x *Session) Opened(name string, a StreamRequest) *Stream {
 }
 
 // Streams reports whether the answer is an event stream.
-func (st *Stream) Streams() bool {
+func (st *Stream) Streams() bool { return st.Resp.Status == 200 && st.Typed() }
+
+// Typed reports whether the media type is that of an event stream. Of several, a browser takes the last.
+func (st *Stream) Typed() bool {
 	kind, _ := st.Resp.Field("Content-Type")
-	kind, _, _ = strings.Cut(kind, ";")
-	return st.Resp.Status == 200 && strings.EqualFold(strings.TrimSpace(kind), "text/event-stream")
+	kind, _, _ = strings.Cut(kind[strings.LastIndex(kind, ",")+1:], ";")
+	return strings.EqualFold(strings.TrimSpace(kind), "text/event-stream")
 }
 
 // head waits for the head of the answer and, if it is no event stream, for the rest of it.
@@ -120,9 +134,13 @@ func (st *Stream) Pull(deadline time.Time) bool {
 		return false
 	}
 	body := st.Resp.feed(chunk.Data)
-	if !st.Resp.headed() || !st.Streams() {
+	if len(body) > 0 && st.Gzipped() {
+		body = st.inflate(body)
+	}
+	if !st.Streams() {
 		st.Body = append(st.Body, body[:min(len(body), maxAnswer-len(st.Body))]...)
-	} else {
+	}
+	if st.Streams() || st.AnyType && st.Resp.Status/100 == 2 {
 		st.Events = append(st.Events, st.Blocks.feed(body, chunk.At)...)
 	}
 	switch {
@@ -263,9 +281,29 @@ func (st *Stream) Last() int64 {
 func (x *Session) Settle(streams ...*Stream) string {
 	word := x.Publish()
 	for _, st := range streams {
-		st.Expect("", "an event that was published arrives", "an event that holds "+word, Containing(word))
+		x.T.Step()
+		if st.Await(Containing(word), x.T.Timing().Reply) != nil {
+			continue
+		}
+		x.checkLoss(st)
+		if len(st.All(Containing(word))) == 0 {
+			st.Miss("", "an event that was published arrives", "an event that holds "+word)
+		}
 	}
 	return word
+}
+
+// LossLaw is the law that a lost event breaks, whatever the case was about.
+const LossLaw = "EVENTBUS-PUBLISH-006"
+
+// checkLoss tells a lost event from a late one: it publishes another, and ends the case if the ids skip without a notice.
+func (x *Session) checkLoss(st *Stream) {
+	if st.Resp.End == BodyOpen {
+		st.Await(Containing(x.Publish()), x.T.Timing().Reply)
+	}
+	if gap := IDGaps(st.Numbered()); gap != "" && st.All(OfKind("state_resync_required")) == nil {
+		x.T.Stopped(conformance.Break{Law: LossLaw, Reason: "an open stream loses no event", Expected: "consecutive ids", Seen: gap})
+	}
 }
 
 // Primed opens a live stream and publishes until n events have come on it.

@@ -1,0 +1,114 @@
+package sseserver
+
+import (
+	"encoding/json"
+	"fmt"
+	"html"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/wire"
+)
+
+func dataCases() (cases []conformance.Case) {
+	for _, c := range []struct{ id, what, before, after string }{
+		{"line-feed", "a line feed", "", "\nsecond"},
+		{"crlf", "CR LF", "", "\r\nsecond"},
+		{"carriage-return", "a carriage return", "", "\rsecond"},
+		{"blank-line", "a blank line", "", "\n\nthird"},
+		{"final-line-feed", "a final line feed", "", "\n"},
+		{"leading-spaces", "leading spaces", "  ", ""},
+		{"punctuation", "punctuation", ":", ` a: "b" \n %s %41 &c=d+ end`},
+		{"non-ascii", "non-ASCII characters", "", " gr\u00f6\u00dfe \u65e5\u672c \U0001F600 end"},
+		{"unicode-separators", "separators that end no SSE line", "", "\u2028a\u2029b\u0085c\vd\fend"},
+		{"large", "90 KB", "", strings.Repeat("0123456789", 9000)},
+	} {
+		cases = append(cases, newCase("data/"+c.id, "text with "+c.what+" survives", lawData, func(h *history) { survives(h, c.what, c.before, c.after) }, hasPublish))
+	}
+	for _, c := range [][2]string{{"lf", "\n"}, {"cr", "\r"}} {
+		cases = append(cases, newCase("data/cannot-forge-with-"+c[0], "text cannot add a field or an event", lawForge, func(h *history) { cannotForge(h, c[1]) }, hasPublish))
+	}
+	return cases
+}
+
+// deliver publishes a text and returns a stream that has passed it, and its number. A refusal is recorded and ends the case.
+func (h *history) deliver(law, before, after string) (*subscriber, int) {
+	s := h.subscribe("stream")
+	answer, accepted := h.offer(before, after)
+	if !accepted {
+		if answer.Resp.End == wire.BodyOpen {
+			h.Inconclusive("the request to publish was not answered in time")
+		}
+		h.Chose(law, "a server may refuse to publish a text", answer.Answer())
+		h.Stop()
+	}
+	n := h.last
+	if !s.sync() && s.events[n] == nil {
+		h.Inconclusive("neither the event nor a later one arrived: %s", s)
+	}
+	s.until(h.Timing().Reply, func() bool { return s.events[n] != nil })
+	return s, n
+}
+
+var normalise = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace
+
+func survives(h *history, what, before, after string) {
+	s, n := h.deliver(lawData, before, after)
+	want := normalise(before + h.token(n) + after)
+	quote := func(text string) string { return strconv.Quote(strings.ReplaceAll(text, h.token(n), "TEXT")) }
+	b := conformance.Break{Law: lawData, Reason: "text with " + what + " arrives as published", Expected: quote(want), Seen: "no such event, though a later one arrived"}
+	if s.events[n] == nil {
+		h.Stopped(b)
+	}
+	for _, e := range s.All(wire.Containing(h.token(n))) {
+		if e.Data() == want || !h.known.bare && holds(e.Data(), want) {
+			return
+		}
+	}
+	got := s.events[n].Data()
+	b.Seen = quote(got)
+	switch {
+	case holds(html.UnescapeString(got), want) && !holds(got, want), holds(`"`+got+`"`, want) && !holds(got, want), unescapes(got, want):
+		h.Chose(lawData, "the application escapes the text", b.Seen)
+	case !h.known.bare && (json.Valid([]byte(got)) || strings.Contains(got[strings.Index(got, h.token(n)):], after[max(0, len(after)-3):])):
+		h.Chose(lawData, "the application changes the text inside a format of its own", b.Seen)
+	case strings.TrimRight(got, "\n") == strings.TrimRight(want, "\n"):
+		h.Loose(b) // many libraries take a final line feed for the end of the last line
+	default:
+		h.Broken(b)
+	}
+}
+
+func unescapes(got, want string) bool {
+	text, err := url.QueryUnescape(got)
+	return err == nil && normalise(text) == want
+}
+
+// holds reports whether data contains a text, as it is or in a JSON string at any depth.
+func holds(data, text string) bool {
+	if strings.Contains(normalise(data), text) {
+		return true
+	}
+	for d := json.NewDecoder(strings.NewReader(data)); ; {
+		token, err := d.Token()
+		if err != nil {
+			return false
+		}
+		if s, ok := token.(string); ok && holds(s, text) {
+			return true
+		}
+	}
+}
+
+func cannotForge(h *history, eol string) {
+	word := h.Unique("forged")
+	s, _ := h.deliver(lawForge, "", strings.Join([]string{"", "event: " + word, "id: " + word, "", "data: " + word, ""}, eol))
+	for _, e := range s.Events {
+		if slices.Contains(e.EventLines, word) || slices.Contains(e.IDLines, word) || strings.HasPrefix(e.Data(), word) {
+			h.Stopped(conformance.Break{Law: lawForge, Reason: "published text stays inside the data field", Expected: "each line prefixed with data:", Seen: fmt.Sprintf("%q", e.Raw)})
+		}
+	}
+}

@@ -1,0 +1,210 @@
+package sseserver
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"sort"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/wire"
+)
+
+const exactly = "a resumed stream brings exactly the events after Last-Event-ID"
+
+func resumeCases() []conformance.Case {
+	replay := func(id, title string, run func(*history), needs ...string) conformance.Case {
+		return newCase("resume/"+id, title, lawResume, run, append([]string{hasPublish, hasIDs, hasReplay}, needs...)...)
+	}
+	return []conformance.Case{
+		newCase("resume/ids-are-honoured", "a server that issues ids replays after one", lawIDs, func(h *history) {
+			n, s := h.replayed(max(h.few(), min(h.known.depth, 2)))
+			if n == 0 {
+				h.Broken(conformance.Break{Law: lawIDs, Reason: "a client that sends back an id gets the events it missed", Expected: fmt.Sprint("events from ", s.after+1), Seen: s.String()})
+			}
+		}, hasPublish, hasIDs),
+		newCase("resume/goes-on-live", "a stream asked for with Last-Event-ID gets new events", lawDelivery, func(h *history) {
+			s := h.resume(h.leave())
+			if s.sync() {
+				return
+			}
+			if s.ended() {
+				h.Chose(lawDelivery, "a server may refuse or end a resumed stream", s.String())
+				return
+			}
+			s.Close()
+			h.subscribe("control")
+			h.Broken(conformance.Break{Law: lawDelivery, Reason: "an open stream gets the events that a new stream gets", Expected: "new events", Seen: s.String(), Timed: true})
+		}, hasPublish, hasIDs),
+		newCase("resume/promised-ids", "a server that promises replay issues ids", lawResume, func(h *history) {
+			h.Check(h.leave().event.LastID != "", lawResume, "a client needs an id to resume from", "an id", "none")
+		}, hasPublish, hasReplay, wire.WebRing),
+		replay("missed-events", "resuming gives the missed events", func(h *history) { h.missAndResume(h.leave(), h.few()) }),
+		replay("nothing-missed", "resuming at the newest event repeats nothing", func(h *history) {
+			s := h.resume(h.leave())
+			s.reaches(h.last+1, h.Timing().Quiet) // keeps the race of replay and live events out of this case
+			s.verify(lawResume, exactly)
+		}),
+		replay("from-a-replayed-event", "a replayed event can be resumed from", func(h *history) {
+			h.needDepth(8)
+			at := h.leave()
+			h.publish(3)
+			s := h.resume(at)
+			if s.reaches(h.last, h.patience()); s.events[at.n+1] == nil {
+				s.verify(lawResume, exactly)
+			}
+			s.Close()
+			if id := s.events[at.n+1].LastID; id == "" {
+				h.Stopped(conformance.Break{Law: lawResume, Reason: "a replayed event keeps its id", Expected: "an id", Seen: "none"})
+			}
+			h.missAndResume(s.cursor(at.n+1), 1)
+		}),
+		replay("after-a-cut", "an event that was cut off comes again", func(h *history) {
+			s := h.subscribe("first")
+			at := s.cursor(s.newest)
+			s.Conn.Hold()
+			if _, accepted := h.offer("", strings.Repeat("c", 90_000)); !accepted {
+				h.publish(1)
+			}
+			s.Conn.Next(h.Context(), time.Now().Add(h.Timing().Quiet))
+			s.Conn.Reset()
+			h.missAndResume(at, 0)
+		}),
+		replay("while-events-are-published", "no event falls between replay and live", func(h *history) {
+			h.needDepth(8)
+			each := min(20, h.known.depth/3)
+			for round, start := 0, time.Now(); round < 8 && time.Since(start) < h.Timing().Reply; round++ {
+				at := h.leave()
+				h.publish(each)
+				s := h.resume(at)
+				h.publish(each)
+				s.verify(lawResume, exactly)
+				s.Close()
+			}
+		}),
+		replay("promised-buffer", "as many events are replayed as the profile promises", func(h *history) {
+			at := h.leave()
+			h.fill(h.known.depth - 3)
+			h.missAndResume(at, 1)
+		}, wire.WebRing),
+		replay("buffer-size", "how many events are kept, and what an evicted id gets", bufferSize),
+		replay("unknown-id", "what an id gets that was never issued", func(h *history) {
+			h.leave()
+			h.Chose(lawResume, "the standard does not say what an unknown id gets", h.open("unknown", "assay-unknown-id", "identity").outcome())
+		}),
+	}
+}
+
+// A cursor is the last event that a client has seen.
+type cursor struct {
+	n     int
+	event *wire.Event
+}
+
+func (s *subscriber) cursor(n int) cursor { return cursor{n, s.events[n]} }
+
+// leave subscribes, sees two events or more, and disconnects.
+func (h *history) leave() cursor {
+	s := h.subscribe("first")
+	h.publish(1)
+	s.reaches(h.last, h.patience())
+	s.Close()
+	return s.cursor(s.newest)
+}
+
+func (h *history) resume(at cursor) *subscriber {
+	s := h.open("resumed", at.event.LastID, "identity")
+	s.after, s.events[at.n] = at.n, at.event
+	return s
+}
+
+// few is a number of missed events that the buffer holds with room to spare.
+func (h *history) few() int { return max(1, min(5, h.known.depth-3)) }
+
+func (h *history) needDepth(n int) {
+	if h.known.depth < n {
+		h.Unsupported("the server keeps fewer than %d events", n)
+	}
+}
+
+func (h *history) missAndResume(at cursor, missed int) {
+	h.publish(missed)
+	s := h.resume(at)
+	if !s.reaches(h.last, h.Timing().Quiet+h.known.delay) && (s.Resp.Status >= 400 && !s.busy()) {
+		h.Stopped(conformance.Break{Law: lawResume, Reason: exactly, Expected: "a stream", Seen: s.String()})
+	}
+	s.verify(lawResume, exactly)
+}
+
+// replayed misses events, resumes, and counts those that come back. A server that sends its whole history to everyone has
+// replayed none.
+func (h *history) replayed(missed int) (n int, s *subscriber) {
+	at := h.leave()
+	h.publish(missed)
+	last := h.last
+	s = h.resume(at)
+	defer func() { s.Close() }()
+	if !s.reaches(last, h.Timing().Quiet) {
+		s.sync()
+	}
+	if s.events[at.n-1] != nil {
+		s.Close()
+		control := h.subscribe("control")
+		if control.Close(); control.events[at.n] != nil {
+			return 0, s
+		}
+	}
+	for i := last - missed + 1; i <= last; i++ {
+		if s.events[i] != nil {
+			n++
+		}
+	}
+	return n, s
+}
+
+// fill publishes up to n events, as many as a fifth of the case's time allows and 1200 at most.
+func (h *history) fill(n int) {
+	for i, start := 0, time.Now(); i < min(n, 1200) && time.Since(start) < h.Timing().Case/5; i++ {
+		h.publish(1)
+	}
+}
+
+func bufferSize(h *history) {
+	live := h.subscribe("live")
+	h.fill(cmp.Or(h.HTTP().Ring, 1024) + 20)
+	live.reaches(h.last, h.patience())
+	live.Close()
+	if len(live.got) < 2 {
+		h.Inconclusive("too few events arrived to measure the buffer: %s", live)
+	}
+	oldest := sort.Search(len(live.got)-1, func(i int) bool {
+		s := h.resume(live.cursor(live.got[i]))
+		defer func() { s.Close() }()
+		s.reaches(s.after+1, h.Timing().Quiet+h.known.delay)
+		return s.events[s.after+1] != nil
+	})
+	kept := h.last - live.got[oldest]
+	seen := fmt.Sprintf("at least %d events", kept)
+	if oldest > 0 {
+		seen = fmt.Sprintf("%d events; an evicted id gets %s", kept, h.resume(live.cursor(live.got[0])).outcome())
+	}
+	h.Chose(lawResume, "the standard does not say how many events are kept", seen)
+}
+
+// outcome says what a stream brings whose id the server cannot know.
+func (s *subscriber) outcome() string {
+	before := s.h.last
+	switch s.sync(); {
+	case s.Resp.Status/100 != 2:
+		return s.Answer()
+	case len(s.got) == 0:
+		return s.String()
+	case slices.Min(s.got) <= before:
+		return "older events, then new ones"
+	case s.h.numbers(s.Events[0]) == nil:
+		return fmt.Sprintf("an event of type %q, then new events", s.Events[0].Kind())
+	}
+	return "new events only, without notice"
+}

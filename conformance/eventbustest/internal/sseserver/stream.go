@@ -1,0 +1,190 @@
+package sseserver
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"github.com/assay/assay/conformance"
+)
+
+func streamCases() []conformance.Case {
+	return []conformance.Case{
+		newCase("stream/status", "a stream is answered with status 200", lawStatus, func(h *history) {
+			status := h.head().Resp.Status
+			if r := h.HTTP().Stream; status != http.StatusOK && r.Given() && r.Method != http.MethodGet {
+				h.Chose(lawStatus, "EventSource sends only GET; other clients take any successful status", fmt.Sprint(status))
+				return
+			}
+			h.Check(status == http.StatusOK, lawStatus, "a browser reads a stream only with status 200", "200", fmt.Sprint(status))
+		}),
+		newCase("stream/media-type", "the media type is text/event-stream", lawType, func(h *history) {
+			s := h.head()
+			kind, _ := s.Resp.Field("Content-Type")
+			h.Check(s.Typed(), lawType, "a browser reads a stream only with this media type", "text/event-stream", strconv.Quote(kind))
+		}),
+		newCase("stream/utf-8", "the stream is valid UTF-8", lawUTF8, func(h *history) {
+			for _, line := range h.sample().lines() {
+				if !utf8.ValidString(line) {
+					h.Stopped(conformance.Break{Law: lawUTF8, Reason: "an event stream is UTF-8", Expected: "valid UTF-8", Seen: strconv.Quote(line)})
+				}
+			}
+		}, hasEvents),
+		newCase("stream/no-ignored-lines", "a browser can use every line", lawLines, func(h *history) {
+			lines := h.sample().lines()
+			if len(lines) == 0 {
+				h.Unsupported("the stream was empty")
+			}
+			for _, line := range lines {
+				if !usableLine.MatchString(line) {
+					h.Stopped(conformance.Break{Law: lawLines, Reason: "a browser drops a line that is no known field", Expected: "data, event, id, retry or a comment", Seen: strconv.Quote(line)})
+				}
+			}
+		}),
+		newCase("stream/complete", "the response is well framed and does not end inside an event", lawComplete, complete),
+		newCase("stream/events-arrive", "an event is sent without waiting for more", lawPrompt, eventsArrive),
+		newCase("stream/events-arrive-with-gzip", "compression does not hold events back", lawGzip, eventsArriveWithGzip, hasEvents),
+	}
+}
+
+var (
+	usableLine = regexp.MustCompile(`^(:.*|(data|event)(:.*)?|id(:[^\x00]*)?|retry: ?[0-9]+)$`)
+	dataLine   = regexp.MustCompile(`(^|[\r\n])data:`)
+)
+
+// patience is how long the first event of a stream may take.
+func (h *history) patience() time.Duration { return h.Timing().Reply + 2*h.known.delay }
+
+// head returns a stream whose response has begun.
+func (h *history) head() *subscriber {
+	s := h.open("stream", "", "identity")
+	if h.canPublish() && !s.sync() {
+		h.push()
+	}
+	s.until(h.patience(), func() bool { return s.Typed() || s.hasEvent() })
+	s.requireStream()
+	return s
+}
+
+// sample returns a stream that has been read for a while.
+func (h *history) sample() *subscriber {
+	s := h.head()
+	if h.canPublish() {
+		h.offer("", " gr\u00f6\u00dfe \u65e5\u672c")
+		s.sync()
+	} else {
+		// The window is the same in every repeat, which must see the same part of the stream.
+		s.until(h.Profile().Timing().Reply+h.known.delay, func() bool { return len(s.Events) > 5000 })
+	}
+	return s
+}
+
+// lines returns all complete lines so far.
+func (s *subscriber) lines() (lines []string) {
+	for _, e := range s.Events {
+		lines = append(lines, e.Lines...)
+	}
+	for _, c := range s.Blocks.Comments {
+		lines = append(lines, strings.Split(c.Text, "\n")...)
+	}
+	rest := string(s.Blocks.Rest())
+	return append(lines, strings.FieldsFunc(rest[:strings.LastIndexAny(rest, "\r\n")+1], func(r rune) bool { return r == '\r' || r == '\n' })...)
+}
+
+func complete(h *history) {
+	s := h.sample()
+	if h.HTTP().Shut.Given() && h.session.ID != "" {
+		h.session.Shut()
+		s.Read(h.Timing().Quiet)
+	}
+	h.Check(!s.Resp.End.Malformed(), lawComplete, "the body is framed as its headers say", "a well-formed body", s.Resp.State())
+	rest := s.Blocks.Rest()
+	h.Check(!s.Resp.End.Clean() || !dataLine.Match(rest), lawComplete, "a browser drops an event that no blank line ends",
+		"a blank line before the end of the response", fmt.Sprintf("%q", rest))
+}
+
+// push publishes enough to fill a usual output buffer.
+func (h *history) push() {
+	for range 20 {
+		h.offer("", strings.Repeat("p", 4000))
+	}
+}
+
+func eventsArrive(h *history) {
+	s := h.open("stream", "", "identity")
+	if !h.canPublish() {
+		if !s.until(h.patience(), s.hasEvent) {
+			h.Inconclusive("no complete event arrived, so little was tested: set http.publish or a longer deadlines.reply in a profile")
+		}
+		return
+	}
+	s.sync()
+	h.publish(1)
+	n := h.last
+	if s.reaches(n, h.patience()) {
+		return
+	}
+	h.push()
+	switch rest := s.Blocks.Rest(); {
+	case s.reaches(n, h.Timing().Quiet) && s.events[n] != nil:
+		h.Broken(conformance.Break{
+			Law: lawPrompt, Reason: "an event is flushed when it is published", Expected: "the event", Seen: "it arrived only when more events followed", Timed: true,
+		})
+	case s.newest > n:
+		s.after = n - 1
+		s.verify(lawDelivery, inOrder)
+	case !s.hasEvent() && strings.Count(strings.Join(s.lines(), ""), h.prefix) > 10:
+		h.Check(false, lawPrompt, "a browser dispatches only data lines that a blank line ends", "an event", fmt.Sprintf("the published text in no event: %.200q", cmp.Or(string(rest), s.lines()[0])))
+	default:
+		h.Inconclusive("what http.publish published did not arrive on this stream: %s", s)
+	}
+}
+
+func eventsArriveWithGzip(h *history) {
+	s := h.open("gzip", "", "gzip")
+	seen := "no event"
+	if h.canPublish() {
+		if s.sync() {
+			if h.publish(1); s.reaches(h.last, h.patience()) {
+				return
+			}
+		}
+		if s.newest > 0 && !s.Gzipped() {
+			h.Unsupported("the server does not compress")
+		}
+		s.Close()
+		newHistory(h.T).subscribe("control")
+	} else {
+		control := h.open("control", "", "identity")
+		if !control.until(h.patience(), control.hasEvent) {
+			if s.until(h.Timing().Quiet, s.hasEvent) {
+				return
+			}
+			h.Inconclusive("no event arrived on the uncompressed stream either")
+		}
+		if s.until(h.patience(), s.hasEvent) {
+			// A stream that ends by itself lets go of what it held when it ends.
+			s.Read(h.Timing().Quiet)
+			control.Read(h.Timing().Quiet)
+			if !s.Gzipped() || !s.ended() || len(s.Events) < 2 || control.spread() < 400*time.Millisecond || s.spread() > control.spread()/20 {
+				return
+			}
+			seen = "all events at once, at the end"
+		}
+	}
+	if s.Resp.Status != 0 && !s.Gzipped() {
+		h.Inconclusive("no event arrived, though the server does not compress: %s", s)
+	}
+	h.Broken(conformance.Break{
+		Law: lawGzip, Reason: "events are flushed through compression", Expected: "events as without Accept-Encoding: gzip",
+		Seen: seen + "; response " + s.Resp.State(), Timed: true,
+	})
+}
+
+// spread is the time from the first event to the last.
+func (s *subscriber) spread() time.Duration { return s.Events[len(s.Events)-1].At.Sub(s.Events[0].At) }

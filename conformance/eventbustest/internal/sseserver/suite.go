@@ -1,0 +1,59 @@
+package sseserver
+
+import (
+	"context"
+	"slices"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/wire"
+)
+
+const (
+	lawStatus    = "EVENTBUS-STREAM-001"
+	lawType      = "EVENTBUS-STREAM-002"
+	lawUTF8      = "EVENTBUS-STREAM-003"
+	lawLines     = "EVENTBUS-STREAM-004"
+	lawComplete  = "EVENTBUS-STREAM-005"
+	lawPrompt    = "EVENTBUS-STREAM-006"
+	lawGzip      = "EVENTBUS-STREAM-007"
+	lawData      = "EVENTBUS-DELIVERY-001"
+	lawForge     = "EVENTBUS-DELIVERY-002"
+	lawDelivery  = "EVENTBUS-DELIVERY-003"
+	lawResume    = "EVENTBUS-DELIVERY-004"
+	lawIDs       = "EVENTBUS-DELIVERY-005"
+	lawIsolation = "EVENTBUS-DELIVERY-006"
+	lawGap       = "EVENTBUS-DELIVERY-007"
+)
+
+// Options that cases need; spec/profile.md explains them.
+const (
+	hasEvents  = "events"
+	hasPublish = wire.WebPublish
+	hasFanOut  = "fan-out"
+	hasIDs     = "ids"
+	hasReplay  = "replay"
+)
+
+// Suite returns the suite sse-server.
+func Suite() *conformance.Suite {
+	return &conformance.Suite{
+		Name: "sse-server", Protocol: "eventbus", Title: "SSE server",
+		Section:    wire.Section{},
+		Cases:      slices.Concat(streamCases(), deliveryCases(), resumeCases(), dataCases(), stallCases()),
+		Schemes:    []string{"http", "https"},
+		Reference:  reference,
+		SelfTest:   []string{"eventbus/sse/data/*"},
+		Probe:      probe,
+		Alive:      func(_ context.Context, t *conformance.T) { t.Dial("alive").Close() },
+		Invariants: []string{lawDelivery},
+		Death:      lawDelivery,
+	}
+}
+
+// newCase makes a case that runs alone: most servers have one stream and one replay buffer, which cases would share.
+func newCase(id, title, law string, run func(*history), needs ...string) conformance.Case {
+	return conformance.Case{
+		ID: "eventbus/sse/" + id, Title: title, Laws: []string{law}, Needs: wire.Needs(needs...), Alone: true,
+		Run: wire.Run(func(w *wire.T) { run(newHistory(w)) }),
+	}
+}

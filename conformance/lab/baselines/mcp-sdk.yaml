@@ -1,0 +1,2 @@
+target: mcp-sdk
+entries: []

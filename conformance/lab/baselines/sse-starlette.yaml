@@ -1,0 +1,2 @@
+target: sse-starlette
+entries: []

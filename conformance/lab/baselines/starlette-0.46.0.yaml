@@ -1,0 +1,2 @@
+target: starlette-0.46.0
+entries: []

@@ -1,0 +1,73 @@
+package lab
+
+import (
+	"context"
+	"embed"
+	"fmt"
+	"os"
+	"path/filepath"
+)
+
+//go:embed assets/sse
+var sseScripts embed.FS
+
+// sseServers are current libraries, and releases on either side of a publicly reported bug.
+func sseServers() []Broker {
+	return []Broker{
+		pythonSSE("sse-starlette", "sse_starlette", "sse-starlette"),
+		pythonSSE("starlette-0.45.3", "starlette", "gzip"), pythonSSE("starlette-0.46.0", "starlette", "gzip"),
+		nodeSSE("mcp-sdk", "@modelcontextprotocol/sdk", "mcp.mjs", "list"),
+		nodeSSE("mcp-sdk-1.18.0", "@modelcontextprotocol/sdk", "mcp.mjs", "example"),
+		nodeSSE("fastify-sse-4.1.0", "fastify-sse-v2", "fastify.mjs", ""), nodeSSE("fastify-sse-4.2.2", "fastify-sse-v2", "fastify.mjs", ""),
+		sseServer("go-sse-server", "tmaxmax/go-sse server", compiled("gossed", "github.com/tmaxmax/go-sse"), func(p *plan) error {
+			p.run(command{name: "gossed", path: p.program, args: []string{p.addr(0)}})
+			return nil
+		}),
+		sseServer("spring-sse", "Spring Boot SseEmitter", launcher("spring"), func(p *plan) error {
+			p.runLauncher("spring-sse", "SpringEvents", "--server.address=127.0.0.1", fmt.Sprint("--server.port=", p.ports[0]),
+				"--server.shutdown=immediate", "--logging.level.root=off")
+			return nil
+		}),
+	}
+}
+
+func sseServer(name, title string, find finder, start func(*plan) error) Broker {
+	s := Software{Name: name, Title: title, Suite: "sse-server", find: find}
+	return Broker{Software: s, Transports: []string{"http"}, recipe: recipe{ports: 1, plan: func(p *plan) error {
+		p.serve("http", 0, "")
+		return start(p)
+	}}}
+}
+
+func pythonSSE(name, distribution, mode string) Broker {
+	find := func(_ context.Context, home string) (found, error) {
+		root := filepath.Join(home, name)
+		_, version, err := newest(filepath.Join(root, distribution+"-*.dist-info"))
+		return found{version: version, root: root, program: filepath.Join(home, "venv", "bin", "python")}, err
+	}
+	return sseServer(name, distribution+" (Python)", find, func(p *plan) error { return p.runScript("app.py", mode, "PYTHONPATH="+p.root) })
+}
+
+func nodeSSE(name, pkg, script, mode string) Broker {
+	find := func(ctx context.Context, home string) (found, error) {
+		f, err := ownNode(name, pkg)(ctx, home)
+		f.root = filepath.Join(home, name, "node_modules")
+		return f, err
+	}
+	return sseServer(name, pkg+" (Node.js)", find, func(p *plan) error {
+		// ES modules ignore NODE_PATH.
+		if err := os.Symlink(p.root, p.path("node_modules")); err != nil {
+			return err
+		}
+		return p.runScript(script, mode)
+	})
+}
+
+func (p *plan) runScript(name, mode string, env ...string) error {
+	text, err := sseScripts.ReadFile("assets/sse/" + name)
+	if err != nil {
+		return err
+	}
+	p.run(command{name: name, path: p.program, args: []string{p.path(name), fmt.Sprint(p.ports[0]), mode}, env: env})
+	return p.write(name, string(text))
+}
