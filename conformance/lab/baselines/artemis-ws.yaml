@@ -186,12 +186,6 @@ entries:
   checks: "STOMP-HDR-003#5"
   reason: "a 1.0 header has no LF: a value with one cannot be said there, and must not become lines of its own"
   link: STOMP-HDR-003
-- case: stomp/server/limit/1-mib-body@1.2
-  verdict: lax
-  fingerprint: 45bfaa6b7515
-  checks: "STOMP-LIMIT-019#5"
-  reason: a server that limits the size of frames says so by ERROR and closes
-  link: STOMP-LIMIT-019
 - case: stomp/server/send/cannot-forge-the-message-id@1.0
   verdict: fail
   fingerprint: e887602f55fc

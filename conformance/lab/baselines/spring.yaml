@@ -82,18 +82,6 @@ entries:
   checks: "STOMP-ESC-010#10 STOMP-ESC-010#4 STOMP-ESC-010#5 STOMP-ESC-010#9"
   reason: a 1.0 session has no escapes, whatever the sender's version has
   link: STOMP-ESC-010
-- case: stomp/server/escape/every-octet-behind-a-backslash@1.1
-  verdict: lax
-  fingerprint: e75eca53d2e0
-  checks: "STOMP-SEND-001#508"
-  reason: a SEND that cannot be processed, for any reason, is answered with ERROR before the connection ends
-  link: STOMP-SEND-001
-- case: stomp/server/escape/every-octet-behind-a-backslash@1.2
-  verdict: lax
-  fingerprint: e75eca53d2e0
-  checks: "STOMP-SEND-001#508"
-  reason: a SEND that cannot be processed, for any reason, is answered with ERROR before the connection ends
-  link: STOMP-SEND-001
 - case: stomp/server/escape/none-in-1.0@1.0
   verdict: fail
   fingerprint: 8a393b4dea84
@@ -538,20 +526,20 @@ entries:
   link: STOMP-TX-003
 - case: stomp/server/transaction/commit-makes-visible@1.0
   verdict: fail
-  fingerprint: 0ecc08976189
-  checks: "STOMP-TX-003#5 STOMP-TX-003#9"
+  fingerprint: b48f4fec024f
+  checks: "STOMP-TX-003#5"
   reason: messages sent in a transaction become visible together at COMMIT and not before
   link: STOMP-TX-003
 - case: stomp/server/transaction/commit-makes-visible@1.1
   verdict: fail
-  fingerprint: 0ecc08976189
-  checks: "STOMP-TX-003#5 STOMP-TX-003#9"
+  fingerprint: b48f4fec024f
+  checks: "STOMP-TX-003#5"
   reason: messages sent in a transaction become visible together at COMMIT and not before
   link: STOMP-TX-003
 - case: stomp/server/transaction/commit-makes-visible@1.2
   verdict: fail
-  fingerprint: 0ecc08976189
-  checks: "STOMP-TX-003#5 STOMP-TX-003#8"
+  fingerprint: b48f4fec024f
+  checks: "STOMP-TX-003#5"
   reason: messages sent in a transaction become visible together at COMMIT and not before
   link: STOMP-TX-003
 - case: stomp/server/transaction/header-is-required@1.0

@@ -66,3 +66,19 @@ func deliveryCases() []conformance.Case {
 		},
 	}
 }
+
+// lateConsumer returns a destination and a way to its consumer. Where the target retains messages it subscribes only when asked
+// for, since a waiting consumer hides what is buffered and then dropped.
+func lateConsumer(s *wire.T) (string, func() *wire.Conn) {
+	place := s.Place()
+	subscribe := func() *wire.Conn {
+		c := s.Connect("consumer")
+		c.Subscribe("1", place, "auto")
+		return c
+	}
+	if s.Has(wire.Queues) {
+		return place, subscribe
+	}
+	c := subscribe()
+	return place, func() *wire.Conn { return c }
+}

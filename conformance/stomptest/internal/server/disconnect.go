@@ -17,15 +17,14 @@ func disconnectCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}},
 			Run: wire.Run(func(s *wire.T) {
-				q := s.Place()
-				c := s.Connect("consumer")
-				c.Subscribe("1", q, "auto")
+				q, consumer := lateConsumer(s)
 				bodies := wire.NumberedBodies("m", 50)
 				p := s.Connect("a")
 				p.Deliver(q, bodies...)
 				p.Send(wire.NewFrame("DISCONNECT", "receipt", "bye"))
 				p.Receipt("STOMP-DISCONNECT-003", "a DISCONNECT with receipt is answered after all earlier frames have been received", "bye")
 				p.Close()
+				c := consumer()
 				for _, b := range bodies {
 					c.MessageOf("STOMP-DISCONNECT-003", "what was sent before DISCONNECT reaches a consumer", b)
 				}
@@ -38,12 +37,11 @@ func disconnectCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.ByteStream}},
 			Run: wire.Run(func(s *wire.T) {
-				q := s.Place()
-				c := s.Connect("consumer")
-				c.Subscribe("1", q, "auto")
+				q, consumer := lateConsumer(s)
 				p := s.Connect("a")
 				p.SendAll(wire.NewFrame("SEND", "destination", q).Carrying("one"), wire.NewFrame("SEND", "destination", q).Carrying("two"), wire.NewFrame("DISCONNECT", "receipt", "bye"))
 				p.Receipt("STOMP-DISCONNECT-003", "a DISCONNECT with receipt is answered after all earlier frames have been received", "bye")
+				c := consumer()
 				for _, b := range []string{"one", "two"} {
 					c.MessageOf("STOMP-DISCONNECT-003", "what was sent before DISCONNECT reaches a consumer", b)
 				}

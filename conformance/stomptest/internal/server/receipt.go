@@ -165,15 +165,14 @@ func receiptCases() []conformance.Case {
 				if !s.Receipts("SEND") {
 					s.Blocked("stomp/server/receipt/send", "a SEND gets no RECEIPT")
 				}
-				q := s.Place()
-				c := s.Connect("consumer")
-				c.Subscribe("1", q, "auto")
+				q, consumer := lateConsumer(s)
 				bodies := wire.NumberedBodies("m", 101)
 				p := s.Connect("a")
 				p.Deliver(q, bodies[:100]...)
 				p.Send(wire.NewFrame("SEND", "destination", q, "receipt", "last").Carrying(bodies[100]))
 				p.Receipt("STOMP-RECEIPT-002", answersReceipt, "last")
 				p.Reset()
+				c := consumer()
 				for _, b := range bodies {
 					c.MessageOf("STOMP-RECEIPT-002", "every frame sent before one that was receipted has been received by the server", b)
 				}
