@@ -122,6 +122,10 @@ $(GOFUMPT):
 mutants: ## Build the reference with each recorded fault and see it caught; PART=1/4: with every fourth; FRESH=1: only those of which there is no record
 	go test ./fuzz/mutants -run '^Test(EveryMutantIsCaught|ReferenceIsNoMutant)$$' $(if $(FRESH),-fresh,$(if $(PART),-part $(PART),-all)) -v -count 1 -timeout 4h
 
+.PHONY: defects
+defects: ## Run the whole STOMP suite on each broker mutant and see its findings grouped into one defect
+	go test ./fuzz/mutants -run '^TestOneFaultIsOneDefect$$' -results "$$(mktemp -d)" -parallel 4 -v -count 1 -timeout 2h
+
 .PHONY: mutants-sample
 mutants-sample: ## Judge every 120th mutant, and those that are new or changed since the release
 	go test ./fuzz/mutants -run '^TestEveryMutantIsCaught$$' -part 1/120 -since $(RELEASE) -v -count 1
@@ -156,7 +160,7 @@ lab-install: ## Install the third-party brokers, daemons and client libraries of
 lab-test: ## Judge all that is installed against its baseline, in real processes and a real browser
 	ASSAY_LAB=1 go test -count 1 -timeout 60m -parallel 2 -p 1 -v -run 'Lab|Broker|Browser|Profile|Client|Testee|Qwen|Daemon' ./conformance/lab/... ./conformance/report ./cmd/assay
 
-LAB_SAMPLE := stomp.py qwen-bus-0.24.4 go-sse sse-starlette
+LAB_SAMPLE := stomp.py qwen-bus-0.24.4 eventsource sse-starlette
 
 .PHONY: lab-install-sample
 lab-install-sample: ## Install what lab-sample judges

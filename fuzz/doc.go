@@ -1,4 +1,4 @@
-// Package fuzz looks for what nobody thought of: fuzz targets with oracles stronger than "does not
+// Package fuzz holds fuzz targets with oracles stronger than "does not
 // panic", and the corpus vectors run on the reference.
 //
 // The targets are ordinary Go fuzz tests: go test -fuzz FuzzStompDecoder ./fuzz. Their seeds are the

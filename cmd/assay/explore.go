@@ -34,7 +34,7 @@ func exploreVars() kong.Vars {
 	for _, m := range machines.All() {
 		if !slices.Contains(names, m.Protocol) {
 			names = append(names, m.Protocol)
-			helps = append(helps, m.Protocol+": all the machines of that protocol.")
+			helps = append(helps, m.Protocol+": all the models of that protocol.")
 		}
 		names = append(names, m.Name)
 		helps = append(helps, m.Name+": "+m.Help+".")
@@ -54,9 +54,8 @@ func (exploreCommand) Help() string {
   assay explore eventbus-bus --version later
   assay explore substrate
 
-A machine that says what comes to be in the end is looked at for that as well: from every state, the actions that are
-sure to be taken must lead there. A machine that shows what may happen, such as databus-races, prints a shortest way
-to each such thing.
+Models with a liveness goal are checked for it too. Models of races, such as databus-races, print the shortest
+counterexample of each.
 
 Exit status: 0 every invariant holds in every state; 1 one is broken, with a shortest counterexample; 2 a bound ended
 the exploration first; 64 usage.`

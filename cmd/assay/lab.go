@@ -25,7 +25,7 @@ type labCommand struct {
 	Up       labUp       `cmd:"" help:"Start brokers on loopback and keep them until interrupted."`
 	Down     labDown     `cmd:"" help:"End what \"assay lab up\" started."`
 	Test     labTest     `cmd:"" help:"Judge what is installed and write a matrix for each protocol."`
-	Platform labPlatform `cmd:"" help:"Measure in a real browser what the data bus takes for granted about storage, channels and pages."`
+	Platform labPlatform `cmd:"" help:"Measure in a real browser what the data bus assumes about storage, channels and pages."`
 }
 
 // Help is shown below the subcommands.
@@ -120,7 +120,7 @@ func choose(ctx context.Context, names []string, complain func(error)) ([]choice
 }
 
 type labUp struct {
-	Names []string `arg:"" optional:"" help:"Brokers; left out: all that are installed."`
+	Names []string `arg:"" optional:"" help:"Brokers; default: all that are installed."`
 }
 
 // Run executes the command.
@@ -206,12 +206,12 @@ func stopBroker(r *lab.Running, s streams) {
 }
 
 type labTest struct {
-	Names         []string `arg:"" optional:"" help:"Brokers, as NAME or NAME:TRANSPORT, and client libraries; left out: all that are installed, every endpoint."`
+	Names         []string `arg:"" optional:"" help:"Brokers, as NAME or NAME:TRANSPORT, and client libraries; default: all that are installed, every endpoint."`
 	Out           string   `help:"Folder for the results and the matrix." placeholder:"DIR" default:"lab-report"`
 	Only          []string `help:"As in assay test." placeholder:"GLOB|LAW" sep:"none"`
 	Skip          []string `help:"As in assay test." placeholder:"GLOB|LAW" sep:"none"`
 	Parallel      int      `help:"As in assay test." placeholder:"N"`
-	Seed          uint64   `help:"Seed of generated experiments (default 1)." placeholder:"N"`
+	Seed          uint64   `help:"Seed of generated sessions (default 1)." placeholder:"N"`
 	WriteBaseline bool     `help:"Write what deviates now into the baselines of --baselines."`
 	Baselines     string   `help:"Folder of NAME.yaml and NAME-TRANSPORT.yaml baselines (default: conformance/lab/baselines; those built in where that is not)." placeholder:"DIR"`
 	Strict        bool     `help:"What is not installed is an error."`

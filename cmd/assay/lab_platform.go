@@ -15,7 +15,7 @@ import (
 
 type labPlatform struct {
 	Format  string `help:"terminal, md, json." placeholder:"F" default:"terminal" enum:"terminal,md,json"`
-	Out     string `short:"o" help:"File to write into; left out: standard output." placeholder:"FILE"`
+	Out     string `short:"o" help:"File to write into; default: standard output." placeholder:"FILE"`
 	Browser string `help:"Program of the browser (default: the Chromium that is found)." placeholder:"PATH"`
 }
 

@@ -22,7 +22,7 @@ type lawsCommand struct {
 	Level     []string `help:"Only these levels: MUST, SHOULD, MAY, REFERENCE." placeholder:"L"`
 	Role      []string `help:"Only these roles, as in codec,server." placeholder:"R"`
 	Version   []string `help:"Only laws that hold in one of these protocol versions." placeholder:"V"`
-	Judged    bool     `help:"As if each protocol were named that some suite judges by."`
+	Judged    bool     `help:"Select every protocol that has a suite."`
 	Matrix    bool     `help:"Show what covers each law: case, machine, fuzz, mutant."`
 	Undecided bool     `help:"List MUST and REFERENCE laws that nothing checks; exit 1 if there are any." xor:"open"`
 	Unproven  bool     `help:"List MUST and REFERENCE laws without a caught mutant; exit 1 if there are any." xor:"open"`

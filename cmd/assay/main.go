@@ -21,11 +21,11 @@ import (
 
 // cli is the command line.
 type cli struct {
-	Test    testCommand    `cmd:"" help:"Judge a target by a protocol's suite."`
+	Test    testCommand    `cmd:"" help:"Run a conformance suite on a target."`
 	Replay  replayCommand  `cmd:"" help:"Repeat a finding from its replay file."`
 	Laws    lawsCommand    `cmd:"" help:"List laws, show one in full, or show what covers them."`
 	Report  reportCommand  `cmd:"" help:"Make reports from result files; several make a matrix."`
-	Explore exploreCommand `cmd:"" help:"Explore a machine exhaustively and check its invariants."`
+	Explore exploreCommand `cmd:"" help:"Explore a model exhaustively and check its invariants."`
 	Serve   serveCommand   `cmd:"" help:"Run a reference as a server."`
 	Init    initCommand    `cmd:"" help:"Probe a broker and write a commented profile for it."`
 	Extract extractCommand `cmd:"" help:"Write the built-in testees and adapters into a folder."`
@@ -117,7 +117,7 @@ func newParser(c *cli, s streams, exit func(code int)) (*kong.Kong, error) {
 	return kong.New(
 		c,
 		kong.Name("assay"),
-		kong.Description("Judge messaging software by numbered laws, with evidence. assay --version prints the version."),
+		kong.Description("Test messaging software for protocol conformance. assay --version prints the version."),
 		exploreVars(),
 		kong.Vars{"suites": strings.Join(suites.Names(), ", ")},
 		kong.Writers(s.out, s.err),

@@ -12,9 +12,9 @@ import (
 
 type replayCommand struct {
 	File    string `arg:"" help:"Replay file, as written beside a result."`
-	Target  string `arg:"" optional:"" help:"Another target; left out: the one of the replay, if your own run wrote it."`
-	Profile string `help:"Profile of the target; left out: the one of the replay." placeholder:"FILE"`
-	Out     string `help:"Folder for the result; left out: none is written." placeholder:"DIR"`
+	Target  string `arg:"" optional:"" help:"Another target; default: the one of the replay, if your own run wrote it."`
+	Profile string `help:"Profile of the target; default: the one of the replay." placeholder:"FILE"`
+	Out     string `help:"Folder for the result; default: none is written." placeholder:"DIR"`
 
 	Access access `embed:"" group:"Access"`
 }

@@ -9,9 +9,10 @@ import (
 )
 
 type reportCommand struct {
-	Files  []string `arg:"" help:"result.jsonl files. Files of one target join (shards); several targets make a matrix." placeholder:"FILE"`
-	Out    string   `short:"o" help:"Folder to write into; left out: the first format goes to standard output." placeholder:"DIR"`
-	Format []string `help:"terminal (default), json, md, junit, sarif, html, badge; with -o the files are named as those of assay test." placeholder:"F"`
+	Files   []string `arg:"" help:"result.jsonl files. Files of one target join (shards); several targets make a matrix." placeholder:"FILE"`
+	Out     string   `short:"o" help:"Folder to write into; default: the first format goes to standard output." placeholder:"DIR"`
+	Verbose bool     `help:"List every finding instead of the defects."`
+	Format  []string `help:"terminal (default), json, md, junit, sarif, html, badge; with -o the files are named as those of assay test." placeholder:"F"`
 }
 
 // Help is shown below the flags.
@@ -41,7 +42,7 @@ func (c *reportCommand) Run(s streams) error {
 	if len(formats) == 0 {
 		formats = []string{"terminal"}
 	}
-	o := report.Options{Laws: laws, Color: s.color}
+	o := report.Options{Laws: laws, Color: s.color, Brief: !c.Verbose}
 	if c.Out == "" {
 		if len(formats) > 1 {
 			return usageError{fmt.Errorf("several formats need -o DIR")}

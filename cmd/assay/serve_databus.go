@@ -19,12 +19,12 @@ const endWithin = 10 * time.Second
 
 type serveDatabusCommand struct {
 	Dir       string        `help:"Directory that the processes share: their storage and their sockets." required:"" type:"path" placeholder:"DIR"`
-	Upstream  string        `help:"Server that publications go to and come from; left out: the one at --listen." placeholder:"URL"`
+	Upstream  string        `help:"Server that publications go to and come from; default: the one at --listen." placeholder:"URL"`
 	Listen    string        `help:"Address to serve such a server at, besides." placeholder:"A"`
 	Topic     []string      `help:"Topic to subscribe. Any number." sep:"none" placeholder:"T"`
-	Cluster   string        `help:"Processes with another key do not see each other; left out: the address of the server." placeholder:"KEY"`
-	ID        string        `name:"id" help:"Name of this process, which no other one may have; left out: a random one." placeholder:"NAME"`
-	Rules     string        `help:"What to go by: v010, as the bus was first released, races included, or fenced, the least that ends them." enum:"v010,fenced" default:"fenced" placeholder:"R"`
+	Cluster   string        `help:"Processes with another key do not see each other; default: the address of the server." placeholder:"KEY"`
+	ID        string        `name:"id" help:"Name of this process, which no other one may have; default: a random one." placeholder:"NAME"`
+	Rules     string        `help:"Rules: v010, as the bus was first released, races included, or fenced, the least that ends them." enum:"v010,fenced" default:"fenced" placeholder:"R"`
 	Heartbeat time.Duration `help:"Time between two heartbeats." default:"3s" placeholder:"D"`
 	TTL       time.Duration `name:"ttl" help:"A process that was silent for longer is dead, at least two heartbeats." default:"10s" placeholder:"D"`
 }

@@ -29,7 +29,7 @@ Examples:
   curl -X POST http://127.0.0.1:4170/session
   curl -N http://127.0.0.1:4170/session/ID/events -H 'Last-Event-ID: 0'
 
-Exit status: 0 it was interrupted and has ended in order; 2 it cannot listen, or failed; 64 usage.`
+Exit status: 0 it was interrupted and shut down cleanly; 2 it cannot listen, or failed; 64 usage.`
 }
 
 // Run executes the command.

@@ -21,10 +21,10 @@ type serveSubstrateCommand struct {
 	ID      string            `name:"id" help:"Name of this node." required:"" placeholder:"NAME"`
 	Listen  string            `help:"TCP address." default:"127.0.0.1:7801" placeholder:"A"`
 	Connect string            `help:"Node to dial, and to dial again whenever the connection is lost." placeholder:"URL"`
-	Remote  string            `help:"Name of the node at --connect; left out: whoever answers first." placeholder:"NAME"`
+	Remote  string            `help:"Name of the node at --connect; default: whoever answers first." placeholder:"NAME"`
 	Peer    map[string]string `help:"A node that may come, or be dialled, and the key shared with it: 64 hexadecimal digits. Any number." mapsep:"none" placeholder:"NAME=KEY"`
 	Auth    string            `help:"none believes what a node claims to be, and is the only alternative to --peer." placeholder:"none"`
-	DB      string            `name:"db" help:"SQLite file that keeps all that is to last; what is for the node at --connect is in FILE.dialled. Left out: memory." type:"path" placeholder:"FILE"`
+	DB      string            `name:"db" help:"SQLite file for durable state; that for the node at --connect is in FILE.dialled. Left out: memory." type:"path" placeholder:"FILE"`
 	Verbose bool              `short:"v" help:"Log what the node does."`
 }
 

@@ -19,22 +19,23 @@ import (
 
 type testCommand struct {
 	Protocol string   `arg:"" help:"What to judge: ${suites}."`
-	Target   string   `arg:"" optional:"" help:"HOST:PORT, tcp://HOST:PORT, tls://…, ws://…, wss://…; for event buses http://…, https://…; for those, data buses and the substrate exec:COMMAND or -- COMMAND…; for clients exec:COMMAND, or -- COMMAND…; left out: ref, the embedded reference."`
+	Target   string   `arg:"" optional:"" help:"HOST:PORT, tcp://HOST:PORT, tls://…, ws://…, wss://…; for SSE servers and event buses http://…, https://…; for those, data buses and the substrate exec:COMMAND or -- COMMAND…; for clients exec:COMMAND, or -- COMMAND…; default: ref, the embedded reference."`
 	Command  []string `arg:"" optional:"" help:"Arguments of a command."`
 
 	Profile       string   `help:"Profile of the target: credentials, destination names, options, deadlines; its own baseline applies (spec/profile.md). Or the name of a built-in one, such as rabbitmq." placeholder:"FILE"`
 	Version       string   `help:"Only cases of this protocol version; of the event bus: this dialect, seed or later; of the data bus: v010 or fenced." placeholder:"V"`
 	Only          []string `help:"Only cases that match a glob over case ids (** crosses slashes) or law ids; may be repeated." placeholder:"GLOB|LAW" sep:"none"`
 	Skip          []string `help:"Leave out the cases that match, as for --only." placeholder:"GLOB|LAW" sep:"none"`
+	Verbose       bool     `help:"List every finding instead of the defects."`
 	List          bool     `help:"List the selected cases with their laws and exit."`
 	Parallel      *int     `help:"Cases at a time, 1 to 64 (default 8; of STOMP brokers 32; of clients 4)." placeholder:"N"`
-	Seed          uint64   `help:"Seed of generated experiments (default 1)." placeholder:"N"`
+	Seed          uint64   `help:"Seed of generated sessions (default 1)." placeholder:"N"`
 	Out           string   `help:"Folder for result.jsonl, reports and replays; those of an earlier run there are replaced." placeholder:"DIR" default:"assay-report"`
 	Baseline      string   `help:"Known deviations; new, changed, fixed and expired ones are red." placeholder:"FILE"`
 	WriteBaseline bool     `help:"Write what deviates now into --baseline and exit 0; a run that ended early is refused with 2."`
 	Listen        string   `help:"For clients: where to play the server (default 127.0.0.1:0, free ports)." placeholder:"ADDR"`
 	Shard         string   `help:"Run the I-th of N parts." placeholder:"I/N"`
-	Format        []string `help:"Forms to write into --out: terminal (result.txt), md (result.md), html (result.html), junit (junit.xml), sarif (result.sarif), badge (badge.json, badges/), json (summary.json, and on standard output); may be repeated or joined by commas (default terminal,md,html)." placeholder:"F"`
+	Format        []string `help:"Formats to write into --out: terminal (result.txt), md (result.md), html (result.html), junit (junit.xml), sarif (result.sarif), badge (badge.json, badges/), json (summary.json, and on standard output); may be repeated or joined by commas (default terminal,md,html)." placeholder:"F"`
 
 	Access access `embed:"" group:"Access"`
 }
@@ -87,7 +88,7 @@ func (c *testCommand) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return err
 	}
-	if err := c.print(s, report.Options{Laws: laws, Color: s.color, Part: c.Shard != ""}, res); err != nil {
+	if err := c.print(s, report.Options{Laws: laws, Color: s.color, Brief: !c.Verbose, Part: c.Shard != ""}, res); err != nil {
 		return err
 	}
 	if c.whole(cfg) {

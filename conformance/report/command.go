@@ -9,7 +9,7 @@ import (
 )
 
 // standHere says where the commands of a report are to be given.
-const standHere = "Commands are to be given in the folder in which the run was started."
+const standHere = "Run these commands from the folder where the test was started."
 
 // withoutDefaultSeed returns a command without a seed that is the default: it says nothing, and not every command takes one.
 func withoutDefaultSeed(command string) string { return strings.TrimSuffix(command, " --seed 1") }

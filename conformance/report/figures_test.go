@@ -22,7 +22,10 @@ func TestFindingsCasesAndLawsAreToldApart(t *testing.T) {
 	twice = withFinding(twice, conformance.Finding{Law: "DEMO-ACK-001", Level: "MUST", Verdict: conformance.Fail, Reason: "two"})
 	twice = withFinding(twice, lax)
 	r := result(header("Alpha"), twice, withFinding(plainCase("a/y", conformance.Lax, "DEMO-FRAME-002"), lax))
-	for _, name := range []string{"terminal", "md", "html"} {
+	if !strings.Contains(write(t, "html", r), "2 defects (1 fail, 1 lax)") {
+		t.Error("html does not count the defects")
+	}
+	for _, name := range []string{"terminal", "md"} {
 		out := write(t, name, r)
 		for _, part := range []string{"fail: 2 findings in 1 case, about 1 law", "lax: 2 findings in 2 cases, about 1 law; 1 of the cases counted as fail"} {
 			if !strings.Contains(out, part) {

@@ -9,8 +9,11 @@ import (
 	"github.com/assay/assay/conformance"
 )
 
-// maxPageTranscripts bounds the transcripts of one page, in octets of their texts. Deviations come first.
-const maxPageTranscripts = 24 << 20
+// maxPageTranscripts bounds the transcripts of one page, in octets for each target. Deviations come first.
+const maxPageTranscripts = 400 << 10
+
+// recordOverhead is about what JSON adds to the text of a record.
+const recordOverhead = 70
 
 type pageData struct {
 	Targets  []string      `json:"targets"`
@@ -87,7 +90,7 @@ func (p *page) embed(m *Matrix) {
 // of deviations first, of passes last.
 func pageCases(m *Matrix) [][]dataCase {
 	out := make([][]dataCase, len(m.Targets))
-	left := maxPageTranscripts
+	left := maxPageTranscripts * len(m.Targets)
 	for ti, t := range m.Targets {
 		out[ti] = make([]dataCase, len(t.Cases))
 	}
@@ -102,7 +105,7 @@ func pageCases(m *Matrix) [][]dataCase {
 				one.Again, _ = m.published(c)
 				size := 0
 				for _, r := range c.Transcript {
-					size += len(r.Text)
+					size += len(r.Text) + recordOverhead
 				}
 				if size > left {
 					one.Transcript, one.Dropped = nil, true

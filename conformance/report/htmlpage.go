@@ -18,22 +18,22 @@ const (
 )
 
 type page struct {
-	Title, Lede, Date, Assay, Policy string
-	Style                            template.CSS
-	Script, Data                     template.JS
-	CaseData                         []template.JS
-	Single, Wide, Many, Deviates     bool
-	Stand                            string
-	Stats                            []pageStat
-	Columns                          int
-	Targets                          []pageTarget
-	Groups, Levels, Scopes           []string
-	Verdicts                         []pageVerdict
-	Sections                         []pageSection
-	Choices                          []Choice
-	MoreChoices                      string
-	LawLine, PortableLine            string
-	Portable                         []pagePortable
+	Title, Date, Assay, Policy   string
+	Style                        template.CSS
+	Script, Data                 template.JS
+	CaseData                     []template.JS
+	Single, Wide, Many, Deviates bool
+	Stand                        string
+	Stats                        []pageStat
+	Columns                      int
+	Targets                      []pageTarget
+	Groups, Levels, Scopes       []string
+	Verdicts                     []pageVerdict
+	Sections                     []pageSection
+	Choices                      []Choice
+	MoreChoices                  string
+	LawLine, PortableLine        string
+	Portable                     []pagePortable
 }
 
 type pageStat struct {
@@ -119,9 +119,6 @@ func (p *page) head(m *Matrix) {
 		p.Title = protocols[0] + " conformance of " + m.Targets[0].Label
 	default:
 		p.Title = fmt.Sprintf("%s conformance of %d targets", strings.Join(protocols, ", "), len(m.Targets))
-	}
-	if len(p.Scopes) > 0 {
-		p.Lede = p.Scopes[0]
 	}
 }
 

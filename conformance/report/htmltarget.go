@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/assay/assay/conformance"
@@ -13,7 +14,7 @@ type pageTarget struct {
 	Exit, Total                                                                              int
 	FewDeviations                                                                            bool
 	Bar                                                                                      []pageBar
-	Deviations                                                                               []pageDeviation
+	Defects                                                                                  []pageDefect
 	Undecided                                                                                []pageUndecided
 	Baseline, Commands                                                                       []string
 	Facts                                                                                    []pageFact
@@ -24,10 +25,14 @@ type pageBar struct {
 	From, N int
 }
 
-type pageDeviation struct {
-	Verdict                                        conformance.Verdict
-	Symbol, Law, Level, Title, Reason, Case, Known string
+type pageDefect struct {
+	Defect
+	Symbol, Scope, Report string
+	Steps                 []pageStep
+	Excuses               []string
 }
+
+type pageStep struct{ Class, Conn, Before, Mark, After string }
 
 type pageUndecided struct {
 	Verdict       conformance.Verdict
@@ -63,7 +68,7 @@ func newPageTarget(m *Matrix, t *Target) pageTarget {
 			from += n
 		}
 	}
-	out.deviations(m, t)
+	out.defects(m, t)
 	for _, v := range []conformance.Verdict{conformance.Inconclusive, conformance.Blocked, conformance.Unsupported} {
 		list := t.Reasons(v)
 		if len(list) == 0 {
@@ -84,29 +89,26 @@ func newPageTarget(m *Matrix, t *Target) pageTarget {
 	return out
 }
 
-func (out *pageTarget) deviations(m *Matrix, t *Target) {
-	fails, laxes := m.Deviations(t, conformance.Fail), m.Deviations(t, conformance.Lax)
-	out.DeviationLine = "no fail and no lax finding"
-	var lines []string
-	if len(fails) > 0 {
-		lines = append(lines, "fail: "+tally(fails, conformance.Fail))
+func (out *pageTarget) defects(m *Matrix, t *Target) {
+	defects := m.Defects(t)
+	out.DeviationLine, out.FewDeviations = defectLine(t, defects), len(defects) <= 5
+	if len(defects) > maxPageDeviations {
+		out.DeviationLine += fmt.Sprintf(" The first %d are listed.", maxPageDeviations)
+		defects = defects[:maxPageDeviations]
 	}
-	if len(laxes) > 0 {
-		lines = append(lines, "lax: "+tally(laxes, conformance.Lax))
-	}
-	if len(lines) > 0 {
-		out.DeviationLine = strings.Join(lines, " · ")
-	}
-	out.FewDeviations = len(fails)+len(laxes) <= 5
-	for i, d := range append(fails, laxes...) {
-		if i == maxPageDeviations {
-			out.DeviationLine += fmt.Sprintf("; the first %d are listed", i)
-			break
+	for _, d := range defects {
+		one := pageDefect{Defect: d, Symbol: symbol(d.Verdict), Scope: d.scope(), Report: bugReport(t, d)}
+		one.Rule, one.Expected, one.Seen = short(d.Rule, 600), short(d.Expected, 600), short(d.Seen, 600)
+		for _, s := range d.Exchange {
+			before, after, _ := strings.Cut(s.Text, s.Mark)
+			one.Steps = append(one.Steps, pageStep{map[string]string{">": "sent", "<": "received"}[s.Dir], s.Conn, before, s.Mark, after})
 		}
-		out.Deviations = append(out.Deviations, pageDeviation{
-			Verdict: d.Finding.Verdict, Symbol: symbol(d.Finding.Verdict), Law: d.Law.ID, Level: d.Finding.Level, Title: d.Law.Title,
-			Reason: short(d.Finding.Reason, 600), Case: d.Case.ID, Known: short(d.Case.known(), 600),
-		})
+		for _, c := range t.Cases {
+			if why := short(c.known(), 600); why != "" && slices.Contains(d.Cases, c.ID) && !slices.Contains(one.Excuses, why) {
+				one.Excuses = append(one.Excuses, why)
+			}
+		}
+		out.Defects = append(out.Defects, one)
 	}
 }
 

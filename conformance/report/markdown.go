@@ -29,6 +29,7 @@ func Markdown(w io.Writer, o Options, results ...*conformance.Result) error {
 	for _, t := range m.Targets {
 		md.printf("# %s: %s\n\n", mdEscape(t.Header.Suite), mdEscape(t.Label))
 		md.printf("**%s; %s**\n\n", sum(t.Counts), exitSentence(t))
+		md.defects(t, maxMarkdownDetails)
 		md.facts(t)
 		md.groups(t)
 		md.deviations(t)
@@ -47,7 +48,6 @@ type markdown struct {
 	m     *Matrix
 	level int
 	shown int  // deviations shown in full
-	brief bool // without transcripts
 	stood bool // where commands are to be given has been said
 }
 
@@ -178,7 +178,7 @@ func (md *markdown) deviation(d Deviation) {
 }
 
 func (md *markdown) transcript(c Case) {
-	if len(c.Transcript) == 0 || md.brief {
+	if len(c.Transcript) == 0 {
 		return
 	}
 	var lines []string

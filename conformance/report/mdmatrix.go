@@ -1,40 +1,88 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"io"
+	"maps"
+	"slices"
 	"strings"
+	"time"
 
 	"github.com/assay/assay/conformance"
 )
 
-// MatrixMarkdown writes several targets side by side: what each law's verdict is on each target, which
-// laws hold on all of them, the deviations of each without their transcripts, which the results hold, and what each chose where the
-// specification is silent.
+// MatrixMarkdown writes several targets side by side: what works on all, where they differ, and the worst defects of each.
+// The HTML page has every law and the evidence.
 func MatrixMarkdown(w io.Writer, o Options, results ...*conformance.Result) error {
 	m := o.join(results...)
-	md := &markdown{m: m, level: 3, brief: true}
+	md := &markdown{m: m, level: 3}
 	md.printf("# Conformance of %s\n\n", count(len(m.Targets), "target"))
-	md.scope()
 	md.summary()
-	md.matrix()
 	md.portable()
-	md.printf("## Deviations by target\n\n")
+	md.behaviour()
+	md.matrix()
+	md.printf("## Defects by target\n\n%s\n\n", standHere)
 	for _, t := range m.Targets {
-		md.shown = 0
-		md.printf("### %s\n\n", mdEscape(t.Label))
-		md.level = 4
-		md.deviations(t)
-		md.undecided(t)
-		md.baseline(t)
-		if t.Counts[conformance.Fail]+t.Counts[conformance.Lax] == 0 {
-			md.printf("No fail and no lax finding.\n\n")
+		md.heading(mdEscape(t.Label))
+		md.defects(t, max(5, 70/len(m.Targets)))
+		if t.Exit != conformance.ExitHeld {
+			md.level++
+			md.baseline(t)
+			md.level--
 		}
+		for _, c := range t.Cases {
+			if c.Varies != nil && md.b.Len() < maxMarkdownOctets {
+				md.printf("%s: %s\n\n", mdCode(c.ID), variesText(c.Varies))
+			}
+		}
+		md.reproduce(t)
 	}
-	md.choices()
-	md.reproduce()
+	md.scope()
 	_, err := w.Write(md.b.Bytes())
 	return err
+}
+
+func (md *markdown) defects(t *Target, limit int) {
+	defects := md.m.Defects(t)
+	md.printf("%s\n\n", defectLine(t, defects))
+	for _, d := range defects[:min(limit, len(defects))] {
+		law := mdEscape(d.Law)
+		if d.Link != "" {
+			law = "[" + law + "](" + d.Link + ")"
+		}
+		md.printf("- **%s** %s. Rule: %s (%s; %s)\n", d.Verdict, mdEscape(d.Headline), mdEscape(short(d.Rule, 120)), law, mdEscape(d.scope()))
+	}
+	if len(defects) > limit {
+		md.printf("- … and %d more in the HTML report\n", len(defects)-limit)
+	}
+	if len(defects) > 0 {
+		md.printf("\n")
+	}
+}
+
+// behaviour lists each answer to the probe's questions once, with the targets that gave it.
+func (md *markdown) behaviour() {
+	who := map[conformance.Note][]string{}
+	for _, t := range md.m.Targets {
+		notes := slices.Clone(t.Header.Behaviour)
+		for _, c := range t.Cases {
+			if c.ID == "stomp/server/ambiguity/nack-effect@1.2" && c.Verdict == conformance.Info && len(c.Findings) > 0 {
+				notes = append(notes, conformance.Note{Key: "NACK", Value: generated.ReplaceAllString(c.Findings[0].Seen, "")})
+			}
+		}
+		for _, n := range notes {
+			who[n] = append(who[n], t.Label)
+		}
+	}
+	if len(who) == 0 {
+		return
+	}
+	md.printf("## Behaviour that the specification leaves open\n\n| topic | behaviour | targets |\n|---|---|---|\n")
+	for _, n := range slices.SortedFunc(maps.Keys(who), func(a, b conformance.Note) int { return strings.Compare(a.Key+a.Value, b.Key+b.Value) }) {
+		md.printf("| %s | %s | %s |\n", mdEscape(n.Key), mdEscape(short(n.Value, 200)), mdEscape(strings.Join(who[n], "; ")))
+	}
+	md.printf("\n")
 }
 
 func (md *markdown) summary() {
@@ -54,30 +102,22 @@ func (md *markdown) summary() {
 }
 
 func (md *markdown) matrix() {
-	md.printf("## Laws and targets\n\n")
-	for _, v := range conformance.Verdicts() {
-		md.printf("- %s **%s**: %s\n", symbol(v), v, meaning(v))
+	md.printf("## Where they differ or fail\n\n%s. ± marks runs of one target that disagree.\n\n| law | level | |", mdEscape(md.m.lawLine()))
+	for _, t := range md.m.Targets {
+		md.printf(" %s |", mdEscape(t.Label))
 	}
-	md.printf("- ± behind a verdict: runs of that target disagree, and the worse verdict is shown\n\n")
-	md.printf("%s.\n\n", mdEscape(md.m.lawLine()))
-	for _, g := range md.m.Groups() {
-		md.printf("### %s\n\n| law | level | |", g)
-		for _, t := range md.m.Targets {
-			md.printf(" %s |", mdEscape(t.Label))
+	md.printf("\n|---|---|---|%s\n", strings.Repeat(":---:|", len(md.m.Targets)))
+	for _, r := range md.m.Rows {
+		if worst := r.worstDecided(); !r.Differs() && worst != conformance.Fail && worst != conformance.Lax {
+			continue
 		}
-		md.printf("\n|---|---|---|%s\n", strings.Repeat(":---:|", len(md.m.Targets)))
-		for _, r := range md.m.Rows {
-			if r.Group != g {
-				continue
-			}
-			md.printf("| %s | %s | %s |", mdEscape(r.ID), r.Level(), mdEscape(r.Title()))
-			for _, c := range r.Cells {
-				md.printf(" %s |", cellText(c))
-			}
-			md.printf("\n")
+		md.printf("| %s | %s | %s |", mdEscape(r.ID), r.Level(), mdEscape(r.Title()))
+		for _, c := range r.Cells {
+			md.printf(" %s |", cellText(c))
 		}
 		md.printf("\n")
 	}
+	md.printf("\n")
 }
 
 // cellText names a verdict with its sign, and marks one that runs disagree about.
@@ -90,7 +130,7 @@ func cellText(c Cell) string {
 }
 
 func (md *markdown) portable() {
-	heading := "Portable subset: laws that hold on every target"
+	heading := "What works on all of them"
 	if len(md.m.Targets) == 1 {
 		heading = "Laws that hold"
 	}
@@ -108,19 +148,6 @@ func (md *markdown) portable() {
 		}
 	}
 	md.printf("%d of %s.\n\n", n, count(len(md.m.Rows), "cited law"))
-	var differ []string
-	for _, r := range md.m.Rows {
-		if r.Differs() {
-			var parts []string
-			for i, c := range r.Cells {
-				parts = append(parts, fmt.Sprintf("%s %s", mdEscape(md.m.Targets[i].Label), cellText(c)))
-			}
-			differ = append(differ, fmt.Sprintf("%s %s: %s", mdEscape(r.ID), mdEscape(r.Title()), strings.Join(parts, "; ")))
-		}
-	}
-	if len(differ) > 0 {
-		md.printf("## Laws on which targets differ\n\n- %s\n\n", strings.Join(differ, "\n- "))
-	}
 }
 
 func (md *markdown) choices() {
@@ -128,7 +155,7 @@ func (md *markdown) choices() {
 	if len(list) == 0 {
 		return
 	}
-	md.printf("## Where the specification is silent\n\nNot a fault of anybody: what each target chose, side by side. ≠ marks a difference.\n\n")
+	md.printf("## Where the specification is silent\n\nWhat each target chose, side by side. ≠ marks a difference.\n\n")
 	md.printf("| | question |")
 	for _, t := range md.m.Targets {
 		md.printf(" %s |", mdEscape(t.Label))
@@ -173,14 +200,12 @@ func answersCell(list []Answer) string {
 	return strings.Join(parts, "<br>")
 }
 
-func (md *markdown) reproduce() {
-	md.printf("## Reproduce\n\n%s\n\n", standHere)
-	for _, t := range md.m.Targets {
-		md.printf("### %s, as judged\n\n", mdEscape(t.Label))
-		md.facts(t)
-		for _, c := range reproduceCommands(t) {
-			fence := mdFence([]string{c})
-			md.printf("%s\n%s\n%s\n\n", fence, c, fence)
-		}
+func (md *markdown) reproduce(t *Target) {
+	if len(t.Runs) > 0 {
+		md.printf("Run on %s (%s, profile %s).\n\n", t.Runs[0].Started.UTC().Format(time.DateOnly), mdEscape(t.Header.Kind), mdEscape(cmp.Or(t.Header.Profile, "none")))
+	}
+	for _, c := range reproduceCommands(t) {
+		fence := mdFence([]string{c})
+		md.printf("%s\n%s\n%s\n\n", fence, c, fence)
 	}
 }

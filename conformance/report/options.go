@@ -6,6 +6,8 @@ import "github.com/assay/assay/spec"
 type Options struct {
 	// Laws gives the texts of the laws; nil: laws are named by id only.
 	Laws *spec.Catalogue
+	// Brief has terminal text list defects instead of every finding.
+	Brief bool
 	// Color allows colour in terminal text. The caller knows about terminals and NO_COLOR.
 	Color bool
 	// Dir is the folder that the files of the report are written into, empty when they go elsewhere. A page that is kept and

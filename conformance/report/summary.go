@@ -45,6 +45,7 @@ type TargetSummary struct {
 	Missing     []string                         `json:"missing,omitempty"`  // parts (--shard) that no result holds
 	Commands    []string                         `json:"commands,omitempty"` // make the runs again
 	Baseline    *conformance.BaselineDelta       `json:"baseline,omitempty"`
+	Defects     []Defect                         `json:"defects"`
 	Findings    []FindingSummary                 `json:"findings"` // fail and lax
 	Undecided   []CaseSummary                    `json:"undecided"`
 	Varies      map[string][]conformance.Verdict `json:"varies,omitempty"` // cases on which runs disagree
@@ -115,7 +116,7 @@ func (m *Matrix) targetSummary(ti int, t *Target) TargetSummary {
 		Versions: append([]string{}, h.Versions...), Seeds: []uint64{}, Calibration: h.Calibration,
 		Counts: map[conformance.Verdict]int{}, Groups: map[string]conformance.Counts{}, Total: t.Counts.Total(), Laws: map[string]conformance.Verdict{},
 		Exit: t.Exit, Meaning: exitSentence(t), Stopped: t.Stopped, Baseline: t.Baseline, Missing: t.Missing, Commands: reproduceCommands(t),
-		Findings: []FindingSummary{}, Undecided: []CaseSummary{}, Behaviour: h.Behaviour, Remains: t.Remains,
+		Findings: []FindingSummary{}, Undecided: []CaseSummary{}, Behaviour: h.Behaviour, Remains: t.Remains, Defects: m.Defects(t),
 	}
 	for _, v := range conformance.Verdicts() {
 		out.Counts[v] = t.Counts[v]

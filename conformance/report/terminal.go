@@ -81,7 +81,7 @@ func (p *terminal) paint(code, s string) string {
 
 func (p *terminal) line(s string) { p.b.WriteString(strings.TrimRight(unprefixed(s), " ") + "\n") }
 
-func (p *terminal) target(t *Target) {
+func (p *terminal) findings(t *Target) {
 	p.header(t)
 	p.line("")
 	p.groups(t)
@@ -93,6 +93,14 @@ func (p *terminal) target(t *Target) {
 	p.info(t)
 	p.baseline(t)
 	p.line("")
+}
+
+func (p *terminal) target(t *Target) {
+	if p.o.Brief {
+		p.brief(t)
+	} else {
+		p.findings(t)
+	}
 	if t.Remains != "" {
 		p.hang("", "cleanup", t.Remains)
 	}

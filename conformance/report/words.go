@@ -152,7 +152,7 @@ func calibrationShort(h conformance.Header) string {
 	case "self":
 		return "the target is the reference itself"
 	default:
-		return "the reference was not run, so the instrument is unproven"
+		return "the self-test was not run"
 	}
 }
 

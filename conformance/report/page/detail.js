@@ -132,6 +132,7 @@ document.addEventListener("click", (e) => {
 
 async function copyText(button) {
   const code = button.parentElement.querySelector("code");
+  button.dataset.label ??= button.textContent;
   try {
     await navigator.clipboard.writeText(code.textContent);
     button.textContent = "Copied";
@@ -139,7 +140,7 @@ async function copyText(button) {
     getSelection().selectAllChildren(code);
     button.textContent = "Selected";
   }
-  setTimeout(() => { button.textContent = "Copy"; }, 1500);
+  setTimeout(() => { button.textContent = button.dataset.label; }, 1500);
 }
 
 document.addEventListener("keydown", (e) => {

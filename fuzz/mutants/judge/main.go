@@ -21,6 +21,24 @@ import (
 
 var patience = flag.Int("patience", 1, "multiplies the deadlines of the suites")
 
+var whole = flag.String("suite", "", "run the fixed cases of this suite instead, and write result.jsonl")
+
+// runWhole is for tests of reports, which need all that one fault causes.
+func runWhole(ctx context.Context, name string) error {
+	s, ok := suites.Named(name)
+	if !ok {
+		return fmt.Errorf("no suite %q", name)
+	}
+	s.Reference = hasty(s.Reference)
+	s.Cases = slices.DeleteFunc(s.Cases, func(c conformance.Case) bool { return c.Explores })
+	target, err := conformance.ParseTarget("ref")
+	if err != nil {
+		return err
+	}
+	_, err = conformance.Run(ctx, s, conformance.Config{Target: target, Out: "."})
+	return err
+}
+
 func main() {
 	flag.Parse()
 	ctx, cancel := context.WithTimeout(context.Background(), 4*time.Minute)
@@ -36,6 +54,9 @@ func main() {
 }
 
 func judge(ctx context.Context, laws []string) (mutants.Verdict, error) {
+	if *whole != "" {
+		return mutants.Verdict{}, runWhole(ctx, *whole)
+	}
 	v, err := mutants.ByVectors(laws)
 	if err != nil {
 		return v, err

@@ -7,7 +7,7 @@
 			<property name="software" value="Alpha/1.0"></property>
 			<property name="versions" value="1.1, 1.2"></property>
 			<property name="profile" value="demo-profile"></property>
-			<property name="calibration" value="the reference was not run, so the instrument is unproven (7 cases, 2026-11-29T11:59:00Z); laws abababababab; binary cdcdcdcdcdcd; linux/amd64 go1.26"></property>
+			<property name="calibration" value="the self-test was not run (7 cases, 2026-11-29T11:59:00Z); laws abababababab; binary cdcdcdcdcdcd; linux/amd64 go1.26"></property>
 			<property name="exit" value="exit 2: the run ended early"></property>
 			<property name="stopped" value="interrupted"></property>
 			<property name="seed" value="7"></property>

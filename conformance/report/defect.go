@@ -1,0 +1,124 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/assay/assay/conformance"
+)
+
+// A Defect is the findings of one target that appear to have one cause, shown by the simplest of them.
+type Defect struct {
+	Headline    string              `json:"headline"` // what the target did
+	Verdict     conformance.Verdict `json:"verdict"`
+	Consequence string              `json:"consequence"`
+	Versions    []string            `json:"versions,omitempty"`
+	Law         string              `json:"law"`
+	Source      string              `json:"source,omitempty"`
+	Link        string              `json:"link,omitempty"` // to the section of the specification
+	Rule        string              `json:"rule"`
+	Expected    string              `json:"expected,omitempty"`
+	Seen        string              `json:"seen,omitempty"`
+	Exchange    []Step              `json:"exchange,omitempty"`
+	Command     string              `json:"command,omitempty"` // shows it again
+	Laws        []string            `json:"laws"`
+	Cases       []string            `json:"cases"`
+	Blocks      []string            `json:"blocks,omitempty"` // cases that could not run because of it
+	Known       bool                `json:"known"`            // the baseline excuses all of its cases
+}
+
+// Defects returns a target's defects: new before known, fail before lax, then by consequence.
+func (m *Matrix) Defects(t *Target) []Defect {
+	defects := []Defect{}
+	for _, group := range byCause(append(m.Deviations(t, conformance.Fail), m.Deviations(t, conformance.Lax)...)) {
+		defects = append(defects, m.defect(t, group))
+	}
+	slices.SortStableFunc(defects, func(a, b Defect) int {
+		return cmp.Or(falseFirst(a.Known, b.Known), cmp.Compare(a.Verdict, b.Verdict),
+			slices.Index(consequences, a.Consequence)-slices.Index(consequences, b.Consequence), len(b.Cases)-len(a.Cases))
+	})
+	return defects
+}
+
+func falseFirst(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case a:
+		return 1
+	}
+	return -1
+}
+
+func (m *Matrix) defect(t *Target, group []Deviation) Defect {
+	best := slices.MinFunc(group, func(a, b Deviation) int {
+		return cmp.Or(excused(a)-excused(b), cmp.Compare(a.Finding.Verdict, b.Finding.Verdict),
+			len(a.Case.Transcript)-len(b.Case.Transcript), cmp.Compare(b.Case.Version, a.Case.Version))
+	})
+	f, s := best.Finding, symptomOf(best.Finding)
+	if (s.consequence == tolerated || s.kind == noMessage) && !strings.HasSuffix(s.headline, ")") {
+		name := caseName(best.Case.ID)
+		s.headline += " (" + path.Base(path.Dir(name)) + ": " + strings.ReplaceAll(path.Base(name), "-", " ") + ")"
+	}
+	d := Defect{
+		Headline: s.headline, Verdict: f.Verdict, Consequence: s.consequence, Law: f.Law, Rule: f.Reason, Expected: f.Expected, Seen: f.Seen,
+		Source: best.Law.Source, Link: specLink(best.Law.Source, best.Case.Version), Exchange: exchange(best),
+		Command: cmp.Or(m.published(best.Case)), Known: best.Case.Excuse != nil,
+	}
+	names := map[string]bool{}
+	for _, one := range group {
+		names[caseName(one.Case.ID)] = true
+		d.Cases, d.Laws = append(d.Cases, one.Case.ID), append(d.Laws, one.Finding.Law)
+		if one.Case.Version != "" {
+			d.Versions = append(d.Versions, one.Case.Version)
+		}
+	}
+	for _, list := range []*[]string{&d.Cases, &d.Laws, &d.Versions} {
+		slices.Sort(*list)
+		*list = slices.Compact(*list)
+	}
+	for _, c := range t.Cases {
+		if by, _, _ := strings.Cut(c.Reason, ": "); c.Verdict == conformance.Blocked && names[by] {
+			d.Blocks = append(d.Blocks, c.ID)
+		}
+	}
+	return d
+}
+
+// scope says where a defect shows: "1.1, 1.2; 4 cases; blocks 2".
+func (d Defect) scope() string {
+	s := count(len(d.Cases), "case")
+	if d.Versions != nil {
+		s = strings.Join(d.Versions, ", ") + "; " + s
+	}
+	if d.Blocks != nil {
+		s += fmt.Sprintf("; blocks %d", len(d.Blocks))
+	}
+	if d.Known {
+		s += "; in the baseline"
+	}
+	return s
+}
+
+// defectLine counts defects and says how much of the suite they rest on.
+func defectLine(t *Target, defects []Defect) string {
+	n, known := conformance.Counts{}, 0
+	for _, d := range defects {
+		if n[d.Verdict]++; d.Known {
+			known++
+		}
+	}
+	s := "No defects"
+	if len(defects) > 0 {
+		s = fmt.Sprintf("%s (%s)", count(len(defects), "defect"), brief(n))
+	}
+	if known > 0 {
+		s += fmt.Sprintf(", %d in the baseline", known)
+	}
+	applicable := t.Counts.Total() - t.Counts[conformance.NotRun] - t.Counts[conformance.Unsupported]
+	decided := applicable - t.Counts[conformance.Blocked] - t.Counts[conformance.Inconclusive]
+	return fmt.Sprintf("%s. Decided %d of %d applicable cases (%d%%).", s, decided, applicable, 100*decided/max(1, applicable))
+}

@@ -1,0 +1,102 @@
+package report
+
+import (
+	"regexp"
+	"strings"
+
+	"github.com/assay/assay/conformance"
+)
+
+// Consequences of a defect, worst first.
+const (
+	crash      = "crash"
+	dataLoss   = "lost or corrupted data"
+	refused    = "valid input refused"
+	misbehaves = "wrong protocol behaviour"
+	tolerated  = "invalid input tolerated"
+)
+
+var consequences = []string{crash, dataLoss, refused, misbehaves, tolerated}
+
+// A symptom is what a target did, read from what a check expected and saw.
+type symptom struct {
+	kind, consequence, headline string
+}
+
+// Kinds of symptom that grouping treats specially.
+const (
+	staysOpen      = "stays open"
+	noError        = "no ERROR"
+	closesSilently = "closes silently"
+	delivers       = "delivers"
+	noMessage      = "no MESSAGE"
+	wrongValue     = "wrong value"
+)
+
+var (
+	// generated matches the names that a run makes up, which differ between two sightings of one fault.
+	generated   = regexp.MustCompile(`-[a-z0-9]{8}-[a-z0-9]{5,9}-\d+(-\d+)?`)
+	routine     = regexp.MustCompile(` (destination|message-id|subscription|receipt-id|receipt|content-length|content-type):\S*`)
+	aboutData   = regexp.MustCompile(`^STOMP-(BODY|ESC|HDR|TX|ACK|NACK|WS-002|SEND-00[34]|SUBSCRIBE-00[5-7])|-(DELIVERY-00[1-47]|PUBLISH|REPLAY|STREAM-00[357])`)
+	aboutSyntax = regexp.MustCompile(`^STOMP-(FRAME|HDR|ESC|BODY|LIMIT|SEND-001)`)
+)
+
+func symptomOf(f conformance.Finding) symptom {
+	want, seen, input := f.Expected, f.Seen, ""
+	// Checks that try several inputs put the input's name before both texts.
+	if name, rest, ok := strings.Cut(want, ": "); ok && (strings.HasPrefix(seen, name+": ") || rest == "no MESSAGE") {
+		want, seen, input = rest, strings.TrimPrefix(seen, name+": "), " ("+short(name, 44)+")"
+	}
+	show := func(s string) string {
+		return short(generated.ReplaceAllString(routine.ReplaceAllString(s, ""), ""), 60)
+	}
+	seen = strings.TrimPrefix(seen, "not delivered; ")
+	closed := strings.Contains(seen, "closed by the target") || strings.HasPrefix(seen, "closed ") || strings.HasPrefix(seen, "WebSocket closed")
+	wantsError := strings.HasPrefix(want, "ERROR")
+	harm := misbehaves
+	if aboutData.MatchString(f.Law) {
+		harm = dataLoss
+	}
+	switch {
+	case strings.Contains(seen, "no longer answers"):
+		return symptom{crash, crash, "Stops serving new connections"}
+	case seen == "connection still open" && strings.HasPrefix(f.Law, "STOMP-") && !strings.Contains(f.Law, "HEARTBEAT") && !strings.Contains(f.Law, "DISCONNECT"):
+		return symptom{staysOpen, misbehaves, "Keeps the connection open after ERROR"}
+	case closed && (wantsError || strings.HasSuffix(want, "ERROR")):
+		return symptom{closesSilently, misbehaves, "Closes the connection without an ERROR" + input}
+	case wantsError && !strings.HasPrefix(seen, "version") && !strings.HasPrefix(seen, "ERROR"):
+		return symptom{noError, tolerated, "Sends no ERROR for an invalid frame" + input}
+	case strings.HasPrefix(seen, "ERROR ") && !strings.Contains(f.Law, "ERROR") && !wantsError:
+		return symptom{refused, refused, "Answers " + show(seen) + input}
+	case closed:
+		return symptom{refused, refused, "Closes the connection; expected " + show(want) + input}
+	case (strings.HasPrefix(want, "no MESSAGE") || want == "no such frame") && strings.Contains(seen, "MESSAGE"):
+		if aboutSyntax.MatchString(f.Law) {
+			return symptom{delivers, tolerated, "Delivers a frame that it should reject" + input}
+		}
+		if strings.Contains(f.Law, "-TX-") {
+			return symptom{delivers, dataLoss, "Delivers a message of an uncommitted transaction"}
+		}
+		return symptom{delivers, dataLoss, "Delivers a message that it should withhold" + input}
+	case strings.HasPrefix(seen, "nothing"):
+		if strings.Contains(want, "MESSAGE") {
+			return symptom{noMessage, dataLoss, "Does not deliver a message" + input}
+		}
+		if strings.Contains(want, "RECEIPT") {
+			return symptom{"no RECEIPT", misbehaves, "Sends no RECEIPT" + input}
+		}
+		return symptom{"silent", refused, "Does not answer; expected " + show(want) + input}
+	case seen == "":
+		return symptom{wrongValue, harm, "Breaks the rule: " + short(f.Reason, 100)}
+	case strings.HasPrefix(seen, `"`) && strings.HasPrefix(want, `"`):
+		return symptom{wrongValue, harm, "Gives " + show(seen) + " instead of " + show(want) + input}
+	case strings.HasPrefix(seen, "MESSAGE"):
+		return symptom{wrongValue, harm, "Sends a wrong MESSAGE; expected " + show(want) + input}
+	}
+	if 'a' <= seen[0] && seen[0] <= 'z' && strings.Count(seen, " ") > 1 {
+		seen = strings.ToUpper(seen[:1]) + seen[1:]
+	} else {
+		seen = "Gives " + seen
+	}
+	return symptom{wrongValue, harm, show(seen) + "; expected " + show(want) + input}
+}
