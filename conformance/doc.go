@@ -8,7 +8,7 @@
 // asked for yet. A target inside a program is reached by [T.Greet], [T.Ask], [T.TryAsk] and [T.MustAsk], which say who is to blame: a
 // command of the scheme exec, an adapter in Go in [Config].Adapter, and the reference in [Reference].Adapter all take that way
 // (spec/adapter.md); package adapter is the other end. Verdicts are given by [T.Check] and [T.Equal], by [T.Missed] for what did not
-// come, and by [T.Broken] and [T.Chose] for anything else; law levels and doubts are not the case's concern. Sessions that are drawn from
+// come, and by [T.Broken] and [T.Chose] for anything else; law levels and retries are not the case's concern. Sessions that are drawn from
 // the seed and made small are a campaign of package generate. In tests, package suitetest holds the list of cases against the
 // laws, and breaks targets on purpose; the list in package suites makes the suite known to the command.
 package conformance

@@ -1,4 +1,4 @@
-// Package corpus holds what we have seen: test vectors, public bug reports and mutants, as data, and the strict loaders
+// Package corpus holds test vectors, public bug reports and mutants, as data, and the strict loaders
 // that turn the data into Go values.
 //
 // Start with StompVectors and EventbusVectors, which return every vector of a protocol, and Bugs, which returns the public

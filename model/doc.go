@@ -8,7 +8,7 @@
 // The environment is part of the machine: a link that loses a message or a peer that
 // crashes is an action like any other. Where the laws leave a choice, Step
 // yields every outcome; a machine that yields one outcome where the laws allow two
-// will blame the innocent.
+// will accuse correct software.
 //
 // Five things can be done with any machine:
 //
@@ -16,7 +16,7 @@
 //     the way, and returns a shortest counterexample. It shows that the laws
 //     do not contradict each other, and that a design keeps them.
 //   - [Live] visits the same states and shows that from each of them the actions that
-//     are sure to be taken lead to a goal, or finds a shortest way to one where they do not.
+//     are sure to be taken lead to a goal, or finds a shortest path to one where they do not.
 //   - [Walk] takes random walks, driven by rapid, for machines too large to
 //     exhaust. A failure is shrunk.
 //   - [Lockstep] gives the same random actions to the machine and to a real thing in

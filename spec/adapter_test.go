@@ -49,7 +49,7 @@ type adapterLine struct {
 // adapterExamples reads the blocks of adapter.md whose lines start with > or <.
 func adapterExamples(t *testing.T) []adapterLine {
 	t.Helper()
-	text, err := os.ReadFile("adapter.md")
+	text, err := adapterPages()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -173,7 +173,7 @@ func TestAdapterPageShowsEveryOperation(t *testing.T) {
 	if err := json.Unmarshal(file, &doc); err != nil {
 		t.Fatal(err)
 	}
-	page, err := os.ReadFile("adapter.md")
+	page, err := adapterPages()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -201,4 +201,16 @@ func TestAdapterPageShowsEveryOperation(t *testing.T) {
 			}
 		}
 	}
+}
+
+// adapterPages returns the shared page and those of the protocols, joined.
+func adapterPages() (all []byte, err error) {
+	for _, part := range []string{"", "-eventbus", "-databus", "-sse-client", "-substrate"} {
+		page, err := os.ReadFile("adapter" + part + ".md")
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, page...)
+	}
+	return all, nil
 }

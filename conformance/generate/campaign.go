@@ -1,9 +1,7 @@
-// Package generate plays sequences of moves that are generated from a run's seed, on a target and beside it on a model of what the
-// laws ask for, and makes a sequence on which the two part as small as it can be.
+// Package generate runs seeded sequences of moves on a target and on a model, and shrinks a sequence on which they disagree.
 //
-// A suite says what a move is, in which scene it makes sense, and how it is played; [Campaign] does the rest: the seed, the deadlines,
-// the shrinking, and the notes, evidence and replay of the result. What a sequence does depends on nothing but its moves and the
-// scene that it begins in, so that it can be shrunk, saved and played again.
+// A suite defines the moves, the state ([Scene]) in which each is valid, and how to play it. [Campaign] handles the seed,
+// deadlines, shrinking and the replay file. A sequence depends only on its moves and initial state, so it can be saved and rerun.
 package generate
 
 import (

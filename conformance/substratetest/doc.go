@@ -41,5 +41,5 @@
 // What a black box over a socket cannot show is judged through an adapter, under virtual time and with a store that fails: days
 // (ledger, tombstones, expiry), the 30 s of a gap, a store that refuses, crashes between two writes, crossings, the local interface, logs,
 // metrics and events, and the relay and journal forms. There the suite plays everything that is around one side of the substrate: its peer,
-// its application, its clock and the moods of its store. The reference is judged on both ways: [ServeReference] is its adapter.
+// its application, its clock and injected storage failures. The reference is judged on both ways: [ServeReference] is its adapter.
 package substratetest

@@ -22,7 +22,7 @@ type Page struct {
 // Check reports each example that is not true.
 func (p Page) Check(t *testing.T) {
 	t.Helper()
-	page, err := os.ReadFile("../../spec/adapter.md")
+	page, err := os.ReadFile("../../spec/adapter-" + p.Protocol + ".md")
 	if err != nil {
 		t.Fatal(err)
 	}

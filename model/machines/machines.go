@@ -65,11 +65,11 @@ func All() []Machine {
 			scopes: of(only("databus", "v010"), always(databusmodel.V010Scopes), databusmodel.New),
 		},
 		{
-			Name: "databus-races", Protocol: "databus", Version: "v010", Help: "a shortest way into each of the races",
+			Name: "databus-races", Protocol: "databus", Version: "v010", Help: "the shortest counterexample of each race",
 			scopes: of(only("databus", "v010"), always(databusmodel.RaceScopes), databusmodel.New),
 		},
 		{
-			Name: "databus-fenced", Protocol: "databus", Version: "fenced", Help: "tabs with the least that has to change so that no race is left for ever",
+			Name: "databus-fenced", Protocol: "databus", Version: "fenced", Help: "tabs with the smallest changes that make every race heal",
 			scopes: of(only("databus", "fenced"), always(databusmodel.FencedScopes), databusmodel.New),
 		},
 	}
@@ -93,7 +93,7 @@ func always[C any](scopes func() []model.Scope[C]) func(struct{}) []model.Scope[
 	return func(struct{}) []model.Scope[C] { return scopes() }
 }
 
-// Named returns the machine of that name or, if it is the name of a protocol, all the machines of that.
+// Named returns the machine of that name or, if it is the name of a protocol, all the models of that.
 func Named(name string) []Machine {
 	return slices.DeleteFunc(All(), func(m Machine) bool { return m.Name != name && m.Protocol != name })
 }
