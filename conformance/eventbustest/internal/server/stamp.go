@@ -40,6 +40,9 @@ func serverStampCases() []conformance.Case {
 					stamps[e.ID()] = e.Timestamp()
 				}
 				for _, e := range second.frames {
+					if e.ID() > live.Last() && stamps[e.ID()] == "" {
+						break // published between the two replays
+					}
 					w.Check(stamps[e.ID()] == e.Timestamp(), "EVENTBUS-SSE-004", "two replays of an event carry the same time", stamps[e.ID()], e.Timestamp())
 				}
 				for _, e := range live.Numbered() {
