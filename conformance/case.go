@@ -2,9 +2,11 @@ package conformance
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 )
 
 // A Case is one experiment against a target. It cites the laws that it decides.
@@ -26,9 +28,14 @@ type Case struct {
 	// case deadline. What it finds on software with choices of its own differs from run to run, so that
 	// it runs on a target other than the reference only when a selection names it.
 	Explores bool
+	// Lasts is the length of a load test. It extends the deadline, and the case is not repeated for confirmation: it accounts for
+	// what happened once, and must itself keep timing out of its findings.
+	Lasts time.Duration
 	// Run performs the experiment and reports through T. It returns early, by way of T, when the
 	// experiment cannot go on. It must not keep using T after it has returned.
 	Run func(ctx context.Context, t *T)
+
+	steps json.RawMessage // of a campaign's finding that is being confirmed
 }
 
 // ExploreFactor is how many times the case deadline an exploring case may take.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net"
 	"os"
+	"time"
 
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/spec"
@@ -40,6 +41,10 @@ type Config struct {
 	Steps json.RawMessage
 	// Command is put before a case's own flags to tell how to run it again.
 	Command string
+	// For makes the run a campaign: the cases are run in rounds, each with new randomness, until this time has passed.
+	For time.Duration
+	// Sessions limits how many sessions a generating case plays; 0: its own number.
+	Sessions int
 	// Keep is a file that must survive although an earlier run wrote it into Out: the replay that is being repeated.
 	Keep string
 	// Accept says that the caller will update Baseline from this run. The result is compared with the updated one.

@@ -73,6 +73,9 @@ type CaseResult struct {
 	Command    string   `json:"command,omitempty"`   // runs this case alone again
 	Transcript []Record `json:"transcript,omitempty"`
 
+	Timeline []Sample `json:"timeline,omitempty"` // of a load test
+
+	drew  bool
 	steps json.RawMessage // for the replay of a property
 }
 

@@ -154,7 +154,11 @@ func newRun(suite *Suite, cfg Config, laws *spec.Catalogue) (*run, error) {
 	}
 	r.instances = Instances(suite.Cases)
 	var err error
-	if r.selected, err = cfg.Selection.Select(r.instances); err != nil {
+	selection := cfg.Selection
+	if cfg.For > 0 {
+		selection.ShardIndex, selection.ShardCount = 0, 0 // a campaign shards its rounds
+	}
+	if r.selected, err = selection.Select(r.instances); err != nil {
 		return nil, err
 	}
 	for _, yes := range r.selected {
@@ -204,6 +208,10 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 		default:
 			parallel = append(parallel, in)
 		}
+	}
+	if r.cfg.For > 0 {
+		r.campaign(ctx, append(parallel, alone...))
+		return r.finish(ctx, r.cleanUp(ctx, alive))
 	}
 	r.confirm(ctx, r.inParallel(ctx, parallel))
 	// Those that load the target or measure time come last, and each is settled at once: what one of them does
@@ -266,7 +274,7 @@ func (r *run) idle(i int, alive bool) string {
 	switch {
 	case !r.selected[i]:
 		return "not selected"
-	case in.Case.Explores && !r.cfg.Target.Reference() && len(r.cfg.Selection.Only) == 0:
+	case in.Case.Explores && r.cfg.For == 0 && !r.cfg.Target.Reference() && len(r.cfg.Selection.Only) == 0:
 		return "explores: runs on this target when --only names it"
 	case alive && in.Case.Needs.Reference && !r.cfg.Target.Reference():
 		return "about the interface of the reference, which this target is not"
@@ -328,7 +336,7 @@ func (r *run) first(ctx context.Context, in Instance) (CaseResult, bool) {
 	if r.mayBlame(in) && fault == nil && suspicious(res) && r.killer(ctx, in, &res) {
 		return res, true
 	}
-	return res, fault != nil || !suspicious(res)
+	return res, fault != nil || !suspicious(res) || in.Case.Lasts > 0
 }
 
 // mayBlame reports whether the end of the target, right after an instance ran and when nobody revives it, is that instance's doing.
@@ -360,7 +368,10 @@ func (r *run) perform(ctx context.Context, in Instance, timing Timing, n int) (C
 
 // record counts and writes one final result.
 func (r *run) record(res CaseResult) {
-	res.Command = r.cfg.commandLine(Selection{Only: []string{res.ID}})
+	res.Command = r.cfg.commandLine(Selection{Only: []string{roundSuffix.ReplaceAllString(res.ID, "")}})
+	if len(r.instances) == 1 && r.instances[0].Case.Lasts > 0 {
+		res.Command = r.result.Header.Command
+	}
 	r.mu.Lock()
 	if r.cfg.Out != "" && (res.Verdict == Fail || res.Verdict == Lax) {
 		name, err := r.writeReplay(res)

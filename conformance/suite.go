@@ -40,6 +40,8 @@ type Suite struct {
 	// Alive repeats the shortest useful dialogue with a target that once managed it, and reports
 	// through T if it does not any more. Nil: that is never asked.
 	Alive func(ctx context.Context, t *T)
+	// Generators are cases that run only in a campaign; see [Suite.Campaign].
+	Generators []Case
 	// SelfTest selects, as [Selection.Only] does, the quick cases that a [Calibrator] runs on the reference; nil: all.
 	SelfTest []string
 	// Invariants are laws that any case, and the probe, may find broken without citing them.
@@ -51,6 +53,8 @@ type Suite struct {
 	Cleanup func(ctx context.Context, t *T) (remains string)
 	// Death is the law that a target breaks when a case leaves it unable to serve others.
 	Death string
+
+	whole *Suite // the one that WithCases made this of
 }
 
 // Judges returns nil if the suite can judge such a target, and otherwise says which it can.
@@ -77,6 +81,9 @@ func (s *Suite) Options() []string {
 // Understands returns nil if every option that p lists as unsupported and every version is one of the suite's. A misspelt one
 // would excuse nothing, or skip cases, and say nothing.
 func (s *Suite) Understands(p Profile) error {
+	if s.whole != nil {
+		return s.whole.Understands(p)
+	}
 	options := s.Options()
 	for _, option := range slices.Sorted(maps.Keys(p.Unsupported)) {
 		if !slices.Contains(options, option) {
@@ -131,4 +138,11 @@ type Reference struct {
 	Transports []string
 	// WebSocket is its ws:// address, for the cases that need that transport; empty: they are run at Address.
 	WebSocket string
+}
+
+// WithCases returns the suite with other cases. It takes the same profiles.
+func (s *Suite) WithCases(cases ...Case) *Suite {
+	c := *s
+	c.Cases, c.whole = cases, s
+	return &c
 }

@@ -22,14 +22,16 @@ import (
 // octet is in the transcript, and names are unique to the case and the run. A T belongs to the
 // case's goroutine.
 type T struct {
-	env     *environment
-	inst    Instance
-	timing  Timing
-	attempt int
-	serial  uint64 // among all that the run makes
-	ctx     context.Context
-	record  *Transcript
-	rand    *rand.Rand
+	drew     bool // Rand was used
+	timeline []Sample
+	env      *environment
+	inst     Instance
+	timing   Timing
+	attempt  int
+	serial   uint64 // among all that the run makes
+	ctx      context.Context
+	record   *Transcript
+	rand     *rand.Rand
 
 	mu       sync.Mutex
 	step     int
@@ -50,7 +52,8 @@ type T struct {
 
 // environment is what all cases of a run share. But for the count it does not change while cases run.
 type environment struct {
-	made      atomic.Uint64 // how many Ts; attempts may repeat their number, names must not
+	reported  map[string]bool // the checks that a campaign has seen fail; written only between rounds
+	made      atomic.Uint64   // how many Ts; attempts may repeat their number, names must not
 	suite     *Suite
 	cfg       Config // nothing is left to a default; on the reference with its address and, unless another is given, its profile
 	dialer    *dialer
@@ -122,11 +125,14 @@ func (t *T) Deadline() time.Duration {
 	if t.inst.Case.Explores {
 		return ExploreFactor * t.timing.Case
 	}
-	return t.timing.Case
+	return t.timing.Case + t.inst.Case.Lasts
 }
 
 // Rand returns the case's source of randomness, seeded by the run's seed and the case's id.
-func (t *T) Rand() *rand.Rand { return t.rand }
+func (t *T) Rand() *rand.Rand {
+	t.drew = true
+	return t.rand
+}
 
 // Unique returns a name that no other case, run or attempt uses: lower-case letters, digits and
 // hyphens, starting with prefix.
@@ -320,7 +326,12 @@ func (t *T) Watched(d time.Duration) {
 
 // Replaying returns the steps that a generated experiment has to repeat instead of generating its own;
 // nil when it is not a replay.
-func (t *T) Replaying() json.RawMessage { return t.env.cfg.Steps }
+func (t *T) Replaying() json.RawMessage {
+	if steps := t.inst.Case.steps; steps != nil {
+		return steps
+	}
+	return t.env.cfg.Steps
+}
 
 // Steps attaches the steps of a generated experiment to the case's replay.
 func (t *T) Steps(steps any) {
@@ -388,7 +399,9 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 	for _, l := range t.listeners {
 		l.end()
 	}
-	return t.result(fault), fault
+	res := t.result(fault)
+	res.drew, res.Timeline = t.drew, t.timeline
+	return res, fault
 }
 
 func (t *T) result(fault *FaultError) CaseResult {

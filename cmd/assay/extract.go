@@ -1,6 +1,7 @@
 package main
 
 import (
+	"crypto/sha256"
 	"fmt"
 	"io/fs"
 	"os"
@@ -8,10 +9,12 @@ import (
 
 	"github.com/assay/assay/conformance/adapters"
 	"github.com/assay/assay/conformance/testees"
+	"github.com/assay/assay/corpus"
 )
 
 type extractCommand struct {
-	Dir string `arg:"" help:"Folder in which to create testees/ and adapters/."`
+	Dir   string `arg:"" help:"Folder in which to create testees/ and adapters/."`
+	Seeds string `help:"Write the fuzzing seeds of stomp or sse instead, one file each." placeholder:"PROTOCOL"`
 }
 
 // Help is shown below the flags.
@@ -25,6 +28,9 @@ Install the library under test yourself. Testees and adapters in Go are commands
 
 // Run executes the command.
 func (c *extractCommand) Run(s streams) error {
+	if c.Seeds != "" {
+		return c.seeds(s)
+	}
 	folders := []struct {
 		path    string
 		scripts fs.FS
@@ -40,5 +46,22 @@ func (c *extractCommand) Run(s streams) error {
 		}
 		fmt.Fprintln(s.out, "written:", f.path)
 	}
+	return nil
+}
+
+func (c *extractCommand) seeds(s streams) error {
+	seeds, err := corpus.Seeds(c.Seeds)
+	if err != nil {
+		return usageError{err}
+	}
+	if err := os.MkdirAll(c.Dir, 0o755); err != nil {
+		return err
+	}
+	for _, seed := range seeds {
+		if err := os.WriteFile(filepath.Join(c.Dir, fmt.Sprintf("%x", sha256.Sum256(seed))), seed, 0o644); err != nil {
+			return err
+		}
+	}
+	fmt.Fprintf(s.out, "written: %d seeds in %s\n", len(seeds), c.Dir)
 	return nil
 }

@@ -16,6 +16,8 @@ type replayCommand struct {
 	Profile string `help:"Profile of the target; default: the one of the replay." placeholder:"FILE"`
 	Out     string `help:"Folder for the result; default: none is written." placeholder:"DIR"`
 
+	AllowRemote bool `help:"For a finding of fuzz or stress: allow a target that is not on this machine."`
+
 	Access access `embed:"" group:"Access"`
 }
 
@@ -45,6 +47,15 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 	cfg := conformance.Config{Seed: r.Seed, Out: c.Out, Program: program(), Selection: conformance.Selection{Only: []string{r.Case}}}
 	if cfg.Target, err = suite.ParseTarget(target); err != nil {
 		return usageError{err}
+	}
+	fixed := suite
+	if suite, err = replaySuite(fixed, r); err != nil {
+		return usageError{err}
+	}
+	if suite != fixed && !c.AllowRemote {
+		if err := requireLoopback(cfg.Target); err != nil {
+			return err
+		}
 	}
 	file := c.Profile
 	if file == "" && c.Target == "" {

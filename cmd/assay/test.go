@@ -38,6 +38,8 @@ type testCommand struct {
 	Format        []string `help:"Formats to write into --out: terminal (result.txt), md (result.md), html (result.html), junit (junit.xml), sarif (result.sarif), badge (badge.json, badges/), json (summary.json, and on standard output); may be repeated or joined by commas (default terminal,md,html)." placeholder:"F"`
 
 	Access access `embed:"" group:"Access"`
+
+	unexcused bool // the profile's baseline is not for this run
 }
 
 // Help is shown below the flags.
@@ -224,7 +226,7 @@ func names(word string) bool {
 
 // baseline loads the baseline of the command line or of the profile.
 func (c *testCommand) baseline(cfg *conformance.Config) error {
-	if c.Baseline == "" && cfg.Profile.Baseline != "" {
+	if c.Baseline == "" && !c.unexcused && cfg.Profile.Baseline != "" {
 		c.Baseline = cfg.Profile.Path(cfg.Profile.Baseline)
 	}
 	if c.Baseline == "" {

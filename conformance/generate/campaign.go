@@ -96,7 +96,7 @@ type find[S, M any] struct {
 // generate plays sequences until one parts target and model, and makes it small.
 func (r *run[S, M]) generate() {
 	Search[S, M]{
-		Seed: r.seed, Runs: r.Runs, Shortest: r.Shortest, Longest: r.Longest, Shrinks: r.Shrinks,
+		Seed: r.seed, Runs: r.t.Sessions(r.Runs), Shortest: r.Shortest, Longest: r.Longest, Shrinks: r.Shrinks,
 		Begin: r.Begin, Open: func(scene S) Player[M] { return r.begin(scene) },
 	}.Run()
 }
@@ -154,7 +154,7 @@ func (p *playing[S, M]) Play(m M) bool {
 	if b == nil {
 		return true
 	}
-	if worst := p.run.worst; worst != nil && worst.Law != b.Law {
+	if worst := p.run.worst; worst != nil && worst.Law != b.Law || p.run.t.Reported(b.Law, b.Reason) {
 		p.play = nil
 		return true
 	}

@@ -15,6 +15,9 @@ func links(d Deviation) []string {
 	var all []string
 	link := func(parts ...string) { all = append(all, strings.Join(parts, "\x00")) }
 	link("check", f.Reason, s.kind)
+	if len(d.Case.Timeline) > 0 {
+		return all // a load test counts unrelated things
+	}
 	link("case", name, f.Law)
 	input := trigger(d, s)
 	if s.kind == noError && input != "" {

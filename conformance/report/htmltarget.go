@@ -9,6 +9,7 @@ import (
 )
 
 type pageTarget struct {
+	Timeline                                                                                 []pageSeries
 	Label, Software, Kind, Versions, Brief, Cases, ExitText, Stopped, Calibration, Reference string
 	DeviationLine, RunLine                                                                   string
 	Exit, Total                                                                              int
@@ -86,6 +87,7 @@ func newPageTarget(m *Matrix, t *Target) pageTarget {
 	}
 	out.baseline(t)
 	out.facts(t)
+	out.Timeline = timeline(t)
 	return out
 }
 

@@ -86,6 +86,8 @@ func symptomOf(f conformance.Finding) symptom {
 			return symptom{"no RECEIPT", misbehaves, "Sends no RECEIPT" + input}
 		}
 		return symptom{"silent", refused, "Does not answer; expected " + show(want) + input}
+	case strings.HasPrefix(want, "none "):
+		return symptom{wrongValue, dataLoss, short(seen, 120)}
 	case seen == "":
 		return symptom{wrongValue, harm, "Breaks the rule: " + short(f.Reason, 100)}
 	case strings.HasPrefix(seen, `"`) && strings.HasPrefix(want, `"`):

@@ -32,6 +32,13 @@ func (p *terminal) brief(t *Target) {
 			p.clipped(n.Key + ": " + n.Value)
 		}
 	}
+	for _, c := range t.Cases {
+		if len(c.Timeline) > 0 {
+			for _, n := range c.Notes {
+				p.line(n.Key + ": " + n.Value)
+			}
+		}
+	}
 	defects = slices.DeleteFunc(defects, func(d Defect) bool { return d.Known })
 	spaced := true
 	for i, d := range defects[:min(len(defects), briefInAll)] {

@@ -47,3 +47,10 @@ func TestSink(t *testing.T, open func(t *testing.T) (s relay.Sink, stored func()
 	t.Helper()
 	relaytest.Sink(t, open)
 }
+
+// FuzzNodes plays generated histories to an engine, as [TestNodes] reaches it.
+func FuzzNodes(f *testing.F, serve adapter.Adapter, o suitetest.Options) {
+	cfg := o.Config(suitetest.InGo())
+	cfg.Adapter = serve
+	suitetest.Fuzz(f, node.Suite(), cfg)
+}

@@ -40,6 +40,7 @@ func Suite() *conformance.Suite {
 		Name: "sse-server", Protocol: "eventbus", Title: "SSE server",
 		Section:    wire.Section{},
 		Cases:      slices.Concat(streamCases(), deliveryCases(), resumeCases(), dataCases(), stallCases()),
+		Generators: generators(),
 		Schemes:    []string{"http", "https"},
 		Reference:  reference,
 		SelfTest:   []string{"eventbus/sse/data/*"},

@@ -89,7 +89,7 @@ func (c *campaign) pass() { c.search().Run() }
 
 func (c *campaign) search() generate.Search[scene, move] {
 	return generate.Search[scene, move]{
-		Seed: c.seed, Runs: propertyRuns, Shortest: shortestRun, Longest: longestRun, Shrinks: shrinkRuns,
+		Seed: c.seed, Runs: c.s.Sessions(propertyRuns), Shortest: shortestRun, Longest: longestRun, Shrinks: shrinkRuns,
 		Begin: func(r *rand.Rand, moves int) scene { return newScene(c.abilities, moves, theme(r.Intn(int(themes)))) },
 		Open:  func(scene) generate.Player[move] { return c.begin() },
 	}
@@ -130,6 +130,8 @@ func (c *campaign) open() *dialogue {
 func (c *campaign) weigh(d *dialogue) bool {
 	f := &find{*d.judge.found, slices.Clone(d.played), c.index}
 	switch {
+	case c.s.Reported(f.law, f.reason) && f.law != "STOMP-RECEIPT-001": // lesser learns from that one
+		return false
 	case c.worst != nil:
 		if c.worst.law != f.law {
 			return false

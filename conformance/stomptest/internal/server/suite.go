@@ -40,6 +40,7 @@ func Suite() *conformance.Suite {
 			webSocketCases(),
 			property.Cases(),
 		),
+		Generators:   property.Generators(),
 		Subprotocols: []string{"v12.stomp", "v11.stomp", "v10.stomp"},
 		Reference:    reference.Start,
 		SelfTest:     []string{"stomp/server/{negotiate,send,subscribe}/*"},

@@ -1,0 +1,69 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/suites"
+)
+
+type fuzzCommand struct {
+	Suite   string   `arg:"" enum:"stomp,sse-server,eventbus,substrate,databus" help:"One of: ${enum}."`
+	Target  string   `arg:"" optional:"" help:"As in assay test, or lab:NAME; default: the reference."`
+	Command []string `arg:"" optional:"" help:"Arguments of an adapter."`
+
+	For      time.Duration `help:"Start no new round after this time." default:"1m" placeholder:"D"`
+	Profile  string        `help:"As in assay test." placeholder:"FILE"`
+	Only     []string      `help:"Only these generators." placeholder:"GLOB" sep:"none"`
+	Skip     []string      `help:"Leave out these generators." placeholder:"GLOB" sep:"none"`
+	Parallel *int          `help:"Generators at a time." placeholder:"N"`
+	Shard    string        `help:"Run every N-th round, from the I-th." placeholder:"I/N"`
+	Campaign campaign      `embed:""`
+	Access   access        `embed:"" group:"Access"`
+}
+
+// Help is shown below the flags.
+func (fuzzCommand) Help() string {
+	return `Examples:
+  assay fuzz stomp tcp://127.0.0.1:61613 --profile rabbitmq --for 10m
+  assay fuzz eventbus -- node adapter.mjs
+
+Exit status: 0 nothing found; 1 a law is broken; 2 inconclusive; 64 usage.`
+}
+
+// Run executes the command.
+func (c *fuzzCommand) Run(ctx context.Context, s streams) error {
+	if c.For <= 0 {
+		return usageError{errors.New("--for takes a positive time, such as 30s")}
+	}
+	whole, _ := suites.Named(c.Suite)
+	suite := whole.Campaign()
+	t := &testCommand{Protocol: c.Suite, Target: c.Target, Command: c.Command, Profile: c.Profile, Only: c.Only, Skip: c.Skip, Parallel: c.Parallel, Access: c.Access}
+	cfg, stop, err := c.Campaign.prepare(ctx, s, t, suite)
+	if err != nil {
+		return err
+	}
+	defer stop()
+	if t.Shard = c.Shard; c.Shard != "" {
+		if cfg.Selection.ShardIndex, cfg.Selection.ShardCount, err = conformance.ParseShard(c.Shard); err != nil {
+			return usageError{err}
+		}
+	}
+	cfg.For, cfg.Command = c.For, fmt.Sprint(strings.Replace(cfg.Command, "test", "fuzz", 1), " --for ", c.For)
+	bar, start, rounds := newProgress(s, "fuzz"), time.Now(), 0
+	cfg.Calibrate = conformance.Calibrator{Suite: whole, Dir: conformance.CacheDir()}.Calibrate
+	cfg.Progress = func(p conformance.Progress) {
+		if p.Total == 0 {
+			rounds++
+		}
+		bar.line(fmt.Sprintf("%v of %v, %d rounds, fail %d, lax %d", time.Since(start).Round(time.Second), c.For, rounds, p.Counts[conformance.Fail], p.Counts[conformance.Lax]))
+	}
+	res, fault := conformance.Run(ctx, suite, cfg)
+	bar.done()
+	fmt.Fprintf(s.err, "assay: %d generator rounds in %v\n", rounds, time.Since(start).Round(time.Second))
+	return t.conclude(s, res, fault)
+}

@@ -1,0 +1,69 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest"
+)
+
+type stressCommand struct {
+	Suite  string `arg:"" enum:"stomp" help:"Only stomp."`
+	Target string `arg:"" optional:"" help:"As in assay test, or lab:NAME; default: the reference."`
+
+	For      time.Duration `help:"How long to send." default:"10s" placeholder:"D"`
+	Expect   []string      `help:"Guarantees whose breach is a fail: at-least-once, at-most-once, ordered, intact, atomic." placeholder:"G"`
+	Profile  string        `help:"As in assay test." placeholder:"FILE"`
+	Campaign campaign      `embed:""`
+	Access   access        `embed:"" group:"Access"`
+}
+
+// Help is shown below the flags.
+func (stressCommand) Help() string {
+	return `Example:
+  assay stress stomp tcp://127.0.0.1:61613 --profile rabbitmq --expect at-least-once,ordered
+
+Exit status: 0 what was expected held; 1 it did not; 2 inconclusive; 64 usage.`
+}
+
+// Run executes the command.
+func (c *stressCommand) Run(ctx context.Context, s streams) error {
+	bar := newProgress(s, "stress")
+	suite, err := stomptest.Stress(stomptest.StressOptions{For: c.For, Expect: c.Expect, Stop: ctx.Done(), Progress: func(p conformance.Sample) {
+		bar.line(fmt.Sprintf("%.0fs of %v, %.0f messages a second", p.Seconds, c.For, p.Rate))
+	}})
+	if err != nil {
+		return usageError{err}
+	}
+	t := &testCommand{Protocol: c.Suite, Target: c.Target, Profile: c.Profile, Access: c.Access}
+	cfg, stop, err := c.Campaign.prepare(ctx, s, t, suite)
+	if err != nil {
+		return err
+	}
+	defer stop()
+	cfg.Revive = nil // a restart would hide a crash, since the load is not repeated
+	cfg.Command = fmt.Sprint(strings.Replace(cfg.Command, "test", "stress", 1), " --for ", c.For)
+	if c.Expect != nil {
+		cfg.Command += " --expect " + strings.Join(c.Expect, ",")
+	}
+	// An interrupt ends the load through Stop, and leaves the drain to finish.
+	res, fault := conformance.Run(context.WithoutCancel(ctx), suite, cfg)
+	bar.done()
+	return t.conclude(s, res, fault)
+}
+
+// replaySuite returns the suite that has a replay's case.
+func replaySuite(suite *conformance.Suite, r *conformance.Replay) (*conformance.Suite, error) {
+	if r.Case != stomptest.StressCase {
+		return suite.ForReplay(r.Case), nil
+	}
+	var o stomptest.StressOptions
+	if err := json.Unmarshal(r.Steps, &o); err != nil {
+		return nil, fmt.Errorf("steps of the replay: %w", err)
+	}
+	return stomptest.Stress(o)
+}

@@ -1,0 +1,38 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/assay/assay/conformance"
+)
+
+// A pageSeries is one row of a load test's timeline, in a box of 1000 by 100.
+type pageSeries struct{ Name, Points string }
+
+func timeline(t *Target) (rows []pageSeries) {
+	i := slices.IndexFunc(t.Cases, func(c Case) bool { return len(c.Timeline) > 0 })
+	if i < 0 {
+		return nil
+	}
+	samples := t.Cases[i].Timeline
+	end := max(samples[len(samples)-1].Seconds, 0.001)
+	for row, name := range []string{"Messages a second", "Longest latency in ms", "Consumers dropped", "Anomalies other than loss"} {
+		value := func(s conformance.Sample) float64 {
+			return []float64{s.Rate, s.LatencyMS, float64(s.Faults), float64(s.Anomalies)}[row]
+		}
+		peak, from := 0.0, 0.0
+		for _, s := range samples {
+			peak = max(peak, value(s))
+		}
+		var points strings.Builder
+		for _, s := range samples {
+			to, y := 1000*s.Seconds/end, 98-96*value(s)/max(peak, 1)
+			fmt.Fprintf(&points, "%.0f,%.0f %.0f,%.0f ", from, y, to, y)
+			from = to
+		}
+		rows = append(rows, pageSeries{fmt.Sprintf("%s: peak %.0f in %.1f s", name, peak, end), points.String()})
+	}
+	return rows
+}

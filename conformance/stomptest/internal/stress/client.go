@@ -1,0 +1,82 @@
+package stress
+
+import (
+	"context"
+	"errors"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+// A client is a connection without a transcript, which would neither hold nor keep up with a load test.
+type client struct {
+	io.ReadWriteCloser
+	codec       wire.Conn
+	buffer, out []byte
+	unhook      func() bool
+}
+
+func (w *workload) connect(ctx context.Context) (*client, error) {
+	stream, err := conformance.Dial(ctx, w.s.Target(), w.s.Profile(), w.subprotocols)
+	if err != nil {
+		return nil, err
+	}
+	version := w.s.Best()
+	c := &client{ReadWriteCloser: stream, buffer: make([]byte, 64<<10), codec: wire.Conn{T: w.s, Version: version, Reader: wire.Reader{Version: version}}}
+	c.unhook = context.AfterFunc(ctx, func() { _ = stream.Close() })
+	if err = c.send(w.s.ConnectFrame(version)); err == nil {
+		err = c.await("CONNECTED", 1)
+	}
+	return c, err
+}
+
+func (c *client) close() {
+	c.unhook()
+	_ = c.Close()
+}
+
+// send writes frames: at once, or over WebSocket one a message.
+func (c *client) send(frames ...*wire.Frame) error {
+	single := strings.HasPrefix(c.codec.T.Target().Scheme, "ws")
+	for i, f := range frames {
+		if c.out = append(c.out, c.codec.Encode(f)...); single || i == len(frames)-1 {
+			_, err := c.Write(c.out)
+			if c.out = c.out[:0]; err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (c *client) read() ([]*wire.Frame, error) {
+	n, err := c.Read(c.buffer)
+	frames := c.codec.Reader.Feed(c.buffer[:n], time.Now())
+	if i := slices.IndexFunc(frames, wire.Is("ERROR")); i >= 0 {
+		return nil, errors.New(frames[i].String())
+	}
+	if len(c.codec.Reader.Buf) > 1<<20 {
+		return nil, errors.New("a frame of over 1 MiB")
+	}
+	return frames, err
+}
+
+// await reads until n frames of a command have come.
+func (c *client) await(command string, n int) error {
+	for n > 0 {
+		frames, err := c.read()
+		if err != nil {
+			return err
+		}
+		for _, f := range frames {
+			if f.Command == command {
+				n--
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,134 @@
+package stress
+
+import (
+	"fmt"
+	"sync"
+	"time"
+)
+
+// What is known of one message, as bits of one byte.
+const (
+	confirmed = 1 << iota
+	aborted
+	delivered
+)
+
+// An anomaly is a way in which a message can go wrong.
+type anomaly int
+
+const (
+	lost anomaly = iota
+	duplicated
+	reordered
+	corrupted
+	abortedDelivered
+	anomalies
+)
+
+// A ledger accounts for every message, in one byte each. Its methods are safe for concurrent use.
+type ledger struct {
+	mu                            sync.Mutex
+	state                         [producers][]byte
+	newest                        [producers]int // one more than the highest number delivered
+	counts                        [anomalies]int
+	first                         [anomalies]string
+	received, redelivered, faults int
+	latency                       time.Duration // the longest since the last sample
+}
+
+// reserve returns the number of the first of n new messages.
+func (l *ledger) reserve(producer, n int, flags byte) int {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for range n {
+		l.state[producer] = append(l.state[producer], flags)
+	}
+	return len(l.state[producer]) - n
+}
+
+func (l *ledger) confirm(producer, from, n int) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for i := range n {
+		l.state[producer][from+i] |= confirmed
+	}
+}
+
+// backlog is how far a producer is ahead of its consumers.
+func (l *ledger) backlog(producer int) int {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return len(l.state[producer]) - l.newest[producer]
+}
+
+func (l *ledger) fault() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.faults++
+}
+
+func (l *ledger) add(a anomaly, producer, n int) {
+	if l.counts[a]++; l.counts[a] == 1 && a != corrupted {
+		l.first[a] = fmt.Sprintf("; the first was message %d of producer %d", n, producer)
+	}
+}
+
+// deliver records a delivery. last is the consumer's own record of order; nil where consumers leave, because what they
+// leave unacknowledged comes again, late.
+func (l *ledger) deliver(producer, n int, latency time.Duration, last *[producers]int) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.received++
+	if producer < 0 || producer >= producers || n < 0 || n >= len(l.state[producer]) {
+		l.add(corrupted, producer, n)
+		return
+	}
+	state := &l.state[producer][n]
+	switch {
+	case *state&aborted != 0:
+		l.add(abortedDelivered, producer, n)
+	case *state&delivered != 0 && last == nil:
+		l.redelivered++
+	case *state&delivered != 0:
+		l.add(duplicated, producer, n)
+	case last != nil:
+		if n < last[producer] {
+			l.add(reordered, producer, n)
+		}
+		last[producer], l.latency = n, max(l.latency, latency)
+	}
+	*state |= delivered
+	l.newest[producer] = max(l.newest[producer], n+1)
+}
+
+// A balance is the messages that were sent and those that have not arrived.
+type balance struct {
+	sent, confirmed int
+	overdue         int // confirmed, but nothing later has arrived either
+	unconfirmed     int
+	lost            int
+}
+
+// balance counts, and records as lost each confirmed message that a later one has passed.
+func (l *ledger) balance() (b balance) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.counts[lost], l.first[lost] = 0, ""
+	for producer, states := range l.state {
+		b.sent += len(states)
+		for n, state := range states {
+			b.confirmed += int(state & confirmed)
+			switch {
+			case state&(delivered|aborted) != 0:
+			case state&confirmed == 0:
+				b.unconfirmed++
+			case n >= l.newest[producer]:
+				b.overdue++
+			default:
+				l.add(lost, producer, n)
+			}
+		}
+	}
+	b.lost = l.counts[lost]
+	return b
+}

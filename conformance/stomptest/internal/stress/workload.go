@@ -1,0 +1,157 @@
+package stress
+
+import (
+	"context"
+	"encoding/binary"
+	"encoding/hex"
+	"fmt"
+	"hash/crc32"
+	"math/rand/v2"
+	"slices"
+	"strconv"
+	"sync/atomic"
+	"time"
+
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+const (
+	producers = 4 // two for each destination
+	batch     = 50
+	window    = 400 // messages that a producer may be ahead, which keeps brokers below their memory limits
+	hello     = "hello"
+)
+
+// A workload has a steady destination, where order and duplicates can be judged, and one whose consumers keep leaving.
+type workload struct {
+	s            *wire.T
+	subprotocols []string
+	ledger       ledger
+	start        time.Time
+	mode         string // of acknowledgement
+	stopping     atomic.Bool
+	subscribed   atomic.Bool // a message has arrived
+}
+
+// body holds producer, number, time and a checksum, in hexadecimal.
+func (w *workload) body(producer, n int) []byte {
+	b := binary.BigEndian.AppendUint64([]byte{byte(producer)}, uint64(n))
+	b = binary.BigEndian.AppendUint64(b, uint64(time.Since(w.start)))
+	return hex.AppendEncode(nil, binary.BigEndian.AppendUint32(b, crc32.ChecksumIEEE(b)))
+}
+
+func (w *workload) record(f *wire.Frame, last *[producers]int) {
+	w.subscribed.Store(true)
+	switch b, err := hex.AppendDecode(nil, f.Body); {
+	case string(f.Body) == hello:
+	case err != nil || len(b) != 21 || crc32.ChecksumIEEE(b[:17]) != binary.BigEndian.Uint32(b[17:]):
+		w.ledger.deliver(-1, 0, 0, nil)
+	default:
+		w.ledger.deliver(int(b[0]), int(binary.BigEndian.Uint64(b[1:])), f.At.Sub(w.start)-time.Duration(binary.BigEndian.Uint64(b[9:])), last)
+	}
+}
+
+func (w *workload) produce(ctx context.Context, id int, place string, r *rand.Rand) error {
+	c, err := w.connect(ctx)
+	if err != nil {
+		return err
+	}
+	defer c.close()
+	// Without retention, what is sent before the subscription exists is rightly dropped.
+	for !w.subscribed.Load() && !w.stopping.Load() {
+		if err := c.send(wire.NewFrame("SEND", "destination", place).Carrying(hello)); err != nil {
+			return err
+		}
+		time.Sleep(20 * time.Millisecond)
+	}
+	transacts := w.s.Has(wire.Transactions) && w.s.Receipts("COMMIT") && w.s.Receipts("SEND")
+	for end := ""; !w.stopping.Load() && ctx.Err() == nil; {
+		if end != "ABORT" && w.ledger.backlog(id) > window {
+			time.Sleep(200 * time.Microsecond)
+			continue
+		}
+		if end = ""; transacts && r.IntN(5) == 0 {
+			end = []string{"COMMIT", "ABORT"}[r.IntN(2)]
+		}
+		if err := w.sendBatch(c, id, place, end); err != nil {
+			return err
+		}
+	}
+	if !w.s.Receipts("SEND") {
+		time.Sleep(w.s.Timing().Quiet) // closing at once may discard what the broker has not read
+	}
+	return nil
+}
+
+// sendBatch sends messages, in a transaction if end is its COMMIT or ABORT, and waits until they are confirmed.
+func (w *workload) sendBatch(c *client, id int, place, end string) error {
+	var flags byte
+	if end == "ABORT" {
+		flags = aborted
+	}
+	from, receipts := w.ledger.reserve(id, batch, flags), 0
+	tx := fmt.Sprint("t", id, "-", from)
+	var frames []*wire.Frame
+	for n := from; n < from+batch; n++ {
+		f := wire.NewFrame("SEND", "destination", place)
+		if f.Body = w.body(id, n); end != "" {
+			f.With("transaction", tx)
+		} else if w.s.Receipts("SEND") {
+			f.With("receipt", strconv.Itoa(n))
+			receipts++
+		}
+		frames = append(frames, f)
+	}
+	if end != "" {
+		last := wire.NewFrame(end, "transaction", tx)
+		if end == "COMMIT" {
+			last.With("receipt", tx)
+			receipts++
+		}
+		frames = append(slices.Insert(frames, 0, wire.NewFrame("BEGIN", "transaction", tx)), last)
+	}
+	err := c.send(frames...)
+	if err == nil && receipts > 0 {
+		if err = c.await("RECEIPT", receipts); err == nil {
+			w.ledger.confirm(id, from, batch)
+		}
+	}
+	return err
+}
+
+// consume reads until ctx ends. With a source of faults it returns nil after a while instead, leaving messages unprocessed.
+func (w *workload) consume(ctx context.Context, place string, faults *rand.Rand) error {
+	c, err := w.connect(ctx)
+	if err != nil {
+		return err
+	}
+	defer c.close()
+	last, leave := new([producers]int), time.Time{}
+	if faults != nil {
+		last, leave = nil, time.Now().Add(time.Duration(500+faults.IntN(1500))*time.Millisecond)
+	}
+	for out := []*wire.Frame{wire.NewFrame("SUBSCRIBE", "id", "1", "destination", place, "ack", w.mode)}; ; {
+		if err := c.send(out...); err != nil {
+			return err
+		}
+		frames, err := c.read()
+		if err != nil {
+			return err
+		}
+		if faults != nil && time.Now().After(leave) && !w.stopping.Load() {
+			if w.ledger.fault(); faults.IntN(2) == 0 {
+				return c.send(wire.NewFrame("UNSUBSCRIBE", "id", "1"))
+			}
+			return nil
+		}
+		out = out[:0]
+		for _, f := range frames {
+			if f.Command != "MESSAGE" {
+				continue
+			}
+			if w.record(f, last); w.mode != "auto" {
+				out = append(out, c.codec.AckFrame("ACK", f))
+			}
+		}
+	}
+}

@@ -1,0 +1,30 @@
+package stomptest
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/stress"
+)
+
+// StressOptions describe a load test.
+type StressOptions = stress.Options
+
+// StressCase is the id of the one case of [Stress].
+const StressCase = stress.ID
+
+// Stress returns a suite that loads a broker and accounts for every message.
+func Stress(o StressOptions) (*conformance.Suite, error) {
+	for _, name := range o.Expect {
+		if !slices.Contains(stress.Guarantees(), name) {
+			return nil, fmt.Errorf("guarantee %q is none of %s", name, strings.Join(stress.Guarantees(), ", "))
+		}
+	}
+	if o.For <= 0 {
+		return nil, fmt.Errorf("a load test cannot last %v", o.For)
+	}
+	s := Server()
+	return s.WithCases(stress.Case(o, s.Subprotocols)), nil
+}
