@@ -52,10 +52,14 @@ func holdsUpNobody(h *history) {
 		return
 	}
 	// The control: the delay ends with the stall.
+	awaited := h.last
 	stalled.Conn.Release()
 	stalled.reaches(h.last, h.Timing().Quiet)
 	if !active.sync() {
 		h.Inconclusive("the other stream stayed silent after the stall ended: %s", active)
+	}
+	if active.events[awaited] == nil && !h.refused[awaited] {
+		active.verify(lawDelivery, inOrder) // lost, not delayed
 	}
 	h.Broken(conformance.Break{
 		Law: lawIsolation, Reason: "a stalled reader does not hold up others", Expected: "events on the other stream",
