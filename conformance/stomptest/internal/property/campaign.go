@@ -85,11 +85,15 @@ func (c *campaign) generate() {
 }
 
 // pass generates the sequences of the seed and plays those that are not to be skipped.
-func (c *campaign) pass() { c.search().Run() }
+func (c *campaign) pass() {
+	search := c.search()
+	search.Runs = c.s.Sessions(search.Runs)
+	search.Run()
+}
 
 func (c *campaign) search() generate.Search[scene, move] {
 	return generate.Search[scene, move]{
-		Seed: c.seed, Runs: c.s.Sessions(propertyRuns), Shortest: shortestRun, Longest: longestRun, Shrinks: shrinkRuns,
+		Seed: c.seed, Runs: propertyRuns, Shortest: shortestRun, Longest: longestRun, Shrinks: shrinkRuns,
 		Begin: func(r *rand.Rand, moves int) scene { return newScene(c.abilities, moves, theme(r.Intn(int(themes)))) },
 		Open:  func(scene) generate.Player[move] { return c.begin() },
 	}
