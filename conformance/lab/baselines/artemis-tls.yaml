@@ -228,3 +228,21 @@ entries:
   checks: "STOMP-SUBSCRIBE-004#1"
   reason: valid ack values are auto, client and client-individual
   link: STOMP-SUBSCRIBE-004
+- case: stomp/server/transaction/ack-joins@1.0
+  verdict: lax
+  fingerprint: e06c47801639
+  checks: "STOMP-TX-004#18"
+  reason: an ACK in a transaction takes effect at COMMIT only; after ABORT the message is unacknowledged and redelivered like any other
+  link: STOMP-TX-004
+- case: stomp/server/transaction/ack-joins@1.1
+  verdict: lax
+  fingerprint: e06c47801639
+  checks: "STOMP-TX-004#18"
+  reason: an ACK in a transaction takes effect at COMMIT only; after ABORT the message is unacknowledged and redelivered like any other
+  link: STOMP-TX-004
+- case: stomp/server/transaction/ack-joins@1.2
+  verdict: lax
+  fingerprint: e06c47801639
+  checks: "STOMP-TX-004#18"
+  reason: an ACK in a transaction takes effect at COMMIT only; after ABORT the message is unacknowledged and redelivered like any other
+  link: STOMP-TX-004

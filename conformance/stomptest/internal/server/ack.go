@@ -2,6 +2,7 @@ package server
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -21,7 +22,7 @@ func ackCases() []conformance.Case {
 				q, a, got := unacked(s, "client", 3)
 				a.Confirmed(a.AckFrame("ACK", got[1]))
 				a.Reset()
-				back := comeBack(s, q)
+				back := comeBack(s, q, string(got[2].Body))
 				s.Note("unacknowledged message after a reset", "%v", back["m3"])
 				for i, body := range []string{"m1", "m2"} {
 					s.Check(!back[string(got[i].Body)], "STOMP-SUBSCRIBE-006", "a message covered by a cumulative ACK is settled and must not come back", "not redelivered", body+" redelivered")
@@ -56,7 +57,7 @@ func ackCases() []conformance.Case {
 				if b.Watch(wire.HasBody("control"), s.Timing().Reply) == nil {
 					s.Unsupported("the target does not redeliver, so that a lost message cannot be told from a settled one")
 				}
-				s.Check(comeBack(s, other)["other"], "STOMP-SUBSCRIBE-006",
+				s.Check(comeBack(s, other, "other")["other"], "STOMP-SUBSCRIBE-006",
 					"a cumulative ACK covers messages of its own subscription only: the target redelivers what is not acknowledged",
 					"the other subscription's message redelivered", "settled by an ACK on another subscription")
 			}),
@@ -71,7 +72,7 @@ func ackCases() []conformance.Case {
 				q, a, got := unacked(s, "client-individual", 3)
 				a.Confirmed(a.AckFrame("ACK", got[1]))
 				a.Reset()
-				back := comeBack(s, q)
+				back := comeBack(s, q, string(got[2].Body))
 				body := func(i int) string { return string(got[i].Body) }
 				s.Check(!back[body(1)], "STOMP-SUBSCRIBE-007", settled, "not redelivered", body(1)+" redelivered")
 				s.Check(!back[body(2)] || back[body(0)], "STOMP-SUBSCRIBE-007",
@@ -191,13 +192,17 @@ func unacked(s *wire.T, mode string, n int) (q string, p *wire.Conn, got []*wire
 }
 
 // comeBack subscribes to a queue from a connection of its own and returns the bodies of what it still
-// delivers until it has been quiet for a while.
-func comeBack(s *wire.T, q string) map[string]bool {
+// delivers until it has been quiet for a while. Bodies that are due are waited for longer: a broker may take seconds to
+// notice that their consumer is gone.
+func comeBack(s *wire.T, q string, due ...string) map[string]bool {
 	b := s.Connect(s.Unique("again"))
 	b.Subscribe("again", q, "auto")
 	out := map[string]bool{}
-	wait := s.Timing().Quiet * 2
 	for {
+		wait := s.Timing().Quiet * 2
+		if s.Has(wire.Redelivery) && slices.ContainsFunc(due, func(body string) bool { return !out[body] }) {
+			wait = s.Timing().Reply * 2
+		}
 		m := b.Watch(wire.Is("MESSAGE"), wait)
 		if m == nil {
 			return out

@@ -205,7 +205,7 @@ func transactionCases() []conformance.Case {
 				a.Confirmed(a.AckFrame("ACK", m).With("transaction", tx))
 				a.Confirmed(wire.NewFrame("ABORT", "transaction", tx))
 				a.Reset()
-				if !comeBack(s, control)["control"] {
+				if !comeBack(s, control, "control")["control"] {
 					s.Unsupported("the target does not redeliver, so that the effect of an ACK cannot be seen")
 				}
 				s.Check(comeBack(s, q)["m"], "STOMP-TX-004", "an ACK in a transaction takes effect at COMMIT only; after ABORT the message is unacknowledged and redelivered like any other",
