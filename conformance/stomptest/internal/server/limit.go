@@ -118,12 +118,6 @@ func (v oversize) judge(s *wire.T) {
 		if o.Timed {
 			o = p.Await(wire.Is("RECEIPT"), largePatience*s.Timing().Close)
 		}
-		if o.Ended == conformance.EOF && !o.TooBig() {
-			// A reset is reported once. If a write got that report, the read saw an orderly end.
-			if _, err := p.Socket.Write([]byte("\n")); err != nil {
-				o.Ended = conformance.Reset
-			}
-		}
 		took := time.Since(start)
 		s.Note(fmt.Sprintf("%d octets", pieces*len(v.piece)), "%s after %d ms", o, took.Milliseconds())
 		if o.Error != nil && v.nonsense {
@@ -151,6 +145,12 @@ func (v oversize) judge(s *wire.T) {
 // refusedForSize judges how a frame was refused that is larger than the target takes.
 func refusedForSize(s *wire.T, p *wire.Conn, what string, o wire.Reply) {
 	const law = "STOMP-LIMIT-019"
+	if o.Ended == conformance.EOF && !o.TooBig() {
+		// A reset is reported once. If a write got that report, the read saw an orderly end.
+		if _, err := p.Socket.Write([]byte("\n")); err != nil {
+			o.Ended = conformance.Reset
+		}
+	}
 	switch {
 	case o.Error != nil:
 		p.End(law, "the ERROR for a limit is followed by the end of the connection")

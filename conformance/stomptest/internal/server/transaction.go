@@ -204,7 +204,7 @@ func transactionCases() []conformance.Case {
 				a.Confirmed(wire.NewFrame("BEGIN", "transaction", tx))
 				a.Confirmed(a.AckFrame("ACK", m).With("transaction", tx))
 				a.Confirmed(wire.NewFrame("ABORT", "transaction", tx))
-				a.Reset()
+				a.Close() // some brokers overlook a reset until the connection times out
 				if !comeBack(s, control, "control")["control"] {
 					s.Unsupported("the target does not redeliver, so that the effect of an ACK cannot be seen")
 				}
