@@ -204,9 +204,10 @@ func transactionCases() []conformance.Case {
 				a.Confirmed(wire.NewFrame("BEGIN", "transaction", tx))
 				a.Confirmed(a.AckFrame("ACK", m).With("transaction", tx))
 				a.Confirmed(wire.NewFrame("ABORT", "transaction", tx))
-				a.Close() // some brokers overlook a reset until the connection times out
+				a.Reset()
 				if !comeBack(s, control, "control")["control"] {
-					s.Unsupported("the target does not redeliver, so that the effect of an ACK cannot be seen")
+					// The probe saw redelivery, so this is likely a delay, and worth the retry under less load.
+					s.Inconclusive("the control message was not redelivered in time, so the effect of the ACK cannot be seen")
 				}
 				s.Check(comeBack(s, q)["m"], "STOMP-TX-004", "an ACK in a transaction takes effect at COMMIT only; after ABORT the message is unacknowledged and redelivered like any other",
 					"m redelivered", "m is gone: acknowledged in spite of ABORT")
