@@ -126,6 +126,10 @@ mutants: ## Build the reference with each recorded fault and see it caught; PART
 defects: ## Run the whole STOMP suite on each broker mutant and see its findings grouped into one defect
 	go test ./fuzz/mutants -run '^TestOneFaultIsOneDefect$$' -results "$$(mktemp -d)" -parallel 4 -v -count 1 -timeout 2h
 
+.PHONY: fuzz-mutants
+fuzz-mutants: ## Fuzz SAMPLE (40) STOMP broker mutants for 30 s each, without the fixed cases, and see 80 % found
+	go test ./fuzz/mutants -run '^TestFuzzingFindsMutants$$' -results "$$(mktemp -d)" -sample $(or $(SAMPLE),40) -parallel 3 -v -count 1 -timeout 1h
+
 .PHONY: mutants-sample
 mutants-sample: ## Judge every 120th mutant, and those that are new or changed since the release
 	go test ./fuzz/mutants -run '^TestEveryMutantIsCaught$$' -part 1/120 -since $(RELEASE) -v -count 1

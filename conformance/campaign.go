@@ -35,7 +35,18 @@ func (s *Suite) ForReplay(id string) *Suite {
 }
 
 // Reported tells a generator that the campaign has this finding already, so that it can look for others.
-func (t *T) Reported(law, reason string) bool { return t.env.reported[law+reason] }
+func (t *T) Reported(law, reason string) bool {
+	return t.env.reported[law+reason] || t.env.reported[law+reason+t.Version()]
+}
+
+// TimeUp tells a generator to start no further session, because the campaign is over.
+func (t *T) TimeUp() bool {
+	until := t.inst.Case.until
+	return t.ctx.Err() != nil || t.attempt == 1 && !until.IsZero() && time.Now().After(until)
+}
+
+// Parallel returns how many experiments may run at a time.
+func (t *T) Parallel() int { return t.env.cfg.Parallel }
 
 // Sessions returns how many sessions a generator plays whose own number is usual.
 func (t *T) Sessions(usual int) int { return cmp.Or(t.env.cfg.Sessions, usual) }
@@ -48,6 +59,23 @@ type generator struct {
 	retired       bool
 }
 
+// A round is one run of a generator.
+type round struct {
+	*generator
+	in    Instance
+	res   CaseResult
+	final bool // needs no confirmation
+}
+
+// round returns the n-th round of g. Its first one is played whole, however short the campaign.
+func (g *generator) round(n int, end time.Time) *round {
+	c := *g.Case
+	if c.ID += fmt.Sprint("/round-", n); g.rounds > 0 {
+		c.until = end
+	}
+	return &round{generator: g, in: Instance{&c, g.Version}}
+}
+
 // campaign records one result for each distinct finding, and one for the other rounds of each instance.
 func (r *run) campaign(ctx context.Context, instances []Instance) {
 	r.reported = map[string]bool{}
@@ -55,108 +83,134 @@ func (r *run) campaign(ctx context.Context, instances []Instance) {
 	for _, in := range instances {
 		all = append(all, &generator{Instance: in})
 	}
-	shard, end := r.cfg.Selection, time.Now().Add(r.cfg.For)
-	going := func() bool { return ctx.Err() == nil && r.whyDead() == "" }
-	for n := max(1, shard.ShardIndex); going() && slices.ContainsFunc(all, func(g *generator) bool { return !g.retired }); n += max(1, shard.ShardCount) {
-		var together []*generator
+	r.recheck(ctx, all)
+	end := time.Now().Add(r.cfg.For)
+	for {
+		var together, alone []*round
 		for _, g := range all {
 			switch {
-			case g.retired || !going() || g.rounds > 0 && time.Now().After(end):
-			case g.Case.Alone:
-				r.round(ctx, n, g)
+			case g.retired:
+			case g.Case.Alone || r.cfg.Parallel == 1:
+				alone = append(alone, g.round(r.corpus.Next, end))
 			default:
-				together = append(together, g)
+				together = append(together, g.round(r.corpus.Next, end))
 			}
 		}
-		if r.round(ctx, n, together...); time.Now().After(end) {
+		for _, one := range alone {
+			r.play(ctx, one)
+		}
+		r.play(ctx, together...)
+		r.corpus.Next += max(1, r.cfg.Selection.ShardCount)
+		if r.saveCorpus(); !r.going(ctx) || len(together)+len(alone) == 0 || time.Now().After(end) {
 			break
 		}
 	}
 	for _, g := range all {
-		res := g.last
-		switch {
-		case g.rounds == 0:
-			res = blank(g.Instance, NotRun, "the campaign ended first")
-		case res.ID == "":
-			continue // every round had a finding
-		}
-		res.ID = g.ID()
-		res.Notes = append(res.Notes, Note{"rounds", fmt.Sprintf("%d, of which %d found nothing new", g.rounds, g.clean)})
-		r.record(res)
+		r.summarise(g)
 	}
 }
 
-// round runs generators side by side, and then confirms what is new with nothing else running.
-func (r *run) round(ctx context.Context, n int, generators ...*generator) {
-	results, final := make([]suspect, len(generators)), make([]bool, len(generators))
+func (r *run) going(ctx context.Context) bool { return ctx.Err() == nil && r.whyDead() == "" }
+
+func (r *run) summarise(g *generator) {
+	res := g.last
+	switch {
+	case g.rounds == 0:
+		res = blank(g.Instance, NotRun, "the campaign ended first")
+	case res.ID == "":
+		return // every round had a finding
+	}
+	res.ID = g.ID()
+	res.Notes = append(res.Notes, Note{"rounds", fmt.Sprintf("%d, of which %d found nothing new", g.rounds, g.clean)})
+	r.record(res)
+}
+
+// play runs rounds side by side, and then confirms what is new with nothing else running.
+func (r *run) play(ctx context.Context, rounds ...*round) {
+	rounds = slices.DeleteFunc(rounds, func(o *round) bool { return !o.in.Case.until.IsZero() && time.Now().After(o.in.Case.until) })
+	if len(rounds) == 0 || !r.going(ctx) {
+		return
+	}
 	var wg sync.WaitGroup
 	slots := make(chan struct{}, r.cfg.Parallel)
-	for i, g := range generators {
-		c := *g.Case
-		c.ID += fmt.Sprint("/round-", n)
-		results[i].in = Instance{&c, g.Version}
+	for _, o := range rounds {
 		slots <- struct{}{}
 		wg.Go(func() {
 			defer func() { <-slots }()
-			results[i].first, final[i] = r.first(ctx, results[i].in)
+			var fault *FaultError
+			if o.res, fault = r.attempt(ctx, o.in, r.timing, 1); fault != nil {
+				o.final = true
+				r.look(ctx, CaseResult{}, fault)
+			}
 		})
 	}
 	wg.Wait()
-	if ctx.Err() != nil {
-		return
+	if alive, why := r.answers(ctx); !alive && ctx.Err() == nil {
+		rounds = r.crashed(ctx, rounds, why)
 	}
-	blamed := false
-	for i, g := range generators {
-		in, res := results[i].in, results[i].first
-		if suspicious(res) && !final[i] && !blamed {
-			if alive, _ := r.answers(ctx); !alive && r.cfg.Revive != nil {
-				// The repeat on a restarted target shows whether this session is the cause.
-				r.checkLife(ctx)
-				in.Case.steps = res.steps
-				res, final[i] = r.once(ctx, in, 1, new(int))
-			} else if !alive {
-				final[i] = r.killer(ctx, in, &res)
-				blamed = final[i]
-				res.Notes = append(res.Notes, Note{"cause", "other sessions ran at the same time; --parallel 1 singles one out"})
-			}
-		}
-		r.tally(ctx, g, suspect{in, res}, final[i])
+	// Of several rounds with one finding the first is reported, so the shortest go first.
+	slices.SortStableFunc(rounds, func(a, b *round) int { return len(a.res.Transcript) - len(b.res.Transcript) })
+	for _, o := range rounds {
+		r.tally(ctx, o)
 		if r.cfg.Progress != nil {
-			r.cfg.Progress(Progress{Done: n, Counts: maps.Clone(r.counts), Last: res})
+			r.cfg.Progress(Progress{Done: r.corpus.Next, Counts: maps.Clone(r.counts), Last: o.res})
 		}
 	}
 }
 
-func (r *run) tally(ctx context.Context, g *generator, s suspect, final bool) {
-	res := s.first
-	g.rounds++
-	var fresh []string
+// unreported returns the keys of the findings that are new to the campaign.
+func (r *run) unreported(res CaseResult) (keys []string) {
 	for _, f := range res.Findings {
-		if (f.Verdict == Fail || f.Verdict == Lax) && !r.reported[f.Law+f.Reason] {
-			fresh = append(fresh, f.Law+f.Reason)
+		key := f.Law + f.Reason
+		if f.Verdict == Info {
+			key += res.Version // it may be a fail in another
+		}
+		if !r.reported[key] && (f.Verdict != Info || f.Expected != "") {
+			keys = append(keys, key)
 		}
 	}
-	switch {
-	case fresh != nil && final:
-		r.record(res)
-	case fresh != nil:
-		s.in.Case.steps = res.steps
-		r.settle(ctx, s.in, res)
-		if !suspicious(r.result.Cases[len(r.result.Cases)-1]) {
-			return // a stall, which must not hide the real thing later
-		}
+	return keys
+}
+
+func (r *run) tally(ctx context.Context, o *round) {
+	if o.res.Verdict == NotRun {
+		return
+	}
+	o.rounds++
+	switch res := o.res; {
+	case r.unreported(res) != nil:
+		r.confirmRound(ctx, o)
 	case res.Verdict == Fail || res.Verdict == Lax:
 	case !res.Verdict.Decided():
-		if g.clean == 0 {
-			g.last, g.retired = res, g.rounds >= 3 || res.Verdict == Unsupported
+		if o.clean == 0 {
+			o.last, o.retired = res, o.rounds >= 3
 		}
 	case !res.drew:
-		g.last, g.retired = blank(g.Instance, NotRun, "generates nothing"), true
+		o.last, o.retired = blank(o.Instance, NotRun, "generates nothing"), true
 	default:
-		g.last = res
-		g.clean++
+		o.last = res
+		o.clean++
 	}
-	for _, check := range fresh {
-		r.reported[check] = true
+}
+
+// confirmRound records a round with a new finding, after repeating its steps.
+func (r *run) confirmRound(ctx context.Context, o *round) {
+	o.in.Case.steps = o.res.steps
+	switch {
+	case o.final:
+		r.record(o.res)
+	case ctx.Err() != nil && suspicious(o.res):
+		o.res.Verdict, o.res.Reason = Inconclusive, "interrupted before it could be confirmed: "+o.res.Reason
+		r.record(o.res)
+	default:
+		r.settle(ctx, o.in, o.res)
+	}
+	// A stall that did not come again is recorded as a pass, and so does not hide the real thing later.
+	recorded := r.result.Cases[len(r.result.Cases)-1]
+	for _, key := range r.unreported(recorded) {
+		r.reported[key] = true
+	}
+	if suspicious(recorded) {
+		r.corpus.add(recorded.ID, o.res.steps)
 	}
 }

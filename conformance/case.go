@@ -36,6 +36,7 @@ type Case struct {
 	Run func(ctx context.Context, t *T)
 
 	steps json.RawMessage // of a campaign's finding that is being confirmed
+	until time.Time       // after which a campaign's round starts no session; zero: no limit
 }
 
 // ExploreFactor is how many times the case deadline an exploring case may take.

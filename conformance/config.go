@@ -43,6 +43,8 @@ type Config struct {
 	Command string
 	// For makes the run a campaign: the cases are run in rounds, each with new randomness, until this time has passed.
 	For time.Duration
+	// Corpus is a folder in which a campaign keeps its findings and its position, to resume from them; empty: none.
+	Corpus string
 	// Sessions limits how many sessions a generating case plays; 0: its own number.
 	Sessions int
 	// Keep is a file that must survive although an earlier run wrote it into Out: the replay that is being repeated.

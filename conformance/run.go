@@ -49,6 +49,9 @@ func Run(ctx context.Context, suite *Suite, cfg Config) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := r.corpus.save(); err != nil {
+		return nil, err
+	}
 	if cfg.Target.Reference() {
 		ref, err := suite.Reference(ctx)
 		if err != nil {
@@ -103,6 +106,7 @@ type run struct {
 	chosen    int // how many of them
 	writer    *Writer
 	started   time.Time
+	corpus    campaignCorpus
 
 	mu       sync.Mutex
 	result   Result
@@ -154,6 +158,9 @@ func newRun(suite *Suite, cfg Config, laws *spec.Catalogue) (*run, error) {
 	}
 	r.instances = Instances(suite.Cases)
 	var err error
+	if r.corpus, err = loadCorpus(suite.Name, cfg); err != nil {
+		return nil, err
+	}
 	selection := cfg.Selection
 	if cfg.For > 0 {
 		selection.ShardIndex, selection.ShardCount = 0, 0 // a campaign shards its rounds

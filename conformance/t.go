@@ -1,6 +1,7 @@
 package conformance
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -22,16 +23,17 @@ import (
 // octet is in the transcript, and names are unique to the case and the run. A T belongs to the
 // case's goroutine.
 type T struct {
-	drew     bool // Rand was used
-	timeline []Sample
-	env      *environment
-	inst     Instance
-	timing   Timing
-	attempt  int
-	serial   uint64 // among all that the run makes
-	ctx      context.Context
-	record   *Transcript
-	rand     *rand.Rand
+	drew       bool // Rand was used
+	timeline   []Sample
+	trialFault atomic.Pointer[FaultError]
+	env        *environment
+	inst       Instance
+	timing     Timing
+	attempt    int
+	serial     uint64 // among all that the run makes
+	ctx        context.Context
+	record     *Transcript
+	rand       *rand.Rand
 
 	mu       sync.Mutex
 	step     int
@@ -399,6 +401,7 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 	for _, l := range t.listeners {
 		l.end()
 	}
+	fault = cmp.Or(fault, t.trialFault.Load())
 	res := t.result(fault)
 	res.drew, res.Timeline = t.drew, t.timeline
 	return res, fault

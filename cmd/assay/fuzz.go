@@ -16,12 +16,13 @@ type fuzzCommand struct {
 	Target  string   `arg:"" optional:"" help:"As in assay test, or lab:NAME; default: the reference."`
 	Command []string `arg:"" optional:"" help:"Arguments of an adapter."`
 
-	For      time.Duration `help:"Start no new round after this time." default:"1m" placeholder:"D"`
+	For      time.Duration `help:"Start no new session after this time." default:"1m" placeholder:"D"`
 	Profile  string        `help:"As in assay test." placeholder:"FILE"`
 	Only     []string      `help:"Only these generators." placeholder:"GLOB" sep:"none"`
 	Skip     []string      `help:"Leave out these generators." placeholder:"GLOB" sep:"none"`
 	Parallel *int          `help:"Generators at a time." placeholder:"N"`
 	Shard    string        `help:"Run every N-th round, from the I-th." placeholder:"I/N"`
+	Corpus   string        `help:"Keep findings and position in this folder, and resume from it." placeholder:"DIR"`
 	Campaign campaign      `embed:""`
 	Access   access        `embed:"" group:"Access"`
 }
@@ -54,6 +55,10 @@ func (c *fuzzCommand) Run(ctx context.Context, s streams) error {
 		}
 	}
 	cfg.For, cfg.Command = c.For, fmt.Sprint(strings.Replace(cfg.Command, "test", "fuzz", 1), " --for ", c.For)
+	cfg.Corpus = c.Corpus
+	if err := cfg.Validate(suite); err != nil {
+		return usageError{err}
+	}
 	bar, start, rounds := newProgress(s, "fuzz"), time.Now(), 0
 	cfg.Calibrate = conformance.Calibrator{Suite: whole, Dir: conformance.CacheDir()}.Calibrate
 	cfg.Progress = func(p conformance.Progress) {

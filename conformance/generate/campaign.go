@@ -106,7 +106,7 @@ func (r *run[S, M]) begin(scene S) *playing[S, M] {
 	used := time.Since(r.start)
 	switch {
 	case r.worst != nil && used > time.Duration(inTime*float64(r.t.Deadline())),
-		r.worst == nil && float64(used) > r.Share*float64(r.t.Timing().Case):
+		r.worst == nil && (r.runs > 0 && r.t.TimeUp() || float64(used) > r.Share*float64(r.t.Timing().Case)):
 		return &playing[S, M]{}
 	case r.worst != nil:
 		r.shrinks++

@@ -15,8 +15,16 @@ import (
 
 var results = flag.String("results", "", "folder for the result of each STOMP broker mutant; those that are there are reused")
 
-// resultOf runs the whole suite on a mutant.
-func resultOf(t *testing.T, m Mutant) *conformance.Result {
+func brokerMutants(t *testing.T) []Mutant {
+	list, err := Load("stomp")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return slices.DeleteFunc(list, func(m Mutant) bool { return !strings.HasPrefix(m.File, "impl/stomp/broker/") })
+}
+
+// resultOf runs the whole suite on a mutant, with further flags of the judge.
+func resultOf(t *testing.T, m Mutant, flags ...string) *conformance.Result {
 	dir := filepath.Join(*results, m.Name)
 	file := filepath.Join(dir, "result.jsonl")
 	if res, err := conformance.ReadResultFile(file); err == nil {
@@ -31,7 +39,7 @@ func resultOf(t *testing.T, m Mutant) *conformance.Result {
 		t.Fatal(err)
 	}
 	defer os.Remove(filepath.Join(dir, "judge"))
-	if _, err := m.judge(t.Context(), root, dir, overlay, "./fuzz/mutants/judge", []string{"-suite", "stomp"}); err != nil {
+	if _, err := m.judge(t.Context(), root, dir, overlay, "./fuzz/mutants/judge", append(flags, "-suite", "stomp")); err != nil {
 		t.Fatal(err)
 	}
 	res, err := conformance.ReadResultFile(file)
@@ -45,11 +53,7 @@ func TestOneFaultIsOneDefect(t *testing.T) {
 	if *results == "" {
 		t.Skip("runs the whole suite on every broker mutant: run make defects")
 	}
-	list, err := Load("stomp")
-	if err != nil {
-		t.Fatal(err)
-	}
-	list = slices.DeleteFunc(list, func(m Mutant) bool { return !strings.HasPrefix(m.File, "impl/stomp/broker/") })
+	list := brokerMutants(t)
 	all := make([]*conformance.Result, len(list))
 	if !t.Run("results", func(t *testing.T) {
 		for i, m := range list {

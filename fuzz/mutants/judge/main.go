@@ -23,11 +23,43 @@ var patience = flag.Int("patience", 1, "multiplies the deadlines of the suites")
 
 var whole = flag.String("suite", "", "run the fixed cases of this suite instead, and write result.jsonl")
 
+var fuzzFor = flag.Duration("fuzz", 0, "with -suite: run its generators instead, up to the first confirmed finding or this time")
+
+// runCampaign fuzzes the reference over its socket, as somebody else's server: nothing is demanded beyond the specification.
+func runCampaign(ctx context.Context, s *conformance.Suite) error {
+	ref, err := s.Reference(ctx)
+	if err != nil {
+		return err
+	}
+	address := "tcp://" + ref.Address
+	if *overWebSocket {
+		address = ref.WebSocket
+	}
+	target, err := conformance.ParseTarget(address)
+	if err != nil {
+		return err
+	}
+	ctx, stop := context.WithTimeout(ctx, *fuzzFor)
+	defer stop()
+	s.Cleanup = nil
+	_, err = conformance.Run(ctx, s.Campaign(), conformance.Config{Target: target, Profile: ref.Profile, Out: ".", For: *fuzzFor, Progress: func(p conformance.Progress) {
+		if p.Counts[conformance.Fail]+p.Counts[conformance.Lax] > 0 {
+			stop()
+		}
+	}})
+	return err
+}
+
+var overWebSocket = flag.Bool("ws", false, "with -fuzz: connect over WebSocket")
+
 // runWhole is for tests of reports, which need all that one fault causes.
 func runWhole(ctx context.Context, name string) error {
 	s, ok := suites.Named(name)
 	if !ok {
 		return fmt.Errorf("no suite %q", name)
+	}
+	if *fuzzFor > 0 {
+		return runCampaign(ctx, s)
 	}
 	s.Reference = hasty(s.Reference)
 	s.Cases = slices.DeleteFunc(s.Cases, func(c conformance.Case) bool { return c.Explores })

@@ -1,41 +1,70 @@
 package sseserver
 
 import (
+	"context"
+	"math/rand/v2"
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/wire"
+	"github.com/assay/assay/conformance/generate"
 )
 
-// generators are the cases of a campaign. They are short, so a finding is replayed from its seed and not shrunk.
+// generators are the cases of a campaign.
 func generators() []conformance.Case {
 	return []conformance.Case{
-		newCase("fuzz/text", "generated text survives", lawData, func(h *history) {
-			pieces := []string{"a", " ", ":", "\n", "\r", "\r\n", "data: ", "\ufeff", "\u2028", "\U0001F600", `\`, `"`, "%", "\t"}
-			text := ""
-			for range 1 + h.Rand().IntN(5) {
-				text += pieces[h.Rand().IntN(len(pieces))]
-			}
-			what := "unusual characters"
-			if strings.ContainsAny(text, "\r\n") {
-				what = "line ends"
-			}
-			survives(h, what, "", text+"end")
-		}, hasPublish),
-		newCase("fuzz/resumes", "generated disconnects lose and repeat nothing", lawResume, func(h *history) {
-			h.needDepth(8)
-			some := func() int { return h.Rand().IntN(min(10, h.known.depth/3)) }
-			at := h.leave()
-			for range 4 {
-				h.publish(some())
-				s := h.resume(at)
-				h.publish(some())
-				s.verify(lawResume, exactly)
-				if h.Rand().IntN(2) == 0 {
-					s.Conn.Reset()
-				}
-				s.Close()
-				at = s.cursor(max(s.after, s.newest-h.Rand().IntN(2)))
-			}
-		}, hasPublish, hasIDs, hasReplay),
+		fromInputs(newCase("fuzz/text", "generated text survives", lawData, nil, hasPublish), drawText, checkText),
+		fromInputs(newCase("fuzz/resumes", "generated disconnects lose and repeat nothing", lawResume, nil, hasPublish, hasIDs, hasReplay), drawResumes, checkResumes),
+	}
+}
+
+// fromInputs has a case check generated inputs, one at a time since all share the server's stream.
+func fromInputs[I any](c conformance.Case, draw func(*rand.Rand) I, check func(*history, I)) conformance.Case {
+	inputs := generate.Inputs[I]{Runs: 20, AtOnce: 1, Draw: draw, Check: func(input I) func(context.Context, *conformance.T) {
+		return wire.Run(func(w *wire.T) { check(newHistory(w), input) })
+	}}
+	c.Explores, c.Run = true, func(_ context.Context, t *conformance.T) { inputs.Judge(t) }
+	return c
+}
+
+func drawText(r *rand.Rand) []string {
+	return generate.UpTo(r, 6, "a", " ", ":", "\n", "\r", "\r\n", "data: ", "\ufeff", "\u2028", "\U0001F600", `\`, `"`, "%", "\t")
+}
+
+func checkText(h *history, pieces []string) {
+	text, what := strings.Join(pieces, ""), "unusual characters"
+	if strings.ContainsAny(text, "\r\n") {
+		what = "line ends"
+	}
+	survives(h, what, "", text+"end")
+}
+
+// A resumption is one connection of a client that keeps coming back.
+type resumption struct {
+	Missed uint8 `json:"missed,omitempty"` // events published before it
+	Live   uint8 `json:"live,omitempty"`   // and during it
+	Unread uint8 `json:"unread,omitempty"` // of those, at its end
+	Reset  bool  `json:"reset,omitempty"`
+}
+
+func drawResumes(r *rand.Rand) (all []resumption) {
+	for range 4 {
+		all = append(all, resumption{uint8(r.IntN(10)), uint8(r.IntN(10)), uint8(r.IntN(2)), r.IntN(2) == 0})
+	}
+	return all
+}
+
+func checkResumes(h *history, all []resumption) {
+	h.needDepth(8)
+	at, room := h.leave(), h.known.depth/3
+	for _, r := range all {
+		h.publish(int(r.Missed) % room)
+		s := h.resume(at)
+		h.publish(int(r.Live) % room)
+		if s.verify(lawResume, exactly); r.Reset {
+			s.Conn.Reset()
+		}
+		s.Close()
+		at = s.cursor(max(s.after, s.newest-int(r.Unread)))
 	}
 }

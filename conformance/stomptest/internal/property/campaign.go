@@ -5,6 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/shrink"
+
 	"github.com/assay/assay/conformance/generate"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -63,8 +65,21 @@ type early struct {
 func newCampaign(s *wire.T, a abilities) *campaign {
 	c := &campaign{s: s, abilities: a, start: time.Now(), early: map[string]*early{}, mute: map[string]bool{}}
 	c.seed = int64(s.Rand().Uint64())
+	if !s.Receipts("SEND") {
+		c.muteUnreceipted(s)
+	}
 	c.redelivers = redelivers(s)
 	return c
+}
+
+// muteUnreceipted stops asking for the receipts that the probe did not get. The model then knows less of what the target owes,
+// and still refuses what it must not send.
+func (c *campaign) muteUnreceipted(s *wire.T) {
+	for _, w := range propertyWeights {
+		if command := (move{Op: w.op}).command(); command != "" && !s.Receipts(command) {
+			c.mute[command] = true
+		}
+	}
 }
 
 // generate plays sequences until one breaks what the laws demand, and makes that one small. Lesser departures do not
@@ -75,13 +90,35 @@ func (c *campaign) generate() {
 		f := slices.MaxFunc(c.aside, func(a, b *find) int {
 			return propertyWeight(a.law, c.abilities.version) - propertyWeight(b.law, c.abilities.version)
 		})
-		clear(c.mute)
+		if c.s.Receipts("SEND") {
+			clear(c.mute)
+		}
 		c.sought, c.skip, c.index, c.repeating = f.law, f.index-1, 0, true
 		if c.pass(); c.worst == nil {
 			c.worst = f
 		}
 	}
+	c.minimise()
 	c.confirm()
+}
+
+// minimise goes on where gopter stops: it also removes a move together with those that depend on it.
+func (c *campaign) minimise() {
+	if c.worst == nil {
+		return
+	}
+	shrink.Minimise(c.worst.moves, c.shrinking.Add(shrinkFor), func(moves []move) bool {
+		before := c.worst
+		if moves = c.abilities.possible(moves); len(moves) >= len(before.moves) {
+			return false
+		}
+		d := c.begin()
+		defer d.Close()
+		for _, m := range moves {
+			d.Play(m)
+		}
+		return c.worst != before
+	})
 }
 
 // pass generates the sequences of the seed and plays those that are not to be skipped.
@@ -117,7 +154,7 @@ func (c *campaign) begin() *dialogue {
 	switch {
 	case c.index <= c.skip, c.sought != "" && c.index > c.skip+1:
 		return idle
-	case c.sought == "" && float64(used) > generateShare*float64(c.s.Timing().Case):
+	case c.sought == "" && (c.runs > 0 && c.s.TimeUp() || float64(used) > generateShare*float64(c.s.Timing().Case)):
 		return idle
 	}
 	return c.open()
@@ -134,7 +171,10 @@ func (c *campaign) open() *dialogue {
 func (c *campaign) weigh(d *dialogue) bool {
 	f := &find{*d.judge.found, slices.Clone(d.played), c.index}
 	switch {
-	case c.s.Reported(f.law, f.reason) && f.law != "STOMP-RECEIPT-001": // lesser learns from that one
+	case c.s.Reported(f.law, f.reason):
+		if f.law == "STOMP-RECEIPT-001" {
+			c.lesser(f) // to stop asking for it
+		}
 		return false
 	case c.worst != nil:
 		if c.worst.law != f.law {
@@ -160,7 +200,9 @@ func (c *campaign) lesser(f *find) bool {
 	if last := f.moves[len(f.moves)-1].command(); f.law == "STOMP-RECEIPT-001" && f.timed && last != "SEND" && last != "" {
 		if !c.mute[last] {
 			c.mute[last] = true
-			c.aside = append(c.aside, f)
+			if !c.s.Reported(f.law, f.reason) {
+				c.aside = append(c.aside, f)
+			}
 		}
 		return true
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -27,7 +28,7 @@ func Cases() []conformance.Case {
 	build := func(name, title string, conns int) conformance.Case {
 		return conformance.Case{
 			ID: "stomp/server/property/" + name, Title: title, Laws: laws, Versions: wire.AllVersions, Explores: true,
-			Needs: conformance.Needs{Options: []string{wire.Delivery, wire.Receipts, wire.Loopback}},
+			Needs: conformance.Needs{Options: []string{wire.Delivery, wire.Loopback}},
 			Run:   wire.Run(func(s *wire.T) { property(s, conns) }),
 		}
 	}
@@ -49,9 +50,6 @@ func abilitiesOf(s *wire.T, conns int) abilities {
 
 // property plays generated sessions over that many connections, or the one of a replay.
 func property(s *wire.T, conns int) {
-	if !s.Receipts("SEND") {
-		s.Blocked("stomp/server/receipt/send", "the model follows a target by its receipts")
-	}
 	if !s.Has(wire.Queues) && !s.Has(wire.Topics) {
 		s.Unsupported("the model knows queues and topics, and the target's destinations are neither")
 	}
@@ -64,7 +62,7 @@ func property(s *wire.T, conns int) {
 	c.report()
 }
 
-// replay plays the steps of a replay file, once.
+// replay plays the steps of a replay file.
 func (c *campaign) replay(raw json.RawMessage) {
 	var moves []move
 	if err := json.Unmarshal(raw, &moves); err != nil {
@@ -78,7 +76,10 @@ func (c *campaign) replay(raw json.RawMessage) {
 		state = state.After(m)
 	}
 	c.repeating = true
-	c.again(moves)
+	// A race needs several tries. Each is judged by itself, so that more of them accuse nobody wrongly.
+	for start, try := time.Now(), 0; try < 20 && c.worst == nil && time.Since(start) < c.s.Timing().Reply; try++ {
+		c.again(moves)
+	}
 }
 
 // report gives the verdict.

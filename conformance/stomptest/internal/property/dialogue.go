@@ -110,7 +110,9 @@ func (d *dialogue) Play(m move) bool {
 		m.Bare = true
 	}
 	d.played = append(d.played, m)
-	d.perform(m)
+	if d.perform(m); d.campaign.mute[m.command()] {
+		d.linger() // nothing else lets the frame take effect before the next
+	}
 	if !d.held() {
 		return !d.campaign.weigh(d)
 	}

@@ -30,7 +30,7 @@ func (d *dialogue) end() {
 	}
 	if d.open(0) {
 		// Nobody wants this one: its RECEIPT says that the target has come so far.
-		d.write(0, wire.NewFrame("SEND", "destination", d.dests[topicDest]).Carrying("last"), nil, true)
+		d.write(0, wire.NewFrame("SEND", "destination", d.dests[topicDest]).Carrying("last"), nil, !d.campaign.mute["SEND"])
 	}
 	d.demand()
 	d.ended = d.going()
@@ -71,7 +71,7 @@ func (d *dialogue) demand() {
 func redelivers(s *wire.T) bool {
 	d := newDialogue(s, 0, 2, false)
 	defer d.close()
-	if d.over != "" || !s.Has(wire.Acks) || !s.Has(wire.Redelivery) {
+	if d.over != "" || !s.Receipts("SEND") || !s.Has(wire.Acks) || !s.Has(wire.Redelivery) {
 		return false
 	}
 	await := func(c int) bool {

@@ -146,3 +146,14 @@ func (s scene) After(m move) scene {
 	}
 	return s
 }
+
+// possible returns moves without those that make no sense where they stand.
+func (a abilities) possible(moves []move) (kept []move) {
+	s := newScene(a, len(moves), mixed)
+	for _, m := range moves {
+		if s.Allows(m) {
+			s, kept = s.After(m), append(kept, m)
+		}
+	}
+	return kept
+}

@@ -40,7 +40,7 @@ func Suite() *conformance.Suite {
 			webSocketCases(),
 			property.Cases(),
 		),
-		Generators:   property.Generators(),
+		Generators:   generators(),
 		Subprotocols: []string{"v12.stomp", "v11.stomp", "v10.stomp"},
 		Reference:    reference.Start,
 		SelfTest:     []string{"stomp/server/{negotiate,send,subscribe}/*"},

@@ -1,4 +1,4 @@
-package property
+package server
 
 import (
 	"encoding/json"
@@ -12,8 +12,8 @@ import (
 
 // A mutated session is the writes of one connection after CONNECT. Whatever the broker answers, it must go on serving others.
 type mutated struct {
-	Writes [][]byte
-	Reset  bool
+	Writes [][]byte `json:"writes"`
+	Reset  bool     `json:"reset,omitempty"`
 }
 
 // ownPlace stands for the destination's line and the profile's headers. They are never mutated, so that no frame reaches

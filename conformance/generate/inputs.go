@@ -1,0 +1,112 @@
+package generate
+
+import (
+	"context"
+	"encoding/json"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/shrink"
+)
+
+// Inputs is a generator whose inputs are independent of each other. An input is shrunk by removing fields and elements from
+// its JSON form, so Check must take zero values.
+type Inputs[I any] struct {
+	Runs, AtOnce int
+	Draw         func(*rand.Rand) I
+	// Check returns the experiment for one input, which reports as a case does. Its reasons identify findings, so they must
+	// not quote the input.
+	Check func(I) func(context.Context, *conformance.T)
+}
+
+// Judge tries inputs, or those of a replay, until one has a finding that the campaign has not reported.
+func (g Inputs[I]) Judge(t *conformance.T) {
+	inputs, start := g.inputs(t), time.Now()
+	var decided int
+	var last conformance.CaseResult
+	width := min(g.AtOnce, t.Parallel())
+	for at := 0; at < len(inputs); at += width {
+		if at > 0 && t.Replaying() == nil && (t.TimeUp() || time.Since(start) > t.Timing().Reply) {
+			break
+		}
+		end, before := min(at+width, len(inputs)), decided
+		t.Steps(inputs[max(0, at-width):end]) // for a crash, which may show one batch late
+		for i, res := range g.try(t, inputs[at:end]) {
+			if found := unreported(t, res); len(found) > 0 {
+				g.report(t, inputs[at+i], res, found)
+				return
+			}
+			if last = res; res.Verdict.Decided() {
+				decided++
+			}
+		}
+		if decided == before && last.Verdict == conformance.Inconclusive {
+			break // the target may be dead
+		}
+	}
+	t.Adopt(last)
+	t.Note("inputs", "%d decided", decided)
+	if decided == 0 && last.Verdict == conformance.Unsupported {
+		t.Unsupported("%s", last.Reason)
+	} else if decided == 0 {
+		t.Inconclusive("no input could be judged: %s", last.Reason)
+	}
+}
+
+func (g Inputs[I]) inputs(t *conformance.T) (inputs []I) {
+	if raw := t.Replaying(); raw == nil {
+		for range t.Sessions(g.Runs) {
+			inputs = append(inputs, g.Draw(t.Rand()))
+		}
+	} else if err := json.Unmarshal(raw, &inputs); err != nil {
+		t.Inconclusive("the steps of the replay cannot be read: %v", err)
+	}
+	return inputs
+}
+
+func (g Inputs[I]) try(t *conformance.T, inputs []I) []conformance.CaseResult {
+	results := make([]conformance.CaseResult, len(inputs))
+	var wg sync.WaitGroup
+	for i, input := range inputs {
+		wg.Go(func() { results[i] = t.Try(g.Check(input)) })
+	}
+	wg.Wait()
+	return results
+}
+
+func unreported(t *conformance.T, res conformance.CaseResult) []conformance.Finding {
+	return slices.DeleteFunc(slices.Clone(res.Findings), func(f conformance.Finding) bool {
+		return f.Verdict != conformance.Fail && f.Verdict != conformance.Lax || t.Reported(f.Law, f.Reason)
+	})
+}
+
+// report shrinks an input for as long as it keeps its first finding.
+func (g Inputs[I]) report(t *conformance.T, input I, res conformance.CaseResult, found []conformance.Finding) {
+	if t.Replaying() == nil {
+		same := func(f conformance.Finding) bool { return f.Law == found[0].Law && f.Reason == found[0].Reason }
+		input = shrink.Minimise(input, time.Now().Add(4*t.Timing().Reply), func(smaller I) bool {
+			again := t.Try(g.Check(smaller))
+			shows := slices.ContainsFunc(again.Findings, same)
+			if shows {
+				res = again
+			}
+			return shows
+		})
+	}
+	t.Steps([]I{input})
+	t.Adopt(res, unreported(t, res)...)
+}
+
+// OneOf draws one of the choices.
+func OneOf[V any](r *rand.Rand, choices ...V) V { return choices[r.IntN(len(choices))] }
+
+// UpTo draws between none and n of the choices, with repeats.
+func UpTo[V any](r *rand.Rand, n int, choices ...V) (drawn []V) {
+	for range r.IntN(n + 1) {
+		drawn = append(drawn, OneOf(r, choices...))
+	}
+	return drawn
+}

@@ -1,0 +1,88 @@
+package server
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+// An idleSession offers heart-beats, in multiples of the profile's interval, and then sends nothing, EOLs, or a frame byte by byte.
+type idleSession struct {
+	Header bool   `json:"header,omitempty"` // even for 0,0
+	Send   uint8  `json:"send,omitempty"`
+	Want   uint8  `json:"want,omitempty"`
+	Writes string `json:"writes,omitempty"`
+}
+
+func drawIdleSession(_ *wire.T, r *rand.Rand) idleSession {
+	return idleSession{r.IntN(2) == 0, generate.OneOf[uint8](r, 0, 0, 1, 1, 3), generate.OneOf[uint8](r, 0, 0, 1, 2), generate.OneOf(r, "", "", "eols", "frame")}
+}
+
+// open returns the session and the negotiated intervals of the client and the server, 0 for none.
+func (in idleSession) open(s *wire.T) (p *wire.Conn, client, server time.Duration) {
+	p, connect := s.Open("a"), s.ConnectFrame(s.Version())
+	if in.Header || in.Send > 0 || in.Want > 0 {
+		connect.With("heart-beat", offer(s, int(in.Send), int(in.Want)))
+	}
+	p.Send(connect)
+	v, ok := p.Expect("", "the connection is accepted", "CONNECTED", wire.Is("CONNECTED")).Lookup("heart-beat")
+	if !s.Check(!ok || wire.BeatSyntax.MatchString(v), "STOMP-HEARTBEAT-001", "a heart-beat header is two non-negative integers and a comma", "digits,digits", wire.Quoted(v, 80)) {
+		s.Stop()
+	}
+	var can, wants uint32
+	_, _ = fmt.Sscanf(v, "%d,%d", &can, &wants) // absent means 0,0
+	interval := func(ours uint8, theirs uint32) time.Duration {
+		if ours == 0 || theirs == 0 {
+			return 0
+		}
+		return max(time.Duration(ours)*s.Timing().HeartBeat, time.Duration(theirs)*time.Millisecond)
+	}
+	return p, interval(in.Send, wants), interval(in.Want, can)
+}
+
+func checkIdleSession(s *wire.T, in idleSession) {
+	wrote := time.Now() // taken before each write, so that a delay here lengthens the silence that is measured
+	p, client, server := in.open(s)
+	opened, stream := time.Now(), ""
+	switch {
+	case client == 0:
+	case in.Writes == "eols":
+		stream = strings.Repeat("\n", 10)
+	case in.Writes == "frame" && !p.Socket.OverWebSocket():
+		stream = "SEND\nx-slow"
+	}
+	var silence time.Duration // the longest
+	for i := 0; i < 10 && !p.Ends(min(s.Timing().HeartBeat, longestBeat)/2); i++ {
+		if before := time.Now(); stream != "" {
+			p.RawString(stream[i : i+1])
+			silence, wrote = max(silence, time.Since(wrote)), before
+		}
+	}
+	if ending, at := p.Socket.Ending(); ending != conformance.Open {
+		b := conformance.Break{Law: "STOMP-HEARTBEAT-003", Expected: "the connection stays open", Seen: fmt.Sprintf("closed after %v", at.Sub(opened).Round(time.Millisecond)), Timed: true}
+		switch {
+		case client == 0:
+			b.Reason = "a client that owes no heart-beats is not timed out"
+		case max(silence, at.Sub(wrote)) > client*9/10:
+			return
+		case stream == "":
+			b.Reason = "a client is alive until the negotiated interval has passed"
+		default:
+			b.Law, b.Reason = "STOMP-HEARTBEAT-007", "any octet is a sign of life, also inside a frame"
+		}
+		s.Stopped(b)
+	}
+	s.Check(s.Version() != "1.1" || p.Reader.CR == 0, "STOMP-HEARTBEAT-006", "a heart-beat of 1.1 is a single LF", "LF octets only", "a CR among the beats")
+	// Other generators load the broker meanwhile, so only a beat that is missed altogether counts.
+	if gap := wire.LongestGap(opened, p.Arrivals, time.Now()); server > 0 && gap > 2*server+wire.BeatTolerance {
+		s.Broken(conformance.Break{
+			Law: "STOMP-HEARTBEAT-004", Reason: "a server that promised a beat every n ms sends octets at least that often",
+			Expected: fmt.Sprintf("a gap of at most %v", server), Seen: fmt.Sprintf("a gap of %v", gap.Round(time.Millisecond)), Timed: true,
+		})
+	}
+}
