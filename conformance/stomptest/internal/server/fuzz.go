@@ -13,7 +13,7 @@ import (
 // generators returns the cases that only a campaign runs.
 func generators() []conformance.Case {
 	messageLaws := []string{
-		"STOMP-SEND-002", "STOMP-SEND-003", "STOMP-SEND-004", "STOMP-BODY-014", "STOMP-HDR-009", "STOMP-SUBSCRIBE-002", "STOMP-SUBSCRIBE-004",
+		"STOMP-SEND-002", "STOMP-SEND-003", "STOMP-SEND-004", "STOMP-BODY-014", "STOMP-HDR-009", "STOMP-SUBSCRIBE-002", "STOMP-FRAME-001",
 		"STOMP-SUBSCRIBE-011", "STOMP-FRAME-006", "STOMP-FRAME-010", "STOMP-FRAME-012", "STOMP-WS-001", "STOMP-WS-003",
 	}
 	cases := []conformance.Case{{
@@ -31,7 +31,7 @@ func generators() []conformance.Case {
 		ID: "frames", Title: "generated frames get their RECEIPT, and an invalid one its ERROR",
 		Laws: []string{
 			"STOMP-RECEIPT-001", "STOMP-DISCONNECT-003", "STOMP-SEND-001", "STOMP-SUBSCRIBE-001", "STOMP-SUBSCRIBE-004", "STOMP-TX-001",
-			"STOMP-ERROR-001", "STOMP-ERROR-002", "STOMP-ERROR-003", "STOMP-ERROR-004",
+			"STOMP-ERROR-001", "STOMP-ERROR-002", "STOMP-ERROR-003", "STOMP-ERROR-004", "STOMP-LIMIT-019", "STOMP-HDR-014",
 		},
 		Versions: wire.AllVersions, Run: fromInputs(48, drawRequests, checkRequests),
 	}, {
@@ -41,6 +41,10 @@ func generators() []conformance.Case {
 		ID: "websocket", Title: "generated messages in WebSocket fragments arrive unchanged",
 		Laws: messageLaws, Run: fromInputs(12, drawMessages("fragments", "ping", "eols"), checkMessages),
 		Needs: conformance.Needs{Options: []string{wire.Delivery}, Transports: []string{"ws", "wss"}},
+	}, {
+		ID: "acks", Title: "valid ACKs and NACKs are accepted in any order, and settle their messages",
+		Laws:     []string{"STOMP-SUBSCRIBE-004", "STOMP-SUBSCRIBE-005", "STOMP-SUBSCRIBE-006", "STOMP-SUBSCRIBE-007", "STOMP-NACK-002"},
+		Versions: wire.AllVersions, Run: fromInputs(12, drawConsumer, checkConsumer), Needs: conformance.Needs{Options: []string{wire.Delivery, wire.Acks}},
 	}, {
 		ID: "mutations", Title: "the broker survives mutated frames and cut connections",
 		Laws: []string{"STOMP-DISCONNECT-004"}, Versions: wire.AllVersions, Alone: true, Run: wire.Run(mutations),

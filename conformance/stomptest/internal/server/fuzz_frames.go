@@ -5,6 +5,7 @@ import (
 	"maps"
 	"math/rand/v2"
 	"slices"
+	"strings"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
@@ -16,6 +17,8 @@ type requests struct {
 	Valid  []request `json:"valid,omitempty"`
 	Packed bool      `json:"packed,omitempty"` // in one write
 	Last   request   `json:"last,omitzero"`
+	// Oversize replaces the last frame by a SEND with a header value of that many bytes.
+	Oversize uint16 `json:"oversize,omitempty"`
 }
 
 // A request is a frame together with the frames that it depends on, so that any may be removed.
@@ -62,6 +65,9 @@ func drawRequests(s *wire.T, r *rand.Rand) (in requests) {
 		in.Valid = append(in.Valid, draw(kinds...))
 	}
 	in.Packed, in.Last = r.IntN(2) == 0, draw(append(slices.Sorted(maps.Keys(invalidFrames)), "DISCONNECT", "DISCONNECT")...)
+	if r.IntN(10) == 0 {
+		in.Oversize = uint16(r.Uint32())
+	}
 	return in
 }
 
@@ -123,7 +129,11 @@ func checkRequests(s *wire.T, in requests) {
 		s.Stopped(conformance.Break{Law: "STOMP-RECEIPT-001", Reason: "no RECEIPT comes beyond those that were asked for", Expected: "no such frame", Seen: f.String()})
 	}
 	receipt := in.Last.receipt(len(in.Valid))
-	if invalid, ok := invalidFrames[in.Last.Kind]; ok && s.Has(invalid.option) {
+	if in.Oversize > 0 {
+		if o := p.Ask(wire.NewFrame("SEND", "destination", s.Topic(), "x-long", strings.Repeat("v", int(in.Oversize)))); o.Frame == nil {
+			refusedForSize(s, p, "a long header", o)
+		}
+	} else if invalid, ok := invalidFrames[in.Last.Kind]; ok && s.Has(invalid.option) {
 		invalid.check(p, in.Last.Kind, receipt)
 	} else if in.Last.Kind == "DISCONNECT" && receipt != "" {
 		p.Send(wire.NewFrame("DISCONNECT", "receipt", receipt))
@@ -174,6 +184,9 @@ func (v invalidFrame) check(p *wire.Conn, name, receipt string) {
 func (v invalidFrame) checkError(p *wire.Conn, e *wire.Frame, receipt string) {
 	s := p.T
 	s.Check(e.Get("message") != "", "STOMP-ERROR-003", "an ERROR describes the problem in a message header", "a non-empty message header", e.String())
+	if v, ok := e.Lookup("content-type"); ok {
+		s.Check(mediaType.MatchString(v), "STOMP-HDR-014", "a content-type is a MIME type", "type/subtype", wire.Quoted(v, 80))
+	}
 	if receipt != "" {
 		s.CheckEqual("STOMP-ERROR-004", "an ERROR identifies the frame that it is about by receipt-id", receipt, e.Get("receipt-id"))
 	}

@@ -52,7 +52,7 @@ func checkHandshake(s *wire.T, h handshake) {
 		s.Check(serverHeader.MatchString(v), "STOMP-CONNECT-012", "a server header begins with a name token", "name[/version] *(SP comment)", wire.Quoted(v, 80))
 	}
 	if h.Variation != "" {
-		h.checkVariation(s, p.Version)
+		h.checkVariation(s, p.Version, o.Frame)
 	} else if f := p.Watch(wire.Is("CONNECTED"), s.Timing().Quiet/6); f != nil {
 		s.Check(false, "STOMP-CONNECT-007", "a session has one CONNECTED", "no such frame", f.String())
 	}
@@ -89,7 +89,7 @@ func (h handshake) checkVersion(p *wire.Conn, o wire.Reply) {
 }
 
 // checkVariation varies an offer that was accepted with that version.
-func (h handshake) checkVariation(s *wire.T, version string) {
+func (h handshake) checkVariation(s *wire.T, version string, connected *wire.Frame) {
 	p, f := s.Open("b"), h.frame(s)
 	answer := func() wire.Reply {
 		p.Send(f)
@@ -112,6 +112,8 @@ func (h handshake) checkVariation(s *wire.T, version string) {
 		}
 		if o := answer(); o.Frame == nil || o.Frame.Get("version") != version {
 			p.Miss(law, "a STOMP frame opens a session as a CONNECT frame does", "CONNECTED version:"+version, o)
+		} else {
+			s.CheckEqual(law, "both answers carry the same set of headers", names(connected), names(o.Frame))
 		}
 	case h.Variation == "login":
 		f.Without("login").Without("passcode").With("login", s.Unique("nobody")).With("passcode", "wrong")

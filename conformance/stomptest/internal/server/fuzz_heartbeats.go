@@ -78,8 +78,12 @@ func checkIdleSession(s *wire.T, in idleSession) {
 		s.Stopped(b)
 	}
 	s.Check(s.Version() != "1.1" || p.Reader.CR == 0, "STOMP-HEARTBEAT-006", "a heart-beat of 1.1 is a single LF", "LF octets only", "a CR among the beats")
-	// Other generators load the broker meanwhile, so only a beat that is missed altogether counts.
-	if gap := wire.LongestGap(opened, p.Arrivals, time.Now()); server > 0 && gap > 2*server+wire.BeatTolerance {
+	// Other generators load the broker meanwhile, so one late beat proves nothing: one must be missed altogether, or all be late.
+	allLate := len(p.Arrivals) > 3
+	for i := 1; i < len(p.Arrivals); i++ {
+		allLate = allLate && p.Arrivals[i].Sub(p.Arrivals[i-1]) > server+wire.BeatTolerance
+	}
+	if gap := wire.LongestGap(opened, p.Arrivals, time.Now()); server > 0 && (allLate || gap > 2*server+wire.BeatTolerance) {
 		s.Broken(conformance.Break{
 			Law: "STOMP-HEARTBEAT-004", Reason: "a server that promised a beat every n ms sends octets at least that often",
 			Expected: fmt.Sprintf("a gap of at most %v", server), Seen: fmt.Sprintf("a gap of %v", gap.Round(time.Millisecond)), Timed: true,

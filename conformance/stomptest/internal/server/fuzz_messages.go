@@ -18,6 +18,8 @@ type messages struct {
 	Ack    string      `json:"ack,omitempty"`
 	Suffix string      `json:"suffix,omitempty"` // of the destination
 	Sends  []validSend `json:"sends"`
+	// Unfinished is how many bytes a last SEND lacks when its connection is closed.
+	Unfinished uint8 `json:"unfinished,omitempty"`
 }
 
 // A validSend is one SEND and how it is written.
@@ -48,9 +50,9 @@ var framings = map[string]struct{ law, reason string }{
 
 func drawMessages(framings ...string) func(*wire.T, *rand.Rand) messages {
 	return func(s *wire.T, r *rand.Rand) messages {
-		in := messages{Ack: generate.OneOf(r, "", "auto", "client", "client-individual"), Suffix: generate.OneOf(r, "", "", "Z", "_z")}
-		if !s.Has(wire.Acks) || in.Ack == "client-individual" && (!s.Has(wire.ClientIndividual) || cmp.Or(s.Version(), s.Best()) == "1.0") {
-			in.Ack = ""
+		in := messages{Ack: drawAckMode(s, r), Suffix: generate.OneOf(r, "", "", "Z", "_z")}
+		if s.Has(wire.ByteStream) {
+			in.Unfinished = generate.OneOf[uint8](r, 0, 0, 1, 4)
 		}
 		for range 1 + r.IntN(8) {
 			m := validSend{
@@ -109,14 +111,7 @@ func (m validSend) writeFramed(p *wire.Conn, f *wire.Frame) bool {
 
 func checkMessages(s *wire.T, in messages) {
 	r := &relay{s: s, place: s.Place() + in.Suffix, witness: s.Connect("witness")}
-	subscribe := wire.NewFrame("SUBSCRIBE", "id", "w", "destination", r.place)
-	if in.Ack != "" {
-		subscribe.With("ack", in.Ack)
-	}
-	if o := r.witness.Ask(subscribe); o.Error != nil && in.Ack != "" && in.Suffix == "" {
-		r.witness.Miss("STOMP-SUBSCRIBE-004", "a valid ack mode is accepted", "a subscription", o)
-	}
-	r.witness.Sync()
+	r.witness.Subscribe("w", r.place, in.Ack)
 	sender := s.Connect("sender")
 	for _, m := range in.Sends {
 		f := m.frame(r.place)
@@ -138,6 +133,13 @@ func checkMessages(s *wire.T, in messages) {
 				s.Stopped(b)
 			}
 		}
+	}
+	if last := r.raw("SEND", "", "unfinished"); in.Unfinished > 0 {
+		sender.RawString(last[:len(last)-min(int(in.Unfinished), 8)])
+		sender.Close()
+		r.witness.Quiet("STOMP-FRAME-001", "a frame that was cut short is not whole and not processed", func(f *wire.Frame) bool {
+			return f.Command == "MESSAGE" && bytes.HasPrefix(f.Body, []byte("unf"))
+		})
 	}
 }
 
