@@ -6,6 +6,7 @@ type Sample struct {
 	Rate      float64 `json:"rate"`       // messages received a second
 	LatencyMS float64 `json:"latency_ms"` // the longest of a first delivery
 	Faults    int     `json:"faults"`
+	Restarts  int     `json:"restarts,omitempty"`
 	Anomalies int     `json:"anomalies"`
 }
 

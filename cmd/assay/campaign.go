@@ -21,10 +21,13 @@ type campaign struct {
 	Format      []string `help:"As in assay test." placeholder:"F"`
 	Verbose     bool     `help:"Show more detail."`
 	AllowRemote bool     `help:"Allow a target that is not on this machine. This command can bring it down."`
+
+	lab     lab.Options
+	restart func(context.Context) error // kills and restarts the lab target that prepare started
 }
 
 // prepare completes t and makes its configuration. It starts a target of the form lab:NAME, which stop ends.
-func (c campaign) prepare(ctx context.Context, s streams, t *testCommand, suite *conformance.Suite) (cfg conformance.Config, stop func(), err error) {
+func (c *campaign) prepare(ctx context.Context, s streams, t *testCommand, suite *conformance.Suite) (cfg conformance.Config, stop func(), err error) {
 	t.Seed, t.Out, t.Format, t.Verbose, t.unexcused = c.Seed, cmp.Or(t.Out, c.Out), c.Format, c.Verbose, true
 	name, inLab := strings.CutPrefix(t.Target, "lab:")
 	if inLab {
@@ -48,7 +51,7 @@ func (c campaign) prepare(ctx context.Context, s streams, t *testCommand, suite 
 	if err != nil {
 		return cfg, nil, usageError{err}
 	}
-	running, err := broker.Start(ctx, lab.Options{})
+	running, err := broker.Start(ctx, c.lab)
 	if err != nil {
 		return cfg, nil, err
 	}
@@ -59,7 +62,11 @@ func (c campaign) prepare(ctx context.Context, s streams, t *testCommand, suite 
 	if t.Profile == "" {
 		cfg.Profile = labProfile(running, running.Targets[0])
 	}
-	cfg.Revive = running.Restart
+	c.restart = func(ctx context.Context) error {
+		running.Kill()
+		return running.Restart(ctx)
+	}
+	cfg.Revive = c.restart
 	cfg.Command += " lab:" + name
 	return cfg, func() { stopBroker(running, s) }, nil
 }

@@ -17,6 +17,7 @@ type stressCommand struct {
 
 	For      time.Duration `help:"How long to send." default:"10s" placeholder:"D"`
 	Expect   []string      `help:"Guarantees whose breach is a fail: at-least-once, at-most-once, ordered, intact, atomic." placeholder:"G"`
+	Restarts int           `help:"Send persistent messages, and kill and restart a lab:NAME broker this often." placeholder:"N"`
 	Profile  string        `help:"As in assay test." placeholder:"FILE"`
 	Campaign campaign      `embed:""`
 	Access   access        `embed:"" group:"Access"`
@@ -33,9 +34,14 @@ Exit status: 0 what was expected held; 1 it did not; 2 inconclusive; 64 usage.`
 // Run executes the command.
 func (c *stressCommand) Run(ctx context.Context, s streams) error {
 	bar := newProgress(s, "stress")
-	suite, err := stomptest.Stress(stomptest.StressOptions{For: c.For, Expect: c.Expect, Stop: ctx.Done(), Progress: func(p conformance.Sample) {
+	o := stomptest.StressOptions{For: c.For, Restarts: c.Restarts, Expect: c.Expect, Stop: ctx.Done(), Progress: func(p conformance.Sample) {
 		bar.line(fmt.Sprintf("%.0fs of %v, %.0f messages a second", p.Seconds, c.For, p.Rate))
-	}})
+	}}
+	if strings.HasPrefix(c.Target, "lab:") {
+		o.Restart = func(ctx context.Context) error { return c.Campaign.restart(ctx) }
+	}
+	c.Campaign.lab.Persistent = c.Restarts > 0
+	suite, err := stomptest.Stress(o)
 	if err != nil {
 		return usageError{err}
 	}
@@ -49,6 +55,9 @@ func (c *stressCommand) Run(ctx context.Context, s streams) error {
 	cfg.Command = fmt.Sprint(strings.Replace(cfg.Command, "test", "stress", 1), " --for ", c.For)
 	if c.Expect != nil {
 		cfg.Command += " --expect " + strings.Join(c.Expect, ",")
+	}
+	if c.Restarts > 0 {
+		cfg.Command += fmt.Sprint(" --restarts ", c.Restarts)
 	}
 	// An interrupt ends the load through Stop, and leaves the drain to finish.
 	res, fault := conformance.Run(context.WithoutCancel(ctx), suite, cfg)

@@ -37,7 +37,7 @@ func activeMQDebianAuth() Broker {
 func activeMQClassic() Broker {
 	return Broker{
 		Software:   Software{Name: "activemq-classic", Title: "ActiveMQ Classic 6.x", find: findActiveMQClassic},
-		Transports: []string{"tcp", "nio", "tls"}, recipe: recipe{ports: 3, plan: planActiveMQXML(false)},
+		Transports: []string{"tcp", "nio", "tls"}, recipe: recipe{ports: 3, stores: true, plan: planActiveMQXML(false)},
 	}
 }
 
@@ -133,7 +133,7 @@ func planActiveMQXML(anonymous bool) func(p *plan) error {
 		}
 		s := conformance.SectionOf[stomptest.Section](p.profile)
 		err = p.write("activemq.xml", strings.NewReplacer(
-			"$anonymous", fmt.Sprint(anonymous),
+			"$anonymous", fmt.Sprint(anonymous), "$persistent", fmt.Sprint(p.persistent),
 			"$login", xmlText(s.Login), "$passcode", xmlText(s.Passcode),
 			"$data", xmlText(p.path("data")), "$keystore", xmlText(id.jksFile), "$password", id.password,
 			"$tcp", p.addr(tcp), "$nio", p.addr(nio), "$tls", p.addr(tls),
@@ -154,7 +154,7 @@ const activeMQXML = `<beans xmlns="http://www.springframework.org/schema/beans"
   xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
   xsi:schemaLocation="http://www.springframework.org/schema/beans http://www.springframework.org/schema/beans/spring-beans.xsd
     http://activemq.apache.org/schema/core http://activemq.apache.org/schema/core/activemq-core.xsd">
-  <broker xmlns="http://activemq.apache.org/schema/core" brokerName="localhost" persistent="false" useJmx="false"
+  <broker xmlns="http://activemq.apache.org/schema/core" brokerName="localhost" persistent="$persistent" useJmx="false"
       advisorySupport="false" schedulerSupport="false" dataDirectory="$data">
     <plugins>
       <simpleAuthenticationPlugin anonymousAccessAllowed="$anonymous">

@@ -2,6 +2,7 @@ package lab
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -12,7 +13,7 @@ import (
 func artemis() Broker {
 	return Broker{
 		Software:   Software{Name: "artemis", Title: "Artemis 2.x", find: findArtemis},
-		Transports: []string{"tcp", "tls", "ws"}, recipe: recipe{ports: 3, plan: planArtemis},
+		Transports: []string{"tcp", "tls", "ws"}, recipe: recipe{ports: 3, stores: true, plan: planArtemis},
 	}
 }
 
@@ -39,7 +40,7 @@ func planArtemis(p *plan) error {
 	}
 	err = p.write("etc/broker.xml", strings.NewReplacer(
 		"$data", xmlText(p.path("data")), "$keystore", xmlText(id.jksFile), "$password", id.password,
-		"$tcp", p.addr(tcp), "$tls", p.addr(tls), "$ws", p.addr(ws),
+		"$tcp", p.addr(tcp), "$tls", p.addr(tls), "$ws", p.addr(ws), "$persistent", fmt.Sprint(p.persistent),
 	).Replace(artemisXML))
 	if err != nil {
 		return err
@@ -59,7 +60,7 @@ func planArtemis(p *plan) error {
 const artemisXML = `<configuration xmlns="urn:activemq">
   <core xmlns="urn:activemq:core">
     <name>assay-lab</name>
-    <persistence-enabled>false</persistence-enabled>
+    <persistence-enabled>$persistent</persistence-enabled>
     <security-enabled>false</security-enabled>
     <bindings-directory>$data/bindings</bindings-directory>
     <journal-directory>$data/journal</journal-directory>

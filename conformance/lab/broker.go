@@ -13,6 +13,8 @@ type Broker struct {
 type recipe struct {
 	// ports is how many loopback ports the broker needs.
 	ports int
+	// stores says that it can keep messages on disk.
+	stores bool
 	// plan fills in files, commands and endpoints.
 	plan func(p *plan) error
 }
@@ -22,7 +24,7 @@ func All() []Broker {
 	brokers := []Broker{
 		rabbitMQ(), activeMQDebian(), activeMQDebianAuth(), activeMQClassic(), artemis(),
 		stompServer(), stompBrokerJS(), goStomp(), rabbitMQ4(), vertx(),
-		spring(""), spring("bearer"), spring("cookie"), spring("origin"), spring("token"),
+		spring(""), spring("bearer"), spring("cookie"), spring("origin"), spring("token"), springOrdered(),
 		qwenServe("0.24.4"), qwenServe("0.21.2"),
 	}
 	brokers = append(brokers, sseServers()...)

@@ -25,17 +25,24 @@ func (p *plan) runLauncher(name string, args ...string) {
 }
 
 // spring is Spring's simple broker: open, or behind the login bearer, cookie, origin or token.
-func spring(login string) Broker {
+func spring(login string, properties ...string) Broker {
 	s := Software{Name: "spring", Title: "Spring Boot simple broker", Install: "conformance/lab/install.sh spring", find: launcher("spring")}
 	if login != "" {
 		s.Name, s.Title = s.Name+"-"+login, s.Title+" (login: "+login+")"
 	}
 	return Broker{Software: s, Transports: []string{"ws"}, recipe: recipe{ports: 1, plan: func(p *plan) error {
-		p.runLauncher(s.Name, "-Dlogin="+login, "SpringBroker", "--server.address=127.0.0.1", fmt.Sprint("--server.port=", p.ports[0]),
-			"--logging.level.org.springframework.web.socket=off")
+		p.runLauncher(s.Name, append(properties, "-Dlogin="+login, "SpringBroker", "--server.address=127.0.0.1", fmt.Sprint("--server.port=", p.ports[0]),
+			"--logging.level.org.springframework.web.socket=off")...)
 		p.serve("ws", 0, "/ws")
 		return nil
 	}}}
+}
+
+// springOrdered is Spring's simple broker with setPreserveReceiveOrder and setPreservePublishOrder.
+func springOrdered() Broker {
+	b := spring("", "-Dordered=true")
+	b.Name, b.Title = b.Name+"-ordered", b.Title+" (order preserved)"
+	return b
 }
 
 func vertx() Broker {

@@ -15,11 +15,12 @@ import (
 // recipe fills in commands and endpoints and writes files.
 type plan struct {
 	found
-	dir       string // throw-away folder, absolute
-	ports     []int
-	profile   conformance.Profile
-	commands  []command // in order of start; the last one is the broker itself
-	endpoints []Endpoint
+	dir        string // throw-away folder, absolute
+	ports      []int
+	profile    conformance.Profile
+	persistent bool
+	commands   []command // in order of start; the last one is the broker itself
+	endpoints  []Endpoint
 }
 
 // command is one process of a broker.

@@ -13,7 +13,7 @@ import (
 func rabbitMQ() Broker {
 	return Broker{
 		Software:   Software{Name: "rabbitmq", Title: "RabbitMQ (rabbitmq_stomp, rabbitmq_web_stomp)", find: findRabbitMQ},
-		Transports: []string{"tcp", "tls", "ws"}, recipe: recipe{ports: 5, plan: planRabbitMQ},
+		Transports: []string{"tcp", "tls", "ws"}, recipe: recipe{ports: 5, stores: true, plan: planRabbitMQ},
 	}
 }
 

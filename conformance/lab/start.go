@@ -33,6 +33,8 @@ type Options struct {
 	ReadyTimeout time.Duration
 	// LogLimit bounds the log file in bytes. Zero means child.DefaultLogLimit.
 	LogLimit int64
+	// Persistent turns on the message store. A broker that has none in the lab is not started.
+	Persistent bool
 }
 
 // Validate returns an error that names the first field that is out of range.
@@ -55,6 +57,9 @@ const startTries = 3
 func (b Broker) Start(ctx context.Context, o Options) (*Running, error) {
 	if err := o.Validate(); err != nil {
 		return nil, err
+	}
+	if o.Persistent && !b.recipe.stores {
+		return nil, fmt.Errorf("%s has no message store in the lab, so a restart would lose everything", b.Name)
 	}
 	f, err := b.locate(ctx)
 	if err != nil {
@@ -122,7 +127,7 @@ func (b Broker) prepare(o Options, f found, profile conformance.Profile, numbers
 	if err != nil {
 		return nil, err
 	}
-	p := &plan{found: f, dir: dir, ports: numbers, profile: profile}
+	p := &plan{found: f, dir: dir, ports: numbers, profile: profile, persistent: o.Persistent}
 	for _, sub := range []string{"data", "log", "tmp"} {
 		if err = os.Mkdir(p.path(sub), 0o755); err != nil {
 			break

@@ -18,9 +18,9 @@ func timeline(t *Target) (rows []pageSeries) {
 	}
 	samples := t.Cases[i].Timeline
 	end := max(samples[len(samples)-1].Seconds, 0.001)
-	for row, name := range []string{"Messages a second", "Longest latency in ms", "Consumers dropped", "Anomalies other than loss"} {
+	for row, name := range []string{"Messages a second", "Longest latency in ms", "Consumers dropped", "Broker restarts", "Anomalies"} {
 		value := func(s conformance.Sample) float64 {
-			return []float64{s.Rate, s.LatencyMS, float64(s.Faults), float64(s.Anomalies)}[row]
+			return []float64{s.Rate, s.LatencyMS, float64(s.Faults), float64(s.Restarts), float64(s.Anomalies)}[row]
 		}
 		peak, from := 0.0, 0.0
 		for _, s := range samples {

@@ -25,6 +25,12 @@ func Stress(o StressOptions) (*conformance.Suite, error) {
 	if o.For <= 0 {
 		return nil, fmt.Errorf("a load test cannot last %v", o.For)
 	}
+	if o.Restarts < 0 || o.Restarts > 1000 {
+		return nil, fmt.Errorf("%d restarts; allowed are 0 to 1000", o.Restarts)
+	}
+	if o.Restarts > 0 && o.Restart == nil {
+		return nil, fmt.Errorf("restarts need a broker that Assay starts itself: run assay stress stomp lab:NAME --restarts %d", o.Restarts)
+	}
 	s := Server()
 	return s.WithCases(stress.Case(o, s.Subprotocols)), nil
 }

@@ -23,6 +23,7 @@ import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerCo
 @EnableWebSocketMessageBroker
 public class SpringBroker implements WebSocketMessageBrokerConfigurer {
   private static final String LOGIN = System.getProperty("login", "");
+  private static final boolean ORDERED = Boolean.getBoolean("ordered");
   private static final String TOKEN = "lab-token-4f9a2c";
   private static final String ORIGIN = "https://app.example";
 
@@ -34,11 +35,13 @@ public class SpringBroker implements WebSocketMessageBrokerConfigurer {
   public void registerStompEndpoints(StompEndpointRegistry registry) {
     registry.addEndpoint("/ws").setAllowedOrigins(ORIGIN);
     registry.addEndpoint("/sockjs").withSockJS();
+    registry.setPreserveReceiveOrder(ORDERED);
   }
 
   @Override
   public void configureMessageBroker(MessageBrokerRegistry registry) {
     registry.enableSimpleBroker("/topic", "/queue");
+    registry.setPreservePublishOrder(ORDERED);
   }
 
   @Bean

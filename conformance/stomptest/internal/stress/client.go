@@ -18,6 +18,8 @@ type client struct {
 	codec       wire.Conn
 	buffer, out []byte
 	unhook      func() bool
+	webSocket   bool
+	err         error // of a write
 }
 
 func (w *workload) connect(ctx context.Context) (*client, error) {
@@ -27,6 +29,7 @@ func (w *workload) connect(ctx context.Context) (*client, error) {
 	}
 	version := w.s.Best()
 	c := &client{ReadWriteCloser: stream, buffer: make([]byte, 64<<10), codec: wire.Conn{T: w.s, Version: version, Reader: wire.Reader{Version: version}}}
+	c.webSocket = strings.HasPrefix(w.s.Target().Scheme, "ws")
 	c.unhook = context.AfterFunc(ctx, func() { _ = stream.Close() })
 	if err = c.send(w.s.ConnectFrame(version)); err == nil {
 		err = c.await("CONNECTED", 1)
@@ -39,18 +42,24 @@ func (c *client) close() {
 	_ = c.Close()
 }
 
-// send writes frames: at once, or over WebSocket one a message.
-func (c *client) send(frames ...*wire.Frame) error {
-	single := strings.HasPrefix(c.codec.T.Target().Scheme, "ws")
-	for i, f := range frames {
-		if c.out = append(c.out, c.codec.Encode(f)...); single || i == len(frames)-1 {
-			_, err := c.Write(c.out)
-			if c.out = c.out[:0]; err != nil {
-				return err
-			}
-		}
+// queue buffers a frame, which may be changed afterwards. Over WebSocket each is a message of its own.
+func (c *client) queue(f *wire.Frame) {
+	if c.out = f.Append(c.out, c.codec.Version); c.webSocket {
+		_ = c.flush() // the error is kept for the next flush
 	}
-	return nil
+}
+
+func (c *client) flush() error {
+	if len(c.out) > 0 && c.err == nil {
+		_, c.err = c.Write(c.out)
+	}
+	c.out = c.out[:0]
+	return c.err
+}
+
+func (c *client) send(f *wire.Frame) error {
+	c.queue(c.codec.T.WithProfile(f))
+	return c.flush()
 }
 
 func (c *client) read() ([]*wire.Frame, error) {

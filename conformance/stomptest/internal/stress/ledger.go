@@ -1,6 +1,7 @@
 package stress
 
 import (
+	"bytes"
 	"fmt"
 	"sync"
 	"time"
@@ -30,6 +31,7 @@ type ledger struct {
 	mu                            sync.Mutex
 	state                         [producers][]byte
 	newest                        [producers]int // one more than the highest number delivered
+	restart                       [producers]int // the first number since the broker was last restarted
 	counts                        [anomalies]int
 	first                         [anomalies]string
 	received, redelivered, faults int
@@ -58,7 +60,33 @@ func (l *ledger) confirm(producer, from, n int) {
 func (l *ledger) backlog(producer int) int {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return len(l.state[producer]) - l.newest[producer]
+	return len(l.state[producer]) - max(l.newest[producer], l.restart[producer])
+}
+
+// restarted exempts the messages so far from the checks of order and duplicates: a crash loses acknowledgements.
+func (l *ledger) restarted() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.restart = l.sent()
+}
+
+// sent returns each producer's next number. The caller holds the lock.
+func (l *ledger) sent() (next [producers]int) {
+	for producer, states := range l.state {
+		next[producer] = len(states)
+	}
+	return next
+}
+
+// lostBetween counts the lost messages among those sent between two results of sent.
+func (l *ledger) lostBetween(from, to [producers]int) (n int) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for producer, states := range l.state {
+		passed := l.newest[producer]
+		n += bytes.Count(states[min(from[producer], passed):min(to[producer], passed)], []byte{confirmed})
+	}
+	return n
 }
 
 func (l *ledger) fault() {
@@ -82,6 +110,9 @@ func (l *ledger) deliver(producer, n int, latency time.Duration, last *[producer
 	if producer < 0 || producer >= producers || n < 0 || n >= len(l.state[producer]) {
 		l.add(corrupted, producer, n)
 		return
+	}
+	if n < l.restart[producer] {
+		last = nil
 	}
 	state := &l.state[producer][n]
 	switch {

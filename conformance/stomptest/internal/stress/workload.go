@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"hash/crc32"
 	"math/rand/v2"
-	"slices"
 	"strconv"
 	"sync/atomic"
 	"time"
@@ -31,13 +30,28 @@ type workload struct {
 	mode         string // of acknowledgement
 	stopping     atomic.Bool
 	subscribed   atomic.Bool // a message has arrived
+	places       []string
+	persistent   bool
+	holding      atomic.Bool // consumers acknowledge and count nothing, so that the broker has messages to keep
+	producing    atomic.Int32
+	consumed     [producers]chan struct{} // wakes a producer that is too far ahead
+	restarts     int
 }
 
-// body holds producer, number, time and a checksum, in hexadecimal.
-func (w *workload) body(producer, n int) []byte {
-	b := binary.BigEndian.AppendUint64([]byte{byte(producer)}, uint64(n))
-	b = binary.BigEndian.AppendUint64(b, uint64(time.Since(w.start)))
-	return hex.AppendEncode(nil, binary.BigEndian.AppendUint32(b, crc32.ChecksumIEEE(b)))
+// appendBody appends producer, number, time and a checksum, in hexadecimal.
+func appendBody(body []byte, producer, n int, at time.Duration) []byte {
+	b := binary.BigEndian.AppendUint64(append(make([]byte, 0, 21), byte(producer)), uint64(n))
+	b = binary.BigEndian.AppendUint64(b, uint64(at))
+	return hex.AppendEncode(body, binary.BigEndian.AppendUint32(b, crc32.ChecksumIEEE(b)))
+}
+
+func (w *workload) wakeProducers() {
+	for _, wake := range w.consumed {
+		select {
+		case wake <- struct{}{}:
+		default:
+		}
+	}
 }
 
 func (w *workload) record(f *wire.Frame, last *[producers]int) {
@@ -56,7 +70,7 @@ func (w *workload) produce(ctx context.Context, id int, place string, r *rand.Ra
 	if err != nil {
 		return err
 	}
-	defer c.close()
+	// The connection stays open until ctx ends: closing it may discard what the broker has not read.
 	// Without retention, what is sent before the subscription exists is rightly dropped.
 	for !w.subscribed.Load() && !w.stopping.Load() {
 		if err := c.send(wire.NewFrame("SEND", "destination", place).Carrying(hello)); err != nil {
@@ -67,7 +81,10 @@ func (w *workload) produce(ctx context.Context, id int, place string, r *rand.Ra
 	transacts := w.s.Has(wire.Transactions) && w.s.Receipts("COMMIT") && w.s.Receipts("SEND")
 	for end := ""; !w.stopping.Load() && ctx.Err() == nil; {
 		if end != "ABORT" && w.ledger.backlog(id) > window {
-			time.Sleep(200 * time.Microsecond)
+			select {
+			case <-w.consumed[id]:
+			case <-ctx.Done():
+			}
 			continue
 		}
 		if end = ""; transacts && r.IntN(5) == 0 {
@@ -76,9 +93,6 @@ func (w *workload) produce(ctx context.Context, id int, place string, r *rand.Ra
 		if err := w.sendBatch(c, id, place, end); err != nil {
 			return err
 		}
-	}
-	if !w.s.Receipts("SEND") {
-		time.Sleep(w.s.Timing().Quiet) // closing at once may discard what the broker has not read
 	}
 	return nil
 }
@@ -91,26 +105,31 @@ func (w *workload) sendBatch(c *client, id int, place, end string) error {
 	}
 	from, receipts := w.ledger.reserve(id, batch, flags), 0
 	tx := fmt.Sprint("t", id, "-", from)
-	var frames []*wire.Frame
-	for n := from; n < from+batch; n++ {
-		f := wire.NewFrame("SEND", "destination", place)
-		if f.Body = w.body(id, n); end != "" {
-			f.With("transaction", tx)
-		} else if w.s.Receipts("SEND") {
-			f.With("receipt", strconv.Itoa(n))
-			receipts++
-		}
-		frames = append(frames, f)
+	f, now := w.s.WithProfile(wire.NewFrame("SEND", "destination", place)), time.Since(w.start)
+	if w.persistent {
+		f.With("persistent", "true")
 	}
 	if end != "" {
-		last := wire.NewFrame(end, "transaction", tx)
-		if end == "COMMIT" {
-			last.With("receipt", tx)
-			receipts++
-		}
-		frames = append(slices.Insert(frames, 0, wire.NewFrame("BEGIN", "transaction", tx)), last)
+		c.queue(wire.NewFrame("BEGIN", "transaction", tx))
+		f.With("transaction", tx)
+	} else if w.s.Receipts("SEND") {
+		f.With("receipt", "")
+		receipts = batch
 	}
-	err := c.send(frames...)
+	for n := from; n < from+batch; n++ {
+		if f.Body = appendBody(f.Body[:0], id, n, now); receipts > 0 {
+			f.Headers[len(f.Headers)-1].Value = strconv.Itoa(n)
+		}
+		c.queue(f)
+	}
+	switch end {
+	case "COMMIT":
+		c.queue(wire.NewFrame(end, "transaction", tx, "receipt", tx))
+		receipts = 1
+	case "ABORT":
+		c.queue(wire.NewFrame(end, "transaction", tx))
+	}
+	err := c.flush()
 	if err == nil && receipts > 0 {
 		if err = c.await("RECEIPT", receipts); err == nil {
 			w.ledger.confirm(id, from, batch)
@@ -130,13 +149,17 @@ func (w *workload) consume(ctx context.Context, place string, faults *rand.Rand)
 	if faults != nil {
 		last, leave = nil, time.Now().Add(time.Duration(500+faults.IntN(1500))*time.Millisecond)
 	}
-	for out := []*wire.Frame{wire.NewFrame("SUBSCRIBE", "id", "1", "destination", place, "ack", w.mode)}; ; {
-		if err := c.send(out...); err != nil {
+	c.queue(w.s.WithProfile(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", place, "ack", w.mode)))
+	for {
+		if err := c.flush(); err != nil {
 			return err
 		}
 		frames, err := c.read()
 		if err != nil {
 			return err
+		}
+		if w.holding.Load() {
+			continue
 		}
 		if faults != nil && time.Now().After(leave) && !w.stopping.Load() {
 			if w.ledger.fault(); faults.IntN(2) == 0 {
@@ -144,14 +167,14 @@ func (w *workload) consume(ctx context.Context, place string, faults *rand.Rand)
 			}
 			return nil
 		}
-		out = out[:0]
 		for _, f := range frames {
 			if f.Command != "MESSAGE" {
 				continue
 			}
 			if w.record(f, last); w.mode != "auto" {
-				out = append(out, c.codec.AckFrame("ACK", f))
+				c.queue(c.codec.AckFrame("ACK", f))
 			}
 		}
+		w.wakeProducers()
 	}
 }

@@ -32,12 +32,13 @@ func (s *T) Place() string {
 }
 
 // Encode writes f by the rules of the case's version, with the profile's headers.
-func (s *T) Encode(f *Frame) []byte { return s.withProfile(f).Encode(s.Version()) }
+func (s *T) Encode(f *Frame) []byte { return s.WithProfile(f).Encode(s.Version()) }
 
 // Encode writes f by the rules of the session, with the profile's headers.
-func (p *Conn) Encode(f *Frame) []byte { return p.T.withProfile(f).Encode(p.Version) }
+func (p *Conn) Encode(f *Frame) []byte { return p.T.WithProfile(f).Encode(p.Version) }
 
-func (s *T) withProfile(f *Frame) *Frame {
+// WithProfile returns f with the profile's headers for its command.
+func (s *T) WithProfile(f *Frame) *Frame {
 	if f.Command == "CONNECT" { // ConnectFrame has added them
 		return f
 	}
@@ -48,7 +49,7 @@ func (s *T) withProfile(f *Frame) *Frame {
 
 // Lines returns the destination's line and the profile's headers, for a frame that a case writes by hand.
 func (s *T) Lines(command, destination string) string {
-	frame := string(s.withProfile(NewFrame(command, "destination", destination)).Encode(cmp.Or(s.Version(), s.Best())))
+	frame := string(s.WithProfile(NewFrame(command, "destination", destination)).Encode(cmp.Or(s.Version(), s.Best())))
 	return frame[len(command)+1 : len(frame)-2]
 }
 

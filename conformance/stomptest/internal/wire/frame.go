@@ -1,7 +1,6 @@
 package wire
 
 import (
-	"bytes"
 	"fmt"
 	"slices"
 	"strconv"
@@ -94,33 +93,35 @@ func (f *Frame) String() string {
 
 // Encode writes f by the rules of a version: CONNECT and CONNECTED verbatim (STOMP-ESC-007), all
 // else escaped by the version's table, a body counted unless it is marked Uncounted.
-func (f *Frame) Encode(version string) []byte {
-	var b bytes.Buffer
-	b.WriteString(f.Command)
-	b.WriteByte('\n')
+func (f *Frame) Encode(version string) []byte { return f.Append(nil, version) }
+
+// Append is Encode into a buffer.
+func (f *Frame) Append(b []byte, version string) []byte {
+	b = append(append(b, f.Command...), '\n')
 	raw := version == "1.0" || f.Command == "CONNECT" || f.Command == "CONNECTED"
 	for _, h := range f.Headers {
-		if raw {
-			b.WriteString(h.Name + ":" + h.Value + "\n")
-		} else {
-			b.WriteString(Escape(h.Name, version) + ":" + Escape(h.Value, version) + "\n")
+		if !raw {
+			h = Header{Escape(h.Name, version), Escape(h.Value, version)}
 		}
+		b = append(append(b, h.Name...), ':')
+		b = append(append(b, h.Value...), '\n')
 	}
 	if _, given := f.Lookup("content-length"); !given && len(f.Body) > 0 && !f.Uncounted {
-		b.WriteString("content-length:" + strconv.Itoa(len(f.Body)) + "\n")
+		b = append(strconv.AppendInt(append(b, "content-length:"...), int64(len(f.Body)), 10), '\n')
 	}
-	b.WriteByte('\n')
-	b.Write(f.Body)
-	b.WriteByte(0)
-	return b.Bytes()
+	return append(append(append(b, '\n'), f.Body...), 0)
 }
 
+var (
+	escaper11 = strings.NewReplacer(`\`, `\\`, "\n", `\n`, ":", `\c`)
+	escaper12 = strings.NewReplacer(`\`, `\\`, "\n", `\n`, ":", `\c`, "\r", `\r`)
+)
+
 func Escape(s, version string) string {
-	pairs := []string{`\`, `\\`, "\n", `\n`, ":", `\c`}
 	if version == "1.2" {
-		pairs = append(pairs, "\r", `\r`)
+		return escaper12.Replace(s)
 	}
-	return strings.NewReplacer(pairs...).Replace(s)
+	return escaper11.Replace(s)
 }
 
 // unescape decodes a header name or value; ok is false when it holds an escape that the version

@@ -2,6 +2,7 @@ package wire
 
 import (
 	"bytes"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -43,7 +44,7 @@ func (r *Reader) Feed(p []byte, at time.Time) []*Frame {
 			return out
 		}
 		f.At = at
-		f.Raw = append([]byte(nil), r.Buf[:min(n, maxKeptRaw)]...)
+		f.Raw = slices.Clip(r.Buf[:min(n, maxKeptRaw)])
 		r.Buf = r.Buf[n:]
 		r.scanned = 0
 		out = append(out, f)
@@ -66,21 +67,23 @@ func (r *Reader) frame() (*Frame, int) {
 		return nil, 0
 	}
 	f := &Frame{}
-	lines := strings.Split(string(head), "\n")
+	command, lines, more := strings.Cut(string(head), "\n")
 	// Before 1.2 a CR is data (STOMP-FRAME-007). A target whose command line ends with one means it as part of the
 	// line end, though, and is read as it means.
 	crlf := r.Version == "1.2"
-	if !crlf && (strings.HasSuffix(lines[0], "\r") || r.Buf[bodyAt-2] == '\r') {
-		crlf = strings.HasSuffix(lines[0], "\r")
+	if !crlf && (strings.HasSuffix(command, "\r") || r.Buf[bodyAt-2] == '\r') {
+		crlf = strings.HasSuffix(command, "\r")
 		f.fault("STOMP-FRAME-007", "lines end with CR LF in a "+r.Version+" session")
 	}
-	for i, line := range lines {
-		if crlf {
+	if f.Command = command; crlf {
+		f.Command = strings.TrimSuffix(command, "\r")
+	}
+	if more {
+		f.Headers = make([]Header, 0, 1+strings.Count(lines, "\n"))
+	}
+	for line := ""; more; {
+		if line, lines, more = strings.Cut(lines, "\n"); crlf {
 			line = strings.TrimSuffix(line, "\r")
-		}
-		if i == 0 {
-			f.Command = line
-			continue
 		}
 		r.header(f, line)
 	}
