@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
@@ -19,12 +21,13 @@ type diffCommand struct {
 	A     string `arg:"" help:"One broker: as in assay test, or lab:NAME."`
 	B     string `arg:"" help:"The other."`
 
-	ProfileA string   `help:"Profile of the first." placeholder:"FILE"`
-	ProfileB string   `help:"Profile of the second." placeholder:"FILE"`
-	Version  string   `help:"Only this protocol version." placeholder:"V"`
-	Only     []string `help:"As in assay test." placeholder:"GLOB|LAW" sep:"none"`
-	Skip     []string `help:"As in assay test." placeholder:"GLOB|LAW" sep:"none"`
-	Campaign campaign `embed:""`
+	For      *time.Duration `help:"How long to compare generated sessions (default 30s; with --only, 0s)." placeholder:"D"`
+	ProfileA string         `help:"Profile of the first." placeholder:"FILE"`
+	ProfileB string         `help:"Profile of the second." placeholder:"FILE"`
+	Version  string         `help:"Only this protocol version." placeholder:"V"`
+	Only     []string       `help:"As in assay test." placeholder:"GLOB|LAW" sep:"none"`
+	Skip     []string       `help:"As in assay test." placeholder:"GLOB|LAW" sep:"none"`
+	Campaign campaign       `embed:""`
 }
 
 // Help is shown below the flags.
@@ -40,7 +43,11 @@ const diffRuns = 4
 
 // Run executes the command.
 func (c *diffCommand) Run(ctx context.Context, s streams) error {
+	if c.For != nil && *c.For < 0 {
+		return usageError{errors.New("--for takes a time such as 30s, or 0s for no generated sessions")}
+	}
 	suite := stomptest.Server()
+	suite = suite.WithCases(slices.DeleteFunc(suite.Cases, func(c conformance.Case) bool { return c.Explores })...)
 	sides := [2]*testCommand{{Target: c.A, Profile: c.ProfileA, Out: "a"}, {Target: c.B, Profile: c.ProfileB, Out: "b"}}
 	var configs [2]conformance.Config
 	bar := newProgress(s, "diff")
@@ -56,62 +63,81 @@ func (c *diffCommand) Run(ctx context.Context, s streams) error {
 		}
 		configs[i] = cfg
 	}
+	out := &report.Comparison{A: "not run", B: "not run"}
+	versions, err := compareCases(ctx, suite, sides, configs, out)
+	if err == nil && len(versions) > 0 {
+		err = c.compareSessions(ctx, configs, cmp.Or(c.Version, slices.Max(versions)), bar, out)
+	}
+	if bar.done(); err != nil {
+		out.Stopped = err.Error()
+	}
+	fmt.Fprint(s.out, out.Text(c.Campaign.Verbose))
+	if err := out.WriteFiles(c.Campaign.Out); err != nil {
+		return err
+	}
+	fmt.Fprintf(s.out, "written: diff.txt with whole exchanges, diff.json and each broker's report, in %s\n", c.Campaign.Out)
+	switch {
+	case err == nil && len(out.Differences) > 0:
+		return statusError(conformance.ExitBroken)
+	case err != nil || out.Cases+out.Sessions == 0:
+		return statusError(conformance.ExitInconclusive)
+	}
+	return nil
+}
+
+// compareCases runs the fixed cases on both brokers, repeats those that differ, and returns the versions that both speak.
+func compareCases(ctx context.Context, suite *conformance.Suite, sides [2]*testCommand, configs [2]conformance.Config, out *report.Comparison) ([]string, error) {
 	var runs [2][]*conformance.Result
-	var found []report.Difference
-	compared := 0
-	for n := 0; n == 0 || n < diffRuns && len(found) > 0; n++ {
+	for n := 0; n == 0 || n < diffRuns && len(out.Differences) > 0; n++ {
 		// One after the other: both may be one broker, or share a machine.
 		for i, cfg := range configs {
 			if n > 0 {
 				cfg.Out, cfg.Selection = "", conformance.Selection{}
-				for _, d := range found {
+				for _, d := range out.Differences {
 					cfg.Selection.Only = append(cfg.Selection.Only, d.Case)
 				}
 			}
 			res, err := conformance.Run(ctx, suite, cfg)
-			if bar.done(); n == 0 {
+			if n == 0 {
 				err = sides[i].conclude(streams{out: io.Discard, err: io.Discard}, res, err)
 			}
 			if _, verdict := errors.AsType[statusError](err); err != nil && !verdict {
-				return err
+				return nil, err
 			}
-			if res.Footer.Stopped != "" {
-				return fmt.Errorf("%s: the run ended early: %s", res.Header.Name, res.Footer.Stopped)
+			runs[i], *[]*string{&out.A, &out.B}[i] = append(runs[i], res), res.Header.Name
+			if out.Differences, out.Cases = report.Diff(runs[0], runs[1]); res.Footer.Stopped != "" {
+				return nil, fmt.Errorf("%s: %s", res.Header.Name, res.Footer.Stopped)
 			}
-			runs[i] = append(runs[i], res)
+			if n > 0 && len(out.Differences) == 0 {
+				break
+			}
 		}
-		found, compared = report.Diff(runs[0], runs[1])
 	}
-	return c.print(s.out, runs[0][0].Header, runs[1][0].Header, found, compared)
+	a, b := runs[0][0].Header.Versions, runs[1][0].Header.Versions
+	if !slices.Equal(a, b) {
+		out.Differences = slices.Insert(out.Differences, 0, report.Difference{Case: "stomp/probe", Title: "protocol versions", A: strings.Join(a, ", "), B: strings.Join(b, ", ")})
+	}
+	return slices.DeleteFunc(slices.Clone(a), func(v string) bool { return !slices.Contains(b, v) }), nil
 }
 
-func (c *diffCommand) print(w io.Writer, a, b conformance.Header, found []report.Difference, compared int) error {
-	say := func(format string, args ...any) { fmt.Fprintln(w, report.Line(fmt.Sprintf(format, args...))) }
-	say("A: %s, versions %v", a.Name, a.Versions)
-	say("B: %s, versions %v", b.Name, b.Versions)
-	for i, d := range found {
-		if next := i + 1; next < len(found) && found[next].Title == d.Title && found[next].A == d.A && found[next].B == d.B {
-			_, version, _ := strings.Cut(found[next].Case, "@")
-			found[next].Case = d.Case + "," + version
-			continue
-		}
-		say("")
-		say("%s (%s)", d.Title, d.Case)
-		say("  A: %s", d.A)
-		say("  B: %s", d.B)
-		if c.Campaign.Verbose {
-			for _, step := range d.Exchange {
-				say("    %s %s %s", step.Conn, step.Dir, step.Text)
-			}
-		}
+func (c *diffCommand) compareSessions(ctx context.Context, configs [2]conformance.Config, version string, bar *progress, out *report.Comparison) error {
+	o := stomptest.DiffOptions{Version: version, Progress: func(compared, found int) {
+		bar.line(fmt.Sprintf("%d generated sessions, %d differences", compared, found))
+	}}
+	if c.For != nil {
+		o.For = *c.For
+	} else if c.Only == nil {
+		o.For = 30 * time.Second
 	}
-	say("")
-	say("%d of %d comparable cases differ. --verbose shows each session; reports are in %s.", len(found), compared, c.Campaign.Out)
-	switch {
-	case len(found) > 0 || !slices.Equal(a.Versions, b.Versions):
-		return statusError(conformance.ExitBroken)
-	case compared == 0:
-		return statusError(conformance.ExitInconclusive)
+	if o.For == 0 {
+		return nil
 	}
-	return nil
+	found, compared, err := stomptest.DiffSessions(ctx, configs[0], configs[1], o)
+	for _, d := range found {
+		out.Differences = append(out.Differences, report.Difference{Case: "STOMP " + version, Title: "generated session", A: d.A, B: d.B, Session: d.Steps})
+	}
+	if out.Sessions = compared; err == nil && compared == 0 {
+		return errors.New("no generated session could be played on both brokers")
+	}
+	return err
 }

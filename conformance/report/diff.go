@@ -11,11 +11,12 @@ import (
 
 // A Difference is one case in which two targets behave differently in every run.
 type Difference struct {
-	Case     string `json:"case"`
-	Title    string `json:"title"`
-	A        string `json:"a"`
-	B        string `json:"b"`
-	Exchange []Step `json:"exchange,omitempty"` // with one of them
+	Case     string   `json:"case"`
+	Title    string   `json:"title"`
+	A        string   `json:"a"`
+	B        string   `json:"b"`
+	Exchange []Step   `json:"exchange,omitempty"` // with one of them
+	Session  []string `json:"session,omitempty"`  // the steps of a generated one
 }
 
 var (
@@ -79,7 +80,7 @@ func Diff(a, b []*conformance.Result) (differences []Difference, compared int) {
 		if len(shown.Case.Findings) > 0 {
 			shown.Finding = shown.Case.Findings[0]
 		}
-		differences = append(differences, Difference{id, x.Title, without(conduct(x), conduct(y)), without(conduct(y), conduct(x)), exchange(shown)})
+		differences = append(differences, Difference{id, x.Title, without(conduct(x), conduct(y)), without(conduct(y), conduct(x)), exchange(shown), nil})
 	}
 	return differences, compared
 }

@@ -35,7 +35,7 @@ type departure struct {
 // A judge follows one sequence with the broker machine. It does no I/O: it is told what was sent and seen.
 type judge struct {
 	machine *stompmodel.Broker
-	acc     *brokerAcceptor
+	acc     *brokerAcceptor // nil: the sequence is only recorded
 	book    *book
 	found   *departure
 	lost    bool // too many states are possible: nothing can be said any more
@@ -91,6 +91,9 @@ func (j *judge) closed(conn int) {
 
 // own takes a step that the machine allows whatever the target did.
 func (j *judge) own(step stompmodel.TraceStep) {
+	if j.acc == nil {
+		return
+	}
 	err := j.acc.Step(step.Action, step.Outcome)
 	var rejected *brokerRejected
 	if errors.As(err, &rejected) && rejected.Step == step {
@@ -103,6 +106,10 @@ func (j *judge) own(step stompmodel.TraceStep) {
 func (j *judge) received(conn int, f *wire.Frame) bool {
 	if j.lost || j.found != nil {
 		return j.found == nil
+	}
+	if j.acc == nil {
+		j.book.read(conn, f)
+		return true
 	}
 	out := stompmodel.Output{Command: f.Command}
 	switch f.Command {
@@ -129,7 +136,7 @@ func (j *judge) received(conn int, f *wire.Frame) bool {
 
 // unmet returns what the target still owes in every state that is possible, nil if it may owe nothing.
 func (j *judge) unmet() *departure {
-	if j.lost || j.found != nil {
+	if j.lost || j.found != nil || j.acc == nil {
 		return nil
 	}
 	states := j.acc.Possible()

@@ -1,0 +1,55 @@
+package stomptest
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/property"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+// A SessionDifference is a shrunk session, and what each of two brokers makes of it.
+type SessionDifference = property.Difference
+
+// DiffOptions describe a comparison.
+type DiffOptions struct {
+	Version string        // one that both brokers speak
+	For     time.Duration // after which no session is started
+	// Progress, if not nil, is told the totals after each session.
+	Progress func(compared, found int)
+}
+
+// DiffSessions plays the same generated sessions on two brokers. It returns where they differ, legally or not, and how many
+// sessions were compared. Both hold also beside an error.
+func DiffSessions(ctx context.Context, a, b conformance.Config, o DiffOptions) (found []SessionDifference, compared int, err error) {
+	if o.Progress == nil {
+		o.Progress = func(int, int) {}
+	}
+	var inner error
+	err = o.within(ctx, a, func(left *conformance.T) {
+		inner = o.within(ctx, b, func(right *conformance.T) {
+			found, compared = property.Compare(left, right, time.Now().Add(o.For), o.Progress)
+		})
+	})
+	return found, compared, cmp.Or(inner, err)
+}
+
+// within calls use inside a run, which probes the broker before and cleans up after.
+func (o DiffOptions) within(ctx context.Context, cfg conformance.Config, use func(*conformance.T)) error {
+	cfg.Out, cfg.Selection, cfg.Progress, cfg.Revive = "", conformance.Selection{}, nil, nil
+	res, err := conformance.Run(ctx, Server().WithCases(conformance.Case{
+		ID: "stomp/server/diff/sessions", Laws: []string{"STOMP-SEND-009"}, Versions: []string{o.Version}, Lasts: o.For + time.Hour,
+		Alone: true, Needs: conformance.Needs{Options: []string{wire.Delivery}},
+		Run: func(ctx context.Context, t *conformance.T) {
+			use(t)
+			wire.Alive(ctx, t)
+		},
+	}), cfg)
+	if err == nil && res.Cases[0].Verdict != conformance.Pass {
+		err = fmt.Errorf("%s: generated sessions: %s", res.Header.Name, res.Cases[0].Reason)
+	}
+	return err
+}

@@ -1,0 +1,161 @@
+package property
+
+import (
+	"maps"
+	"math/rand"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/shrink"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+// A Difference is a shrunk session, and what each of two brokers makes of it.
+type Difference struct {
+	Steps []string
+	A, B  string
+
+	features map[string]bool
+}
+
+// A comparison plays the same sessions on two brokers, within what both can do.
+type comparison struct {
+	sides     [2]*conformance.T
+	abilities abilities
+	mute      map[string]bool
+	quiet     time.Duration
+
+	mu       sync.Mutex
+	found    []Difference
+	compared int
+}
+
+// Compare plays generated sessions until end. It returns the differences and how many sessions ran on both brokers.
+func Compare(a, b *conformance.T, end time.Time, progress func(compared, found int)) ([]Difference, int) {
+	left, right := wire.NewT(a), wire.NewT(b)
+	both, other := abilitiesOf(left, 2), abilitiesOf(right, 2)
+	both.acks, both.individual, both.nack = both.acks && other.acks, both.individual && other.individual, both.nack && other.nack
+	both.txs, both.topics, both.reorders = both.txs && other.txs, both.topics && other.topics, both.reorders || other.reorders
+	receipts := &campaign{mute: map[string]bool{}}
+	receipts.muteUnreceipted(left)
+	receipts.muteUnreceipted(right)
+	c := &comparison{sides: [2]*conformance.T{a, b}, abilities: both, mute: receipts.mute, quiet: max(a.Timing().Quiet, b.Timing().Quiet)}
+	var wg sync.WaitGroup
+	for range min(12, a.Parallel()) {
+		r := rand.New(rand.NewSource(a.Rand().Int64()))
+		wg.Go(func() {
+			for first := true; (first || time.Now().Before(end)) && b.Context().Err() == nil; first = false {
+				if !c.examine(c.draw(r)) {
+					return
+				}
+				c.mu.Lock()
+				c.compared++
+				progress(c.compared, len(c.found))
+				c.mu.Unlock()
+			}
+		})
+	}
+	wg.Wait()
+	slices.SortStableFunc(c.found, func(x, y Difference) int { return len(x.Steps) - len(y.Steps) })
+	return c.found, c.compared
+}
+
+// draw returns a session without the moves that would make it show a known difference again.
+func (c *comparison) draw(r *rand.Rand) (moves []move) {
+	s := newScene(c.abilities, 8+r.Intn(16), theme(r.Intn(int(themes))))
+	for s.left > 1 {
+		m := s.Draw(r)
+		s = s.After(m)
+		if longer := c.abilities.determinate(append(moves, m)); !c.known(longer) {
+			moves = longer
+		}
+	}
+	return moves
+}
+
+// features are the kinds of move in a session. One that has all those of a known difference is taken to show that one.
+func features(moves []move) map[string]bool {
+	set := map[string]bool{}
+	for _, m := range moves {
+		set[m.Op] = true
+		if m.Tx > 0 {
+			set[m.Op+" in a transaction"] = true
+		}
+		if m.Dest == topicDest {
+			set["topic"] = true
+		}
+	}
+	return set
+}
+
+func includes(set, part map[string]bool) bool {
+	return !slices.ContainsFunc(slices.Collect(maps.Keys(part)), func(f string) bool { return !set[f] })
+}
+
+func (c *comparison) known(moves []move) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return slices.ContainsFunc(c.found, func(d Difference) bool { return includes(features(moves), d.features) })
+}
+
+// play runs a session several times on each broker, all at once. A side is empty unless its runs agree.
+func (c *comparison) play(moves []move, pause time.Duration, times int) (a, b string) {
+	seen := make([]string, 2*times)
+	var wg sync.WaitGroup
+	for i := range seen {
+		wg.Go(func() { seen[i] = c.outcome(c.sides[i/times], moves, pause) })
+	}
+	wg.Wait()
+	steady := func(runs []string) string {
+		if len(slices.Compact(runs)) > 1 {
+			return ""
+		}
+		return runs[0]
+	}
+	return steady(seen[:times]), steady(seen[times:])
+}
+
+func differ(a, b string) bool { return a != b && a != "" && b != "" }
+
+// examine compares one session, and shrinks and confirms a difference. It reports whether both brokers played it.
+func (c *comparison) examine(moves []move) bool {
+	quick := c.quiet / 10
+	if a, b := c.play(moves, quick, 1); !differ(a, b) {
+		return a != "" && b != ""
+	}
+	if !differ(c.play(moves, quick, 3)) {
+		return true
+	}
+	shrink.Minimise(moves, time.Now().Add(2*c.sides[0].Timing().Case), func(fewer []move) bool {
+		fewer = c.abilities.determinate(fewer)
+		shows := slices.Equal(fewer, moves) || len(fewer) <= len(moves) && !c.known(fewer) && differ(c.play(fewer, quick, 2))
+		if shows {
+			moves = fewer
+		}
+		return shows
+	})
+	// Ten times slower, so that a broker which is only late makes no difference.
+	a, b := c.play(moves, c.quiet, 8)
+	if differ(a, b) {
+		d := Difference{A: a, B: b, features: features(moves)}
+		for _, m := range moves {
+			d.Steps = append(d.Steps, m.String())
+		}
+		c.add(d)
+	}
+	return true
+}
+
+// add keeps d unless a simpler difference covers it, and drops those that d covers.
+func (c *comparison) add(d Difference) {
+	covers := func(x, y Difference) bool {
+		return includes(y.features, x.features) && (len(x.features) < len(y.features) || len(x.Steps) <= len(y.Steps))
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if !slices.ContainsFunc(c.found, func(old Difference) bool { return covers(old, d) }) {
+		c.found = append(slices.DeleteFunc(c.found, func(old Difference) bool { return covers(d, old) }), d)
+	}
+}

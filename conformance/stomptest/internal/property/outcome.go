@@ -1,0 +1,73 @@
+package property
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+// outcome plays moves with a pause after each and says what came of them, without ids, order and timing. It is empty if the
+// session could not be played.
+func (c *comparison) outcome(t *conformance.T, moves []move, pause time.Duration) (seen string) {
+	res := t.Try(wire.Run(func(s *wire.T) {
+		d := newDialogue(s, 0, c.abilities.peers, false)
+		if d.campaign, d.judge.acc = (&campaign{mute: c.mute, tardy: true}), nil; d.over != "" {
+			return
+		}
+		steps := map[string]int{} // of the SEND, by body
+		for i, m := range moves {
+			d.Play(m)
+			for body := range d.judge.book.posts {
+				steps[body] = cmp.Or(steps[body], i+1)
+			}
+			if d.collect(time.Now().Add(pause)); d.over != "" {
+				seen = fmt.Sprintf("step %d is refused or not answered", i+1)
+				return
+			}
+		}
+		d.collect(time.Now().Add(5 * pause))
+		seen = describeDeliveries(d.judge.book, steps)
+	}))
+	if !res.Verdict.Decided() || t.Context().Err() != nil {
+		return ""
+	}
+	return seen
+}
+
+func describeDeliveries(b *book, steps map[string]int) string {
+	counts := map[string]int{}
+	for _, h := range b.hands {
+		counts[fmt.Sprintf("c%d %s gets the message of step %d", h.session.conn, h.sub.id, steps[h.body])]++
+	}
+	var parts []string
+	for delivery, n := range counts {
+		if n > 1 {
+			delivery += fmt.Sprintf(" %d times", n)
+		}
+		parts = append(parts, delivery)
+	}
+	slices.Sort(parts)
+	return cmp.Or(strings.Join(parts, "; "), "nothing is delivered")
+}
+
+// determinate returns moves without those whose effect is the broker's free pick each time: a second consumer of a queue, and an
+// ACK on a connection where deliveries to several subscriptions may have come in any order.
+func (a abilities) determinate(moves []move) (kept []move) {
+	s := newScene(a, len(moves), mixed)
+	for _, m := range moves {
+		if m.Bare = false; !s.Allows(m) || m.Op == opWatch || m.Op == opEnd {
+			continue
+		}
+		competes := m.Dest != topicDest && slices.ContainsFunc(s.conns[:], func(c sceneConn) bool { return c.subscribed(m.Dest) })
+		acksTwice := m.Mode != "auto" && slices.ContainsFunc(s.conns[m.Conn].subs[:], func(sub sceneSub) bool { return sub.open && sub.mode != "auto" })
+		if m.Op != opSubscribe || !competes && !acksTwice {
+			s, kept = s.After(m), append(kept, m)
+		}
+	}
+	return kept
+}
