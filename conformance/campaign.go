@@ -85,7 +85,7 @@ func (r *run) campaign(ctx context.Context, instances []Instance) {
 	}
 	r.recheck(ctx, all)
 	end := time.Now().Add(r.cfg.For)
-	for {
+	for cleaned := time.Now(); ; {
 		var together, alone []*round
 		for _, g := range all {
 			switch {
@@ -103,6 +103,11 @@ func (r *run) campaign(ctx context.Context, instances []Instance) {
 		r.corpus.Next += max(1, r.cfg.Selection.ShardCount)
 		if r.saveCorpus(); !r.going(ctx) || len(together)+len(alone) == 0 || time.Now().After(end) {
 			break
+		}
+		// A long campaign leaves more than one cleanup can take within its deadline.
+		if time.Since(cleaned) > r.timing.Case {
+			r.cleanUp(ctx, true)
+			cleaned = time.Now()
 		}
 	}
 	for _, g := range all {
@@ -172,13 +177,21 @@ func (r *run) unreported(res CaseResult) (keys []string) {
 	return keys
 }
 
+// isNew looks at the findings behind the verdict alone, which are what the steps repeat. Lesser ones get a later round.
+func (r *run) isNew(res CaseResult) bool {
+	if res.Verdict.Decided() {
+		res.Findings = slices.DeleteFunc(slices.Clone(res.Findings), func(f Finding) bool { return f.Verdict != res.Verdict })
+	}
+	return r.unreported(res) != nil
+}
+
 func (r *run) tally(ctx context.Context, o *round) {
 	if o.res.Verdict == NotRun {
 		return
 	}
 	o.rounds++
 	switch res := o.res; {
-	case r.unreported(res) != nil:
+	case r.isNew(res):
 		r.confirmRound(ctx, o)
 	case res.Verdict == Fail || res.Verdict == Lax:
 	case !res.Verdict.Decided():

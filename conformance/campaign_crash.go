@@ -37,6 +37,8 @@ func (r *run) crashed(ctx context.Context, rounds []*round, why string) []*round
 		return []*round{o}
 	}
 	switch {
+	case known && ctx.Err() != nil:
+		return nil
 	case r.cfg.Revive != nil:
 		blamed.res.Verdict, blamed.res.Reason = Inconclusive, "the target died, and no session killed it again after a restart"
 		// Under a reason of its own, so that a crash which can be repeated is still reported.

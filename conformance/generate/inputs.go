@@ -85,18 +85,22 @@ func unreported(t *conformance.T, res conformance.CaseResult) []conformance.Find
 
 // report shrinks an input for as long as it keeps its first finding.
 func (g Inputs[I]) report(t *conformance.T, input I, res conformance.CaseResult, found []conformance.Finding) {
-	if t.Replaying() == nil {
-		same := func(f conformance.Finding) bool { return f.Law == found[0].Law && f.Reason == found[0].Reason }
-		input = shrink.Minimise(input, time.Now().Add(4*t.Timing().Reply), func(smaller I) bool {
-			again := t.Try(g.Check(smaller))
-			shows := slices.ContainsFunc(again.Findings, same)
-			if shows {
-				res = again
-			}
-			return shows
-		})
+	repeated := t.Replaying() != nil
+	shows := func(input I) bool {
+		again := t.Try(g.Check(input))
+		same := slices.ContainsFunc(again.Findings, func(f conformance.Finding) bool { return f.Law == found[0].Law && f.Reason == found[0].Reason })
+		if same {
+			res, repeated = again, true
+		}
+		return same
 	}
-	t.Steps([]I{input})
+	if !repeated {
+		input = shrink.Minimise(input, time.Now().Add(4*t.Timing().Reply), shows)
+	}
+	// Otherwise the steps remain the whole batch, in which another input may have crashed the target.
+	if repeated || shows(input) {
+		t.Steps([]I{input})
+	}
 	t.Adopt(res, unreported(t, res)...)
 }
 

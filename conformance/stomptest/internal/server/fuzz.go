@@ -33,7 +33,7 @@ func generators() []conformance.Case {
 			"STOMP-RECEIPT-001", "STOMP-DISCONNECT-003", "STOMP-SEND-001", "STOMP-SUBSCRIBE-001", "STOMP-SUBSCRIBE-004", "STOMP-TX-001",
 			"STOMP-ERROR-001", "STOMP-ERROR-002", "STOMP-ERROR-003", "STOMP-ERROR-004", "STOMP-LIMIT-019", "STOMP-HDR-014",
 		},
-		Versions: wire.AllVersions, Run: fromInputs(48, drawRequests, checkRequests),
+		Versions: wire.AllVersions, Alone: true, Run: fromInputs(48, drawRequests, checkRequests),
 	}, {
 		ID: "messages", Title: "generated headers and bodies, in any pieces, arrive unchanged",
 		Laws: messageLaws, Versions: wire.AllVersions, Run: fromInputs(24, drawMessages("split", "eols", "crlf"), checkMessages), Needs: relayed,

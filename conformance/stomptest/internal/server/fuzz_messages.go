@@ -64,7 +64,7 @@ func drawMessages(framings ...string) func(*wire.T, *rand.Rand) messages {
 				m.Headers = append(m.Headers, userHeader{name, drawHeaderValue(s, r)})
 			}
 			if r.IntN(10) == 0 {
-				m.Padding = uint16(r.IntN(cmp.Or(s.Known.MaxBody, 1<<16)))
+				m.Padding = uint16(min(1<<(8+r.IntN(9))-1, cmp.Or(s.Known.MaxBody, 1<<16))) // around the usual buffer sizes
 			}
 			in.Sends = append(in.Sends, m)
 		}

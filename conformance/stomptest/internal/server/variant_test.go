@@ -3,6 +3,7 @@ package server
 import (
 	"bufio"
 	"context"
+	"flag"
 	"fmt"
 	"io"
 	"math/rand/v2"
@@ -232,6 +233,30 @@ func TestNoCaseUsesWhatIsDeclaredUnsupported(t *testing.T) {
 				}
 			}
 			acquit(t, &s, "stomp/server/robustness/{mangled-frames,every-client-frame-bare,error-of-one-*}")
+		})
+	}
+}
+
+var fuzzFor = flag.Duration("fuzz-for", 0, "how long each legal variant is fuzzed; 0: one round")
+
+func TestFuzzingAcquitsLegalVariants(t *testing.T) {
+	testtier.Long(t)
+	for _, v := range legal {
+		t.Run(v.name, func(t *testing.T) {
+			t.Parallel()
+			var s setup
+			v.apply(&s)
+			cfg := s.start(t)
+			cfg.For, cfg.Seed = max(1, *fuzzFor), testtier.Seed()
+			res := suitetest.Whole(t, Suite().Campaign(), cfg, cfg.For+time.Hour)
+			for _, c := range res.Cases {
+				if c.Verdict.Deviation() {
+					t.Errorf("%s is %s", c.ID, suitetest.Told(c))
+				}
+			}
+			if t.Log(res.Footer.Counts); res.Footer.Counts[conformance.Pass] < 10 {
+				t.Error("too little was judged")
+			}
 		})
 	}
 }

@@ -2,6 +2,8 @@ package stress
 
 import (
 	"bufio"
+	"context"
+	"errors"
 	"io"
 	"net"
 	"strconv"
@@ -9,6 +11,8 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"github.com/assay/assay/impl/stomp/broker"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/reference"
@@ -103,5 +107,38 @@ func BenchmarkLedger(b *testing.B) {
 				}
 			}
 		})
+	}
+}
+
+// The reference keeps messages in memory, so a restart must lose confirmed ones.
+func TestRestartWithoutAStoreLosesMessages(t *testing.T) {
+	testtier.Long(t)
+	address, kill := "127.0.0.1:0", func() error { return nil }
+	restart := func(ctx context.Context) error {
+		_ = kill()
+		b, err := broker.New(broker.Config{})
+		if err != nil {
+			return err
+		}
+		l, err := net.Listen("tcp", address)
+		if err != nil {
+			return err
+		}
+		address, kill = l.Addr().String(), func() error { return errors.Join(l.Close(), b.Close()) }
+		go b.Serve(t.Context(), l)
+		return nil
+	}
+	if err := restart(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = kill() }()
+	suite := server.Suite().WithCases(Case(Options{For: 2 * time.Second, Restarts: 1, Restart: restart, Expect: Guarantees()}, nil))
+	c := suitetest.One(t, suite, conformance.Config{Target: suitetest.Target(t, "tcp://"+address)}, ID)
+	var shown, restarts int
+	for _, s := range c.Timeline {
+		shown, restarts = shown+s.Anomalies, restarts+s.Restarts
+	}
+	if len(c.Findings) != 1 || c.Findings[0].Expected != "none lost" || !strings.HasPrefix(c.Findings[0].Seen, strconv.Itoa(shown)+" of ") || restarts != 1 {
+		t.Errorf("%d anomalies and %d restarts on the timeline: %s", shown, restarts, suitetest.Told(c))
 	}
 }

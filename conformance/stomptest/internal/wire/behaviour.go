@@ -25,6 +25,7 @@ type Behaviour struct {
 	retains, topicsRetain      bool              // without a subscriber
 	perFrame                   time.Duration     // that it takes for a frame of a burst
 	notes                      []conformance.Note
+	taken, unreached           int // by the cleanups so far
 
 	mu      sync.Mutex
 	undrawn map[string]bool // destinations that may still hold messages
@@ -49,9 +50,11 @@ func (b *Behaviour) leave(balance map[string]int) {
 	}
 }
 
+// leftovers returns each destination once.
 func (b *Behaviour) leftovers() []string {
 	b.mu.Lock()
 	defer b.mu.Unlock()
+	defer clear(b.undrawn)
 	return slices.Sorted(maps.Keys(b.undrawn))
 }
 

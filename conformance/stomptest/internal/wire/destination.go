@@ -59,13 +59,13 @@ func Cleanup(_ context.Context, t *conformance.T) string {
 	if !s.Known.retains {
 		return ""
 	}
-	left, taken := s.Known.leftovers(), 0
+	left, taken := s.Known.leftovers(), s.Known.taken
 	var conns []*Conn
-	unreached := 0
+	unreached := s.Known.unreached
 	for some := range slices.Chunk(left, 16) {
 		p := s.trySession("cleanup")
 		if p == nil {
-			unreached = len(left) - 16*len(conns)
+			unreached += len(left) - 16*len(conns)
 			break
 		}
 		for i, destination := range some {
@@ -83,6 +83,7 @@ func Cleanup(_ context.Context, t *conformance.T) string {
 			taken += len(p.Drain(Is("MESSAGE")))
 		}
 	}
+	s.Known.taken, s.Known.unreached = taken, unreached
 	text := fmt.Sprintf("Took %d leftover messages.", taken)
 	if unreached > 0 {
 		text += fmt.Sprintf(" %d destinations could not be emptied.", unreached)

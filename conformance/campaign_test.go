@@ -1,0 +1,106 @@
+package conformance_test
+
+import (
+	"context"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/suitetest"
+)
+
+// A digitTarget breaks a law on an input with a 3, and dies of one with a 7.
+type digitTarget struct {
+	wrong, fragile bool
+	dead           atomic.Bool
+}
+
+func (d *digitTarget) suite() *conformance.Suite {
+	alive := func(_ context.Context, t *conformance.T) {
+		if d.dead.Load() {
+			t.Inconclusive("refused")
+		}
+	}
+	inputs := generate.Inputs[[]int]{
+		Runs: 40, AtOnce: 4,
+		Draw: func(r *rand.Rand) []int { return generate.UpTo(r, 8, 1, 2, 3, 7) },
+		Check: func(digits []int) func(context.Context, *conformance.T) {
+			return func(ctx context.Context, t *conformance.T) {
+				alive(ctx, t)
+				d.dead.CompareAndSwap(false, d.fragile && slices.Contains(digits, 7))
+				t.Check(!d.wrong || !slices.Contains(digits, 3), "STOMP-SEND-004", "three is relayed", "3", "nothing")
+			}
+		},
+	}
+	return &conformance.Suite{
+		Name: "digits", Protocol: "stomp", Alive: alive, Death: "STOMP-DISCONNECT-004",
+		Reference: func(context.Context) (*conformance.Reference, error) {
+			return &conformance.Reference{Stop: func() {}}, nil
+		},
+		Probe: func(context.Context, *conformance.T) conformance.Capabilities { return conformance.Capabilities{} },
+		Cases: []conformance.Case{
+			{ID: "innocent", Laws: []string{"STOMP-SEND-004"}, Run: alive},
+			{ID: "digits", Laws: []string{"STOMP-SEND-004"}, Run: func(_ context.Context, t *conformance.T) { inputs.Judge(t) }},
+		},
+	}
+}
+
+// fuzz plays one round and returns each fail with its steps.
+func (d *digitTarget) fuzz(t *testing.T, corpus string) (fails string) {
+	t.Helper()
+	res, err := conformance.Run(t.Context(), d.suite(), conformance.Config{
+		Target: suitetest.Target(t, "ref"), For: 1, Out: t.TempDir(), Corpus: corpus,
+		Revive: func(context.Context) error {
+			d.dead.Store(false)
+			return nil
+		},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range res.Cases {
+		if c.Verdict == conformance.Fail {
+			replay, err := conformance.ReadReplay(filepath.Join(res.Dir, c.Replay))
+			if err != nil {
+				t.Fatal(err)
+			}
+			fails += c.ID + " " + c.Findings[0].Law + " " + strings.Join(strings.Fields(string(replay.Steps)), "")
+		}
+	}
+	return fails
+}
+
+func TestCrashIsBlamedAndShrunk(t *testing.T) {
+	if got := (&digitTarget{fragile: true}).fuzz(t, ""); got != "digits/round-1 STOMP-DISCONNECT-004 [[7]]" {
+		t.Error(got)
+	}
+}
+
+func TestCorpusResumes(t *testing.T) {
+	corpus := t.TempDir()
+	const found = "digits/round-2 STOMP-SEND-004 [[3]]"
+	for i, want := range []string{"", found, found, "", found} {
+		if got := (&digitTarget{wrong: want != ""}).fuzz(t, corpus); got != want {
+			t.Errorf("run %d: %q, want %q", i+1, got, want)
+		}
+	}
+}
+
+func TestDamagedCorpusIsRefusedAndKept(t *testing.T) {
+	for _, content := range []string{"", "{}", `{"format":2}`, `{"format":1,"next_round":0}`} {
+		file := filepath.Join(t.TempDir(), "digits-seed-1-shard-1-of-1.json")
+		if err := os.WriteFile(file, []byte(content), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		_, err := conformance.Run(t.Context(), new(digitTarget).suite(), conformance.Config{Target: suitetest.Target(t, "ref"), For: 1, Corpus: filepath.Dir(file)})
+		if kept, _ := os.ReadFile(file); err == nil || !strings.Contains(err.Error(), file) || string(kept) != content {
+			t.Errorf("%q: error %v, left %q", content, err, kept)
+		}
+	}
+}
