@@ -1,7 +1,6 @@
 package conformance
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -47,7 +46,7 @@ func loadCorpus(suite string, cfg Config) (campaignCorpus, error) {
 		return c, fmt.Errorf("corpus: %w", err)
 	}
 	c.Format = 0
-	if err = json.Unmarshal(bytes.TrimPrefix(data, []byte("\ufeff")), &c); err == nil && (c.Format != corpusVersion || c.Next < 1) {
+	if err = json.Unmarshal(data, &c); err == nil && (c.Format != corpusVersion || c.Next < 1) {
 		err = fmt.Errorf("format %d and next_round %d, but this program reads format %d with rounds from 1", c.Format, c.Next, corpusVersion)
 	}
 	if err != nil {

@@ -330,3 +330,21 @@ entries:
   checks: "STOMP-SUBSCRIBE-004#1"
   reason: valid ack values are auto, client and client-individual
   link: STOMP-SUBSCRIBE-004
+- case: stomp/server/transaction/commit-leaves-other-acks@1.0
+  verdict: lax
+  fingerprint: 4a4dd45e315e
+  checks: "STOMP-TX-004#20"
+  reason: an ACK in a transaction takes effect at the COMMIT of that transaction only
+  link: STOMP-TX-004
+- case: stomp/server/transaction/commit-leaves-other-acks@1.1
+  verdict: lax
+  fingerprint: 4a4dd45e315e
+  checks: "STOMP-TX-004#20"
+  reason: an ACK in a transaction takes effect at the COMMIT of that transaction only
+  link: STOMP-TX-004
+- case: stomp/server/transaction/commit-leaves-other-acks@1.2
+  verdict: lax
+  fingerprint: 4a4dd45e315e
+  checks: "STOMP-TX-004#20"
+  reason: an ACK in a transaction takes effect at the COMMIT of that transaction only
+  link: STOMP-TX-004

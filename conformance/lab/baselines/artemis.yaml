@@ -66,6 +66,18 @@ entries:
   checks: "STOMP-ERROR-002#3"
   reason: the client is disconnected after a SUBSCRIBE that cannot be processed
   link: STOMP-ERROR-002
+- case: stomp/server/error/names-the-receipt-of-subscribe@1.1
+  verdict: lax
+  fingerprint: 7c1c34a82abc
+  checks: "STOMP-ERROR-004#2"
+  reason: an ERROR identifies the frame that it is about by receipt-id
+  link: STOMP-ERROR-004
+- case: stomp/server/error/names-the-receipt-of-subscribe@1.2
+  verdict: lax
+  fingerprint: 7c1c34a82abc
+  checks: "STOMP-ERROR-004#2"
+  reason: an ERROR identifies the frame that it is about by receipt-id
+  link: STOMP-ERROR-004
 - case: stomp/server/error/nothing-behind-a-fatal-error@1.1
   verdict: lax
   fingerprint: b261ac0b2cb6
@@ -192,6 +204,12 @@ entries:
   checks: "STOMP-SUBSCRIBE-010#7"
   reason: message-id identifies a message uniquely
   link: STOMP-SUBSCRIBE-010
+- case: stomp/server/send/cannot-forge-the-subscription-in-1.0@1.0
+  verdict: lax
+  fingerprint: ea460284453d
+  checks: "STOMP-SUBSCRIBE-002#6"
+  reason: a MESSAGE for a subscription with an id should carry it
+  link: STOMP-SUBSCRIBE-002
 - case: stomp/server/send/destination-is-required@1.1
   verdict: fail
   fingerprint: a5d901356b45
@@ -245,4 +263,22 @@ entries:
   fingerprint: e06c47801639
   checks: "STOMP-TX-004#18"
   reason: an ACK in a transaction takes effect at COMMIT only; after ABORT the message is unacknowledged and redelivered like any other
+  link: STOMP-TX-004
+- case: stomp/server/transaction/commit-leaves-other-acks@1.0
+  verdict: lax
+  fingerprint: 4a4dd45e315e
+  checks: "STOMP-TX-004#20"
+  reason: an ACK in a transaction takes effect at the COMMIT of that transaction only
+  link: STOMP-TX-004
+- case: stomp/server/transaction/commit-leaves-other-acks@1.1
+  verdict: lax
+  fingerprint: 4a4dd45e315e
+  checks: "STOMP-TX-004#20"
+  reason: an ACK in a transaction takes effect at the COMMIT of that transaction only
+  link: STOMP-TX-004
+- case: stomp/server/transaction/commit-leaves-other-acks@1.2
+  verdict: lax
+  fingerprint: 4a4dd45e315e
+  checks: "STOMP-TX-004#20"
+  reason: an ACK in a transaction takes effect at the COMMIT of that transaction only
   link: STOMP-TX-004

@@ -378,6 +378,10 @@ entries:
   verdict: blocked
   fingerprint: 7db90662e7e4
   reason: "prerequisite: ACK is processed: expected RECEIPT receipt-id:r-ibdhlqew-1l2xcvuc-3-6, seen ERROR message:missing header: message-id receipt-id:r-ibdhlqew-1l2xcvuc-3-6"
+- case: stomp/server/transaction/commit-leaves-other-acks@1.2
+  verdict: blocked
+  fingerprint: 7db90662e7e4
+  reason: "prerequisite: COMMIT is processed: expected COMMIT is accepted, seen ERROR message:missing header: message-id"
 - case: stomp/server/transaction/must-be-in-progress@1.1
   verdict: fail
   fingerprint: feff06d63a9d

@@ -84,6 +84,18 @@ entries:
   checks: "STOMP-ERROR-002#3"
   reason: the client is disconnected after a SUBSCRIBE that cannot be processed
   link: STOMP-ERROR-002
+- case: stomp/server/error/names-the-receipt-of-subscribe@1.1
+  verdict: lax
+  fingerprint: 7c1c34a82abc
+  checks: "STOMP-ERROR-004#2"
+  reason: an ERROR identifies the frame that it is about by receipt-id
+  link: STOMP-ERROR-004
+- case: stomp/server/error/names-the-receipt-of-subscribe@1.2
+  verdict: lax
+  fingerprint: 7c1c34a82abc
+  checks: "STOMP-ERROR-004#2"
+  reason: an ERROR identifies the frame that it is about by receipt-id
+  link: STOMP-ERROR-004
 - case: stomp/server/error/names-the-receipt@1.1
   verdict: lax
   fingerprint: 7c1c34a82abc

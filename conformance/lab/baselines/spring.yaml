@@ -54,6 +54,14 @@ entries:
   checks: "STOMP-ERROR-002#2"
   reason: a SUBSCRIBE that cannot be processed is answered with ERROR
   link: STOMP-ERROR-002
+- case: stomp/server/error/names-the-receipt-of-subscribe@1.1
+  verdict: blocked
+  fingerprint: 7db90662e7e4
+  reason: "stomp/server/subscribe/destination-is-required: a SUBSCRIBE without destination is not answered with ERROR: nothing"
+- case: stomp/server/error/names-the-receipt-of-subscribe@1.2
+  verdict: blocked
+  fingerprint: 7db90662e7e4
+  reason: "stomp/server/subscribe/destination-is-required: a SUBSCRIBE without destination is not answered with ERROR: nothing"
 - case: stomp/server/error/names-the-receipt@1.1
   verdict: blocked
   fingerprint: 7db90662e7e4

@@ -103,6 +103,12 @@ entries:
   checks: "STOMP-DISCONNECT-004#0 STOMP-ERROR-002#2"
   reason: the target must go on serving new connections whatever one client does
   link: STOMP-ERROR-002
+- case: stomp/server/error/names-the-receipt-of-subscribe@1.1
+  verdict: fail
+  fingerprint: 896484042f49
+  checks: "STOMP-DISCONNECT-004#0"
+  reason: the target must go on serving new connections whatever one client does
+  link: STOMP-DISCONNECT-004
 - case: stomp/server/error/names-the-receipt@1.1
   verdict: blocked
   fingerprint: 7db90662e7e4

@@ -32,6 +32,12 @@ entries:
   checks: "STOMP-SUBSCRIBE-010#7"
   reason: message-id identifies a message uniquely
   link: STOMP-SUBSCRIBE-010
+- case: stomp/server/send/cannot-forge-the-subscription-in-1.0@1.0
+  verdict: lax
+  fingerprint: ea460284453d
+  checks: "STOMP-SUBSCRIBE-002#6"
+  reason: a MESSAGE for a subscription with an id should carry it
+  link: STOMP-SUBSCRIBE-002
 - case: stomp/server/subscribe/message-headers@1.0
   verdict: fail
   fingerprint: 7bff211e0c95
@@ -54,6 +60,10 @@ entries:
   checks: "STOMP-RECEIPT-001#12"
   reason: a receipt is answered once
   link: STOMP-RECEIPT-001
+- case: stomp/server/transaction/commit-leaves-other-acks@1.0
+  verdict: blocked
+  fingerprint: 7db90662e7e4
+  reason: "prerequisite: SUBSCRIBE is processed: expected SUBSCRIBE is accepted, seen ERROR message:See below content-length:104 body \"undefined method `[]' for nil:NilClass\\n\\n      @stats[dest][:dequeued] += 1\\n                  ^^^^^^^^^^^\""
 - case: stomp/server/transaction/receipt-of-a-send@1.0
   verdict: fail
   fingerprint: 8df2343fbb29

@@ -114,6 +114,18 @@ entries:
   checks: "STOMP-ESC-007#1"
   reason: octets of a CONNECT header are ordinary, never an escape error
   link: STOMP-ESC-007
+- case: stomp/server/error/names-the-receipt-of-subscribe@1.1
+  verdict: lax
+  fingerprint: 7c1c34a82abc
+  checks: "STOMP-ERROR-004#2"
+  reason: an ERROR identifies the frame that it is about by receipt-id
+  link: STOMP-ERROR-004
+- case: stomp/server/error/names-the-receipt-of-subscribe@1.2
+  verdict: lax
+  fingerprint: 7c1c34a82abc
+  checks: "STOMP-ERROR-004#2"
+  reason: an ERROR identifies the frame that it is about by receipt-id
+  link: STOMP-ERROR-004
 - case: stomp/server/error/names-the-receipt@1.1
   verdict: lax
   fingerprint: 7c1c34a82abc

@@ -310,6 +310,14 @@ func (b *book) stagedWith(i int) bool {
 	return false
 }
 
+// nackIsAmbiguous reports whether a cumulative NACK of h could cover a delivery to another subscription. STOMP limits a cumulative
+// ACK to its subscription, and does not say so of NACK.
+func (b *book) nackIsAmbiguous(h *handed) bool {
+	return h.sub.mode == "client" && slices.ContainsFunc(b.hands[:slices.Index(b.hands, h)], func(o *handed) bool {
+		return o.session == h.session && o.sub != h.sub && o.sub.mode != "auto" && (o.state == handWaiting || o.state == handStaged)
+	})
+}
+
 // latest reports whether nobody got the message of h on a queue after it.
 func (b *book) latest(h *handed) bool {
 	for _, other := range slices.Backward(b.hands) {

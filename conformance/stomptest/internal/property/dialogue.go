@@ -365,6 +365,9 @@ func (d *dialogue) acknowledge(m move) {
 		}
 	}
 	h := waiting[m.Pick%len(waiting)]
+	if m.Op == opNack && d.judge.book.nackIsAmbiguous(h) {
+		return
+	}
 	f := d.peers[m.Conn].AckFrame(m.command(), h.frame)
 	if f.Headers[0].Value == "" {
 		// The MESSAGE lacks what an ACK has to repeat, which other cases judge.

@@ -128,6 +128,22 @@ func errorCases() []conformance.Case {
 			}),
 		},
 		{
+			ID:       "stomp/server/error/names-the-receipt-of-subscribe",
+			Title:    "an ERROR about a SUBSCRIBE with a receipt carries its receipt-id",
+			Laws:     []string{"STOMP-ERROR-004"},
+			Versions: wire.Since11,
+			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
+			Run: wire.Run(func(s *wire.T) {
+				p := s.Connect("a")
+				p.Send(wire.NewFrame("SUBSCRIBE", "id", "1", "receipt", "r7"))
+				out := p.Await(wire.Is("ERROR"), s.Timing().Reply)
+				if out.Frame == nil {
+					s.Blocked("stomp/server/subscribe/destination-is-required", "a SUBSCRIBE without destination is not answered with ERROR: %s", out)
+				}
+				s.CheckEqual("STOMP-ERROR-004", "an ERROR identifies the frame that it is about by receipt-id", "r7", out.Frame.Get("receipt-id"))
+			}),
+		},
+		{
 			ID:       "stomp/server/ambiguity/error-then-open",
 			Title:    "what a connection is worth after an ERROR that need not close it",
 			Laws:     []string{"STOMP-ERROR-002"},

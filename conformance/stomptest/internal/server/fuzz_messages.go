@@ -183,7 +183,7 @@ func checkRelayed(p *wire.Conn, sent, got *wire.Frame) {
 			renames(s, want, seen)
 		case slices.ContainsFunc(sent.Headers, func(o wire.Header) bool { return o.Name == h.Name && o.Value != want }):
 			if present && seen == h.Value && seen != strings.TrimSpace(want) {
-				s.CheckEqual("STOMP-HDR-009", "of a repeated header the first value counts", want, seen)
+				repeated(s, "of a repeated header the first value counts", wire.Quoted(want, 80), wire.Quoted(seen, 80))
 			}
 		case !present:
 			header(s, got, "STOMP-SEND-003", "a user header is passed on", h.Name, want)

@@ -96,6 +96,22 @@ func nackCases() []conformance.Case {
 			}),
 		},
 		{
+			ID:       "stomp/server/ambiguity/nack-across-subscriptions",
+			Title:    "whether a cumulative NACK covers another subscription's messages",
+			Laws:     []string{"STOMP-NACK-002"},
+			Versions: wire.Since11,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.Nack, wire.Prefetch}},
+			Run: wire.Run(func(s *wire.T) {
+				_, p, earlier := unacked(s, "client", 1)
+				q := s.Queue()
+				p.Subscribe("second", q, "client")
+				s.Connect("sender").Deliver(q, "named")
+				p.Ask(p.AckFrame("NACK", p.MessageOf("", "the message arrives", "named")))
+				s.Chose("STOMP-NACK-002", "STOMP limits a cumulative ACK to its subscription, and does not say so of NACK",
+					"the other subscription's message is "+redelivery(p.Watch(wire.HasBody(string(earlier[0].Body)), s.Timing().Quiet)))
+			}),
+		},
+		{
 			ID:       "stomp/server/ambiguity/nack-in-1.0",
 			Title:    "NACK in a 1.0 session, which does not have it",
 			Laws:     []string{"STOMP-NACK-001"},

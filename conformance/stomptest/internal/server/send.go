@@ -190,6 +190,19 @@ func sendCases() []conformance.Case {
 			}),
 		},
 		{
+			ID:       "stomp/server/send/cannot-forge-the-subscription-in-1.0",
+			Title:    "a subscription header in a SEND does not mislead a 1.0 consumer",
+			Laws:     []string{"STOMP-SUBSCRIBE-002"},
+			Versions: wire.Only10,
+			Needs:    relayed,
+			Run: wire.Run(func(s *wire.T) {
+				r := newRelay(s)
+				if m := r.try(r.lines("a subscription of the sender's", "subscription:forged\n"))[0].message; m != nil {
+					s.CheckEqual("STOMP-SUBSCRIBE-002", "a MESSAGE for a subscription with an id should carry it", "w", m.Get("subscription"))
+				}
+			}),
+		},
+		{
 			ID:       "stomp/server/ambiguity/send-to-unknown-transaction",
 			Title:    "SEND in a transaction that was never begun",
 			Laws:     []string{"STOMP-TX-007"},

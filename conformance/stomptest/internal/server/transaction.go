@@ -225,6 +225,28 @@ func transactionCases() []conformance.Case {
 			}),
 		},
 		{
+			ID:       "stomp/server/transaction/commit-leaves-other-acks",
+			Title:    "COMMIT of one transaction does not commit the ACK of another",
+			Laws:     []string{"STOMP-TX-004"},
+			Versions: wire.AllVersions,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.Transactions, wire.Redelivery}},
+			Run: wire.Run(func(s *wire.T) {
+				q, a, got := unacked(s, "client", 1)
+				control, b, _ := unacked(s, "client", 1)
+				a.Confirmed(wire.NewFrame("BEGIN").InTx(1))
+				a.Confirmed(wire.NewFrame("BEGIN").InTx(2))
+				a.Send(a.AckFrame("ACK", got[0]).InTx(1))
+				a.Confirmed(wire.NewFrame("COMMIT").InTx(2))
+				a.Reset()
+				b.Reset()
+				if !comeBack(s, control, "m1")["m1"] {
+					s.Inconclusive("the control message was not redelivered in time, so the effect of the ACK cannot be seen")
+				}
+				s.Check(comeBack(s, q, "m1")["m1"], "STOMP-TX-004", "an ACK in a transaction takes effect at the COMMIT of that transaction only",
+					"m1 redelivered", "m1 is gone: acknowledged without its COMMIT")
+			}),
+		},
+		{
 			ID:       "stomp/server/ambiguity/transaction-id-in-use",
 			Title:    "BEGIN with the id of a transaction in progress",
 			Laws:     []string{"STOMP-TX-002"},

@@ -2,6 +2,7 @@ package server
 
 import (
 	"fmt"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -87,6 +88,15 @@ func unsubscribeCases() []conformance.Case {
 			}),
 		},
 		{
+			ID:       "stomp/server/unsubscribe/with-messages-in-flight",
+			Title:    "messages in flight do not follow the RECEIPT of UNSUBSCRIBE",
+			Laws:     []string{"STOMP-UNSUBSCRIBE-003"},
+			Versions: wire.Only12,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Receipts, wire.Loopback}},
+			Explores: true, // how often a broker loses this race depends on its load
+			Run:      wire.Run(unsubscribeInFlight),
+		},
+		{
 			ID:       "stomp/server/unsubscribe/subscribe-again",
 			Title:    "an id is free again after its UNSUBSCRIBE is receipted",
 			Laws:     []string{"STOMP-UNSUBSCRIBE-003", "STOMP-SEND-004"},
@@ -132,5 +142,28 @@ func unsubscribeCases() []conformance.Case {
 				s.RecordAnswer("STOMP-UNSUBSCRIBE-008", "no text says whether a delivered message can be acknowledged after UNSUBSCRIBE", c.Ask(c.AckFrame("ACK", m)))
 			}),
 		},
+	}
+}
+
+func unsubscribeInFlight(s *wire.T) {
+	if !s.Receipts("UNSUBSCRIBE") {
+		s.Blocked("stomp/server/receipt/unsubscribe", "without the RECEIPT nothing marks the end of the subscription")
+	}
+	q := s.Queue()
+	for try, start := 0, time.Now(); try < s.Sessions(30) && time.Since(start) < 2*s.Timing().Reply; try++ {
+		s.Rewind()
+		p := s.Connect("a")
+		p.Deliver(q, wire.NumberedBodies("m", 10)...)
+		p.Sync()
+		p.Send(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", q))
+		p.Message("", "delivery begins")
+		p.Deliver(q, wire.NumberedBodies("n", 1+s.Rand().IntN(20))...)
+		p.Send(wire.NewFrame("UNSUBSCRIBE", "id", "1", "receipt", "gone"))
+		for p.Expect("", "UNSUBSCRIBE is processed", "RECEIPT", wire.AnyFrame).Command != "RECEIPT" {
+		}
+		if m := p.Watch(wire.Is("MESSAGE"), s.Timing().Quiet/10); m != nil {
+			s.Stopped(conformance.Break{Law: "STOMP-UNSUBSCRIBE-003", Reason: "after the RECEIPT of its UNSUBSCRIBE a subscription gets no MESSAGE", Expected: "no such frame", Seen: m.String()})
+		}
+		p.Close()
 	}
 }
