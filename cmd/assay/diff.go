@@ -104,6 +104,9 @@ func compareCases(ctx context.Context, suite *conformance.Suite, sides [2]*testC
 			if _, verdict := errors.AsType[statusError](err); err != nil && !verdict {
 				return nil, err
 			}
+			if at := slices.IndexFunc(res.Cases, blockedByProbe); n > 0 && at >= 0 {
+				return nil, fmt.Errorf("%s no longer works as it did at first: %s", res.Header.Name, res.Cases[at].Reason)
+			}
 			runs[i], *[]*string{&out.A, &out.B}[i] = append(runs[i], res), res.Header.Name
 			if out.Differences, out.Cases = report.Diff(runs[0], runs[1]); res.Footer.Stopped != "" {
 				return nil, fmt.Errorf("%s: %s", res.Header.Name, res.Footer.Stopped)
@@ -140,4 +143,8 @@ func (c *diffCommand) compareSessions(ctx context.Context, configs [2]conformanc
 		return errors.New("no generated session could be played on both brokers")
 	}
 	return err
+}
+
+func blockedByProbe(c conformance.CaseResult) bool {
+	return c.Verdict == conformance.Blocked && c.Attempts == 0
 }

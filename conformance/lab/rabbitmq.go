@@ -60,7 +60,7 @@ func planRabbitMQ(p *plan) error {
 		"web_stomp.tcp.ip = 127.0.0.1",
 		fmt.Sprintf("web_stomp.tcp.port = %d", p.ports[ws]),
 		"web_stomp.ws_path = /ws",
-		"vm_memory_high_watermark.absolute = 1GB",
+		"vm_memory_high_watermark.absolute = 3GB", // version 4 passes 1 GB in one run of the suite, and then blocks publishers
 		"disk_free_limit.absolute = 50MB",
 		"log.console = true",
 		"log.console.level = info",

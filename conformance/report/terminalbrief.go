@@ -72,10 +72,14 @@ func (p *terminal) evidence(d Defect) {
 	const indent = "     "
 	p.line(indent + short(d.Rule, 200) + " " + p.paint(dim, "("+d.Law+"; "+d.scope()+")"))
 	// Two lines help only where they are the request and the offending answer.
+	var shown []Step
 	if n := len(d.Exchange); n >= 2 && d.Exchange[n-2].Dir == ">" && d.Exchange[n-1].Mark != "" {
-		for _, s := range d.Exchange[n-2:] {
-			p.clipped(indent + s.Dir + " " + generated.ReplaceAllString(routineLines.ReplaceAllString(s.Text, "…"), "…"))
-		}
+		shown = d.Exchange[n-2:]
+	} else if n > 0 && n <= 3 && symptomOf(conformance.Finding{Seen: d.Seen}).kind == crash {
+		shown = d.Exchange // all that it took
+	}
+	for _, s := range shown {
+		p.clipped(indent + s.Dir + " " + generated.ReplaceAllString(routineLines.ReplaceAllString(s.Text, "…"), "…"))
 	}
 	if d.Command != "" {
 		p.line(indent + d.Command)

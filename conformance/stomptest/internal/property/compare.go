@@ -65,9 +65,13 @@ func Compare(a, b *conformance.T, end time.Time, progress func(compared, found i
 // draw returns a session without the moves that would make it show a known difference again.
 func (c *comparison) draw(r *rand.Rand) (moves []move) {
 	s := newScene(c.abilities, 8+r.Intn(16), theme(r.Intn(int(themes))))
+	var drawn []move
 	for s.left > 1 {
 		m := s.Draw(r)
-		s = s.After(m)
+		s, drawn = s.After(m), append(drawn, m)
+	}
+	// A new consumer at the end shows what is left in the queue.
+	for _, m := range append(drawn, move{Op: opDrop}, move{Op: opDrop, Conn: 1}, move{Op: opConnect}, move{Op: opSubscribe, Mode: "auto"}) {
 		if longer := c.abilities.determinate(append(moves, m)); !c.known(longer) {
 			moves = longer
 		}
@@ -79,7 +83,9 @@ func (c *comparison) draw(r *rand.Rand) (moves []move) {
 func features(moves []move) map[string]bool {
 	set := map[string]bool{}
 	for _, m := range moves {
-		set[m.Op] = true
+		if m.Op != opConnect { // whether a connection is new or another one makes no difference
+			set[m.Op] = true
+		}
 		if m.Tx > 0 {
 			set[m.Op+" in a transaction"] = true
 		}

@@ -2,6 +2,7 @@ package property
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -280,6 +281,10 @@ func (d *dialogue) drain() { d.collect(time.Now()) }
 // collect reads all connections in turn until the deadline.
 func (d *dialogue) collect(deadline time.Time) {
 	const slice = 3 * time.Millisecond
+	if !slices.ContainsFunc(d.peers, func(p *wire.Conn) bool { return p != nil }) {
+		time.Sleep(time.Until(deadline)) // there is no read to wait in
+		return
+	}
 	// A target that never stops sending does not hold the case.
 	enough := deadline.Add(d.s.Timing().Quiet)
 	for first := true; first || time.Now().Before(deadline); first = false {

@@ -26,7 +26,9 @@ func (c *comparison) outcome(t *conformance.T, moves []move, pause time.Duration
 				steps[body] = cmp.Or(steps[body], i+1)
 			}
 			if d.collect(time.Now().Add(pause)); d.over != "" {
-				seen = fmt.Sprintf("step %d is refused or not answered", i+1)
+				if seen = fmt.Sprintf("step %d is refused", i+1); strings.HasPrefix(d.over, "no RECEIPT") {
+					seen = fmt.Sprintf("step %d gets no RECEIPT", i+1)
+				}
 				return
 			}
 		}

@@ -147,7 +147,7 @@ func unsubscribeCases() []conformance.Case {
 
 func unsubscribeInFlight(s *wire.T) {
 	if !s.Receipts("UNSUBSCRIBE") {
-		s.Blocked("stomp/server/receipt/unsubscribe", "without the RECEIPT nothing marks the end of the subscription")
+		s.Unsupported("without a RECEIPT of UNSUBSCRIBE nothing marks the end of the subscription")
 	}
 	q := s.Queue()
 	for try, start := 0, time.Now(); try < s.Sessions(30) && time.Since(start) < 2*s.Timing().Reply; try++ {
