@@ -55,7 +55,8 @@ func (t *T) Sessions(usual int) int { return cmp.Or(t.env.cfg.Sessions, usual) }
 type generator struct {
 	Instance
 	rounds, clean int
-	last          CaseResult // of a clean round, or while there is none of an undecided one
+	undecided     int        // rounds since the last clean one
+	last          CaseResult // of a clean round, or of an undecided one if there was none or the generator gave up
 	retired       bool
 }
 
@@ -195,13 +196,17 @@ func (r *run) tally(ctx context.Context, o *round) {
 		r.confirmRound(ctx, o)
 	case res.Verdict == Fail || res.Verdict == Lax:
 	case !res.Verdict.Decided():
-		if o.clean == 0 {
-			o.last, o.retired = res, o.rounds >= 3
+		o.undecided++
+		if o.retired = o.undecided >= 3; o.retired && o.clean > 0 {
+			res.Verdict, res.Reason = Inconclusive, "sessions that worked at first can no longer be judged: "+res.Reason
+		}
+		if o.retired || o.clean == 0 {
+			o.last = res
 		}
 	case !res.drew:
 		o.last, o.retired = blank(o.Instance, NotRun, "generates nothing"), true
 	default:
-		o.last = res
+		o.last, o.undecided = res, 0
 		o.clean++
 	}
 }

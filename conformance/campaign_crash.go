@@ -16,7 +16,11 @@ func (r *run) crashed(ctx context.Context, rounds []*round, why string) []*round
 	r.bury(ctx, why)
 	r.mu.Unlock()
 	if r.suite.Death == "" {
-		return rounds
+		// No law of this suite covers a death, but the run must not be green.
+		res := rounds[0].res
+		res.Verdict, res.Reason, res.Findings = Inconclusive, "the target stopped answering: "+why, nil
+		r.record(res)
+		return nil
 	}
 	blamed := rounds[max(0, slices.IndexFunc(rounds, func(o *round) bool { return o.res.steps != nil }))]
 	blamed.res.Findings = nil

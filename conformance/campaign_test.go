@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
@@ -102,5 +103,40 @@ func TestDamagedCorpusIsRefusedAndKept(t *testing.T) {
 		if kept, _ := os.ReadFile(file); err == nil || !strings.Contains(err.Error(), file) || string(kept) != content {
 			t.Errorf("%q: error %v, left %q", content, err, kept)
 		}
+	}
+}
+
+// A target that works for one round must not be green for the whole campaign.
+func TestTargetThatStopsWorkingIsNotGreen(t *testing.T) {
+	for _, dies := range []bool{false, true} {
+		d, rounds := new(digitTarget), 0
+		suite := d.suite().WithCases(conformance.Case{ID: "once", Laws: []string{"STOMP-SEND-004"}, Run: func(_ context.Context, t *conformance.T) {
+			t.Rand()
+			if rounds++; rounds > 1 {
+				d.dead.Store(dies)
+				t.Inconclusive("nothing is delivered")
+			}
+		}})
+		suite.Death = ""
+		res, err := conformance.Run(t.Context(), suite, conformance.Config{Target: suitetest.Target(t, "ref"), For: 5 * time.Second})
+		if err != nil || res.Footer.Exit != conformance.ExitInconclusive {
+			t.Errorf("dies %v: %+v, %v", dies, res.Footer, err)
+		}
+	}
+}
+
+// Such as a refusal by a broker with a connection limit.
+func TestFindingThatNeedsConcurrentInputsIsNoFail(t *testing.T) {
+	suite := new(digitTarget).suite().WithCases(conformance.Case{ID: "limit", Laws: []string{"STOMP-SEND-004"}, Run: func(_ context.Context, t *conformance.T) {
+		var trials atomic.Int32
+		generate.Inputs[int]{Runs: 2, AtOnce: 2, Draw: (*rand.Rand).Int, Check: func(int) func(context.Context, *conformance.T) {
+			return func(_ context.Context, t *conformance.T) {
+				t.Check(trials.Add(1) != 2, "STOMP-SEND-004", "the second of a batch is served", "an answer", "a refusal")
+			}
+		}}.Judge(t)
+	}})
+	res, err := conformance.Run(t.Context(), suite, conformance.Config{Target: suitetest.Target(t, "ref"), For: 1})
+	if err != nil || res.Footer.Exit != conformance.ExitInconclusive {
+		t.Errorf("%+v, %v", res.Footer.Counts, err)
 	}
 }

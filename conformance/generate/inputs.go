@@ -35,8 +35,8 @@ func (g Inputs[I]) Judge(t *conformance.T) {
 		end, before := min(at+width, len(inputs)), decided
 		t.Steps(inputs[max(0, at-width):end]) // for a crash, which may show one batch late
 		for i, res := range g.try(t, inputs[at:end]) {
-			if found := unreported(t, res); len(found) > 0 {
-				g.report(t, inputs[at+i], res, found)
+			if len(unreported(t, res)) > 0 {
+				g.report(t, inputs[at+i], res, end-at == 1)
 				return
 			}
 			if last = res; res.Verdict.Decided() {
@@ -83,23 +83,26 @@ func unreported(t *conformance.T, res conformance.CaseResult) []conformance.Find
 	})
 }
 
-// report shrinks an input for as long as it keeps its first finding.
-func (g Inputs[I]) report(t *conformance.T, input I, res conformance.CaseResult, found []conformance.Finding) {
-	repeated := t.Replaying() != nil
+// report shrinks an input for as long as it keeps its first finding. alone says that no other input ran beside it.
+func (g Inputs[I]) report(t *conformance.T, input I, res conformance.CaseResult, alone bool) {
+	found := unreported(t, res)
 	shows := func(input I) bool {
 		again := t.Try(g.Check(input))
 		same := slices.ContainsFunc(again.Findings, func(f conformance.Finding) bool { return f.Law == found[0].Law && f.Reason == found[0].Reason })
 		if same {
-			res, repeated = again, true
+			res, alone = again, true
 		}
 		return same
 	}
-	if !repeated {
+	if t.Replaying() == nil {
 		input = shrink.Minimise(input, time.Now().Add(4*t.Timing().Reply), shows)
 	}
 	// Otherwise the steps remain the whole batch, in which another input may have crashed the target.
-	if repeated || shows(input) {
+	if alone || shows(input) {
 		t.Steps([]I{input})
+	} else if t.Replaying() != nil {
+		t.Adopt(res)
+		t.Inconclusive("seen only beside other inputs, so a limit on connections may be the cause: %s", found[0].Reason)
 	}
 	t.Adopt(res, unreported(t, res)...)
 }
