@@ -88,6 +88,7 @@ func (c *diffCommand) Run(ctx context.Context, s streams) error {
 // compareCases runs the fixed cases on both brokers, repeats those that differ, and returns the versions that both speak.
 func compareCases(ctx context.Context, suite *conformance.Suite, sides [2]*testCommand, configs [2]conformance.Config, out *report.Comparison) ([]string, error) {
 	var runs [2][]*conformance.Result
+	names := [2]*string{&out.A, &out.B}
 	for n := 0; n == 0 || n < diffRuns && len(out.Differences) > 0; n++ {
 		// One after the other: both may be one broker, or share a machine.
 		for i, cfg := range configs {
@@ -107,13 +108,19 @@ func compareCases(ctx context.Context, suite *conformance.Suite, sides [2]*testC
 			if at := slices.IndexFunc(res.Cases, blockedByProbe); n > 0 && at >= 0 {
 				return nil, fmt.Errorf("%s no longer works as it did at first: %s", res.Header.Name, res.Cases[at].Reason)
 			}
-			runs[i], *[]*string{&out.A, &out.B}[i] = append(runs[i], res), res.Header.Name
+			runs[i], *names[i] = append(runs[i], res), res.Header.Name
 			if out.Differences, out.Cases = report.Diff(runs[0], runs[1]); res.Footer.Stopped != "" {
 				return nil, fmt.Errorf("%s: %s", res.Header.Name, res.Footer.Stopped)
 			}
 			if n > 0 && len(out.Differences) == 0 {
 				break
 			}
+		}
+	}
+	atFirst, _ := report.Diff(runs[0][:1], runs[1][:1])
+	for _, d := range atFirst {
+		if !slices.ContainsFunc(out.Differences, func(kept report.Difference) bool { return kept.Case == d.Case }) {
+			out.Unsteady = append(out.Unsteady, d.Case)
 		}
 	}
 	a, b := runs[0][0].Header.Versions, runs[1][0].Header.Versions

@@ -17,7 +17,8 @@ type Comparison struct {
 	Cases       int          `json:"cases"`    // that could be compared
 	Sessions    int          `json:"sessions"` // generated
 	Differences []Difference `json:"differences"`
-	Stopped     string       `json:"stopped,omitempty"` // why it is incomplete
+	Unsteady    []string     `json:"unsteady,omitempty"` // cases that differed at first, and then varied on one target
+	Stopped     string       `json:"stopped,omitempty"`  // why it is incomplete
 }
 
 // briefSteps is how much of a fixed case's exchange is shown unless all is asked for.
@@ -54,6 +55,9 @@ func (c Comparison) Text(verbose bool) string {
 	}
 	say("")
 	say("%s in %s and %s.", count(len(found), "difference"), count(c.Cases, "comparable case"), count(c.Sessions, "generated session"))
+	for _, id := range c.Unsteady {
+		say("Not counted, because it varies between runs: %s", id)
+	}
 	if c.Stopped != "" {
 		say("Incomplete, and not all of it may be confirmed: %s", c.Stopped)
 	}

@@ -22,7 +22,9 @@ type Difference struct {
 var (
 	// Brokers word their errors and decorate their frames as they like.
 	frameDetail = regexp.MustCompile(`\b(ERROR|MESSAGE|RECEIPT|CONNECTED)( [\w-]+:| body ).*`)
-	measurement = regexp.MustCompile(`[0-9.]+ ?(ms|µs|s)\b|\d+ (inversions|of \d+)`)
+	// Whether an end shows as a reset depends on what was still unread.
+	connectionEnd = regexp.MustCompile(`connection (reset|closed by the target)`)
+	measurement   = regexp.MustCompile(`[0-9.]+ ?(ms|µs|s)\b|\d+ (inversions|of \d+)`)
 )
 
 // conduct says what a target did in a case, without ids, wording and timing; empty if the case was not decided.
@@ -36,7 +38,7 @@ func conduct(c Case) string {
 	var seen []string
 	for _, f := range c.Findings {
 		s := frameDetail.ReplaceAllString(generated.ReplaceAllString(f.Seen, ""), "$1")
-		s = strings.ReplaceAll(measurement.ReplaceAllString(s, "N"), "reset by", "closed by")
+		s = connectionEnd.ReplaceAllString(measurement.ReplaceAllString(s, "N"), "connection closed")
 		if f.Verdict == c.Verdict && !slices.Contains(seen, s) {
 			seen = append(seen, s)
 		}

@@ -93,7 +93,7 @@ func (m validSend) writeFramed(p *wire.Conn, f *wire.Frame) bool {
 	switch {
 	case m.Framing == "split" && !ws:
 		p.Raw(octets[:at])
-		time.Sleep(time.Millisecond) // so that it is read apart
+		time.Sleep(time.Millisecond) // the gap between the two packets is the input
 		p.Raw(octets[at:])
 	case m.Framing == "eols" && p.Version != "1.0":
 		p.RawString("\n")

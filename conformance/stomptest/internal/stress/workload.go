@@ -76,7 +76,7 @@ func (w *workload) produce(ctx context.Context, id int, place string, r *rand.Ra
 		if err := c.send(wire.NewFrame("SEND", "destination", place).Carrying(hello)); err != nil {
 			return err
 		}
-		time.Sleep(20 * time.Millisecond)
+		time.Sleep(20 * time.Millisecond) // paces the retries; an arrival ends the loop
 	}
 	transacts := w.s.Has(wire.Transactions) && w.s.Receipts("COMMIT") && w.s.Receipts("SEND")
 	for end := ""; !w.stopping.Load() && ctx.Err() == nil; {
