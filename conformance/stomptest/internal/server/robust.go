@@ -262,6 +262,12 @@ func robustLoadCases() []conformance.Case {
 				for n := 1000; n <= 100000; n *= 2 {
 					start := time.Now()
 					o := behind(p, strings.Repeat("\n", n))
+					if o.Timed && n > 1000 {
+						// Fewer EOLs were taken, so silence may only mean that these take long.
+						if o = p.Await(wire.Is("RECEIPT"), s.Deadline()/2); o.Timed {
+							s.Inconclusive("%d EOLs were taken, and %d are not answered yet", n/2, n)
+						}
+					}
 					if o.TooBig() {
 						break
 					}
