@@ -22,9 +22,12 @@ help: ## Print this list
 build: ## Build the command as ./assay
 	go build -o assay ./cmd/assay
 
+# A third of the tests' time is spent waiting for deadlines, so three packages keep two cores busy. lint runs all of vet.
+JOBS ?= 3
+
 .PHONY: test
-test: ## Run the quick tier of every package's tests; needs nothing but Go
-	go test ./...
+test: ## Run the quick tier of every package's tests, JOBS (3) packages at a time; needs nothing but Go
+	GOGC=400 go test -p $(JOBS) -vet=off ./...
 
 # The packages that start goroutines of their own.
 CONCURRENT := ./conformance ./conformance/adapter ./conformance/child ./conformance/stomptest ./conformance/testees/... ./model \
@@ -71,9 +74,12 @@ compat: $(APIDIFF) ## Compare the exported API and the wording of checks with th
 $(APIDIFF):
 	GOBIN=$(TOOLS) go install golang.org/x/exp/cmd/apidiff@v0.0.0-20261121134650-e1094eeca1b5
 
+# The binaries are discarded, so they are not optimised.
+UNOPTIMISED := -gcflags='all=-N -l -dwarf=false'
+
 .PHONY: cross
 cross: ## Build and vet for Windows and macOS
-	for os in windows darwin; do GOOS=$$os go vet ./...; GOOS=$$os go build -o /dev/null ./cmd/assay; done
+	for os in windows darwin; do GOOS=$$os go vet $(UNOPTIMISED) ./...; GOOS=$$os go build $(UNOPTIMISED) -ldflags=-w -o /dev/null ./cmd/assay; done
 
 .PHONY: dist
 dist: ## Write static archives of VERSION for PLATFORMS, with checksums, into dist
