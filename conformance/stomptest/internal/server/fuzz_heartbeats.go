@@ -78,6 +78,10 @@ func checkIdleSession(s *wire.T, in idleSession) {
 		s.Stopped(b)
 	}
 	s.Check(s.Version() != "1.1" || p.Reader.CR == 0, "STOMP-HEARTBEAT-006", "a heart-beat of 1.1 is a single LF", "LF octets only", "a CR among the beats")
+	// A broker may take a client that misses its own beats for dead, and need not close the socket at once.
+	if client > 0 && max(silence, time.Since(wrote)) > client*9/10 {
+		return
+	}
 	// Other generators load the broker meanwhile, so one late beat proves nothing: one must be missed altogether, or all be late.
 	allLate := len(p.Arrivals) > 3
 	for i := 1; i < len(p.Arrivals); i++ {
