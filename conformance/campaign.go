@@ -65,7 +65,8 @@ type round struct {
 	*generator
 	in    Instance
 	res   CaseResult
-	final bool // needs no confirmation
+	final bool      // needs no confirmation
+	end   time.Time // of the campaign
 }
 
 // round returns the n-th round of g. Its first one is played whole, however short the campaign.
@@ -74,7 +75,7 @@ func (g *generator) round(n int, end time.Time) *round {
 	if c.ID += fmt.Sprint("/round-", n); g.rounds > 0 {
 		c.until = end
 	}
-	return &round{generator: g, in: Instance{&c, g.Version}}
+	return &round{generator: g, in: Instance{&c, g.Version}, end: end}
 }
 
 // campaign records one result for each distinct finding, and one for the other rounds of each instance.
@@ -170,6 +171,8 @@ func (r *run) unreported(res CaseResult) (keys []string) {
 		key := f.Law + f.Reason
 		if f.Verdict == Info {
 			key += res.Version // it may be a fail in another
+		} else if f.Reason == deathReason {
+			key = crashKey(res.ID)
 		}
 		if !r.reported[key] && (f.Verdict != Info || f.Expected != "") {
 			keys = append(keys, key)

@@ -52,15 +52,16 @@ func (d *digitTarget) suite() *conformance.Suite {
 	}
 }
 
+func (d *digitTarget) revive(context.Context) error {
+	d.dead.Store(false)
+	return nil
+}
+
 // fuzz plays one round and returns each fail with its steps.
 func (d *digitTarget) fuzz(t *testing.T, corpus string) (fails string) {
 	t.Helper()
 	res, err := conformance.Run(t.Context(), d.suite(), conformance.Config{
-		Target: suitetest.Target(t, "ref"), For: 1, Out: t.TempDir(), Corpus: corpus,
-		Revive: func(context.Context) error {
-			d.dead.Store(false)
-			return nil
-		},
+		Target: suitetest.Target(t, "ref"), For: 1, Out: t.TempDir(), Corpus: corpus, Revive: d.revive,
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -138,5 +139,36 @@ func TestFindingThatNeedsConcurrentInputsIsNoFail(t *testing.T) {
 	res, err := conformance.Run(t.Context(), suite, conformance.Config{Target: suitetest.Target(t, "ref"), For: 1})
 	if err != nil || res.Footer.Exit != conformance.ExitInconclusive {
 		t.Errorf("%+v, %v", res.Footer.Counts, err)
+	}
+}
+
+// One crash must neither hide another nor cost the other generators their turn.
+func TestEveryGeneratorRunsBesideCrashes(t *testing.T) {
+	d := &digitTarget{fragile: true}
+	suite := d.suite()
+	other := suite.Cases[1]
+	other.ID = "other"
+	suite.Cases[0].Run = func(ctx context.Context, t *conformance.T) {
+		t.Rand()
+		suite.Alive(ctx, t)
+	}
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	res, err := conformance.Run(ctx, suite.WithCases(suite.Cases[1], other, suite.Cases[0]), conformance.Config{
+		Target: suitetest.Target(t, "ref"), For: time.Minute, Revive: d.revive, Progress: func(p conformance.Progress) {
+			if p.Last.ID == "innocent/round-1" {
+				stop()
+			}
+		},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, c := range res.Cases {
+		got = append(got, c.ID+" "+string(c.Verdict))
+	}
+	if slices.Sort(got); !slices.Equal(got, []string{"digits/round-1 fail", "innocent pass", "other/round-1 fail"}) {
+		t.Errorf("got %q", got)
 	}
 }

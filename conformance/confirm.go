@@ -268,7 +268,7 @@ func (r *run) alive(ctx context.Context, timing Timing, n int) (alive bool, why 
 // names the cases that may have done it.
 func (r *run) bury(ctx context.Context, why string) {
 	suspects := r.flights.String()
-	if r.cfg.Revive != nil && r.revivals < maxRevivals && ctx.Err() == nil {
+	if r.cfg.Revive != nil && (r.revivals < maxRevivals || r.cfg.For > 0) && ctx.Err() == nil {
 		r.revivals++
 		if err := r.cfg.Revive(ctx); err == nil {
 			if alive, _ := r.answers(ctx); alive {

@@ -30,7 +30,7 @@ const Scope = "A bounded result: these cases, on this target with this profile, 
 const (
 	maxParallel  = 64
 	doubtsToLook = 4   // cases in a row without an answer before the target's life is checked
-	maxRevivals  = 300 // restarts of one target in one run
+	maxRevivals  = 300 // restarts of one target in one run; a campaign is bounded by its time instead
 	patience     = 10  // times the deadlines before a target that is silent is called dead
 )
 

@@ -234,7 +234,9 @@ func (c *campaign) finish(d *dialogue) {
 		if c.early[d.over] == nil {
 			c.early[d.over] = &early{moves: slices.Clone(d.played)}
 		}
-		c.early[d.over].n++
+		if c.early[d.over].n++; len(d.played) > 0 {
+			c.s.Steps(d.played) // for the runner to shrink, if the broker died of them
+		}
 	}
 }
 

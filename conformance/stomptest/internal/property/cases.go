@@ -78,7 +78,9 @@ func (c *campaign) replay(raw json.RawMessage) {
 	c.repeating = true
 	// A race needs several tries. Each is judged by itself, so that more of them accuse nobody wrongly.
 	for start, try := time.Now(), 0; try < 20 && c.worst == nil && time.Since(start) < c.s.Timing().Reply; try++ {
-		c.again(moves)
+		if c.again(moves); !c.s.Try(wire.Alive).Verdict.Decided() {
+			break // another try would replace the evidence of a crash
+		}
 	}
 }
 
