@@ -59,8 +59,8 @@ func (m *Matrix) defect(t *Target, group []Deviation) Defect {
 			len(a.Case.Transcript)-len(b.Case.Transcript), cmp.Compare(b.Case.Version, a.Case.Version))
 	})
 	f, s := best.Finding, symptomOf(best.Finding)
-	if (s.consequence == tolerated || s.kind == noMessage) && !strings.HasSuffix(s.headline, ")") {
-		name := caseName(best.Case.ID)
+	if (s.consequence == tolerated || s.kind == noMessage || s.kind == crash) && !strings.HasSuffix(s.headline, ")") {
+		name, _, _ := strings.Cut(caseName(best.Case.ID), "/round-")
 		s.headline += " (" + path.Base(path.Dir(name)) + ": " + strings.ReplaceAll(path.Base(name), "-", " ") + ")"
 	}
 	d := Defect{

@@ -38,3 +38,18 @@ func TestDefectsAreGroupedAndRanked(t *testing.T) {
 		t.Errorf("%q", out)
 	}
 }
+
+func TestHeadlinesOfGeneratedSessions(t *testing.T) {
+	const allowed = "c0 ERROR or c0 RECEIPT r4 or c0 closed"
+	for _, c := range []struct{ expected, seen, want string }{
+		{allowed, "c0 RECEIPT receipt-id:r3", "Sends an unexpected RECEIPT"},
+		{allowed, `c1 MESSAGE subscription:s0 body "m"`, "Delivers a message that it should withhold"},
+		{"the same MESSAGE again", "no MESSAGE; the sender got nothing", "Does not deliver a message (fuzz: messages)"},
+	} {
+		const law = "STOMP-SUBSCRIBE-005"
+		found := withFinding(plainCase("fuzz/messages/round-2", conformance.Fail, law), conformance.Finding{Law: law, Verdict: conformance.Fail, Expected: c.expected, Seen: c.seen})
+		if got := report.Join(nil, result(header("Alpha"), found)).Summary().Targets[0].Defects[0].Headline; got != c.want {
+			t.Errorf("got %q, want %q", got, c.want)
+		}
+	}
+}

@@ -37,6 +37,7 @@ var (
 	// generated matches the names that a run makes up, which differ between two sightings of one fault.
 	generated   = regexp.MustCompile(`-[a-z0-9]{8}-[a-z0-9]{5,9}-\d+(-\d+)?`)
 	routine     = regexp.MustCompile(` (destination|message-id|subscription|receipt-id|receipt|content-length|content-type):\S*`)
+	byModel     = regexp.MustCompile(`^c\d+ ([A-Z]+) `) // a frame that the broker model does not allow, after its connection
 	aboutData   = regexp.MustCompile(`^STOMP-(BODY|ESC|HDR|TX|ACK|NACK|WS-002|SEND-00[34]|SUBSCRIBE-00[5-7])|-(DELIVERY-00[1-47]|PUBLISH|REPLAY|STREAM-00[357])`)
 	aboutSyntax = regexp.MustCompile(`^STOMP-(FRAME|HDR|ESC|BODY|LIMIT|SEND-001)`)
 )
@@ -51,6 +52,13 @@ func symptomOf(f conformance.Finding) symptom {
 		return short(generated.ReplaceAllString(routine.ReplaceAllString(s, ""), ""), 60)
 	}
 	seen = strings.TrimPrefix(seen, "not delivered; ")
+	// What the model allows instead is a long list, which says less than the rule.
+	if byModel.MatchString(seen) {
+		want, seen = "no such frame", byModel.ReplaceAllString(seen, "$1 ")
+	}
+	if sender, ok := strings.CutPrefix(seen, "no MESSAGE; the sender got "); ok {
+		seen = sender
+	}
 	closed := strings.Contains(seen, "closed by the target") || strings.HasPrefix(seen, "closed ") || strings.HasPrefix(seen, "WebSocket closed")
 	wantsError := strings.HasPrefix(want, "ERROR")
 	harm := misbehaves
@@ -86,6 +94,8 @@ func symptomOf(f conformance.Finding) symptom {
 			return symptom{"no RECEIPT", misbehaves, "Sends no RECEIPT" + input}
 		}
 		return symptom{"silent", refused, "Does not answer; expected " + show(want) + input}
+	case want == "no such frame" && seen != "":
+		return symptom{wrongValue, harm, "Sends an unexpected " + show(seen) + input}
 	case strings.HasPrefix(want, "none "):
 		return symptom{wrongValue, dataLoss, short(seen, 120)}
 	case seen == "":

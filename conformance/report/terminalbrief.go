@@ -75,8 +75,8 @@ func (p *terminal) evidence(d Defect) {
 	var shown []Step
 	if n := len(d.Exchange); n >= 2 && d.Exchange[n-2].Dir == ">" && d.Exchange[n-1].Mark != "" {
 		shown = d.Exchange[n-2:]
-	} else if n > 0 && n <= 3 && symptomOf(conformance.Finding{Seen: d.Seen}).kind == crash {
-		shown = d.Exchange // all that it took
+	} else if symptomOf(conformance.Finding{Seen: d.Seen}).kind == crash {
+		shown = beforeCrash(d.Exchange)
 	}
 	for _, s := range shown {
 		p.clipped(indent + s.Dir + " " + generated.ReplaceAllString(routineLines.ReplaceAllString(s.Text, "…"), "…"))
@@ -84,6 +84,17 @@ func (p *terminal) evidence(d Defect) {
 	if d.Command != "" {
 		p.line(indent + d.Command)
 	}
+}
+
+// beforeCrash returns the last steps of an exchange, without those that were sent to a target already gone.
+func beforeCrash(steps []Step) []Step {
+	end := len(steps)
+	for i := end - 1; i > 0 && steps[i].Dir != "<"; i-- {
+		if steps[i].Dir == "-" {
+			end = i + 1
+		}
+	}
+	return steps[max(0, end-3):end]
 }
 
 // undecided gives the commonest reasons for which cases were not judged.
