@@ -670,6 +670,10 @@
   hash: ed1474f01b91
   law: STOMP-ERROR-001
   by: case stomp/server/error/closes-the-connection@1.2
+- mutant: error-of-a-subscribe-does-not-name-the-receipt
+  hash: faa59e9a1b22
+  law: STOMP-ERROR-004
+  by: case stomp/server/error/names-the-receipt-of-subscribe@1.1
 - mutant: error-without-message-header
   hash: 1f1058b13509
   law: STOMP-ERROR-003
@@ -1114,6 +1118,10 @@
   hash: 938b8fb9207a
   law: STOMP-NACK-002
   by: case stomp/server/nack/cumulative-in-client-mode@1.1
+- mutant: nack-discards-the-named-message-alone
+  hash: 982bd16d5654
+  law: STOMP-NACK-002
+  by: case stomp/server/nack/discards-earlier-messages-too@1.1
 - mutant: nack-is-never-cumulative
   hash: 9047c82c5d35
   law: STOMP-NACK-002
@@ -2094,6 +2102,10 @@
   hash: 74608bb1d0be
   law: STOMP-TX-003
   by: case stomp/server/transaction/commit-makes-visible@1.0
+- mutant: transaction-commit-takes-the-acks-of-others
+  hash: e15dd491ed81
+  law: STOMP-TX-004
+  by: case stomp/server/transaction/commit-leaves-other-acks@1.0
 - mutant: transaction-does-not-hold-sends-to-topics
   hash: 192d9059a6f2
   law: STOMP-TX-003

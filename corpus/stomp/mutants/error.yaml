@@ -37,3 +37,9 @@
   find: 'f.Get("receipt"); ok {'
   replace: 'f.Get("receipt-id"); ok {'
   breaks: [STOMP-ERROR-004]
+
+- name: error-of-a-subscribe-does-not-name-the-receipt
+  file: impl/stomp/broker/hub/problem.go
+  find: 'f.Get("receipt"); ok {'
+  replace: 'f.Get("receipt"); ok && f.Command != frame.SUBSCRIBE {'
+  breaks: [STOMP-ERROR-004]

@@ -17,3 +17,16 @@
   find: if last.sub.mode == individual {
   replace: if last.sub.mode == individual || !ack {
   breaks: [STOMP-NACK-002]
+
+- name: nack-discards-the-named-message-alone
+  file: impl/stomp/broker/hub/settle.go
+  find: |-
+    h.settleAll(s, all, ack)
+    	h.feed(s)
+  replace: |-
+    if !ack {
+    		all = all[len(all)-1:]
+    	}
+    	h.settleAll(s, all, true)
+    	h.feed(s)
+  breaks: [STOMP-NACK-002]

@@ -79,3 +79,14 @@
   find: 'if id, ok := s.get(f, "transaction"); ok {'
   replace: 'if id, ok := s.get(f, "transaction"); ok && !strings.HasPrefix(name, TopicPrefix) {'
   breaks: [STOMP-TX-003, STOMP-TX-005]
+
+- name: transaction-commit-takes-the-acks-of-others
+  file: impl/stomp/broker/hub/transaction.go
+  find: // Settling cannot end the session; a topic message to itself can, so it comes after.
+  replace: |-
+    for _, other := range s.txs {
+    		if len(other.ops) == 1 && other.ops[0].send == nil {
+    			tx.ops, other.ops = append(tx.ops, other.ops[0]), nil
+    		}
+    	}
+  breaks: [STOMP-TX-004]

@@ -69,6 +69,28 @@ func nackCases() []conformance.Case {
 			}),
 		},
 		{
+			// cumulative-in-client-mode cannot see this on a broker that discards: its last ACK settles the earlier message.
+			ID:       "stomp/server/nack/discards-earlier-messages-too",
+			Title:    "a broker that discards on NACK does so for the earlier messages in client mode",
+			Laws:     []string{"STOMP-NACK-002"},
+			Versions: wire.Since11,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.Nack, wire.Prefetch, wire.Redelivery}},
+			Run: wire.Run(func(s *wire.T) {
+				q, p, got := unacked(s, "client", 2)
+				p.Confirmed(p.AckFrame("NACK", got[1]))
+				if p.Watch(wire.Is("MESSAGE"), s.Timing().Quiet) != nil {
+					return // it redelivers, which that case judges
+				}
+				p.Reset()
+				if back := comeBack(s, q, "m2"); back["m1"] && !back["m2"] {
+					s.Broken(conformance.Break{
+						Law: "STOMP-NACK-002", Reason: "a NACK in client mode covers the messages before the one it names: they are gone when it is gone",
+						Expected: "m1 gone like m2", Seen: "m1 still in the queue", Timed: true,
+					})
+				}
+			}),
+		},
+		{
 			ID:       "stomp/server/ambiguity/nack-effect",
 			Title:    "what becomes of a NACKed message",
 			Laws:     []string{"STOMP-NACK-003", "STOMP-INTEROP-005", "STOMP-INTEROP-008"},
