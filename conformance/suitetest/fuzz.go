@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/corpus"
 )
 
@@ -20,8 +21,10 @@ func AddSeeds(f *testing.F, protocol string) {
 	}
 }
 
-// Fuzz runs a few sessions of each of a suite's generators for every seed that the fuzzer picks.
+// Fuzz runs a few sessions of each of a suite's generators for every seed that the fuzzer picks. A baseline names fixed cases,
+// and so excuses nothing here: [Options.Only] selects the generators that get past a known defect.
 func Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Config) {
+	cfg.Baseline = nil
 	f.Add(uint64(1))
 	f.Fuzz(func(t *testing.T, seed uint64) {
 		// One short round: the fuzzer gives an input ten seconds.
@@ -32,8 +35,10 @@ func Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Config) {
 				t.Errorf("%s: %s", c.ID, Told(c))
 			}
 		}
-		if !slices.ContainsFunc(res.Cases, func(c conformance.CaseResult) bool { return c.Verdict.Decided() }) {
-			t.Errorf("no session could be judged: %v %s", res.Footer.Counts, res.Footer.Stopped)
+		if res.Footer.Stopped != "" {
+			t.Errorf("the run ended early: %s", report.Line(res.Footer.Stopped))
+		} else if !slices.ContainsFunc(res.Cases, func(c conformance.CaseResult) bool { return c.Verdict.Decided() }) {
+			t.Errorf("no session could be judged: %v", res.Footer.Counts)
 		}
 	})
 }
