@@ -18,6 +18,7 @@ type fuzzCommand struct {
 
 	For      time.Duration `help:"Start no new session after this time." default:"1m" placeholder:"D"`
 	Profile  string        `help:"As in assay test." placeholder:"FILE"`
+	Version  string        `help:"As in assay test." placeholder:"V"`
 	Only     []string      `help:"Only these generators." placeholder:"GLOB" sep:"none"`
 	Skip     []string      `help:"Leave out these generators." placeholder:"GLOB" sep:"none"`
 	Parallel *int          `help:"Generators at a time." placeholder:"N"`
@@ -43,7 +44,7 @@ func (c *fuzzCommand) Run(ctx context.Context, s streams) error {
 	}
 	whole, _ := suites.Named(c.Suite)
 	suite := whole.Campaign()
-	t := &testCommand{Protocol: c.Suite, Target: c.Target, Command: c.Command, Profile: c.Profile, Only: c.Only, Skip: c.Skip, Parallel: c.Parallel, Access: c.Access}
+	t := &testCommand{Protocol: c.Suite, Target: c.Target, Command: c.Command, Profile: c.Profile, Version: c.Version, Only: c.Only, Skip: c.Skip, Parallel: c.Parallel, Access: c.Access}
 	cfg, stop, err := c.Campaign.prepare(ctx, s, t, suite)
 	if err != nil {
 		return err

@@ -19,6 +19,7 @@ type stressCommand struct {
 	Expect   []string      `help:"Guarantees whose breach is a fail: at-least-once, at-most-once, ordered, intact, atomic." placeholder:"G"`
 	Restarts int           `help:"Send persistent messages, and kill and restart a lab:NAME broker this often." placeholder:"N"`
 	Profile  string        `help:"As in assay test." placeholder:"FILE"`
+	Version  string        `help:"Protocol version; default: the highest." placeholder:"V"`
 	Campaign campaign      `embed:""`
 	Access   access        `embed:"" group:"Access"`
 }
@@ -34,7 +35,7 @@ Exit status: 0 what was expected held; 1 it did not; 2 inconclusive; 64 usage.`
 // Run executes the command.
 func (c *stressCommand) Run(ctx context.Context, s streams) error {
 	bar := newProgress(s, "stress")
-	o := stomptest.StressOptions{For: c.For, Restarts: c.Restarts, Expect: c.Expect, Stop: ctx.Done(), Progress: func(p conformance.Sample) {
+	o := stomptest.StressOptions{For: c.For, Version: c.Version, Restarts: c.Restarts, Expect: c.Expect, Stop: ctx.Done(), Progress: func(p conformance.Sample) {
 		bar.line(fmt.Sprintf("%.0fs of %v, %.0f messages a second", p.Seconds, c.For, p.Rate))
 	}}
 	if strings.HasPrefix(c.Target, "lab:") {
@@ -55,6 +56,9 @@ func (c *stressCommand) Run(ctx context.Context, s streams) error {
 	cfg.Command = fmt.Sprint(strings.Replace(cfg.Command, "test", "stress", 1), " --for ", c.For)
 	if c.Expect != nil {
 		cfg.Command += " --expect " + strings.Join(c.Expect, ",")
+	}
+	if c.Version != "" {
+		cfg.Command += " --version " + c.Version
 	}
 	if c.Restarts > 0 {
 		cfg.Command += fmt.Sprint(" --restarts ", c.Restarts)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/stress"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // StressOptions describe a load test.
@@ -21,6 +22,9 @@ func Stress(o StressOptions) (*conformance.Suite, error) {
 		if !slices.Contains(stress.Guarantees(), name) {
 			return nil, fmt.Errorf("guarantee %q is none of %s", name, strings.Join(stress.Guarantees(), ", "))
 		}
+	}
+	if o.Version != "" && !slices.Contains(wire.AllVersions, o.Version) {
+		return nil, fmt.Errorf("version %q is none of %s", o.Version, strings.Join(wire.AllVersions, ", "))
 	}
 	if o.For <= 0 {
 		return nil, fmt.Errorf("a load test cannot last %v", o.For)

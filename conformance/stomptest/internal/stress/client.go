@@ -22,12 +22,17 @@ type client struct {
 	err         error // of a write
 }
 
+// A refusal is an ERROR frame of the broker.
+type refusal string
+
+func (r refusal) Error() string { return string(r) }
+
 func (w *workload) connect(ctx context.Context) (*client, error) {
 	stream, err := conformance.Dial(ctx, w.s.Target(), w.s.Profile(), w.subprotocols)
 	if err != nil {
 		return nil, err
 	}
-	version := w.s.Best()
+	version := w.version
 	c := &client{ReadWriteCloser: stream, buffer: make([]byte, 64<<10), codec: wire.Conn{T: w.s, Version: version, Reader: wire.Reader{Version: version}}}
 	c.webSocket = strings.HasPrefix(w.s.Target().Scheme, "ws")
 	c.unhook = context.AfterFunc(ctx, func() { _ = stream.Close() })
@@ -66,7 +71,7 @@ func (c *client) read() ([]*wire.Frame, error) {
 	n, err := c.Read(c.buffer)
 	frames := c.codec.Reader.Feed(c.buffer[:n], time.Now())
 	if i := slices.IndexFunc(frames, wire.Is("ERROR")); i >= 0 {
-		return nil, errors.New(frames[i].String())
+		return nil, refusal(frames[i].String())
 	}
 	if len(c.codec.Reader.Buf) > 1<<20 {
 		return nil, errors.New("a frame of over 1 MiB")

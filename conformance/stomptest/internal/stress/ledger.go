@@ -135,8 +135,10 @@ func (l *ledger) deliver(producer, n int, latency time.Duration, last *[producer
 // A balance is the messages that were sent and those that have not arrived.
 type balance struct {
 	sent, confirmed int
+	aborted         int
 	overdue         int // confirmed, but nothing later has arrived either
 	unconfirmed     int
+	trailing        int // those of the unconfirmed that nothing later has passed
 	lost            int
 }
 
@@ -150,9 +152,13 @@ func (l *ledger) balance() (b balance) {
 		for n, state := range states {
 			b.confirmed += int(state & confirmed)
 			switch {
-			case state&(delivered|aborted) != 0:
+			case state&aborted != 0:
+				b.aborted++
+			case state&delivered != 0:
 			case state&confirmed == 0:
-				b.unconfirmed++
+				if b.unconfirmed++; n >= l.newest[producer] {
+					b.trailing++
+				}
 			case n >= l.newest[producer]:
 				b.overdue++
 			default:

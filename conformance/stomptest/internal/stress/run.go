@@ -14,7 +14,7 @@ import (
 func (w *workload) run(o Options) (err error) {
 	s := w.s
 	w.places, w.persistent = []string{s.Place()}, o.Restarts > 0
-	if s.Has(wire.Queues) && s.Has(wire.Acks) && s.Has(wire.ClientIndividual) && s.Has(wire.Redelivery) && s.Best() != "1.0" {
+	if s.Has(wire.Queues) && s.Has(wire.Acks) && s.Has(wire.ClientIndividual) && s.Has(wire.Redelivery) && w.version != "1.0" {
 		w.places, w.mode = append(w.places, s.Place()), "client-individual"
 	} else if w.persistent {
 		s.Unsupported("restarts need queues with client-individual ACKs and redelivery")
@@ -32,6 +32,7 @@ func (w *workload) run(o Options) (err error) {
 		if !w.load(ctx, o, line) || w.restarts == o.Restarts {
 			defer stop()
 			w.drain(ctx, line)
+			w.unanswered = w.producing.Load() > 0
 			return context.Cause(ctx)
 		}
 		err := w.restart(ctx, o, line)
@@ -88,6 +89,7 @@ func (w *workload) load(ctx context.Context, o Options, line *timeline) bool {
 		case <-ctx.Done():
 			return false
 		case <-o.Stop:
+			w.interrupted = true
 			return false
 		}
 	}

@@ -1,9 +1,12 @@
 package stress
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -14,11 +17,13 @@ import (
 type Options struct {
 	For    time.Duration `json:"for"`
 	Expect []string      `json:"expect"` // guarantees whose breach is a fail; see Guarantees
+	// Version is that of the protocol; empty: the broker's highest.
+	Version string `json:"version,omitempty"`
 	// Restarts is how often the broker is killed during the load, by Restart. Messages are then sent with persistent:true.
 	Restarts int `json:"restarts,omitempty"`
 	// Restart kills the broker and returns when it serves again. That time is not counted in For.
 	Restart func(context.Context) error `json:"-"`
-	// Stop ends the load early; the messages are still drained and accounted for.
+	// Stop ends the load early. The messages are still drained and accounted for, but the test cannot pass.
 	Stop <-chan struct{} `json:"-"`
 	// Progress, if not nil, is told each interval.
 	Progress func(conformance.Sample) `json:"-"`
@@ -51,7 +56,10 @@ func Case(o Options, subprotocols []string) conformance.Case {
 		Needs: conformance.Needs{Options: []string{wire.Delivery}},
 		Run: wire.Run(func(s *wire.T) {
 			s.Steps(o)
-			w := &workload{s: s, subprotocols: subprotocols, start: time.Now(), mode: "auto"}
+			w := &workload{s: s, subprotocols: subprotocols, start: time.Now(), mode: "auto", version: cmp.Or(o.Version, s.Best())}
+			if spoken := s.Capabilities().Versions; !slices.Contains(spoken, w.version) {
+				s.Inconclusive("STOMP %s was asked for, but broker and profile allow %s", w.version, strings.Join(spoken, ", "))
+			}
 			w.report(o, w.run(o))
 		}),
 	}
@@ -60,8 +68,8 @@ func Case(o Options, subprotocols []string) conformance.Case {
 func (w *workload) report(o Options, err error) {
 	s, l := w.s, &w.ledger
 	b := l.balance()
-	s.Note("messages", "%d sent, %d confirmed, %d received, %d of them again after %d consumers left; %d unconfirmed ones did not arrive",
-		b.sent, b.confirmed, l.received, l.redelivered, l.faults, b.unconfirmed)
+	s.Note("messages", "%d sent, %d aborted, %d confirmed, %d received; %d unconfirmed ones did not arrive", b.sent, b.aborted, b.confirmed, l.received, b.unconfirmed)
+	s.Note("consumers dropped", "%d, after which %d processed messages came again", l.faults, l.redelivered)
 	if o.Restarts > 0 {
 		s.Note("restarts", "%d", w.restarts)
 	}
@@ -80,14 +88,20 @@ func (w *workload) report(o Options, err error) {
 		}
 	}
 	switch {
+	case errors.As(err, new(refusal)) && len(s.Capabilities().Versions) > 1:
+		s.Inconclusive("the load ended early in STOMP %s (--version picks another): %v", w.version, err)
 	case err != nil:
 		s.Inconclusive("the load ended early: %v", err)
 	case l.received == 0:
 		s.Inconclusive("no message arrived")
-	case w.restarts < o.Restarts:
-		s.Inconclusive("the load was stopped after %d of %d restarts", w.restarts, o.Restarts)
+	case w.interrupted:
+		s.Inconclusive("the load was interrupted")
+	case w.unanswered:
+		s.Inconclusive("the broker stopped answering a producer")
 	case b.overdue > 0:
 		s.Inconclusive("the last %d confirmed messages did not arrive; they may be late", b.overdue)
+	case b.trailing >= batch:
+		s.Inconclusive("deliveries stopped: the last %d messages did not arrive", b.trailing)
 	case b.confirmed == 0 && b.unconfirmed > 0 && slices.Contains(o.Expect, checks[lost].guarantee):
 		s.Inconclusive("%d messages did not arrive, but the broker confirms no SEND", b.unconfirmed)
 	case slices.Contains(o.Expect, checks[abortedDelivered].guarantee) && !slices.ContainsFunc(l.state[0], func(state byte) bool { return state&aborted != 0 }):

@@ -17,7 +17,9 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/reference"
 	"github.com/assay/assay/conformance/stomptest/internal/server"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/conformance/suitetest/peer"
 	"github.com/assay/assay/spec/testtier"
 )
 
@@ -31,22 +33,21 @@ func TestLedger(t *testing.T) {
 		l.deliver(d[0], d[1], 0, &last)
 	}
 	l.deliver(0, 3, 0, nil)
-	if b := l.balance(); b != (balance{sent: 7, confirmed: 5, overdue: 1, unconfirmed: 1, lost: 1}) || l.counts != [anomalies]int{1, 1, 1, 1, 1} || l.redelivered != 1 {
+	if b := l.balance(); b != (balance{sent: 7, confirmed: 5, aborted: 1, overdue: 1, unconfirmed: 1, trailing: 1, lost: 1}) || l.counts != [anomalies]int{1, 1, 1, 1, 1} || l.redelivered != 1 {
 		t.Errorf("%+v, counts %v, %d redelivered", b, l.counts, l.redelivered)
 	}
 }
 
-// lossy forwards to a broker, but sends the n-th confirmed message to a topic that nobody reads.
-func lossy(t *testing.T, address string, n int64, enough chan struct{}) string {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
+// loadThrough runs a load test on the reference, through a proxy that has edit replace the n-th message outside a transaction.
+func loadThrough(t *testing.T, o Options, profile func(*conformance.Profile), edit func(n int64, frame string) string) conformance.CaseResult {
+	ref, err := reference.Start(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { l.Close() })
+	defer ref.Stop()
 	var sends atomic.Int64
-	forward := func(in net.Conn) {
-		defer in.Close()
-		out, err := net.Dial("tcp", address)
+	address := peer.Serve(t, func(in *net.TCPConn, _ <-chan struct{}) {
+		out, err := net.Dial("tcp", ref.Address)
 		if err != nil {
 			return
 		}
@@ -57,36 +58,64 @@ func lossy(t *testing.T, address string, n int64, enough chan struct{}) string {
 			if err != nil {
 				return
 			}
-			if strings.Contains(f, "\nreceipt:") && strings.Contains(f, "content-length:42") {
-				switch sends.Add(1) {
-				case n:
-					f = strings.Replace(f, "/queue/", "/topic/", 1)
-				case 2 * n:
-					close(enough)
-				}
+			if !strings.Contains(f, "\ntransaction:") && strings.Contains(f, "content-length:42") {
+				f = edit(sends.Add(1), f)
 			}
 			io.WriteString(out, f)
 		}
-	}
-	go func() {
-		for in, err := l.Accept(); err == nil; in, err = l.Accept() {
-			go forward(in)
-		}
-	}()
-	return l.Addr().String()
+	})
+	cfg := conformance.Config{Target: suitetest.Target(t, "tcp://"+address), Profile: ref.Profile}
+	profile(&cfg.Profile)
+	return suitetest.One(t, server.Suite().WithCases(Case(o, nil)), cfg, ID)
 }
 
 func TestOneLossInAHundredThousand(t *testing.T) {
 	testtier.Long(t)
-	ref, err := reference.Start(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer ref.Stop()
 	enough := make(chan struct{})
-	suite := server.Suite().WithCases(Case(Options{For: time.Minute, Stop: enough, Expect: Guarantees()}, nil))
-	c := suitetest.One(t, suite, conformance.Config{Target: suitetest.Target(t, "tcp://"+lossy(t, ref.Address, 50_000, enough)), Profile: ref.Profile}, ID)
+	c := loadThrough(t, Options{For: time.Minute, Stop: enough, Expect: Guarantees()}, func(*conformance.Profile) {}, func(n int64, f string) string {
+		switch n {
+		case 50_000:
+			return strings.Replace(f, "/queue/", "/topic/", 1) // which nobody reads
+		case 100_000:
+			close(enough)
+		}
+		return f
+	})
 	if c.Verdict != conformance.Fail || len(c.Findings) != 1 || !strings.HasPrefix(c.Findings[0].Seen, "1 of ") || c.Findings[0].Expected != "none lost" {
+		t.Error(suitetest.Told(c))
+	}
+}
+
+// Nothing that was confirmed is missing, and yet most of the time nothing was tested.
+func TestBrokerThatStallsIsNotGreen(t *testing.T) {
+	testtier.Long(t)
+	for want, unsupported := range map[string]map[string]string{"stopped answering": nil, "deliveries stopped": {wire.Receipts: "on purpose"}} {
+		t.Run(want, func(t *testing.T) {
+			t.Parallel()
+			c := loadThrough(t, Options{For: time.Second, Expect: []string{"ordered"}}, func(p *conformance.Profile) {
+				p.Unsupported, p.Deadlines.Reply = unsupported, conformance.Duration(500*time.Millisecond)
+			}, func(n int64, f string) string {
+				if n > 1000 {
+					return ""
+				}
+				return f
+			})
+			if c.Verdict != conformance.Inconclusive || !strings.Contains(c.Reason, want) {
+				t.Error(suitetest.Told(c))
+			}
+		})
+	}
+}
+
+func TestInterruptedLoadIsNotGreen(t *testing.T) {
+	stop := make(chan struct{})
+	c := loadThrough(t, Options{For: time.Minute, Stop: stop}, func(*conformance.Profile) {}, func(n int64, f string) string {
+		if n == 1000 {
+			close(stop)
+		}
+		return f
+	})
+	if c.Verdict != conformance.Inconclusive || c.Reason != "the load was interrupted" {
 		t.Error(suitetest.Told(c))
 	}
 }

@@ -25,6 +25,7 @@ const (
 type workload struct {
 	s            *wire.T
 	subprotocols []string
+	version      string
 	ledger       ledger
 	start        time.Time
 	mode         string // of acknowledgement
@@ -36,6 +37,8 @@ type workload struct {
 	producing    atomic.Int32
 	consumed     [producers]chan struct{} // wakes a producer that is too far ahead
 	restarts     int
+	interrupted  bool // by Options.Stop
+	unanswered   bool // a producer was still waiting for the broker at the end of the drain
 }
 
 // appendBody appends producer, number, time and a checksum, in hexadecimal.
