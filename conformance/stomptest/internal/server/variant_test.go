@@ -9,12 +9,14 @@ import (
 	"math/rand/v2"
 	"net"
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/stress"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
@@ -256,6 +258,21 @@ func TestFuzzingAcquitsLegalVariants(t *testing.T) {
 			}
 			if t.Log(res.Footer.Counts); res.Footer.Counts[conformance.Pass] < 10 {
 				t.Error("too little was judged")
+			}
+		})
+	}
+}
+
+func TestStressAcquitsLegalVariants(t *testing.T) {
+	testtier.Long(t)
+	for _, v := range legal[:len(legal)-1] { // the slow one would drain for minutes
+		t.Run(v.name, func(t *testing.T) {
+			var s setup
+			v.apply(&s)
+			expect := slices.DeleteFunc(stress.Guarantees(), func(g string) bool { return g == "ordered" && s.swaps })
+			c := suitetest.One(t, Suite().WithCases(stress.Case(stress.Options{For: 3 * time.Second, Expect: expect}, nil)), s.start(t), stress.ID)
+			if c.Verdict.Deviation() {
+				t.Error(suitetest.Told(c))
 			}
 		})
 	}
