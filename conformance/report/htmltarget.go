@@ -9,7 +9,7 @@ import (
 )
 
 type pageTarget struct {
-	Timeline                                                                                 []pageSeries
+	Timeline                                                                                 *pageTimeline
 	Label, Software, Kind, Versions, Brief, Cases, ExitText, Stopped, Calibration, Reference string
 	DeviationLine, RunLine                                                                   string
 	Exit, Total                                                                              int

@@ -8,15 +8,25 @@ import (
 	"github.com/assay/assay/conformance"
 )
 
-// A pageSeries is one row of a load test's timeline, in a box of 1000 by 100.
+// A pageTimeline is a load test: its counts, and rows over one time axis.
+type pageTimeline struct {
+	Counts []conformance.Note
+	Rows   []pageSeries
+	Ticks  []string // evenly spaced, from the start to the end
+}
+
+// A pageSeries is one row of a timeline, in a box of 1000 by 100.
 type pageSeries struct{ Name, Points string }
 
-func timeline(t *Target) (rows []pageSeries) {
+func timeline(t *Target) *pageTimeline {
 	i := slices.IndexFunc(t.Cases, func(c Case) bool { return len(c.Timeline) > 0 })
 	if i < 0 {
 		return nil
 	}
-	samples := t.Cases[i].Timeline
+	samples, out := t.Cases[i].Timeline, &pageTimeline{}
+	for _, n := range t.Cases[i].Notes {
+		out.Counts = append(out.Counts, conformance.Note{Key: Line(n.Key), Value: Line(n.Value)})
+	}
 	end := max(samples[len(samples)-1].Seconds, 0.001)
 	for row, name := range []string{"Messages a second", "Longest latency in ms", "Consumers dropped", "Broker restarts", "Anomalies"} {
 		value := func(s conformance.Sample) float64 {
@@ -32,7 +42,10 @@ func timeline(t *Target) (rows []pageSeries) {
 			fmt.Fprintf(&points, "%.0f,%.0f %.0f,%.0f ", from, y, to, y)
 			from = to
 		}
-		rows = append(rows, pageSeries{fmt.Sprintf("%s: peak %.0f in %.1f s", name, peak, end), points.String()})
+		out.Rows = append(out.Rows, pageSeries{fmt.Sprintf("%s (peak %.0f)", name, peak), points.String()})
 	}
-	return rows
+	for quarter := range 5 {
+		out.Ticks = append(out.Ticks, fmt.Sprintf("%.1f s", end*float64(quarter)/4))
+	}
+	return out
 }
