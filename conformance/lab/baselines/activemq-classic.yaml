@@ -276,6 +276,18 @@ entries:
   checks: "STOMP-HEARTBEAT-004#25"
   reason: a server that promised a beat every n ms sends octets at least that often
   link: STOMP-HEARTBEAT-004
+- case: stomp/server/nack/discards-earlier-messages-too@1.1
+  verdict: fail
+  fingerprint: c0ca2e7d4ce8
+  checks: "STOMP-NACK-002#10"
+  reason: "a NACK in client mode covers the messages before the one it names: they are gone when it is gone"
+  link: STOMP-NACK-002
+- case: stomp/server/nack/discards-earlier-messages-too@1.2
+  verdict: fail
+  fingerprint: c0ca2e7d4ce8
+  checks: "STOMP-NACK-002#10"
+  reason: "a NACK in client mode covers the messages before the one it names: they are gone when it is gone"
+  link: STOMP-NACK-002
 - case: stomp/server/negotiate/no-common-version-lists-versions
   verdict: lax
   fingerprint: 90047f4c3a63

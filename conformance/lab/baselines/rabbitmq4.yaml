@@ -159,13 +159,13 @@ entries:
 - case: stomp/server/escape/every-octet-behind-a-backslash@1.1
   verdict: lax
   fingerprint: e75eca53d2e0
-  checks: "STOMP-SEND-001#509"
+  checks: "STOMP-SEND-001#513"
   reason: a SEND that cannot be processed, for any reason, is answered with ERROR before the connection ends
   link: STOMP-SEND-001
 - case: stomp/server/escape/every-octet-behind-a-backslash@1.2
   verdict: lax
   fingerprint: e75eca53d2e0
-  checks: "STOMP-SEND-001#509"
+  checks: "STOMP-SEND-001#513"
   reason: a SEND that cannot be processed, for any reason, is answered with ERROR before the connection ends
   link: STOMP-SEND-001
 - case: stomp/server/escape/none-in-1.0@1.0
@@ -264,22 +264,12 @@ entries:
   checks: "STOMP-FRAME-014#17 STOMP-FRAME-014#17 STOMP-FRAME-014#17 STOMP-FRAME-014#17 STOMP-FRAME-014#17 STOMP-FRAME-014#17 STOMP-FRAME-014#17"
   reason: commands and headers are UTF-8
   link: STOMP-FRAME-014
-- case: stomp/server/limit/16-mib-header-line@1.1
+- case: stomp/server/limit/20-mib-body@1.2
   verdict: lax
   fingerprint: 45bfaa6b7515
   checks: "STOMP-LIMIT-019#6"
   reason: a server that limits the size of frames says so by ERROR and closes
   link: STOMP-LIMIT-019
-- case: stomp/server/limit/16-mib-header-line@1.2
-  verdict: lax
-  fingerprint: 45bfaa6b7515
-  checks: "STOMP-LIMIT-019#6"
-  reason: a server that limits the size of frames says so by ERROR and closes
-  link: STOMP-LIMIT-019
-- case: stomp/server/limit/20-mib-counted-body@1.1
-  verdict: inconclusive
-  fingerprint: fa2988514888
-  reason: "not reproducible: lax at first, info at 1 times the deadlines"
 - case: stomp/server/negotiate/no-common-version
   verdict: fail
   fingerprint: f9d69e1680ab
