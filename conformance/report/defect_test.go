@@ -44,6 +44,7 @@ func TestHeadlinesOfGeneratedSessions(t *testing.T) {
 	for _, c := range []struct{ expected, seen, want string }{
 		{allowed, "c0 RECEIPT receipt-id:r3", "Sends an unexpected RECEIPT"},
 		{allowed, `c1 MESSAGE subscription:s0 body "m"`, "Delivers a message that it should withhold"},
+		{"queue message m for an idle subscription", "nothing arrives", "Does not deliver a message (fuzz: messages)"},
 		{"the same MESSAGE again", "no MESSAGE; the sender got nothing", "Does not deliver a message (fuzz: messages)"},
 	} {
 		const law = "STOMP-SUBSCRIBE-005"

@@ -38,6 +38,7 @@ var (
 	generated   = regexp.MustCompile(`-[a-z0-9]{8}-[a-z0-9]{5,9}-\d+(-\d+)?`)
 	routine     = regexp.MustCompile(` (destination|message-id|subscription|receipt-id|receipt|content-length|content-type):\S*`)
 	byModel     = regexp.MustCompile(`^c\d+ ([A-Z]+) `) // a frame that the broker model does not allow, after its connection
+	owedMessage = regexp.MustCompile(`^(queue|topic) message `)
 	aboutData   = regexp.MustCompile(`^STOMP-(BODY|ESC|HDR|TX|ACK|NACK|WS-002|SEND-00[34]|SUBSCRIBE-00[5-7])|-(DELIVERY-00[1-47]|PUBLISH|REPLAY|STREAM-00[357])`)
 	aboutSyntax = regexp.MustCompile(`^STOMP-(FRAME|HDR|ESC|BODY|LIMIT|SEND-001)`)
 )
@@ -87,7 +88,7 @@ func symptomOf(f conformance.Finding) symptom {
 		}
 		return symptom{delivers, dataLoss, "Delivers a message that it should withhold" + input}
 	case strings.HasPrefix(seen, "nothing"):
-		if strings.Contains(want, "MESSAGE") {
+		if strings.Contains(want, "MESSAGE") || owedMessage.MatchString(want) {
 			return symptom{noMessage, dataLoss, "Does not deliver a message" + input}
 		}
 		if strings.Contains(want, "RECEIPT") {
