@@ -112,6 +112,10 @@ func (r *run) campaign(ctx context.Context, instances []Instance) {
 			cleaned = time.Now()
 		}
 	}
+	for _, u := range r.unconfirmed {
+		r.recordFinding(u.res, u.steps)
+	}
+	r.saveCorpus()
 	for _, g := range all {
 		r.summarise(g)
 	}
@@ -165,30 +169,6 @@ func (r *run) play(ctx context.Context, rounds ...*round) {
 	}
 }
 
-// unreported returns the keys of the findings that are new to the campaign.
-func (r *run) unreported(res CaseResult) (keys []string) {
-	for _, f := range res.Findings {
-		key := f.Law + f.Reason
-		if f.Verdict == Info {
-			key += res.Version // it may be a fail in another
-		} else if f.Reason == deathReason {
-			key = crashKey(res.ID)
-		}
-		if !r.reported[key] && (f.Verdict != Info || f.Expected != "") {
-			keys = append(keys, key)
-		}
-	}
-	return keys
-}
-
-// isNew looks at the findings behind the verdict alone, which are what the steps repeat. Lesser ones get a later round.
-func (r *run) isNew(res CaseResult) bool {
-	if res.Verdict.Decided() {
-		res.Findings = slices.DeleteFunc(slices.Clone(res.Findings), func(f Finding) bool { return f.Verdict != res.Verdict })
-	}
-	return r.unreported(res) != nil
-}
-
 func (r *run) tally(ctx context.Context, o *round) {
 	if o.res.Verdict == NotRun {
 		return
@@ -211,27 +191,5 @@ func (r *run) tally(ctx context.Context, o *round) {
 	default:
 		o.last, o.undecided = res, 0
 		o.clean++
-	}
-}
-
-// confirmRound records a round with a new finding, after repeating its steps.
-func (r *run) confirmRound(ctx context.Context, o *round) {
-	o.in.Case.steps = o.res.steps
-	switch {
-	case o.final:
-		r.record(o.res)
-	case ctx.Err() != nil && suspicious(o.res):
-		o.res.Verdict, o.res.Reason = Inconclusive, "interrupted before it could be confirmed: "+o.res.Reason
-		r.record(o.res)
-	default:
-		r.settle(ctx, o.in, o.res)
-	}
-	// A stall that did not come again is recorded as a pass, and so does not hide the real thing later.
-	recorded := r.result.Cases[len(r.result.Cases)-1]
-	for _, key := range r.unreported(recorded) {
-		r.reported[key] = true
-	}
-	if suspicious(recorded) {
-		r.corpus.add(recorded.ID, o.res.steps)
 	}
 }

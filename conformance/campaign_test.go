@@ -172,3 +172,25 @@ func TestEveryGeneratorRunsBesideCrashes(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestUnconfirmedFindingHidesNoLaterOne(t *testing.T) {
+	for steady, want := range map[bool]conformance.Verdict{true: conformance.Fail, false: conformance.Inconclusive} {
+		ctx, stop := context.WithCancel(t.Context())
+		rounds := 0
+		suite := new(digitTarget).suite().WithCases(conformance.Case{ID: "race", Laws: []string{"STOMP-SEND-004"}, Run: func(_ context.Context, t *conformance.T) {
+			t.Rand()
+			t.Steps(1)
+			generated := t.Replaying() == nil
+			if generated {
+				if rounds++; rounds == 6 {
+					stop()
+				}
+			}
+			t.Check(!generated && (!steady || rounds == 1), "STOMP-SEND-004", "it is relayed", "m", "nothing")
+		}})
+		res, err := conformance.Run(ctx, suite, conformance.Config{Target: suitetest.Target(t, "ref"), For: time.Minute})
+		if stop(); err != nil || len(res.Cases) != 1 || res.Cases[0].Verdict != want {
+			t.Errorf("steady %v: %v, %v", steady, res.Footer.Counts, err)
+		}
+	}
+}

@@ -41,7 +41,7 @@ func (r *run) confirm(ctx context.Context, suspects []suspect) {
 	}
 	wg.Wait()
 	for _, s := range moved {
-		r.settle(ctx, s.in, s.first)
+		r.record(r.settle(ctx, s.in, s.first))
 	}
 }
 
@@ -104,21 +104,19 @@ func (c CaseResult) scales() []float64 {
 	}
 }
 
-// settle confirms a suspect verdict, with no other case running, and records the outcome. A verdict
+// settle confirms a suspect verdict, with no other case running, and returns the outcome. A verdict
 // that moves is never a fail.
-func (r *run) settle(ctx context.Context, in Instance, first CaseResult) {
+func (r *run) settle(ctx context.Context, in Instance, first CaseResult) CaseResult {
 	tries := 1
 	if in.Case.Alone && r.mayBlame(in) && suspicious(first) && r.whyDead() == "" && r.killer(ctx, in, &first) {
 		// Nothing has run since the case but the dialogue that the target still had room for.
-		r.record(first)
-		return
+		return first
 	}
 	if suspicious(first) && r.whyDead() == "" && (!r.checkLife(ctx) || r.mortal()) && r.whyDead() == "" {
 		// The first verdict may be another case's doing: that one killed the target under this one.
 		var done bool
 		if first, done = r.once(ctx, in, 1, &tries); done {
-			r.record(first)
-			return
+			return first
 		}
 	}
 	// A doubt that turns into a finding has to be confirmed like any other finding, hence twice around.
@@ -140,8 +138,7 @@ func (r *run) settle(ctx context.Context, in Instance, first CaseResult) {
 				last, done = r.once(ctx, in, scale, &tries)
 			}
 			if done {
-				r.record(last)
-				return
+				return last
 			}
 			cleared = cleared && !suspicious(last)
 			if last.Verdict != first.Verdict && moved == "" {
@@ -153,25 +150,22 @@ func (r *run) settle(ctx context.Context, in Instance, first CaseResult) {
 			if first.timed() {
 				last.Timing = "steady"
 			}
-			r.record(last)
-			return
+			return last
 		case doubt && (round == 0 || !suspicious(last)):
 			first = last
 		case first.timed() && cleared:
-			r.stalled(ctx, in, first, moved, &tries)
-			return
+			return r.stalled(ctx, in, first, moved, &tries)
 		default:
-			r.record(movedVerdict(first, last, moved))
-			return
+			return movedVerdict(first, last, moved)
 		}
 	}
-	r.record(first)
+	return first
 }
 
-// stalled records a verdict that rested on a deadline and that did not come again, not even with half the patience. When it
+// stalled settles a verdict that rested on a deadline and that did not come again, not even with half the patience. When it
 // stays away a third time, something stood still once, on either side, and the case is what it is otherwise; the report still
 // says so.
-func (r *run) stalled(ctx context.Context, in Instance, first CaseResult, moved string, tries *int) {
+func (r *run) stalled(ctx context.Context, in Instance, first CaseResult, moved string, tries *int) CaseResult {
 	last, done := r.once(ctx, in, 1, tries)
 	switch {
 	case done:
@@ -181,7 +175,7 @@ func (r *run) stalled(ctx context.Context, in Instance, first CaseResult, moved 
 		last.Timing = "sensitive"
 		last.Notes = append(last.Notes, Note{"stall", moved + " and at the deadlines themselves"})
 	}
-	r.record(last)
+	return last
 }
 
 // once runs an instance alone. done is true when its result is final: a fault of ours, or a case that

@@ -108,6 +108,8 @@ type run struct {
 	started   time.Time
 	corpus    campaignCorpus
 
+	unconfirmed []unconfirmed // of a campaign
+
 	mu       sync.Mutex
 	result   Result
 	counts   Counts
@@ -235,8 +237,7 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 		}
 		res, ok := r.first(ctx, in)
 		if !ok {
-			r.settle(ctx, in, res)
-			continue
+			res = r.settle(ctx, in, res)
 		}
 		r.record(res)
 	}
