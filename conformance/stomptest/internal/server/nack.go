@@ -81,8 +81,14 @@ func nackCases() []conformance.Case {
 				if p.Watch(wire.Is("MESSAGE"), s.Timing().Quiet) != nil {
 					return // it redelivers, which that case judges
 				}
+				other := s.Connect("other")
+				other.Subscribe("other", q, "auto")
+				if other.Watch(wire.Is("MESSAGE"), s.Timing().Quiet) != nil {
+					return // the NACK gave it to another client, which is the broker's choice for each message
+				}
 				p.Reset()
-				if back := comeBack(s, q, "m2"); back["m1"] && !back["m2"] {
+				next := func() *wire.Frame { return other.Watch(wire.Is("MESSAGE"), 2*s.Timing().Reply) }
+				if m := next(); m != nil && string(m.Body) == "m1" && next() == nil {
 					s.Broken(conformance.Break{
 						Law: "STOMP-NACK-002", Reason: "a NACK in client mode covers the messages before the one it names: they are gone when it is gone",
 						Expected: "m1 gone like m2", Seen: "m1 still in the queue", Timed: true,
