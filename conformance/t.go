@@ -25,6 +25,7 @@ import (
 type T struct {
 	drew       bool // Rand was used
 	timeline   []Sample
+	untested   []string // laws
 	trialFault atomic.Pointer[FaultError]
 	env        *environment
 	inst       Instance
@@ -182,6 +183,16 @@ func (t *T) Found(law string) bool {
 	defer t.mu.Unlock()
 	return slices.ContainsFunc(t.findings, func(f Finding) bool { return f.Law == law && f.Verdict.Deviation() })
 }
+
+// Verdict returns what the case has come to so far.
+func (t *T) Verdict() Verdict {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.verdict
+}
+
+// Untested takes laws out of the case's result, because the target gave no way to check them. A finding keeps its law there.
+func (t *T) Untested(laws ...string) { t.untested = append(t.untested, laws...) }
 
 // Step counts one check and returns its number.
 func (t *T) Step() int {
@@ -412,6 +423,9 @@ func (t *T) result(fault *FaultError) CaseResult {
 		Type: "case", ID: t.inst.ID(), Title: t.inst.Case.Title, Verdict: t.verdict, Laws: t.inst.Case.Laws,
 		Version: t.inst.Version, Reason: t.reason, Findings: t.findings, Notes: t.notes, Attempts: t.attempt,
 		Millis: t.record.since(), WindowMS: t.window.Milliseconds(), Transcript: t.record.Records(), steps: t.steps,
+	}
+	if t.untested != nil {
+		r.Laws = slices.DeleteFunc(slices.Clone(r.Laws), func(law string) bool { return slices.Contains(t.untested, law) })
 	}
 	for _, f := range r.Findings {
 		if !slices.Contains(r.Laws, f.Law) {

@@ -1909,6 +1909,15 @@
   source: "STOMP 1.2 spec: Connection Lingering, ERROR"
   check: "A scripted server closes, half closes or resets at any point; the client's next receive, or the call that was waiting, fails or tells within the deadline."
   notes: "The texts leave it to the implementation, hence SHOULD; STOMP-ERROR-005 is the server's freedom that makes it necessary."
+- id: STOMP-ERROR-014
+  role: server
+  versions: ["1.0", "1.1", "1.2"]
+  level: MUST
+  title: "Valid frames are not refused"
+  statement: "A server does not answer with ERROR, or close the connection, when a connected client has sent only valid frames within the server's limits."
+  source: "STOMP 1.0/1.1/1.2 spec: Client Frames; ERROR"
+  check: "Every transcript is checked. Refusing a valid UNSUBSCRIBE, ACK, NACK, BEGIN, COMMIT or ABORT fails. An ERROR that may be about a SEND, a SUBSCRIBE or the COMMIT of a SEND is lax; from 1.1 on, closing without that ERROR fails."
+  notes: "Derived: the texts define what each frame does, and let only CONNECT, SEND and SUBSCRIBE fail for reasons of the server's own. An ERROR for DISCONNECT, or for a second ACK after ABORT, is lax. A frame whose validity is in doubt, a size that the probe did not try and a client that promised heart-beats are not judged."
 # ---- DISCONNECT
 - id: STOMP-DISCONNECT-001
   role: client

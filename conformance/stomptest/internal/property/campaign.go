@@ -88,7 +88,7 @@ func (c *campaign) generate() {
 	c.pass()
 	if c.worst == nil && len(c.aside) > 0 {
 		f := slices.MaxFunc(c.aside, func(a, b *find) int {
-			return propertyWeight(a.law, c.abilities.version) - propertyWeight(b.law, c.abilities.version)
+			return a.weight(c.abilities.version) - b.weight(c.abilities.version)
 		})
 		if c.s.Receipts("SEND") {
 			clear(c.mute)
@@ -177,7 +177,7 @@ func (c *campaign) weigh(d *dialogue) bool {
 		}
 		return false
 	case c.worst != nil:
-		if c.worst.law != f.law {
+		if c.worst.law != f.law || f.loose && !c.worst.loose {
 			return false
 		}
 	case c.sought != "":
@@ -206,7 +206,7 @@ func (c *campaign) lesser(f *find) bool {
 		}
 		return true
 	}
-	if propertyWeight(f.law, c.abilities.version) == weightMust {
+	if f.weight(c.abilities.version) == weightMust {
 		return false
 	}
 	if !slices.ContainsFunc(c.aside, func(o *find) bool { return o.law == f.law }) {

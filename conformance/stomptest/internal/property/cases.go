@@ -48,12 +48,30 @@ func abilitiesOf(s *wire.T, conns int) abilities {
 	}
 }
 
+// untested returns the laws that no session can break on this target.
+func (a abilities) untested(s *wire.T) (laws []string) {
+	// Only redelivery shows whether a message is settled.
+	settles := a.acks && s.Has(wire.Redelivery)
+	for law, tested := range map[string]bool{
+		"STOMP-SUBSCRIBE-005": settles, "STOMP-SUBSCRIBE-006": settles && !a.reorders, "STOMP-SUBSCRIBE-007": settles && a.individual,
+		"STOMP-SUBSCRIBE-008": settles, "STOMP-NACK-002": settles && a.nack, "STOMP-TX-004": settles && a.txs,
+		"STOMP-TX-003": a.txs, "STOMP-TX-005": a.txs, "STOMP-RECEIPT-001": s.Has(wire.Receipts),
+		"STOMP-ERROR-004": false, // it needs an ERROR, which valid frames do not get
+	} {
+		if !tested {
+			laws = append(laws, law)
+		}
+	}
+	return laws
+}
+
 // property plays generated sessions over that many connections, or the one of a replay.
 func property(s *wire.T, conns int) {
 	if !s.Has(wire.Queues) && !s.Has(wire.Topics) {
 		s.Unsupported("the model knows queues and topics, and the target's destinations are neither")
 	}
 	c := newCampaign(s, abilitiesOf(s, conns))
+	s.Untested(c.abilities.untested(s)...)
 	if raw := s.Replaying(); raw != nil {
 		c.replay(raw)
 	} else {
@@ -123,7 +141,12 @@ func (c *campaign) report() {
 
 func (c *campaign) broken(f *find) {
 	c.s.Step()
-	c.s.Broken(conformance.Break{Law: f.law, Reason: f.reason, Expected: f.expected, Seen: f.seen, Timed: f.timed})
+	b := conformance.Break{Law: f.law, Reason: f.reason, Expected: f.expected, Seen: f.seen, Timed: f.timed}
+	if f.loose {
+		c.s.Tolerated(b)
+	} else {
+		c.s.Broken(b)
+	}
 }
 
 // lines words a sequence on one line.

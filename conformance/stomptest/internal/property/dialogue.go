@@ -82,6 +82,7 @@ func (d *dialogue) close() {
 	for c, p := range d.peers {
 		if p != nil {
 			p.Close()
+			p.TakeRefusal() // one that came behind a finding, or behind the end, belongs to no sequence
 			d.peers[c] = nil
 		}
 	}
@@ -237,9 +238,16 @@ func (d *dialogue) take(c int) {
 		}
 		d.judge.received(c, f)
 		if f.Command == "ERROR" && d.held() {
-			// An ERROR is legal where the specification is silent; other cases judge what it must lead to.
 			d.stop("ERROR %q after %s", f.Get("message"), d.lastMove())
+			d.refused(p)
 		}
+	}
+}
+
+// refused takes over the monitor's finding, so that it is shrunk like the model's. The model itself lets a broker refuse any frame.
+func (d *dialogue) refused(p *wire.Conn) {
+	if r := p.TakeRefusal(); r != nil && d.judge.acc != nil && d.held() {
+		d.judge.found = &departure{law: r.Law, reason: r.Reason, expected: r.Expected, seen: r.Seen, timed: r.Timed, loose: r.Loose}
 	}
 }
 
@@ -271,6 +279,7 @@ func (d *dialogue) read(c int, deadline time.Time) bool {
 	p.Close()
 	if !d.judge.book.session(c).ended {
 		d.stop("connection %s after %s", e, d.lastMove())
+		d.refused(p)
 	}
 	return true
 }

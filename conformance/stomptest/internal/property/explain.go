@@ -38,6 +38,7 @@ var propertyLaws = []struct {
 	{"STOMP-TX-005", wire.Since11, weightMust},
 	{"STOMP-RECEIPT-001", wire.AllVersions, weightMust},
 	{"STOMP-ERROR-004", wire.Since11, weightShould},
+	{wire.RefusalLaw, wire.AllVersions, weightMust},
 }
 
 // propertyWeight tells how much a law demands in a version.
@@ -48,6 +49,14 @@ func propertyWeight(law, version string) int {
 		}
 	}
 	return weightMay
+}
+
+// weight tells how bad a departure is in a version.
+func (d departure) weight(version string) int {
+	if d.loose {
+		return weightShould
+	}
+	return propertyWeight(d.law, version)
 }
 
 // explain names the law that f, which the machine rejected on conn, breaks, and the rule in words. The

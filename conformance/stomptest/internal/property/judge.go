@@ -30,6 +30,7 @@ type departure struct {
 	expected string
 	seen     string
 	timed    bool
+	loose    bool // of a MUST, where the specification leaves room
 }
 
 // A judge follows one sequence with the broker machine. It does no I/O: it is told what was sent and seen.

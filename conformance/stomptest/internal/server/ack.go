@@ -27,6 +27,7 @@ func ackCases() []conformance.Case {
 				for i, body := range []string{"m1", "m2"} {
 					s.Check(!back[string(got[i].Body)], "STOMP-SUBSCRIBE-006", "a message covered by a cumulative ACK is settled and must not come back", "not redelivered", body+" redelivered")
 				}
+				leavesLater(s, "STOMP-SUBSCRIBE-006", "client", back["m3"])
 			}),
 		},
 		{
@@ -78,6 +79,7 @@ func ackCases() []conformance.Case {
 				s.Check(!back[body(2)] || back[body(0)], "STOMP-SUBSCRIBE-007",
 					"an individual ACK does not settle an earlier message: the target redelivers what is not acknowledged",
 					body(0)+" redelivered like "+body(2), body(0)+" settled")
+				leavesLater(s, "STOMP-SUBSCRIBE-007", "client-individual", back[body(2)])
 			}),
 		},
 		{
@@ -111,6 +113,7 @@ func ackCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.ClientIndividual, wire.Prefetch}},
 			Run: wire.Run(func(s *wire.T) {
+				s.Control("redelivery", redelivers("client-individual"))
 				q, a, got := unacked(s, "client-individual", 5)
 				for _, i := range []int{4, 0, 2, 1, 3} {
 					a.Accepted("STOMP-SUBSCRIBE-007", "an ACK of a message that is neither settled nor covered is accepted", a.AckFrame("ACK", got[i]))
@@ -211,8 +214,24 @@ func comeBack(s *wire.T, q string, due ...string) map[string]bool {
 	}
 }
 
+// leavesLater judges the message behind the acknowledged one. If it came back, it is the case's control.
+func leavesLater(s *wire.T, law, mode string, back bool) {
+	if back {
+		return
+	}
+	s.Control("redelivery", func(s *wire.T) {
+		redelivers(mode)(s)
+		s.Step()
+		s.Broken(conformance.Break{
+			Law: law, Reason: "an ACK does not settle a later message: the target redelivers what is not acknowledged",
+			Expected: "the later message redelivered", Seen: "an ACK settled a later message too", Timed: true,
+		})
+	})
+}
+
 // ackSettles acknowledges a message and checks that it does not come back after a reset.
 func ackSettles(s *wire.T, law, mode string) {
+	s.Control("redelivery", redelivers(mode))
 	q := s.Place()
 	a := s.Connect("a")
 	a.Subscribe("s", q, mode)

@@ -153,7 +153,7 @@ func bodyServerCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
-				c := captureSession(s)
+				c := captureSession(s).needs(s, "content-length", hasHeader("content-length"))
 				c.faults(s, "STOMP-BODY-008", "content-length counts the octets of the body and nothing else", "STOMP-BODY-008", "STOMP-BODY-010")
 				c.each(s, "STOMP-BODY-008", "content-length counts the octets of the body and nothing else", "digits", func(f *wire.Frame) string {
 					if v, ok := f.Lookup("content-length"); ok && strings.Trim(v, "0123456789") != "" {
@@ -191,7 +191,7 @@ func bodyServerCases() []conformance.Case {
 			Versions: wire.Only10,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}},
 			Run: wire.Run(func(s *wire.T) {
-				captureSession(s).each(s, "STOMP-BODY-015", "the body of a RECEIPT is empty", "no body", func(f *wire.Frame) string {
+				captureSession(s).needs(s, "RECEIPT", wire.Is("RECEIPT")).each(s, "STOMP-BODY-015", "the body of a RECEIPT is empty", "no body", func(f *wire.Frame) string {
 					if len(f.Body) > 0 && f.Command == "RECEIPT" {
 						return f.String()
 					}
@@ -206,7 +206,7 @@ func bodyServerCases() []conformance.Case {
 			Versions: wire.Only12,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
-				captureSession(s).each(s, "STOMP-HDR-014", "a content-type holds a MIME type", "type/subtype", func(f *wire.Frame) string {
+				captureSession(s).needs(s, "content-type", hasHeader("content-type")).each(s, "STOMP-HDR-014", "a content-type holds a MIME type", "type/subtype", func(f *wire.Frame) string {
 					if v, ok := f.Lookup("content-type"); ok && !mediaType.MatchString(v) {
 						return fmt.Sprintf("content-type %q", v)
 					}
@@ -221,7 +221,7 @@ func bodyServerCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
-				captureSession(s).each(s, "STOMP-HDR-016", "a text type implies UTF-8 unless a charset is named", "UTF-8", func(f *wire.Frame) string {
+				captureSession(s).needs(s, "content-type", hasHeader("content-type")).each(s, "STOMP-HDR-016", "a text type implies UTF-8 unless a charset is named", "UTF-8", func(f *wire.Frame) string {
 					v := f.Get("content-type")
 					if strings.HasPrefix(v, "text/") && !strings.Contains(v, "charset") && !utf8.Valid(f.Body) {
 						return f.String()

@@ -17,20 +17,24 @@ func bodyForbiddenCases() []conformance.Case {
 			Versions: wire.Since11,
 			Run: wire.Run(func(s *wire.T) {
 				topic := wire.Escape(s.Topic(), s.Version())
-				subscribe, begin := "SUBSCRIBE\nid:1\ndestination:"+topic, "BEGIN\ntransaction:t"
+				subscribe, begin := "SUBSCRIBE\nid:1\ndestination:"+topic, "BEGIN\ntransaction:{tx}"
 				for _, c := range []struct{ before, head string }{
 					{"", subscribe},
 					{subscribe + "\n\n\x00", "UNSUBSCRIBE\nid:1"},
 					{"", begin},
-					{begin + "\n\n\x00", "COMMIT\ntransaction:t"},
-					{begin + "\n\n\x00", "ABORT\ntransaction:t"},
+					{begin + "\n\n\x00", "COMMIT\ntransaction:{tx}"},
+					{begin + "\n\n\x00", "ABORT\ntransaction:{tx}"},
 					{"", "DISCONNECT\nreceipt:bye"},
 				} {
 					if !mayUse(s, c.head) {
 						continue
 					}
 					for _, body := range []string{"\n\nxyz", "\ncontent-length:3\n\nxyz"} {
-						bodyForbidden(s, s.Connect("a"), c.before, c.head+body)
+						tx := strings.NewReplacer("{tx}", s.Unique("tx"))
+						bodyForbidden(s, s.Connect("a"), tx.Replace(c.before), tx.Replace(c.head)+body)
+					}
+					if c.head == subscribe {
+						takes(s, "stomp/server/send/is-delivered", c.head+"\n\n\x00")
 					}
 				}
 			}),
@@ -48,6 +52,12 @@ func bodyForbiddenCases() []conformance.Case {
 				s.Connect("sender").Deliver(q, "m1")
 				ack := s.Encode(p.AckFrame("ACK", p.Message("", "a message arrives")))
 				bodyForbidden(s, p, "", strings.TrimSuffix(string(ack), "\n\x00")+"\nxyz")
+				s.Control("ACK", func(s *wire.T) {
+					place, c := s.Place(), s.Connect("control")
+					c.Subscribe("s", place, "client")
+					s.Connect("sender").Deliver(place, "m2")
+					c.Confirmed(c.AckFrame("ACK", c.Message("", "a message arrives")))
+				})
 			}),
 		},
 		{
@@ -76,9 +86,10 @@ func bodyForbiddenCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")
 				const reason = "content-length may stand on every frame, and 0 declares a body of no octets"
+				tx := s.Unique("tx")
 				for _, f := range []*wire.Frame{
 					wire.NewFrame("SUBSCRIBE", "id", "1", "destination", s.Topic()), wire.NewFrame("UNSUBSCRIBE", "id", "1"),
-					wire.NewFrame("BEGIN", "transaction", "t"), wire.NewFrame("ABORT", "transaction", "t"),
+					wire.NewFrame("BEGIN", "transaction", tx), wire.NewFrame("ABORT", "transaction", tx),
 				} {
 					if f.Get("transaction") != "" && !s.Has(wire.Transactions) {
 						continue

@@ -129,6 +129,9 @@ func connectCases() []conformance.Case {
 				}
 				a, b := session("a"), session("b")
 				s.Note("session header", "%q and %q", a, b)
+				if a == "" && b == "" {
+					s.Unsupported("the target sends no session header, which is optional")
+				}
 				s.Check(a == "" || a != b, "STOMP-CONNECT-011", "a session id is unique to its session", "two values", fmt.Sprintf("%q twice", a))
 			}),
 		},
@@ -143,7 +146,10 @@ func connectCases() []conformance.Case {
 				f := p.Expect("", "the connection is accepted", "CONNECTED", wire.Is("CONNECTED"))
 				v, ok := f.Lookup("server")
 				s.Note("server header", "%q", v)
-				s.Check(!ok || serverHeader.MatchString(v), "STOMP-CONNECT-012",
+				if !ok {
+					s.Unsupported("the target sends no server header, which is optional")
+				}
+				s.Check(serverHeader.MatchString(v), "STOMP-CONNECT-012",
 					"a server header begins with a name token, then an optional /version, then comments behind spaces",
 					"name[/version] *(SP comment)", fmt.Sprintf("%q", v))
 			}),

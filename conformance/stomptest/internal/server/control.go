@@ -28,19 +28,94 @@ func (r *relay) passes(name, value string) bool {
 	return len(r.controlled(sample{octets: string(octets), body: "control", headers: []wire.Header{{Name: name, Value: value}}}).headers) > 0
 }
 
-// requireHeaders blocks a case about some kind of user header on a target that relays none.
+// requireHeaders ends a case about some kind of user header on a target that relays none.
 func (r *relay) requireHeaders() {
-	if !r.passes("x-plain", "1") {
+	switch {
+	case r.passes("x-plain", "1"):
+	case r.s.Version() == "1.0":
+		r.s.Unsupported("user headers are not relayed in 1.0, which does not ask for it")
+	default:
 		r.s.Blocked("stomp/server/send/user-headers-pass-through", "not even a plain user header is relayed")
+	}
+}
+
+func relaysHeaders(s *wire.T) { newRelay(s).requireHeaders() }
+
+// takesUnknownHeaders is the control of a case that sees a frame with an odd header refused.
+func takesUnknownHeaders(s *wire.T) {
+	r := newRelay(s)
+	if r.controlled(sample{octets: r.raw("SEND", "x:a\n", "control"), body: "control"}).body != "control" {
+		s.Blocked("stomp/server/send/user-headers-pass-through", "a SEND with a plain user header is refused too")
+	}
+}
+
+// takes is the control of a case that sees a frame refused: the target takes those bytes, which lack only what is under test.
+func takes(s *wire.T, prerequisite, octets string) {
+	s.Control(octets, func(s *wire.T) {
+		p := s.Connect("control")
+		defer p.Close()
+		if o := p.Behind(octets); o.Frame == nil {
+			command, _, _ := strings.Cut(octets, "\n")
+			s.Blocked(prerequisite, "a valid %s is refused too: %s", command, o)
+		}
+	})
+}
+
+// delivers is the control of a case that sees a SEND or SUBSCRIBE refused.
+func delivers(s *wire.T) {
+	if !s.Has(wire.Delivery) {
+		s.Blocked("stomp/server/send/is-delivered", "a valid SEND is not delivered either")
 	}
 }
 
 // holdsBack reports whether a SEND in an open transaction stays invisible.
 func holdsBack(s *wire.T) bool {
-	r, p := newRelay(s), s.Connect("control")
-	p.Send(wire.NewFrame("BEGIN", "transaction", "t"))
-	p.RawString(r.raw("SEND", "transaction:t\n", "staged"))
+	r, p, tx := newRelay(s), s.Connect("control"), s.Unique("tx")
+	p.Send(wire.NewFrame("BEGIN", "transaction", tx))
+	p.RawString(r.raw("SEND", "transaction:"+tx+"\n", "staged"))
 	return r.witness.Watch(wire.Is("MESSAGE"), s.Timing().Quiet) == nil
+}
+
+// transacts is the control of a case about transactions: a SEND in one arrives at COMMIT, and not before.
+func transacts(s *wire.T) {
+	const prerequisite = "stomp/server/transaction/commit-makes-visible"
+	delivers(s)
+	r, p, tx := newRelay(s), s.Connect("control"), s.Unique("tx")
+	p.Send(wire.NewFrame("BEGIN", "transaction", tx))
+	p.RawString(r.raw("SEND", "transaction:"+tx+"\n", "staged"))
+	p.Sync()
+	if r.witness.Watch(wire.Is("MESSAGE"), s.Timing().Quiet/3) != nil {
+		s.Blocked(prerequisite, "a SEND in a transaction is delivered before its COMMIT")
+	}
+	p.Send(wire.NewFrame("COMMIT", "transaction", tx))
+	if r.witness.Await(wire.Is("MESSAGE"), s.Patience()).Frame == nil {
+		s.Blocked(prerequisite, "not even a committed SEND is delivered")
+	}
+}
+
+// redelivers returns the control of a case that sees a message stay away: without an ACK it would have come back.
+func redelivers(mode string) func(*wire.T) {
+	return func(s *wire.T) {
+		if !s.Has(wire.Redelivery) || !s.Has(wire.Queues) || !s.Has(wire.Acks) {
+			s.Unsupported("the target redelivers nothing, so a settled message cannot be told from an unsettled one")
+		}
+		q, p, _ := unacked(s, mode, 1)
+		b := s.Connect("control")
+		b.Subscribe("control", q, "auto")
+		if p.Reset(); b.Watch(wire.HasBody("m1"), 2*s.Timing().Reply) == nil {
+			// The probe saw redelivery, so this is likely a delay, and worth the retry under less load.
+			s.Inconclusive("a control message without ACK in %s mode was not redelivered in time, so the effect of an ACK cannot be seen", mode)
+		}
+	}
+}
+
+// nackActs returns the control of a case about NACK: it does something to its message.
+func nackActs(mode string) func(*wire.T) {
+	return func(s *wire.T) {
+		if effect, seen := nackEffect(s, mode); !seen {
+			s.Unsupported("NACK shows no effect: %s", effect)
+		}
+	}
 }
 
 // mayUse reports whether hand-written frames keep clear of what the profile declares unsupported.

@@ -30,6 +30,9 @@ func cutCase(name, title string, options, laws []string, c cutting) conformance.
 			if c.early == "STOMP-TX-005" && s.Version() == "1.0" {
 				c.early, c.reason = "STOMP-TX-003", "no message of a transaction is visible before its COMMIT"
 			}
+			if slices.Contains(options, wire.Transactions) {
+				s.Control("transactions", transacts)
+			}
 			c.everywhere()
 		}),
 	}
@@ -127,7 +130,7 @@ func cutSettling(s *wire.T, command, mode string) {
 		p.Send(wire.NewFrame("SUBSCRIBE", "id", "s", "destination", q, "ack", mode))
 		m := p.Message("", "a message arrives to be settled")
 		if p.Version == "1.2" && m.Get("ack") == "" {
-			s.Blocked("prerequisite", "MESSAGE has no ack header to settle it by: %s", m)
+			s.Blocked("stomp/server/subscribe/ack-header-in-client-modes", "MESSAGE has no ack header to settle it by: %s", m)
 		}
 		octets := string(p.Encode(p.AckFrame(command, m)))
 		at := min(n, len(octets))

@@ -30,6 +30,7 @@ func deliveryCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Needs:    relayed,
 			Run: wire.Run(func(s *wire.T) {
+				s.Control("user headers", relaysHeaders)
 				r := newRelay(s)
 				r.try(r.lines("an id of the sender's", "message-id:mine\n"), r.lines("the same id again", "message-id:mine\n"))
 			}),

@@ -70,7 +70,7 @@ func errorCases() []conformance.Case {
 					}
 				}
 				if provoked == 0 {
-					s.Blocked("stomp/server/error/describes-the-problem", "none of %d offences was answered with ERROR", len(offences))
+					s.Blocked("stomp/server/send/destination-is-required", "none of %d offences was answered with ERROR", len(offences))
 				}
 			}),
 		},

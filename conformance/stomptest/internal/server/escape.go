@@ -119,6 +119,7 @@ func escapeTableCases() []conformance.Case {
 			Needs:    relayed,
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
+				r.requireHeaders()
 				const value, reason = `a\nb\c\\d\t\`, "a backslash is an ordinary octet of a 1.0 header"
 				t := r.try(r.lines("backslashes", "x:"+value+"\n"))[0]
 				if !always(s, t, "STOMP-ESC-010", reason) {
@@ -221,6 +222,9 @@ func escaped(s *wire.T, decode, encode string, kv ...string) {
 
 // rawCR checks that a 1.1 MESSAGE whose SEND had a header with a CR holds no escape for it.
 func rawCR(s *wire.T, m *wire.Frame) {
+	if _, ok := m.Lookup("x"); !ok {
+		s.Unsupported("a header with a CR is not relayed, so that its spelling cannot be looked at")
+	}
 	s.Check(!bytes.Contains(m.Raw, []byte(`\r`)), "STOMP-ESC-006", `1.1 has no escape for CR: it is written raw, never as \r`,
 		`no \r on the wire`, conformance.EscapeMax(m.Raw, 300))
 }
@@ -240,7 +244,7 @@ func across(s *wire.T, from, law, reason string, kv ...string) {
 		if got, ok := m.Lookup(kv[i]); ok {
 			s.CheckEqual(law, reason, kv[i+1], got)
 		} else {
-			s.Note("header "+kv[i], "not relayed from %s", from)
+			s.Chose(law, "no text says that every user header crosses between versions", "a header that needs an escape is dropped")
 		}
 	}
 	for _, f := range m.Faults {
@@ -258,6 +262,17 @@ func crossing(s *wire.T, from, law string, kv ...string) *wire.Frame {
 	}
 	r := newRelay(s)
 	p := s.ConnectAs("sender-"+from, from)
+	p.Send(wire.NewFrame("SEND", "destination", r.place, "x-plain", "1").Carrying("control"))
+	if m := r.witness.Await(wire.Is("MESSAGE"), s.Timing().Reply).Frame; m == nil || m.Get("x-plain") != "1" {
+		// Unless no message crosses at all, which the frame below shows.
+		if p = s.ConnectAs("sender-"+from, from); m == nil {
+			p.Deliver(r.place, "control")
+			m = r.witness.Await(wire.Is("MESSAGE"), s.Timing().Reply).Frame
+		}
+		if m != nil {
+			s.Unsupported("not even a plain user header crosses from %s to %s", from, s.Version())
+		}
+	}
 	p.Send(wire.NewFrame("SEND", append([]string{"destination", r.place}, kv...)...).Carrying(crossed))
 	o := r.witness.Await(wire.Is("MESSAGE"), s.Timing().Reply)
 	if o.Frame == nil {
@@ -316,7 +331,7 @@ func escapeUndefinedCases() []conformance.Case {
 			Laws:     []string{"STOMP-ESC-003"},
 			Versions: wire.Since11,
 			Run: wire.Run(func(s *wire.T) {
-				for _, head := range []string{"SUBSCRIBE\nid:1\ndestination:" + wire.Escape(s.Topic(), s.Version()), "BEGIN\ntransaction:t", "DISCONNECT"} {
+				for _, head := range []string{"SUBSCRIBE\nid:1\ndestination:" + wire.Escape(s.Topic(), s.Version()), "BEGIN\ntransaction:" + s.Unique("tx"), "DISCONNECT"} {
 					if !mayUse(s, head) {
 						continue
 					}
@@ -327,6 +342,9 @@ func escapeUndefinedCases() []conformance.Case {
 					command, _, _ := strings.Cut(head, "\n")
 					o := behind(p, head+"\nx:\\t\n\n\x00")
 					p.Close()
+					if command == "SUBSCRIBE" {
+						takes(s, "stomp/server/subscribe/unknown-headers-are-no-obstacle", head+"\nx:t\n\n\x00")
+					}
 					s.Check(o.Frame == nil, "STOMP-ESC-003", "an undefined escape is a fatal error in every frame", command+": ERROR or the end of the connection", command+": "+o.String())
 				}
 			}),
@@ -361,6 +379,13 @@ func escapeUndefinedCases() []conformance.Case {
 				octets := strings.Replace(string(s.Encode(f)), "\n\n", "\nx:a\\tb\n\n", 1)
 				p.RawString(octets)
 				o := p.Await(wire.Is("CONNECTED"), s.Timing().Reply)
+				s.Control("STOMP", func(s *wire.T) {
+					p := s.Open("control")
+					p.RawString(strings.Replace(octets, `x:a\tb`, "x:ab", 1))
+					if o := p.Await(wire.Is("CONNECTED"), s.Timing().Reply); o.Frame == nil {
+						s.Unsupported("a STOMP frame with an unknown header is refused without an escape too")
+					}
+				})
 				s.Check(o.Frame == nil, "STOMP-ESC-009", "only CONNECT and CONNECTED are exempt from escaping, so that an undefined escape in STOMP is fatal", "ERROR or the end of the connection", o.String())
 			}),
 		},

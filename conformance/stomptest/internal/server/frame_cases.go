@@ -148,10 +148,11 @@ func commands(s *wire.T, law string, settle ...string) {
 		}
 		step(wire.NewFrame("UNSUBSCRIBE", "id", "s", "destination", q))
 	}
-	step(wire.NewFrame("BEGIN", "transaction", "t1"))
-	step(wire.NewFrame("COMMIT", "transaction", "t1"))
-	step(wire.NewFrame("BEGIN", "transaction", "t2"))
-	step(wire.NewFrame("ABORT", "transaction", "t2"))
+	for _, end := range []string{"COMMIT", "ABORT"} {
+		tx := s.Unique("tx")
+		step(wire.NewFrame("BEGIN", "transaction", tx))
+		step(wire.NewFrame(end, "transaction", tx))
+	}
 	step(wire.NewFrame("SEND", "destination", s.Topic()).Carrying("x"))
 	p.Send(wire.NewFrame("DISCONNECT"))
 	p.Quiet(law, "DISCONNECT is a command of "+s.Version(), func(f *wire.Frame) bool {
@@ -213,6 +214,7 @@ func frameLineCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				const reason = "a line ends at LF alone; the CR before it is the last octet of the value"
 				r := newRelay(s)
+				r.requireHeaders()
 				t := r.try(r.lines("CR before LF", "x:a\r\n"))[0]
 				if !always(s, t, "STOMP-FRAME-007", reason) {
 					return
@@ -220,7 +222,7 @@ func frameLineCases() []conformance.Case {
 				wire := string(t.message.Raw)
 				switch got, ok := t.message.Lookup("x"); {
 				case !ok && s.Version() == "1.0":
-					s.Note("user header", "not relayed in 1.0, so that the CR cannot be looked for")
+					s.Unsupported("a 1.0 header with a CR is not relayed, so that the CR cannot be looked for")
 				case strings.Contains(wire, "\nx:a\r\n") && !strings.HasPrefix(wire, "MESSAGE\r"):
 					// Kept: the CR stands on the line of this header alone.
 				case s.Version() == "1.1" && got == `a\r`:
@@ -283,6 +285,9 @@ func frameLineCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")
 				p.RawString("DISCONNECT\nreceipt:77\n\x00")
+				if !s.Receipts("DISCONNECT") {
+					s.Unsupported("DISCONNECT gets no RECEIPT, so nothing shows whether the frame was taken")
+				}
 				if o := p.Await(wire.Is("RECEIPT"), s.Timing().Quiet); o.Frame != nil {
 					s.Tolerated(conformance.Break{
 						Law: "STOMP-FRAME-001", Reason: "a blank line stands behind the headers of every frame, whatever an example prints",

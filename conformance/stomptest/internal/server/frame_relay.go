@@ -2,6 +2,7 @@ package server
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/assay/assay/conformance"
@@ -122,10 +123,21 @@ func (r *relay) try(variants ...variant) []trial {
 		}
 		out[i].message = m
 	}
-	for _, t := range out {
+	for i, t := range out {
 		r.s.Note(t.name, "%s", t.seen())
+		if t.message == nil && hasUserHeader(t.octets(token(i)), r.raw("SEND", "", "")) {
+			r.s.Control("unknown headers", takesUnknownHeaders)
+		}
 	}
 	return out
+}
+
+// hasUserHeader reports whether a frame has a line, other than content-length, that a plain one lacks.
+func hasUserHeader(octets, plain string) bool {
+	head, _, _ := strings.Cut(octets, "\n\n")
+	return slices.ContainsFunc(strings.Split(head, "\n")[1:], func(line string) bool {
+		return !strings.Contains(plain, "\n"+line+"\n") && !strings.HasPrefix(line, "content-length:") && !strings.HasPrefix(line, "destination:")
+	})
 }
 
 func token(i int) string { return fmt.Sprintf("v%02d.", i) }

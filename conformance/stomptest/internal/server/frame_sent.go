@@ -86,6 +86,20 @@ func untilQuiet(p *wire.Conn) func(yield func(*wire.Frame) bool) {
 	}
 }
 
+// needs keeps the case from passing on a capture without a frame that it is about.
+func (c *capture) needs(s *wire.T, what string, match wire.Match) *capture {
+	s.Control(what, func(s *wire.T) {
+		if !slices.ContainsFunc(c.frames, match) {
+			s.Unsupported("the target sent no %s", what)
+		}
+	})
+	return c
+}
+
+func hasHeader(name string) wire.Match {
+	return func(f *wire.Frame) bool { return f.Get(name) != "" }
+}
+
 // faults breaks law for every fault that the reader filed under one of the laws in filed.
 func (c *capture) faults(s *wire.T, law, reason string, filed ...string) {
 	for _, f := range c.frames {
@@ -160,6 +174,7 @@ func frameServerCases() []conformance.Case {
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
+				r.requireHeaders()
 				p := s.Connect("sender")
 				p.RawString(r.raw("SEND", `x:a\rb`+"\n", "CR"))
 				m := r.gets("STOMP-FRAME-008", "a value with a CR can be relayed in 1.2", p, "CR")
@@ -207,6 +222,7 @@ func frameServerCases() []conformance.Case {
 }
 
 func escapesOf(s *wire.T, law string) {
+	s.Control("user headers", relaysHeaders)
 	c := captureSession(s)
 	c.faults(s, law, "a colon in a name or value is written as an escape", "STOMP-HDR-005")
 	c.faults(s, law, "only the escapes of the session's version are written", "STOMP-ESC-003")

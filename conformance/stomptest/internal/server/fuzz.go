@@ -43,8 +43,8 @@ func generators() []conformance.Case {
 		Needs: conformance.Needs{Options: []string{wire.Delivery}, Transports: []string{"ws", "wss"}},
 	}, {
 		ID: "acks", Title: "valid ACKs and NACKs are accepted in any order, and settle their messages",
-		Laws:     []string{"STOMP-SUBSCRIBE-004", "STOMP-SUBSCRIBE-005", "STOMP-SUBSCRIBE-006", "STOMP-SUBSCRIBE-007", "STOMP-NACK-002"},
-		Versions: wire.AllVersions, Run: fromInputs(12, drawConsumer, checkConsumer), Needs: conformance.Needs{Options: []string{wire.Delivery, wire.Acks}},
+		Laws:     []string{"STOMP-SUBSCRIBE-004", "STOMP-SUBSCRIBE-005", "STOMP-SUBSCRIBE-006", "STOMP-SUBSCRIBE-007", "STOMP-NACK-002", wire.RefusalLaw},
+		Versions: wire.AllVersions, Run: whereRedelivered(fromInputs(12, drawConsumer, checkConsumer)), Needs: conformance.Needs{Options: []string{wire.Delivery, wire.Acks}},
 	}, {
 		ID: "mutations", Title: "the broker survives mutated frames and cut connections",
 		Laws: []string{"STOMP-DISCONNECT-004"}, Versions: wire.AllVersions, Alone: true, Run: wire.Run(mutations),

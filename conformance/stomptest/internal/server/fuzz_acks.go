@@ -2,11 +2,13 @@ package server
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"math/rand/v2"
 	"slices"
 	"strings"
 
+	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -45,6 +47,17 @@ func (in consumer) laws(version string) (valid, settles string) {
 		return "STOMP-SUBSCRIBE-004", "STOMP-SUBSCRIBE-007"
 	}
 	return "STOMP-SUBSCRIBE-004", "STOMP-SUBSCRIBE-004"
+}
+
+// whereRedelivered keeps a generator from vouching for the laws of ACK and NACK where nothing would be redelivered without them.
+func whereRedelivered(run func(context.Context, *conformance.T)) func(context.Context, *conformance.T) {
+	return func(ctx context.Context, t *conformance.T) {
+		if !wire.NewT(t).Has(wire.Redelivery) {
+			t.Untested("STOMP-SUBSCRIBE-005", "STOMP-SUBSCRIBE-006", "STOMP-SUBSCRIBE-007", "STOMP-NACK-002")
+			t.Chose("STOMP-SUBSCRIBE-004", "redelivery is the server's choice", "nothing is redelivered, so an ACK is only seen to be accepted")
+		}
+		run(ctx, t)
+	}
 }
 
 func checkConsumer(s *wire.T, in consumer) {

@@ -81,7 +81,7 @@ func (q request) receipt(n int) string {
 
 // frames returns those of the n-th request. None leads to a MESSAGE.
 func (q request) frames(s *wire.T, n int) []*wire.Frame {
-	id := fmt.Sprint("n", n)
+	id := s.Unique("n")
 	asking := func(f *wire.Frame) *wire.Frame {
 		if len(q.Receipt) > 0 {
 			f.With("receipt", q.receipt(n))
@@ -141,7 +141,7 @@ func checkRequests(s *wire.T, in requests) {
 	}
 }
 
-// awaitReceipts takes them in any order. A refusal ends the trial undecided, since a broker may have rules of its own.
+// awaitReceipts takes them in any order. A refusal ends the trial, and the monitor judges it.
 func awaitReceipts(p *wire.Conn, law string, owed []string) {
 	for len(owed) > 0 {
 		o := p.Await(wire.Is("RECEIPT"), p.T.Patience())

@@ -102,7 +102,7 @@ func (m validSend) writeFramed(p *wire.Conn, f *wire.Frame) bool {
 		end := bytes.Index(octets, []byte("\n\n")) + 2
 		p.Raw(append(bytes.ReplaceAll(octets[:end], []byte("\n"), []byte("\r\n")), octets[end:]...))
 	case (m.Framing == "fragments" || m.Framing == "ping") && ws && !m.Binary:
-		_ = p.Socket.WriteFragments(p.T.Context(), m.Framing == "ping", octets[:at], octets[at:]) // a failure shows as a missing MESSAGE
+		_ = p.Unmonitored().WriteFragments(p.T.Context(), m.Framing == "ping", octets[:at], octets[at:]) // a failure shows as a missing MESSAGE
 	default:
 		return false
 	}

@@ -156,6 +156,7 @@ func headerShapeCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				const reason = "further colons of a 1.0 header line belong to its value"
 				r := newRelay(s)
+				r.requireHeaders()
 				if t := r.try(r.lines("x:a:b", "x:a:b:\n"))[0]; always(s, t, "STOMP-HDR-004", reason) {
 					got, ok := t.message.Lookup("x")
 					switch {
@@ -244,7 +245,7 @@ func headerRepeatCases() []conformance.Case {
 				other := second.witness.Watch(wire.HasBody("two destinations"), s.Timing().Quiet)
 				refusal := p.Await(wire.Is("ERROR"), 0)
 				if o.Frame == nil && other == nil && refusal.Error != nil {
-					s.Note("two destinations", "refused with %s", refusal)
+					s.RecordAnswer("STOMP-HDR-009", "a server may refuse a SEND with two destinations", refusal)
 					return
 				}
 				if o.Frame == nil || other != nil {
@@ -261,6 +262,7 @@ func headerRepeatCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				const reason = "of a repeated header the first is its value"
 				r := newRelay(s)
+				r.requireHeaders()
 				if t := r.try(r.lines("foo:World, foo:Hello", "foo:World\nfoo:Hello\n"))[0]; always(s, t, "STOMP-HDR-009", reason) {
 					if got, ok := t.message.Lookup("foo"); !ok || got != "World" {
 						repeated(s, reason, `foo "World"`, fmt.Sprintf("foo %q", got))
@@ -281,7 +283,7 @@ func headerRepeatCases() []conformance.Case {
 					return r.raw("SEND", "content-length:6\ncontent-length:4\n", token+"\x00b")
 				}})[0]
 				if t.message == nil {
-					s.Note("two values", "stricter than the rule: %s", t.seen())
+					s.RecordAnswer("STOMP-HDR-009", "a server may refuse a SEND with two content-lengths", t.answer)
 					return
 				}
 				if want, got := token(0)+"\x00b", string(t.message.Body); got != want {
@@ -323,9 +325,10 @@ func headerRepeatCases() []conformance.Case {
 			Needs:    relayed,
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
+				r.requireHeaders()
 				t := r.try(r.lines("x, y, x", "x:1\ny:2\nx:3\n"))[0]
-				if t.message == nil {
-					s.Blocked("stomp/server/header/first-user-header-wins", "%s", t.seen())
+				if !always(s, t, "STOMP-HDR-010", "every entry of a header is kept in wire order") {
+					return
 				}
 				var got []string
 				for _, h := range t.message.Headers {
@@ -351,6 +354,7 @@ func headerRepeatCases() []conformance.Case {
 				t := r.try(r.lines("100 user headers", lines.String()))[0]
 				if t.message == nil {
 					s.Check(t.answer.Error != nil, "STOMP-LIMIT-019", "a server that limits the number of headers says so by ERROR", "MESSAGE or ERROR", t.seen())
+					s.Untested("STOMP-SEND-003")
 					return
 				}
 				for i := range 100 {

@@ -27,7 +27,10 @@ func heartBeatCases() []conformance.Case {
 				f := p.Expect("", "the connection is accepted", "CONNECTED", wire.Is("CONNECTED"))
 				v, ok := f.Lookup("heart-beat")
 				s.Note("heart-beat header", "%q", v)
-				s.Check(!ok || wire.BeatSyntax.MatchString(v), "STOMP-HEARTBEAT-001",
+				if !ok {
+					s.Unsupported("the target sends no heart-beat header, which is optional")
+				}
+				s.Check(wire.BeatSyntax.MatchString(v), "STOMP-HEARTBEAT-001",
 					"a heart-beat header is two non-negative integers and a comma", "digits,digits", fmt.Sprintf("%q", v))
 			}),
 		},
@@ -92,7 +95,13 @@ func heartBeatCases() []conformance.Case {
 				place := s.Place()
 				witness := s.Connect("witness")
 				witness.Subscribe("w", place, "auto")
+				silent, _ := beating(s, "1", 0)
 				p, n := beating(s, "1", 0)
+				s.Control("timeout", func(s *wire.T) {
+					if !silent.Ends(0) {
+						s.Unsupported("a silent client is not timed out in that time either")
+					}
+				})
 				octets := s.Encode(wire.NewFrame("SEND", "destination", place).Carrying("trickled"))
 				tail := len(octets) - 8
 				p.Raw(octets[:tail])

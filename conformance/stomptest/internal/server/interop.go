@@ -81,6 +81,7 @@ func interopCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.Transactions}},
 			Run: wire.Run(func(s *wire.T) {
+				redelivers("client")(s)
 				q := ackedIn(s, "ABORT")
 				seen := "the message does not come back: a known limitation of the recorded Artemis profile"
 				if comeBack(s, q)["m"] {

@@ -15,7 +15,7 @@ func limitCases() []conformance.Case {
 	return append([]conformance.Case{
 		oversizeCase("stomp/server/limit/16-mib-header-line", "a header line of 16 MiB is taken, or refused with ERROR and close", oversize{
 			what: "a header line of 16 MiB", head: func(s *wire.T, _ int) string { return sendTo(s, s.Topic()) + "x:" },
-			piece: strings.Repeat("a", 64<<10), pieces: 256, tail: "\n\nx\x00",
+			piece: strings.Repeat("a", 64<<10), pieces: 256, tail: "\n\nx\x00", headers: true,
 		}),
 		oversizeCase("stomp/server/limit/16-mib-command-line", "a command line of 16 MiB without an end is refused with ERROR and close", oversize{
 			what: "a command line of 16 MiB", head: func(*wire.T, int) string { return "" },
@@ -23,7 +23,7 @@ func limitCases() []conformance.Case {
 		}, "STOMP-FRAME-026"),
 		oversizeCase("stomp/server/limit/100000-headers", "100000 headers are taken, or refused with ERROR and close", oversize{
 			what: "100000 headers", head: func(s *wire.T, _ int) string { return sendTo(s, s.Topic()) },
-			piece: strings.Repeat("x:abcdefgh\n", 1000), pieces: 100, tail: "\nx\x00",
+			piece: strings.Repeat("x:abcdefgh\n", 1000), pieces: 100, tail: "\nx\x00", headers: true,
 		}),
 		oversizeCase("stomp/server/limit/20-mib-body", "a body of 20 MiB is taken, or refused with ERROR and close", oversize{
 			what: "an uncounted body of 20 MiB", head: func(s *wire.T, _ int) string { return sendTo(s, s.Topic()) + "\n" },
@@ -47,6 +47,7 @@ func limitCases() []conformance.Case {
 				o := behind(p, string(p.Encode(wire.NewFrame("SEND", "destination", r.place).Carrying(body))))
 				if o.Frame == nil {
 					refusedForSize(s, p, "a body of 1 MiB", o)
+					s.Untested("STOMP-SEND-004")
 					return
 				}
 				m := r.witness.Await(wire.Is("MESSAGE"), s.Timing().Reply)
@@ -92,6 +93,7 @@ type oversize struct {
 	piece    string
 	pieces   int // at most
 	tail     string
+	headers  bool // it grows in headers that the target does not know
 	nonsense bool // the frame is to be refused whatever its size
 }
 
@@ -104,13 +106,19 @@ func sendTo(s *wire.T, destination string) string {
 // then the target must serve others. It stops where the target refuses, and before a step that would
 // keep it busy for longer than the deadline of an answer: slowness is no break.
 func (v oversize) judge(s *wire.T) {
+	if v.headers {
+		s.Control("unknown headers", func(s *wire.T) {
+			delivers(s)
+			takesUnknownHeaders(s)
+		})
+	}
 	for share := 64; share > 0; share /= 4 {
 		pieces := max(1, v.pieces/share)
 		p := s.Connect("sender")
 		start := time.Now()
 		p.RawString(v.head(s, pieces*len(v.piece)))
 		for range pieces {
-			if _, err := p.Socket.Write([]byte(v.piece)); err != nil {
+			if _, err := p.Unmonitored().Write([]byte(v.piece)); err != nil {
 				break
 			}
 		}

@@ -14,6 +14,7 @@ func nackCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Acks, wire.Nack}},
 			Run: wire.Run(func(s *wire.T) {
+				s.Control("NACK", nackActs("client"))
 				q := s.Place()
 				p := s.Connect("a")
 				p.Subscribe("s", q, "client")
@@ -28,6 +29,7 @@ func nackCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.ClientIndividual, wire.Nack, wire.Prefetch}},
 			Run: wire.Run(func(s *wire.T) {
+				s.Control("NACK", nackActs("client-individual"))
 				q, p, got := unacked(s, "client-individual", 3)
 				p.Confirmed(p.AckFrame("NACK", got[1]))
 				for _, i := range []int{0, 2} {
@@ -47,6 +49,7 @@ func nackCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.Nack, wire.Prefetch}},
 			Run: wire.Run(func(s *wire.T) {
+				s.Control("NACK", nackActs("client"))
 				q, p, got := unacked(s, "client", 3)
 				p.Confirmed(p.AckFrame("NACK", got[1]))
 				p.Quiet("STOMP-NACK-002", "a NACK has no effect on a message delivered later than the one it names", wire.HasBody(string(got[2].Body)))
@@ -76,6 +79,7 @@ func nackCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.Nack, wire.Prefetch, wire.Redelivery}},
 			Run: wire.Run(func(s *wire.T) {
+				s.Control("NACK", nackActs("client"))
 				q, p, got := unacked(s, "client", 2)
 				p.Confirmed(p.AckFrame("NACK", got[1]))
 				if p.Watch(wire.Is("MESSAGE"), s.Timing().Quiet) != nil {
@@ -103,21 +107,7 @@ func nackCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Acks, wire.Nack}},
 			Run: wire.Run(func(s *wire.T) {
-				q := s.Place()
-				p := s.Connect("a")
-				p.Subscribe("s", q, "client")
-				s.Connect("producer").Deliver(q, "m")
-				p.Confirmed(p.AckFrame("NACK", p.MessageOf("", "the message arrives", "m")))
-				here := p.Watch(wire.HasBody("m"), s.Timing().Quiet)
-				p.Reset()
-				there := comeBack(s, q)["m"]
-				seen := "neither redelivered to the same session nor kept in the queue: discarded or dead-lettered"
-				switch {
-				case here != nil:
-					seen = "redelivered to the same session at once"
-				case there:
-					seen = "kept in the queue for another session"
-				}
+				seen, _ := nackEffect(s, "client")
 				s.Chose("STOMP-NACK-003", "redelivery, discard and dead-lettering are all legal", seen)
 				s.Chose("STOMP-INTEROP-005", "Artemis 2.57.0 is recorded to discard on NACK; elsewhere a redelivery is informational", seen)
 				s.Chose("STOMP-INTEROP-008", "NACK redelivery on ActiveMQ Classic 6.3.2 has no recorded result", seen)
@@ -130,6 +120,7 @@ func nackCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.Nack, wire.Prefetch}},
 			Run: wire.Run(func(s *wire.T) {
+				nackActs("client")(s)
 				_, p, earlier := unacked(s, "client", 1)
 				q := s.Queue()
 				p.Subscribe("second", q, "client")
@@ -151,4 +142,29 @@ func nackCases() []conformance.Case {
 			}),
 		},
 	}
+}
+
+// nackEffect says what becomes of a NACKed message, and whether that differs from what becomes of one that is never answered.
+func nackEffect(s *wire.T, mode string) (effect string, seen bool) {
+	q, p := s.Place(), s.Connect("nacking")
+	p.Subscribe("s", q, mode)
+	s.Connect("producer").Deliver(q, "m")
+	p.Confirmed(p.AckFrame("NACK", p.MessageOf("", "the message arrives", "m")))
+	if p.Watch(wire.HasBody("m"), s.Timing().Quiet) != nil {
+		return "redelivered to the same session at once", true
+	}
+	other := s.Connect("other")
+	other.Subscribe("other", q, "auto")
+	if other.Watch(wire.HasBody("m"), s.Timing().Quiet) != nil {
+		return "kept in the queue for another session", true
+	}
+	if !s.Has(wire.Redelivery) || !s.Has(wire.Queues) {
+		return "it is not redelivered, but neither is a message that gets no answer", false
+	}
+	p.Reset()
+	redelivers(mode)(s)
+	if other.Watch(wire.HasBody("m"), s.Timing().Quiet) != nil {
+		return "it comes back only when its consumer has left, like a message that gets no answer", false
+	}
+	return "neither redelivered to the same session nor kept in the queue: discarded or dead-lettered", true
 }

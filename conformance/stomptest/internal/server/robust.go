@@ -238,7 +238,7 @@ func robustLoadCases() []conformance.Case {
 				sent := 0
 				for sent < 384 {
 					// A server may hold up a sender whose messages nobody takes.
-					if _, err := sender.Socket.Write(piece); err != nil {
+					if _, err := sender.Unmonitored().Write(piece); err != nil {
 						break
 					}
 					sent++

@@ -38,12 +38,12 @@ func robustEndCases() []conformance.Case {
 				r := newRelay(s)
 				whole := s.Connect("whole")
 				whole.Deliver(r.place, "whole")
-				_ = whole.Socket.CloseWrite()
+				_ = whole.Unmonitored().CloseWrite()
 				half := s.Connect("half")
 				half.RawString(r.raw("SEND", "", "half")[:len(r.raw("SEND", "", "half"))-1])
-				_ = half.Socket.CloseWrite()
+				_ = half.Unmonitored().CloseWrite()
 				early := s.Open("early")
-				_ = early.Socket.CloseWrite()
+				_ = early.Unmonitored().CloseWrite()
 				serves(s, "a half-closed connection")
 				s.Note("frame before a half-close", "%s", r.witness.Watch(wire.HasBody("whole"), s.Timing().Quiet))
 				r.witness.Quiet("STOMP-FRAME-001", "a frame without its NUL is not whole and not processed", wire.Is("MESSAGE"))
@@ -61,7 +61,7 @@ func robustEndCases() []conformance.Case {
 				for i, leave := range []func(*wire.Conn){(*wire.Conn).Reset, (*wire.Conn).Close} {
 					p := s.Connect("a")
 					for n := range 50 {
-						tx := fmt.Sprintf("t%d", n)
+						tx := s.Unique("tx")
 						p.Send(wire.NewFrame("BEGIN", "transaction", tx))
 						p.Send(wire.NewFrame("SEND", "destination", r.place, "transaction", tx).Carrying(fmt.Sprintf("staged %d-%d", i, n)))
 					}
@@ -69,6 +69,7 @@ func robustEndCases() []conformance.Case {
 					leave(p)
 				}
 				serves(s, "100 unfinished transactions")
+				s.Control("transactions", transacts)
 				law := "STOMP-TX-005"
 				if s.Version() == "1.0" {
 					law = "STOMP-TX-003"
@@ -100,7 +101,10 @@ func leaveInEachState(s *wire.T, how string, leave func(*wire.Conn)) {
 		{"after an ERROR", inside(s, connect, "BOGUS\n\n\x00")},
 		{"after DISCONNECT", inside(s, connect, string(s.Encode(withReceipt(s, wire.NewFrame("DISCONNECT"), "bye"))))},
 	}
-	if s.Has(wire.Transactions) {
+	if !s.Has(wire.Transactions) {
+		s.Untested("STOMP-TX-003")
+	} else {
+		s.Control("transactions", transacts)
 		begin := string(s.Encode(wire.NewFrame("BEGIN", "transaction", "t"))) + r.raw("SEND", "transaction:t\n", "staged")
 		states = append(states, []struct {
 			name string

@@ -30,6 +30,7 @@ func sendCases() []conformance.Case {
 			Laws:     []string{"STOMP-SEND-001"},
 			Versions: wire.AllVersions,
 			Run: wire.Run(func(s *wire.T) {
+				s.Control("delivery", delivers)
 				p := s.Connect("a")
 				p.Send(wire.NewFrame("SEND").Carrying("nowhere"))
 				const reason = "a SEND without its required destination is answered with ERROR"
@@ -142,6 +143,7 @@ func sendCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
+				worked := false
 				for _, odd := range []string{"with space", "ünï-中", "colon:inside", "UPPER.dots-_~"} {
 					place := s.Place() + odd
 					c := s.Connect("consumer " + odd)
@@ -163,6 +165,10 @@ func sendCases() []conformance.Case {
 					if got := o.Frame.Get("destination"); got != place {
 						renames(s, place, got)
 					}
+					worked = true
+				}
+				if !worked {
+					s.Chose("STOMP-SEND-002", "a server may refuse any destination", "all four unusual names are refused")
 				}
 			}),
 		},
@@ -173,20 +179,7 @@ func sendCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
-				place := s.Place()
-				c := s.Connect("consumer")
-				c.Subscribe("mine", place, "auto")
-				p := s.Connect("producer")
-				p.Send(wire.NewFrame("SEND", "destination", place, "subscription", "forged", "message-id", "forged").Carrying("x"))
-				o := c.Await(wire.Is("MESSAGE"), s.Timing().Reply)
-				if o.Frame == nil {
-					if r := p.Await(wire.Is("ERROR"), s.Timing().Quiet); r.Frame != nil || r.Ended != conformance.Open {
-						s.Note("forged headers", "refused: %s", r)
-						return
-					}
-					c.Miss("STOMP-SUBSCRIBE-010", "a SEND with protocol headers is delivered or refused", "MESSAGE or ERROR", o)
-				}
-				s.CheckEqual("STOMP-SUBSCRIBE-010", "subscription names the subscription that the MESSAGE is for", "mine", o.Frame.Get("subscription"))
+				forgeSubscription(s, "STOMP-SUBSCRIBE-010", "subscription names the subscription that the MESSAGE is for")
 			}),
 		},
 		{
@@ -196,10 +189,7 @@ func sendCases() []conformance.Case {
 			Versions: wire.Only10,
 			Needs:    relayed,
 			Run: wire.Run(func(s *wire.T) {
-				r := newRelay(s)
-				if m := r.try(r.lines("a subscription of the sender's", "subscription:forged\n"))[0].message; m != nil {
-					s.CheckEqual("STOMP-SUBSCRIBE-002", "a MESSAGE for a subscription with an id should carry it", "w", m.Get("subscription"))
-				}
+				forgeSubscription(s, "STOMP-SUBSCRIBE-002", "a MESSAGE for a subscription with an id should carry it")
 			}),
 		},
 		{
@@ -226,6 +216,28 @@ func sendCases() []conformance.Case {
 			}),
 		},
 	}
+}
+
+// forgeSubscription sends that header and no other, so that a refusal has no second cause.
+func forgeSubscription(s *wire.T, law, reason string) {
+	s.Control("user headers", relaysHeaders)
+	r := newRelay(s)
+	p := s.Connect("producer")
+	o := behind(p, r.raw("SEND", "subscription:forged\n", "x"))
+	if o.Frame != nil {
+		o = r.witness.Await(wire.Is("MESSAGE"), s.Patience())
+	} else if !o.Timed {
+		s.Note("forged header", "refused: %s", o)
+		return
+	}
+	if o.Frame == nil {
+		if told := p.Await(wire.Is("ERROR"), 0); !told.Timed {
+			s.Note("forged header", "refused: %s", told)
+			return
+		}
+		r.witness.Miss(law, "a SEND with protocol headers is delivered or refused", "MESSAGE or ERROR", o)
+	}
+	s.CheckEqual(law, reason, "w", o.Frame.Get("subscription"))
 }
 
 // renames judges a MESSAGE whose destination is not the one that its SEND named. 1.2 alone says that it should be.

@@ -88,6 +88,7 @@ func subscribeCases() []conformance.Case {
 				}
 				c.Send(wire.NewFrame("DISCONNECT"))
 				c.Close()
+				s.Control("redelivery", redelivers("client"))
 				again := s.Connect("again")
 				again.Subscribe("1", q, "")
 				again.Quiet("STOMP-SUBSCRIBE-004", "a missing ack means auto: what was delivered counts as received", wire.Is("MESSAGE"))
@@ -102,6 +103,7 @@ func subscribeCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")
 				o := p.Ask(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", s.Place(), "ack", "bogus"))
+				takes(s, "stomp/server/subscribe/every-ack-mode-is-accepted", string(s.Encode(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", s.Place(), "ack", "client"))))
 				if o.Frame != nil {
 					s.Loose(conformance.Break{
 						Law: "STOMP-SUBSCRIBE-004", Reason: "valid ack values are auto, client and client-individual",
@@ -191,7 +193,12 @@ func subscribeCases() []conformance.Case {
 				place := s.Place()
 				c := s.Connect("consumer")
 				c.Send(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", place, "x-unknown", "1"))
-				c.Sync()
+				if o := behind(c, ""); o.Error != nil {
+					s.RecordAnswer("STOMP-SUBSCRIBE-009", "a server may refuse a SUBSCRIBE with a header that it does not know", o)
+					return
+				} else if o.Frame == nil {
+					c.Miss("", "the target deals with the frames sent so far", "the session goes on", o)
+				}
 				s.Connect("producer").Deliver(place, "x")
 				c.MessageOf("STOMP-SUBSCRIBE-009", "an unknown header leaves a subscription working or is refused with ERROR", "x")
 			}),
@@ -254,6 +261,7 @@ func subscribeCases() []conformance.Case {
 // only if it cannot create the subscription: one that creates it tolerates the frame.
 func anonymous(s *wire.T) {
 	const law, reason = "STOMP-SUBSCRIBE-001", "a subscription that cannot be created is answered with ERROR"
+	s.Control("delivery", delivers)
 	place := s.Place()
 	p := s.Connect("a")
 	p.Send(withReceipt(s, wire.NewFrame("SUBSCRIBE", "destination", place), "s"))
@@ -290,6 +298,7 @@ func anonymous(s *wire.T) {
 
 // refusedSubscribe sends a SUBSCRIBE that lacks a required header.
 func refusedSubscribe(s *wire.T, f *wire.Frame) {
+	s.Control("delivery", delivers)
 	p := s.Connect("a")
 	p.Send(f)
 	p.Error("STOMP-SUBSCRIBE-001", "a subscription that cannot be created is answered with ERROR")

@@ -18,6 +18,7 @@ func transactionCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Needs:    conformance.Needs{Options: []string{wire.Transactions}},
 			Run: wire.Run(func(s *wire.T) {
+				s.Control("transactions", transacts)
 				for _, command := range []string{"BEGIN", "COMMIT", "ABORT"} {
 					p := s.Connect(command)
 					s.Step()
@@ -39,6 +40,7 @@ func transactionCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Needs:    conformance.Needs{Options: []string{wire.Transactions}},
 			Run: wire.Run(func(s *wire.T) {
+				s.Control("transactions", transacts)
 				for _, command := range []string{"COMMIT", "ABORT"} {
 					p := s.Connect(command)
 					o := p.Ask(wire.NewFrame(command, "transaction", s.Unique("tx")))
@@ -102,6 +104,7 @@ func transactionCases() []conformance.Case {
 				p.Send(wire.NewFrame("BEGIN", "transaction", tx))
 				p.Send(wire.NewFrame("SEND", "destination", place, "transaction", tx).Carrying("aborted"))
 				p.Confirmed(wire.NewFrame("ABORT", "transaction", tx))
+				s.Control("transactions", transacts)
 				p.Deliver(place, "outside")
 				c.MessageOf("", "a message outside the transaction arrives", "outside")
 				c.Quiet("STOMP-TX-003", "nothing of an aborted transaction becomes visible", wire.HasBody("aborted"))
@@ -140,7 +143,7 @@ func transactionCases() []conformance.Case {
 				c.Subscribe("1", place, "auto")
 				a, b := s.Connect("a"), s.Connect("b")
 				a.Confirmed(wire.NewFrame("BEGIN", "transaction", tx))
-				b.Confirmed(wire.NewFrame("BEGIN", "transaction", tx))
+				b.Accepted("STOMP-TX-003", "a transaction id need be unique only within its connection", wire.NewFrame("BEGIN", "transaction", tx))
 				a.Send(wire.NewFrame("SEND", "destination", place, "transaction", tx).Carrying("of a"))
 				b.Send(wire.NewFrame("SEND", "destination", place, "transaction", tx).Carrying("of b"))
 				b.Sync()
@@ -163,6 +166,7 @@ func transactionCases() []conformance.Case {
 				p.Confirmed(wire.NewFrame("COMMIT", "transaction", tx))
 				p.Receipt("STOMP-RECEIPT-001", answersReceipt, "inside")
 				p.Ends(s.Timing().Quiet) // the monitor counts the receipts
+				s.Control("transactions", transacts)
 			}),
 		},
 		{
@@ -204,6 +208,7 @@ func transactionCases() []conformance.Case {
 				a.Confirmed(wire.NewFrame("BEGIN", "transaction", tx))
 				a.Confirmed(a.AckFrame("ACK", m).With("transaction", tx))
 				a.Confirmed(wire.NewFrame("ABORT", "transaction", tx))
+				s.Control("transactional ACK", commitSettles)
 				a.Reset()
 				if !comeBack(s, control, "control")["control"] {
 					// The probe saw redelivery, so this is likely a delay, and worth the retry under less load.
@@ -220,6 +225,8 @@ func transactionCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.Transactions}},
 			Run: wire.Run(func(s *wire.T) {
+				s.Control("redelivery", redelivers("client"))
+				s.Control("transactions", transacts)
 				q := ackedIn(s, "COMMIT")
 				s.Check(!comeBack(s, q)["m"], "STOMP-TX-004", settled, "not redelivered", "m redelivered")
 			}),
@@ -233,10 +240,12 @@ func transactionCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				q, a, got := unacked(s, "client", 1)
 				control, b, _ := unacked(s, "client", 1)
-				a.Confirmed(wire.NewFrame("BEGIN").InTx(1))
-				a.Confirmed(wire.NewFrame("BEGIN").InTx(2))
-				a.Send(a.AckFrame("ACK", got[0]).InTx(1))
-				a.Confirmed(wire.NewFrame("COMMIT").InTx(2))
+				open, committed := s.Unique("tx"), s.Unique("tx")
+				a.Confirmed(wire.NewFrame("BEGIN", "transaction", open))
+				a.Confirmed(wire.NewFrame("BEGIN", "transaction", committed))
+				a.Send(a.AckFrame("ACK", got[0]).With("transaction", open))
+				a.Confirmed(wire.NewFrame("COMMIT", "transaction", committed))
+				s.Control("transactional ACK", commitSettles)
 				a.Reset()
 				b.Reset()
 				if !comeBack(s, control, "m1")["m1"] {
@@ -244,6 +253,27 @@ func transactionCases() []conformance.Case {
 				}
 				s.Check(comeBack(s, q, "m1")["m1"], "STOMP-TX-004", "an ACK in a transaction takes effect at the COMMIT of that transaction only",
 					"m1 redelivered", "m1 is gone: acknowledged without its COMMIT")
+			}),
+		},
+		{
+			ID:       "stomp/server/transaction/one-ack-after-another",
+			Title:    "messages are acknowledged in one transaction each",
+			Laws:     []string{"STOMP-TX-004", wire.RefusalLaw},
+			Versions: wire.Since11,
+			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Acks, wire.ClientIndividual, wire.Transactions, wire.Prefetch}},
+			Run: wire.Run(func(s *wire.T) {
+				s.Control("redelivery", redelivers("client-individual"))
+				s.Control("transactions", transacts)
+				q, a, got := unacked(s, "client-individual", 2)
+				for _, m := range got {
+					tx := s.Unique("tx")
+					a.Confirmed(wire.NewFrame("BEGIN", "transaction", tx))
+					a.Send(a.AckFrame("ACK", m).With("transaction", tx))
+					a.Confirmed(wire.NewFrame("COMMIT", "transaction", tx))
+				}
+				a.Sync()
+				a.Reset()
+				s.Check(len(comeBack(s, q)) == 0, "STOMP-TX-004", settled, "not redelivered", "a message redelivered")
 			}),
 		},
 		{
@@ -275,8 +305,16 @@ func ackedIn(s *wire.T, end string) (q string) {
 	return q
 }
 
+// commitSettles is the control of a case that sees a transactional ACK have no effect.
+func commitSettles(s *wire.T) {
+	if comeBack(s, ackedIn(s, "COMMIT"))["m"] {
+		s.Blocked("stomp/server/transaction/ack-takes-effect-at-commit", "not even a committed ACK settles its message")
+	}
+}
+
 // unfinished sends in a transaction, ends the connection and checks that nothing became visible.
 func unfinished(s *wire.T, end func(*wire.Conn)) {
+	s.Control("transactions", transacts)
 	place := s.Place()
 	c := s.Connect("consumer")
 	c.Subscribe("1", place, "auto")

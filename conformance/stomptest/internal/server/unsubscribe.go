@@ -61,6 +61,12 @@ func unsubscribeCases() []conformance.Case {
 				c.Send(wire.NewFrame("SUBSCRIBE", "destination", byPlace))
 				c.Send(wire.NewFrame("SUBSCRIBE", "destination", byID, "id", "s"))
 				c.Sync()
+				s.Control("delivery", func(s *wire.T) {
+					c.Send(wire.NewFrame("SUBSCRIBE", "destination", byPlace))
+					c.Sync()
+					s.Connect("control").Deliver(byPlace, "control")
+					c.Message("", "a subscription without id gets messages")
+				})
 				for _, f := range []*wire.Frame{wire.NewFrame("UNSUBSCRIBE", "destination", byPlace), wire.NewFrame("UNSUBSCRIBE", "id", "s")} {
 					c.Accepted("STOMP-UNSUBSCRIBE-002", "destination and id both name the subscription to remove: neither is refused", f)
 				}

@@ -44,7 +44,7 @@ func fragmented(s *wire.T, law, reason string, ping bool) {
 	r := newRelay(s)
 	f := r.controlled(sample{octets: r.raw("SEND", "", "日本"), body: "日本"})
 	p, octets := s.Connect("sender"), []byte(f.octets)
-	err := p.Socket.WriteFragments(s.Context(), ping, octets[:2], octets[2:len(octets)-2], octets[len(octets)-2:])
+	err := p.Unmonitored().WriteFragments(s.Context(), ping, octets[:2], octets[2:len(octets)-2], octets[len(octets)-2:])
 	s.Step()
 	if errors.Is(err, context.DeadlineExceeded) {
 		p.Miss(law, reason, "a pong", wire.Reply{Timed: true})

@@ -20,6 +20,7 @@ type Behaviour struct {
 
 	host, best                 string
 	unreceipted                map[string]bool   // commands
+	refused                    map[string]string // commands, with the message of the ERROR
 	absent                     map[string]string // options, with the reason
 	noQueueNames, noTopicNames bool              // nothing is delivered under such a name
 	retains, topicsRetain      bool              // without a subscriber
@@ -32,7 +33,7 @@ type Behaviour struct {
 }
 
 func newBehaviour() *Behaviour {
-	return &Behaviour{best: "1.2", unreceipted: map[string]bool{}, absent: map[string]string{}, undrawn: map[string]bool{}}
+	return &Behaviour{best: "1.2", unreceipted: map[string]bool{}, refused: map[string]string{}, absent: map[string]string{}, undrawn: map[string]bool{}}
 }
 
 func (b *Behaviour) note(key, format string, args ...any) {

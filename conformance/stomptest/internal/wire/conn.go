@@ -52,14 +52,28 @@ func (p *Conn) Raw(octets []byte) {
 	_, _ = p.Socket.Write(octets)
 }
 
+// Unmonitored returns the socket, for writes that the monitor cannot follow. No refusal in the case is then held against the target.
+func (p *Conn) Unmonitored() *conformance.Conn {
+	if p.traffic != nil {
+		p.traffic.heavy = true
+	}
+	return p.Socket
+}
+
 // RawString is Raw for text.
 func (p *Conn) RawString(octets string) { p.Raw([]byte(octets)) }
 
 // Close ends the connection in an orderly way, without DISCONNECT.
-func (p *Conn) Close() { p.Socket.Close() }
+func (p *Conn) Close() {
+	p.leaving()
+	p.Socket.Close()
+}
 
 // Reset ends the connection abruptly.
-func (p *Conn) Reset() { p.Socket.Reset() }
+func (p *Conn) Reset() {
+	p.leaving()
+	p.Socket.Reset()
+}
 
 // EOLs returns how many EOLs the target has sent between frames so far.
 func (p *Conn) EOLs() int { return p.Reader.EOLs }
@@ -68,6 +82,12 @@ func (p *Conn) EOLs() int { return p.Reader.EOLs }
 // arrived later is kept, but ends the wait: a target that sends without end must not prolong it.
 func (p *Conn) Pull(deadline time.Time) bool {
 	chunk, ok := p.Socket.Next(p.T.Context(), deadline)
+	if e, at := p.Socket.Ending(); !ok && p.traffic != nil && e != conformance.Open && e != conformance.Ours {
+		// An ERROR and the end may both have come since the deadline.
+		if chunk, ok = p.Socket.Next(p.T.Context(), at); !ok {
+			p.traffic.refused(Reply{Ended: e, Code: p.Socket.CloseCode()}, at)
+		}
+	}
 	if !ok {
 		return false
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 // Invariants are the laws that the monitor and the probe check in whatever a target sends.
-var Invariants = []string{"STOMP-RECEIPT-001", "STOMP-SUBSCRIBE-010", "STOMP-SEND-001", "STOMP-WS-002", "STOMP-NEGOTIATE-003"}
+var Invariants = []string{"STOMP-RECEIPT-001", "STOMP-SUBSCRIBE-010", "STOMP-SEND-001", "STOMP-WS-002", "STOMP-NEGOTIATE-003", RefusalLaw}
 
 // A monitor checks the rules that hold in every dialogue, over all connections of a case.
 type monitor struct {
@@ -19,7 +19,16 @@ type monitor struct {
 	// doomed are the SENDs written behind a frame that ends the session, by destination and body.
 	doomed  map[[2]string]*traffic
 	undrawn map[string]int // by destination: SENDs less deliveries that need no ACK
+	arrived map[messageKey]bool
+	heavy   bool // a connection sent more than heavyTraffic, or past the monitor
 }
+
+type messageKey struct {
+	destination string
+	body        uint32
+}
+
+func keyOf(f *Frame) messageKey { return messageKey{f.Get("destination"), crc32.ChecksumIEEE(f.Body)} }
 
 // traffic is what the monitor knows of one connection.
 type traffic struct {
@@ -32,15 +41,19 @@ type traffic struct {
 	survivor *Frame         // the delivery of one of its doomed SENDs
 	receipts map[string]int // requests less answers
 	bodies   map[[3]string]uint32
+	volume   int // bytes written
+	refusals refusalWatch
 }
 
 func newMonitor(s *T) *monitor {
-	return &monitor{s: s, breaks: map[string]conformance.Break{}, doomed: map[[2]string]*traffic{}, undrawn: map[string]int{}}
+	return &monitor{s: s, breaks: map[string]conformance.Break{}, doomed: map[[2]string]*traffic{}, undrawn: map[string]int{}, arrived: map[messageKey]bool{}}
 }
 
 func (m *monitor) watch(p *Conn) *traffic {
 	m.conns = append(m.conns, p)
-	return &traffic{monitor: m, conn: p, receipts: map[string]int{}, bodies: map[[3]string]uint32{}}
+	t := &traffic{monitor: m, conn: p, receipts: map[string]int{}, bodies: map[[3]string]uint32{}}
+	t.refusals.client = clientState{conn: p, transactions: map[string]bool{}}
+	return t
 }
 
 func (t *traffic) sent(octets []byte) {
@@ -49,7 +62,11 @@ func (t *traffic) sent(octets []byte) {
 	}
 	t.written.Version = t.conn.Version
 	now := time.Now()
-	for _, f := range t.written.Feed(octets, now) {
+	frames := t.written.Feed(octets, now)
+	t.volume += len(octets)
+	t.heavy = t.heavy || t.volume > heavyTraffic
+	t.refusals.wrote(frames, &t.written)
+	for _, f := range frames {
 		t.garbled = t.garbled || len(f.Faults) > 0
 		t.s.busyUntil = now.Add(max(0, t.s.busyUntil.Sub(now)) + t.s.Known.perFrame)
 		if id, ok := f.Lookup("receipt"); ok {
@@ -74,6 +91,7 @@ func (t *traffic) received(f *Frame) {
 	if t == nil {
 		return
 	}
+	t.watchReceived(f)
 	switch f.Command {
 	case "RECEIPT":
 		id := f.Get("receipt-id")
@@ -84,7 +102,7 @@ func (t *traffic) received(f *Frame) {
 		}
 	case "MESSAGE":
 		destination, sum := f.Get("destination"), crc32.ChecksumIEEE(f.Body)
-		if !t.acking {
+		if t.arrived[messageKey{destination, sum}] = true; !t.acking {
 			t.undrawn[destination]--
 		}
 		// A redelivery, and a copy for another subscription, may keep the id.
@@ -105,8 +123,10 @@ func (m *monitor) found(law, reason, expected, seen string) {
 	}
 }
 
-// report adds what the case has not said itself. It reads nothing more: what arrives after a case's last wait is a matter of timing.
+// report adds what the case has not said itself. Only a refusal is waited for: what else arrives after a
+// case's last wait is a matter of timing.
 func (m *monitor) report() {
+	defer m.reportRefusals()
 	m.s.Known.leave(m.undrawn)
 	for _, p := range m.conns {
 		if text := p.Socket.InvalidText(); text != nil {
@@ -126,5 +146,19 @@ func (m *monitor) report() {
 		default:
 			m.s.Broken(b)
 		}
+	}
+}
+
+// reportRefusals reports the worst refusal, unless the case is as bad already: it has then probably found the same.
+func (m *monitor) reportRefusals() {
+	var worst *Refusal
+	for _, p := range m.conns {
+		p.awaitRefusal()
+		if r := p.TakeRefusal(); r != nil && (worst == nil || worst.Loose && !r.Loose) {
+			worst = r
+		}
+	}
+	if v := m.s.Verdict(); worst != nil && v != conformance.Fail && (v != conformance.Lax || !worst.Loose) {
+		worst.Report(m.s)
 	}
 }

@@ -42,6 +42,9 @@ func (s *T) probeBehaviour(caps *conformance.Capabilities) {
 	} else if s.Has(Receipts) {
 		s.Known.note("receipts", "for every command tried")
 	}
+	for _, command := range slices.Sorted(maps.Keys(s.Known.refused)) {
+		s.Known.note("refused", "a valid %s with a receipt header: %s", command, Quoted(s.Known.refused[command], 120))
+	}
 	caps.RTT = max(caps.RTT, s.Known.perFrame)
 }
 
@@ -49,11 +52,13 @@ func (s *T) probeBehaviour(caps *conformance.Capabilities) {
 func (s *T) probeReceipts(commands ...string) {
 	asked := map[string]*Conn{}
 	for _, command := range commands {
-		subscribe, begin := NewFrame("SUBSCRIBE", "id", "1", "destination", s.Topic()), NewFrame("BEGIN", "transaction", "t")
+		// Ids that no other connection uses, which is a case's to try.
+		id := s.Unique("probe")
+		subscribe, begin := NewFrame("SUBSCRIBE", "id", id, "destination", s.Topic()), NewFrame("BEGIN", "transaction", id)
 		frames := map[string][]*Frame{
 			"SEND": {NewFrame("SEND", "destination", s.Topic()).Carrying("probe")}, "DISCONNECT": {NewFrame(command)},
-			"SUBSCRIBE": {subscribe}, "UNSUBSCRIBE": {subscribe, NewFrame(command, "id", "1")},
-			"BEGIN": {begin}, "COMMIT": {begin, NewFrame(command, "transaction", "t")}, "ABORT": {begin, NewFrame(command, "transaction", "t")},
+			"SUBSCRIBE": {subscribe}, "UNSUBSCRIBE": {subscribe, NewFrame(command, "id", id)},
+			"BEGIN": {begin}, "COMMIT": {begin, NewFrame(command, "transaction", id)}, "ABORT": {begin, NewFrame(command, "transaction", id)},
 		}[command]
 		if !s.Has(Receipts) || frames[0] == begin && !s.Has(Transactions) {
 			continue
@@ -71,10 +76,21 @@ func (s *T) probeReceipts(commands ...string) {
 	deadline := time.Now().Add(s.Timing().Reply)
 	for command, p := range asked {
 		delete(s.Known.unreceipted, command)
-		if p.Await(Is("RECEIPT", "receipt-id", "probe"), max(0, time.Until(deadline))).Frame == nil {
+		delete(s.Known.refused, command)
+		o := p.Await(Is("RECEIPT", "receipt-id", "probe"), max(0, time.Until(deadline)))
+		if o.Error != nil {
+			s.Known.refused[command] = o.Error.Get("message")
+		}
+		if o.Frame == nil {
 			s.Known.unreceipted[command] = true
 		}
 		p.Close()
+	}
+	// No target gives a RECEIPT for a frame that it refuses. Unless SEND gets none either, the receipt was not the reason.
+	for command := range s.Known.refused {
+		if !s.Known.unreceipted["SEND"] && command != "DISCONNECT" {
+			delete(s.Known.unreceipted, command)
+		}
 	}
 }
 
@@ -160,7 +176,7 @@ func (p *Conn) trySubscribe(mode string) string {
 // Burst sends 500 messages at once, or fewer to a slow target, and says in which order the subscribed receiver got them.
 func Burst(sender, receiver *Conn, place string) (seen string, overtaken int, perFrame time.Duration) {
 	s := sender.T
-	for _, n := range []int{10, 500} {
+	for _, n := range []int{10, probedSends} {
 		if time.Duration(n)*perFrame > 3*s.Timing().Reply {
 			break
 		}
@@ -286,7 +302,7 @@ func (s *T) probeLimits(first, second *Conn) {
 		return 0, fmt.Sprintf("a %s of %d bytes is not refused", what, taken)
 	}
 	var body, header string
-	s.Known.MaxBody, body = largest(first, "body", (*Frame).Carrying, 256, 512, 4097, 65536)
-	s.Known.MaxHeader, header = largest(second, "header", func(f *Frame, v string) *Frame { return f.With("x-long", v).Carrying("x") }, 100, 1000)
+	s.Known.MaxBody, body = largest(first, "body", (*Frame).Carrying, 256, 512, 4097, probedBody)
+	s.Known.MaxHeader, header = largest(second, "header", func(f *Frame, v string) *Frame { return f.With("x-long", v).Carrying("x") }, 100, probedHeader)
 	s.Known.note("limits", "%s; %s", body, header)
 }

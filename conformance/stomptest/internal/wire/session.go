@@ -3,6 +3,7 @@ package wire
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -16,6 +17,7 @@ type T struct {
 
 	monitor   *monitor // nil: the suite plays the broker
 	markers   *markers
+	controls  []control
 	busyUntil time.Time // by when a slow target can have worked off what was sent
 }
 
@@ -26,6 +28,22 @@ func Run(run func(*T)) func(context.Context, *conformance.T) {
 		s.monitor = newMonitor(s)
 		defer s.monitor.report()
 		run(s)
+		for i := 0; i < len(s.controls) && s.Verdict() == conformance.Pass; i++ {
+			s.controls[i].run(s)
+		}
+	}
+}
+
+type control struct {
+	name string
+	run  func(*T)
+}
+
+// Control has run called after a case that is about to pass, once for each name. A case whose checks all say that something does
+// not happen thereby shows that it could have; run ends the case if not.
+func (s *T) Control(name string, run func(*T)) {
+	if !slices.ContainsFunc(s.controls, func(c control) bool { return c.name == name }) {
+		s.controls = append(s.controls, control{name, run})
 	}
 }
 

@@ -1,6 +1,9 @@
 package wire
 
-import "time"
+import (
+	"bytes"
+	"time"
+)
 
 // Receipts reports whether the target answers a command's request for a receipt.
 func (s *T) Receipts(command string) bool { return s.Has(Receipts) && !s.Known.unreceipted[command] }
@@ -42,6 +45,11 @@ func (p *Conn) Behind(octets string) Reply {
 		}
 	}
 	return Reply{Timed: true}
+}
+
+// synchronises reports whether f is the SEND that Behind adds.
+func synchronises(f *Frame) bool {
+	return f.Command == "SEND" && (string(f.Body) == "sync" || bytes.HasPrefix(f.Body, []byte("sync-")))
 }
 
 // markers is a subscription on a connection of its own, at which marker messages arrive.
