@@ -33,21 +33,22 @@ func ParseStream(body []byte) Stream { return ParseStreamAfter("", body) }
 // EVENTBUS-SSE-010, EVENTBUS-SSE-012, EVENTBUS-WHATWG-003, EVENTBUS-WHATWG-004
 func ParseStreamAfter(lastEventID string, body []byte) Stream {
 	out := Stream{LastEventID: lastEventID}
-	var kind, data string
+	var kind string
+	var data []byte
 	id := lastEventID
 	for _, line := range streamLines(decodeUTF8(body)) {
 		// EVENTBUS-WHATWG-009, EVENTBUS-WHATWG-020, EVENTBUS-WHATWG-021
 		if line == "" {
 			out.LastEventID = id
 			// EVENTBUS-WHATWG-012, EVENTBUS-WHATWG-013: a data field leaves at least the LF that is removed here.
-			if data != "" {
+			if len(data) > 0 {
 				if kind == "" {
 					kind = "message"
 				}
-				out.Events = append(out.Events, StreamEvent{Type: kind, Data: strings.TrimSuffix(data, "\n"), LastEventID: id})
+				out.Events = append(out.Events, StreamEvent{Type: kind, Data: string(data[:len(data)-1]), LastEventID: id})
 			}
 			// EVENTBUS-WHATWG-015
-			kind, data = "", ""
+			kind, data = "", data[:0]
 			continue
 		}
 		// EVENTBUS-WHATWG-005
@@ -64,7 +65,7 @@ func ParseStreamAfter(lastEventID string, body []byte) Stream {
 			kind = value
 		case "data":
 			// EVENTBUS-WHATWG-011
-			data += value + "\n"
+			data = append(append(data, value...), '\n')
 		case "id":
 			// EVENTBUS-WHATWG-017, EVENTBUS-WHATWG-018, EVENTBUS-WHATWG-019, EVENTBUS-WHATWG-022
 			if !strings.Contains(value, "\x00") {
@@ -97,6 +98,9 @@ func decodeUTF8(body []byte) string {
 
 // DecodeText makes text of octets inside a body: each longest part of a broken sequence becomes U+FFFD. EVENTBUS-WHATWG-001
 func DecodeText(octets []byte) string {
+	if utf8.Valid(octets) {
+		return string(octets)
+	}
 	var b strings.Builder
 	for len(octets) > 0 {
 		r, n := utf8.DecodeRune(octets)

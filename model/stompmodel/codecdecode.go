@@ -1,5 +1,7 @@
 package stompmodel
 
+import "bytes"
+
 // Feed reads one chunk. An error loses the events that the same chunk completed before it (STOMP-FRAME-017).
 func (c Codec) Feed(s CodecState, chunk []byte) (CodecState, []Event, *CodecError) {
 	if s.phase == over {
@@ -9,9 +11,12 @@ func (c Codec) Feed(s CodecState, chunk []byte) (CodecState, []Event, *CodecErro
 	// STOMP-FRAME-012: but for the count of events, a step does not know where a chunk begins.
 	var events []Event
 	s = c.BeginFeed(s)
-	for _, b := range chunk {
-		next, event, err := c.Step(s, b)
-		s = next
+	for len(chunk) > 0 {
+		if s, chunk = c.collect(s, chunk); len(chunk) == 0 {
+			break
+		}
+		next, event, err := c.Step(s, chunk[0])
+		s, chunk = next, chunk[1:]
 		if err != nil {
 			return s, nil, err
 		}
@@ -20,6 +25,34 @@ func (c Codec) Feed(s CodecState, chunk []byte) (CodecState, []Event, *CodecErro
 		}
 	}
 	return s, events, nil
+}
+
+// collect takes at once the octets that Step would only add to a line or a body, and returns the rest. An allocation for each octet would
+// make frames of a megabyte too slow to fuzz. Every octet that decides something is left to Step.
+func (c Codec) collect(s CodecState, chunk []byte) (CodecState, []byte) {
+	n, to := 0, &s.body
+	switch s.phase {
+	case inCommand, inHeaders:
+		n, to = min(lengthBefore(chunk[:lengthBefore(chunk, '\n')], 0), c.cfg.Line-s.line.len()), &s.line
+	case inBody:
+		n = min(lengthBefore(chunk, 0), c.cfg.Body-s.body.len())
+	case inCounted:
+		n = min(len(chunk), s.length-1)
+		s.length -= n
+	}
+	if n <= 0 {
+		return s, chunk
+	}
+	*to = (*to).add(chunk[:n]...)
+	s.offset += n
+	return s, chunk[n:]
+}
+
+func lengthBefore(chunk []byte, end byte) int {
+	if i := bytes.IndexByte(chunk, end); i >= 0 {
+		return i
+	}
+	return len(chunk)
 }
 
 // End says that the stream is over. It succeeds once, in command position with an empty line (STOMP-FRAME-019, STOMP-FRAME-020), and spends the decoder.

@@ -16,7 +16,7 @@ const (
 type octets struct {
 	before *octets
 	n      int
-	b      byte
+	last   string
 }
 
 func (o *octets) len() int {
@@ -26,12 +26,14 @@ func (o *octets) len() int {
 	return o.n
 }
 
-func (o *octets) add(b byte) *octets { return &octets{before: o, n: o.len() + 1, b: b} }
+func (o *octets) add(b ...byte) *octets {
+	return &octets{before: o, n: o.len() + len(b), last: string(b)}
+}
 
 func (o *octets) bytes() []byte {
 	out := make([]byte, o.len())
 	for ; o != nil; o = o.before {
-		out[o.n-1] = o.b
+		copy(out[o.before.len():], o.last)
 	}
 	return out
 }
