@@ -1,0 +1,118 @@
+package parsefuzz
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+)
+
+// A Difference is the first place where a reader departs from the model.
+type Difference struct {
+	Item    string // "frame 2 of 3 (SEND)"
+	Field   string // "body"; empty: the whole item
+	Name    string // of a header
+	Problem string // "is cut short"
+	Law     string
+
+	Expected, Seen string // as printed
+	Input          []byte // the item as it was written
+	Notes          []string
+
+	features string
+}
+
+// Headline names the item, the field and the law.
+func (d *Difference) Headline() string {
+	subject := d.Item
+	if d.Field != "" {
+		subject += ": " + d.Field
+	}
+	if d.Name != "" {
+		subject += " " + Clip(d.Name, 0)
+	}
+	return fmt.Sprintf("%s %s (%s)", subject, d.Problem, d.Law)
+}
+
+// String is the whole failure. Its length does not depend on that of the input.
+func (d *Difference) String() string {
+	lines := []string{d.Headline()}
+	if d.Expected != "" {
+		lines = append(lines, "expected: "+d.Expected)
+	}
+	if d.Seen != "" {
+		lines = append(lines, "seen:     "+d.Seen)
+	}
+	if len(d.Input) > 0 {
+		lines = append(lines, "input:    "+excerpt(string(d.Input), 0, 120))
+	}
+	return strings.Join(append(lines, d.Notes...), "\n")
+}
+
+// Values records two different values of the field, clipped around their first difference.
+func (d *Difference) Values(expected, seen string) *Difference {
+	at := 0
+	for at < min(len(expected), len(seen)) && expected[at] == seen[at] {
+		at++
+	}
+	d.Expected, d.Seen, d.Problem = Clip(expected, at), Clip(seen, at), "differs"
+	if at == len(seen) && at > 0 {
+		d.Problem = "is cut short"
+	}
+	if max(len(expected), len(seen)) > clipWidth {
+		d.Notes = append(d.Notes, fmt.Sprintf("The first difference is at byte %d of the value.", at))
+	}
+	return d
+}
+
+const clipWidth = 48
+
+// Clip quotes a value, or the part of it around a byte.
+func Clip(value string, at int) string { return excerpt(value, at, clipWidth) }
+
+func excerpt(value string, at, width int) string {
+	if len(value) <= width {
+		return strconv.Quote(value)
+	}
+	from := max(0, at-width/2)
+	to := min(len(value), from+width)
+	// A character that the excerpt cuts would look like broken UTF-8.
+	for range utf8.UTFMax - 1 {
+		if from > 0 && !utf8.RuneStart(value[from]) {
+			from--
+		}
+		if to < len(value) && !utf8.RuneStart(value[to]) {
+			to++
+		}
+	}
+	text := strconv.Quote(value[from:to])
+	if from > 0 {
+		text = "…" + text
+	}
+	if to < len(value) {
+		text += "…"
+	}
+	return fmt.Sprintf("%s (%d bytes)", text, len(value))
+}
+
+// A Feature is something unusual that an input may have, with its law.
+type Feature struct {
+	Present bool
+	Text    string
+}
+
+// NoteFeatures lists what is unusual about the item. Why a reader left it out cannot be seen from outside, so these are only leads.
+func (d *Difference) NoteFeatures(features ...Feature) {
+	var present []string
+	for _, f := range features {
+		if f.Present {
+			present = append(present, f.Text)
+		}
+	}
+	if d.features = strings.Join(present, ", "); present != nil {
+		d.Notes = append(d.Notes, "It has "+d.features+".")
+	}
+}
+
+// SmallItem is a size in bytes up to which a limit is not a likely reason for a refusal.
+const SmallItem = 64
