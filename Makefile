@@ -8,7 +8,9 @@ STATICCHECK := $(TOOLS)/staticcheck
 GOFUMPT := $(TOOLS)/gofumpt
 GREMLINS := $(TOOLS)/gremlins
 APIDIFF := $(TOOLS)/apidiff
-RELEASE := 411b4f3
+# Oldest first.
+RELEASES := 411b4f3 37c3795
+RELEASE := $(lastword $(RELEASES))
 VERSION ?= $(shell git describe --tags --always --dirty)
 PLATFORMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
 FUZZTIME ?= 20000x
@@ -68,8 +70,8 @@ lockstep: ## Run substrate and data bus in lockstep with their models, at length
 	ASSAY_FULL=1 go test ./fuzz -run '^TestDatabusRuns$$' -steps 400000 -count 1 -v
 
 .PHONY: compat
-compat: $(APIDIFF) ## Compare the exported API and the wording of checks with the release
-	.ci/compat $(RELEASE) $(APIDIFF)
+compat: $(APIDIFF) ## Compare the exported API and the wording of checks with each release, and open what they stored
+	.ci/compat $(APIDIFF) $(RELEASES)
 
 $(APIDIFF):
 	GOBIN=$(TOOLS) go install golang.org/x/exp/cmd/apidiff@v0.0.0-20261121134650-e1094eeca1b5
@@ -138,7 +140,7 @@ fuzz-mutants: ## Fuzz SAMPLE (40) STOMP broker mutants for 30 s each, without th
 	go test ./fuzz/mutants -run '^TestFuzzingFindsMutants$$' -results "$$(mktemp -d)" -sample $(or $(SAMPLE),40) -parallel 3 -v -count 1 -timeout 1h
 
 .PHONY: mutants-sample
-mutants-sample: ## Judge every 120th mutant, and those that are new or changed since the release
+mutants-sample: ## Judge every 120th mutant, and those that are new or changed since the latest release
 	go test ./fuzz/mutants -run '^TestEveryMutantIsCaught$$' -part 1/120 -since $(RELEASE) -v -count 1
 
 # Packages with operators to change, and the least share of the changes, in percent, that the package's own tests must notice.

@@ -6,14 +6,12 @@ import (
 	"encoding/json"
 	"io"
 	"os"
-	"strings"
 	"testing"
 	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest"
 	"github.com/assay/assay/conformance/suites"
-	"github.com/assay/assay/spec"
 )
 
 func unzip(t *testing.T, name string) []byte {
@@ -28,17 +26,11 @@ func unzip(t *testing.T, name string) []byte {
 	return data
 }
 
-// The result, the replay and the baseline come from one run with profile.yaml against the server of go-stomp 3.1.5.
-func result(t *testing.T) (*conformance.Result, []byte) {
+// readResult reads a result file, and fails unless it is written back the same, so that no field was dropped.
+func readResult(t *testing.T, data []byte) *conformance.Result {
 	t.Helper()
-	data := unzip(t, "testdata/result.jsonl.gz")
 	res, err := conformance.ReadResult(bytes.NewReader(data))
 	check(t, err)
-	return res, data
-}
-
-func TestResult(t *testing.T) {
-	res, data := result(t)
 	var again bytes.Buffer
 	w := conformance.NewWriter(&again)
 	check(t, w.Header(res.Header))
@@ -47,22 +39,37 @@ func TestResult(t *testing.T) {
 	}
 	check(t, w.Footer(res.Footer))
 	equal(t, string(data), again.String())
+	return res
 }
 
-func TestReplay(t *testing.T) {
-	r, err := conformance.ReadReplay("testdata/replay.json")
-	check(t, err)
-	data, err := os.ReadFile("testdata/replay.json")
+// readReplay is readResult for a replay file.
+func readReplay(t *testing.T, file string) *conformance.Replay {
+	t.Helper()
+	r, err := conformance.ReadReplay(file)
 	check(t, err)
 	again, err := json.MarshalIndent(r, "", "  ")
 	check(t, err)
-	equal(t, string(data), string(again)+"\n")
+	equal(t, string(read(t, file)), string(again)+"\n")
+	return r
 }
 
-func TestBaseline(t *testing.T) {
+func read(t *testing.T, file string) []byte {
+	t.Helper()
+	data, err := os.ReadFile(file)
+	check(t, err)
+	return data
+}
+
+// The result, the replay and the baseline come from one run with profile.yaml against the server of go-stomp 3.1.5.
+
+func TestReplay(t *testing.T) {
+	equal(t, conformance.Fail, readReplay(t, "testdata/replay.json").Verdict)
+}
+
+func TestResultAndBaseline(t *testing.T) {
 	b, err := conformance.LoadBaseline("testdata/baseline.yaml")
 	check(t, err)
-	res, _ := result(t)
+	res := readResult(t, unzip(t, "testdata/result.jsonl.gz"))
 	if d := b.Compare(res.Cases, time.Now(), false); d.Exit() != conformance.ExitHeld || d.Known != 1 {
 		t.Errorf("%+v", d)
 	}
@@ -75,21 +82,4 @@ func TestProfile(t *testing.T) {
 		conformance.SectionOf[stomptest.Section](p))
 	equal(t, []any{"mine", "My broker", []string{"1.1", "1.2"}, map[string]string{"nack": "planned"}, 3 * time.Second, "baseline.yaml", "mq.test"},
 		[]any{p.Name, p.Title, p.Versions, p.Unsupported, p.Timing().Reply, p.Baseline, p.TLS.ServerName})
-}
-
-// ids.txt.gz has a line for each case of each suite, and for each law.
-func TestIDs(t *testing.T) {
-	laws, err := spec.Load()
-	check(t, err)
-	cases := map[string]bool{}
-	for _, s := range suites.All() {
-		for _, in := range conformance.Instances(s.Cases) {
-			cases[in.ID()] = true
-		}
-	}
-	for id := range strings.FieldsSeq(string(unzip(t, "testdata/ids.txt.gz"))) {
-		if _, law := laws.Law(id); !law && !cases[id] {
-			t.Errorf("%s was released and is gone", id)
-		}
-	}
 }

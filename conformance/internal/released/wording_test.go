@@ -15,11 +15,11 @@ import (
 	"github.com/assay/assay/conformance/internal/reworded"
 )
 
-var tree = flag.String("released-tree", "", "a checkout of the release")
+var trees = flag.String("released-trees", "", "the folder that has release-COMMIT for each commit among the arguments")
 
 // Released baselines hash the reasons of findings. This finds those that are constants passed as a reason, which is most of them.
 func TestRewordedReasonsAreListed(t *testing.T) {
-	if *tree == "" {
+	if *trees == "" {
 		t.Skip("needs the released source: run make compat")
 	}
 	now := map[string]bool{}
@@ -29,13 +29,18 @@ func TestRewordedReasonsAreListed(t *testing.T) {
 	for _, c := range reworded.Changes {
 		now[c.Released] = true
 	}
-	released := reasons(nodes(t, filepath.Join(*tree, "conformance")))
-	if len(released) < 2000 {
-		t.Fatalf("only %d reasons were found", len(released))
+	if flag.NArg() == 0 {
+		t.Fatal("name the releases behind -args")
 	}
-	for reason := range released {
-		if !now[reason] && strings.Count(reason, " ") > 1 {
-			t.Errorf("%q is gone: list it in conformance/internal/reworded", reason)
+	for _, release := range flag.Args() {
+		released := reasons(nodes(t, filepath.Join(*trees, "release-"+release, "conformance")))
+		if len(released) < 2000 {
+			t.Fatalf("only %d reasons of %s were found", len(released), release)
+		}
+		for reason := range released {
+			if !now[reason] && strings.Count(reason, " ") > 1 {
+				t.Errorf("%q of %s is gone: list it in conformance/internal/reworded", reason, release)
+			}
 		}
 	}
 }

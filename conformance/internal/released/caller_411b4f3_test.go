@@ -14,7 +14,7 @@ import (
 )
 
 // apidiff reports a type that moved behind an alias as changed. This file uses every member of those types as a program written against
-// the release does. make compat compiles it against both trees, and excuses only the names that occur here.
+// the release does. make compat compiles it against every release and this tree, and excuses only the names that occur here.
 
 func is[T any](T) {}
 

@@ -1,0 +1,56 @@
+package released
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest"
+	"github.com/assay/assay/conformance/suites"
+	"github.com/assay/assay/spec"
+)
+
+func addIDs(to map[string]bool, s *conformance.Suite) {
+	for _, in := range conformance.Instances(s.Cases) {
+		to[in.ID()] = true
+	}
+}
+
+func requireIDs(t *testing.T, released []byte, now map[string]bool) {
+	t.Helper()
+	if len(released) == 0 {
+		t.Error("the list of ids is empty")
+	}
+	for id := range strings.FieldsSeq(string(released)) {
+		if !now[id] {
+			t.Errorf("%s was released and is gone", id)
+		}
+	}
+}
+
+// ids.txt.gz has a line for each case of each suite, for the case of assay stress, and for each law.
+func TestIDs(t *testing.T) {
+	laws, err := spec.Load()
+	check(t, err)
+	stress, err := stomptest.Stress(stomptest.StressOptions{For: time.Second})
+	check(t, err)
+	now := map[string]bool{}
+	for _, s := range append(suites.All(), stress) {
+		addIDs(now, s)
+	}
+	for _, law := range laws.All() {
+		now[law.ID] = true
+	}
+	requireIDs(t, unzip(t, "testdata/ids.txt.gz"), now)
+	requireIDs(t, unzip(t, second+"ids.txt.gz"), now)
+}
+
+// A corpus or a replay finds its generator only among those of a campaign, so it is not enough that the id exists.
+func TestGeneratorIDs(t *testing.T) {
+	now := map[string]bool{}
+	for _, s := range suites.All() {
+		addIDs(now, s.Campaign())
+	}
+	requireIDs(t, read(t, second+"generators.txt"), now)
+}
