@@ -99,7 +99,9 @@ func (r *run) campaign(ctx context.Context, instances []Instance) {
 			}
 		}
 		for _, one := range alone {
-			r.play(ctx, one)
+			if r.play(ctx, one); r.reported[crashKey(one.in.ID())] {
+				r.awaitCrash(ctx) // or the next generator's round would be spoilt
+			}
 		}
 		r.play(ctx, together...)
 		r.corpus.Next += max(1, r.cfg.Selection.ShardCount)
@@ -112,6 +114,7 @@ func (r *run) campaign(ctx context.Context, instances []Instance) {
 			cleaned = time.Now()
 		}
 	}
+	r.awaitCrash(ctx)
 	for _, u := range r.unconfirmed {
 		r.recordFinding(u.res, u.steps)
 	}
@@ -158,6 +161,12 @@ func (r *run) play(ctx context.Context, rounds ...*round) {
 	wg.Wait()
 	if alive, why := r.answers(ctx); !alive && ctx.Err() == nil {
 		rounds = r.crashed(ctx, rounds, why)
+	} else {
+		for _, o := range rounds {
+			kept := *o // a confirmation changes the round
+			r.played = append(r.played, &kept)
+		}
+		r.played = r.suspectRounds(r.played)
 	}
 	// Of several rounds with one finding the first is reported, so the shortest go first.
 	slices.SortStableFunc(rounds, func(a, b *round) int { return len(a.res.Transcript) - len(b.res.Transcript) })

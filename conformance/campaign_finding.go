@@ -51,7 +51,12 @@ func (r *run) confirmRound(ctx context.Context, o *round) {
 	case ctx.Err() != nil && suspicious(res):
 		res.Verdict, res.Reason = Inconclusive, "interrupted before it could be confirmed: "+res.Reason
 	default:
-		res = r.settle(ctx, o.in, res)
+		if res = r.settle(ctx, o.in, res); r.whyDead() != "" {
+			r.deathReported = true
+			r.recordSuspects(r.suspectRounds(r.played), "while a finding was being confirmed")
+			r.played = nil
+			return
+		}
 	}
 	u, keys := unconfirmed{res: res, steps: o.res.steps, sightings: 1}, r.unreported(res)
 	r.unconfirmed = slices.DeleteFunc(r.unconfirmed, func(earlier unconfirmed) bool {

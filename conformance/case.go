@@ -36,6 +36,7 @@ type Case struct {
 	Run func(ctx context.Context, t *T)
 
 	steps json.RawMessage // of a campaign's finding that is being confirmed
+	input []byte          // of a Fuzzer
 	until time.Time       // after which a campaign's round starts no session; zero: no limit
 }
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/adapter"
+	"github.com/assay/assay/conformance/internal/filelock"
 	"github.com/assay/assay/spec"
 )
 
@@ -55,11 +56,11 @@ type Config struct {
 
 // Validate reports the first setting that [Run] would refuse. It touches neither the target nor Out.
 func (cfg Config) Validate(suite *Suite) error {
-	laws, err := spec.Load()
+	r, err := prepare(suite, cfg)
 	if err != nil {
 		return err
 	}
-	if _, err := newRun(suite, cfg, laws); err != nil {
+	if err := r.eachLock(filelock.Check); err != nil {
 		return err
 	}
 	if info, err := os.Stat(cfg.Out); err == nil && !info.IsDir() {

@@ -3,7 +3,6 @@ package conformance
 import (
 	"context"
 	"fmt"
-	"slices"
 	"sync"
 )
 
@@ -70,17 +69,6 @@ func (r *run) again(ctx context.Context, s suspect) (CaseResult, bool) {
 		last.Timing = "steady"
 	}
 	return last, true
-}
-
-// checkLife repeats the shortest dialogue now and buries a target that does not manage it.
-func (r *run) checkLife(ctx context.Context) bool {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	alive, why := r.answers(ctx)
-	if !alive {
-		r.bury(ctx, why)
-	}
-	return alive
 }
 
 // silent reports whether the case ended because something did not come.
@@ -209,102 +197,4 @@ func (c CaseResult) timed() bool {
 		}
 	}
 	return false
-}
-
-// look watches for a target that has stopped answering: after a row of cases without an answer it
-// repeats the shortest dialogue and revives the target or blocks the rest of the run.
-func (r *run) look(ctx context.Context, res CaseResult, fault *FaultError) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if fault != nil {
-		r.faults = append(r.faults, fault)
-	}
-	if !res.silent() {
-		if res.Verdict == Pass {
-			r.doubts = 0
-		}
-		return
-	}
-	if r.doubts++; r.doubts < doubtsToLook || r.dead != "" {
-		return
-	}
-	r.doubts = 0
-	if alive, why := r.answers(ctx); !alive {
-		r.bury(ctx, why)
-	}
-}
-
-// answers repeats the shortest dialogue, at most three times, the last with patience, since one that is busy for a while is not dead. It
-// says why the target does not manage it.
-func (r *run) answers(ctx context.Context) (alive bool, why string) {
-	if r.suite.Alive == nil {
-		return true, ""
-	}
-	for n, timing := range []Timing{r.timing, r.timing, r.timing.Scaled(patience)} {
-		if alive, why = r.alive(ctx, timing, n+1); alive {
-			break
-		}
-	}
-	return alive, why
-}
-
-// alive is answers once, with a suite that has such a dialogue.
-func (r *run) alive(ctx context.Context, timing Timing, n int) (alive bool, why string) {
-	in := Instance{Case: &Case{ID: r.suite.Name + "/alive", Run: r.suite.Alive}}
-	began := r.flights.begin("")
-	res, fault := r.perform(ctx, in, timing, n)
-	alive = fault == nil && res.Verdict == Pass
-	r.flights.end(began, alive)
-	return alive, res.Reason
-}
-
-// bury revives a target that no longer answers or ends the run. A reason that nobody could act on would be worth nothing: it
-// names the cases that may have done it.
-func (r *run) bury(ctx context.Context, why string) {
-	suspects := r.flights.String()
-	if r.cfg.Revive != nil && (r.revivals < maxRevivals || r.cfg.For > 0) && ctx.Err() == nil {
-		r.revivals++
-		if err := r.cfg.Revive(ctx); err == nil {
-			if alive, _ := r.answers(ctx); alive {
-				return
-			}
-		}
-	}
-	r.dead = fmt.Sprintf("%s (%s); under way since it last did: %s", errTargetDead, why, suspects)
-}
-
-// killer reports whether an instance that just ran, and no other, left the target unable to answer, and makes that its
-// finding.
-func (r *run) killer(ctx context.Context, in Instance, res *CaseResult) bool {
-	if r.suite.Death == "" {
-		return false
-	}
-	alive, why := r.answers(ctx)
-	if alive || ctx.Err() != nil {
-		return false
-	}
-	r.blameForDeath(res, why)
-	r.mu.Lock()
-	r.bury(ctx, why)
-	r.mu.Unlock()
-	return true
-}
-
-const deathReason = "the target must go on serving new connections whatever one client does"
-
-func (r *run) blameForDeath(res *CaseResult, why string) {
-	law, _ := r.laws.Law(r.suite.Death)
-	// What did not come from a target that is dead is no finding of its own, and that it is dead is said once.
-	res.Findings = slices.DeleteFunc(res.Findings, func(f Finding) bool { return f.Timed || f.Law == law.ID })
-	res.Findings = append(res.Findings, Finding{
-		Law: law.ID, Level: string(law.Level), Verdict: Fail, Reason: deathReason, Expected: "a new connection is served",
-		Seen: fmt.Sprintf("the target no longer answers a new connection, at last within %s: %s", r.timing.Scaled(patience).Reply, why),
-	})
-	res.Verdict, res.Reason = Fail, deathReason
-}
-
-func (r *run) whyDead() string {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	return r.dead
 }

@@ -15,9 +15,12 @@ func (r *run) cleanUp(ctx context.Context, alive bool) (remains string) {
 		return ""
 	}
 	in := Instance{Case: &Case{ID: r.suite.Name + "/cleanup", Run: func(ctx context.Context, t *T) { remains = r.suite.Cleanup(ctx, t) }}}
-	if _, fault := r.perform(context.WithoutCancel(ctx), in, r.timing, 1); fault != nil {
+	began := r.flights.begin(in.ID())
+	res, fault := r.perform(context.WithoutCancel(ctx), in, r.timing, 1)
+	if fault != nil {
 		r.faults = append(r.faults, fault)
 	}
+	r.flights.endAside(began, res)
 	return r.masker.Text(remains)
 }
 
@@ -39,6 +42,7 @@ func (r *run) unspoken() (versions []string) {
 }
 
 func (r *run) finish(ctx context.Context, remains string) (*Result, error) {
+	r.checkLifeAtEnd(ctx)
 	f := Footer{
 		Type: "footer", Finished: time.Now().UTC(), Millis: float64(time.Since(r.started).Microseconds()) / 1000,
 		Counts: r.counts, Total: len(r.result.Cases), Exit: r.counts.Exit(), Stopped: r.dead,
@@ -59,7 +63,7 @@ func (r *run) finish(ctx context.Context, remains string) (*Result, error) {
 		}
 	}
 	nothing := r.counts[Unsupported]+r.counts[NotRun] == f.Total
-	if (len(r.faults) > 0 || len(f.Unspoken) > 0 || nothing) && f.Exit == ExitHeld {
+	if (len(r.faults) > 0 || f.Stopped != "" || len(f.Unspoken) > 0 || nothing) && f.Exit == ExitHeld {
 		f.Exit = ExitInconclusive
 	}
 	r.result.Footer = f

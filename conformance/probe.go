@@ -4,15 +4,15 @@ import (
 	"context"
 	"errors"
 	"slices"
-
-	"github.com/assay/assay/spec"
 )
 
 // probe finds out what the target can do. alive is false when it cannot be judged.
 func (r *run) probe(ctx context.Context) (failed *CaseResult, alive bool) {
 	in := Instance{Case: &Case{ID: r.suite.Name + "/probe", Title: "find out what the target can do"}}
 	in.Case.Run = func(ctx context.Context, t *T) { r.caps = r.suite.Probe(ctx, t) }
+	began := r.flights.begin(in.ID())
 	res, fault := r.perform(ctx, in, r.timing, 1)
+	r.flights.endAside(began, res)
 	if fault != nil {
 		r.faults = append(r.faults, fault)
 	}
@@ -25,6 +25,7 @@ func (r *run) probe(ctx context.Context) (failed *CaseResult, alive bool) {
 	}
 	r.caps.Software, r.caps.Behaviour = r.masker.Text(r.caps.Software), CaseResult{Notes: r.caps.Behaviour}.masked(r.masker).Notes
 	r.timing = r.timing.Measured(r.caps.RTT)
+	r.flights.settling = r.settlingTime()
 	return nil, true
 }
 
@@ -56,21 +57,21 @@ func failedProbe(in Instance, probe *CaseResult) CaseResult {
 
 // Probe finds out what a target can do and runs no case. The texts that it returns hold no secret. The target is not the reference.
 func Probe(ctx context.Context, suite *Suite, cfg Config) (Capabilities, error) {
-	laws, err := spec.Load()
+	r, err := prepare(suite, cfg)
 	if err != nil {
 		return Capabilities{}, err
 	}
-	r, err := newRun(suite, cfg, laws)
+	stop, err := r.connect(ctx)
 	if err != nil {
 		return Capabilities{}, err
 	}
-	if r.dialer, err = newDialer(cfg.Target.carrier(suite), cfg.Profile, suite.Subprotocols); err != nil {
-		return Capabilities{}, err
-	}
-	r.masker = r.newMasker()
+	defer stop()
 	if failed, alive := r.probe(ctx); !alive {
 		return Capabilities{}, errors.New(failed.Reason)
 	}
 	r.cleanUp(ctx, true)
+	if r.checkLifeAtEnd(ctx); r.dead != "" {
+		return Capabilities{}, errors.New(r.dead)
+	}
 	return r.caps, nil
 }

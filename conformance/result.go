@@ -75,8 +75,10 @@ type CaseResult struct {
 
 	Timeline []Sample `json:"timeline,omitempty"` // of a load test
 
-	drew  bool
-	steps json.RawMessage // for the replay of a property
+	drew    bool
+	played  any             // by a generator, for the replay of a crash
+	suspect bool            // of a crash, and so worth a replay
+	steps   json.RawMessage // for the replay of a property
 }
 
 // A Finding is one expectation that did not hold, or one choice that was observed.

@@ -41,49 +41,24 @@ var errTargetDead = errors.New("target no longer answers")
 // result: a setting is wrong, a file cannot be written, or Assay itself is at fault (FaultError,
 // beside a complete result).
 func Run(ctx context.Context, suite *Suite, cfg Config) (*Result, error) {
-	laws, err := spec.Load()
+	r, err := prepare(suite, cfg)
 	if err != nil {
 		return nil, err
 	}
-	r, err := newRun(suite, cfg, laws)
+	release, err := r.lock()
+	defer release()
 	if err != nil {
 		return nil, err
 	}
 	if err := r.corpus.save(); err != nil {
 		return nil, err
 	}
-	if cfg.Target.Reference() {
-		ref, err := suite.Reference(ctx)
-		if err != nil {
-			return nil, fmt.Errorf("start the reference: %w", err)
-		}
-		defer ref.Stop()
-		r.cfg.Target.Address, r.reference = ref.Address, ref
-		if suite.Clients && ref.Testee == nil && ref.Adapter == nil {
-			return nil, &FaultError{Case: "suite " + suite.Name, Cause: errNoTestee}
-		}
-		if ref.WebSocket != "" {
-			target, err := ParseTarget(ref.WebSocket)
-			if err == nil {
-				r.webSocket, err = newDialer(target, Profile{}, suite.Subprotocols)
-			}
-			if err != nil {
-				return nil, err
-			}
-		}
-		if cfg.Profile.File == "" {
-			r.cfg.Profile, r.timing = ref.Profile, ref.Profile.Timing()
-		}
-	}
-	r.masker = r.newMasker()
-	r.cfg.Command = r.masker.Text(Redact(cfg.Command))
-	if r.dialer, err = newDialer(r.cfg.Target.carrier(suite), r.cfg.Profile, suite.Subprotocols); err != nil {
+	stop, err := r.connect(ctx)
+	if err != nil {
 		return nil, err
 	}
+	defer stop()
 	if cfg.Out != "" {
-		if err := os.MkdirAll(cfg.Out, 0o755); err != nil {
-			return nil, fmt.Errorf("result: %w", err)
-		}
 		if err := outdir.Clear(cfg.Out, cfg.Keep); err != nil {
 			return nil, fmt.Errorf("result: %w", err)
 		}
@@ -95,6 +70,54 @@ func Run(ctx context.Context, suite *Suite, cfg Config) (*Result, error) {
 		r.writer, r.result.Dir = NewWriter(f), cfg.Out
 	}
 	return r.all(ctx)
+}
+
+// prepare checks the settings and touches nothing.
+func prepare(suite *Suite, cfg Config) (*run, error) {
+	laws, err := spec.Load()
+	if err != nil {
+		return nil, err
+	}
+	return newRun(suite, cfg, laws)
+}
+
+// connect makes the target reachable. It starts the reference if that is the target, and stop ends it.
+func (r *run) connect(ctx context.Context) (stop func(), err error) {
+	stop = func() {}
+	if r.cfg.Target.Reference() {
+		if r.reference, err = r.suite.Reference(ctx); err != nil {
+			return nil, fmt.Errorf("start the reference: %w", err)
+		}
+		stop, err = r.reference.Stop, r.useReference()
+	}
+	if err == nil {
+		r.masker = r.newMasker()
+		r.cfg.Command = r.masker.Text(Redact(r.cfg.Command))
+		r.dialer, err = newDialer(r.cfg.Target.carrier(r.suite), r.cfg.Profile, r.suite.Subprotocols)
+	}
+	if err != nil {
+		stop()
+	}
+	return stop, err
+}
+
+func (r *run) useReference() error {
+	ref := r.reference
+	r.cfg.Target.Address = ref.Address
+	if r.cfg.Profile.File == "" {
+		r.cfg.Profile, r.timing = ref.Profile, ref.Profile.Timing()
+	}
+	if r.suite.Clients && ref.Testee == nil && ref.Adapter == nil {
+		return &FaultError{Case: "suite " + r.suite.Name, Cause: errNoTestee}
+	}
+	if ref.WebSocket == "" {
+		return nil
+	}
+	target, err := ParseTarget(ref.WebSocket)
+	if err == nil {
+		r.webSocket, err = newDialer(target, Profile{}, r.suite.Subprotocols)
+	}
+	return err
 }
 
 // run is the state of one run.
@@ -109,6 +132,7 @@ type run struct {
 	corpus    campaignCorpus
 
 	unconfirmed []unconfirmed // of a campaign
+	played      []*round      // the latest, of which the target may still die
 
 	mu       sync.Mutex
 	result   Result
@@ -120,6 +144,9 @@ type run struct {
 	dead     string // why the rest is blocked
 	revivals int
 	flights  flights
+
+	firstDeath    string // of a target that was revived
+	deathReported bool   // a result says that the target died
 }
 
 func newRun(suite *Suite, cfg Config, laws *spec.Catalogue) (*run, error) {
@@ -341,7 +368,7 @@ func (r *run) first(ctx context.Context, in Instance) (CaseResult, bool) {
 	}
 	res, fault := r.attempt(ctx, in, r.timing, 1)
 	r.look(ctx, res, fault)
-	if r.mayBlame(in) && fault == nil && suspicious(res) && r.killer(ctx, in, &res) {
+	if fault == nil && (r.mayBlame(in) && suspicious(res) || r.chosen == 1 && r.flights.settling > 0) && r.killer(ctx, in, &res) {
 		return res, true
 	}
 	return res, fault != nil || !suspicious(res) || in.Case.Lasts > 0
@@ -364,7 +391,7 @@ func suspicious(res CaseResult) bool {
 func (r *run) attempt(ctx context.Context, in Instance, timing Timing, n int) (CaseResult, *FaultError) {
 	began := r.flights.begin(in.ID())
 	res, fault := r.perform(ctx, in, timing, n)
-	r.flights.end(began, fault == nil && res.Verdict == Pass)
+	r.flights.end(began, res)
 	return res, fault
 }
 
@@ -381,7 +408,7 @@ func (r *run) record(res CaseResult) {
 		res.Command = r.result.Header.Command
 	}
 	r.mu.Lock()
-	if r.cfg.Out != "" && (res.Verdict == Fail || res.Verdict == Lax) {
+	if r.cfg.Out != "" && (res.Verdict == Fail || res.Verdict == Lax || res.suspect) {
 		name, err := r.writeReplay(res)
 		if err != nil && r.writeErr == nil {
 			r.writeErr = err

@@ -12,7 +12,8 @@ import (
 // A Selection says which instances of a suite to run. The zero value selects all.
 type Selection struct {
 	// Only are globs over case ids (* stays inside a segment, ** does not) or law ids, which may
-	// hold * too. An instance is selected when any of them matches.
+	// hold * too. An instance is selected when any of them matches. A glob may leave out the
+	// segments with which all ids begin.
 	Only []string
 	// Skip are patterns like those of Only. An instance that one of them matches is not selected.
 	Skip []string
@@ -74,6 +75,10 @@ func (s Selection) Select(instances []Instance) ([]bool, error) {
 		match, err := matcher(pattern)
 		if err != nil {
 			return nil, err
+		}
+		if !slices.ContainsFunc(instances, match) && pattern != "" {
+			// The beginning that all ids share may be left out, as the manual does.
+			match, _ = matcher(beginning(instances) + pattern)
 		}
 		hit := false
 		for i, in := range instances {

@@ -26,6 +26,7 @@ type T struct {
 	drew       bool // Rand was used
 	timeline   []Sample
 	untested   []string // laws
+	played     any
 	trialFault atomic.Pointer[FaultError]
 	env        *environment
 	inst       Instance
@@ -89,9 +90,13 @@ type Capabilities struct {
 const maxFindings = 40
 
 func newT(ctx context.Context, env *environment, inst Instance, timing Timing, attempt int) *T {
+	var source rand.Source = rand.NewPCG(env.cfg.Seed, hash64(inst.ID()))
+	if input := inst.Case.input; input != nil {
+		source = &inputSource{input: input}
+	}
 	return &T{
 		env: env, inst: inst, timing: timing, attempt: attempt, serial: env.made.Add(1), ctx: ctx, record: newTranscript(),
-		rand:    rand.New(rand.NewPCG(env.cfg.Seed, hash64(inst.ID()))),
+		rand:    rand.New(source),
 		verdict: Pass,
 	}
 }
@@ -154,13 +159,15 @@ func (t *T) Dial(name string) *Conn {
 	return c
 }
 
+const notConnected = "not connected: "
+
 // TryDial is Dial for cases that expect to be refused.
 func (t *T) TryDial(name string) (*Conn, error) {
 	ctx, cancel := context.WithTimeout(t.ctx, t.timing.Reply)
 	defer cancel()
 	s, err := t.dialer().dial(ctx)
 	if err != nil {
-		t.record.event(name, "not connected: "+err.Error())
+		t.record.event(name, notConnected+err.Error())
 		return nil, err
 	}
 	c := newConn(name, s, t.record, t.timing.Reply)
@@ -357,6 +364,9 @@ func (t *T) Steps(steps any) {
 	t.steps = data
 }
 
+// Played attaches what a generator has played lately, in the form of [T.Steps]. If the target dies, that is what is tried again.
+func (t *T) Played(steps any) { t.played = steps }
+
 // Rewind forgets the transcript so far. A generated experiment calls it before each of its runs, so that
 // the evidence is the wire of the run that it reports.
 func (t *T) Rewind() { t.record.rewind() }
@@ -414,7 +424,7 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 	}
 	fault = cmp.Or(fault, t.trialFault.Load())
 	res := t.result(fault)
-	res.drew, res.Timeline = t.drew, t.timeline
+	res.drew, res.played, res.Timeline = t.drew, t.played, t.timeline
 	return res, fault
 }
 

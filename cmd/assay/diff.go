@@ -46,6 +46,11 @@ func (c *diffCommand) Run(ctx context.Context, s streams) error {
 	if c.For != nil && *c.For < 0 {
 		return usageError{errors.New("--for takes a time such as 30s, or 0s for no generated sessions")}
 	}
+	release, err := report.Lock(c.Campaign.Out)
+	if err != nil {
+		return usageError{err}
+	}
+	defer release()
 	suite := stomptest.Server()
 	suite = suite.WithCases(slices.DeleteFunc(suite.Cases, func(c conformance.Case) bool { return c.Explores })...)
 	sides := [2]*testCommand{{Target: c.A, Profile: c.ProfileA, Out: "a"}, {Target: c.B, Profile: c.ProfileB, Out: "b"}}

@@ -21,6 +21,7 @@ type fuzzCommand struct {
 	Version  string        `help:"As in assay test." placeholder:"V"`
 	Only     []string      `help:"Only these generators." placeholder:"GLOB" sep:"none"`
 	Skip     []string      `help:"Leave out these generators." placeholder:"GLOB" sep:"none"`
+	List     bool          `help:"List the selected generators with their laws and exit."`
 	Parallel *int          `help:"Generators at a time." placeholder:"N"`
 	Shard    string        `help:"Run every N-th round, from the I-th." placeholder:"I/N"`
 	Corpus   string        `help:"Keep findings and position in this folder, and resume from it." placeholder:"DIR"`
@@ -45,6 +46,9 @@ func (c *fuzzCommand) Run(ctx context.Context, s streams) error {
 	whole, _ := suites.Named(c.Suite)
 	suite := whole.Campaign()
 	t := &testCommand{Protocol: c.Suite, Target: c.Target, Command: c.Command, Profile: c.Profile, Version: c.Version, Only: c.Only, Skip: c.Skip, Parallel: c.Parallel, Access: c.Access}
+	if c.List {
+		return t.list(suite, conformance.Config{Selection: conformance.Selection{Only: c.Only, Skip: c.Skip, Version: c.Version}}, s.out)
+	}
 	cfg, stop, err := c.Campaign.prepare(ctx, s, t, suite)
 	if err != nil {
 		return err

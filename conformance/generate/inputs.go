@@ -33,9 +33,16 @@ func (g Inputs[I]) Judge(t *conformance.T) {
 			break
 		}
 		end, before := min(at+width, len(inputs)), decided
-		t.Steps(inputs[max(0, at-width):end]) // for a crash, which may show one batch late
+		t.Played(inputs[:end])
 		for i, res := range g.try(t, inputs[at:end]) {
 			if len(unreported(t, res)) > 0 {
+				t.Steps(inputs[at:end])
+				if t.Replaying() != nil {
+					// The replay of a crash must get to the input that caused it.
+					for rest := range slices.Chunk(inputs[end:], width) {
+						g.try(t, rest)
+					}
+				}
 				g.report(t, inputs[at+i], res, end-at == 1)
 				return
 			}
@@ -94,8 +101,24 @@ func (g Inputs[I]) report(t *conformance.T, input I, res conformance.CaseResult,
 		}
 		return same
 	}
+	budget := 4 * t.Timing().Reply
+	if t.Input() != nil {
+		budget = 0
+		if found[0].Verdict == conformance.Fail && !found[0].Timed {
+			budget = t.Timing().Reply / 2
+		}
+	}
 	if t.Replaying() == nil {
-		input = shrink.Minimise(input, time.Now().Add(4*t.Timing().Reply), shows)
+		// Something that stays away may be a race. An input that showed it once by luck would not be confirmed.
+		steadily := func(input I) bool {
+			before := res
+			if shows(input) && (!found[0].Timed || shows(input)) {
+				return true
+			}
+			res = before
+			return false
+		}
+		input = shrink.Minimise(input, time.Now().Add(budget), steadily)
 	}
 	// Otherwise the steps remain the whole batch, in which another input may have crashed the target.
 	if alone || shows(input) {

@@ -118,13 +118,14 @@ java17() {
 # Resolves the class path of maven/NAME/pom.xml into $lab/NAME/VERSION/lib; the folder appears whole or not at all.
 maven() {
 	local name=$1 version=$2 target tmp
+	shift 2
 	target=$lab/$name/$version
 	[ -d "$target/lib" ] && return 0
 	java17 || return 1
 	command -v mvn >/dev/null || apt maven || return 1
 	mkdir -p "$lab/$name" && tmp=$(mktemp -d "$lab/$name/tmp.XXXXXX") || return 1
 	cp "$here/maven/$name/pom.xml" "$tmp/pom.xml" &&
-		(cd "$tmp" && bounded mvn -B -q -Dbroker.version="$version" \
+		(cd "$tmp" && bounded mvn -B -q -Dbroker.version="$version" "$@" \
 			org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-dependencies \
 			-DincludeScope=runtime -DoutputDirectory="$tmp/lib") >>"$log" 2>&1 &&
 		chmod 755 "$tmp" && mv -T "$tmp" "$target" && return 0
@@ -174,7 +175,12 @@ install_go-stomp() { go_program gostompd ./gostompd; }
 
 install_activemq-classic() { maven activemq-classic "${ASSAY_LAB_CLASSIC_VERSION:-6.3.1}"; }
 
-install_artemis() { maven artemis "${ASSAY_LAB_ARTEMIS_VERSION:-2.57.0}"; }
+# Releases before 2.50 were published under ActiveMQ's group.
+install_artemis() {
+	local version=${ASSAY_LAB_ARTEMIS_VERSION:-2.57.0} group=org.apache.artemis
+	printf '%s\n' 2.50 "$version" | sort -VC || group=org.apache.activemq
+	maven artemis "$version" -Dbroker.group=$group
+}
 
 # Compiles the launchers in maven/NAME against that class path. A lint warning is an error.
 java_program() {

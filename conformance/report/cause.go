@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"regexp"
 	"strings"
 )
@@ -14,6 +15,14 @@ func links(d Deviation) []string {
 	}
 	var all []string
 	link := func(parts ...string) { all = append(all, strings.Join(parts, "\x00")) }
+	if message, _, _ := strings.Cut(f.Seen, "; "); s.kind == refused && specificError.MatchString(message) {
+		link("error", strings.ReplaceAll(specificError.FindString(message), "NACK", "ACK"))
+	}
+	if f.Law == refusalLaw {
+		// One law covers every command, so only the same answer links two findings.
+		link("refusal", cmp.Or(digits.ReplaceAllString(errorMessage(f.Seen), ""), f.Reason))
+		return all
+	}
 	link("check", f.Reason, s.kind)
 	if len(d.Case.Timeline) > 0 {
 		return all // a load test counts unrelated things
@@ -30,9 +39,6 @@ func links(d Deviation) []string {
 		link("law", f.Law, string(f.Verdict), s.kind)
 		link("case", name, s.kind) // versions state one rule in different laws
 	}
-	if message, _, _ := strings.Cut(f.Seen, "; "); s.kind == refused && specificError.MatchString(message) {
-		link("error", strings.ReplaceAll(specificError.FindString(message), "NACK", "ACK"))
-	}
 	if at := strings.Index(f.Seen, "MESSAGE destination:"); at >= 0 && f.Seen[at:] != generated.ReplaceAllString(f.Seen[at:], "") {
 		link("frame", d.Case.ID, f.Seen[at:])
 	}
@@ -47,6 +53,8 @@ func links(d Deviation) []string {
 	}
 	return all
 }
+
+var digits = regexp.MustCompile(`\d+`)
 
 // specificError matches the message of an ERROR that names a command. A general one, such as "invalid frame", fits many causes.
 var specificError = regexp.MustCompile(`message:[^:]*\b(N?ACK|SEND|(UN)?SUBSCRIBE|BEGIN|COMMIT|ABORT)\b[^:]*`)

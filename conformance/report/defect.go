@@ -114,6 +114,8 @@ func defectLine(t *Target, defects []Defect) string {
 	s := "No defects"
 	if len(defects) > 0 {
 		s = fmt.Sprintf("%s (%s)", count(len(defects), "defect"), brief(n))
+	} else if t.Stopped != "" {
+		s += " before the run ended early"
 	}
 	if known > 0 {
 		s += fmt.Sprintf(", %d in the baseline", known)

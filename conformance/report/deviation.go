@@ -25,12 +25,12 @@ type Deviation struct {
 func (m *Matrix) Deviations(t *Target, v conformance.Verdict) []Deviation {
 	var out []Deviation
 	for _, c := range t.Cases {
-		if !c.Verdict.Decided() {
+		if !c.Verdict.Decided() && !slices.ContainsFunc(c.Findings, c.repeatedLax) {
 			continue
 		}
 		found := false
 		for _, f := range c.Findings {
-			if f.Verdict == v && c.Verdict.Worse(v) == c.Verdict {
+			if f.Verdict == v && c.Verdict.Worse(v) == c.Verdict && (c.Verdict.Decided() || c.repeatedLax(f)) {
 				found = true
 				out = append(out, m.deviation(t, c, f))
 			}
@@ -46,6 +46,11 @@ func (m *Matrix) Deviations(t *Target, v conformance.Verdict) []Deviation {
 	}
 	slices.SortStableFunc(out, func(a, b Deviation) int { return cmp.Compare(excused(a), excused(b)) })
 	return out
+}
+
+// repeatedLax reports whether f is a lax finding of a case that was blocked again when it was repeated. A refused SEND does both.
+func (c Case) repeatedLax(f conformance.Finding) bool {
+	return c.Verdict == conformance.Blocked && c.Attempts > 1 && f.Verdict == conformance.Lax && !f.Timed
 }
 
 // tally counts findings of one verdict, the cases that they were made in, and the laws that they are about.

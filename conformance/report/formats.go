@@ -99,6 +99,11 @@ func WriteFiles(dir string, names []string, o Options, results ...*conformance.R
 		}
 		files = append(files, made...)
 	}
+	release, err := Lock(dir)
+	if err != nil {
+		return nil, err
+	}
+	defer release()
 	var paths []string
 	for _, f := range files {
 		path := filepath.Join(dir, filepath.FromSlash(f.Name))

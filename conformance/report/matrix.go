@@ -213,6 +213,9 @@ func (c Case) says(r *Row) int {
 	case conformance.Unsupported:
 		return saysUnsupported
 	case conformance.Blocked:
+		if slices.ContainsFunc(c.Findings, func(f conformance.Finding) bool { return f.Law == r.ID && c.repeatedLax(f) }) {
+			return saysLax
+		}
 		return saysBlocked
 	case conformance.Inconclusive:
 		return saysInconclusive
@@ -241,7 +244,8 @@ func (c Case) says(r *Row) int {
 	if c.Verdict == conformance.Fail && len(c.Findings) == 0 {
 		return saysFail // nothing tells which of the laws is meant
 	}
-	if c.Verdict == conformance.Fail || c.Verdict == conformance.Lax {
+	// A load test checks all of its laws, whatever it finds.
+	if (c.Verdict == conformance.Fail || c.Verdict == conformance.Lax) && len(c.Timeline) == 0 {
 		return saysEnded
 	}
 	return saysPass

@@ -69,6 +69,8 @@ func symptomOf(f conformance.Finding) symptom {
 	switch {
 	case strings.Contains(seen, "no longer answers"):
 		return symptom{crash, crash, "Stops serving new connections"}
+	case f.Law == refusalLaw:
+		return symptom{refused, refused, refusalHeadline(f)}
 	case seen == "connection still open" && strings.HasPrefix(f.Law, "STOMP-") && !strings.Contains(f.Law, "HEARTBEAT") && !strings.Contains(f.Law, "DISCONNECT"):
 		return symptom{staysOpen, misbehaves, "Keeps the connection open after ERROR"}
 	case closed && (wantsError || strings.HasSuffix(want, "ERROR")):
@@ -112,4 +114,34 @@ func symptomOf(f conformance.Finding) symptom {
 		seen = "Gives " + seen
 	}
 	return symptom{wrongValue, harm, show(seen) + "; expected " + show(want) + input}
+}
+
+// refusalLaw is the one that the STOMP monitor finds broken by a refusal of valid frames.
+const refusalLaw = "STOMP-ERROR-014"
+
+// errorText finds the message header of an ERROR, up to the next header or the body.
+var errorText = regexp.MustCompile(`^ERROR.*? message:(.*?)( (content-type|content-length|version|receipt-id):| body "|$)`)
+
+// errorMessage returns what an ERROR said, without the names of this run.
+func errorMessage(seen string) string {
+	if m := errorText.FindStringSubmatch(seen); m != nil {
+		return generated.ReplaceAllString(m[1], "")
+	}
+	return ""
+}
+
+func refusalHeadline(f conformance.Finding) string {
+	what := "valid frames"
+	if _, commands, ok := strings.Cut(f.Expected, " after "); ok && strings.Contains(commands, ",") {
+		what += " (" + commands + ")"
+	} else if ok {
+		what = "a valid " + commands
+	}
+	switch message := errorMessage(f.Seen); {
+	case message != "":
+		return "Answers " + what + ` with ERROR "` + short(message, 60) + `"`
+	case strings.HasPrefix(f.Seen, "ERROR"):
+		return "Answers " + what + " with ERROR"
+	}
+	return "Closes the connection after " + what + ", without an ERROR"
 }

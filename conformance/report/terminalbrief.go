@@ -71,6 +71,9 @@ func (p *terminal) clipped(s string) { p.line(short(s, p.o.width()-1)) }
 func (p *terminal) evidence(d Defect) {
 	const indent = "     "
 	p.line(indent + short(d.Rule, 200) + " " + p.paint(dim, "("+d.Law+"; "+d.scope()+")"))
+	if _, doubt, ok := strings.Cut(d.Seen, ". The blame is "); ok && d.Consequence == crash {
+		p.line(indent + "The blame is " + doubt)
+	}
 	// Two lines help only where they are the request and the offending answer.
 	var shown []Step
 	if n := len(d.Exchange); n >= 2 && d.Exchange[n-2].Dir == ">" && d.Exchange[n-1].Mark != "" {

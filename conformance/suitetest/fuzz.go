@@ -1,6 +1,8 @@
 package suitetest
 
 import (
+	"context"
+	"flag"
 	"slices"
 	"testing"
 	"time"
@@ -29,16 +31,37 @@ func Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Config) {
 	f.Fuzz(func(t *testing.T, seed uint64) {
 		// One short round: the fuzzer gives an input ten seconds.
 		cfg.Seed, cfg.For, cfg.Sessions = seed, time.Nanosecond, 3
-		res := run(t, suite.Campaign(), cfg)
+		ctx, cancel := InputContext(t)
+		defer cancel()
+		res, err := conformance.Run(ctx, suite.Campaign(), cfg)
+		if err != nil {
+			t.Fatal(err)
+		}
 		for _, c := range res.Cases {
-			if c.Verdict == conformance.Fail {
+			// What there was no time to confirm is shown too, or it would never be seen.
+			if c.Verdict == conformance.Fail || ctx.Err() != nil && slices.ContainsFunc(c.Findings, certainFail) {
 				t.Errorf("%s: %s", c.ID, Told(c))
 			}
 		}
-		if res.Footer.Stopped != "" {
+		if ctx.Err() != nil && !t.Failed() {
+			t.Skipf("the round took over %v; go test without -fuzz has no such limit", inputTime)
+		} else if res.Footer.Stopped != "" && ctx.Err() == nil {
 			t.Errorf("the run ended early: %s", report.Line(res.Footer.Stopped))
 		} else if !slices.ContainsFunc(res.Cases, func(c conformance.CaseResult) bool { return c.Verdict.Decided() }) {
 			t.Errorf("no session could be judged: %v", res.Footer.Counts)
 		}
 	})
+}
+
+func certainFail(f conformance.Finding) bool { return f.Verdict == conformance.Fail && !f.Timed }
+
+// inputTime stays clear of the ten seconds after which Go's fuzzer calls an input hung, and says nothing else about it.
+const inputTime = 8500 * time.Millisecond
+
+// InputContext returns the context for one input of a fuzz test. Under -fuzz it ends before Go would call the input hung.
+func InputContext(t *testing.T) (context.Context, context.CancelFunc) {
+	if worker := flag.Lookup("test.fuzzworker"); worker == nil || worker.Value.String() != "true" {
+		return context.WithCancel(t.Context())
+	}
+	return context.WithTimeout(t.Context(), inputTime)
 }

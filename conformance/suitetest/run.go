@@ -47,6 +47,9 @@ func InGo() conformance.Target { return conformance.Target{Spec: "go", Scheme: "
 func Run(t *testing.T, suite *conformance.Suite, cfg conformance.Config) {
 	t.Helper()
 	res := run(t, suite, cfg)
+	if res.Footer.Stopped != "" {
+		t.Errorf("the run ended early: %s", report.Line(res.Footer.Stopped))
+	}
 	var red []string
 	if delta := res.Footer.Baseline; delta != nil {
 		red = slices.Concat(delta.New, delta.Changed, delta.Expired)

@@ -17,6 +17,9 @@ import (
 // manifest has a line for each file: its SHA-256, two spaces and its name.
 const manifest = ".assay-files"
 
+// LockFile returns the file whose lock a run holds while it writes into dir.
+func LockFile(dir string) string { return filepath.Join(dir, ".assay-lock") }
+
 // Write writes a file whole and records it. The name has slashes and is relative to dir.
 func Write(dir, name string, data []byte) error {
 	file := filepath.Join(dir, filepath.FromSlash(name))

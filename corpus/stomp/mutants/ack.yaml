@@ -30,3 +30,9 @@
     			return problem("ACK out of order")
     		}
   breaks: [STOMP-SUBSCRIBE-007]
+
+- name: ack-settles-later-messages-too
+  file: impl/stomp/broker/hub/settle.go
+  find: if d == last {
+  replace: if d == last && !ack || d.next == nil {
+  breaks: [STOMP-SUBSCRIBE-006]

@@ -40,3 +40,13 @@
     h.remove(s, s.list[len(s.list)-1])
     		return nil
   breaks: [STOMP-UNSUBSCRIBE-003]
+
+- name: unsubscribe-is-refused-beside-another-subscription
+  file: impl/stomp/broker/hub/handle.go
+  find: return h.onUnsubscribe(s, f)
+  replace: |-
+    if len(s.list) > 1 {
+    			return problem("subscription not found")
+    		}
+    		return h.onUnsubscribe(s, f)
+  breaks: [STOMP-ERROR-014]

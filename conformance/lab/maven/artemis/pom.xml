@@ -8,15 +8,16 @@
   <properties>
     <broker.version>2.57.0</broker.version>
     <slf4j.version>2.0.18</slf4j.version>
+    <broker.group>org.apache.artemis</broker.group>
   </properties>
   <dependencies>
     <dependency>
-      <groupId>org.apache.artemis</groupId>
+      <groupId>${broker.group}</groupId>
       <artifactId>artemis-server</artifactId>
       <version>${broker.version}</version>
     </dependency>
     <dependency>
-      <groupId>org.apache.artemis</groupId>
+      <groupId>${broker.group}</groupId>
       <artifactId>artemis-stomp-protocol</artifactId>
       <version>${broker.version}</version>
     </dependency>

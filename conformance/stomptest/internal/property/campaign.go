@@ -47,6 +47,9 @@ type campaign struct {
 	repeating bool   // a known sequence is played: no receipt is left out of it
 	shrinking time.Time
 	shrinks   int
+
+	recent   [][]move // the latest sequences, and when each ended
+	recentAt []time.Time
 }
 
 // A find is a departure with the moves that led to it.
@@ -68,7 +71,11 @@ func newCampaign(s *wire.T, a abilities) *campaign {
 	if !s.Receipts("SEND") {
 		c.muteUnreceipted(s)
 	}
-	c.redelivers = redelivers(s)
+	if s.Input() == nil {
+		c.redelivers = redelivers(s)
+	} else {
+		c.redelivers = s.Known.Once("redelivers in "+s.Version(), func() bool { return redelivers(s) })
+	}
 	return c
 }
 
@@ -221,6 +228,7 @@ func (c *campaign) finish(d *dialogue) {
 		return
 	}
 	d.close()
+	c.remember(d.played)
 	if c.worst != nil || c.sought != "" {
 		return
 	}
@@ -234,10 +242,20 @@ func (c *campaign) finish(d *dialogue) {
 		if c.early[d.over] == nil {
 			c.early[d.over] = &early{moves: slices.Clone(d.played)}
 		}
-		if c.early[d.over].n++; len(d.played) > 0 {
-			c.s.Steps(d.played) // for the runner to shrink, if the broker died of them
-		}
+		c.early[d.over].n++
 	}
+}
+
+// remember hands the runner the latest sequences, in case the broker dies of one of them.
+func (c *campaign) remember(moves []move) {
+	if len(moves) == 0 || c.s.Replaying() != nil {
+		return
+	}
+	c.recent, c.recentAt = append(c.recent, moves), append(c.recentAt, time.Now())
+	for time.Since(c.recentAt[0]) > c.s.Timing().Close {
+		c.recent, c.recentAt = c.recent[1:], c.recentAt[1:]
+	}
+	c.s.Played(c.recent)
 }
 
 // confirm plays the smallest sequence again, so that the evidence is its own wire.

@@ -74,6 +74,8 @@ func property(s *wire.T, conns int) {
 	s.Untested(c.abilities.untested(s)...)
 	if raw := s.Replaying(); raw != nil {
 		c.replay(raw)
+	} else if input := s.Input(); input != nil {
+		c.playInput(input)
 	} else {
 		c.generate()
 	}
@@ -82,6 +84,11 @@ func property(s *wire.T, conns int) {
 
 // replay plays the steps of a replay file.
 func (c *campaign) replay(raw json.RawMessage) {
+	var several [][]move
+	if json.Unmarshal(raw, &several) == nil && len(several) > 0 {
+		c.replayCrash(several)
+		return
+	}
 	var moves []move
 	if err := json.Unmarshal(raw, &moves); err != nil {
 		c.s.Inconclusive("the steps of the replay cannot be read: %v", err)
@@ -98,6 +105,19 @@ func (c *campaign) replay(raw json.RawMessage) {
 	for start, try := time.Now(), 0; try < 20 && c.worst == nil && time.Since(start) < c.s.Timing().Reply; try++ {
 		if c.again(moves); !c.s.Try(wire.Alive).Verdict.Decided() {
 			break // another try would replace the evidence of a crash
+		}
+	}
+}
+
+// replayCrash plays the sequences that came before a crash. The runner judges what they do to the target.
+func (c *campaign) replayCrash(sequences [][]move) {
+	c.repeating = true
+	// A race needs several tries.
+	for start, try := time.Now(), 0; try == 0 || try < 20 && time.Since(start) < c.s.Timing().Reply/2; try++ {
+		for _, moves := range sequences {
+			if c.again(c.abilities.possible(moves)); !c.s.Try(wire.Alive).Verdict.Decided() {
+				return // another one would replace the evidence
+			}
 		}
 	}
 }

@@ -100,9 +100,9 @@ func redelivers(mode string) func(*wire.T) {
 			s.Unsupported("the target redelivers nothing, so a settled message cannot be told from an unsettled one")
 		}
 		q, p, _ := unacked(s, mode, 1)
+		p.Reset()
 		b := s.Connect("control")
-		b.Subscribe("control", q, "auto")
-		if p.Reset(); b.Watch(wire.HasBody("m1"), 2*s.Timing().Reply) == nil {
+		if b.Subscribe("control", q, "auto"); b.Watch(wire.HasBody("m1"), 2*s.Timing().Reply) == nil {
 			// The probe saw redelivery, so this is likely a delay, and worth the retry under less load.
 			s.Inconclusive("a control message without ACK in %s mode was not redelivered in time, so the effect of an ACK cannot be seen", mode)
 		}

@@ -46,6 +46,10 @@ func generators() []conformance.Case {
 		Laws:     []string{"STOMP-SUBSCRIBE-004", "STOMP-SUBSCRIBE-005", "STOMP-SUBSCRIBE-006", "STOMP-SUBSCRIBE-007", "STOMP-NACK-002", wire.RefusalLaw},
 		Versions: wire.AllVersions, Run: whereRedelivered(fromInputs(12, drawConsumer, checkConsumer)), Needs: conformance.Needs{Options: []string{wire.Delivery, wire.Acks}},
 	}, {
+		ID: "deliveries", Title: "messages of any size reach any number of subscribers, in any ack mode and with transactions",
+		Laws: []string{"STOMP-SEND-004", "STOMP-BODY-014"}, Versions: wire.AllVersions, Needs: relayed, Alone: true,
+		Run: func(_ context.Context, t *conformance.T) { inputsOf(t, 24, 1, drawWorkload, checkWorkload) },
+	}, {
 		ID: "mutations", Title: "the broker survives mutated frames and cut connections",
 		Laws: []string{"STOMP-DISCONNECT-004"}, Versions: wire.AllVersions, Alone: true, Run: wire.Run(mutations),
 	}}
@@ -57,15 +61,17 @@ func generators() []conformance.Case {
 
 // fromInputs makes a case that checks up to n generated inputs.
 func fromInputs[I any](n int, draw func(*wire.T, *rand.Rand) I, check func(*wire.T, I)) func(context.Context, *conformance.T) {
-	return func(_ context.Context, t *conformance.T) {
-		generate.Inputs[I]{
-			Runs: n, AtOnce: 12,
-			Draw: func(r *rand.Rand) I { return draw(wire.NewT(t), r) },
-			Check: func(input I) func(context.Context, *conformance.T) {
-				return wire.Run(func(s *wire.T) { check(s, input) })
-			},
-		}.Judge(t)
-	}
+	return func(_ context.Context, t *conformance.T) { inputsOf(t, n, 12, draw, check) }
+}
+
+func inputsOf[I any](t *conformance.T, n, atOnce int, draw func(*wire.T, *rand.Rand) I, check func(*wire.T, I)) {
+	generate.Inputs[I]{
+		Runs: n, AtOnce: atOnce,
+		Draw: func(r *rand.Rand) I { return draw(wire.NewT(t), r) },
+		Check: func(input I) func(context.Context, *conformance.T) {
+			return wire.Run(func(s *wire.T) { check(s, input) })
+		},
+	}.Judge(t)
 }
 
 // A pieces is a text in the parts that shrinking may remove.

@@ -83,7 +83,7 @@ func mutations(s *wire.T) {
 		// If connecting fails the case ends, and the runner finds out whether the broker is dead.
 		p := s.Connect("mutated")
 		s.Rewind()
-		s.Steps(sessions[max(0, i-1) : i+1]) // a crash may show one session late
+		s.Played(sessions[:i+1])
 		for _, w := range m.Writes {
 			command, _, _ := strings.Cut(string(w), "\n")
 			if command != "SUBSCRIBE" {

@@ -163,7 +163,7 @@ func nackEffect(s *wire.T, mode string) (effect string, seen bool) {
 	}
 	p.Reset()
 	redelivers(mode)(s)
-	if other.Watch(wire.HasBody("m"), s.Timing().Quiet) != nil {
+	if comeBack(s, q)["m"] || other.Watch(wire.HasBody("m"), 0) != nil {
 		return "it comes back only when its consumer has left, like a message that gets no answer", false
 	}
 	return "neither redelivered to the same session nor kept in the queue: discarded or dead-lettered", true

@@ -269,6 +269,7 @@ func transactionCases() []conformance.Case {
 					tx := s.Unique("tx")
 					a.Confirmed(wire.NewFrame("BEGIN", "transaction", tx))
 					a.Send(a.AckFrame("ACK", m).With("transaction", tx))
+					a.Sync() // some brokers keep its receipt back until COMMIT
 					a.Confirmed(wire.NewFrame("COMMIT", "transaction", tx))
 				}
 				a.Sync()

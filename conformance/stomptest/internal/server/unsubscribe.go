@@ -33,7 +33,7 @@ func unsubscribeCases() []conformance.Case {
 		{
 			ID:       "stomp/server/unsubscribe/leaves-other-subscriptions",
 			Title:    "UNSUBSCRIBE removes the subscription that it names and no other",
-			Laws:     []string{"STOMP-UNSUBSCRIBE-003", "STOMP-SEND-004"},
+			Laws:     []string{"STOMP-UNSUBSCRIBE-003", "STOMP-SEND-004", wire.RefusalLaw},
 			Versions: wire.AllVersions,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
@@ -65,7 +65,9 @@ func unsubscribeCases() []conformance.Case {
 					c.Send(wire.NewFrame("SUBSCRIBE", "destination", byPlace))
 					c.Sync()
 					s.Connect("control").Deliver(byPlace, "control")
-					c.Message("", "a subscription without id gets messages")
+					if c.Await(wire.Is("MESSAGE"), s.Patience()).Frame == nil {
+						s.Blocked("stomp/server/subscribe/id-is-optional-in-1.0", "a subscription without id gets no messages anyway")
+					}
 				})
 				for _, f := range []*wire.Frame{wire.NewFrame("UNSUBSCRIBE", "destination", byPlace), wire.NewFrame("UNSUBSCRIBE", "id", "s")} {
 					c.Accepted("STOMP-UNSUBSCRIBE-002", "destination and id both name the subscription to remove: neither is refused", f)
@@ -96,7 +98,7 @@ func unsubscribeCases() []conformance.Case {
 		{
 			ID:       "stomp/server/unsubscribe/with-messages-in-flight",
 			Title:    "messages in flight do not follow the RECEIPT of UNSUBSCRIBE",
-			Laws:     []string{"STOMP-UNSUBSCRIBE-003"},
+			Laws:     []string{"STOMP-UNSUBSCRIBE-003", wire.RefusalLaw},
 			Versions: wire.Only12,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Queues, wire.Receipts, wire.Loopback}},
 			Explores: true, // how often a broker loses this race depends on its load
@@ -156,20 +158,46 @@ func unsubscribeInFlight(s *wire.T) {
 		s.Unsupported("without a RECEIPT of UNSUBSCRIBE nothing marks the end of the subscription")
 	}
 	q := s.Queue()
+	var loose *wire.Refusal
 	for try, start := 0, time.Now(); try < s.Sessions(30) && time.Since(start) < 2*s.Timing().Reply; try++ {
 		s.Rewind()
 		p := s.Connect("a")
-		p.Deliver(q, wire.NumberedBodies("m", 10)...)
-		p.Sync()
+		// Only on a connection without a SEND is an ERROR certain to be about the UNSUBSCRIBE.
+		producer := p
+		if try%2 == 0 {
+			producer = s.Connect("producer")
+		}
+		producer.Deliver(q, wire.NumberedBodies("m", 10)...)
+		producer.Sync()
 		p.Send(wire.NewFrame("SUBSCRIBE", "id", "1", "destination", q))
 		p.Message("", "delivery begins")
-		p.Deliver(q, wire.NumberedBodies("n", 1+s.Rand().IntN(20))...)
+		producer.Deliver(q, wire.NumberedBodies("n", 1+s.Rand().IntN(20))...)
 		p.Send(wire.NewFrame("UNSUBSCRIBE", "id", "1", "receipt", "gone"))
-		for p.Expect("", "UNSUBSCRIBE is processed", "RECEIPT", wire.AnyFrame).Command != "RECEIPT" {
+		o := p.Await(wire.AnyFrame, s.Patience())
+		for o.Frame != nil && o.Frame.Command == "MESSAGE" {
+			o = p.Await(wire.AnyFrame, s.Patience())
 		}
-		if m := p.Watch(wire.Is("MESSAGE"), s.Timing().Quiet/10); m != nil {
-			s.Stopped(conformance.Break{Law: "STOMP-UNSUBSCRIBE-003", Reason: "after the RECEIPT of its UNSUBSCRIBE a subscription gets no MESSAGE", Expected: "no such frame", Seen: m.String()})
+		confirmed := o.Frame != nil && o.Frame.Command == "RECEIPT"
+		late := p.Watch(wire.Is("MESSAGE"), s.Timing().Quiet/10)
+		const after = "after the RECEIPT of its UNSUBSCRIBE a subscription gets no MESSAGE"
+		r := p.TakeRefusal()
+		if r != nil && r.Loose {
+			loose = r
+		}
+		switch {
+		case r != nil && !r.Loose:
+			r.Report(s)
+			return
+		case r == nil && !confirmed:
+			p.Miss("", "UNSUBSCRIBE is processed", "RECEIPT", o)
+		case confirmed && late != nil:
+			s.Step()
+			s.Stopped(conformance.Break{Law: "STOMP-UNSUBSCRIBE-003", Reason: after, Expected: "no such frame", Seen: late.String()})
 		}
 		p.Close()
+		producer.Close()
+	}
+	if loose != nil {
+		loose.Report(s)
 	}
 }

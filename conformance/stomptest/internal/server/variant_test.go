@@ -2,6 +2,7 @@ package server
 
 import (
 	"bufio"
+	"bytes"
 	"context"
 	"flag"
 	"fmt"
@@ -36,6 +37,8 @@ type setup struct {
 	perFrame time.Duration               // before each frame of the broker
 	rewrite  []func(frame string) string // the broker's frames
 	heard    func(*wire.Frame)           // the suite's frames
+	// edit makes, for each connection, what changes a well-formed frame of the client before the broker gets it.
+	edit func() func(f *wire.Frame)
 }
 
 func (s *setup) start(t *testing.T) conformance.Config {
@@ -53,7 +56,11 @@ func (s *setup) start(t *testing.T) conformance.Config {
 		defer server.Close()
 		var wg sync.WaitGroup
 		wg.Go(func() {
-			s.upstream(b, server, client)
+			if s.edit != nil {
+				editing(server, client, s.edit())
+			} else {
+				s.upstream(b, server, client)
+			}
 			_ = server.(*net.TCPConn).CloseWrite()
 		})
 		s.downstream(client, server)
@@ -80,6 +87,32 @@ func (s *setup) upstream(b *broker.Broker, server, client net.Conn) {
 			}
 		}
 		_, _ = server.Write(buf[:n])
+		if err != nil {
+			return
+		}
+	}
+}
+
+// editing relays whole frames. One that edit leaves as it is, or that is malformed, keeps its bytes.
+func editing(server, client net.Conn, edit func(*wire.Frame)) {
+	reader, buf := wire.Reader{Version: "1.2"}, make([]byte, 64<<10)
+	var held []byte
+	for {
+		n, err := client.Read(buf)
+		for piece := range bytes.SplitAfterSeq(buf[:n], []byte{0}) {
+			held = append(held, piece...)
+			for _, f := range reader.Feed(piece, time.Time{}) {
+				if offer := f.Get("accept-version"); offer != "" {
+					reader.Version = offer[strings.LastIndex(offer, ",")+1:]
+				}
+				before := f.Encode(reader.Version)
+				if edit(f); !bytes.Equal(before, f.Encode(reader.Version)) && (len(f.Faults) == 0 || f.Command == "REFUSED") {
+					held = f.Encode(reader.Version)
+				}
+				_, _ = server.Write(held)
+				held = nil
+			}
+		}
 		if err != nil {
 			return
 		}

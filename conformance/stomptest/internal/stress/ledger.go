@@ -12,6 +12,7 @@ const (
 	confirmed = 1 << iota
 	aborted
 	delivered
+	abandoned // a consumer got it and left without processing it
 )
 
 // An anomaly is a way in which a message can go wrong.
@@ -31,6 +32,7 @@ type ledger struct {
 	mu                            sync.Mutex
 	state                         [producers][]byte
 	newest                        [producers]int // one more than the highest number delivered
+	awaited                       int            // abandoned messages that have not come again
 	restart                       [producers]int // the first number since the broker was last restarted
 	counts                        [anomalies]int
 	first                         [anomalies]string
@@ -83,16 +85,39 @@ func (l *ledger) lostBetween(from, to [producers]int) (n int) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for producer, states := range l.state {
+		if l.mayBeRedelivered(producer) {
+			continue
+		}
 		passed := l.newest[producer]
 		n += bytes.Count(states[min(from[producer], passed):min(to[producer], passed)], []byte{confirmed})
 	}
 	return n
 }
 
+// mayBeRedelivered reports whether a producer's missing messages may be waiting for redelivery. What was in flight to a consumer
+// that left is unknown, so they may for as long as any is that such a consumer is known to have got. The caller holds the lock.
+func (l *ledger) mayBeRedelivered(producer int) bool {
+	return producer >= steadyProducers && l.awaited > 0
+}
+
 func (l *ledger) fault() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.faults++
+}
+
+// abandon records a message that a consumer got and will not process.
+func (l *ledger) abandon(producer, n int) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.knows(producer, n) && l.state[producer][n]&(delivered|abandoned|aborted) == 0 {
+		l.state[producer][n] |= abandoned
+		l.awaited++
+	}
+}
+
+func (l *ledger) knows(producer, n int) bool {
+	return producer >= 0 && producer < producers && n >= 0 && n < len(l.state[producer])
 }
 
 func (l *ledger) add(a anomaly, producer, n int) {
@@ -107,7 +132,7 @@ func (l *ledger) deliver(producer, n int, latency time.Duration, last *[producer
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.received++
-	if producer < 0 || producer >= producers || n < 0 || n >= len(l.state[producer]) {
+	if !l.knows(producer, n) {
 		l.add(corrupted, producer, n)
 		return
 	}
@@ -128,19 +153,26 @@ func (l *ledger) deliver(producer, n int, latency time.Duration, last *[producer
 		}
 		last[producer], l.latency = n, max(l.latency, latency)
 	}
-	*state |= delivered
+	if *state&abandoned != 0 {
+		l.awaited--
+	}
+	*state = *state&^abandoned | delivered
 	l.newest[producer] = max(l.newest[producer], n+1)
 }
 
-// A balance is the messages that were sent and those that have not arrived.
+// A balance puts each message that was sent into one of aborted, arrived, lost, unreturned, overdue and unconfirmed.
 type balance struct {
 	sent, confirmed int
 	aborted         int
+	arrived         int
+	lost            int // confirmed, and a later one has arrived
+	unreturned      int // not arrived, and may be waiting for redelivery
 	overdue         int // confirmed, but nothing later has arrived either
 	unconfirmed     int
 	trailing        int // those of the unconfirmed that nothing later has passed
-	lost            int
 }
+
+func (b balance) missing() int { return b.lost + b.unreturned + b.overdue + b.unconfirmed }
 
 // balance counts, and records as lost each confirmed message that a later one has passed.
 func (l *ledger) balance() (b balance) {
@@ -155,10 +187,13 @@ func (l *ledger) balance() (b balance) {
 			case state&aborted != 0:
 				b.aborted++
 			case state&delivered != 0:
+				b.arrived++
 			case state&confirmed == 0:
 				if b.unconfirmed++; n >= l.newest[producer] {
 					b.trailing++
 				}
+			case l.mayBeRedelivered(producer):
+				b.unreturned++
 			case n >= l.newest[producer]:
 				b.overdue++
 			default:

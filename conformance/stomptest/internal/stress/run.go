@@ -62,7 +62,7 @@ func (w *workload) startClients() (ctx context.Context, stop func()) {
 			continue // a second consumer would get copies
 		}
 		var faults *rand.Rand
-		if id >= 2 {
+		if id >= steadyProducers {
 			faults = random()
 		}
 		wg.Go(func() {
@@ -112,11 +112,13 @@ func (w *workload) restart(ctx context.Context, o Options, line *timeline) error
 	return nil
 }
 
+func (w *workload) drainTime() time.Duration { return 5 * w.s.Timing().Reply }
+
 // drain stops the producers and waits until every message has arrived, or nothing has for five reply deadlines.
 func (w *workload) drain(ctx context.Context, line *timeline) {
 	w.stopping.Store(true)
 	w.wakeProducers()
-	for active := time.Now(); ctx.Err() == nil && time.Since(active) < 5*w.s.Timing().Reply; {
+	for active := time.Now(); ctx.Err() == nil && time.Since(active) < w.drainTime(); {
 		select {
 		case <-time.After(sampleEvery):
 		case <-ctx.Done():
@@ -126,7 +128,7 @@ func (w *workload) drain(ctx context.Context, line *timeline) {
 			continue
 		}
 		done := w.producing.Load() == 0
-		if b := w.ledger.balance(); done && b.lost+b.overdue+b.unconfirmed == 0 {
+		if b := w.ledger.balance(); done && b.missing() == 0 {
 			return
 		}
 	}

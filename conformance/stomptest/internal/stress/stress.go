@@ -29,12 +29,15 @@ type Options struct {
 	Progress func(conformance.Sample) `json:"-"`
 }
 
-var checks = [anomalies]struct{ name, guarantee, law string }{
-	lost:             {"lost", "at-least-once", "STOMP-SEND-004"},
-	duplicated:       {"duplicated", "at-most-once", "STOMP-SEND-004"},
-	reordered:        {"reordered", "ordered", "STOMP-SEND-009"},
-	corrupted:        {"corrupted", "intact", "STOMP-BODY-014"},
-	abortedDelivered: {"aborted yet delivered", "atomic", "STOMP-TX-003"},
+var checks = [anomalies]struct {
+	name, guarantee, law string
+	required             bool // by STOMP, and so whatever the user expects
+}{
+	lost:             {"lost", "at-least-once", "STOMP-SEND-004", false},
+	duplicated:       {"duplicated", "at-most-once", "STOMP-SEND-004", false},
+	reordered:        {"reordered", "ordered", "STOMP-SEND-009", false},
+	corrupted:        {"corrupted", "intact", "STOMP-BODY-014", true},
+	abortedDelivered: {"aborted yet delivered", "atomic", "STOMP-TX-003", true},
 }
 
 // Guarantees returns what can be expected.
@@ -65,27 +68,65 @@ func Case(o Options, subprotocols []string) conformance.Case {
 	}
 }
 
-func (w *workload) report(o Options, err error) {
+// account notes what became of every message, as sums that add up.
+func (w *workload) account(o Options, b balance, drained bool) {
 	s, l := w.s, &w.ledger
-	b := l.balance()
-	s.Note("messages", "%d sent, %d aborted, %d confirmed, %d received; %d unconfirmed ones did not arrive", b.sent, b.aborted, b.confirmed, l.received, b.unconfirmed)
-	s.Note("consumers dropped", "%d, after which %d processed messages came again", l.faults, l.redelivered)
+	terms := []string{fmt.Sprint(b.arrived, " arrived"), fmt.Sprint(b.aborted, " aborted")}
+	term := func(n int, format string, args ...any) {
+		if n > 0 {
+			terms = append(terms, fmt.Sprint(n, " ", fmt.Sprintf(format, args...)))
+		}
+	}
+	if drained {
+		term(b.lost, "never arrived, though later ones did")
+		term(b.unreturned, "not redelivered within %v", w.drainTime())
+		term(b.overdue, "confirmed last and not delivered within %v", w.drainTime())
+		term(b.unconfirmed, "neither confirmed nor delivered")
+	} else {
+		term(b.missing(), "outstanding when the load ended")
+	}
+	s.Note("messages", "%d sent = %s", b.sent, strings.Join(terms, " + "))
+	terms = []string{fmt.Sprint(b.arrived, " first")}
+	term(l.redelivered, "repeated after a consumer left")
+	for _, a := range []anomaly{duplicated, corrupted, abortedDelivered} {
+		term(l.counts[a], "%s", checks[a].name)
+	}
+	s.Note("deliveries", "%d received = %s", l.received, strings.Join(terms, " + "))
+	s.Note("consumers dropped", "%d", l.faults)
 	if o.Restarts > 0 {
 		s.Note("restarts", "%d", w.restarts)
 	}
+}
+
+func (w *workload) report(o Options, err error) {
+	s, l := w.s, &w.ledger
+	b := l.balance()
+	w.account(o, b, err == nil)
 	for a, c := range checks {
-		if anomaly(a) == lost && err != nil {
-			continue // nothing was drained
+		n := l.counts[a]
+		if anomaly(a) == lost {
+			n = max(0, n-l.counts[corrupted]) // nobody knows which message a corrupted one was
 		}
-		seen := fmt.Sprintf("%d of %d messages %s%s", l.counts[a], b.sent, c.name, l.first[a])
-		s.Note(c.name, "%d", l.counts[a])
+		if anomaly(a) == lost && err != nil || anomaly(a) == abortedDelivered && b.aborted == 0 {
+			s.Untested(c.law)
+			s.Note(c.name, "not tested")
+			continue
+		}
+		seen := fmt.Sprintf("%d of %d messages %s%s", n, b.sent, c.name, l.first[a])
+		s.Note(c.name, "%d", n)
 		switch s.Step(); {
-		case l.counts[a] == 0:
-		case slices.Contains(o.Expect, c.guarantee):
+		case n == 0:
+		case c.required || slices.Contains(o.Expect, c.guarantee):
 			s.Promised(conformance.Break{Law: c.law, Reason: "delivery is expected to be " + c.guarantee, Expected: "none " + c.name, Seen: seen})
 		default:
 			s.Chose(c.law, "messages "+c.name+" under load", seen)
 		}
+	}
+	const longer = "the drain waits five times deadlines.reply, which a profile can raise"
+	unreturned := fmt.Sprintf("%d messages were not redelivered within %v after their consumer left; %s", b.unreturned, w.drainTime(), longer)
+	if b.unreturned > 0 && err == nil {
+		s.Note("not redelivered", "%s", unreturned)
+		s.Chose(checks[lost].law, "when to redeliver is the broker's choice", unreturned)
 	}
 	switch {
 	case errors.As(err, new(refusal)) && len(s.Capabilities().Versions) > 1:
@@ -96,15 +137,17 @@ func (w *workload) report(o Options, err error) {
 		s.Inconclusive("no message arrived")
 	case w.interrupted:
 		s.Inconclusive("the load was interrupted")
+	case b.unreturned > 0 && slices.Contains(o.Expect, checks[lost].guarantee):
+		s.Inconclusive("%s", unreturned)
 	case w.unanswered:
 		s.Inconclusive("the broker stopped answering a producer")
 	case b.overdue > 0:
-		s.Inconclusive("the last %d confirmed messages did not arrive; they may be late", b.overdue)
+		s.Inconclusive("the last %d confirmed messages did not arrive; they may be late: %s", b.overdue, longer)
 	case b.trailing >= batch:
 		s.Inconclusive("deliveries stopped: the last %d messages did not arrive", b.trailing)
 	case b.confirmed == 0 && b.unconfirmed > 0 && slices.Contains(o.Expect, checks[lost].guarantee):
 		s.Inconclusive("%d messages did not arrive, but the broker confirms no SEND", b.unconfirmed)
-	case slices.Contains(o.Expect, checks[abortedDelivered].guarantee) && !slices.ContainsFunc(l.state[0], func(state byte) bool { return state&aborted != 0 }):
+	case slices.Contains(o.Expect, checks[abortedDelivered].guarantee) && b.aborted == 0:
 		s.Inconclusive("no transaction was aborted, so atomic was not tested: that takes transactions and their receipts")
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/assay/assay/impl/stomp/broker"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/stomptest/internal/reference"
 	"github.com/assay/assay/conformance/stomptest/internal/server"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -33,12 +34,56 @@ func TestLedger(t *testing.T) {
 		l.deliver(d[0], d[1], 0, &last)
 	}
 	l.deliver(0, 3, 0, nil)
-	if b := l.balance(); b != (balance{sent: 7, confirmed: 5, aborted: 1, overdue: 1, unconfirmed: 1, trailing: 1, lost: 1}) || l.counts != [anomalies]int{1, 1, 1, 1, 1} || l.redelivered != 1 {
+	if b := l.balance(); b != (balance{sent: 7, confirmed: 5, aborted: 1, arrived: 3, overdue: 1, unconfirmed: 1, trailing: 1, lost: 1}) || l.counts != [anomalies]int{1, 1, 1, 1, 1} || l.redelivered != 1 {
 		t.Errorf("%+v, counts %v, %d redelivered", b, l.counts, l.redelivered)
 	}
 }
 
-// loadThrough runs a load test on the reference, through a proxy that has edit replace the n-th message outside a transaction.
+// What a consumer left with may come back late, and so may whatever else was in flight to it.
+func TestLateRedeliveryIsNoLoss(t *testing.T) {
+	var l ledger
+	for _, producer := range []int{0, steadyProducers} {
+		l.confirm(producer, l.reserve(producer, 3, 0), 3)
+		l.deliver(producer, 2, 0, nil)
+	}
+	l.abandon(steadyProducers, 0)
+	if b := l.balance(); b.lost != 2 || b.unreturned != 2 || b.sent != b.arrived+b.missing() {
+		t.Errorf("before the redelivery: %+v", b)
+	}
+	l.deliver(steadyProducers, 0, 0, nil)
+	if b := l.balance(); b.lost != 3 || b.unreturned != 0 || b.sent != b.arrived+b.missing() {
+		t.Errorf("after it: %+v", b)
+	}
+}
+
+func TestAtomicAndIntactNeedNoExpect(t *testing.T) {
+	for law, edit := range map[string]func(int64, string) string{
+		"STOMP-TX-003": func(_ int64, f string) string { return strings.Replace(f, "ABORT\n", "COMMIT\n", 1) },
+		"STOMP-BODY-014": func(n int64, f string) string {
+			if n == 100 {
+				return f[:len(f)-2] + "z\x00"
+			}
+			return f
+		},
+	} {
+		t.Run(law, func(t *testing.T) {
+			t.Parallel()
+			c := loadThrough(t, Options{For: 500 * time.Millisecond}, func(p *conformance.Profile) {
+				p.Deadlines.Reply, p.Deadlines.Close = conformance.Duration(300*time.Millisecond), conformance.Duration(200*time.Millisecond)
+			}, edit)
+			if c.Verdict != conformance.Fail || len(c.Findings) != 1 || c.Findings[0].Law != law {
+				t.Error(suitetest.Told(c))
+			}
+			m := report.Join(nil, &conformance.Result{Cases: []conformance.CaseResult{c}})
+			if n := m.LawCounts(0, ""); n[conformance.Fail] != 1 || n[conformance.Blocked] != 0 {
+				t.Errorf("laws: %v", n)
+			}
+		})
+	}
+}
+
+// loadThrough runs a load test on the reference, through a proxy that has edit replace the n-th message outside a transaction,
+// and each ABORT as number 0.
 func loadThrough(t *testing.T, o Options, profile func(*conformance.Profile), edit func(n int64, frame string) string) conformance.CaseResult {
 	ref, err := reference.Start(t.Context())
 	if err != nil {
@@ -60,6 +105,8 @@ func loadThrough(t *testing.T, o Options, profile func(*conformance.Profile), ed
 			}
 			if !strings.Contains(f, "\ntransaction:") && strings.Contains(f, "content-length:42") {
 				f = edit(sends.Add(1), f)
+			} else if strings.HasPrefix(f, "ABORT\n") {
+				f = edit(0, f)
 			}
 			io.WriteString(out, f)
 		}

@@ -15,10 +15,11 @@ import (
 )
 
 const (
-	producers = 4 // two for each destination
-	batch     = 50
-	window    = 400 // messages that a producer may be ahead, which keeps brokers below their memory limits
-	hello     = "hello"
+	producers       = 4 // two for each destination
+	steadyProducers = 2 // those of the first
+	batch           = 50
+	window          = 400 // messages that a producer may be ahead, which keeps brokers below their memory limits
+	hello           = "hello"
 )
 
 // A workload has a steady destination, where order and duplicates can be judged, and one whose consumers keep leaving.
@@ -57,14 +58,19 @@ func (w *workload) wakeProducers() {
 	}
 }
 
+// parseBody is the inverse of appendBody. The producer of a corrupted body is -1.
+func parseBody(body []byte) (producer, n int, at time.Duration) {
+	b, err := hex.AppendDecode(nil, body)
+	if err != nil || len(b) != 21 || crc32.ChecksumIEEE(b[:17]) != binary.BigEndian.Uint32(b[17:]) {
+		return -1, 0, 0
+	}
+	return int(b[0]), int(binary.BigEndian.Uint64(b[1:])), time.Duration(binary.BigEndian.Uint64(b[9:]))
+}
+
 func (w *workload) record(f *wire.Frame, last *[producers]int) {
-	w.subscribed.Store(true)
-	switch b, err := hex.AppendDecode(nil, f.Body); {
-	case string(f.Body) == hello:
-	case err != nil || len(b) != 21 || crc32.ChecksumIEEE(b[:17]) != binary.BigEndian.Uint32(b[17:]):
-		w.ledger.deliver(-1, 0, 0, nil)
-	default:
-		w.ledger.deliver(int(b[0]), int(binary.BigEndian.Uint64(b[1:])), f.At.Sub(w.start)-time.Duration(binary.BigEndian.Uint64(b[9:])), last)
+	if w.subscribed.Store(true); string(f.Body) != hello {
+		producer, n, at := parseBody(f.Body)
+		w.ledger.deliver(producer, n, f.At.Sub(w.start)-at, last)
 	}
 }
 
@@ -164,7 +170,11 @@ func (w *workload) consume(ctx context.Context, place string, faults *rand.Rand)
 		if w.holding.Load() {
 			continue
 		}
-		if faults != nil && time.Now().After(leave) && !w.stopping.Load() {
+		if faults != nil && time.Now().After(leave) && !w.stopping.Load() && len(frames) > 0 {
+			for _, f := range frames {
+				producer, n, _ := parseBody(f.Body)
+				w.ledger.abandon(producer, n)
+			}
 			if w.ledger.fault(); faults.IntN(2) == 0 {
 				return c.send(wire.NewFrame("UNSUBSCRIBE", "id", "1"))
 			}

@@ -28,6 +28,8 @@ type Behaviour struct {
 	notes                      []conformance.Note
 	taken, unreached           int // by the cleanups so far
 
+	found sync.Map // by Once
+
 	mu      sync.Mutex
 	undrawn map[string]bool // destinations that may still hold messages
 }
@@ -40,12 +42,21 @@ func (b *Behaviour) note(key, format string, args ...any) {
 	b.notes = append(b.notes, conformance.Note{Key: key, Value: fmt.Sprintf(format, args...)})
 }
 
+// Once returns what an experiment found when it was first run under that name.
+func (b *Behaviour) Once(name string, experiment func() bool) bool {
+	found, ok := b.found.Load(name)
+	if !ok {
+		found, _ = b.found.LoadOrStore(name, experiment())
+	}
+	return found.(bool)
+}
+
 // leave takes over the balance of messages that a case sent and did not take.
 func (b *Behaviour) leave(balance map[string]int) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for destination, n := range balance {
-		if n > 0 && (strings.Contains(destination, Prefix+"q-") || b.topicsRetain && strings.Contains(destination, Prefix+"t-")) {
+		if n > 0 && b.retains && (strings.Contains(destination, Prefix+"q-") || b.topicsRetain && strings.Contains(destination, Prefix+"t-")) {
 			b.undrawn[strings.TrimLeft(destination, " ")] = true
 		}
 	}

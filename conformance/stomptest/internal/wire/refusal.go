@@ -127,12 +127,13 @@ func (t *traffic) refused(o Reply, at time.Time) {
 		return
 	}
 	suspects := t.suspects(o)
-	if len(suspects) == 0 && w.last.Frame != nil && w.last.leeway == none {
-		suspects = []request{w.last} // a target may send the RECEIPT first
+	named := o.Error != nil && o.Error.Get("receipt-id") != "" && len(suspects) == 1
+	if w.last.Frame != nil && w.last.leeway == none && !named && !slices.Contains(suspects, w.last) {
+		suspects = append(suspects, w.last) // a target may send the RECEIPT first
 	}
 	// A reset may have swallowed the ERROR, and 1.0 demands none.
 	silent := o.Error == nil && o.Ended == conformance.EOF && p.Version != "1.0"
-	loose, what := len(suspects) == 0, "a session of valid frames goes on"
+	loose := len(suspects) == 0
 	var commands []string
 	for _, r := range suspects {
 		loose = loose || r.leeway == unstated || r.leeway == byError && !silent
@@ -140,8 +141,12 @@ func (t *traffic) refused(o Reply, at time.Time) {
 			commands = append(commands, r.Command)
 		}
 	}
+	what := "a session of valid frames goes on"
 	if len(commands) == 1 {
 		what = "a valid " + commands[0] + " is accepted"
+	}
+	if loose {
+		what += ", unless the server has a reason of its own"
 	}
 	expected := "the session goes on"
 	if commands != nil {

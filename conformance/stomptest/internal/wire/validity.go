@@ -73,7 +73,7 @@ func (c *clientState) accept(f *Frame) (leeway, bool) {
 	case "SUBSCRIBE":
 		return byError, c.subscribe(f)
 	case "UNSUBSCRIBE":
-		return none, c.unsubscribe(f)
+		return c.unsubscribe(f)
 	case "ACK", "NACK":
 		return c.settle(f)
 	case "BEGIN":
@@ -142,16 +142,20 @@ func (c *clientState) subscribe(f *Frame) bool {
 		(sub.mode == "auto" || s.Has(Acks) && (sub.mode == "client" || sub.mode == "client-individual" && !old && s.Has(ClientIndividual)))
 }
 
-func (c *clientState) unsubscribe(f *Frame) bool {
+func (c *clientState) unsubscribe(f *Frame) (leeway, bool) {
 	id, byID := f.Lookup("id")
 	destination, byDestination := f.Lookup("destination")
 	i := slices.IndexFunc(c.subscriptions, func(o *subscription) bool { return byID && o.id == id || byDestination && o.destination == destination })
 	if i < 0 || byDestination && (byID || c.conn.Version != "1.0") {
-		return false
+		return 0, false
+	}
+	freedom := none
+	if byDestination && c.subscriptions[i].id != "" {
+		freedom = unstated // 1.0 can be read as asking for the id then
 	}
 	c.unsettled = slices.DeleteFunc(c.unsettled, func(d *delivery) bool { return d.subscription == c.subscriptions[i] })
 	c.subscriptions = slices.Delete(c.subscriptions, i, i+1)
-	return true
+	return freedom, true
 }
 
 // subscriptionOf returns the one that a MESSAGE is for; nil if there is none.

@@ -1,0 +1,113 @@
+package conformance
+
+import (
+	"context"
+	"errors"
+	"math/rand/v2"
+	"time"
+)
+
+// A Fuzzer probes a target once and then plays one generated session for each input, so that a coverage-guided fuzzer can choose
+// the sessions. It is not safe for concurrent use.
+type Fuzzer struct {
+	r      *run
+	stop   func()
+	played int
+}
+
+// cleanUpEvery is the number of inputs whose leftovers one cleanup takes in a moment.
+const cleanUpEvery = 500
+
+// NewFuzzer probes the target. The suite is a [Suite.Campaign].
+func NewFuzzer(ctx context.Context, suite *Suite, cfg Config) (*Fuzzer, error) {
+	cfg.Sessions = 1
+	r, err := prepare(suite, cfg)
+	if err != nil {
+		return nil, err
+	}
+	stop, err := r.connect(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if failed, alive := r.probe(ctx); !alive {
+		stop()
+		return nil, errors.New(failed.Reason)
+	}
+	return &Fuzzer{r: r, stop: stop}, nil
+}
+
+// Generators returns those that are selected and that the target has the features for.
+func (f *Fuzzer) Generators() (usable []Instance) {
+	for i, in := range f.r.instances {
+		if _, reason := f.r.unmet(in); f.r.selected[i] && reason == "" {
+			usable = append(usable, in)
+		}
+	}
+	return usable
+}
+
+// Play plays the session that input chooses. The first attempt hardly waits for what should not come, so a fail is confirmed with
+// longer deadlines, or becomes inconclusive. An error says that the target no longer answers, or that Assay is at fault.
+func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (CaseResult, error) {
+	if f.played++; f.played%cleanUpEvery == 0 {
+		f.r.cleanUp(ctx, true)
+	}
+	c := *generator.Case
+	c.input = append([]byte{}, input...)
+	in, hasty := Instance{&c, generator.Version}, f.r.timing.Scaled(0.5)
+	hasty.Quiet = time.Microsecond
+	first, fault := f.r.perform(ctx, in, hasty, 1)
+	if fault != nil {
+		return first, fault
+	}
+	if first.Verdict != Fail && !first.unsure() {
+		return first, nil
+	}
+	if alive, _ := f.r.alive(ctx, f.r.timing, 1); !alive {
+		if alive, why := f.r.alive(ctx, f.r.timing.Scaled(2), 2); !alive && ctx.Err() == nil {
+			return first, errors.New(f.r.unconfirmedDeath(why))
+		}
+	}
+	if first.Verdict == Fail {
+		c.steps = first.steps
+	}
+	patient := f.r.timing
+	patient.Reply, patient.Close = 2*patient.Reply, 2*patient.Close
+	again, fault := f.r.perform(ctx, in, patient, 2)
+	if fault != nil {
+		return again, fault
+	}
+	if first.Verdict != Fail && again.Verdict == Fail {
+		return movedVerdict(first, again, "undecided at first, then fail"), nil
+	}
+	return again, nil
+}
+
+// Close tidies the target. It returns an error if the target does not answer once it has settled.
+func (f *Fuzzer) Close(ctx context.Context) error {
+	defer f.stop()
+	f.r.cleanUp(ctx, true)
+	if f.r.checkLifeAtEnd(ctx); f.r.dead != "" {
+		return errors.New(f.r.dead)
+	}
+	return errors.Join(f.r.faults...)
+}
+
+// Input returns the bytes that choose the session, nil unless a [Fuzzer] plays it. [T.Rand] draws from them too. A generator then
+// plays one session, and shrinks only a fail, briefly.
+func (t *T) Input() []byte { return t.inst.Case.input }
+
+// An inputSource makes each draw depend on one byte of its own, so that a mutation of the input changes little of the session.
+type inputSource struct {
+	input []byte
+	draws uint64
+}
+
+func (s *inputSource) Uint64() uint64 {
+	var b byte
+	if s.draws < uint64(len(s.input)) {
+		b = s.input[s.draws]
+	}
+	s.draws++
+	return rand.NewPCG(uint64(b), s.draws).Uint64()
+}

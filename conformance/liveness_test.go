@@ -1,0 +1,181 @@
+package conformance_test
+
+import (
+	"context"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/suitetest"
+)
+
+// A lateTarget dies a while after it was poisoned.
+type lateTarget struct{ diesAt atomic.Pointer[time.Time] }
+
+func (l *lateTarget) poison(context.Context, *conformance.T) {
+	l.diesAt.CompareAndSwap(nil, new(time.Now().Add(100*time.Millisecond)))
+}
+
+func (l *lateTarget) alive(_ context.Context, t *conformance.T) {
+	if at := l.diesAt.Load(); at != nil && time.Now().After(*at) {
+		t.Inconclusive("refused")
+	}
+}
+
+// outlast is a case that is innocent, and still running when a poisoned target dies.
+func (l *lateTarget) outlast(ctx context.Context, t *conformance.T) {
+	t.Rand()
+	if at := l.diesAt.Load(); at != nil {
+		time.Sleep(time.Until(*at) + time.Millisecond)
+	}
+	l.alive(ctx, t)
+}
+
+func (l *lateTarget) revive(context.Context) error {
+	l.diesAt.Store(nil)
+	return nil
+}
+
+func (l *lateTarget) suite(cases ...conformance.Case) *conformance.Suite {
+	for i := range cases {
+		cases[i].Laws = []string{"STOMP-SEND-004"}
+	}
+	return &conformance.Suite{
+		Name: "late", Protocol: "stomp", Schemes: []string{"tcp"}, Alive: l.alive, Death: "STOMP-DISCONNECT-004", Cases: cases,
+		Probe: func(context.Context, *conformance.T) conformance.Capabilities { return conformance.Capabilities{} },
+	}
+}
+
+// lateConfig has an address that nothing dials, and settles for 500 ms.
+func lateConfig(t *testing.T) conformance.Config {
+	cfg := conformance.Config{Target: suitetest.Target(t, "tcp://127.0.0.1:1"), Parallel: 1, Out: t.TempDir()}
+	cfg.Profile.Deadlines.Close = conformance.Duration(time.Second)
+	return cfg
+}
+
+func withVerdict(res *conformance.Result, v conformance.Verdict) (ids []string) {
+	for _, c := range res.Cases {
+		if c.Verdict == v {
+			ids = append(ids, c.ID)
+		}
+	}
+	return ids
+}
+
+func TestLateDeathIsNotGreen(t *testing.T) {
+	t.Parallel()
+	for _, by := range []string{"the last case", "the cleanup", "the last case, in the lab", "the last case, with a baseline"} {
+		t.Run(by, func(t *testing.T) {
+			t.Parallel()
+			l, cfg := new(lateTarget), lateConfig(t)
+			suite, suspect := l.suite(conformance.Case{ID: "first", Run: l.alive}, conformance.Case{ID: "last", Run: l.poison}), "first: last, first"
+			switch by {
+			case "the cleanup":
+				suite.Cases[1].Run, suspect = l.alive, "first: late/cleanup, last"
+				suite.Cleanup = func(ctx context.Context, t *conformance.T) string {
+					t.Event("cleanup", "drains")
+					l.poison(ctx, t)
+					return ""
+				}
+			case "the last case, in the lab":
+				cfg.Revive = l.revive
+			case "the last case, with a baseline":
+				cfg.Baseline = &conformance.Baseline{}
+			}
+			f := suitetest.Whole(t, suite, cfg, time.Minute).Footer
+			if f.Exit != conformance.ExitInconclusive || !strings.Contains(f.Stopped, "unconfirmed") || !strings.Contains(f.Stopped, suspect) {
+				t.Errorf("exit %d: %s", f.Exit, f.Stopped)
+			}
+		})
+	}
+}
+
+// As in a replay, and in a load test.
+func TestOnlyCaseIsBlamedForALateDeath(t *testing.T) {
+	t.Parallel()
+	l := new(lateTarget)
+	c := suitetest.One(t, l.suite(conformance.Case{ID: "late/only", Run: l.poison}), lateConfig(t), "late/only")
+	if c.Verdict != conformance.Fail || !strings.Contains(c.Findings[0].Seen, "unconfirmed") {
+		t.Error(suitetest.Told(c))
+	}
+}
+
+func TestProbeThatKillsLateIsAnError(t *testing.T) {
+	t.Parallel()
+	l := new(lateTarget)
+	suite := l.suite(conformance.Case{ID: "none", Run: l.alive})
+	suite.Probe = func(ctx context.Context, t *conformance.T) conformance.Capabilities {
+		t.Event("probe", "asks")
+		l.poison(ctx, t)
+		return conformance.Capabilities{}
+	}
+	if _, err := conformance.Probe(t.Context(), suite, lateConfig(t)); err == nil || !strings.Contains(err.Error(), "no longer answers") {
+		t.Errorf("error %v", err)
+	}
+}
+
+func TestRestartAcquitsTheCaseThatSawALateDeath(t *testing.T) {
+	t.Parallel()
+	l, cfg := new(lateTarget), lateConfig(t)
+	cfg.Revive = l.revive
+	res := suitetest.Whole(t, l.suite(conformance.Case{ID: "guilty", Run: l.poison}, conformance.Case{ID: "innocent", Run: l.outlast}), cfg, time.Minute)
+	if f := res.Footer; f.Counts[conformance.Fail] > 0 || f.Exit != conformance.ExitInconclusive || !strings.Contains(f.Stopped, "guilty") {
+		t.Errorf("%v, exit %d: %s", f.Counts, f.Exit, f.Stopped)
+	}
+}
+
+// fuzz plays one round of a generator that poisons with a 7, and with next one of an innocent generator behind it.
+func (l *lateTarget) fuzz(t *testing.T, cfg conformance.Config, next bool) *conformance.Result {
+	t.Helper()
+	inputs := generate.Inputs[[]int]{
+		Runs: 8, AtOnce: 1, Draw: func(r *rand.Rand) []int { return generate.UpTo(r, 2, 1, 7) },
+		Check: func(digits []int) func(context.Context, *conformance.T) {
+			return func(ctx context.Context, t *conformance.T) {
+				if slices.Contains(digits, 7) {
+					l.poison(ctx, t)
+				}
+			}
+		},
+	}
+	cases := []conformance.Case{{ID: "guilty", Run: func(_ context.Context, t *conformance.T) { inputs.Judge(t) }}}
+	if next {
+		cases = append(cases, conformance.Case{ID: "innocent", Run: l.outlast})
+	}
+	cfg.For = 1
+	return suitetest.Whole(t, l.suite(cases...), cfg, time.Minute)
+}
+
+func TestRestartFindsTheGeneratorOfALateCrash(t *testing.T) {
+	t.Parallel()
+	for _, next := range []bool{true, false} {
+		l, cfg := new(lateTarget), lateConfig(t)
+		cfg.Revive = l.revive
+		if res := l.fuzz(t, cfg, next); !slices.Equal(withVerdict(res, conformance.Fail), []string{"guilty/round-1"}) {
+			t.Errorf("with a generator behind it %v: %v fail; %s", next, withVerdict(res, conformance.Fail), res.Footer.Stopped)
+		}
+	}
+}
+
+func TestUnconfirmedCrashBlamesNobodyAndIsNotSaved(t *testing.T) {
+	t.Parallel()
+	l, cfg := new(lateTarget), lateConfig(t)
+	cfg.Corpus = t.TempDir()
+	res := l.fuzz(t, cfg, true)
+	if got := withVerdict(res, conformance.Inconclusive); !slices.Equal(got, []string{"innocent/round-1", "guilty/round-1"}) ||
+		res.Footer.Exit != conformance.ExitInconclusive || !strings.Contains(res.Footer.Stopped, "unconfirmed") {
+		t.Errorf("suspects %v, exit %d: %s", got, res.Footer.Exit, res.Footer.Stopped)
+	}
+	if corpus, err := os.ReadFile(filepath.Join(cfg.Corpus, "late-seed-1-shard-1-of-1.json")); err != nil || strings.Contains(string(corpus), "round-1") {
+		t.Errorf("corpus %s, %v", corpus, err)
+	}
+	if replay, err := conformance.ReadReplay(filepath.Join(res.Dir, "replays", "guilty_round-1.json")); err != nil || !strings.Contains(string(replay.Steps), "7") {
+		t.Errorf("replay %+v, %v", replay, err)
+	}
+}

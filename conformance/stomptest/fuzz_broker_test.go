@@ -1,0 +1,116 @@
+package stomptest
+
+import (
+	"bytes"
+	"context"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/conformance/suitetest/peer"
+)
+
+func FuzzReferenceBroker(f *testing.F) { FuzzBroker(f, "", suitetest.Options{}) }
+
+func newFuzzer(tb testing.TB, cfg conformance.Config) *conformance.Fuzzer {
+	tb.Helper()
+	fuzzer, err := conformance.NewFuzzer(tb.Context(), Server().Campaign(), cfg)
+	if err != nil {
+		tb.Fatal(err)
+	}
+	tb.Cleanup(func() {
+		if err := fuzzer.Close(context.Background()); err != nil {
+			tb.Error(err)
+		}
+	})
+	return fuzzer
+}
+
+func TestSeedsFindAnAbortThatCommits(t *testing.T) {
+	t.Parallel()
+	ref, err := Server().Reference(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(ref.Stop)
+	address := peer.Serve(t, peer.Relays(ref.Address, strings.NewReplacer("ABORT\n", "COMMIT\n").Replace))
+	fuzzer := newFuzzer(t, suitetest.Options{Profile: ref.Profile, Only: []string{"property/*"}}.Config(suitetest.Target(t, "tcp://"+address)))
+	for _, seed := range sessionSeeds(fuzzer.Generators()) {
+		generator, steps := pickGenerator(fuzzer.Generators(), seed)
+		c, err := fuzzer.Play(t.Context(), generator, steps)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if c.Verdict == conformance.Fail {
+			if c.Findings[0].Law != "STOMP-TX-003" || c.Attempts != 2 {
+				t.Error(suitetest.Told(c))
+			}
+			return
+		}
+	}
+	t.Error("no seed fails")
+}
+
+// The first moves of two inputs that begin alike are the same, which is what lets coverage guide a fuzzer.
+func TestBytesChooseTheMoves(t *testing.T) {
+	t.Parallel()
+	fuzzer := newFuzzer(t, suitetest.Options{Only: []string{"property/one-connection@1.2"}}.Config(suitetest.Target(t, "ref")))
+	commands := func(input []byte) (sent []string) {
+		c, err := fuzzer.Play(t.Context(), fuzzer.Generators()[0], input)
+		if err != nil || c.Verdict != conformance.Pass {
+			t.Fatal(err, suitetest.Told(c))
+		}
+		for _, r := range c.Transcript {
+			if command, _, _ := strings.Cut(r.Text, `\n`); r.Dir == ">" && r.Conn == "c0" {
+				sent = append(sent, command)
+			}
+		}
+		return sent
+	}
+	short, long := commands([]byte("-abcdef")), commands([]byte("-abcdefghijklmnopqrstuvwxyz"))
+	if len(short) < 3 || len(long) <= len(short) || !strings.HasPrefix(strings.Join(long, " "), strings.Join(short, " ")) {
+		t.Errorf("%v\n%v", short, long)
+	}
+}
+
+func TestSavedSeedOfAReleaseIsRecognised(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for test, value := range map[string]string{"FuzzOld": "uint64(7)", "FuzzNew": `[]byte("uint64(7)")`} {
+		dir := filepath.Join("testdata", "fuzz", test)
+		if err := os.MkdirAll(dir, 0o755); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(filepath.Join(dir, "a"), []byte("go test fuzz v1\n"+value+"\n"), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if got := savedSeed(test) != ""; got != (test == "FuzzOld") {
+			t.Errorf("%s: %v", test, got)
+		}
+	}
+}
+
+// BenchmarkFuzzBroker plays the seeds with new bytes. Its peer is one round of every generator.
+func BenchmarkFuzzBroker(b *testing.B) {
+	cfg := conformance.Config{Target: suitetest.Target(b, "ref")}
+	fuzzer := newFuzzer(b, cfg)
+	seeds, r := sessionSeeds(quick(fuzzer.Generators())), rand.NewChaCha8([32]byte{1})
+	for n := 0; b.Loop(); n++ {
+		generator, steps := pickGenerator(fuzzer.Generators(), bytes.Clone(seeds[n%len(seeds)]))
+		_, _ = r.Read(steps)
+		if c, err := fuzzer.Play(b.Context(), generator, steps); err != nil || c.Verdict == conformance.Fail {
+			b.Fatal(err, suitetest.Told(c))
+		}
+	}
+	rate, start := float64(b.N)/b.Elapsed().Seconds(), time.Now()
+	cfg.For, cfg.Sessions = 1, 3
+	if _, err := conformance.Run(b.Context(), Server().Campaign(), cfg); err != nil {
+		b.Fatal(err)
+	}
+	b.ReportMetric(rate, "inputs/s")
+	b.ReportMetric(rate*time.Since(start).Seconds(), "inputs/round")
+}

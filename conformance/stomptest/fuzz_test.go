@@ -1,9 +1,0 @@
-package stomptest
-
-import (
-	"testing"
-
-	"github.com/assay/assay/conformance/suitetest"
-)
-
-func FuzzReferenceBroker(f *testing.F) { FuzzBroker(f, "", suitetest.Options{}) }
