@@ -1930,7 +1930,7 @@
   title: An event does not wait for later ones
   statement: "A published event is completed and sent without waiting for more output."
   source: "HTML standard: 9.2.5 Parsing an event stream"
-  check: "Publish one event. It counts as held back only if it stays away and then arrives as soon as more follow."
+  check: "Publish one event. It counts as held back only if it stays away and then arrives as soon as more follow. Where nothing can be published, events that arrive over time pass, and events that arrive at once after a silence are inconclusive."
 - id: EVENTBUS-STREAM-007
   role: stream-server
   level: MUST
@@ -1939,7 +1939,7 @@
   title: Compression does not hold events back
   statement: "A client that accepts gzip, as browsers do, gets events as one does that does not."
   source: "HTML standard: 9.2.5 Parsing an event stream; RFC 9110: section 8.4"
-  check: "Compare a stream asked for with Accept-Encoding gzip with an uncompressed control."
+  check: "Compare a stream asked for with Accept-Encoding gzip with an uncompressed control. It passes only if its events are seen to arrive promptly."
 - id: EVENTBUS-DELIVERY-001
   role: stream-server
   level: MUST
@@ -1993,7 +1993,7 @@
   title: A stalled reader does not hold up others
   statement: "A client that stops reading delays neither publishing nor other streams."
   source: "EventBus document: Обязанности"
-  check: "Stop reading one of two streams and publish 16 MB."
+  check: "Stop reading one of two streams and publish 16 MB. It passes only if large events are accepted and arrive in full."
 - id: EVENTBUS-DELIVERY-007
   role: stream-server
   level: MUST

@@ -105,10 +105,13 @@ func holds(data, text string) bool {
 
 func cannotForge(h *history, eol string) {
 	word := h.Unique("forged")
-	s, _ := h.deliver(lawForge, "", strings.Join([]string{"", "event: " + word, "id: " + word, "", "data: " + word, ""}, eol))
+	s, n := h.deliver(lawForge, "", strings.Join([]string{"", "event: " + word, "id: " + word, "", "data: " + word, ""}, eol))
 	for _, e := range s.Events {
 		if slices.Contains(e.EventLines, word) || slices.Contains(e.IDLines, word) || strings.HasPrefix(e.Data(), word) {
 			h.Stopped(conformance.Break{Law: lawForge, Reason: "published text stays inside the data field", Expected: "each line prefixed with data:", Seen: fmt.Sprintf("%q", e.Raw)})
 		}
+	}
+	if s.events[n] == nil {
+		h.Chose(lawForge, "a text that is not delivered forges nothing", "the text was accepted and did not arrive")
 	}
 }

@@ -68,7 +68,7 @@ func (s *subscriber) requireStream() {
 	case status/100 == 2 && status != http.StatusNoContent && (s.Typed() || s.hasEvent()):
 		return
 	case status == 0 && !s.ended():
-		remedy = "Some servers answer only with the first event: http.publish in a profile says how to cause one on this stream"
+		remedy = "Some servers answer only with the first event: http.publish in a profile says how to cause one on this stream. " + bufferingAdvice
 	case status == http.StatusUnauthorized || status == http.StatusForbidden:
 		remedy = "Pass credentials with --header"
 	case status/100 == 3:

@@ -26,11 +26,24 @@ func Serve(h http.Handler) (address string, stop func(), err error) {
 	return l.Addr().String(), func() { _ = server.Close() }, nil
 }
 
+var referenceHTTP = wire.HTTP{
+	Events: "/events", Ring: referenceRing,
+	Publish: wire.Request{Method: "POST", Path: "/publish", Body: `{"text":"{text}"}`},
+	Burst:   wire.Request{Method: "POST", Path: "/publish", Body: `{"text":"{text}","count":{count}}`},
+}
+
 func reference(context.Context) (*conformance.Reference, error) {
 	bus, err := eventbus.New(eventbus.Config{RingSize: referenceRing})
 	if err != nil {
 		return nil, err
 	}
+	address, stop, err := Serve(referenceHandler(bus))
+	return &conformance.Reference{Address: address, Stop: stop, Transports: []string{"http"}, Profile: conformance.Profile{
+		Name: "ref", Title: "Assay's reference SSE server", Sections: []conformance.Section{wire.Section{HTTP: referenceHTTP}},
+	}}, err
+}
+
+func referenceHandler(bus *eventbus.Bus) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("GET /events", sse.TextHandler(bus))
 	mux.HandleFunc("POST /publish", func(w http.ResponseWriter, r *http.Request) {
@@ -46,13 +59,5 @@ func reference(context.Context) (*conformance.Reference, error) {
 			bus.Publish(eventbus.Input{Type: "message", Value: order.Text})
 		}
 	})
-	address, stop, err := Serve(mux)
-	return &conformance.Reference{Address: address, Stop: stop, Transports: []string{"http"}, Profile: conformance.Profile{
-		Name: "ref", Title: "Assay's reference SSE server",
-		Sections: []conformance.Section{wire.Section{HTTP: wire.HTTP{
-			Events: "/events", Ring: referenceRing,
-			Publish: wire.Request{Method: "POST", Path: "/publish", Body: `{"text":"{text}"}`},
-			Burst:   wire.Request{Method: "POST", Path: "/publish", Body: `{"text":"{text}","count":{count}}`},
-		}}},
-	}}, err
+	return mux
 }

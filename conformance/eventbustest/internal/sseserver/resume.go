@@ -20,14 +20,15 @@ func resumeCases() []conformance.Case {
 	}
 	return []conformance.Case{
 		newCase("resume/ids-are-honoured", "a server that issues ids replays after one", lawIDs, func(h *history) {
-			n, s := h.replayed(max(h.few(), min(h.known.depth, 2)))
-			if n == 0 {
+			if ok, s := h.honoursIDs(); !ok {
 				h.Broken(conformance.Break{Law: lawIDs, Reason: "a client that sends back an id gets the events it missed", Expected: fmt.Sprint("events from ", s.after+1), Seen: s.String()})
 			}
 		}, hasPublish, hasIDs),
 		newCase("resume/goes-on-live", "a stream asked for with Last-Event-ID gets new events", lawDelivery, func(h *history) {
 			s := h.resume(h.leave())
 			if s.sync() {
+				s.Close()
+				h.requireReplay()
 				return
 			}
 			if s.ended() {
@@ -39,13 +40,18 @@ func resumeCases() []conformance.Case {
 			h.Broken(conformance.Break{Law: lawDelivery, Reason: "an open stream gets the events that a new stream gets", Expected: "new events", Seen: s.String(), Timed: true})
 		}, hasPublish, hasIDs),
 		newCase("resume/promised-ids", "a server that promises replay issues ids", lawResume, func(h *history) {
-			h.Check(h.leave().event.LastID != "", lawResume, "a client needs an id to resume from", "an id", "none")
+			id := h.leave().event.LastID
+			if h.Check(id != "", lawResume, "a client needs an id to resume from", "an id", "none") && h.Capabilities().Absent[hasIDs] != "" {
+				h.Inconclusive("events do not each have an id of their own, so the replay that http.ring promises cannot be tested")
+			}
 		}, hasPublish, hasReplay, wire.WebRing),
 		replay("missed-events", "resuming gives the missed events", func(h *history) { h.missAndResume(h.leave(), h.few()) }),
 		replay("nothing-missed", "resuming at the newest event repeats nothing", func(h *history) {
 			s := h.resume(h.leave())
 			s.reaches(h.last+1, h.Timing().Quiet) // keeps the race of replay and live events out of this case
 			s.verify(lawResume, exactly)
+			s.Close()
+			h.requireReplay()
 		}),
 		replay("from-a-replayed-event", "a replayed event can be resumed from", func(h *history) {
 			h.needDepth(8)
@@ -86,8 +92,11 @@ func resumeCases() []conformance.Case {
 		}),
 		replay("promised-buffer", "as many events are replayed as the profile promises", func(h *history) {
 			at := h.leave()
-			h.fill(h.known.depth - 3)
+			filled := h.fill(h.known.depth - 3)
 			h.missAndResume(at, 1)
+			if !filled {
+				h.Unsupported("replay was right, but http.ring promises more events than one case can publish")
+			}
 		}, wire.WebRing),
 		replay("buffer-size", "how many events are kept, and what an evicted id gets", bufferSize),
 		replay("unknown-id", "what an id gets that was never issued", func(h *history) {
@@ -138,6 +147,25 @@ func (h *history) missAndResume(at cursor, missed int) {
 	s.verify(lawResume, exactly)
 }
 
+// honoursIDs reports whether any missed event comes back.
+func (h *history) honoursIDs() (bool, *subscriber) {
+	n, s := h.replayed(max(h.few(), min(h.known.depth, 2)))
+	return n > 0, s
+}
+
+// requireReplay is the control of a case that a server which ignores Last-Event-ID would pass.
+func (h *history) requireReplay() {
+	if why := h.Capabilities().Absent[hasReplay]; why != "" {
+		h.Unsupported("new events arrive, but the stream is not resumed: %s", why)
+	}
+	if h.HTTP().Ring == 0 {
+		return // the probe has seen replay; a promise it takes on trust
+	}
+	if ok, _ := newHistory(h.T).honoursIDs(); !ok {
+		h.Blocked("eventbus/sse/resume/missed-events", "Last-Event-ID is ignored")
+	}
+}
+
 // replayed misses events, resumes, and counts those that come back. A server that sends its whole history to everyone has
 // replayed none.
 func (h *history) replayed(missed int) (n int, s *subscriber) {
@@ -164,11 +192,13 @@ func (h *history) replayed(missed int) (n int, s *subscriber) {
 	return n, s
 }
 
-// fill publishes up to n events, as many as a fifth of the case's time allows and 1200 at most.
-func (h *history) fill(n int) {
-	for i, start := 0, time.Now(); i < min(n, 1200) && time.Since(start) < h.Timing().Case/5; i++ {
+// fill publishes up to n events, as many as a fifth of the case's time allows and 1200 at most. It reports whether that was all.
+func (h *history) fill(n int) bool {
+	i := 0
+	for start := time.Now(); i < min(n, 1200) && time.Since(start) < h.Timing().Case/5; i++ {
 		h.publish(1)
 	}
+	return i >= n
 }
 
 func bufferSize(h *history) {

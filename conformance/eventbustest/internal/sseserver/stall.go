@@ -18,6 +18,16 @@ func stallCases() []conformance.Case {
 	}
 }
 
+// fillsBuffers is how many events of a stall it takes to fill socket buffers.
+const fillsBuffers = 200
+
+func octets(events []*wire.Event) (n int) {
+	for _, e := range events {
+		n += len(e.Raw)
+	}
+	return n
+}
+
 // stall stops reading and publishes 16 MB, which is more than socket buffers hold. It reports whether the target kept going:
 // it answered each request, and each event reached the active subscriber, if there is one.
 func (s *subscriber) stall(active *subscriber) bool {
@@ -25,15 +35,22 @@ func (s *subscriber) stall(active *subscriber) bool {
 	if s.Gzipped() {
 		h.Unsupported("the stream is always compressed, so socket buffers cannot be filled")
 	}
-	padding := strings.Repeat("s", 32_000)
+	padding, before := strings.Repeat("s", 32_000), len(s.Events)
 	if answer, accepted := h.offer("", padding); !accepted {
 		h.Unsupported("events of 32 KB are refused: %s", answer.Answer())
 	}
-	s.reaches(h.last, h.patience())
+	if !s.until(h.patience(), func() bool { return octets(s.Events[before:]) >= len(padding) }) {
+		if !s.sync() {
+			h.Inconclusive("neither an event of 32 KB nor a later one arrived: %s", s)
+		}
+		if octets(s.Events[before:]) < len(padding) {
+			h.Unsupported("events of 32 KB do not arrive in full, so socket buffers cannot be filled")
+		}
+	}
 	s.Conn.Hold()
 	for i, start := 0, time.Now(); i < 500; i++ {
 		if time.Since(start) > h.Profile().Timing().Case/3 {
-			if i < 200 {
+			if i < fillsBuffers {
 				h.Unsupported("publishing is too slow to fill socket buffers within deadlines.case")
 			}
 			break
@@ -49,6 +66,15 @@ func (s *subscriber) stall(active *subscriber) bool {
 func holdsUpNobody(h *history) {
 	stalled, active := h.subscribe("stalled"), h.subscribe("active")
 	if stalled.stall(active) {
+		accepted := 0
+		for _, refused := range h.refused {
+			if !refused {
+				accepted++
+			}
+		}
+		if accepted < fillsBuffers {
+			h.Unsupported("too many events were refused to fill socket buffers")
+		}
 		return
 	}
 	// The control: the delay ends with the stall.

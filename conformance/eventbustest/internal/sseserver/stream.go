@@ -1,7 +1,6 @@
 package sseserver
 
 import (
-	"cmp"
 	"fmt"
 	"net/http"
 	"regexp"
@@ -29,18 +28,14 @@ func streamCases() []conformance.Case {
 			h.Check(s.Typed(), lawType, "a browser reads a stream only with this media type", "text/event-stream", strconv.Quote(kind))
 		}),
 		newCase("stream/utf-8", "the stream is valid UTF-8", lawUTF8, func(h *history) {
-			for _, line := range h.sample().lines() {
+			for _, line := range h.sampleLines() {
 				if !utf8.ValidString(line) {
 					h.Stopped(conformance.Break{Law: lawUTF8, Reason: "an event stream is UTF-8", Expected: "valid UTF-8", Seen: strconv.Quote(line)})
 				}
 			}
 		}, hasEvents),
 		newCase("stream/no-ignored-lines", "a browser can use every line", lawLines, func(h *history) {
-			lines := h.sample().lines()
-			if len(lines) == 0 {
-				h.Unsupported("the stream was empty")
-			}
-			for _, line := range lines {
+			for _, line := range h.sampleLines() {
 				if !usableLine.MatchString(line) {
 					h.Stopped(conformance.Break{Law: lawLines, Reason: "a browser drops a line that is no known field", Expected: "data, event, id, retry or a comment", Seen: strconv.Quote(line)})
 				}
@@ -84,6 +79,15 @@ func (h *history) sample() *subscriber {
 	return s
 }
 
+// sampleLines returns the lines of a sample, of which there is at least one.
+func (h *history) sampleLines() []string {
+	lines := h.sample().lines()
+	if len(lines) == 0 {
+		h.Unsupported("the stream was empty")
+	}
+	return lines
+}
+
 // lines returns all complete lines so far.
 func (s *subscriber) lines() (lines []string) {
 	for _, e := range s.Events {
@@ -104,87 +108,9 @@ func complete(h *history) {
 	}
 	h.Check(!s.Resp.End.Malformed(), lawComplete, "the body is framed as its headers say", "a well-formed body", s.Resp.State())
 	rest := s.Blocks.Rest()
+	if !s.ended() && len(rest) == 0 && len(s.lines()) == 0 {
+		h.Unsupported("the stream was empty")
+	}
 	h.Check(!s.Resp.End.Clean() || !dataLine.Match(rest), lawComplete, "a browser drops an event that no blank line ends",
 		"a blank line before the end of the response", fmt.Sprintf("%q", rest))
 }
-
-// push publishes enough to fill a usual output buffer.
-func (h *history) push() {
-	for range 20 {
-		h.offer("", strings.Repeat("p", 4000))
-	}
-}
-
-func eventsArrive(h *history) {
-	s := h.open("stream", "", "identity")
-	if !h.canPublish() {
-		if !s.until(h.patience(), s.hasEvent) {
-			h.Inconclusive("no complete event arrived, so little was tested: set http.publish or a longer deadlines.reply in a profile")
-		}
-		return
-	}
-	s.sync()
-	h.publish(1)
-	n := h.last
-	if s.reaches(n, h.patience()) {
-		return
-	}
-	h.push()
-	switch rest := s.Blocks.Rest(); {
-	case s.reaches(n, h.Timing().Quiet) && s.events[n] != nil:
-		h.Broken(conformance.Break{
-			Law: lawPrompt, Reason: "an event is flushed when it is published", Expected: "the event", Seen: "it arrived only when more events followed", Timed: true,
-		})
-	case s.newest > n:
-		s.after = n - 1
-		s.verify(lawDelivery, inOrder)
-	case !s.hasEvent() && strings.Count(strings.Join(s.lines(), ""), h.prefix) > 10:
-		h.Check(false, lawPrompt, "a browser dispatches only data lines that a blank line ends", "an event", fmt.Sprintf("the published text in no event: %.200q", cmp.Or(string(rest), s.lines()[0])))
-	default:
-		h.Inconclusive("what http.publish published did not arrive on this stream: %s", s)
-	}
-}
-
-func eventsArriveWithGzip(h *history) {
-	s := h.open("gzip", "", "gzip")
-	seen := "no event"
-	if h.canPublish() {
-		if s.sync() {
-			if h.publish(1); s.reaches(h.last, h.patience()) {
-				return
-			}
-		}
-		if s.newest > 0 && !s.Gzipped() {
-			h.Unsupported("the server does not compress")
-		}
-		s.Close()
-		newHistory(h.T).subscribe("control")
-	} else {
-		control := h.open("control", "", "identity")
-		if !control.until(h.patience(), control.hasEvent) {
-			if s.until(h.Timing().Quiet, s.hasEvent) {
-				return
-			}
-			h.Inconclusive("no event arrived on the uncompressed stream either")
-		}
-		if s.until(h.patience(), s.hasEvent) {
-			// A stream that ends by itself lets go of what it held when it ends.
-			s.Read(h.Timing().Quiet)
-			control.Read(h.Timing().Quiet)
-			if !s.Gzipped() || !s.ended() || len(s.Events) < 2 || control.spread() < 400*time.Millisecond || s.spread() > control.spread()/20 {
-				return
-			}
-			seen = "all events at once, at the end"
-		}
-	}
-	if s.Resp.Status != 0 && !s.Gzipped() {
-		h.Inconclusive("no event arrived, though the server does not compress: %s", s)
-	}
-	h.Broken(conformance.Break{
-		Law: lawGzip, Reason: "events are flushed through compression", Expected: "events as without Accept-Encoding: gzip",
-		Seen: seen + "; response " + s.Resp.State(), Timed: true,
-	})
-}
-
-// spread is the time from the first event to the last.
-func (s *subscriber) spread() time.Duration { return s.Events[len(s.Events)-1].At.Sub(s.Events[0].At) }

@@ -18,11 +18,14 @@ type subscriber struct {
 	got     []int // in order of arrival
 	events  map[int]*wire.Event
 	newest  int
+
+	asked    time.Time
+	cutAfter map[*wire.Event]bool // the read that completed the event stopped inside the next
 }
 
 // open asks for a stream and does not wait: many servers send the response head only with the first event.
 func (h *history) open(name, lastID, coding string) *subscriber {
-	s := &subscriber{h: h, events: map[int]*wire.Event{}}
+	s := &subscriber{h: h, events: map[int]*wire.Event{}, cutAfter: map[*wire.Event]bool{}}
 	s.request = wire.StreamRequest{After: lastID, Fields: []wire.Field{{Name: "Accept-Encoding", Value: coding}}}
 	s.dial(name)
 	return s
@@ -34,7 +37,7 @@ func (s *subscriber) dial(name string) {
 		s.h.Inconclusive("connection %s cannot be opened: %v", name, err)
 	}
 	st.AnyType = true
-	s.Stream = st
+	s.Stream, s.asked = st, time.Now()
 }
 
 func (s *subscriber) ended() bool { return s.Resp.End != wire.BodyOpen }
@@ -49,6 +52,9 @@ func (s *subscriber) until(within time.Duration, done func() bool) bool {
 	deadline := time.Now().Add(within)
 	for more := true; more && !done(); {
 		more = s.Pull(deadline)
+		if s.Next < len(s.Events) && s.insideEvent() {
+			s.cutAfter[s.Events[len(s.Events)-1]] = true
+		}
 		for ; s.Next < len(s.Events); s.Next++ {
 			if s.take(s.Events[s.Next]) {
 				deadline, more = time.Now().Add(within), true

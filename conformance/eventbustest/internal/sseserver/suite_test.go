@@ -91,15 +91,18 @@ var byForm = wire.HTTP{
 
 func judge(t *testing.T, suite *conformance.Suite, h http.Handler, p wire.HTTP, sel conformance.Selection) *conformance.Result {
 	t.Helper()
+	return judgeWith(t, suite, h, p, conformance.Config{Selection: sel})
+}
+
+func judgeWith(t *testing.T, suite *conformance.Suite, h http.Handler, p wire.HTTP, cfg conformance.Config) *conformance.Result {
+	t.Helper()
 	address, stop, err := Serve(h)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer stop()
-	res, err := conformance.Run(t.Context(), suite, conformance.Config{
-		Target: suitetest.Target(t, "http://"+address), Selection: sel,
-		Profile: conformance.Profile{Sections: []conformance.Section{wire.Section{HTTP: p}}},
-	})
+	cfg.Target, cfg.Profile.Sections = suitetest.Target(t, "http://"+address), []conformance.Section{wire.Section{HTTP: p}}
+	res, err := conformance.Run(t.Context(), suite, cfg)
 	if err != nil {
 		t.Fatal(err)
 	}
