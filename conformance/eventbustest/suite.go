@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance/eventbustest/internal/bridge"
 	"github.com/assay/assay/conformance/eventbustest/internal/bus"
 	"github.com/assay/assay/conformance/eventbustest/internal/client"
+	"github.com/assay/assay/conformance/eventbustest/internal/driver"
 	"github.com/assay/assay/conformance/eventbustest/internal/server"
 	"github.com/assay/assay/conformance/eventbustest/internal/sseserver"
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
@@ -29,7 +30,7 @@ func Suite() *conformance.Suite {
 		SelfTest:   []string{"eventbus/bus/id/*", "eventbus/server/cursor/*"},
 		Probe:      probe,
 		Alive:      alive,
-		Invariants: []string{wire.LossLaw},
+		Invariants: slices.Concat(driver.Invariants, server.Invariants),
 		Death:      server.DeathLaw,
 	}
 }

@@ -20,7 +20,7 @@ func Suite() *conformance.Suite {
 				Profile: conformance.Profile{Name: "ref", Title: "Assay's reference bus", Deadlines: suitedef.InProcessDeadlines()},
 			}, nil
 		},
-		Probe: Probe,
+		Probe: Probe, Invariants: driver.Invariants,
 	}
 }
 

@@ -21,9 +21,10 @@ type BusSettings struct {
 
 // A Bus is one bus of the target, reached through the adapter.
 type Bus struct {
-	b    *T
-	Name string
-	subs int
+	b      *T
+	Name   string
+	subs   int
+	closed bool
 }
 
 // New makes a bus of the case's dialect.
@@ -109,9 +110,7 @@ func (d *Bus) Publish(data string) *Frame { return d.PublishEv(Event{Data: data}
 // PublishEv is Publish for a whole event.
 func (d *Bus) PublishEv(e Event) *Frame {
 	f, thrown := d.TryPublish(e)
-	if thrown != nil {
-		d.b.Blocked("eventbus/bus/publish/never-throws", "publish threw %s: %s", thrown.Name, thrown.Message)
-	}
+	d.b.notThrown(lawPublish, "publish", thrown)
 	return f
 }
 
@@ -155,9 +154,7 @@ func (d *Bus) BurstOf(data ...string) {
 }
 
 func (d *Bus) burst(r BurstRequest) {
-	if thrown := d.b.Ask("burst", r, &BurstReply{}); thrown != nil {
-		d.b.Blocked("eventbus/bus/publish/never-throws", "publish threw %s: %s", thrown.Name, thrown.Message)
-	}
+	d.b.notThrown(lawPublish, "publish", d.b.Ask("burst", r, &BurstReply{}))
 }
 
 // Seed seeds history, one event for each data, and returns the events as the target returned them.
@@ -172,7 +169,10 @@ func (d *Bus) Seed(data ...string) []*Frame {
 }
 
 // Close closes the bus.
-func (d *Bus) Close() { d.b.MustAsk("close", BusRequest{d.Name}, nil) }
+func (d *Bus) Close() {
+	d.closed = true
+	d.b.MustAsk("close", BusRequest{d.Name}, nil)
+}
 
 // LastEventID returns the highest id assigned so far.
 func (d *Bus) LastEventID() int64 { return d.State().LastEventID }
@@ -215,23 +215,23 @@ func Diagnose(what string) SubOption { return func(m map[string]any) { m["diagno
 
 // A Sub is one subscription of the target, reached through the adapter.
 type Sub struct {
-	b  *T
-	ID string
+	b       *T
+	ID      string
+	bus     *Bus
+	aborted bool
 }
 
 // Subscribe subscribes; without options the subscription is live only.
 func (d *Bus) Subscribe(options ...SubOption) *Sub {
 	sub, thrown := d.TrySubscribe(options...)
-	if thrown != nil {
-		d.b.Blocked("prerequisite", "subscribe threw %s: %s", thrown.Name, thrown.Message)
-	}
+	d.b.notThrown(d.subscribeLaw(options), "subscribe", thrown)
 	return sub
 }
 
 // TrySubscribe is Subscribe where it may be refused.
 func (d *Bus) TrySubscribe(options ...SubOption) (*Sub, *adapter.TargetError) {
 	d.subs++
-	sub := &Sub{b: d.b, ID: fmt.Sprintf("%s-s%d", d.Name, d.subs)}
+	sub := &Sub{b: d.b, bus: d, ID: fmt.Sprintf("%s-s%d", d.Name, d.subs)}
 	request := map[string]any{"bus": d.Name, "sub": sub.ID}
 	for _, o := range options {
 		o(request)
@@ -262,7 +262,10 @@ func (s *Sub) Park() {
 func (s *Sub) Return() { s.b.MustAsk("return", SubRequest{Sub: s.ID}, nil) }
 
 // Abort aborts the subscription's signal.
-func (s *Sub) Abort() { s.b.MustAsk("abort", SubRequest{Sub: s.ID}, nil) }
+func (s *Sub) Abort() {
+	s.aborted = true
+	s.b.MustAsk("abort", SubRequest{Sub: s.ID}, nil)
+}
 
 // Listeners returns how many abort listeners the subscription's signal holds.
 func (s *Sub) Listeners() int {
@@ -273,7 +276,7 @@ func (s *Sub) Listeners() int {
 
 func (s *Sub) items(op string, n int) Items {
 	var r ItemsReply
-	s.b.MustAsk(op, SubRequest{Sub: s.ID, Count: n}, &r)
+	s.b.notThrown(s.itemsLaw(), "next", s.b.Ask(op, SubRequest{Sub: s.ID, Count: n}, &r))
 	switch r.State {
 	case StateReady, StateParked, StateDone:
 	default:

@@ -128,9 +128,10 @@ func serverFrameCases() []conformance.Case {
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
 				st := x.Live("a")
+				x.Settle(st) // the control: plain text arrives
 				word := w.Unique("p")
 				x.PublishText(word + " é世😀")
-				e := st.Expect("", "an event that was published arrives", "an event that holds "+word, wire.Containing(word))
+				e := st.Expect(wire.LossLaw, "an event that was published arrives", "an event that holds "+word, wire.Containing(word))
 				layout(w, []*wire.Event{e})
 				envelope(w, e)
 				r := resume(x, "replay", 0, wire.StreamRequest{})

@@ -33,7 +33,7 @@ func serverHeaderCases() []conformance.Case {
 			Versions: driver.BothDialects,
 			Needs:    wire.Needs(),
 			Run: wire.Run(func(w *wire.T) {
-				st := w.Open().Opened("a", wire.StreamRequest{Fields: []wire.Field{{Name: "Accept-Encoding", Value: "gzip, deflate, br"}}})
+				st := w.Open().OpenedUnder("EVENTBUS-SSE-003", "a", wire.StreamRequest{Fields: []wire.Field{{Name: "Accept-Encoding", Value: "gzip, deflate, br"}}})
 				coding, _ := st.Resp.Field("Content-Encoding")
 				w.Check(coding == "" || coding == "identity", "EVENTBUS-SSE-003", "the first octets of the body are the retry block, not an encoding of it",
 					"no Content-Encoding", "Content-Encoding: "+coding)

@@ -20,7 +20,7 @@ func serverLimitCases() []conformance.Case {
 			Versions: driver.BothDialects,
 			Needs:    needs,
 			Run: wire.Run(func(w *wire.T) {
-				x, streams := crowded(w)
+				x, streams := crowdedUnder(w, "EVENTBUS-LIMIT-001")
 				word := x.Publish()
 				for _, st := range streams {
 					st.Expect("EVENTBUS-PUBLISH-006", "one event reaches every live stream", "an event that holds the word just published", wire.Containing(word))
@@ -145,7 +145,10 @@ const maxCrowd = 256
 func limit(w *wire.T) int { return w.HTTP().Subscribers }
 
 // crowded opens a session with as many streams as it takes.
-func crowded(w *wire.T) (*wire.Session, []*wire.Stream) {
+func crowded(w *wire.T) (*wire.Session, []*wire.Stream) { return crowdedUnder(w, "") }
+
+// crowdedUnder is crowded where the refusal of any stream but the first breaks law.
+func crowdedUnder(w *wire.T, law string) (*wire.Session, []*wire.Stream) {
 	if limit(w) > maxCrowd {
 		w.Unsupported("%d streams are too many to open, at most %d are", limit(w), maxCrowd)
 	}
@@ -154,6 +157,11 @@ func crowded(w *wire.T) (*wire.Session, []*wire.Stream) {
 	for i := range limit(w) {
 		st := x.Stream(fmt.Sprintf("stream-%d", i+1), wire.StreamRequest{})
 		if !st.Streams() {
+			if law != "" && i > 0 && st.Resp.End != wire.BodyOpen {
+				w.Stopped(conformance.Break{
+					Law: law, Reason: "as many streams are served as the profile promises", Expected: fmt.Sprint(limit(w), " streams"), Seen: fmt.Sprintf("%d, then %s", i, st.Answer()),
+				})
+			}
 			w.Blocked("prerequisite", "stream %d of %d: expected a stream, seen %s", i+1, limit(w), st.Answer())
 		}
 		streams = append(streams, st)

@@ -48,7 +48,7 @@ func (o *overflow) stall(maxQueued, n int) bool {
 	o.reader = x.Opened("reader", wire.StreamRequest{Query: fmt.Sprintf("maxQueued=%d", maxQueued)})
 	o.reader.Conn.Hold()
 	for ; n > 0; n -= heavyBurst {
-		heavy(x, o.healthy, min(n, heavyBurst))
+		heavy(x, "", o.healthy, min(n, heavyBurst))
 	}
 	word := x.Settle(o.healthy)
 	o.reader.Conn.Release()
@@ -76,11 +76,11 @@ func overrunBy(w *wire.T, maxQueued int) *overflow {
 	return nil
 }
 
-// heavy publishes n heavy events at once and waits until a reader has them.
-func heavy(x *wire.Session, st *wire.Stream, n int) {
+// heavy publishes n heavy events at once and waits until a reader has them. Fewer break law, or block if that is empty.
+func heavy(x *wire.Session, law string, st *wire.Stream, n int) {
 	word := x.T.Unique("b")
 	x.BurstText(n, word+strings.Repeat("x", heavySize))
-	x.Came(st, n, word)
+	x.CameUnder(law, st, n, word)
 }
 
 // seen tells how the reader's response ended, without what differs from run to run.

@@ -23,7 +23,7 @@ func resume(x *wire.Session, name string, after int64, a wire.StreamRequest) *we
 
 // resumeUnder is resume for a cursor of any spelling, where the absence of replay_complete breaks law.
 func resumeUnder(x *wire.Session, law, name string, a wire.StreamRequest) *webReplay {
-	st := x.Opened(name, a)
+	st := x.OpenedUnder(resumeLaw, name, a)
 	r := &webReplay{stream: st}
 	reason := "a stream that is resumed after " + strconv.Quote(a.After) + " brings replay_complete"
 	if law != "" {

@@ -189,7 +189,7 @@ func serverResumeCases() []conformance.Case {
 				x := w.Open()
 				x.Primed(2)
 				for _, name := range []string{"last-event-id", "LAST-EVENT-ID"} {
-					st := x.Opened("a", wire.StreamRequest{Fields: []wire.Field{{Name: name, Value: "0"}}})
+					st := x.OpenedUnder(resumeLaw, "a", wire.StreamRequest{Fields: []wire.Field{{Name: name, Value: "0"}}})
 					st.Expect("EVENTBUS-HTTP-006", "a header field name has no case", "replay_complete", wire.OfKind("replay_complete"))
 				}
 			}),

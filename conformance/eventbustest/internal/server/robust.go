@@ -24,7 +24,7 @@ func serverRobustCases() []conformance.Case {
 				x.Settle(stalled, active)
 				stalled.Conn.Hold()
 				for range heavyEnough / heavyBurst {
-					heavy(x, active, heavyBurst)
+					heavy(x, DeathLaw, active, heavyBurst)
 					word := x.Publish()
 					active.Expect(DeathLaw, "a reader that stalls delays neither publishing nor other readers", "an event that holds the word just published", wire.Containing(word))
 				}
@@ -53,7 +53,7 @@ func serverRobustCases() []conformance.Case {
 				for _, st := range doomed {
 					st.Conn.Reset()
 				}
-				x.Came(active, 299, burst)
+				x.CameUnder(DeathLaw, active, 299, burst)
 				word := x.Publish()
 				active.Expect(DeathLaw, "readers that vanish delay nobody", "an event that holds the word just published", wire.Containing(word))
 				all := active.Numbered()

@@ -24,7 +24,7 @@ func serverSnapshotCases() []conformance.Case {
 			Run: wire.Run(func(w *wire.T) {
 				x := w.Open()
 				x.Primed(1)
-				st := x.Opened("a", wire.StreamRequest{Query: "snapshot=1"})
+				st := x.OpenedUnder(snapshotLaw, "a", wire.StreamRequest{Query: "snapshot=1"})
 				x.Settle(st)
 				w.Check(st.Events[0].Kind() == "session_snapshot", snapshotLaw, "the snapshot is the first frame", "session_snapshot", st.Events[0].String())
 				snapshots(w, st, 1)

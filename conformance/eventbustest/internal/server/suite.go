@@ -18,10 +18,16 @@ func Suite() *conformance.Suite {
 		Reference:  Reference,
 		Probe:      Probe,
 		Alive:      Alive,
-		Invariants: []string{wire.LossLaw},
+		Invariants: Invariants,
 		Death:      DeathLaw,
 	}
 }
+
+// resumeLaw is the law that a server breaks when it refuses a valid Last-Event-ID.
+const resumeLaw = "EVENTBUS-HTTP-006"
+
+// Invariants are the laws that any case may find broken.
+var Invariants = []string{wire.LossLaw, resumeLaw}
 
 // DeathLaw is the law that a server breaks when one client leaves it unable to serve others.
 const DeathLaw = "EVENTBUS-CONCURRENCY-003"

@@ -144,10 +144,17 @@ func (x *Session) BurstText(count int, text string) {
 }
 
 // Came waits until a stream has brought that many events that hold a word. Fewer block the case.
-func (x *Session) Came(st *Stream, count int, word string) {
+func (x *Session) Came(st *Stream, count int, word string) { x.CameUnder("", st, count, word) }
+
+// CameUnder is Came where fewer break law.
+func (x *Session) CameUnder(law string, st *Stream, count int, word string) {
 	for n := range count {
 		if st.Await(Containing(word), x.T.Timing().Reply) == nil {
 			x.checkLoss(st)
+			// What arrived during that check was only late.
+			if law != "" && len(st.All(Containing(word))) < count {
+				st.Miss(law, "a reader gets a whole burst whatever other readers do", fmt.Sprint(count, " events"))
+			}
 			x.T.Blocked("prerequisite", "a burst of %d events: %d came, %s", count, n, st.Seen())
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -89,12 +90,23 @@ func (x *Session) Path(query string) string {
 func (x *Session) Live(name string) *Stream { return x.Opened(name, StreamRequest{}) }
 
 // Opened is stream for cases that are not about opening.
-func (x *Session) Opened(name string, a StreamRequest) *Stream {
+func (x *Session) Opened(name string, a StreamRequest) *Stream { return x.OpenedUnder("", name, a) }
+
+// OpenedUnder is Opened for a request that law says is served: a refusal breaks it. A server that is at a limit, or has not
+// answered yet, has not refused the request for what it asks.
+func (x *Session) OpenedUnder(law, name string, a StreamRequest) *Stream {
 	st := x.Stream(name, a)
-	if !st.Streams() {
+	if st.Streams() {
+		return st
+	}
+	busy := st.Resp.Status == http.StatusTooManyRequests || st.Resp.Status == http.StatusServiceUnavailable
+	// The control: the same session serves a plain stream.
+	if law == "" || busy || !st.Resp.headed() && st.Resp.End == BodyOpen || !x.Stream("plain", StreamRequest{}).Streams() {
 		x.T.Blocked("eventbus/server/header/opens-a-stream", "expected an event stream, seen %s", st.Answer())
 	}
-	return st
+	st.Answers(false, law, "a valid request for a stream is served", "200, text/event-stream")
+	x.T.Stop()
+	return nil
 }
 
 // Streams reports whether the answer is an event stream.

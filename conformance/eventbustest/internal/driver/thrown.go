@@ -1,0 +1,57 @@
+package driver
+
+import (
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/adapter"
+)
+
+// The laws that a bus breaks by throwing at a valid call.
+const (
+	lawPublish    = "EVENTBUS-PUBLISH-003"
+	lawSubscribe  = "EVENTBUS-LIMIT-001"
+	lawResume     = "EVENTBUS-REPLAY-002"
+	lawAfterAbort = "EVENTBUS-ABORT-001"
+	lawAfterClose = "EVENTBUS-CLOSE-001"
+)
+
+// Invariants are the laws that any case may find broken: a bus may throw in a state that only one case reaches.
+var Invariants = []string{lawPublish, lawSubscribe, lawResume, lawAfterAbort, lawAfterClose}
+
+// notThrown ends the case if the target threw. That breaks law; an empty law blocks.
+func (b *T) notThrown(law, op string, thrown *adapter.TargetError) {
+	switch {
+	case thrown == nil:
+	case law == "":
+		b.Blocked("prerequisite", "%s threw %s: %s", op, thrown.Name, thrown.Message)
+	default:
+		b.Stopped(conformance.Break{Law: law, Reason: op + " throws nothing", Expected: "no exception", Seen: thrown.Name + ": " + thrown.Message})
+	}
+}
+
+// subscribeLaw returns the law that promises a subscription with these options, empty if none does or if another case judges it.
+func (d *Bus) subscribeLaw(options []SubOption) string {
+	request := map[string]any{}
+	for _, o := range options {
+		o(request)
+	}
+	// A bus may check what the daemon checks for it: the range of maxQueued and the form of an epoch (EVENTBUS-RING-007).
+	queue, given := request["maxQueued"].(int)
+	switch {
+	case given && (queue < 16 || queue > 2048), request["epoch"] != nil, request["aborted"] != nil, d.closed:
+		return ""
+	case request["lastEventId"] != nil:
+		return lawResume
+	}
+	return lawSubscribe
+}
+
+// itemsLaw returns the law that says what the subscription yields now, empty if that depends on more than the driver knows.
+func (s *Sub) itemsLaw() string {
+	switch {
+	case s.aborted:
+		return lawAfterAbort
+	case s.bus.closed:
+		return lawAfterClose
+	}
+	return ""
+}
