@@ -9,6 +9,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/suitedef"
 	"github.com/assay/assay/conformance/substratetest/internal/bridge"
+	"github.com/assay/assay/conformance/substratetest/internal/driver"
 	"github.com/assay/assay/conformance/substratetest/internal/node"
 	"github.com/assay/assay/conformance/substratetest/internal/peer"
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
@@ -27,6 +28,7 @@ func Suite() *conformance.Suite {
 		SelfTest:     []string{"substrate/peer/codec/*", "substrate/node/seq/*"},
 		Probe:        probe,
 		Alive:        peer.Alive,
+		Invariants:   driver.Invariants,
 		Death:        "SUBSTRATE-LIMIT-005",
 	}
 }

@@ -256,6 +256,7 @@ func batchFailureCases() []conformance.Case {
 				o := t.Origin()
 				a := o.Tab("A")
 				a.FailWrites(-1)
+				o.Throws = harmless
 				var r driver.EffectsReply
 				thrown := t.Ask("subscribe", driver.HandlerRequest{Tab: a.Name, Topic: "x", Handler: "x"}, &r)
 				t.Check(thrown == nil, harmless, "subscribe returns normally", "nothing thrown", fmt.Sprint(thrown))
@@ -274,6 +275,7 @@ func batchFailureCases() []conformance.Case {
 		driver.Case("batch/useless-for-owner", "an owner whose writes fail serves the others", suitedef.Laws(harmless), suitedef.Needs(driver.Failures), func(t *driver.T) {
 			o, a, b := fanned(t)
 			a.FailWrites(-1)
+			o.Throws = harmless
 			b.Subscribe("y")
 			o.Drain()
 			a.Subscribe("x")

@@ -225,6 +225,7 @@ func gateThrowCases() []conformance.Case {
 		driver.Case("gate/throw-owner", "a handler that throws at the owner stops nothing", suitedef.Laws(law), nil, func(t *driver.T) {
 			o, a, _ := fanned(t)
 			a.Throw("x", "bad")
+			o.Throws = law
 			a.Handle("x", "good")
 			o.Drain()
 			for _, data := range []string{"1", "2"} {
@@ -236,6 +237,7 @@ func gateThrowCases() []conformance.Case {
 		driver.Case("gate/throw-receiver", "a handler that throws in another tab stops nothing", suitedef.Laws(law), nil, func(t *driver.T) {
 			o, a, b := fanned(t)
 			b.Throw("x", "bad")
+			o.Throws = law
 			b.Handle("x", "good")
 			for _, data := range []string{"1", "2"} {
 				did := append(o.Server("x", data), o.Drain()...)
@@ -249,6 +251,7 @@ func gateThrowCases() []conformance.Case {
 			o := t.Origin()
 			a := o.Tab("A")
 			a.Throw("x", "bad")
+			o.Throws = law
 			for range 3 {
 				did := o.Server("x", "1")
 				t.Equal(law, "it is called, and one error told", "1 1", fmt.Sprint(len(did.Of(driver.DidDispatch)), len(did.Of(driver.DidError))))

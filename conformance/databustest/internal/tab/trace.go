@@ -97,8 +97,12 @@ func tracesPassively(t *driver.T) {
 		func(a, b *driver.Tab) { a.Stop(); o.Drain() },
 	} {
 		for n := range rooms {
+			if n > 0 {
+				o.Throws = law // the same step threw nothing in the room without a trace
+			}
 			do(rooms[n][0], rooms[n][1])
 		}
+		o.Throws = ""
 		o.Advance(700)
 	}
 	o.Advance(2 * traceWindow)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
@@ -24,6 +25,9 @@ type Node struct {
 	All           Effects // of its whole life
 }
 
+// Invariants are the laws of frames. No case about them runs on a node, so every case checks what the node sends.
+var Invariants = []string{"SUBSTRATE-WIRE-001", "SUBSTRATE-WIRE-002", "SUBSTRATE-WIRE-003", "SUBSTRATE-CODEC-002"}
+
 // noted reads the frames among deeds, and writes them into the transcript in words.
 func (n *Node) noted(did []*Effect) Effects {
 	for _, d := range did {
@@ -33,7 +37,11 @@ func (n *Node) noted(did []*Effect) Effects {
 		if d.Kind == DidTransmit {
 			d.Frame = wire.Decode(d.Octets)
 			for _, x := range n.faults(d.Frame) {
-				n.T.Blocked("substrate/peer/wire/frames-are-well-formed", "%s: %s [%s]", x.Text, d.Frame, x.Law)
+				if d.Frame.Env == nil {
+					// Octets without an envelope may be the adapter's mistake.
+					n.T.Blocked("substrate/peer/wire/frames-are-well-formed", "%s: %s [%s]", x.Text, d.Frame, x.Law)
+				}
+				n.T.Stopped(conformance.Break{Law: x.Law, Reason: "a node sends well-formed frames", Expected: "a well-formed frame", Seen: fmt.Sprintf("%s: %s", x.Text, d.Frame)})
 			}
 		}
 		n.T.Event(n.Name, d.String())

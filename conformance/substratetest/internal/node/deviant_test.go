@@ -410,6 +410,16 @@ func TestNodesThatBreakALawAreFoundOut(t *testing.T) {
 	tiered.GoesRed(t, 2, all, ownNodeCases())
 }
 
+// No case about frames runs on a node behind an adapter, so any case that sees a malformed one reports it.
+func TestMalformedFrameOfANodeIsAFinding(t *testing.T) {
+	t.Parallel()
+	d := nodeDeviant{hooks: sends(func(_ *bridge.Node, _ *driver.Effect, f *wire.Frame) *wire.Frame { return f.With("kind", "greeting") })}
+	suitetest.GoesRed(t, 1, []suitetest.Broken{{
+		Name: "unknown kind", Law: "SUBSTRATE-WIRE-003", Only: []string{"substrate/node/seq/*"}, Suite: Suite(),
+		Config: conformance.Config{Target: suitetest.InGo(), Adapter: d.adapter()},
+	}}, nil)
+}
+
 // ownNodeCases are those of which each must be turned red by one of the nodes here.
 func ownNodeCases() []conformance.Case {
 	return slices.Concat(

@@ -48,7 +48,7 @@ func Suite() *conformance.Suite {
 				Profile: conformance.Profile{Name: "ref", Title: "Assay's reference peer", Deadlines: suitedef.InProcessDeadlines()},
 			}, nil
 		},
-		Probe: Probe,
+		Probe: Probe, Invariants: driver.Invariants,
 	}
 }
 
