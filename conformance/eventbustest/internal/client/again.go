@@ -19,6 +19,12 @@ const (
 	endedByReset = "reset"
 )
 
+// The laws that a client breaks when it gives up after the end of a body, and after a reset.
+const (
+	lawEnded  = "EVENTBUS-WHATWG-025"
+	lawBroken = "EVENTBUS-WHATWG-026"
+)
+
 // over ends the stream in the way after which this client asks again, and returns when it began to. Something that yields an event
 // was sent on it: a reset may overtake what the client has not read yet, so that one waits for an event.
 func (s *source) over() time.Time {
@@ -48,11 +54,21 @@ func (s *source) came() bool {
 	return r != nil
 }
 
-// again waits for the next request after an end. Cases that are about something else need the option again; without
-// a request they are blocked.
+// again waits for the next request after an end. Cases that are about something else need the option again, so the client
+// is known to come back. One that has closed for good this time did so over what this case sent, which no other case reports.
+// One that is only silent may be waiting longer, and blocks.
 func (s *source) again() *clientRequest {
 	if !s.came() {
 		s.collect(0, 0)
+		if s.state == sseclient.Closed {
+			law := lawEnded
+			if s.c.Capabilities().Settings[ending] == endedByReset {
+				law = lawBroken
+			}
+			s.c.Stopped(conformance.Break{
+				Law: law, Reason: "the client asks again whatever the stream held", Expected: "a further request", Seen: "none; the client is " + s.condition(),
+			})
+		}
 		s.c.Blocked("eventbus/client/reconnect/after-the-end", "no further request came; the client is %s", s.condition())
 	}
 	return s.request

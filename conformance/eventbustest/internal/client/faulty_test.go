@@ -80,9 +80,14 @@ func faultyLibrary(faults ...string) sseclient.Library {
 			if f.is("scatters") {
 				wait = wait * 6 / 10
 			}
+			due := time.Now().Add(wait)
 			select {
 			case <-time.After(wait):
 			case <-ctx.Done():
+				if f.is("keeps its timer when shut") {
+					client := http.Client{Timeout: 100 * time.Millisecond}
+					time.AfterFunc(time.Until(due), func() { _, _ = client.Get(order.URL) })
+				}
 				if !f.is("asks when shut") {
 					return ctx.Err()
 				}

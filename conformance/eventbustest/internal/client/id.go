@@ -40,9 +40,11 @@ func clientIDCases() []conformance.Case {
 		}),
 		clientCase("id/empty-on-reconnect", "after an empty id none is reported", []string{reset}, func(c *client) {
 			c.reports(reset, "an empty last event id is not reported", "id: 1\ndata: 1\n\nid:\ndata: 2\n\n", "")
+			c.requireReportedID()
 		}, again),
 		clientCase("id/empty-without-data", "an empty id of a block without data resets the id", []string{reset}, func(c *client) {
 			c.reports(reset, "an empty last event id is not reported", "id: 1\ndata: 1\n\nid\n\n", "")
+			c.requireReportedID()
 		}, again),
 		clientCase("id/cut-block", "an id of a cut block is not reported", []string{commit}, func(c *client) {
 			c.reports(commit, "an id takes effect at the blank line", "id: 1\ndata: 1\n\nid: 2\ndata: x\n", "1")
@@ -76,6 +78,20 @@ func clientIDCases() []conformance.Case {
 			}
 			c.reports(text, "an id is text of any length", "id: "+id+"\ndata: 1\n\n", id)
 		}, again),
+	}
+}
+
+// requireReportedID is the control of a case that a client which never sends Last-Event-ID would pass.
+func (c *client) requireReportedID() {
+	s := c.start()
+	s.request.send(soon + "id: 1\ndata: 1\n\n")
+	s.over()
+	r := s.again()
+	_, reported := r.get("Last-Event-ID")
+	r.answer("204 No Content", "", "")
+	s.shut()
+	if !reported {
+		c.Blocked("eventbus/client/reconnect/reports-the-id", "the client reports no id that is set either")
 	}
 }
 

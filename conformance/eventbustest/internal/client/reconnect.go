@@ -2,6 +2,7 @@ package client
 
 import (
 	"fmt"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
@@ -118,8 +119,9 @@ func clientReconnectCases() []conformance.Case {
 			s.over()
 			s.pause()
 			s.shut()
+			time.Sleep(1500 * time.Millisecond) // a timer that was left running has fired by then, whatever the deadlines
 			s.asksNoMore(silent, "a client that its user has closed does not ask again")
-		}),
+		}, again),
 	}
 }
 

@@ -42,7 +42,7 @@ func clientRetryCases() []conformance.Case {
 			s.delivered(byData, sets, "a retry changes nothing about its event", texts("1", "2")...)
 			s.over()
 			s.asksAgain(sets, "a later retry replaces an earlier one")
-		}, again),
+		}, again, OptionRetried),
 		clientCase("retry/over-connections", "a reconnection time stays over connections", []string{sets}, func(c *client) {
 			c.told = told
 			s := c.start()

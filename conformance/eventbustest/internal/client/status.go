@@ -13,7 +13,7 @@ func clientStatusCases() []conformance.Case {
 			s.first().octets("HTTP/1.1 204 No Content\r\n" + crossOrigin + "Connection: close\r\n\r\n")
 			s.request.conn.Close()
 			s.asksNoMore(stop, "204 tells a client to stop")
-		}),
+		}, again),
 		clientCase("status/204-on-reconnect", "204 on a reconnect ends the source", []string{stop}, func(c *client) {
 			s := c.start()
 			s.request.send(soon + "data: 1\n\n")

@@ -31,12 +31,13 @@ func Suite() *conformance.Suite {
 			clientEnvelopeCases(),
 			clientCursorCases(),
 		),
-		Clients:   true,
-		Schemes:   []string{"exec"},
-		Reference: clientReference,
-		SelfTest:  []string{"eventbus/client/field/*"},
-		Probe:     clientProbe,
-		Alive:     clientAlive,
+		Clients:    true,
+		Schemes:    []string{"exec"},
+		Reference:  clientReference,
+		SelfTest:   []string{"eventbus/client/field/*"},
+		Probe:      clientProbe,
+		Alive:      clientAlive,
+		Invariants: []string{lawEnded, lawBroken},
 	}
 }
 
