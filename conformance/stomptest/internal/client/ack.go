@@ -154,7 +154,7 @@ func clientAckCases() []conformance.Case {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client")
 				sent, shown := c.deliversAll(sub, 2)
 				begin := c.begins(sub.p, "tx-1")
-				c.Do("ack", fields{"message": shown[1].Message, "transaction": "tx-1"})
+				c.Order("ack", fields{"message": shown[1].Message, "transaction": "tx-1"}).doneUnder(joinsTransaction)
 				f := sub.p.Expect(ackLaw(c.Version()), "the message is acknowledged", "ACK", wire.Is("ACK"))
 				c.AckNames(f, sent[1])
 				c.CheckEqual(joinsTransaction, "what belongs to a transaction names it", begin.Get("transaction"), f.Get("transaction"))
@@ -268,9 +268,16 @@ func (c *clientT) acks(sub *subscription, e event) *wire.Frame {
 	return sub.p.Expect(ackLaw(c.Version()), "what the user acknowledges leads to an ACK", "ACK", wire.Is("ACK"))
 }
 
-// hands delivers a message and waits until the user has it.
+// handsOn is the law that a subscription gets its messages.
+const handsOn = "STOMP-SUBSCRIBE-016"
+
+// hands delivers a message and waits until the user has it. No other case sends these messages, so one that is not
+// shown is a finding, except in 1.0, which has no law for it.
 func (c *clientT) hands(sub *subscription, m *wire.Frame) event {
 	sub.p.Send(m)
+	if c.Version() != "1.0" {
+		return c.Delivered(handsOn, "the message is shown")
+	}
 	e := c.Await("message")
 	if e.Kind != "message" {
 		c.Blocked("prerequisite", "the message is not shown: %s", e)

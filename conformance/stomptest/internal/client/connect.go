@@ -282,7 +282,7 @@ func (c *clientT) opens(law, reason, works string, answer func(p *wire.Conn, con
 	p.Receipts = true
 	answer(p, f)
 	c.succeeds(o, law, reason)
-	c.works(p, law, works)
+	c.worksFromTheStart(p, law, works)
 }
 
 // succeeds waits for the report of an order that the library must manage.
@@ -291,7 +291,7 @@ func (c *clientT) succeeds(o *order, law, reason string) report {
 	r, err := o.Try()
 	switch {
 	case err != nil:
-		c.Stopped(conformance.Break{Law: law, Reason: reason, Expected: o.text + " succeeds", Seen: err.Error()})
+		c.Stopped(conformance.Break{Law: law, Reason: reason, Expected: o.text + " succeeds", Seen: err.Error(), Timed: hangs(err)})
 	case r.Error != "":
 		c.Stopped(conformance.Break{Law: law, Reason: reason, Expected: o.text + " succeeds", Seen: "the library fails: " + r.Error})
 	}
@@ -314,8 +314,15 @@ func (c *clientT) fails(o *order, law, reason string) {
 }
 
 // works checks that a session carries a message in each direction.
-func (c *clientT) works(p *wire.Conn, law, reason string) {
-	sub := c.Subscribe(p, "auto")
-	sub.Deliver("works")
-	c.DeliveredAs(law, reason, "works")
+func (c *clientT) works(p *wire.Conn, law, reason string) { c.Subscribe(p, "auto").works(law, reason) }
+
+// worksFromTheStart is works for a new session, in which a failure to subscribe breaks law too. With heart-beats it could be a
+// timeout that this machine caused.
+func (c *clientT) worksFromTheStart(p *wire.Conn, law, reason string) {
+	c.subscribeUnder(law, p, fmt.Sprintf("s%d", c.numbered), "auto").works(law, reason)
+}
+
+func (s *subscription) works(law, reason string) {
+	s.Deliver("works")
+	s.c.DeliveredAs(law, reason, "works")
 }

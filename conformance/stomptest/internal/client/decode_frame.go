@@ -124,7 +124,7 @@ func clientDecodeOrderCases() []conformance.Case {
 				o := c.Order("subscribe", fields{"id": "early", "destination": dest, "ack": "auto"})
 				f := o.leadsTo(p, "SUBSCRIBE")
 				p.Send(wire.NewFrame("MESSAGE", "subscription", f.Get("id"), "message-id", "m-1", "destination", dest).Carrying("early"))
-				o.Done()
+				o.survived("STOMP-SUBSCRIBE-016")
 				c.DeliveredAs("STOMP-SUBSCRIBE-016", "a subscription exists once its SUBSCRIBE was read", "early")
 			}),
 		},

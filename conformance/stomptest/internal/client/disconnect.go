@@ -258,7 +258,7 @@ func clientDisconnectCases() []conformance.Case {
 				p.Receipts = true
 				p.Send(connectedFrame(p, f))
 				c.succeeds(o, "STOMP-CONNECT-018", "each connection has a session of its own")
-				c.works(p, "STOMP-CONNECT-018", "a session after another one works")
+				c.worksFromTheStart(p, "STOMP-CONNECT-018", "a session after another one works")
 			}),
 		},
 	}

@@ -265,11 +265,11 @@ func (c *clientT) injects(made bool, f *wire.Frame) {
 
 // sendsHostile sends a message with headers that a library may well refuse: then the case has passed.
 func (c *clientT) sendsHostile(p *wire.Conn, destination string, headers map[string]string) *wire.Frame {
-	o := c.Order("send", fields{"destination": destination, "headers": headers, "body": octets("x"), "text": true})
-	r, err := o.Try()
-	if err != nil {
-		c.Blocked("prerequisite", "%v", err)
+	// The control: nothing can be injected through a client that sends no header of the user's.
+	if headers != nil && !headerNamed(c.Sends(p, "", fields{"headers": map[string]string{"x-control": "v"}}), "x-control") {
+		c.Blocked("stomp/client/send/headers-pass", "a plain header is not sent")
 	}
+	r := c.Order("send", fields{"destination": destination, "headers": headers, "body": octets("x"), "text": true}).survived("")
 	if r.Error != "" {
 		c.Note("refused", "%s", r.Error)
 		if f := p.Watch(wire.Is("SEND"), c.Timing().Quiet); f != nil {

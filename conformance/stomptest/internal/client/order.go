@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"strings"
@@ -57,6 +58,12 @@ func (e *lost) Error() string {
 		return fmt.Sprintf("no report on %q: the client ended: %s", e.order, e.ended)
 	}
 	return fmt.Sprintf("no report on %q in time: the client hangs", e.order)
+}
+
+// hangs reports whether err says only that a report is overdue, which rests on a deadline.
+func hangs(err error) bool {
+	e, ok := errors.AsType[*lost](err)
+	return ok && e.ended == ""
 }
 
 // steer starts the testee and takes its control connection in.
@@ -206,14 +213,35 @@ func (o *order) read(f *wire.Frame) (report, error) {
 
 // Done waits for the report and needs it to tell of no error; else the case is blocked.
 func (o *order) Done() report {
-	r, err := o.Try()
-	switch {
-	case err != nil:
-		o.c.Blocked("prerequisite", "%v", err)
-	case r.Error != "":
+	r := o.survived("")
+	if r.Error != "" {
 		o.c.Blocked("prerequisite", "%s failed in the library: %s", o.text, r.Error)
 	}
 	return r
+}
+
+// survived waits for the report, whatever it says. A client that ends or hangs instead breaks law; an empty law blocks.
+func (o *order) survived(law string) report {
+	r, err := o.Try()
+	switch {
+	case err == nil:
+	case law == "":
+		o.c.Blocked("prerequisite", "%v", err)
+	default:
+		o.c.Stopped(conformance.Break{
+			Law: law, Reason: "the client neither ends nor hangs at a valid " + o.text, Expected: o.text + " returns", Seen: err.Error(), Timed: hangs(err),
+		})
+	}
+	return r
+}
+
+// doneUnder is Done for the order that a case is about, where a failure breaks law. An empty law blocks.
+func (o *order) doneUnder(law string) {
+	if law == "" {
+		o.Done()
+	} else if r := o.survived(law); r.Error != "" {
+		o.c.Stopped(conformance.Break{Law: law, Reason: "a valid " + o.text + " is carried out", Expected: o.text + " succeeds", Seen: "the library fails: " + r.Error})
+	}
 }
 
 // Do gives an order and waits until it is done.

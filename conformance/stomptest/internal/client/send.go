@@ -116,7 +116,7 @@ func clientSendCases() []conformance.Case {
 				p := c.Connect()
 				want := wire.NumberedBodies("n", 200)
 				for _, body := range want {
-					c.Do("send", fields{"destination": "/queue/a", "body": octets(body), "text": true})
+					c.ordersSend(sendCarries, fields{"destination": "/queue/a", "body": octets(body), "text": true})
 				}
 				var got []string
 				for range want {
@@ -199,14 +199,15 @@ func (c *clientT) ofTheVersion(f *wire.Frame) {
 func (c *clientT) Sends(p *wire.Conn, law string, f fields) *wire.Frame {
 	all := fields{"destination": "/queue/a", "body": octets("x"), "text": true}
 	maps.Copy(all, f)
-	r, err := c.Order("send", all).Try()
-	switch {
-	case err != nil:
-		c.Blocked("prerequisite", "%v", err)
-	case r.Error != "":
+	c.ordersSend(law, all)
+	return p.Expect(law, "what the user sends leaves as one SEND", "SEND", wire.Is("SEND"))
+}
+
+// ordersSend orders a SEND and waits for the report. A client that ends or hangs breaks law.
+func (c *clientT) ordersSend(law string, f fields) {
+	if r := c.Order("send", f).survived(law); r.Error != "" {
 		c.Unsupported("the library refuses to send that: %s", r.Error)
 	}
-	return p.Expect(law, "what the user sends leaves as one SEND", "SEND", wire.Is("SEND"))
 }
 
 var mimeSyntax = regexp.MustCompile("^[!#$%&'*+.^_`|~0-9A-Za-z-]+/[!#$%&'*+.^_`|~0-9A-Za-z-]+ *(;.*)?$")

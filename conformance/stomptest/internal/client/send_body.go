@@ -181,10 +181,7 @@ func sendsBody(body string, text bool) caseFunc {
 func (c *clientT) sendsExactly(body string, text bool) *wire.Frame {
 	p := c.Connect()
 	o := c.Order("send", fields{"destination": "/queue/a", "body": octets(body), "text": text})
-	switch r, err := o.Try(); {
-	case err != nil:
-		c.Blocked("prerequisite", "%v", err)
-	case r.Error != "":
+	if r := o.survived("STOMP-BODY-014"); r.Error != "" {
 		c.Unsupported("the library does not send that: %s", r.Error)
 	}
 	out := p.Await(wire.Is("SEND"), c.Timing().Reply)

@@ -121,10 +121,16 @@ func (c *clientT) Subscribe(p *wire.Conn, ack string) *subscription {
 
 // SubscribeAs is Subscribe under an id, which a library may overrule.
 func (c *clientT) SubscribeAs(p *wire.Conn, id, ack string) *subscription {
+	return c.subscribeUnder("", p, id, ack)
+}
+
+// subscribeUnder is SubscribeAs for a case about subscribing, where a failure breaks law.
+func (c *clientT) subscribeUnder(law string, p *wire.Conn, id, ack string) *subscription {
 	dest := "/queue/" + c.Unique("q")
 	o := c.Order("subscribe", fields{"id": id, "destination": dest, "ack": ack})
-	f := p.Expect("", "the client subscribes", "SUBSCRIBE", wire.Is("SUBSCRIBE"))
-	o.Done()
+	// The report comes first: it may say that the testee cannot ask its library for this, and then no frame is due.
+	o.doneUnder(law)
+	f := p.Expect(law, "the client subscribes", "SUBSCRIBE", wire.Is("SUBSCRIBE"))
 	s := &subscription{c: c, p: p, ID: f.Get("id"), Destination: dest, Ack: ack, Frame: f}
 	if s.Ack == "" {
 		s.Ack = "auto"

@@ -17,7 +17,7 @@ func clientSubscribeCases() []conformance.Case {
 			Laws:     []string{subscribeCarries, sendCarries},
 			Versions: wire.AllVersions,
 			Run: runClient(func(c *clientT) {
-				sub := c.SubscribeAs(c.Connect(), "s-1", "auto")
+				sub := c.subscribeUnder(subscribeCarries, c.Connect(), "s-1", "auto")
 				law := subscribeCarries
 				if c.Version() == "1.0" {
 					law = sendCarries
@@ -35,21 +35,21 @@ func clientSubscribeCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{ChoiceOfID}},
 			Run: runClient(func(c *clientT) {
-				sub := c.SubscribeAs(c.Connect(), "the-one", "auto")
+				sub := c.subscribeUnder(subscribeCarries, c.Connect(), "the-one", "auto")
 				c.CheckEqual(subscribeCarries, "the library lets its user choose the id", "the-one", sub.Frame.Get("id"))
 			}),
 		},
 		{
 			ID:       "stomp/client/subscribe/ids-differ",
 			Title:    "ten open subscriptions have ten ids, and each gets its messages",
-			Laws:     []string{"STOMP-SUBSCRIBE-003", "STOMP-SUBSCRIBE-016"},
+			Laws:     []string{"STOMP-SUBSCRIBE-003", "STOMP-SUBSCRIBE-016", subscribeCarries},
 			Versions: wire.Since11,
 			Run: runClient(func(c *clientT) {
 				p := c.Connect()
 				ids, want := map[string]bool{}, []string(nil)
 				var subs []*subscription
 				for i := range 10 {
-					sub := c.SubscribeAs(p, fmt.Sprintf("s-%d", i), "auto")
+					sub := c.subscribeUnder(subscribeCarries, p, fmt.Sprintf("s-%d", i), "auto")
 					ids[sub.ID], subs = true, append(subs, sub)
 				}
 				c.Check(len(ids) == 10, "STOMP-SUBSCRIBE-003", "open subscriptions of a connection have different ids", "10 ids", fmt.Sprint(len(ids)))
@@ -158,7 +158,7 @@ func clientSubscribeCases() []conformance.Case {
 				sub := &subscription{c: c, p: p, ID: f.Get("id"), Destination: "/queue/a", Ack: "auto", Frame: f}
 				sub.Deliver("early")
 				p.Confirm(f)
-				o.Done()
+				o.survived("STOMP-SUBSCRIBE-016")
 				c.DeliveredAs("STOMP-SUBSCRIBE-016", "the broker has subscribed before it says so", "early")
 			}),
 		},
@@ -175,7 +175,7 @@ func clientSubscribeCases() []conformance.Case {
 				f := o.leadsTo(p, "SUBSCRIBE")
 				sub := &subscription{c: c, p: p, ID: f.Get("id"), Destination: "/queue/a", Ack: "auto", Frame: f}
 				p.SendAll(wire.NewFrame("RECEIPT", "receipt-id", f.Get("receipt")), sub.MessageFrame("one"), sub.MessageFrame("two"))
-				o.Done()
+				o.survived("STOMP-SUBSCRIBE-016")
 				c.ShownOnce("STOMP-SUBSCRIBE-016", "what comes with a RECEIPT is not lost", "one", "two")
 			}),
 		},
@@ -185,7 +185,7 @@ func clientSubscribeCases() []conformance.Case {
 // subscribesWith is a case that reads the ack header of a SUBSCRIBE.
 func subscribesWith(mode string) caseFunc {
 	return runClient(func(c *clientT) {
-		f := c.SubscribeAs(c.Connect(), "s-1", mode).Frame
+		f := c.subscribeUnder("STOMP-SUBSCRIBE-018", c.Connect(), "s-1", mode).Frame
 		got, ok := f.Lookup("ack")
 		if mode == "auto" && !ok {
 			return

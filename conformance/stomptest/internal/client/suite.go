@@ -37,6 +37,7 @@ func Suite() *conformance.Suite {
 		SelfTest:     []string{"stomp/client/{send,decode}/*"},
 		Probe:        clientProbe,
 		Alive:        clientAlive,
+		Invariants:   []string{handsOn},
 	}
 }
 

@@ -65,6 +65,10 @@ func clientTransactionCases() []conformance.Case {
 				c.begins(p, "tx-1")
 				f := c.Sends(p, "", fields{"body": octets("outside")})
 				c.Check(!headerNamed(f, "transaction"), joinsTransaction, "a SEND takes part in a transaction when it is told to", "no transaction", f.String())
+				// The control: a client that names no transaction at all would pass.
+				if inside := c.Sends(p, "", fields{"transaction": "tx-1"}); !headerNamed(inside, "transaction") {
+					c.Blocked("stomp/client/transaction/commit", "a SEND inside the transaction does not name it either")
+				}
 				c.Do("commit", fields{"transaction": "tx-1"})
 				f = c.Sends(p, "", fields{"body": octets("after")})
 				c.Check(!headerNamed(f, "transaction"), joinsTransaction, "a transaction that has ended takes no SEND", "no transaction", f.String())
@@ -175,7 +179,7 @@ func (c *clientT) joins(p *wire.Conn, name, tx, body string) {
 
 // ends orders COMMIT or ABORT and checks that it names the transaction as its BEGIN did.
 func (c *clientT) ends(p *wire.Conn, do, name, tx string) {
-	c.Do(do, fields{"transaction": name})
+	c.Order(do, fields{"transaction": name}).doneUnder(transactionCarries)
 	command := strings.ToUpper(do)
 	f := p.Expect(transactionCarries, "the transaction ends", command, wire.Is(command))
 	c.CheckEqual(transactionCarries, command+" names its transaction", tx, f.Get("transaction"))

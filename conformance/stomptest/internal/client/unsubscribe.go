@@ -19,8 +19,7 @@ func clientUnsubscribeCases() []conformance.Case {
 				p := c.Connect()
 				c.SubscribeAs(p, "s-1", "auto")
 				b := c.SubscribeAs(p, "s-2", "auto")
-				c.Do("unsubscribe", fields{"id": "s-2"})
-				c.namesSubscription(p.Expect("", "the client unsubscribes", "UNSUBSCRIBE", wire.Is("UNSUBSCRIBE")), b)
+				c.unsubscribes("s-2", b)
 			}),
 		},
 		{
@@ -35,8 +34,7 @@ func clientUnsubscribeCases() []conformance.Case {
 					open[id] = c.SubscribeAs(p, id, "auto")
 				}
 				for _, id := range []string{"s-2", "s-3", "s-1"} {
-					c.Do("unsubscribe", fields{"id": id})
-					c.namesSubscription(p.Expect("", "the client unsubscribes", "UNSUBSCRIBE", wire.Is("UNSUBSCRIBE")), open[id])
+					c.unsubscribes(id, open[id])
 				}
 			}),
 		},
@@ -147,6 +145,16 @@ func clientUnsubscribeCases() []conformance.Case {
 	}
 }
 
+// unsubscribes orders the end of a subscription and checks the UNSUBSCRIBE.
+func (c *clientT) unsubscribes(id string, s *subscription) {
+	law := "STOMP-UNSUBSCRIBE-001"
+	if c.Version() == "1.0" {
+		law = unsubscribeCarries
+	}
+	c.Order("unsubscribe", fields{"id": id}).doneUnder(law)
+	c.namesSubscription(s.p.Expect(law, "the client unsubscribes", "UNSUBSCRIBE", wire.Is("UNSUBSCRIBE")), s)
+}
+
 // namesSubscription checks that an UNSUBSCRIBE names a subscription as the version does.
 func (c *clientT) namesSubscription(f *wire.Frame, s *subscription) {
 	const reason = "an UNSUBSCRIBE names an open subscription"
@@ -169,7 +177,7 @@ func (c *clientT) crossing(p *wire.Conn, id string, meanwhile func()) {
 	meanwhile()
 	p.Confirm(f)
 	p.Receipts = true
-	o.Done()
+	o.survived("STOMP-SUBSCRIBE-016") // an error does no harm if the other subscription goes on, which the case checks next
 }
 
 // shownButFor waits for the message with that body and returns it. Those with the other body may be shown or not:
