@@ -105,6 +105,7 @@ bench: ## Print the speed ratios of codec, broker, client, event bus, data bus, 
 	measure ./impl/stomp/broker -run '^$$' -bench . -benchtime 1s; \
 	measure ./impl/stomp/client -run '^$$' -bench Ratios -benchtime 25x; \
 	measure ./conformance/stomptest/internal/stress -run '^$$' -bench . -benchtime 5x; \
+	measure ./conformance/stomptest -run '^$$' -bench FuzzBroker -benchtime 5s; \
 	measure ./impl/eventbus/bench -run '^$$' -bench Ratios -benchtime 1x; \
 	measure ./impl/databus/growth -run '^$$' -bench Growth -benchtime 1x; \
 	measure ./impl/databus/growth -run '^$$' -bench Ratios -benchtime 7x -v; \

@@ -1344,7 +1344,7 @@
   statement: "In client mode an ACK covers the named message and all messages sent before it on the same subscription."
   source: "STOMP 1.1/1.2 spec: SUBSCRIBE ack Header"
   check: "Deliver m1, m2, m3, ACK m2 with receipt, drop the connection, resubscribe: only m3 may be redelivered."
-  notes: "Redelivery itself is MAY; no redelivery of m3 is informational, redelivery of m1 or m2 fails."
+  notes: "Redelivery itself is MAY; without it the case is unsupported. Redelivery of m1 or m2 fails, and so does the loss of m3 where a control message comes back."
 - id: STOMP-SUBSCRIBE-007
   role: server
   versions: ["1.1", "1.2"]
@@ -1917,7 +1917,7 @@
   statement: "A server does not answer with ERROR, or close the connection, when a connected client has sent only valid frames within the server's limits."
   source: "STOMP 1.0/1.1/1.2 spec: Client Frames; ERROR"
   check: "Every transcript is checked. Refusing a valid UNSUBSCRIBE, ACK, NACK, BEGIN, COMMIT or ABORT fails. An ERROR that may be about a SEND, a SUBSCRIBE or the COMMIT of a SEND is lax; from 1.1 on, closing without that ERROR fails."
-  notes: "Derived: the texts define what each frame does, and let only CONNECT, SEND and SUBSCRIBE fail for reasons of the server's own. An ERROR for DISCONNECT, or for a second ACK after ABORT, is lax. A frame whose validity is in doubt, a size that the probe did not try and a client that promised heart-beats are not judged."
+  notes: "Derived: the texts define what each frame does, and let only CONNECT, SEND and SUBSCRIBE fail for reasons of the server's own. An ERROR for DISCONNECT, for a second ACK after ABORT, or for a 1.0 UNSUBSCRIBE by destination of a subscription with an id, is lax. A frame whose validity is in doubt, a size that the probe did not try and a client that promised heart-beats are not judged."
 # ---- DISCONNECT
 - id: STOMP-DISCONNECT-001
   role: client

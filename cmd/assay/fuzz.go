@@ -33,6 +33,7 @@ type fuzzCommand struct {
 func (fuzzCommand) Help() string {
 	return `Examples:
   assay fuzz stomp tcp://127.0.0.1:61613 --profile rabbitmq --for 10m
+  assay fuzz stomp --list --only 'property/*'
   assay fuzz eventbus -- node adapter.mjs
 
 Exit status: 0 nothing found; 1 a law is broken; 2 inconclusive; 64 usage.`

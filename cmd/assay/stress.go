@@ -16,7 +16,7 @@ type stressCommand struct {
 	Target string `arg:"" optional:"" help:"As in assay test, or lab:NAME; default: the reference."`
 
 	For      time.Duration `help:"How long to send." default:"10s" placeholder:"D"`
-	Expect   []string      `help:"Guarantees whose breach is a fail: at-least-once, at-most-once, ordered, intact, atomic." placeholder:"G"`
+	Expect   []string      `help:"Guarantees whose breach is a fail: at-least-once, at-most-once, ordered. intact and atomic always are." placeholder:"G"`
 	Restarts int           `help:"Send persistent messages, and kill and restart a lab:NAME broker this often." placeholder:"N"`
 	Profile  string        `help:"As in assay test." placeholder:"FILE"`
 	Version  string        `help:"Protocol version; default: the highest." placeholder:"V"`
@@ -29,7 +29,7 @@ func (stressCommand) Help() string {
 	return `Example:
   assay stress stomp tcp://127.0.0.1:61613 --profile rabbitmq --expect at-least-once,ordered
 
-Exit status: 0 what was expected held; 1 it did not; 2 inconclusive; 64 usage.`
+Exit status: 0 what STOMP demands and what was expected held; 1 it did not; 2 inconclusive; 64 usage.`
 }
 
 // Run executes the command.

@@ -111,7 +111,7 @@ entries:
 - case: stomp/server/escape/none-in-1.0@1.0
   verdict: fail
   fingerprint: 8a393b4dea84
-  checks: "STOMP-ESC-010#6"
+  checks: "STOMP-ESC-010#7"
   reason: a backslash is an ordinary octet of a 1.0 header
   link: STOMP-ESC-010
 - case: stomp/server/escape/r-in-1.1@1.1
@@ -165,7 +165,7 @@ entries:
 - case: stomp/server/frame/cr-is-data-before-1.2@1.0
   verdict: lax
   fingerprint: fa0b7eac2a15
-  checks: "STOMP-FRAME-007#5"
+  checks: "STOMP-FRAME-007#6"
   reason: a line ends at LF alone; the CR before it is the last octet of the value
   link: STOMP-FRAME-007
 - case: stomp/server/frame/crlf-command-before-1.2@1.0

@@ -7,8 +7,9 @@ entries:
   reason: the target must go on serving new connections whatever one client does
   link: STOMP-DISCONNECT-004
 - case: stomp/server/ack/cumulative-ack-stays-on-its-subscription@1.2
-  verdict: blocked
-  fingerprint: 7db90662e7e4
+  verdict: fail
+  fingerprint: df56e2c3578e
+  checks: "STOMP-ERROR-014#11"
   reason: "prerequisite: ACK is processed: expected RECEIPT receipt-id:r-ibdhlqew-6sxxye2u-3-12, seen ERROR message:missing header: message-id receipt-id:r-ibdhlqew-6sxxye2u-3-12"
 - case: stomp/server/ack/settles-in-client-individual-mode@1.1
   verdict: fail
@@ -41,19 +42,33 @@ entries:
   reason: the target must go on serving new connections whatever one client does
   link: STOMP-DISCONNECT-004
 - case: stomp/server/ambiguity/ack-twice@1.2
-  verdict: blocked
-  fingerprint: 7db90662e7e4
+  verdict: fail
+  fingerprint: df56e2c3578e
+  checks: "STOMP-ERROR-014#5"
   reason: "prerequisite: ACK is processed: expected RECEIPT receipt-id:r-ibdhlqew-23e2lgvc-3-4, seen ERROR message:missing header: message-id receipt-id:r-ibdhlqew-23e2lgvc-3-4"
 - case: stomp/server/ambiguity/nack-effect@1.2
-  verdict: blocked
-  fingerprint: 7db90662e7e4
+  verdict: fail
+  fingerprint: 6e283f3f64a5
+  checks: "STOMP-ERROR-014#5"
   reason: "prerequisite: NACK is processed: expected RECEIPT receipt-id:r-ibdhlqew-2imgwzgw-3-4, seen ERROR message:missing header: message-id receipt-id:r-ibdhlqew-2imgwzgw-3-4"
+- case: stomp/server/ambiguity/unsettled-after-unsubscribe@1.1
+  verdict: fail
+  fingerprint: 896484042f49
+  checks: "STOMP-DISCONNECT-004#0"
+  reason: the target must go on serving new connections whatever one client does
+  link: STOMP-DISCONNECT-004
 - case: stomp/server/body/forbidden-on-ack@1.1
   verdict: fail
   fingerprint: df3042b45b1f
   checks: "STOMP-BODY-001#5/lax STOMP-DISCONNECT-004#0"
   reason: the target must go on serving new connections whatever one client does
   link: STOMP-DISCONNECT-004
+- case: stomp/server/body/forbidden-on-ack@1.2
+  verdict: fail
+  fingerprint: df56e2c3578e
+  checks: "STOMP-ERROR-014#10"
+  reason: a valid ACK is accepted
+  link: STOMP-ERROR-014
 - case: stomp/server/body/forbidden@1.1
   verdict: lax
   fingerprint: 48713dafb53c
@@ -135,13 +150,13 @@ entries:
 - case: stomp/server/escape/every-octet-behind-a-backslash@1.1
   verdict: fail
   fingerprint: 3ffdc74b3d1c
-  checks: "STOMP-ESC-003#507 STOMP-SEND-001#508/lax"
+  checks: "STOMP-ESC-003#511 STOMP-SEND-001#512/lax"
   reason: a frame with an undefined escape is not delivered
   link: STOMP-ESC-003
 - case: stomp/server/escape/every-octet-behind-a-backslash@1.2
   verdict: fail
   fingerprint: 3ffdc74b3d1c
-  checks: "STOMP-ESC-003#507 STOMP-SEND-001#508/lax"
+  checks: "STOMP-ESC-003#511 STOMP-SEND-001#512/lax"
   reason: a frame with an undefined escape is not delivered
   link: STOMP-ESC-003
 - case: stomp/server/escape/r-in-1.1@1.1
@@ -198,10 +213,16 @@ entries:
   checks: "STOMP-FRAME-008#14 STOMP-FRAME-008#14 STOMP-FRAME-008#14 STOMP-FRAME-008#14"
   reason: no raw CR stands in a line, other than the one before its LF
   link: STOMP-FRAME-008
+- case: stomp/server/frame/client-commands@1.2
+  verdict: fail
+  fingerprint: df56e2c3578e
+  checks: "STOMP-ERROR-014#16"
+  reason: a valid ACK is accepted
+  link: STOMP-ERROR-014
 - case: stomp/server/frame/cr-is-data-before-1.2@1.1
   verdict: lax
   fingerprint: fa0b7eac2a15
-  checks: "STOMP-FRAME-007#4"
+  checks: "STOMP-FRAME-007#5"
   reason: a line ends at LF alone; the CR before it is the last octet of the value
   link: STOMP-FRAME-007
 - case: stomp/server/frame/crlf-command-before-1.2@1.1
@@ -249,13 +270,13 @@ entries:
 - case: stomp/server/heart-beat/any-octet-is-a-sign-of-life@1.1
   verdict: fail
   fingerprint: 52d3201a1485
-  checks: "STOMP-HEARTBEAT-007#3"
+  checks: "STOMP-HEARTBEAT-007#4"
   reason: any octet is a sign of life, also inside a frame
   link: STOMP-HEARTBEAT-007
 - case: stomp/server/heart-beat/any-octet-is-a-sign-of-life@1.2
   verdict: fail
   fingerprint: 52d3201a1485
-  checks: "STOMP-HEARTBEAT-007#3"
+  checks: "STOMP-HEARTBEAT-007#4"
   reason: any octet is a sign of life, also inside a frame
   link: STOMP-HEARTBEAT-007
 - case: stomp/server/interop/classic-scenarios@1.1
@@ -264,9 +285,16 @@ entries:
   checks: "STOMP-DISCONNECT-004#0"
   reason: the target must go on serving new connections whatever one client does
   link: STOMP-DISCONNECT-004
+- case: stomp/server/interop/classic-scenarios@1.2
+  verdict: fail
+  fingerprint: df56e2c3578e
+  checks: "STOMP-ERROR-014#5"
+  reason: a valid ACK is accepted
+  link: STOMP-ERROR-014
 - case: stomp/server/interop/transactional-ack-after-abort@1.2
-  verdict: blocked
-  fingerprint: 7db90662e7e4
+  verdict: fail
+  fingerprint: df56e2c3578e
+  checks: "STOMP-ERROR-014#12"
   reason: "prerequisite: ACK is processed: expected RECEIPT receipt-id:r-ibdhlqew-7i1lyij4-3-6, seen ERROR message:missing header: message-id receipt-id:r-ibdhlqew-7i1lyij4-3-6"
 - case: stomp/server/nack/a-valid-nack-is-accepted@1.2
   verdict: fail
@@ -280,13 +308,21 @@ entries:
   checks: "STOMP-NEGOTIATE-005#1"
   reason: the ERROR carries a version header with a comma list of supported versions
   link: STOMP-NEGOTIATE-005
+- case: stomp/server/receipt/ack@1.1
+  verdict: fail
+  fingerprint: 896484042f49
+  checks: "STOMP-DISCONNECT-004#0"
+  reason: the target must go on serving new connections whatever one client does
+  link: STOMP-DISCONNECT-004
 - case: stomp/server/receipt/ack@1.2
-  verdict: blocked
-  fingerprint: 7db90662e7e4
+  verdict: fail
+  fingerprint: df56e2c3578e
+  checks: "STOMP-ERROR-014#5"
   reason: "stomp/server/ack/settles-in-client-mode: a legal ACK is answered with ERROR, and a frame that fails has no RECEIPT"
 - case: stomp/server/receipt/nack@1.2
-  verdict: blocked
-  fingerprint: 7db90662e7e4
+  verdict: fail
+  fingerprint: 6e283f3f64a5
+  checks: "STOMP-ERROR-014#5"
   reason: "stomp/server/nack/a-valid-nack-is-accepted: a legal NACK is answered with ERROR, and a frame that fails has no RECEIPT"
 - case: stomp/server/receipt/not-for-a-failed-frame@1.1
   verdict: fail
@@ -343,8 +379,9 @@ entries:
   reason: the target must go on serving new connections whatever one client does
   link: STOMP-SEND-001
 - case: stomp/server/subscribe/ack-header-in-client-modes@1.2
-  verdict: blocked
-  fingerprint: 7db90662e7e4
+  verdict: fail
+  fingerprint: df56e2c3578e
+  checks: "STOMP-ERROR-014#11"
   reason: "prerequisite: the target deals with the frames sent so far: expected RECEIPT receipt-id:sync-ibdhlqew-4uroa2as-3-7, seen ERROR message:missing header: message-id"
 - case: stomp/server/subscribe/every-ack-mode-is-accepted@1.1
   verdict: fail
@@ -352,6 +389,12 @@ entries:
   checks: "STOMP-DISCONNECT-004#0"
   reason: the target must go on serving new connections whatever one client does
   link: STOMP-DISCONNECT-004
+- case: stomp/server/subscribe/every-ack-mode-is-accepted@1.2
+  verdict: fail
+  fingerprint: df56e2c3578e
+  checks: "STOMP-ERROR-014#13"
+  reason: a valid ACK is accepted
+  link: STOMP-ERROR-014
 - case: stomp/server/subscribe/unknown-ack-mode@1.1
   verdict: lax
   fingerprint: 1d65642385d0
@@ -364,9 +407,16 @@ entries:
   checks: "STOMP-SUBSCRIBE-004#1"
   reason: valid ack values are auto, client and client-individual
   link: STOMP-SUBSCRIBE-004
+- case: stomp/server/transaction/ack-joins@1.1
+  verdict: fail
+  fingerprint: 896484042f49
+  checks: "STOMP-DISCONNECT-004#0"
+  reason: the target must go on serving new connections whatever one client does
+  link: STOMP-DISCONNECT-004
 - case: stomp/server/transaction/ack-joins@1.2
-  verdict: blocked
-  fingerprint: 7db90662e7e4
+  verdict: fail
+  fingerprint: df56e2c3578e
+  checks: "STOMP-ERROR-014#8"
   reason: "prerequisite: ACK is processed: expected RECEIPT receipt-id:r-ibdhlqew-9pt8ozlk-3-9, seen ERROR message:missing header: message-id receipt-id:r-ibdhlqew-9pt8ozlk-3-9"
 - case: stomp/server/transaction/ack-takes-effect-at-commit@1.1
   verdict: fail
@@ -375,12 +425,20 @@ entries:
   reason: the target must go on serving new connections whatever one client does
   link: STOMP-DISCONNECT-004
 - case: stomp/server/transaction/ack-takes-effect-at-commit@1.2
-  verdict: blocked
-  fingerprint: 7db90662e7e4
+  verdict: fail
+  fingerprint: df56e2c3578e
+  checks: "STOMP-ERROR-014#6"
   reason: "prerequisite: ACK is processed: expected RECEIPT receipt-id:r-ibdhlqew-1l2xcvuc-3-6, seen ERROR message:missing header: message-id receipt-id:r-ibdhlqew-1l2xcvuc-3-6"
+- case: stomp/server/transaction/commit-leaves-other-acks@1.1
+  verdict: fail
+  fingerprint: 896484042f49
+  checks: "STOMP-DISCONNECT-004#0"
+  reason: the target must go on serving new connections whatever one client does
+  link: STOMP-DISCONNECT-004
 - case: stomp/server/transaction/commit-leaves-other-acks@1.2
-  verdict: blocked
-  fingerprint: 7db90662e7e4
+  verdict: fail
+  fingerprint: f13ca690d54c
+  checks: "STOMP-ERROR-014#11"
   reason: "prerequisite: COMMIT is processed: expected COMMIT is accepted, seen ERROR message:missing header: message-id"
 - case: stomp/server/transaction/must-be-in-progress@1.1
   verdict: fail

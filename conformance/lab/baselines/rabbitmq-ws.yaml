@@ -123,25 +123,25 @@ entries:
 - case: stomp/server/disconnect/in-the-same-packet@1.1
   verdict: fail
   fingerprint: f2b2d684e6e1
-  checks: "STOMP-DISCONNECT-003#5"
+  checks: "STOMP-DISCONNECT-003#2"
   reason: a DISCONNECT with receipt is answered after all earlier frames have been received
   link: STOMP-DISCONNECT-003
 - case: stomp/server/disconnect/in-the-same-packet@1.2
   verdict: fail
   fingerprint: f2b2d684e6e1
-  checks: "STOMP-DISCONNECT-003#5"
+  checks: "STOMP-DISCONNECT-003#2"
   reason: a DISCONNECT with receipt is answered after all earlier frames have been received
   link: STOMP-DISCONNECT-003
 - case: stomp/server/disconnect/receipt-after-earlier-frames@1.1
   verdict: fail
   fingerprint: f2b2d684e6e1
-  checks: "STOMP-DISCONNECT-003#5"
+  checks: "STOMP-DISCONNECT-003#2"
   reason: a DISCONNECT with receipt is answered after all earlier frames have been received
   link: STOMP-DISCONNECT-003
 - case: stomp/server/disconnect/receipt-after-earlier-frames@1.2
   verdict: fail
   fingerprint: f2b2d684e6e1
-  checks: "STOMP-DISCONNECT-003#5"
+  checks: "STOMP-DISCONNECT-003#2"
   reason: a DISCONNECT with receipt is answered after all earlier frames have been received
   link: STOMP-DISCONNECT-003
 - case: stomp/server/error/closes-the-connection@1.2
@@ -225,19 +225,19 @@ entries:
 - case: stomp/server/escape/every-octet-behind-a-backslash@1.1
   verdict: lax
   fingerprint: e75eca53d2e0
-  checks: "STOMP-SEND-001#509"
+  checks: "STOMP-SEND-001#513"
   reason: a SEND that cannot be processed, for any reason, is answered with ERROR before the connection ends
   link: STOMP-SEND-001
 - case: stomp/server/escape/every-octet-behind-a-backslash@1.2
   verdict: lax
   fingerprint: e75eca53d2e0
-  checks: "STOMP-SEND-001#509"
+  checks: "STOMP-SEND-001#513"
   reason: a SEND that cannot be processed, for any reason, is answered with ERROR before the connection ends
   link: STOMP-SEND-001
 - case: stomp/server/escape/none-in-1.0@1.0
   verdict: fail
   fingerprint: 8a393b4dea84
-  checks: "STOMP-ESC-010#5"
+  checks: "STOMP-ESC-010#6"
   reason: a backslash is an ordinary octet of a 1.0 header
   link: STOMP-ESC-010
 - case: stomp/server/escape/r-in-1.1@1.1
@@ -273,13 +273,13 @@ entries:
 - case: stomp/server/frame/cr-is-data-before-1.2@1.0
   verdict: lax
   fingerprint: fa0b7eac2a15
-  checks: "STOMP-FRAME-007#5"
+  checks: "STOMP-FRAME-007#6"
   reason: a line ends at LF alone; the CR before it is the last octet of the value
   link: STOMP-FRAME-007
 - case: stomp/server/frame/cr-is-data-before-1.2@1.1
   verdict: lax
   fingerprint: fa0b7eac2a15
-  checks: "STOMP-FRAME-007#5"
+  checks: "STOMP-FRAME-007#6"
   reason: a line ends at LF alone; the CR before it is the last octet of the value
   link: STOMP-FRAME-007
 - case: stomp/server/frame/crlf-command-before-1.2@1.0

@@ -171,7 +171,7 @@ entries:
 - case: stomp/server/escape/none-in-1.0@1.0
   verdict: fail
   fingerprint: 8a393b4dea84
-  checks: "STOMP-ESC-010#5"
+  checks: "STOMP-ESC-010#6"
   reason: a backslash is an ordinary octet of a 1.0 header
   link: STOMP-ESC-010
 - case: stomp/server/escape/r-in-1.1@1.1
@@ -207,13 +207,13 @@ entries:
 - case: stomp/server/frame/cr-is-data-before-1.2@1.0
   verdict: lax
   fingerprint: fa0b7eac2a15
-  checks: "STOMP-FRAME-007#5"
+  checks: "STOMP-FRAME-007#6"
   reason: a line ends at LF alone; the CR before it is the last octet of the value
   link: STOMP-FRAME-007
 - case: stomp/server/frame/cr-is-data-before-1.2@1.1
   verdict: lax
   fingerprint: fa0b7eac2a15
-  checks: "STOMP-FRAME-007#5"
+  checks: "STOMP-FRAME-007#6"
   reason: a line ends at LF alone; the CR before it is the last octet of the value
   link: STOMP-FRAME-007
 - case: stomp/server/frame/crlf-command-before-1.2@1.0
@@ -264,6 +264,12 @@ entries:
   checks: "STOMP-FRAME-014#17 STOMP-FRAME-014#17 STOMP-FRAME-014#17 STOMP-FRAME-014#17 STOMP-FRAME-014#17 STOMP-FRAME-014#17 STOMP-FRAME-014#17"
   reason: commands and headers are UTF-8
   link: STOMP-FRAME-014
+- case: stomp/server/limit/20-mib-body@1.1
+  verdict: lax
+  fingerprint: 45bfaa6b7515
+  checks: "STOMP-LIMIT-019#6"
+  reason: a server that limits the size of frames says so by ERROR and closes
+  link: STOMP-LIMIT-019
 - case: stomp/server/limit/20-mib-body@1.2
   verdict: lax
   fingerprint: 45bfaa6b7515

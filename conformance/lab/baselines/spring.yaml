@@ -1,5 +1,23 @@
 target: spring
 entries:
+- case: stomp/server/ambiguity/disconnect-without-receipt@1.0
+  verdict: lax
+  fingerprint: cf05c81b1595
+  checks: "STOMP-ERROR-014#1"
+  reason: a valid DISCONNECT is accepted, unless the server has a reason of its own
+  link: STOMP-ERROR-014
+- case: stomp/server/ambiguity/disconnect-without-receipt@1.1
+  verdict: lax
+  fingerprint: cf05c81b1595
+  checks: "STOMP-ERROR-014#1"
+  reason: a valid DISCONNECT is accepted, unless the server has a reason of its own
+  link: STOMP-ERROR-014
+- case: stomp/server/ambiguity/disconnect-without-receipt@1.2
+  verdict: lax
+  fingerprint: cf05c81b1595
+  checks: "STOMP-ERROR-014#1"
+  reason: a valid DISCONNECT is accepted, unless the server has a reason of its own
+  link: STOMP-ERROR-014
 - case: stomp/server/body/length-has-no-sign@1.1
   verdict: lax
   fingerprint: 30bf3693af22
@@ -93,7 +111,7 @@ entries:
 - case: stomp/server/escape/none-in-1.0@1.0
   verdict: fail
   fingerprint: 8a393b4dea84
-  checks: "STOMP-ESC-010#4"
+  checks: "STOMP-ESC-010#5"
   reason: a backslash is an ordinary octet of a 1.0 header
   link: STOMP-ESC-010
 - case: stomp/server/escape/r-in-1.1@1.1
@@ -105,13 +123,13 @@ entries:
 - case: stomp/server/frame/cr-is-data-before-1.2@1.0
   verdict: lax
   fingerprint: fa0b7eac2a15
-  checks: "STOMP-FRAME-007#4"
+  checks: "STOMP-FRAME-007#5"
   reason: a line ends at LF alone; the CR before it is the last octet of the value
   link: STOMP-FRAME-007
 - case: stomp/server/frame/cr-is-data-before-1.2@1.1
   verdict: lax
   fingerprint: fa0b7eac2a15
-  checks: "STOMP-FRAME-007#4"
+  checks: "STOMP-FRAME-007#5"
   reason: a line ends at LF alone; the CR before it is the last octet of the value
   link: STOMP-FRAME-007
 - case: stomp/server/frame/crlf-command-before-1.2@1.0
@@ -126,6 +144,24 @@ entries:
   checks: "STOMP-FRAME-007#4"
   reason: the CR belongs to the command, and SEND with a CR behind it is not SEND
   link: STOMP-FRAME-007
+- case: stomp/server/frame/no-headers@1.0
+  verdict: lax
+  fingerprint: cf05c81b1595
+  checks: "STOMP-ERROR-014#3"
+  reason: a valid DISCONNECT is accepted, unless the server has a reason of its own
+  link: STOMP-ERROR-014
+- case: stomp/server/frame/no-headers@1.1
+  verdict: lax
+  fingerprint: cf05c81b1595
+  checks: "STOMP-ERROR-014#3"
+  reason: a valid DISCONNECT is accepted, unless the server has a reason of its own
+  link: STOMP-ERROR-014
+- case: stomp/server/frame/no-headers@1.2
+  verdict: lax
+  fingerprint: cf05c81b1595
+  checks: "STOMP-ERROR-014#3"
+  reason: a valid DISCONNECT is accepted, unless the server has a reason of its own
+  link: STOMP-ERROR-014
 - case: stomp/server/frame/server-commands-are-not-for-clients@1.1
   verdict: lax
   fingerprint: 5eb65cac8042
@@ -334,6 +370,12 @@ entries:
   checks: "STOMP-TX-005#310 STOMP-TX-005#311 STOMP-TX-005#312 STOMP-TX-005#313 STOMP-TX-005#314 STOMP-TX-005#315 STOMP-TX-005#316 STOMP-TX-005#317 STOMP-TX-005#318 STOMP-TX-005#319 STOMP-TX-005#320 STOMP-TX-005#321 STOMP-TX-005#322 STOMP-TX-005#323 STOMP-TX-005#324 STOMP-TX-005#325 STOMP-TX-005#326 STOMP-TX-005#327 STOMP-TX-005#328 STOMP-TX-005#329 STOMP-TX-005#330 STOMP-TX-005#331 STOMP-TX-005#332"
   reason: a transaction that was not committed when its connection failed has no effect
   link: STOMP-TX-005
+- case: stomp/server/robustness/every-client-frame-bare
+  verdict: lax
+  fingerprint: cf05c81b1595
+  checks: "STOMP-ERROR-014#50"
+  reason: a valid DISCONNECT is accepted, unless the server has a reason of its own
+  link: STOMP-ERROR-014
 - case: stomp/server/robustness/reset-in-each-state@1.0
   verdict: fail
   fingerprint: 49f34eb56f7b
@@ -391,19 +433,19 @@ entries:
 - case: stomp/server/send/cannot-forge-the-message-id@1.0
   verdict: fail
   fingerprint: e887602f55fc
-  checks: "STOMP-SUBSCRIBE-010#6"
+  checks: "STOMP-SUBSCRIBE-010#9"
   reason: message-id identifies a message uniquely
   link: STOMP-SUBSCRIBE-010
 - case: stomp/server/send/cannot-forge-the-message-id@1.1
   verdict: fail
   fingerprint: e887602f55fc
-  checks: "STOMP-SUBSCRIBE-010#6"
+  checks: "STOMP-SUBSCRIBE-010#9"
   reason: message-id identifies a message uniquely
   link: STOMP-SUBSCRIBE-010
 - case: stomp/server/send/cannot-forge-the-message-id@1.2
   verdict: fail
   fingerprint: e887602f55fc
-  checks: "STOMP-SUBSCRIBE-010#6"
+  checks: "STOMP-SUBSCRIBE-010#9"
   reason: message-id identifies a message uniquely
   link: STOMP-SUBSCRIBE-010
 - case: stomp/server/send/destination-is-required@1.0
@@ -622,3 +664,7 @@ entries:
   checks: "STOMP-TX-003#7"
   reason: nothing of an aborted transaction becomes visible
   link: STOMP-TX-003
+- case: stomp/server/unsubscribe/by-id-or-destination-in-1.0@1.0
+  verdict: blocked
+  fingerprint: 7db90662e7e4
+  reason: "stomp/server/subscribe/id-is-optional-in-1.0: a subscription without id gets no messages anyway"

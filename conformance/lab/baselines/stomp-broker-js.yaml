@@ -151,7 +151,7 @@ entries:
 - case: stomp/server/frame/cr-is-data-before-1.2@1.1
   verdict: lax
   fingerprint: fa0b7eac2a15
-  checks: "STOMP-FRAME-007#4"
+  checks: "STOMP-FRAME-007#5"
   reason: "stomp/server/receipt/send: a SEND with receipt was answered with nothing"
 - case: stomp/server/frame/disconnect-without-blank-line@1.1
   verdict: lax
@@ -283,7 +283,7 @@ entries:
 - case: stomp/server/send/cannot-forge-the-message-id@1.1
   verdict: fail
   fingerprint: e887602f55fc
-  checks: "STOMP-SUBSCRIBE-010#6"
+  checks: "STOMP-SUBSCRIBE-010#9"
   reason: message-id identifies a message uniquely
   link: STOMP-SUBSCRIBE-010
 - case: stomp/server/send/destination-is-required@1.1

@@ -1,13 +1,19 @@
 target: stompserver
 entries:
+- case: stomp/server/ack/settles-in-1.0@1.0
+  verdict: blocked
+  fingerprint: b506b3e02c5b
+  checks: "STOMP-ERROR-014#17/lax"
+  reason: "prerequisite: SUBSCRIBE is processed: expected SUBSCRIBE is accepted, seen ERROR message:See below content-length:104 body \"undefined method `[]' for nil:NilClass\\n\\n      @stats[dest][:dequeued] += 1\\n                  ^^^^^^^^^^^\""
 - case: stomp/server/ambiguity/redelivery@1.0
   verdict: blocked
-  fingerprint: 7db90662e7e4
+  fingerprint: b506b3e02c5b
+  checks: "STOMP-ERROR-014#7/lax"
   reason: "prerequisite: the target deals with the frames sent so far: expected RECEIPT receipt-id:sync-xyw3bp7b-88hnfg8m-2-4, seen ERROR message:See below content-length:104 body \"undefined method `[]' for nil:NilClass\\\\n\\\\n      @stats[dest][:dequeued] += 1\\\\n                  ^^^^^^^^^^^\""
 - case: stomp/server/frame/cr-is-data-before-1.2@1.0
   verdict: lax
   fingerprint: fa0b7eac2a15
-  checks: "STOMP-FRAME-007#5"
+  checks: "STOMP-FRAME-007#6"
   reason: a line ends at LF alone; the CR before it is the last octet of the value
   link: STOMP-FRAME-007
 - case: stomp/server/header/empty-name@1.0
@@ -18,7 +24,8 @@ entries:
   link: STOMP-HDR-001
 - case: stomp/server/interop/transactional-ack-after-abort@1.0
   verdict: blocked
-  fingerprint: 7db90662e7e4
+  fingerprint: b506b3e02c5b
+  checks: "STOMP-ERROR-014#7/lax"
   reason: "prerequisite: the target deals with the frames sent so far: expected RECEIPT receipt-id:sync-xyw3bp7b-7i1m1bo0-2-9, seen ERROR message:See below content-length:104 body \"undefined method `[]' for nil:NilClass\\\\n\\\\n      @stats[dest][:dequeued] += 1\\\\n                  ^^^^^^^^^^^\""
 - case: stomp/server/receipt/disconnect@1.0
   verdict: fail
@@ -29,7 +36,7 @@ entries:
 - case: stomp/server/send/cannot-forge-the-message-id@1.0
   verdict: fail
   fingerprint: e887602f55fc
-  checks: "STOMP-SUBSCRIBE-010#7"
+  checks: "STOMP-SUBSCRIBE-010#11"
   reason: message-id identifies a message uniquely
   link: STOMP-SUBSCRIBE-010
 - case: stomp/server/send/cannot-forge-the-subscription-in-1.0@1.0
@@ -57,17 +64,18 @@ entries:
 - case: stomp/server/transaction/ack-takes-effect-at-commit@1.0
   verdict: fail
   fingerprint: 8df2343fbb29
-  checks: "STOMP-RECEIPT-001#12"
+  checks: "STOMP-RECEIPT-001#19"
   reason: a receipt is answered once
   link: STOMP-RECEIPT-001
 - case: stomp/server/transaction/commit-leaves-other-acks@1.0
   verdict: blocked
-  fingerprint: 7db90662e7e4
+  fingerprint: b506b3e02c5b
+  checks: "STOMP-ERROR-014#15/lax"
   reason: "prerequisite: SUBSCRIBE is processed: expected SUBSCRIBE is accepted, seen ERROR message:See below content-length:104 body \"undefined method `[]' for nil:NilClass\\n\\n      @stats[dest][:dequeued] += 1\\n                  ^^^^^^^^^^^\""
 - case: stomp/server/transaction/receipt-of-a-send@1.0
   verdict: fail
   fingerprint: 8df2343fbb29
-  checks: "STOMP-RECEIPT-001#3"
+  checks: "STOMP-RECEIPT-001#8"
   reason: a receipt is answered once
   link: STOMP-RECEIPT-001
 - case: stomp/server/unsubscribe/by-id-or-destination-in-1.0@1.0

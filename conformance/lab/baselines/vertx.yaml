@@ -19,16 +19,19 @@ entries:
   reason: the ACK of a delivered message is accepted
   link: STOMP-SUBSCRIBE-006
 - case: stomp/server/ambiguity/ack-twice@1.0
-  verdict: blocked
-  fingerprint: 7db90662e7e4
+  verdict: fail
+  fingerprint: df56e2c3578e
+  checks: "STOMP-ERROR-014#6"
   reason: "prerequisite: ACK is processed: expected ACK is accepted, seen ERROR message-id:b0b61f90-fd26-4772-b055-4e9b2a5ba8e1 content-length:40 receipt:r-ho7f43j5-23e2inqg-516-5 content-type:text/plain message:Id header missing body \"Invalid ACK frame - the 'id' must be set\""
 - case: stomp/server/ambiguity/ack-twice@1.1
-  verdict: blocked
-  fingerprint: 7db90662e7e4
+  verdict: fail
+  fingerprint: df56e2c3578e
+  checks: "STOMP-ERROR-014#6"
   reason: "prerequisite: ACK is processed: expected ACK is accepted, seen ERROR message-id:1aab0f87-325c-4a25-8638-567322db20fd content-length:40 receipt:r-ho7f43j5-23e2k2aw-518-5 content-type:text/plain subscription:s message:Id header missing body \"Invalid ACK frame - the 'id' must be set\""
 - case: stomp/server/ambiguity/nack-effect@1.1
-  verdict: blocked
-  fingerprint: 7db90662e7e4
+  verdict: fail
+  fingerprint: 6e283f3f64a5
+  checks: "STOMP-ERROR-014#6"
   reason: "prerequisite: NACK is processed: expected NACK is accepted, seen ERROR message-id:68847bb5-8842-438c-8ed1-26d7f3cb0c1b content-length:41 receipt:r-ho7f43j5-2imgsrrk-569-5 content-type:text/plain subscription:s message:Id header missing body \"Invalid NACK frame - the 'id' must be set\""
 - case: stomp/server/body/counted-then-not-nul@1.0
   verdict: lax
@@ -66,6 +69,12 @@ entries:
   checks: "STOMP-SEND-004#6"
   reason: a message without octets is a message
   link: STOMP-SEND-004
+- case: stomp/server/body/forbidden-on-ack@1.1
+  verdict: fail
+  fingerprint: df56e2c3578e
+  checks: "STOMP-ERROR-014#12"
+  reason: a valid ACK is accepted
+  link: STOMP-ERROR-014
 - case: stomp/server/body/length-that-counts-the-nul@1.0
   verdict: lax
   fingerprint: a8722d509593
@@ -189,7 +198,7 @@ entries:
 - case: stomp/server/escape/none-in-1.0@1.0
   verdict: fail
   fingerprint: 8a393b4dea84
-  checks: "STOMP-ESC-010#5"
+  checks: "STOMP-ESC-010#6"
   reason: a backslash is an ordinary octet of a 1.0 header
   link: STOMP-ESC-010
 - case: stomp/server/escape/r-in-1.1@1.1
@@ -222,16 +231,28 @@ entries:
   checks: "STOMP-FRAME-008#15 STOMP-FRAME-008#15 STOMP-FRAME-008#15 STOMP-FRAME-008#15 STOMP-FRAME-008#15 STOMP-FRAME-008#15"
   reason: no raw CR stands in a line, other than the one before its LF
   link: STOMP-FRAME-008
+- case: stomp/server/frame/client-commands-of-1.0@1.0
+  verdict: fail
+  fingerprint: df56e2c3578e
+  checks: "STOMP-ERROR-014#16"
+  reason: a valid ACK is accepted
+  link: STOMP-ERROR-014
+- case: stomp/server/frame/client-commands@1.1
+  verdict: fail
+  fingerprint: df56e2c3578e
+  checks: "STOMP-ERROR-014#16"
+  reason: a valid ACK is accepted
+  link: STOMP-ERROR-014
 - case: stomp/server/frame/cr-is-data-before-1.2@1.0
   verdict: lax
   fingerprint: fa0b7eac2a15
-  checks: "STOMP-FRAME-007#5"
+  checks: "STOMP-FRAME-007#6"
   reason: a line ends at LF alone; the CR before it is the last octet of the value
   link: STOMP-FRAME-007
 - case: stomp/server/frame/cr-is-data-before-1.2@1.1
   verdict: lax
   fingerprint: fa0b7eac2a15
-  checks: "STOMP-FRAME-007#5"
+  checks: "STOMP-FRAME-007#6"
   reason: a line ends at LF alone; the CR before it is the last octet of the value
   link: STOMP-FRAME-007
 - case: stomp/server/frame/crlf-command-before-1.2@1.0
@@ -285,13 +306,13 @@ entries:
 - case: stomp/server/heart-beat/any-octet-is-a-sign-of-life@1.1
   verdict: fail
   fingerprint: 52d3201a1485
-  checks: "STOMP-HEARTBEAT-007#4"
+  checks: "STOMP-HEARTBEAT-007#5"
   reason: any octet is a sign of life, also inside a frame
   link: STOMP-HEARTBEAT-007
 - case: stomp/server/heart-beat/any-octet-is-a-sign-of-life@1.2
   verdict: fail
   fingerprint: 52d3201a1485
-  checks: "STOMP-HEARTBEAT-007#4"
+  checks: "STOMP-HEARTBEAT-007#5"
   reason: any octet is a sign of life, also inside a frame
   link: STOMP-HEARTBEAT-007
 - case: stomp/server/nack/a-valid-nack-is-accepted@1.1
@@ -307,16 +328,19 @@ entries:
   reason: the session is a 1.0 session, in which SUBSCRIBE needs no id
   link: STOMP-NEGOTIATE-002
 - case: stomp/server/receipt/ack@1.0
-  verdict: blocked
-  fingerprint: 7db90662e7e4
+  verdict: fail
+  fingerprint: df56e2c3578e
+  checks: "STOMP-ERROR-014#6"
   reason: "stomp/server/ack/settles-in-client-mode: a legal ACK is answered with ERROR, and a frame that fails has no RECEIPT"
 - case: stomp/server/receipt/ack@1.1
-  verdict: blocked
-  fingerprint: 7db90662e7e4
+  verdict: fail
+  fingerprint: df56e2c3578e
+  checks: "STOMP-ERROR-014#6"
   reason: "stomp/server/ack/settles-in-client-mode: a legal ACK is answered with ERROR, and a frame that fails has no RECEIPT"
 - case: stomp/server/receipt/nack@1.1
-  verdict: blocked
-  fingerprint: 7db90662e7e4
+  verdict: fail
+  fingerprint: 6e283f3f64a5
+  checks: "STOMP-ERROR-014#6"
   reason: "stomp/server/nack/a-valid-nack-is-accepted: a legal NACK is answered with ERROR, and a frame that fails has no RECEIPT"
 - case: stomp/server/robustness/cut-connect-send@1.0
   verdict: fail
@@ -384,6 +408,18 @@ entries:
   checks: "STOMP-FRAME-001#387"
   reason: a frame that was cut short is not whole and not processed
   link: STOMP-FRAME-001
+- case: stomp/server/subscribe/ack-modes-of-1.0@1.0
+  verdict: fail
+  fingerprint: df56e2c3578e
+  checks: "STOMP-ERROR-014#10"
+  reason: a valid ACK is accepted
+  link: STOMP-ERROR-014
+- case: stomp/server/subscribe/every-ack-mode-is-accepted@1.1
+  verdict: fail
+  fingerprint: df56e2c3578e
+  checks: "STOMP-ERROR-014#13"
+  reason: a valid ACK is accepted
+  link: STOMP-ERROR-014
 - case: stomp/server/subscribe/id-is-optional-in-1.0@1.0
   verdict: fail
   fingerprint: 13b2107957a5
@@ -404,5 +440,6 @@ entries:
   link: STOMP-SUBSCRIBE-004
 - case: stomp/server/unsubscribe/by-id-or-destination-in-1.0@1.0
   verdict: blocked
-  fingerprint: 7db90662e7e4
+  fingerprint: b506b3e02c5b
+  checks: "STOMP-ERROR-014#2/lax"
   reason: "prerequisite: the target deals with the frames sent so far: expected the session goes on, seen ERROR destination:/queue/assay-q-ho7f43j5-8dovk3vd-514-1 content-length:46 content-type:text/plain message:Invalid subscription body \"The 'destination' and 'id' headers must be set\""

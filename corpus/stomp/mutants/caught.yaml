@@ -6,6 +6,10 @@
   hash: a767036e9582
   law: STOMP-SUBSCRIBE-007
   by: case stomp/server/ack/individual-out-of-order@1.1
+- mutant: ack-settles-later-messages-too
+  hash: 33f7a62441fb
+  law: STOMP-SUBSCRIBE-006
+  by: case stomp/server/ack/client-mode-is-cumulative@1.1
 - mutant: ack-settles-the-oldest-only
   hash: 05bb32ed2108
   law: STOMP-SUBSCRIBE-006
@@ -2149,6 +2153,10 @@
 - mutant: unsubscribe-forgets-the-id-only
   hash: 614e52528e71
   law: STOMP-UNSUBSCRIBE-003
+  by: case stomp/server/unsubscribe/leaves-other-subscriptions@1.0
+- mutant: unsubscribe-is-refused-beside-another-subscription
+  hash: 656785b864ae
+  law: STOMP-ERROR-014
   by: case stomp/server/unsubscribe/leaves-other-subscriptions@1.0
 - mutant: unsubscribe-removes-the-newest
   hash: 9ed0c31e9416

@@ -16,7 +16,7 @@ import (
 // Options describe a load test.
 type Options struct {
 	For    time.Duration `json:"for"`
-	Expect []string      `json:"expect"` // guarantees whose breach is a fail; see Guarantees
+	Expect []string      `json:"expect"` // guarantees whose breach is a fail; see Guarantees. intact and atomic always are.
 	// Version is that of the protocol; empty: the broker's highest.
 	Version string `json:"version,omitempty"`
 	// Restarts is how often the broker is killed during the load, by Restart. Messages are then sent with persistent:true.
