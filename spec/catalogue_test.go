@@ -41,9 +41,9 @@ func TestCountsOfTheCatalogue(t *testing.T) {
 		}
 	}
 	want := map[string]int{
-		"all": 829, "withdrawn": 2,
-		"stomp": 280, "stomp MUST": 100, "stomp SHOULD": 19, "stomp MAY": 15, "stomp REFERENCE": 146,
-		"stomp codec": 82, "stomp client": 35, "stomp server": 59, "stomp reference-client": 104,
+		"all": 830, "withdrawn": 2,
+		"stomp": 281, "stomp MUST": 101, "stomp SHOULD": 19, "stomp MAY": 15, "stomp REFERENCE": 146,
+		"stomp codec": 82, "stomp client": 35, "stomp server": 60, "stomp reference-client": 104,
 		"eventbus": 192, "eventbus MUST": 163, "eventbus SHOULD": 18, "eventbus MAY": 2, "eventbus REFERENCE": 9,
 		"eventbus bus": 98, "eventbus sse-server": 23, "eventbus sse-client": 47, "eventbus reducer": 10, "eventbus stream-server": 14,
 		"eventbus seed": 173, "eventbus later": 19,
@@ -67,7 +67,7 @@ func TestVersionCountsOfStomp(t *testing.T) {
 			}
 		}
 	}
-	want := map[string]int{"1.0": 173 + 1 + 14, "1.1": 173 + 1 + 64 + 7, "1.2": 173 + 64 + 21}
+	want := map[string]int{"1.0": 174 + 1 + 14, "1.1": 174 + 1 + 64 + 7, "1.2": 174 + 64 + 21}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("laws per version differ (-want +got):\n%s", diff)
 	}

@@ -47,6 +47,7 @@ func ExampleCatalogue_Select() {
 	// STOMP-ERROR-004 SHOULD ERROR identifies the offending frame
 	// STOMP-ERROR-012 SHOULD An ERROR reaches the user
 	// STOMP-ERROR-013 SHOULD The end of the connection ends the session
+	// STOMP-ERROR-014 MUST Valid frames are not refused
 	// unknown level "SHALL", known: MUST, SHOULD, MAY, REFERENCE
 }
 

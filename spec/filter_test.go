@@ -20,15 +20,15 @@ func TestSelect(t *testing.T) {
 		filter spec.Filter
 		want   int
 	}{
-		"zero":               {spec.Filter{}, 827},
-		"protocol":           {spec.Filter{Protocols: []string{"stomp"}}, 278},
-		"two protocols":      {spec.Filter{Protocols: []string{"databus", "STOMP"}}, 442},
+		"zero":               {spec.Filter{}, 828},
+		"protocol":           {spec.Filter{Protocols: []string{"stomp"}}, 279},
+		"two protocols":      {spec.Filter{Protocols: []string{"databus", "STOMP"}}, 443},
 		"group everywhere":   {spec.Filter{Groups: []string{"limit"}}, 20 + 5 + 8 + 5},
 		"group of one":       {spec.Filter{Protocols: []string{"stomp"}, Groups: []string{"LIMIT", "ack"}}, 30},
-		"level":              {spec.Filter{Protocols: []string{"stomp"}, Levels: []spec.Level{"must", spec.Should}}, 119},
+		"level":              {spec.Filter{Protocols: []string{"stomp"}, Levels: []spec.Level{"must", spec.Should}}, 120},
 		"role":               {spec.Filter{Roles: []string{"codec"}}, 90},
-		"version":            {spec.Filter{Versions: []string{"1.0"}}, 186},
-		"version or version": {spec.Filter{Versions: []string{"1.1", "1.2"}}, 264},
+		"version":            {spec.Filter{Versions: []string{"1.0"}}, 187},
+		"version or version": {spec.Filter{Versions: []string{"1.1", "1.2"}}, 265},
 		"version of few":     {spec.Filter{Versions: []string{"fenced"}}, 153},
 		"kind":               {spec.Filter{Kinds: []string{"liveness"}}, 26},
 		"since":              {spec.Filter{Sinces: []string{"later"}}, 19},
