@@ -45,7 +45,8 @@ func drawWorkload(s *wire.T, r *rand.Rand) workload {
 		in.Size = in.Size[:min(len(in.Size), 7)] // a coverage-guided fuzzer needs many sessions a second
 	}
 	for range 1 + r.IntN(maxSubscribers) {
-		in.Subscribers = append(in.Subscribers, subscriber{drawAckMode(s, r), r.IntN(4) == 0 && txs})
+		// Without prefetch, a transactional ACK that does not work, which is a SHOULD, would show as a missing message.
+		in.Subscribers = append(in.Subscribers, subscriber{drawAckMode(s, r), r.IntN(4) == 0 && txs && s.Has(wire.Prefetch)})
 	}
 	return in
 }
@@ -95,6 +96,9 @@ func (in workload) play(s *wire.T) {
 	for n := range 1 + int(in.Messages)%8 {
 		f := wire.NewFrame("SEND", "destination", place)
 		f.Body, f.Uncounted = in.body(s, n), in.Uncounted && !in.Binary
+		if in.Binary {
+			f.With("content-type", "application/octet-stream")
+		}
 		sendInTransaction(sender, f, in.Transaction)
 		if o := sender.Behind(""); o.Frame == nil {
 			s.Unsupported("a body of %d bytes is not taken: %s", len(f.Body), o)
