@@ -18,6 +18,9 @@ type Fuzzer struct {
 // cleanUpEvery is the number of inputs whose leftovers one cleanup takes in a moment.
 const cleanUpEvery = 500
 
+// quickWatch is how long a first attempt watches for what must not come. A target on loopback answers well within it.
+const quickWatch = 2 * time.Millisecond
+
 // NewFuzzer probes the target. The suite is a [Suite.Campaign].
 func NewFuzzer(ctx context.Context, suite *Suite, cfg Config) (*Fuzzer, error) {
 	cfg.Sessions = 1
@@ -46,7 +49,7 @@ func (f *Fuzzer) Generators() (usable []Instance) {
 	return usable
 }
 
-// Play plays the session that input chooses. The first attempt hardly waits for what should not come, so a fail is confirmed with
+// Play plays the session that input chooses. The first attempt has short deadlines, so a fail is confirmed with
 // longer deadlines, or becomes inconclusive. An error says that the target no longer answers, or that Assay is at fault.
 func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (CaseResult, error) {
 	if f.played++; f.played%cleanUpEvery == 0 {
@@ -55,7 +58,7 @@ func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (Ca
 	c := *generator.Case
 	c.input = append([]byte{}, input...)
 	in, hasty := Instance{&c, generator.Version}, f.r.timing.Scaled(0.5)
-	hasty.Quiet = time.Microsecond
+	hasty.Quiet = min(hasty.Quiet, quickWatch)
 	first, fault := f.r.perform(ctx, in, hasty, 1)
 	if fault != nil {
 		return first, fault

@@ -56,6 +56,33 @@ func TestSeedsFindAnAbortThatCommits(t *testing.T) {
 	t.Error("no seed fails")
 }
 
+// These generators only watch for a frame that must not come, so they need some time to watch.
+func TestQuickSessionsStillSeeWhatMustNotCome(t *testing.T) {
+	t.Parallel()
+	ref, err := Server().Reference(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(ref.Stop)
+	// Every ACK becomes a frame that does nothing and still gets its receipt.
+	address := peer.Serve(t, peer.Relays(ref.Address, strings.NewReplacer("NACK\n", "NACK\n", "ACK\n", "SEND\ndestination:/topic/nobody\n").Replace))
+	cfg := suitetest.Options{Profile: ref.Profile, Only: []string{"fuzz/acks@1.2"}}.Config(suitetest.Target(t, "tcp://"+address))
+	cfg.Profile.Deadlines.Close = conformance.Duration(100 * time.Millisecond)
+	fuzzer, fails := newFuzzer(t, cfg), 0
+	for b := range byte(40) {
+		c, err := fuzzer.Play(t.Context(), fuzzer.Generators()[0], []byte{b, b, b, b})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if c.Verdict == conformance.Fail {
+			if fails++; fails == 3 {
+				return
+			}
+		}
+	}
+	t.Errorf("%d of 40 inputs see that an acknowledged message comes back", fails)
+}
+
 // The first moves of two inputs that begin alike are the same, which is what lets coverage guide a fuzzer.
 func TestBytesChooseTheMoves(t *testing.T) {
 	t.Parallel()

@@ -318,7 +318,13 @@ func earlier(a, b time.Time) time.Time {
 
 // linger watches all connections for a part of the quiet window: what is wrong and comes late is caught by one
 // of the many runs.
-func (d *dialogue) linger() { d.collect(time.Now().Add(d.s.Timing().Quiet / 8)) }
+func (d *dialogue) linger() {
+	wait := d.s.Timing().Quiet / 8
+	if d.s.Input() != nil && d.s.Replaying() == nil {
+		wait = 0 // a fuzzer needs many sessions a second, and the receipt at the end of each brings out what is wrong
+	}
+	d.collect(time.Now().Add(wait))
+}
 
 func (d *dialogue) connect(c int) {
 	if d.peers[c] != nil || !d.dial(c) {
