@@ -149,10 +149,13 @@ func (in workload) collect(conns []*wire.Conn, body []byte, copies int) {
 	}
 	if s.Step(); arrived < copies {
 		s.Watched(wait)
+		seen := fmt.Sprintf("delivers a body of %d bytes to only %d of %d subscribers", len(body), arrived, copies)
+		if arrived == 0 {
+			seen = fmt.Sprintf("accepts a body of %d bytes and never delivers it", len(body))
+		}
 		s.Stopped(conformance.Break{
 			Law: "STOMP-SEND-004", Reason: "a message reaches every subscriber of a topic, and one of a queue, whatever its size and their ack modes",
-			Expected: "a MESSAGE for each", Timed: true,
-			Seen: fmt.Sprintf("nothing for %d of %d subscribers; the body has %d bytes", copies-arrived, copies, len(body)),
+			Expected: "every copy to arrive", Seen: seen, Timed: true,
 		})
 	}
 }
@@ -163,7 +166,7 @@ func checkCopy(s *wire.T, sent []byte, m *wire.Frame, repeated bool) {
 	switch {
 	case bytes.Equal(sent, m.Body) && !repeated:
 	case bytes.Equal(sent, m.Body), len(m.Body) == len(sent) && bytes.HasPrefix(m.Body, sent[:numbered-5]) && !bytes.HasPrefix(m.Body, sent[:numbered]):
-		s.Stopped(conformance.Break{Law: "STOMP-SEND-004", Reason: "a SEND is one message to a subscriber", Expected: "one MESSAGE", Seen: "a second copy of a message"})
+		s.Stopped(conformance.Break{Law: "STOMP-SEND-004", Reason: "a SEND is one message to a subscriber", Expected: "one copy", Seen: "delivers a message twice"})
 	default:
 		at := 0
 		for at < min(len(sent), len(m.Body)) && sent[at] == m.Body[at] {
@@ -171,7 +174,7 @@ func checkCopy(s *wire.T, sent []byte, m *wire.Frame, repeated bool) {
 		}
 		s.Stopped(conformance.Break{
 			Law: "STOMP-BODY-014", Reason: "a body arrives unchanged", Expected: fmt.Sprintf("%d bytes as sent", len(sent)),
-			Seen: fmt.Sprintf("a body of %d bytes that differs from byte %d on", len(m.Body), at),
+			Seen: fmt.Sprintf("changes a body from byte %d on, delivering %d bytes", at, len(m.Body)),
 		})
 	}
 }

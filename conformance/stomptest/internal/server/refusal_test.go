@@ -81,7 +81,6 @@ func TestRefusalOfValidFramesIsAFinding(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			cfg := tc.broker.start(t)
-			cfg.Profile.Deadlines.Close = conformance.Duration(200 * time.Millisecond)
 			c := suitetest.One(t, Suite(), cfg, "stomp/server/"+tc.id+"@1.2")
 			if len(c.Findings) != 1 || c.Findings[0].Law != tc.law || c.Findings[0].Verdict != tc.want {
 				t.Errorf("want %s under %s, got %s", tc.want, tc.law, suitetest.Told(c))
@@ -148,7 +147,7 @@ func TestFeaturesAreCombined(t *testing.T) {
 	}
 	res, err := conformance.Run(ctx, Suite().Campaign(), cfg)
 	if err != nil || !slices.ContainsFunc(res.Cases, func(c conformance.CaseResult) bool {
-		return c.Verdict == conformance.Fail && strings.HasPrefix(c.Findings[0].Seen, "nothing for 1 of ")
+		return c.Verdict == conformance.Fail && strings.Contains(c.Findings[0].Seen, " bytes to only ")
 	}) {
 		t.Errorf("%v, %v", res.Footer.Counts, err)
 	}
