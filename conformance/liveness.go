@@ -151,7 +151,10 @@ func (r *run) killer(ctx context.Context, in Instance, res *CaseResult) bool {
 			r.qualifyBlame(res, others)
 			return true
 		}
-		*res, _ = r.attempt(ctx, in, r.timing, res.Attempts+1)
+		again, fault := r.attempt(ctx, in, r.timing, res.Attempts+1)
+		if *res = again; fault != nil {
+			r.look(ctx, CaseResult{}, fault)
+		}
 		until = r.flights.settled()
 	}
 }
