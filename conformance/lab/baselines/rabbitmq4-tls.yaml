@@ -1,5 +1,17 @@
 target: rabbitmq4-tls
 entries:
+- case: stomp/server/ack/cumulative-ack-stays-on-its-subscription@1.1
+  verdict: fail
+  fingerprint: a5edb831fa41
+  checks: "STOMP-SUBSCRIBE-006#21"
+  reason: "a cumulative ACK covers messages of its own subscription only: the target redelivers what is not acknowledged"
+  link: STOMP-SUBSCRIBE-006
+- case: stomp/server/ack/cumulative-ack-stays-on-its-subscription@1.2
+  verdict: fail
+  fingerprint: a5edb831fa41
+  checks: "STOMP-SUBSCRIBE-006#21"
+  reason: "a cumulative ACK covers messages of its own subscription only: the target redelivers what is not acknowledged"
+  link: STOMP-SUBSCRIBE-006
 - case: stomp/server/body/forbidden-on-ack@1.1
   verdict: lax
   fingerprint: 48713dafb53c
@@ -147,19 +159,19 @@ entries:
 - case: stomp/server/escape/every-octet-behind-a-backslash@1.1
   verdict: lax
   fingerprint: e75eca53d2e0
-  checks: "STOMP-SEND-001#509"
+  checks: "STOMP-SEND-001#513"
   reason: a SEND that cannot be processed, for any reason, is answered with ERROR before the connection ends
   link: STOMP-SEND-001
 - case: stomp/server/escape/every-octet-behind-a-backslash@1.2
   verdict: lax
   fingerprint: e75eca53d2e0
-  checks: "STOMP-SEND-001#509"
+  checks: "STOMP-SEND-001#513"
   reason: a SEND that cannot be processed, for any reason, is answered with ERROR before the connection ends
   link: STOMP-SEND-001
 - case: stomp/server/escape/none-in-1.0@1.0
   verdict: fail
   fingerprint: 8a393b4dea84
-  checks: "STOMP-ESC-010#5"
+  checks: "STOMP-ESC-010#6"
   reason: a backslash is an ordinary octet of a 1.0 header
   link: STOMP-ESC-010
 - case: stomp/server/escape/r-in-1.1@1.1
@@ -195,13 +207,13 @@ entries:
 - case: stomp/server/frame/cr-is-data-before-1.2@1.0
   verdict: lax
   fingerprint: fa0b7eac2a15
-  checks: "STOMP-FRAME-007#5"
+  checks: "STOMP-FRAME-007#6"
   reason: a line ends at LF alone; the CR before it is the last octet of the value
   link: STOMP-FRAME-007
 - case: stomp/server/frame/cr-is-data-before-1.2@1.1
   verdict: lax
   fingerprint: fa0b7eac2a15
-  checks: "STOMP-FRAME-007#5"
+  checks: "STOMP-FRAME-007#6"
   reason: a line ends at LF alone; the CR before it is the last octet of the value
   link: STOMP-FRAME-007
 - case: stomp/server/frame/crlf-command-before-1.2@1.0
@@ -252,18 +264,6 @@ entries:
   checks: "STOMP-FRAME-014#17 STOMP-FRAME-014#17 STOMP-FRAME-014#17 STOMP-FRAME-014#17 STOMP-FRAME-014#17 STOMP-FRAME-014#17 STOMP-FRAME-014#17"
   reason: commands and headers are UTF-8
   link: STOMP-FRAME-014
-- case: stomp/server/limit/16-mib-header-line@1.1
-  verdict: lax
-  fingerprint: 45bfaa6b7515
-  checks: "STOMP-LIMIT-019#6"
-  reason: a server that limits the size of frames says so by ERROR and closes
-  link: STOMP-LIMIT-019
-- case: stomp/server/limit/16-mib-header-line@1.2
-  verdict: lax
-  fingerprint: 45bfaa6b7515
-  checks: "STOMP-LIMIT-019#6"
-  reason: a server that limits the size of frames says so by ERROR and closes
-  link: STOMP-LIMIT-019
 - case: stomp/server/limit/20-mib-body@1.1
   verdict: lax
   fingerprint: 45bfaa6b7515
@@ -277,6 +277,12 @@ entries:
   reason: a server that limits the size of frames says so by ERROR and closes
   link: STOMP-LIMIT-019
 - case: stomp/server/limit/20-mib-counted-body@1.1
+  verdict: lax
+  fingerprint: 45bfaa6b7515
+  checks: "STOMP-LIMIT-019#6"
+  reason: a server that limits the size of frames says so by ERROR and closes
+  link: STOMP-LIMIT-019
+- case: stomp/server/limit/20-mib-counted-body@1.2
   verdict: lax
   fingerprint: 45bfaa6b7515
   checks: "STOMP-LIMIT-019#6"
