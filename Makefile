@@ -24,11 +24,11 @@ help: ## Print this list
 build: ## Build the command as ./assay
 	go build -o assay ./cmd/assay
 
-# A third of the tests' time is spent waiting for deadlines, so three packages keep two cores busy. lint runs all of vet.
-JOBS ?= 3
+# Half of the tests' time is spent waiting for deadlines, so four packages keep two cores busy. lint runs all of vet.
+JOBS ?= 4
 
 .PHONY: test
-test: ## Run the quick tier of every package's tests, JOBS (3) packages at a time; needs nothing but Go
+test: ## Run the quick tier of every package's tests, JOBS (4) packages at a time; needs nothing but Go
 	GOGC=400 go test -p $(JOBS) -vet=off ./...
 
 # The packages that start goroutines of their own.

@@ -19,6 +19,7 @@ func replacing(pattern, with string) *setup {
 	re := regexp.MustCompile(pattern)
 	s := &setup{rewrite: []func(string) string{func(f string) string { return re.ReplaceAllString(f, with) }}}
 	s.profile.Deadlines = conformance.ProfileDeadlines{Reply: conformance.Duration(500 * time.Millisecond), Quiet: conformance.Duration(50 * time.Millisecond)}
+	s.profile.Deadlines.Close = conformance.Duration(200 * time.Millisecond) // each run waits half of it for a late crash
 	return s
 }
 

@@ -124,7 +124,6 @@ func TestInertVariantsPassNothingOfTheirFeature(t *testing.T) {
 		t.Run(v.name, func(t *testing.T) {
 			t.Parallel()
 			cfg := v.setup().start(t)
-			cfg.Profile.Deadlines.Close = conformance.Duration(200 * time.Millisecond)
 			cfg.Selection = conformance.Selection{Only: []string{"stomp/server/" + v.about}, Skip: []string{"stomp/server/header/later-*"}}
 			if !testtier.Full() {
 				cfg.Selection.Version, cfg.Selection.Skip = "1.2", append(cfg.Selection.Skip, "**/cut-*")
