@@ -25,13 +25,18 @@ func (t *T) cleanUp() {
 // Check counts a step and breaks law unless ok; the case goes on. With an empty law what is checked is a prerequisite: the case is
 // blocked and ends.
 func (t *T) Check(ok bool, law, reason, expected, seen string) bool {
+	return t.Expect(ok, Break{Law: law, Reason: reason, Expected: expected, Seen: seen})
+}
+
+// Expect is Check with the break spelled out, for a check that names its symptom.
+func (t *T) Expect(ok bool, b Break) bool {
 	t.Step()
 	switch {
 	case ok:
-	case law == "":
-		t.lacks(Break{Reason: reason, Expected: expected, Seen: seen})
+	case b.Law == "":
+		t.lacks(b)
 	default:
-		t.Broken(Break{Law: law, Reason: reason, Expected: expected, Seen: seen})
+		t.Broken(b)
 	}
 	return ok
 }

@@ -91,6 +91,7 @@ type Finding struct {
 	Expected string  `json:"expected,omitempty"`
 	Seen     string  `json:"seen,omitempty"`
 	Timed    bool    `json:"timed,omitempty"` // the finding rests on a deadline
+	Symptom
 }
 
 // A Note is something observed that no verdict rests on: the answer to an ambiguity, a figure.

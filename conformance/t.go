@@ -52,6 +52,7 @@ type T struct {
 	adapted  *adapted
 
 	listeners []*Listener
+	onFailure Symptom
 }
 
 // environment is what all cases of a run share. But for the count it does not change while cases run.
@@ -216,6 +217,7 @@ type Break struct {
 	Expected string
 	Seen     string
 	Timed    bool // rests on a deadline
+	Symptom  Symptom
 }
 
 // Broken records that law did not hold and gives it the verdict that its level calls for: fail for
@@ -281,10 +283,13 @@ func (t *T) add(b Break, v Verdict) {
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	if b.Symptom == (Symptom{}) && v.Deviation() {
+		b.Symptom = t.onFailure
+	}
 	if len(t.findings) < maxFindings {
 		t.findings = append(t.findings, Finding{
 			Law: b.Law, Level: string(law.Level), Verdict: v, Step: t.step, Reason: b.Reason,
-			Expected: clip(b.Expected), Seen: clip(b.Seen), Timed: b.Timed,
+			Expected: clip(b.Expected), Seen: clip(b.Seen), Timed: b.Timed, Symptom: b.Symptom,
 		})
 	}
 	if t.verdict.Worse(v) != t.verdict {

@@ -22,7 +22,7 @@ func (t *T) Try(run func(context.Context, *T)) CaseResult {
 func (t *T) Adopt(trial CaseResult, findings ...Finding) {
 	for _, f := range findings {
 		t.Step()
-		t.add(Break{Law: f.Law, Reason: f.Reason, Expected: f.Expected, Seen: f.Seen, Timed: f.Timed}, f.Verdict)
+		t.add(Break{Law: f.Law, Reason: f.Reason, Expected: f.Expected, Seen: f.Seen, Timed: f.Timed, Symptom: f.Symptom}, f.Verdict)
 	}
 	t.record.mu.Lock()
 	defer t.record.mu.Unlock()

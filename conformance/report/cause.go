@@ -9,6 +9,9 @@ import (
 // links returns the evidence by which two findings are taken to have one cause: they do if they share any of it.
 func links(d Deviation) []string {
 	f, s := d.Finding, symptomOf(d.Finding)
+	if f.Headline != "" {
+		return []string{"cause " + cmp.Or(f.Cause, f.Headline), "headline " + f.Headline}
+	}
 	name := caseName(d.Case.ID)
 	if s.kind == crash {
 		return []string{"crash in " + name}
@@ -117,6 +120,13 @@ func byCause(list []Deviation) (groups [][]Deviation) {
 				parent[root(i)] = root(j)
 			} else {
 				first[link] = i
+			}
+		}
+	}
+	for i, basic := range list {
+		for j, d := range list {
+			if a, b := basic.Finding, d.Finding; a.Always && a.Kind == b.Kind && a.Subject == b.Subject {
+				parent[root(j)] = root(i)
 			}
 		}
 	}

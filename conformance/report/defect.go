@@ -55,11 +55,11 @@ func falseFirst(a, b bool) int {
 
 func (m *Matrix) defect(t *Target, group []Deviation) Defect {
 	best := slices.MinFunc(group, func(a, b Deviation) int {
-		return cmp.Or(excused(a)-excused(b), cmp.Compare(a.Finding.Verdict, b.Finding.Verdict),
+		return cmp.Or(excused(a)-excused(b), cmp.Compare(a.Finding.Verdict, b.Finding.Verdict), falseFirst(!a.Finding.Always, !b.Finding.Always),
 			len(a.Case.Transcript)-len(b.Case.Transcript), cmp.Compare(b.Case.Version, a.Case.Version))
 	})
 	f, s := best.Finding, symptomOf(best.Finding)
-	if (s.consequence == tolerated || s.kind == noMessage || s.kind == crash) && !strings.HasSuffix(s.headline, ")") {
+	if f.Headline == "" && (s.consequence == tolerated || s.kind == noMessage || s.kind == crash) && !strings.HasSuffix(s.headline, ")") {
 		name, _, _ := strings.Cut(caseName(best.Case.ID), "/round-")
 		s.headline += " (" + path.Base(path.Dir(name)) + ": " + strings.ReplaceAll(path.Base(name), "-", " ") + ")"
 	}

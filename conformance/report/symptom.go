@@ -44,6 +44,9 @@ var (
 )
 
 func symptomOf(f conformance.Finding) symptom {
+	if f.Headline != "" {
+		return symptom{string(f.Kind), string(f.Consequence), f.Headline}
+	}
 	want, seen, input := f.Expected, f.Seen, ""
 	// Checks that try several inputs put the input's name before both texts.
 	if name, rest, ok := strings.Cut(want, ": "); ok && (strings.HasPrefix(seen, name+": ") || rest == "no MESSAGE") {
