@@ -40,6 +40,7 @@ func (c CaseResult) masked(m *mask.Masker) CaseResult {
 		f := &c.Findings[i]
 		f.Reason, f.Expected, f.Seen = m.Text(f.Reason), m.Text(f.Expected), m.Text(f.Seen)
 		f.Subject, f.Headline, f.Cause, f.Evidence = m.Text(f.Subject), m.Text(f.Headline), m.Text(f.Cause), m.Text(f.Evidence)
+		f.When, f.ExplainedBy = m.Text(f.When), m.Text(f.ExplainedBy)
 	}
 	for i, n := range c.Notes {
 		c.Notes[i] = Note{m.Text(n.Key), m.Text(n.Value)}

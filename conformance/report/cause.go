@@ -10,7 +10,7 @@ import (
 func links(d Deviation) []string {
 	f, s := d.Finding, symptomOf(d.Finding)
 	if f.Headline != "" {
-		return []string{"cause " + cmp.Or(f.Cause, f.Headline), "headline " + f.Headline}
+		return []string{"cause " + cmp.Or(f.Cause, f.Base()), "cause " + f.Base()}
 	}
 	name := caseName(d.Case.ID)
 	if s.kind == crash {

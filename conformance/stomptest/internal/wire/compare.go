@@ -1,0 +1,185 @@
+package wire
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/assay/assay/conformance"
+)
+
+// The subjects of a difference that any header, or the body, could show.
+const (
+	HeaderValues = "header values"
+	HeaderNames  = "header names"
+	Bodies       = "bodies"
+	UserHeaders  = "user headers"
+)
+
+// CompareBody classifies the difference between a body as it was sent and as it arrived. The symptom is zero if there is none.
+func CompareBody(sent, got string) conformance.Symptom { return CompareText(Bodies, sent, got) }
+
+// CompareHeader classifies what became of a header in a frame that was read by the rules of version. The symptom is zero if the
+// header is there as it was sent. got.Raw may be empty.
+func CompareHeader(sent Header, got *Frame, version string) conformance.Symptom {
+	value, found := got.Lookup(sent.Name)
+	if found && value == sent.Value {
+		return conformance.Symptom{}
+	}
+	if s, ok := leftUnescaped(sent, got.Raw, version); ok {
+		return s
+	}
+	s := conformance.Symptom{Kind: conformance.SymptomMissing, Subject: UserHeaders, Consequence: conformance.LosesData, Headline: "Drops a user header"}
+	switch {
+	case found && slices.Contains(got.Headers, sent):
+		s = difference(conformance.SymptomReordered, HeaderValues, "Reorders repeated headers, so that another value counts")
+	case found:
+		s = CompareText(HeaderValues, sent.Value, value)
+	case slices.Contains(commandHeaders["SEND"], sent.Name):
+		s.Subject, s.Headline = sent.Name, "Drops the "+sent.Name+" header"
+	}
+	if found {
+		if s.Evidence = line(sent.Name, version); s.Kind == conformance.SymptomChanged && slices.Contains(commandHeaders["SEND"], sent.Name) {
+			s.Subject, s.Headline = sent.Name, "Changes the "+sent.Name+" header"
+		}
+	}
+	for _, h := range got.Headers {
+		if found || h.Value != sent.Value && CompareText(HeaderValues, sent.Value, h.Value).Kind == conformance.SymptomChanged {
+			continue
+		}
+		// The header may be there under a changed name.
+		if r := CompareText(HeaderNames, sent.Name, h.Name); r.Kind != conformance.SymptomChanged && (r.Kind != conformance.SymptomTruncated || h.Value == sent.Value) {
+			s = r
+			s.Evidence = line(h.Name, version)
+			break
+		}
+	}
+	if s.Kind == conformance.SymptomEscapedTwice && version == "1.0" {
+		s.Headline, s.When = "Sends escaped headers to a STOMP 1.0 subscriber", ""
+	}
+	return s
+}
+
+// line returns the start of a header's line, as a transcript shows it.
+func line(name, version string) string {
+	if version != "1.0" {
+		name = Escape(name, version)
+	}
+	return conformance.Escape([]byte(name + ":"))
+}
+
+// CompareText classifies the difference between two texts. subject is HeaderValues, HeaderNames or Bodies.
+func CompareText(subject, sent, got string) conformance.Symptom {
+	without := func(s, chars string) string {
+		return string(slices.DeleteFunc([]byte(s), func(b byte) bool { return strings.IndexByte(chars, b) >= 0 }))
+	}
+	// Names and values go through the same code in a target, so that one fault shows in both.
+	both := strings.NewReplacer(HeaderNames, "headers", HeaderValues, "headers").Replace(subject)
+	beforeNUL, _, hasNUL := strings.Cut(sent, "\x00")
+	beforeColon, _, hasColon := strings.Cut(sent, ":")
+	switch {
+	case sent == got:
+		return conformance.Symptom{}
+	case hasNUL && got == beforeNUL:
+		return difference(conformance.SymptomCutAtNUL, subject, "Cuts "+subject+" at the first NUL, whatever content-length says")
+	case hasNUL && got == without(sent, "\x00"):
+		return difference(conformance.SymptomChanged, subject, "Removes NULs from "+subject)
+	case strings.TrimSpace(sent) == strings.TrimSpace(got) && strings.Contains(sent, got):
+		return difference(conformance.SymptomTrimmed, both, "Trims whitespace").For("from " + subject)
+	case strings.TrimSpace(sent) == strings.TrimSpace(got) && strings.Contains(got, sent):
+		return difference(conformance.SymptomChanged, both, "Adds whitespace").For("to " + subject)
+	case hasColon && got == beforeColon && subject == HeaderValues:
+		return difference(conformance.SymptomTruncated, subject, "Cuts header values at a colon")
+	case strings.EqualFold(sent, got):
+		return difference(conformance.SymptomRecoded, subject, "Changes the letter case of "+subject)
+	}
+	if chars := spelling(sent, func(escaped, _ string) bool { return escaped == got }); chars != "" {
+		return difference(conformance.SymptomEscapedTwice, both, "Does not decode an escape sequence in "+both+", or escapes it twice").For("(" + nameChars(chars) + ")")
+	}
+	switch {
+	case decoded(sent) == got, decoded(decoded(sent)) == got:
+		return difference(conformance.SymptomNotEscaped, both, "Decodes a literal backslash in "+both+" as an escape sequence")
+	case strings.ContainsAny(sent, "\r\n") && without(sent, "\r\n") == without(got, "\r\n"):
+		return difference(conformance.SymptomRecoded, both, "Changes line ends in "+both)
+	case !isASCII(sent) && ascii(sent) == ascii(got):
+		s := difference(conformance.SymptomRecoded, both, "Corrupts non-ASCII characters in "+both)
+		if !utf8.ValidString(sent) {
+			s.Headline, s.ExplainedBy = "Alters bytes that are not valid UTF-8 in "+both, s.Headline
+		}
+		return s
+	case strings.HasPrefix(sent, got):
+		return difference(conformance.SymptomTruncated, subject, "Truncates "+subject)
+	case strings.HasSuffix(sent, got):
+		return difference(conformance.SymptomTruncated, subject, "Drops the first bytes of "+subject)
+	case strings.HasPrefix(got, sent) && subject != HeaderNames:
+		return difference(conformance.SymptomChanged, subject, "Appends bytes to "+subject)
+	}
+	return difference(conformance.SymptomChanged, subject, "Changes "+subject)
+}
+
+func difference(kind conformance.SymptomKind, subject, headline string) conformance.Symptom {
+	return conformance.Symptom{Kind: kind, Subject: subject, Consequence: conformance.LosesData, Headline: headline}
+}
+
+func isASCII(s string) bool {
+	return !strings.ContainsFunc(s, func(r rune) bool { return r >= utf8.RuneSelf })
+}
+
+// ascii returns what is left of a text whichever way its other characters were recoded or replaced.
+func ascii(s string) string {
+	return string(slices.DeleteFunc([]byte(s), func(b byte) bool { return b >= utf8.RuneSelf || b == '?' }))
+}
+
+var decoded = strings.NewReplacer(`\\`, `\`, `\n`, "\n", `\c`, ":", `\r`, "\r").Replace
+
+// escapable are the characters that STOMP 1.2 escapes.
+const escapable = ":\\\n\r"
+
+// spelling tries each choice of the escapable characters in text, and returns the first for which match accepts the text with only
+// those escaped, or with only the others.
+func spelling(text string, match func(escaped, others string) bool) (chars string) {
+	for set := 1; set < 1<<len(escapable); set++ {
+		var in, out []string
+		chars = ""
+		for i, c := range strings.Split(escapable, "") {
+			if set&(1<<i) == 0 {
+				out = append(out, c, Escape(c, "1.2"))
+			} else if strings.Contains(text, c) {
+				in, chars = append(in, c, Escape(c, "1.2")), chars+c
+			}
+		}
+		if chars != "" && match(strings.NewReplacer(in...).Replace(text), strings.NewReplacer(out...).Replace(text)) {
+			return chars
+		}
+	}
+	return ""
+}
+
+func nameChars(chars string) string {
+	var names []string
+	for i, name := range []string{"colon", "backslash", "LF", "CR"} {
+		if strings.Contains(chars, escapable[i:i+1]) {
+			names = append(names, name)
+		}
+	}
+	return strings.Join(names, ", ")
+}
+
+// leftUnescaped reports whether raw has the header with some of its characters not escaped.
+func leftUnescaped(h Header, raw []byte, version string) (conformance.Symptom, bool) {
+	chars := spelling(h.Name+"\x00"+h.Value, func(_, others string) bool {
+		return bytes.Contains(raw, []byte("\n"+strings.Replace(others, "\x00", ":", 1)+"\n"))
+	})
+	if version == "1.1" {
+		chars = strings.TrimSuffix(chars, "\r")
+	}
+	s := Unescaped(nameChars(chars))
+	s.Evidence, _, _ = strings.Cut(conformance.Escape([]byte(h.Name+":")), `\n`)
+	return s, chars != "" && version != "1.0"
+}
+
+// Unescaped is the symptom of a header that was written with those characters raw.
+func Unescaped(chars string) conformance.Symptom {
+	return difference(conformance.SymptomNotEscaped, "headers", "Does not escape the headers that it sends").For("(" + chars + ")")
+}
