@@ -23,6 +23,7 @@ type Behaviour struct {
 	refused                    map[string]string // commands, with the message of the ERROR
 	absent                     map[string]string // options, with the reason
 	noQueueNames, noTopicNames bool              // nothing is delivered under such a name
+	plain                      bool              // generated names are letters and digits only
 	retains, topicsRetain      bool              // without a subscriber
 	perFrame                   time.Duration     // that it takes for a frame of a burst
 	notes                      []conformance.Note
@@ -56,7 +57,7 @@ func (b *Behaviour) leave(balance map[string]int) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for destination, n := range balance {
-		if n > 0 && b.retains && (strings.Contains(destination, Prefix+"q-") || b.topicsRetain && strings.Contains(destination, Prefix+"t-")) {
+		if kind := generatedKind(destination); n > 0 && b.retains && (kind == "q" || b.topicsRetain && kind == "t") {
 			b.undrawn[strings.TrimLeft(destination, " ")] = true
 		}
 	}

@@ -9,18 +9,15 @@ import (
 	"github.com/assay/assay/conformance"
 )
 
-// Prefix begins the name of every destination that the suite makes up.
-const Prefix = "assay-"
-
 // Queue returns the destination of a fresh queue.
-func (s *T) Queue() string { return s.Section().QueueName(s.Unique(Prefix + "q")) }
+func (s *T) Queue() string { return s.Section().QueueName(s.Unique(s.Known.prefix() + "q")) }
 
 // Topic returns the destination of a fresh topic, or of a queue where the target takes none.
 func (s *T) Topic() string {
 	if s.Known.noTopicNames {
 		return s.Queue()
 	}
-	return s.Section().TopicName(s.Unique(Prefix + "t"))
+	return s.Section().TopicName(s.Unique(s.Known.prefix() + "t"))
 }
 
 // Place returns a fresh destination for cases that subscribe before they send: a queue, or a topic where the target takes none.
@@ -89,5 +86,5 @@ func Cleanup(_ context.Context, t *conformance.T) string {
 		text += fmt.Sprintf(" %d destinations could not be emptied.", unreached)
 	}
 	return text + fmt.Sprintf(" STOMP cannot delete destinations, so %s and dead letters may remain. Remove them with the broker's tools, "+
-		"or let them expire through headers.send and headers.subscribe in the profile.", s.Section().QueueName(Prefix+"*"))
+		"or let them expire through headers.send and headers.subscribe in the profile.", s.Section().QueueName(s.Known.prefix()+"*"))
 }

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -14,16 +15,15 @@ import (
 // probeBehaviour runs the experiments. None gives a verdict, and one whose sessions are refused is left out.
 func (s *T) probeBehaviour(caps *conformance.Capabilities) {
 	s.Known.noTopicNames = !s.Has(Topics) && s.Has(Queues)
-	s.probeReceipts("SEND", "SUBSCRIBE", "UNSUBSCRIBE", "BEGIN", "COMMIT", "ABORT", "DISCONNECT")
 	if s.Target().Reference() {
 		// It is held to all that it promises: a fault of it must not pass for a choice.
+		s.probeReceipts(receiptCommands...)
 		return
 	}
-	if !s.probeDestinations() {
+	if queue, topic := s.probeNames(); !s.Known.adopt(queue, topic) {
 		caps.Missing[Delivery] = "stomp/server/send/is-delivered: a subscriber of a destination did not get what was sent there"
 		if !s.Receipts("SEND") {
-			s.Inconclusive("the target answers CONNECT and nothing after it: no RECEIPT, and no MESSAGE at %s or %s; "+
-				"queue and topic in a profile say how it spells destinations", s.Section().QueueName("NAME"), s.Section().TopicName("NAME"))
+			s.Inconclusive("%s", s.undelivered(cmp.Or(queue.refusal, topic.refusal)))
 		}
 		return
 	}
@@ -47,6 +47,18 @@ func (s *T) probeBehaviour(caps *conformance.Capabilities) {
 	}
 	caps.RTT = max(caps.RTT, s.Known.perFrame)
 }
+
+// undelivered says why a target cannot be judged that neither delivers nor confirms a SEND.
+func (s *T) undelivered(refusal string) string {
+	at := s.Section().QueueName("NAME") + " or " + s.Section().TopicName("NAME")
+	const remedy = "queue and topic in a profile say how it spells destinations"
+	if refusal == "" {
+		return "the target answers CONNECT and nothing after it: no RECEIPT, and no MESSAGE at " + at + "; " + remedy
+	}
+	return "the target refuses " + at + ", also with letters and digits only: " + refusal + "; " + remedy
+}
+
+var receiptCommands = []string{"SEND", "SUBSCRIBE", "UNSUBSCRIBE", "BEGIN", "COMMIT", "ABORT", "DISCONNECT"}
 
 // probeReceipts asks on a connection for each command, so that all unanswered ones share a deadline.
 func (s *T) probeReceipts(commands ...string) {
@@ -98,18 +110,21 @@ func (s *T) probeReceipts(commands ...string) {
 type trial struct {
 	option, destination string
 	conns               []*Conn
-	early, late         int // copies received of the message sent before, and after, they subscribed
+	early, late         int    // copies received of the message sent before, and after, they subscribed
+	refusal             string // the first ERROR, or the end of a connection
 }
 
-// probeDestinations finds out what a queue's and a topic's name stand for. It reports whether either delivers.
-func (s *T) probeDestinations() bool {
-	queue, topic := &trial{option: Queues, destination: s.Queue()}, &trial{option: Topics, destination: s.Topic()}
+// tryDestinations finds out what a queue's and a topic's name stand for. A trial that was left out has no connections.
+func (s *T) tryDestinations() (queue, topic *trial) {
+	queue, topic = &trial{option: Queues, destination: s.Queue()}, &trial{option: Topics, destination: s.Topic()}
 	trials := slices.DeleteFunc([]*trial{queue, topic}, func(t *trial) bool {
 		if !s.Has(t.option) && (s.Has(Queues) || s.Has(Topics)) {
 			return true
 		}
-		t.conns = []*Conn{s.trySession("probe-sender"), s.trySession("probe-a"), s.trySession("probe-b")}
-		return slices.Contains(t.conns, nil)
+		if t.conns = []*Conn{s.trySession("probe-sender"), s.trySession("probe-a"), s.trySession("probe-b")}; slices.Contains(t.conns, nil) {
+			t.conns = nil
+		}
+		return t.conns == nil
 	})
 	// Nothing is known yet to synchronise by, so each step is given the quiet window.
 	step := func(do func(*trial)) {
@@ -137,13 +152,49 @@ func (s *T) probeDestinations() bool {
 				}
 			}
 		}
-		if !slices.ContainsFunc(trials, func(t *trial) bool { return t.late == 0 }) {
+		if !slices.ContainsFunc(trials, (*trial).undecided) {
 			break
 		}
 	}
-	b := s.Known
 	for _, t := range trials {
-		b.note(t.option, "%s", t)
+		for _, p := range t.conns {
+			t.refusal = cmp.Or(t.refusal, p.refusal())
+			p.Close()
+		}
+	}
+	return queue, topic
+}
+
+// undecided reports whether a first message may still come.
+func (t *trial) undecided() bool {
+	return t.late == 0 && (t.conns[1].refusal() == "" || t.conns[2].refusal() == "")
+}
+
+// refusal quotes an ERROR that has arrived, or says that the target ended the connection; empty if neither.
+func (p *Conn) refusal() string {
+	for p.Pull(time.Now()) {
+	}
+	if i := slices.IndexFunc(p.Inbox, Is("ERROR")); i >= 0 {
+		// The body is often a stack trace, of which the first line says enough.
+		body, _, _ := strings.Cut(strings.TrimSpace(string(p.Inbox[i].Body)), "\n")
+		text := p.Inbox[i].Get("message")
+		if len(text) < 30 && body != "" && body != text {
+			text = strings.TrimPrefix(text+": "+body, ": ")
+		}
+		return "ERROR " + Quoted(text, 200)
+	}
+	if e, _ := p.Socket.Ending(); e != conformance.Open && e != conformance.Ours {
+		return Reply{Ended: e, Code: p.Socket.CloseCode()}.String()
+	}
+	return ""
+}
+
+// adopt takes over what the trials found, and reports whether either delivers.
+func (b *Behaviour) adopt(queue, topic *trial) bool {
+	for _, t := range []*trial{queue, topic} {
+		if t.conns != nil {
+			b.note(t.option, "%s", t)
+		}
 	}
 	if queue.late+topic.late == 0 {
 		return false
@@ -159,6 +210,9 @@ func (s *T) probeDestinations() bool {
 }
 
 func (t *trial) String() string {
+	if t.late == 0 && strings.HasPrefix(t.refusal, "ERROR") {
+		return "nothing is delivered under such a name: " + t.refusal
+	}
 	if t.late == 0 {
 		return "nothing is delivered under such a name"
 	}
@@ -303,6 +357,6 @@ func (s *T) probeLimits(first, second *Conn) {
 	}
 	var body, header string
 	s.Known.MaxBody, body = largest(first, "body", (*Frame).Carrying, 256, 512, 4097, probedBody)
-	s.Known.MaxHeader, header = largest(second, "header", func(f *Frame, v string) *Frame { return f.With("x-long", v).Carrying("x") }, 100, probedHeader)
+	s.Known.MaxHeader, header = largest(second, "header", func(f *Frame, v string) *Frame { return f.With("long", v).Carrying("x") }, 100, probedHeader)
 	s.Known.note("limits", "%s; %s", body, header)
 }

@@ -49,7 +49,7 @@ func (p *Conn) Behind(octets string) Reply {
 
 // synchronises reports whether f is the SEND that Behind adds.
 func synchronises(f *Frame) bool {
-	return f.Command == "SEND" && (string(f.Body) == "sync" || bytes.HasPrefix(f.Body, []byte("sync-")))
+	return f.Command == "SEND" && (string(f.Body) == "sync" || bytes.HasPrefix(f.Body, []byte("sync-")) || bytes.HasPrefix(f.Body, []byte("syncx")))
 }
 
 // markers is a subscription on a connection of its own, at which marker messages arrive.

@@ -50,7 +50,6 @@ var commandHeaders = map[string][]string{
 var (
 	serverHeaders = []string{"message-id", "subscription", "ack"}
 	textOf10      = regexp.MustCompile(`^[!-9;-\[\]-~]([ -9;-\[\]-~]*[!-9;-\[\]-~])?$`) // ASCII, no colon, backslash or padding
-	generatedName = regexp.MustCompile(Prefix + `[qt]-[\w-]+`)
 )
 
 // accept takes in a frame that follows CONNECTED. It returns how far a server may refuse it, and false if it may not be valid.

@@ -1,0 +1,50 @@
+package server
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/suitetest"
+)
+
+// refusing returns a broker that answers ERROR to each frame that has such a header.
+func refusing(refused func(wire.Header) bool) *setup {
+	s := &setup{edit: func() func(*wire.Frame) {
+		return func(f *wire.Frame) {
+			for _, h := range f.Headers {
+				if refused(h) {
+					f.Command = "REFUSED"
+				}
+			}
+		}
+	}}
+	s.profile.Deadlines.Quiet = conformance.Duration(50 * time.Millisecond)
+	return s
+}
+
+func TestPlainNamesWhereHyphensAreRefused(t *testing.T) {
+	t.Parallel()
+	for _, header := range []string{"destination", "transaction"} {
+		t.Run(header, func(t *testing.T) {
+			t.Parallel()
+			cfg := refusing(func(h wire.Header) bool { return h.Name == header && strings.Contains(h.Value, "-") }).start(t)
+			cfg.Selection.Only = []string{"stomp/server/send/is-delivered@1.2", "stomp/server/transaction/two-at-once@1.2"}
+			res := suitetest.Whole(t, Suite(), cfg, time.Minute)
+			if res.Footer.Counts[conformance.Pass] != 2 || !strings.Contains(fmt.Sprint(res.Header.Behaviour), "letters and digits") {
+				t.Errorf("%v, %v, %s", res.Footer.Counts, res.Header.Behaviour, res.Footer.Stopped)
+			}
+		})
+	}
+}
+
+func TestFailedProbeQuotesTheError(t *testing.T) {
+	t.Parallel()
+	_, err := conformance.Probe(t.Context(), Suite(), refusing(func(h wire.Header) bool { return h.Name == "destination" }).start(t))
+	if err == nil || !strings.Contains(err.Error(), `ERROR "`) {
+		t.Errorf("the probe says: %v", err)
+	}
+}

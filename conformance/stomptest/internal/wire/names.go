@@ -1,0 +1,67 @@
+package wire
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Prefix begins the name of every destination that the suite makes up.
+const Prefix = "assay-"
+
+// generatedName matches the name of such a destination, usual or plain, and captures its kind: q or t.
+var generatedName = regexp.MustCompile(`assay-([qt])-[\w-]+|assay([qt])x[[:alnum:]]+`)
+
+// generatedKind returns "q" or "t" for a destination that the suite made up, and "" for any other.
+func generatedKind(destination string) string {
+	if m := generatedName.FindStringSubmatch(destination); m != nil {
+		return m[1] + m[2]
+	}
+	return ""
+}
+
+// Unique returns a name that no other case, run or attempt uses. For a target that wants plain names, an x stands for each hyphen.
+func (s *T) Unique(prefix string) string {
+	if s.Known.plain {
+		return strings.ReplaceAll(s.T.Unique(prefix), "-", "x")
+	}
+	return s.T.Unique(prefix)
+}
+
+// prefix is Prefix as this target gets it.
+func (b *Behaviour) prefix() string {
+	if b.plain {
+		return strings.TrimSuffix(Prefix, "-")
+	}
+	return Prefix
+}
+
+// probeNames tries receipts and destinations. STOMP leaves the syntax of names to the server, so what does not work is tried again
+// with plain names, which stay in use if more works with them.
+func (s *T) probeNames() (queue, topic *trial) {
+	b := s.Known
+	try := func() (queue, topic *trial, failures int) {
+		s.probeReceipts(receiptCommands...)
+		queue, topic = s.tryDestinations()
+		for _, t := range []*trial{queue, topic} {
+			if t.conns != nil && t.late == 0 {
+				failures++
+			}
+		}
+		return queue, topic, failures + len(b.refused)
+	}
+	queue, topic, failures := try()
+	refusal := slices.ContainsFunc([]string{queue.refusal, topic.refusal, b.refused["SUBSCRIBE"], b.refused["BEGIN"]}, func(r string) bool { return r != "" })
+	if !refusal && queue.late+topic.late > 0 {
+		return queue, topic
+	}
+	unreceipted, refused := maps.Clone(b.unreceipted), maps.Clone(b.refused)
+	b.plain = true
+	if plainQueue, plainTopic, fewer := try(); fewer < failures {
+		b.note("names", "letters and digits only: generated names with hyphens do not work")
+		return plainQueue, plainTopic
+	}
+	b.plain, b.unreceipted, b.refused = false, unreceipted, refused
+	return queue, topic
+}
