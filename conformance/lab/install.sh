@@ -12,7 +12,7 @@
 # ASSAY_LAB_STEP_SECONDS     limit of one download or install step, default 600
 set -u
 
-brokers="rabbitmq activemq-classic-debian stompserver stomp-broker-js go-stomp activemq-classic artemis rabbitmq4 spring vertx"
+brokers="rabbitmq activemq-classic-debian stompserver stomp-broker-js go-stomp activemq-classic artemis rabbitmq4 spring vertx openmq"
 daemons="qwen-serve-0.24.4 qwen-serve-0.21.2"
 clients="assay-client go-stomp-client stomp.py stompjs stompit net-stomp ruby-stomp php-stomp"
 buses="qwen-bus-0.24.4 qwen-bus-0.21.2"
@@ -193,6 +193,22 @@ java_program() {
 install_spring() { java_program spring 3.5.16; }
 
 install_vertx() { java_program vertx 5.2.3; }
+
+# OpenMQ is published as one archive, without a class path to resolve.
+install_openmq() {
+	local version=6.5.0 tmp
+	[ -d "$lab/openmq/$version/mq" ] && return 0
+	java17 || return 1
+	command -v mvn >/dev/null || apt maven || return 1
+	command -v unzip >/dev/null || apt unzip || return 1
+	mkdir -p "$lab/openmq" && tmp=$(mktemp -d "$lab/openmq/tmp.XXXXXX") || return 1
+	(cd "$tmp" && bounded mvn -B -q org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy \
+		-Dartifact="org.glassfish.mq:mq-distribution:$version:zip" -DoutputDirectory="$tmp" &&
+		unzip -q ./*.zip && rm ./*.zip) >>"$log" 2>&1 &&
+		chmod 755 "$tmp" && mv -T "$tmp" "$lab/openmq/$version" && return 0
+	rm -rf "$tmp"
+	return 1
+}
 
 install_rabbitmq4() {
 	local version=4.2.5 conda
