@@ -11,8 +11,8 @@ import (
 	"github.com/assay/assay/conformance/suitetest"
 )
 
-// refusing returns a broker that answers ERROR to each frame that has such a header.
-func refusing(refused func(wire.Header) bool) *setup {
+// refusingHeader returns a broker that answers ERROR to each frame that has such a header.
+func refusingHeader(refused func(wire.Header) bool) *setup {
 	s := &setup{edit: func() func(*wire.Frame) {
 		return func(f *wire.Frame) {
 			for _, h := range f.Headers {
@@ -31,7 +31,7 @@ func TestPlainNamesWhereHyphensAreRefused(t *testing.T) {
 	for _, header := range []string{"destination", "transaction"} {
 		t.Run(header, func(t *testing.T) {
 			t.Parallel()
-			cfg := refusing(func(h wire.Header) bool { return h.Name == header && strings.Contains(h.Value, "-") }).start(t)
+			cfg := refusingHeader(func(h wire.Header) bool { return h.Name == header && strings.Contains(h.Value, "-") }).start(t)
 			cfg.Selection.Only = []string{"stomp/server/send/is-delivered@1.2", "stomp/server/transaction/two-at-once@1.2"}
 			res := suitetest.Whole(t, Suite(), cfg, time.Minute)
 			if res.Footer.Counts[conformance.Pass] != 2 || !strings.Contains(fmt.Sprint(res.Header.Behaviour), "letters and digits") {
@@ -43,7 +43,7 @@ func TestPlainNamesWhereHyphensAreRefused(t *testing.T) {
 
 func TestFailedProbeQuotesTheError(t *testing.T) {
 	t.Parallel()
-	_, err := conformance.Probe(t.Context(), Suite(), refusing(func(h wire.Header) bool { return h.Name == "destination" }).start(t))
+	_, err := conformance.Probe(t.Context(), Suite(), refusingHeader(func(h wire.Header) bool { return h.Name == "destination" }).start(t))
 	if err == nil || !strings.Contains(err.Error(), `ERROR "`) {
 		t.Errorf("the probe says: %v", err)
 	}
