@@ -134,6 +134,17 @@ func TestDecisionsSaySoTwice(t *testing.T) {
 	}
 }
 
+func TestEveryLawHasABasis(t *testing.T) {
+	for _, l := range load(t).All() {
+		if l.Basis.Describe() == "" {
+			t.Errorf("%s has no basis", l.ID)
+		}
+		if strings.HasPrefix(l.Source, "decision") && l.Basis != spec.Own {
+			t.Errorf("%s is a decision of this project, but its basis is %q", l.ID, l.Basis)
+		}
+	}
+}
+
 func TestLookup(t *testing.T) {
 	c := load(t)
 	for _, l := range c.All() {

@@ -7,6 +7,7 @@
 #            'later source': a fact of newer versions. 'drift' marks a disagreement of seed and source; '(observed)' was
 #            reproduced on a transcription of that code with a deterministic driver; 'decision', with decision: true: what the
 #            machine of this project found where these are silent.
+# basis      stated: the text of the source says so; derived: it follows from that text, or was read from code; assay: no source demands it.
 # versions   fenced: the document with the fences, switches of group FENCE of which 0.1.0 keeps none; v010: as it is. Laws without hold in
 #            both. What the fences make impossible is listed under v010.
 # kind       function: one input decides; invariant: any state; safety: a finite trace; limit: a number or a promise that is
@@ -18,6 +19,7 @@
 - id: DATABUS-KEY-001
   role: runtime
   level: MUST
+  basis: stated
   title: Three key families, one namespace per cluster
   statement: 'Persistent coordination state is exactly three key families: {prefix}:{clusterHash}:worker:{workerId},
     {prefix}:{clusterHash}:route:{topicKey}, {prefix}:{clusterHash}:subscriber:{topicKey}:{tabId}; default prefix
@@ -29,6 +31,7 @@
 - id: DATABUS-KEY-002
   role: runtime
   level: MUST
+  basis: derived
   title: clusterHash and topicKey are the same opaque 128-bit hash
   statement: clusterHash = H(clusterKey) and topicKey = H(topic), H a deterministic non-cryptographic 128-bit hash
     rendered as 32 lower-case hex digits. Equal inputs give equal keys in every tab; H is not reversible from storage.
@@ -39,6 +42,7 @@
 - id: DATABUS-KEY-003
   role: runtime
   level: MUST
+  basis: stated
   title: No plaintext topic, URL, credential or payload in storage
   statement: Neither key nor value of any coordination record contains the plaintext clusterKey, plaintext topic,
     connection URL, credential, publish data or publication payload. Plaintext topics travel only in BroadcastChannel
@@ -50,6 +54,7 @@
 - id: DATABUS-KEY-004
   role: runtime
   level: MUST
+  basis: stated
   title: clusterKey isolates storage and channel
   statement: Runtimes with different clusterKey on one origin use disjoint key sets and different channel names
     (both derived from H(clusterKey)); no frame, route, owner or dispatch crosses. Same prefix and clusterKey give
@@ -61,6 +66,7 @@
 - id: DATABUS-KEY-005
   role: runtime
   level: MUST
+  basis: stated
   title: One key per entity, subscriber keys never shared by tabs
   statement: Two tabs with distinct tabId never write the same subscriber key; adding or removing a subscriber is
     a single-key write or delete, never a read-modify-write of a shared list.
@@ -71,6 +77,7 @@
 - id: DATABUS-KEY-006
   role: runtime
   level: SHOULD
+  basis: stated
   title: Key count at rest
   statement: At quiescence the number of coordination keys equals live workers + routes of subscribed topics + (topic,
     tab) subscriptions.
@@ -80,6 +87,7 @@
 - id: DATABUS-RECORD-001
   role: runtime
   level: MUST
+  basis: stated
   title: Worker record shape and domains
   statement: A worker record has workerId, tabId, load, role in {active, standby}, status in {connecting, connected,
     disconnected, error}, visibilityState in {visible, hidden}, heartbeatAt, registeredAt. load is the number of
@@ -91,6 +99,7 @@
 - id: DATABUS-RECORD-002
   role: runtime
   level: MUST
+  basis: derived
   title: A worker writes only its own worker record
   statement: A runtime creates and updates only the record keyed by its own workerId; the only foreign mutation
     allowed is deletion of a record judged expired.
@@ -101,6 +110,7 @@
 - id: DATABUS-RECORD-003
   role: runtime
   level: MUST
+  basis: stated
   title: Route record shape
   statement: A route has topicKey, workerId, tabId, updatedAt, generation, optional handoffFromWorkerId, optional
     confirmedAt; tabId belongs to the named worker; it carries no topic text or payload.
@@ -110,6 +120,7 @@
 - id: DATABUS-RECORD-004
   role: runtime
   level: REFERENCE
+  basis: derived
   title: registeredAt restarts at each activation; heartbeatAt at each own write
   statement: 'Activation (first start and resume after pagehide) sets registeredAt and heartbeatAt to now, so a
     resumed tab moves to the end of the candidate order. Any own record write (heartbeat, status, load, visibility,
@@ -121,6 +132,7 @@
 - id: DATABUS-RECORD-005
   role: runtime
   level: REFERENCE
+  basis: derived
   title: Corrupt records read as absent
   statement: A worker or route value that is not valid JSON is treated as missing and never throws; a malformed
     or foreign subscriber value is deleted during cleanup.
@@ -131,6 +143,7 @@
 - id: DATABUS-ROUTE-001
   role: runtime
   level: MUST
+  basis: derived
   title: At most one route per topic, last write wins
   statement: The store holds at most one route record per topicKey. Writes are unconditional last-write-wins; there
     is no compare-and-set and no lock, so a route read may be stale by the time the write lands.
@@ -140,6 +153,7 @@
 - id: DATABUS-ROUTE-002
   role: runtime
   level: MUST
+  basis: derived
   title: Who may create or reassign a route
   statement: A route is written only (a) by a subscriber whose topic has no route or whose owner is not live, with
     no handoffFromWorkerId, (b) by a departing owner as handoff, or (c) by the named owner to stamp confirmedAt.
@@ -150,6 +164,7 @@
 - id: DATABUS-ROUTE-003
   role: runtime
   level: MUST
+  basis: stated
   title: Stored route is not proof of subscription
   statement: A route without confirmedAt only records intent. confirmedAt means the control message reached the
     owner; it does not mean the server accepted the subscription.
@@ -160,6 +175,7 @@
 - id: DATABUS-ROUTE-004
   role: runtime
   level: REFERENCE
+  basis: derived
   title: updatedAt moves only on assignment
   statement: updatedAt is set when a route is assigned or reassigned and is not refreshed by confirmation or heartbeats;
     therefore the age test of route cleanup is already satisfied for any long-lived route.
@@ -169,6 +185,7 @@
 - id: DATABUS-OWNER-001
   role: runtime
   level: MUST
+  basis: derived
   title: 'Candidate filter order: health, then visibility'
   statement: From the live worker view keep workers with status connecting or connected; if none, keep all. From
     that set keep the visible ones; if none, keep the set. A visible unhealthy worker therefore never beats a hidden
@@ -179,6 +196,7 @@
 - id: DATABUS-OWNER-002
   role: runtime
   level: MUST
+  basis: stated
   title: 'Candidate cut: registeredAt, workerId, first 3'
   statement: Sort candidates by registeredAt ascending, then workerId, and keep at most maxActiveWorkers (default
     3). The cut happens before load is considered.
@@ -188,6 +206,7 @@
 - id: DATABUS-OWNER-003
   role: runtime
   level: MUST
+  basis: derived
   title: Least load wins, ties by workerId
   statement: Among the candidates the owner is the one with the smallest load; equal loads are resolved by workerId
     so that equal views yield equal owners.
@@ -197,6 +216,7 @@
 - id: DATABUS-OWNER-004
   role: runtime
   level: REFERENCE
+  basis: derived
   title: Id ordering is locale collation, not byte order
   statement: 'The library orders ids with the host locale comparison: upper and lower case interleave and _ sorts
     before - which sorts before . and digits. A byte-order model disagrees for mixed case or punctuation.'
@@ -207,6 +227,7 @@
 - id: DATABUS-OWNER-005
   role: runtime
   level: MUST
+  basis: stated
   title: Election happens only for a missing or dead owner
   statement: A new owner is elected only when the topic has no route, or the route names a worker that is absent
     from the live view (left or expired). Nothing else triggers election.
@@ -217,6 +238,7 @@
 - id: DATABUS-OWNER-006
   role: runtime
   level: MUST
+  basis: derived
   title: The elector always counts itself
   statement: While started, the own current in-memory record is part of the worker view even if storage lacks it;
     the view is thus never empty and the fallback owner is the elector itself.
@@ -226,6 +248,7 @@
 - id: DATABUS-OWNER-007
   role: runtime
   level: MUST
+  basis: derived
   title: An owner need not subscribe locally
   statement: Ownership is a transport duty; election considers all candidates, subscribers or not. A non-subscribing
     owner holds the transport subscription, fans out, and dispatches nothing locally.
@@ -235,6 +258,7 @@
 - id: DATABUS-OWNER-008
   role: runtime
   level: MUST
+  basis: derived
   title: The cap of 3 limits eligibility, not connections or existing owners
   statement: 'maxActiveWorkers bounds how many workers are eligible for new routes. It limits neither transport
     connections nor the number of workers that already own topics: after role changes more than 3 workers may own
@@ -245,6 +269,7 @@
 - id: DATABUS-OWNER-009
   role: runtime
   level: REFERENCE
+  basis: derived
   title: 'Role of a hidden owner: seed and source disagree'
   statement: The seed glossary keeps a hidden tab that owns topics active; the source computes role purely from
     membership in the candidate cut, so such an owner is recorded as standby while it keeps its routes.
@@ -255,6 +280,7 @@
 - id: DATABUS-STICKY-001
   role: runtime
   level: MUST
+  basis: stated
   title: A live owner keeps its route
   statement: While the worker named by a route has a live record, no reconcile, join, load change, visibility change
     or candidate-set change by any tab alters workerId of that route; only explicit unsubscribe of the last subscriber
@@ -266,6 +292,7 @@
 - id: DATABUS-STICKY-002
   role: runtime
   level: MUST
+  basis: stated
   title: No rebalancing
   statement: A less loaded or newly joined worker never takes over an established topic; the exported rebalance
     function is not used by the runtime.
@@ -275,6 +302,7 @@
 - id: DATABUS-STICKY-003
   role: runtime
   level: MUST
+  basis: stated
   title: Second subscriber only writes its own record
   statement: 'Subscribing to a topic with a live owner writes exactly one subscriber key: no route write, no control
     frame, no own transport.subscribe.'
@@ -285,6 +313,7 @@
 - id: DATABUS-STICKY-004
   role: runtime
   level: MUST
+  basis: stated
   title: A returning former owner does not reclaim
   statement: A tab that refreshed or came back from BFCache restores only its subscriber records and reuses the
     replacement owner.
@@ -294,6 +323,7 @@
 - id: DATABUS-STICKY-005
   role: runtime
   level: REFERENCE
+  basis: derived
   title: Stickiness looks only at heartbeat liveness
   statement: An owner whose transport reports error or disconnected but whose heartbeat continues stays owner for
     ever; its topics are unserved until its own transport recovers.
@@ -304,6 +334,7 @@
 - id: DATABUS-SUBSCRIBE-001
   role: databus
   level: MUST
+  basis: stated
   title: Handler reference count gates the cluster
   statement: For each topic the cluster subscription is entered only on the 0 to 1 transition of local handlers;
     further handlers of the same tab cause no storage or channel activity.
@@ -314,6 +345,7 @@
 - id: DATABUS-SUBSCRIBE-002
   role: runtime
   level: MUST
+  basis: derived
   title: Order inside subscribe
   statement: 'subscribe records intent, writes the subscriber record, reads the route, and only if no live owner
     exists elects an owner, writes an unconfirmed route with generation previous+1 (first: 1) and sends CONTROL/SUBSCRIBE
@@ -324,6 +356,7 @@
 - id: DATABUS-SUBSCRIBE-003
   role: runtime
   level: MUST
+  basis: derived
   title: Self election bypasses the channel
   statement: If the elected owner is the elector, assignment, confirmation and transport subscribe happen in the
     same task, with no CONTROL frame to itself.
@@ -333,6 +366,7 @@
 - id: DATABUS-SUBSCRIBE-004
   role: databus
   level: MUST
+  basis: stated
   title: Subscriptions before connect are queued
   statement: 'subscribe before the transport is connected or before start completes is not lost: intent is kept
     and the transport subscribe runs once after the open succeeds.'
@@ -342,6 +376,7 @@
 - id: DATABUS-SUBSCRIBE-005
   role: databus
   level: MUST
+  basis: derived
   title: Repeated CONTROL/SUBSCRIBE is idempotent
   statement: Any number of repeated SUBSCRIBE controls for an already assigned topic causes at most one transport.subscribe
     until that subscription is released or the connection is lost.
@@ -351,6 +386,7 @@
 - id: DATABUS-SUBSCRIBE-006
   role: runtime
   level: MUST
+  basis: stated
   title: Intent outlives transport and page suspension
   statement: The set of locally subscribed topics changes only by the local application or stop(); transport failure,
     pagehide, pageshow, takeover and handoff leave it unchanged.
@@ -360,6 +396,7 @@
 - id: DATABUS-UNSUBSCRIBE-001
   role: databus
   level: MUST
+  basis: derived
   title: Only the last local handler leaves the cluster
   statement: Removing a handler leaves the cluster only on the n to 0 transition; removing an unknown handler or
     topic is a no-op.
@@ -369,6 +406,7 @@
 - id: DATABUS-UNSUBSCRIBE-002
   role: runtime
   level: MUST
+  basis: stated
   title: With other subscribers left only the own record goes
   statement: 'When at least one other live tab subscribes, unsubscribe deletes the own subscriber record and nothing
     else: route, owner and transport stay, even if the leaver is the owner.'
@@ -378,6 +416,7 @@
 - id: DATABUS-UNSUBSCRIBE-003
   role: runtime
   level: MUST
+  basis: stated
   title: Last subscriber deletes the route and tells the owner
   statement: When no subscriber record of a live tab remains, the leaver deletes the route and sends CONTROL/UNSUBSCRIBE
     to the worker the route named; the owner drops the assignment and calls transport.unsubscribe once.
@@ -387,6 +426,7 @@
 - id: DATABUS-UNSUBSCRIBE-004
   role: runtime
   level: MUST
+  basis: derived
   title: Dead tabs do not count as subscribers
   statement: The remaining-subscriber test counts only records whose tabId belongs to a worker in the live view;
     other records are removed on sight.
@@ -396,6 +436,7 @@
 - id: DATABUS-UNSUBSCRIBE-005
   role: runtime
   level: MUST
+  basis: derived
   title: A lost UNSUBSCRIBE heals at the next reconcile
   statement: If CONTROL/UNSUBSCRIBE is lost, the owner finds at its next reconcile (at most one heartbeatIntervalMs)
     that no route names it and releases the transport subscription itself.
@@ -405,6 +446,7 @@
 - id: DATABUS-PUBLISH-001
   role: runtime
   level: MUST
+  basis: derived
   title: Publish goes to the live owner, else to the own transport
   statement: publish resolves the route; a live owner other than self gets CONTROL/PUBLISH, self or no route or
     a dead owner means the own transport.publish. Publishing writes no route and no subscriber record and needs
@@ -415,6 +457,7 @@
 - id: DATABUS-PUBLISH-002
   role: runtime
   level: MUST
+  basis: stated
   title: Each received CONTROL/PUBLISH is executed once
   statement: The owner calls transport.publish once per CONTROL/PUBLISH addressed to it, whether or not it subscribes
     locally.
@@ -424,6 +467,7 @@
 - id: DATABUS-PUBLISH-003
   role: databus
   level: MUST
+  basis: derived
   title: A failed post surfaces as an error
   statement: If posting the publish control throws, the failure is reported through the error handlers and not thrown
     to the caller or silently ignored.
@@ -433,6 +477,7 @@
 - id: DATABUS-PUBLISH-004
   role: runtime
   level: MUST
+  basis: derived
   title: Publish is at most once and unacknowledged
   statement: There is no publish acknowledgement, retry, persistence or replay. A lost CONTROL/PUBLISH, or one addressed
     to a crashed owner not yet expired, is lost silently.
@@ -443,6 +488,7 @@
 - id: DATABUS-PUBLISH-005
   role: databus
   level: REFERENCE
+  basis: derived
   title: No publish from a suspended tab
   statement: 'A suspended tab publishes nothing and defers nothing: with a remote owner the send failure is reported,
     otherwise the operation is dropped. When merely not ready, operations wait behind the opening.'
@@ -452,6 +498,7 @@
 - id: DATABUS-GATE-001
   role: databus
   level: MUST
+  basis: stated
   title: 'Gate 1: only an assigned worker accepts a transport publication'
   statement: 'A publication arriving from the transport is discarded unless the worker is assigned the topic at
     that moment: no broadcast, no dispatch.'
@@ -461,6 +508,7 @@
 - id: DATABUS-GATE-002
   role: databus
   level: MUST
+  basis: stated
   title: 'Gate 2: broadcast happens only after gate 1, once'
   statement: Each accepted publication causes exactly one EVENT/DATABUS_PUBLICATION post carrying topic and payload.
   kind: function
@@ -469,6 +517,7 @@
 - id: DATABUS-GATE-003
   role: databus
   level: MUST
+  basis: stated
   title: 'Gate 3: only tabs with local interest dispatch'
   statement: A tab receiving the EVENT, and the owner tab itself, calls handlers only if the topic is locally subscribed
     at delivery time; otherwise it drops silently.
@@ -478,6 +527,7 @@
 - id: DATABUS-GATE-004
   role: databus
   level: MUST
+  basis: stated
   title: No self echo
   statement: The owner never handles its own EVENT; its local dispatch is the only local delivery of that publication.
   kind: safety
@@ -486,6 +536,7 @@
 - id: DATABUS-GATE-005
   role: runtime
   level: MUST
+  basis: stated
   title: isAssigned is read-only and prefers memory
   statement: The assignment test consults the in-memory assignment first, falls back to a stored route naming this
     worker, recomputes the key and never inserts into knownTopics.
@@ -496,6 +547,7 @@
 - id: DATABUS-GATE-006
   role: runtime
   level: REFERENCE
+  basis: derived
   title: Gate 3 reads memory, not the stored record
   statement: The seed speaks of the stored subscriber record; the source tests the in-memory intent set. A missing,
     deleted or shared stored record does not change local dispatch.
@@ -505,6 +557,7 @@
 - id: DATABUS-GATE-007
   role: databus
   level: MUST
+  basis: derived
   title: A throwing handler is isolated
   statement: An exception in one handler is reported and neither stops the remaining handlers of the topic nor the
     bus.
@@ -514,6 +567,7 @@
 - id: DATABUS-CONTROL-001
   role: runtime
   level: MUST
+  basis: stated
   title: Four frame types and their addressing
   statement: The channel carries exactly CONTROL (addressed), EVENT (broadcast), REGISTRY (broadcast), ROUTE_RELEASED
     (addressed). CONTROL has action, topic, topicKey, sourceWorkerId, targetWorkerId and optional data; ROUTE_RELEASED
@@ -524,6 +578,7 @@
 - id: DATABUS-CONTROL-002
   role: runtime
   level: MUST
+  basis: derived
   title: Addressed frames act only on their target
   statement: 'A CONTROL or ROUTE_RELEASED whose targetWorkerId is another worker, and any frame from oneself, changes
     nothing: no assignment, no cache insertion, no transport call.'
@@ -533,6 +588,7 @@
 - id: DATABUS-CONTROL-003
   role: runtime
   level: MUST
+  basis: stated
   title: 'SUBSCRIBE at the target: assign, confirm, subscribe'
   statement: The addressed worker caches the topic, adds it to its assignments, stamps confirmedAt if the route
     names it and is unconfirmed, asks the transport to subscribe, and updates load.
@@ -542,6 +598,7 @@
 - id: DATABUS-CONTROL-004
   role: runtime
   level: REFERENCE
+  basis: derived
   versions: [v010]
   title: 0.1.0 accepts SUBSCRIBE and UNSUBSCRIBE without consulting the route
   statement: 0.1.0 obeys any addressed SUBSCRIBE even if the route names another worker, and any UNSUBSCRIBE even
@@ -553,6 +610,7 @@
 - id: DATABUS-CONTROL-005
   role: runtime
   level: REFERENCE
+  basis: derived
   title: Unknown frame types
   statement: 0.1.0 treats every frame that is not CONTROL, ROUTE_RELEASED or EVENT as a reconcile nudge; later source
     counts and ignores unknown types and drops frames whose topicKey is not H(topic).
@@ -562,6 +620,7 @@
 - id: DATABUS-EVENT-001
   role: databus
   level: MUST
+  basis: derived
   title: Only DATABUS_PUBLICATION reaches handlers
   statement: EVENT frames with another eventType are ignored by the data bus.
   kind: function
@@ -570,6 +629,7 @@
 - id: DATABUS-EVENT-002
   role: databus
   level: MUST
+  basis: derived
   title: Fan-out is memory only, unacknowledged and per-sender ordered
   statement: EVENTs are not stored, acknowledged or replayed; a tab that is suspended, starting or gone at delivery
     misses them. Order holds per sending worker and receiver only; across an owner change no order is promised.
@@ -580,6 +640,7 @@
 - id: DATABUS-REGISTRY-001
   role: runtime
   level: MUST
+  basis: derived
   title: When REGISTRY is sent
   statement: A REGISTRY nudge is broadcast after worker-record changes other than the periodic heartbeat (start,
     status, visibility, load), after a route is created or reassigned, and at the end of pagehide or stop.
@@ -590,6 +651,7 @@
 - id: DATABUS-REGISTRY-002
   role: runtime
   level: MUST
+  basis: stated
   title: A receiver reconciles at once
   statement: Receiving REGISTRY runs one full reconcile in the receiver; the frame carries only the source id.
   kind: function
@@ -598,6 +660,7 @@
 - id: DATABUS-REGISTRY-003
   role: runtime
   level: MUST
+  basis: derived
   title: A lost REGISTRY costs at most one heartbeat
   statement: Everything REGISTRY would trigger is also done by the next periodic reconcile, at most heartbeatIntervalMs
     later.
@@ -607,6 +670,7 @@
 - id: DATABUS-REGISTRY-004
   role: runtime
   level: MUST
+  basis: stated
   title: On pagehide storage is flushed before the nudge
   statement: During pagehide and stop all pending coordination writes reach storage synchronously before the final
     REGISTRY is posted.
@@ -617,6 +681,7 @@
 - id: DATABUS-HANDOFF-001
   role: runtime
   level: MUST
+  basis: derived
   title: Order of a graceful leave
   statement: 'pagehide or stop: stop heartbeats and listening; delete own subscriber records (and routes that lose
     their last subscriber); for each owned topic with remaining subscribers write and flush the new route, release
@@ -629,6 +694,7 @@
 - id: DATABUS-HANDOFF-002
   role: runtime
   level: MUST
+  basis: stated
   title: Handoff route content
   statement: The handed route names the target, has handoffFromWorkerId = the leaver, generation = previous + 1
     and no confirmedAt.
@@ -638,6 +704,7 @@
 - id: DATABUS-HANDOFF-003
   role: runtime
   level: MUST
+  basis: stated
   title: Release before acknowledge before subscribe
   statement: The old owner requests transport.unsubscribe before it sends ROUTE_RELEASED, and the new owner requests
     transport.subscribe only after accepting that ROUTE_RELEASED.
@@ -648,6 +715,7 @@
 - id: DATABUS-HANDOFF-004
   role: runtime
   level: MUST
+  basis: derived
   title: No SUBSCRIBE retry while a handoff is pending
   statement: For an unconfirmed route with handoffFromWorkerId no tab re-sends CONTROL/SUBSCRIBE.
   kind: safety
@@ -656,6 +724,7 @@
 - id: DATABUS-HANDOFF-005
   role: runtime
   level: MUST
+  basis: derived
   title: Acceptance test of ROUTE_RELEASED
   statement: The target acts only if the stored route names it, handoffFromWorkerId equals the sender, and the generation
     matches the stored route; otherwise the frame is ignored. On acceptance it assigns, confirms and subscribes
@@ -666,6 +735,7 @@
 - id: DATABUS-HANDOFF-006
   role: runtime
   level: MUST
+  basis: derived
   title: Topics without remaining subscribers are dropped, not handed
   statement: An owned topic whose only subscriber was the leaver is removed from storage; no handoff route and no
     ROUTE_RELEASED exist for it.
@@ -675,6 +745,7 @@
 - id: DATABUS-HANDOFF-007
   role: runtime
   level: REFERENCE
+  basis: derived
   title: Batch handoff spreads load
   statement: When several topics are handed over in one leave, each choice uses loads projected with the topics
     already handed in this leave.
@@ -684,6 +755,7 @@
 - id: DATABUS-HANDOFF-008
   role: runtime
   level: MUST
+  basis: stated
   title: If the old worker is gone the new owner takes over at once
   statement: 'A pending handoff whose previous owner no longer exists must not block: the new owner takes over without
     waiting for the acknowledgement.'
@@ -695,6 +767,7 @@
 - id: DATABUS-HANDOFF-009
   role: runtime
   level: REFERENCE
+  basis: derived
   title: Late release by the old owner
   statement: If a running worker finds in reconcile, or on UNSUBSCRIBE, that a route of its assignment names another
     worker with handoffFromWorkerId = itself, it releases its transport subscription and sends ROUTE_RELEASED with
@@ -705,6 +778,7 @@
 - id: DATABUS-GENERATION-001
   role: runtime
   level: MUST
+  basis: stated
   title: Generation starts at 1 and grows by 1 per reassignment
   statement: Within the lifetime of one route record, each owner change writes previous generation + 1; confirmation
     never changes it.
@@ -714,6 +788,7 @@
 - id: DATABUS-GENERATION-002
   role: runtime
   level: MUST
+  basis: derived
   title: Not monotone across deletion, not unique across writers
   statement: Deleting a route forgets its generation; the next creation starts at 1. Two writers that read the same
     value write the same generation with different owners. Generation is therefore not a fencing token.
@@ -724,6 +799,7 @@
 - id: DATABUS-GENERATION-003
   role: runtime
   level: MUST
+  basis: derived
   title: Stale acknowledgements are ignored
   statement: ROUTE_RELEASED with a generation older than the stored route must be ignored. The seed says both matching
     and not older; acceptance by equality satisfies both readings.
@@ -735,6 +811,7 @@
 - id: DATABUS-CONFIRM-001
   role: runtime
   level: MUST
+  basis: derived
   title: Only the named owner confirms, once
   statement: confirmedAt is written only by the worker named in the route, only when absent, as a copy of the record
     it read plus the timestamp; every reassignment writes a record without it.
@@ -744,6 +821,7 @@
 - id: DATABUS-CONFIRM-002
   role: runtime
   level: MUST
+  basis: derived
   title: Unconfirmed routes are retried by every subscriber
   statement: In each reconcile each subscriber re-sends CONTROL/SUBSCRIBE for a live-owner route without confirmedAt
     and without pending handoff; a lost SUBSCRIBE is thus recovered within one heartbeatIntervalMs of the loss while
@@ -754,6 +832,7 @@
 - id: DATABUS-CONFIRM-003
   role: runtime
   level: REFERENCE
+  basis: derived
   title: A confirmed route is never retried
   statement: 'Once confirmedAt is stored nobody re-sends SUBSCRIBE. If the owner lost its assignment in the meantime,
     0.1.0 has no repair: the topic is silent until the owner leaves or all subscribers leave. Later source lets
@@ -765,6 +844,7 @@
 - id: DATABUS-HEARTBEAT-001
   role: runtime
   level: MUST
+  basis: stated
   title: Heartbeat every 3000 ms
   statement: While started, every heartbeatIntervalMs (default 3000) the runtime rewrites its own record with heartbeatAt
     = now and runs one reconcile; the heartbeat write itself is not broadcast.
@@ -774,6 +854,7 @@
 - id: DATABUS-HEARTBEAT-002
   role: runtime
   level: MUST
+  basis: stated
   title: Content and order of reconcile
   statement: 'Reconcile: drop expired workers; delete orphan subscribers, then orphan routes; recompute the own
     role; for each local subscription rewrite the subscriber record and create, take over or re-request the route;
@@ -784,6 +865,7 @@
 - id: DATABUS-HEARTBEAT-003
   role: runtime
   level: MUST
+  basis: derived
   title: No heartbeat while suspended or stopped
   statement: pagehide and stop cancel the interval; pageshow starts a new one from the resume time.
   kind: function
@@ -792,6 +874,7 @@
 - id: DATABUS-HEARTBEAT-004
   role: databus
   level: MUST
+  basis: derived
   title: SharedWorker PING every 10 s, port reaped after 30 s silence
   statement: 'In shared mode the main thread sends PING every 10000 ms; the SharedWorker closes a port and its session,
     releasing subscriptions, after more than 30000 ms (3 x interval) without any message. Independent of the 3000
@@ -804,6 +887,7 @@
 - id: DATABUS-TTL-001
   role: runtime
   level: MUST
+  basis: derived
   title: A worker is dead when strictly older than 10000 ms
   statement: A foreign record is dead iff now - heartbeatAt > workerTtlMs (default 10000); equality is alive. Dead
     records are excluded from the view and deleted by the reader; the own record never expires for its owner.
@@ -813,6 +897,7 @@
 - id: DATABUS-TTL-002
   role: runtime
   level: MUST
+  basis: stated
   title: Worst-case detection is heartbeatIntervalMs + workerTtlMs
   statement: After its last heartbeat a crashed worker is noticed by every running tab within heartbeatIntervalMs
     + workerTtlMs (default 13000 ms).
@@ -822,6 +907,7 @@
 - id: DATABUS-TTL-003
   role: runtime
   level: SHOULD
+  basis: derived
   title: TTL should be at least twice the heartbeat
   statement: workerTtlMs >= 2 x heartbeatIntervalMs; shorter values, or background timer throttling to once a minute,
     cause false deaths and migrations of live owners.
@@ -832,6 +918,7 @@
 - id: DATABUS-TTL-004
   role: runtime
   level: REFERENCE
+  basis: derived
   title: Reading the worker list mutates storage
   statement: Listing workers deletes expired records, so publish and the diagnostic snapshot also prune. A driver
     must not use the public snapshot as a pure observation.
@@ -841,6 +928,7 @@
 - id: DATABUS-GC-001
   role: runtime
   level: MUST
+  basis: stated
   title: Orphan subscribers are removed
   statement: In each reconcile every subscriber record whose tabId has no live worker is deleted, by any tab.
   kind: function
@@ -849,6 +937,7 @@
 - id: DATABUS-GC-002
   role: runtime
   level: MUST
+  basis: derived
   title: Orphan routes are removed after TTL
   statement: A route is garbage collected iff it has no live subscriber and now - updatedAt > workerTtlMs; with
     a subscriber or at exactly the TTL it stays. Subscribers are cleaned before routes.
@@ -858,6 +947,7 @@
 - id: DATABUS-GC-003
   role: runtime
   level: MUST
+  basis: derived
   title: GC never removes state of live tabs
   statement: No reconcile deletes a subscriber record of a tab with a live worker or a route with a live subscriber
     in the view it read.
@@ -867,6 +957,7 @@
 - id: DATABUS-GC-004
   role: runtime
   level: MUST
+  basis: derived
   title: A route removed by GC frees its owner
   statement: GC sends no message; the owner releases its transport subscription at its own next reconcile because
     no route names it.
@@ -876,6 +967,7 @@
 - id: DATABUS-GC-005
   role: runtime
   level: REFERENCE
+  basis: derived
   title: A reused tabId keeps orphans alive
   statement: 'Cleanup is keyed by tabId, which survives reload: after a crash followed by reload of the same tab
     the old subscriber records count as live although nobody subscribes.'
@@ -885,6 +977,7 @@
 - id: DATABUS-CACHE-001
   role: runtime
   level: MUST
+  basis: stated
   title: knownTopics holds at most 500 entries
   statement: The reverse map topicKey -> topic is bounded by MAX_KNOWN_TOPICS = 500 against arbitrary topics named
     by peers.
@@ -894,6 +987,7 @@
 - id: DATABUS-CACHE-002
   role: runtime
   level: MUST
+  basis: stated
   title: FIFO eviction with two guards
   statement: On exceeding the cap the earliest inserted entry is evicted, unless it is currently owned or is the
     entry just inserted. Re-inserting an existing key does not change its position; reads do not either.
@@ -903,6 +997,7 @@
 - id: DATABUS-CACHE-003
   role: runtime
   level: REFERENCE
+  basis: derived
   title: 0.1.0 lets the cap slip when the oldest entry is owned
   statement: The 0.1.0 guard looks only at the single oldest entry; if that is owned nothing is evicted and the
     map grows without bound. Later source scans for the first non-owned entry.
@@ -912,6 +1007,7 @@
 - id: DATABUS-CACHE-004
   role: runtime
   level: MUST
+  basis: stated
   title: Writers and removers of the cache
   statement: subscribe, publish, unsubscribe and each CONTROL addressed to this worker insert; unsubscribe removes
     unless still owned; dropping an assignment in reconcile removes unless still subscribed; CONTROL/UNSUBSCRIBE
@@ -922,6 +1018,7 @@
 - id: DATABUS-CACHE-005
   role: runtime
   level: MUST
+  basis: derived
   title: Owned topics stay resolvable
   statement: Every assigned topic has its plaintext available; in storage-less mode route synthesis for an owned
     or subscribed topic never returns nothing.
@@ -931,6 +1028,7 @@
 - id: DATABUS-BATCH-001
   role: storage-writer
   level: MUST
+  basis: stated
   title: Writes of one task coalesce by key
   statement: Sets and deletes go to a pending map; per key the last one wins; one microtask later all pending keys
     are applied in one pass.
@@ -941,6 +1039,7 @@
 - id: DATABUS-BATCH-002
   role: storage-writer
   level: MUST
+  basis: stated
   title: Read your own pending writes
   statement: Within the tab, reads, key enumeration and length reflect pending sets and deletes at once; other tabs
     see them only after the flush.
@@ -950,6 +1049,7 @@
 - id: DATABUS-BATCH-003
   role: storage-writer
   level: MUST
+  basis: derived
   title: Exponential retry 50 to 1600 ms
   statement: A failed underlying write schedules a retry after 50, 100, 200, 400, 800, 1600, 1600, ... ms; a fully
     drained flush resets the delay to 50; at most one retry timer exists. clear() empties pending and underlying
@@ -960,6 +1060,7 @@
 - id: DATABUS-BATCH-004
   role: storage-writer
   level: REFERENCE
+  basis: derived
   title: A failing key blocks the pass
   statement: The pass stops at the first failing key and keeps it and all later keys pending, in first-insertion
     order. 0.1.0 retries without limit; later source drops a key after 5 attempts and discards pending writes at
@@ -970,6 +1071,7 @@
 - id: DATABUS-BATCH-005
   role: storage-writer
   level: MUST
+  basis: stated
   title: Storage failure never breaks the transport
   statement: Quota or write errors neither throw to the caller nor stop local subscribe, publish and dispatch.
   kind: safety
@@ -978,6 +1080,7 @@
 - id: DATABUS-BATCH-006
   role: storage-writer
   level: MUST
+  basis: stated
   title: pagehide and stop flush synchronously
   statement: After the pagehide or stop call returns, with a working storage, pending is empty and storage holds
     the final routes and no own worker record.
@@ -987,6 +1090,7 @@
 - id: DATABUS-LIFECYCLE-001
   role: databus
   level: MUST
+  basis: stated
   title: One transport open in flight
   statement: start during a pending start returns the same promise; no two transport opens overlap, and an open
     requested while a transport.stop is pending is chained behind it.
@@ -996,6 +1100,7 @@
 - id: DATABUS-LIFECYCLE-002
   role: databus
   level: MUST
+  basis: derived
   title: Failed first start
   statement: If the first open fails the start promise rejects, the cluster is torn down (no records left), handlers
     are kept, no automatic reopen follows, and the next start (or, with an initial config, the next subscribe, publish
@@ -1006,6 +1111,7 @@
 - id: DATABUS-LIFECYCLE-003
   role: databus
   level: MUST
+  basis: stated
   title: pagehide during opening
   statement: pagehide while opening marks suspended, chains exactly one transport.stop after the open, and is not
     reported as a failure; the transport does not become ready.
@@ -1015,6 +1121,7 @@
 - id: DATABUS-LIFECYCLE-004
   role: databus
   level: MUST
+  basis: stated
   title: pageshow restores without the application
   statement: pageshow after pagehide reopens the transport, re-registers the worker, rewrites subscriber records
     and reconciles; handlers keep working without a new subscribe. pageshow without a prior pagehide does nothing.
@@ -1024,6 +1131,7 @@
 - id: DATABUS-LIFECYCLE-005
   role: runtime
   level: MUST
+  basis: derived
   title: pagehide keeps intent, drops ownership
   statement: 'After pagehide: handlers and subscribed topics kept; assignments empty; own worker and subscriber
     records absent; transport stopped; transport subscription flags empty; channel closed, so frames in flight to
@@ -1034,6 +1142,7 @@
 - id: DATABUS-LIFECYCLE-006
   role: databus
   level: MUST
+  basis: derived
   title: stop is total and idempotent
   statement: stop clears handlers, subscribed, assigned and known topics, removes listeners, hands off owned topics,
     waits for pending open and stop, then stops the transport at most once; a second stop is a no-op; status ends
@@ -1044,6 +1153,7 @@
 - id: DATABUS-LIFECYCLE-007
   role: databus
   level: REFERENCE
+  basis: derived
   title: start during stop is lost in 0.1.0
   statement: start called while stop is in progress resolves at once and the bus ends stopped; later source queues
     the start behind the stop.
@@ -1053,6 +1163,7 @@
 - id: DATABUS-LIFECYCLE-008
   role: databus
   level: MUST
+  basis: derived
   title: Four subscription sets and their inclusion
   statement: topicHandlers keys = subscribedTopics while started; assignedTopics change only by SUBSCRIBE, UNSUBSCRIBE,
     ROUTE_RELEASED, reconcile, pagehide or stop; transportSubscribedTopics is contained in assignedTopics at quiescence
@@ -1063,6 +1174,7 @@
 - id: DATABUS-VISIBILITY-001
   role: runtime
   level: MUST
+  basis: derived
   title: visibilitychange only updates the own record
   statement: A visibility change rewrites the own worker record, nudges peers and reconciles; it deletes no subscription
     and moves no route.
@@ -1072,6 +1184,7 @@
 - id: DATABUS-VISIBILITY-002
   role: runtime
   level: MUST
+  basis: stated
   title: Hidden tabs keep working
   statement: A hidden tab keeps the topics it owns, keeps its subscriptions and dispatches EVENTs.
   kind: safety
@@ -1080,6 +1193,7 @@
 - id: DATABUS-VISIBILITY-003
   role: runtime
   level: MUST
+  basis: stated
   title: Visibility influences only first placement
   statement: With at least one healthy visible worker a new or orphaned topic goes to a visible one; with none,
     hidden workers are eligible, so the cluster never stalls because all tabs are hidden.
@@ -1089,6 +1203,7 @@
 - id: DATABUS-DEGRADE-001
   role: runtime
   level: MUST
+  basis: stated
   title: Triggers of local mode
   statement: 'Local mode is entered if localStorage is missing or not writable, if BroadcastChannel is missing or
     cannot be constructed, or without browser APIs (SSR, Node). Missing either one disables both: no storage writes
@@ -1099,6 +1214,7 @@
 - id: DATABUS-DEGRADE-002
   role: runtime
   level: MUST
+  basis: stated
   title: Behaviour of local mode
   statement: 'Each tab is owner of everything it subscribes: subscribe and publish use the own transport directly;
     no routing, no forwarding, no cross-tab dispatch.'
@@ -1108,6 +1224,7 @@
 - id: DATABUS-DEGRADE-003
   role: runtime
   level: MUST
+  basis: derived
   title: Synthesised route
   statement: Without storage a route exists iff the plaintext is cached and the topic is subscribed or assigned;
     it names the own worker with generation 1. The only possible subscriber is the own tab.
@@ -1117,6 +1234,7 @@
 - id: DATABUS-DEGRADE-004
   role: databus
   level: MUST
+  basis: stated
   title: Worker mode fallback chains
   statement: 'auto and shared: SharedWorker, then Dedicated Worker, then main-thread session. dedicated (default):
     Dedicated Worker, then SharedWorker, then main-thread session. Independent of cross-tab degradation.'
@@ -1126,6 +1244,7 @@
 - id: DATABUS-IDENTITY-001
   role: runtime
   level: MUST
+  basis: stated
   title: tabId is stable across reload, workerId is not
   statement: tabId is kept in sessionStorage and survives reload; workerId gets a random suffix per runtime, so
     a reload or restart is a new worker of the same tab and two workers of one tab may coexist briefly. Several
@@ -1136,6 +1255,7 @@
 - id: DATABUS-IDENTITY-002
   role: runtime
   level: MUST
+  basis: derived
   title: A copied tabId is discarded when an opener is visible
   statement: A page with an opener that finds an inherited tabId creates a new one on its first runtime; later runtimes
     of that document reuse it.
@@ -1145,6 +1265,7 @@
 - id: DATABUS-IDENTITY-003
   role: runtime
   level: REFERENCE
+  basis: derived
   title: Duplicate-tab without opener keeps the copied id
   statement: Where the browser copies sessionStorage without an opener reference the guard cannot fire and two live
     tabs share a tabId.
@@ -1154,6 +1275,7 @@
 - id: DATABUS-RECONNECT-001
   role: databus
   level: MUST
+  basis: stated
   title: Disconnect clears only transport flags
   statement: Status disconnected or error empties the transport subscription flags at once and leaves handlers,
     subscribed and assigned topics unchanged.
@@ -1163,6 +1285,7 @@
 - id: DATABUS-RECONNECT-002
   role: databus
   level: MUST
+  basis: stated
   title: Connected replays the assignments once
   statement: On a transition into connected every currently assigned topic, and nothing else, is subscribed on the
     transport exactly once.
@@ -1172,6 +1295,7 @@
 - id: DATABUS-RECONNECT-003
   role: databus
   level: MUST
+  basis: stated
   title: Automatic reopen 1000 ms after an error
   statement: A transport error while started and not stopping schedules one reopen after RECOVERY_COOLDOWN_MS =
     1000; another error less than 1000 ms after the last scheduling is suppressed. At expiry the reopen is skipped
@@ -1183,6 +1307,7 @@
 - id: DATABUS-RECONNECT-004
   role: databus
   level: REFERENCE
+  basis: derived
   title: disconnected does not schedule a reopen
   statement: Only error schedules recovery; after disconnected the bus waits for the transport itself, a later operation,
     start or pageshow.
@@ -1192,6 +1317,7 @@
 - id: DATABUS-TRACE-001
   role: databus
   level: MUST
+  basis: derived
   title: Trace is off by default and passive
   statement: Without trace.enabled nothing is emitted; with it, delivery, ownership and timing are unchanged. A
     throwing sink is isolated.
@@ -1201,6 +1327,7 @@
 - id: DATABUS-TRACE-002
   role: databus
   level: MUST
+  basis: derived
   title: Metrics window 5 s
   statement: 'Metrics are emitted every metricsIntervalMs (default 5000; otherwise a positive finite number, else
     RangeError), only if something was received or dispatched; they report sample count, average, P50, P95 and maximum
@@ -1211,6 +1338,7 @@
 - id: DATABUS-INV-001
   role: model
   level: MUST
+  basis: derived
   title: Type and schema invariant
   statement: In every reachable state all records satisfy RECORD-001 and RECORD-003, every route key suffix equals
     its topicKey, generation >= 1 and confirmedAt >= updatedAt; at the end of each task of a running worker its
@@ -1221,6 +1349,7 @@
 - id: DATABUS-INV-002
   role: model
   level: MUST
+  basis: derived
   title: Gate soundness
   statement: Every handler call of tab t for topic x happens while x is locally subscribed in t and stems from a
     publication accepted by a worker that was assigned x when it accepted.
@@ -1230,6 +1359,7 @@
 - id: DATABUS-INV-003
   role: model
   level: MUST
+  basis: derived
   title: One accepted publication reaches one handler at most once
   statement: For a single acceptance by a single owner each handler is called at most once; duplicates can come
     only from several acceptances (several owners holding the topic, or server redelivery).
@@ -1239,6 +1369,7 @@
 - id: DATABUS-INV-004
   role: model
   level: MUST
+  basis: derived
   title: Single owner at quiescence
   statement: Once wires are empty, all tabs flushed and reconciled, and no fault is pending, no topic has two workers
     assigned or two transports subscribed. Double ownership is transient only.
@@ -1249,6 +1380,7 @@
 - id: DATABUS-INV-005
   role: model
   level: MUST
+  basis: derived
   title: No overlap inside a graceful handoff
   statement: If the only owner change in progress is a graceful handoff, at no state do old and new owner both hold
     the transport subscription.
@@ -1258,6 +1390,7 @@
 - id: DATABUS-INV-006
   role: model
   level: MUST
+  basis: derived
   title: Intent is never lost
   statement: The locally subscribed set equals the application history in every state, and right after a reconcile
     the own view holds a subscriber record for each subscribed topic.
@@ -1267,6 +1400,7 @@
 - id: DATABUS-INV-007
   role: model
   level: MUST
+  basis: derived
   title: Assignments outside the route do not survive a reconcile
   statement: Right after a worker reconcile every topic it is assigned has, in its view, a route naming it.
   kind: invariant
@@ -1275,6 +1409,7 @@
 - id: DATABUS-LIVE-001
   role: model
   level: MUST
+  basis: derived
   title: Dead owner replaced within 13000 ms
   statement: If an owner crashes and a subscriber stays live and unthrottled, the route names a live worker at the
     latest heartbeatIntervalMs + workerTtlMs (13000 ms) after its last heartbeat; the transport subscription follows
@@ -1286,6 +1421,7 @@
 - id: DATABUS-LIVE-002
   role: model
   level: MUST
+  basis: derived
   title: Graceful leave converges without waiting for TTL
   statement: With frames delivered, after pagehide of an owner the handed topics are served by the target after
     the delivery of ROUTE_RELEASED; topics whose owner left otherwise are taken over on REGISTRY or within one heartbeat.
@@ -1296,6 +1432,7 @@
 - id: DATABUS-LIVE-003
   role: model
   level: MUST
+  basis: derived
   title: Lost control frames heal within one heartbeat
   statement: A lost SUBSCRIBE, UNSUBSCRIBE or REGISTRY is compensated by the next reconcile of a subscriber or of
     the owner, at most 3000 ms later each.
@@ -1305,6 +1442,7 @@
 - id: DATABUS-LIVE-004
   role: model
   level: MUST
+  basis: derived
   title: Garbage disappears
   statement: With unique tabIds and at least one running tab, records of a crashed tab vanish within 13000 ms and
     a route without subscribers vanishes within workerTtlMs + heartbeatIntervalMs after it became orphan and old
@@ -1315,6 +1453,7 @@
 - id: DATABUS-LIVE-005
   role: model
   level: SHOULD
+  basis: assay
   title: Eventual service
   statement: 'Wished-for property: if faults stop and a topic keeps a subscriber and a connected eligible worker,
     eventually exactly one worker is assigned, subscribed and named by a confirmed route. 0.1.0 violates it even
@@ -1325,6 +1464,7 @@
 - id: DATABUS-LIMIT-001
   role: model
   level: MUST
+  basis: stated
   title: No exactly-once
   statement: Abnormal recovery, owner overlap, server redelivery and transport behaviour may duplicate or lose publications;
     the exactly-once wording of the gates applies to one acceptance under one stable owner only.
@@ -1334,6 +1474,7 @@
 - id: DATABUS-LIMIT-002
   role: model
   level: MUST
+  basis: derived
   title: No service in the detection window
   statement: Between an owner crash and its detection (up to 13000 ms) publications to and from its topics are lost
     and not replayed.
@@ -1343,6 +1484,7 @@
 - id: DATABUS-LIMIT-003
   role: model
   level: MUST
+  basis: stated
   title: No persistence or replay
   statement: Publications and publish commands do not survive page closing, suspension or reconnect.
   kind: limit
@@ -1351,6 +1493,7 @@
 - id: DATABUS-LIMIT-004
   role: model
   level: MUST
+  basis: derived
   title: No mutual exclusion and no fencing
   statement: 'The protocol gives eventual agreement on an owner, not a lock: parallel elections, a stalled owner
     or a replayed write can give two owners for a bounded time.'
@@ -1360,6 +1503,7 @@
 - id: DATABUS-LIMIT-005
   role: model
   level: MUST
+  basis: derived
   title: No authentication
   statement: Any same-origin script can forge frames and records; forged-input tests may demand only no crash and
     bounded memory.
@@ -1369,6 +1513,7 @@
 - id: DATABUS-RACE-001
   role: model
   level: REFERENCE
+  basis: derived
   versions: [v010]
   title: In-flight UNSUBSCRIBE kills a fresh route (no fault needed)
   statement: 'Tabs A (elected for x) and B. 1 B subscribes x: route->A, SUBSCRIBE in flight. 2 B unsubscribes: route
@@ -1383,6 +1528,7 @@
 - id: DATABUS-RACE-002
   role: model
   level: REFERENCE
+  basis: derived
   title: Quick leave and return overlaps two transports (no fault needed)
   statement: '1 B subscribes x, A elected, SUBSCRIBE delivered (load A = 1). 2 B unsubscribes: route deleted, UNSUBSCRIBE
     in flight. 3 B subscribes again: now B has the lowest load, elects itself. Until A processes UNSUBSCRIBE both
@@ -1394,6 +1540,7 @@
 - id: DATABUS-RACE-003
   role: model
   level: REFERENCE
+  basis: derived
   versions: [v010]
   title: Parallel election, two owners, last write wins
   statement: '1 A (unflushed load 1) subscribes x, sees no route, elects B. 2 Before the flush of A, B subscribes
@@ -1407,6 +1554,7 @@
 - id: DATABUS-RACE-004
   role: model
   level: REFERENCE
+  basis: derived
   versions: [v010]
   title: A late confirmation resurrects a deleted route
   statement: '1 A subscribes x, route->B flushed, SUBSCRIBE to B. 2 B processes it: reads the route, queues route+confirmedAt.
@@ -1420,6 +1568,7 @@
 - id: DATABUS-RACE-005
   role: model
   level: REFERENCE
+  basis: derived
   versions: [v010]
   title: Lost ROUTE_RELEASED strands the topic for ever
   statement: '1 Owner A hides with subscriber C: route->B, handoffFrom A, unconfirmed, flushed. 2 ROUTE_RELEASED
@@ -1431,6 +1580,7 @@
 - id: DATABUS-RACE-006
   role: model
   level: REFERENCE
+  basis: derived
   versions: [v010]
   title: Handoff target bounces through BFCache
   statement: '1 A hides, hands x to B, ROUTE_RELEASED in flight. 2 B hides before processing it: its channel closes
@@ -1443,6 +1593,7 @@
 - id: DATABUS-RACE-007
   role: model
   level: REFERENCE
+  basis: derived
   versions: [v010]
   title: Closing page discards its own last frames
   statement: If channel close discards frames not yet handed over, every ordinary close of an owner tab loses ROUTE_RELEASED
@@ -1454,6 +1605,7 @@
 - id: DATABUS-RACE-008
   role: model
   level: REFERENCE
+  basis: derived
   versions: [v010]
   title: Inverted generation test accepts a stale acknowledgement
   statement: '1 A hides, hands x to B with generation 2; B is stalled past the TTL with the frame queued. 2 A returns,
@@ -1467,6 +1619,7 @@
 - id: DATABUS-RACE-009
   role: model
   level: REFERENCE
+  basis: derived
   versions: [v010]
   title: Nudge and control overtake the data
   statement: '1 A subscribes x, elects B; SUBSCRIBE and REGISTRY are posted before the microtask flush. 2 B processes
@@ -1478,6 +1631,7 @@
 - id: DATABUS-RACE-010
   role: model
   level: REFERENCE
+  basis: derived
   title: 'Stalled owner and takeover: duplicates'
   statement: 1 Owner A is frozen longer than the TTL. 2 B takes over (generation +1) and subscribes. 3 A thaws;
     before its first reconcile its transport delivers a publication; memory still says assigned, so gate 1 passes
@@ -1489,6 +1643,7 @@
 - id: DATABUS-RACE-011
   role: model
   level: MUST
+  basis: derived
   title: Owner crash between confirmation and fan-out
   statement: The route is confirmed and the server has delivered the publication, or delivers it later, to A; A
     crashes before posting the EVENT. Nobody else has the publication; service resumes only after takeover.
@@ -1499,6 +1654,7 @@
 - id: DATABUS-RACE-012
   role: model
   level: REFERENCE
+  basis: derived
   title: 'Duplicate tabId: one tab removes the record of the other'
   statement: 'A and B share a tabId and both subscribe x: one shared subscriber key. B unsubscribes: key deleted,
     counted as last subscriber, route deleted, owner told to stop; A loses service until its next reconcile recreates
@@ -1510,6 +1666,7 @@
 - id: DATABUS-RACE-013
   role: model
   level: REFERENCE
+  basis: derived
   title: Crash and reload of one tab leaks a subscription
   statement: '1 A subscribes x, owner B. 2 A crashes (no pagehide) and reloads: same tabId, new worker, does not
     subscribe x. 3 The old subscriber record has a live tabId: never collected; route and transport subscription
@@ -1520,6 +1677,7 @@
 - id: DATABUS-RACE-014
   role: model
   level: REFERENCE
+  basis: derived
   versions: [v010]
   title: Rejected final flush at pagehide leaves a phantom
   statement: '1 Owner A hides while storage rejects writes: the handoff route is not stored, ROUTE_RELEASED is sent
@@ -1531,6 +1689,7 @@
 - id: DATABUS-RACE-015
   role: model
   level: REFERENCE
+  basis: derived
   title: Retry replays an old decision
   statement: '1 C elects itself for x, its flush is rejected, route pending. 2 A and B agree on another owner and
     hand over: generation 2, confirmed. 3 50 ms later the retry of C stores its generation 1 route over it. Generation
@@ -1541,6 +1700,7 @@
 - id: DATABUS-RACE-016
   role: model
   level: REFERENCE
+  basis: derived
   title: Handoff to a worker that is already dead
   statement: B crashed less than workerTtlMs ago; A hides and hands x to B because its record is still live. x is
     unserved until B expires, then a subscriber takes over with generation +1.
@@ -1550,6 +1710,7 @@
 - id: DATABUS-RACE-017
   role: model
   level: REFERENCE
+  basis: derived
   title: GC races with a new subscriber
   statement: '1 D starts cleanup: route x old, no subscribers. 2 C writes its subscriber record, sees the route
     with live owner B, does nothing more. 3 D deletes the route; B drops x. 4 C recreates the route (generation
@@ -1560,6 +1721,7 @@
 - id: DATABUS-RACE-018
   role: model
   level: REFERENCE
+  basis: assay
   versions: [v010]
   title: Two workers that took each other for dead elect without end
   statement: '1 A and B each sleep longer than the TTL in turn, and each deletes the record of the other. 2 Both run
@@ -1574,6 +1736,7 @@
 - id: DATABUS-FENCE-001
   role: runtime
   level: SHOULD
+  basis: assay
   versions: [fenced]
   title: No UNSUBSCRIBE against the route
   statement: In fenced mode a worker changes nothing on CONTROL/UNSUBSCRIBE while the stored route, in its own view,
@@ -1587,6 +1750,7 @@
 - id: DATABUS-FENCE-002
   role: runtime
   level: SHOULD
+  basis: assay
   versions: [fenced]
   title: No SUBSCRIBE against the route
   statement: In fenced mode a worker changes nothing on CONTROL/SUBSCRIBE unless the stored route, in its own view, names
@@ -1602,6 +1766,7 @@
 - id: DATABUS-FENCE-003
   role: runtime
   level: SHOULD
+  basis: assay
   versions: [fenced]
   title: A missing own record is written in every reconcile
   statement: In fenced mode a running worker that finds its own record missing in storage writes it again in that

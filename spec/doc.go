@@ -19,6 +19,9 @@
 // A source is a section of a specification, a heading of the document that a protocol was taken from, code that was read, or
 // the word decision where all of these are silent and this project had to choose.
 //
+// The basis says how far the source carries the law: it states it, the law is derived from it, or the requirement is Assay's own.
+// The level of a law that is not stated is this project's judgement.
+//
 // # How to read an id
 //
 //	STOMP-FRAME-001
@@ -32,7 +35,8 @@
 // # How to change a law
 //
 // To add one, append it to its group with the next number. To correct the wording, edit it and say in notes what was
-// unclear and which reading was taken. To change what it demands, withdraw it and add another: a verdict reached under the
+// unclear and which reading was taken. The same goes for a law that claimed more than its source. To demand something
+// else, withdraw it and add another: a verdict reached under the
 // old text must not read as one about the new. To withdraw it, add
 //
 //	withdrawn: the reason, and the id of the law that replaces it

@@ -3,6 +3,7 @@
 #
 # source     a heading of the EventBus document (the seed, in Russian), or the qwen-code source where that text is silent; for
 #            the group WHATWG, which binds any client of an event stream, a section of the HTML standard.
+# basis      stated: the text of the source says so; derived: it follows from that text, or was read from code; assay: no source demands it.
 # since      seed: stated by the seed, or a detail of a feature it describes that only the source spells out;
 #            later: a feature newer than the seed, or behaviour that replaced the seed's.
 #
@@ -11,6 +12,7 @@
 - id: EVENTBUS-ID-001
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: First event id is 1 and ids grow by exactly 1
@@ -23,6 +25,7 @@
 - id: EVENTBUS-ID-002
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: lastEventId reads nextId - 1
@@ -33,6 +36,7 @@
 - id: EVENTBUS-ID-003
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Every frame carries schema version 1
@@ -42,6 +46,7 @@
 - id: EVENTBUS-ID-004
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Synthetic frames have no id key at all
@@ -52,6 +57,7 @@
 - id: EVENTBUS-ID-005
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Synthetic frames never consume a sequence number
@@ -64,6 +70,7 @@
 - id: EVENTBUS-ID-006
   role: bus
   level: REFERENCE
+  basis: derived
   versions: [seed, later]
   since: seed
   kind: record
@@ -78,6 +85,7 @@
 - id: EVENTBUS-ID-007
   role: bus
   level: MUST
+  basis: derived
   versions: [later]
   since: later
   title: Each bus instance has a fresh opaque epoch token
@@ -88,6 +96,7 @@
 - id: EVENTBUS-RING-001
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Ring keeps the newest ringSize events, default 8000
@@ -99,6 +108,7 @@
 - id: EVENTBUS-RING-002
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: The event is dropped from the ring only when length exceeds R
@@ -110,6 +120,7 @@
 - id: EVENTBUS-RING-003
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Synthetic frames never enter the ring
@@ -121,6 +132,7 @@
 - id: EVENTBUS-RING-004
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: A frame rejected for one subscriber is still in the ring
@@ -131,6 +143,7 @@
 - id: EVENTBUS-RING-005
   role: sse-server
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Ring size option is an integer in [1, 1000000]
@@ -141,6 +154,7 @@
 - id: EVENTBUS-RING-006
   role: bus
   level: MUST
+  basis: derived
   versions: [later]
   since: later
   title: Seeding history takes ids but empties the ring
@@ -152,6 +166,7 @@
 - id: EVENTBUS-RING-007
   role: bus
   level: REFERENCE
+  basis: derived
   versions: [seed, later]
   since: seed
   kind: record
@@ -164,6 +179,7 @@
 - id: EVENTBUS-PUBLISH-001
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: publish returns the finished event
@@ -174,6 +190,7 @@
 - id: EVENTBUS-PUBLISH-002
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: publish on a closed bus returns undefined
@@ -183,6 +200,7 @@
 - id: EVENTBUS-PUBLISH-003
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: publish never throws
@@ -194,6 +212,7 @@
 - id: EVENTBUS-PUBLISH-004
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: serverTimestamp is stamped once, at publish
@@ -206,6 +225,7 @@
 - id: EVENTBUS-PUBLISH-005
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Envelope fields pass through unchanged
@@ -216,6 +236,7 @@
 - id: EVENTBUS-PUBLISH-006
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Fan-out reaches every live subscriber once
@@ -226,6 +247,7 @@
 - id: EVENTBUS-PUBLISH-007
   role: bus
   level: MUST
+  basis: stated
   versions: [seed]
   since: seed
   title: Unserialisable event is still delivered (seed behaviour)
@@ -238,6 +260,7 @@
 - id: EVENTBUS-PUBLISH-008
   role: bus
   level: MUST
+  basis: derived
   versions: [later]
   since: later
   title: Unserialisable event is rejected without burning an id
@@ -249,6 +272,7 @@
 - id: EVENTBUS-SUBSCRIBE-001
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Registration completes before subscribe returns
@@ -259,6 +283,7 @@
 - id: EVENTBUS-SUBSCRIBE-002
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Without a cursor the stream is live-only
@@ -269,6 +294,7 @@
 - id: EVENTBUS-SUBSCRIBE-003
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Cursor 0 is a cursor, not an absent value
@@ -279,6 +305,7 @@
 - id: EVENTBUS-SUBSCRIBE-004
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Default live cap is 256 frames
@@ -288,6 +315,7 @@
 - id: EVENTBUS-SUBSCRIBE-005
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: 'Byte cap is a bus option: default 2097152, else TypeError'
@@ -298,6 +326,7 @@
 - id: EVENTBUS-SUBSCRIBE-006
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Each subscriber has its own queue and position
@@ -307,6 +336,7 @@
 - id: EVENTBUS-SUBSCRIBE-007
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: subscriberCount tracks attached subscribers exactly
@@ -318,6 +348,7 @@
 - id: EVENTBUS-REPLAY-001
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Replay is exactly the retained events with id > cursor
@@ -328,6 +359,7 @@
 - id: EVENTBUS-REPLAY-002
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: replay_complete closes the replay in every cursor case
@@ -339,6 +371,7 @@
 - id: EVENTBUS-REPLAY-003
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Shape of replay_complete
@@ -349,6 +382,7 @@
 - id: EVENTBUS-REPLAY-004
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Empty replay omits lastReplayedEventId
@@ -359,6 +393,7 @@
 - id: EVENTBUS-REPLAY-005
   role: bus
   level: SHOULD
+  basis: derived
   versions: [seed, later]
   since: seed
   title: lastEventId is a deprecated alias in replay_complete
@@ -369,6 +404,7 @@
 - id: EVENTBUS-REPLAY-006
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Replayed frames bypass both live caps
@@ -379,6 +415,7 @@
 - id: EVENTBUS-REPLAY-007
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Undrained replay leaves the full live allowance
@@ -389,6 +426,7 @@
 - id: EVENTBUS-REPLAY-008
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: No gap and no duplicate between replay and live
@@ -402,6 +440,7 @@
 - id: EVENTBUS-REPLAY-009
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Up-to-date cursor yields only replay_complete
@@ -413,6 +452,7 @@
 - id: EVENTBUS-REPLAY-010
   role: bus
   level: MUST
+  basis: derived
   versions: [later]
   since: later
   title: Replay burst is limited by a byte budget, default 8388608
@@ -426,6 +466,7 @@
 - id: EVENTBUS-REPLAY-011
   role: bus
   level: MUST
+  basis: derived
   versions: [later]
   since: later
   title: 'Budget cut-off order: prefix, resync, replay_complete'
@@ -437,6 +478,7 @@
 - id: EVENTBUS-RESYNC-001
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: ring_evicted iff earliest retained id > cursor + 1
@@ -447,6 +489,7 @@
 - id: EVENTBUS-RESYNC-002
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Exact ring_evicted frame
@@ -457,6 +500,7 @@
 - id: EVENTBUS-RESYNC-003
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Leading resync frame precedes all replayed frames
@@ -467,6 +511,7 @@
 - id: EVENTBUS-RESYNC-004
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Resync is not terminal
@@ -477,6 +522,7 @@
 - id: EVENTBUS-RESYNC-005
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: epoch_reset iff cursor >= nextId
@@ -487,6 +533,7 @@
 - id: EVENTBUS-RESYNC-006
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: epoch_reset frame and its earliestAvailableId
@@ -498,6 +545,7 @@
 - id: EVENTBUS-RESYNC-007
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: epoch_reset replays the whole ring, ignoring the cursor
@@ -507,6 +555,7 @@
 - id: EVENTBUS-RESYNC-008
   role: bus
   level: MUST
+  basis: derived
   versions: [later]
   since: later
   title: Epoch token mismatch forces epoch_reset
@@ -519,6 +568,7 @@
 - id: EVENTBUS-RESYNC-009
   role: bus
   level: MUST
+  basis: derived
   versions: [later]
   since: later
   title: A matching epoch does not disable the numeric rule
@@ -529,6 +579,7 @@
 - id: EVENTBUS-RESYNC-010
   role: bus
   level: MUST
+  basis: derived
   versions: [later]
   since: later
   title: Epoch without a cursor has no effect
@@ -538,6 +589,7 @@
 - id: EVENTBUS-RESYNC-011
   role: bus
   level: MUST
+  basis: derived
   versions: [later]
   since: later
   title: replay_budget_exceeded frame fields
@@ -548,6 +600,7 @@
 - id: EVENTBUS-RESYNC-012
   role: bus
   level: MUST
+  basis: derived
   versions: [later]
   since: later
   title: Empty ring behind the cursor reports seeded_replay_not_in_ring
@@ -559,6 +612,7 @@
 - id: EVENTBUS-QUEUE-001
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: 'Frame cap is tested before the push: live == cap rejects'
@@ -569,6 +623,7 @@
 - id: EVENTBUS-QUEUE-002
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Forced frames never count, wherever they sit
@@ -580,6 +635,7 @@
 - id: EVENTBUS-QUEUE-003
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: An event handed to a waiting consumer does not count
@@ -592,6 +648,7 @@
 - id: EVENTBUS-QUEUE-004
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: 'Byte cap: reject only if liveCount > 0 and sum > cap'
@@ -602,6 +659,7 @@
 - id: EVENTBUS-QUEUE-005
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: One oversized event is admitted on an empty live queue
@@ -612,6 +670,7 @@
 - id: EVENTBUS-QUEUE-006
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Frame cap takes precedence over byte cap
@@ -621,6 +680,7 @@
 - id: EVENTBUS-QUEUE-007
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Draining gives back one frame and its stored bytes
@@ -632,6 +692,7 @@
 - id: EVENTBUS-QUEUE-008
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Event size is the UTF-8 byte length of its JSON
@@ -643,6 +704,7 @@
 - id: EVENTBUS-QUEUE-009
   role: bus
   level: REFERENCE
+  basis: derived
   versions: [seed, later]
   since: seed
   title: When the size is computed differs between versions
@@ -654,6 +716,7 @@
 - id: EVENTBUS-QUEUE-010
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: The queue is strictly first-in first-out
@@ -664,6 +727,7 @@
 - id: EVENTBUS-QUEUE-011
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: A closed queue takes nothing
@@ -673,6 +737,7 @@
 - id: EVENTBUS-WARN-001
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Warning fires when live count after push >= 0.75 * cap
@@ -683,6 +748,7 @@
 - id: EVENTBUS-WARN-002
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Byte warning fires when live bytes after push >= 0.75 * cap
@@ -692,6 +758,7 @@
 - id: EVENTBUS-WARN-003
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: One warning per episode
@@ -702,6 +769,7 @@
 - id: EVENTBUS-WARN-004
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Re-arm needs both backlogs <= 0.375 * cap after a push
@@ -712,6 +780,7 @@
 - id: EVENTBUS-WARN-005
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Draining alone does not re-arm; the next publish decides
@@ -722,6 +791,7 @@
 - id: EVENTBUS-WARN-006
   role: bus
   level: REFERENCE
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Caps 1 and 2 re-arm only through a direct delivery
@@ -733,6 +803,7 @@
 - id: EVENTBUS-WARN-007
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: The warning is queued right behind its trigger
@@ -743,6 +814,7 @@
 - id: EVENTBUS-WARN-008
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Base fields of slow_client_warning
@@ -753,6 +825,7 @@
 - id: EVENTBUS-WARN-009
   role: bus
   level: MUST
+  basis: derived
   versions: [later]
   since: later
   title: Byte fields and threshold of slow_client_warning
@@ -763,6 +836,7 @@
 - id: EVENTBUS-WARN-010
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: A warning is private and not terminal
@@ -773,6 +847,7 @@
 - id: EVENTBUS-WARN-011
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: A rejected push evicts without a new warning
@@ -782,6 +857,7 @@
 - id: EVENTBUS-WARN-012
   role: bus
   level: REFERENCE
+  basis: derived
   versions: [seed, later]
   since: seed
   title: A byte eviction can come with no warning before it
@@ -792,6 +868,7 @@
 - id: EVENTBUS-EVICT-001
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: First rejected push evicts, synchronously
@@ -802,6 +879,7 @@
 - id: EVENTBUS-EVICT-002
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Buffered frames drain first, then exactly one client_evicted, then end
@@ -812,6 +890,7 @@
 - id: EVENTBUS-EVICT-003
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Reason and measurements in client_evicted
@@ -823,6 +902,7 @@
 - id: EVENTBUS-EVICT-004
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: droppedAfter is the id of the refused event itself
@@ -833,6 +913,7 @@
 - id: EVENTBUS-EVICT-005
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: client_evicted has no id and no other members
@@ -843,6 +924,7 @@
 - id: EVENTBUS-EVICT-006
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Eviction detaches the abort listener
@@ -854,6 +936,7 @@
 - id: EVENTBUS-EVICT-007
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Eviction is per subscriber and leaves the session usable
@@ -865,6 +948,7 @@
 - id: EVENTBUS-EVICT-008
   role: bus
   level: SHOULD
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Each eviction leaves one diagnostic
@@ -877,6 +961,7 @@
 - id: EVENTBUS-ABORT-001
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Abort ends the subscription at once and drops its buffer
@@ -887,6 +972,7 @@
 - id: EVENTBUS-ABORT-002
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Abort releases the slot without consumer action
@@ -896,6 +982,7 @@
 - id: EVENTBUS-ABORT-003
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Signal already aborted at subscribe yields a finished iterator
@@ -906,6 +993,7 @@
 - id: EVENTBUS-ABORT-004
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Teardown is idempotent
@@ -916,6 +1004,7 @@
 - id: EVENTBUS-ABORT-005
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Leaving the loop early releases the slot
@@ -926,6 +1015,7 @@
 - id: EVENTBUS-ABORT-006
   role: bus
   level: REFERENCE
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Iterator return keeps what was buffered
@@ -936,6 +1026,7 @@
 - id: EVENTBUS-CLOSE-001
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: close lets buffered events drain, then ends
@@ -946,6 +1037,7 @@
 - id: EVENTBUS-CLOSE-002
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: close empties the subscriber set and is idempotent
@@ -955,6 +1047,7 @@
 - id: EVENTBUS-CLOSE-003
   role: bus
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: subscribe on a closed bus gives an empty iterable
@@ -965,6 +1058,7 @@
 - id: EVENTBUS-CLOSE-004
   role: sse-server
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: The bus is closed before the agent channel is killed
@@ -974,6 +1068,7 @@
 - id: EVENTBUS-CLOSE-005
   role: bus
   level: SHOULD
+  basis: derived
   versions: [later]
   since: later
   title: close detaches abort listeners
@@ -985,6 +1080,7 @@
 - id: EVENTBUS-LIMIT-001
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: At most maxSubscribers, default 64
@@ -994,6 +1090,7 @@
 - id: EVENTBUS-LIMIT-002
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: The error is typed and carries the limit
@@ -1004,6 +1101,7 @@
 - id: EVENTBUS-LIMIT-003
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: A refused subscribe changes nothing
@@ -1014,6 +1112,7 @@
 - id: EVENTBUS-LIMIT-004
   role: sse-server
   level: MUST
+  basis: stated
   versions: [seed]
   since: seed
   title: 'Limit over HTTP, seed form: readable stream_error'
@@ -1024,6 +1123,7 @@
 - id: EVENTBUS-LIMIT-005
   role: sse-server
   level: MUST
+  basis: derived
   versions: [later]
   since: later
   title: 'Limit over HTTP, later form: 429'
@@ -1034,6 +1134,7 @@
 - id: EVENTBUS-SSE-001
   role: sse-server
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Frame layout
@@ -1044,6 +1145,7 @@
 - id: EVENTBUS-SSE-002
   role: sse-server
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: data is the whole envelope and agrees with the field lines
@@ -1054,6 +1156,7 @@
 - id: EVENTBUS-SSE-003
   role: sse-server
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: 'The body opens with retry: 3000'
@@ -1063,6 +1166,7 @@
 - id: EVENTBUS-SSE-004
   role: sse-server
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Every wire frame has a numeric _meta.serverTimestamp
@@ -1072,6 +1176,7 @@
 - id: EVENTBUS-SSE-005
   role: sse-server
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Eviction reaches the client as the last frame and a clean end
@@ -1085,6 +1190,7 @@
 - id: EVENTBUS-SSE-006
   role: sse-server
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: stream_error is id-less and final
@@ -1095,6 +1201,7 @@
 - id: EVENTBUS-SSE-007
   role: sse-server
   level: SHOULD
+  basis: derived
   versions: [later]
   since: later
   title: Heartbeat comment every 15 s
@@ -1105,6 +1212,7 @@
 - id: EVENTBUS-SSE-008
   role: sse-server
   level: SHOULD
+  basis: derived
   versions: [later]
   since: later
   title: Writer idle timeout evicts with its own reason
@@ -1116,6 +1224,7 @@
 - id: EVENTBUS-SSE-009
   role: sse-server
   level: SHOULD
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Session end is an ordinary id-bearing event, then a clean end
@@ -1126,6 +1235,7 @@
 - id: EVENTBUS-SSE-010
   role: sse-client
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Frame separators LF LF and CRLF CRLF, split anywhere
@@ -1136,6 +1246,7 @@
 - id: EVENTBUS-SSE-011
   role: sse-client
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Comments, retry and unknown fields do not produce or suppress events
@@ -1146,6 +1257,7 @@
 - id: EVENTBUS-SSE-012
   role: sse-client
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: data lines join with LF; one leading space is dropped
@@ -1155,6 +1267,7 @@
 - id: EVENTBUS-SSE-013
   role: sse-client
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Bad frames are skipped, the stream goes on
@@ -1165,6 +1278,7 @@
 - id: EVENTBUS-SSE-014
   role: sse-client
   level: REFERENCE
+  basis: derived
   versions: [seed, later]
   since: seed
   kind: record
@@ -1177,6 +1291,7 @@
 - id: EVENTBUS-SSE-015
   role: sse-client
   level: SHOULD
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Unframed input is bounded at 16 Mi UTF-16 units
@@ -1187,6 +1302,7 @@
 - id: EVENTBUS-HTTP-001
   role: sse-server
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Last-Event-ID must be ASCII decimal digits only
@@ -1197,6 +1313,7 @@
 - id: EVENTBUS-HTTP-002
   role: sse-server
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: An invalid Last-Event-ID degrades to a live-only 200
@@ -1207,6 +1324,7 @@
 - id: EVENTBUS-HTTP-003
   role: sse-server
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Cursor upper bound is 2^53 - 1, inclusive
@@ -1217,6 +1335,7 @@
 - id: EVENTBUS-HTTP-004
   role: sse-server
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: maxQueued query accepts integers 16..2048 inclusive
@@ -1227,6 +1346,7 @@
 - id: EVENTBUS-HTTP-005
   role: sse-server
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Clients cannot raise the byte cap
@@ -1237,6 +1357,7 @@
 - id: EVENTBUS-HTTP-006
   role: sse-server
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Resume over HTTP equals resume on the bus
@@ -1247,6 +1368,7 @@
 - id: EVENTBUS-HTTP-007
   role: sse-server
   level: MUST
+  basis: derived
   versions: [later]
   since: later
   title: Epoch header is advertised and honoured
@@ -1258,6 +1380,7 @@
 - id: EVENTBUS-HTTP-008
   role: sse-server
   level: SHOULD
+  basis: derived
   versions: [later]
   since: later
   title: snapshot=1 adds one id-less session_snapshot
@@ -1268,6 +1391,7 @@
 - id: EVENTBUS-HTTP-009
   role: sse-server
   level: SHOULD
+  basis: derived
   versions: [later]
   since: later
   title: Error answers before the stream
@@ -1278,6 +1402,7 @@
 - id: EVENTBUS-HTTP-010
   role: sse-server
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Capability tags announce the features
@@ -1287,6 +1412,7 @@
 - id: EVENTBUS-HTTP-011
   role: sse-client
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Cursor is the largest id seen; id-less frames do not move it
@@ -1297,6 +1423,7 @@
 - id: EVENTBUS-HTTP-012
   role: sse-client
   level: SHOULD
+  basis: derived
   versions: [later]
   since: later
   title: Cursor advances only after the event was consumed
@@ -1307,6 +1434,7 @@
 - id: EVENTBUS-HTTP-013
   role: sse-client
   level: SHOULD
+  basis: stated
   versions: [seed, later]
   since: seed
   title: Ask for maxQueued only if slow_client_warning is advertised
@@ -1316,6 +1444,7 @@
 - id: EVENTBUS-REDUCER-001
   role: reducer
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: state_resync_required sets awaitingResync and keeps the stream alive
@@ -1327,6 +1456,7 @@
 - id: EVENTBUS-REDUCER-002
   role: reducer
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: While awaitingResync only the pass-through types are applied
@@ -1338,6 +1468,7 @@
 - id: EVENTBUS-REDUCER-003
   role: reducer
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Skipped deltas still advance lastEventId
@@ -1348,6 +1479,7 @@
 - id: EVENTBUS-REDUCER-004
   role: reducer
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Only re-seeding clears awaitingResync
@@ -1358,6 +1490,7 @@
 - id: EVENTBUS-REDUCER-005
   role: reducer
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Terminal frames end the view
@@ -1369,6 +1502,7 @@
 - id: EVENTBUS-REDUCER-006
   role: reducer
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Session-level terminals outrank stream-level ones
@@ -1379,6 +1513,7 @@
 - id: EVENTBUS-REDUCER-007
   role: reducer
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: slow_client_warning only counts
@@ -1388,6 +1523,7 @@
 - id: EVENTBUS-REDUCER-008
   role: reducer
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Unknown types are ignored, malformed known types are counted
@@ -1398,6 +1534,7 @@
 - id: EVENTBUS-REDUCER-009
   role: reducer
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Validation of the stream-control payloads
@@ -1410,6 +1547,7 @@
 - id: EVENTBUS-REDUCER-010
   role: reducer
   level: REFERENCE
+  basis: derived
   versions: [seed, later]
   since: seed
   title: replay_complete is known but not modelled
@@ -1420,6 +1558,7 @@
 - id: EVENTBUS-CONCURRENCY-001
   role: bus
   level: REFERENCE
+  basis: derived
   versions: [seed, later]
   since: seed
   title: Concurrent next calls on one iterator are outside the contract
@@ -1430,6 +1569,7 @@
 - id: EVENTBUS-CONCURRENCY-002
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: publish and subscribe are atomic to each other
@@ -1440,6 +1580,7 @@
 - id: EVENTBUS-CONCURRENCY-003
   role: bus
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: A stalled subscriber never delays publish or others
@@ -1451,6 +1592,7 @@
 - id: EVENTBUS-WHATWG-001
   role: sse-client
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: 'Streams are UTF-8, whatever the headers say'
@@ -1464,6 +1606,7 @@
 - id: EVENTBUS-WHATWG-002
   role: sse-client
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: 'One byte-order mark at the start is dropped'
@@ -1476,6 +1619,7 @@
 - id: EVENTBUS-WHATWG-003
   role: sse-client
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: 'Lines end with LF, CR LF or CR, mixed as they come'
@@ -1488,6 +1632,7 @@
 - id: EVENTBUS-WHATWG-004
   role: sse-client
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: 'Where the octets are parted makes no difference'
@@ -1498,6 +1643,7 @@
 - id: EVENTBUS-WHATWG-005
   role: sse-client
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: 'A line that begins with a colon is ignored'
@@ -1509,6 +1655,7 @@
 - id: EVENTBUS-WHATWG-006
   role: sse-client
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: 'The first colon parts name and value, and one space behind it is dropped'
@@ -1520,6 +1667,7 @@
 - id: EVENTBUS-WHATWG-007
   role: sse-client
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: 'A line without a colon is a field with an empty value'
@@ -1531,6 +1679,7 @@
 - id: EVENTBUS-WHATWG-008
   role: sse-client
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: 'Field names are compared octet for octet and unknown fields are ignored'
@@ -1542,6 +1691,7 @@
 - id: EVENTBUS-WHATWG-009
   role: sse-client
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: 'A blank line dispatches what was collected, event after event, in order'
@@ -1552,6 +1702,7 @@
 - id: EVENTBUS-WHATWG-010
   role: sse-client
   level: SHOULD
+  basis: derived
   versions: [seed, later]
   since: seed
   title: 'An event is delivered as soon as its blank line is in'
@@ -1565,6 +1716,7 @@
 - id: EVENTBUS-WHATWG-011
   role: sse-client
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: 'data lines are joined with LF and the last LF is removed'
@@ -1575,6 +1727,7 @@
 - id: EVENTBUS-WHATWG-012
   role: sse-client
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: 'A block without a data field yields no event'
@@ -1586,6 +1739,7 @@
 - id: EVENTBUS-WHATWG-013
   role: sse-client
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: 'A data field with an empty value yields an event'
@@ -1597,6 +1751,7 @@
 - id: EVENTBUS-WHATWG-014
   role: sse-client
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: 'The event field names the type; without one it is message'
@@ -1608,6 +1763,7 @@
 - id: EVENTBUS-WHATWG-015
   role: sse-client
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: 'A type holds for one event'
@@ -1618,6 +1774,7 @@
 - id: EVENTBUS-WHATWG-016
   role: sse-client
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: 'What was collected before the stream ended is discarded'
@@ -1630,6 +1787,7 @@
 - id: EVENTBUS-WHATWG-017
   role: sse-client
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: 'The id field sets the last event id, which stays until it is set again'
@@ -1641,6 +1799,7 @@
 - id: EVENTBUS-WHATWG-018
   role: sse-client
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: 'An id that holds a NUL is ignored'
@@ -1650,6 +1809,7 @@
 - id: EVENTBUS-WHATWG-019
   role: sse-client
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: 'An empty id resets the last event id'
@@ -1660,6 +1820,7 @@
 - id: EVENTBUS-WHATWG-020
   role: sse-client
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: 'An id takes effect at the blank line'
@@ -1670,6 +1831,7 @@
 - id: EVENTBUS-WHATWG-021
   role: sse-client
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: 'An id without data moves the last event id'
@@ -1681,6 +1843,7 @@
 - id: EVENTBUS-WHATWG-022
   role: sse-client
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: 'An id is text, not a number'
@@ -1695,6 +1858,7 @@
 - id: EVENTBUS-WHATWG-023
   role: sse-client
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: 'retry with digits sets the reconnection time in milliseconds'
@@ -1707,6 +1871,7 @@
 - id: EVENTBUS-WHATWG-024
   role: sse-client
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: 'retry with anything else is ignored'
@@ -1720,6 +1885,7 @@
 - id: EVENTBUS-WHATWG-025
   role: sse-client
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: 'When the body ends the client asks again, at the same address'
@@ -1731,6 +1897,7 @@
 - id: EVENTBUS-WHATWG-026
   role: sse-client
   level: SHOULD
+  basis: derived
   versions: [seed, later]
   since: seed
   title: 'A connection that breaks is a connection that ended'
@@ -1744,6 +1911,7 @@
 - id: EVENTBUS-WHATWG-027
   role: sse-client
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: 'A reconnecting client reports its last event id'
@@ -1757,6 +1925,7 @@
 - id: EVENTBUS-WHATWG-028
   role: sse-client
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: 'A client without an id sends no Last-Event-ID'
@@ -1768,6 +1937,7 @@
 - id: EVENTBUS-WHATWG-029
   role: sse-client
   level: SHOULD
+  basis: derived
   versions: [seed, later]
   since: seed
   title: 'A connection that gives no answer is tried again'
@@ -1781,6 +1951,7 @@
 - id: EVENTBUS-WHATWG-030
   role: sse-client
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: 'Any status but 200 fails the source for good'
@@ -1793,6 +1964,7 @@
 - id: EVENTBUS-WHATWG-031
   role: sse-client
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: '204 tells a client to stop'
@@ -1803,6 +1975,7 @@
 - id: EVENTBUS-WHATWG-032
   role: sse-client
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: 'Only text/event-stream is a stream'
@@ -1814,6 +1987,7 @@
 - id: EVENTBUS-WHATWG-033
   role: sse-client
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: 'Redirects are followed'
@@ -1827,6 +2001,7 @@
 - id: EVENTBUS-WHATWG-034
   role: sse-client
   level: MAY
+  basis: stated
   versions: [seed, later]
   since: seed
   title: 'The request accepts text/event-stream'
@@ -1836,6 +2011,7 @@
 - id: EVENTBUS-WHATWG-035
   role: sse-client
   level: SHOULD
+  basis: derived
   versions: [seed, later]
   since: seed
   title: 'The request asks caches to stand aside'
@@ -1846,6 +2022,7 @@
 - id: EVENTBUS-WHATWG-036
   role: sse-client
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: 'The source is open once the head is in'
@@ -1857,6 +2034,7 @@
 - id: EVENTBUS-WHATWG-037
   role: sse-client
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: 'A closed source stays silent'
@@ -1868,6 +2046,7 @@
 - id: EVENTBUS-WHATWG-038
   role: sse-client
   level: MAY
+  basis: derived
   versions: [seed, later]
   since: seed
   title: 'A client may bound what it takes in'
@@ -1880,6 +2059,7 @@
 - id: EVENTBUS-STREAM-001
   role: stream-server
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: A stream has status 200
@@ -1889,6 +2069,7 @@
 - id: EVENTBUS-STREAM-002
   role: stream-server
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: The media type is text/event-stream
@@ -1898,6 +2079,7 @@
 - id: EVENTBUS-STREAM-003
   role: stream-server
   level: MUST
+  basis: stated
   versions: [seed, later]
   since: seed
   title: A stream is UTF-8
@@ -1907,6 +2089,7 @@
 - id: EVENTBUS-STREAM-004
   role: stream-server
   level: SHOULD
+  basis: assay
   versions: [seed, later]
   since: seed
   title: No line is one that browsers ignore
@@ -1916,6 +2099,7 @@
 - id: EVENTBUS-STREAM-005
   role: stream-server
   level: MUST
+  basis: derived
   versions: [seed, later]
   since: seed
   title: A stream does not end inside an event
@@ -1925,6 +2109,7 @@
 - id: EVENTBUS-STREAM-006
   role: stream-server
   level: MUST
+  basis: assay
   versions: [seed, later]
   since: seed
   title: An event does not wait for later ones
@@ -1934,6 +2119,7 @@
 - id: EVENTBUS-STREAM-007
   role: stream-server
   level: MUST
+  basis: assay
   versions: [seed, later]
   since: seed
   title: Compression does not hold events back
@@ -1943,6 +2129,7 @@
 - id: EVENTBUS-DELIVERY-001
   role: stream-server
   level: MUST
+  basis: assay
   versions: [seed, later]
   since: seed
   title: Published text survives
@@ -1952,6 +2139,7 @@
 - id: EVENTBUS-DELIVERY-002
   role: stream-server
   level: MUST
+  basis: assay
   versions: [seed, later]
   since: seed
   title: Text cannot forge a field or an event
@@ -1961,6 +2149,7 @@
 - id: EVENTBUS-DELIVERY-003
   role: stream-server
   level: MUST
+  basis: assay
   versions: [seed, later]
   since: seed
   title: Every subscriber gets every event in order
@@ -1970,6 +2159,7 @@
 - id: EVENTBUS-DELIVERY-004
   role: stream-server
   level: MUST
+  basis: assay
   versions: [seed, later]
   since: seed
   title: Resuming gives exactly the missed events
@@ -1979,6 +2169,7 @@
 - id: EVENTBUS-DELIVERY-005
   role: stream-server
   level: SHOULD
+  basis: assay
   versions: [seed, later]
   since: seed
   title: Issued ids can be resumed from
@@ -1988,6 +2179,7 @@
 - id: EVENTBUS-DELIVERY-006
   role: stream-server
   level: SHOULD
+  basis: assay
   versions: [seed, later]
   since: seed
   title: A stalled reader does not hold up others
@@ -1997,6 +2189,7 @@
 - id: EVENTBUS-DELIVERY-007
   role: stream-server
   level: MUST
+  basis: assay
   versions: [seed, later]
   since: seed
   title: A stalled reader gets no silent gap

@@ -39,11 +39,16 @@ func hashLaws(laws []Law) string {
 		buf = binary.AppendUvarint(buf, uint64(len(l.Versions)))
 		text(l.Versions...)
 		text(l.Since, l.Kind)
-		decision := byte(0)
+		flags := byte(0)
 		if l.Decision {
-			decision = 1
+			flags = 1
 		}
-		buf = append(buf, decision)
+		if l.Basis == "" {
+			buf = append(buf, flags) // a law without a basis keeps the hash that the releases gave it
+		} else {
+			buf = append(buf, flags|2)
+			text(string(l.Basis))
+		}
 		text(l.Title, l.Statement, l.Source, l.Check, l.Notes, l.Withdrawn)
 	}
 	sum := sha256.Sum256(buf)

@@ -32,6 +32,7 @@ type Law struct {
 	Group     string   // middle of the ID: FRAME
 	Role      string   // who must obey it; the known roles differ per protocol, see Roles
 	Level     Level    // how binding it is
+	Basis     Basis    // what it rests on; optional in a file, but every law of the catalogue has one
 	Versions  []string // protocol versions it holds in, ascending; nil when the protocol has no versions
 	Since     string   // eventbus only: seed or later; empty elsewhere
 	Kind      string   // substrate and databus: function, invariant, safety, limit or liveness; stomp and eventbus: Document, Record or empty

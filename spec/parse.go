@@ -125,6 +125,8 @@ func (r *reader) field(law *Law, key string, n ast.Node) {
 		law.Role = r.oneOf(key, n, r.dialect.roles)
 	case "level":
 		law.Level = Level(r.oneOf(key, n, levelStrings(Levels())))
+	case "basis":
+		law.Basis = Basis(r.oneOf(key, n, basisStrings()))
 	case "kind":
 		law.Kind = r.oneOf(key, n, Kinds())
 	case "since":

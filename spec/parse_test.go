@@ -106,6 +106,7 @@ func TestParseKeepsEveryField(t *testing.T) {
   role: codec
   versions: ["1.0", "1.2"]
   level: SHOULD
+  basis: derived
   title: "a \\0 b"
   statement: 'it''s "so": yes'
   source: plain text over
@@ -131,14 +132,14 @@ func TestParseKeepsEveryField(t *testing.T) {
 	}
 	want := []spec.Law{
 		{
-			ID: "STOMP-FRAME-001", Protocol: "stomp", Group: "FRAME", Role: "codec", Level: spec.Should,
+			ID: "STOMP-FRAME-001", Protocol: "stomp", Group: "FRAME", Role: "codec", Level: spec.Should, Basis: spec.Derived,
 			Versions: []string{"1.0", "1.2"}, Title: `a \0 b`, Statement: `it's "so": yes`,
 			Source: "plain text over two lines", Check: "folded text", Notes: "n", File: "stomp.yaml", Line: 2,
 		},
 		{
 			ID: "STOMP-FRAME-002", Protocol: "stomp", Group: "FRAME", Role: "server", Level: spec.May,
 			Versions: []string{"1.1"}, Title: "t", Statement: "s", Source: "s", Check: "c",
-			Withdrawn: "replaced by STOMP-FRAME-001", File: "stomp.yaml", Line: 14,
+			Withdrawn: "replaced by STOMP-FRAME-001", File: "stomp.yaml", Line: 15,
 		},
 	}
 	if diff := cmp.Diff(want, got); diff != "" {

@@ -20,27 +20,27 @@ func dialects() []dialect {
 			roles:    []string{"codec", "client", "server", "reference-client"},
 			versions: []string{"1.0", "1.1", "1.2"},
 			required: []string{"id", "role", "versions", "level", "title", "statement", "source", "check"},
-			optional: []string{"kind", "notes", "withdrawn"},
+			optional: []string{"basis", "kind", "notes", "withdrawn"},
 		},
 		{
 			name: "eventbus", prefix: "EVENTBUS",
 			roles:    []string{"bus", "sse-server", "sse-client", "reducer", "stream-server"},
 			versions: []string{"seed", "later"},
 			required: []string{"id", "role", "level", "versions", "since", "title", "statement", "source", "check"},
-			optional: []string{"kind", "notes", "withdrawn"},
+			optional: []string{"basis", "kind", "notes", "withdrawn"},
 		},
 		{
 			name: "substrate", prefix: "SUBSTRATE",
 			roles:    []string{"codec", "peer", "sender", "receiver", "acceptor", "relay", "journal", "model"},
 			required: []string{"id", "role", "level", "title", "statement", "kind", "source", "check"},
-			optional: []string{"decision", "notes", "withdrawn"},
+			optional: []string{"basis", "decision", "notes", "withdrawn"},
 		},
 		{
 			name: "databus", prefix: "DATABUS",
 			roles:    []string{"databus", "runtime", "storage-writer", "model"},
 			versions: []string{"v010", "fenced"},
 			required: []string{"id", "role", "level", "title", "statement", "kind", "source", "check"},
-			optional: []string{"versions", "decision", "notes", "withdrawn"},
+			optional: []string{"basis", "versions", "decision", "notes", "withdrawn"},
 		},
 	}
 }

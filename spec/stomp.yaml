@@ -3,10 +3,11 @@
 # source     the STOMP specification and section; or a row of the MoonSTOMP boundaries document, whose headings are given in
 #            English: Preface (opening paragraphs), Protocol and backends (first table), Capacity and clock (second table),
 #            Unsubscribe and failure (prose and failure table). File names after "moonstomp" are its public sources.
-# level      MUST and SHOULD are the specification's. A MAY law grants a freedom: every use of it passes and is recorded, and
+# level      MUST and SHOULD of a stated law are the specification's. A MAY law grants a freedom: every use of it passes and is recorded, and
 #            only what its check says fails lies outside it. A REFERENCE law is policy of the reference implementations,
 #            derived from MoonSTOMP: they must obey it, while a third party that differs from it alone has another policy
 #            and no protocol failure.
+# basis      stated: the text of the source says so; derived: it follows from that text, or was read from code; assay: no source demands it.
 # kind       document: the law binds what documents and reports say. People read those; no case decides it, and the notes say
 #            what holds it.
 # versions   the versions a law holds in. Codec and client session take the version as a parameter.
@@ -19,6 +20,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Frame layout"
   statement: "A frame is one command line, zero or more header lines, one blank line, zero or more body octets and exactly one terminating NUL octet (0x00), in that order."
   source: "STOMP 1.0/1.1/1.2 spec: Augmented BNF, frame rule"
@@ -28,6 +30,7 @@
   role: codec
   versions: ["1.0"]
   level: MUST
+  basis: stated
   title: "Client command set in 1.0"
   statement: "The 1.0 client commands are exactly CONNECT, SEND, SUBSCRIBE, UNSUBSCRIBE, BEGIN, COMMIT, ABORT, ACK and DISCONNECT; NACK and STOMP are not 1.0 commands."
   source: "STOMP 1.0 spec: list of commands and Augmented BNF"
@@ -37,6 +40,7 @@
   role: codec
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Client command set in 1.1 and 1.2"
   statement: "The 1.1/1.2 client commands are exactly SEND, SUBSCRIBE, UNSUBSCRIBE, BEGIN, COMMIT, ABORT, ACK, NACK, DISCONNECT, CONNECT and STOMP (11 names)."
   source: "STOMP 1.1/1.2 spec: Augmented BNF, client-command"
@@ -46,6 +50,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Server command set"
   statement: "The server commands are exactly CONNECTED, MESSAGE, RECEIPT and ERROR in every version."
   source: "STOMP 1.0/1.1/1.2 spec: Augmented BNF, server-command"
@@ -55,6 +60,7 @@
   role: codec
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Commands are case sensitive"
   statement: "A command is matched octet for octet; a name that differs only in letter case is a different, unknown command."
   source: "STOMP 1.1/1.2 spec: STOMP Frames"
@@ -64,6 +70,7 @@
   role: codec
   versions: ["1.2"]
   level: MUST
+  basis: stated
   title: "EOL is an optional CR followed by LF"
   statement: "Every command, header and blank line in 1.2 ends with LF or CR LF, and both forms may be mixed freely inside one frame and between frames."
   source: "STOMP 1.2 spec: STOMP Frames; Augmented BNF, EOL"
@@ -72,6 +79,7 @@
   role: codec
   versions: ["1.0", "1.1"]
   level: MUST
+  basis: stated
   title: "EOL is LF only before 1.2"
   statement: "In 1.0 and 1.1 a line ends at LF alone; a CR before that LF is line data (part of the command or header value), not part of the terminator."
   source: "STOMP 1.0/1.1 spec: Augmented BNF (LF, header-value)"
@@ -81,6 +89,7 @@
   role: codec
   versions: ["1.2"]
   level: MUST
+  basis: derived
   title: "Bare CR inside a line is illegal"
   statement: "In 1.2 at most one CR is removed, directly before the LF; any other raw CR in a command or header line is a fatal error, so CR CR LF is also fatal."
   source: "STOMP 1.2 spec: Augmented BNF, header-name/header-value; MoonSTOMP boundaries: Protocol and backends; moonstomp decoder.mbt"
@@ -89,6 +98,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "NUL in command or header bytes is fatal"
   statement: "While a command or header line is being read, the octet 0x00 is rejected at once, before any line-length check and without waiting for the EOL."
   source: "MoonSTOMP boundaries: Protocol and backends; moonstomp decoder.mbt"
@@ -98,6 +108,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Any number of EOLs may follow a frame"
   statement: "After the terminating NUL zero, one or many EOLs may occur before the next command and they must not change how the next frame is parsed."
   source: "STOMP 1.0/1.1/1.2 spec: Augmented BNF, frame rule"
@@ -106,6 +117,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Each EOL in command position is one heart-beat event"
   statement: "A blank line where a command is expected (stream start, between frames, after a NUL) produces exactly one Heartbeat event per LF (per LF or CRLF in 1.2) and never a frame."
   source: "MoonSTOMP boundaries: Capacity and clock (Decoder row); moonstomp decoder.mbt"
@@ -115,6 +127,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: derived
   title: "Chunk boundaries never change the result"
   statement: "Decoding depends only on the byte sequence: any partition of the stream into chunks, including empty chunks and one-byte chunks, yields the same ordered events; an empty chunk by itself yields no event and no error."
   source: "STOMP 1.1/1.2 spec: STOMP Frames (streaming transport); MoonSTOMP boundaries: Protocol and backends; moonstomp decoder tests"
@@ -124,6 +137,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Unknown command is fatal at its EOL"
   statement: "A command line that is not exactly one of the 15 known names (11 client plus 4 server; no trimming of spaces, tabs or a byte-order mark) is rejected when its EOL arrives, without waiting for headers or NUL."
   source: "MoonSTOMP boundaries: Protocol and backends; moonstomp frame.mbt, decoder.mbt"
@@ -133,6 +147,7 @@
   role: codec
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Commands and headers are UTF-8"
   statement: "Every client and server must support UTF-8; command and header lines are UTF-8, and the reference rejects overlong forms, surrogates, values above U+10FFFF and truncated sequences when the line is complete."
   source: "STOMP 1.1/1.2 spec: Value Encoding; Header content-type; MoonSTOMP boundaries: Protocol and backends; moonstomp decoder.mbt"
@@ -141,6 +156,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "A frame may have no headers"
   statement: "Zero header lines are grammatically legal: the command line may be followed directly by the blank line."
   source: "STOMP 1.0/1.1/1.2 spec: Augmented BNF, frame rule"
@@ -150,6 +166,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Check order on a completed line"
   statement: "When LF arrives the decoder checks in this order: strip one CR (1.2), UTF-8, stray CR, then for a command line the name; for a header line the header-count limit, the colon and non-empty name, then unescaping of name and value."
   source: "MoonSTOMP boundaries: Protocol and backends; moonstomp decoder.mbt"
@@ -159,6 +176,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "A failing feed returns no events"
   statement: "If any byte of a feed call is invalid or over a limit, the whole call fails and none of the frames or heart-beats completed earlier in that same call are returned."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (Decoder row); moonstomp decoder.mbt"
@@ -167,6 +185,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "A failed decoder stays failed and holds nothing"
   statement: "After any error the decoder is permanently unusable: its line, header and body buffers are emptied and every later feed (even an empty chunk or a valid frame) and every later end call fails."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (Decoder row); moonstomp decoder.mbt"
@@ -175,6 +194,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Clean end succeeds once and spends the decoder"
   statement: "end() succeeds only in command position with an empty line buffer; after a successful end any further feed or end call fails."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (Decoder row); moonstomp decoder.mbt"
@@ -183,6 +203,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Truncation is detected in every phase"
   statement: "end() fails if the stream stops inside a command line (even a lone CR), a header line, the header block, the body or before the NUL that must follow a counted body."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (Decoder row); moonstomp decoder.mbt"
@@ -191,6 +212,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Encoder writes canonical LF frames"
   statement: "The encoder ends every line with LF, keeps header order including repeats, and writes nothing after the terminating NUL."
   source: "MoonSTOMP boundaries: Protocol and backends; moonstomp headers.mbt"
@@ -199,6 +221,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Encoder rejects unknown commands"
   statement: "Encoding a frame whose command is not one of the 15 known names (or not valid in the pinned version) is an error and yields no bytes."
   source: "MoonSTOMP boundaries: Protocol and backends; moonstomp headers.mbt"
@@ -207,6 +230,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Encode/decode round trip"
   statement: "For every frame the encoder accepts, decoding its bytes with sufficient limits gives back the same command, the same ordered headers and the same body, the only allowed difference being one appended automatic content-length header."
   source: "MoonSTOMP boundaries: Protocol and backends; moonstomp property tests"
@@ -215,6 +239,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Codec checks syntax only"
   statement: "Encoder and decoder check grammar and limits but not required headers, direction or session order; those are checked by the client session."
   source: "MoonSTOMP boundaries: Protocol and backends (codec and session row)"
@@ -223,6 +248,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Decoder keeps no reference to the input chunk"
   statement: "Chunks and returned events belong to the caller; pending state must not alias the chunk, so changing the chunk after feed returns changes neither returned frames nor later ones."
   source: "MoonSTOMP boundaries: Protocol and backends (codec and session row)"
@@ -232,6 +258,7 @@
   role: server
   versions: ["1.1", "1.2"]
   level: MAY
+  basis: derived
   title: "Server reaction to unlisted client frames"
   statement: "For a client frame outside the listed commands a server may answer with ERROR (in 1.2 followed by closing the connection); it must not treat the frame as some other command."
   source: "STOMP 1.1/1.2 spec: Once Connected / Client Frames"
@@ -242,6 +269,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Header line shape"
   statement: "A header line is a non-empty name, a colon and a value; the first colon on the wire separates name and value, and a line without a colon or with nothing before it is invalid."
   source: "STOMP 1.0/1.1/1.2 spec: Augmented BNF, header"
@@ -251,6 +279,7 @@
   role: codec
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Header value may be empty"
   statement: "In 1.1 and 1.2 a header value of zero octets is legal and is different from an absent header."
   source: "STOMP 1.1/1.2 spec: Augmented BNF, header-value"
@@ -259,6 +288,7 @@
   role: codec
   versions: ["1.0"]
   level: MUST
+  basis: stated
   title: "1.0 header characters and non-empty values"
   statement: "In 1.0 names and values consist of US-ASCII octets 0 to 127 except LF (names also except colon), and a value has at least one character."
   source: "STOMP 1.0 spec: Augmented BNF, header-name/header-value"
@@ -268,6 +298,7 @@
   role: codec
   versions: ["1.0"]
   level: MUST
+  basis: stated
   title: "1.0 values may contain raw colons"
   statement: "In 1.0 only the first colon of a header line is a separator; further colons belong to the value unchanged."
   source: "STOMP 1.0 spec: Augmented BNF, header-value"
@@ -276,6 +307,7 @@
   role: codec
   versions: ["1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Raw colon in an escaped value is fatal"
   statement: "In every 1.1/1.2 frame except CONNECT and CONNECTED a second raw colon in a header line is a fatal error, because the value grammar excludes it."
   source: "STOMP 1.1/1.2 spec: Augmented BNF, header-value; moonstomp headers.mbt"
@@ -285,6 +317,7 @@
   role: codec
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Header names are case sensitive"
   statement: "Header names are compared octet for octet; 'Destination' or 'Content-Length' never stands for the defined lower-case header."
   source: "STOMP 1.1/1.2 spec: STOMP Frames; MoonSTOMP boundaries: Protocol and backends (frame row)"
@@ -293,6 +326,7 @@
   role: codec
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Never trim or pad headers"
   statement: "Leading and trailing spaces of names and values are data: receivers must not remove them and senders must not add them."
   source: "STOMP 1.1/1.2 spec: Value Encoding"
@@ -301,6 +335,7 @@
   role: codec
   versions: ["1.0"]
   level: MAY
+  basis: derived
   title: "1.0 padding around values"
   statement: "The 1.0 examples pad values after the colon, so a 1.0 receiver may trim or keep surrounding spaces of header values."
   source: "STOMP 1.0 spec: frame examples; STOMP 1.1 spec: Value Encoding (background)"
@@ -310,6 +345,7 @@
   role: codec
   versions: ["1.1", "1.2"]
   level: SHOULD
+  basis: stated
   title: "First occurrence of a repeated header wins"
   statement: "When a header name occurs more than once only the first entry is the header's value; later entries are history and may be ignored."
   source: "STOMP 1.1/1.2 spec: Repeated Header Entries"
@@ -319,6 +355,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Repeated headers are preserved in order"
   statement: "The decoded frame keeps every header entry, repeats included, in wire order, while lookup by name returns the first entry or absence."
   source: "MoonSTOMP boundaries: Protocol and backends (frame row); moonstomp frame.mbt"
@@ -327,6 +364,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Only the first content-length is interpreted"
   statement: "With several content-length headers the first alone sets the body length; later ones are neither applied nor validated."
   source: "MoonSTOMP boundaries: Protocol and backends (frame row); moonstomp decoder.mbt"
@@ -336,6 +374,7 @@
   role: client
   versions: ["1.1", "1.2"]
   level: MAY
+  basis: derived
   title: "Extra and server-specific headers are tolerated"
   statement: "Servers may add headers (and in 1.2 prepend or rewrite values), so a client must accept unknown headers on CONNECTED, MESSAGE, RECEIPT and ERROR."
   source: "STOMP 1.1/1.2 spec: Repeated Header Entries; MESSAGE; Frames and Headers"
@@ -345,6 +384,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Encoder rejects empty names and NUL in headers"
   statement: "Encoding fails, producing no bytes, if any header name is empty or any name or value contains U+0000."
   source: "MoonSTOMP boundaries: Protocol and backends; moonstomp headers.mbt"
@@ -353,6 +393,7 @@
   role: codec
   versions: ["1.2"]
   level: MUST
+  basis: stated
   title: "content-type must be a MIME type"
   statement: "In 1.2 a content-type header, if present, must hold a MIME type describing the body."
   source: "STOMP 1.2 spec: Header content-type"
@@ -362,6 +403,7 @@
   role: client
   versions: ["1.1", "1.2"]
   level: SHOULD
+  basis: stated
   title: "Body without content-type is binary"
   statement: "A receiver should treat the body as an opaque binary blob when no content-type header is present."
   source: "STOMP 1.1/1.2 spec: Header content-type"
@@ -370,6 +412,7 @@
   role: codec
   versions: ["1.1", "1.2"]
   level: SHOULD
+  basis: stated
   title: "Text encoding and charset parameter"
   statement: "text/* content types imply UTF-8; another encoding, and any non-text type that is readable as text, should carry ';charset=<encoding>' (text content is recommended to be UTF-8)."
   source: "STOMP 1.1/1.2 spec: Header content-type"
@@ -379,6 +422,7 @@
   role: codec
   versions: ["1.2"]
   level: MUST
+  basis: stated
   title: "1.2 header decoding table"
   statement: "When decoding 1.2 headers, \\r becomes CR, \\n becomes LF, \\c becomes colon and \\\\ becomes backslash, in both names and values."
   source: "STOMP 1.2 spec: Value Encoding"
@@ -387,6 +431,7 @@
   role: codec
   versions: ["1.1"]
   level: MUST
+  basis: stated
   title: "1.1 header decoding table"
   statement: "When decoding 1.1 headers, \\n becomes LF, \\c becomes colon and \\\\ becomes backslash, in names and values; there is no escape for CR, so \\r is undefined and a fatal protocol error."
   source: "STOMP 1.1 spec: Value Encoding"
@@ -396,6 +441,7 @@
   role: codec
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Undefined escapes are fatal"
   statement: "Any backslash followed by a character outside the version's table (for example \\t, \\0, \\u, \\C, \\N, backslash space, or the colon or EOL behind a dangling backslash) must be treated as a fatal protocol error."
   source: "STOMP 1.1/1.2 spec: Value Encoding"
@@ -405,6 +451,7 @@
   role: codec
   versions: ["1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "A dangling backslash is an error of its own"
   statement: "The reference splits a line before it looks for escapes, and fails at the unpaired backslash that ends a name or value."
   source: "MoonSTOMP boundaries: Protocol and backends; moonstomp headers.mbt"
@@ -414,6 +461,7 @@
   role: codec
   versions: ["1.2"]
   level: MUST
+  basis: stated
   title: "1.2 header encoding is the reverse table"
   statement: "When encoding 1.2 headers CR, LF, colon and backslash in names and values must be written as the four two-octet escapes, and no other octet is escaped."
   source: "STOMP 1.2 spec: Value Encoding"
@@ -422,6 +470,7 @@
   role: codec
   versions: ["1.1"]
   level: MUST
+  basis: stated
   title: "1.1 header encoding is the reverse table"
   statement: "When encoding 1.1 headers LF, colon and backslash are escaped; CR has no escape and is written raw, never as backslash r."
   source: "STOMP 1.1 spec: Value Encoding"
@@ -431,6 +480,7 @@
   role: codec
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "CONNECT and CONNECTED are never escaped or unescaped"
   statement: "Headers of CONNECT and CONNECTED are written verbatim and read verbatim: a colon in a value and a backslash anywhere are ordinary octets and never an escape error, in any version."
   source: "STOMP 1.1/1.2 spec: Value Encoding"
@@ -440,6 +490,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Unrepresentable CONNECT headers are rejected"
   statement: "For CONNECT and CONNECTED a name or value containing CR, LF or NUL, or a name containing a colon, is an encoding error; a colon in the value is allowed."
   source: "MoonSTOMP boundaries: Protocol and backends; moonstomp headers.mbt"
@@ -448,6 +499,7 @@
   role: codec
   versions: ["1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "STOMP frames use escaping"
   statement: "The STOMP command is not in the unescaped set: its headers are escaped and unescaped like those of any other frame."
   source: "STOMP 1.1/1.2 spec: Value Encoding; moonstomp frame.mbt"
@@ -457,6 +509,7 @@
   role: codec
   versions: ["1.0"]
   level: MUST
+  basis: derived
   title: "1.0 has no escapes"
   statement: "In 1.0 a backslash is an ordinary character in every frame: decoders do not unescape and encoders do not escape."
   source: "STOMP 1.0 spec: Augmented BNF, header-value"
@@ -465,6 +518,7 @@
   role: codec
   versions: ["1.0"]
   level: REFERENCE
+  basis: derived
   title: "1.0 encoder refuses unrepresentable headers"
   statement: "Because 1.0 has no escapes, encoding a header with LF or NUL anywhere, or with a colon in the name, fails with no bytes produced."
   source: "STOMP 1.0 spec: Augmented BNF, header; moonstomp headers.mbt (unescaped branch)"
@@ -473,6 +527,7 @@
   role: codec
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: derived
   title: "Unescaping is a single left-to-right pass after the split"
   statement: "The line is split at the first raw colon, then name and value are each unescaped once; a result of unescaping is never scanned again."
   source: "STOMP 1.1/1.2 spec: Value Encoding; moonstomp headers.mbt"
@@ -482,6 +537,7 @@
   role: codec
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Only SEND, MESSAGE and ERROR may have a body"
   statement: "In 1.1 and 1.2 all other commands must have zero body octets; a decoder rejects, and an encoder refuses to produce, a body on them."
   source: "STOMP 1.1 spec: Value Encoding; STOMP 1.2 spec: Body"
@@ -491,6 +547,7 @@
   role: server
   versions: ["1.0"]
   level: MUST
+  basis: stated
   title: "1.0 grammar allows content on any frame"
   statement: "In 1.0 any frame may syntactically carry content, and the body of a SUBSCRIBE frame is ignored by the server."
   source: "STOMP 1.0 spec: SUBSCRIBE; Augmented BNF, content"
@@ -499,6 +556,7 @@
   role: codec
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "content-length octets are read blindly"
   statement: "If content-length is present, exactly that number of octets is taken as the body, whatever they are, including NUL, LF and non-UTF-8 octets."
   source: "STOMP 1.1/1.2 spec: Header content-length"
@@ -508,6 +566,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "A counted body is still followed by NUL"
   statement: "The octet directly after the counted body must be NUL; any other octet there is a framing error."
   source: "STOMP 1.0/1.1/1.2 spec: content-length text"
@@ -517,6 +576,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Without content-length the first NUL ends the frame"
   statement: "If no content-length header is present the body ends at the first NUL octet after the blank line."
   source: "STOMP 1.0 spec: SEND/MESSAGE/ERROR; STOMP 1.1/1.2 spec: Augmented BNF"
@@ -525,6 +585,7 @@
   role: codec
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "A body with NUL requires content-length"
   statement: "A frame whose body contains a NUL octet must include a content-length header."
   source: "STOMP 1.1/1.2 spec: Header content-length"
@@ -533,6 +594,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: SHOULD
+  basis: stated
   title: "Frames with a body carry content-length and content-type"
   statement: "SEND, MESSAGE and ERROR frames with a non-empty body should include content-length (recommended in 1.0) and, in 1.1 and 1.2, content-type."
   source: "STOMP 1.0 spec: SEND/MESSAGE/ERROR; STOMP 1.1/1.2 spec: Header content-length; Header content-type"
@@ -541,6 +603,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "content-length counts body octets only"
   statement: "The value is the number of octets of the body, not characters, and excludes the blank line, the terminating NUL and later EOLs."
   source: "STOMP 1.0/1.1/1.2 spec: content-length text"
@@ -550,6 +613,7 @@
   role: codec
   versions: ["1.2"]
   level: MAY
+  basis: stated
   title: "content-length is allowed on all frames"
   statement: "In 1.2 any frame may carry content-length; on commands that cannot have a body only the value 0 leads to a valid frame."
   source: "STOMP 1.2 spec: Header content-length; Body"
@@ -559,6 +623,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "content-length syntax"
   statement: "The value must be one or more ASCII digits (leading zeros allowed, only the number matters); an empty value, sign, space, tab, hex, point, list or non-ASCII digit is fatal at the blank line."
   source: "MoonSTOMP boundaries: Protocol and backends; moonstomp frame.mbt"
@@ -568,6 +633,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "content-length zero"
   statement: "content-length:0 gives an empty body and the very next octet after the blank line must be NUL."
   source: "MoonSTOMP boundaries: Protocol and backends; moonstomp decoder.mbt"
@@ -576,6 +642,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Automatic content-length"
   statement: "The encoder appends content-length as the last header when the body is non-empty and none was given; with an empty body it adds nothing."
   source: "MoonSTOMP boundaries: Capacity and clock (client outbound row); moonstomp headers.mbt"
@@ -584,6 +651,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Explicit content-length must match"
   statement: "If the caller supplies content-length, its first value must be a plain decimal of at most 2147483647 equal to the body size, otherwise encoding fails."
   source: "MoonSTOMP boundaries: Capacity and clock (client outbound row); moonstomp headers.mbt"
@@ -592,6 +660,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: derived
   title: "Body octets are opaque"
   statement: "Body octets are transported unchanged: no escaping, no EOL conversion, no trimming and no UTF-8 validation."
   source: "STOMP 1.1/1.2 spec: Protocol Overview; Header content-type; MoonSTOMP boundaries: Protocol and backends (frame row)"
@@ -600,6 +669,7 @@
   role: codec
   versions: ["1.0"]
   level: MUST
+  basis: stated
   title: "1.0 RECEIPT body is empty"
   statement: "In 1.0 a RECEIPT frame has an empty body although the grammar would allow content."
   source: "STOMP 1.0 spec: RECEIPT"
@@ -610,6 +680,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Line limit 8192 octets, CR counted, LF not"
   statement: "By default one command or header line may hold at most 8192 octets before its LF; a CR that precedes the LF is counted, the LF is not."
   source: "MoonSTOMP boundaries: Capacity and clock (Decoder row); moonstomp decoder.mbt"
@@ -618,6 +689,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Line limit is checked per octet on wire bytes"
   statement: "The line limit counts raw wire octets (name, colon, escaped value) and the first octet beyond it fails at once, before the LF arrives."
   source: "MoonSTOMP boundaries: Capacity and clock (Decoder row); moonstomp decoder.mbt"
@@ -626,6 +698,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Header limit 128 entries"
   statement: "By default a frame may have at most 128 header lines; repeated names and content-length each count; the 129th fails when its line is complete."
   source: "MoonSTOMP boundaries: Capacity and clock (Decoder row); moonstomp decoder.mbt"
@@ -634,6 +707,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Body limit 1048576 octets"
   statement: "By default a body may have at most 1048576 octets; without content-length the octet number 1048577 fails on arrival."
   source: "MoonSTOMP boundaries: Capacity and clock (Decoder row); moonstomp decoder.mbt"
@@ -642,6 +716,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Declared length over the limit fails before the body"
   statement: "A first content-length greater than the body limit is fatal at the blank line, before any body octet is read or allocated, and arbitrarily long digit strings must not overflow."
   source: "MoonSTOMP boundaries: Capacity and clock (Decoder row); moonstomp decoder.mbt"
@@ -650,6 +725,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Event limit 1024 per feed"
   statement: "By default one feed call may complete at most 1024 events, frames and heart-beats counted alike; event 1025 in the same call fails the whole call, and the count restarts at zero for every feed."
   source: "MoonSTOMP boundaries: Capacity and clock (Decoder row); moonstomp decoder.mbt"
@@ -658,6 +734,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Valid ranges of decoder limits"
   statement: "Decoder limits are configurable with max_line >= 1, max_headers >= 0, max_body >= 0, max_events >= 1; construction with any smaller value fails."
   source: "MoonSTOMP boundaries: Capacity and clock (Decoder row); moonstomp decoder.mbt"
@@ -666,6 +743,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Client decoder uses the default limits"
   statement: "The decoder inside the client session always uses the default limits (8192, 128, 1048576, 1024); client capacity options do not change them."
   source: "MoonSTOMP boundaries: Capacity and clock (Decoder row); moonstomp client.mbt"
@@ -674,6 +752,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Outbound header pair limit 2047 octets"
   statement: "For each header given to client send, the UTF-8 octets of name plus value before escaping (colon and EOL not counted) must not exceed 2047."
   source: "MoonSTOMP boundaries: Capacity and clock (client outbound row); moonstomp client.mbt"
@@ -682,6 +761,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Outbound limit 128 final wire headers"
   statement: "The number of headers on the wire, including an automatic content-length, must not exceed 128."
   source: "MoonSTOMP boundaries: Capacity and clock (client outbound row); moonstomp client.mbt"
@@ -690,6 +770,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Outbound body limit 1048576 octets"
   statement: "Client send rejects a body larger than 1048576 octets before producing any bytes."
   source: "MoonSTOMP boundaries: Capacity and clock (client outbound row); moonstomp client.mbt"
@@ -698,6 +779,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Bare encoder has no capacity limits"
   statement: "The stand-alone encoder applies syntax checks only and accepts frames above the client outbound and decoder limits."
   source: "MoonSTOMP boundaries: Protocol and backends (codec and session row); moonstomp headers.mbt"
@@ -706,6 +788,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Client-legal frames fit the default decoder"
   statement: "Every frame accepted by client send can be decoded by a decoder with default limits (worst case per line 2 x 2047 + 1 = 4095 octets)."
   source: "MoonSTOMP boundaries: Capacity and clock; moonstomp client.mbt"
@@ -714,6 +797,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Subscription capacity 256"
   statement: "By default at most 256 subscriptions may exist at once; a subscription whose UNSUBSCRIBE awaits its receipt still occupies a slot."
   source: "MoonSTOMP boundaries: Capacity and clock (session records row); moonstomp client.mbt"
@@ -722,6 +806,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Transaction capacity 256"
   statement: "By default at most 256 transactions may be open at once; COMMIT or ABORT frees the slot immediately."
   source: "MoonSTOMP boundaries: Capacity and clock (session records row); moonstomp client.mbt"
@@ -730,6 +815,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Pending receipt capacity 256"
   statement: "By default at most 256 receipts may be outstanding at once; every command's receipt counts, including that of DISCONNECT and of UNSUBSCRIBE."
   source: "MoonSTOMP boundaries: Capacity and clock (session records row); moonstomp client.mbt"
@@ -738,6 +824,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Pending delivery capacity 1024"
   statement: "By default at most 1024 deliveries may await acknowledgement over all subscriptions; the MESSAGE that would be number 1025 closes the session."
   source: "MoonSTOMP boundaries: Capacity and clock (session records row); moonstomp client.mbt"
@@ -746,6 +833,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Client capacities are configurable and independent"
   statement: "One capacity value (default 256) bounds subscriptions, transactions and receipts separately and max_pending (default 1024) bounds deliveries; both must be at least 1."
   source: "MoonSTOMP boundaries: Capacity and clock (session records row); moonstomp client.mbt"
@@ -754,6 +842,7 @@
   role: server
   versions: ["1.1", "1.2"]
   level: SHOULD
+  basis: stated
   title: "Server limits end in ERROR and close"
   statement: "A server may limit header count, header line length and body size; when one is exceeded it should send ERROR and then close the connection."
   source: "STOMP 1.1/1.2 spec: Size Limits"
@@ -763,6 +852,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   kind: document
   title: "Limits are not a total memory promise"
   statement: "Per-frame and per-feed limits bound counts and octets of one frame or call, not total memory, the summed size of a returned batch, peak RSS or CPU time; the caller controls chunk size and retained results."
@@ -774,6 +864,7 @@
   role: client
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Client opens with CONNECT carrying required headers"
   statement: "The first client frame is CONNECT (or STOMP) and must carry accept-version and host; a 1.0 client sends CONNECT, with login and passcode if it authenticates."
   source: "STOMP 1.0/1.1/1.2 spec: Connecting"
@@ -783,6 +874,7 @@
   role: client
   versions: ["1.0", "1.1", "1.2"]
   level: MAY
+  basis: stated
   title: "Optional CONNECT headers"
   statement: "A client may add login, passcode and (1.1/1.2) heart-beat to CONNECT; none of the three is mandatory in the protocol."
   source: "STOMP 1.0/1.1/1.2 spec: CONNECT or STOMP Frame"
@@ -791,6 +883,7 @@
   role: client
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: derived
   title: "CONNECT carries no receipt header"
   statement: "Only client frames other than CONNECT may request a receipt, so CONNECT (and STOMP) must not contain a receipt header."
   source: "STOMP 1.0/1.1/1.2 spec: Header receipt"
@@ -800,6 +893,7 @@
   role: server
   versions: ["1.2"]
   level: MUST
+  basis: stated
   title: "STOMP is handled like CONNECT in 1.2"
   statement: "A 1.2 server must treat a STOMP frame exactly as a CONNECT frame."
   source: "STOMP 1.2 spec: CONNECT or STOMP Frame"
@@ -809,6 +903,7 @@
   role: server
   versions: ["1.1"]
   level: SHOULD
+  basis: stated
   title: "STOMP is handled like CONNECT in 1.1"
   statement: "A 1.1 server should treat a STOMP frame as a CONNECT frame."
   source: "STOMP 1.1 spec: CONNECT or STOMP Frame"
@@ -817,6 +912,7 @@
   role: client
   versions: ["1.1", "1.2"]
   level: SHOULD
+  basis: stated
   title: "Clients keep using CONNECT"
   statement: "1.1 and 1.2 clients should send the CONNECT command rather than STOMP so that 1.0 servers still understand them."
   source: "STOMP 1.1/1.2 spec: CONNECT or STOMP Frame"
@@ -825,6 +921,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: derived
   title: "Accepted connection is answered with CONNECTED"
   statement: "A server that accepts a connection answers CONNECT with exactly one CONNECTED frame before any MESSAGE or RECEIPT."
   source: "STOMP 1.0/1.1/1.2 spec: Connecting"
@@ -834,6 +931,7 @@
   role: server
   versions: ["1.1", "1.2"]
   level: SHOULD
+  basis: stated
   title: "Rejected connection gets ERROR and close"
   statement: "A server that rejects a connection attempt should send an ERROR explaining why and then close the connection."
   source: "STOMP 1.1/1.2 spec: Connecting"
@@ -843,6 +941,7 @@
   role: server
   versions: ["1.1", "1.2"]
   level: MAY
+  basis: stated
   title: "Unknown virtual host"
   statement: "If host matches no known virtual host, a server supporting virtual hosts may use a default host or reject the connection."
   source: "STOMP 1.1/1.2 spec: CONNECT or STOMP Frame"
@@ -851,6 +950,7 @@
   role: server
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "CONNECTED carries version"
   statement: "1.1 and 1.2 servers must set the version header of CONNECTED to the version used for the session."
   source: "STOMP 1.1/1.2 spec: CONNECTED Frame"
@@ -860,6 +960,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: MAY
+  basis: derived
   title: "CONNECTED optional headers"
   statement: "CONNECTED may carry session (an identifier unique to the session) and, from 1.1, server and heart-beat; clients must work with and without each of them."
   source: "STOMP 1.0 spec: CONNECTED example; STOMP 1.1/1.2 spec: CONNECTED Frame"
@@ -868,6 +969,7 @@
   role: server
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Format of the CONNECTED server header"
   statement: "If present, server must begin with a name token, optionally followed by '/' and a version, then by optional comments each preceded by a space."
   source: "STOMP 1.1/1.2 spec: CONNECTED Frame"
@@ -876,6 +978,7 @@
   role: server
   versions: ["1.1"]
   level: MUST
+  basis: stated
   title: "Rapid connect and disconnect is supported"
   statement: "Servers must support clients that connect and disconnect rapidly (1.1 MUST; 1.2 states it under Connection Lingering)."
   source: "STOMP 1.1/1.2 spec: Connecting / Connection Lingering"
@@ -885,6 +988,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Fresh state accepts only CONNECT or STOMP"
   statement: "In Fresh, client send accepts only CONNECT or STOMP; any other command is rejected and the state stays Fresh."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client send row); moonstomp client.mbt"
@@ -893,6 +997,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "CONNECT validation order and retry"
   statement: "In Fresh the client checks, in order, a non-empty host, accept-version, absence of receipt and a valid heart-beat pair (default 0,0); each violation leaves the state Fresh and returns no bytes."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client send row); moonstomp client.mbt"
@@ -902,6 +1007,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "No client frames before CONNECTED"
   statement: "In Connecting every client send (including a second CONNECT) is rejected without a state change."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client send row); moonstomp client.mbt"
@@ -910,6 +1016,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Connecting accepts only CONNECTED or ERROR"
   statement: "In Connecting the only legal server frames are CONNECTED and ERROR (blank lines are allowed); any other frame, and a second CONNECTED when Active, fails receive and closes the session."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client receive row); moonstomp client.mbt"
@@ -918,6 +1025,7 @@
   role: client
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: derived
   title: "A session begins with CONNECTED"
   statement: "A client has a session once the server has answered its CONNECT with CONNECTED, with whatever optional headers, and not otherwise: an ERROR or the end of the connection in its place is no session."
   source: "STOMP 1.0 spec: CONNECT; STOMP 1.1/1.2 spec: Connecting"
@@ -927,6 +1035,7 @@
   role: client
   versions: ["1.0", "1.1", "1.2"]
   level: SHOULD
+  basis: assay
   title: "A client waits for CONNECTED"
   statement: "A client should send no frame between its CONNECT and the server's CONNECTED, since until then neither the version nor the acceptance is known."
   source: "STOMP 1.1/1.2 spec: Connecting, Protocol Negotiation"
@@ -937,6 +1046,7 @@
   role: client
   versions: ["1.1", "1.2"]
   level: SHOULD
+  basis: stated
   title: "accept-version is an increasing comma list"
   statement: "accept-version should be a comma-separated list of the supported protocol versions in increasing order."
   source: "STOMP 1.1/1.2 spec: Protocol Negotiation"
@@ -945,6 +1055,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Missing accept-version means 1.0"
   statement: "A CONNECT without accept-version states that the client supports only 1.0; the server opens a 1.0 session or refuses."
   source: "STOMP 1.1/1.2 spec: Protocol Negotiation"
@@ -953,6 +1064,7 @@
   role: server
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Highest common version is chosen"
   statement: "The session version is the highest version supported by both sides, and never one the client did not list."
   source: "STOMP 1.1/1.2 spec: Protocol Negotiation"
@@ -962,6 +1074,7 @@
   role: server
   versions: ["1.2"]
   level: MUST
+  basis: stated
   title: "No common version in 1.2"
   statement: "If there is no common version a 1.2 server must send an ERROR frame and then close the connection."
   source: "STOMP 1.2 spec: Protocol Negotiation"
@@ -971,6 +1084,7 @@
   role: server
   versions: ["1.1", "1.2"]
   level: SHOULD
+  basis: derived
   title: "Negotiation ERROR in 1.1 and its content"
   statement: "A 1.1 server without a common version should answer ERROR; in 1.1 and 1.2 that ERROR should resemble the example: a version header with a comma list of supported versions and a text/plain explanation."
   source: "STOMP 1.1/1.2 spec: Protocol Negotiation"
@@ -979,6 +1093,7 @@
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Version rules switch right after CONNECTED"
   statement: "Octets following the CONNECTED frame are decoded with the rules of the negotiated version, even when they arrive in the same chunk."
   source: "STOMP 1.1/1.2 spec: Protocol Negotiation; MoonSTOMP boundaries: Preface (multi-version candidate)"
@@ -988,6 +1103,7 @@
   role: reference-client
   versions: ["1.2"]
   level: REFERENCE
+  basis: derived
   title: "Strict 1.2 profile"
   statement: "In the 1.2-only profile (behaviour of 0.1.2) accept-version must be exactly '1.2' and CONNECTED must carry exactly version '1.2'."
   source: "MoonSTOMP boundaries: Protocol and backends (frame row, 0.1.2); moonstomp client.mbt"
@@ -997,6 +1113,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: assay
   title: "Multi-version profile"
   statement: "In the multi-version profile the client may offer any increasing, duplicate-free, space-free subset of 1.0, 1.1, 1.2, and accepts only a CONNECTED version that was offered; a missing version counts as 1.0."
   source: "MoonSTOMP boundaries: Preface (multi-version candidate)"
@@ -1006,6 +1123,7 @@
   role: client
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: derived
   title: "The client speaks the version that was chosen"
   statement: "After CONNECTED the client writes and reads frames by the rules of the version that CONNECTED names, 1.0 if it names none, whatever it offered besides."
   source: "STOMP 1.1/1.2 spec: Protocol Negotiation"
@@ -1015,6 +1133,7 @@
   role: codec
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "heart-beat header syntax"
   statement: "A heart-beat header holds two non-negative decimal integers of milliseconds separated by one comma: what the sender can do, then what it wants to receive; 0 means none."
   source: "STOMP 1.1/1.2 spec: Heart-beating"
@@ -1024,6 +1143,7 @@
   role: codec
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Missing heart-beat equals 0,0"
   statement: "A missing heart-beat header must be treated as 0,0: that party neither sends nor wants heart-beats."
   source: "STOMP 1.1/1.2 spec: Heart-beating"
@@ -1033,6 +1153,7 @@
   role: codec
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Interval is MAX, zero disables"
   statement: "Client-to-server interval is 0 if cx or sy is 0, else MAX(cx,sy); server-to-client interval is 0 if sx or cy is 0, else MAX(sx,cy)."
   source: "STOMP 1.1/1.2 spec: Heart-beating"
@@ -1041,6 +1162,7 @@
   role: server
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Server keeps its heart-beat promise"
   statement: "If the server-to-client interval is n > 0 the server must put new data on the connection at least every n ms, sending an EOL when it has no frame."
   source: "STOMP 1.1/1.2 spec: Heart-beating"
@@ -1050,6 +1172,7 @@
   role: client
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Client keeps its heart-beat promise"
   statement: "If the client-to-server interval is n > 0 the client must put new data on the connection at least every n ms, sending an EOL when it has no frame."
   source: "STOMP 1.1/1.2 spec: Heart-beating"
@@ -1059,6 +1182,7 @@
   role: codec
   versions: ["1.1"]
   level: MUST
+  basis: stated
   title: "1.1 heart-beat is a single LF"
   statement: "In 1.1 a heart-beat is exactly one octet 0x0A."
   source: "STOMP 1.1 spec: Heart-beating"
@@ -1068,6 +1192,7 @@
   role: codec
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: derived
   title: "Any received data proves liveness"
   statement: "Any new octets count as a sign of life, including an incomplete frame, so a peer trickling a large frame must not be timed out."
   source: "STOMP 1.1/1.2 spec: Heart-beating"
@@ -1077,6 +1202,7 @@
   role: server
   versions: ["1.1", "1.2"]
   level: MAY
+  basis: stated
   title: "A silent peer may be considered dead"
   statement: "If no data arrives within at least the negotiated interval a receiver may treat the connection as dead, and it should allow an error margin."
   source: "STOMP 1.1/1.2 spec: Heart-beating"
@@ -1086,6 +1212,7 @@
   role: codec
   versions: ["1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Reference heart-beat parsing"
   statement: "A heart-beat value is valid only if it has exactly one comma and both parts are ASCII decimal 0 to 2147483647 without sign or spaces; a bad value on CONNECT is rejected in Fresh, on CONNECTED it closes the session."
   source: "MoonSTOMP boundaries: Capacity and clock (clock row); moonstomp heartbeat.mbt"
@@ -1094,6 +1221,7 @@
   role: reference-client
   versions: ["1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "A beat is due at exactly the send interval"
   statement: "With send interval s > 0 a beat is due when now minus time of last sent data is >= s, both measured from the receipt of CONNECTED at the start."
   source: "MoonSTOMP boundaries: Capacity and clock (clock row); moonstomp heartbeat.mbt"
@@ -1102,6 +1230,7 @@
   role: reference-client
   versions: ["1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "The peer is dead only beyond interval plus tolerance"
   statement: "With receive interval r > 0 the peer is timed out when now minus time of last received data is > r + 100 ms (strictly greater, default tolerance)."
   source: "MoonSTOMP boundaries: Capacity and clock (clock row); moonstomp heartbeat.mbt"
@@ -1110,6 +1239,7 @@
   role: codec
   versions: ["1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Tolerance and negotiation inputs are validated"
   statement: "The stand-alone clock takes a tolerance of 0 to 2147483647 ms (default 100) and negotiation rejects any negative input."
   source: "MoonSTOMP boundaries: Capacity and clock (clock row); moonstomp heartbeat.mbt"
@@ -1118,6 +1248,7 @@
   role: reference-client
   versions: ["1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Timeout wins over a due beat; one LF per tick"
   statement: "If a tick finds the peer dead it fails and returns no bytes even when a beat is due; otherwise a tick returns at most one LF however many intervals passed."
   source: "MoonSTOMP boundaries: Capacity and clock (clock row); moonstomp client.mbt"
@@ -1126,6 +1257,7 @@
   role: reference-client
   versions: ["1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Timer refresh rules"
   statement: "Each successful client send or emitted beat restarts the send timer; each non-empty received chunk, even a partial frame, restarts the receive timer; an empty chunk restarts nothing."
   source: "MoonSTOMP boundaries: Capacity and clock (clock row); moonstomp client.mbt"
@@ -1134,6 +1266,7 @@
   role: reference-client
   versions: ["1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Beat bookkeeping"
   statement: "Polling the bare clock does not mark a beat as sent (it stays due until sent data is recorded), while client tick records the beat as sent when it returns the LF."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client send row: tick is local intent); moonstomp heartbeat.mbt, client.mbt"
@@ -1142,6 +1275,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "No beats outside an Active negotiated session"
   statement: "No beat is emitted before CONNECTED, while Disconnecting, after close, in a 1.0 session, or when the negotiated send interval is 0."
   source: "MoonSTOMP boundaries: Preface (0.1.2 tick rule); moonstomp client.mbt"
@@ -1151,6 +1285,7 @@
   role: client
   versions: ["1.1", "1.2"]
   level: MAY
+  basis: derived
   title: "EOLs without negotiated heart-beats"
   statement: "A client may send EOLs between frames although no heart-beats were negotiated."
   source: "STOMP 1.1/1.2 spec: Augmented BNF; Heart-beating"
@@ -1161,6 +1296,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Time is caller-supplied non-negative monotonic milliseconds"
   statement: "send, receive and tick take a signed 64-bit millisecond time that starts at 0 or later and must not decrease; equal values are allowed and no wall clock is read."
   source: "MoonSTOMP boundaries: Capacity and clock (clock row); moonstomp client.mbt"
@@ -1169,6 +1305,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Time regression in send is a rejection"
   statement: "client send with a time below the last accepted one fails, returns no bytes and leaves state, records and clock unchanged."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client send row); moonstomp client.mbt"
@@ -1177,6 +1314,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Time regression in receive or tick closes"
   statement: "receive or tick with a time below the last accepted one fails and closes the session in Fresh, Connecting, Active and Disconnecting alike."
   source: "MoonSTOMP boundaries: Preface (0.1.2 tick rule); moonstomp client.mbt"
@@ -1185,6 +1323,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Every live tick advances time, Closed ticks are inert"
   statement: "tick validates and advances the clock in every state except Closed, but beats and timeouts happen only in Active; in Closed it returns empty bytes for any time value, with no error and no effect."
   source: "MoonSTOMP boundaries: Preface (0.1.2 tick rule); moonstomp client.mbt"
@@ -1193,6 +1332,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "A rejected send still advances time"
   statement: "Time is validated and stored before the frame is checked, so a send rejected for its content has still moved the clock forward."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client send row: time stays monotonic); moonstomp client.mbt"
@@ -1202,6 +1342,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Core has no handshake or request deadline"
   statement: "The core never times out a handshake, receipt or other request by itself; ticks are scheduled by the caller."
   source: "MoonSTOMP boundaries: Capacity and clock (clock row)"
@@ -1210,6 +1351,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Transport timing defaults"
   statement: "The transport waits 5000 ms for CONNECTED and for a receipt by default, ticks every 25 ms by default, and starts ticking only once the session is Active."
   source: "MoonSTOMP boundaries: Capacity and clock (clock row); moonstomp transport/tcp.cjs"
@@ -1220,6 +1362,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "SEND requires destination"
   statement: "SEND has one required header, destination; in 1.1/1.2 a server that cannot process a SEND for any reason must send ERROR and then close the connection."
   source: "STOMP 1.0/1.1/1.2 spec: SEND"
@@ -1229,6 +1372,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: derived
   title: "Destinations are opaque strings"
   statement: "STOMP assigns no syntax or delivery semantics to a destination; a MESSAGE produced by a STOMP SEND should carry the identical destination (1.2 SHOULD)."
   source: "STOMP 1.0/1.1/1.2 spec: SEND; MESSAGE"
@@ -1238,6 +1382,7 @@
   role: server
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "User headers pass through"
   statement: "User-defined headers of a SEND must be present unchanged in the resulting MESSAGE frames."
   source: "STOMP 1.1/1.2 spec: SEND; MESSAGE"
@@ -1246,6 +1391,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: derived
   title: "Message body is conveyed unchanged"
   statement: "The MESSAGE body contains the contents of the SEND body, octet for octet, with any content-type kept as sent."
   source: "STOMP 1.0/1.1/1.2 spec: MESSAGE"
@@ -1254,6 +1400,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Reference SEND validation"
   statement: "client send of SEND needs Active state, a non-empty destination and, if a transaction header is present, an open transaction; an empty body is allowed."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client send row); moonstomp client.mbt"
@@ -1262,6 +1409,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Business semantics are not checked or promised"
   statement: "The client does not inspect MIME body semantics, create broker queues, or promise persistence, redelivery, dead-lettering, ordering after recovery or exactly-once delivery."
   source: "MoonSTOMP boundaries: Protocol and backends (business semantics row)"
@@ -1270,6 +1418,7 @@
   role: client
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: derived
   title: "A client's SEND names its destination"
   statement: "A client that sends a message puts one SEND frame on the connection for it, with the destination that its user gave, in the order in which the user sent."
   source: "STOMP 1.0/1.1/1.2 spec: SEND"
@@ -1279,6 +1428,7 @@
   role: client
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: derived
   title: "A client passes its user's headers on"
   statement: "Headers that a user adds to a message stand in the SEND, with the names and values that the user gave once they are decoded."
   source: "STOMP 1.1/1.2 spec: SEND, Repeated Header Entries"
@@ -1288,6 +1438,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: MAY
+  basis: derived
   title: "Order and retention are the server's choice"
   statement: "A server may reorder messages, drop those that have no subscriber, and give each to one subscriber or to all."
   source: "STOMP 1.1/1.2 spec: Protocol Overview; SEND"
@@ -1297,6 +1448,7 @@
   role: server
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "SUBSCRIBE requires destination and id"
   statement: "SUBSCRIBE must carry destination and (1.1/1.2) id; a server that cannot create the subscription must send ERROR and then close the connection."
   source: "STOMP 1.1/1.2 spec: SUBSCRIBE; SUBSCRIBE id Header"
@@ -1306,6 +1458,7 @@
   role: server
   versions: ["1.0"]
   level: SHOULD
+  basis: stated
   title: "1.0 subscription id"
   statement: "In 1.0 destination is required and id optional; if id was given, MESSAGE frames for it should carry a subscription header with that id."
   source: "STOMP 1.0 spec: SUBSCRIBE"
@@ -1314,6 +1467,7 @@
   role: client
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Different subscriptions use different ids"
   statement: "Within one connection simultaneously open subscriptions must use different ids (1.1 requires the id to be unique in the session)."
   source: "STOMP 1.2 spec: SUBSCRIBE id Header"
@@ -1323,6 +1477,7 @@
   role: server
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "ack modes and default"
   statement: "Valid ack values are auto, client and client-individual and a missing ack means auto."
   source: "STOMP 1.1/1.2 spec: SUBSCRIBE ack Header"
@@ -1331,6 +1486,7 @@
   role: server
   versions: ["1.0"]
   level: MUST
+  basis: stated
   title: "1.0 ack modes"
   statement: "In 1.0 valid ack values are auto (default) and client; client-individual is not defined."
   source: "STOMP 1.0 spec: SUBSCRIBE"
@@ -1340,6 +1496,7 @@
   role: server
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "client mode is cumulative"
   statement: "In client mode an ACK covers the named message and all messages sent before it on the same subscription."
   source: "STOMP 1.1/1.2 spec: SUBSCRIBE ack Header"
@@ -1349,6 +1506,7 @@
   role: server
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "client-individual is not cumulative"
   statement: "In client-individual mode an ACK or NACK affects only the named message and must not acknowledge an earlier one."
   source: "STOMP 1.1/1.2 spec: SUBSCRIBE ack Header"
@@ -1357,6 +1515,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: MAY
+  basis: stated
   title: "Unacknowledged messages may be redelivered"
   statement: "In client modes a message without ACK is not considered consumed; after a connection failure the server may deliver it to another client. In auto mode it counts as received once sent."
   source: "STOMP 1.0/1.1/1.2 spec: SUBSCRIBE; ACK"
@@ -1365,6 +1524,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: MAY
+  basis: stated
   title: "Server-specific subscription headers"
   statement: "Servers may support extra SUBSCRIBE headers, such as selector in 1.0, to customise delivery; their meaning is outside the protocol."
   source: "STOMP 1.0/1.1/1.2 spec: SUBSCRIBE"
@@ -1373,6 +1533,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "MESSAGE required headers"
   statement: "MESSAGE carries destination and message-id in every version, plus subscription equal to the subscription's id in 1.1 and 1.2; message-id identifies the message uniquely."
   source: "STOMP 1.0/1.1/1.2 spec: MESSAGE"
@@ -1382,6 +1543,7 @@
   role: server
   versions: ["1.2"]
   level: MUST
+  basis: stated
   title: "MESSAGE ack header in client modes"
   statement: "In 1.2 a MESSAGE for a client or client-individual subscription must carry an ack header with a value that identifies it for ACK/NACK."
   source: "STOMP 1.2 spec: MESSAGE"
@@ -1390,6 +1552,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Reference SUBSCRIBE validation"
   statement: "client send of SUBSCRIBE needs non-empty id and destination, an id not in use (also not awaiting an UNSUBSCRIBE receipt), and ack absent or exactly auto, client or client-individual."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client send row); moonstomp client.mbt"
@@ -1399,6 +1562,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Id with unsettled deliveries is not reusable"
   statement: "A subscription id cannot be subscribed again while any delivery recorded under that id is unsettled, even if the old subscription is gone."
   source: "MoonSTOMP boundaries: Capacity and clock (session records row); moonstomp client.mbt"
@@ -1407,6 +1571,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "MESSAGE must match a known subscription"
   statement: "A MESSAGE with missing or empty destination, message-id or subscription, or with a subscription id not currently recorded, fails receive and closes the session."
   source: "MoonSTOMP boundaries: Unsubscribe and failure; moonstomp client.mbt"
@@ -1416,6 +1581,7 @@
   role: reference-client
   versions: ["1.2"]
   level: REFERENCE
+  basis: derived
   title: "MESSAGE ack value rules"
   statement: "For client and client-individual subscriptions the MESSAGE must carry a non-empty ack value not used by any other pending delivery of the connection, otherwise the session closes; auto deliveries need no ack and are never recorded."
   source: "MoonSTOMP boundaries: Capacity and clock (session records row); moonstomp client.mbt"
@@ -1425,6 +1591,7 @@
   role: client
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: derived
   title: "A MESSAGE goes to the subscription that it names"
   statement: "A client hands a MESSAGE to the subscription whose id its subscription header holds, whatever its destination, and to no other."
   source: "STOMP 1.1/1.2 spec: SUBSCRIBE id header, MESSAGE"
@@ -1434,6 +1601,7 @@
   role: client
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: derived
   title: "A client's SUBSCRIBE names destination and id"
   statement: "SUBSCRIBE carries the destination that the user gave and, from 1.1, a non-empty id."
   source: "STOMP 1.0/1.1/1.2 spec: SUBSCRIBE"
@@ -1442,6 +1610,7 @@
   role: client
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: derived
   title: "A client asks for the ack mode that its user chose"
   statement: "The ack header of SUBSCRIBE is the mode that the user chose, in the spelling of the version; for auto it may be absent."
   source: "STOMP 1.0/1.1/1.2 spec: SUBSCRIBE ack header"
@@ -1452,6 +1621,7 @@
   role: client
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "UNSUBSCRIBE names an existing id"
   statement: "In 1.1/1.2 UNSUBSCRIBE must carry an id equal to that of an existing subscription of the connection."
   source: "STOMP 1.1/1.2 spec: UNSUBSCRIBE"
@@ -1460,6 +1630,7 @@
   role: server
   versions: ["1.0"]
   level: MUST
+  basis: stated
   title: "1.0 UNSUBSCRIBE by destination or id"
   statement: "In 1.0 UNSUBSCRIBE carries either destination or, if the subscription had one, id; both forms remove the subscription."
   source: "STOMP 1.0 spec: UNSUBSCRIBE"
@@ -1468,6 +1639,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "No messages after removal"
   statement: "Once a subscription is removed the connection receives no further MESSAGE for it."
   source: "STOMP 1.0/1.1/1.2 spec: UNSUBSCRIBE"
@@ -1477,6 +1649,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "UNSUBSCRIBE with receipt keeps the subscription until the receipt"
   statement: "Until the matching RECEIPT arrives the subscription and its ack mode stay recorded, so MESSAGEs that arrive first are accepted and tracked in the original mode."
   source: "MoonSTOMP boundaries: Unsubscribe and failure; moonstomp client.mbt"
@@ -1486,6 +1659,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Pending UNSUBSCRIBE blocks repeats and id reuse"
   statement: "While an UNSUBSCRIBE awaits its receipt, a second UNSUBSCRIBE of the same id and a SUBSCRIBE with the same id are rejected without a state change."
   source: "MoonSTOMP boundaries: Unsubscribe and failure; moonstomp client.mbt"
@@ -1494,6 +1668,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Only the matching receipt completes the removal"
   statement: "The subscription is removed exactly when the receipt named in its UNSUBSCRIBE arrives; other receipts and elapsed time do not remove it."
   source: "MoonSTOMP boundaries: Unsubscribe and failure; moonstomp client.mbt"
@@ -1502,6 +1677,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "UNSUBSCRIBE without receipt removes at once"
   statement: "Without a receipt header the subscription is removed immediately on send; a later MESSAGE for that id fails receive and closes the session."
   source: "MoonSTOMP boundaries: Unsubscribe and failure; moonstomp client.mbt"
@@ -1510,6 +1686,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Delivered messages stay acknowledgeable"
   statement: "Removing a subscription by either form keeps its pending deliveries, which can still be ACKed or NACKed with their original cumulative or individual meaning."
   source: "MoonSTOMP boundaries: Unsubscribe and failure; moonstomp client.mbt"
@@ -1518,6 +1695,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Reference UNSUBSCRIBE validation"
   statement: "client send of UNSUBSCRIBE with missing, empty or unknown id is rejected, leaving state and records unchanged."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client send row); moonstomp client.mbt"
@@ -1527,6 +1705,7 @@
   role: client
   versions: ["1.0"]
   level: MUST
+  basis: stated
   title: "A 1.0 client's UNSUBSCRIBE names id or destination"
   statement: "A 1.0 UNSUBSCRIBE carries the destination of the subscription or, if the subscription had one, its id."
   source: "STOMP 1.0 spec: UNSUBSCRIBE"
@@ -1536,6 +1715,7 @@
   role: client
   versions: ["1.0"]
   level: MUST
+  basis: stated
   title: "1.0 ACK names message-id"
   statement: "A 1.0 ACK must carry message-id equal to that of the MESSAGE; transaction is optional."
   source: "STOMP 1.0 spec: ACK"
@@ -1544,6 +1724,7 @@
   role: client
   versions: ["1.1"]
   level: MUST
+  basis: stated
   title: "1.1 ACK and NACK name message-id and subscription"
   statement: "A 1.1 ACK or NACK must carry message-id equal to that of the MESSAGE and subscription equal to the subscription's id; transaction is optional."
   source: "STOMP 1.1 spec: ACK; NACK"
@@ -1552,6 +1733,7 @@
   role: client
   versions: ["1.2"]
   level: MUST
+  basis: stated
   title: "1.2 ACK and NACK name the ack value"
   statement: "A 1.2 ACK or NACK must carry id equal to the ack header of the MESSAGE, not its message-id; transaction is optional."
   source: "STOMP 1.2 spec: ACK; NACK"
@@ -1560,6 +1742,7 @@
   role: client
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Processed messages are acknowledged in client modes"
   statement: "With ack client or client-individual the client must send ACK for messages it processed, singly or cumulatively as the mode allows; with auto it need not."
   source: "STOMP 1.1/1.2 spec: SUBSCRIBE ack Header"
@@ -1568,6 +1751,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: MAY
+  basis: derived
   title: "Server reaction to an unknown ACK"
   statement: "No version defines the reaction to an ACK or NACK whose identifiers match no unsettled message, or belong to an auto subscription; ERROR (then close in 1.2) or ignoring are both conforming."
   source: "STOMP 1.0/1.1/1.2 spec: ACK; ERROR"
@@ -1576,6 +1760,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "ACK must match a pending unstaged delivery"
   statement: "client send of ACK or NACK with a missing, empty, unknown or already settled identifier, or one of an auto subscription, is rejected and the session stays Active; an unknown transaction is checked first."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client send row); moonstomp client.mbt"
@@ -1584,6 +1769,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Settlement scope"
   statement: "Outside a transaction ACK or NACK removes exactly the named delivery in client-individual mode; in client mode it removes it and every earlier delivery (arrival order) of the same subscription and nothing of other subscriptions."
   source: "MoonSTOMP boundaries: Capacity and clock (session records row); moonstomp client.mbt"
@@ -1592,6 +1778,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Transactional ACK is staged"
   statement: "ACK or NACK with a transaction marks the covered deliveries as staged in that transaction; they stay pending, count against the limit, and cannot be acknowledged again until ABORT."
   source: "MoonSTOMP boundaries: Protocol and backends (real compatibility row); moonstomp client.mbt"
@@ -1600,6 +1787,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Cumulative overlap with staged deliveries is rejected"
   statement: "A cumulative ACK or NACK is rejected, changing nothing, if it or any earlier delivery of the same subscription is already staged, even in the same transaction."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client send row); moonstomp client.mbt"
@@ -1609,6 +1797,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Delivery key per version"
   statement: "Pending deliveries are keyed by the ack value in 1.2, by subscription plus message-id in 1.1, and by message-id in 1.0; a duplicate pending key closes the session."
   source: "MoonSTOMP boundaries: Protocol and backends (real compatibility row: versioned ACK)"
@@ -1619,6 +1808,7 @@
   role: client
   versions: ["1.0"]
   level: MUST
+  basis: derived
   title: "NACK does not exist in 1.0"
   statement: "A client must not send NACK in a 1.0 session; the reference rejects it without a state change."
   source: "STOMP 1.0 spec: list of commands"
@@ -1628,6 +1818,7 @@
   role: server
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "NACK scope follows the ack mode"
   statement: "NACK applies to the single named message in client-individual mode and, in client mode, to all messages sent before it and not yet ACKed or NACKed."
   source: "STOMP 1.1/1.2 spec: NACK"
@@ -1637,6 +1828,7 @@
   role: server
   versions: ["1.1", "1.2"]
   level: MAY
+  basis: stated
   title: "NACK effect is server specific"
   statement: "After NACK the server may redeliver to another client, discard, or dead-letter the message; none of these outcomes is a violation."
   source: "STOMP 1.1/1.2 spec: NACK"
@@ -1645,6 +1837,7 @@
   role: client
   versions: ["1.2"]
   level: SHOULD
+  basis: stated
   title: "Unprocessed messages are NACKed"
   statement: "In client mode a 1.2 client that did not process some messages should send NACK for them."
   source: "STOMP 1.2 spec: SUBSCRIBE ack Header"
@@ -1653,6 +1846,7 @@
   role: reference-client
   versions: ["1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "NACK settles locally like ACK and promises nothing"
   statement: "Locally NACK has the same validation, cumulative, staging and removal rules as ACK; the library never presents it as a retry or redelivery guarantee."
   source: "MoonSTOMP boundaries: Protocol and backends (business semantics and real compatibility rows); moonstomp client.mbt"
@@ -1662,6 +1856,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: derived
   title: "BEGIN, COMMIT and ABORT require transaction"
   statement: "BEGIN, COMMIT and ABORT each require a transaction header; COMMIT and ABORT must name a transaction in progress."
   source: "STOMP 1.0/1.1/1.2 spec: BEGIN; COMMIT; ABORT"
@@ -1670,6 +1865,7 @@
   role: client
   versions: ["1.2"]
   level: MUST
+  basis: stated
   title: "Concurrent transactions use different ids"
   statement: "Within one connection different transactions must use different transaction identifiers."
   source: "STOMP 1.2 spec: BEGIN"
@@ -1678,6 +1874,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: derived
   title: "Transactional SEND is atomic"
   statement: "Messages sent with a transaction header are handled atomically: none becomes visible before COMMIT, all do after it, and none after ABORT."
   source: "STOMP 1.0/1.1/1.2 spec: BEGIN; COMMIT; ABORT"
@@ -1686,6 +1883,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: SHOULD
+  basis: stated
   title: "Transactional ACK belongs to the transaction"
   statement: "An ACK (1.1/1.2 also NACK) with a transaction header should take effect only on COMMIT and have no effect after ABORT."
   source: "STOMP 1.0/1.1/1.2 spec: ACK; BEGIN"
@@ -1694,6 +1892,7 @@
   role: server
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Unfinished transactions are aborted at the end"
   statement: "Transactions not committed are implicitly aborted when the client sends DISCONNECT or the connection fails."
   source: "STOMP 1.1/1.2 spec: BEGIN"
@@ -1702,6 +1901,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Reference BEGIN validation"
   statement: "client send of BEGIN needs a non-empty transaction id that is not currently open; an id may be used again after its COMMIT or ABORT."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client send row); moonstomp client.mbt"
@@ -1710,6 +1910,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Unknown transaction is rejected everywhere"
   statement: "SEND, ACK, NACK, COMMIT and ABORT naming a transaction that is not open are rejected and register neither receipt nor acknowledgement."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client send row); moonstomp client.mbt"
@@ -1718,6 +1919,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "COMMIT removes, ABORT restores"
   statement: "COMMIT removes the deliveries staged in that transaction; ABORT makes them acknowledgeable again; deliveries staged in other transactions are unaffected by either."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client send row); moonstomp client.mbt"
@@ -1726,6 +1928,7 @@
   role: client
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "BEGIN, COMMIT and ABORT of a client name their transaction"
   statement: "Each of the three carries a non-empty transaction header, and COMMIT and ABORT that of a BEGIN that is still open."
   source: "STOMP 1.0/1.1/1.2 spec: BEGIN, COMMIT, ABORT"
@@ -1734,6 +1937,7 @@
   role: client
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: derived
   title: "What belongs to a transaction names it"
   statement: "A SEND, ACK or NACK that a user puts into a transaction carries its id in the transaction header, and one that the user does not carries none."
   source: "STOMP 1.0/1.1/1.2 spec: SEND, ACK, BEGIN"
@@ -1743,6 +1947,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Receipt request is answered"
   statement: "Any client frame other than CONNECT may carry receipt with an arbitrary value; once the frame is processed the server sends one RECEIPT whose receipt-id equals that value, and no RECEIPT otherwise."
   source: "STOMP 1.0/1.1/1.2 spec: Header receipt; RECEIPT"
@@ -1751,6 +1956,7 @@
   role: server
   versions: ["1.2"]
   level: MUST
+  basis: stated
   title: "RECEIPT is cumulative for reception"
   statement: "In 1.2 a RECEIPT also means that all previous frames of the connection have been received, though not necessarily fully processed."
   source: "STOMP 1.2 spec: RECEIPT"
@@ -1760,6 +1966,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Receipt ids are non-empty and unique while pending"
   statement: "client send rejects a frame whose receipt value is empty or equal to a pending receipt; the id becomes free again when its RECEIPT arrives."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client send row); moonstomp client.mbt"
@@ -1768,6 +1975,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Receipts correlate in any order"
   statement: "RECEIPT frames are matched by receipt-id independent of sending order, each removing exactly one pending receipt."
   source: "MoonSTOMP boundaries: Capacity and clock (session records row); moonstomp client.mbt"
@@ -1776,6 +1984,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Unsolicited receipt closes"
   statement: "A RECEIPT whose receipt-id is missing, empty, unknown or already answered fails receive and closes the session."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client receive row); moonstomp client.mbt"
@@ -1784,6 +1993,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   kind: document
   title: "Receipt is protocol feedback only"
   statement: "A receipt is reported as protocol processing feedback and never as business success, durable storage or delivery to a consumer."
@@ -1794,6 +2004,7 @@
   role: client
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: derived
   title: "A RECEIPT confirms the frame that it names"
   statement: "A client takes a RECEIPT as the confirmation of the frame whose receipt header held its receipt-id, decoded as the version says, and of no other frame, in whatever order receipts come."
   source: "STOMP 1.0/1.1/1.2 spec: RECEIPT"
@@ -1803,6 +2014,7 @@
   role: server
   versions: ["1.2"]
   level: MUST
+  basis: stated
   title: "ERROR is followed by close"
   statement: "In 1.2 a server that sends ERROR must close the connection just after it."
   source: "STOMP 1.2 spec: ERROR"
@@ -1811,6 +2023,7 @@
   role: server
   versions: ["1.1"]
   level: MUST
+  basis: stated
   title: "1.1 disconnects after failed SEND or SUBSCRIBE"
   statement: "In 1.1 a server that cannot process a SEND or SUBSCRIBE must send ERROR and disconnect the client; for other errors closing is not mandated."
   source: "STOMP 1.1 spec: SEND; SUBSCRIBE; ERROR"
@@ -1819,6 +2032,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: SHOULD
+  basis: stated
   title: "ERROR describes the problem"
   statement: "ERROR should carry a message header with a short description; the body may hold details or be empty."
   source: "STOMP 1.0/1.1/1.2 spec: ERROR"
@@ -1827,6 +2041,7 @@
   role: server
   versions: ["1.1", "1.2"]
   level: SHOULD
+  basis: stated
   title: "ERROR identifies the offending frame"
   statement: "If the error concerns a client frame that had a receipt header, ERROR should carry receipt-id with that value (and may add other identifying headers)."
   source: "STOMP 1.1/1.2 spec: ERROR"
@@ -1835,6 +2050,7 @@
   role: client
   versions: ["1.2"]
   level: MAY
+  basis: derived
   title: "The last frame may be lost"
   statement: "Because closed connections may be reset quickly, a client may miss the final ERROR, or the RECEIPT for DISCONNECT; it must not depend on it to detect the close."
   source: "STOMP 1.2 spec: Connection Lingering"
@@ -1844,6 +2060,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "ERROR yields one event and closes"
   statement: "An ERROR frame in Connecting, Active or Disconnecting produces a ServerError event with the full frame, then the session is Closed and all records are cleared; receive itself does not fail."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (broker ERROR row); moonstomp client.mbt"
@@ -1852,6 +2069,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Frames after ERROR in the same batch"
   statement: "If another complete frame, or invalid bytes, follow ERROR in the same received chunk, receive fails and the ERROR event of that batch is not returned; trailing EOLs or an incomplete frame do no harm."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (Decoder row: whole feed fails); moonstomp client.mbt"
@@ -1861,6 +2079,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Transport handling of broker ERROR"
   statement: "On ERROR the transport first offers the event to a waiting consumer, then closes the connection; without a waiter the event is dropped together with the queue and is never kept as a diagnostic store."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (broker ERROR row); moonstomp transport/tcp.cjs"
@@ -1869,6 +2088,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Broker ERROR has a typed error"
   statement: "The handle and receive paths report a broker ERROR as an error named MoonSTOMPBrokerError with code STOMP_BROKER_ERROR that retains the ERROR frame."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (broker ERROR row, candidate)"
@@ -1878,6 +2098,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Stable error codes"
   statement: "Bridge, protocol, broker-ERROR and handle-misuse errors carry name, code and operation with code one of STOMP_INVALID, STOMP_ARGUMENT, STOMP_BROKER_ERROR, STOMP_HANDLE, and keep the core reason text; the core itself has the single category Invalid."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (TCP failure row, candidate)"
@@ -1887,6 +2108,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "EOF, timeout and I/O errors keep their own kind"
   statement: "Peer EOF, wait timeouts and socket I/O errors are not mapped to STOMP_* codes and stay distinguishable from protocol errors."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (TCP failure row, candidate)"
@@ -1895,6 +2117,7 @@
   role: client
   versions: ["1.0", "1.1", "1.2"]
   level: SHOULD
+  basis: assay
   title: "An ERROR reaches the user"
   statement: "A client should let its user know of an ERROR frame, with its headers and body, and treat the session as over when the server closes the connection after it."
   source: "STOMP 1.0/1.1/1.2 spec: ERROR"
@@ -1904,6 +2127,7 @@
   role: client
   versions: ["1.0", "1.1", "1.2"]
   level: SHOULD
+  basis: assay
   title: "The end of the connection ends the session"
   statement: "When the server closes or resets the connection, a client should let its user know within its own deadlines, and no call should hang."
   source: "STOMP 1.2 spec: Connection Lingering, ERROR"
@@ -1913,6 +2137,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: derived
   title: "Valid frames are not refused"
   statement: "A server does not answer with ERROR, or close the connection, when a connected client has sent only valid frames within the server's limits."
   source: "STOMP 1.0/1.1/1.2 spec: Client Frames; ERROR"
@@ -1923,6 +2148,7 @@
   role: client
   versions: ["1.1", "1.2"]
   level: SHOULD
+  basis: stated
   title: "Graceful shutdown sequence"
   statement: "A graceful client sends DISCONNECT with a receipt, waits for the matching RECEIPT and then closes the socket."
   source: "STOMP 1.1/1.2 spec: DISCONNECT"
@@ -1931,6 +2157,7 @@
   role: client
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "No frames after DISCONNECT"
   statement: "A client must not send any frame after DISCONNECT."
   source: "STOMP 1.1/1.2 spec: DISCONNECT"
@@ -1939,6 +2166,7 @@
   role: server
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: derived
   title: "DISCONNECT receipt is answered after earlier frames"
   statement: "A server answers a DISCONNECT that has a receipt with RECEIPT after receiving all earlier frames of the connection."
   source: "STOMP 1.1/1.2 spec: DISCONNECT; RECEIPT"
@@ -1947,6 +2175,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: assay
   title: "Abrupt client close is tolerated"
   statement: "A client may close the socket at any time without DISCONNECT; the server must keep serving other connections."
   source: "STOMP 1.1/1.2 spec: DISCONNECT"
@@ -1956,6 +2185,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "DISCONNECT with receipt waits in Disconnecting"
   statement: "DISCONNECT with a receipt moves Active to Disconnecting: all sends are rejected, MESSAGE, ERROR and other RECEIPT frames are still processed, and the matching RECEIPT is delivered as event and then closes and clears the session."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table; moonstomp client.mbt"
@@ -1965,6 +2195,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "DISCONNECT without receipt closes at once"
   statement: "DISCONNECT without a receipt returns its bytes for writing and leaves the session Closed immediately."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table; moonstomp client.mbt"
@@ -1973,6 +2204,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Convenience disconnect always stops"
   statement: "The transport's disconnect call stops timer, socket, waiters and queue whether its receipt arrives, times out or fails."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (waitFor timeout row); moonstomp transport/tcp.cjs"
@@ -1982,6 +2214,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Session states"
   statement: "States are Fresh, Connecting, Active, Disconnecting, Closed; legal moves are Fresh to Connecting (CONNECT), Connecting to Active (CONNECTED), Active to Disconnecting (DISCONNECT with receipt) and any state to Closed; Closed is final."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table; moonstomp client.mbt"
@@ -1990,6 +2223,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Rejected send changes nothing"
   statement: "If client send fails for a parameter, limit, ordering or capacity reason it returns no bytes and registers no subscription, unsubscribe, transaction, acknowledgement or receipt; the state is unchanged."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client send row); moonstomp client.mbt"
@@ -1998,6 +2232,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Send check order"
   statement: "client send checks, in order: time, header count and body limits, header pair size, encodability, state, receipt header, then command-specific rules; records are changed only after all checks."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client send row); moonstomp client.mbt"
@@ -2007,6 +2242,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Success is local intent; transport failure must fail the session"
   statement: "Bytes returned by send or tick mean recorded local intent only; if they cannot be written in full the owner must call fail and must not reuse the session."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client send row)"
@@ -2015,6 +2251,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "fail clears everything"
   statement: "fail moves any state to Closed and empties subscriptions, pending unsubscribes, transactions, receipts, deliveries, the heart-beat clock and decoder buffers."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client receive/tick row); moonstomp client.mbt"
@@ -2023,6 +2260,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Any receive or tick error closes and clears"
   statement: "Every error from receive (syntax, limit, sequence, unknown subscription, time) or tick (time, timeout) leaves the session Closed with all records cleared and returns no events."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client receive/tick row); moonstomp client.mbt"
@@ -2031,6 +2269,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "receive is illegal in Fresh and Closed"
   statement: "Calling receive in Fresh or Closed, even with an empty chunk, fails, and the session is Closed afterwards."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client receive/tick row); moonstomp client.mbt"
@@ -2039,6 +2278,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Unexpected commands"
   statement: "When Active, send accepts only SEND, SUBSCRIBE, UNSUBSCRIBE, ACK, NACK, BEGIN, COMMIT, ABORT, DISCONNECT; receive accepts only MESSAGE, RECEIPT, ERROR and blank lines, anything else closes."
   source: "MoonSTOMP boundaries: Protocol and backends (codec and session row); moonstomp client.mbt"
@@ -2047,6 +2287,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "end always closes"
   statement: "end (peer EOF) closes and clears the session in every case; it additionally reports an error if the stream stopped inside a frame or line, or if the decoder was already spent."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client receive/tick row); moonstomp client.mbt"
@@ -2056,6 +2297,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "No reuse, reconnect or outbox"
   statement: "A session serves one connection; after Closed every send fails, and there is no automatic reconnect, retry or persistent outbox."
   source: "MoonSTOMP boundaries: Protocol and backends (transport row); moonstomp README.md"
@@ -2065,6 +2307,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Event queue limit 1024"
   statement: "At most 1024 undelivered events may be queued; an event that would be number 1025 closes the connection."
   source: "MoonSTOMP boundaries: Capacity and clock (Node event waiting row); moonstomp transport/tcp.cjs"
@@ -2073,6 +2316,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Event queue byte budget 4 MiB of JSON"
   statement: "The sum of compact-JSON UTF-8 sizes of queued events must not exceed 4194304 bytes; equality is allowed, one byte more closes. Event JSON has event, and id or frame{command, headers[[name,value]], body[octet numbers]}."
   source: "MoonSTOMP boundaries: Capacity and clock (Node event waiting row); moonstomp transport/tcp.cjs, bridge/main.mbt"
@@ -2081,6 +2325,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "JSON budget is not a body budget"
   statement: "A legal 1 MiB body may not fit the queue: 1048576 octets of value 255 cost 4194305 bytes for the body array alone, so such messages need a waiter registered beforehand."
   source: "MoonSTOMP boundaries: Capacity and clock (estimates row)"
@@ -2089,6 +2334,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Waiter limit 256"
   statement: "At most 256 waiters may be registered, internal connect and receipt waiters included; a further wait is rejected while the connection stays open."
   source: "MoonSTOMP boundaries: Capacity and clock (Node event waiting row); moonstomp transport/tcp.cjs"
@@ -2097,6 +2343,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Write buffer limit 2 MiB"
   statement: "A write is refused, closing the connection, if unsent buffered octets plus the new octets exceed 2097152; equality is allowed; an empty write does nothing."
   source: "MoonSTOMP boundaries: Capacity and clock (Node event waiting row); moonstomp transport/tcp.cjs"
@@ -2105,6 +2352,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Matched events bypass the queue"
   statement: "An arriving event goes to the first waiter, in registration order, whose predicate returns true and is then not queued and costs no budget; each event goes to one waiter."
   source: "MoonSTOMP boundaries: Capacity and clock (Node event waiting row); moonstomp transport/tcp.cjs"
@@ -2113,6 +2361,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Unobserved heart-beats are not queued"
   statement: "A heart-beat event that no waiter matches is dropped, after having refreshed liveness, and never occupies the queue."
   source: "MoonSTOMP boundaries: Capacity and clock (Node event waiting row); moonstomp transport/tcp.cjs"
@@ -2121,6 +2370,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "No application back-pressure or auto-consumption"
   statement: "The transport neither pauses reading when consumers are slow nor consumes queued events by itself; overflow is handled only by closing."
   source: "MoonSTOMP boundaries: Capacity and clock (Node event waiting row)"
@@ -2129,6 +2379,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Internal control waiters have priority"
   statement: "The waiters of connect (for CONNECTED) and receipt (for its RECEIPT) are matched before all ordinary waiters, so a catch-all waiter cannot take their events."
   source: "MoonSTOMP boundaries: Preface (0.1.2 waiter rule); moonstomp transport/tcp.cjs"
@@ -2137,6 +2388,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Predicate contract at registration"
   statement: "A predicate must be a plain function returning Boolean synchronously, fast and without side effects; a non-function, async or generator function is rejected at registration and adds no waiter."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (predicate row); moonstomp transport/tcp.cjs"
@@ -2146,6 +2398,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Predicate error on queued events"
   statement: "If a predicate throws or returns a non-Boolean (including a Promise) while scanning already queued events, the wait is rejected, no event is removed and the connection stays open."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (predicate row); moonstomp transport/tcp.cjs"
@@ -2154,6 +2407,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Predicate error on the receive path closes"
   statement: "If a registered predicate throws or returns a non-Boolean for an arriving event, the connection closes, all waiters are rejected and timer and queue are cleared; a rejected Promise it returned causes no unhandled rejection."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (predicate row); moonstomp transport/tcp.cjs"
@@ -2163,6 +2417,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Wait timeout removes only the waiter"
   statement: "When a wait times out only that waiter is removed; the connection lives on, a command already sent may have been processed, and the core keeps the receipt pending until it arrives or the session fails."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (waitFor timeout row); moonstomp transport/tcp.cjs"
@@ -2172,6 +2427,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Wait argument and order rules"
   statement: "waitFor accepts a finite timeout of 1 to 2147483647 ms (default 5000) and checks in order: predicate, timeout, queued match, closed connection, waiter limit."
   source: "MoonSTOMP boundaries: Capacity and clock (clock row); moonstomp transport/tcp.cjs"
@@ -2181,6 +2437,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "receipt pre-checks reject without sending"
   statement: "The receipt convenience call rejects bad arguments, a receipt header supplied by the caller, a full waiter table, and an id whose earlier RECEIPT is still queued; it then sends nothing and leaves the connection healthy."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (receipt pre-check row); moonstomp transport/tcp.cjs"
@@ -2189,6 +2446,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Transport failures close everything"
   statement: "A failure in transport send (even a core validation error, also inside the receipt call after its pre-checks), in parsing received data, in the queue or in the write buffer closes the connection, stops the timer, rejects all waiters and clears the queue."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (TCP failure row); moonstomp transport/tcp.cjs"
@@ -2198,6 +2456,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Configuration is validated before any I/O"
   statement: "Construction rejects a host that is not a non-blank string, a port outside 1 to 65535, a tick outside 1 to 2147483647 ms and any queue, byte or waiter limit below 1, before a socket exists."
   source: "MoonSTOMP boundaries: Preface (0.1.2 host rule); moonstomp transport/tcp.cjs"
@@ -2207,6 +2466,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "connect runs once and cleans up on failure"
   statement: "connect may be called once per client; refusal, EOF, ERROR or a session not Active when the handshake completes makes it fail with no timer and a closed socket."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (TCP failure row); moonstomp transport/tcp.cjs"
@@ -2216,6 +2476,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Login and passcode options"
   statement: "connect accepts login and passcode and sends them only as CONNECT headers, unescaped; without these options the headers are absent."
   source: "MoonSTOMP boundaries: Protocol and backends (transport row, candidate)"
@@ -2224,6 +2485,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Certificate verification cannot be disabled"
   statement: "TLS always verifies the server certificate chain and name; an option that turns verification off is rejected before any network activity."
   source: "MoonSTOMP boundaries: Protocol and backends (transport row, candidate)"
@@ -2232,6 +2494,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "No pre-connected socket in TLS options"
   statement: "TLS options that carry an already connected socket are rejected before any network activity."
   source: "MoonSTOMP boundaries: Protocol and backends (transport row, candidate)"
@@ -2241,6 +2504,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "CONNECT waits for the secure handshake"
   statement: "With TLS the CONNECT frame is written only after the TLS handshake and verification have completed."
   source: "MoonSTOMP boundaries: Protocol and backends (transport row, candidate)"
@@ -2249,6 +2513,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "Untrusted or misnamed peers get no credentials"
   statement: "If the chain is untrusted or the host name does not match, connect fails, the session is Closed and no CONNECT octet (hence no credential) was sent."
   source: "MoonSTOMP boundaries: Protocol and backends (transport row, candidate)"
@@ -2257,6 +2522,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   title: "SNI is the DNS host"
   statement: "A DNS host name is sent as TLS server name (SNI); IP literals are not sent as SNI."
   source: "MoonSTOMP boundaries: Protocol and backends (transport row, candidate)"
@@ -2266,6 +2532,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "CLI requires TLS for remote logins"
   statement: "The command-line tool refuses a connection that carries login credentials to a non-loopback host unless TLS is enabled."
   source: "MoonSTOMP boundaries: Protocol and backends (transport row, candidate)"
@@ -2274,6 +2541,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "No WebSocket transport"
   statement: "The reference transport offers TCP and TLS only; WebSocket addresses are refused as configuration errors."
   source: "MoonSTOMP boundaries: Protocol and backends (transport row)"
@@ -2285,6 +2553,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   kind: document
   title: "Broker tests use numeric loopback only"
   statement: "Broker tests and examples connect only to numeric loopback addresses (127.0.0.1 or ::1) and never to a public broker."
@@ -2295,6 +2564,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   kind: document
   title: "Evidence kinds are kept apart"
   statement: "Reports label each result as in-process, scripted peer or real broker with exact name, version and profile; scripted or historical results are never shown as current real-broker results, and every 'nothing arrived' result states its window (300 ms in the recorded runs)."
@@ -2305,6 +2575,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   kind: document
   title: "No certification claim"
   statement: "Passing this catalogue or any broker run is stated as a bounded result, not as full STOMP conformance certification or as valid for untested brokers, settings, persistence, mTLS, proxies or load."
@@ -2315,6 +2586,7 @@
   role: server
   versions: ["1.2"]
   level: REFERENCE
+  basis: derived
   kind: record
   title: "Artemis 2.57.0 baseline profile"
   statement: "Profile: no authentication, no persistence, default ANYCAST, loopback TCP. Expected to work: 1.2 connect, receipts, disconnect, binary and escaped headers with first-value repeats, cumulative ACK, SEND commit/abort, 1000,1000 heart-beats, ERROR on an unknown command."
@@ -2325,6 +2597,7 @@
   role: server
   versions: ["1.2"]
   level: REFERENCE
+  basis: stated
   kind: record
   title: "Artemis 2.57.0 discards on NACK"
   statement: "On the Artemis profile a NACKed message is discarded and not redelivered to a new subscription."
@@ -2335,6 +2608,7 @@
   role: server
   versions: ["1.2"]
   level: REFERENCE
+  basis: stated
   kind: record
   title: "Artemis 2.57.0 does not roll back transactional ACK"
   statement: "On the Artemis profile an ACK inside a transaction takes effect although the transaction is aborted."
@@ -2345,6 +2619,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: derived
   kind: record
   title: "ActiveMQ Classic 6.3.2 baseline profile"
   statement: "Profile: login required, no persistence, loopback. Expected to work in 1.0, 1.1 and 1.2: login with login/passcode, binary SEND/MESSAGE, version-specific ACK headers, SEND commit and abort; the newest record also covers TLS."
@@ -2355,6 +2630,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   kind: document
   title: "ActiveMQ Classic 6.3.2 untested areas"
   statement: "Transactional ACK and NACK redelivery on Classic, persistence, high load and all other brokers have no recorded result and are reported as untested."
@@ -2365,6 +2641,7 @@
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
+  basis: stated
   title: "Newer preface overrides older table rows"
   statement: "Where the dated candidate preface and an older table row disagree (versions, TLS, backends) the preface is used: tested TLS is not reported as untested, old backend passes are not reported as current, and untested platforms are never claimed."
   source: "MoonSTOMP boundaries: Preface"
@@ -2374,6 +2651,7 @@
   role: codec
   versions: ["1.2"]
   level: REFERENCE
+  basis: derived
   title: "Known lenient reference peer"
   statement: "A peer that trims header spaces, accepts unknown escapes, accepts a signed content-length or accepts a wrong terminator octet differs from the reference in four known ways, and is lax in each."
   source: "MoonSTOMP boundaries: Protocol and backends (frame row); moonstomp docs/reference.zh-CN.md"
@@ -2383,6 +2661,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Fragmented messages are joined"
   statement: "Over WebSocket, a server reads a fragmented message as it reads an unfragmented one."
   source: "RFC 6455: section 5.4"
@@ -2391,6 +2670,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "Text messages are UTF-8"
   statement: "Every WebSocket text message that a server sends is valid UTF-8."
   source: "RFC 6455: sections 5.6 and 8.1"
@@ -2400,6 +2680,7 @@
   role: server
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
+  basis: stated
   title: "A ping between fragments"
   statement: "A server answers a ping that comes between two fragments, and still processes the message."
   source: "RFC 6455: sections 5.4 and 5.5.2"
@@ -2408,6 +2689,7 @@
   role: server
   versions: ["1.1", "1.2"]
   level: MUST
+  basis: derived
   title: "A heart-beat in a message of its own"
   statement: "A WebSocket message that holds one EOL is a heart-beat and no error."
   source: "STOMP 1.1/1.2 spec: Heart-beating; RFC 6455: section 5.6"

@@ -2,6 +2,7 @@
 #
 # source     a heading of the bridge-substrate document (the seed), or "decision" together with decision: true where the seed
 #            is silent and this project fixes a number, a shape or an edge. A decision never contradicts a law of the seed.
+# basis      stated: the text of the source says so; derived: it follows from that text, or was read from code; assay: no source demands it.
 # kind       function: one input decides; invariant: any state; safety: a finite trace; limit: a number; liveness: only with
 #            fair delivery and a bound.
 #
@@ -11,6 +12,7 @@
 - id: SUBSTRATE-WIRE-001
   role: codec
   level: MUST
+  basis: derived
   title: One binary WebSocket message is one frame of envelope plus body
   statement: >-
     Every frame is exactly one binary WebSocket message whose payload is one CBOR data item: a map with key "env" (map) and, optionally, key "body" (byte
@@ -23,6 +25,7 @@
 - id: SUBSTRATE-WIRE-002
   role: codec
   level: MUST
+  basis: assay
   title: Envelope field names, CBOR types and ranges
   statement: >-
     v: uint (1). kind, obj, objKind, id, code, msg, level: text. seq, prev, fromSeq, base, label: uint. receipt, cap: byte string. obj 1..128 bytes; id
@@ -40,6 +43,7 @@
 - id: SUBSTRATE-WIRE-003
   role: codec
   level: MUST
+  basis: assay
   title: Required and forbidden fields per kind, and the fault reply
   statement: >-
     open, close, send, req, accept, reject, res, end and a DURABLE err: v, kind, obj, objKind, id, seq, receipt required; reject and err also code. ack: v,
@@ -61,6 +65,7 @@
 - id: SUBSTRATE-WIRE-004
   role: peer
   level: MUST
+  basis: derived
   title: The body is opaque and rides binary with zero base64
   statement: >-
     The body is a CBOR byte string (major type 2) holding the application bytes verbatim. The substrate never parses, re-encodes, base64-codes or otherwise
@@ -74,6 +79,7 @@
 - id: SUBSTRATE-WIRE-005
   role: peer
   level: MUST
+  basis: derived
   title: No wire flag carries finality; unknown envelope keys have no effect
   statement: >-
     There is no final flag on the wire. A decoder ignores unknown text keys in env (at most 8 of them); adding keys such as "final", "terminal" or "retryable"
@@ -86,6 +92,7 @@
 - id: SUBSTRATE-WIRE-006
   role: receiver
   level: MUST
+  basis: assay
   title: Messages of the wrong form end the connection with 4004
   statement: >-
     A text WebSocket message, a codec failure, env.v present and different from the negotiated version (a value of another type is different), or any
@@ -103,6 +110,7 @@
 - id: SUBSTRATE-WIRE-007
   role: sender
   level: SHOULD
+  basis: assay
   title: Generated ids are ULIDs and are unique per producer
   statement: >-
     A producer mints id as a 26-character Crockford ULID (48-bit ms time, 80 random bits, monotonic within one ms). Receivers treat id as an opaque token
@@ -116,6 +124,7 @@
 - id: SUBSTRATE-CODEC-001
   role: codec
   level: MUST
+  basis: derived
   title: Encode then decode is the identity
   statement: >-
     decode(encode(f)) equals f for every valid frame f, and the codec plugs in as the WebSocket codec without any adaptation of the frame ({env, body} ->
@@ -127,6 +136,7 @@
 - id: SUBSTRATE-CODEC-002
   role: codec
   level: MUST
+  basis: assay
   title: Encoding is RFC 8949 core deterministic
   statement: >-
     Encoders emit: shortest-form integers and lengths, definite lengths only, map keys sorted bytewise by their encoded form, no tags, no floats, no null/undefined,
@@ -140,6 +150,7 @@
 - id: SUBSTRATE-CODEC-003
   role: codec
   level: MUST
+  basis: assay
   title: 'Decoding is strict: non-deterministic input is refused'
   statement: >-
     The decoder refuses duplicate map keys, indefinite lengths, non-shortest integers or lengths, unsorted keys, tags, floats, negative integers, simple
@@ -154,6 +165,7 @@
 - id: SUBSTRATE-CODEC-004
   role: codec
   level: MUST
+  basis: assay
   title: Decoding is bounded before allocation
   statement: >-
     Input over 1048576 bytes is refused before parsing (close 4009, see LIMIT). A declared length larger than the remaining input is refused before allocating.
@@ -167,6 +179,7 @@
 - id: SUBSTRATE-CODEC-005
   role: codec
   level: MUST
+  basis: assay
   title: The decoder is total, pure and does not alias its input
   statement: >-
     For any byte string the decoder returns a frame or an error in time linear in the input, with no panic and no dependence on earlier inputs or map iteration
@@ -180,6 +193,7 @@
 - id: SUBSTRATE-ADDR-001
   role: receiver
   level: MUST
+  basis: stated
   title: Address charset is [a-z0-9._/-]{1,128}
   statement: >-
     env.obj is valid iff it is 1 to 128 bytes and every byte is in a-z, 0-9, ".", "_", "/", "-". The match is over the whole token; length is counted in
@@ -192,6 +206,7 @@
 - id: SUBSTRATE-ADDR-002
   role: receiver
   level: MUST
+  basis: stated
   title: An @ in an address answers routing_not_supported
   statement: >-
     A frame whose obj contains at least one "@" yields one terminal err with code routing_not_supported, whatever else is wrong with the address; no object
@@ -204,6 +219,7 @@
 - id: SUBSTRATE-ADDR-003
   role: receiver
   level: MUST
+  basis: assay
   title: Any other address fault answers bad_address; local calls refuse at once
   statement: >-
     A frame whose obj fails the charset or length without containing "@" yields one terminal err bad_address. A reply to an address fault carries the op id
@@ -220,6 +236,7 @@
 - id: SUBSTRATE-ADDR-004
   role: peer
   level: MUST
+  basis: stated
   title: Addresses are matched, never parsed
   statement: >-
     Two addresses denote the same object iff their bytes are equal within one peer scope. "a", "a/", "a/b", "./a", "a//b" are five different objects; no
@@ -232,6 +249,7 @@
 - id: SUBSTRATE-ADDR-005
   role: peer
   level: MUST
+  basis: stated
   title: objKind comes from the envelope, never from the name
   statement: >-
     objKind is the explicit envelope field (session or queue). A name such as "queue/x" opened with objKind session is a session.
@@ -242,6 +260,7 @@
 - id: SUBSTRATE-OBJ-001
   role: peer
   level: MUST
+  basis: derived
   title: Object lifecycle is open, accept or reject, live, close or terminal err
   statement: >-
     States: idle -> opening -> live -> closed, or opening -> rejected. accept moves opening to live; reject, and an open that ends without one (an op-scope
@@ -259,6 +278,7 @@
 - id: SUBSTRATE-OBJ-002
   role: peer
   level: MUST
+  basis: derived
   title: The object exists on both sides and both track its participants
   statement: >-
     After accept is committed both endpoints hold a record (name, objKind, state, participants = {opener peer id, acceptor peer id}). Peer ids are the authenticated
@@ -274,6 +294,7 @@
 - id: SUBSTRATE-OBJ-003
   role: peer
   level: MUST
+  basis: stated
   title: A session has req/res and send; a queue is send-oriented
   statement: >-
     On a live session either participant may req (end-to-end answer) and send (one-way). A queue uses the same machinery for open, send, close, sequencing,
@@ -286,6 +307,7 @@
 - id: SUBSTRATE-OBJ-004
   role: receiver
   level: MUST
+  basis: assay
   title: req on a queue and a mismatched objKind are refused
   statement: >-
     A req whose object is a queue yields one terminal err unsupported; an op whose objKind differs from the kind of the known object yields one terminal
@@ -301,6 +323,7 @@
 - id: SUBSTRATE-OBJ-005
   role: receiver
   level: MUST
+  basis: assay
   title: Ops for an object that is not yet accepted
   statement: >-
     While an object is opening, the only op honoured from the opener is close (cancel). send or req yields terminal err not_accepted. Locally see OBJ-012.
@@ -313,6 +336,7 @@
 - id: SUBSTRATE-OBJ-006
   role: receiver
   level: MUST
+  basis: assay
   title: Opening a live name again, and open glare
   statement: >-
     A fresh-id open for a name that is live here, or that the same opener has opening, is answered reject already_exists. If both sides have an unanswered
@@ -329,6 +353,7 @@
 - id: SUBSTRATE-OBJ-007
   role: peer
   level: MUST
+  basis: assay
   title: A closed name can be opened again and its seq continues
   statement: >-
     After close or reject a new open (new id) of the same name starts a new incarnation. The per-direction seq counter of that name never restarts within
@@ -342,6 +367,7 @@
 - id: SUBSTRATE-OBJ-008
   role: acceptor
   level: MUST
+  basis: stated
   title: acceptQueue gives a durable inbox in the chosen store
   statement: >-
     A queue accepted with acceptQueue() keeps its inbox rows in the store selected for that peer. The host can count, list and remove them with its own
@@ -356,6 +382,7 @@
 - id: SUBSTRATE-OBJ-009
   role: peer
   level: REFERENCE
+  basis: stated
   title: The engine is host-agnostic and is driven from outside
   statement: >-
     The engine knows no broker, host or product; one Substrate sits on each side of one authenticated connection. A two-node driver (open, send, req, close,
@@ -370,6 +397,7 @@
 - id: SUBSTRATE-OBJ-010
   role: receiver
   level: MUST
+  basis: assay
   title: A close that crosses an open of this side changes nothing
   statement: >-
     While an open of this side is unanswered, a close of the peer for that name is committed and acked, and changes neither the record nor a pending call.
@@ -386,6 +414,7 @@
 - id: SUBSTRATE-OBJ-011
   role: peer
   level: MUST
+  basis: assay
   title: The open that gave way in a glare is taken up again
   statement: >-
     If the open that won under OBJ-006 is closed, rejected or killed while the own open that gave way is still unanswered, the record goes back to opening
@@ -402,6 +431,7 @@
 - id: SUBSTRATE-OBJ-012
   role: sender
   level: MUST
+  basis: assay
   title: What the local API takes, by the state of the object
   statement: >-
     send and req: for a name without record they are queued, as objKind session unless another is asked for, and the peer says what it thinks of them; for
@@ -418,6 +448,7 @@
 - id: SUBSTRATE-VERB-001
   role: peer
   level: MUST
+  basis: derived
   title: open / accept / reject establish or refuse; close terminates
   statement: >-
     open goes opener to acceptor with name and objKind; exactly one accept or reject keyed to its id answers it and settles the opener's promise. close from
@@ -434,6 +465,7 @@
 - id: SUBSTRATE-VERB-002
   role: peer
   level: MUST
+  basis: stated
   title: send is one-way and its ack is the hop delivery-ack
   statement: >-
     A send has no end-to-end answer. The sender's promise resolves when the hop ack frees the row.
@@ -445,6 +477,7 @@
 - id: SUBSTRATE-VERB-003
   role: peer
   level: MUST
+  basis: stated
   title: 'req gets exactly one answer: res, err or end'
   statement: >-
     A req ends with exactly one of res (answer), err (terminal error from callee or substrate, class derived by the receiver from the code) or end (terminal
@@ -457,6 +490,7 @@
 - id: SUBSTRATE-VERB-004
   role: receiver
   level: MUST
+  basis: derived
   title: chunk is declared but not wired
   statement: >-
     An inbound chunk that passes validation and the gate yields one terminal err unsupported; it is never buffered, committed or delivered, and no API sends
@@ -468,6 +502,7 @@
 - id: SUBSTRATE-VERB-005
   role: peer
   level: MUST
+  basis: derived
   title: resync is an internal control seam
   statement: >-
     resync never reaches application code, never enters the ledger or outbox, has no id and is never acked or bounced.
@@ -478,6 +513,7 @@
 - id: SUBSTRATE-VERB-006
   role: receiver
   level: MUST
+  basis: assay
   title: An unknown kind or objKind is refused once
   statement: >-
     A kind outside {open, accept, reject, close, send, ack, req, res, err, end, chunk, resync, establish, establish_ok, establish_fail} yields one terminal
@@ -495,6 +531,7 @@
 - id: SUBSTRATE-SEQ-001
   role: sender
   level: MUST
+  basis: stated
   title: One seq authority per object per direction
   statement: >-
     The outbox is the only assigner of seq for (object, direction). Ops get 1, 2, 3, ... in enqueue order with no gap, no repeat and no sharing with the
@@ -507,6 +544,7 @@
 - id: SUBSTRATE-SEQ-002
   role: receiver
   level: MUST
+  basis: derived
   title: In sequence passes through; ahead is buffered within the window
   statement: >-
     A fresh op whose predecessor is below the frontier and whose seq is at or above it is committed at once and nextExpected becomes seq+1. A fresh op ahead
@@ -519,6 +557,7 @@
 - id: SUBSTRATE-SEQ-003
   role: peer
   level: MUST
+  basis: stated
   title: Delivery order per object equals enqueue order
   statement: >-
     For each (object, direction) ops are handed to the application in enqueue order, each once, and the non-futile ones among them form a prefix of the
@@ -531,6 +570,7 @@
 - id: SUBSTRATE-SEQ-004
   role: receiver
   level: MUST
+  basis: assay
   title: Window is 64 and beyond it is out_of_seq
   statement: >-
     window = 64. A fresh frame with seq > nextExpected+64 is not buffered and yields one terminal err out_of_seq. At most 64 frames and 1048576 body bytes
@@ -543,6 +583,7 @@
 - id: SUBSTRATE-SEQ-005
   role: receiver
   level: MUST
+  basis: stated
   title: 'Below the frontier is a duplicate: re-ack only'
   statement: >-
     A frame whose seq is below nextExpected is acked with its own receipt and is neither committed nor delivered, even when its id is no longer in the ledger.
@@ -557,6 +598,7 @@
 - id: SUBSTRATE-SEQ-006
   role: receiver
   level: MUST
+  basis: stated
   title: A gap older than 30 s asks for a bounded resync
   statement: >-
     While a gap persists for longer than 30 s the receiver sends resync naming its nextExpected.
@@ -567,6 +609,7 @@
 - id: SUBSTRATE-SEQ-007
   role: receiver
   level: MUST
+  basis: assay
   title: Gap timer edge, repetition and give-up
   statement: >-
     The gap age runs on a monotonic clock from the arrival of the first buffered frame of that gap. At age 30000 ms nothing is sent; at the first tick with
@@ -583,6 +626,7 @@
 - id: SUBSTRATE-SEQ-008
   role: sender
   level: MUST
+  basis: assay
   title: Answering a resync is bounded and never re-mints
   statement: >-
     On resync{fromSeq} with 1 <= fromSeq <= lastAssigned+1 the sender retransmits at most its one in-flight frame, unchanged (same id, seq, receipt). If
@@ -597,6 +641,7 @@
 - id: SUBSTRATE-SEQ-009
   role: peer
   level: MUST
+  basis: assay
   title: A purged seq is skipped by naming the predecessor
   statement: >-
     prev = seq of the nearest earlier row of this object and direction that was freed by an ack or an answer (0 if none); absent means seq-1. A sender sets
@@ -613,6 +658,7 @@
 - id: SUBSTRATE-SEQ-010
   role: receiver
   level: MUST
+  basis: derived
   title: Sequencer state is in memory and a restart re-adopts the frontier
   statement: >-
     Sequencer state is volatile. After a restart the (object, direction) is unsynced: ledger duplicates are re-acked and leave it unsynced; the first fresh
@@ -628,6 +674,7 @@
 - id: SUBSTRATE-SEQ-011
   role: peer
   level: MUST
+  basis: assay
   title: Outbox epoch change resets the frontier but not the ledger
   statement: >-
     hello carries an 8-byte random outbox epoch minted when the outbox store is created and persisted with it. If the remote epoch differs from the one
@@ -646,6 +693,7 @@
 - id: SUBSTRATE-SEQ-012
   role: sender
   level: MUST
+  basis: assay
   title: seq never wraps
   statement: >-
     The enqueue that would need seq 9007199254740992 fails locally with seq_exhausted; no wrap, reuse or reset happens in that epoch. A received seq of
@@ -658,6 +706,7 @@
 - id: SUBSTRATE-SEQ-013
   role: receiver
   level: MUST
+  basis: assay
   title: Buffered frames are uncommitted, unacked and volatile
   statement: >-
     A frame in the gap buffer has no ledger row and no ack; a duplicate of it is dropped; the buffer is discarded when the connection ends or the process
@@ -670,6 +719,7 @@
 - id: SUBSTRATE-SEQ-014
   role: peer
   level: MUST
+  basis: derived
   title: Objects do not block each other
   statement: >-
     A gap, an unacked head, a slow handler or a failed store on one object never delays frames of another object.
@@ -680,6 +730,7 @@
 - id: SUBSTRATE-OUTBOX-001
   role: sender
   level: MUST
+  basis: stated
   title: Durable before the wire
   statement: >-
     Every open, send, req, close and every answer (accept, reject, res, end, err answer) is durably queued, with its seq and id, before any of its bytes
@@ -692,6 +743,7 @@
 - id: SUBSTRATE-OUTBOX-002
   role: sender
   level: MUST
+  basis: stated
   title: At most one un-acked op in flight per object per direction
   statement: >-
     A row is transmitted only when it is the head of its object's outbox and no earlier row is unfreed. At every instant at most one transmitted row per
@@ -704,6 +756,7 @@
 - id: SUBSTRATE-OUTBOX-003
   role: sender
   level: MUST
+  basis: stated
   title: id is minted once and reused on every retry
   statement: >-
     id is a producer-stable idempotency key: fixed at enqueue, stored with the row, reused on every resend, reconnect and restart, never per attempt.
@@ -714,6 +767,7 @@
 - id: SUBSTRATE-OUTBOX-004
   role: sender
   level: MUST
+  basis: derived
   title: Resend is the same frame
   statement: >-
     Within one process life every transmission of a row is byte-identical: same id, seq, prev, receipt, body.
@@ -726,6 +780,7 @@
 - id: SUBSTRATE-OUTBOX-005
   role: sender
   level: MUST
+  basis: assay
   title: Resend schedule on a live connection, then escalate
   statement: >-
     If the head is not freed it is retransmitted 10 s, then 20 s, then 40 s after the previous transmission; if still unfreed 60 s later the sender closes
@@ -740,6 +795,7 @@
 - id: SUBSTRATE-OUTBOX-006
   role: sender
   level: MUST
+  basis: assay
   title: A row leaves the outbox only four ways
   statement: >-
     A row is removed only by (1) a receipt-fenced ack, (2) an end-to-end answer to its id, (3) a terminal err for its id or the death of its object, (4)
@@ -752,6 +808,7 @@
 - id: SUBSTRATE-OUTBOX-007
   role: sender
   level: MUST
+  basis: assay
   title: Restart restores rows in order with new receipts
   statement: >-
     On start the sender loads unfreed rows in seq order, keeps id, seq and body, mints new receipts and retransmits only the head. lastAssigned and the
@@ -765,6 +822,7 @@
 - id: SUBSTRATE-OUTBOX-008
   role: sender
   level: MUST
+  basis: assay
   title: No resend past the 7-day horizon minus one hour
   statement: >-
     A row first transmitted at T is never transmitted again when now - T >= 601200000 ms (7 d - 1 h). It is then purged as terminal, local code expired
@@ -778,6 +836,7 @@
 - id: SUBSTRATE-OUTBOX-009
   role: sender
   level: MUST
+  basis: assay
   title: A failed enqueue consumes nothing
   statement: >-
     If the store refuses the write the call fails, and no seq, row, gauge or wire byte results; the next successful enqueue gets that seq.
@@ -789,6 +848,7 @@
 - id: SUBSTRATE-ACK-001
   role: receiver
   level: MUST
+  basis: stated
   title: The ack is sent the moment the op is durably committed
   statement: >-
     The hop ack for a fresh op is sent after its ledger row is durable and without waiting for the application handler or any answer.
@@ -800,6 +860,7 @@
 - id: SUBSTRATE-ACK-002
   role: receiver
   level: MUST
+  basis: derived
   title: No ack before the commit is durable
   statement: >-
     No ack for an id is on the wire unless that (peer, id) is in the durable ledger or its seq is below the frontier (sole exception: the unroutable durable
@@ -812,6 +873,7 @@
 - id: SUBSTRATE-ACK-003
   role: receiver
   level: MUST
+  basis: stated
   title: The ack echoes env.receipt verbatim and the re-ack is branchless
   statement: >-
     ack carries the obj, objKind and id of the acked frame and the receipt bytes of the frame being acked. A duplicate is acked by the same path and shape
@@ -824,6 +886,7 @@
 - id: SUBSTRATE-ACK-004
   role: sender
   level: MUST
+  basis: derived
   title: The row is freed receipt-fenced; stale and unknown acks are harmless
   statement: >-
     An ack frees the in-flight row only if obj, id and receipt all equal those of that row. Any other ack (wrong receipt, queued but never transmitted,
@@ -839,6 +902,7 @@
 - id: SUBSTRATE-ACK-005
   role: sender
   level: MUST
+  basis: assay
   title: What a receipt is
   statement: >-
     A receipt is the claim token of one outbox row by one process life: 16 CSPRNG bytes minted when the row becomes head, stable across resends and reconnects,
@@ -852,6 +916,7 @@
 - id: SUBSTRATE-ACK-006
   role: peer
   level: MUST
+  basis: stated
   title: A lost ack leads to resend, dedupe and re-ack
   statement: >-
     If the ack is lost with the connection, the sender resends the same frame on reconnect, the receiver dedupes it and re-acks, and the row is freed.
@@ -862,6 +927,7 @@
 - id: SUBSTRATE-ACK-007
   role: peer
   level: MUST
+  basis: derived
   title: 'Acks are hop-local: unsequenced, volatile, never acked, this connection only'
   statement: >-
     An ack has no seq, is not stored, is not acked or bounced, and is sent only on the connection on which the acked frame arrived. An ack from a superseded
@@ -874,6 +940,7 @@
 - id: SUBSTRATE-ANSWER-001
   role: peer
   level: MUST
+  basis: derived
   title: Answers are keyed to the id, connection-agnostic, and settle once
   statement: >-
     accept, reject, res, end and err answers carry the id of the op they answer and settle the caller's promise on whichever connection they arrive, after
@@ -886,6 +953,7 @@
 - id: SUBSTRATE-ANSWER-002
   role: sender
   level: MUST
+  basis: stated
   title: Answers are durable ops of the answering side
   statement: >-
     Every answer is queued in the answerer's outbox for the same object with its own seq and receipt, obeys one-in-flight and FIFO in that direction, and
@@ -897,6 +965,7 @@
 - id: SUBSTRATE-ANSWER-003
   role: receiver
   level: MUST
+  basis: assay
   title: Answer and op share an id without colliding in the ledger
   statement: >-
     The ledger key is (peer, class, id) with class op or answer; class answer for accept, reject, res, end and err with seq, class op for open, close, send,
@@ -909,6 +978,7 @@
 - id: SUBSTRATE-ANSWER-004
   role: sender
   level: MUST
+  basis: assay
   title: An answer proves commitment and frees the op row
   statement: >-
     If an answer for an id arrives while that op's row is unfreed, the row is freed as committed (it counts as a predecessor for prev); a later ack for
@@ -921,6 +991,7 @@
 - id: SUBSTRATE-ANSWER-005
   role: receiver
   level: MUST
+  basis: assay
   title: Orphan and uncorrelated answers
   statement: >-
     An answer for an opening or live object whose id matches no live waiter of this process is committed, acked and surfaced once as event
@@ -941,6 +1012,7 @@
 - id: SUBSTRATE-ANSWER-006
   role: peer
   level: MUST
+  basis: assay
   title: Death of the object fails its pending calls
   statement: >-
     When an object closes, each pending open/req on it is rejected once with the terminal code, and answers that arrive later are handled as orphans or
@@ -953,6 +1025,7 @@
 - id: SUBSTRATE-ANSWER-007
   role: receiver
   level: MUST
+  basis: assay
   title: An answer that somebody waits for is committed whatever the record says
   statement: >-
     An answer whose id matches a live waiter on that object is committed, acked and settles it, also if the record is rejected, closed or gone.
@@ -967,6 +1040,7 @@
 - id: SUBSTRATE-ANSWER-008
   role: sender
   level: MUST
+  basis: assay
   title: An answer to an earlier incarnation is refused
   statement: >-
     An answer of the application, err to a send included, to a delivery of an incarnation that has ended, is refused locally, also when the name is open
@@ -980,6 +1054,7 @@
 - id: SUBSTRATE-DEDUPE-001
   role: receiver
   level: MUST
+  basis: stated
   title: 'Exactly-once by (peer, id): a duplicate is acked and skips the app'
   statement: >-
     Each op is handed to the application at most once per (peer, id). admit = duplicate leads to exactly one ack per received frame and no handler call,
@@ -992,6 +1067,7 @@
 - id: SUBSTRATE-DEDUPE-002
   role: receiver
   level: MUST
+  basis: stated
   title: The ledger remembers for at least 7 days, across consume and restart
   statement: >-
     A ledger row outlives consumption of the op, freeing of the inbox row, close of the object, restart of the process and change of connection, for at
@@ -1004,6 +1080,7 @@
 - id: SUBSTRATE-DEDUPE-003
   role: receiver
   level: MUST
+  basis: assay
   title: Expiry edge, no refresh, no early eviction
   statement: >-
     age = max(0, now - committedAt) in ms of the store's wall clock. age <= 604800000 is a duplicate; age > 604800000 is unknown. A duplicate never refreshes
@@ -1020,6 +1097,7 @@
 - id: SUBSTRATE-DEDUPE-004
   role: receiver
   level: MUST
+  basis: stated
   title: Dedupe wins over tombstone and over a missing object
   statement: >-
     The ledger is consulted before tombstones and before object lookup: a known (peer, id) is re-acked even if the object is closed, unknown or the id is
@@ -1032,6 +1110,7 @@
 - id: SUBSTRATE-DEDUPE-005
   role: receiver
   level: MUST
+  basis: stated
   title: Scope is the peer, not the connection and not the object
   statement: >-
     dedupeScope "peer": connId, object and objKind are not part of the key; the same id from another authenticated peer is independent.
@@ -1043,6 +1122,7 @@
 - id: SUBSTRATE-DEDUPE-006
   role: receiver
   level: SHOULD
+  basis: assay
   title: Same id with another body is still a duplicate
   statement: >-
     Only the key decides. If obj, kind or body digest differ from the stored ones, event bridge/id-conflict is emitted at warn, and the frame is re-acked
@@ -1055,6 +1135,7 @@
 - id: SUBSTRATE-DEDUPE-007
   role: receiver
   level: MUST
+  basis: assay
   title: Commit is one atomic store transaction
   statement: >-
     The ledger row, the inbox row (op payload, undelivered) and any object state change (open, close) of one op are written in one transaction: all or none
@@ -1068,6 +1149,7 @@
 - id: SUBSTRATE-DEDUPE-008
   role: receiver
   level: MUST
+  basis: assay
   title: Undelivered inbox rows are handed over first after a restart
   statement: >-
     On start, committed but undelivered rows are handed to the application in commit order before any new op of that object. Handover is marked after the
@@ -1083,6 +1165,7 @@
 - id: SUBSTRATE-FINALITY-001
   role: receiver
   level: MUST
+  basis: stated
   title: The receiver derives the error class from the code
   statement: >-
     Whoever receives err or reject classifies it as terminal or retryable from its code alone through one local table; nothing else on the wire influences
@@ -1094,6 +1177,7 @@
 - id: SUBSTRATE-FINALITY-002
   role: peer
   level: MUST
+  basis: assay
   title: The code table
   statement: >-
     Terminal, op scope: bad_address, routing_not_supported, bad_verb, bad_frame, unsupported, unauthorized, not_participant, kind_mismatch, already_exists,
@@ -1108,6 +1192,7 @@
 - id: SUBSTRATE-FINALITY-003
   role: receiver
   level: MUST
+  basis: stated
   title: Only a verified participant can kill an object
   statement: >-
     close, or an err with an object-scope code, changes an object only if the authenticated peer id of the connection is in that object's participants.
@@ -1120,6 +1205,7 @@
 - id: SUBSTRATE-FINALITY-004
   role: receiver
   level: MUST
+  basis: stated
   title: Unauthorized finality has no effect at all
   statement: >-
     A non-participant close or err is refused before dedupe, sequencer and commit: no ledger row, no frontier move, no ack, no buffer entry, no change of
@@ -1132,6 +1218,7 @@
 - id: SUBSTRATE-FINALITY-005
   role: receiver
   level: MUST
+  basis: assay
   title: Reply to unauthorized finality
   statement: >-
     A close for a name found in the scope of the sender, whose participants lack the sender, gets one terminal err not_participant under the bounce rules;
@@ -1147,6 +1234,7 @@
 - id: SUBSTRATE-FINALITY-006
   role: sender
   level: MUST
+  basis: stated
   title: A terminal answer or bounce purges the op and emits bridge/futile
   statement: >-
     On a terminal err, as bounce or as answer, for an op of this side its outbox row (if still there) is removed, its promise is rejected with the code
@@ -1162,6 +1250,7 @@
 - id: SUBSTRATE-FINALITY-007
   role: sender
   level: MUST
+  basis: assay
   title: A retryable code keeps the op at the head
   statement: >-
     On a retryable bounce the row stays head with the same id, seq and receipt and is retransmitted after 1, 2, 4, 8, 16, 30, 30, ... s; no futile event,
@@ -1176,6 +1265,7 @@
 - id: SUBSTRATE-FINALITY-008
   role: peer
   level: MUST
+  basis: assay
   title: Bounces act through their row only; one futile event per op
   statement: >-
     A bounce acts only on the outbox row its id names, if that row is the head and was transmitted, and an object-scope code in it kills only that row's
@@ -1199,6 +1289,7 @@
 - id: SUBSTRATE-FINALITY-009
   role: peer
   level: MUST
+  basis: assay
   title: Simultaneous close converges
   statement: >-
     A close from a participant for an object already closed is committed and acked, never bounced, while the closed record exists (at least 7 days). Both
@@ -1214,6 +1305,7 @@
 - id: SUBSTRATE-TOMBSTONE-001
   role: receiver
   level: MUST
+  basis: derived
   title: Tombstones are per op id, never per name
   statement: >-
     A bounce records a tombstone under (peer, class, id), the key of the ledger (ANSWER-003). Nothing is recorded against the object name.
@@ -1226,6 +1318,7 @@
 - id: SUBSTRATE-TOMBSTONE-002
   role: peer
   level: MUST
+  basis: stated
   title: A later legitimate open of the same name works
   statement: >-
     After any number of bounces for a name, an open of that name by an allowed peer proceeds to accept or reject.
@@ -1236,6 +1329,7 @@
 - id: SUBSTRATE-TOMBSTONE-003
   role: receiver
   level: MUST
+  basis: assay
   title: Swallow on the same connection, re-serve once on a new one, never deliver
   statement: >-
     A redelivery of a tombstoned op id on the connection that carried its err is swallowed. On each later connection the identical err is sent once more,
@@ -1250,6 +1344,7 @@
 - id: SUBSTRATE-TOMBSTONE-004
   role: receiver
   level: MUST
+  basis: assay
   title: Tombstones are in memory; lifetime, capacity, what never creates one
   statement: >-
     Tombstones are volatile (a restart forgets them, and the op is judged afresh on a new connection). Lifetime 604800000 ms, capacity 4096 per peer, oldest
@@ -1262,6 +1357,7 @@
 - id: SUBSTRATE-BOUNCE-001
   role: receiver
   level: MUST
+  basis: stated
   title: Unknown object or bad address yields exactly one terminal err
   statement: >-
     An op (other than open) for an object the receiver does not have, or any op with a bad address, yields exactly one terminal err keyed to the op id,
@@ -1273,6 +1369,7 @@
 - id: SUBSTRATE-BOUNCE-002
   role: peer
   level: MUST
+  basis: stated
   title: An err never begets an err
   statement: >-
     No received err, whatever is wrong with it (unknown object, bad address, unknown id, denied, non-participant, tombstoned), causes any err to be sent.
@@ -1284,6 +1381,7 @@
 - id: SUBSTRATE-BOUNCE-003
   role: receiver
   level: MUST
+  basis: assay
   title: A bounce is not an op, and control frames are never bounced
   statement: >-
     A bounce has no seq and no receipt, is not stored, acked or retried by timer, moves no frontier in either direction and adds no ledger row. Unroutable
@@ -1304,6 +1402,7 @@
 - id: SUBSTRATE-BOUNCE-004
   role: receiver
   level: MUST
+  basis: assay
   title: An unroutable durable err is acked, not answered
   statement: >-
     An err answer (with receipt) from the remote peer for an unknown or dead object is hop-acked and dropped, so the answerer's row is freed. This is the
@@ -1320,6 +1419,7 @@
 - id: SUBSTRATE-BOUNCE-005
   role: receiver
   level: MUST
+  basis: assay
   title: closed and no_such_object are distinguished
   statement: >-
     The bounce code is closed while a closed record of that name exists for the peer, otherwise no_such_object.
@@ -1333,6 +1433,7 @@
 - id: SUBSTRATE-HANDSHAKE-001
   role: peer
   level: MUST
+  basis: derived
   title: Staged handshake; nothing flows before ready
   statement: >-
     The link passes hello, selection, auth and ready in that order; no op is transmitted or accepted before both sides are ready.
@@ -1343,6 +1444,7 @@
 - id: SUBSTRATE-HANDSHAKE-002
   role: peer
   level: MUST
+  basis: stated
   title: The transcript binds the complete negotiated tuple
   statement: >-
     The auth transcript covers version, features, the chosen name of every slot (auth, e2eSeal, e2eSign, codec), dedupeScope and connId. Two sides that
@@ -1355,6 +1457,7 @@
 - id: SUBSTRATE-HANDSHAKE-003
   role: peer
   level: MUST
+  basis: derived
   title: connId agrees on both ends and is new per connection
   statement: >-
     Both ends expose the same negotiated tuple, connId and transcriptHash in their auth context; every reconnect has a different connId.
@@ -1365,6 +1468,7 @@
 - id: SUBSTRATE-HANDSHAKE-004
   role: peer
   level: MUST
+  basis: assay
   title: connId derivation
   statement: >-
     connId = first 16 bytes of SHA-256(detCBOR(["substrate/1 connid", nonceDialer, nonceListener])), each nonce 16 CSPRNG bytes fresh per attempt. Equal
@@ -1377,6 +1481,7 @@
 - id: SUBSTRATE-HANDSHAKE-005
   role: peer
   level: MUST
+  basis: assay
   title: hello layout
   statement: >-
     hello is a detCBOR map {t:"hello", v:[uint], features:[text sorted], slots:{auth, codec, e2eSeal, e2eSign: [text]}, peer:text (address charset without
@@ -1393,6 +1498,7 @@
 - id: SUBSTRATE-HANDSHAKE-006
   role: peer
   level: MUST
+  basis: assay
   title: Selection rules
   statement: >-
     version: highest common. Each slot: first name in the dialer's list that the listener offers. features: set intersection, bytewise sorted, unknown tokens
@@ -1409,6 +1515,7 @@
 - id: SUBSTRATE-HANDSHAKE-007
   role: peer
   level: MUST
+  basis: stated
   title: dedupeScope travels as a feature token
   statement: dedupeScope is carried as one negotiated feature token and is part of the bound tuple.
   kind: function
@@ -1419,6 +1526,7 @@
 - id: SUBSTRATE-HANDSHAKE-008
   role: peer
   level: MUST
+  basis: assay
   title: Handshake deadline and pre-ready budget
   statement: >-
     A connection not ready 5000 ms after the transport opened is closed with 4001. Before ready at most 8 messages and 65536 bytes are read, and more ends
@@ -1434,6 +1542,7 @@
 - id: SUBSTRATE-AUTH-001
   role: peer
   level: MUST
+  basis: stated
   title: auth is required; "none" is explicit and logged at warn
   statement: >-
     Dialer and listener constructors take auth: a provider factory or the literal "none"; there is no default and no third option. Omitting it fails at
@@ -1448,6 +1557,7 @@
 - id: SUBSTRATE-AUTH-002
   role: peer
   level: MUST
+  basis: stated
   title: Advertised names and the wired provider come from one value
   statement: >-
     The auth name list in hello and the provider that runs are both derived from the single auth value; no configuration makes them disagree.
@@ -1458,6 +1568,7 @@
 - id: SUBSTRATE-AUTH-003
   role: peer
   level: MUST
+  basis: assay
   title: none against a real method fails closed
   statement: >-
     "none" advertises only "none"; a real method never advertises "none". The intersection is empty and the link closes 4002 with no retry downgrade.
@@ -1469,6 +1580,7 @@
 - id: SUBSTRATE-AUTH-004
   role: peer
   level: MUST
+  basis: stated
   title: 'Mutual proof: a wrong key or a tampered tuple never reaches ready'
   statement: >-
     Each side proves its key to the other by challenge/response. A wrong, missing or revoked key on either side, or any difference in the two sides' views
@@ -1481,6 +1593,7 @@
 - id: SUBSTRATE-AUTH-005
   role: peer
   level: MUST
+  basis: stated
   title: Proofs are role-absolute
   statement: >-
     A proof names the absolute role of its maker (dialer or listener), so a proof reflected to its maker or replayed on the other direction fails.
@@ -1491,6 +1604,7 @@
 - id: SUBSTRATE-AUTH-006
   role: peer
   level: MUST
+  basis: assay
   title: Transcript and proof layout
   statement: >-
     T = detCBOR([v, features, auth, e2eSeal, e2eSign, codec, dedupeScope, connId]). th = SHA-256(detCBOR(["substrate/1 transcript", helloDialerBytes, helloListenerBytes,
@@ -1508,6 +1622,7 @@
 - id: SUBSTRATE-AUTH-007
   role: peer
   level: MUST
+  basis: assay
   title: Challenges are fresh, single-use and bound to the connection
   statement: >-
     Each challenge is 32 CSPRNG bytes per attempt; a proof is accepted once, on the connection whose transcript it covers. Messages after hello and hello_ok:
@@ -1524,6 +1639,7 @@
 - id: SUBSTRATE-AUTH-008
   role: acceptor
   level: MUST
+  basis: stated
   title: The key record is chosen by the claimed peer id and then proven
   statement: >-
     The listener looks up one key record per peer by the id claimed in hello; only after the proof verifies is that id the authenticated peer id used for
@@ -1535,6 +1651,7 @@
 - id: SUBSTRATE-AUTHZ-001
   role: peer
   level: MUST
+  basis: stated
   title: authorize is required with no default
   statement: >-
     Dialer and listener constructors require an interceptor (ctx) -> denial or nothing; omission is a construction error. ALLOW_ALL is the only named opt-out
@@ -1546,6 +1663,7 @@
 - id: SUBSTRATE-AUTHZ-002
   role: receiver
   level: MUST
+  basis: stated
   title: Where the gate sits
   statement: >-
     Each inbound operation is offered to the chain after address and verb validation and before object lookup, sequencer, durable commit and hop ack.
@@ -1556,6 +1674,7 @@
 - id: SUBSTRATE-AUTHZ-003
   role: receiver
   level: MUST
+  basis: stated
   title: A denied peer leaves no trace
   statement: >-
     A denied op creates no object, ledger row, inbox row or buffer entry, does not move the receive frontier, sends no ack and does not reveal whether the
@@ -1568,6 +1687,7 @@
 - id: SUBSTRATE-AUTHZ-004
   role: receiver
   level: MUST
+  basis: assay
   title: The denial reply
   statement: >-
     A denial answers one terminal err with the denial's code under the bounce and tombstone rules (per op id, per connection). A denied answer, like a denied
@@ -1582,6 +1702,7 @@
 - id: SUBSTRATE-AUTHZ-005
   role: receiver
   level: MUST
+  basis: stated
   title: 'Chain order: first denial stops, silence allows'
   statement: >-
     Members run in order; a member that returns nothing allows; the first denial ends the chain and later members are not called. Observing members before
@@ -1593,6 +1714,7 @@
 - id: SUBSTRATE-AUTHZ-006
   role: receiver
   level: MUST
+  basis: stated
   title: The shipped scope policy is deny-by-default
   statement: >-
     scopeAuthorizer allows an op only if some scope of the peer maps to the verb or to "*" in the matrix. An unknown peer, a peer without scopes, an unknown
@@ -1604,6 +1726,7 @@
 - id: SUBSTRATE-AUTHZ-007
   role: peer
   level: MUST
+  basis: stated
   title: One scope rule, two callers
   statement: >-
     The rule "these scopes allow this verb" exists as one function used by the auth layer and by scopeAuthorizer; both give the same result for every input.
@@ -1614,6 +1737,7 @@
 - id: SUBSTRATE-AUTHZ-008
   role: receiver
   level: MUST
+  basis: assay
   title: Which frames are offered
   statement: >-
     ctx = {peer, verb, obj, objKind, id, cap, connId}. Offered: open, close, send, req, chunk, accept, reject, res, end, establish, and a resync that starts
@@ -1627,6 +1751,7 @@
 - id: SUBSTRATE-AUTHZ-009
   role: receiver
   level: MUST
+  basis: stated
   title: Stream establish passes the same chain
   statement: >-
     An inbound stream establish is offered to the chain and, when denied, is refused with establish_fail{unauthorized} before a label is allocated. objKind
@@ -1638,6 +1763,7 @@
 - id: SUBSTRATE-AUTHZ-010
   role: peer
   level: MUST
+  basis: stated
   title: The capability token is ferried and never parsed
   statement: >-
     A cap given to open or openStream reaches the remote chain as ctx.cap byte-identical; the substrate never inspects, stores in metrics or logs it.
@@ -1648,6 +1774,7 @@
 - id: SUBSTRATE-AUTHZ-011
   role: receiver
   level: MUST
+  basis: assay
   title: A failing interceptor denies
   statement: >-
     An interceptor that panics or returns an unusable value is a denial with code unauthorized; later members are not called; the connection and other ops
@@ -1660,6 +1787,7 @@
 - id: SUBSTRATE-AUTHZ-012
   role: receiver
   level: MUST
+  basis: assay
   title: A denial beats dedupe on redelivery
   statement: >-
     If policy changes after a commit whose ack was lost, the redelivery is denied, not re-acked: the sender learns unauthorized although the op was delivered
@@ -1672,6 +1800,7 @@
 - id: SUBSTRATE-E2E-001
   role: peer
   level: MUST
+  basis: stated
   title: Advertised suites are exactly the implemented ones
   statement: >-
     Each of e2eSeal and e2eSign has one registry; the advertised list is its key set and the chosen name is resolved through the same map.
@@ -1682,6 +1811,7 @@
 - id: SUBSTRATE-E2E-002
   role: peer
   level: MUST
+  basis: derived
   title: A negotiated name without implementation is refused at ready
   statement: >-
     If a chosen name resolves to nothing the connection fails at ready (close 4002); it is never skipped or replaced by none.
@@ -1692,6 +1822,7 @@
 - id: SUBSTRATE-E2E-003
   role: peer
   level: MUST
+  basis: stated
   title: The shipped suite is none and leaves bodies untouched
   statement: >-
     Only "none" is shipped for both slots; with it body bytes and envelope are unchanged. Adding a suite is two registry entries and no change to negotiation.
@@ -1702,6 +1833,7 @@
 - id: SUBSTRATE-RECONNECT-001
   role: model
   level: MUST
+  basis: stated
   title: Exactly-once across a forced disconnect and reconnect
   statement: >-
     For any set of connection drops at any point, followed by a stable connection, each enqueued non-futile op is delivered exactly once and its row is
@@ -1713,6 +1845,7 @@
 - id: SUBSTRATE-RECONNECT-002
   role: peer
   level: MUST
+  basis: stated
   title: The link may drop; the same peer rebinds under a new connId
   statement: >-
     Outbox, ledger, objects, pending promises and in-memory frontiers survive a drop; a reconnect by the same authenticated peer rebinds them to the new
@@ -1724,6 +1857,7 @@
 - id: SUBSTRATE-RECONNECT-003
   role: sender
   level: MUST
+  basis: assay
   title: At ready every unfreed in-flight head is resent at once
   statement: >-
     When ready, for each object with an unfreed transmitted head that frame is sent first, oldest first-transmission first; then untransmitted heads. Resend
@@ -1736,6 +1870,7 @@
 - id: SUBSTRATE-RECONNECT-004
   role: peer
   level: MUST
+  basis: assay
   title: A new connection supersedes the old one
   statement: >-
     When the same peer becomes ready on a second connection, the first is closed with 4005 and its later frames are dropped before the gate; timers and
@@ -1752,6 +1887,7 @@
 - id: SUBSTRATE-RECONNECT-005
   role: peer
   level: MUST
+  basis: derived
   title: With no connection everything queues
   statement: >-
     Calls made while disconnected are durably queued and keep their order; nothing is refused for lack of a link below the depth cap.
@@ -1762,6 +1898,7 @@
 - id: SUBSTRATE-RECONNECT-006
   role: peer
   level: MUST
+  basis: assay
   title: A different peer never inherits state
   statement: >-
     If the authenticated remote id on reconnect differs from the one bound, the connection is closed with 4006 (dialer) or bound to that peer's own scope
@@ -1774,6 +1911,7 @@
 - id: SUBSTRATE-RECONNECT-007
   role: peer
   level: REFERENCE
+  basis: assay
   title: Reconnect backoff
   statement: >-
     The dialer waits a uniformly random time in [0, min(30 s, 250 ms x 2^n)] before attempt n = 0, 1, ...; n resets after 10 s of ready. There is no attempt
@@ -1786,6 +1924,7 @@
 - id: SUBSTRATE-STORE-001
   role: peer
   level: MUST
+  basis: stated
   title: One store holds outbox, inbox, ledger and registry
   statement: >-
     Outbox, inbox, dedupe ledger and object registry of a peer all live in the one Store chosen for it.
@@ -1799,6 +1938,7 @@
 - id: SUBSTRATE-STORE-002
   role: peer
   level: MUST
+  basis: stated
   title: 'Ownership: the substrate closes only what it opened'
   statement: >-
     A file given by dbPath or dbPathFor is opened and closed by the substrate; a Store given by storage or storageFor is never closed by it, also on error,
@@ -1810,6 +1950,7 @@
 - id: SUBSTRATE-STORE-003
   role: acceptor
   level: MUST
+  basis: stated
   title: Precedence is storageFor, storage, dbPathFor, dbPath; default is memory
   statement: >-
     An acceptor with several options uses the first present of storageFor, storage, dbPathFor, dbPath; the others are not opened or called. With none the
@@ -1822,6 +1963,7 @@
 - id: SUBSTRATE-STORE-004
   role: acceptor
   level: MUST
+  basis: assay
   title: storageFor returning nothing is an error
   statement: >-
     If storageFor or dbPathFor yields no store or an empty path for a peer, that peer's connection is refused (store_unavailable, logged at error); it never
@@ -1836,6 +1978,7 @@
 - id: SUBSTRATE-STORE-005
   role: peer
   level: MUST
+  basis: stated
   title: Keys are scoped by peer; one store serves all
   statement: >-
     Every durable key contains the peer id. Peers sharing one store never see, free, dedupe or count each other's rows, even with equal object names and
@@ -1847,6 +1990,7 @@
 - id: SUBSTRATE-STORE-006
   role: acceptor
   level: MUST
+  basis: stated
   title: Releasing a peer leaves its rows
   statement: >-
     Release ends the in-memory engine of a peer and changes no row; a later accept of that peer resumes from them.
@@ -1857,6 +2001,7 @@
 - id: SUBSTRATE-STORE-007
   role: peer
   level: MUST
+  basis: stated
   title: Core has no carrier, database or OS dependency
   statement: >-
     There is one engine used by every entry. The client entry builds for a target without database, sockets or OS modules, and that build is a test; the
@@ -1870,6 +2015,7 @@
 - id: SUBSTRATE-STORE-008
   role: peer
   level: MUST
+  basis: assay
   title: A failing store never lies
   statement: >-
     If a commit fails, the receiver sends no ack, rolls back, and answers retryable err store_unavailable; if an enqueue write fails the call fails. In-memory
@@ -1886,6 +2032,7 @@
 - id: SUBSTRATE-STORE-009
   role: peer
   level: MUST
+  basis: assay
   title: A file that the substrate opens has one owner
   statement: >-
     A database file given by dbPath or dbPathFor is opened by at most one substrate at a time, of any process. The second open fails as locked and reads
@@ -1901,6 +2048,7 @@
 - id: SUBSTRATE-STORE-010
   role: peer
   level: MUST
+  basis: assay
   title: What every store keeps to
   statement: >-
     A body or cap of no octets is kept apart from none. A batch that need not be durable may be lost in a crash only as a tail: nothing later than a lost
@@ -1915,6 +2063,7 @@
 - id: SUBSTRATE-RELAY-001
   role: relay
   level: MUST
+  basis: derived
   title: 'Stateless edge: any replica, objects and frontiers adopted from the browser'
   statement: >-
     A relay edge writes nothing but sink.store; any replica can serve any session. An edge with no record of an object accepts the browser's ops for it
@@ -1931,6 +2080,7 @@
 - id: SUBSTRATE-RELAY-002
   role: relay
   level: MUST
+  basis: stated
   title: Every accepted op goes to sink.store on a per-object serial chain
   statement: >-
     For one object at most one store call is pending and calls are made in arrival (seq) order; different objects run concurrently.
@@ -1941,6 +2091,7 @@
 - id: SUBSTRATE-RELAY-003
   role: relay
   level: MUST
+  basis: stated
   title: The ack (stored) follows the resolved store
   statement: >-
     The hop ack, level "stored", is sent only after store resolved; never on call, timeout or failure.
@@ -1951,6 +2102,7 @@
 - id: SUBSTRATE-RELAY-004
   role: relay
   level: MUST
+  basis: stated
   title: A failed store sends no ack and abandons the ops behind it
   statement: >-
     If store rejects, that op gets no ack and no err, and all ops already queued behind it on that object's chain are dropped without store call, ack or
@@ -1963,6 +2115,7 @@
 - id: SUBSTRATE-RELAY-005
   role: relay
   level: MUST
+  basis: assay
   title: After a failure the chain restarts at the first unstored seq
   statement: >-
     On failure of seq n the edge clears its buffer for that object and sets nextExpected to 1 + the highest seq stored for it on this connection, or to
@@ -1978,6 +2131,7 @@
 - id: SUBSTRATE-RELAY-006
   role: relay
   level: MUST
+  basis: derived
   title: A replay is collapsed by the sink and re-acked
   statement: >-
     store is idempotent by (peer, id) and returns {seq, duplicate}; a duplicate result is acked like a first one and stored once. Frames below the frontier
@@ -1991,6 +2145,7 @@
 - id: SUBSTRATE-RELAY-007
   role: relay
   level: MUST
+  basis: assay
   title: The sink must remember ids as long as the ledger does
   statement: >-
     A sink's idempotency must hold for at least 604800000 ms. A sink that declares a shorter window (a stream with a 2-minute duplicate window, for example)
@@ -2003,6 +2158,7 @@
 - id: SUBSTRATE-RELAY-008
   role: relay
   level: MUST
+  basis: assay
   title: Store timeout, late results and chain bound
   statement: >-
     A store call unresolved after 30000 ms counts as failed; its late result is ignored. No ack is ever sent on another connection than the one that carried
@@ -2017,6 +2173,7 @@
 - id: SUBSTRATE-RELAY-009
   role: relay
   level: MUST
+  basis: stated
   title: The synchronous profile is unchanged by the relay and journal forms
   statement: >-
     Without relay or journal options every trace, state and reply of the base profile is the same as if the forms did not exist; the gate precedes the sink
@@ -2028,6 +2185,7 @@
 - id: SUBSTRATE-FEED-001
   role: relay
   level: MUST
+  basis: derived
   title: The browser-bound direction is the stream
   statement: >-
     In relay form frames to the browser carry the stream's own seq, and prev = seq of the previous frame of that object's stream (0 before the first).
@@ -2040,6 +2198,7 @@
 - id: SUBSTRATE-FEED-002
   role: receiver
   level: MUST
+  basis: derived
   title: A lost frame is told apart from a stream gap
   statement: >-
     With last = seq of the last accepted frame: seq <= last is a duplicate and is ignored; seq > last with prev <= last is in order even if seq > last+1;
@@ -2051,6 +2210,7 @@
 - id: SUBSTRATE-FEED-003
   role: receiver
   level: MUST
+  basis: stated
   title: Resume with resync{fromSeq} on any replica
   statement: >-
     The browser resumes with resync{fromSeq}; the edge calls resume(target, fromSeq) and pushes the object's stream from fromSeq inclusive, whichever replica
@@ -2063,6 +2223,7 @@
 - id: SUBSTRATE-FEED-004
   role: receiver
   level: MUST
+  basis: assay
   title: What a loss triggers and how last moves
   statement: >-
     On a loss the browser drops the frame and sends resync{fromSeq: last+1} at once, one outstanding per object, repeated every 10 s until an in-order frame
@@ -2080,6 +2241,7 @@
 - id: SUBSTRATE-FEED-005
   role: relay
   level: MUST
+  basis: assay
   title: Feed frames are not hop-acked and not in the outbox
   statement: >-
     Feed frames have no receipt, are not acked, are exempt from one-in-flight and are deduplicated by stream seq, not by the ledger.
@@ -2094,6 +2256,7 @@
 - id: SUBSTRATE-FEED-006
   role: relay
   level: MUST
+  basis: assay
   title: A trimmed stream is reported, not hidden
   statement: >-
     If an entry of that object at or above fromSeq was trimmed, and f is the first that is retained, the edge sends resync{base: f} and continues from f;
@@ -2109,6 +2272,7 @@
 - id: SUBSTRATE-FEED-007
   role: relay
   level: MUST
+  basis: assay
   title: resumeFeeds and the gate on resume
   statement: >-
     A client built with resumeFeeds sends resync for each known feed object right after ready. A feed resync is offered to the gate; a denial pushes nothing,
@@ -2121,6 +2285,7 @@
 - id: SUBSTRATE-FEED-008
   role: relay
   level: MUST
+  basis: assay
   title: An edge that sheds frames does not stay silent
   statement: >-
     An edge that does not send a frame of a stream on a connection that follows it ends the connection, or sends a later frame of that object.
@@ -2137,6 +2302,7 @@
 - id: SUBSTRATE-JOURNAL-001
   role: journal
   level: MUST
+  basis: stated
   title: Write before wire in one strict-durability transaction
   statement: >-
     Each op is written to the journal in one awaited strict-durability transaction before it can reach the wire.
@@ -2147,6 +2313,7 @@
 - id: SUBSTRATE-JOURNAL-002
   role: journal
   level: MUST
+  basis: assay
   title: Durable means transaction complete
   statement: >-
     The write counts as done at the transaction's completion, not at the success of the single put; an abort after a successful put is a failure.
@@ -2159,6 +2326,7 @@
 - id: SUBSTRATE-JOURNAL-003
   role: journal
   level: MUST
+  basis: stated
   title: A failed write rejects the send
   statement: A failed write (quota) rejects the caller's send with the cause.
   kind: function
@@ -2168,6 +2336,7 @@
 - id: SUBSTRATE-JOURNAL-004
   role: journal
   level: MUST
+  basis: assay
   title: A rejected send leaves nothing behind
   statement: >-
     After a rejected write there is no row, no seq consumed, no wire byte and no depth change; the writer is serial, so the next op takes that seq and FIFO
@@ -2180,6 +2349,7 @@
 - id: SUBSTRATE-JOURNAL-005
   role: journal
   level: MUST
+  basis: stated
   title: Freed on its hop ack
   statement: >-
     The journal row is deleted after the receipt-fenced ack; a crash before the deletion only causes a duplicate that the receiver re-acks.
@@ -2190,6 +2360,7 @@
 - id: SUBSTRATE-JOURNAL-006
   role: journal
   level: MUST
+  basis: stated
   title: Resent after a reload
   statement: >-
     After a reload all remaining rows are restored in seq order before any new op is accepted, and are resent with the same ids.
@@ -2200,6 +2371,7 @@
 - id: SUBSTRATE-JOURNAL-007
   role: journal
   level: MUST
+  basis: stated
   title: acceptQueue is not supported in journal form
   statement: >-
     acceptQueue on a journal substrate fails immediately with unsupported; nothing is sent, stored or accepted.
@@ -2210,6 +2382,7 @@
 - id: SUBSTRATE-JOURNAL-008
   role: journal
   level: MUST
+  basis: assay
   title: One owner per journal
   statement: >-
     A journal name is opened by at most one substrate at a time; the second open fails with journal_locked and does not read rows. Names are chosen per
@@ -2222,6 +2395,7 @@
 - id: SUBSTRATE-OBSERVE-001
   role: peer
   level: MUST
+  basis: stated
   title: Four concerns, null by default, composite fan-out, sinks behind interfaces
   statement: >-
     Logger, Metrics, Events and Tracer each have a null default with zero cost (the default bag is NO_OBSERVABILITY) and a composite that forwards each
@@ -2235,6 +2409,7 @@
 - id: SUBSTRATE-OBSERVE-002
   role: peer
   level: MUST
+  basis: assay
   title: Observation never changes behaviour
   statement: >-
     With any bag, including members that panic, the wire trace, state digests and results equal the uninstrumented run; a panicking member is isolated and
@@ -2247,6 +2422,7 @@
 - id: SUBSTRATE-OBSERVE-003
   role: sender
   level: MUST
+  basis: derived
   title: substrate.ops.enqueued and substrate.ops.acked
   statement: >-
     Counters: enqueued +1 per durable enqueue (never on resend or failed write); acked +1 per row freed by a receipt-fenced ack (never on duplicate or stale
@@ -2258,6 +2434,7 @@
 - id: SUBSTRATE-OBSERVE-004
   role: sender
   level: MUST
+  basis: derived
   title: substrate.outbox.depth{obj} is the per-object backlog
   statement: >-
     Gauge = number of unfreed rows of that object, updated on every enqueue, free and purge, restored after restart, 0 when drained.
@@ -2268,6 +2445,7 @@
 - id: SUBSTRATE-OBSERVE-005
   role: sender
   level: MUST
+  basis: derived
   title: substrate.ack.latency_ms and substrate.answer.latency_ms
   statement: >-
     Histograms: first transmission to free by ack; enqueue of req/open to its answer. One sample per op, across resends and reconnects, in ms of the monotonic
@@ -2279,6 +2457,7 @@
 - id: SUBSTRATE-OBSERVE-006
   role: receiver
   level: MUST
+  basis: derived
   title: substrate.ingress.op{verb}
   statement: >-
     Counter +1 per inbound frame that passed codec, address and verb validation, labelled by its kind, before the gate.
@@ -2289,6 +2468,7 @@
 - id: SUBSTRATE-OBSERVE-007
   role: receiver
   level: MUST
+  basis: derived
   title: substrate.dedupe.duplicate and substrate.seq.deferred
   statement: >-
     duplicate +1 per frame found in the ledger or below the frontier; deferred +1 per frame placed in the gap buffer.
@@ -2299,6 +2479,7 @@
 - id: SUBSTRATE-OBSERVE-008
   role: receiver
   level: MUST
+  basis: derived
   title: substrate.authorize.denied{verb,objKind,code}
   statement: Counter +1 per denial with exactly these three labels.
   kind: function
@@ -2308,6 +2489,7 @@
 - id: SUBSTRATE-OBSERVE-009
   role: peer
   level: MUST
+  basis: derived
   title: substrate.bounce and substrate.futile{code}
   statement: >-
     bounce +1 per err sent as a bounce or denial (swallowed redeliveries not counted); futile +1 per bridge/futile event, labelled by code.
@@ -2321,6 +2503,7 @@
 - id: SUBSTRATE-OBSERVE-010
   role: peer
   level: MUST
+  basis: derived
   title: substrate.conn.ready and substrate.conn.ended
   statement: >-
     ready +1 when a connection becomes ready; ended +1 when a ready connection ends, once each; a failed handshake counts neither.
@@ -2331,6 +2514,7 @@
 - id: SUBSTRATE-OBSERVE-011
   role: model
   level: MUST
+  basis: assay
   title: Conservation of ops
   statement: >-
     At every step, per sender: rows enqueued = rows freed by ack + rows freed by answer + rows purged (bounce, object death, expiry) + outbox depth; depth
@@ -2345,6 +2529,7 @@
 - id: SUBSTRATE-OBSERVE-012
   role: sender
   level: MUST
+  basis: assay
   title: substrate.ops.answered and substrate.ops.purged
   statement: >-
     Counters without labels: answered +1 per row freed by an answer; purged +1 per row that left by bounce, object death or expiry.
@@ -2357,6 +2542,7 @@
 - id: SUBSTRATE-OBSERVE-013
   role: peer
   level: MUST
+  basis: assay
   title: Shipped sinks bound what the peer can name
   statement: >-
     Object names and codes that are labels come from the peer. Each shipped metrics sink keeps a bounded number of series or label sets, whatever arrives.
@@ -2372,6 +2558,7 @@
 - id: SUBSTRATE-LIMIT-001
   role: peer
   level: MUST
+  basis: assay
   title: Frame, body and message size
   statement: >-
     Frame at most 1048576 bytes, body at most 983040 bytes. A local send above it fails with payload_too_large before enqueue. An inbound frame above the
@@ -2384,6 +2571,7 @@
 - id: SUBSTRATE-LIMIT-002
   role: peer
   level: MUST
+  basis: assay
   title: Outbox and inbox depth caps
   statement: >-
     At most 1024 unfreed outbox rows per object: the next local open/send/req fails with queue_full and leaves no trace; answers and close are exempt and
@@ -2400,6 +2588,7 @@
 - id: SUBSTRATE-LIMIT-003
   role: acceptor
   level: MUST
+  basis: assay
   title: Objects per peer
   statement: >-
     At most 256 opening or live objects per peer; a further open is answered reject with code rate_limited, and a local open is refused with it. An edge
@@ -2412,6 +2601,7 @@
 - id: SUBSTRATE-LIMIT-004
   role: model
   level: MUST
+  basis: assay
   title: Small-scope exploration and mutants
   statement: >-
     The reference model passes exhaustive exploration of all its scenarios with no violation, and each listed mutant is detected by at
@@ -2426,6 +2616,7 @@
 - id: SUBSTRATE-LIMIT-005
   role: peer
   level: MUST
+  basis: assay
   title: Memory stays bounded under a hostile authenticated peer
   statement: >-
     One authenticated peer that sends arbitrary valid frames can hold at most: 16 MiB of gap-buffered bodies (64 frames per object) + 256 live object
@@ -2441,6 +2632,7 @@
 - id: SUBSTRATE-LIMIT-006
   role: receiver
   level: MUST
+  basis: assay
   title: Names that are remembered
   statement: >-
     While 262144 names of objects or more are remembered for a peer, dead ones included, its open of a new name is bounced rate_limited (retryable): nothing
@@ -2454,6 +2646,7 @@
 - id: SUBSTRATE-LIMIT-007
   role: receiver
   level: MUST
+  basis: assay
   title: Refused opens that await their ack
   statement: >-
     At most 1024 rejects that this side has queued by its own rules (already_exists, open_conflict, rate_limited) may be unfreed per peer. Beyond it an open
@@ -2470,6 +2663,7 @@
 - id: SUBSTRATE-LIMIT-008
   role: receiver
   level: MUST
+  basis: assay
   title: Answers that await their ack
   statement: >-
     While as many answers as the outbox cap of LIMIT-002 are unfreed on an object, an open, send or req of the peer for it is bounced busy (retryable):

@@ -38,6 +38,8 @@ func (lawsCommand) Help() string {
   assay laws stomp --undecided --role codec,server
   assay laws sse-client                                the laws that this suite's cases cite
 
+A basis is stated (the source says so), derived (it follows from the source) or assay (Assay's own requirement).
+
 Exit status: 0; 1 --undecided or --unproven lists something; 64 usage.`
 }
 
@@ -119,7 +121,7 @@ func (c *lawsCommand) unmet(s streams, open []spec.Law, total int, lack string, 
 		}
 	} else {
 		for _, l := range open {
-			fmt.Fprintf(s.out, "%s  %s  %s  %s\n", l.ID, l.Role, l.Level, l.Title)
+			fmt.Fprintf(s.out, "%s  %s  %s  %s  %s\n", l.ID, l.Role, l.Level, l.Basis, l.Title)
 		}
 	}
 	fmt.Fprintf(s.err, "%d of %d laws are MUST or REFERENCE and %s\n", len(open), total, lack)
@@ -136,6 +138,7 @@ type lawEntry struct {
 	Group     string              `json:"group"`
 	Role      string              `json:"role"`
 	Level     string              `json:"level"`
+	Basis     string              `json:"basis"`
 	Versions  []string            `json:"versions,omitempty"`
 	Since     string              `json:"since,omitempty"`
 	Kind      string              `json:"kind,omitempty"`
@@ -153,9 +156,9 @@ type lawEntry struct {
 
 func entryOf(l spec.Law, coverage *conformance.Coverage) lawEntry {
 	e := lawEntry{
-		ID: l.ID, Protocol: l.Protocol, Group: l.Group, Role: l.Role, Level: string(l.Level), Versions: l.Versions, Since: l.Since,
-		Kind: l.Kind, Decision: l.Decision, Title: l.Title, Statement: l.Statement, Source: l.Source, Check: l.Check, Notes: l.Notes,
-		Withdrawn: l.Withdrawn, Coverage: map[string][]string{}, Decided: coverage.Decided(l.ID), Proven: coverage.Proven(l.ID),
+		ID: l.ID, Protocol: l.Protocol, Group: l.Group, Role: l.Role, Level: string(l.Level), Basis: string(l.Basis),
+		Versions: l.Versions, Since: l.Since, Kind: l.Kind, Decision: l.Decision, Title: l.Title, Statement: l.Statement, Source: l.Source,
+		Check: l.Check, Notes: l.Notes, Withdrawn: l.Withdrawn, Coverage: map[string][]string{}, Decided: coverage.Decided(l.ID), Proven: coverage.Proven(l.ID),
 	}
 	for _, kind := range conformance.Kinds() {
 		e.Coverage[kind] = append([]string{}, coverage.Where(l.ID, kind)...)
@@ -174,7 +177,7 @@ func (c *lawsCommand) print(w io.Writer, laws []spec.Law, coverage *conformance.
 		return enc.Encode(entries)
 	}
 	t := table.NewWriter()
-	header := table.Row{"law", "role", "level", "versions", "title"}
+	header := table.Row{"law", "role", "level", "basis", "versions", "title"}
 	if c.Matrix {
 		for _, kind := range conformance.Kinds() {
 			header = append(header, kind)
@@ -182,7 +185,7 @@ func (c *lawsCommand) print(w io.Writer, laws []spec.Law, coverage *conformance.
 	}
 	t.AppendHeader(header)
 	for _, l := range laws {
-		row := table.Row{l.ID, l.Role, l.Level, strings.Join(l.Versions, " "), l.Title}
+		row := table.Row{l.ID, l.Role, l.Level, l.Basis, strings.Join(l.Versions, " "), l.Title}
 		if c.Matrix {
 			for _, kind := range conformance.Kinds() {
 				row = append(row, count(len(coverage.Where(l.ID, kind))))
@@ -191,7 +194,7 @@ func (c *lawsCommand) print(w io.Writer, laws []spec.Law, coverage *conformance.
 		t.AppendRow(row)
 	}
 	if c.Matrix {
-		footer := table.Row{fmt.Sprintf("%d laws", len(laws)), "", "", "", "covered"}
+		footer := table.Row{fmt.Sprintf("%d laws", len(laws)), "", "", "", "", "covered"}
 		for _, kind := range conformance.Kinds() {
 			n := 0
 			for _, l := range laws {
@@ -229,6 +232,7 @@ func printLaw(w io.Writer, l spec.Law, coverage *conformance.Coverage) {
 		{"protocol", l.Protocol},
 		{"role", l.Role},
 		{"level", string(l.Level)},
+		{"basis", l.Basis.Describe()},
 		{"versions", strings.Join(l.Versions, ", ")},
 		{"since", l.Since},
 		{"kind", l.Kind},
