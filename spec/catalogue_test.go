@@ -42,7 +42,7 @@ func TestCountsOfTheCatalogue(t *testing.T) {
 	}
 	want := map[string]int{
 		"all": 830, "withdrawn": 2,
-		"stomp": 281, "stomp MUST": 101, "stomp SHOULD": 19, "stomp MAY": 15, "stomp REFERENCE": 146,
+		"stomp": 281, "stomp MUST": 100, "stomp SHOULD": 20, "stomp MAY": 15, "stomp REFERENCE": 146,
 		"stomp codec": 82, "stomp client": 35, "stomp server": 60, "stomp reference-client": 104,
 		"eventbus": 192, "eventbus MUST": 163, "eventbus SHOULD": 18, "eventbus MAY": 2, "eventbus REFERENCE": 9,
 		"eventbus bus": 98, "eventbus sse-server": 23, "eventbus sse-client": 47, "eventbus reducer": 10, "eventbus stream-server": 14,

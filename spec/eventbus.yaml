@@ -1724,6 +1724,7 @@
     the end. Empty data lines in between count.'
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
   check: 'data: a, data:, data: b gives a LF LF b; data:, data: gives LF; data: a, data: gives a LF.'
+  notes: "The standard prescribes the steps of a dispatch for browsers; Assay holds other clients to them too."
 - id: EVENTBUS-WHATWG-012
   role: sse-client
   level: MUST
@@ -1736,6 +1737,7 @@
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
   check: 'A block with event alone, one with id alone, one with retry alone, a comment alone, then data: x: one event,
     of type message.'
+  notes: "The standard prescribes the steps of a dispatch for browsers; Assay holds other clients to them too."
 - id: EVENTBUS-WHATWG-013
   role: sse-client
   level: MUST
@@ -1747,7 +1749,7 @@
     empty.'
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
   check: 'data:, data: with one space, and data alone, each a block: three events with empty data.'
-  notes: 'The example of the standard has it, too.'
+  notes: "The example of the standard has it, too. The standard prescribes the steps of a dispatch for browsers; Assay holds other clients to them too."
 - id: EVENTBUS-WHATWG-014
   role: sse-client
   level: MUST
@@ -1760,6 +1762,7 @@
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
   check: 'event: update; two event fields; event: with an empty value; none: types update, the second, message,
     message.'
+  notes: "The standard prescribes the steps of a dispatch for browsers; Assay holds other clients to them too."
 - id: EVENTBUS-WHATWG-015
   role: sse-client
   level: MUST
@@ -1795,7 +1798,7 @@
     an id field carries the one of earlier events.'
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
   check: 'id: 1 with data, data alone, id: 2 with data: ids 1, 1 and 2.'
-  notes: 'The seed''s own client ignores id lines: the JSON is authoritative (SSE-011).'
+  notes: "The seed's own client ignores id lines: the JSON is authoritative (SSE-011). The standard prescribes the steps of a dispatch for browsers; Assay holds other clients to them too."
 - id: EVENTBUS-WHATWG-018
   role: sse-client
   level: MUST
@@ -1828,6 +1831,7 @@
     an id in a block that was cut off is discarded with it.'
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
   check: 'id: 1 with data, blank, id: 2, data: x, LF, end: the next request carries 1.'
+  notes: "The standard prescribes the steps of a dispatch for browsers; Assay holds other clients to them too."
 - id: EVENTBUS-WHATWG-021
   role: sse-client
   level: MUST
@@ -1839,7 +1843,7 @@
     line on.'
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
   check: 'id: 1 with data, then id: 7 alone, the end: the next request carries 7.'
-  notes: 'HTTP-011 has the cursor follow the events of the JSON instead.'
+  notes: "HTTP-011 has the cursor follow the events of the JSON instead. The standard prescribes the steps of a dispatch for browsers; Assay holds other clients to them too."
 - id: EVENTBUS-WHATWG-022
   role: sse-client
   level: MUST
@@ -1903,7 +1907,7 @@
   title: 'A connection that breaks is a connection that ended'
   statement: 'A reset, a close inside a chunk and a close before the announced length make the client reconnect as the
     end of the body does.'
-  source: 'HTML standard: 9.2.3 Processing model'
+  source: "HTML standard: 9.2.2 The EventSource interface; HTML standard: 9.2.3 Processing model"
   check: 'Reset the connection, cut it inside a chunk, cut it before Content-Length is reached: a further request
     comes in each case.'
   notes: 'The standard reestablishes after a network error and after the end of a body; of an error inside a body it
@@ -1943,7 +1947,7 @@
   title: 'A connection that gives no answer is tried again'
   statement: 'A reconnect that is refused, reset or closed before a response is a network error: the client waits and
     tries again. It may wait longer each time.'
-  source: 'HTML standard: 9.2.3 Processing model'
+  source: "HTML standard: 9.2.2 The EventSource interface; HTML standard: 9.2.3 Processing model"
   check: 'After a first good connection accept the next one and reset it without an answer, twice: a further request
     comes, with the last event id.'
   notes: 'A client that knows that trying is futile may give up, so that it is a SHOULD here. What becomes of the very
@@ -1957,7 +1961,7 @@
   title: 'Any status but 200 fails the source for good'
   statement: 'After redirects, a response whose status is not 200 is not read as a stream, and the client does not
     reconnect. The user is told.'
-  source: 'HTML standard: 9.2.3 Processing model'
+  source: "HTML standard: 9.2.2 The EventSource interface; HTML standard: 9.2.3 Processing model"
   check: '201, 205, 400, 404, 500 and 503 with the right type and an event in the body: no event is delivered and no
     further request comes.'
   notes: 'Many clients retry after 5xx on purpose; the standard does not.'
@@ -1969,7 +1973,7 @@
   since: seed
   title: '204 tells a client to stop'
   statement: 'A client that reconnects and gets 204 No Content does not ask again.'
-  source: 'HTML standard: 9.2.1 Introduction; HTML standard: 9.2.3 Processing model'
+  source: "HTML standard: 9.2.2 The EventSource interface; HTML standard: 9.2.1 Introduction"
   check: 'One good connection, its end, then 204: no further request.'
   notes: 'It follows from the rule about statuses; the standard names it as the way to stop clients.'
 - id: EVENTBUS-WHATWG-032
@@ -1981,7 +1985,7 @@
   title: 'Only text/event-stream is a stream'
   statement: 'A 200 whose Content-Type is absent or has another essence fails the source for good. Letter case and
     parameters of the type do not matter.'
-  source: 'HTML standard: 9.2.3 Processing model'
+  source: "HTML standard: 9.2.2 The EventSource interface; HTML standard: 9.2.3 Processing model"
   check: 'text/plain, application/json, text/event-stream-x and no type: no event, no further request.
     Text/Event-Stream; charset=utf-8; x=y: the event is delivered.'
 - id: EVENTBUS-WHATWG-033
@@ -1993,7 +1997,7 @@
   title: 'Redirects are followed'
   statement: '301, 302, 303, 307 and 308 to another address lead to the stream there, with the last event id in the
     request.'
-  source: 'HTML standard: 9.2.1 Introduction; HTML standard: 9.2.3 Processing model'
+  source: "HTML standard: 9.2.2 The EventSource interface; HTML standard: 9.2.1 Introduction"
   check: 'Answer the first request, and later a reconnecting one, with each status and a Location: the stream there is
     read.'
   notes: 'The text names 301 and 307; the others follow from fetching. Whether the next reconnect goes to the first or
@@ -2066,6 +2070,7 @@
   statement: "A GET that is answered with an event stream has status 200."
   source: "HTML standard: 9.2.2 The EventSource interface"
   check: "Read the status. Refusals and redirects are not judged."
+  notes: "The standard binds the client, which refuses any other status."
 - id: EVENTBUS-STREAM-002
   role: stream-server
   level: MUST
@@ -2094,7 +2099,7 @@
   since: seed
   title: No line is one that browsers ignore
   statement: "Each line is a comment or a data, event, id or retry field. An id has no NUL and a retry has only digits."
-  source: "HTML standard: 9.2.6 Interpreting an event stream"
+  source: "decision; background: HTML standard: 9.2.6 Interpreting an event stream"
   check: "Read a stream. Other lines are grammatical, but usually data that has lost its prefix."
 - id: EVENTBUS-STREAM-005
   role: stream-server
@@ -2114,8 +2119,9 @@
   since: seed
   title: An event does not wait for later ones
   statement: "A published event is completed and sent without waiting for more output."
-  source: "HTML standard: 9.2.5 Parsing an event stream"
+  source: "decision; background: HTML standard: 9.2.5 Parsing an event stream"
   check: "Publish one event. It counts as held back only if it stays away and then arrives as soon as more follow. Where nothing can be published, events that arrive over time pass, and events that arrive at once after a silence are inconclusive."
+  notes: "The standard asks suitable buffering of clients only."
 - id: EVENTBUS-STREAM-007
   role: stream-server
   level: MUST
@@ -2124,7 +2130,7 @@
   since: seed
   title: Compression does not hold events back
   statement: "A client that accepts gzip, as browsers do, gets events as one does that does not."
-  source: "HTML standard: 9.2.5 Parsing an event stream; RFC 9110: section 8.4"
+  source: "decision; background: HTML standard: 9.2.5 Parsing an event stream; RFC 9110: section 8.4"
   check: "Compare a stream asked for with Accept-Encoding gzip with an uncompressed control. It passes only if its events are seen to arrive promptly."
 - id: EVENTBUS-DELIVERY-001
   role: stream-server
@@ -2134,8 +2140,9 @@
   since: seed
   title: Published text survives
   statement: "Text that a server accepts reaches a browser unchanged, except that CR LF and CR become LF."
-  source: "HTML standard: 9.2.6 Interpreting an event stream"
+  source: "decision; background: HTML standard: 9.2.6 Interpreting an event stream"
   check: "Publish line ends, leading spaces, non-ASCII and large text. A lost final line feed is lax; refusing and escaping are recorded."
+  notes: "The standard says how a stream is read, and nothing of publishing."
 - id: EVENTBUS-DELIVERY-002
   role: stream-server
   level: MUST
@@ -2144,7 +2151,7 @@
   since: seed
   title: Text cannot forge a field or an event
   statement: "No published text sets the id or type of an event, or starts another event."
-  source: "HTML standard: 9.2.6 Interpreting an event stream"
+  source: "decision; background: HTML standard: 9.2.6 Interpreting an event stream"
   check: "Publish text that holds field lines and a blank line."
 - id: EVENTBUS-DELIVERY-003
   role: stream-server
@@ -2154,8 +2161,9 @@
   since: seed
   title: Every subscriber gets every event in order
   statement: "An open stream that is being read brings each published event once, in the order of publishing."
-  source: "EventBus document: Обязанности"
+  source: "decision; background: EventBus document: Обязанности"
   check: "Publish numbered events one after another and compare each stream with the bus model."
+  notes: "The standard promises no delivery. The rule is that of the EventBus document, applied to any server."
 - id: EVENTBUS-DELIVERY-004
   role: stream-server
   level: MUST
@@ -2164,8 +2172,9 @@
   since: seed
   title: Resuming gives exactly the missed events
   statement: "A server that replays, or whose profile promises it, sends exactly the events after Last-Event-ID while it still keeps them."
-  source: "HTML standard: 9.2.4 The Last-Event-ID header; EventBus document: Обязанности"
+  source: "decision; background: HTML standard: 9.2.4 The Last-Event-ID header; EventBus document: Обязанности"
   check: "Resume after missing events, after a cut, and during publishing; compare with the bus model."
+  notes: "The standard defines the header, and not what a server does with it."
 - id: EVENTBUS-DELIVERY-005
   role: stream-server
   level: SHOULD
@@ -2174,7 +2183,7 @@
   since: seed
   title: Issued ids can be resumed from
   statement: "A server that gives its events ids replays what a client missed after one."
-  source: "HTML standard: 9.2.4 The Last-Event-ID header"
+  source: "decision; background: HTML standard: 9.2.4 The Last-Event-ID header"
   check: "Miss events and resume. The standard does not require replay, so a profile can declare it unsupported."
 - id: EVENTBUS-DELIVERY-006
   role: stream-server
@@ -2184,7 +2193,7 @@
   since: seed
   title: A stalled reader does not hold up others
   statement: "A client that stops reading delays neither publishing nor other streams."
-  source: "EventBus document: Обязанности"
+  source: "decision; background: EventBus document: Обязанности"
   check: "Stop reading one of two streams and publish 16 MB. It passes only if large events are accepted and arrive in full."
 - id: EVENTBUS-DELIVERY-007
   role: stream-server
@@ -2194,5 +2203,5 @@
   since: seed
   title: A stalled reader gets no silent gap
   statement: "A client that falls behind gets every event, an event that tells it of the gap, or the end of its stream."
-  source: "EventBus document: Обязанности"
+  source: "decision; background: EventBus document: Обязанности"
   check: "Stop reading, publish 16 MB, and read on."

@@ -33,7 +33,7 @@
   basis: stated
   title: "Client command set in 1.0"
   statement: "The 1.0 client commands are exactly CONNECT, SEND, SUBSCRIBE, UNSUBSCRIBE, BEGIN, COMMIT, ABORT, ACK and DISCONNECT; NACK and STOMP are not 1.0 commands."
-  source: "STOMP 1.0 spec: list of commands and Augmented BNF"
+  source: "STOMP 1.0 spec: Augmented BNF; Introduction, list of commands"
   check: "A codec pinned to 1.0 accepts the nine names and rejects NACK and STOMP."
   notes: "The 1.0 BNF list omits CONNECT although the text defines it; treat CONNECT as included. No sentence forbids a server to know more commands: one that takes another name for SEND is lax, one that knows NACK informational."
 - id: STOMP-FRAME-003
@@ -89,11 +89,12 @@
   role: codec
   versions: ["1.2"]
   level: MUST
-  basis: derived
+  basis: stated
   title: "Bare CR inside a line is illegal"
-  statement: "In 1.2 at most one CR is removed, directly before the LF; any other raw CR in a command or header line is a fatal error, so CR CR LF is also fatal."
+  statement: "In 1.2 at most one CR is removed, directly before the LF; a command or header line holds no other raw CR, so CR CR LF is invalid too."
   source: "STOMP 1.2 spec: Augmented BNF, header-name/header-value; MoonSTOMP boundaries: Protocol and backends; moonstomp decoder.mbt"
   check: "'SEND\\nx:a\\rb\\n' and 'SEND\\nx:a\\r\\r\\n' fail; 'SEND\\nx:a\\r\\n' passes with value 'a'."
+  notes: "The grammar binds the sender. A receiver that takes such a line is lax; the reference treats it as fatal."
 - id: STOMP-FRAME-009
   role: codec
   versions: ["1.0", "1.1", "1.2"]
@@ -258,11 +259,11 @@
   role: server
   versions: ["1.1", "1.2"]
   level: MAY
-  basis: derived
+  basis: stated
   title: "Server reaction to unlisted client frames"
-  statement: "For a client frame outside the listed commands a server may answer with ERROR (in 1.2 followed by closing the connection); it must not treat the frame as some other command."
-  source: "STOMP 1.1/1.2 spec: Once Connected / Client Frames"
-  check: "After CONNECTED send 'BOGUS'; pass on ERROR (1.2: then close) or on silent tolerance with the session still usable; fail on any other server frame caused by it."
+  statement: "For a client frame outside the listed commands a server may answer with ERROR (in 1.2 followed by closing the connection)."
+  source: "STOMP 1.1 spec: Once Connected; STOMP 1.2 spec: Client Frames"
+  check: "After CONNECTED send 'BOGUS'; ERROR (1.2: then close) and silent tolerance both pass."
   notes: "The MAY is all that the texts say; that the frame is no other command is read into them, and a server that takes it for SEND is lax by STOMP-FRAME-003."
 # ---- HDR
 - id: STOMP-HDR-001
@@ -274,7 +275,7 @@
   statement: "A header line is a non-empty name, a colon and a value; the first colon on the wire separates name and value, and a line without a colon or with nothing before it is invalid."
   source: "STOMP 1.0/1.1/1.2 spec: Augmented BNF, header"
   check: "'abc\\n' and ':v\\n' in header position fail; 'a:v\\n' passes."
-  notes: "No text says that a receiver must refuse such a line: one that takes it is lax, one that writes it into a frame of its own fails."
+  notes: "No text says that a receiver must refuse such a line: one that takes it is lax, one that writes it into a frame of its own fails. A server that passes such a line on from a SEND fails too, since its MESSAGE is outside the grammar; only an invalid SEND provokes that, and no valid data is lost."
 - id: STOMP-HDR-002
   role: codec
   versions: ["1.1", "1.2"]
@@ -338,7 +339,7 @@
   basis: derived
   title: "1.0 padding around values"
   statement: "The 1.0 examples pad values after the colon, so a 1.0 receiver may trim or keep surrounding spaces of header values."
-  source: "STOMP 1.0 spec: frame examples; STOMP 1.1 spec: Value Encoding (background)"
+  source: "STOMP 1.0 spec: SUBSCRIBE, example; STOMP 1.1 spec: Value Encoding (background)"
   check: "Send 'destination: /queue/a' in a 1.0 session; both outcomes pass and the observed behaviour is recorded as informational."
   notes: "Decision: the reference keeps raw bytes but compares protocol-defined 1.0 header values after removing surrounding spaces."
 - id: STOMP-HDR-009
@@ -539,10 +540,10 @@
   level: MUST
   basis: stated
   title: "Only SEND, MESSAGE and ERROR may have a body"
-  statement: "In 1.1 and 1.2 all other commands must have zero body octets; a decoder rejects, and an encoder refuses to produce, a body on them."
+  statement: "In 1.1 and 1.2 all other commands must have zero body octets."
   source: "STOMP 1.1 spec: Value Encoding; STOMP 1.2 spec: Body"
   check: "'ACK\\nid:a\\n\\nx\\0' fails no later than its NUL; encode(ACK, body 'x') fails; both pass with an empty body."
-  notes: "The reference reports this at the terminating NUL after counting the octets against the body limit; failing earlier is acceptable."
+  notes: "The texts bind the sender: a receiver that takes such a frame is lax. The reference reports this at the terminating NUL after counting the octets against the body limit; failing earlier is acceptable."
 - id: STOMP-BODY-002
   role: server
   versions: ["1.0"]
@@ -561,7 +562,7 @@
   statement: "If content-length is present, exactly that number of octets is taken as the body, whatever they are, including NUL, LF and non-UTF-8 octets."
   source: "STOMP 1.1/1.2 spec: Header content-length"
   check: "content-length:5 with body 00 61 FF 0D 0A yields those 5 octets; an embedded NUL does not end the frame."
-  notes: "1.0 words the same rule as should; treat a 1.0 violation as failed SHOULD. No text says what becomes of a negative number: a receiver that takes the body up to its NUL is lax, one that takes octets of another frame fails."
+  notes: "1.0 words the same rule as should: there a body that is cut at a NUL is lax. No text says what becomes of a negative number: a receiver that takes the body up to its NUL is lax, one that takes octets of another frame fails."
 - id: STOMP-BODY-004
   role: codec
   versions: ["1.0", "1.1", "1.2"]
@@ -569,7 +570,7 @@
   basis: stated
   title: "A counted body is still followed by NUL"
   statement: "The octet directly after the counted body must be NUL; any other octet there is a framing error."
-  source: "STOMP 1.0/1.1/1.2 spec: content-length text"
+  source: "STOMP 1.0 spec: SEND, content-length; STOMP 1.1/1.2 spec: Header content-length"
   check: "'SEND\\ncontent-length:1\\n\\nab\\0' and 'SEND\\ncontent-length:1\\n\\naX' fail at the second body octet; 'SEND\\ncontent-length:1\\n\\na\\0' passes."
   notes: "The specs require the NUL of the sender and name no reaction of the receiver: a peer that delivers the counted octets, or skips to the next NUL, is lax. The reference delivers nothing."
 - id: STOMP-BODY-005
@@ -606,7 +607,7 @@
   basis: stated
   title: "content-length counts body octets only"
   statement: "The value is the number of octets of the body, not characters, and excludes the blank line, the terminating NUL and later EOLs."
-  source: "STOMP 1.0/1.1/1.2 spec: content-length text"
+  source: "STOMP 1.0 spec: SEND, content-length; STOMP 1.1/1.2 spec: Header content-length"
   check: "A body of two 3-byte characters has content-length 6; a captured value of body size plus 1 (counting the NUL) fails in every version."
   notes: "Some historic 1.0 peers counted the NUL; tolerate on input, as lax, only if the session says 1.0."
 - id: STOMP-BODY-009
@@ -867,7 +868,7 @@
   basis: stated
   title: "Client opens with CONNECT carrying required headers"
   statement: "The first client frame is CONNECT (or STOMP) and must carry accept-version and host; a 1.0 client sends CONNECT, with login and passcode if it authenticates."
-  source: "STOMP 1.0/1.1/1.2 spec: Connecting"
+  source: "STOMP 1.1/1.2 spec: CONNECT or STOMP Frame; Connecting"
   check: "A scripted server records the first frame: its command is CONNECT or STOMP and both headers are present; any earlier frame fails."
   notes: "host is recommended to be the name the socket was opened to, but any value is allowed."
 - id: STOMP-CONNECT-002
@@ -877,7 +878,7 @@
   basis: stated
   title: "Optional CONNECT headers"
   statement: "A client may add login, passcode and (1.1/1.2) heart-beat to CONNECT; none of the three is mandatory in the protocol."
-  source: "STOMP 1.0/1.1/1.2 spec: CONNECT or STOMP Frame"
+  source: "STOMP 1.0 spec: Introduction; STOMP 1.1/1.2 spec: CONNECT or STOMP Frame"
   check: "Connect with and without each header; an open server answers CONNECTED in every case, a secured server may answer ERROR without credentials."
 - id: STOMP-CONNECT-003
   role: client
@@ -886,7 +887,7 @@
   basis: derived
   title: "CONNECT carries no receipt header"
   statement: "Only client frames other than CONNECT may request a receipt, so CONNECT (and STOMP) must not contain a receipt header."
-  source: "STOMP 1.0/1.1/1.2 spec: Header receipt"
+  source: "STOMP 1.0 spec: Receipt; STOMP 1.1/1.2 spec: Header receipt"
   check: "No captured CONNECT has receipt; the reference client rejects such a frame and stays Fresh, even if the receipt value is empty."
   notes: "The rule is stated as a permission for other frames; a server receiving it may ignore it (informational)."
 - id: STOMP-CONNECT-004
@@ -924,7 +925,7 @@
   basis: derived
   title: "Accepted connection is answered with CONNECTED"
   statement: "A server that accepts a connection answers CONNECT with exactly one CONNECTED frame before any MESSAGE or RECEIPT."
-  source: "STOMP 1.0/1.1/1.2 spec: Connecting"
+  source: "STOMP 1.0 spec: Introduction; STOMP 1.1/1.2 spec: Connecting"
   check: "The first server frame after a valid CONNECT is CONNECTED and no second CONNECTED follows during the session."
   notes: "No text says what a server does with other frames before CONNECT; one that delivers them to others is lax."
 - id: STOMP-CONNECT-008
@@ -963,7 +964,7 @@
   basis: derived
   title: "CONNECTED optional headers"
   statement: "CONNECTED may carry session (an identifier unique to the session) and, from 1.1, server and heart-beat; clients must work with and without each of them."
-  source: "STOMP 1.0 spec: CONNECTED example; STOMP 1.1/1.2 spec: CONNECTED Frame"
+  source: "STOMP 1.0 spec: Introduction; STOMP 1.1/1.2 spec: CONNECTED Frame"
   check: "Clients connect with each header present and absent; if a server sends session, two parallel connections have different values."
 - id: STOMP-CONNECT-012
   role: server
@@ -981,7 +982,7 @@
   basis: stated
   title: "Rapid connect and disconnect is supported"
   statement: "Servers must support clients that connect and disconnect rapidly (1.1 MUST; 1.2 states it under Connection Lingering)."
-  source: "STOMP 1.1/1.2 spec: Connecting / Connection Lingering"
+  source: "STOMP 1.1 spec: Connecting; STOMP 1.2 spec: Connection Lingering"
   check: "1000 sequential connect, CONNECT, close cycles and 100 connect-and-close without CONNECT leave the server able to accept and serve a normal session."
   notes: "Run it for 1.2 as well, where 'must' is lower case."
 - id: STOMP-CONNECT-014
@@ -1028,9 +1029,9 @@
   basis: derived
   title: "A session begins with CONNECTED"
   statement: "A client has a session once the server has answered its CONNECT with CONNECTED, with whatever optional headers, and not otherwise: an ERROR or the end of the connection in its place is no session."
-  source: "STOMP 1.0 spec: CONNECT; STOMP 1.1/1.2 spec: Connecting"
+  source: "STOMP 1.0 spec: Introduction; STOMP 1.1/1.2 spec: Connecting"
   check: "A scripted server answers CONNECT with a bare CONNECTED, with one full of headers, with ERROR, and by closing; the client says that it is connected in the first two cases and that it is not in the others."
-  notes: "The texts describe the exchange from the server's side; the client's half follows from it (a law of this project, as the public suites for clients lack one)."
+  notes: "The texts describe the exchange from the server's side; the client's half follows from it."
 - id: STOMP-CONNECT-019
   role: client
   versions: ["1.0", "1.1", "1.2"]
@@ -1038,7 +1039,7 @@
   basis: assay
   title: "A client waits for CONNECTED"
   statement: "A client should send no frame between its CONNECT and the server's CONNECTED, since until then neither the version nor the acceptance is known."
-  source: "STOMP 1.1/1.2 spec: Connecting, Protocol Negotiation"
+  source: "decision; background: STOMP 1.1/1.2 spec: Connecting, Protocol Negotiation"
   check: "A scripted server withholds CONNECTED for the quiet window: no frame arrives; EOLs are informational."
   notes: "No text forbids it outright, hence SHOULD; the reference refuses it (STOMP-CONNECT-016)."
 # ---- NEGOTIATE
@@ -1364,9 +1365,9 @@
   level: MUST
   basis: stated
   title: "SEND requires destination"
-  statement: "SEND has one required header, destination; in 1.1/1.2 a server that cannot process a SEND for any reason must send ERROR and then close the connection."
+  statement: "SEND has one required header, destination; from 1.1 a server that cannot process a SEND for any reason must send ERROR and then close the connection."
   source: "STOMP 1.0/1.1/1.2 spec: SEND"
-  check: "SEND without destination yields ERROR then EOF in 1.1/1.2; in 1.0 ERROR is expected and close is informational; silent acceptance fails."
+  check: "SEND without destination yields ERROR then EOF in 1.1/1.2. A 1.0 server may send ERROR and need not: what it does is recorded."
   notes: "A connection that is closed without ERROR over a SEND that is no frame at all, as one with an undefined escape, is lax."
 - id: STOMP-SEND-002
   role: server
@@ -1393,9 +1394,10 @@
   level: MUST
   basis: derived
   title: "Message body is conveyed unchanged"
-  statement: "The MESSAGE body contains the contents of the SEND body, octet for octet, with any content-type kept as sent."
+  statement: "The MESSAGE body contains the contents of the SEND body, octet for octet."
   source: "STOMP 1.0/1.1/1.2 spec: MESSAGE"
   check: "Bodies of 0, 1, 65536 octets and all 256 octet values with content-length arrive identical."
+  notes: "No text says that content-type is passed on. From 1.1 a MESSAGE should have one that describes its body, so losing or changing it is lax; 1.0 does not know the header, and the choice is recorded."
 - id: STOMP-SEND-005
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
@@ -1470,7 +1472,7 @@
   basis: stated
   title: "Different subscriptions use different ids"
   statement: "Within one connection simultaneously open subscriptions must use different ids (1.1 requires the id to be unique in the session)."
-  source: "STOMP 1.2 spec: SUBSCRIBE id Header"
+  source: "STOMP 1.1/1.2 spec: SUBSCRIBE id Header"
   check: "Captured SUBSCRIBE ids of open subscriptions never repeat; a server given a repeated id may answer ERROR (informational)."
   notes: "1.1 says it as well: an id must be included to identify the subscription uniquely."
 - id: STOMP-SUBSCRIBE-004
@@ -1594,7 +1596,7 @@
   basis: derived
   title: "A MESSAGE goes to the subscription that it names"
   statement: "A client hands a MESSAGE to the subscription whose id its subscription header holds, whatever its destination, and to no other."
-  source: "STOMP 1.1/1.2 spec: SUBSCRIBE id header, MESSAGE"
+  source: "STOMP 1.1/1.2 spec: SUBSCRIBE id Header; MESSAGE"
   check: "Two subscriptions, also to one destination; messages for each in turn are shown under the id that they name."
   notes: "That the id lets a client relate a MESSAGE to its subscription is the text's; that the client then does so is our reading."
 - id: STOMP-SUBSCRIBE-017
@@ -1613,7 +1615,7 @@
   basis: derived
   title: "A client asks for the ack mode that its user chose"
   statement: "The ack header of SUBSCRIBE is the mode that the user chose, in the spelling of the version; for auto it may be absent."
-  source: "STOMP 1.0/1.1/1.2 spec: SUBSCRIBE ack header"
+  source: "STOMP 1.0 spec: SUBSCRIBE; STOMP 1.1/1.2 spec: SUBSCRIBE ack Header"
   check: "A user subscribes in each mode that the version has; the scripted server sees that value, or none for auto."
   notes: "client-individual came with 1.1; a client that is asked for it in 1.0 may refuse."
 # ---- UNSUBSCRIBE
@@ -1811,7 +1813,7 @@
   basis: derived
   title: "NACK does not exist in 1.0"
   statement: "A client must not send NACK in a 1.0 session; the reference rejects it without a state change."
-  source: "STOMP 1.0 spec: list of commands"
+  source: "STOMP 1.0 spec: Augmented BNF; Introduction, list of commands"
   check: "In a 1.0 session send(NACK) fails and no bytes are written; sent raw, a server may answer ERROR."
   notes: "In 1.0 the encoder knows no such command, so the reference refuses it before anything else (STOMP-FRAME-022, STOMP-CLIENT-003)."
 - id: STOMP-NACK-002
@@ -1860,7 +1862,8 @@
   title: "BEGIN, COMMIT and ABORT require transaction"
   statement: "BEGIN, COMMIT and ABORT each require a transaction header; COMMIT and ABORT must name a transaction in progress."
   source: "STOMP 1.0/1.1/1.2 spec: BEGIN; COMMIT; ABORT"
-  check: "Each command without the header gives ERROR; COMMIT or ABORT of an unknown id gives ERROR (silent acceptance is reported)."
+  check: "Each command without the header, and COMMIT or ABORT of an unknown id, gives ERROR; a server that accepts it is lax."
+  notes: "The header is required of the client. No text says how a server refuses."
 - id: STOMP-TX-002
   role: client
   versions: ["1.2"]
@@ -1950,18 +1953,18 @@
   basis: stated
   title: "Receipt request is answered"
   statement: "Any client frame other than CONNECT may carry receipt with an arbitrary value; once the frame is processed the server sends one RECEIPT whose receipt-id equals that value, and no RECEIPT otherwise."
-  source: "STOMP 1.0/1.1/1.2 spec: Header receipt; RECEIPT"
+  source: "STOMP 1.0 spec: Receipt; RECEIPT; STOMP 1.1/1.2 spec: Header receipt; RECEIPT"
   check: "Attach receipts (incl. Unicode, spaces and, in 1.1/1.2, escaped colons) to each client command; exactly one RECEIPT per value returns, octet-equal after unescaping; none without request and none for a frame answered by ERROR."
 - id: STOMP-RECEIPT-002
   role: server
   versions: ["1.2"]
-  level: MUST
+  level: SHOULD
   basis: stated
   title: "RECEIPT is cumulative for reception"
-  statement: "In 1.2 a RECEIPT also means that all previous frames of the connection have been received, though not necessarily fully processed."
+  statement: "In 1.2 a RECEIPT also means that all previous frames of the connection have been received, and the server should go on processing them if the client disconnects."
   source: "STOMP 1.2 spec: RECEIPT"
   check: "SEND 100 messages without receipt and one with; after its RECEIPT reset the socket: all 101 messages are eventually delivered to a consumer."
-  notes: "Previously received frames SHOULD continue to be processed after a disconnect."
+  notes: "Reception shows only through processing, of which the text says SHOULD."
 - id: STOMP-RECEIPT-003
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
@@ -2045,7 +2048,7 @@
   title: "ERROR identifies the offending frame"
   statement: "If the error concerns a client frame that had a receipt header, ERROR should carry receipt-id with that value (and may add other identifying headers)."
   source: "STOMP 1.1/1.2 spec: ERROR"
-  check: "SEND without destination but with receipt:r7 gives ERROR with receipt-id:r7; absence is a SHOULD violation, a different value fails."
+  check: "SEND without destination but with receipt:r7 gives ERROR with receipt-id:r7; another value or none is lax."
 - id: STOMP-ERROR-005
   role: client
   versions: ["1.2"]
@@ -2120,7 +2123,7 @@
   basis: assay
   title: "An ERROR reaches the user"
   statement: "A client should let its user know of an ERROR frame, with its headers and body, and treat the session as over when the server closes the connection after it."
-  source: "STOMP 1.0/1.1/1.2 spec: ERROR"
+  source: "decision; background: STOMP 1.0/1.1/1.2 spec: ERROR"
   check: "A scripted server sends ERROR with message header and body and closes: the client shows both, or at least fails; a client that shows nothing at all breaks the law."
   notes: "The texts do not say what a client does with an ERROR; that it is not swallowed is the least that the frame is for."
 - id: STOMP-ERROR-013
@@ -2130,7 +2133,7 @@
   basis: assay
   title: "The end of the connection ends the session"
   statement: "When the server closes or resets the connection, a client should let its user know within its own deadlines, and no call should hang."
-  source: "STOMP 1.2 spec: Connection Lingering, ERROR"
+  source: "decision; background: STOMP 1.2 spec: Connection Lingering, ERROR"
   check: "A scripted server closes, half closes or resets at any point; the client's next receive, or the call that was waiting, fails or tells within the deadline."
   notes: "The texts leave it to the implementation, hence SHOULD; STOMP-ERROR-005 is the server's freedom that makes it necessary."
 - id: STOMP-ERROR-014
@@ -2140,7 +2143,7 @@
   basis: derived
   title: "Valid frames are not refused"
   statement: "A server does not answer with ERROR, or close the connection, when a connected client has sent only valid frames within the server's limits."
-  source: "STOMP 1.0/1.1/1.2 spec: Client Frames; ERROR"
+  source: "STOMP 1.0 spec: Client Commands; ERROR; STOMP 1.1/1.2 spec: Client Frames; ERROR"
   check: "Every transcript is checked. Refusing a valid UNSUBSCRIBE, ACK, NACK, BEGIN, COMMIT or ABORT fails. An ERROR that may be about a SEND, a SUBSCRIBE or the COMMIT of a SEND is lax; from 1.1 on, closing without that ERROR fails."
   notes: "Derived: the texts define what each frame does, and let only CONNECT, SEND and SUBSCRIBE fail for reasons of the server's own. An ERROR for DISCONNECT, for a second ACK after ABORT, or for a 1.0 UNSUBSCRIBE by destination of a subscription with an id, is lax. A frame whose validity is in doubt, a size that the probe did not try and a client that promised heart-beats are not judged."
 # ---- DISCONNECT
@@ -2171,6 +2174,7 @@
   statement: "A server answers a DISCONNECT that has a receipt with RECEIPT after receiving all earlier frames of the connection."
   source: "STOMP 1.1/1.2 spec: DISCONNECT; RECEIPT"
   check: "SEND 50 frames then DISCONNECT with receipt: RECEIPT arrives and all 50 messages reach a consumer; a reset without RECEIPT is inconclusive (lingering)."
+  notes: "The texts offer this exchange as the assurance that earlier frames have arrived. That those messages are then not lost is derived from its purpose."
 - id: STOMP-DISCONNECT-004
   role: server
   versions: ["1.0", "1.1", "1.2"]
@@ -2178,7 +2182,7 @@
   basis: assay
   title: "Abrupt client close is tolerated"
   statement: "A client may close the socket at any time without DISCONNECT; the server must keep serving other connections."
-  source: "STOMP 1.1/1.2 spec: DISCONNECT"
+  source: "decision; background: STOMP 1.0/1.1/1.2 spec: DISCONNECT"
   check: "Reset connections mid-frame, mid-transaction and with unacknowledged messages; a second client continues to work."
   notes: "The texts let a client close at any time and say no word of the others: that a server outlives what one client does, illegal frames included, is this project's reading. Nearest are the clients that 'rapidly connect and disconnect' (1.1 Connecting, 1.2 Connection Lingering)."
 - id: STOMP-DISCONNECT-005
