@@ -1221,7 +1221,7 @@
 - mutant: send-content-type-is-lost
   hash: cfd11ba2d60f
   law: STOMP-SEND-004
-  by: case stomp/server/send/content-type-is-kept@1.0
+  by: case stomp/server/send/content-type-is-kept@1.1
 - mutant: send-destination-in-lower-case
   hash: e03c1429d3d2
   law: STOMP-SEND-002
@@ -1237,7 +1237,7 @@
 - mutant: send-without-destination-is-dropped
   hash: 8540ffdc745b
   law: STOMP-SEND-001
-  by: case stomp/server/send/destination-is-required@1.0
+  by: case stomp/server/send/destination-is-required@1.1
 - mutant: session-ack-by-message-id-in-1.2
   hash: 9a3aced26c40
   law: STOMP-ACK-010

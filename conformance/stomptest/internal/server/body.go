@@ -62,7 +62,7 @@ func bodyContentCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				all := make([]byte, 256)
 				for i := range all {
-					all[i] = byte(i)
+					all[i] = octetOf(s, i)
 				}
 				back := slices.Clone(all)
 				slices.Reverse(back)

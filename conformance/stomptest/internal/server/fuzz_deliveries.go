@@ -37,7 +37,7 @@ const (
 func drawWorkload(s *wire.T, r *rand.Rand) workload {
 	txs := s.Has(wire.Transactions)
 	in := workload{
-		Topic: r.IntN(3) > 0, Messages: uint8(r.IntN(6)), Binary: r.IntN(3) == 0 && s.Has(wire.BinaryBodies),
+		Topic: r.IntN(3) > 0, Messages: uint8(r.IntN(6)), Binary: r.IntN(3) == 0 && takesNULs(s),
 		Uncounted: r.IntN(3) == 0, Transaction: r.IntN(3) == 0 && txs,
 		Size: make([]struct{}, generate.OneOf(r, 0, 2, 4, 5, 6, 7, 8, largestSize, largestSize)),
 	}

@@ -166,7 +166,7 @@ func (v invalidFrame) check(p *wire.Conn, name, receipt string) {
 	if receipt != "" {
 		f.With("receipt", "invalid") // plain, so that a fault in escaping is not charged to the ERROR
 	}
-	if v.law != "" && (s.Version() != "1.0" || v.command != "SUBSCRIBE") {
+	if v.law != "" && (s.Version() != "1.0" || !v.required && v.command != "SUBSCRIBE") {
 		wait = s.Patience()
 	}
 	p.Send(f)
@@ -174,6 +174,7 @@ func (v invalidFrame) check(p *wire.Conn, name, receipt string) {
 	switch reason := name + " is answered with ERROR"; {
 	case o.Frame != nil:
 		v.checkError(p, o.Frame, f.Get("receipt"))
+	case v.required && s.Version() == "1.0": // ERROR is a may there
 	case v.required:
 		p.Miss(v.law, reason, "ERROR", o)
 	case v.law != "" && o.Timed:

@@ -56,7 +56,7 @@ func drawMessages(framings ...string) func(*wire.T, *rand.Rand) messages {
 		}
 		for range 1 + r.IntN(8) {
 			m := validSend{
-				Body: generate.UpTo(r, 4, "x", "\n", "\r\n", "\n\n", `\c`, "SEND\n", "😀", " "), Binary: r.IntN(5) == 0 && s.Has(wire.BinaryBodies),
+				Body: generate.UpTo(r, 4, "x", "\n", "\r\n", "\n\n", `\c`, "SEND\n", "😀", " "), Binary: r.IntN(5) == 0 && takesNULs(s),
 				Type: generate.OneOf(r, "", "", "text/plain", "text/x-assay;charset=utf-8"), Uncounted: r.IntN(3) == 0,
 				Framing: generate.OneOf(r, "", generate.OneOf(r, framings...)), Cut: uint8(r.Uint32()),
 			}
@@ -177,7 +177,7 @@ func checkRelayed(p *wire.Conn, sent, got *wire.Frame) {
 		switch seen, present := got.Lookup(h.Name); {
 		case present && seen == want, h.Name == "subscription":
 		case h.Name == "content-type":
-			s.CheckEqual("STOMP-SEND-004", "a content-type is kept as sent", want, seen)
+			keepsType(s, want, seen)
 		case p.Version == "1.0":
 		case h.Name == "destination":
 			renames(s, want, seen)
@@ -197,3 +197,6 @@ func checkRelayed(p *wire.Conn, sent, got *wire.Frame) {
 		s.Stop() // its ACK has named the wrong subscription
 	}
 }
+
+// takesNULs reports whether a body with a NUL has to arrive. In 1.0 it only should.
+func takesNULs(s *wire.T) bool { return s.Has(wire.BinaryBodies) && s.Version() != "1.0" }

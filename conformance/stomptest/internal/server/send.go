@@ -34,10 +34,12 @@ func sendCases() []conformance.Case {
 				p := s.Connect("a")
 				p.Send(wire.NewFrame("SEND").Carrying("nowhere"))
 				const reason = "a SEND without its required destination is answered with ERROR"
-				p.Error("STOMP-SEND-001", reason)
-				if s.Version() != "1.0" {
-					p.End("STOMP-SEND-001", "the connection is closed after a SEND that cannot be processed")
+				if s.Version() == "1.0" {
+					mayRefuse(p)
+					return
 				}
+				p.Error("STOMP-SEND-001", reason)
+				p.End("STOMP-SEND-001", "the connection is closed after a SEND that cannot be processed")
 			}),
 		},
 		{
@@ -76,7 +78,7 @@ func sendCases() []conformance.Case {
 				}
 				var octets [512]byte
 				for i := range octets {
-					octets[i] = byte(i)
+					octets[i] = octetOf(s, i)
 				}
 				place := s.Place()
 				c := s.Connect("consumer")
@@ -95,7 +97,7 @@ func sendCases() []conformance.Case {
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
 				m := relayedMessage(s, wire.NewFrame("SEND", "content-type", "text/x-assay;charset=utf-8").Carrying("typed"))
-				s.CheckEqual("STOMP-SEND-004", "a content-type is kept as sent", "text/x-assay;charset=utf-8", m.Get("content-type"))
+				keepsType(s, "text/x-assay;charset=utf-8", m.Get("content-type"))
 			}),
 		},
 		{
@@ -251,6 +253,35 @@ func renames(s *wire.T, sent, got string) {
 	default:
 		s.Loose(b)
 	}
+}
+
+// mayRefuse records a 1.0 server that sends no ERROR for a SEND without destination: there it may, and need not.
+func mayRefuse(p *wire.Conn) {
+	p.T.Step()
+	if p.Await(wire.Is("ERROR"), p.T.Patience()).Frame == nil {
+		p.T.Chose("STOMP-SEND-001", "1.0 leaves it to the server whether an invalid SEND gets an ERROR", "no ERROR")
+	}
+}
+
+// keepsType judges the content-type of a MESSAGE. No text demands that it be passed on, and 1.0 does not know it.
+func keepsType(s *wire.T, sent, got string) {
+	const law, reason = "STOMP-SEND-004", "a content-type is kept as sent"
+	s.Step()
+	switch {
+	case got == sent:
+	case s.Version() == "1.0":
+		s.Chose(law, "1.0 does not define content-type", wire.Quoted(got, 80))
+	default:
+		s.Tolerated(conformance.Break{Law: law, Reason: reason, Expected: wire.Quoted(sent, 80), Seen: wire.Quoted(got, 80)})
+	}
+}
+
+// octetOf returns the i-th octet of a binary body. In 1.0 it is never NUL: reading past one is only a should there, with a case of its own.
+func octetOf(s *wire.T, i int) byte {
+	if s.Version() == "1.0" {
+		return max(byte(i), 1)
+	}
+	return byte(i)
 }
 
 // relayedMessage sends f to a fresh destination and returns the MESSAGE that a subscriber gets.
