@@ -22,6 +22,7 @@ type Conn struct {
 	Version  string      // rules for what is sent
 	Receipts bool        // gives the receipts that a client asks for as soon as its frames are read
 	Opened   time.Time
+	Tap      func([]byte) // if set, sees each write
 
 	traffic *traffic  // nil: not monitored
 	erred   time.Time // when the first ERROR came
@@ -49,6 +50,9 @@ func (p *Conn) SendAll(frames ...*Frame) {
 // the connection shows when the case reads.
 func (p *Conn) Raw(octets []byte) {
 	p.traffic.sent(octets)
+	if p.Tap != nil {
+		p.Tap(octets)
+	}
 	_, _ = p.Socket.Write(octets)
 }
 
