@@ -1,0 +1,146 @@
+// Package eventdiff says how the events that were received differ from those that were sent. Its headlines fit a server, a client
+// and a proxy alike.
+package eventdiff
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/assay/assay/conformance"
+)
+
+// An Event is what a reader of a stream dispatches. Callers leave empty the fields that they do not judge.
+type Event struct{ Type, Data, ID string }
+
+// Fields, as the subjects of symptoms.
+const (
+	Data = "data"
+	Type = "event type"
+	ID   = "id"
+)
+
+const replay = "replay"
+
+func symptom(kind conformance.SymptomKind, subject, headline string) conformance.Symptom {
+	return conformance.Symptom{Kind: kind, Subject: subject, Consequence: conformance.LosesData, Headline: headline}
+}
+
+// Lost is the symptom of events that were sent and not received.
+func Lost() conformance.Symptom { return symptom(conformance.SymptomMissing, "", "Loses events") }
+
+// Held is the symptom of an event that is received only when more output follows it.
+func Held() conformance.Symptom {
+	return conformance.Symptom{Kind: conformance.SymptomDelayed, Consequence: conformance.Misbehaves, Headline: "Holds an event back until more data follows"}
+}
+
+// When adds to a headline the circumstance that the failure was found to need.
+func When(s conformance.Symptom, circumstance string) conformance.Symptom {
+	s.Headline = strings.TrimSpace(s.Headline + " " + circumstance)
+	return s
+}
+
+// Compare classifies the difference between two sequences of events. It returns the zero Symptom if there is none.
+func Compare(sent, got []Event) conformance.Symptom {
+	lost, extra := without(sent, got), without(got, sent)
+	switch {
+	case slices.Equal(sent, got):
+		return conformance.Symptom{}
+	case lost == nil && extra == nil:
+		return symptom(conformance.SymptomReordered, "", "Delivers events out of order")
+	case extra == nil:
+		return Lost()
+	case len(sent) == len(got):
+		i := 0
+		for sent[i] == got[i] {
+			i++
+		}
+		if sent[i].Data == got[i].Data || !slices.Contains(sent, got[i]) {
+			return changed(sent[i], got[i])
+		}
+	}
+	switch {
+	case slices.Contains(sent, extra[0]):
+		return symptom(conformance.SymptomDuplicate, "", "Delivers events more than once")
+	case lost == nil && extra[0].Data == "":
+		return symptom(conformance.SymptomUnexpected, "", "Delivers an extra event with empty data")
+	case lost == nil:
+		return symptom(conformance.SymptomUnexpected, "", "Delivers an event that was not sent")
+	case joined(lost) != joined(extra):
+		return changed(lost[0], extra[0])
+	case len(extra) > len(lost):
+		return symptom(conformance.SymptomChanged, "", "Splits one event into several")
+	}
+	return symptom(conformance.SymptomChanged, "", "Merges several events into one")
+}
+
+// Resumed is Compare for a stream that was asked for with Last-Event-ID. seen ends with the event that the id names, missed were
+// sent before the request, and live after it.
+func Resumed(seen, missed, live, got []Event) conformance.Symptom {
+	sent := slices.Concat(missed, live)
+	lost, extra := without(sent, got), without(got, sent)
+	old := slices.IndexFunc(seen, func(e Event) bool { return slices.Contains(extra, e) })
+	s := Compare(sent, got)
+	switch {
+	case old >= 0 && old == len(seen)-1:
+		return symptom(conformance.SymptomDuplicate, replay, "Replays the event that Last-Event-ID names")
+	case old >= 0:
+		return symptom(conformance.SymptomDuplicate, replay, "Replays events from before the one that Last-Event-ID names")
+	case s.Kind == "" || s.Subject != "":
+		return s
+	case s.Kind != conformance.SymptomMissing:
+		s = When(s, "on a resumed stream")
+	case len(without(lost, missed)) > 0:
+		s.Headline = "Loses new events on a resumed stream"
+	case len(lost) == len(missed):
+		s = NotReplayed()
+	case slices.Equal(lost, missed[:1]):
+		s.Headline = "Leaves the first missed event out of the replay"
+	case slices.Equal(lost, missed[len(missed)-1:]):
+		s.Headline = "Leaves the newest missed event out of the replay"
+	default:
+		s.Headline = "Replays only some of the missed events"
+	}
+	s.Subject = replay
+	return s
+}
+
+// NotReplayed is the symptom of a resumed stream that brings none of the missed events.
+func NotReplayed() conformance.Symptom {
+	return symptom(conformance.SymptomMissing, replay, "Does not replay the events after Last-Event-ID")
+}
+
+func changed(sent, got Event) conformance.Symptom {
+	switch {
+	case sent.Data != got.Data:
+		return Value(Data, sent.Data, got.Data)
+	case sent.Type == got.Type:
+		return Value(ID, sent.ID, got.ID)
+	case got.Type == "message":
+		return Value(Type, sent.Type, "")
+	case sent.Type == "message":
+		return symptom(conformance.SymptomChanged, Type, "Gives an event without an event field a type other than message")
+	}
+	return Value(Type, sent.Type, got.Type)
+}
+
+// without returns the events of all that some does not account for, one for one; nil if there are none.
+func without(all, some []Event) (rest []Event) {
+	count := map[Event]int{}
+	for _, e := range some {
+		count[e]++
+	}
+	for _, e := range all {
+		if count[e]--; count[e] < 0 {
+			rest = append(rest, e)
+		}
+	}
+	return rest
+}
+
+func joined(events []Event) string {
+	var b strings.Builder
+	for _, e := range events {
+		b.WriteString(strings.ReplaceAll(e.Data, "\n", ""))
+	}
+	return b.String()
+}
