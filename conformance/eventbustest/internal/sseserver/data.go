@@ -10,8 +10,11 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 )
+
+const nonASCII = " gr\u00f6\u00dfe \u65e5\u672c \U0001F600 end"
 
 func dataCases() (cases []conformance.Case) {
 	for _, c := range []struct{ id, what, before, after string }{
@@ -22,7 +25,7 @@ func dataCases() (cases []conformance.Case) {
 		{"final-line-feed", "a final line feed", "", "\n"},
 		{"leading-spaces", "leading spaces", "  ", ""},
 		{"punctuation", "punctuation", ":", ` a: "b" \n %s %41 &c=d+ end`},
-		{"non-ascii", "non-ASCII characters", "", " gr\u00f6\u00dfe \u65e5\u672c \U0001F600 end"},
+		{"non-ascii", "non-ASCII characters", "", nonASCII},
 		{"unicode-separators", "separators that end no SSE line", "", "\u2028a\u2029b\u0085c\vd\fend"},
 		{"large", "90 KB", "", strings.Repeat("0123456789", 9000)},
 	} {
@@ -60,8 +63,13 @@ func survives(h *history, what, before, after string) {
 	want := normalise(before + h.token(n) + after)
 	quote := func(text string) string { return strconv.Quote(strings.ReplaceAll(text, h.token(n), "TEXT")) }
 	b := conformance.Break{Law: lawData, Reason: "text with " + what + " arrives as published", Expected: quote(want), Seen: "no such event, though a later one arrived"}
+	explained := func() conformance.Break {
+		b.Symptom = h.textCause(before, after, s.damage(n, before, after))
+		return b
+	}
 	if s.events[n] == nil {
-		h.Stopped(b)
+		b.Symptom, h.when = eventdiff.Lost(), whose(before+"x"+after)
+		h.undelivered(b)
 	}
 	for _, e := range s.All(wire.Containing(h.token(n))) {
 		if e.Data() == want || !h.known.bare && holds(e.Data(), want) {
@@ -76,9 +84,9 @@ func survives(h *history, what, before, after string) {
 	case !h.known.bare && (json.Valid([]byte(got)) || strings.Contains(got[strings.Index(got, h.token(n)):], after[max(0, len(after)-3):])):
 		h.Chose(lawData, "the application changes the text inside a format of its own", b.Seen)
 	case strings.TrimRight(got, "\n") == strings.TrimRight(want, "\n"):
-		h.Loose(b) // many libraries take a final line feed for the end of the last line
+		h.Loose(explained()) // many libraries take a final line feed for the end of the last line
 	default:
-		h.Broken(b)
+		h.Broken(explained())
 	}
 }
 
@@ -105,10 +113,15 @@ func holds(data, text string) bool {
 
 func cannotForge(h *history, eol string) {
 	word := h.Unique("forged")
-	s, n := h.deliver(lawForge, "", strings.Join([]string{"", "event: " + word, "id: " + word, "", "data: " + word, ""}, eol))
+	text := strings.Join([]string{"", "event: " + word, "id: " + word, "", "data: " + word, ""}, eol)
+	s, n := h.deliver(lawForge, "", text)
 	for _, e := range s.Events {
 		if slices.Contains(e.EventLines, word) || slices.Contains(e.IDLines, word) || strings.HasPrefix(e.Data(), word) {
-			h.Stopped(conformance.Break{Law: lawForge, Reason: "published text stays inside the data field", Expected: "each line prefixed with data:", Seen: fmt.Sprintf("%q", e.Raw)})
+			own := loses(conformance.SymptomNotEscaped, eventdiff.Data, "Lets published text add fields or events to the stream")
+			h.Stopped(conformance.Break{
+				Law: lawForge, Reason: "published text stays inside the data field", Expected: "each line prefixed with data:", Seen: fmt.Sprintf("%q", e.Raw),
+				Symptom: h.textCause("", text, at(e.Lines[slices.IndexFunc(e.Lines, containing(word))], own)),
+			})
 		}
 	}
 	if s.events[n] == nil {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 )
 
@@ -17,13 +18,9 @@ func deliveryCases() []conformance.Case {
 			h.publish(50)
 			s.verify(lawDelivery, inOrder)
 		}, hasPublish),
-		newCase("delivery/every-subscriber", "two subscribers get the same events", lawDelivery, func(h *history) {
-			a, b := h.subscribe("a"), h.subscribe("b")
-			h.publish(20)
-			a.verify(lawDelivery, inOrder)
-			b.verify(lawDelivery, inOrder)
-		}, hasPublish, hasFanOut),
+		newCase("delivery/every-subscriber", "two subscribers get the same events", lawDelivery, twoSubscribers, hasPublish, hasFanOut),
 		newCase("delivery/after-another-leaves", "a subscriber that vanishes costs another no event", lawDelivery, func(h *history) {
+			h.fansOut, h.when = true, "after another subscriber has disconnected"
 			gone, s := h.subscribe("leaves"), h.subscribe("stays")
 			gone.Conn.Reset()
 			for range 10 {
@@ -35,8 +32,24 @@ func deliveryCases() []conformance.Case {
 	}
 }
 
+// oneSubscriber is the plainest exchange, with as many events as there is time for.
+func oneSubscriber(h *history, count int) {
+	s := h.subscribe("stream")
+	h.fill(count)
+	s.verify(lawDelivery, inOrder)
+}
+
+func twoSubscribers(h *history) {
+	h.when = "when two streams are open"
+	a, b := h.subscribe("a"), h.subscribe("b")
+	h.publish(20)
+	a.verify(lawDelivery, inOrder)
+	b.verify(lawDelivery, inOrder)
+}
+
 func burst(h *history) {
 	const count = 100
+	h.when = "that are published in a burst"
 	s := h.subscribe("stream")
 	word := h.session.Burst(count)
 	came := func() int { return strings.Count(strings.Join(s.lines(), "\n"), word) }
@@ -51,6 +64,9 @@ func burst(h *history) {
 			h.Chose(lawDelivery, "a server may end a stream that falls behind", "the stream ended during the burst")
 			return
 		}
-		h.Stopped(conformance.Break{Law: lawDelivery, Reason: inOrder, Expected: fmt.Sprint(count, " events"), Seen: fmt.Sprint(n, ", then a later event"), Timed: true})
+		h.undelivered(conformance.Break{
+			Law: lawDelivery, Reason: inOrder, Expected: fmt.Sprint(count, " events"), Seen: fmt.Sprint(n, ", then a later event"), Timed: true,
+			Symptom: eventdiff.Lost(),
+		})
 	}
 }

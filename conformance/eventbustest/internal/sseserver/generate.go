@@ -56,6 +56,7 @@ func drawResumes(r *rand.Rand) (all []resumption) {
 
 func checkResumes(h *history, all []resumption) {
 	h.needDepth(8)
+	h.when = "in a series of reconnections"
 	at, room := h.leave(), h.known.depth/3
 	for _, r := range all {
 		h.publish(int(r.Missed) % room)

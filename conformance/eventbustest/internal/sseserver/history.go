@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 	"github.com/assay/assay/model/eventbusmodel"
@@ -18,11 +19,18 @@ type history struct {
 	prefix  string
 	last    int
 	refused map[int]bool // the target did not accept these, so they may arrive or not
+
+	began       time.Time
+	subscribers []*subscriber
+	isControl   bool   // it runs no controls of its own
+	fansOut     bool   // several streams are open at once
+	resumes     bool   // a stream was asked for with Last-Event-ID
+	when        string // what the case adds to its controls, as the end of a headline
 }
 
 func newHistory(w *wire.T) *history {
 	known, _ := w.Capabilities().State.(behaviour)
-	return &history{T: w, session: w.Open(), known: known, prefix: w.Unique("assay") + "-n", refused: map[int]bool{}}
+	return &history{T: w, session: w.Open(), known: known, prefix: w.Unique("assay") + "-n", refused: map[int]bool{}, began: time.Now()}
 }
 
 func (h *history) canPublish() bool {

@@ -3,10 +3,12 @@ package sseserver
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
 )
 
 // push publishes enough to fill a usual output buffer.
@@ -57,14 +59,59 @@ func eventsArrive(h *history) {
 	case s.reaches(n, h.Timing().Quiet) && s.events[n] != nil:
 		h.Broken(conformance.Break{
 			Law: lawPrompt, Reason: "an event is flushed when it is published", Expected: "the event", Seen: "it arrived only when more events followed", Timed: true,
+			Symptom: at(s.line(n), eventdiff.Held()),
 		})
 	case s.newest > n:
 		s.after = n - 1
 		s.verify(lawDelivery, inOrder)
 	case !s.hasEvent() && strings.Count(strings.Join(s.lines(), ""), h.prefix) > 10:
+		h.OnFailure(noBlankLine())
+		if i := slices.IndexFunc(s.lines(), func(line string) bool { return strings.Contains(line, h.prefix) && !usableLine.MatchString(line) }); i >= 0 {
+			h.OnFailure(ignoredLine(s.lines()[i]))
+		}
 		h.Check(false, lawPrompt, "a browser dispatches only data lines that a blank line ends", "an event", fmt.Sprintf("the published text in no event: %.200q", cmp.Or(string(rest), s.lines()[0])))
 	default:
 		h.Inconclusive("what http.publish published did not arrive on this stream: %s. %s", s, bufferingAdvice)
+	}
+}
+
+// largeEventsArrive finds a buffer that sends what fills it and keeps the rest. The sizes exceed the usual ones and are multiples of none.
+func largeEventsArrive(h *history) {
+	s := h.open("stream", "", "identity")
+	if !s.getsLoneEvent() {
+		h.Unsupported("a small event does not arrive by itself either")
+	}
+	arrived := 0
+	for _, size := range []int{6000, 20_000, 90_000} {
+		before := len(s.Events)
+		if _, accepted := h.offer("", strings.Repeat("l", size)); !accepted {
+			break
+		}
+		n := h.last
+		whole := func() bool { return s.events[n] != nil && octets(s.Events[before:]) >= size }
+		if s.until(h.patience(), func() bool { return s.events[n] != nil }) {
+			if s.until(h.Timing().Quiet, whole) {
+				arrived++
+			}
+			continue
+		}
+		part := len(s.Blocks.Rest())
+		h.publish(1)
+		// A server that is only slow does not finish just now in each repeat, since those wait for different times.
+		if s.until(h.Timing().Quiet+h.known.delay, whole) {
+			h.Stopped(conformance.Break{
+				Law: lawPrompt, Reason: "a large event is flushed to its end when it is published", Expected: fmt.Sprintf("an event of %d octets", size),
+				Seen: fmt.Sprintf("%d octets, and the rest only when the next event was published. %s", part, bufferingAdvice), Timed: true,
+				Symptom: at(s.line(n), misbehaves(conformance.SymptomDelayed, "large event", "Holds a large event back until the next event is sent")),
+			})
+		}
+		if !s.sync() && !s.ended() || whole() {
+			h.Inconclusive("an event of %d octets did not arrive in time; the server may be slow", size)
+		}
+		break // lost, which data/large reports
+	}
+	if arrived == 0 {
+		h.Unsupported("large events are refused or do not arrive in full")
 	}
 }
 
@@ -102,6 +149,7 @@ func eventsArriveWithGzip(h *history) {
 	h.Broken(conformance.Break{
 		Law: lawGzip, Reason: "events are flushed through compression", Expected: "events as without Accept-Encoding: gzip",
 		Seen: seen + "; response " + s.Resp.State(), Timed: true,
+		Symptom: misbehaves(conformance.SymptomDelayed, "gzip", "Holds events back when the stream is compressed with gzip"),
 	})
 }
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 )
 
@@ -21,7 +22,10 @@ func resumeCases() []conformance.Case {
 	return []conformance.Case{
 		newCase("resume/ids-are-honoured", "a server that issues ids replays after one", lawIDs, func(h *history) {
 			if ok, s := h.honoursIDs(); !ok {
-				h.Broken(conformance.Break{Law: lawIDs, Reason: "a client that sends back an id gets the events it missed", Expected: fmt.Sprint("events from ", s.after+1), Seen: s.String()})
+				h.undelivered(conformance.Break{
+					Law: lawIDs, Reason: "a client that sends back an id gets the events it missed", Expected: fmt.Sprint("events from ", s.after+1), Seen: s.String(),
+					Symptom: s.notResumed(),
+				})
 			}
 		}, hasPublish, hasIDs),
 		newCase("resume/goes-on-live", "a stream asked for with Last-Event-ID gets new events", lawDelivery, func(h *history) {
@@ -37,16 +41,21 @@ func resumeCases() []conformance.Case {
 			}
 			s.Close()
 			h.subscribe("control")
-			h.Broken(conformance.Break{Law: lawDelivery, Reason: "an open stream gets the events that a new stream gets", Expected: "new events", Seen: s.String(), Timed: true})
+			h.Broken(conformance.Break{
+				Law: lawDelivery, Reason: "an open stream gets the events that a new stream gets", Expected: "new events", Seen: s.String(), Timed: true,
+				Symptom: s.silence(),
+			})
 		}, hasPublish, hasIDs),
 		newCase("resume/promised-ids", "a server that promises replay issues ids", lawResume, func(h *history) {
 			id := h.leave().event.LastID
+			h.OnFailure(misbehaves(conformance.SymptomMissing, eventdiff.ID, "Sends events without an id, so that no client can resume"))
 			if h.Check(id != "", lawResume, "a client needs an id to resume from", "an id", "none") && h.Capabilities().Absent[hasIDs] != "" {
 				h.Inconclusive("events do not each have an id of their own, so the replay that http.ring promises cannot be tested")
 			}
 		}, hasPublish, hasReplay, wire.WebRing),
-		replay("missed-events", "resuming gives the missed events", func(h *history) { h.missAndResume(h.leave(), h.few()) }),
+		replay("missed-events", "resuming gives the missed events", plainResume),
 		replay("nothing-missed", "resuming at the newest event repeats nothing", func(h *history) {
+			h.when = "when the client has missed nothing"
 			s := h.resume(h.leave())
 			s.reaches(h.last+1, h.Timing().Quiet) // keeps the race of replay and live events out of this case
 			s.verify(lawResume, exactly)
@@ -55,19 +64,24 @@ func resumeCases() []conformance.Case {
 		}),
 		replay("from-a-replayed-event", "a replayed event can be resumed from", func(h *history) {
 			h.needDepth(8)
-			at := h.leave()
+			left := h.leave()
 			h.publish(3)
-			s := h.resume(at)
-			if s.reaches(h.last, h.patience()); s.events[at.n+1] == nil {
+			s := h.resume(left)
+			if s.reaches(h.last, h.patience()); s.events[left.n+1] == nil {
 				s.verify(lawResume, exactly)
 			}
 			s.Close()
-			if id := s.events[at.n+1].LastID; id == "" {
-				h.Stopped(conformance.Break{Law: lawResume, Reason: "a replayed event keeps its id", Expected: "an id", Seen: "none"})
+			if id := s.events[left.n+1].LastID; id == "" {
+				h.Stopped(conformance.Break{
+					Law: lawResume, Reason: "a replayed event keeps its id", Expected: "an id", Seen: "none",
+					Symptom: at(s.line(left.n+1), misbehaves(conformance.SymptomMissing, "replayed id", "Replays events without their ids")),
+				})
 			}
-			h.missAndResume(s.cursor(at.n+1), 1)
+			h.when = "when the id is that of a replayed event"
+			h.missAndResume(s.cursor(left.n+1), 1)
 		}),
 		replay("after-a-cut", "an event that was cut off comes again", func(h *history) {
+			h.when = "after a connection was cut inside an event"
 			s := h.subscribe("first")
 			at := s.cursor(s.newest)
 			s.Conn.Hold()
@@ -80,6 +94,7 @@ func resumeCases() []conformance.Case {
 		}),
 		replay("while-events-are-published", "no event falls between replay and live", func(h *history) {
 			h.needDepth(8)
+			h.when = "when events are published during the replay"
 			each := min(20, h.known.depth/3)
 			for round, start := 0, time.Now(); round < 8 && time.Since(start) < h.Timing().Reply; round++ {
 				at := h.leave()
@@ -91,6 +106,7 @@ func resumeCases() []conformance.Case {
 			}
 		}),
 		replay("promised-buffer", "as many events are replayed as the profile promises", func(h *history) {
+			h.when = "when the client has missed as many as the profile promises to keep"
 			at := h.leave()
 			filled := h.fill(h.known.depth - 3)
 			h.missAndResume(at, 1)
@@ -105,6 +121,8 @@ func resumeCases() []conformance.Case {
 		}),
 	}
 }
+
+func plainResume(h *history) { h.missAndResume(h.leave(), h.few()) }
 
 // A cursor is the last event that a client has seen.
 type cursor struct {
@@ -124,6 +142,7 @@ func (h *history) leave() cursor {
 }
 
 func (h *history) resume(at cursor) *subscriber {
+	h.resumes = true
 	s := h.open("resumed", at.event.LastID, "identity")
 	s.after, s.events[at.n] = at.n, at.event
 	return s
@@ -142,7 +161,7 @@ func (h *history) missAndResume(at cursor, missed int) {
 	h.publish(missed)
 	s := h.resume(at)
 	if !s.reaches(h.last, h.Timing().Quiet+h.known.delay) && (s.Resp.Status >= 400 && !s.busy()) {
-		h.Stopped(conformance.Break{Law: lawResume, Reason: exactly, Expected: "a stream", Seen: s.String()})
+		h.Stopped(conformance.Break{Law: lawResume, Reason: exactly, Expected: "a stream", Seen: s.String(), Symptom: s.notResumed()})
 	}
 	s.verify(lawResume, exactly)
 }

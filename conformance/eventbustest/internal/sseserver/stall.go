@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 )
 
@@ -56,7 +57,8 @@ func (s *subscriber) stall(active *subscriber) bool {
 			break
 		}
 		answer, accepted := h.offer("", padding)
-		if answer.Resp.End == wire.BodyOpen || accepted && active != nil && i%10 == 9 && !active.reaches(h.last, h.patience()) {
+		// The newest event is not awaited: a buffer may keep its end until the next one, whatever the stalled reader does.
+		if answer.Resp.End == wire.BodyOpen || accepted && !h.refused[h.last-1] && active != nil && i%10 == 9 && !active.reaches(h.last-1, h.patience()) {
 			return false
 		}
 	}
@@ -64,6 +66,7 @@ func (s *subscriber) stall(active *subscriber) bool {
 }
 
 func holdsUpNobody(h *history) {
+	h.fansOut, h.when = true, "while another subscriber does not read"
 	stalled, active := h.subscribe("stalled"), h.subscribe("active")
 	if stalled.stall(active) {
 		accepted := 0
@@ -77,23 +80,32 @@ func holdsUpNobody(h *history) {
 		}
 		return
 	}
-	// The control: the delay ends with the stall.
+	// The control: the delay ends with the stall, and needs no further event to end.
 	awaited := h.last
+	if !h.refused[awaited] {
+		awaited--
+	}
 	stalled.Conn.Release()
 	stalled.reaches(h.last, h.Timing().Quiet)
+	freed := h.refused[awaited] || active.reaches(awaited, h.patience())
 	if !active.sync() {
 		h.Inconclusive("the other stream stayed silent after the stall ended: %s", active)
 	}
 	if active.events[awaited] == nil && !h.refused[awaited] {
 		active.verify(lawDelivery, inOrder) // lost, not delayed
 	}
+	if !freed {
+		h.Inconclusive("events reached the other stream only when more followed, not when the stall ended. %s", bufferingAdvice)
+	}
 	h.Broken(conformance.Break{
 		Law: lawIsolation, Reason: "a stalled reader does not hold up others", Expected: "events on the other stream",
 		Seen: "none until the stalled reader went on", Timed: true,
+		Symptom: misbehaves(conformance.SymptomDelayed, "other streams", "Lets a subscriber that stops reading hold up the events of all others"),
 	})
 }
 
 func noSilentGap(h *history) {
+	h.when = "without notice when a subscriber falls behind"
 	s := h.subscribe("stalled")
 	s.stall(nil)
 	s.Conn.Release()
@@ -110,9 +122,12 @@ func noSilentGap(h *history) {
 				return
 			}
 		}
-		h.Stopped(conformance.Break{Law: lawGap, Reason: "a stream that stays open skips no event without notice", Expected: spans(want), Seen: spans(got)})
+		h.undelivered(conformance.Break{
+			Law: lawGap, Reason: "a stream that stays open skips no event without notice", Expected: spans(want), Seen: spans(got), Symptom: eventdiff.Lost(),
+		})
 	}
 	if !live && !s.ended() {
+		h.when = "after a subscriber has fallen behind"
 		s.verify(lawGap, "a stream that stays open skips no event without notice")
 	}
 	h.Note("stalled reader", "%s", s)

@@ -20,29 +20,39 @@ func streamCases() []conformance.Case {
 				h.Chose(lawStatus, "EventSource sends only GET; other clients take any successful status", fmt.Sprint(status))
 				return
 			}
+			h.OnFailure(at(fmt.Sprint("HTTP/1.1 ", status), misbehaves(conformance.SymptomChanged, "status", fmt.Sprintf("Answers a stream request with status %d instead of 200", status))))
 			h.Check(status == http.StatusOK, lawStatus, "a browser reads a stream only with status 200", "200", fmt.Sprint(status))
 		}),
 		newCase("stream/media-type", "the media type is text/event-stream", lawType, func(h *history) {
 			s := h.head()
 			kind, _ := s.Resp.Field("Content-Type")
+			symptom := at("Content-Type:", misbehaves(conformance.SymptomChanged, "Content-Type", "Sends a stream with a Content-Type other than text/event-stream"))
+			if kind == "" {
+				symptom = misbehaves(conformance.SymptomMissing, "Content-Type", "Sends a stream without Content-Type")
+			}
+			h.OnFailure(symptom)
 			h.Check(s.Typed(), lawType, "a browser reads a stream only with this media type", "text/event-stream", strconv.Quote(kind))
 		}),
 		newCase("stream/utf-8", "the stream is valid UTF-8", lawUTF8, func(h *history) {
 			for _, line := range h.sampleLines() {
 				if !utf8.ValidString(line) {
-					h.Stopped(conformance.Break{Law: lawUTF8, Reason: "an event stream is UTF-8", Expected: "valid UTF-8", Seen: strconv.Quote(line)})
+					h.Stopped(conformance.Break{Law: lawUTF8, Reason: "an event stream is UTF-8", Expected: "valid UTF-8", Seen: strconv.Quote(line), Symptom: notUTF8(line)})
 				}
 			}
 		}, hasEvents),
 		newCase("stream/no-ignored-lines", "a browser can use every line", lawLines, func(h *history) {
 			for _, line := range h.sampleLines() {
 				if !usableLine.MatchString(line) {
-					h.Stopped(conformance.Break{Law: lawLines, Reason: "a browser drops a line that is no known field", Expected: "data, event, id, retry or a comment", Seen: strconv.Quote(line)})
+					h.Stopped(conformance.Break{
+						Law: lawLines, Reason: "a browser drops a line that is no known field", Expected: "data, event, id, retry or a comment", Seen: strconv.Quote(line),
+						Symptom: ignoredLine(line),
+					})
 				}
 			}
 		}),
 		newCase("stream/complete", "the response is well framed and does not end inside an event", lawComplete, complete),
 		newCase("stream/events-arrive", "an event is sent without waiting for more", lawPrompt, eventsArrive),
+		newCase("stream/large-events-arrive", "a large event is sent to its end without waiting for more", lawPrompt, largeEventsArrive, hasPublish),
 		newCase("stream/events-arrive-with-gzip", "compression does not hold events back", lawGzip, eventsArriveWithGzip, hasEvents),
 	}
 }
@@ -106,11 +116,13 @@ func complete(h *history) {
 		h.session.Shut()
 		s.Read(h.Timing().Quiet)
 	}
+	h.OnFailure(loses(conformance.SymptomMalformed, "body", "Sends a response body with broken chunked framing or content coding"))
 	h.Check(!s.Resp.End.Malformed(), lawComplete, "the body is framed as its headers say", "a well-formed body", s.Resp.State())
 	rest := s.Blocks.Rest()
 	if !s.ended() && len(rest) == 0 && len(s.lines()) == 0 {
 		h.Unsupported("the stream was empty")
 	}
+	h.OnFailure(noBlankLine())
 	h.Check(!s.Resp.End.Clean() || !dataLine.Match(rest), lawComplete, "a browser drops an event that no blank line ends",
 		"a blank line before the end of the response", fmt.Sprintf("%q", rest))
 }

@@ -19,13 +19,16 @@ type subscriber struct {
 	events  map[int]*wire.Event
 	newest  int
 
+	published int // the last event before it was asked for
+
 	asked    time.Time
 	cutAfter map[*wire.Event]bool // the read that completed the event stopped inside the next
 }
 
 // open asks for a stream and does not wait: many servers send the response head only with the first event.
 func (h *history) open(name, lastID, coding string) *subscriber {
-	s := &subscriber{h: h, events: map[int]*wire.Event{}, cutAfter: map[*wire.Event]bool{}}
+	s := &subscriber{h: h, events: map[int]*wire.Event{}, cutAfter: map[*wire.Event]bool{}, published: h.last}
+	h.subscribers = append(h.subscribers, s)
 	s.request = wire.StreamRequest{After: lastID, Fields: []wire.Field{{Name: "Accept-Encoding", Value: coding}}}
 	s.dial(name)
 	return s
@@ -138,7 +141,7 @@ func (s *subscriber) verify(law, reason string) {
 	s.reaches(owed, h.Timing().Quiet)
 	live := s.sync()
 	if want, got := s.compare(); !slices.Equal(want, got) {
-		h.Stopped(conformance.Break{Law: law, Reason: reason, Expected: spans(want), Seen: spans(got)})
+		h.undelivered(conformance.Break{Law: law, Reason: reason, Expected: spans(want), Seen: spans(got), Symptom: s.difference(want, got)})
 	}
 	switch {
 	case live, s.ended() && s.newest >= owed:
@@ -151,8 +154,9 @@ func (s *subscriber) verify(law, reason string) {
 		if s.reaches(owed+1, h.Timing().Quiet) || !served {
 			h.Inconclusive("event %d did not reach stream %s in time; the server may be slow", owed+1, s.Name)
 		}
-		h.Stopped(conformance.Break{
+		h.undelivered(conformance.Break{
 			Law: lawDelivery, Reason: "an open stream gets the events that a new stream gets", Expected: spans(control.got), Seen: s.String(), Timed: true,
+			Symptom: s.silence(),
 		})
 	}
 }

@@ -1,0 +1,155 @@
+package sseserver
+
+import (
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
+	"github.com/assay/assay/conformance/eventbustest/internal/wire"
+)
+
+// A case blames what it is about only if the failure needs it. Before it reports, it runs controls that do with less.
+
+// control runs a simpler experiment, and returns its first deviation if it has one. It closes the case's streams, which might
+// be the cause.
+func (h *history) control(run func(*history)) (trial conformance.CaseResult, found conformance.Finding, failed bool) {
+	// A case that runs out of time loses its finding.
+	if h.isControl || time.Since(h.began) > h.Timing().Case/2 {
+		return trial, found, false
+	}
+	for _, s := range h.subscribers {
+		s.Close()
+	}
+	trial = h.T.T.Try(wire.Run(func(w *wire.T) {
+		c := newHistory(w)
+		c.isControl = true
+		run(c)
+	}))
+	i := slices.IndexFunc(trial.Findings, func(f conformance.Finding) bool { return f.Verdict.Deviation() })
+	if i < 0 {
+		return trial, found, false
+	}
+	return trial, trial.Findings[i], true
+}
+
+// undelivered ends the case over events that did not arrive as they were published. If a control fails in the same way, its symptom
+// is reported, and under its law.
+func (h *history) undelivered(b conformance.Break) {
+	count := max(200, h.last)
+	controls := []func(*history){func(h *history) { oneSubscriber(h, count) }}
+	if h.fansOut {
+		controls = append(controls, twoSubscribers)
+	}
+	if b.Symptom.Headline == eventdiff.NotReplayed().Headline {
+		controls = nil // a server that loses some events would still replay others
+	}
+	if h.resumes && h.Capabilities().Absent[hasReplay] == "" {
+		controls = append(controls, plainResume)
+	}
+	for _, run := range controls {
+		trial, f, failed := h.control(run)
+		if !failed || f.Kind != b.Symptom.Kind {
+			continue
+		}
+		if f.Law == lawDelivery && b.Law != lawDelivery {
+			h.Untested(b.Law)
+			h.Adopt(trial, f)
+			h.Stop()
+		}
+		f.Evidence = b.Symptom.Evidence
+		b.Symptom = f.Symptom
+		h.Stopped(b)
+	}
+	b.Symptom = eventdiff.When(b.Symptom, h.when)
+	h.Stopped(b)
+}
+
+// simpleTexts have one feature each, plainest first.
+var simpleTexts = []struct {
+	before, after string
+	in            func(text string) bool
+	explains      func(simple, own conformance.Symptom) bool // nil: any failure does
+}{
+	{in: func(string) bool { return true }},
+	{after: "\nsecond", in: containing("\n")},
+	{after: "\nsecond", in: containing("\r"), explains: func(simple, own conformance.Symptom) bool {
+		return simple.Kind == own.Kind
+	}},
+	{after: "\rsecond", in: containing("\r")},
+	{after: "\r\nsecond", in: containing("\r\n")},
+	{before: "  ", after: "  ", in: func(text string) bool { return strings.TrimSpace(text) != text }, explains: func(simple, own conformance.Symptom) bool {
+		return own.Kind == conformance.SymptomTrimmed && simple.Headline == eventdiff.Value(eventdiff.Data, " x ", "x").Headline
+	}},
+	{after: "\n\nthird", in: func(text string) bool { return strings.Contains(normalise(text)+"\n", "\n\n") }},
+	{after: nonASCII, in: notASCII},
+}
+
+func notASCII(text string) bool {
+	return strings.ContainsFunc(text, func(r rune) bool { return r > unicode.MaxASCII })
+}
+
+func containing(part string) func(string) bool {
+	return func(text string) bool { return strings.Contains(text, part) }
+}
+
+// textCause returns the symptom of the simplest text that has a feature of this one and is damaged too, or else own.
+func (h *history) textCause(before, after string, own conformance.Symptom) conformance.Symptom {
+	for _, t := range simpleTexts {
+		if !t.in(before + "x" + after) {
+			continue
+		}
+		if t.before == before && t.after == after {
+			break
+		}
+		_, f, failed := h.control(func(h *history) { survives(h, "one feature", t.before, t.after) })
+		if failed && (t.explains == nil || t.explains(f.Symptom, own)) {
+			f.Evidence = own.Evidence
+			return f.Symptom
+		}
+	}
+	return own
+}
+
+// damage says what became of the text that was published as event n.
+func (s *subscriber) damage(n int, before, after string) conformance.Symptom {
+	e, token := s.events[n], s.h.token(n)
+	want, got := normalise(before+token+after), e.Data()
+	if !s.h.known.bare {
+		want, got = want[len(normalise(before)):], got[max(0, strings.Index(got, token)):]
+	}
+	if !utf8.ValidString(got) {
+		return notUTF8(e.Lines[slices.IndexFunc(e.Lines, func(line string) bool { return !utf8.ValidString(line) })])
+	}
+	lines := s.lines()
+	for _, line := range strings.Split(want, "\n")[1:] {
+		if line != "" && slices.Contains(lines, line) {
+			return unsplit(after, line)
+		}
+	}
+	return at(s.line(n), eventdiff.Value(eventdiff.Data, want, got))
+}
+
+// whose names the most unusual feature of a text.
+func whose(text string) string {
+	switch {
+	case len(text) > 1000:
+		return "that are large"
+	case strings.ContainsAny(text, "\r\n"):
+		return "whose data has several lines"
+	case notASCII(text):
+		return "whose data is not ASCII"
+	case text != "x":
+		return "whose data has spaces or punctuation"
+	}
+	return ""
+}
+
+// line returns the line that holds the token of event n.
+func (s *subscriber) line(n int) string {
+	lines := s.events[n].Lines
+	return lines[max(0, slices.IndexFunc(lines, containing(s.h.token(n))))]
+}
