@@ -1,6 +1,7 @@
 package conformance
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"slices"
@@ -21,7 +22,7 @@ type unconfirmed struct {
 // unreported returns the keys of the findings that are new to the campaign.
 func (r *run) unreported(res CaseResult) (keys []string) {
 	for _, f := range res.Findings {
-		key := f.Law + f.Reason
+		key := cmp.Or(f.Checked, f.Law) + f.Reason
 		if f.Verdict == Info {
 			key += res.Version // it may be a fail in another
 		} else if f.Reason == deathReason {
@@ -71,7 +72,7 @@ func (r *run) confirmRound(ctx context.Context, o *round) {
 		r.unconfirmed = append(r.unconfirmed, u)
 		return
 	}
-	r.recordFinding(res, u.steps)
+	r.recordFinding(r.explained(ctx, res), u.steps)
 }
 
 // recordFinding has later rounds pass over what res has found. A stall that did not come again is a pass by now, and so does not

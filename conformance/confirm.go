@@ -30,7 +30,7 @@ func (r *run) confirm(ctx context.Context, suspects []suspect) {
 		wg.Go(func() {
 			defer func() { <-slots }()
 			if res, held := r.again(ctx, s); held {
-				r.record(res)
+				r.record(r.explained(ctx, res))
 				return
 			}
 			mu.Lock()
@@ -40,7 +40,7 @@ func (r *run) confirm(ctx context.Context, suspects []suspect) {
 	}
 	wg.Wait()
 	for _, s := range moved {
-		r.record(r.settle(ctx, s.in, s.first))
+		r.record(r.explained(ctx, r.settle(ctx, s.in, s.first)))
 	}
 }
 

@@ -1,6 +1,7 @@
 package conformance
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
@@ -19,7 +20,7 @@ func (c CaseResult) Fingerprint() string {
 	var lines []string
 	for _, f := range c.Findings {
 		if f.Verdict.Deviation() {
-			lines = append(lines, f.Law+"\x00"+string(f.Verdict)+"\x00"+reworded.Original(f.Reason))
+			lines = append(lines, cmp.Or(f.Checked, f.Law)+"\x00"+string(f.Verdict)+"\x00"+reworded.Original(f.Reason))
 		}
 	}
 	slices.Sort(lines)
@@ -34,7 +35,7 @@ func (c CaseResult) checks() string {
 		if !f.Verdict.Deviation() {
 			continue
 		}
-		id := fmt.Sprintf("%s#%d", f.Law, f.Step)
+		id := fmt.Sprintf("%s#%d", cmp.Or(f.Checked, f.Law), f.Step)
 		if f.Verdict != c.Verdict {
 			id += "/" + string(f.Verdict)
 		}

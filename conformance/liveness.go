@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -175,11 +176,14 @@ const deathReason = "the target must go on serving new connections whatever one 
 
 func (r *run) blameForDeath(res *CaseResult, why string) {
 	law, _ := r.laws.Law(r.suite.Death)
+	name, _, _ := strings.Cut(roundSuffix.ReplaceAllString(res.ID, ""), "@")
 	// What did not come from a target that is dead is no finding of its own, and that it is dead is said once.
 	res.Findings = slices.DeleteFunc(res.Findings, func(f Finding) bool { return f.Timed || f.Law == law.ID })
 	res.Findings = append(res.Findings, Finding{
 		Law: law.ID, Level: string(law.Level), Verdict: Fail, Reason: deathReason, Expected: "a new connection is served",
 		Seen: fmt.Sprintf("the target no longer answers a new connection, at last within %s: %s", r.timing.Scaled(patience).Reply, why),
+		// Without an explanation nothing says that two cases bring the target down in the same way.
+		Symptom: Symptom{Kind: SymptomCrash, Consequence: Crashes, Headline: "Stops serving all clients", Cause: "crash in " + name}.For("(" + res.Title + ")"),
 	})
 	if res.steps == nil {
 		res.steps = res.crashSteps()

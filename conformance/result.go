@@ -72,6 +72,8 @@ type CaseResult struct {
 	Replay     string   `json:"replay,omitempty"`    // file name, relative to the result file
 	Command    string   `json:"command,omitempty"`   // runs this case alone again
 	Transcript []Record `json:"transcript,omitempty"`
+	// Minimal has, by the headline of a finding, the shortest exchange that was found to show it.
+	Minimal map[string][]Record `json:"minimal,omitempty"`
 
 	Timeline []Sample `json:"timeline,omitempty"` // of a load test
 
@@ -79,6 +81,9 @@ type CaseResult struct {
 	played  any             // by a generator, for the replay of a crash
 	suspect bool            // of a crash, and so worth a replay
 	steps   json.RawMessage // for the replay of a property
+
+	explain  func(*T, Finding) Explanation
+	instance Instance // to explain it as
 }
 
 // A Finding is one expectation that did not hold, or one choice that was observed.
@@ -91,6 +96,8 @@ type Finding struct {
 	Expected string  `json:"expected,omitempty"`
 	Seen     string  `json:"seen,omitempty"`
 	Timed    bool    `json:"timed,omitempty"` // the finding rests on a deadline
+	// Checked is the law that the check was about, where an experiment showed that Law is the one that is broken.
+	Checked string `json:"checked_law,omitempty"`
 	Symptom
 }
 

@@ -266,7 +266,7 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 		if !ok {
 			res = r.settle(ctx, in, res)
 		}
-		r.record(res)
+		r.record(r.explained(ctx, res))
 	}
 	return r.finish(ctx, r.cleanUp(ctx, alive))
 }
@@ -345,7 +345,7 @@ func (r *run) inParallel(ctx context.Context, instances []Instance) []suspect {
 					suspects = append(suspects, suspect{in, res})
 					mu.Unlock()
 				} else {
-					r.record(res)
+					r.record(r.explained(ctx, res))
 				}
 			}
 		})
@@ -403,6 +403,7 @@ func (r *run) perform(ctx context.Context, in Instance, timing Timing, n int) (C
 
 // record counts and writes one final result.
 func (r *run) record(res CaseResult) {
+	res.explain, res.instance = nil, Instance{} // they hold on to all that the case read
 	res.Command = r.cfg.commandLine(Selection{Only: []string{roundSuffix.ReplaceAllString(res.ID, "")}})
 	if len(r.instances) == 1 && r.instances[0].Case.Lasts > 0 {
 		res.Command = r.result.Header.Command

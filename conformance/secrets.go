@@ -45,19 +45,31 @@ func (c CaseResult) masked(m *mask.Masker) CaseResult {
 	for i, n := range c.Notes {
 		c.Notes[i] = Note{m.Text(n.Key), m.Text(n.Value)}
 	}
+	maskRecords(m, c.Transcript)
+	if c.Minimal != nil {
+		minimal := map[string][]Record{}
+		for headline, records := range c.Minimal {
+			maskRecords(m, records)
+			minimal[m.Text(headline)] = records
+		}
+		c.Minimal = minimal
+	}
+	return c
+}
+
+func maskRecords(m *mask.Masker, records []Record) {
 	streams := map[[2]string][]*Record{}
-	for i := range c.Transcript {
-		r := &c.Transcript[i]
+	for i := range records {
+		r := &records[i]
 		if key := [2]string{r.Conn, r.Dir}; r.Dir != "-" {
 			streams[key] = append(streams[key], r)
 		} else {
 			r.Text = m.Text(r.Text)
 		}
 	}
-	for _, records := range streams {
-		maskStream(m, records)
+	for _, stream := range streams {
+		maskStream(m, stream)
 	}
-	return c
 }
 
 // maskStream masks one direction of a connection as a whole, since a secret may be split over any number of writes.

@@ -51,8 +51,10 @@ type T struct {
 	cleanups []func() // the case's goroutine's
 	adapted  *adapted
 
-	listeners []*Listener
-	onFailure Symptom
+	listeners  []*Listener
+	onFailure  Symptom
+	explain    func(*T, Finding) Explanation
+	explaining *run // set while a finding is explained on a target that can be restarted
 }
 
 // environment is what all cases of a run share. But for the count it does not change while cases run.
@@ -429,7 +431,7 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 	}
 	fault = cmp.Or(fault, t.trialFault.Load())
 	res := t.result(fault)
-	res.drew, res.played, res.Timeline = t.drew, t.played, t.timeline
+	res.drew, res.played, res.Timeline, res.explain, res.instance = t.drew, t.played, t.timeline, t.explain, t.inst
 	return res, fault
 }
 

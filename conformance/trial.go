@@ -24,6 +24,7 @@ func (t *T) Adopt(trial CaseResult, findings ...Finding) {
 		t.Step()
 		t.add(Break{Law: f.Law, Reason: f.Reason, Expected: f.Expected, Seen: f.Seen, Timed: f.Timed, Symptom: f.Symptom}, f.Verdict)
 	}
+	t.explain = trial.explain
 	t.record.mu.Lock()
 	defer t.record.mu.Unlock()
 	t.record.records = slices.Clone(trial.Transcript)

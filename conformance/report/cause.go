@@ -2,141 +2,131 @@ package report
 
 import (
 	"cmp"
-	"regexp"
+	"slices"
 	"strings"
+
+	"github.com/assay/assay/conformance"
 )
 
-// links returns the evidence by which two findings are taken to have one cause: they do if they share any of it.
-func links(d Deviation) []string {
-	f, s := d.Finding, symptomOf(d.Finding)
-	if f.Headline != "" {
-		return []string{"cause " + cmp.Or(f.Cause, f.Base()), "cause " + f.Base()}
+// symptom returns what the check found. A finding that names no symptom is known by its law alone.
+func (d Deviation) symptom() conformance.Symptom {
+	s := d.Finding.Symptom
+	if s.Headline == "" {
+		s.Headline, s.Cause = "Breaks the law: "+cmp.Or(d.Law.Title, d.Finding.Reason), d.Law.ID
 	}
-	name := caseName(d.Case.ID)
-	if s.kind == crash {
-		return []string{"crash in " + name}
-	}
-	var all []string
-	link := func(parts ...string) { all = append(all, strings.Join(parts, "\x00")) }
-	if message, _, _ := strings.Cut(f.Seen, "; "); s.kind == refused && specificError.MatchString(message) {
-		link("error", strings.ReplaceAll(specificError.FindString(message), "NACK", "ACK"))
-	}
-	if f.Law == refusalLaw {
-		// One law covers every command, so only the same answer links two findings.
-		link("refusal", cmp.Or(digits.ReplaceAllString(errorMessage(f.Seen), ""), f.Reason))
-		return all
-	}
-	link("check", f.Reason, s.kind)
-	if len(d.Case.Timeline) > 0 {
-		return all // a load test counts unrelated things
-	}
-	link("case", name, f.Law)
-	input := trigger(d, s)
-	if s.kind == noError && input != "" {
-		return append(all, input) // one law covers several invalid frames
-	}
-	if s.kind == wrongValue {
-		// One law covers several values, so the values must agree too.
-		link("value", f.Law, generated.ReplaceAllString(f.Expected, ""))
-	} else {
-		link("law", f.Law, string(f.Verdict), s.kind)
-		link("case", name, s.kind) // versions state one rule in different laws
-	}
-	if at := strings.Index(f.Seen, "MESSAGE destination:"); at >= 0 && f.Seen[at:] != generated.ReplaceAllString(f.Seen[at:], "") {
-		link("frame", d.Case.ID, f.Seen[at:])
-	}
-	switch {
-	case s.kind == staysOpen:
-		link(staysOpen)
-	case s.kind == closesSilently, s.kind == delivers && s.consequence == dataLoss:
-		link("group", strings.TrimRight(f.Law, "0123456789"), s.kind)
-	}
-	if input != "" {
-		link("input", input)
-	}
-	return all
+	s.Consequence = cmp.Or(s.Consequence, conformance.Misbehaves)
+	return s
 }
 
-var digits = regexp.MustCompile(`\d+`)
+// A cause is the findings of one defect.
+type cause struct {
+	own       []Deviation // that name it
+	explained []Deviation // that follow from it
+}
 
-// specificError matches the message of an ERROR that names a command. A general one, such as "invalid frame", fits many causes.
-var specificError = regexp.MustCompile(`message:[^:]*\b(N?ACK|SEND|(UN)?SUBSCRIBE|BEGIN|COMMIT|ABORT)\b[^:]*`)
-
-// trigger names the frame that brought a symptom about, where the transcript singles one out.
-func trigger(d Deviation, s symptom) string {
-	var sent []string
-	var received strings.Builder
-	for _, r := range d.Case.Transcript {
-		if r.Cut {
-			return ""
+// byCause groups findings by the rules of [conformance.Symptom].
+func byCause(list []Deviation) (causes []*cause) {
+	byName := map[string]*cause{}
+	for _, d := range list {
+		s := d.symptom()
+		name := cmp.Or(s.Cause, s.Base())
+		c := cmp.Or(byName[name], byName["headline "+s.Headline])
+		if c == nil {
+			c = &cause{}
+			causes = append(causes, c)
 		}
-		if r.Dir == ">" {
-			sent = append(sent, strings.SplitAfter(r.Text, `\0`)...)
-		} else {
-			received.WriteString(r.Text)
+		c.own, byName[name], byName["headline "+s.Headline] = append(c.own, d), c, c
+	}
+	// A cause joins one other, never two: a finding that either of two faults would explain must not make them one.
+	joined := map[*cause]*cause{}
+	root := func(c *cause) *cause {
+		for joined[c] != nil {
+			c = joined[c]
+		}
+		return c
+	}
+	for _, c := range causes {
+		others := slices.DeleteFunc(slices.Clone(causes), func(o *cause) bool { return root(o) == c })
+		if !slices.ContainsFunc(c.own, func(d Deviation) bool { return explanation(d, others) == nil }) {
+			joined[c] = explanation(c.own[0], others)
 		}
 	}
-	want := d.Finding.Expected
-	for _, frame := range sent {
-		command, _, _ := strings.Cut(frame, `\n`)
-		_, body, _ := strings.Cut(strings.TrimSuffix(frame, `\0`), `\n\n`)
-		_, receipt, asks := strings.Cut(frame, `\nreceipt:`)
-		receipt, _, _ = strings.Cut(receipt, `\n`)
-		switch {
-		case s.kind == noError && (command == "SEND" || command == "SUBSCRIBE") && !strings.Contains(strings.ToLower(frame), "destination:"):
-			return command + " without destination"
-		case asks && (strings.Contains(want, "RECEIPT") || strings.HasSuffix(want, "is accepted")) && !strings.Contains(received.String(), "receipt-id:"+receipt):
-			// An unanswered SEND usually stands behind the frame under test, and says nothing about the cause.
-			if command == "SEND" || strings.Contains(received.String(), "ERROR") {
-				return ""
+	for _, c := range causes {
+		if r := root(c); r != c {
+			r.explained = append(r.explained, c.own...)
+		}
+	}
+	return slices.DeleteFunc(causes, func(c *cause) bool { return joined[c] != nil })
+}
+
+// explanation returns the more basic cause that would show a finding too; nil if there is none.
+func explanation(d Deviation, causes []*cause) *cause {
+	s := d.Finding.Symptom
+	find := func(explains func(conformance.Symptom) bool) *cause {
+		for _, c := range causes {
+			for _, basic := range c.own {
+				// A fault of one version explains nothing in another.
+				if v := basic.Case.Version; explains(basic.Finding.Symptom) && (v == "" || d.Case.Version == "" || v == d.Case.Version) {
+					return c
+				}
 			}
-			return command + " without its receipt"
-		case command == "SEND" && strings.Contains(frame, `\ntransaction:`) && body != "" && strings.HasSuffix(d.Finding.Seen, `"`+body+`"`):
-			return "a transaction's message is delivered uncommitted"
+		}
+		return nil
+	}
+	for name := range strings.Lines(s.ExplainedBy) {
+		name = strings.TrimSuffix(name, "\n")
+		if c := find(func(b conformance.Symptom) bool { return b.Cause == name || b.Base() == name }); c != nil {
+			return c
 		}
 	}
-	return ""
+	return find(func(b conformance.Symptom) bool { return b.Always && b.Kind == s.Kind && b.Subject == s.Subject })
+}
+
+// maxWhens is how many ways to show one fault a headline lists.
+const maxWhens = 3
+
+// headline returns that of best, with the other ways in which the same was seen.
+func (c *cause) headline(best conformance.Symptom) string {
+	whens := []string{best.When}
+	for _, d := range c.own {
+		if s := d.symptom(); s.Base() == best.Base() {
+			whens = append(whens, s.When)
+		}
+	}
+	slices.Sort(whens)
+	switch whens = slices.Compact(whens); {
+	case len(whens) == 1:
+		return best.Headline
+	case whens[0] == "":
+		return best.Base()
+	case strings.HasPrefix(best.When, "("):
+		var items []string
+		for _, when := range whens {
+			items = append(items, strings.Split(strings.Trim(when, "()"), ", ")...)
+		}
+		slices.Sort(items)
+		if items = slices.Compact(items); len(strings.Join(items, ", ")) > 60 {
+			return best.Base()
+		}
+		return best.For("(" + strings.Join(items, ", ") + ")").Headline
+	}
+	// "for ACK" and "for NACK" make "for ACK or NACK".
+	first, _, _ := strings.Cut(best.When, " ")
+	for i := range whens[1:] {
+		if strings.HasPrefix(whens[0], first+" ") {
+			whens[i+1] = strings.TrimPrefix(whens[i+1], first+" ")
+		}
+	}
+	if list := strings.Join(whens[:len(whens)-1], ", ") + " or " + whens[len(whens)-1]; len(list) <= 30*maxWhens {
+		return best.For(list).Headline
+	}
+	if strings.HasPrefix(best.When, "when ") {
+		return best.Headline // without a condition it would claim too much
+	}
+	return best.Base()
 }
 
 func caseName(id string) string {
 	name, _, _ := strings.Cut(id, "@")
 	return name
-}
-
-// byCause splits findings into groups that evidence links.
-func byCause(list []Deviation) (groups [][]Deviation) {
-	parent := make([]int, len(list))
-	root := func(i int) int {
-		for parent[i] != i {
-			parent[i], i = parent[parent[i]], parent[i]
-		}
-		return i
-	}
-	first := map[string]int{}
-	for i, d := range list {
-		parent[i] = i
-		for _, link := range links(d) {
-			if j, ok := first[link]; ok {
-				parent[root(i)] = root(j)
-			} else {
-				first[link] = i
-			}
-		}
-	}
-	for i, basic := range list {
-		for j, d := range list {
-			if a, b := basic.Finding, d.Finding; a.Always && a.Kind == b.Kind && a.Subject == b.Subject {
-				parent[root(j)] = root(i)
-			}
-		}
-	}
-	index := map[int]int{}
-	for i, d := range list {
-		if _, ok := index[root(i)]; !ok {
-			index[root(i)] = len(groups)
-			groups = append(groups, nil)
-		}
-		groups[index[root(i)]] = append(groups[index[root(i)]], d)
-	}
-	return groups
 }

@@ -3,11 +3,11 @@ package report
 import (
 	"cmp"
 	"fmt"
-	"path"
 	"slices"
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/spec"
 )
 
 // A Defect is the findings of one target that appear to have one cause, shown by the simplest of them.
@@ -28,19 +28,42 @@ type Defect struct {
 	Cases       []string            `json:"cases"`
 	Blocks      []string            `json:"blocks,omitempty"` // cases that could not run because of it
 	Known       bool                `json:"known"`            // the baseline excuses all of its cases
+
+	Symptom      conformance.SymptomKind `json:"symptom,omitempty"`
+	InvalidInput bool                    `json:"invalid_input,omitempty"` // a peer that follows the specification never meets it
+	Basis        spec.Basis              `json:"basis,omitempty"`         // of Law
 }
 
-// Defects returns a target's defects: new before known, fail before lax, then by consequence.
+// Defects returns a target's defects: new before known, fail before lax, what hurts a correct peer before what needs invalid input,
+// then by consequence.
 func (m *Matrix) Defects(t *Target) []Defect {
 	defects := []Defect{}
 	for _, group := range byCause(append(m.Deviations(t, conformance.Fail), m.Deviations(t, conformance.Lax)...)) {
 		defects = append(defects, m.defect(t, group))
 	}
 	slices.SortStableFunc(defects, func(a, b Defect) int {
-		return cmp.Or(falseFirst(a.Known, b.Known), cmp.Compare(a.Verdict, b.Verdict),
-			slices.Index(consequences, a.Consequence)-slices.Index(consequences, b.Consequence), len(b.Cases)-len(a.Cases))
+		return cmp.Or(falseFirst(a.Known, b.Known), cmp.Compare(a.Verdict, b.Verdict), falseFirst(a.harmless(), b.harmless()),
+			a.severity()-b.severity(), falseFirst(a.Symptom != conformance.SymptomMissing, b.Symptom != conformance.SymptomMissing), len(b.Cases)-len(a.Cases))
 	})
 	return defects
+}
+
+// harmless reports whether only a peer that sends invalid input suffers. A crash hurts everybody.
+func (d Defect) harmless() bool {
+	return d.InvalidInput && d.Consequence != string(conformance.Crashes)
+}
+
+func (d Defect) severity() int {
+	order := []conformance.Consequence{conformance.Crashes, conformance.LosesData, conformance.RefusesValid, conformance.Misbehaves, conformance.ToleratesInvalid}
+	return slices.Index(order, conformance.Consequence(d.Consequence))
+}
+
+// lawLine names the law and what it rests on.
+func (d Defect) lawLine() string {
+	if d.Basis.Describe() == "" {
+		return d.Law
+	}
+	return d.Law + ", " + d.Basis.Describe()
 }
 
 func falseFirst(a, b bool) int {
@@ -53,20 +76,27 @@ func falseFirst(a, b bool) int {
 	return -1
 }
 
-func (m *Matrix) defect(t *Target, group []Deviation) Defect {
-	best := slices.MinFunc(group, func(a, b Deviation) int {
-		return cmp.Or(excused(a)-excused(b), cmp.Compare(a.Finding.Verdict, b.Finding.Verdict), falseFirst(!a.Finding.Always, !b.Finding.Always),
+func (m *Matrix) defect(t *Target, c *cause) Defect {
+	group := slices.Concat(c.own, c.explained)
+	best := slices.MinFunc(c.own, func(a, b Deviation) int {
+		f, g := a.Finding, b.Finding
+		return cmp.Or(cmp.Compare(f.Verdict, g.Verdict), excused(a)-excused(b), falseFirst(f.InvalidInput, g.InvalidInput), falseFirst(!f.Always, !g.Always),
+			falseFirst(f.Checked != "", g.Checked != ""), falseFirst(a.Case.Minimal[f.Headline] == nil, b.Case.Minimal[g.Headline] == nil),
 			len(a.Case.Transcript)-len(b.Case.Transcript), cmp.Compare(b.Case.Version, a.Case.Version))
 	})
-	f, s := best.Finding, symptomOf(best.Finding)
-	if f.Headline == "" && (s.consequence == tolerated || s.kind == noMessage || s.kind == crash) && !strings.HasSuffix(s.headline, ")") {
-		name, _, _ := strings.Cut(caseName(best.Case.ID), "/round-")
-		s.headline += " (" + path.Base(path.Dir(name)) + ": " + strings.ReplaceAll(path.Base(name), "-", " ") + ")"
-	}
+	f, s := best.Finding, best.symptom()
+	steps, abbreviated := exchange(best)
 	d := Defect{
-		Headline: s.headline, Verdict: f.Verdict, Consequence: s.consequence, Law: f.Law, Rule: f.Reason, Expected: f.Expected, Seen: f.Seen,
-		Source: best.Law.Source, Link: specLink(best.Law.Source, best.Case.Version), Exchange: exchange(best),
-		Command: cmp.Or(m.published(best.Case)), Known: best.Case.Excuse != nil,
+		Headline: c.headline(s), Verdict: f.Verdict, Consequence: string(s.Consequence), Symptom: s.Kind, InvalidInput: s.InvalidInput,
+		Law: f.Law, Basis: best.Law.Basis, Rule: f.Reason, Expected: abbreviated.text(f.Expected), Seen: abbreviated.text(f.Seen),
+		Source: best.Law.Source, Link: specLink(best.Law.Source, best.Case.Version), Exchange: steps,
+		Command: cmp.Or(m.published(best.Case)), Known: !slices.ContainsFunc(group, func(d Deviation) bool { return d.Case.Excuse == nil }),
+	}
+	if f.Checked != "" {
+		d.Rule = best.Law.Title // the check was about something else
+	}
+	if slices.ContainsFunc(group, func(d Deviation) bool { return d.Finding.Verdict == conformance.Fail }) {
+		d.Verdict = conformance.Fail
 	}
 	names := map[string]bool{}
 	for _, one := range group {

@@ -82,7 +82,8 @@ func Diff(a, b []*conformance.Result) (differences []Difference, compared int) {
 		if len(shown.Case.Findings) > 0 {
 			shown.Finding = shown.Case.Findings[0]
 		}
-		differences = append(differences, Difference{id, x.Title, without(conduct(x), conduct(y)), without(conduct(y), conduct(x)), exchange(shown), nil})
+		steps, _ := exchange(shown)
+		differences = append(differences, Difference{id, x.Title, without(conduct(x), conduct(y)), without(conduct(y), conduct(x)), steps, nil})
 	}
 	return differences, compared
 }

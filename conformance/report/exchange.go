@@ -6,93 +6,213 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"github.com/assay/assay/conformance"
 )
 
-// A Step is one record of the exchange that shows a defect.
+// A Step is one frame, or other record, of the exchange that shows a defect.
 type Step struct {
 	Conn string `json:"conn"`
 	Dir  string `json:"dir"` // as in a transcript
 	Text string `json:"text"`
-	Mark string `json:"mark,omitempty"` // the part of Text that the finding quotes
+	Mark string `json:"mark,omitempty"` // the offending line of Text
 }
 
 const (
-	maxSteps    = 14
-	maxStepText = 400
+	maxSteps    = 16
+	maxStepText = 400 // of one line
+	maxLines    = 24  // of one step
 )
 
-var evidenceWord = regexp.MustCompile(`[^\s"]{2,}`)
-
-// exchange cuts a transcript down to what leads to the finding, without successful logins and synchronisation.
-func exchange(d Deviation) []Step {
+// exchange returns the least that shows a finding, without successful logins and synchronisation, and the names that it shortened.
+func exchange(d Deviation) ([]Step, *abbreviator) {
+	records, minimal := d.Case.Minimal[d.Finding.Headline]
+	if !minimal {
+		records = d.Case.Transcript
+	}
 	var steps []Step
-	records := d.Case.Transcript
-	connected := map[string]bool{}
-	if law := d.Finding.Law; !strings.Contains(law, "-CONNECT-") && !strings.Contains(law, "NEGOTIATE") && !strings.Contains(law, "HEARTBEAT") {
-		for _, r := range records {
-			connected[r.Conn] = connected[r.Conn] || strings.HasPrefix(r.Text, "CONNECTED")
-		}
-	}
-	for _, r := range records {
+	for i, r := range records {
+		last := len(steps) - 1
 		switch {
-		case r.Dir == "-" && !r.Cut && !strings.Contains(r.Text, "target"):
-		case connected[r.Conn] && strings.HasPrefix(r.Text, "CONNECT"):
-		case strings.Count(r.Text, `\0`) == 1 && synchronises.MatchString(r.Text) && !strings.Contains(d.Finding.Seen, "sync-"):
+		case r.Dir == "-" && (r.Text == "connected" || r.Text == "closed by us" && !minimal):
+		case r.Dir != "-" && r.Octets == 1 && i > 0 && records[i-1].Octets == 1 && records[i-1].Dir == r.Dir && records[i-1].Conn == r.Conn:
+			steps[last].Text += r.Text // byte by byte
 		default:
-			steps = append(steps, Step{Conn: r.Conn, Dir: r.Dir, Text: short(r.Text, maxStepText)})
-		}
-	}
-	if at := markEvidence(steps, d.Finding); at >= 0 {
-		steps = steps[:at+1]
-	}
-	if n := len(steps) - maxSteps; n > 0 {
-		steps = append([]Step{{Dir: "-", Text: count(n, "earlier record") + " left out"}}, steps[n:]...)
-	}
-	return steps
-}
-
-var synchronises = regexp.MustCompile(`^RECEIPT\\nreceipt-id:sync-|\\n\\n(sync|subscribed\?)[^\\]*\\0`)
-
-// markEvidence marks the received step that has most of what the finding quotes, and returns its index; -1 if none has.
-func markEvidence(steps []Step, f conformance.Finding) int {
-	if symptomOf(f).kind == staysOpen {
-		f.Seen = "ERROR"
-	}
-	words := evidenceWord.FindAllString(short(f.Seen, 600), -1)
-	// Prose around the quoted bytes would match by chance.
-	words = slices.DeleteFunc(words, func(w string) bool {
-		return strings.Trim(w, "abcdefghijklmnopqrstuvwxyz,;") == "" && !strings.Contains(f.Seen, `"`+w)
-	})
-	at, best, mark := -1, 0, ""
-	for i, s := range steps {
-		score, from, to := 0, len(s.Text), 0
-		for _, w := range words {
-			if j := strings.Index(s.Text, w); j >= 0 && s.Dir == "<" {
-				score, from, to = score+len(w), min(from, j), max(to, j+len(w))
+			for _, frame := range frames(r.Text, minimal && r.Dir == ">") {
+				steps = append(steps, Step{Conn: r.Conn, Dir: r.Dir, Text: frame})
 			}
 		}
-		if score > best {
-			at, best, mark = i, score, s.Text[from:to]
+	}
+	steps = withoutRoutine(steps, d.Finding.Evidence, d.Finding.Law)
+	at := markEvidence(steps, d.Finding.Evidence)
+	if n := len(steps) - maxSteps; n > 0 {
+		if at >= 0 {
+			n = min(n, max(0, at-maxSteps/2))
+		}
+		if steps = steps[n : n+maxSteps]; n > 0 {
+			steps = slices.Insert(steps, 0, Step{Dir: "-", Text: count(n, "earlier record") + " left out"})
 		}
 	}
-	if at >= 0 {
-		steps[at].Mark = mark
+	names := newAbbreviator(steps)
+	for i, s := range steps {
+		steps[i].Text, steps[i].Mark = names.text(s.Text), strings.TrimSuffix(names.text(s.Mark+`\n`), `\n`)
+		steps[i].shorten()
 	}
-	return at
+	return steps, names
+}
+
+var (
+	escapeOrText = regexp.MustCompile(`\\.|[^\\]+|\\`)
+	nextFrame    = regexp.MustCompile(`^[A-Z]{3,11}(\\r)?\\n`)
+	synchronises = regexp.MustCompile(`^RECEIPT\\nreceipt-id:sync[-x]|^(SEND|MESSAGE)\\n.*\\n\\n(sync|subscribed\?)[^\\]*\\0(\\n)?$`)
+	sessionOf    = regexp.MustCompile(`^CONNECTED\\.*?(nversion:[0-9.]+|$)`)
+)
+
+// frames cuts a record where a STOMP frame begins behind another. One write of a minimal exchange stays whole, since that may matter.
+func frames(text string, whole bool) (out []string) {
+	from, at, ended := 0, 0, false
+	for _, token := range escapeOrText.FindAllString(text, -1) {
+		if ended && !whole && nextFrame.MatchString(text[at:]) {
+			out, from = append(out, text[from:at]), at
+		}
+		at, ended = at+len(token), token == `\0` || ended && token == `\n`
+	}
+	return append(out, text[from:])
+}
+
+// lines cuts escaped text behind each LF, which it leaves out, and before a frame that follows another.
+func lines(text string) (out []string) {
+	for _, frame := range frames(text, false) {
+		line := ""
+		for _, token := range escapeOrText.FindAllString(frame, -1) {
+			if token == `\n` {
+				out, line = append(out, line), ""
+			} else {
+				line += token
+			}
+		}
+		if line != "" {
+			out = append(out, line)
+		}
+	}
+	return out
+}
+
+// withoutRoutine drops what every STOMP session has, unless the finding is about it.
+func withoutRoutine(steps []Step, evidence, law string) []Step {
+	versions, connected := map[string]bool{}, map[string]bool{}
+	for _, s := range steps {
+		if m := sessionOf.FindStringSubmatch(s.Text); m != nil && s.Dir == "<" {
+			versions[m[1]], connected[s.Conn] = true, true
+		}
+	}
+	handshakes := len(versions) > 1 || strings.Contains(law, "-CONNECT-") || strings.Contains(law, "NEGOTIATE") || strings.Contains(law, "HEARTBEAT")
+	rest := slices.DeleteFunc(slices.Clone(steps), func(s Step) bool {
+		handshake := connected[s.Conn] && strings.HasPrefix(s.Text, "CONNECT") && strings.Count(s.Text, `\0`) == 1
+		return handshake && !handshakes || synchronises.MatchString(s.Text) && strings.Count(s.Text, `\0`) == 1
+	})
+	if markEvidence(slices.Clone(rest), evidence) < 0 && markEvidence(slices.Clone(steps), evidence) >= 0 || len(rest) == 0 {
+		return steps
+	}
+	return rest
+}
+
+// markEvidence marks the last line that starts with evidence, and returns its step; -1 if there is none.
+func markEvidence(steps []Step, evidence string) int {
+	for i, s := range slices.Backward(steps) {
+		for _, line := range slices.Backward(lines(s.Text)) {
+			if evidence != "" && s.Dir != "-" && strings.HasPrefix(line, evidence) {
+				steps[i].Mark = line
+				return i
+			}
+		}
+	}
+	return -1
+}
+
+// shorten cuts the middle out of a step's long lines, and out of many lines, but never the marked one.
+func (s *Step) shorten() {
+	all := lines(s.Text)
+	if len(all) <= maxLines && !slices.ContainsFunc(all, func(line string) bool { return len(line) > maxStepText }) {
+		return
+	}
+	cut := func(line string) string {
+		if len(line) <= maxStepText {
+			return line
+		}
+		return strings.ToValidUTF8(line[:maxStepText-100], "") + " … " + strings.ToValidUTF8(line[len(line)-80:], "")
+	}
+	var kept []string
+	for i, line := range all {
+		switch {
+		case len(all) <= maxLines || i < maxLines/2 || i >= len(all)-4 || line == s.Mark && line != "":
+			kept = append(kept, cut(line))
+		case kept[len(kept)-1] != "…":
+			kept = append(kept, "…")
+		}
+	}
+	s.Text, s.Mark = strings.Join(kept, `\n`), cut(s.Mark)
+}
+
+// A stepLine is one line of a step as it is shown.
+type stepLine struct {
+	Text   string
+	Marked bool
+}
+
+func (s Step) lines() (out []stepLine) {
+	if s.Dir == "-" {
+		return []stepLine{{Text: s.Text}}
+	}
+	for _, line := range lines(s.Text) {
+		out = append(out, stepLine{Text: line})
+	}
+	if !slices.ContainsFunc(out, func(l stepLine) bool { return l.Text != "" }) {
+		return []stepLine{{Text: s.Text}} // nothing but line ends, which would not show
+	}
+	for i := 0; out[i].Text == ""; i++ {
+		out[i].Text = `\n`
+	}
+	for i := len(out) - 1; i >= 0 && s.Mark != ""; i-- {
+		if out[i].Text == s.Mark {
+			out[i].Marked = true
+			break
+		}
+	}
+	return out
+}
+
+// pointer stands behind the offending line in plain text.
+const pointer = "   <-- here"
+
+// text returns a step as plain text, with its connection and direction before the first line.
+func (s Step) text(width int) (out []string) {
+	lead := fmt.Sprintf("%-*s %s ", width, s.Conn, s.Dir)
+	for _, line := range s.lines() {
+		if line.Marked {
+			line.Text += pointer
+		}
+		if line.Text == "" {
+			out = append(out, "")
+			continue
+		}
+		out, lead = append(out, lead+line.Text), strings.Repeat(" ", len(lead))
+	}
+	return out
 }
 
 // bugReport writes a defect as Markdown for an issue tracker.
 func bugReport(t *Target, d Defect) string {
-	lines := []string{"expected: " + short(d.Expected, maxStepText), "seen:     " + short(d.Seen, maxStepText), ""}
+	lines := []string{"expected: " + short(d.Expected, 600), "seen:     " + short(d.Seen, 600), ""}
+	width := 0
 	for _, s := range d.Exchange {
-		lines = append(lines, s.Conn+" "+s.Dir+" "+s.Text)
+		width = max(width, len(s.Conn))
+	}
+	for _, s := range d.Exchange {
+		lines = append(lines, s.text(width)...)
 	}
 	if d.Command != "" {
 		lines = append(lines, "", d.Command)
 	}
 	fence := mdFence(lines)
 	return fmt.Sprintf("**%s**\n\n%s (%s)\n\nRule: %s (%s) %s\n\n%s\n%s\n%s\n", mdEscape(d.Headline), mdEscape(cmp.Or(t.Header.Software, t.Label)), mdEscape(d.scope()),
-		mdEscape(short(d.Rule, maxMarkdownField)), mdEscape(d.Law), d.Link, fence, strings.Join(lines, "\n"), fence)
+		mdEscape(short(d.Rule, maxMarkdownField)), mdEscape(d.lawLine()), d.Link, fence, strings.Join(lines, "\n"), fence)
 }

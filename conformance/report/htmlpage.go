@@ -170,9 +170,9 @@ func (p *page) stats(m *Matrix) {
 	if len(m.Targets) == 0 {
 		return
 	}
-	where := [4]string{"held", "broken", "held loosely", "left open by the text"}
+	where := [4]string{"kept", "broken", "lax", "left open by the specification"}
 	if len(m.Targets) > 1 {
-		where = [4]string{"held wherever decided", "broken somewhere", "held loosely somewhere", "left open by the text"}
+		where = [4]string{"kept by every target", "broken by some", "lax on some", "left open by the specification"}
 	}
 	p.Stats = []pageStat{{N: decided, Text: strings.TrimPrefix(count(decided, "law"), fmt.Sprint(decided)+" ") + " decided:"}}
 	for i, v := range []conformance.Verdict{conformance.Pass, conformance.Fail, conformance.Lax, conformance.Info} {
@@ -238,8 +238,8 @@ func (p *page) portable(m *Matrix) {
 			p.Portable = append(p.Portable, one)
 		}
 	}
-	p.PortableLine = fmt.Sprintf("Held in every case that could tell: %d of %s.", total, count(len(m.Rows), "law"))
+	p.PortableLine = fmt.Sprintf("Kept in every case that tested them: %d of %s.", total, count(len(m.Rows), "law"))
 	if !p.Single {
-		p.PortableLine = fmt.Sprintf("Held on all %d targets: %d of %s. An application may rely on these wherever it is moved.", len(m.Targets), total, count(len(m.Rows), "law"))
+		p.PortableLine = fmt.Sprintf("Kept by all %d targets: %d of %s. An application that relies only on these can move between them.", len(m.Targets), total, count(len(m.Rows), "law"))
 	}
 }

@@ -28,12 +28,15 @@ type pageBar struct {
 
 type pageDefect struct {
 	Defect
-	Symbol, Scope, Report string
-	Steps                 []pageStep
-	Excuses               []string
+	Symbol, Scope, Report, Rests string
+	Steps                        []pageStep
+	Excuses                      []string
 }
 
-type pageStep struct{ Class, Conn, Before, Mark, After string }
+type pageStep struct {
+	Class, Conn string
+	Lines       []stepLine
+}
 
 type pageUndecided struct {
 	Verdict       conformance.Verdict
@@ -51,7 +54,7 @@ type pageFact struct{ Name, Value string }
 func newPageTarget(m *Matrix, t *Target) pageTarget {
 	h := t.Header
 	out := pageTarget{
-		Label: t.Label, Software: short(h.Software, 120), Kind: short(h.Kind, 40), Versions: strings.Join(h.Versions, ", "), Brief: brief(t.Counts),
+		Label: t.Label, Software: short(h.Software, 120), Kind: kindText(h.Kind), Versions: strings.Join(h.Versions, ", "), Brief: brief(t.Counts),
 		Cases: count(t.Counts.Total(), "case"), ExitText: exitSentence(t), Stopped: t.Stopped, Calibration: calibrationShort(h), Reference: h.Calibration.Reference,
 		Exit: t.Exit, Total: max(1, t.Counts.Total()), Commands: reproduceCommands(t),
 		RunLine: count(len(t.Runs), "run") + ", " + h.Target,
@@ -91,6 +94,19 @@ func newPageTarget(m *Matrix, t *Target) pageTarget {
 	return out
 }
 
+// kindText words the kind of a target. Real software is what a reader expects, and needs no word.
+func kindText(kind string) string {
+	switch kind {
+	case "real":
+		return ""
+	case "in-process":
+		return "running inside Assay"
+	case "scripted-peer":
+		return "scripted peer"
+	}
+	return short(kind, 40)
+}
+
 func (out *pageTarget) defects(m *Matrix, t *Target) {
 	defects := m.Defects(t)
 	out.DeviationLine, out.FewDeviations = defectLine(t, defects), len(defects) <= 5
@@ -99,11 +115,10 @@ func (out *pageTarget) defects(m *Matrix, t *Target) {
 		defects = defects[:maxPageDeviations]
 	}
 	for _, d := range defects {
-		one := pageDefect{Defect: d, Symbol: symbol(d.Verdict), Scope: d.scope(), Report: bugReport(t, d)}
+		one := pageDefect{Defect: d, Symbol: symbol(d.Verdict), Scope: d.scope(), Rests: d.Basis.Describe(), Report: bugReport(t, d)}
 		one.Rule, one.Expected, one.Seen = short(d.Rule, 600), short(d.Expected, 600), short(d.Seen, 600)
 		for _, s := range d.Exchange {
-			before, after, _ := strings.Cut(s.Text, s.Mark)
-			one.Steps = append(one.Steps, pageStep{map[string]string{">": "sent", "<": "received"}[s.Dir], s.Conn, before, s.Mark, after})
+			one.Steps = append(one.Steps, pageStep{map[string]string{">": "sent", "<": "received"}[s.Dir], s.Conn, s.lines()})
 		}
 		for _, c := range t.Cases {
 			if why := short(c.known(), 600); why != "" && slices.Contains(d.Cases, c.ID) && !slices.Contains(one.Excuses, why) {
@@ -140,7 +155,8 @@ func (out *pageTarget) facts(t *Target) {
 			out.Facts = append(out.Facts, pageFact{name, value})
 		}
 	}
-	add("target", h.Target+" ("+h.Kind+")")
+	add("target", h.Target)
+	add("kind", kindText(h.Kind))
 	add("software", h.Software)
 	add("profile", h.Profile)
 	add("assay", h.Assay)

@@ -12,7 +12,7 @@ import (
 // lawLine says how many laws the cases cite, how many bind what these runs judge and are cited by none, and whose the others
 // are: those say nothing about how much was tested.
 func (m *Matrix) lawLine() string {
-	s := count(len(m.Rows), "law") + " cited by the cases of these runs"
+	s := count(len(m.Rows), "law") + " covered by these runs"
 	own, others := 0, map[string]int{}
 	for _, l := range m.uncited {
 		switch {
@@ -25,7 +25,7 @@ func (m *Matrix) lawLine() string {
 		}
 	}
 	if own > 0 {
-		s += fmt.Sprintf("; %d more bind the same role and are cited by none", own)
+		s += fmt.Sprintf("; no case covers %d more that apply to such a target", own)
 	}
 	if len(others) == 0 {
 		return s
@@ -36,7 +36,7 @@ func (m *Matrix) lawLine() string {
 		total += others[who]
 		parts = append(parts, fmt.Sprintf("%s %d", who, others[who]))
 	}
-	return s + fmt.Sprintf("; another %d bind others (%s), and assay laws tells what judges each", total, strings.Join(parts, ", "))
+	return s + fmt.Sprintf(". Another %d apply to other roles (%s); assay laws lists them all", total, strings.Join(parts, ", "))
 }
 
 // judges reports whether these runs judge a role: a suite cites some laws of the other side too, but not most of them.

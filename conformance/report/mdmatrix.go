@@ -51,6 +51,9 @@ func (md *markdown) defects(t *Target, limit int) {
 		if d.Link != "" {
 			law = "[" + law + "](" + d.Link + ")"
 		}
+		if basis := d.Basis.Describe(); basis != "" {
+			law += ", " + basis
+		}
 		md.printf("- **%s** %s. Rule: %s (%s; %s)\n", d.Verdict, mdEscape(d.Headline), mdEscape(short(d.Rule, 120)), law, mdEscape(d.scope()))
 	}
 	if len(defects) > limit {

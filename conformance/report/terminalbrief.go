@@ -2,7 +2,6 @@ package report
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -47,7 +46,7 @@ func (p *terminal) brief(t *Target) {
 		}
 		label := p.paint(hue(d.Verdict)+";"+bold, fmt.Sprintf("%-5s", strings.ToUpper(string(d.Verdict))))
 		if spaced = i < briefInFull && (d.Verdict == conformance.Fail || len(defects) <= briefInFull); !spaced {
-			p.line(label + d.Headline + p.paint(dim, " ("+d.Law+": "+short(d.Rule, 70)+")"))
+			p.line(label + d.Headline + p.paint(dim, " ("+d.lawLine()+")"))
 			continue
 		}
 		p.line(label + p.paint(bold, d.Headline))
@@ -70,34 +69,58 @@ func (p *terminal) clipped(s string) { p.line(short(s, p.o.width()-1)) }
 
 func (p *terminal) evidence(d Defect) {
 	const indent = "     "
-	p.line(indent + short(d.Rule, 200) + " " + p.paint(dim, "("+d.Law+"; "+d.scope()+")"))
-	if _, doubt, ok := strings.Cut(d.Seen, ". The blame is "); ok && d.Consequence == crash {
+	p.line(indent + short(d.Rule, 200))
+	p.line(indent + p.paint(dim, d.lawLine()+"; "+d.scope()))
+	if _, doubt, ok := strings.Cut(d.Seen, ". The blame is "); ok && d.Symptom == conformance.SymptomCrash {
 		p.line(indent + "The blame is " + doubt)
 	}
-	// Two lines help only where they are the request and the offending answer.
-	var shown []Step
-	if n := len(d.Exchange); n >= 2 && d.Exchange[n-2].Dir == ">" && d.Exchange[n-1].Mark != "" {
-		shown = d.Exchange[n-2:]
-	} else if symptomOf(conformance.Finding{Seen: d.Seen}).kind == crash {
-		shown = beforeCrash(d.Exchange)
-	}
-	for _, s := range shown {
-		p.clipped(indent + s.Dir + " " + generated.ReplaceAllString(routineLines.ReplaceAllString(s.Text, "…"), "…"))
+	for _, s := range gist(d.Exchange) {
+		for _, line := range s.text(0) {
+			if strings.HasSuffix(line, pointer) {
+				p.line(indent + p.paint(bold, line))
+			} else if line != "" {
+				p.clipped(indent + line)
+			}
+		}
 	}
 	if d.Command != "" {
 		p.line(indent + d.Command)
 	}
 }
 
-// beforeCrash returns the last steps of an exchange, without those that were sent to a target already gone.
-func beforeCrash(steps []Step) []Step {
-	end := len(steps)
-	for i := end - 1; i > 0 && steps[i].Dir != "<"; i-- {
-		if steps[i].Dir == "-" {
-			end = i + 1
-		}
+// gistLines is how much of a frame a terminal shows, besides the marked line.
+const gistLines = 5
+
+// gist returns the marked step with what it answers, or with what came of it. The HTML report has the rest.
+func gist(steps []Step) (shown []Step) {
+	at := slices.IndexFunc(steps, func(s Step) bool { return s.Mark != "" })
+	if at < 0 {
+		return nil
 	}
-	return steps[max(0, end-3):end]
+	from, to := at, at+1
+	for steps[from].Dir != ">" && from > 0 {
+		from--
+	}
+	if shown = []Step{steps[at]}; from < at {
+		shown = []Step{steps[from], steps[at]}
+	}
+	if to < len(steps) && (steps[at].Dir == ">" && to == len(steps)-1 || steps[to].Dir == "-") {
+		shown = append(shown, steps[to])
+	}
+	for i, s := range shown {
+		var kept []string
+		limit := gistLines
+		if s.Dir == "<" && s.Mark != "" {
+			limit = 1 // a target's frames have many headers that say nothing here
+		}
+		for n, line := range lines(s.Text) {
+			if n < limit || line == s.Mark && line != "" || strings.HasPrefix(line, "message:") {
+				kept = append(kept, line)
+			}
+		}
+		shown[i].Conn, shown[i].Text = "", strings.Join(kept, `\n`)
+	}
+	return shown
 }
 
 // undecided gives the commonest reasons for which cases were not judged.
@@ -120,6 +143,3 @@ func (p *terminal) undecided(t *Target) {
 		}
 	}
 }
-
-// routineLines are headers that would push the evidence off a terminal's line.
-var routineLines = regexp.MustCompile(`(\\n(destination|message-id|redelivered|expires|x-expires|timestamp|priority|persistent):[^\\]*)+`)

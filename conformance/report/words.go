@@ -146,9 +146,9 @@ func brief(c conformance.Counts) string {
 func calibrationShort(h conformance.Header) string {
 	switch h.Calibration.Reference {
 	case "green":
-		return "the reference passed under this binary"
+		return "Assay's self-test passed"
 	case "red":
-		return "the reference did NOT pass: trust no verdict of this run"
+		return "Assay's self-test FAILED: trust no verdict of this run"
 	case "self":
 		return "the target is the reference itself"
 	default:

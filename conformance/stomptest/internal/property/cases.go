@@ -161,7 +161,7 @@ func (c *campaign) report() {
 
 func (c *campaign) broken(f *find) {
 	c.s.Step()
-	b := conformance.Break{Law: f.law, Reason: f.reason, Expected: f.expected, Seen: f.seen, Timed: f.timed}
+	b := conformance.Break{Law: f.law, Reason: f.reason, Expected: f.expected, Seen: f.seen, Timed: f.timed, Symptom: f.symptom}
 	if f.loose {
 		c.s.Tolerated(b)
 	} else {

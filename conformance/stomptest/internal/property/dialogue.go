@@ -247,7 +247,7 @@ func (d *dialogue) take(c int) {
 // refused takes over the monitor's finding, so that it is shrunk like the model's. The model itself lets a broker refuse any frame.
 func (d *dialogue) refused(p *wire.Conn) {
 	if r := p.TakeRefusal(); r != nil && d.judge.acc != nil && d.held() {
-		d.judge.found = &departure{law: r.Law, reason: r.Reason, expected: r.Expected, seen: r.Seen, timed: r.Timed, loose: r.Loose}
+		d.judge.found = &departure{law: r.Law, reason: r.Reason, expected: r.Expected, seen: r.Seen, timed: r.Timed, loose: r.Loose, symptom: r.Why()}
 	}
 }
 

@@ -1,11 +1,13 @@
 package property
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/stompmodel"
@@ -29,6 +31,7 @@ type departure struct {
 	reason   string // the rule that should have held
 	expected string
 	seen     string
+	symptom  conformance.Symptom
 	timed    bool
 	loose    bool // of a MUST, where the specification leaves room
 }
@@ -125,7 +128,7 @@ func (j *judge) received(conn int, f *wire.Frame) bool {
 	switch {
 	case errors.As(err, &rejected):
 		law, reason := j.book.explain(conn, f)
-		j.found = &departure{law: law, reason: reason, expected: allowed(rejected.Allowed), seen: fmt.Sprintf("c%d %s", conn, f)}
+		j.found = &departure{law: law, reason: reason, expected: allowed(rejected.Allowed), seen: fmt.Sprintf("c%d %s", conn, f), symptom: j.book.symptom(law, conn, f)}
 		return false
 	case err != nil:
 		j.lost = true
@@ -150,7 +153,7 @@ func (j *judge) unmet() *departure {
 				}
 			}
 			law, reason := j.book.missing(o)
-			lists[i] = append(lists[i], departure{law: law, reason: reason, expected: o.What, seen: "nothing arrives", timed: true})
+			lists[i] = append(lists[i], departure{law: law, reason: reason, expected: o.What, seen: "nothing arrives", timed: true, symptom: cmp.Or(absences[law], wire.Lost)})
 		}
 		if len(lists[i]) == 0 {
 			return nil

@@ -24,6 +24,9 @@ func ackCases() []conformance.Case {
 				a.Reset()
 				back := comeBack(s, q, string(got[2].Body))
 				s.Note("unacknowledged message after a reset", "%v", back["m3"])
+				if s.Means(wire.AckCoversLess); back["m2"] {
+					s.Means(wire.AckIgnored.For(inMode("client")))
+				}
 				for i, body := range []string{"m1", "m2"} {
 					s.Check(!back[string(got[i].Body)], "STOMP-SUBSCRIBE-006", "a message covered by a cumulative ACK is settled and must not come back", "not redelivered", body+" redelivered")
 				}
@@ -58,7 +61,7 @@ func ackCases() []conformance.Case {
 				if b.Watch(wire.HasBody("control"), s.Timing().Reply) == nil {
 					s.Unsupported("the target does not redeliver, so that a lost message cannot be told from a settled one")
 				}
-				s.Check(comeBack(s, other, "other")["other"], "STOMP-SUBSCRIBE-006",
+				s.Means(wire.AckCrosses).Check(comeBack(s, other, "other")["other"], "STOMP-SUBSCRIBE-006",
 					"a cumulative ACK covers messages of its own subscription only: the target redelivers what is not acknowledged",
 					"the other subscription's message redelivered", "settled by an ACK on another subscription")
 			}),
@@ -75,8 +78,8 @@ func ackCases() []conformance.Case {
 				a.Reset()
 				back := comeBack(s, q, string(got[2].Body))
 				body := func(i int) string { return string(got[i].Body) }
-				s.Check(!back[body(1)], "STOMP-SUBSCRIBE-007", settled, "not redelivered", body(1)+" redelivered")
-				s.Check(!back[body(2)] || back[body(0)], "STOMP-SUBSCRIBE-007",
+				s.Means(wire.AckIgnored.For(inMode("client-individual"))).Check(!back[body(1)], "STOMP-SUBSCRIBE-007", settled, "not redelivered", body(1)+" redelivered")
+				s.Means(wire.IndividualIsCumulative).Check(!back[body(2)] || back[body(0)], "STOMP-SUBSCRIBE-007",
 					"an individual ACK does not settle an earlier message: the target redelivers what is not acknowledged",
 					body(0)+" redelivered like "+body(2), body(0)+" settled")
 				leavesLater(s, "STOMP-SUBSCRIBE-007", "client-individual", back[body(2)])
@@ -120,6 +123,7 @@ func ackCases() []conformance.Case {
 				}
 				a.Reset()
 				for body := range comeBack(s, q) {
+					s.Means(harms(conformance.SymptomDuplicate, "ACK", "Redelivers a message that was acknowledged out of order in client-individual mode").After(wire.AckIgnored))
 					s.Check(false, "STOMP-SUBSCRIBE-007", settled, "nothing redelivered", body+" redelivered")
 				}
 			}),
@@ -224,7 +228,7 @@ func leavesLater(s *wire.T, law, mode string, back bool) {
 		s.Step()
 		s.Broken(conformance.Break{
 			Law: law, Reason: "an ACK does not settle a later message: the target redelivers what is not acknowledged",
-			Expected: "the later message redelivered", Seen: "an ACK settled a later message too", Timed: true,
+			Expected: "the later message redelivered", Seen: "an ACK settled a later message too", Timed: true, Symptom: wire.AckCoversMore.For(inMode(mode)),
 		})
 	})
 }
@@ -238,7 +242,7 @@ func ackSettles(s *wire.T, law, mode string) {
 	s.Connect("producer").Deliver(q, "m")
 	a.Accepted(law, "the ACK of a delivered message is accepted", a.AckFrame("ACK", a.MessageOf("", "the message arrives", "m")))
 	a.Reset()
-	s.Check(!comeBack(s, q)["m"], law, settled, "not redelivered", "m redelivered")
+	s.Means(wire.AckIgnored.For(inMode(mode))).Check(!comeBack(s, q)["m"], law, settled, "not redelivered", "m redelivered")
 }
 
 // redelivery words whether a message came back.

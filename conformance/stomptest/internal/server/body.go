@@ -2,6 +2,7 @@ package server
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -14,6 +15,15 @@ import (
 
 // mediaType is the grammar of a content-type (STOMP-HDR-014): type, subtype, parameters.
 var mediaType = regexp.MustCompile(`^[!#$&^_.+0-9A-Za-z-]+/[!#$&^_.+0-9A-Za-z-]+( *; *[!#$%&'*+.^_|~0-9A-Za-z-]+=("[^"]*"|[^ ;"]*))* *;? *$`)
+
+var (
+	uncounted = wrong(conformance.SymptomMissing, "content-length", "Sends a body without content-length").For("in")
+	untyped   = wrong(conformance.SymptomMissing, "content-type", "Sends a body without content-type").For("in").After(dropsType)
+	withBody  = wrong(conformance.SymptomUnexpected, "body", "Sends a body").For("in")
+	notDigits = wire.At("content-length:", wrong(conformance.SymptomMalformed, "content-length", "Sends a content-length with more than digits in it")).After(wire.WrongLength)
+	notUTF8   = harms(conformance.SymptomRecoded, "text", "Sends a text body that is not UTF-8 without naming a charset").After(wire.CompareBody("é", "?"))
+	dropsType = wire.CompareHeader(wire.Header{Name: "content-type"}, wire.NewFrame("MESSAGE"), "1.2")
+)
 
 func bodyCases() []conformance.Case {
 	return slices.Concat(bodyContentCases(), bodyServerCases(), bodyForbiddenCases(), bodyLengthCases(), bodyLengthSyntaxCases())
@@ -30,7 +40,7 @@ func bodyContentCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				for _, m := range conveyed(s, "STOMP-BODY-003", "exactly the counted octets are the body, NULs included", "a\x00b", "\x00a", "a\x00", "\x00", "\x00\x00\n\x00") {
 					_, ok := m.Lookup("content-length")
-					s.Check(ok, "STOMP-BODY-006", "a frame whose body holds a NUL has a content-length", "content-length", "none in "+m.String())
+					s.Means(wire.At("MESSAGE", harms(conformance.SymptomMissing, "content-length", "Sends a body with a NUL without content-length")).After(uncounted)).Check(ok, "STOMP-BODY-006", "a frame whose body holds a NUL has a content-length", "content-length", "none in "+m.String())
 				}
 			}),
 		},
@@ -49,6 +59,7 @@ func bodyContentCases() []conformance.Case {
 				if t.message == nil || string(t.message.Body) != token(0)+"\x00b" {
 					s.Loose(conformance.Break{
 						Law: "STOMP-SEND-004", Reason: "a body that 1.0 counts by content-length is read by its count", Expected: fmt.Sprintf("%q", token(0)+"\x00b"), Seen: t.seen(),
+						Symptom: cmp.Or(t.sender.WhyRefused(), s.WhatIsWrong(t.message, ""), cutsAtNUL),
 					})
 				}
 			}),
@@ -135,10 +146,10 @@ func conveyed(s *wire.T, law, reason string, bodies ...string) []*wire.Frame {
 			told := p.Await(wire.Is("ERROR"), 0)
 			s.Stopped(conformance.Break{
 				Law: law, Reason: reason, Expected: "MESSAGE with body " + wire.Quoted(body, 80),
-				Seen: fmt.Sprintf("%s; the sender got %s", o, told), Timed: o.Timed && told.Timed,
+				Seen: fmt.Sprintf("%s; the sender got %s", o, told), Timed: o.Timed && told.Timed, Symptom: r.witness.WhyMissed(),
 			})
 		}
-		s.CheckEqual(law, reason, body, string(o.Frame.Body))
+		s.CheckBody(o.Frame, law, reason, body)
 		out = append(out, o.Frame)
 	}
 	return out
@@ -155,7 +166,7 @@ func bodyServerCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				c := captureSession(s).needs(s, "content-length", hasHeader("content-length"))
 				c.faults(s, "STOMP-BODY-008", "content-length counts the octets of the body and nothing else", "STOMP-BODY-008", "STOMP-BODY-010")
-				c.each(s, "STOMP-BODY-008", "content-length counts the octets of the body and nothing else", "digits", func(f *wire.Frame) string {
+				c.each(s, "STOMP-BODY-008", "content-length counts the octets of the body and nothing else", "digits", notDigits, func(f *wire.Frame) string {
 					if v, ok := f.Lookup("content-length"); ok && strings.Trim(v, "0123456789") != "" {
 						return fmt.Sprintf("content-length %q", v)
 					}
@@ -164,7 +175,7 @@ func bodyServerCases() []conformance.Case {
 				for _, p := range c.peers {
 					// A count that is too large leaves a frame waiting whose NUL has come.
 					rest := bytes.TrimRight(p.Reader.Buf, "\r\n")
-					s.Check(!bytes.HasSuffix(rest, []byte{0}), "STOMP-BODY-008", "content-length counts the octets of the body and nothing else",
+					s.Means(p.Unreadable()).Check(!bytes.HasSuffix(rest, []byte{0}), "STOMP-BODY-008", "content-length counts the octets of the body and nothing else",
 						"a frame that is whole at its NUL", conformance.EscapeMax(rest, 300))
 				}
 			}),
@@ -176,7 +187,7 @@ func bodyServerCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
-				captureSession(s).each(s, "STOMP-BODY-001", "CONNECTED and RECEIPT have no body", "no body", func(f *wire.Frame) string {
+				captureSession(s).each(s, "STOMP-BODY-001", "CONNECTED and RECEIPT have no body", "no body", withBody, func(f *wire.Frame) string {
 					if len(f.Body) > 0 && (f.Command == "CONNECTED" || f.Command == "RECEIPT") {
 						return f.String()
 					}
@@ -191,7 +202,7 @@ func bodyServerCases() []conformance.Case {
 			Versions: wire.Only10,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}},
 			Run: wire.Run(func(s *wire.T) {
-				captureSession(s).needs(s, "RECEIPT", wire.Is("RECEIPT")).each(s, "STOMP-BODY-015", "the body of a RECEIPT is empty", "no body", func(f *wire.Frame) string {
+				captureSession(s).needs(s, "RECEIPT", wire.Is("RECEIPT")).each(s, "STOMP-BODY-015", "the body of a RECEIPT is empty", "no body", withBody, func(f *wire.Frame) string {
 					if len(f.Body) > 0 && f.Command == "RECEIPT" {
 						return f.String()
 					}
@@ -206,7 +217,7 @@ func bodyServerCases() []conformance.Case {
 			Versions: wire.Only12,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
-				captureSession(s).needs(s, "content-type", hasHeader("content-type")).each(s, "STOMP-HDR-014", "a content-type holds a MIME type", "type/subtype", func(f *wire.Frame) string {
+				captureSession(s).needs(s, "content-type", hasHeader("content-type")).each(s, "STOMP-HDR-014", "a content-type holds a MIME type", "type/subtype", badContentType, func(f *wire.Frame) string {
 					if v, ok := f.Lookup("content-type"); ok && !mediaType.MatchString(v) {
 						return fmt.Sprintf("content-type %q", v)
 					}
@@ -221,7 +232,7 @@ func bodyServerCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
-				captureSession(s).needs(s, "content-type", hasHeader("content-type")).each(s, "STOMP-HDR-016", "a text type implies UTF-8 unless a charset is named", "UTF-8", func(f *wire.Frame) string {
+				captureSession(s).needs(s, "content-type", hasHeader("content-type")).each(s, "STOMP-HDR-016", "a text type implies UTF-8 unless a charset is named", "UTF-8", notUTF8, func(f *wire.Frame) string {
 					v := f.Get("content-type")
 					if strings.HasPrefix(v, "text/") && !strings.Contains(v, "charset") && !utf8.Valid(f.Body) {
 						return f.String()
@@ -237,7 +248,7 @@ func bodyServerCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
-				captureSession(s).each(s, "STOMP-BODY-007", "a frame with a body should carry its content-length", "content-length", func(f *wire.Frame) string {
+				captureSession(s).each(s, "STOMP-BODY-007", "a frame with a body should carry its content-length", "content-length", uncounted, func(f *wire.Frame) string {
 					if _, ok := f.Lookup("content-length"); len(f.Body) > 0 && !ok {
 						return f.String()
 					}
@@ -252,7 +263,7 @@ func bodyServerCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
-				captureSession(s).each(s, "STOMP-BODY-007", "a frame with a body should carry its content-type", "content-type", func(f *wire.Frame) string {
+				captureSession(s).each(s, "STOMP-BODY-007", "a frame with a body should carry its content-type", "content-type", untyped, func(f *wire.Frame) string {
 					if _, ok := f.Lookup("content-type"); len(f.Body) > 0 && !ok {
 						return f.String()
 					}
@@ -269,7 +280,7 @@ func bodyServerCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				for _, m := range conveyed(s, "STOMP-BODY-008", "content-length counts octets, not characters", "日本", "é", "😀😀", "e\u0301") {
 					if v, ok := m.Lookup("content-length"); ok {
-						s.CheckEqual("STOMP-BODY-008", "content-length counts octets, not characters", fmt.Sprint(len(m.Body)), v)
+						s.Means(wire.At("content-length:", wire.WrongLength)).CheckEqual("STOMP-BODY-008", "content-length counts octets, not characters", fmt.Sprint(len(m.Body)), v)
 					}
 				}
 			}),

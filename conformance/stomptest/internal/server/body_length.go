@@ -139,6 +139,7 @@ func bodyForbidden(s *wire.T, p *wire.Conn, before, frame string) {
 		s.Tolerated(conformance.Break{
 			Law: "STOMP-BODY-001", Reason: "only SEND, MESSAGE and ERROR may have a body",
 			Expected: command + ": ERROR or the end of the connection", Seen: command + ": " + o.String(),
+			Symptom: p.Showing(wire.At("xyz", accepts("a body").For("on "+command))),
 		})
 	}
 }
@@ -155,6 +156,7 @@ func bodyLengthCases() []conformance.Case {
 				const reason = "the octet behind a counted body is NUL; with any other the frame is not whole"
 				r := newRelay(s)
 				// To end the body where its count says and to go on to the next NUL are both to take what is no frame.
+				s.Means(ignoresLength)
 				judge := func(f *wire.Frame) {
 					s.Tolerated(conformance.Break{Law: "STOMP-BODY-004", Reason: reason, Expected: "no MESSAGE", Seen: f.String()})
 				}
@@ -188,7 +190,8 @@ func bodyLengthCases() []conformance.Case {
 				p.Send(wire.NewFrame("SEND", "destination", r.place).Carrying(body))
 				p.Sync()
 				m := r.witness.Message("STOMP-BODY-003", "exactly the counted octets are the body, whatever they look like")
-				s.CheckEqual("STOMP-BODY-003", "exactly the counted octets are the body, whatever they look like", body, string(m.Body))
+				s.CheckBody(m, "STOMP-BODY-003", "exactly the counted octets are the body, whatever they look like", body)
+				s.Means(cutsAtNUL)
 				r.witness.Quiet("STOMP-BODY-003", "octets of a counted body are no frame", wire.HasBody("inner"))
 			}),
 		},
@@ -202,6 +205,7 @@ func bodyLengthCases() []conformance.Case {
 				const reason = "a body has exactly the counted octets; before they have come there is nothing to deliver"
 				r := newRelay(s)
 				p := s.Connect("sender")
+				s.Means(ignoresLength)
 				p.RawString(r.raw("SEND", "content-length:1000\n", "short"))
 				r.witness.Quiet("STOMP-BODY-003", reason, wire.Is("MESSAGE"))
 				p.Close()
@@ -217,6 +221,7 @@ func bodyLengthCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
 				p := s.Connect("sender")
+				s.Means(ignoresLength)
 				p.RawString(r.raw("SEND", "content-length:4\n", "abc"))
 				m := r.witness.Watch(wire.Is("MESSAGE"), s.Timing().Quiet)
 				if m == nil {
@@ -237,6 +242,7 @@ func bodyLengthCases() []conformance.Case {
 }
 
 func bodyLengthSyntaxCases() []conformance.Case {
+	notANumber := accepts("a content-length that is not a decimal number").After(cutsAtNUL, ignoresLength, trims)
 	// A body of exactly four octets, the token, so that a receiver that reads a 4 out of the value finds
 	// a NUL behind it.
 	syntax := func(values ...string) func(r *relay) []variant {
@@ -260,7 +266,8 @@ func bodyLengthSyntaxCases() []conformance.Case {
 				const reason = "content-length is a number in decimal digits"
 				variants := syntax("", "0x4", "4.0", "4,4", "four", "4;", "\uff14", "4\t", "1e1", "4a")(r)
 				variants = append(variants, variant{"no value and no body", func(string) string { return r.raw("SEND", "content-length:\n", "") }})
-				never(r.try(variants...), s.Broken, "STOMP-BODY-010", reason)
+				s.Means(notANumber)
+				never(r.try(variants...), s.Broken, "STOMP-BODY-010", reason, notANumber)
 				for _, m := range r.strays {
 					s.Broken(conformance.Break{Law: "STOMP-BODY-010", Reason: reason, Expected: "no MESSAGE", Seen: m.String()})
 				}
@@ -275,9 +282,10 @@ func bodyLengthSyntaxCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
 				trials := r.try(syntax(" 4", "4 ", "+4")(r)...)
-				never(trials, s.Broken, "STOMP-BODY-010", "content-length is digits, without sign or spaces")
+				never(trials, s.Broken, "STOMP-BODY-010", "content-length is digits, without sign or spaces", notANumber)
 				// No text forbids the sign, as long as the number is read.
-				never(trials[:min(2, len(trials))], s.Tolerated, "STOMP-HDR-007", "a value is not trimmed: with a space beside it, a content-length is no number")
+				never(trials[:min(2, len(trials))], s.Tolerated, "STOMP-HDR-007", "a value is not trimmed: with a space beside it, a content-length is no number",
+					accepts("a content-length with spaces around the number").After(trims, ignoresLength, cutsAtNUL))
 			}),
 		},
 		{
@@ -293,7 +301,7 @@ func bodyLengthSyntaxCases() []conformance.Case {
 					if t.message != nil && string(t.message.Body) == token(i) {
 						judge = s.Tolerated
 					}
-					never([]trial{t}, judge, "STOMP-BODY-003", "no body has a negative number of octets")
+					never([]trial{t}, judge, "STOMP-BODY-003", "no body has a negative number of octets", accepts("a negative content-length").After(cutsAtNUL, ignoresLength))
 				}
 			}),
 		},
@@ -312,6 +320,7 @@ func bodyLengthSyntaxCases() []conformance.Case {
 					if m := r.witness.Watch(wire.Is("MESSAGE"), s.Timing().Quiet); m != nil {
 						s.Broken(conformance.Break{
 							Law: "STOMP-BODY-003", Reason: "a body has exactly the counted octets, however large the number", Expected: v.name + ": no MESSAGE", Seen: m.String(),
+							Symptom: p.Showing(wire.At("content-length:", accepts("a content-length that overflows an integer")).After(cutsAtNUL, ignoresLength), m),
 						})
 					}
 					p.Close()
@@ -328,7 +337,7 @@ func bodyLengthSyntaxCases() []conformance.Case {
 				r := newRelay(s)
 				for _, t := range r.try(syntax("04", "0004", strings.Repeat("0", 29)+"4")(r)...) {
 					if always(s, t, "STOMP-BODY-010", "only the number matters, not how many zeros stand before it") {
-						s.CheckEqual("STOMP-BODY-010", "a number with leading zeros is decimal", "4", fmt.Sprint(len(t.message.Body)))
+						s.Means(s.WhatIsWrong(t.message, "")).CheckEqual("STOMP-BODY-010", "a number with leading zeros is decimal", "4", fmt.Sprint(len(t.message.Body)))
 					}
 				}
 			}),

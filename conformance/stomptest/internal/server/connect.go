@@ -28,8 +28,10 @@ func connectCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Open("a")
 				p.Send(s.ConnectFrame(s.Version()))
+				s.Means(wrong(conformance.SymptomMissing, "CONNECTED", "Does not answer CONNECT with CONNECTED"))
 				f := p.Expect("STOMP-CONNECT-007", "a server that accepts a connection answers CONNECT", "a frame", wire.AnyFrame)
 				s.CheckEqual("STOMP-CONNECT-007", "the first frame of a session is CONNECTED", "CONNECTED", f.Command)
+				s.Means(secondConnected)
 				p.Quiet("STOMP-CONNECT-007", "a session has one CONNECTED", wire.Is("CONNECTED"))
 			}),
 		},
@@ -49,6 +51,7 @@ func connectCases() []conformance.Case {
 					p := s.Open("offer " + v)
 					p.Send(s.ConnectFrame(v))
 					if o := p.Await(wire.Is("CONNECTED"), s.Timing().Reply); o.Frame != nil {
+						s.Means(versionSymptom(o.Frame, wrongVersion))
 						s.CheckEqual("STOMP-CONNECT-010", "CONNECTED carries the version in use, the only one offered", v, o.Frame.Get("version"))
 					}
 				}
@@ -84,6 +87,7 @@ func connectCases() []conformance.Case {
 				p := s.Open("a")
 				p.Send(withReceipt(s, wire.NewFrame("SUBSCRIBE", "id", "1", "destination", place), "early-1"))
 				p.Send(withReceipt(s, wire.NewFrame("SEND", "destination", place), "early-2").Carrying("early"))
+				s.Means(beforeConnect)
 				p.Quiet("STOMP-CONNECT-007", "CONNECTED comes before any RECEIPT", wire.Is("RECEIPT"))
 				p.Quiet("STOMP-CONNECT-007", "CONNECTED comes before any MESSAGE", wire.Is("MESSAGE"))
 				// The order of CONNECTED is that of its own connection; what else a server may not do with such frames is in no text.
@@ -107,10 +111,12 @@ func connectCases() []conformance.Case {
 				const reason = "a rejected connection is told why by an ERROR"
 				o := p.Await(wire.Is("CONNECTED"), s.Timing().Reply)
 				if o.Frame != nil {
+					s.Means(accepts("a wrong passcode"))
 					optional(s, conformance.Break{Law: "STOMP-CONNECT-008", Reason: "a wrong passcode is refused", Expected: "ERROR", Seen: o.String()})
 					return
 				}
 				if o.Error == nil {
+					s.Means(wire.NoError("a wrong passcode", o))
 					p.Miss("STOMP-CONNECT-008", reason, "ERROR", o)
 				}
 				p.End("STOMP-CONNECT-008", "a rejected connection is closed after its ERROR")
@@ -132,6 +138,7 @@ func connectCases() []conformance.Case {
 				if a == "" && b == "" {
 					s.Unsupported("the target sends no session header, which is optional")
 				}
+				s.Means(wire.At("session:", wrong(conformance.SymptomDuplicate, "session", "Gives different connections the same session header")))
 				s.Check(a == "" || a != b, "STOMP-CONNECT-011", "a session id is unique to its session", "two values", fmt.Sprintf("%q twice", a))
 			}),
 		},
@@ -149,6 +156,7 @@ func connectCases() []conformance.Case {
 				if !ok {
 					s.Unsupported("the target sends no server header, which is optional")
 				}
+				s.Means(badServerHeader)
 				s.Check(serverHeader.MatchString(v), "STOMP-CONNECT-012",
 					"a server header begins with a name token, then an optional /version, then comments behind spaces",
 					"name[/version] *(SP comment)", fmt.Sprintf("%q", v))
@@ -161,6 +169,7 @@ func connectCases() []conformance.Case {
 			Versions: wire.Since11,
 			Alone:    true,
 			Run: wire.Run(func(s *wire.T) {
+				s.Means(stopsServing("many connections in quick succession"))
 				enough := time.Now().Add(s.Deadline() / 2)
 				for i := 0; i < rapidConnections && time.Now().Before(enough); i++ {
 					p, err := s.TryDial("rapid")
@@ -281,6 +290,7 @@ func connectCases() []conformance.Case {
 // verbatim opens sessions by f, each with a header more that would hold an escape if it were no CONNECT; judge is
 // Broken or tolerated.
 func verbatim(s *wire.T, law string, judge func(conformance.Break), reason string, f *wire.Frame) {
+	s.Means(decodesConnect)
 	for _, value := range []string{`a\tb`, `v\`, `a\\b:c`} {
 		p := s.Open("verbatim")
 		with := *f
@@ -311,6 +321,7 @@ func stompCommand(s *wire.T, law string) {
 	if connect.Frame == nil {
 		s.Blocked("stomp/server/connect/connected", "CONNECT is answered with %s", connect)
 	}
+	s.Means(refusesSTOMP)
 	const reason = "a STOMP frame opens a session as a CONNECT frame does"
 	if stomp.Frame == nil {
 		s.Stopped(conformance.Break{Law: law, Reason: reason, Expected: connect.String(), Seen: stomp.String(), Timed: stomp.Timed})

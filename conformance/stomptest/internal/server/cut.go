@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"strconv"
@@ -114,6 +115,7 @@ func (c *cutting) judge(attempts []attempt, witness *wire.Conn) {
 		if found == nil {
 			s.Broken(conformance.Break{
 				Law: "STOMP-FRAME-001", Reason: "a frame that was cut short is not whole and not processed", Expected: "no MESSAGE", Seen: f.String(),
+				Symptom: cmp.Or(s.WhatIsWrong(f, ""), s.Showing(incompleteFrame.After(cutsAtNUL), f)),
 			})
 			continue
 		}
@@ -124,10 +126,13 @@ func (c *cutting) judge(attempts []attempt, witness *wire.Conn) {
 		if times[n]++; times[n] > 1 {
 			s.Broken(conformance.Break{
 				Law: "STOMP-SEND-004", Reason: "a SEND is one message to a subscriber", Expected: attempts[n].where + ": one MESSAGE", Seen: fmt.Sprintf("%d times %s", times[n], f),
+				Symptom: s.Showing(wire.Twice, f),
 			})
 		}
 		if !attempts[n].visible {
-			s.Broken(conformance.Break{Law: c.early, Reason: c.reason, Expected: attempts[n].where + ": no MESSAGE", Seen: attempts[n].where + ": " + f.String()})
+			s.Broken(conformance.Break{Law: c.early, Reason: c.reason, Expected: attempts[n].where + ": no MESSAGE", Seen: attempts[n].where + ": " + f.String(),
+				Symptom: cmp.Or(s.WhatIsWrong(f, ""), s.Showing(incompleteFrame.After(wire.BeforeCommit), f)),
+			})
 		}
 	}
 	whole, came := 0, 0

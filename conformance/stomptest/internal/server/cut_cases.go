@@ -161,7 +161,9 @@ func cutSettling(s *wire.T, command, mode string) {
 	}
 	for n := range whole {
 		if !back[n] {
-			s.Broken(conformance.Break{Law: "STOMP-SUBSCRIBE-008", Reason: reason, Expected: places[n] + ": the message is delivered again", Seen: places[n] + ": it is gone", Timed: true})
+			s.Broken(conformance.Break{Law: "STOMP-SUBSCRIBE-008", Reason: reason, Expected: places[n] + ": the message is delivered again", Seen: places[n] + ": it is gone", Timed: true,
+				Symptom: harms(conformance.SymptomMissing, command, "Loses a message when the connection ends in the middle of its ACK or NACK"),
+			})
 		}
 	}
 	s.Note("cuts", "%d; the message came back after a whole %s: %v", len(queues), command, slices.Contains(back[whole:], true))
@@ -172,7 +174,7 @@ func checkSettled(s *wire.T, m *wire.Frame, back []bool) {
 	n := -1
 	_, _ = fmt.Sscanf(string(m.Body), "settle %04d", &n)
 	if n < 0 || n >= len(back) || string(m.Body) != fmt.Sprintf("settle %04d", n) {
-		s.Check(false, "STOMP-SEND-004", "a message that is delivered again is the one that was sent", "settle and a number", m.String())
+		s.Means(harms(conformance.SymptomChanged, "redelivery", "Changes the body of a message that it redelivers")).CheckFrame(m, "", false, "STOMP-SEND-004", "a message that is delivered again is the one that was sent", "settle and a number", m.String())
 		return
 	}
 	back[n] = true

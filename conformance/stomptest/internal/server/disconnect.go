@@ -9,6 +9,7 @@ import (
 )
 
 func disconnectCases() []conformance.Case {
+	lostAtDisconnect := harms(conformance.SymptomMissing, "", "Loses messages that were sent just before a DISCONNECT that it confirmed")
 	return []conformance.Case{
 		{
 			ID:       "stomp/server/disconnect/receipt-after-earlier-frames",
@@ -18,6 +19,7 @@ func disconnectCases() []conformance.Case {
 			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.Receipts}},
 			Run: wire.Run(func(s *wire.T) {
 				q, consumer := lateConsumer(s)
+				s.Means(lostAtDisconnect)
 				bodies := wire.NumberedBodies("m", 50)
 				p := s.Connect("a")
 				p.Deliver(q, bodies...)
@@ -39,6 +41,7 @@ func disconnectCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				q, consumer := lateConsumer(s)
 				p := s.Connect("a")
+				s.Means(lostAtDisconnect)
 				p.SendAll(wire.NewFrame("SEND", "destination", q).Carrying("one"), wire.NewFrame("SEND", "destination", q).Carrying("two"), wire.NewFrame("DISCONNECT", "receipt", "bye"))
 				p.Receipt("STOMP-DISCONNECT-003", "a DISCONNECT with receipt is answered after all earlier frames have been received", "bye")
 				c := consumer()
@@ -54,6 +57,7 @@ func disconnectCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery, wire.ByteStream}},
 			Run: wire.Run(func(s *wire.T) {
+				s.Means(stopsServing("a client closes or resets its connection"))
 				place := s.Place()
 				other := s.Connect("other")
 				other.Subscribe("1", place, "auto")
@@ -79,6 +83,7 @@ func disconnectCases() []conformance.Case {
 						other.MessageOf("STOMP-DISCONNECT-004", "a client that vanishes does not disturb the sessions of others", body)
 					}
 				}
+				s.Means(incompleteFrame)
 				other.Quiet("STOMP-DISCONNECT-004", "nothing half-done of a vanished client is delivered", func(f *wire.Frame) bool {
 					return f.Command == "MESSAGE" && (string(f.Body) == "in tx" || string(f.Body) == "short" || string(f.Body) == "half a bo")
 				})

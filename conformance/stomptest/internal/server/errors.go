@@ -57,19 +57,20 @@ func errorCases() []conformance.Case {
 			Laws:     []string{"STOMP-ERROR-001"},
 			Versions: wire.Only12,
 			Run: wire.Run(func(s *wire.T) {
-				provoked := 0
+				answered := 0
 				for o, p := range offend(s) {
 					if out := awaitError(p); out.Frame == nil {
 						s.Note(o.name, "no ERROR: %s", out)
 						continue
 					}
-					provoked++
+					answered++
 					p.End("STOMP-ERROR-001", "the connection is closed after the ERROR that answers "+o.name)
 					if late := p.Drain(wire.AnyFrame); len(late) > 0 {
+						s.Means(p.Showing(provoked(wrong(conformance.SymptomUnexpected, "ERROR", "Sends further frames after an ERROR"), late[0].Command).After(wire.StaysOpen)))
 						s.Check(false, "STOMP-ERROR-001", "no frame follows the ERROR that answers "+o.name, "nothing", late[0].String())
 					}
 				}
-				if provoked == 0 {
+				if answered == 0 {
 					s.Blocked("stomp/server/send/destination-is-required", "none of %d offences was answered with ERROR", len(offences))
 				}
 			}),
@@ -94,19 +95,19 @@ func errorCases() []conformance.Case {
 			Laws:     []string{"STOMP-ERROR-003"},
 			Versions: wire.AllVersions,
 			Run: wire.Run(func(s *wire.T) {
-				provoked := 0
+				answered := 0
 				for o, p := range offend(s) {
 					out := awaitError(p)
 					if out.Frame == nil {
 						s.Note(o.name, "no ERROR: %s", out)
 						continue
 					}
-					provoked++
+					answered++
 					s.Note(o.name, "message:%q", out.Frame.Get("message"))
-					s.Check(out.Frame.Get("message") != "", "STOMP-ERROR-003", "the ERROR that answers "+o.name+" describes the problem in a message header",
+					s.Means(p.Showing(errorLacksMessage)).Check(out.Frame.Get("message") != "", "STOMP-ERROR-003", "the ERROR that answers "+o.name+" describes the problem in a message header",
 						"a non-empty message header", out.Frame.String())
 				}
-				if provoked == 0 {
+				if answered == 0 {
 					s.Unsupported("none of %d offences was answered with ERROR", len(offences))
 				}
 			}),
@@ -124,7 +125,7 @@ func errorCases() []conformance.Case {
 				if out.Frame == nil {
 					s.Blocked("stomp/server/send/destination-is-required", "a SEND without destination is not answered with ERROR: %s", out)
 				}
-				s.CheckEqual("STOMP-ERROR-004", "an ERROR identifies the frame that it is about by receipt-id", "r7", out.Frame.Get("receipt-id"))
+				s.Means(errorLacksReceipt).CheckEqual("STOMP-ERROR-004", "an ERROR identifies the frame that it is about by receipt-id", "r7", out.Frame.Get("receipt-id"))
 			}),
 		},
 		{
@@ -140,7 +141,7 @@ func errorCases() []conformance.Case {
 				if out.Frame == nil {
 					s.Blocked("stomp/server/subscribe/destination-is-required", "a SUBSCRIBE without destination is not answered with ERROR: %s", out)
 				}
-				s.CheckEqual("STOMP-ERROR-004", "an ERROR identifies the frame that it is about by receipt-id", "r7", out.Frame.Get("receipt-id"))
+				s.Means(errorLacksReceipt).CheckEqual("STOMP-ERROR-004", "an ERROR identifies the frame that it is about by receipt-id", "r7", out.Frame.Get("receipt-id"))
 			}),
 		},
 		{
@@ -170,6 +171,6 @@ func errorCases() []conformance.Case {
 func failedDisconnects(s *wire.T, f *wire.Frame) {
 	p := s.Connect("a")
 	p.Send(f)
-	p.Error("STOMP-ERROR-002", "a "+f.Command+" that cannot be processed is answered with ERROR")
+	p.Error("STOMP-ERROR-002", "a "+f.Command+" that cannot be processed is answered with ERROR", "a "+f.Command+" without destination")
 	p.End("STOMP-ERROR-002", "the client is disconnected after a "+f.Command+" that cannot be processed")
 }

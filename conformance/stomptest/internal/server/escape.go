@@ -2,6 +2,7 @@ package server
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -215,6 +216,7 @@ func escaped(s *wire.T, decode, encode string, kv ...string) {
 			continue
 		}
 		line := wire.Escape(kv[i], s.Version()) + ":" + wire.Escape(kv[i+1], s.Version())
+		s.Means(cmp.Or(s.Malformed(m, "STOMP-HDR-005"), wire.Unescaped("CR")))
 		s.Check(strings.Contains(head+"\n", "\n"+line+"\n"), encode, "the octets of the version's table are written as escapes, and no others",
 			conformance.Escape([]byte(line)), conformance.EscapeMax([]byte(head), 400))
 	}
@@ -225,7 +227,7 @@ func rawCR(s *wire.T, m *wire.Frame) {
 	if _, ok := m.Lookup("x"); !ok {
 		s.Unsupported("a header with a CR is not relayed, so that its spelling cannot be looked at")
 	}
-	s.Check(!bytes.Contains(m.Raw, []byte(`\r`)), "STOMP-ESC-006", `1.1 has no escape for CR: it is written raw, never as \r`,
+	s.Means(s.Showing(wire.At("x:", wire.EscapedCR), m)).Check(!bytes.Contains(m.Raw, []byte(`\r`)), "STOMP-ESC-006", `1.1 has no escape for CR: it is written raw, never as \r`,
 		`no \r on the wire`, conformance.EscapeMax(m.Raw, 300))
 }
 
@@ -233,7 +235,7 @@ func rawCR(s *wire.T, m *wire.Frame) {
 func escapedReceipt(s *wire.T, law, id string) {
 	p := askReceipt(s, id)
 	f := p.Expect(law, "escapes are decoded in the receipt header and encoded in receipt-id", "RECEIPT", wire.Is("RECEIPT"))
-	s.CheckEqual(law, "escapes are decoded in the receipt header and encoded in receipt-id", id, f.Get("receipt-id"))
+	s.CheckHeader(f, law, "escapes are decoded in the receipt header and encoded in receipt-id", "receipt-id", id)
 }
 
 // across sends user headers from a session of another version and checks what the witness got. A server
@@ -241,14 +243,14 @@ func escapedReceipt(s *wire.T, law, id string) {
 func across(s *wire.T, from, law, reason string, kv ...string) {
 	m := crossing(s, from, law, kv...)
 	for i := 0; i < len(kv); i += 2 {
-		if got, ok := m.Lookup(kv[i]); ok {
-			s.CheckEqual(law, reason, kv[i+1], got)
+		if _, ok := m.Lookup(kv[i]); ok {
+			s.CheckHeader(m, law, reason, kv[i], kv[i+1])
 		} else {
 			s.Chose(law, "no text says that every user header crosses between versions", "a header that needs an escape is dropped")
 		}
 	}
 	for _, f := range m.Faults {
-		s.Check(false, law, reason, "a well-formed MESSAGE", f.Text)
+		s.Means(s.Malformed(m, f.Law)).Check(false, law, reason, "a well-formed MESSAGE", f.Text)
 	}
 }
 
@@ -276,7 +278,7 @@ func crossing(s *wire.T, from, law string, kv ...string) *wire.Frame {
 	p.Send(wire.NewFrame("SEND", append([]string{"destination", r.place}, kv...)...).Carrying(crossed))
 	o := r.witness.Await(wire.Is("MESSAGE"), s.Timing().Reply)
 	if o.Frame == nil {
-		s.Stopped(conformance.Break{Law: law, Reason: "a message crosses from one version to another", Expected: "MESSAGE", Seen: o.String(), Timed: o.Timed})
+		s.Stopped(conformance.Break{Law: law, Reason: "a message crosses from one version to another", Expected: "MESSAGE", Seen: o.String(), Timed: o.Timed, Symptom: r.witness.WhyMissed()})
 	}
 	return o.Frame
 }
@@ -345,7 +347,7 @@ func escapeUndefinedCases() []conformance.Case {
 					if command == "SUBSCRIBE" {
 						takes(s, "stomp/server/subscribe/unknown-headers-are-no-obstacle", head+"\nx:t\n\n\x00")
 					}
-					s.Check(o.Frame == nil, "STOMP-ESC-003", "an undefined escape is a fatal error in every frame", command+": ERROR or the end of the connection", command+": "+o.String())
+					s.Means(p.Showing(wire.At("x:", undefinedEscape))).Check(o.Frame == nil, "STOMP-ESC-003", "an undefined escape is a fatal error in every frame", command+": ERROR or the end of the connection", command+": "+o.String())
 				}
 			}),
 		},
@@ -358,12 +360,13 @@ func escapeUndefinedCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
 				trials := r.try(r.lines(`x:v\`, `x:v\`+"\n"), r.lines(`x\:v`, `x\:v`+"\n"), r.lines(`x:\`, `x:\`+"\n"))
-				never(trials, s.Broken, "STOMP-ESC-004", "a name or value ends with no unpaired backslash")
+				never(trials, s.Broken, "STOMP-ESC-004", "a name or value ends with no unpaired backslash", undefinedEscape)
 				fatal(s, trials)
 			}),
 		},
 		neverCase("stomp/server/escape/r-in-1.1", `1.1 does not define \r`,
 			wire.Only11, "STOMP-ESC-002", (*wire.T).Broken, `the table of 1.1 has no escape for CR, so that \r is undefined and fatal`,
+			accepts(`the STOMP 1.2 escape \r in a 1.1 session`).After(undefinedEscape, doesNoEscapes, wire.EscapedCR),
 			func(r *relay) []variant {
 				return []variant{r.lines(`\r in a value`, `x:a\rb`+"\n"), r.lines(`\r in a name`, `x\ry:a`+"\n")}
 			}),
@@ -386,11 +389,13 @@ func escapeUndefinedCases() []conformance.Case {
 						s.Unsupported("a STOMP frame with an unknown header is refused without an escape too")
 					}
 				})
-				s.Check(o.Frame == nil, "STOMP-ESC-009", "only CONNECT and CONNECTED are exempt from escaping, so that an undefined escape in STOMP is fatal", "ERROR or the end of the connection", o.String())
+				s.Means(accepts("an undefined escape sequence in a STOMP frame").After(undefinedEscape)).Check(o.Frame == nil, "STOMP-ESC-009", "only CONNECT and CONNECTED are exempt from escaping, so that an undefined escape in STOMP is fatal", "ERROR or the end of the connection", o.String())
 			}),
 		},
 	}
 }
+
+const anUndefinedEscape = "an undefined escape sequence"
 
 // toldByError is what SEND asks of a server. To end the connection without a word is all that a fatal protocol error asks.
 const toldByError = "a SEND that cannot be processed, for any reason, is answered with ERROR before the connection ends"
@@ -399,16 +404,18 @@ const toldByError = "a SEND that cannot be processed, for any reason, is answere
 // as if nothing had been wrong.
 func fatal(s *wire.T, trials []trial) {
 	const law = "STOMP-ESC-003"
-	never(trials, s.Broken, law, "a frame with an undefined escape is not delivered")
+	never(trials, s.Broken, law, "a frame with an undefined escape is not delivered", undefinedEscape)
 	for _, t := range trials {
 		if t.message == nil && t.answer.Frame != nil {
 			s.Broken(conformance.Break{
 				Law: law, Reason: "an undefined escape is a fatal protocol error", Expected: t.name + ": ERROR or the end of the connection",
-				Seen: t.name + ": " + t.seen(),
+				Seen: t.name + ": " + t.seen(), Symptom: t.showing(wire.NoError(anUndefinedEscape, t.answer).After(undefinedEscape, doesNoEscapes)),
 			})
 		}
 		if t.answer.Ended == conformance.EOF {
-			s.Loose(conformance.Break{Law: "STOMP-SEND-001", Reason: toldByError, Expected: t.name + ": ERROR", Seen: t.name + ": " + t.seen()})
+			s.Loose(conformance.Break{Law: "STOMP-SEND-001", Reason: toldByError, Expected: t.name + ": ERROR", Seen: t.name + ": " + t.seen(),
+				Symptom: t.showing(wire.NoError(anUndefinedEscape, t.answer)),
+			})
 		}
 	}
 }
@@ -425,6 +432,7 @@ func everyEscape(s *wire.T) {
 	}
 	trials := r.try(variants...)
 	var delivered, ignored, mute []string
+	var symptoms [3]conformance.Symptom // of the first of each
 	for i, t := range trials {
 		// Among hundreds of connections, an ERROR may now and then lose the race with the close behind it.
 		for again := 0; again < 2 && mute == nil && t.message == nil && t.answer.Ended == conformance.EOF; again++ {
@@ -432,19 +440,19 @@ func everyEscape(s *wire.T) {
 		}
 		switch {
 		case t.message != nil:
-			delivered = append(delivered, t.name)
+			delivered, symptoms[0] = append(delivered, t.name), t.showing(wire.At("x:", undefinedEscape))
 		case t.answer.Frame != nil:
-			ignored = append(ignored, t.name)
+			ignored, symptoms[1] = append(ignored, t.name), t.showing(wire.At("x:", wire.NoError(anUndefinedEscape, t.answer).After(undefinedEscape, doesNoEscapes)))
 		case t.answer.Ended == conformance.EOF:
-			mute = append(mute, t.name)
+			mute, symptoms[2] = append(mute, t.name), t.showing(wire.At("x:", wire.NoError(anUndefinedEscape, t.answer)))
 		}
 	}
 	const law = "STOMP-ESC-003"
-	s.Check(len(delivered) == 0, law, "a frame with an undefined escape is not delivered", "no MESSAGE", "delivered with a backslash before octet "+strings.Join(delivered, " "))
-	s.Check(len(ignored) == 0, law, "an undefined escape is a fatal protocol error", "ERROR or the end of the connection", "the connection goes on after a backslash before octet "+strings.Join(ignored, " "))
+	s.Means(symptoms[0]).Check(len(delivered) == 0, law, "a frame with an undefined escape is not delivered", "no MESSAGE", "delivered with a backslash before octet "+strings.Join(delivered, " "))
+	s.Means(symptoms[1]).Check(len(ignored) == 0, law, "an undefined escape is a fatal protocol error", "ERROR or the end of the connection", "the connection goes on after a backslash before octet "+strings.Join(ignored, " "))
 	if len(mute) > 0 {
 		s.Loose(conformance.Break{
-			Law: "STOMP-SEND-001", Reason: toldByError, Expected: "ERROR",
+			Law: "STOMP-SEND-001", Reason: toldByError, Expected: "ERROR", Symptom: symptoms[2],
 			Seen: "closed without a word after a backslash before octet " + strings.Join(mute, " "),
 		})
 	}

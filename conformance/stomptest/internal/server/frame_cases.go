@@ -19,6 +19,13 @@ func frameCases() []conformance.Case {
 	return slices.Concat(frameCommandCases(), frameLineCases(), framePacketCases(), frameServerCases())
 }
 
+var (
+	unknownCommand = accepts("an unknown command as a SEND")
+	paddedCommand  = accepts("a command with whitespace or other bytes around it").After(unknownCommand)
+	crlfBefore12   = wire.Fault(conformance.SymptomAccepted, "CR LF", conformance.ToleratesInvalid, "Takes CR LF as a line end in STOMP 1.0 and 1.1 sessions")
+	noBlankLine    = accepts("a frame without the blank line after its headers")
+)
+
 func frameCommandCases() []conformance.Case {
 	return []conformance.Case{
 		{
@@ -52,22 +59,22 @@ func frameCommandCases() []conformance.Case {
 				o := p.Ask(p.AckFrame("NACK", m))
 				if o.Frame != nil {
 					optional(s, conformance.Break{
-						Law: "STOMP-FRAME-002", Reason: "a 1.0 session has nine client commands and NACK is none of them; no text forbids one more",
+						Law: "STOMP-FRAME-002", Reason: "a 1.0 session has nine client commands and NACK is none of them; no text forbids one more", Symptom: accepts("NACK in a STOMP 1.0 session"),
 						Expected: "ERROR, the end of the connection, or silence", Seen: o.String(),
 					})
 				}
 			}),
 		},
 		foreignCase("stomp/server/frame/unknown-command-is-not-processed", "a frame with an unknown command is not taken for another command",
-			wire.Since11, "STOMP-FRAME-003", (*wire.T).Tolerated, "BOGUS", "SENDX", "SENX", "SEN", "PUBLISH", "S"),
+			wire.Since11, "STOMP-FRAME-003", (*wire.T).Tolerated, unknownCommand, "BOGUS", "SENDX", "SENX", "SEN", "PUBLISH", "S"),
 		foreignCase("stomp/server/frame/unknown-command-is-not-processed-in-1.0", "a frame with a command that 1.0 does not have is not taken for another command",
-			wire.Only10, "STOMP-FRAME-002", (*wire.T).Tolerated, "BOGUS", "SENDX", "SENX", "SEN", "PUBLISH", "S"),
+			wire.Only10, "STOMP-FRAME-002", (*wire.T).Tolerated, unknownCommand, "BOGUS", "SENDX", "SENX", "SEN", "PUBLISH", "S"),
 		foreignCase("stomp/server/frame/server-commands-are-not-for-clients", "MESSAGE, RECEIPT, ERROR and CONNECTED from a client are not processed",
-			wire.Since11, "STOMP-FRAME-003", (*wire.T).Tolerated, "MESSAGE", "RECEIPT", "ERROR", "CONNECTED"),
+			wire.Since11, "STOMP-FRAME-003", (*wire.T).Tolerated, accepts("a server's command from a client as a SEND").After(unknownCommand), "MESSAGE", "RECEIPT", "ERROR", "CONNECTED"),
 		foreignCase("stomp/server/frame/commands-are-case-sensitive", "a command in another letter case is another, unknown command",
-			wire.AllVersions, "STOMP-FRAME-005", (*wire.T).Broken, "send", "Send", "SENd"),
+			wire.AllVersions, "STOMP-FRAME-005", (*wire.T).Broken, accepts("commands in any letter case").After(unknownCommand), "send", "Send", "SENd"),
 		foreignCase("stomp/server/frame/command-line-is-not-trimmed", "octets around a command make it another one",
-			wire.AllVersions, "STOMP-FRAME-013", (*wire.T).Broken, "SEND ", " SEND", "SEND\t", "\tSEND", "\xef\xbb\xbfSEND", "SEND:"),
+			wire.AllVersions, "STOMP-FRAME-013", (*wire.T).Broken, paddedCommand, "SEND ", " SEND", "SEND\t", "\tSEND", "\xef\xbb\xbfSEND", "SEND:"),
 		{
 			ID:       "stomp/server/frame/no-headers",
 			Title:    "a frame may have no headers at all",
@@ -79,6 +86,7 @@ func frameCommandCases() []conformance.Case {
 				usual := control.Watch(wire.Is("ERROR"), s.Timing().Quiet)
 				p := s.Connect("a")
 				p.RawString("DISCONNECT\n\n\x00")
+				s.Means(refuses("DISCONNECT", "Answers a DISCONNECT without headers with ERROR"))
 				p.Quiet("STOMP-FRAME-015", "a DISCONNECT without headers is whole and legal", func(f *wire.Frame) bool {
 					return f.Command == "ERROR" && (usual == nil || usual.Get("message") != f.Get("message"))
 				})
@@ -102,8 +110,8 @@ func frameCommandCases() []conformance.Case {
 // foreignCase sends frames like a SEND with other commands and checks that none is delivered. That letter case
 // matters is a sentence of the specification; that a frame beyond the lists is nothing at all is none, so that who
 // takes it for a SEND tolerates it.
-func foreignCase(id, title string, versions []string, law string, judge func(*wire.T, conformance.Break), commands ...string) conformance.Case {
-	return neverCase(id, title, versions, law, judge, "a command that the version does not have is not processed as SEND", func(r *relay) []variant {
+func foreignCase(id, title string, versions []string, law string, judge func(*wire.T, conformance.Break), symptom conformance.Symptom, commands ...string) conformance.Case {
+	return neverCase(id, title, versions, law, judge, "a command that the version does not have is not processed as SEND", symptom, func(r *relay) []variant {
 		var variants []variant
 		for _, c := range commands {
 			variants = append(variants, r.command(fmt.Sprintf("%q", c), c))
@@ -126,6 +134,7 @@ func commands(s *wire.T, law string, settle ...string) {
 			return true
 		}
 		if refusalOf(f.Command, o) == unknown {
+			s.Means(refuses(f.Command, "Does not know the command "+f.Command))
 			p.Miss(law, f.Command+" is a command of "+s.Version(), "another answer than to an unknown command", o)
 		}
 		s.Note(f.Command, "known, and refused for a reason of its own: %s", o)
@@ -155,6 +164,7 @@ func commands(s *wire.T, law string, settle ...string) {
 	}
 	step(wire.NewFrame("SEND", "destination", s.Topic()).Carrying("x"))
 	p.Send(wire.NewFrame("DISCONNECT"))
+	s.Means(refuses("DISCONNECT", "Does not know the command DISCONNECT"))
 	p.Quiet(law, "DISCONNECT is a command of "+s.Version(), func(f *wire.Frame) bool {
 		return f.Command == "ERROR" && refusalOf("DISCONNECT", wire.Reply{Error: f}) == unknown
 	})
@@ -229,17 +239,18 @@ func frameLineCases() []conformance.Case {
 					// Kept as well: what it writes in place of a CR is judged by STOMP-ESC-006.
 					s.Note("CR", `read as part of the value, and written as \r`)
 				case got == "a":
-					s.Tolerated(conformance.Break{Law: "STOMP-FRAME-007", Reason: reason, Expected: `"a\r"`, Seen: `"a"`})
+					s.Tolerated(conformance.Break{Law: "STOMP-FRAME-007", Reason: reason, Expected: `"a\r"`, Seen: `"a"`, Symptom: t.showing(crlfBefore12.After(trims))})
 				default:
-					s.CheckEqual("STOMP-FRAME-007", reason, "a\r", got)
+					s.CheckHeader(t.message, "STOMP-FRAME-007", reason, "x", "a\r")
 				}
 			}),
 		},
 		neverCase("stomp/server/frame/crlf-command-before-1.2", "before 1.2 a command line that ends with CR LF is no known command",
 			[]string{"1.0", "1.1"}, "STOMP-FRAME-007", (*wire.T).Tolerated, "the CR belongs to the command, and SEND with a CR behind it is not SEND",
+			provoked(crlfBefore12, "").After(paddedCommand, unknownCommand),
 			func(r *relay) []variant { return []variant{r.command(`SEND\r`, "SEND\r")} }),
 		neverCase("stomp/server/frame/bare-cr", "a CR inside a 1.2 line is illegal",
-			wire.Only12, "STOMP-FRAME-008", (*wire.T).Tolerated, "no raw CR stands in a line, other than the one before its LF",
+			wire.Only12, "STOMP-FRAME-008", (*wire.T).Tolerated, "no raw CR stands in a line, other than the one before its LF", accepts("a raw CR inside a STOMP 1.2 line"),
 			func(r *relay) []variant {
 				return []variant{
 					r.lines("CR in a value", "x:a\rb\n"),
@@ -251,7 +262,7 @@ func frameLineCases() []conformance.Case {
 				}
 			}),
 		neverCase("stomp/server/frame/nul-in-a-line", "a NUL in a command or header line is refused by the reference",
-			wire.AllVersions, "STOMP-FRAME-009", (*wire.T).Broken, "a NUL ends a frame and is no part of a line",
+			wire.AllVersions, "STOMP-FRAME-009", (*wire.T).Broken, "a NUL ends a frame and is no part of a line", accepts("a NUL in a command or header line"),
 			func(r *relay) []variant {
 				return []variant{
 					r.lines("NUL in a value", "x:a\x00b\n"),
@@ -271,7 +282,7 @@ func frameLineCases() []conformance.Case {
 				if m := r.witness.Watch(wire.Is("MESSAGE"), s.Timing().Quiet); m != nil {
 					s.Tolerated(conformance.Break{
 						Law: "STOMP-FRAME-001", Reason: "a blank line stands between the headers and the body of every frame",
-						Expected: "no MESSAGE", Seen: m.String(),
+						Expected: "no MESSAGE", Seen: m.String(), Symptom: noBlankLine,
 					})
 				}
 			}),
@@ -290,7 +301,7 @@ func frameLineCases() []conformance.Case {
 				}
 				if o := p.Await(wire.Is("RECEIPT"), s.Timing().Quiet); o.Frame != nil {
 					s.Tolerated(conformance.Break{
-						Law: "STOMP-FRAME-001", Reason: "a blank line stands behind the headers of every frame, whatever an example prints",
+						Law: "STOMP-FRAME-001", Reason: "a blank line stands behind the headers of every frame, whatever an example prints", Symptom: noBlankLine,
 						Expected: "ERROR, the end of the connection, or silence", Seen: o.String(),
 					})
 				}

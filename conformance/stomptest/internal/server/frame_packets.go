@@ -154,8 +154,8 @@ func framePacketCases() []conformance.Case {
 					reason := fmt.Sprintf("%d EOLs between two frames change neither", n)
 					r.gets("STOMP-FRAME-010", reason, p, first)
 					m := r.gets("STOMP-FRAME-010", reason, p, second)
-					if v, ok := m.Lookup("x"); ok || s.Version() != "1.0" {
-						s.CheckEqual("STOMP-FRAME-010", reason, "kept", v)
+					if _, ok := m.Lookup("x"); ok || s.Version() != "1.0" {
+						s.CheckHeader(m, "STOMP-FRAME-010", reason, "x", "kept")
 					}
 				}
 			}),

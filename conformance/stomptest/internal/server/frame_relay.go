@@ -1,6 +1,8 @@
 package server
 
 import (
+	"bytes"
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -43,7 +45,7 @@ func (r *relay) gets(law, reason string, sender *wire.Conn, body string) *wire.F
 		}
 		r.s.Stopped(conformance.Break{
 			Law: law, Reason: reason, Expected: "MESSAGE with body " + wire.Quoted(body, 80),
-			Seen: fmt.Sprintf("%s; the sender got %s", o, told), Timed: o.Timed && told.Timed,
+			Seen: fmt.Sprintf("%s; the sender got %s", o, told), Timed: o.Timed && told.Timed, Symptom: r.witness.WhyMissed(),
 		})
 	}
 	return o.Frame
@@ -70,11 +72,25 @@ type trial struct {
 	variant
 	// answer is the RECEIPT of a frame sent behind, so that the target went on; or the ERROR or the end of
 	// the connection, which refuse; or nothing.
-	answer  wire.Reply
-	message *wire.Frame // what the witness got
+	answer          wire.Reply
+	message         *wire.Frame // what the witness got
+	sender, witness *wire.Conn
+	place           string
+	symptom         conformance.Symptom // of a message that is missing, where the case has found out
 }
 
 func (t trial) refused() bool { return t.answer.Error != nil || t.answer.Ended != conformance.Open }
+
+// showing has reports show a symptom by this trial alone, with the line marked that a plain SEND lacks.
+func (t trial) showing(s conformance.Symptom) conformance.Symptom {
+	head, _, _ := strings.Cut(t.octets(""), "\n\n")
+	for line := range strings.SplitSeq(head, "\n") {
+		if s.Evidence == "" && line != "SEND" && !strings.Contains(t.sender.T.Lines("SEND", t.place), line+"\n") {
+			s.Evidence = conformance.Escape([]byte(line))
+		}
+	}
+	return t.sender.Showing(s, t.message)
+}
 
 // seen says what came of the trial, for a report.
 func (t trial) seen() string {
@@ -98,7 +114,7 @@ func (r *relay) try(variants ...variant) []trial {
 	unanswered := 0
 	for i, v := range variants {
 		p := r.s.Connect("sender-" + fmt.Sprint(i+1))
-		t := trial{variant: v, answer: behind(p, v.octets(token(i)))}
+		t := trial{variant: v, answer: behind(p, v.octets(token(i))), sender: p, witness: r.witness, place: r.place}
 		p.Close()
 		out = append(out, t)
 		if t.answer.Timed {
@@ -149,19 +165,21 @@ func behind(p *wire.Conn, octets string) wire.Reply {
 }
 
 // never judges variants that must not be taken for a SEND; judge is Broken, Loose or tolerated.
-func never(trials []trial, judge func(conformance.Break), law, reason string) {
+func never(trials []trial, judge func(conformance.Break), law, reason string, symptom conformance.Symptom) {
 	for _, t := range trials {
 		if t.message != nil {
-			judge(conformance.Break{Law: law, Reason: reason, Expected: t.name + ": no MESSAGE", Seen: t.name + ": " + t.seen()})
+			judge(conformance.Break{Law: law, Reason: reason, Expected: t.name + ": no MESSAGE", Seen: t.name + ": " + t.seen(), Symptom: t.showing(symptom)})
 		}
 	}
 }
 
 // neverCase is a case of never on nothing but what variants returns.
-func neverCase(id, title string, versions []string, law string, judge func(*wire.T, conformance.Break), reason string, variants func(r *relay) []variant) conformance.Case {
+func neverCase(id, title string, versions []string, law string, judge func(*wire.T, conformance.Break), reason string,
+	symptom conformance.Symptom, variants func(r *relay) []variant,
+) conformance.Case {
 	return conformance.Case{ID: id, Title: title, Versions: versions, Laws: []string{law}, Needs: relayed, Run: wire.Run(func(s *wire.T) {
 		r := newRelay(s)
-		never(r.try(variants(r)...), func(b conformance.Break) { judge(s, b) }, law, reason)
+		never(r.try(variants(r)...), func(b conformance.Break) { judge(s, b) }, law, reason, symptom)
 	})}
 }
 
@@ -170,6 +188,7 @@ func always(s *wire.T, t trial, law, reason string) bool {
 	if t.message == nil {
 		s.Broken(conformance.Break{
 			Law: law, Reason: reason, Expected: t.name + ": MESSAGE", Seen: t.name + ": " + t.seen(), Timed: !t.refused(),
+			Symptom: cmp.Or(t.symptom, t.sender.WhyRefused(), t.witness.WhyNot(func(f *wire.Frame) bool { return !bytes.HasPrefix(f.Body, []byte("sync")) && f.Command == "MESSAGE" })),
 		})
 	}
 	return t.message != nil
@@ -187,9 +206,8 @@ func optional(s *wire.T, b conformance.Break) {
 
 // header checks one header of a relayed message, which must be there with that value.
 func header(s *wire.T, m *wire.Frame, law, reason, name, want string) bool {
-	got, ok := m.Lookup(name)
-	if !ok {
-		return s.Check(false, law, reason, fmt.Sprintf("header %q", name), "no such header in "+m.String())
+	if _, ok := m.Lookup(name); !ok {
+		return s.CheckFrame(m, name, false, law, reason, fmt.Sprintf("header %q", name), "no such header in "+m.String())
 	}
-	return s.CheckEqual(law, reason, want, got)
+	return s.CheckHeader(m, law, reason, name, want)
 }

@@ -2,6 +2,7 @@ package server
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -106,18 +107,23 @@ func (c *capture) faults(s *wire.T, law, reason string, filed ...string) {
 		s.Step()
 		for _, fault := range f.Faults {
 			if slices.Contains(filed, fault.Law) {
-				s.Broken(conformance.Break{Law: law, Reason: reason, Expected: "no such frame", Seen: f.Command + ": " + fault.Text})
+				s.Broken(conformance.Break{Law: law, Reason: reason, Expected: "no such frame", Seen: f.Command + ": " + fault.Text, Symptom: s.Malformed(f, fault.Law)})
 			}
 		}
 	}
 }
 
-// each applies check to every captured frame; what it returns is a break of law.
-func (c *capture) each(s *wire.T, law, reason, expected string, check func(*wire.Frame) string) {
+// each applies check to every captured frame; what it returns is a break of law. The frame's command completes the symptom's When, and a
+// zero symptom is taken from the frame's faults.
+func (c *capture) each(s *wire.T, law, reason, expected string, symptom conformance.Symptom, check func(*wire.Frame) string) {
 	for _, f := range c.frames {
 		s.Step()
 		if seen := check(f); seen != "" {
-			s.Broken(conformance.Break{Law: law, Reason: reason, Expected: expected, Seen: f.Command + ": " + seen})
+			shown := wire.At(cmp.Or(symptom.Evidence, conformance.Escape([]byte(f.Command))), symptom)
+			if symptom.When != "" {
+				shown = shown.For(symptom.When + " " + f.Command)
+			}
+			s.Broken(conformance.Break{Law: law, Reason: reason, Expected: expected, Seen: f.Command + ": " + seen, Symptom: cmp.Or(s.Showing(shown, f), s.Malformed(f))})
 		}
 	}
 }
@@ -131,7 +137,7 @@ func frameServerCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
-				captureSession(s).each(s, "STOMP-FRAME-004", "a server has four commands", "CONNECTED, MESSAGE, RECEIPT or ERROR", func(f *wire.Frame) string {
+				captureSession(s).each(s, "STOMP-FRAME-004", "a server has four commands", "CONNECTED, MESSAGE, RECEIPT or ERROR", conformance.Symptom{}, func(f *wire.Frame) string {
 					if slices.Contains([]string{"CONNECTED", "MESSAGE", "RECEIPT", "ERROR"}, f.Command) {
 						return ""
 					}
@@ -161,7 +167,7 @@ func frameServerCases() []conformance.Case {
 				c := captureSession(s)
 				c.faults(s, "STOMP-FRAME-007", "a line ends at LF alone", "STOMP-FRAME-007")
 				for _, p := range c.peers {
-					s.Check(p.Reader.CR == 0, "STOMP-FRAME-007", "an EOL between frames is LF alone", "no CR between frames",
+					s.Means(wire.CRLFBefore12).Check(p.Reader.CR == 0, "STOMP-FRAME-007", "an EOL between frames is LF alone", "no CR between frames",
 						fmt.Sprintf("%d CRs between frames of connection %s", p.Reader.CR, p.Name))
 				}
 			}),
@@ -180,7 +186,7 @@ func frameServerCases() []conformance.Case {
 				m := r.gets("STOMP-FRAME-008", "a value with a CR can be relayed in 1.2", p, "CR")
 				c := captureSession(s)
 				c.frames = append(c.frames, m)
-				c.each(s, "STOMP-FRAME-008", "no raw CR stands in a 1.2 line, other than the one before its LF", "no such CR", func(f *wire.Frame) string {
+				c.each(s, "STOMP-FRAME-008", "no raw CR stands in a 1.2 line, other than the one before its LF", "no such CR", wire.Unescaped("CR"), func(f *wire.Frame) string {
 					head, _, _ := bytes.Cut(bytes.ReplaceAll(f.Raw, []byte("\r\n"), []byte("\n")), []byte("\n\n"))
 					if bytes.IndexByte(head, '\r') < 0 {
 						return ""
@@ -197,7 +203,7 @@ func frameServerCases() []conformance.Case {
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
 				for _, p := range captureSession(s).peers {
-					s.Check(!p.Reader.Partial(), "STOMP-FRAME-001", "every frame that a server sends ends with a NUL", "nothing behind the last frame but EOLs",
+					s.Means(p.Unreadable()).Check(!p.Reader.Partial(), "STOMP-FRAME-001", "every frame that a server sends ends with a NUL", "nothing behind the last frame but EOLs",
 						"connection "+p.Name+": "+wire.Quoted(string(p.Reader.Buf), 120))
 				}
 			}),

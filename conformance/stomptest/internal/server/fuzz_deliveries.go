@@ -156,6 +156,7 @@ func (in workload) collect(conns []*wire.Conn, body []byte, copies int) {
 		s.Stopped(conformance.Break{
 			Law: "STOMP-SEND-004", Reason: "a message reaches every subscriber of a topic, and one of a queue, whatever its size and their ack modes",
 			Expected: "every copy to arrive", Seen: seen, Timed: true,
+			Symptom: harms(conformance.SymptomMissing, "", "Loses messages").For("(" + seen + ")"),
 		})
 	}
 }
@@ -166,7 +167,7 @@ func checkCopy(s *wire.T, sent []byte, m *wire.Frame, repeated bool) {
 	switch {
 	case bytes.Equal(sent, m.Body) && !repeated:
 	case bytes.Equal(sent, m.Body), len(m.Body) == len(sent) && bytes.HasPrefix(m.Body, sent[:numbered-5]) && !bytes.HasPrefix(m.Body, sent[:numbered]):
-		s.Stopped(conformance.Break{Law: "STOMP-SEND-004", Reason: "a SEND is one message to a subscriber", Expected: "one copy", Seen: "delivers a message twice"})
+		s.Stopped(conformance.Break{Law: "STOMP-SEND-004", Reason: "a SEND is one message to a subscriber", Expected: "one copy", Seen: "delivers a message twice", Symptom: wire.Twice})
 	default:
 		at := 0
 		for at < min(len(sent), len(m.Body)) && sent[at] == m.Body[at] {
@@ -174,7 +175,7 @@ func checkCopy(s *wire.T, sent []byte, m *wire.Frame, repeated bool) {
 		}
 		s.Stopped(conformance.Break{
 			Law: "STOMP-BODY-014", Reason: "a body arrives unchanged", Expected: fmt.Sprintf("%d bytes as sent", len(sent)),
-			Seen: fmt.Sprintf("changes a body from byte %d on, delivering %d bytes", at, len(m.Body)),
+			Seen: fmt.Sprintf("changes a body from byte %d on, delivering %d bytes", at, len(m.Body)), Symptom: wire.CompareBody(string(sent), string(m.Body)),
 		})
 	}
 }

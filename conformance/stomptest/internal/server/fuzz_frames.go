@@ -126,7 +126,7 @@ func checkRequests(s *wire.T, in requests) {
 		p.Sync() // an ERROR from here on is about the last frame
 	}
 	if f := p.Watch(wire.Is("RECEIPT"), s.Timing().Quiet/10); f != nil {
-		s.Stopped(conformance.Break{Law: "STOMP-RECEIPT-001", Reason: "no RECEIPT comes beyond those that were asked for", Expected: "no such frame", Seen: f.String()})
+		s.Stopped(conformance.Break{Law: "STOMP-RECEIPT-001", Reason: "no RECEIPT comes beyond those that were asked for", Expected: "no such frame", Seen: f.String(), Symptom: s.Unexpected(f)})
 	}
 	receipt := in.Last.receipt(len(in.Valid))
 	if in.Oversize > 0 {
@@ -152,6 +152,7 @@ func awaitReceipts(p *wire.Conn, law string, owed []string) {
 		}
 		i := slices.Index(owed, o.Frame.Get("receipt-id"))
 		if i < 0 {
+			p.T.Means(p.T.WhatIsWrong(o.Frame, ""))
 			p.Miss("STOMP-RECEIPT-001", "a RECEIPT carries the id of an unanswered request, unchanged", "receipt-id "+wire.Quoted(owed[0], 80), o)
 		}
 		owed = slices.Delete(owed, i, i+1)
@@ -171,6 +172,7 @@ func (v invalidFrame) check(p *wire.Conn, name, receipt string) {
 	}
 	p.Send(f)
 	o := p.Await(wire.Is("ERROR"), wait)
+	s.Means(wire.NoError(name, o))
 	switch reason := name + " is answered with ERROR"; {
 	case o.Frame != nil:
 		v.checkError(p, o.Frame, f.Get("receipt"))
@@ -184,15 +186,15 @@ func (v invalidFrame) check(p *wire.Conn, name, receipt string) {
 
 func (v invalidFrame) checkError(p *wire.Conn, e *wire.Frame, receipt string) {
 	s := p.T
-	s.Check(e.Get("message") != "", "STOMP-ERROR-003", "an ERROR describes the problem in a message header", "a non-empty message header", e.String())
+	s.Means(errorLacksMessage).Check(e.Get("message") != "", "STOMP-ERROR-003", "an ERROR describes the problem in a message header", "a non-empty message header", e.String())
 	if v, ok := e.Lookup("content-type"); ok {
-		s.Check(mediaType.MatchString(v), "STOMP-HDR-014", "a content-type is a MIME type", "type/subtype", wire.Quoted(v, 80))
+		s.Means(badContentType).Check(mediaType.MatchString(v), "STOMP-HDR-014", "a content-type is a MIME type", "type/subtype", wire.Quoted(v, 80))
 	}
 	if receipt != "" {
-		s.CheckEqual("STOMP-ERROR-004", "an ERROR identifies the frame that it is about by receipt-id", receipt, e.Get("receipt-id"))
+		s.Means(errorLacksReceipt).CheckEqual("STOMP-ERROR-004", "an ERROR identifies the frame that it is about by receipt-id", receipt, e.Get("receipt-id"))
 	}
 	if f := p.Watch(wire.Is("RECEIPT"), s.Timing().Quiet); f != nil {
-		s.Check(false, "STOMP-RECEIPT-001", "a frame that is answered with ERROR was not processed and has no RECEIPT", "ERROR alone", "ERROR and "+f.String())
+		s.Means(wire.ReceiptAndError).Check(false, "STOMP-RECEIPT-001", "a frame that is answered with ERROR was not processed and has no RECEIPT", "ERROR alone", "ERROR and "+f.String())
 	}
 	if s.Version() == "1.2" {
 		p.End("STOMP-ERROR-001", "the connection is closed after an ERROR")

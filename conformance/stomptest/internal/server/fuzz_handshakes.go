@@ -49,11 +49,13 @@ func checkHandshake(s *wire.T, h handshake) {
 	}
 	p.Version = cmp.Or(o.Frame.Get("version"), "1.0")
 	if v, ok := o.Frame.Lookup("server"); ok && p.Version != "1.0" {
+		s.Means(badServerHeader)
 		s.Check(serverHeader.MatchString(v), "STOMP-CONNECT-012", "a server header begins with a name token", "name[/version] *(SP comment)", wire.Quoted(v, 80))
 	}
 	if h.Variation != "" {
 		h.checkVariation(s, p.Version, o.Frame)
 	} else if f := p.Watch(wire.Is("CONNECTED"), s.Timing().Quiet/6); f != nil {
+		s.Means(secondConnected)
 		s.Check(false, "STOMP-CONNECT-007", "a session has one CONNECTED", "no such frame", f.String())
 	}
 }
@@ -68,22 +70,28 @@ func (h handshake) checkVersion(p *wire.Conn, o wire.Reply) {
 	}
 	switch {
 	case len(h.Offer) == 0 && o.Frame != nil:
+		s.Means(notVersion10)
 		s.CheckEqual("STOMP-NEGOTIATE-002", "a client that names no version supports 1.0 only", "1.0", cmp.Or(o.Frame.Get("version"), "1.0"))
 	case len(h.Offer) == 0, s.Best() == "1.0": // a refusal is allowed, and 1.0 has no negotiation
 	case want != "" && o.Frame == nil:
+		s.Means(refusesOffer)
 		p.Miss("STOMP-NEGOTIATE-003", "an offer with a common version is accepted", "CONNECTED version:"+want, o)
 	case want != "":
+		s.Means(versionSymptom(o.Frame, wrongVersion))
 		s.CheckEqual("STOMP-NEGOTIATE-003", "the highest common version is chosen", want, cmp.Or(o.Frame.Get("version"), "1.0"))
 	case o.Frame != nil:
+		s.Means(versionSymptom(o.Frame, unofferedVersion))
 		s.Check(slices.Contains(h.Offer, cmp.Or(o.Frame.Get("version"), "1.0")), "STOMP-NEGOTIATE-003", "the version chosen is one that the client listed", "ERROR", o.String())
 		s.Stop()
 	case o.Error != nil:
+		s.Means(versionsUnlisted)
 		s.Check(listsVersions(o.Error.Get("version"), s.Capabilities().Versions), "STOMP-NEGOTIATE-005",
 			"the ERROR carries a version header with a comma list of supported versions", "version:"+strings.Join(s.Capabilities().Versions, ","), o.String())
 		if s.Best() == "1.2" {
 			p.End("STOMP-NEGOTIATE-004", "the connection is closed after the ERROR that finds no common version")
 		}
 	case s.Best() == "1.2":
+		s.Means(wire.NoError("a CONNECT without a common version", o))
 		p.Miss("STOMP-NEGOTIATE-004", "a connection without a common version is refused with ERROR", "ERROR", o)
 	}
 }
@@ -98,14 +106,17 @@ func (h handshake) checkVariation(s *wire.T, version string, connected *wire.Fra
 	switch {
 	case h.Variation == "early":
 		p.Send(withReceipt(s, wire.NewFrame("SEND", "destination", s.Topic()), "early"))
+		s.Means(beforeConnect)
 		p.Quiet("STOMP-CONNECT-007", "CONNECTED comes before any RECEIPT", wire.Is("RECEIPT"))
 	case h.Variation == "header":
+		s.Means(decodesConnect)
 		f.With("x-verbatim", "v"+h.Value.String())
 		if o := answer(); o.Frame == nil {
 			s.Tolerated(conformance.Break{Law: "STOMP-ESC-007", Reason: "CONNECT headers are read verbatim", Expected: "CONNECTED", Seen: o.String(), Timed: o.Timed})
 		}
 	case version == "1.0":
 	case h.Variation == "stomp":
+		s.Means(refusesSTOMP)
 		law := "STOMP-CONNECT-005"
 		if f.Command = "STOMP"; version == "1.2" {
 			law = "STOMP-CONNECT-004"
@@ -120,6 +131,7 @@ func (h handshake) checkVariation(s *wire.T, version string, connected *wire.Fra
 		if o := answer(); o.Error != nil {
 			p.End("STOMP-CONNECT-008", "a rejected connection is closed after its ERROR")
 		} else if o.Frame == nil {
+			s.Means(wire.NoError("a wrong passcode", o))
 			p.Miss("STOMP-CONNECT-008", "a rejected connection is told why by an ERROR", "ERROR", o)
 		}
 	}

@@ -31,7 +31,7 @@ func (in idleSession) open(s *wire.T) (p *wire.Conn, client, server time.Duratio
 	}
 	p.Send(connect)
 	v, ok := p.Expect("", "the connection is accepted", "CONNECTED", wire.Is("CONNECTED")).Lookup("heart-beat")
-	if !s.Check(!ok || wire.BeatSyntax.MatchString(v), "STOMP-HEARTBEAT-001", "a heart-beat header is two non-negative integers and a comma", "digits,digits", wire.Quoted(v, 80)) {
+	if !s.Means(badBeatHeader).Check(!ok || wire.BeatSyntax.MatchString(v), "STOMP-HEARTBEAT-001", "a heart-beat header is two non-negative integers and a comma", "digits,digits", wire.Quoted(v, 80)) {
 		s.Stop()
 	}
 	var can, wants uint32
@@ -67,17 +67,17 @@ func checkIdleSession(s *wire.T, in idleSession) {
 		b := conformance.Break{Law: "STOMP-HEARTBEAT-003", Expected: "the connection stays open", Seen: fmt.Sprintf("closed after %v", at.Sub(opened).Round(time.Millisecond)), Timed: true}
 		switch {
 		case client == 0:
-			b.Reason = "a client that owes no heart-beats is not timed out"
+			b.Reason, b.Symptom = "a client that owes no heart-beats is not timed out", dropsIdle
 		case max(silence, at.Sub(wrote)) > client*9/10:
 			return
 		case stream == "":
-			b.Reason = "a client is alive until the negotiated interval has passed"
+			b.Reason, b.Symptom = "a client is alive until the negotiated interval has passed", dropsEarly
 		default:
-			b.Law, b.Reason = "STOMP-HEARTBEAT-007", "any octet is a sign of life, also inside a frame"
+			b.Law, b.Reason, b.Symptom = "STOMP-HEARTBEAT-007", "any octet is a sign of life, also inside a frame", dropsActive
 		}
 		s.Stopped(b)
 	}
-	s.Check(s.Version() != "1.1" || p.Reader.CR == 0, "STOMP-HEARTBEAT-006", "a heart-beat of 1.1 is a single LF", "LF octets only", "a CR among the beats")
+	s.Means(beatWithCR).Check(s.Version() != "1.1" || p.Reader.CR == 0, "STOMP-HEARTBEAT-006", "a heart-beat of 1.1 is a single LF", "LF octets only", "a CR among the beats")
 	// A broker may take a client that misses its own beats for dead, and need not close the socket at once.
 	if client > 0 && max(silence, time.Since(wrote)) > client*9/10 {
 		return
@@ -90,7 +90,7 @@ func checkIdleSession(s *wire.T, in idleSession) {
 	if gap := wire.LongestGap(opened, p.Arrivals, time.Now()); server > 0 && (allLate || gap > 2*server+wire.BeatTolerance) {
 		s.Broken(conformance.Break{
 			Law: "STOMP-HEARTBEAT-004", Reason: "a server that promised a beat every n ms sends octets at least that often",
-			Expected: fmt.Sprintf("a gap of at most %v", server), Seen: fmt.Sprintf("a gap of %v", gap.Round(time.Millisecond)), Timed: true,
+			Expected: fmt.Sprintf("a gap of at most %v", server), Seen: fmt.Sprintf("a gap of %v", gap.Round(time.Millisecond)), Timed: true, Symptom: beatsLate,
 		})
 	}
 }

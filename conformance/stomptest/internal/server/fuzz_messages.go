@@ -120,6 +120,7 @@ func checkMessages(s *wire.T, in messages) {
 		if plain == nil && !told.Timed {
 			s.Unsupported("a valid SEND is refused: %s", told)
 		} else if plain == nil {
+			s.Means(r.whatDiffers(f, nil))
 			sender.Miss("STOMP-SEND-004", "a valid SEND is delivered or refused", "MESSAGE", told)
 		}
 		// The plain frame is the control: only what differs from its MESSAGE is charged to the framing.
@@ -130,6 +131,7 @@ func checkMessages(s *wire.T, in messages) {
 				b.Seen, b.Timed = "no MESSAGE; the sender got "+told.String(), told.Timed
 			}
 			if got == nil || !bytes.Equal(got.Body, plain.Body) || slices.ContainsFunc(f.Headers, func(h wire.Header) bool { return got.Get(h.Name) != plain.Get(h.Name) }) {
+				b.Symptom = r.whatDiffers(f, got)
 				s.Stopped(b)
 			}
 		}
@@ -137,10 +139,23 @@ func checkMessages(s *wire.T, in messages) {
 	if last := r.raw("SEND", "", "unfinished"); in.Unfinished > 0 {
 		sender.RawString(last[:len(last)-min(int(in.Unfinished), 8)])
 		sender.Close()
+		s.Means(incompleteFrame)
 		r.witness.Quiet("STOMP-FRAME-001", "a frame that was cut short is not whole and not processed", func(f *wire.Frame) bool {
 			return f.Command == "MESSAGE" && bytes.HasPrefix(f.Body, []byte("unf"))
 		})
 	}
+}
+
+// whatDiffers returns the symptom of a SEND whose MESSAGE is wrong, or nil.
+func (r *relay) whatDiffers(sent, got *wire.Frame) conformance.Symptom {
+	if got == nil {
+		return cmp.Or(r.witness.WhyNot(wire.Is("MESSAGE")), wire.Lost)
+	}
+	symptom := r.s.WhatIsWrong(got, "")
+	for _, h := range sent.Headers {
+		symptom = cmp.Or(symptom, r.s.WhatIsWrong(got, h.Name))
+	}
+	return cmp.Or(symptom, wire.CompareBody(string(sent.Body), string(got.Body)))
 }
 
 // next takes and acknowledges a MESSAGE, or returns what came instead.
@@ -155,6 +170,7 @@ func (in messages) next(r *relay, sender *wire.Conn) (*wire.Frame, wire.Reply) {
 	}
 	if m := o.Frame; m != nil && strings.HasPrefix(in.Ack, "client") {
 		if r.witness.Version == "1.2" && m.Get("ack") == "" {
+			r.s.Means(wire.Lacks("MESSAGE", "ack"))
 			r.witness.Miss("STOMP-SUBSCRIBE-011", "a MESSAGE that needs an ACK carries an ack header", "a non-empty ack header", o)
 		}
 		r.witness.Send(r.witness.AckFrame("ACK", m))
@@ -165,32 +181,32 @@ func (in messages) next(r *relay, sender *wire.Conn) (*wire.Frame, wire.Reply) {
 // checkRelayed compares a MESSAGE with its SEND.
 func checkRelayed(p *wire.Conn, sent, got *wire.Frame) {
 	s := p.T
-	s.CheckEqual("STOMP-BODY-014", "a body arrives unchanged", string(sent.Body), string(got.Body))
-	s.Check(got.Get("destination") != "" && got.Get("message-id") != "", "STOMP-SUBSCRIBE-010", "a MESSAGE carries destination and message-id", "both headers", got.String())
+	s.CheckBody(got, "STOMP-BODY-014", "a body arrives unchanged", string(sent.Body))
+	s.Means(lacksAddress(got)).Check(got.Get("destination") != "" && got.Get("message-id") != "", "STOMP-SUBSCRIBE-010", "a MESSAGE carries destination and message-id", "both headers", got.String())
 	law := "STOMP-SUBSCRIBE-010"
 	if p.Version == "1.0" {
 		law = "STOMP-SUBSCRIBE-002"
 	}
-	named := s.CheckEqual(law, "subscription names the subscription that the MESSAGE is for", "w", got.Get("subscription"))
+	named := s.Means(wire.WrongSubscription).CheckHeader(got, law, "subscription names the subscription that the MESSAGE is for", "subscription", "w")
 	for _, h := range sent.Headers {
 		want := sent.Get(h.Name)
 		switch seen, present := got.Lookup(h.Name); {
 		case present && seen == want, h.Name == "subscription":
 		case h.Name == "content-type":
-			keepsType(s, want, seen)
+			keepsType(s, want, got)
 		case p.Version == "1.0":
 		case h.Name == "destination":
 			renames(s, want, seen)
 		case slices.ContainsFunc(sent.Headers, func(o wire.Header) bool { return o.Name == h.Name && o.Value != want }):
 			if present && seen == h.Value && seen != strings.TrimSpace(want) {
-				repeated(s, "of a repeated header the first value counts", wire.Quoted(want, 80), wire.Quoted(seen, 80))
+				repeated(s, "of a repeated header the first value counts", wire.Quoted(want, 80), wire.Quoted(seen, 80), lastHeaderWins)
 			}
 		case !present:
 			header(s, got, "STOMP-SEND-003", "a user header is passed on", h.Name, want)
 		case strings.TrimSpace(seen) == strings.TrimSpace(want):
-			s.CheckEqual("STOMP-SEND-003", "a user header keeps the white space at its ends", want, seen)
+			s.CheckHeader(got, "STOMP-SEND-003", "a user header keeps the white space at its ends", h.Name, want)
 		default:
-			s.CheckEqual("STOMP-SEND-003", "a user header arrives unchanged", want, seen)
+			s.CheckHeader(got, "STOMP-SEND-003", "a user header arrives unchanged", h.Name, want)
 		}
 	}
 	if !named {

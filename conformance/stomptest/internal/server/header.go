@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,11 +10,14 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
+var anyCase = accepts("header names in any letter case").After(foldsNames)
+
 func headerCases() []conformance.Case {
 	return slices.Concat(headerShapeCases(), headerRepeatCases(), headerTextCases())
 }
 
 func headerShapeCases() []conformance.Case {
+	noColon, noName := accepts("a header line without a colon"), accepts("a header line without a name")
 	return []conformance.Case{
 		{
 			ID:       "stomp/server/header/empty-value",
@@ -34,8 +38,8 @@ func headerShapeCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
 				trials := r.try(r.lines("header line without colon", "abc\n"), r.lines("header line of one octet", "a\n"))
-				never(trials, s.Tolerated, "STOMP-HDR-001", "a header line has a colon")
-				unnamed(s, trials)
+				never(trials, s.Tolerated, "STOMP-HDR-001", "a header line has a colon", noColon)
+				unnamed(s, trials, noColon)
 			}),
 		},
 		{
@@ -47,12 +51,12 @@ func headerShapeCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
 				trials := r.try(r.lines("header line without name", ":v\n"), r.lines("a colon alone", ":\n"))
-				never(trials, s.Tolerated, "STOMP-HDR-001", "a header line has a name")
-				unnamed(s, trials)
+				never(trials, s.Tolerated, "STOMP-HDR-001", "a header line has a name", noName)
+				unnamed(s, trials, noName)
 			}),
 		},
 		neverCase("stomp/server/header/names-are-case-sensitive", "Destination is not destination",
-			wire.AllVersions, "STOMP-HDR-006", (*wire.T).Broken, "a header name in another letter case does not stand for destination",
+			wire.AllVersions, "STOMP-HDR-006", (*wire.T).Broken, "a header name in another letter case does not stand for destination", anyCase,
 			func(r *relay) []variant { return []variant{r.renamed("Destination"), r.renamed("DESTINATION")} }),
 		{
 			ID:       "stomp/server/header/content-length-is-case-sensitive",
@@ -63,8 +67,11 @@ func headerShapeCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
 				t := r.try(r.lines("Content-Length:1 on a longer body", "Content-Length:1\n"))[0]
+				if t.message == nil && r.passes("Content-Width", "1") {
+					t.symptom = t.showing(refuses("Content-Length", "Takes a user header Content-Length for content-length").After(anyCase, foldsNames))
+				}
 				if always(s, t, "STOMP-HDR-006", "a header name in another letter case does not stand for content-length") {
-					s.CheckEqual("STOMP-HDR-006", "the body is not cut by a header that is none of its own", token(0), string(t.message.Body))
+					s.CheckBody(t.message, "STOMP-HDR-006", "the body is not cut by a header that is none of its own", token(0))
 				}
 			}),
 		},
@@ -100,6 +107,7 @@ func headerShapeCases() []conformance.Case {
 		},
 		neverCase("stomp/server/header/padded-name-is-another-name", "a name with a space beside it is another name",
 			wire.Since11, "STOMP-HDR-007", (*wire.T).Broken, "a name is not trimmed: with a space beside it, it is not destination",
+			accepts("a header name with spaces around it as the name without").After(trims),
 			func(r *relay) []variant { return []variant{r.renamed("destination "), r.renamed(" destination")} }),
 		{
 			ID:       "stomp/server/header/padded-destination-is-another-destination",
@@ -116,6 +124,7 @@ func headerShapeCases() []conformance.Case {
 				// What a destination means is the server's, and two names may be one place to it.
 				optional(s, conformance.Break{
 					Law: "STOMP-HDR-007", Reason: "a value is not trimmed: with a space before it, it is not the same destination", Expected: t.name + ": no MESSAGE", Seen: t.name + ": " + t.seen(),
+					Symptom: trims,
 				})
 				if got := t.message.Get("destination"); got != " "+r.place {
 					renames(s, " "+r.place, got)
@@ -166,26 +175,28 @@ func headerShapeCases() []conformance.Case {
 						// Split at the first colon as it must be: that it writes escapes into 1.0 is judged by STOMP-ESC-010.
 						s.Note("further colons", "kept, and written as escapes")
 					default:
-						s.CheckEqual("STOMP-HDR-004", reason, "a:b:", got)
+						s.CheckHeader(t.message, "STOMP-HDR-004", reason, "x", "a:b:")
 					}
 				}
 			}),
 		},
 		neverCase("stomp/server/header/raw-colon-in-value", "a second raw colon in a header line is refused by the reference",
-			wire.Since11, "STOMP-HDR-005", (*wire.T).Broken, "the grammar of a value has no raw colon",
+			wire.Since11, "STOMP-HDR-005", (*wire.T).Broken, "the grammar of a value has no raw colon", accepts("a raw colon in a header value"),
 			func(r *relay) []variant { return []variant{r.lines("x:a:b", "x:a:b\n")} }),
 	}
 }
 
 // unnamed judges the lines that a server writes itself, having taken one that is no header: to write it on is more
 // than to tolerate it.
-func unnamed(s *wire.T, trials []trial) {
+func unnamed(s *wire.T, trials []trial, taken conformance.Symptom) {
+	taken.Kind, taken.Consequence, taken.Cause = conformance.SymptomMalformed, conformance.Misbehaves, taken.Headline
+	taken.Headline = "Relays " + taken.Subject + " to subscribers"
 	for _, t := range trials {
 		if t.message == nil {
 			continue
 		}
 		for _, f := range t.message.Faults {
-			s.Check(f.Law != "STOMP-HDR-001", "STOMP-HDR-001", "every header line that a server sends has a name and a colon", "a well-formed MESSAGE", f.Text)
+			s.Means(t.showing(taken)).Check(f.Law != "STOMP-HDR-001", "STOMP-HDR-001", "every header line that a server sends has a name and a colon", "a well-formed MESSAGE", f.Text)
 		}
 	}
 }
@@ -218,9 +229,12 @@ func carries(s *wire.T, law, reason string, kv ...string) {
 
 // repeated judges a server that did not go by the first of several headers of one name. 1.2 asks it of both sides,
 // 1.1 of clients alone, and 1.0 of nobody.
-func repeated(s *wire.T, reason, expected, seen string) {
+func repeated(s *wire.T, reason, expected, seen string, basic conformance.Symptom) {
 	s.Step()
-	b := conformance.Break{Law: "STOMP-HDR-009", Reason: reason, Expected: expected, Seen: seen}
+	b := conformance.Break{Law: "STOMP-HDR-009", Reason: reason, Expected: expected, Seen: seen, Symptom: lastHeaderWins}
+	if basic.Headline != "" && basic.Headline != "Changes "+wire.HeaderValues {
+		b.Symptom = basic
+	}
 	if s.Version() == "1.2" {
 		s.Broken(b)
 		return
@@ -249,7 +263,7 @@ func headerRepeatCases() []conformance.Case {
 					return
 				}
 				if o.Frame == nil || other != nil {
-					repeated(s, reason, "a MESSAGE at the first destination only", fmt.Sprintf("first: %s; second: %s; the sender got %s", o, other, refusal))
+					repeated(s, reason, "a MESSAGE at the first destination only", fmt.Sprintf("first: %s; second: %s; the sender got %s", o, other, refusal), conformance.Symptom{})
 				}
 			}),
 		},
@@ -265,7 +279,7 @@ func headerRepeatCases() []conformance.Case {
 				r.requireHeaders()
 				if t := r.try(r.lines("foo:World, foo:Hello", "foo:World\nfoo:Hello\n"))[0]; always(s, t, "STOMP-HDR-009", reason) {
 					if got, ok := t.message.Lookup("foo"); !ok || got != "World" {
-						repeated(s, reason, `foo "World"`, fmt.Sprintf("foo %q", got))
+						repeated(s, reason, `foo "World"`, fmt.Sprintf("foo %q", got), s.WhatIsWrong(t.message, "foo"))
 					}
 				}
 			}),
@@ -287,7 +301,7 @@ func headerRepeatCases() []conformance.Case {
 					return
 				}
 				if want, got := token(0)+"\x00b", string(t.message.Body); got != want {
-					repeated(s, "of a repeated content-length the first counts the body", fmt.Sprintf("%q", want), fmt.Sprintf("%q", got))
+					repeated(s, "of a repeated content-length the first counts the body", fmt.Sprintf("%q", want), fmt.Sprintf("%q", got), lastHeaderWins.After(cutsAtNUL))
 				}
 			}),
 		},
@@ -336,7 +350,7 @@ func headerRepeatCases() []conformance.Case {
 						got = append(got, h.Name+":"+h.Value)
 					}
 				}
-				s.CheckEqual("STOMP-HDR-010", "every entry of a header is kept in wire order", "x:1 y:2 x:3", strings.Join(got, " "))
+				s.Means(lastHeaderWins).CheckEqual("STOMP-HDR-010", "every entry of a header is kept in wire order", "x:1 y:2 x:3", strings.Join(got, " "))
 			}),
 		},
 		{
@@ -353,6 +367,7 @@ func headerRepeatCases() []conformance.Case {
 				}
 				t := r.try(r.lines("100 user headers", lines.String()))[0]
 				if t.message == nil {
+					s.Means(cmp.Or(t.sender.WhyRefused(), r.witness.WhyNot(wire.HasBody(token(0)))))
 					s.Check(t.answer.Error != nil, "STOMP-LIMIT-019", "a server that limits the number of headers says so by ERROR", "MESSAGE or ERROR", t.seen())
 					s.Untested("STOMP-SEND-003")
 					return

@@ -60,7 +60,7 @@ func headerTextCases() []conformance.Case {
 					variants = append(variants, r.lines(fmt.Sprintf("% X in a value", octets), "x:a"+octets+"\n"))
 				}
 				variants = append(variants, r.lines("C0 AF in a name", "x\xc0\xaf:a\n"))
-				never(r.try(variants...), s.Tolerated, "STOMP-FRAME-014", "commands and headers are UTF-8")
+				never(r.try(variants...), s.Tolerated, "STOMP-FRAME-014", "commands and headers are UTF-8", accepts("a header that is not valid UTF-8"))
 			}),
 		},
 		{
@@ -73,7 +73,8 @@ func headerTextCases() []conformance.Case {
 				const reason = "a 1.0 header has no LF: a value with one cannot be said there, and must not become lines of its own"
 				m := crossing(s, later(s), "STOMP-HDR-003", "x", "a\ninjected:1\n\ncut")
 				_, injected := m.Lookup("injected")
-				s.Check(!injected && string(m.Body) == crossed, "STOMP-HDR-003", reason, "no such header, and the body as sent", m.String())
+				s.Means(wire.At("injected:", harms(conformance.SymptomNotEscaped, "LF in 1.0", "Writes a raw LF into a header for a STOMP 1.0 subscriber, so a sender can inject headers")))
+				s.CheckFrame(m, "x-plain", !injected && string(m.Body) == crossed, "STOMP-HDR-003", reason, "no such header, and the body as sent", m.String())
 			}),
 		},
 		{
@@ -88,6 +89,7 @@ func headerTextCases() []conformance.Case {
 					if h.Value == "" || strings.ContainsFunc(h.Name+h.Value, func(r rune) bool { return r > 127 }) {
 						s.Tolerated(conformance.Break{
 							Law: "STOMP-HDR-003", Reason: "a 1.0 header is US-ASCII with a value", Expected: "no such header", Seen: fmt.Sprintf("%q:%q", h.Name, h.Value),
+							Symptom: wire.At(conformance.Escape([]byte(h.Name+":")), wrong(conformance.SymptomMalformed, "1.0 header", "Sends empty or non-ASCII header values to a STOMP 1.0 subscriber")),
 						})
 					}
 				}

@@ -30,6 +30,7 @@ func heartBeatCases() []conformance.Case {
 				if !ok {
 					s.Unsupported("the target sends no heart-beat header, which is optional")
 				}
+				s.Means(badBeatHeader)
 				s.Check(wire.BeatSyntax.MatchString(v), "STOMP-HEARTBEAT-001",
 					"a heart-beat header is two non-negative integers and a comma", "digits,digits", fmt.Sprintf("%q", v))
 			}),
@@ -42,6 +43,7 @@ func heartBeatCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				p := s.Connect("a")
 				ended := p.Ends(5 * s.Timing().HeartBeat)
+				s.Means(dropsIdle)
 				s.Check(!ended, "STOMP-HEARTBEAT-002", "a missing heart-beat header means 0,0: an idle client is not timed out",
 					"the connection stays open", "connection ended by the target")
 				idleThenUsable(p, ended, "STOMP-HEARTBEAT-002")
@@ -81,6 +83,7 @@ func heartBeatCases() []conformance.Case {
 				if p.Reader.EOLs+p.Reader.CR == 0 {
 					s.Blocked("stomp/server/heart-beat/server-keeps-its-promise", "no beat arrived in %v", 3*n)
 				}
+				s.Means(beatWithCR)
 				s.Check(p.Reader.CR == 0 && !p.Reader.Partial(), "STOMP-HEARTBEAT-006", "a heart-beat of 1.1 is a single LF",
 					"LF octets only", fmt.Sprintf("%d CR octets among the beats", p.Reader.CR))
 			}),
@@ -102,6 +105,7 @@ func heartBeatCases() []conformance.Case {
 						s.Unsupported("a silent client is not timed out in that time either")
 					}
 				})
+				s.Means(dropsActive)
 				octets := s.Encode(wire.NewFrame("SEND", "destination", place).Carrying("trickled"))
 				tail := len(octets) - 8
 				p.Raw(octets[:tail])
@@ -129,6 +133,7 @@ func heartBeatCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				// From before the target knows of it: what is late on this side makes its patience look longer, never shorter.
 				from := time.Now()
+				s.Means(dropsEarly)
 				p, n := beating(s, "2", 0)
 				p.Ends(3*n + time.Second)
 				ending, at := p.Socket.Ending()
@@ -173,6 +178,7 @@ func heartBeatCases() []conformance.Case {
 					if o.Frame != nil {
 						seen = "accepted, heart-beat " + strconv.Quote(o.Frame.Get("heart-beat"))
 						if s.Target().Reference() {
+							s.Means(accepts("a malformed heart-beat header"))
 							s.Check(false, "STOMP-HEARTBEAT-009", "the reference refuses a malformed heart-beat", "ERROR", seen)
 						}
 					}
@@ -209,6 +215,7 @@ func keepsPromise(s *wire.T) {
 		for p.Pull(end) {
 		}
 		ending, _ := p.Socket.Ending()
+		s.Means(dropsIdle)
 		s.Check(ending == conformance.Open, "STOMP-HEARTBEAT-003", "a client that promises no beats is not timed out", "the connection stays open", "connection "+ending.String())
 		gap := wire.LongestGap(p.Opened, p.Arrivals, end)
 		longest = max(longest, gap)
@@ -225,7 +232,7 @@ func keepsPromise(s *wire.T) {
 		s.Broken(conformance.Break{
 			Law: "STOMP-HEARTBEAT-004", Reason: "a server that promised a beat every n ms sends octets at least that often",
 			Expected: fmt.Sprintf("a gap of at most %v, tolerance %v", n, wire.BeatTolerance),
-			Seen:     fmt.Sprintf("gaps of up to %v, on %d of %d connections", longest.Round(time.Millisecond), late, promised), Timed: true,
+			Seen:     fmt.Sprintf("gaps of up to %v, on %d of %d connections", longest.Round(time.Millisecond), late, promised), Timed: true, Symptom: beatsLate,
 		})
 	}
 }
@@ -266,7 +273,7 @@ func beating(s *wire.T, send string, want int) (*wire.Conn, time.Duration) {
 func idleThenUsable(p *wire.Conn, ended bool, law string) {
 	const reason = "an idle session without heart-beats goes on working"
 	if ended {
-		p.T.Stopped(conformance.Break{Law: law, Reason: reason, Expected: "the connection stays open", Seen: "connection ended by the target"})
+		p.T.Stopped(conformance.Break{Law: law, Reason: reason, Expected: "the connection stays open", Seen: "connection ended by the target", Symptom: dropsIdle})
 	}
 	p.Sync()
 }

@@ -22,8 +22,8 @@ func interopCases() []conformance.Case {
 				p.Subscribe("s", q, "client")
 				p.Send(wire.NewFrame("SEND", "destination", q, "x", "a:b\nc\\d\r", "x", "second").Carrying("bin\x00\xff"))
 				m := p.Message(law, "a binary message with escaped headers is delivered")
-				s.CheckEqual(law, "a binary body arrives unchanged", "bin\x00\xff", string(m.Body))
-				s.CheckEqual(law, "the first value of a repeated header arrives, decoded", "a:b\nc\\d\r", m.Get("x"))
+				s.CheckBody(m, law, "a binary body arrives unchanged", "bin\x00\xff")
+				s.CheckHeader(m, law, "the first value of a repeated header arrives, decoded", "x", "a:b\nc\\d\r")
 				p.Accepted(law, "the ACK is receipted", p.AckFrame("ACK", m))
 				for _, end := range []string{"ABORT", "COMMIT"} {
 					tx := s.Unique("tx")
@@ -33,13 +33,13 @@ func interopCases() []conformance.Case {
 					p.Receipt(law, end+" is receipted", end)
 				}
 				m = p.Message(law, "the committed message is delivered")
-				s.CheckEqual(law, "of two transactions the committed one is delivered", "COMMIT", string(m.Body))
+				s.CheckBody(m, law, "of two transactions the committed one is delivered", "COMMIT")
 				p.Confirmed(p.AckFrame("ACK", m))
 				p.Send(wire.NewFrame("DISCONNECT", "receipt", "bye"))
 				p.Receipt(law, "DISCONNECT is receipted", "bye")
 				bad := s.Connect("b")
 				bad.Send(wire.NewFrame("BOGUS"))
-				bad.Error(law, "an unknown command is answered with ERROR")
+				bad.Error(law, "an unknown command is answered with ERROR", "an unknown command")
 			}),
 		},
 		{
@@ -55,7 +55,7 @@ func interopCases() []conformance.Case {
 				p.Subscribe("s", q, "client")
 				p.Send(wire.NewFrame("SEND", "destination", q).Carrying("bin\x00\xff"))
 				m := p.Message(law, "a binary message is delivered")
-				s.CheckEqual(law, "a binary body arrives unchanged", "bin\x00\xff", string(m.Body))
+				s.CheckBody(m, law, "a binary body arrives unchanged", "bin\x00\xff")
 				p.Accepted(law, "the ACK of the version is receipted", p.AckFrame("ACK", m))
 				for _, end := range []string{"ABORT", "COMMIT"} {
 					tx := s.Unique("tx")
@@ -64,13 +64,14 @@ func interopCases() []conformance.Case {
 					p.Confirmed(wire.NewFrame(end, "transaction", tx))
 				}
 				m = p.Message(law, "the committed message is delivered")
-				s.CheckEqual(law, "of two transactions the committed one is delivered", "COMMIT", string(m.Body))
+				s.CheckBody(m, law, "of two transactions the committed one is delivered", "COMMIT")
 				p.Confirmed(p.AckFrame("ACK", m))
 				if s.Section().Login == "" {
 					return
 				}
 				stranger := s.Open("b")
 				stranger.Send(wire.NewFrame("CONNECT", "accept-version", s.Version(), "host", s.Host(), "login", s.Section().Login, "passcode", s.Unique("wrong")))
+				s.Means(accepts("a wrong passcode"))
 				stranger.Refusal(law, "a wrong passcode ends in ERROR or close")
 			}),
 		},

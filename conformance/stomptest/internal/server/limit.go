@@ -51,7 +51,10 @@ func limitCases() []conformance.Case {
 					return
 				}
 				m := r.witness.Await(wire.Is("MESSAGE"), s.Timing().Reply)
-				s.Check(m.Frame != nil && string(m.Frame.Body) == body, "STOMP-SEND-004", "a body that was taken is conveyed octet for octet", "MESSAGE with the body of 1 MiB", m.String())
+				if m.Frame == nil {
+					s.Means(r.witness.WhyMissed())
+				}
+				s.CheckFrame(m.Frame, "", m.Frame != nil && string(m.Frame.Body) == body, "STOMP-SEND-004", "a body that was taken is conveyed octet for octet", "MESSAGE with the body of 1 MiB", m.String())
 			}),
 		},
 		{
@@ -69,6 +72,7 @@ func limitCases() []conformance.Case {
 					p.RawString(strings.TrimSuffix(r.raw("SEND", "content-length:"+n+"\n", "0123456789"), "\x00"))
 					serves(s, "a content-length of "+n)
 				}
+				s.Means(ignoresLength)
 				r.witness.Quiet("STOMP-BODY-003", reason, wire.Is("MESSAGE"))
 			}),
 		},
@@ -167,10 +171,18 @@ func refusedForSize(s *wire.T, p *wire.Conn, what string, o wire.Reply) {
 	case o.Ended == conformance.EOF || o.Timed:
 		s.Broken(conformance.Break{
 			Law: law, Reason: "a server that limits the size of frames says so by ERROR and closes", Expected: what + ": RECEIPT, or ERROR", Seen: what + ": " + o.String(), Timed: o.Timed,
+			Symptom: overLimit(what, o),
 		})
 	default:
 		s.Chose(law, "a reset may have swallowed the ERROR", what+": "+o.String())
 	}
+}
+
+func overLimit(what string, o wire.Reply) conformance.Symptom {
+	if o.Timed {
+		return wrong(conformance.SymptomMissing, "limit", "Neither processes nor refuses a very large frame").For("(" + what + ")")
+	}
+	return wrong(conformance.SymptomCloses, "limit", "Drops the connection at a size limit without an ERROR").For("(" + what + ")").After(wire.NoError("", o))
 }
 
 // referenceLimitCases measure the limits that the reference states. Others have limits of their own.
@@ -249,6 +261,7 @@ func boundary(s *wire.T, law, what string, octets func(n int) string) {
 	if !s.Target().Reference() {
 		s.Unsupported("the limit is the reference's own")
 	}
+	s.Means(wrong(conformance.SymptomChanged, "limit", "Does not apply its stated limit of "+what))
 	at, over := behind(s.Connect("at"), octets(0)), behind(s.Connect("over"), octets(1))
 	s.Check(at.Frame != nil, law, what+" is within the limit", "RECEIPT of the frame behind", at.String())
 	s.Check(over.Error != nil, law, what+" and one more is over the limit", "ERROR", over.String())

@@ -38,7 +38,7 @@ func nackCases() []conformance.Case {
 				p.Reset()
 				back := comeBack(s, q)
 				for _, i := range []int{0, 2} {
-					s.Check(!back[string(got[i].Body)], "STOMP-NACK-002", settled, "not redelivered", string(got[i].Body)+" redelivered")
+					s.Means(wire.NackCoversMore.For(inMode("client-individual")).After(wire.AckIgnored)).Check(!back[string(got[i].Body)], "STOMP-NACK-002", settled, "not redelivered", string(got[i].Body)+" redelivered")
 				}
 			}),
 		},
@@ -52,6 +52,7 @@ func nackCases() []conformance.Case {
 				s.Control("NACK", nackActs("client"))
 				q, p, got := unacked(s, "client", 3)
 				p.Confirmed(p.AckFrame("NACK", got[1]))
+				s.Means(wire.NackCoversMore.For(inMode("client")))
 				p.Quiet("STOMP-NACK-002", "a NACK has no effect on a message delivered later than the one it names", wire.HasBody(string(got[2].Body)))
 				// What becomes of the named message must become of the earlier one, too.
 				first, named := string(got[0].Body), string(got[1].Body)
@@ -60,14 +61,14 @@ func nackCases() []conformance.Case {
 					again[string(m.Body)] = true
 					p.Send(p.AckFrame("ACK", m))
 				}
-				s.Check(!again[named] || again[first], "STOMP-NACK-002", "a NACK in client mode covers the messages before the one it names: what was redelivered is redelivered with them",
+				s.Means(wire.NackCoversLess).Check(!again[named] || again[first], "STOMP-NACK-002", "a NACK in client mode covers the messages before the one it names: what was redelivered is redelivered with them",
 					first+" and "+named+" redelivered", named+" alone redelivered")
 				if !again[named] {
 					p.Accepted("STOMP-NACK-002", "a message delivered later than the one named in NACK can still be acknowledged", p.AckFrame("ACK", got[2]))
 				}
 				p.Reset()
 				back := comeBack(s, q)
-				s.Check(again[named] || back[named] || !back[first], "STOMP-NACK-002", "a NACK in client mode covers the messages before the one it names: they are gone when it is gone",
+				s.Means(wire.NackCoversLess).Check(again[named] || back[named] || !back[first], "STOMP-NACK-002", "a NACK in client mode covers the messages before the one it names: they are gone when it is gone",
 					first+" gone like "+named, first+" still in the queue")
 			}),
 		},
@@ -95,7 +96,7 @@ func nackCases() []conformance.Case {
 				if m := next(); m != nil && string(m.Body) == "m1" && next() == nil {
 					s.Broken(conformance.Break{
 						Law: "STOMP-NACK-002", Reason: "a NACK in client mode covers the messages before the one it names: they are gone when it is gone",
-						Expected: "m1 gone like m2", Seen: "m1 still in the queue", Timed: true,
+						Expected: "m1 gone like m2", Seen: "m1 still in the queue", Timed: true, Symptom: wire.NackCoversLess,
 					})
 				}
 			}),

@@ -63,11 +63,12 @@ func negotiateCases() []conformance.Case {
 				switch {
 				case o.Frame != nil:
 					v, ok := o.Frame.Lookup("version")
-					s.Check(!ok || v == "1.0", "STOMP-NEGOTIATE-002", reason, "CONNECTED without version or with version:1.0", o.String())
+					s.Means(notVersion10).Check(!ok || v == "1.0", "STOMP-NEGOTIATE-002", reason, "CONNECTED without version or with version:1.0", o.String())
 					if s.Has(wire.Delivery) {
 						speaks10(p)
 					}
 				case o.Timed:
+					s.Means(refuses("CONNECT", "Does not answer a CONNECT without accept-version"))
 					p.Miss("STOMP-NEGOTIATE-002", reason, "CONNECTED or ERROR", o)
 				}
 			}),
@@ -96,11 +97,12 @@ func negotiateCases() []conformance.Case {
 				p.Send(s.ConnectFrame("9.9"))
 				f := refusedVersion(p, "STOMP-NEGOTIATE-005")
 				v := f.Get("version")
-				s.Check(listsVersions(v, s.Capabilities().Versions), "STOMP-NEGOTIATE-005",
+				s.Means(versionsUnlisted).Check(listsVersions(v, s.Capabilities().Versions), "STOMP-NEGOTIATE-005",
 					"the ERROR carries a version header with a comma list of supported versions",
 					"version:"+strings.Join(s.Capabilities().Versions, ","), fmt.Sprintf("version:%q", v))
 				if len(f.Body) > 0 {
 					ct := f.Get("content-type")
+					s.Means(wire.At("ERROR", wrong(conformance.SymptomMissing, "content-type", "The ERROR for an unsupported version has a body that is not text/plain")).After(untyped, badContentType))
 					s.Check(strings.HasPrefix(ct, "text/plain"), "STOMP-NEGOTIATE-005", "the explanation is text/plain", "content-type:text/plain", fmt.Sprintf("content-type:%q", ct))
 				}
 			}),
@@ -127,7 +129,7 @@ func negotiateCases() []conformance.Case {
 					s.Note("control", "the header is not relayed as sent in a packet of its own either")
 					return
 				}
-				s.CheckEqual("STOMP-NEGOTIATE-006", "octets behind the handshake are read by the rules of the session's version", want, m.Get("x"))
+				s.CheckHeader(m, "STOMP-NEGOTIATE-006", "octets behind the handshake are read by the rules of the session's version", "x", want)
 			}),
 		},
 		{
@@ -185,6 +187,7 @@ func negotiated(s *wire.T, offer string) {
 	o := p.Await(wire.Is("CONNECTED"), s.Timing().Reply)
 	if o.Frame == nil {
 		if o.Timed || want != "" {
+			s.Means(refusesOffer)
 			p.Miss("STOMP-NEGOTIATE-003", "an offer of "+offer+" is answered", "CONNECTED version:"+want, o)
 		}
 		return
@@ -194,20 +197,31 @@ func negotiated(s *wire.T, offer string) {
 		got = "1.0"
 	}
 	if want == "" {
-		s.Check(slices.Contains(listed, got), "STOMP-NEGOTIATE-003", "the version chosen is one that the client listed", "ERROR, or a version out of "+offer, "version "+got)
+		s.Means(versionSymptom(o.Frame, unofferedVersion)).Check(slices.Contains(listed, got), "STOMP-NEGOTIATE-003", "the version chosen is one that the client listed", "ERROR, or a version out of "+offer, "version "+got)
 		return
 	}
-	s.CheckEqual("STOMP-NEGOTIATE-003", "the highest common version of "+offer+" is chosen", want, got)
+	s.Means(versionSymptom(o.Frame, wrongVersion)).CheckEqual("STOMP-NEGOTIATE-003", "the highest common version of "+offer+" is chosen", want, got)
 }
+
+// versionSymptom returns s, unless CONNECTED names no version at all.
+func versionSymptom(connected *wire.Frame, s conformance.Symptom) conformance.Symptom {
+	if connected.Get("version") == "" {
+		return wire.Lacks("CONNECTED", "version")
+	}
+	return s
+}
+
+var refusesOffer = wire.At("accept-version:", refuses("accept-version", "Refuses a CONNECT whose accept-version lists a version that it supports among others"))
 
 // refusedVersion waits for the ERROR that says there is no common version.
 func refusedVersion(p *wire.Conn, law string) *wire.Frame {
 	const reason = "a connection without a common version is refused with ERROR"
 	o := p.Await(wire.Is("CONNECTED"), p.T.Timing().Reply)
 	if o.Frame != nil {
-		p.T.Stopped(conformance.Break{Law: law, Reason: reason, Expected: "ERROR", Seen: o.String()})
+		p.T.Stopped(conformance.Break{Law: law, Reason: reason, Expected: "ERROR", Seen: o.String(), Symptom: versionSymptom(o.Frame, unofferedVersion)})
 	}
 	if o.Error == nil {
+		p.T.Means(wire.NoError("a CONNECT without a common version", o))
 		p.Miss(law, reason, "ERROR", o)
 	}
 	return o.Error

@@ -103,7 +103,7 @@ func receiptCases() []conformance.Case {
 					id = id + s.Unique("")
 					p := askReceipt(s, id)
 					f := p.Expect("STOMP-RECEIPT-001", answersReceipt, fmt.Sprintf("RECEIPT receipt-id:%q", id), wire.Is("RECEIPT"))
-					s.CheckEqual("STOMP-RECEIPT-001", "receipt-id is the octets of the receipt header, after decoding", id, f.Get("receipt-id"))
+					s.CheckHeader(f, "STOMP-RECEIPT-001", "receipt-id is the octets of the receipt header, after decoding", "receipt-id", id)
 				}
 			}),
 		},
@@ -129,7 +129,7 @@ func receiptCases() []conformance.Case {
 				for range len(want) {
 					f := p.Expect("STOMP-RECEIPT-001", answersReceipt, "RECEIPT", wire.Is("RECEIPT"))
 					id := f.Get("receipt-id")
-					s.Check(want[id] == 1, "STOMP-RECEIPT-001", "a RECEIPT answers a request, once", "a receipt-id asked for and not yet answered", f.String())
+					s.CheckFrame(f, "", want[id] == 1, "STOMP-RECEIPT-001", "a RECEIPT answers a request, once", "a receipt-id asked for and not yet answered", f.String())
 					want[id]--
 				}
 				p.Quiet("STOMP-RECEIPT-001", "no RECEIPT comes without a request", wire.Is("RECEIPT"))
@@ -152,6 +152,7 @@ func receiptCases() []conformance.Case {
 				if o.Ended == conformance.Reset {
 					s.Inconclusive("the connection was reset, which may have swallowed a RECEIPT")
 				}
+				s.Means(wire.ReceiptAndError)
 				p.Quiet("STOMP-RECEIPT-001", "an ERROR says that the frame was not processed; a RECEIPT would say that it was", wire.Is("RECEIPT"))
 			}),
 		},
@@ -166,6 +167,7 @@ func receiptCases() []conformance.Case {
 					s.Blocked("stomp/server/receipt/send", "a SEND gets no RECEIPT")
 				}
 				q, consumer := lateConsumer(s)
+				s.Means(harms(conformance.SymptomMissing, "", "Loses messages that were sent before a frame that it confirmed, when the connection is reset"))
 				bodies := wire.NumberedBodies("m", 101)
 				p := s.Connect("a")
 				p.Deliver(q, bodies[:100]...)

@@ -27,7 +27,7 @@ func stillDials(s *wire.T, name, after string) *wire.Conn {
 	if err != nil {
 		s.Stopped(conformance.Break{
 			Law: served, Reason: "the server goes on serving others after " + after, Expected: "a connection", Seen: err.Error(),
-			Timed: !neterr.Refused(err),
+			Timed: !neterr.Refused(err), Symptom: stopsServing(after),
 		})
 	}
 	p := s.Wrap(name, c)
@@ -41,6 +41,7 @@ func stillDials(s *wire.T, name, after string) *wire.Conn {
 func stillConnects(s *wire.T, name, after string) *wire.Conn {
 	p := stillDials(s, name, after)
 	p.Send(s.ConnectFrame(p.Version))
+	s.Means(stopsServing(after))
 	p.Expect(served, "the server goes on serving others after "+after, "CONNECTED", wire.Is("CONNECTED"))
 	return p
 }

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/assay/assay/conformance"
@@ -46,6 +47,7 @@ func robustEndCases() []conformance.Case {
 				_ = early.Unmonitored().CloseWrite()
 				serves(s, "a half-closed connection")
 				s.Note("frame before a half-close", "%s", r.witness.Watch(wire.HasBody("whole"), s.Timing().Quiet))
+				s.Means(incompleteFrame)
 				r.witness.Quiet("STOMP-FRAME-001", "a frame without its NUL is not whole and not processed", wire.Is("MESSAGE"))
 			}),
 		},
@@ -74,6 +76,7 @@ func robustEndCases() []conformance.Case {
 				if s.Version() == "1.0" {
 					law = "STOMP-TX-003"
 				}
+				s.Means(conformance.Symptom{})
 				r.witness.Quiet(law, "a transaction that was not committed when its connection failed has no effect", wire.Is("MESSAGE"))
 			}),
 		},
@@ -128,7 +131,7 @@ func leaveInEachState(s *wire.T, how string, leave func(*wire.Conn)) {
 		if string(m.Body) == "staged" {
 			law, reason = "STOMP-TX-003", "no message of a transaction is visible before its COMMIT"
 		}
-		s.Broken(conformance.Break{Law: law, Reason: reason, Expected: "no MESSAGE", Seen: m.String()})
+		s.Broken(conformance.Break{Law: law, Reason: reason, Expected: "no MESSAGE", Seen: m.String(), Symptom: cmp.Or(s.WhatIsWrong(m, ""), incompleteFrame)})
 	}
 }
 

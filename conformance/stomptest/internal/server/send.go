@@ -38,7 +38,7 @@ func sendCases() []conformance.Case {
 					mayRefuse(p)
 					return
 				}
-				p.Error("STOMP-SEND-001", reason)
+				p.Error("STOMP-SEND-001", reason, "a SEND without destination")
 				p.End("STOMP-SEND-001", "the connection is closed after a SEND that cannot be processed")
 			}),
 		},
@@ -61,7 +61,7 @@ func sendCases() []conformance.Case {
 					body := strings.Repeat("0123456789abcdef", n/16+1)[:n]
 					p.Send(wire.NewFrame("SEND", "destination", place).Carrying(body))
 					m := c.Message("STOMP-SEND-004", fmt.Sprintf("a body of %d octets is delivered", n))
-					s.Check(string(m.Body) == body, "STOMP-SEND-004", "a body arrives octet for octet",
+					s.CheckFrame(m, "", string(m.Body) == body, "STOMP-SEND-004", "a body arrives octet for octet",
 						fmt.Sprintf("%d octets as sent", n), fmt.Sprintf("%d octets: %s", len(m.Body), conformance.EscapeMax(m.Body, 60)))
 				}
 			}),
@@ -85,7 +85,7 @@ func sendCases() []conformance.Case {
 				c.Subscribe("1", place, "auto")
 				s.Connect("producer").Send(wire.NewFrame("SEND", "destination", place).Carrying(string(octets[:])))
 				m := c.Message("STOMP-SEND-004", "a binary body is delivered")
-				s.Check(string(m.Body) == string(octets[:]), "STOMP-BODY-014", "body octets are opaque: nothing is converted, cut or escaped",
+				s.CheckFrame(m, "", string(m.Body) == string(octets[:]), "STOMP-BODY-014", "body octets are opaque: nothing is converted, cut or escaped",
 					"512 octets as sent", fmt.Sprintf("%d octets: %s", len(m.Body), conformance.EscapeMax(m.Body, 300)))
 			}),
 		},
@@ -97,7 +97,7 @@ func sendCases() []conformance.Case {
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
 				m := relayedMessage(s, wire.NewFrame("SEND", "content-type", "text/x-assay;charset=utf-8").Carrying("typed"))
-				keepsType(s, "text/x-assay;charset=utf-8", m.Get("content-type"))
+				keepsType(s, "text/x-assay;charset=utf-8", m)
 			}),
 		},
 		{
@@ -114,7 +114,7 @@ func sendCases() []conformance.Case {
 					if !ok {
 						v = "(absent)"
 					}
-					s.CheckEqual("STOMP-SEND-003", "user header "+headers[i]+" passes through unchanged", headers[i+1], v)
+					s.CheckFrame(m, headers[i], v == headers[i+1], "STOMP-SEND-003", "user header "+headers[i]+" passes through unchanged", wire.Quoted(headers[i+1], 200), wire.Quoted(v, 200))
 				}
 			}),
 		},
@@ -133,7 +133,7 @@ func sendCases() []conformance.Case {
 				if got := m.Get("destination"); got != place {
 					s.Loose(conformance.Break{
 						Law: "STOMP-SEND-002", Reason: "a MESSAGE should carry the destination that its SEND named",
-						Expected: place, Seen: got,
+						Expected: place, Seen: got, Symptom: renamesDestination,
 					})
 				}
 			}),
@@ -162,6 +162,7 @@ func sendCases() []conformance.Case {
 							s.Note("destination "+odd, "refused at SEND: %s", refused)
 							continue
 						}
+						s.Means(harms(conformance.SymptomMissing, "", "Loses messages sent to a destination with unusual characters, without an ERROR"))
 						c.Miss("STOMP-SEND-002", "a destination is an opaque string: it works or is refused with ERROR", "MESSAGE, or ERROR to one side", o)
 					}
 					if got := o.Frame.Get("destination"); got != place {
@@ -239,12 +240,13 @@ func forgeSubscription(s *wire.T, law, reason string) {
 		}
 		r.witness.Miss(law, "a SEND with protocol headers is delivered or refused", "MESSAGE or ERROR", o)
 	}
-	s.CheckEqual(law, reason, "w", o.Frame.Get("subscription"))
+	s.Means(wire.At("subscription:", wrong(conformance.SymptomChanged, "subscription", "Lets a sender set the subscription header of a MESSAGE")).After(wire.WrongSubscription))
+	s.CheckHeader(o.Frame, law, reason, "subscription", "w")
 }
 
 // renames judges a MESSAGE whose destination is not the one that its SEND named. 1.2 alone says that it should be.
 func renames(s *wire.T, sent, got string) {
-	b := conformance.Break{Law: "STOMP-SEND-002", Reason: "a MESSAGE should carry the destination that its SEND named", Expected: sent, Seen: got}
+	b := conformance.Break{Law: "STOMP-SEND-002", Reason: "a MESSAGE should carry the destination that its SEND named", Expected: sent, Seen: got, Symptom: renamesDestination.After(wire.CompareText(wire.HeaderValues, sent, got))}
 	switch {
 	case s.Version() != "1.2":
 		optional(s, b)
@@ -264,7 +266,8 @@ func mayRefuse(p *wire.Conn) {
 }
 
 // keepsType judges the content-type of a MESSAGE. No text demands that it be passed on, and 1.0 does not know it.
-func keepsType(s *wire.T, sent, got string) {
+func keepsType(s *wire.T, sent string, m *wire.Frame) {
+	got := m.Get("content-type")
 	const law, reason = "STOMP-SEND-004", "a content-type is kept as sent"
 	s.Step()
 	switch {
@@ -272,7 +275,7 @@ func keepsType(s *wire.T, sent, got string) {
 	case s.Version() == "1.0":
 		s.Chose(law, "1.0 does not define content-type", wire.Quoted(got, 80))
 	default:
-		s.Tolerated(conformance.Break{Law: law, Reason: reason, Expected: wire.Quoted(sent, 80), Seen: wire.Quoted(got, 80)})
+		s.Tolerated(conformance.Break{Law: law, Reason: reason, Expected: wire.Quoted(sent, 80), Seen: wire.Quoted(got, 80), Symptom: s.WhatIsWrong(m, "content-type")})
 	}
 }
 

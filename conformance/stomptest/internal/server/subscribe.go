@@ -50,8 +50,8 @@ func subscribeCases() []conformance.Case {
 				c := s.Connect("consumer")
 				c.Subscribe("s1", place, "auto")
 				s.Connect("producer").Deliver(place, "x")
-				s.CheckEqual("STOMP-SUBSCRIBE-002", "a MESSAGE for a subscription with an id should carry it", "s1",
-					c.Message("", "the message arrives").Get("subscription"))
+				m := c.Message("", "the message arrives")
+				s.Means(wire.At("subscription:", wire.WrongSubscription)).CheckHeader(m, "STOMP-SUBSCRIBE-002", "a MESSAGE for a subscription with an id should carry it", "subscription", "s1")
 			}),
 		},
 		{
@@ -91,6 +91,7 @@ func subscribeCases() []conformance.Case {
 				s.Control("redelivery", redelivers("client"))
 				again := s.Connect("again")
 				again.Subscribe("1", q, "")
+				s.Means(wire.AutoUnsettled)
 				again.Quiet("STOMP-SUBSCRIBE-004", "a missing ack means auto: what was delivered counts as received", wire.Is("MESSAGE"))
 			}),
 		},
@@ -107,7 +108,7 @@ func subscribeCases() []conformance.Case {
 				if o.Frame != nil {
 					s.Loose(conformance.Break{
 						Law: "STOMP-SUBSCRIBE-004", Reason: "valid ack values are auto, client and client-individual",
-						Expected: "ERROR", Seen: "ack:bogus accepted: " + o.String(),
+						Expected: "ERROR", Seen: "ack:bogus accepted: " + o.String(), Symptom: wire.At("ack:", accepts("a SUBSCRIBE with an unknown ack mode")),
 					})
 				}
 			}),
@@ -133,18 +134,18 @@ func subscribeCases() []conformance.Case {
 					// By the body: a server may rename a destination.
 					n, _ := strconv.ParseUint(string(m.Body), 10, 8)
 					want := []string{"one", "two"}[n%2]
-					if !s.Check(m.Get("destination") != "" && m.Get("message-id") != "", "STOMP-SUBSCRIBE-010",
+					if !s.Means(lacksAddress(m)).Check(m.Get("destination") != "" && m.Get("message-id") != "", "STOMP-SUBSCRIBE-010",
 						"a MESSAGE carries destination and message-id", "both headers", m.String()) {
 						return
 					}
 					if s.Version() != "1.0" {
-						if !s.Check(m.Get("subscription") == want, "STOMP-SUBSCRIBE-010",
+						if !s.Means(wire.At("subscription:", wire.WrongSubscription)).CheckFrame(m, "subscription", m.Get("subscription") == want, "STOMP-SUBSCRIBE-010",
 							"subscription is the id of the subscription that the MESSAGE is for", want, m.String()) {
 							return
 						}
 					}
 					key := m.Get("subscription") + "\x00" + m.Get("message-id")
-					if !s.Check(!seen[key], "STOMP-SUBSCRIBE-010", "message-id identifies a message uniquely", "a fresh message-id", m.String()) {
+					if !s.Means(wire.At("message-id:", wire.SameMessageID)).CheckFrame(m, "", !seen[key], "STOMP-SUBSCRIBE-010", "message-id identifies a message uniquely", "a fresh message-id", m.String()) {
 						return
 					}
 					seen[key] = true
@@ -167,8 +168,8 @@ func subscribeCases() []conformance.Case {
 				take := func(destination, body string) *wire.Frame {
 					p.Deliver(destination, body)
 					m := c.MessageOf("", "the message arrives", body)
-					s.Check(m.Get("ack") != "", "STOMP-SUBSCRIBE-011", "a MESSAGE that needs an ACK carries an ack header", "a non-empty ack header", m.String())
-					s.Check(!unsettled[m.Get("ack")], "STOMP-SUBSCRIBE-011", "ack values differ among the unsettled messages of a connection", "another value", m.String())
+					s.Means(wire.Lacks("MESSAGE", "ack")).Check(m.Get("ack") != "", "STOMP-SUBSCRIBE-011", "a MESSAGE that needs an ACK carries an ack header", "a non-empty ack header", m.String())
+					s.Means(wire.At("ack:", wire.SameAck).After(wire.Lacks("MESSAGE", "ack"))).Check(!unsettled[m.Get("ack")], "STOMP-SUBSCRIBE-011", "ack values differ among the unsettled messages of a connection", "another value", m.String())
 					unsettled[m.Get("ack")] = true
 					return m
 				}
@@ -257,10 +258,19 @@ func subscribeCases() []conformance.Case {
 	}
 }
 
+// lacksAddress is the symptom of a MESSAGE without destination or message-id.
+func lacksAddress(m *wire.Frame) conformance.Symptom {
+	if m.Get("destination") == "" {
+		return wire.Lacks("MESSAGE", "destination")
+	}
+	return wire.Lacks("MESSAGE", "message-id")
+}
+
 // anonymous subscribes without the id that 1.1 and 1.2 require of clients. A server must say so by ERROR and close
 // only if it cannot create the subscription: one that creates it tolerates the frame.
 func anonymous(s *wire.T) {
 	const law, reason = "STOMP-SUBSCRIBE-001", "a subscription that cannot be created is answered with ERROR"
+	withoutID := wire.At("SUBSCRIBE", accepts("a SUBSCRIBE without id"))
 	s.Control("delivery", delivers)
 	place := s.Place()
 	p := s.Connect("a")
@@ -275,9 +285,10 @@ func anonymous(s *wire.T) {
 	case o.Error != nil:
 		p.End(law, "the connection is closed after a SUBSCRIBE that cannot be processed")
 	case o.Frame == nil:
+		s.Means(p.Showing(wire.NoError("a SUBSCRIBE without id", o)))
 		p.Miss(law, reason, "ERROR, or a subscription that delivers", o)
 	default:
-		s.Tolerated(conformance.Break{Law: law, Reason: "a SUBSCRIBE has an id", Expected: "ERROR", Seen: "a subscription without id: " + o.String()})
+		s.Tolerated(conformance.Break{Law: law, Reason: "a SUBSCRIBE has an id", Expected: "ERROR", Seen: "a subscription without id: " + o.String(), Symptom: withoutID})
 	}
 	if o.Frame == nil || o.Frame.Command != "MESSAGE" {
 		return
@@ -286,7 +297,9 @@ func anonymous(s *wire.T) {
 		b := conformance.Break{
 			Law: "STOMP-SUBSCRIBE-010", Reason: "a MESSAGE has a subscription header, whatever subscriptions a server lets be made",
 			Expected: "a subscription header", Seen: o.Frame.String(),
+			Symptom: provoked(wrong(conformance.SymptomMissing, "subscription", "Accepts a SUBSCRIBE without id, and sends it a MESSAGE without a subscription header"), "MESSAGE"),
 		}
+		b.Symptom.Cause = withoutID.Headline
 		// 1.1 says that the header is set to the id, which is not there.
 		if s.Version() == "1.1" {
 			optional(s, b)
@@ -301,7 +314,7 @@ func refusedSubscribe(s *wire.T, f *wire.Frame) {
 	s.Control("delivery", delivers)
 	p := s.Connect("a")
 	p.Send(f)
-	p.Error("STOMP-SUBSCRIBE-001", "a subscription that cannot be created is answered with ERROR")
+	p.Error("STOMP-SUBSCRIBE-001", "a subscription that cannot be created is answered with ERROR", "a SUBSCRIBE without destination")
 	p.End("STOMP-SUBSCRIBE-001", "the connection is closed after a SUBSCRIBE that cannot be processed")
 }
 

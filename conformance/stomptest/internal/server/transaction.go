@@ -26,7 +26,7 @@ func transactionCases() []conformance.Case {
 					if o := p.Ask(wire.NewFrame(command)); o.Error == nil && p.Watch(wire.Is("ERROR"), s.Timing().Quiet) == nil {
 						s.Tolerated(conformance.Break{
 							Law: "STOMP-TX-001", Reason: command + " requires a transaction header; without it the answer is ERROR",
-							Expected: "ERROR", Seen: o.String(), Timed: o.Timed,
+							Expected: "ERROR", Seen: o.String(), Timed: o.Timed, Symptom: p.Showing(wire.NoError("a BEGIN, COMMIT or ABORT without a transaction header", o)),
 						})
 						return
 					}
@@ -49,7 +49,7 @@ func transactionCases() []conformance.Case {
 						if e := p.Watch(wire.Is("ERROR"), s.Timing().Quiet); e != nil && o.Frame.Command == "RECEIPT" {
 							s.Broken(conformance.Break{
 								Law: "STOMP-RECEIPT-001", Reason: "a frame that is answered with ERROR was not processed and has no RECEIPT",
-								Expected: command + ": ERROR alone", Seen: command + ": RECEIPT, then ERROR",
+								Expected: command + ": ERROR alone", Seen: command + ": RECEIPT, then ERROR", Symptom: p.Showing(wire.ReceiptAndError),
 							})
 							continue
 						}
@@ -57,7 +57,7 @@ func transactionCases() []conformance.Case {
 					if o.Frame != nil || o.Timed {
 						s.Loose(conformance.Break{
 							Law: "STOMP-TX-001", Reason: command + " must name a transaction in progress", Timed: o.Timed,
-							Expected: "ERROR", Seen: o.String(),
+							Expected: "ERROR", Seen: o.String(), Symptom: p.Showing(wire.NoError("a COMMIT or ABORT of a transaction that was never begun", o)),
 						})
 					}
 				}
@@ -143,12 +143,14 @@ func transactionCases() []conformance.Case {
 				c.Subscribe("1", place, "auto")
 				a, b := s.Connect("a"), s.Connect("b")
 				a.Confirmed(wire.NewFrame("BEGIN", "transaction", tx))
+				s.Means(refuses("BEGIN", "Refuses a transaction id that another connection is using"))
 				b.Accepted("STOMP-TX-003", "a transaction id need be unique only within its connection", wire.NewFrame("BEGIN", "transaction", tx))
 				a.Send(wire.NewFrame("SEND", "destination", place, "transaction", tx).Carrying("of a"))
 				b.Send(wire.NewFrame("SEND", "destination", place, "transaction", tx).Carrying("of b"))
 				b.Sync()
 				a.Confirmed(wire.NewFrame("COMMIT", "transaction", tx))
 				c.MessageOf("STOMP-TX-003", "a commit delivers what its own connection sent", "of a")
+				s.Means(harms(conformance.SymptomUnexpected, "COMMIT", "COMMIT also commits another connection's transaction of the same name"))
 				c.Quiet("STOMP-TX-003", "a commit on one connection does not touch another's transaction of the same name", wire.HasBody("of b"))
 				b.Confirmed(wire.NewFrame("ABORT", "transaction", tx))
 			}),
@@ -214,7 +216,7 @@ func transactionCases() []conformance.Case {
 					// The probe saw redelivery, so this is likely a delay, and worth the retry under less load.
 					s.Inconclusive("the control message was not redelivered in time, so the effect of the ACK cannot be seen")
 				}
-				s.Check(comeBack(s, q)["m"], "STOMP-TX-004", "an ACK in a transaction takes effect at COMMIT only; after ABORT the message is unacknowledged and redelivered like any other",
+				s.Means(wire.AckOutsideTx.For("(when the transaction is aborted)")).Check(comeBack(s, q)["m"], "STOMP-TX-004", "an ACK in a transaction takes effect at COMMIT only; after ABORT the message is unacknowledged and redelivered like any other",
 					"m redelivered", "m is gone: acknowledged in spite of ABORT")
 			}),
 		},
@@ -228,7 +230,7 @@ func transactionCases() []conformance.Case {
 				s.Control("redelivery", redelivers("client"))
 				s.Control("transactions", transacts)
 				q := ackedIn(s, "COMMIT")
-				s.Check(!comeBack(s, q)["m"], "STOMP-TX-004", settled, "not redelivered", "m redelivered")
+				s.Means(wire.CommitDropsAck).Check(!comeBack(s, q)["m"], "STOMP-TX-004", settled, "not redelivered", "m redelivered")
 			}),
 		},
 		{
@@ -251,7 +253,7 @@ func transactionCases() []conformance.Case {
 				if !comeBack(s, control, "m1")["m1"] {
 					s.Inconclusive("the control message was not redelivered in time, so the effect of the ACK cannot be seen")
 				}
-				s.Check(comeBack(s, q, "m1")["m1"], "STOMP-TX-004", "an ACK in a transaction takes effect at the COMMIT of that transaction only",
+				s.Means(wire.AckOutsideTx.For("(when another transaction is committed)")).Check(comeBack(s, q, "m1")["m1"], "STOMP-TX-004", "an ACK in a transaction takes effect at the COMMIT of that transaction only",
 					"m1 redelivered", "m1 is gone: acknowledged without its COMMIT")
 			}),
 		},
@@ -274,7 +276,7 @@ func transactionCases() []conformance.Case {
 				}
 				a.Sync()
 				a.Reset()
-				s.Check(len(comeBack(s, q)) == 0, "STOMP-TX-004", settled, "not redelivered", "a message redelivered")
+				s.Means(wire.CommitDropsAck).Check(len(comeBack(s, q)) == 0, "STOMP-TX-004", settled, "not redelivered", "a message redelivered")
 			}),
 		},
 		{

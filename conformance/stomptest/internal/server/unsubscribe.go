@@ -46,6 +46,7 @@ func unsubscribeCases() []conformance.Case {
 				p.Deliver(gone, "gone")
 				p.Deliver(kept, "kept")
 				c.Quiet("STOMP-UNSUBSCRIBE-003", "a subscription that has been removed gets no further MESSAGE", wire.HasBody("gone"))
+				s.Means(harms(conformance.SymptomMissing, "", "UNSUBSCRIBE also ends the connection's other subscriptions"))
 				c.MessageOf("STOMP-SEND-004", "the subscription that was not named goes on", "kept")
 			}),
 		},
@@ -118,6 +119,7 @@ func unsubscribeCases() []conformance.Case {
 					c.Subscribe("same", place, "auto")
 					body := fmt.Sprint("round ", i)
 					p.Deliver(place, body)
+					s.Means(harms(conformance.SymptomMissing, "", "Does not deliver to a subscription that reuses the id of one that has ended"))
 					c.MessageOf("STOMP-SEND-004", "an id that no subscription uses can be used", body)
 					c.Confirmed(wire.NewFrame("UNSUBSCRIBE", "id", "same"))
 				}
@@ -192,7 +194,9 @@ func unsubscribeInFlight(s *wire.T) {
 			p.Miss("", "UNSUBSCRIBE is processed", "RECEIPT", o)
 		case confirmed && late != nil:
 			s.Step()
-			s.Stopped(conformance.Break{Law: "STOMP-UNSUBSCRIBE-003", Reason: after, Expected: "no such frame", Seen: late.String()})
+			s.Stopped(conformance.Break{Law: "STOMP-UNSUBSCRIBE-003", Reason: after, Expected: "no such frame", Seen: late.String(),
+				Symptom: wire.At("MESSAGE", wrong(conformance.SymptomUnexpected, "UNSUBSCRIBE", "Sends messages in flight after the RECEIPT of UNSUBSCRIBE")).After(wire.Unsubscribed),
+			})
 		}
 		p.Close()
 		producer.Close()

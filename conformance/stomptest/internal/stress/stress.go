@@ -31,13 +31,14 @@ type Options struct {
 
 var checks = [anomalies]struct {
 	name, guarantee, law string
+	kind                 conformance.SymptomKind
 	required             bool // by STOMP, and so whatever the user expects
 }{
-	lost:             {"lost", "at-least-once", "STOMP-SEND-004", false},
-	duplicated:       {"duplicated", "at-most-once", "STOMP-SEND-004", false},
-	reordered:        {"reordered", "ordered", "STOMP-SEND-009", false},
-	corrupted:        {"corrupted", "intact", "STOMP-BODY-014", true},
-	abortedDelivered: {"aborted yet delivered", "atomic", "STOMP-TX-003", true},
+	lost:             {"lost", "at-least-once", "STOMP-SEND-004", conformance.SymptomMissing, false},
+	duplicated:       {"duplicated", "at-most-once", "STOMP-SEND-004", conformance.SymptomDuplicate, false},
+	reordered:        {"reordered", "ordered", "STOMP-SEND-009", conformance.SymptomReordered, false},
+	corrupted:        {"corrupted", "intact", "STOMP-BODY-014", conformance.SymptomChanged, true},
+	abortedDelivered: {"aborted yet delivered", "atomic", "STOMP-TX-003", conformance.SymptomUnexpected, true},
 }
 
 // Guarantees returns what can be expected.
@@ -117,7 +118,9 @@ func (w *workload) report(o Options, err error) {
 		switch s.Step(); {
 		case n == 0:
 		case c.required || slices.Contains(o.Expect, c.guarantee):
-			s.Promised(conformance.Break{Law: c.law, Reason: "delivery is expected to be " + c.guarantee, Expected: "none " + c.name, Seen: seen})
+			s.Promised(conformance.Break{Law: c.law, Reason: "delivery is expected to be " + c.guarantee, Expected: "none " + c.name, Seen: seen,
+				Symptom: wire.Fault(c.kind, "load", conformance.LosesData, "Under load, messages are "+c.name),
+			})
 		default:
 			s.Chose(c.law, "messages "+c.name+" under load", seen)
 		}

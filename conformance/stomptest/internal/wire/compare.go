@@ -17,6 +17,12 @@ const (
 	UserHeaders  = "user headers"
 )
 
+// LastHeaderWins is the symptom of a repeated header whose first value is not the one that counts.
+var LastHeaderWins = conformance.Symptom{
+	Kind: conformance.SymptomReordered, Subject: HeaderValues, Consequence: conformance.LosesData, Cause: "needs repeated header",
+	Headline: "Uses a later value of a repeated header instead of the first",
+}
+
 // CompareBody classifies the difference between a body as it was sent and as it arrived. The symptom is zero if there is none.
 func CompareBody(sent, got string) conformance.Symptom { return CompareText(Bodies, sent, got) }
 
@@ -33,7 +39,7 @@ func CompareHeader(sent Header, got *Frame, version string) conformance.Symptom 
 	s := conformance.Symptom{Kind: conformance.SymptomMissing, Subject: UserHeaders, Consequence: conformance.LosesData, Headline: "Drops a user header"}
 	switch {
 	case found && slices.Contains(got.Headers, sent):
-		s = difference(conformance.SymptomReordered, HeaderValues, "Reorders repeated headers, so that another value counts")
+		s = LastHeaderWins
 	case found:
 		s = CompareText(HeaderValues, sent.Value, value)
 	case slices.Contains(commandHeaders["SEND"], sent.Name):
@@ -82,7 +88,9 @@ func CompareText(subject, sent, got string) conformance.Symptom {
 	case sent == got:
 		return conformance.Symptom{}
 	case hasNUL && got == beforeNUL:
-		return difference(conformance.SymptomCutAtNUL, subject, "Cuts "+subject+" at the first NUL, whatever content-length says")
+		s := difference(conformance.SymptomCutAtNUL, subject, "Cuts "+subject+" at the first NUL, whatever content-length says")
+		s.Cause = nulNeed
+		return s
 	case hasNUL && got == without(sent, "\x00"):
 		return difference(conformance.SymptomChanged, subject, "Removes NULs from "+subject)
 	case strings.TrimSpace(sent) == strings.TrimSpace(got) && strings.Contains(sent, got):

@@ -26,6 +26,7 @@ type Conn struct {
 
 	traffic *traffic  // nil: not monitored
 	erred   time.Time // when the first ERROR came
+	awaited Match     // by the latest Await
 }
 
 // Bounds of what a peer keeps.
@@ -59,7 +60,7 @@ func (p *Conn) Raw(octets []byte) {
 // Unmonitored returns the socket, for writes that the monitor cannot follow. No refusal in the case is then held against the target.
 func (p *Conn) Unmonitored() *conformance.Conn {
 	if p.traffic != nil {
-		p.traffic.heavy = true
+		p.traffic.heavy, p.traffic.unseen = true, true
 	}
 	return p.Socket
 }
@@ -69,13 +70,13 @@ func (p *Conn) RawString(octets string) { p.Raw([]byte(octets)) }
 
 // Close ends the connection in an orderly way, without DISCONNECT.
 func (p *Conn) Close() {
-	p.leaving()
+	p.leaving(false)
 	p.Socket.Close()
 }
 
 // Reset ends the connection abruptly.
 func (p *Conn) Reset() {
-	p.leaving()
+	p.leaving(true)
 	p.Socket.Reset()
 }
 
@@ -194,6 +195,7 @@ func (o Reply) Kind() string {
 // ERROR arrives that does not match, or the connection ends. It gives no verdict.
 func (p *Conn) Await(match Match, within time.Duration) Reply {
 	deadline := time.Now().Add(within)
+	p.awaited = match
 	var over *Reply
 	for seen := 0; ; {
 		for ; seen < len(p.Inbox); seen++ {
@@ -238,7 +240,21 @@ func (p *Conn) Miss(law, reason, what string, o Reply) {
 	if o.TooBig() {
 		p.T.Unsupported("%s", o)
 	}
-	p.T.Missed(conformance.Break{Law: law, Reason: reason, Expected: what, Seen: o.String(), Timed: o.Timed}, o.Ended)
+	b := conformance.Break{Law: law, Reason: reason, Expected: what, Seen: o.String(), Timed: o.Timed}
+	if law != "" {
+		b.Symptom = p.WhyMissed()
+	}
+	p.T.Missed(b, o.Ended)
+}
+
+// NoError returns the symptom of a target that answers an invalid frame otherwise than with ERROR. what is a noun: "an unknown command".
+func NoError(what string, o Reply) conformance.Symptom {
+	s := Fault(conformance.SymptomMissing, "ERROR", conformance.ToleratesInvalid, "Sends no ERROR for "+what)
+	if o.Ended != conformance.Open {
+		s = Fault(conformance.SymptomCloses, "ERROR", conformance.Misbehaves, "Closes the connection without an ERROR").For("after " + what)
+	}
+	s.InvalidInput = true
+	return s
 }
 
 // Receipt waits for the RECEIPT of an id.
@@ -256,11 +272,12 @@ func (p *Conn) MessageOf(law, reason, body string) *Frame {
 	return p.Expect(law, reason, fmt.Sprintf("MESSAGE with body %q", conformance.EscapeMax([]byte(body), 80)), HasBody(body))
 }
 
-// Error waits for an ERROR frame. An end of the connection without it breaks law.
-func (p *Conn) Error(law, reason string) *Frame {
+// Error waits for the ERROR that answers what. An end of the connection without it breaks law.
+func (p *Conn) Error(law, reason, what string) *Frame {
 	p.T.Step()
 	o := p.Await(Is("ERROR"), p.T.Patience())
 	if o.Frame == nil {
+		p.T.Means(p.Showing(NoError(what, o)))
 		p.Miss(law, reason, "ERROR", o)
 	}
 	return o.Frame
@@ -285,8 +302,10 @@ func (p *Conn) End(law, reason string) {
 		within -= time.Since(p.erred)
 	}
 	if !p.Ends(max(0, within)) {
+		symptom := StaysOpen
+		symptom.InvalidInput, symptom.Evidence = true, "ERROR"
 		p.T.Broken(conformance.Break{
-			Law: law, Reason: reason, Timed: true,
+			Law: law, Reason: reason, Timed: true, Symptom: p.Showing(symptom),
 			Expected: fmt.Sprintf("end of the connection within %v", p.T.Timing().Close), Seen: "connection still open",
 		})
 	}
@@ -308,7 +327,7 @@ func (p *Conn) Quiet(law, reason string, match Match) bool {
 	if f == nil {
 		return true
 	}
-	p.T.Broken(conformance.Break{Law: law, Reason: reason, Expected: "no such frame", Seen: f.String()})
+	p.T.Broken(conformance.Break{Law: law, Reason: reason, Expected: "no such frame", Seen: f.String(), Symptom: p.T.Unexpected(f)})
 	return false
 }
 

@@ -20,6 +20,9 @@ func (s *T) Topic() string {
 	return s.Section().TopicName(s.Unique(s.Known.prefix() + "t"))
 }
 
+// isQueue reports whether a destination of the case is a queue.
+func (s *T) isQueue(destination string) bool { return generatedKind(destination) != "t" }
+
 // Place returns a fresh destination for cases that subscribe before they send: a queue, or a topic where the target takes none.
 func (s *T) Place() string {
 	if s.Known.noQueueNames {

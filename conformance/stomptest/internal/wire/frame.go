@@ -28,7 +28,7 @@ type Frame struct {
 }
 
 // A fault is one way in which a received frame is malformed, and the law that says so.
-type fault struct{ Law, Text string }
+type fault struct{ Law, Text, line string }
 
 // NewFrame returns a frame with the given header names and values.
 func NewFrame(command string, kv ...string) *Frame {

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"cmp"
 	"hash/crc32"
 	"strings"
 	"time"
@@ -16,11 +17,13 @@ type monitor struct {
 	s      *T
 	conns  []*Conn
 	breaks map[string]conformance.Break // the first of each law
+	frames map[string]*Frame            // that they are about
 	// doomed are the SENDs written behind a frame that ends the session, by destination and body.
 	doomed  map[[2]string]*traffic
 	undrawn map[string]int // by destination: SENDs less deliveries that need no ACK
 	arrived map[messageKey]bool
 	heavy   bool // a connection sent more than heavyTraffic, or past the monitor
+	journal journal
 }
 
 type messageKey struct {
@@ -43,10 +46,13 @@ type traffic struct {
 	bodies   map[[3]string]uint32
 	volume   int // bytes written
 	refusals refusalWatch
+	unseen   bool // it wrote past the monitor
+	scripted bool // it is part of a script that is played again
+	settled  int  // the volume that the target is known to have dealt with
 }
 
 func newMonitor(s *T) *monitor {
-	return &monitor{s: s, breaks: map[string]conformance.Break{}, doomed: map[[2]string]*traffic{}, undrawn: map[string]int{}, arrived: map[messageKey]bool{}}
+	return &monitor{s: s, breaks: map[string]conformance.Break{}, frames: map[string]*Frame{}, doomed: map[[2]string]*traffic{}, undrawn: map[string]int{}, arrived: map[messageKey]bool{}}
 }
 
 func (m *monitor) watch(p *Conn) *traffic {
@@ -57,7 +63,10 @@ func (m *monitor) watch(p *Conn) *traffic {
 }
 
 func (t *traffic) sent(octets []byte) {
-	if t == nil || t.garbled {
+	if t == nil {
+		return
+	}
+	if t.journal.add(entry{conn: t.conn, wrote: octets}); t.garbled {
 		return
 	}
 	t.written.Version = t.conn.Version
@@ -91,12 +100,13 @@ func (t *traffic) received(f *Frame) {
 	if t == nil {
 		return
 	}
+	t.journal.add(entry{conn: t.conn, got: f})
 	t.watchReceived(f)
 	switch f.Command {
 	case "RECEIPT":
 		id := f.Get("receipt-id")
 		if open, asked := t.receipts[id]; asked && open == 0 && !t.garbled {
-			t.found("STOMP-RECEIPT-001", "a receipt is answered once", "one RECEIPT", "a second "+f.String())
+			t.found("STOMP-RECEIPT-001", "a receipt is answered once", "one RECEIPT", "a second "+f.String(), f, SecondReceipt)
 		} else if asked {
 			t.receipts[id]--
 		}
@@ -108,7 +118,7 @@ func (t *traffic) received(f *Frame) {
 		// A redelivery, and a copy for another subscription, may keep the id.
 		key := [3]string{f.Get("message-id"), f.Get("subscription"), destination}
 		if other, seen := t.bodies[key]; seen && other != sum && key[0] != "" {
-			t.found("STOMP-SUBSCRIBE-010", "message-id identifies a message uniquely", "a fresh message-id", "the id of another message in "+f.String())
+			t.found("STOMP-SUBSCRIBE-010", "message-id identifies a message uniquely", "a fresh message-id", "the id of another message in "+f.String(), f, SameMessageID)
 		}
 		t.bodies[key] = sum
 		if sender := t.doomed[[2]string{destination, string(f.Body)}]; sender != nil {
@@ -117,10 +127,21 @@ func (t *traffic) received(f *Frame) {
 	}
 }
 
-func (m *monitor) found(law, reason, expected, seen string) {
+func (m *monitor) found(law, reason, expected, seen string, f *Frame, symptom conformance.Symptom) {
 	if _, ok := m.breaks[law]; !ok {
-		m.breaks[law] = conformance.Break{Law: law, Reason: reason, Expected: expected, Seen: seen}
+		m.breaks[law], m.frames[law] = conformance.Break{Law: law, Reason: reason, Expected: expected, Seen: seen, Symptom: symptom}, f
 	}
+}
+
+// takeIn reads what has arrived on every connection, and returns a number that grows with each thing that happens.
+func (m *monitor) takeIn() (events int) {
+	for _, p := range m.conns {
+		for now := time.Now(); len(p.Inbox) < maxInbox && p.Pull(now); {
+		}
+		e, _ := p.Socket.Ending()
+		events += int(e) + len(p.Arrivals)
+	}
+	return events
 }
 
 // report adds what the case has not said itself. Only a refusal is waited for: what else arrives after a
@@ -131,10 +152,11 @@ func (m *monitor) report() {
 	for _, p := range m.conns {
 		if text := p.Socket.InvalidText(); text != nil {
 			m.found("STOMP-WS-002", "a WebSocket text message is valid UTF-8", "a binary message",
-				"a text message with invalid UTF-8: "+Quoted(string(text[max(0, len(text)-60):]), 60))
+				"a text message with invalid UTF-8: "+Quoted(string(text[max(0, len(text)-60):]), 60), nil,
+				Fault(conformance.SymptomMalformed, "WebSocket", conformance.LosesData, "Sends a binary body in a WebSocket text message, which clients reject"))
 		}
 		if f := p.traffic.survivor; f != nil && !p.erred.IsZero() {
-			m.found("STOMP-SEND-001", "frames behind a fatal error are not processed", "no MESSAGE", f.String())
+			m.found("STOMP-SEND-001", "frames behind a fatal error are not processed", "no MESSAGE", f.String(), nil, afterError)
 		}
 	}
 	for _, law := range Invariants {
@@ -144,9 +166,29 @@ func (m *monitor) report() {
 			// The text demands the end of the connection, and is silent on frames that were already read.
 			m.s.Tolerated(b)
 		default:
+			if f := m.frames[law]; f != nil {
+				b.Symptom = m.symptomOf(f, b.Symptom)
+			}
 			m.s.Broken(b)
 		}
 	}
+}
+
+var afterError = conformance.Symptom{
+	Kind: conformance.SymptomUnexpected, Subject: "ERROR", Consequence: conformance.ToleratesInvalid, InvalidInput: true,
+	Headline: "Processes frames that follow a fatal ERROR",
+}.After(StaysOpen)
+
+// symptomOf tells a second RECEIPT by the ledger, and a message-id that a sender chose from one of the target's own.
+func (m *monitor) symptomOf(f *Frame, plain conformance.Symptom) conformance.Symptom {
+	if f.Command == "RECEIPT" {
+		return cmp.Or(m.s.WhatIsWrong(f, ""), plain)
+	}
+	if a := m.s.ledger().arrival(f); a != nil && a.of != nil && a.of.Get("message-id") != "" {
+		plain = Fault(conformance.SymptomChanged, "message-id", conformance.Misbehaves, "Lets a sender set the message-id, so that ids repeat").After(plain)
+	}
+	plain.Evidence = "message-id:"
+	return plain
 }
 
 // reportRefusals reports the worst refusal, unless the case is as bad already: it has then probably found the same.

@@ -109,6 +109,14 @@ func (r *Reader) head() (head []byte, bodyAt int) {
 }
 
 func (r *Reader) header(f *Frame, line string) {
+	before := len(f.Faults)
+	r.parseHeader(f, line)
+	for i := before; i < len(f.Faults); i++ {
+		f.Faults[i].line = line
+	}
+}
+
+func (r *Reader) parseHeader(f *Frame, line string) {
 	name, value, ok := strings.Cut(line, ":")
 	if !ok || name == "" {
 		f.fault("STOMP-HDR-001", "header line "+strconv.Quote(line)+" has no name or no colon")
@@ -157,4 +165,4 @@ func (r *Reader) body(f *Frame, at int) (*Frame, int) {
 	return f, at + end + 1
 }
 
-func (f *Frame) fault(law, text string) { f.Faults = append(f.Faults, fault{law, text}) }
+func (f *Frame) fault(law, text string) { f.Faults = append(f.Faults, fault{Law: law, Text: text}) }

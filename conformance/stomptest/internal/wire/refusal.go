@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -27,6 +28,7 @@ const heavyTraffic = 512 << 10
 type Refusal struct {
 	conformance.Break
 	Loose bool // lax, and not fail
+	conn  *Conn
 }
 
 // A refusalWatch finds out whether a connection was refused although all that it sent was valid.
@@ -153,7 +155,7 @@ func (t *traffic) refused(o Reply, at time.Time) {
 		expected += " after " + strings.Join(commands, ", ")
 	}
 	// Timed has the runner ask whether a target that closes is still alive.
-	w.found = &Refusal{conformance.Break{Law: RefusalLaw, Reason: what, Expected: expected, Seen: o.String(), Timed: o.Error == nil}, loose}
+	w.found = &Refusal{conformance.Break{Law: RefusalLaw, Reason: what, Expected: expected, Seen: o.String(), Timed: o.Error == nil}, loose, p}
 }
 
 // TakeRefusal returns the refusal of a connection that has sent only valid frames, nil if none was read. The caller reports it.
@@ -176,19 +178,25 @@ func (p *Conn) awaitRefusal() {
 }
 
 // leaving ends the watch before we close. Whether a refusal of the very last frames has arrived by then is chance.
-func (p *Conn) leaving() {
+func (p *Conn) leaving(reset bool) {
 	if p.traffic == nil {
 		return
 	}
+	defer p.traffic.journal.add(entry{conn: p, leaves: true, reset: reset})
 	if time.Since(p.traffic.refusals.active) > p.T.Timing().Quiet {
 		p.awaitRefusal()
 	}
 	p.traffic.refusals.done = true
 }
 
+// Why returns the symptom of the refusal.
+func (r *Refusal) Why() conformance.Symptom {
+	return cmp.Or(r.conn.WhyRefused(), Fault(conformance.SymptomRefused, "", conformance.RefusesValid, "Ends a session in which all frames were valid"))
+}
+
 // Report records the refusal.
 func (r *Refusal) Report(s *T) {
-	if r.Loose {
+	if r.Symptom = r.Why(); r.Loose {
 		s.Tolerated(r.Break)
 		return
 	}

@@ -19,6 +19,9 @@ type T struct {
 	markers   *markers
 	controls  []control
 	busyUntil time.Time // by when a slow target can have worked off what was sent
+
+	meaning    conformance.Symptom
+	suspicions map[conformance.Symptom]suspicion
 }
 
 // Run makes a case of what is written against T.
@@ -26,10 +29,11 @@ func Run(run func(*T)) func(context.Context, *conformance.T) {
 	return func(_ context.Context, t *conformance.T) {
 		s := NewT(t)
 		s.monitor = newMonitor(s)
+		defer s.offerExplanation()
 		defer s.monitor.report()
 		run(s)
 		for i := 0; i < len(s.controls) && s.Verdict() == conformance.Pass; i++ {
-			s.controls[i].run(s)
+			s.controls[i].run(s.Means(conformance.Symptom{}))
 		}
 	}
 }
@@ -52,7 +56,7 @@ func NewT(t *conformance.T) *T {
 	if !ok {
 		known = newBehaviour()
 	}
-	return &T{T: t, Known: known}
+	return &T{T: t, Known: known, suspicions: map[conformance.Symptom]suspicion{}}
 }
 
 // The versions that cases run under.

@@ -1,0 +1,76 @@
+package conformance
+
+import (
+	"context"
+	"slices"
+
+	"github.com/assay/assay/spec"
+)
+
+// An Explanation is what further experiments have shown about a finding.
+type Explanation struct {
+	Symptom Symptom
+	// Law is the one that is really broken, if the failure does not need what the case is about; empty: the finding's.
+	Law      string
+	Exchange []Record // the least that shows the symptom; nil: the case's transcript
+}
+
+// Explain has explain called for each deviation of the case, with a fresh T, once the verdict is confirmed. It cannot change a verdict.
+func (t *T) Explain(explain func(*T, Finding) Explanation) { t.explain = explain }
+
+// CanRevive reports whether an explanation may bring the target down.
+func (t *T) CanRevive() bool { return t.explaining != nil && t.explaining.whyDead() == "" }
+
+// Killed reports whether the target has stopped answering, and restarts it if so. It needs [T.CanRevive].
+func (t *T) Killed() bool { return !t.explaining.checkLife(t.ctx) }
+
+// explained returns res with the explanations that its case offers.
+func (r *run) explained(ctx context.Context, res CaseResult) CaseResult {
+	if res.explain == nil || !res.Verdict.Deviation() && res.Verdict != Blocked {
+		return res
+	}
+	c := *res.instance.Case
+	c.Explores, c.Lasts = true, 0
+	c.Run = func(_ context.Context, t *T) {
+		if r.cfg.Revive != nil && r.cfg.For == 0 {
+			t.explaining = r
+		}
+		for i, f := range res.Findings {
+			if f.Verdict.Deviation() {
+				r.apply(&res, &res.Findings[i], res.explain(t, f))
+			}
+		}
+	}
+	began := r.flights.begin(res.ID)
+	_, fault := r.perform(ctx, Instance{&c, res.instance.Version}, r.timing, 1)
+	r.flights.end(began, CaseResult{})
+	if fault != nil {
+		r.look(ctx, CaseResult{}, fault)
+	}
+	if r.mortal() && r.whyDead() == "" {
+		r.checkLife(ctx)
+	}
+	for _, f := range res.Findings {
+		if f.Checked != "" && !slices.ContainsFunc(res.Findings, func(g Finding) bool { return g.Law == f.Checked }) {
+			res.Laws = slices.DeleteFunc(slices.Clone(res.Laws), func(law string) bool { return law == f.Checked })
+		}
+		if !slices.Contains(res.Laws, f.Law) {
+			res.Laws = append(slices.Clip(res.Laws), f.Law)
+		}
+	}
+	return res.masked(r.masker)
+}
+
+func (r *run) apply(res *CaseResult, f *Finding, e Explanation) {
+	f.Symptom = e.Symptom
+	// A weaker law could not carry the verdict.
+	if law, ok := r.laws.Law(e.Law); ok && law.ID != f.Law && (law.Level == spec.Must || string(law.Level) == f.Level) {
+		f.Checked, f.Law, f.Level = f.Law, law.ID, string(law.Level)
+	}
+	if _, known := res.Minimal[f.Headline]; e.Exchange != nil && !known {
+		if res.Minimal == nil {
+			res.Minimal = map[string][]Record{}
+		}
+		res.Minimal[f.Headline] = slices.Clone(e.Exchange)
+	}
+}

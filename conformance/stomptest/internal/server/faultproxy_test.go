@@ -1,0 +1,207 @@
+package server
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"net"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/conformance/suitetest/peer"
+	"github.com/assay/assay/impl/stomp/broker"
+)
+
+// A fault is one bug, put into the reference broker by a proxy that sees every frame in both directions.
+type fault struct {
+	name     string
+	headline string // a regular expression
+	apply    func(l *link, f *passing)
+}
+
+// A link is one connection through the proxy.
+type link struct {
+	client, server *net.TCPConn
+	version        string
+	mu             sync.Mutex
+	memory         map[string]string // for a fault's own use
+	delivered      []*wire.Frame
+}
+
+// A passing frame may be changed by its fields, or replaced by setting out.
+type passing struct {
+	*wire.Frame
+	eols   string // before it
+	split  bool   // it came in several reads
+	behind bool   // it came in the read that ended the frame before it
+	out    []string
+	drop   bool
+}
+
+func (f *passing) is(commands ...string) bool { return slices.Contains(commands, f.Command) }
+
+func (f *passing) set(name, value string) { f.Without(name).With(name, value) }
+
+func (f *passing) setBody(body string) {
+	if _, counted := f.Lookup("content-length"); counted && body != string(f.Body) {
+		f.Without("content-length")
+	}
+	f.Carrying(body)
+}
+
+// user applies change to the headers that STOMP does not define.
+func (f *passing) user(change func(*wire.Header)) {
+	defined := " destination id ack transaction receipt receipt-id content-length content-type message-id subscription redelivered message version "
+	for i, h := range f.Headers {
+		if f.is("SEND", "MESSAGE") && !strings.Contains(defined, " "+h.Name+" ") {
+			change(&f.Headers[i])
+		}
+	}
+	f.Without("")
+}
+
+func (l *link) encode(f *wire.Frame) string { return string(f.Encode(l.version)) }
+
+// refuse answers with ERROR and closes.
+func (l *link) refuse(f *passing) {
+	f.drop = true
+	e := wire.NewFrame("ERROR", "message", "cannot process the frame")
+	if id, ok := f.Lookup("receipt"); ok {
+		e.With("receipt-id", id)
+	}
+	_, _ = l.client.Write(e.Encode(l.version))
+	_ = l.client.CloseWrite()
+	_ = l.server.CloseWrite()
+}
+
+// faulty returns the reference behind a proxy with those faults.
+func faulty(t *testing.T, faults ...fault) conformance.Target {
+	t.Helper()
+	b, err := broker.New(broker.Config{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	inner := peer.Serve(t, func(c *net.TCPConn, _ <-chan struct{}) { _ = b.ServeConn(context.Background(), c) })
+	address := peer.Serve(t, func(client *net.TCPConn, _ <-chan struct{}) {
+		server, err := net.Dial("tcp", inner)
+		if err != nil {
+			return
+		}
+		defer server.Close()
+		l := &link{client: client, server: server.(*net.TCPConn), version: "1.2", memory: map[string]string{}}
+		var wg sync.WaitGroup
+		wg.Go(func() { l.relay(l.server, client, faults) })
+		l.relay(client, l.server, faults)
+		wg.Wait()
+	})
+	t.Cleanup(func() { _ = b.Close() })
+	return suitetest.Target(t, "tcp://"+address)
+}
+
+// relay passes frames on. Bytes that do not become a frame in time go on as they are.
+func (l *link) relay(to, from *net.TCPConn, faults []fault) {
+	defer to.CloseWrite() //nolint:errcheck // the other side may be gone
+	reader, buf := wire.Reader{}, make([]byte, 256<<10)
+	var held, eols []byte
+	split, leaked := false, false
+	for {
+		_ = from.SetReadDeadline(time.Time{})
+		if len(held) > 0 {
+			_ = from.SetReadDeadline(time.Now().Add(100 * time.Millisecond))
+		}
+		n, err := from.Read(buf)
+		var out []byte
+		behind := false
+		for piece := range bytes.SplitAfterSeq(buf[:n], []byte{0}) {
+			if !reader.Partial() {
+				rest := bytes.TrimLeft(piece, "\r\n")
+				out, eols, piece = append(out, piece[:len(piece)-len(rest)]...), append(eols, piece[:len(piece)-len(rest)]...), rest
+			}
+			l.mu.Lock()
+			held, reader.Version = append(held, piece...), l.version
+			for _, f := range reader.Feed(piece, time.Time{}) {
+				if !leaked {
+					held = l.edit(&passing{Frame: f, eols: string(eols), split: split, behind: behind}, held, faults)
+				}
+				out, held, eols, split, leaked, behind = append(out, held...), nil, nil, false, false, true
+			}
+			l.mu.Unlock()
+		}
+		if split = reader.Partial() && n < 4096; len(held) > 0 && (err != nil || leaked || len(held) > 2<<20) {
+			out, held, leaked = append(out, held...), nil, true
+		}
+		if _, _ = to.Write(out); err != nil && !errors.Is(err, os.ErrDeadlineExceeded) {
+			return
+		}
+	}
+}
+
+func (l *link) edit(f *passing, raw []byte, faults []fault) []byte {
+	switch {
+	case f.is("CONNECT", "STOMP"):
+		l.version = "1.0"
+		for _, v := range wire.Since11 {
+			if strings.Contains(f.Get("accept-version"), v) {
+				l.version = v
+			}
+		}
+	case f.is("MESSAGE"):
+		l.delivered = append(l.delivered, &wire.Frame{Headers: slices.Clone(f.Headers)})
+	}
+	if len(f.Faults) > 0 && !f.split && f.eols == "" {
+		return raw
+	}
+	before := l.encode(f.Frame)
+	for _, fault := range faults {
+		fault.apply(l, f)
+	}
+	switch after := l.encode(f.Frame); {
+	case f.drop:
+		return nil
+	case f.out != nil:
+		return []byte(strings.Join(f.out, ""))
+	case after != before:
+		return []byte(after)
+	}
+	return raw
+}
+
+// on returns a fault that concerns the frames of one command.
+func on(command string, apply func(l *link, f *passing)) func(*link, *passing) {
+	return func(l *link, f *passing) {
+		if f.is(command) {
+			apply(l, f)
+		}
+	}
+}
+
+// refusingIf returns a fault that answers the client's frames that match with ERROR.
+func refusingIf(match func(l *link, f *passing) bool) func(*link, *passing) {
+	return func(l *link, f *passing) {
+		if !f.is("CONNECTED", "MESSAGE", "RECEIPT", "ERROR") && match(l, f) {
+			l.refuse(f)
+		}
+	}
+}
+
+// ignoring returns a fault that confirms a command and does not carry it out.
+func ignoring(command string) func(*link, *passing) {
+	return on(command, func(l *link, f *passing) {
+		if f.drop = true; f.Get("receipt") != "" {
+			_, _ = l.client.Write(wire.NewFrame("RECEIPT", "receipt-id", f.Get("receipt")).Encode(l.version))
+		}
+	})
+}
+
+// anyUser reports whether a user header matches.
+func (f *passing) anyUser(match func(wire.Header) bool) (found bool) {
+	f.user(func(h *wire.Header) { found = found || match(*h) })
+	return found
+}

@@ -1,0 +1,380 @@
+package wire
+
+import (
+	"bytes"
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/assay/assay/conformance"
+)
+
+// An anomaly is something that a ledger shows the target to have done wrong.
+type anomaly struct {
+	conformance.Symptom
+	class  class
+	law    string // that it breaks, unless it needs a feature with a law of its own
+	step   *sent  // that it concerns
+	peer   *peer  // that shows it
+	header string
+	named  bool // the symptom says what it needs, as "Trims whitespace" does
+}
+
+// A class is what must stay the same while an exchange is minimised.
+type class int
+
+const (
+	unrepeatable class = iota // no experiment is made
+	refusal
+	unanswered
+	undelivered
+	wrongReceipt
+	wrongBody
+	wrongHeader
+	duplicated
+	malformed
+)
+
+// absent reports whether the anomaly is that something has not come, which takes a wait to establish.
+func (a *anomaly) absent() bool {
+	return a.class == unanswered || a.class == undelivered || a.class == malformed && a.peer.conn.Reader.Partial()
+}
+
+// missed says why nothing that matches has come on p; nil if nothing was owed.
+func (l *ledger) missed(p *peer, match Match) *anomaly {
+	if p == nil {
+		return nil
+	}
+	for _, s := range slices.Backward(p.sent) {
+		id, asks := s.Lookup("receipt")
+		if s.valid && (asks && s.receipt() == nil && match(NewFrame("RECEIPT", "receipt-id", id)) || s.Command == "CONNECT" && !p.connected && match(NewFrame("CONNECTED"))) {
+			return l.answer(s)
+		}
+	}
+	for _, s := range l.steps {
+		if s.Command == "SEND" && match(&Frame{Command: "MESSAGE", Body: s.Body}) && l.owed(s, p) &&
+			s.arrivalAt(func(a *arrival) bool { return a.peer == p && match(a.Frame) }) == nil {
+			return l.delivery(s, p, "")
+		}
+	}
+	if a := cmp.Or(l.unreadable(p), l.refusal(p)); a != nil || len(p.sent) == 0 {
+		return a
+	}
+	// A target without receipts is synchronised by a message to another connection.
+	if m, last := l.s.markers, p.sent[len(p.sent)-1]; m != nil && l.peers[m.conn] != nil && synchronises(&last.Frame) && l.owed(last, l.peers[m.conn]) {
+		return l.delivery(last, l.peers[m.conn], "")
+	}
+	return nil
+}
+
+// answer judges the RECEIPT or CONNECTED that a frame is due.
+func (l *ledger) answer(s *sent) *anomaly {
+	p := s.peer
+	if r := s.receipt(); r != nil || s.Command == "CONNECT" && p.connected {
+		if i := slices.IndexFunc(s.arrivals, func(a *arrival) bool { return a.Command == "RECEIPT" && a.repeats != nil }); i >= 0 {
+			return l.judge(s.arrivals[i], "")
+		}
+		return nil
+	}
+	for _, a := range p.got {
+		if a.Command == "RECEIPT" && a.of == nil && s.Command != "CONNECT" && a.At.After(s.At) {
+			return wrongID(s, a)
+		}
+	}
+	if a := cmp.Or(l.unreadable(p), l.refusal(p)); a != nil {
+		a.step = cmp.Or(a.step, s)
+		return a
+	}
+	if s.Command == "CONNECT" {
+		return &anomaly{Symptom: Fault(conformance.SymptomMissing, "CONNECTED", conformance.RefusesValid, "Does not answer CONNECT"), class: unanswered, law: "STOMP-CONNECT-007", step: s, peer: p}
+	}
+	symptom := Fault(conformance.SymptomMissing, "RECEIPT for "+s.Command, conformance.Misbehaves, "Sends no RECEIPT").For("for " + s.Command)
+	symptom.Evidence = line("receipt", s.version) + conformance.Escape([]byte(Escape(s.Get("receipt"), s.version)))
+	return &anomaly{Symptom: symptom, class: unanswered, law: "STOMP-RECEIPT-001", step: s, peer: p}
+}
+
+func wrongID(s *sent, r *arrival) *anomaly {
+	a := &anomaly{class: wrongReceipt, law: "STOMP-RECEIPT-001", step: s, peer: s.peer}
+	a.Symptom = CompareHeader(Header{"receipt-id", s.Get("receipt")}, r.Frame, s.version)
+	switch a.named = names(a.Kind); {
+	case a.Kind == conformance.SymptomMissing:
+		a.Symptom = Lacks("RECEIPT", "receipt-id")
+	case !a.named || a.Subject == HeaderValues:
+		a.Symptom, a.named = WrongReceiptID, false
+		a.Evidence = "receipt-id:"
+	}
+	return a
+}
+
+// names reports whether a kind of difference says by itself which input it needs.
+func names(kind conformance.SymptomKind) bool {
+	return kind != conformance.SymptomChanged && kind != conformance.SymptomMissing && kind != conformance.SymptomTruncated
+}
+
+// delivery judges what p got of a SEND: its body, or the header of that name.
+func (l *ledger) delivery(s *sent, p *peer, header string) *anomaly {
+	came := false
+	for _, a := range s.arrivals {
+		if a.peer == p && a.Command == "MESSAGE" {
+			if found := l.judge(a, header); found != nil {
+				return found
+			}
+			came = true
+		}
+	}
+	if came {
+		return nil
+	}
+	if a := cmp.Or(l.unreadable(p), l.refusal(s.peer), l.refusal(p)); a != nil {
+		a.step = cmp.Or(a.step, s)
+		return a
+	}
+	if !l.owed(s, p) {
+		return nil
+	}
+	a := &anomaly{Symptom: Lost, class: undelivered, law: "STOMP-SEND-004", step: s, peer: p}
+	a.Evidence = "SEND"
+	return a
+}
+
+// particulars are the parts of an ERROR's message that differ between two sightings of one fault.
+var particulars = regexp.MustCompile(`\S*\d\S*|N?ACK`)
+
+// refusal returns the anomaly of a session that was refused for no reason. It takes the latest frame to be the one refused.
+func (l *ledger) refusal(p *peer) *anomaly {
+	if !p.refuses() {
+		return nil
+	}
+	culprit := p.sent[0]
+	for _, s := range p.sent {
+		if !s.leaves && (!synchronises(&s.Frame) || culprit == p.sent[0]) && (p.connected || s == p.sent[0]) {
+			culprit = s
+		}
+	}
+	a := &anomaly{class: refusal, law: RefusalLaw, step: culprit, peer: p}
+	a.Symptom = Fault(conformance.SymptomRefused, culprit.Command, conformance.RefusesValid, "Closes the connection after a valid "+culprit.Command+", without an ERROR")
+	if p.erred != nil {
+		a.Headline, a.Evidence = "Answers a valid "+culprit.Command+" with ERROR", "ERROR"
+		if message := p.erred.Get("message"); message != "" {
+			a.Cause, a.Evidence = "refuses "+strings.TrimPrefix(culprit.Command, "N")+": "+particulars.ReplaceAllString(message, ""), "message:"
+		}
+	}
+	if culprit.Command == "SEND" {
+		a.law = "STOMP-SEND-004"
+	}
+	return a
+}
+
+// unreadable returns the anomaly of a connection on which a frame was not where it should be, so that later ones may be lost too.
+func (l *ledger) unreadable(p *peer) *anomaly {
+	for _, a := range p.got {
+		if !slices.Contains([]string{"CONNECTED", "MESSAGE", "RECEIPT", "ERROR"}, a.Command) || slices.ContainsFunc(a.Faults, fault.ofLength) {
+			return l.malformed(a, fault.ofLength)
+		}
+	}
+	if !p.conn.Reader.Partial() {
+		return nil
+	}
+	a := &anomaly{Symptom: Unterminated, class: malformed, law: "STOMP-FRAME-001", peer: p}
+	if rest := bytes.TrimRight(p.conn.Reader.Buf, "\r\n"); bytes.HasSuffix(rest, []byte{0}) {
+		a.Symptom = Fault(conformance.SymptomMalformed, "EOL", conformance.LosesData, "Sends a frame without the blank line after its headers")
+		if r := (Reader{Version: p.conn.Reader.Version, Buf: rest}); bytes.Contains(rest, []byte("\ncontent-length:")) {
+			if head, at := r.head(); at >= 0 {
+				_, declared, _ := strings.Cut(string(head), "\ncontent-length:")
+				declared, _, _ = strings.Cut(declared, "\n")
+				a.Symptom, a.law = wrongLength(declared, len(rest)-at-1), "STOMP-BODY-008"
+			}
+		}
+	}
+	return a
+}
+
+func (f fault) ofLength() bool { return f.Law == "STOMP-BODY-008" || f.Law == "STOMP-BODY-010" }
+
+func wrongLength(declared string, length int) conformance.Symptom {
+	s := WrongLength
+	switch n, err := strconv.Atoi(strings.TrimSpace(declared)); {
+	case err != nil:
+		s.Headline = "Sends a content-length that is not a number"
+	case n == length+1:
+		s.Headline = "Sends a content-length that is one too large"
+	case n > length:
+		s.Headline = "Sends a content-length that is too large"
+	default:
+		s.Headline = "Sends a content-length that is too small"
+	}
+	s.Cause, s.Evidence = WrongLength.Headline, "content-length:"
+	return s
+}
+
+// malformed returns the anomaly of a frame's first fault that match accepts, or of its unknown command.
+func (l *ledger) malformed(a *arrival, match func(fault) bool) *anomaly {
+	found := &anomaly{class: malformed, step: a.of, peer: a.peer, named: true}
+	i := slices.IndexFunc(a.Faults, match)
+	if i < 0 {
+		if slices.Contains([]string{"CONNECTED", "MESSAGE", "RECEIPT", "ERROR"}, a.Command) {
+			return nil
+		}
+		found.Symptom, found.law = Fault(conformance.SymptomMalformed, "command", conformance.Misbehaves, "Sends a frame whose command STOMP does not define"), "STOMP-FRAME-004"
+		found.Evidence = conformance.Escape([]byte(a.Command))
+		return found
+	}
+	f := a.Faults[i]
+	switch found.law = f.Law; f.Law {
+	case "STOMP-FRAME-007":
+		found.Symptom = CRLFBefore12
+	case "STOMP-FRAME-014":
+		found.Symptom = Fault(conformance.SymptomMalformed, "UTF-8", conformance.LosesData, "Sends a header that is not UTF-8").After(CompareText(HeaderValues, "é", "?"))
+	case "STOMP-HDR-001":
+		found.Symptom = Fault(conformance.SymptomMalformed, "header", conformance.Misbehaves, "Sends a header line without a name or a colon").After(Unescaped(""))
+	case "STOMP-HDR-005":
+		found.Symptom = Unescaped("colon")
+	case "STOMP-ESC-003":
+		if found.Symptom = Unescaped("backslash"); a.peer.conn.Version == "1.1" && strings.Contains(strings.ReplaceAll(f.line, `\\`, ""), `\r`) {
+			found.Symptom = EscapedCR
+		}
+	default:
+		found.Symptom, found.law, found.named = wrongLength(a.Get("content-length"), len(a.Body)), "STOMP-BODY-008", false
+		if a.of != nil && a.Command == "MESSAGE" && bytes.Contains(a.Raw, a.of.Body[:min(len(a.of.Body), len(a.Body))]) {
+			found.Symptom = wrongLength(a.Get("content-length"), len(a.of.Body))
+		}
+		return found
+	}
+	found.Evidence = conformance.EscapeMax([]byte(f.line), maxKeptRaw)
+	return found
+}
+
+// judge returns what is wrong with a received frame as a whole, or else with its body or the header of that name; nil if nothing is.
+func (l *ledger) judge(a *arrival, header string) *anomaly {
+	if a == nil {
+		return nil
+	}
+	if found := l.malformed(a, fault.ofLength); found != nil {
+		return found
+	}
+	found := &anomaly{law: "STOMP-SEND-004", step: a.of, peer: a.peer}
+	switch s := a.of; {
+	case a.Command == "RECEIPT":
+		return l.judgeReceipt(a)
+	case a.Command != "MESSAGE" || s == nil || !s.valid:
+		return nil
+	case header != "":
+		return l.judgeHeader(a, header)
+	case s.withheld != "":
+		found.Symptom = map[string]conformance.Symptom{staged: BeforeCommit, aborted: AfterAbort, abandoned: AfterLeaving}[s.withheld]
+	case a.repeats != nil && !a.peer.rejects:
+		found.Symptom, found.class = Twice, duplicated
+	case a.listener.removed:
+		found.Symptom = Unsubscribed
+	case !bytes.Equal(s.Body, a.Body):
+		if broken := l.malformed(a, func(f fault) bool { return f.Law == "STOMP-HDR-001" }); broken != nil {
+			return broken
+		}
+		found.Symptom, found.class = CompareBody(string(s.Body), string(a.Body)), wrongBody
+		found.named, found.Evidence = names(found.Kind), bodyLine(a.Body)
+		// A line break that was not escaped turns the rest of the headers into the body.
+		if slices.ContainsFunc(s.Headers, func(h Header) bool { return strings.Contains(h.Name+h.Value, "\n") }) && bytes.HasSuffix(a.Body, s.Body) {
+			found.Symptom, found.named = Unescaped("LF"), true
+		}
+		return found
+	default:
+		return nil
+	}
+	found.Evidence = bodyLine(a.Body)
+	return found
+}
+
+func (l *ledger) judgeReceipt(a *arrival) *anomaly {
+	if a.repeats != nil {
+		found := &anomaly{Symptom: SecondReceipt.For("for " + a.of.Command), class: duplicated, law: "STOMP-RECEIPT-001", step: a.of, peer: a.peer, header: "receipt"}
+		found.Evidence = "RECEIPT"
+		return found
+	}
+	if a.of != nil {
+		return nil
+	}
+	for _, s := range a.peer.sent {
+		if _, asks := s.Lookup("receipt"); asks && s.valid && s.receipt() == nil {
+			return wrongID(s, a)
+		}
+	}
+	return &anomaly{Symptom: UnaskedReceipt, peer: a.peer}
+}
+
+func (l *ledger) judgeHeader(a *arrival, name string) *anomaly {
+	found := &anomaly{law: "STOMP-SUBSCRIBE-010", step: a.of, peer: a.peer}
+	value, sentOne := a.of.Lookup(name)
+	if name == "destination" || slices.Contains(serverHeaders, name) {
+		if _, has := a.Lookup(name); !has {
+			found.Symptom = Lacks("MESSAGE", name)
+			return found
+		}
+		return nil
+	}
+	if found.Symptom = CompareHeader(Header{name, value}, a.Frame, a.peer.conn.Version); !sentOne || found.Kind == "" {
+		return nil
+	}
+	if found.Kind == conformance.SymptomMissing || found.Kind == conformance.SymptomChanged {
+		if broken := l.malformed(a, func(f fault) bool {
+			return strings.HasPrefix(f.line, Escape(name, "1.2")+":") || f.Law == "STOMP-HDR-001"
+		}); broken != nil {
+			return broken
+		}
+	}
+	if a.repeats != nil && !a.peer.rejects {
+		return l.judge(a, "")
+	}
+	found.class, found.header, found.named, found.law = wrongHeader, name, names(found.Kind), "STOMP-SEND-003"
+	if found.Evidence = cmp.Or(found.Evidence, line(name, a.of.version)); name == "content-type" {
+		found.law = "STOMP-SEND-004"
+	}
+	return found
+}
+
+// bodyLine returns the start of a body as evidence.
+func bodyLine(body []byte) string {
+	first, _, _ := bytes.Cut(body[:min(len(body), 12)], []byte("\n"))
+	return cmp.Or(conformance.Escape(first), "MESSAGE")
+}
+
+// disruption returns an anomaly after which a case cannot mean what it says: frames that cannot be told apart, a second message for
+// one SEND, or an ACK that cannot name its message.
+func (l *ledger) disruption() *anomaly {
+	acks := slices.ContainsFunc(l.steps, func(s *sent) bool { return s.Command == "ACK" || s.Command == "NACK" })
+	for i, a := range l.arrivals {
+		if found := l.malformed(a, fault.ofLength); found != nil {
+			return found
+		}
+		if a.Command != "MESSAGE" || a.of == nil || !a.of.valid {
+			continue
+		}
+		// What a case sees after a NACK is no duplicate, but one before it is.
+		if a.repeats != nil && !slices.ContainsFunc(a.peer.sent, func(s *sent) bool { return (s.Command == "NACK" || s.Command == "ABORT") && s.At.Before(a.At) }) &&
+			(a.peer.rejects || a.repeats.Get("message-id") != a.Get("message-id")) {
+			return &anomaly{Symptom: Twice, class: duplicated, law: "STOMP-SEND-004", step: a.of, peer: a.peer}
+		}
+		if !bytes.Equal(a.of.Body, a.Body) && isASCII(string(a.of.Body)) && len(a.of.Body) < 20 && acks {
+			return l.judge(a, "")
+		}
+		if !acks || !strings.HasPrefix(a.listener.mode, "client") {
+			continue
+		}
+		for _, name := range map[string][]string{"1.0": {"message-id"}, "1.1": {"message-id", "subscription"}, "1.2": {"ack"}}[a.peer.conn.Version] {
+			if found := l.judgeHeader(a, name); found != nil {
+				return found
+			}
+			if name == "subscription" && a.Get(name) != a.listener.id {
+				return &anomaly{Symptom: WrongSubscription, peer: a.peer}
+			}
+			twin := func(o *arrival) bool {
+				return o.peer == a.peer && o.of != a.of && o.listener == a.listener && o.Get(name) == a.Get(name)
+			}
+			if name != "subscription" && slices.ContainsFunc(l.arrivals[:i], twin) {
+				return &anomaly{Symptom: map[string]conformance.Symptom{"message-id": SameMessageID, "ack": SameAck}[name], peer: a.peer}
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,104 @@
+package wire
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance"
+)
+
+// shape describes a step without what differs between two cases that send it.
+func (s *sent) shape() string {
+	required := map[string]string{"SEND": "destination", "SUBSCRIBE": "destination", "BEGIN": "transaction", "COMMIT": "transaction", "ABORT": "transaction"}[s.Command]
+	_, known := commandHeaders[s.Command]
+	switch {
+	case s.leaves:
+		return "a client closes its connection"
+	case !known && s.Command != "CONNECT" && s.Command != "STOMP":
+		return "an unknown command"
+	case required != "" && s.Get(required) == "":
+		return withArticle(s.Command) + " without " + required
+	case s.valid:
+		return "a valid " + s.Command
+	}
+	return "an invalid " + s.Command
+}
+
+func withArticle(command string) string {
+	if strings.ContainsAny(command[:1], "AEU") {
+		return "an " + command
+	}
+	return "a " + command
+}
+
+// A killer is a frame that was seen to bring the target down.
+type killer struct {
+	shape, version string
+	conformance.Explanation
+}
+
+// explainCrash finds the frame that brings the target down, by playing ever less of the case while the runner restarts the target.
+func (l *ledger) explainCrash(s *T, f conformance.Finding) conformance.Explanation {
+	stored, _ := s.Known.found.LoadOrStore(conformance.SymptomCrash, new([]killer))
+	killers := stored.(*[]killer) // the runner explains crashes one at a time
+	for _, k := range *killers {
+		if slices.ContainsFunc(l.steps, func(st *sent) bool { return st.shape() == k.shape && (st.version == k.version || !st.valid) }) {
+			return k.Explanation
+		}
+	}
+	var sc script
+	for _, st := range l.steps {
+		sc = append(sc, st.step)
+		sc[len(sc)-1].conn++
+	}
+	var least *ledger
+	deadline := time.Now().Add(s.Timing().Case)
+	kills := func(sc script) bool {
+		if !s.CanRevive() || time.Now().After(deadline) {
+			return false
+		}
+		played := sc.tidy().playAll(s.T)
+		if !s.Killed() {
+			return false
+		}
+		least = played
+		return true
+	}
+	if len(sc) == 0 || !kills(sc.clone()) {
+		return conformance.Explanation{Symptom: f.Symptom}
+	}
+	reduce(slices.DeleteFunc(sc.clone(), func(st step) bool { return st.Command == "CONNECT" }), func(dropped []step) bool {
+		less := slices.DeleteFunc(sc.clone(), func(st step) bool { return slices.ContainsFunc(dropped, func(o step) bool { return o.id == st.id }) })
+		if !kills(less.clone()) {
+			return false
+		}
+		sc = less
+		return true
+	})
+	if time.Now().After(deadline) || len(least.steps) == 0 {
+		return conformance.Explanation{Symptom: f.Symptom}
+	}
+	last := least.steps[len(least.steps)-1]
+	k := killer{shape: last.shape(), version: last.version}
+	k.Symptom = Fault(conformance.SymptomCrash, last.Command, conformance.Crashes, "Stops serving all clients after "+k.shape)
+	k.Symptom.InvalidInput, k.Symptom.Evidence = !last.valid, conformance.Escape([]byte(last.Command))
+	k.Exchange = least.s.monitor.journal.excerpt(func(e entry) bool { return e.conn.traffic.scripted }, last.peer.conn)
+	// Every case has these, so that they tell nothing about another.
+	if !last.valid || !slices.Contains([]string{"", "CONNECT", "SEND", "SUBSCRIBE"}, last.Command) {
+		*killers = append(*killers, k)
+	}
+	return k.Explanation
+}
+
+// playAll plays a script to its end, or as far as the target lets it.
+func (sc script) playAll(t *conformance.T) (l *ledger) {
+	t.Try(func(_ context.Context, t *conformance.T) {
+		x := newPerformance(t, sc, t.Timing().Quiet)
+		defer func() { l = x.ledger() }()
+		x.write()
+		x.pause(t.Timing().Quiet / 3)
+	})
+	return l
+}

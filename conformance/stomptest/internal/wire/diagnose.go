@@ -1,0 +1,277 @@
+package wire
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/assay/assay/conformance"
+)
+
+// A suspicion is what was known of a finding when its check failed.
+type suspicion struct {
+	*anomaly                      // nil: the check's own symptom stands
+	script   script               // the case up to then
+	excerpt  []conformance.Record // the connections concerned
+	own      conformance.Symptom  // what the case said that it would mean
+}
+
+// Means says what a failure of the following checks means, unless the exchange shows a more basic fault.
+func (s *T) Means(symptom conformance.Symptom) *T {
+	s.meaning = symptom
+	s.OnFailure(symptom)
+	return s
+}
+
+// suspect keeps an anomaly for the experiments that follow a confirmed verdict, and returns its symptom.
+func (s *T) suspect(l *ledger, a *anomaly) conformance.Symptom {
+	if a == nil {
+		return conformance.Symptom{}
+	}
+	if _, known := s.suspicions[a.Symptom]; !known {
+		s.suspicions[a.Symptom] = l.suspicion(a)
+	}
+	return a.Symptom
+}
+
+func (l *ledger) suspicion(a *anomaly) suspicion {
+	concerned := func(e entry) bool { return e.conn == a.peer.conn || a.step != nil && e.conn == a.step.peer.conn }
+	return suspicion{a, l.script(a), l.s.monitor.journal.excerpt(concerned, a.peer.conn), l.s.meaning}
+}
+
+// WhyMissed returns why the frame that p last waited for did not come; zero if the exchange does not tell.
+func (p *Conn) WhyMissed() conformance.Symptom {
+	if p.awaited == nil {
+		return conformance.Symptom{}
+	}
+	return p.WhyNot(p.awaited)
+}
+
+// WhyNot is WhyMissed of any frame.
+func (p *Conn) WhyNot(match Match) conformance.Symptom {
+	l := p.T.ledger()
+	return p.T.suspect(l, l.missed(l.peers[p], match))
+}
+
+// WhyRefused returns the symptom of a session that was refused although its frames were valid; zero if it was not.
+func (p *Conn) WhyRefused() conformance.Symptom {
+	l := p.T.ledger()
+	if l.peers[p] == nil {
+		return conformance.Symptom{}
+	}
+	return p.T.suspect(l, l.refusal(l.peers[p]))
+}
+
+// WhatIsWrong returns what is wrong with a received frame, or with its header of that name; zero if the exchange does not tell.
+func (s *T) WhatIsWrong(f *Frame, header string) conformance.Symptom {
+	l := s.ledger()
+	return s.suspect(l, l.judge(l.arrival(f), header))
+}
+
+// Unexpected returns the symptom of a frame that should not have come. Where it is the message that was sent, the case knows best why.
+func (s *T) Unexpected(f *Frame) conformance.Symptom {
+	l := s.ledger()
+	a := l.arrival(f)
+	found := l.judge(a, "")
+	if f.Command == "ERROR" && a != nil {
+		found = l.refusal(a.peer)
+	}
+	if own := s.meaning; own.Headline != "" && (found == nil || found.class == unrepeatable || found.class == wrongBody) {
+		if own.Evidence = conformance.Escape([]byte(f.Command)); found != nil && found.class == unrepeatable && found.Base() != own.Base() {
+			return own.After(found.Symptom)
+		}
+		return own
+	}
+	return s.suspect(l, found)
+}
+
+// Malformed returns the symptom of a received frame's fault under one of those laws.
+func (s *T) Malformed(f *Frame, laws ...string) conformance.Symptom {
+	l := s.ledger()
+	if l.arrival(f) == nil {
+		return conformance.Symptom{}
+	}
+	return s.suspect(l, l.malformed(l.arrival(f), func(f fault) bool { return len(laws) == 0 || slices.Contains(laws, f.Law) }))
+}
+
+// Unreadable returns the symptom of a connection whose last frame is not whole.
+func (p *Conn) Unreadable() conformance.Symptom {
+	return p.WhyNot(func(*Frame) bool { return false })
+}
+
+// Showing returns symptom, and has reports show it by this connection and those frames of others alone.
+func (p *Conn) Showing(symptom conformance.Symptom, frames ...*Frame) conformance.Symptom {
+	s := p.T
+	if _, known := s.suspicions[symptom]; !known && s.monitor != nil && !s.monitor.journal.full() && symptom.Headline != "" {
+		concerned := func(e entry) bool { return e.conn == p && !e.leaves || e.got != nil && slices.Contains(frames, e.got) }
+		s.suspicions[symptom] = suspicion{excerpt: s.monitor.journal.excerpt(concerned, p)}
+	}
+	return symptom
+}
+
+// Showing returns symptom, and has reports show it by that received frame and the one that it answers. It is zero without a headline.
+func (s *T) Showing(symptom conformance.Symptom, f *Frame) conformance.Symptom {
+	if symptom.Headline == "" {
+		return conformance.Symptom{}
+	}
+	if _, known := s.suspicions[symptom]; !known && s.monitor != nil {
+		a := s.ledger().arrival(f)
+		concerned := func(e entry) bool {
+			return e.got == f || a != nil && a.of != nil && e.conn == a.of.peer.conn && e.at.Equal(a.of.At)
+		}
+		s.suspicions[symptom] = suspicion{excerpt: s.monitor.journal.excerpt(concerned)}
+	}
+	return symptom
+}
+
+// CheckFrame is Check of a received frame, or of its header of that name.
+func (s *T) CheckFrame(f *Frame, header string, ok bool, law, reason, expected, seen string) bool {
+	b := conformance.Break{Law: law, Reason: reason, Expected: expected, Seen: seen}
+	if !ok {
+		b.Symptom = s.WhatIsWrong(f, header)
+	}
+	return s.Expect(ok, b)
+}
+
+// CheckHeader breaks law unless a received frame's header has that value; the case goes on.
+func (s *T) CheckHeader(f *Frame, law, reason, name, want string) bool {
+	return s.CheckFrame(f, name, f.Get(name) == want, law, reason, Quoted(want, 200), Quoted(f.Get(name), 200))
+}
+
+// CheckBody is CheckHeader of the body.
+func (s *T) CheckBody(f *Frame, law, reason, want string) bool {
+	return s.CheckFrame(f, "", string(f.Body) == want, law, reason, Quoted(want, 200), Quoted(string(f.Body), 200))
+}
+
+// offerExplanation has the runner come back to a case with findings, once they are confirmed.
+func (s *T) offerExplanation() {
+	ledger := sync.OnceValue(s.ledger)
+	s.Explain(func(t *conformance.T, f conformance.Finding) conformance.Explanation {
+		l, x := ledger(), s.suspicions[f.Symptom]
+		if f.Kind == conformance.SymptomCrash {
+			return l.explainCrash(NewT(t), f)
+		}
+		// A difference that was seen in a frame stands for itself. What a case concludes may not.
+		seen := x.anomaly != nil && (x.class == wrongBody || x.class == wrongHeader || x.class == unrepeatable || x.class == malformed)
+		if a := l.disruption(); a != nil && !seen && !f.InvalidInput {
+			x = l.suspicion(a)
+		}
+		if f.Kind == conformance.SymptomMissing && f.Subject == "ERROR" && s.Known.Once("no ERROR", func() bool { return neverErrs(t) }) {
+			f.Headline = "Ignores invalid frames: it never sends an ERROR"
+		}
+		if x.anomaly == nil {
+			return conformance.Explanation{Symptom: f.Symptom, Exchange: x.excerpt}
+		}
+		return x.explain(NewT(t), f.Law)
+	})
+}
+
+// neverErrs reports whether frames that no server can process all go without an ERROR, and without the end of the connection.
+func neverErrs(t *conformance.T) (silent bool) {
+	t.Try(func(_ context.Context, t *conformance.T) {
+		p := NewT(t).Connect("a")
+		p.RawString("SEND\n\n\x00SUBSCRIBE\n\n\x00BEGIN\n\n\x00BOGUS\n\n\x00")
+		silent = p.Await(Is("ERROR"), t.Timing().Reply).Timed
+	})
+	return silent
+}
+
+// diagnoses are those that a run has made of one symptom, so that hundreds of findings of one fault take one minimisation.
+type diagnoses struct {
+	sync.Mutex
+	found    []*diagnosis
+	failures int
+}
+
+// maxFailures is how often a run tries to repeat a symptom that does not come again outside its case.
+const maxFailures = 4
+
+func (x suspicion) explain(s *T, law string) conformance.Explanation {
+	fallback := conformance.Explanation{Symptom: x.Symptom, Exchange: x.excerpt}
+	if x.class == undelivered && x.own.Kind == conformance.SymptomMissing {
+		fallback.Symptom = x.own
+	}
+	if x.script == nil {
+		return fallback
+	}
+	stored, _ := s.Known.found.LoadOrStore([3]string{x.Headline, x.Cause, s.Version()}, &diagnoses{})
+	known := stored.(*diagnoses)
+	known.Lock()
+	defer known.Unlock()
+	m := newMinimiser(s, x)
+	d := m.recognise(known.found)
+	if d == nil && known.failures < maxFailures {
+		if d = m.minimise(); d == nil {
+			known.failures++
+		} else {
+			known.found = append(known.found, d)
+		}
+	}
+	if d == nil {
+		return fallback
+	}
+	e := conformance.Explanation{Symptom: d.symptom(), Exchange: d.exchange}
+	if !d.breaks(law) {
+		e.Law = d.home(s.Version())
+	} else if x.own.Kind == e.Symptom.Kind && x.own.Subject == e.Symptom.Subject && len(d.needs) > 0 && !slices.ContainsFunc(d.needs, func(n need) bool { return !n.session }) {
+		e.Symptom.Headline, e.Symptom.When = x.own.Headline, "" // the case has better words for a sequence of frames
+	}
+	return e
+}
+
+// A diagnosis is an anomaly as the least exchange shows it, with what it needs.
+type diagnosis struct {
+	*anomaly
+	needs    []need
+	exchange []conformance.Record
+}
+
+func (d *diagnosis) symptom() conformance.Symptom {
+	s := d.Symptom
+	var clauses, families []string
+	spelling := false
+	for _, n := range d.needs {
+		if spelling = spelling || n.spelling; n.spelling || !d.named {
+			clauses, families = append(clauses, n.when), append(families, n.family)
+		}
+	}
+	if s.Always = len(d.needs) == 0; len(clauses) == 0 {
+		return s
+	}
+	slices.Sort(families)
+	families = slices.Compact(families)
+	// The same bytes may be refused in one case and ignored in the next, so they name the cause. A sequence of frames does not.
+	plain := cmp.Or(s.Cause, s.Base())
+	s.Cause = "needs " + strings.Join(families, ", ")
+	if !slices.ContainsFunc(d.needs, func(n need) bool { return !n.session && !n.weak }) {
+		s.Cause = plain + " " + s.Cause
+	}
+	if d.class == malformed && !spelling {
+		s.Cause = plain
+	}
+	s.ExplainedBy = strings.TrimPrefix(s.ExplainedBy+"\nneeds "+strings.Join(families, "\nneeds "), "\n")
+	s.When = ""
+	return s.For("when " + strings.Join(clauses, " and "))
+}
+
+// breaks reports whether the least exchange still has what a law is about.
+func (d *diagnosis) breaks(law string) bool {
+	about := func(prefix string) bool { return strings.HasPrefix(law, "STOMP-"+prefix) }
+	return law == d.law || law == RefusalLaw || d.class == refusal && slices.ContainsFunc(commandLaws[d.step.Command], about) ||
+		d.class == malformed && d.named || slices.ContainsFunc(d.needs, func(n need) bool { return slices.ContainsFunc(n.laws, about) })
+}
+
+// home returns the law of what the failure needs, or else that of its symptom.
+func (d *diagnosis) home(version string) string {
+	for _, n := range d.needs {
+		if !n.session && len(n.laws) > 0 && (version != "1.0" || !n.since11) {
+			return "STOMP-" + n.laws[0]
+		}
+	}
+	if version == "1.0" && d.law == "STOMP-SEND-003" {
+		return "STOMP-SEND-004"
+	}
+	return d.law
+}

@@ -1,0 +1,178 @@
+package wire
+
+import (
+	"bytes"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance"
+)
+
+// Bounds of a journal. A case that exceeds them is not examined.
+const (
+	maxEntries      = 20_000
+	maxJournalBytes = 4 << 20
+)
+
+// A journal is what a case wrote and read, in order. It is parsed only when a check has failed.
+type journal struct {
+	entries []entry
+	size    int
+	aside   bool // what is written now only synchronises an experiment
+}
+
+// An entry is one write, one received frame, or the client's leaving.
+type entry struct {
+	conn          *Conn
+	at            time.Time
+	version       string
+	wrote         []byte
+	got           *Frame
+	leaves, reset bool
+}
+
+func (j *journal) full() bool { return len(j.entries) >= maxEntries || j.size > maxJournalBytes }
+
+func (j *journal) add(e entry) {
+	if j.full() || j.aside && (e.got == nil || e.got.Command != "ERROR" && e.got.Command != "MESSAGE") {
+		return
+	}
+	if e.at, e.version = time.Now(), e.conn.Version; e.got != nil {
+		j.size += len(e.got.Body)
+	}
+	j.size += len(e.wrote)
+	j.entries = append(j.entries, e)
+}
+
+// A step is one frame of a client with the way in which it was written, or its leaving.
+type step struct {
+	Frame   // no Command: the client leaves, or wrote something that is no frame
+	id      int
+	conn    int
+	version string
+
+	leaves, reset bool
+	invalid       []byte   // the bytes of a frame that our encoder could not write again
+	eols          string   // before it
+	lineEnds      []string // repeated over its lines; nil: LF
+	cuts          []int    // offsets at which a new packet begins; -1 is the middle
+	packed        bool     // it may share a packet with the frame before it
+	settles       int      // the id of the SEND whose message an ACK or NACK names
+	target        bool     // the symptom concerns this frame
+	focus         string   // and this header of it
+}
+
+// A splitter cuts the writes of one connection into steps.
+type splitter struct {
+	reader  Reader
+	held    []byte
+	cuts    []int
+	packed  bool
+	written time.Time
+}
+
+// backToBack is how soon after another a write may end up in the same packet.
+const backToBack = time.Millisecond
+
+func (sp *splitter) split(e entry, follows bool) (steps []step) {
+	if sp.reader.Partial() {
+		sp.cuts = append(sp.cuts, len(sp.held))
+	} else {
+		sp.packed = follows && e.at.Sub(sp.written) < backToBack && !e.conn.Socket.OverWebSocket()
+	}
+	sp.written = e.at
+	for piece := range bytes.SplitAfterSeq(e.wrote, []byte{0}) {
+		sp.held, sp.reader.Version = append(sp.held, piece...), e.version
+		for _, f := range sp.reader.Feed(piece, e.at) {
+			raw := bytes.TrimLeft(sp.held, "\r\n")
+			st := step{Frame: *f, version: e.version, eols: string(sp.held[:len(sp.held)-len(raw)]), packed: sp.packed}
+			for _, at := range sp.cuts {
+				st.cuts = append(st.cuts, at-len(st.eols))
+			}
+			head := raw[:max(0, len(raw)-len(f.Body)-1)]
+			if e.version == "1.2" && bytes.Contains(head, []byte("\r\n")) {
+				for line := range bytes.Lines(head) {
+					st.lineEnds = append(st.lineEnds, string(line[len(bytes.TrimSuffix(line[:len(line)-1], []byte("\r"))):]))
+				}
+				head = bytes.ReplaceAll(head, []byte("\r\n"), []byte("\n"))
+			}
+			if len(f.Faults) > 0 || bytes.IndexByte(head, 0) >= 0 || e.version == "1.2" && bytes.IndexByte(head, '\r') >= 0 {
+				st.invalid = raw
+			}
+			steps, sp.held, sp.cuts, sp.packed = append(steps, st), nil, nil, true
+		}
+	}
+	return steps
+}
+
+// pieces returns the step's bytes, one piece for each packet.
+func (st *step) pieces() (out [][]byte) {
+	raw := st.invalid
+	if raw == nil {
+		head := (&Frame{Command: st.Command, Headers: st.Headers}).Encode(st.version)
+		i := 0
+		for line := range bytes.Lines(head[:len(head)-1]) {
+			if len(st.lineEnds) > 0 {
+				line = append(slices.Clone(line[:len(line)-1]), st.lineEnds[i%len(st.lineEnds)]...)
+			}
+			raw, i = append(raw, line...), i+1
+		}
+		raw = append(append(raw, st.Body...), 0)
+	}
+	raw = append([]byte(st.eols), raw...)
+	from := 0
+	for _, at := range st.cuts {
+		if at < 0 {
+			at = (len(raw) - len(st.eols)) / 2
+		}
+		if at += len(st.eols); at > from && at < len(raw) {
+			out, from = append(out, raw[from:at]), at
+		}
+	}
+	return append(out, raw[from:])
+}
+
+// setBody keeps content-length true.
+func (st *step) setBody(body string) {
+	if i := slices.IndexFunc(st.Headers, func(h Header) bool { return h.Name == "content-length" }); i >= 0 && body != string(st.Body) {
+		st.Headers[i].Value = strconv.Itoa(len(body))
+	}
+	st.Body = []byte(body)
+}
+
+// excerpt returns the entries that keep accepts as a transcript, and then how the connections in ends stand.
+func (j *journal) excerpt(keep func(entry) bool, ends ...*Conn) (records []conformance.Record) {
+	add := func(p *Conn, dir string, raw []byte) {
+		// The end of a long frame may be the evidence.
+		const head, tail = 1500, 200
+		text := conformance.Escape(raw)
+		if len(raw) > head+tail {
+			text = conformance.Escape(raw[:head]) + "…" + conformance.Escape(raw[len(raw)-tail:])
+		}
+		records = append(records, conformance.Record{Conn: p.Name, Dir: dir, Text: text, Octets: len(raw), Cut: len(raw) > head+tail})
+	}
+	for _, e := range j.entries {
+		switch {
+		case !keep(e) || len(records) == 400:
+		case e.got != nil:
+			add(e.conn, "<", e.got.Raw)
+		case e.reset:
+			records = append(records, conformance.Record{Conn: e.conn.Name, Dir: "-", Text: "reset by us"})
+		case e.leaves:
+			records = append(records, conformance.Record{Conn: e.conn.Name, Dir: "-", Text: "closed by us"})
+		default:
+			add(e.conn, ">", e.wrote)
+		}
+	}
+	for _, p := range ends {
+		if p.Reader.Partial() {
+			add(p, "<", p.Reader.Buf)
+		}
+		if e, _ := p.Socket.Ending(); e == conformance.EOF || e == conformance.Reset {
+			records = append(records, conformance.Record{Conn: p.Name, Dir: "-", Text: strings.TrimSuffix(e.String(), " by the target") + " by the target"})
+		}
+	}
+	return records
+}

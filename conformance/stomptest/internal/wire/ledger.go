@@ -1,0 +1,288 @@
+package wire
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/assay/assay/conformance"
+)
+
+// A ledger is a journal in which each frame of the target is matched with the frame that it answers.
+type ledger struct {
+	s        *T
+	steps    []*sent
+	peers    map[*Conn]*peer
+	arrivals []*arrival
+	sends    map[string][]*sent // by destination
+}
+
+// A peer is one connection of a ledger.
+type peer struct {
+	conn      *Conn
+	index     int
+	splitter  splitter
+	sent      []*sent
+	got       []*arrival
+	listeners []*listener
+	open      map[string]bool // transactions
+	erred     *Frame
+	connected bool
+	invalid   bool // it wrote something that the target may refuse
+	gone      bool // it left, or sent DISCONNECT
+	rejects   bool // it sent NACK or ABORT, after which a message may come again
+}
+
+// A listener is a subscription.
+type listener struct {
+	subscription
+	since   int // the id of its SUBSCRIBE
+	removed bool
+}
+
+// What has become of a SEND in a transaction.
+const (
+	staged    = "staged"
+	aborted   = "aborted"
+	abandoned = "abandoned"
+)
+
+// A sent is a step with what came of it.
+type sent struct {
+	step
+	peer     *peer
+	valid    bool   // and so was everything before it on its connection
+	withheld string // staged, aborted or abandoned; empty: visible
+	arrivals []*arrival
+}
+
+// An arrival is a frame of the target.
+type arrival struct {
+	*Frame
+	peer     *peer
+	listener *listener
+	of       *sent    // the SEND of a MESSAGE, or the frame that a RECEIPT answers
+	repeats  *arrival // the first copy
+}
+
+// ledger parses the journal, after taking in what has arrived. It is empty if the case is not monitored or wrote too much.
+func (s *T) ledger() *ledger {
+	l := &ledger{s: s, peers: map[*Conn]*peer{}, sends: map[string][]*sent{}}
+	if s.monitor == nil {
+		return l
+	}
+	s.monitor.takeIn()
+	if s.monitor.journal.full() {
+		return l
+	}
+	var writer *Conn
+	for _, e := range s.monitor.journal.entries {
+		p := l.peers[e.conn]
+		if p == nil {
+			p = &peer{conn: e.conn, index: len(l.peers), open: map[string]bool{}, invalid: e.conn.traffic.unseen}
+			l.peers[e.conn] = p
+		}
+		switch {
+		case e.got != nil:
+			l.received(p, e.got)
+		case e.leaves:
+			l.wrote(p, step{leaves: true, reset: e.reset})
+		default:
+			for _, st := range p.splitter.split(e, writer == e.conn) {
+				l.wrote(p, st)
+			}
+		}
+		if writer = e.conn; e.got != nil {
+			writer = nil
+		}
+	}
+	return l
+}
+
+func (l *ledger) wrote(p *peer, st step) {
+	st.id, st.conn = len(l.steps)+1, p.index
+	s := &sent{step: st, peer: p}
+	p.invalid = p.invalid || !st.leaves && !(l.legal(s) && p.apply(s))
+	s.valid = !p.invalid
+	l.steps, p.sent = append(l.steps, s), append(p.sent, s)
+	if st.Command == "SEND" {
+		l.sends[st.Get("destination")] = append(l.sends[st.Get("destination")], s)
+	}
+	if st.leaves || st.Command == "DISCONNECT" {
+		p.gone = true
+		for tx := range p.open {
+			p.finish(tx, abandoned)
+		}
+	}
+}
+
+// legal reports whether a frame is valid by itself, and in its place in the session.
+func (l *ledger) legal(s *sent) bool {
+	if len(s.peer.sent) == 0 {
+		plain := l.s.ConnectFrame(s.version)
+		return s.Command == "CONNECT" && s.invalid == nil && s.eols == "" && s.lineEnds == nil && slices.Contains(l.s.Known.Versions, s.version) &&
+			!slices.ContainsFunc(plain.Headers, func(h Header) bool { return s.Get(h.Name) != h.Value })
+	}
+	_, known := commandHeaders[s.Command]
+	return known && !s.peer.gone && s.invalid == nil && (s.version == "1.2" || !strings.Contains(s.eols, "\r")) &&
+		(len(s.Body) == 0 || s.Command == "SEND" || s.version == "1.0") && strings.Trim(s.Get("content-length"), "0123456789") == ""
+}
+
+// apply follows a frame in the state of its session, and reports whether that state allows it.
+func (p *peer) apply(s *sent) bool {
+	tx, inTx := s.Lookup("transaction")
+	if inTx && p.open[tx] == (s.Command == "BEGIN") {
+		return false
+	}
+	id, destination := s.Get("id"), s.Get("destination")
+	named := slices.IndexFunc(p.listeners, func(o *listener) bool {
+		return !o.removed && (id != "" && o.id == id || id == "" && o.destination == destination)
+	})
+	switch s.Command {
+	case "SEND":
+		if inTx {
+			s.withheld = staged
+		}
+		return destination != ""
+	case "SUBSCRIBE":
+		p.listeners = append(p.listeners, &listener{subscription: subscription{id, destination, s.Get("ack")}, since: s.id})
+		return destination != "" && named < 0 && (id != "" || s.version == "1.0") && slices.Contains([]string{"", "auto", "client", "client-individual"}, s.Get("ack"))
+	case "UNSUBSCRIBE":
+		if named >= 0 {
+			p.listeners[named].removed = true
+		}
+		return named >= 0
+	case "ACK", "NACK":
+		p.rejects = p.rejects || s.Command == "NACK"
+		for _, a := range p.got {
+			if ack := (delivery{ack: p.conn.AckFrame("ACK", a.Frame)}); a.Command == "MESSAGE" && a.of != nil && ack.namedBy(&s.Frame) {
+				s.settles = a.of.id
+			}
+		}
+		return s.settles != 0
+	case "BEGIN":
+		p.open[tx] = true
+	case "COMMIT":
+		p.finish(tx, "")
+	case "ABORT":
+		p.rejects = true
+		p.finish(tx, aborted)
+	default:
+		return true
+	}
+	return inTx
+}
+
+func (p *peer) finish(tx, outcome string) {
+	delete(p.open, tx)
+	for _, s := range p.sent {
+		if s.withheld == staged && s.Get("transaction") == tx {
+			s.withheld = outcome
+		}
+	}
+}
+
+func (l *ledger) received(p *peer, f *Frame) {
+	a := &arrival{Frame: f, peer: p}
+	switch f.Command {
+	case "CONNECTED":
+		p.connected = true
+	case "ERROR":
+		if p.erred == nil {
+			p.erred = f
+		}
+	case "RECEIPT":
+		asked := slices.DeleteFunc(slices.Clone(p.sent), func(s *sent) bool { return s.Get("receipt") == "" || s.Get("receipt") != f.Get("receipt-id") })
+		if i := slices.IndexFunc(asked, func(s *sent) bool { return s.receipt() == nil }); i >= 0 {
+			a.of = asked[i]
+		} else if len(asked) > 0 {
+			a.of, a.repeats = asked[0], asked[0].receipt()
+		}
+	case "MESSAGE":
+		l.match(a)
+	}
+	if a.of != nil {
+		a.of.arrivals = append(a.of.arrivals, a)
+	}
+	l.arrivals, p.got = append(l.arrivals, a), append(p.got, a)
+}
+
+// match finds the subscription and the SEND of a MESSAGE, any part of which may be wrong.
+func (l *ledger) match(a *arrival) {
+	for _, fits := range []func(*listener) bool{
+		func(*listener) bool { return len(a.peer.listeners) == 1 },
+		func(o *listener) bool { return o.destination == a.Get("destination") },
+		func(o *listener) bool { return o.id == a.Get("subscription") && o.id != "" },
+	} {
+		for _, o := range a.peer.listeners {
+			if fits(o) {
+				a.listener = o
+			}
+		}
+	}
+	if a.listener == nil {
+		return
+	}
+	best := 0
+	for _, s := range l.sends[a.listener.destination] {
+		first := s.arrivalAt(func(o *arrival) bool { return o.listener == a.listener })
+		score := 0
+		switch same := string(s.Body) == string(a.Body); {
+		case same && first == nil:
+			score = 5
+		case first != nil && string(first.Body) == string(a.Body) && (same || first.Get("message-id") == a.Get("message-id")):
+			score = 3
+		case first == nil && s.valid && best < 4:
+			score = 1
+			if CompareBody(string(s.Body), string(a.Body)).Headline != "Changes "+Bodies {
+				score = 2
+			}
+		}
+		if score > best {
+			best, a.of, a.repeats = score, s, first
+		}
+	}
+}
+
+func (s *sent) receipt() *arrival {
+	i := slices.IndexFunc(s.arrivals, func(a *arrival) bool { return a.Command == "RECEIPT" })
+	if i < 0 {
+		return nil
+	}
+	return s.arrivals[i]
+}
+
+// arrivalAt returns the first MESSAGE of a SEND that match accepts.
+func (s *sent) arrivalAt(match func(*arrival) bool) *arrival {
+	for _, a := range s.arrivals {
+		if a.Command == "MESSAGE" && match(a) {
+			return a
+		}
+	}
+	return nil
+}
+
+// owed reports whether p was due a MESSAGE for a SEND, as far as a journal can tell.
+func (l *ledger) owed(s *sent, p *peer) bool {
+	destination := s.Get("destination")
+	queue := l.s.isQueue(destination)
+	if s.Command != "SEND" || !s.valid || s.withheld != "" || p.gone || queue && s.arrivalAt(func(a *arrival) bool { return a.peer != p && !a.peer.gone }) != nil {
+		return false
+	}
+	return slices.ContainsFunc(p.listeners, func(o *listener) bool {
+		return !o.removed && o.destination == destination && (o.since < s.id || queue && l.s.Has(Queues))
+	})
+}
+
+// refuses reports whether the target ended a session, or sent ERROR, although all that it got was valid.
+func (p *peer) refuses() bool {
+	e, _ := p.conn.Socket.Ending()
+	disconnected := slices.ContainsFunc(p.sent, func(s *sent) bool { return s.Command == "DISCONNECT" })
+	return !p.invalid && len(p.sent) > 0 && (p.erred != nil || !disconnected && (e == conformance.EOF || e == conformance.Reset))
+}
+
+func (l *ledger) arrival(f *Frame) *arrival {
+	if i := slices.IndexFunc(l.arrivals, func(a *arrival) bool { return a.Frame == f }); i >= 0 {
+		return l.arrivals[i]
+	}
+	return nil
+}

@@ -1,0 +1,387 @@
+package wire
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+// A need is a feature of an exchange without which an anomaly does not show.
+type need struct {
+	when    string      // as a clause of the headline
+	family  string      // needs that one fault would share
+	laws    []string    // starts of the ids of the laws about it, without STOMP-; the first is a whole one
+	remove  func(*step) // takes it out of a step; an id of 0 drops the step
+	refines string      // the family that it says more exactly
+
+	since11  bool // its first law does not hold for 1.0
+	spelling bool // it is in how frames are written, not in what they say
+	session  bool // it is in which frames are sent
+	weak     bool // it is worth naming only if nothing else is
+}
+
+// nulNeed is the cause of whatever goes wrong with a NUL in a body.
+const nulNeed = "needs NUL"
+
+// commandLaws are those that a refusal of the command breaks.
+var commandLaws = map[string][]string{
+	"CONNECT": {"CONNECT-007", "NEGOTIATE"}, "SUBSCRIBE": {"SUBSCRIBE-004", "SUBSCRIBE-005"}, "UNSUBSCRIBE": {"UNSUBSCRIBE"},
+	"ACK": {"SUBSCRIBE-005", "SUBSCRIBE-006", "SUBSCRIBE-007", "ACK", "TX-004"}, "NACK": {"NACK"},
+	"BEGIN": {"TX"}, "COMMIT": {"TX"}, "ABORT": {"TX"}, "DISCONNECT": {"DISCONNECT-003"},
+}
+
+var spellingNeeds = []need{
+	{when: "frames arrive in one packet", family: "packed", laws: []string{"FRAME-012", "NEGOTIATE-006", "DISCONNECT-003"}, remove: func(st *step) { st.packed = false }},
+	{when: "an EOL stands between two frames", family: "EOL", laws: []string{"FRAME-010", "WS-004"}, remove: func(st *step) { st.eols = "" }},
+	{when: "a CR LF stands between two frames", family: "CR LF", refines: "EOL", laws: []string{"FRAME-006"}, remove: func(st *step) { st.eols = strings.ReplaceAll(st.eols, "\r", "") }},
+	{when: "several EOLs stand between two frames", family: "EOL", refines: "EOL", laws: []string{"FRAME-010"}, remove: func(st *step) { st.eols = st.eols[:strings.IndexByte(st.eols, '\n')+1] }},
+	{when: "lines end with CR LF", family: "CR LF", laws: []string{"FRAME-006"}, remove: func(st *step) { st.lineEnds = nil }},
+	{when: "lines end with both LF and CR LF", family: "CR LF", refines: "CR LF", laws: []string{"FRAME-006"}, remove: func(st *step) {
+		if st.lineEnds != nil {
+			st.lineEnds = []string{"\r\n"}
+		}
+	}},
+}
+
+var splitNeed = need{when: "a frame is split across packets", family: "split", laws: []string{"FRAME-012", "WS-001"}, spelling: true, remove: func(st *step) { st.cuts = nil }}
+
+var sessionNeeds = []need{
+	{when: "it is in a transaction", family: "transaction", laws: []string{"TX"}, remove: func(st *step) {
+		if st.Without("transaction"); st.Command == "BEGIN" || st.Command == "COMMIT" || st.Command == "ABORT" {
+			st.id = 0
+		}
+	}},
+	{when: "the ack mode is client-individual", family: "ack mode", laws: []string{"SUBSCRIBE-004", "SUBSCRIBE-007"}, remove: ackMode("client-individual", "client")},
+	{when: "the ack mode is client", family: "ack mode", laws: []string{"SUBSCRIBE-004", "SUBSCRIBE-005", "SUBSCRIBE-006"}, remove: ackMode("client", "auto")},
+	{when: "SUBSCRIBE has no id", family: "no id", laws: []string{"NEGOTIATE-002", "UNSUBSCRIBE-002"}, remove: func(st *step) {
+		if st.Command == "SUBSCRIBE" && st.Get("id") == "" {
+			st.With("id", strconv.Itoa(st.id))
+		}
+	}},
+}
+
+func ackMode(from, to string) func(*step) {
+	return func(st *step) {
+		if st.Command == "SUBSCRIBE" && st.Get("ack") == from {
+			st.Without("ack").With("ack", to)
+		}
+	}
+}
+
+// A textFeature is a kind of character that a header or body may have.
+type textFeature struct {
+	what, family string
+	laws         []string
+	remove       func(string) string
+}
+
+func replacing(match func(rune) bool) func(string) string {
+	return func(s string) string {
+		var b strings.Builder
+		for len(s) > 0 {
+			r, n := utf8.DecodeRuneInString(s)
+			if match(r) {
+				b.WriteByte('a')
+			} else {
+				b.WriteString(s[:n])
+			}
+			s = s[n:]
+		}
+		return b.String()
+	}
+}
+
+func anyOf(chars string) func(string) string {
+	return replacing(func(r rune) bool { return strings.ContainsRune(chars, r) })
+}
+
+var (
+	escapeLaws = []string{"SEND-003", "ESC", "HDR-003", "FRAME-007", "FRAME-008"}
+	nonASCII   = replacing(func(r rune) bool { return r >= utf8.RuneSelf })
+
+	headerFeatures = []textFeature{
+		{"is empty", "empty header", []string{"HDR-002"}, func(s string) string { return cmp.Or(s, "a") }},
+		{"begins or ends with a space", "padding", []string{"HDR-007"}, func(s string) string { return cmp.Or(strings.Trim(s, " \t"), strings.Repeat("a", len(s))) }},
+		{"contains a space", "padding", []string{"SEND-003", "HDR-007"}, anyOf(" \t")},
+		{"contains non-ASCII characters", "non-ASCII header", []string{"FRAME-014"}, nonASCII},
+		{"contains an escaped CR", "escape", escapeLaws, anyOf("\r")},
+		{"contains an escaped LF", "escape", escapeLaws, anyOf("\n")},
+		{"contains a backslash", "escape", escapeLaws, anyOf(`\`)},
+		{"contains a colon", "escape", append(slices.Clip(escapeLaws), "HDR-004"), anyOf(":")},
+		{"contains a control character", "control character", []string{"SEND-003"}, replacing(unicode.IsControl)},
+		{"contains a capital letter", "capital", []string{"SEND-003", "HDR-006"}, strings.ToLower},
+		{"contains a hyphen", "hyphen", []string{"SEND-003"}, anyOf("-")},
+		{"contains punctuation", "punctuation", []string{"SEND-003"}, anyOf(`!"#$%&'()*+,./;<=>?@[]^_{|}~`)},
+		{"contains a digit", "digit", []string{"SEND-003"}, anyOf("0123456789")},
+	}
+	bodyLaws     = []string{"SEND-004", "BODY-014", "BODY-003", "BODY-005", "BODY-008"}
+	bodyFeatures = []textFeature{
+		{"is empty", "empty body", []string{"SEND-004"}, func(s string) string { return cmp.Or(s, "a") }},
+		{"is not valid UTF-8", "non-ASCII body", bodyLaws, func(s string) string { return strings.ToValidUTF8(s, "a") }},
+		{"contains non-ASCII characters", "non-ASCII body", bodyLaws, nonASCII},
+		{"contains a NUL", "NUL", append(slices.Clip(bodyLaws), "BODY-006", "HDR-009"), anyOf("\x00")},
+		{"begins or ends with whitespace", "whitespace in a body", bodyLaws, func(s string) string { return cmp.Or(strings.TrimSpace(s), strings.Repeat("a", len(s))) }},
+		{"contains a line break", "whitespace in a body", bodyLaws, anyOf("\r\n")},
+		{"contains a backslash or a colon", "escape in a body", bodyLaws, anyOf(`\:`)},
+		{"contains a control character", "control character in a body", bodyLaws, replacing(func(r rune) bool { return r > 0 && r < ' ' && !unicode.IsSpace(r) })},
+	}
+)
+
+// dropFeatures tries each feature of the script's frames.
+func (m *minimiser) dropFeatures() {
+	// Offsets lose their meaning when a frame changes, so only a failure at any offset is minimised further.
+	anywhere := m.try(splitNeed) || m.simplify(func(st *step) {
+		if st.cuts != nil {
+			st.cuts = []int{-1}
+		}
+	})
+	for _, n := range spellingNeeds {
+		n.spelling = true
+		m.try(n)
+	}
+	if !anywhere {
+		return
+	}
+	for _, n := range sessionNeeds {
+		n.session = true
+		m.try(n)
+	}
+	version := m.script[len(m.script)-1].version
+	if target := m.script.target(); target != nil {
+		version = target.version
+	}
+	m.try(need{when: "sender and subscriber speak different STOMP versions", family: "versions", laws: []string{"SEND-004", "ESC", "HDR-003"}, weak: true, remove: func(st *step) {
+		if st.Command == "CONNECT" && st.version != version {
+			st.Headers = m.ConnectFrame(version).Headers
+		}
+		st.version = version
+	}})
+	m.dropBodies()
+	m.dropHeaders()
+}
+
+func (m *minimiser) dropBodies() {
+	each := func(change func(*step, string) string) func(*step) {
+		return func(st *step) {
+			if st.Command == "SEND" {
+				st.setBody(change(st, string(st.Body)))
+			}
+		}
+	}
+	numbers := map[int]int{}
+	longest := 0
+	for _, st := range m.script {
+		if longest = max(longest, len(st.Body)); st.Command == "SEND" {
+			numbers[st.id] = len(numbers) + 1
+		}
+	}
+	if m.simplify(each(func(st *step, _ string) string { return fmt.Sprint("hello", strings.Repeat("o", numbers[st.id]-1)) })) {
+		return
+	}
+	// A long body of many kinds of bytes is first made plain, so that its length is not taken for one of them.
+	if longest > 16 && m.simplify(each(func(_ *step, body string) string { return strings.Repeat("a", len(body)) })) {
+		cut := func(n int) func(*step) {
+			return each(func(_ *step, body string) string { return body[:min(n, len(body))] })
+		}
+		if n := m.shorten(longest, cut); n > 0 {
+			m.needs = append(m.needs, need{when: fmt.Sprintf("the body has %d bytes or more", n), family: "size", laws: []string{"SEND-004", "LIMIT"}, remove: cut(n - 1)})
+		}
+		return
+	}
+	for _, f := range bodyFeatures {
+		m.try(need{when: "the body " + f.what, family: f.family, laws: f.laws, remove: each(func(_ *step, body string) string { return f.remove(body) })})
+		if n := len(m.needs); n > 1 && m.needs[n-2].family == m.needs[n-1].family {
+			m.needs = m.needs[:n-1] // the earlier one implies it
+		}
+	}
+}
+
+// optional reports whether a frame is valid without a header.
+func (m *minimiser) optional(st *step, h Header) bool {
+	switch {
+	case slices.Contains(m.Section().Headers.of(st.Command), h):
+		return false
+	case st.Command == "CONNECT":
+		return !slices.Contains(m.ConnectFrame(st.version).Headers, h)
+	case h.Name == "content-length":
+		return !slices.Contains(st.Body, 0)
+	}
+	return h.Name == "content-type" || !slices.Contains(commandHeaders[st.Command], h.Name) || h == Header{"ack", "auto"}
+}
+
+// ownHeaders are optional, and mean something to the protocol.
+var ownHeaders = []string{"content-length", "content-type", "receipt", "heart-beat", "ack", "subscription", "message-id"}
+
+// eachHeader returns the edit that applies change to the optional headers.
+func (m *minimiser) eachHeader(change func(Header) Header) func(*step) {
+	return func(st *step) {
+		focus := st.focus
+		for i, h := range st.Headers {
+			if m.optional(st, h) {
+				if st.Headers[i] = change(h); h.Name == focus {
+					st.focus = st.Headers[i].Name
+				}
+			}
+		}
+		st.Without("")
+	}
+}
+
+func (m *minimiser) dropHeaders() {
+	m.try(need{when: "a header is repeated", family: "repeated header", laws: []string{"SEND-004", "HDR-009", "HDR-01"}, remove: func(st *step) {
+		seen := map[string]bool{}
+		st.Headers = slices.DeleteFunc(st.Headers, func(h Header) bool { defer func() { seen[h.Name] = true }(); return seen[h.Name] })
+	}})
+	var names []string
+	for i, st := range m.script {
+		for _, h := range st.Headers {
+			if m.optional(&m.script[i], h) && !slices.Contains(names, h.Name) {
+				names = append(names, h.Name)
+			}
+		}
+	}
+	without := func(names ...string) func(*step) {
+		return m.eachHeader(func(h Header) Header {
+			if slices.Contains(names, h.Name) {
+				return Header{}
+			}
+			return h
+		})
+	}
+	names = reduce(names, func(some []string) bool { return m.simplify(without(some...)) })
+	if len(names) > 3 {
+		m.needs = append(m.needs, need{when: fmt.Sprintf("a frame has %d user headers or more", len(names)), family: "size", laws: []string{"SEND-003", "LIMIT"}, since11: true})
+		return
+	}
+	for _, name := range names {
+		n := need{when: "the frame has a user header", family: "user header", laws: []string{"SEND-003", "SUBSCRIBE-009"}, since11: true, weak: true, remove: m.eachHeader(func(h Header) Header {
+			if slices.Contains(ownHeaders, h.Name) {
+				return h
+			}
+			return Header{}
+		})}
+		// A user header of the same shape shows whether it is the meaning that matters.
+		alike := "x" + name[1:]
+		if slices.Contains(ownHeaders, name) && !m.simplify(m.eachHeader(func(h Header) Header {
+			if h.Name == name {
+				h.Name = alike
+			}
+			return h
+		})) {
+			n = need{when: "the frame has a " + name + " header", family: name, weak: true, remove: without(name), laws: ownHeaderLaws[name]}
+		}
+		if target := m.script.target(); target == nil || target.focus != name && target.focus != alike && (name != "receipt" || m.class != unanswered && m.class != wrongReceipt) {
+			m.needs = append(m.needs, n)
+		}
+	}
+	m.dropText("name", func(h *Header) *string {
+		if slices.Contains(ownHeaders, h.Name) {
+			return nil
+		}
+		return &h.Name
+	})
+	m.dropText("value", func(h *Header) *string {
+		if h.Name != "receipt" && slices.Contains(ownHeaders, h.Name) {
+			return nil
+		}
+		return &h.Value
+	})
+}
+
+var ownHeaderLaws = map[string][]string{
+	"content-length": {"SEND-004", "BODY", "HDR-011"}, "content-type": {"SEND-004", "HDR-014"}, "receipt": {"RECEIPT-001", "RECEIPT", "DISCONNECT-003"},
+	"heart-beat": {"CONNECT-007", "HEARTBEAT", "WS-004"}, "subscription": {"SUBSCRIBE-010", "SUBSCRIBE-002"}, "message-id": {"SUBSCRIBE-010"},
+}
+
+// dropText simplifies the names, or the values, of the headers that are left. part is nil for one that must stay.
+func (m *minimiser) dropText(what string, part func(*Header) *string) {
+	longest := 0
+	each := func(change func(string) string) func(*step) {
+		return m.eachHeader(func(h Header) Header {
+			if text := part(&h); text != nil {
+				*text = change(*text)
+			}
+			return h
+		})
+	}
+	m.edited(each(func(s string) string { longest = max(longest, len(s)); return s }))
+	if m.simplify(each(func(string) string { return what })) {
+		return
+	}
+	cut := func(n int) func(*step) {
+		return each(func(s string) string { return strings.ToValidUTF8(s[:min(n, len(s))], "") })
+	}
+	if longest > 16 && m.simplify(each(func(s string) string { return strings.Repeat("a", len(s)) })) {
+		if n := m.shorten(longest, cut); n > 0 {
+			m.needs = append(m.needs, need{when: fmt.Sprintf("a header %s has %d bytes or more", what, n), family: "size", laws: []string{"SEND-003", "LIMIT"}, since11: true, remove: cut(n - 1)})
+		}
+		return
+	}
+	for _, f := range headerFeatures {
+		n := need{when: "a header " + what + " " + f.what, family: f.family, laws: f.laws, since11: true, remove: each(f.remove)}
+		if target := m.script.target(); f.family == "escape" && target != nil && target.version == "1.0" {
+			n.family, n.when = "raw character in 1.0", "a STOMP 1.0 header "+what+" "+strings.Replace(f.what, "an escaped", "a", 1)
+			if n.laws, n.since11 = []string{"ESC-010", "HDR-003", "FRAME-007"}, false; strings.HasSuffix(f.what, "colon") {
+				n.laws = []string{"HDR-004"}
+			}
+		}
+		if !m.try(n) && slices.ContainsFunc(m.needs[:len(m.needs)-1], func(o need) bool { return o.family == n.family }) {
+			m.needs = m.needs[:len(m.needs)-1]
+		}
+	}
+}
+
+// conclude returns the needs worth naming, and adds the frames that the least script has beyond the obvious ones.
+func (m *minimiser) conclude(a *anomaly) []need {
+	needs, command := m.needs, a.step.Command
+	has := func(family string) bool {
+		return slices.ContainsFunc(needs, func(n need) bool { return n.family == family })
+	}
+	// What the command cannot be sent without is no news.
+	needs = slices.DeleteFunc(needs, func(n need) bool {
+		return n.family == "transaction" && slices.Equal(commandLaws[command], []string{"TX"})
+	})
+	if slices.ContainsFunc(needs, func(n need) bool { return !n.weak && !n.session && !n.spelling }) {
+		needs = slices.DeleteFunc(needs, func(n need) bool { return n.weak })
+	}
+	counts := map[string]int{}
+	for _, st := range m.script {
+		name := st.Command
+		if _, known := commandHeaders[name]; st.leaves {
+			name = "leaving"
+		} else if st.invalid != nil || !known && name != "CONNECT" {
+			name = "invalid"
+		}
+		counts[name]++
+	}
+	counts[command]--
+	add := func(n int, family, when string, laws ...string) {
+		if n > 0 {
+			needs = append(needs, need{when: when, family: family, laws: laws, session: true})
+		}
+	}
+	if !has("packed") && !has("EOL") {
+		if command == "SEND" {
+			counts["SEND"]++
+		}
+		add(counts["SEND"]-1, "several messages", fmt.Sprintf("%d messages are sent", counts["SEND"]))
+	}
+	if command == "SUBSCRIBE" {
+		counts["SUBSCRIBE"]++
+	}
+	add(counts["SUBSCRIBE"]-1, "several subscriptions", fmt.Sprintf("%d subscriptions are made", counts["SUBSCRIBE"]))
+	for _, other := range []string{"UNSUBSCRIBE", "ACK", "NACK", "ABORT", "DISCONNECT"} {
+		add(counts[other], other, "the session also has "+withArticle(other), append(commandLaws[other], "RECEIPT-002")...)
+	}
+	if command == "BEGIN" {
+		counts["BEGIN"]++
+	}
+	add(counts["BEGIN"]-1, "several transactions", "there is another transaction", "TX")
+	add(counts["leaving"], "leaving", "a client closes its connection", "DISCONNECT", "TX-005", "RECEIPT-002", "SUBSCRIBE-008")
+	add(counts["invalid"], "invalid frame", "an invalid frame follows")
+	return needs
+}

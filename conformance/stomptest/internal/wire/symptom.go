@@ -1,0 +1,68 @@
+package wire
+
+import "github.com/assay/assay/conformance"
+
+// Fault returns a symptom.
+func Fault(kind conformance.SymptomKind, subject string, harm conformance.Consequence, headline string) conformance.Symptom {
+	return conformance.Symptom{Kind: kind, Subject: subject, Consequence: harm, Headline: headline}
+}
+
+// Symptoms that both the ledger and the checks name.
+var (
+	Twice          = Fault(conformance.SymptomDuplicate, "", conformance.LosesData, "Delivers a message twice")
+	Lost           = Fault(conformance.SymptomMissing, "", conformance.LosesData, "Does not deliver a message")
+	BeforeCommit   = Fault(conformance.SymptomUnexpected, "transaction", conformance.LosesData, "Delivers a message sent in a transaction before its COMMIT")
+	AfterAbort     = Fault(conformance.SymptomUnexpected, "ABORT", conformance.LosesData, "Delivers the messages of an aborted transaction").After(BeforeCommit)
+	AfterLeaving   = Fault(conformance.SymptomUnexpected, "DISCONNECT", conformance.LosesData, "Delivers the messages of an uncommitted transaction when its connection ends").After(BeforeCommit)
+	Unsubscribed   = Fault(conformance.SymptomUnexpected, "UNSUBSCRIBE", conformance.LosesData, "Goes on delivering to a subscription after UNSUBSCRIBE")
+	SecondReceipt  = Fault(conformance.SymptomDuplicate, "RECEIPT", conformance.Misbehaves, "Sends a RECEIPT twice")
+	UnaskedReceipt = Fault(conformance.SymptomUnexpected, "RECEIPT", conformance.Misbehaves, "Sends a RECEIPT that no frame asked for")
+	WrongReceiptID = Fault(conformance.SymptomChanged, "receipt-id", conformance.Misbehaves, "The receipt-id of a RECEIPT is not the receipt of the frame")
+	SplitFrames    = conformance.Symptom{Cause: "needs " + splitNeed.family}
+	SameMessageID  = Fault(conformance.SymptomDuplicate, "message-id", conformance.Misbehaves, "Gives different messages the same message-id")
+	WrongLength    = Fault(conformance.SymptomWrongLength, "content-length", conformance.LosesData, "Sends a content-length that is not the length of the body")
+	Unterminated   = Fault(conformance.SymptomMalformed, "NUL", conformance.LosesData, "Sends a frame without its closing NUL")
+	EscapedCR      = Fault(conformance.SymptomMalformed, `\r`, conformance.LosesData, `Sends the STOMP 1.2 escape \r to a 1.1 subscriber`)
+	CRLFBefore12   = Fault(conformance.SymptomMalformed, "EOL", conformance.Misbehaves, "Ends lines with CR LF in a STOMP 1.0 or 1.1 session")
+	StaysOpen      = Fault(conformance.SymptomStaysOpen, "ERROR", conformance.Misbehaves, "Keeps the connection open after ERROR")
+)
+
+// Lacks is the symptom of a frame without a header that it must have.
+func Lacks(command, header string) conformance.Symptom {
+	s := Fault(conformance.SymptomMissing, header, conformance.Misbehaves, command+" has no "+header+" header")
+	s.Evidence = command
+	return s
+}
+
+// ReceiptAndError is the symptom of a frame that gets both.
+var ReceiptAndError = conformance.Symptom{
+	Kind: conformance.SymptomUnexpected, Subject: "RECEIPT", Consequence: conformance.Misbehaves, InvalidInput: true, Evidence: "RECEIPT",
+	Headline: "Sends a RECEIPT for a frame that it answers with ERROR",
+}
+
+// At returns s as shown by the line that starts with evidence.
+func At(evidence string, s conformance.Symptom) conformance.Symptom {
+	s.Evidence = evidence
+	return s
+}
+
+// Symptoms of the headers by which an ACK names a message.
+var (
+	WrongSubscription = Fault(conformance.SymptomChanged, "subscription", conformance.Misbehaves, "The subscription header of a MESSAGE is not the id of its subscription")
+	SameAck           = Fault(conformance.SymptomDuplicate, "ack", conformance.Misbehaves, "Gives unacknowledged messages the same ack header").After(SameMessageID)
+)
+
+// Symptoms of ACK and NACK, which fixed cases and generated sessions share.
+var (
+	AckIgnored             = At("MESSAGE", Fault(conformance.SymptomDuplicate, "ACK", conformance.LosesData, "Redelivers a message that was acknowledged"))
+	AutoUnsettled          = At("MESSAGE", Fault(conformance.SymptomDuplicate, "auto", conformance.LosesData, "Redelivers messages of a subscription whose ack mode is auto or not given"))
+	AckCoversMore          = At("ACK", Fault(conformance.SymptomMissing, "ACK", conformance.LosesData, "An ACK also acknowledges later messages, which are lost"))
+	AckCoversLess          = At("ACK", Fault(conformance.SymptomDuplicate, "cumulative ACK", conformance.LosesData, "An ACK in client mode does not cover earlier messages, which are redelivered")).After(AckIgnored)
+	IndividualIsCumulative = At("ACK", Fault(conformance.SymptomMissing, "individual ACK", conformance.LosesData,
+		"An ACK in client-individual mode also acknowledges earlier messages, which are lost")).After(AckCoversMore)
+	AckCrosses     = At("ACK", Fault(conformance.SymptomMissing, "cumulative ACK", conformance.LosesData, "A cumulative ACK also acknowledges other subscriptions' messages, which are lost"))
+	NackCoversLess = At("NACK", Fault(conformance.SymptomMissing, "NACK", conformance.Misbehaves, "NACK in client mode does not cover earlier messages"))
+	NackCoversMore = At("NACK", Fault(conformance.SymptomDuplicate, "NACK", conformance.LosesData, "NACK also rejects messages that it does not cover"))
+	AckOutsideTx   = At("ACK", Fault(conformance.SymptomMissing, "transactional ACK", conformance.LosesData, "An ACK in a transaction takes effect without its COMMIT")).After(BeforeCommit, AfterAbort)
+	CommitDropsAck = At("COMMIT", Fault(conformance.SymptomDuplicate, "transactional ACK", conformance.LosesData, "An ACK in a transaction has no effect after COMMIT, so the message is redelivered")).After(AckIgnored)
+)
