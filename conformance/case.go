@@ -24,6 +24,9 @@ type Case struct {
 	Needs    Needs
 	// Alone keeps every other case away while this one runs: it loads the target or measures time.
 	Alone bool
+	// Idles says that a case that needs to be alone only measures time. It is first tried beside the last of the others, where a
+	// pass counts.
+	Idles bool
 	// Explores marks a generated experiment: it may shrink what it finds, for up to ExploreFactor times the
 	// case deadline. What it finds on software with choices of its own differs from run to run, so that
 	// it runs on a target other than the reference only when a selection names it.

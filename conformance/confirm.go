@@ -3,6 +3,7 @@ package conformance
 import (
 	"context"
 	"fmt"
+	"slices"
 	"sync"
 )
 
@@ -10,38 +11,75 @@ import (
 // so that a target is less loaded when it counts.
 const confirmAtOnce = 4
 
-// confirm judges suspects again. Those whose verdict holds are recorded; those whose verdict moves,
-// and all of them once the target has died in this run, are settled one by one with nothing beside.
-func (r *run) confirm(ctx context.Context, suspects []suspect) {
+// inParallel judges instances side by side. Suspects are judged again once the last instance has begun, since the load only falls
+// from then on. Those whose verdict moves, and all of them once the target has died in this run, are then settled one by one with
+// nothing beside. It returns those of later that have not passed meanwhile; see [Case.Idles].
+func (r *run) inParallel(ctx context.Context, instances, later []Instance) []Instance {
 	var (
-		wg    sync.WaitGroup
-		mu    sync.Mutex
-		moved []suspect
-		slots = make(chan struct{}, min(max(confirmAtOnce, r.cfg.Parallel/2), r.cfg.Parallel))
+		wg      sync.WaitGroup
+		mu      sync.Mutex
+		moved   []suspect
+		passed  []Instance
+		begun   = make(chan struct{})
+		running = make(slots, r.cfg.Parallel)
+		again   = make(slots, max(confirmAtOnce, r.cfg.Parallel/2))
 	)
-	for _, s := range suspects {
-		if r.mortal() {
-			mu.Lock()
-			moved = append(moved, s)
-			mu.Unlock()
+	confirm := func(s suspect) {
+		<-begun
+		defer again.take()()
+		if res, held := r.again(ctx, s, running); held {
+			defer running.take()()
+			r.record(r.explained(ctx, res))
+			return
+		}
+		mu.Lock()
+		defer mu.Unlock()
+		moved = append(moved, s)
+	}
+	for _, in := range instances {
+		release := running.take()
+		wg.Go(func() {
+			res, ok := r.first(ctx, in)
+			if ok {
+				r.record(r.explained(ctx, res))
+			}
+			if release(); !ok {
+				confirm(suspect{in, res})
+			}
+		})
+	}
+	close(begun)
+	for _, in := range later {
+		if !in.Case.Idles || r.oneByOne() {
 			continue
 		}
-		slots <- struct{}{}
 		wg.Go(func() {
-			defer func() { <-slots }()
-			if res, held := r.again(ctx, s); held {
-				r.record(r.explained(ctx, res))
+			defer running.take()()
+			if r.mortal() {
 				return
 			}
-			mu.Lock()
-			defer mu.Unlock()
-			moved = append(moved, s)
+			res, fault := r.attempt(ctx, in, r.timing, 1)
+			if fault == nil && res.Verdict == Pass {
+				r.record(res)
+				mu.Lock()
+				defer mu.Unlock()
+				passed = append(passed, in)
+			}
 		})
 	}
 	wg.Wait()
 	for _, s := range moved {
 		r.record(r.explained(ctx, r.settle(ctx, s.in, s.first)))
 	}
+	return slices.DeleteFunc(later, func(in Instance) bool { return slices.Contains(passed, in) })
+}
+
+// slots bound how many things run at a time.
+type slots chan struct{}
+
+func (s slots) take() (release func()) {
+	s <- struct{}{}
+	return func() { <-s }
 }
 
 // mortal reports whether the target stopped answering at any time in this run.
@@ -51,17 +89,30 @@ func (r *run) mortal() bool {
 	return r.dead != "" || r.revivals > 0
 }
 
-// again repeats a suspect as settle does, and tells whether the verdict held each time.
-func (r *run) again(ctx context.Context, s suspect) (CaseResult, bool) {
-	var last CaseResult
-	for i, scale := range s.first.scales() {
-		res, fault := r.attempt(ctx, s.in, r.timing.Scaled(scale), i+2)
-		r.look(ctx, res, fault)
-		if fault != nil || res.Verdict != s.first.Verdict || r.mortal() {
-			return res, false
-		}
-		last = res
+// again repeats a suspect as settle does, at all scales at once, and tells whether the verdict held each time.
+func (r *run) again(ctx context.Context, s suspect, running slots) (CaseResult, bool) {
+	scales := s.first.scales()
+	repeats := make([]CaseResult, len(scales))
+	var wg sync.WaitGroup
+	for i, scale := range scales {
+		release := running.take()
+		wg.Go(func() {
+			defer release()
+			if r.mortal() {
+				return
+			}
+			res, fault := r.attempt(ctx, s.in, r.timing.Scaled(scale), i+2)
+			if r.look(ctx, res, fault); fault == nil {
+				repeats[i] = res
+			}
+		})
 	}
+	wg.Wait()
+	last := repeats[len(repeats)-1]
+	if r.mortal() || slices.ContainsFunc(repeats, func(res CaseResult) bool { return res.Verdict != s.first.Verdict }) {
+		return last, false
+	}
+	defer running.take()()
 	if last.silent() && !r.checkLife(ctx) {
 		return last, false
 	}

@@ -249,7 +249,7 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 		r.campaign(ctx, append(parallel, alone...))
 		return r.finish(ctx, r.cleanUp(ctx, alive))
 	}
-	r.confirm(ctx, r.inParallel(ctx, parallel))
+	alone = r.inParallel(ctx, parallel, alone)
 	// Those that load the target or measure time come last, and each is settled at once: what one of them does
 	// to the target must not be laid at the next one's door.
 	for len(alone) > 0 {
@@ -259,7 +259,7 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 		}
 		versions := alone[:n]
 		if alone = alone[n:]; n > 1 {
-			r.confirm(ctx, r.inParallel(ctx, versions))
+			r.inParallel(ctx, versions, nil)
 			continue
 		}
 		res, ok := r.first(ctx, in)
@@ -328,34 +328,6 @@ func blank(in Instance, v Verdict, reason string) CaseResult {
 type suspect struct {
 	in    Instance
 	first CaseResult
-}
-
-func (r *run) inParallel(ctx context.Context, instances []Instance) []suspect {
-	var (
-		wg       sync.WaitGroup
-		mu       sync.Mutex
-		suspects []suspect
-		queue    = make(chan Instance)
-	)
-	for range min(r.cfg.Parallel, len(instances)) {
-		wg.Go(func() {
-			for in := range queue {
-				if res, ok := r.first(ctx, in); !ok {
-					mu.Lock()
-					suspects = append(suspects, suspect{in, res})
-					mu.Unlock()
-				} else {
-					r.record(r.explained(ctx, res))
-				}
-			}
-		})
-	}
-	for _, in := range instances {
-		queue <- in
-	}
-	close(queue)
-	wg.Wait()
-	return suspects
 }
 
 // first runs an instance for the first time; ok is false when its verdict must be confirmed.

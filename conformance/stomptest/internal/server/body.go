@@ -17,9 +17,9 @@ import (
 var mediaType = regexp.MustCompile(`^[!#$&^_.+0-9A-Za-z-]+/[!#$&^_.+0-9A-Za-z-]+( *; *[!#$%&'*+.^_|~0-9A-Za-z-]+=("[^"]*"|[^ ;"]*))* *;? *$`)
 
 var (
-	uncounted = wrong(conformance.SymptomMissing, "content-length", "Sends a body without content-length").For("in")
-	untyped   = wrong(conformance.SymptomMissing, "content-type", "Sends a body without content-type").For("in").After(dropsType)
-	withBody  = wrong(conformance.SymptomUnexpected, "body", "Sends a body").For("in")
+	uncounted = wrong(conformance.SymptomMissing, "content-length", "Sends a body without content-length").For(inFrame)
+	untyped   = wrong(conformance.SymptomMissing, "content-type", "Sends a body without content-type").For(inFrame).After(dropsType)
+	withBody  = wrong(conformance.SymptomUnexpected, "body", "Sends a body").For(inFrame)
 	notDigits = wire.At("content-length:", wrong(conformance.SymptomMalformed, "content-length", "Sends a content-length with more than digits in it")).After(wire.WrongLength)
 	notUTF8   = harms(conformance.SymptomRecoded, "text", "Sends a text body that is not UTF-8 without naming a charset").After(wire.CompareBody("é", "?"))
 	dropsType = wire.CompareHeader(wire.Header{Name: "content-type"}, wire.NewFrame("MESSAGE"), "1.2")
@@ -59,7 +59,7 @@ func bodyContentCases() []conformance.Case {
 				if t.message == nil || string(t.message.Body) != token(0)+"\x00b" {
 					s.Loose(conformance.Break{
 						Law: "STOMP-SEND-004", Reason: "a body that 1.0 counts by content-length is read by its count", Expected: fmt.Sprintf("%q", token(0)+"\x00b"), Seen: t.seen(),
-						Symptom: cmp.Or(t.sender.WhyRefused(), s.WhatIsWrong(t.message, ""), cutsAtNUL),
+						Symptom: cmp.Or(t.sender.WhyRefused(), s.WhatIsWrong(t.message, ""), r.witness.WhyNot(wire.Is("MESSAGE")), cutsAtNUL),
 					})
 				}
 			}),

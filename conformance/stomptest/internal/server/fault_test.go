@@ -14,7 +14,6 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
-	"github.com/assay/assay/conformance/suitetest"
 )
 
 var faults = []fault{
@@ -73,7 +72,9 @@ var faults = []fault{
 	{"does-not-escape", "^Does not escape the headers", on("MESSAGE", func(_ *link, f *passing) { f.out = []string{string(f.Encode("1.0"))} })},
 	{"escapes-twice", "escapes it twice", on("MESSAGE", func(l *link, f *passing) {
 		if l.version != "1.0" {
-			f.user(func(h *wire.Header) { h.Name, h.Value = wire.Escape(h.Name, l.version), wire.Escape(h.Value, l.version) })
+			f.user(func(h *wire.Header) {
+				h.Name, h.Value = wire.Escape(h.Name, l.version), wire.Escape(h.Value, l.version)
+			})
 		}
 	})},
 	{"lower-case-names", "letter case of header names$", on("SEND", func(_ *link, f *passing) { f.user(func(h *wire.Header) { h.Name = strings.ToLower(h.Name) }) })},
@@ -96,10 +97,17 @@ func defectsOf(t *testing.T, only []string, faults ...fault) []report.Defect {
 	t.Helper()
 	cfg := conformance.Config{Target: faulty(t, faults...), Selection: conformance.Selection{Only: only}}
 	cfg.Profile.Deadlines = conformance.ProfileDeadlines{Reply: conformance.Duration(time.Second), Close: conformance.Duration(time.Second), Quiet: conformance.Duration(150 * time.Millisecond)}
+	if testing.Short() {
+		cfg.Selection.Skip = []string{"robustness/{cut-*,flood-*,slow-reader,idle-*}", "limit/*mib-*{line,body}", "**/{rapid-connections,every-octet-*,server-keeps-*}"}
+	}
 	if *defectsOut != "" {
 		cfg.Out = filepath.Join(*defectsOut, filepath.Base(t.Name()))
 	}
-	return report.Join(nil, suitetest.Whole(t, Suite(), cfg, time.Hour)).Summary().Targets[0].Defects
+	res, err := conformance.Run(t.Context(), Suite(), cfg)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return report.Join(nil, res).Summary().Targets[0].Defects
 }
 
 func headlines(defects []report.Defect) (list string) {
@@ -119,6 +127,52 @@ func TestEachFaultIsOneDefect(t *testing.T) {
 			defects := defectsOf(t, nil, f)
 			if t.Log(headlines(defects)); len(defects) != 1 || !regexp.MustCompile(f.headline).MatchString(defects[0].Headline) {
 				t.Errorf("want one defect like %q", f.headline)
+			}
+		})
+	}
+}
+
+// The cases are those that each fault used to be blamed on.
+func TestTheCauseIsFoundByExperiment(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		fault, law, exchange string
+		cases                []string
+	}{
+		{"refuses-hyphens", "STOMP-SEND-003", `SEND\ndestination:/queue/q1\nx-name:value\n\nhello\0`, []string{"body/line-ends@1.2", "body/counted-nuls@1.2"}},
+		{"refuses-eols", "STOMP-FRAME-010", `\nSEND\ndestination:/queue/q1\n\nhello\0`, []string{"body/uncounted@1.2"}},
+		{"refuses-raw-colons", "STOMP-HDR-004", `SEND\ndestination:/queue/q1\nname:a:b\n\nhello\0`, []string{"escape/encoded-from-1.0@1.2"}},
+		{"twice", "STOMP-SEND-004", `SEND\ndestination:/queue/q1\n\nhello\0`, []string{"body/line-ends@1.2", "transaction/commit-makes-visible@1.2"}},
+	} {
+		t.Run(c.fault, func(t *testing.T) {
+			t.Parallel()
+			f := faultNamed(c.fault)
+			defects := defectsOf(t, c.cases, f)
+			if len(defects) != 1 || !regexp.MustCompile(f.headline).MatchString(defects[0].Headline) || !slices.Equal(defects[0].Laws, []string{c.law}) {
+				t.Fatalf("want one defect like %q under %s:%s", f.headline, c.law, headlines(defects))
+			}
+			if d := defects[0]; len(d.Cases) != len(c.cases) || !slices.ContainsFunc(d.Exchange, func(s report.Step) bool { return s.Text == c.exchange }) {
+				t.Errorf("want %s in the exchange of all cases: %+v", c.exchange, d)
+			}
+		})
+	}
+}
+
+func TestTwoFaultsAreTwoDefects(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ a, b, cases string }{
+		{"refuses-eols", "refuses-crlf", "frame/{crlf-lines,eols-between-frames}@1.2"},
+		{"twice", "trims", "{body/line-ends,header/spaces-of-values-are-kept}@1.2"},
+		{"twice", "abort-commits", "transaction/{abort-drops,commit-makes-visible}@1.2"},
+	} {
+		t.Run(c.a+"+"+c.b, func(t *testing.T) {
+			t.Parallel()
+			a, b := faultNamed(c.a), faultNamed(c.b)
+			defects := defectsOf(t, []string{c.cases}, a, b)
+			for _, f := range []fault{a, b} {
+				if len(defects) != 2 || !slices.ContainsFunc(defects, func(d report.Defect) bool { return regexp.MustCompile(f.headline).MatchString(d.Headline) }) {
+					t.Errorf("want two defects, one like %q:%s", f.headline, headlines(defects))
+				}
 			}
 		})
 	}

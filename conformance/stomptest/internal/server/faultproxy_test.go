@@ -108,7 +108,7 @@ func faulty(t *testing.T, faults ...fault) conformance.Target {
 // relay passes frames on. Bytes that do not become a frame in time go on as they are.
 func (l *link) relay(to, from *net.TCPConn, faults []fault) {
 	defer to.CloseWrite() //nolint:errcheck // the other side may be gone
-	reader, buf := wire.Reader{}, make([]byte, 256<<10)
+	reader, buf := wire.Reader{}, make([]byte, 8<<10)
 	var held, eols []byte
 	split, leaked := false, false
 	for {

@@ -107,6 +107,9 @@ func (t trial) seen() string {
 // patience is how many variants may go without any answer before the rest is left out.
 const patience = 2
 
+// maxStrays bounds how many unexpected messages try reads.
+const maxStrays = 10
+
 // try sends each variant on a connection of its own, a SEND with receipt behind it to tell whether the
 // target goes on, and then looks at what the witness got.
 func (r *relay) try(variants ...variant) []trial {
@@ -124,7 +127,8 @@ func (r *relay) try(variants ...variant) []trial {
 			}
 		}
 	}
-	for missing := len(out); missing > 0; missing-- {
+	// Messages that belong to no trial, or come twice, must not use up the wait for the others.
+	for n := 0; n < 2*len(out)+maxStrays && slices.ContainsFunc(out, func(t trial) bool { return t.message == nil }); n++ {
 		m := r.witness.Watch(wire.Is("MESSAGE"), r.s.Timing().Quiet)
 		if m == nil {
 			break

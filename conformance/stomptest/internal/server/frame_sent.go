@@ -113,15 +113,17 @@ func (c *capture) faults(s *wire.T, law, reason string, filed ...string) {
 	}
 }
 
-// each applies check to every captured frame; what it returns is a break of law. The frame's command completes the symptom's When, and a
-// zero symptom is taken from the frame's faults.
+// inFrame is the When of a symptom that each completes with the frame's command.
+const inFrame = "in a frame"
+
+// each applies check to every captured frame; what it returns is a break of law. A zero symptom is taken from the frame's faults.
 func (c *capture) each(s *wire.T, law, reason, expected string, symptom conformance.Symptom, check func(*wire.Frame) string) {
 	for _, f := range c.frames {
 		s.Step()
 		if seen := check(f); seen != "" {
 			shown := wire.At(cmp.Or(symptom.Evidence, conformance.Escape([]byte(f.Command))), symptom)
-			if symptom.When != "" {
-				shown = shown.For(symptom.When + " " + f.Command)
+			if symptom.When == inFrame {
+				shown = shown.For("in " + f.Command)
 			}
 			s.Broken(conformance.Break{Law: law, Reason: reason, Expected: expected, Seen: f.Command + ": " + seen, Symptom: cmp.Or(s.Showing(shown, f), s.Malformed(f))})
 		}

@@ -67,7 +67,7 @@ func headerShapeCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
 				t := r.try(r.lines("Content-Length:1 on a longer body", "Content-Length:1\n"))[0]
-				if t.message == nil && r.passes("Content-Width", "1") {
+				if control := (sample{octets: r.raw("SEND", "Content-Width:1\n", "control"), body: "control"}); t.message == nil && r.controlled(control).body == control.body {
 					t.symptom = t.showing(refuses("Content-Length", "Takes a user header Content-Length for content-length").After(anyCase, foldsNames))
 				}
 				if always(s, t, "STOMP-HDR-006", "a header name in another letter case does not stand for content-length") {

@@ -67,6 +67,7 @@ func heartBeatCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.HeartBeats}},
 			Alone:    true,
+			Idles:    true,
 			Run: wire.Run(func(s *wire.T) {
 				keepsPromise(s)
 			}),

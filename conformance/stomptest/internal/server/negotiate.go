@@ -156,6 +156,7 @@ func negotiateCases() []conformance.Case {
 func speaks10(p *wire.Conn) {
 	place := p.T.Place()
 	p.Version = "1.0"
+	p.T.Means(notVersion10)
 	p.Send(wire.NewFrame("SUBSCRIBE", "destination", place))
 	p.SyncUnder("STOMP-NEGOTIATE-002", "the session is a 1.0 session, in which SUBSCRIBE needs no id")
 	other := p.T.ConnectAs("producer", p.T.Best())

@@ -347,15 +347,16 @@ func (l *ledger) disruption() *anomaly {
 		if found := l.malformed(a, fault.ofLength); found != nil {
 			return found
 		}
-		if a.Command != "MESSAGE" || a.of == nil || !a.of.valid {
+		if a.Command != "MESSAGE" || a.of == nil {
 			continue
 		}
 		// What a case sees after a NACK is no duplicate, but one before it is.
 		if a.repeats != nil && !slices.ContainsFunc(a.peer.sent, func(s *sent) bool { return (s.Command == "NACK" || s.Command == "ABORT") && s.At.Before(a.At) }) &&
-			(a.peer.rejects || a.repeats.Get("message-id") != a.Get("message-id")) {
+			(!acks || a.peer.rejects || a.repeats.Get("message-id") != a.Get("message-id")) {
 			return &anomaly{Symptom: Twice, class: duplicated, law: "STOMP-SEND-004", step: a.of, peer: a.peer}
 		}
-		if !bytes.Equal(a.of.Body, a.Body) && isASCII(string(a.of.Body)) && len(a.of.Body) < 20 && acks {
+		// Cases know their messages by short, plain bodies.
+		if a.of.valid && !bytes.Equal(a.of.Body, a.Body) && plainBody.Match(a.of.Body) {
 			return l.judge(a, "")
 		}
 		if !acks || !strings.HasPrefix(a.listener.mode, "client") {
@@ -376,5 +377,13 @@ func (l *ledger) disruption() *anomaly {
 			}
 		}
 	}
+	for _, s := range l.steps {
+		// An unfinished frame may only be under way.
+		if a := l.unreadable(s.peer); s == s.peer.sent[0] && a != nil && a.Base() != Unterminated.Headline {
+			return a
+		}
+	}
 	return nil
 }
+
+var plainBody = regexp.MustCompile(`^[a-z][a-z0-9 -]{0,18}[a-z0-9]$|^m$`)

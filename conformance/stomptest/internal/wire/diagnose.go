@@ -41,15 +41,21 @@ func (l *ledger) suspicion(a *anomaly) suspicion {
 	return suspicion{a, l.script(a), l.s.monitor.journal.excerpt(concerned, a.peer.conn), l.s.meaning}
 }
 
-// WhyMissed returns why the frame that p last waited for did not come; zero if the exchange does not tell.
+// WhyMissed returns why the frame that p last waited for did not come: by the exchange, by the case, or at least by its kind.
 func (p *Conn) WhyMissed() conformance.Symptom {
 	if p.awaited == nil {
-		return conformance.Symptom{}
+		return p.T.meaning
 	}
-	return p.WhyNot(p.awaited)
+	vague := Lost
+	if e, _ := p.Socket.Ending(); e != conformance.Open || !p.erred.IsZero() {
+		vague = endsSession
+	} else if p.awaited(NewFrame("RECEIPT")) {
+		vague = Fault(conformance.SymptomMissing, "RECEIPT", conformance.Misbehaves, "Sends no RECEIPT")
+	}
+	return cmp.Or(p.WhyNot(p.awaited), p.T.meaning, vague)
 }
 
-// WhyNot is WhyMissed of any frame.
+// WhyNot returns why no frame that matches has come; zero if the exchange does not tell.
 func (p *Conn) WhyNot(match Match) conformance.Symptom {
 	l := p.T.ledger()
 	return p.T.suspect(l, l.missed(l.peers[p], match))
@@ -104,7 +110,7 @@ func (p *Conn) Unreadable() conformance.Symptom {
 // Showing returns symptom, and has reports show it by this connection and those frames of others alone.
 func (p *Conn) Showing(symptom conformance.Symptom, frames ...*Frame) conformance.Symptom {
 	s := p.T
-	if _, known := s.suspicions[symptom]; !known && s.monitor != nil && !s.monitor.journal.full() && symptom.Headline != "" {
+	if _, known := s.suspicions[symptom]; !known && s.monitor != nil && symptom.Headline != "" {
 		concerned := func(e entry) bool { return e.conn == p && !e.leaves || e.got != nil && slices.Contains(frames, e.got) }
 		s.suspicions[symptom] = suspicion{excerpt: s.monitor.journal.excerpt(concerned, p)}
 	}
@@ -137,12 +143,22 @@ func (s *T) CheckFrame(f *Frame, header string, ok bool, law, reason, expected, 
 
 // CheckHeader breaks law unless a received frame's header has that value; the case goes on.
 func (s *T) CheckHeader(f *Frame, law, reason, name, want string) bool {
-	return s.CheckFrame(f, name, f.Get(name) == want, law, reason, Quoted(want, 200), Quoted(f.Get(name), 200))
+	b := conformance.Break{Law: law, Reason: reason, Expected: Quoted(want, 200), Seen: Quoted(f.Get(name), 200)}
+	if f.Get(name) != want {
+		if b.Symptom = s.WhatIsWrong(f, name); !slices.Contains(serverHeaders, name) {
+			b.Symptom = cmp.Or(b.Symptom, CompareHeader(Header{name, want}, f, s.Version()))
+		}
+	}
+	return s.Expect(f.Get(name) == want, b)
 }
 
 // CheckBody is CheckHeader of the body.
 func (s *T) CheckBody(f *Frame, law, reason, want string) bool {
-	return s.CheckFrame(f, "", string(f.Body) == want, law, reason, Quoted(want, 200), Quoted(string(f.Body), 200))
+	b := conformance.Break{Law: law, Reason: reason, Expected: Quoted(want, 200), Seen: Quoted(string(f.Body), 200)}
+	if string(f.Body) != want {
+		b.Symptom = cmp.Or(s.WhatIsWrong(f, ""), CompareBody(want, string(f.Body)))
+	}
+	return s.Expect(string(f.Body) == want, b)
 }
 
 // offerExplanation has the runner come back to a case with findings, once they are confirmed.
@@ -154,7 +170,7 @@ func (s *T) offerExplanation() {
 			return l.explainCrash(NewT(t), f)
 		}
 		// A difference that was seen in a frame stands for itself. What a case concludes may not.
-		seen := x.anomaly != nil && (x.class == wrongBody || x.class == wrongHeader || x.class == unrepeatable || x.class == malformed)
+		seen := x.anomaly == nil && x.excerpt != nil || x.anomaly != nil && (x.class == wrongBody || x.class == wrongHeader || x.class == unrepeatable || x.class == malformed)
 		if a := l.disruption(); a != nil && !seen && !f.InvalidInput {
 			x = l.suspicion(a)
 		}

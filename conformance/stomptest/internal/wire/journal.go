@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/conformance"
 )
 
-// Bounds of a journal. A case that exceeds them is not examined.
+// Bounds of a journal. At either it starts anew, and knows nothing of the connections that were open.
 const (
 	maxEntries      = 20_000
 	maxJournalBytes = 4 << 20
@@ -33,11 +33,15 @@ type entry struct {
 	leaves, reset bool
 }
 
-func (j *journal) full() bool { return len(j.entries) >= maxEntries || j.size > maxJournalBytes }
-
 func (j *journal) add(e entry) {
-	if j.full() || j.aside && (e.got == nil || e.got.Command != "ERROR" && e.got.Command != "MESSAGE") {
+	if j.aside && (e.got == nil || e.got.Command != "ERROR" && e.got.Command != "MESSAGE") {
 		return
+	}
+	if len(j.entries) >= maxEntries || j.size > maxJournalBytes {
+		for _, old := range j.entries {
+			old.conn.traffic.unseen = true
+		}
+		j.entries, j.size = nil, 0
 	}
 	if e.at, e.version = time.Now(), e.conn.Version; e.got != nil {
 		j.size += len(e.got.Body)

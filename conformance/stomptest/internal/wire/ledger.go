@@ -64,16 +64,13 @@ type arrival struct {
 	repeats  *arrival // the first copy
 }
 
-// ledger parses the journal, after taking in what has arrived. It is empty if the case is not monitored or wrote too much.
+// ledger parses the journal, after taking in what has arrived. It is empty if the case is not monitored.
 func (s *T) ledger() *ledger {
 	l := &ledger{s: s, peers: map[*Conn]*peer{}, sends: map[string][]*sent{}}
 	if s.monitor == nil {
 		return l
 	}
 	s.monitor.takeIn()
-	if s.monitor.journal.full() {
-		return l
-	}
 	var writer *Conn
 	for _, e := range s.monitor.journal.entries {
 		p := l.peers[e.conn]
@@ -118,6 +115,7 @@ func (l *ledger) wrote(p *peer, st step) {
 // legal reports whether a frame is valid by itself, and in its place in the session.
 func (l *ledger) legal(s *sent) bool {
 	if len(s.peer.sent) == 0 {
+		s.version = s.Get("accept-version")
 		plain := l.s.ConnectFrame(s.version)
 		return s.Command == "CONNECT" && s.invalid == nil && s.eols == "" && s.lineEnds == nil && slices.Contains(l.s.Known.Versions, s.version) &&
 			!slices.ContainsFunc(plain.Headers, func(h Header) bool { return s.Get(h.Name) != h.Value })

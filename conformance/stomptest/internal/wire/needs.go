@@ -147,8 +147,11 @@ func (m *minimiser) dropFeatures() {
 		return
 	}
 	for _, n := range sessionNeeds {
-		n.session = true
-		m.try(n)
+		// An ACK needs some client mode, which is no news.
+		settles := slices.ContainsFunc(m.script, func(st step) bool { return st.settles != 0 })
+		if n.session = true; !settles || n.when != "the ack mode is client" {
+			m.try(n)
+		}
 	}
 	version := m.script[len(m.script)-1].version
 	if target := m.script.target(); target != nil {
@@ -265,7 +268,7 @@ func (m *minimiser) dropHeaders() {
 			return Header{}
 		})}
 		// A user header of the same shape shows whether it is the meaning that matters.
-		alike := "x" + name[1:]
+		alike := "x" + strings.Repeat("-name", min(1, strings.Count(name, "-")))
 		if slices.Contains(ownHeaders, name) && !m.simplify(m.eachHeader(func(h Header) Header {
 			if h.Name == name {
 				h.Name = alike

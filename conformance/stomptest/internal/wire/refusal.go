@@ -191,7 +191,7 @@ func (p *Conn) leaving(reset bool) {
 
 // Why returns the symptom of the refusal.
 func (r *Refusal) Why() conformance.Symptom {
-	return cmp.Or(r.conn.WhyRefused(), Fault(conformance.SymptomRefused, "", conformance.RefusesValid, "Ends a session in which all frames were valid"))
+	return cmp.Or(r.conn.WhyRefused(), endsSession)
 }
 
 // Report records the refusal.

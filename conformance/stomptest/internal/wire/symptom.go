@@ -24,6 +24,7 @@ var (
 	Unterminated   = Fault(conformance.SymptomMalformed, "NUL", conformance.LosesData, "Sends a frame without its closing NUL")
 	EscapedCR      = Fault(conformance.SymptomMalformed, `\r`, conformance.LosesData, `Sends the STOMP 1.2 escape \r to a 1.1 subscriber`)
 	CRLFBefore12   = Fault(conformance.SymptomMalformed, "EOL", conformance.Misbehaves, "Ends lines with CR LF in a STOMP 1.0 or 1.1 session")
+	endsSession    = Fault(conformance.SymptomRefused, "", conformance.RefusesValid, "Ends a session in which all frames were valid")
 	StaysOpen      = Fault(conformance.SymptomStaysOpen, "ERROR", conformance.Misbehaves, "Keeps the connection open after ERROR")
 )
 
