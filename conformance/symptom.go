@@ -44,7 +44,7 @@ func (s Symptom) For(when string) Symptom {
 // After returns s as something that each of the more basic faults would explain.
 func (s Symptom) After(basic ...Symptom) Symptom {
 	for _, b := range basic {
-		s.ExplainedBy = strings.TrimPrefix(s.ExplainedBy+"\n"+cmp.Or(b.Cause, b.Base()), "\n")
+		s.ExplainedBy = strings.Trim(s.ExplainedBy+"\n"+cmp.Or(b.Cause, b.Base()), "\n")
 	}
 	return s
 }

@@ -62,24 +62,25 @@ func byCause(list []Deviation) (causes []*cause) {
 // explanation returns the more basic cause that would show a finding too; nil if there is none.
 func explanation(d Deviation, causes []*cause) *cause {
 	s := d.Finding.Symptom
-	find := func(explains func(conformance.Symptom) bool) *cause {
+	find := func(explains func(Deviation) bool) *cause {
 		for _, c := range causes {
-			for _, basic := range c.own {
-				// A fault of one version explains nothing in another.
-				if v := basic.Case.Version; explains(basic.Finding.Symptom) && (v == "" || d.Case.Version == "" || v == d.Case.Version) {
-					return c
-				}
+			if slices.ContainsFunc(c.own, explains) {
+				return c
 			}
 		}
 		return nil
 	}
 	for name := range strings.Lines(s.ExplainedBy) {
 		name = strings.TrimSuffix(name, "\n")
-		if c := find(func(b conformance.Symptom) bool { return b.Cause == name || b.Base() == name }); c != nil {
+		if c := find(func(b Deviation) bool { return b.Finding.Cause == name || b.Finding.Base() == name }); c != nil {
 			return c
 		}
 	}
-	return find(func(b conformance.Symptom) bool { return b.Always && b.Kind == s.Kind && b.Subject == s.Subject })
+	return find(func(b Deviation) bool {
+		// What always happens in one version says nothing of another.
+		sameVersion := b.Case.Version == d.Case.Version || b.Case.Version == "" || d.Case.Version == ""
+		return b.Finding.Always && b.Finding.Kind == s.Kind && b.Finding.Subject == s.Subject && sameVersion
+	})
 }
 
 // maxWhens is how many ways to show one fault a headline lists.

@@ -43,7 +43,8 @@ func (m *Matrix) Defects(t *Target) []Defect {
 	}
 	slices.SortStableFunc(defects, func(a, b Defect) int {
 		return cmp.Or(falseFirst(a.Known, b.Known), cmp.Compare(a.Verdict, b.Verdict), falseFirst(a.harmless(), b.harmless()),
-			a.severity()-b.severity(), falseFirst(a.Symptom != conformance.SymptomMissing, b.Symptom != conformance.SymptomMissing), len(b.Cases)-len(a.Cases))
+			severity(conformance.Consequence(a.Consequence))-severity(conformance.Consequence(b.Consequence)),
+			falseFirst(a.Symptom != conformance.SymptomMissing, b.Symptom != conformance.SymptomMissing), len(b.Cases)-len(a.Cases))
 	})
 	return defects
 }
@@ -53,9 +54,9 @@ func (d Defect) harmless() bool {
 	return d.InvalidInput && d.Consequence != string(conformance.Crashes)
 }
 
-func (d Defect) severity() int {
+func severity(c conformance.Consequence) int {
 	order := []conformance.Consequence{conformance.Crashes, conformance.LosesData, conformance.RefusesValid, conformance.Misbehaves, conformance.ToleratesInvalid}
-	return slices.Index(order, conformance.Consequence(d.Consequence))
+	return slices.Index(order, c)
 }
 
 // lawLine names the law and what it rests on.
@@ -81,6 +82,7 @@ func (m *Matrix) defect(t *Target, c *cause) Defect {
 	best := slices.MinFunc(c.own, func(a, b Deviation) int {
 		f, g := a.Finding, b.Finding
 		return cmp.Or(cmp.Compare(f.Verdict, g.Verdict), excused(a)-excused(b), falseFirst(f.InvalidInput, g.InvalidInput), falseFirst(!f.Always, !g.Always),
+			severity(f.Consequence)-severity(g.Consequence),
 			falseFirst(f.Checked != "", g.Checked != ""), falseFirst(a.Case.Minimal[f.Headline] == nil, b.Case.Minimal[g.Headline] == nil),
 			len(a.Case.Transcript)-len(b.Case.Transcript), cmp.Compare(b.Case.Version, a.Case.Version))
 	})
@@ -92,8 +94,8 @@ func (m *Matrix) defect(t *Target, c *cause) Defect {
 		Source: best.Law.Source, Link: specLink(best.Law.Source, best.Case.Version), Exchange: steps,
 		Command: cmp.Or(m.published(best.Case)), Known: !slices.ContainsFunc(group, func(d Deviation) bool { return d.Case.Excuse == nil }),
 	}
-	if f.Checked != "" {
-		d.Rule = best.Law.Title // the check was about something else
+	if f.Checked != "" || f.Always || strings.HasPrefix(f.When, "when ") {
+		d.Rule = cmp.Or(best.Law.Title, d.Rule) // the check was about more than the failure needs
 	}
 	if slices.ContainsFunc(group, func(d Deviation) bool { return d.Finding.Verdict == conformance.Fail }) {
 		d.Verdict = conformance.Fail

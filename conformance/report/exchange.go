@@ -186,6 +186,9 @@ const pointer = "   <-- here"
 // text returns a step as plain text, with its connection and direction before the first line.
 func (s Step) text(width int) (out []string) {
 	lead := fmt.Sprintf("%-*s %s ", width, s.Conn, s.Dir)
+	if width == 0 {
+		lead = s.Dir + " "
+	}
 	for _, line := range s.lines() {
 		if line.Marked {
 			line.Text += pointer

@@ -78,7 +78,9 @@ func (p *terminal) evidence(d Defect) {
 		for _, line := range s.text(0) {
 			if strings.HasSuffix(line, pointer) {
 				p.line(indent + p.paint(bold, line))
-			} else if line != "" {
+			} else if line == "" {
+				p.line("")
+			} else {
 				p.clipped(indent + line)
 			}
 		}
@@ -89,7 +91,7 @@ func (p *terminal) evidence(d Defect) {
 }
 
 // gistLines is how much of a frame a terminal shows, besides the marked line.
-const gistLines = 5
+const gistLines = 6
 
 // gist returns the marked step with what it answers, or with what came of it. The HTML report has the rest.
 func gist(steps []Step) (shown []Step) {
@@ -98,10 +100,10 @@ func gist(steps []Step) (shown []Step) {
 		return nil
 	}
 	from, to := at, at+1
-	for steps[from].Dir != ">" && from > 0 {
+	for from > 0 && steps[from].Dir != ">" {
 		from--
 	}
-	if shown = []Step{steps[at]}; from < at {
+	if shown = []Step{steps[at]}; from < at && steps[from].Dir == ">" {
 		shown = []Step{steps[from], steps[at]}
 	}
 	if to < len(steps) && (steps[at].Dir == ">" && to == len(steps)-1 || steps[to].Dir == "-") {
@@ -113,9 +115,16 @@ func gist(steps []Step) (shown []Step) {
 		if s.Dir == "<" && s.Mark != "" {
 			limit = 1 // a target's frames have many headers that say nothing here
 		}
-		for n, line := range lines(s.Text) {
-			if n < limit || line == s.Mark && line != "" || strings.HasPrefix(line, "message:") {
+		all := lines(s.Text)
+		marked := slices.IndexFunc(all, func(line string) bool { return line == s.Mark && line != "" })
+		blank := 1 + slices.Index(all[min(1, len(all)):], "")
+		inBody := marked > blank && blank > 0
+		for n, line := range all {
+			switch {
+			case n < limit, n == marked, strings.HasPrefix(line, "message:"), inBody && (n == blank || n > marked && n <= marked+2):
 				kept = append(kept, line)
+			case kept[len(kept)-1] != "…" && (n < marked || s.Dir == ">"):
+				kept = append(kept, "…")
 			}
 		}
 		shown[i].Conn, shown[i].Text = "", strings.Join(kept, `\n`)

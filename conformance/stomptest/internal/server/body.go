@@ -40,7 +40,7 @@ func bodyContentCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				for _, m := range conveyed(s, "STOMP-BODY-003", "exactly the counted octets are the body, NULs included", "a\x00b", "\x00a", "a\x00", "\x00", "\x00\x00\n\x00") {
 					_, ok := m.Lookup("content-length")
-					s.Means(wire.At("MESSAGE", harms(conformance.SymptomMissing, "content-length", "Sends a body with a NUL without content-length")).After(uncounted)).Check(ok, "STOMP-BODY-006", "a frame whose body holds a NUL has a content-length", "content-length", "none in "+m.String())
+					s.Means(wire.At("MESSAGE", harms(conformance.SymptomMissing, "content-length", "Sends a body with a NUL without content-length")).After(uncounted)).Check(ok || !slices.Contains(m.Body, 0), "STOMP-BODY-006", "a frame whose body holds a NUL has a content-length", "content-length", "none in "+m.String())
 				}
 			}),
 		},

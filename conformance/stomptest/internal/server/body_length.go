@@ -139,7 +139,7 @@ func bodyForbidden(s *wire.T, p *wire.Conn, before, frame string) {
 		s.Tolerated(conformance.Break{
 			Law: "STOMP-BODY-001", Reason: "only SEND, MESSAGE and ERROR may have a body",
 			Expected: command + ": ERROR or the end of the connection", Seen: command + ": " + o.String(),
-			Symptom: p.Showing(wire.At("xyz", accepts("a body").For("on "+command))),
+			Symptom: p.Showing(wire.At("xyz", accepts("a body").For("on "+command).After(wire.NotCarriedOut(command)...))),
 		})
 	}
 }

@@ -86,6 +86,94 @@ var faults = []fault{
 	{"refuses-nack", "^Answers a valid NACK with ERROR", refusingIf(func(_ *link, f *passing) bool { return f.is("NACK") })},
 }
 
+// laterFaults were written when the grouping was finished.
+var laterFaults = []fault{
+	{"drops-content-type", "^Drops the content-type header", on("MESSAGE", func(_ *link, f *passing) { f.Without("content-type") })},
+	{"drops-user-headers", "^Drops a user header$", on("MESSAGE", func(_ *link, f *passing) { f.user(func(h *wire.Header) { h.Name = "" }) })},
+	{"keeps-ten-headers", "Drops a user header when a frame has 1[01] user headers or more", on("SEND", func(_ *link, f *passing) {
+		n := 0
+		f.user(func(h *wire.Header) {
+			if n++; n > 10 {
+				h.Name = ""
+			}
+		})
+	})},
+	{"cuts-long-values", "^Truncates header values when a header value has 256 bytes or more$", on("MESSAGE", func(_ *link, f *passing) {
+		f.user(func(h *wire.Header) { h.Value = h.Value[:min(len(h.Value), 255)] })
+	})},
+	{"latin-1-headers", "^Corrupts non-ASCII characters in headers$", on("MESSAGE", func(_ *link, f *passing) {
+		f.user(func(h *wire.Header) { h.Name, h.Value = latin1(h.Name), latin1(h.Value) })
+	})},
+	{"cuts-values-at-colon", "^Cuts header values at a colon$", on("SEND", func(_ *link, f *passing) {
+		f.user(func(h *wire.Header) { h.Value, _, _ = strings.Cut(h.Value, ":") })
+	})},
+	{"last-header-wins", "^Uses a later value of a repeated header", on("SEND", func(_ *link, f *passing) {
+		for i, h := range f.Headers {
+			for _, later := range f.Headers[i+1:] {
+				if later.Name == h.Name && h.Name != "content-length" {
+					f.Headers[i].Value = later.Value
+				}
+			}
+		}
+	})},
+	{"normalises-line-ends", "^Changes line ends in bodies$", on("SEND", func(_ *link, f *passing) { f.setBody(strings.ReplaceAll(string(f.Body), "\r\n", "\n")) })},
+	{"mends-utf-8", "^Alters bytes that are not valid UTF-8 in bodies$", on("MESSAGE", func(_ *link, f *passing) { f.setBody(strings.ToValidUTF8(string(f.Body), "\ufffd")) })},
+	{"trims-bodies", "^Trims whitespace from bodies$", on("MESSAGE", func(_ *link, f *passing) { f.setBody(strings.TrimSpace(string(f.Body))) })},
+	{"drops-empty-bodies", "^Does not deliver a message when the body is empty$", on("MESSAGE", func(_ *link, f *passing) { f.drop = len(f.Body) == 0 })},
+	{"drops-large-messages", "^Does not deliver a message when the body has 8193 bytes or more$", on("MESSAGE", func(_ *link, f *passing) { f.drop = len(f.Body) > 8192 })},
+	{"refuses-nul", "SEND with ERROR when the body contains a NUL$", refusingIf(func(_ *link, f *passing) bool { return slices.Contains(f.Body, 0) })},
+	{"closes-on-non-ascii", "^Closes the connection .* when a header (name|value) contains non-ASCII", on("SEND", func(l *link, f *passing) {
+		if f.drop = f.anyUser(func(h wire.Header) bool { return latin1(h.Name+h.Value) != h.Name+h.Value }); f.drop {
+			_ = l.client.CloseWrite()
+		}
+	})},
+	{"no-content-length", "without content-length", on("MESSAGE", func(_ *link, f *passing) { f.Without("content-length").Uncounted = true })},
+	{"no-message-id", "^MESSAGE has no message-id header$", on("MESSAGE", func(_ *link, f *passing) { f.Without("message-id") })},
+	{"renames-destination", "^The destination of a MESSAGE is not", on("MESSAGE", func(_ *link, f *passing) { f.set("destination", strings.TrimPrefix(f.Get("destination"), "/")) })},
+	{"fixed-subscription", "^The subscription header of a MESSAGE is not", on("MESSAGE", func(_ *link, f *passing) { f.set("subscription", "sub-0") })},
+	{"receipts-twice", "^Sends a RECEIPT twice", on("RECEIPT", func(l *link, f *passing) { f.out = []string{l.encode(f.Frame), l.encode(f.Frame)} })},
+	{"no-receipt-for-disconnect", "^Sends no RECEIPT for DISCONNECT$", on("DISCONNECT", func(_ *link, f *passing) { f.Without("receipt") })},
+	{"receipt-with-body", "^Sends a body in RECEIPT$", on("RECEIPT", func(_ *link, f *passing) { f.With("content-type", "text/plain").Carrying("ok") })},
+	{"error-without-message", "^ERROR has no message header$", on("ERROR", func(_ *link, f *passing) { f.Without("message") })},
+	{"commit-aborts", "^Does not deliver a message when it is in a transaction$", on("COMMIT", func(_ *link, f *passing) { f.Command = "ABORT" })},
+	{"ack-outside-transaction", "^An ACK in a transaction takes effect without its COMMIT", on("ACK", func(_ *link, f *passing) { f.Without("transaction") })},
+	{"individual-is-cumulative", "client-individual mode also acknowledges earlier", on("SUBSCRIBE", func(_ *link, f *passing) {
+		if f.Get("ack") == "client-individual" {
+			f.set("ack", "client")
+		}
+	})},
+	{"client-is-individual", "^An ACK in client mode does not cover earlier", on("SUBSCRIBE", func(l *link, f *passing) {
+		if f.Get("ack") == "client" && l.version != "1.0" {
+			f.set("ack", "client-individual")
+		}
+	})},
+	{"default-is-client", "ack mode is auto or not given$", on("SUBSCRIBE", func(_ *link, f *passing) {
+		if f.Get("ack") == "" {
+			f.With("ack", "client")
+		}
+	})},
+	{"lowest-version", "^Does not choose the highest", on("CONNECT", func(l *link, f *passing) {
+		if first, _, several := strings.Cut(f.Get("accept-version"), ","); several && slices.Contains(wire.AllVersions, first) {
+			f.set("accept-version", first)
+			l.version = first
+		}
+	})},
+	{"crlf-before-1.2", "^Ends lines with CR LF in", on("MESSAGE", func(l *link, f *passing) {
+		head, body, _ := strings.Cut(l.encode(f.Frame), "\n\n")
+		f.out = []string{strings.ReplaceAll(head+"\n\n", "\n", "\r\n"), body}
+	})},
+	{"refuses-abort", "^Answers a valid ABORT with ERROR$", refusingIf(func(_ *link, f *passing) bool { return f.is("ABORT") })},
+}
+
+// latin1 reads UTF-8 as ISO 8859-1.
+func latin1(s string) string {
+	var runes []rune
+	for _, b := range []byte(s) {
+		runes = append(runes, rune(b))
+	}
+	return string(runes)
+}
+
 func faultNamed(name string) fault {
 	return faults[slices.IndexFunc(faults, func(f fault) bool { return f.name == name })]
 }
@@ -121,7 +209,7 @@ func TestEachFaultIsOneDefect(t *testing.T) {
 	if *defectsOut == "" {
 		t.Skip("runs the whole suite on each fault: run make defects")
 	}
-	for _, f := range faults {
+	for _, f := range slices.Concat(faults, laterFaults) {
 		t.Run(f.name, func(t *testing.T) {
 			t.Parallel()
 			defects := defectsOf(t, nil, f)

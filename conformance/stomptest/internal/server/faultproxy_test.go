@@ -155,7 +155,9 @@ func (l *link) edit(f *passing, raw []byte, faults []fault) []byte {
 	case f.is("MESSAGE"):
 		l.delivered = append(l.delivered, &wire.Frame{Headers: slices.Clone(f.Headers)})
 	}
-	if len(f.Faults) > 0 && !f.split && f.eols == "" {
+	// Encoding a malformed frame anew would be a second fault.
+	head := strings.ReplaceAll(string(raw[:len(raw)-len(f.Body)-1]), "\r\n", "\n")
+	if malformed := len(f.Faults) > 0 || strings.Contains(head, "\x00") || l.version == "1.2" && strings.Contains(head, "\r"); malformed && !f.split && f.eols == "" {
 		return raw
 	}
 	before := l.encode(f.Frame)

@@ -125,6 +125,9 @@ func (c *capture) each(s *wire.T, law, reason, expected string, symptom conforma
 			if symptom.When == inFrame {
 				shown = shown.For("in " + f.Command)
 			}
+			if symptom.Subject == "content-type" {
+				shown = shown.After(s.WhatIsWrong(f, "")) // the body may be the target's own
+			}
 			s.Broken(conformance.Break{Law: law, Reason: reason, Expected: expected, Seen: f.Command + ": " + seen, Symptom: cmp.Or(s.Showing(shown, f), s.Malformed(f))})
 		}
 	}

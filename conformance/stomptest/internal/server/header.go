@@ -301,7 +301,11 @@ func headerRepeatCases() []conformance.Case {
 					return
 				}
 				if want, got := token(0)+"\x00b", string(t.message.Body); got != want {
-					repeated(s, "of a repeated content-length the first counts the body", fmt.Sprintf("%q", want), fmt.Sprintf("%q", got), lastHeaderWins.After(cutsAtNUL))
+					symptom := lastHeaderWins.After(cutsAtNUL)
+					if got != token(0) {
+						symptom = s.WhatIsWrong(t.message, "")
+					}
+					repeated(s, "of a repeated content-length the first counts the body", fmt.Sprintf("%q", want), fmt.Sprintf("%q", got), symptom)
 				}
 			}),
 		},

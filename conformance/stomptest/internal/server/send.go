@@ -227,8 +227,9 @@ func forgeSubscription(s *wire.T, law, reason string) {
 	r := newRelay(s)
 	p := s.Connect("producer")
 	o := behind(p, r.raw("SEND", "subscription:forged\n", "x"))
+	waiting := p
 	if o.Frame != nil {
-		o = r.witness.Await(wire.Is("MESSAGE"), s.Patience())
+		o, waiting = r.witness.Await(wire.Is("MESSAGE"), s.Patience()), r.witness
 	} else if !o.Timed {
 		s.Note("forged header", "refused: %s", o)
 		return
@@ -238,7 +239,7 @@ func forgeSubscription(s *wire.T, law, reason string) {
 			s.Note("forged header", "refused: %s", told)
 			return
 		}
-		r.witness.Miss(law, "a SEND with protocol headers is delivered or refused", "MESSAGE or ERROR", o)
+		waiting.Miss(law, "a SEND with protocol headers is delivered or refused", "MESSAGE or ERROR", o)
 	}
 	s.Means(wire.At("subscription:", wrong(conformance.SymptomChanged, "subscription", "Lets a sender set the subscription header of a MESSAGE")).After(wire.WrongSubscription))
 	s.CheckHeader(o.Frame, law, reason, "subscription", "w")

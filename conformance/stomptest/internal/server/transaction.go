@@ -26,7 +26,7 @@ func transactionCases() []conformance.Case {
 					if o := p.Ask(wire.NewFrame(command)); o.Error == nil && p.Watch(wire.Is("ERROR"), s.Timing().Quiet) == nil {
 						s.Tolerated(conformance.Break{
 							Law: "STOMP-TX-001", Reason: command + " requires a transaction header; without it the answer is ERROR",
-							Expected: "ERROR", Seen: o.String(), Timed: o.Timed, Symptom: p.Showing(wire.NoError("a BEGIN, COMMIT or ABORT without a transaction header", o)),
+							Expected: "ERROR", Seen: o.String(), Timed: o.Timed, Symptom: p.Showing(wire.NoError("a BEGIN, COMMIT or ABORT without a transaction header", o).After(wire.NotCarriedOut(command)...)),
 						})
 						return
 					}
@@ -57,7 +57,7 @@ func transactionCases() []conformance.Case {
 					if o.Frame != nil || o.Timed {
 						s.Loose(conformance.Break{
 							Law: "STOMP-TX-001", Reason: command + " must name a transaction in progress", Timed: o.Timed,
-							Expected: "ERROR", Seen: o.String(), Symptom: p.Showing(wire.NoError("a COMMIT or ABORT of a transaction that was never begun", o)),
+							Expected: "ERROR", Seen: o.String(), Symptom: p.Showing(wire.NoError("a COMMIT or ABORT of a transaction that was never begun", o).After(wire.NotCarriedOut(command)...)),
 						})
 					}
 				}

@@ -164,6 +164,9 @@ func (l *ledger) refusal(p *peer) *anomaly {
 	if culprit.Command == "SEND" {
 		a.law = "STOMP-SEND-004"
 	}
+	if culprit.settles != 0 {
+		a.Symptom = a.After(misnamed...)
+	}
 	return a
 }
 
@@ -386,4 +389,4 @@ func (l *ledger) disruption() *anomaly {
 	return nil
 }
 
-var plainBody = regexp.MustCompile(`^[a-z][a-z0-9 -]{0,18}[a-z0-9]$|^m$`)
+var plainBody = regexp.MustCompile(`^[[:alnum:]]([[:alnum:] .-]{0,28}[[:alnum:].])?$`)

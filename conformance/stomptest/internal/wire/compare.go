@@ -100,7 +100,11 @@ func CompareText(subject, sent, got string) conformance.Symptom {
 	case hasColon && got == beforeColon && subject == HeaderValues:
 		return difference(conformance.SymptomTruncated, subject, "Cuts header values at a colon")
 	case strings.EqualFold(sent, got):
-		return difference(conformance.SymptomRecoded, subject, "Changes the letter case of "+subject)
+		s := difference(conformance.SymptomRecoded, subject, "Changes the letter case of "+subject)
+		if subject == HeaderNames {
+			s.Cause = "needs capital"
+		}
+		return s
 	}
 	if chars := spelling(sent, func(escaped, _ string) bool { return escaped == got }); chars != "" {
 		return difference(conformance.SymptomEscapedTwice, both, "Does not decode an escape sequence in "+both+", or escapes it twice").For("(" + nameChars(chars) + ")")

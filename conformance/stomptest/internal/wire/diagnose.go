@@ -226,6 +226,15 @@ func (x suspicion) explain(s *T, law string) conformance.Explanation {
 		}
 	}
 	if d == nil {
+		if fallback.Symptom == x.Symptom && x.class == refusal {
+			fallback.Symptom = x.For("in some sessions")
+		}
+		// How bytes fall into packets is chance, so that a fault of that kind may not come again.
+		for _, n := range append([]need{splitNeed}, spellingNeeds...) {
+			if m.script = x.script.clone().tidy(); m.edited(n.remove) != nil {
+				fallback.Symptom = fallback.Symptom.After(conformance.Symptom{Cause: "needs " + n.family})
+			}
+		}
 		return fallback
 	}
 	e := conformance.Explanation{Symptom: d.symptom(), Exchange: d.exchange}
@@ -268,6 +277,9 @@ func (d *diagnosis) symptom() conformance.Symptom {
 		s.Cause = plain
 	}
 	s.ExplainedBy = strings.TrimPrefix(s.ExplainedBy+"\nneeds "+strings.Join(families, "\nneeds "), "\n")
+	for _, family := range families {
+		s = s.After(NotCarriedOut(family)...)
+	}
 	s.When = ""
 	return s.For("when " + strings.Join(clauses, " and "))
 }

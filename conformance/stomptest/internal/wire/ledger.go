@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -98,7 +99,10 @@ func (s *T) ledger() *ledger {
 func (l *ledger) wrote(p *peer, st step) {
 	st.id, st.conn = len(l.steps)+1, p.index
 	s := &sent{step: st, peer: p}
-	p.invalid = p.invalid || !st.leaves && !(l.legal(s) && p.apply(s))
+	if !st.leaves {
+		legal := l.legal(s)
+		p.invalid = !p.apply(s) || !legal || p.invalid
+	}
 	s.valid = !p.invalid
 	l.steps, p.sent = append(l.steps, s), append(p.sent, s)
 	if st.Command == "SEND" {
@@ -115,8 +119,8 @@ func (l *ledger) wrote(p *peer, st step) {
 // legal reports whether a frame is valid by itself, and in its place in the session.
 func (l *ledger) legal(s *sent) bool {
 	if len(s.peer.sent) == 0 {
-		s.version = s.Get("accept-version")
-		plain := l.s.ConnectFrame(s.version)
+		s.version = cmp.Or(s.Get("accept-version"), "1.0")
+		plain := l.s.ConnectFrame(s.version).Without("accept-version")
 		return s.Command == "CONNECT" && s.invalid == nil && s.eols == "" && s.lineEnds == nil && slices.Contains(l.s.Known.Versions, s.version) &&
 			!slices.ContainsFunc(plain.Headers, func(h Header) bool { return s.Get(h.Name) != h.Value })
 	}
@@ -234,6 +238,10 @@ func (l *ledger) match(a *arrival) {
 			if CompareBody(string(s.Body), string(a.Body)).Headline != "Changes "+Bodies {
 				score = 2
 			}
+			// A long body that was cut may look like an earlier one.
+			if score == 2 && len(a.Body) > 256 && (a.repeats == nil || a.repeats.Get("message-id") != a.Get("message-id")) {
+				score = 4
+			}
 		}
 		if score > best {
 			best, a.of, a.repeats = score, s, first
@@ -263,7 +271,7 @@ func (s *sent) arrivalAt(match func(*arrival) bool) *arrival {
 func (l *ledger) owed(s *sent, p *peer) bool {
 	destination := s.Get("destination")
 	queue := l.s.isQueue(destination)
-	if s.Command != "SEND" || !s.valid || s.withheld != "" || p.gone || queue && s.arrivalAt(func(a *arrival) bool { return a.peer != p && !a.peer.gone }) != nil {
+	if s.Command != "SEND" || !s.valid || s.withheld != "" || p.gone || p.invalid || queue && s.arrivalAt(func(a *arrival) bool { return a.peer != p && !a.peer.gone }) != nil {
 		return false
 	}
 	return slices.ContainsFunc(p.listeners, func(o *listener) bool {

@@ -57,6 +57,11 @@ var sessionNeeds = []need{
 	}},
 	{when: "the ack mode is client-individual", family: "ack mode", laws: []string{"SUBSCRIBE-004", "SUBSCRIBE-007"}, remove: ackMode("client-individual", "client")},
 	{when: "the ack mode is client", family: "ack mode", laws: []string{"SUBSCRIBE-004", "SUBSCRIBE-005", "SUBSCRIBE-006"}, remove: ackMode("client", "auto")},
+	{when: "CONNECT has no accept-version", family: "no accept-version", laws: []string{"NEGOTIATE-002"}, remove: func(st *step) {
+		if st.Command == "CONNECT" && st.Get("accept-version") == "" {
+			st.With("accept-version", st.version)
+		}
+	}},
 	{when: "SUBSCRIBE has no id", family: "no id", laws: []string{"NEGOTIATE-002", "UNSUBSCRIBE-002"}, remove: func(st *step) {
 		if st.Command == "SUBSCRIBE" && st.Get("id") == "" {
 			st.With("id", strconv.Itoa(st.id))

@@ -146,7 +146,7 @@ func (x *performance) write() bool {
 			for _, piece := range pieces[:len(pieces)-1] {
 				p.Raw(append(held, piece...))
 				held = nil
-				x.pause(gap)
+				x.pause(max(gap, x.wait/time.Duration(5*len(pieces)))) // a busy target reads late, and then gets both pieces at once
 			}
 			if held = append(held, pieces[len(pieces)-1]...); i+1 < len(x.script) && x.script[i+1].packed {
 				continue
@@ -255,7 +255,7 @@ func (x *performance) examine(c class) *anomaly {
 	if c == refusal {
 		return l.refusal(p)
 	}
-	if sender == nil || x.target[1] >= len(sender.sent) || !sender.sent[x.target[1]].valid {
+	if x.script.target() == nil || sender == nil || x.target[1] >= len(sender.sent) || !sender.sent[x.target[1]].valid {
 		return nil
 	}
 	s, focus := sender.sent[x.target[1]], x.script.target().focus

@@ -41,6 +41,14 @@ var ReceiptAndError = conformance.Symptom{
 	Headline: "Sends a RECEIPT for a frame that it answers with ERROR",
 }
 
+// NotCarriedOut returns the faults of a target that does not carry out a command, and so does not check it either.
+func NotCarriedOut(command string) []conformance.Symptom {
+	return map[string][]conformance.Symptom{
+		"UNSUBSCRIBE": {Unsubscribed}, "ACK": {AckIgnored}, "BEGIN": {BeforeCommit}, "ABORT": {BeforeCommit, AfterAbort},
+		"COMMIT": {BeforeCommit, {Cause: Lost.Headline + " needs transaction"}},
+	}[command]
+}
+
 // At returns s as shown by the line that starts with evidence.
 func At(evidence string, s conformance.Symptom) conformance.Symptom {
 	s.Evidence = evidence
@@ -50,12 +58,14 @@ func At(evidence string, s conformance.Symptom) conformance.Symptom {
 // Symptoms of the headers by which an ACK names a message.
 var (
 	WrongSubscription = Fault(conformance.SymptomChanged, "subscription", conformance.Misbehaves, "The subscription header of a MESSAGE is not the id of its subscription")
-	SameAck           = Fault(conformance.SymptomDuplicate, "ack", conformance.Misbehaves, "Gives unacknowledged messages the same ack header").After(SameMessageID)
+	// misnamed are the faults after which an ACK cannot name its message.
+	misnamed = []conformance.Symptom{SameMessageID, SameAck, WrongSubscription, Lacks("MESSAGE", "message-id"), Lacks("MESSAGE", "subscription"), Lacks("MESSAGE", "ack")}
+	SameAck  = Fault(conformance.SymptomDuplicate, "ack", conformance.Misbehaves, "Gives unacknowledged messages the same ack header").After(SameMessageID)
 )
 
 // Symptoms of ACK and NACK, which fixed cases and generated sessions share.
 var (
-	AckIgnored             = At("MESSAGE", Fault(conformance.SymptomDuplicate, "ACK", conformance.LosesData, "Redelivers a message that was acknowledged"))
+	AckIgnored             = At("ACK", Fault(conformance.SymptomDuplicate, "ACK", conformance.LosesData, "Redelivers a message that was acknowledged")).After(misnamed...)
 	AutoUnsettled          = At("MESSAGE", Fault(conformance.SymptomDuplicate, "auto", conformance.LosesData, "Redelivers messages of a subscription whose ack mode is auto or not given"))
 	AckCoversMore          = At("ACK", Fault(conformance.SymptomMissing, "ACK", conformance.LosesData, "An ACK also acknowledges later messages, which are lost"))
 	AckCoversLess          = At("ACK", Fault(conformance.SymptomDuplicate, "cumulative ACK", conformance.LosesData, "An ACK in client mode does not cover earlier messages, which are redelivered")).After(AckIgnored)
