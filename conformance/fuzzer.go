@@ -59,7 +59,7 @@ func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (Ca
 	c.input = append([]byte{}, input...)
 	in, hasty := Instance{&c, generator.Version}, f.r.timing.Scaled(0.5)
 	hasty.Quiet = min(hasty.Quiet, quickWatch)
-	first, fault := f.r.perform(ctx, in, hasty, 1)
+	first, fault := f.r.shared(ctx, in, hasty, 1)
 	if fault != nil {
 		return first, fault
 	}
@@ -76,7 +76,7 @@ func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (Ca
 	}
 	patient := f.r.timing
 	patient.Reply, patient.Close = 2*patient.Reply, 2*patient.Close
-	again, fault := f.r.perform(ctx, in, patient, 2)
+	again, fault := f.r.shared(ctx, in, patient, 2)
 	if fault != nil {
 		return again, fault
 	}

@@ -362,7 +362,7 @@ func suspicious(res CaseResult) bool {
 // attempt runs an instance once.
 func (r *run) attempt(ctx context.Context, in Instance, timing Timing, n int) (CaseResult, *FaultError) {
 	began := r.flights.begin(in.ID())
-	res, fault := r.perform(ctx, in, timing, n)
+	res, fault := r.shared(ctx, in, timing, n)
 	r.flights.end(began, res)
 	return res, fault
 }

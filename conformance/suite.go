@@ -49,6 +49,8 @@ type Suite struct {
 	// Parallel is how many cases run at a time unless Config says otherwise; 0: see there. A suite that sets it also has the versions
 	// of a case that needs to be alone run side by side.
 	Parallel int
+	// Share, if not nil, starts each run of a case and of its trials. It may first wait for what only one case can use at a time.
+	Share func(ctx context.Context, caps Capabilities, c *Case, start Start) CaseResult
 	// Cleanup runs after the last case, if the probe passed. It returns what the run may have left there.
 	Cleanup func(ctx context.Context, t *T) (remains string)
 	// Death is the law that a target breaks when a case leaves it unable to serve others.

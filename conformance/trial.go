@@ -9,9 +9,7 @@ import (
 func (t *T) Try(run func(context.Context, *T)) CaseResult {
 	c := *t.inst.Case
 	c.Run, c.Explores, c.Lasts = run, false, 0
-	ctx, cancel := context.WithCancelCause(t.ctx)
-	defer cancel(nil)
-	res, fault := newT(ctx, t.env, Instance{&c, t.inst.Version}, t.timing, t.attempt).run(cancel)
+	res, fault := t.env.shared(t.ctx, Instance{&c, t.inst.Version}, t.timing, t.attempt)
 	if fault != nil {
 		t.trialFault.Store(fault)
 	}

@@ -6,6 +6,9 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest"
 )
 
 // artemis is Artemis 2.x: no authentication, no persistence, default ANYCAST, over TCP, TLS and WebSocket. It is the
@@ -15,6 +18,33 @@ func artemis() Broker {
 		Software:   Software{Name: "artemis", Title: "Artemis 2.x", find: findArtemis},
 		Transports: []string{"tcp", "tls", "ws"}, recipe: recipe{ports: 3, stores: true, plan: planArtemis},
 	}
+}
+
+// artemisFixed is Artemis with auto-creation off. It has the destinations that its profile lists, and no others.
+func artemisFixed() Broker {
+	b := artemis()
+	b.Name, b.Title, b.Install = "artemis-fixed", b.Title+" (no auto-creation)", "conformance/lab/install.sh artemis"
+	b.Transports = []string{"tcp"}
+	b.recipe.plan = func(p *plan) error {
+		err := planArtemis(p)
+		p.endpoints = p.endpoints[:min(1, len(p.endpoints))] // the other transports would show nothing new
+		return err
+	}
+	return b
+}
+
+// artemisAddresses declares the destinations of a profile.
+func artemisAddresses(d *stomptest.Destinations) (xml string) {
+	if d == nil {
+		return ""
+	}
+	for _, name := range d.Queues {
+		xml += fmt.Sprintf(`<address name="%[1]s"><anycast><queue name="%[1]s"/></anycast></address>`, xmlText(name))
+	}
+	for _, name := range d.Topics {
+		xml += fmt.Sprintf(`<address name="%s"><multicast/></address>`, xmlText(name))
+	}
+	return "<addresses>" + xml + "</addresses>"
 }
 
 func findArtemis(ctx context.Context, home string) (found, error) {
@@ -38,9 +68,11 @@ func planArtemis(p *plan) error {
 	if err := os.MkdirAll(p.path("etc"), 0o755); err != nil {
 		return err
 	}
+	listed := conformance.SectionOf[stomptest.Section](p.profile).Destinations
 	err = p.write("etc/broker.xml", strings.NewReplacer(
 		"$data", xmlText(p.path("data")), "$keystore", xmlText(id.jksFile), "$password", id.password,
 		"$tcp", p.addr(tcp), "$tls", p.addr(tls), "$ws", p.addr(ws), "$persistent", fmt.Sprint(p.persistent),
+		"$addresses", artemisAddresses(listed), "$create", fmt.Sprint(listed == nil),
 	).Replace(artemisXML))
 	if err != nil {
 		return err
@@ -81,8 +113,11 @@ const artemisXML = `<configuration xmlns="urn:activemq">
       <address-setting match="#">
         <default-address-routing-type>ANYCAST</default-address-routing-type>
         <default-queue-routing-type>ANYCAST</default-queue-routing-type>
+        <auto-create-addresses>$create</auto-create-addresses>
+        <auto-create-queues>$create</auto-create-queues>
       </address-setting>
     </address-settings>
+    $addresses
   </core>
 </configuration>
 `

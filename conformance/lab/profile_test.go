@@ -64,6 +64,9 @@ func TestEveryBrokerHasASoundProfile(t *testing.T) {
 		}
 		for option, spelled := range map[string]string{"queues": s.Queue, "topics": s.Topic} {
 			_, without := p.Unsupported[option]
+			if s.Destinations != nil {
+				continue
+			}
 			if without != (spelled == "") || !without && strings.Count(spelled, "{name}") != 1 {
 				t.Errorf("%s: %s are spelled %q, unsupported %v", b.Name, option, spelled, without)
 			}

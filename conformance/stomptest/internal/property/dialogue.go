@@ -28,14 +28,18 @@ type dialogue struct {
 
 // newDialogue opens the connections of the run of that number.
 func newDialogue(s *wire.T, number, conns int, redelivers bool) *dialogue {
+	s.Recycle()
 	s.Rewind()
+	queue := s.Queue
+	if !s.Has(wire.Queues) {
+		queue = s.Topic
+	}
 	d := &dialogue{
 		s: s, number: number, version: s.Version(),
-		dests: []string{s.Queue(), s.Queue(), s.Topic()}, peers: make([]*wire.Conn, conns), opened: make([]int, conns),
+		dests: []string{queue(), queue(), s.Topic()}, peers: make([]*wire.Conn, conns), opened: make([]int, conns),
 	}
 	topics := d.dests[topicDest:]
 	if !s.Has(wire.Queues) {
-		d.dests = []string{s.Topic(), s.Topic(), s.Topic()}
 		topics = d.dests
 	}
 	d.judge = newJudge(d.version, conns, topics, redelivers)

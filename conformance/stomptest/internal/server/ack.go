@@ -240,7 +240,11 @@ func ackSettles(s *wire.T, law, mode string) {
 	a := s.Connect("a")
 	a.Subscribe("s", q, mode)
 	s.Connect("producer").Deliver(q, "m")
-	a.Accepted(law, "the ACK of a delivered message is accepted", a.AckFrame("ACK", a.MessageOf("", "the message arrives", "m")))
+	ack := a.AckFrame("ACK", a.MessageOf("", "the message arrives", "m"))
+	if a.Version == "1.0" {
+		ack.Without("subscription") // other cases add it for a target that insists
+	}
+	a.Accepted(law, "the ACK of a delivered message is accepted", ack)
 	a.Reset()
 	s.Means(wire.AckIgnored.For(inMode(mode))).Check(!comeBack(s, q)["m"], law, settled, "not redelivered", "m redelivered")
 }

@@ -61,7 +61,7 @@ func cutPlainCases() []conformance.Case {
 		cutCase("two-sends", "two SENDs, with escapes and an EOL between them", nil, nil, cutting{
 			visible: 1,
 			frames: func(c *cutting, n string) []string {
-				first := c.frame("SEND", "destination", c.s.Topic(), "x", "first") + "\n"
+				first := c.frame("SEND", "destination", c.s.Sink(), "x", "first") + "\n"
 				if c.s.Version() == "1.0" {
 					return []string{first, c.send(n, "x", `a\b`)}
 				}

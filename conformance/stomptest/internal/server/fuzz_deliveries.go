@@ -70,6 +70,7 @@ func checkWorkload(s *wire.T, in workload) {
 		tries = 40
 	}
 	for start := time.Now(); tries > 0 && time.Since(start) < s.Timing().Case/4; tries-- {
+		s.Recycle()
 		s.Rewind()
 		in.play(s)
 	}
@@ -77,10 +78,11 @@ func checkWorkload(s *wire.T, in workload) {
 
 // play sends one message at a time, so that no subscriber falls behind and gives a broker a reason to drop one.
 func (in workload) play(s *wire.T) {
-	place, copies := s.Queue(), 1
+	fresh, copies := s.Queue, 1
 	if in.Topic && s.Has(wire.Topics) || !s.Has(wire.Queues) {
-		place, copies = s.Topic(), len(in.Subscribers)
+		fresh, copies = s.Topic, len(in.Subscribers)
 	}
+	place := fresh()
 	if len(in.Subscribers) == 0 || len(in.Subscribers) > maxSubscribers || !s.Has(wire.Queues) && !s.Has(wire.Topics) {
 		s.Unsupported("the number of copies that are due is not known")
 	}

@@ -110,7 +110,7 @@ func (m validSend) writeFramed(p *wire.Conn, f *wire.Frame) bool {
 }
 
 func checkMessages(s *wire.T, in messages) {
-	r := &relay{s: s, place: s.Place() + in.Suffix, witness: s.Connect("witness")}
+	r := &relay{s: s, place: s.Suffixed(s.Place(), in.Suffix), witness: s.Connect("witness")}
 	r.witness.Subscribe("w", r.place, in.Ack)
 	sender := s.Connect("sender")
 	for _, m := range in.Sends {

@@ -44,7 +44,7 @@ func TestPlainNamesWhereHyphensAreRefused(t *testing.T) {
 func TestFailedProbeQuotesTheError(t *testing.T) {
 	t.Parallel()
 	_, err := conformance.Probe(t.Context(), Suite(), refusingHeader(func(h wire.Header) bool { return h.Name == "destination" }).start(t))
-	if err == nil || !strings.Contains(err.Error(), `ERROR "`) {
+	if err == nil || !strings.Contains(err.Error(), `ERROR "`) || !strings.Contains(err.Error(), "list existing ones") {
 		t.Errorf("the probe says: %v", err)
 	}
 }

@@ -210,7 +210,7 @@ func askReceipt(s *wire.T, id string) *wire.Conn {
 	p := s.Connect("a")
 	switch {
 	case s.Receipts("SEND"):
-		p.Send(wire.NewFrame("SEND", "destination", s.Topic(), "receipt", id).Carrying("x"))
+		p.Send(wire.NewFrame("SEND", "destination", s.Sink(), "receipt", id).Carrying("x"))
 	case s.Receipts("DISCONNECT"):
 		p.Send(wire.NewFrame("DISCONNECT", "receipt", id))
 	default:

@@ -145,6 +145,9 @@ func sendCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
+				if !s.MakesUpNames() {
+					s.Unsupported("the case makes up destinations, and the profile lists existing ones")
+				}
 				worked := false
 				for _, odd := range []string{"with space", "ünï-中", "colon:inside", "UPPER.dots-_~"} {
 					place := s.Place() + odd

@@ -47,6 +47,7 @@ func Suite() *conformance.Suite {
 		Probe:        wire.Probe,
 		Alive:        wire.Alive,
 		Invariants:   wire.Invariants,
+		Share:        wire.Share,
 		Cleanup:      wire.Cleanup,
 		Parallel:     32,
 		Death:        "STOMP-DISCONNECT-004",

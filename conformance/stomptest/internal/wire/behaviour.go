@@ -23,6 +23,9 @@ type Behaviour struct {
 	refused                    map[string]string // commands, with the message of the ERROR
 	absent                     map[string]string // options, with the reason
 	noQueueNames, noTopicNames bool              // nothing is delivered under such a name
+	listed                     *listed           // nil: destinations are generated
+	acksBySubscription         bool              // an ACK of 1.0 is refused unless it names the subscription, as one of 1.1 does
+	redeliveryDelay            time.Duration     // after the consumer has left
 	plain                      bool              // generated names are letters and digits only
 	retains, topicsRetain      bool              // without a subscriber
 	perFrame                   time.Duration     // that it takes for a frame of a burst

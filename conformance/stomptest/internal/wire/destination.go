@@ -5,23 +5,55 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/assay/assay/conformance"
 )
 
 // Queue returns the destination of a fresh queue.
-func (s *T) Queue() string { return s.Section().QueueName(s.Unique(s.Known.prefix() + "q")) }
+func (s *T) Queue() string {
+	if s.Known.listed != nil {
+		return s.borrow(queueKind)
+	}
+	return s.Section().QueueName(s.Unique(s.Known.prefix() + "q"))
+}
 
 // Topic returns the destination of a fresh topic, or of a queue where the target takes none.
 func (s *T) Topic() string {
 	if s.Known.noTopicNames {
 		return s.Queue()
 	}
+	if s.Known.listed != nil {
+		return s.borrow(topicKind)
+	}
 	return s.Section().TopicName(s.Unique(s.Known.prefix() + "t"))
 }
 
 // isQueue reports whether a destination of the case is a queue.
 func (s *T) isQueue(destination string) bool { return generatedKind(destination) != "t" }
+
+// Sink returns a destination for frames whose delivery nobody looks at. Other cases may use it at the same time.
+func (s *T) Sink() string {
+	if l := s.Known.listed; l != nil {
+		return l.sink.name
+	}
+	return s.Topic()
+}
+
+// MakesUpNames reports whether a case may make up a destination, as by adding to the name of one.
+func (s *T) MakesUpNames() bool { return s.Known.listed == nil }
+
+// Suffixed returns place with what can be added to it of a suffix.
+func (s *T) Suffixed(place, suffix string) string {
+	switch {
+	case !s.MakesUpNames():
+		return place
+	case s.Known.plain:
+		return place + strings.ReplaceAll(suffix, "_", "")
+	default:
+		return place + suffix
+	}
+}
 
 // Place returns a fresh destination for cases that subscribe before they send: a queue, or a topic where the target takes none.
 func (s *T) Place() string {
@@ -56,6 +88,9 @@ func (s *T) Lines(command, destination string) string {
 // Cleanup takes the messages that the run left in destinations, and says what may remain.
 func Cleanup(_ context.Context, t *conformance.T) string {
 	s := NewT(t)
+	if s.Known.listed != nil {
+		return s.drainListed()
+	}
 	if !s.Known.retains {
 		return ""
 	}

@@ -89,6 +89,7 @@ func (t *traffic) sent(octets []byte) {
 			t.fatal = len(f.Headers) == 0 && t.conn.Version != "1.0"
 		default:
 			t.undrawn[destination]++
+			t.s.lease.saw(f, false)
 			if t.fatal {
 				t.doomed[[2]string{destination, string(f.Body)}] = t
 			}
@@ -115,6 +116,7 @@ func (t *traffic) received(f *Frame) {
 		if t.arrived[messageKey{destination, sum}] = true; !t.acking {
 			t.undrawn[destination]--
 		}
+		t.s.lease.saw(f, t.acking)
 		// A redelivery, and a copy for another subscription, may keep the id.
 		key := [3]string{f.Get("message-id"), f.Get("subscription"), destination}
 		if other, seen := t.bodies[key]; seen && other != sum && key[0] != "" {

@@ -42,6 +42,7 @@ func (b *Behaviour) prefix() string {
 func (s *T) probeNames() (queue, topic *trial) {
 	b := s.Known
 	try := func() (queue, topic *trial, failures int) {
+		s.Recycle()
 		s.probeReceipts(receiptCommands...)
 		queue, topic = s.tryDestinations()
 		for _, t := range []*trial{queue, topic} {
@@ -53,7 +54,7 @@ func (s *T) probeNames() (queue, topic *trial) {
 	}
 	queue, topic, failures := try()
 	refusal := slices.ContainsFunc([]string{queue.refusal, topic.refusal, b.refused["SUBSCRIBE"], b.refused["BEGIN"]}, func(r string) bool { return r != "" })
-	if !refusal && queue.late+topic.late > 0 {
+	if !refusal && queue.late+topic.late > 0 || b.listed != nil && len(b.refused) == 0 {
 		return queue, topic
 	}
 	unreceipted, refused := maps.Clone(b.unreceipted), maps.Clone(b.refused)

@@ -15,6 +15,7 @@ func Probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	s := NewT(t)
 	caps := conformance.Capabilities{Missing: map[string]string{}, Absent: s.Known.absent, Settings: map[string]string{}, State: s.Known}
 	s.ProbeVersions(&caps)
+	s.useListed()
 	s.monitor = newMonitor(s)
 	s.probeBehaviour(&caps)
 	s.Known.leave(s.monitor.undrawn)
@@ -60,13 +61,15 @@ func (s *T) ProbeVersions(caps *conformance.Capabilities) {
 }
 
 // trySession opens a session in the best version. It returns nil, and gives no verdict, if the target grants none.
-func (s *T) trySession(name string) *Conn {
+func (s *T) trySession(name string) *Conn { return s.trySessionIn(s.Known.best, name) }
+
+func (s *T) trySessionIn(version, name string) *Conn {
 	c, err := s.TryDial(name)
 	if err != nil {
 		return nil
 	}
 	p := s.Wrap(name, c)
-	p.Version = s.Known.best
+	p.Version = version
 	p.Send(s.ConnectFrame(p.Version))
 	if p.Await(Is("CONNECTED"), s.Timing().Reply).Frame == nil {
 		return nil

@@ -30,7 +30,8 @@ func (s *T) probeBehaviour(caps *conformance.Capabilities) {
 	if s.Known.noTopicNames {
 		s.probeReceipts("SEND", "SUBSCRIBE", "UNSUBSCRIBE")
 	}
-	for _, experiment := range []func(sender, receiver *Conn){s.probeOrder, s.probeLoopback, s.probeAcks, s.probeByteStream, s.probeLimits} {
+	for _, experiment := range []func(sender, receiver *Conn){s.probeOrder, s.probeLoopback, s.probeAcks, s.probeNack, s.probeAckOf10, s.probeByteStream, s.probeLimits} {
+		s.Recycle()
 		if sender, receiver := s.trySession("probe-sender"), s.trySession("probe-receiver"); sender != nil && receiver != nil {
 			experiment(sender, receiver)
 			sender.Close()
@@ -51,7 +52,8 @@ func (s *T) probeBehaviour(caps *conformance.Capabilities) {
 // undelivered says why a target cannot be judged that neither delivers nor confirms a SEND.
 func (s *T) undelivered(refusal string) string {
 	at := s.Section().QueueName("NAME") + " or " + s.Section().TopicName("NAME")
-	const remedy = "queue and topic in a profile say how it spells destinations"
+	const remedy = "queue and topic in a profile say how it spells destinations; " +
+		"if it does not create them on demand, list existing ones there: destinations: {queues: [...], topics: [...]}"
 	if refusal == "" {
 		return "the target answers CONNECT and nothing after it: no RECEIPT, and no MESSAGE at " + at + "; " + remedy
 	}
@@ -66,9 +68,9 @@ func (s *T) probeReceipts(commands ...string) {
 	for _, command := range commands {
 		// Ids that no other connection uses, which is a case's to try.
 		id := s.Unique("probe")
-		subscribe, begin := NewFrame("SUBSCRIBE", "id", id, "destination", s.Topic()), NewFrame("BEGIN", "transaction", id)
+		subscribe, begin := NewFrame("SUBSCRIBE", "id", id, "destination", s.Sink()), NewFrame("BEGIN", "transaction", id)
 		frames := map[string][]*Frame{
-			"SEND": {NewFrame("SEND", "destination", s.Topic()).Carrying("probe")}, "DISCONNECT": {NewFrame(command)},
+			"SEND": {NewFrame("SEND", "destination", s.Sink()).Carrying("probe")}, "DISCONNECT": {NewFrame(command)},
 			"SUBSCRIBE": {subscribe}, "UNSUBSCRIBE": {subscribe, NewFrame(command, "id", id)},
 			"BEGIN": {begin}, "COMMIT": {begin, NewFrame(command, "transaction", id)}, "ABORT": {begin, NewFrame(command, "transaction", id)},
 		}[command]
@@ -116,11 +118,12 @@ type trial struct {
 
 // tryDestinations finds out what a queue's and a topic's name stand for. A trial that was left out has no connections.
 func (s *T) tryDestinations() (queue, topic *trial) {
-	queue, topic = &trial{option: Queues, destination: s.Queue()}, &trial{option: Topics, destination: s.Topic()}
+	queue, topic = &trial{option: Queues}, &trial{option: Topics}
 	trials := slices.DeleteFunc([]*trial{queue, topic}, func(t *trial) bool {
 		if !s.Has(t.option) && (s.Has(Queues) || s.Has(Topics)) {
 			return true
 		}
+		t.destination = map[*trial]func() string{queue: s.Queue, topic: s.Topic}[t]()
 		if t.conns = []*Conn{s.trySession("probe-sender"), s.trySession("probe-a"), s.trySession("probe-b")}; slices.Contains(t.conns, nil) {
 			t.conns = nil
 		}
@@ -201,10 +204,10 @@ func (b *Behaviour) adopt(queue, topic *trial) bool {
 	}
 	b.noQueueNames, b.noTopicNames, b.retains, b.topicsRetain = queue.late == 0, topic.late == 0, queue.early+topic.early > 0, topic.early > 0
 	if queue.late != 1 || queue.early != 1 {
-		b.absent[Queues] = queue.String()
+		b.absent[Queues] = cmp.Or(b.absent[Queues], queue.String())
 	}
 	if topic.late < 2 {
-		b.absent[Topics] = topic.String()
+		b.absent[Topics] = cmp.Or(b.absent[Topics], topic.String())
 	}
 	return true
 }
@@ -277,7 +280,7 @@ func (s *T) probeLoopback(sender, receiver *Conn) {
 	}
 }
 
-// probeAcks looks at prefetch, at the receipts of ACK and NACK, and at what becomes of a message whose consumer leaves.
+// probeAcks looks at prefetch, at the receipt of ACK, and at what becomes of a message whose consumer leaves.
 func (s *T) probeAcks(sender, receiver *Conn) {
 	if !s.Has(Acks) {
 		return
@@ -299,18 +302,52 @@ func (s *T) probeAcks(sender, receiver *Conn) {
 		receiver.Await(Is("MESSAGE"), s.Timing().Quiet)
 	}
 	receiver.Close()
+	left := time.Now()
 	sender.Ask(NewFrame("SUBSCRIBE", "id", "probe", "destination", place))
 	if s.Has(Queues) && sender.Watch(HasBody("2"), patient) != nil {
+		b.redeliveryDelay = time.Since(left)
 		b.note("redelivery", "an unacknowledged message comes back when its consumer leaves")
 	} else {
 		b.absent[Redelivery] = "an unacknowledged message does not come back to a later subscriber"
 		b.note("redelivery", "%s", b.absent[Redelivery])
 	}
-	if p := s.trySession("probe-nack"); p != nil && s.Has(Nack) && p.Version != "1.0" {
-		sender.Deliver(p.trySubscribe("client"), "3")
-		if m := p.Await(Is("MESSAGE"), s.Timing().Reply).Frame; m != nil {
-			s.probeSettling(p, "NACK", m)
+}
+
+func (s *T) probeNack(sender, receiver *Conn) {
+	if s.Has(Acks) && s.Has(Nack) && receiver.Version != "1.0" {
+		sender.Deliver(receiver.trySubscribe("client"), "3")
+		if m := receiver.Await(Is("MESSAGE"), s.Timing().Reply).Frame; m != nil {
+			s.probeSettling(receiver, "NACK", m)
 		}
+	}
+}
+
+// probeAckOf10 finds out whether an ACK of 1.0 must name its subscription. One case holds that against the target, and the others
+// get past it.
+func (s *T) probeAckOf10(sender, _ *Conn) {
+	if asked := s.Profile().Versions; !s.Has(Acks) || !s.Receipts("ACK") || !slices.Contains(s.Known.Versions, "1.0") || asked != nil && !slices.Contains(asked, "1.0") {
+		return
+	}
+	ack := func() (o Reply) {
+		s.Recycle()
+		p := s.trySessionIn("1.0", "probe-ack")
+		if p == nil {
+			return o
+		}
+		defer p.Close()
+		p.traffic = nil // what else 1.0 does wrong is for the cases to find
+		sender.Deliver(p.trySubscribe("client"), "4")
+		if m := p.Await(Is("MESSAGE"), s.Timing().Reply).Frame; m != nil {
+			o = p.Ask(p.AckFrame("ACK", m))
+		}
+		return o
+	}
+	if ack().Error == nil {
+		return
+	}
+	s.Known.acksBySubscription = true
+	if s.Known.acksBySubscription = ack().Frame != nil; s.Known.acksBySubscription {
+		s.Known.note("ack", "an ACK of 1.0 is refused unless it has a subscription header")
 	}
 }
 
@@ -324,7 +361,11 @@ func (s *T) probeSettling(p *Conn, command string, m *Frame) {
 // no specification forbids that.
 func (s *T) probeByteStream(sender, receiver *Conn) {
 	p := s.trySession("probe-stream")
-	if p == nil || !p.Socket.OverWebSocket() {
+	if p == nil {
+		return
+	}
+	defer p.Close()
+	if !p.Socket.OverWebSocket() {
 		return
 	}
 	place := receiver.trySubscribe("auto")
@@ -347,7 +388,7 @@ func (s *T) probeLimits(first, second *Conn) {
 	largest := func(p *Conn, what string, fill func(*Frame, string) *Frame, sizes ...int) (int, string) {
 		taken := 1
 		for _, n := range sizes {
-			o := p.Behind(string(p.Encode(fill(NewFrame("SEND", "destination", s.Topic()), strings.Repeat("x", n)))))
+			o := p.Behind(string(p.Encode(fill(NewFrame("SEND", "destination", s.Sink()), strings.Repeat("x", n)))))
 			if o.Frame == nil && !o.Timed {
 				return taken, fmt.Sprintf("a %s of %d bytes is refused (%s)", what, n, o)
 			}

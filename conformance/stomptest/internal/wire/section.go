@@ -19,6 +19,38 @@ type Section struct {
 	Topic    string `yaml:"topic"` // how a topic is spelled
 	// Headers are added to frames; nil: none.
 	Headers *Headers `yaml:"headers"`
+	// Destinations exist already and replace generated ones; nil: the server creates destinations on demand.
+	Destinations *Destinations `yaml:"destinations"`
+}
+
+// Destinations are spelled as in a destination header. A run consumes whatever is in them.
+type Destinations struct {
+	Queues []string `yaml:"queues"`
+	Topics []string `yaml:"topics"`
+}
+
+// maxListed is as many destinations as the probe can drain within its deadline.
+const maxListed = 256
+
+func (d *Destinations) validate() error {
+	if d == nil {
+		return nil
+	}
+	all := slices.Concat(d.Queues, d.Topics)
+	if len(all) < 2 || len(all) > maxListed {
+		return fmt.Errorf("destinations: queues and topics list %d, allowed are 2 to %d: the last one takes Assay's own messages", len(all), maxListed)
+	}
+	for i, name := range all {
+		switch {
+		case strings.TrimSpace(name) != name || name == "" || strings.ContainsAny(name, "\r\n\x00"):
+			return fmt.Errorf("destinations: %q is empty, or has a space at an end, a line end or a NUL", name)
+		case strings.Contains(name, "{name}"):
+			return fmt.Errorf("destinations: %q is a pattern; list each destination as it is spelled", name)
+		case slices.Contains(all[:i], name):
+			return fmt.Errorf("destinations: %q is listed twice", name)
+		}
+	}
+	return nil
 }
 
 // Headers are what a target wants in each frame of a command, such as a token in CONNECT or x-expires in SEND and SUBSCRIBE.
@@ -52,7 +84,7 @@ func (p Section) Validate() error {
 			return fmt.Errorf("%s: %q does not contain {name}", f.name, f.pattern)
 		}
 	}
-	return nil
+	return p.Destinations.validate()
 }
 
 // QueueName spells the destination of a queue.

@@ -17,6 +17,7 @@ type T struct {
 
 	monitor   *monitor // nil: the suite plays the broker
 	markers   *markers
+	lease     *lease // nil unless the profile lists destinations
 	controls  []control
 	busyUntil time.Time // by when a slow target can have worked off what was sent
 
@@ -56,7 +57,8 @@ func NewT(t *conformance.T) *T {
 	if !ok {
 		known = newBehaviour()
 	}
-	return &T{T: t, Known: known, suspicions: map[conformance.Symptom]suspicion{}}
+	lease, _ := t.Context().Value(leaseKey{}).(*lease)
+	return &T{T: t, Known: known, lease: lease, suspicions: map[conformance.Symptom]suspicion{}}
 }
 
 // The versions that cases run under.
@@ -207,10 +209,10 @@ func (p *Conn) Deliver(destination string, bodies ...string) {
 
 // AckFrame returns the ACK or NACK of a message by the session's version (STOMP-ACK-001 to -003).
 func (p *Conn) AckFrame(command string, m *Frame) *Frame {
-	switch p.Version {
-	case "1.0":
+	switch {
+	case p.Version == "1.0" && (p.T == nil || !p.T.Known.acksBySubscription):
 		return NewFrame(command, "message-id", m.Get("message-id"))
-	case "1.1":
+	case p.Version <= "1.1":
 		return NewFrame(command, "message-id", m.Get("message-id"), "subscription", m.Get("subscription"))
 	default:
 		return NewFrame(command, "id", m.Get("ack"))

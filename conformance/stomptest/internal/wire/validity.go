@@ -122,6 +122,9 @@ func (c *clientState) wellFormed(f *Frame) bool {
 // ownDestination reports whether f names a destination like those at which the probe saw a delivery.
 func (c *clientState) ownDestination(f *Frame) bool {
 	s, destination := c.conn.T, f.Get("destination")
+	if l := s.Known.listed; l != nil {
+		return slices.ContainsFunc(l.withSink(), func(d *existing) bool { return d.name == destination })
+	}
 	name := generatedName.FindString(destination)
 	return name != "" && s.Has(Delivery) &&
 		(destination == s.Section().QueueName(name) && !s.Known.noQueueNames || destination == s.Section().TopicName(name) && !s.Known.noTopicNames)
