@@ -42,6 +42,9 @@ type Config struct {
 	Steps json.RawMessage
 	// Command is put before a case's own flags to tell how to run it again.
 	Command string
+	// Setup is what the caller needs besides the target to repeat this run, such as credentials. Replays hold it encrypted; see
+	// [Replay.OwnSetup].
+	Setup []byte
 	// For makes the run a campaign: the cases are run in rounds, each with new randomness, until this time has passed.
 	For time.Duration
 	// Corpus is a folder in which a campaign keeps its findings and its position, to resume from them; empty: none.

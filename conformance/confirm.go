@@ -229,7 +229,7 @@ func (r *run) once(ctx context.Context, in Instance, scale float64, tries *int) 
 // movedVerdict is the doubt that remains when a verdict did not hold.
 func movedVerdict(first, last CaseResult, moved string) CaseResult {
 	if first.timed() {
-		last.Timing, last.Reason = "sensitive", "verdict moved: "+moved
+		last.Timing, last.Reason = "sensitive", "verdict moved: "+moved+lateCloseHint(first)
 	} else {
 		last.Timing, last.Reason = "", "not reproducible: "+moved
 	}

@@ -2,6 +2,16 @@ package conformance
 
 import "strings"
 
+// lateCloseHint returns the remedy for a verdict that moved because the target closed a connection late; empty for any other.
+func lateCloseHint(res CaseResult) string {
+	for _, f := range res.Findings {
+		if f.Timed && strings.Contains(f.Seen, "still open") {
+			return "; the target closes late: if that is intended, raise deadlines.close in the profile"
+		}
+	}
+	return ""
+}
+
 // hint returns what a person should look at when the probe of a target failed for a reason; empty if nothing is known.
 func hint(target Target, reason string) string {
 	has := func(words ...string) bool {

@@ -21,7 +21,7 @@ const maxReplay = 16 << 20 // bytes
 type Replay struct {
 	Type     string    `json:"type"`     // "replay"
 	Format   int       `json:"format"`   // ReplayVersion
-	Engine   string    `json:"engine"`   // "suite", "property", "fuzz", "explorer" or "watch"
+	Engine   string    `json:"engine"`   // "suite", "property", "fuzz", "explorer", "watch" or "diff"
 	Suite    string    `json:"protocol"` // its name
 	Case     string    `json:"case"`     // case id with version, or the property's name
 	Laws     []string  `json:"laws"`
@@ -39,6 +39,11 @@ type Replay struct {
 	Wire []Record `json:"wire"`
 	// Origin proves to the user who wrote the file that it is theirs; see [Replay.OwnTarget].
 	Origin []byte `json:"origin,omitempty"`
+	// Setup is [Config.Setup], encrypted as Origin is.
+	Setup []byte `json:"setup,omitempty"`
+	// TargetB and ProfileB name the second target of the engine "diff".
+	TargetB  string `json:"target_b,omitempty"`
+	ProfileB string `json:"profile_b,omitempty"`
 }
 
 // ReadReplay reads a replay file.
@@ -74,16 +79,22 @@ func (r *run) writeReplay(res CaseResult) (string, error) {
 	if res.steps != nil {
 		replay.Engine = "property"
 	}
-	replay.seal(r.cfg.Target.Spec)
-	data, err := json.MarshalIndent(replay, "", "  ")
+	return replay.Save(r.cfg, res.ID)
+}
+
+// Save writes the replay into cfg.Out, with cfg's target and setup encrypted. It returns the file's name, which is made of id and
+// relative to that folder.
+func (r Replay) Save(cfg Config, id string) (string, error) {
+	r.seal(cfg.Target.Spec, cfg.Setup)
+	data, err := json.MarshalIndent(r, "", "  ")
 	if err != nil {
 		return "", fmt.Errorf("replay: %w", err)
 	}
-	name := path.Join("replays", strings.NewReplacer("/", "_", "@", "_").Replace(res.ID)+".json")
-	if outdir.Same(filepath.Join(r.cfg.Out, name), r.cfg.Keep) {
+	name := path.Join("replays", strings.NewReplacer("/", "_", "@", "_").Replace(id)+".json")
+	if outdir.Same(filepath.Join(cfg.Out, name), cfg.Keep) {
 		name = strings.TrimSuffix(name, ".json") + ".again.json"
 	}
-	if err := outdir.Write(r.cfg.Out, name, append(data, '\n')); err != nil {
+	if err := outdir.Write(cfg.Out, name, append(data, '\n')); err != nil {
 		return "", fmt.Errorf("replay: %w", err)
 	}
 	return name, nil

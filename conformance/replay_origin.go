@@ -23,10 +23,24 @@ func (r *Replay) OwnTarget() (target string, ok bool) {
 	return string(plain), err == nil
 }
 
-// seal encrypts the target into Origin. Without a cache folder there is no key, and the replay asks for its target like a foreign one.
-func (r *Replay) seal(target string) {
+// OwnSetup returns the [Config.Setup] of a replay that a run of this user wrote; nil for any other.
+func (r *Replay) OwnSetup() []byte {
+	aead, err := replayCipher()
+	if _, own := r.OwnTarget(); err != nil || !own {
+		return nil
+	}
+	plain, _ := aead.Open(nil, nil, r.Setup, r.Origin)
+	return plain
+}
+
+// seal encrypts target and setup. Without a cache folder there is no key, and the replay asks for its target like a foreign one.
+func (r *Replay) seal(target string, setup []byte) {
 	if aead, err := replayCipher(); err == nil {
 		r.Origin = aead.Seal(nil, nil, []byte(target), r.instructions())
+		if setup != nil {
+			// Bound to Origin, so that nobody can move the credentials into a replay of another target.
+			r.Setup = aead.Seal(nil, nil, setup, r.Origin)
+		}
 	}
 }
 

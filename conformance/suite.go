@@ -103,6 +103,9 @@ func (s *Suite) Understands(p Profile) error {
 
 // Ignores returns the keys that p sets and the suite does not read.
 func (s *Suite) Ignores(p Profile) (keys []string) {
+	if s.whole != nil {
+		return s.whole.Ignores(p)
+	}
 	if len(p.Versions) > 0 && len(versionsOf(Instances(s.Cases))) == 0 {
 		keys = append(keys, "versions")
 	}

@@ -34,6 +34,9 @@ type access struct {
 
 // profile loads a profile and applies the flags.
 func (a access) profile(name string, suite *conformance.Suite) (conformance.Profile, error) {
+	if err := a.refusePlaceholders(); err != nil {
+		return conformance.Profile{}, err
+	}
 	p, err := loadProfile(name)
 	if err != nil {
 		return p, err
@@ -77,12 +80,37 @@ func (a access) profile(name string, suite *conformance.Suite) (conformance.Prof
 	return p, err
 }
 
+// refusePlaceholders catches a command that was copied from a report as it is. The target would only say that the login is wrong.
+func (a access) refusePlaceholders() error {
+	for flag, values := range map[string][]string{"--passcode": {a.Passcode}, "--data": {a.Data}, "--header": a.Header, "--connect-header": a.ConnectHeader} {
+		for _, value := range values {
+			if _, after, _ := strings.Cut(value, ":"); value == "***" || strings.TrimSpace(after) == "***" {
+				return fmt.Errorf("%s: *** stands for a secret that reports leave out; type the value in its place", flag)
+			}
+		}
+	}
+	return nil
+}
+
+// over returns a with what it leaves open taken from earlier.
+func (a access) over(earlier access) access {
+	if a.Subprotocol == nil {
+		a.Subprotocol = earlier.Subprotocol
+	}
+	return access{
+		Header: slices.Concat(earlier.Header, a.Header), ConnectHeader: slices.Concat(earlier.ConnectHeader, a.ConnectHeader),
+		Data: cmp.Or(a.Data, earlier.Data), Origin: cmp.Or(a.Origin, earlier.Origin), Subprotocol: a.Subprotocol,
+		Login: cmp.Or(a.Login, earlier.Login), Passcode: cmp.Or(a.Passcode, earlier.Passcode),
+		CA: cmp.Or(a.CA, earlier.CA), Cert: cmp.Or(a.Cert, earlier.Cert), Key: cmp.Or(a.Key, earlier.Key),
+	}
+}
+
 // loadProfile reads a file or, where there is none of that name, the profile of one of the lab's targets.
 func loadProfile(name string) (conformance.Profile, error) {
 	if name == "" {
 		return conformance.Profile{Sections: suites.Sections()}, nil
 	}
-	if info, err := os.Stat(name); err == nil && !info.IsDir() || strings.ContainsAny(name, `/\`) || strings.HasSuffix(name, "ml") {
+	if namesFile(name) {
 		return conformance.LoadProfile(name, suites.Sections()...)
 	}
 	b, err := lab.Find(name)
@@ -93,6 +121,12 @@ func loadProfile(name string) (conformance.Profile, error) {
 	// Title, versions and baseline describe the lab's installation, not the user's.
 	p.File, p.Title, p.Versions, p.Baseline = name, "", nil, ""
 	return p, err
+}
+
+// namesFile reports whether the value of --profile is a file, and not the name of a built-in profile.
+func namesFile(profile string) bool {
+	info, err := os.Stat(profile)
+	return err == nil && !info.IsDir() || strings.ContainsAny(profile, `/\`) || strings.HasSuffix(profile, "ml")
 }
 
 func setHeaders(headers *map[string]string, flag string, lines []string) error {

@@ -12,8 +12,10 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest"
 	"github.com/assay/assay/impl/stomp/broker"
 )
 
@@ -87,5 +89,26 @@ func TestInitWritesAProfileThatWorks(t *testing.T) {
 	assay(t, "test", "stomp", target, "--profile", file, "--only", "STOMP-WS-*", "--skip", "STOMP-WS-004", "--out", out)
 	if f := result(t, out).Footer; f.Exit != 0 || f.Counts[conformance.Pass] != 3 {
 		t.Errorf("%+v", f)
+	}
+}
+
+func TestInitKeepsTheProfileThatItStartsFrom(t *testing.T) {
+	s := guarded(t)
+	s.Start()
+	t.Setenv("TENANT", "CANARYtenant")
+	inProject(t, "title: Mine\nunsupported: {nack: not yet}\nheaders: {send: {tenant: {env: TENANT}}}\ndestinations: {queues: [/queue/a], topics: [/topic/b]}\n")
+	target := "ws://" + s.Listener.Addr().String() + "/ws/websocket"
+	if status, text := said(t, append([]string{"init", "stomp", target, "--profile", "p.yaml"}, guardedFlags...)...); status != 0 {
+		t.Fatal(text)
+	}
+	text, _ := os.ReadFile("assay-profile.yaml")
+	for _, name := range []string{"SEND_TENANT", "PASSCODE", "CONNECT_TOKEN", "HEADER_AUTHORIZATION"} {
+		t.Setenv("ASSAY_"+name, "set")
+	}
+	p, err := loadProfile("assay-profile.yaml")
+	stomp := conformance.SectionOf[stomptest.Section](p)
+	if err != nil || bytes.Contains(text, []byte("CANARY")) || p.Title != "Mine" || p.Unsupported["nack"] != "not yet" || p.Timing().Quiet != 30*time.Millisecond ||
+		stomp.Headers.Send["tenant"] != "set" || stomp.Destinations.Topics[0] != "/topic/b" {
+		t.Errorf("%v:\n%s", err, text)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"slices"
 	"strings"
 
 	"github.com/assay/assay/conformance"
@@ -44,31 +45,42 @@ func (c *campaign) prepare(ctx context.Context, s streams, t *testCommand, suite
 	if err := validate(s, suite, cfg); err != nil || !inLab {
 		return cfg, func() {}, err
 	}
+	cfg.Command, cfg.Setup = cfg.Command+" lab:"+name, setup{Access: t.Access, Lab: name}.encode()
+	stop, err = c.startLab(ctx, s, name, suite, &cfg)
+	return cfg, stop, err
+}
+
+// startLab starts the lab's NAME or NAME:TRANSPORT and points cfg at it, with the lab's profile unless cfg has read one.
+func (c *campaign) startLab(ctx context.Context, s streams, name string, suite *conformance.Suite, cfg *conformance.Config) (stop func(), err error) {
+	name, transport, _ := strings.Cut(name, ":")
 	broker, err := lab.Find(name)
-	if err == nil && broker.Suite != suite.Name {
-		err = fmt.Errorf("%s is a target of %s, not of %s", name, broker.Suite, suite.Name)
-	}
 	if err != nil {
-		return cfg, nil, usageError{err}
+		return nil, usageError{err}
+	}
+	at := slices.Index(broker.Transports, cmp.Or(transport, broker.Transports[0]))
+	switch {
+	case broker.Suite != suite.Name:
+		return nil, usageError{fmt.Errorf("%s is a target of %s, not of %s", name, broker.Suite, suite.Name)}
+	case at < 0:
+		return nil, usageError{fmt.Errorf("%s has no endpoint %q", name, transport)}
 	}
 	running, err := broker.Start(ctx, c.lab)
 	if err != nil {
-		return cfg, nil, err
+		return nil, err
 	}
-	if cfg.Target, err = conformance.ParseTarget(running.Targets[0].URL); err != nil {
+	if cfg.Target, err = conformance.ParseTarget(running.Targets[at].URL); err != nil {
 		stopBroker(running, s)
-		return cfg, nil, err
+		return nil, err
 	}
-	if t.Profile == "" {
-		cfg.Profile = labProfile(running, running.Targets[0])
+	if cfg.Profile.File == "" {
+		cfg.Profile = labProfile(running, running.Targets[at])
 	}
 	c.restart = func(ctx context.Context) error {
 		running.Kill()
 		return running.Restart(ctx)
 	}
 	cfg.Revive = c.restart
-	cfg.Command += " lab:" + name
-	return cfg, func() { stopBroker(running, s) }, nil
+	return func() { stopBroker(running, s) }, nil
 }
 
 // requireLoopback resolves no name: what one stands for can change.

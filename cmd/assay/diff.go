@@ -148,8 +148,11 @@ func (c *diffCommand) compareSessions(ctx context.Context, configs [2]conformanc
 		return nil
 	}
 	found, compared, err := stomptest.DiffSessions(ctx, configs[0], configs[1], o)
-	for _, d := range found {
-		out.Differences = append(out.Differences, report.Difference{Case: "STOMP " + version, Title: "generated session", A: d.A, B: d.B, Session: d.Steps})
+	for i, d := range found {
+		difference := sessionDifference(version, d)
+		var unwritten error
+		difference.Replay, unwritten = saveDiffReplay(configs, version, i+1, d)
+		out.Differences, err = append(out.Differences, difference), cmp.Or(err, unwritten)
 	}
 	if out.Sessions = compared; err == nil && compared == 0 {
 		return errors.New("no generated session could be played on both brokers")

@@ -348,7 +348,7 @@ func (c *labTest) endpoint(ctx context.Context, running *lab.Running, e lab.Endp
 	}
 	return c.judge(ctx, running.Suite, baselineName(running, e), conformance.Config{
 		Target: target, Profile: labProfile(running, e), Revive: running.Restart,
-		Command: fmt.Sprintf("assay lab test %s:%s", running.Name, e.Transport),
+		Command: fmt.Sprintf("assay lab test %s:%s", running.Name, e.Transport), Setup: setup{Lab: running.Name + ":" + e.Transport}.encode(),
 	}, s)
 }
 

@@ -1,8 +1,11 @@
 package main
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
@@ -12,11 +15,14 @@ import (
 
 type replayCommand struct {
 	File    string `arg:"" help:"Replay file, as written beside a result."`
-	Target  string `arg:"" optional:"" help:"Another target; default: the one of the replay, if your own run wrote it."`
+	Target  string `arg:"" optional:"" help:"Another target, or lab:NAME; default: the one of the replay, if your own run wrote it."`
 	Profile string `help:"Profile of the target; default: the one of the replay." placeholder:"FILE"`
 	Out     string `help:"Folder for the result; default: none is written." placeholder:"DIR"`
 
-	AllowRemote bool `help:"For a finding of fuzz or stress: allow a target that is not on this machine."`
+	TargetB  string `help:"For a replay of diff: the second target." placeholder:"TARGET"`
+	ProfileB string `help:"Its profile." placeholder:"FILE"`
+
+	AllowRemote bool `help:"For a finding of fuzz, stress or diff: allow a target that is not on this machine."`
 
 	Access access `embed:"" group:"Access"`
 }
@@ -40,31 +46,24 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 	if !ok {
 		return usageError{fmt.Errorf("replay of protocol %q, which this program cannot judge", r.Suite)}
 	}
-	target, err := c.target(r)
+	sides, back, err := c.sides(r)
 	if err != nil {
 		return usageError{err}
 	}
-	cfg := conformance.Config{Seed: r.Seed, Out: c.Out, Program: program(), Selection: conformance.Selection{Only: []string{r.Case}}}
-	if cfg.Target, err = suite.ParseTarget(target); err != nil {
-		return usageError{err}
+	defer back()
+	if r.Engine == diffEngine {
+		return c.diff(ctx, s, r, sides)
 	}
 	fixed := suite
 	if suite, err = replaySuite(fixed, r); err != nil {
 		return usageError{err}
 	}
-	if suite != fixed && !c.AllowRemote {
-		if err := requireLoopback(cfg.Target); err != nil {
-			return err
-		}
+	cfg, stop, err := sides[0].config(ctx, s, suite, suite == fixed || c.AllowRemote)
+	if err != nil {
+		return err
 	}
-	file := c.Profile
-	if file == "" && c.Target == "" {
-		file = r.Profile
-	}
-	if cfg.Profile, err = c.Access.profile(file, suite); err != nil {
-		return usageError{err}
-	}
-	cfg.Steps, cfg.Keep = r.Steps, c.File
+	defer stop()
+	cfg.Seed, cfg.Out, cfg.Selection, cfg.Steps, cfg.Keep = r.Seed, c.Out, conformance.Selection{Only: []string{r.Case}}, r.Steps, c.File
 	if err := validate(s, suite, cfg); err != nil {
 		return err
 	}
@@ -91,21 +90,88 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 	return nil
 }
 
-// target returns what to replay against. Only the user's own file may choose a command, an address or a profile.
-func (c *replayCommand) target(r *conformance.Replay) (string, error) {
-	if c.Target != "" {
-		return c.Target, nil
+// A side is a target of a replay, with how to get into it.
+type side struct {
+	target, profile string
+	setup
+}
+
+// sides returns what to replay against; the second is for a replay of diff. Only the user's own file may choose a command, an address
+// or a profile, and its credentials go to its own target only. For such a file the process enters the folder of the run that wrote it,
+// until back is called, since profile, certificates and commands were named from there.
+func (c *replayCommand) sides(r *conformance.Replay) (sides [2]side, back func(), err error) {
+	twoSided := r.Engine == diffEngine
+	target, own := r.OwnTarget()
+	switch {
+	case !twoSided && c.TargetB+c.ProfileB != "":
+		return sides, nil, errors.New("--target-b and --profile-b are for a replay that assay diff wrote")
+	case twoSided && (c.Target == "") != (c.TargetB == ""):
+		return sides, nil, errors.New("a replay of assay diff takes two targets or none: name the second with --target-b")
+	case c.Target != "":
+		return [2]side{{c.Target, c.Profile, setup{Access: c.Access}}, {c.TargetB, c.ProfileB, setup{Access: c.Access}}}, func() {}, nil
+	case !own && !twoSided && (r.Target == "ref" || r.Target == "") && r.Profile == "":
+		return [2]side{{"ref", c.Profile, setup{Access: c.Access}}}, func() {}, nil
 	}
-	if target, ok := r.OwnTarget(); ok {
-		return target, nil
+	was := decodeSetup(r.OwnSetup())
+	if !own || twoSided && was.B == nil {
+		return sides, nil, c.foreign(r)
 	}
-	if (r.Target == "ref" || r.Target == "") && r.Profile == "" {
-		return "ref", nil
+	if back, err = enter(was.Dir, c.typedFiles()...); err != nil {
+		return sides, nil, err
 	}
+	sides[0] = side{target, cmp.Or(c.Profile, r.Profile), was}
+	if twoSided {
+		sides[1] = side{was.B.Target, cmp.Or(c.ProfileB, was.B.Profile), setup{Lab: was.B.Lab}}
+	}
+	for i := range sides {
+		if sides[i].Access = c.Access.over(sides[i].Access); sides[i].Lab != "" {
+			sides[i].target = "lab:" + sides[i].Lab
+		}
+	}
+	return sides, back, nil
+}
+
+// typedFiles returns the flags that name a file from where the user stands.
+func (c *replayCommand) typedFiles() []*string {
+	files := []*string{&c.File, &c.Out, &c.Access.CA, &c.Access.Cert, &c.Access.Key}
+	for _, profile := range []*string{&c.Profile, &c.ProfileB} {
+		if namesFile(*profile) {
+			files = append(files, profile)
+		}
+	}
+	return files
+}
+
+func (c *replayCommand) foreign(r *conformance.Replay) error {
 	command := "assay replay " + conformance.Quote(c.File) + " " + conformance.Quote(r.Target)
-	if r.Profile != "" {
-		command += " --profile " + conformance.Quote(r.Profile)
+	for _, flag := range [][2]string{{"--profile", r.Profile}, {"--target-b", r.TargetB}, {"--profile-b", r.ProfileB}} {
+		if flag[1] != "" {
+			command += " " + flag[0] + " " + conformance.Quote(flag[1])
+		}
 	}
-	return "", fmt.Errorf("%s was not written by your own run, so it may not choose what is run or contacted. If you trust this, type it:\n  %s",
+	return fmt.Errorf("%s was not written by your own run, so it may not choose what is run or contacted. If you trust this, type it:\n  %s",
 		c.File, report.Line(command))
+}
+
+// config starts a target of the form lab:NAME, which stop ends.
+func (d side) config(ctx context.Context, s streams, suite *conformance.Suite, allowRemote bool) (cfg conformance.Config, stop func(), err error) {
+	name, inLab := strings.CutPrefix(d.target, "lab:")
+	d.Lab = ""
+	if inLab {
+		d.Lab, d.target = name, ""
+	}
+	cfg = conformance.Config{Program: program(), Listen: d.Listen, Setup: d.encode()}
+	if cfg.Target, err = suite.ParseTarget(d.target); err != nil {
+		return cfg, nil, usageError{err}
+	}
+	if err := requireLoopback(cfg.Target); err != nil && !allowRemote {
+		return cfg, nil, err
+	}
+	if cfg.Profile, err = d.Access.profile(d.profile, suite); err != nil {
+		return cfg, nil, usageError{err}
+	}
+	if stop = func() {}; inLab {
+		stop, err = new(campaign).startLab(ctx, s, name, suite, &cfg)
+	}
+	return cfg, stop, err
 }

@@ -187,7 +187,7 @@ func (c *testCommand) config(suite *conformance.Suite) (conformance.Config, erro
 	if err := c.baseline(&cfg); err != nil {
 		return cfg, err
 	}
-	cfg.Command = c.again(cfg.Target)
+	cfg.Command, cfg.Setup = c.again(cfg.Target), setup{Access: c.Access, Listen: c.Listen}.encode()
 	cfg.Selection = conformance.Selection{Only: c.Only, Skip: c.Skip, Version: c.Version}
 	if c.Shard != "" {
 		if cfg.Selection.ShardIndex, cfg.Selection.ShardCount, err = conformance.ParseShard(c.Shard); err != nil {

@@ -52,6 +52,9 @@ func (c Comparison) Text(verbose bool) string {
 		}
 		say("  A: %s", d.A)
 		say("  B: %s", d.B)
+		if d.Replay != "" {
+			say("  assay replay %s", shellQuote(d.Replay))
+		}
 	}
 	say("")
 	say("%s in %s and %s.", count(len(found), "difference"), count(c.Cases, "comparable case"), count(c.Sessions, "generated session"))

@@ -17,6 +17,7 @@ type Difference struct {
 	B        string   `json:"b"`
 	Exchange []Step   `json:"exchange,omitempty"` // with one of them
 	Session  []string `json:"session,omitempty"`  // the steps of a generated one
+	Replay   string   `json:"replay,omitempty"`   // the file that repeats them
 }
 
 var (
@@ -83,7 +84,7 @@ func Diff(a, b []*conformance.Result) (differences []Difference, compared int) {
 			shown.Finding = shown.Case.Findings[0]
 		}
 		steps, _ := exchange(shown)
-		differences = append(differences, Difference{id, x.Title, without(conduct(x), conduct(y)), without(conduct(y), conduct(x)), steps, nil})
+		differences = append(differences, Difference{id, x.Title, without(conduct(x), conduct(y)), without(conduct(y), conduct(x)), steps, nil, ""})
 	}
 	return differences, compared
 }

@@ -3,6 +3,7 @@ package stomptest
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
 	"time"
 
@@ -18,6 +19,8 @@ type SessionDifference = property.Difference
 type DiffOptions struct {
 	Version string        // one that both brokers speak
 	For     time.Duration // after which no session is started
+	// Repeat, if not nil, is the Moves of a difference: that session is played, and none is generated.
+	Repeat json.RawMessage
 	// Progress, if not nil, is told the totals after each session.
 	Progress func(compared, found int)
 }
@@ -28,13 +31,17 @@ func DiffSessions(ctx context.Context, a, b conformance.Config, o DiffOptions) (
 	if o.Progress == nil {
 		o.Progress = func(int, int) {}
 	}
-	var inner error
+	var inner, repeating error
 	err = o.within(ctx, a, func(left *conformance.T) {
 		inner = o.within(ctx, b, func(right *conformance.T) {
-			found, compared = property.Compare(left, right, time.Now().Add(o.For), o.Progress)
+			if o.Repeat == nil {
+				found, compared = property.Compare(left, right, time.Now().Add(o.For), o.Progress)
+			} else if found, repeating = property.Repeat(left, right, o.Repeat); repeating == nil {
+				compared = 1
+			}
 		})
 	})
-	return found, compared, cmp.Or(inner, err)
+	return found, compared, cmp.Or(inner, err, repeating)
 }
 
 // within calls use inside a run, which probes the broker before and cleans up after.

@@ -1,6 +1,9 @@
 package property
 
 import (
+	"encoding/json"
+	"errors"
+	"fmt"
 	"maps"
 	"math/rand"
 	"slices"
@@ -16,6 +19,7 @@ import (
 type Difference struct {
 	Steps []string
 	A, B  string
+	Moves json.RawMessage // the steps as a replay holds them
 
 	features map[string]bool
 }
@@ -32,8 +36,7 @@ type comparison struct {
 	compared int
 }
 
-// Compare plays generated sessions until end. It returns the differences and how many sessions ran on both brokers.
-func Compare(a, b *conformance.T, end time.Time, progress func(compared, found int)) ([]Difference, int) {
+func newComparison(a, b *conformance.T) *comparison {
 	left, right := wire.NewT(a), wire.NewT(b)
 	both, other := abilitiesOf(left, 2), abilitiesOf(right, 2)
 	both.acks, both.individual, both.nack = both.acks && other.acks, both.individual && other.individual, both.nack && other.nack
@@ -41,7 +44,28 @@ func Compare(a, b *conformance.T, end time.Time, progress func(compared, found i
 	receipts := &campaign{mute: map[string]bool{}}
 	receipts.muteUnreceipted(left)
 	receipts.muteUnreceipted(right)
-	c := &comparison{sides: [2]*conformance.T{a, b}, abilities: both, mute: receipts.mute, quiet: max(a.Timing().Quiet, b.Timing().Quiet)}
+	return &comparison{sides: [2]*conformance.T{a, b}, abilities: both, mute: receipts.mute, quiet: max(a.Timing().Quiet, b.Timing().Quiet)}
+}
+
+// Repeat plays the moves of a [Difference] on two brokers, and returns it if it shows again.
+func Repeat(a, b *conformance.T, steps json.RawMessage) ([]Difference, error) {
+	c := newComparison(a, b)
+	var moves []move
+	if err := json.Unmarshal(steps, &moves); err != nil {
+		return nil, fmt.Errorf("the steps of the replay cannot be read: %w", err)
+	}
+	if len(moves) == 0 || !slices.Equal(moves, c.abilities.determinate(moves)) {
+		return nil, errors.New("the steps of the replay make no sense, or a broker cannot do one of them")
+	}
+	if !c.confirm(moves) {
+		return nil, errors.New("a broker could not play the session, or played it differently from run to run")
+	}
+	return c.found, nil
+}
+
+// Compare plays generated sessions until end. It returns the differences and how many sessions ran on both brokers.
+func Compare(a, b *conformance.T, end time.Time, progress func(compared, found int)) ([]Difference, int) {
+	c := newComparison(a, b)
 	var wg sync.WaitGroup
 	for range min(12, a.Parallel()) {
 		r := rand.New(rand.NewSource(a.Rand().Int64()))
@@ -142,6 +166,12 @@ func (c *comparison) examine(moves []move) bool {
 		}
 		return shows
 	})
+	c.confirm(moves)
+	return true
+}
+
+// confirm keeps the difference that a session shows, and reports whether each broker played it the same way every time.
+func (c *comparison) confirm(moves []move) bool {
 	// Ten times slower, so that a broker which is only late makes no difference.
 	a, b := c.play(moves, c.quiet, 8)
 	if differ(a, b) {
@@ -149,9 +179,10 @@ func (c *comparison) examine(moves []move) bool {
 		for _, m := range moves {
 			d.Steps = append(d.Steps, m.String())
 		}
+		d.Moves, _ = json.Marshal(moves) // plain fields
 		c.add(d)
 	}
-	return true
+	return a != "" && b != ""
 }
 
 // add keeps d unless a simpler difference covers it, and drops those that d covers.

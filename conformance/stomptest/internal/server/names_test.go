@@ -48,3 +48,18 @@ func TestFailedProbeQuotesTheError(t *testing.T) {
 		t.Errorf("the probe says: %v", err)
 	}
 }
+
+func TestLateCloseNamesItsDeadline(t *testing.T) {
+	t.Parallel()
+	cfg := refusingHeader(func(wire.Header) bool { return false }).start(t)
+	cfg.Profile.Deadlines.Close = conformance.Duration(50 * time.Millisecond)
+	late := conformance.Case{ID: "stomp/server/error/late", Title: "late", Laws: []string{"STOMP-ERROR-001"}, Run: wire.Run(func(s *wire.T) {
+		// An attempt with twice the time would see the end.
+		if s.Timing().Close <= s.Profile().Timing().Measured(s.Timing().RTT).Close {
+			s.Connect("a").End("STOMP-ERROR-001", "the connection ends")
+		}
+	})}
+	if c := suitetest.One(t, Suite().WithCases(late), cfg, late.ID); c.Verdict != conformance.Inconclusive || !strings.Contains(c.Reason, "deadlines.close") {
+		t.Error(suitetest.Told(c))
+	}
+}

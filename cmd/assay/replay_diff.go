@@ -1,0 +1,83 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"path/filepath"
+	"strings"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/stomptest"
+)
+
+// diffEngine marks the replay of a generated session in which two brokers differ.
+const diffEngine = "diff"
+
+func sessionDifference(version string, d stomptest.SessionDifference) report.Difference {
+	return report.Difference{Case: "STOMP " + version, Title: "generated session", A: d.A, B: d.B, Session: d.Steps}
+}
+
+// saveDiffReplay writes the n-th replay beside those of the first broker, where the next run clears it, and returns its path.
+func saveDiffReplay(configs [2]conformance.Config, version string, n int, d stomptest.SessionDifference) (string, error) {
+	a, b := configs[0], configs[1]
+	shown := func(cfg conformance.Config) string {
+		if name := decodeSetup(cfg.Setup).Lab; name != "" {
+			return "lab:" + name
+		}
+		return conformance.Redact(cfg.Target.Spec)
+	}
+	both := decodeSetup(a.Setup)
+	both.B = &sideB{b.Target.Spec, b.Profile.File, decodeSetup(b.Setup).Lab}
+	a.Setup = both.encode()
+	name, err := conformance.Replay{
+		Type: "replay", Format: conformance.ReplayVersion, Engine: diffEngine, Suite: "stomp", Case: "stomp/server/diff/sessions@" + version,
+		Laws: []string{}, Verdict: conformance.Info, Reason: "A: " + d.A + "; B: " + d.B, Steps: d.Moves, Wire: []conformance.Record{},
+		Target: shown(a), Profile: a.Profile.File, TargetB: shown(b), ProfileB: b.Profile.File,
+	}.Save(a, fmt.Sprint("diff_session_", n))
+	if err != nil {
+		return "", err
+	}
+	return filepath.Join(a.Out, name), nil
+}
+
+// diff plays the session of a replay on both brokers.
+func (c *replayCommand) diff(ctx context.Context, s streams, r *conformance.Replay, sides [2]side) error {
+	suite := stomptest.Server()
+	_, version, _ := strings.Cut(r.Case, "@")
+	if err := suite.Understands(conformance.Profile{Versions: []string{version}}); err != nil || r.Steps == nil {
+		return usageError{fmt.Errorf("%s holds no session of a STOMP version", c.File)}
+	}
+	var configs [2]conformance.Config
+	for i, side := range sides {
+		cfg, stop, err := side.config(ctx, s, suite, c.AllowRemote)
+		if err != nil {
+			return err
+		}
+		defer stop()
+		if err := validate(s, suite, cfg); err != nil {
+			return err
+		}
+		configs[i] = cfg
+	}
+	name := func(cfg conformance.Config) string {
+		return cmp.Or(cfg.Profile.Title, conformance.Redact(cfg.Target.Spec))
+	}
+	out := report.Comparison{A: name(configs[0]), B: name(configs[1])}
+	found, compared, err := stomptest.DiffSessions(ctx, configs[0], configs[1], stomptest.DiffOptions{Version: version, Repeat: r.Steps})
+	for _, d := range found {
+		out.Differences = append(out.Differences, sessionDifference(version, d))
+	}
+	if out.Sessions = compared; err != nil {
+		out.Stopped = err.Error()
+	}
+	fmt.Fprintf(s.out, "recorded: %s\n\n%s", report.Line(r.Reason), out.Text(true))
+	switch {
+	case err != nil:
+		return statusError(conformance.ExitInconclusive)
+	case len(found) > 0:
+		return statusError(conformance.ExitBroken)
+	}
+	return nil
+}
