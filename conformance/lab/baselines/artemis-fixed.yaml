@@ -1,4 +1,4 @@
-target: artemis
+target: artemis-fixed
 entries:
 - case: stomp/server/body/counted-then-not-nul@1.0
   verdict: lax
@@ -201,7 +201,7 @@ entries:
 - case: stomp/server/send/cannot-forge-the-message-id@1.0
   verdict: fail
   fingerprint: e887602f55fc
-  checks: "STOMP-SUBSCRIBE-010#7"
+  checks: "STOMP-SUBSCRIBE-010#11"
   reason: message-id identifies a message uniquely
   link: STOMP-SUBSCRIBE-010
 - case: stomp/server/send/cannot-forge-the-subscription-in-1.0@1.0

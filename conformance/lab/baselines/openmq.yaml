@@ -24,12 +24,6 @@ entries:
   checks: "STOMP-SUBSCRIBE-007#6"
   reason: the ACK of a delivered message is accepted
   link: STOMP-SUBSCRIBE-007
-- case: stomp/server/ambiguity/ack-twice@1.0
-  verdict: fail
-  fingerprint: df56e2c3578e
-  checks: "STOMP-ERROR-014#6"
-  reason: a valid ACK is accepted
-  link: STOMP-ERROR-014
 - case: stomp/server/ambiguity/headers-of-message@1.0
   verdict: blocked
   fingerprint: dbfcb05c29e6
@@ -222,12 +216,6 @@ entries:
   checks: "STOMP-FRAME-008#15 STOMP-FRAME-008#15 STOMP-FRAME-008#15 STOMP-FRAME-008#15"
   reason: no raw CR stands in a line, other than the one before its LF
   link: STOMP-FRAME-008
-- case: stomp/server/frame/client-commands-of-1.0@1.0
-  verdict: fail
-  fingerprint: df56e2c3578e
-  checks: "STOMP-ERROR-014#16"
-  reason: a valid ACK is accepted
-  link: STOMP-ERROR-014
 - case: stomp/server/frame/client-commands@1.2
   verdict: fail
   fingerprint: df56e2c3578e
@@ -398,12 +386,6 @@ entries:
   fingerprint: dbfcb05c29e6
   checks: "STOMP-ERROR-014#4/lax"
   reason: "stomp/server/send/user-headers-pass-through: not even a plain user header is relayed"
-- case: stomp/server/interop/classic-scenarios@1.0
-  verdict: fail
-  fingerprint: df56e2c3578e
-  checks: "STOMP-ERROR-014#6"
-  reason: a valid ACK is accepted
-  link: STOMP-ERROR-014
 - case: stomp/server/interop/transactional-ack-after-abort@1.0
   verdict: fail
   fingerprint: df56e2c3578e
@@ -464,12 +446,6 @@ entries:
   checks: "STOMP-NEGOTIATE-003#6"
   reason: the highest common version of 1.0,1.1,1.2,1.3,2.0 is chosen
   link: STOMP-NEGOTIATE-003
-- case: stomp/server/receipt/ack@1.0
-  verdict: fail
-  fingerprint: df56e2c3578e
-  checks: "STOMP-ERROR-014#6"
-  reason: a valid ACK is accepted
-  link: STOMP-ERROR-014
 - case: stomp/server/receipt/id-is-kept-octet-for-octet@1.2
   verdict: fail
   fingerprint: 21400e445324
@@ -485,11 +461,11 @@ entries:
 - case: stomp/server/robustness/unfinished-transactions@1.0
   verdict: blocked
   fingerprint: 7db90662e7e4
-  reason: "prerequisite: the target deals with the frames sent so far: expected the session goes on, seen ERROR message:BEGIN: [BSS4002]: Nested transaction is not allowed: current transaction has id txxogi3icjzx3rrupyybx541x5 and new trans… (161 octets) content-length:1746 body \"com.sun.messaging.bridge.api.StompProtocolException: [BSS4002]: Nested transaction is not allowed: current transaction h… (1746 octets)\""
+  reason: "prerequisite: the target deals with the frames sent so far: expected the session goes on, seen ERROR message:BEGIN: [BSS4002]: Nested transaction is not allowed: current transaction has id txxvq7h5banx3rrupyybx585x5 and new trans… (161 octets) content-length:1746 body \"com.sun.messaging.bridge.api.StompProtocolException: [BSS4002]: Nested transaction is not allowed: current transaction h… (1746 octets)\""
 - case: stomp/server/robustness/unfinished-transactions@1.2
   verdict: blocked
   fingerprint: 7db90662e7e4
-  reason: "prerequisite: the target deals with the frames sent so far: expected the session goes on, seen ERROR message:BEGIN: [BSS4002]: Nested transaction is not allowed: current transaction has id txxogi3icjzx3rruss37x540x5 and new trans… (161 octets) content-length:1746 body \"com.sun.messaging.bridge.api.StompProtocolException: [BSS4002]: Nested transaction is not allowed: current transaction h… (1746 octets)\""
+  reason: "prerequisite: the target deals with the frames sent so far: expected the session goes on, seen ERROR message:BEGIN: [BSS4002]: Nested transaction is not allowed: current transaction has id txxvq7h5banx3rruss37x584x5 and new trans… (161 octets) content-length:1746 body \"com.sun.messaging.bridge.api.StompProtocolException: [BSS4002]: Nested transaction is not allowed: current transaction h… (1746 octets)\""
 - case: stomp/server/send/cannot-forge-the-message-id@1.2
   verdict: blocked
   fingerprint: dbfcb05c29e6
@@ -540,12 +516,6 @@ entries:
   checks: "STOMP-SUBSCRIBE-001#3"
   reason: the connection is closed after a SUBSCRIBE that cannot be processed
   link: STOMP-SUBSCRIBE-001
-- case: stomp/server/subscribe/every-ack-mode-is-accepted@1.2
-  verdict: fail
-  fingerprint: df56e2c3578e
-  checks: "STOMP-ERROR-014#13"
-  reason: a valid ACK is accepted
-  link: STOMP-ERROR-014
 - case: stomp/server/subscribe/id-is-required@1.2
   verdict: fail
   fingerprint: 2429eb181587
@@ -598,9 +568,9 @@ entries:
   verdict: blocked
   fingerprint: 24cce8e0f1f5
   checks: "STOMP-ERROR-014#5/lax"
-  reason: "prerequisite: ABORT is processed: expected ABORT is accepted, seen ERROR message:BEGIN: [BSS4002]: Nested transaction is not allowed: current transaction has id txxogi3icjzx21je720bx468x5 and new trans… (161 octets) content-length:1746 body \"com.sun.messaging.bridge.api.StompProtocolException: [BSS4002]: Nested transaction is not allowed: current transaction h… (1746 octets)\""
+  reason: "prerequisite: ABORT is processed: expected ABORT is accepted, seen ERROR message:BEGIN: [BSS4002]: Nested transaction is not allowed: current transaction has id txxvq7h5banx21je720bx479x5 and new trans… (161 octets) content-length:1746 body \"com.sun.messaging.bridge.api.StompProtocolException: [BSS4002]: Nested transaction is not allowed: current transaction h… (1746 octets)\""
 - case: stomp/server/transaction/two-at-once@1.2
   verdict: blocked
   fingerprint: 24cce8e0f1f5
   checks: "STOMP-ERROR-014#5/lax"
-  reason: "prerequisite: ABORT is processed: expected ABORT is accepted, seen ERROR message:BEGIN: [BSS4002]: Nested transaction is not allowed: current transaction has id txxogi3icjzx21je9v57x469x5 and new trans… (161 octets) content-length:1746 body \"com.sun.messaging.bridge.api.StompProtocolException: [BSS4002]: Nested transaction is not allowed: current transaction h… (1746 octets)\""
+  reason: "prerequisite: ABORT is processed: expected ABORT is accepted, seen ERROR message:BEGIN: [BSS4002]: Nested transaction is not allowed: current transaction has id txxvq7h5banx21je9v57x482x5 and new trans… (161 octets) content-length:1746 body \"com.sun.messaging.bridge.api.StompProtocolException: [BSS4002]: Nested transaction is not allowed: current transaction h… (1746 octets)\""
