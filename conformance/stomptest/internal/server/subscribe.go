@@ -334,6 +334,7 @@ func modesAccepted(s *wire.T, law string, modes ...string) {
 		m := c.MessageOf(law, fmt.Sprintf("a subscription with ack %q is created and delivers", mode), "mode "+mode)
 		if mode == "client" || mode == "client-individual" {
 			c.Send(c.AckFrame("ACK", m))
+			c.Behind("") // so that a refusal is seen in every run
 		}
 	}
 }

@@ -97,16 +97,19 @@ func Cleanup(_ context.Context, t *conformance.T) string {
 	left, taken := s.Known.leftovers(), s.Known.taken
 	var conns []*Conn
 	unreached := s.Known.unreached
-	for some := range slices.Chunk(left, 16) {
-		p := s.trySession("cleanup")
+	for batches := slices.Collect(slices.Chunk(left, drainAtOnce)); len(batches) > 0; batches = batches[1:] {
+		some, p := batches[0], s.trySession("cleanup")
 		if p == nil {
-			unreached += len(left) - 16*len(conns)
+			unreached += len(slices.Concat(batches...))
 			break
 		}
 		for i, destination := range some {
 			p.Send(NewFrame("SUBSCRIBE", "id", fmt.Sprint(i), "destination", destination, "ack", "auto"))
 		}
-		if p.Behind("").Frame == nil {
+		if o := p.Behind(""); o.Error != nil && len(some) > 1 {
+			// One name that the target refuses must not keep the others full.
+			batches = slices.AppendSeq(batches, slices.Chunk(some, 1))
+		} else if o.Frame == nil {
 			unreached += len(some)
 		}
 		conns = append(conns, p)
