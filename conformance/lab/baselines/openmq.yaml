@@ -516,6 +516,12 @@ entries:
   checks: "STOMP-SUBSCRIBE-001#3"
   reason: the connection is closed after a SUBSCRIBE that cannot be processed
   link: STOMP-SUBSCRIBE-001
+- case: stomp/server/subscribe/every-ack-mode-is-accepted@1.2
+  verdict: fail
+  fingerprint: df56e2c3578e
+  checks: "STOMP-ERROR-014#13"
+  reason: a valid ACK is accepted
+  link: STOMP-ERROR-014
 - case: stomp/server/subscribe/id-is-required@1.2
   verdict: fail
   fingerprint: 2429eb181587

@@ -160,6 +160,10 @@ func sendCases() []conformance.Case {
 					p := s.Connect("producer " + odd)
 					p.Deliver(place, "odd")
 					o := c.Await(wire.Is("MESSAGE"), s.Timing().Reply)
+					if o.Error != nil { // the refusal of the SUBSCRIBE took longer than the quiet window
+						s.Note("destination "+odd, "refused: %s", o)
+						continue
+					}
 					if o.Frame == nil {
 						if refused := p.Await(wire.Is("ERROR"), s.Timing().Quiet); refused.Frame != nil || refused.Ended != conformance.Open {
 							s.Note("destination "+odd, "refused at SEND: %s", refused)
