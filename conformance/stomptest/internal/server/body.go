@@ -17,7 +17,7 @@ import (
 var mediaType = regexp.MustCompile(`^[!#$&^_.+0-9A-Za-z-]+/[!#$&^_.+0-9A-Za-z-]+( *; *[!#$%&'*+.^_|~0-9A-Za-z-]+=("[^"]*"|[^ ;"]*))* *;? *$`)
 
 var (
-	uncounted = wrong(conformance.SymptomMissing, "content-length", "Sends a body without content-length").For(inFrame)
+	uncounted = wire.Uncounted.For(inFrame)
 	untyped   = wrong(conformance.SymptomMissing, "content-type", "Sends a body without content-type").For(inFrame).After(dropsType)
 	withBody  = wrong(conformance.SymptomUnexpected, "body", "Sends a body").For(inFrame)
 	notDigits = wire.At("content-length:", wrong(conformance.SymptomMalformed, "content-length", "Sends a content-length with more than digits in it")).After(wire.WrongLength)
@@ -40,7 +40,7 @@ func bodyContentCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				for _, m := range conveyed(s, "STOMP-BODY-003", "exactly the counted octets are the body, NULs included", "a\x00b", "\x00a", "a\x00", "\x00", "\x00\x00\n\x00") {
 					_, ok := m.Lookup("content-length")
-					s.Means(wire.At("MESSAGE", harms(conformance.SymptomMissing, "content-length", "Sends a body with a NUL without content-length")).After(uncounted)).Check(ok || !slices.Contains(m.Body, 0), "STOMP-BODY-006", "a frame whose body holds a NUL has a content-length", "content-length", "none in "+m.String())
+					s.Means(wire.UncountedNUL).Check(ok || !slices.Contains(m.Body, 0), "STOMP-BODY-006", "a frame whose body holds a NUL has a content-length", "content-length", "none in "+m.String())
 				}
 			}),
 		},

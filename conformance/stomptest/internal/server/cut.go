@@ -115,7 +115,7 @@ func (c *cutting) judge(attempts []attempt, witness *wire.Conn) {
 		if found == nil {
 			s.Broken(conformance.Break{
 				Law: "STOMP-FRAME-001", Reason: "a frame that was cut short is not whole and not processed", Expected: "no MESSAGE", Seen: f.String(),
-				Symptom: cmp.Or(s.WhatIsWrong(f, ""), s.Showing(incompleteFrame.After(cutsAtNUL), f)),
+				Symptom: cmp.Or(s.WhatIsWrong(f, ""), s.Showing(incompleteFrame.After(cutsAtNUL, wire.UncountedNUL), f)),
 			})
 			continue
 		}

@@ -122,7 +122,7 @@ var laterFaults = []fault{
 	{"drops-empty-bodies", "^Does not deliver a message when the body is empty$", on("MESSAGE", func(_ *link, f *passing) { f.drop = len(f.Body) == 0 })},
 	{"drops-large-messages", "^Does not deliver a message when the body has 8193 bytes or more$", on("MESSAGE", func(_ *link, f *passing) { f.drop = len(f.Body) > 8192 })},
 	{"refuses-nul", "SEND with ERROR when the body contains a NUL$", refusingIf(func(_ *link, f *passing) bool { return slices.Contains(f.Body, 0) })},
-	{"closes-on-non-ascii", "^Closes the connection .* when a header (name|value) contains non-ASCII", on("SEND", func(l *link, f *passing) {
+	{"closes-on-non-ascii", "^Drops the connection on a valid SEND when a header (name|value) contains non-ASCII", on("SEND", func(l *link, f *passing) {
 		if f.drop = f.anyUser(func(h wire.Header) bool { return latin1(h.Name+h.Value) != h.Name+h.Value }); f.drop {
 			_ = l.client.CloseWrite()
 		}

@@ -301,7 +301,7 @@ func headerRepeatCases() []conformance.Case {
 					return
 				}
 				if want, got := token(0)+"\x00b", string(t.message.Body); got != want {
-					symptom := lastHeaderWins.After(cutsAtNUL)
+					symptom := lastHeaderWins.After(cutsAtNUL, wire.UncountedNUL)
 					if got != token(0) {
 						symptom = s.WhatIsWrong(t.message, "")
 					}

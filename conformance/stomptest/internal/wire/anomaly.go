@@ -98,7 +98,7 @@ func (l *ledger) answer(s *sent) *anomaly {
 func wrongID(s *sent, r *arrival) *anomaly {
 	a := &anomaly{class: wrongReceipt, law: "STOMP-RECEIPT-001", step: s, peer: s.peer}
 	a.Symptom = CompareHeader(Header{"receipt-id", s.Get("receipt")}, r.Frame, s.version)
-	switch a.named = names(a.Kind); {
+	switch a.named = names(a.Symptom); {
 	case a.Kind == conformance.SymptomMissing:
 		a.Symptom = Lacks("RECEIPT", "receipt-id")
 	case !a.named || a.Subject == HeaderValues:
@@ -108,9 +108,9 @@ func wrongID(s *sent, r *arrival) *anomaly {
 	return a
 }
 
-// names reports whether a kind of difference says by itself which input it needs.
-func names(kind conformance.SymptomKind) bool {
-	return kind != conformance.SymptomChanged && kind != conformance.SymptomMissing && kind != conformance.SymptomTruncated
+// names reports whether a difference says by itself which input it needs.
+func names(s conformance.Symptom) bool {
+	return s.Kind != conformance.SymptomChanged && s.Kind != conformance.SymptomMissing && s.Kind != conformance.SymptomTruncated || s.Headline == cutsAtColon
 }
 
 // delivery judges what p got of a SEND: its body, or the header of that name.
@@ -154,7 +154,7 @@ func (l *ledger) refusal(p *peer) *anomaly {
 		}
 	}
 	a := &anomaly{class: refusal, law: RefusalLaw, step: culprit, peer: p}
-	a.Symptom = Fault(conformance.SymptomRefused, culprit.Command, conformance.RefusesValid, "Closes the connection after a valid "+culprit.Command+", without an ERROR")
+	a.Symptom = Fault(conformance.SymptomRefused, culprit.Command, conformance.RefusesValid, "Drops the connection on a valid "+culprit.Command)
 	if p.erred != nil {
 		a.Headline, a.Evidence = "Answers a valid "+culprit.Command+" with ERROR", "ERROR"
 		if message := p.erred.Get("message"); message != "" {
@@ -172,8 +172,11 @@ func (l *ledger) refusal(p *peer) *anomaly {
 
 // unreadable returns the anomaly of a connection on which a frame was not where it should be, so that later ones may be lost too.
 func (l *ledger) unreadable(p *peer) *anomaly {
+	if a := uncountedNUL(p); a != nil {
+		return a
+	}
 	for _, a := range p.got {
-		if !slices.Contains([]string{"CONNECTED", "MESSAGE", "RECEIPT", "ERROR"}, a.Command) || slices.ContainsFunc(a.Faults, fault.ofLength) {
+		if !fromServer(a.Frame) || slices.ContainsFunc(a.Faults, fault.ofLength) {
 			return l.malformed(a, fault.ofLength)
 		}
 	}
@@ -192,6 +195,24 @@ func (l *ledger) unreadable(p *peer) *anomaly {
 		}
 	}
 	return a
+}
+
+// uncountedNUL returns the anomaly of a MESSAGE that ends early for want of content-length, and whose rest is read as another frame.
+func uncountedNUL(p *peer) *anomaly {
+	for i, a := range p.got {
+		_, counted := a.Lookup("content-length")
+		if counted || a.Command != "MESSAGE" || a.of == nil || !slices.Contains(a.of.Body, 0) {
+			continue
+		}
+		if i+1 < len(p.got) && !fromServer(p.got[i+1].Frame) || i+1 == len(p.got) && p.conn.Reader.Partial() {
+			return &anomaly{Symptom: UncountedNUL, law: "STOMP-BODY-006", step: a.of, peer: p}
+		}
+	}
+	return nil
+}
+
+func fromServer(f *Frame) bool {
+	return slices.Contains([]string{"CONNECTED", "MESSAGE", "RECEIPT", "ERROR"}, f.Command)
 }
 
 func (f fault) ofLength() bool { return f.Law == "STOMP-BODY-008" || f.Law == "STOMP-BODY-010" }
@@ -217,8 +238,11 @@ func (l *ledger) malformed(a *arrival, match func(fault) bool) *anomaly {
 	found := &anomaly{class: malformed, step: a.of, peer: a.peer, named: true}
 	i := slices.IndexFunc(a.Faults, match)
 	if i < 0 {
-		if slices.Contains([]string{"CONNECTED", "MESSAGE", "RECEIPT", "ERROR"}, a.Command) {
+		if fromServer(a.Frame) {
 			return nil
+		}
+		if before := uncountedNUL(a.peer); before != nil {
+			return before
 		}
 		found.Symptom, found.law = Fault(conformance.SymptomMalformed, "command", conformance.Misbehaves, "Sends a frame whose command STOMP does not define"), "STOMP-FRAME-004"
 		found.Evidence = conformance.Escape([]byte(a.Command))
@@ -272,11 +296,11 @@ func (l *ledger) judge(a *arrival, header string) *anomaly {
 	case a.listener.removed:
 		found.Symptom = Unsubscribed
 	case !bytes.Equal(s.Body, a.Body):
-		if broken := l.malformed(a, func(f fault) bool { return f.Law == "STOMP-HDR-001" }); broken != nil {
+		if broken := cmp.Or(uncountedNUL(a.peer), l.malformed(a, func(f fault) bool { return f.Law == "STOMP-HDR-001" })); broken != nil {
 			return broken
 		}
 		found.Symptom, found.class = CompareBody(string(s.Body), string(a.Body)), wrongBody
-		found.named, found.Evidence = names(found.Kind), bodyLine(a.Body)
+		found.named, found.Evidence = names(found.Symptom), bodyLine(a.Body)
 		// A line break that was not escaped turns the rest of the headers into the body.
 		if slices.ContainsFunc(s.Headers, func(h Header) bool { return strings.Contains(h.Name+h.Value, "\n") }) && bytes.HasSuffix(a.Body, s.Body) {
 			found.Symptom, found.named = Unescaped("LF"), true
@@ -329,7 +353,7 @@ func (l *ledger) judgeHeader(a *arrival, name string) *anomaly {
 	if a.repeats != nil && !a.peer.rejects {
 		return l.judge(a, "")
 	}
-	found.class, found.header, found.named, found.law = wrongHeader, name, names(found.Kind), "STOMP-SEND-003"
+	found.class, found.header, found.named, found.law = wrongHeader, name, names(found.Symptom), "STOMP-SEND-003"
 	if found.Evidence = cmp.Or(found.Evidence, line(name, a.of.version)); name == "content-type" {
 		found.law = "STOMP-SEND-004"
 	}

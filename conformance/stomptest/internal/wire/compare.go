@@ -98,7 +98,7 @@ func CompareText(subject, sent, got string) conformance.Symptom {
 	case strings.TrimSpace(sent) == strings.TrimSpace(got) && strings.Contains(got, sent):
 		return difference(conformance.SymptomChanged, both, "Adds whitespace").For("to " + subject)
 	case hasColon && got == beforeColon && subject == HeaderValues:
-		return difference(conformance.SymptomTruncated, subject, "Cuts header values at a colon")
+		return difference(conformance.SymptomTruncated, subject, cutsAtColon)
 	case strings.EqualFold(sent, got):
 		s := difference(conformance.SymptomRecoded, subject, "Changes the letter case of "+subject)
 		if subject == HeaderNames {
@@ -129,6 +129,8 @@ func CompareText(subject, sent, got string) conformance.Symptom {
 	}
 	return difference(conformance.SymptomChanged, subject, "Changes "+subject)
 }
+
+const cutsAtColon = "Cuts header values at a colon"
 
 func difference(kind conformance.SymptomKind, subject, headline string) conformance.Symptom {
 	return conformance.Symptom{Kind: kind, Subject: subject, Consequence: conformance.LosesData, Headline: headline}

@@ -30,7 +30,12 @@ func (s *T) Topic() string {
 }
 
 // isQueue reports whether a destination of the case is a queue.
-func (s *T) isQueue(destination string) bool { return generatedKind(destination) != "t" }
+func (s *T) isQueue(destination string) bool {
+	if listed := s.Section().Destinations; listed != nil {
+		return !slices.Contains(listed.Topics, destination)
+	}
+	return generatedKind(destination) != "t"
+}
 
 // Sink returns a destination for frames whose delivery nobody looks at. Other cases may use it at the same time.
 func (s *T) Sink() string {

@@ -72,6 +72,9 @@ func (p *Conn) WhyRefused() conformance.Symptom {
 
 // WhatIsWrong returns what is wrong with a received frame, or with its header of that name; zero if the exchange does not tell.
 func (s *T) WhatIsWrong(f *Frame, header string) conformance.Symptom {
+	if len(s.suspicions) == 0 && s.monitor != nil && f != nil {
+		s.monitor.conns[0].Ends(s.Timing().Quiet / 6) // what follows tells a changed message from a second copy
+	}
 	l := s.ledger()
 	return s.suspect(l, l.judge(l.arrival(f), header))
 }
@@ -173,6 +176,11 @@ func (s *T) offerExplanation() {
 		seen := x.anomaly == nil && x.excerpt != nil || x.anomaly != nil && (x.class == wrongBody || x.class == wrongHeader || x.class == unrepeatable || x.class == malformed)
 		if a := l.disruption(); a != nil && !seen && !f.InvalidInput {
 			x = l.suspicion(a)
+		}
+		for i := 0; i < len(l.arrivals) && f.Headline == "" && x.anomaly == nil; i++ {
+			if a := l.judge(l.arrivals[i], ""); a != nil {
+				x = l.suspicion(a) // the check saw a sound frame, and one before it was not
+			}
 		}
 		if f.Kind == conformance.SymptomMissing && f.Subject == "ERROR" && s.Known.Once("no ERROR", func() bool { return neverErrs(t) }) {
 			f.Headline = "Ignores invalid frames: it never sends an ERROR"
@@ -278,7 +286,9 @@ func (d *diagnosis) symptom() conformance.Symptom {
 	}
 	s.ExplainedBy = strings.TrimPrefix(s.ExplainedBy+"\nneeds "+strings.Join(families, "\nneeds "), "\n")
 	for _, family := range families {
-		s = s.After(NotCarriedOut(family)...)
+		if s = s.After(NotCarriedOut(family)...); d.class == refusal && (family == "ACK" || family == "NACK") {
+			s = s.After(IndividualIsCumulative, AckCoversMore, AckCrosses, NackCoversMore) // the message was settled already
+		}
 	}
 	s.When = ""
 	return s.For("when " + strings.Join(clauses, " and "))

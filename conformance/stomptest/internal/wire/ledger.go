@@ -59,10 +59,11 @@ type sent struct {
 // An arrival is a frame of the target.
 type arrival struct {
 	*Frame
-	peer     *peer
-	listener *listener
-	of       *sent    // the SEND of a MESSAGE, or the frame that a RECEIPT answers
-	repeats  *arrival // the first copy
+	peer      *peer
+	listener  *listener
+	of        *sent    // the SEND of a MESSAGE, or the frame that a RECEIPT answers
+	repeats   *arrival // the first copy
+	settledBy *sent
 }
 
 // ledger parses the journal, after taking in what has arrived. It is empty if the case is not monitored.
@@ -155,23 +156,41 @@ func (p *peer) apply(s *sent) bool {
 		return named >= 0
 	case "ACK", "NACK":
 		p.rejects = p.rejects || s.Command == "NACK"
-		for _, a := range p.got {
-			if ack := (delivery{ack: p.conn.AckFrame("ACK", a.Frame)}); a.Command == "MESSAGE" && a.of != nil && ack.namedBy(&s.Frame) {
-				s.settles = a.of.id
-			}
-		}
-		return s.settles != 0
+		return p.settle(s)
 	case "BEGIN":
 		p.open[tx] = true
 	case "COMMIT":
 		p.finish(tx, "")
 	case "ABORT":
 		p.rejects = true
+		for _, a := range p.got {
+			if a.settledBy != nil && a.settledBy.Get("transaction") == tx {
+				a.settledBy = nil
+			}
+		}
 		p.finish(tx, aborted)
 	default:
 		return true
 	}
 	return inTx
+}
+
+// settle reports whether an ACK or NACK names a message that is still unsettled.
+func (p *peer) settle(s *sent) bool {
+	for i, a := range slices.Backward(p.got) {
+		if ack := (delivery{ack: p.conn.AckFrame("ACK", a.Frame)}); a.Command != "MESSAGE" || a.of == nil || !ack.namedBy(&s.Frame) {
+			continue
+		}
+		unsettled := a.settledBy == nil
+		s.settles, a.settledBy = a.of.id, s
+		for _, earlier := range p.got[:i] {
+			if earlier.listener == a.listener && a.listener.mode == "client" {
+				earlier.settledBy = cmp.Or(earlier.settledBy, s)
+			}
+		}
+		return unsettled
+	}
+	return false
 }
 
 func (p *peer) finish(tx, outcome string) {
@@ -238,8 +257,8 @@ func (l *ledger) match(a *arrival) {
 			if CompareBody(string(s.Body), string(a.Body)).Headline != "Changes "+Bodies {
 				score = 2
 			}
-			// A long body that was cut may look like an earlier one.
-			if score == 2 && len(a.Body) > 256 && (a.repeats == nil || a.repeats.Get("message-id") != a.Get("message-id")) {
+			// A body that was changed may look like an earlier one. It is no second copy unless more came than was sent.
+			if score == 2 && l.s.monitor.undrawn[a.listener.destination] >= 0 && !plainBody.Match(s.Body[:min(len(s.Body), 31)]) && (a.repeats == nil || a.repeats.Get("message-id") != a.Get("message-id")) {
 				score = 4
 			}
 		}

@@ -372,7 +372,7 @@ func (m *minimiser) conclude(a *anomaly) []need {
 			needs = append(needs, need{when: when, family: family, laws: laws, session: true})
 		}
 	}
-	if !has("packed") && !has("EOL") {
+	if !has("packed") && !has("EOL") && counts["ACK"]+counts["NACK"] == 0 {
 		if command == "SEND" {
 			counts["SEND"]++
 		}
@@ -383,7 +383,11 @@ func (m *minimiser) conclude(a *anomaly) []need {
 	}
 	add(counts["SUBSCRIBE"]-1, "several subscriptions", fmt.Sprintf("%d subscriptions are made", counts["SUBSCRIBE"]))
 	for _, other := range []string{"UNSUBSCRIBE", "ACK", "NACK", "ABORT", "DISCONNECT"} {
-		add(counts[other], other, "the session also has "+withArticle(other), append(commandLaws[other], "RECEIPT-002")...)
+		when := withArticle(other) + " is also sent"
+		if other == command {
+			when = "it follows another " + other
+		}
+		add(counts[other], other, when, append(commandLaws[other], "RECEIPT-002")...)
 	}
 	if command == "BEGIN" {
 		counts["BEGIN"]++

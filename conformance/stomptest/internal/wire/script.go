@@ -106,7 +106,7 @@ func (x *performance) pause(d time.Duration) {
 
 // play returns what came of the script's target, and the exchange.
 func (sc script) play(t *conformance.T, c class, wait time.Duration) (found *anomaly, exchange []conformance.Record) {
-	t.Try(func(_ context.Context, t *conformance.T) {
+	res := t.Try(func(_ context.Context, t *conformance.T) {
 		x := newPerformance(t, sc, wait)
 		if x.write() && t.Context().Err() == nil {
 			if found = x.outcome(c); found != nil && t.Context().Err() == nil {
@@ -117,6 +117,9 @@ func (sc script) play(t *conformance.T, c class, wait time.Duration) (found *ano
 		}
 		found = nil
 	})
+	if res.Verdict != conformance.Pass {
+		return nil, nil
+	}
 	return found, exchange
 }
 

@@ -25,6 +25,7 @@ var (
 	EscapedCR      = Fault(conformance.SymptomMalformed, `\r`, conformance.LosesData, `Sends the STOMP 1.2 escape \r to a 1.1 subscriber`)
 	CRLFBefore12   = Fault(conformance.SymptomMalformed, "EOL", conformance.Misbehaves, "Ends lines with CR LF in a STOMP 1.0 or 1.1 session")
 	endsSession    = Fault(conformance.SymptomRefused, "", conformance.RefusesValid, "Ends a session in which all frames were valid")
+	commitLoses    = conformance.Symptom{Cause: Lost.Headline + " needs transaction"}
 	StaysOpen      = Fault(conformance.SymptomStaysOpen, "ERROR", conformance.Misbehaves, "Keeps the connection open after ERROR")
 )
 
@@ -33,6 +34,15 @@ func Lacks(command, header string) conformance.Symptom {
 	s := Fault(conformance.SymptomMissing, header, conformance.Misbehaves, command+" has no "+header+" header")
 	s.Evidence = command
 	return s
+}
+
+// Uncounted is the symptom of a body without content-length.
+var Uncounted = Fault(conformance.SymptomMissing, "content-length", conformance.Misbehaves, "Sends a body without content-length")
+
+// UncountedNUL is Uncounted where it does harm.
+var UncountedNUL = conformance.Symptom{
+	Kind: conformance.SymptomMissing, Subject: "content-length", Consequence: conformance.LosesData, Cause: Uncounted.Headline, Evidence: "MESSAGE",
+	Headline: "Sends a body with a NUL without content-length, so that it is cut there",
 }
 
 // ReceiptAndError is the symptom of a frame that gets both.
@@ -45,7 +55,7 @@ var ReceiptAndError = conformance.Symptom{
 func NotCarriedOut(command string) []conformance.Symptom {
 	return map[string][]conformance.Symptom{
 		"UNSUBSCRIBE": {Unsubscribed}, "ACK": {AckIgnored}, "BEGIN": {BeforeCommit}, "ABORT": {BeforeCommit, AfterAbort},
-		"COMMIT": {BeforeCommit, {Cause: Lost.Headline + " needs transaction"}},
+		"COMMIT": {BeforeCommit, commitLoses},
 	}[command]
 }
 
@@ -72,8 +82,8 @@ var (
 	IndividualIsCumulative = At("ACK", Fault(conformance.SymptomMissing, "individual ACK", conformance.LosesData,
 		"An ACK in client-individual mode also acknowledges earlier messages, which are lost")).After(AckCoversMore)
 	AckCrosses     = At("ACK", Fault(conformance.SymptomMissing, "cumulative ACK", conformance.LosesData, "A cumulative ACK also acknowledges other subscriptions' messages, which are lost"))
-	NackCoversLess = At("NACK", Fault(conformance.SymptomMissing, "NACK", conformance.Misbehaves, "NACK in client mode does not cover earlier messages"))
+	NackCoversLess = At("NACK", Fault(conformance.SymptomMissing, "NACK", conformance.Misbehaves, "NACK in client mode does not cover earlier messages")).After(AckCoversLess)
 	NackCoversMore = At("NACK", Fault(conformance.SymptomDuplicate, "NACK", conformance.LosesData, "NACK also rejects messages that it does not cover"))
 	AckOutsideTx   = At("ACK", Fault(conformance.SymptomMissing, "transactional ACK", conformance.LosesData, "An ACK in a transaction takes effect without its COMMIT")).After(BeforeCommit, AfterAbort)
-	CommitDropsAck = At("COMMIT", Fault(conformance.SymptomDuplicate, "transactional ACK", conformance.LosesData, "An ACK in a transaction has no effect after COMMIT, so the message is redelivered")).After(AckIgnored)
+	CommitDropsAck = At("COMMIT", Fault(conformance.SymptomDuplicate, "transactional ACK", conformance.LosesData, "An ACK in a transaction has no effect after COMMIT, so the message is redelivered")).After(AckIgnored, commitLoses)
 )

@@ -2,6 +2,7 @@ package wire
 
 import (
 	"bytes"
+	"strings"
 	"time"
 )
 
@@ -31,7 +32,9 @@ func (p *Conn) Behind(octets string) Reply {
 		p.RawString(octets + string(p.Encode(last)))
 	}
 	// A DISCONNECT among the bytes has its own receipt, and none follows.
-	answers := func(f *Frame) bool { return f.Command == "RECEIPT" && (octets != "" || f.Get("receipt-id") == id) }
+	answers := func(f *Frame) bool {
+		return f.Command == "RECEIPT" && (strings.Contains(octets, "\nreceipt:") || f.Get("receipt-id") == id)
+	}
 	if s.Receipts("SEND") {
 		return p.Await(answers, s.Patience())
 	}
