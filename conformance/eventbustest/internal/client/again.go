@@ -49,7 +49,7 @@ func (s *source) drop() {
 func (s *source) came() bool {
 	r := s.c.next(s.path, s.c.patience())
 	if r != nil {
-		s.request = r
+		s.take(r)
 	}
 	return r != nil
 }
@@ -65,7 +65,7 @@ func (s *source) again() *clientRequest {
 			if s.c.Capabilities().Settings[ending] == endedByReset {
 				law = lawBroken
 			}
-			s.c.Stopped(conformance.Break{
+			s.gaveUp(conformance.Break{
 				Law: law, Reason: "the client asks again whatever the stream held", Expected: "a further request", Seen: "none; the client is " + s.condition(),
 			})
 		}
@@ -78,7 +78,7 @@ func (s *source) again() *clientRequest {
 func (s *source) asksAgain(law, reason string) *clientRequest {
 	if !s.came() {
 		s.collect(0, 0)
-		s.c.Stopped(conformance.Break{
+		s.gaveUp(conformance.Break{
 			Law: law, Reason: reason, Expected: "a further request",
 			Seen: fmt.Sprintf("none within %v; the client is %s", s.c.patience(), s.condition()), Timed: true,
 		})
@@ -86,25 +86,38 @@ func (s *source) asksAgain(law, reason string) *clientRequest {
 	return s.request
 }
 
-// asksNoMore requires that no further request comes. A client that says that it is closed is given one window in which to go
+// watch reports whether a further request comes. A client that says that it is closed is given one window in which to go
 // back on its word; any other is given more, in which one that had been told to be quick would have come.
-func (s *source) asksNoMore(law, reason string) {
+func (s *source) watch() bool {
 	start := time.Now()
 	for range 3 {
 		s.collect(maxUnseen, s.c.Timing().Quiet)
 		if r := s.c.next(s.path, time.Millisecond); r != nil {
-			s.request = r
-			seen := "a further request"
-			if s.state == sseclient.Closed {
-				seen += " of a client that says that it is closed"
-			}
-			s.c.Stopped(conformance.Break{Law: law, Reason: reason, Expected: "no further request", Seen: seen})
+			s.take(r)
+			return true
 		}
 		if s.state == sseclient.Closed {
 			break
 		}
 	}
 	s.c.Watched(time.Since(start))
+	return false
+}
+
+// asksNoMore requires that no further request comes after an answer that ends the client, or after it was closed.
+func (s *source) asksNoMore(law, reason string) {
+	answered := s.request
+	if !s.watch() {
+		return
+	}
+	b := conformance.Break{Law: law, Reason: reason, Expected: "no further request", Seen: "a further request"}
+	if s.state == sseclient.Closed {
+		b.Seen += " of a client that says that it is closed"
+	}
+	if b.Symptom = afterClose(conformance.SymptomUnexpected, "Reconnects"); answered.status != "" {
+		b.Symptom = s.notRefused(answered)
+	}
+	s.c.Stopped(b)
 }
 
 // maxUnseen is more events than any case sends, so that a collect waits its whole time.
@@ -121,11 +134,13 @@ func (s *source) lastEventID(r *clientRequest, law, reason, want string) {
 	if ok {
 		seen = fmt.Sprintf("Last-Event-ID: %q", got)
 	}
-	expected := "no Last-Event-ID"
-	if want != "" {
-		expected = fmt.Sprintf("Last-Event-ID: %q", want)
+	b := conformance.Break{Law: law, Reason: reason, Expected: showID(want), Seen: seen, Symptom: s.c.onID.of(wrongID(want, got))}
+	stream := s.lastStream("id")
+	if len(s.requests) == 1 && want != "" {
+		b.Symptom.Headline = "Does not send the id that it was started with as Last-Event-ID"
+		stream = []string{"id: " + want + "\ndata: 1\n\n"}
 	}
-	s.c.Broken(conformance.Break{Law: law, Reason: reason, Expected: expected, Seen: seen})
+	search{c: s.c, field: "id", header: true}.report(b, stream)
 }
 
 // early is how much sooner than told a timer may fire before that counts: clocks are coarse.
@@ -134,8 +149,9 @@ const early = 50 * time.Millisecond
 // notBefore requires that a request came no sooner than a delay behind the end of the stream before it, give or take early.
 func (s *source) notBefore(r *clientRequest, end time.Time, delay time.Duration, law, reason string) {
 	if waited := r.at.Sub(end); waited < delay-early {
-		s.c.Broken(conformance.Break{
+		search{c: s.c, field: "retry"}.report(conformance.Break{
 			Law: law, Reason: reason, Expected: fmt.Sprintf("no request within %v", delay), Seen: fmt.Sprintf("one after %v", waited.Round(time.Millisecond)),
-		})
+			Symptom: s.c.onRetry,
+		}, s.lastStream("retry"))
 	}
 }

@@ -6,26 +6,35 @@ import (
 	"github.com/assay/assay/conformance"
 )
 
+const brokenConnection = "broken connection"
+
+var cutOff = circumstance{when: "after the connection closes in the middle of the response", cause: brokenConnection}
+
 func clientBrokenCases() []conformance.Case {
 	broken, unanswered := clientLaw("026"), clientLaw("029")
 	return []conformance.Case{
 		clientCase("reconnect/after-a-reset", "after a reset the client asks again", []string{broken}, func(c *client) {
+			c.onEnd = circumstance{when: "after the connection is reset", cause: brokenConnection, always: true}
 			s := c.brief(broken)
 			s.request.reset()
 			s.asksAgain(broken, "a connection that was reset is one that ended")
 		}),
 		clientCase("reconnect/after-a-cut-chunk", "after a cut inside a chunk the client asks again", []string{broken}, func(c *client) {
+			c.onEnd = cutOff
 			s := c.brief(broken)
 			s.request.octets("40\r\ndata: never")
 			s.request.conn.Close()
 			s.asksAgain(broken, "a body that breaks off inside a chunk is one that ended")
 		}),
 		clientCase("reconnect/after-a-missing-end", "after a body without its last chunk the client asks again", []string{broken}, func(c *client) {
+			c.onEnd = cutOff
 			s := c.brief(broken)
 			s.request.conn.Close()
 			s.asksAgain(broken, "a body that ends without its last chunk is one that ended")
 		}),
 		clientCase("reconnect/after-a-short-body", "after a body shorter than announced the client asks again", []string{broken}, func(c *client) {
+			c.onEvents.when = "when the body is not chunked"
+			c.onEnd = cutOff
 			s := c.open()
 			s.first().octets("HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n" + crossOrigin + "Connection: close\r\nContent-Length: 1000\r\n\r\n")
 			s.request.octets(soon + "data: 1\n\n")
@@ -34,6 +43,7 @@ func clientBrokenCases() []conformance.Case {
 			s.asksAgain(broken, "a body that is shorter than announced is one that ended")
 		}),
 		clientCase("reconnect/id-after-a-reset", "after a reset the last event id is reported", []string{clientLaw("027")}, func(c *client) {
+			c.onID.when = "after the connection is reset"
 			s := c.start()
 			s.request.send(soon + "id: 4\ndata: 1\n\n")
 			s.until(func() bool { return len(s.events) > 0 })
@@ -44,6 +54,8 @@ func clientBrokenCases() []conformance.Case {
 			s.lastEventID(s.request, clientLaw("027"), "a last event id that is not empty is reported after a reset as well", "4")
 		}),
 		clientCase("reconnect/unanswered", "a reconnect without an answer is tried again", []string{unanswered}, func(c *client) {
+			c.onEnd = circumstance{when: "after a reconnection attempt that got no response", cause: "failed attempt"}
+			c.onID.when = "after a failed reconnection attempt"
 			s := c.start()
 			s.request.send(soon + "id: 4\ndata: 1\n\n")
 			s.over()
@@ -55,6 +67,7 @@ func clientBrokenCases() []conformance.Case {
 			s.gave(byData, unanswered, "the connection that is answered at last is read", data("1"))
 		}, again),
 		clientCase("reconnect/cut-head", "a reconnect that breaks off in the head is tried again", []string{unanswered}, func(c *client) {
+			c.onEnd = circumstance{when: "after a response that broke off in its header", cause: "failed attempt"}
 			s := c.start()
 			s.request.send(soon + "data: 1\n\n")
 			s.over()

@@ -11,8 +11,9 @@ import (
 
 func clientCursorCases() []conformance.Case {
 	const cursor = "EVENTBUS-HTTP-011"
-	follows := func(reason, body, want string) func(*client) {
+	follows := func(w circumstance, reason, body, want string) func(*client) {
 		return func(c *client) {
+			c.onID = w
 			s := c.attach()
 			s.request.send(soon + "\n" + body)
 			s.took(cursor, "the frames are read", s.all(body)...)
@@ -22,18 +23,19 @@ func clientCursorCases() []conformance.Case {
 	}
 	return []conformance.Case{
 		envelopeCase("id/cursor", "the cursor is the largest id seen", []string{cursor},
-			follows("the largest id seen is reported", daemonFrame(5, "x", "1")+daemonFrame(0, "slow_client_warning", "{}")+daemonFrame(7, "x", "1")+daemonFrame(0, "replay_complete", "{}"), "7"), again),
+			follows(circumstance{when: "after an envelope without an id", always: true}, "the largest id seen is reported", daemonFrame(5, "x", "1")+daemonFrame(0, "slow_client_warning", "{}")+daemonFrame(7, "x", "1")+daemonFrame(0, "replay_complete", "{}"), "7"), again),
 		envelopeCase("id/cursor-of-idless-frames", "frames without an id do not move the cursor", []string{cursor},
-			follows("a client that never saw an id sends no header", daemonFrame(0, "slow_client_warning", "{}")+daemonFrame(0, "replay_complete", "{}"), ""), again),
+			follows(circumstance{}, "a client that never saw an id sends no header", daemonFrame(0, "slow_client_warning", "{}")+daemonFrame(0, "replay_complete", "{}"), ""), again),
 		envelopeCase("id/cursor-of-a-smaller-id", "a smaller id does not move the cursor back", []string{cursor},
-			follows("the largest id seen is reported", daemonFrame(9, "x", "1")+daemonFrame(4, "x", "1"), "9"), again),
+			follows(circumstance{when: "after an envelope with a smaller id"}, "the largest id seen is reported", daemonFrame(9, "x", "1")+daemonFrame(4, "x", "1"), "9"), again),
 		envelopeCase("id/cursor-of-bad-frames", "a frame that is skipped does not move the cursor", []string{cursor},
-			follows("the cursor follows the events that were delivered", daemonFrame(5, "x", "1")+"id: 8\ndata: {\"id\":8,\"v\":2,\"type\":\"x\"}\n\n", "5"), again),
+			follows(circumstance{when: "after a frame that it skipped", invalid: true}, "the cursor follows the events that were delivered", daemonFrame(5, "x", "1")+"id: 8\ndata: {\"id\":8,\"v\":2,\"type\":\"x\"}\n\n", "5"), again),
 		envelopeCase("id/cursor-at-first", "a client without a cursor sends no header", []string{cursor}, func(c *client) {
 			s := c.openWith(sseclient.Order{As: sseclient.Envelope})
 			s.lastEventID(s.first(), cursor, "a client that never saw an id sends no header", "")
 		}),
 		envelopeCase("id/cursor-over-connections", "the cursor stays over connections", []string{cursor}, func(c *client) {
+			c.onID.when = "after a connection that brought no id"
 			s := c.attach()
 			s.request.send(soon + "\n" + daemonFrame(6, "x", "1"))
 			s.took(cursor, "the frame is read", enveloped(6, "x", "1"))
@@ -45,6 +47,7 @@ func clientCursorCases() []conformance.Case {
 			s.lastEventID(s.again(), cursor, "the largest id seen is reported", "6")
 		}, again),
 		envelopeCase("id/cursor-of-an-event-in-work", "an event that its consumer did not finish comes again", []string{"EVENTBUS-HTTP-012"}, func(c *client) {
+			c.onID.when, c.onEnd.when = "when the application left in the middle of an event", "when the application reads on"
 			s := c.openWith(sseclient.Order{As: sseclient.Envelope, StopAt: 7})
 			s.first().stream()
 			s.request.send(soon + "\n" + daemonFrame(6, "x", "1") + daemonFrame(7, "x", "1"))
@@ -62,6 +65,7 @@ func clientCursorCases() []conformance.Case {
 			if c.Step(); ok && !cursor {
 				c.Broken(conformance.Break{
 					Law: "EVENTBUS-HTTP-012", Reason: "an epoch without a cursor says nothing", Expected: "no X-Qwen-Event-Epoch", Seen: "X-Qwen-Event-Epoch: " + epoch,
+					Symptom: misbehaves(conformance.SymptomUnexpected, "X-Qwen-Event-Epoch", "Sends X-Qwen-Event-Epoch without Last-Event-ID"),
 				})
 			}
 		}, again),
@@ -80,6 +84,7 @@ func clientCursorCases() []conformance.Case {
 					c.Broken(conformance.Break{
 						Law: "EVENTBUS-HTTP-013", Reason: "maxQueued is asked for only if slow_client_warning is advertised",
 						Expected: fmt.Sprintf("maxQueued with features %s: %v", features, advertised), Seen: fmt.Sprintf("%v: %s", asks, s.request.target),
+						Symptom: misbehaves(conformance.SymptomChanged, "maxQueued", "Does not make maxQueued depend on whether slow_client_warning is advertised"),
 					})
 				}
 				s.shut()

@@ -16,6 +16,7 @@ func clientDeviantCases() []conformance.Case {
 			c.reads(names, "lines with unknown names are ignored", "{\"data\":\"no\"}\n[1,2]\n\"x\"\ndata: 1\n\n", "1")
 		}),
 		clientCase("deviant/http-in-the-body", "the head of a response in the stream", []string{names}, func(c *client) {
+			c.onEvents.when = "when the body looks like the head of a response"
 			c.reads(names, "lines with unknown names are ignored", "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\ndata: 1\n\n", "1")
 		}),
 		clientCase("deviant/noise", "octets without sense between blocks", []string{dispatch}, func(c *client) {
@@ -40,11 +41,13 @@ func clientDeviantCases() []conformance.Case {
 			c.compares(byType, kind, "the last type of a block counts", strings.Repeat("event: first\nid: 1\n", 1000)+"event: last\ndata: 1\n\n", typed("last", "1"))
 		}),
 		clientCase("deviant/bad-chunk", "a chunk whose size is no number", []string{broken}, func(c *client) {
+			c.onEnd = circumstance{when: "after a malformed chunk", cause: brokenConnection, invalid: true}
 			s := c.brief(broken)
 			s.request.octets("zz\r\ndata: no\n\n\r\n")
 			s.asksAgain(broken, "a body that is no chunked body is one that ended")
 		}),
 		clientCase("deviant/body-behind-its-end", "octets behind the announced length", []string{parts}, func(c *client) {
+			c.onEvents = circumstance{when: "when the body goes on past its Content-Length", cause: "past Content-Length", invalid: true}
 			s := c.open()
 			body := soon + "data: 1\n\n"
 			s.first().octets("HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n" + crossOrigin + "Connection: close\r\nContent-Length: 19\r\n\r\n" + body + "data: no\n\n")

@@ -8,18 +8,28 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
+	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
 )
 
 // A look chooses what of events a case is about. What a client gets wrong elsewhere is not held against it there.
 type look struct {
-	name string
+	sees func(sseclient.Event) eventdiff.Event
 	text func(sseclient.Event) string
 }
 
 var (
-	byData = look{"data", func(e sseclient.Event) string { return display(e.Data) }}
-	byType = look{"type", func(e sseclient.Event) string { return display(e.Type) + "=" + display(e.Data) }}
-	byID   = look{"id", func(e sseclient.Event) string { return display(e.Data) + " id " + display(e.ID) }}
+	byData = look{
+		func(e sseclient.Event) eventdiff.Event { return eventdiff.Event{Data: e.Data} },
+		func(e sseclient.Event) string { return display(e.Data) },
+	}
+	byType = look{
+		func(e sseclient.Event) eventdiff.Event { return eventdiff.Event{Type: e.Type, Data: e.Data} },
+		func(e sseclient.Event) string { return display(e.Type) + "=" + display(e.Data) },
+	}
+	byID = look{
+		func(e sseclient.Event) eventdiff.Event { return eventdiff.Event{Data: e.Data, ID: e.ID} },
+		func(e sseclient.Event) string { return display(e.Data) + " id " + display(e.ID) },
+	}
 )
 
 // display shows a text; a long one by its length, beginning and a sum that changes with each octet.
@@ -96,9 +106,10 @@ func (s *source) differs(by look, law, reason string, got []sseclient.Event, com
 	if !complete {
 		b.Seen += "; and nothing of the next event, the client is " + s.condition()
 		b.Timed = s.state != sseclient.Closed
-		s.c.Stopped(b)
 	}
-	s.c.Broken(b)
+	if s.misread(b, by, want, got, complete); !complete {
+		s.c.Stop()
+	}
 }
 
 // delivered waits for as many events, compares what came, and ends nothing. It is for streams that stay silent or are over.
@@ -107,8 +118,8 @@ func (s *source) delivered(by look, law, reason string, want ...sseclient.Event)
 	got := s.events
 	s.events = nil
 	if !slices.EqualFunc(got, want, func(a, b sseclient.Event) bool { return by.text(a) == by.text(b) }) {
-		s.c.Broken(conformance.Break{
+		s.misread(conformance.Break{
 			Law: law, Reason: reason, Expected: by.list(want), Seen: by.list(got) + "; the client is " + s.condition(), Timed: len(got) < len(want),
-		})
+		}, by, want, got, len(got) >= len(want))
 	}
 }

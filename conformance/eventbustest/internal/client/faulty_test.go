@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -40,6 +41,8 @@ type faulty struct {
 	oldest  string
 	eats    bool // the next line is lost
 	size    int
+	shown   string // id of the last event
+	gave    bool   // this read has given an event
 }
 
 func (f *faulty) is(fault string) bool { return slices.Contains(f.faults, fault) }
@@ -112,6 +115,9 @@ func (f *faulty) request(ctx context.Context, n int) (*http.Request, error) {
 		r.Header.Set("Accept", "text/event-stream")
 		r.Header.Set("Cache-Control", "no-store")
 	}
+	if n > 0 && f.is("forgets Accept") {
+		r.Header.Del("Accept")
+	}
 	if n == 0 || !f.is("forgets headers") {
 		for name, value := range f.order.Headers {
 			r.Header.Set(name, value)
@@ -128,6 +134,12 @@ func (f *faulty) request(ctx context.Context, n int) (*http.Request, error) {
 			f.oldest = id
 		}
 		id = f.oldest
+	}
+	if id == "0" && f.is("zero is no id") {
+		id = ""
+	}
+	if f.is("escapes ids") {
+		id = url.QueryEscape(id)
 	}
 	if id == "" && f.is("reports always") {
 		id = "0"
@@ -165,7 +177,7 @@ func (f *faulty) connect(ctx context.Context, n int) error {
 	}
 	transport := &http.Transport{DisableKeepAlives: true, DisableCompression: true}
 	client := http.Client{Transport: transport, CheckRedirect: func(next *http.Request, _ []*http.Request) error {
-		if f.is("follows nothing") {
+		if f.is("follows nothing") || f.is("follows old redirects") && next.Response.StatusCode >= 307 {
 			return http.ErrUseLastResponse
 		}
 		if f.is("redirects without id") {
@@ -182,7 +194,7 @@ func (f *faulty) connect(ctx context.Context, n int) error {
 	}
 	defer answer.Body.Close()
 	if !f.accepts(answer, n) {
-		if f.is("retries refusals") {
+		if f.is("retries refusals") || f.is("retries 5xx") && answer.StatusCode >= 500 || f.is("retries 204") && answer.StatusCode == 204 {
 			return nil
 		}
 		f.source.Fail(answer.Status)
@@ -258,6 +270,12 @@ func (f *faulty) feed(text string) error {
 	}
 	if f.is("ends at bad octets") && !utf8.ValidString(text) && strings.Contains(text, "\xff") {
 		return errOver
+	}
+	if f.gave = false; f.is("decodes each read") {
+		text = strings.ToValidUTF8(text, "\ufffd")
+	}
+	if f.is("splits at separators") {
+		text = strings.NewReplacer("\u2028", "\n", "\u2029", "\n").Replace(text)
 	}
 	for i := range len(text) {
 		b := text[i]
@@ -344,6 +362,8 @@ func (f *faulty) process(line string) {
 		case f.is("comments reset"):
 			f.data.Reset()
 			f.has, f.kind = false, ""
+		case f.is("comments dispatch"):
+			f.dispatch()
 		case f.is("comments are events"):
 			f.source.Event(sseclient.Event{})
 		case f.is("comments are fields"):
@@ -412,11 +432,19 @@ func (f *faulty) field(name, value string) {
 		}
 		f.data.WriteString(value)
 		f.data.WriteByte('\n')
+		if f.is("lines are events") {
+			f.dispatch()
+		}
 	case "event":
 		if value == "" && f.is("keeps types that are emptied") || f.kind != "" && f.is("keeps the first type") {
 			return
 		}
-		f.kind = value
+		if f.has && f.is("type before data only") {
+			return
+		}
+		if f.kind = value; f.is("lowers types") {
+			f.kind = strings.ToLower(value)
+		}
 	case "id":
 		f.setID(value)
 	case "retry":
@@ -485,6 +513,9 @@ func (f *faulty) setRetry(value string) {
 	if f.is("retry of four digits") && len(value) > 4 {
 		n, _ = strconv.ParseUint(value[:4], 10, 64)
 	}
+	if f.is("caps retry") {
+		n = min(n, 1000)
+	}
 	f.retry = time.Duration(n) * time.Millisecond
 }
 
@@ -498,7 +529,9 @@ func (f *faulty) dispatch() {
 	if !f.is("keeps types") && (f.has || !f.is("keeps types without data")) {
 		f.kind = ""
 	}
-	f.data.Reset()
+	if !f.is("keeps data") {
+		f.data.Reset()
+	}
 	has := f.has
 	f.has = false
 	if f.is("unknown blocks are events") {
@@ -510,6 +543,9 @@ func (f *faulty) dispatch() {
 	switch {
 	case f.is("joins with spaces"):
 		text = strings.ReplaceAll(strings.TrimSuffix(text, "\n"), "\n", " ")
+	case f.is("keeps the last LF"):
+	case f.is("joins with CR LF"):
+		text = strings.ReplaceAll(strings.TrimSuffix(text, "\n"), "\n", "\r\n")
 	case f.is("trims all ends"):
 		text = strings.Trim(text, "\n")
 	default:
@@ -542,9 +578,13 @@ func (f *faulty) dispatch() {
 
 func (f *faulty) flush() {
 	for _, e := range f.queued {
-		if f.heard++; f.is("loses one of many") && f.heard == 777 {
+		if f.heard++; f.is("loses one of many") && f.heard == 777 || f.is("loses the first") && f.heard == 1 || f.is("one event a read") && f.gave {
 			continue
 		}
+		if f.is("drops repeated ids") && e.ID != "" && e.ID == f.shown {
+			continue
+		}
+		f.shown, f.gave = e.ID, true
 		f.source.Event(e)
 		if f.is("repeats events") {
 			f.source.Event(e)

@@ -19,6 +19,12 @@ type client struct {
 	opened   int
 	names    int           // connections taken
 	told     time.Duration // how long the case has told the client to wait
+	replies  int           // how many reply deadlines it is patient for
+	began    time.Time
+
+	// What it means if events are wrong, no further request comes, Last-Event-ID is wrong, or a request comes too soon.
+	onEvents, onEnd, onID circumstance
+	onRetry               conformance.Symptom
 }
 
 // barrier is the data of the event behind whatever a case sends: what has not come when it comes does not come.
@@ -31,7 +37,7 @@ var clientTypes = []string{
 }
 
 // patience is how long something is waited for that has to happen; browsers let 3 s and more pass before they reconnect.
-func (c *client) patience() time.Duration { return 4*c.Timing().Reply + c.told }
+func (c *client) patience() time.Duration { return time.Duration(c.replies)*c.Timing().Reply + c.told }
 
 // call asks the adapter. What the library throws is no verdict on the client.
 func (c *client) call(op string, request, reply any) {
@@ -42,15 +48,16 @@ func (c *client) call(op string, request, reply any) {
 
 // A source is one opened client: the server's side of its connections and all that it has handed out.
 type source struct {
-	c       *client
-	path    string
-	events  []sseclient.Event
-	state   string
-	failure string         // the newest error that it showed
-	total   int            // events that have come in all
-	octets  int            // of these
-	settled int            // those that had come when the newest stream began
-	request *clientRequest // the newest
+	c        *client
+	path     string
+	events   []sseclient.Event
+	state    string
+	failure  string         // the newest error that it showed
+	total    int            // events that have come in all
+	octets   int            // of these
+	settled  int            // those that had come when the newest stream began
+	request  *clientRequest // the newest
+	requests []*clientRequest
 }
 
 // open opens a client on a path of its own.
@@ -89,9 +96,11 @@ func (s *source) first() *clientRequest {
 		s.collect(0, 0)
 		s.c.Inconclusive("the client sent no request; it is %s", s.condition())
 	}
-	s.request = r
+	s.take(r)
 	return r
 }
+
+func (s *source) take(r *clientRequest) { s.request, s.requests = r, append(s.requests, r) }
 
 // collect takes in what the client handed out, as soon as there are count events more or wait has passed.
 func (s *source) collect(count int, wait time.Duration) {
@@ -136,7 +145,7 @@ func (s *source) until(done func() bool) bool {
 
 // toBarrier sends the barrier, waits for it and returns what came before it. complete is false if it did not come.
 func (s *source) toBarrier() (got []sseclient.Event, complete bool) {
-	s.request.send("data: " + barrier + "\n\n")
+	s.request.octets(chunked("data: " + barrier + "\n\n"))
 	at := func() int {
 		return slices.IndexFunc(s.events, func(e sseclient.Event) bool { return e.Data == barrier })
 	}

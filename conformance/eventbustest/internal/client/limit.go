@@ -61,6 +61,8 @@ func (c *client) whole(body, want string) {
 	case len(got) == 0 || (len(got) == 1 && got[0].Data == want):
 		c.Chose(clientLaw("038"), "a client may bound what it takes in", fmt.Sprintf("an event of %d octets: %s; the client is %s", len(want), seen, s.condition()))
 	default:
-		c.Broken(conformance.Break{Law: clientLaw("011"), Reason: "an event is delivered whole or not at all", Expected: byData.list([]sseclient.Event{data(want)}), Seen: seen})
+		c.onEvents.when = "when a line or an event is large"
+		b := conformance.Break{Law: clientLaw("011"), Reason: "an event is delivered whole or not at all", Expected: byData.list(texts(want)), Seen: seen}
+		s.misread(b, byData, texts(want), got, complete)
 	}
 }

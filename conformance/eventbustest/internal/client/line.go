@@ -67,15 +67,18 @@ func clientLineCases() []conformance.Case {
 		}),
 		clientCase("parse/one-packet", "several blocks in one chunk are several events", []string{parts}, func(c *client) {
 			s := c.start()
-			s.request.octets(chunked("data: 1\n\ndata: 2\n\nda") + chunked("ta: 3\n\n") + chunked("data: 4\n\n"))
+			s.request.sent = []string{"data: 1\n\ndata: 2\n\nda", "ta: 3\n\n", "data: 4\n\n"}
+			s.request.octets(chunked(s.request.sent[0]) + chunked(s.request.sent[1]) + chunked(s.request.sent[2]))
 			s.gave(byData, parts, "chunks and packets delimit nothing", texts("1", "2", "3", "4")...)
 		}),
 		clientCase("parse/without-chunks", "a body that ends with its connection", []string{parts}, func(c *client) {
+			c.onEvents.when = "when the body is not chunked"
 			s := c.open()
 			s.first().octets("HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n" + crossOrigin + "Connection: close\r\n\r\n")
-			s.request.octets("data: 1\n\nda")
+			s.request.sent = []string{"data: 1\n\nda", "ta: 2\n\n"}
+			s.request.octets(s.request.sent[0])
 			s.pause()
-			s.request.octets("ta: 2\n\n")
+			s.request.octets(s.request.sent[1])
 			s.delivered(byData, parts, "a body needs no chunks", texts("1", "2")...)
 		}),
 	)

@@ -30,6 +30,7 @@ func clientParseCases() []conformance.Case {
 			c.reads(utf8, "a stream is UTF-8", "data: naïve\n\ndata: 日本\n\ndata: 😀\n\n", "naïve", "日本", "😀")
 		}),
 		clientCase("parse/charset-does-not-matter", "a charset parameter does not change the decoding", []string{utf8}, func(c *client) {
+			c.onEvents = circumstance{when: "when the charset parameter is not utf-8", cause: "charset", invalid: true}
 			for _, charset := range []string{"iso-8859-1", "windows-1252", "utf-16"} {
 				s := c.open()
 				s.first().streamAs("200 OK", "text/event-stream;charset="+charset)
@@ -40,6 +41,10 @@ func clientParseCases() []conformance.Case {
 					c.Loose(conformance.Break{
 						Law: utf8, Reason: "a charset parameter changes nothing", Expected: "the event, under charset=" + charset,
 						Seen: "the client refuses the stream",
+						Symptom: conformance.Symptom{
+							Kind: conformance.SymptomRefused, Subject: "Content-Type", Consequence: conformance.Misbehaves, InvalidInput: true,
+							Headline: "Refuses a stream whose charset parameter is not utf-8", Evidence: "Content-Type",
+						},
 					})
 				} else {
 					s.differs(byData, utf8, "a stream is UTF-8 under charset="+charset, got, complete, texts("naïve ☃"))
@@ -75,6 +80,7 @@ func clientParseCases() []conformance.Case {
 			c.reads(bom, "a BOM and an end of line are a blank line", "\ufeff\ndata: 1\n\n", "1")
 		}),
 		clientCase("parse/byte-order-mark-again", "each stream may begin with a byte-order mark", []string{bom}, func(c *client) {
+			c.onEvents.when = "when a stream after a reconnection starts with a byte order mark"
 			s := c.start()
 			s.request.send("\ufeff" + soon + "data: 1\n\n")
 			s.delivered(byData, bom, "a BOM before the first line is no part of it", data("1"))

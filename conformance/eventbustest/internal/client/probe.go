@@ -13,7 +13,7 @@ import (
 // so that cases about something else end their streams in that way.
 func clientProbe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	c := clientOf(t)
-	caps := conformance.Capabilities{Missing: map[string]string{}, Absent: map[string]string{}, Settings: map[string]string{}}
+	caps := conformance.Capabilities{Missing: map[string]string{}, Absent: map[string]string{}, Settings: map[string]string{}, State: &outcomes{}}
 	hello := t.Greet("sse-client", Options)
 	caps.Software = hello.Software
 	maps.Copy(caps.Absent, hello.Options)

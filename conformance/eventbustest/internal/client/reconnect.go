@@ -2,6 +2,7 @@ package client
 
 import (
 	"fmt"
+	"net/http"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -10,8 +11,10 @@ import (
 
 func clientReconnectCases() []conformance.Case {
 	ended, reported, none, silent := clientLaw("025"), clientLaw("027"), clientLaw("028"), clientLaw("037")
+	const afterNoEvent, newerID = "after a stream without events", "when a later connection brought a newer id"
 	return []conformance.Case{
 		clientCase("reconnect/after-the-end", "when the body ends the client asks again", []string{ended}, func(c *client) {
+			c.onEnd.when = "when the server ends the response"
 			s := c.start()
 			s.request.send(soon + "data: 1\n\n")
 			s.delivered(byData, ended, "an event is delivered before the end", data("1"))
@@ -20,6 +23,7 @@ func clientReconnectCases() []conformance.Case {
 			s.gave(byData, ended, "the further connection is read")
 		}),
 		clientCase("reconnect/many-times", "the client asks again as often as the body ends", []string{ended}, func(c *client) {
+			c.onEnd = circumstance{when: "any more after a few reconnections", always: true}
 			s := c.start()
 			for i := range 4 {
 				s.request.send(soon + fmt.Sprintf("data: %d\n\n", i))
@@ -29,6 +33,7 @@ func clientReconnectCases() []conformance.Case {
 			}
 		}, again),
 		clientCase("reconnect/empty-body", "a body without any event is a stream as well", []string{ended}, func(c *client) {
+			c.onEnd.when = afterNoEvent
 			s := c.start()
 			s.request.send(soon + "data: 1\n\n")
 			s.over()
@@ -43,10 +48,12 @@ func clientReconnectCases() []conformance.Case {
 			s.request.send(soon + "data: 1\n\n")
 			s.over()
 			r := s.again()
+			c.OnFailure(misbehaves(conformance.SymptomChanged, "method", "Requests a stream with another method than GET"))
 			if r.method != "GET" || first.method != "GET" {
 				c.Broken(conformance.Break{Law: ended, Reason: "a source is fetched by GET", Expected: "GET, GET", Seen: first.method + ", " + r.method})
 			}
 			for _, name := range []string{"host", "accept"} {
+				c.OnFailure(changedHeaders(http.CanonicalHeaderKey(name) + " header"))
 				before, _ := first.get(name)
 				if after, _ := r.get(name); after != before {
 					c.Broken(conformance.Break{Law: ended, Reason: "the same request is sent anew: " + name, Expected: before, Seen: after})
@@ -58,6 +65,7 @@ func clientReconnectCases() []conformance.Case {
 			c.reports(reported, "an event without an id does not take the id away", "id: 4\ndata: 1\n\ndata: 2\n\n", "4")
 		}, again),
 		clientCase("reconnect/keeps-the-id", "an id stays over connections that bring none", []string{reported}, func(c *client) {
+			c.onEnd.when, c.onID = afterNoEvent, circumstance{when: "after a connection that brought no id", always: true}
 			s := c.start()
 			s.request.send(soon + "id: 4\ndata: 1\n\n")
 			s.over()
@@ -81,6 +89,7 @@ func clientReconnectCases() []conformance.Case {
 			}
 		}, again),
 		clientCase("reconnect/new-id", "a further stream's id replaces the older", []string{reported}, func(c *client) {
+			c.onID.when = newerID
 			s := c.start()
 			s.request.send(soon + "id: 4\ndata: 1\n\n")
 			s.over()
@@ -97,6 +106,7 @@ func clientReconnectCases() []conformance.Case {
 			c.reports(none, "a client that never saw an id reports none", "data: 1\n\n", "")
 		}, again),
 		clientCase("reconnect/starting-id", "a client that was given an id reports it at once", []string{reported}, func(c *client) {
+			c.onID.when = newerID
 			s := c.openWith(sseclient.Order{LastEventID: "41"})
 			s.lastEventID(s.first(), reported, "the id that a client was given is its last event id", "41")
 			s.request.stream()
@@ -130,6 +140,7 @@ func (s *source) givesUp(law, reason string) {
 	if !s.ends() {
 		s.c.Broken(conformance.Break{
 			Law: law, Reason: reason, Expected: "the end of the connection", Seen: fmt.Sprintf("it is open after %v", s.c.patience()), Timed: true,
+			Symptom: afterClose(conformance.SymptomStaysOpen, "Keeps the connection open"),
 		})
 	}
 }

@@ -14,6 +14,7 @@ func clientRedirectCases() []conformance.Case {
 	var cases []conformance.Case
 	for _, status := range redirects {
 		cases = append(cases, clientCase("status/"+status[:3], "a first request is redirected by "+status[:3], []string{follows}, func(c *client) {
+			c.onEvents.when = "after a redirect"
 			s := c.open()
 			s.first()
 			s.redirect(status)
@@ -24,6 +25,7 @@ func clientRedirectCases() []conformance.Case {
 	}
 	return append(cases,
 		clientCase("status/307-on-reconnect", "a reconnecting request is redirected", []string{follows}, func(c *client) {
+			c.onEvents.when, c.onID.when = "after a redirect", "when the request is redirected"
 			s := c.start()
 			s.request.send(soon + "id: 4\ndata: 1\n\n")
 			s.over()
@@ -72,6 +74,7 @@ func (s *source) elsewhere(law, reason string) *clientRequest {
 		s.collect(0, 0)
 		s.c.Stopped(conformance.Break{
 			Law: law, Reason: reason, Expected: "a request for " + s.path, Seen: "none; the client is " + s.condition(), Timed: true,
+			Symptom: s.notFollowed(),
 		})
 	}
 	return s.request

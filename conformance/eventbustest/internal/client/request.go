@@ -19,6 +19,7 @@ func clientRequestCases() []conformance.Case {
 		clientCase("reconnect/no-caches", "the request asks caches to stand aside", []string{caches}, func(c *client) {
 			value, _ := c.open().first().get("Cache-Control")
 			if !strings.Contains(value, "no-cache") && !strings.Contains(value, "no-store") {
+				c.OnFailure(misbehaves(conformance.SymptomMissing, "Cache-Control", "Requests a stream without Cache-Control: no-cache"))
 				c.Broken(conformance.Break{Law: caches, Reason: "no cache answers a request for a stream", Expected: "Cache-Control: no-cache or no-store", Seen: "Cache-Control: " + display(value)})
 			}
 		}),
@@ -30,6 +31,10 @@ func clientRequestCases() []conformance.Case {
 			s.over()
 			second, _ := s.again().get("X-Assay")
 			if first != "here" || second != "here" {
+				c.OnFailure(changedHeaders("application's headers"))
+				if first != "here" {
+					c.OnFailure(misbehaves(conformance.SymptomMissing, "application's headers", "Does not send the application's headers"))
+				}
 				c.Broken(conformance.Break{Law: ended, Reason: "the same request is sent anew", Expected: "X-Assay: here, twice", Seen: display(first) + ", then " + display(second)})
 			}
 		}, again, sseclient.Headers),
@@ -38,24 +43,33 @@ func clientRequestCases() []conformance.Case {
 
 func clientStateCases() []conformance.Case {
 	state := clientLaw("036")
+	const notOpen = "Does not report the state open when the response header has arrived"
+	wrongState := func(headline string) conformance.Symptom {
+		return misbehaves(conformance.SymptomChanged, "state", headline)
+	}
 	return []conformance.Case{
 		clientCase("reconnect/state-open", "a source is open once the head is in", []string{state}, func(c *client) {
 			s := c.open()
 			r := s.first()
+			c.OnFailure(wrongState("Does not report the state connecting before the response has arrived"))
 			s.is(sseclient.Connecting, state, "before an answer the source is connecting")
 			r.stream()
+			c.OnFailure(wrongState(notOpen))
 			s.becomes(sseclient.Open, state, "a 200 of the right type opens the source, before any event")
 		}, sseclient.StateReported),
 		clientCase("reconnect/state-connecting", "a source that waits is connecting", []string{state}, func(c *client) {
 			s := c.start()
 			s.request.send("retry: 600000\ndata: 1\n\n")
+			c.OnFailure(wrongState(notOpen))
 			s.becomes(sseclient.Open, state, "a 200 of the right type opens the source")
 			s.over()
+			c.OnFailure(wrongState("Does not report the state connecting while it waits to reconnect"))
 			s.becomes(sseclient.Connecting, state, "a source that waits to reconnect is connecting")
 		}, sseclient.StateReported, again),
 		clientCase("reconnect/state-closed", "a source that failed is closed", []string{state}, func(c *client) {
 			s := c.open()
 			s.first().answer("404 Not Found", "Content-Type: text/event-stream\r\n", "")
+			c.OnFailure(wrongState("Does not report the state closed after it has failed the connection"))
 			s.becomes(sseclient.Closed, state, "a status other than 200 closes the source")
 		}, sseclient.StateReported),
 	}
@@ -65,7 +79,11 @@ func clientStateCases() []conformance.Case {
 func (s *source) becomes(want, law, reason string) {
 	s.c.Step()
 	if !s.until(func() bool { return s.state == want }) {
-		s.c.Broken(conformance.Break{Law: law, Reason: reason, Expected: want, Seen: s.condition(), Timed: true})
+		b := conformance.Break{Law: law, Reason: reason, Expected: want, Seen: s.condition(), Timed: true}
+		if answered := s.request; want == sseclient.Closed && s.watch() {
+			b.Symptom = s.notRefused(answered) // the state is true
+		}
+		s.c.Broken(b)
 	}
 }
 

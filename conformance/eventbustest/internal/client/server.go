@@ -21,6 +21,10 @@ type clientRequest struct {
 	target string
 	header map[string][]string // by lower-case name
 	at     time.Time           // when it was complete
+
+	// Of the answer.
+	status, contentType string
+	sent                []string // the pieces of a stream's body
 }
 
 // under reports whether the request is for a path or for one below it, as clients of the daemon make.
@@ -112,10 +116,18 @@ func (r *clientRequest) stream() { r.octets(streamHead) }
 
 // streamAs is stream with another content type line; empty: none.
 func (r *clientRequest) streamAs(status, contentType string) {
+	r.status, r.contentType = status[:3], contentType
 	if contentType != "" {
 		contentType = "Content-Type: " + contentType + "\r\n"
 	}
 	r.octets("HTTP/1.1 " + status + "\r\n" + contentType + crossOrigin + "Connection: close\r\nTransfer-Encoding: chunked\r\n\r\n")
+}
+
+// noContent answers with status 204, which has neither length nor body.
+func (r *clientRequest) noContent() {
+	r.status = "204"
+	r.octets("HTTP/1.1 204 No Content\r\n" + crossOrigin + "Connection: close\r\n\r\n")
+	r.conn.Close()
 }
 
 // chunked is one chunk of the transfer coding.
@@ -124,6 +136,7 @@ func chunked(text string) string { return fmt.Sprintf("%x\r\n%s\r\n", len(text),
 // send sends a piece of the body as one chunk.
 func (r *clientRequest) send(text string) {
 	if text != "" {
+		r.sent = append(r.sent, text)
 		r.octets(chunked(text))
 	}
 }
@@ -153,6 +166,10 @@ func (r *clientRequest) reset() time.Time {
 
 // answer sends a whole response and closes.
 func (r *clientRequest) answer(status, headers, body string) {
+	r.status = status[:3]
+	if contentType, ok := strings.CutPrefix(headers, "Content-Type: "); ok {
+		r.contentType = strings.TrimSpace(contentType)
+	}
 	r.octets(fmt.Sprintf("HTTP/1.1 %s\r\n%s%sConnection: close\r\nContent-Length: %d\r\n\r\n%s", status, headers, crossOrigin, len(body), body))
 	r.conn.Close()
 }

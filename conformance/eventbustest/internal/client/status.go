@@ -10,16 +10,14 @@ func clientStatusCases() []conformance.Case {
 	cases := []conformance.Case{
 		clientCase("status/204", "a first answer of 204 ends the source", []string{stop}, func(c *client) {
 			s := c.open()
-			s.first().octets("HTTP/1.1 204 No Content\r\n" + crossOrigin + "Connection: close\r\n\r\n")
-			s.request.conn.Close()
+			s.first().noContent()
 			s.asksNoMore(stop, "204 tells a client to stop")
 		}, again),
 		clientCase("status/204-on-reconnect", "204 on a reconnect ends the source", []string{stop}, func(c *client) {
 			s := c.start()
 			s.request.send(soon + "data: 1\n\n")
 			s.over()
-			s.again().octets("HTTP/1.1 204 No Content\r\n" + crossOrigin + "Connection: close\r\n\r\n")
-			s.request.conn.Close()
+			s.again().noContent()
 			s.asksNoMore(stop, "204 tells a client to stop")
 		}, again),
 		clientCase("status/404-on-reconnect", "404 on a reconnect ends the source", []string{only200}, func(c *client) {
@@ -77,10 +75,14 @@ func clientStatusCases() []conformance.Case {
 			s.refused(kind, "only text/event-stream is a stream")
 		}))
 	}
-	for _, t := range []struct{ name, value string }{
-		{"parameters", "text/event-stream; charset=utf-8; x=y"}, {"quoted-parameter", `text/event-stream;x="a;b, c"`}, {"letter-case", "Text/Event-STREAM"}, {"padded", "  text/event-stream ;charset=utf-8"},
+	for _, t := range []struct{ name, has, value string }{
+		{"parameters", "parameters", "text/event-stream; charset=utf-8; x=y"},
+		{"quoted-parameter", "a quoted parameter", `text/event-stream;x="a;b, c"`},
+		{"letter-case", "upper-case letters", "Text/Event-STREAM"},
+		{"padded", "white space around the type", "  text/event-stream ;charset=utf-8"},
 	} {
 		cases = append(cases, clientCase("status/type-with-"+t.name, "200 with content type "+display(t.value), []string{kind}, func(c *client) {
+			c.onEvents = circumstance{when: "when Content-Type has " + t.has, cause: "Content-Type", always: t.name == "parameters"}
 			s := c.open()
 			s.first().streamAs("200 OK", t.value)
 			s.request.send("data: 1\n\n")
@@ -96,6 +98,12 @@ func (s *source) refused(law, reason string, before ...sseclient.Event) {
 	s.asksNoMore(law, reason)
 	s.collect(0, 0)
 	if got := byData.list(s.events); got != byData.list(before) {
-		s.c.Broken(conformance.Break{Law: law, Reason: reason, Expected: byData.list(before), Seen: got})
+		b := conformance.Break{Law: law, Reason: reason, Expected: byData.list(before), Seen: got}
+		if reaction(s.events, false) == "" {
+			s.misread(b, byData, before, s.events, true)
+			return
+		}
+		b.Symptom = s.notRefused(s.request)
+		s.c.Broken(b)
 	}
 }

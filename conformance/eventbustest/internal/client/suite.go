@@ -2,6 +2,7 @@ package client
 
 import (
 	"slices"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
@@ -37,7 +38,7 @@ func Suite() *conformance.Suite {
 		SelfTest:   []string{"eventbus/client/field/*"},
 		Probe:      clientProbe,
 		Alive:      clientAlive,
-		Invariants: []string{lawEnded, lawBroken},
+		Invariants: append(featureLaws(), lawEnded, lawBroken),
 	}
 }
 
@@ -55,7 +56,7 @@ func clientCase(name, title string, laws []string, run func(*client), needs ...s
 // runClient makes a case of what is written against client.
 var runClient = conformance.With(clientOf)
 
-func clientOf(t *conformance.T) *client { return &client{T: t} }
+func clientOf(t *conformance.T) *client { return &client{T: t, replies: 4, began: time.Now()} }
 
 // again is the option of a client that asks again after a stream has ended, which the probe finds out.
 const again = "again"

@@ -39,6 +39,11 @@ func When(s conformance.Symptom, circumstance string) conformance.Symptom {
 	return s
 }
 
+// Vague reports whether a headline needs a circumstance to identify a fault.
+func Vague(s conformance.Symptom) bool {
+	return s.Subject == "" || s.Headline == "Changes the "+s.Subject || s.Headline == "Truncates the "+s.Subject
+}
+
 // Compare classifies the difference between two sequences of events. It returns the zero Symptom if there is none.
 func Compare(sent, got []Event) conformance.Symptom {
 	lost, extra := without(sent, got), without(got, sent)
@@ -49,6 +54,8 @@ func Compare(sent, got []Event) conformance.Symptom {
 		return symptom(conformance.SymptomReordered, "", "Delivers events out of order")
 	case extra == nil:
 		return Lost()
+	case len(sent) > 1 && len(got) > 1 && got[0] == sent[0] && got[1].Data == sent[0].Data+"\n"+sent[1].Data:
+		return symptom(conformance.SymptomChanged, Data, "Repeats the data of earlier events in the next event")
 	case len(sent) == len(got):
 		i := 0
 		for sent[i] == got[i] {

@@ -130,20 +130,24 @@ func (s *subscriber) damage(n int, before, after string) conformance.Symptom {
 			return unsplit(after, line)
 		}
 	}
-	return at(s.line(n), eventdiff.Value(eventdiff.Data, want, got))
+	symptom := eventdiff.Value(eventdiff.Data, want, got)
+	if eventdiff.Vague(symptom) {
+		symptom = eventdiff.When(symptom, whenText(before+"x"+after))
+	}
+	return at(s.line(n), symptom)
 }
 
-// whose names the most unusual feature of a text.
-func whose(text string) string {
+// whenText names the most unusual feature of a text.
+func whenText(text string) string {
 	switch {
 	case len(text) > 1000:
-		return "that are large"
+		return "when the data is large"
 	case strings.ContainsAny(text, "\r\n"):
-		return "whose data has several lines"
+		return "when the data has several lines"
 	case notASCII(text):
-		return "whose data is not ASCII"
+		return "when the data is not ASCII"
 	case text != "x":
-		return "whose data has spaces or punctuation"
+		return "when the data has spaces or punctuation"
 	}
 	return ""
 }

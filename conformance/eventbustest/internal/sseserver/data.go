@@ -68,7 +68,7 @@ func survives(h *history, what, before, after string) {
 		return b
 	}
 	if s.events[n] == nil {
-		b.Symptom, h.when = eventdiff.Lost(), whose(before+"x"+after)
+		b.Symptom, h.when = eventdiff.Lost(), whenText(before+"x"+after)
 		h.undelivered(b)
 	}
 	for _, e := range s.All(wire.Containing(h.token(n))) {

@@ -46,7 +46,7 @@ func Suite() *conformance.Suite {
 		SelfTest:   []string{"eventbus/sse/data/*"},
 		Probe:      probe,
 		Alive:      func(_ context.Context, t *conformance.T) { t.Dial("alive").Close() },
-		Invariants: []string{lawDelivery},
+		Invariants: []string{lawDelivery, lawData, lawResume}, // any case may run the controls
 		Death:      lawDelivery,
 	}
 }

@@ -1,0 +1,232 @@
+package client
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/adapters/sseclient"
+	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
+	"github.com/assay/assay/model/eventbusmodel"
+)
+
+// A search looks for the feature of a stream that a failure needs. A feature is the cause if the client misreads its shortest
+// stream too, and reads the case's stream once the feature is removed. The model says how each stream is to be read.
+type search struct {
+	c      *client
+	field  string // that was wrong: data, event, id or retry
+	header bool   // the id was wrong in Last-Event-ID
+	law    string // of the check that failed
+	short  bool   // events stayed away
+}
+
+// A cause is a feature and how the client misread a stream with it.
+type cause struct {
+	feature
+	conformance.Break
+	*outcome
+}
+
+// covers reports whether a law speaks of the feature.
+func (f feature) covers(law string) bool {
+	return slices.ContainsFunc(strings.Fields(f.laws), func(number string) bool { return clientLaw(number) == law })
+}
+
+func (f feature) parted() bool { return strings.Contains(f.shortest, "|") }
+
+// remove returns a stream without the feature, and whether it had it.
+func (q search) remove(f feature, reads []string) (rest []string, had bool) {
+	body := strings.Join(reads, "")
+	has := func(l line) bool { return f.has(l) && (q.field != "retry" || l.is("retry") && f.covers(q.law)) }
+	switch {
+	case f.field != "" && f.field != q.field && q.field != "data", f.silent && !q.short, !slices.ContainsFunc(linesOf(body), has):
+		return nil, false
+	case f.silent, f.parted() && len(body) > 2000: // the network parts a long body
+		return nil, true
+	case f.parted():
+		return []string{body}, len(reads) > 1
+	case f.without != nil:
+		return []string{f.without(body)}, true
+	}
+	return []string{withoutLines(body, f.has)}, true
+}
+
+// misreads sends a stream and returns how the client's reading differs from the model's; nil if it does not or cannot be told.
+func (q search) misreads(f feature, reads []string) (found *cause, told bool) {
+	if f.silent {
+		o := q.c.trySilence(f.shortest)
+		if o == nil || !o.held {
+			return nil, o != nil
+		}
+		return &cause{f, conformance.Break{Expected: "the event at once", Seen: "it came only with the next", Timed: true, Symptom: eventdiff.Held()}, o}, true
+	}
+	header := q.header && f.field == "id"
+	if header && !strings.Contains(reads[0], "retry") {
+		reads = slices.Concat([]string{soon + reads[0]}, reads[1:])
+	}
+	body := strings.Join(reads, "")
+	lines := linesOf(body)
+	o := q.c.tryStream(reads, header || len(lines) > 0 && !lines[len(lines)-1].block.ended)
+	if o == nil {
+		return nil, false
+	}
+	by, model := byData, eventbusmodel.ParseStream([]byte(body))
+	var want []sseclient.Event
+	for _, e := range model.Events {
+		want = append(want, sseclient.Event{Type: e.Type, Data: e.Data, ID: e.LastEventID})
+	}
+	got := o.events
+	switch {
+	case q.field == "event":
+		by = byType
+	case q.field == "id" && !q.header:
+		by = byID
+	}
+	if f.field != "" && f.field != "data" && q.field != "data" {
+		// That a block without data yields no event is another feature.
+		got = slices.DeleteFunc(slices.Clone(got), func(e sseclient.Event) bool { return e.Data == "" })
+	}
+	b := conformance.Break{Expected: by.list(want), Seen: by.list(got), Timed: o.stopped && !o.closed, Symptom: by.compare(want, got, !o.stopped)}
+	switch {
+	case header && !o.asked:
+		b.Expected, b.Seen, b.Symptom = "a further request", "none", givesUp("")
+	case header:
+		b.Expected, b.Seen, b.Symptom = showID(model.LastEventID), showID(o.lastEventID), wrongID(model.LastEventID, o.lastEventID)
+	}
+	if b.Symptom.Kind == "" {
+		return nil, true
+	}
+	return &cause{f, b, o}, true
+}
+
+// reads reports whether the client is seen to read a stream as it should.
+func (q search) reads(reads []string) bool {
+	found, told := q.misreads(feature{field: q.field}, reads)
+	return found == nil && told
+}
+
+// find returns the cause of a failure, with its symptom; nil if the stream does not explain it.
+func (q search) find(reads []string) *cause {
+	if q.c.Capabilities().Absent[sseclient.Text] != "" {
+		return nil
+	}
+	if q.field == "retry" {
+		return q.among(reads) // no stream shows the reconnection time, so only the syntax of its line is suspected
+	}
+	// The probe has seen this client read a plain stream, so that one which only stays away is late.
+	if found, _ := q.misreads(plain, []string{plain.shortest}); found != nil && (!found.Timed || found.Symptom.Kind != conformance.SymptomCloses) {
+		found.Symptom.Always = true
+		if found.Symptom.Subject == eventdiff.Type {
+			found.laws = "014"
+		}
+		return found
+	}
+	if found := q.among(reads); found != nil || q.reads(reads) {
+		return found
+	}
+	// No shortest stream fails, so the most unusual feature that the failure needs is named beside it.
+	for _, f := range slices.Backward(features) {
+		if rest, had := q.remove(f, reads); had && rest != nil && q.reads(rest) {
+			if found, _ := q.misreads(feature{field: q.field}, reads); found != nil {
+				found.feature, found.outcome = feature{when: f.when, has: f.has, invalid: f.invalid}, nil
+				return found.named(reads)
+			}
+			break
+		}
+	}
+	return nil
+}
+
+func (q search) among(reads []string) *cause {
+	for i, f := range features {
+		rest, had := q.remove(f, reads)
+		if !had || f.shortest == "" {
+			continue
+		}
+		shortest := strings.Split(f.shortest, "|")
+		found, _ := q.misreads(f, shortest)
+		if found == nil {
+			continue
+		}
+		// Even the shortest stream has other features, such as the two data lines that show a wrong line end.
+		var simpler *cause
+		if !f.silent {
+			simpler = search{c: q.c, field: q.field, header: q.header}.simpler(i, shortest)
+		}
+		if found = cmp.Or(simpler, found.named(shortest)); rest == nil || q.field == "retry" || found.covers(q.law) || q.reads(rest) {
+			return found
+		}
+		if simpler == nil {
+			reads = rest
+		}
+	}
+	return nil
+}
+
+// simpler returns another feature than the i-th that explains the failure of its shortest stream: one whose own shortest stream
+// does without the i-th.
+func (q search) simpler(i int, reads []string) *cause {
+	for j, f := range features {
+		rest, had := q.remove(f, reads)
+		shortest := strings.Split(f.shortest, "|")
+		if _, both := q.remove(features[i], shortest); j == i || !had || f.shortest == "" || both && j > i {
+			continue
+		}
+		if found, _ := q.misreads(f, shortest); found != nil && q.reads(rest) {
+			return found.named(shortest)
+		}
+	}
+	return nil
+}
+
+// named gives the symptom the feature's words, and marks its line.
+func (found *cause) named(reads []string) *cause {
+	s := &found.Symptom
+	switch {
+	case found.headline != "" && (s.Kind != conformance.SymptomCloses || found.field == "id"):
+		s.Headline = found.headline
+	case eventdiff.Vague(*s) || s.Subject == lastEventIDHeader && found.shortest == "":
+		*s = eventdiff.When(*s, found.when)
+	}
+	s.InvalidInput = found.invalid
+	lines := linesOf(strings.Join(reads, ""))
+	if i := slices.IndexFunc(lines, found.has); i >= 0 && s.Evidence == "" {
+		s.Evidence = evidence(lines[i].text)
+	}
+	return found
+}
+
+// report records a failure with its cause, if the search finds one, and else as it stands. A law that the failure does not need
+// is not accused.
+func (q search) report(b conformance.Break, reads []string) {
+	q.law = b.Law
+	c, found := q.c, q.find(reads)
+	if found == nil {
+		c.Broken(b)
+		return
+	}
+	b.Symptom = found.Symptom
+	if found.outcome != nil && c.Verdict() == conformance.Pass {
+		c.Adopt(found.trial)
+		b.Expected, b.Seen = found.Expected, found.Seen
+	}
+	// The laws of the daemon's envelope say the same again for its frames.
+	if found.outcome != nil && (b.Timed || !found.Timed) && !found.covers(b.Law) && strings.HasPrefix(b.Law, clientLaw("")) {
+		c.Untested(b.Law)
+		b.Law, b.Reason = clientLaw(found.laws[:3]), "a shorter stream than this case's is read as the standard says"
+		if found.Symptom.Subject == lastEventIDHeader && found.covers(clientLaw("027")) {
+			b.Law = clientLaw("027")
+		}
+	}
+	c.Broken(b)
+}
+
+// featureLaws are the laws that a search may find broken in any case.
+func featureLaws() (laws []string) {
+	for _, f := range append([]feature{plain, {laws: "027"}}, features...) {
+		laws = append(laws, clientLaw(f.laws[:3]))
+	}
+	slices.Sort(laws)
+	return slices.Compact(laws)
+}

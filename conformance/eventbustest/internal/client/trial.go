@@ -1,0 +1,150 @@
+package client
+
+import (
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/adapters/sseclient"
+)
+
+// An outcome is what a client of its own did in an experiment that looks for the cause of a failure.
+type outcome struct {
+	events      []sseclient.Event
+	lastEventID string // of the next request
+	stopped     bool   // it did not get as far as the barrier
+	closed      bool
+	asked       bool // it made a further request
+	held        bool // its event came only with more data
+	trial       conformance.CaseResult
+}
+
+// outcomes keeps them for the run, since most failing cases ask the same questions.
+type outcomes struct{ sync.Map }
+
+// try runs an experiment; nil if it could not be made.
+func (c *client) try(key string, run func(*client, *outcome)) *outcome {
+	known, _ := c.Capabilities().State.(*outcomes)
+	if known == nil {
+		known = &outcomes{}
+	}
+	if o, ok := known.Load(key); ok {
+		return o.(*outcome)
+	}
+	// A case that runs out of time loses its finding.
+	if time.Since(c.began)+3*c.Timing().Reply > c.Deadline() {
+		return nil
+	}
+	o, done := &outcome{}, false
+	o.trial = c.Try(runClient(func(c *client) {
+		c.replies = 1
+		run(c, o)
+		done = c.Context().Err() == nil
+	}))
+	if !done {
+		return nil
+	}
+	// What rests on a deadline may be different next time.
+	if !o.held && (!o.stopped || o.closed) {
+		known.Store(key, o)
+	}
+	return o
+}
+
+// tryStream sends a body in these reads. With reconnect it ends the stream and sends the barrier on the next.
+func (c *client) tryStream(reads []string, reconnect bool) *outcome {
+	key := "stream "
+	if reconnect {
+		key = "reconnect "
+	}
+	return c.try(key+strings.Join(reads, "|"), func(c *client, o *outcome) {
+		s := c.start()
+		for i, read := range reads {
+			if i > 0 && len(reads) <= 12 {
+				s.pause()
+			}
+			s.request.send(read)
+		}
+		if reconnect {
+			c.replies = 2 // a client that ignores retry waits for 3 s
+			s.over()
+			if o.asked = s.came(); !o.asked {
+				s.collect(0, 0)
+				o.events, o.stopped, o.closed = s.events, true, s.state == sseclient.Closed
+				return
+			}
+			o.lastEventID, _ = s.request.get("Last-Event-ID")
+			s.starts(s.request)
+		}
+		s.drain(o)
+	})
+}
+
+// drain is toBarrier for a client that may hold the barrier back, change it, or join it to what came before.
+func (s *source) drain(o *outcome) {
+	s.request.send("data: " + barrier + "\n\n")
+	s.request.send("data: " + barrier + "\n\n")
+	at := func() int {
+		return slices.IndexFunc(s.events, func(e sseclient.Event) bool { return strings.Contains(strings.ToLower(e.Data), barrier[1:]) })
+	}
+	if !s.until(func() bool { return at() >= 0 }) {
+		o.events, o.stopped, o.closed = s.events, true, s.state == sseclient.Closed
+		return
+	}
+	i := at()
+	if len(strings.TrimSpace(s.events[i].Data)) > len(barrier) {
+		i++
+	}
+	o.events = s.events[:i]
+}
+
+// trySilence sends one event and nothing behind it.
+func (c *client) trySilence(body string) *outcome {
+	return c.try("silence "+body, func(c *client, o *outcome) {
+		s := c.start()
+		s.request.send(body)
+		if !s.until(func() bool { return s.total > 0 }) {
+			s.request.send("data: " + barrier + "\n\n")
+			s.collect(1, c.Timing().Quiet)
+			o.held = s.total > 0
+		}
+	})
+}
+
+// tryAnswer answers the first request, or the second, with something that is no stream but looks like one.
+func (c *client) tryAnswer(status, contentType string, second bool) *outcome {
+	key := "first "
+	if second {
+		key = "second "
+	}
+	return c.try(key+status+contentType, func(c *client, o *outcome) {
+		s := c.open()
+		s.first()
+		if second {
+			c.replies = 2
+			s.request.stream()
+			s.request.send(soon + "data: 1\n\n")
+			if s.over(); !s.came() {
+				c.Stop()
+			}
+		}
+		s.request.answer(status, "Content-Type: "+contentType+"\r\n", soon+"data: no\n\n")
+		o.asked, o.closed = s.watch(), s.state == sseclient.Closed
+		s.collect(0, 0)
+		o.events = s.events
+	})
+}
+
+// tryRedirect redirects the first request.
+func (c *client) tryRedirect(status string) *outcome {
+	return c.try("redirect "+status, func(c *client, o *outcome) {
+		s := c.open()
+		s.first()
+		s.redirect(status)
+		o.asked = s.came()
+		s.collect(0, 0)
+		o.stopped, o.closed = !o.asked, s.state == sseclient.Closed
+	})
+}
