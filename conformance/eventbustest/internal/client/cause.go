@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
 	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
 	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/spec"
 )
 
 // A search looks for the feature of a stream that a failure needs. A feature is the cause if the client misreads its shortest
@@ -40,7 +42,7 @@ func (q search) remove(f feature, reads []string) (rest []string, had bool) {
 	body := strings.Join(reads, "")
 	has := func(l line) bool { return f.has(l) && (q.field != "retry" || l.is("retry") && f.covers(q.law)) }
 	switch {
-	case f.field != "" && f.field != q.field && q.field != "data", f.silent && !q.short, !slices.ContainsFunc(linesOf(body), has):
+	case f.field != "" && f.field != q.field && q.field != "data", f.silent && !q.short && complete(f.shortest), !slices.ContainsFunc(linesOf(body), has):
 		return nil, false
 	case f.silent, f.parted() && len(body) > 2000: // the network parts a long body
 		return nil, true
@@ -56,18 +58,22 @@ func (q search) remove(f feature, reads []string) (rest []string, had bool) {
 func (q search) misreads(f feature, reads []string) (found *cause, told bool) {
 	if f.silent {
 		o := q.c.trySilence(f.shortest)
-		if o == nil || !o.held {
-			return nil, o != nil
+		switch {
+		case o == nil:
+			return nil, false
+		case o.held:
+			return &cause{f, conformance.Break{Expected: "the event at once", Seen: "it came only with the next", Timed: true, Symptom: eventdiff.Held()}, o}, true
+		case len(o.events) > 0:
+			return &cause{f, conformance.Break{Expected: "no event yet", Seen: byData.list(o.events), Symptom: byData.compare(nil, o.events, true)}, o}, true
 		}
-		return &cause{f, conformance.Break{Expected: "the event at once", Seen: "it came only with the next", Timed: true, Symptom: eventdiff.Held()}, o}, true
+		return nil, true
 	}
 	header := q.header && f.field == "id"
 	if header && !strings.Contains(reads[0], "retry") {
 		reads = slices.Concat([]string{soon + reads[0]}, reads[1:])
 	}
 	body := strings.Join(reads, "")
-	lines := linesOf(body)
-	o := q.c.tryStream(reads, header || len(lines) > 0 && !lines[len(lines)-1].block.ended)
+	o := q.c.tryStream(reads, header || !complete(body))
 	if o == nil {
 		return nil, false
 	}
@@ -90,7 +96,7 @@ func (q search) misreads(f feature, reads []string) (found *cause, told bool) {
 	b := conformance.Break{Expected: by.list(want), Seen: by.list(got), Timed: o.stopped && !o.closed, Symptom: by.compare(want, got, !o.stopped)}
 	switch {
 	case header && !o.asked:
-		b.Expected, b.Seen, b.Symptom = "a further request", "none", givesUp("")
+		b.Expected, b.Seen, b.Symptom = "a further request", "none", givesUp("reconnection")
 	case header:
 		b.Expected, b.Seen, b.Symptom = showID(model.LastEventID), showID(o.lastEventID), wrongID(model.LastEventID, o.lastEventID)
 	}
@@ -120,6 +126,11 @@ func (q search) find(reads []string) *cause {
 		if found.Symptom.Subject == eventdiff.Type {
 			found.laws = "014"
 		}
+		if lost := found.Symptom.Kind == conformance.SymptomMissing && found.Symptom.Subject == ""; lost && len(found.events) == 3 && found.events[0].Data == "two" {
+			found.Symptom.Headline = "Loses the first event of a stream"
+		} else if lost && len(found.events) == 1 {
+			found.Symptom.Headline = "Delivers only one of several events that arrive together"
+		}
 		return found
 	}
 	if found := q.among(reads); found != nil || q.reads(reads) {
@@ -130,6 +141,9 @@ func (q search) find(reads []string) *cause {
 		if rest, had := q.remove(f, reads); had && rest != nil && q.reads(rest) {
 			if found, _ := q.misreads(feature{field: q.field}, reads); found != nil {
 				found.feature, found.outcome = feature{when: f.when, has: f.has, invalid: f.invalid}, nil
+				if f.parted() {
+					found.headline = f.headline // its shortest stream was read at once
+				}
 				return found.named(reads)
 			}
 			break
@@ -170,7 +184,7 @@ func (q search) simpler(i int, reads []string) *cause {
 	for j, f := range features {
 		rest, had := q.remove(f, reads)
 		shortest := strings.Split(f.shortest, "|")
-		if _, both := q.remove(features[i], shortest); j == i || !had || f.shortest == "" || both && j > i {
+		if _, both := q.remove(features[i], shortest); j == i || !had || rest == nil || f.shortest == "" || both && j > i {
 			continue
 		}
 		if found, _ := q.misreads(f, shortest); found != nil && q.reads(rest) {
@@ -183,10 +197,15 @@ func (q search) simpler(i int, reads []string) *cause {
 // named gives the symptom the feature's words, and marks its line.
 func (found *cause) named(reads []string) *cause {
 	s := &found.Symptom
+	// A headline about the type or the id would be wrong for a client that loses the whole event.
+	fits := s.Kind != conformance.SymptomCloses
+	if found.field == "event" || found.field == "id" {
+		fits = s.Subject != "" && s.Subject != eventdiff.Data
+	}
 	switch {
-	case found.headline != "" && (s.Kind != conformance.SymptomCloses || found.field == "id"):
+	case found.headline != "" && fits:
 		s.Headline = found.headline
-	case eventdiff.Vague(*s) || s.Subject == lastEventIDHeader && found.shortest == "":
+	case eventdiff.Vague(*s) || s.Kind == conformance.SymptomCloses || s.Subject == lastEventIDHeader && found.shortest == "":
 		*s = eventdiff.When(*s, found.when)
 	}
 	s.InvalidInput = found.invalid
@@ -211,8 +230,7 @@ func (q search) report(b conformance.Break, reads []string) {
 		c.Adopt(found.trial)
 		b.Expected, b.Seen = found.Expected, found.Seen
 	}
-	// The laws of the daemon's envelope say the same again for its frames.
-	if found.outcome != nil && (b.Timed || !found.Timed) && !found.covers(b.Law) && strings.HasPrefix(b.Law, clientLaw("")) {
+	if found.outcome != nil && (b.Timed || !found.Timed) && !found.covers(b.Law) && replaceable(b.Law) {
 		c.Untested(b.Law)
 		b.Law, b.Reason = clientLaw(found.laws[:3]), "a shorter stream than this case's is read as the standard says"
 		if found.Symptom.Subject == lastEventIDHeader && found.covers(clientLaw("027")) {
@@ -220,6 +238,19 @@ func (q search) report(b conformance.Break, reads []string) {
 		}
 	}
 	c.Broken(b)
+}
+
+var catalogue = sync.OnceValues(spec.Load)
+
+// replaceable reports whether a finding under a law may move to that of a feature. The laws of the daemon's envelope say the
+// same again for its frames, and a lax finding must not become a failure in one attempt and not in the next.
+func replaceable(id string) bool {
+	laws, err := catalogue()
+	if err != nil {
+		return false
+	}
+	law, _ := laws.Law(id)
+	return law.Level == spec.Must && strings.HasPrefix(id, clientLaw(""))
 }
 
 // featureLaws are the laws that a search may find broken in any case.

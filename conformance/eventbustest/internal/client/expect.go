@@ -105,7 +105,7 @@ func (s *source) differs(by look, law, reason string, got []sseclient.Event, com
 	b := conformance.Break{Law: law, Reason: reason, Expected: by.list(want), Seen: by.list(got)}
 	if !complete {
 		b.Seen += "; and nothing of the next event, the client is " + s.condition()
-		b.Timed = s.state != sseclient.Closed
+		b.Timed = s.state != sseclient.Closed && !slices.ContainsFunc(got, holdsBarrier)
 	}
 	if s.misread(b, by, want, got, complete); !complete {
 		s.c.Stop()

@@ -134,6 +134,85 @@ var clientFaults = []struct{ fault, red string }{
 	{"asks for maxQueued always", "reconnect/asks-for-max-queued"},
 }
 
+// clientHeadlines have cases that a fault turns red, and the one headline that all must give.
+var clientHeadlines = []struct{ fault, cases, headline string }{
+	{"keeps the last data", "{field/data-lines,parse/cr,parse/octet-by-octet}", "Keeps only the last line of the data"},
+	{"lines are events", "{field/type,id/cut-block,parse/crlf}", "Dispatches an event at its first data line instead of at the blank line"},
+	{"takes NUL", "id/nul", "Does not ignore an id that contains a NUL"},
+	{"keeps the last LF", "{parse/one-event,field/type}", "Leaves an extra line feed at the end of the data"},
+	{"reports no id", "{id/smaller,reconnect/starting-id}", "Reconnects without Last-Event-ID"},
+	{"lowers types", "field/odd-types", "Changes the letter case of the event type"},
+	{"retries 5xx", "status/5*", "Reconnects after a response with a 5xx status"},
+	{"retries 204", "status/204*", "Reconnects after a response with status 204"},
+	{"joins with CR LF", "field/*", "Changes the line ends of the data"},
+	{"decodes each read", "parse/characters-parted", "Destroys a multi-byte character that arrives in two reads"},
+	{"splits at separators", "field/*", "Truncates the data when a value contains Unicode line separators"},
+	{"caps retry", "retry/waits", "Does not wait for the time that the retry field sets"},
+	{"zero is no id", "id/*", "Reconnects without Last-Event-ID when the id is 0"},
+	{"escapes ids", "{id/*,deviant/split-*}", "Changes an id that has spaces or punctuation"},
+	{"drops repeated ids", "id/stays", "Stops delivering events when an event has an id"},
+	{"follows old redirects", "status/307*", "Does not follow a 307 redirect"},
+	{"type before data only", "{field/*,parse/fields-parted}", "Ignores an event field that follows the data"},
+	{"loses the first", "parse/{lf,order}", "Loses the first event of a stream"},
+	{"one event a read", "parse/{lf,order}", "Delivers only one of several events that arrive together"},
+	{"keeps data", "parse/{lf,utf-8}", "Repeats the data of earlier events in the next event"},
+	{"comments dispatch", "field/*", "Does not ignore comment lines"},
+	{"forgets Accept", "reconnect/same-request", "Drops or changes the Accept header when it reconnects"},
+}
+
+func TestOneFaultHasOneHeadline(t *testing.T) {
+	t.Parallel()
+	for _, f := range testtier.Pick(clientHeadlines[:6], clientHeadlines) {
+		t.Run(f.fault, func(t *testing.T) {
+			t.Parallel()
+			for _, finding := range deviations(t, f.cases, f.fault) {
+				if finding.Headline != f.headline {
+					t.Errorf("%+v", finding)
+				}
+			}
+		})
+	}
+}
+
+// A case about line ends fails on a client that only mishandles data lines, but not under the law of line ends.
+func TestLawThatIsKeptIsNotAccused(t *testing.T) {
+	t.Parallel()
+	for _, f := range deviations(t, "parse/crlf", "keeps the last data") {
+		if f.Law != clientLaw("011") || f.Expected != `"one\ntwo"` {
+			t.Errorf("%+v", f)
+		}
+	}
+}
+
+func TestTwoFaultsHaveTwoHeadlines(t *testing.T) {
+	t.Parallel()
+	headlines := map[string]bool{}
+	for _, f := range deviations(t, "parse/{lf,cr,lf-cr}", "keeps the last data", "knows no lone CR") {
+		headlines[f.Headline] = true
+	}
+	if len(headlines) != 2 {
+		t.Error(headlines)
+	}
+}
+
+// deviations returns what some cases find of a client with faults, which is something.
+func deviations(t *testing.T, cases string, faults ...string) (all []conformance.Finding) {
+	t.Helper()
+	res, err := conformance.Run(t.Context(), faultySuite(faults...), conformance.Config{
+		Target: suitetest.Target(t, "ref"), Selection: conformance.Selection{Only: []string{"eventbus/client/" + cases}},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range res.Cases {
+		all = append(all, slices.DeleteFunc(c.Findings, func(f conformance.Finding) bool { return !f.Verdict.Deviation() })...)
+	}
+	if len(all) == 0 {
+		t.Errorf("nothing was found: %v", res.Footer.Counts)
+	}
+	return all
+}
+
 // clientRecords are the cases that record what the standard leaves open, and so are never red.
 var clientRecords = []string{
 	"reconnect/accept", "reconnect/id-of-events-behind", "reconnect/first-unanswered", "status/address-after-a-redirect", "parse/frames-deviations",
@@ -170,7 +249,25 @@ func TestClientFaults(t *testing.T) {
 		}
 		all = append(all, b)
 	}
+	for _, b := range all {
+		requireHeadlines(t, b.Suite)
+	}
 	tiered.GoesRed(t, 6, all, slices.DeleteFunc(Suite().Cases, func(c conformance.Case) bool { return records(c.ID) }))
+}
+
+// requireHeadlines has every case of a suite report a deviation that lacks a headline.
+func requireHeadlines(t *testing.T, suite *conformance.Suite) {
+	for i, c := range suite.Cases {
+		suite.Cases[i].Run = func(ctx context.Context, judge *conformance.T) {
+			res := judge.Try(c.Run)
+			for _, f := range res.Findings {
+				if f.Verdict.Deviation() && (f.Headline == "" || f.Kind == "" || f.Consequence == "") {
+					t.Errorf("%s: %+v", c.ID, f)
+				}
+			}
+			judge.Adopt(res, res.Findings...)
+		}
+	}
 }
 
 func TestFaultlessClient(t *testing.T) {

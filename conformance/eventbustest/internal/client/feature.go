@@ -21,7 +21,7 @@ type feature struct {
 	// field is the only field that it can spoil; empty: any. Every feature can cost an event.
 	field   string
 	invalid bool // no correct server sends it
-	silent  bool // nothing follows the shortest stream
+	silent  bool // nothing follows the shortest stream, since the time of its event matters
 }
 
 // plain is the stream without any feature.
@@ -29,15 +29,19 @@ var plain = feature{laws: "009", has: func(line) bool { return true }, shortest:
 
 // features are in the order in which they are suspected: a fault in one may show in later ones.
 var features = []feature{
-	{laws: "010", silent: true, has: plain.has, shortest: "data: one\n\n", headline: "Holds an event back until more data follows"},
+	{laws: "010", silent: true, has: plain.has, shortest: "data: one\n\n"},
+	{
+		laws: "009 011 016 020", silent: true, has: func(l line) bool { return l.text != "" && strings.HasPrefix(l.previous, "data") || !l.block.ended },
+		shortest: "data: one\n", headline: "Dispatches an event at its first data line instead of at the blank line",
+	},
 
 	// Reads.
-	{laws: "004", when: "when a line arrives in two reads", has: plain.has, shortest: "data: o|ne\n\nda|ta: two\n\n", headline: "Misreads a line that arrives in two reads"},
-	{laws: "004", when: "when an event arrives in two reads", has: plain.has, shortest: "data: one\n|\ndata: two|\n\n", headline: "Misreads an event whose blank line arrives in a later read"},
+	{laws: "004", when: "when the stream arrives in several reads", has: plain.has, shortest: "data: o|ne\n\nda|ta: two\n\n", headline: "Misreads a line that arrives in two reads"},
+	{laws: "004", when: "when the stream arrives in several reads", has: plain.has, shortest: "data: one\n|\ndata: two|\n\n", headline: "Misreads an event whose blank line arrives in a later read"},
 
 	// Line ends.
 	{
-		laws: "003 010", when: "when lines end with CR LF", has: func(l line) bool { return strings.HasPrefix(l.end, "\r") },
+		laws: "003 010", when: "when lines end with CR or CR LF", has: func(l line) bool { return strings.HasPrefix(l.end, "\r") },
 		without: strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace, shortest: "event: x\r\ndata: one\r\ndata: two\r\n\r\n", headline: "Does not take CR LF for one line end",
 	},
 	{
@@ -47,7 +51,7 @@ var features = []feature{
 	{laws: "010", silent: true, has: endsWith("\r"), shortest: "data: one\r\r", headline: "Holds an event that ends with CR back until more data follows"},
 	{laws: "010", silent: true, has: endsWith("\r\n"), shortest: "data: one\r\n\r\n", headline: "Holds an event that ends with CR LF back until more data follows"},
 	{
-		laws: "003", when: "when line ends are mixed", has: func(l line) bool { return l.end != "\n" && l.end != "" }, without: strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace,
+		laws: "003", when: "when lines end with CR or CR LF", has: func(l line) bool { return l.end != "\n" && l.end != "" }, without: strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace,
 		shortest: "data: one\n\rdata: two\r\n\ndata: three\n\r\ndata: four\n\n", headline: "Misses the blank line after an event when line ends are mixed",
 	},
 	{laws: "003 004", when: "when CR and LF arrive in two reads", has: endsWith("\r\n"), shortest: "data: one\r|\ndata: two\r\n\r\n", headline: "Takes CR LF for two line ends when it arrives in two reads"},
@@ -59,12 +63,12 @@ var features = []feature{
 	},
 	{laws: "006 022", when: "when a value contains a colon", has: valueWith(":"), shortest: "data: a:b: c\n\n", headline: "Does not split a line at its first colon only"},
 	{laws: "006 024", when: "when a value has white space at an end", has: padded, shortest: "data:   one  \n\n"},
-	{laws: "006", when: "when a value has a tab at an end", has: padded, shortest: "data:\tone\t\n\n"},
+	{laws: "006", when: "when a value has white space at an end", has: padded, shortest: "data:\tone\t\n\n"},
 	{laws: "001 022", when: "when a value is not ASCII", has: notASCII, shortest: "data: naïve 日本 😀 text\n\n"},
 	{laws: "004 002", when: "when a character arrives in two reads", has: notASCII, shortest: "data: a\xe6\x97|\xa5b\n\n", headline: "Destroys a multi-byte character that arrives in two reads"},
 	{laws: "006 018", when: "when a value contains a NUL", has: valueWith("\x00"), shortest: "data: a\x00b\n\n", field: "data"},
 	{laws: "006", when: "when a value contains control characters", has: valueWith("\x01\x1b\x7f\v\f"), shortest: "data: a\x01b\x1bc\x7fd\n\n"},
-	{laws: "006", when: "when a value contains Unicode separators", has: valueWith("\v\f\u0085\u2028\u2029"), shortest: "data: a\vb\fc\u0085d\u2028e\u2029f\n\n"},
+	{laws: "006", when: "when a value contains Unicode line separators", has: valueWith("\v\f\u0085\u2028\u2029"), shortest: "data: a\vb\fc\u0085d\u2028e\u2029f\n\n"},
 	{
 		laws: "001", when: "when the stream is not valid UTF-8", invalid: true, has: func(l line) bool { return !utf8.ValidString(l.text) },
 		shortest: "data: a\xffb\n\n", headline: "Does not replace invalid UTF-8 with U+FFFD",
@@ -73,7 +77,7 @@ var features = []feature{
 	// Blocks.
 	{laws: "011", when: "when an event has several data lines", field: "data", has: func(l line) bool { return l.is("data") && l.repeats }, shortest: "data: one\ndata: two\n\n"},
 	{laws: "011", when: "when a data line is empty", field: "data", has: emptyData, shortest: "data:\ndata: one\ndata:\ndata: two\ndata:\n\n"},
-	{laws: "013", when: "when the data is empty", field: "data", has: emptyData, shortest: "data:\n\n", headline: "Dispatches no event when the data field is empty"},
+	{laws: "013", when: "when a data line is empty", field: "data", has: emptyData, shortest: "data:\n\n", headline: "Dispatches no event when the data field is empty"},
 	{laws: "007 013 019", when: "when a line has no colon", has: line.bare, shortest: "data\n\ndata\ndata: one\n\n", headline: "Does not read a line without a colon as a field with an empty value"},
 	{
 		laws: "009", when: "when two events in a row have the same data", field: "data", shortest: "data: one\n\ndata: one\n\n",
@@ -86,14 +90,14 @@ var features = []feature{
 		shortest: "\ndata: one\n\n\n\ndata: two\n\n", headline: noData,
 	},
 	{laws: "012 021", when: "when a block has no data field", field: "data", has: dataless, shortest: "id: 1\n\nevent: x\n\nretry: 20\n\ndata: one\n\n", headline: noData},
-	{laws: "005", when: "when the stream has a comment", has: line.comment, shortest: ": c\n\nevent: x\n: c\ndata: one\n:\n\n", headline: "Does not ignore comment lines"},
-	{laws: "005", when: "when a comment looks like a field", has: line.comment, shortest: ":data: no\n: event: x\ndata: one\n\n", headline: "Reads a comment that looks like a field as that field"},
-	{laws: "008 012", when: "when a field is unknown", has: line.unknown, shortest: "foo: bar\n\nevent: x\ndata: one\nfoo: bar\n\n", headline: "Does not ignore fields with unknown names"},
+	{laws: "005", when: "when the stream has a comment", has: line.comment, shortest: ": c\n\nevent: x\n: c\ndata: one\n:\ndata: two\n\n", headline: "Does not ignore comment lines"},
+	{laws: "005", when: "when the stream has a comment", has: line.comment, shortest: ":data: no\n: event: x\ndata: one\n\n", headline: "Reads a comment that looks like a field as that field"},
+	{laws: "008 012", when: "when a field is unknown", has: line.unknown, shortest: "foo: bar\n\nevent: x\ndata: one\nfoo: bar\ndata: two\n\n", headline: "Does not ignore fields with unknown names"},
 	{
 		laws: "008 012", when: "when a line is no field", has: func(l line) bool { return l.unknown() && l.name == l.text },
 		shortest: "data: one\nfoo\n\n", headline: "Does not ignore an unknown line without a colon",
 	},
-	{laws: "008", when: "when a name only resembles a known one", has: line.unknown, shortest: "datax: no\nxdata: no\ndat: no\neventx: x\ndata: one\n\n", headline: "Takes a name that only resembles data or event for that field"},
+	{laws: "008", when: "when a field is unknown", has: line.unknown, shortest: "datax: no\nxdata: no\ndat: no\neventx: x\ndata: one\n\n", headline: "Takes a name that only resembles data or event for that field"},
 	{laws: "008", when: "when a name has other letter case", has: resembles(strings.ToLower), shortest: "Data: no\nEVENT: x\ndata: one\n\n", headline: "Ignores the letter case of field names"},
 	{laws: "008", when: "when a name has spaces around it", has: resembles(strings.TrimSpace), shortest: " data: no\ndata : no\ndata: one\n\n", headline: "Trims white space from field names"},
 	{
@@ -103,21 +107,21 @@ var features = []feature{
 
 	// Types.
 	{laws: "014", when: "when an event has a type", field: "event", has: hasType, shortest: "event: update\ndata: one\n\n"},
-	{laws: "015 012 014", when: "after an event with a type", field: "event", has: hasType, shortest: "event: update\ndata: one\n\ndata: two\n\n", headline: "Keeps the type of an event for the next event"},
-	{laws: "012 015", when: "after a type without data", field: "event", has: hasType, shortest: "event: update\n\ndata: one\n\n", headline: "Keeps the type of a block without data for the next event"},
+	{laws: "015 012 014", when: "when an event has a type", field: "event", has: hasType, shortest: "event: update\ndata: one\n\ndata: two\n\n", headline: "Keeps the type of an event for the next event"},
+	{laws: "012 015", when: "when an event has a type", field: "event", has: hasType, shortest: "event: update\n\ndata: one\n\n", headline: "Keeps the type of a block without data for the next event"},
 	{laws: "014 007", when: "when an event has several types", field: "event", has: repeated("event"), shortest: "event: first\nevent: last\ndata: one\n\n", headline: "Does not let the last event field of a block decide the type"},
 	{laws: "014 007", when: "when the event field is empty", field: "event", has: empty("event"), shortest: "event: update\nevent:\ndata: one\n\n", headline: "Does not reset the type at an empty event field"},
-	{laws: "007", when: "when the event field has no colon", field: "event", has: empty("event"), shortest: "event: update\nevent\ndata: one\n\n", headline: "Does not reset the type at an event field without a colon"},
+	{laws: "007", when: "when the event field is empty", field: "event", has: empty("event"), shortest: "event: update\nevent\ndata: one\n\n", headline: "Does not reset the type at an event field without a colon"},
 	{
 		laws: "014", when: "when the event field follows the data", field: "event", has: func(l line) bool { return l.is("event") && strings.HasPrefix(l.previous, "data") },
-		shortest: "data: one\nevent: update\n\n",
+		shortest: "data: one\nevent: update\n\n", headline: "Ignores an event field that follows the data",
 	},
 	{laws: "014", when: "when the type is error, open or close", field: "event", has: func(l line) bool { return l.is("event") && strings.Contains(" error open close ", " "+l.value+" ") }},
 	{laws: "014", when: "when the type is not one word in lower case", field: "event", has: func(l line) bool { return l.is("event") && strings.TrimFunc(l.value, unicode.IsLower) != "" }},
 
 	// Ids.
 	{laws: "017 027", when: "when an event has an id", field: "id", has: func(l line) bool { return l.is("id") }, shortest: "id: 1\ndata: one\n\n"},
-	{laws: "028 019", when: "when no event has an id", field: "id", has: empty("id"), shortest: "data: one\n\n", headline: inventsID},
+	{laws: "028 019", when: "when an id is empty", field: "id", has: empty("id"), shortest: "data: one\n\n", headline: inventsID},
 	{laws: "017 027", when: "when the id changes", field: "id", has: laterID, shortest: "id: 1\ndata: one\n\nid: 2\ndata: two\n\n", headline: "Does not replace the last event id with a later one"},
 	{
 		laws: "017 027", when: "when an event without an id follows one with an id", field: "id", shortest: "id: 1\ndata: one\n\ndata: two\n\n",
@@ -130,14 +134,16 @@ var features = []feature{
 	},
 	{laws: "019", when: "when an id is empty", field: "id", has: empty("id"), shortest: "id: 1\ndata: one\n\nid:\ndata: two\n\n", headline: "Does not reset the last event id at an empty id field"},
 	{laws: "021 019", when: "when an id has no data", field: "id", has: func(l line) bool { return l.is("id") && dataless(l) }, shortest: "id: 1\ndata: one\n\nid: 2\n\ndata: two\n\n", headline: idWithoutData},
-	{laws: "021 019", when: "when the stream ends after an id without data", field: "id", has: func(l line) bool { return l.is("id") && dataless(l) }, shortest: "id: 1\ndata: one\n\nid: 2\n\n", headline: idWithoutData},
+	{laws: "021 019", when: "when an id has no data", field: "id", has: func(l line) bool { return l.is("id") && dataless(l) }, shortest: "id: 1\ndata: one\n\nid: 2\n\n", headline: idWithoutData},
 	{
 		laws: "020", when: "when the stream ends after an id field", field: "id", has: func(l line) bool { return l.is("id") && !l.block.ended },
 		shortest: soon + "id: 1\ndata: one\n\nid: 2\n", headline: "Takes over the id of an event before its blank line has arrived",
 	},
-	{laws: "022", when: "when an id is smaller than the one before", field: "id", has: laterID, shortest: "id: 9\ndata: one\n\nid: 5\ndata: two\n\n", headline: "Keeps the largest id instead of the last"},
-	{laws: "022 027", when: "when an id is not a number", field: "id", has: textID, shortest: "id: abc\ndata: one\n\n", headline: "Treats ids as numbers instead of text"},
-	{laws: "022", when: "when an id is not a plain number", field: "id", has: textID},
+	{laws: "022", when: "when the id changes", field: "id", has: laterID, shortest: "id: 9\ndata: one\n\nid: 5\ndata: two\n\n", headline: "Keeps the largest id instead of the last"},
+	{laws: "022 027", when: "when an id is not a plain number", field: "id", has: textID, shortest: "id: abc\ndata: one\n\n", headline: numericIDs},
+	{laws: "022", when: "when an id is not a plain number", field: "id", has: textID, shortest: "id: 007\ndata: one\n\nid: 09007199254740993\ndata: two\n\n", headline: numericIDs},
+	{laws: "022", when: "when an id is not a plain number", field: "id", has: textID, shortest: "id: a b;c=\"d\"\ndata: one\n\n", headline: "Changes an id that has spaces or punctuation"},
+	{laws: "022", when: "when the id is 0", field: "id", has: func(l line) bool { return l.is("id") && l.value == "0" }},
 	{
 		laws: "022", when: "when an id is not ASCII", field: "id", has: func(l line) bool { return l.is("id") && notASCII(l) },
 		shortest: "id: naïve☃\ndata: one\n\n", headline: "Does not send an id outside ASCII back in UTF-8",
@@ -150,8 +156,8 @@ var features = []feature{
 		laws: "002", when: "when a blank line follows the byte order mark", has: func(l line) bool { return l.first && l.text == bom }, without: unmarked,
 		shortest: bom + "\ndata: one\n\n", headline: "Misreads a stream that starts with a byte order mark and a blank line",
 	},
-	{laws: "002", when: "when a later line has a byte order mark", has: markedLater, shortest: "data: one\n\n" + bom + "data: no\ndata: " + bom + "two\n\n", headline: "Strips byte order marks after the start of the stream"},
-	{laws: "002", when: "when the stream starts with two byte order marks", has: markedLater, shortest: bom + bom + "data: no\ndata: one\n\n", headline: "Strips two byte order marks at the start of a stream instead of one"},
+	{laws: "002", when: "when a byte order mark is not at the start", has: markedLater, shortest: "data: one\n\n" + bom + "data: no\ndata: " + bom + "two\n\n", headline: "Strips byte order marks after the start of the stream"},
+	{laws: "002", when: "when a byte order mark is not at the start", has: markedLater, shortest: bom + bom + "data: no\ndata: one\n\n", headline: "Strips two byte order marks at the start of a stream instead of one"},
 
 	// Sizes.
 	{laws: "004", when: "when many events arrive at once", has: func(l line) bool { return l.block.number >= 20 }},
@@ -162,6 +168,7 @@ var features = []feature{
 const (
 	noData        = "Dispatches an event for a block without a data field"
 	idWithoutData = "Ignores the id of a block without a data field"
+	numericIDs    = "Treats ids as numbers instead of text"
 	inventsID     = "Sends Last-Event-ID although the last event id is empty"
 )
 

@@ -149,13 +149,18 @@ func (s *source) toBarrier() (got []sseclient.Event, complete bool) {
 	at := func() int {
 		return slices.IndexFunc(s.events, func(e sseclient.Event) bool { return e.Data == barrier })
 	}
-	if complete = s.until(func() bool { return at() >= 0 }); !complete {
+	// A barrier that the client has changed ends the wait too, and counts as not having come.
+	if s.until(func() bool { return slices.ContainsFunc(s.events, holdsBarrier) }); at() < 0 {
 		got, s.events = s.events, nil
 		return got, false
 	}
 	i := at()
 	got, s.events = s.events[:i:i], s.events[i+1:]
 	return got, true
+}
+
+func holdsBarrier(e sseclient.Event) bool {
+	return strings.Contains(strings.ToLower(e.Data), barrier[1:])
 }
 
 // shut closes the client.

@@ -66,6 +66,12 @@ func linesOf(body string) (all []line) {
 	return all
 }
 
+// complete reports whether a body does not end inside a block.
+func complete(body string) bool {
+	lines := linesOf(body)
+	return len(lines) == 0 || lines[len(lines)-1].block.ended
+}
+
 // withoutLines removes lines from a body. A block that is left without data gets some, since that would be a feature of its own.
 func withoutLines(body string, remove func(line) bool) string {
 	var out strings.Builder

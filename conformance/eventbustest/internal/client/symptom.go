@@ -46,9 +46,9 @@ func (l look) compare(want, got []sseclient.Event, complete bool) conformance.Sy
 }
 
 // misread reports that the client did not hand out the events that it was sent.
-func (s *source) misread(b conformance.Break, by look, want, got []sseclient.Event, complete bool) {
-	own := by.compare(want, got, complete)
-	q := search{c: s.c, field: cmp.Or(map[string]string{eventdiff.Type: "event", eventdiff.ID: "id"}[own.Subject], "data"), short: !complete}
+func (s *source) misread(b conformance.Break, by look, want, got []sseclient.Event, finished bool) {
+	own := by.compare(want, got, finished)
+	q := search{c: s.c, field: cmp.Or(map[string]string{eventdiff.Type: "event", eventdiff.ID: "id"}[own.Subject], "data"), short: !finished}
 	b.Symptom = s.c.onEvents.of(own)
 	if s.c.onEvents.when == "" && len(s.requests) > 1 {
 		b.Symptom = eventdiff.When(own, "after it has reconnected")
@@ -60,7 +60,7 @@ func (s *source) misread(b conformance.Break, by look, want, got []sseclient.Eve
 	// An earlier stream matters only if its end cut something off.
 	reads := s.request.sent
 	for _, r := range s.requests {
-		if body := strings.Join(r.sent, ""); body != "" && !strings.HasSuffix(body, "\n\n") || reads == nil {
+		if !complete(strings.Join(r.sent, "")) || reads == nil {
 			reads = r.sent
 		}
 	}

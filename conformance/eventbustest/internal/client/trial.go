@@ -18,6 +18,7 @@ type outcome struct {
 	closed      bool
 	asked       bool // it made a further request
 	held        bool // its event came only with more data
+	parted      bool // the stream was sent in several writes, which the client may have read at once
 	trial       conformance.CaseResult
 }
 
@@ -46,8 +47,8 @@ func (c *client) try(key string, run func(*client, *outcome)) *outcome {
 	if !done {
 		return nil
 	}
-	// What rests on a deadline may be different next time.
-	if !o.held && (!o.stopped || o.closed) {
+	// What rests on timing may be different next time.
+	if !o.parted && !o.held && (!o.stopped || o.closed) {
 		known.Store(key, o)
 	}
 	return o
@@ -61,9 +62,10 @@ func (c *client) tryStream(reads []string, reconnect bool) *outcome {
 	}
 	return c.try(key+strings.Join(reads, "|"), func(c *client, o *outcome) {
 		s := c.start()
-		for i, read := range reads {
-			if i > 0 && len(reads) <= 12 {
-				s.pause()
+		o.parted = len(reads) > 1
+		for _, read := range reads {
+			if o.parted && len(reads) <= 12 {
+				s.collect(maxUnseen, c.Timing().Quiet/3)
 			}
 			s.request.send(read)
 		}
@@ -86,9 +88,7 @@ func (c *client) tryStream(reads []string, reconnect bool) *outcome {
 func (s *source) drain(o *outcome) {
 	s.request.send("data: " + barrier + "\n\n")
 	s.request.send("data: " + barrier + "\n\n")
-	at := func() int {
-		return slices.IndexFunc(s.events, func(e sseclient.Event) bool { return strings.Contains(strings.ToLower(e.Data), barrier[1:]) })
-	}
+	at := func() int { return slices.IndexFunc(s.events, holdsBarrier) }
 	if !s.until(func() bool { return at() >= 0 }) {
 		o.events, o.stopped, o.closed = s.events, true, s.state == sseclient.Closed
 		return
@@ -100,12 +100,15 @@ func (s *source) drain(o *outcome) {
 	o.events = s.events[:i]
 }
 
-// trySilence sends one event and nothing behind it.
+// trySilence sends one block, which may lack its blank line, and nothing behind it.
 func (c *client) trySilence(body string) *outcome {
 	return c.try("silence "+body, func(c *client, o *outcome) {
 		s := c.start()
 		s.request.send(body)
-		if !s.until(func() bool { return s.total > 0 }) {
+		if !complete(body) {
+			s.collect(1, c.Timing().Quiet)
+			o.events = s.events
+		} else if !s.until(func() bool { return s.total > 0 }) {
 			s.request.send("data: " + barrier + "\n\n")
 			s.collect(1, c.Timing().Quiet)
 			o.held = s.total > 0

@@ -91,7 +91,7 @@ func Resumed(seen, missed, live, got []Event) conformance.Symptom {
 	case old >= 0 && old == len(seen)-1:
 		return symptom(conformance.SymptomDuplicate, replay, "Replays the event that Last-Event-ID names")
 	case old >= 0:
-		return symptom(conformance.SymptomDuplicate, replay, "Replays events from before the one that Last-Event-ID names")
+		return symptom(conformance.SymptomDuplicate, replay, "Replays events older than Last-Event-ID")
 	case s.Kind == "" || s.Subject != "":
 		return s
 	case s.Kind != conformance.SymptomMissing:

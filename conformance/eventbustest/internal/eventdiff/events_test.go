@@ -38,7 +38,7 @@ func TestResumed(t *testing.T) {
 	for got, want := range map[string]string{
 		"3 4 5 6":     "",
 		"2 3 4 5 6":   "Replays the event that Last-Event-ID names",
-		"1 2 3 4 5 6": "Replays events from before the one that Last-Event-ID names",
+		"1 2 3 4 5 6": "Replays events older than Last-Event-ID",
 		"6":           "Does not replay the events after Last-Event-ID",
 		"4 5 6":       "Leaves the first missed event out of the replay",
 		"3 4 6":       "Leaves the newest missed event out of the replay",

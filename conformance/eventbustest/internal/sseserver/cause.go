@@ -39,23 +39,35 @@ func (h *history) control(run func(*history)) (trial conformance.CaseResult, fou
 // undelivered ends the case over events that did not arrive as they were published. If a control fails in the same way, its symptom
 // is reported, and under its law.
 func (h *history) undelivered(b conformance.Break) {
-	count := max(200, h.last)
+	count := max(120, h.last)
 	controls := []func(*history){func(h *history) { oneSubscriber(h, count) }}
-	if h.fansOut {
+	if len(h.subscribers) > 1 && h.Capabilities().Absent[hasFanOut] == "" {
 		controls = append(controls, twoSubscribers)
 	}
-	if b.Symptom.Headline == eventdiff.NotReplayed().Headline {
+	if b.Symptom.Headline == eventdiff.NotReplayed().Headline && h.missed > 1 {
 		controls = nil // a server that loses some events would still replay others
+	}
+	if size := h.largest; size > large && b.Law != lawData {
+		controls = append(controls, func(h *history) { survives(h, "its size", "", strings.Repeat("x", size)) })
 	}
 	if h.resumes && h.Capabilities().Absent[hasReplay] == "" {
 		controls = append(controls, plainResume)
+		if missed := h.missed; missed > h.few() {
+			controls = append(controls, func(h *history) {
+				h.when = manyMissed
+				h.missAndResume(h.leave(), missed)
+			})
+		}
 	}
 	for _, run := range controls {
 		trial, f, failed := h.control(run)
+		if !failed && !trial.Verdict.Decided() && trial.Verdict != conformance.Unsupported && !h.isControl {
+			h.when = "" // it is not known that the failure needs it
+		}
 		if !failed || f.Kind != b.Symptom.Kind {
 			continue
 		}
-		if f.Law == lawDelivery && b.Law != lawDelivery {
+		if f.Law != b.Law && f.Law != lawResume {
 			h.Untested(b.Law)
 			h.Adopt(trial, f)
 			h.Stop()
@@ -137,10 +149,13 @@ func (s *subscriber) damage(n int, before, after string) conformance.Symptom {
 	return at(s.line(n), symptom)
 }
 
+// large is the size from which a text is suspected for it, in octets.
+const large = 1000
+
 // whenText names the most unusual feature of a text.
 func whenText(text string) string {
 	switch {
-	case len(text) > 1000:
+	case len(text) > large:
 		return "when the data is large"
 	case strings.ContainsAny(text, "\r\n"):
 		return "when the data has several lines"

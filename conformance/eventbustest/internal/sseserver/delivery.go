@@ -20,7 +20,7 @@ func deliveryCases() []conformance.Case {
 		}, hasPublish),
 		newCase("delivery/every-subscriber", "two subscribers get the same events", lawDelivery, twoSubscribers, hasPublish, hasFanOut),
 		newCase("delivery/after-another-leaves", "a subscriber that vanishes costs another no event", lawDelivery, func(h *history) {
-			h.fansOut, h.when = true, "after another subscriber has disconnected"
+			h.when = "after another subscriber has disconnected"
 			gone, s := h.subscribe("leaves"), h.subscribe("stays")
 			gone.Conn.Reset()
 			for range 10 {

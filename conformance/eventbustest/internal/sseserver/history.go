@@ -23,8 +23,9 @@ type history struct {
 	began       time.Time
 	subscribers []*subscriber
 	isControl   bool   // it runs no controls of its own
-	fansOut     bool   // several streams are open at once
 	resumes     bool   // a stream was asked for with Last-Event-ID
+	missed      int    // events, before the newest such stream
+	largest     int    // octets behind a token
 	when        string // what the case adds to its controls, as the end of a headline
 }
 
@@ -62,6 +63,7 @@ func (h *history) publish(count int) {
 // offer publishes a token with text around it, which the target may refuse.
 func (h *history) offer(before, after string) (answer *wire.Stream, accepted bool) {
 	h.last++
+	h.largest = max(h.largest, len(after))
 	answer = h.session.Offer(before + h.token(h.last) + after)
 	answer.Close()
 	accepted = h.HTTP().Publish.Worked(answer.Resp.Status)

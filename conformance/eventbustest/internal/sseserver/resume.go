@@ -55,7 +55,7 @@ func resumeCases() []conformance.Case {
 		}, hasPublish, hasReplay, wire.WebRing),
 		replay("missed-events", "resuming gives the missed events", plainResume),
 		replay("nothing-missed", "resuming at the newest event repeats nothing", func(h *history) {
-			h.when = "when the client has missed nothing"
+			h.when = "when the client has missed no event"
 			s := h.resume(h.leave())
 			s.reaches(h.last+1, h.Timing().Quiet) // keeps the race of replay and live events out of this case
 			s.verify(lawResume, exactly)
@@ -106,7 +106,7 @@ func resumeCases() []conformance.Case {
 			}
 		}),
 		replay("promised-buffer", "as many events are replayed as the profile promises", func(h *history) {
-			h.when = "when the client has missed as many as the profile promises to keep"
+			h.when = manyMissed
 			at := h.leave()
 			filled := h.fill(h.known.depth - 3)
 			h.missAndResume(at, 1)
@@ -121,6 +121,8 @@ func resumeCases() []conformance.Case {
 		}),
 	}
 }
+
+const manyMissed = "when the client has missed many"
 
 func plainResume(h *history) { h.missAndResume(h.leave(), h.few()) }
 
@@ -142,7 +144,7 @@ func (h *history) leave() cursor {
 }
 
 func (h *history) resume(at cursor) *subscriber {
-	h.resumes = true
+	h.resumes, h.missed = true, h.last-at.n
 	s := h.open("resumed", at.event.LastID, "identity")
 	s.after, s.events[at.n] = at.n, at.event
 	return s

@@ -66,7 +66,7 @@ func (s *subscriber) stall(active *subscriber) bool {
 }
 
 func holdsUpNobody(h *history) {
-	h.fansOut, h.when = true, "while another subscriber does not read"
+	h.when = "while another subscriber does not read"
 	stalled, active := h.subscribe("stalled"), h.subscribe("active")
 	if stalled.stall(active) {
 		accepted := 0

@@ -106,6 +106,13 @@ func judgeWith(t *testing.T, suite *conformance.Suite, h http.Handler, p wire.HT
 	if err != nil {
 		t.Fatal(err)
 	}
+	for _, c := range res.Cases {
+		for _, f := range c.Findings {
+			if f.Verdict.Deviation() && (f.Headline == "" || f.Kind == "" || f.Consequence == "") {
+				t.Errorf("%s has a finding without a symptom: %+v", c.ID, f)
+			}
+		}
+	}
 	return res
 }
 

@@ -1,0 +1,186 @@
+package sseserver
+
+import (
+	"fmt"
+	"io"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+	"unicode"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/spec/testtier"
+)
+
+// A faulty is a small server with switches. Without any it obeys every law.
+type faulty struct {
+	variant // for its log
+	faults  []string
+
+	streams int // under variant.mu
+}
+
+func (f *faulty) is(fault string) bool { return slices.Contains(f.faults, fault) }
+
+func (f *faulty) count(streams int) int {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.streams += streams
+	return f.streams
+}
+
+var textFaults = map[string]func(string) string{
+	"trims":      strings.TrimSpace,
+	"first line": func(s string) string { return strings.Split(s, "\n")[0] },
+	"one line":   strings.NewReplacer("\n", " ").Replace,
+	"no empty lines": func(s string) string {
+		return strings.Join(strings.FieldsFunc(s, func(r rune) bool { return r == '\n' }), "\n")
+	},
+	"64 KiB":     func(s string) string { return s[:min(len(s), 64<<10)] },
+	"two spaces": func(s string) string { return " " + strings.ReplaceAll(s, "\n", "\n ") },
+	"splitlines": strings.NewReplacer("\u2028", "\n", "\u2029", "\n", "\u0085", "\n", "\v", "\n", "\f", "\n").Replace,
+	"Latin-1":    strings.NewReplacer("\u00f6", "\xf6", "\u00df", "\xdf", "\u0085", "\x85").Replace,
+	"ASCII": func(s string) string {
+		return strings.Map(func(r rune) rune { return map[bool]rune{true: '?', false: r}[r > unicode.MaxASCII] }, s)
+	},
+}
+
+func (f *faulty) block(id int, text string, replayed bool) string {
+	text = normalise(text)
+	for _, fault := range f.faults {
+		if change := textFaults[fault]; change != nil {
+			text = change(text)
+		}
+	}
+	if !f.is("does not split") {
+		text = strings.ReplaceAll(text, "\n", "\ndata: ")
+	}
+	block := "data: " + text + "\n\n"
+	if !replayed || !f.is("replays without ids") {
+		block = fmt.Sprintf("id: %d\n%s", id, block)
+	}
+	switch {
+	case f.is("twice"):
+		return block + block
+	case f.is("every tenth") && id%10 == 0, f.is("drops large") && len(text) > 50_000:
+		return ""
+	case f.is("retry in seconds"):
+		return "retry: 3s\n" + block
+	}
+	return block
+}
+
+func (f *faulty) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if r.Method == http.MethodPost {
+		f.log(r.FormValue("text"))
+		return
+	}
+	opened := len(f.log())
+	next, err := strconv.Atoi(r.Header.Get("Last-Event-ID"))
+	switch {
+	case err != nil:
+		next = opened
+	case f.is("refuses ids"):
+		w.WriteHeader(http.StatusBadRequest)
+		return
+	case f.is("replays one more"):
+		next--
+	case f.is("replays one less"):
+		next = min(next+1, opened)
+	case f.is("replays five"):
+		next = max(next, opened-5)
+	}
+	next = max(next, opened-100, 0)
+	rank := f.count(1)
+	defer f.count(-1)
+	w.Header().Set("Content-Type", "text/event-stream")
+	var held string
+	for sent := 0; r.Context().Err() == nil; time.Sleep(time.Millisecond) {
+		var blocks []string
+		for _, text := range f.log()[next:] {
+			next++
+			open := f.count(0)
+			if sent++; f.is("tires") && sent > 30 || f.is("round robin") && open > 1 && next%2 != rank%2 {
+				continue
+			}
+			blocks = append(blocks, f.block(next, text, next <= opened))
+		}
+		if f.is("replays backwards") && err == nil && next-len(blocks) < opened {
+			slices.Reverse(blocks[:min(len(blocks), opened-next+len(blocks))])
+		}
+		for _, block := range blocks {
+			switch {
+			case f.is("one behind"):
+				block, held = held, block
+			case f.is("keeps the rest of a buffer") && len(block) > 4096: // as nginx does
+				full := len(block) / 4096 * 4096
+				block, held = held+block[:full], block[full:]
+			default:
+				block, held = held+block, ""
+			}
+			io.WriteString(w, block)
+		}
+		w.(http.Flusher).Flush()
+	}
+}
+
+// serverFaults have the cases that show them, by their ids without eventbus/sse/, and the one headline that all must give.
+var serverFaults = []struct{ fault, cases, headline string }{
+	{"keeps the rest of a buffer", "{stream/*-arrive,stall/holds-up-nobody}", "Holds a large event back until the next event is sent"},
+	{"does not split", "data/{line-feed,crlf,carriage-return,cannot-*}", "Does not start a new data field after a line feed in the data"},
+	{"twice", "{delivery/*,resume/missed-events}", "Delivers events more than once"},
+	{"replays one more", "resume/{missed-events,nothing-missed,after-a-cut}", "Replays the event that Last-Event-ID names"},
+	{"trims", "data/*", "Trims white space from both ends of the data"},
+	{"first line", "data/*", "Keeps only the first line of the data"},
+	{"one line", "data/*", "Joins the lines of the data with a space instead of a line feed"},
+	{"no empty lines", "data/*", "Drops empty lines from the data"},
+	{"64 KiB", "data/*", "Truncates the data when the data is large"},
+	{"two spaces", "data/*", "Leaves an extra space at the start of the data"},
+	{"splitlines", "data/*", "Takes characters other than CR and LF for line ends in the data"},
+	{"Latin-1", "{data/*,stream/utf-8}", "Sends text that is not UTF-8"},
+	{"ASCII", "data/*", "Destroys multi-byte characters in the data"},
+	{"drops large", "{data/large,resume/after-a-cut}", "Loses events when the data is large"},
+	{"every tenth", "{delivery/*,resume/while-*}", "Loses events"},
+	{"round robin", "delivery/*", "Loses events when two streams are open"},
+	{"tires", "delivery/in-order", "Stops sending events and leaves the stream open"},
+	{"one behind", "stream/*-arrive", "Holds an event back until more data follows"},
+	{"retry in seconds", "stream/*-lines", "Sends a retry field whose value is not only digits"},
+	{"refuses ids", "resume/{ids-*,missed-events}", "Refuses a request whose Last-Event-ID is an id that it issued"},
+	{"replays one less", "resume/{missed-events,after-a-cut,from-*}", "Leaves the first missed event out of the replay"},
+	{"replays five", "resume/{promised-buffer,while-*}", "Replays only some of the missed events " + manyMissed},
+	{"replays backwards", "resume/{missed-events,while-*}", "Delivers events out of order on a resumed stream"},
+	{"replays without ids", "resume/from-*", "Replays events without their ids"},
+}
+
+func TestOneFaultHasOneHeadline(t *testing.T) {
+	t.Parallel()
+	p := byForm
+	p.Ring = 100
+	var wg sync.WaitGroup // the servers mostly wait, so more run at once than t.Parallel allows
+	defer wg.Wait()
+	for _, f := range testtier.Pick(serverFaults[:6], serverFaults) {
+		wg.Go(func() {
+			t.Run(f.fault, func(t *testing.T) {
+				cfg := conformance.Config{Selection: conformance.Selection{Only: []string{"eventbus/sse/" + f.cases}}}
+				cfg.Profile.Deadlines.Reply = conformance.Duration(time.Second)
+				res, found := judgeWith(t, Suite(), &faulty{faults: []string{f.fault}}, p, cfg), false
+				for _, c := range res.Cases {
+					for _, finding := range c.Findings {
+						if finding.Verdict.Deviation() && finding.Headline != f.headline {
+							t.Errorf("%q: %s is %s", finding.Headline, c.ID, suitetest.Told(c))
+						}
+						found = found || finding.Verdict.Deviation()
+					}
+				}
+				if !found {
+					t.Errorf("not found: %v", res.Footer.Counts)
+				}
+			})
+		})
+	}
+}
