@@ -2120,7 +2120,7 @@
   title: An event does not wait for later ones
   statement: "A published event is completed and sent without waiting for more output."
   source: "decision; background: HTML standard: 9.2.5 Parsing an event stream"
-  check: "Publish one event. It counts as held back only if it stays away and then arrives as soon as more follow. Where nothing can be published, events that arrive over time pass, and events that arrive at once after a silence are inconclusive."
+  check: "Publish one event, small or large. It counts as held back only if it stays away and then arrives as soon as more follow. Where nothing can be published, events that arrive over time pass, and events that arrive at once after a silence are inconclusive."
   notes: "The standard asks suitable buffering of clients only."
 - id: EVENTBUS-STREAM-007
   role: stream-server
