@@ -1,7 +1,6 @@
 package client
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"sync"
@@ -152,6 +151,7 @@ func (q search) find(reads []string) *cause {
 	return nil
 }
 
+// among returns the first feature that the stream has, that the client misreads, and without which it reads the stream.
 func (q search) among(reads []string) *cause {
 	for i, f := range features {
 		rest, had := q.remove(f, reads)
@@ -160,38 +160,37 @@ func (q search) among(reads []string) *cause {
 		}
 		shortest := strings.Split(f.shortest, "|")
 		found, _ := q.misreads(f, shortest)
-		if found == nil {
+		if found == nil || !f.silent && q.spoiled(i, found) {
 			continue
 		}
-		// Even the shortest stream has other features, such as the two data lines that show a wrong line end.
-		var simpler *cause
-		if !f.silent {
-			simpler = search{c: q.c, field: q.field, header: q.header}.simpler(i, shortest)
+		if rest == nil || q.field == "retry" || f.covers(q.law) || q.reads(rest) {
+			return found.named(shortest)
 		}
-		if found = cmp.Or(simpler, found.named(shortest)); rest == nil || q.field == "retry" || found.covers(q.law) || q.reads(rest) {
-			return found
-		}
-		if simpler == nil {
-			reads = rest
-		}
+		reads = rest
 	}
 	return nil
 }
 
-// simpler returns another feature than the i-th that explains the failure of its shortest stream: one whose own shortest stream
-// does without the i-th.
-func (q search) simpler(i int, reads []string) *cause {
+// spoiled reports whether the shortest stream of the i-th feature failed over another feature that it cannot do without, such
+// as the two data lines that show a wrong line end.
+func (q search) spoiled(i int, found *cause) bool {
+	if q.short = false; found.Symptom.Subject == "" || found.Symptom.Subject == eventdiff.Data {
+		q.field, q.header = "data", false
+	}
 	for j, f := range features {
-		rest, had := q.remove(f, reads)
-		shortest := strings.Split(f.shortest, "|")
-		if _, both := q.remove(features[i], shortest); j == i || !had || rest == nil || f.shortest == "" || both && j > i {
+		rest, had := q.remove(f, strings.Split(found.shortest, "|"))
+		if j == i || !had || rest == nil || f.shortest == "" {
 			continue
 		}
-		if found, _ := q.misreads(f, shortest); found != nil && q.reads(rest) {
-			return found.named(shortest)
+		shortest := strings.Split(f.shortest, "|")
+		if _, both := q.remove(features[i], shortest); both && j > i {
+			continue // of two features that need each other, the earlier is the cause
+		}
+		if other, _ := q.misreads(f, shortest); other != nil && q.reads(rest) {
+			return true
 		}
 	}
-	return nil
+	return false
 }
 
 // named gives the symptom the feature's words, and marks its line.
