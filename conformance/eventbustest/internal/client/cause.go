@@ -20,6 +20,8 @@ type search struct {
 	header bool   // the id was wrong in Last-Event-ID
 	law    string // of the check that failed
 	short  bool   // events stayed away
+
+	idsOnly bool // every stream yields wrong events, so that only Last-Event-ID tells features apart
 }
 
 // A cause is a feature and how the client misread a stream with it.
@@ -41,7 +43,9 @@ func (q search) remove(f feature, reads []string) (rest []string, had bool) {
 	body := strings.Join(reads, "")
 	has := func(l line) bool { return f.has(l) && (q.field != "retry" || l.is("retry") && f.covers(q.law)) }
 	switch {
-	case f.field != "" && f.field != q.field && q.field != "data", f.silent && !q.short && complete(f.shortest), !slices.ContainsFunc(linesOf(body), has):
+	case f.field != "" && f.field != q.field && q.field != "data", q.idsOnly && f.field != "id":
+		return nil, false
+	case f.silent && !q.short && complete(f.shortest), !slices.ContainsFunc(linesOf(body), has):
 		return nil, false
 	case f.silent, f.parted() && len(body) > 2000: // the network parts a long body
 		return nil, true
@@ -116,21 +120,14 @@ func (q search) find(reads []string) *cause {
 	if q.c.Capabilities().Absent[sseclient.Text] != "" {
 		return nil
 	}
+	if found := q.plainly(); found != nil {
+		if q.field != "retry" && !q.header {
+			return found
+		}
+		q.idsOnly = true
+	}
 	if q.field == "retry" {
 		return q.among(reads) // no stream shows the reconnection time, so only the syntax of its line is suspected
-	}
-	// The probe has seen this client read a plain stream, so that one which only stays away is late.
-	if found, _ := q.misreads(plain, []string{plain.shortest}); found != nil && (!found.Timed || found.Symptom.Kind != conformance.SymptomCloses) {
-		found.Symptom.Always = true
-		if found.Symptom.Subject == eventdiff.Type {
-			found.laws = "014"
-		}
-		if lost := found.Symptom.Kind == conformance.SymptomMissing && found.Symptom.Subject == ""; lost && len(found.events) == 3 && found.events[0].Data == "two" {
-			found.Symptom.Headline = "Loses the first event of a stream"
-		} else if lost && len(found.events) == 1 {
-			found.Symptom.Headline = "Delivers only one of several events that arrive together"
-		}
-		return found
 	}
 	if found := q.among(reads); found != nil || q.reads(reads) {
 		return found
@@ -149,6 +146,28 @@ func (q search) find(reads []string) *cause {
 		}
 	}
 	return nil
+}
+
+// plainly returns how the client misreads a stream without any feature; nil if it does not.
+func (q search) plainly() *cause {
+	found, _ := q.misreads(plain, []string{plain.shortest})
+	// The probe has seen this client read a plain stream, so that one which only stays away is late.
+	if found == nil || found.Timed && found.Symptom.Kind == conformance.SymptomCloses {
+		return nil
+	}
+	s := &found.Symptom
+	switch lost := *s == eventdiff.Lost(); {
+	case s.Subject == eventdiff.Type:
+		found.laws = "014"
+	case s.Subject == eventdiff.ID:
+		found.laws = "017"
+	case lost && len(found.events) == 3 && found.events[0].Data == "two":
+		s.Headline = "Loses the first event of a stream"
+	case lost && len(found.events) == 1:
+		s.Headline = "Delivers only one of several events that arrive together"
+	}
+	s.Always = true
+	return found
 }
 
 // among returns the first feature that the stream has, that the client misreads, and without which it reads the stream.

@@ -186,12 +186,17 @@ func TestLawThatIsKeptIsNotAccused(t *testing.T) {
 
 func TestTwoFaultsHaveTwoHeadlines(t *testing.T) {
 	t.Parallel()
-	headlines := map[string]bool{}
-	for _, f := range deviations(t, "parse/{lf,cr,lf-cr}", "keeps the last data", "knows no lone CR") {
-		headlines[f.Headline] = true
-	}
-	if len(headlines) != 2 {
-		t.Error(headlines)
+	for cases, faults := range map[string][]string{
+		"parse/{lf,cr,lf-cr}":   {"keeps the last data", "knows no lone CR"},
+		"{parse/lf,id/smaller}": {"keeps the last LF", "largest id"},
+	} {
+		headlines := map[string]bool{}
+		for _, f := range deviations(t, cases, faults...) {
+			headlines[f.Headline] = true
+		}
+		if len(headlines) != 2 {
+			t.Error(faults, headlines)
+		}
 	}
 }
 

@@ -163,7 +163,7 @@ func TestOneFaultHasOneHeadline(t *testing.T) {
 	p.Ring = 100
 	var wg sync.WaitGroup // the servers mostly wait, so more run at once than t.Parallel allows
 	defer wg.Wait()
-	for _, f := range testtier.Pick(serverFaults[:6], serverFaults) {
+	for _, f := range testtier.Pick(serverFaults[:4], serverFaults) {
 		wg.Go(func() {
 			t.Run(f.fault, func(t *testing.T) {
 				cfg := conformance.Config{Selection: conformance.Selection{Only: []string{"eventbus/sse/" + f.cases}}}
