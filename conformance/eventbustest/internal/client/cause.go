@@ -205,7 +205,7 @@ func (q search) spoiled(i int, found *cause) bool {
 		if _, both := q.remove(features[i], shortest); both && j > i {
 			continue // of two features that need each other, the earlier is the cause
 		}
-		if other, _ := q.misreads(f, shortest); other != nil && q.reads(rest) {
+		if other, _ := q.misreads(f, shortest); other != nil && q.reads(rest) && (j > i || !q.spoiled(j, other)) {
 			return true
 		}
 	}

@@ -78,7 +78,7 @@ var features = []feature{
 	{laws: "011", when: "when an event has several data lines", field: "data", has: func(l line) bool { return l.is("data") && l.repeats }, shortest: "data: one\ndata: two\n\n"},
 	{laws: "011", when: "when a data line is empty", field: "data", has: emptyData, shortest: "data:\ndata: one\ndata:\ndata: two\ndata:\n\n"},
 	{laws: "013", when: "when a data line is empty", field: "data", has: emptyData, shortest: "data:\n\n", headline: "Dispatches no event when the data field is empty"},
-	{laws: "007 013 019", when: "when a line has no colon", has: line.bare, shortest: "data\n\ndata\ndata: one\n\n", headline: "Does not read a line without a colon as a field with an empty value"},
+	{laws: "007 013 019", when: "when a line has no colon", has: line.bare, shortest: "data\ndata: one\n\n", headline: "Does not read a line without a colon as a field with an empty value"},
 	{
 		laws: "009", when: "when two events in a row have the same data", field: "data", shortest: "data: one\n\ndata: one\n\n",
 		has: func(l line) bool {
