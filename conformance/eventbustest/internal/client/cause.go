@@ -45,7 +45,7 @@ func (q search) remove(f feature, reads []string) (rest []string, had bool) {
 	switch {
 	case f.field != "" && f.field != q.field && q.field != "data", q.idsOnly && f.field != "id":
 		return nil, false
-	case f.silent && !q.short && complete(f.shortest), !slices.ContainsFunc(linesOf(body), has):
+	case f.silent && !q.short, !slices.ContainsFunc(linesOf(body), has):
 		return nil, false
 	case f.silent, f.parted() && len(body) > 2000: // the network parts a long body
 		return nil, true
@@ -61,15 +61,10 @@ func (q search) remove(f feature, reads []string) (rest []string, had bool) {
 func (q search) misreads(f feature, reads []string) (found *cause, told bool) {
 	if f.silent {
 		o := q.c.trySilence(f.shortest)
-		switch {
-		case o == nil:
-			return nil, false
-		case o.held:
-			return &cause{f, conformance.Break{Expected: "the event at once", Seen: "it came only with the next", Timed: true, Symptom: eventdiff.Held()}, o}, true
-		case len(o.events) > 0:
-			return &cause{f, conformance.Break{Expected: "no event yet", Seen: byData.list(o.events), Symptom: byData.compare(nil, o.events, true)}, o}, true
+		if o == nil || !o.held {
+			return nil, o != nil
 		}
-		return nil, true
+		return &cause{f, conformance.Break{Expected: "the event at once", Seen: "it came only with the next", Timed: true, Symptom: eventdiff.Held()}, o}, true
 	}
 	header := q.header && f.field == "id"
 	if header && !strings.Contains(reads[0], "retry") {
@@ -103,7 +98,7 @@ func (q search) misreads(f feature, reads []string) (found *cause, told bool) {
 	case header:
 		b.Expected, b.Seen, b.Symptom = showID(model.LastEventID), showID(o.lastEventID), wrongID(model.LastEventID, o.lastEventID)
 	}
-	if b.Symptom.Kind == "" {
+	if b.Symptom.Kind == "" || f.yields != 0 && len(got) != f.yields {
 		return nil, true
 	}
 	return &cause{f, b, o}, true
@@ -151,11 +146,14 @@ func (q search) find(reads []string) *cause {
 // plainly returns how the client misreads a stream without any feature; nil if it does not.
 func (q search) plainly() *cause {
 	found, _ := q.misreads(plain, []string{plain.shortest})
-	// The probe has seen this client read a plain stream, so that one which only stays away is late.
-	if found == nil || found.Timed && found.Symptom.Kind == conformance.SymptomCloses {
+	// The probe has seen this client read a plain stream, so that one which stays away altogether is late.
+	if found == nil || found.Timed && (len(found.events) == 0 || found.Seen == found.Expected) {
 		return nil
 	}
 	s := &found.Symptom
+	if found.Timed && s.Kind == conformance.SymptomCloses {
+		*s = eventdiff.Lost() // the barrier came in the same read and was lost too
+	}
 	switch lost := *s == eventdiff.Lost(); {
 	case s.Subject == eventdiff.Type:
 		found.laws = "014"

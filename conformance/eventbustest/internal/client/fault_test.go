@@ -137,7 +137,7 @@ var clientFaults = []struct{ fault, red string }{
 // clientHeadlines have cases that a fault turns red, and the one headline that all must give.
 var clientHeadlines = []struct{ fault, cases, headline string }{
 	{"keeps the last data", "{field/data-lines,parse/cr,parse/octet-by-octet}", "Keeps only the last line of the data"},
-	{"lines are events", "{field/type,id/cut-block,parse/crlf}", "Dispatches an event at its first data line instead of at the blank line"},
+	{"lines are events", "{field/type,field/data-lines,id/cut-block,id/stays,id/last-of-a-block,parse/crlf,parse/end-in-a-block}", "Dispatches an event at each data line instead of at the blank line"},
 	{"takes NUL", "id/nul", "Does not ignore an id that contains a NUL"},
 	{"keeps the last LF", "{parse/one-event,field/type}", "Leaves an extra line feed at the end of the data"},
 	{"reports no id", "{id/smaller,reconnect/starting-id}", "Reconnects without Last-Event-ID"},

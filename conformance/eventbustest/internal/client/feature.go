@@ -20,8 +20,9 @@ type feature struct {
 	headline string
 	// field is the only field that it can spoil; empty: any. Every feature can cost an event.
 	field   string
+	yields  int  // only a misreading with so many events counts; 0: any
 	invalid bool // no correct server sends it
-	silent  bool // nothing follows the shortest stream, since the time of its event matters
+	silent  bool // nothing follows the shortest stream
 }
 
 // plain is the stream without any feature.
@@ -31,8 +32,8 @@ var plain = feature{laws: "009", has: func(line) bool { return true }, shortest:
 var features = []feature{
 	{laws: "010", silent: true, has: plain.has, shortest: "data: one\n\n"},
 	{
-		laws: "009 011 016 020", silent: true, has: func(l line) bool { return l.text != "" && strings.HasPrefix(l.previous, "data") || !l.block.ended },
-		shortest: "data: one\n", headline: "Dispatches an event at its first data line instead of at the blank line",
+		laws: "011 009 016 020", when: "when a line follows a data line", has: func(l line) bool { return l.text != "" && l.afterData || !l.block.ended },
+		shortest: "data: one\ndata: two\n\n", yields: 2, headline: "Dispatches an event at each data line instead of at the blank line",
 	},
 
 	// Reads.
@@ -113,7 +114,7 @@ var features = []feature{
 	{laws: "014 007", when: "when the event field is empty", field: "event", has: empty("event"), shortest: "event: update\nevent:\ndata: one\n\n", headline: "Does not reset the type at an empty event field"},
 	{laws: "007", when: "when the event field is empty", field: "event", has: empty("event"), shortest: "event: update\nevent\ndata: one\n\n", headline: "Does not reset the type at an event field without a colon"},
 	{
-		laws: "014", when: "when the event field follows the data", field: "event", has: func(l line) bool { return l.is("event") && strings.HasPrefix(l.previous, "data") },
+		laws: "014", when: "when the event field follows the data", field: "event", has: func(l line) bool { return l.is("event") && l.afterData },
 		shortest: "data: one\nevent: update\n\n", headline: "Ignores an event field that follows the data",
 	},
 	{laws: "014", when: "when the type is error, open or close", field: "event", has: func(l line) bool { return l.is("event") && strings.Contains(" error open close ", " "+l.value+" ") }},

@@ -13,6 +13,7 @@ type line struct {
 	name, value string
 	first       bool
 	repeats     bool // an earlier line of its block has the same name
+	afterData   bool // an earlier line of its block is a data field
 	previous    string
 	block       *block
 }
@@ -42,7 +43,7 @@ func (l line) bare() bool              { return l.known() && l.text == l.name }
 func linesOf(body string) (all []line) {
 	b, previous := &block{fields: map[string]string{}}, ""
 	for body != "" {
-		l := line{text: body, first: all == nil, previous: previous, block: b}
+		l := line{text: body, first: all == nil, afterData: b.has("data"), previous: previous, block: b}
 		if i := strings.IndexAny(body, "\r\n"); i >= 0 {
 			l.text, l.end = body[:i], body[i:i+1]
 			if strings.HasPrefix(body[i:], "\r\n") {

@@ -100,15 +100,12 @@ func (s *source) drain(o *outcome) {
 	o.events = s.events[:i]
 }
 
-// trySilence sends one block, which may lack its blank line, and nothing behind it.
+// trySilence sends one event and nothing behind it.
 func (c *client) trySilence(body string) *outcome {
 	return c.try("silence "+body, func(c *client, o *outcome) {
 		s := c.start()
 		s.request.send(body)
-		if !complete(body) {
-			s.collect(1, c.Timing().Quiet)
-			o.events = s.events
-		} else if !s.until(func() bool { return s.total > 0 }) {
+		if !s.until(func() bool { return s.total > 0 }) {
 			s.request.send("data: " + barrier + "\n\n")
 			s.collect(1, c.Timing().Quiet)
 			o.held = s.total > 0
