@@ -45,7 +45,8 @@ func clientAckCases() []conformance.Case {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client-individual")
 				sent, shown := c.deliversAll(sub, 3)
 				c.AckNames(c.acks(sub, shown[1]), sent[1])
-				sub.p.Quiet(ackLaw(c.Version()), "the other two were not acknowledged by the user", wire.Is("ACK"))
+				c.quiet(sub.p, losesData(conformance.SymptomUnexpected, "ACK", "Acknowledges messages that the user has not acknowledged"),
+					ackLaw(c.Version()), "the other two were not acknowledged by the user", wire.Is("ACK"))
 			}),
 		},
 		{
@@ -70,8 +71,9 @@ func clientAckCases() []conformance.Case {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client-individual")
 				sent, shown := c.deliversAll(sub, 5)
 				for i, e := range shown {
+					c.acked = e
 					c.Do("ack", fields{"message": e.Message})
-					f := sub.p.Expect("STOMP-ACK-004", "what was processed is acknowledged", "ACK", wire.Is("ACK"))
+					f := c.takes(sub.p, "STOMP-ACK-004", "what was processed is acknowledged", "ACK")
 					c.AckNames(f, sent[i])
 				}
 			}),
@@ -101,6 +103,7 @@ func clientAckCases() []conformance.Case {
 				subs := []*subscription{c.SubscribeAs(p, "s-1", "client-individual"), c.SubscribeAs(p, "s-2", "client-individual")}
 				var sent []*wire.Frame
 				var shown []event
+				c.meets("a MESSAGE whose message-id another subscription has had")
 				// One message may go to several subscriptions, under one message-id.
 				for i, sub := range subs {
 					m := sub.MessageFrame("copy " + sub.ID)
@@ -141,7 +144,8 @@ func clientAckCases() []conformance.Case {
 				if r, err := c.Order("nack", fields{"message": e.Message}).Try(); err != nil || r.Error != "" {
 					c.Note("refused", "%s %v", r.Error, err)
 				}
-				sub.p.Quiet("STOMP-NACK-001", "1.0 has no NACK: a client that is asked for one refuses", wire.Is("NACK"))
+				c.quiet(sub.p, misbehaves(conformance.SymptomUnexpected, "NACK", "Sends NACK in a STOMP 1.0 session"),
+					"STOMP-NACK-001", "1.0 has no NACK: a client that is asked for one refuses", wire.Is("NACK"))
 			}),
 		},
 		{
@@ -155,9 +159,9 @@ func clientAckCases() []conformance.Case {
 				sent, shown := c.deliversAll(sub, 2)
 				begin := c.begins(sub.p, "tx-1")
 				c.Order("ack", fields{"message": shown[1].Message, "transaction": "tx-1"}).doneUnder(joinsTransaction)
-				f := sub.p.Expect(ackLaw(c.Version()), "the message is acknowledged", "ACK", wire.Is("ACK"))
+				f := c.takes(sub.p, ackLaw(c.Version()), "the message is acknowledged", "ACK")
 				c.AckNames(f, sent[1])
-				c.CheckEqual(joinsTransaction, "what belongs to a transaction names it", begin.Get("transaction"), f.Get("transaction"))
+				c.joined(f, begin.Get("transaction"))
 				c.Do("commit", fields{"transaction": "tx-1"})
 			}),
 		},
@@ -175,7 +179,7 @@ func clientAckCases() []conformance.Case {
 				f := o.leadsTo(sub.p, "NACK")
 				o.Done()
 				c.AckNames(f, sent[0])
-				c.CheckEqual(joinsTransaction, "what belongs to a transaction names it", begin.Get("transaction"), f.Get("transaction"))
+				c.joined(f, begin.Get("transaction"))
 			}),
 		},
 		{
@@ -190,7 +194,7 @@ func clientAckCases() []conformance.Case {
 				c.begins(sub.p, "tx-1")
 				f := c.acks(sub, shown[0])
 				c.AckNames(f, sent[0])
-				c.Check(!headerNamed(f, "transaction"), joinsTransaction, "an ACK takes part in a transaction when it is told to", "no transaction", f.String())
+				c.holds(!headerNamed(f, "transaction"), joinsUnasked("ACK"), joinsTransaction, "an ACK takes part in a transaction when it is told to", "no transaction", f.String())
 			}),
 		},
 		ackChoice("stomp/client/ambiguity/ack-on-auto", "messages of an auto subscription, and what the library does by itself",
@@ -257,15 +261,16 @@ func (c *clientT) deliversAll(sub *subscription, n int) (sent []*wire.Frame, sho
 
 // acks orders the acknowledgement of a message and returns its ACK.
 func (c *clientT) acks(sub *subscription, e event) *wire.Frame {
+	c.acked = e
 	o := c.Order("ack", fields{"message": e.Message})
 	r, err := o.Try()
 	if err != nil || r.Error != "" {
 		c.Stopped(conformance.Break{
 			Law: ackLaw(c.Version()), Reason: "a message that was delivered can be acknowledged",
-			Expected: "ACK", Seen: strings.TrimSpace("the library fails: " + r.Error), Timed: err != nil,
+			Expected: "ACK", Seen: strings.TrimSpace("the library fails: " + r.Error), Timed: err != nil, Symptom: o.undone(err),
 		})
 	}
-	return sub.p.Expect(ackLaw(c.Version()), "what the user acknowledges leads to an ACK", "ACK", wire.Is("ACK"))
+	return c.takes(sub.p, ackLaw(c.Version()), "what the user acknowledges leads to an ACK", "ACK")
 }
 
 // handsOn is the law that a subscription gets its messages.

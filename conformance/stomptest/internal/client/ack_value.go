@@ -55,8 +55,8 @@ func clientAckValueCases() []conformance.Case {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client")
 				m := sub.named(" a b ")
 				f := c.acks(sub, c.hands(sub, m))
-				got, named := f.Lookup(ackHeader(c.Version()))
-				if !named || c.CheckEqual("STOMP-HDR-007", "headers are never trimmed", " a b ", got) {
+				header := ackHeader(c.Version())
+				if !headerNamed(f, header) || c.names(f, m, "STOMP-HDR-007", "headers are never trimmed", header, " a b ") {
 					c.AckNames(f, m)
 				}
 			}),
@@ -96,11 +96,15 @@ func clientAckValueCases() []conformance.Case {
 				sub.p.Send(m)
 				e := c.Await("message")
 				if e.Kind != "message" {
-					c.Stopped(conformance.Break{Law: "STOMP-HDR-009", Reason: "headers may be repeated", Expected: "the message is shown", Seen: e.String()})
+					c.Stopped(conformance.Break{Law: "STOMP-HDR-009", Reason: "headers may be repeated", Expected: "the message is shown", Seen: e.String(), Symptom: c.unread(e)})
 				}
 				f := c.acks(sub, e)
 				got, named := f.Lookup(ackHeader(c.Version()))
-				if !named || c.CheckEqual("STOMP-HDR-009", "of repeated headers the first holds", m.Get(name), got) {
+				s := c.misnamed(f, m, ackHeader(c.Version()), m.Get(name))
+				if got == "an older one" {
+					s = c.unread(event{Kind: "message"})
+				}
+				if !named || c.equal(s, "STOMP-HDR-009", "of repeated headers the first holds", m.Get(name), got) {
 					c.AckNames(f, m)
 				}
 			}),
@@ -115,12 +119,13 @@ func clientAckValueCases() []conformance.Case {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client")
 				m := sub.MessageFrame("twelve octet", "content-length", "12", "content-type", "text/plain", "x-own", "1", "priority", "4")
 				e := c.hands(sub, m)
+				c.condition = "when it acknowledges a MESSAGE that has more headers"
 				c.Do("ack", fields{"message": e.Message})
 				o := sub.p.Await(wire.Is("ACK"), c.Timing().Reply)
 				if o.Frame == nil {
 					c.Stopped(conformance.Break{
 						Law: "STOMP-BODY-008", Reason: "an ACK says no length but that of its own body", Expected: "an ACK that ends",
-						Seen: o.String() + ", a frame begun: " + conformance.EscapeMax(sub.p.Reader.Buf, 200), Timed: o.Timed,
+						Seen: o.String() + ", a frame begun: " + conformance.EscapeMax(sub.p.Reader.Buf, 200), Timed: o.Timed, Symptom: c.unsent(sub.p, "ACK"),
 					})
 				}
 				c.AckNames(o.Frame, m)
@@ -137,7 +142,7 @@ func clientAckValueCases() []conformance.Case {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client")
 				e := c.hands(sub, sub.MessageFrame("x", "x-own", "1", "transaction", "of-the-sender"))
 				c.Do("ack", fields{"message": e.Message})
-				f := sub.p.Expect("", "the client acknowledges", "ACK", wire.Is("ACK"))
+				f := c.takes(sub.p, "", "the client acknowledges", "ACK")
 				seen := ""
 				for _, name := range []string{"x-own", "transaction", "destination"} {
 					if headerNamed(f, name) {
@@ -184,7 +189,7 @@ func acksValue(value string) caseFunc {
 			once = "STOMP-ESC-010"
 		}
 		got, named := f.Lookup(ackHeader(c.Version()))
-		if !named || c.CheckEqual(once, "a name is decoded once, encoded once and otherwise left as it is", value, got) {
+		if !named || c.names(f, m, once, "a name is decoded once, encoded once and otherwise left as it is", ackHeader(c.Version()), value) {
 			c.AckNames(f, m)
 		}
 		if named && got == value {
@@ -199,10 +204,13 @@ func (c *clientT) bodiless(f *wire.Frame) {
 	if c.Version() == "1.0" {
 		law = "STOMP-BODY-008"
 	}
-	c.CheckEqual(law, f.Command+" has no body", "", string(f.Body))
+	c.equal(bodyOn(f.Command), law, f.Command+" has no body", "", string(f.Body))
 	for _, fault := range f.Faults {
 		if fault.Law == "STOMP-BODY-008" {
-			c.Broken(conformance.Break{Law: fault.Law, Reason: "content-length is the number of octets of the body", Expected: "content-length:0 or none", Seen: fault.Text})
+			c.Broken(conformance.Break{
+				Law: fault.Law, Reason: "content-length is the number of octets of the body", Expected: "content-length:0 or none", Seen: fault.Text,
+				Symptom: c.miscount(f.Get("content-length"), string(f.Body)),
+			})
 		}
 	}
 }

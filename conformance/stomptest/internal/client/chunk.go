@@ -63,10 +63,14 @@ func (k *chunking) breathe(where string) {
 	switch e := c.Next(time.Millisecond); {
 	case e.Kind == "none":
 	case e.Kind == "lost":
-		c.Stopped(conformance.Break{Law: "STOMP-FRAME-012", Reason: sameInPieces, Expected: where + ": the client waits for the rest", Seen: e.String(), Timed: e.Hangs})
+		c.Stopped(k.broken(e, where+": the client waits for the rest", e.String(), e.Hangs))
 	default:
-		c.Stopped(conformance.Break{Law: "STOMP-FRAME-012", Reason: sameInPieces, Expected: where + ": nothing before the frame is whole", Seen: e.String()})
+		c.Stopped(k.broken(e, where+": nothing before the frame is whole", e.String(), false))
 	}
+}
+
+func (k *chunking) broken(e event, expected, seen string, timed bool) conformance.Break {
+	return conformance.Break{Law: "STOMP-FRAME-012", Reason: sameInPieces, Expected: expected, Seen: seen, Timed: timed, Symptom: k.c.unread(e)}
 }
 
 // pieces sends the frame in pieces and checks that the library makes the same of it.
@@ -86,10 +90,10 @@ func (k *chunking) same(where string) {
 	c := k.c
 	e := c.Await("message")
 	if e.Kind != "message" {
-		c.Stopped(conformance.Break{Law: "STOMP-FRAME-012", Reason: sameInPieces, Expected: where + ": " + k.whole, Seen: e.String(), Timed: e.Kind == "none" || e.Hangs})
+		c.Stopped(k.broken(e, where+": "+k.whole, e.String(), e.Kind == "none" || e.Hangs))
 	}
 	if got := likeness(e); got != k.whole {
-		c.Stopped(conformance.Break{Law: "STOMP-FRAME-012", Reason: sameInPieces, Expected: where + ": " + k.whole, Seen: got})
+		c.Stopped(k.broken(e, where+": "+k.whole, got, false))
 	}
 }
 

@@ -205,7 +205,7 @@ func clientPackedCases() []conformance.Case {
 					if !packed && seen != want {
 						c.Blocked("stomp/client/receipt/message-before-it", "in packets of their own: %s", seen)
 					}
-					c.CheckEqual("STOMP-FRAME-012", sameInPieces, want, seen)
+					c.equal(c.unread(event{Kind: "none"}), "STOMP-FRAME-012", sameInPieces, want, seen)
 				}
 			}),
 		},
@@ -235,7 +235,14 @@ func clientPackedCases() []conformance.Case {
 						r = next
 					}
 				}
-				c.Check(err == nil && r.Event == "message" && string(r.Body) == "before an ERROR", "STOMP-FRAME-012",
+				c.meets("a MESSAGE that an ERROR follows in the same packet")
+				symptom := c.unread(event{Kind: "none"})
+				if err != nil {
+					symptom = c.unread(failure(err))
+				} else if r.Event == "message" {
+					symptom = c.shownBody("before an ERROR", event{Kind: r.Event, Body: string(r.Body)})
+				}
+				c.holds(err == nil && r.Event == "message" && string(r.Body) == "before an ERROR", symptom, "STOMP-FRAME-012",
 					"what follows a frame in its packet does not change it", "the message is delivered", fmt.Sprintf("%s %q %s %v", r.Event, r.Body, r.Error, err))
 			}),
 		},
@@ -285,6 +292,7 @@ func clientOtherSplitCases() []conformance.Case {
 					if told, seen := w.isTold(); !told {
 						c.Stopped(conformance.Break{
 							Law: "STOMP-FRAME-012", Reason: sameInPieces, Expected: fmt.Sprintf("RECEIPT cut behind octet %d of %d is told", cut, len(f)), Seen: seen, Timed: true,
+							Symptom: c.unread(w.instead),
 						})
 					}
 				}
@@ -332,7 +340,7 @@ func clientOtherSplitCases() []conformance.Case {
 					case whole == "":
 						whole = likeness(e)
 					default:
-						c.CheckEqual("STOMP-FRAME-012", fmt.Sprintf("%s: ERROR in packets of %d octets", sameInPieces, size), whole, likeness(e))
+						c.equal(c.unread(misread(e, "error")), "STOMP-FRAME-012", fmt.Sprintf("%s: ERROR in packets of %d octets", sameInPieces, size), whole, likeness(e))
 					}
 				}
 			}),

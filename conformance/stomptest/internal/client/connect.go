@@ -10,6 +10,12 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
+var (
+	connectsAnyway  = misbehaves(conformance.SymptomAccepted, "CONNECTED", "Reports a session although CONNECT was answered with ERROR")
+	connectsOnClose = misbehaves(conformance.SymptomAccepted, "CONNECTED", "Reports a session although the connection ended before CONNECTED").After(connectsAnyway)
+	connectsEarly   = misbehaves(conformance.SymptomUnexpected, "CONNECTED", "Sends another frame before CONNECTED has come")
+)
+
 func clientConnectCases() []conformance.Case {
 	return []conformance.Case{
 		{
@@ -34,7 +40,8 @@ func clientConnectCases() []conformance.Case {
 				c.needsOffer(f)
 				for _, name := range []string{"accept-version", "host"} {
 					v, ok := f.Lookup(name)
-					c.Check(ok && v != "", "STOMP-CONNECT-001", "CONNECT of 1.1 and 1.2 carries accept-version and host", name, f.String())
+					c.holds(ok && v != "", misbehaves(conformance.SymptomMissing, name, "Sends CONNECT without the "+name+" header"),
+						"STOMP-CONNECT-001", "CONNECT of 1.1 and 1.2 carries accept-version and host", name, f.String())
 				}
 			}),
 		},
@@ -44,7 +51,8 @@ func clientConnectCases() []conformance.Case {
 			Laws:  []string{"STOMP-CONNECT-006"},
 			Run: runClient(func(c *clientT) {
 				_, f, _ := c.Dial(fields{"version": "default"})
-				c.CheckEqual("STOMP-CONNECT-006", "CONNECT is understood by servers of every version", "CONNECT", f.Command)
+				c.equal(misbehaves(conformance.SymptomUnexpected, "STOMP", "Connects with the STOMP command by default, which 1.0 servers do not know"),
+					"STOMP-CONNECT-006", "CONNECT is understood by servers of every version", "CONNECT", f.Command)
 			}),
 		},
 		{
@@ -56,7 +64,8 @@ func clientConnectCases() []conformance.Case {
 				_, f, _ := c.Dial(nil)
 				c.needsOffer(f)
 				v, ok := f.Lookup("receipt")
-				c.Check(!ok, "STOMP-CONNECT-003", "only frames other than CONNECT may ask for a receipt", "no receipt header", fmt.Sprintf("receipt:%q", v))
+				c.holds(!ok, misbehaves(conformance.SymptomUnexpected, "receipt", "Asks for a receipt on CONNECT"),
+					"STOMP-CONNECT-003", "only frames other than CONNECT may ask for a receipt", "no receipt header", fmt.Sprintf("receipt:%q", v))
 			}),
 		},
 		{
@@ -71,7 +80,12 @@ func clientConnectCases() []conformance.Case {
 				}
 				list := strings.Split(v, ",")
 				bad := slices.ContainsFunc(list, func(v string) bool { return !versionSyntax.MatchString(v) })
-				c.Check(!bad && strictlyIncreasing(list), "STOMP-NEGOTIATE-001",
+				s := misbehaves(conformance.SymptomReordered, "accept-version", "Does not list versions in increasing order in accept-version")
+				if bad {
+					s = misbehaves(conformance.SymptomMalformed, "accept-version", "Sends an accept-version with more in it than versions and commas").After(padsValues)
+				}
+				s.Evidence = "accept-version:"
+				c.holds(!bad && strictlyIncreasing(list), s, "STOMP-NEGOTIATE-001",
 					"accept-version lists versions in increasing order, without spaces", "1.0,1.1,1.2 or a part of it", fmt.Sprintf("%q", v))
 			}),
 		},
@@ -95,7 +109,12 @@ func clientConnectCases() []conformance.Case {
 						c.Chose(law, "the headers of a STOMP frame are no exception from escaping", conformance.EscapeMax([]byte(got), 80))
 						continue
 					}
-					c.CheckEqual(law, "CONNECT is not escaped, so that a server of any version can read it", want, got)
+					s := directed("sent", wire.CompareText(wire.HeaderValues, want, got))
+					if s.Kind == conformance.SymptomEscapedTwice {
+						s = misbehaves(s.Kind, "CONNECT", "Escapes the headers of CONNECT, which changes logins and passcodes")
+					}
+					s.Evidence = name + ":"
+					c.equal(s, law, "CONNECT is not escaped, so that a server of any version can read it", want, got)
 				}
 			}),
 		},
@@ -108,7 +127,8 @@ func clientConnectCases() []conformance.Case {
 				_, f, _ := c.Dial(fields{"beats": []int{1000, 2000}})
 				c.needsOffer(f)
 				v, ok := f.Lookup("heart-beat")
-				c.Check(!ok || wire.BeatSyntax.MatchString(v), "STOMP-HEARTBEAT-001",
+				s := misbehaves(conformance.SymptomMalformed, "heart-beat", "Sends a heart-beat header that is not two numbers and a comma")
+				c.holds(!ok || wire.BeatSyntax.MatchString(v), s.After(padsValues), "STOMP-HEARTBEAT-001",
 					"a heart-beat header is two non-negative integers and a comma", "digits,digits", fmt.Sprintf("%q", v))
 			}),
 		},
@@ -126,14 +146,17 @@ func clientConnectCases() []conformance.Case {
 				}
 				p.Receipts = true
 				p.Send(connectedFrame(p, f))
+				c.meets("a CONNECTED that chooses among the versions it offered")
 				c.succeeds(o, "STOMP-NEGOTIATE-009", "the broker chooses among the versions offered")
 				c.Do("send", fields{"destination": "/queue/a", "headers": map[string]string{"x-colon": "a:b"}, "body": octets("x"), "text": true})
-				sent := p.Expect("STOMP-NEGOTIATE-009", "a session in the chosen version works", "SEND", wire.Is("SEND"))
+				sent := c.takes(p, "STOMP-NEGOTIATE-009", "a session in the chosen version works", "SEND")
 				want := `x-colon:a\cb`
 				if c.Version() == "1.0" {
 					want = "x-colon:a:b"
 				}
-				c.Check(strings.Contains(string(sent.Raw), "\n"+want+"\n"), "STOMP-NEGOTIATE-009",
+				s := misbehaves(conformance.SymptomChanged, "version", "Does not escape headers by the version that the server chose")
+				s.Evidence = "x-colon:"
+				c.holds(strings.Contains(string(sent.Raw), "\n"+want+"\n"), s.After(c.sentHeader(sent, "x-colon", "a:b"), grammarFaults["STOMP-FRAME-007"]), "STOMP-NEGOTIATE-009",
 					"after CONNECTED the rules of the version chosen hold, escaping among them", want, conformance.EscapeMax(sent.Raw, 200))
 			}),
 		},
@@ -147,7 +170,7 @@ func clientConnectCases() []conformance.Case {
 				c.needsOffer(f)
 				p.Send(wire.NewFrame("ERROR", "message", "login failed").Carrying("who are you"))
 				p.Close()
-				c.fails(o, "STOMP-CONNECT-018", "a refused connection is no session")
+				c.fails(o, connectsAnyway, "STOMP-CONNECT-018", "a refused connection is no session")
 			}),
 		},
 		{
@@ -159,7 +182,7 @@ func clientConnectCases() []conformance.Case {
 				p, f, o := c.Dial(nil)
 				c.needsOffer(f)
 				p.Close()
-				c.fails(o, "STOMP-CONNECT-018", "without CONNECTED there is no session")
+				c.fails(o, connectsOnClose, "STOMP-CONNECT-018", "without CONNECTED there is no session")
 			}),
 		},
 		{
@@ -170,7 +193,7 @@ func clientConnectCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				p, f, _ := c.Dial(nil)
 				c.needsOffer(f)
-				p.Quiet("STOMP-CONNECT-019", "a client waits for CONNECTED before it sends another frame", wire.AnyFrame)
+				c.quiet(p, connectsEarly, "STOMP-CONNECT-019", "a client waits for CONNECTED before it sends another frame", wire.AnyFrame)
 			}),
 		},
 		{
@@ -190,6 +213,7 @@ func clientConnectCases() []conformance.Case {
 			Laws:     []string{"STOMP-CONNECT-018"},
 			Versions: wire.AllVersions,
 			Run: runClient(func(c *clientT) {
+				c.meets("a CONNECTED without optional headers")
 				c.opens("STOMP-CONNECT-018", "the version is all that CONNECTED must have, and in 1.0 a session", "a session with a bare CONNECTED works", func(p *wire.Conn, f *wire.Frame) {
 					// The 1.0 text shows a session header and does not say that it may be left out.
 					bare := wire.NewFrame("CONNECTED", "session", "s")
@@ -206,6 +230,7 @@ func clientConnectCases() []conformance.Case {
 			Laws:     []string{"STOMP-ESC-007"},
 			Versions: wire.AllVersions,
 			Run: runClient(func(c *clientT) {
+				c.meets("a CONNECTED with a colon and a backslash in a header")
 				c.opens("STOMP-ESC-007", "CONNECTED is not escaped: a backslash and a colon in it are data", "a session with such a CONNECTED works", func(p *wire.Conn, f *wire.Frame) {
 					p.Send(connectedFrame(p, f, "session", `ID:host-1:2\q`))
 				})
@@ -291,23 +316,23 @@ func (c *clientT) succeeds(o *order, law, reason string) report {
 	r, err := o.Try()
 	switch {
 	case err != nil:
-		c.Stopped(conformance.Break{Law: law, Reason: reason, Expected: o.text + " succeeds", Seen: err.Error(), Timed: hangs(err)})
+		c.Stopped(conformance.Break{Law: law, Reason: reason, Expected: o.text + " succeeds", Seen: err.Error(), Timed: hangs(err), Symptom: c.unread(failure(err))})
 	case r.Error != "":
-		c.Stopped(conformance.Break{Law: law, Reason: reason, Expected: o.text + " succeeds", Seen: "the library fails: " + r.Error})
+		c.Stopped(conformance.Break{Law: law, Reason: reason, Expected: o.text + " succeeds", Seen: "the library fails: " + r.Error, Symptom: c.unread(failure(nil))})
 	}
 	return r
 }
 
 // fails waits for the report of an order that the library must not say to have managed. That it ends or hangs
 // is noted: it does not claim what is not.
-func (c *clientT) fails(o *order, law, reason string) {
+func (c *clientT) fails(o *order, s symptom, law, reason string) {
 	c.Step()
 	r, err := o.Try()
 	switch {
 	case err != nil:
 		c.Note("instead of an error", "%v", err)
 	case r.Error == "":
-		c.Broken(conformance.Break{Law: law, Reason: reason, Expected: o.text + " fails", Seen: "the library says that it succeeded"})
+		c.Broken(conformance.Break{Law: law, Reason: reason, Expected: o.text + " fails", Seen: "the library says that it succeeded", Symptom: s})
 	default:
 		c.Note("error", "%s", r.Error)
 	}

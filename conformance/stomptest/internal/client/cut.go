@@ -2,6 +2,7 @@ package client
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -9,6 +10,11 @@ import (
 )
 
 const noWhole = "without its NUL there is no frame: a part of one is shown to nobody"
+
+// takesPart is the symptom of a client that takes the beginning of a frame for the frame. One parser reads them all.
+func takesPart(command string) symptom {
+	return losesData(conformance.SymptomAccepted, "", "Accepts a frame that was cut off before its NUL").For("(" + command + ")")
+}
 
 func clientCutCases() []conformance.Case {
 	return []conformance.Case{
@@ -28,7 +34,7 @@ func clientCutCases() []conformance.Case {
 					if err == nil && r.Error == "" {
 						c.Broken(conformance.Break{
 							Law: "STOMP-FRAME-001", Reason: noWhole, Expected: fmt.Sprintf("no session of the first %d of %d octets of CONNECTED", cut, len(f)),
-							Seen: "the library says that it is connected",
+							Seen: "the library says that it is connected", Symptom: takesPart("CONNECTED").After(connectsAnyway, connectsOnClose),
 						})
 						return 0, true
 					}
@@ -49,7 +55,8 @@ func clientCutCases() []conformance.Case {
 					f := connectedFrame(p, connect).Encode(p.Version)
 					p.Raw(f[:len(f)-cut])
 					r, err := o.Try()
-					c.Check(err != nil || r.Error != "", "STOMP-FRAME-001", noWhole, fmt.Sprintf("no session of a CONNECTED that lacks its last %d octets", i+1), "the library says that it is connected")
+					c.holds(err != nil || r.Error != "", takesPart("CONNECTED").After(connectsAnyway), "STOMP-FRAME-001", noWhole,
+						fmt.Sprintf("no session of a CONNECTED that lacks its last %d octets", i+1), "the library says that it is connected")
 					if err != nil {
 						c.Note("instead of an error", "%v", err)
 						return
@@ -89,7 +96,8 @@ func clientCutCases() []conformance.Case {
 					where := fmt.Sprintf("no receipt of the first %d of %d octets of RECEIPT", cut, len(f))
 					if w.waits {
 						r, err := w.o.Try()
-						c.Check(err != nil || r.Error != "", "STOMP-FRAME-001", noWhole, where, "the library says that the frame is confirmed")
+						c.holds(err != nil || r.Error != "", takesPart("RECEIPT").After(confirmsEarly), "STOMP-FRAME-001", noWhole,
+							where, "the library says that the frame is confirmed")
 						return len(f), err == nil
 					}
 					return len(f), c.showsNo("receipt", where)
@@ -164,13 +172,17 @@ func (c *clientT) cutMessages(frame func(s *subscription) string) {
 func (c *clientT) showsNo(kind, expected string) bool {
 	for range 8 {
 		e := c.Next(c.patience())
+		b := conformance.Break{Law: "STOMP-FRAME-001", Reason: noWhole, Expected: expected, Seen: e.String(), Symptom: takesPart(strings.ToUpper(kind))}
+		if kind == "receipt" {
+			b.Symptom = b.Symptom.After(confirmsEarly)
+		}
 		switch {
 		case e.Kind == kind && kind == "error":
 			// It does no harm to tell a user what came of an ERROR.
-			c.Tolerated(conformance.Break{Law: "STOMP-FRAME-001", Reason: noWhole, Expected: expected, Seen: e.String()})
+			c.Tolerated(b)
 			return true
 		case e.Kind == kind:
-			c.Stopped(conformance.Break{Law: "STOMP-FRAME-001", Reason: noWhole, Expected: expected, Seen: e.String()})
+			c.Stopped(b)
 		case e.Kind == "lost":
 			c.Note("cuts", "%s", e)
 			return false
@@ -191,6 +203,7 @@ func (c *clientT) patience() time.Duration {
 
 // servesStill opens one more session in the same process.
 func (c *clientT) servesStill() {
+	c.meets("a new session after one that ended inside a frame")
 	p := c.Connect()
 	s := c.Subscribe(p, "auto")
 	s.Deliver("behind the cuts")

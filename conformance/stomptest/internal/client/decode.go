@@ -86,6 +86,7 @@ func clientDecodeBodyCases() []conformance.Case {
 			Laws:     []string{"STOMP-BODY-014"},
 			Versions: wire.AllVersions,
 			Run: runClient(func(c *clientT) {
+				c.meets("a MESSAGE whose body looks like a frame")
 				c.conveys("STOMP-BODY-014", "what looks like a frame in a body is data", "text/plain",
 					"MESSAGE\ndestination:/x\nmessage-id:1\n\nbody", "ERROR\n\n", "content-length:3\n\nabc", "\nRECEIPT\nreceipt-id:1\n\n")
 			}),
@@ -114,7 +115,7 @@ func clientDecodeBodyCases() []conformance.Case {
 				s := c.listening()
 				body := strings.Repeat("0123456789abcde\n", 1<<16)
 				if e, ok := c.bears("STOMP-BODY-014", "a body of 1 MiB", s.MessageFrame(body), s); ok {
-					c.Check(e.Body == shown(body), "STOMP-BODY-014", opaque, "the body as sent", e.String())
+					c.holds(e.Body == shown(body), c.shownBody(body, e), "STOMP-BODY-014", opaque, "the body as sent", e.String())
 				}
 			}),
 		},
@@ -142,8 +143,13 @@ func clientDecodeLengthCases() []conformance.Case {
 				s := c.listening()
 				s.Deliver("a\x00b")
 				if e := c.Await("message"); e.Kind != "message" || e.Body != "a\x00b" {
+					symptom := c.unread(e)
+					if e.Kind == "message" {
+						symptom = c.shownBody("a\x00b", e)
+					}
 					c.Loose(conformance.Break{
 						Law: "STOMP-BODY-014", Reason: "a body that 1.0 counts by content-length is read by its count", Expected: `"a\x00b"`, Seen: e.String(),
+						Symptom: symptom,
 					})
 				}
 			}),

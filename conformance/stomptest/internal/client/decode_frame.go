@@ -61,7 +61,11 @@ func clientDecodeLineCases() []conformance.Case {
 						continue
 					}
 					// It took the CR away; that is known of peers that are meant for 1.2 as well.
-					c.Tolerated(conformance.Break{Law: "STOMP-FRAME-007", Reason: reason, Expected: fmt.Sprintf("%q", h.Value), Seen: h.Name + ":" + e.Headers[h.Name]})
+					strips := because(takesCRLF.Cause, losesData(conformance.SymptomTrimmed, "headers", "Strips CR from received header values in STOMP 1.0 and 1.1"))
+					c.Tolerated(conformance.Break{
+						Law: "STOMP-FRAME-007", Reason: reason, Expected: fmt.Sprintf("%q", h.Value), Seen: h.Name + ":" + e.Headers[h.Name],
+						Symptom: strips.After(trimsValues),
+					})
 				}
 			}),
 		},
@@ -119,6 +123,7 @@ func clientDecodeOrderCases() []conformance.Case {
 			Laws:     []string{"STOMP-SUBSCRIBE-016"},
 			Versions: wire.Since11,
 			Run: runClient(func(c *clientT) {
+				c.meets("a MESSAGE that arrives right after SUBSCRIBE")
 				p := c.Connect()
 				dest := "/queue/" + c.Unique("q")
 				o := c.Order("subscribe", fields{"id": "early", "destination": dest, "ack": "auto"})
@@ -134,6 +139,7 @@ func clientDecodeOrderCases() []conformance.Case {
 			Laws:     []string{"STOMP-SUBSCRIBE-016"},
 			Versions: wire.Since11,
 			Run: runClient(func(c *clientT) {
+				c.meets("a MESSAGE whose message-id another subscription has had")
 				const reason = "a message-id identifies a message within its subscription"
 				p := c.Connect()
 				a, b := c.Subscribe(p, "auto"), c.Subscribe(p, "auto")

@@ -29,6 +29,7 @@ func clientDecodeHeaderCases() []conformance.Case {
 			Laws:     []string{"STOMP-FRAME-001"},
 			Versions: wire.AllVersions,
 			Run: runClient(func(c *clientT) {
+				c.meets("a MESSAGE whose headers are in another order")
 				s := c.listening()
 				for turn := range 3 {
 					body := fmt.Sprintf("a\x00\nb %d", turn)

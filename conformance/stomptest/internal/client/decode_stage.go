@@ -70,10 +70,11 @@ func (c *clientT) showsHeaders(e event) {
 
 func (c *clientT) showsOne(e event, law, reason, name, want string) bool {
 	got, ok := e.Headers[name]
+	s := c.shownHeader(name, want, e)
 	if !ok {
-		return c.Check(false, law, reason, "header "+wire.Quoted(name, 80)+" with value "+wire.Quoted(want, 80), "no such header: "+e.String())
+		return c.holds(false, s, law, reason, "header "+wire.Quoted(name, 80)+" with value "+wire.Quoted(want, 80), "no such header: "+e.String())
 	}
-	return c.CheckEqual(law, reason, want, got)
+	return c.equal(s, law, reason, want, got)
 }
 
 // choosesHeader records how the library shows a header of which the texts do not say how.
@@ -106,7 +107,10 @@ func (c *clientT) bears(law, what string, f *wire.Frame, s *subscription) (e eve
 		c.Chose(law, "no text says how much a client takes: "+what, "refused")
 		c.Note("refused", "%s", e)
 	default:
-		c.Broken(conformance.Break{Law: law, Reason: what + " is a message like any other", Expected: "delivered, or refused in the open", Seen: e.String(), Timed: true})
+		c.Broken(conformance.Break{
+			Law: law, Reason: what + " is a message like any other", Expected: "delivered, or refused in the open", Seen: e.String(), Timed: true,
+			Symptom: c.unread(e),
+		})
 	}
 	return e, false
 }

@@ -16,20 +16,27 @@ func clientDeviantCases() []conformance.Case {
 // behind is the body of the good message with which a deviant broker carries on.
 const behind = "good, behind"
 
+var (
+	takesUndefined = accepts("Delivers a MESSAGE with an undefined escape sequence instead of treating it as fatal").After(leavesEscapes)
+	takesUnknown   = accepts("Delivers a frame with an unknown command as a MESSAGE")
+	takesNoColon   = accepts("Delivers a MESSAGE with a header line that has no colon")
+)
+
 // A deviant is one way in which what a broker sends breaks a law.
 type deviant struct {
 	name   string
+	line   string // the offending one, if there is one
 	octets func(s *subscription) string
 }
 
 // lined is a MESSAGE with header lines that break a law.
 func lined(name, lines string) deviant {
-	return deviant{name, func(s *subscription) string { return s.raw(lines, "bad") }}
+	return deviant{name, strings.TrimSuffix(lines, "\n"), func(s *subscription) string { return s.raw(lines, "bad") }}
 }
 
 // commanded is a MESSAGE under another command line.
 func commanded(name, command string) deviant {
-	return deviant{name, func(s *subscription) string { return command + strings.TrimPrefix(s.raw("", "bad"), "MESSAGE") }}
+	return deviant{name, command, func(s *subscription) string { return command + strings.TrimPrefix(s.raw("", "bad"), "MESSAGE") }}
 }
 
 // A reaction is what a client made of a deviant.
@@ -102,17 +109,17 @@ func (s *subscription) watch() (r reaction) {
 
 // tries sends each deviant in a session of its own, all in one process. What is delivered as a message is judged by
 // wrong; what is neither delivered nor told is recorded.
-func (c *clientT) tries(law, reason string, wrong func(conformance.Break), deviants ...deviant) {
+func (c *clientT) tries(s symptom, law, reason string, wrong func(conformance.Break), deviants ...deviant) {
 	var delivered, passed []string
 	var sample event
 	for _, d := range deviants {
-		s := c.listening()
-		r := s.reacts(d.octets(s))
-		s.p.Close()
+		sub := c.listening()
+		r := sub.reacts(d.octets(sub))
+		sub.p.Close()
 		c.Note(d.name, "%s", r)
 		switch {
 		case len(r.wrong) > 0:
-			sample = r.wrong[0]
+			sample, s.Evidence = r.wrong[0], conformance.Escape([]byte(d.line))
 			delivered = append(delivered, d.name)
 		case r.told == "" && !r.closed:
 			passed = append(passed, d.name+": "+r.String())
@@ -125,6 +132,7 @@ func (c *clientT) tries(law, reason string, wrong func(conformance.Break), devia
 	if len(delivered) > 0 {
 		wrong(conformance.Break{
 			Law: law, Reason: reason, Expected: "no message, but an error or the end", Seen: fmt.Sprintf("delivered: %s; the last as %s", strings.Join(delivered, ", "), sample),
+			Symptom: s,
 		})
 	}
 	if len(passed) > 0 {
@@ -133,38 +141,46 @@ func (c *clientT) tries(law, reason string, wrong func(conformance.Break), devia
 }
 
 // deviantCase tries deviants; wrong judges those that are delivered.
-func deviantCase(id, title string, versions []string, law string, wrong func(*clientT, conformance.Break), reason string, deviants ...deviant) conformance.Case {
+func deviantCase(id, title string, versions []string, s symptom, law string, wrong func(*clientT, conformance.Break), reason string, deviants ...deviant) conformance.Case {
 	return clientCase(id, title, versions, law, func(c *clientT) {
-		c.tries(law, reason, func(b conformance.Break) { wrong(c, b) }, deviants...)
+		c.tries(s, law, reason, func(b conformance.Break) { wrong(c, b) }, deviants...)
 	})
 }
 
 func clientDeviantHeaderCases() []conformance.Case {
 	return []conformance.Case{
 		deviantCase("stomp/client/deviant/undefined-escape", "a MESSAGE with an undefined escape is not delivered",
-			wire.Since11, "STOMP-ESC-003", (*clientT).Broken, "an undefined escape is a fatal protocol error",
+			wire.Since11, takesUndefined,
+			"STOMP-ESC-003", (*clientT).Broken, "an undefined escape is a fatal protocol error",
 			lined(`\t`, `x:a\tb`+"\n"), lined(`\0`, `x:a\0b`+"\n"), lined(`\N`, `x:a\Nb`+"\n"), lined(`\C`, `x:a\Cb`+"\n"), lined(`\:`, `x:a\:b`+"\n"),
 			lined(`\ and a space`, `x:a\ b`+"\n"), lined(`\u`, `x:a\u0041b`+"\n"), lined(`\t in a name`, `x\ty:v`+"\n")),
 		deviantCase("stomp/client/deviant/dangling-backslash", "a backslash at the end of a name or value is no escape",
-			wire.Since11, "STOMP-ESC-003", (*clientT).Broken, "a backslash is followed by an octet of the version's table",
+			wire.Since11, accepts("Delivers a MESSAGE with a header that ends in a lone backslash").After(leavesEscapes, takesUndefined),
+			"STOMP-ESC-003", (*clientT).Broken, "a backslash is followed by an octet of the version's table",
 			lined(`x:v\`, `x:v\`+"\n"), lined(`x:\`, `x:\`+"\n"), lined(`x\:v`, `x\:v`+"\n")),
 		deviantCase("stomp/client/deviant/r-in-1.1", `1.1 does not define \r`,
-			wire.Only11, "STOMP-ESC-002", (*clientT).Broken, `the table of 1.1 has no escape for CR, so that \r is undefined and fatal`,
+			wire.Only11, accepts(`Accepts the 1.2 escape \r in a STOMP 1.1 session`).After(leavesEscapes),
+			"STOMP-ESC-002", (*clientT).Broken, `the table of 1.1 has no escape for CR, so that \r is undefined and fatal`,
 			lined(`\r in a value`, `x:a\rb`+"\n"), lined(`\r in a name`, `x\ry:a`+"\n")),
 		deviantCase("stomp/client/deviant/missing-colon", "a header line without a colon is invalid",
-			wire.AllVersions, "STOMP-HDR-001", (*clientT).Tolerated, "a header line has a colon",
+			wire.AllVersions, takesNoColon,
+			"STOMP-HDR-001", (*clientT).Tolerated, "a header line has a colon",
 			lined("a line without colon", "abc\n"), lined("a line of one octet", "a\n")),
 		deviantCase("stomp/client/deviant/empty-name", "a header line without a name is invalid",
-			wire.AllVersions, "STOMP-HDR-001", (*clientT).Tolerated, "a header line has a name",
+			wire.AllVersions, accepts("Delivers a MESSAGE with an empty header name"),
+			"STOMP-HDR-001", (*clientT).Tolerated, "a header line has a name",
 			lined("a value without name", ":v\n"), lined("a colon alone", ":\n")),
 		deviantCase("stomp/client/deviant/raw-colon-in-value", "a second raw colon in a header line is refused by the reference",
-			wire.Since11, "STOMP-HDR-005", (*clientT).Broken, "the grammar of a value has no raw colon",
+			wire.Since11, accepts("Accepts an unescaped colon in a header value"),
+			"STOMP-HDR-005", (*clientT).Broken, "the grammar of a value has no raw colon",
 			lined("x:a:b", "x:a:b\n"), lined("x::", "x::\n")),
 		deviantCase("stomp/client/deviant/invalid-utf-8", "header octets that are not UTF-8",
-			wire.Since11, "STOMP-FRAME-014", (*clientT).Tolerated, "commands and headers are UTF-8",
+			wire.Since11, accepts("Delivers a MESSAGE with headers that are not UTF-8"),
+			"STOMP-FRAME-014", (*clientT).Tolerated, "commands and headers are UTF-8",
 			lined("C0 AF", "x:a\xc0\xaf\n"), lined("ED A0 80", "x:\xed\xa0\x80\n"), lined("E4 B8", "x:\xe4\xb8\n"), lined("FF", "x:\xff\n"), lined("80 in a name", "x\x80:v\n")),
 		deviantCase("stomp/client/deviant/nul-in-header", "a NUL in a header line is refused by the reference",
-			wire.AllVersions, "STOMP-FRAME-009", (*clientT).Broken, "a NUL ends a frame and is no part of a line",
+			wire.AllVersions, accepts("Accepts a NUL in a header"),
+			"STOMP-FRAME-009", (*clientT).Broken, "a NUL ends a frame and is no part of a line",
 			lined("in a value", "x:a\x00b\n"), lined("in a name", "x\x00y:a\n")),
 	}
 }
@@ -172,28 +188,35 @@ func clientDeviantHeaderCases() []conformance.Case {
 func clientDeviantFrameCases() []conformance.Case {
 	return []conformance.Case{
 		deviantCase("stomp/client/deviant/bare-cr", "a CR inside a 1.2 line is illegal",
-			wire.Only12, "STOMP-FRAME-008", (*clientT).Tolerated, "no raw CR stands in a line, other than the one before its LF",
+			wire.Only12, accepts("Accepts an unescaped CR inside a STOMP 1.2 line"),
+			"STOMP-FRAME-008", (*clientT).Tolerated, "no raw CR stands in a line, other than the one before its LF",
 			lined("in a value", "x:a\rb\n"), lined("in a name", "x\ry:a\n"), lined("CR CR LF", "x:a\r\r\n"), lined("before a name", "\rx:a\n"), commanded("CR CR LF behind the command", "MESSAGE\r\r")),
 		deviantCase("stomp/client/deviant/crlf-before-1.2", "before 1.2 a frame whose lines end with CR LF is none",
-			[]string{"1.0", "1.1"}, "STOMP-FRAME-007", (*clientT).Tolerated, "a line ends at LF alone; MESSAGE with a CR behind it is another command",
+			[]string{"1.0", "1.1"}, takesCRLF,
+			"STOMP-FRAME-007", (*clientT).Tolerated, "a line ends at LF alone; MESSAGE with a CR behind it is another command",
 			commanded("CR LF behind the command", "MESSAGE\r"),
-			deviant{"CR LF behind every line", func(s *subscription) string {
+			deviant{"CR LF behind every line", "MESSAGE\r", func(s *subscription) string {
 				return strings.ReplaceAll(strings.TrimSuffix(s.raw("", ""), "\x00"), "\n", "\r\n") + "bad\x00"
 			}}),
 		deviantCase("stomp/client/deviant/unknown-command", "a frame under a command that servers do not have is no message",
-			wire.AllVersions, "STOMP-FRAME-004", (*clientT).Tolerated, "the commands of servers are CONNECTED, MESSAGE, RECEIPT and ERROR",
+			wire.AllVersions, takesUnknown,
+			"STOMP-FRAME-004", (*clientT).Tolerated, "the commands of servers are CONNECTED, MESSAGE, RECEIPT and ERROR",
 			commanded("BOGUS", "BOGUS"), commanded("MESSAGES", "MESSAGES"), commanded("MESSAG", "MESSAG"), commanded("no command", "")),
 		deviantCase("stomp/client/deviant/client-command", "a frame of clients from the broker is no message",
-			wire.AllVersions, "STOMP-FRAME-004", (*clientT).Tolerated, "the commands of servers are CONNECTED, MESSAGE, RECEIPT and ERROR",
+			wire.AllVersions, accepts("Delivers a frame with a client command as a MESSAGE").After(takesUnknown),
+			"STOMP-FRAME-004", (*clientT).Tolerated, "the commands of servers are CONNECTED, MESSAGE, RECEIPT and ERROR",
 			commanded("SEND", "SEND"), commanded("ACK", "ACK"), commanded("SUBSCRIBE", "SUBSCRIBE")),
 		deviantCase("stomp/client/deviant/lower-case-command", "a command in another letter case is another command",
-			wire.AllVersions, "STOMP-FRAME-005", (*clientT).Broken, "a command is matched octet for octet",
+			wire.AllVersions, accepts("Ignores the letter case of commands").After(takesUnknown),
+			"STOMP-FRAME-005", (*clientT).Broken, "a command is matched octet for octet",
 			commanded("message", "message"), commanded("Message", "Message"), commanded("MESSAGe", "MESSAGe")),
 		deviantCase("stomp/client/deviant/padded-command", "a command with something beside it is refused by the reference",
-			wire.AllVersions, "STOMP-FRAME-013", (*clientT).Broken, "a command line holds the command and nothing else",
+			wire.AllVersions, accepts("Accepts whitespace around a command").After(takesUnknown),
+			"STOMP-FRAME-013", (*clientT).Broken, "a command line holds the command and nothing else",
 			commanded("space behind", "MESSAGE "), commanded("space before", " MESSAGE"), commanded("tab behind", "MESSAGE\t"), commanded("byte-order mark before", "\ufeffMESSAGE")),
 		deviantCase("stomp/client/deviant/no-blank-line", "a MESSAGE without the blank line behind its headers is none",
-			wire.AllVersions, "STOMP-FRAME-001", (*clientT).Tolerated, "a blank line stands between the headers and the body of every frame",
-			deviant{"no blank line", func(s *subscription) string { return strings.TrimSuffix(s.raw("", ""), "\n\x00") + "\x00" }}),
+			wire.AllVersions, accepts("Delivers a MESSAGE that has no blank line after its headers"),
+			"STOMP-FRAME-001", (*clientT).Tolerated, "a blank line stands between the headers and the body of every frame",
+			deviant{"no blank line", "", func(s *subscription) string { return strings.TrimSuffix(s.raw("", ""), "\n\x00") + "\x00" }}),
 	}
 }

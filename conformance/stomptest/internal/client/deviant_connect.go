@@ -7,6 +7,11 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
+var (
+	takesEarlyFrame = accepts("Accepts another frame before CONNECTED")
+	takesAnyVersion = accepts("Accepts a version that it did not offer")
+)
+
 func clientDeviantConnectCases() []conformance.Case {
 	return []conformance.Case{
 		{
@@ -23,8 +28,9 @@ func clientDeviantConnectCases() []conformance.Case {
 					c.needsOffer(connect)
 					p.Send(f)
 					r, err := o.Try()
-					c.Check(err != nil || r.Error != "", "STOMP-CONNECT-018", "only CONNECTED opens a session", f.Command+": no session", "the library says that it is connected")
-					c.Check(p.Ends(c.Timing().Quiet), "STOMP-CONNECT-017", "only CONNECTED and ERROR answer a CONNECT", f.Command+": the client closes the connection", "it is open")
+					c.holds(err != nil || r.Error != "", accepts("Takes a MESSAGE or RECEIPT for CONNECTED").After(connectsAnyway),
+						"STOMP-CONNECT-018", "only CONNECTED opens a session", f.Command+": no session", "the library says that it is connected")
+					c.holds(p.Ends(c.Timing().Quiet), takesEarlyFrame, "STOMP-CONNECT-017", "only CONNECTED and ERROR answer a CONNECT", f.Command+": the client closes the connection", "it is open")
 					p.Close()
 					if err != nil {
 						c.Note("instead of an error", "%v", err)
@@ -42,7 +48,7 @@ func clientDeviantConnectCases() []conformance.Case {
 				p, connect, o := c.Dial(nil)
 				c.needsOffer(connect)
 				p.SendAll(wire.NewFrame("MESSAGE", "destination", "/queue/a", "message-id", "1", "subscription", "1").Carrying("bad"), connectedFrame(p, connect))
-				c.reports(o, "STOMP-CONNECT-017", "CONNECTED comes before any MESSAGE", "MESSAGE, then CONNECTED")
+				c.reports(o, takesEarlyFrame, "STOMP-CONNECT-017", "CONNECTED comes before any MESSAGE", "MESSAGE, then CONNECTED")
 			}),
 		},
 		{
@@ -60,7 +66,7 @@ func clientDeviantConnectCases() []conformance.Case {
 						continue
 					}
 					p.Send(wire.NewFrame("CONNECTED", "version", v))
-					going := c.reports(o, "STOMP-NEGOTIATE-008", "CONNECTED names a version that the client offered", fmt.Sprintf("version:%q to accept-version:%q", v, connect.Get("accept-version")))
+					going := c.reports(o, takesAnyVersion, "STOMP-NEGOTIATE-008", "CONNECTED names a version that the client offered", fmt.Sprintf("version:%q to accept-version:%q", v, connect.Get("accept-version")))
 					p.Close()
 					if !going {
 						return
@@ -80,7 +86,7 @@ func clientDeviantConnectCases() []conformance.Case {
 					c.Unsupported("the client offers 1.0 too: accept-version %q", connect.Get("accept-version"))
 				}
 				p.Send(wire.NewFrame("CONNECTED", "session", "session-1"))
-				c.reports(o, "STOMP-NEGOTIATE-008", "a CONNECTED without version opens a 1.0 session", fmt.Sprintf("no version to accept-version:%q", connect.Get("accept-version")))
+				c.reports(o, takesAnyVersion, "STOMP-NEGOTIATE-008", "a CONNECTED without version opens a 1.0 session", fmt.Sprintf("no version to accept-version:%q", connect.Get("accept-version")))
 			}),
 		},
 		{
@@ -93,7 +99,8 @@ func clientDeviantConnectCases() []conformance.Case {
 					p, connect, o := c.Dial(nil)
 					c.needsOffer(connect)
 					p.Send(connectedFrame(p, connect, "heart-beat", v))
-					going := c.reports(o, "STOMP-HEARTBEAT-009", "a heart-beat is two numbers and a comma", fmt.Sprintf("heart-beat:%q", v))
+					going := c.reports(o, accepts("Accepts a malformed heart-beat header"),
+						"STOMP-HEARTBEAT-009", "a heart-beat is two numbers and a comma", fmt.Sprintf("heart-beat:%q", v))
 					p.Close()
 					if !going {
 						return
@@ -106,7 +113,7 @@ func clientDeviantConnectCases() []conformance.Case {
 
 // reports takes the report of a connect order whose CONNECTED no conforming broker sends. The reference refuses it;
 // what others do is recorded. It tells whether the client can go on.
-func (c *clientT) reports(o *order, law, reason, what string) bool {
+func (c *clientT) reports(o *order, s symptom, law, reason, what string) bool {
 	c.Step()
 	r, err := o.Try()
 	switch {
@@ -116,7 +123,10 @@ func (c *clientT) reports(o *order, law, reason, what string) bool {
 	case r.Error != "":
 		c.Note(what, "refused: %s", r.Error)
 	default:
-		c.Broken(conformance.Break{Law: law, Reason: reason, Expected: what + ": no session", Seen: what + ": the library says that it is connected, in version " + fmt.Sprintf("%q", r.Release)})
+		c.Broken(conformance.Break{
+			Law: law, Reason: reason, Expected: what + ": no session",
+			Seen: what + ": the library says that it is connected, in version " + fmt.Sprintf("%q", r.Release), Symptom: s,
+		})
 	}
 	return true
 }

@@ -8,9 +8,11 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
+var takesWrongLength = accepts("Delivers a MESSAGE whose body is not followed by NUL where content-length says").After(cutsAtNUL)
+
 // lengthened is a MESSAGE with the body abcd and a content-length.
 func lengthened(value string) deviant {
-	return deviant{fmt.Sprintf("content-length:%q", value), func(s *subscription) string { return s.raw("content-length:"+value+"\n", "abcd") }}
+	return deviant{fmt.Sprintf("content-length:%q", value), "content-length:" + value, func(s *subscription) string { return s.raw("content-length:"+value+"\n", "abcd") }}
 }
 
 func lengths(values ...string) []deviant {
@@ -24,7 +26,8 @@ func lengths(values ...string) []deviant {
 func clientDeviantLengthCases() []conformance.Case {
 	return []conformance.Case{
 		deviantCase("stomp/client/deviant/length-is-a-number", "a content-length that is no number is refused by the reference",
-			wire.AllVersions, "STOMP-BODY-010", (*clientT).Broken, "content-length is a number in decimal digits",
+			wire.AllVersions, accepts("Accepts a content-length that is not a number"),
+			"STOMP-BODY-010", (*clientT).Broken, "content-length is a number in decimal digits",
 			lengths("", "0x4", "4.0", "four", "4;", "4a")...),
 		{
 			ID:       "stomp/client/deviant/length-has-no-sign",
@@ -32,9 +35,10 @@ func clientDeviantLengthCases() []conformance.Case {
 			Laws:     []string{"STOMP-HDR-007", "STOMP-BODY-010"},
 			Versions: wire.Since11,
 			Run: runClient(func(c *clientT) {
-				c.tries("STOMP-HDR-007", "a value is not trimmed: with a space beside it, a content-length is no number", c.Tolerated, lengths(" 4", "4 ")...)
+				c.tries(accepts("Accepts spaces around the number in content-length").After(trimsValues, cutsAtNUL),
+					"STOMP-HDR-007", "a value is not trimmed: with a space beside it, a content-length is no number", c.Tolerated, lengths(" 4", "4 ")...)
 				// No text forbids the sign, as long as the number is read.
-				c.tries("STOMP-BODY-010", "content-length is digits, without a sign", c.Broken, lengths("+4")...)
+				c.tries(accepts("Accepts a plus sign in content-length"), "STOMP-BODY-010", "content-length is digits, without a sign", c.Broken, lengths("+4")...)
 			}),
 		},
 		{
@@ -43,7 +47,7 @@ func clientDeviantLengthCases() []conformance.Case {
 			Laws:     []string{"STOMP-BODY-003"},
 			Versions: wire.Since11,
 			Run: runClient(func(c *clientT) {
-				c.eachLength("no body has a negative number of octets", c.Tolerated, "-1", "-4", "-2147483649")
+				c.eachLength("a negative content-length", "no body has a negative number of octets", c.Tolerated, "-1", "-4", "-2147483649")
 			}),
 		},
 		{
@@ -53,7 +57,7 @@ func clientDeviantLengthCases() []conformance.Case {
 			Versions: wire.Since11,
 			Run: runClient(func(c *clientT) {
 				// 2^32+4, 2^64+4: each the length of the body modulo a machine word; and one beyond any word.
-				c.eachLength("a body has exactly the counted octets, however large the number", c.Broken,
+				c.eachLength("a content-length that overflows an integer", "a body has exactly the counted octets, however large the number", c.Broken,
 					"4294967300", "18446744073709551620", "9223372036854775808", strings.Repeat("9", 40))
 			}),
 		},
@@ -100,6 +104,7 @@ func clientDeviantLengthCases() []conformance.Case {
 						c.Broken(conformance.Break{
 							Law: "STOMP-BODY-003", Reason: "a body has exactly the counted octets; before they have come there is nothing to deliver",
 							Expected: "content-length:" + v + " on 4 octets: no message", Seen: e.String(),
+							Symptom: accepts("Delivers a MESSAGE whose body is shorter than its content-length").After(cutsAtNUL, takesPart("MESSAGE")),
 						})
 					}
 					if after.stuck {
@@ -121,7 +126,7 @@ func clientDeviantLengthCases() []conformance.Case {
 					c.Note("two values", "stricter than the rule: %s", r)
 					return
 				}
-				c.CheckEqual("STOMP-HDR-009", "of a repeated content-length the first counts the body", "abcd\x00b", r.wrong[0].Body)
+				c.equal(c.shownBody("abcd\x00b", r.wrong[0]), "STOMP-HDR-009", "of a repeated content-length the first counts the body", "abcd\x00b", r.wrong[0].Body)
 			}),
 		},
 	}
@@ -130,7 +135,7 @@ func clientDeviantLengthCases() []conformance.Case {
 // eachLength gives a body of four octets lengths that it cannot have, each in a session of its own, with a good message in the
 // same packet. To wait for the rest, and to refuse what no memory holds, are both right; a message of the four octets is
 // judged by four, and one that holds octets of the good message is wrong in any case.
-func (c *clientT) eachLength(reason string, four func(conformance.Break), values ...string) {
+func (c *clientT) eachLength(what, reason string, four func(conformance.Break), values ...string) {
 	for _, d := range lengths(values...) {
 		s := c.listening()
 		c.Step()
@@ -139,11 +144,14 @@ func (c *clientT) eachLength(reason string, four func(conformance.Break), values
 		s.p.Close()
 		c.Note(d.name, "%s", r)
 		for _, e := range r.wrong {
-			judge := c.Broken
-			if e.Body == "abcd" {
-				judge = four
+			judge, symptom := four, because(what, accepts("Delivers a MESSAGE with "+what))
+			if e.Body != "abcd" {
+				judge, symptom.Consequence, symptom.Headline = c.Broken, conformance.LosesData, "Delivers a corrupt body for a MESSAGE with "+what
 			}
-			judge(conformance.Break{Law: "STOMP-BODY-003", Reason: reason, Expected: d.name + ": no message", Seen: d.name + ": " + e.String()})
+			symptom.Evidence = d.line
+			judge(conformance.Break{
+				Law: "STOMP-BODY-003", Reason: reason, Expected: d.name + ": no message", Seen: d.name + ": " + e.String(), Symptom: symptom.After(cutsAtNUL),
+			})
 		}
 		if r.stuck {
 			return
@@ -159,7 +167,8 @@ func (c *clientT) miscounted(length string, r reaction) {
 	b := conformance.Break{Law: "STOMP-BODY-004", Reason: reason, Expected: "content-length:" + length + " on 4 octets: no message"}
 	switch {
 	case len(r.wrong) > 0:
-		b.Seen = r.wrong[0].String()
+		b.Seen, b.Symptom = r.wrong[0].String(), takesWrongLength
+		b.Symptom.Evidence = "content-length:" + length
 		c.Tolerated(b)
 	case r.told == "" && !r.closed:
 		c.Chose("STOMP-BODY-004", "no text says more than that it is wrong: "+reason, "content-length:"+length+" on 4 octets: "+r.String())

@@ -8,9 +8,11 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
+var takesIncomplete = accepts("Delivers a MESSAGE that lacks a required header")
+
 // without is a MESSAGE that lacks headers.
 func without(names ...string) deviant {
-	return deviant{fmt.Sprintf("without %s", names[0]), func(s *subscription) string {
+	return deviant{fmt.Sprintf("without %s", names[0]), "", func(s *subscription) string {
 		f := s.MessageFrame("bad")
 		f.Headers = slices.DeleteFunc(f.Headers, func(h wire.Header) bool { return slices.Contains(names, h.Name) })
 		return string(f.Encode(s.p.Version))
@@ -19,13 +21,14 @@ func without(names ...string) deviant {
 
 // framed is a frame of its own.
 func framed(name string, f func(s *subscription) *wire.Frame) deviant {
-	return deviant{name, func(s *subscription) string { return string(f(s).Encode(s.p.Version)) }}
+	return deviant{name, "", func(s *subscription) string { return string(f(s).Encode(s.p.Version)) }}
 }
 
 func clientDeviantSessionCases() []conformance.Case {
 	return []conformance.Case{
 		deviantCase("stomp/client/deviant/unknown-subscription", "a MESSAGE for a subscription that nobody has",
-			wire.Since11, "STOMP-SUBSCRIBE-014", (*clientT).Broken, "a MESSAGE names an open subscription",
+			wire.Since11, accepts("Delivers a MESSAGE for an unknown subscription"),
+			"STOMP-SUBSCRIBE-014", (*clientT).Broken, "a MESSAGE names an open subscription",
 			framed("another id", func(s *subscription) *wire.Frame {
 				f := s.MessageFrame("bad")
 				for i, h := range f.Headers {
@@ -36,10 +39,12 @@ func clientDeviantSessionCases() []conformance.Case {
 				return f
 			})),
 		deviantCase("stomp/client/deviant/missing-headers", "a MESSAGE without subscription, message-id or destination",
-			wire.Since11, "STOMP-SUBSCRIBE-014", (*clientT).Broken, "a MESSAGE has destination, message-id and subscription",
+			wire.Since11, takesIncomplete,
+			"STOMP-SUBSCRIBE-014", (*clientT).Broken, "a MESSAGE has destination, message-id and subscription",
 			without("subscription"), without("message-id"), without("destination")),
 		deviantCase("stomp/client/deviant/missing-headers-in-1.0", "a 1.0 MESSAGE without message-id or destination",
-			wire.Only10, "STOMP-SUBSCRIBE-014", (*clientT).Broken, "a MESSAGE has destination and message-id",
+			wire.Only10, takesIncomplete,
+			"STOMP-SUBSCRIBE-014", (*clientT).Broken, "a MESSAGE has destination and message-id",
 			without("message-id"), without("destination")),
 		{
 			ID:       "stomp/client/deviant/missing-ack",
@@ -63,6 +68,7 @@ func clientDeviantSessionCases() []conformance.Case {
 					}
 					c.Broken(conformance.Break{
 						Law: "STOMP-SUBSCRIBE-015", Reason: "without an ack header a MESSAGE cannot be acknowledged", Expected: mode + ": no message", Seen: r.wrong[0].String(),
+						Symptom: accepts("Delivers a MESSAGE that needs acknowledging but has no ack header"),
 					})
 					report, err := c.Order("ack", fields{"message": r.wrong[0].Message}).Try()
 					if err != nil {
@@ -79,7 +85,8 @@ func clientDeviantSessionCases() []conformance.Case {
 			Laws:     []string{"STOMP-RECEIPT-005"},
 			Versions: wire.AllVersions,
 			Run: runClient(func(c *clientT) {
-				c.refuses("STOMP-RECEIPT-005", "a RECEIPT answers a frame that asked for it", framed("unknown id", func(*subscription) *wire.Frame { return wire.NewFrame("RECEIPT", "receipt-id", "nobody-asked") }),
+				c.refuses(accepts("Accepts a RECEIPT that it did not ask for"), "STOMP-RECEIPT-005", "a RECEIPT answers a frame that asked for it",
+					framed("unknown id", func(*subscription) *wire.Frame { return wire.NewFrame("RECEIPT", "receipt-id", "nobody-asked") }),
 					framed("no id", func(*subscription) *wire.Frame { return wire.NewFrame("RECEIPT") }))
 			}),
 		},
@@ -95,6 +102,7 @@ func clientDeviantSessionCases() []conformance.Case {
 				if told, seen := w.isTold(); told {
 					c.Tolerated(conformance.Break{
 						Law: "STOMP-BODY-001", Reason: "only SEND, MESSAGE and ERROR may have a body", Expected: "an error, or the end of the session", Seen: "it is taken as the receipt",
+						Symptom: accepts("Accepts a RECEIPT that has a body").After(confirmsEarly),
 					})
 				} else {
 					c.Note("receipt with a body", "%s", seen)
@@ -107,7 +115,7 @@ func clientDeviantSessionCases() []conformance.Case {
 			Laws:     []string{"STOMP-CONNECT-017"},
 			Versions: wire.AllVersions,
 			Run: runClient(func(c *clientT) {
-				c.refuses("STOMP-CONNECT-017", "CONNECTED is answered to CONNECT, once", framed("second CONNECTED", func(s *subscription) *wire.Frame {
+				c.refuses(accepts("Accepts a second CONNECTED"), "STOMP-CONNECT-017", "CONNECTED is answered to CONNECT, once", framed("second CONNECTED", func(s *subscription) *wire.Frame {
 					return wire.NewFrame("CONNECTED", "version", s.p.Version, "session", "session-2")
 				}))
 			}),
@@ -124,7 +132,10 @@ func clientDeviantSessionCases() []conformance.Case {
 				for range 4 {
 					e := c.Next(c.Timing().Quiet)
 					if e.Kind == "message" {
-						c.Broken(conformance.Break{Law: "STOMP-ERROR-007", Reason: "an ERROR is the last frame of its connection", Expected: "no message behind it", Seen: e.String()})
+						c.Broken(conformance.Break{
+							Law: "STOMP-ERROR-007", Reason: "an ERROR is the last frame of its connection", Expected: "no message behind it", Seen: e.String(),
+							Symptom: accepts("Delivers a MESSAGE that follows an ERROR"),
+						})
 					}
 					if seen = append(seen, e.Kind); e.Kind == "none" || e.Over() || e.Kind == "lost" {
 						break
@@ -138,14 +149,14 @@ func clientDeviantSessionCases() []conformance.Case {
 
 // refuses sends each deviant, which is no MESSAGE, in a session of its own. The reference ends the session; what
 // others do is recorded.
-func (c *clientT) refuses(law, reason string, deviants ...deviant) {
+func (c *clientT) refuses(symptom symptom, law, reason string, deviants ...deviant) {
 	for _, d := range deviants {
 		s := c.listening()
 		r := s.reacts(d.octets(s))
 		s.p.Close()
 		c.Note(d.name, "%s", r)
 		if r.told == "" && !r.closed {
-			c.Broken(conformance.Break{Law: law, Reason: reason, Expected: d.name + ": the session ends", Seen: d.name + ": " + r.String()})
+			c.Broken(conformance.Break{Law: law, Reason: reason, Expected: d.name + ": the session ends", Seen: d.name + ": " + r.String(), Symptom: symptom})
 		}
 		if r.stuck {
 			return

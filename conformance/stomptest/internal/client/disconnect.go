@@ -10,6 +10,16 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
+var (
+	leavesEarly  = misbehaves(conformance.SymptomCloses, "DISCONNECT", "Closes the connection without waiting for the RECEIPT of DISCONNECT")
+	hangsLeaving = symptom{
+		Kind: conformance.SymptomCrash, Subject: "DISCONNECT", Consequence: conformance.Crashes,
+		Headline: "Hangs when the connection ends during DISCONNECT", Cause: "an end during DISCONNECT",
+	}
+)
+
+const lastReceipt = "the RECEIPT of DISCONNECT"
+
 func clientDisconnectCases() []conformance.Case {
 	withReceipt := conformance.Needs{Options: []string{DisconnectReceipts}}
 	return []conformance.Case{
@@ -21,7 +31,8 @@ func clientDisconnectCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				p := c.Connect()
 				_, f := c.leaves(p, "STOMP-DISCONNECT-001", 0)
-				c.Check(headerNamed(f, "receipt"), "STOMP-DISCONNECT-001", "a receipt tells that what was sent has arrived", "receipt", f.String())
+				c.holds(headerNamed(f, "receipt"), misbehaves(conformance.SymptomMissing, "receipt", "Sends DISCONNECT without asking for a receipt"),
+					"STOMP-DISCONNECT-001", "a receipt tells that what was sent has arrived", "receipt", f.String())
 				p.Send(wire.NewFrame("RECEIPT", "receipt-id", f.Get("receipt")))
 			}),
 		},
@@ -36,7 +47,10 @@ func clientDisconnectCases() []conformance.Case {
 				_, f := c.leavesWithReceipt(p)
 				c.Step()
 				if p.Ends(c.Timing().Quiet) {
-					c.Broken(conformance.Break{Law: "STOMP-DISCONNECT-001", Reason: "a graceful client waits for the RECEIPT", Expected: "an open connection", Seen: "closed before the RECEIPT"})
+					c.Broken(conformance.Break{
+						Law: "STOMP-DISCONNECT-001", Reason: "a graceful client waits for the RECEIPT", Expected: "an open connection", Seen: "closed before the RECEIPT",
+						Symptom: leavesEarly,
+					})
 				}
 				c.Watched(c.Timing().Quiet)
 				p.Confirm(f)
@@ -49,10 +63,12 @@ func clientDisconnectCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    withReceipt,
 			Run: runClient(func(c *clientT) {
+				c.meets(lastReceipt)
 				p := c.Connect()
 				o, f := c.leavesWithReceipt(p)
 				p.Confirm(f)
-				p.End("STOMP-DISCONNECT-001", "a graceful client closes the connection after the RECEIPT")
+				c.closes(p, misbehaves(conformance.SymptomStaysOpen, "DISCONNECT", "Leaves the connection open after the RECEIPT of DISCONNECT").After(c.basics("")...),
+					"STOMP-DISCONNECT-001", "a graceful client closes the connection after the RECEIPT")
 				p.Close()
 				c.succeeds(o, "STOMP-DISCONNECT-001", "with the RECEIPT and the end of the connection the client is done")
 			}),
@@ -72,7 +88,9 @@ func clientDisconnectCases() []conformance.Case {
 				for _, f := range p.Drain(wire.Is("SEND")) {
 					got = append(got, string(f.Body))
 				}
-				c.CheckEqual(sendCarries, "leaving in order loses nothing", strings.Join(wire.NumberedBodies("n", 20), " "), strings.Join(got, " "))
+				want := wire.NumberedBodies("n", 20)
+				c.condition = "for messages that are still queued at DISCONNECT"
+				c.equal(c.sentBodies(want, got), sendCarries, "leaving in order loses nothing", strings.Join(want, " "), strings.Join(got, " "))
 			}),
 		},
 		{
@@ -92,7 +110,7 @@ func clientDisconnectCases() []conformance.Case {
 				for _, body := range wire.NumberedBodies("late", 3) {
 					sub.Deliver(body)
 				}
-				p.Quiet("STOMP-DISCONNECT-002", "a client must send no frame after DISCONNECT", wire.AnyFrame)
+				c.quiet(p, afterDisconnect, "STOMP-DISCONNECT-002", "a client must send no frame after DISCONNECT", wire.AnyFrame)
 				p.Confirm(f)
 			}),
 		},
@@ -107,7 +125,7 @@ func clientDisconnectCases() []conformance.Case {
 				c.begins(p, "tx-1")
 				c.Sends(p, "", fields{"transaction": "tx-1"})
 				_, f := c.leaves(p, "", 0)
-				p.Quiet("STOMP-DISCONNECT-002", "a client must send no frame after DISCONNECT: what is open ends with it", wire.AnyFrame)
+				c.quiet(p, afterDisconnect, "STOMP-DISCONNECT-002", "a client must send no frame after DISCONNECT: what is open ends with it", wire.AnyFrame)
 				p.Confirm(f)
 			}),
 		},
@@ -121,7 +139,7 @@ func clientDisconnectCases() []conformance.Case {
 				c.SubscribeAs(p, "s-1", "auto")
 				_, f := c.leaves(p, "", 0)
 				p.Confirm(f)
-				p.Quiet("STOMP-DISCONNECT-002", "a client must send no frame after DISCONNECT", wire.AnyFrame)
+				c.quiet(p, afterDisconnect, "STOMP-DISCONNECT-002", "a client must send no frame after DISCONNECT", wire.AnyFrame)
 			}),
 		},
 		{
@@ -154,6 +172,8 @@ func clientDisconnectCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Needs:    withReceipt,
 			Run: runClient(func(c *clientT) {
+				c.meets("messages that arrive before the RECEIPT of DISCONNECT")
+				c.suspect(symptom{Cause: reading(lastReceipt)})
 				p := c.Connect()
 				sub := c.SubscribeAs(p, "s-1", "auto")
 				o, f := c.leavesWithReceipt(p)
@@ -173,6 +193,8 @@ func clientDisconnectCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{DisconnectReceipts, wire.Receipts}},
 			Run: runClient(func(c *clientT) {
+				c.meets("another RECEIPT before that of DISCONNECT")
+				c.suspect(symptom{Cause: reading(lastReceipt)})
 				p := c.Connect()
 				w := c.sendsForReceipt(p, nil)
 				if w.waits {
@@ -182,7 +204,10 @@ func clientDisconnectCases() []conformance.Case {
 				p.Send(w.receipt())
 				c.Step()
 				if p.Ends(c.Timing().Quiet) {
-					c.Broken(conformance.Break{Law: receiptLaw, Reason: "a RECEIPT confirms the frame that it names", Expected: "an open connection", Seen: "closed after the RECEIPT of another frame"})
+					c.Broken(conformance.Break{
+						Law: receiptLaw, Reason: "a RECEIPT confirms the frame that it names", Expected: "an open connection", Seen: "closed after the RECEIPT of another frame",
+						Symptom: misbehaves(conformance.SymptomCloses, "DISCONNECT", "Takes the RECEIPT of an earlier frame for that of DISCONNECT").After(leavesEarly, confirmsAnother),
+					})
 				}
 				p.Confirm(f)
 				partsWithClient(p)
@@ -236,7 +261,8 @@ func clientDisconnectCases() []conformance.Case {
 				if seen.Kind != "error" && seen.Kind != "closed" || err != nil {
 					c.Broken(conformance.Break{
 						Law: "STOMP-ERROR-012", Reason: "an ERROR is not swallowed", Expected: "a failure, the ERROR or the end", Timed: true,
-						Seen: strings.TrimSpace(fmt.Sprintf("%s %v", seen, err)),
+						Seen:    strings.TrimSpace(fmt.Sprintf("%s %v", seen, err)),
+						Symptom: misbehaves(conformance.SymptomMissing, "ERROR", "Does not tell the user of an ERROR that answers DISCONNECT").After(swallowsError, leavesEarly, hangsLeaving),
 					})
 				}
 			}),
@@ -254,6 +280,7 @@ func clientDisconnectCases() []conformance.Case {
 				if _, err := o.Try(); err != nil {
 					c.Blocked("prerequisite", "%v", err)
 				}
+				c.meets("a second session after DISCONNECT")
 				p, f, o := c.Dial(nil)
 				p.Receipts = true
 				p.Send(connectedFrame(p, f))
@@ -276,7 +303,7 @@ func (c *clientT) leaves(p *wire.Conn, law string, wait time.Duration) (*order, 
 	}
 	o := c.Order("disconnect", more)
 	before := 0
-	f := p.Expect(law, "a client that leaves says so", "DISCONNECT", func(f *wire.Frame) bool {
+	f := c.takesSuch(p, law, "a client that leaves says so", "DISCONNECT", func(f *wire.Frame) bool {
 		if f.Command == "DISCONNECT" {
 			return true
 		}
@@ -318,9 +345,13 @@ func leavesWhen(end func(*wire.Conn, *wire.Frame)) caseFunc {
 		}
 		switch {
 		case err != nil:
+			s := hangsLeaving
+			if e := failure(err); e.Kind == "lost" && !e.Hangs {
+				s.Headline = "Crashes when the connection ends during DISCONNECT"
+			}
 			c.Broken(conformance.Break{
 				Law: "STOMP-ERROR-013", Reason: "the last frame may be lost, and a client must not hang for it",
-				Expected: "the client has left", Seen: err.Error(), Timed: true,
+				Expected: "the client has left", Seen: err.Error(), Timed: true, Symptom: s,
 			})
 		case r.Error != "":
 			c.Note("leaving fails", "%s", r.Error)

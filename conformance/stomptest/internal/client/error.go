@@ -10,6 +10,19 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
+var (
+	swallowsError = misbehaves(conformance.SymptomMissing, "ERROR", "Does not tell the user of an ERROR")
+	confirmsError = losesData(conformance.SymptomAccepted, "ERROR", "Reports a frame as confirmed although it was answered with ERROR").After(confirmsEarly)
+)
+
+// errorHeader is the symptom of a client that showed e for an ERROR with that message header.
+func (c *clientT) errorHeader(want string, e event) symptom {
+	if _, ok := e.Headers["message"]; !ok {
+		return misbehaves(conformance.SymptomMissing, "message", "Does not pass the message header of an ERROR to the user").After(c.basics("")...)
+	}
+	return c.shownHeader("message", want, e)
+}
+
 func clientErrorCases() []conformance.Case {
 	return slices.Concat(clientErrorShownCases(), clientErrorOverCases())
 }
@@ -25,7 +38,7 @@ func (c *clientT) erred(f *wire.Frame) event {
 
 // told waits for an ERROR to be shown. A library that shows the end of the session instead has told too, and so
 // has one that fails when it is used next; one that shows nothing at all breaks law.
-func (c *clientT) told(law, reason string) event {
+func (c *clientT) told(s symptom, law, reason string) event {
 	c.Step()
 	e := c.Await("error")
 	if e.Kind == "error" || e.Over() {
@@ -37,7 +50,10 @@ func (c *clientT) told(law, reason string) event {
 			return event{Kind: "closed", Reason: fmt.Sprintf("the next call fails: %s %v", r.Error, err)}
 		}
 	}
-	c.Broken(conformance.Break{Law: law, Reason: reason, Expected: "the ERROR, the end of the session, or a failure of the next call", Seen: e.String(), Timed: true})
+	c.Broken(conformance.Break{
+		Law: law, Reason: reason, Expected: "the ERROR, the end of the session, or a failure of the next call", Seen: e.String(), Timed: true,
+		Symptom: s,
+	})
 	return e
 }
 
@@ -65,12 +81,16 @@ func clientErrorShownCases() []conformance.Case {
 				s := c.listening()
 				s.p.Send(wire.NewFrame("ERROR", "message", "malformed frame received", "content-type", "text/plain").Carrying("The message:\n-----\nSEND"))
 				s.p.Close()
-				e := c.told("STOMP-ERROR-012", reason)
+				e := c.told(swallowsError, "STOMP-ERROR-012", reason)
 				if e.Kind != "error" {
 					c.Unsupported("the library shows no ERROR frame: %s", e)
 				}
-				c.CheckEqual("STOMP-ERROR-012", reason, "malformed frame received", e.Headers["message"])
-				c.CheckEqual("STOMP-ERROR-012", reason, "The message:\n-----\nSEND", e.Body)
+				c.equal(c.errorHeader("malformed frame received", e), "STOMP-ERROR-012", reason, "malformed frame received", e.Headers["message"])
+				symptom := c.shownBody("The message:\n-----\nSEND", e)
+				if e.Body == "" {
+					symptom = misbehaves(conformance.SymptomMissing, "ERROR", "Does not pass the body of an ERROR to the user")
+				}
+				c.equal(symptom, "STOMP-ERROR-012", reason, "The message:\n-----\nSEND", e.Body)
 			}),
 		},
 		{
@@ -83,7 +103,7 @@ func clientErrorShownCases() []conformance.Case {
 				f := wire.NewFrame("ERROR", "message", "over", "content-type", "text/plain").Carrying("why it is over\n")
 				f.Uncounted = true
 				if e := c.showsError(f); e.Body != "" {
-					c.CheckEqual("STOMP-BODY-005", "a body without content-length ends at the first NUL", "why it is over\n", e.Body)
+					c.equal(c.shownBody("why it is over\n", e), "STOMP-BODY-005", "a body without content-length ends at the first NUL", "why it is over\n", e.Body)
 				}
 				c.erred(wire.NewFrame("ERROR"))
 			}),
@@ -97,7 +117,7 @@ func clientErrorShownCases() []conformance.Case {
 				p := c.Connect()
 				p.Send(wire.NewFrame("ERROR", "message", "over"))
 				p.Close()
-				c.Note("what the client shows", "%s", c.told("STOMP-ERROR-012", "an ERROR is not swallowed: the user learns of it, or at least of the end"))
+				c.Note("what the client shows", "%s", c.told(swallowsError, "STOMP-ERROR-012", "an ERROR is not swallowed: the user learns of it, or at least of the end"))
 			}),
 		},
 		{
@@ -111,7 +131,7 @@ func clientErrorShownCases() []conformance.Case {
 				if e.Body == "" {
 					c.Unsupported("the library does not show the body of an ERROR")
 				}
-				c.CheckEqual("STOMP-BODY-003", "exactly the counted octets are the body, NULs included", "a\x00b\x00", e.Body)
+				c.equal(c.shownBody("a\x00b\x00", e), "STOMP-BODY-003", "exactly the counted octets are the body, NULs included", "a\x00b\x00", e.Body)
 			}),
 		},
 		{
@@ -152,7 +172,7 @@ func clientErrorShownCases() []conformance.Case {
 			Needs:    shownErrors,
 			Run: runClient(func(c *clientT) {
 				e := c.erred(wire.NewFrame("ERROR", "x-before", "1", "version", "1.2", "message", "over", "x-server", "1", "receipt-id", "unknown").Carrying("over"))
-				c.Check(e.Kind == "error", "STOMP-HDR-012", "a server may add headers of its own to an ERROR", "the ERROR is shown", e.String())
+				c.holds(e.Kind == "error", c.unread(e).After(swallowsError), "STOMP-HDR-012", "a server may add headers of its own to an ERROR", "the ERROR is shown", e.String())
 			}),
 		},
 		{
@@ -168,11 +188,11 @@ func clientErrorShownCases() []conformance.Case {
 				p.Send(wire.NewFrame("ERROR", "message", "no such queue", "receipt-id", w.id))
 				p.Close()
 				if w.waits {
-					c.fails(w.o, "STOMP-RECEIPT-007", reason)
+					c.fails(w.o, confirmsError, "STOMP-RECEIPT-007", reason)
 				}
 				for deadline := time.Now().Add(c.Timing().Reply); ; {
 					e := c.Next(c.Timing().Quiet)
-					c.Check(e.Kind != "receipt", "STOMP-RECEIPT-007", reason, "no receipt", e.String())
+					c.holds(e.Kind != "receipt", confirmsError, "STOMP-RECEIPT-007", reason, "no receipt", e.String())
 					if e.Kind == "none" || e.Kind == "lost" || e.Kind == "closed" || time.Now().After(deadline) {
 						return
 					}
@@ -192,10 +212,10 @@ func (c *clientT) errorDecoded(law, reason, wire, want string) {
 		c.Unsupported("the library shows no ERROR frame: %s", e)
 	}
 	if got, ok := e.Headers["message"]; ok {
-		c.CheckEqual(law, reason, want, got)
+		c.equal(c.errorHeader(want, e), law, reason, want, got)
 		return
 	}
-	c.Check(strings.Contains(e.Body, want), law, reason, "message "+want, e.String())
+	c.holds(strings.Contains(e.Body, want), c.errorHeader(want, e), law, reason, "message "+want, e.String())
 }
 
 func clientErrorOverCases() []conformance.Case {
@@ -209,7 +229,8 @@ func clientErrorOverCases() []conformance.Case {
 				if e := c.erred(wire.NewFrame("ERROR", "message", "over")); e.Over() {
 					return
 				}
-				e := c.told("STOMP-ERROR-012", "the session is over when the server closes the connection after its ERROR")
+				s := misbehaves(conformance.SymptomStaysOpen, "ERROR", "Treats the session as open after an ERROR and the end of the connection")
+				e := c.told(s.After(swallowsError), "STOMP-ERROR-012", "the session is over when the server closes the connection after its ERROR")
 				c.Note("what the client shows", "%s", e)
 			}),
 		},

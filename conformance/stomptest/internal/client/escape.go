@@ -18,6 +18,7 @@ func clientEscapeCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Needs:    own,
 			Run: runClient(func(c *clientT) {
+				c.condition = "when a header has special characters"
 				const value = ":a:b::"
 				law := encodingLaw(c.Version())
 				f := c.Sends(c.Connect(), law, fields{"headers": map[string]string{"x-colon": value}})
@@ -68,7 +69,7 @@ func clientEscapeCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				f := c.Sends(c.Connect(), "STOMP-ESC-006", fields{"headers": map[string]string{"x-cr": "a\rb"}})
 				got, _ := headerAsWritten(f, "x-cr", "1.1")
-				if c.Check(!strings.Contains(got, `\r`), "STOMP-ESC-006", "1.1 has no escape for CR, and takes backslash r for an error",
+				if c.holds(!strings.Contains(got, `\r`), escapesCRIn11, "STOMP-ESC-006", "1.1 has no escape for CR, and takes backslash r for an error",
 					"x-cr:a<CR>b", conformance.EscapeMax([]byte(got), 80)) && got != "a\rb" {
 					c.Chose("STOMP-ESC-006", "a CR is neither written as it is nor refused", conformance.EscapeMax([]byte(got), 80))
 				}
@@ -90,7 +91,7 @@ func clientEscapeCases() []conformance.Case {
 			Needs:    own,
 			Run: runClient(func(c *clientT) {
 				f := c.writesHeader("STOMP-FRAME-014", "x-größe", "naïve 漢字 😀")
-				c.Check(utf8.Valid(f.Raw), "STOMP-FRAME-014", "header lines are UTF-8", "UTF-8", conformance.EscapeMax(f.Raw, 160))
+				c.holds(utf8.Valid(f.Raw), grammarFaults["STOMP-FRAME-014"], "STOMP-FRAME-014", "header lines are UTF-8", "UTF-8", conformance.EscapeMax(f.Raw, 160))
 			}),
 		},
 		{
@@ -135,7 +136,7 @@ func clientEscapeCases() []conformance.Case {
 				if r, err := c.Order("subscribe", fields{"id": "s-1", "destination": place, "ack": "auto"}).Try(); err != nil || r.Error != "" {
 					c.Unsupported("the library refuses to subscribe to that: %s %v", r.Error, err)
 				}
-				c.Writes(p.Expect(law, "the client subscribes", "SUBSCRIBE", wire.Is("SUBSCRIBE")), law, "destination", place)
+				c.Writes(c.takes(p, law, "the client subscribes", "SUBSCRIBE"), law, "destination", place)
 			}),
 		},
 		{
@@ -154,7 +155,7 @@ func clientEscapeCases() []conformance.Case {
 				sub.Deliver("there")
 				c.DeliveredAs("STOMP-SUBSCRIBE-016", "the subscription header of MESSAGE is decoded before it is compared", "there")
 				c.Do("unsubscribe", fields{"id": id})
-				f := p.Expect("STOMP-UNSUBSCRIBE-001", "the client unsubscribes", "UNSUBSCRIBE", wire.Is("UNSUBSCRIBE"))
+				f := c.takes(p, "STOMP-UNSUBSCRIBE-001", "the client unsubscribes", "UNSUBSCRIBE")
 				c.Writes(f, law, "id", id)
 			}),
 		},
@@ -166,7 +167,7 @@ func clientEscapeCases() []conformance.Case {
 			Needs:    own,
 			Run: runClient(func(c *clientT) {
 				f := c.sendsHostile(c.Connect(), "/queue/a", map[string]string{"x-a": "v\ninjected:yes"})
-				c.injects(headerNamed(f, "injected"), f)
+				c.injects(rawValues.For("(LF)"), headerNamed(f, "injected"), f)
 			}),
 		},
 		{
@@ -177,7 +178,7 @@ func clientEscapeCases() []conformance.Case {
 			Needs:    own,
 			Run: runClient(func(c *clientT) {
 				f := c.sendsHostile(c.Connect(), "/queue/a", map[string]string{"x-a:v\ninjected": "yes"})
-				c.injects(headerNamed(f, "injected"), f)
+				c.injects(rawNames, headerNamed(f, "injected"), f)
 			}),
 		},
 		{
@@ -187,7 +188,7 @@ func clientEscapeCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Run: runClient(func(c *clientT) {
 				f := c.sendsHostile(c.Connect(), "/queue/a\ninjected:yes", nil)
-				c.injects(headerNamed(f, "injected"), f)
+				c.injects(rawDefined.For("(destination)"), headerNamed(f, "injected"), f)
 			}),
 		},
 		{
@@ -198,7 +199,7 @@ func clientEscapeCases() []conformance.Case {
 			Needs:    own,
 			Run: runClient(func(c *clientT) {
 				f := c.sendsHostile(c.Connect(), "/queue/a", map[string]string{"x-a": "v\n\ninjected"})
-				c.injects(strings.HasPrefix(string(f.Body), "injected"), f)
+				c.injects(rawValues.For("(LF)"), strings.HasPrefix(string(f.Body), "injected"), f)
 			}),
 		},
 		{
@@ -211,7 +212,8 @@ func clientEscapeCases() []conformance.Case {
 				p := c.Connect()
 				c.sendsHostile(p, "/queue/a", map[string]string{"x-a": "v\n\n\x00SEND\ndestination:/queue/injected\n\nboo"})
 				second := p.Watch(wire.AnyFrame, c.Timing().Quiet)
-				c.injects(second != nil, second)
+				// A client that sends each frame twice injects nothing by that.
+				c.injects(rawValues.For("(LF)").After(sendsTwice("SEND")), second != nil, second)
 			}),
 		},
 		{
@@ -222,7 +224,8 @@ func clientEscapeCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				// The headers of CONNECT are not escaped, so that it cannot carry this passcode.
 				f := c.connectsHostile(fields{"login": "user", "passcode": "secret\ninjected:yes"})
-				c.Check(f == nil || !headerNamed(f, "injected"), "STOMP-ESC-008",
+				s := misbehaves(conformance.SymptomNotEscaped, "CONNECT", "Lets a line end in a passcode add a header to CONNECT")
+				c.holds(f == nil || !headerNamed(f, "injected"), s, "STOMP-ESC-008",
 					"what CONNECT cannot carry is refused: the texts leave it open, and a second header is the worst of the choices",
 					"no header injected", f.String())
 			}),
@@ -255,12 +258,12 @@ func encodingLaw(version string) string {
 var injectionLaws = []string{"STOMP-ESC-005", "STOMP-ESC-006", "STOMP-ESC-011"}
 
 // injects judges whether something came of a header that the user did not mean.
-func (c *clientT) injects(made bool, f *wire.Frame) {
+func (c *clientT) injects(s symptom, made bool, f *wire.Frame) {
 	law := encodingLaw(c.Version())
 	if c.Version() == "1.0" {
 		law = "STOMP-ESC-011"
 	}
-	c.Check(!made, law, "what a user puts into one header stays in it", "one header, or a refusal", f.String())
+	c.holds(!made, s, law, "what a user puts into one header stays in it", "one header, or a refusal", f.String())
 }
 
 // sendsHostile sends a message with headers that a library may well refuse: then the case has passed.
@@ -277,7 +280,7 @@ func (c *clientT) sendsHostile(p *wire.Conn, destination string, headers map[str
 		}
 		c.Stop()
 	}
-	return p.Expect("", "what the user sends leaves", "SEND", wire.Is("SEND"))
+	return c.takes(p, "", "what the user sends leaves", "SEND")
 }
 
 // connectsHostile orders a session with credentials that a library may well refuse: then there is no CONNECT.
@@ -310,6 +313,7 @@ func writesHeader(name, value string) caseFunc {
 }
 
 func (c *clientT) writesHeader(law, name, value string) *wire.Frame {
+	c.condition = "when a header has special characters"
 	f := c.Sends(c.Connect(), law, fields{"headers": map[string]string{name: value}})
 	c.Writes(f, law, name, value)
 	return f
@@ -319,11 +323,11 @@ func (c *clientT) writesHeader(law, name, value string) *wire.Frame {
 func (c *clientT) Writes(f *wire.Frame, law, name, value string) {
 	got, ok := headerAsWritten(f, name, c.Version())
 	if !ok {
-		c.Check(false, law, "the header is in the frame, as the version writes it",
+		c.holds(false, c.sentHeader(f, name, value), law, "the header is in the frame, as the version writes it",
 			conformance.EscapeMax([]byte(spelled(name, c.Version())+":"+spelled(value, c.Version())), 200), conformance.EscapeMax(f.Raw, 300))
 		return
 	}
-	c.CheckEqual(law, "header "+conformance.EscapeMax([]byte(name), 60)+" is written as the version writes it", spelled(value, c.Version()), got)
+	c.equal(c.sentHeader(f, name, value), law, "header "+conformance.EscapeMax([]byte(name), 60)+" is written as the version writes it", spelled(value, c.Version()), got)
 }
 
 // spelled writes a header name or value as a version does.

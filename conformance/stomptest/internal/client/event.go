@@ -19,6 +19,7 @@ type event struct {
 	ID      string // of a receipt
 	Reason  string // of closed and lost
 	Hangs   bool   // lost, and still running
+	Again   bool   // a message that is shown more often than it was sent
 }
 
 // String describes the event for a report.
@@ -56,6 +57,10 @@ func (c *clientT) Next(within time.Duration) event {
 	if r.SHA256 != "" {
 		e.Body = digest(r.Size, r.SHA256)
 	}
+	if e.Again = e.Kind == "message" && c.input.showed(e.Body); e.Again {
+		c.suspect(deliversTwice)
+	}
+	c.input.settled = c.input.settled || e.Kind != "none"
 	return e
 }
 
@@ -75,7 +80,9 @@ func (c *clientT) Delivered(law, reason string) event {
 	c.Step()
 	e := c.Await("message")
 	if e.Kind != "message" {
-		c.Stopped(conformance.Break{Law: law, Reason: reason, Expected: "the message is delivered", Seen: e.String(), Timed: e.Kind == "none" || e.Hangs})
+		c.Stopped(conformance.Break{
+			Law: law, Reason: reason, Expected: "the message is delivered", Seen: e.String(), Timed: e.Kind == "none" || e.Hangs, Symptom: c.unread(e),
+		})
 	}
 	return e
 }
@@ -83,7 +90,7 @@ func (c *clientT) Delivered(law, reason string) event {
 // DeliveredAs waits for the next message and needs its body to be this one.
 func (c *clientT) DeliveredAs(law, reason, body string) event {
 	e := c.Delivered(law, reason)
-	c.CheckEqual(law, reason, shown(body), e.Body)
+	c.equal(c.shownBody(body, e), law, reason, shown(body), e.Body)
 	return e
 }
 

@@ -16,11 +16,24 @@ const shortestBeat = time.Second
 
 const aliveReason = "a server is alive until the negotiated interval has passed without an octet"
 
+const afterSilence = "a MESSAGE that arrives after the session was idle"
+
 // beatLaw says how the intervals are agreed on, and so how long a silence may be.
 const beatLaw = "STOMP-HEARTBEAT-003"
 
 // lifeLaw says what breaks a silence: any octet.
 const lifeLaw = "STOMP-HEARTBEAT-007"
+
+var (
+	timesOutEarly   = misbehaves(conformance.SymptomCloses, "heart-beat", "Times the server out before the negotiated heart-beat interval has passed")
+	timesOutUnasked = misbehaves(conformance.SymptomCloses, "heart-beat", "Times the server out although it owes no heart-beats")
+	ignoresBeats    = ignoresLife("heart-beats")
+)
+
+// ignoresLife is the symptom of a client that gives up a server which keeps sending that.
+func ignoresLife(what string) symptom {
+	return misbehaves(conformance.SymptomCloses, "heart-beat", "Times the server out although it keeps sending "+what).After(timesOutEarly)
+}
 
 func clientHeartBeatCases() []conformance.Case {
 	beats := conformance.Needs{Options: []string{wire.HeartBeats}}
@@ -38,7 +51,8 @@ func clientHeartBeatCases() []conformance.Case {
 					p := c.ConnectWith(fields{"beats": []int{offer, offer}})
 					p.Ends(c.Timing().Quiet)
 					// Some libraries put an EOL behind each frame.
-					c.Check(p.EOLs() <= 3, "STOMP-HEARTBEAT-017", "an interval of 0 means no heart-beats", "no EOLs",
+					c.holds(p.EOLs() <= 3, misbehaves(conformance.SymptomUnexpected, "heart-beat", "Sends heart-beats although none were negotiated"),
+						"STOMP-HEARTBEAT-017", "an interval of 0 means no heart-beats", "no EOLs",
 						fmt.Sprintf("%d EOLs in %v at heart-beat:0,0", p.EOLs(), c.Timing().Quiet))
 					p.Close()
 				}
@@ -52,7 +66,8 @@ func clientHeartBeatCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				n := 2 * c.beat()
 				p := c.beating(0, n, ms(100*time.Millisecond)+",0")
-				c.staysAlive(beatLaw, p, n, n*9/10, n*9/10, nil)
+				c.staysAlive(timesOutEarly, beatLaw, p, n, n*9/10, n*9/10, nil)
+				c.meets(afterSilence)
 				c.works(p, "STOMP-HEARTBEAT-003", "a session in which beats come every MAX of both values works")
 			}),
 		},
@@ -73,7 +88,7 @@ func clientHeartBeatCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				n := c.beat()
 				p := c.beating(0, n, ms(n)+",0")
-				c.staysAlive(lifeLaw, p, n, n*4/10, 3*n, func(int) { p.RawString("\n") })
+				c.staysAlive(ignoresBeats, lifeLaw, p, n, n*4/10, 3*n, func(int) { p.RawString("\n") })
 				c.works(p, "STOMP-FRAME-010", "EOLs between frames change nothing")
 			}),
 		},
@@ -86,7 +101,7 @@ func clientHeartBeatCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				n := c.beat()
 				p := c.beating(0, n, ms(n)+",0")
-				c.staysAlive(lifeLaw, p, n, n*4/10, 3*n, func(int) { p.RawString("\r\n") })
+				c.staysAlive(ignoresLife("CR LF heart-beats").After(ignoresBeats), lifeLaw, p, n, n*4/10, 3*n, func(int) { p.RawString("\r\n") })
 				c.works(p, "STOMP-FRAME-006", "an EOL of 1.2 may be CR LF")
 			}),
 		},
@@ -99,7 +114,7 @@ func clientHeartBeatCases() []conformance.Case {
 				n := c.beat()
 				p := c.beating(0, n, ms(n)+",0")
 				s := c.Subscribe(p, "auto")
-				c.staysAlive(lifeLaw, p, n, n*4/10, 3*n, func(i int) { s.Deliver(fmt.Sprintf("in place of beat %d", i)) })
+				c.staysAlive(ignoresLife("frames").After(ignoresBeats), lifeLaw, p, n, n*4/10, 3*n, func(i int) { s.Deliver(fmt.Sprintf("in place of beat %d", i)) })
 				s.Deliver("at last")
 				for c.Delivered(lifeLaw, "a session in which messages come in place of beats works").Body != "at last" {
 				}
@@ -120,7 +135,8 @@ func clientHeartBeatCases() []conformance.Case {
 				for i := range octets[len(octets)-6:] {
 					from := time.Now()
 					if p.Ends(n / 2) {
-						c.givenUp(lifeLaw, n, "while an octet of a frame came every half interval", time.Since(began))
+						c.givenUp(ignoresLife("parts of a frame").After(ignoresBeats, ignoresLife("frames")), lifeLaw, n,
+							"while an octet of a frame came every half interval", time.Since(began))
 					}
 					wire.RequirePunctual(c.T.T, from, n)
 					p.RawString(octets[len(octets)-6+i : len(octets)-5+i])
@@ -136,7 +152,8 @@ func clientHeartBeatCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				n := c.beat()
 				p := c.beating(0, n, ms(3*n)+",0")
-				c.staysAlive(beatLaw, p, 3*n, n*5/2, n*5/2, nil)
+				c.staysAlive(timesOutEarly, beatLaw, p, 3*n, n*5/2, n*5/2, nil)
+				c.meets(afterSilence)
 				c.works(p, "STOMP-HEARTBEAT-003", "a session in which beats come every MAX of both values works")
 			}),
 		},
@@ -219,6 +236,7 @@ func (c *clientT) beatingAs(send, want time.Duration, connected string) (p *wire
 	}
 	p.Send(answer)
 	if connected == "" {
+		c.meets("a CONNECTED without optional headers")
 		c.succeeds(o, "STOMP-CONNECT-018", "heart-beat is an optional header of CONNECTED")
 	} else {
 		o.Done()
@@ -233,16 +251,16 @@ func over(p *wire.Conn) bool {
 	return e != conformance.Open
 }
 
-func (c *clientT) givenUp(law string, n time.Duration, when string, after time.Duration) {
+func (c *clientT) givenUp(s symptom, law string, n time.Duration, when string, after time.Duration) {
 	c.Stopped(conformance.Break{
 		Law: law, Reason: aliveReason, Expected: fmt.Sprintf("the session lasts, at an interval of %v", n),
-		Seen: fmt.Sprintf("ended %s, after %v", when, after.Round(time.Millisecond)), Timed: true,
+		Seen: fmt.Sprintf("ended %s, after %v", when, after.Round(time.Millisecond)), Timed: true, Symptom: s.After(c.basics("")...),
 	})
 }
 
 // staysAlive has the broker send something at a pace for as long as given, or nothing, and needs the session to last.
 // n is the interval that was negotiated, zero for none.
-func (c *clientT) staysAlive(law string, p *wire.Conn, n, pace, long time.Duration, feed func(i int)) {
+func (c *clientT) staysAlive(s symptom, law string, p *wire.Conn, n, pace, long time.Duration, feed func(i int)) {
 	c.Step()
 	began := time.Now()
 	last := began
@@ -257,7 +275,7 @@ func (c *clientT) staysAlive(law string, p *wire.Conn, n, pace, long time.Durati
 				wire.RequirePunctual(c.T.T, last, n)
 			}
 			if e.Kind == "error" || e.Kind == "lost" || e.Over() || over(p) {
-				c.givenUp(law, n, "with "+e.String(), time.Since(began))
+				c.givenUp(s, law, n, "with "+e.String(), time.Since(began))
 			}
 		}
 	}
@@ -266,7 +284,8 @@ func (c *clientT) staysAlive(law string, p *wire.Conn, n, pace, long time.Durati
 // idles lets a session without beats from the server be idle.
 func (c *clientT) idles(law string, offer time.Duration, connected string) {
 	p := c.beating(offer, offer, connected)
-	c.staysAlive(law, p, 0, c.beat()*5/2, c.beat()*5/2, nil)
+	c.staysAlive(timesOutUnasked, law, p, 0, c.beat()*5/2, c.beat()*5/2, nil)
+	c.meets(afterSilence)
 	c.works(p, law, "an idle session without heart-beats goes on working")
 }
 
@@ -279,19 +298,25 @@ func (c *clientT) keepsItsPromise() {
 	c.Next(4 * n)
 	to := time.Now()
 	if _, at := p.Socket.Ending(); over(p) {
-		c.givenUp(beatLaw, 0, "though the server promised no beats", at.Sub(from))
+		c.givenUp(timesOutUnasked, beatLaw, 0, "though the server promised no beats", at.Sub(from))
 	}
 	gap := wire.LongestGap(from, p.Arrivals, to)
 	c.Note("heart-beats", "longest gap %v at a promise of %v", gap.Round(time.Millisecond), n)
 	c.Step()
 	if gap > n+wire.BeatTolerance {
+		s := misbehaves(conformance.SymptomDelayed, "heart-beat", "Sends heart-beats less often than it promised")
+		if gap >= to.Sub(from)-n/10 {
+			s.Kind, s.Headline = conformance.SymptomMissing, "Sends no heart-beats although it promised them"
+		}
 		c.Broken(conformance.Break{
 			Law: "STOMP-HEARTBEAT-005", Reason: "a client that promised a beat every n ms sends octets at least that often",
 			Expected: fmt.Sprintf("a gap of at most %v, tolerance %v", n, wire.BeatTolerance), Seen: fmt.Sprintf("a gap of %v", gap.Round(time.Millisecond)), Timed: true,
+			Symptom: because("late heart-beats", s),
 		})
 	}
 	if c.Version() == "1.1" {
-		c.Check(p.Reader.CR == 0 && !p.Reader.Partial(), "STOMP-HEARTBEAT-006", "a heart-beat of 1.1 is a single LF",
+		s := misbehaves(conformance.SymptomMalformed, "heart-beat", "Sends a heart-beat that is not a single LF in STOMP 1.1")
+		c.holds(p.Reader.CR == 0 && !p.Reader.Partial(), s, "STOMP-HEARTBEAT-006", "a heart-beat of 1.1 is a single LF",
 			"LF octets only", fmt.Sprintf("%d CR octets among the beats, %d octets of something else", p.Reader.CR, len(p.Reader.Buf)))
 	}
 }
@@ -315,7 +340,7 @@ func (c *clientT) noticesSilence() {
 			after = time.Since(from)
 		}
 		if after < n-n/10 {
-			c.givenUp(beatLaw, n, "in silence", after)
+			c.givenUp(timesOutEarly, beatLaw, n, "in silence", after)
 		}
 		seen = fmt.Sprintf("given up after about %d intervals", int(after/n))
 	}

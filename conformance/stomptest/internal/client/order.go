@@ -201,6 +201,7 @@ func (o *order) read(f *wire.Frame) (report, error) {
 	c := o.c
 	c.Event("reports", conformance.EscapeMax(f.Body, 300))
 	c.control.Confirm(f)
+	c.input.settled = c.input.settled || o.text != "receive"
 	var r report
 	if err := json.Unmarshal(f.Body, &r); err != nil || r.N != o.n {
 		c.Inconclusive("the testee breaks spec/testee.md: report %s on order %d: %v", wire.Quoted(string(f.Body), 200), o.n, err)
@@ -230,6 +231,7 @@ func (o *order) survived(law string) report {
 	default:
 		o.c.Stopped(conformance.Break{
 			Law: law, Reason: "the client neither ends nor hangs at a valid " + o.text, Expected: o.text + " returns", Seen: err.Error(), Timed: hangs(err),
+			Symptom: o.undone(err),
 		})
 	}
 	return r
@@ -240,7 +242,10 @@ func (o *order) doneUnder(law string) {
 	if law == "" {
 		o.Done()
 	} else if r := o.survived(law); r.Error != "" {
-		o.c.Stopped(conformance.Break{Law: law, Reason: "a valid " + o.text + " is carried out", Expected: o.text + " succeeds", Seen: "the library fails: " + r.Error})
+		o.c.Stopped(conformance.Break{
+			Law: law, Reason: "a valid " + o.text + " is carried out", Expected: o.text + " succeeds", Seen: "the library fails: " + r.Error,
+			Symptom: o.undone(nil),
+		})
 	}
 }
 

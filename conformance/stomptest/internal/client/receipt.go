@@ -12,6 +12,11 @@ import (
 
 const receiptLaw = "STOMP-RECEIPT-007"
 
+const unordered = "RECEIPT frames that arrive in another order than it asked for them"
+
+var confirmsAnother = losesData(conformance.SymptomAccepted, "receipt-id", "Takes a RECEIPT with another receipt-id as the confirmation of its frame").
+	After(confirmsEarly)
+
 func clientReceiptCases() []conformance.Case {
 	needs := conformance.Needs{Options: []string{wire.Receipts}}
 	return []conformance.Case{
@@ -39,7 +44,10 @@ func clientReceiptCases() []conformance.Case {
 			Laws:     []string{receiptLaw},
 			Versions: wire.Only12,
 			Needs:    needs,
-			Run:      confirms(receiptLaw, func(p *wire.Conn, w *waiting) { p.Send(w.receipt().With("content-length", "0")) }),
+			Run: confirms(receiptLaw, func(p *wire.Conn, w *waiting) {
+				w.c.meets("a RECEIPT with content-length:0")
+				p.Send(w.receipt().With("content-length", "0"))
+			}),
 		},
 		{
 			ID:       "stomp/client/receipt/repeated-header",
@@ -52,7 +60,10 @@ func clientReceiptCases() []conformance.Case {
 				w := c.sendsForReceipt(p, nil)
 				p.Send(w.receipt().With("receipt-id", "another"))
 				if told, seen := w.isTold(); !told {
-					c.Broken(conformance.Break{Law: "STOMP-HDR-009", Reason: "of repeated headers the first holds", Expected: "RECEIPT " + w.id + " is told", Seen: seen})
+					c.Broken(conformance.Break{
+						Law: "STOMP-HDR-009", Reason: "of repeated headers the first holds", Expected: "RECEIPT " + w.id + " is told", Seen: seen,
+						Symptom: c.unread(w.instead),
+					})
 				}
 			}),
 		},
@@ -88,7 +99,7 @@ func clientReceiptCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				p := c.Connect()
 				w := c.sendsForReceipt(p, nil)
-				w.untold("without a RECEIPT nothing is confirmed")
+				w.untold(confirmsEarly, "without a RECEIPT nothing is confirmed")
 				p.Send(w.receipt())
 				w.told("the RECEIPT confirms its frame")
 			}),
@@ -103,9 +114,10 @@ func clientReceiptCases() []conformance.Case {
 				p := c.Connect()
 				w := c.sendsForReceipt(p, nil)
 				p.Send(wire.NewFrame("RECEIPT", "receipt-id", w.id+"-not"))
-				if w.untold("a RECEIPT confirms the frame that it names, and no other") {
+				if w.untold(confirmsAnother, "a RECEIPT confirms the frame that it names, and no other") {
 					return
 				}
+				c.meets("a RECEIPT that follows one with an unknown receipt-id")
 				p.Send(w.receipt())
 				w.told("the RECEIPT confirms its frame")
 			}),
@@ -117,6 +129,7 @@ func clientReceiptCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Needs:    needs,
 			Run: runClient(func(c *clientT) {
+				c.meets(unordered)
 				p := c.Connect()
 				w := c.threeWaiting(p)
 				for _, i := range []int{2, 0, 1} {
@@ -135,6 +148,7 @@ func clientReceiptCases() []conformance.Case {
 				p := c.Connect()
 				sub := c.Subscribe(p, "auto")
 				w := c.threeWaiting(p)
+				c.suspect(symptom{Cause: reading(unordered)})
 				p.SendAll(w[1].receipt(), sub.MessageFrame("between"), w[0].receipt(), w[2].receipt())
 				c.tells([]string{w[0].id, w[1].id, w[2].id}, []string{"between"})
 			}),
@@ -148,7 +162,8 @@ func clientReceiptCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				w := c.threeWaiting(c.Connect())
 				ids := fmt.Sprintf("%q %q %q", w[0].id, w[1].id, w[2].id)
-				c.Check(w[0].id != w[1].id && w[1].id != w[2].id && w[0].id != w[2].id, "STOMP-RECEIPT-003",
+				s := misbehaves(conformance.SymptomDuplicate, "receipt", "Gives two pending receipts the same id")
+				c.holds(w[0].id != w[1].id && w[1].id != w[2].id && w[0].id != w[2].id, s, "STOMP-RECEIPT-003",
 					"else a RECEIPT does not say what it confirms", "three ids", ids)
 			}),
 		},
@@ -159,6 +174,7 @@ func clientReceiptCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Needs:    needs,
 			Run: runClient(func(c *clientT) {
+				c.meets("a MESSAGE that arrives while it waits for a RECEIPT")
 				p := c.Connect()
 				sub := c.Subscribe(p, "auto")
 				w := c.sendsForReceipt(p, nil)
@@ -183,6 +199,9 @@ func clientReceiptCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				p := c.Connect()
 				for i := range 4 {
+					if i > 0 {
+						c.meets("a RECEIPT that is not the first of its session")
+					}
 					w := c.sendsForReceipt(p, fields{"body": octets(fmt.Sprintf("n-%d", i))})
 					p.Send(w.receipt())
 					w.told("each RECEIPT confirms its frame")
@@ -196,6 +215,7 @@ func clientReceiptCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Needs:    needs,
 			Run: runClient(func(c *clientT) {
+				c.meets("the RECEIPT of a SUBSCRIBE")
 				p := c.Connect()
 				w := c.awaitsReceipt(p, "subscribe", "SUBSCRIBE", fields{"id": "s-1", "destination": "/queue/a", "ack": "auto"})
 				p.Send(w.receipt())
@@ -209,6 +229,7 @@ func clientReceiptCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Needs:    conformance.Needs{Options: []string{UnsubscribeReceipts}},
 			Run: runClient(func(c *clientT) {
+				c.meets("the RECEIPT of an UNSUBSCRIBE")
 				p := c.Connect()
 				c.SubscribeAs(p, "s-1", "auto")
 				w := c.awaitsReceipt(p, "unsubscribe", "UNSUBSCRIBE", fields{"id": "s-1"})
@@ -234,7 +255,8 @@ func clientReceiptCases() []conformance.Case {
 				p.Send(wire.NewFrame("RECEIPT", "receipt-id", id))
 				switch e := c.Await("receipt"); e.Kind {
 				case "receipt":
-					c.CheckEqual(receiptLaw, "the id is told decoded", id, e.ID)
+					s := c.shownHeader("receipt-id", id, event{Headers: map[string]string{"receipt-id": e.ID}})
+					c.equal(s, receiptLaw, "the id is told decoded", id, e.ID)
 				default:
 					c.Unsupported("the library does not tell of a RECEIPT under an id of the user's: %s", e)
 				}
@@ -251,7 +273,8 @@ type waiting struct {
 	id    string
 	waits bool // the library waits by itself, and reports when it has the RECEIPT
 	// passed are the bodies of messages that were shown before the RECEIPT was.
-	passed []string
+	passed  []string
+	instead event // what the user got in place of the RECEIPT
 }
 
 // sendsForReceipt orders a SEND with a receipt, which the broker withholds.
@@ -298,6 +321,7 @@ func (w *waiting) isTold() (told bool, seen string) {
 	if w.waits {
 		r, err := w.o.Try()
 		if err != nil {
+			w.instead = failure(err)
 			return false, err.Error()
 		}
 		if r.Error == "" {
@@ -307,6 +331,9 @@ func (w *waiting) isTold() (told bool, seen string) {
 	}
 	for {
 		e := w.c.Next(w.c.Timing().Reply)
+		if w.instead = e; seen != "" && e.Kind == "none" {
+			w.instead = failure(nil)
+		}
 		switch e.Kind {
 		case "receipt":
 			return e.ID == w.id, seen + e.String()
@@ -325,14 +352,14 @@ func (w *waiting) toldUnder(law, reason string) {
 	if told, seen := w.isTold(); !told {
 		w.c.Stopped(conformance.Break{
 			Law: law, Reason: reason, Expected: "RECEIPT " + w.id + " is told", Seen: seen,
-			Timed: strings.HasSuffix(seen, "nothing") || strings.Contains(seen, "in time"),
+			Timed: strings.HasSuffix(seen, "nothing") || strings.Contains(seen, "in time"), Symptom: w.c.unread(w.instead),
 		})
 	}
 }
 
 // untold needs the user not to be told of it within the quiet window. Over is true when the session has ended, as it
 // may where a RECEIPT came that nobody has asked for.
-func (w *waiting) untold(reason string) (over bool) {
+func (w *waiting) untold(s symptom, reason string) (over bool) {
 	c := w.c
 	c.Step()
 	if w.waits {
@@ -340,13 +367,13 @@ func (w *waiting) untold(reason string) (over bool) {
 			return false
 		}
 		r, err := w.o.Try()
-		c.Check(err != nil || r.Error != "", receiptLaw, reason, "no confirmation", "the library says that its frame is confirmed")
+		c.holds(err != nil || r.Error != "", s, receiptLaw, reason, "no confirmation", "the library says that its frame is confirmed")
 		return true
 	}
 	for {
 		switch e := c.Next(c.Timing().Quiet); {
 		case e.Kind == "receipt" && e.ID == w.id:
-			c.Stopped(conformance.Break{Law: receiptLaw, Reason: reason, Expected: "no confirmation of " + w.id, Seen: e.String()})
+			c.Stopped(conformance.Break{Law: receiptLaw, Reason: reason, Expected: "no confirmation of " + w.id, Seen: e.String(), Symptom: s})
 		case e.Kind == "closed" || e.Kind == "lost":
 			c.Note("instead of a confirmation", "%s", e)
 			return true
@@ -383,7 +410,7 @@ func (c *clientT) tells(receipts, bodies []string) {
 			}
 			c.Stopped(conformance.Break{
 				Law: law, Reason: "neither a RECEIPT nor a MESSAGE hides the other", Seen: e.String(), Timed: e.Kind == "none" || e.Hangs,
-				Expected: strings.TrimSpace("receipts " + strings.Join(receipts, " ") + " messages " + strings.Join(bodies, " ")),
+				Expected: strings.TrimSpace("receipts " + strings.Join(receipts, " ") + " messages " + strings.Join(bodies, " ")), Symptom: c.unread(e),
 			})
 		}
 	}

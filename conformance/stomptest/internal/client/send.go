@@ -33,7 +33,7 @@ func clientSendCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Run: runClient(func(c *clientT) {
 				f := c.Sends(c.Connect(), sendCarries, fields{"destination": "/queue/a.b-c_d"})
-				c.CheckEqual(sendCarries, "SEND names where the message goes", "/queue/a.b-c_d", f.Get("destination"))
+				c.carries(f, sendCarries, "SEND names where the message goes", "destination", "/queue/a.b-c_d")
 			}),
 		},
 		{
@@ -46,7 +46,7 @@ func clientSendCases() []conformance.Case {
 				own := map[string]string{"x-one": "1", "priority": "9", "x.two": "a b"}
 				f := c.Sends(c.Connect(), headersPass, fields{"headers": own})
 				for name, value := range own {
-					c.CheckEqual(headersPass, "SEND allows headers of any name, which go to the receiver", value, f.Get(name))
+					c.carries(f, headersPass, "SEND allows headers of any name, which go to the receiver", name, value)
 				}
 			}),
 		},
@@ -59,7 +59,7 @@ func clientSendCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				f := c.Sends(c.Connect(), "STOMP-HDR-007", fields{"headers": map[string]string{"x-padded": "  v ", "x-plain": "v"}})
 				for name, want := range map[string]string{"x-padded": "  v ", "x-plain": "v"} {
-					c.CheckEqual("STOMP-HDR-007", "a client must never trim or pad headers", want, f.Get(name))
+					c.carries(f, "STOMP-HDR-007", "a client must never trim or pad headers", name, want)
 				}
 			}),
 		},
@@ -71,7 +71,7 @@ func clientSendCases() []conformance.Case {
 			Needs:    conformance.Needs{Options: []string{OwnHeaders}},
 			Run: runClient(func(c *clientT) {
 				f := c.Sends(c.Connect(), "STOMP-HDR-006", fields{"headers": map[string]string{"X-Mixed-Case": "v"}})
-				c.CheckEqual("STOMP-HDR-006", "header names are case sensitive, so that another case is another header", "v", f.Get("X-Mixed-Case"))
+				c.carries(f, "STOMP-HDR-006", "header names are case sensitive, so that another case is another header", "X-Mixed-Case", "v")
 			}),
 		},
 		{
@@ -102,8 +102,16 @@ func clientSendCases() []conformance.Case {
 				c.Do("send", fields{"destination": "/queue/a", "body": octets("first"), "text": true})
 				c.Do("send", fields{"destination": "/queue/b", "body": octets("second"), "text": true})
 				for _, want := range []string{"/queue/a first", "/queue/b second"} {
-					f := p.Expect(sendCarries, "each SEND of the user is one frame", "SEND", wire.Is("SEND"))
-					c.CheckEqual(sendCarries, "frames leave in the user's order", want, f.Get("destination")+" "+string(f.Body))
+					f := c.takes(p, sendCarries, "each SEND of the user is one frame", "SEND")
+					place, body, _ := strings.Cut(want, " ")
+					s := c.sentHeader(f, "destination", place)
+					if got := string(f.Body); got != body {
+						s = c.sentBody(f, body)
+						if got == "first" || got == "second" {
+							s = reorders.After(sendsTwice("SEND"))
+						}
+					}
+					c.equal(s, sendCarries, "frames leave in the user's order", want, f.Get("destination")+" "+string(f.Body))
 				}
 			}),
 		},
@@ -113,6 +121,7 @@ func clientSendCases() []conformance.Case {
 			Laws:     []string{sendCarries},
 			Versions: wire.AllVersions,
 			Run: runClient(func(c *clientT) {
+				c.condition = "for one of many messages in a row"
 				p := c.Connect()
 				want := wire.NumberedBodies("n", 200)
 				for _, body := range want {
@@ -120,10 +129,10 @@ func clientSendCases() []conformance.Case {
 				}
 				var got []string
 				for range want {
-					got = append(got, string(p.Expect(sendCarries, "each SEND of the user is one frame", "SEND", wire.Is("SEND")).Body))
+					got = append(got, string(c.takes(p, sendCarries, "each SEND of the user is one frame", "SEND").Body))
 				}
-				c.CheckEqual(sendCarries, "nothing is lost, doubled or changed in order", strings.Join(want, " "), strings.Join(got, " "))
-				c.Check(len(p.Drain(wire.Is("SEND"))) == 0, sendCarries, "each message leaves once", "no further SEND", "more than 200")
+				c.equal(c.sentBodies(want, got), sendCarries, "nothing is lost, doubled or changed in order", strings.Join(want, " "), strings.Join(got, " "))
+				c.holds(len(p.Drain(wire.Is("SEND"))) == 0, sendsTwice("SEND"), sendCarries, "each message leaves once", "no further SEND", "more than 200")
 			}),
 		},
 		{
@@ -135,13 +144,14 @@ func clientSendCases() []conformance.Case {
 				p := c.Connect()
 				c.wholeSession(p)
 				for _, f := range p.Drain(wire.AnyFrame) {
+					c.inspect(f)
 					c.WellFormed(f)
 					c.ofTheVersion(f)
 					if f.Command != "SEND" && c.Version() != "1.0" {
-						c.CheckEqual("STOMP-BODY-001", f.Command+" must not have a body", "", string(f.Body))
+						c.equal(bodyOn(f.Command), "STOMP-BODY-001", f.Command+" must not have a body", "", string(f.Body))
 					}
 				}
-				c.Check(!p.Reader.Partial(), "STOMP-FRAME-001", "a frame ends with NUL", "nothing behind the last NUL but EOLs", "an unfinished frame")
+				c.holds(!p.Reader.Partial(), c.unsent(p, ""), "STOMP-FRAME-001", "a frame ends with NUL", "nothing behind the last NUL but EOLs", "an unfinished frame")
 			}),
 		},
 	})
@@ -155,7 +165,7 @@ func (c *clientT) wholeSession(p *wire.Conn) {
 	}
 	destination := "/queue/" + c.Unique("q")
 	c.Do("subscribe", fields{"id": "s-1", "destination": destination, "ack": ack})
-	o := p.Expect("", "the client subscribes", "SUBSCRIBE", wire.Is("SUBSCRIBE"))
+	o := c.takes(p, "", "the client subscribes", "SUBSCRIBE")
 	p.Inbox = append(p.Inbox, o)
 	sub := &subscription{c: c, p: p, ID: o.Get("id"), Destination: destination, Ack: ack, Frame: o}
 	sub.Deliver("a message")
@@ -190,7 +200,9 @@ func (c *clientT) ofTheVersion(f *wire.Frame) {
 	if c.Version() != "1.0" {
 		law, commands = "STOMP-FRAME-003", append(commands, "NACK")
 	}
-	c.Check(slices.Contains(commands, f.Command), law, "a client sends the commands of the version only",
+	s := misbehaves(conformance.SymptomUnexpected, "", "Sends a frame with a command that the session's version does not have")
+	s.Evidence = conformance.EscapeMax([]byte(f.Command), 80)
+	c.holds(slices.Contains(commands, f.Command), s.After(connectsEarly, lengthTooLarge), law, "a client sends the commands of the version only",
 		strings.Join(commands, " "), conformance.EscapeMax([]byte(f.Command), 80))
 }
 
@@ -200,7 +212,7 @@ func (c *clientT) Sends(p *wire.Conn, law string, f fields) *wire.Frame {
 	all := fields{"destination": "/queue/a", "body": octets("x"), "text": true}
 	maps.Copy(all, f)
 	c.ordersSend(law, all)
-	return p.Expect(law, "what the user sends leaves as one SEND", "SEND", wire.Is("SEND"))
+	return c.takes(p, law, "what the user sends leaves as one SEND", "SEND")
 }
 
 // ordersSend orders a SEND and waits for the report. A client that ends or hangs breaks law.
@@ -250,6 +262,7 @@ func (o *order) reports(d time.Duration) bool {
 func (o *order) leadsTo(p *wire.Conn, command string) *wire.Frame {
 	for deadline := time.Now().Add(o.c.Timing().Reply); ; {
 		if f := p.Await(wire.Is(command), 0).Frame; f != nil {
+			o.c.inspect(f)
 			return f
 		}
 		if r, ok := o.peek(); ok && (r.Error != "" || r.Unsupported != "") {

@@ -67,6 +67,7 @@ func clientBodyCases() []conformance.Case {
 			Laws:     bodyLaws,
 			Versions: wire.AllVersions,
 			Run: runClient(func(c *clientT) {
+				c.condition = "when the body has 1 MiB"
 				const piece = "0123456789abcdef"
 				f := c.Sends(c.Connect(), "STOMP-BODY-014", fields{"body": octets(piece), "size": 1 << 20})
 				c.bodyIs(f, strings.Repeat(piece, 1<<20/len(piece)))
@@ -81,7 +82,7 @@ func clientBodyCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				f := c.sendsExactly(everyOctet()+"\x00\x00\n", false)
 				_, counted := f.Lookup("content-length")
-				c.Check(counted, "STOMP-BODY-006", "a body that holds NUL must be counted", "content-length", f.String())
+				c.holds(counted, uncountedNUL, "STOMP-BODY-006", "a body that holds NUL must be counted", "content-length", f.String())
 			}),
 		},
 		{
@@ -105,14 +106,14 @@ func clientBodyCases() []conformance.Case {
 					if !headerNamed(f, "content-length") {
 						c.Loose(conformance.Break{
 							Law: "STOMP-BODY-006", Reason: "a body that holds NUL must be counted, by the library or by its user",
-							Expected: "content-length, or a refusal", Seen: f.String(),
+							Expected: "content-length, or a refusal", Seen: f.String(), Symptom: uncountedNUL,
 						})
 					}
 					return
 				}
 				f := c.sendsExactly("a\x00b", true)
 				_, counted := f.Lookup("content-length")
-				c.Check(counted, "STOMP-BODY-006", "a body that holds NUL must be counted", "content-length", f.String())
+				c.holds(counted, uncountedNUL, "STOMP-BODY-006", "a body that holds NUL must be counted", "content-length", f.String())
 			}),
 		},
 		{
@@ -123,6 +124,7 @@ func clientBodyCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				p := c.Connect()
 				for _, body := range []string{"a long body to begin with", "", "short", "é"} {
+					c.condition = bodyKind(body)
 					c.bodyIs(c.Sends(p, "STOMP-BODY-014", fields{"body": octets(body)}), body)
 				}
 			}),
@@ -134,10 +136,11 @@ func clientBodyCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Run: runClient(func(c *clientT) {
 				const body = "漢字 😀"
+				c.condition = bodyKind(body)
 				f := c.Sends(c.Connect(), "STOMP-BODY-008", fields{"body": octets(body)})
 				v, ok := f.Lookup("content-length")
-				if c.Check(ok, "STOMP-BODY-007", "a frame with a body should carry content-length", "content-length", f.String()) {
-					c.CheckEqual("STOMP-BODY-008", "content-length is the number of octets", strconv.Itoa(len(body)), strings.TrimLeft(v, "0"))
+				if c.holds(ok, uncountedBody, "STOMP-BODY-007", "a frame with a body should carry content-length", "content-length", f.String()) {
+					c.equal(c.miscount(v, body), "STOMP-BODY-008", "content-length is the number of octets", strconv.Itoa(len(body)), strings.TrimLeft(v, "0"))
 				}
 				c.bodyIs(f, body)
 			}),
@@ -150,8 +153,10 @@ func clientBodyCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				f := c.Sends(c.Connect(), "", nil)
 				v, ok := f.Lookup("content-type")
-				if c.Check(ok, "STOMP-BODY-007", "a frame with a body should carry content-type", "content-type", f.String()) {
-					c.Check(mimeSyntax.MatchString(v), "STOMP-HDR-014", "content-type is a MIME type", "type/subtype", fmt.Sprintf("%q", v))
+				untyped := misbehaves(conformance.SymptomMissing, "content-type", "Sends a body without content-type")
+				if c.holds(ok, untyped, "STOMP-BODY-007", "a frame with a body should carry content-type", "content-type", f.String()) {
+					c.holds(mimeSyntax.MatchString(v), misbehaves(conformance.SymptomMalformed, "content-type", "Sends a content-type that is not a MIME type").After(padsValues),
+						"STOMP-HDR-014", "content-type is a MIME type", "type/subtype", fmt.Sprintf("%q", v))
 				}
 			}),
 		},
@@ -164,7 +169,7 @@ func clientBodyCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				const kind = "application/json;charset=utf-8"
 				f := c.Sends(c.Connect(), headersPass, fields{"headers": map[string]string{"content-type": kind}, "body": octets("{}")})
-				c.CheckEqual(headersPass, "the user knows what the body is", kind, f.Get("content-type"))
+				c.carries(f, headersPass, "the user knows what the body is", "content-type", kind)
 			}),
 		},
 	}
@@ -178,7 +183,25 @@ func sendsBody(body string, text bool) caseFunc {
 	return runClient(func(c *clientT) { c.sendsExactly(body, text) })
 }
 
+// bodyKind ends a headline about a body that is not plain text.
+func bodyKind(body string) string {
+	switch {
+	case body == "":
+		return "when the body is empty"
+	case body == "0":
+		return "when the body is the digit 0"
+	case strings.Contains(body, "\x00"):
+		return "when the body contains NUL"
+	case !isASCII(body):
+		return "when the body is not ASCII"
+	case strings.Contains(body, "\n"):
+		return "when the body contains line ends"
+	}
+	return ""
+}
+
 func (c *clientT) sendsExactly(body string, text bool) *wire.Frame {
+	c.condition = bodyKind(body)
 	p := c.Connect()
 	o := c.Order("send", fields{"destination": "/queue/a", "body": octets(body), "text": text})
 	if r := o.survived("STOMP-BODY-014"); r.Error != "" {
@@ -189,8 +212,10 @@ func (c *clientT) sendsExactly(body string, text bool) *wire.Frame {
 		c.Stopped(conformance.Break{
 			Law: "STOMP-BODY-014", Reason: "the octets of a body are sent as they are", Timed: out.Timed,
 			Expected: describeBody(body), Seen: out.String() + ", and a frame begun: " + conformance.EscapeMax(p.Reader.Buf, 200),
+			Symptom: c.unsent(p, "SEND"),
 		})
 	}
+	c.inspect(out.Frame)
 	c.bodyIs(out.Frame, body)
 	return out.Frame
 }
@@ -201,7 +226,7 @@ func (c *clientT) bodyIs(f *wire.Frame, body string) {
 		if fault.Law == "STOMP-BODY-008" {
 			c.Broken(conformance.Break{
 				Law: fault.Law, Reason: "content-length is the number of octets of the body",
-				Expected: fmt.Sprintf("content-length:%d", len(body)), Seen: fault.Text,
+				Expected: fmt.Sprintf("content-length:%d", len(body)), Seen: fault.Text, Symptom: c.miscount(f.Get("content-length"), body),
 			})
 		}
 	}
@@ -209,7 +234,7 @@ func (c *clientT) bodyIs(f *wire.Frame, body string) {
 	if string(f.Body) != body {
 		c.Broken(conformance.Break{
 			Law: "STOMP-BODY-014", Reason: "the octets of a body are sent as they are",
-			Expected: describeBody(body), Seen: describeBody(string(f.Body)),
+			Expected: describeBody(body), Seen: describeBody(string(f.Body)), Symptom: c.sentBody(f, body),
 		})
 	}
 }

@@ -38,7 +38,7 @@ func (c *clientT) Dial(f fields) (*wire.Conn, *wire.Frame, *order) {
 		c.Note("reconnect", "the library opened a connection of its own accord, which is left unanswered")
 		p, got = c.awaitConnect(conn, v)
 	}
-	c.subjects = append(c.subjects, p)
+	c.subjects, c.input = append(c.subjects, p), follow(p)
 	return p, got, o
 }
 
@@ -130,7 +130,7 @@ func (c *clientT) subscribeUnder(law string, p *wire.Conn, id, ack string) *subs
 	o := c.Order("subscribe", fields{"id": id, "destination": dest, "ack": ack})
 	// The report comes first: it may say that the testee cannot ask its library for this, and then no frame is due.
 	o.doneUnder(law)
-	f := p.Expect(law, "the client subscribes", "SUBSCRIBE", wire.Is("SUBSCRIBE"))
+	f := c.takes(p, law, "the client subscribes", "SUBSCRIBE")
 	s := &subscription{c: c, p: p, ID: f.Get("id"), Destination: dest, Ack: ack, Frame: f}
 	if s.Ack == "" {
 		s.Ack = "auto"
@@ -169,13 +169,18 @@ func (c *clientT) AckNames(f, m *wire.Frame) {
 	const reason = "an acknowledgement names the message by the header that the version has for it"
 	switch c.Version() {
 	case "1.2":
-		c.CheckEqual(law, reason, m.Get("ack"), f.Get("id"))
+		c.names(f, m, law, reason, "id", m.Get("ack"))
 	case "1.1":
-		c.CheckEqual(law, reason, m.Get("subscription"), f.Get("subscription"))
+		c.names(f, m, law, reason, "subscription", m.Get("subscription"))
 		fallthrough
 	default:
-		c.CheckEqual(law, reason, m.Get("message-id"), f.Get("message-id"))
+		c.names(f, m, law, reason, "message-id", m.Get("message-id"))
 	}
+}
+
+// names checks one header of an ACK or NACK for m.
+func (c *clientT) names(f, m *wire.Frame, law, reason, name, want string) bool {
+	return c.equal(c.misnamed(f, m, name, want), law, reason, want, f.Get(name))
 }
 
 // WellFormed checks that every frame which the client sent so far keeps the grammar of the case's version. The
@@ -184,9 +189,13 @@ func (c *clientT) WellFormed(frames ...*wire.Frame) {
 	for _, f := range frames {
 		c.Step()
 		for _, fault := range f.Faults {
+			s, ok := grammarFaults[fault.Law]
+			if !ok {
+				s = c.miscount(f.Get("content-length"), string(f.Body))
+			}
 			c.Broken(conformance.Break{
 				Law: fault.Law, Reason: "what a client sends keeps the grammar of the version",
-				Expected: "a well-formed frame", Seen: fault.Text + " in " + conformance.EscapeMax(f.Raw, 160),
+				Expected: "a well-formed frame", Seen: fault.Text + " in " + conformance.EscapeMax(f.Raw, 160), Symptom: s,
 			})
 		}
 	}

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -22,9 +23,9 @@ func clientSubscribeCases() []conformance.Case {
 				if c.Version() == "1.0" {
 					law = sendCarries
 				}
-				c.CheckEqual(law, "SUBSCRIBE names what is subscribed to", sub.Destination, sub.Frame.Get("destination"))
+				c.carries(sub.Frame, law, "SUBSCRIBE names what is subscribed to", "destination", sub.Destination)
 				if c.Version() != "1.0" {
-					c.Check(sub.ID != "", law, "since 1.1 a subscription has an id", "id", sub.Frame.String())
+					c.holds(sub.ID != "", c.sentHeader(sub.Frame, "id", "s-1"), law, "since 1.1 a subscription has an id", "id", sub.Frame.String())
 				}
 			}),
 		},
@@ -36,7 +37,7 @@ func clientSubscribeCases() []conformance.Case {
 			Needs:    conformance.Needs{Options: []string{ChoiceOfID}},
 			Run: runClient(func(c *clientT) {
 				sub := c.subscribeUnder(subscribeCarries, c.Connect(), "the-one", "auto")
-				c.CheckEqual(subscribeCarries, "the library lets its user choose the id", "the-one", sub.Frame.Get("id"))
+				c.carries(sub.Frame, subscribeCarries, "the library lets its user choose the id", "id", "the-one")
 			}),
 		},
 		{
@@ -52,7 +53,8 @@ func clientSubscribeCases() []conformance.Case {
 					sub := c.subscribeUnder(subscribeCarries, p, fmt.Sprintf("s-%d", i), "auto")
 					ids[sub.ID], subs = true, append(subs, sub)
 				}
-				c.Check(len(ids) == 10, "STOMP-SUBSCRIBE-003", "open subscriptions of a connection have different ids", "10 ids", fmt.Sprint(len(ids)))
+				c.holds(len(ids) == 10, sameIDs, "STOMP-SUBSCRIBE-003", "open subscriptions of a connection have different ids", "10 ids", fmt.Sprint(len(ids)))
+				c.meets("a MESSAGE for one of several subscriptions")
 				for i, sub := range subs {
 					want = append(want, fmt.Sprintf("for-%d", i))
 					sub.Deliver(want[i])
@@ -67,7 +69,7 @@ func clientSubscribeCases() []conformance.Case {
 			Versions: wire.Since11,
 			Run: runClient(func(c *clientT) {
 				a, b := c.subscribeTwice(c.Connect())
-				c.Check(a.ID != b.ID, "STOMP-SUBSCRIBE-003", "open subscriptions of a connection have different ids", "two ids", fmt.Sprintf("%q twice", a.ID))
+				c.holds(a.ID != b.ID, sameIDs, "STOMP-SUBSCRIBE-003", "open subscriptions of a connection have different ids", "two ids", fmt.Sprintf("%q twice", a.ID))
 			}),
 		},
 		{
@@ -99,6 +101,7 @@ func clientSubscribeCases() []conformance.Case {
 			Laws:     []string{"STOMP-SUBSCRIBE-016"},
 			Versions: wire.Since11,
 			Run: runClient(func(c *clientT) {
+				c.meets("a MESSAGE whose destination differs from its subscription's")
 				p := c.Connect()
 				a, b := c.SubscribeAs(p, "s-1", "auto"), c.SubscribeAs(p, "s-2", "auto")
 				// A broker may deliver to b what was sent to another place, as with wildcards.
@@ -131,12 +134,9 @@ func clientSubscribeCases() []conformance.Case {
 				for _, body := range want {
 					sub.Deliver(body)
 				}
-				var got []string
-				for range want {
-					got = append(got, c.Delivered("STOMP-SUBSCRIBE-016", "every message is shown").Body)
-				}
+				got, s := c.showsAll("STOMP-SUBSCRIBE-016", "every message is shown", want)
 				slices.Sort(want)
-				if !c.CheckEqual("STOMP-SUBSCRIBE-016", "every message is shown once", strings.Join(want, " "), strings.Join(slices.Sorted(slices.Values(got)), " ")) {
+				if !c.equal(s, "STOMP-SUBSCRIBE-016", "every message is shown once", strings.Join(want, " "), strings.Join(slices.Sorted(slices.Values(got)), " ")) {
 					return
 				}
 				if !slices.Equal(got, wire.NumberedBodies("m", 30)) {
@@ -151,6 +151,7 @@ func clientSubscribeCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
 			Run: runClient(func(c *clientT) {
+				c.meets("a MESSAGE that arrives before the RECEIPT of its SUBSCRIBE")
 				p := c.Connect()
 				p.Receipts = false
 				o := c.Order("subscribe", fields{"id": "s-1", "destination": "/queue/a", "ack": "auto", "receipt": true})
@@ -169,6 +170,7 @@ func clientSubscribeCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
 			Run: runClient(func(c *clientT) {
+				c.meets("a MESSAGE in the same packet as the RECEIPT of its SUBSCRIBE")
 				p := c.Connect()
 				p.Receipts = false
 				o := c.Order("subscribe", fields{"id": "s-1", "destination": "/queue/a", "ack": "auto", "receipt": true})
@@ -185,12 +187,19 @@ func clientSubscribeCases() []conformance.Case {
 // subscribesWith is a case that reads the ack header of a SUBSCRIBE.
 func subscribesWith(mode string) caseFunc {
 	return runClient(func(c *clientT) {
+		if mode != "auto" {
+			c.condition = "with ack:" + mode
+		}
 		f := c.subscribeUnder("STOMP-SUBSCRIBE-018", c.Connect(), "s-1", mode).Frame
 		got, ok := f.Lookup("ack")
 		if mode == "auto" && !ok {
 			return
 		}
-		c.CheckEqual("STOMP-SUBSCRIBE-018", "the ack header says how messages are acknowledged", mode, got)
+		s := c.sentHeader(f, "ack", mode)
+		if s.Subject == "ack" {
+			s.Headline = "Does not send the ack mode that the user chose"
+		}
+		c.equal(s, "STOMP-SUBSCRIBE-018", "the ack header says how messages are acknowledged", mode, got)
 	})
 }
 
@@ -204,20 +213,30 @@ func (c *clientT) subscribeTwice(p *wire.Conn) (a, b *subscription) {
 		o.Done()
 		subs[i] = &subscription{c: c, p: p, ID: f.Get("id"), Destination: destination, Ack: "auto", Frame: f}
 	}
+	c.meets("messages for two subscriptions to one destination")
 	return subs[0], subs[1]
+}
+
+// showsAll takes as many messages as there are bodies. The symptom is that of the first that is not one of them, or is shown again.
+func (c *clientT) showsAll(law, reason string, bodies []string) (got []string, s symptom) {
+	for _, body := range bodies {
+		e := c.Delivered(law, reason)
+		if s.Headline == "" && (e.Again || !slices.Contains(bodies, e.Body)) {
+			s = c.shownBody(body, e)
+		}
+		got = append(got, e.Body)
+	}
+	return got, s
 }
 
 // ShownOnce needs exactly these bodies to be shown, in any order: each once, and nothing else within the quiet
 // window.
 func (c *clientT) ShownOnce(law, reason string, bodies ...string) {
-	var got []string
-	for range bodies {
-		got = append(got, c.Delivered(law, reason).Body)
-	}
+	got, s := c.showsAll(law, reason, bodies)
 	if e := c.Next(c.Timing().Quiet); e.Kind == "message" {
-		got = append(got, e.Body)
+		got, s = append(got, e.Body), cmp.Or(s, c.unread(e))
 	}
 	slices.Sort(got)
 	want := slices.Sorted(slices.Values(bodies))
-	c.CheckEqual(law, reason, strings.Join(want, ", "), strings.Join(got, ", "))
+	c.equal(s, law, reason, strings.Join(want, ", "), strings.Join(got, ", "))
 }

@@ -51,12 +51,20 @@ type clientT struct {
 	numbered int    // orders sent
 	subjects []*wire.Conn
 	messages int // MESSAGE frames made
+
+	// What symptoms are made of.
+	input     *input        // of the latest session
+	situation string        // see meets
+	condition string        // ends a headline about an order that is not plain: "when the body is empty"
+	taken     []*wire.Frame // from the client
+	acked     event         // the message that the user acknowledged last
+	suspects  []symptom     // faults that showed on the way, and would explain a later failure
 }
 
 // runClient makes a case of what is written against clientT.
 var runClient = conformance.With(clientOf)
 
-func clientOf(t *conformance.T) *clientT { return &clientT{T: wire.NewT(t)} }
+func clientOf(t *conformance.T) *clientT { return &clientT{T: wire.NewT(t), input: &input{}} }
 
 // Options of a client: what hello lists (spec/testee.md). Receipts, Nack, Transactions and HeartBeats are
 // among those of servers.

@@ -19,7 +19,7 @@ func clientTransactionCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				p := c.Connect()
 				f := c.Order("begin", fields{"transaction": "tx-1"}).leadsTo(p, "BEGIN")
-				c.Check(f.Get("transaction") != "", transactionCarries, "BEGIN requires a transaction header", "transaction", f.String())
+				c.holds(f.Get("transaction") != "", c.sentHeader(f, "transaction", "tx-1"), transactionCarries, "BEGIN requires a transaction header", "transaction", f.String())
 			}),
 		},
 		endsCase("commit", needs),
@@ -45,7 +45,8 @@ func clientTransactionCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				p := c.Connect()
 				one, two := c.begins(p, "tx-1").Get("transaction"), c.begins(p, "tx-2").Get("transaction")
-				c.Check(one != two, "STOMP-TX-002", "different transactions have different names", "two names", one+" twice")
+				c.holds(one != two, misbehaves(conformance.SymptomDuplicate, "transaction", "Gives two open transactions the same identifier"),
+					"STOMP-TX-002", "different transactions have different names", "two names", one+" twice")
 				c.joins(p, "tx-2", two, "in the second")
 				c.joins(p, "tx-1", one, "in the first")
 				c.joins(p, "tx-2", two, "in the second again")
@@ -64,14 +65,14 @@ func clientTransactionCases() []conformance.Case {
 				p := c.Connect()
 				c.begins(p, "tx-1")
 				f := c.Sends(p, "", fields{"body": octets("outside")})
-				c.Check(!headerNamed(f, "transaction"), joinsTransaction, "a SEND takes part in a transaction when it is told to", "no transaction", f.String())
+				c.holds(!headerNamed(f, "transaction"), joinsUnasked("SEND"), joinsTransaction, "a SEND takes part in a transaction when it is told to", "no transaction", f.String())
 				// The control: a client that names no transaction at all would pass.
 				if inside := c.Sends(p, "", fields{"transaction": "tx-1"}); !headerNamed(inside, "transaction") {
 					c.Blocked("stomp/client/transaction/commit", "a SEND inside the transaction does not name it either")
 				}
 				c.Do("commit", fields{"transaction": "tx-1"})
 				f = c.Sends(p, "", fields{"body": octets("after")})
-				c.Check(!headerNamed(f, "transaction"), joinsTransaction, "a transaction that has ended takes no SEND", "no transaction", f.String())
+				c.holds(!headerNamed(f, "transaction"), joinsUnasked("SEND"), joinsTransaction, "a transaction that has ended takes no SEND", "no transaction", f.String())
 			}),
 		},
 		{
@@ -105,7 +106,7 @@ func clientTransactionCases() []conformance.Case {
 				c.Writes(begin, law, "transaction", name)
 				c.Writes(c.Sends(p, joinsTransaction, fields{"transaction": name}), law, "transaction", name)
 				c.Do("commit", fields{"transaction": name})
-				c.Writes(p.Expect(transactionCarries, "the client commits", "COMMIT", wire.Is("COMMIT")), law, "transaction", name)
+				c.Writes(c.takes(p, transactionCarries, "the client commits", "COMMIT"), law, "transaction", name)
 			}),
 		},
 		{
@@ -124,9 +125,9 @@ func clientTransactionCases() []conformance.Case {
 				c.Do("commit", fields{"transaction": "tx-1"})
 				var got []string
 				for range 5 {
-					got = append(got, p.Expect(joinsTransaction, "each order leads to its frame", "a frame", wire.AnyFrame).Command)
+					got = append(got, c.takesSuch(p, joinsTransaction, "each order leads to its frame", "a frame", wire.AnyFrame).Command)
 				}
-				c.CheckEqual(joinsTransaction, "what a transaction holds stands between its BEGIN and its COMMIT", "BEGIN SEND SEND SEND COMMIT", strings.Join(got, " "))
+				c.equal(reorders.After(lengthTooLarge), joinsTransaction, "what a transaction holds stands between its BEGIN and its COMMIT", "BEGIN SEND SEND SEND COMMIT", strings.Join(got, " "))
 			}),
 		},
 		{
@@ -139,7 +140,7 @@ func clientTransactionCases() []conformance.Case {
 				p := c.Connect()
 				tx := c.begins(p, "tx-1").Get("transaction")
 				w := c.sendsForReceipt(p, fields{"transaction": "tx-1"})
-				c.CheckEqual(joinsTransaction, "what belongs to a transaction names it", tx, w.frame.Get("transaction"))
+				c.joined(w.frame, tx)
 				p.Send(wire.NewFrame("RECEIPT", "receipt-id", w.id))
 				w.told("a receipt inside a transaction is told")
 			}),
@@ -173,14 +174,23 @@ func (c *clientT) begins(p *wire.Conn, name string) *wire.Frame {
 // joins orders a SEND in a transaction and checks that it names it as its BEGIN did.
 func (c *clientT) joins(p *wire.Conn, name, tx, body string) {
 	f := c.Sends(p, joinsTransaction, fields{"transaction": name, "body": octets(body)})
-	c.CheckEqual(joinsTransaction, "what belongs to a transaction names it", tx, f.Get("transaction"))
-	c.CheckEqual(joinsTransaction, "the message is the user's", body, string(f.Body))
+	c.joined(f, tx)
+	c.equal(c.sentBody(f, body), joinsTransaction, "the message is the user's", body, string(f.Body))
+}
+
+// joined checks that a frame names its transaction.
+func (c *clientT) joined(f *wire.Frame, tx string) {
+	c.carries(f, joinsTransaction, "what belongs to a transaction names it", "transaction", tx)
+}
+
+func joinsUnasked(command string) symptom {
+	return losesData(conformance.SymptomUnexpected, "transaction", "Puts a frame into a transaction without being asked to").For("(" + command + ")")
 }
 
 // ends orders COMMIT or ABORT and checks that it names the transaction as its BEGIN did.
 func (c *clientT) ends(p *wire.Conn, do, name, tx string) {
 	c.Order(do, fields{"transaction": name}).doneUnder(transactionCarries)
 	command := strings.ToUpper(do)
-	f := p.Expect(transactionCarries, "the transaction ends", command, wire.Is(command))
-	c.CheckEqual(transactionCarries, command+" names its transaction", tx, f.Get("transaction"))
+	f := c.takes(p, transactionCarries, "the transaction ends", command)
+	c.carries(f, transactionCarries, command+" names its transaction", "transaction", tx)
 }

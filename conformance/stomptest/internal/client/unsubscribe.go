@@ -7,6 +7,8 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
+const afterUnsubscribe = "a MESSAGE that arrives after another subscription has ended"
+
 // clientUnsubscribeCases are about the end of a subscription, and about what is still on its way then.
 func clientUnsubscribeCases() []conformance.Case {
 	return []conformance.Case{
@@ -49,6 +51,7 @@ func clientUnsubscribeCases() []conformance.Case {
 				a.Deliver("a-1")
 				c.DeliveredAs("STOMP-SUBSCRIBE-016", "an open subscription gets its messages", "a-1")
 				c.Do("unsubscribe", fields{"id": "s-1"})
+				c.meets(afterUnsubscribe)
 				b.Deliver("b-1")
 				c.ShownOnce("STOMP-SUBSCRIBE-016", "an open subscription gets its messages", "b-1")
 			}),
@@ -62,7 +65,8 @@ func clientUnsubscribeCases() []conformance.Case {
 				p := c.Connect()
 				a, b := c.subscribeTwice(p)
 				c.Do("unsubscribe", fields{"id": "s-1"})
-				c.namesSubscription(p.Expect("STOMP-UNSUBSCRIBE-001", "the client unsubscribes", "UNSUBSCRIBE", wire.Is("UNSUBSCRIBE")), a)
+				c.namesSubscription(c.takes(p, "STOMP-UNSUBSCRIBE-001", "the client unsubscribes", "UNSUBSCRIBE"), a)
+				c.suspect(symptom{Cause: reading(afterUnsubscribe)})
 				b.Deliver("b-1")
 				c.ShownOnce("STOMP-SUBSCRIBE-016", "the subscription that is left gets its messages", "b-1")
 			}),
@@ -77,6 +81,7 @@ func clientUnsubscribeCases() []conformance.Case {
 				c.SubscribeAs(p, "s-1", "auto").Deliver("first")
 				c.DeliveredAs("STOMP-SUBSCRIBE-016", "an open subscription gets its messages", "first")
 				c.Do("unsubscribe", fields{"id": "s-1"})
+				c.meets("a MESSAGE for a subscription that reuses an id")
 				c.SubscribeAs(p, "s-1", "auto").Deliver("second")
 				c.ShownOnce("STOMP-SUBSCRIBE-016", "the subscription that uses the id now gets the messages", "second")
 			}),
@@ -124,7 +129,7 @@ func clientUnsubscribeCases() []conformance.Case {
 				m := b.Deliver("for the other")
 				e := c.shownButFor("late", "STOMP-SUBSCRIBE-016", "other subscriptions go on", "for the other")
 				c.Do("ack", fields{"message": e.Message})
-				f := p.Expect("", "the message of the other subscription is acknowledged", "ACK", wire.Is("ACK"))
+				f := c.takes(p, "", "the message of the other subscription is acknowledged", "ACK")
 				c.Note("acknowledged", "%s for %s", f, m)
 			}),
 		},
@@ -152,20 +157,20 @@ func (c *clientT) unsubscribes(id string, s *subscription) {
 		law = unsubscribeCarries
 	}
 	c.Order("unsubscribe", fields{"id": id}).doneUnder(law)
-	c.namesSubscription(s.p.Expect(law, "the client unsubscribes", "UNSUBSCRIBE", wire.Is("UNSUBSCRIBE")), s)
+	c.namesSubscription(c.takes(s.p, law, "the client unsubscribes", "UNSUBSCRIBE"), s)
 }
 
 // namesSubscription checks that an UNSUBSCRIBE names a subscription as the version does.
 func (c *clientT) namesSubscription(f *wire.Frame, s *subscription) {
 	const reason = "an UNSUBSCRIBE names an open subscription"
-	id, byID := f.Lookup("id")
 	switch {
 	case c.Version() != "1.0":
-		c.CheckEqual("STOMP-UNSUBSCRIBE-001", reason, s.ID, id)
-	case byID:
-		c.CheckEqual(unsubscribeCarries, reason, s.ID, id)
+		c.carries(f, "STOMP-UNSUBSCRIBE-001", reason, "id", s.ID)
+	case headerNamed(f, "id"):
+		c.carries(f, unsubscribeCarries, reason, "id", s.ID)
 	default:
-		c.CheckEqual(unsubscribeCarries, reason, s.Destination, f.Get("destination"))
+		symptom := c.sentHeader(f, "destination", s.Destination).After(c.sentHeader(f, "id", s.ID))
+		c.equal(symptom, unsubscribeCarries, reason, s.Destination, f.Get("destination"))
 	}
 }
 
@@ -173,7 +178,9 @@ func (c *clientT) namesSubscription(f *wire.Frame, s *subscription) {
 func (c *clientT) crossing(p *wire.Conn, id string, meanwhile func()) {
 	p.Receipts = false
 	o := c.Order("unsubscribe", fields{"id": id})
-	f := p.Expect("", "the client unsubscribes", "UNSUBSCRIBE", wire.Is("UNSUBSCRIBE"))
+	f := c.takes(p, "", "the client unsubscribes", "UNSUBSCRIBE")
+	c.meets("a session in which a MESSAGE crosses UNSUBSCRIBE")
+	c.suspect(symptom{Cause: reading(afterUnsubscribe)})
 	meanwhile()
 	p.Confirm(f)
 	p.Receipts = true
@@ -188,7 +195,7 @@ func (c *clientT) shownButFor(passing, law, reason, body string) event {
 		e := c.Delivered(law, reason)
 		if e.Body != passing || time.Now().After(deadline) {
 			c.Note("messages shown after UNSUBSCRIBE", "%d", shown)
-			c.CheckEqual(law, reason, body, e.Body)
+			c.equal(c.shownBody(body, e), law, reason, body, e.Body)
 			return e
 		}
 	}

@@ -1,0 +1,229 @@
+package client
+
+import (
+	"bytes"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf16"
+	"unicode/utf8"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+// The symptoms of what a client sends.
+
+var (
+	rawValues       = losesData(conformance.SymptomNotEscaped, "headers", "Does not escape the header values that it sends")
+	rawNames        = losesData(conformance.SymptomNotEscaped, "headers", "Does not escape the header names that it sends").After(rawValues)
+	rawDefined      = losesData(conformance.SymptomNotEscaped, "headers", "Does not escape headers that STOMP defines").After(rawValues)
+	escapesIn10     = losesData(conformance.SymptomEscapedTwice, "headers", "Sends escaped headers in a STOMP 1.0 session")
+	escapesCRIn11   = losesData(conformance.SymptomEscapedTwice, "headers", `Sends the 1.2 escape \r in a STOMP 1.1 session`)
+	padsValues      = directed("sent", wire.CompareText(wire.HeaderValues, "v", " v"))
+	dropsHeaders    = losesData(conformance.SymptomMissing, wire.UserHeaders, "Leaves the user's headers out of SEND")
+	lengthTooLarge  = losesData(conformance.SymptomWrongLength, "content-length", "Sends a content-length that is larger than the body")
+	lengthTooSmall  = losesData(conformance.SymptomWrongLength, "content-length", "Sends a content-length that is smaller than the body")
+	uncountedBody   = misbehaves(conformance.SymptomMissing, "content-length", "Sends a body without content-length")
+	uncountedNUL    = losesData(conformance.SymptomMissing, "content-length", "Sends a body that contains NUL without content-length").After(uncountedBody)
+	reorders        = misbehaves(conformance.SymptomReordered, "", "Sends frames in another order than the user gave them")
+	sameIDs         = misbehaves(conformance.SymptomDuplicate, "id", "Gives two open subscriptions the same id")
+	afterDisconnect = misbehaves(conformance.SymptomUnexpected, "DISCONNECT", "Sends a frame after DISCONNECT")
+)
+
+// grammarFaults are the headlines for the laws that a frame's reader finds broken.
+var grammarFaults = map[string]symptom{
+	"STOMP-FRAME-007": misbehaves(conformance.SymptomMalformed, "", "Ends lines with CR LF in a STOMP 1.0 or 1.1 session"),
+	"STOMP-HDR-001":   misbehaves(conformance.SymptomMalformed, "", "Sends a header line without a name or a colon"),
+	"STOMP-FRAME-014": misbehaves(conformance.SymptomMalformed, "", "Sends headers that are not UTF-8").After(directed("sent", wire.CompareText(wire.HeaderValues, "é", "\xe9"))),
+	"STOMP-HDR-005":   rawDefined,
+	"STOMP-ESC-003":   rawDefined,
+	"STOMP-BODY-010":  misbehaves(conformance.SymptomMalformed, "content-length", "Sends a content-length that is not a number"),
+}
+
+// narrowed returns s for the kind of order that the case gives. The same symptom at a plain order explains it.
+func (c *clientT) narrowed(s symptom) symptom {
+	s = s.After(c.suspects...)
+	if c.condition == "" {
+		return s
+	}
+	basic := s
+	s.Headline, s.When, s.Cause = s.Headline+" "+c.condition, "", ""
+	return s.After(basic)
+}
+
+func sendsTwice(command string) symptom {
+	return misbehaves(conformance.SymptomDuplicate, command, "Sends "+command+" twice")
+}
+
+func sendsNo(command string) symptom {
+	return losesData(conformance.SymptomMissing, command, "Does not send "+command)
+}
+
+func bodyOn(command string) symptom {
+	return misbehaves(conformance.SymptomUnexpected, wire.Bodies, "Sends a body with a frame that must have none").For("(" + command + ")")
+}
+
+// inspect looks in a frame of the client for what would explain a later failure of the case.
+func (c *clientT) inspect(f *wire.Frame) {
+	if slices.ContainsFunc(c.taken, func(earlier *wire.Frame) bool { return bytes.Equal(earlier.Raw, f.Raw) }) {
+		c.suspect(sendsTwice(f.Command))
+	}
+	c.taken = append(c.taken, f)
+	for _, fault := range f.Faults {
+		if fault.Law == "STOMP-BODY-008" {
+			c.suspect(c.miscount(f.Get("content-length"), string(f.Body)))
+		}
+	}
+}
+
+func (c *clientT) suspect(s symptom) {
+	if s = (symptom{Headline: s.Base(), Cause: s.Cause}); !slices.Contains(c.suspects, s) {
+		c.suspects = append(c.suspects, s)
+	}
+}
+
+// miscount is the symptom of a content-length that does not fit its body.
+func (c *clientT) miscount(length, body string) symptom {
+	n, _ := strconv.Atoi(strings.TrimSpace(length))
+	s := lengthTooLarge
+	switch {
+	case n < len(body) && (n == utf8.RuneCountInString(body) || n == len(utf16.Encode([]rune(body)))):
+		s = losesData(conformance.SymptomWrongLength, "content-length", "Counts characters instead of octets in content-length").After(lengthTooSmall)
+	case n < len(body):
+		s = lengthTooSmall
+	}
+	s.Evidence = "content-length:"
+	return s
+}
+
+// unsent is the symptom of a frame that did not come, or not to its end.
+func (c *clientT) unsent(p *wire.Conn, command string) symptom {
+	if !p.Reader.Partial() {
+		s := sendsNo(command)
+		if command == "a frame" {
+			s = sendsNo("every frame of a transaction").After(sendsNo("BEGIN"), sendsNo("SEND"), sendsNo("COMMIT"))
+		}
+		return c.narrowed(s)
+	}
+	s := misbehaves(conformance.SymptomMalformed, "", "Does not end a frame with a blank line and NUL")
+	if bytes.Contains(p.Reader.Buf, []byte("\ncontent-length:")) && bytes.HasSuffix(bytes.TrimRight(p.Reader.Buf, "\r\n"), []byte{0}) {
+		s = lengthTooLarge
+		s.Evidence = "content-length:"
+	}
+	return c.narrowed(s)
+}
+
+// undone is the symptom of an order that ended with err, or else with an error of the library.
+func (o *order) undone(err error) symptom {
+	c, command := o.c, strings.ToUpper(o.text)
+	s := symptom{Kind: conformance.SymptomRefused, Subject: command, Consequence: conformance.RefusesValid, Headline: "Refuses to send a valid " + command}
+	if e := failure(err); e.Hangs {
+		s.Kind, s.Consequence, s.Headline = conformance.SymptomCrash, conformance.Crashes, "Hangs while sending "+command
+	} else if e.Kind == "lost" {
+		s.Kind, s.Consequence, s.Headline = conformance.SymptomCrash, conformance.Crashes, "Crashes while sending "+command
+	}
+	if c.situation != "" {
+		return c.unread(failure(err)).After(s)
+	}
+	return c.narrowed(s).After(c.basics("")...)
+}
+
+// sentBody is the symptom of a frame that should have had that body.
+func (c *clientT) sentBody(f *wire.Frame, want string) symptom {
+	s := wire.CompareBody(want, string(f.Body))
+	switch {
+	case s.Kind == conformance.SymptomCutAtNUL && !headerNamed(f, "content-length"):
+		return uncountedNUL
+	case s.Kind == conformance.SymptomCutAtNUL:
+		s.Headline = "Cuts sent bodies at the first NUL"
+		return s
+	case len(f.Body) == 0:
+		return c.narrowed(losesData(conformance.SymptomMissing, wire.Bodies, "Leaves the body out of SEND"))
+	}
+	return directed("sent", s).After(c.suspects...)
+}
+
+// sentBodies is the symptom of a run of SEND frames that is not the user's.
+func (c *clientT) sentBodies(want, got []string) symptom {
+	for i, body := range got {
+		if slices.Contains(got[:i], body) {
+			return sendsTwice("SEND")
+		}
+		if !slices.Contains(want, body) {
+			return c.sentBody(&wire.Frame{Body: []byte(body)}, want[min(i, len(want)-1)]).After(lengthTooLarge, lengthTooSmall)
+		}
+	}
+	if len(got) < len(want) {
+		return c.narrowed(sendsNo("SEND")).After(lengthTooLarge)
+	}
+	return reorders
+}
+
+// sentHeader is the symptom of a frame that does not have a header as the version writes it.
+func (c *clientT) sentHeader(f *wire.Frame, name, want string) symptom {
+	version := c.subjects[len(c.subjects)-1].Version
+	s := wire.CompareHeader(wire.Header{Name: name, Value: want}, f, version)
+	written, named := headerAsWritten(f, name, version)
+	defined := slices.Contains([]string{"destination", "id", "ack", "message-id", "subscription", "transaction", "receipt", "content-type"}, name)
+	raw := s.Kind == conformance.SymptomNotEscaped || named && (strings.Contains(written, ":") || version == "1.2" && strings.Contains(written, "\r"))
+	switch {
+	case version == "1.0" && strings.Count(written, `\`) > strings.Count(want, `\`):
+		s = escapesIn10
+	case version != "1.0" && raw && defined:
+		s = rawDefined.For("(" + name + ")")
+	case version != "1.0" && raw && spelled(name, version) != name:
+		s = rawNames
+	case version != "1.0" && raw:
+		s = rawValues.For(s.When)
+	case s.Kind == conformance.SymptomEscapedTwice:
+		s = losesData(s.Kind, s.Subject, "Escapes sent headers twice")
+	case s.Kind == conformance.SymptomMissing && defined:
+		s = because(writer(f.Command)+" lacks "+name, misbehaves(s.Kind, name, "Sends "+f.Command+" without the "+name+" header"))
+		if name == "content-type" || name == "receipt" {
+			s = s.After(dropsHeaders)
+		}
+	case s.Kind == conformance.SymptomMissing:
+		s = c.narrowed(dropsHeaders).After(rawNames)
+	case defined && (s.Kind == conformance.SymptomChanged && strings.TrimSpace(f.Get(name)) != want || s.Kind == conformance.SymptomTruncated):
+		s = because(writer(f.Command)+" has a wrong "+name, misbehaves(conformance.SymptomChanged, name, "Sends "+f.Command+" with a wrong "+name+" header"))
+	case s.Kind == "":
+		s = misbehaves(conformance.SymptomMalformed, "headers", "Writes a header in a way that STOMP does not define")
+	default:
+		s = directed("sent", s)
+	}
+	if s.Evidence = conformance.Escape([]byte(f.Command)); named {
+		s.Evidence = conformance.Escape([]byte(spelled(name, version) + ":"))
+	}
+	return s
+}
+
+// writer names the commands that have the same headers, and that libraries write with one function.
+func writer(command string) string {
+	return strings.NewReplacer("NACK", "ACK", "ABORT", "COMMIT").Replace(command)
+}
+
+// misnamed is the symptom of an ACK or NACK whose header does not have the value that m gave.
+func (c *clientT) misnamed(f, m *wire.Frame, name, want string) symptom {
+	source, version := name, c.Version()
+	if name == "id" {
+		source = "ack"
+	}
+	got, named := f.Lookup(name)
+	told, shows := c.acked.Headers[source]
+	var s symptom
+	switch {
+	case version == "1.2" && (!named && headerNamed(f, "message-id") || got == m.Get("message-id")):
+		s = misbehaves(conformance.SymptomChanged, name, "Acknowledges by message-id in STOMP 1.2, instead of by the ack header")
+	case version != "1.2" && !headerNamed(f, "message-id") && headerNamed(f, "id"):
+		s = misbehaves(conformance.SymptomChanged, "id", "Acknowledges by the id header of 1.2 in an older session")
+	case shows && told != want && !c.acked.Again:
+		return c.shownHeader(source, want, c.acked)
+	default:
+		s = c.sentHeader(f, name, want)
+		if !shows { // then it cannot be told whether the value was read or written wrongly
+			s = s.After(c.basics("")...)
+		}
+	}
+	return s
+}
