@@ -164,11 +164,10 @@ func (c *clientT) eachLength(what, reason string, four func(conformance.Break), 
 func (c *clientT) miscounted(length string, r reaction) {
 	c.Note("content-length:"+length+" on 4 octets", "%s", r)
 	const reason = "the octet behind a counted body is NUL; with any other the frame is not whole"
-	b := conformance.Break{Law: "STOMP-BODY-004", Reason: reason, Expected: "content-length:" + length + " on 4 octets: no message"}
+	b := conformance.Break{Law: "STOMP-BODY-004", Reason: reason, Expected: "content-length:" + length + " on 4 octets: no message", Symptom: takesWrongLength}
 	switch {
 	case len(r.wrong) > 0:
-		b.Seen, b.Symptom = r.wrong[0].String(), takesWrongLength
-		b.Symptom.Evidence = "content-length:" + length
+		b.Seen, b.Symptom.Evidence = r.wrong[0].String(), "content-length:"+length
 		c.Tolerated(b)
 	case r.told == "" && !r.closed:
 		c.Chose("STOMP-BODY-004", "no text says more than that it is wrong: "+reason, "content-length:"+length+" on 4 octets: "+r.String())

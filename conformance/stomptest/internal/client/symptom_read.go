@@ -184,7 +184,7 @@ func directed(way string, s symptom) symptom {
 		}
 	}
 	basic := s.ExplainedBy
-	s.When, s.ExplainedBy = "", ""
+	s.When, s.Cause, s.ExplainedBy = "", "", ""
 	if basic != "" {
 		s = s.After(directed(way, symptom{Headline: basic}))
 	}

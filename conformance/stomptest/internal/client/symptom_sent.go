@@ -2,6 +2,7 @@ package client
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -136,8 +137,7 @@ func (c *clientT) sentBody(f *wire.Frame, want string) symptom {
 	case s.Kind == conformance.SymptomCutAtNUL && !headerNamed(f, "content-length"):
 		return uncountedNUL
 	case s.Kind == conformance.SymptomCutAtNUL:
-		s.Headline = "Cuts sent bodies at the first NUL"
-		return s
+		return losesData(s.Kind, s.Subject, "Cuts sent bodies at the first NUL")
 	case len(f.Body) == 0:
 		return c.narrowed(losesData(conformance.SymptomMissing, wire.Bodies, "Leaves the body out of SEND"))
 	}
@@ -175,7 +175,7 @@ func (c *clientT) sentHeader(f *wire.Frame, name, want string) symptom {
 	case version != "1.0" && raw && spelled(name, version) != name:
 		s = rawNames
 	case version != "1.0" && raw:
-		s = rawValues.For(s.When)
+		s = rawValues.For(cmp.Or(s.When, rawCharacter(written)))
 	case s.Kind == conformance.SymptomEscapedTwice:
 		s = losesData(s.Kind, s.Subject, "Escapes sent headers twice")
 	case s.Kind == conformance.SymptomMissing && defined:
@@ -196,6 +196,17 @@ func (c *clientT) sentHeader(f *wire.Frame, name, want string) symptom {
 		s.Evidence = conformance.Escape([]byte(spelled(name, version) + ":"))
 	}
 	return s
+}
+
+// rawCharacter names what a value that was not escaped has in it, where the frame is still read as it was meant.
+func rawCharacter(written string) string {
+	switch {
+	case strings.Contains(written, ":"):
+		return "(colon)"
+	case strings.Contains(written, "\r"):
+		return "(CR)"
+	}
+	return "(backslash)"
 }
 
 // writer names the commands that have the same headers, and that libraries write with one function.
