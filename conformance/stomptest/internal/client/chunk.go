@@ -30,9 +30,13 @@ const longOrder = 20 * time.Millisecond
 func (c *clientT) chunk(frame func(s *subscription) string) *chunking {
 	k := &chunking{subscription: c.listening(), frame: frame, began: time.Now()}
 	k.p.RawString(frame(k.subscription))
+	body := string(c.input.frames[len(c.input.frames)-1].Body)
 	e := c.Await("message")
 	if e.Kind != "message" {
 		c.Blocked("stomp/client/decode", "the frame in one piece is not delivered: %s", e)
+	}
+	if s := c.shownBody(body, e); s.Headline != "" {
+		c.suspect(s) // the yardstick itself is wrong, and the pieces may be right
 	}
 	k.whole = likeness(e)
 	asked := time.Now()

@@ -13,7 +13,11 @@ const noWhole = "without its NUL there is no frame: a part of one is shown to no
 
 // takesPart is the symptom of a client that takes the beginning of a frame for the frame. One parser reads them all.
 func takesPart(command string) symptom {
-	return losesData(conformance.SymptomAccepted, "", "Accepts a frame that was cut off before its NUL").For("(" + command + ")")
+	s := misbehaves(conformance.SymptomAccepted, "", "Accepts a frame that was cut off before its NUL")
+	if command == "MESSAGE" || command == "RECEIPT" {
+		s.Consequence = conformance.LosesData
+	}
+	return s.For("(" + command + ")")
 }
 
 func clientCutCases() []conformance.Case {

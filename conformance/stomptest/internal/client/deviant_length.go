@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
-var takesWrongLength = accepts("Delivers a MESSAGE whose body is not followed by NUL where content-length says").After(cutsAtNUL)
+var takesWrongLength = accepts("Delivers a MESSAGE whose content-length does not match its body").After(cutsAtNUL)
 
 // lengthened is a MESSAGE with the body abcd and a content-length.
 func lengthened(value string) deviant {

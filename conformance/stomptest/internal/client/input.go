@@ -41,6 +41,7 @@ const (
 	hugeBody
 	crInHeader
 	crlfLines
+	mixedLines
 	packed
 	afterEOL
 	afterEOLs
@@ -77,6 +78,7 @@ var featureNames = [...]string{
 	hugeBody:          "a frame with a body of over 64 KiB",
 	crInHeader:        "a STOMP 1.0 or 1.1 frame with a CR in a header value",
 	crlfLines:         "a frame whose lines end with CR LF",
+	mixedLines:        "a frame that mixes LF and CR LF line ends",
 	packed:            "frames that arrive together in one packet",
 	afterEOL:          "a frame that follows an EOL",
 	afterEOLs:         "a frame that follows several EOLs",
@@ -97,10 +99,12 @@ type input struct {
 	reader   wire.Reader
 	session  []feature
 	latest   []feature     // of the writes since the client last did or showed something
+	survived []feature     // of frames that the client has shown
 	frames   []*wire.Frame // those that the latest writes completed
 	settled  bool          // the next write begins the latest ones anew
-	eols     int           // since the last frame
+	eols     int           // since the last frame, those with CR aside
 	messages int
+	pending  int            // those not yet shown as they were written
 	unshown  map[string]int // by body: MESSAGE frames written, less those shown
 }
 
@@ -125,6 +129,9 @@ func (in *input) wrote(octets []byte, version string) {
 		return
 	}
 	if in.settled && !in.reader.Partial() {
+		if in.pending == 0 && in.command() == "MESSAGE" {
+			in.survived = append(in.survived, slices.DeleteFunc(in.latest, func(f feature) bool { return f > mixedLines || slices.Contains(in.survived, f) })...)
+		}
 		in.latest, in.frames = nil, nil
 	}
 	r := &in.reader
@@ -137,8 +144,8 @@ func (in *input) wrote(octets []byte, version string) {
 		in.addHeaders(f, version)
 		in.addBody(f)
 	}
-	in.eols += r.EOLs - eols
-	in.add(in.eols > 0, afterEOL)
+	in.eols += r.EOLs - eols - (r.CR - crs)
+	in.add(r.EOLs > eols, afterEOL)
 	in.add(in.eols > 2, afterEOLs)
 	in.add(r.CR > crs, afterCRLF)
 	if octets[len(octets)-1] == 0 {
@@ -152,8 +159,10 @@ func (in *input) wrote(octets []byte, version string) {
 
 func (in *input) addHeaders(f *wire.Frame, version string) {
 	head, _, _ := strings.Cut(strings.ReplaceAll(string(f.Raw), "\n\r\n", "\n\n"), "\n\n")
-	in.add(version == "1.2" && strings.Contains(head, "\r"), crlfLines)
-	in.add(version != "1.2" && strings.Contains(head, "\r"), crInHeader)
+	crs := strings.Count(head, "\r")
+	in.add(version == "1.2" && crs > 0, crlfLines)
+	in.add(version == "1.2" && crs > 0 && crs <= strings.Count(head, "\n"), mixedLines)
+	in.add(version != "1.2" && crs > 0, crInHeader)
 	if f.Command != "CONNECTED" && strings.Contains(head, `\`) {
 		in.add(version == "1.0", backslashIn10)
 		in.add(version != "1.0", escapedHeader)
@@ -180,6 +189,7 @@ func (in *input) addBody(f *wire.Frame) {
 	body := string(f.Body)
 	if f.Command == "MESSAGE" {
 		in.messages++
+		in.pending++
 		in.unshown[shown(body)]++
 		in.add(in.messages > 1, laterMessage)
 		in.add(body == "", emptyBody)
@@ -199,6 +209,7 @@ func (in *input) showed(body string) (again bool) {
 	n, written := in.unshown[body]
 	if written {
 		in.unshown[body] = n - 1
+		in.pending--
 	}
 	return written && n <= 0
 }

@@ -16,10 +16,10 @@ import (
 var (
 	deliversTwice = misbehaves(conformance.SymptomDuplicate, "", "Delivers a message twice")
 	trimsValues   = losesData(conformance.SymptomTrimmed, "headers", "Trims whitespace from received header values")
-	leavesEscapes = because(escapedHeader.cause(), losesData(conformance.SymptomEscapedTwice, "headers", "Does not decode escape sequences in received header values"))
+	leavesEscapes = losesData(conformance.SymptomEscapedTwice, "headers", "Does not decode escape sequences in received header values")
 	decodesTwice  = losesData(conformance.SymptomNotEscaped, "headers", "Decodes an escaped backslash in a received header as the start of another escape sequence")
-	decodesIn10   = because(backslashIn10.cause(), losesData(conformance.SymptomNotEscaped, "headers", "Decodes escape sequences in a STOMP 1.0 session, which has none"))
-	cutsAtNUL     = because(bodyWithNUL.cause(), losesData(conformance.SymptomCutAtNUL, wire.Bodies, "Cuts a received body at the first NUL, whatever content-length says"))
+	decodesIn10   = losesData(conformance.SymptomNotEscaped, "headers", "Decodes escape sequences in a STOMP 1.0 session, which has none")
+	cutsAtNUL     = losesData(conformance.SymptomCutAtNUL, wire.Bodies, "Cuts a received body at the first NUL, whatever content-length says")
 	takesCRLF     = because("CR LF before 1.2", accepts("Accepts CR LF as a line end in STOMP 1.0 and 1.1"))
 	confirmsEarly = losesData(conformance.SymptomUnexpected, "RECEIPT", "Reports a frame as confirmed before its RECEIPT has come")
 )
@@ -30,6 +30,11 @@ var misreadings = map[feature]string{
 	repeatedHeader: "Does not use the first value of a repeated header",
 	emptyValue:     "Drops a received header whose value is empty",
 	crlfLines:      "Does not treat CR LF as the end of a header line in STOMP 1.2",
+}
+
+// wrongValues are the ways to misread a feature that can also lose a frame, as when a subscription's id is read wrongly.
+var wrongValues = map[feature][]symptom{
+	paddedHeader: {trimsValues}, escapedHeader: {leavesEscapes, decodesTwice}, backslashIn10: {decodesIn10}, bodyWithNUL: {cutsAtNUL},
 }
 
 func (f feature) cause() string { return reading(featureNames[f]) }
@@ -51,15 +56,12 @@ func (c *clientT) basics(own string) []symptom {
 		add(reading("a plain " + f.Command))
 	}
 	for _, f := range slices.Sorted(slices.Values(c.input.session)) {
+		if !slices.Contains(c.input.survived, f) {
+			add(f.cause())
+			list = append(list, wrongValues[f]...)
+		}
 		if f.cause() == own {
 			break
-		}
-		add(f.cause())
-		switch f {
-		case paddedHeader:
-			list = append(list, trimsValues)
-		case escapedHeader:
-			list = append(list, decodesTwice)
 		}
 	}
 	return list
@@ -166,7 +168,7 @@ func (c *clientT) shownHeader(name, want string, e event) symptom {
 		s = losesData(s.Kind, s.Subject, "Does not decode escape sequences in received header names").After(leavesEscapes)
 	case backslash && (named || s.Kind == conformance.SymptomNotEscaped):
 		s = decodesTwice.After(leavesEscapes)
-	case s.Kind == conformance.SymptomMissing || s.Kind == conformance.SymptomChanged && c.misreadBy(crlfLines) || c.misreadBy(casedName, repeatedHeader):
+	case s.Kind == conformance.SymptomMissing || s.Kind == conformance.SymptomChanged && c.misreadBy(crlfLines, mixedLines) || c.misreadBy(casedName, repeatedHeader):
 		s = c.unread(event{Kind: "message"})
 	default:
 		s = directed("received", s)

@@ -22,6 +22,7 @@ var (
 	escapesIn10     = losesData(conformance.SymptomEscapedTwice, "headers", "Sends escaped headers in a STOMP 1.0 session")
 	escapesCRIn11   = losesData(conformance.SymptomEscapedTwice, "headers", `Sends the 1.2 escape \r in a STOMP 1.1 session`)
 	padsValues      = directed("sent", wire.CompareText(wire.HeaderValues, "v", " v"))
+	dropsBody       = losesData(conformance.SymptomMissing, wire.Bodies, "Leaves the body out of SEND")
 	dropsHeaders    = losesData(conformance.SymptomMissing, wire.UserHeaders, "Leaves the user's headers out of SEND")
 	lengthTooLarge  = losesData(conformance.SymptomWrongLength, "content-length", "Sends a content-length that is larger than the body")
 	lengthTooSmall  = losesData(conformance.SymptomWrongLength, "content-length", "Sends a content-length that is smaller than the body")
@@ -42,16 +43,8 @@ var grammarFaults = map[string]symptom{
 	"STOMP-BODY-010":  misbehaves(conformance.SymptomMalformed, "content-length", "Sends a content-length that is not a number"),
 }
 
-// narrowed returns s for the kind of order that the case gives. The same symptom at a plain order explains it.
-func (c *clientT) narrowed(s symptom) symptom {
-	s = s.After(c.suspects...)
-	if c.condition == "" {
-		return s
-	}
-	basic := s
-	s.Headline, s.When, s.Cause = s.Headline+" "+c.condition, "", ""
-	return s.After(basic)
-}
+// narrowed returns s for the kind of order that the case gives.
+func (c *clientT) narrowed(s symptom) symptom { return s.For(c.condition).After(c.suspects...) }
 
 func sendsTwice(command string) symptom {
 	return misbehaves(conformance.SymptomDuplicate, command, "Sends "+command+" twice")
@@ -111,6 +104,9 @@ func (c *clientT) unsent(p *wire.Conn, command string) symptom {
 	if bytes.Contains(p.Reader.Buf, []byte("\ncontent-length:")) && bytes.HasSuffix(bytes.TrimRight(p.Reader.Buf, "\r\n"), []byte{0}) {
 		s = lengthTooLarge
 		s.Evidence = "content-length:"
+		if command == "SEND" && bytes.HasSuffix(p.Reader.Buf, []byte("\n\n\x00")) {
+			s = dropsBody.After(s)
+		}
 	}
 	return c.narrowed(s)
 }
@@ -139,7 +135,7 @@ func (c *clientT) sentBody(f *wire.Frame, want string) symptom {
 	case s.Kind == conformance.SymptomCutAtNUL:
 		return losesData(s.Kind, s.Subject, "Cuts sent bodies at the first NUL")
 	case len(f.Body) == 0:
-		return c.narrowed(losesData(conformance.SymptomMissing, wire.Bodies, "Leaves the body out of SEND"))
+		return c.narrowed(dropsBody)
 	}
 	return directed("sent", s).After(c.suspects...)
 }
@@ -166,7 +162,7 @@ func (c *clientT) sentHeader(f *wire.Frame, name, want string) symptom {
 	s := wire.CompareHeader(wire.Header{Name: name, Value: want}, f, version)
 	written, named := headerAsWritten(f, name, version)
 	defined := slices.Contains([]string{"destination", "id", "ack", "message-id", "subscription", "transaction", "receipt", "content-type"}, name)
-	raw := s.Kind == conformance.SymptomNotEscaped || named && (strings.Contains(written, ":") || version == "1.2" && strings.Contains(written, "\r"))
+	raw := s.Kind == conformance.SymptomNotEscaped || named && (s.Kind == "" || strings.Contains(written, ":") || version == "1.2" && strings.Contains(written, "\r"))
 	switch {
 	case version == "1.0" && strings.Count(written, `\`) > strings.Count(want, `\`):
 		s = escapesIn10
