@@ -16,6 +16,8 @@ var (
 	connectsEarly   = misbehaves(conformance.SymptomUnexpected, "CONNECTED", "Sends another frame before CONNECTED has come")
 )
 
+const bareConnected = "a CONNECTED without optional headers"
+
 func clientConnectCases() []conformance.Case {
 	return []conformance.Case{
 		{
@@ -213,7 +215,7 @@ func clientConnectCases() []conformance.Case {
 			Laws:     []string{"STOMP-CONNECT-018"},
 			Versions: wire.AllVersions,
 			Run: runClient(func(c *clientT) {
-				c.meets("a CONNECTED without optional headers")
+				c.meets(bareConnected)
 				c.opens("STOMP-CONNECT-018", "the version is all that CONNECTED must have, and in 1.0 a session", "a session with a bare CONNECTED works", func(p *wire.Conn, f *wire.Frame) {
 					// The 1.0 text shows a session header and does not say that it may be left out.
 					bare := wire.NewFrame("CONNECTED", "session", "s")

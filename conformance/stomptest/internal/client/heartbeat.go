@@ -236,7 +236,8 @@ func (c *clientT) beatingAs(send, want time.Duration, connected string) (p *wire
 	}
 	p.Send(answer)
 	if connected == "" {
-		c.meets("a CONNECTED without optional headers")
+		c.meets("a CONNECTED without a heart-beat header")
+		c.suspect(symptom{Cause: reading(bareConnected)})
 		c.succeeds(o, "STOMP-CONNECT-018", "heart-beat is an optional header of CONNECTED")
 	} else {
 		o.Done()

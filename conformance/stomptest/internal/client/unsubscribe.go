@@ -169,7 +169,10 @@ func (c *clientT) namesSubscription(f *wire.Frame, s *subscription) {
 	case headerNamed(f, "id"):
 		c.carries(f, unsubscribeCarries, reason, "id", s.ID)
 	default:
-		symptom := c.sentHeader(f, "destination", s.Destination).After(c.sentHeader(f, "id", s.ID))
+		symptom := c.sentHeader(f, "id", s.ID) // one that names nothing is the same fault as in later versions
+		if headerNamed(f, "destination") {
+			symptom = c.sentHeader(f, "destination", s.Destination)
+		}
 		c.equal(symptom, unsubscribeCarries, reason, s.Destination, f.Get("destination"))
 	}
 }
