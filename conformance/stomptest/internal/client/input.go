@@ -17,6 +17,7 @@ type feature int
 // failure is blamed on its last feature only if the client has no defect for an earlier one.
 const (
 	laterMessage feature = iota
+	needsAck
 	uncounted
 	typed
 	unknownHeader
@@ -54,6 +55,7 @@ const (
 // featureNames complete "Loses …" and "Crashes on …".
 var featureNames = [...]string{
 	laterMessage:      "a MESSAGE that is not the first of its session",
+	needsAck:          "a MESSAGE with an ack header",
 	uncounted:         "a frame without content-length",
 	typed:             "a frame with a content-type header",
 	unknownHeader:     "a frame with a header that STOMP does not define",
@@ -169,6 +171,7 @@ func (in *input) addHeaders(f *wire.Frame, version string) {
 	}
 	in.add(len(f.Headers) > 32, manyHeaders)
 	for i, h := range f.Headers {
+		in.add(h.Name == "ack", needsAck)
 		in.add(h.Name == "content-type", typed)
 		in.add(!slices.Contains(definedHeaders, h.Name), unknownHeader)
 		in.add(h.Value == "", emptyValue)
