@@ -182,7 +182,7 @@ func (c *clientT) crossing(p *wire.Conn, id string, meanwhile func()) {
 	p.Receipts = false
 	o := c.Order("unsubscribe", fields{"id": id})
 	f := c.takes(p, "", "the client unsubscribes", "UNSUBSCRIBE")
-	c.meets("a session in which a MESSAGE crosses UNSUBSCRIBE")
+	c.meets("a MESSAGE that follows one for a subscription that is ending")
 	c.suspect(symptom{Cause: reading(afterUnsubscribe)})
 	meanwhile()
 	p.Confirm(f)
