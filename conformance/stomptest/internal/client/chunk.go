@@ -19,6 +19,7 @@ type chunking struct {
 	*subscription
 	frame func(s *subscription) string // the octets of the next such MESSAGE, always as many
 	whole string                       // what the library made of it in one piece
+	wrong symptom                      // of that, if its body was not the one sent
 	slow  bool                         // an order takes so long that there is no time for one between two packets
 	began time.Time
 }
@@ -35,10 +36,7 @@ func (c *clientT) chunk(frame func(s *subscription) string) *chunking {
 	if e.Kind != "message" {
 		c.Blocked("stomp/client/decode", "the frame in one piece is not delivered: %s", e)
 	}
-	if s := c.shownBody(body, e); s.Headline != "" {
-		c.suspect(s) // the yardstick itself is wrong, and the pieces may be right
-	}
-	k.whole = likeness(e)
+	k.whole, k.wrong = likeness(e), c.shownBody(body, e)
 	asked := time.Now()
 	k.breathe("before")
 	k.slow = time.Since(asked) > longOrder
@@ -74,7 +72,11 @@ func (k *chunking) breathe(where string) {
 }
 
 func (k *chunking) broken(e event, expected, seen string, timed bool) conformance.Break {
-	return conformance.Break{Law: "STOMP-FRAME-012", Reason: sameInPieces, Expected: expected, Seen: seen, Timed: timed, Symptom: k.c.unread(e)}
+	s := k.c.unread(e)
+	if e.Kind == "message" && k.wrong.Headline != "" {
+		s = k.wrong // the pieces may well be read correctly
+	}
+	return conformance.Break{Law: "STOMP-FRAME-012", Reason: sameInPieces, Expected: expected, Seen: seen, Timed: timed, Symptom: s}
 }
 
 // pieces sends the frame in pieces and checks that the library makes the same of it.

@@ -132,7 +132,7 @@ func (in *input) wrote(octets []byte, version string) {
 	}
 	if in.settled && !in.reader.Partial() {
 		if in.pending == 0 && in.command() == "MESSAGE" {
-			in.survived = append(in.survived, slices.DeleteFunc(in.latest, func(f feature) bool { return f > mixedLines || slices.Contains(in.survived, f) })...)
+			in.survived = append(in.survived, slices.DeleteFunc(in.latest, func(f feature) bool { return f >= crlfLines || slices.Contains(in.survived, f) })...)
 		}
 		in.latest, in.frames = nil, nil
 	}
