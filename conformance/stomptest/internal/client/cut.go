@@ -153,7 +153,11 @@ func (c *clientT) everyCut(stride int, try func(cut int, end func(*wire.Conn)) (
 		}
 		cut = min(cut+stride, of-1)
 		if time.Since(began) > c.Deadline()/2 {
-			c.Note("cuts", "tried up to octet %d in the time there was", cut)
+			c.Note("cuts", "tried up to octet %d in the time there was, and the last", cut)
+			c.Step()
+			if _, going := try(of-1, (*wire.Conn).Close); !going {
+				c.Stop()
+			}
 			return
 		}
 	}
