@@ -75,6 +75,13 @@ func accepts(headline string) symptom {
 	return symptom{Kind: conformance.SymptomAccepted, Consequence: conformance.ToleratesInvalid, Headline: headline, InvalidInput: true}
 }
 
+// always marks the symptom of the plainest exchange. It takes in those of its kind and subject in the same version only, which suits
+// escaping: libraries switch that by version.
+func always(s symptom) symptom {
+	s.Always = true
+	return s
+}
+
 // because returns s with a cause that other symptoms share.
 func because(cause string, s symptom) symptom {
 	s.Cause = cause

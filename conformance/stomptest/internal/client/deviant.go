@@ -17,10 +17,17 @@ func clientDeviantCases() []conformance.Case {
 const behind = "good, behind"
 
 var (
-	takesUndefined = accepts("Delivers a MESSAGE with an undefined escape sequence instead of treating it as fatal").After(leavesEscapes)
+	takesUndefined = takesEscape("Delivers a MESSAGE with an undefined escape sequence instead of treating it as fatal")
 	takesUnknown   = accepts("Delivers a frame with an unknown command as a MESSAGE")
 	takesNoColon   = accepts("Delivers a MESSAGE with a header line that has no colon")
 )
+
+// takesEscape is the symptom of an invalid escape that is let through, as any is by a client that decodes none.
+func takesEscape(headline string) symptom {
+	s := accepts(headline)
+	s.Kind, s.Subject = leavesEscapes.Kind, leavesEscapes.Subject
+	return s
+}
 
 // A deviant is one way in which what a broker sends breaks a law.
 type deviant struct {
@@ -155,11 +162,11 @@ func clientDeviantHeaderCases() []conformance.Case {
 			lined(`\t`, `x:a\tb`+"\n"), lined(`\0`, `x:a\0b`+"\n"), lined(`\N`, `x:a\Nb`+"\n"), lined(`\C`, `x:a\Cb`+"\n"), lined(`\:`, `x:a\:b`+"\n"),
 			lined(`\ and a space`, `x:a\ b`+"\n"), lined(`\u`, `x:a\u0041b`+"\n"), lined(`\t in a name`, `x\ty:v`+"\n")),
 		deviantCase("stomp/client/deviant/dangling-backslash", "a backslash at the end of a name or value is no escape",
-			wire.Since11, accepts("Delivers a MESSAGE with a header that ends in a lone backslash").After(leavesEscapes, takesUndefined),
+			wire.Since11, takesEscape("Delivers a MESSAGE with a header that ends in a lone backslash").After(takesUndefined),
 			"STOMP-ESC-003", (*clientT).Broken, "a backslash is followed by an octet of the version's table",
 			lined(`x:v\`, `x:v\`+"\n"), lined(`x:\`, `x:\`+"\n"), lined(`x\:v`, `x\:v`+"\n")),
 		deviantCase("stomp/client/deviant/r-in-1.1", `1.1 does not define \r`,
-			wire.Only11, accepts(`Accepts the 1.2 escape \r in a STOMP 1.1 session`).After(leavesEscapes),
+			wire.Only11, takesEscape(`Accepts the 1.2 escape \r in a STOMP 1.1 session`),
 			"STOMP-ESC-002", (*clientT).Broken, `the table of 1.1 has no escape for CR, so that \r is undefined and fatal`,
 			lined(`\r in a value`, `x:a\rb`+"\n"), lined(`\r in a name`, `x\ry:a`+"\n")),
 		deviantCase("stomp/client/deviant/missing-colon", "a header line without a colon is invalid",

@@ -8,7 +8,10 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
-var takesWrongLength = accepts("Delivers a MESSAGE whose content-length does not match its body").After(cutsAtNUL)
+// A client that ends a counted body at a NUL takes any length for it.
+var failsAtNUL = symptom{Cause: bodyWithNUL.cause()}
+
+var takesWrongLength = accepts("Delivers a MESSAGE whose content-length does not match its body").After(cutsAtNUL, failsAtNUL)
 
 // lengthened is a MESSAGE with the body abcd and a content-length.
 func lengthened(value string) deviant {
@@ -104,7 +107,7 @@ func clientDeviantLengthCases() []conformance.Case {
 						c.Broken(conformance.Break{
 							Law: "STOMP-BODY-003", Reason: "a body has exactly the counted octets; before they have come there is nothing to deliver",
 							Expected: "content-length:" + v + " on 4 octets: no message", Seen: e.String(),
-							Symptom: accepts("Delivers a MESSAGE whose body is shorter than its content-length").After(cutsAtNUL, takesPart("MESSAGE")),
+							Symptom: accepts("Delivers a MESSAGE whose body is shorter than its content-length").After(cutsAtNUL, failsAtNUL, takesPart("MESSAGE")),
 						})
 					}
 					if after.stuck {
@@ -150,7 +153,7 @@ func (c *clientT) eachLength(what, reason string, four func(conformance.Break), 
 			}
 			symptom.Evidence = d.line
 			judge(conformance.Break{
-				Law: "STOMP-BODY-003", Reason: reason, Expected: d.name + ": no message", Seen: d.name + ": " + e.String(), Symptom: symptom.After(cutsAtNUL),
+				Law: "STOMP-BODY-003", Reason: reason, Expected: d.name + ": no message", Seen: d.name + ": " + e.String(), Symptom: symptom.After(cutsAtNUL, failsAtNUL),
 			})
 		}
 		if r.stuck {

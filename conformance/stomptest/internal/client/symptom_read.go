@@ -16,7 +16,7 @@ import (
 var (
 	deliversTwice = misbehaves(conformance.SymptomDuplicate, "", "Delivers a message twice")
 	trimsValues   = losesData(conformance.SymptomTrimmed, "headers", "Trims whitespace from received header values")
-	leavesEscapes = losesData(conformance.SymptomEscapedTwice, "headers", "Does not decode escape sequences in received header values")
+	leavesEscapes = always(losesData(conformance.SymptomEscapedTwice, "received headers", "Does not decode escape sequences in received header values"))
 	decodesTwice  = losesData(conformance.SymptomNotEscaped, "headers", "Decodes an escaped backslash in a received header as the start of another escape sequence")
 	decodesIn10   = losesData(conformance.SymptomNotEscaped, "headers", "Decodes escape sequences in a STOMP 1.0 session, which has none")
 	cutsAtNUL     = losesData(conformance.SymptomCutAtNUL, wire.Bodies, "Cuts a received body at the first NUL, whatever content-length says")
@@ -162,12 +162,12 @@ func (c *clientT) shownHeader(name, want string, e event) symptom {
 		s = losesData(s.Kind, s.Subject, "Trims whitespace from received header names").After(trimsValues)
 	case version == "1.0" && backslash && s.Kind != conformance.SymptomTruncated:
 		s = decodesIn10
-	case s.Kind == conformance.SymptomEscapedTwice && named:
+	case named && (s.Kind == conformance.SymptomEscapedTwice || e.Headers[name] == spelled(want, version)):
 		s = leavesEscapes.For(s.When)
 	case s.Kind == conformance.SymptomEscapedTwice:
-		s = losesData(s.Kind, s.Subject, "Does not decode escape sequences in received header names").After(leavesEscapes)
+		s = losesData(s.Kind, leavesEscapes.Subject, "Does not decode escape sequences in received header names")
 	case backslash && (named || s.Kind == conformance.SymptomNotEscaped):
-		s = decodesTwice.After(leavesEscapes)
+		s = decodesTwice
 	case s.Kind == conformance.SymptomMissing || s.Kind == conformance.SymptomChanged && c.misreadBy(crlfLines, mixedLines) || c.misreadBy(casedName, repeatedHeader):
 		s = c.unread(event{Kind: "message"})
 	default:

@@ -16,9 +16,9 @@ import (
 // The symptoms of what a client sends.
 
 var (
-	rawValues       = losesData(conformance.SymptomNotEscaped, "headers", "Does not escape the header values that it sends")
-	rawNames        = losesData(conformance.SymptomNotEscaped, "headers", "Does not escape the header names that it sends").After(rawValues)
-	rawDefined      = losesData(conformance.SymptomNotEscaped, "headers", "Does not escape headers that STOMP defines").After(rawValues)
+	rawValues       = always(losesData(conformance.SymptomNotEscaped, "sent headers", "Does not escape the header values that it sends"))
+	rawNames        = losesData(conformance.SymptomNotEscaped, "sent headers", "Does not escape the header names that it sends")
+	rawDefined      = losesData(conformance.SymptomNotEscaped, "sent headers", "Does not escape headers that STOMP defines")
 	escapesIn10     = losesData(conformance.SymptomEscapedTwice, "headers", "Sends escaped headers in a STOMP 1.0 session")
 	escapesCRIn11   = losesData(conformance.SymptomEscapedTwice, "headers", `Sends the 1.2 escape \r in a STOMP 1.1 session`)
 	padsValues      = directed("sent", wire.CompareText(wire.HeaderValues, "v", " v"))
