@@ -152,6 +152,7 @@ func (c *clientT) shownHeader(name, want string, e event) symptom {
 	version := c.subjects[len(c.subjects)-1].Version
 	s := wire.CompareHeader(wire.Header{Name: name, Value: want}, f, version)
 	_, named := e.Headers[name]
+	_, stillEscaped := e.Headers[spelled(name, version)]
 	backslash := strings.Contains(name+want, `\`)
 	switch {
 	case s.Kind == "":
@@ -164,7 +165,7 @@ func (c *clientT) shownHeader(name, want string, e event) symptom {
 		s = decodesIn10
 	case named && (s.Kind == conformance.SymptomEscapedTwice || e.Headers[name] == spelled(want, version)):
 		s = leavesEscapes.For(s.When)
-	case s.Kind == conformance.SymptomEscapedTwice:
+	case s.Kind == conformance.SymptomEscapedTwice || !named && stillEscaped:
 		s = losesData(s.Kind, leavesEscapes.Subject, "Does not decode escape sequences in received header names")
 	case backslash && (named || s.Kind == conformance.SymptomNotEscaped):
 		s = decodesTwice
