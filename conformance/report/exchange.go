@@ -183,21 +183,21 @@ func (s Step) lines() (out []stepLine) {
 // pointer stands behind the offending line in plain text.
 const pointer = "   <-- here"
 
-// text returns a step as plain text, with its connection and direction before the first line.
+// text returns a step as plain text. Each line has the direction before it, so that none begins with a target's bytes.
 func (s Step) text(width int) (out []string) {
-	lead := fmt.Sprintf("%-*s %s ", width, s.Conn, s.Dir)
-	if width == 0 {
-		lead = s.Dir + " "
-	}
+	conn := s.Conn
 	for _, line := range s.lines() {
 		if line.Marked {
 			line.Text += pointer
 		}
-		if line.Text == "" {
-			out = append(out, "")
-			continue
+		lead := s.Dir
+		if width > 0 {
+			lead = fmt.Sprintf("%-*s %s", width, conn, s.Dir)
 		}
-		out, lead = append(out, lead+line.Text), strings.Repeat(" ", len(lead))
+		if conn = ""; line.Text != "" {
+			lead += " "
+		}
+		out = append(out, lead+line.Text)
 	}
 	return out
 }

@@ -172,7 +172,7 @@ func (p *page) stats(m *Matrix) {
 	}
 	where := [4]string{"kept", "broken", "lax", "left open by the specification"}
 	if len(m.Targets) > 1 {
-		where = [4]string{"kept by every target", "broken by some", "lax on some", "left open by the specification"}
+		where = [4]string{"kept wherever tested", "broken by some", "lax on some", "left open by the specification"}
 	}
 	p.Stats = []pageStat{{N: decided, Text: strings.TrimPrefix(count(decided, "law"), fmt.Sprint(decided)+" ") + " decided:"}}
 	for i, v := range []conformance.Verdict{conformance.Pass, conformance.Fail, conformance.Lax, conformance.Info} {

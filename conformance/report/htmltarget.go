@@ -9,16 +9,16 @@ import (
 )
 
 type pageTarget struct {
-	Timeline                                                                                 *pageTimeline
-	Label, Software, Kind, Versions, Brief, Cases, ExitText, Stopped, Calibration, Reference string
-	DeviationLine, RunLine                                                                   string
-	Exit, Total                                                                              int
-	FewDeviations                                                                            bool
-	Bar                                                                                      []pageBar
-	Defects                                                                                  []pageDefect
-	Undecided                                                                                []pageUndecided
-	Baseline, Commands                                                                       []string
-	Facts                                                                                    []pageFact
+	Timeline                                                                           *pageTimeline
+	Label, Software, Versions, Brief, Cases, ExitText, Stopped, Calibration, Reference string
+	DeviationLine, RunLine                                                             string
+	Exit, Total                                                                        int
+	FewDeviations                                                                      bool
+	Bar                                                                                []pageBar
+	Defects                                                                            []pageDefect
+	Undecided                                                                          []pageUndecided
+	Baseline, Commands                                                                 []string
+	Facts                                                                              []pageFact
 }
 
 type pageBar struct {
@@ -54,7 +54,7 @@ type pageFact struct{ Name, Value string }
 func newPageTarget(m *Matrix, t *Target) pageTarget {
 	h := t.Header
 	out := pageTarget{
-		Label: t.Label, Software: short(h.Software, 120), Kind: kindText(h.Kind), Versions: strings.Join(h.Versions, ", "), Brief: brief(t.Counts),
+		Label: t.Label, Software: short(h.Software, 120), Versions: strings.Join(h.Versions, ", "), Brief: brief(t.Counts),
 		Cases: count(t.Counts.Total(), "case"), ExitText: exitSentence(t), Stopped: t.Stopped, Calibration: calibrationShort(h), Reference: h.Calibration.Reference,
 		Exit: t.Exit, Total: max(1, t.Counts.Total()), Commands: reproduceCommands(t),
 		RunLine: count(len(t.Runs), "run") + ", " + h.Target,
@@ -92,19 +92,6 @@ func newPageTarget(m *Matrix, t *Target) pageTarget {
 	out.facts(t)
 	out.Timeline = timeline(t)
 	return out
-}
-
-// kindText words the kind of a target. Real software is what a reader expects, and needs no word.
-func kindText(kind string) string {
-	switch kind {
-	case "real":
-		return ""
-	case "in-process":
-		return "running inside Assay"
-	case "scripted-peer":
-		return "scripted peer"
-	}
-	return short(kind, 40)
 }
 
 func (out *pageTarget) defects(m *Matrix, t *Target) {
@@ -156,7 +143,7 @@ func (out *pageTarget) facts(t *Target) {
 		}
 	}
 	add("target", h.Target)
-	add("kind", kindText(h.Kind))
+	add("kind of target", h.Kind)
 	add("software", h.Software)
 	add("profile", h.Profile)
 	add("assay", h.Assay)

@@ -174,9 +174,8 @@ func TestSchemaAndTypesAgree(t *testing.T) {
 	} {
 		var fields, required, properties []string
 		typ := reflect.TypeOf(value)
-		for i := range typ.NumField() {
-			f := typ.Field(i)
-			if !f.IsExported() {
+		for _, f := range reflect.VisibleFields(typ) {
+			if !f.IsExported() || f.Anonymous {
 				continue
 			}
 			name, options, _ := strings.Cut(f.Tag.Get("json"), ",")

@@ -78,8 +78,6 @@ func (p *terminal) evidence(d Defect) {
 		for _, line := range s.text(0) {
 			if strings.HasSuffix(line, pointer) {
 				p.line(indent + p.paint(bold, line))
-			} else if line == "" {
-				p.line("")
 			} else {
 				p.clipped(indent + line)
 			}
@@ -127,7 +125,7 @@ func gist(steps []Step) (shown []Step) {
 				kept = append(kept, "…")
 			}
 		}
-		shown[i].Conn, shown[i].Text = "", strings.Join(kept, `\n`)
+		shown[i].Text = strings.Join(kept, `\n`)
 	}
 	return shown
 }

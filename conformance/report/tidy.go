@@ -60,19 +60,18 @@ func tidyCase(c conformance.CaseResult) conformance.CaseResult {
 	for _, f := range c.Findings[:min(len(c.Findings), maxListed)] {
 		f.Law, f.Level, f.Verdict = clean(f.Law, 100), clean(f.Level, 40), known(f.Verdict)
 		f.Reason, f.Expected, f.Seen = clean(f.Reason, maxText), clean(f.Expected, maxText), clean(f.Seen, maxText)
+		f.Checked, f.Symptom = clean(f.Checked, 100), tidySymptom(f.Symptom)
 		findings = append(findings, f)
 	}
 	notes := make([]conformance.Note, 0, min(len(c.Notes), maxListed))
 	for _, n := range c.Notes[:min(len(c.Notes), maxListed)] {
 		notes = append(notes, conformance.Note{Key: clean(n.Key, 200), Value: clean(n.Value, maxText)})
 	}
-	records := make([]conformance.Record, 0, min(len(c.Transcript), maxRecords))
-	for _, r := range c.Transcript[:min(len(c.Transcript), maxRecords)] {
-		text := clean(r.Text, maxRecord)
-		r.Cut = r.Cut || len(r.Text) > maxRecord
-		r.Millis, r.Conn, r.Dir, r.Text = finite(r.Millis), clean(r.Conn, 100), clean(r.Dir, 10), text
-		records = append(records, r)
+	records, minimal := tidyRecords(c.Transcript), map[string][]conformance.Record{}
+	for headline, exchange := range c.Minimal {
+		minimal[clean(headline, maxHeadline)] = tidyRecords(exchange)
 	}
+	c.Minimal = minimal
 	c.Findings, c.Notes, c.Transcript = findings, notes, records
 	return c
 }
@@ -99,4 +98,25 @@ func known(v conformance.Verdict) conformance.Verdict {
 		return conformance.Inconclusive
 	}
 	return v
+}
+
+func tidyRecords(list []conformance.Record) []conformance.Record {
+	records := make([]conformance.Record, 0, min(len(list), maxRecords))
+	for _, r := range list[:min(len(list), maxRecords)] {
+		text := clean(r.Text, maxRecord)
+		r.Cut = r.Cut || len(r.Text) > maxRecord
+		r.Millis, r.Conn, r.Dir, r.Text = finite(r.Millis), clean(r.Conn, 100), clean(r.Dir, 10), text
+		records = append(records, r)
+	}
+	return records
+}
+
+const maxHeadline = 300
+
+func tidySymptom(s conformance.Symptom) conformance.Symptom {
+	for _, text := range []*string{(*string)(&s.Kind), &s.Subject, (*string)(&s.Consequence), &s.Headline, &s.Cause, &s.When} {
+		*text = clean(*text, maxHeadline)
+	}
+	s.Evidence, s.ExplainedBy = clean(s.Evidence, maxRecord), strings.Join(cleanAll(strings.Split(s.ExplainedBy, "\n"), maxHeadline), "\n")
+	return s
 }

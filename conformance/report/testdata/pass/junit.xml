@@ -7,7 +7,7 @@
 			<property name="software" value="Alpha/1.0"></property>
 			<property name="versions" value="1.1, 1.2"></property>
 			<property name="profile" value="demo-profile"></property>
-			<property name="calibration" value="the reference passed under this binary (7 cases, 2026-11-29T11:59:00Z); laws abababababab; binary cdcdcdcdcdcd; linux/amd64 go1.26"></property>
+			<property name="calibration" value="Assay&#39;s self-test passed (7 cases, 2026-11-29T11:59:00Z); laws abababababab; binary cdcdcdcdcdcd; linux/amd64 go1.26"></property>
 			<property name="exit" value="exit 0: every law that was decided held"></property>
 			<property name="seed" value="7"></property>
 		</properties>
