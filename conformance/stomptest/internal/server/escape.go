@@ -366,7 +366,7 @@ func escapeUndefinedCases() []conformance.Case {
 		},
 		neverCase("stomp/server/escape/r-in-1.1", `1.1 does not define \r`,
 			wire.Only11, "STOMP-ESC-002", (*wire.T).Broken, `the table of 1.1 has no escape for CR, so that \r is undefined and fatal`,
-			accepts(`the STOMP 1.2 escape \r in a 1.1 session`).After(undefinedEscape, doesNoEscapes, wire.EscapedCR),
+			accepts(`the STOMP 1.2 escape \r in a 1.1 session`).After(undefinedEscape, doesNoEscapes),
 			func(r *relay) []variant {
 				return []variant{r.lines(`\r in a value`, `x:a\rb`+"\n"), r.lines(`\r in a name`, `x\ry:a`+"\n")}
 			}),

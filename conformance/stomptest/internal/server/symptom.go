@@ -64,7 +64,7 @@ var (
 	badBeatHeader = wire.At("heart-beat:", wrong(conformance.SymptomMalformed, "heart-beat", "The heart-beat header of CONNECTED is not two integers and a comma"))
 	dropsIdle     = wrong(conformance.SymptomCloses, "heart-beat", "Disconnects an idle client that promised no heart-beats")
 	dropsEarly    = wrong(conformance.SymptomCloses, "heart-beat interval", "Disconnects a client before its heart-beat interval has passed").After(dropsIdle)
-	dropsActive   = wrong(conformance.SymptomCloses, "sign of life", "Does not count every received byte as a heart-beat, and disconnects an active client").After(dropsIdle, dropsEarly, wire.SplitFrames)
+	dropsActive   = wire.At("heart-beat:", wrong(conformance.SymptomCloses, "sign of life", "Does not count every received byte as a heart-beat, and disconnects an active client")).After(dropsIdle, dropsEarly, wire.SplitFrames)
 	beatsLate     = wire.At("heart-beat:", wrong(conformance.SymptomDelayed, "heart-beat", "Sends heart-beats later than it promised, or not at all"))
 	beatWithCR    = wrong(conformance.SymptomMalformed, "heart-beat", "Sends heart-beats as CR LF in a STOMP 1.1 session").After(wire.CRLFBefore12)
 )

@@ -20,6 +20,7 @@ type anomaly struct {
 	peer   *peer  // that shows it
 	header string
 	named  bool // the symptom says what it needs, as "Trims whitespace" does
+	basic  bool // it breaks its law and no other, even where no experiment confirms that
 }
 
 // A class is what must stay the same while an exchange is minimised.
@@ -155,6 +156,7 @@ func (l *ledger) refusal(p *peer) *anomaly {
 	}
 	a := &anomaly{class: refusal, law: RefusalLaw, step: culprit, peer: p}
 	a.Symptom = Fault(conformance.SymptomRefused, culprit.Command, conformance.RefusesValid, "Drops the connection on a valid "+culprit.Command)
+	a.Evidence = culprit.Command
 	if p.erred != nil {
 		a.Headline, a.Evidence = "Answers a valid "+culprit.Command+" with ERROR", "ERROR"
 		if message := p.erred.Get("message"); message != "" {
@@ -205,7 +207,7 @@ func uncountedNUL(p *peer) *anomaly {
 			continue
 		}
 		if i+1 < len(p.got) && !fromServer(p.got[i+1].Frame) || i+1 == len(p.got) && p.conn.Reader.Partial() {
-			return &anomaly{Symptom: UncountedNUL, law: "STOMP-BODY-006", step: a.of, peer: p}
+			return &anomaly{Symptom: UncountedNUL, law: "STOMP-BODY-006", step: a.of, peer: p, basic: true}
 		}
 	}
 	return nil
@@ -293,7 +295,7 @@ func (l *ledger) judge(a *arrival, header string) *anomaly {
 		found.Symptom = map[string]conformance.Symptom{staged: BeforeCommit, aborted: AfterAbort, abandoned: AfterLeaving}[s.withheld]
 	case a.repeats != nil && !a.peer.rejects:
 		found.Symptom, found.class = Twice, duplicated
-	case a.listener.removed:
+	case a.late:
 		found.Symptom = Unsubscribed
 	case !bytes.Equal(s.Body, a.Body):
 		if broken := cmp.Or(uncountedNUL(a.peer), l.malformed(a, func(f fault) bool { return f.Law == "STOMP-HDR-001" })); broken != nil {
@@ -335,7 +337,9 @@ func (l *ledger) judgeHeader(a *arrival, name string) *anomaly {
 	value, sentOne := a.of.Lookup(name)
 	if name == "destination" || slices.Contains(serverHeaders, name) {
 		if _, has := a.Lookup(name); !has {
-			found.Symptom = Lacks("MESSAGE", name)
+			if found.Symptom = Lacks("MESSAGE", name); name == "ack" {
+				found.law = "STOMP-SUBSCRIBE-011"
+			}
 			return found
 		}
 		return nil
@@ -394,13 +398,13 @@ func (l *ledger) disruption() *anomaly {
 				return found
 			}
 			if name == "subscription" && a.Get(name) != a.listener.id {
-				return &anomaly{Symptom: WrongSubscription, peer: a.peer}
+				return &anomaly{Symptom: WrongSubscription, law: "STOMP-SUBSCRIBE-010", peer: a.peer}
 			}
 			twin := func(o *arrival) bool {
 				return o.peer == a.peer && o.of != a.of && o.listener == a.listener && o.Get(name) == a.Get(name)
 			}
 			if name != "subscription" && slices.ContainsFunc(l.arrivals[:i], twin) {
-				return &anomaly{Symptom: map[string]conformance.Symptom{"message-id": SameMessageID, "ack": SameAck}[name], peer: a.peer}
+				return &anomaly{Symptom: map[string]conformance.Symptom{"message-id": SameMessageID, "ack": SameAck}[name], law: "STOMP-SUBSCRIBE-010", peer: a.peer}
 			}
 		}
 	}

@@ -93,6 +93,8 @@ func CompareText(subject, sent, got string) conformance.Symptom {
 		return s
 	case hasNUL && got == without(sent, "\x00"):
 		return difference(conformance.SymptomChanged, subject, "Removes NULs from "+subject)
+	case strings.ReplaceAll(sent, "\r\n", "\n") == got, strings.ReplaceAll(got, "\r\n", "\n") == sent:
+		return difference(conformance.SymptomRecoded, both, "Changes line ends in "+both)
 	case strings.TrimSpace(sent) == strings.TrimSpace(got) && strings.Contains(sent, got):
 		return difference(conformance.SymptomTrimmed, both, "Trims whitespace").For("from " + subject)
 	case strings.TrimSpace(sent) == strings.TrimSpace(got) && strings.Contains(got, sent):

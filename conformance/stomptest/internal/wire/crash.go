@@ -33,6 +33,10 @@ func withArticle(command string) string {
 	return "a " + command
 }
 
+func crashAfter(shape string) conformance.Symptom {
+	return Fault(conformance.SymptomCrash, "", conformance.Crashes, "Stops serving all clients after "+shape)
+}
+
 // A killer is a frame that was seen to bring the target down.
 type killer struct {
 	shape, version string
@@ -82,9 +86,13 @@ func (l *ledger) explainCrash(s *T, f conformance.Finding) conformance.Explanati
 	}
 	last := least.steps[len(least.steps)-1]
 	k := killer{shape: last.shape(), version: last.version}
-	k.Symptom = Fault(conformance.SymptomCrash, last.Command, conformance.Crashes, "Stops serving all clients after "+k.shape)
+	k.Symptom = crashAfter(k.shape)
+	// A frame that is deadly by itself is also deadly when it is malformed, or takes effect at a later COMMIT.
+	for _, st := range least.steps {
+		k.Symptom = k.Symptom.After(crashAfter(st.shape()), crashAfter("a valid "+st.Command))
+	}
 	k.Symptom.InvalidInput, k.Symptom.Evidence = !last.valid, conformance.Escape([]byte(last.Command))
-	k.Exchange = least.s.monitor.journal.excerpt(func(e entry) bool { return e.conn.traffic.scripted }, last.peer.conn)
+	k.Exchange = least.s.monitor.journal.excerpt(func(e *entry) bool { return e.conn.traffic.scripted }, last.peer.conn)
 	// Every case has these, so that they tell nothing about another.
 	if !last.valid || !slices.Contains([]string{"", "CONNECT", "SEND", "SUBSCRIBE"}, last.Command) {
 		*killers = append(*killers, k)

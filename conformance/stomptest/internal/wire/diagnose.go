@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"slices"
@@ -37,7 +38,7 @@ func (s *T) suspect(l *ledger, a *anomaly) conformance.Symptom {
 }
 
 func (l *ledger) suspicion(a *anomaly) suspicion {
-	concerned := func(e entry) bool { return e.conn == a.peer.conn || a.step != nil && e.conn == a.step.peer.conn }
+	concerned := func(e *entry) bool { return e.conn == a.peer.conn || a.step != nil && e.conn == a.step.peer.conn }
 	return suspicion{a, l.script(a), l.s.monitor.journal.excerpt(concerned, a.peer.conn), l.s.meaning}
 }
 
@@ -110,12 +111,26 @@ func (p *Conn) Unreadable() conformance.Symptom {
 	return p.WhyNot(func(*Frame) bool { return false })
 }
 
-// Showing returns symptom, and has reports show it by this connection and those frames of others alone.
+// Showing returns symptom, and has reports show it by this connection and those frames of others alone. Without other evidence
+// they mark the last frame sent.
 func (p *Conn) Showing(symptom conformance.Symptom, frames ...*Frame) conformance.Symptom {
 	s := p.T
-	if _, known := s.suspicions[symptom]; !known && s.monitor != nil && symptom.Headline != "" {
-		concerned := func(e entry) bool { return e.conn == p && !e.leaves || e.got != nil && slices.Contains(frames, e.got) }
-		s.suspicions[symptom] = suspicion{excerpt: s.monitor.journal.excerpt(concerned, p)}
+	if s.monitor == nil || symptom.Headline == "" {
+		return symptom
+	}
+	var last []byte
+	excerpt := s.monitor.journal.excerpt(func(e *entry) bool {
+		if e.conn != p || e.wrote == nil {
+			return e.got != nil && (e.conn == p || slices.Contains(frames, e.got))
+		}
+		if e.wrote = bytes.TrimSuffix(e.wrote, p.traffic.sync); len(e.wrote) > 0 {
+			last, _, _ = bytes.Cut(e.wrote[:min(len(e.wrote), 20)], []byte("\n"))
+		}
+		return len(e.wrote) > 0
+	}, p)
+	symptom.Evidence = cmp.Or(symptom.Evidence, conformance.Escape(last))
+	if _, known := s.suspicions[symptom]; !known {
+		s.suspicions[symptom] = suspicion{excerpt: excerpt}
 	}
 	return symptom
 }
@@ -127,7 +142,7 @@ func (s *T) Showing(symptom conformance.Symptom, f *Frame) conformance.Symptom {
 	}
 	if _, known := s.suspicions[symptom]; !known && s.monitor != nil {
 		a := s.ledger().arrival(f)
-		concerned := func(e entry) bool {
+		concerned := func(e *entry) bool {
 			return e.got == f || a != nil && a.of != nil && e.conn == a.of.peer.conn && e.at.Equal(a.of.At)
 		}
 		s.suspicions[symptom] = suspicion{excerpt: s.monitor.journal.excerpt(concerned)}
@@ -175,6 +190,7 @@ func (s *T) offerExplanation() {
 		// A difference that was seen in a frame stands for itself. What a case concludes may not.
 		seen := x.anomaly == nil && x.excerpt != nil || x.anomaly != nil && (x.class == wrongBody || x.class == wrongHeader || x.class == unrepeatable || x.class == malformed)
 		if a := l.disruption(); a != nil && !seen && !f.InvalidInput {
+			a.basic = true
 			x = l.suspicion(a)
 		}
 		for i := 0; i < len(l.arrivals) && f.Headline == "" && x.anomaly == nil; i++ {
@@ -216,6 +232,12 @@ func (x suspicion) explain(s *T, law string) conformance.Explanation {
 	fallback := conformance.Explanation{Symptom: x.Symptom, Exchange: x.excerpt}
 	if x.class == undelivered && x.own.Kind == conformance.SymptomMissing {
 		fallback.Symptom = x.own
+	}
+	if x.basic {
+		fallback.Law = x.law
+	}
+	if x.class == wrongBody {
+		fallback.Symptom = x.After(Twice) // a second copy of one message can look like a changed next one
 	}
 	if x.script == nil {
 		return fallback
@@ -269,6 +291,9 @@ func (d *diagnosis) symptom() conformance.Symptom {
 		if spelling = spelling || n.spelling; n.spelling || !d.named {
 			clauses, families = append(clauses, n.when), append(families, n.family)
 		}
+	}
+	if d.class == wrongBody && slices.ContainsFunc(d.needs, func(n need) bool { return n.family == "several messages" }) {
+		s = s.After(Twice)
 	}
 	if s.Always = len(d.needs) == 0; len(clauses) == 0 {
 		return s

@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/conformance"
 )
 
-// Bounds of a journal. At either it starts anew, and knows nothing of the connections that were open.
+// Bounds of a journal. At either it forgets the connection that reaches it.
 const (
 	maxEntries      = 20_000
 	maxJournalBytes = 4 << 20
@@ -34,20 +34,28 @@ type entry struct {
 }
 
 func (j *journal) add(e entry) {
-	if j.aside && (e.got == nil || e.got.Command != "ERROR" && e.got.Command != "MESSAGE") {
+	if e.conn.traffic.forgotten || j.aside && (e.got == nil || e.got.Command != "ERROR" && e.got.Command != "MESSAGE") {
 		return
 	}
-	if len(j.entries) >= maxEntries || j.size > maxJournalBytes {
-		for _, old := range j.entries {
-			old.conn.traffic.unseen = true
-		}
-		j.entries, j.size = nil, 0
+	if len(j.entries) >= maxEntries || j.size+e.size() > maxJournalBytes {
+		j.entries = slices.DeleteFunc(j.entries, func(old entry) bool {
+			if old.conn == e.conn {
+				j.size -= old.size()
+			}
+			return old.conn == e.conn
+		})
+		e.conn.traffic.forgotten = true
+		return
 	}
-	if e.at, e.version = time.Now(), e.conn.Version; e.got != nil {
-		j.size += len(e.got.Body)
+	e.at, e.version = time.Now(), e.conn.Version
+	j.entries, j.size = append(j.entries, e), j.size+e.size()
+}
+
+func (e entry) size() int {
+	if e.got != nil {
+		return len(e.got.Body)
 	}
-	j.size += len(e.wrote)
-	j.entries = append(j.entries, e)
+	return len(e.wrote)
 }
 
 // A step is one frame of a client with the way in which it was written, or its leaving.
@@ -146,8 +154,8 @@ func (st *step) setBody(body string) {
 	st.Body = []byte(body)
 }
 
-// excerpt returns the entries that keep accepts as a transcript, and then how the connections in ends stand.
-func (j *journal) excerpt(keep func(entry) bool, ends ...*Conn) (records []conformance.Record) {
+// excerpt returns the entries that keep accepts, and may shorten, as a transcript, and then how the connections in ends stand.
+func (j *journal) excerpt(keep func(*entry) bool, ends ...*Conn) (records []conformance.Record) {
 	add := func(p *Conn, dir string, raw []byte) {
 		// The end of a long frame may be the evidence.
 		const head, tail = 1500, 200
@@ -159,7 +167,7 @@ func (j *journal) excerpt(keep func(entry) bool, ends ...*Conn) (records []confo
 	}
 	for _, e := range j.entries {
 		switch {
-		case !keep(e) || len(records) == 400:
+		case !keep(&e) || len(records) == 400:
 		case e.got != nil:
 			add(e.conn, "<", e.got.Raw)
 		case e.reset:

@@ -64,6 +64,7 @@ type arrival struct {
 	of        *sent    // the SEND of a MESSAGE, or the frame that a RECEIPT answers
 	repeats   *arrival // the first copy
 	settledBy *sent
+	late      bool // it was read after the UNSUBSCRIBE
 }
 
 // ledger parses the journal, after taking in what has arrived. It is empty if the case is not monitored.
@@ -243,6 +244,7 @@ func (l *ledger) match(a *arrival) {
 	if a.listener == nil {
 		return
 	}
+	a.late = a.listener.removed
 	best := 0
 	for _, s := range l.sends[a.listener.destination] {
 		first := s.arrivalAt(func(o *arrival) bool { return o.listener == a.listener })

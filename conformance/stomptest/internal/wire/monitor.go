@@ -36,19 +36,21 @@ func keyOf(f *Frame) messageKey { return messageKey{f.Get("destination"), crc32.
 // traffic is what the monitor knows of one connection.
 type traffic struct {
 	*monitor
-	conn     *Conn
-	written  Reader
-	garbled  bool           // what was written is malformed, so that the target may cut it into other frames than we do
-	fatal    bool           // a SEND without any header was written
-	acking   bool           // a subscription needs ACKs
-	survivor *Frame         // the delivery of one of its doomed SENDs
-	receipts map[string]int // requests less answers
-	bodies   map[[3]string]uint32
-	volume   int // bytes written
-	refusals refusalWatch
-	unseen   bool // it wrote past the monitor
-	scripted bool // it is part of a script that is played again
-	settled  int  // the volume that the target is known to have dealt with
+	conn      *Conn
+	written   Reader
+	garbled   bool           // what was written is malformed, so that the target may cut it into other frames than we do
+	fatal     bool           // a SEND without any header was written
+	acking    bool           // a subscription needs ACKs
+	survivor  *Frame         // the delivery of one of its doomed SENDs
+	receipts  map[string]int // requests less answers
+	bodies    map[[3]string]uint32
+	volume    int // bytes written
+	refusals  refusalWatch
+	unseen    bool   // it wrote past the monitor
+	forgotten bool   // by the journal, for its volume
+	sync      []byte // the latest SEND that only synchronises
+	scripted  bool   // it is part of a script that is played again
+	settled   int    // the volume that the target is known to have dealt with
 }
 
 func newMonitor(s *T) *monitor {

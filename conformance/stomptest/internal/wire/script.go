@@ -110,7 +110,7 @@ func (sc script) play(t *conformance.T, c class, wait time.Duration) (found *ano
 		x := newPerformance(t, sc, wait)
 		if x.write() && t.Context().Err() == nil {
 			if found = x.outcome(c); found != nil && t.Context().Err() == nil {
-				own := func(e entry) bool { return e.conn.traffic.scripted }
+				own := func(e *entry) bool { return e.conn.traffic.scripted }
 				exchange = x.monitor.journal.excerpt(own, found.peer.conn)
 				return
 			}

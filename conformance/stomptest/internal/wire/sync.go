@@ -24,6 +24,9 @@ func (p *Conn) Behind(octets string) Reply {
 		}
 		last = NewFrame("SEND", "destination", s.markers.destination).Carrying(id)
 	}
+	if p.traffic != nil {
+		p.traffic.sync = p.Encode(last)
+	}
 	// No text says that a WebSocket message may hold two frames.
 	if p.Socket.OverWebSocket() && octets != "" {
 		p.RawString(octets)
