@@ -64,9 +64,7 @@ func (r *run) explained(ctx context.Context, res CaseResult) CaseResult {
 func (r *run) apply(res *CaseResult, f *Finding, e Explanation) {
 	f.Symptom = e.Symptom
 	// A weaker law could not carry the verdict.
-	law, ok := r.laws.Law(e.Law)
-	applies := res.Version == "" || len(law.Versions) == 0 || slices.Contains(law.Versions, res.Version)
-	if ok && applies && law.ID != f.Law && (law.Level == spec.Must || string(law.Level) == f.Level) {
+	if law, ok := r.laws.Law(e.Law); ok && law.ID != f.Law && (law.Level == spec.Must || string(law.Level) == f.Level) {
 		f.Checked, f.Law, f.Level = f.Law, law.ID, string(law.Level)
 	}
 	if _, known := res.Minimal[f.Headline]; e.Exchange != nil && !known {

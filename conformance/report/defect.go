@@ -79,14 +79,20 @@ func falseFirst(a, b bool) int {
 
 func (m *Matrix) defect(t *Target, c *cause) Defect {
 	group := slices.Concat(c.own, c.explained)
-	best := slices.MinFunc(c.own, func(a, b Deviation) int {
+	simpler := func(a, b Deviation) int {
 		f, g := a.Finding, b.Finding
 		return cmp.Or(cmp.Compare(f.Verdict, g.Verdict), excused(a)-excused(b), falseFirst(f.InvalidInput, g.InvalidInput), falseFirst(!f.Always, !g.Always),
 			severity(f.Consequence)-severity(g.Consequence),
 			falseFirst(f.Checked != "", g.Checked != ""), falseFirst(a.Case.Minimal[f.Headline] == nil, b.Case.Minimal[g.Headline] == nil),
 			len(a.Case.Transcript)-len(b.Case.Transcript), cmp.Compare(b.Case.Version, a.Case.Version))
-	})
-	f, s := best.Finding, best.symptom()
+	}
+	best := slices.MinFunc(c.own, simpler)
+	s := best.symptom()
+	// A lax fault may explain a fail, which must then be the evidence.
+	if worst := slices.MinFunc(group, simpler); worst.Finding.Verdict != best.Finding.Verdict {
+		best = worst
+	}
+	f := best.Finding
 	steps, abbreviated := exchange(best)
 	d := Defect{
 		Headline: c.headline(s), Verdict: f.Verdict, Consequence: string(s.Consequence), Symptom: s.Kind, InvalidInput: s.InvalidInput,
@@ -96,9 +102,6 @@ func (m *Matrix) defect(t *Target, c *cause) Defect {
 	}
 	if f.Checked != "" || f.Always || strings.HasPrefix(f.When, "when ") {
 		d.Rule = cmp.Or(best.Law.Title, d.Rule) // the check was about more than the failure needs
-	}
-	if slices.ContainsFunc(group, func(d Deviation) bool { return d.Finding.Verdict == conformance.Fail }) {
-		d.Verdict = conformance.Fail
 	}
 	names := map[string]bool{}
 	for _, one := range group {

@@ -243,6 +243,7 @@ func ackSettles(s *wire.T, law, mode string) {
 	ack := a.AckFrame("ACK", a.MessageOf("", "the message arrives", "m"))
 	if a.Version == "1.0" {
 		ack.Without("subscription") // other cases add it for a target that insists
+		s.Means(wire.At("ACK", refuses("ACK", "Refuses a STOMP 1.0 ACK that has only a message-id header")))
 	}
 	a.Accepted(law, "the ACK of a delivered message is accepted", ack)
 	a.Reset()

@@ -290,7 +290,6 @@ func connectCases() []conformance.Case {
 // verbatim opens sessions by f, each with a header more that would hold an escape if it were no CONNECT; judge is
 // Broken or tolerated.
 func verbatim(s *wire.T, law string, judge func(conformance.Break), reason string, f *wire.Frame) {
-	s.Means(decodesConnect)
 	for _, value := range []string{`a\tb`, `v\`, `a\\b:c`} {
 		p := s.Open("verbatim")
 		with := *f
@@ -302,7 +301,7 @@ func verbatim(s *wire.T, law string, judge func(conformance.Break), reason strin
 		case o.Ended == conformance.Reset || o.Ended == conformance.Broken:
 			s.Inconclusive("%s: the connection was reset, which may have swallowed the CONNECTED", reason)
 		default:
-			judge(conformance.Break{Law: law, Reason: reason, Expected: value + ": CONNECTED", Seen: value + ": " + o.String(), Timed: o.Timed})
+			judge(conformance.Break{Law: law, Reason: reason, Expected: value + ": CONNECTED", Seen: value + ": " + o.String(), Timed: o.Timed, Symptom: p.Showing(decodesConnect)})
 		}
 		p.Close()
 	}

@@ -311,7 +311,7 @@ func escapeUndefinedCases() []conformance.Case {
 			Needs:    relayed,
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
-				fatal(s, r.try(r.lines(`\t in a name`, `x\ty:v`+"\n"), r.lines(`\N in a name`, `x\Ny:v`+"\n")))
+				fatal(s, undefinedEscape, r.try(r.lines(`\t in a name`, `x\ty:v`+"\n"), r.lines(`\N in a name`, `x\Ny:v`+"\n")))
 			}),
 		},
 		{
@@ -322,7 +322,7 @@ func escapeUndefinedCases() []conformance.Case {
 			Needs:    relayed,
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
-				fatal(s, r.try(variant{`\q in the destination`, func(token string) string {
+				fatal(s, undefinedEscape, r.try(variant{`\q in the destination`, func(token string) string {
 					return strings.Replace(r.raw("SEND", "", token), wire.Escape(r.place, s.Version()), wire.Escape(r.place, s.Version())+`\q`, 1)
 				}}))
 			}),
@@ -360,8 +360,9 @@ func escapeUndefinedCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
 				trials := r.try(r.lines(`x:v\`, `x:v\`+"\n"), r.lines(`x\:v`, `x\:v`+"\n"), r.lines(`x:\`, `x:\`+"\n"))
-				never(trials, s.Broken, "STOMP-ESC-004", "a name or value ends with no unpaired backslash", undefinedEscape)
-				fatal(s, trials)
+				dangling := accepts("a lone backslash at the end of a header name or value").After(undefinedEscape, doesNoEscapes)
+				never(trials, s.Broken, "STOMP-ESC-004", "a name or value ends with no unpaired backslash", dangling)
+				fatal(s, dangling, trials)
 			}),
 		},
 		neverCase("stomp/server/escape/r-in-1.1", `1.1 does not define \r`,
@@ -402,9 +403,9 @@ const toldByError = "a SEND that cannot be processed, for any reason, is answere
 
 // fatal judges trials with an undefined escape: none may be delivered, and the connection is not to go on
 // as if nothing had been wrong.
-func fatal(s *wire.T, trials []trial) {
+func fatal(s *wire.T, delivered conformance.Symptom, trials []trial) {
 	const law = "STOMP-ESC-003"
-	never(trials, s.Broken, law, "a frame with an undefined escape is not delivered", undefinedEscape)
+	never(trials, s.Broken, law, "a frame with an undefined escape is not delivered", delivered)
 	for _, t := range trials {
 		if t.message == nil && t.answer.Frame != nil {
 			s.Broken(conformance.Break{

@@ -263,7 +263,7 @@ func headerRepeatCases() []conformance.Case {
 					return
 				}
 				if o.Frame == nil || other != nil {
-					repeated(s, reason, "a MESSAGE at the first destination only", fmt.Sprintf("first: %s; second: %s; the sender got %s", o, other, refusal), conformance.Symptom{})
+					repeated(s, reason, "a MESSAGE at the first destination only", fmt.Sprintf("first: %s; second: %s; the sender got %s", o, other, refusal), wire.At("destination:", lastHeaderWins))
 				}
 			}),
 		},
@@ -301,7 +301,7 @@ func headerRepeatCases() []conformance.Case {
 					return
 				}
 				if want, got := token(0)+"\x00b", string(t.message.Body); got != want {
-					symptom := lastHeaderWins.After(cutsAtNUL, wire.UncountedNUL)
+					symptom := wire.At("content-length:", lastHeaderWins).After(cutsAtNUL, wire.UncountedNUL)
 					if got != token(0) {
 						symptom = s.WhatIsWrong(t.message, "")
 					}

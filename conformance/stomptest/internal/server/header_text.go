@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -73,8 +74,11 @@ func headerTextCases() []conformance.Case {
 				const reason = "a 1.0 header has no LF: a value with one cannot be said there, and must not become lines of its own"
 				m := crossing(s, later(s), "STOMP-HDR-003", "x", "a\ninjected:1\n\ncut")
 				_, injected := m.Lookup("injected")
-				s.Means(wire.At("injected:", harms(conformance.SymptomNotEscaped, "LF in 1.0", "Writes a raw LF into a header for a STOMP 1.0 subscriber, so a sender can inject headers")))
-				s.CheckFrame(m, "x-plain", !injected && string(m.Body) == crossed, "STOMP-HDR-003", reason, "no such header, and the body as sent", m.String())
+				symptom := harms(conformance.SymptomNotEscaped, "LF in 1.0", "Writes a raw LF into a header for a STOMP 1.0 subscriber, so a sender can inject headers")
+				if s.Means(s.Showing(wire.At("injected:", symptom), m)); !injected && string(m.Body) != crossed {
+					s.Means(cmp.Or(s.WhatIsWrong(m, ""), symptom))
+				}
+				s.Check(!injected && string(m.Body) == crossed, "STOMP-HDR-003", reason, "no such header, and the body as sent", m.String())
 			}),
 		},
 		{

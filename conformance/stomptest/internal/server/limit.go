@@ -180,7 +180,7 @@ func refusedForSize(s *wire.T, p *wire.Conn, what string, o wire.Reply) {
 
 func overLimit(what string, o wire.Reply) conformance.Symptom {
 	if o.Timed {
-		return wrong(conformance.SymptomMissing, "limit", "Neither processes nor refuses a very large frame").For("(" + what + ")")
+		return wrong(conformance.SymptomMissing, "limit", "Neither processes nor refuses a very large frame").For("("+what+")").After(wire.PackedFrames, wire.SplitFrames)
 	}
 	return wrong(conformance.SymptomCloses, "limit", "Drops the connection at a size limit without an ERROR").For("(" + what + ")").After(wire.NoError(what, o))
 }

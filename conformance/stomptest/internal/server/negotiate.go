@@ -222,7 +222,7 @@ func refusedVersion(p *wire.Conn, law string) *wire.Frame {
 		p.T.Stopped(conformance.Break{Law: law, Reason: reason, Expected: "ERROR", Seen: o.String(), Symptom: versionSymptom(o.Frame, unofferedVersion)})
 	}
 	if o.Error == nil {
-		p.T.Means(wire.NoError("a CONNECT without a common version", o))
+		p.T.Means(p.Showing(wire.NoError("a CONNECT without a common version", o)))
 		p.Miss(law, reason, "ERROR", o)
 	}
 	return o.Error

@@ -42,7 +42,7 @@ var (
 // Symptoms that several checks share.
 var (
 	undefinedEscape = accepts("an undefined escape sequence in a header").After(doesNoEscapes)
-	ignoresLength   = accepts("a SEND whose content-length does not match its body").After(cutsAtNUL)
+	ignoresLength   = wire.At("content-length:", accepts("a SEND whose content-length does not match its body")).After(cutsAtNUL)
 	incompleteFrame = wire.At("MESSAGE", harms(conformance.SymptomAccepted, "NUL", "Delivers a SEND that was cut off before its closing NUL"))
 	beforeConnect   = accepts("frames before CONNECT")
 	lastHeaderWins  = wire.LastHeaderWins
@@ -58,7 +58,7 @@ var (
 	secondConnected  = wire.At("CONNECTED", wrong(conformance.SymptomDuplicate, "CONNECTED", "Sends CONNECTED twice"))
 	badServerHeader  = wire.At("server:", wrong(conformance.SymptomMalformed, "server", "The server header of CONNECTED is not of the form name/version"))
 	refusesSTOMP     = wire.At("STOMP", refuses("STOMP", "Does not treat a STOMP frame like CONNECT"))
-	decodesConnect   = wire.At("x-verbatim:", refuses("CONNECT", "Refuses a CONNECT with a backslash or colon in a header, although CONNECT is not escaped"))
+	decodesConnect   = wire.At("x-verbatim:", refuses("CONNECT", "Refuses a CONNECT with a backslash in a header, although CONNECT is not escaped"))
 	badContentType   = wire.At("content-type:", wrong(conformance.SymptomMalformed, "content-type", "Sends a content-type that is not a MIME type"))
 
 	badBeatHeader = wire.At("heart-beat:", wrong(conformance.SymptomMalformed, "heart-beat", "The heart-beat header of CONNECTED is not two integers and a comma"))

@@ -216,7 +216,7 @@ func transactionCases() []conformance.Case {
 					// The probe saw redelivery, so this is likely a delay, and worth the retry under less load.
 					s.Inconclusive("the control message was not redelivered in time, so the effect of the ACK cannot be seen")
 				}
-				s.Means(wire.AckOutsideTx.For("(when the transaction is aborted)")).Check(comeBack(s, q)["m"], "STOMP-TX-004", "an ACK in a transaction takes effect at COMMIT only; after ABORT the message is unacknowledged and redelivered like any other",
+				s.Means(wire.AckOutsideTx.For("when the transaction is aborted")).Check(comeBack(s, q)["m"], "STOMP-TX-004", "an ACK in a transaction takes effect at COMMIT only; after ABORT the message is unacknowledged and redelivered like any other",
 					"m redelivered", "m is gone: acknowledged in spite of ABORT")
 			}),
 		},
@@ -253,7 +253,7 @@ func transactionCases() []conformance.Case {
 				if !comeBack(s, control, "m1")["m1"] {
 					s.Inconclusive("the control message was not redelivered in time, so the effect of the ACK cannot be seen")
 				}
-				s.Means(wire.AckOutsideTx.For("(when another transaction is committed)")).Check(comeBack(s, q, "m1")["m1"], "STOMP-TX-004", "an ACK in a transaction takes effect at the COMMIT of that transaction only",
+				s.Means(wire.AckOutsideTx.For("when another transaction is committed")).Check(comeBack(s, q, "m1")["m1"], "STOMP-TX-004", "an ACK in a transaction takes effect at the COMMIT of that transaction only",
 					"m1 redelivered", "m1 is gone: acknowledged without its COMMIT")
 			}),
 		},

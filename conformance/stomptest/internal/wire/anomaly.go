@@ -89,7 +89,7 @@ func (l *ledger) answer(s *sent) *anomaly {
 		return a
 	}
 	if s.Command == "CONNECT" {
-		return &anomaly{Symptom: Fault(conformance.SymptomMissing, "CONNECTED", conformance.RefusesValid, "Does not answer CONNECT"), class: unanswered, law: "STOMP-CONNECT-007", step: s, peer: p}
+		return &anomaly{Symptom: At("CONNECT", Fault(conformance.SymptomMissing, "CONNECTED", conformance.RefusesValid, "Does not answer CONNECT")), class: unanswered, law: "STOMP-CONNECT-007", step: s, peer: p}
 	}
 	symptom := Fault(conformance.SymptomMissing, "RECEIPT for "+s.Command, conformance.Misbehaves, "Sends no RECEIPT").For("for " + s.Command)
 	symptom.Evidence = line("receipt", s.version) + conformance.Escape([]byte(Escape(s.Get("receipt"), s.version)))
@@ -207,7 +207,11 @@ func uncountedNUL(p *peer) *anomaly {
 			continue
 		}
 		if i+1 < len(p.got) && !fromServer(p.got[i+1].Frame) || i+1 == len(p.got) && p.conn.Reader.Partial() {
-			return &anomaly{Symptom: UncountedNUL, law: "STOMP-BODY-006", step: a.of, peer: p, basic: true}
+			found := &anomaly{Symptom: UncountedNUL, law: "STOMP-BODY-006", step: a.of, peer: p, basic: true}
+			if p.conn.Version == "1.0" {
+				found.law = "STOMP-SEND-004"
+			}
+			return found
 		}
 	}
 	return nil
@@ -266,7 +270,14 @@ func (l *ledger) malformed(a *arrival, match func(fault) bool) *anomaly {
 		}
 	default:
 		found.Symptom, found.law, found.named = wrongLength(a.Get("content-length"), len(a.Body)), "STOMP-BODY-008", false
-		if a.of != nil && a.Command == "MESSAGE" && bytes.Contains(a.Raw, a.of.Body[:min(len(a.of.Body), len(a.Body))]) {
+		if a.of != nil && slices.ContainsFunc(a.of.Headers, func(h Header) bool {
+			return strings.Contains(h.Value, "\n\n") && bytes.Contains(a.Raw, []byte(h.Value))
+		}) {
+			found.Symptom, found.law, found.named = Unescaped("LF"), "STOMP-SEND-003", true // the headers ended early
+		} else if a.of != nil && a.Command == "MESSAGE" && CompareBody(string(a.of.Body), string(a.Body)).Kind == conformance.SymptomRecoded {
+			// The length is that of the body before it was changed.
+			found.Symptom, found.law, found.class, found.named = CompareBody(string(a.of.Body), string(a.Body)), "STOMP-SEND-004", wrongBody, true
+		} else if a.of != nil && a.Command == "MESSAGE" && bytes.Contains(a.Raw, a.of.Body[:min(len(a.of.Body), len(a.Body))]) {
 			found.Symptom = wrongLength(a.Get("content-length"), len(a.of.Body))
 		}
 		return found

@@ -112,11 +112,11 @@ func CompareText(subject, sent, got string) conformance.Symptom {
 		return difference(conformance.SymptomEscapedTwice, both, "Does not decode an escape sequence in "+both+", or escapes it twice").For("(" + nameChars(chars) + ")")
 	}
 	switch {
-	case decoded(sent) == got, decoded(decoded(sent)) == got:
+	case decoded(sent) == got, decoded(decoded(sent)) == got, strings.TrimSuffix(decoded(sent), `\`) == got:
 		return difference(conformance.SymptomNotEscaped, both, "Decodes a literal backslash in "+both+" as an escape sequence")
 	case strings.ContainsAny(sent, "\r\n") && without(sent, "\r\n") == without(got, "\r\n"):
 		return difference(conformance.SymptomRecoded, both, "Changes line ends in "+both)
-	case !isASCII(sent) && ascii(sent) == ascii(got):
+	case !isASCII(sent) && ascii(sent) == ascii(got), !utf8.ValidString(sent) && strings.Count(got, "\ufffd") > strings.Count(sent, "\ufffd"):
 		s := difference(conformance.SymptomRecoded, both, "Corrupts non-ASCII characters in "+both)
 		if !utf8.ValidString(sent) {
 			s.Headline, s.ExplainedBy = "Alters bytes that are not valid UTF-8 in "+both, s.Headline

@@ -195,7 +195,9 @@ func (o Reply) Kind() string {
 // ERROR arrives that does not match, or the connection ends. It gives no verdict.
 func (p *Conn) Await(match Match, within time.Duration) Reply {
 	deadline := time.Now().Add(within)
-	p.awaited = match
+	if within > 0 {
+		p.awaited = match // and not a glance at what else has come
+	}
 	var over *Reply
 	for seen := 0; ; {
 		for ; seen < len(p.Inbox); seen++ {

@@ -81,6 +81,15 @@ func (l *ledger) explainCrash(s *T, f conformance.Finding) conformance.Explanati
 		sc = less
 		return true
 	})
+	bare := sc.clone()
+	for i, st := range bare {
+		if st.Command != "CONNECT" {
+			bare[i].Headers = slices.DeleteFunc(st.Headers, func(h Header) bool { return !slices.Contains(commandHeaders[st.Command], h.Name) })
+		}
+	}
+	if bare.key() != sc.key() {
+		kills(bare)
+	}
 	if time.Now().After(deadline) || len(least.steps) == 0 {
 		return conformance.Explanation{Symptom: f.Symptom}
 	}

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"bytes"
 	"cmp"
 	"slices"
 	"strings"
@@ -266,6 +267,14 @@ func (l *ledger) match(a *arrival) {
 		}
 		if score > best {
 			best, a.of, a.repeats = score, s, first
+		}
+	}
+	// The body of a frame that was never finished is no changed body of another.
+	if a.of != nil && a.repeats == nil && len(a.Body) > 0 && !bytes.Equal(a.of.Body, a.Body) {
+		for _, p := range l.peers {
+			if bytes.Contains(p.splitter.held, a.Body) {
+				a.of = nil
+			}
 		}
 	}
 }

@@ -179,7 +179,7 @@ func (m *monitor) report() {
 }
 
 var afterError = conformance.Symptom{
-	Kind: conformance.SymptomUnexpected, Subject: "ERROR", Consequence: conformance.ToleratesInvalid, InvalidInput: true,
+	Kind: conformance.SymptomUnexpected, Subject: "ERROR", Consequence: conformance.ToleratesInvalid, InvalidInput: true, Evidence: "MESSAGE",
 	Headline: "Processes frames that follow a fatal ERROR",
 }.After(StaysOpen)
 

@@ -100,6 +100,9 @@ func replacing(match func(rune) bool) func(string) string {
 	}
 }
 
+// isControl leaves out those that have a feature of their own.
+func isControl(r rune) bool { return unicode.IsControl(r) && !strings.ContainsRune("\x00\t\r\n", r) }
+
 func anyOf(chars string) func(string) string {
 	return replacing(func(r rune) bool { return strings.ContainsRune(chars, r) })
 }
@@ -117,7 +120,7 @@ var (
 		{"contains an escaped LF", "escape", escapeLaws, anyOf("\n")},
 		{"contains a backslash", "escape", escapeLaws, anyOf(`\`)},
 		{"contains a colon", "escape", append(slices.Clip(escapeLaws), "HDR-004"), anyOf(":")},
-		{"contains a control character", "control character", []string{"SEND-003"}, replacing(unicode.IsControl)},
+		{"contains a control character", "control character", []string{"SEND-003"}, replacing(isControl)},
 		{"contains a capital letter", "capital", []string{"SEND-003", "HDR-006"}, strings.ToLower},
 		{"contains a hyphen", "hyphen", []string{"SEND-003"}, anyOf("-")},
 		{"contains punctuation", "punctuation", []string{"SEND-003"}, anyOf(`!"#$%&'()*+,./;<=>?@[]^_{|}~`)},
@@ -132,7 +135,7 @@ var (
 		{"begins or ends with whitespace", "whitespace in a body", bodyLaws, func(s string) string { return cmp.Or(strings.TrimSpace(s), strings.Repeat("a", len(s))) }},
 		{"contains a line break", "whitespace in a body", bodyLaws, anyOf("\r\n")},
 		{"contains a backslash or a colon", "escape in a body", bodyLaws, anyOf(`\:`)},
-		{"contains a control character", "control character in a body", bodyLaws, replacing(func(r rune) bool { return r > 0 && r < ' ' && !unicode.IsSpace(r) })},
+		{"contains a control character", "control character in a body", bodyLaws, replacing(isControl)},
 	}
 )
 
@@ -168,6 +171,11 @@ func (m *minimiser) dropFeatures() {
 		}
 		st.version = version
 	}})
+	m.try(need{when: "it has a body", family: "body", laws: []string{"BODY-002"}, remove: func(st *step) {
+		if st.Command != "SEND" {
+			st.setBody("")
+		}
+	}})
 	m.dropBodies()
 	m.dropHeaders()
 }
@@ -199,6 +207,10 @@ func (m *minimiser) dropBodies() {
 			m.needs = append(m.needs, need{when: fmt.Sprintf("the body has %d bytes or more", n), family: "size", laws: []string{"SEND-004", "LIMIT"}, remove: cut(n - 1)})
 		}
 		return
+	}
+	for halved := true; halved && longest > 16; longest -= longest / 2 {
+		halved = m.simplify(each(func(_ *step, body string) string { return body[:len(body)-len(body)/2] })) ||
+			m.simplify(each(func(_ *step, body string) string { return body[len(body)/2:] }))
 	}
 	for _, f := range bodyFeatures {
 		m.try(need{when: "the body " + f.what, family: f.family, laws: f.laws, remove: each(func(_ *step, body string) string { return f.remove(body) })})
@@ -266,7 +278,7 @@ func (m *minimiser) dropHeaders() {
 		return
 	}
 	for _, name := range names {
-		n := need{when: "the frame has a user header", family: "user header", laws: []string{"SEND-003", "SUBSCRIBE-009"}, since11: true, weak: true, remove: m.eachHeader(func(h Header) Header {
+		n := need{when: "a frame has a user header", family: "user header", laws: []string{"SEND-003", "SUBSCRIBE-009"}, since11: true, weak: true, remove: m.eachHeader(func(h Header) Header {
 			if slices.Contains(ownHeaders, h.Name) {
 				return h
 			}
@@ -280,7 +292,7 @@ func (m *minimiser) dropHeaders() {
 			}
 			return h
 		})) {
-			n = need{when: "the frame has a " + name + " header", family: name, weak: true, remove: without(name), laws: ownHeaderLaws[name]}
+			n = need{when: "a frame has a " + name + " header", family: name, weak: true, remove: without(name), laws: ownHeaderLaws[name]}
 		}
 		if target := m.script.target(); target == nil || target.focus != name && target.focus != alike && (name != "receipt" || m.class != unanswered && m.class != wrongReceipt) {
 			m.needs = append(m.needs, n)
