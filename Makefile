@@ -133,8 +133,8 @@ mutants: ## Build the reference with each recorded fault and see it caught; PART
 	go test ./fuzz/mutants -run '^Test(EveryMutantIsCaught|ReferenceIsNoMutant)$$' $(if $(FRESH),-fresh,$(if $(PART),-part $(PART),-all)) -v -count 1 -timeout 4h
 
 .PHONY: defects
-defects: ## Run the whole STOMP suite on each broker mutant and see its findings grouped into one defect
-	go test ./fuzz/mutants -run '^TestOneFaultIsOneDefect$$' -results "$$(mktemp -d)" -parallel 4 -v -count 1 -timeout 2h
+defects: ## Run the whole STOMP suite on each of 62 single faults, and see one defect with the right headline
+	go test ./conformance/stomptest/internal/server -run '^TestEachFaultIsOneDefect$$' -defects "$$(mktemp -d)" -parallel 3 -v -count 1 -timeout 2h
 
 .PHONY: fuzz-mutants
 fuzz-mutants: ## Fuzz SAMPLE (40) STOMP broker mutants for 30 s each, without the fixed cases, and see 80 % found

@@ -67,7 +67,8 @@ func TestTheExchangeKeepsItsEvidence(t *testing.T) {
 		message += fmt.Sprintf(`x-%d:%s\n`, i, strings.Repeat("v", 50))
 	}
 	c.Transcript = []conformance.Record{
-		{Conn: "a", Dir: ">", Text: `CONNECT\n\n\0`}, {Conn: "a", Dir: "<", Text: `CONNECTED\nversion:1.2\n\n\0`},
+		{Conn: "a", Dir: ">", Text: `CONNECT\n\n\0`},
+		{Conn: "a", Dir: "<", Text: `CONNECTED\nversion:1.2\n\n\0`},
 		{Conn: "a", Dir: ">", Text: `SEND\ndestination:` + queue + `\n\na\0SEND\nreceipt:r-abcdefgh-1a2b3c4-7-2\n\nb\0`},
 		{Conn: "a", Dir: "<", Text: message + `\na\0`},
 	}

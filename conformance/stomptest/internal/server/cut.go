@@ -130,7 +130,8 @@ func (c *cutting) judge(attempts []attempt, witness *wire.Conn) {
 			})
 		}
 		if !attempts[n].visible {
-			s.Broken(conformance.Break{Law: c.early, Reason: c.reason, Expected: attempts[n].where + ": no MESSAGE", Seen: attempts[n].where + ": " + f.String(),
+			s.Broken(conformance.Break{
+				Law: c.early, Reason: c.reason, Expected: attempts[n].where + ": no MESSAGE", Seen: attempts[n].where + ": " + f.String(),
 				Symptom: cmp.Or(s.WhatIsWrong(f, ""), s.Showing(incompleteFrame.After(wire.BeforeCommit), f)),
 			})
 		}

@@ -161,7 +161,8 @@ func cutSettling(s *wire.T, command, mode string) {
 	}
 	for n := range whole {
 		if !back[n] {
-			s.Broken(conformance.Break{Law: "STOMP-SUBSCRIBE-008", Reason: reason, Expected: places[n] + ": the message is delivered again", Seen: places[n] + ": it is gone", Timed: true,
+			s.Broken(conformance.Break{
+				Law: "STOMP-SUBSCRIBE-008", Reason: reason, Expected: places[n] + ": the message is delivered again", Seen: places[n] + ": it is gone", Timed: true,
 				Symptom: harms(conformance.SymptomMissing, command, "Loses a message when the connection ends in the middle of its ACK or NACK"),
 			})
 		}

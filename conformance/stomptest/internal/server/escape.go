@@ -414,7 +414,8 @@ func fatal(s *wire.T, delivered conformance.Symptom, trials []trial) {
 			})
 		}
 		if t.answer.Ended == conformance.EOF {
-			s.Loose(conformance.Break{Law: "STOMP-SEND-001", Reason: toldByError, Expected: t.name + ": ERROR", Seen: t.name + ": " + t.seen(),
+			s.Loose(conformance.Break{
+				Law: "STOMP-SEND-001", Reason: toldByError, Expected: t.name + ": ERROR", Seen: t.name + ": " + t.seen(),
 				Symptom: t.showing(wire.NoError(anUndefinedEscape, t.answer)),
 			})
 		}

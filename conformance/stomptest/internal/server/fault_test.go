@@ -185,9 +185,6 @@ func defectsOf(t *testing.T, only []string, faults ...fault) []report.Defect {
 	t.Helper()
 	cfg := conformance.Config{Target: faulty(t, faults...), Selection: conformance.Selection{Only: only}}
 	cfg.Profile.Deadlines = conformance.ProfileDeadlines{Reply: conformance.Duration(time.Second), Close: conformance.Duration(time.Second), Quiet: conformance.Duration(150 * time.Millisecond)}
-	if testing.Short() {
-		cfg.Selection.Skip = []string{"robustness/{cut-*,flood-*,slow-reader,idle-*}", "limit/*mib-*{line,body}", "**/{rapid-connections,every-octet-*,server-keeps-*}"}
-	}
 	if *defectsOut != "" {
 		cfg.Out = filepath.Join(*defectsOut, filepath.Base(t.Name()))
 	}

@@ -23,7 +23,7 @@ var (
 	unknownCommand = accepts("an unknown command as a SEND")
 	paddedCommand  = accepts("a command with whitespace or other bytes around it").After(unknownCommand)
 	crlfBefore12   = wire.Fault(conformance.SymptomAccepted, "CR LF", conformance.ToleratesInvalid, "Takes CR LF as a line end in STOMP 1.0 and 1.1 sessions")
-	noBlankLine    = accepts("a frame without the blank line after its headers")
+	noBlankLine    = wire.At("SEND", accepts("a frame without the blank line after its headers"))
 )
 
 func frameCommandCases() []conformance.Case {
@@ -301,7 +301,7 @@ func frameLineCases() []conformance.Case {
 				}
 				if o := p.Await(wire.Is("RECEIPT"), s.Timing().Quiet); o.Frame != nil {
 					s.Tolerated(conformance.Break{
-						Law: "STOMP-FRAME-001", Reason: "a blank line stands behind the headers of every frame, whatever an example prints", Symptom: noBlankLine,
+						Law: "STOMP-FRAME-001", Reason: "a blank line stands behind the headers of every frame, whatever an example prints", Symptom: wire.At("DISCONNECT", noBlankLine),
 						Expected: "ERROR, the end of the connection, or silence", Seen: o.String(),
 					})
 				}

@@ -44,7 +44,7 @@ var (
 	undefinedEscape = accepts("an undefined escape sequence in a header").After(doesNoEscapes)
 	ignoresLength   = wire.At("content-length:", accepts("a SEND whose content-length does not match its body")).After(cutsAtNUL)
 	incompleteFrame = wire.At("MESSAGE", harms(conformance.SymptomAccepted, "NUL", "Delivers a SEND that was cut off before its closing NUL"))
-	beforeConnect   = accepts("frames before CONNECT")
+	beforeConnect   = wire.At("SEND", accepts("frames before CONNECT"))
 	lastHeaderWins  = wire.LastHeaderWins
 
 	errorLacksMessage  = provoked(wire.Lacks("ERROR", "message"), "ERROR")

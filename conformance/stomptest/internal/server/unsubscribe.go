@@ -194,7 +194,8 @@ func unsubscribeInFlight(s *wire.T) {
 			p.Miss("", "UNSUBSCRIBE is processed", "RECEIPT", o)
 		case confirmed && late != nil:
 			s.Step()
-			s.Stopped(conformance.Break{Law: "STOMP-UNSUBSCRIBE-003", Reason: after, Expected: "no such frame", Seen: late.String(),
+			s.Stopped(conformance.Break{
+				Law: "STOMP-UNSUBSCRIBE-003", Reason: after, Expected: "no such frame", Seen: late.String(),
 				Symptom: wire.At("MESSAGE", wrong(conformance.SymptomUnexpected, "UNSUBSCRIBE", "Sends messages in flight after the RECEIPT of UNSUBSCRIBE")).After(wire.Unsubscribed),
 			})
 		}

@@ -118,7 +118,8 @@ func (w *workload) report(o Options, err error) {
 		switch s.Step(); {
 		case n == 0:
 		case c.required || slices.Contains(o.Expect, c.guarantee):
-			s.Promised(conformance.Break{Law: c.law, Reason: "delivery is expected to be " + c.guarantee, Expected: "none " + c.name, Seen: seen,
+			s.Promised(conformance.Break{
+				Law: c.law, Reason: "delivery is expected to be " + c.guarantee, Expected: "none " + c.name, Seen: seen,
 				Symptom: wire.Fault(c.kind, "load", conformance.LosesData, "Under load, messages are "+c.name),
 			})
 		default:

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -32,7 +33,9 @@ type Behaviour struct {
 	notes                      []conformance.Note
 	taken, unreached           int // by the cleanups so far
 
-	found sync.Map // by Once
+	found     sync.Map    // by Once
+	unrefused sync.Map    // the kinds of invalid frame that got no ERROR
+	errs      atomic.Bool // an ERROR has arrived in some case
 
 	mu      sync.Mutex
 	undrawn map[string]bool // destinations that may still hold messages
@@ -53,6 +56,15 @@ func (b *Behaviour) Once(name string, experiment func() bool) bool {
 		found, _ = b.found.LoadOrStore(name, experiment())
 	}
 	return found.(bool)
+}
+
+// neverErrs reports whether several kinds of invalid frame have gone without an ERROR, and no frame has had one.
+func (b *Behaviour) neverErrs() bool {
+	kinds := 0
+	for range b.unrefused.Range {
+		kinds++
+	}
+	return kinds >= 3 && !b.errs.Load()
 }
 
 // leave takes over the balance of messages that a case sent and did not take.

@@ -3,7 +3,6 @@ package wire
 import (
 	"bytes"
 	"cmp"
-	"context"
 	"slices"
 	"strings"
 	"sync"
@@ -118,6 +117,9 @@ func (p *Conn) Showing(symptom conformance.Symptom, frames ...*Frame) conformanc
 	if s.monitor == nil || symptom.Headline == "" {
 		return symptom
 	}
+	if symptom.Kind == conformance.SymptomMissing && symptom.Subject == "ERROR" {
+		s.Known.unrefused.Store(symptom.Headline, true)
+	}
 	var last []byte
 	excerpt := s.monitor.journal.excerpt(func(e *entry) bool {
 		if e.conn != p || e.wrote == nil {
@@ -198,7 +200,7 @@ func (s *T) offerExplanation() {
 				x = l.suspicion(a) // the check saw a sound frame, and one before it was not
 			}
 		}
-		if f.Kind == conformance.SymptomMissing && f.Subject == "ERROR" && s.Known.Once("no ERROR", func() bool { return neverErrs(t) }) {
+		if f.Kind == conformance.SymptomMissing && f.Subject == "ERROR" && s.Known.neverErrs() {
 			f.Headline = "Ignores invalid frames: it never sends an ERROR"
 		}
 		if x.anomaly == nil {
@@ -206,16 +208,6 @@ func (s *T) offerExplanation() {
 		}
 		return x.explain(NewT(t), f.Law)
 	})
-}
-
-// neverErrs reports whether frames that no server can process all go without an ERROR, and without the end of the connection.
-func neverErrs(t *conformance.T) (silent bool) {
-	t.Try(func(_ context.Context, t *conformance.T) {
-		p := NewT(t).Connect("a")
-		p.RawString("SEND\n\n\x00SUBSCRIBE\n\n\x00BEGIN\n\n\x00BOGUS\n\n\x00")
-		silent = p.Await(Is("ERROR"), t.Timing().Reply).Timed
-	})
-	return silent
 }
 
 // diagnoses are those that a run has made of one symptom, so that hundreds of findings of one fault take one minimisation.

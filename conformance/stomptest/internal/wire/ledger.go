@@ -253,7 +253,7 @@ func (l *ledger) match(a *arrival) {
 		switch same := string(s.Body) == string(a.Body); {
 		case same && first == nil:
 			score = 5
-		case first != nil && string(first.Body) == string(a.Body) && (same || first.Get("message-id") == a.Get("message-id")):
+		case first != nil && string(first.Body) == string(a.Body) && (same || first.sameID(a)):
 			score = 3
 		case first == nil && s.valid && best < 4:
 			score = 1
@@ -261,7 +261,7 @@ func (l *ledger) match(a *arrival) {
 				score = 2
 			}
 			// A body that was changed may look like an earlier one. It is no second copy unless more came than was sent.
-			if score == 2 && l.s.monitor.undrawn[a.listener.destination] >= 0 && !plainBody.Match(s.Body[:min(len(s.Body), 31)]) && (a.repeats == nil || a.repeats.Get("message-id") != a.Get("message-id")) {
+			if score == 2 && l.s.monitor.undrawn[a.listener.destination] >= 0 && !plainBody.Match(s.Body[:min(len(s.Body), 31)]) && (a.repeats == nil || !a.repeats.sameID(a)) {
 				score = 4
 			}
 		}
@@ -277,6 +277,10 @@ func (l *ledger) match(a *arrival) {
 			}
 		}
 	}
+}
+
+func (a *arrival) sameID(other *arrival) bool {
+	return a.Get("message-id") != "" && a.Get("message-id") == other.Get("message-id")
 }
 
 func (s *sent) receipt() *arrival {

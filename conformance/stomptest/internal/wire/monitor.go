@@ -106,6 +106,8 @@ func (t *traffic) received(f *Frame) {
 	t.journal.add(entry{conn: t.conn, got: f})
 	t.watchReceived(f)
 	switch f.Command {
+	case "ERROR":
+		t.s.Known.errs.Store(true)
 	case "RECEIPT":
 		id := f.Get("receipt-id")
 		if open, asked := t.receipts[id]; asked && open == 0 && !t.garbled {

@@ -329,7 +329,12 @@ func (m *minimiser) dropText(what string, part func(*Header) *string) {
 		})
 	}
 	m.edited(each(func(s string) string { longest = max(longest, len(s)); return s }))
-	if m.simplify(each(func(string) string { return what })) {
+	// What differed must still differ: two receipts, say.
+	plain := map[string]string{}
+	if m.simplify(each(func(s string) string {
+		plain[s] = cmp.Or(plain[s], what+strings.Repeat("s", len(plain)))
+		return plain[s]
+	})) {
 		return
 	}
 	cut := func(n int) func(*step) {
