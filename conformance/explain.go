@@ -26,11 +26,12 @@ func (t *T) Killed() bool { return !t.explaining.checkLife(t.ctx) }
 
 // explained returns res with the explanations that its case offers.
 func (r *run) explained(ctx context.Context, res CaseResult) CaseResult {
-	if res.explain == nil || !res.Verdict.Deviation() && res.Verdict != Blocked {
+	// A load test counts unrelated things, and no short exchange repeats it.
+	if res.explain == nil || res.instance.Case.Lasts > 0 || !res.Verdict.Deviation() && res.Verdict != Blocked {
 		return res
 	}
 	c := *res.instance.Case
-	c.Explores, c.Lasts = true, 0
+	c.Explores = true // for its longer deadline
 	c.Run = func(_ context.Context, t *T) {
 		if r.cfg.Revive != nil && r.cfg.For == 0 {
 			t.explaining = r

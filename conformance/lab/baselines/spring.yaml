@@ -448,12 +448,6 @@ entries:
   checks: "STOMP-SUBSCRIBE-010#9"
   reason: message-id identifies a message uniquely
   link: STOMP-SUBSCRIBE-010
-- case: stomp/server/send/destination-is-required@1.0
-  verdict: fail
-  fingerprint: 5233d6ddd0c6
-  checks: "STOMP-SEND-001#2"
-  reason: a SEND without its required destination is answered with ERROR
-  link: STOMP-SEND-001
 - case: stomp/server/send/destination-is-required@1.1
   verdict: fail
   fingerprint: 5233d6ddd0c6

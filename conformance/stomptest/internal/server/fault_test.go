@@ -86,7 +86,7 @@ var faults = []fault{
 	{"refuses-nack", "^Answers a valid NACK with ERROR", refusingIf(func(_ *link, f *passing) bool { return f.is("NACK") })},
 }
 
-// laterFaults were written when the grouping was finished.
+// laterFaults are those that docs/verdicts.md counts apart, since the grouping was not developed with them.
 var laterFaults = []fault{
 	{"drops-content-type", "^Drops the content-type header", on("MESSAGE", func(_ *link, f *passing) { f.Without("content-type") })},
 	{"drops-user-headers", "^Drops a user header$", on("MESSAGE", func(_ *link, f *passing) { f.user(func(h *wire.Header) { h.Name = "" }) })},
@@ -180,11 +180,15 @@ func faultNamed(name string) fault {
 
 var defectsOut = flag.String("defects", "", "run the whole suite on each fault, and write the reports to this folder")
 
+var shortDeadlines = conformance.ProfileDeadlines{
+	Reply: conformance.Duration(time.Second), Close: conformance.Duration(time.Second), Quiet: conformance.Duration(150 * time.Millisecond),
+}
+
 // defectsOf runs the cases that only names, or all, on the reference with those faults.
 func defectsOf(t *testing.T, only []string, faults ...fault) []report.Defect {
 	t.Helper()
 	cfg := conformance.Config{Target: faulty(t, faults...), Selection: conformance.Selection{Only: only}}
-	cfg.Profile.Deadlines = conformance.ProfileDeadlines{Reply: conformance.Duration(time.Second), Close: conformance.Duration(time.Second), Quiet: conformance.Duration(150 * time.Millisecond)}
+	cfg.Profile.Deadlines = shortDeadlines
 	if *defectsOut != "" {
 		cfg.Out = filepath.Join(*defectsOut, filepath.Base(t.Name()))
 	}
@@ -217,7 +221,7 @@ func TestEachFaultIsOneDefect(t *testing.T) {
 	}
 }
 
-// The cases are those that each fault used to be blamed on.
+// Each fault shows in cases that are about something else.
 func TestTheCauseIsFoundByExperiment(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
@@ -240,6 +244,29 @@ func TestTheCauseIsFoundByExperiment(t *testing.T) {
 				t.Errorf("want %s in the exchange of all cases: %+v", c.exchange, d)
 			}
 		})
+	}
+}
+
+func TestAMovedFindingKeepsItsBaselineAndItsSecret(t *testing.T) {
+	t.Parallel()
+	const passcode = "s3cr3t-passcode"
+	cfg := conformance.Config{Target: faulty(t, faultNamed("refuses-hyphens")), Selection: conformance.Selection{Only: []string{"body/line-ends@1.2"}}}
+	cfg.Profile.Sections = []conformance.Section{wire.Section{Login: "user", Passcode: passcode}}
+	cfg.Profile.Deadlines = shortDeadlines
+	res, err := conformance.Run(t.Context(), Suite(), cfg)
+	if err != nil {
+		t.Fatal(err)
+	}
+	c := res.Cases[slices.IndexFunc(res.Cases, func(c conformance.CaseResult) bool { return c.Verdict == conformance.Fail })]
+	if slices.Contains(c.Laws, "STOMP-BODY-014") || c.Findings[0].Checked != "STOMP-BODY-014" {
+		t.Fatalf("the case still accuses bodies: %v %+v", c.Laws, c.Findings)
+	}
+	before := conformance.CaseResult{Verdict: c.Verdict, Findings: []conformance.Finding{{Law: "STOMP-BODY-014", Verdict: c.Verdict, Reason: c.Findings[0].Reason}}}
+	if before.Fingerprint() != c.Fingerprint() {
+		t.Error("a baseline that was written without the explanation no longer matches")
+	}
+	if minimal := fmt.Sprint(c.Minimal); !strings.Contains(minimal, "passcode:") || strings.Contains(minimal, passcode) {
+		t.Errorf("the minimal exchange does not mask the passcode: %s", minimal)
 	}
 }
 

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -71,7 +72,7 @@ func (l *ledger) explainCrash(s *T, f conformance.Finding) conformance.Explanati
 		return true
 	}
 	if len(sc) == 0 || !kills(sc.clone()) {
-		return conformance.Explanation{Symptom: f.Symptom}
+		return conformance.Explanation{Symptom: cmp.Or(l.onlySuspect(), f.Symptom)}
 	}
 	reduce(slices.DeleteFunc(sc.clone(), func(st step) bool { return st.Command == "CONNECT" }), func(dropped []step) bool {
 		less := slices.DeleteFunc(sc.clone(), func(st step) bool { return slices.ContainsFunc(dropped, func(o step) bool { return o.id == st.id }) })
@@ -107,6 +108,22 @@ func (l *ledger) explainCrash(s *T, f conformance.Finding) conformance.Explanati
 		*killers = append(*killers, k)
 	}
 	return k.Explanation
+}
+
+// onlySuspect returns the symptom of a crash in a case that sent just one kind of invalid frame; zero for any other case.
+func (l *ledger) onlySuspect() (symptom conformance.Symptom) {
+	for _, p := range l.peers {
+		i := slices.IndexFunc(p.sent, func(s *sent) bool { return !s.valid && !s.leaves })
+		if i < 0 {
+			continue
+		}
+		found := At(conformance.Escape([]byte(p.sent[i].Command)), crashAfter(p.sent[i].shape()))
+		if found.InvalidInput = true; symptom.Headline != "" && symptom.Headline != found.Headline {
+			return conformance.Symptom{}
+		}
+		symptom = found
+	}
+	return symptom
 }
 
 // playAll plays a script to its end, or as far as the target lets it.
