@@ -182,7 +182,7 @@ func overLimit(what string, o wire.Reply) conformance.Symptom {
 	if o.Timed {
 		return wrong(conformance.SymptomMissing, "limit", "Neither processes nor refuses a very large frame").For("("+what+")").After(wire.PackedFrames, wire.SplitFrames)
 	}
-	return wrong(conformance.SymptomCloses, "limit", "Drops the connection at a size limit without an ERROR").For("(" + what + ")").After(wire.NoError(what, o))
+	return wrong(conformance.SymptomCloses, "limit", "Drops the connection at a size limit without an ERROR").For("(" + what + ")").After(wire.NoErrorAtAll)
 }
 
 // referenceLimitCases measure the limits that the reference states. Others have limits of their own.

@@ -277,6 +277,7 @@ func (l *ledger) malformed(a *arrival, match func(fault) bool) *anomaly {
 		} else if a.of != nil && a.Command == "MESSAGE" && CompareBody(string(a.of.Body), string(a.Body)).Kind == conformance.SymptomRecoded {
 			// The length is that of the body before it was changed.
 			found.Symptom, found.law, found.class, found.named = CompareBody(string(a.of.Body), string(a.Body)), "STOMP-SEND-004", wrongBody, true
+			found.Evidence = bodyLine(a.Body)
 		} else if a.of != nil && a.Command == "MESSAGE" && bytes.Contains(a.Raw, a.of.Body[:min(len(a.of.Body), len(a.Body))]) {
 			found.Symptom = wrongLength(a.Get("content-length"), len(a.of.Body))
 		}

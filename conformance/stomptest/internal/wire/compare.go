@@ -101,7 +101,7 @@ func CompareText(subject, sent, got string) conformance.Symptom {
 		return difference(conformance.SymptomChanged, both, "Adds whitespace").For("to " + subject)
 	case hasColon && got == beforeColon && subject == HeaderValues:
 		return difference(conformance.SymptomTruncated, subject, cutsAtColon)
-	case strings.EqualFold(sent, got):
+	case utf8.ValidString(sent) && strings.EqualFold(sent, got):
 		s := difference(conformance.SymptomRecoded, subject, "Changes the letter case of "+subject)
 		if subject == HeaderNames {
 			s.Cause = "needs capital"

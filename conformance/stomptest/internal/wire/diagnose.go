@@ -203,6 +203,9 @@ func (s *T) offerExplanation() {
 		if f.Kind == conformance.SymptomMissing && f.Subject == "ERROR" && s.Known.neverErrs() {
 			f.Headline = "Ignores invalid frames: it never sends an ERROR"
 		}
+		if f.Kind == conformance.SymptomCloses && f.Subject == "ERROR" && !s.Known.errs.Load() {
+			f.Cause = NoErrorAtAll.Cause
+		}
 		if x.anomaly == nil {
 			return conformance.Explanation{Symptom: f.Symptom, Exchange: x.excerpt}
 		}

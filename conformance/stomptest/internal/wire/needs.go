@@ -121,7 +121,7 @@ var (
 		{"contains a backslash", "escape", escapeLaws, anyOf(`\`)},
 		{"contains a colon", "escape", append(slices.Clip(escapeLaws), "HDR-004"), anyOf(":")},
 		{"contains a control character", "control character", []string{"SEND-003"}, replacing(isControl)},
-		{"contains a capital letter", "capital", []string{"SEND-003", "HDR-006"}, strings.ToLower},
+		{"contains a capital letter", "capital", []string{"SEND-003", "HDR-006"}, replacing(unicode.IsUpper)},
 		{"contains a hyphen", "hyphen", []string{"SEND-003"}, anyOf("-")},
 		{"contains punctuation", "punctuation", []string{"SEND-003"}, anyOf(`!"#$%&'()*+,./;<=>?@[]^_{|}~`)},
 		{"contains a digit", "digit", []string{"SEND-003"}, anyOf("0123456789")},

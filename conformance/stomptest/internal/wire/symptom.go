@@ -19,6 +19,7 @@ var (
 	UnaskedReceipt = Fault(conformance.SymptomUnexpected, "RECEIPT", conformance.Misbehaves, "Sends a RECEIPT that no frame asked for")
 	WrongReceiptID = Fault(conformance.SymptomChanged, "receipt-id", conformance.Misbehaves, "The receipt-id of a RECEIPT is not the receipt of the frame")
 	PackedFrames   = conformance.Symptom{Cause: "needs packed"}
+	NoErrorAtAll   = conformance.Symptom{Cause: "no ERROR at all"}
 	SplitFrames    = conformance.Symptom{Cause: "needs " + splitNeed.family}
 	SameMessageID  = Fault(conformance.SymptomDuplicate, "message-id", conformance.Misbehaves, "Gives different messages the same message-id")
 	WrongLength    = Fault(conformance.SymptomWrongLength, "content-length", conformance.LosesData, "Sends a content-length that is not the length of the body")
