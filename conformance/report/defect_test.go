@@ -83,3 +83,15 @@ func TestTheExchangeKeepsItsEvidence(t *testing.T) {
 		t.Errorf("the evidence is not kept and marked: %+v", s)
 	}
 }
+
+// CI systems show findings and not defects.
+func TestAMovedFindingAccusesNothingElseInAnyFormat(t *testing.T) {
+	c := failing("a/z", conformance.Symptom{Headline: "Refuses hyphens"})
+	c.Findings[0].Checked = "STOMP-BODY-014"
+	for _, name := range []string{"terminal", "md", "junit", "sarif"} {
+		out := strings.Join(strings.Fields(write(t, name, result(header("Alpha"), c))), " ")
+		if !strings.Contains(out, "Refuses hyphens") || name != "md" && !strings.Contains(out, "STOMP-BODY-014, which the failure does not depend on") {
+			t.Errorf("%s: %s", name, out)
+		}
+	}
+}

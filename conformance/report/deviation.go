@@ -96,6 +96,14 @@ func (m *Matrix) deviation(t *Target, c Case, f conformance.Finding) Deviation {
 	return Deviation{Target: t, Case: c, Finding: f, Law: law}
 }
 
+// checkReason returns what should have held. For a finding that moved to another law, that was only where the fault showed.
+func checkReason(f conformance.Finding) string {
+	if f.Checked == "" {
+		return f.Reason
+	}
+	return "found while checking " + f.Checked + ", which the failure does not depend on: " + f.Reason
+}
+
 // Sentence returns the law in one sentence, or a remark where the catalogue does not know it.
 func (d Deviation) Sentence() string {
 	if d.Law.Statement == "" {

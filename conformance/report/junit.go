@@ -93,7 +93,7 @@ func (m *Matrix) testcase(t *Target, c Case) junit.Testcase {
 	case conformance.Fail:
 		for _, f := range c.Findings {
 			if f.Verdict == conformance.Fail {
-				out.Message, out.Type = firstOf(f.Law+": "+f.Reason, out.Message), f.Law
+				out.Message, out.Type = firstOf(f.Law+": "+firstOf(f.Headline, f.Reason), out.Message), f.Law
 				break
 			}
 		}
@@ -146,7 +146,8 @@ func (m *Matrix) caseText(t *Target, c Case) string {
 		if f.Step > 0 {
 			line("step", fmt.Sprint(f.Step))
 		}
-		line("reason", f.Reason)
+		line("symptom", f.Headline)
+		line("reason", checkReason(f))
 		line("expected", f.Expected)
 		line("seen", f.Seen)
 	}

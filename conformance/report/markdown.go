@@ -161,7 +161,8 @@ func (md *markdown) deviation(d Deviation) {
 			md.printf("- %s: %s\n", name, value)
 		}
 	}
-	item("reason", mdEscape(short(f.Reason, maxMarkdownField)))
+	item("symptom", mdEscape(f.Headline))
+	item("reason", mdEscape(short(checkReason(f), maxMarkdownField)))
 	item("expected", mdCode(short(f.Expected, maxMarkdownField)))
 	item("seen", mdCode(short(f.Seen, maxMarkdownField)))
 	item("timing", mdEscape(c.Timing))

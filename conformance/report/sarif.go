@@ -142,7 +142,10 @@ func sarifRule(id string, d Deviation) *sarif.ReportingDescriptor {
 
 func sarifResult(id string, index int, d Deviation) *sarif.Result {
 	f, c := d.Finding, d.Case
-	text := firstOf(f.Reason, meaning(f.Verdict))
+	text := firstOf(checkReason(f), meaning(f.Verdict))
+	if f.Headline != "" {
+		text = f.Headline + "\nRule: " + text
+	}
 	if f.Expected != "" {
 		text += "\nExpected: " + f.Expected
 	}

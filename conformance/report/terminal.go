@@ -261,7 +261,8 @@ func (p *terminal) block(d Deviation) {
 	if f.Step > 0 {
 		field("step", fmt.Sprint(f.Step))
 	}
-	field("reason", f.Reason)
+	field("symptom", f.Headline)
+	field("reason", checkReason(f))
 	field("expected", f.Expected)
 	field("seen", f.Seen)
 	field("known", c.known())

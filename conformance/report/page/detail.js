@@ -14,7 +14,8 @@ const commandOf = (text) => node("div", { class: "cmd" }, node("code", {}, text)
 
 function findingOf(f, law) {
   return node("div", { class: "finding v-" + f.verdict },
-    node("p", {}, tagOf(f.verdict), " ", f.law === law ? f.reason : [node("span", { class: "id" }, f.law), " ", f.reason]),
+    node("p", {}, tagOf(f.verdict), " ", f.law !== law && [node("span", { class: "id" }, f.law), " "], f.headline || f.reason),
+    f.headline && !f.checked_law && node("p", {}, f.reason),
     termsOf([["expected", f.expected, true], ["seen", f.seen, true], ["step", f.step || ""], ["rests on", f.timed ? "a deadline" : ""]]));
 }
 

@@ -100,6 +100,7 @@ func (f *faulty) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	defer f.count(-1)
 	w.Header().Set("Content-Type", "text/event-stream")
 	var held string
+	// It polls its log, so that events published together go out in one batch, as some of the faults need.
 	for sent := 0; r.Context().Err() == nil; time.Sleep(time.Millisecond) {
 		var blocks []string
 		for _, text := range f.log()[next:] {

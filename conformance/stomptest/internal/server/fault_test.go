@@ -175,7 +175,8 @@ func latin1(s string) string {
 }
 
 func faultNamed(name string) fault {
-	return faults[slices.IndexFunc(faults, func(f fault) bool { return f.name == name })]
+	all := slices.Concat(faults, laterFaults)
+	return all[slices.IndexFunc(all, func(f fault) bool { return f.name == name })]
 }
 
 var defectsOut = flag.String("defects", "", "run the whole suite on each fault, and write the reports to this folder")
@@ -274,6 +275,7 @@ func TestTwoFaultsAreTwoDefects(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ a, b, cases string }{
 		{"refuses-eols", "refuses-crlf", "frame/{crlf-lines,eols-between-frames}@1.2"},
+		{"truncates", "cuts-long-values", "send/{bodies-of-every-size,user-headers-pass-through}@1.2"},
 		{"twice", "trims", "{body/line-ends,header/spaces-of-values-are-kept}@1.2"},
 		{"twice", "abort-commits", "transaction/{abort-drops,commit-makes-visible}@1.2"},
 	} {

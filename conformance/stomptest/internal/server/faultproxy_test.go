@@ -2,7 +2,6 @@ package server
 
 import (
 	"bytes"
-	"context"
 	"errors"
 	"net"
 	"os"
@@ -14,8 +13,6 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
-	"github.com/assay/assay/conformance/suitetest"
-	"github.com/assay/assay/conformance/suitetest/peer"
 	"github.com/assay/assay/impl/stomp/broker"
 )
 
@@ -31,8 +28,6 @@ type link struct {
 	client, server *net.TCPConn
 	version        string
 	mu             sync.Mutex
-	memory         map[string]string // for a fault's own use
-	delivered      []*wire.Frame
 }
 
 // A passing frame may be changed by its fields, or replaced by setting out.
@@ -84,30 +79,18 @@ func (l *link) refuse(f *passing) {
 // faulty returns the reference behind a proxy with those faults.
 func faulty(t *testing.T, faults ...fault) conformance.Target {
 	t.Helper()
-	b, err := broker.New(broker.Config{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	inner := peer.Serve(t, func(c *net.TCPConn, _ <-chan struct{}) { _ = b.ServeConn(context.Background(), c) })
-	address := peer.Serve(t, func(client *net.TCPConn, _ <-chan struct{}) {
-		server, err := net.Dial("tcp", inner)
-		if err != nil {
-			return
-		}
-		defer server.Close()
-		l := &link{client: client, server: server.(*net.TCPConn), version: "1.2", memory: map[string]string{}}
+	return proxied(t, broker.Config{}, func(_ *broker.Broker, client, server *net.TCPConn) {
+		l := &link{client: client, server: server, version: "1.2"}
 		var wg sync.WaitGroup
-		wg.Go(func() { l.relay(l.server, client, faults) })
-		l.relay(client, l.server, faults)
+		wg.Go(func() { l.relay(server, client, faults) })
+		l.relay(client, server, faults)
 		wg.Wait()
 	})
-	t.Cleanup(func() { _ = b.Close() })
-	return suitetest.Target(t, "tcp://"+address)
 }
 
 // relay passes frames on. Bytes that do not become a frame in time go on as they are.
 func (l *link) relay(to, from *net.TCPConn, faults []fault) {
-	defer to.CloseWrite() //nolint:errcheck // the other side may be gone
+	defer to.CloseWrite()
 	reader, buf := wire.Reader{}, make([]byte, 8<<10)
 	var held, eols []byte
 	split, leaked := false, false
@@ -144,16 +127,13 @@ func (l *link) relay(to, from *net.TCPConn, faults []fault) {
 }
 
 func (l *link) edit(f *passing, raw []byte, faults []fault) []byte {
-	switch {
-	case f.is("CONNECT", "STOMP"):
+	if f.is("CONNECT", "STOMP") {
 		l.version = "1.0"
 		for _, v := range wire.Since11 {
 			if strings.Contains(f.Get("accept-version"), v) {
 				l.version = v
 			}
 		}
-	case f.is("MESSAGE"):
-		l.delivered = append(l.delivered, &wire.Frame{Headers: slices.Clone(f.Headers)})
 	}
 	// Encoding a malformed frame anew would be a second fault.
 	head := strings.ReplaceAll(string(raw[:len(raw)-len(f.Body)-1]), "\r\n", "\n")

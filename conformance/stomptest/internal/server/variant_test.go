@@ -41,9 +41,10 @@ type setup struct {
 	edit func() func(f *wire.Frame)
 }
 
-func (s *setup) start(t *testing.T) conformance.Config {
+// proxied starts the reference broker, and returns the address of a proxy that has relay serve each connection to it.
+func proxied(t *testing.T, config broker.Config, relay func(b *broker.Broker, client, server *net.TCPConn)) conformance.Target {
 	t.Helper()
-	b, err := broker.New(s.config)
+	b, err := broker.New(config)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -54,6 +55,15 @@ func (s *setup) start(t *testing.T) conformance.Config {
 			return
 		}
 		defer server.Close()
+		relay(b, client, server.(*net.TCPConn))
+	})
+	t.Cleanup(func() { _ = b.Close() })
+	return suitetest.Target(t, "tcp://"+address)
+}
+
+func (s *setup) start(t *testing.T) conformance.Config {
+	t.Helper()
+	target := proxied(t, s.config, func(b *broker.Broker, client, server *net.TCPConn) {
 		var wg sync.WaitGroup
 		wg.Go(func() {
 			if s.edit != nil {
@@ -61,15 +71,14 @@ func (s *setup) start(t *testing.T) conformance.Config {
 			} else {
 				s.upstream(b, server, client)
 			}
-			_ = server.(*net.TCPConn).CloseWrite()
+			_ = server.CloseWrite()
 		})
 		s.downstream(client, server)
 		_ = client.CloseWrite()
 		wg.Wait()
 	})
-	t.Cleanup(func() { _ = b.Close() })
 	s.profile.Sections = []conformance.Section{s.section}
-	return conformance.Config{Target: suitetest.Target(t, "tcp://"+address), Profile: s.profile}
+	return conformance.Config{Target: target, Profile: s.profile}
 }
 
 func (s *setup) upstream(b *broker.Broker, server, client net.Conn) {

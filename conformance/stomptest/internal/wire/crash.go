@@ -38,17 +38,17 @@ func crashAfter(shape string) conformance.Symptom {
 	return Fault(conformance.SymptomCrash, "", conformance.Crashes, "Stops serving all clients after "+shape)
 }
 
-// A killer is a frame that was seen to bring the target down.
-type killer struct {
+// A fatalFrame is a frame that was seen to bring the target down.
+type fatalFrame struct {
 	shape, version string
 	conformance.Explanation
 }
 
 // explainCrash finds the frame that brings the target down, by playing ever less of the case while the runner restarts the target.
 func (l *ledger) explainCrash(s *T, f conformance.Finding) conformance.Explanation {
-	stored, _ := s.Known.found.LoadOrStore(conformance.SymptomCrash, new([]killer))
-	killers := stored.(*[]killer) // the runner explains crashes one at a time
-	for _, k := range *killers {
+	stored, _ := s.Known.found.LoadOrStore(conformance.SymptomCrash, new([]fatalFrame))
+	fatal := stored.(*[]fatalFrame) // the runner explains crashes one at a time
+	for _, k := range *fatal {
 		if slices.ContainsFunc(l.steps, func(st *sent) bool { return st.shape() == k.shape && (st.version == k.version || !st.valid) }) {
 			return k.Explanation
 		}
@@ -95,17 +95,18 @@ func (l *ledger) explainCrash(s *T, f conformance.Finding) conformance.Explanati
 		return conformance.Explanation{Symptom: f.Symptom}
 	}
 	last := least.steps[len(least.steps)-1]
-	k := killer{shape: last.shape(), version: last.version}
+	k := fatalFrame{shape: last.shape(), version: last.version}
 	k.Symptom = crashAfter(k.shape)
-	// A frame that is deadly by itself is also deadly when it is malformed, or takes effect at a later COMMIT.
+	// A frame that crashes the target by itself also does so when it is malformed, or takes effect at a later COMMIT.
 	for _, st := range least.steps {
 		k.Symptom = k.Symptom.After(crashAfter(st.shape()), crashAfter("a valid "+st.Command))
 	}
 	k.Symptom.InvalidInput, k.Symptom.Evidence = !last.valid, conformance.Escape([]byte(last.Command))
 	k.Exchange = least.s.monitor.journal.excerpt(func(e *entry) bool { return e.conn.traffic.scripted }, last.peer.conn)
-	// Every case has these, so that they tell nothing about another.
-	if !last.valid || !slices.Contains([]string{"", "CONNECT", "SEND", "SUBSCRIBE"}, last.Command) {
-		*killers = append(*killers, k)
+	// Nearly every case has a valid SEND, and a frame can be invalid in many ways, so neither tells why another case crashed.
+	common := last.valid && slices.Contains([]string{"", "CONNECT", "SEND", "SUBSCRIBE"}, last.Command)
+	if !common && k.shape != "an invalid "+last.Command {
+		*fatal = append(*fatal, k)
 	}
 	return k.Explanation
 }
@@ -129,7 +130,7 @@ func (l *ledger) onlySuspect() (symptom conformance.Symptom) {
 // playAll plays a script to its end, or as far as the target lets it.
 func (sc script) playAll(t *conformance.T) (l *ledger) {
 	t.Try(func(_ context.Context, t *conformance.T) {
-		x := newPerformance(t, sc, t.Timing().Quiet)
+		x := newPlayer(t, sc, t.Timing().Quiet)
 		defer func() { l = x.ledger() }()
 		x.write()
 		x.pause(t.Timing().Quiet / 3)

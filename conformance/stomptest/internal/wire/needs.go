@@ -180,6 +180,15 @@ func (m *minimiser) dropFeatures() {
 	m.dropHeaders()
 }
 
+// size returns the family of a need for a large part. One limit on frames refuses any large part, but parts that are cut or lost
+// have buffers of their own.
+func (m *minimiser) size(part string) string {
+	if m.class == refusal {
+		return "size"
+	}
+	return "size of " + part
+}
+
 func (m *minimiser) dropBodies() {
 	each := func(change func(*step, string) string) func(*step) {
 		return func(st *step) {
@@ -204,7 +213,7 @@ func (m *minimiser) dropBodies() {
 			return each(func(_ *step, body string) string { return body[:min(n, len(body))] })
 		}
 		if n := m.shorten(longest, cut); n > 0 {
-			m.needs = append(m.needs, need{when: fmt.Sprintf("the body has %d bytes or more", n), family: "size", laws: []string{"SEND-004", "LIMIT"}, remove: cut(n - 1)})
+			m.needs = append(m.needs, need{when: fmt.Sprintf("the body has %d bytes or more", n), family: m.size("body"), laws: []string{"SEND-004", "LIMIT"}, remove: cut(n - 1)})
 		}
 		return
 	}
@@ -274,7 +283,7 @@ func (m *minimiser) dropHeaders() {
 	}
 	names = reduce(names, func(some []string) bool { return m.simplify(without(some...)) })
 	if len(names) > 3 {
-		m.needs = append(m.needs, need{when: fmt.Sprintf("a frame has %d user headers or more", len(names)), family: "size", laws: []string{"SEND-003", "LIMIT"}, since11: true})
+		m.needs = append(m.needs, need{when: fmt.Sprintf("a frame has %d user headers or more", len(names)), family: m.size("header list"), laws: []string{"SEND-003", "LIMIT"}, since11: true})
 		return
 	}
 	for _, name := range names {
@@ -342,7 +351,7 @@ func (m *minimiser) dropText(what string, part func(*Header) *string) {
 	}
 	if longest > 16 && m.simplify(each(func(s string) string { return strings.Repeat("a", len(s)) })) {
 		if n := m.shorten(longest, cut); n > 0 {
-			m.needs = append(m.needs, need{when: fmt.Sprintf("a header %s has %d bytes or more", what, n), family: "size", laws: []string{"SEND-003", "LIMIT"}, since11: true, remove: cut(n - 1)})
+			m.needs = append(m.needs, need{when: fmt.Sprintf("a header %s has %d bytes or more", what, n), family: m.size("header"), laws: []string{"SEND-003", "LIMIT"}, since11: true, remove: cut(n - 1)})
 		}
 		return
 	}

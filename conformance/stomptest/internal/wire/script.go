@@ -79,8 +79,8 @@ func (sc script) tidy() script {
 // gap keeps two writes in two packets.
 const gap = 5 * time.Millisecond
 
-// A performance plays a script on fresh connections and destinations.
-type performance struct {
+// A player plays a script on fresh connections and destinations.
+type player struct {
 	*T
 	script
 	wait   time.Duration // for something that is owed
@@ -89,15 +89,15 @@ type performance struct {
 	target [2]int // its connection, and its place among the steps of that
 }
 
-func newPerformance(t *conformance.T, sc script, wait time.Duration) *performance {
-	x := &performance{T: NewT(t), script: sc, wait: wait, conns: map[int]*Conn{}, names: map[string]string{}}
+func newPlayer(t *conformance.T, sc script, wait time.Duration) *player {
+	x := &player{T: NewT(t), script: sc, wait: wait, conns: map[int]*Conn{}, names: map[string]string{}}
 	x.monitor = newMonitor(x.T)
 	t.Cleanup(func() { x.Known.leave(x.monitor.undrawn) })
 	return x
 }
 
 // pause lets time pass, unless the experiment is called off.
-func (x *performance) pause(d time.Duration) {
+func (x *player) pause(d time.Duration) {
 	select {
 	case <-time.After(d):
 	case <-x.Context().Done():
@@ -107,7 +107,7 @@ func (x *performance) pause(d time.Duration) {
 // play returns what came of the script's target, and the exchange.
 func (sc script) play(t *conformance.T, c class, wait time.Duration) (found *anomaly, exchange []conformance.Record) {
 	res := t.Try(func(_ context.Context, t *conformance.T) {
-		x := newPerformance(t, sc, wait)
+		x := newPlayer(t, sc, wait)
 		if x.write() && t.Context().Err() == nil {
 			if found = x.outcome(c); found != nil && t.Context().Err() == nil {
 				own := func(e *entry) bool { return e.conn.traffic.scripted }
@@ -124,7 +124,7 @@ func (sc script) play(t *conformance.T, c class, wait time.Duration) (found *ano
 }
 
 // write plays the steps, and reports whether it got as far as the target or to a refusal.
-func (x *performance) write() bool {
+func (x *player) write() bool {
 	var last *Conn
 	var held []byte
 	written, reached := map[int]int{}, false
@@ -162,7 +162,7 @@ func (x *performance) write() bool {
 	return reached || x.script.target() == nil
 }
 
-func (x *performance) conn(st step) *Conn {
+func (x *player) conn(st step) *Conn {
 	if x.conns[st.conn] == nil {
 		p := x.Open(string(rune('a' + len(x.conns)%26)))
 		p.Version, p.traffic.scripted, x.conns[st.conn] = st.version, true, p
@@ -170,8 +170,8 @@ func (x *performance) conn(st step) *Conn {
 	return x.conns[st.conn]
 }
 
-// localise gives a step the destinations, transactions and message ids of this performance.
-func (x *performance) localise(p *Conn, st *step) bool {
+// localise gives a step the destinations, transactions and message ids of this run of the script.
+func (x *player) localise(p *Conn, st *step) bool {
 	st.Headers = slices.Clone(st.Headers)
 	var ack *Frame
 	if i := slices.IndexFunc(x.script, func(o step) bool { return o.id == st.settles }); i >= 0 {
@@ -204,7 +204,7 @@ func (x *performance) localise(p *Conn, st *step) bool {
 }
 
 // await waits for the answer that a frame asks for, as a client would. That of the last frame is left to outcome.
-func (x *performance) await(p *Conn, st step, last bool) {
+func (x *player) await(p *Conn, st step, last bool) {
 	_, asks := st.Lookup("receipt")
 	switch {
 	case last:
@@ -218,7 +218,7 @@ func (x *performance) await(p *Conn, st step, last bool) {
 }
 
 // settle waits until the target has dealt with what p sent, so that steps on different connections keep their order.
-func (x *performance) settle(p *Conn) {
+func (x *player) settle(p *Conn) {
 	e, _ := p.Socket.Ending()
 	if w := p.traffic.refusals; e != conformance.Open || !p.erred.IsZero() || w.client.leaving || p.traffic.settled == p.traffic.volume || w.last.Frame == nil && !w.done {
 		return
@@ -230,7 +230,7 @@ func (x *performance) settle(p *Conn) {
 }
 
 // outcome watches until the anomaly of that class has shown, or cannot any more.
-func (x *performance) outcome(c class) *anomaly {
+func (x *player) outcome(c class) *anomaly {
 	var found *anomaly
 	for seen, since := -1, time.Now(); x.Context().Err() == nil; x.pause(gap / 2) {
 		if now := x.monitor.takeIn(); now != seen {
@@ -252,7 +252,7 @@ func (x *performance) outcome(c class) *anomaly {
 	return found
 }
 
-func (x *performance) examine(c class) *anomaly {
+func (x *player) examine(c class) *anomaly {
 	l := x.ledger()
 	p, sender := l.peers[x.conns[0]], l.peers[x.conns[x.target[0]]]
 	if c == refusal {
