@@ -24,12 +24,12 @@ help: ## Print this list
 build: ## Build the command as ./assay
 	go build -o assay ./cmd/assay
 
-# Half of the tests' time is spent waiting for deadlines, so four packages keep two cores busy. lint runs all of vet.
+# Half of the tests' time is spent waiting for deadlines, so four packages, with four tests each, keep two cores busy. lint runs all of vet.
 JOBS ?= 4
 
 .PHONY: test
 test: ## Run the quick tier of every package's tests, JOBS (4) packages at a time; needs nothing but Go
-	GOGC=400 go test -p $(JOBS) -vet=off ./...
+	GOGC=400 go test -p $(JOBS) -parallel $(JOBS) -vet=off ./...
 
 # The packages that start goroutines of their own.
 CONCURRENT := ./conformance ./conformance/adapter ./conformance/child ./conformance/stomptest ./conformance/testees/... ./model \

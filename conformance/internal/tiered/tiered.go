@@ -12,14 +12,15 @@ import (
 	"github.com/assay/assay/spec/testtier"
 )
 
-// Calibrate is [suitetest.Calibrate] in the full tier. The quick tier runs the suite once, without generated cases and without those
-// that match the glob slow.
+// Calibrate is [suitetest.Calibrate] in the full tier. The quick tier runs every third case once, without generated cases and without
+// those that match the glob slow. The gate runs them all, in make test-references.
 func Calibrate(t *testing.T, suite *conformance.Suite, slow string, cfg conformance.Config, again ...string) *conformance.Result {
 	t.Helper()
 	if testtier.Full() {
 		return suitetest.Calibrate(t, suite, cfg, again...)
 	}
 	suite.Cases = slices.DeleteFunc(suite.Cases, func(c conformance.Case) bool { return c.Explores || doublestar.MatchUnvalidated(slow, c.ID) })
+	suite.Cases = testtier.Sample(suite.Cases, 3)
 	cfg.Parallel = 32 // most cases wait
 	return suitetest.Calibrate(t, suite, cfg, suite.Cases[0].ID)
 }
