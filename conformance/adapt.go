@@ -3,13 +3,10 @@ package conformance
 import (
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/assay/assay/conformance/adapter"
-	"github.com/assay/assay/conformance/child"
+	"github.com/assay/assay/conformance/internal/shell"
 )
 
 // adapterName is what a transcript calls the conversation with an adapter.
@@ -18,8 +15,7 @@ const adapterName = "adapter"
 // An adapted is the target's adapter while one case runs.
 type adapted struct {
 	conn *adapter.Conn
-	proc *child.Process // nil: it runs in this process
-	dir  string
+	proc *shell.Process // nil: it runs in this process
 }
 
 // Adapter returns the conversation with the target's adapter (spec/adapter.md): a process of the target's command, or the
@@ -55,32 +51,13 @@ func (t *T) startAdapter() (*adapted, error) {
 		cfg.Timeout = t.Deadline()
 		return &adapted{conn: adapter.Local(local, cfg)}, nil
 	case t.env.cfg.Target.Scheme == "exec":
-		return startAdapterProcess(t.env.cfg.Target.Command, cfg)
+		proc, requests, replies, err := shell.StartPiped(t.env.cfg.Target.Command)
+		if err != nil {
+			return nil, err
+		}
+		return &adapted{adapter.New(replies, requests, cfg), proc}, nil
 	}
 	return nil, errNoAdapter
-}
-
-func startAdapterProcess(command string, cfg adapter.Config) (*adapted, error) {
-	dir, err := os.MkdirTemp("", "assay-adapter-")
-	if err != nil {
-		return nil, err
-	}
-	in, requests, err := os.Pipe()
-	if err != nil {
-		return nil, errors.Join(err, os.RemoveAll(dir))
-	}
-	replies, out, err := os.Pipe()
-	if err != nil {
-		return nil, errors.Join(err, in.Close(), requests.Close(), os.RemoveAll(dir))
-	}
-	proc, err := startCommand(command, child.Config{
-		Env:     os.Environ(),
-		LogPath: filepath.Join(dir, "errors"), LogLimit: testeeLog, Stdin: in, Stdout: out,
-	})
-	if err != nil {
-		return nil, errors.Join(err, requests.Close(), replies.Close(), os.RemoveAll(dir))
-	}
-	return &adapted{conn: adapter.New(replies, requests, cfg), proc: proc, dir: dir}, nil
 }
 
 // end ends the adapter, waits for all that belongs to it, and returns its fault with the last of what the process printed;
@@ -88,11 +65,11 @@ func startAdapterProcess(command string, cfg adapter.Config) (*adapted, error) {
 func (a *adapted) end() error {
 	err := a.conn.Close()
 	if a.proc != nil {
-		a.proc.Kill()
-		if out := strings.TrimSpace(a.proc.Tail(shownOutput)); err != nil && out != "" {
+		out, unremoved := a.proc.Close()
+		if err != nil && out != "" {
 			err = fmt.Errorf("%w; the process printed: %s", err, out)
 		}
-		err = errors.Join(err, os.RemoveAll(a.dir))
+		err = errors.Join(err, unremoved)
 	}
 	return err
 }

@@ -199,7 +199,7 @@ func (b *Baseline) Write(file string) error {
 		return fmt.Errorf("baseline: %w", err)
 	}
 	if old, err := input.ReadFile(file, input.MaxYAML); err == nil {
-		data = withComments(old, data)
+		data = input.KeepComments(old, data)
 	}
 	if err := maybe.WriteFile(file, data, 0o644); err != nil {
 		return fmt.Errorf("baseline: %w", err)

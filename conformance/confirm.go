@@ -4,7 +4,10 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
+
+	"github.com/assay/assay/conformance/internal/liveness"
 )
 
 // confirmAtOnce is how many suspects are judged again at the same time, or half as many as cases run at first if that is more,
@@ -55,7 +58,7 @@ func (r *run) inParallel(ctx context.Context, instances, later []Instance) []Ins
 		}
 		wg.Go(func() {
 			defer running.take()()
-			if r.mortal() {
+			if r.health.HasDied() {
 				return
 			}
 			res, fault := r.attempt(ctx, in, r.timing, 1)
@@ -82,13 +85,6 @@ func (s slots) take() (release func()) {
 	return func() { <-s }
 }
 
-// mortal reports whether the target stopped answering at any time in this run.
-func (r *run) mortal() bool {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	return r.dead != "" || r.revivals > 0
-}
-
 // again repeats a suspect as settle does, at all scales at once, and tells whether the verdict held each time.
 func (r *run) again(ctx context.Context, s suspect, running slots) (CaseResult, bool) {
 	scales := s.first.scales()
@@ -98,22 +94,22 @@ func (r *run) again(ctx context.Context, s suspect, running slots) (CaseResult, 
 		release := running.take()
 		wg.Go(func() {
 			defer release()
-			if r.mortal() {
+			if r.health.HasDied() {
 				return
 			}
 			res, fault := r.attempt(ctx, s.in, r.timing.Scaled(scale), i+2)
-			if r.look(ctx, res, fault); fault == nil {
+			if r.observe(ctx, res, fault); fault == nil {
 				repeats[i] = res
 			}
 		})
 	}
 	wg.Wait()
 	last := repeats[len(repeats)-1]
-	if r.mortal() || slices.ContainsFunc(repeats, func(res CaseResult) bool { return res.Verdict != s.first.Verdict }) {
+	if r.health.HasDied() || slices.ContainsFunc(repeats, func(res CaseResult) bool { return res.Verdict != s.first.Verdict }) {
 		return last, false
 	}
 	defer running.take()()
-	if last.silent() && !r.checkLife(ctx) {
+	if last.silent() && !r.health.Check(ctx) {
 		return last, false
 	}
 	if s.first.timed() {
@@ -147,11 +143,11 @@ func (c CaseResult) scales() []float64 {
 // that moves is never a fail.
 func (r *run) settle(ctx context.Context, in Instance, first CaseResult) CaseResult {
 	tries := 1
-	if in.Case.Alone && r.mayBlame(in) && suspicious(first) && r.whyDead() == "" && r.killer(ctx, in, &first) {
+	if in.Case.Alone && r.mayBlame(in) && suspicious(first) && r.health.Dead() == "" && r.killer(ctx, in, &first) {
 		// Nothing has run since the case but the dialogue that the target still had room for.
 		return first
 	}
-	if suspicious(first) && r.whyDead() == "" && (!r.checkLife(ctx) || r.mortal()) && r.whyDead() == "" {
+	if suspicious(first) && r.health.Dead() == "" && (!r.health.Check(ctx) || r.health.HasDied()) && r.health.Dead() == "" {
 		// The first verdict may be another case's doing: that one killed the target under this one.
 		var done bool
 		if first, done = r.once(ctx, in, 1, &tries); done {
@@ -163,7 +159,7 @@ func (r *run) settle(ctx context.Context, in Instance, first CaseResult) CaseRes
 		if !suspicious(first) {
 			break
 		}
-		if dead := r.whyDead(); dead != "" {
+		if dead := r.health.Dead(); dead != "" {
 			first.Verdict, first.Reason = Inconclusive, fmt.Sprintf("%s once, could not be judged again: %s", first.Verdict, dead)
 			break
 		}
@@ -173,7 +169,7 @@ func (r *run) settle(ctx context.Context, in Instance, first CaseResult) CaseRes
 			var done bool
 			if last, done = r.once(ctx, in, scale, &tries); !done && !doubt && last.unsure() {
 				// A doubt neither confirms nor refutes what was found.
-				scale *= patience
+				scale *= liveness.Patience
 				last, done = r.once(ctx, in, scale, &tries)
 			}
 			if done {
@@ -222,8 +218,8 @@ func (r *run) stalled(ctx context.Context, in Instance, first CaseResult, moved 
 func (r *run) once(ctx context.Context, in Instance, scale float64, tries *int) (res CaseResult, done bool) {
 	*tries++
 	res, fault := r.attempt(ctx, in, r.timing.Scaled(scale), *tries)
-	r.look(ctx, res, fault)
-	return res, fault != nil || (r.mortal() || res.silent()) && r.killer(ctx, in, &res)
+	r.observe(ctx, res, fault)
+	return res, fault != nil || (r.health.HasDied() || res.silent()) && r.killer(ctx, in, &res)
 }
 
 // movedVerdict is the doubt that remains when a verdict did not hold.
@@ -248,4 +244,14 @@ func (c CaseResult) timed() bool {
 		}
 	}
 	return false
+}
+
+// lateCloseHint returns the remedy for a verdict that moved because the target closed a connection late; empty for any other.
+func lateCloseHint(res CaseResult) string {
+	for _, f := range res.Findings {
+		if f.Timed && strings.Contains(f.Seen, "still open") {
+			return "; the target closes late: if that is intended, raise deadlines.close in the profile"
+		}
+	}
+	return ""
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/assay/assay/conformance/internal/liveness"
 	"github.com/assay/assay/spec"
 )
 
@@ -19,10 +20,10 @@ type Explanation struct {
 func (t *T) Explain(explain func(*T, Finding) Explanation) { t.explain = explain }
 
 // CanRevive reports whether an explanation may bring the target down.
-func (t *T) CanRevive() bool { return t.explaining != nil && t.explaining.whyDead() == "" }
+func (t *T) CanRevive() bool { return t.explaining != nil && t.explaining.health.Dead() == "" }
 
 // Killed reports whether the target has stopped answering, and restarts it if so. It needs [T.CanRevive].
-func (t *T) Killed() bool { return !t.explaining.checkLife(t.ctx) }
+func (t *T) Killed() bool { return !t.explaining.health.Check(t.ctx) }
 
 // explained returns res with the explanations that its case offers.
 func (r *run) explained(ctx context.Context, res CaseResult) CaseResult {
@@ -42,14 +43,12 @@ func (r *run) explained(ctx context.Context, res CaseResult) CaseResult {
 			}
 		}
 	}
-	began := r.flights.begin(res.ID)
+	end := r.health.Suspects.Begin(res.ID)
 	_, fault := r.perform(ctx, Instance{&c, res.instance.Version}, r.timing, 1)
-	r.flights.end(began, CaseResult{})
-	if fault != nil {
-		r.look(ctx, CaseResult{}, fault)
-	}
-	if r.mortal() && r.whyDead() == "" {
-		r.checkLife(ctx)
+	end(liveness.Unknown)
+	r.noteFault(fault)
+	if r.health.HasDied() && r.health.Dead() == "" {
+		r.health.Check(ctx)
 	}
 	for _, f := range res.Findings {
 		if f.Checked != "" && !slices.ContainsFunc(res.Findings, func(g Finding) bool { return g.Law == f.Checked }) {

@@ -15,12 +15,7 @@ func (r *run) cleanUp(ctx context.Context, alive bool) (remains string) {
 		return ""
 	}
 	in := Instance{Case: &Case{ID: r.suite.Name + "/cleanup", Run: func(ctx context.Context, t *T) { remains = r.suite.Cleanup(ctx, t) }}}
-	began := r.flights.begin(in.ID())
-	res, fault := r.perform(context.WithoutCancel(ctx), in, r.timing, 1)
-	if fault != nil {
-		r.faults = append(r.faults, fault)
-	}
-	r.flights.endAside(began, res)
+	r.performAside(context.WithoutCancel(ctx), in)
 	return r.masker.Text(remains)
 }
 
@@ -42,10 +37,10 @@ func (r *run) unspoken() (versions []string) {
 }
 
 func (r *run) finish(ctx context.Context, remains string) (*Result, error) {
-	r.checkLifeAtEnd(ctx)
+	r.health.CheckAtEnd(ctx)
 	f := Footer{
 		Type: "footer", Finished: time.Now().UTC(), Millis: float64(time.Since(r.started).Microseconds()) / 1000,
-		Counts: r.counts, Total: len(r.result.Cases), Exit: r.counts.Exit(), Stopped: r.dead,
+		Counts: r.counts, Total: len(r.result.Cases), Exit: r.counts.Exit(), Stopped: r.health.Dead(),
 		Remains: remains, Unspoken: r.unspoken(),
 	}
 	if ctx.Err() != nil {

@@ -66,9 +66,9 @@ func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (Ca
 	if first.Verdict != Fail && !first.unsure() {
 		return first, nil
 	}
-	if alive, _ := f.r.alive(ctx, f.r.timing, 1); !alive {
-		if alive, why := f.r.alive(ctx, f.r.timing.Scaled(2), 2); !alive && ctx.Err() == nil {
-			return first, errors.New(f.r.unconfirmedDeath(why))
+	if alive, _ := f.r.ping(ctx, 1, 1); !alive {
+		if alive, why := f.r.ping(ctx, 2, 2); !alive && ctx.Err() == nil {
+			return first, errors.New(f.r.health.Unconfirmed(why))
 		}
 	}
 	if first.Verdict == Fail {
@@ -90,8 +90,8 @@ func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (Ca
 func (f *Fuzzer) Close(ctx context.Context) error {
 	defer f.stop()
 	f.r.cleanUp(ctx, true)
-	if f.r.checkLifeAtEnd(ctx); f.r.dead != "" {
-		return errors.New(f.r.dead)
+	if f.r.health.CheckAtEnd(ctx); f.r.health.Dead() != "" {
+		return errors.New(f.r.health.Dead())
 	}
 	return errors.Join(f.r.faults...)
 }

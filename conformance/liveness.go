@@ -2,10 +2,14 @@ package conformance
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/campaign"
+	"github.com/assay/assay/conformance/internal/liveness"
 )
 
 // settlingTime is how long after its last frame a target may still die of it. What runs inside this process, or anew for each
@@ -17,115 +21,60 @@ func (r *run) settlingTime() time.Duration {
 	return r.timing.Close / 2
 }
 
-// answers repeats the shortest dialogue, at most three times, the last with patience, since one that is busy for a while is not dead. It
-// says why the target does not manage it.
-func (r *run) answers(ctx context.Context) (alive bool, why string) {
-	if r.suite.Alive == nil {
-		return true, ""
-	}
-	for n, timing := range []Timing{r.timing, r.timing, r.timing.Scaled(patience)} {
-		if alive, why = r.alive(ctx, timing, n+1); alive {
-			break
-		}
-	}
-	return alive, why
-}
-
-// alive is answers once, with a suite that has such a dialogue.
-func (r *run) alive(ctx context.Context, timing Timing, n int) (alive bool, why string) {
+// ping runs the suite's health check once.
+func (r *run) ping(ctx context.Context, scale float64, attempt int) (alive bool, why string) {
 	in := Instance{Case: &Case{ID: r.suite.Name + "/alive", Run: r.suite.Alive}}
-	began := r.flights.begin("")
-	res, fault := r.perform(ctx, in, timing, n)
-	r.flights.end(began, res)
+	end := r.health.Suspects.Begin("")
+	res, fault := r.perform(ctx, in, r.timing.Scaled(scale), attempt)
+	end(res.outcome())
 	return fault == nil && res.Verdict == Pass, res.Reason
 }
 
-// survives is answers at the given time. It asks at growing intervals before, so that an early death is not waited out.
-func (r *run) survives(ctx context.Context, until time.Time) (alive bool, why string) {
-	for pause := 50 * time.Millisecond; ; pause *= 3 {
-		left := time.Until(until)
-		if alive, why = r.answers(ctx); !alive || left <= 0 {
-			return alive || ctx.Err() != nil, why
-		}
-		select {
-		case <-time.After(min(pause, time.Until(until))):
-		case <-ctx.Done():
-			return true, ""
-		}
+func (c CaseResult) outcome() liveness.Outcome {
+	switch {
+	case c.Verdict == Pass:
+		return liveness.Passed
+	case c.neverConnected():
+		return liveness.NotConnected
+	}
+	return liveness.Unknown
+}
+
+func (c CaseResult) neverConnected() bool {
+	return len(c.Transcript) > 0 && c.Transcript[0].Dir == "-" && strings.HasPrefix(c.Transcript[0].Text, notConnected)
+}
+
+// performAside runs the probe or the cleanup. They pass whatever they meet, so their pass does not prove the target alive.
+func (r *run) performAside(ctx context.Context, in Instance) (CaseResult, *FaultError) {
+	end := r.health.Suspects.Begin(in.ID())
+	res, fault := r.perform(ctx, in, r.timing, 1)
+	switch r.noteFault(fault); {
+	case len(res.Transcript) == 0:
+		end(liveness.SentNothing)
+	case res.neverConnected():
+		end(liveness.NotConnected)
+	default:
+		end(liveness.Unknown)
+	}
+	return res, fault
+}
+
+// observe tells the health monitor how an attempt went.
+func (r *run) observe(ctx context.Context, res CaseResult, fault *FaultError) {
+	switch r.noteFault(fault); {
+	case res.silent():
+		r.health.Silent(ctx)
+	case res.Verdict == Pass:
+		r.health.Passed()
 	}
 }
 
-// checkLife repeats the shortest dialogue now and buries a target that does not manage it.
-func (r *run) checkLife(ctx context.Context) bool {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	alive, why := r.answers(ctx)
-	if !alive {
-		r.bury(ctx, why)
-	}
-	return alive
-}
-
-// checkLifeAtEnd keeps a run from being green if the target dies after the last case, or died earlier of no case that was found.
-func (r *run) checkLifeAtEnd(ctx context.Context) {
-	if r.flights.settling > 0 && r.going(ctx) {
-		if alive, why := r.survives(ctx, r.flights.settled()); !alive {
-			r.dead = r.unconfirmedDeath(why)
-		}
-	}
-	if r.dead == "" && !r.deathReported {
-		r.dead = r.firstDeath
-	}
-}
-
-// look watches for a target that has stopped answering: after a row of cases without an answer it
-// repeats the shortest dialogue and revives the target or blocks the rest of the run.
-func (r *run) look(ctx context.Context, res CaseResult, fault *FaultError) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
+func (r *run) noteFault(fault *FaultError) {
 	if fault != nil {
+		r.mu.Lock()
+		defer r.mu.Unlock()
 		r.faults = append(r.faults, fault)
 	}
-	if !res.silent() {
-		if res.Verdict == Pass {
-			r.doubts = 0
-		}
-		return
-	}
-	if r.doubts++; r.doubts < doubtsToLook || r.dead != "" {
-		return
-	}
-	r.doubts = 0
-	if alive, why := r.answers(ctx); !alive {
-		r.bury(ctx, why)
-	}
-}
-
-// unconfirmedDeath words a death whose cause is not known. A reason that nobody could act on would be worth nothing, so it names the
-// cases that may have done it.
-func (r *run) unconfirmedDeath(why string) string {
-	text := fmt.Sprintf("%s (%s)", errTargetDead, why)
-	if suspects := r.flights.suspects(); suspects != nil {
-		text += "; the cause is unconfirmed; suspects, latest first: " + nameSuspects(suspects)
-	}
-	return text
-}
-
-// bury revives a target that no longer answers or ends the run.
-func (r *run) bury(ctx context.Context, why string) {
-	death := r.unconfirmedDeath(why)
-	if r.cfg.Revive != nil && (r.revivals < maxRevivals || r.cfg.For > 0) && ctx.Err() == nil {
-		r.revivals++
-		if err := r.cfg.Revive(ctx); err == nil {
-			if alive, _ := r.answers(ctx); alive {
-				if r.flights.restarted(); r.firstDeath == "" {
-					r.firstDeath = "the target was restarted, and no case killed it again. Before that: " + death
-				}
-				return
-			}
-		}
-	}
-	r.dead = death
 }
 
 // killer reports whether an instance that just ran, and no other, left the target unable to answer, and makes that its finding.
@@ -136,38 +85,35 @@ func (r *run) killer(ctx context.Context, in Instance, res *CaseResult) bool {
 	}
 	var until time.Time
 	if r.chosen == 1 {
-		until = r.flights.settled() // no later case would notice
+		until = r.health.Suspects.Settled() // no later case would notice
 	}
 	for {
-		alive, why := r.survives(ctx, until)
+		alive, why := r.health.Survives(ctx, until)
 		if alive {
 			return false
 		}
-		others := slices.DeleteFunc(r.flights.suspects(), func(id string) bool { return id == in.ID() })
-		r.mu.Lock()
-		r.bury(ctx, why)
-		r.mu.Unlock()
-		if r.whyDead() != "" || len(others) == 0 {
+		others := slices.DeleteFunc(r.health.Suspects.IDs(), func(id string) bool { return id == in.ID() })
+		r.health.MarkDead(ctx, why)
+		if r.health.Dead() != "" || len(others) == 0 {
 			r.blameForDeath(res, why)
 			r.qualifyBlame(res, others)
 			return true
 		}
 		again, fault := r.attempt(ctx, in, r.timing, res.Attempts+1)
-		if *res = again; fault != nil {
-			r.look(ctx, CaseResult{}, fault)
-		}
-		until = r.flights.settled()
+		*res = again
+		r.noteFault(fault)
+		until = r.health.Suspects.Settled()
 	}
 }
 
 // qualifyBlame says what a blame is worth that no restart has confirmed.
 func (r *run) qualifyBlame(res *CaseResult, others []string) {
-	if r.whyDead() == "" {
+	if r.health.Dead() == "" {
 		return
 	}
 	text := "The blame is unconfirmed, since Assay could not restart the target and try again"
 	if len(others) > 0 {
-		text += "; other suspects, latest first: " + nameSuspects(others)
+		text += "; other suspects, latest first: " + liveness.List(others)
 	}
 	res.Findings[len(res.Findings)-1].Seen += ". " + text
 }
@@ -176,23 +122,27 @@ const deathReason = "the target must go on serving new connections whatever one 
 
 func (r *run) blameForDeath(res *CaseResult, why string) {
 	law, _ := r.laws.Law(r.suite.Death)
-	name, _, _ := strings.Cut(roundSuffix.ReplaceAllString(res.ID, ""), "@")
+	name, _, _ := strings.Cut(campaign.WithoutRound(res.ID), "@")
 	// What did not come from a target that is dead is no finding of its own, and that it is dead is said once.
 	res.Findings = slices.DeleteFunc(res.Findings, func(f Finding) bool { return f.Timed || f.Law == law.ID })
 	res.Findings = append(res.Findings, Finding{
 		Law: law.ID, Level: string(law.Level), Verdict: Fail, Reason: deathReason, Expected: "a new connection is served",
-		Seen: fmt.Sprintf("the target no longer answers a new connection, at last within %s: %s", r.timing.Scaled(patience).Reply, why),
+		Seen: fmt.Sprintf("the target no longer answers a new connection, at last within %s: %s", r.timing.Scaled(liveness.Patience).Reply, why),
 		// Without an explanation nothing says that two cases bring the target down in the same way.
 		Symptom: Symptom{Kind: SymptomCrash, Consequence: Crashes, Headline: "Stops serving all clients", Cause: "crash in " + name}.For("(" + res.Title + ")"),
 	})
 	if res.steps == nil {
 		res.steps = res.crashSteps()
 	}
-	res.Verdict, res.Reason, r.deathReported = Fail, deathReason, true
+	res.Verdict, res.Reason = Fail, deathReason
+	r.health.Blamed.Store(true)
 }
 
-func (r *run) whyDead() string {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	return r.dead
+// crashSteps returns what to play again to see the target die; nil: the whole round.
+func (c CaseResult) crashSteps() json.RawMessage {
+	if c.played == nil {
+		return c.steps
+	}
+	steps, _ := json.Marshal(c.played) // nil on an error
+	return steps
 }

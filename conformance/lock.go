@@ -14,9 +14,9 @@ func (r *run) eachLock(do func(file string) error) error {
 			return fmt.Errorf("out %s: %w; give this run a folder of its own with --out", r.cfg.Out, err)
 		}
 	}
-	if r.corpus.file != "" {
-		if err := do(r.corpus.file + ".lock"); err != nil {
-			return fmt.Errorf("corpus %s: %w; give this run another --corpus, --seed or --shard", r.corpus.file, err)
+	if r.corpus.File != "" {
+		if err := do(r.corpus.File + ".lock"); err != nil {
+			return fmt.Errorf("corpus %s: %w; give this run another --corpus, --seed or --shard", r.corpus.File, err)
 		}
 	}
 	return nil
@@ -33,7 +33,7 @@ func (r *run) lock() (release func(), err error) {
 		return err
 	})
 	if err == nil {
-		r.corpus, err = loadCorpus(r.suite.Name, r.cfg) // another run may have advanced it until now
+		err = r.corpus.Reload() // another run may have advanced it until now
 	}
 	return func() {
 		for _, release := range held {

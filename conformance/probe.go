@@ -4,28 +4,25 @@ import (
 	"context"
 	"errors"
 	"slices"
+
+	"github.com/assay/assay/conformance/internal/transport"
 )
 
 // probe finds out what the target can do. alive is false when it cannot be judged.
 func (r *run) probe(ctx context.Context) (failed *CaseResult, alive bool) {
 	in := Instance{Case: &Case{ID: r.suite.Name + "/probe", Title: "find out what the target can do"}}
 	in.Case.Run = func(ctx context.Context, t *T) { r.caps = r.suite.Probe(ctx, t) }
-	began := r.flights.begin(in.ID())
-	res, fault := r.perform(ctx, in, r.timing, 1)
-	r.flights.endAside(began, res)
-	if fault != nil {
-		r.faults = append(r.faults, fault)
-	}
+	res, fault := r.performAside(ctx, in)
 	if fault != nil || res.Verdict != Pass {
-		if h := hint(r.cfg.Target, res.Reason); h != "" {
+		if h := transport.Hint(r.cfg.Target.address(), res.Reason); h != "" {
 			res.Reason += "; " + h
 		}
-		r.dead = res.Reason
+		r.health.Stop(res.Reason)
 		return &res, false
 	}
 	r.caps.Software, r.caps.Behaviour = r.masker.Text(r.caps.Software), CaseResult{Notes: r.caps.Behaviour}.masked(r.masker).Notes
 	r.timing = r.timing.Measured(r.caps.RTT)
-	r.flights.settling = r.settlingTime()
+	r.health.Suspects.Settling = r.settlingTime()
 	return nil, true
 }
 
@@ -70,8 +67,8 @@ func Probe(ctx context.Context, suite *Suite, cfg Config) (Capabilities, error) 
 		return Capabilities{}, errors.New(failed.Reason)
 	}
 	r.cleanUp(ctx, true)
-	if r.checkLifeAtEnd(ctx); r.dead != "" {
-		return Capabilities{}, errors.New(r.dead)
+	if r.health.CheckAtEnd(ctx); r.health.Dead() != "" {
+		return Capabilities{}, errors.New(r.health.Dead())
 	}
 	return r.caps, nil
 }

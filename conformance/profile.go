@@ -183,6 +183,3 @@ func (p Profile) Path(name string) string {
 	}
 	return filepath.Join(filepath.Dir(p.File), name)
 }
-
-// errNoCA says that a CA file held no certificate.
-var errNoCA = errors.New("no certificate in the CA file")

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/memo"
 	"github.com/assay/assay/spec"
 )
 
@@ -49,12 +50,12 @@ func TestCalibrationsAreToldAndFewAreKept(t *testing.T) {
 	if cal := c.Calibrate(t.Context(), laws); cal.Reference != "green" || told != 1 {
 		t.Fatalf("%+v, told %d times", cal, told)
 	}
-	if _, ok := c.recall(laws); !ok {
+	if !memo.Load(c.Dir, c.Suite.Name, laws.Hash()[:8], new(Calibration)) {
 		t.Error("the newest calibration was forgotten")
 	}
 	files, err := os.ReadDir(dir)
-	if err != nil || len(files) != maxRemembered+1 {
-		t.Errorf("%d files are kept, want %d and one that is no calibration: %v", len(files), maxRemembered, err)
+	if err != nil || len(files) != memo.Max+1 {
+		t.Errorf("%d files are kept, want %d and one that is no calibration: %v", len(files), memo.Max, err)
 	}
 	if _, err := os.Stat(filepath.Join(dir, fmt.Sprintf("stomp-%016x-%08x.json", 0, 0))); err != nil {
 		t.Errorf("the newest of the old ones went: %v", err)

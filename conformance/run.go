@@ -4,14 +4,17 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
-	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/campaign"
+	"github.com/assay/assay/conformance/internal/liveness"
 	"github.com/assay/assay/conformance/internal/outdir"
 	"github.com/assay/assay/spec"
 )
@@ -28,14 +31,9 @@ const Scope = "A bounded result: these cases, on this target with this profile, 
 	"It is no certification, and says nothing about other settings, versions, persistence, mutual TLS, proxies or load."
 
 const (
-	maxParallel  = 64
-	doubtsToLook = 4   // cases in a row without an answer before the target's life is checked
-	maxRevivals  = 300 // restarts of one target in one run; a campaign is bounded by its time instead
-	patience     = 10  // times the deadlines before a target that is silent is called dead
+	maxParallel = 64
+	maxRevivals = 300 // restarts of one target in one run; a campaign is bounded by its time instead
 )
-
-// errTargetDead is the cause that ends cases in flight when the target no longer answers.
-var errTargetDead = errors.New("target no longer answers")
 
 // Run judges a target by a suite and returns the whole result. An error means that there is no
 // result: a setting is wrong, a file cannot be written, or Assay itself is at fault (FaultError,
@@ -50,7 +48,7 @@ func Run(ctx context.Context, suite *Suite, cfg Config) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := r.corpus.save(); err != nil {
+	if err := r.corpus.Save(); err != nil {
 		return nil, err
 	}
 	stop, err := r.connect(ctx)
@@ -129,10 +127,8 @@ type run struct {
 	chosen    int // how many of them
 	writer    *Writer
 	started   time.Time
-	corpus    campaignCorpus
-
-	unconfirmed []unconfirmed // of a campaign
-	played      []*round      // the latest, of which the target may still die
+	corpus    *campaign.Corpus
+	health    liveness.Monitor
 
 	mu       sync.Mutex
 	result   Result
@@ -140,13 +136,6 @@ type run struct {
 	total    int // instances that are run at all
 	faults   []error
 	writeErr error
-	doubts   int    // cases in a row that got no answer
-	dead     string // why the rest is blocked
-	revivals int
-	flights  flights
-
-	firstDeath    string // of a target that was revived
-	deathReported bool   // a result says that the target died
 }
 
 func newRun(suite *Suite, cfg Config, laws *spec.Catalogue) (*run, error) {
@@ -171,7 +160,7 @@ func newRun(suite *Suite, cfg Config, laws *spec.Catalogue) (*run, error) {
 	if cfg.Nonce == "" {
 		cfg.Nonce = rand.Text()[:8]
 	}
-	cfg.Nonce = lowerNonce(cfg.Nonce)
+	cfg.Nonce = strings.ToLower(cfg.Nonce)
 	if err := cfg.Profile.Validate(); err != nil {
 		return nil, fmt.Errorf("profile: %w", err)
 	}
@@ -185,9 +174,15 @@ func newRun(suite *Suite, cfg Config, laws *spec.Catalogue) (*run, error) {
 	r := &run{
 		environment: &environment{suite: suite, cfg: cfg, laws: laws}, started: time.Now(), counts: Counts{}, timing: cfg.Profile.Timing(),
 	}
+	if r.health.Restart = cfg.Revive; cfg.For == 0 {
+		r.health.MaxRestarts = maxRevivals
+	}
+	if suite.Alive != nil {
+		r.health.Ping = r.ping
+	}
 	r.instances = Instances(suite.Cases)
 	var err error
-	if r.corpus, err = loadCorpus(suite.Name, cfg); err != nil {
+	if r.corpus, err = campaign.LoadCorpus(cfg.Corpus, suite.Name, cfg.Seed, cfg.Selection.ShardIndex, cfg.Selection.ShardCount); err != nil {
 		return nil, err
 	}
 	selection := cfg.Selection
@@ -203,16 +198,6 @@ func newRun(suite *Suite, cfg Config, laws *spec.Catalogue) (*run, error) {
 		}
 	}
 	return r, nil
-}
-
-func lowerNonce(s string) string {
-	b := []byte(s)
-	for i, c := range b {
-		if c >= 'A' && c <= 'Z' {
-			b[i] = c + 'a' - 'A'
-		}
-	}
-	return string(b)
 }
 
 func (r *run) all(ctx context.Context) (*Result, error) {
@@ -234,7 +219,7 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 		case !alive && i == bearer:
 			r.record(failedProbe(in, probe))
 		case !alive:
-			r.record(blank(in, Blocked, r.suite.Name+"/probe: "+r.dead))
+			r.record(blank(in, Blocked, r.suite.Name+"/probe: "+r.health.Dead()))
 		case reason != "":
 			r.record(blank(in, verdict, r.masker.Text(reason)))
 		case in.Case.Alone:
@@ -332,15 +317,15 @@ type suspect struct {
 
 // first runs an instance for the first time; ok is false when its verdict must be confirmed.
 func (r *run) first(ctx context.Context, in Instance) (CaseResult, bool) {
-	if dead := r.whyDead(); dead != "" {
+	if dead := r.health.Dead(); dead != "" {
 		return blank(in, Blocked, dead), true
 	}
-	if (in.Case.Alone || r.oneByOne()) && !r.checkLife(ctx) && r.whyDead() != "" {
-		return blank(in, Blocked, r.whyDead()), true
+	if (in.Case.Alone || r.oneByOne()) && !r.health.Check(ctx) && r.health.Dead() != "" {
+		return blank(in, Blocked, r.health.Dead()), true
 	}
 	res, fault := r.attempt(ctx, in, r.timing, 1)
-	r.look(ctx, res, fault)
-	if fault == nil && (r.mayBlame(in) && suspicious(res) || r.chosen == 1 && r.flights.settling > 0) && r.killer(ctx, in, &res) {
+	r.observe(ctx, res, fault)
+	if fault == nil && (r.mayBlame(in) && suspicious(res) || r.chosen == 1 && r.health.Suspects.Settling > 0) && r.killer(ctx, in, &res) {
 		return res, true
 	}
 	return res, fault != nil || !suspicious(res) || in.Case.Lasts > 0
@@ -361,9 +346,9 @@ func suspicious(res CaseResult) bool {
 
 // attempt runs an instance once.
 func (r *run) attempt(ctx context.Context, in Instance, timing Timing, n int) (CaseResult, *FaultError) {
-	began := r.flights.begin(in.ID())
+	end := r.health.Suspects.Begin(in.ID())
 	res, fault := r.shared(ctx, in, timing, n)
-	r.flights.end(began, res)
+	end(res.outcome())
 	return res, fault
 }
 
@@ -376,7 +361,7 @@ func (r *run) perform(ctx context.Context, in Instance, timing Timing, n int) (C
 // record counts and writes one final result.
 func (r *run) record(res CaseResult) {
 	res.explain, res.instance = nil, Instance{} // they hold on to all that the case read
-	res.Command = r.cfg.commandLine(Selection{Only: []string{roundSuffix.ReplaceAllString(res.ID, "")}})
+	res.Command = r.cfg.commandLine(Selection{Only: []string{campaign.WithoutRound(res.ID)}})
 	if len(r.instances) == 1 && r.instances[0].Case.Lasts > 0 {
 		res.Command = r.result.Header.Command
 	}
@@ -393,10 +378,7 @@ func (r *run) record(res CaseResult) {
 	if r.writer != nil && r.writeErr == nil {
 		r.writeErr = r.writer.Case(res)
 	}
-	p := Progress{Done: len(r.result.Cases) - r.counts[NotRun], Total: r.total, Last: res, Counts: Counts{}}
-	for v, n := range r.counts {
-		p.Counts[v] = n
-	}
+	p := Progress{Done: len(r.result.Cases) - r.counts[NotRun], Total: r.total, Last: res, Counts: maps.Clone(r.counts)}
 	r.mu.Unlock()
 	if r.cfg.Progress != nil && res.Verdict != NotRun {
 		r.cfg.Progress(p)

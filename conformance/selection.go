@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/bmatcuk/doublestar/v4"
+	"github.com/assay/assay/conformance/internal/caseglob"
 )
 
 // A Selection says which instances of a suite to run. The zero value selects all.
@@ -61,34 +61,13 @@ func (s Selection) Strings() []string {
 // matches no instance, and a selection that keeps nothing, are errors: a run that judges nothing
 // must not look like one that found nothing.
 func (s Selection) Select(instances []Instance) ([]bool, error) {
-	out := make([]bool, len(instances))
-	if len(s.Only) == 0 {
-		for i := range out {
-			out[i] = true
-		}
+	cases := make([]caseglob.Case, len(instances))
+	for i, in := range instances {
+		cases[i] = caseglob.Case{ID: in.Case.ID, Versioned: in.ID(), Laws: in.Case.Laws}
 	}
-	for n, pattern := range slices.Concat(s.Only, s.Skip) {
-		flag := "--only"
-		if n >= len(s.Only) {
-			flag = "--skip"
-		}
-		match, err := matcher(pattern)
-		if err != nil {
-			return nil, err
-		}
-		if !slices.ContainsFunc(instances, match) && pattern != "" {
-			// The beginning that all ids share may be left out, as the manual does.
-			match, _ = matcher(beginning(instances) + pattern)
-		}
-		hit := false
-		for i, in := range instances {
-			if match(in) {
-				hit, out[i] = true, flag == "--only"
-			}
-		}
-		if !hit {
-			return nil, fmt.Errorf("%s %q matches no case: ids begin with %s, and --list shows them all", flag, pattern, beginning(instances))
-		}
+	out, err := caseglob.Select(cases, s.Only, s.Skip)
+	if err != nil {
+		return nil, err
 	}
 	if s.Version != "" {
 		known := slices.ContainsFunc(instances, func(in Instance) bool { return in.Version == s.Version })
@@ -114,25 +93,6 @@ func (s Selection) Select(instances []Instance) ([]bool, error) {
 	return out, nil
 }
 
-// beginning returns the segments with which the ids of all instances begin.
-func beginning(instances []Instance) string {
-	var common []string
-	for i, in := range instances {
-		segments := strings.SplitAfter(in.Case.ID, "/")
-		segments = segments[:len(segments)-1]
-		if i == 0 {
-			common = segments
-			continue
-		}
-		n := 0
-		for n < min(len(common), len(segments)) && common[n] == segments[n] {
-			n++
-		}
-		common = common[:n]
-	}
-	return strings.Join(common, "")
-}
-
 // versionsOf returns the versions under which instances run, in ascending order of their names.
 func versionsOf(instances []Instance) []string {
 	var out []string
@@ -143,23 +103,4 @@ func versionsOf(instances []Instance) []string {
 	}
 	slices.Sort(out)
 	return out
-}
-
-// matcher turns one pattern into a test of instances. A pattern without a slash is about laws, one
-// with a slash about case ids, with or without their version.
-func matcher(pattern string) (func(Instance) bool, error) {
-	if !doublestar.ValidatePattern(pattern) {
-		return nil, fmt.Errorf("pattern %q is malformed", pattern)
-	}
-	if strings.Contains(pattern, "/") {
-		return func(in Instance) bool {
-			return doublestar.MatchUnvalidated(pattern, in.ID()) || doublestar.MatchUnvalidated(pattern, in.Case.ID)
-		}, nil
-	}
-	upper := strings.ToUpper(pattern)
-	return func(in Instance) bool {
-		return slices.ContainsFunc(in.Case.Laws, func(law string) bool {
-			return doublestar.MatchUnvalidated(upper, law)
-		})
-	}, nil
 }

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/internal/mask"
+	"github.com/assay/assay/conformance/internal/transport"
 	"github.com/assay/assay/spec"
 )
 
@@ -63,8 +64,8 @@ type environment struct {
 	made      atomic.Uint64   // how many Ts; attempts may repeat their number, names must not
 	suite     *Suite
 	cfg       Config // nothing is left to a default; on the reference with its address and, unless another is given, its profile
-	dialer    *dialer
-	webSocket *dialer // to Reference.WebSocket
+	dialer    *transport.Dialer
+	webSocket *transport.Dialer // to Reference.WebSocket
 	laws      *spec.Catalogue
 	caps      Capabilities
 	reference *Reference
@@ -168,19 +169,15 @@ const notConnected = "not connected: "
 func (t *T) TryDial(name string) (*Conn, error) {
 	ctx, cancel := context.WithTimeout(t.ctx, t.timing.Reply)
 	defer cancel()
-	s, err := t.dialer().dial(ctx)
+	s, err := t.dialer().Dial(ctx)
 	if err != nil {
 		t.record.event(name, notConnected+err.Error())
 		return nil, err
 	}
-	c := newConn(name, s, t.record, t.timing.Reply)
-	t.mu.Lock()
-	t.conns = append(t.conns, c)
-	t.mu.Unlock()
-	return c, nil
+	return t.newConn(name, s, t.record), nil
 }
 
-func (t *T) dialer() *dialer {
+func (t *T) dialer() *transport.Dialer {
 	if by := t.inst.Case.Needs.Transports; t.env.webSocket != nil && by != nil && !slices.Contains(by, "tcp") {
 		return t.env.webSocket
 	}
@@ -427,7 +424,7 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 		}
 	}
 	for _, l := range t.listeners {
-		l.end()
+		l.listener.Close()
 	}
 	fault = cmp.Or(fault, t.trialFault.Load())
 	res := t.result(fault)

@@ -1,13 +1,18 @@
 package conformance
 
 import (
+	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"net/url"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/assay/assay/conformance/internal/shell"
+	"github.com/assay/assay/conformance/internal/transport"
 )
 
 // A Target names the thing being judged.
@@ -29,9 +34,6 @@ func ParseTarget(spec string) (Target, error) {
 	return t, err
 }
 
-// schemeAliases are the spellings in brokers' own documentation.
-var schemeAliases = map[string]string{"stomp": "tcp", "stomp+ssl": "tls", "stomp+tls": "tls", "ssl": "tls"}
-
 // ParseTarget is [ParseTarget], and takes a bare host:port for tcp:// if the suite judges such targets.
 func (s *Suite) ParseTarget(spec string) (Target, error) {
 	_, port, _ := net.SplitHostPort(spec)
@@ -51,66 +53,21 @@ func parseTarget(spec string) (Target, error) {
 		}
 		return Target{Spec: spec, Scheme: "exec", Command: command}, nil
 	}
-	if !strings.Contains(spec, "://") {
-		return Target{}, noScheme(spec)
-	}
-	u, err := url.Parse(spec)
+	a, err := transport.ParseAddress(spec)
 	if err != nil {
-		return Target{}, fmt.Errorf("target %q: %w", spec, err)
+		return Target{}, err
 	}
-	if scheme, ok := schemeAliases[u.Scheme]; ok {
-		u.Scheme = scheme
-	}
-	t := Target{Spec: spec, Scheme: u.Scheme, URL: u, Address: u.Host}
-	port := map[string]string{"tcp": "", "tls": "", "ws": "80", "wss": "443", "http": "80", "https": "443"}
-	def, ok := port[u.Scheme]
-	switch {
-	case !ok:
-		return Target{}, fmt.Errorf("target %q: scheme is none of ref, tcp, tls, ws, wss, http, https, exec", spec)
-	case u.Hostname() == "":
-		return Target{}, fmt.Errorf("target %q names no host", spec)
-	case u.User != nil:
-		return Target{}, fmt.Errorf("target %q holds credentials: put login and passcode into a profile", spec)
-	case u.Port() == "" && def == "":
-		return Target{}, fmt.Errorf("target %q names no port", spec)
-	case (u.Scheme == "tcp" || u.Scheme == "tls") && (strings.Trim(u.Path, "/") != "" || u.RawQuery != ""):
-		return Target{}, fmt.Errorf("target %q: a %s address has no path", spec, u.Scheme)
-	}
-	if u.Port() == "" {
-		t.Address = net.JoinHostPort(u.Hostname(), def)
-	}
-	return t, nil
-}
-
-// noScheme is the fault of an address that does not say how to speak to it.
-func noScheme(spec string) error {
-	if host, port, err := net.SplitHostPort(spec); err == nil && port != "" {
-		address := net.JoinHostPort(host, port)
-		return fmt.Errorf("target %q names no scheme: tcp://%s, or for an event bus http://%s?", spec, address, address)
-	}
-	return fmt.Errorf("target %q names no scheme, as in tcp://HOST:PORT, http://HOST:PORT or exec:COMMAND", spec)
+	return Target{Spec: spec, Scheme: a.Scheme, Address: a.HostPort, URL: a.URL}, nil
 }
 
 // ExecTarget returns the target that is a command with its arguments.
 func ExecTarget(argv []string) Target {
-	quoted := make([]string, len(argv))
-	for i, a := range argv {
-		quoted[i] = Quote(a)
-	}
-	command := strings.Join(quoted, " ")
+	command := shell.Join(argv)
 	return Target{Spec: "exec:" + command, Scheme: "exec", Command: command}
 }
 
-// Quote writes a word so that a shell reads it back as it is.
-func Quote(word string) string {
-	if word != "" && strings.Trim(word, shellSafe) == "" {
-		return word
-	}
-	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
-}
-
-// shellSafe are the characters that a shell takes as they are.
-const shellSafe = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./:=@%+,"
+// Quote quotes a word for a POSIX shell, if it needs that.
+func Quote(word string) string { return shell.Quote(word) }
 
 // Reference reports whether the target is our own reference, started inside the process.
 func (t Target) Reference() bool { return t.Scheme == "ref" }
@@ -126,4 +83,31 @@ func (t Target) carrier(suite *Suite) Target {
 		}
 	}
 	return t
+}
+
+func (t Target) address() transport.Address {
+	return transport.Address{Scheme: t.Scheme, HostPort: t.Address, URL: t.URL}
+}
+
+// Dial opens a byte stream to a target as a run does, over TCP, TLS or WebSocket. ctx bounds only the opening.
+func Dial(ctx context.Context, target Target, p Profile, subprotocols []string) (io.ReadWriteCloser, error) {
+	d, err := newDialer(target, p, subprotocols)
+	if err != nil {
+		return nil, err
+	}
+	return d.Dial(ctx)
+}
+
+func newDialer(target Target, p Profile, subprotocols []string) (*transport.Dialer, error) {
+	if p.WebSocket.Subprotocols != nil {
+		subprotocols = p.WebSocket.Subprotocols
+	}
+	d, err := transport.NewDialer(target.address(), transport.Options{
+		Header: p.WebSocket.Header, Origin: p.WebSocket.Origin, Subprotocols: subprotocols,
+		ServerName: p.TLS.ServerName, CA: p.Path(p.TLS.CA), Cert: p.Path(p.TLS.Cert), Key: p.Path(p.TLS.Key),
+	})
+	if err != nil {
+		return nil, fmt.Errorf("profile: %w", err)
+	}
+	return d, nil
 }

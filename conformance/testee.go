@@ -4,19 +4,15 @@ import (
 	"context"
 	"errors"
 	"net"
-	"os"
-	"path/filepath"
 	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/child"
+	"github.com/assay/assay/conformance/internal/shell"
 )
 
 // Bounds of one testee.
 const (
 	startPatience   = 15 * time.Second // until its first connection; how fast an interpreter starts is not judged
-	testeeLog       = 256 << 10        // octets kept of its output
-	shownOutput     = 2 << 10          // octets of its output shown in a reason
 	referencePassed = "the reference returned without an error"
 )
 
@@ -25,8 +21,7 @@ const (
 // a suite agree on. Its methods belong to the case's goroutine.
 type Testee struct {
 	*Listener
-	dir  string
-	proc *child.Process
+	proc *shell.Process
 	stop context.CancelFunc // ends the reference
 	over <-chan struct{}    // closed when the process or the reference has ended
 	err  error              // why the reference ended; read after over
@@ -74,19 +69,11 @@ func (x *Testee) startReference(address string) {
 }
 
 func (x *Testee) startProcess() error {
-	dir, err := os.MkdirTemp("", "assay-testee-")
+	host, port, err := net.SplitHostPort(x.Address())
 	if err != nil {
 		return err
 	}
-	x.dir = dir
-	host, port, err := net.SplitHostPort(x.listener.Addr().String())
-	if err != nil {
-		return err
-	}
-	x.proc, err = startCommand(x.t.env.cfg.Target.Command, child.Config{
-		Env: append(os.Environ(), "ASSAY_HOST="+host, "ASSAY_PORT="+port, "ASSAY_URL=ws://"+net.JoinHostPort(host, port)+"/"),
-		Dir: "", LogPath: filepath.Join(dir, "output"), LogLimit: testeeLog,
-	})
+	x.proc, err = shell.Start(x.t.env.cfg.Target.Command, "ASSAY_HOST="+host, "ASSAY_PORT="+port, "ASSAY_URL=ws://"+x.Address()+"/")
 	if err != nil {
 		return err
 	}
@@ -147,23 +134,20 @@ func (x *Testee) Output() string {
 	if x.proc == nil {
 		return ""
 	}
-	return x.proc.Tail(shownOutput)
+	return x.proc.Output()
 }
 
 // end ends the testee and waits for all that belongs to it.
 func (x *Testee) end() {
-	_ = x.listener.Close()
+	x.listener.Refuse()
 	if x.stop != nil {
 		x.stop()
 		<-x.over
 	}
 	if x.proc != nil {
-		x.proc.Kill()
+		_, _ = x.proc.Close()
 	}
-	x.Listener.end()
-	if x.dir != "" {
-		_ = os.RemoveAll(x.dir)
-	}
+	x.listener.Close()
 }
 
 var errNoTestee = errors.New("the suite judges clients, and its reference has none")

@@ -74,6 +74,15 @@ func (t *Transcript) event(conn, text string) {
 	t.records = append(t.records, Record{Millis: t.since(), Conn: conn, Dir: "-", Text: text})
 }
 
+// A connLog is one connection's part of a transcript.
+type connLog struct {
+	*Transcript
+	conn string
+}
+
+func (l connLog) Bytes(direction string, p []byte) { l.octets(l.conn, direction, p) }
+func (l connLog) Event(text string)                { l.event(l.conn, text) }
+
 func (t *Transcript) since() float64 {
 	return float64(time.Since(t.start).Microseconds()) / 1000
 }

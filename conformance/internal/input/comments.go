@@ -1,4 +1,4 @@
-package conformance
+package input
 
 import (
 	"maps"
@@ -7,16 +7,14 @@ import (
 
 	"github.com/goccy/go-yaml/ast"
 	"github.com/goccy/go-yaml/token"
-
-	"github.com/assay/assay/conformance/internal/input"
 )
 
-// A baselineKey is a key in a baseline file, by the case of its entry; the keys at the top have no case.
-type baselineKey struct{ entry, name string }
+// An entryKey is a key in a baseline file, by the case of its entry; the keys at the top have no case.
+type entryKey struct{ entry, name string }
 
 // keyLines returns the first key of each line that has one.
-func keyLines(doc ast.Node) map[int]baselineKey {
-	lines := map[int]baselineKey{}
+func keyLines(doc ast.Node) map[int]entryKey {
+	lines := map[int]entryKey{}
 	if doc == nil {
 		return lines
 	}
@@ -28,21 +26,21 @@ func keyLines(doc ast.Node) map[int]baselineKey {
 			}
 		}
 		for _, p := range slices.Backward(pairs) {
-			lines[p.Key.GetToken().Position.Line] = baselineKey{entry, p.Key.GetToken().Value}
+			lines[p.Key.GetToken().Position.Line] = entryKey{entry, p.Key.GetToken().Value}
 		}
 	}
 	return lines
 }
 
-// withComments copies the comments of a baseline file into its new text, each to the key that it stood above or beside. Those whose
+// KeepComments copies the comments of a baseline file into its new text, each to the key that it stood above or beside. Those whose
 // key is gone go to the end: only their author knows whether they still hold.
-func withComments(old, fresh []byte) []byte {
-	oldDoc, tokens, oldErr := input.Parse(old)
-	freshDoc, _, freshErr := input.Parse(fresh)
+func KeepComments(old, fresh []byte) []byte {
+	oldDoc, tokens, oldErr := Parse(old)
+	freshDoc, _, freshErr := Parse(fresh)
 	if oldErr != nil || freshErr != nil {
 		return fresh
 	}
-	lineOf := map[baselineKey]int{}
+	lineOf := map[entryKey]int{}
 	for line, key := range keyLines(freshDoc) {
 		lineOf[key] = line - 1
 	}

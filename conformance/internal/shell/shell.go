@@ -1,4 +1,5 @@
-package conformance
+// Package shell quotes command lines and runs the command of an exec: target.
+package shell
 
 import (
 	"errors"
@@ -10,7 +11,25 @@ import (
 	"github.com/assay/assay/conformance/child"
 )
 
-// startCommand starts the command of an exec: target. Windows has no POSIX shell, so there the line is only split into words.
+// Quote quotes a word for a POSIX shell, if it needs that.
+func Quote(word string) string {
+	const safe = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./:=@%+,"
+	if word != "" && strings.Trim(word, safe) == "" {
+		return word
+	}
+	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+}
+
+// Join returns the command line that has these words.
+func Join(argv []string) string {
+	quoted := make([]string, len(argv))
+	for i, a := range argv {
+		quoted[i] = Quote(a)
+	}
+	return strings.Join(quoted, " ")
+}
+
+// startCommand starts a command line. Windows has no POSIX shell, so there the line is only split into words.
 func startCommand(command string, cfg child.Config) (*child.Process, error) {
 	cfg.Name, cfg.Path, cfg.Args = command, "/bin/sh", []string{"-c", "exec " + command}
 	if runtime.GOOS == "windows" {

@@ -1,4 +1,4 @@
-package conformance
+package transport
 
 import (
 	"errors"
@@ -16,7 +16,7 @@ const upgradePatience = 5 * time.Second
 var errNoUpgrade = errors.New("the client did not complete a WebSocket handshake")
 
 // upgrade does the server's half of a WebSocket handshake on one connection.
-func upgrade(s peekedStream, subprotocols []string) (stream, error) {
+func upgrade(s peekedStream, subprotocols []string) (Stream, error) {
 	done, gone := make(chan *websocket.Conn, 1), make(chan struct{})
 	server := &http.Server{
 		ReadHeaderTimeout: upgradePatience,
@@ -53,7 +53,7 @@ func upgrade(s peekedStream, subprotocols []string) (stream, error) {
 		_ = server.Close()
 		return nil, errNoUpgrade
 	}
-	return &wsStream{conn: conn}, nil
+	return &WebSocket{conn: conn}, nil
 }
 
 // peekedConn is a net.Conn that reads through what was peeked at.

@@ -1,4 +1,4 @@
-package conformance
+package transport
 
 import (
 	"context"
@@ -15,7 +15,10 @@ import (
 	"github.com/coder/websocket"
 )
 
-func (d *dialer) dialWebSocket(ctx context.Context) (stream, error) {
+// maxMessage bounds one WebSocket message from a target, in bytes.
+const maxMessage = 32 << 20
+
+func (d *Dialer) dialWebSocket(ctx context.Context) (Stream, error) {
 	c, resp, err := websocket.Dial(ctx, d.target.URL.String(), &websocket.DialOptions{
 		Subprotocols: d.subprotocols, HTTPClient: d.client, HTTPHeader: d.header, Host: d.header.Get("Host"),
 		CompressionMode: websocket.CompressionDisabled,
@@ -27,10 +30,10 @@ func (d *dialer) dialWebSocket(ctx context.Context) (stream, error) {
 		return nil, err
 	}
 	c.SetReadLimit(maxMessage)
-	return &wsStream{conn: c}, nil
+	return &WebSocket{conn: c}, nil
 }
 
-func (d *dialer) remedy(ctx context.Context, status int) string {
+func (d *Dialer) remedy(ctx context.Context, status int) string {
 	const login = "credentials with --header 'Authorization: Bearer ...' or --header 'Cookie: ...' (in a profile: websocket.header)"
 	switch {
 	case status == http.StatusUnauthorized:
@@ -45,7 +48,7 @@ func (d *dialer) remedy(ctx context.Context, status int) string {
 }
 
 // isSockJS asks for the document that every SockJS base URL has.
-func (d *dialer) isSockJS(ctx context.Context) bool {
+func (d *Dialer) isSockJS(ctx context.Context) bool {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http"+strings.TrimPrefix(d.target.URL.JoinPath("info").String(), "ws"), nil)
 	if err != nil {
 		return false
@@ -71,9 +74,9 @@ func sameOrigin(next *http.Request, via []*http.Request) error {
 	return nil
 }
 
-// wsStream carries octets in WebSocket messages. Each Write is one message: text when the octets
+// A WebSocket carries bytes in WebSocket messages. Each Write is one message: text when the bytes
 // are UTF-8, since some peers take nothing else, and binary otherwise.
-type wsStream struct {
+type WebSocket struct {
 	conn  *websocket.Conn
 	rest  []byte
 	until time.Time
@@ -82,12 +85,12 @@ type wsStream struct {
 	invalid atomic.Pointer[[]byte]
 }
 
-func (s *wsStream) SetWriteDeadline(t time.Time) error {
+func (s *WebSocket) SetWriteDeadline(t time.Time) error {
 	s.until = t
 	return nil
 }
 
-func (s *wsStream) Read(p []byte) (int, error) {
+func (s *WebSocket) Read(p []byte) (int, error) {
 	for len(s.rest) == 0 {
 		kind, message, err := s.conn.Read(context.Background())
 		if code := websocket.CloseStatus(err); code != -1 {
@@ -106,7 +109,7 @@ func (s *wsStream) Read(p []byte) (int, error) {
 	return n, nil
 }
 
-func (s *wsStream) Write(p []byte) (int, error) {
+func (s *WebSocket) Write(p []byte) (int, error) {
 	kind := websocket.MessageBinary
 	if utf8.Valid(p) {
 		kind = websocket.MessageText
@@ -123,47 +126,30 @@ func (s *wsStream) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-func (s *wsStream) CloseWrite() error { return errors.ErrUnsupported }
-func (s *wsStream) Reset() error      { return s.conn.CloseNow() }
-func (s *wsStream) Close() error      { return s.conn.CloseNow() }
+func (s *WebSocket) CloseWrite() error { return errors.ErrUnsupported }
+func (s *WebSocket) Reset() error      { return s.conn.CloseNow() }
+func (s *WebSocket) Close() error      { return s.conn.CloseNow() }
 
-// OverWebSocket reports whether the connection is a WebSocket.
-func (c *Conn) OverWebSocket() bool {
-	_, ok := c.stream.(*wsStream)
-	return ok
-}
+// CloseCode returns the status with which the peer closed; 0 if it did not.
+func (s *WebSocket) CloseCode() int { return int(s.code.Load()) }
 
-// CloseCode returns the status with which the target closed a WebSocket; 0 if it did not.
-func (c *Conn) CloseCode() int {
-	if s, ok := c.stream.(*wsStream); ok {
-		return int(s.code.Load())
-	}
-	return 0
-}
-
-// InvalidText returns the first WebSocket text message of the target that was not UTF-8; nil if there was none.
-func (c *Conn) InvalidText() []byte {
-	if s, ok := c.stream.(*wsStream); ok && s.invalid.Load() != nil {
-		return *s.invalid.Load()
+// InvalidText returns the peer's first text message that was not UTF-8; nil if there was none.
+func (s *WebSocket) InvalidText() []byte {
+	if message := s.invalid.Load(); message != nil {
+		return *message
 	}
 	return nil
 }
 
-// WriteFragments sends one WebSocket text message with a fragment for each part. With ping, a ping follows the first fragment and its
-// pong is waited for.
-func (c *Conn) WriteFragments(ctx context.Context, ping bool, parts ...[]byte) error {
-	s, ok := c.stream.(*wsStream)
-	if !ok {
-		return errors.ErrUnsupported
-	}
-	ctx, cancel := context.WithTimeout(ctx, c.write)
-	defer cancel()
-	c.record.event(c.Name, fmt.Sprintf("one WebSocket message in %d fragments and an empty final one", len(parts)))
+// WriteFragments sends one text message with a fragment for each part. With ping, a ping follows the first fragment and its pong is
+// awaited.
+func (s *WebSocket) WriteFragments(ctx context.Context, log Log, ping bool, parts [][]byte) error {
+	log.Event(fmt.Sprintf("one WebSocket message in %d fragments and an empty final one", len(parts)))
 	w, err := s.conn.Writer(ctx, websocket.MessageText)
 	for i := 0; i < len(parts) && err == nil; i++ {
-		c.record.octets(c.Name, ">", parts[i])
+		log.Bytes(">", parts[i])
 		if _, err = w.Write(parts[i]); err == nil && ping && i == 0 {
-			c.record.event(c.Name, "ping")
+			log.Event("ping")
 			err = s.conn.Ping(ctx)
 		}
 	}

@@ -1,4 +1,4 @@
-package conformance
+package shell
 
 import (
 	"slices"
@@ -8,7 +8,7 @@ import (
 func TestSplitCommand(t *testing.T) {
 	odd := []string{`C:\Program Files\node.exe`, "it's", "", `a"b`, `dir\`, "größe"}
 	for line, want := range map[string][]string{
-		ExecTarget(odd).Command:           odd,
+		Join(odd):                         odd,
 		` python  C:\t\testee.py "a b"c `: {"python", `C:\t\testee.py`, "a bc"},
 		`node "open`:                      nil,
 		" ":                               nil,

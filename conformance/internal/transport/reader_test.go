@@ -1,4 +1,4 @@
-package conformance
+package transport
 
 import (
 	"io"
@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// endless is a stream that yields octets even after it was closed, as a TLS connection does with what it
+// endless is a stream that yields bytes even after it was closed, as a TLS connection does with what it
 // has already decrypted, until it has yielded so many more.
 type endless struct {
 	closed chan struct{}
@@ -41,7 +41,7 @@ func (e *endless) Close() error {
 // A connection whose buffer is full can be ended, whatever its stream still yields.
 func TestFullConnectionEnds(t *testing.T) {
 	for _, after := range []int{0, 1, 5} {
-		c := newConn("a", &endless{closed: make(chan struct{}), after: after}, newTranscript(), time.Second)
+		c := NewReader(&endless{closed: make(chan struct{}), after: after}, noLog{})
 		for {
 			c.mu.Lock()
 			full := c.size > maxUnread
@@ -51,9 +51,14 @@ func TestFullConnectionEnds(t *testing.T) {
 			}
 			<-c.wake
 		}
-		c.Close()
+		c.End(c.stream.Close)
 		if e, _ := c.Ending(); e != Ours {
 			t.Errorf("ended as %v", e)
 		}
 	}
 }
+
+type noLog struct{}
+
+func (noLog) Bytes(string, []byte) {}
+func (noLog) Event(string)         {}

@@ -1,0 +1,201 @@
+package campaign
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/assay/assay/conformance/internal/liveness"
+)
+
+// Config says how to run a campaign.
+type Config struct {
+	Generators []Generator
+	For        time.Duration
+	Parallel   int
+	// Patience bounds the shrinking of a crash and the time between two cleanups.
+	Patience time.Duration
+	Corpus   *Corpus
+	Health   *liveness.Monitor
+	// BlameCrashes says that a crash is a finding of the round that causes it.
+	BlameCrashes bool
+	Replays      string // their folder; empty: none are written
+	// Reported receives the keys of the findings, only between rounds, so that generators can read it and look for others.
+	Reported map[string]bool
+}
+
+type campaign[R any] struct {
+	Config
+	runner      Runner[R]
+	alone       map[string]bool // by case
+	unconfirmed []unconfirmed[R]
+	played      []*round[R] // the latest, of which the target may still die
+	err         error
+}
+
+// A generator is a Generator through all rounds.
+type generator[R any] struct {
+	Generator
+	index         int
+	rounds, clean int
+	undecided     int // rounds since the last clean one
+	last          *R  // of a clean round, or of an undecided one if there was none or the generator gave up
+	retired       bool
+}
+
+type round[R any] struct {
+	Round
+	of    *generator[R]
+	res   R
+	final bool      // needs no confirmation
+	end   time.Time // of the campaign
+}
+
+func (o *round[R]) id() string { return Generator{Case: o.Case, Version: o.of.Version}.ID() }
+
+// Run records one result for each distinct finding, and one for the other rounds of each generator. The error is that of saving the
+// corpus.
+func Run[R any](ctx context.Context, runner Runner[R], cfg Config) error {
+	c := &campaign[R]{Config: cfg, runner: runner, alone: map[string]bool{}}
+	var all []*generator[R]
+	for i, g := range cfg.Generators {
+		all, c.alone[g.Case] = append(all, &generator[R]{Generator: g, index: i}), g.Alone
+	}
+	c.recheck(ctx)
+	end := time.Now().Add(c.For)
+	for cleaned := time.Now(); ; {
+		var together, alone []*round[R]
+		for _, g := range all {
+			switch {
+			case g.retired:
+			case c.alone[g.Case] || c.Parallel == 1:
+				alone = append(alone, c.next(g, end))
+			default:
+				together = append(together, c.next(g, end))
+			}
+		}
+		for _, one := range alone {
+			if c.play(ctx, one); c.Reported[CrashKey(one.Case)] {
+				c.awaitCrash(ctx) // or the next generator's round would be spoilt
+			}
+		}
+		c.play(ctx, together...)
+		c.Corpus.Next += c.Corpus.stride
+		if c.saveCorpus(); !c.Health.Going(ctx) || len(together)+len(alone) == 0 || time.Now().After(end) {
+			break
+		}
+		// A long campaign leaves more than one cleanup can take within its deadline.
+		if time.Since(cleaned) > c.Patience {
+			runner.CleanUp(ctx)
+			cleaned = time.Now()
+		}
+	}
+	c.awaitCrash(ctx)
+	for _, u := range c.unconfirmed {
+		c.recordFinding(u.res, u.steps)
+	}
+	c.saveCorpus()
+	for _, g := range all {
+		c.summarise(g)
+	}
+	return c.err
+}
+
+// next returns the next round of g. Its first one is played whole, however short the campaign.
+func (c *campaign[R]) next(g *generator[R], end time.Time) *round[R] {
+	o := &round[R]{Round: Round{Generator: g.index, Case: fmt.Sprint(g.Case, "/round-", c.Corpus.Next), Alone: c.alone[g.Case]}, of: g, end: end}
+	if g.rounds > 0 {
+		o.Until = end
+	}
+	return o
+}
+
+// recheck plays the findings of earlier campaigns, so that every run reports a defect that is still there.
+func (c *campaign[R]) recheck(ctx context.Context) {
+	for _, saved := range c.Corpus.Findings {
+		for i, g := range c.Generators {
+			if g.ID() == WithoutRound(saved.Case) {
+				name, _, _ := strings.Cut(saved.Case, "@")
+				c.play(ctx, &round[R]{Round: Round{Generator: i, Case: name, Steps: saved.Steps, Alone: c.alone[g.Case]}, of: &generator[R]{Generator: g, index: i}})
+			}
+		}
+	}
+}
+
+// saveCorpus gives up on the file at the first error.
+func (c *campaign[R]) saveCorpus() {
+	if c.err == nil {
+		c.err = c.Corpus.Save()
+	}
+}
+
+func (c *campaign[R]) summarise(g *generator[R]) {
+	if g.rounds == 0 {
+		g.last = new(c.runner.NotRun(g.index, "the campaign ended first"))
+	}
+	if g.last != nil { // or else every round had a finding
+		c.runner.RecordRounds(g.index, *g.last, fmt.Sprintf("%d, of which %d found nothing new", g.rounds, g.clean))
+	}
+}
+
+// play runs rounds side by side, and then confirms what is new with nothing else running.
+func (c *campaign[R]) play(ctx context.Context, rounds ...*round[R]) {
+	rounds = slices.DeleteFunc(rounds, func(o *round[R]) bool { return !o.Until.IsZero() && time.Now().After(o.Until) })
+	if len(rounds) == 0 || !c.Health.Going(ctx) {
+		return
+	}
+	var wg sync.WaitGroup
+	slots := make(chan struct{}, c.Parallel)
+	for _, o := range rounds {
+		slots <- struct{}{}
+		wg.Go(func() {
+			defer func() { <-slots }()
+			res, ok := c.runner.Attempt(ctx, o.Round, 1)
+			o.res, o.final = res, o.final || !ok
+		})
+	}
+	wg.Wait()
+	if alive, why := c.Health.Answers(ctx); !alive && ctx.Err() == nil {
+		rounds = c.crashed(ctx, rounds, why)
+	} else {
+		for _, o := range rounds {
+			c.played = append(c.played, new(*o)) // a confirmation changes the round
+		}
+		c.played = c.suspects(c.played)
+	}
+	// Of several rounds with one finding the first is reported, so the shortest go first.
+	slices.SortStableFunc(rounds, func(a, b *round[R]) int { return c.runner.Describe(a.res).Size - c.runner.Describe(b.res).Size })
+	for _, o := range rounds {
+		c.tally(ctx, o)
+		c.runner.Progress(c.Corpus.Next, o.res)
+	}
+}
+
+func (c *campaign[R]) tally(ctx context.Context, o *round[R]) {
+	g, res, out := o.of, o.res, c.runner.Describe(o.res)
+	if out.Class == NotRun {
+		return
+	}
+	g.rounds++
+	switch {
+	case c.isNew(out):
+		c.confirm(ctx, o)
+	case out.Class == Deviates:
+	case out.Class != Clean:
+		g.undecided++
+		if g.retired = g.undecided >= 3; g.retired && g.clean > 0 {
+			res = c.runner.Inconclusive(res, "sessions that worked at first can no longer be judged: "+out.Reason)
+		}
+		if g.retired || g.clean == 0 {
+			g.last = &res
+		}
+	case !out.Generated:
+		g.last, g.retired = new(c.runner.NotRun(g.index, "generates nothing")), true
+	default:
+		g.last, g.undecided = &res, 0
+		g.clean++
+	}
+}

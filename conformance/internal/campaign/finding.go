@@ -1,0 +1,79 @@
+package campaign
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+)
+
+// maxSightings is how often a finding that does not come again is pursued. A race in one session must not hide a session that
+// shows the same defect every time.
+const maxSightings = 3
+
+// An unconfirmed finding is held back until the end of the campaign, since a later round may confirm it.
+type unconfirmed[R any] struct {
+	res       R
+	steps     json.RawMessage
+	key       string
+	sightings int
+}
+
+// unreported returns the keys of the findings that are new to the campaign.
+func (c *campaign[R]) unreported(out Outcome) (keys []string) {
+	for _, f := range out.Findings {
+		if !c.Reported[f.Key] {
+			keys = append(keys, f.Key)
+		}
+	}
+	return keys
+}
+
+// isNew looks only at the findings behind the verdict, which are what the steps repeat. Lesser ones get a later round.
+func (c *campaign[R]) isNew(out Outcome) bool {
+	return slices.ContainsFunc(out.Findings, func(f Finding) bool { return f.Decisive && !c.Reported[f.Key] })
+}
+
+// confirm records a round with a new finding, after repeating its steps.
+func (c *campaign[R]) confirm(ctx context.Context, o *round[R]) {
+	res, first := o.res, c.runner.Describe(o.res)
+	o.Steps = first.Steps
+	switch {
+	case o.final:
+	case ctx.Err() != nil && first.suspicious():
+		res = c.runner.Inconclusive(res, "interrupted before it could be confirmed: "+first.Reason)
+	default:
+		if res = c.runner.Confirm(ctx, o.Round, res); c.Health.Dead() != "" {
+			c.Health.Blamed.Store(true)
+			c.recordSuspects(c.suspects(c.played), "while a finding was being confirmed")
+			c.played = nil
+			return
+		}
+	}
+	out := c.runner.Describe(res)
+	u, keys := unconfirmed[R]{res: res, steps: first.Steps, sightings: 1}, c.unreported(out)
+	c.unconfirmed = slices.DeleteFunc(c.unconfirmed, func(earlier unconfirmed[R]) bool {
+		same := slices.Contains(keys, earlier.key)
+		if same {
+			u.sightings += earlier.sightings
+		}
+		return same
+	})
+	if out.Class == Inconclusive && keys != nil && u.sightings < maxSightings {
+		u.key = keys[0]
+		c.unconfirmed = append(c.unconfirmed, u)
+		return
+	}
+	c.recordFinding(c.runner.Explain(ctx, res), u.steps)
+}
+
+// recordFinding has later rounds pass over what res has found. A stall that did not come again is a pass by now, and so does not
+// hide a real one.
+func (c *campaign[R]) recordFinding(res R, steps json.RawMessage) {
+	out := c.runner.Describe(res)
+	for _, f := range out.Findings {
+		c.Reported[f.Key] = true
+	}
+	if c.runner.Record(res); out.suspicious() {
+		c.Corpus.add(out.ID, steps)
+	}
+}

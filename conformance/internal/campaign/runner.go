@@ -1,0 +1,100 @@
+// Package campaign runs generators in rounds until time is up. It keeps one result for each distinct finding, resumes from a corpus,
+// and finds the round that crashed a target. A [Runner] plays the rounds; the campaign does not know what they contain.
+package campaign
+
+import (
+	"context"
+	"encoding/json"
+	"regexp"
+	"strings"
+	"time"
+)
+
+// A Runner plays rounds and records their results, of type R.
+type Runner[R any] interface {
+	// Attempt plays a round once. With ok false the runner itself was at fault.
+	Attempt(ctx context.Context, round Round, attempt int) (res R, ok bool)
+	// Confirm repeats a round, with nothing else running, and returns the result that holds.
+	Confirm(ctx context.Context, round Round, first R) R
+	Describe(R) Outcome
+	// Inconclusive returns res with that verdict and reason.
+	Inconclusive(res R, reason string) R
+	// Crashed returns res as the finding that its steps crash the target.
+	Crashed(res R, why string, steps json.RawMessage) R
+
+	// Explain returns res with the causes of its findings.
+	Explain(ctx context.Context, res R) R
+	Record(R)
+	// RecordSuspect records a round that may have crashed the target, with a replay and without a finding.
+	RecordSuspect(res R, reason string)
+	// RecordRounds records one result for the rounds of a generator that found nothing new.
+	RecordRounds(generator int, last R, note string)
+	// NotRun returns the result of a generator that played no session.
+	NotRun(generator int, reason string) R
+
+	Progress(round int, last R)
+	CleanUp(ctx context.Context)
+}
+
+// A Generator is a generating case under one protocol version.
+type Generator struct {
+	Case, Version string
+	Alone         bool
+}
+
+// ID returns the id of its results.
+func (g Generator) ID() string { return strings.TrimSuffix(g.Case+"@"+g.Version, "@") }
+
+// A Round is one run of a generator.
+type Round struct {
+	Generator int             // its index
+	Case      string          // with the round's number, which changes its random numbers
+	Steps     json.RawMessage // to repeat; nil: generate
+	Until     time.Time       // after which no session starts; zero: no limit
+	Alone     bool
+}
+
+// A Class is a verdict, as far as a campaign needs it.
+type Class int
+
+// Classes of verdict.
+const (
+	NotRun Class = iota
+	Clean
+	Deviates
+	Inconclusive
+	Blocked
+	Unsupported
+)
+
+// An Outcome describes a result.
+type Outcome struct {
+	ID, Reason string
+	Class      Class
+	Findings   []Finding
+	Steps      json.RawMessage        // repeat its findings
+	CrashSteps func() json.RawMessage // repeat a crash; nil: the whole round does
+	Size       int                    // of its evidence
+	Generated  bool                   // it used random numbers
+}
+
+// A Finding is known by its key: findings with the same key are reported once.
+type Finding struct {
+	Key      string
+	Decisive bool // the verdict rests on it
+}
+
+func (o Outcome) suspicious() bool {
+	return o.Class == Deviates || o.Class == Inconclusive || o.Class == Blocked
+}
+
+var roundSuffix = regexp.MustCompile(`/round-\d+`)
+
+// WithoutRound returns the id of a round without the round's number.
+func WithoutRound(id string) string { return roundSuffix.ReplaceAllString(id, "") }
+
+// CrashKey is the key of a crash. Crashes are told apart by their generator, since one looks like another on the wire.
+func CrashKey(id string) string {
+	name, _, _ := strings.Cut(id, "@")
+	return "crash in " + WithoutRound(name)
+}

@@ -1,0 +1,165 @@
+// Package liveness notices that a target has stopped answering, restarts it, and knows which cases may have caused that.
+package liveness
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+// Patience multiplies the deadlines of the last health check: a target that is busy for a while is not dead.
+const Patience = 10
+
+// silentLimit is how many cases in a row may get no answer before the target's health is checked.
+const silentLimit = 4
+
+// A Monitor watches one target through one run. It is safe for concurrent use.
+type Monitor struct {
+	// Ping is the health check, with its deadlines multiplied by scale. With nil the target always counts as alive.
+	Ping func(ctx context.Context, scale float64, attempt int) (alive bool, why string)
+	// Restart restarts the target; nil: its death ends the run.
+	Restart     func(ctx context.Context) error
+	MaxRestarts int // 0: no limit
+	Suspects    Suspects
+	// Blamed says that some result reports the target's death.
+	Blamed atomic.Bool
+
+	mu         sync.Mutex // held through a check, so that no case starts meanwhile
+	silent     int
+	restarts   int
+	dead       string
+	firstDeath string // of a target that was restarted
+}
+
+// Answers checks the target's health up to three times, and says why it failed.
+func (m *Monitor) Answers(ctx context.Context) (alive bool, why string) {
+	if m.Ping == nil {
+		return true, ""
+	}
+	for n, scale := range []float64{1, 1, Patience} {
+		if alive, why = m.Ping(ctx, scale, n+1); alive {
+			break
+		}
+	}
+	return alive, why
+}
+
+// Survives is Answers at the given time. It asks at growing intervals before, so that an early death is not waited out.
+func (m *Monitor) Survives(ctx context.Context, until time.Time) (alive bool, why string) {
+	for pause := 50 * time.Millisecond; ; pause *= 3 {
+		left := time.Until(until)
+		if alive, why = m.Answers(ctx); !alive || left <= 0 {
+			return alive || ctx.Err() != nil, why
+		}
+		select {
+		case <-time.After(min(pause, time.Until(until))):
+		case <-ctx.Done():
+			return true, ""
+		}
+	}
+}
+
+// Check is Answers, followed by MarkDead if the target does not answer.
+func (m *Monitor) Check(ctx context.Context) bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.check(ctx)
+}
+
+func (m *Monitor) check(ctx context.Context) bool {
+	alive, why := m.Answers(ctx)
+	if !alive {
+		m.markDead(ctx, why)
+	}
+	return alive
+}
+
+// CheckAtEnd keeps a run from being green if the target dies after the last case, or died earlier and no case was blamed.
+func (m *Monitor) CheckAtEnd(ctx context.Context) {
+	if m.Suspects.Settling > 0 && m.Going(ctx) {
+		if alive, why := m.Survives(ctx, m.Suspects.Settled()); !alive {
+			m.Stop(m.Unconfirmed(why))
+		}
+	}
+	if m.Dead() == "" && !m.Blamed.Load() {
+		m.Stop(m.firstDeath)
+	}
+}
+
+// Passed notes that a case has passed.
+func (m *Monitor) Passed() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.silent = 0
+}
+
+// Silent notes that a case got no answer. After several in a row it checks the target's health.
+func (m *Monitor) Silent(ctx context.Context) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.silent++; m.silent >= silentLimit && m.dead == "" {
+		m.silent = 0
+		m.check(ctx)
+	}
+}
+
+// Unconfirmed describes a death whose cause is not known. It names the suspects, so that the reader has somewhere to start.
+func (m *Monitor) Unconfirmed(why string) string {
+	text := fmt.Sprintf("target no longer answers (%s)", why)
+	if ids := m.Suspects.IDs(); ids != nil {
+		text += "; the cause is unconfirmed; suspects, latest first: " + List(ids)
+	}
+	return text
+}
+
+// MarkDead restarts a target that no longer answers, or ends the run.
+func (m *Monitor) MarkDead(ctx context.Context, why string) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.markDead(ctx, why)
+}
+
+func (m *Monitor) markDead(ctx context.Context, why string) {
+	death := m.Unconfirmed(why)
+	if m.Restart != nil && (m.MaxRestarts == 0 || m.restarts < m.MaxRestarts) && ctx.Err() == nil {
+		m.restarts++
+		if err := m.Restart(ctx); err == nil {
+			if alive, _ := m.Answers(ctx); alive {
+				if m.Suspects.clear(); m.firstDeath == "" {
+					m.firstDeath = "the target was restarted, and no case killed it again. Before that: " + death
+				}
+				return
+			}
+		}
+	}
+	m.dead = death
+}
+
+// Stop ends the run for that reason.
+func (m *Monitor) Stop(reason string) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.dead = reason
+}
+
+// Dead returns why the run cannot go on; empty if it can.
+func (m *Monitor) Dead() string {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.dead
+}
+
+// Going reports whether the run can go on.
+func (m *Monitor) Going(ctx context.Context) bool { return ctx.Err() == nil && m.Dead() == "" }
+
+// Restarts returns how often the target has been restarted.
+func (m *Monitor) Restarts() int {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.restarts
+}
+
+// HasDied reports whether the target has stopped answering at any time in this run.
+func (m *Monitor) HasDied() bool { return m.Dead() != "" || m.Restarts() > 0 }

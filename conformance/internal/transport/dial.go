@@ -1,0 +1,91 @@
+package transport
+
+import (
+	"cmp"
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"fmt"
+	"net"
+	"net/http"
+	"os"
+)
+
+// Options say how to get into a target.
+type Options struct {
+	Header       map[string]string // of the WebSocket handshake
+	Origin       string
+	Subprotocols []string
+	ServerName   string // default: the address's host
+	CA           string // PEM file; default: the system's authorities
+	Cert, Key    string // PEM files; without Key, Cert holds both
+}
+
+// A Dialer opens streams to one address.
+type Dialer struct {
+	target       Address
+	tls          *tls.Config
+	subprotocols []string
+	client       *http.Client
+	header       http.Header
+}
+
+// NewDialer reads the files that o names, and opens no connection.
+func NewDialer(target Address, o Options) (*Dialer, error) {
+	d := &Dialer{target: target, subprotocols: o.Subprotocols, header: http.Header{}}
+	for name, value := range o.Header {
+		d.header.Set(name, value)
+	}
+	if o.Origin != "" {
+		d.header.Set("Origin", o.Origin)
+	}
+	transport := &http.Transport{Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true}
+	d.client = &http.Client{Transport: transport, CheckRedirect: sameOrigin}
+	if !target.secure() {
+		return d, nil
+	}
+	d.tls = &tls.Config{MinVersion: tls.VersionTLS12, ServerName: cmp.Or(o.ServerName, target.URL.Hostname())}
+	if o.CA != "" {
+		pem, err := os.ReadFile(o.CA)
+		if err != nil {
+			return nil, fmt.Errorf("tls.ca: %w", err)
+		}
+		d.tls.RootCAs = x509.NewCertPool()
+		if !d.tls.RootCAs.AppendCertsFromPEM(pem) {
+			return nil, fmt.Errorf("tls.ca: %s: no certificate in the CA file", o.CA)
+		}
+	}
+	if o.Cert != "" || o.Key != "" {
+		pair, err := tls.LoadX509KeyPair(o.Cert, cmp.Or(o.Key, o.Cert))
+		if err != nil {
+			return nil, fmt.Errorf("tls.cert and tls.key: %w", err)
+		}
+		d.tls.Certificates = []tls.Certificate{pair}
+	}
+	transport.TLSClientConfig = d.tls
+	return d, nil
+}
+
+// Dial opens a stream. ctx bounds only the opening.
+func (d *Dialer) Dial(ctx context.Context) (Stream, error) {
+	switch d.target.Scheme {
+	case "tcp", "http", "ref":
+		var nd net.Dialer
+		c, err := nd.DialContext(ctx, "tcp", d.target.HostPort)
+		if err != nil {
+			return nil, err
+		}
+		return tcpStream{c.(*net.TCPConn)}, nil
+	case "tls", "https":
+		td := tls.Dialer{Config: d.tls}
+		c, err := td.DialContext(ctx, "tcp", d.target.HostPort)
+		if err != nil {
+			return nil, err
+		}
+		return tlsStream{c.(*tls.Conn)}, nil
+	case "ws", "wss":
+		return d.dialWebSocket(ctx)
+	default:
+		return nil, fmt.Errorf("a target of the scheme %q cannot be dialled", d.target.Scheme)
+	}
+}

@@ -1,0 +1,112 @@
+package conformance
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"maps"
+
+	"github.com/assay/assay/conformance/internal/campaign"
+)
+
+// rounds plays the rounds of a campaign; it is a [campaign.Runner].
+type rounds struct {
+	*run
+	generators []Instance
+}
+
+func (r *run) campaign(ctx context.Context, generators []Instance) {
+	r.reported = map[string]bool{}
+	cfg := campaign.Config{
+		For: r.cfg.For, Parallel: r.cfg.Parallel, Patience: r.timing.Case, Corpus: r.corpus, Health: &r.health,
+		BlameCrashes: r.suite.Death != "", Reported: r.reported,
+	}
+	if r.cfg.Out != "" {
+		cfg.Replays = r.cfg.Out + "/replays"
+	}
+	for _, in := range generators {
+		cfg.Generators = append(cfg.Generators, campaign.Generator{Case: in.Case.ID, Version: in.Version, Alone: in.Case.Alone})
+	}
+	if err := campaign.Run(ctx, rounds{r, generators}, cfg); err != nil {
+		r.faults = append(r.faults, err)
+	}
+}
+
+func (r rounds) instance(round campaign.Round) Instance {
+	in := r.generators[round.Generator]
+	c := *in.Case
+	c.ID, c.steps, c.until, c.Alone = round.Case, round.Steps, round.Until, round.Alone
+	return Instance{&c, in.Version}
+}
+
+func (r rounds) Attempt(ctx context.Context, round campaign.Round, attempt int) (CaseResult, bool) {
+	res, fault := r.attempt(ctx, r.instance(round), r.timing, attempt)
+	r.noteFault(fault)
+	return res, fault == nil
+}
+
+func (r rounds) Confirm(ctx context.Context, round campaign.Round, first CaseResult) CaseResult {
+	return r.settle(ctx, r.instance(round), first)
+}
+
+var classes = map[Verdict]campaign.Class{
+	Pass: campaign.Clean, Info: campaign.Clean, Fail: campaign.Deviates, Lax: campaign.Deviates,
+	Inconclusive: campaign.Inconclusive, Blocked: campaign.Blocked, Unsupported: campaign.Unsupported,
+}
+
+func (rounds) Describe(res CaseResult) campaign.Outcome {
+	out := campaign.Outcome{
+		ID: res.ID, Reason: res.Reason, Class: classes[res.Verdict], Steps: res.steps, CrashSteps: res.crashSteps,
+		Size: len(res.Transcript), Generated: res.drew,
+	}
+	for _, f := range res.Findings {
+		key := cmp.Or(f.Checked, f.Law) + f.Reason
+		if f.Verdict == Info {
+			key += res.Version // it may be a fail in another
+		} else if f.Reason == deathReason {
+			key = campaign.CrashKey(res.ID)
+		}
+		if f.Verdict != Info || f.Expected != "" {
+			out.Findings = append(out.Findings, campaign.Finding{Key: key, Decisive: f.Verdict == res.Verdict || !res.Verdict.Decided()})
+		}
+	}
+	return out
+}
+
+func (rounds) Inconclusive(res CaseResult, reason string) CaseResult {
+	res.Verdict, res.Reason = Inconclusive, reason
+	return res
+}
+
+func (r rounds) Crashed(res CaseResult, why string, steps json.RawMessage) CaseResult {
+	res.Findings = nil
+	r.blameForDeath(&res, why)
+	res.steps = steps
+	return res
+}
+
+func (r rounds) Explain(ctx context.Context, res CaseResult) CaseResult { return r.explained(ctx, res) }
+
+func (r rounds) Record(res CaseResult) { r.record(res) }
+
+func (r rounds) RecordSuspect(res CaseResult, reason string) {
+	res.steps, res.Findings, res.suspect = res.crashSteps(), nil, true
+	r.record(r.Inconclusive(res, reason))
+}
+
+func (r rounds) RecordRounds(generator int, last CaseResult, note string) {
+	last.ID, last.Notes = r.generators[generator].ID(), append(last.Notes, Note{"rounds", note})
+	r.record(last)
+}
+
+func (r rounds) NotRun(generator int, reason string) CaseResult {
+	return blank(r.generators[generator], NotRun, reason)
+}
+
+func (r rounds) Progress(round int, last CaseResult) {
+	if r.cfg.Progress != nil {
+		r.cfg.Progress(Progress{Done: round, Counts: maps.Clone(r.counts), Last: last})
+	}
+}
+
+func (r rounds) CleanUp(ctx context.Context) { r.cleanUp(ctx, true) }
