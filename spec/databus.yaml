@@ -78,7 +78,7 @@
   role: runtime
   level: SHOULD
   basis: stated
-  title: Key count at rest
+  title: Number of storage keys at quiescence
   statement: At quiescence the number of coordination keys equals live workers + routes of subscribed topics + (topic,
     tab) subscriptions.
   kind: invariant
@@ -88,7 +88,7 @@
   role: runtime
   level: MUST
   basis: stated
-  title: Worker record shape and domains
+  title: Worker record fields and their values
   statement: A worker record has workerId, tabId, load, role in {active, standby}, status in {connecting, connected,
     disconnected, error}, visibilityState in {visible, hidden}, heartbeatAt, registeredAt. load is the number of
     owned topics, never a CPU measure.
@@ -176,7 +176,7 @@
   role: runtime
   level: REFERENCE
   basis: derived
-  title: updatedAt moves only on assignment
+  title: updatedAt changes only when a route is assigned
   statement: updatedAt is set when a route is assigned or reassigned and is not refreshed by confirmation or heartbeats;
     therefore the age test of route cleanup is already satisfied for any long-lived route.
   kind: function
@@ -197,7 +197,7 @@
   role: runtime
   level: MUST
   basis: stated
-  title: 'Candidate cut: registeredAt, workerId, first 3'
+  title: Candidates are the first 3 by registeredAt, then workerId
   statement: Sort candidates by registeredAt ascending, then workerId, and keep at most maxActiveWorkers (default
     3). The cut happens before load is considered.
   kind: function
@@ -239,7 +239,7 @@
   role: runtime
   level: MUST
   basis: derived
-  title: The elector always counts itself
+  title: A running worker always includes itself in its worker view
   statement: While started, the own current in-memory record is part of the worker view even if storage lacks it;
     the view is thus never empty and the fallback owner is the elector itself.
   kind: function
@@ -270,7 +270,7 @@
   role: runtime
   level: REFERENCE
   basis: derived
-  title: 'Role of a hidden owner: seed and source disagree'
+  title: 'A hidden owner''s role: active in the document, standby in the code'
   statement: The seed glossary keeps a hidden tab that owns topics active; the source computes role purely from
     membership in the candidate cut, so such an owner is recorded as standby while it keeps its routes.
   kind: limit
@@ -335,7 +335,7 @@
   role: databus
   level: MUST
   basis: stated
-  title: Handler reference count gates the cluster
+  title: Only a topic's first local handler subscribes in the cluster
   statement: For each topic the cluster subscription is entered only on the 0 to 1 transition of local handlers;
     further handlers of the same tab cause no storage or channel activity.
   kind: function
@@ -346,7 +346,7 @@
   role: runtime
   level: MUST
   basis: derived
-  title: Order inside subscribe
+  title: Order of steps in subscribe
   statement: 'subscribe records intent, writes the subscriber record, reads the route, and only if no live owner
     exists elects an owner, writes an unconfirmed route with generation previous+1 (first: 1) and sends CONTROL/SUBSCRIBE
     to the elected worker.'
@@ -357,7 +357,7 @@
   role: runtime
   level: MUST
   basis: derived
-  title: Self election bypasses the channel
+  title: A worker that elects itself sends itself no CONTROL frame
   statement: If the elected owner is the elector, assignment, confirmation and transport subscribe happen in the
     same task, with no CONTROL frame to itself.
   kind: function
@@ -387,7 +387,7 @@
   role: runtime
   level: MUST
   basis: stated
-  title: Intent outlives transport and page suspension
+  title: Local subscriptions survive transport failure and page suspension
   statement: The set of locally subscribed topics changes only by the local application or stop(); transport failure,
     pagehide, pageshow, takeover and handoff leave it unchanged.
   kind: invariant
@@ -397,7 +397,7 @@
   role: databus
   level: MUST
   basis: derived
-  title: Only the last local handler leaves the cluster
+  title: Only removing the last local handler unsubscribes in the cluster
   statement: Removing a handler leaves the cluster only on the n to 0 transition; removing an unknown handler or
     topic is a no-op.
   kind: function
@@ -407,7 +407,7 @@
   role: runtime
   level: MUST
   basis: stated
-  title: With other subscribers left only the own record goes
+  title: While other tabs subscribe, unsubscribe deletes only the tab's own record
   statement: 'When at least one other live tab subscribes, unsubscribe deletes the own subscriber record and nothing
     else: route, owner and transport stay, even if the leaver is the owner.'
   kind: function
@@ -437,7 +437,7 @@
   role: runtime
   level: MUST
   basis: derived
-  title: A lost UNSUBSCRIBE heals at the next reconcile
+  title: A lost UNSUBSCRIBE is repaired at the next reconcile
   statement: If CONTROL/UNSUBSCRIBE is lost, the owner finds at its next reconcile (at most one heartbeatIntervalMs)
     that no route names it and releases the transport subscription itself.
   kind: liveness
@@ -447,7 +447,7 @@
   role: runtime
   level: MUST
   basis: derived
-  title: Publish goes to the live owner, else to the own transport
+  title: Publish goes to the live owner, else to the tab's own transport
   statement: publish resolves the route; a live owner other than self gets CONTROL/PUBLISH, self or no route or
     a dead owner means the own transport.publish. Publishing writes no route and no subscriber record and needs
     no subscription.
@@ -518,7 +518,7 @@
   role: databus
   level: MUST
   basis: stated
-  title: 'Gate 3: only tabs with local interest dispatch'
+  title: 'Gate 3: only tabs with a local subscription call handlers'
   statement: A tab receiving the EVENT, and the owner tab itself, calls handlers only if the topic is locally subscribed
     at delivery time; otherwise it drops silently.
   kind: safety
@@ -528,7 +528,7 @@
   role: databus
   level: MUST
   basis: stated
-  title: No self echo
+  title: The owner does not handle its own EVENT
   statement: The owner never handles its own EVENT; its local dispatch is the only local delivery of that publication.
   kind: safety
   source: 'DataBus document: 消息流程'
@@ -589,7 +589,7 @@
   role: runtime
   level: MUST
   basis: stated
-  title: 'SUBSCRIBE at the target: assign, confirm, subscribe'
+  title: The target of a SUBSCRIBE assigns the topic, confirms the route and subscribes
   statement: The addressed worker caches the topic, adds it to its assignments, stamps confirmedAt if the route
     names it and is unconfirmed, asks the transport to subscribe, and updates load.
   kind: function
@@ -652,7 +652,7 @@
   role: runtime
   level: MUST
   basis: stated
-  title: A receiver reconciles at once
+  title: Receiving REGISTRY triggers a reconcile
   statement: Receiving REGISTRY runs one full reconcile in the receiver; the frame carries only the source id.
   kind: function
   source: 'DataBus document: 协调与收敛'
@@ -671,7 +671,7 @@
   role: runtime
   level: MUST
   basis: stated
-  title: On pagehide storage is flushed before the nudge
+  title: pagehide and stop flush storage before the final REGISTRY
   statement: During pagehide and stop all pending coordination writes reach storage synchronously before the final
     REGISTRY is posted.
   kind: safety
@@ -682,7 +682,7 @@
   role: runtime
   level: MUST
   basis: derived
-  title: Order of a graceful leave
+  title: Order of steps on pagehide or stop
   statement: 'pagehide or stop: stop heartbeats and listening; delete own subscriber records (and routes that lose
     their last subscriber); for each owned topic with remaining subscribers write and flush the new route, release
     the transport subscription, then send ROUTE_RELEASED; clear assignments; delete own worker record; flush; REGISTRY;
@@ -705,7 +705,7 @@
   role: runtime
   level: MUST
   basis: stated
-  title: Release before acknowledge before subscribe
+  title: The old owner unsubscribes, sends ROUTE_RELEASED, then the new owner subscribes
   statement: The old owner requests transport.unsubscribe before it sends ROUTE_RELEASED, and the new owner requests
     transport.subscribe only after accepting that ROUTE_RELEASED.
   kind: safety
@@ -725,7 +725,7 @@
   role: runtime
   level: MUST
   basis: derived
-  title: Acceptance test of ROUTE_RELEASED
+  title: When ROUTE_RELEASED is accepted
   statement: The target acts only if the stored route names it, handoffFromWorkerId equals the sender, and the generation
     matches the stored route; otherwise the frame is ignored. On acceptance it assigns, confirms and subscribes
     its own transport (no CONTROL frame is sent).
@@ -736,7 +736,7 @@
   role: runtime
   level: MUST
   basis: derived
-  title: Topics without remaining subscribers are dropped, not handed
+  title: Topics without remaining subscribers are deleted, not handed off
   statement: An owned topic whose only subscriber was the leaver is removed from storage; no handoff route and no
     ROUTE_RELEASED exist for it.
   kind: function
@@ -789,7 +789,7 @@
   role: runtime
   level: MUST
   basis: derived
-  title: Not monotone across deletion, not unique across writers
+  title: Generation restarts after deletion and is not unique across writers
   statement: Deleting a route forgets its generation; the next creation starts at 1. Two writers that read the same
     value write the same generation with different owners. Generation is therefore not a fencing token.
   kind: limit
@@ -800,7 +800,7 @@
   role: runtime
   level: MUST
   basis: derived
-  title: Stale acknowledgements are ignored
+  title: ROUTE_RELEASED with an older generation is ignored
   statement: ROUTE_RELEASED with a generation older than the stored route must be ignored. The seed says both matching
     and not older; acceptance by equality satisfies both readings.
   kind: safety
@@ -888,7 +888,7 @@
   role: runtime
   level: MUST
   basis: derived
-  title: A worker is dead when strictly older than 10000 ms
+  title: A worker is dead when its last heartbeat is more than 10000 ms old
   statement: A foreign record is dead iff now - heartbeatAt > workerTtlMs (default 10000); equality is alive. Dead
     records are excluded from the view and deleted by the reader; the own record never expires for its owner.
   kind: function
@@ -958,7 +958,7 @@
   role: runtime
   level: MUST
   basis: derived
-  title: A route removed by GC frees its owner
+  title: The owner of a route removed by GC unsubscribes at its next reconcile
   statement: GC sends no message; the owner releases its transport subscription at its own next reconcile because
     no route names it.
   kind: liveness
@@ -988,7 +988,7 @@
   role: runtime
   level: MUST
   basis: stated
-  title: FIFO eviction with two guards
+  title: FIFO eviction skips owned topics and the entry just inserted
   statement: On exceeding the cap the earliest inserted entry is evicted, unless it is currently owned or is the
     entry just inserted. Re-inserting an existing key does not change its position; reads do not either.
   kind: function
@@ -998,7 +998,7 @@
   role: runtime
   level: REFERENCE
   basis: derived
-  title: 0.1.0 lets the cap slip when the oldest entry is owned
+  title: 0.1.0 exceeds the cap when the oldest entry is owned
   statement: The 0.1.0 guard looks only at the single oldest entry; if that is owned nothing is evicted and the
     map grows without bound. Later source scans for the first non-owned entry.
   kind: limit
@@ -1008,7 +1008,7 @@
   role: runtime
   level: MUST
   basis: stated
-  title: Writers and removers of the cache
+  title: What adds and removes knownTopics entries
   statement: subscribe, publish, unsubscribe and each CONTROL addressed to this worker insert; unsubscribe removes
     unless still owned; dropping an assignment in reconcile removes unless still subscribed; CONTROL/UNSUBSCRIBE
     alone does not remove; stop clears all.
@@ -1019,7 +1019,7 @@
   role: runtime
   level: MUST
   basis: derived
-  title: Owned topics stay resolvable
+  title: The plaintext name of an owned topic is always available
   statement: Every assigned topic has its plaintext available; in storage-less mode route synthesis for an owned
     or subscribed topic never returns nothing.
   kind: safety
@@ -1040,7 +1040,7 @@
   role: storage-writer
   level: MUST
   basis: stated
-  title: Read your own pending writes
+  title: A tab sees its own pending writes at once
   statement: Within the tab, reads, key enumeration and length reflect pending sets and deletes at once; other tabs
     see them only after the flush.
   kind: invariant
@@ -1061,7 +1061,7 @@
   role: storage-writer
   level: REFERENCE
   basis: derived
-  title: A failing key blocks the pass
+  title: A flush stops at the first failing key
   statement: The pass stops at the first failing key and keeps it and all later keys pending, in first-insertion
     order. 0.1.0 retries without limit; later source drops a key after 5 attempts and discards pending writes at
     teardown.
@@ -1101,7 +1101,7 @@
   role: databus
   level: MUST
   basis: derived
-  title: Failed first start
+  title: A failed first start rejects, removes its records and keeps the handlers
   statement: If the first open fails the start promise rejects, the cluster is torn down (no records left), handlers
     are kept, no automatic reopen follows, and the next start (or, with an initial config, the next subscribe, publish
     or ready) opens afresh and replays the topics.
@@ -1112,7 +1112,7 @@
   role: databus
   level: MUST
   basis: stated
-  title: pagehide during opening
+  title: pagehide during an open stops the transport once, after the open
   statement: pagehide while opening marks suspended, chains exactly one transport.stop after the open, and is not
     reported as a failure; the transport does not become ready.
   kind: function
@@ -1122,7 +1122,7 @@
   role: databus
   level: MUST
   basis: stated
-  title: pageshow restores without the application
+  title: pageshow restores subscriptions without calls from the application
   statement: pageshow after pagehide reopens the transport, re-registers the worker, rewrites subscriber records
     and reconciles; handlers keep working without a new subscribe. pageshow without a prior pagehide does nothing.
   kind: function
@@ -1132,7 +1132,7 @@
   role: runtime
   level: MUST
   basis: derived
-  title: pagehide keeps intent, drops ownership
+  title: pagehide keeps local subscriptions and gives up ownership
   statement: 'After pagehide: handlers and subscribed topics kept; assignments empty; own worker and subscriber
     records absent; transport stopped; transport subscription flags empty; channel closed, so frames in flight to
     the tab are lost and it can send nothing.'
@@ -1143,7 +1143,7 @@
   role: databus
   level: MUST
   basis: derived
-  title: stop is total and idempotent
+  title: stop releases everything and is idempotent
   statement: stop clears handlers, subscribed, assigned and known topics, removes listeners, hands off owned topics,
     waits for pending open and stop, then stops the transport at most once; a second stop is a no-op; status ends
     disconnected.
@@ -1164,7 +1164,7 @@
   role: databus
   level: MUST
   basis: derived
-  title: Four subscription sets and their inclusion
+  title: How the four sets of topics relate
   statement: topicHandlers keys = subscribedTopics while started; assignedTopics change only by SUBSCRIBE, UNSUBSCRIBE,
     ROUTE_RELEASED, reconcile, pagehide or stop; transportSubscribedTopics is contained in assignedTopics at quiescence
     and equals it when connected.
@@ -1175,7 +1175,7 @@
   role: runtime
   level: MUST
   basis: derived
-  title: visibilitychange only updates the own record
+  title: visibilitychange updates the worker record and moves no route
   statement: A visibility change rewrites the own worker record, nudges peers and reconciles; it deletes no subscription
     and moves no route.
   kind: function
@@ -1194,7 +1194,7 @@
   role: runtime
   level: MUST
   basis: stated
-  title: Visibility influences only first placement
+  title: Visibility matters only when an owner is elected
   statement: With at least one healthy visible worker a new or orphaned topic goes to a visible one; with none,
     hidden workers are eligible, so the cluster never stalls because all tabs are hidden.
   kind: function
@@ -1225,7 +1225,7 @@
   role: runtime
   level: MUST
   basis: derived
-  title: Synthesised route
+  title: Without storage, routes are derived from local state
   statement: Without storage a route exists iff the plaintext is cached and the topic is subscribed or assigned;
     it names the own worker with generation 1. The only possible subscriber is the own tab.
   kind: function
@@ -1286,7 +1286,7 @@
   role: databus
   level: MUST
   basis: stated
-  title: Connected replays the assignments once
+  title: On connect, each assigned topic is subscribed exactly once
   statement: On a transition into connected every currently assigned topic, and nothing else, is subscribed on the
     transport exactly once.
   kind: function
@@ -1350,7 +1350,7 @@
   role: model
   level: MUST
   basis: derived
-  title: Gate soundness
+  title: A handler runs only for a subscribed topic and a publication that an owner accepted
   statement: Every handler call of tab t for topic x happens while x is locally subscribed in t and stems from a
     publication accepted by a worker that was assigned x when it accepted.
   kind: invariant
@@ -1391,7 +1391,7 @@
   role: model
   level: MUST
   basis: derived
-  title: Intent is never lost
+  title: Local subscriptions are never lost
   statement: The locally subscribed set equals the application history in every state, and right after a reconcile
     the own view holds a subscriber record for each subscribed topic.
   kind: invariant
@@ -1401,7 +1401,7 @@
   role: model
   level: MUST
   basis: derived
-  title: Assignments outside the route do not survive a reconcile
+  title: After a reconcile a worker is assigned only topics whose route names it
   statement: Right after a worker reconcile every topic it is assigned has, in its view, a route naming it.
   kind: invariant
   source: 'DataBus document: 内存 Topic key 缓存'
@@ -1433,7 +1433,7 @@
   role: model
   level: MUST
   basis: derived
-  title: Lost control frames heal within one heartbeat
+  title: Lost control frames are made up for within one heartbeat
   statement: A lost SUBSCRIBE, UNSUBSCRIBE or REGISTRY is compensated by the next reconcile of a subscriber or of
     the owner, at most 3000 ms later each.
   kind: liveness
@@ -1443,7 +1443,7 @@
   role: model
   level: MUST
   basis: derived
-  title: Garbage disappears
+  title: Records of crashed tabs and orphan routes are removed in bounded time
   statement: With unique tabIds and at least one running tab, records of a crashed tab vanish within 13000 ms and
     a route without subscribers vanishes within workerTtlMs + heartbeatIntervalMs after it became orphan and old
     enough; the owner is released at most one heartbeat later.
@@ -1454,7 +1454,7 @@
   role: model
   level: SHOULD
   basis: assay
-  title: Eventual service
+  title: Once faults stop, a subscribed topic eventually has exactly one confirmed owner
   statement: 'Wished-for property: if faults stop and a topic keeps a subscriber and a connected eligible worker,
     eventually exactly one worker is assigned, subscribed and named by a confirmed route. 0.1.0 violates it even
     without faults (RACE-001); with later repairs it should hold.'
@@ -1475,7 +1475,7 @@
   role: model
   level: MUST
   basis: derived
-  title: No service in the detection window
+  title: Publications are lost until an owner's crash is detected
   statement: Between an owner crash and its detection (up to 13000 ms) publications to and from its topics are lost
     and not replayed.
   kind: limit
@@ -1515,7 +1515,7 @@
   level: REFERENCE
   basis: derived
   versions: [v010]
-  title: In-flight UNSUBSCRIBE kills a fresh route (no fault needed)
+  title: An in-flight UNSUBSCRIBE silences a new route (no fault needed)
   statement: 'Tabs A (elected for x) and B. 1 B subscribes x: route->A, SUBSCRIBE in flight. 2 B unsubscribes: route
     deleted, UNSUBSCRIBE in flight to A. 3 A subscribes x: no route, elects itself, confirmed, transport subscribed.
     4 A processes the old SUBSCRIBE, then the old UNSUBSCRIBE: assignment removed, transport unsubscribed. Route
@@ -1529,7 +1529,7 @@
   role: model
   level: REFERENCE
   basis: derived
-  title: Quick leave and return overlaps two transports (no fault needed)
+  title: A quick unsubscribe and resubscribe leaves two transports subscribed (no fault needed)
   statement: '1 B subscribes x, A elected, SUBSCRIBE delivered (load A = 1). 2 B unsubscribes: route deleted, UNSUBSCRIBE
     in flight. 3 B subscribes again: now B has the lowest load, elects itself. Until A processes UNSUBSCRIBE both
     transports hold x and both pass gate 1.'
@@ -1570,7 +1570,7 @@
   level: REFERENCE
   basis: derived
   versions: [v010]
-  title: Lost ROUTE_RELEASED strands the topic for ever
+  title: A lost ROUTE_RELEASED leaves the topic unserved for ever
   statement: '1 Owner A hides with subscriber C: route->B, handoffFrom A, unconfirmed, flushed. 2 ROUTE_RELEASED
     is lost. 3 B waits, C must not retry during a handoff, B is live so nobody re-elects, A is gone.'
   kind: limit
@@ -1582,7 +1582,7 @@
   level: REFERENCE
   basis: derived
   versions: [v010]
-  title: Handoff target bounces through BFCache
+  title: A handoff never completes if its target passes through BFCache
   statement: '1 A hides, hands x to B, ROUTE_RELEASED in flight. 2 B hides before processing it: its channel closes
     and the frame dies; x is not in its assignments, so B hands nothing on. 3 B shows again with the same workerId
     before C reconciles. 4 C sees a live owner with a pending handoff and waits for ever.'
@@ -1621,7 +1621,7 @@
   level: REFERENCE
   basis: derived
   versions: [v010]
-  title: Nudge and control overtake the data
+  title: SUBSCRIBE and REGISTRY arrive before the route is flushed
   statement: '1 A subscribes x, elects B; SUBSCRIBE and REGISTRY are posted before the microtask flush. 2 B processes
     SUBSCRIBE: no route visible, assigns without confirming, subscribes the transport. 3 B processes REGISTRY: no
     route names it, drops and unsubscribes. 4 A flushes; a later retry subscribes again.'
@@ -1632,7 +1632,7 @@
   role: model
   level: REFERENCE
   basis: derived
-  title: 'Stalled owner and takeover: duplicates'
+  title: A stalled owner and its replacement both deliver a publication
   statement: 1 Owner A is frozen longer than the TTL. 2 B takes over (generation +1) and subscribes. 3 A thaws;
     before its first reconcile its transport delivers a publication; memory still says assigned, so gate 1 passes
     and A fans out as well as B.
@@ -1679,7 +1679,7 @@
   level: REFERENCE
   basis: derived
   versions: [v010]
-  title: Rejected final flush at pagehide leaves a phantom
+  title: A rejected flush at pagehide leaves a handoff that cannot complete
   statement: '1 Owner A hides while storage rejects writes: the handoff route is not stored, ROUTE_RELEASED is sent
     and refused by B (route does not name it). 2 A is restored: the queued writes land late, route->B pending handoff
     whose acknowledgement is already spent.'
@@ -1690,7 +1690,7 @@
   role: model
   level: REFERENCE
   basis: derived
-  title: Retry replays an old decision
+  title: A retried write overwrites a newer route
   statement: '1 C elects itself for x, its flush is rejected, route pending. 2 A and B agree on another owner and
     hand over: generation 2, confirmed. 3 50 ms later the retry of C stores its generation 1 route over it. Generation
     goes backwards, B and C both hold the transport until B reconciles.'
@@ -1723,7 +1723,7 @@
   level: REFERENCE
   basis: assay
   versions: [v010]
-  title: Two workers that took each other for dead elect without end
+  title: Two workers that each consider the other dead keep re-electing themselves
   statement: '1 A and B each sleep longer than the TTL in turn, and each deletes the record of the other. 2 Both run
     again; no reconcile writes their own records. 3 A sees no worker but itself, takes x over and posts REGISTRY. 4 B
     reconciles, sees no worker but itself, takes x over and posts REGISTRY; and so on, one election and one generation
@@ -1738,7 +1738,7 @@
   level: SHOULD
   basis: assay
   versions: [fenced]
-  title: No UNSUBSCRIBE against the route
+  title: UNSUBSCRIBE is ignored while the route names the worker
   statement: In fenced mode a worker changes nothing on CONTROL/UNSUBSCRIBE while the stored route, in its own view,
     names it. It lets go at its next reconcile once no route does.
   kind: safety
@@ -1752,7 +1752,7 @@
   level: SHOULD
   basis: assay
   versions: [fenced]
-  title: No SUBSCRIBE against the route
+  title: SUBSCRIBE is ignored unless the route names the worker and no handoff is pending
   statement: In fenced mode a worker changes nothing on CONTROL/SUBSCRIBE unless the stored route, in its own view, names
     it and no handoff is pending.
   kind: safety
@@ -1768,7 +1768,7 @@
   level: SHOULD
   basis: assay
   versions: [fenced]
-  title: A missing own record is written in every reconcile
+  title: A worker rewrites its own missing record in every reconcile
   statement: In fenced mode a running worker that finds its own record missing in storage writes it again in that
     reconcile, before it elects, and not only with its next heartbeat.
   kind: safety

@@ -28,7 +28,7 @@
   basis: stated
   versions: [seed, later]
   since: seed
-  title: lastEventId reads nextId - 1
+  title: lastEventId is the highest id assigned so far
   statement: The lastEventId property is 0 before any publish and always equals the highest id assigned so far.
     Subscribing, draining, aborting and evicting do not change it.
   source: 'EventBus document: Состояние и жизненный цикл'
@@ -111,7 +111,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: The event is dropped from the ring only when length exceeds R
+  title: The oldest event is dropped only when the ring exceeds ringSize
   statement: Trimming happens after append and only when length > R, removing exactly one oldest entry per publish.
     With P == R nothing has been evicted yet.
   source: 'EventBus document: Состояние и жизненный цикл'
@@ -157,7 +157,7 @@
   basis: derived
   versions: [later]
   since: later
-  title: Seeding history takes ids but empties the ring
+  title: Seeding history assigns ids and empties the ring
   statement: Seeding k historical events assigns the next k ids, stamps _meta, delivers nothing to subscribers and
     clears the whole ring, including events published before. On a closed bus or with an empty list it does nothing
     and returns an empty list.
@@ -182,7 +182,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: publish returns the finished event
+  title: publish returns the event as stored
   statement: 'On an open bus publish returns the event as stored: id, v, type, data, optional originatorClientId
     and _meta. Subscribers receive an equal object.'
   source: 'EventBus document: BridgeEvent; EventBus document: Публикация'
@@ -263,7 +263,7 @@
   basis: derived
   versions: [later]
   since: later
-  title: Unserialisable event is rejected without burning an id
+  title: Unserialisable event is rejected without consuming an id
   statement: 'Later: JSON serialisation is attempted before the id counter moves. On failure publish returns undefined,
     the event enters neither ring nor queues, the next good event takes the id it would have had, and one stderr
     line names only the event type. Supersedes PUBLISH-007.'
@@ -362,7 +362,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: replay_complete closes the replay in every cursor case
+  title: Every subscription with a cursor gets one replay_complete after its replay
   statement: 'Every subscription with a cursor yields exactly one replay_complete, after the last replayed frame
     and before the first live one: after a clean replay, after a resync and when nothing was replayed. Without a
     cursor none is sent.'
@@ -418,7 +418,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: Undrained replay leaves the full live allowance
+  title: Unread replay frames do not reduce the live cap
   statement: With K undrained replay frames and cap M, exactly M live events are still admitted; event M+1 evicts,
     and all K replay frames are yielded before the live ones.
   source: 'EventBus document: BoundedAsyncQueue'
@@ -571,7 +571,7 @@
   basis: derived
   versions: [later]
   since: later
-  title: A matching epoch does not disable the numeric rule
+  title: Cursor >= nextId gives epoch_reset even with a matching epoch
   statement: Cursor >= nextId with the right epoch still gives epoch_reset, without detail; with a wrong epoch as
     well, detail is present.
   source: qwen-code source, later version
@@ -603,7 +603,7 @@
   basis: derived
   versions: [later]
   since: later
-  title: Empty ring behind the cursor reports seeded_replay_not_in_ring
+  title: An empty ring and an outdated cursor give seeded_replay_not_in_ring
   statement: If no epoch reset applies, the ring is empty and cursor < lastEventId, data is {"reason":"seeded_replay_not_in_ring","lastDeliveredId":<cursor>,"earliestAvailableId":<nextId>}.
     Cursor == lastEventId reports nothing. Once a live event is in the ring, ring_evicted is used instead.
   source: qwen-code source, later version
@@ -615,7 +615,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: 'Frame cap is tested before the push: live == cap rejects'
+  title: A live event is refused when maxQueued live frames are already buffered
   statement: A live event is refused when the number of buffered live frames is already >= maxQueued. So maxQueued
     undrained live frames fit, and event maxQueued+1 is the one rejected.
   source: 'EventBus document: BoundedAsyncQueue; EventBus document: Терминальный поток исключения'
@@ -626,7 +626,7 @@
   basis: stated
   versions: [seed, later]
   since: seed
-  title: Forced frames never count, wherever they sit
+  title: Replayed and synthetic frames do not count towards the caps
   statement: Replayed frames, replay_complete, resync, warning and eviction frames change neither live count nor
     live bytes when queued or when drained, at the front or in the middle.
   source: 'EventBus document: BoundedAsyncQueue'
@@ -683,7 +683,7 @@
   basis: stated
   versions: [seed, later]
   since: seed
-  title: Draining gives back one frame and its stored bytes
+  title: Reading a live frame frees its slot and its recorded bytes
   statement: Each live item a consumer takes lowers the live count by 1 and live bytes by the size recorded when
     it was queued; forced items give back nothing.
   source: 'EventBus document: BoundedAsyncQueue'
@@ -730,7 +730,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: A closed queue takes nothing
+  title: Nothing is added to a closed queue
   statement: After abort, close or eviction neither live nor forced frames are added to that subscription.
   source: 'EventBus document: Процесс прерывания; EventBus document: Терминальный поток исключения'
   check: 'Abort or evict, publish more, drain: nothing newer appears.'
@@ -761,7 +761,7 @@
   basis: stated
   versions: [seed, later]
   since: seed
-  title: One warning per episode
+  title: No second warning until the warning is re-armed
   statement: After a warning no further one is sent until re-armed, however many events follow and even if the other
     dimension crosses its threshold later.
   source: 'EventBus document: Обязанности'
@@ -806,7 +806,7 @@
   basis: stated
   versions: [seed, later]
   since: seed
-  title: The warning is queued right behind its trigger
+  title: The warning is queued directly after the event that triggered it
   statement: 'The frame is appended after the event that crossed the line: items already queued and that event come
     out first. It is never moved to the front.'
   source: 'EventBus document: BoundedAsyncQueue'
@@ -839,7 +839,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: A warning is private and not terminal
+  title: A warning goes only to the slow subscriber and does not end its stream
   statement: Only the lagging subscriber gets it, its subscription keeps receiving events, and it may recover completely
     by draining.
   source: 'EventBus document: Ограничения и известные нюансы'
@@ -882,7 +882,7 @@
   basis: stated
   versions: [seed, later]
   since: seed
-  title: Buffered frames drain first, then exactly one client_evicted, then end
+  title: An evicted subscriber gets its buffered frames, then one client_evicted
   statement: The consumer still gets everything buffered before, then one client_evicted as the last item, then
     done for ever.
   source: 'EventBus document: Терминальный поток исключения'
@@ -951,7 +951,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: Each eviction leaves one diagnostic
+  title: Each eviction writes one diagnostic
   statement: 'One stderr line with the eviction data is written per eviction; a failing write is ignored. Later
     a per-subscriber callback may take it over: it gets the same data plus triggerEventType and triggerEventBytes,
     and the stderr line is skipped only if it returned exactly true.'
@@ -1029,7 +1029,7 @@
   basis: stated
   versions: [seed, later]
   since: seed
-  title: close lets buffered events drain, then ends
+  title: After close, subscribers get their buffered events and then done
   statement: On close every subscriber still yields what is buffered and then done. No synthetic terminal frame
     is added. A pending next resolves as done.
   source: 'EventBus document: Обязанности; EventBus document: Состояние и жизненный цикл'
@@ -1093,7 +1093,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: The error is typed and carries the limit
+  title: SubscriberLimitExceededError carries the limit
   statement: SubscriberLimitExceededError has that name, a numeric limit and the message "EventBus subscriber limit
     reached (<limit>)".
   source: 'EventBus document: Подписка + воспроизведение (с обнаружением исключения из кольца); qwen-code source (seed text silent)'
@@ -1193,7 +1193,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: stream_error is id-less and final
+  title: stream_error has no id and ends the response
   statement: If the event iterator fails after the stream was opened the server sends {"type":"stream_error","data":{"error":<text>}}
     (errorKind optional), without id, and ends the response.
   source: 'EventBus document: Сетевой формат; qwen-code source (seed text silent)'
@@ -1227,7 +1227,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: Session end is an ordinary id-bearing event, then a clean end
+  title: A session ends with an event that has an id, then the response ends normally
   statement: session_closed (after DELETE) and session_died (agent killed, daemon shutdown) carry the next id and
     the response then terminates normally.
   source: qwen-code source (seed text silent) (also observed on npm 0.24.4)
@@ -1316,7 +1316,7 @@
   basis: stated
   versions: [seed, later]
   since: seed
-  title: An invalid Last-Event-ID degrades to a live-only 200
+  title: An invalid Last-Event-ID gets a 200 without replay
   statement: 'The request is not rejected: status 200, no replay, no resync, no replay_complete; one line
     goes to the daemon log. A missing or empty header does the same without that line.'
   source: 'EventBus document: Правила валидации'
@@ -1394,7 +1394,7 @@
   basis: derived
   versions: [later]
   since: later
-  title: Error answers before the stream
+  title: Status codes and headers of a stream request
   statement: 'Unknown session: 404 with code "session_not_found". A bad maxQueued is reported (400) before the session
     is looked up. Success: 200, Content-Type text/event-stream, Cache-Control no-cache, no-transform.'
   source: qwen-code source, later version (also observed on npm 0.24.4)
@@ -1471,7 +1471,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: Skipped deltas still advance lastEventId
+  title: Skipped events still advance lastEventId
   statement: lastEventId becomes max(previous, id) for every id-bearing frame, applied, skipped, malformed or unknown;
     it never goes back; id-less frames leave it.
   source: qwen-code source (seed text silent)
@@ -1482,7 +1482,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: Only re-seeding clears awaitingResync
+  title: Only reloading the session clears awaitingResync
   statement: 'No frame clears it: not replay_complete, not session_snapshot, not a second resync. A state newly
     created after loadSession starts with false.'
   source: 'EventBus document: Исключение из кольца → state_resync_required (поток восстановления)'
@@ -1493,7 +1493,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: Terminal frames end the view
+  title: Terminal frames set alive to false
   statement: client_evicted, stream_error, session_died and session_closed set alive to false, record terminalEvent
     and clear pending permissions, also while awaitingResync.
   source: 'EventBus document: Исключение из кольца → state_resync_required (поток восстановления); qwen-code source (seed text
@@ -1505,7 +1505,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: Session-level terminals outrank stream-level ones
+  title: session_died and session_closed replace a stream-level terminalEvent
   statement: terminalEvent keeps the first terminal frame, except that session_died or session_closed replaces client_evicted
     or stream_error; never the other way round.
   source: qwen-code source (seed text silent)
@@ -1516,7 +1516,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: slow_client_warning only counts
+  title: slow_client_warning is counted and recorded; alive stays true
   statement: slowClientWarningCount grows by 1 and lastSlowClientWarning holds the data; alive stays true.
   source: qwen-code source (seed text silent)
   check: Reduce two warnings; compare count and data.
@@ -1550,7 +1550,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: replay_complete is known but not modelled
+  title: replay_complete is a known type but counts as unrecognized
   statement: It is in the known-type list yet has no typed mapping, so the reference reducer raises unrecognizedKnownEventCount
     by 1 on every resume. The list had 47 types at seed time and 58 in SDK 0.1.14.
   source: qwen-code source (seed text silent)
@@ -1572,7 +1572,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: publish and subscribe are atomic to each other
+  title: publish and subscribe are atomic with respect to each other
   statement: For any interleaving an event is seen by a cursor subscription either in the replay or live, never
     both or neither; all subscribers see id order.
   source: 'EventBus document: SubscribeOptions; EventBus document: Протокол переподключения'
@@ -1596,10 +1596,10 @@
   versions: [seed, later]
   since: seed
   title: 'Streams are UTF-8, whatever the headers say'
-  statement: 'A body is decoded as UTF-8 always: a charset parameter changes nothing, and octets that are not UTF-8
+  statement: 'A body is decoded as UTF-8 always: a charset parameter changes nothing, and bytes that are not UTF-8
     become U+FFFD and do not end the stream.'
   source: 'HTML standard: 9.2.5 Parsing an event stream; HTML standard: 9.2.6 Interpreting an event stream'
-  check: 'Send two-, three- and four-octet characters under charset=iso-8859-1, and the octet FF inside a data line:
+  check: 'Send two-, three- and four-byte characters under charset=iso-8859-1, and the byte FF inside a data line:
     the same text, and U+FFFD in its place; the next event still comes.'
   notes: 'The standard allows the parameter no other value than utf-8, so that a client which refuses a stream with another is loose
     and not wrong; one that decodes by it is wrong.'
@@ -1622,7 +1622,7 @@
   basis: stated
   versions: [seed, later]
   since: seed
-  title: 'Lines end with LF, CR LF or CR, mixed as they come'
+  title: 'Lines end with LF, CR LF or CR, in any mix'
   statement: 'Each of LF, CR LF and a lone CR ends a line; a stream may mix them, and CR LF is one ending, also when a
     read parts it. LF CR is two.'
   source: 'HTML standard: 9.2.5 Parsing an event stream'
@@ -1635,11 +1635,11 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: 'Where the octets are parted makes no difference'
+  title: 'Chunk and read boundaries do not affect parsing'
   statement: 'Chunks of the transfer coding, segments of the connection and reads do not delimit anything: lines,
     fields, characters and line endings may be parted anywhere.'
   source: 'HTML standard: 9.2.5 Parsing an event stream; HTML standard: 9.2.6 Interpreting an event stream'
-  check: 'The same body in one chunk, in chunks of one octet, and with each character cut in two: equal event lists.'
+  check: 'The same body in one chunk, in chunks of one byte, and with each character cut in two: equal event lists.'
 - id: EVENTBUS-WHATWG-005
   role: sse-client
   level: MUST
@@ -1658,7 +1658,7 @@
   basis: stated
   versions: [seed, later]
   since: seed
-  title: 'The first colon parts name and value, and one space behind it is dropped'
+  title: 'The first colon separates name and value; one space after it is dropped'
   statement: 'The name is what stands before the first colon, the value all behind it; if the value begins with a
     space, that one space is removed. Further spaces, tabs, spaces at the end and further colons belong to the value.'
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
@@ -1682,7 +1682,7 @@
   basis: stated
   versions: [seed, later]
   since: seed
-  title: 'Field names are compared octet for octet and unknown fields are ignored'
+  title: 'Field names must match exactly; unknown fields are ignored'
   statement: 'Only event, data, id and retry in exactly this spelling mean something. Other letter case, spaces around
     the name and any other name make the line one that is ignored, and the block goes on.'
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
@@ -1694,7 +1694,7 @@
   basis: stated
   versions: [seed, later]
   since: seed
-  title: 'A blank line dispatches what was collected, event after event, in order'
+  title: 'A blank line dispatches the event; events keep their order'
   statement: 'Each blank line ends a block; blocks yield their events in the order of the stream. Further blank lines
     yield nothing.'
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
@@ -1705,8 +1705,8 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: 'An event is delivered as soon as its blank line is in'
-  statement: 'The client does not wait for further octets, a full buffer or the end of the stream before it delivers
+  title: 'An event is delivered as soon as its blank line arrives'
+  statement: 'The client does not wait for further bytes, a full buffer or the end of the stream before it delivers
     an event whose blank line has arrived.'
   source: 'HTML standard: 9.2.5 Parsing an event stream'
   check: 'Send one event and nothing more, with each line ending: it is delivered while the stream stays open and
@@ -1756,7 +1756,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: 'The event field names the type; without one it is message'
+  title: 'The event field sets the type; the default is message'
   statement: 'The last event field of a block gives the type of its event, as text that means nothing to the client.
     An empty or absent one gives message.'
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
@@ -1769,7 +1769,7 @@
   basis: stated
   versions: [seed, later]
   since: seed
-  title: 'A type holds for one event'
+  title: 'The event type is reset after each event'
   statement: 'After each dispatch the collected type is empty again: an event without an event field is a message
     whatever came before.'
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
@@ -1780,7 +1780,7 @@
   basis: stated
   versions: [seed, later]
   since: seed
-  title: 'What was collected before the stream ended is discarded'
+  title: 'An incomplete event at the end of the stream is discarded'
   statement: 'A block that is not followed by its blank line when the body ends is never dispatched, and nothing of it
     is left over for the next connection.'
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
@@ -1805,7 +1805,7 @@
   basis: stated
   versions: [seed, later]
   since: seed
-  title: 'An id that holds a NUL is ignored'
+  title: 'An id that contains NUL is ignored'
   statement: 'An id field whose value contains U+0000 changes nothing: the last event id stays what it was.'
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
   check: 'id: 1 with data, then id: 2<NUL>3 with data: both events carry 1, and so does the next request.'
@@ -1838,7 +1838,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: 'An id without data moves the last event id'
+  title: 'An id without data still sets the last event id'
   statement: 'A block with an id field and no data yields no event, but its id is the last event id from its blank
     line on.'
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
@@ -1851,12 +1851,12 @@
   versions: [seed, later]
   since: seed
   title: 'An id is text, not a number'
-  statement: 'Any text without NUL, CR and LF is an id and comes back octet for octet: letters, leading zeros, signs,
+  statement: 'Any text without NUL, CR and LF is an id and comes back byte for byte: letters, leading zeros, signs,
     spaces inside, long digits and characters outside ASCII, encoded as UTF-8. A smaller number behind a larger one is
     the newer id.'
   source: 'HTML standard: 9.2.6 Interpreting an event stream; HTML standard: 9.2.4 The Last-Event-ID header'
   check: 'ids 007, -1, 9007199254740993, a b, and a snowman, each followed by the end: the next request carries the
-    same octets. ids 9, 5: it carries 5.'
+    same bytes. ids 9, 5: it carries 5.'
   notes: 'The seed''s cursor is the largest id seen (HTTP-011). The standard leaves the space of header values open;
     spaces at an end of the value do not survive HTTP and are not tested.'
 - id: EVENTBUS-WHATWG-023
@@ -1878,7 +1878,7 @@
   basis: stated
   versions: [seed, later]
   since: seed
-  title: 'retry with anything else is ignored'
+  title: 'A retry value that is not all ASCII digits is ignored'
   statement: 'A value with a sign, a point, a unit, a space inside or behind, letters or digits outside ASCII leaves
     the reconnection time as it was.'
   source: 'HTML standard: 9.2.6 Interpreting an event stream'
@@ -1892,7 +1892,7 @@
   basis: stated
   versions: [seed, later]
   since: seed
-  title: 'When the body ends the client asks again, at the same address'
+  title: 'The client reconnects to the same URL when the body ends'
   statement: 'The end of the body is no end of the source: after the reconnection time the client sends the same
     request anew, as often as that happens.'
   source: 'HTML standard: 9.2.3 Processing model'
@@ -1904,7 +1904,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: 'A connection that breaks is a connection that ended'
+  title: 'The client reconnects after a broken connection'
   statement: 'A reset, a close inside a chunk and a close before the announced length make the client reconnect as the
     end of the body does.'
   source: "HTML standard: 9.2.2 The EventSource interface; HTML standard: 9.2.3 Processing model"
@@ -1918,7 +1918,7 @@
   basis: stated
   versions: [seed, later]
   since: seed
-  title: 'A reconnecting client reports its last event id'
+  title: 'A reconnecting client sends Last-Event-ID'
   statement: 'If the last event id is not the empty string the next request carries it as Last-Event-ID. It stays over
     connections that bring no id, and over several reconnects.'
   source: 'HTML standard: 9.2.3 Processing model; HTML standard: 9.2.4 The Last-Event-ID header'
@@ -1944,7 +1944,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: 'A connection that gives no answer is tried again'
+  title: 'A reconnect that gets no response is retried'
   statement: 'A reconnect that is refused, reset or closed before a response is a network error: the client waits and
     tries again. It may wait longer each time.'
   source: "HTML standard: 9.2.2 The EventSource interface; HTML standard: 9.2.3 Processing model"
@@ -1958,7 +1958,7 @@
   basis: stated
   versions: [seed, later]
   since: seed
-  title: 'Any status but 200 fails the source for good'
+  title: 'A status other than 200 fails the connection without a reconnect'
   statement: 'After redirects, a response whose status is not 200 is not read as a stream, and the client does not
     reconnect. The user is told.'
   source: "HTML standard: 9.2.2 The EventSource interface; HTML standard: 9.2.3 Processing model"
@@ -1971,7 +1971,7 @@
   basis: stated
   versions: [seed, later]
   since: seed
-  title: '204 tells a client to stop'
+  title: 'Status 204 stops reconnecting'
   statement: 'A client that reconnects and gets 204 No Content does not ask again.'
   source: "HTML standard: 9.2.2 The EventSource interface; HTML standard: 9.2.1 Introduction"
   check: 'One good connection, its end, then 204: no further request.'
@@ -1982,7 +1982,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: 'Only text/event-stream is a stream'
+  title: 'A Content-Type other than text/event-stream fails the connection'
   statement: 'A 200 whose Content-Type is absent or has another essence fails the source for good. Letter case and
     parameters of the type do not matter.'
   source: "HTML standard: 9.2.2 The EventSource interface; HTML standard: 9.2.3 Processing model"
@@ -2008,7 +2008,7 @@
   basis: stated
   versions: [seed, later]
   since: seed
-  title: 'The request accepts text/event-stream'
+  title: 'The request may send Accept: text/event-stream'
   statement: 'A client may say Accept: text/event-stream; some servers answer with a stream only then.'
   source: 'HTML standard: 9.2.2 The EventSource interface'
   check: 'Look at the first request''s Accept header; only report.'
@@ -2018,7 +2018,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: 'The request asks caches to stand aside'
+  title: 'The request sends Cache-Control: no-cache or no-store'
   statement: 'The request is made as one that no cache answers: Cache-Control: no-cache or no-store.'
   source: 'HTML standard: 9.2.2 The EventSource interface'
   check: 'Look at the first request''s Cache-Control header.'
@@ -2029,7 +2029,7 @@
   basis: stated
   versions: [seed, later]
   since: seed
-  title: 'The source is open once the head is in'
+  title: 'The state is open as soon as a valid response header arrives'
   statement: 'With a 200 of the right type the source is announced as open, before and without any event; while it
     waits to reconnect it is connecting; after a failure it is closed.'
   source: 'HTML standard: 9.2.3 Processing model'
@@ -2041,7 +2041,7 @@
   basis: stated
   versions: [seed, later]
   since: seed
-  title: 'A closed source stays silent'
+  title: 'A closed client disconnects, delivers nothing and does not reconnect'
   statement: 'After its user has closed it a source ends its connection, delivers nothing more and does not
     reconnect.'
   source: 'HTML standard: 9.2.2 The EventSource interface'
@@ -2053,7 +2053,7 @@
   basis: derived
   versions: [seed, later]
   since: seed
-  title: 'A client may bound what it takes in'
+  title: 'A client may limit event size but delivers no truncated event'
   statement: 'The standard knows no limit of lines and events, and lets software have limits against exhaustion. An
     event is delivered whole or not at all: what is cut short is not delivered as if it were complete.'
   source: 'HTML standard: 2.1.8 Conformance classes; HTML standard: 9.2.6 Interpreting an event stream'
@@ -2097,7 +2097,7 @@
   basis: assay
   versions: [seed, later]
   since: seed
-  title: No line is one that browsers ignore
+  title: Every line is a comment or a valid data, event, id or retry field
   statement: "Each line is a comment or a data, event, id or retry field. An id has no NUL and a retry has only digits."
   source: "decision; background: HTML standard: 9.2.6 Interpreting an event stream"
   check: "Read a stream. Other lines are grammatical, but usually data that has lost its prefix."
@@ -2117,7 +2117,7 @@
   basis: assay
   versions: [seed, later]
   since: seed
-  title: An event does not wait for later ones
+  title: An event is sent without waiting for more output
   statement: "A published event is completed and sent without waiting for more output."
   source: "decision; background: HTML standard: 9.2.5 Parsing an event stream"
   check: "Publish one event, small or large. It counts as held back only if it stays away and then arrives as soon as more follow. Where nothing can be published, events that arrive over time pass, and events that arrive at once after a silence are inconclusive."
@@ -2128,7 +2128,7 @@
   basis: assay
   versions: [seed, later]
   since: seed
-  title: Compression does not hold events back
+  title: Compression does not delay events
   statement: "A client that accepts gzip, as browsers do, gets events as one does that does not."
   source: "decision; background: HTML standard: 9.2.5 Parsing an event stream; RFC 9110: section 8.4"
   check: "Compare a stream asked for with Accept-Encoding gzip with an uncompressed control. It passes only if its events are seen to arrive promptly."
@@ -2138,7 +2138,7 @@
   basis: assay
   versions: [seed, later]
   since: seed
-  title: Published text survives
+  title: Published text arrives unchanged, apart from line endings
   statement: "Text that a server accepts reaches a browser unchanged, except that CR LF and CR become LF."
   source: "decision; background: HTML standard: 9.2.6 Interpreting an event stream"
   check: "Publish line ends, leading spaces, non-ASCII and large text. A lost final line feed is lax; refusing and escaping are recorded."
@@ -2149,7 +2149,7 @@
   basis: assay
   versions: [seed, later]
   since: seed
-  title: Text cannot forge a field or an event
+  title: Published text cannot inject an id, a type or an event
   statement: "No published text sets the id or type of an event, or starts another event."
   source: "decision; background: HTML standard: 9.2.6 Interpreting an event stream"
   check: "Publish text that holds field lines and a blank line."
@@ -2181,7 +2181,7 @@
   basis: assay
   versions: [seed, later]
   since: seed
-  title: Issued ids can be resumed from
+  title: A server that sends ids replays missed events
   statement: "A server that gives its events ids replays what a client missed after one."
   source: "decision; background: HTML standard: 9.2.4 The Last-Event-ID header"
   check: "Miss events and resume. The standard does not require replay, so a profile can declare it unsupported."
@@ -2191,7 +2191,7 @@
   basis: assay
   versions: [seed, later]
   since: seed
-  title: A stalled reader does not hold up others
+  title: A stalled reader does not delay publishing or other streams
   statement: "A client that stops reading delays neither publishing nor other streams."
   source: "decision; background: EventBus document: Обязанности"
   check: "Stop reading one of two streams and publish 16 MB. It passes only if large events are accepted and arrive in full."
@@ -2201,7 +2201,7 @@
   basis: assay
   versions: [seed, later]
   since: seed
-  title: A stalled reader gets no silent gap
+  title: A stalled reader does not lose events silently
   statement: "A client that falls behind gets every event, an event that tells it of the gap, or the end of its stream."
   source: "decision; background: EventBus document: Обязанности"
   check: "Stop reading, publish 16 MB, and read on."

@@ -45,8 +45,8 @@ func ExampleCatalogue_Select() {
 	// STOMP-ERROR-002 MUST 1.1 disconnects after failed SEND or SUBSCRIBE
 	// STOMP-ERROR-003 SHOULD ERROR describes the problem
 	// STOMP-ERROR-004 SHOULD ERROR identifies the offending frame
-	// STOMP-ERROR-012 SHOULD An ERROR reaches the user
-	// STOMP-ERROR-013 SHOULD The end of the connection ends the session
+	// STOMP-ERROR-012 SHOULD A client should report an ERROR frame to the user
+	// STOMP-ERROR-013 SHOULD A client should report a closed connection and not hang
 	// STOMP-ERROR-014 MUST Valid frames are not refused
 	// unknown level "SHALL", known: MUST, SHOULD, MAY, REFERENCE
 }

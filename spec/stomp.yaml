@@ -13,7 +13,7 @@
 # versions   the versions a law holds in. Codec and client session take the version as a parameter.
 # notes      contradictions between the texts and the reading taken; "lax" is the verdict of that name: accepted, but tolerant or odd.
 #
-# In quoted byte samples \n \r \t \0 are the octets LF CR TAB NUL and \\ is one backslash octet. "Deadline" and "window" are
+# In quoted byte samples \n \r \t \0 are the bytes LF CR TAB NUL and \\ is one backslash byte. "Deadline" and "window" are
 # settings of the run; 5000 ms to see EOF after ERROR and 300 ms to see that nothing arrives are the usual ones.
 # ---- FRAME
 - id: STOMP-FRAME-001
@@ -22,7 +22,7 @@
   level: MUST
   basis: stated
   title: "Frame layout"
-  statement: "A frame is one command line, zero or more header lines, one blank line, zero or more body octets and exactly one terminating NUL octet (0x00), in that order."
+  statement: "A frame is one command line, zero or more header lines, one blank line, zero or more body bytes and exactly one terminating NUL byte (0x00), in that order."
   source: "STOMP 1.0/1.1/1.2 spec: Augmented BNF, frame rule"
   check: "Decode 'SEND\\ndestination:/q\\n\\nhi\\0' to command SEND, 1 header, body 'hi'; the same bytes without the blank line or without the NUL at EOF must not yield a frame."
   notes: "The DISCONNECT and RECEIPT examples printed in the 1.1/1.2 DISCONNECT section omit the blank line; the grammar wins."
@@ -62,7 +62,7 @@
   level: MUST
   basis: stated
   title: "Commands are case sensitive"
-  statement: "A command is matched octet for octet; a name that differs only in letter case is a different, unknown command."
+  statement: "A command is matched byte for byte; a name that differs only in letter case is a different, unknown command."
   source: "STOMP 1.1/1.2 spec: STOMP Frames"
   check: "'send', 'Send' and 'SENd' must not be processed as SEND (no MESSAGE results), while 'SEND' is."
   notes: "1.0 does not say so; apply the same test there as informational."
@@ -84,7 +84,7 @@
   statement: "In 1.0 and 1.1 a line ends at LF alone; a CR before that LF is line data (part of the command or header value), not part of the terminator."
   source: "STOMP 1.0/1.1 spec: Augmented BNF (LF, header-value)"
   check: "In 1.1 mode 'x:a\\r\\n' yields the value 'a' plus CR, and 'SEND\\r\\n' is not the command SEND; a peer that strips the CR is lax."
-  notes: "Handshake octets are read before the version is known: the reference uses the EOL rule of the highest version offered up to the end of CONNECTED."
+  notes: "Handshake bytes are read before the version is known: the reference uses the EOL rule of the highest version offered up to the end of CONNECTED."
 - id: STOMP-FRAME-008
   role: codec
   versions: ["1.2"]
@@ -100,8 +100,8 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: derived
-  title: "NUL in command or header bytes is fatal"
-  statement: "While a command or header line is being read, the octet 0x00 is rejected at once, before any line-length check and without waiting for the EOL."
+  title: "NUL in a command or header line is fatal"
+  statement: "While a command or header line is being read, the byte 0x00 is rejected at once, before any line-length check and without waiting for the EOL."
   source: "MoonSTOMP boundaries: Protocol and backends; moonstomp decoder.mbt"
   check: "Feeding 'SEND\\nx\\0' fails on the NUL itself; 'SEND\\n\\n\\0' (NUL as terminator) passes."
   notes: "The ABNF character classes do not exclude NUL from headers; a third-party peer that accepts it is lax, not failed."
@@ -178,7 +178,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: stated
-  title: "A failing feed returns no events"
+  title: "A feed call that fails returns no events"
   statement: "If any byte of a feed call is invalid or over a limit, the whole call fails and none of the frames or heart-beats completed earlier in that same call are returned."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (Decoder row); moonstomp decoder.mbt"
   check: "Feed 'ACK\\nid:a\\n\\n\\0BAD\\n' in one call: error and zero events; fed as two calls the first returns the ACK frame."
@@ -187,7 +187,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: stated
-  title: "A failed decoder stays failed and holds nothing"
+  title: "After an error the decoder drops its buffers and fails every call"
   statement: "After any error the decoder is permanently unusable: its line, header and body buffers are emptied and every later feed (even an empty chunk or a valid frame) and every later end call fails."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (Decoder row); moonstomp decoder.mbt"
   check: "After one error call feed(''), feed('\\n'), feed(valid frame) and end(); all four must fail; retained line, header and body counts are 0 after an error in each phase."
@@ -196,7 +196,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: derived
-  title: "Clean end succeeds once and spends the decoder"
+  title: "end() succeeds only between frames, and later calls fail"
   statement: "end() succeeds only in command position with an empty line buffer; after a successful end any further feed or end call fails."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (Decoder row); moonstomp decoder.mbt"
   check: "end() on a fresh decoder and right after a NUL or EOL passes; a second end() and a following feed fail."
@@ -205,7 +205,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: derived
-  title: "Truncation is detected in every phase"
+  title: "end() detects truncation anywhere in a frame"
   statement: "end() fails if the stream stops inside a command line (even a lone CR), a header line, the header block, the body or before the NUL that must follow a counted body."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (Decoder row); moonstomp decoder.mbt"
   check: "Feed each of 'S', '\\r', 'SEND\\n', 'SEND\\nx:v\\n', 'SEND\\n\\na', 'SEND\\ncontent-length:3\\n\\na\\0', 'SEND\\ncontent-length:0\\n\\n' then end(): all fail."
@@ -217,7 +217,7 @@
   title: "Encoder writes canonical LF frames"
   statement: "The encoder ends every line with LF, keeps header order including repeats, and writes nothing after the terminating NUL."
   source: "MoonSTOMP boundaries: Protocol and backends; moonstomp headers.mbt"
-  check: "encode(SEND, [], 'a\\0b') equals 'SEND\\ncontent-length:3\\n\\na\\0b\\0' octet for octet."
+  check: "encode(SEND, [], 'a\\0b') equals 'SEND\\ncontent-length:3\\n\\na\\0b\\0' byte for byte."
 - id: STOMP-FRAME-022
   role: codec
   versions: ["1.0", "1.1", "1.2"]
@@ -235,7 +235,7 @@
   title: "Encode/decode round trip"
   statement: "For every frame the encoder accepts, decoding its bytes with sufficient limits gives back the same command, the same ordered headers and the same body, the only allowed difference being one appended automatic content-length header."
   source: "MoonSTOMP boundaries: Protocol and backends; moonstomp property tests"
-  check: "Property test over generated frames (Unicode, escapes, repeats, binary bodies of 0 to 4096 octets): decode(encode(f)) equals f modulo the appended header, and exactly one frame and no residue result."
+  check: "Property test over generated frames (Unicode, escapes, repeats, binary bodies of 0 to 4096 bytes): decode(encode(f)) equals f modulo the appended header, and exactly one frame and no residue result."
 - id: STOMP-FRAME-024
   role: codec
   versions: ["1.0", "1.1", "1.2"]
@@ -260,7 +260,7 @@
   versions: ["1.1", "1.2"]
   level: MAY
   basis: stated
-  title: "Server reaction to unlisted client frames"
+  title: "A server may answer an unknown command with ERROR"
   statement: "For a client frame outside the listed commands a server may answer with ERROR (in 1.2 followed by closing the connection)."
   source: "STOMP 1.1 spec: Once Connected; STOMP 1.2 spec: Client Frames"
   check: "After CONNECTED send 'BOGUS'; ERROR (1.2: then close) and silent tolerance both pass."
@@ -271,7 +271,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
   basis: stated
-  title: "Header line shape"
+  title: "A header line is name, colon, value"
   statement: "A header line is a non-empty name, a colon and a value; the first colon on the wire separates name and value, and a line without a colon or with nothing before it is invalid."
   source: "STOMP 1.0/1.1/1.2 spec: Augmented BNF, header"
   check: "'abc\\n' and ':v\\n' in header position fail; 'a:v\\n' passes."
@@ -282,7 +282,7 @@
   level: MUST
   basis: stated
   title: "Header value may be empty"
-  statement: "In 1.1 and 1.2 a header value of zero octets is legal and is different from an absent header."
+  statement: "In 1.1 and 1.2 a header value of zero bytes is legal and is different from an absent header."
   source: "STOMP 1.1/1.2 spec: Augmented BNF, header-value"
   check: "'SEND\\nx:\\n\\n\\0' decodes to header x with the empty string."
 - id: STOMP-HDR-003
@@ -291,9 +291,9 @@
   level: MUST
   basis: stated
   title: "1.0 header characters and non-empty values"
-  statement: "In 1.0 names and values consist of US-ASCII octets 0 to 127 except LF (names also except colon), and a value has at least one character."
+  statement: "In 1.0 names and values consist of US-ASCII bytes 0 to 127 except LF (names also except colon), and a value has at least one character."
   source: "STOMP 1.0 spec: Augmented BNF, header-name/header-value"
-  check: "A strict 1.0 encoder refuses an empty value and any octet above 127 in a header."
+  check: "A strict 1.0 encoder refuses an empty value and any byte above 127 in a header."
   notes: "Receivers commonly accept both. To accept or to emit either is lax; to emit an LF raw fails."
 - id: STOMP-HDR-004
   role: codec
@@ -320,7 +320,7 @@
   level: MUST
   basis: stated
   title: "Header names are case sensitive"
-  statement: "Header names are compared octet for octet; 'Destination' or 'Content-Length' never stands for the defined lower-case header."
+  statement: "Header names are compared byte for byte; 'Destination' or 'Content-Length' never stands for the defined lower-case header."
   source: "STOMP 1.1/1.2 spec: STOMP Frames; MoonSTOMP boundaries: Protocol and backends (frame row)"
   check: "'SEND\\nContent-Length:1\\n\\nabc\\0' yields body 'abc'; a SEND carrying only 'Destination' is treated as lacking destination."
 - id: STOMP-HDR-007
@@ -331,13 +331,13 @@
   title: "Never trim or pad headers"
   statement: "Leading and trailing spaces of names and values are data: receivers must not remove them and senders must not add them."
   source: "STOMP 1.1/1.2 spec: Value Encoding"
-  check: "Decode 'x:  v ' to '  v ' with 4 octets; a broker relays user header 'x' with spaces intact; 'destination ' (trailing space) is not 'destination'."
+  check: "Decode 'x:  v ' to '  v ' with 4 bytes; a broker relays user header 'x' with spaces intact; 'destination ' (trailing space) is not 'destination'."
 - id: STOMP-HDR-008
   role: codec
   versions: ["1.0"]
   level: MAY
   basis: derived
-  title: "1.0 padding around values"
+  title: "A 1.0 receiver may trim spaces around header values"
   statement: "The 1.0 examples pad values after the colon, so a 1.0 receiver may trim or keep surrounding spaces of header values."
   source: "STOMP 1.0 spec: SUBSCRIBE, example; STOMP 1.1 spec: Value Encoding (background)"
   check: "Send 'destination: /queue/a' in a 1.0 session; both outcomes pass and the observed behaviour is recorded as informational."
@@ -408,7 +408,7 @@
   title: "Body without content-type is binary"
   statement: "A receiver should treat the body as an opaque binary blob when no content-type header is present."
   source: "STOMP 1.1/1.2 spec: Header content-type"
-  check: "A MESSAGE without content-type and with body FF FE 00 (content-length 3) is delivered octet for octet with no text conversion."
+  check: "A MESSAGE without content-type and with body FF FE 00 (content-length 3) is delivered byte for byte with no text conversion."
 - id: STOMP-HDR-016
   role: codec
   versions: ["1.1", "1.2"]
@@ -446,14 +446,14 @@
   title: "Undefined escapes are fatal"
   statement: "Any backslash followed by a character outside the version's table (for example \\t, \\0, \\u, \\C, \\N, backslash space, or the colon or EOL behind a dangling backslash) must be treated as a fatal protocol error."
   source: "STOMP 1.1/1.2 spec: Value Encoding"
-  check: "For each of the 256 octets after a backslash only r(1.2), n, c and backslash pass; a server answers the others with ERROR and/or close and never delivers the message."
+  check: "For each of the 256 bytes after a backslash only r(1.2), n, c and backslash pass; a server answers the others with ERROR and/or close and never delivers the message."
   notes: "How a fatal protocol error is told is not said: a close without ERROR is judged by the law of the command, as STOMP-SEND-001."
 - id: STOMP-ESC-004
   role: codec
   versions: ["1.1", "1.2"]
   level: REFERENCE
   basis: derived
-  title: "A dangling backslash is an error of its own"
+  title: "A trailing backslash in a header name or value is an error"
   statement: "The reference splits a line before it looks for escapes, and fails at the unpaired backslash that ends a name or value."
   source: "MoonSTOMP boundaries: Protocol and backends; moonstomp headers.mbt"
   check: "'SEND\\na:v\\\\\\n' fails; 'SEND\\na:v\\\\\\\\\\n' passes with value 'v\\\\'; a name 'a\\\\' directly before the colon also fails."
@@ -463,8 +463,8 @@
   versions: ["1.2"]
   level: MUST
   basis: stated
-  title: "1.2 header encoding is the reverse table"
-  statement: "When encoding 1.2 headers CR, LF, colon and backslash in names and values must be written as the four two-octet escapes, and no other octet is escaped."
+  title: "1.2 encoders escape exactly CR, LF, colon and backslash"
+  statement: "When encoding 1.2 headers CR, LF, colon and backslash in names and values must be written as the four two-byte escapes, and no other byte is escaped."
   source: "STOMP 1.2 spec: Value Encoding"
   check: "encode(SEND) with name 'a:b' and value ' \\r \\n \\\\ ' gives the wire line 'a\\\\cb: \\\\r \\\\n \\\\\\\\ ' with spaces kept; output has no raw CR and one raw colon per header line."
 - id: STOMP-ESC-006
@@ -472,7 +472,7 @@
   versions: ["1.1"]
   level: MUST
   basis: stated
-  title: "1.1 header encoding is the reverse table"
+  title: "1.1 encoders escape LF, colon and backslash, but not CR"
   statement: "When encoding 1.1 headers LF, colon and backslash are escaped; CR has no escape and is written raw, never as backslash r."
   source: "STOMP 1.1 spec: Value Encoding"
   check: "Encode a 1.1 value containing CR, LF, colon and backslash and compare with the golden bytes; backslash r must not occur, nor in what a 1.1 session is sent of a value that a 1.2 client escaped."
@@ -483,9 +483,9 @@
   level: MUST
   basis: stated
   title: "CONNECT and CONNECTED are never escaped or unescaped"
-  statement: "Headers of CONNECT and CONNECTED are written verbatim and read verbatim: a colon in a value and a backslash anywhere are ordinary octets and never an escape error, in any version."
+  statement: "Headers of CONNECT and CONNECTED are written verbatim and read verbatim: a colon in a value and a backslash anywhere are ordinary bytes and never an escape error, in any version."
   source: "STOMP 1.1/1.2 spec: Value Encoding"
-  check: "encode(CONNECT) with login 'a\\\\b:c' contains 'login:a\\\\b:c'; 'CONNECT\\nlogin:a\\\\t:b\\n' decodes to the 5 octets 'a\\\\t:b'; 'CONNECTED\\nserver:x\\\\\\n' keeps its backslash."
+  check: "encode(CONNECT) with login 'a\\\\b:c' contains 'login:a\\\\b:c'; 'CONNECT\\nlogin:a\\\\t:b\\n' decodes to the 5 bytes 'a\\\\t:b'; 'CONNECTED\\nserver:x\\\\\\n' keeps its backslash."
   notes: "The 1.1/1.2 ABNF excludes raw colons from values; the prose exception for these two frames is taken as normative. It speaks of who writes them: a peer that refuses or decodes an escape in one that it reads is lax. In 1.0, which has no escapes, it fails STOMP-ESC-010."
 - id: STOMP-ESC-008
   role: codec
@@ -501,7 +501,7 @@
   versions: ["1.1", "1.2"]
   level: REFERENCE
   basis: derived
-  title: "STOMP frames use escaping"
+  title: "Headers of the STOMP command are escaped"
   statement: "The STOMP command is not in the unescaped set: its headers are escaped and unescaped like those of any other frame."
   source: "STOMP 1.1/1.2 spec: Value Encoding; moonstomp frame.mbt"
   check: "'STOMP\\nlogin:a\\\\cb\\n' decodes to 'a:b'; 'STOMP\\nlogin:a\\\\tb\\n' is fatal."
@@ -514,7 +514,7 @@
   title: "1.0 has no escapes"
   statement: "In 1.0 a backslash is an ordinary character in every frame: decoders do not unescape and encoders do not escape."
   source: "STOMP 1.0 spec: Augmented BNF, header-value"
-  check: "In a 1.0 session 'x:a\\\\nb\\\\c' is delivered with the same 6 value octets, and a CONNECT of 1.0 alone with a backslash in a header is answered with CONNECTED."
+  check: "In a 1.0 session 'x:a\\\\nb\\\\c' is delivered with the same 6 value bytes, and a CONNECT of 1.0 alone with a backslash in a header is answered with CONNECTED."
 - id: STOMP-ESC-011
   role: codec
   versions: ["1.0"]
@@ -540,10 +540,10 @@
   level: MUST
   basis: stated
   title: "Only SEND, MESSAGE and ERROR may have a body"
-  statement: "In 1.1 and 1.2 all other commands must have zero body octets."
+  statement: "In 1.1 and 1.2 all other commands must have zero body bytes."
   source: "STOMP 1.1 spec: Value Encoding; STOMP 1.2 spec: Body"
   check: "'ACK\\nid:a\\n\\nx\\0' fails no later than its NUL; encode(ACK, body 'x') fails; both pass with an empty body."
-  notes: "The texts bind the sender: a receiver that takes such a frame is lax. The reference reports this at the terminating NUL after counting the octets against the body limit; failing earlier is acceptable."
+  notes: "The texts bind the sender: a receiver that takes such a frame is lax. The reference reports this at the terminating NUL after counting the bytes against the body limit; failing earlier is acceptable."
 - id: STOMP-BODY-002
   role: server
   versions: ["1.0"]
@@ -558,28 +558,28 @@
   versions: ["1.1", "1.2"]
   level: MUST
   basis: stated
-  title: "content-length octets are read blindly"
-  statement: "If content-length is present, exactly that number of octets is taken as the body, whatever they are, including NUL, LF and non-UTF-8 octets."
+  title: "content-length sets the body size, whatever the body contains"
+  statement: "If content-length is present, exactly that number of bytes is taken as the body, whatever they are, including NUL, LF and non-UTF-8 bytes."
   source: "STOMP 1.1/1.2 spec: Header content-length"
-  check: "content-length:5 with body 00 61 FF 0D 0A yields those 5 octets; an embedded NUL does not end the frame."
-  notes: "1.0 words the same rule as should: there a body that is cut at a NUL is lax. No text says what becomes of a negative number: a receiver that takes the body up to its NUL is lax, one that takes octets of another frame fails."
+  check: "content-length:5 with body 00 61 FF 0D 0A yields those 5 bytes; an embedded NUL does not end the frame."
+  notes: "1.0 words the same rule as should: there a body that is cut at a NUL is lax. No text says what becomes of a negative number: a receiver that takes the body up to its NUL is lax, one that takes bytes of another frame fails."
 - id: STOMP-BODY-004
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
   basis: stated
-  title: "A counted body is still followed by NUL"
-  statement: "The octet directly after the counted body must be NUL; any other octet there is a framing error."
+  title: "NUL must follow a body of content-length bytes"
+  statement: "The byte directly after the counted body must be NUL; any other byte there is a framing error."
   source: "STOMP 1.0 spec: SEND, content-length; STOMP 1.1/1.2 spec: Header content-length"
-  check: "'SEND\\ncontent-length:1\\n\\nab\\0' and 'SEND\\ncontent-length:1\\n\\naX' fail at the second body octet; 'SEND\\ncontent-length:1\\n\\na\\0' passes."
-  notes: "The specs require the NUL of the sender and name no reaction of the receiver: a peer that delivers the counted octets, or skips to the next NUL, is lax. The reference delivers nothing."
+  check: "'SEND\\ncontent-length:1\\n\\nab\\0' and 'SEND\\ncontent-length:1\\n\\naX' fail at the second body byte; 'SEND\\ncontent-length:1\\n\\na\\0' passes."
+  notes: "The specs require the NUL of the sender and name no reaction of the receiver: a peer that delivers the counted bytes, or skips to the next NUL, is lax. The reference delivers nothing."
 - id: STOMP-BODY-005
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
   basis: stated
   title: "Without content-length the first NUL ends the frame"
-  statement: "If no content-length header is present the body ends at the first NUL octet after the blank line."
+  statement: "If no content-length header is present the body ends at the first NUL byte after the blank line."
   source: "STOMP 1.0 spec: SEND/MESSAGE/ERROR; STOMP 1.1/1.2 spec: Augmented BNF"
   check: "'SEND\\ndestination:/q\\n\\nab\\0\\n' yields body 'ab' and then an EOL."
 - id: STOMP-BODY-006
@@ -588,7 +588,7 @@
   level: MUST
   basis: stated
   title: "A body with NUL requires content-length"
-  statement: "A frame whose body contains a NUL octet must include a content-length header."
+  statement: "A frame whose body contains a NUL byte must include a content-length header."
   source: "STOMP 1.1/1.2 spec: Header content-length"
   check: "Every emitted frame whose application body contains NUL carries content-length; the encoder given body 'a\\0b' adds content-length:3."
 - id: STOMP-BODY-007
@@ -605,8 +605,8 @@
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
   basis: stated
-  title: "content-length counts body octets only"
-  statement: "The value is the number of octets of the body, not characters, and excludes the blank line, the terminating NUL and later EOLs."
+  title: "content-length counts body bytes only"
+  statement: "The value is the number of bytes of the body, not characters, and excludes the blank line, the terminating NUL and later EOLs."
   source: "STOMP 1.0 spec: SEND, content-length; STOMP 1.1/1.2 spec: Header content-length"
   check: "A body of two 3-byte characters has content-length 6; a captured value of body size plus 1 (counting the NUL) fails in every version."
   notes: "Some historic 1.0 peers counted the NUL; tolerate on input, as lax, only if the session says 1.0."
@@ -629,14 +629,14 @@
   statement: "The value must be one or more ASCII digits (leading zeros allowed, only the number matters); an empty value, sign, space, tab, hex, point, list or non-ASCII digit is fatal at the blank line."
   source: "MoonSTOMP boundaries: Protocol and backends; moonstomp frame.mbt"
   check: "'', '+1', '-1', ' 1', '1 ', '0x1', '1.0', '1,1' and U+FF11 fail; '0', '17', '0005' and a 30-digit zero-padded 3 pass."
-  notes: "The specs define no grammar for the number. In 1.0 mode surrounding spaces are removed first (STOMP-HDR-008). A third party that reads +5 as 5 obeys it (informational); one that reads a space before the 5 as nothing trims a value, and is lax by STOMP-HDR-007; one that accepts -1 fails STOMP-BODY-003, as no body has that number of octets."
+  notes: "The specs define no grammar for the number. In 1.0 mode surrounding spaces are removed first (STOMP-HDR-008). A third party that reads +5 as 5 obeys it (informational); one that reads a space before the 5 as nothing trims a value, and is lax by STOMP-HDR-007; one that accepts -1 fails STOMP-BODY-003, as no body has that number of bytes."
 - id: STOMP-BODY-011
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: derived
-  title: "content-length zero"
-  statement: "content-length:0 gives an empty body and the very next octet after the blank line must be NUL."
+  title: "content-length:0 means an empty body"
+  statement: "content-length:0 gives an empty body and the very next byte after the blank line must be NUL."
   source: "MoonSTOMP boundaries: Protocol and backends; moonstomp decoder.mbt"
   check: "'SEND\\ncontent-length:0\\n\\n\\0' passes; 'SEND\\ncontent-length:0\\n\\nx\\0' fails at 'x'."
 - id: STOMP-BODY-012
@@ -662,10 +662,10 @@
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
   basis: derived
-  title: "Body octets are opaque"
-  statement: "Body octets are transported unchanged: no escaping, no EOL conversion, no trimming and no UTF-8 validation."
+  title: "Body bytes are opaque"
+  statement: "Body bytes are transported unchanged: no escaping, no EOL conversion, no trimming and no UTF-8 validation."
   source: "STOMP 1.1/1.2 spec: Protocol Overview; Header content-type; MoonSTOMP boundaries: Protocol and backends (frame row)"
-  check: "Encode then decode bodies holding all 256 octet values, CR LF pairs, backslashes and invalid UTF-8: octet-identical in every version."
+  check: "Encode then decode bodies holding all 256 byte values, CR LF pairs, backslashes and invalid UTF-8: byte-identical in every version."
 - id: STOMP-BODY-015
   role: codec
   versions: ["1.0"]
@@ -674,7 +674,7 @@
   title: "1.0 RECEIPT body is empty"
   statement: "In 1.0 a RECEIPT frame has an empty body although the grammar would allow content."
   source: "STOMP 1.0 spec: RECEIPT"
-  check: "All captured RECEIPT frames have zero body octets and, if present, content-length 0."
+  check: "All captured RECEIPT frames have zero body bytes and, if present, content-length 0."
   notes: "1.1 repeats the sentence; 1.1 and 1.2 are covered by the general body rule."
 # ---- LIMIT
 - id: STOMP-LIMIT-001
@@ -682,19 +682,19 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: stated
-  title: "Line limit 8192 octets, CR counted, LF not"
-  statement: "By default one command or header line may hold at most 8192 octets before its LF; a CR that precedes the LF is counted, the LF is not."
+  title: "Line limit 8192 bytes, CR counted, LF not"
+  statement: "By default one command or header line may hold at most 8192 bytes before its LF; a CR that precedes the LF is counted, the LF is not."
   source: "MoonSTOMP boundaries: Capacity and clock (Decoder row); moonstomp decoder.mbt"
-  check: "A header line of 8192 octets plus LF passes; 8193 octets fails; with CRLF 8191 octets plus CR passes and 8192 plus CR fails."
+  check: "A header line of 8192 bytes plus LF passes; 8193 bytes fails; with CRLF 8191 bytes plus CR passes and 8192 plus CR fails."
 - id: STOMP-LIMIT-002
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: derived
-  title: "Line limit is checked per octet on wire bytes"
-  statement: "The line limit counts raw wire octets (name, colon, escaped value) and the first octet beyond it fails at once, before the LF arrives."
+  title: "The line limit counts wire bytes and fails on the first byte over it"
+  statement: "The line limit counts raw wire bytes (name, colon, escaped value) and the first byte beyond it fails at once, before the LF arrives."
   source: "MoonSTOMP boundaries: Capacity and clock (Decoder row); moonstomp decoder.mbt"
-  check: "Feed 8193 non-LF octets and no LF: the last one fails; a value whose escaped form has 8193 octets fails although its decoded form is shorter; with limit 4 'SEND' passes and 'SENDS' fails."
+  check: "Feed 8193 non-LF bytes and no LF: the last one fails; a value whose escaped form has 8193 bytes fails although its decoded form is shorter; with limit 4 'SEND' passes and 'SENDS' fails."
 - id: STOMP-LIMIT-003
   role: codec
   versions: ["1.0", "1.1", "1.2"]
@@ -709,17 +709,17 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: stated
-  title: "Body limit 1048576 octets"
-  statement: "By default a body may have at most 1048576 octets; without content-length the octet number 1048577 fails on arrival."
+  title: "Body limit 1048576 bytes"
+  statement: "By default a body may have at most 1048576 bytes; without content-length the byte number 1048577 fails on arrival."
   source: "MoonSTOMP boundaries: Capacity and clock (Decoder row); moonstomp decoder.mbt"
-  check: "A NUL-terminated body of 1048576 octets passes; one octet more fails before the NUL; the counted form with content-length:1048576 passes."
+  check: "A NUL-terminated body of 1048576 bytes passes; one byte more fails before the NUL; the counted form with content-length:1048576 passes."
 - id: STOMP-LIMIT-005
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: derived
   title: "Declared length over the limit fails before the body"
-  statement: "A first content-length greater than the body limit is fatal at the blank line, before any body octet is read or allocated, and arbitrarily long digit strings must not overflow."
+  statement: "A first content-length greater than the body limit is fatal at the blank line, before any body byte is read or allocated, and arbitrarily long digit strings must not overflow."
   source: "MoonSTOMP boundaries: Capacity and clock (Decoder row); moonstomp decoder.mbt"
   check: "content-length:1048577 fails on the blank line's LF; 2147483648, 18446744073709551617 and a 1000-digit number fail the same way with no large allocation."
 - id: STOMP-LIMIT-006
@@ -748,16 +748,16 @@
   title: "Client decoder uses the default limits"
   statement: "The decoder inside the client session always uses the default limits (8192, 128, 1048576, 1024); client capacity options do not change them."
   source: "MoonSTOMP boundaries: Capacity and clock (Decoder row); moonstomp client.mbt"
-  check: "A client built with capacity 1 still accepts a 1048576-octet MESSAGE and closes on 1048577."
+  check: "A client built with capacity 1 still accepts a 1048576-byte MESSAGE and closes on 1048577."
 - id: STOMP-LIMIT-009
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: stated
-  title: "Outbound header pair limit 2047 octets"
-  statement: "For each header given to client send, the UTF-8 octets of name plus value before escaping (colon and EOL not counted) must not exceed 2047."
+  title: "Outbound header pair limit 2047 bytes"
+  statement: "For each header given to client send, the UTF-8 bytes of name plus value before escaping (colon and EOL not counted) must not exceed 2047."
   source: "MoonSTOMP boundaries: Capacity and clock (client outbound row); moonstomp client.mbt"
-  check: "A pair of 2047 raw octets passes even if escaping doubles it; 2048 is rejected with state and records unchanged; a 3-byte character counts as 3."
+  check: "A pair of 2047 raw bytes passes even if escaping doubles it; 2048 is rejected with state and records unchanged; a 3-byte character counts as 3."
 - id: STOMP-LIMIT-010
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
@@ -772,16 +772,16 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: stated
-  title: "Outbound body limit 1048576 octets"
-  statement: "Client send rejects a body larger than 1048576 octets before producing any bytes."
+  title: "Outbound body limit 1048576 bytes"
+  statement: "Client send rejects a body larger than 1048576 bytes before producing any bytes."
   source: "MoonSTOMP boundaries: Capacity and clock (client outbound row); moonstomp client.mbt"
-  check: "SEND with 1048576 octets returns bytes; with 1048577 fails and the session stays Active."
+  check: "SEND with 1048576 bytes returns bytes; with 1048577 fails and the session stays Active."
 - id: STOMP-LIMIT-012
   role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: stated
-  title: "Bare encoder has no capacity limits"
+  title: "The stand-alone encoder has no size limits"
   statement: "The stand-alone encoder applies syntax checks only and accepts frames above the client outbound and decoder limits."
   source: "MoonSTOMP boundaries: Protocol and backends (codec and session row); moonstomp headers.mbt"
   check: "encode with 200 headers and with a 2 MiB body succeeds while client send rejects both."
@@ -790,8 +790,8 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: derived
-  title: "Client-legal frames fit the default decoder"
-  statement: "Every frame accepted by client send can be decoded by a decoder with default limits (worst case per line 2 x 2047 + 1 = 4095 octets)."
+  title: "The default decoder accepts every frame that the client can send"
+  statement: "Every frame accepted by client send can be decoded by a decoder with default limits (worst case per line 2 x 2047 + 1 = 4095 bytes)."
   source: "MoonSTOMP boundaries: Capacity and clock; moonstomp client.mbt"
   check: "Property test: generate frames at the outbound limits with all-escaped values; default decoding never fails."
 - id: STOMP-LIMIT-014
@@ -844,7 +844,7 @@
   versions: ["1.1", "1.2"]
   level: SHOULD
   basis: stated
-  title: "Server limits end in ERROR and close"
+  title: "Exceeding a server limit should lead to ERROR and close"
   statement: "A server may limit header count, header line length and body size; when one is exceeded it should send ERROR and then close the connection."
   source: "STOMP 1.1/1.2 spec: Size Limits"
   check: "Send 100000 headers, a 16 MiB header line and an oversized body; pass if accepted, or ERROR then close; close without ERROR is a SHOULD violation; hang or crash fails."
@@ -855,8 +855,8 @@
   level: REFERENCE
   basis: stated
   kind: document
-  title: "Limits are not a total memory promise"
-  statement: "Per-frame and per-feed limits bound counts and octets of one frame or call, not total memory, the summed size of a returned batch, peak RSS or CPU time; the caller controls chunk size and retained results."
+  title: "Limits apply per frame or call, not to total memory"
+  statement: "Per-frame and per-feed limits bound counts and bytes of one frame or call, not total memory, the summed size of a returned batch, peak RSS or CPU time; the caller controls chunk size and retained results."
   source: "MoonSTOMP boundaries: Capacity and clock (estimates row)"
   check: "Report and documentation review: no stated memory, throughput or CPU guarantee is derived from these limits."
   notes: "It binds what documents say: the comments of packages frame and client repeat it where the limits are."
@@ -914,7 +914,7 @@
   versions: ["1.1", "1.2"]
   level: SHOULD
   basis: stated
-  title: "Clients keep using CONNECT"
+  title: "Clients should send CONNECT rather than STOMP"
   statement: "1.1 and 1.2 clients should send the CONNECT command rather than STOMP so that 1.0 servers still understand them."
   source: "STOMP 1.1/1.2 spec: CONNECT or STOMP Frame"
   check: "The default configuration of the client under test emits CONNECT; STOMP by default is a SHOULD violation."
@@ -943,7 +943,7 @@
   versions: ["1.1", "1.2"]
   level: MAY
   basis: stated
-  title: "Unknown virtual host"
+  title: "An unknown virtual host may be defaulted or rejected"
   statement: "If host matches no known virtual host, a server supporting virtual hosts may use a default host or reject the connection."
   source: "STOMP 1.1/1.2 spec: CONNECT or STOMP Frame"
   check: "CONNECT with host:no-such-host.invalid must end in CONNECTED or in ERROR/close within the deadline; silence fails."
@@ -1076,7 +1076,7 @@
   versions: ["1.2"]
   level: MUST
   basis: stated
-  title: "No common version in 1.2"
+  title: "Without a common version a 1.2 server sends ERROR and closes"
   statement: "If there is no common version a 1.2 server must send an ERROR frame and then close the connection."
   source: "STOMP 1.2 spec: Protocol Negotiation"
   check: "accept-version:9.9 gives ERROR, then EOF within the deadline, and never CONNECTED."
@@ -1086,7 +1086,7 @@
   versions: ["1.1", "1.2"]
   level: SHOULD
   basis: derived
-  title: "Negotiation ERROR in 1.1 and its content"
+  title: "A failed negotiation should get an ERROR that lists the supported versions"
   statement: "A 1.1 server without a common version should answer ERROR; in 1.1 and 1.2 that ERROR should resemble the example: a version header with a comma list of supported versions and a text/plain explanation."
   source: "STOMP 1.1/1.2 spec: Protocol Negotiation"
   check: "accept-version:9.9 yields ERROR whose version header lists real versions; a missing ERROR (1.1) or header is a SHOULD violation; CONNECTED fails."
@@ -1096,10 +1096,10 @@
   level: REFERENCE
   basis: derived
   title: "Version rules switch right after CONNECTED"
-  statement: "Octets following the CONNECTED frame are decoded with the rules of the negotiated version, even when they arrive in the same chunk."
+  statement: "Bytes following the CONNECTED frame are decoded with the rules of the negotiated version, even when they arrive in the same chunk."
   source: "STOMP 1.1/1.2 spec: Protocol Negotiation; MoonSTOMP boundaries: Preface (multi-version candidate)"
-  check: "One chunk with CONNECTED version:1.1 and an ERROR whose message value is 'a\\\\rb' must fail; with version:1.2 it decodes to 'a\\rb'; with version:1.0 it stays 4 octets."
-  notes: "Decoding a whole chunk before the session sees CONNECTED would apply the wrong table. Octets before CONNECTED ends use the rules of the highest offered version."
+  check: "One chunk with CONNECTED version:1.1 and an ERROR whose message value is 'a\\\\rb' must fail; with version:1.2 it decodes to 'a\\rb'; with version:1.0 it stays 4 bytes."
+  notes: "Decoding a whole chunk before the session sees CONNECTED would apply the wrong table. Bytes before CONNECTED ends use the rules of the highest offered version."
 - id: STOMP-NEGOTIATE-007
   role: reference-client
   versions: ["1.2"]
@@ -1125,7 +1125,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
   basis: derived
-  title: "The client speaks the version that was chosen"
+  title: "The client uses the version named in CONNECTED"
   statement: "After CONNECTED the client writes and reads frames by the rules of the version that CONNECTED names, 1.0 if it names none, whatever it offered besides."
   source: "STOMP 1.1/1.2 spec: Protocol Negotiation"
   check: "A client offers several versions; for each the scripted server chooses it, and the client's next SEND with a colon in a header value is escaped as that version does."
@@ -1155,7 +1155,7 @@
   versions: ["1.1", "1.2"]
   level: MUST
   basis: stated
-  title: "Interval is MAX, zero disables"
+  title: "The heart-beat interval is the larger of the two values; 0 disables it"
   statement: "Client-to-server interval is 0 if cx or sy is 0, else MAX(cx,sy); server-to-client interval is 0 if sx or cy is 0, else MAX(sx,cy)."
   source: "STOMP 1.1/1.2 spec: Heart-beating"
   check: "(cx,cy,sx,sy) = (10,20,30,40) gives 40 and 30; (0,20,0,40) gives 0 and 0; (5,0,5,7) gives 7 and 0."
@@ -1164,17 +1164,17 @@
   versions: ["1.1", "1.2"]
   level: MUST
   basis: stated
-  title: "Server keeps its heart-beat promise"
+  title: "The server sends data at least once per heart-beat interval"
   statement: "If the server-to-client interval is n > 0 the server must put new data on the connection at least every n ms, sending an EOL when it has no frame."
   source: "STOMP 1.1/1.2 spec: Heart-beating"
-  check: "Negotiate n and stay idle for 10 n: the largest gap between received octets is at most n plus the configured tolerance (default 100 ms)."
+  check: "Negotiate n and stay idle for 10 n: the largest gap between received bytes is at most n plus the configured tolerance (default 100 ms)."
   notes: "A single overrun is inconclusive: the law fails only if a second run shows one too."
 - id: STOMP-HEARTBEAT-005
   role: client
   versions: ["1.1", "1.2"]
   level: MUST
   basis: stated
-  title: "Client keeps its heart-beat promise"
+  title: "The client sends data at least once per heart-beat interval"
   statement: "If the client-to-server interval is n > 0 the client must put new data on the connection at least every n ms, sending an EOL when it has no frame."
   source: "STOMP 1.1/1.2 spec: Heart-beating"
   check: "A scripted server negotiates n, stays silent except for its own beats and measures the largest gap over 10 n against n plus tolerance."
@@ -1185,9 +1185,9 @@
   level: MUST
   basis: stated
   title: "1.1 heart-beat is a single LF"
-  statement: "In 1.1 a heart-beat is exactly one octet 0x0A."
+  statement: "In 1.1 a heart-beat is exactly one byte 0x0A."
   source: "STOMP 1.1 spec: Heart-beating"
-  check: "In an idle 1.1 session the octets between frames are only 0x0A; a CR fails."
+  check: "In an idle 1.1 session the bytes between frames are only 0x0A; a CR fails."
   notes: "1.2 permits LF or CRLF; the reference always writes one LF."
 - id: STOMP-HEARTBEAT-007
   role: codec
@@ -1195,9 +1195,9 @@
   level: MUST
   basis: derived
   title: "Any received data proves liveness"
-  statement: "Any new octets count as a sign of life, including an incomplete frame, so a peer trickling a large frame must not be timed out."
+  statement: "Any new bytes count as a sign of life, including an incomplete frame, so a peer trickling a large frame must not be timed out."
   source: "STOMP 1.1/1.2 spec: Heart-beating"
-  check: "Send one SEND frame octet by octet with gaps below n for longer than 3 n: the connection stays open and the message is delivered."
+  check: "Send one SEND frame byte by byte with gaps below n for longer than 3 n: the connection stays open and the message is delivered."
   notes: "It binds both sides, hence the role that both share."
 - id: STOMP-HEARTBEAT-008
   role: server
@@ -1223,7 +1223,7 @@
   versions: ["1.1", "1.2"]
   level: REFERENCE
   basis: derived
-  title: "A beat is due at exactly the send interval"
+  title: "A heart-beat is due at exactly the send interval"
   statement: "With send interval s > 0 a beat is due when now minus time of last sent data is >= s, both measured from the receipt of CONNECTED at the start."
   source: "MoonSTOMP boundaries: Capacity and clock (clock row); moonstomp heartbeat.mbt"
   check: "CONNECTED at t=0, s=10: tick(9) returns nothing, tick(10) returns one LF."
@@ -1232,7 +1232,7 @@
   versions: ["1.1", "1.2"]
   level: REFERENCE
   basis: derived
-  title: "The peer is dead only beyond interval plus tolerance"
+  title: "The peer times out only after the interval plus the tolerance"
   statement: "With receive interval r > 0 the peer is timed out when now minus time of last received data is > r + 100 ms (strictly greater, default tolerance)."
   source: "MoonSTOMP boundaries: Capacity and clock (clock row); moonstomp heartbeat.mbt"
   check: "Last data at t=100, r=10: tick(210) passes, tick(211) fails and the state is Closed with all records cleared."
@@ -1250,16 +1250,16 @@
   versions: ["1.1", "1.2"]
   level: REFERENCE
   basis: derived
-  title: "Timeout wins over a due beat; one LF per tick"
+  title: "A timeout takes precedence over a due heart-beat; at most one LF per tick"
   statement: "If a tick finds the peer dead it fails and returns no bytes even when a beat is due; otherwise a tick returns at most one LF however many intervals passed."
   source: "MoonSTOMP boundaries: Capacity and clock (clock row); moonstomp client.mbt"
-  check: "s=10, r=10: tick(1000) without received data fails; with data received at 1000, tick(1000) returns exactly one octet."
+  check: "s=10, r=10: tick(1000) without received data fails; with data received at 1000, tick(1000) returns exactly one byte."
 - id: STOMP-HEARTBEAT-014
   role: reference-client
   versions: ["1.1", "1.2"]
   level: REFERENCE
   basis: derived
-  title: "Timer refresh rules"
+  title: "What restarts the send and receive timers"
   statement: "Each successful client send or emitted beat restarts the send timer; each non-empty received chunk, even a partial frame, restarts the receive timer; an empty chunk restarts nothing."
   source: "MoonSTOMP boundaries: Capacity and clock (clock row); moonstomp client.mbt"
   check: "receive('M') at 100 keeps the peer alive until 210; receive('') at 100 does not; a SEND at 9 moves the next beat from 10 to 19."
@@ -1268,7 +1268,7 @@
   versions: ["1.1", "1.2"]
   level: REFERENCE
   basis: derived
-  title: "Beat bookkeeping"
+  title: "tick records a heart-beat as sent; polling the clock does not"
   statement: "Polling the bare clock does not mark a beat as sent (it stays due until sent data is recorded), while client tick records the beat as sent when it returns the LF."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client send row: tick is local intent); moonstomp heartbeat.mbt, client.mbt"
   check: "clock.poll(10) twice reports due twice; client.tick(10) then client.tick(10) returns LF then nothing; if the LF cannot be written the caller must fail the session."
@@ -1277,7 +1277,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: derived
-  title: "No beats outside an Active negotiated session"
+  title: "Heart-beats are sent only in an Active session that negotiated them"
   statement: "No beat is emitted before CONNECTED, while Disconnecting, after close, in a 1.0 session, or when the negotiated send interval is 0."
   source: "MoonSTOMP boundaries: Preface (0.1.2 tick rule); moonstomp client.mbt"
   check: "tick in Fresh, Connecting and Disconnecting at any later time returns empty; with 0,0 negotiated tick never returns an LF and never times out."
@@ -1287,7 +1287,7 @@
   versions: ["1.1", "1.2"]
   level: MAY
   basis: derived
-  title: "EOLs without negotiated heart-beats"
+  title: "A client may send EOLs without negotiating heart-beats"
   statement: "A client may send EOLs between frames although no heart-beats were negotiated."
   source: "STOMP 1.1/1.2 spec: Augmented BNF; Heart-beating"
   check: "Answer with heart-beat:0,0 and count the EOLs of an idle session."
@@ -1307,7 +1307,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: derived
-  title: "Time regression in send is a rejection"
+  title: "send is rejected if time goes backwards"
   statement: "client send with a time below the last accepted one fails, returns no bytes and leaves state, records and clock unchanged."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client send row); moonstomp client.mbt"
   check: "After tick(10) in Fresh, send(CONNECT, 9) fails with state Fresh and send(CONNECT, 10) passes."
@@ -1316,7 +1316,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: derived
-  title: "Time regression in receive or tick closes"
+  title: "receive and tick close the session if time goes backwards"
   statement: "receive or tick with a time below the last accepted one fails and closes the session in Fresh, Connecting, Active and Disconnecting alike."
   source: "MoonSTOMP boundaries: Preface (0.1.2 tick rule); moonstomp client.mbt"
   check: "CONNECT at 100 then tick(99) gives Closed; CONNECT at 100 then CONNECTED at 99 gives Closed; DISCONNECT at 10 then tick(9) gives Closed with 0 pending receipts."
@@ -1325,7 +1325,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: stated
-  title: "Every live tick advances time, Closed ticks are inert"
+  title: "tick advances the clock in every state except Closed"
   statement: "tick validates and advances the clock in every state except Closed, but beats and timeouts happen only in Active; in Closed it returns empty bytes for any time value, with no error and no effect."
   source: "MoonSTOMP boundaries: Preface (0.1.2 tick rule); moonstomp client.mbt"
   check: "CONNECT at 100, tick(101) returns empty, then receive at 100 fails and closes; afterwards tick(-1), tick(0) and tick(5) return empty without error."
@@ -1394,9 +1394,9 @@
   level: MUST
   basis: derived
   title: "Message body is conveyed unchanged"
-  statement: "The MESSAGE body contains the contents of the SEND body, octet for octet."
+  statement: "The MESSAGE body contains the contents of the SEND body, byte for byte."
   source: "STOMP 1.0/1.1/1.2 spec: MESSAGE"
-  check: "Bodies of 0, 1, 65536 octets and all 256 octet values with content-length arrive identical."
+  check: "Bodies of 0, 1, 65536 bytes and all 256 byte values with content-length arrive identical."
   notes: "No text says that content-type is passed on. From 1.1 a MESSAGE should have one that describes its body, so losing or changing it is lax; 1.0 does not know the header, and the choice is recorded."
 - id: STOMP-SEND-005
   role: reference-client
@@ -1412,7 +1412,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: stated
-  title: "Business semantics are not checked or promised"
+  title: "The client does not inspect bodies or guarantee delivery"
   statement: "The client does not inspect MIME body semantics, create broker queues, or promise persistence, redelivery, dead-lettering, ordering after recovery or exactly-once delivery."
   source: "MoonSTOMP boundaries: Protocol and backends (business semantics row)"
   check: "A body that contradicts its content-type is sent unchanged; reports and documents contain none of the listed promises."
@@ -1421,7 +1421,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
   basis: derived
-  title: "A client's SEND names its destination"
+  title: "A client sends one SEND per message, in order, to the given destination"
   statement: "A client that sends a message puts one SEND frame on the connection for it, with the destination that its user gave, in the order in which the user sent."
   source: "STOMP 1.0/1.1/1.2 spec: SEND"
   check: "A user sends to several destinations, and several messages to one; the scripted server sees one SEND for each, with that destination, in that order."
@@ -1431,10 +1431,10 @@
   versions: ["1.1", "1.2"]
   level: MUST
   basis: derived
-  title: "A client passes its user's headers on"
+  title: "A client sends user headers unchanged"
   statement: "Headers that a user adds to a message stand in the SEND, with the names and values that the user gave once they are decoded."
   source: "STOMP 1.1/1.2 spec: SEND, Repeated Header Entries"
-  check: "A user adds headers; the scripted server decodes each of them to the octets given."
+  check: "A user adds headers; the scripted server decodes each of them to the bytes given."
   notes: "Where a library has no way to add headers there is nothing to check."
 - id: STOMP-SEND-009
   role: server
@@ -1565,7 +1565,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: stated
-  title: "Id with unsettled deliveries is not reusable"
+  title: "A subscription id cannot be reused while it has unacknowledged messages"
   statement: "A subscription id cannot be subscribed again while any delivery recorded under that id is unsettled, even if the old subscription is gone."
   source: "MoonSTOMP boundaries: Capacity and clock (session records row); moonstomp client.mbt"
   check: "Two unsettled messages on s, UNSUBSCRIBE s, SUBSCRIBE s rejected with 2 pending; after a cumulative ACK of the last one SUBSCRIBE s passes."
@@ -1594,7 +1594,7 @@
   versions: ["1.1", "1.2"]
   level: MUST
   basis: derived
-  title: "A MESSAGE goes to the subscription that it names"
+  title: "A client routes MESSAGE by its subscription header"
   statement: "A client hands a MESSAGE to the subscription whose id its subscription header holds, whatever its destination, and to no other."
   source: "STOMP 1.1/1.2 spec: SUBSCRIBE id Header; MESSAGE"
   check: "Two subscriptions, also to one destination; messages for each in turn are shown under the id that they name."
@@ -1604,7 +1604,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
   basis: derived
-  title: "A client's SUBSCRIBE names destination and id"
+  title: "A client's SUBSCRIBE carries destination and, from 1.1, id"
   statement: "SUBSCRIBE carries the destination that the user gave and, from 1.1, a non-empty id."
   source: "STOMP 1.0/1.1/1.2 spec: SUBSCRIBE"
   check: "A user subscribes in each version; the scripted server sees the destination and, from 1.1, an id."
@@ -1613,7 +1613,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
   basis: derived
-  title: "A client asks for the ack mode that its user chose"
+  title: "A client's SUBSCRIBE carries the ack mode that the user chose"
   statement: "The ack header of SUBSCRIBE is the mode that the user chose, in the spelling of the version; for auto it may be absent."
   source: "STOMP 1.0 spec: SUBSCRIBE; STOMP 1.1/1.2 spec: SUBSCRIBE ack Header"
   check: "A user subscribes in each mode that the version has; the scripted server sees that value, or none for auto."
@@ -1624,7 +1624,7 @@
   versions: ["1.1", "1.2"]
   level: MUST
   basis: stated
-  title: "UNSUBSCRIBE names an existing id"
+  title: "UNSUBSCRIBE carries the id of an existing subscription"
   statement: "In 1.1/1.2 UNSUBSCRIBE must carry an id equal to that of an existing subscription of the connection."
   source: "STOMP 1.1/1.2 spec: UNSUBSCRIBE"
   check: "Every captured UNSUBSCRIBE id matches an open subscription; a server given an unknown id may answer ERROR or ignore it (informational)."
@@ -1642,7 +1642,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
   basis: stated
-  title: "No messages after removal"
+  title: "No MESSAGE after a subscription is removed"
   statement: "Once a subscription is removed the connection receives no further MESSAGE for it."
   source: "STOMP 1.0/1.1/1.2 spec: UNSUBSCRIBE"
   check: "UNSUBSCRIBE with receipt; after its RECEIPT send 100 messages to the destination: none is delivered to the old id within the window."
@@ -1689,7 +1689,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: stated
-  title: "Delivered messages stay acknowledgeable"
+  title: "Delivered messages can still be acknowledged after UNSUBSCRIBE"
   statement: "Removing a subscription by either form keeps its pending deliveries, which can still be ACKed or NACKed with their original cumulative or individual meaning."
   source: "MoonSTOMP boundaries: Unsubscribe and failure; moonstomp client.mbt"
   check: "client mode: deliver a, b; UNSUBSCRIBE without receipt; ACK b settles both (0 pending)."
@@ -1708,7 +1708,7 @@
   versions: ["1.0"]
   level: MUST
   basis: stated
-  title: "A 1.0 client's UNSUBSCRIBE names id or destination"
+  title: "A 1.0 client's UNSUBSCRIBE carries id or destination"
   statement: "A 1.0 UNSUBSCRIBE carries the destination of the subscription or, if the subscription had one, its id."
   source: "STOMP 1.0 spec: UNSUBSCRIBE"
   check: "A user ends a subscription; the scripted 1.0 server sees one of the two, with the value of the SUBSCRIBE."
@@ -1718,7 +1718,7 @@
   versions: ["1.0"]
   level: MUST
   basis: stated
-  title: "1.0 ACK names message-id"
+  title: "1.0 ACK carries message-id"
   statement: "A 1.0 ACK must carry message-id equal to that of the MESSAGE; transaction is optional."
   source: "STOMP 1.0 spec: ACK"
   check: "A scripted 1.0 server checks each ACK: message-id equals a delivered one; a server given no message-id answers ERROR."
@@ -1727,7 +1727,7 @@
   versions: ["1.1"]
   level: MUST
   basis: stated
-  title: "1.1 ACK and NACK name message-id and subscription"
+  title: "1.1 ACK and NACK carry message-id and subscription"
   statement: "A 1.1 ACK or NACK must carry message-id equal to that of the MESSAGE and subscription equal to the subscription's id; transaction is optional."
   source: "STOMP 1.1 spec: ACK; NACK"
   check: "Captured 1.1 ACK/NACK have both headers with matching values; a server given only one of them must not settle the message."
@@ -1736,7 +1736,7 @@
   versions: ["1.2"]
   level: MUST
   basis: stated
-  title: "1.2 ACK and NACK name the ack value"
+  title: "1.2 ACK and NACK carry the MESSAGE's ack value as id"
   statement: "A 1.2 ACK or NACK must carry id equal to the ack header of the MESSAGE, not its message-id; transaction is optional."
   source: "STOMP 1.2 spec: ACK; NACK"
   check: "A scripted 1.2 server uses ack values different from message-id; every ACK/NACK id equals the ack value."
@@ -1754,7 +1754,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: MAY
   basis: derived
-  title: "Server reaction to an unknown ACK"
+  title: "A server may ignore an unknown ACK or answer with ERROR"
   statement: "No version defines the reaction to an ACK or NACK whose identifiers match no unsettled message, or belong to an auto subscription; ERROR (then close in 1.2) or ignoring are both conforming."
   source: "STOMP 1.0/1.1/1.2 spec: ACK; ERROR"
   check: "ACK an invented id with a receipt: pass on RECEIPT or on ERROR; settling another message or hanging fails; record the choice."
@@ -1772,7 +1772,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: derived
-  title: "Settlement scope"
+  title: "Which pending deliveries an ACK or NACK removes"
   statement: "Outside a transaction ACK or NACK removes exactly the named delivery in client-individual mode; in client mode it removes it and every earlier delivery (arrival order) of the same subscription and nothing of other subscriptions."
   source: "MoonSTOMP boundaries: Capacity and clock (session records row); moonstomp client.mbt"
   check: "client: deliver s:a, t:b, s:c; ACK c leaves exactly t:b pending. client-individual: deliver a, b; NACK b leaves a, ACK b then fails."
@@ -1849,7 +1849,7 @@
   versions: ["1.1", "1.2"]
   level: REFERENCE
   basis: derived
-  title: "NACK settles locally like ACK and promises nothing"
+  title: "The client tracks NACK like ACK and does not guarantee redelivery"
   statement: "Locally NACK has the same validation, cumulative, staging and removal rules as ACK; the library never presents it as a retry or redelivery guarantee."
   source: "MoonSTOMP boundaries: Protocol and backends (business semantics and real compatibility rows); moonstomp client.mbt"
   check: "Run the ACK record tests with NACK in place of ACK and compare pending counts; documents contain no retry promise."
@@ -1887,7 +1887,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: SHOULD
   basis: stated
-  title: "Transactional ACK belongs to the transaction"
+  title: "A transactional ACK should take effect only on COMMIT"
   statement: "An ACK (1.1/1.2 also NACK) with a transaction header should take effect only on COMMIT and have no effect after ABORT."
   source: "STOMP 1.0/1.1/1.2 spec: ACK; BEGIN"
   check: "ACK in tx, ABORT, drop connection, resubscribe: redelivery passes; loss is a SHOULD violation unless the broker profile lists it as a known limitation."
@@ -1896,7 +1896,7 @@
   versions: ["1.1", "1.2"]
   level: MUST
   basis: stated
-  title: "Unfinished transactions are aborted at the end"
+  title: "Open transactions are aborted on DISCONNECT or connection failure"
   statement: "Transactions not committed are implicitly aborted when the client sends DISCONNECT or the connection fails."
   source: "STOMP 1.1/1.2 spec: BEGIN"
   check: "SEND in tx then (a) DISCONNECT, (b) socket reset: another client observes no message within the window."
@@ -1923,7 +1923,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: derived
-  title: "COMMIT removes, ABORT restores"
+  title: "COMMIT removes staged deliveries; ABORT restores them"
   statement: "COMMIT removes the deliveries staged in that transaction; ABORT makes them acknowledgeable again; deliveries staged in other transactions are unaffected by either."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client send row); moonstomp client.mbt"
   check: "Stage a in tx1 and b in tx2 (client-individual); COMMIT tx1 leaves 1 pending with b still staged; ABORT tx2 allows ACK b."
@@ -1932,7 +1932,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
   basis: stated
-  title: "BEGIN, COMMIT and ABORT of a client name their transaction"
+  title: "A client's BEGIN, COMMIT and ABORT carry the transaction id"
   statement: "Each of the three carries a non-empty transaction header, and COMMIT and ABORT that of a BEGIN that is still open."
   source: "STOMP 1.0/1.1/1.2 spec: BEGIN, COMMIT, ABORT"
   check: "A user opens and ends two transactions in turn and crosswise; the scripted server sees matching values."
@@ -1941,7 +1941,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
   basis: derived
-  title: "What belongs to a transaction names it"
+  title: "SEND, ACK and NACK carry a transaction header only when part of that transaction"
   statement: "A SEND, ACK or NACK that a user puts into a transaction carries its id in the transaction header, and one that the user does not carries none."
   source: "STOMP 1.0/1.1/1.2 spec: SEND, ACK, BEGIN"
   check: "A user sends and acknowledges inside and outside of an open transaction; the scripted server sees the header exactly inside."
@@ -1954,13 +1954,13 @@
   title: "Receipt request is answered"
   statement: "Any client frame other than CONNECT may carry receipt with an arbitrary value; once the frame is processed the server sends one RECEIPT whose receipt-id equals that value, and no RECEIPT otherwise."
   source: "STOMP 1.0 spec: Receipt; RECEIPT; STOMP 1.1/1.2 spec: Header receipt; RECEIPT"
-  check: "Attach receipts (incl. Unicode, spaces and, in 1.1/1.2, escaped colons) to each client command; exactly one RECEIPT per value returns, octet-equal after unescaping; none without request and none for a frame answered by ERROR."
+  check: "Attach receipts (incl. Unicode, spaces and, in 1.1/1.2, escaped colons) to each client command; exactly one RECEIPT per value returns, byte-equal after unescaping; none without request and none for a frame answered by ERROR."
 - id: STOMP-RECEIPT-002
   role: server
   versions: ["1.2"]
   level: SHOULD
   basis: stated
-  title: "RECEIPT is cumulative for reception"
+  title: "A 1.2 RECEIPT confirms that all earlier frames were received"
   statement: "In 1.2 a RECEIPT also means that all previous frames of the connection have been received, and the server should go on processing them if the client disconnects."
   source: "STOMP 1.2 spec: RECEIPT"
   check: "SEND 100 messages without receipt and one with; after its RECEIPT reset the socket: all 101 messages are eventually delivered to a consumer."
@@ -1988,7 +1988,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: derived
-  title: "Unsolicited receipt closes"
+  title: "An unsolicited RECEIPT closes the session"
   statement: "A RECEIPT whose receipt-id is missing, empty, unknown or already answered fails receive and closes the session."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client receive row); moonstomp client.mbt"
   check: "RECEIPT without receipt-id, with receipt-id:unknown, and a repeated RECEIPT r each give Closed and cleared records."
@@ -1998,7 +1998,7 @@
   level: REFERENCE
   basis: stated
   kind: document
-  title: "Receipt is protocol feedback only"
+  title: "A receipt confirms processing, not storage or delivery"
   statement: "A receipt is reported as protocol processing feedback and never as business success, durable storage or delivery to a consumer."
   source: "MoonSTOMP boundaries: Protocol and backends (business semantics row)"
   check: "API names, reports and documents for the receipt event contain no persistence or delivery claim."
@@ -2008,7 +2008,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
   basis: derived
-  title: "A RECEIPT confirms the frame that it names"
+  title: "A client matches each RECEIPT to its frame by receipt-id"
   statement: "A client takes a RECEIPT as the confirmation of the frame whose receipt header held its receipt-id, decoded as the version says, and of no other frame, in whatever order receipts come."
   source: "STOMP 1.0/1.1/1.2 spec: RECEIPT"
   check: "Receipts asked for in one order and given in another are told under the right ids; a RECEIPT for another id completes nothing."
@@ -2121,7 +2121,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: SHOULD
   basis: assay
-  title: "An ERROR reaches the user"
+  title: "A client should report an ERROR frame to the user"
   statement: "A client should let its user know of an ERROR frame, with its headers and body, and treat the session as over when the server closes the connection after it."
   source: "decision; background: STOMP 1.0/1.1/1.2 spec: ERROR"
   check: "A scripted server sends ERROR with message header and body and closes: the client shows both, or at least fails; a client that shows nothing at all breaks the law."
@@ -2131,7 +2131,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: SHOULD
   basis: assay
-  title: "The end of the connection ends the session"
+  title: "A client should report a closed connection and not hang"
   statement: "When the server closes or resets the connection, a client should let its user know within its own deadlines, and no call should hang."
   source: "decision; background: STOMP 1.2 spec: Connection Lingering, ERROR"
   check: "A scripted server closes, half closes or resets at any point; the client's next receive, or the call that was waiting, fails or tells within the deadline."
@@ -2194,7 +2194,7 @@
   statement: "DISCONNECT with a receipt moves Active to Disconnecting: all sends are rejected, MESSAGE, ERROR and other RECEIPT frames are still processed, and the matching RECEIPT is delivered as event and then closes and clears the session."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table; moonstomp client.mbt"
   check: "DISCONNECT(bye): state Disconnecting, send(SEND) fails; RECEIPT r1 and a MESSAGE pass; RECEIPT bye gives Receipt event and Closed with 0 records; a frame after it in the same chunk fails receive."
-  notes: "As after ERROR (STOMP-ERROR-007), EOLs behind that RECEIPT are events, an unfinished frame does no harm, and invalid octets fail the feed."
+  notes: "As after ERROR (STOMP-ERROR-007), EOLs behind that RECEIPT are events, an unfinished frame does no harm, and invalid bytes fail the feed."
 - id: STOMP-DISCONNECT-006
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
@@ -2209,7 +2209,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: stated
-  title: "Convenience disconnect always stops"
+  title: "The transport's disconnect call cleans up whether or not the receipt arrives"
   statement: "The transport's disconnect call stops timer, socket, waiters and queue whether its receipt arrives, times out or fails."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (waitFor timeout row); moonstomp transport/tcp.cjs"
   check: "Answered, unanswered (5 s) and reset cases all end Closed with no timer, no waiter and a closed socket."
@@ -2247,7 +2247,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: stated
-  title: "Success is local intent; transport failure must fail the session"
+  title: "The caller must fail the session if returned bytes cannot be written"
   statement: "Bytes returned by send or tick mean recorded local intent only; if they cannot be written in full the owner must call fail and must not reuse the session."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client send row)"
   check: "Inject a write error: the session is Closed, no further bytes are produced and the same operation is not retried on the old connection."
@@ -2256,7 +2256,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: stated
-  title: "fail clears everything"
+  title: "fail closes the session and clears all state"
   statement: "fail moves any state to Closed and empties subscriptions, pending unsubscribes, transactions, receipts, deliveries, the heart-beat clock and decoder buffers."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client receive/tick row); moonstomp client.mbt"
   check: "Fill every record kind and half a frame, call fail: all counters are 0, state Closed, decoder unusable; calling fail again is harmless."
@@ -2265,7 +2265,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: stated
-  title: "Any receive or tick error closes and clears"
+  title: "Any receive or tick error closes the session and clears its state"
   statement: "Every error from receive (syntax, limit, sequence, unknown subscription, time) or tick (time, timeout) leaves the session Closed with all records cleared and returns no events."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client receive/tick row); moonstomp client.mbt"
   check: "For each error cause: state Closed, 0 records, and valid frames earlier in the same chunk are not delivered."
@@ -2283,7 +2283,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: derived
-  title: "Unexpected commands"
+  title: "Commands that send and receive accept when Active"
   statement: "When Active, send accepts only SEND, SUBSCRIBE, UNSUBSCRIBE, ACK, NACK, BEGIN, COMMIT, ABORT, DISCONNECT; receive accepts only MESSAGE, RECEIPT, ERROR and blank lines, anything else closes."
   source: "MoonSTOMP boundaries: Protocol and backends (codec and session row); moonstomp client.mbt"
   check: "send(CONNECT), send(STOMP), send(MESSAGE) are rejected in Active; receiving SEND or CONNECTED in Active gives Closed."
@@ -2292,7 +2292,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: stated
-  title: "end always closes"
+  title: "end always closes the session"
   statement: "end (peer EOF) closes and clears the session in every case; it additionally reports an error if the stream stopped inside a frame or line, or if the decoder was already spent."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (client receive/tick row); moonstomp client.mbt"
   check: "Active at a frame boundary: end succeeds, state Closed; after 'MESS' end fails, state Closed; end on a failed session reports an error."
@@ -2322,7 +2322,7 @@
   level: REFERENCE
   basis: derived
   title: "Event queue byte budget 4 MiB of JSON"
-  statement: "The sum of compact-JSON UTF-8 sizes of queued events must not exceed 4194304 bytes; equality is allowed, one byte more closes. Event JSON has event, and id or frame{command, headers[[name,value]], body[octet numbers]}."
+  statement: "The sum of compact-JSON UTF-8 sizes of queued events must not exceed 4194304 bytes; equality is allowed, one byte more closes. Event JSON has event, and id or frame{command, headers[[name,value]], body[byte numbers]}."
   source: "MoonSTOMP boundaries: Capacity and clock (Node event waiting row); moonstomp transport/tcp.cjs, bridge/main.mbt"
   check: "A queued receipt event for id r costs 28 bytes: with budget 28 it is queued, with 27 it closes; consuming an event returns its bytes to the budget."
 - id: STOMP-WAIT-003
@@ -2330,10 +2330,10 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: stated
-  title: "JSON budget is not a body budget"
-  statement: "A legal 1 MiB body may not fit the queue: 1048576 octets of value 255 cost 4194305 bytes for the body array alone, so such messages need a waiter registered beforehand."
+  title: "A legal body can exceed the event queue's byte budget"
+  statement: "A legal 1 MiB body may not fit the queue: 1048576 bytes of value 255 cost 4194305 bytes for the body array alone, so such messages need a waiter registered beforehand."
   source: "MoonSTOMP boundaries: Capacity and clock (estimates row)"
-  check: "That MESSAGE closes the connection when nobody waits and is delivered when a matching waiter exists; a 1 MiB body of octet 65 (3145729 bytes) is queued."
+  check: "That MESSAGE closes the connection when nobody waits and is delivered when a matching waiter exists; a 1 MiB body of byte 65 (3145729 bytes) is queued."
 - id: STOMP-WAIT-004
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
@@ -2349,7 +2349,7 @@
   level: REFERENCE
   basis: stated
   title: "Write buffer limit 2 MiB"
-  statement: "A write is refused, closing the connection, if unsent buffered octets plus the new octets exceed 2097152; equality is allowed; an empty write does nothing."
+  statement: "A write is refused, closing the connection, if unsent buffered bytes plus the new bytes exceed 2097152; equality is allowed; an empty write does nothing."
   source: "MoonSTOMP boundaries: Capacity and clock (Node event waiting row); moonstomp transport/tcp.cjs"
   check: "With a peer that does not read, buffered total 2097152 passes and 2097153 closes with waiters rejected."
 - id: STOMP-WAIT-006
@@ -2366,7 +2366,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: stated
-  title: "Unobserved heart-beats are not queued"
+  title: "Heart-beats that no waiter matches are not queued"
   statement: "A heart-beat event that no waiter matches is dropped, after having refreshed liveness, and never occupies the queue."
   source: "MoonSTOMP boundaries: Capacity and clock (Node event waiting row); moonstomp transport/tcp.cjs"
   check: "Queue limit 1, 32 LFs then one MESSAGE: no overflow, the MESSAGE is the only queued event; a heart-beat waiter does receive one."
@@ -2412,7 +2412,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: stated
-  title: "Predicate error on the receive path closes"
+  title: "A predicate error on an arriving event closes the connection"
   statement: "If a registered predicate throws or returns a non-Boolean for an arriving event, the connection closes, all waiters are rejected and timer and queue are cleared; a rejected Promise it returned causes no unhandled rejection."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (predicate row); moonstomp transport/tcp.cjs"
   check: "A waiter with a failing predicate plus one MESSAGE: state Closed, no timer, no waiters, 0 bytes, socket closed, the failing wait rejected."
@@ -2451,7 +2451,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: stated
-  title: "Transport failures close everything"
+  title: "A transport failure closes the connection and rejects all waiters"
   statement: "A failure in transport send (even a core validation error, also inside the receipt call after its pre-checks), in parsing received data, in the queue or in the write buffer closes the connection, stops the timer, rejects all waiters and clears the queue."
   source: "MoonSTOMP boundaries: Unsubscribe and failure, failure table (TCP failure row); moonstomp transport/tcp.cjs"
   check: "transport.send(ACK unknown), a received bad frame, a queue overflow and a full write buffer each end Closed with 0 waiters, 0 queued events and no timer; core send(ACK unknown) stays Active."
@@ -2484,7 +2484,7 @@
   title: "Login and passcode options"
   statement: "connect accepts login and passcode and sends them only as CONNECT headers, unescaped; without these options the headers are absent."
   source: "MoonSTOMP boundaries: Protocol and backends (transport row, candidate)"
-  check: "Scripted peer sees login/passcode exactly when configured; a passcode with LF, CR or NUL fails before any octet is sent, one with a colon or backslash arrives unchanged."
+  check: "Scripted peer sees login/passcode exactly when configured; a passcode with LF, CR or NUL fails before any byte is sent, one with a colon or backslash arrives unchanged."
 - id: STOMP-TLS-002
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
@@ -2502,7 +2502,7 @@
   title: "No pre-connected socket in TLS options"
   statement: "TLS options that carry an already connected socket are rejected before any network activity."
   source: "MoonSTOMP boundaries: Protocol and backends (transport row, candidate)"
-  check: "Passing a socket (Go: a net.Conn) in the TLS options fails and no octet is written to it."
+  check: "Passing a socket (Go: a net.Conn) in the TLS options fails and no byte is written to it."
   notes: "In Go a TLS configuration carries no connection. The caller may hand over a TLS connection of its own instead; if that did not verify its peer it is refused, and nothing is written to it."
 - id: STOMP-TLS-004
   role: reference-client
@@ -2512,14 +2512,14 @@
   title: "CONNECT waits for the secure handshake"
   statement: "With TLS the CONNECT frame is written only after the TLS handshake and verification have completed."
   source: "MoonSTOMP boundaries: Protocol and backends (transport row, candidate)"
-  check: "A peer that accepts TCP but never answers the ClientHello receives no STOMP octets, and connect ends by its timeout."
+  check: "A peer that accepts TCP but never answers the ClientHello receives no STOMP bytes, and connect ends by its timeout."
 - id: STOMP-TLS-005
   role: reference-client
   versions: ["1.0", "1.1", "1.2"]
   level: REFERENCE
   basis: derived
   title: "Untrusted or misnamed peers get no credentials"
-  statement: "If the chain is untrusted or the host name does not match, connect fails, the session is Closed and no CONNECT octet (hence no credential) was sent."
+  statement: "If the chain is untrusted or the host name does not match, connect fails, the session is Closed and no CONNECT byte (hence no credential) was sent."
   source: "MoonSTOMP boundaries: Protocol and backends (transport row, candidate)"
   check: "Self-signed peer and peer with a certificate for another name: connect fails and the decrypted stream on the peer is empty; a trusted matching peer succeeds."
 - id: STOMP-TLS-006
@@ -2570,7 +2570,7 @@
   level: REFERENCE
   basis: derived
   kind: document
-  title: "Evidence kinds are kept apart"
+  title: "Reports label each result as in-process, scripted or from a real broker"
   statement: "Reports label each result as in-process, scripted peer or real broker with exact name, version and profile; scripted or historical results are never shown as current real-broker results, and every 'nothing arrived' result states its window (300 ms in the recorded runs)."
   source: "MoonSTOMP boundaries: Preface; Protocol and backends (real compatibility row)"
   check: "Report schema requires kind, broker version, profile and date for each result, and window > 0 for absence verdicts; a record lacking one is rejected."
@@ -2656,8 +2656,8 @@
   versions: ["1.2"]
   level: REFERENCE
   basis: derived
-  title: "Known lenient reference peer"
-  statement: "A peer that trims header spaces, accepts unknown escapes, accepts a signed content-length or accepts a wrong terminator octet differs from the reference in four known ways, and is lax in each."
+  title: "Four known leniencies of a peer are rated lax"
+  statement: "A peer that trims header spaces, accepts unknown escapes, accepts a signed content-length or accepts a wrong terminator byte differs from the reference in four known ways, and is lax in each."
   source: "MoonSTOMP boundaries: Protocol and backends (frame row); moonstomp docs/reference.zh-CN.md"
   check: "Differential run: exactly these four classes are reported as lax; any other difference is a finding."
 # ---- WS
@@ -2666,7 +2666,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
   basis: stated
-  title: "Fragmented messages are joined"
+  title: "Fragmented WebSocket messages are reassembled"
   statement: "Over WebSocket, a server reads a fragmented message as it reads an unfragmented one."
   source: "RFC 6455: section 5.4"
   check: "Send a SEND in three fragments, cut inside a character; it is delivered."
@@ -2685,7 +2685,7 @@
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
   basis: stated
-  title: "A ping between fragments"
+  title: "A ping between fragments is answered and the message still processed"
   statement: "A server answers a ping that comes between two fragments, and still processes the message."
   source: "RFC 6455: sections 5.4 and 5.5.2"
   check: "Ping after the first fragment of a SEND; the pong comes and the SEND is delivered."
@@ -2694,7 +2694,7 @@
   versions: ["1.1", "1.2"]
   level: MUST
   basis: derived
-  title: "A heart-beat in a message of its own"
+  title: "A WebSocket message of one EOL is a heart-beat"
   statement: "A WebSocket message that holds one EOL is a heart-beat and no error."
   source: "STOMP 1.1/1.2 spec: Heart-beating; RFC 6455: section 5.6"
   check: "Send an LF as a message; the session goes on."

@@ -37,7 +37,7 @@
     Table test: for each field, mutate type and each boundary +-1; expect accept or the error bad_frame as tabled.
   decision: true
   notes: >-
-    A known field with a value of another type is decoded and keeps its octets, so that CODEC-003 holds for it too; the frame is then bad_frame. A body that
+    A known field with a value of another type is decoded and keeps its bytes, so that CODEC-003 holds for it too; the frame is then bad_frame. A body that
     is no byte string, and a top-level key other than env and body, make no frame at all: 4004 (WIRE-006).
 
 - id: SUBSTRATE-WIRE-003
@@ -66,7 +66,7 @@
   role: peer
   level: MUST
   basis: derived
-  title: The body is opaque and rides binary with zero base64
+  title: The body is an opaque byte string, never base64-encoded
   statement: >-
     The body is a CBOR byte string (major type 2) holding the application bytes verbatim. The substrate never parses, re-encodes, base64-codes or otherwise
     transforms it, and never routes on it. An absent body and a zero-length body are distinct and preserved.
@@ -80,7 +80,7 @@
   role: peer
   level: MUST
   basis: derived
-  title: No wire flag carries finality; unknown envelope keys have no effect
+  title: There is no final flag on the wire; unknown envelope keys have no effect
   statement: >-
     There is no final flag on the wire. A decoder ignores unknown text keys in env (at most 8 of them); adding keys such as "final", "terminal" or "retryable"
     with any legal value never changes classification, routing, sequencing or the reply.
@@ -93,7 +93,7 @@
   role: receiver
   level: MUST
   basis: assay
-  title: Messages of the wrong form end the connection with 4004
+  title: Malformed or premature messages close the connection with 4004
   statement: >-
     A text WebSocket message, a codec failure, env.v present and different from the negotiated version (a value of another type is different), or any
     operation frame received before ready, ends the connection with close code 4004 (protocol_error). Nothing from that message is committed, acked, bounced
@@ -104,7 +104,7 @@
     Inject each case; assert close code, unchanged state digest, and that a following reconnect completes all pending ops.
   decision: true
   notes: >-
-    A v that is absent differs from nothing and is bad_frame (WIRE-003). The reference compares v before it looks at any other field. Before ready, octets
+    A v that is absent differs from nothing and is bad_frame (WIRE-003). The reference compares v before it looks at any other field. Before ready, bytes
     that are no strict CBOR and whole frames end with 4004; strict CBOR that is no frame and not the message of the stage ends with 4002 (HANDSHAKE-005).
 
 - id: SUBSTRATE-WIRE-007
@@ -180,7 +180,7 @@
   role: codec
   level: MUST
   basis: assay
-  title: The decoder is total, pure and does not alias its input
+  title: The decoder never panics, keeps no state and does not alias its input
   statement: >-
     For any byte string the decoder returns a frame or an error in time linear in the input, with no panic and no dependence on earlier inputs or map iteration
     order. Body and receipt stay unchanged when the caller later overwrites the input buffer.
@@ -207,7 +207,7 @@
   role: receiver
   level: MUST
   basis: stated
-  title: An @ in an address answers routing_not_supported
+  title: An address that contains @ gets routing_not_supported
   statement: >-
     A frame whose obj contains at least one "@" yields one terminal err with code routing_not_supported, whatever else is wrong with the address; no object
     is created and the frontier does not move.
@@ -220,7 +220,7 @@
   role: receiver
   level: MUST
   basis: assay
-  title: Any other address fault answers bad_address; local calls refuse at once
+  title: Any other invalid address gets bad_address; local calls fail at once
   statement: >-
     A frame whose obj fails the charset or length without containing "@" yields one terminal err bad_address. A reply to an address fault carries the op id
     and omits obj and objKind; any other bounce carries both only if both are valid in an err. So an invalid address is never echoed, stored or used as a
@@ -237,7 +237,7 @@
   role: peer
   level: MUST
   basis: stated
-  title: Addresses are matched, never parsed
+  title: Addresses are compared byte for byte, never parsed
   statement: >-
     Two addresses denote the same object iff their bytes are equal within one peer scope. "a", "a/", "a/b", "./a", "a//b" are five different objects; no
     case folding, no Unicode normalization, no prefix, parent or wildcard semantics.
@@ -324,7 +324,7 @@
   role: receiver
   level: MUST
   basis: assay
-  title: Ops for an object that is not yet accepted
+  title: While an object is opening, send and req get not_accepted
   statement: >-
     While an object is opening, the only op honoured from the opener is close (cancel). send or req yields terminal err not_accepted. Locally see OBJ-012.
   kind: function
@@ -337,7 +337,7 @@
   role: receiver
   level: MUST
   basis: assay
-  title: Opening a live name again, and open glare
+  title: Opening a name that is in use, and simultaneous opens
   statement: >-
     A fresh-id open for a name that is live here, or that the same opener has opening, is answered reject already_exists. If both sides have an unanswered
     open for one name, the open of the bytewise smaller peer id survives and the other is answered reject open_conflict.
@@ -398,7 +398,7 @@
   role: receiver
   level: MUST
   basis: assay
-  title: A close that crosses an open of this side changes nothing
+  title: A peer's close has no effect while a local open is unanswered
   statement: >-
     While an open of this side is unanswered, a close of the peer for that name is committed and acked, and changes neither the record nor a pending call.
     The local API refuses close for an object that the other side has opened and this one not answered, with not_live: reject is there for that.
@@ -415,7 +415,7 @@
   role: peer
   level: MUST
   basis: assay
-  title: The open that gave way in a glare is taken up again
+  title: The losing open of two simultaneous opens resumes if the winner ends
   statement: >-
     If the open that won under OBJ-006 is closed, rejected or killed while the own open that gave way is still unanswered, the record goes back to opening
     for the own open, as a new incarnation.
@@ -432,7 +432,7 @@
   role: sender
   level: MUST
   basis: assay
-  title: What the local API takes, by the state of the object
+  title: Which local calls are allowed in each object state
   statement: >-
     send and req: for a name without record they are queued, as objKind session unless another is asked for, and the peer says what it thinks of them; for
     opening or rejected not_live; for closed closed. open: for opening or live already_exists. close: without record, for rejected, and for opening by the
@@ -449,7 +449,7 @@
   role: peer
   level: MUST
   basis: derived
-  title: open / accept / reject establish or refuse; close terminates
+  title: open is answered by accept or reject; close ends the object
   statement: >-
     open goes opener to acceptor with name and objKind; exactly one accept or reject keyed to its id answers it and settles the opener's promise. close from
     either participant moves the object to closed on both sides once committed (authorized finality): on the closing side by its own enqueue, on the other
@@ -466,7 +466,7 @@
   role: peer
   level: MUST
   basis: stated
-  title: send is one-way and its ack is the hop delivery-ack
+  title: send is one-way and completes on its hop ack
   statement: >-
     A send has no end-to-end answer. The sender's promise resolves when the hop ack frees the row.
   kind: function
@@ -491,7 +491,7 @@
   role: receiver
   level: MUST
   basis: derived
-  title: chunk is declared but not wired
+  title: chunk is reserved and answered with unsupported
   statement: >-
     An inbound chunk that passes validation and the gate yields one terminal err unsupported; it is never buffered, committed or delivered, and no API sends
     it.
@@ -503,7 +503,7 @@
   role: peer
   level: MUST
   basis: derived
-  title: resync is an internal control seam
+  title: 'resync is internal: never delivered, stored, acked or bounced'
   statement: >-
     resync never reaches application code, never enters the ledger or outbox, has no id and is never acked or bounced.
   kind: function
@@ -514,7 +514,7 @@
   role: receiver
   level: MUST
   basis: assay
-  title: An unknown kind or objKind is refused once
+  title: An unknown kind or objKind gets one terminal err
   statement: >-
     A kind outside {open, accept, reject, close, send, ack, req, res, err, end, chunk, resync, establish, establish_ok, establish_fail} yields one terminal
     err bad_verb; an objKind outside session, queue (and stream on establish, establish_ok and establish_fail only) yields one terminal err unsupported.
@@ -532,7 +532,7 @@
   role: sender
   level: MUST
   basis: stated
-  title: One seq authority per object per direction
+  title: The outbox assigns consecutive seqs per object and direction
   statement: >-
     The outbox is the only assigner of seq for (object, direction). Ops get 1, 2, 3, ... in enqueue order with no gap, no repeat and no sharing with the
     other direction or with another object.
@@ -545,7 +545,7 @@
   role: receiver
   level: MUST
   basis: derived
-  title: In sequence passes through; ahead is buffered within the window
+  title: An op in sequence is committed; one ahead within the window is buffered
   statement: >-
     A fresh op whose predecessor is below the frontier and whose seq is at or above it is committed at once and nextExpected becomes seq+1. A fresh op ahead
     of that, with seq in [nextExpected, nextExpected+window] inclusive, is buffered and released in order when the gap fills.
@@ -571,7 +571,7 @@
   role: receiver
   level: MUST
   basis: assay
-  title: Window is 64 and beyond it is out_of_seq
+  title: An op beyond the window of 64 gets out_of_seq
   statement: >-
     window = 64. A fresh frame with seq > nextExpected+64 is not buffered and yields one terminal err out_of_seq. At most 64 frames and 1048576 body bytes
     per object and direction, and 16777216 bytes per peer, are buffered; past a byte cap the frame is dropped without reply.
@@ -584,7 +584,7 @@
   role: receiver
   level: MUST
   basis: stated
-  title: 'Below the frontier is a duplicate: re-ack only'
+  title: A seq below nextExpected is a duplicate and is only re-acked
   statement: >-
     A frame whose seq is below nextExpected is acked with its own receipt and is neither committed nor delivered, even when its id is no longer in the ledger.
     (In relay form the re-ack comes from the sink, see RELAY.)
@@ -599,7 +599,7 @@
   role: receiver
   level: MUST
   basis: stated
-  title: A gap older than 30 s asks for a bounded resync
+  title: A gap older than 30 s triggers a resync
   statement: >-
     While a gap persists for longer than 30 s the receiver sends resync naming its nextExpected.
   kind: liveness
@@ -610,7 +610,7 @@
   role: receiver
   level: MUST
   basis: assay
-  title: Gap timer edge, repetition and give-up
+  title: resync repeats every 30 s; three unanswered ones close the connection
   statement: >-
     The gap age runs on a monotonic clock from the arrival of the first buffered frame of that gap. At age 30000 ms nothing is sent; at the first tick with
     age > 30000 ms one resync is sent; then one per further 30000 ms; after the third unanswered resync the connection is closed with 4008. Filling the
@@ -627,7 +627,7 @@
   role: sender
   level: MUST
   basis: assay
-  title: Answering a resync is bounded and never re-mints
+  title: A resync retransmits at most the one in-flight frame, unchanged
   statement: >-
     On resync{fromSeq} with 1 <= fromSeq <= lastAssigned+1 the sender retransmits at most its one in-flight frame, unchanged (same id, seq, receipt). If
     every row below the head is already freed and head.seq > fromSeq it first sends resync{base: head.seq} (lastAssigned+1 when the outbox is empty); the
@@ -642,7 +642,7 @@
   role: peer
   level: MUST
   basis: assay
-  title: A purged seq is skipped by naming the predecessor
+  title: prev lets the receiver skip a purged seq
   statement: >-
     prev = seq of the nearest earlier row of this object and direction that was freed by an ack or an answer (0 if none); absent means seq-1. A sender sets
     prev explicitly exactly when it differs from seq-1. The receiver treats a frame as in sequence iff prev < nextExpected <= seq. An ack or an answer makes
@@ -659,7 +659,7 @@
   role: receiver
   level: MUST
   basis: derived
-  title: Sequencer state is in memory and a restart re-adopts the frontier
+  title: After a restart the first fresh op sets nextExpected
   statement: >-
     Sequencer state is volatile. After a restart the (object, direction) is unsynced: ledger duplicates are re-acked and leave it unsynced; the first fresh
     op is in sequence by definition and sets nextExpected = seq+1.
@@ -675,7 +675,7 @@
   role: peer
   level: MUST
   basis: assay
-  title: Outbox epoch change resets the frontier but not the ledger
+  title: A new outbox epoch resets nextExpected but not the dedupe ledger
   statement: >-
     hello carries an 8-byte random outbox epoch minted when the outbox store is created and persisted with it. If the remote epoch differs from the one
     the sequencer was built under, every (object, direction) of that peer becomes unsynced; ledger rows stay.
@@ -685,7 +685,7 @@
     Volatile sender restarts and reuses seq 1 with new ids: ops are delivered, not silently re-acked; mutant noepoch loses ops.
   decision: true
   notes: >-
-    An epoch of eight zero octets stands for none: no side is configured with it. A hello names no peer that is proven, so a listener whose peers share a
+    An epoch of eight zero bytes stands for none: no side is configured with it. A hello names no peer that is proven, so a listener whose peers share a
     store sends the one epoch of that store, and a listener whose peers each have a store sends one that is fresh for the process: who only claims an id
     must not have that peer's store opened for it (AUTH-008). A fresh epoch costs the other side its frontiers, which it adopts anew, and nothing else. An
     edge (RELAY-001) has a fresh one too.
@@ -731,7 +731,7 @@
   role: sender
   level: MUST
   basis: stated
-  title: Durable before the wire
+  title: Ops and answers are stored durably before they are sent
   statement: >-
     Every open, send, req, close and every answer (accept, reject, res, end, err answer) is durably queued, with its seq and id, before any of its bytes
     reach the link.
@@ -757,7 +757,7 @@
   role: sender
   level: MUST
   basis: stated
-  title: id is minted once and reused on every retry
+  title: An op's id is fixed at enqueue and reused on every retry
   statement: >-
     id is a producer-stable idempotency key: fixed at enqueue, stored with the row, reused on every resend, reconnect and restart, never per attempt.
   kind: invariant
@@ -768,20 +768,20 @@
   role: sender
   level: MUST
   basis: derived
-  title: Resend is the same frame
+  title: A resend by the same process is byte-identical
   statement: >-
     Within one process life every transmission of a row is byte-identical: same id, seq, prev, receipt, body.
   kind: invariant
   source: The two acknowledgment levels
   check: Hash each transmission per row across 5 forced reconnects; one distinct hash.
   notes: >-
-    A cap of no octets is kept apart from none, as a body is, so that a resend after a restart is the same too but for its receipt.
+    A cap of no bytes is kept apart from none, as a body is, so that a resend after a restart is the same too but for its receipt.
 
 - id: SUBSTRATE-OUTBOX-005
   role: sender
   level: MUST
   basis: assay
-  title: Resend schedule on a live connection, then escalate
+  title: An unacked op is resent after 10, 20 and 40 s, then the connection closes
   statement: >-
     If the head is not freed it is retransmitted 10 s, then 20 s, then 40 s after the previous transmission; if still unfreed 60 s later the sender closes
     the connection with 4008 (ack_timeout) and reconnects. Any free or reconnect resets the schedule. Production timers add 0..10% jitter; virtual time
@@ -796,7 +796,7 @@
   role: sender
   level: MUST
   basis: assay
-  title: A row leaves the outbox only four ways
+  title: Only an ack, an answer, a terminal failure or expiry removes an outbox row
   statement: >-
     A row is removed only by (1) a receipt-fenced ack, (2) an end-to-end answer to its id, (3) a terminal err for its id or the death of its object, (4)
     the 7-day horizon. Never by connection loss, timer, restart, queue pressure or peer release.
@@ -823,7 +823,7 @@
   role: sender
   level: MUST
   basis: assay
-  title: No resend past the 7-day horizon minus one hour
+  title: No resend once 7 days minus one hour have passed since the first transmission
   statement: >-
     A row first transmitted at T is never transmitted again when now - T >= 601200000 ms (7 d - 1 h). It is then purged as terminal, local code expired
     (outcome unknown), with one futile event. T is stored durably before the first transmission. Never-transmitted rows do not expire.
@@ -849,7 +849,7 @@
   role: receiver
   level: MUST
   basis: stated
-  title: The ack is sent the moment the op is durably committed
+  title: The ack follows the durable commit without waiting for the handler
   statement: >-
     The hop ack for a fresh op is sent after its ledger row is durable and without waiting for the application handler or any answer.
   kind: function
@@ -874,7 +874,7 @@
   role: receiver
   level: MUST
   basis: stated
-  title: The ack echoes env.receipt verbatim and the re-ack is branchless
+  title: The ack echoes the frame's receipt, also for a duplicate
   statement: >-
     ack carries the obj, objKind and id of the acked frame and the receipt bytes of the frame being acked. A duplicate is acked by the same path and shape
     as a fresh op: the echoed receipt is the one in the redelivered frame, whatever the first delivery carried.
@@ -887,7 +887,7 @@
   role: sender
   level: MUST
   basis: derived
-  title: The row is freed receipt-fenced; stale and unknown acks are harmless
+  title: Only an ack with matching obj, id and receipt frees a row; others have no effect
   statement: >-
     An ack frees the in-flight row only if obj, id and receipt all equal those of that row. Any other ack (wrong receipt, queued but never transmitted,
     unknown or already freed id) is stale: StaleReceipt is recorded, no state changes, nothing is sent, the connection stays up; ops.acked counts a row
@@ -903,7 +903,7 @@
   role: sender
   level: MUST
   basis: assay
-  title: What a receipt is
+  title: A receipt is 16 random bytes, stable until a restart
   statement: >-
     A receipt is the claim token of one outbox row by one process life: 16 CSPRNG bytes minted when the row becomes head, stable across resends and reconnects,
     re-minted when the row is claimed after a restart. It is opaque to the peer.
@@ -928,7 +928,7 @@
   role: peer
   level: MUST
   basis: derived
-  title: 'Acks are hop-local: unsequenced, volatile, never acked, this connection only'
+  title: Acks are unsequenced, not stored, never acked and tied to one connection
   statement: >-
     An ack has no seq, is not stored, is not acked or bounced, and is sent only on the connection on which the acked frame arrived. An ack from a superseded
     connection is ignored.
@@ -941,7 +941,7 @@
   role: peer
   level: MUST
   basis: derived
-  title: Answers are keyed to the id, connection-agnostic, and settle once
+  title: Answers are matched by id on any connection; the first one decides
   statement: >-
     accept, reject, res, end and err answers carry the id of the op they answer and settle the caller's promise on whichever connection they arrive, after
     any number of reconnects. The first committed answer for an id decides; later ones are acked and ignored.
@@ -954,7 +954,7 @@
   role: sender
   level: MUST
   basis: stated
-  title: Answers are durable ops of the answering side
+  title: Answers go through the answering side's outbox like any op
   statement: >-
     Every answer is queued in the answerer's outbox for the same object with its own seq and receipt, obeys one-in-flight and FIFO in that direction, and
     is freed by a hop ack.
@@ -979,7 +979,7 @@
   role: sender
   level: MUST
   basis: assay
-  title: An answer proves commitment and frees the op row
+  title: An answer frees the outbox row of its op as committed
   statement: >-
     If an answer for an id arrives while that op's row is unfreed, the row is freed as committed (it counts as a predecessor for prev); a later ack for
     it is stale.
@@ -992,7 +992,7 @@
   role: receiver
   level: MUST
   basis: assay
-  title: Orphan and uncorrelated answers
+  title: Answers that no caller is waiting for
   statement: >-
     An answer for an opening or live object whose id matches no live waiter of this process is committed, acked and surfaced once as event
     bridge/orphan-answer. It creates no object and no err, and changes no object, except that an object-scope err from a participant kills the object, and
@@ -1013,7 +1013,7 @@
   role: peer
   level: MUST
   basis: assay
-  title: Death of the object fails its pending calls
+  title: Closing an object fails its pending calls
   statement: >-
     When an object closes, each pending open/req on it is rejected once with the terminal code, and answers that arrive later are handled as orphans or
     bounced closed.
@@ -1026,7 +1026,7 @@
   role: receiver
   level: MUST
   basis: assay
-  title: An answer that somebody waits for is committed whatever the record says
+  title: An answer that a caller is waiting for is committed in any object state
   statement: >-
     An answer whose id matches a live waiter on that object is committed, acked and settles it, also if the record is rejected, closed or gone.
   kind: function
@@ -1041,7 +1041,7 @@
   role: sender
   level: MUST
   basis: assay
-  title: An answer to an earlier incarnation is refused
+  title: Answering a delivery is refused once its object has ended, even if reopened
   statement: >-
     An answer of the application, err to a send included, to a delivery of an incarnation that has ended, is refused locally, also when the name is open
     again: with closed, or with not_pending for a req once it is open again. Nothing is queued; the delivery can still be marked as handled.
@@ -1068,7 +1068,7 @@
   role: receiver
   level: MUST
   basis: stated
-  title: The ledger remembers for at least 7 days, across consume and restart
+  title: Ledger rows last at least 7 days, across consumption and restart
   statement: >-
     A ledger row outlives consumption of the op, freeing of the inbox row, close of the object, restart of the process and change of connection, for at
     least 7 days after commit.
@@ -1081,7 +1081,7 @@
   role: receiver
   level: MUST
   basis: assay
-  title: Expiry edge, no refresh, no early eviction
+  title: Ledger rows expire only after 7 days and are never refreshed
   statement: >-
     age = max(0, now - committedAt) in ms of the store's wall clock. age <= 604800000 is a duplicate; age > 604800000 is unknown. A duplicate never refreshes
     committedAt. Rows are removed only when age > 604800000, never by count, memory pressure or release. A clock step backwards never expires a row.
@@ -1098,7 +1098,7 @@
   role: receiver
   level: MUST
   basis: stated
-  title: Dedupe wins over tombstone and over a missing object
+  title: A duplicate is re-acked even if it is tombstoned or its object is gone
   statement: >-
     The ledger is consulted before tombstones and before object lookup: a known (peer, id) is re-acked even if the object is closed, unknown or the id is
     tombstoned, and never bounced.
@@ -1111,7 +1111,7 @@
   role: receiver
   level: MUST
   basis: stated
-  title: Scope is the peer, not the connection and not the object
+  title: Dedupe is scoped to the peer, not to the connection or the object
   statement: >-
     dedupeScope "peer": connId, object and objKind are not part of the key; the same id from another authenticated peer is independent.
   kind: invariant
@@ -1150,7 +1150,7 @@
   role: receiver
   level: MUST
   basis: assay
-  title: Undelivered inbox rows are handed over first after a restart
+  title: Undelivered inbox rows are delivered first after a restart
   statement: >-
     On start, committed but undelivered rows are handed to the application in commit order before any new op of that object. Handover is marked after the
     handler returns; a crash inside that window repeats the call with redelivered=true, once per crash.
@@ -1178,7 +1178,7 @@
   role: peer
   level: MUST
   basis: assay
-  title: The code table
+  title: Class and scope of each error code
   statement: >-
     Terminal, op scope: bad_address, routing_not_supported, bad_verb, bad_frame, unsupported, unauthorized, not_participant, kind_mismatch, already_exists,
     open_conflict, not_accepted, out_of_seq, payload_too_large, app_error. Terminal, object scope: no_such_object, closed, object_failed. Retryable, op
@@ -1193,7 +1193,7 @@
   role: receiver
   level: MUST
   basis: stated
-  title: Only a verified participant can kill an object
+  title: Only an authenticated participant can end an object
   statement: >-
     close, or an err with an object-scope code, changes an object only if the authenticated peer id of the connection is in that object's participants.
     Otherwise the object stays alive and usable.
@@ -1206,7 +1206,7 @@
   role: receiver
   level: MUST
   basis: stated
-  title: Unauthorized finality has no effect at all
+  title: A close or err from a non-participant changes no state
   statement: >-
     A non-participant close or err is refused before dedupe, sequencer and commit: no ledger row, no frontier move, no ack, no buffer entry, no change of
     any timer.
@@ -1219,7 +1219,7 @@
   role: receiver
   level: MUST
   basis: assay
-  title: Reply to unauthorized finality
+  title: A non-participant's close gets not_participant; its err is dropped
   statement: >-
     A close for a name found in the scope of the sender, whose participants lack the sender, gets one terminal err not_participant under the bounce rules;
     a name known only in the scope of another peer is an unknown object; a non-participant err is dropped silently, without ack even when it carries a receipt.
@@ -1251,7 +1251,7 @@
   role: sender
   level: MUST
   basis: assay
-  title: A retryable code keeps the op at the head
+  title: A retryable bounce keeps the op at the head of the outbox
   statement: >-
     On a retryable bounce the row stays head with the same id, seq and receipt and is retransmitted after 1, 2, 4, 8, 16, 30, 30, ... s; no futile event,
     no tombstone, FIFO holds. A reconnect resends at once and keeps the count. As an answer to a req the same code only rejects the promise as retryable.
@@ -1266,7 +1266,7 @@
   role: peer
   level: MUST
   basis: assay
-  title: Bounces act through their row only; one futile event per op
+  title: A bounce acts only through the row it names; at most one bridge/futile per op
   statement: >-
     A bounce acts only on the outbox row its id names, if that row is the head and was transmitted, and an object-scope code in it kills only that row's
     incarnation; with no such row it has no effect. When an object dies by the peer (close, object-scope err or bounce), queued ops of that incarnation, a
@@ -1290,7 +1290,7 @@
   role: peer
   level: MUST
   basis: assay
-  title: Simultaneous close converges
+  title: Simultaneous closes leave both sides closed
   statement: >-
     A close from a participant for an object already closed is committed and acked, never bounced, while the closed record exists (at least 7 days). Both
     sides end closed with one close event each.
@@ -1319,7 +1319,7 @@
   role: peer
   level: MUST
   basis: stated
-  title: A later legitimate open of the same name works
+  title: Bounces for a name do not block a later open of it
   statement: >-
     After any number of bounces for a name, an open of that name by an allowed peer proceeds to accept or reject.
   kind: liveness
@@ -1330,7 +1330,7 @@
   role: receiver
   level: MUST
   basis: assay
-  title: Swallow on the same connection, re-serve once on a new one, never deliver
+  title: A tombstoned op is never delivered and gets its err once per connection
   statement: >-
     A redelivery of a tombstoned op id on the connection that carried its err is swallowed. On each later connection the identical err is sent once more,
     then swallowed again. A tombstoned op is never committed or delivered, also when the object has come to life since.
@@ -1345,7 +1345,7 @@
   role: receiver
   level: MUST
   basis: assay
-  title: Tombstones are in memory; lifetime, capacity, what never creates one
+  title: Tombstones are kept in memory for 7 days, at most 4096 per peer
   statement: >-
     Tombstones are volatile (a restart forgets them, and the op is judged afresh on a new connection). Lifetime 604800000 ms, capacity 4096 per peer, oldest
     evicted first. Retryable codes, swallowed errs, acks and resyncs never create one.
@@ -1370,7 +1370,7 @@
   role: peer
   level: MUST
   basis: stated
-  title: An err never begets an err
+  title: An err is never answered with an err
   statement: >-
     No received err, whatever is wrong with it (unknown object, bad address, unknown id, denied, non-participant, tombstoned), causes any err to be sent.
   kind: safety
@@ -1434,7 +1434,7 @@
   role: peer
   level: MUST
   basis: derived
-  title: Staged handshake; nothing flows before ready
+  title: The handshake is hello, selection, auth, ready; no op before ready
   statement: >-
     The link passes hello, selection, auth and ready in that order; no op is transmitted or accepted before both sides are ready.
   kind: invariant
@@ -1445,7 +1445,7 @@
   role: peer
   level: MUST
   basis: stated
-  title: The transcript binds the complete negotiated tuple
+  title: The auth transcript covers every negotiated value
   statement: >-
     The auth transcript covers version, features, the chosen name of every slot (auth, e2eSeal, e2eSign, codec), dedupeScope and connId. Two sides that
     reach ready under a real auth method hold identical values for all of them.
@@ -1493,13 +1493,13 @@
   decision: true
   notes: >-
     Strict CBOR that is not the message of the stage is such a fault: an unknown t, a field that is missing, unknown, of another type or size. A message is
-    what its layout encodes to, so that unknown keys are refused here. Octets that are no strict CBOR, and whole frames, end with 4004 (WIRE-006).
+    what its layout encodes to, so that unknown keys are refused here. Bytes that are no strict CBOR, and whole frames, end with 4004 (WIRE-006).
 
 - id: SUBSTRATE-HANDSHAKE-006
   role: peer
   level: MUST
   basis: assay
-  title: Selection rules
+  title: How version, slots and features are negotiated
   statement: >-
     version: highest common. Each slot: first name in the dialer's list that the listener offers. features: set intersection, bytewise sorted, unknown tokens
     dropped. An empty version or slot intersection, or a choice that was not offered, closes 4002. Exactly one "dedupeScope:" token ("dedupeScope:peer"
@@ -1516,7 +1516,7 @@
   role: peer
   level: MUST
   basis: stated
-  title: dedupeScope travels as a feature token
+  title: dedupeScope is negotiated as a feature token
   statement: dedupeScope is carried as one negotiated feature token and is part of the bound tuple.
   kind: function
   source: Handshake (the full cross-layer tuple)
@@ -1527,7 +1527,7 @@
   role: peer
   level: MUST
   basis: assay
-  title: Handshake deadline and pre-ready budget
+  title: Time, message and connection limits before ready
   statement: >-
     A connection not ready 5000 ms after the transport opened is closed with 4001. Before ready at most 8 messages and 65536 bytes are read, and more ends
     with 4001 too; a listener keeps at most 64 not-ready connections and refuses more.
@@ -1558,7 +1558,7 @@
   role: peer
   level: MUST
   basis: stated
-  title: Advertised names and the wired provider come from one value
+  title: The advertised auth names and the provider that runs come from one setting
   statement: >-
     The auth name list in hello and the provider that runs are both derived from the single auth value; no configuration makes them disagree.
   kind: invariant
@@ -1569,7 +1569,7 @@
   role: peer
   level: MUST
   basis: assay
-  title: none against a real method fails closed
+  title: Auth none against a real method closes with 4002, without downgrade
   statement: >-
     "none" advertises only "none"; a real method never advertises "none". The intersection is empty and the link closes 4002 with no retry downgrade.
   kind: safety
@@ -1581,7 +1581,7 @@
   role: peer
   level: MUST
   basis: stated
-  title: 'Mutual proof: a wrong key or a tampered tuple never reaches ready'
+  title: A wrong key or a tampered negotiation fails before ready
   statement: >-
     Each side proves its key to the other by challenge/response. A wrong, missing or revoked key on either side, or any difference in the two sides' views
     of connId or a cross-layer element, fails verification before ready and leaves no object, ledger or outbox state.
@@ -1594,7 +1594,7 @@
   role: peer
   level: MUST
   basis: stated
-  title: Proofs are role-absolute
+  title: A proof names its sender's role, so a reflected proof fails
   statement: >-
     A proof names the absolute role of its maker (dialer or listener), so a proof reflected to its maker or replayed on the other direction fails.
   kind: safety
@@ -1615,7 +1615,7 @@
   check: Golden vectors; any one-bit change of any input changes the proof.
   decision: true
   notes: >-
-    In T dedupeScope is the value without its prefix ("peer"), and connId a byte string. T stands in the hashed array as its encoded octets, a byte string
+    In T dedupeScope is the value without its prefix ("peer"), and connId a byte string. T stands in the hashed array as its encoded bytes, a byte string
     too. With "none" there is no challenge, response or proof: hello_ok is followed by ready{th} of the listener and then ready{th} of the dialer. With a
     real method ready has no th.
 
@@ -1633,14 +1633,14 @@
   check: Replay a recorded handshake; reuse a proof; compare failure replies bytewise.
   decision: true
   notes: >-
-    A proof that has not 32 octets is malformed and ends with 4002; 4003 is for 32 octets that are not the right ones. An unknown peer and a wrong key
+    A proof that has not 32 bytes is malformed and ends with 4002; 4003 is for 32 bytes that are not the right ones. An unknown peer and a wrong key
     look the same either way.
 
 - id: SUBSTRATE-AUTH-008
   role: acceptor
   level: MUST
   basis: stated
-  title: The key record is chosen by the claimed peer id and then proven
+  title: A claimed peer id selects the key and is trusted only after the proof
   statement: >-
     The listener looks up one key record per peer by the id claimed in hello; only after the proof verifies is that id the authenticated peer id used for
     scoping, rebind and participants.
@@ -1664,7 +1664,7 @@
   role: receiver
   level: MUST
   basis: stated
-  title: Where the gate sits
+  title: Authorization runs after validation and before lookup, commit and ack
   statement: >-
     Each inbound operation is offered to the chain after address and verb validation and before object lookup, sequencer, durable commit and hop ack.
   kind: invariant
@@ -1675,7 +1675,7 @@
   role: receiver
   level: MUST
   basis: stated
-  title: A denied peer leaves no trace
+  title: A denied op changes no state and does not reveal whether the object exists
   statement: >-
     A denied op creates no object, ledger row, inbox row or buffer entry, does not move the receive frontier, sends no ack and does not reveal whether the
     object exists.
@@ -1688,7 +1688,7 @@
   role: receiver
   level: MUST
   basis: assay
-  title: The denial reply
+  title: A denied op gets one terminal err with the denial's code
   statement: >-
     A denial answers one terminal err with the denial's code under the bounce and tombstone rules (per op id, per connection). A denied answer, like a denied
     op, is purged at its sender.
@@ -1703,7 +1703,7 @@
   role: receiver
   level: MUST
   basis: stated
-  title: 'Chain order: first denial stops, silence allows'
+  title: Interceptors run in order until the first denial; returning nothing allows
   statement: >-
     Members run in order; a member that returns nothing allows; the first denial ends the chain and later members are not called. Observing members before
     it have run.
@@ -1727,7 +1727,7 @@
   role: peer
   level: MUST
   basis: stated
-  title: One scope rule, two callers
+  title: The auth layer and scopeAuthorizer share one scope check
   statement: >-
     The rule "these scopes allow this verb" exists as one function used by the auth layer and by scopeAuthorizer; both give the same result for every input.
   kind: invariant
@@ -1738,7 +1738,7 @@
   role: receiver
   level: MUST
   basis: assay
-  title: Which frames are offered
+  title: Which frames are passed to the interceptors
   statement: >-
     ctx = {peer, verb, obj, objKind, id, cap, connId}. Offered: open, close, send, req, chunk, accept, reject, res, end, establish, and a resync that starts
     or resumes a feed (verb "resync"). Not offered: ack, err, gap-repair resync. scopeAuthorizer allows accept, reject, res and end without a scope, because
@@ -1752,7 +1752,7 @@
   role: receiver
   level: MUST
   basis: stated
-  title: Stream establish passes the same chain
+  title: A stream establish is authorized by the same interceptors
   statement: >-
     An inbound stream establish is offered to the chain and, when denied, is refused with establish_fail{unauthorized} before a label is allocated. objKind
     "stream" on any frame is not a way around the gate.
@@ -1764,7 +1764,7 @@
   role: peer
   level: MUST
   basis: stated
-  title: The capability token is ferried and never parsed
+  title: The capability token is passed on unchanged and never parsed
   statement: >-
     A cap given to open or openStream reaches the remote chain as ctx.cap byte-identical; the substrate never inspects, stores in metrics or logs it.
   kind: function
@@ -1788,7 +1788,7 @@
   role: receiver
   level: MUST
   basis: assay
-  title: A denial beats dedupe on redelivery
+  title: A redelivery that is now denied gets the denial, not a re-ack
   statement: >-
     If policy changes after a commit whose ack was lost, the redelivery is denied, not re-acked: the sender learns unauthorized although the op was delivered
     once. Delivery count stays 1.
@@ -1846,7 +1846,7 @@
   role: peer
   level: MUST
   basis: stated
-  title: The link may drop; the same peer rebinds under a new connId
+  title: State survives a reconnect by the same peer under a new connId
   statement: >-
     Outbox, ledger, objects, pending promises and in-memory frontiers survive a drop; a reconnect by the same authenticated peer rebinds them to the new
     connection and connId.
@@ -1858,7 +1858,7 @@
   role: sender
   level: MUST
   basis: assay
-  title: At ready every unfreed in-flight head is resent at once
+  title: Unacked in-flight frames are resent as soon as the connection is ready
   statement: >-
     When ready, for each object with an unfreed transmitted head that frame is sent first, oldest first-transmission first; then untransmitted heads. Resend
     needs no app action and no timer.
@@ -1888,7 +1888,7 @@
   role: peer
   level: MUST
   basis: derived
-  title: With no connection everything queues
+  title: Calls made while disconnected are queued durably and in order
   statement: >-
     Calls made while disconnected are durably queued and keep their order; nothing is refused for lack of a link below the depth cap.
   kind: function
@@ -1939,7 +1939,7 @@
   role: peer
   level: MUST
   basis: stated
-  title: 'Ownership: the substrate closes only what it opened'
+  title: The substrate closes only the stores that it opened
   statement: >-
     A file given by dbPath or dbPathFor is opened and closed by the substrate; a Store given by storage or storageFor is never closed by it, also on error,
     release and shutdown.
@@ -2002,7 +2002,7 @@
   role: peer
   level: MUST
   basis: stated
-  title: Core has no carrier, database or OS dependency
+  title: The client entry builds without database, socket or OS modules
   statement: >-
     There is one engine used by every entry. The client entry builds for a target without database, sockets or OS modules, and that build is a test; the
     other entry is the same engine plus dbPath.
@@ -2016,7 +2016,7 @@
   role: peer
   level: MUST
   basis: assay
-  title: A failing store never lies
+  title: A failed write is reported, rolled back and never acked
   statement: >-
     If a commit fails, the receiver sends no ack, rolls back, and answers retryable err store_unavailable; if an enqueue write fails the call fails. In-memory
     state equals durable state after every failure.
@@ -2033,7 +2033,7 @@
   role: peer
   level: MUST
   basis: assay
-  title: A file that the substrate opens has one owner
+  title: Only one substrate at a time can open a database file
   statement: >-
     A database file given by dbPath or dbPathFor is opened by at most one substrate at a time, of any process. The second open fails as locked and reads
     nothing; peers of one substrate that name the same file share it. The lock goes with the process, and other programs may read the file.
@@ -2049,9 +2049,9 @@
   role: peer
   level: MUST
   basis: assay
-  title: What every store keeps to
+  title: 'Store contract: empty values, crash loss, counters and expiry limits'
   statement: >-
-    A body or cap of no octets is kept apart from none. A batch that need not be durable may be lost in a crash only as a tail: nothing later than a lost
+    A body or cap of no bytes is kept apart from none. A batch that need not be durable may be lost in a crash only as a tail: nothing later than a lost
     one is there. The highest commit number outlives its row, and counters the record of their object. Expiry with a limit below one has no limit; its limit
     holds for ledger entries and for object records each, and its result is their sum.
   kind: function
@@ -2064,7 +2064,7 @@
   role: relay
   level: MUST
   basis: derived
-  title: 'Stateless edge: any replica, objects and frontiers adopted from the browser'
+  title: 'The edge is stateless: any replica can serve any session'
   statement: >-
     A relay edge writes nothing but sink.store; any replica can serve any session. An edge with no record of an object accepts the browser's ops for it
     after the gate, with a volatile record (participants = browser, edge) and the frontier adopted from the first accepted op.
@@ -2081,7 +2081,7 @@
   role: relay
   level: MUST
   basis: stated
-  title: Every accepted op goes to sink.store on a per-object serial chain
+  title: sink.store is called for one op at a time per object, in order
   statement: >-
     For one object at most one store call is pending and calls are made in arrival (seq) order; different objects run concurrently.
   kind: invariant
@@ -2092,7 +2092,7 @@
   role: relay
   level: MUST
   basis: stated
-  title: The ack (stored) follows the resolved store
+  title: The ack (level stored) is sent only after sink.store succeeds
   statement: >-
     The hop ack, level "stored", is sent only after store resolved; never on call, timeout or failure.
   kind: safety
@@ -2103,7 +2103,7 @@
   role: relay
   level: MUST
   basis: stated
-  title: A failed store sends no ack and abandons the ops behind it
+  title: A failed sink.store sends no ack and drops the ops queued behind it
   statement: >-
     If store rejects, that op gets no ack and no err, and all ops already queued behind it on that object's chain are dropped without store call, ack or
     err; the browser resends.
@@ -2116,7 +2116,7 @@
   role: relay
   level: MUST
   basis: assay
-  title: After a failure the chain restarts at the first unstored seq
+  title: After a failed sink.store the edge expects the first unstored seq
   statement: >-
     On failure of seq n the edge clears its buffer for that object and sets nextExpected to 1 + the highest seq stored for it on this connection, or to
     n if there is none. Higher seqs that arrive first are ahead of the frontier and are not stored before it; rolling back to a replayed, already stored
@@ -2132,7 +2132,7 @@
   role: relay
   level: MUST
   basis: derived
-  title: A replay is collapsed by the sink and re-acked
+  title: The sink deduplicates a resent op, which is then re-acked
   statement: >-
     store is idempotent by (peer, id) and returns {seq, duplicate}; a duplicate result is acked like a first one and stored once. Frames below the frontier
     also go through the chain and the sink: an edge never re-acks from its own memory, because such a seq may be accepted but not yet stored. The in-memory
@@ -2146,7 +2146,7 @@
   role: relay
   level: MUST
   basis: assay
-  title: The sink must remember ids as long as the ledger does
+  title: The sink must deduplicate ids for at least 7 days
   statement: >-
     A sink's idempotency must hold for at least 604800000 ms. A sink that declares a shorter window (a stream with a 2-minute duplicate window, for example)
     is refused at construction of the relay.
@@ -2159,7 +2159,7 @@
   role: relay
   level: MUST
   basis: assay
-  title: Store timeout, late results and chain bound
+  title: sink.store times out after 30 s; at most 64 ops wait per object
   statement: >-
     A store call unresolved after 30000 ms counts as failed; its late result is ignored. No ack is ever sent on another connection than the one that carried
     the op. A chain holds at most 64 waiting ops per object; beyond that retryable err queue_full.
@@ -2174,7 +2174,7 @@
   role: relay
   level: MUST
   basis: stated
-  title: The synchronous profile is unchanged by the relay and journal forms
+  title: Without relay or journal options the base behaviour is unchanged
   statement: >-
     Without relay or journal options every trace, state and reply of the base profile is the same as if the forms did not exist; the gate precedes the sink
     in relay form.
@@ -2186,7 +2186,7 @@
   role: relay
   level: MUST
   basis: derived
-  title: The browser-bound direction is the stream
+  title: Frames to the browser carry the stream's own seq and prev
   statement: >-
     In relay form frames to the browser carry the stream's own seq, and prev = seq of the previous frame of that object's stream (0 before the first).
   kind: invariant
@@ -2199,7 +2199,7 @@
   role: receiver
   level: MUST
   basis: derived
-  title: A lost frame is told apart from a stream gap
+  title: prev distinguishes a lost frame from a gap in the stream's seqs
   statement: >-
     With last = seq of the last accepted frame: seq <= last is a duplicate and is ignored; seq > last with prev <= last is in order even if seq > last+1;
     prev > last means frames were lost.
@@ -2224,7 +2224,7 @@
   role: receiver
   level: MUST
   basis: assay
-  title: What a loss triggers and how last moves
+  title: A lost feed frame triggers an immediate resync; last advances only on delivery
   statement: >-
     On a loss the browser drops the frame and sends resync{fromSeq: last+1} at once, one outstanding per object, repeated every 10 s until an in-order frame
     arrives; the 30 s gap timer does not apply. last starts at 0 and advances only after handover to the application or its inbox.
@@ -2257,7 +2257,7 @@
   role: relay
   level: MUST
   basis: assay
-  title: A trimmed stream is reported, not hidden
+  title: A trimmed stream is reported with resync{base} and bridge/feed-gap
   statement: >-
     If an entry of that object at or above fromSeq was trimmed, and f is the first that is retained, the edge sends resync{base: f} and continues from f;
     the browser emits bridge/feed-gap{obj, from, to: f-1} once and sets last = f-1.
@@ -2273,7 +2273,7 @@
   role: relay
   level: MUST
   basis: assay
-  title: resumeFeeds and the gate on resume
+  title: resumeFeeds resyncs each feed after ready; a resume is authorized
   statement: >-
     A client built with resumeFeeds sends resync for each known feed object right after ready. A feed resync is offered to the gate; a denial pushes nothing,
     is counted, and sends no reply (a resync has no id).
@@ -2286,7 +2286,7 @@
   role: relay
   level: MUST
   basis: assay
-  title: An edge that sheds frames does not stay silent
+  title: An edge that drops a feed frame sends a later one or ends the connection
   statement: >-
     An edge that does not send a frame of a stream on a connection that follows it ends the connection, or sends a later frame of that object.
   kind: liveness
@@ -2303,7 +2303,7 @@
   role: journal
   level: MUST
   basis: stated
-  title: Write before wire in one strict-durability transaction
+  title: Each op is journaled in one strict-durability transaction before it is sent
   statement: >-
     Each op is written to the journal in one awaited strict-durability transaction before it can reach the wire.
   kind: invariant
@@ -2314,7 +2314,7 @@
   role: journal
   level: MUST
   basis: assay
-  title: Durable means transaction complete
+  title: A write is durable only when its transaction completes
   statement: >-
     The write counts as done at the transaction's completion, not at the success of the single put; an abort after a successful put is a failure.
   kind: safety
@@ -2337,7 +2337,7 @@
   role: journal
   level: MUST
   basis: assay
-  title: A rejected send leaves nothing behind
+  title: A rejected send leaves no row and consumes no seq
   statement: >-
     After a rejected write there is no row, no seq consumed, no wire byte and no depth change; the writer is serial, so the next op takes that seq and FIFO
     holds.
@@ -2350,7 +2350,7 @@
   role: journal
   level: MUST
   basis: stated
-  title: Freed on its hop ack
+  title: A journal row is deleted after its hop ack
   statement: >-
     The journal row is deleted after the receipt-fenced ack; a crash before the deletion only causes a duplicate that the receiver re-acks.
   kind: function
@@ -2361,7 +2361,7 @@
   role: journal
   level: MUST
   basis: stated
-  title: Resent after a reload
+  title: Remaining journal rows are resent after a reload
   statement: >-
     After a reload all remaining rows are restored in seq order before any new op is accepted, and are resent with the same ids.
   kind: liveness
@@ -2383,7 +2383,7 @@
   role: journal
   level: MUST
   basis: assay
-  title: One owner per journal
+  title: Only one substrate at a time can open a journal
   statement: >-
     A journal name is opened by at most one substrate at a time; the second open fails with journal_locked and does not read rows. Names are chosen per
     (self, edge) pair.
@@ -2396,7 +2396,7 @@
   role: peer
   level: MUST
   basis: stated
-  title: Four concerns, null by default, composite fan-out, sinks behind interfaces
+  title: Logger, Metrics, Events and Tracer default to no-ops and can be combined
   statement: >-
     Logger, Metrics, Events and Tracer each have a null default with zero cost (the default bag is NO_OBSERVABILITY) and a composite that forwards each
     call to all N members in order. Console adapters and inMemoryMetrics exist; snapshot() is a consistent copy to filter by name. No sink is a dependency
@@ -2410,7 +2410,7 @@
   role: peer
   level: MUST
   basis: assay
-  title: Observation never changes behaviour
+  title: Observers never change behaviour
   statement: >-
     With any bag, including members that panic, the wire trace, state digests and results equal the uninstrumented run; a panicking member is isolated and
     later members still run.
@@ -2515,7 +2515,7 @@
   role: model
   level: MUST
   basis: assay
-  title: Conservation of ops
+  title: Rows enqueued equal rows freed, purged and still queued
   statement: >-
     At every step, per sender: rows enqueued = rows freed by ack + rows freed by answer + rows purged (bounce, object death, expiry) + outbox depth; depth
     = 0 after a fair run with a reachable peer.
@@ -2543,7 +2543,7 @@
   role: peer
   level: MUST
   basis: assay
-  title: Shipped sinks bound what the peer can name
+  title: Built-in metrics sinks bound their label cardinality
   statement: >-
     Object names and codes that are labels come from the peer. Each shipped metrics sink keeps a bounded number of series or label sets, whatever arrives.
   kind: limit
@@ -2589,7 +2589,7 @@
   role: acceptor
   level: MUST
   basis: assay
-  title: Objects per peer
+  title: At most 256 opening or live objects per peer
   statement: >-
     At most 256 opening or live objects per peer; a further open is answered reject with code rate_limited, and a local open is refused with it. An edge
     (RELAY-001) has no outbox for a reject: there any op of a further name is bounced rate_limited. Closed records do not count.
@@ -2602,7 +2602,7 @@
   role: model
   level: MUST
   basis: assay
-  title: Small-scope exploration and mutants
+  title: The model passes exhaustive exploration and each listed mutant is detected
   statement: >-
     The reference model passes exhaustive exploration of all its scenarios with no violation, and each listed mutant is detected by at
     least one scenario or unit law.
@@ -2633,7 +2633,7 @@
   role: receiver
   level: MUST
   basis: assay
-  title: Names that are remembered
+  title: New names are refused once 262144 are remembered for a peer
   statement: >-
     While 262144 names of objects or more are remembered for a peer, dead ones included, its open of a new name is bounced rate_limited (retryable): nothing
     is committed or acked. Names that are known are not affected.
@@ -2647,7 +2647,7 @@
   role: receiver
   level: MUST
   basis: assay
-  title: Refused opens that await their ack
+  title: At most 1024 unacked automatic rejects per peer
   statement: >-
     At most 1024 rejects that this side has queued by its own rules (already_exists, open_conflict, rate_limited) may be unfreed per peer. Beyond it an open
     that would be rejected is bounced busy (retryable): nothing is committed or acked. So is one whose reject would need a seq above the last (SEQ-012).
@@ -2664,7 +2664,7 @@
   role: receiver
   level: MUST
   basis: assay
-  title: Answers that await their ack
+  title: New ops are bounced busy while unacked answers fill the outbox
   statement: >-
     While as many answers as the outbox cap of LIMIT-002 are unfreed on an object, an open, send or req of the peer for it is bounced busy (retryable):
     nothing is committed or acked and the frontier does not move. A copy of an op that the ledger knows is acked as always, close and answers are admitted.
