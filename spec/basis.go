@@ -1,7 +1,7 @@
 package spec
 
-// Basis says what a law rests on. Where a law has several parts, it is the basis of the weakest part that can earn the verdict of
-// the law's level.
+// Basis says how directly a law follows from its source. A law with several parts has the weakest basis among the parts whose
+// violation gives the verdict of the law's level.
 type Basis string
 
 // The three bases, strongest first.
@@ -14,7 +14,7 @@ const (
 // Bases returns every basis, strongest first.
 func Bases() []Basis { return []Basis{Stated, Derived, Own} }
 
-// Describe words the basis for readers of a report. It is empty for a law that names none.
+// Describe returns the basis in words, for readers of a report. It is empty for a law that names none.
 func (b Basis) Describe() string {
 	switch b {
 	case Stated:

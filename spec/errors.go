@@ -61,7 +61,7 @@ func (es Errors) sorted() Errors {
 	return es
 }
 
-// An UnknownError reports a value of a question about the catalogue that matches nothing in it.
+// An UnknownError reports a value in a query that matches nothing in the catalogue.
 type UnknownError struct {
 	What  string   // protocol, group, level, role, version, kind, since, glob or, for a glob without a star, law
 	Value string   // the value asked for

@@ -7,7 +7,7 @@ type Level string
 
 // The four levels, strongest first. A broken MUST is a fail and a broken SHOULD is lax. A MAY grants a freedom: its uses are
 // recorded, and only what the law's check calls failing is a fail. A broken REFERENCE law is a fail of the reference
-// implementations in this repository and, on any other target, no more than another policy.
+// implementations in this repository and, on any other target, only a difference in policy.
 const (
 	Must      Level = "MUST"
 	Should    Level = "SHOULD"
@@ -18,10 +18,10 @@ const (
 // Levels returns every level, strongest first.
 func Levels() []Level { return []Level{Must, Should, May, Reference} }
 
-// Kinds of laws that no build of this project's can break.
+// Kinds of laws that do not constrain this project's software.
 const (
 	Document = "document" // binds what documents and reports say, not what software does
-	Record   = "record"   // what a named release of somebody else's was seen to do: looked at and told, never required
+	Record   = "record"   // the observed behaviour of a named third-party release: reported, never required
 )
 
 // A Law is one numbered, sourced, testable requirement. Text fields are single-line, trimmed and never empty unless
@@ -34,9 +34,9 @@ type Law struct {
 	Level     Level    // how binding it is
 	Basis     Basis    // what it rests on; optional in a file, but every law of the catalogue has one
 	Versions  []string // protocol versions it holds in, ascending; nil when the protocol has no versions
-	Since     string   // eventbus only: seed or later; empty elsewhere
+	Since     string   // eventbus only: the dialect that introduced it, seed or later
 	Kind      string   // substrate and databus: function, invariant, safety, limit or liveness; stomp and eventbus: Document, Record or empty
-	Decision  bool     // a choice of this project where the seed is silent
+	Decision  bool     // a choice of this project where the protocol's source document is silent
 	Title     string   // one line for lists and tables
 	Statement string   // what must hold
 	Source    string   // where the requirement stands

@@ -56,7 +56,7 @@ func dialectOf(protocol string) (dialect, bool) {
 
 func (d dialect) keys() []string { return slices.Concat(d.required, d.optional) }
 
-// KnownProtocols returns the name of every protocol that a law file may be written for, in the order of the house:
+// KnownProtocols returns the name of every protocol that a law file may be written for, in catalogue order:
 // stomp, eventbus, substrate, databus.
 func KnownProtocols() []string {
 	var names []string
@@ -78,9 +78,9 @@ func Versions(protocol string) []string {
 	return d.versions
 }
 
-// Kinds returns the legal values of Law.Kind: a function is decided by one input and its output, an invariant by any
-// single state, safety by a finite trace, a limit by a number, liveness only under fairness and a bound, a document
-// by people who read it, and a record by the release that it names.
+// Kinds returns the legal values of Law.Kind. The kind says what decides a law: one input and its output (function), any
+// single state (invariant), a finite trace (safety), a number (limit), a fair run within a bound (liveness), reading the
+// documentation (document), or the observed behaviour of a named release (record).
 func Kinds() []string {
 	return []string{"function", "invariant", "safety", "limit", "liveness", Document, Record}
 }
