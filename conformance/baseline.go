@@ -14,7 +14,9 @@ import (
 
 // A Baseline lists the known deviations of one target.
 type Baseline struct {
-	Target  string          `yaml:"target"`
+	Target string `yaml:"target"`
+	// Version is that of the software. The lab compares a run only with a baseline of the same version, or of none.
+	Version string          `yaml:"version,omitempty"`
 	Entries []BaselineEntry `yaml:"entries"`
 }
 
@@ -165,7 +167,7 @@ func (b *Baseline) Update(target string, cases []CaseResult) *Baseline {
 	for _, e := range b.Entries {
 		old[e.Case] = e
 	}
-	out := &Baseline{Target: target}
+	out := &Baseline{Target: target, Version: b.Version}
 	for _, c := range cases {
 		e, listed := old[c.ID]
 		switch {

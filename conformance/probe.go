@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	"github.com/assay/assay/conformance/internal/transport"
 )
@@ -71,4 +72,22 @@ func Probe(ctx context.Context, suite *Suite, cfg Config) (Capabilities, error) 
 		return Capabilities{}, errors.New(r.health.Dead())
 	}
 	return r.caps, nil
+}
+
+// Capabilities are what the probe found out about a target.
+type Capabilities struct {
+	Versions []string // protocol versions it negotiated
+	Software string   // what it says it is
+	// Missing are options that a case may need and that the target was found not to manage, with
+	// the case that says so and the reason. They block; only a profile can excuse.
+	Missing map[string]string
+	// Absent are options that the target was found to do without, as the specification allows, with
+	// the reason. They make a case unsupported.
+	Absent   map[string]string
+	Settings map[string]string // what the probe had to choose, such as the host header
+	RTT      time.Duration     // round trip of one request
+	// Behaviour is what the target was seen to do where the specification leaves it open, for the report.
+	Behaviour []Note
+	// State is the suite's own, shared by all cases of the run.
+	State any
 }

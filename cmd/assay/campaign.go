@@ -3,12 +3,12 @@ package main
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"net"
-	"slices"
 	"strings"
 
+	"github.com/assay/assay/cmd/assay/internal/exit"
+	"github.com/assay/assay/cmd/assay/internal/labrun"
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/lab"
 	"github.com/assay/assay/conformance/report"
@@ -28,14 +28,14 @@ type campaign struct {
 }
 
 // prepare completes t and makes its configuration. It starts a target of the form lab:NAME, which stop ends.
-func (c *campaign) prepare(ctx context.Context, s streams, t *testCommand, suite *conformance.Suite) (cfg conformance.Config, stop func(), err error) {
+func (c *campaign) prepare(ctx context.Context, s streams, t *runFlags, suite *conformance.Suite) (cfg conformance.Config, stop func(), err error) {
 	t.Seed, t.Out, t.Format, t.Verbose, t.unexcused = c.Seed, cmp.Or(t.Out, c.Out), c.Format, c.Verbose, true
 	name, inLab := strings.CutPrefix(t.Target, "lab:")
 	if inLab {
 		t.Target = ""
 	}
 	if cfg, err = t.config(suite); err != nil {
-		return cfg, nil, usageError{err}
+		return cfg, nil, exit.Usage(err)
 	}
 	if c.AllowRemote {
 		cfg.Command += " --allow-remote"
@@ -46,41 +46,9 @@ func (c *campaign) prepare(ctx context.Context, s streams, t *testCommand, suite
 		return cfg, func() {}, err
 	}
 	cfg.Command, cfg.Setup = cfg.Command+" lab:"+name, setup{Access: t.Access, Lab: name}.encode()
-	stop, err = c.startLab(ctx, s, name, suite, &cfg)
+	stop, err = labrun.Start(ctx, s.err, name, c.lab, suite, &cfg)
+	c.restart = cfg.Revive
 	return cfg, stop, err
-}
-
-// startLab starts the lab's NAME or NAME:TRANSPORT and points cfg at it, with the lab's profile unless cfg has read one.
-func (c *campaign) startLab(ctx context.Context, s streams, name string, suite *conformance.Suite, cfg *conformance.Config) (stop func(), err error) {
-	name, transport, _ := strings.Cut(name, ":")
-	broker, err := lab.Find(name)
-	if err != nil {
-		return nil, usageError{err}
-	}
-	at := slices.Index(broker.Transports, cmp.Or(transport, broker.Transports[0]))
-	switch {
-	case broker.Suite != suite.Name:
-		return nil, usageError{fmt.Errorf("%s is a target of %s, not of %s", name, broker.Suite, suite.Name)}
-	case at < 0:
-		return nil, usageError{fmt.Errorf("%s has no endpoint %q", name, transport)}
-	}
-	running, err := broker.Start(ctx, c.lab)
-	if err != nil {
-		return nil, err
-	}
-	if cfg.Target, err = conformance.ParseTarget(running.Targets[at].URL); err != nil {
-		stopBroker(running, s)
-		return nil, err
-	}
-	if cfg.Profile.File == "" {
-		cfg.Profile = labProfile(running, running.Targets[at])
-	}
-	c.restart = func(ctx context.Context) error {
-		running.Kill()
-		return running.Restart(ctx)
-	}
-	cfg.Revive = c.restart
-	return func() { stopBroker(running, s) }, nil
 }
 
 // requireLoopback resolves no name: what one stands for can change.
@@ -89,20 +57,14 @@ func requireLoopback(t conformance.Target) error {
 	if t.Reference() || t.Scheme == "exec" || host == "localhost" || net.ParseIP(host).IsLoopback() {
 		return nil
 	}
-	return usageError{fmt.Errorf("%s is not a loopback address, and this command can bring a server down; pass --allow-remote if it is yours to test", host)}
+	return exit.Usage(fmt.Errorf("%s is not a loopback address, and this command can bring a server down; pass --allow-remote if it is yours to test", host))
 }
 
-// conclude reports a run and returns its exit status.
-func (c *testCommand) conclude(s streams, res *conformance.Result, fault error) error {
-	if res == nil {
-		return fault
-	}
+// writeReports writes the reports of a run into its folder, and prints nothing.
+func (c *campaign) writeReports(res *conformance.Result) error {
 	laws, err := spec.Load()
 	if err == nil {
-		err = c.print(s, report.Options{Laws: laws, Color: s.color, Brief: !c.Verbose, Part: c.Shard != ""}, res)
-	}
-	if err = errors.Join(fault, err); err == nil && res.Footer.Exit != conformance.ExitHeld {
-		return statusError(res.Footer.Exit)
+		_, err = report.WriteFiles(res.Dir, formatsOrDefault(c.Format), report.Options{Laws: laws, Brief: !c.Verbose}, res)
 	}
 	return err
 }

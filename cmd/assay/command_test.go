@@ -32,7 +32,7 @@ func parsed(t *testing.T, command string) (*cli, error) {
 // Every command that a result tells to run again parses, and means the same.
 func TestRunAgainIsACommand(t *testing.T) {
 	const id, listen, profile, target = "stomp/server/connect/connected@1.2", "127.0.0.1:0", "my broker's.yaml", "tcp://127.0.0.1:1"
-	test := testCommand{Protocol: "stomp", Listen: listen, Profile: profile}
+	test := runFlags{Protocol: "stomp", Listen: listen, Profile: profile}
 	to, err := conformance.ParseTarget(target)
 	if err != nil {
 		t.Fatal(err)

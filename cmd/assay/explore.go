@@ -13,6 +13,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
+	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/machines"
@@ -94,12 +95,9 @@ func (c *exploreCommand) Run(ctx context.Context, s streams) error {
 		}
 	}
 	if explored == 0 {
-		return usageError{unknown}
+		return exit.Usage(unknown)
 	}
-	if status != conformance.ExitHeld {
-		return statusError(status)
-	}
-	return nil
+	return exit.Code(status)
 }
 
 func (c *exploreCommand) bounds() model.Bounds {

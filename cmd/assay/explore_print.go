@@ -12,14 +12,14 @@ import (
 	"github.com/assay/assay/model/machines"
 )
 
-// fewStates is below how many states the octets of a state say more about the empty table than about a state.
+// fewStates is below how many states the bytes of a state say more about the empty table than about a state.
 const fewStates = 10_000
 
 // printCounts shows how much of a scope was explored, and how fast.
 func printCounts(w io.Writer, scope string, res machines.Found) {
 	fmt.Fprintf(w, "%s: %d states, %d edges, depth %d, %.0f states/s", scope, res.States, res.Edges, res.Depth, res.Rate())
 	if res.States >= fewStates {
-		fmt.Fprintf(w, ", %.0f octets a state", res.BytesPerState())
+		fmt.Fprintf(w, ", %.0f bytes a state", res.BytesPerState())
 	}
 	if res.Shown != "" {
 		fmt.Fprintf(w, ": shown\n%s\n", res.Shown)

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/conformance/adapters"
 	"github.com/assay/assay/conformance/testees"
 	"github.com/assay/assay/corpus"
@@ -37,7 +38,7 @@ func (c *extractCommand) Run(s streams) error {
 	}{{filepath.Join(c.Dir, "testees"), testees.Scripts}, {filepath.Join(c.Dir, "adapters"), adapters.Scripts}}
 	for _, f := range folders {
 		if _, err := os.Lstat(f.path); err == nil {
-			return usageError{fmt.Errorf("%s exists and may hold your changes: remove it or name another folder", f.path)}
+			return exit.Usage(fmt.Errorf("%s exists and may hold your changes: remove it or name another folder", f.path))
 		}
 	}
 	for _, f := range folders {
@@ -52,7 +53,7 @@ func (c *extractCommand) Run(s streams) error {
 func (c *extractCommand) seeds(s streams) error {
 	seeds, err := corpus.Seeds(c.Seeds)
 	if err != nil {
-		return usageError{err}
+		return exit.Usage(err)
 	}
 	if err := os.MkdirAll(c.Dir, 0o755); err != nil {
 		return err

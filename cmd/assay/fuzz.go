@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/suites"
 )
@@ -42,11 +43,11 @@ Exit status: 0 nothing found; 1 a law is broken; 2 inconclusive; 64 usage.`
 // Run executes the command.
 func (c *fuzzCommand) Run(ctx context.Context, s streams) error {
 	if c.For <= 0 {
-		return usageError{errors.New("--for takes a positive time, such as 30s")}
+		return exit.Usage(errors.New("--for takes a positive time, such as 30s"))
 	}
 	whole, _ := suites.Named(c.Suite)
 	suite := whole.Campaign()
-	t := &testCommand{Protocol: c.Suite, Target: c.Target, Command: c.Command, Profile: c.Profile, Version: c.Version, Only: c.Only, Skip: c.Skip, Parallel: c.Parallel, Access: c.Access}
+	t := &runFlags{Protocol: c.Suite, Target: c.Target, Command: c.Command, Profile: c.Profile, Version: c.Version, Only: c.Only, Skip: c.Skip, Parallel: c.Parallel, Access: c.Access}
 	if c.List {
 		return t.list(suite, conformance.Config{Selection: conformance.Selection{Only: c.Only, Skip: c.Skip, Version: c.Version}}, s.out)
 	}
@@ -57,13 +58,13 @@ func (c *fuzzCommand) Run(ctx context.Context, s streams) error {
 	defer stop()
 	if t.Shard = c.Shard; c.Shard != "" {
 		if cfg.Selection.ShardIndex, cfg.Selection.ShardCount, err = conformance.ParseShard(c.Shard); err != nil {
-			return usageError{err}
+			return exit.Usage(err)
 		}
 	}
 	cfg.For, cfg.Command = c.For, fmt.Sprint(strings.Replace(cfg.Command, "test", "fuzz", 1), " --for ", c.For)
 	cfg.Corpus = c.Corpus
 	if err := cfg.Validate(suite); err != nil {
-		return usageError{err}
+		return exit.Usage(err)
 	}
 	bar, start, rounds := newProgress(s, "fuzz"), time.Now(), 0
 	cfg.Calibrate = conformance.Calibrator{Suite: whole, Dir: conformance.CacheDir()}.Calibrate

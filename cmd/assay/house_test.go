@@ -25,11 +25,12 @@ type listed struct {
 	Imports      []string
 	TestImports  []string
 	XTestImports []string
+	Deps         []string
 }
 
 func packages(t *testing.T) []listed {
 	t.Helper()
-	cmd := exec.CommandContext(t.Context(), "go", "list", "-json=ImportPath,Name,Imports,TestImports,XTestImports", "./...")
+	cmd := exec.CommandContext(t.Context(), "go", "list", "-json=ImportPath,Name,Imports,TestImports,XTestImports,Deps", "./...")
 	cmd.Dir = "../.."
 	out, err := cmd.Output()
 	if err != nil {
@@ -55,7 +56,7 @@ var may = map[string][]string{
 	"corpus":      {"spec"},
 	"conformance": {"spec", "model", "impl", "corpus", "conformance"},
 	"fuzz":        {"spec", "model", "impl", "corpus", "conformance", "fuzz"},
-	"cmd":         {"spec", "model", "impl", "corpus", "conformance", "fuzz"},
+	"cmd":         {"spec", "model", "impl", "corpus", "conformance", "fuzz", "cmd"},
 }
 
 // touchesTheWorld are packages that mean I/O: the network, processes, files.
@@ -103,6 +104,33 @@ func TestFloors(t *testing.T) {
 				t.Errorf("%s imports %s: only conformance, fuzz, cmd and the packages of impl that say so touch the world", at, imp)
 			}
 		}
+	}
+}
+
+// The runner's machinery knows no case, and the test helpers bring no report writer into a user's build.
+func TestPackagesStayApart(t *testing.T) {
+	apart := map[string][]string{}
+	for _, name := range []string{"transport", "campaign", "liveness", "shell", "caseglob", "memo", "userkey", "input", "oneline", "shrink"} {
+		apart["conformance/internal/"+name] = []string{"conformance", "conformance/suitetest"}
+	}
+	apart["conformance/internal/transport"] = append(apart["conformance/internal/transport"], "spec", "corpus")
+	for _, name := range []string{"suitetest", "stomptest", "eventbustest", "substratetest", "databustest"} {
+		apart["conformance/"+name] = []string{"conformance/report", "conformance/lab", "conformance/suites"}
+	}
+	for _, p := range packages(t) {
+		at := strings.TrimPrefix(p.ImportPath, module)
+		for _, other := range apart[at] {
+			if slices.Contains(p.Deps, module+other) {
+				t.Errorf("%s depends on %s", at, other)
+			}
+		}
+		delete(apart, at)
+		if strings.HasPrefix(at, "cmd/assay/") && slices.Contains(p.Deps, "github.com/alecthomas/kong") {
+			t.Errorf("%s depends on the parser of flags, which belong in cmd/assay", at)
+		}
+	}
+	for at := range apart {
+		t.Errorf("there is no package %s", at)
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/renameio/v2/maybe"
 
+	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/lab/platform"
 )
@@ -35,7 +36,7 @@ Exit status: 0 every assumption that was decided holds; 1 one does not; 2 a meas
 func (c *labPlatform) Run(ctx context.Context, s streams) error {
 	if c.Browser != "" {
 		if _, err := os.Stat(c.Browser); err != nil {
-			return usageError{fmt.Errorf("--browser: %w", err)}
+			return exit.Usage(fmt.Errorf("--browser: %w", err))
 		}
 	}
 	bar := newProgress(s, "platform")
@@ -54,9 +55,9 @@ func (c *labPlatform) Run(ctx context.Context, s streams) error {
 func platformStatus(r *platform.Report) error {
 	switch {
 	case r.Count(platform.Fails) > 0:
-		return statusError(conformance.ExitBroken)
+		return exit.Status(conformance.ExitBroken)
 	case r.Faulty():
-		return statusError(conformance.ExitInconclusive)
+		return exit.Status(conformance.ExitInconclusive)
 	}
 	return nil
 }

@@ -2,15 +2,14 @@ package main
 
 import (
 	"bytes"
-	"errors"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/assay/assay/cmd/assay/internal/labrun"
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/lab"
 	"github.com/assay/assay/conformance/suites"
 )
 
@@ -30,14 +29,14 @@ func TestLabKeepsItsBaselines(t *testing.T) {
 
 // subjects returns what the lab knows that a suite judges.
 func subjects(t *testing.T, suite string) (of []subject) {
-	for _, ch := range known() {
+	for _, ch := range labrun.Known() {
 		if ch.Suite != suite {
 			continue
 		}
 		target := ch.Name
-		if ch.client == nil {
+		if ch.Client == nil {
 			// The first endpoint: connectors of one broker differ in their parsers, and each has its own baseline.
-			target += ":" + ch.broker.Transports[0]
+			target += ":" + ch.Broker.Transports[0]
 		}
 		_, err := ch.Installed(t.Context())
 		of = append(of, subject{name: ch.Name, target: target, missing: err, mortal: slices.Contains(mortal, ch.Name)})
@@ -131,54 +130,5 @@ func TestOnlyWhatIsFixedAloneIsLookedAtAgain(t *testing.T) {
 		if got := fixed(text); !slices.Equal(got, want) {
 			t.Errorf("%q: %v, want %v", text, got, want)
 		}
-	}
-}
-
-// Brokers that end by themselves are told of, each, and a command that keeps none any more ends.
-func TestLabNoticesWhatEnds(t *testing.T) {
-	ends := []chan struct{}{make(chan struct{}), make(chan struct{})}
-	var told []int
-	close(ends[1])
-	err := watch(t.Context(), []<-chan struct{}{ends[0], ends[1]}, func(i int) {
-		told = append(told, i)
-		if i == 1 {
-			close(ends[0])
-		}
-	})
-	if err == nil || !slices.Equal(told, []int{1, 0}) {
-		t.Errorf("%v, told of %v", err, told)
-	}
-}
-
-// From any folder the lab judges by baselines: those named, those of the repository, or those built in.
-func TestLabFindsItsBaselines(t *testing.T) {
-	t.Chdir(t.TempDir())
-	at := func(c labTest) string {
-		if err := c.findBaselines(); err != nil {
-			return err.Error()
-		}
-		return c.Baselines
-	}
-	for want, c := range map[string]labTest{
-		"":                              {},
-		"--write-baseline: there is no": {WriteBaseline: true},
-		"--baselines: stat mine":        {Baselines: "mine"},
-		"mine":                          {Baselines: "mine", WriteBaseline: true},
-	} {
-		if got := at(c); !strings.HasPrefix(got, want) || want == "" && got != "" {
-			t.Errorf("%+v: %q, want %q", c, got, want)
-		}
-	}
-	if err := os.MkdirAll(sourceBaselines, 0o755); err != nil {
-		t.Fatal(err)
-	}
-	if got := at(labTest{WriteBaseline: true}); got != sourceBaselines {
-		t.Errorf("%q", got)
-	}
-	if b, err := lab.Baseline("rabbitmq"); err != nil || len(b.Entries) == 0 {
-		t.Errorf("%v", err)
-	}
-	if _, err := lab.Baseline("nosuch"); !errors.Is(err, os.ErrNotExist) {
-		t.Errorf("%v", err)
 	}
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
+	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/suites"
 )
@@ -43,17 +44,6 @@ type streams struct {
 	terminal bool // err is a terminal
 	color    bool
 }
-
-// statusError carries an exit status that is not a failure of the program.
-type statusError int
-
-func (e statusError) Error() string { return fmt.Sprintf("exit status %d", int(e)) }
-
-// usageError marks a fault of the command line or of a file named on it.
-type usageError struct{ err error }
-
-func (e usageError) Error() string { return e.err.Error() }
-func (e usageError) Unwrap() error { return e.err }
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -94,8 +84,8 @@ func execute(ctx context.Context, args []string, s streams) (status int) {
 	}
 	kctx.BindTo(ctx, (*context.Context)(nil))
 	err = kctx.Run(s)
-	var code statusError
-	var misused usageError
+	var code exit.Status
+	var misused exit.UsageError
 	var fault *conformance.FaultError
 	switch {
 	case err == nil:
@@ -115,8 +105,8 @@ func execute(ctx context.Context, args []string, s streams) (status int) {
 
 type exitPanic struct{}
 
-// newParser returns the parser of a command line into c. It calls exit after it has printed help.
-func newParser(c *cli, s streams, exit func(code int)) (*kong.Kong, error) {
+// newParser returns the parser of a command line into c. It calls quit after it has printed help.
+func newParser(c *cli, s streams, quit func(code int)) (*kong.Kong, error) {
 	return kong.New(
 		c,
 		kong.Name("assay"),
@@ -124,7 +114,7 @@ func newParser(c *cli, s streams, exit func(code int)) (*kong.Kong, error) {
 		exploreVars(),
 		kong.Vars{"suites": strings.Join(suites.Names(), ", ")},
 		kong.Writers(s.out, s.err),
-		kong.Exit(exit),
+		kong.Exit(quit),
 		kong.UsageOnError(),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true}),
 		kong.ValueFormatter(withDefault),

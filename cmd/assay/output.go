@@ -1,14 +1,17 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"path"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/spec"
 )
 
 // resultFile is what a run writes into its folder as it goes.
@@ -55,4 +58,50 @@ func nothingJudged(res *conformance.Result) string {
 		}
 	}
 	return fmt.Sprintf("nothing was judged of %s: %s\n%d cases = %s", report.Line(res.Header.Target), report.Line(res.Footer.Stopped), res.Footer.Total, strings.Join(parts, " + "))
+}
+
+func formatsOrDefault(formats []string) []string {
+	if len(formats) == 0 {
+		return []string{"terminal", "md", "html"}
+	}
+	return formats
+}
+
+// print shows the result: for people on out, or, when a program asked for JSON, that on out and the
+// rest on err. The files go into --out in either case.
+func (c *runFlags) print(s streams, o report.Options, res *conformance.Result) error {
+	formats := formatsOrDefault(c.Format)
+	files, err := report.WriteFiles(c.Out, formats, o, res)
+	if err != nil {
+		return err
+	}
+	people := s.out
+	if slices.Contains(formats, "json") {
+		if err := report.JSON(s.out, o, res); err != nil {
+			return err
+		}
+		people = s.err
+	}
+	if text := nothingJudged(res); text != "" {
+		fmt.Fprintf(people, "%s; exit %d\n", text, res.Footer.Exit)
+	} else if err := report.Terminal(people, o, res); err != nil {
+		return err
+	}
+	fmt.Fprintln(people, "written:", written(c.Out, append([]string{filepath.Join(c.Out, resultFile)}, files...)))
+	return nil
+}
+
+// conclude reports a run and returns its exit status.
+func (c *runFlags) conclude(s streams, res *conformance.Result, fault error) error {
+	if res == nil {
+		return fault
+	}
+	laws, err := spec.Load()
+	if err == nil {
+		err = c.print(s, report.Options{Laws: laws, Color: s.color, Brief: !c.Verbose, Part: c.Shard != ""}, res)
+	}
+	if err = errors.Join(fault, err); err == nil && res.Footer.Exit != conformance.ExitHeld {
+		return exit.Status(res.Footer.Exit)
+	}
+	return err
 }

@@ -7,7 +7,10 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/assay/assay/cmd/assay/internal/exit"
+	"github.com/assay/assay/cmd/assay/internal/labrun"
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/lab"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/suites"
 	"github.com/assay/assay/spec"
@@ -40,15 +43,15 @@ Exit status: 0 the finding does not show; 1 it does; 2 it could not be decided; 
 func (c *replayCommand) Run(ctx context.Context, s streams) error {
 	r, err := conformance.ReadReplay(c.File)
 	if err != nil {
-		return usageError{err}
+		return exit.Usage(err)
 	}
 	suite, ok := suites.Named(r.Suite)
 	if !ok {
-		return usageError{fmt.Errorf("replay of protocol %q, which this program cannot judge", r.Suite)}
+		return exit.Usage(fmt.Errorf("replay of protocol %q, which this program cannot judge", r.Suite))
 	}
 	sides, back, err := c.sides(r)
 	if err != nil {
-		return usageError{err}
+		return exit.Usage(err)
 	}
 	defer back()
 	if r.Engine == diffEngine {
@@ -56,7 +59,7 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 	}
 	fixed := suite
 	if suite, err = replaySuite(fixed, r); err != nil {
-		return usageError{err}
+		return exit.Usage(err)
 	}
 	cfg, stop, err := sides[0].config(ctx, s, suite, suite == fixed || c.AllowRemote)
 	if err != nil {
@@ -84,10 +87,7 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 	if err := report.Terminal(s.out, report.Options{Laws: laws, Color: s.color}, res); err != nil {
 		return err
 	}
-	if res.Footer.Exit != conformance.ExitHeld {
-		return statusError(res.Footer.Exit)
-	}
-	return nil
+	return exit.Code(res.Footer.Exit)
 }
 
 // A side is a target of a replay, with how to get into it.
@@ -162,16 +162,16 @@ func (d side) config(ctx context.Context, s streams, suite *conformance.Suite, a
 	}
 	cfg = conformance.Config{Program: program(), Listen: d.Listen, Setup: d.encode()}
 	if cfg.Target, err = suite.ParseTarget(d.target); err != nil {
-		return cfg, nil, usageError{err}
+		return cfg, nil, exit.Usage(err)
 	}
 	if err := requireLoopback(cfg.Target); err != nil && !allowRemote {
 		return cfg, nil, err
 	}
 	if cfg.Profile, err = d.Access.profile(d.profile, suite); err != nil {
-		return cfg, nil, usageError{err}
+		return cfg, nil, exit.Usage(err)
 	}
 	if stop = func() {}; inLab {
-		stop, err = new(campaign).startLab(ctx, s, name, suite, &cfg)
+		stop, err = labrun.Start(ctx, s.err, name, lab.Options{}, suite, &cfg)
 	}
 	return cfg, stop, err
 }

@@ -1,12 +1,13 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"path/filepath"
 	"strings"
 
+	"github.com/assay/assay/cmd/assay/internal/brokerdiff"
+	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/stomptest"
@@ -14,10 +15,6 @@ import (
 
 // diffEngine marks the replay of a generated session in which two brokers differ.
 const diffEngine = "diff"
-
-func sessionDifference(version string, d stomptest.SessionDifference) report.Difference {
-	return report.Difference{Case: "STOMP " + version, Title: "generated session", A: d.A, B: d.B, Session: d.Steps}
-}
 
 // saveDiffReplay writes the n-th replay beside those of the first broker, where the next run clears it, and returns its path.
 func saveDiffReplay(configs [2]conformance.Config, version string, n int, d stomptest.SessionDifference) (string, error) {
@@ -47,7 +44,7 @@ func (c *replayCommand) diff(ctx context.Context, s streams, r *conformance.Repl
 	suite := stomptest.Server()
 	_, version, _ := strings.Cut(r.Case, "@")
 	if err := suite.Understands(conformance.Profile{Versions: []string{version}}); err != nil || r.Steps == nil {
-		return usageError{fmt.Errorf("%s holds no session of a STOMP version", c.File)}
+		return exit.Usage(fmt.Errorf("%s holds no session of a STOMP version", c.File))
 	}
 	var configs [2]conformance.Config
 	for i, side := range sides {
@@ -61,23 +58,13 @@ func (c *replayCommand) diff(ctx context.Context, s streams, r *conformance.Repl
 		}
 		configs[i] = cfg
 	}
-	name := func(cfg conformance.Config) string {
-		return cmp.Or(cfg.Profile.Title, conformance.Redact(cfg.Target.Spec))
-	}
-	out := report.Comparison{A: name(configs[0]), B: name(configs[1])}
-	found, compared, err := stomptest.DiffSessions(ctx, configs[0], configs[1], stomptest.DiffOptions{Version: version, Repeat: r.Steps})
-	for _, d := range found {
-		out.Differences = append(out.Differences, sessionDifference(version, d))
-	}
-	if out.Sessions = compared; err != nil {
-		out.Stopped = err.Error()
-	}
+	out := brokerdiff.Replay(ctx, configs, version, r.Steps)
 	fmt.Fprintf(s.out, "recorded: %s\n\n%s", report.Line(r.Reason), out.Text(true))
 	switch {
-	case err != nil:
-		return statusError(conformance.ExitInconclusive)
-	case len(found) > 0:
-		return statusError(conformance.ExitBroken)
+	case out.Stopped != "":
+		return exit.Status(conformance.ExitInconclusive)
+	case len(out.Differences) > 0:
+		return exit.Status(conformance.ExitBroken)
 	}
 	return nil
 }

@@ -35,7 +35,7 @@ func TestReplayNeedsNoFlagsAndNoFolder(t *testing.T) {
 	s := guarded(t)
 	s.Start()
 	dir, target := inProject(t, ""), "ws://"+s.Listener.Addr().String()+"/ws/websocket"
-	run := testCommand{Protocol: "stomp", Target: target, Profile: "p.yaml", Out: "out", Access: access{
+	run := runFlags{Protocol: "stomp", Target: target, Profile: "p.yaml", Out: "out", Access: access{
 		Header: []string{"Authorization: Bearer CANARYtoken"}, Origin: "https://app.example", Login: "me", Passcode: "CANARYpass",
 	}}
 	cfg, err := run.config(stomptest.Server())
@@ -77,7 +77,7 @@ func TestReplayOfDiffPlaysOnBothBrokers(t *testing.T) {
 	}
 	var configs [2]conformance.Config
 	for i, profile := range []string{"q.yaml", "p.yaml"} {
-		if configs[i], err = (&testCommand{Target: target, Profile: profile, Out: "out"}).config(stomptest.Server()); err != nil {
+		if configs[i], err = (&runFlags{Target: target, Profile: profile, Out: "out"}).config(stomptest.Server()); err != nil {
 			t.Fatal(err)
 		}
 	}

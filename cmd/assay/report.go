@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 
+	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/spec"
@@ -34,7 +35,7 @@ func (c *reportCommand) Run(s streams) error {
 	for _, name := range c.Files {
 		res, err := conformance.ReadResultFile(name)
 		if err != nil {
-			return usageError{err}
+			return exit.Usage(err)
 		}
 		results = append(results, res)
 	}
@@ -45,11 +46,11 @@ func (c *reportCommand) Run(s streams) error {
 	o := report.Options{Laws: laws, Color: s.color, Brief: !c.Verbose}
 	if c.Out == "" {
 		if len(formats) > 1 {
-			return usageError{fmt.Errorf("several formats need -o DIR")}
+			return exit.Usage(fmt.Errorf("several formats need -o DIR"))
 		}
 		f, err := report.FormatByName(formats[0])
 		if err != nil {
-			return usageError{err}
+			return exit.Usage(err)
 		}
 		if err := f.Write(s.out, o, results...); err != nil {
 			return err
@@ -57,12 +58,9 @@ func (c *reportCommand) Run(s streams) error {
 	} else {
 		files, err := report.WriteFiles(c.Out, formats, o, results...)
 		if err != nil {
-			return usageError{err}
+			return exit.Usage(err)
 		}
 		fmt.Fprintln(s.out, "written:", written(c.Out, files))
 	}
-	if exit := report.Join(laws, results...).Exit(); exit != conformance.ExitHeld {
-		return statusError(exit)
-	}
-	return nil
+	return exit.Code(report.Join(laws, results...).Exit())
 }

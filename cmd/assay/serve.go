@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/impl/stomp/broker"
 	"github.com/assay/assay/impl/stomp/heartbeat"
 )
@@ -51,7 +52,7 @@ func (c *serveStompCommand) Run(ctx context.Context, s streams) error {
 	}
 	b, err := broker.New(cfg)
 	if err != nil {
-		return usageError{err}
+		return exit.Usage(err)
 	}
 	l, err := net.Listen("tcp", c.Listen)
 	if err != nil {

@@ -7,10 +7,11 @@ import (
 	"io"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
+	"github.com/assay/assay/cmd/assay/internal/console"
+	"github.com/assay/assay/cmd/assay/internal/databusnode"
 	"github.com/assay/assay/impl/databus/socket"
 )
 
@@ -74,8 +75,8 @@ func TestServeDatabus(t *testing.T) {
 	p2.expect(`error: subscribe "": say subscribe TOPIC, in one word`)
 	p2.tell("unsubscribe a b")
 	p2.expect(`error: unsubscribe a b: say unsubscribe TOPIC, in one word`)
-	p2.tell("publish x " + strings.Repeat("1", mostCommand))
-	p2.expect(fmt.Sprintf("error: a command of more than %d octets", mostCommand))
+	p2.tell("publish x " + strings.Repeat("1", databusnode.MaxCommand))
+	p2.expect(fmt.Sprintf("error: a command of more than %d bytes", databusnode.MaxCommand))
 	p2.tell("dance")
 	p2.expect(`error: "dance" is none of subscribe, .*`)
 	upstream.quit()
@@ -114,71 +115,12 @@ func TestServeDatabusInterrupted(t *testing.T) {
 // What a server says when it ends a connection is told as text, not as orders for a terminal.
 func TestServeDatabusFaults(t *testing.T) {
 	var out bytes.Buffer
-	p := &printer{w: &out}
-	p.fault(&socket.EndError{Code: 4000, Reason: "\x1b[2Jgone\nleft"})
-	p.fault(&socket.EndError{Code: 1001, Reason: "closed"})
+	p := &console.Printer{W: &out}
+	p.Error(&socket.EndError{Code: 4000, Reason: "\x1b[2Jgone\nleft"})
+	p.Error(&socket.EndError{Code: 1001, Reason: "closed"})
 	const want = `error: "databus socket: the server ended the connection with 4000: \x1b[2Jgone\nleft"` + "\n" +
 		"error: databus socket: the server ended the connection with 1001: closed\n"
 	if out.String() != want {
 		t.Errorf("printed %q, want %q", out.String(), want)
 	}
-}
-
-// On a terminal the rows stay below the lines, and are gone at the end.
-func TestScreen(t *testing.T) {
-	var both bytes.Buffer
-	c := newScreen(streams{out: &both, err: &both, terminal: true})
-	p := &printer{w: c}
-	p.line("one")
-	c.show([]string{"row 1", strings.Repeat("é", 200)})
-	p.line("two")
-	c.show([]string{"row 2"})
-	p.line("three")
-	c.clear()
-	if got, want := played(both.String()), []string{"one", "two", "three", ""}; !slices.Equal(got, want) {
-		t.Errorf("seen are %q, want %q", got, want)
-	}
-	both.Reset()
-	c.show([]string{"row", strings.Repeat("é", 200)})
-	p.line("four")
-	if got, want := played(both.String()), []string{"four", "row", strings.Repeat("é", 79), ""}; !slices.Equal(got, want) {
-		t.Errorf("seen are %q, want %q", got, want)
-	}
-	both.Reset()
-	many := make([]string, 100)
-	c.show(many)
-	p.line("five")
-	if got := played(both.String()); len(got) != 25 {
-		t.Errorf("%d rows", len(got))
-	}
-
-	both.Reset()
-	plain := newScreen(streams{out: &both, err: &both})
-	plain.show([]string{"row"})
-	fmt.Fprintln(plain, "line")
-	plain.clear()
-	if both.String() != "line\n" {
-		t.Errorf("not on a terminal: %q", both.String())
-	}
-}
-
-// played returns what a terminal shows that begins empty.
-func played(text string) []string {
-	rows := []string{""}
-	for text != "" {
-		if m := regexp.MustCompile(`^\r\x1b\[(\d+)A\x1b\[J`).FindStringSubmatch(text); m != nil {
-			var n int
-			fmt.Sscan(m[1], &n)
-			rows = append(rows[:max(0, len(rows)-1-n)], "")
-			text = text[len(m[0]):]
-			continue
-		}
-		r := []rune(text)[0]
-		if text = text[len(string(r)):]; r == '\n' {
-			rows = append(rows, "")
-		} else {
-			rows[len(rows)-1] += string(r)
-		}
-	}
-	return rows
 }

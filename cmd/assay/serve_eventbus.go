@@ -7,6 +7,7 @@ import (
 	"net"
 	"time"
 
+	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/impl/eventbus"
 	"github.com/assay/assay/impl/eventbus/daemon"
 )
@@ -36,12 +37,12 @@ Exit status: 0 it was interrupted and shut down cleanly; 2 it cannot listen, or 
 func (c *serveEventbusCommand) Run(ctx context.Context, s streams) error {
 	dialect, err := eventbus.ParseDialect(c.Dialect)
 	if err != nil {
-		return usageError{err}
+		return exit.Usage(err)
 	}
 	// A ring size that is none stops the start with an error that names the value and the range (EVENTBUS-RING-005).
 	ring, err := daemon.ParseRingSize(c.RingSize)
 	if err != nil {
-		return usageError{err}
+		return exit.Usage(err)
 	}
 	cfg := daemon.Config{Dialect: dialect, RingSize: ring, WriterIdle: c.WriterIdle}
 	if c.Verbose {
@@ -49,7 +50,7 @@ func (c *serveEventbusCommand) Run(ctx context.Context, s streams) error {
 	}
 	d, err := daemon.New(cfg)
 	if err != nil {
-		return usageError{err}
+		return exit.Usage(err)
 	}
 	defer d.Close()
 	l, err := net.Listen("tcp", c.Listen)

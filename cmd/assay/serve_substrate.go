@@ -2,19 +2,8 @@ package main
 
 import (
 	"context"
-	"encoding/hex"
-	"errors"
-	"fmt"
-	"log/slog"
-	"net"
-	"net/http"
-	"time"
 
-	"github.com/assay/assay/impl/substrate"
-	"github.com/assay/assay/impl/substrate/engine"
-	"github.com/assay/assay/impl/substrate/handshake"
-	"github.com/assay/assay/impl/substrate/observe"
-	"github.com/assay/assay/impl/substrate/observe/slogsink"
+	"github.com/assay/assay/cmd/assay/internal/substratenode"
 )
 
 type serveSubstrateCommand struct {
@@ -52,94 +41,5 @@ Exit status: 0 it was told to quit, or interrupted; 2 it cannot listen, or faile
 
 // Run executes the command.
 func (c *serveSubstrateCommand) Run(ctx context.Context, s streams) error {
-	auth, err := c.auth()
-	if err != nil {
-		return usageError{err}
-	}
-	n := &node{print: &printer{w: s.out}}
-	cfg := substrate.Config{ID: c.ID, Auth: auth, Authorize: engine.AllowAll, DBPath: c.DB, Handler: n.handler(), Observe: c.observe(s)}
-	l, err := substrate.NewListener(cfg)
-	if err != nil {
-		return configFault(err)
-	}
-	n.listener = l
-	ln, err := net.Listen("tcp", c.Listen)
-	if err != nil {
-		return errors.Join(err, l.Close(context.WithoutCancel(ctx)))
-	}
-	n.print.line("substrate %s on ws://%s", c.ID, ln.Addr())
-	server := &http.Server{Handler: l, ReadHeaderTimeout: 10 * time.Second}
-	served := make(chan error, 1)
-	go func() { served <- server.Serve(ln) }()
-
-	ctx, quit := context.WithCancel(ctx)
-	defer quit()
-	if c.Connect != "" {
-		cfg.Remote = c.Remote
-		if cfg.DBPath != "" {
-			// A file has one owner, and here the listener has the other.
-			cfg.DBPath += ".dialled"
-		}
-		err = n.dial(ctx, c.Connect, cfg)
-	}
-	if err == nil {
-		if s.in != nil {
-			// Nothing can interrupt the reading of a terminal: it ends with the process.
-			go func() { n.obey(ctx, s.in, quit) }()
-		}
-		select {
-		case <-ctx.Done():
-		case err = <-served:
-		case err = <-n.failed:
-		}
-	}
-	end, cancel := context.WithTimeout(context.WithoutCancel(ctx), 10*time.Second)
-	defer cancel()
-	quit()
-	return errors.Join(configFault(err), n.close(end), server.Shutdown(end))
-}
-
-// configFault marks a fault of the command line.
-func configFault(err error) error {
-	var config *substrate.ConfigError
-	if errors.As(err, &config) {
-		return usageError{err}
-	}
-	return err
-}
-
-// auth returns the choice that the flags make. There is no default (SUBSTRATE-AUTH-001).
-func (c *serveSubstrateCommand) auth() (handshake.Auth, error) {
-	switch {
-	case c.Auth != "" && c.Auth != "none":
-		return nil, fmt.Errorf("--auth %s: the only choice besides --peer is none", c.Auth)
-	case len(c.Peer) == 0 && c.Auth == "":
-		return nil, errors.New("say who may come: --peer NAME=KEY for each, or --auth none to believe anybody")
-	case len(c.Peer) == 0:
-		return handshake.None(), nil
-	case c.Auth != "":
-		return nil, errors.New("--auth none goes with no --peer")
-	}
-	records := map[string]handshake.Record{}
-	for name, text := range c.Peer {
-		key, err := hex.DecodeString(text)
-		if err != nil || len(key) != len(handshake.Key{}) {
-			return nil, fmt.Errorf("--peer %s: a key has %d hexadecimal digits, found %d characters", name, 2*len(handshake.Key{}), len(text))
-		}
-		records[name] = handshake.Record{Key: handshake.Key(key)}
-	}
-	return handshake.HMAC(func(peer string) (handshake.Record, bool) {
-		r, ok := records[peer]
-		return r, ok
-	}), nil
-}
-
-// observe returns who is told what happens: warnings always, the rest with -v.
-func (c *serveSubstrateCommand) observe(s streams) observe.Bag {
-	level := slog.LevelWarn
-	if c.Verbose {
-		level = slog.LevelInfo
-	}
-	sink := slogsink.New(slog.New(slog.NewTextHandler(s.err, &slog.HandlerOptions{Level: level})))
-	return observe.Bag{Logger: sink}
+	return (*substratenode.Config)(c).Run(ctx, s.console())
 }

@@ -7,6 +7,7 @@ import (
 
 	"golang.org/x/term"
 
+	"github.com/assay/assay/cmd/assay/internal/console"
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
 )
@@ -26,4 +27,8 @@ func (s streams) complain(err error) {
 	for line := range strings.SplitSeq("assay: "+conformance.Redact(err.Error()), "\n") {
 		fmt.Fprintln(s.err, report.Line(line))
 	}
+}
+
+func (s streams) console() console.Streams {
+	return console.Streams{In: s.in, Out: s.out, Err: s.err, Terminal: s.terminal}
 }

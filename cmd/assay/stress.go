@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest"
 )
@@ -44,9 +45,9 @@ func (c *stressCommand) Run(ctx context.Context, s streams) error {
 	c.Campaign.lab.Persistent = c.Restarts > 0
 	suite, err := stomptest.Stress(o)
 	if err != nil {
-		return usageError{err}
+		return exit.Usage(err)
 	}
-	t := &testCommand{Protocol: c.Suite, Target: c.Target, Profile: c.Profile, Access: c.Access}
+	t := &runFlags{Protocol: c.Suite, Target: c.Target, Profile: c.Profile, Access: c.Access}
 	cfg, stop, err := c.Campaign.prepare(ctx, s, t, suite)
 	if err != nil {
 		return err

@@ -2,15 +2,10 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"io"
-	"net"
-	"os"
-	"path/filepath"
-	"slices"
 	"strings"
 
+	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/suites"
@@ -18,28 +13,7 @@ import (
 )
 
 type testCommand struct {
-	Protocol string   `arg:"" help:"What to judge: ${suites}."`
-	Target   string   `arg:"" optional:"" help:"HOST:PORT, tcp://HOST:PORT, tls://…, ws://…, wss://…; for SSE servers and event buses http://…, https://…; for those, data buses and the substrate exec:COMMAND or -- COMMAND…; for clients exec:COMMAND, or -- COMMAND…; default: ref, the embedded reference."`
-	Command  []string `arg:"" optional:"" help:"Arguments of a command."`
-
-	Profile       string   `help:"Profile of the target: credentials, destination names, options, deadlines; its own baseline applies (spec/profile.md). Or the name of a built-in one, such as rabbitmq." placeholder:"FILE"`
-	Version       string   `help:"Only cases of this protocol version; of the event bus: this dialect, seed or later; of the data bus: v010 or fenced." placeholder:"V"`
-	Only          []string `help:"Only cases that match a glob over case ids (** crosses slashes) or law ids; may be repeated." placeholder:"GLOB|LAW" sep:"none"`
-	Skip          []string `help:"Leave out the cases that match, as for --only." placeholder:"GLOB|LAW" sep:"none"`
-	Verbose       bool     `help:"List every finding instead of the defects."`
-	List          bool     `help:"List the selected cases with their laws and exit."`
-	Parallel      *int     `help:"Cases at a time, 1 to 64 (default 8; of STOMP brokers 32; of clients 4)." placeholder:"N"`
-	Seed          uint64   `help:"Seed of generated sessions (default 1)." placeholder:"N"`
-	Out           string   `help:"Folder for result.jsonl, reports and replays; those of an earlier run there are replaced." placeholder:"DIR" default:"assay-report"`
-	Baseline      string   `help:"Known deviations; new, changed, fixed and expired ones are red." placeholder:"FILE"`
-	WriteBaseline bool     `help:"Write what deviates now into --baseline and exit 0; a run that ended early is refused with 2."`
-	Listen        string   `help:"For clients: where to play the server (default 127.0.0.1:0, free ports)." placeholder:"ADDR"`
-	Shard         string   `help:"Run the I-th of N parts." placeholder:"I/N"`
-	Format        []string `help:"Formats to write into --out: terminal (result.txt), md (result.md), html (result.html), junit (junit.xml), sarif (result.sarif), badge (badge.json, badges/), json (summary.json, and on standard output); may be repeated or joined by commas (default terminal,md,html)." placeholder:"F"`
-
-	Access access `embed:"" group:"Access"`
-
-	unexcused bool // the profile's baseline is not for this run
+	runFlags `embed:""`
 }
 
 // Help is shown below the flags.
@@ -66,11 +40,11 @@ Exit status: 0 all held; 1 a law is broken; 2 inconclusive; 3 the baseline is st
 func (c *testCommand) Run(ctx context.Context, s streams) error {
 	suite, ok := suites.Named(c.Protocol)
 	if !ok {
-		return usageError{fmt.Errorf("protocol %q is none of %s", c.Protocol, strings.Join(suites.Names(), ", "))}
+		return exit.Usage(fmt.Errorf("protocol %q is none of %s", c.Protocol, strings.Join(suites.Names(), ", ")))
 	}
 	cfg, err := c.config(suite)
 	if err != nil {
-		return usageError{err}
+		return exit.Usage(err)
 	}
 	if c.List {
 		return c.list(suite, cfg, s.out)
@@ -109,18 +83,7 @@ func (c *testCommand) Run(ctx context.Context, s streams) error {
 		fmt.Fprintf(s.err, "assay: wrote %s: it excuses %d cases from now on; exit 0\n", c.Baseline, len(known.Entries))
 		return nil
 	case res.Footer.Exit != conformance.ExitHeld:
-		return statusError(res.Footer.Exit)
-	}
-	return nil
-}
-
-// validate refuses a wrong setting before anything is touched, and warns of those that have no effect.
-func validate(s streams, suite *conformance.Suite, cfg conformance.Config) error {
-	if err := cfg.Validate(suite); err != nil {
-		return usageError{err}
-	}
-	if keys := suite.Ignores(cfg.Profile); len(keys) > 0 {
-		s.complain(fmt.Errorf("warning: %s ignores these keys of the profile: %s", suite.Name, strings.Join(keys, ", ")))
+		return exit.Status(res.Footer.Exit)
 	}
 	return nil
 }
@@ -128,164 +91,4 @@ func validate(s streams, suite *conformance.Suite, cfg conformance.Config) error
 // whole reports whether a run was one of everything on the reference, which calibrates this binary.
 func (c *testCommand) whole(cfg conformance.Config) bool {
 	return cfg.Target.Reference() && len(cfg.Selection.Strings()) == 0 && c.Profile == ""
-}
-
-// print shows the result: for people on out, or, when a program asked for JSON, that on out and the
-// rest on err. The files go into --out in either case.
-func (c *testCommand) print(s streams, o report.Options, res *conformance.Result) error {
-	formats := c.Format
-	if len(formats) == 0 {
-		formats = []string{"terminal", "md", "html"}
-	}
-	files, err := report.WriteFiles(c.Out, formats, o, res)
-	if err != nil {
-		return err
-	}
-	people := s.out
-	if slices.Contains(formats, "json") {
-		if err := report.JSON(s.out, o, res); err != nil {
-			return err
-		}
-		people = s.err
-	}
-	if text := nothingJudged(res); text != "" {
-		fmt.Fprintf(people, "%s; exit %d\n", text, res.Footer.Exit)
-	} else if err := report.Terminal(people, o, res); err != nil {
-		return err
-	}
-	fmt.Fprintln(people, "written:", written(c.Out, append([]string{filepath.Join(c.Out, resultFile)}, files...)))
-	return nil
-}
-
-func (c *testCommand) config(suite *conformance.Suite) (conformance.Config, error) {
-	cfg := conformance.Config{Seed: c.Seed, Out: c.Out, Program: program(), Accept: c.WriteBaseline}
-	var err error
-	if c.Parallel != nil {
-		// The runner takes 0 for "as you see fit", which nobody means who types it.
-		if cfg.Parallel = *c.Parallel; cfg.Parallel < 1 {
-			return cfg, fmt.Errorf("--parallel %d, allowed are 1 to 64", cfg.Parallel)
-		}
-	}
-	if cfg.Target, err = c.target(suite); err != nil {
-		return cfg, err
-	}
-	if err := suite.Judges(cfg.Target); err != nil {
-		return cfg, err
-	}
-	cfg.Listen = c.Listen
-	if cfg.Profile, err = c.Access.profile(c.Profile, suite); err != nil {
-		return cfg, err
-	}
-	if err := suite.Understands(cfg.Profile); err != nil {
-		return cfg, fmt.Errorf("profile %s: %w", c.Profile, err)
-	}
-	for _, name := range c.Format {
-		if _, err := report.FormatByName(name); err != nil {
-			return cfg, err
-		}
-	}
-	if err := c.baseline(&cfg); err != nil {
-		return cfg, err
-	}
-	cfg.Command, cfg.Setup = c.again(cfg.Target), setup{Access: c.Access, Listen: c.Listen}.encode()
-	cfg.Selection = conformance.Selection{Only: c.Only, Skip: c.Skip, Version: c.Version}
-	if c.Shard != "" {
-		if cfg.Selection.ShardIndex, cfg.Selection.ShardCount, err = conformance.ParseShard(c.Shard); err != nil {
-			return cfg, err
-		}
-	}
-	if _, err := cfg.Selection.Select(conformance.Instances(suite.Cases)); err != nil {
-		return cfg, err
-	}
-	return cfg, nil
-}
-
-// target reads what to judge: where that can be a command, its words count as one.
-func (c *testCommand) target(suite *conformance.Suite) (conformance.Target, error) {
-	switch {
-	case !suite.Clients && c.Listen != "":
-		return conformance.Target{}, fmt.Errorf("--listen %s: %s judges servers, to which it connects", c.Listen, c.Protocol)
-	case suite.Clients && strings.Contains(c.Target, "://") && !strings.HasPrefix(c.Target, "exec:"):
-		return conformance.Target{}, fmt.Errorf("target %s is an address: %s judges clients, which have a command", c.Target, c.Protocol)
-	case len(c.Command) > 0 && !suite.TakesCommands():
-		return conformance.Target{}, fmt.Errorf("%s is left over: %s judges servers, which have an address and no command", c.Command[0], c.Protocol)
-	case len(c.Command) > 0 && (strings.Contains(c.Target, "://") || strings.HasPrefix(c.Target, "exec:")):
-		return conformance.Target{}, fmt.Errorf("%s is left over: a command is -- COMMAND… or, in one word, exec:'COMMAND…'", c.Command[0])
-	case len(c.Command) == 0 && (!suite.TakesCommands() || names(c.Target)):
-		return suite.ParseTarget(c.Target)
-	default:
-		return conformance.ExecTarget(append([]string{c.Target}, c.Command...)), nil
-	}
-}
-
-// names reports whether one word names a target, well or badly, and is no command.
-func names(word string) bool {
-	_, port, err := net.SplitHostPort(word)
-	return word == "" || word == "ref" || strings.HasPrefix(word, "exec:") || strings.Contains(word, "://") || err == nil && port != ""
-}
-
-// baseline loads the baseline of the command line or of the profile.
-func (c *testCommand) baseline(cfg *conformance.Config) error {
-	if c.Baseline == "" && !c.unexcused && cfg.Profile.Baseline != "" {
-		c.Baseline = cfg.Profile.Path(cfg.Profile.Baseline)
-	}
-	if c.Baseline == "" {
-		if c.WriteBaseline {
-			return errors.New("--write-baseline needs --baseline FILE")
-		}
-		return nil
-	}
-	var err error
-	cfg.Baseline, err = conformance.LoadBaseline(c.Baseline)
-	switch missing := errors.Is(err, os.ErrNotExist); {
-	case missing && c.WriteBaseline:
-		cfg.Baseline, err = &conformance.Baseline{Target: cfg.Target.Spec}, nil
-	case missing:
-		err = fmt.Errorf("%w; --write-baseline makes it", err)
-	}
-	return err
-}
-
-// again is the command line that repeats this one for other cases.
-func (c *testCommand) again(target conformance.Target) string {
-	words := []string{"assay", "test", c.Protocol}
-	if !target.Reference() {
-		words = append(words, conformance.Quote(target.Spec))
-	}
-	if c.Listen != "" {
-		words = append(words, "--listen", conformance.Quote(c.Listen))
-	}
-	if c.Profile != "" {
-		words = append(words, "--profile", conformance.Quote(c.Profile))
-	}
-	return strings.Join(append(words, c.Access.words()...), " ")
-}
-
-func (c *testCommand) list(suite *conformance.Suite, cfg conformance.Config, w io.Writer) error {
-	laws, err := spec.Load()
-	if err != nil {
-		return err
-	}
-	instances := conformance.Instances(suite.Cases)
-	selected, err := cfg.Selection.Select(instances)
-	if err != nil {
-		return usageError{err}
-	}
-	n := 0
-	for i, in := range instances {
-		if !selected[i] {
-			continue
-		}
-		n++
-		fmt.Fprintf(w, "%s\n    %s\n", in.ID(), in.Case.Title)
-		if needs := in.Case.Needs.Options; len(needs) > 0 {
-			fmt.Fprintf(w, "    needs %s\n", strings.Join(needs, ", "))
-		}
-		for _, id := range in.Case.Laws {
-			law, _ := laws.Law(id)
-			fmt.Fprintf(w, "    %s  %s  %s\n", id, law.Level, law.Title)
-		}
-	}
-	fmt.Fprintf(w, "%d of %d\n", n, len(instances))
-	return nil
 }

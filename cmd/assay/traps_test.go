@@ -12,6 +12,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/assay/assay/cmd/assay/internal/lawtable"
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/impl/stomp/broker"
 	"github.com/assay/assay/spec"
@@ -92,7 +93,7 @@ func TestEveryLawHasACheckAndACaughtMutant(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	coverage, err := evidence()
+	coverage, err := lawtable.Coverage()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -13,7 +13,7 @@ import (
 // TestRuntime judges a data bus inside a Go test, one subtest for each case: f makes the bus of each tab, over a storage, a channel, a
 // clock, a transport and a page that the case moves. A broken law and a doubt fail the subtest; a broken SHOULD and a recorded choice are
 // logged; what does not apply is skipped, such as the cases of a version that f does not have.
-func TestRuntime(t *testing.T, f bridge.Factory, o suitetest.Options) {
+func TestRuntime(t *testing.T, f Factory, o suitetest.Options) {
 	t.Helper()
 	if o.Profile.Deadlines == (conformance.ProfileDeadlines{}) {
 		o.Profile.Deadlines = suitedef.InProcessDeadlines()

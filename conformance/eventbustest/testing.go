@@ -18,7 +18,7 @@ import (
 
 // TestBus judges a bus inside a Go test, one subtest for each case. A broken law and a doubt fail the subtest; a broken SHOULD and
 // a recorded choice are logged; what does not apply is skipped.
-func TestBus(t *testing.T, f bridge.Factory, o suitetest.Options) {
+func TestBus(t *testing.T, f Factory, o suitetest.Options) {
 	t.Helper()
 	if o.Profile.Deadlines == (conformance.ProfileDeadlines{}) {
 		o.Profile.Deadlines = suitedef.InProcessDeadlines()

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/oneline"
 )
 
 // standHere says where the commands of a report are to be given.
@@ -64,7 +65,7 @@ func replayFile(r Run, target, replay string) string {
 		return ""
 	}
 	path := filepath.Join(r.Dir, replay)
-	if clean(path, maxText) != path {
+	if oneline.Clean(path, maxText) != path {
 		return "" // no terminal could be trusted with it
 	}
 	return path

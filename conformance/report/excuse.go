@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/oneline"
 )
 
 // excuses returns what a run's baseline says of a case: nil when it says nothing or the case differs from what it says.
@@ -19,7 +20,7 @@ func excuses(d *conformance.BaselineDelta, cases []conformance.CaseResult) func(
 	if len(known) == 0 && d.Known > 0 {
 		for _, c := range cases {
 			if c.Verdict.Deviation() && !slices.Contains(d.New, c.ID) && !slices.Contains(d.Changed, c.ID) && !slices.Contains(d.Expired, c.ID) {
-				known[c.ID] = conformance.Excuse{Case: clean(c.ID, 300), Reason: listedReason}
+				known[c.ID] = conformance.Excuse{Case: oneline.Clean(c.ID, 300), Reason: listedReason}
 			}
 		}
 		if len(known) != d.Known {
@@ -38,7 +39,7 @@ func excuses(d *conformance.BaselineDelta, cases []conformance.CaseResult) func(
 const listedReason = "listed in the baseline"
 
 func tidyExcuse(e conformance.Excuse) conformance.Excuse {
-	return conformance.Excuse{Case: clean(e.Case, 300), Reason: clean(e.Reason, maxText), Link: clean(e.Link, 400)}
+	return conformance.Excuse{Case: oneline.Clean(e.Case, 300), Reason: oneline.Clean(e.Reason, maxText), Link: oneline.Clean(e.Link, 400)}
 }
 
 // known says why a deviation is excused; empty when it is not.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/oneline"
 	"github.com/assay/assay/spec"
 )
 
@@ -134,9 +135,9 @@ func (t *Target) add(h conformance.Header, r *conformance.Result) {
 	t.Runs = append(t.Runs, run)
 	excuse := excuses(r.Footer.Baseline, r.Cases)
 	if t.Stopped == "" {
-		t.Stopped = clean(r.Footer.Stopped, maxText)
+		t.Stopped = oneline.Clean(r.Footer.Stopped, maxText)
 	}
-	t.Remains = firstOf(t.Remains, clean(r.Footer.Remains, maxText))
+	t.Remains = firstOf(t.Remains, oneline.Clean(r.Footer.Remains, maxText))
 	t.Unspoken = slices.Compact(slices.Sorted(slices.Values(append(t.Unspoken, cleanAll(r.Footer.Unspoken, 40)...))))
 	t.addBaseline(r.Footer.Baseline)
 	// Cases join over runs only: inside one run each line counts, or the run's sum would not come out.
@@ -169,7 +170,7 @@ func (t *Target) addBaseline(d *conformance.BaselineDelta) {
 	}
 	merge := func(into *[]string, from []string) {
 		for _, id := range from {
-			if id = clean(id, 300); !slices.Contains(*into, id) {
+			if id = oneline.Clean(id, 300); !slices.Contains(*into, id) {
 				*into = append(*into, id)
 			}
 		}

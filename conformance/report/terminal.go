@@ -10,6 +10,7 @@ import (
 	"github.com/jedib0t/go-pretty/v6/text"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/oneline"
 )
 
 // Bounds of what a terminal is shown of one kind; the result file has all.
@@ -79,7 +80,9 @@ func (p *terminal) paint(code, s string) string {
 	return "\x1b[" + code + "m" + s + "\x1b[0m"
 }
 
-func (p *terminal) line(s string) { p.b.WriteString(strings.TrimRight(unprefixed(s), " ") + "\n") }
+func (p *terminal) line(s string) {
+	p.b.WriteString(strings.TrimRight(oneline.Unprefixed(s), " ") + "\n")
+}
 
 func (p *terminal) findings(t *Target) {
 	p.header(t)

@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/oneline"
 
 	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
 )
@@ -18,7 +19,7 @@ func TestCleanShowsEverythingOnOneLine(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := string(rapid.SliceOf(rapid.Byte()).Draw(t, "octets")) + rapid.String().Draw(t, "text")
 		limit := rapid.IntRange(0, 200).Draw(t, "limit")
-		got := clean(s, limit)
+		got := oneline.Clean(s, limit)
 		if !utf8.ValidString(got) {
 			t.Fatalf("%q is not valid UTF-8", got)
 		}
@@ -31,7 +32,7 @@ func TestCleanShowsEverythingOnOneLine(t *testing.T) {
 		if len(got) > limit+40 {
 			t.Fatalf("%d octets, limit %d", len(got), limit)
 		}
-		if again := clean(got, len(got)); again != got {
+		if again := oneline.Clean(got, len(got)); again != got {
 			t.Fatalf("cleaning twice changes %q to %q", got, again)
 		}
 		var b strings.Builder
@@ -53,11 +54,11 @@ func TestCleanExamples(t *testing.T) {
 		`already \x1b \n`:                 `already \x1b \n`,
 		"a" + strings.Repeat("\u0301", 6): "a" + strings.Repeat("\u0301", 4) + `\u{301}\u{301}`,
 	} {
-		if got := clean(in, 1000); got != want {
-			t.Errorf("clean(%q) = %q, want %q", in, got, want)
+		if got := oneline.Clean(in, 1000); got != want {
+			t.Errorf("oneline.Clean(%q) = %q, want %q", in, got, want)
 		}
 	}
-	if got := clean(strings.Repeat("x", 50), 10); got != "xxxxxxxxxx… (50 octets)" {
+	if got := oneline.Clean(strings.Repeat("x", 50), 10); got != "xxxxxxxxxx… (50 octets)" {
 		t.Errorf("a cut is shown as %q", got)
 	}
 }
@@ -73,7 +74,7 @@ func TestShellQuote(t *testing.T) {
 // A fence of code must be longer than any fence inside, and a span must not end early.
 func TestMarkdownCodeCannotBeLeft(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		s := clean(rapid.StringOf(rapid.RuneFrom([]rune("`ab| "))).Draw(t, "text"), 200)
+		s := oneline.Clean(rapid.StringOf(rapid.RuneFrom([]rune("`ab| "))).Draw(t, "text"), 200)
 		if s == "" {
 			return
 		}

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/oneline"
 )
 
 // Bounds of the lists of one case. The runner keeps fewer; a file that holds more was not written by it.
@@ -32,12 +33,12 @@ func tidyHeader(h conformance.Header) conformance.Header {
 		&h.Assay, &h.Suite, &h.Title, &h.Target, &h.Name, &h.Kind, &h.Profile, &h.Software, &h.Nonce, &h.Scope,
 		&h.Calibration.Laws, &h.Calibration.Binary, &h.Calibration.Platform, &h.Calibration.Reference, &h.Calibration.At,
 	} {
-		*s = clean(*s, 400)
+		*s = oneline.Clean(*s, 400)
 	}
 	if h.Name == "" {
 		h.Name = h.Target
 	}
-	h.Scope, h.Command = clean(h.Scope, maxText), tidyCommand(h.Command)
+	h.Scope, h.Command = oneline.Clean(h.Scope, maxText), tidyCommand(h.Command)
 	h.Behaviour = tidyCase(conformance.CaseResult{Notes: h.Behaviour}).Notes
 	h.Versions = cleanAll(h.Versions, 40)
 	h.Selection = cleanAll(h.Selection, 400)
@@ -46,30 +47,30 @@ func tidyHeader(h conformance.Header) conformance.Header {
 
 // tidyCase returns c with every text cleaned, every list bounded and every verdict a known one.
 func tidyCase(c conformance.CaseResult) conformance.CaseResult {
-	c.ID = clean(c.ID, 300)
-	c.Title = clean(c.Title, 400)
+	c.ID = oneline.Clean(c.ID, 300)
+	c.Title = oneline.Clean(c.Title, 400)
 	c.Verdict = known(c.Verdict)
 	c.Laws = cleanAll(c.Laws, 100)
-	c.Version = clean(c.Version, 40)
-	c.Reason = clean(c.Reason, maxText)
-	c.Timing = clean(c.Timing, 40)
-	c.Replay = clean(c.Replay, 600)
+	c.Version = oneline.Clean(c.Version, 40)
+	c.Reason = oneline.Clean(c.Reason, maxText)
+	c.Timing = oneline.Clean(c.Timing, 40)
+	c.Replay = oneline.Clean(c.Replay, 600)
 	c.Command = tidyCommand(c.Command)
 	c.Millis = finite(c.Millis)
 	findings := make([]conformance.Finding, 0, min(len(c.Findings), maxListed))
 	for _, f := range c.Findings[:min(len(c.Findings), maxListed)] {
-		f.Law, f.Level, f.Verdict = clean(f.Law, 100), clean(f.Level, 40), known(f.Verdict)
-		f.Reason, f.Expected, f.Seen = clean(f.Reason, maxText), clean(f.Expected, maxText), clean(f.Seen, maxText)
-		f.Checked, f.Symptom = clean(f.Checked, 100), tidySymptom(f.Symptom)
+		f.Law, f.Level, f.Verdict = oneline.Clean(f.Law, 100), oneline.Clean(f.Level, 40), known(f.Verdict)
+		f.Reason, f.Expected, f.Seen = oneline.Clean(f.Reason, maxText), oneline.Clean(f.Expected, maxText), oneline.Clean(f.Seen, maxText)
+		f.Checked, f.Symptom = oneline.Clean(f.Checked, 100), tidySymptom(f.Symptom)
 		findings = append(findings, f)
 	}
 	notes := make([]conformance.Note, 0, min(len(c.Notes), maxListed))
 	for _, n := range c.Notes[:min(len(c.Notes), maxListed)] {
-		notes = append(notes, conformance.Note{Key: clean(n.Key, 200), Value: clean(n.Value, maxText)})
+		notes = append(notes, conformance.Note{Key: oneline.Clean(n.Key, 200), Value: oneline.Clean(n.Value, maxText)})
 	}
 	records, minimal := tidyRecords(c.Transcript), map[string][]conformance.Record{}
 	for headline, exchange := range c.Minimal {
-		minimal[clean(headline, maxHeadline)] = tidyRecords(exchange)
+		minimal[oneline.Clean(headline, maxHeadline)] = tidyRecords(exchange)
 	}
 	c.Minimal = minimal
 	c.Findings, c.Notes, c.Transcript = findings, notes, records
@@ -78,7 +79,7 @@ func tidyCase(c conformance.CaseResult) conformance.CaseResult {
 
 // tidyCommand returns a command as it can be given, or nothing where it cannot be shown as it is.
 func tidyCommand(s string) string {
-	if clean(s, maxText) != s {
+	if oneline.Clean(s, maxText) != s {
 		return ""
 	}
 	return withoutDefaultSeed(s)
@@ -87,7 +88,7 @@ func tidyCommand(s string) string {
 func cleanAll(list []string, limit int) []string {
 	out := make([]string, 0, min(len(list), maxListed))
 	for _, s := range list[:min(len(list), maxListed)] {
-		out = append(out, clean(s, limit))
+		out = append(out, oneline.Clean(s, limit))
 	}
 	return out
 }
@@ -103,9 +104,9 @@ func known(v conformance.Verdict) conformance.Verdict {
 func tidyRecords(list []conformance.Record) []conformance.Record {
 	records := make([]conformance.Record, 0, min(len(list), maxRecords))
 	for _, r := range list[:min(len(list), maxRecords)] {
-		text := clean(r.Text, maxRecord)
+		text := oneline.Clean(r.Text, maxRecord)
 		r.Cut = r.Cut || len(r.Text) > maxRecord
-		r.Millis, r.Conn, r.Dir, r.Text = finite(r.Millis), clean(r.Conn, 100), clean(r.Dir, 10), text
+		r.Millis, r.Conn, r.Dir, r.Text = finite(r.Millis), oneline.Clean(r.Conn, 100), oneline.Clean(r.Dir, 10), text
 		records = append(records, r)
 	}
 	return records
@@ -115,8 +116,8 @@ const maxHeadline = 300
 
 func tidySymptom(s conformance.Symptom) conformance.Symptom {
 	for _, text := range []*string{(*string)(&s.Kind), &s.Subject, (*string)(&s.Consequence), &s.Headline, &s.Cause, &s.When} {
-		*text = clean(*text, maxHeadline)
+		*text = oneline.Clean(*text, maxHeadline)
 	}
-	s.Evidence, s.ExplainedBy = clean(s.Evidence, maxRecord), strings.Join(cleanAll(strings.Split(s.ExplainedBy, "\n"), maxHeadline), "\n")
+	s.Evidence, s.ExplainedBy = oneline.Clean(s.Evidence, maxRecord), strings.Join(cleanAll(strings.Split(s.ExplainedBy, "\n"), maxHeadline), "\n")
 	return s
 }

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/internal/oneline"
 	"github.com/assay/assay/corpus"
 )
 
@@ -46,7 +46,7 @@ func Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Config) {
 		if ctx.Err() != nil && !t.Failed() {
 			t.Skipf("the round took over %v; go test without -fuzz has no such limit", inputTime)
 		} else if res.Footer.Stopped != "" && ctx.Err() == nil {
-			t.Errorf("the run ended early: %s", report.Line(res.Footer.Stopped))
+			t.Errorf("the run ended early: %s", oneline.Safe(res.Footer.Stopped))
 		} else if !slices.ContainsFunc(res.Cases, func(c conformance.CaseResult) bool { return c.Verdict.Decided() }) {
 			t.Errorf("no session could be judged: %v", res.Footer.Counts)
 		}

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/internal/oneline"
 )
 
 // Options say how a target of a user is judged; the zero value: by every case, and nothing is excused.
@@ -48,7 +48,7 @@ func Run(t *testing.T, suite *conformance.Suite, cfg conformance.Config) {
 	t.Helper()
 	res := run(t, suite, cfg)
 	if res.Footer.Stopped != "" {
-		t.Errorf("the run ended early: %s", report.Line(res.Footer.Stopped))
+		t.Errorf("the run ended early: %s", oneline.Safe(res.Footer.Stopped))
 	}
 	var red []string
 	if delta := res.Footer.Baseline; delta != nil {
@@ -65,7 +65,7 @@ func Run(t *testing.T, suite *conformance.Suite, cfg conformance.Config) {
 			excused := cfg.Baseline != nil && !slices.Contains(red, c.ID)
 			switch {
 			case c.Verdict == conformance.Unsupported:
-				t.Skip(report.Line(c.Reason))
+				t.Skip(oneline.Safe(c.Reason))
 			case c.Verdict == conformance.Pass:
 			case c.Verdict == conformance.Lax || c.Verdict == conformance.Info || excused:
 				t.Log(Told(c))
@@ -115,18 +115,18 @@ func Asked(c conformance.CaseResult) (ops []string) {
 // Told tells a result in a way that stands alone in a log: the verdict, what was found, and the transcript.
 func Told(c conformance.CaseResult) string {
 	var out strings.Builder
-	fmt.Fprintf(&out, "%s: %s", c.Verdict, report.Line(c.Reason))
+	fmt.Fprintf(&out, "%s: %s", c.Verdict, oneline.Safe(c.Reason))
 	for _, f := range c.Findings {
-		fmt.Fprintf(&out, "\n%s (%s), step %d: %s", f.Law, f.Level, f.Step, report.Line(f.Reason))
+		fmt.Fprintf(&out, "\n%s (%s), step %d: %s", f.Law, f.Level, f.Step, oneline.Safe(f.Reason))
 		if f.Expected != "" {
-			fmt.Fprintf(&out, "\n  expected %s", report.Line(f.Expected))
+			fmt.Fprintf(&out, "\n  expected %s", oneline.Safe(f.Expected))
 		}
 		if f.Seen != "" {
-			fmt.Fprintf(&out, "\n  seen     %s", report.Line(f.Seen))
+			fmt.Fprintf(&out, "\n  seen     %s", oneline.Safe(f.Seen))
 		}
 	}
 	for _, r := range c.Transcript {
-		fmt.Fprintf(&out, "\n  %s %s %s", r.Conn, r.Dir, report.Line(r.Text))
+		fmt.Fprintf(&out, "\n  %s %s %s", r.Conn, r.Dir, oneline.Safe(r.Text))
 	}
 	return out.String()
 }

@@ -1,4 +1,4 @@
-// Package shrink minimises counterexamples that are stored as JSON.
+// Package shrink minimises counterexamples.
 package shrink
 
 import (
@@ -37,6 +37,29 @@ func Minimise[V any](v V, deadline time.Time, shows func(V) bool) V {
 	return v
 }
 
+// List offers drop ever shorter runs of a list, last first, and returns the elements that it did not take.
+func List[E any](list []E, drop func([]E) bool) []E {
+	runs(len(list), func(from, end int) bool {
+		dropped := drop(list[from:end])
+		if dropped {
+			list = slices.Delete(slices.Clone(list), from, end)
+		}
+		return dropped
+	})
+	return list
+}
+
+// runs offers the whole range of a list, then its halves, and so on down to single elements. drop reports whether it removed them.
+func runs(length int, drop func(from, end int) bool) {
+	for n := length; n > 0; n = min(n/2+n%2, n-1) {
+		for end := length; end > 0; end -= n {
+			if from := max(0, end-n); drop(from, end) {
+				length -= end - from
+			}
+		}
+	}
+}
+
 func encode(v any) string {
 	data, err := json.Marshal(v)
 	if err != nil {
@@ -64,12 +87,13 @@ func reductions(tree any) iter.Seq[any] {
 }
 
 func reduceArray(array []any, yield func(any) bool) {
-	for n := max(1, len(array)/2); n > 0; n /= 2 {
-		for i := 0; i < len(array); i += n {
-			if !yield(slices.Delete(slices.Clone(array), i, min(i+n, len(array)))) {
-				return
-			}
-		}
+	stopped := false
+	runs(len(array), func(from, end int) bool {
+		stopped = stopped || !yield(slices.Delete(slices.Clone(array), from, end))
+		return false
+	})
+	if stopped {
+		return
 	}
 	for i, element := range array {
 		for less := range reductions(element) {

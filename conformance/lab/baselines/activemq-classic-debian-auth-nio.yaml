@@ -1,4 +1,5 @@
 target: activemq-classic-debian-auth-nio
+version: 5.17.2
 entries:
 - case: stomp/server/body/counted-then-not-nul@1.0
   verdict: lax

@@ -1,4 +1,5 @@
 target: activemq-classic-debian-auth-tls
+version: 5.17.2
 entries:
 - case: stomp/server/body/forbidden-on-ack@1.1
   verdict: lax

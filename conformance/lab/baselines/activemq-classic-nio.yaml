@@ -1,4 +1,5 @@
 target: activemq-classic-nio
+version: 6.3.1
 entries:
 - case: stomp/server/body/counted-then-not-nul@1.0
   verdict: lax

@@ -1,4 +1,5 @@
 target: activemq-classic
+version: 6.3.1
 entries:
 - case: stomp/server/body/forbidden-on-ack@1.1
   verdict: lax

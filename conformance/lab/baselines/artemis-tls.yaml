@@ -1,4 +1,5 @@
 target: artemis-tls
+version: 2.57.0
 entries:
 - case: stomp/server/body/counted-then-not-nul@1.0
   verdict: lax

@@ -1,4 +1,5 @@
 target: chromium-eventsource
+version: 156.0.8078.159
 entries:
 - case: eventbus/client/parse/byte-order-mark-alone
   verdict: fail

@@ -1,4 +1,5 @@
 target: net-stomp
+version: "0.61"
 entries:
 - case: stomp/client/chunk/message-and-receipt-in-one-packet@1.0
   verdict: blocked

@@ -1,4 +1,5 @@
 target: php-stomp
+version: 2.0.3
 entries:
 - case: stomp/client/ack/cumulative@1.0
   verdict: blocked

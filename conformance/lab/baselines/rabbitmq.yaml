@@ -1,4 +1,5 @@
 target: rabbitmq
+version: 3.10.8
 entries:
 - case: stomp/server/ack/cumulative-ack-stays-on-its-subscription@1.1
   verdict: fail

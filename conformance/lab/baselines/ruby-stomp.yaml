@@ -1,4 +1,5 @@
 target: ruby-stomp
+version: 1.4.10
 entries:
 - case: stomp/client/ack/value-like-an-escape@1.0
   verdict: fail

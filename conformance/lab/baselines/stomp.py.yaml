@@ -1,4 +1,5 @@
 target: stomp.py
+version: 8.0.0
 entries:
 - case: stomp/client/ack/value-like-an-escape@1.0
   verdict: fail

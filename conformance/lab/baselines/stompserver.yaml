@@ -1,4 +1,5 @@
 target: stompserver
+version: 0.9.9
 entries:
 - case: stomp/server/ack/settles-in-1.0@1.0
   verdict: blocked

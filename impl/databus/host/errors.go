@@ -4,6 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+
+	"github.com/assay/assay/impl/internal/sqlitecode"
 )
 
 // What is wrong with a storage, for errors.Is. Every error of a storage is a [*StorageError] that wraps one of them, or none if the cause
@@ -80,18 +82,6 @@ func (e *ChannelError) Error() string {
 // Unwrap returns why.
 func (e *ChannelError) Unwrap() error { return e.Err }
 
-// Primary result codes of SQLite.
-const (
-	codeBusy     = 5
-	codeLocked   = 6
-	codeReadOnly = 8
-	codeIO       = 10
-	codeCorrupt  = 11
-	codeFull     = 13
-	codeCantOpen = 14
-	codeNotADB   = 26
-)
-
 // kindOf returns what kind of error SQLite's is.
 func kindOf(err error) error {
 	for _, kind := range []error{ErrForeign, ErrNewer, ErrDamaged, ErrClosed} {
@@ -99,22 +89,5 @@ func kindOf(err error) error {
 			return kind
 		}
 	}
-	var coded interface{ Code() int }
-	if !errors.As(err, &coded) {
-		return nil
-	}
-	// The low octet is the primary code.
-	switch coded.Code() & 0xff {
-	case codeBusy, codeLocked:
-		return ErrBusy
-	case codeReadOnly:
-		return ErrReadOnly
-	case codeIO, codeCantOpen:
-		return ErrIO
-	case codeCorrupt, codeNotADB:
-		return ErrDamaged
-	case codeFull:
-		return ErrFull
-	}
-	return nil
+	return sqlitecode.Kinds{Locked: ErrBusy, ReadOnly: ErrReadOnly, IO: ErrIO, Corrupt: ErrDamaged, Full: ErrFull, NotADatabase: ErrDamaged}.Of(err)
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/shrink"
 )
 
 // shape describes a step without what differs between two cases that send it.
@@ -74,7 +75,7 @@ func (l *ledger) explainCrash(s *T, f conformance.Finding) conformance.Explanati
 	if len(sc) == 0 || !kills(sc.clone()) {
 		return conformance.Explanation{Symptom: cmp.Or(l.onlySuspect(), f.Symptom)}
 	}
-	reduce(slices.DeleteFunc(sc.clone(), func(st step) bool { return st.Command == "CONNECT" }), func(dropped []step) bool {
+	shrink.List(slices.DeleteFunc(sc.clone(), func(st step) bool { return st.Command == "CONNECT" }), func(dropped []step) bool {
 		less := slices.DeleteFunc(sc.clone(), func(st step) bool { return slices.ContainsFunc(dropped, func(o step) bool { return o.id == st.id }) })
 		if !kills(less.clone()) {
 			return false

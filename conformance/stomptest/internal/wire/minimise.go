@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/shrink"
 )
 
 // A minimiser removes from a script what its anomaly does not need, and notes what it could not remove.
@@ -125,7 +126,7 @@ func (m *minimiser) dropSteps() bool {
 			ids = append(ids, st.id)
 		}
 	}
-	reduce(ids, func(dropped []int) bool {
+	shrink.List(ids, func(dropped []int) bool {
 		sc := without(func(st step) bool { return slices.Contains(dropped, st.id) })
 		if m.shows(sc) {
 			m.script = sc
@@ -133,18 +134,6 @@ func (m *minimiser) dropSteps() bool {
 		return m.tried[sc.key()]
 	})
 	return true
-}
-
-// reduce offers drop ever smaller runs of a list, last first, and returns what it did not take.
-func reduce[E any](list []E, drop func([]E) bool) []E {
-	for n := len(list); n > 0; n = min(n/2+n%2, n-1) {
-		for end := len(list); end > 0; end -= n {
-			if from := max(0, end-n); drop(list[from:end]) {
-				list = slices.Delete(slices.Clone(list), from, end)
-			}
-		}
-	}
-	return list
 }
 
 // shorten finds the least length at which the anomaly stays. cut makes the edit for a length.

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/assay/assay/conformance/internal/shrink"
 )
 
 // A need is a feature of an exchange without which an anomaly does not show.
@@ -281,7 +283,7 @@ func (m *minimiser) dropHeaders() {
 			return h
 		})
 	}
-	names = reduce(names, func(some []string) bool { return m.simplify(without(some...)) })
+	names = shrink.List(names, func(some []string) bool { return m.simplify(without(some...)) })
 	if len(names) > 3 {
 		m.needs = append(m.needs, need{when: fmt.Sprintf("a frame has %d user headers or more", len(names)), family: m.size("header list"), laws: []string{"SEND-003", "LIMIT"}, since11: true})
 		return

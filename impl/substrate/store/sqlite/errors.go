@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/assay/assay/impl/internal/sqlitecode"
 )
 
 // What went wrong, for errors.Is. Every error of this package is an [*Error] that wraps one of them, or none if the cause is of no
@@ -86,37 +88,4 @@ func without(kind, err error) error {
 	return errors.New(strings.TrimPrefix(err.Error(), kind.Error()+": "))
 }
 
-// Primary result codes of SQLite.
-const (
-	codeBusy     = 5
-	codeLocked   = 6
-	codeReadOnly = 8
-	codeIO       = 10
-	codeCorrupt  = 11
-	codeFull     = 13
-	codeCantOpen = 14
-	codeNotADB   = 26
-)
-
-func kindOf(err error) error {
-	var coded interface{ Code() int }
-	if !errors.As(err, &coded) {
-		return nil
-	}
-	// The low octet is the primary code, whatever the driver says beyond it.
-	switch coded.Code() & 0xff {
-	case codeBusy, codeLocked:
-		return ErrLocked
-	case codeReadOnly:
-		return ErrReadOnly
-	case codeIO, codeCantOpen:
-		return ErrIO
-	case codeCorrupt:
-		return ErrCorrupt
-	case codeFull:
-		return ErrFull
-	case codeNotADB:
-		return ErrForeign
-	}
-	return nil
-}
+var kindOf = sqlitecode.Kinds{Locked: ErrLocked, ReadOnly: ErrReadOnly, IO: ErrIO, Corrupt: ErrCorrupt, Full: ErrFull, NotADatabase: ErrForeign}.Of

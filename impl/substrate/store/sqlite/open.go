@@ -16,6 +16,7 @@ import (
 
 	"github.com/assay/assay/impl/internal/fileuri"
 	"github.com/assay/assay/impl/internal/realpath"
+	"github.com/assay/assay/impl/internal/sqlitecode"
 )
 
 // Defaults of Options.
@@ -92,8 +93,7 @@ func Open(path string, o Options) (*Store, error) {
 // explain asks the system why a file cannot be opened, which SQLite does not tell. It does so by way of another file in the directory:
 // to open and close the very file would give up the locks that this process has on it.
 func explain(abs string, err error) error {
-	var coded interface{ Code() int }
-	if !errors.As(err, &coded) || coded.Code()&0xff != codeCantOpen {
+	if !sqlitecode.CannotOpen(err) {
 		return err
 	}
 	f, cause := os.CreateTemp(filepath.Dir(abs), ".probe-*")

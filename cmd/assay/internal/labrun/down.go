@@ -1,8 +1,9 @@
-package main
+package labrun
 
 import (
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -24,10 +25,8 @@ func markUp() (string, error) {
 	return file, os.WriteFile(file, nil, 0o644)
 }
 
-type labDown struct{}
-
-// Run executes the command.
-func (labDown) Run(s streams) error {
+// Down ends the processes that run Up.
+func Down(stdout io.Writer) error {
 	entries, err := os.ReadDir(marks())
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
@@ -54,6 +53,6 @@ func (labDown) Run(s streams) error {
 		}
 		n++
 	}
-	fmt.Fprintf(s.out, "%d ended\n", n)
+	fmt.Fprintf(stdout, "%d ended\n", n)
 	return nil
 }

@@ -1,4 +1,4 @@
-package main
+package lawtable
 
 import (
 	"io/fs"
@@ -13,9 +13,8 @@ import (
 	"github.com/assay/assay/model/machines"
 )
 
-// evidence collects what speaks for each law: cases, machines, fuzz oracles with their vectors, ways into races, and
-// mutants that were caught.
-func evidence() (*conformance.Coverage, error) {
+// Coverage collects the evidence for each law: cases, models, fuzz oracles with their vectors, race traces, and caught mutants.
+func Coverage() (*conformance.Coverage, error) {
 	var all []conformance.Evidence
 	for _, s := range suites.All() {
 		all = append(all, conformance.CaseEvidence(s.Cases)...)

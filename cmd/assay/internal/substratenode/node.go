@@ -1,4 +1,4 @@
-package main
+package substratenode
 
 import (
 	"bufio"
@@ -10,25 +10,14 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/assay/assay/cmd/assay/internal/console"
 	"github.com/assay/assay/impl/substrate"
 	"github.com/assay/assay/impl/substrate/observe"
 )
 
-// A printer writes whole lines.
-type printer struct {
-	mu sync.Mutex
-	w  io.Writer
-}
-
-func (p *printer) line(format string, a ...any) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	fmt.Fprintf(p.w, format+"\n", a...)
-}
-
-// A node is what is driven by hand.
+// A node takes typed commands.
 type node struct {
-	print    *printer
+	print    *console.Printer
 	listener *substrate.Listener
 	waits    sync.WaitGroup // for calls
 	learns   sync.WaitGroup // for who answers a dial
@@ -43,41 +32,41 @@ type node struct {
 func (n *node) handler() substrate.Handler {
 	return substrate.Handler{
 		Open: func(ctx context.Context, o *substrate.Opening) {
-			n.print.line("%s %s < open %s", o.Peer.ID(), o.Object.Address(), o.Kind)
+			n.print.Line("%s %s < open %s", o.Peer.ID(), o.Object.Address(), o.Kind)
 			if err := o.Accept(ctx); err != nil {
-				n.print.line("error: %v", err)
+				n.print.Line("error: %v", err)
 				return
 			}
-			n.print.line("%s %s live", o.Peer.ID(), o.Object.Address())
+			n.print.Line("%s %s live", o.Peer.ID(), o.Object.Address())
 		},
 		Send: func(_ context.Context, m *substrate.Message) error {
-			n.print.line("%s %s < send %s", m.Peer.ID(), m.Object.Address(), quoted(m.Body))
+			n.print.Line("%s %s < send %s", m.Peer.ID(), m.Object.Address(), quoted(m.Body))
 			return nil
 		},
 		Req: func(_ context.Context, r *substrate.Request) ([]byte, error) {
-			n.print.line("%s %s < req %s", r.Peer.ID(), r.Object.Address(), quoted(r.Body))
+			n.print.Line("%s %s < req %s", r.Peer.ID(), r.Object.Address(), quoted(r.Body))
 			return r.Body, nil
 		},
-		Closed: func(p *substrate.Peer, obj, code string) { n.print.line("%s %s closed (%s)", p.ID(), obj, code) },
+		Closed: func(p *substrate.Peer, obj, code string) { n.print.Line("%s %s closed (%s)", p.ID(), obj, code) },
 		Event: func(e substrate.Event) {
 			switch e.Name {
 			case substrate.EventReady:
 				n.choose(e.Peer, false)
-				n.print.line("%s connected %s", e.Peer, e.Conn)
+				n.print.Line("%s connected %s", e.Peer, e.Conn)
 			case substrate.EventEnded:
-				n.print.line("%s disconnected", e.Peer)
+				n.print.Line("%s disconnected", e.Peer)
 			case observe.EventFutile:
-				n.print.line("%s %s futile %s (%s)", e.Peer, e.Obj, e.ID, e.Code)
+				n.print.Line("%s %s futile %s (%s)", e.Peer, e.Obj, e.ID, e.Code)
 			}
 		},
 	}
 }
 
-// quoted is a body for people.
+// quoted shortens and quotes a body.
 func quoted(body []byte) string {
 	const most = 200
 	if len(body) > most {
-		return fmt.Sprintf("%q and %d octets more", body[:most], len(body)-most)
+		return fmt.Sprintf("%q and %d bytes more", body[:most], len(body)-most)
 	}
 	return fmt.Sprintf("%q", body)
 }
@@ -110,7 +99,7 @@ func (n *node) dial(ctx context.Context, url string, cfg substrate.Config) error
 			return
 		}
 		n.dialled(p)
-		n.print.line("%s answers at %s", p.ID(), url)
+		n.print.Line("%s answers at %s", p.ID(), url)
 	})
 	return nil
 }
@@ -149,8 +138,8 @@ func (n *node) peer() (*substrate.Peer, error) {
 	return nil, errNobody
 }
 
-// obey reads commands until there are no more, or one says quit.
-func (n *node) obey(ctx context.Context, in io.Reader, quit func()) {
+// readCommands reads commands until there are no more, or one says quit.
+func (n *node) readCommands(ctx context.Context, in io.Reader, quit func()) {
 	lines := bufio.NewScanner(in)
 	lines.Buffer(nil, 1<<20)
 	for lines.Scan() && ctx.Err() == nil {
@@ -160,7 +149,7 @@ func (n *node) obey(ctx context.Context, in io.Reader, quit func()) {
 			return
 		}
 		if err := n.command(ctx, verb, strings.TrimSpace(rest)); err != nil {
-			n.print.line("error: %v", err)
+			n.print.Line("error: %v", err)
 		}
 	}
 }
@@ -219,19 +208,19 @@ func (n *node) wait(ctx context.Context, p *substrate.Peer, name, what, end stri
 	if err != nil {
 		return err
 	}
-	n.print.line("%s %s > %s queued %s", p.ID(), name, what, c.ID())
+	n.print.Line("%s %s > %s queued %s", p.ID(), name, what, c.ID())
 	n.waits.Go(func() {
 		err := c.Wait(ctx)
 		switch {
 		case ctx.Err() != nil:
 		case err != nil:
-			n.print.line("%s %s > %s failed: %v", p.ID(), name, what, err)
+			n.print.Line("%s %s > %s failed: %v", p.ID(), name, what, err)
 		case end == "live":
-			n.print.line("%s %s live", p.ID(), name)
+			n.print.Line("%s %s live", p.ID(), name)
 		case end == "answered":
-			n.print.line("%s %s > %s answered %s", p.ID(), name, what, quoted(c.Body()))
+			n.print.Line("%s %s > %s answered %s", p.ID(), name, what, quoted(c.Body()))
 		default:
-			n.print.line("%s %s > %s %s", p.ID(), name, what, end)
+			n.print.Line("%s %s > %s %s", p.ID(), name, what, end)
 		}
 	})
 	return nil
@@ -249,7 +238,7 @@ func (n *node) listPeers() {
 		if _, up := p.Connected(); up {
 			state = "connected"
 		}
-		n.print.line("%s %s %s", mark, p.ID(), state)
+		n.print.Line("%s %s %s", mark, p.ID(), state)
 	}
 }
 
@@ -259,9 +248,9 @@ func (n *node) listObjects(ctx context.Context, p *substrate.Peer) error {
 		return err
 	}
 	for _, o := range s.Objects {
-		n.print.line("%s %s is %s %s, %d to send, %d to handle", p.ID(), o.Obj, o.State, o.Kind, o.Outbox, o.Inbox)
+		n.print.Line("%s %s is %s %s, %d to send, %d to handle", p.ID(), o.Obj, o.State, o.Kind, o.Outbox, o.Inbox)
 	}
-	n.print.line("%s shares %d objects", p.ID(), len(s.Objects))
+	n.print.Line("%s shares %d objects", p.ID(), len(s.Objects))
 	return nil
 }
 

@@ -1,0 +1,55 @@
+package labrun
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/assay/assay/cmd/assay/internal/exit"
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/lab"
+)
+
+// Start starts the lab's NAME or NAME:TRANSPORT and points cfg at it, with the lab's profile unless cfg has read one.
+// cfg.Revive then kills and restarts it.
+func Start(ctx context.Context, stderr io.Writer, name string, o lab.Options, suite *conformance.Suite, cfg *conformance.Config) (stop func(), err error) {
+	name, transport, _ := strings.Cut(name, ":")
+	broker, err := lab.Find(name)
+	if err != nil {
+		return nil, exit.Usage(err)
+	}
+	at := slices.Index(broker.Transports, cmp.Or(transport, broker.Transports[0]))
+	switch {
+	case broker.Suite != suite.Name:
+		return nil, exit.Usage(fmt.Errorf("%s is a target of %s, not of %s", name, broker.Suite, suite.Name))
+	case at < 0:
+		return nil, exit.Usage(fmt.Errorf("%s has no endpoint %q", name, transport))
+	}
+	running, err := broker.Start(ctx, o)
+	if err != nil {
+		return nil, err
+	}
+	if cfg.Target, err = conformance.ParseTarget(running.Targets[at].URL); err != nil {
+		stopBroker(running, stderr)
+		return nil, err
+	}
+	if cfg.Profile.File == "" {
+		cfg.Profile = labProfile(running, running.Targets[at])
+	}
+	cfg.Revive = func(ctx context.Context) error {
+		running.Kill()
+		return running.Restart(ctx)
+	}
+	return func() { stopBroker(running, stderr) }, nil
+}
+
+// labProfile returns the profile with which to judge one endpoint.
+func labProfile(running *lab.Running, e lab.Endpoint) conformance.Profile {
+	p := running.Profile
+	p.Title = fmt.Sprintf("%s %s, %s", running.Title, running.Version, e.Transport)
+	p.TLS.CA = e.CAFile
+	return p
+}

@@ -1,0 +1,94 @@
+package conformance
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"runtime"
+	"slices"
+	"time"
+)
+
+// A FaultError is a fault of Assay itself, never a verdict on a target.
+type FaultError struct {
+	Case  string
+	Cause any
+	Stack string
+}
+
+func (e *FaultError) Error() string {
+	return fmt.Sprintf("fault in assay, case %s: %v", e.Case, e.Cause)
+}
+
+var errCaseDeadline = errors.New("case deadline")
+
+// run executes the instance once and returns its result. A fault of the case itself is returned
+// apart and makes the result inconclusive.
+func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
+	var fault *FaultError
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		defer func() {
+			if v := recover(); v != nil {
+				stack := make([]byte, 8<<10)
+				fault = &FaultError{Case: t.inst.ID(), Cause: v, Stack: string(stack[:runtime.Stack(stack, false)])}
+			}
+		}()
+		defer t.cleanUp()
+		t.inst.Case.Run(t.ctx, t)
+	}()
+	timer := time.AfterFunc(t.Deadline(), func() { cancel(errCaseDeadline) })
+	defer timer.Stop()
+	<-done
+	t.mu.Lock()
+	conns := t.conns
+	t.mu.Unlock()
+	for _, c := range conns {
+		c.Close()
+	}
+	if t.testee != nil {
+		t.testee.end()
+	}
+	if t.adapted != nil {
+		if err := t.adapted.end(); err != nil {
+			// A line too many throws doubt on every reply before it.
+			t.worse(Inconclusive, "the adapter is at fault: %v", err)
+			t.Note("adapter", "%v", err)
+		}
+	}
+	for _, l := range t.listeners {
+		l.listener.Close()
+	}
+	fault = cmp.Or(fault, t.trialFault.Load())
+	res := t.result(fault)
+	res.drew, res.played, res.Timeline, res.explain, res.instance = t.drew, t.played, t.timeline, t.explain, t.inst
+	return res, fault
+}
+
+func (t *T) result(fault *FaultError) CaseResult {
+	r := CaseResult{
+		Type: "case", ID: t.inst.ID(), Title: t.inst.Case.Title, Verdict: t.verdict, Laws: t.inst.Case.Laws,
+		Version: t.inst.Version, Reason: t.reason, Findings: t.findings, Notes: t.notes, Attempts: t.attempt,
+		Millis: t.record.since(), WindowMS: t.window.Milliseconds(), Transcript: t.record.Records(), steps: t.steps,
+	}
+	if t.untested != nil {
+		r.Laws = slices.DeleteFunc(slices.Clone(r.Laws), func(law string) bool { return slices.Contains(t.untested, law) })
+	}
+	for _, f := range r.Findings {
+		if !slices.Contains(r.Laws, f.Law) {
+			r.Laws = append(slices.Clip(r.Laws), f.Law)
+		}
+	}
+	switch {
+	case fault != nil:
+		r.Verdict, r.Reason = Inconclusive, fault.Error()
+	case context.Cause(t.ctx) == errCaseDeadline && r.Verdict != Fail:
+		r.Verdict = r.Verdict.Worse(Inconclusive)
+		r.Reason = fmt.Sprintf("case did not end within %v", t.Deadline())
+	case t.ctx.Err() != nil && r.Verdict != Fail:
+		r.Verdict, r.Reason = NotRun, "the run was interrupted"
+	}
+	return r.masked(t.env.masker)
+}

@@ -1,0 +1,178 @@
+package conformance
+
+import (
+	"fmt"
+	"runtime"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/spec"
+)
+
+// maxFindings bounds the findings kept of one case.
+const maxFindings = 40
+
+// Found reports whether the case has found law broken.
+func (t *T) Found(law string) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return slices.ContainsFunc(t.findings, func(f Finding) bool { return f.Law == law && f.Verdict.Deviation() })
+}
+
+// Verdict returns what the case has come to so far.
+func (t *T) Verdict() Verdict {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.verdict
+}
+
+// Untested takes laws out of the case's result, because the target gave no way to check them. A finding keeps its law there.
+func (t *T) Untested(laws ...string) { t.untested = append(t.untested, laws...) }
+
+// Step counts one check and returns its number.
+func (t *T) Step() int {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.step++
+	return t.step
+}
+
+// A Break describes an expectation that did not hold.
+type Break struct {
+	Law      string // the law that is broken
+	Reason   string // what should hold, and why
+	Expected string
+	Seen     string
+	Timed    bool // rests on a deadline
+	Symptom  Symptom
+}
+
+// Broken records that law did not hold and gives it the verdict that its level calls for: fail for
+// a MUST, lax for a SHOULD, info for a MAY; for a REFERENCE law fail on the reference and info on
+// anybody else's software. A law that does not apply to the session's version is at most info. The
+// case goes on.
+func (t *T) Broken(b Break) { t.add(b, t.levelVerdict(b.Law)) }
+
+// Loose records that a MUST was met loosely where the specification leaves room.
+func (t *T) Loose(b Break) {
+	if v := t.levelVerdict(b.Law); v != Fail {
+		t.add(b, v)
+		return
+	}
+	t.add(b, Lax)
+}
+
+// Chose records a choice that the specification leaves open.
+func (t *T) Chose(law, reason, seen string) {
+	t.add(Break{Law: law, Reason: reason, Seen: seen}, Info)
+}
+
+// Stop ends the case; what was recorded so far decides it.
+func (t *T) Stop() { runtime.Goexit() }
+
+// Stopped records a break and ends the case.
+func (t *T) Stopped(b Break) {
+	t.Broken(b)
+	t.Stop()
+}
+
+func (t *T) levelVerdict(id string) Verdict {
+	law, ok := t.env.laws.Law(id)
+	if !ok {
+		panic("case cites unknown law " + id)
+	}
+	if t.inst.Version != "" && len(law.Versions) > 0 && !slices.Contains(law.Versions, t.inst.Version) {
+		return Info
+	}
+	switch law.Level {
+	case spec.Must:
+		return Fail
+	case spec.Should:
+		return Lax
+	case spec.Reference:
+		if t.env.cfg.Target.Reference() {
+			return Fail
+		}
+		return Info
+	default:
+		return Info
+	}
+}
+
+func (t *T) add(b Break, v Verdict) {
+	law, _ := t.env.laws.Law(b.Law)
+	if !slices.Contains(t.inst.Case.Laws, b.Law) && !slices.Contains(t.env.suite.Invariants, b.Law) {
+		panic("case decides " + b.Law + " without citing it")
+	}
+	if t.ctx.Err() != nil {
+		// Every wait returns at once by now, so what is missing is not the target's fault.
+		return
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if b.Symptom == (Symptom{}) && v.Deviation() {
+		b.Symptom = t.onFailure
+	}
+	if len(t.findings) < maxFindings {
+		t.findings = append(t.findings, Finding{
+			Law: b.Law, Level: string(law.Level), Verdict: v, Step: t.step, Reason: b.Reason,
+			Expected: clip(b.Expected), Seen: clip(b.Seen), Timed: b.Timed, Symptom: b.Symptom,
+		})
+	}
+	if t.verdict.Worse(v) != t.verdict {
+		t.verdict, t.reason = v, b.Reason
+	}
+}
+
+func clip(s string) string {
+	const limit = 600
+	if len(s) <= limit {
+		return s
+	}
+	return strings.ToValidUTF8(s[:limit], "") + "…"
+}
+
+// Inconclusive ends the case because Assay cannot decide it.
+func (t *T) Inconclusive(format string, args ...any) { t.end(Inconclusive, format, args...) }
+
+// Unsupported ends the case because the target does not have what it is about.
+func (t *T) Unsupported(format string, args ...any) { t.end(Unsupported, format, args...) }
+
+// Blocked ends the case because the prerequisite did not hold.
+func (t *T) Blocked(prerequisite, format string, args ...any) {
+	t.end(Blocked, prerequisite+": "+format, args...)
+}
+
+func (t *T) end(v Verdict, format string, args ...any) {
+	t.worse(v, format, args...)
+	runtime.Goexit()
+}
+
+// worse lowers the verdict, if v is worse than what it is.
+func (t *T) worse(v Verdict, format string, args ...any) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.verdict.Worse(v) != t.verdict {
+		t.verdict, t.reason = v, clip(fmt.Sprintf(format, args...))
+	}
+}
+
+// Note records something observed that no verdict rests on.
+func (t *T) Note(key, format string, args ...any) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if len(t.notes) < maxFindings {
+		t.notes = append(t.notes, Note{key, clip(fmt.Sprintf(format, args...))})
+	}
+}
+
+// Event puts something that happened into the transcript, under the name of a connection.
+func (t *T) Event(conn, text string) { t.record.event(conn, text) }
+
+// Watched records that an absence was established over the window d (STOMP-INTEROP-002).
+func (t *T) Watched(d time.Duration) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.window = max(t.window, d)
+}
