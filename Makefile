@@ -98,7 +98,7 @@ fuzz-smoke: ## Run each fuzz target FUZZTIME (20000x): times, or a duration such
 	done
 
 .PHONY: bench
-bench: ## Print the speed ratios of codec, broker, client, event bus, data bus, substrate and explorer beside their peers; fail at the end if a goal is missed
+bench: ## Print the speed ratios of codec, broker, client, event bus, data bus, substrate and explorer beside their peers; fail at the end if a whole confidence interval misses its goal
 	@missed=0; \
 	measure() { echo "go test $$*"; go test "$$@" -count 1 -timeout 20m || missed=1; }; \
 	measure ./impl/stomp/frame -run '^TestRatios$$' -ratios -v; \
@@ -106,7 +106,7 @@ bench: ## Print the speed ratios of codec, broker, client, event bus, data bus, 
 	measure ./impl/stomp/client -run '^$$' -bench Ratios -benchtime 25x; \
 	measure ./conformance/stomptest/internal/stress -run '^$$' -bench . -benchtime 5x; \
 	measure ./conformance/stomptest -run '^$$' -bench FuzzBroker -benchtime 5s; \
-	measure ./impl/eventbus/bench -run '^$$' -bench Ratios -benchtime 1x; \
+	measure ./impl/eventbus/bench -run '^$$' -bench Ratios -benchtime 11x; \
 	measure ./impl/databus/growth -run '^$$' -bench Growth -benchtime 1x; \
 	measure ./impl/databus/growth -run '^$$' -bench Ratios -benchtime 7x -v; \
 	measure ./impl/substrate/store/sqlite -run '^$$' -bench Ratios -benchtime 1x -v; \

@@ -3,6 +3,8 @@
 //
 // The quick tier is the default. Importing the package fixes rapid's seed there, so that a commit passes or fails by itself.
 // ASSAY_FULL=1 selects the full tier, which runs everything and draws new seeds.
+//
+// [Estimate] holds the rule by which benchmarks are compared with their goals.
 package testtier
 
 import (

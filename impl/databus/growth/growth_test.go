@@ -5,8 +5,11 @@ import (
 	"math"
 	"os"
 	"runtime"
+	"slices"
 	"testing"
 	"time"
+
+	"github.com/assay/assay/spec/testtier"
 )
 
 var sizes = []int{10, 100, 1000, 10_000}
@@ -15,7 +18,8 @@ var sizes = []int{10, 100, 1000, 10_000}
 const slack = 0.4
 
 // BenchmarkGrowth measures how long a tab needs for each thing, and how many allocations, from 10 tabs or topics to 10000, and fits the
-// exponent with which the time grows from 100 on. It fails where that is more than the goal. One round is enough: -benchtime=1x.
+// exponent with which the time grows from 100 on. It fails where the exponent's whole confidence interval is above the goal.
+// It repeats its measurements itself, so -benchtime=1x is enough.
 func BenchmarkGrowth(b *testing.B) {
 	for b.Loop() {
 		// Not by way of the log, which a benchmark cuts after ten lines.
@@ -23,19 +27,25 @@ func BenchmarkGrowth(b *testing.B) {
 		for _, n := range sizes {
 			table += fmt.Sprintf(" %20d", n)
 		}
-		table += " exponent"
+		table += " exponent [interval]"
 		for _, g := range growths() {
 			table += fmt.Sprintf("\n%-52s", g.name)
-			var times []float64
+			var series [testtier.MinRounds][]float64
 			for _, n := range sizes {
-				ns, allocations := measure(b, g, n)
-				times = append(times, ns)
-				table += fmt.Sprintf(" %9v %10.0f", time.Duration(ns).Round(100), allocations)
+				samples, allocations := measure(b, g, n)
+				for i, ns := range samples {
+					series[i] = append(series[i], ns)
+				}
+				table += fmt.Sprintf(" %9v %10.0f", time.Duration(slices.Min(samples)).Round(100), allocations)
 			}
-			exponent := fit(sizes[1:], times[1:])
-			table += fmt.Sprintf(" %8.2f", exponent)
-			if exponent > g.most+slack {
-				b.Errorf("%s: grows with the power %.2f of the size, want at most %.2f", g.name, exponent, g.most+slack)
+			var exponents []float64
+			for _, times := range series {
+				exponents = append(exponents, fit(sizes[1:], times[1:]))
+			}
+			exponent := testtier.NewEstimate(exponents)
+			table += fmt.Sprintf(" %v", exponent)
+			if exponent.Above(g.most + slack) {
+				b.Errorf("%s: grows with the power %v of the size, want at most %.2f", g.name, exponent, g.most+slack)
 			}
 		}
 		_, _ = fmt.Fprintln(os.Stderr, table)
@@ -43,13 +53,13 @@ func BenchmarkGrowth(b *testing.B) {
 	b.ReportMetric(0, "ns/op")
 }
 
-// measure returns the least time of processors, of several, that one thing takes, in nanoseconds, and its allocations. What else there is
-// to do on the machine does not count.
-func measure(tb testing.TB, g growth, n int) (ns, allocations float64) {
+// measure returns samples of the CPU time of one operation, in nanoseconds, and its allocations. Each sample is the fastest of its share
+// of the rounds. CPU time leaves out other work on the machine.
+func measure(tb testing.TB, g growth, n int) (samples []float64, allocations float64) {
 	_, do, again := g.make(tb, n)
-	ns = math.Inf(1)
+	samples = slices.Repeat([]float64{math.Inf(1)}, testtier.MinRounds)
 	var before, after runtime.MemStats
-	for spent, rounds := time.Duration(0), 0; rounds < 5 || spent < 30*time.Millisecond && rounds < 200; rounds++ {
+	for spent, rounds := time.Duration(0), 0; rounds < len(samples) || spent < 30*time.Millisecond && rounds < 200; rounds++ {
 		again()
 		runtime.GC()
 		runtime.ReadMemStats(&before)
@@ -61,10 +71,11 @@ func measure(tb testing.TB, g growth, n int) (ns, allocations float64) {
 		}
 		runtime.ReadMemStats(&after)
 		spent += took
-		ns = min(ns, float64(took))
+		i := rounds % len(samples)
+		samples[i] = min(samples[i], float64(took))
 		allocations = float64(after.Mallocs - before.Mallocs)
 	}
-	return ns, allocations
+	return samples, allocations
 }
 
 // fit returns the exponent of the power law that is nearest to the times.

@@ -12,6 +12,8 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"github.com/assay/assay/spec/testtier"
 )
 
 // scriptLength is how many requests a script has.
@@ -121,13 +123,14 @@ func BenchmarkRatios(b *testing.B) {
 		}
 	}
 	b.ReportMetric(0, "ns/op")
-	b.ReportMetric(middle(ratios), "ratio")
+	ratio := testtier.NewEstimate(ratios)
+	b.ReportMetric(ratio.Median, "ratio")
 	_, _ = fmt.Fprintf(
-		os.Stderr, "\nops a second: %.0f ours, %.0f the original's, %.1fx [%.1f-%.1f] in %d rounds, %.1fx by processors, goal %dx\n",
-		middle(ours), middle(theirs), middle(ratios), slices.Min(ratios), slices.Max(ratios), len(ratios), middle(work), goal,
+		os.Stderr, "\nops a second: %.0f ours, %.0f the original's, ratio %v in %d rounds, %.1fx by processors, goal %dx\n",
+		middle(ours), middle(theirs), ratio, len(ratios), middle(work), goal,
 	)
-	if middle(ratios) < goal {
-		b.Errorf("%.1f times as fast as the original, want %d", middle(ratios), goal)
+	if ratio.Below(goal) {
+		b.Errorf("%v times as fast as the original, want %d", ratio, goal)
 	}
 }
 

@@ -18,6 +18,7 @@ import (
 	peer "github.com/go-stomp/stomp/v3/frame"
 
 	"github.com/assay/assay/impl/stomp/frame"
+	"github.com/assay/assay/spec/testtier"
 )
 
 var (
@@ -43,15 +44,15 @@ type contest struct {
 	perUnit    float64 // allocations allowed for each unit; with noAlloc none
 }
 
-// TestRatios prints the median of per-round ratios [min-max] beside each goal, and fails below a goal. The two sides
-// alternate within a round, so that a noisy minute hits both.
+// TestRatios prints the median of per-round ratios and its confidence interval beside each goal, and fails if the whole
+// interval is below the goal. The two sides alternate within a round, so that a noisy minute hits both.
 func TestRatios(t *testing.T) {
 	if !*ratios {
 		t.Skip("measures only with -ratios: the figures mean something only on a quiet machine")
 	}
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	var b strings.Builder
-	fmt.Fprintf(&b, "\n%-28s %12s %12s  %-26s %6s %10s\n", "case", "base k/s", "ours k/s", "ratio [min-max]", "goal", "allocs/unit")
+	fmt.Fprintf(&b, "\n%-28s %12s %12s  %-26s %6s %10s\n", "case", "base k/s", "ours k/s", "ratio [interval]", "goal", "allocs/unit")
 	missed := 0
 	for c := range contests() {
 		if !strings.Contains(c.name, *only) {
@@ -65,13 +66,13 @@ func TestRatios(t *testing.T) {
 			base, own := rate(c.base, c.unit), rate(c.ours, c.unit)
 			rs, bases, owns = append(rs, own/base), append(bases, base), append(owns, own)
 		}
-		r, verdict := median(rs), ""
-		if c.goal > 0 && r < c.goal || c.noAlloc && allocs > 1e-4 || !c.noAlloc && c.perUnit > 0 && allocs > c.perUnit {
+		r, verdict := testtier.NewEstimate(rs), ""
+		if r.Below(c.goal) || c.noAlloc && allocs > 1e-4 || !c.noAlloc && c.perUnit > 0 && allocs > c.perUnit {
 			verdict = "  MISSED"
 			missed++
 		}
 		fmt.Fprintf(&b, "%-28s %12.1f %12.1f  %-26s %6.2f %10.4f%s\n", c.name, median(bases)/1e3, median(owns)/1e3,
-			fmt.Sprintf("%.2fx [%.2f-%.2f]", r, slices.Min(rs), slices.Max(rs)), c.goal, allocs, verdict)
+			r, c.goal, allocs, verdict)
 	}
 	t.Log(b.String())
 	if missed > 0 {

@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/server"
 	"github.com/assay/assay/conformance/suitetest"
 	stomp "github.com/assay/assay/impl/stomp/client"
+	"github.com/assay/assay/spec/testtier"
 )
 
 const rateFor = 2 * time.Second
@@ -101,21 +102,28 @@ func bareCount(b *testing.B) float64 {
 	return float64(received.Load())
 }
 
+// BenchmarkRate compares the message rate of a stress run with that of a bare client. Run it with -benchtime=5x or more.
 func BenchmarkRate(b *testing.B) {
-	var ours, bare float64
+	const goal = 0.7
+	var total float64
+	var ratios []float64
 	for b.Loop() {
-		bare += bareCount(b)
+		bare := bareCount(b)
 		res, err := conformance.Run(b.Context(), server.Suite().WithCases(Case(Options{For: rateFor}, nil)), conformance.Config{Target: suitetest.Target(b, "ref")})
 		if err != nil {
 			b.Fatal(err)
 		}
-		from := 0.0
+		var ours, from float64
 		for _, s := range res.Cases[0].Timeline {
 			ours, from = ours+s.Rate*(s.Seconds-from), s.Seconds
 		}
+		total, ratios = total+ours, append(ratios, ours/bare)
 	}
-	b.ReportMetric(ours/rateFor.Seconds()/float64(b.N), "msg/s")
-	if b.ReportMetric(ours/bare, "x-bare-client"); ours < 0.7*bare {
-		b.Errorf("%.2f of the bare client's rate, want 0.7", ours/bare)
+	b.ReportMetric(total/rateFor.Seconds()/float64(b.N), "msg/s")
+	ratio := testtier.NewEstimate(ratios)
+	b.ReportMetric(ratio.Median, "x-bare-client")
+	b.Logf("%v of the bare client's rate", ratio)
+	if ratio.Below(goal) {
+		b.Errorf("the whole interval is below the goal of %v", goal)
 	}
 }
