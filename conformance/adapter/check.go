@@ -8,9 +8,9 @@ import (
 	"slices"
 )
 
-// Check holds an adapter against the rules of spec/adapter.md that do not depend on a protocol: it greets it,
-// asks for things that no adapter has, and closes the conversation. It returns a sentence for each rule that is broken, and
-// none for an adapter that keeps them. It is for authors of adapters; what the operations do is judged by the suites.
+// Check tests an adapter against the protocol-independent rules of spec/adapter.md: it sends hello, makes requests that
+// no adapter supports, and closes the connection. It returns one sentence per violated rule. It is meant for adapter
+// authors; the suites test what the operations do.
 func Check(ctx context.Context, c *Conn, protocol string) []string {
 	var broken []string
 	say := func(format string, args ...any) { broken = append(broken, fmt.Sprintf(format, args...)) }

@@ -12,17 +12,17 @@ const (
 	DefaultLimit   = 64 << 20
 )
 
-// A Config says how a Conn treats its adapter. The zero value works.
+// A Config configures a Conn. The zero value is valid.
 type Config struct {
 	// Timeout bounds a call whose context has no nearer deadline; 0: DefaultTimeout.
 	Timeout time.Duration
-	// Limit is the longest reply line, in octets; 0: DefaultLimit, 64 MiB.
+	// Limit is the longest reply line, in bytes; 0: DefaultLimit, 64 MiB.
 	Limit int
-	// Grace is how long Close waits for the adapter to end its output by itself; 0: DefaultGrace.
+	// Grace is how long Close waits for the adapter to close its output; 0: DefaultGrace.
 	Grace time.Duration
-	// Record is told every line: dir is '>' for a request and '<' for what the adapter wrote, faults included, without
-	// the line feed. It may be called from another goroutine than the caller's, never from two at a time for
-	// one direction, and must not keep the slice. Nil: nothing is recorded.
+	// Record, if not nil, is called with every line, without its line feed. dir is '>' for a request and '<' for
+	// adapter output, including malformed output. Record may run on a goroutine other than the caller's, but never
+	// concurrently for one direction. It must not retain the slice.
 	Record func(dir byte, line []byte)
 }
 

@@ -10,8 +10,7 @@ import (
 	"time"
 )
 
-// A Conn is a conversation with one adapter. Calls may come from several goroutines and are made one after
-// the other.
+// A Conn is a connection to one adapter. It is safe for concurrent use; calls are serialized.
 type Conn struct {
 	cfg Config
 	r   io.ReadCloser
@@ -32,9 +31,9 @@ type Conn struct {
 	closed bool
 }
 
-// New starts a conversation: the adapter's output is read from r and its input written to w. Closing r must
-// unblock a Read, and closing w a Write, as with the pipes of os and of io. A cfg that does not validate panics.
-// The caller must Close the Conn; it closes r and w, and has nothing to do with the adapter's process.
+// New returns a connection that reads the adapter's output from r and writes its input to w. Closing r must unblock a
+// Read, and closing w a Write, as with the pipes of os and io. New panics if cfg is invalid. The caller must Close the
+// Conn, which closes r and w but does not manage the adapter's process.
 func New(r io.ReadCloser, w io.WriteCloser, cfg Config) *Conn {
 	if err := cfg.Validate(); err != nil {
 		panic(err)
@@ -61,11 +60,12 @@ func New(r io.ReadCloser, w io.WriteCloser, cfg Config) *Conn {
 	return c
 }
 
-// Call sends one request and waits for its reply. The members of request, a struct, a map or nil, stand beside op
-// and n in the request object; ok of the reply is decoded into reply unless that is nil, and members that reply
-// does not have are ignored. The error is a *TargetError, an *UnsupportedError, a *FaultError, or the
-// cause of ctx when that ended first. After a fault, or when ctx ended while the adapter was at work, every further call
-// fails with the same error.
+// Call sends one request and waits for its reply. request is a struct, a map or nil; its fields are added to the
+// request object beside op and n. The reply's ok field is decoded into reply, unless that is nil; unknown fields are
+// ignored.
+//
+// The error is a *TargetError, an *UnsupportedError, a *FaultError, or the cause of ctx if that ended first. After a
+// fault, or if ctx ended while the adapter was handling the request, every later call fails with the same error.
 func (c *Conn) Call(ctx context.Context, op string, request, reply any) error {
 	c.calls.Lock()
 	defer c.calls.Unlock()
@@ -190,7 +190,7 @@ func (c *Conn) late(ctx context.Context, op string, kind Kind, what string) erro
 	return &FaultError{Op: op, Kind: kind, Text: fmt.Sprintf("%s within %v", what, c.cfg.Timeout)}
 }
 
-// Fault returns what ended the conversation, nil while it goes on.
+// Fault returns the fault that ended the connection, or nil if there is none.
 func (c *Conn) Fault() *FaultError {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -216,9 +216,10 @@ func (c *Conn) end(err error) error {
 	return c.fault
 }
 
-// Close ends the adapter's input, gives it the grace to end its output, and waits for what New started. The error
-// is the fault that ended the conversation, or a [*FaultError] of a line that came after the last reply. Closing again
-// returns the same. It must not be called while a Call is under way in another goroutine, which it would wait for.
+// Close closes the adapter's input, waits up to Config.Grace for it to close its output, and waits for the goroutines
+// that New started. It returns the fault that ended the connection, or a [*FaultError] if a line arrived after the last
+// reply. Later calls return the same error. Do not call Close during a Call in another goroutine: it would wait for
+// that call.
 func (c *Conn) Close() error {
 	c.calls.Lock()
 	defer c.calls.Unlock()

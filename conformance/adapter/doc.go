@@ -1,13 +1,12 @@
-// Package adapter carries requests to a small program around a target and replies back, as JSON Lines:
-// the frame that spec/adapter.md lays down for every protocol that is judged inside a process rather
-// than over a wire.
+// Package adapter exchanges requests and replies, as JSON Lines, with an adapter: a small program that wraps a target.
+// spec/adapter.md defines this framing for every protocol that is tested in-process rather than over a network.
 //
-// Start with [New] for a program behind two pipes, or with [Local] for an adapter written in Go that runs
-// inside this process; ask with [Conn.Call]. An adapter in Go is one function given to [Serve].
+// Start with [New] for a program behind two pipes, or [Local] for a Go adapter in this process, and send requests with
+// [Conn.Call]. To write an adapter in Go, pass one function to [Serve].
 //
-// What went wrong tells who erred. A [*TargetError] was thrown by the target and is evidence. An
-// [*UnsupportedError] says that the adapter has no such operation. A [*FaultError] is a fault of the adapter, never a
-// verdict on the target; it ends the Conn, because after it no reply can be trusted to belong to its request.
+// The type of an error shows its source. A [*TargetError] was raised by the target and counts as evidence. An
+// [*UnsupportedError] means that the adapter lacks the operation. A [*FaultError] is a failure of the adapter, never a
+// verdict on the target; it ends the Conn, because later replies can no longer be matched to requests.
 //
-// The package knows no protocol: which operations there are, and what they mean, is the caller's.
+// The package is protocol-independent: the caller defines the operations and their meaning.
 package adapter

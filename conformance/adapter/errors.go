@@ -12,28 +12,27 @@ const (
 	nameAdapter     = "adapter"     // the adapter could not understand or carry out the request
 )
 
-// A Kind says in which way an adapter erred.
+// A Kind classifies an adapter fault.
 type Kind string
 
 // The kinds of faults.
 const (
 	Silent  Kind = "silent"  // no reply line within the deadline
 	Ended   Kind = "ended"   // the adapter closed its output, perhaps in the middle of a line
-	Garbage Kind = "garbage" // a line that is no JSON object in UTF-8
-	Shape   Kind = "shape"   // a JSON object that is no reply, or whose ok does not fit the operation
+	Garbage Kind = "garbage" // a line that is not a JSON object in UTF-8
+	Shape   Kind = "shape"   // a JSON object that is not a reply, or whose ok field does not fit the operation
 	Stray   Kind = "stray"   // a line that answers no request
-	TooLong Kind = "long"    // a line beyond the limit
-	Deaf    Kind = "deaf"    // the adapter does not take the request
-	Refused Kind = "refused" // the adapter says itself that it could not carry out the request
+	TooLong Kind = "long"    // a line longer than the limit
+	Deaf    Kind = "deaf"    // the adapter does not read the request
+	Refused Kind = "refused" // the adapter reports that it could not carry out the request
 )
 
-// A FaultError is a fault of the adapter: nothing that was observed through it since may count for or
-// against the target.
+// A FaultError is a failure of the adapter. Nothing observed after it counts for or against the target.
 type FaultError struct {
-	Op   string // the operation that was waited for; empty between two calls
+	Op   string // the pending operation; empty between calls
 	Kind Kind
 	Text string // what was found, and the limit if there is one
-	Line string // the beginning of the line in question, empty if there is none
+	Line string // the start of the offending line; empty if there is none
 	Err  error  // the cause, may be nil
 }
 
@@ -58,16 +57,16 @@ func (e *FaultError) Unwrap() error { return e.Err }
 type TargetError struct {
 	Name    string // the error's type or name, as the target calls it
 	Message string
-	// Limit is the error's limit where it carries one as an integer; nil otherwise.
+	// Limit is the error's limit field if it has one that is an integer, and otherwise nil.
 	Limit *int64
-	// Members are all members of the error object as they came, name and message included. Nil in an error made
-	// by an adapter in Go, which sets the fields above.
+	// Members holds all fields of the error object as received, including name and message. It is nil in an error
+	// created by a Go adapter, which sets the fields above.
 	Members map[string]json.RawMessage
 }
 
 func (e *TargetError) Error() string { return fmt.Sprintf("target: %s: %s", e.Name, e.Message) }
 
-// An UnsupportedError says that an adapter has no such operation, or that its target cannot be asked for it.
+// An UnsupportedError reports that the adapter or its target does not support an operation.
 type UnsupportedError struct {
 	Op     string
 	Reason string

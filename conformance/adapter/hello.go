@@ -8,22 +8,22 @@ import (
 	"github.com/assay/assay/spec"
 )
 
-// HelloRequest is the request of hello.
+// HelloRequest is the request of the hello operation.
 type HelloRequest struct {
 	Protocol string `json:"protocol"`
 }
 
-// A Greeting is what an adapter says about itself and its target, the reply to hello in every protocol.
+// A Greeting describes an adapter and its target. It is the reply to hello in every protocol.
 type Greeting struct {
 	Protocol string   `json:"protocol"`
 	Software string   `json:"software"` // name and version of the target
 	Roles    []string `json:"roles"`
-	Versions []string `json:"versions,omitempty"` // of the protocol, by which the target can be judged; none where it has none
-	// Options are those that the target or the adapter does without, with the reason.
+	Versions []string `json:"versions,omitempty"` // protocol versions that the target supports; empty for an unversioned protocol
+	// Options maps each feature that the target or adapter does not support to the reason.
 	Options map[string]string `json:"options,omitempty"`
 }
 
-// Fits returns nil if g speaks for a protocol, and lists no version that the laws of the protocol do not know.
+// Fits returns nil if g is for the given protocol and lists only versions that the protocol's laws define.
 func (g Greeting) Fits(protocol string) error {
 	if g.Protocol != protocol {
 		return fmt.Errorf("protocol is %q, asked for was %q", g.Protocol, protocol)
@@ -37,7 +37,7 @@ func (g Greeting) Fits(protocol string) error {
 	return nil
 }
 
-// Hello answers hello with a greeting; one for another protocol is unsupported.
+// Hello answers a hello request with g. It returns an *UnsupportedError if the request is for another protocol.
 func Hello(r *Request, g Greeting) (any, error) {
 	return Op(r, func(q HelloRequest) (any, error) {
 		if q.Protocol != g.Protocol {

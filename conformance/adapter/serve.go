@@ -15,7 +15,7 @@ import (
 // maxRequest bounds a request line that Serve accepts, in octets.
 const maxRequest = 64 << 20
 
-// A Request is one operation that an adapter is asked for.
+// A Request is one operation sent to an adapter.
 type Request struct {
 	N  int64
 	Op string
@@ -23,8 +23,8 @@ type Request struct {
 	raw []byte
 }
 
-// Decode reads the request's members into v, a pointer to a struct with a field for each member of the operation.
-// Any other member is an *UnsupportedError, so that nothing that was asked is silently left out.
+// Decode decodes the request into v, a pointer to a struct with the operation's fields. An unknown field gives an
+// *UnsupportedError, so that no part of a request is silently ignored.
 func (r *Request) Decode(v any) error {
 	var members map[string]json.RawMessage
 	if err := json.Unmarshal(r.raw, &members); err != nil {
@@ -48,7 +48,7 @@ func (r *Request) Decode(v any) error {
 	return nil
 }
 
-// Op decodes a request into a Q, as [Request.Decode] does, and carries it out.
+// Op decodes a request into a Q, as [Request.Decode] does, and calls f with it.
 func Op[Q any](r *Request, f func(Q) (any, error)) (any, error) {
 	var q Q
 	if err := r.Decode(&q); err != nil {
@@ -57,17 +57,17 @@ func Op[Q any](r *Request, f func(Q) (any, error)) (any, error) {
 	return f(q)
 }
 
-// JSON returns the whole request object as it came. It must not be changed.
+// JSON returns the whole request object as received. The caller must not modify it.
 func (r *Request) JSON() []byte { return r.raw }
 
-// A Handler carries out one request and returns what stands in ok: a value that encodes as a JSON object; nil stands for an
-// empty one. Return a *TargetError for what the target threw and an *UnsupportedError for an operation that the
-// adapter lacks; any other error says that the adapter itself failed.
+// A Handler carries out one request and returns the reply's ok field: a value that encodes as a JSON object, or nil for
+// an empty one. Return a *TargetError for an error raised by the target and an *UnsupportedError for an operation that
+// the adapter lacks. Any other error means that the adapter itself failed.
 type Handler func(ctx context.Context, request *Request) (any, error)
 
-// Serve is the whole main function of an adapter in Go: it reads requests from r, hands them to the handler one after
-// the other, and writes one reply for each to w, until r ends, w fails or ctx is done. A panic of the handler is
-// answered as a failure of the adapter. Reading is not interrupted by ctx: close r for that.
+// Serve is the main loop of a Go adapter. It reads requests from r, passes them to the handler one at a time, and
+// writes each reply to w, until r ends, w fails or ctx is done. A panic in the handler is reported as an adapter
+// failure. ctx does not interrupt a read: close r for that.
 func Serve(ctx context.Context, r io.Reader, w io.Writer, handler Handler) error {
 	in := bufio.NewReaderSize(r, 64<<10)
 	for ctx.Err() == nil {
@@ -153,11 +153,13 @@ func encodeOK(value any) ([]byte, error) {
 	return ok, nil
 }
 
-// An Adapter is a whole adapter in Go, as a function: it serves until r ends. Serve with its handler bound is one.
+// An Adapter is a complete Go adapter: a function that serves requests until r ends, such as a closure that calls
+// [Serve].
 type Adapter func(ctx context.Context, r io.Reader, w io.Writer) error
 
-// Local runs an adapter inside this process, over pipes, so that it takes the very path of a foreign one. Close ends its
-// input and its context and waits for it; one that does not come back within the grace is left behind and is a fault.
+// Local runs an adapter in this process, over pipes, so that it uses the same code path as an external one. Close
+// closes its input, cancels its context and waits for it. An adapter that does not return within Config.Grace is
+// abandoned and reported as a fault.
 func Local(run Adapter, cfg Config) *Conn {
 	requests, toAdapter := io.Pipe()
 	fromAdapter, replies := io.Pipe()

@@ -1,10 +1,10 @@
-// Package databustest judges a cross-tab data bus by the laws of spec/databus.yaml: one owner for each topic, over a storage and a channel
-// that all tabs of an origin share.
+// Package databustest tests cross-tab data buses against the laws in spec/databus.yaml. Such a bus elects one owner for each topic,
+// using a storage and a channel that all tabs of an origin share.
 //
-// Start with [TestRuntime], which judges a bus in Go inside a Go test. A bus in another language is judged by the command
-// through an adapter, as spec/adapter.md says; both take the same path, the reference too.
+// Start with [TestRuntime], which tests a Go bus from a Go test. The assay command tests a bus in another language through an adapter
+// (spec/adapter.md). Both use the same code path, as does the reference.
 //
-// In a case the suite is everything that surrounds a bus: the browser with its storage, channel, clock and page events, the server behind
-// each transport, and the application. It decides when a write reaches the storage and when and whether a frame arrives, so that nothing is
-// left to chance and nothing is ever waited for.
+// The suite simulates the bus's whole environment: the browser's storage, channel, clock and page events, the server behind each
+// transport, and the application. It decides when a write reaches the storage, and when and whether a frame arrives, so cases are
+// deterministic and never wait.
 package databustest

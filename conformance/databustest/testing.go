@@ -10,9 +10,11 @@ import (
 	"github.com/assay/assay/conformance/suitetest"
 )
 
-// TestRuntime judges a data bus inside a Go test, one subtest for each case: f makes the bus of each tab, over a storage, a channel, a
-// clock, a transport and a page that the case moves. A broken law and a doubt fail the subtest; a broken SHOULD and a recorded choice are
-// logged; what does not apply is skipped, such as the cases of a version that f does not have.
+// TestRuntime tests a data bus, with one subtest per case. f creates the bus of each tab, on a storage, channel, clock, transport and
+// page that the case controls.
+//
+// A violated MUST or an inconclusive result fails the subtest. A violated SHOULD or an informational result is logged. Cases that do
+// not apply are skipped. So are the cases of a version that f does not support.
 func TestRuntime(t *testing.T, f Factory, o suitetest.Options) {
 	t.Helper()
 	if o.Profile.Deadlines == (conformance.ProfileDeadlines{}) {

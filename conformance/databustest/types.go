@@ -4,35 +4,35 @@ import (
 	"github.com/assay/assay/conformance/databustest/internal/bridge"
 )
 
-// A Factory makes the bus of one tab, which has not started unless AutoStart says so. It returns [ErrVersion] for a version that it does
-// not have; any other error is what the target threw.
+// A Factory creates the bus of one tab. The bus must not start unless AutoStart is set. A Factory returns [ErrVersion] for a version
+// that it does not support; any other error counts as an error raised by the target.
 //
-// Everything runs on one goroutine: a bus does what it does inside the calls that it gets, and must be quiet when they return. What it
-// would have goroutines or microtasks for it hands to Later and Flush.
+// Everything runs on one goroutine: a bus must do its work inside the calls that it receives, and be idle when they return. It passes
+// work that would otherwise need a goroutine or microtask to the Later and Flush functions of [Settings].
 type Factory = bridge.Factory
 
-// ErrVersion is that a factory does not have a version.
+// ErrVersion reports that a factory does not support a version.
 var ErrVersion = bridge.ErrVersion
 
-// Settings are what surrounds the bus of one tab, and how it is to be. Zero numbers and empty texts stand for the defaults of the target.
+// Settings holds the environment and configuration of one tab's bus. Zero numbers and empty strings select the target's defaults.
 type Settings = bridge.Settings
 
-// Metrics are those of one window of a trace (DATABUS-TRACE-002), times in ms.
+// Metrics holds the metrics of one trace window (DATABUS-TRACE-002). Times are in milliseconds.
 type Metrics = bridge.Metrics
 
-// A Bus is the bus of one tab, as [TestRuntime] drives it. It calls each done once, however the call ended.
+// A Bus is the bus of one tab, as [TestRuntime] drives it. It must call each done callback exactly once, on success or failure.
 type Bus = bridge.Bus
 
-// A View is what one tab knows. Of Known and Pending nil is that it cannot be seen.
+// A View is one tab's view of the cluster. A nil Known or Pending means that the target does not expose it.
 type View = bridge.View
 
-// A Storage is that of the origin, as one tab sees it. Writes fail when the case says so.
+// A Storage is the origin's storage, as one tab sees it. A case can make writes fail.
 type Storage = bridge.Storage
 
-// A Channel carries messages to the other tabs that have opened one of its name.
+// A Channel carries messages to the other tabs that have opened a channel of the same name.
 type Channel = bridge.Channel
 
-// A Clock is the time, in ms.
+// A Clock provides the time, in milliseconds.
 type Clock = bridge.Clock
 
 // A Session is the session storage of one tab.
@@ -41,5 +41,5 @@ type Session = bridge.Session
 // A Transport is the connection of one tab to the server.
 type Transport = bridge.Transport
 
-// A Receiver is told what happens on a transport.
+// A Receiver receives the events of a transport.
 type Receiver = bridge.Receiver

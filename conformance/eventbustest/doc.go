@@ -1,8 +1,7 @@
-// Package eventbustest judges an event bus of the qwen-code kind by the laws of spec/eventbus.yaml.
+// Package eventbustest tests qwen-code-style event buses against the laws in spec/eventbus.yaml.
 //
-// Start with [TestBus], which judges a bus in Go inside a Go test. A bus in another language is judged by the
-// command through an adapter, as spec/adapter.md says; both take the same path, the reference too.
+// Start with [TestBus], which tests a Go bus from a Go test. The assay command tests a bus in another language through
+// an adapter (spec/adapter.md). Both use the same code path, as does the reference.
 //
-// Time is virtual in the cases of the bus and nothing is ever
-// waited for: whether a consumer waits is something that the adapter knows.
+// Bus cases use virtual time and never wait: the adapter reports whether a consumer is blocked.
 package eventbustest

@@ -8,7 +8,8 @@ import (
 	"github.com/assay/assay/conformance/suitetest"
 )
 
-// FuzzBus plays generated histories to a bus and checks them against the model.
+// FuzzBus runs generated operation sequences on a bus and checks them against
+// the model.
 func FuzzBus(f *testing.F, newBus Factory, o suitetest.Options) {
 	cfg := o.Config(suitetest.InGo())
 	cfg.Adapter = bridge.Serve("a bus in Go", newBus, bridge.Extras{})

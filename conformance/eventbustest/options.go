@@ -5,27 +5,28 @@ import (
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 )
 
-// Options that a target or an adapter can do without; a case names in its Needs those it cannot do without.
+// Optional features of a target or adapter. A case lists those that it requires in its Needs.
 const (
-	Seeding        = driver.Seeding        // op seed
-	EpochToken     = driver.EpochToken     // member epoch of op state
-	Listeners      = driver.Listeners      // op listeners
-	DiagnosticText = driver.DiagnosticText // lines of op diagnostics
-	Callbacks      = driver.Callbacks      // field diagnose of op subscribe
-	Counted        = driver.Counted        // op sized and special counting
-	Clock          = driver.Clock          // op clock
-	RawFields      = driver.RawFields      // events with members other than type, data, originatorClientId and _meta
+	Seeding        = driver.Seeding        // the seed operation
+	EpochToken     = driver.EpochToken     // the epoch field of the state operation
+	Listeners      = driver.Listeners      // the listeners operation
+	DiagnosticText = driver.DiagnosticText // the lines of the diagnostics operation
+	Callbacks      = driver.Callbacks      // the diagnose field of the subscribe operation
+	Counted        = driver.Counted        // the sized operation and the "counting" payload
+	Clock          = driver.Clock          // the clock operation
+	RawFields      = driver.RawFields      // events with fields other than type, data, originatorClientId and _meta
 )
 
-// Option names that a profile can declare unsupported; what it does not spell out is absent.
+// Option names that a profile can declare unsupported. A feature that the profile does not configure counts as
+// unsupported.
 const (
-	WebSessions     = wire.WebSessions     // a session of its own for each case
+	WebSessions     = wire.WebSessions     // a separate session for each case
 	WebPublish      = wire.WebPublish      // a request that makes the target emit an event
-	WebBurst        = wire.WebBurst        // a request that makes it emit many at once
+	WebBurst        = wire.WebBurst        // a request that makes the target emit many events at once
 	WebShut         = wire.WebShut         // a request that ends a session
 	WebCapabilities = wire.WebCapabilities // a document that lists features
-	WebRing         = wire.WebRing         // a known number of events kept for resuming, small enough to overflow
-	WebSubscribers  = wire.WebSubscribers  // a known number of streams of one session
-	WebKeepsFew     = wire.WebKeepsFew     // 20 events or more kept for resuming: a ring may be of any size
-	WebKeepsMany    = wire.WebKeepsMany    // 256 or more
+	WebRing         = wire.WebRing         // a replay buffer of known size, small enough to overflow
+	WebSubscribers  = wire.WebSubscribers  // a known limit on the streams of one session
+	WebKeepsFew     = wire.WebKeepsFew     // a replay buffer of at least 20 events; the laws allow any size
+	WebKeepsMany    = wire.WebKeepsMany    // a replay buffer of at least 256 events
 )

@@ -18,8 +18,8 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// Suite returns the suite that judges event buses: inside a process through an adapter (role bus, and what stands beside it there),
-// and over HTTP (role sse-server). Each target is judged by the cases of the way on which it is reached, the reference by all.
+// Suite returns the suite for event buses. It has in-process cases, which use an adapter (the bus role and related roles), and HTTP
+// cases (the sse-server role). A target runs the cases that match how it is reached; the reference runs all of them.
 func Suite() *conformance.Suite {
 	return &conformance.Suite{
 		Name: "eventbus", Protocol: "eventbus", Title: "Event bus",
@@ -68,26 +68,26 @@ func alive(ctx context.Context, t *conformance.T) {
 	}
 }
 
-// Server returns the suite that judges an HTTP server of event streams: laws of the role sse-server, and those of the role bus
-// that show over HTTP.
+// Server returns the suite for HTTP servers of event streams. It checks the laws of the sse-server role, and those of the bus role that
+// are observable over HTTP.
 func Server() *conformance.Suite { return server.Suite() }
 
-// SSEServer returns the suite that judges any server of Server-Sent Events: by the HTML standard and HTTP and, where the profile
-// says how to publish, by what it delivers and replays.
+// SSEServer returns the suite for any Server-Sent Events server. It checks conformance to the HTML standard and HTTP and, if the
+// profile says how to publish, delivery and replay.
 func SSEServer() *conformance.Suite { return sseserver.Suite() }
 
-// Client returns the suite that judges clients of event streams: it plays the HTTP server, fair and deviant, octet by octet, and
-// pulls what the client made of it through an adapter (spec/adapter.md). Laws of the role sse-client: those of the HTML standard,
-// for clients that hand out any event, and those of the qwen-code daemon's envelope, for clients that read that.
+// Client returns the suite for event stream clients. It acts as an HTTP server, both conforming and misbehaving, with control over
+// every byte, and reads the client's results through an adapter (spec/adapter.md). It checks the laws of the sse-client role: those of
+// the HTML standard for clients that return arbitrary events, and those of the qwen-code daemon's envelope for clients that decode it.
 func Client() *conformance.Suite { return client.Suite() }
 
-// ServerProfile is the profile of the reference daemon. Both dialects are served at one address, below paths of their names.
+// ServerProfile returns the profile of the reference daemon. Both dialects are served at one address, each under a path with its name.
 func ServerProfile() conformance.Profile { return server.Profile() }
 
-// ServeReference is the adapter around the reference, impl/eventbus: it answers requests from r on w until r ends.
+// ServeReference is the adapter for the reference, impl/eventbus. It reads requests from r and writes replies to w until r ends.
 func ServeReference(ctx context.Context, r io.Reader, w io.Writer) error {
 	return bridge.ServeReference(ctx, r, w)
 }
 
-// Reference makes buses of impl/eventbus. It is a [Factory], and shows how one is written.
+// Reference creates a bus of impl/eventbus. It is a [Factory], and an example of how to write one.
 func Reference(s Settings) (Bus, error) { return bridge.Reference(s) }

@@ -16,8 +16,10 @@ import (
 	"github.com/assay/assay/conformance/suitetest"
 )
 
-// TestBus judges a bus inside a Go test, one subtest for each case. A broken law and a doubt fail the subtest; a broken SHOULD and
-// a recorded choice are logged; what does not apply is skipped.
+// TestBus tests the buses that f creates, with one subtest per case.
+//
+// A violated MUST or an inconclusive result fails the subtest. A violated SHOULD or an informational result is logged. Cases that do
+// not apply are skipped.
 func TestBus(t *testing.T, f Factory, o suitetest.Options) {
 	t.Helper()
 	if o.Profile.Deadlines == (conformance.ProfileDeadlines{}) {
@@ -26,24 +28,24 @@ func TestBus(t *testing.T, f Factory, o suitetest.Options) {
 	inGo(t, bus.Suite(), bridge.Serve("a bus in Go", f, bridge.Extras{}), o)
 }
 
-// TestClient judges a Go client of event streams inside a Go test. Subtests end as those of [TestBus] do. The cases play the server
-// on loopback.
+// TestClient tests a Go event stream client. The cases act as its server on loopback. Subtests pass and fail as in [TestBus].
 func TestClient(t *testing.T, library sseclient.Library, o suitetest.Options) {
 	t.Helper()
 	inGo(t, client.Suite(), sseclient.Adapter(library), o)
 }
 
-// TestServer judges a server of event streams over HTTP inside a Go test, at http://HOST:PORT or https://HOST:PORT or, where the
-// profile names no path of events, at the address of one stream; empty: the reference. The profile says how sessions are opened and
-// events are made: of a target without one a stream is read and resumed. Subtests end as those of [TestBus] do. Serve on a loopback
-// address first.
+// TestServer tests an HTTP server of event streams. url is http://HOST:PORT or https://HOST:PORT or, if the profile has no events path,
+// the URL of one stream. An empty url selects the reference. Start the server on a loopback address first.
+//
+// The profile says how to open sessions and publish events; without one, a stream is only read and resumed. Subtests pass and fail as
+// in [TestBus].
 func TestServer(t *testing.T, url string, o suitetest.Options) {
 	t.Helper()
 	suitetest.Run(t, server.Suite(), o.Config(suitetest.Target(t, url)))
 }
 
-// TestHandler serves h on loopback and judges the event stream at path by [SSEServer]. Delivery and replay are judged if the
-// profile has a [Section] that says how to publish.
+// TestHandler serves h on loopback and tests the event stream at path with [SSEServer]. Delivery and replay are tested if the profile
+// has a [Section] that says how to publish.
 func TestHandler(t *testing.T, h http.Handler, path string, o suitetest.Options) {
 	t.Helper()
 	address, stop, err := sseserver.Serve(h)

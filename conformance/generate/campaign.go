@@ -14,29 +14,30 @@ import (
 	"github.com/assay/assay/conformance"
 )
 
-// A Play is one sequence being played.
+// A Play is one sequence in progress.
 type Play[M any] interface {
-	// Play plays one move on target and model and says where they part; nil: they agree.
+	// Play applies one move to the target and the model. It returns their difference, or nil if they agree.
 	Play(m M) *conformance.Break
 }
 
-// A Sequence is a scene and the moves that are played from it.
+// A Sequence is an initial state and the moves that are applied to it.
 type Sequence[S, M any] struct {
 	Begin S
 	Moves []M
 }
 
-// A Campaign is all the sequences of one case. All of its fields are required.
+// A Campaign generates, runs and shrinks the sequences of one case. All of its fields are required.
 type Campaign[S Scene[S, M], M Move[M]] struct {
-	Runs              int     // sequences
-	Shortest, Longest int     // moves of the first sequence, the end included, and what no sequence has
-	Shrinks           int     // tries to make a finding smaller
-	Share             float64 // of an ordinary case's deadline, after which no sequence is begun
-	// Begin draws the scene in which a sequence of so many moves begins.
+	Runs              int     // number of sequences
+	Shortest, Longest int     // length of the first sequence, including its final move, and exclusive upper bound on the length
+	Shrinks           int     // maximum number of shrink attempts
+	Share             float64 // fraction of an ordinary case's deadline after which no new sequence starts
+	// Begin returns a random initial state for a sequence with the given number of moves.
 	Begin func(r *rand.Rand, moves int) S
-	// Open begins to play in a scene.
+	// Open starts a sequence in the given initial state.
 	Open func(S) Play[M]
-	// Save returns what a replay file keeps of a sequence, and Load reads it, with a scene of as many moves.
+	// Save returns the form of a sequence that is stored in a replay file. Load decodes it, with an initial state for that number of
+	// moves.
 	Save func(Sequence[S, M]) any
 	Load func(json.RawMessage) (Sequence[S, M], error)
 }
@@ -47,7 +48,7 @@ const shownMoves = 30
 // inTime are the shares of a case's deadline after which what was found is made no smaller.
 const inTime = 0.8
 
-// Judge generates sequences or, in a replay, plays the one of the replay, and reports through t.
+// Judge generates and runs sequences or, in a replay, runs the saved one. It reports through t.
 func (c Campaign[S, M]) Judge(t *conformance.T) {
 	r := &run[S, M]{Campaign: c, t: t, start: time.Now(), seed: int64(t.Rand().Uint64())}
 	if raw := t.Replaying(); raw != nil {

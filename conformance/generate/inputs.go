@@ -12,17 +12,17 @@ import (
 	"github.com/assay/assay/conformance/internal/shrink"
 )
 
-// Inputs is a generator whose inputs are independent of each other. An input is shrunk by removing fields and elements from
-// its JSON form, so Check must take zero values.
+// Inputs is a generator whose inputs are independent of each other. An input is shrunk by removing fields and elements
+// from its JSON form, so Check must accept zero values.
 type Inputs[I any] struct {
 	Runs, AtOnce int
 	Draw         func(*rand.Rand) I
-	// Check returns the experiment for one input, which reports as a case does. Its reasons identify findings, so they must
-	// not quote the input.
+	// Check returns the test for one input, which reports as a case does. Findings are identified by their reasons, so
+	// a reason must not quote the input.
 	Check func(I) func(context.Context, *conformance.T)
 }
 
-// Judge tries inputs, or those of a replay, until one has a finding that the campaign has not reported.
+// Judge tries generated inputs, or those of a replay, until one gives a finding that the campaign has not yet reported.
 func (g Inputs[I]) Judge(t *conformance.T) {
 	inputs, start := g.inputs(t), time.Now()
 	var decided int
@@ -130,10 +130,10 @@ func (g Inputs[I]) report(t *conformance.T, input I, res conformance.CaseResult,
 	t.Adopt(res, unreported(t, res)...)
 }
 
-// OneOf draws one of the choices.
+// OneOf returns one of the choices at random.
 func OneOf[V any](r *rand.Rand, choices ...V) V { return choices[r.IntN(len(choices))] }
 
-// UpTo draws between none and n of the choices, with repeats.
+// UpTo returns 0 to n of the choices at random, possibly with repeats.
 func UpTo[V any](r *rand.Rand, n int, choices ...V) (drawn []V) {
 	for range r.IntN(n + 1) {
 		drawn = append(drawn, OneOf(r, choices...))

@@ -8,47 +8,47 @@ import (
 	"github.com/leanovate/gopter/commands"
 )
 
-// A Move is one command of a sequence: a plain value, chosen before anything is played.
+// A Move is one command of a sequence: a plain value, chosen before the sequence runs.
 type Move[M any] interface {
 	fmt.Stringer
-	// Simpler returns moves that do less, for shrinking.
+	// Simpler returns simpler variants of the move, for shrinking.
 	Simpler() []M
 }
 
-// A Scene is what a sequence has come to, as far as it can be known before it is played. It is a value, and says in a few words what
-// sets it apart when a sequence begins.
+// A Scene is the generator's state: what can be known about a sequence so far without running it. It is a value. Its String method
+// briefly describes it as an initial state.
 type Scene[S, M any] interface {
 	fmt.Stringer
-	// Draw returns a random move that makes sense; the last of a sequence is its end.
+	// Draw returns a random move that is valid in this state. The last move of a sequence is one that ends it.
 	Draw(r *rand.Rand) M
-	// Allows reports whether a move makes sense.
+	// Allows reports whether a move is valid in this state.
 	Allows(m M) bool
-	// After returns the scene that a move leads to.
+	// After returns the state after a move.
 	After(m M) S
 }
 
-// A Player plays one sequence.
+// A Player runs one sequence.
 type Player[M any] interface {
-	// Play plays one move and reports whether nothing came of it that is looked for.
+	// Play applies one move. It returns false if the move shows a failure that the search is looking for.
 	Play(m M) bool
 	// Close ends the sequence.
 	Close()
 }
 
-// A Search plays sequences that are drawn from a seed until a Player reports false, and then simpler ones than that, as long as they
-// come to the same. The Player remembers what it found. All fields are required.
+// A Search runs sequences generated from a seed until a Player returns false, and then shrinks that sequence for as long as it still
+// fails. The Player records the failure. All fields are required.
 type Search[S Scene[S, M], M Move[M]] struct {
 	Seed              int64
-	Runs              int // sequences
-	Shortest, Longest int // moves of the first sequence, the end included, and what no sequence has
-	Shrinks           int // tries to make a finding smaller
-	// Begin draws the scene in which a sequence of so many moves begins.
+	Runs              int // number of sequences
+	Shortest, Longest int // length of the first sequence, including its final move, and exclusive upper bound on the length
+	Shrinks           int // maximum number of shrink attempts
+	// Begin returns a random initial state for a sequence with the given number of moves.
 	Begin func(r *rand.Rand, moves int) S
-	// Open begins to play in a scene.
+	// Open starts a sequence in the given initial state.
 	Open func(S) Player[M]
 }
 
-// Run searches. Every run draws the same.
+// Run performs the search. The same seed always generates the same sequences.
 func (s Search[S, M]) Run() {
 	params := gopter.DefaultTestParametersWithSeed(s.Seed)
 	params.Rng = rand.New(rand.NewSource(s.Seed))

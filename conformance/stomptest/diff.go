@@ -12,21 +12,21 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
-// A SessionDifference is a shrunk session, and what each of two brokers makes of it.
+// A SessionDifference is a shrunk session on which two brokers behave differently, with the behaviour of each.
 type SessionDifference = property.Difference
 
-// DiffOptions describe a comparison.
+// DiffOptions configures [DiffSessions].
 type DiffOptions struct {
-	Version string        // one that both brokers speak
-	For     time.Duration // after which no session is started
-	// Repeat, if not nil, is the Moves of a difference: that session is played, and none is generated.
+	Version string        // a STOMP version that both brokers support
+	For     time.Duration // time limit, after which no new session starts
+	// Repeat, if not nil, is the Moves of an earlier difference. Only that session is run, and none is generated.
 	Repeat json.RawMessage
-	// Progress, if not nil, is told the totals after each session.
+	// Progress, if not nil, is called with the totals after each session.
 	Progress func(compared, found int)
 }
 
-// DiffSessions plays the same generated sessions on two brokers. It returns where they differ, legally or not, and how many
-// sessions were compared. Both hold also beside an error.
+// DiffSessions runs the same generated sessions on two brokers. It returns their differences, whether legal or not, and
+// the number of sessions compared. Both results are valid even if err is not nil.
 func DiffSessions(ctx context.Context, a, b conformance.Config, o DiffOptions) (found []SessionDifference, compared int, err error) {
 	if o.Progress == nil {
 		o.Progress = func(int, int) {}

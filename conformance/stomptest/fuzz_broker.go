@@ -15,11 +15,12 @@ import (
 	"github.com/assay/assay/conformance/suitetest"
 )
 
-// FuzzBroker plays generated sessions to a broker on loopback, as [TestBroker] names it. The fuzzer's bytes choose the generator
-// and each step of one short session, so coverage of a broker in the same process guides them. Only a broken MUST fails.
+// FuzzBroker runs generated sessions against a broker on loopback; url is as for [TestBroker]. The fuzz input selects the generator and
+// each step of one short session, so fuzzing is coverage-guided if the broker runs in the same process. Only a violated MUST fails the
+// test.
 //
-// [suitetest.Options.Only] selects generators; `assay fuzz stomp --list` names them. Under -fuzz the one for heart-beats, which
-// takes seconds, runs only if it is all that is selected.
+// [suitetest.Options.Only] selects generators; `assay fuzz stomp --list` lists them. Under -fuzz the heart-beat generator, which takes
+// seconds, runs only if it is the only one selected.
 func FuzzBroker(f *testing.F, url string, o suitetest.Options) {
 	cfg := o.Config(suitetest.Target(f, url))
 	if file := savedSeed(f.Name()); file != "" {

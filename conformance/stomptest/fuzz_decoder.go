@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/model/stompmodel"
 )
 
-// DecoderLimits are the sizes up to which a decoder reads every valid frame. 0 means no limit.
+// DecoderLimits are the sizes up to which a decoder must accept every valid frame. 0 means no limit.
 type DecoderLimits struct {
 	Line    int // bytes of a command or header line as written, with its line ending
 	Headers int // header lines of a frame, with repeats and content-length
@@ -16,20 +16,20 @@ type DecoderLimits struct {
 	Frame   int // bytes of a frame, from its command to its NUL
 }
 
-// FuzzDecoder checks a STOMP 1.2 decoder that has no size limits against the model; for one that has, use [FuzzDecoderWithin].
-// decode returns the frames of a stream up to its end or first error, without heart-beats. It reads the commands of both
-// directions and asks for no header. It may skip t for a known defect.
+// FuzzDecoder checks a STOMP 1.2 decoder against the model. For a decoder with size limits, use [FuzzDecoderWithin]. decode returns the
+// frames of a stream up to its end or first error, without heart-beats. It must accept both client and server commands and must not
+// require any header. It may skip t for a known defect.
 //
-// The valid frames at the start of each input must be decoded as the model does, whatever their size. On the rest, which a decoder
-// may tolerate or refuse, it must only not panic. Of a repeated header the first value is compared, and content-length may be
-// left out. docs/fuzzing.md lists where the specification allows more than one reading.
+// The valid frames at the start of each input must decode as they do in the model, whatever their size. The decoder may accept or
+// reject the rest, but must not panic. Only the first value of a repeated header is compared, and content-length may be omitted.
+// docs/fuzzing.md lists where the specification is ambiguous.
 func FuzzDecoder(f *testing.F, decode func(t *testing.T, stream []byte) []stompmodel.Frame) {
 	f.Helper()
 	FuzzDecoderWithin(f, DecoderLimits{}, decode)
 }
 
-// FuzzDecoderWithin is [FuzzDecoder] for a decoder with size limits. A frame beyond one of them may be refused, but if it is
-// returned it must be whole. Frames at and just beyond each limit are added to the seeds, up to 16 MiB and 4096 headers.
+// FuzzDecoderWithin is [FuzzDecoder] for a decoder with size limits. A frame that exceeds a limit may be rejected, but must not be
+// truncated. Frames at and just over each limit are added to the seed corpus, up to 16 MiB and 4096 headers.
 func FuzzDecoderWithin(f *testing.F, limits DecoderLimits, decode func(t *testing.T, stream []byte) []stompmodel.Frame) {
 	f.Helper()
 	if min(limits.Line, limits.Headers, limits.Body, limits.Frame) < 0 {

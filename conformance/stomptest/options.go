@@ -5,8 +5,8 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
-// Options of a client: what hello lists (spec/testee.md). Receipts, Nack, Transactions and HeartBeats are
-// among those of servers.
+// Optional features of a client, as listed in its hello (spec/testee.md). Receipts, Nack, Transactions and HeartBeats
+// apply to clients too, and are declared with the server options.
 const (
 	TransactionAcks     = client.TransactionAcks
 	ChoiceOfAck         = client.ChoiceOfAck
@@ -32,8 +32,8 @@ const (
 	HeartBeats       = wire.HeartBeats       // heart-beating other than 0,0
 	Receipts         = wire.Receipts         // RECEIPT on request
 	Loopback         = wire.Loopback         // delivery to the connection that sent
-	Redelivery       = wire.Redelivery       // redelivery of what was not acknowledged
+	Redelivery       = wire.Redelivery       // redelivery of unacknowledged messages
 	BinaryBodies     = wire.BinaryBodies     // bodies that are not UTF-8
 	Prefetch         = wire.Prefetch         // several unacknowledged messages of a subscription in flight
-	Delivery         = wire.Delivery         // MESSAGE to a subscriber; found out by the probe
+	Delivery         = wire.Delivery         // MESSAGE to a subscriber; detected by the probe
 )

@@ -10,13 +10,14 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
-// StressOptions describe a load test.
+// StressOptions configures [Stress].
 type StressOptions = stress.Options
 
 // StressCase is the id of the one case of [Stress].
 const StressCase = stress.ID
 
-// Stress returns a suite that loads a broker and accounts for every message.
+// Stress returns a suite that puts a broker under load and accounts for every
+// message.
 func Stress(o StressOptions) (*conformance.Suite, error) {
 	for _, name := range o.Expect {
 		if !slices.Contains(stress.Guarantees(), name) {

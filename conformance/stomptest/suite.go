@@ -8,16 +8,17 @@ import (
 	"github.com/assay/assay/impl/stomp/broker"
 )
 
-// Server returns the suite that judges a STOMP server: laws of the roles codec and server.
+// Server returns the suite for STOMP servers. It checks the laws of the codec and server roles.
 func Server() *conformance.Suite { return server.Suite() }
 
-// Client returns the suite that judges STOMP clients: it plays the broker, fair and deviant, to a testee
-// (spec/testee.md). Laws of the roles codec and client, and on the reference those of reference-client.
+// Client returns the suite for STOMP clients. It acts as a broker, both conforming and misbehaving, towards a testee
+// (spec/testee.md). It checks the laws of the codec and client roles and, on the reference client, those of the
+// reference-client role.
 func Client() *conformance.Suite { return client.Suite() }
 
-// ReferenceConfig is how the suite sets up the reference broker: with a login, so that refusing one
-// can be judged, and with heart-beats short enough to watch.
+// ReferenceConfig returns the suite's configuration of the reference broker. It requires a login, so that rejected
+// logins can be tested, and has heart-beats short enough to observe.
 func ReferenceConfig() broker.Config { return reference.Config() }
 
-// ReferenceProfile is the profile that goes with ReferenceConfig.
+// ReferenceProfile returns the profile that matches [ReferenceConfig].
 func ReferenceProfile() conformance.Profile { return reference.Profile() }

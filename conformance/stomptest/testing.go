@@ -9,16 +9,18 @@ import (
 	"github.com/assay/assay/conformance/suitetest"
 )
 
-// TestBroker judges a server inside a Go test, one subtest for each case: the one at tcp://…, tls://…, ws://… or wss://…; empty: the
-// reference. A broken law and a doubt fail the subtest; a broken SHOULD and a recorded choice are logged; what does not apply is
-// skipped. Serve the broker on a loopback address first.
+// TestBroker tests the server at url (tcp://, tls://, ws:// or wss://), with one subtest per case. An empty url selects the reference
+// broker. Start the broker on a loopback address first.
+//
+// A violated MUST or an inconclusive result fails the subtest. A violated SHOULD or an informational result is logged. Cases that do
+// not apply are skipped.
 func TestBroker(t *testing.T, url string, o suitetest.Options) {
 	t.Helper()
 	suitetest.Run(t, server.Suite(), o.Config(suitetest.Target(t, url)))
 }
 
-// TestClient judges a client inside a Go test, by playing the broker to a testee, a program with arguments as spec/testee.md asks
-// for, which is started once for each case; empty: the reference. Subtests end as those of TestBroker do.
+// TestClient tests a client by acting as its broker. command is the program and arguments of a testee (spec/testee.md), which is
+// started once per case. An empty command selects the reference client. Subtests pass and fail as in [TestBroker].
 func TestClient(t *testing.T, command []string, o suitetest.Options) {
 	t.Helper()
 	target := suitetest.Target(t, "ref")

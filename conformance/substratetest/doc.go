@@ -1,45 +1,44 @@
-// Package substratetest judges a peer of the substrate by the laws of spec/substrate.yaml: over WebSocket, and inside a process through an
-// adapter, as spec/adapter.md says.
+// Package substratetest tests substrate peers against the laws in spec/substrate.yaml, over WebSocket or in-process through an adapter
+// (spec/adapter.md).
 //
-// Start with [TestPeer], which judges a listener inside a Go test, or [TestNodes], which judges an engine; [TestStore] and [TestSink]
-// hold a store and a sink to their contracts. Over WebSocket the suite dials, and plays a peer that can do anything: it has
-// a WebSocket, a reader and a writer of frames, and a handshake of its own, so that a frame can be malformed, come twice, too early or
-// in part, and a connection can end at any octet. What the target says is read without regard to what it should say, and then held
-// against the laws.
+// Start with [TestPeer], which tests a listener from a Go test, or [TestNodes], which tests an engine. [TestStore] and [TestSink] check
+// a store and a sink against their contracts. Over WebSocket the suite dials the target and acts as the other peer. It has its own
+// WebSocket, codec and handshake code, so it can send malformed, duplicate, early or partial frames and cut a connection at any byte.
+// It decodes the target's output leniently and then checks it against the laws.
 //
-// # What the target has to do
+// # Requirements on the target
 //
-// Each case comes under a peer id of its own and uses names of its own, so that cases do not disturb each other and the target may be
-// in use. The profile says which names the target accepts ([Peer]). Its application answers a req with the body of the req, nothing with
-// nothing, and takes every send. With [Peer.Commands] it also obeys a body that begins with "assay:", whatever the object:
+// Each case uses its own peer id and object names, so cases do not interfere and the target may be in use. The profile lists the names
+// that the target accepts ([Peer]). The target's application must answer a req with the req's body, or without a body if the req has
+// none, and accept every send. With [Peer.Commands] it must also treat a body that begins with "assay:" as a command, on any object:
 //
-//	assay:log NAME         res: what was handed over on the object of that name, under this peer id, one line each: the
-//	                       kind (open, send, req or close), the id, and the body: - for none, x and its hexadecimal digits
-//	                       if it has at most 32 octets, else sha256: and the digest. The id of a close may be -, and
-//	                       for an open stands its cap.
-//	                       Then what became of the target's own ops: "outcome", open, send, req or close, and ok or the code
-//	assay:end              end
-//	assay:err CODE         err with that code
-//	assay:hold WORD        is answered, or taken, when assay:free WORD is, which comes on another object
+//	assay:log NAME         res: the ops delivered on that object under this peer id, one per line: the kind (open, send,
+//	                       req or close), the id, and the body: - for none, x and its hexadecimal digits if it has at
+//	                       most 32 bytes, else sha256: and the digest. The id of a close may be -, and an open has its
+//	                       cap in place of the body.
+//	                       Then the results of the target's own ops: "outcome", open, send, req or close, and ok or the code
+//	assay:end              answer with end
+//	assay:err CODE         answer with err and that code
+//	assay:hold WORD        block the handler until assay:free WORD arrives on another object
 //	assay:free WORD        res without a body
-//	assay:deny NAME        the gate denies what is on that name, with unauthorized, until assay:allow NAME
-//	assay:open KIND NAME   the target opens an object; res once the op is durable
-//	assay:send NAME N      it sends N messages, whose bodies are the decimals from 1 to N
-//	assay:req NAME TEXT    it asks
-//	assay:close NAME       it closes
-//	assay:release          of a send: the target forgets the peer but for what is in its store, as in a restart, and ends the
-//	                       connection. One that is handed over again does nothing
+//	assay:deny NAME        deny operations on that name with unauthorized, until assay:allow NAME
+//	assay:open KIND NAME   open an object; res once the op is durable
+//	assay:send NAME N      send N messages, whose bodies are the decimal numbers 1 to N
+//	assay:req NAME TEXT    send a req
+//	assay:close NAME       close the object
+//	assay:release          in a send: drop all state of the peer that is not in the store, as in a restart, and end the
+//	                       connection. Ignore it if it is redelivered
 //
-// # What is judged
+// # What is tested
 //
-// The target is judged as a receiver, by what the suite sends, and as a sender, by its answers and, with commands, by ops of its own.
-// Silence is said of a target only after it has answered something that was sent later, and after the quiet window besides. What is only
-// late never fails a target: each finding that rests on a deadline is judged again by the runner.
+// The target is tested as a receiver with the suite's frames, and as a sender by its answers and, with commands, by its own ops. A
+// response counts as missing only after the target has answered a later frame and the quiet window has passed. A response that is
+// merely late never fails a target: the runner retries every finding that depends on a deadline.
 //
-// # What an adapter shows
+// # What needs an adapter
 //
-// What a black box over a socket cannot show is judged through an adapter, under virtual time and with a store that fails: days
-// (ledger, tombstones, expiry), the 30 s of a gap, a store that refuses, crashes between two writes, crossings, the local interface, logs,
-// metrics and events, and the relay and journal forms. There the suite plays everything that is around one side of the substrate: its peer,
-// its application, its clock and injected storage failures. The reference is judged on both ways: [ServeReference] is its adapter.
+// Behaviour that cannot be observed over a socket is tested through an adapter, with virtual time and injected storage failures:
+// retention over days (ledger, tombstones, expiry), the 30 s gap timeout, rejected writes, crashes between two writes, ops that cross
+// in flight, the local API, logs, metrics and events, and the relay and journal forms. The suite then simulates the node's peer,
+// application and clock. The reference is tested both ways; [ServeReference] is its adapter.
 package substratetest

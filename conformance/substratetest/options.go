@@ -5,33 +5,36 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// Options that a target or an adapter can do without; a case names in its Needs those it cannot do without.
+// Optional features of a target or adapter, with the parts of spec/adapter-substrate.md that each covers. A case lists
+// those that it requires in its Needs. An effect, which that contract calls a deed, is an action of the node that the
+// adapter reports.
 const (
-	RelayForm   = driver.RelayForm   // form relay: ops stored, feed
-	JournalForm = driver.JournalForm // form journal
-	Feeds       = driver.Feeds       // member feeds of new; ops follow, followed
-	FileStore   = driver.FileStore   // store file
-	HostStore   = driver.HostStore   // store host, and member with
-	Refusing    = driver.Refusing    // op refuse, deeds commit and refused
-	Lowered     = driver.Lowered     // member limits of new
-	GateRules   = driver.GateRules   // member gate of new, op gate, deed ask
-	Signals     = driver.Signals     // op signals, member observe of new
-	Happenings  = driver.Happenings  // deed event
-	Kept        = driver.Kept        // op kept
-	HostInbox   = driver.HostInbox   // member queue of accept, op inbox, deed arrive
-	WallClock   = driver.WallClock   // op clock
-	Construct   = driver.Construct   // op config
-	StoreChoice = driver.StoreChoice // op storage
-	Quota       = driver.Quota       // member quota of new
-	LateRefusal = driver.LateRefusal // member late of refuse
-	TornJournal = driver.TornJournal // member torn of restart
-	Meeting     = driver.Meeting     // op greet
-	Waits       = driver.Waits       // op backoff
-	Sinks       = driver.Sinks       // op sink
-	ScopeRule   = driver.ScopeRule   // op scope
+	RelayForm   = driver.RelayForm   // the relay form; the stored and feed operations
+	JournalForm = driver.JournalForm // the journal form
+	Feeds       = driver.Feeds       // the feeds field of new; the follow and followed operations
+	FileStore   = driver.FileStore   // the file store
+	HostStore   = driver.HostStore   // the host store and the with field
+	Refusing    = driver.Refusing    // the refuse operation; the commit and refused effects
+	Lowered     = driver.Lowered     // the limits field of new
+	GateRules   = driver.GateRules   // the gate field of new; the gate operation; the ask effect
+	Signals     = driver.Signals     // the signals operation; the observe field of new
+	Happenings  = driver.Happenings  // the event effect
+	Kept        = driver.Kept        // the kept operation
+	HostInbox   = driver.HostInbox   // the queue field of accept; the inbox operation; the arrive effect
+	WallClock   = driver.WallClock   // the clock operation
+	Construct   = driver.Construct   // the config operation
+	StoreChoice = driver.StoreChoice // the storage operation
+	Quota       = driver.Quota       // the quota field of new
+	LateRefusal = driver.LateRefusal // the late field of refuse
+	TornJournal = driver.TornJournal // the torn field of restart
+	Meeting     = driver.Meeting     // the greet operation
+	Waits       = driver.Waits       // the backoff operation
+	Sinks       = driver.Sinks       // the sink operation
+	ScopeRule   = driver.ScopeRule   // the scope operation
 )
 
-// Option names that a profile can declare unsupported. What it does not spell out is absent.
+// Option names that a profile can declare unsupported, with the profile key that configures each. A feature that the
+// profile does not configure counts as unsupported.
 const (
 	Keys     = wire.Keys     // substrate.key
 	Stranger = wire.Stranger // substrate.stranger

@@ -15,8 +15,8 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// Suite returns the suite that judges peers of the substrate: one that listens on a WebSocket, and nodes inside a process through an
-// adapter. Each target is judged by the cases of the way on which it is reached, the reference by all.
+// Suite returns the suite for substrate peers. It has cases for a peer that listens on a WebSocket, and cases for in-process nodes
+// behind an adapter. A target runs the cases that match how it is reached; the reference runs all of them.
 func Suite() *conformance.Suite {
 	return &conformance.Suite{
 		Name: "substrate", Protocol: "substrate", Title: "Substrate peer",
@@ -52,8 +52,8 @@ func probe(ctx context.Context, t *conformance.T) conformance.Capabilities {
 // Profile returns the profile of the reference.
 func Profile() conformance.Profile { return peer.Profile() }
 
-// ServeReference is the adapter around the engine of the reference, impl/substrate/engine, over its real stores and under a virtual clock:
-// it answers requests from r on w until r ends.
+// ServeReference is the adapter for the reference engine, impl/substrate/engine, with its real stores and a virtual clock. It reads
+// requests from r and writes replies to w until r ends.
 func ServeReference(ctx context.Context, r io.Reader, w io.Writer) error {
 	return bridge.ServeReference(ctx, r, w)
 }

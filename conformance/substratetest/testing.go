@@ -14,16 +14,18 @@ import (
 	"github.com/assay/assay/impl/substrate/store/storetest"
 )
 
-// TestPeer judges a peer that listens at ws://HOST:PORT/PATH, or wss, inside a Go test, one subtest for each case; empty: the reference.
-// The profile says what the target's application does ([Peer]). A broken law and a doubt fail the subtest; a broken SHOULD and a recorded
-// choice are logged; what does not apply is skipped. Serve on a loopback address first.
+// TestPeer tests the peer that listens at url (ws://HOST:PORT/PATH, or wss), with one subtest per case. An empty url selects the
+// reference. The profile describes the target's application ([Peer]). Start the peer on a loopback address first.
+//
+// A violated MUST or an inconclusive result fails the subtest. A violated SHOULD or an informational result is logged. Cases that do
+// not apply are skipped.
 func TestPeer(t *testing.T, url string, o suitetest.Options) {
 	t.Helper()
 	suitetest.Run(t, Suite(), o.Config(suitetest.Target(t, url)))
 }
 
-// TestNodes judges an engine of the substrate inside a Go test: what answers the requests of spec/adapter.md, as [ServeReference] does.
-// Subtests end as those of [TestPeer] do.
+// TestNodes tests a substrate engine through serve, an adapter (spec/adapter.md) such as [ServeReference]. Subtests pass and fail as in
+// [TestPeer].
 func TestNodes(t *testing.T, serve adapter.Adapter, o suitetest.Options) {
 	t.Helper()
 	if o.Profile.Deadlines == (conformance.ProfileDeadlines{}) {
@@ -34,21 +36,21 @@ func TestNodes(t *testing.T, serve adapter.Adapter, o suitetest.Options) {
 	suitetest.Run(t, node.Suite(), cfg)
 }
 
-// TestStore holds a store to its contract: what every engine of the substrate stands on. Open returns an empty store for each call,
-// which is closed in the end.
+// TestStore checks a store against the contract that every substrate engine relies on. Each call of open must return an empty store,
+// which the test closes when it is done.
 func TestStore(t *testing.T, open func(t *testing.T) store.Store, o storetest.Options) {
 	t.Helper()
 	storetest.Run(t, open, o)
 }
 
-// TestSink holds a sink of a relay to its contract. Open returns an empty sink for each call, and what reads it back in the order of its
-// stream.
+// TestSink checks a relay's sink against its contract. Each call of open must return an empty sink and a function that reads its
+// contents back in stream order.
 func TestSink(t *testing.T, open func(t *testing.T) (s relay.Sink, stored func() []relay.Op)) {
 	t.Helper()
 	relaytest.Sink(t, open)
 }
 
-// FuzzNodes plays generated histories to an engine, as [TestNodes] reaches it.
+// FuzzNodes runs generated operation sequences on an engine; serve is as for [TestNodes].
 func FuzzNodes(f *testing.F, serve adapter.Adapter, o suitetest.Options) {
 	cfg := o.Config(suitetest.InGo())
 	cfg.Adapter = serve

@@ -9,18 +9,19 @@ import (
 	"github.com/assay/assay/conformance"
 )
 
-// A Broken is a target that breaks a law on purpose.
+// A Broken is a target that deliberately violates a law.
 type Broken struct {
 	Name   string
-	Law    string             // that a case must find broken; empty: every case that runs must find something broken
+	Law    string             // the law that a case must report; empty: every case that runs must report a violation
 	Only   []string           // the cases to run, as in Options; empty: those that cite the law
-	Config conformance.Config // but for the selection
+	Config conformance.Config // its Selection.Only is overwritten
 	Suite  *conformance.Suite
 }
 
-// GoesRed judges broken targets, so many at once, each of which must be found out: a case fails or, of a SHOULD, is lax. Each case of
-// every must be red for one of them, or it could not fail at all. Most of what a judge does with a broken target is to wait for what
-// never comes: more at once than there are processors take less time.
+// GoesRed runs the suite of each target in all, atOnce at a time, and requires that the violation is detected: a case fails or, for a
+// SHOULD, is lax. Each case in every must do so for at least one target, which shows that the case can fail.
+//
+// Runs on broken targets mostly wait for timeouts, so an atOnce above the number of CPUs saves time.
 func GoesRed(t *testing.T, atOnce int, all []Broken, every []conformance.Case) {
 	t.Helper()
 	type outcome struct {

@@ -11,29 +11,31 @@ import (
 	"github.com/assay/assay/spec"
 )
 
-// A Catalogue is what is promised of the cases of a suite.
+// A Catalogue states the requirements on a suite's list of cases.
 type Catalogue struct {
-	Protocol string   // whose laws they are about
-	Paths    []string // what stands before group and name in the ids, as in stomp/server
-	Nested   string   // the group whose cases are in groups of their own; empty: none
-	Groups   []string // that there are, at least
-	Least    int      // cases
+	Protocol string   // the protocol whose laws the cases check
+	Paths    []string // the id prefixes before group and name, such as stomp/server
+	Nested   string   // the group that has subgroups; empty: none
+	Groups   []string // groups that must exist
+	Least    int      // minimum number of cases
 
-	// Each active law of these roles and levels, all levels if nil, is cited by a case or stands in Hidden with the reason.
+	// Every active law with one of Roles and one of Levels (any level if nil) must be cited by a case, or be listed in
+	// Hidden with a reason.
 	Roles  []string
 	Levels []spec.Level
 	Hidden map[string]string
 
-	// Options are all that a case may need.
+	// Options lists every option that a case may require.
 	Options []string
 
-	// A case under a version cites a law that holds there or, with Whole, nothing else: what a law says of other versions is
-	// informational at most. Records are globs over the ids of those that do not, with the reason.
+	// For each version that it runs under, a case must cite a law that applies to that version; with Whole, all of its
+	// laws must apply. A law of another version gives at most an informational result. Records maps globs over the ids
+	// of exempt cases to the reason.
 	Whole   bool
 	Records map[string]string
 }
 
-// Check holds cases to what is promised of them.
+// Check reports each requirement of c that the cases do not meet.
 func (c Catalogue) Check(t *testing.T, cases []conformance.Case) {
 	t.Helper()
 	for _, fault := range c.faults(cases) {

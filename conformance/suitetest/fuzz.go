@@ -23,8 +23,8 @@ func AddSeeds(f *testing.F, protocol string) {
 	}
 }
 
-// Fuzz runs a few sessions of each of a suite's generators for every seed that the fuzzer picks. A baseline names fixed cases,
-// and so excuses nothing here: [Options.Only] selects the generators that get past a known defect.
+// Fuzz runs a few sessions of each of a suite's generators for every seed that the fuzzer picks. A baseline lists only fixed cases and
+// has no effect here; use [Options.Only] to select generators that avoid a known defect.
 func Fuzz(f *testing.F, suite *conformance.Suite, cfg conformance.Config) {
 	cfg.Baseline = nil
 	f.Add(uint64(1))
@@ -58,7 +58,7 @@ func certainFail(f conformance.Finding) bool { return f.Verdict == conformance.F
 // inputTime stays clear of the ten seconds after which Go's fuzzer calls an input hung, and says nothing else about it.
 const inputTime = 8500 * time.Millisecond
 
-// InputContext returns the context for one input of a fuzz test. Under -fuzz it ends before Go would call the input hung.
+// InputContext returns the context for one input of a fuzz test. Under -fuzz it is cancelled before Go would report the input as hung.
 func InputContext(t *testing.T) (context.Context, context.CancelFunc) {
 	if worker := flag.Lookup("test.fuzzworker"); worker == nil || worker.Value.String() != "true" {
 		return context.WithCancel(t.Context())

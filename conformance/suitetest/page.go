@@ -10,16 +10,17 @@ import (
 	"github.com/assay/assay/conformance/adapter"
 )
 
-// A Page holds the examples of one protocol in spec/adapter.md against an adapter: one conversation, as they stand there.
+// A Page checks the examples in spec/adapter-PROTOCOL.md against an adapter. It sends them in order, over one
+// connection.
 type Page struct {
 	Protocol string
 	Adapter  adapter.Adapter
-	Least    int // how many requests there are, at least
-	// Agrees compares the reply that an example shows with the real one: ok or error, without n. It may change both.
+	Least    int // minimum number of example requests
+	// Agrees compares an example's reply with the actual one. Each holds ok or error, without n. It may modify both.
 	Agrees func(want, got map[string]any) bool
 }
 
-// Check reports each example that is not true.
+// Check reports each example whose reply differs from the adapter's.
 func (p Page) Check(t *testing.T) {
 	t.Helper()
 	page, err := os.ReadFile("../../spec/adapter-" + p.Protocol + ".md")

@@ -6,9 +6,11 @@ import (
 	"github.com/assay/assay/conformance"
 )
 
-// Calibrate runs a suite on its reference, which keeps every law: each case passes, records a choice that is left open, or is about
-// what the reference does without. It returns that result. Unless the tests are to be short a second run, of the cases that again
-// names, globs or law ids, or of all, comes to the same verdicts. Of cfg the target is left open.
+// Calibrate runs a suite on its reference and returns the result. Every case must pass, be informational, or be unsupported. cfg.Target
+// is ignored.
+//
+// Unless -short is set, a second run must give the same verdicts. again limits that run to some cases, by glob or law id; by default it
+// runs all.
 func Calibrate(t *testing.T, suite *conformance.Suite, cfg conformance.Config, again ...string) *conformance.Result {
 	t.Helper()
 	cfg.Target = Target(t, "ref")

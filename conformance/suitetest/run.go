@@ -1,5 +1,5 @@
-// Package suitetest runs suites inside Go tests: users' targets, one subtest for each case; a suite's own reference; targets that
-// break a law on purpose, which must be found out; and hostile ones, which must not hang the run.
+// Package suitetest runs suites from Go tests. It can run a suite on a user's target, with one subtest per case; on the suite's own
+// reference; on deliberately broken targets, which the suite must detect; and on hostile targets, which must not hang the run.
 package suitetest
 
 import (
@@ -13,23 +13,23 @@ import (
 	"github.com/assay/assay/conformance/internal/oneline"
 )
 
-// Options say how a target of a user is judged; the zero value: by every case, and nothing is excused.
+// Options configures the test of a user's target. The zero value runs every case, without a baseline.
 type Options struct {
-	Profile conformance.Profile // credentials, names, deadlines, what the target does without; zero: none of that
+	Profile conformance.Profile // credentials, names, deadlines and unsupported features; may be zero
 	Only    []string            // globs over case ids, or law ids; empty: all
-	// Baseline lists known deviations: what deviates as listed passes, and what no longer does fails. Nil: every break of a law
-	// fails.
+	// Baseline lists known deviations. A case that deviates as listed passes, and one that no longer deviates fails. If it is nil, no
+	// violation is excused.
 	Baseline *conformance.Baseline
 }
 
-// Config returns what o says of a run on a target.
+// Config returns the configuration for a run on target with these options.
 func (o Options) Config(target conformance.Target) conformance.Config {
 	return conformance.Config{
 		Target: target, Profile: o.Profile, Baseline: o.Baseline, Selection: conformance.Selection{Only: o.Only},
 	}
 }
 
-// Target reads a target as the command line names it; empty: the reference.
+// Target parses a target as written on the command line. An empty string selects the reference.
 func Target(t testing.TB, text string) conformance.Target {
 	t.Helper()
 	target, err := conformance.ParseTarget(text)
@@ -39,11 +39,13 @@ func Target(t testing.TB, text string) conformance.Target {
 	return target
 }
 
-// InGo is the target of a run whose Config brings an adapter in this process.
+// InGo returns the target for a run whose Config supplies an in-process adapter.
 func InGo() conformance.Target { return conformance.Target{Spec: "go", Scheme: "go"} }
 
-// Run judges a target and makes a subtest of each case that ran. A broken law and a doubt fail the subtest; a broken SHOULD and a
-// recorded choice are logged; what does not apply is skipped.
+// Run runs a suite on a target and reports each case that ran as a subtest.
+//
+// A violated MUST or an inconclusive result fails the subtest. A violated SHOULD or an informational result is logged. Cases that do
+// not apply are skipped.
 func Run(t *testing.T, suite *conformance.Suite, cfg conformance.Config) {
 	t.Helper()
 	res := run(t, suite, cfg)
@@ -76,7 +78,7 @@ func Run(t *testing.T, suite *conformance.Suite, cfg conformance.Config) {
 	}
 }
 
-// One runs one instance of a case, named by its id with the version, and returns what came of it.
+// One runs one instance of a case, named by its id with the version, and returns its result.
 func One(t testing.TB, suite *conformance.Suite, cfg conformance.Config, id string) conformance.CaseResult {
 	t.Helper()
 	cfg.Selection = conformance.Selection{Only: []string{id}}
@@ -99,7 +101,7 @@ func run(t testing.TB, suite *conformance.Suite, cfg conformance.Config) *confor
 	return res
 }
 
-// Asked returns the operations that a case asked of its adapter, in order.
+// Asked returns the operations that a case sent to its adapter, in order.
 func Asked(c conformance.CaseResult) (ops []string) {
 	for _, r := range c.Transcript {
 		var request struct {
@@ -112,7 +114,7 @@ func Asked(c conformance.CaseResult) (ops []string) {
 	return ops
 }
 
-// Told tells a result in a way that stands alone in a log: the verdict, what was found, and the transcript.
+// Told formats a result for a test log: the verdict, the findings and the transcript.
 func Told(c conformance.CaseResult) string {
 	var out strings.Builder
 	fmt.Fprintf(&out, "%s: %s", c.Verdict, oneline.Safe(c.Reason))

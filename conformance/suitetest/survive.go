@@ -12,15 +12,15 @@ import (
 	"github.com/assay/assay/conformance/suitetest/peer"
 )
 
-// A Hostile is a target that cannot be judged, for what it does to each connection.
+// A Hostile is a target that misbehaves on every connection, so that it cannot be tested.
 type Hostile struct {
 	Name  string
-	Serve func(c *net.TCPConn, stop <-chan struct{}) // as peer.Handler
-	Why   string                                     // part of the reason given for the first case
+	Serve func(c *net.TCPConn, stop <-chan struct{}) // handles one connection, like a peer.Handler
+	Why   string                                     // a substring of the reason expected for the first case
 }
 
-// Survives runs a suite on each of the hostile targets, as SCHEME://HOST:PORT. A run ends in the time given and with a whole result
-// file, and nothing is said of the target but, once, that it cannot be judged.
+// Survives runs a suite on each hostile target, at SCHEME://HOST:PORT. Each run must end within the given time and write a complete
+// result file. The first case must be inconclusive, and the others blocked or, if exploratory, not run.
 func Survives(t *testing.T, suite *conformance.Suite, scheme string, profile conformance.Profile, within time.Duration, all []Hostile) {
 	t.Helper()
 	explores := map[string]bool{}
@@ -49,7 +49,7 @@ func Survives(t *testing.T, suite *conformance.Suite, scheme string, profile con
 	}
 }
 
-// Whole runs a suite and returns the result, which comes in the time given and has a file that reads back.
+// Whole runs a suite and returns the result. The run must end within the given time and write a result file that can be read back.
 func Whole(t testing.TB, suite *conformance.Suite, cfg conformance.Config, within time.Duration) *conformance.Result {
 	t.Helper()
 	cfg.Out = t.TempDir()
