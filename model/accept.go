@@ -5,20 +5,20 @@ import (
 	"strings"
 )
 
-// DefaultMaxStates is how many states an Acceptor and Lockstep keep at most
-// unless they are told otherwise.
+// DefaultMaxStates is the default limit on the number of states that an
+// Acceptor or Lockstep tracks.
 const DefaultMaxStates = 4096
 
-// An Acceptor judges a trace step by step as it is recorded. It keeps every
-// state that the machine may be in, so that something that chose freely among
-// what the laws allow is never blamed for its choice. It is not safe for concurrent use.
+// An Acceptor checks a trace step by step as it is recorded. It tracks every
+// state that the model may be in, so it accepts any choice that the laws allow.
+// It is not safe for concurrent use.
 type Acceptor[S, A, O any] struct {
 	// MaxStates bounds the number of states kept; 0 means DefaultMaxStates.
 	MaxStates int
-	// Hidden names the actions that may happen at any time without being in
-	// the trace, such as a link losing a message. Before each step every state
-	// that they lead to counts as possible, whatever their outcome. nil means
-	// that the trace holds every action.
+	// Hidden reports whether an action may happen at any time without appearing
+	// in the trace, such as a link losing a message. Before each step, every
+	// state reachable by hidden actions counts as possible, whatever their
+	// outcome. nil means that the trace holds every action.
 	Hidden func(a A) bool
 
 	possible *possible[S, A, O]
@@ -26,9 +26,9 @@ type Acceptor[S, A, O any] struct {
 	failed   error
 }
 
-// NewAcceptor returns an acceptor at the machine's initial state. match says
-// whether an outcome that was observed is the one that the machine allows; nil
-// compares with go-cmp.
+// NewAcceptor returns an acceptor in the model's initial state. match reports
+// whether an observed outcome matches one that the model allows; nil compares
+// with go-cmp.
 func NewAcceptor[S, A, O any](m Machine[S, A, O], match func(want, got O) bool) *Acceptor[S, A, O] {
 	if match == nil {
 		match = matchWith[O](nil)
@@ -36,10 +36,10 @@ func NewAcceptor[S, A, O any](m Machine[S, A, O], match func(want, got O) bool) 
 	return &Acceptor[S, A, O]{possible: newPossible(m, match)}
 }
 
-// Step judges the next step. It returns nil if the machine allows it,
-// *Rejected if it does not, and *TooManyStates if more states than MaxStates
-// would be possible: then nothing can be said. After an error every
-// further call returns the same error.
+// Step checks the next step. It returns nil if the model allows it and
+// *Rejected if not. It returns *TooManyStates, which is inconclusive, if more
+// than MaxStates states would be possible. After an error, every later call
+// returns the same error.
 func (acc *Acceptor[S, A, O]) Step(a A, got O) error {
 	if acc.failed != nil {
 		return acc.failed
@@ -67,8 +67,8 @@ func (acc *Acceptor[S, A, O]) Step(a A, got O) error {
 	return acc.failed
 }
 
-// States returns how many states the machine may be in right after the last
-// step, before anything hidden happens.
+// States returns how many states the model may be in right after the last step,
+// before any hidden action.
 func (acc *Acceptor[S, A, O]) States() int { return len(acc.possible.states) }
 
 // Possible returns the states that States counts. The caller may
@@ -80,7 +80,8 @@ func (acc *Acceptor[S, A, O]) Possible() []S {
 // Steps returns how many steps have been accepted.
 func (acc *Acceptor[S, A, O]) Steps() int { return acc.steps }
 
-// Accepts judges a whole trace, as Acceptor does, with at most DefaultMaxStates states.
+// Accepts checks a whole trace, as Acceptor does, with at most DefaultMaxStates
+// states.
 func Accepts[S, A, O any](m Machine[S, A, O], trace []Step[A, O], match func(want, got O) bool) error {
 	acc := NewAcceptor(m, match)
 	for _, step := range trace {
@@ -91,7 +92,7 @@ func Accepts[S, A, O any](m Machine[S, A, O], trace []Step[A, O], match func(wan
 	return nil
 }
 
-// Rejected is the first step of a trace that the machine does not allow.
+// Rejected is the first step of a trace that the model does not allow.
 type Rejected[S, A, O any] struct {
 	// Index is the position of the step in the trace, from 0.
 	Index int
@@ -99,8 +100,9 @@ type Rejected[S, A, O any] struct {
 	Step Step[A, O]
 	// States are those that were possible before the step.
 	States []S
-	// Allowed are the outcomes that the machine allows for this action in those states,
-	// without repeats; empty if the action is impossible in all of them.
+	// Allowed are the outcomes that the model allows for this action in those
+	// states, without repeats; empty if the action is impossible in all of
+	// them.
 	Allowed []O
 }
 
@@ -119,8 +121,8 @@ func (r *Rejected[S, A, O]) Error() string {
 	return b.String()
 }
 
-// TooManyStates means that more states were possible than may be kept, so that nothing
-// can be said about the rest of a trace.
+// TooManyStates reports that the number of possible states exceeded the limit,
+// so the rest of the trace could not be checked.
 type TooManyStates struct {
 	// Index is the position in the trace of the step that led to it, from 0.
 	Index int

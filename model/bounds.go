@@ -17,11 +17,11 @@ const (
 // processor.
 type Bounds struct {
 	// States is the largest number of distinct states to keep; the exploration
-	// stops when one more turns up. 0 means 4,293,918,720, which is the most
+	// stops when it finds one more. 0 means 4,293,918,720, which is the most
 	// that can be numbered.
 	States int
 	// Depth is the largest number of steps from the initial state: states at
-	// this depth are kept and judged, but no step is taken from them. 0 means
+	// this depth are kept and checked, but no step is taken from them. 0 means
 	// no limit.
 	Depth int
 	// Workers is the number of goroutines that expand states, 1 to 64.

@@ -2,8 +2,7 @@ package model
 
 import "fmt"
 
-// ExhaustConfig says what Exhaust checks and how far it goes. The zero value
-// visits every state and checks nothing.
+// ExhaustConfig sets the checks and bounds of Exhaust. The zero value visits every state and checks nothing.
 type ExhaustConfig[S, A, O any] struct {
 	// Bounds limits the exploration.
 	Bounds Bounds
@@ -11,11 +10,10 @@ type ExhaustConfig[S, A, O any] struct {
 	Invariants []Invariant[S]
 	// EdgeInvariants are checked on every step.
 	EdgeInvariants []EdgeInvariant[S, A, O]
-	// Deadlock reports a state that has no way on, as a counterexample under
-	// DeadlockLaw.
+	// Deadlock reports a state that has no successor, as a counterexample under DeadlockLaw.
 	Deadlock bool
-	// Final says that s may have no way on. It is used only with Deadlock; nil
-	// means that no state is final.
+	// Final reports whether s is allowed to have no successor. It is used only with Deadlock; nil means that no state
+	// is final.
 	Final func(s S) bool
 	// Exact keeps the whole key of each state instead of a 64-bit fingerprint:
 	// no state can be lost. It costs the key's length and 10 to 25 bytes more
@@ -27,9 +25,9 @@ type ExhaustConfig[S, A, O any] struct {
 	Progress func(Progress)
 }
 
-// Progress is how far an exploration has come.
+// Progress reports the progress of an exploration.
 type Progress struct {
-	// Depth is the number of steps just finished.
+	// Depth is the depth just completed.
 	Depth int
 	// States and Edges are the counts so far.
 	States, Edges int64
@@ -37,7 +35,7 @@ type Progress struct {
 	Frontier int
 }
 
-// Validate reports the first field that is wrong, by name.
+// Validate reports the first invalid field, by name.
 func (c ExhaustConfig[S, A, O]) Validate() error {
 	if err := c.Bounds.Validate(); err != nil {
 		return err

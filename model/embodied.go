@@ -2,11 +2,11 @@ package model
 
 import "slices"
 
-// An Embodied law is one that a package of machines checks, with the transition or
-// the invariant that does it.
+// An Embodied pairs a law that a model package checks with the transition or
+// invariant that checks it.
 type Embodied struct{ Law, Where string }
 
-// Embody returns laws that are checked at one place.
+// Embody returns an Embodied for each of the laws, all checked at where.
 func Embody(where string, laws ...string) []Embodied {
 	var out []Embodied
 	for _, law := range laws {
@@ -15,8 +15,8 @@ func Embody(where string, laws ...string) []Embodied {
 	return out
 }
 
-// LawsOf returns the ids of the laws that the invariants of m state, each once, in
-// the order of the invariants.
+// LawsOf returns the law ids of m's invariants, in order and without
+// duplicates.
 func LawsOf[S, A, O any](m Checked[S, A, O]) []string {
 	var laws []string
 	add := func(law string) {

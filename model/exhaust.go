@@ -10,24 +10,19 @@ import (
 	"unsafe"
 )
 
-// ErrUnstable means that a machine answered differently when it was asked the same thing
-// again, so that a trace could not be rebuilt: it is not pure.
+// ErrUnstable reports that a model is not pure: it returned different steps for the same arguments, so a trace could not be rebuilt.
 var ErrUnstable = errors.New("the machine is not deterministic: asked again, it yields other steps")
 
-// Exhaust visits every state of m that the bounds allow, breadth first, and
-// checks every law in cfg on the way.
+// Exhaust visits every state of m within the bounds, breadth first, and checks every law in cfg.
 //
-// The first depth at which a law is broken is finished, and then the violation with the
-// shortest trace is reported; among several, the one whose law is listed first,
-// invariants of states before those of edges, and then the one with the least key. So the verdict, the law, the faulty state and
-// all counts are the same in every run and with any number of workers. With
-// more than one worker the trace is some shortest trace, and not always the
-// same one; and when Bounds.States stops the run, which states were kept, and so
-// how many edges were seen, depends on timing.
+// It completes the first depth at which a law is violated, and then reports the violation with the shortest trace. Ties go to the law
+// listed first, with state invariants before edge invariants, and then to the smallest key. The verdict, the law, the violating state
+// and all counts are therefore the same in every run and with any number of workers. There are two exceptions: with several workers,
+// the trace may be any of the shortest ones; and when Bounds.States stops the run, the states kept, and so the number of edges, depend
+// on timing.
 //
-// A broken law is not an error: it is in Result.Counterexample. An error
-// means that cfg is not valid, that ctx ended, in which case the result holds
-// the counts so far, or that the machine is not pure (ErrUnstable).
+// A violated law is not an error: it is in Result.Counterexample. An error means that cfg is invalid, that ctx ended, in which case the
+// result holds the counts so far, or that the model is not pure (ErrUnstable).
 func Exhaust[S, A, O any](ctx context.Context, m Machine[S, A, O], cfg ExhaustConfig[S, A, O]) (Result[S, A, O], error) {
 	if err := cfg.Validate(); err != nil {
 		return Result[S, A, O]{}, err

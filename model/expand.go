@@ -8,10 +8,11 @@ import (
 	"reflect"
 )
 
-// An Expander is a machine that also lists all steps from a state in one call. It is
-// optional: Exhaust uses Expand where there is one, which saves the closure
-// that each call of Step allocates and is worth about a third of the time on a
-// machine whose steps are cheap. CheckExpander shows that the two agree.
+// An Expander is a model that can also list all steps from a state in one call.
+// It is optional. Exhaust uses Expand if it is available, which avoids the
+// closure that each call of Step allocates and saves about a third of the time
+// on a model with cheap steps. CheckExpander verifies that Expand and Step
+// agree.
 type Expander[S, A, O any] interface {
 	Machine[S, A, O]
 
@@ -20,13 +21,14 @@ type Expander[S, A, O any] interface {
 	Expand(s S, yield func(a A, after S, o O) bool)
 }
 
-// ErrExpand means that a machine's Expand yields other steps than its Actions and Step.
+// ErrExpand reports that a model's Expand yields different steps from its
+// Actions and Step.
 var ErrExpand = errors.New("the machine yields other steps by Expand than by Actions and Step")
 
 // CheckExpander compares Expand with Actions and Step in every state that a
 // breadth-first exploration within the bounds reaches; Bounds.States 0 means
 // DefaultGraphStates. It returns an error that wraps ErrExpand at the first
-// difference. A machine with Expand should have a test that calls this.
+// difference. A model with Expand should have a test that calls this.
 func CheckExpander[S, A, O any](ctx context.Context, m Expander[S, A, O], bounds Bounds) error {
 	g, err := Unfold(ctx, Machine[S, A, O](m), bounds)
 	if err != nil {

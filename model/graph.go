@@ -9,19 +9,19 @@ import (
 	"strings"
 )
 
-// DefaultGraphStates bounds a graph unless it is told otherwise: more than a
-// few hundred states make no picture that anyone can read.
+// DefaultGraphStates is the default limit on the states of a graph. A diagram
+// of more than a few hundred states is unreadable.
 const DefaultGraphStates = 500
 
-// A Graph is a small part of what a machine can do, kept whole to be drawn.
-// States are numbered in the order in which they are reached, breadth first.
+// A Graph is a small part of a model's state graph, stored for drawing. States
+// are numbered in breadth-first order.
 type Graph[S, A, O any] struct {
 	// States are the states, the initial one first.
 	States []S
 	// Edges are all the steps between them, in order of From.
 	Edges []Edge[A, O]
-	// Expanded is how many states, from the first, have all their steps in
-	// Edges. The rest lie at the bound, and steps from them are missing.
+	// Expanded is the number of leading states whose steps are all in Edges.
+	// The remaining states are at the bound, and steps from them are missing.
 	Expanded int
 }
 
@@ -33,7 +33,7 @@ type Edge[A, O any] struct {
 	Step Step[A, O]
 }
 
-// Complete is true when the graph shows all that the machine can do.
+// Complete reports whether the graph contains every reachable state and step.
 func (g *Graph[S, A, O]) Complete() bool { return g.Expanded == len(g.States) }
 
 // Unfold explores m breadth first within the bounds and keeps the graph.
@@ -84,9 +84,9 @@ func Unfold[S, A, O any](ctx context.Context, m Machine[S, A, O], bounds Bounds)
 	return g, nil
 }
 
-// Labels says how the parts of a graph are written. A nil function means the
-// value as %+v writes it; an edge is then "action -> outcome", or only the
-// action if the outcome is an empty struct.
+// Labels formats the parts of a graph. A nil function formats the value with
+// %+v; an edge is then "action -> outcome", or only the action if the outcome
+// is an empty struct.
 type Labels[S, A, O any] struct {
 	// State names a state.
 	State func(s S) string

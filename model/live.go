@@ -15,17 +15,20 @@ var (
 	errCircle = errors.New("fair steps lead in a circle, which passes no goal")
 )
 
-// Live visits every state of m that the bounds allow, breadth first, by all actions, and then looks for a state from which the fair actions alone lead to no
-// goal. The counterexample is a shortest way to such a state: among several, the first in the order in which the machine yields them. A fair action that
-// leaves a state that is no goal as it is counts as a fault as well: it could be taken for ever. With l.Strict, so does every circle of fair steps
-// outside the goals; the counterexample is then a way to the circle and once around it.
+// Live checks a liveness property. It visits every state of m within the bounds, breadth first and using all actions, and then looks
+// for a state from which fair actions alone cannot reach a goal. The counterexample is a shortest path to such a state; ties go to the
+// first in the order in which the model yields steps. A fair action that leaves a non-goal state unchanged is also a violation, since
+// it could repeat for ever. With l.Strict, so is every cycle of fair steps through non-goal states; the counterexample is then a path
+// to the cycle and once around it.
 //
-// A state that a bound has cut off from its steps is taken for a goal, so that a bound leads to no false alarm. Bounds.Workers is ignored: there is one.
+// A state that a bound leaves unexpanded counts as a goal, so bounds cause no false positives. Bounds.Workers is ignored: Live uses one
+// goroutine.
 //
-// A state costs 30 to 50 bytes and its own size while it waits, and a fair step 8. States are told apart by fingerprints: see the comment of the package.
+// A state costs 30 to 50 bytes, plus its own size while it is queued, and a fair step costs 8. States are identified by fingerprints;
+// see the package comment.
 //
-// A broken law is not an error: it is in Result.Counterexample. An error means that l or b is not valid, that ctx ended, or that the machine is
-// not pure (ErrUnstable).
+// A violated law is not an error: it is in Result.Counterexample. An error means that l or b is invalid, that ctx ended, or that the
+// model is not pure (ErrUnstable).
 func Live[S, A, O any](ctx context.Context, m Machine[S, A, O], l Liveness[S, A], b Bounds) (Result[S, A, O], error) {
 	if err := b.Validate(); err != nil {
 		return Result[S, A, O]{}, err

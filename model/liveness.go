@@ -2,23 +2,23 @@ package model
 
 import "fmt"
 
-// A Liveness is a law about what comes to be in the end, whatever was before: from every state that can be reached, some steps of fair actions lead to
-// a goal.
+// A Liveness is a law about what eventually happens: from every reachable state, some sequence of fair actions leads to a goal state.
 type Liveness[S, A any] struct {
 	// Law is the id of the law in the catalogue.
 	Law string
-	// Title says in a few words what comes to be; it is printed beside the id.
+	// Title briefly states the property; it is printed beside the id.
 	Title string
-	// Fair says that a is taken sooner or later when it stays possible. The rest, such as faults of the environment, may never be taken.
+	// Fair reports whether a is eventually taken if it stays enabled. Other actions, such as faults of the environment, might never be
+	// taken.
 	Fair func(a A) bool
-	// Goal says that nothing more has to happen in s. It is called once for each distinct state.
+	// Goal reports whether s is a goal state, in which nothing more has to happen. It is called once for each distinct state.
 	Goal func(s S) bool
-	// Strict demands besides that no fair steps lead in a circle outside the goals. Then every run that takes only fair steps for long enough comes to
-	// a goal, in whatever order it takes them. Without it, a run may take the same few fair steps over and over, and leave out one that leads on.
+	// Strict also forbids cycles of fair steps through non-goal states. Every long enough run of only fair steps then reaches a goal,
+	// in any order of steps. Without it, a run may repeat the same few fair steps and never take one that makes progress.
 	Strict bool
 }
 
-// A Lively machine knows what comes to be in it.
+// A Lively is a model that provides its own liveness property.
 type Lively[S, A, O any] interface {
 	Checked[S, A, O]
 

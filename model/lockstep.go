@@ -8,37 +8,36 @@ import (
 	"pgregory.net/rapid"
 )
 
-// A Real is the thing that a machine describes.
+// A Real is the implementation that a model describes.
 type Real[A, O any] interface {
 	// Do takes the action and returns what was observed. It is called once for
 	// each step, in order, from the goroutine of the test.
 	Do(a A) O
 }
 
-// RealFunc makes a function a Real.
+// RealFunc adapts a function to the Real interface.
 type RealFunc[A, O any] func(a A) O
 
 // Do calls f.
 func (f RealFunc[A, O]) Do(a A) O { return f(a) }
 
-// LockstepConfig says how machine and real thing are compared. The zero value
-// compares everything, unexported fields included, and checks no invariants.
+// LockstepConfig configures how the model and the implementation are compared. The zero value compares everything,
+// including unexported fields, and checks no invariants.
 type LockstepConfig[S, A, O any] struct {
 	// Compare are the options for go-cmp. They are also used for the difference that is
 	// printed when Match is set.
 	Compare []cmp.Option
-	// Match says whether an observation is the one that the machine allows. nil compares
-	// with go-cmp and Compare.
+	// Match reports whether an observed outcome matches one that the model allows. nil compares with go-cmp and
+	// Compare.
 	Match func(want, got O) bool
-	// Invariants are checked on the machine's state whenever only one state is
-	// possible.
+	// Invariants are checked on the model's state whenever only one state is possible.
 	Invariants []Invariant[S]
-	// MaxStates bounds the states kept; 0 means DefaultMaxStates. A run that
-	// exceeds it fails, as nothing can be said about it.
+	// MaxStates bounds the states kept; 0 means DefaultMaxStates. A run that exceeds it fails, since it cannot be
+	// checked.
 	MaxStates int
 }
 
-// Validate reports the first field that is wrong, by name.
+// Validate reports the first invalid field, by name.
 func (c LockstepConfig[S, A, O]) Validate() error {
 	if err := validate(c.Invariants, []EdgeInvariant[S, A, O](nil)); err != nil {
 		return fmt.Errorf("lockstep config: %w", err)
@@ -49,15 +48,13 @@ func (c LockstepConfig[S, A, O]) Validate() error {
 	return nil
 }
 
-// Lockstep makes machine and real thing take the same random actions, drawn by rapid, and
-// fails the test at the first observation that the machine does not allow. The message
-// holds all that a reader needs; rapid shrinks the run.
+// Lockstep applies the same random actions, drawn by rapid, to a model and an implementation, and fails the test at the
+// first outcome that the model does not allow. The failure message is self-contained, and rapid shrinks the run.
 //
-// Every state that the machine may be in is kept, so that a real thing that chooses
-// among several allowed outcomes is never blamed for its choice. For the same
-// reason an action is tried only if it is possible in all of those states.
+// Lockstep tracks every state that the model may be in, so the implementation may choose any allowed outcome. For the
+// same reason, an action is tried only if it is possible in all of those states.
 //
-// real is used for this one run: make a new one in each call of the property.
+// real is used for one run only: create a new one in each call of the property.
 func Lockstep[S, A, O any](t *rapid.T, m Machine[S, A, O], real Real[A, O], cfg LockstepConfig[S, A, O]) {
 	t.Helper()
 	if err := cfg.Validate(); err != nil {

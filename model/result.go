@@ -39,7 +39,7 @@ func (s Stop) String() string {
 	return fmt.Sprintf("stop %d", uint8(s))
 }
 
-// A Summary is what an exploration found, in numbers.
+// A Summary holds the statistics of an exploration.
 type Summary struct {
 	// Stopped says why the exploration ended.
 	Stopped Stop
@@ -51,7 +51,7 @@ type Summary struct {
 	// Edges counts the outcomes of all steps taken, repeated ones included.
 	Edges int64
 	// Depth is the largest number of steps from the initial state to a state
-	// that was kept, each reached by a shortest way.
+	// that was kept, each reached by a shortest path.
 	Depth int
 	// Elapsed is the wall time spent exploring.
 	Elapsed time.Duration
@@ -65,7 +65,7 @@ type Summary struct {
 	Collisions int64
 }
 
-// A Result is what an exploration found.
+// A Result is the outcome of an exploration.
 type Result[S, A, O any] struct {
 	Summary
 	// Counterexample is nil unless a law is broken.
@@ -110,26 +110,26 @@ func (r Result[S, A, O]) String() string {
 	return r.Summary.String() + "\n" + r.Counterexample.String()
 }
 
-// A Counterexample is a shortest way to break a law.
+// A Counterexample is a shortest trace that violates a law.
 type Counterexample[S, A, O any] struct {
 	// Law is the id of the law that is broken; DeadlockLaw for a deadlock.
 	Law string
 	// Title is the invariant's title.
 	Title string
-	// Err is what the invariant said.
+	// Err is the error that the invariant returned.
 	Err error
-	// Trace is every step from the initial state to the fault, in order.
+	// Trace is every step from the initial state to the violation, in order.
 	Trace []Step[A, O]
 	// States holds the states that the trace passes through: States[0] is the
 	// initial one and States[i+1] follows Trace[i].
 	States []S
 }
 
-// DeadlockLaw stands in Counterexample.Law for a state that has no way on and is not
-// declared final.
+// DeadlockLaw is the Counterexample.Law for a state that has no successor and
+// is not declared final.
 const DeadlockLaw = "DEADLOCK"
 
-// String returns the law, the fault and the whole trace, one step a line.
+// String returns the law, the violation and the whole trace, one step per line.
 func (c *Counterexample[S, A, O]) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s is broken after %d steps: %v", lawName(c.Law, c.Title), len(c.Trace), c.Err)

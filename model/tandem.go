@@ -7,7 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// A Certain is a machine in which every action has one outcome, or none.
+// A Certain is a deterministic model: every action has at most one outcome.
 type Certain[S, A, O any] interface {
 	// Init returns the one state in which every run begins.
 	Init() S
@@ -16,10 +16,11 @@ type Certain[S, A, O any] interface {
 	Do(s S, a A) (after S, o O, ok bool)
 }
 
-// A Tandem is a machine and the real thing that it describes, which take the same actions. Lockstep chooses the actions by
-// itself; those of a Tandem are the caller's, who may look at the state first.
+// A Tandem applies the same actions to a model and an implementation. Unlike with Lockstep, the caller chooses the
+// actions, and may inspect the state first.
 type Tandem[S, A, O any] struct {
-	// Look, if set, compares what else the real thing shows after an action with the state that the machine is in then.
+	// Look, if set, is called after each action to compare the implementation's other observable state with the model's
+	// new state.
 	Look func(a A, after S) error
 
 	machine Certain[S, A, O]
@@ -29,23 +30,23 @@ type Tandem[S, A, O any] struct {
 	taken   []A
 }
 
-// NewTandem returns machine and real thing at their beginning. match says whether an observation is the one that the machine
-// wants.
+// NewTandem returns a Tandem in the model's initial state. match reports whether an observed outcome matches the
+// expected one.
 func NewTandem[S, A, O any](machine Certain[S, A, O], real Real[A, O], match func(want, got O) bool) *Tandem[S, A, O] {
 	return &Tandem[S, A, O]{machine: machine, real: real, match: match, state: machine.Init()}
 }
 
-// State returns the state that the machine is in.
+// State returns the model's current state.
 func (t *Tandem[S, A, O]) State() S { return t.state }
 
-// Foresee returns what the machine says of an action, without taking it.
+// Foresee returns the model's outcome for an action, without taking it.
 func (t *Tandem[S, A, O]) Foresee(a A) O {
 	_, o, _ := t.machine.Do(t.state, a)
 	return o
 }
 
-// Take makes both take an action, and returns the state before and what the machine wants. The error is a *PartingError when
-// they differ; after one, and after an action that the machine cannot take, the Tandem is of no use.
+// Take applies an action to both, and returns the previous state and the expected outcome. The error is a *PartingError
+// if they differ. After that error, or after an action that is impossible in the model, the Tandem must not be used.
 func (t *Tandem[S, A, O]) Take(a A) (before S, want O, err error) {
 	before = t.state
 	after, want, ok := t.machine.Do(before, a)
@@ -68,10 +69,10 @@ func (t *Tandem[S, A, O]) Take(a A) (before S, want O, err error) {
 	return before, want, &PartingError[S, A, O]{Before: before, After: after, Taken: t.taken, Want: want, Got: got, Cause: cause}
 }
 
-// A PartingError says that a real thing did not do what its machine says.
+// A PartingError reports that an implementation diverged from its model.
 type PartingError[S, A, O any] struct {
-	Before, After S   // of the machine
-	Taken         []A // in order, the last of which parted them
+	Before, After S   // states of the model
+	Taken         []A // the actions in order; the last one diverged
 	Want, Got     O
 	Cause         error // how they differ
 }

@@ -7,19 +7,19 @@ import (
 	"pgregory.net/rapid"
 )
 
-// WalkConfig says what a random walk checks. The zero value checks nothing but that the
-// machine does not panic.
+// WalkConfig sets the checks of a random walk. The zero value checks only that
+// the model does not panic.
 type WalkConfig[S, A, O any] struct {
-	// Invariants are checked in every state on the way.
+	// Invariants are checked in every state visited.
 	Invariants []Invariant[S]
 	// EdgeInvariants are checked on every step taken.
 	EdgeInvariants []EdgeInvariant[S, A, O]
-	// Visit, if not nil, sees every step taken, before the laws are checked;
-	// tests use it to count what their walks reach.
+	// Visit, if not nil, is called for every step taken, before the laws are
+	// checked; tests use it to count what their walks reach.
 	Visit func(before S, step Step[A, O], after S)
 }
 
-// Validate reports the first field that is wrong, by name.
+// Validate reports the first invalid field, by name.
 func (c WalkConfig[S, A, O]) Validate() error {
 	if err := validate(c.Invariants, c.EdgeInvariants); err != nil {
 		return fmt.Errorf("walk config: %w", err)
@@ -27,11 +27,11 @@ func (c WalkConfig[S, A, O]) Validate() error {
 	return nil
 }
 
-// Walk takes a random walk through m: rapid draws an action and, where the laws allow
-// several outcomes, the outcome. When a law is broken the test fails with the
-// law and the whole walk, and rapid shrinks it. The length follows rapid's
+// Walk takes a random walk through m: rapid draws an action and, where the laws
+// allow several outcomes, the outcome. When a law is broken the test fails with
+// the law and the whole walk, and rapid shrinks it. The length follows rapid's
 // -rapid.steps flag, 30 on average by default. A walk ends early in a state
-// without a way on.
+// with no successor.
 func Walk[S, A, O any](t *rapid.T, m Machine[S, A, O], cfg WalkConfig[S, A, O]) {
 	t.Helper()
 	if err := cfg.Validate(); err != nil {
