@@ -1,32 +1,29 @@
-// Package broker is an in-memory STOMP broker for versions 1.0, 1.1 and 1.2 over TCP, TLS, Unix sockets,
-// [net.Pipe] and WebSocket: small enough to start one in every test, bounded and strict enough to face peers
-// that misbehave.
+// Package broker is an in-memory STOMP broker for versions 1.0, 1.1 and 1.2 over TCP, TLS, Unix sockets, [net.Pipe] and WebSocket. It
+// is small enough to start in every test, and its limits and strict validation let it handle misbehaving peers.
 //
-// Start with [New], then [Broker.Serve] a listener, [Broker.ServeConn] a single connection, or mount the broker
-// as an [net/http.Handler] for WebSocket. [Broker.Shutdown] and [Broker.Close] end it.
+// Start with [New], then [Broker.Serve] a listener, [Broker.ServeConn] a single connection, or mount the broker as an
+// [net/http.Handler] for WebSocket. [Broker.Shutdown] and [Broker.Close] stop it.
 //
-// Destinations that begin with "/topic/" are topics: every subscription gets every message sent while it
-// exists. All others are queues: each message goes to one subscription, in turn, and waits if there is none.
-// A destination is never changed or interpreted further.
+// Destinations that begin with "/topic/" are topics: every subscription gets every message sent while it exists. All others are queues:
+// messages go to the subscriptions round-robin, and wait if there is none. Destination names are not otherwise changed or interpreted.
 //
-// Headers of a SEND are handed on in order, repeats included, so that the first one wins. Those that belong to
-// the protocol on one hop (destination, content-length, receipt, transaction, subscription, message-id, ack,
-// redelivered, delivery-count, dead-letter-source) are the broker's own word in a MESSAGE. Messages delivered
-// before carry redelivered:true and delivery-count, counting this delivery.
+// The headers of a SEND are forwarded in order, including repeats, so the first one wins. Hop-by-hop headers (destination,
+// content-length, receipt, transaction, subscription, message-id, ack, redelivered, delivery-count, dead-letter-source) are not
+// forwarded; the broker sets its own in a MESSAGE. A redelivered message carries redelivered:true and a delivery-count that includes
+// this delivery.
 //
-// What a session has not acknowledged when it or its subscription ends goes back to its place in the queue. A
-// NACK sends a message back too, and the MaxDeliveries-th one to the dead-letter queue. Whatever is wrong
-// with a frame, in every version, the answer is ERROR and the end of the connection.
+// When a session or subscription ends, its unacknowledged messages return to their original positions in the queue. A NACK also
+// requeues a message, and the MaxDeliveries-th one moves it to the dead-letter queue. In every version, any invalid frame gets an ERROR
+// and the connection is closed.
 //
-// In auto mode a message counts as received once it is put with what waits to be written: a connection that breaks
-// takes up to Limits.Credit octets of them along. Nothing is kept on disk.
+// In auto mode a message counts as received once it is in the connection's write buffer, so a broken connection can lose up to
+// Limits.Credit bytes of messages. Nothing is stored on disk.
 //
-// What peers can make the broker hold is bounded by [Limits], and a full bound is answered with ERROR and the end of
-// the connection that would exceed it. Nobody waits for a slow consumer: while it has Limits.Credit octets to read
-// it gets nothing more from queues, whose messages go to others or wait; a topic cannot wait, so a subscriber that
-// lets Limits.Outbound octets pile up is closed with ERROR.
+// [Limits] bounds the memory that peers can make the broker use. A connection that would exceed a limit gets an ERROR and is closed. A
+// slow consumer never blocks others. While it has Limits.Credit unread bytes it gets no more messages from queues, which go to other
+// consumers or wait. Topics do not buffer, so a subscriber with a backlog of Limits.Outbound bytes gets an ERROR and is closed.
 //
-// Package brokertest starts one in a line; package hub is the broker without its sockets.
+// Package brokertest starts a broker in one line; package hub is the broker's logic without networking.
 package broker
 
 import (
@@ -43,7 +40,7 @@ import (
 	"github.com/assay/assay/impl/stomp/broker/hub"
 )
 
-// ErrClosed is what serving returns on a broker that was shut down or closed before.
+// ErrClosed is returned by an attempt to serve on a broker that is already shut down or closed.
 var ErrClosed = errors.New("stomp broker: closed")
 
 // Broker serves STOMP connections. Its methods may be called from many goroutines.
@@ -60,7 +57,7 @@ type Broker struct {
 	serving   sync.WaitGroup // Serve and ServeConn calls; added to only while not closed
 }
 
-// New returns a broker that serves nothing yet, or the error of [Config.Validate].
+// New returns a broker that is not yet serving, or the error of [Config.Validate].
 func New(cfg Config) (*Broker, error) {
 	if err := cfg.Validate(); err != nil {
 		return nil, err
@@ -81,16 +78,15 @@ func New(cfg Config) (*Broker, error) {
 	}, nil
 }
 
-// Stats returns the counters of now.
+// Stats returns the current counters.
 func (b *Broker) Stats() Stats {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.hub.Stats()
 }
 
-// Serve accepts connections from l, which may be a TLS listener, and serves each, until ctx is done or the broker
-// is shut down or closed; then it returns nil. It closes l, and returns only when its connections have ended:
-// at once and without ceremony if ctx is done.
+// Serve accepts and serves connections from l, which may be a TLS listener, until ctx is done or the broker is shut down or closed;
+// then it returns nil. It closes l, and returns only after its connections have ended. If ctx is done, they are closed immediately.
 func (b *Broker) Serve(ctx context.Context, l net.Listener) error {
 	if !b.enter() {
 		_ = l.Close()
@@ -155,16 +151,16 @@ func (b *Broker) ServeConn(ctx context.Context, nc net.Conn) error {
 	return b.serve(ctx, newStream(nc))
 }
 
-// Destination returns what the destination of that name holds, and false if there is none: it has neither a
-// subscription nor a message.
+// Destination returns the statistics of the named destination, or false if it has neither a subscription nor a message.
 func (b *Broker) Destination(name string) (Destination, bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.hub.Destination(name)
 }
 
-// Shutdown stops accepting connections, lets every session finish what waits to be written to it, closes it, and
-// waits for all that, at most WriteTimeout for a write and LingerTimeout for a peer to close its side. If ctx is done first it closes what is left and returns the error of ctx.
+// Shutdown stops accepting connections, flushes and closes every session, and waits until they have ended: at most WriteTimeout for a
+// write and LingerTimeout for a peer to close its side. If ctx is done first, it closes the remaining connections and returns the error
+// of ctx.
 func (b *Broker) Shutdown(ctx context.Context) error {
 	b.stop(func() {
 		for s := range b.conns {

@@ -13,24 +13,24 @@ import (
 	"github.com/assay/assay/impl/stomp/heartbeat"
 )
 
-// Limits bounds what peers can make a broker hold; see [hub.Limits] for each and for what happens when it
+// Limits bounds the memory that peers can make a broker use; see [hub.Limits] for each limit and what happens when it
 // is reached.
 type Limits = hub.Limits
 
-// Stats counts what a broker did and holds; see [hub.Stats].
+// Stats holds a broker's counters; see [hub.Stats].
 type Stats = hub.Stats
 
-// Destination tells what one destination holds; see [hub.DestinationStats].
+// Destination holds the statistics of one destination; see [hub.DestinationStats].
 type Destination = hub.DestinationStats
 
-// Problem is why a broker refused a frame or ended a session with ERROR; see [hub.Problem].
+// Problem is the reason why a broker refused a frame or ended a session with ERROR; see [hub.Problem].
 type Problem = hub.Problem
 
-// DefaultLimits returns the limits that zero fields of [Limits] stand for.
+// DefaultLimits returns the limits used for zero fields of [Limits].
 func DefaultLimits() Limits { return hub.DefaultLimits() }
 
-// Config says how a broker behaves. The zero Config is a broker for tests: all versions, anybody may
-// connect, any host, no heart-beats. It must not be changed after [New].
+// Config configures a broker. The zero Config is a broker for tests: all versions, no authentication, any host, no
+// heart-beats. It must not be changed after [New].
 type Config struct {
 	// Server is the server header of CONNECTED (STOMP-CONNECT-012). Default "assay/1".
 	Server string
@@ -40,34 +40,34 @@ type Config struct {
 	Hosts []string
 	// Credentials maps logins to passcodes. Nil: anybody may connect, unless Authenticate is set.
 	Credentials map[string]string
-	// Authenticate, if set, decides instead of Credentials; a non-nil error refuses the connection, and its
-	// text is told to the peer. It may block, until ctx is done, and is called from many goroutines.
+	// Authenticate, if set, is used instead of Credentials. A non-nil error rejects the connection, and its text is
+	// sent to the peer. It may block until ctx is done, and is called concurrently.
 	Authenticate func(ctx context.Context, login, passcode string) error
 	// HeartBeat is what the broker can send and wants to receive. Zero: no heart-beats.
 	HeartBeat heartbeat.Pair
-	// Tolerance is how long beyond its interval a silent peer is given, in whole milliseconds. Default 1 s.
+	// Tolerance is how long a peer may stay silent beyond its heart-beat interval, in whole milliseconds. Default 1 s.
 	Tolerance time.Duration
 	// ConnectTimeout is how long a peer has to send CONNECT, in whole milliseconds. Default 10 s.
 	ConnectTimeout time.Duration
-	// WriteTimeout is how long one write may make no end; then the connection is closed. Default 60 s.
+	// WriteTimeout is how long one write may block before the connection is closed. Default 60 s.
 	WriteTimeout time.Duration
-	// LingerTimeout is how long, after the last frame, the broker reads what the peer still sends, so that the
-	// peer sees that frame and not a reset; and how long it tries to write an ERROR with what waits before it.
-	// Default 2 s.
+	// LingerTimeout is how long the broker keeps reading after its last frame, so that the peer receives that frame
+	// rather than a reset. It also bounds writing an ERROR and the frames queued before it. Default 2 s.
 	LingerTimeout time.Duration
-	// LingerBytes is how many octets it reads for that. Default 64 MiB.
+	// LingerBytes is the most that the broker reads while lingering. Default 64 MiB.
 	LingerBytes int
 	// MaxDeliveries is how often a message is delivered before a NACK sends it to its dead-letter queue.
 	// Default 5.
 	MaxDeliveries int
-	// DeadLetter is put before a destination to name its dead-letter queue. Default "/queue/dead-letter".
+	// DeadLetter is the prefix that turns a destination into the name of its dead-letter queue. Default
+	// "/queue/dead-letter".
 	DeadLetter string
 	// Limits bounds memory.
 	Limits Limits
 	// Origins lists patterns of the hosts whose web pages may open a WebSocket, besides the broker's own; see
 	// [path.Match]. "*" allows all.
 	Origins []string
-	// Logger gets connections (debug) and refusals (info), with keys conn, remote, and error. Nil: nothing.
+	// Logger logs connections (debug) and rejections (info), with keys conn, remote and error. Nil disables logging.
 	Logger *slog.Logger
 }
 

@@ -15,11 +15,10 @@ import (
 	"github.com/assay/assay/impl/farewell"
 )
 
-// ServeHTTP makes a WebSocket of the request and serves it as one connection, until that ends. The subprotocols
-// v12.stomp, v11.stomp and v10.stomp are agreed to in this order, and none is needed: CONNECT negotiates the
-// version. Frames may be cut over messages in any way, text or binary. Each frame that the broker sends is one
-// message: text if the last message received was text and the frame is valid UTF-8, otherwise binary. The
-// server that calls it must not limit the time of a request's write or read.
+// ServeHTTP upgrades the request to a WebSocket and serves it as one connection until it ends. The subprotocols v12.stomp, v11.stomp
+// and v10.stomp are preferred in that order, and none is required: CONNECT negotiates the version. Incoming frames may be split across
+// text or binary messages in any way. Each outgoing frame is one message: text if the last message received was text and the frame is
+// valid UTF-8, otherwise binary. The HTTP server must not set a read or write timeout.
 func (b *Broker) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if b.isClosed() {
 		http.Error(w, "the broker is closed", http.StatusServiceUnavailable)

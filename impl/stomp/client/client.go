@@ -79,7 +79,7 @@ func newClient(cfg Config, t transport, s *session.Session) *Client {
 	return c
 }
 
-// Version returns the version agreed on.
+// Version returns the negotiated version.
 func (c *Client) Version() frame.Version { return c.version }
 
 // State is the state of a session; see [session.State].
@@ -102,17 +102,17 @@ func (c *Client) State() State {
 	return c.session.State()
 }
 
-// Stats counts what a client holds.
+// Stats describes a client's buffers and timer.
 type Stats struct {
 	session.Counts
-	Events     int // that nobody took yet
-	EventBytes int // what they count against Limits.EventBytes
+	Events     int // unconsumed events
+	EventBytes int // their size, as counted against Limits.EventBytes
 	Waiters    int
-	Buffered   int  // octets that are not written yet
-	Ticking    bool // whether heart-beats are looked after
+	Buffered   int  // bytes not yet written
+	Ticking    bool // whether the heart-beat check is scheduled
 }
 
-// Stats returns the counters of now. All are 0 when the client is closed.
+// Stats returns the current counters. All are 0 when the client is closed.
 func (c *Client) Stats() Stats {
 	c.mu.Lock()
 	defer c.unlock()
@@ -122,19 +122,19 @@ func (c *Client) Stats() Stats {
 	}
 }
 
-// Done returns a channel that is closed when the client is.
+// Done returns a channel that is closed when the client closes.
 func (c *Client) Done() <-chan struct{} { return c.done }
 
-// Err returns nil while the client is open, then why it is not: an error that is [ErrClosed] if it was closed by its
-// user, an [*Error] or a [*ConnectionError].
+// Err returns nil while the client is open. Afterwards it returns the reason: an error matching [ErrClosed] if the
+// caller closed it, an [*Error] or a [*ConnectionError].
 func (c *Client) Err() error {
 	c.mu.Lock()
 	defer c.unlock()
 	return c.err
 }
 
-// Close closes the connection at once. What was not written is lost, calls that wait fail, and events that nobody took
-// are dropped. It returns when all goroutines of the client have ended, always nil.
+// Close closes the connection immediately. Unwritten data is lost, blocked calls fail, and unconsumed events are
+// dropped. It returns after all of the client's goroutines have ended, and always returns nil.
 func (c *Client) Close() error {
 	c.mu.Lock()
 	c.stop(misuse("close", "closed", "by its user"), severed)

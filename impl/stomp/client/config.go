@@ -13,31 +13,32 @@ import (
 	"github.com/assay/assay/impl/stomp/session"
 )
 
-// Config says how to connect. The zero Config offers STOMP 1.2 without login and without heart-beats.
+// Config configures a connection. The zero Config offers STOMP 1.2 without login and without heart-beats.
 type Config struct {
-	// Host is the virtual host asked for. Empty: the host of the address.
+	// Host is the virtual host to request. Empty: the host of the address.
 	Host string
 	// Login and Passcode are sent if they are not empty (STOMP-TLS-001).
 	Login, Passcode string
-	// PlainLogin allows them on a connection without TLS to a host that is not this one.
+	// PlainLogin allows sending Login and Passcode without TLS to a remote host.
 	PlainLogin bool
-	// Headers are further headers of CONNECT.
+	// Headers are extra headers for CONNECT.
 	Headers []frame.Header
 	// Versions are the versions offered, in increasing order. Nil: 1.2 alone (STOMP-NEGOTIATE-007, STOMP-NEGOTIATE-008).
 	Versions []frame.Version
 	// HeartBeat is what the client can send and wants to receive, in milliseconds. Zero: no heart-beats.
 	HeartBeat heartbeat.Pair
-	// Tolerance is how long beyond its interval a silent server is given, in whole milliseconds. 0: 100 ms.
+	// Tolerance is how long the server may stay silent beyond its heart-beat interval, in whole milliseconds. 0: 100
+	// ms.
 	Tolerance time.Duration
-	// TLS configures tls:// and wss://. Nil: the roots of the system. An empty ServerName stands for the host of the
-	// address. The certificate is always verified: InsecureSkipVerify is refused (STOMP-TLS-002).
+	// TLS configures tls:// and wss://. Nil: the system's root certificates. An empty ServerName defaults to the host
+	// of the address. The certificate is always verified: InsecureSkipVerify is refused (STOMP-TLS-002).
 	TLS *tls.Config
 	// Dialer makes the network connection. Nil: [net.Dialer.DialContext].
 	Dialer func(ctx context.Context, network, address string) (net.Conn, error)
-	// Limits bounds what the client holds. The zero value means [DefaultLimits]; in any other every field counts as it
-	// stands.
+	// Limits bounds what the client holds. The zero value means [DefaultLimits]; otherwise every field is used as
+	// given.
 	Limits Limits
-	// Timing holds intervals. The zero value means [DefaultTiming]; in any other every field counts as it stands.
+	// Timing holds intervals. The zero value means [DefaultTiming]; otherwise every field is used as given.
 	Timing Timing
 }
 
@@ -45,19 +46,19 @@ type Config struct {
 type Limits struct {
 	// Subscriptions, Transactions, Receipts and Deliveries are those of [session.Limits].
 	Subscriptions, Transactions, Receipts, Deliveries int
-	// Events is the largest number of events that nobody took yet (STOMP-WAIT-001).
+	// Events is the largest number of unconsumed events (STOMP-WAIT-001).
 	Events int
-	// EventBytes is the largest sum of the sizes that these would have as JSON, where an octet of a body is a decimal
-	// number: it is not a limit of body octets (STOMP-WAIT-002, STOMP-WAIT-003).
+	// EventBytes limits the total size of unconsumed events, measured as JSON in which each body byte is a decimal
+	// number. It is not a limit on body bytes (STOMP-WAIT-002, STOMP-WAIT-003).
 	EventBytes int
-	// Waiters is the largest number of calls that wait for an event and of receipts that did not arrive (STOMP-WAIT-004).
+	// Waiters limits the number of calls waiting for an event plus outstanding receipts (STOMP-WAIT-004).
 	Waiters int
-	// WriteBuffer is the largest number of octets that wait to be written (STOMP-WAIT-005).
+	// WriteBuffer is the largest number of bytes that wait to be written (STOMP-WAIT-005).
 	WriteBuffer int
 }
 
-// DefaultLimits returns 256 subscriptions, transactions and receipts, 1024 deliveries, 1024 events, 4194304 octets of
-// events, 256 waiters and 2097152 octets to write.
+// DefaultLimits returns 256 subscriptions, transactions and receipts, 1024 deliveries, 1024 events, 4194304 bytes of
+// events, 256 waiters and 2097152 bytes to write.
 func DefaultLimits() Limits {
 	return Limits{
 		Subscriptions: 256, Transactions: 256, Receipts: 256, Deliveries: 1024,
@@ -71,9 +72,9 @@ type Timing struct {
 	Connect time.Duration
 	// Receipt bounds the wait for a receipt.
 	Receipt time.Duration
-	// Tick is the longest time between two looks at the heart-beats, which begin once the session is Active.
+	// Tick is the longest interval between heart-beat checks, which start once the session is Active.
 	Tick time.Duration
-	// Write bounds how long a write of at most 64 KiB may make no end.
+	// Write bounds how long a write of at most 64 KiB may block.
 	Write time.Duration
 }
 

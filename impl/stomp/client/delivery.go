@@ -7,7 +7,7 @@ import (
 	"github.com/assay/assay/impl/stomp/frame"
 )
 
-// Delivery is a message that came for a subscription. It must not be changed.
+// Delivery is a message received on a subscription. It must not be modified.
 type Delivery struct {
 	subscription *Subscription
 	frame        *frame.Frame
@@ -17,7 +17,7 @@ type Delivery struct {
 // Frame returns the MESSAGE.
 func (d *Delivery) Frame() *frame.Frame { return d.frame }
 
-// Body returns the octets of the body, as they came (STOMP-HDR-015).
+// Body returns the body as received (STOMP-HDR-015).
 func (d *Delivery) Body() []byte { return d.frame.Body }
 
 // Header returns the value of the first header called name, and whether there is one.
@@ -35,16 +35,16 @@ func (d *Delivery) ID() string {
 	return v
 }
 
-// Subscription returns the subscription that the message came for.
+// Subscription returns the subscription that the message was received on.
 func (d *Delivery) Subscription() *Subscription { return d.subscription }
 
-// Ack says that the message was processed, and in [AckClient] mode all messages of the subscription before it. A message
-// that was settled before, or came in [AckAuto] mode, is refused with code [Handle]. It waits only while the write buffer
-// is full, and until ctx is done.
+// Ack acknowledges the message and, in [AckClient] mode, all earlier messages of the subscription. It fails with code
+// [Handle] if the message is already settled or was received in [AckAuto] mode. It blocks only while the write buffer
+// is full, until ctx is done.
 func (d *Delivery) Ack(ctx context.Context) error { return d.settle(ctx, "ack", frame.ACK, "") }
 
-// Nack says that the message was not processed, and like [Delivery.Ack] all before it in [AckClient] mode. What the
-// server does about it is up to the server (STOMP-NACK-005). It does not exist in 1.0.
+// Nack tells the server that the message was not processed; in [AckClient] mode it also covers all earlier messages,
+// like [Delivery.Ack]. The server decides what happens to them (STOMP-NACK-005). STOMP 1.0 has no NACK.
 func (d *Delivery) Nack(ctx context.Context) error { return d.settle(ctx, "nack", frame.NACK, "") }
 
 func (d *Delivery) settle(ctx context.Context, op string, command frame.Command, transaction string) error {

@@ -10,12 +10,12 @@ import (
 	"github.com/assay/assay/impl/stomp/session"
 )
 
-// Dial connects to address, which is tcp://host:port, tls://host:port, or the URL of a WebSocket with scheme ws or wss,
-// and returns once the server said CONNECTED. It takes at most Timing.Connect, and until ctx is done.
+// Dial connects to address, which is tcp://host:port, tls://host:port, or a ws or wss URL, and returns once the server
+// has sent CONNECTED. It gives up after Timing.Connect or when ctx is done.
 //
-// What is wrong with address or cfg is found before any I/O and reported as an [*Error] with code [Argument]. So is a
-// login over tcp or ws to a host other than this one, unless cfg allows it (STOMP-TLS-007). Proxies are not used, and
-// redirects of a WebSocket not followed.
+// An invalid address or cfg is reported before any I/O, as an [*Error] with code [Argument]. So is a login over tcp or
+// ws to a remote host, unless cfg.PlainLogin is set (STOMP-TLS-007). Dial uses no proxy and does not follow WebSocket
+// redirects.
 func Dial(ctx context.Context, address string, cfg Config) (*Client, error) {
 	const op = "connect"
 	a, refused := parseAddress(address)
@@ -51,9 +51,9 @@ func Dial(ctx context.Context, address string, cfg Config) (*Client, error) {
 	return connect(ctx, cfg, t, s, octets)
 }
 
-// New connects over c, which it owns from then on: it closes it on error too. The virtual host is cfg.Host, or else the
-// address of c if it has one of TCP. A [*tls.Conn] must verify the certificate; its handshake is completed first. See
-// [Dial].
+// New connects over c, which it owns from then on: it closes it on error too. The virtual host is cfg.Host, or else
+// taken from c's address if that is a TCP address. A [*tls.Conn] must verify the certificate; its handshake is
+// completed first. See [Dial].
 func New(ctx context.Context, c net.Conn, cfg Config) (*Client, error) {
 	const op = "connect"
 	if c == nil {

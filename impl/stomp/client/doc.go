@@ -1,40 +1,40 @@
-// Package client is a STOMP client for versions 1.0, 1.1 and 1.2 over TCP, TLS, WebSocket and any other
-// [net.Conn].
+// Package client is a STOMP client for versions 1.0, 1.1 and 1.2 over TCP, TLS, WebSocket and any other [net.Conn].
 //
 // # Where to start
 //
 // [Dial] connects to an address such as tcp://127.0.0.1:61613, tls://broker.example:61614 or wss://broker.example/ws;
-// [New] uses a connection that you made. [Client.Send] sends a message, [Client.SendReceipt] also waits until the server
-// processed it, and [Client.SendAsync] lets many be on their way. [Client.Subscribe] gives a [Subscription], to be read
-// with [Subscription.Messages], [Subscription.Next] or [Subscription.C]; [Delivery.Ack] and [Delivery.Nack] settle what
-// came. [Client.Begin] groups what is sent and settled. [Client.Disconnect] leaves in peace, [Client.Close] at once.
+// [New] uses an existing connection. [Client.Send] sends a message, [Client.SendReceipt] also waits until the server
+// has processed it, and [Client.SendAsync] allows many receipts in flight. [Client.Subscribe] returns a [Subscription],
+// which you read with [Subscription.Messages], [Subscription.Next] or [Subscription.C]; [Delivery.Ack] and
+// [Delivery.Nack] settle a message. [Client.Begin] starts a transaction. [Client.Disconnect] closes gracefully,
+// [Client.Close] immediately.
 //
-// Below that are frames: [Client.SendFrame] sends one, [Client.Wait] waits for the next event that a function accepts,
-// and [Client.Receipt] sends a frame and waits for its receipt. Both levels may be mixed.
+// There is also a frame-level API: [Client.SendFrame] sends a frame, [Client.Wait] waits for the next event that
+// matches a predicate, and [Client.Receipt] sends a frame and waits for its receipt. The two levels may be mixed.
 //
 // # What it does not do
 //
-// It does not reconnect, repeat or store anything: a client serves one connection, and what becomes of messages that
-// were not acknowledged when that ends is up to the server (STOMP-CLIENT-010). A send that succeeded says that the
-// octets are on their way, a receipt that the server processed the frame; neither says that a message was stored or
-// reached anybody (STOMP-RECEIPT-006). A timeout says nothing at all about what the server did. Bodies are octets,
-// never inspected, and destinations are names, never interpreted (STOMP-SEND-006, STOMP-HDR-015).
+// It does not reconnect, repeat or store anything. A client serves one connection, and the server decides what happens
+// to messages that are unacknowledged when it ends (STOMP-CLIENT-010). A successful send means that the bytes are
+// queued for writing, and a receipt that the server processed the frame; neither means that a message was stored or
+// delivered (STOMP-RECEIPT-006). After a timeout it is unknown what the server did. Bodies and destination names are
+// opaque (STOMP-SEND-006, STOMP-HDR-015).
 //
-// # What is bounded
+// # Limits
 //
-// [Limits] bounds the events that wait for somebody, the calls that wait for events, the octets that wait to be written,
-// and the records of the session. There is no back-pressure on reading (STOMP-WAIT-008): a server that sends more than
-// is consumed fills the queue of events, and then the connection is closed. Consume quickly, or let the server send only
-// so much before it wants an acknowledgement. Sending messages waits while the write buffer is full, [Client.SendFrame]
-// does not. The bounds are about counts and octets of frames, not about total memory (STOMP-LIMIT-020).
+// [Limits] bounds unconsumed events, calls waiting for events, unwritten bytes, and the session's records. There is no
+// back-pressure on reading (STOMP-WAIT-008): if the server sends faster than you consume, the event queue fills and the
+// connection is closed. Consume quickly, or limit the number of unacknowledged messages on the server. Sending a
+// message blocks while the write buffer is full; [Client.SendFrame] does not. The limits apply to counts and frame
+// sizes, not to total memory (STOMP-LIMIT-020).
 //
-// Two goroutines serve a connection, one that reads and one that writes, and a timer. All end when the connection does,
-// and [Client.Close] waits for them. What is queued goes out in one write. A call that waits for a receipt, and is the
-// only one that waits, writes and reads by itself.
+// Each connection has a reader goroutine, a writer goroutine and a timer. They end with the connection, and
+// [Client.Close] waits for them. Queued frames are coalesced into one write. A call that waits for a receipt does its
+// own writing and reading if no other call is waiting.
 //
 // # Errors
 //
-// [*Error] is what the protocol, the server or a wrong argument is to blame for; it has one of four codes. The end of the
-// stream, timeouts, contexts and I/O errors have none (STOMP-ERROR-011): use [errors.Is] with [io.EOF],
-// [io.ErrUnexpectedEOF], [ErrTimeout], [context.Canceled] and so on, and [errors.As] with [*ConnectionError].
+// An [*Error] is a protocol violation, an ERROR from the server or a misuse of the API, and has one of four codes. The
+// end of the stream, timeouts, context errors and I/O errors have no code (STOMP-ERROR-011): use [errors.Is] with
+// [io.EOF], [io.ErrUnexpectedEOF], [ErrTimeout], [context.Canceled] and so on, and [errors.As] with [*ConnectionError].
 package client

@@ -11,8 +11,8 @@ import (
 	"github.com/assay/assay/impl/stomp/session"
 )
 
-// ErrClosed is the cause of errors of a client that was closed by [Client.Close] or [Client.Disconnect], or by a
-// DISCONNECT frame.
+// ErrClosed is the cause of a client's errors after [Client.Close], [Client.Disconnect] or a DISCONNECT frame has
+// closed it.
 var ErrClosed = errors.New("the client was closed")
 
 // ErrTimeout matches every [*TimeoutError] in [errors.Is].
@@ -22,28 +22,28 @@ var ErrTimeout = errors.New("timeout")
 type Code string
 
 const (
-	// Invalid is a frame that the protocol does not allow, from either side, or a limit that was exceeded. The
+	// Invalid reports a frame that the protocol does not allow, from either side, or a limit that was exceeded. The
 	// connection is closed.
 	Invalid Code = "STOMP_INVALID"
-	// Argument is an argument or a configuration that was refused. Nothing was sent, and the connection is as it was.
+	// Argument reports an invalid argument or configuration. Nothing was sent, and the connection is unaffected.
 	Argument Code = "STOMP_ARGUMENT"
-	// BrokerError is an ERROR frame, which is in Error.Frame. The connection is closed.
+	// BrokerError reports an ERROR frame, which is in Error.Frame. The connection is closed.
 	BrokerError Code = "STOMP_BROKER_ERROR"
-	// Handle is the use of something that is over, or belongs to another client: a closed client, a finished
-	// transaction, a settled delivery. Nothing was sent, and the connection is as it was.
+	// Handle reports the use of a closed client, a finished transaction, a settled delivery, or a value that belongs to
+	// another client. Nothing was sent, and the connection is unaffected.
 	Handle Code = "STOMP_HANDLE"
 )
 
-// Error is an error that the protocol, the server or the caller is to blame for.
+// Error is a protocol violation, an ERROR from the server, or a misuse of the API.
 type Error struct {
 	// Op is what was attempted, such as "send", "receive", "wait" or "connect".
 	Op string
-	// Code says whose fault it was.
+	// Code classifies the error.
 	Code Code
-	// Reason says what was wrong: a word of the session, such as "ack-id" (see [session.Reason]), or one of the client's
-	// own, such as "waiters".
+	// Reason is a keyword for the problem: one from the session, such as "ack-id" (see [session.Reason]), or one from
+	// the client, such as "waiters".
 	Reason string
-	// Detail says more, with the limit and the number found if there are any. It may be empty.
+	// Detail describes the problem, with the limit and the actual value if there are any. It may be empty.
 	Detail string
 	// Frame is the ERROR frame of a BrokerError, otherwise nil.
 	Frame *frame.Frame
@@ -67,8 +67,8 @@ func (e *Error) Error() string {
 // Unwrap returns Cause.
 func (e *Error) Unwrap() error { return e.Cause }
 
-// ConnectionError is the end of the connection, or its failure: io.EOF for a stream that ended between frames,
-// io.ErrUnexpectedEOF for one that ended inside a frame, otherwise the error of the network (STOMP-ERROR-011).
+// ConnectionError reports that the connection ended or failed: io.EOF for a stream that ended between frames,
+// io.ErrUnexpectedEOF for one that ended inside a frame, otherwise the network error (STOMP-ERROR-011).
 type ConnectionError struct {
 	Op    string // such as "dial", "read" or "write"
 	Cause error
@@ -80,8 +80,8 @@ func (e *ConnectionError) Error() string { return "stomp client: " + e.Op + ": "
 // Unwrap returns Cause.
 func (e *ConnectionError) Unwrap() error { return e.Cause }
 
-// TimeoutError is a wait that was in vain. After a wait for a receipt it is not known whether the server processed the
-// frame, so it is no reason to send it again (STOMP-WAIT-013).
+// TimeoutError reports that a wait timed out. If the wait was for a receipt, the server may still have processed the
+// frame, so sending it again is not safe (STOMP-WAIT-013).
 type TimeoutError struct {
 	Op    string
 	After time.Duration
@@ -95,7 +95,7 @@ func (e *TimeoutError) Error() string {
 // Is reports whether target is ErrTimeout.
 func (e *TimeoutError) Is(target error) bool { return target == ErrTimeout }
 
-// Timeout returns true, as package net has it.
+// Timeout returns true, following the convention of net.Error.
 func (e *TimeoutError) Timeout() bool { return true }
 
 func argument(op, reason, format string, args ...any) *Error {

@@ -7,7 +7,7 @@ import (
 	"github.com/assay/assay/impl/stomp/session"
 )
 
-// Event is one thing that the server said; see [session.Event]. Its frame must not be changed.
+// Event is one item received from the server; see [session.Event]. Its frame must not be changed.
 type Event = session.Event
 
 // The kinds of events; see [session.Kind].

@@ -7,13 +7,13 @@ import (
 	"github.com/assay/assay/impl/stomp/frame"
 )
 
-// Receipt sends f with a receipt header of the id given, and waits for that receipt for at most the time given, which is
-// 1 to 2147483647 ms. It returns the RECEIPT.
+// Receipt sends f with a receipt header of the given id, waits for the RECEIPT and returns it. within is the timeout, 1
+// to 2147483647 ms.
 //
-// It refuses, with an [*Error] of code [Argument], to send anything if an argument is bad, f has a receipt header, too
-// many calls wait already, or an earlier RECEIPT of that id is still queued; the client is as it was
-// (STOMP-WAIT-015). Whatever else the session refuses closes the client, such as an id that is pending. After a timeout
-// the receipt stays pending, and if it comes it is queued (STOMP-WAIT-013).
+// It returns an [*Error] with code [Argument], sends nothing and leaves the client unchanged if an argument is invalid,
+// f already has a receipt header, too many calls are waiting, or an earlier RECEIPT with that id is still queued
+// (STOMP-WAIT-015). Anything else that the session rejects, such as an id that is already pending, closes the client.
+// After a timeout the receipt stays pending, and is queued if it arrives (STOMP-WAIT-013).
 func (c *Client) Receipt(ctx context.Context, within time.Duration, id string, f *frame.Frame) (Event, error) {
 	const op = "receipt"
 	switch {
@@ -67,7 +67,7 @@ func (c *Client) demand(op, id string, f *frame.Frame, w *waiter) (key string, e
 	return key, nil
 }
 
-// Pending is a receipt that was asked for. It counts among the waiters until it arrives or is given up.
+// Pending is a requested receipt. It counts against Limits.Waiters until it arrives or is abandoned.
 type Pending struct {
 	client *Client
 	id     string
@@ -80,8 +80,8 @@ type Pending struct {
 func (p *Pending) ID() string { return p.id }
 
 // Wait waits until the receipt arrives, for at most Timing.Receipt after the frame was sent, or until ctx is done. It
-// may be called again, later, but not by two goroutines at once. Nil says that the server processed the frame, and no
-// more than that (STOMP-RECEIPT-006).
+// may be called again, later, but not by two goroutines at once. A nil error means only that the server processed the
+// frame (STOMP-RECEIPT-006).
 func (p *Pending) Wait(ctx context.Context) error {
 	c := p.client
 	c.mu.Lock()
@@ -186,8 +186,8 @@ func (p *Pending) ready() chan struct{} {
 	return p.signal
 }
 
-// SendReceipt sends a message and waits until the server processed it, for at most Timing.Receipt; and before that,
-// for as long, while there are too many receipts pending or no room in the write buffer.
+// SendReceipt sends a message and waits up to Timing.Receipt for its receipt. Before sending, it waits up to another
+// Timing.Receipt while too many receipts are pending or the write buffer is full.
 func (c *Client) SendReceipt(ctx context.Context, m Message) error {
 	return c.sendReceipt(ctx, "send", &m, "")
 }
@@ -199,8 +199,8 @@ func (c *Client) sendReceipt(ctx context.Context, op string, m *Message, transac
 	return c.confirm(ctx, op, m.bound(), func(d *draft) { m.fill(d, transaction) })
 }
 
-// SendAsync sends a message with a receipt that is waited for later. It waits, for at most Timing.Receipt, while there
-// are too many receipts pending or no room in the write buffer.
+// SendAsync sends a message and requests a receipt, which the caller can wait for later. It blocks for up to
+// Timing.Receipt while too many receipts are pending or the write buffer is full.
 func (c *Client) SendAsync(ctx context.Context, m Message) (*Pending, error) {
 	const op = "send"
 	if err := reserved(op, m.Headers, "receipt", "transaction", "destination"); err != nil {
@@ -217,9 +217,9 @@ func (c *Client) SendAsync(ctx context.Context, m Message) (*Pending, error) {
 	return p, nil
 }
 
-// Disconnect sends DISCONNECT with a receipt, waits for that, for at most Timing.Receipt and until ctx is done, and
-// closes the client whatever comes of it (STOMP-DISCONNECT-001, STOMP-DISCONNECT-007). Events that nobody took are
-// dropped. Nil says that the server processed everything before it.
+// Disconnect sends DISCONNECT, waits for its receipt for up to Timing.Receipt or until ctx is done, and then closes the
+// client in any case (STOMP-DISCONNECT-001, STOMP-DISCONNECT-007). Unconsumed events are dropped. A nil error means
+// that the server processed all earlier frames.
 func (c *Client) Disconnect(ctx context.Context) error {
 	err := c.confirm(ctx, "disconnect", overhead, func(d *draft) { d.frame.Command = frame.DISCONNECT })
 	_ = c.Close()

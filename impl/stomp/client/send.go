@@ -9,10 +9,10 @@ import (
 	"github.com/assay/assay/impl/stomp/session"
 )
 
-// Message is what is sent to a destination.
+// Message is a message to send to a destination.
 type Message struct {
 	Destination string
-	// ContentType is the MIME type of the body. Empty: none is said.
+	// ContentType is the MIME type of the body. If it is empty, no content-type header is sent.
 	ContentType string
 	// Headers are sent as they are, after the others.
 	Headers []frame.Header
@@ -71,9 +71,9 @@ func reserved(op string, headers []frame.Header, names ...string) error {
 	return nil
 }
 
-// SendFrame sends one frame. It never waits: success means that the octets are in the write buffer (STOMP-CLIENT-004).
-// Whatever the session refuses closes the client, and so does a full write buffer (STOMP-WAIT-016, STOMP-WAIT-005).
-// DISCONNECT without a receipt closes the client too, once all is written.
+// SendFrame sends one frame. It never waits: success means that the bytes are in the write buffer (STOMP-CLIENT-004). A
+// frame that the session rejects closes the client, and so does a full write buffer (STOMP-WAIT-016, STOMP-WAIT-005).
+// DISCONNECT without a receipt closes the client too, once the buffer is flushed.
 func (c *Client) SendFrame(f *frame.Frame) error {
 	const op = "send"
 	if f == nil {

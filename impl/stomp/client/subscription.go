@@ -13,15 +13,15 @@ import (
 type AckMode uint8
 
 const (
-	// AckAuto takes a message as acknowledged once it was sent.
+	// AckAuto treats a message as acknowledged once the server has sent it.
 	AckAuto AckMode = iota
-	// AckClient acknowledges, with a message, all messages of the subscription before it.
+	// AckClient makes acknowledgements cumulative: one covers all earlier messages of the subscription.
 	AckClient
-	// AckIndividual acknowledges each message by itself. It does not exist in 1.0.
+	// AckIndividual acknowledges each message separately. STOMP 1.0 does not have it.
 	AckIndividual
 )
 
-// String returns the mode as it stands in the ack header.
+// String returns the mode as it appears in the ack header.
 func (m AckMode) String() string {
 	switch m {
 	case AckAuto:
@@ -34,20 +34,19 @@ func (m AckMode) String() string {
 	return "unknown"
 }
 
-// SubscribeOptions are what a subscription may have beside its destination. The zero value is one that the server
-// acknowledges by itself.
+// SubscribeOptions configures a subscription. The zero value uses [AckAuto].
 type SubscribeOptions struct {
 	Ack AckMode
-	// ID is the id of the subscription. Empty: the client makes one.
+	// ID is the id of the subscription. Empty: the client generates one.
 	ID string
 	// Confirm waits for a receipt of SUBSCRIBE, for at most Timing.Receipt.
 	Confirm bool
-	// Headers are further headers of SUBSCRIBE.
+	// Headers are extra headers for SUBSCRIBE.
 	Headers []frame.Header
 }
 
-// Subscription gets the messages of one destination. Messages that came and were not taken count as events of the
-// client and against its limits. Its methods may be called from many goroutines; each message goes to one of them.
+// Subscription receives the messages of one destination. Unconsumed messages count as events of the client, against its
+// limits. It is safe for concurrent use; each message goes to one caller.
 type Subscription struct {
 	client      *Client
 	id          string
@@ -64,8 +63,8 @@ type Subscription struct {
 	taken chan *Delivery
 }
 
-// Subscribe subscribes to a destination. If o.Confirm waits in vain the subscription may exist for all that, and its
-// messages be queued for [Client.Wait]: it is best to close the client then.
+// Subscribe subscribes to a destination. If the wait for o.Confirm times out, the subscription may exist anyway, with
+// its messages queued for [Client.Wait]; it is best to close the client then.
 func (c *Client) Subscribe(ctx context.Context, destination string, o SubscribeOptions) (*Subscription, error) {
 	const op = "subscribe"
 	if err := reserved(op, o.Headers, "id", "destination", "ack", "receipt"); err != nil {
@@ -117,12 +116,12 @@ func (c *Client) Subscribe(ctx context.Context, destination string, o SubscribeO
 // ID returns the id of the subscription.
 func (s *Subscription) ID() string { return s.id }
 
-// Destination returns what was subscribed to.
+// Destination returns the subscribed destination.
 func (s *Subscription) Destination() string { return s.destination }
 
-// Next returns the next message. It waits until one comes or ctx is done, in which case the subscription goes on. The
-// error is [io.EOF] when the subscription was ended and all messages were taken, and otherwise why the client was
-// closed, or that too many calls wait.
+// Next returns the next message. It blocks until one arrives or ctx is done, which does not end the subscription. The
+// error is [io.EOF] once the subscription has ended and all messages are consumed. Any other error is the reason why
+// the client closed, or reports that too many calls are waiting.
 func (s *Subscription) Next(ctx context.Context) (*Delivery, error) {
 	const op = "next"
 	w := &waiter{ready: make(chan struct{}, 1)}
@@ -157,8 +156,8 @@ func (s *Subscription) takeOrWait(op string, w *waiter) (*Delivery, error) {
 	return nil, nil
 }
 
-// Messages returns the messages that come, one by one, until the subscription ends; an error, which is the last thing
-// it gives, is one of [Subscription.Next]. Breaking off the loop does not end the subscription.
+// Messages iterates over the messages until the subscription ends. An error is one from [Subscription.Next], and is the
+// last item. Leaving the loop does not end the subscription.
 func (s *Subscription) Messages(ctx context.Context) iter.Seq2[*Delivery, error] {
 	return func(yield func(*Delivery, error) bool) {
 		for {
@@ -173,9 +172,9 @@ func (s *Subscription) Messages(ctx context.Context) iter.Seq2[*Delivery, error]
 	}
 }
 
-// C returns a channel of the messages that come. It is closed when the subscription has ended and all messages were
-// taken, or when the client is closed; [Subscription.Err] tells which. From the first call on, a goroutine takes
-// messages for the channel, one ahead.
+// C returns a channel of the messages. It is closed when the subscription has ended and all messages are consumed, or
+// when the client is closed; [Subscription.Err] tells which. The first call starts a goroutine that reads one message
+// ahead.
 func (s *Subscription) C() <-chan *Delivery {
 	s.pump.Do(func() {
 		s.taken = make(chan *Delivery)
@@ -235,18 +234,18 @@ func (c *Client) vacancy() bool {
 	return true
 }
 
-// Err returns nil while messages may come, [io.EOF] when the subscription was ended, otherwise why the client was
-// closed.
+// Err returns nil while messages may still arrive, [io.EOF] if the subscription has ended, and otherwise the reason why
+// the client closed.
 func (s *Subscription) Err() error {
 	s.client.mu.Lock()
 	defer s.client.unlock()
 	return s.err
 }
 
-// Unsubscribe ends the subscription and waits for the receipt of that, for at most Timing.Receipt. Messages that come
-// before the receipt are handed out, and what was not taken can still be, by [Subscription.Next] and the others, until
-// they say that there is no more (STOMP-UNSUBSCRIBE-004). The client would still acknowledge them
-// (STOMP-UNSUBSCRIBE-008), but many servers take back what was not acknowledged before, and answer an ACK with ERROR.
+// Unsubscribe ends the subscription and waits up to Timing.Receipt for the receipt. Messages that arrive before the
+// receipt are delivered, and unconsumed ones can still be read with [Subscription.Next] and the like until it reports
+// the end (STOMP-UNSUBSCRIBE-004). The client allows acknowledging them (STOMP-UNSUBSCRIBE-008), but many servers
+// requeue unacknowledged messages on UNSUBSCRIBE and answer a later ACK with ERROR.
 func (s *Subscription) Unsubscribe(ctx context.Context) error {
 	const op = "unsubscribe"
 	c := s.client
@@ -262,7 +261,7 @@ func (s *Subscription) Unsubscribe(ctx context.Context) error {
 	})
 }
 
-// Discard drops the messages that came and were not taken, without acknowledging them, and returns how many.
+// Discard drops the unconsumed messages without acknowledging them, and returns their number.
 func (s *Subscription) Discard() int {
 	c := s.client
 	c.mu.Lock()

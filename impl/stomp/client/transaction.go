@@ -39,7 +39,7 @@ func (t *Transaction) SendReceipt(ctx context.Context, m Message) error {
 	return t.client.sendReceipt(ctx, "send", &m, t.id)
 }
 
-// Ack is [Delivery.Ack] within the transaction. When that is aborted, the delivery is as if it had not been settled.
+// Ack is [Delivery.Ack] within the transaction. If the transaction is aborted, the delivery becomes unsettled again.
 func (t *Transaction) Ack(ctx context.Context, d *Delivery) error {
 	return t.settle(ctx, "ack", frame.ACK, d)
 }
@@ -56,11 +56,11 @@ func (t *Transaction) settle(ctx context.Context, op string, command frame.Comma
 	return d.settle(ctx, op, command, t.id)
 }
 
-// Commit ends the transaction and waits for the receipt of that, for at most Timing.Receipt. After a timeout it is not
-// known whether the server did it.
+// Commit commits the transaction and waits up to Timing.Receipt for the receipt. After a timeout it is unknown whether
+// the server committed it.
 func (t *Transaction) Commit(ctx context.Context) error { return t.end(ctx, "commit", frame.COMMIT) }
 
-// Abort takes everything in the transaction back, and waits as [Transaction.Commit] does.
+// Abort rolls the transaction back and waits as [Transaction.Commit] does.
 func (t *Transaction) Abort(ctx context.Context) error { return t.end(ctx, "abort", frame.ABORT) }
 
 func (t *Transaction) end(ctx context.Context, op string, command frame.Command) error {

@@ -8,17 +8,17 @@ import (
 // DefaultWait is the usual time to wait for an event.
 const DefaultWait = 5 * time.Second
 
-// Wait returns the first event that accept says yes to: of those that nobody took yet, or else of those that come, for
-// at most the time given, which is 1 to 2147483647 ms. The event is the caller's alone. Events that come are offered
-// first to the calls that wait for their receipt, then to all others in the order in which they began to wait
-// (STOMP-WAIT-006, STOMP-WAIT-009).
+// Wait consumes and returns the first event for which accept returns true, looking at queued events first and then at
+// new ones. within is the timeout, 1 to 2147483647 ms. No other call receives the event. A new event is offered first
+// to calls that wait for their receipt, then to the others in the order in which they began to wait (STOMP-WAIT-006,
+// STOMP-WAIT-009).
 //
-// Accept must be fast and without side effects, and must not use the client, which is locked. If it panics over an
-// event that is queued, Wait returns an [*Error] with reason "predicate" and nothing changes (STOMP-WAIT-011); over an
-// event that just came, that closes the client (STOMP-WAIT-012).
+// accept must be fast and free of side effects, and must not use the client, which is locked. If it panics on a queued
+// event, Wait returns an [*Error] with reason "predicate" and nothing changes (STOMP-WAIT-011). A panic on a new event
+// closes the client (STOMP-WAIT-012).
 //
-// Wait checks accept, the time, the events that are queued, whether the client is closed and whether too many wait, in
-// this order (STOMP-WAIT-014). When it times out or ctx is done the client lives on (STOMP-WAIT-013).
+// Wait checks, in order: accept, within, the queued events, whether the client is closed, and whether too many calls
+// are waiting (STOMP-WAIT-014). A timeout or the end of ctx does not close the client (STOMP-WAIT-013).
 func (c *Client) Wait(ctx context.Context, within time.Duration, accept func(Event) bool) (Event, error) {
 	const op = "wait"
 	if accept == nil {

@@ -1,6 +1,6 @@
 package frame
 
-// Command is one of the fifteen STOMP commands. The zero value is no command: decoding never yields it and encoding
+// Command is one of the fifteen STOMP commands. The zero value is not a command: decoding never yields it and encoding
 // refuses it.
 type Command uint8
 
@@ -25,7 +25,7 @@ const (
 
 const longestCommand = len("UNSUBSCRIBE")
 
-// String returns the command as it stands on the wire, or "unknown" for a value that is none of the fifteen.
+// String returns the command as it appears on the wire, or "unknown" for a value that is none of the fifteen.
 func (c Command) String() string {
 	switch c {
 	case CONNECT:
@@ -62,7 +62,7 @@ func (c Command) String() string {
 	return "unknown"
 }
 
-// ParseCommand returns the command named by exactly these octets. Letter case and surrounding white space matter
+// ParseCommand returns the command named by exactly these bytes. Letter case and surrounding white space matter
 // (STOMP-FRAME-005, STOMP-FRAME-013).
 func ParseCommand(name string) (Command, bool) {
 	c := commandOf(name)

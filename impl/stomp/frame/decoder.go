@@ -2,8 +2,7 @@ package frame
 
 import "fmt"
 
-// Event is one thing a feed completed: a frame or, with Frame nil, one heart-beat, which is one EOL in command
-// position (STOMP-FRAME-011).
+// Event is a decoded frame or, if Frame is nil, one heart-beat: an EOL where a command is expected (STOMP-FRAME-011).
 type Event struct{ Frame *Frame }
 
 // DecoderConfig configures a Decoder. The zero value decodes STOMP 1.0 with DefaultLimits into owned frames.
@@ -11,16 +10,16 @@ type DecoderConfig struct {
 	// Version holds the rules in force at the start. For a stream that begins with the handshake it should be the
 	// highest version offered. The zero value is 1.0.
 	Version Version
-	// Limits bounds frames and feeds. The zero value means DefaultLimits; in any other every field counts as it stands.
+	// Limits bounds frames and feeds. The zero value means DefaultLimits; otherwise every field is used as given.
 	Limits Limits
-	// Borrow makes frames valid only until the next Feed, and their strings and bodies views of the chunk or of memory
-	// that the decoder uses again. It costs no allocation in the steady state. The caller must not change the chunk
-	// while it uses the frames. Otherwise frames belong to the caller for good.
+	// Borrow makes frames valid only until the next Feed: their strings and bodies point into the chunk or into memory
+	// that the decoder reuses. Decoding then allocates nothing in the steady state. The caller must not modify the
+	// chunk while it uses the frames. Without Borrow, the caller owns the frames.
 	Borrow bool
-	// Switch, if set, is called for every CONNECT, STOMP and CONNECTED frame at its NUL and returns the rules for the
-	// octets that follow (STOMP-NEGOTIATE-006). A value that is no version changes nothing. The frame obeys the same
-	// lifetime as in an event; Switch must not call the decoder. If nil, CONNECTED switches to its first version header
-	// (none means 1.0, an unknown one changes nothing) and the other two change nothing.
+	// Switch, if set, is called at the end of every CONNECT, STOMP and CONNECTED frame, and returns the version for the
+	// bytes that follow (STOMP-NEGOTIATE-006). An invalid version is ignored. The frame has the same lifetime as one in
+	// an event. Switch must not call the decoder. If Switch is nil, only CONNECTED changes the version, to that of its
+	// first version header; a missing header means 1.0, and an unknown version is ignored.
 	Switch func(*Frame) Version
 }
 
@@ -86,7 +85,7 @@ type Decoder struct {
 	fault *Error
 }
 
-// NewDecoder returns a decoder in command position, or a *Error that names the field of cfg that is out of range.
+// NewDecoder returns a decoder that expects a command, or a *Error that names the field of cfg that is out of range.
 func NewDecoder(cfg DecoderConfig) (*Decoder, error) {
 	if err := cfg.Validate(); err != nil {
 		return nil, err
@@ -109,14 +108,14 @@ func NewDecoder(cfg DecoderConfig) (*Decoder, error) {
 	return d, nil
 }
 
-// Feed consumes the whole chunk and returns the events it completed, in stream order. Where the stream is cut into
-// chunks makes no difference to the events (STOMP-FRAME-012), except that Limits.Events counts per feed.
+// Feed consumes the whole chunk and returns the events it completed, in stream order. Chunk boundaries do not affect
+// the events (STOMP-FRAME-012), except that Limits.Events applies per call.
 //
-// The slice is valid until the next Feed; the frames in it are the caller's unless the decoder borrows. After the feed
-// the decoder reads the chunk no more (STOMP-FRAME-025), though borrowed frames do.
+// The slice is valid until the next Feed; the caller owns the frames in it unless Borrow is set. The decoder does not
+// read the chunk after Feed returns (STOMP-FRAME-025), though borrowed frames still refer to it.
 //
-// An error is a *Error and spends the decoder: the events completed earlier in the same feed are lost
-// (STOMP-FRAME-017), everything held is released, and every later call fails (STOMP-FRAME-018).
+// An error is a *Error and is final: the events completed earlier in the same call are lost (STOMP-FRAME-017), all
+// buffers are released, and every later call fails (STOMP-FRAME-018).
 func (d *Decoder) Feed(chunk []byte) ([]Event, error) {
 	if d.spent {
 		return nil, d.refusal("feed")
@@ -153,8 +152,8 @@ func (d *Decoder) Feed(chunk []byte) ([]Event, error) {
 	return d.events, nil
 }
 
-// End says that the stream is over. It succeeds once, and only between frames (STOMP-FRAME-019); otherwise the stream
-// was cut short (STOMP-FRAME-020) and the error is a *Error. Either way the decoder is spent.
+// End signals the end of the stream. It succeeds once, and only between frames (STOMP-FRAME-019); otherwise the stream
+// was truncated (STOMP-FRAME-020) and the error is a *Error. In both cases every later call fails.
 func (d *Decoder) End() error {
 	if d.spent {
 		return d.refusal("end")
@@ -182,8 +181,8 @@ func (d *Decoder) End() error {
 	return nil
 }
 
-// SetVersion sets the rules for the octets that follow, from the next line in command position on: a frame of which
-// some octets were already fed keeps its rules. A value that is no version changes nothing.
+// SetVersion sets the version from the next command line on; a partly fed frame keeps its version. An invalid version
+// is ignored.
 func (d *Decoder) SetVersion(v Version) {
 	if !v.known() {
 		return
@@ -194,11 +193,11 @@ func (d *Decoder) SetVersion(v Version) {
 	}
 }
 
-// Version returns the rules for the octets that follow the frame or line in progress.
+// Version returns the version for the bytes that follow the frame or line in progress.
 func (d *Decoder) Version() Version { return d.next }
 
-// Pending returns how much of an unfinished frame the decoder holds: octets of an unfinished line, header lines and
-// body octets. All are 0 in command position and after an error.
+// Pending returns how much of an unfinished frame the decoder holds: bytes of an unfinished line, header lines and body
+// bytes. All are 0 between frames and after an error.
 func (d *Decoder) Pending() (line, headers, body int) {
 	if d.phase != inCommand {
 		b := &d.banks[d.cur]

@@ -10,11 +10,11 @@ import (
 // to the writer as it is.
 const largestCopied = 4 << 10
 
-// Encoder turns frames into octets. It refuses what the version cannot carry, so that everything it writes decodes to
-// the same frame (STOMP-FRAME-023). The zero value encodes STOMP 1.0 without capacity limits. It is not safe for
+// Encoder turns frames into bytes. It rejects what the version cannot represent, so that everything it writes decodes
+// to the same frame (STOMP-FRAME-023). The zero value encodes STOMP 1.0 without capacity limits. It is not safe for
 // concurrent use, and must not be copied after the first WriteTo.
 type Encoder struct {
-	// Version holds the rules.
+	// Version is the STOMP version to encode.
 	Version Version
 	// Bounds limits what is written; nil means no limits (STOMP-LIMIT-012).
 	Bounds *Bounds
@@ -24,15 +24,15 @@ type Encoder struct {
 	bufs   net.Buffers
 }
 
-// Append appends the octets of f by the rules of v to dst and returns it; a nil f is one heart-beat, a single LF
+// Append appends the bytes of f by the rules of v to dst and returns it; a nil f is one heart-beat, a single LF
 // (STOMP-HEARTBEAT-006). On error, which is a *Error, it returns dst unchanged.
 func Append(dst []byte, v Version, f *Frame) ([]byte, error) {
 	e := Encoder{Version: v}
 	return e.Append(dst, f)
 }
 
-// Append appends the octets of f to dst and returns it; a nil f is one heart-beat, a single LF. Lines end in LF,
-// headers keep their order, and a body without a content-length header gets one as the last header (STOMP-FRAME-021,
+// Append appends the bytes of f to dst and returns it; a nil f is one heart-beat, a single LF. Lines end in LF, headers
+// keep their order, and a body without a content-length header gets one as the last header (STOMP-FRAME-021,
 // STOMP-BODY-012). On error, which is a *Error, it returns dst unchanged.
 func (e *Encoder) Append(dst []byte, f *Frame) ([]byte, error) {
 	if f == nil {
@@ -46,7 +46,7 @@ func (e *Encoder) Append(dst []byte, f *Frame) ([]byte, error) {
 	return append(out, 0), nil
 }
 
-// WriteTo writes the octets of f to w, as Append would make them, and returns the number of octets w took. A body of
+// WriteTo writes the bytes of f to w, as Append would encode them, and returns the number of bytes written. A body of
 // more than 4 KiB is not copied: header lines, body and NUL go to w as net.Buffers, which is one vectored write on a
 // network connection and three writes elsewhere. An invalid frame writes nothing and gives a *Error; any other error is
 // the writer's.

@@ -5,10 +5,10 @@ import (
 	"strings"
 )
 
-// Rule says which kind of rule an octet or a frame broke. Laws refine it.
+// Rule is the category of an error. Error.Law identifies the exact requirement.
 type Rule uint8
 
-// The rules, those of the wire first, then those of use.
+// The rules: first those about the wire format, then those about use of the API.
 const (
 	LineLimit Rule = iota + 1
 	HeaderLimit
@@ -26,7 +26,7 @@ const (
 	Terminator
 	Truncated
 	Spent
-	// Unrepresentable is an octet of a header that the version has no way to write; only the encoder reports it.
+	// Unrepresentable is a byte of a header that the version cannot represent; only the encoder reports it.
 	Unrepresentable
 	// PairLimit is a header larger than Bounds.Pair; only the encoder reports it.
 	PairLimit
@@ -49,22 +49,22 @@ func (r Rule) String() string {
 	return names[r]
 }
 
-// Error is every error of this package. Use errors.As to reach it.
+// Error is the type of every error of this package. Use errors.As to get it.
 type Error struct {
 	Rule Rule
-	// Offset is the position in the stream, from 0, of the octet at fault; for a line or frame as a whole, of the first
-	// octet of the line or of the octet that completed the frame. It does not depend on chunk boundaries. The encoder
-	// and configuration errors have no stream and use -1.
+	// Offset is the position in the stream, from 0, of the byte at fault; for a line or frame as a whole, of the first
+	// byte of the line or of the byte that completed the frame. It does not depend on chunk boundaries. The encoder and
+	// configuration errors have no stream and use -1.
 	Offset int64
-	// Limit and Found are the bound and the number that met it: octets, headers or events for limits, the declared and
-	// actual length for a content-length mismatch, the octet found for terminators, escapes and other stray octets. A
-	// number too large to tell is reported as the largest int64.
+	// Limit and Found are the expected and the actual value: a number of bytes, headers or events for a limit; the
+	// declared and actual length for a content-length mismatch; the byte found for a bad terminator, escape or other
+	// stray byte. A number that overflows is reported as the largest int64.
 	Limit, Found int64
-	// Law is the id of the law that forbids it.
+	// Law is the id of the violated law.
 	Law string
-	// Detail says in words what was found. It may hold a short excerpt of the input, quoted.
+	// Detail describes what was found. It may hold a short excerpt of the input, quoted.
 	Detail string
-	// Cause is, for a spent decoder, the error that spent it; nil when End did.
+	// Cause is, with rule Spent, the earlier error that ended the decoding; nil if End ended it.
 	Cause error
 }
 

@@ -18,7 +18,7 @@ type Frame struct {
 }
 
 // New returns a frame with the headers given as name, value, name, value. A last name without a value gets the empty
-// one. It checks nothing: encoding does.
+// one. The frame is not validated until it is encoded.
 func New(c Command, kv ...string) *Frame {
 	f := &Frame{Command: c}
 	if len(kv) > 0 {
@@ -34,7 +34,7 @@ func New(c Command, kv ...string) *Frame {
 	return f
 }
 
-// Get returns the value of the first header called name, compared octet for octet, and whether there is one
+// Get returns the value of the first header called name, compared byte for byte, and whether there is one
 // (STOMP-HDR-006, STOMP-HDR-009, STOMP-HDR-010).
 func (f *Frame) Get(name string) (value string, ok bool) {
 	for i := range f.Headers {

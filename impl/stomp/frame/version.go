@@ -10,7 +10,7 @@ const (
 	V12
 )
 
-// String returns the version as it stands in a version header: "1.0", "1.1" or "1.2".
+// String returns the version as it appears in a version header: "1.0", "1.1" or "1.2".
 func (v Version) String() string {
 	switch v {
 	case V10:
