@@ -9,12 +9,12 @@ import (
 	"sync/atomic"
 )
 
-// Bus is the event bus of one session. All its methods may be called by any number of goroutines; each takes effect at one
-// moment between its call and its return (EVENTBUS-CONCURRENCY-002), and none waits for a consumer (EVENTBUS-CONCURRENCY-003).
+// Bus is the event bus of one session. It is safe for concurrent use: its methods are linearizable (EVENTBUS-CONCURRENCY-002), and none
+// waits for a consumer (EVENTBUS-CONCURRENCY-003).
 //
-// Every published event has a place, counted from 1 without gaps; ids have gaps where history was seeded. What a subscriber
-// has still to get is a range of places that ends with the newest, so a publication costs the same however many subscribers
-// there are: it only looks at those that wait, that were warned, or that may by now have reached a threshold.
+// Every published event has a position, counted from 1 without gaps; ids have gaps where history was seeded. A subscriber's backlog is
+// a range of positions that ends at the newest event, so the cost of publishing does not depend on the number of subscribers.
+// Publishing visits only those that are waiting, were warned, or may have reached a threshold.
 type Bus struct {
 	config   Config
 	epoch    string
@@ -55,8 +55,7 @@ type Bus struct {
 	diagnostics diagnostics
 }
 
-// New returns an open bus. It fails, with a *ConfigError, if c does not validate. A bus has no goroutine of its own: one that
-// is no longer referred to needs no Close.
+// New returns an open bus, or a *ConfigError if c is invalid. A bus starts no goroutine, so an unreferenced bus needs no Close.
 func New(c Config) (*Bus, error) {
 	if err := c.Validate(); err != nil {
 		return nil, err
@@ -116,8 +115,8 @@ func (b *Bus) SubscriberCount() int {
 	return len(b.subs)
 }
 
-// Close ends every subscription, which still yields what is buffered for it, and makes Publish and Subscribe do nothing from
-// now on. It may be called again.
+// Close ends every subscription; each still yields its buffered frames. Later calls of Publish and Subscribe do nothing. Close is
+// idempotent.
 func (b *Bus) Close() {
 	b.mu.Lock()
 	if b.closed {
@@ -136,9 +135,8 @@ func (b *Bus) Close() {
 	after.run()
 }
 
-// Seed gives ids to events of the past and returns them. They reach no subscriber, and the ring is emptied: what was
-// published before them can no longer be replayed either (EVENTBUS-RING-006). It returns nil if the bus is closed or in is
-// empty.
+// Seed assigns ids to historical events and returns them. They are not delivered to subscribers, and the ring is emptied, so events
+// published earlier can no longer be replayed either (EVENTBUS-RING-006). It returns nil if the bus is closed or in is empty.
 func (b *Bus) Seed(in []Input) []*Event {
 	if len(in) == 0 {
 		return nil

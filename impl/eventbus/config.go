@@ -6,15 +6,15 @@ import (
 	"time"
 )
 
-// Dialect selects one of the two profiles of the protocol.
+// Dialect selects one of the two variants of the protocol.
 type Dialect int
 
 // The dialects.
 const (
-	// Seed is the protocol as first written down. It is the zero value.
+	// Seed is the original protocol. It is the zero value.
 	Seed Dialect = iota
-	// Later adds epoch tokens, a replay budget, byte fields in warnings, sizing ahead of the id and the refusal of events
-	// that cannot be encoded.
+	// Later adds epoch tokens, a replay budget, byte fields in warnings, measuring an event before it gets an id, and
+	// the rejection of events that cannot be encoded.
 	Later
 )
 
@@ -46,31 +46,32 @@ const (
 	MaxRingSize              = 1_000_000 // events; EVENTBUS-RING-005
 	DefaultMaxSubscribers    = 64        // EVENTBUS-LIMIT-001
 	DefaultMaxQueued         = 256       // live frames; EVENTBUS-SUBSCRIBE-004
-	DefaultMaxQueuedBytes    = 2 << 20   // live octets; EVENTBUS-SUBSCRIBE-005
-	DefaultReplayBudgetBytes = 8 << 20   // octets; EVENTBUS-REPLAY-010
+	DefaultMaxQueuedBytes    = 2 << 20   // live bytes; EVENTBUS-SUBSCRIBE-005
+	DefaultReplayBudgetBytes = 8 << 20   // bytes; EVENTBUS-REPLAY-010
 
 	maxSafeInteger = 1<<53 - 1 // the largest integer every JSON reader keeps
 )
 
-// Config describes a bus. The zero value works: each zero field stands for the default named beside it.
+// Config configures a bus. The zero value is valid: each zero field selects its default.
 type Config struct {
-	// Dialect of the protocol; Seed.
+	// Dialect is the protocol dialect. Default: Seed.
 	Dialect Dialect
-	// RingSize is how many events are kept for replay, 1 to MaxRingSize; DefaultRingSize. Memory grows with what is stored,
-	// not with this number. A ring that keeps nothing cannot be had (EVENTBUS-RING-007).
+	// RingSize is the number of events kept for replay, 1 to MaxRingSize. Default: DefaultRingSize. Memory grows with
+	// the events stored, not with this number. The ring cannot be disabled (EVENTBUS-RING-007).
 	RingSize int
-	// MaxSubscribers is how many subscriptions may be attached at a time, 1 or more; DefaultMaxSubscribers.
+	// MaxSubscribers is how many subscriptions may be attached at a time, 1 or more. Default: DefaultMaxSubscribers.
 	MaxSubscribers int
-	// MaxQueuedBytes is how many live octets one subscriber may leave undrained, 1 to 2^53-1; DefaultMaxQueuedBytes.
+	// MaxQueuedBytes limits the bytes of unconsumed live events per subscriber, 1 to 2^53-1. Default:
+	// DefaultMaxQueuedBytes.
 	MaxQueuedBytes int64
-	// ReplayBudgetBytes limits the replay of one Subscribe in the Later dialect, in octets, 1 to 2^53-1;
+	// ReplayBudgetBytes limits the replay of one Subscribe in the Later dialect, in bytes, 1 to 2^53-1. Default:
 	// DefaultReplayBudgetBytes.
 	ReplayBudgetBytes int64
-	// Now stamps events; time.Now. It is called outside the bus's lock, by several goroutines at a time if they publish. If it
-	// panics, time.Now is used for that event.
+	// Now provides the timestamps of events. Default: time.Now. It is called outside the bus's lock, concurrently if
+	// several goroutines publish. If it panics, time.Now is used for that event.
 	Now func() time.Time
-	// Diagnose receives diagnostics, one at a time and in the order in which they arose, outside the bus's lock and on the
-	// goroutine of a publisher; nil: they are not made. A panic in it is swallowed.
+	// Diagnose receives diagnostics one at a time and in order, outside the bus's lock and on a publisher's goroutine.
+	// If it is nil, none are produced. A panic in it is ignored.
 	Diagnose func(Diagnostic)
 }
 

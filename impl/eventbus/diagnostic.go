@@ -4,8 +4,8 @@ import "bytes"
 
 // The kinds of diagnostics.
 const (
-	// SizingFailed: an event has no JSON text. It was published without being sized (Seed) or refused (Later). Data holds
-	// its type.
+	// SizingFailed: an event cannot be encoded as JSON. It was published without a size (Seed) or rejected (Later).
+	// Data holds its type.
 	SizingFailed = "event sizing failed"
 	// SubscriberEvicted: a subscriber did not keep up. Data is that of its client_evicted frame.
 	SubscriberEvicted = "subscriber evicted"
@@ -24,7 +24,7 @@ type Diagnostic struct {
 	Data Payload
 }
 
-// Line returns the diagnostic as a line of a log, without a line end.
+// Line returns the diagnostic as a log line, without a line ending.
 func (d Diagnostic) Line() string { return "EventBus " + d.Kind + " " + d.Data.json }
 
 // report is a diagnostic on its way.

@@ -1,18 +1,17 @@
-// Package eventbus is the bounded in-memory event bus of one session: it numbers events, keeps the newest for replay and hands
-// them to subscribers, none of which can delay the publisher or one another.
+// Package eventbus is a bounded in-memory event bus for one session. It numbers events, keeps the newest for replay, and delivers them
+// to subscribers, none of which can delay the publisher or another subscriber.
 //
-// Start with New, Bus.Publish and Bus.Subscribe. A subscriber that resumes says After(id) and first gets what it missed, or is
-// told that it cannot have all of it (state_resync_required), and then replay_complete and live events. One that does not keep
-// up is warned once (slow_client_warning) and then evicted (client_evicted is its last frame); it may come back at once with
-// the id of the last event it has. Frames made for one subscriber have no id and take none.
+// Start with New, Bus.Publish and Bus.Subscribe. A subscriber resumes with After(id). It first gets the events that it missed, or
+// state_resync_required if not all are available, and then replay_complete and live events. A slow subscriber is warned once
+// (slow_client_warning) and then evicted (client_evicted is its last frame); it may resubscribe immediately with the id of its last
+// event. Synthetic frames, which are made for one subscriber, have no id and do not consume one.
 //
-// What counts against a subscriber's caps is what it has not taken yet: take events when they can be handled, not ahead of
-// that. Subscription.Next waits, Subscription.TryNext and Subscription.Take do not; all can be mixed, from any goroutine. Frames
-// are shared: treat an Event, its payload and what its _meta refers to as read only.
+// A subscriber's limits apply to the events that it has not yet taken, so take events only when you can handle them. Subscription.Next
+// blocks; Subscription.TryNext and Subscription.Take do not. They can be mixed, from any goroutine. Frames are shared: treat an Event,
+// its payload and the values in its _meta as read-only.
 //
-// The memory of a bus is what its ring and its subscribers hold. Events leave it in groups of up to 64 (fewer in a ring of less
-// than 512), so that many more than the ring's size may be there.
+// A bus's memory consists of its ring and its subscribers' backlogs. Events are freed in groups of up to 64 (fewer in a ring of less
+// than 512), so up to that many events beyond the ring's size may be retained.
 //
-// The laws are those of the role bus in spec/eventbus.yaml; comments name them where they are kept. Package sse puts a bus on
-// the wire.
+// The package implements the laws of the bus role in spec/eventbus.yaml, which its comments cite. Package sse serves a bus over HTTP.
 package eventbus

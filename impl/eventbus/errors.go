@@ -5,11 +5,11 @@ import (
 	"fmt"
 )
 
-// ErrEnded is what Subscription.Next returns once nothing is buffered and nothing will come.
+// ErrEnded is returned by Subscription.Next once the subscription has ended and its buffer is empty.
 var ErrEnded = errors.New("event subscription has ended")
 
-// ConfigError reports a field of a Config or of Options that is out of its range. Zero stands for the default, so Min may be
-// 0 where the smallest number that can be asked for is 1.
+// ConfigError reports a field of a Config or of Options that is out of its range. Zero selects the default, so Min may
+// be 0 although the smallest effective value is 1.
 type ConfigError struct {
 	Field           string
 	Found, Min, Max int64
@@ -20,7 +20,8 @@ func (e *ConfigError) Error() string {
 	return fmt.Sprintf("configure event bus: %s must be %d (the default) to %d, found %d", e.Field, e.Min, e.Max, e.Found)
 }
 
-// SubscriberLimitError refuses a subscription because Limit of them are attached (EVENTBUS-LIMIT-001).
+// SubscriberLimitError reports that a subscription was rejected because Limit subscribers are attached
+// (EVENTBUS-LIMIT-001).
 type SubscriberLimitError struct {
 	Limit int
 }
@@ -30,7 +31,7 @@ func (e *SubscriberLimitError) Error() string {
 	return fmt.Sprintf("EventBus subscriber limit reached (%d)", e.Limit)
 }
 
-// PayloadError says that a value has no JSON text. It wraps the cause.
+// PayloadError reports that a value cannot be encoded as JSON. It wraps the cause.
 type PayloadError struct {
 	Cause error
 }

@@ -10,7 +10,7 @@ import (
 
 // Event is one frame of a subscription. It is immutable: all subscribers share the pointer.
 type Event struct {
-	// ID is the place in the session's sequence, 1 or more; 0 for a synthetic frame, whose JSON has no id
+	// ID is the number in the session's sequence, 1 or more; 0 for a synthetic frame, whose JSON has no id
 	// (EVENTBUS-ID-004).
 	ID int64
 	// Type is the name of the event.
@@ -38,11 +38,11 @@ type rest struct {
 	err     error
 }
 
-// Synthetic says that the frame was made for one subscription and has no id.
+// Synthetic reports whether the frame was made for one subscription and has no id.
 func (e *Event) Synthetic() bool { return e.ID == 0 }
 
-// Data returns the payload. It fails, with a *PayloadError, only where Input.Value has no JSON text, which the Later dialect
-// never publishes. A value that nobody had to size so far is encoded by this call, once.
+// Data returns the payload. It fails, with a *PayloadError, only if Input.Value cannot be encoded as JSON; the Later
+// dialect never publishes such an event. A value that has not been encoded yet is encoded by this call, once.
 func (e *Event) Data() (Payload, error) {
 	if e.rest == nil {
 		return e.data, nil
@@ -78,8 +78,8 @@ const (
 	closeMeta     = `}}`
 )
 
-// AppendJSON appends the event as one compact JSON object: id, v, type, data, originatorClientId and _meta, without those
-// that are absent. It fails as Data does, and then returns dst as it was.
+// AppendJSON appends the event as one compact JSON object: id, v, type, data, originatorClientId and _meta, without
+// those that are absent. It fails as Data does, and then returns dst unchanged.
 func (e *Event) AppendJSON(dst []byte) ([]byte, error) {
 	data, err := e.Data()
 	if err != nil {
@@ -112,7 +112,7 @@ func (e *Event) AppendJSON(dst []byte) ([]byte, error) {
 // MarshalJSON returns what AppendJSON appends.
 func (e *Event) MarshalJSON() ([]byte, error) { return e.AppendJSON(nil) }
 
-// Size returns the number of octets that AppendJSON appends, without building them. It fails as Data does.
+// Size returns the number of bytes that AppendJSON appends, without building them. It fails as Data does.
 func (e *Event) Size() (int, error) {
 	data, err := e.Data()
 	if err != nil {

@@ -9,16 +9,15 @@ import (
 
 const stampKey = "serverTimestamp"
 
-// Input is what a publisher says about an event. There is no way to say an id (EVENTBUS-ID-006: such input is impossible
-// here).
+// Input is an event to publish. It has no id field, so a publisher cannot choose the id (EVENTBUS-ID-006).
 type Input struct {
 	// Type is the name of the event.
 	Type string
 	// Data is the payload, already encoded: publishing it encodes nothing.
 	Data Payload
-	// Value is encoded by the bus, if Data is the zero Payload and Value is not nil. In the Seed dialect that is only done
-	// once somebody must buffer or read the event (EVENTBUS-QUEUE-009), so neither Value nor what it refers to may be changed
-	// after it was published. Its marshaler runs outside the bus's lock.
+	// Value is encoded by the bus, if Data is the zero Payload and Value is not nil. In the Seed dialect encoding is
+	// deferred until a subscriber buffers or reads the event (EVENTBUS-QUEUE-009), so neither Value nor what it refers
+	// to may be changed after it was published. Its marshaler runs outside the bus's lock.
 	Value any
 	// Originator is originatorClientId; empty: absent.
 	Originator string

@@ -7,21 +7,22 @@ import (
 	"unsafe"
 )
 
-// Payload is immutable compact JSON: what an event carries as data. The zero value stands for no data member at all, which
-// is not the same as null. Payloads are small values and may be shared by any number of events.
+// Payload is immutable compact JSON: what an event carries as data. The zero value means that the data member is
+// absent, which is not the same as null. Payloads are small values and may be shared by any number of events.
 type Payload struct {
 	json string
 }
 
-// Encode returns the compact JSON of v, as json.Marshal writes it but with every character that need not be escaped written
-// as itself, so that the number of octets is that of any other compact encoder. A v that has no JSON text, or whose own
-// marshaler panics, gives a *PayloadError.
+// Encode returns the compact JSON of v, as json.Marshal writes it but with every character that need not be escaped
+// written as itself, so that the number of bytes is that of any other compact encoder. A v that cannot be encoded, or
+// whose own marshaler panics, gives a *PayloadError.
 func Encode(v any) (Payload, error) {
 	return newEncoder().encode(v)
 }
 
-// Raw checks text once and returns it compacted, with every character that need not be escaped written as itself and octets
-// that are not UTF-8 replaced by U+FFFD. Numbers keep their spelling. Text that is not one JSON value gives a *PayloadError.
+// Raw checks text once and returns it compacted, with every character that need not be escaped written as itself and
+// bytes that are not UTF-8 replaced by U+FFFD. Numbers keep their spelling. Text that is not one JSON value gives a
+// *PayloadError.
 func Raw(text []byte) (Payload, error) {
 	var compact bytes.Buffer
 	compact.Grow(len(text))
@@ -39,10 +40,10 @@ func payloadOf(compact []byte) Payload {
 	return Payload{json: string(compact)}
 }
 
-// IsZero says that there is no data member.
+// IsZero reports whether the data member is absent.
 func (p Payload) IsZero() bool { return p.json == "" }
 
-// JSON returns the text, nil for the zero value. It must not be written to.
+// JSON returns the text, nil for the zero value. It must not be modified.
 func (p Payload) JSON() []byte {
 	if p.json == "" {
 		return nil

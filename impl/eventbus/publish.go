@@ -1,8 +1,8 @@
 package eventbus
 
-// Publish gives the event of in the next id, keeps it for replay and hands it to every subscriber. It returns the event, and
-// false if the bus is closed or if, in the Later dialect, the event has no JSON text. It neither panics nor waits for
-// a consumer, and costs one allocation if in.Data is what it carries.
+// Publish assigns the next id to the event, stores it for replay and delivers it to every subscriber. It returns the
+// event and true, or false if the bus is closed or, in the Later dialect, the event cannot be encoded. It never panics
+// or waits for a consumer, and makes one allocation if the payload is in.Data.
 func (b *Bus) Publish(in Input) (*Event, bool) {
 	e := b.event(in)
 	// EVENTBUS-PUBLISH-008: ahead of the id. EVENTBUS-QUEUE-009: the seed dialect puts it off.

@@ -13,26 +13,26 @@ type Snapshot struct {
 	// are none.
 	RingLen             int
 	RingFirst, RingLast int64
-	Subscribers         []SubscriberSnapshot // those attached, in the order in which they came
+	Subscribers         []SubscriberSnapshot // in order of subscription
 }
 
 // SubscriberSnapshot is the state of one subscriber.
 type SubscriberSnapshot struct {
-	// ID counts the subscriptions of the bus from 1.
+	// ID numbers the subscriptions of the bus, from 1.
 	ID int64
-	// Live and LiveBytes are what counts against the caps: the live frames undrained, and their size.
+	// Live and LiveBytes are the number and size of the unconsumed live frames, which count against the limits.
 	Live      int
 	LiveBytes int64
-	// Buffered is the number of all frames undrained.
+	// Buffered is the number of all unconsumed frames.
 	Buffered int
-	// Waiting says that a Next is parked.
+	// Waiting reports whether a call of Next is blocked.
 	Waiting bool
-	// Warned says that a warning episode is on.
+	// Warned reports whether a slow_client_warning is in effect.
 	Warned    bool
 	MaxQueued int
 }
 
-// Snapshot returns the state of the bus. It holds publishers and consumers up while it looks at each subscriber.
+// Snapshot returns the state of the bus. It blocks publishers and consumers while it inspects each subscriber.
 func (b *Bus) Snapshot() Snapshot {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -19,25 +19,25 @@ func After(id int64) Cursor { return Cursor{id: id, set: true} }
 // ID returns the id, and whether there is a cursor.
 func (c Cursor) ID() (id int64, ok bool) { return c.id, c.set }
 
-// Options describe a subscription. The zero value works.
+// Options configures a subscription. The zero value is valid.
 type Options struct {
 	// After is where to resume.
 	After Cursor
-	// MaxQueued is how many live frames may be left undrained, 1 or more; 0: DefaultMaxQueued.
+	// MaxQueued limits the number of unconsumed live frames, 1 or more. 0 means DefaultMaxQueued.
 	MaxQueued int
 	// Epoch is the token of the bus that After comes from, in the Later dialect; empty: not known.
 	Epoch string
-	// Diagnose, in the Later dialect, receives the diagnostics of this subscription and takes one over by returning true
-	// (EVENTBUS-EVICT-008). It is called as Config.Diagnose is.
+	// Diagnose, in the Later dialect, receives the diagnostics of this subscription and returns true to mark one as
+	// handled (EVENTBUS-EVICT-008). It is called as Config.Diagnose is.
 	Diagnose func(Diagnostic) bool
 }
 
-// Subscribe attaches a subscriber: every event published after it has returned is delivered (EVENTBUS-SUBSCRIBE-001). Its
-// cost does not depend on how much is replayed.
+// Subscribe attaches a subscriber: every event published after it has returned is delivered (EVENTBUS-SUBSCRIBE-001).
+// Its cost does not depend on how much is replayed.
 //
-// The end of ctx is the abort signal: it does what Subscription.Abort does, soon. Subscribe fails with
-// a *SubscriberLimitError if the bus is full and with a *ConfigError if o.MaxQueued is negative. On a closed bus it returns
-// a subscription that has ended, and no error.
+// When ctx ends, the subscription is aborted asynchronously, as by Subscription.Abort. Subscribe fails with a
+// *SubscriberLimitError if the bus is full and with a *ConfigError if o.MaxQueued is negative. On a closed bus it
+// returns a subscription that has ended, and no error.
 func (b *Bus) Subscribe(ctx context.Context, o Options) (*Subscription, error) {
 	if o.MaxQueued < 0 {
 		return nil, &ConfigError{Field: "MaxQueued", Found: int64(o.MaxQueued), Min: 0, Max: math.MaxInt}

@@ -7,12 +7,10 @@ import (
 	"sync/atomic"
 )
 
-// Subscription is one subscriber's queue and position (EVENTBUS-SUBSCRIBE-006). All its methods may be called by any number of
-// goroutines.
+// Subscription is one subscriber's queue and position (EVENTBUS-SUBSCRIBE-006). It is safe for concurrent use.
 //
-// What is buffered is a range of places of the bus, from pos to the newest or, once detached, to end, with synthetic frames
-// in front of some of them. A consumer takes the next place by moving pos, without a lock unless there is a frame, a new
-// chunk or nothing in front of it.
+// Its buffer is a range of positions in the bus, up to the newest event or, once detached, up to a fixed end, with synthetic frames
+// before some of them. Taking an event needs no lock, unless a synthetic frame or a new chunk comes next or the buffer is empty.
 type Subscription struct {
 	bus *Bus
 	// pos is the place to be taken next, with the bit heldOff while consumers must not move it.
@@ -144,14 +142,15 @@ func (s *Subscription) takeOff(after *aftermath) {
 	b.release()
 }
 
-// Abort ends the subscription at once: what is buffered is dropped, a parked Next returns, the slot is free. It does nothing
-// to a subscription that was aborted, closed or evicted, or whose bus was closed (EVENTBUS-ABORT-004, EVENTBUS-EVICT-006).
+// Abort ends the subscription immediately: buffered frames are dropped, a blocked Next returns, and the subscriber slot is freed. It
+// has no effect on a subscription that was aborted, closed or evicted, or whose bus was closed (EVENTBUS-ABORT-004,
+// EVENTBUS-EVICT-006).
 //
 // EVENTBUS-ABORT-001, EVENTBUS-ABORT-002
 func (s *Subscription) Abort() { s.leave(true) }
 
-// Close frees the slot and ends the subscription, as leaving a loop over it does. What is buffered can still be taken
-// (EVENTBUS-ABORT-006). It may be called again.
+// Close frees the slot and ends the subscription, as leaving a loop over it does. Buffered frames can still be taken
+// (EVENTBUS-ABORT-006). Close is idempotent.
 //
 // EVENTBUS-ABORT-005
 func (s *Subscription) Close() { s.leave(false) }
@@ -178,21 +177,21 @@ func (s *Subscription) leave(drop bool) {
 	after.run()
 }
 
-// Ended says that nothing is buffered and nothing will come.
+// Ended reports whether the subscription has ended and its buffer is empty.
 func (s *Subscription) Ended() bool {
 	s.bus.mu.Lock()
 	defer s.bus.mu.Unlock()
 	return s.detached && len(s.marks) == 0 && s.place() >= s.end
 }
 
-// Waiting says that a Next is parked: the next event is handed to it directly (EVENTBUS-QUEUE-003).
+// Waiting reports whether a call of Next is blocked: the next event is handed to it directly (EVENTBUS-QUEUE-003).
 func (s *Subscription) Waiting() bool {
 	s.bus.mu.Lock()
 	defer s.bus.mu.Unlock()
 	return !s.waiters.empty()
 }
 
-// All yields what Next returns until the subscription ends or ctx does. Leaving the loop, in whichever way, is Close.
+// All yields the results of Next until the subscription or ctx ends. Leaving the loop in any way closes the subscription.
 func (s *Subscription) All(ctx context.Context) iter.Seq[*Event] {
 	return func(yield func(*Event) bool) {
 		defer s.Close()

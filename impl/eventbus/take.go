@@ -131,9 +131,8 @@ func (s *Subscription) letGo() {
 	s.bus.release()
 }
 
-// Next returns the next frame, and waits for it if none is buffered. Several calls that wait are served in the order in which
-// they were made. It fails with ErrEnded, for ever, once nothing will come, and with the error of ctx once ctx has ended,
-// which takes nothing from the subscription.
+// Next returns the next frame, blocking if none is buffered. Blocked calls are served in order. Once the subscription has ended and is
+// empty, Next always returns ErrEnded. If ctx ends, Next returns its error and consumes no frame.
 func (s *Subscription) Next(ctx context.Context) (*Event, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err

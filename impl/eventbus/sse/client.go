@@ -15,8 +15,8 @@ import (
 	"time"
 )
 
-// Client reads one event stream and connects again when it ends or breaks. It holds where it is, so that ranging again
-// goes on there. Its methods may be called from many goroutines, but only one loop reads at a time.
+// Client reads one event stream and reconnects when it ends or fails. It remembers its position, so a new loop resumes
+// there. It is safe for concurrent use, but only one loop may read at a time.
 type Client struct {
 	cfg  ClientConfig
 	http *http.Client
@@ -33,13 +33,13 @@ type Client struct {
 	queued bool // and maxQueued may be asked for
 }
 
-// State is what a client does.
+// State is a client's connection state.
 type State int
 
 // The states.
 const (
-	Connecting State = iota // it was not ranged over yet, or it is between two connections, or making one
-	Open                    // the head of a stream is in
+	Connecting State = iota // not yet started, connecting, or waiting to reconnect
+	Open                    // the response headers of a stream have arrived
 	Closed                  // the loop has ended
 )
 
@@ -56,7 +56,7 @@ func (s State) String() string {
 	return fmt.Sprintf("State(%d)", int(s))
 }
 
-// State returns what the client does (EVENTBUS-WHATWG-036).
+// State returns the connection state (EVENTBUS-WHATWG-036).
 func (c *Client) State() State { return State(c.state.Load()) }
 
 // NewClient returns a client, or the error of [ClientConfig.Validate]. It connects when it is ranged over.
@@ -86,35 +86,36 @@ func NewClient(cfg ClientConfig) (*Client, error) {
 	return c, nil
 }
 
-// LastEventID returns what the next connection resumes after; empty: it does not. It moves when the loop asks for the next
-// message, so that one whose handling failed comes again (EVENTBUS-HTTP-012).
+// LastEventID returns the id after which the next connection resumes, or "" if there is none. It advances when the loop
+// asks for the next message, so a message whose handling failed is delivered again (EVENTBUS-HTTP-012).
 func (c *Client) LastEventID() string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.last
 }
 
-// SetLastEventID sets what the next connection resumes after, and the epoch of it, empty if it is unknown. It is for a
-// reader that was told to load its state anew: the state says where it ends.
+// SetLastEventID sets the id after which the next connection resumes, and its epoch, which is empty if unknown. Use it
+// after a resync, with the id at which the reloaded state ends.
 func (c *Client) SetLastEventID(id, epoch string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.last, c.epoch = id, epoch
 }
 
-// Epoch returns the epoch that the server named last, or the one that was set; empty: none.
+// Epoch returns the epoch that the server last sent or the caller set, or "" if there is none.
 func (c *Client) Epoch() string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.epoch
 }
 
-// Messages reads any event stream. Each message is the loop's own. The last event id moves by the standard.
+// Messages reads any event stream. The caller owns each message. The last event id is updated as the standard
+// specifies.
 //
-// The loop ends without an error if the server says with status 204 that there will be nothing more. It ends with an
-// error, which comes with an empty message, if ctx is done, if there is one of [StatusError], [ContentTypeError],
-// [RedirectError], [LimitError] or [FailuresError], or with [ErrBusy]. Everything else means another connection: after
-// what the server asked for, or [ClientConfig.Retry], or longer while connections fail.
+// The loop ends without an error if the server responds with status 204. It ends with an error and an empty message if
+// ctx is done, or on a [StatusError], [ContentTypeError], [RedirectError], [LimitError], [FailuresError] or [ErrBusy].
+// In all other cases the client reconnects, after the delay that the server requested or [ClientConfig.Retry], with
+// backoff while connections fail.
 func (c *Client) Messages(ctx context.Context) iter.Seq2[Message, error] {
 	return func(yield func(Message, error) bool) {
 		on := func(m Message) bool {
@@ -131,9 +132,10 @@ func (c *Client) Messages(ctx context.Context) iter.Seq2[Message, error] {
 	}
 }
 
-// Events reads the stream of a bus. Frames that are no envelopes are skipped (EVENTBUS-SSE-013); id and event lines count
-// for nothing (EVENTBUS-SSE-011). It resumes after the largest id it gave out (EVENTBUS-HTTP-011), which starts again from 0
-// when the server names another epoch than before: ids of two epochs cannot be compared. It ends as [Client.Messages] does.
+// Events reads the stream of a bus. Frames that are not envelopes are skipped (EVENTBUS-SSE-013), and id and event
+// lines are ignored (EVENTBUS-SSE-011). It resumes after the largest id that it has yielded (EVENTBUS-HTTP-011). That
+// id is reset to 0 when the server's epoch changes, because ids of different epochs are not comparable. It ends as
+// [Client.Messages] does.
 func (c *Client) Events(ctx context.Context) iter.Seq2[Envelope, error] {
 	return func(yield func(Envelope, error) bool) {
 		if last := c.LastEventID(); last != "" {

@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// The values that zero fields of a [ClientConfig] stand for.
+// Defaults for the zero fields of a [ClientConfig].
 const (
 	DefaultRetry          = 3 * time.Second
 	DefaultMaxRetry       = time.Hour
@@ -18,24 +18,26 @@ const (
 	DefaultMaxRedirects   = 10
 )
 
-// ClientConfig says what a client reads and how it reconnects. Only URL is needed.
+// ClientConfig says what a client reads and how it reconnects. Only URL is required.
 type ClientConfig struct {
 	// URL is the address of the stream, http or https.
 	URL string
-	// HTTP makes the requests, and bounds redirects by itself if it has CheckRedirect. Its Timeout must be 0, for it would
-	// bound the whole stream. Nil means a client that asks for nothing compressed and takes at most 64 KiB of headers.
+	// HTTP sends the requests. If it has a CheckRedirect, that limits redirects. Its Timeout must be 0, since it would
+	// apply to the whole stream. Nil means a client that does not request compression and accepts at most 64 KiB of
+	// headers.
 	HTTP *http.Client
-	// Header is sent with every request, also to where a redirect leads; net/http holds Authorization and Cookie back from
-	// other hosts, and nothing else.
+	// Header is sent with every request, including redirected ones. net/http withholds only Authorization and Cookie
+	// from other hosts.
 	Header http.Header
-	// LastEventID is what the first request resumes after; empty: it does not. For [Client.Events] it is a decimal number.
+	// LastEventID is the id after which the first request resumes; empty means none. For [Client.Events] it is a
+	// decimal number.
 	LastEventID string
 	// Epoch is the epoch of that id; empty: unknown. Only [Client.Events] sends it, and only with an id.
 	Epoch string
-	// MaxQueued is the number of frames that the server is asked to hold, 16 to 2048; 0: it is not asked. It is asked
-	// only if the document at Capabilities lists slow_client_warning (EVENTBUS-HTTP-013).
+	// MaxQueued is the queue size to request from the server, 16 to 2048; 0 requests none. It is sent only if the
+	// document at Capabilities lists slow_client_warning (EVENTBUS-HTTP-013).
 	MaxQueued int
-	// Capabilities is the address of that document. Needed with MaxQueued.
+	// Capabilities is the URL of the server's capabilities document. It is required with MaxQueued.
 	Capabilities string
 	// Limits bounds a line and an event.
 	Limits Limits
@@ -44,25 +46,27 @@ type ClientConfig struct {
 	Retry time.Duration
 	// MaxRetry is the longest wait that the server may ask for. 0 means [DefaultMaxRetry].
 	MaxRetry time.Duration
-	// MaxBackoff bounds the wait after connections that failed or brought nothing, which doubles each time from Retry, or
-	// what the server asked for, on. 0 means [DefaultMaxBackoff].
+	// MaxBackoff caps the delay after connections that failed or delivered nothing. The delay starts at Retry, or the
+	// server's value, and doubles each time. 0 means [DefaultMaxBackoff].
 	MaxBackoff time.Duration
-	// MaxFailures is how many such connections in a row end the reading. 0: none do.
+	// MaxFailures is the number of consecutive such connections that ends the loop. 0 means no limit.
 	MaxFailures int
 	// MaxRedirects is how many redirects one connection may take. 0 means [DefaultMaxRedirects].
 	MaxRedirects int
-	// ConnectTimeout is how long the head of an answer may take. 0 means [DefaultConnectTimeout]. Negative: for ever.
+	// ConnectTimeout limits the wait for the response headers. 0 means [DefaultConnectTimeout], and a negative value no
+	// limit.
 	ConnectTimeout time.Duration
-	// Idle is how long a stream may bring no octet before it is taken for dead; the time that the loop takes over a message
-	// does not count. 0: for ever.
+	// Idle is how long a stream may deliver no bytes before it is considered dead. Time spent in the loop body does not
+	// count. 0 means no limit.
 	Idle time.Duration
-	// Jitter draws from [0,1) the part by which a wait is longer, of a quarter of it. Nil means a random one.
+	// Jitter returns a number in [0,1); each delay is extended by that fraction of a quarter of its length. Nil means a
+	// random number.
 	Jitter func() float64
-	// Logger gets reconnections (debug) and frames that are no envelopes (warn). Nil: nothing.
+	// Logger logs reconnections (debug) and frames that are not envelopes (warn). Nil disables logging.
 	Logger *slog.Logger
 }
 
-// AddressError says which address of a configuration is bad.
+// AddressError reports an invalid URL in a configuration.
 type AddressError struct {
 	Field, Found string
 	Cause        error

@@ -6,16 +6,16 @@ import (
 	"time"
 )
 
-// ErrBusy says that a client is read by two loops at once.
+// ErrBusy reports that another loop is already reading from the client.
 var ErrBusy = errors.New("sse read: the client is being read already")
 
-// StatusError is an answer that is neither a stream nor the end of one. It ends the reading: a client that is ranged over
-// again tries again.
+// StatusError reports a response status that neither starts nor ends a stream. It ends the loop; a new loop tries
+// again.
 type StatusError struct {
 	Status int
-	// RetryAfter is what the answer says, in whole seconds; 0 if it does not.
+	// RetryAfter is the response's Retry-After, in whole seconds, or 0 if it has none.
 	RetryAfter time.Duration
-	// Body is the start of what it says, at most 512 octets.
+	// Body is the start of the response body, at most 512 bytes.
 	Body string
 }
 
@@ -24,7 +24,7 @@ func (e *StatusError) Error() string {
 	return fmt.Sprintf("sse read: status %d, want 200: %q", e.Status, short(e.Body))
 }
 
-// ContentTypeError is an answer with status 200 that is not an event stream. It ends the reading.
+// ContentTypeError reports a 200 response that is not an event stream. It ends the loop.
 type ContentTypeError struct{ Found string }
 
 // Error names the type.
@@ -32,7 +32,7 @@ func (e *ContentTypeError) Error() string {
 	return fmt.Sprintf("sse read: content type %q, want text/event-stream", short(e.Found))
 }
 
-// RedirectError is one redirect too many. It ends the reading.
+// RedirectError reports too many redirects. It ends the loop.
 type RedirectError struct {
 	Limit int
 	To    string
@@ -43,10 +43,10 @@ func (e *RedirectError) Error() string {
 	return fmt.Sprintf("sse read: more than %d redirects, the last to %q", e.Limit, short(e.To))
 }
 
-// FailuresError says that as many connections in a row failed as are allowed.
+// FailuresError reports that ClientConfig.MaxFailures consecutive connections failed.
 type FailuresError struct {
 	Limit int
-	Last  error // why the last one did
+	Last  error // the last failure
 }
 
 // Error names the limit and the last failure.

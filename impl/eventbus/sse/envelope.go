@@ -9,11 +9,11 @@ import (
 	"unicode/utf8"
 )
 
-// Envelope is one event of a bus as it came over the wire. It converts to an Event of package reducer.
+// Envelope is one event of a bus as received. It converts to an Event of package reducer.
 type Envelope struct {
 	// ID is 0 for an event that has none.
 	ID int64
-	// Type is any text.
+	// Type is the event's type, an arbitrary string.
 	Type string
 	// Data is the JSON of the data, or nil if it is absent.
 	Data json.RawMessage
@@ -27,7 +27,7 @@ type Envelope struct {
 
 // EnvelopeError says why the data of a message is not an envelope.
 type EnvelopeError struct {
-	Field string // the member at fault; empty for the whole
+	Field string // the invalid member; empty if the whole envelope is invalid
 	Want  string
 	Found string
 }
@@ -41,9 +41,9 @@ func (e *EnvelopeError) Error() string {
 	return fmt.Sprintf("sse envelope: %s is not %s: %s", what, e.Want, e.Found)
 }
 
-// DecodeEnvelope reads the data of a message. The envelope refers to data, which must not change. The error is an
-// *EnvelopeError: data is one JSON object with v of 1, a type that is a string, and an id, if it is present, that is an
-// integer from 1 to 2^53-1. Everything else in it is free.
+// DecodeEnvelope decodes the data of a message. The envelope refers to data, which must not be modified. data must be
+// one JSON object with v equal to 1, a string type and, optionally, an integer id from 1 to 2^53-1; otherwise the error
+// is an *EnvelopeError. Other members are not validated.
 func DecodeEnvelope(data []byte) (Envelope, error) {
 	// EVENTBUS-SSE-013
 	if !json.Valid(data) {

@@ -8,12 +8,12 @@ import (
 	"github.com/assay/assay/impl/eventbus"
 )
 
-// AppendFrame appends an event of a bus as a frame: an id line if it has an id, its type, its whole JSON on one data line,
-// and a blank line. now is the time of writing, which a synthetic event gets as its timestamp.
+// AppendFrame appends an event of a bus as a frame: an id line if it has an id, its type, its whole JSON on one data
+// line, and a blank line. now is the time of writing, which a synthetic event gets as its timestamp.
 //
-// JSON escapes every line end in a text, so that no text can end the data line. On the event line, CR, LF and what is not
-// UTF-8 in a type become U+FFFD; the type in the JSON is what counts. The error is that of [eventbus.Event.AppendJSON];
-// dst is then returned as it was.
+// JSON escapes every line ending in a string, so no string can end the data line. On the event line, CR, LF and invalid
+// UTF-8 in a type become U+FFFD; the type in the JSON is authoritative. The error is that of
+// [eventbus.Event.AppendJSON]; dst is then returned unchanged.
 func AppendFrame(dst []byte, e *eventbus.Event, now time.Time) ([]byte, error) {
 	start := len(dst)
 	// EVENTBUS-SSE-001

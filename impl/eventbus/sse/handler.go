@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/impl/eventbus"
 )
 
-// Snapshot is what a session_snapshot frame tells (EVENTBUS-HTTP-008).
+// Snapshot is the content of a session_snapshot frame (EVENTBUS-HTTP-008).
 type Snapshot struct {
 	SessionID string `json:"sessionId"`
 	// CurrentModelID and CurrentApprovalMode are null when nil.
@@ -19,30 +19,31 @@ type Snapshot struct {
 	RecordingDegraded   bool    `json:"recordingDegraded"`
 }
 
-// Config says how a handler serves a bus. The zero value works.
+// Config configures a Handler. The zero value is valid.
 type Config struct {
 	// Heartbeat is how long a stream is idle before it gets a comment. 0 means 15 s in the later dialect
-	// (EVENTBUS-SSE-007) and none in the seed. Negative: none.
+	// (EVENTBUS-SSE-007) and none in the seed dialect. Negative: none.
 	Heartbeat time.Duration
-	// WriteTimeout is how long one write may take before the peer is given up. 0 means [DefaultWriteTimeout]. Negative:
-	// for ever.
+	// WriteTimeout is how long one write may take before the peer is disconnected. 0 means [DefaultWriteTimeout]. A
+	// negative value means no limit.
 	WriteTimeout time.Duration
-	// WriterIdle is how long a stream goes without a write before its reader is evicted (EVENTBUS-SSE-008). 0: for ever.
-	// Heart-beats are writes. At least 1 ms otherwise. Of the later dialect; the seed takes no notice of it.
+	// WriterIdle is how long a stream may go without a write, heart-beats included, before its reader is evicted
+	// (EVENTBUS-SSE-008). 0 means no limit; any other value must be at least 1 ms. The seed dialect ignores it.
 	WriterIdle time.Duration
-	// Snapshot tells what ?snapshot=1 asks for, in the later dialect. Nil: it is ignored. It is called once the stream is
-	// subscribed.
+	// Snapshot provides the snapshot for ?snapshot=1 in the later dialect. If it is nil, the parameter is ignored. It
+	// is called after the stream has subscribed.
 	Snapshot func() Snapshot
-	// Gate, if it is not nil, is held for reading while a stream takes an event that waits for it. Who holds it for writing
-	// and publishes several events shows them to all readers in one go: none makes room meanwhile.
+	// Gate, if not nil, is read-locked while a stream takes a buffered event. Write-lock it to publish several events
+	// as one burst: no reader drains its queue in between.
 	Gate *sync.RWMutex
-	// Now stamps synthetic frames. Nil means [time.Now].
+	// Now provides the timestamps of synthetic frames. Nil means [time.Now].
 	Now func() time.Time
-	// Logger gets what a request was not granted (warn) and how streams ended early (debug). Nil: nothing.
+	// Logger logs the parts of a request that were not honoured (warn) and streams that ended early (debug). Nil
+	// disables logging.
 	Logger *slog.Logger
 }
 
-// The times that zero values stand for.
+// Defaults for the zero durations of a [Config].
 const (
 	DefaultHeartbeat    = 15 * time.Second
 	DefaultWriteTimeout = 30 * time.Second
@@ -87,8 +88,8 @@ func NewHandler(bus *eventbus.Bus, cfg Config) (*Handler, error) {
 	return &Handler{bus: bus, cfg: cfg}, nil
 }
 
-// ServeHTTP streams the events of the bus, until the bus ends the subscription, or the peer goes or takes nothing. HEAD
-// gets the headers of a stream; other methods than GET are refused with 405.
+// ServeHTTP streams the events of the bus, until the bus ends the subscription, or the peer disconnects or stops
+// reading. HEAD gets the headers of a stream; any other method except GET is rejected with 405.
 func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if r.Method != http.MethodGet && r.Method != http.MethodHead {
 		w.Header().Set("Allow", "GET, HEAD")

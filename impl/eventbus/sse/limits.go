@@ -2,8 +2,8 @@ package sse
 
 import "fmt"
 
-// The limits that zero values stand for. A reader that gets no end of a line or of an event gives up after 16 MiB
-// (EVENTBUS-SSE-015, counted here in octets as they arrive).
+// Default limits. A reader gives up on an unterminated line or event after 16 MiB (EVENTBUS-SSE-015, counted here in
+// bytes received).
 const (
 	DefaultMaxLine  = 1 << 24
 	DefaultMaxEvent = 1 << 24
@@ -11,11 +11,11 @@ const (
 
 // Limits bounds what a [Parser] holds. The zero value means the defaults.
 type Limits struct {
-	// MaxLine is the largest number of octets in a line, without its end. A byte order mark counts. 0 means
+	// MaxLine is the largest number of bytes in a line, without its end. A byte order mark counts. 0 means
 	// [DefaultMaxLine].
 	MaxLine int
-	// MaxEvent is the largest number of octets in the lines of one event, with one octet for the end of each; comments
-	// and the blank line do not count. 0 means [DefaultMaxEvent]. An octet that is not UTF-8 may take three octets of
+	// MaxEvent is the largest number of bytes in the lines of one event, with one byte for the end of each; comments
+	// and the blank line do not count. 0 means [DefaultMaxEvent]. A byte that is not UTF-8 may take three bytes of
 	// memory.
 	MaxEvent int
 }
@@ -54,17 +54,18 @@ func (e *ConfigError) Error() string {
 	return fmt.Sprintf("sse config: %s is %d, want %d to %d", e.Field, e.Found, e.Min, e.Max)
 }
 
-// LimitError says that a stream has a line or an event larger than a reader allows. It ends the reading.
+// LimitError reports a line or event that exceeds the reader's limit. It ends the reading.
 type LimitError struct {
 	// What is "line" or "event".
 	What string
-	// Limit is the number of octets allowed; the octet after them was found.
+	// Limit is the number of bytes allowed.
 	Limit int64
-	// Offset is the position of that octet in the stream, from 0. It does not depend on how the stream was cut.
+	// Offset is the position in the stream, from 0, of the first byte over the limit. It does not depend on chunk
+	// boundaries.
 	Offset int64
 }
 
-// Error names the limit and where it was passed.
+// Error names the limit and where it was exceeded.
 func (e *LimitError) Error() string {
 	return fmt.Sprintf("sse parse: %s is longer than %d octets at octet %d", e.What, e.Limit, e.Offset)
 }

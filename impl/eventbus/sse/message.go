@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// UnwritableError says that a message has text that no event stream can carry.
+// UnwritableError reports a message field that an event stream cannot represent.
 type UnwritableError struct {
 	Field string // "id" or "event"
 	Found string
@@ -19,7 +19,8 @@ func (e *UnwritableError) Error() string {
 
 // AppendMessage appends m to dst: an id line unless the id is empty, an event line unless the type is empty or
 // "message", the lines of its data, and a blank line. A reader gets the same message back, with each CRLF and CR of the
-// data as LF. The error is an *UnwritableError: an id has no CR, LF or NUL, a type no CR or LF.
+// data as LF. The error is an *UnwritableError: an id must not contain CR, LF or NUL, and a type must not contain CR or
+// LF.
 func AppendMessage(dst []byte, m Message) ([]byte, error) {
 	if strings.ContainsAny(m.ID, "\r\n\x00") {
 		return dst, &UnwritableError{Field: "id", Found: m.ID}

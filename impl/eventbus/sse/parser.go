@@ -17,8 +17,8 @@ type Message struct {
 	Data []byte
 }
 
-// Parser turns the octets of an event stream into messages, by the rules of the WHATWG standard, whatever the chunks in
-// which they come (EVENTBUS-WHATWG-004). It does no I/O. The zero value is a parser with the default limits; it must not be copied.
+// Parser turns the bytes of an event stream into messages, by the rules of the WHATWG standard, regardless of chunk boundaries
+// (EVENTBUS-WHATWG-004). It does no I/O. The zero value is a parser with the default limits; it must not be copied.
 type Parser struct {
 	limits Limits
 
@@ -48,8 +48,8 @@ type Parser struct {
 	kinds map[string]string
 }
 
-// NewParser returns a parser. lastEventID is what the events have until an id line says otherwise: empty for a first
-// connection, and the last event id for one that goes on after it.
+// NewParser returns a parser. lastEventID is the id of events until an id line changes it: empty for a first connection, and the last
+// event id for a reconnection.
 func NewParser(limits Limits, lastEventID string) (*Parser, error) {
 	if err := limits.Validate(); err != nil {
 		return nil, err
@@ -57,8 +57,8 @@ func NewParser(limits Limits, lastEventID string) (*Parser, error) {
 	return &Parser{limits: limits, id: lastEventID, last: lastEventID}, nil
 }
 
-// Feed gives the parser the next octets of the stream. It keeps a reference to chunk until Next has returned false.
-// Nothing is lost if Next was not called until then: what it did not read is kept, at the cost of a copy.
+// Feed gives the parser the next bytes of the stream. It keeps a reference to chunk until Next has returned false. If Feed is called
+// again before that, the unread bytes are copied and nothing is lost.
 func (p *Parser) Feed(chunk []byte) {
 	if p.err != nil {
 		return
@@ -70,8 +70,8 @@ func (p *Parser) Feed(chunk []byte) {
 	p.chunk, p.at, p.lf = chunk, 0, -1
 }
 
-// Next returns the next message of what was fed. It returns false if the octets do not complete one, or after a limit
-// was passed: see [Parser.Err]. An event that was not completed when the stream ends is not one (EVENTBUS-WHATWG-016).
+// Next returns the next message. It returns false if the bytes fed so far do not complete one, or after a limit was exceeded; see
+// [Parser.Err]. An event that is incomplete at the end of the stream is discarded (EVENTBUS-WHATWG-016).
 func (p *Parser) Next() (Message, bool) {
 	if p.limits.MaxLine == 0 || p.limits.MaxEvent == 0 {
 		p.limits = p.limits.defaults()
@@ -105,11 +105,10 @@ func (p *Parser) Err() error {
 // without.
 func (p *Parser) LastEventID() string { return p.last }
 
-// Retry returns the reconnection time that the stream asked for last, at most [MaxRetry], and whether it did.
+// Retry returns the stream's latest reconnection time, capped at [MaxRetry], and whether the stream has set one.
 func (p *Parser) Retry() (time.Duration, bool) { return p.retry, p.asked }
 
-// Buffered returns how many octets of an unfinished line or event the parser holds, without what was not read of the
-// last chunk.
+// Buffered returns how many bytes of an unfinished line or event the parser holds, excluding the unread part of the last chunk.
 func (p *Parser) Buffered() int {
 	if !p.hasData {
 		return len(p.line)
@@ -313,7 +312,7 @@ func (p *Parser) intern(b []byte) string {
 	return s
 }
 
-// MaxRetry is the longest reconnection time that a parser reports; a larger number of milliseconds means this.
+// MaxRetry is the longest reconnection time that a parser reports; larger values are clamped to it.
 const MaxRetry = time.Duration(1<<63-1) / time.Millisecond * time.Millisecond
 
 // setRetry takes a retry line: digits of ASCII only, and at least one (EVENTBUS-WHATWG-023, EVENTBUS-WHATWG-024).

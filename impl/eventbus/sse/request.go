@@ -17,12 +17,13 @@ const (
 // maxID is the largest integer that JSON numbers hold exactly.
 const maxID = 1<<53 - 1
 
-// A Refusal is an answer of JSON instead of a stream. It is an error, and a handler that gives the answer.
+// A Refusal is a JSON error response sent instead of a stream. It is both an error and an HTTP handler that writes the
+// response.
 type Refusal struct {
 	Status  int
-	Code    string // for programs
-	Message string // for people
-	Limit   int    // 0: not told
+	Code    string // machine-readable
+	Message string // human-readable
+	Limit   int    // omitted if 0
 }
 
 // Error returns the code and the message.
@@ -47,7 +48,7 @@ func (e *Refusal) ServeHTTP(w http.ResponseWriter, _ *http.Request) {
 }
 
 // MaxQueued returns the maxQueued of a query, or 0 if it has none. The error is a *Refusal with status 400 and code
-// invalid_max_queued if it is not one decimal number from 16 to 2048; zeros in front are allowed (EVENTBUS-HTTP-004).
+// invalid_max_queued if it is not one decimal number from 16 to 2048; leading zeros are allowed (EVENTBUS-HTTP-004).
 func MaxQueued(rawQuery string) (int, error) {
 	values := parameter(rawQuery, "maxQueued")
 	if len(values) == 0 {
@@ -118,7 +119,7 @@ func cursor(h http.Header) (id int64, ok bool, bad string) {
 	return id, true, ""
 }
 
-// EpochHeader names the epoch of a bus, in requests and answers.
+// EpochHeader is the request and response header that carries a bus's epoch.
 const EpochHeader = "X-Qwen-Event-Epoch"
 
 // epoch returns the epoch of a request, empty if it is absent or bad; bad is then what was found.
