@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// A Call is an op of this side that is queued. Nobody has to wait for it.
+// A Call is a queued outgoing operation (op). Waiting for it is optional.
 type Call struct {
 	verb, obj string
 	id        string
@@ -24,14 +24,14 @@ func newCall(verb, obj string) *Call {
 	return &Call{verb: verb, obj: obj, durable: make(chan struct{}), done: make(chan struct{})}
 }
 
-// ID returns the id of the op, which it keeps for ever (SUBSTRATE-OUTBOX-003).
+// ID returns the id of the op, which never changes (SUBSTRATE-OUTBOX-003).
 func (c *Call) ID() string { return c.id }
 
-// Done is closed when it is known how the call has ended: for a send or a close when the other side has committed it, for an open or a req
-// when the answer has come.
+// Done returns a channel that is closed when the outcome is known: for a send or close, when the remote peer has committed it; for an
+// open or req, when the response has arrived.
 func (c *Call) Done() <-chan struct{} { return c.done }
 
-// Err returns how the call has ended: nil before Done is closed, and after a good end; an [*Error] otherwise.
+// Err returns an [*Error] if the call failed. It returns nil on success and before Done is closed.
 func (c *Call) Err() error {
 	select {
 	case <-c.done:
@@ -41,7 +41,8 @@ func (c *Call) Err() error {
 	}
 }
 
-// Body returns the answer to a req, when Done is closed: nil for none, for an end, and for all else.
+// Body returns the response to a req once Done is closed. It is nil for a response without a body, for an end, and for other kinds of
+// call.
 func (c *Call) Body() []byte {
 	select {
 	case <-c.done:

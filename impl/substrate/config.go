@@ -13,53 +13,53 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 )
 
-// A Config is what [Dial] and [NewListener] work with. It must not be changed after either.
+// A Config configures [Dial] and [NewListener]. It must not be changed after either call.
 type Config struct {
 	// ID is the id of this side: 1 to 64 characters of a-z, 0-9, ".", "_" and "-". It is required.
 	ID string
-	// Remote is, for Dial, the id that the other side must have (SUBSTRATE-RECONNECT-006). Empty: Dial waits for the first
-	// connection, and whoever answers it is bound.
+	// Remote is, for Dial, the id that the remote peer must have (SUBSTRATE-RECONNECT-006). If it is empty, Dial waits for the first
+	// connection and binds to the peer that answers.
 	Remote string
 	// Auth is [handshake.HMAC] or, deliberately, [handshake.None]. It is required (SUBSTRATE-AUTH-001).
 	Auth handshake.Auth
-	// Authorize is asked about each inbound operation. It is required; [engine.AllowAll] asks nothing (SUBSTRATE-AUTHZ-001).
+	// Authorize is called for each inbound operation. It is required; [engine.AllowAll] allows everything (SUBSTRATE-AUTHZ-001).
 	Authorize engine.Interceptor
 
 	// Seal and Sign are the suites offered for e2eSeal and e2eSign, the preferred one first. Empty: only "none". A body is sealed and
-	// then signed each time it is sent, and may grow by 56 KiB; stores keep it plain. Envelopes and frames without a body are not
+	// then signed each time it is sent, and may grow by 56 KiB; stores keep the plaintext. Envelopes and frames without a body are not
 	// covered. An error of a suite ends the connection and leaves the op queued. Suites are called concurrently. An edge (Relay)
-	// negotiates the names and carries bodies as they are.
+	// negotiates the names and carries bodies unchanged.
 	Seal, Sign handshake.Registry
 
-	// Where durable state lives. The first of these four that is there counts, the others are not touched. Without any it is in
-	// memory and not durable: after a restart nothing is known any more, and exactly-once is not claimed across one
+	// The next four fields select the durable storage. The first one that is set is used, and the others are ignored. If none is
+	// set, state is kept in memory: it is lost on restart, and exactly-once delivery is not guaranteed across one
 	// (SUBSTRATE-STORE-003).
 
-	// StorageFor returns the store of a peer. It is never closed (SUBSTRATE-STORE-002).
+	// StorageFor returns the store of a peer. This package never closes it (SUBSTRATE-STORE-002).
 	StorageFor func(peer string) (store.Store, error)
-	// Storage is the store of all peers. It is never closed.
+	// Storage is the store of all peers. This package never closes it.
 	Storage store.Store
-	// DBPathFor returns the path of the SQLite file of a peer, which is opened and closed here. Peers may share one.
+	// DBPathFor returns the path of the SQLite file of a peer, which this package opens and closes. Peers may share one.
 	DBPathFor func(peer string) (string, error)
-	// DBPath is the path of the SQLite file of all peers, which is opened and closed here.
+	// DBPath is the path of the SQLite file of all peers, which this package opens and closes.
 	DBPath string
 
-	// Journal keeps, for Dial, the outbox of a side whose inbox need not last: what a browser has. It goes with none of the four
-	// above and is never closed. AcceptQueue does not work with it (SUBSTRATE-JOURNAL-007).
+	// Journal stores, for Dial, the outbox of a side that needs no durable inbox, such as a browser. It cannot be combined with the
+	// four fields above, and this package never closes it. AcceptQueue does not work with it (SUBSTRATE-JOURNAL-007).
 	Journal *journal.Journal
-	// Feeds says, for Dial, that the other side is an edge that feeds from streams, which are resumed on every connection
+	// Feeds declares, for Dial, that the remote peer is an edge that delivers streams, which are resumed on every connection
 	// (SUBSTRATE-FEED-007).
 	Feeds bool
-	// Relay makes a listener an edge that keeps nothing itself (SUBSTRATE-RELAY-001). It goes with no storage.
+	// Relay makes a listener a stateless edge (SUBSTRATE-RELAY-001). It cannot be combined with any storage.
 	Relay *Relay
 
-	// Handler is who gets what the peers send. A nil function refuses what it would get.
+	// Handler receives the operations of remote peers. An operation whose function is nil is rejected.
 	Handler Handler
-	// Observe is told what happens. The zero value observes nothing.
+	// Observe receives logs, metrics, events and spans. The zero value discards them.
 	Observe observe.Bag
-	// Limits bound what is held for each peer. A zero field means its default.
+	// Limits bounds the resources of each peer. A zero field means its default.
 	Limits engine.Limits
-	// MaxPeers is how many peers a listener holds. 0: 4096. What one more peer sends is refused until one is released.
+	// MaxPeers limits the peers that a listener holds. 0 means 4096. Further peers are refused until one is released.
 	MaxPeers int
 
 	// Client and Header are for the requests of Dial. A nil Client is http.DefaultClient.
@@ -68,25 +68,25 @@ type Config struct {
 	// Backoff returns, for Dial, how long to wait before an attempt, from 0 to most. Nil: a uniformly random duration
 	// (SUBSTRATE-RECONNECT-007).
 	Backoff func(most time.Duration) time.Duration
-	// Origins are patterns of the hosts whose pages may connect to a listener, besides its own.
+	// Origins lists patterns of the hosts whose web pages may connect to a listener, besides its own.
 	Origins []string
 }
 
-// A Relay is what is behind an edge.
+// A Relay is the backend of an edge.
 type Relay struct {
-	// Sink gets what browsers send. It is required, and must know an op again for a week (SUBSTRATE-RELAY-007).
+	// Sink receives the ops that browsers send. It is required, and must recognise duplicates for a week (SUBSTRATE-RELAY-007).
 	Sink relay.Sink
-	// Feed has what browsers are to see. Nil: nothing.
+	// Feed provides the streams that browsers receive. It may be nil.
 	Feed relay.Feed
 }
 
 // defaultMaxPeers bounds a listener that anybody may come to under any name.
 const defaultMaxPeers = 4096
 
-// A ConfigError is a field of a [Config] that cannot be used, and what to do about it.
+// A ConfigError reports an invalid field of a [Config] and how to fix it.
 type ConfigError struct {
 	Field, Problem, Remedy string
-	Err                    error // of a part, if that is why
+	Err                    error // the underlying error, if any
 }
 
 // Error returns a one line description.
@@ -98,11 +98,11 @@ func (e *ConfigError) Error() string {
 	return text
 }
 
-// Unwrap returns what a part said.
+// Unwrap returns the underlying error.
 func (e *ConfigError) Unwrap() error { return e.Err }
 
-// Validate returns a [*ConfigError] that names the first field that cannot be used, or nil. Dial and NewListener call it before there is
-// any socket or file.
+// Validate returns a [*ConfigError] that names the first invalid field, or nil. Dial and NewListener call it before they open any
+// socket or file.
 func (c *Config) Validate() error {
 	if c.Auth == nil {
 		// SUBSTRATE-AUTH-001

@@ -10,11 +10,11 @@ import (
 	"github.com/assay/assay/impl/substrate/observe"
 )
 
-// Dial returns the peer at a URL, ws or wss, which is dialled until the peer is closed: one attempt at a time, without limit
-// (SUBSTRATE-RECONNECT-007). With Config.Remote Dial does not wait for a connection, and calls are queued until there is one. Without it
-// Dial waits for the first connection, to learn who is there; ctx bounds that, and nothing else.
+// Dial returns the peer at a ws or wss URL. It keeps reconnecting until the peer is closed, one attempt at a time
+// (SUBSTRATE-RECONNECT-007). If Config.Remote is set, Dial returns without waiting for a connection, and calls are queued until there
+// is one. Otherwise it waits for the first connection to learn the peer's id; ctx limits only that wait.
 //
-// The errors are [*ConfigError], those of the storage, and the cause of ctx.
+// The error is a [*ConfigError], a storage error, or the cause of ctx.
 func Dial(ctx context.Context, url string, c Config) (*Peer, error) {
 	if err := c.validateDial(url); err != nil {
 		return nil, err
@@ -152,8 +152,8 @@ func (p *Peer) hangUp() {
 	}
 }
 
-// Disconnect cuts the connection, as a network may. A side that dials does not dial again before Connect; the other side is called upon
-// by its peer.
+// Disconnect drops the connection, as a network failure would. A dialling side does not reconnect until Connect is called; on a
+// listening side, the remote peer may reconnect at any time.
 func (p *Peer) Disconnect() {
 	if !p.dials {
 		p.end(closeNormal)

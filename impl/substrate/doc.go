@@ -1,18 +1,18 @@
-// Package substrate is the substrate for Go programs: named, durable objects that two peers share over a WebSocket which may drop and
-// come back at any time. What one side queues, the other gets once and in order. Start with [Dial] and [NewListener].
+// Package substrate provides named, durable objects that two peers share over a WebSocket, which may drop and reconnect at any time.
+// Each operation (op) that one side queues reaches the other exactly once and in order. Start with [Dial] and [NewListener].
 //
-// One side listens, the others dial; after that they are alike. Either opens an object, a [Session] or a [Queue], and the other accepts it
-// by its [Handler]. On an [Object] either side sends messages, asks requests, and closes it. Whatever is called is written to the store
-// before it reaches the wire, waits there while there is no connection, and is sent again until the other side has it in its own store.
-// [Config] says where that is: in memory, in a SQLite file, or in a database of the host, where [Peer.Within] has the host's writes and the
-// substrate's committed together.
+// One side listens and the others dial; after that they are symmetric. Either side opens an object, a [Session] or a [Queue], and the
+// other accepts it in its [Handler]. Either side can then send messages and requests on the [Object], and close it. Every op is written
+// to the store before it is sent, waits there while there is no connection, and is resent until the other side has stored it. [Config]
+// selects the store: memory, a SQLite file, or the host application's database, where [Peer.Within] commits the application's writes
+// and the substrate's together.
 //
-// Two answers tell how far an op has come. [Object.Send] returns when the other side has committed the message, [Object.Req] when its
-// handler has answered; [Object.Enqueue] returns when this side has written it.
+// [Object.Enqueue] returns when this side has stored the message, [Object.Send] when the other side has committed it, and [Object.Req]
+// when the other side's handler has responded.
 //
-// An edge in front of a stream is a listener with [Config.Relay]; what dials it keeps its outbox in [Config.Journal], and follows streams
-// with [Config.Feeds].
+// An edge is a listener with [Config.Relay], which fronts a stream. Its clients keep their outbox in [Config.Journal] and follow
+// streams with [Config.Feeds].
 //
-// Each peer is driven by one goroutine that waits for its store and for nothing else. It gathers the calls and frames that have come
-// meanwhile into one transaction, so that many objects share the cost of one write to the disk.
+// Each peer is driven by one goroutine, which blocks only on its store. It batches the calls and frames that arrive meanwhile into one
+// transaction, so that many objects share the cost of one disk write.
 package substrate

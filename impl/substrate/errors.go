@@ -8,28 +8,28 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// ErrClosed is what calls fail with when the peer has been closed or released. What they have queued in a durable store is sent by the
-// next one that goes on with it.
+// ErrClosed is the error of calls on a peer that has been closed or released. Ops already queued in a durable store are sent by the
+// next Peer that uses the store.
 var ErrClosed = errors.New("the peer is closed")
 
-// ErrEnd is returned by a handler of requests to answer with an end, which has no body (SUBSTRATE-VERB-003).
+// ErrEnd is returned by a request handler to respond with an end, which has no body (SUBSTRATE-VERB-003).
 var ErrEnd = errors.New("end of answer")
 
-// ErrRetry is returned by a handler, perhaps wrapped with a cause, that could not do now what it has to: it is called again after a second
-// with the same op, and the ops behind that wait.
+// ErrRetry is returned, possibly wrapped, by a handler after a temporary failure. The handler is called again with the same op after a
+// second, and later ops wait.
 var ErrRetry = errors.New("to be tried again")
 
-// An Error is a call that did not come to a good end.
+// An Error describes a failed call.
 type Error struct {
 	Verb string // open, send, req, close, accept, reject, follow or take
-	Obj  string // empty if it is no address (SUBSTRATE-ADDR-003)
+	Obj  string // empty if the address is invalid (SUBSTRATE-ADDR-003)
 	ID   string // of the op; empty if there is none
-	// Code is why: one of package wire or engine, or one that the peer chose. Empty: Err is all there is.
+	// Code is the reason: a code of package wire or engine, or one that the peer chose. If it is empty, see Err.
 	Code, Msg string
-	// Remote says that the peer, or the lack of an answer from it, has ended the call; otherwise nothing was queued.
+	// Remote reports that the peer, or the lack of a response from it, ended the call; otherwise nothing was queued.
 	Remote    bool
-	Retryable bool // it may go well later (SUBSTRATE-FINALITY-007)
-	// Unknown says that the op may be, or become, effective nevertheless: it stays queued, or was sent.
+	Retryable bool // a retry may succeed (SUBSTRATE-FINALITY-007)
+	// Unknown reports that the op may still take effect, or may already have: it is still queued, or was sent.
 	Unknown bool
 	Err     error
 }
@@ -55,7 +55,7 @@ func (e *Error) Error() string {
 	return text
 }
 
-// Unwrap returns what has caused e.
+// Unwrap returns the underlying error.
 func (e *Error) Unwrap() error { return e.Err }
 
 // failed says how a call failed before it was queued.
@@ -76,10 +76,10 @@ func failed(verb, obj string, err error) *Error {
 	return e
 }
 
-// A Failure is returned by a handler to choose what the peer is told. Of any other error the peer learns no more than app_error.
+// A Failure is returned by a handler to choose the error that the peer receives. For any other error the peer receives only app_error.
 type Failure struct {
 	Code string // 1 to 64 characters of a-z, 0-9 and "_"
-	Msg  string // for people, at most 256 octets
+	Msg  string // human-readable, at most 256 bytes
 }
 
 // Error returns a one line description.

@@ -9,70 +9,70 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 )
 
-// A Handler is who gets what the peers send. Its functions are called in goroutines: for one object of one peer one at a time, in the
-// order in which the peer has queued; for different objects side by side. Their context ends when the peer is closed or released.
+// A Handler receives the operations of remote peers. Its functions run on separate goroutines: one at a time and in queue order for one
+// object of one peer, and concurrently for different objects. Their context ends when the peer is closed or released.
 //
-// When a function returns, the op is done with, and this is written down. If the process ends before that, the op is handed over again,
-// with Redelivered set (SUBSTRATE-DEDUPE-008); so it is, too, when a function returns an error after its context has ended. Who needs an
-// op to take effect once even then writes what it does and that it is done in one transaction, see [Peer.Within].
+// When a function returns, the op is recorded as handled. If the process ends before that, or the function returns an error after its
+// context has ended, the op is delivered again with Redelivered set (SUBSTRATE-DEDUPE-008). For an op to take effect exactly once even
+// then, write its effects and mark it handled in one transaction; see [Peer.Within].
 type Handler struct {
-	// Open decides about an object that the peer opens. It, or somebody later, calls one of the methods of Opening. Nil: the object is
-	// rejected with unsupported.
+	// Open is called when the peer opens an object. A method of Opening must be called to accept or reject it, either during the call
+	// or later. If Open is nil, the object is rejected with unsupported.
 	Open func(ctx context.Context, o *Opening)
-	// Send gets a message. An error is told to the peer as an answer, see [Failure]. Nil: the answer is unsupported.
+	// Send handles a message. An error is sent to the peer as the response; see [Failure]. If Send is nil, the response is unsupported.
 	Send func(ctx context.Context, m *Message) error
-	// Req gets a request and returns the answer: a body, nil for none; [ErrEnd]; or an error, see [Failure]. Nil: the answer is
-	// unsupported.
+	// Req handles a request and returns the response: a body, which may be nil; [ErrEnd]; or an error, see [Failure]. If Req is nil,
+	// the response is unsupported.
 	Req func(ctx context.Context, r *Request) ([]byte, error)
-	// Closed is told that an object has come to its end: by a close of the peer, after all that came before it was handed over; by one
-	// of this side; or by a code of object scope.
+	// Closed is called when an object ends: by the peer's close, after all earlier ops were delivered; by a local close; or by an error
+	// code that applies to the whole object.
 	Closed func(p *Peer, obj, code string)
-	// Event is told of events, in order. One that is too slow for them misses some.
+	// Event receives events in order. If it is too slow, some are dropped.
 	Event func(e Event)
 }
 
-// An Event is something that a host may want to act upon: the events of package observe, and those of this package.
+// An Event is a notification that the application may act on: an event of package observe or of this package.
 type Event = observe.Event
 
 // Events of this package.
 const (
-	EventReady = "link/ready" // a connection of the peer is ready: peer, conn
-	EventEnded = "link/ended" // it has ended: peer, conn, code of the close if there was one, err
+	EventReady = "link/ready" // a connection is ready; fields: peer, conn
+	EventEnded = "link/ended" // a connection has ended; fields: peer, conn, the close code if there was one, err
 )
 
 // An Opening is an object that the peer wants to open.
 type Opening struct {
 	Peer        *Peer
 	Object      *Object
-	ID          string // unique within the ops of the peer
-	Redelivered bool   // it was handed over before, in another process
+	ID          string // unique among the peer's ops
+	Redelivered bool   // it was delivered before, in another process
 	delivery    engine.Delivery
 
 	Kind string // session or queue
-	Cap  []byte // the token that the peer gave for the gate; nil: none (SUBSTRATE-AUTHZ-010)
+	Cap  []byte // the peer's capability token, for authorization; nil if none (SUBSTRATE-AUTHZ-010)
 }
 
-// A Message is a send of the peer.
+// A Message is a send op received from the peer.
 type Message struct {
 	Peer        *Peer
 	Object      *Object
-	ID          string // unique within the ops of the peer
-	Redelivered bool   // it was handed over before, in another process
+	ID          string // unique among the peer's ops
+	Redelivered bool   // it was delivered before, in another process
 	delivery    engine.Delivery
 
-	Body []byte // nil: none; empty and not nil: one of no octets (SUBSTRATE-WIRE-004)
-	// Kind is send, or what else an edge has fed.
+	Body []byte // nil if absent; empty but not nil if it has zero bytes (SUBSTRATE-WIRE-004)
+	// Kind is send, or another kind of op from an edge's feed.
 	Kind string
-	Seq  uint64 // of the object; from a feed, of its stream
+	Seq  uint64 // sequence number in the object or, for a feed, in its stream
 	Feed bool   // it came from a feed
 }
 
-// A Request is a req of the peer.
+// A Request is a req op received from the peer.
 type Request struct {
 	Peer        *Peer
 	Object      *Object
-	ID          string // unique within the ops of the peer
-	Redelivered bool   // it was handed over before, in another process
+	ID          string // unique among the peer's ops
+	Redelivered bool   // it was delivered before, in another process
 	delivery    engine.Delivery
 
 	Body []byte // nil: none
@@ -88,7 +88,7 @@ type Item struct {
 
 func itemOf(r store.Inbound) Item { return Item{N: r.N, ID: r.ID, Seq: r.Seq, Body: r.Body} }
 
-// Accept accepts the object. It returns when that is written; if it cannot be, the opening is still to be answered.
+// Accept accepts the object and returns once that is stored. If the write fails, the opening remains unanswered.
 func (o *Opening) Accept(ctx context.Context) error {
 	return o.Peer.answerOpen(ctx, o, "accept", (*engine.Engine).Accept)
 }
@@ -99,7 +99,7 @@ func (o *Opening) AcceptQueue(ctx context.Context) error {
 	return o.Peer.answerOpen(ctx, o, "accept", (*engine.Engine).AcceptQueue)
 }
 
-// Reject rejects the object with a code, and a message for people.
+// Reject rejects the object with a code and a human-readable message.
 func (o *Opening) Reject(ctx context.Context, code, msg string) error {
 	err := o.Peer.answerOpen(ctx, o, "reject", func(e *engine.Engine, now time.Time, d engine.Delivery) error {
 		return e.Reject(now, d, code, msg)

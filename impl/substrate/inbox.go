@@ -9,17 +9,17 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// An Inbox has the messages of a queue that was accepted with [Opening.AcceptQueue], in the order in which they were committed. They stay
-// in the store until they are taken, and outlive the object (SUBSTRATE-OBJ-008).
+// An Inbox holds the messages of a queue that was accepted with [Opening.AcceptQueue], in the order in which they were committed. They
+// stay in the store until they are taken, and outlive the object (SUBSTRATE-OBJ-008).
 type Inbox struct {
 	peer *Peer
 	addr string
 }
 
-// Inbox returns the inbox of a queue, which is empty for what is none.
+// Inbox returns the inbox of a queue. It is empty if addr is not a queue.
 func (p *Peer) Inbox(addr string) *Inbox { return &Inbox{p, addr} }
 
-// Len returns how many messages wait.
+// Len returns the number of waiting messages.
 func (in *Inbox) Len() (int, error) {
 	if in.peer.store == nil {
 		return 0, nil
@@ -27,7 +27,7 @@ func (in *Inbox) Len() (int, error) {
 	return in.peer.store.Depth(in.peer.remote, in.addr)
 }
 
-// Peek returns the first messages, at most limit of them; a limit below one means all. They stay where they are.
+// Peek returns the first messages, at most limit of them; a limit below one means all. It does not remove them.
 func (in *Inbox) Peek(limit int) ([]Item, error) {
 	if in.peer.store == nil {
 		return nil, nil
@@ -43,8 +43,8 @@ func (in *Inbox) Peek(limit int) ([]Item, error) {
 	return items, nil
 }
 
-// Take waits for a message and removes it from the store. It is gone when Take returns: who does something about it in a database of his
-// own takes it in the same transaction, see [Tx.Take].
+// Take waits for a message and removes it from the store before it returns. To remove a message atomically with writes to your own
+// database, use [Tx.Take].
 func (in *Inbox) Take(ctx context.Context) (Item, error) {
 	p := in.peer
 	if p.store == nil {
@@ -106,8 +106,9 @@ func (p *Peer) arrived(obj string) {
 	}
 }
 
-// Follow makes the stream of an object of an edge known, from after the seq last on, 0 for all of it. It is resumed on every connection
-// (SUBSTRATE-FEED-007). Streams of objects that this side opens are followed without being asked for. The events come to Handler.Send.
+// Follow subscribes to the stream of an edge's object, starting after sequence number last; 0 means from the beginning. The stream is
+// resumed on every connection (SUBSTRATE-FEED-007). Streams of objects that this side opens are followed automatically. The events go
+// to Handler.Send.
 func (p *Peer) Follow(ctx context.Context, kind, addr string, last uint64) error {
 	result := make(chan error, 1)
 	err := p.post(ctx, func(now time.Time) {

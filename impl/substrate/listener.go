@@ -12,8 +12,8 @@ import (
 	"github.com/assay/assay/impl/substrate/observe"
 )
 
-// A Listener takes the connections of any number of peers, as an [http.Handler]. Each peer has a scope of its own: nothing of one is ever
-// seen by another (SUBSTRATE-RECONNECT-006, SUBSTRATE-STORE-005). Its methods may be called by several goroutines at once.
+// A Listener is an [http.Handler] that accepts connections from any number of peers. Peers are isolated: none can see another's state
+// (SUBSTRATE-RECONNECT-006, SUBSTRATE-STORE-005). It is safe for concurrent use.
 type Listener struct {
 	cfg     Config
 	storage *storage
@@ -37,8 +37,8 @@ const storeUnavailable = "store_unavailable"
 // errTooMany is what a peer is refused with when there are MaxPeers already.
 var errTooMany = errors.New("there are as many peers as Config.MaxPeers allows")
 
-// NewListener returns a listener. It holds no socket: serve it as a handler, at any path. The errors are [*ConfigError] and those of the
-// storage.
+// NewListener returns a listener. It opens no socket: serve it as an HTTP handler, at any path. The error is a [*ConfigError] or a
+// storage error.
 func NewListener(c Config) (*Listener, error) {
 	if err := c.validateListener(); err != nil {
 		return nil, err
@@ -82,7 +82,7 @@ func (c *Config) validateListener() error {
 	return nil
 }
 
-// ServeHTTP takes one connection and returns when it has ended.
+// ServeHTTP serves one connection and returns when it has ended.
 func (l *Listener) ServeHTTP(w http.ResponseWriter, r *http.Request) { l.link.ServeHTTP(w, r) }
 
 // ready binds a connection to its peer, whose id is proven by now.
@@ -118,8 +118,8 @@ func (l *Listener) isClosed() bool {
 	return l.closed
 }
 
-// Load returns the peer with an id, connected or not, and goes on with what is stored for it. [Listener.Peer] returns only those that have
-// come or were loaded.
+// Load returns the peer with the given id, connected or not, and resumes from its stored state. [Listener.Peer] returns only peers that
+// have connected or were loaded.
 func (l *Listener) Load(id string) (*Peer, error) {
 	l.mu.Lock()
 	s := l.peers[id]
@@ -161,7 +161,7 @@ func (l *Listener) make(id string) (*Peer, error) {
 	return newPeer(&l.cfg, id, st, leave, false)
 }
 
-// Peer returns a peer that has come or was loaded, nil if there is none with that id.
+// Peer returns the peer with the given id if it has connected or was loaded, and otherwise nil.
 func (l *Listener) Peer(id string) *Peer {
 	l.mu.Lock()
 	s := l.peers[id]
@@ -173,7 +173,7 @@ func (l *Listener) Peer(id string) *Peer {
 	return s.peer
 }
 
-// Peers returns the peers that have come or were loaded, by id.
+// Peers returns the peers that have connected or were loaded, sorted by id.
 func (l *Listener) Peers() []*Peer {
 	l.mu.Lock()
 	seats := make([]*seat, 0, len(l.peers))
@@ -191,8 +191,8 @@ func (l *Listener) Peers() []*Peer {
 	return peers
 }
 
-// Release closes a peer and forgets it. Its rows stay in the store, and when it comes again it goes on from them (SUBSTRATE-STORE-006). A
-// peer that is not there is no error. Of ctx see [Peer.Close].
+// Release closes a peer and removes it from memory. Its rows stay in the store, and it resumes from them when it reconnects
+// (SUBSTRATE-STORE-006). Releasing an unknown peer is not an error. ctx is used as in [Peer.Close].
 func (l *Listener) Release(ctx context.Context, id string) error {
 	p := l.Peer(id)
 	if p == nil {
@@ -226,8 +226,8 @@ func (l *Listener) leave(p *Peer) {
 	}
 }
 
-// Close ends all connections, closes all peers, and then what storage was opened here. Of ctx see [Peer.Close]; a storage that is still in
-// use then stays open.
+// Close ends all connections, closes all peers, and then closes any storage that this package opened. ctx is used as in [Peer.Close];
+// if it ends first, a storage that is still in use stays open.
 func (l *Listener) Close(ctx context.Context) error {
 	l.mu.Lock()
 	l.closed = true

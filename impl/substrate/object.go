@@ -11,12 +11,12 @@ import (
 
 // The kinds of objects.
 const (
-	Session = wire.Session // has requests and answers besides messages
-	Queue   = wire.Queue   // has messages only
+	Session = wire.Session // carries messages, requests and responses
+	Queue   = wire.Queue   // carries only messages
 )
 
-// An Object is one that this side shares with a peer, or the name of one. Its methods may be called by several goroutines at once; what
-// one goroutine queues is handed over in that order.
+// An Object is a handle to an object shared with a peer; the object need not be open. It is safe for concurrent use, and the ops that
+// one goroutine queues are delivered in order.
 type Object struct {
 	peer *Peer
 	addr string
@@ -27,14 +27,15 @@ type Object struct {
 	err    error
 }
 
-// OpenOptions are what goes with an open.
+// OpenOptions holds the options of an open.
 type OpenOptions struct {
-	// Cap is a token for the gate of the peer, at most 4096 octets. It is passed on and never looked at (SUBSTRATE-AUTHZ-010).
+	// Cap is a capability token for the peer's authorization check, at most 4096 bytes. It is passed on without being inspected
+	// (SUBSTRATE-AUTHZ-010).
 	Cap []byte
 }
 
-// Open opens an object and waits until the peer has accepted it. If ctx ends first the open stays queued: the object may become live all
-// the same, and [Object.Close] withdraws it.
+// Open opens an object and waits until the peer has accepted it. If ctx ends first the open stays queued: the object may still become
+// live, and [Object.Close] withdraws it.
 func (p *Peer) Open(ctx context.Context, kind, addr string, o OpenOptions) (*Object, error) {
 	c, err := p.EnqueueOpen(ctx, kind, addr, o)
 	if err != nil {
@@ -53,7 +54,7 @@ func (p *Peer) EnqueueOpen(ctx context.Context, kind, addr string, o OpenOptions
 	})
 }
 
-// Object returns the object of a name. It need not be open: what is called on it says so.
+// Object returns a handle to the named object. If the object is not open, calls on it report that.
 func (p *Peer) Object(addr string) *Object {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -131,10 +132,11 @@ func (o *Object) end(code string) {
 // Address returns the name.
 func (o *Object) Address() string { return o.addr }
 
-// Peer returns with whom the object is shared.
+// Peer returns the peer with which the object is shared.
 func (o *Object) Peer() *Peer { return o.peer }
 
-// Done is closed when the object has come to its end: by a close of either side or by a code of object scope.
+// Done returns a channel that is closed when the object ends: by a close from either side, or by an error code that applies to the
+// whole object.
 func (o *Object) Done() <-chan struct{} { return o.done }
 
 // Err returns why the object has ended, and nil before Done is closed.
@@ -147,8 +149,8 @@ func (o *Object) Err() error {
 	}
 }
 
-// Send queues a message and waits until the peer has committed it, which is before it has handled it (SUBSTRATE-ACK-001). If ctx ends
-// first the message stays queued. The body must not be changed.
+// Send queues a message and waits until the peer has committed it, which happens before its handler runs (SUBSTRATE-ACK-001). If ctx
+// ends first the message stays queued. The body must not be changed.
 func (o *Object) Send(ctx context.Context, body []byte) error {
 	c, err := o.Enqueue(ctx, body)
 	if err != nil {
@@ -164,7 +166,8 @@ func (o *Object) Enqueue(ctx context.Context, body []byte) (*Call, error) {
 	})
 }
 
-// Req asks something and waits for the answer: a body, nil for none and for an end. If ctx ends first the question stays asked.
+// Req sends a request and waits for the response body, which is nil for a response without one and for an end. If ctx ends first, the
+// request stays queued.
 func (o *Object) Req(ctx context.Context, body []byte) ([]byte, error) {
 	c, err := o.EnqueueReq(ctx, body)
 	if err != nil {
@@ -176,14 +179,14 @@ func (o *Object) Req(ctx context.Context, body []byte) ([]byte, error) {
 	return c.Body(), nil
 }
 
-// EnqueueReq queues a question and returns once it is durable. The call ends when the answer has come; see [Call.Body].
+// EnqueueReq queues a request and returns once it is durable. The call ends when the response has arrived; see [Call.Body].
 func (o *Object) EnqueueReq(ctx context.Context, body []byte) (*Call, error) {
 	return o.peer.call(ctx, wire.Req, o.addr, func(now time.Time) (engine.Call, error) {
 		return o.peer.eng.Req(now, o.addr, body)
 	})
 }
 
-// Close closes the object, here at once, and waits until the peer has committed that. What was queued before is still sent.
+// Close closes the object locally at once, and waits until the peer has committed the close. Ops queued earlier are still sent.
 func (o *Object) Close(ctx context.Context) error {
 	c, err := o.EnqueueClose(ctx)
 	if err != nil {
@@ -192,7 +195,7 @@ func (o *Object) Close(ctx context.Context) error {
 	return c.Wait(ctx)
 }
 
-// EnqueueClose closes the object here and returns once that is durable. The call ends when the peer has committed it.
+// EnqueueClose closes the object locally and returns once that is durable. The call ends when the peer has committed it.
 func (o *Object) EnqueueClose(ctx context.Context) (*Call, error) {
 	return o.peer.call(ctx, wire.Close, o.addr, func(now time.Time) (engine.Call, error) {
 		return o.peer.eng.Close(now, o.addr)

@@ -12,9 +12,8 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 )
 
-// A Peer is the other side, as this one sees it: the objects that the two share and all that is queued for it. It outlives connections:
-// whatever is called while there is none waits for one (SUBSTRATE-RECONNECT-002, SUBSTRATE-RECONNECT-005). Its methods may be called by
-// several goroutines at once.
+// A Peer is the local view of a remote peer: the shared objects and the ops queued for it. It outlives connections: calls made while
+// disconnected wait for the next one (SUBSTRATE-RECONNECT-002, SUBSTRATE-RECONNECT-005). It is safe for concurrent use.
 type Peer struct {
 	cfg    *Config
 	remote string
@@ -106,7 +105,7 @@ func (p *Peer) restore() {
 // ID returns the id of the other side.
 func (p *Peer) ID() string { return p.remote }
 
-// Done is closed when the peer has been closed or released and all of it has ended.
+// Done returns a channel that is closed when the peer has been closed or released and has fully shut down.
 func (p *Peer) Done() <-chan struct{} { return p.done }
 
 // Ready waits until there is a connection.
@@ -134,23 +133,23 @@ func (p *Peer) Connected() (string, bool) {
 	return p.conn.conn.ID(), true
 }
 
-// A Status is where a peer stands.
+// A Status is a snapshot of a peer's state.
 type Status struct {
 	Conn    string // empty: no connection
 	Objects []ObjectStatus
 }
 
-// An ObjectStatus is where an object stands.
+// An ObjectStatus is a snapshot of an object's state.
 type ObjectStatus struct {
 	Obj    string
 	Kind   string // session or queue; empty if this side has never opened or accepted it
 	State  string // idle, opening, live, rejected or closed
 	Opener string // peer id
-	Outbox int    // ops of this side that are not freed
-	Inbox  int    // ops of the peer that are not handled, without those in the inbox of a queue
+	Outbox int    // outgoing ops not yet freed
+	Inbox  int    // incoming ops not yet handled, excluding those in a queue's inbox
 }
 
-// Status returns where the peer stands, with its objects by name. It costs a copy of all of them.
+// Status returns the state of the peer, with its objects by name. It copies the state of every object.
 func (p *Peer) Status(ctx context.Context) (Status, error) {
 	result := make(chan Status, 1)
 	err := p.post(ctx, func(time.Time) {
@@ -176,8 +175,8 @@ func (p *Peer) Status(ctx context.Context) (Status, error) {
 	}
 }
 
-// Close ends the connection and the handlers and waits for both. What is queued stays in the store. When ctx ends first, the connection is
-// cut; handlers that do not return are left to end by themselves, and the rest with them.
+// Close ends the connection, cancels the handlers and waits for both. Queued ops stay in the store. If ctx ends first, the connection
+// is dropped, and the shutdown finishes in the background once the remaining handlers return.
 func (p *Peer) Close(ctx context.Context) error {
 	p.mu.Lock()
 	first := !p.closed

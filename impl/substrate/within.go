@@ -23,13 +23,13 @@ type hosted interface {
 	InboxIn(tx *sql.Tx, peer, obj string, limit int) ([]store.Inbound, error)
 }
 
-// ErrNotHosted is what Within fails with if the store of the peer is not in a database of the host.
+// ErrNotHosted is returned by Within if the peer's store is not in the host application's database.
 var ErrNotHosted = errors.New("the store is not one in a database of the host")
 
 var errPanic = errors.New("a panic")
 
-// A Tx is a transaction of the host in which the substrate writes too. It is used by the one goroutine that runs the function it was given
-// to, and not after it.
+// A Tx is a transaction that the host application shares with the substrate. It may be used only by the goroutine that runs the
+// function it was passed to, and only until that function returns.
 type Tx struct {
 	*sql.Tx
 	peer  *Peer
@@ -37,12 +37,12 @@ type Tx struct {
 	calls []*Call
 }
 
-// Within begins a transaction on db, which is the database of the store of this peer, and runs do. What do writes, and what it has the
-// substrate do by the methods of Tx, is committed together when do returns nil, and only then does anything of it take effect: a message
-// is sent, say. If do returns an error, or the commit fails, there is nothing of either (SUBSTRATE-DEDUPE-007, SUBSTRATE-OUTBOX-001).
+// Within begins a transaction on db, which must be the database of this peer's store, and calls do. If do returns nil, its own writes
+// and its calls on Tx are committed together, and only then take effect; a message, for example, is sent only after the commit. If do
+// returns an error or the commit fails, both are rolled back (SUBSTRATE-DEDUPE-007, SUBSTRATE-OUTBOX-001).
 //
-// Meanwhile the peer stands still, so that nobody waits for a lock that the transaction has. So do has to be brief, and must not call
-// other methods of the peer, its objects or its inboxes: it would wait for itself.
+// The peer is paused meanwhile, so that it does not wait for the transaction's locks. do must therefore be brief, and must not call
+// other methods of the peer, its objects or its inboxes, which would deadlock.
 func (p *Peer) Within(ctx context.Context, db Beginner, do func(tx *Tx) error) (err error) {
 	st, ok := p.store.(hosted)
 	if !ok {
@@ -155,7 +155,7 @@ func (t *Tx) Send(addr string, body []byte) (*Call, error) {
 	return c, nil
 }
 
-// Handled says that a message is done with. Its handler then returns nil.
+// Handled marks a message as handled. Its handler should then return nil.
 func (t *Tx) Handled(m *Message) error {
 	if err := t.peer.eng.Handled(time.Now(), m.delivery); err != nil {
 		return failed("handled", m.delivery.Obj, err)
@@ -163,7 +163,7 @@ func (t *Tx) Handled(m *Message) error {
 	return nil
 }
 
-// Respond answers a request. What its handler returns does not count any more.
+// Respond responds to a request. The return values of its handler are then ignored.
 func (t *Tx) Respond(r *Request, body []byte) error {
 	if err := t.peer.eng.Respond(time.Now(), r.delivery, body); err != nil {
 		return failed(wire.Res, r.delivery.Obj, err)
