@@ -12,8 +12,7 @@ import (
 	"github.com/assay/assay/impl/databus/signal"
 )
 
-// A Handler gets the publications of a topic. Its data is its own. While it does not return, what comes for any handler of the bus piles
-// up.
+// A Handler receives the publications of a topic. It owns data. While it runs, deliveries to all handlers of the bus are queued.
 type Handler func(topic string, data json.RawMessage)
 
 // A Bus is the bus of one tab. Use [New] to make one.
@@ -44,7 +43,7 @@ type listener struct {
 	onStatus func(Status)
 }
 
-// New returns a bus. It fails if c does not validate. With AutoStart it starts on its own.
+// New returns a bus, or an error if c is invalid. With AutoStart, it also starts the bus.
 func New(c Config) (*Bus, error) {
 	if err := c.Validate(); err != nil {
 		return nil, err
@@ -195,8 +194,8 @@ type Subscription struct {
 	handler Handler
 }
 
-// Subscribe adds a handler for the publications of a topic. Only the first one of a topic reaches the other tabs (DATABUS-SUBSCRIBE-001).
-// It is kept if the bus does not run (DATABUS-SUBSCRIBE-004). It fails with a [*TopicError].
+// Subscribe adds a handler for a topic. Only a topic's first handler is announced to other tabs (DATABUS-SUBSCRIBE-001). The handler is
+// kept even if the bus is not running (DATABUS-SUBSCRIBE-004). The error is a [*TopicError].
 func (b *Bus) Subscribe(topic string, h Handler) (*Subscription, error) {
 	if len(topic) > signal.MaxTopic || !utf8.ValidString(topic) {
 		return nil, &TopicError{signal.MaxTopic, len(topic)}
@@ -216,8 +215,8 @@ func (b *Bus) Subscribe(topic string, h Handler) (*Subscription, error) {
 	return s, nil
 }
 
-// Unsubscribe removes the handler. Only the last one of a topic reaches the other tabs. A handler that is removed already, also by the end
-// of the bus, changes nothing (DATABUS-UNSUBSCRIBE-001).
+// Unsubscribe removes the handler. Other tabs are notified only when a topic's last handler is removed. It has no effect if the handler
+// was already removed, including by Stop (DATABUS-UNSUBSCRIBE-001).
 func (s *Subscription) Unsubscribe() {
 	b := s.bus
 	b.do(func() {
@@ -238,8 +237,8 @@ func (s *Subscription) Unsubscribe() {
 // live reports whether the handler is still there.
 func (s *Subscription) live() bool { return slices.Contains(s.bus.handlers[s.topic], s) }
 
-// Publish sends data, a JSON value, to the subscribers of a topic by way of its owner (DATABUS-PUBLISH-001). Failures go to the error
-// handlers (DATABUS-PUBLISH-003). What is sent may be lost (DATABUS-PUBLISH-004).
+// Publish sends data, a JSON value, to the subscribers of a topic through the tab that owns it (DATABUS-PUBLISH-001). Failures go to
+// the error handlers (DATABUS-PUBLISH-003). A publication may be lost (DATABUS-PUBLISH-004).
 func (b *Bus) Publish(topic string, data json.RawMessage) {
 	data = slices.Clone(data)
 	b.do(func() {
@@ -257,10 +256,10 @@ func (b *Bus) Publish(topic string, data json.RawMessage) {
 	})
 }
 
-// OnError has a function told of what fails outside any call. It returns a function that ends that.
+// OnError registers f for errors that occur outside any call. It returns a function that unregisters f.
 func (b *Bus) OnError(f func(error)) (cancel func()) { return b.listen(&listener{onError: f}) }
 
-// OnStatus has a function told of each change of the status of the transport. It returns a function that ends that.
+// OnStatus registers f for changes of the transport's status. It returns a function that unregisters f.
 func (b *Bus) OnStatus(f func(Status)) (cancel func()) { return b.listen(&listener{onStatus: f}) }
 
 func (b *Bus) listen(l *listener) (cancel func()) {
@@ -286,10 +285,10 @@ func guard(f func()) {
 	f()
 }
 
-// Visibility says how the page is now (DATABUS-VISIBILITY-001).
+// Visibility tells the bus the page's current visibility (DATABUS-VISIBILITY-001).
 func (b *Bus) Visibility(v record.Visibility) { b.do(func() { b.cluster.Visibility(v) }) }
 
-// Snapshot returns what the bus knows of the cluster. It changes nothing.
+// Snapshot returns the bus's view of the cluster. It has no side effects.
 func (b *Bus) Snapshot() cluster.Snapshot {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -304,8 +303,8 @@ func (b *Bus) Status() Status {
 	return b.life.status
 }
 
-// Ready waits until the transport is open, and starts the bus if it starts on its own and does not run. It fails if the opening does, if
-// the bus does not run or with the error of ctx.
+// Ready waits until the transport is open. With AutoStart, it starts the bus if that is not running. It fails if the transport fails to
+// open, the bus is not running, or ctx ends.
 func (b *Bus) Ready(ctx context.Context) error {
 	var w *wait
 	b.do(func() {

@@ -7,25 +7,25 @@ import (
 	"github.com/assay/assay/impl/databus/record"
 )
 
-// A Config says what a bus is and what it works with. It must not be changed after [New].
+// A Config configures a bus. It must not be changed after [New].
 type Config struct {
-	// Transport is the connection to the server. It is required, and of this bus alone.
+	// Transport is the connection to the server. It is required, and must not be shared with another bus.
 	Transport   Transport
 	Environment Environment
 	Rules       cluster.Rules
-	// ClusterKey and Prefix name the cluster; buses with other ones do not see each other (DATABUS-KEY-004).
+	// ClusterKey and Prefix name the cluster; buses with different values do not see each other (DATABUS-KEY-004).
 	ClusterKey, Prefix string
-	// Page is the page that the bus is in. Nil: one of its own.
+	// Page is the page that contains the bus. If it is nil, the bus gets its own.
 	Page *Page
-	// TabID and WorkerID are for tests. Empty: the id of the page, and that with a random suffix (DATABUS-IDENTITY-001).
+	// TabID and WorkerID are for tests. They default to the page's tab id, and to that id with a random suffix (DATABUS-IDENTITY-001).
 	TabID, WorkerID string
 	// Heartbeat and TTL are in milliseconds. 0: 3000 and 10000.
 	Heartbeat, TTL int64
 	// MaxActive is how many workers are eligible for new routes. 0: 3.
 	MaxActive int
-	// Visibility is that of the page at first. Empty: visible.
+	// Visibility is the page's initial visibility. Empty means visible.
 	Visibility record.Visibility
-	// AutoStart starts the bus when it is made and, if that fails, at the next subscribe, publish or ready (DATABUS-LIFECYCLE-002).
+	// AutoStart starts the bus when it is created and, if that fails, at the next subscribe, publish or ready (DATABUS-LIFECYCLE-002).
 	AutoStart bool
 	Trace     Trace
 }

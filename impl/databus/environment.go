@@ -11,34 +11,35 @@ import (
 	"github.com/assay/assay/impl/databus/writer"
 )
 
-// An Environment is what the tabs of one origin share, and the clock and chance of one of them.
+// An Environment holds what the tabs of one origin share, and one tab's clock and source of randomness.
 type Environment struct {
-	// Storage is shared. Nil: local mode (DATABUS-DEGRADE-001).
+	// Storage is the shared storage. Nil selects local mode (DATABUS-DEGRADE-001).
 	Storage writer.Storage
-	// Open opens the channel of this name. Frames of other tabs go to receive, one after the other, until the channel is closed, and not from
-	// inside a call of the bus. Nil: local mode.
+	// Open opens the named channel. Until the channel is closed, it passes frames from other tabs to receive, one at a time and never
+	// from inside a call made by the bus. Nil selects local mode.
 	Open func(name string, receive func(signal.Frame)) (cluster.Channel, error)
-	// Clock is the time. It calls functions from no call of the bus. Nil: that of the process.
+	// Clock provides time and timers. It must not run a callback from inside a call made by the bus. Nil means the system clock.
 	Clock cluster.Clock
-	// Defer runs a function once, as a task of its own that is not inside a call of the bus: what the task that is going on wrote is then
-	// flushed to the storage. Nil: at the end of that task, before the application is called.
+	// Defer runs f once, as a separate task outside any call made by the bus; f flushes the current task's writes to the storage. If
+	// Defer is nil, they are flushed at the end of that task, before the application is called.
 	Defer func(f func())
-	// Go runs a function that waits for the transport. Functions of one bus come one after the other, each as soon as the one before has
-	// nothing left to do. It is called from inside the bus and must not run f there. Nil: a goroutine.
+	// Go runs a function that blocks on the transport. A bus submits these functions one at a time, each as soon as the previous one
+	// has finished its work. Go is called from inside the bus and must not run f synchronously. Nil means a new goroutine.
 	Go func(f func())
-	// RandomID returns an id that nobody else has. Nil: 16 random hexadecimal digits.
+	// RandomID returns a unique id. Nil: 16 random hexadecimal digits.
 	RandomID func() string
 }
 
-// A Renewer is a storage that is told when a task of its bus begins, each call, frame, message and timer being one. What a task reads may
-// be as it was then, but for what the bus itself has written since. Such a storage is of one bus alone.
+// A Renewer is a storage that is notified when its bus begins a task; each call, frame, message and timer is one task. Reads during the
+// task may return a snapshot from that moment, plus the bus's own later writes. A Renewer must not be shared between buses.
 type Renewer interface {
 	Renew()
 }
 
-// A Settler is a channel that is told when a task of its bus has ended and what the task wrote is in the storage, as far as that took it;
-// under [Environment.Defer] it is in the storage later. A channel may hold what was posted meanwhile until then, so that nobody hears of a
-// record before it can be read, and refuses what the record would allow (DATABUS-FENCE-002). One that is closed holds nothing.
+// A Settler is a channel that is notified when a task of its bus has ended and its writes are in the storage, as far as the storage
+// accepted them; with [Environment.Defer] the writes happen later. The channel may hold back the task's frames until then. Otherwise
+// another tab could receive a frame before it can read the record behind it, and wrongly reject the frame (DATABUS-FENCE-002). A closed
+// channel holds nothing back.
 type Settler interface {
 	Settle()
 }

@@ -5,15 +5,16 @@ import (
 	"fmt"
 )
 
-// Errors of the use of a bus.
+// Errors caused by incorrect use of a bus.
 var (
-	// ErrNotStarted is that the bus does not run, so that what was asked is dropped.
+	// ErrNotStarted reports that a request was dropped because the bus is not
+	// running.
 	ErrNotStarted = errors.New("the bus does not run")
-	// ErrNoJSON is that the data of a publication is no JSON value.
+	// ErrNoJSON reports that the data of a publication is not valid JSON.
 	ErrNoJSON = errors.New("the data is no JSON")
 )
 
-// A ConfigError is a field of [Config] that is out of range.
+// A ConfigError reports a field of [Config] that is out of range.
 type ConfigError struct {
 	Field, Problem string
 }
@@ -21,10 +22,10 @@ type ConfigError struct {
 // Error returns a one line description.
 func (e *ConfigError) Error() string { return "databus: " + e.Field + " " + e.Problem }
 
-// An OpError is something that the bus tried and that failed.
+// An OpError reports a failed operation of the bus.
 type OpError struct {
 	Op    string // open, stop, publish, broadcast or handle
-	Topic string // empty: of no topic
+	Topic string // empty if the operation has no topic
 	Err   error
 }
 
@@ -36,12 +37,12 @@ func (e *OpError) Error() string {
 	return "databus " + e.Op + " " + e.Topic + ": " + e.Err.Error()
 }
 
-// Unwrap returns why.
+// Unwrap returns the underlying error.
 func (e *OpError) Unwrap() error { return e.Err }
 
-// A TopicError is a topic that cannot travel between tabs.
+// A TopicError reports a topic that is too long or is not UTF-8.
 type TopicError struct {
-	Limit, Found int // octets; Found within Limit: the topic is no UTF-8
+	Limit, Found int // in bytes; if Found is within Limit, the topic is not UTF-8
 }
 
 // Error returns a one line description.

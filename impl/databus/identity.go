@@ -2,7 +2,8 @@ package databus
 
 import "sync"
 
-// A Session is the session storage of one page: it outlives a reload, and a page that another one opens may begin with a copy.
+// A Session is the session storage of one page: it survives a reload, and a page opened by another may start with a copy of the
+// opener's.
 type Session interface {
 	Get(key string) (string, bool)
 	Set(key, value string)
@@ -13,17 +14,17 @@ const SessionKey = "cross-tab-worker-databus:tab-id"
 
 // A Page is one document in one tab. Its buses share the id of the tab. The zero value is a page without session storage.
 type Page struct {
-	// Session keeps the id of the tab over a reload. Nil: it is new each time.
+	// Session keeps the tab id across reloads. If it is nil, each load gets a new id.
 	Session Session
-	// HasOpener says that the page knows who opened it, so that its session may be a copy (DATABUS-IDENTITY-002).
+	// HasOpener reports that another page opened this one, so its session may be a copy (DATABUS-IDENTITY-002).
 	HasOpener bool
 
 	mu  sync.Mutex
 	tab string // empty: no bus has asked yet
 }
 
-// TabID returns the id of the tab: the one of the session if there is one and it is no copy, else a new one from random
-// (DATABUS-IDENTITY-001). A page without an opener cannot tell a copy (DATABUS-IDENTITY-003).
+// TabID returns the tab id: the one in the session, if there is one and it is not a copy, or else a new one from random
+// (DATABUS-IDENTITY-001). A page without an opener cannot detect a copy (DATABUS-IDENTITY-003).
 func (p *Page) TabID(random func() string) string {
 	p.mu.Lock()
 	defer p.mu.Unlock()

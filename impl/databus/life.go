@@ -2,11 +2,11 @@ package databus
 
 import "context"
 
-// RecoveryCooldown is how long after an error the transport is opened again, and how long further errors change nothing, in milliseconds
-// (DATABUS-RECONNECT-003).
+// RecoveryCooldown is the delay, in milliseconds, before the transport is reopened after an error. Further errors during that time are
+// ignored (DATABUS-RECONNECT-003).
 const RecoveryCooldown = 1000
 
-// MaxWaiting is how many publications wait for the transport to open.
+// MaxWaiting is the maximum number of publications queued while the transport opens.
 const MaxWaiting = 1000
 
 // life is what a bus knows of its transport.
@@ -45,10 +45,10 @@ func (l *life) init() {
 	l.cancel = func() {}
 }
 
-// Start starts the bus and waits until its transport is open. A start while another one goes on waits for the same opening
-// (DATABUS-LIFECYCLE-001). It fails if the first opening does, and leaves nothing behind but the handlers (DATABUS-LIFECYCLE-002); or with
-// the error of ctx, and then goes on. While the bus stops it returns at once and has no effect (DATABUS-LIFECYCLE-007), unless the rules
-// queue it.
+// Start starts the bus and waits until its transport is open. Concurrent calls wait for the same attempt (DATABUS-LIFECYCLE-001). If
+// the first attempt fails, Start returns its error and keeps no state except the handlers (DATABUS-LIFECYCLE-002). If ctx ends, Start
+// returns its error and the attempt continues. While the bus is stopping, Start returns at once and has no effect
+// (DATABUS-LIFECYCLE-007), unless Config.Rules.QueueStart is set.
 func (b *Bus) Start(ctx context.Context) error {
 	var w *wait
 	var queued bool
@@ -230,8 +230,8 @@ func (b *Bus) detach() {
 	b.life.session++
 }
 
-// PageHide says that the page goes away, perhaps to come back: the bus leaves the cluster, stops its transport and keeps its handlers
-// (DATABUS-LIFECYCLE-005).
+// PageHide tells the bus that the page is being unloaded or suspended: the bus leaves the cluster, stops its transport and keeps its
+// handlers (DATABUS-LIFECYCLE-005).
 func (b *Bus) PageHide() {
 	b.do(func() {
 		l := &b.life
@@ -248,7 +248,7 @@ func (b *Bus) PageHide() {
 	})
 }
 
-// PageShow says that the page is back. Without a PageHide before it changes nothing (DATABUS-LIFECYCLE-004).
+// PageShow tells the bus that the page has been restored. It has no effect without an earlier PageHide (DATABUS-LIFECYCLE-004).
 func (b *Bus) PageShow() {
 	b.do(func() {
 		if !b.life.suspended || b.life.stopping {
@@ -261,9 +261,9 @@ func (b *Bus) PageShow() {
 	})
 }
 
-// Stop ends the bus: it leaves the cluster, forgets its handlers and stops its transport once what goes on with it is over
-// (DATABUS-LIFECYCLE-006). A bus that does not run is done at once. If ctx ends first Stop returns its error and has an opening that still
-// goes on broken off; the stop itself goes on.
+// Stop stops the bus: it leaves the cluster, removes all handlers, and stops the transport once any transport operation in progress has
+// finished (DATABUS-LIFECYCLE-006). It returns at once if the bus is not running. If ctx ends first, Stop returns its error and cancels
+// any attempt to open the transport; the shutdown continues.
 func (b *Bus) Stop(ctx context.Context) error {
 	var w *wait
 	b.do(func() { w = b.end() })

@@ -9,10 +9,10 @@ import (
 	"github.com/assay/assay/impl/databus/signal"
 )
 
-// An Origin is what the tabs of one origin share, in memory: a storage and channels. Its zero value is empty and ready. It may be used from
-// several goroutines.
+// An Origin is an in-memory storage and set of channels shared by the tabs of one origin. The zero value is empty and ready to use. It
+// is safe for concurrent use.
 type Origin struct {
-	// Quota is how many octets of keys and values fit in. 0: any number. It must not be changed while the origin is in use.
+	// Quota limits the total bytes of keys and values. 0 means no limit. It must not be changed while the origin is in use.
 	Quota int
 
 	mu    sync.Mutex
@@ -22,14 +22,14 @@ type Origin struct {
 	ports map[string][]*port // open, by name of their channel
 }
 
-// Environment returns the environment of a tab of this origin, with the clock of the process.
+// Environment returns the environment of a tab of this origin, with the system clock.
 func (o *Origin) Environment() Environment {
 	return Environment{Storage: o, Open: o.open}
 }
 
-// A QuotaError is a write that does not fit in.
+// A QuotaError reports a write that would exceed the quota.
 type QuotaError struct {
-	Limit, Found int // octets
+	Limit, Found int // bytes
 }
 
 // Error returns a one line description.
@@ -79,7 +79,7 @@ func (o *Origin) Remove(key string) error {
 	return nil
 }
 
-// Keys returns all keys, in the order in which they came.
+// Keys returns all keys, in insertion order.
 func (o *Origin) Keys() ([]string, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()

@@ -8,8 +8,8 @@ import (
 	"sync"
 )
 
-// A Server is a server in memory: what is published on one connection goes to all that subscribe the topic. Its zero value is ready. It
-// may be used from several goroutines.
+// A Server is an in-memory server: a publication on one connection goes to all subscribers of its topic. The zero value is ready to
+// use. It is safe for concurrent use.
 type Server struct {
 	mu    sync.Mutex
 	lines []*Line // open
@@ -27,10 +27,10 @@ type Line struct {
 // errClosed is a publication on a line that is not open.
 var errClosed = errors.New("the connection is closed")
 
-// Line returns a line that is not open.
+// Line returns a new connection that is not yet open.
 func (s *Server) Line() *Line { return &Line{server: s} }
 
-// Emit sends a publication to every line that subscribes the topic, and returns how many those are.
+// Emit sends a publication to every connection subscribed to the topic, and returns their number.
 func (s *Server) Emit(topic string, data json.RawMessage) int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -45,7 +45,7 @@ func (s *Server) Emit(topic string, data json.RawMessage) int {
 	return n
 }
 
-// Subscribed returns how many lines subscribe the topic.
+// Subscribed returns the number of connections subscribed to the topic.
 func (s *Server) Subscribed(topic string) int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -58,14 +58,14 @@ func (s *Server) Subscribed(topic string) int {
 	return n
 }
 
-// Refuse has all openings fail with err until it is called with nil.
+// Refuse makes every attempt to open a connection fail with err, until it is called with nil.
 func (s *Server) Refuse(err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.err = err
 }
 
-// Break breaks all open lines: their buses see status error, and subscriptions are lost.
+// Break fails all open connections: their buses see the error status, and subscriptions are lost.
 func (s *Server) Break() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -77,7 +77,7 @@ func (s *Server) Break() {
 	s.lines = nil
 }
 
-// Start opens the line.
+// Start opens the connection.
 func (l *Line) Start(ctx context.Context, r Receiver) error {
 	if err := ctx.Err(); err != nil {
 		return err
@@ -95,7 +95,7 @@ func (l *Line) Start(ctx context.Context, r Receiver) error {
 	return nil
 }
 
-// Subscribe subscribes a topic until the line is closed or broken.
+// Subscribe subscribes to a topic until the connection is closed or fails.
 func (l *Line) Subscribe(topic string) {
 	l.server.mu.Lock()
 	defer l.server.mu.Unlock()
@@ -104,14 +104,14 @@ func (l *Line) Subscribe(topic string) {
 	}
 }
 
-// Unsubscribe ends that.
+// Unsubscribe ends the subscription to a topic.
 func (l *Line) Unsubscribe(topic string) {
 	l.server.mu.Lock()
 	defer l.server.mu.Unlock()
 	delete(l.topics, topic)
 }
 
-// Publish sends a publication to all lines that subscribe the topic, this one too.
+// Publish sends a publication to all connections subscribed to the topic, including this one.
 func (l *Line) Publish(topic string, data json.RawMessage) error {
 	l.server.mu.Lock()
 	open := l.to != nil
@@ -123,7 +123,7 @@ func (l *Line) Publish(topic string, data json.RawMessage) error {
 	return nil
 }
 
-// Stop closes the line. What has not reached its bus is lost.
+// Stop closes the connection. Publications not yet delivered to its bus are lost.
 func (l *Line) Stop(context.Context) error {
 	s := l.server
 	s.mu.Lock()

@@ -3,28 +3,28 @@ package databus
 // DefaultTraceInterval is the length of a window of metrics, in milliseconds (DATABUS-TRACE-002).
 const DefaultTraceInterval = 5000
 
-// A Trace says who is told what a bus does. It changes nothing of it (DATABUS-TRACE-001).
+// A Trace configures the tracing of a bus. Tracing does not affect the bus's behaviour (DATABUS-TRACE-001).
 type Trace struct {
 	Enabled bool
 	// Interval is the length of a window in milliseconds. 0: [DefaultTraceInterval].
 	Interval int64
-	// Sink is told. It is called like a handler, and what it panics with is ignored. Required if enabled.
+	// Sink receives the trace events. It is called like a handler, and a panic in it is ignored. It is required if tracing is enabled.
 	Sink func(TraceEvent)
 }
 
-// A TraceEvent is either a step of the life of a bus or the metrics of one window.
+// A TraceEvent is either a lifecycle event of a bus or the metrics of one window.
 type TraceEvent struct {
-	Name    string   // such as start, suspend, "status connected"; metrics
+	Name    string   // such as start, suspend, "status connected" or metrics
 	At      int64    // milliseconds
-	Metrics *Metrics // of metrics only
+	Metrics *Metrics // set only in a metrics event
 }
 
-// Metrics are those of one window. Percentiles are the middle of one of twenty buckets of 50 ms, the last of which has no end.
+// Metrics holds the metrics of one window. A percentile is the midpoint of one of twenty 50 ms buckets, the last of which is unbounded.
 type Metrics struct {
-	Received   int   // publications that came to this tab
+	Received   int   // publications received by this tab
 	Dispatched int   // calls of handlers
-	Samples    int   // of the latency, from the arrival of a publication to the end of a handler
-	Average    int64 // milliseconds, rounded down, as the three below
+	Samples    int   // latency samples, each from the arrival of a publication to the return of a handler
+	Average    int64 // milliseconds, rounded down, like the three below
 	P50, P95   int64
 	Max        int64
 }

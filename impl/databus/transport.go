@@ -7,7 +7,7 @@ import (
 	"github.com/assay/assay/impl/databus/record"
 )
 
-// A Status is that of a transport: connecting, connected, disconnected or error.
+// A Status is the state of a transport: connecting, connected, disconnected or error.
 type Status = record.Status
 
 // The states of a transport.
@@ -18,12 +18,11 @@ const (
 	Failed       = record.Failed
 )
 
-// A Transport is the connection of one tab to the server. The bus calls Start and Stop one after the other and never at the same time
-// (DATABUS-LIFECYCLE-001), and the other methods from inside its own work: they must return at once, must not call the bus and may be
-// called again for the same topic.
+// A Transport is the connection of one tab to the server. The bus never calls Start and Stop concurrently (DATABUS-LIFECYCLE-001). It
+// calls the other methods synchronously: they must not block or call the bus, and may be called repeatedly for the same topic.
 type Transport interface {
-	// Start opens the connection and returns when it is open or has failed. It may be called again after r was told of a failure, without a
-	// Stop in between; then it begins anew, without subscriptions.
+	// Start opens the connection and returns when it is open or has failed. It may be called again after a failure was reported to r,
+	// without a Stop in between; it then starts afresh, without subscriptions.
 	Start(ctx context.Context, r Receiver) error
 	Subscribe(topic string)
 	Unsubscribe(topic string)
@@ -32,11 +31,12 @@ type Transport interface {
 	Stop(ctx context.Context) error
 }
 
-// A Receiver is told what happens on a transport, from any goroutine but not from inside a call of the bus to the transport other than
+// A Receiver receives the events of a transport. It may be called from any goroutine, but not from inside a Transport method other than
 // Start.
 type Receiver interface {
-	// Status says how the connection is now. A Start that returns without error means connected, unless something else was said meanwhile.
+	// Status reports the connection's current status. A successful Start implies connected, unless another status was reported
+	// meanwhile.
 	Status(s Status)
-	// Message is a publication of the server.
+	// Message delivers a publication from the server.
 	Message(topic string, data json.RawMessage)
 }

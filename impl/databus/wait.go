@@ -46,7 +46,8 @@ func (w *wait) until(ctx context.Context) error {
 	}
 }
 
-// StartThen is [Bus.Start] for who must not wait, such as a handler: done is called, as handlers are, when it is over.
+// StartThen is a non-blocking [Bus.Start], for use in a handler, for example. done is called with the result, in the
+// same way as a handler.
 func (b *Bus) StartThen(done func(error)) {
 	b.do(func() {
 		w, queued := b.starting()
@@ -58,7 +59,7 @@ func (b *Bus) StartThen(done func(error)) {
 	})
 }
 
-// ReadyThen is [Bus.Ready] for who must not wait.
+// ReadyThen is a non-blocking [Bus.Ready].
 func (b *Bus) ReadyThen(done func(error)) {
 	b.do(func() {
 		b.wake()
@@ -66,7 +67,7 @@ func (b *Bus) ReadyThen(done func(error)) {
 	})
 }
 
-// StopThen is [Bus.Stop] for who must not wait. It does not wait for goroutines.
+// StopThen is a non-blocking [Bus.Stop]. It does not wait for goroutines.
 func (b *Bus) StopThen(done func(error)) {
 	b.do(func() { b.end().tell(done) })
 }

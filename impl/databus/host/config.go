@@ -19,29 +19,29 @@ const (
 	minQueueBytes = 2 << 20 // room for one frame of any size
 )
 
-// A Config says where a host is and what it allows. It must not be changed after [Open].
+// A Config sets a host's directory and limits. It must not be changed after [Open].
 type Config struct {
-	// Dir is the directory that the processes share. It is made if it is not there. It is required.
+	// Dir is the directory that the processes share. It is created if it does not exist. It is required.
 	Dir string
-	// BusyTimeout is how long a call of the storage waits for other processes, 1 ms to 1 min, and at most twice that if they open or close
-	// the storage meanwhile. 0: [DefaultBusyTimeout].
+	// BusyTimeout is how long a storage call waits for other processes, 1 ms to 1 min. The wait can be twice as long if they open or
+	// close the storage meanwhile. 0: [DefaultBusyTimeout].
 	BusyTimeout time.Duration
-	// MaxBytes is how large the storage may grow, its log left aside. 0: [DefaultMaxBytes].
+	// MaxBytes limits the size of the storage, excluding its write-ahead log. 0: [DefaultMaxBytes].
 	MaxBytes int64
-	// Queue is how many frames wait for one other process. 0: [DefaultQueue].
+	// Queue limits the number of frames queued for each other process. 0: [DefaultQueue].
 	Queue int
-	// QueueBytes is how many octets of frames do, at least 2 MiB. 0: [DefaultQueueBytes].
+	// QueueBytes limits the total size of those frames, and is at least 2 MiB. 0: [DefaultQueueBytes].
 	QueueBytes int
-	// MaxPeers is with how many others one bus talks: it dials no more and accepts no more. 0: [DefaultMaxPeers].
+	// MaxPeers limits the number of other buses that one bus dials, and the number that it accepts. 0: [DefaultMaxPeers].
 	MaxPeers int
-	// Rescan is how often a bus looks for others, and for those that have gone, without a reason to. 0: [DefaultRescan].
+	// Rescan is the interval of the periodic scan for buses that have joined or left. 0: [DefaultRescan].
 	Rescan time.Duration
-	// Flush is how long what was posted before a bus left may take to leave. 0: [DefaultFlush].
+	// Flush limits the time to send the frames still queued when a bus leaves. 0: [DefaultFlush].
 	Flush time.Duration
-	// Patience is how long another process may take to say who it is, and to end a frame that it has begun. 0: [DefaultPatience].
+	// Patience is how long another process may take to identify itself, or to finish a frame that it has begun. 0: [DefaultPatience].
 	Patience time.Duration
-	// Fault is told of what fails outside any call, from any goroutine and within calls of a bus: it must return at once and must not
-	// call one. Nil: nobody is.
+	// Fault, if not nil, receives errors that no call can return. It may run on any goroutine and inside calls of a bus, so it must not
+	// block or call a bus.
 	Fault func(error)
 }
 

@@ -1,28 +1,28 @@
-// Package host is the environment of data buses in processes of one machine: they share a storage in a file and a channel over Unix
-// sockets, and with them one subscription at the server for each topic.
+// Package host provides an environment for data buses in the processes of one machine. They share a file-based storage and a channel
+// over Unix sockets, and so need only one subscription at the server for each topic.
 //
 // # Where to start
 //
-// [Open] opens the directory of a machine's clusters and returns a [Host]. [Host.New] makes a bus in it, with the transport that its
-// configuration names; package socket has one. [Host.Close] is the graceful leave of this process: its buses hand over what they own.
-// A process has no page events; who wants to be away for a while calls PageHide and PageShow of its bus.
+// [Open] opens the directory of a machine's clusters and returns a [Host]. [Host.New] creates a bus in it, with the transport in its
+// configuration; package socket provides one. [Host.Close] shuts down gracefully: the process's buses hand over the topics that they
+// own. A process has no page events; to suspend a bus, call its PageHide and PageShow.
 //
-// # What is in the directory
+// # The directory
 //
-// The storage is databus.db, a file of SQLite in WAL mode that several processes use at once. Each bus listens on a socket of its own in
-// a folder of its cluster and dials those that it finds there; each connection carries the frames of who dialled, one JSON line each,
-// after a line that says who that is. Sockets that nobody listens on are removed. The directory must not be writable by everybody, since
-// whoever can write in it can forge frames and records (DATABUS-LIMIT-005), and its file system must know WAL and sockets: a local one.
-// All processes must have the same clock, which they do on one machine.
+// The storage is databus.db, a SQLite file in WAL mode that the processes share. Each bus listens on its own socket in its cluster's
+// folder and dials the other sockets there. A connection carries the dialler's frames, one JSON line each, after a line that identifies
+// the dialler. Stale sockets are removed. The directory must not be world-writable, since anyone who can write to it can forge frames
+// and records (DATABUS-LIMIT-005). It must be on a local file system that supports WAL and sockets. All processes must share a clock,
+// as they do on one machine.
 //
-// # What it promises
+// # Guarantees
 //
-// A post never waits: each other process has a bounded queue, and what does not fit in pushes out the oldest and is counted. The protocol
-// makes up for lost frames (DATABUS-REGISTRY-003, DATABUS-LIVE-003), but not for lost publications (DATABUS-PUBLISH-004). Frames of one
-// sender arrive in order (DATABUS-EVENT-002), and after what the task that posted them wrote, so that nobody refuses an election that it
-// cannot see yet (DATABUS-FENCE-002). What a process posted before it left still arrives (DATABUS-RACE-007). A call of the storage
-// waits for other processes no longer than twice [Config.BusyTimeout]. A handler that does not return holds up what comes from other
-// processes.
+// Posting a frame never blocks: each other process has a bounded queue, and on overflow the oldest frames are dropped and counted. The
+// protocol recovers from lost frames (DATABUS-REGISTRY-003, DATABUS-LIVE-003), but not from lost publications (DATABUS-PUBLISH-004).
+// One sender's frames arrive in order (DATABUS-EVENT-002), and after the writes of the task that posted them, so that no bus rejects an
+// election whose record it cannot read yet (DATABUS-FENCE-002). Frames that a process posted before it left still arrive
+// (DATABUS-RACE-007). A storage call waits for other processes for at most twice [Config.BusyTimeout]. A blocked handler delays frames
+// from other processes.
 //
-// What a task of a bus reads from the storage is as it was when the task began, as in the storage of a browser (see [databus.Renewer]).
+// A task of a bus reads a snapshot of the storage from when the task began, as in a browser (see [databus.Renewer]).
 package host

@@ -8,8 +8,8 @@ import (
 	"github.com/assay/assay/impl/internal/sqlitecode"
 )
 
-// What is wrong with a storage, for errors.Is. Every error of a storage is a [*StorageError] that wraps one of them, or none if the cause
-// is of no kind that a caller could act upon.
+// Kinds of storage failure, for errors.Is. Every storage error is a [*StorageError] that wraps one of them, or none if a caller could
+// not act on the cause.
 var (
 	ErrBusy     = errors.New("another process holds the lock")
 	ErrFull     = errors.New("file or disk is full")
@@ -26,7 +26,7 @@ type StorageError struct {
 	Op    string // open, get, set, remove, list, look, load or close
 	Path  string
 	Kind  error // one of the errors of this package, or nil
-	Cause error // nil: this package found it
+	Cause error // nil if this package detected the failure itself
 }
 
 // Error returns a one line description.
@@ -38,16 +38,16 @@ func (e *StorageError) Error() string {
 	return text
 }
 
-// Unwrap returns Kind and Cause, as far as they are there.
+// Unwrap returns those of Kind and Cause that are not nil.
 func (e *StorageError) Unwrap() []error {
 	return slices.DeleteFunc([]error{e.Kind, e.Cause}, func(err error) bool { return err == nil })
 }
 
-// A SizeError is a key, a value or a list of keys that is too large for the storage.
+// A SizeError reports a key, a value or a list of keys that is too large for the storage.
 type SizeError struct {
 	Op    string // get, set or list
 	What  string // key, value or keys
-	Limit int    // octets; keys: how many
+	Limit int    // in bytes or, for keys, their number
 	Found int
 }
 
@@ -59,7 +59,7 @@ func (e *SizeError) Error() string {
 	return fmt.Sprintf("databus storage: %s: a %s of more than %d octets (%d)", e.Op, e.What, e.Limit, e.Found)
 }
 
-// A ConfigError is a field of [Config] that is out of range.
+// A ConfigError reports a field of [Config] that is out of range.
 type ConfigError struct {
 	Field, Problem string
 }
@@ -67,10 +67,10 @@ type ConfigError struct {
 // Error returns a one line description.
 func (e *ConfigError) Error() string { return "databus host: " + e.Field + " " + e.Problem }
 
-// A ChannelError is something that failed on a channel, or in making the directory of a host.
+// A ChannelError reports a failure on a channel, or in creating a host's directory.
 type ChannelError struct {
 	Op   string // open, listen, accept or post
-	Path string // of what it was tried on; of an opening on a closed host: the name of the channel
+	Path string // the path involved or, for an open on a closed host, the channel's name
 	Err  error
 }
 
@@ -79,7 +79,7 @@ func (e *ChannelError) Error() string {
 	return fmt.Sprintf("databus channel: %s %s: %v", e.Op, e.Path, e.Err)
 }
 
-// Unwrap returns why.
+// Unwrap returns the underlying error.
 func (e *ChannelError) Unwrap() error { return e.Err }
 
 // kindOf returns what kind of error SQLite's is.

@@ -26,7 +26,8 @@ const maxPath = 103
 // stale is how old what has no name yet is when nobody is going to give it one.
 const stale = time.Minute
 
-// A Host is what a process shares with the others of its machine. Use [Open] to make one. It may be used from several goroutines.
+// A Host is one process's handle to the storage and channels that it shares with others on its machine. Use [Open] to create one. It is
+// safe for concurrent use.
 type Host struct {
 	cfg     Config
 	dir     string
@@ -91,13 +92,13 @@ func folder(dir, channel string) string {
 	return filepath.Join(dir, record.Hash(channel)[:idLength])
 }
 
-// Environment returns the environment of one bus of this process. Its clock is that of the machine.
+// Environment returns the environment of one bus of this process. It uses the system clock.
 func (h *Host) Environment() databus.Environment {
 	return databus.Environment{Storage: &view{s: h.storage}, Open: h.open}
 }
 
-// New returns a bus of this host, which leaves with it. The environment of c is replaced. It fails as [databus.New] does, or with
-// [ErrClosed].
+// New returns a bus that leaves its cluster when the host is closed. It replaces the environment in c. It fails as [databus.New] does,
+// or with [ErrClosed].
 func (h *Host) New(c databus.Config) (*databus.Bus, error) {
 	c.Environment = h.Environment()
 	h.mu.Lock()
@@ -123,10 +124,10 @@ func (h *Host) New(c databus.Config) (*databus.Bus, error) {
 	return b, nil
 }
 
-// Close has the buses of [Host.New] leave, as a page does that goes away: they hand over what they own (DATABUS-HANDOFF-001), and what they
-// say to that end has left, or cannot, when Close returns (DATABUS-RACE-007). Then it closes the storage. When ctx ends first, what has not
-// left is dropped, and a handler that does not return is not waited for: a handler that calls Close waits for itself until then. Buses that
-// only have the environment must be stopped before. Further calls change nothing.
+// Close makes the buses created by [Host.New] leave, as when a page is unloaded. They hand over their topics (DATABUS-HANDOFF-001), and
+// the handoff frames have been sent, or found undeliverable, when Close returns (DATABUS-RACE-007). Then it closes the storage. If ctx
+// ends first, unsent frames are dropped and running handlers are not waited for; a handler that calls Close blocks until then. Buses
+// created from [Host.Environment] must be stopped first. Further calls have no effect.
 func (h *Host) Close(ctx context.Context) error {
 	h.mu.Lock()
 	buses := h.buses

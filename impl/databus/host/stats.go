@@ -2,23 +2,23 @@ package host
 
 import "sync/atomic"
 
-// Stats count what the channels of a host have done since it was opened.
+// Stats counts the activity of a host's channels since it was opened.
 type Stats struct {
-	Posted    int64 // frames, each once, however many it went to
-	Sent      int64 // copies of frames that another process has been given
-	Dropped   int64 // copies that it has not: it was too slow, or gone
-	Received  int64 // frames that were handed on
-	Malformed int64 // that were none
-	Refused   int64 // connections that were not taken, or cut off: too many, silent, of another cluster, or with a frame too long or too slow
+	Posted    int64 // frames posted, each counted once regardless of the number of recipients
+	Sent      int64 // copies of frames sent to another process
+	Dropped   int64 // copies not sent because the process was too slow or gone
+	Received  int64 // frames received and passed on
+	Malformed int64 // received lines that were not valid frames
+	Refused   int64 // connections rejected or dropped: too many, silent, of another cluster, or with a frame too long or too slow
 	Removed   int64 // sockets of processes that had died
-	Peers     int64 // that are known now
+	Peers     int64 // peers currently known
 }
 
 type counters struct {
 	posted, sent, dropped, received, malformed, refused, removed, peers atomic.Int64
 }
 
-// Stats returns what has been counted.
+// Stats returns the current counters.
 func (h *Host) Stats() Stats {
 	c := &h.count
 	return Stats{

@@ -10,9 +10,9 @@ import (
 
 // Limits of a storage.
 const (
-	MaxKey   = 4096      // octets
-	MaxValue = 64 << 10  // octets
-	MaxKeys  = 100 << 10 // how many a list may have
+	MaxKey   = 4096      // bytes
+	MaxValue = 64 << 10  // bytes
+	MaxKeys  = 100 << 10 // keys in one listing
 )
 
 // A storage keeps keys and values in a file that several processes use at once; of two writes of one key the last one wins

@@ -19,21 +19,21 @@ const (
 	minQueueBytes = 2 * MaxMessage
 )
 
-// A Config says to which server a transport connects. It must not be changed after [New].
+// A Config configures a transport. It must not be changed after [New].
 type Config struct {
 	// URL of the server, ws or wss. It is required.
 	URL string
 	// Client makes the request. Nil: http.DefaultClient.
 	Client *http.Client
-	// Header goes with the request.
+	// Header is sent with the request.
 	Header http.Header
-	// Timeout is how long an opening, one write, the answer of the server when it is asked, and a farewell may take. 0: [DefaultTimeout].
+	// Timeout limits each of connecting, one write, the wait for a pong, and the closing handshake. 0: [DefaultTimeout].
 	Timeout time.Duration
-	// KeepAlive is how often the server is asked whether it is there. 0: [DefaultKeepAlive].
+	// KeepAlive is the interval between pings to the server. 0: [DefaultKeepAlive].
 	KeepAlive time.Duration
-	// Queue and QueueBytes are how many messages and octets wait to be sent. 0: the defaults. QueueBytes is at least 2 MiB.
+	// Queue and QueueBytes limit the messages and bytes waiting to be sent. 0: the defaults. QueueBytes is at least 2 MiB.
 	Queue, QueueBytes int
-	// Ended is told why a connection ended that nobody asked to end. It must return at once. Nil: nobody is.
+	// Ended, if not nil, is called with the reason when a connection ends unexpectedly. It must not block.
 	Ended func(error)
 }
 
@@ -81,17 +81,17 @@ func or[T int | time.Duration](at *T, value T) {
 	}
 }
 
-// A ServerConfig says what a server allows. Its zero value is ready. It must not be changed after [NewServer].
+// A ServerConfig sets a server's limits. The zero value is valid. It must not be changed after [NewServer].
 type ServerConfig struct {
-	// MaxConns is how many connections there are at once; further ones get status 503. 0: [DefaultMaxConns].
+	// MaxConns limits concurrent connections; further ones get status 503. 0: [DefaultMaxConns].
 	MaxConns int
-	// MaxTopics is how many topics one connection subscribes. 0: [DefaultMaxTopics].
+	// MaxTopics limits the topics that one connection may subscribe to. 0: [DefaultMaxTopics].
 	MaxTopics int
-	// Queue and QueueBytes are how many messages and octets wait for one connection. 0: the defaults. QueueBytes is at least 2 MiB.
+	// Queue and QueueBytes limit the messages and bytes queued for one connection. 0: the defaults. QueueBytes is at least 2 MiB.
 	Queue, QueueBytes int
-	// Timeout is how long one write, the answer of a client when it is asked, and a farewell may take. 0: [DefaultTimeout].
+	// Timeout limits each of one write, the wait for a pong, and the closing handshake. 0: [DefaultTimeout].
 	Timeout time.Duration
-	// KeepAlive is how often a client is asked whether it is there. 0: [DefaultKeepAlive].
+	// KeepAlive is the interval between pings to a client. 0: [DefaultKeepAlive].
 	KeepAlive time.Duration
 	// Origins are patterns of the hosts whose pages may connect, besides the server's own.
 	Origins []string

@@ -1,9 +1,10 @@
-// Package socket carries publications between data buses and a server over WebSocket: the transport of a bus, and a server for it.
+// Package socket carries publications between data buses and a server over WebSocket. It provides both the bus's transport and the
+// server.
 //
 // # Where to start
 //
-// [New] makes the transport of one bus, for the Transport of its configuration. [NewServer] makes a server, an [http.Handler], which sends
-// what is published of a topic to all connections that subscribe it.
+// [New] creates the transport of one bus, for the Transport field of its configuration. [NewServer] creates a server, an [http.Handler]
+// that sends each publication to all connections subscribed to its topic.
 //
 // # The protocol
 //
@@ -13,21 +14,21 @@
 //	{"op":"unsubscribe","topic":"price.feed"}
 //	{"op":"publish","topic":"price.feed","data":42}
 //
-// and gets, for each publication of a topic that it subscribes, its own too,
+// and receives, for each publication on a subscribed topic, including its own,
 //
 //	{"op":"message","topic":"price.feed","data":42}
 //
-// A topic is any text of at most [MaxTopic] octets, data any JSON value. A message is UTF-8 of at most [MaxMessage] octets. To subscribe
-// twice is to subscribe once. Nothing is acknowledged, kept or sent again. Members that are not named here mean nothing. A client ignores
-// a message of an op that it does not know; a server ends such a connection.
+// A topic is any string of at most [MaxTopic] bytes, and data is any JSON value. A message is UTF-8 of at most [MaxMessage] bytes.
+// Subscribing is idempotent. Nothing is acknowledged, stored or resent. Unknown fields are ignored. A client ignores a message with an
+// unknown op; a server closes the connection.
 //
-// A connection ends with 1000 or 1001 if somebody leaves, with 1003 for a binary message, 1009 for one that is too long, [CloseMalformed]
-// for one that is none of the above, [CloseSlow] for a client that does not take what it gets, and [CloseTopics] for one that subscribes
-// too much.
+// The close code is 1000 or 1001 for a normal close, 1003 for a binary message, 1009 for a message that is too long, [CloseMalformed]
+// for any other invalid message, [CloseSlow] for a client that reads too slowly, and [CloseTopics] for one that subscribes to too many
+// topics.
 //
-// # What it promises
+// # Guarantees
 //
-// What one client publishes reaches another in order, and at most once, for as long as neither connection ends. Queues are bounded: a
-// server drops a slow client, and the transport of a bus that cannot write reports an error, upon which the bus opens it again
-// (DATABUS-RECONNECT-003) and subscribes what it owns (DATABUS-RECONNECT-002).
+// One client's publications reach another in order and at most once, as long as both connections stay open. Queues are bounded: the
+// server drops a slow client, and a transport that cannot write reports an error. The bus then reopens the transport
+// (DATABUS-RECONNECT-003) and resubscribes to the topics that it owns (DATABUS-RECONNECT-002).
 package socket

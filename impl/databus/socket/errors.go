@@ -5,28 +5,30 @@ import (
 	"fmt"
 )
 
-// Codes with which a connection ends, besides those of WebSocket itself.
+// Close codes, in addition to the standard WebSocket ones.
 const (
-	CloseMalformed = 4000 // a message that is none of the protocol
-	CloseSlow      = 4001 // the client does not take what it gets
-	CloseTopics    = 4002 // the client subscribes too many topics
+	CloseMalformed = 4000 // a message violates the protocol
+	CloseSlow      = 4001 // the client reads too slowly
+	CloseTopics    = 4002 // the client subscribes to too many topics
 )
 
-// What a transport cannot do.
+// Errors of a transport or server.
 var (
-	// ErrNotOpen is a publication on a transport that is not open.
+	// ErrNotOpen reports a publication on a transport that is not open.
 	ErrNotOpen = errors.New("databus socket: the connection is not open")
-	// ErrBacklog is that the server does not take what is sent to it.
+	// ErrBacklog reports that the send queue is full because the server reads
+	// too slowly.
 	ErrBacklog = errors.New("databus socket: too much waits to be sent")
-	// ErrSilent is a server that does not answer when it is asked whether it is there.
+	// ErrSilent reports that the server did not answer a ping.
 	ErrSilent = errors.New("databus socket: the server does not answer")
-	// ErrSubprotocol is a server of something else.
+	// ErrSubprotocol reports that the server did not agree to [Subprotocol].
 	ErrSubprotocol = errors.New("databus socket: the server does not speak " + Subprotocol)
-	// ErrClosed is a server that is closed.
+	// ErrClosed reports that the server is closed.
 	ErrClosed = errors.New("databus socket: the server is closed")
 )
 
-// A ConfigError is a field of a [Config] or [ServerConfig] that is out of range.
+// A ConfigError reports a field of a [Config] or [ServerConfig] that is out of
+// range.
 type ConfigError struct {
 	Field, Problem string
 }
@@ -34,9 +36,10 @@ type ConfigError struct {
 // Error returns a one line description.
 func (e *ConfigError) Error() string { return "databus socket: " + e.Field + " " + e.Problem }
 
-// A MessageError is a message that is none of the protocol, or cannot be sent.
+// A MessageError reports a message that violates the protocol or cannot be
+// sent.
 type MessageError struct {
-	Op      string // as far as it is known
+	Op      string // if known
 	Problem string
 }
 
@@ -48,9 +51,9 @@ func (e *MessageError) Error() string {
 	return "databus socket: message " + e.Op + ": " + e.Problem
 }
 
-// An EndError says how a connection ended that nobody asked to end.
+// An EndError describes the unexpected end of a connection.
 type EndError struct {
-	Code   int // of the close frame; 0: none came
+	Code   int // the close code; 0 if no close frame arrived
 	Reason string
 	Err    error
 }
@@ -63,5 +66,5 @@ func (e *EndError) Error() string {
 	return fmt.Sprintf("databus socket: the server ended the connection with %d: %s", e.Code, e.Reason)
 }
 
-// Unwrap returns why.
+// Unwrap returns the underlying error.
 func (e *EndError) Unwrap() error { return e.Err }

@@ -9,10 +9,10 @@ import (
 	"github.com/assay/assay/impl/databus/signal"
 )
 
-// Subprotocol is what a client asks for and a server agrees to.
+// Subprotocol is the name of the WebSocket subprotocol.
 const Subprotocol = "databus-1"
 
-// Limits of a message, in octets.
+// Limits of a message, in bytes.
 const (
 	MaxMessage = 1 << 20
 	MaxTopic   = signal.MaxTopic

@@ -11,8 +11,8 @@ import (
 	"github.com/assay/assay/impl/farewell"
 )
 
-// A Server sends what is published of a topic to all connections that subscribe it. Use [NewServer] to make one. It may be used from
-// several goroutines.
+// A Server sends each publication to all connections subscribed to its topic. Use [NewServer] to create one. It is safe for concurrent
+// use.
 type Server struct {
 	cfg     ServerConfig
 	ctx     context.Context // ends when connections are cut off
@@ -27,15 +27,15 @@ type Server struct {
 	count  ServerStats
 }
 
-// ServerStats count what a server has done.
+// ServerStats holds a server's counters.
 type ServerStats struct {
-	Conns     int   // that there are
-	Topics    int   // that somebody subscribes
-	Published int64 // publications taken
-	Sent      int64 // copies of them that were put in a queue
+	Conns     int   // open connections
+	Topics    int   // topics with at least one subscriber
+	Published int64 // publications accepted
+	Sent      int64 // copies queued for subscribers
 	Slow      int64 // connections that were dropped because they were slow
-	Malformed int64 // connections that were dropped because of what came on them
-	Refused   int64 // requests that found no room
+	Malformed int64 // connections that were dropped because of an invalid message
+	Refused   int64 // requests rejected for lack of capacity
 }
 
 // NewServer returns a server. It fails with a [*ConfigError].
@@ -49,8 +49,7 @@ func NewServer(c ServerConfig) (*Server, error) {
 	return s, nil
 }
 
-// ServeHTTP takes one connection and returns when it has ended. The server that calls it must not limit the time of a request's write or
-// read.
+// ServeHTTP serves one connection and returns when it has ended. The HTTP server must not set a read or write timeout.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if !s.begin() {
 		http.Error(w, "there is no room for another connection", http.StatusServiceUnavailable)
@@ -167,7 +166,7 @@ func (s *Server) send(topic string, octets []byte) int {
 	return len(s.topics[topic])
 }
 
-// Emit publishes as a client does, and returns how many connections subscribe the topic. It fails with a [*MessageError].
+// Emit publishes as a client does, and returns the number of connections subscribed to the topic. It fails with a [*MessageError].
 func (s *Server) Emit(topic string, data json.RawMessage) (int, error) {
 	octets, err := encode(opMessage, topic, data)
 	if err != nil {
@@ -178,14 +177,14 @@ func (s *Server) Emit(topic string, data json.RawMessage) (int, error) {
 	return s.send(topic, octets), nil
 }
 
-// Subscribed returns how many connections subscribe the topic.
+// Subscribed returns the number of connections subscribed to the topic.
 func (s *Server) Subscribed(topic string) int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return len(s.topics[topic])
 }
 
-// Stats returns what has been counted.
+// Stats returns the current counters.
 func (s *Server) Stats() ServerStats {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -194,7 +193,7 @@ func (s *Server) Stats() ServerStats {
 	return st
 }
 
-// Close ends all connections with 1001 and waits for them. When ctx ends first they are cut off, and its error is returned.
+// Close ends all connections with 1001 and waits for them. When ctx ends first they are dropped, and its error is returned.
 func (s *Server) Close(ctx context.Context) error {
 	s.mu.Lock()
 	s.closed = true

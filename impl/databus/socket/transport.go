@@ -15,9 +15,8 @@ import (
 	"github.com/assay/assay/impl/farewell"
 )
 
-// A Transport is the connection of one bus to a server. Use [New] to make one. A handler holds up what comes after the publication that it
-// is called for, and that is also the answer of a server that is asked whether it is there: one that takes longer than the timeout of the
-// configuration lets the server pass for dead.
+// A Transport is the connection of one bus to a server. Use [New] to create one. A running handler blocks reading from the connection,
+// including pongs, so a handler that takes longer than Config.Timeout can make the server appear dead.
 type Transport struct {
 	cfg Config
 
@@ -33,7 +32,7 @@ func New(c Config) (*Transport, error) {
 	return &Transport{cfg: c.normal()}, nil
 }
 
-// Start opens the connection. A connection that has failed is given up before.
+// Start opens the connection, after discarding any earlier one that has failed.
 func (t *Transport) Start(ctx context.Context, r databus.Receiver) error {
 	t.mu.Lock()
 	old := t.now
@@ -68,10 +67,10 @@ func (t *Transport) Start(ctx context.Context, r databus.Receiver) error {
 	return nil
 }
 
-// Subscribe subscribes a topic until the connection ends.
+// Subscribe subscribes to a topic until the connection ends.
 func (t *Transport) Subscribe(topic string) { t.ask(opSubscribe, topic) }
 
-// Unsubscribe ends that.
+// Unsubscribe ends the subscription to a topic.
 func (t *Transport) Unsubscribe(topic string) { t.ask(opUnsubscribe, topic) }
 
 // ask sends what must not be lost while the connection lives: what does not fit in ends it.
@@ -112,8 +111,8 @@ func (t *Transport) session() *session {
 	return t.now
 }
 
-// Stop sends what waits, closes the connection and returns when it is closed. When ctx ends, and after the timeout of a farewell, what
-// waits is dropped.
+// Stop sends the queued messages, closes the connection and returns when it is closed. Messages still queued when ctx ends or the
+// closing handshake times out are dropped.
 func (t *Transport) Stop(ctx context.Context) error {
 	t.mu.Lock()
 	s := t.now
