@@ -18,9 +18,9 @@ type adapted struct {
 	proc *shell.Process // nil: it runs in this process
 }
 
-// Adapter returns the conversation with the target's adapter (spec/adapter.md): a process of the target's command, or the
-// adapter of the reference or of Config.Adapter in this process. It is started once in each case and ended with the case.
-// One that cannot be started ends the case as inconclusive.
+// Adapter returns the connection to the target's adapter (spec/adapter.md). The adapter is either a process started from the target's
+// command, or runs in-process (the reference or Config.Adapter). It is started once per case and stopped when the case ends. If it cannot
+// be started, the case ends as inconclusive.
 func (t *T) Adapter() *adapter.Conn {
 	if t.adapted == nil {
 		a, err := t.startAdapter()
@@ -74,8 +74,8 @@ func (a *adapted) end() error {
 	return err
 }
 
-// Greet greets the adapter. One that speaks for another protocol or for versions that the protocol does not have, or that does
-// without an option which is not among these, ends the case as inconclusive.
+// Greet sends the hello request and returns the adapter's reply. The case ends as inconclusive if the adapter reports another protocol or
+// an unknown version, or lists as absent an option that is not in options.
 func (t *T) Greet(protocol string, options []string) adapter.Greeting {
 	var g adapter.Greeting
 	t.MustAsk("hello", adapter.HelloRequest{Protocol: protocol}, &g)
@@ -90,8 +90,8 @@ func (t *T) Greet(protocol string, options []string) adapter.Greeting {
 	return g
 }
 
-// Ask has the adapter carry out an operation. A fault of the adapter ends the case as inconclusive, an operation that it lacks as
-// unsupported; what the target threw is returned.
+// Ask sends an operation to the adapter and returns the error that the target raised, if any. An adapter failure ends the case as
+// inconclusive; an operation that the adapter does not implement ends it as unsupported.
 func (t *T) Ask(op string, request, reply any) *adapter.TargetError {
 	err := t.TryAsk(op, request, reply)
 	if unsupported, ok := errors.AsType[*adapter.UnsupportedError](err); ok {
@@ -101,7 +101,8 @@ func (t *T) Ask(op string, request, reply any) *adapter.TargetError {
 	return thrown
 }
 
-// TryAsk is Ask for what may be unsupported: the error is a *adapter.TargetError or a *adapter.UnsupportedError.
+// TryAsk is like [T.Ask], but returns an error for an unsupported operation instead of ending the case. A non-nil error is an
+// [*adapter.TargetError] or an [*adapter.UnsupportedError].
 func (t *T) TryAsk(op string, request, reply any) error {
 	err := t.Adapter().Call(t.ctx, op, request, reply)
 	_, thrown := errors.AsType[*adapter.TargetError](err)
@@ -116,7 +117,7 @@ func (t *T) TryAsk(op string, request, reply any) error {
 	return nil
 }
 
-// MustAsk is Ask where no case is about what the target might throw, which blocks.
+// MustAsk is like [T.Ask], for an operation that is a prerequisite: if the target raises an error, the case ends as blocked.
 func (t *T) MustAsk(op string, request, reply any) {
 	if thrown := t.Ask(op, request, reply); thrown != nil {
 		t.Blocked("prerequisite", "the target threw %s: %s", thrown.Name, thrown.Message)

@@ -15,50 +15,50 @@ import (
 // A Baseline lists the known deviations of one target.
 type Baseline struct {
 	Target string `yaml:"target"`
-	// Version is that of the software. The lab compares a run only with a baseline of the same version, or of none.
+	// Version is the version of the target's software. If it is set, the lab applies the baseline only to that version.
 	Version string          `yaml:"version,omitempty"`
 	Entries []BaselineEntry `yaml:"entries"`
 }
 
-// A BaselineEntry is one known deviation and how it shows.
+// A BaselineEntry describes one known deviation.
 type BaselineEntry struct {
 	Case        string  `yaml:"case"`             // id with version
 	Verdict     Verdict `yaml:"verdict"`          // fail, lax, inconclusive or blocked
-	Fingerprint string  `yaml:"fingerprint"`      // of how it fails; see CaseResult.Fingerprint
-	Checks      string  `yaml:"checks,omitempty"` // the failing checks by law and number; matches when their wording has changed
+	Fingerprint string  `yaml:"fingerprint"`      // identifies the failure; see CaseResult.Fingerprint
+	Checks      string  `yaml:"checks,omitempty"` // the failing checks by law and number; still matches if they are reworded
 	Reason      string  `yaml:"reason"`
-	Link        string  `yaml:"link,omitempty"`    // a law id or an address
-	Expires     string  `yaml:"expires,omitempty"` // YYYY-MM-DD, first day on which the entry no longer excuses
+	Link        string  `yaml:"link,omitempty"`    // a law id or a URL
+	Expires     string  `yaml:"expires,omitempty"` // YYYY-MM-DD, the first day on which the entry no longer applies
 }
 
-// A BaselineDelta is how a run differs from its baseline. Its first four lists are red.
+// A BaselineDelta describes how a run differs from its baseline. An entry in New, Changed, Fixed or Expired fails the run.
 type BaselineDelta struct {
 	New     []string `json:"new,omitempty"`     // deviates and is not listed
-	Changed []string `json:"changed,omitempty"` // deviates in another way than listed
+	Changed []string `json:"changed,omitempty"` // deviates differently from its entry
 	Fixed   []string `json:"fixed,omitempty"`   // listed, and no longer deviates: the entry is stale
-	Expired []string `json:"expired,omitempty"` // listed, and the entry's time is over
-	Known   int      `json:"known"`             // deviations that the baseline excuses
-	// Excused are the known ones, by case, with the reason that the baseline gives.
+	Expired []string `json:"expired,omitempty"` // listed, and the entry has expired
+	Known   int      `json:"known"`             // number of deviations that match the baseline
+	// Excused lists the known deviations, sorted by case, with their reasons from the baseline.
 	Excused []Excuse `json:"excused,omitempty"`
-	// Unjudged counts the cases that were left out of the comparison because the run had ended early. It is not red by
-	// itself: the run is.
+	// Unjudged counts the cases that were left out of the comparison because the run ended early. It does not affect the exit status,
+	// since such a run already fails.
 	Unjudged int `json:"unjudged,omitempty"`
 }
 
-// An Excuse is a known deviation that a run showed again.
+// An Excuse is a known deviation that occurred again in a run.
 type Excuse struct {
 	Case   string `json:"case"`
 	Reason string `json:"reason"`
 	Link   string `json:"link,omitempty"`
 }
 
-// Deviation reports whether v is something that a baseline speaks of.
+// Deviation reports whether a baseline can list v: fail, lax, inconclusive or blocked.
 func (v Verdict) Deviation() bool {
 	return v == Fail || v == Lax || v == Inconclusive || v == Blocked
 }
 
-// LoadBaseline reads a baseline file. Unknown keys, repeated cases, a verdict that is no deviation,
-// a missing reason and a malformed date are errors.
+// LoadBaseline reads a baseline file. It rejects unknown keys, duplicate cases, verdicts that are not deviations, missing reasons and
+// malformed dates.
 func LoadBaseline(file string) (*Baseline, error) {
 	data, err := input.ReadFile(file, input.MaxYAML)
 	if err != nil {
@@ -99,9 +99,9 @@ func ParseBaseline(data []byte) (*Baseline, error) {
 	return &b, nil
 }
 
-// Compare tells how cases differ from b on the given day. Cases that did not run, or that the
-// target does not support in this run, say nothing about their entries. Nor does, in a run that ended early, a case that
-// was not decided: whatever it would have shown, what it shows is that the run had ended.
+// Compare reports how cases differ from b on the given day. Cases that did not run are ignored. If the run ended early, so are
+// inconclusive and blocked cases, since their verdicts may only reflect the early end. An entry counts as fixed if its case no longer
+// deviates, is unsupported, or is not in cases.
 func (b *Baseline) Compare(cases []CaseResult, today time.Time, endedEarly bool) *BaselineDelta {
 	entries := map[string]BaselineEntry{}
 	for _, e := range b.Entries {
@@ -147,7 +147,7 @@ func (b *Baseline) Compare(cases []CaseResult, today time.Time, endedEarly bool)
 	return d
 }
 
-// Exit returns the exit status for a run judged against a baseline.
+// Exit returns the exit status of a run that was compared with a baseline.
 func (d *BaselineDelta) Exit() int {
 	switch {
 	case len(d.New)+len(d.Changed) > 0:
@@ -159,9 +159,8 @@ func (d *BaselineDelta) Exit() int {
 	}
 }
 
-// Update returns a baseline that excuses exactly what cases show: reasons, links and dates of
-// entries that still deviate are kept, stale entries are dropped, new ones get the finding's own
-// words as their reason. Entries of cases that did not run stay.
+// Update returns a baseline that lists exactly the deviations in cases. Entries that still deviate keep their reason, link and expiry
+// date, stale entries are dropped, and new entries take their reason from the case's result. Entries of cases that did not run are kept.
 func (b *Baseline) Update(target string, cases []CaseResult) *Baseline {
 	old := map[string]BaselineEntry{}
 	for _, e := range b.Entries {
@@ -194,7 +193,7 @@ func (b *Baseline) Update(target string, cases []CaseResult) *Baseline {
 	return out
 }
 
-// Write stores b in a file, whole or not at all, and keeps the file's comments.
+// Write writes b to a file atomically and preserves the file's comments.
 func (b *Baseline) Write(file string) error {
 	data, err := yaml.MarshalWithOptions(b, yaml.IndentSequence(false))
 	if err != nil {

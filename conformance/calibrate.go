@@ -18,16 +18,16 @@ func platform() string {
 // BinaryHash returns the SHA-256 of the running executable in hex, empty if it cannot be read.
 func BinaryHash() string { return memo.BinaryHash() }
 
-// Calibrator runs the self-test under this very binary, once per binary and law set, and remembers
-// the outcome in a file of the user's cache folder.
+// A Calibrator runs the self-test (the suite against its reference) with the running binary, once per binary and law set, and caches a
+// passing outcome in a file.
 type Calibrator struct {
 	Suite *Suite
-	Dir   string // folder of the memory; empty: calibrate afresh every time
-	// Progress, if not nil, is told how far a run of the reference is. Nothing is told when the outcome is remembered.
+	Dir   string // cache folder; empty: run the self-test every time
+	// Progress, if not nil, is called with the progress of the self-test. It is not called if the outcome is cached.
 	Progress func(Progress)
 }
 
-// CacheDir returns the folder in which calibrations are remembered, empty if there is none.
+// CacheDir returns the user's cache folder for calibrations, or "" if there is none.
 func CacheDir() string {
 	dir, err := os.UserCacheDir()
 	if err != nil {
@@ -36,7 +36,7 @@ func CacheDir() string {
 	return filepath.Join(dir, "assay", "calibration")
 }
 
-// Calibrate returns the calibration for a header; see Config.Calibrate.
+// Calibrate returns the cached calibration or runs the self-test. It can be used as [Config.Calibrate].
 func (c Calibrator) Calibrate(ctx context.Context, laws *spec.Catalogue) Calibration {
 	var cal Calibration
 	if memo.Load(c.Dir, c.Suite.Name, laws.Hash()[:8], &cal) && cal.Binary == BinaryHash() && cal.Laws == laws.Hash() && cal.Reference == "green" {
@@ -53,7 +53,7 @@ func (c Calibrator) Calibrate(ctx context.Context, laws *spec.Catalogue) Calibra
 	return c.Remember(res, laws)
 }
 
-// Remember stores the outcome of a run on the reference and returns it as a calibration.
+// Remember converts the result of a run on the reference to a calibration, and caches it if the run passed.
 func (c Calibrator) Remember(res *Result, laws *spec.Catalogue) Calibration {
 	cal := Calibration{
 		Laws: laws.Hash(), Binary: BinaryHash(), Platform: platform(), Reference: "red",

@@ -9,12 +9,13 @@ import (
 	"github.com/assay/assay/conformance/internal/campaign"
 )
 
-// Campaign returns the suite with only its generating cases, to be run with [Config.For].
+// Campaign returns the suite with only its generators (the cases marked Explores, and Generators), to be run with [Config.For].
 func (s *Suite) Campaign() *Suite {
 	return s.WithCases(append(slices.DeleteFunc(slices.Clone(s.Cases), func(c Case) bool { return !c.Explores }), s.Generators...)...)
 }
 
-// ForReplay returns a suite that has the case of a replay: s itself, unless that is a round of a campaign.
+// ForReplay returns a suite that contains the case with the given id from a replay. That is s itself, unless id names a round of a
+// campaign.
 func (s *Suite) ForReplay(id string) *Suite {
 	name, _, _ := strings.Cut(id, "@")
 	c := s.Campaign()
@@ -28,19 +29,19 @@ func (s *Suite) ForReplay(id string) *Suite {
 	return s
 }
 
-// Reported tells a generator that the campaign has this finding already, so that it can look for others.
+// Reported reports whether the campaign already has this finding, so that a generator can look for others.
 func (t *T) Reported(law, reason string) bool {
 	return t.env.reported[law+reason] || t.env.reported[law+reason+t.Version()]
 }
 
-// TimeUp tells a generator to start no further session, because the campaign is over.
+// TimeUp reports whether the campaign is over or the case's context is done. A generator must then start no new session.
 func (t *T) TimeUp() bool {
 	until := t.inst.Case.until
 	return t.ctx.Err() != nil || t.attempt == 1 && !until.IsZero() && time.Now().After(until)
 }
 
-// Parallel returns how many experiments may run at a time.
+// Parallel returns how many cases or trials may run at a time.
 func (t *T) Parallel() int { return t.env.cfg.Parallel }
 
-// Sessions returns how many sessions a generator plays whose own number is usual.
+// Sessions returns how many sessions a generator should run: [Config.Sessions] if set, otherwise usual.
 func (t *T) Sessions(usual int) int { return cmp.Or(t.env.cfg.Sessions, usual) }

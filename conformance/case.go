@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// A Case is one experiment against a target. It cites the laws that it decides.
+// A Case is one test of a target. It cites the laws that it checks.
 type Case struct {
 	// ID is stable, lower case and slash-separated: protocol, role, group, name, as in
 	// stomp/server/ack/client-mode-is-cumulative.
@@ -18,24 +18,23 @@ type Case struct {
 	Title string
 	// Laws are the ids of the laws that a failure would break.
 	Laws []string
-	// Versions are the protocol versions to run under, one instance each. Nil: one instance, which
-	// picks its own.
+	// Versions are the protocol versions to run under, with one [Instance] each. If nil, there is one instance, which picks its own
+	// version.
 	Versions []string
 	Needs    Needs
-	// Alone keeps every other case away while this one runs: it loads the target or measures time.
+	// Alone prevents other cases from running at the same time. Set it if the case puts the target under load or measures time.
 	Alone bool
-	// Idles says that a case that needs to be alone only measures time. It is first tried beside the last of the others, where a
-	// pass counts.
+	// Idles marks an Alone case that only measures time. It is first tried in parallel with the last of the other cases, and runs alone
+	// only if it does not pass there.
 	Idles bool
-	// Explores marks a generated experiment: it may shrink what it finds, for up to ExploreFactor times the
-	// case deadline. What it finds on software with choices of its own differs from run to run, so that
-	// it runs on a target other than the reference only when a selection names it.
+	// Explores marks a case that generates its input. It may take ExploreFactor times the case deadline, to shrink what it finds. Its
+	// findings on nondeterministic software vary between runs, so outside a campaign it runs on a target other than the reference only if
+	// [Selection.Only] selects it.
 	Explores bool
-	// Lasts is the length of a load test. It extends the deadline, and the case is not repeated for confirmation: it accounts for
-	// what happened once, and must itself keep timing out of its findings.
+	// Lasts is the duration of a load test. It extends the deadline. Such a case is not repeated to confirm its verdict, so its findings
+	// must not depend on timing.
 	Lasts time.Duration
-	// Run performs the experiment and reports through T. It returns early, by way of T, when the
-	// experiment cannot go on. It must not keep using T after it has returned.
+	// Run performs the test and reports through t. Methods of t such as [T.Stop] end it early. It must not use t after it has returned.
 	Run func(ctx context.Context, t *T)
 
 	steps json.RawMessage // of a campaign's finding that is being confirmed
@@ -43,17 +42,16 @@ type Case struct {
 	until time.Time       // after which a campaign's round starts no session; zero: no limit
 }
 
-// ExploreFactor is how many times the case deadline an exploring case may take.
+// ExploreFactor multiplies the deadline of a case marked Explores.
 const ExploreFactor = 6
 
-// Needs are the conditions under which a case makes sense; unmet ones make it unsupported.
+// Needs are the requirements of a case. If the target lacks an option or transport, the case is unsupported.
 type Needs struct {
 	// Options are names of capabilities that a profile or the probe can declare absent.
 	Options []string
-	// Transports are the transports on which the experiment can be made; nil: all.
+	// Transports are the transports over which the case can run; nil: all.
 	Transports []string
-	// Reference means that the experiment is about the interface of our own reference: it is not run on
-	// anything else.
+	// Reference marks a case that tests the interface of Assay's reference. It does not run on other targets.
 	Reference bool
 }
 
@@ -71,7 +69,7 @@ func (i Instance) ID() string {
 	return i.Case.ID + "@" + i.Version
 }
 
-// Instances expands cases over their versions, in order.
+// Instances returns one instance for each case and version, in order.
 func Instances(cases []Case) []Instance {
 	var out []Instance
 	for i := range cases {
@@ -87,8 +85,8 @@ func Instances(cases []Case) []Instance {
 	return out
 }
 
-// ValidateCases reports the first structural fault of a suite: a repeated or malformed id, a case
-// without a law or without a function, a law that known does not contain.
+// ValidateCases returns the first structural error in cases: a duplicate or malformed id, a case without laws or without a Run function,
+// a law cited twice, or a law for which known returns false.
 func ValidateCases(cases []Case, known func(law string) bool) error {
 	seen := map[string]bool{}
 	for _, c := range cases {

@@ -5,15 +5,16 @@ import (
 	"fmt"
 )
 
-// With returns what makes cases of functions that are written against C, which begin makes of the T of each: the words of a suite
-// over T. What has to end with a case is left to [T.Cleanup].
+// With lets a suite write its cases against its own helper type C, usually a struct that embeds [*T]. The returned function converts a
+// func(C) to a [Case.Run] function, which calls begin to create the C for each run. Use [T.Cleanup] to release what begin acquires.
 func With[C any](begin func(*T) C) func(run func(C)) func(context.Context, *T) {
 	return func(run func(C)) func(context.Context, *T) {
 		return func(_ context.Context, t *T) { run(begin(t)) }
 	}
 }
 
-// Cleanup has f called when the case has ended, last added first, while its connections are still open. f gives no verdict.
+// Cleanup registers f to be called after the case has ended and before its connections are closed. Functions are called in last added,
+// first called order. f must not report a verdict.
 func (t *T) Cleanup(f func()) { t.cleanups = append(t.cleanups, f) }
 
 func (t *T) cleanUp() {
@@ -22,13 +23,13 @@ func (t *T) cleanUp() {
 	}
 }
 
-// Check counts a step and breaks law unless ok; the case goes on. With an empty law what is checked is a prerequisite: the case is
-// blocked and ends.
+// Check counts a step and, unless ok, records that law is broken; the case continues. An empty law marks a prerequisite: if it does not
+// hold, the case ends as blocked. Check returns ok.
 func (t *T) Check(ok bool, law, reason, expected, seen string) bool {
 	return t.Expect(ok, Break{Law: law, Reason: reason, Expected: expected, Seen: seen})
 }
 
-// Expect is Check with the break spelled out, for a check that names its symptom.
+// Expect is like [T.Check], but takes a [Break], so that the check can name its symptom.
 func (t *T) Expect(ok bool, b Break) bool {
 	t.Step()
 	switch {
@@ -41,15 +42,17 @@ func (t *T) Expect(ok bool, b Break) bool {
 	return ok
 }
 
-// Equal is Check of two values by their printed form.
+// Equal is like [T.Check], and compares two values as formatted by fmt.Sprint.
 func (t *T) Equal(law, reason string, expected, seen any) bool {
 	want, got := fmt.Sprint(expected), fmt.Sprint(seen)
 	return t.Check(want == got, law, reason, want, got)
 }
 
-// Missed ends the case over something that did not come on a connection which ended in that way, or is open. It breaks the law; an
-// empty law blocks, as in Check. A reset may have swallowed what did not come (ambiguity: lingering): that decides nothing, unless
-// the case is about the end of the connection and says [T.Stopped] instead.
+// Missed ends the case because expected data did not arrive; end is the state of the connection. It records that b.Law is broken or, if
+// the law is empty, blocks the case as [T.Check] does.
+//
+// If the connection was reset or broken, the data may have been lost in transit (ambiguity: lingering), so the case is inconclusive
+// instead. A case that tests how the connection ends should call [T.Stopped].
 func (t *T) Missed(b Break, end Ending) {
 	switch {
 	case b.Law == "":

@@ -13,51 +13,49 @@ import (
 	"github.com/assay/assay/spec"
 )
 
-// A Config says how to run a suite. Target is required to be parsed; every other zero value works.
+// A Config configures a run. Target is required and must be parsed, as by [ParseTarget]; the other fields may be zero.
 type Config struct {
 	Target    Target
 	Profile   Profile
 	Selection Selection
-	Parallel  int    // cases at a time; 0: the suite's number, else 8, or 4 of clients, each a process of its own
-	Seed      uint64 // 0: 1
-	Nonce     string // 0: random; makes destination names unique to the run
+	Parallel  int    // cases at a time; 0: 4 for a client suite (one process each), else Suite.Parallel, else 8
+	Seed      uint64 // seeds generated input; 0 means 1
+	Nonce     string // makes destination names unique to the run; empty: random
 	Out       string // folder for result.jsonl and replays; empty: nothing is written
 	Kind      string // evidence kind; empty: in-process for the reference, real otherwise
 	Program   string // version of this program, for the header
 	Baseline  *Baseline
-	// Listen is where a suite for clients plays the server, as HOST:PORT; empty: DefaultListen. With a
-	// port other than 0 cases run one at a time.
+	// Listen is the HOST:PORT on which a client suite listens; empty: DefaultListen. With a port other than 0, cases run one at a time.
 	Listen string
-	// Adapter, if not nil, is the target: something in this process that answers the requests of spec/adapter.md. Target then
-	// only names it.
+	// Adapter, if not nil, is an in-process target that answers the requests of spec/adapter.md. Target then only supplies its name.
 	Adapter adapter.Adapter
-	// Calibrate returns the proof that the instrument works; nil: the law set is named and the
-	// reference reported as not run. It is called after the probe has passed.
+	// Calibrate returns the outcome of the self-test; see [Calibrator]. It is called after the probe has passed. If it is nil, the header
+	// names the law set and reports the reference as not run.
 	Calibrate func(ctx context.Context, laws *spec.Catalogue) Calibration
-	// Revive restarts a target that stopped answering; nil: the run ends there.
+	// Revive restarts a target that has stopped responding. If it is nil, the run ends at that point.
 	Revive func(ctx context.Context) error
-	// Progress is told how far the run is, after every case. It must return at once.
+	// Progress, if not nil, is called after every case. It must not block.
 	Progress func(Progress)
-	// Steps, from a replay, are what a generated experiment repeats instead of generating.
+	// Steps are the steps of a replay. A generator repeats them instead of generating new ones.
 	Steps json.RawMessage
-	// Command is put before a case's own flags to tell how to run it again.
+	// Command is the start of the command line that repeats this run. Results append the flags that select a case.
 	Command string
-	// Setup is what the caller needs besides the target to repeat this run, such as credentials. Replays hold it encrypted; see
+	// Setup is any data besides the target that the caller needs to repeat this run, such as credentials. Replays store it encrypted; see
 	// [Replay.OwnSetup].
 	Setup []byte
 	// For makes the run a campaign: the cases are run in rounds, each with new randomness, until this time has passed.
 	For time.Duration
-	// Corpus is a folder in which a campaign keeps its findings and its position, to resume from them; empty: none.
+	// Corpus is a folder in which a campaign saves its findings and its position, so that it can resume; empty: none.
 	Corpus string
-	// Sessions limits how many sessions a generating case plays; 0: its own number.
+	// Sessions is the number of sessions that each generator runs; 0: the generator's default.
 	Sessions int
-	// Keep is a file that must survive although an earlier run wrote it into Out: the replay that is being repeated.
+	// Keep is a file in Out that must not be deleted or overwritten: the replay that is being repeated.
 	Keep string
-	// Accept says that the caller will update Baseline from this run. The result is compared with the updated one.
+	// Accept means that the caller will update Baseline from this run. The result is then compared with the updated baseline.
 	Accept bool
 }
 
-// Validate reports the first setting that [Run] would refuse. It touches neither the target nor Out.
+// Validate reports the first setting that [Run] would reject. It does not contact the target or write to Out.
 func (cfg Config) Validate(suite *Suite) error {
 	r, err := prepare(suite, cfg)
 	if err != nil {

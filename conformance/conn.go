@@ -53,8 +53,8 @@ func (t *T) newConn(name string, s transport.Stream, record *Transcript) *Conn {
 	return c
 }
 
-// Hold stops reading until Release, as a slow peer does; one read that has begun still ends. What the target sends meanwhile fills
-// the socket buffers. The end of the connection shows only after Release.
+// Hold stops reading until Release, to simulate a slow peer; a read in progress still completes. Data that the target sends meanwhile
+// fills the socket buffers. The end of the connection is noticed only after Release.
 func (c *Conn) Hold() {
 	c.log.Event("held: nothing is read")
 	c.reader.Hold(true)
@@ -66,8 +66,8 @@ func (c *Conn) Release() {
 	c.reader.Hold(false)
 }
 
-// Write sends p, in one piece if the transport allows. It gives up after the reply deadline, so that a target that does not read
-// cannot hang the case.
+// Write sends p, in one piece if the transport allows. It times out after the reply deadline, so that a target that does not read cannot
+// hang the case.
 func (c *Conn) Write(p []byte) (int, error) {
 	c.log.Bytes(">", p)
 	if err := c.stream.SetWriteDeadline(time.Now().Add(c.write)); err != nil {
@@ -89,7 +89,7 @@ func (c *Conn) Ending() (Ending, time.Time) {
 	return Ending(how), when
 }
 
-// CloseWrite half-closes the connection and goes on reading.
+// CloseWrite half-closes the connection; reading continues.
 func (c *Conn) CloseWrite() error {
 	c.log.Event("sending direction closed by us")
 	return c.stream.CloseWrite()

@@ -9,22 +9,22 @@ import (
 // The kinds of evidence that a law can have.
 const (
 	ByCase    = "case"    // a case of a suite cites it
-	ByMachine = "machine" // an invariant or transition of a machine embodies it
+	ByMachine = "machine" // an invariant or transition of a model checks it
 	ByFuzz    = "fuzz"    // the oracle of a fuzz target, or a vector in its corpus, checks it
-	ByMutant  = "mutant"  // a build that breaks it is caught by something that cites it
+	ByMutant  = "mutant"  // a mutant that breaks it is caught by a check that cites it
 )
 
 // Kinds returns the kinds of evidence in the order of the columns of a coverage matrix.
 func Kinds() []string { return []string{ByCase, ByMachine, ByFuzz, ByMutant} }
 
-// Evidence is one thing that speaks for a law.
+// Evidence is one case, invariant, fuzz target or mutant that covers a law.
 type Evidence struct {
 	Law   string
 	Kind  string
 	Where string // case id, invariant, fuzz target or mutant
 }
 
-// Coverage is the evidence for each law. It is computed from what cites a law, never claimed.
+// Coverage holds the evidence for each law. It is computed from the checks that cite the law.
 type Coverage struct {
 	laws map[string]map[string][]string
 }
@@ -43,7 +43,7 @@ func NewCoverage(evidence []Evidence) *Coverage {
 	return c
 }
 
-// CaseEvidence returns the evidence that cases give.
+// CaseEvidence returns one item of evidence for each law that each case cites.
 func CaseEvidence(cases []Case) []Evidence {
 	var out []Evidence
 	for _, c := range cases {
@@ -54,10 +54,10 @@ func CaseEvidence(cases []Case) []Evidence {
 	return out
 }
 
-// Where returns what speaks for a law in one kind, in the order in which it was collected.
+// Where returns a law's evidence of one kind, in the order in which it was collected.
 func (c *Coverage) Where(law, kind string) []string { return c.laws[law][kind] }
 
-// Decided reports whether a case, a machine or a fuzz oracle cites the law.
+// Decided reports whether a case, a model or a fuzz oracle cites the law.
 func (c *Coverage) Decided(law string) bool {
 	return len(c.Where(law, ByCase))+len(c.Where(law, ByMachine))+len(c.Where(law, ByFuzz)) > 0
 }
@@ -67,12 +67,12 @@ func (c *Coverage) Proven(law string) bool {
 	return c.Decided(law) && len(c.Where(law, ByMutant)) > 0
 }
 
-// Undecided returns the MUST and REFERENCE laws among laws that nothing decides. Laws that bind documents are left out: people
-// read those.
+// Undecided returns the MUST and REFERENCE laws in laws that are not [Coverage.Decided]. Laws about documents are left out, since they
+// cannot be checked automatically.
 func (c *Coverage) Undecided(laws []spec.Law) []spec.Law { return unmet(laws, c.Decided) }
 
-// Unproven returns the MUST and REFERENCE laws among laws without a caught mutant. Laws of which no build of this project's
-// can be a mutant are left out: those that bind documents, and the records of other software.
+// Unproven returns the MUST and REFERENCE laws in laws that are not [Coverage.Proven]. It leaves out laws that no mutant of Assay can
+// break: laws about documents, and decided laws that record the behaviour of other software.
 func (c *Coverage) Unproven(laws []spec.Law) []spec.Law {
 	return slices.DeleteFunc(unmet(laws, c.Proven), func(l spec.Law) bool { return l.Kind == spec.Record && c.Decided(l.ID) })
 }

@@ -1,14 +1,44 @@
-// Package conformance judges a target by cases: experiments that cite the laws which they decide. It runs them, confirms what they
-// find, and writes results, baselines and replays.
+// Package conformance runs test suites against a protocol implementation, the target. Each case cites the laws that it checks. [Run]
+// runs the cases, repeats them to confirm their findings, and writes results and replays; a [Baseline] lists known deviations.
 //
-// A suite for another protocol is built from these parts. A [Suite] names the protocol and lists its [Case] values, the probe, which
-// makes [Capabilities] of what a target can do, and the reference. Cases are written against the suite's own words for its protocol,
-// a struct around [T], and [With] makes a case of such a function. A peer on a socket is reached with [T.Dial], and a client under
-// judgement met at [T.Listen]: octets come from [Conn.Next], the suite reads them with a reader of its own and keeps what nobody has
-// asked for yet. A target inside a program is reached by [T.Greet], [T.Ask], [T.TryAsk] and [T.MustAsk], which say who is to blame: a
-// command of the scheme exec, an adapter in Go in [Config].Adapter, and the reference in [Reference].Adapter all take that way
-// (spec/adapter.md); package adapter is the other end. Verdicts are given by [T.Check] and [T.Equal], by [T.Missed] for what did not
-// come, and by [T.Broken] and [T.Chose] for anything else; law levels and retries are not the case's concern. Sessions that are drawn from
-// the seed and made small are a campaign of package generate. In tests, package suitetest holds the list of cases against the
-// laws, and breaks targets on purpose; the list in package suites makes the suite known to the command.
+// The rest of this comment is a guide to writing a suite.
+//
+// # Defining a suite
+//
+// A [Suite] names the protocol and provides:
+//
+//   - the [Case] values;
+//   - a probe, which runs first and detects the target's [Capabilities];
+//   - a [Reference], Assay's own implementation, on which the suite tests itself.
+//
+// A case receives a [T]. Most suites embed it in a struct with helpers for their protocol; [With] converts functions that take that
+// struct to cases.
+//
+// # Reaching the target
+//
+//   - A server: connect with [T.Dial].
+//   - A client: start it with [T.Testee], or use [T.Listen] if the case runs the client itself.
+//   - A library: call it through an adapter (spec/adapter.md) with [T.Greet], [T.Ask], [T.TryAsk] and [T.MustAsk], which distinguish
+//     errors of the target from failures of the adapter. They work alike for an exec target, [Config.Adapter] and [Reference.Adapter].
+//     Package [adapter] implements the adapter's side.
+//
+// [Conn.Next] returns raw bytes. The suite decodes them with its own parser and buffers what a case has not consumed yet.
+//
+// # Reporting findings
+//
+//   - [T.Check] and [T.Equal] check a condition.
+//   - [T.Missed] reports that expected data did not arrive.
+//   - [T.Broken] reports any other violation.
+//   - [T.Chose] records a choice that the specification leaves open.
+//
+// The runner derives the verdict from the law's level and handles retries, so a case does neither.
+//
+// # Generated cases
+//
+// Package generate creates random sessions from the run's seed and shrinks those that fail; see its Campaign type.
+//
+// # Testing and registering a suite
+//
+// Package suitetest checks the list of cases against the laws, and checks that the suite detects deliberately broken targets. To make
+// the suite available to the assay command, add it to the list in package suites.
 package conformance

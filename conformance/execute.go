@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// A FaultError is a fault of Assay itself, never a verdict on a target.
+// A FaultError reports a bug in Assay or in a suite, such as a panic in a case. It is never a verdict on the target.
 type FaultError struct {
 	Case  string
 	Cause any

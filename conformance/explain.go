@@ -8,21 +8,22 @@ import (
 	"github.com/assay/assay/spec"
 )
 
-// An Explanation is what further experiments have shown about a finding.
+// An Explanation is the result of follow-up tests that diagnose a finding; see [T.Explain].
 type Explanation struct {
 	Symptom Symptom
-	// Law is the one that is really broken, if the failure does not need what the case is about; empty: the finding's.
+	// Law is the law that is really broken, if the failure also occurs without the feature that the case tests; empty: the finding's law.
 	Law      string
-	Exchange []Record // the least that shows the symptom; nil: the case's transcript
+	Exchange []Record // the shortest exchange that shows the symptom; nil: the case's transcript
 }
 
-// Explain has explain called for each deviation of the case, with a fresh T, once the verdict is confirmed. It cannot change a verdict.
+// Explain registers a function that diagnoses the case's deviations. Once the verdict is confirmed, it is called for each of them, with a
+// new T. It cannot change the verdict.
 func (t *T) Explain(explain func(*T, Finding) Explanation) { t.explain = explain }
 
-// CanRevive reports whether an explanation may bring the target down.
+// CanRevive reports whether the target can be restarted, so that a function passed to [T.Explain] may crash it.
 func (t *T) CanRevive() bool { return t.explaining != nil && t.explaining.health.Dead() == "" }
 
-// Killed reports whether the target has stopped answering, and restarts it if so. It needs [T.CanRevive].
+// Killed reports whether the target has stopped responding, and restarts it if so. Call it only if [T.CanRevive] is true.
 func (t *T) Killed() bool { return !t.explaining.health.Check(t.ctx) }
 
 // explained returns res with the explanations that its case offers.

@@ -13,21 +13,22 @@ import (
 // maxFindings bounds the findings kept of one case.
 const maxFindings = 40
 
-// Found reports whether the case has found law broken.
+// Found reports whether the case has recorded a deviation from law.
 func (t *T) Found(law string) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return slices.ContainsFunc(t.findings, func(f Finding) bool { return f.Law == law && f.Verdict.Deviation() })
 }
 
-// Verdict returns what the case has come to so far.
+// Verdict returns the case's verdict so far.
 func (t *T) Verdict() Verdict {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return t.verdict
 }
 
-// Untested takes laws out of the case's result, because the target gave no way to check them. A finding keeps its law there.
+// Untested removes laws from the case's result, because they could not be checked on this target. A law with a finding stays in the
+// result.
 func (t *T) Untested(laws ...string) { t.untested = append(t.untested, laws...) }
 
 // Step counts one check and returns its number.
@@ -44,17 +45,16 @@ type Break struct {
 	Reason   string // what should hold, and why
 	Expected string
 	Seen     string
-	Timed    bool // rests on a deadline
+	Timed    bool // the finding depends on a deadline
 	Symptom  Symptom
 }
 
-// Broken records that law did not hold and gives it the verdict that its level calls for: fail for
-// a MUST, lax for a SHOULD, info for a MAY; for a REFERENCE law fail on the reference and info on
-// anybody else's software. A law that does not apply to the session's version is at most info. The
-// case goes on.
+// Broken records that b.Law is broken; the case continues. The verdict follows from the law's level: fail for MUST, lax for SHOULD and
+// info for MAY. A REFERENCE law gives fail on the reference and info on other targets. A law that does not apply to the session's version
+// gives info.
 func (t *T) Broken(b Break) { t.add(b, t.levelVerdict(b.Law)) }
 
-// Loose records that a MUST was met loosely where the specification leaves room.
+// Loose is like [T.Broken], but gives at most lax. Use it for a MUST that is met loosely where the specification leaves room.
 func (t *T) Loose(b Break) {
 	if v := t.levelVerdict(b.Law); v != Fail {
 		t.add(b, v)
@@ -63,15 +63,15 @@ func (t *T) Loose(b Break) {
 	t.add(b, Lax)
 }
 
-// Chose records a choice that the specification leaves open.
+// Chose records, as info, the target's choice where the specification leaves one.
 func (t *T) Chose(law, reason, seen string) {
 	t.add(Break{Law: law, Reason: reason, Seen: seen}, Info)
 }
 
-// Stop ends the case; what was recorded so far decides it.
+// Stop ends the case with the verdict recorded so far.
 func (t *T) Stop() { runtime.Goexit() }
 
-// Stopped records a break and ends the case.
+// Stopped calls [T.Broken] and ends the case.
 func (t *T) Stopped(b Break) {
 	t.Broken(b)
 	t.Stop()
@@ -133,13 +133,13 @@ func clip(s string) string {
 	return strings.ToValidUTF8(s[:limit], "") + "…"
 }
 
-// Inconclusive ends the case because Assay cannot decide it.
+// Inconclusive ends the case as inconclusive: Assay cannot decide it.
 func (t *T) Inconclusive(format string, args ...any) { t.end(Inconclusive, format, args...) }
 
-// Unsupported ends the case because the target does not have what it is about.
+// Unsupported ends the case as unsupported: the target lacks the feature that it tests.
 func (t *T) Unsupported(format string, args ...any) { t.end(Unsupported, format, args...) }
 
-// Blocked ends the case because the prerequisite did not hold.
+// Blocked ends the case as blocked: the named prerequisite did not hold.
 func (t *T) Blocked(prerequisite, format string, args ...any) {
 	t.end(Blocked, prerequisite+": "+format, args...)
 }
@@ -158,7 +158,7 @@ func (t *T) worse(v Verdict, format string, args ...any) {
 	}
 }
 
-// Note records something observed that no verdict rests on.
+// Note records an observation that does not affect the verdict.
 func (t *T) Note(key, format string, args ...any) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -167,10 +167,10 @@ func (t *T) Note(key, format string, args ...any) {
 	}
 }
 
-// Event puts something that happened into the transcript, under the name of a connection.
+// Event adds an event to the transcript of the named connection.
 func (t *T) Event(conn, text string) { t.record.event(conn, text) }
 
-// Watched records that an absence was established over the window d (STOMP-INTEROP-002).
+// Watched records that the case waited for d to establish that something did not arrive (STOMP-INTEROP-002).
 func (t *T) Watched(d time.Duration) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -11,8 +11,8 @@ import (
 	"github.com/assay/assay/conformance/internal/reworded"
 )
 
-// Fingerprint identifies how a case deviates: the laws broken and the expectations behind them, but
-// nothing that differs from run to run. It is empty for a case that does not deviate.
+// Fingerprint identifies how a case deviates. It is a hash of the broken laws and their reasons, and includes nothing that varies between
+// runs. It is empty for a case that does not deviate.
 func (c CaseResult) Fingerprint() string {
 	if !c.Verdict.Deviation() {
 		return ""

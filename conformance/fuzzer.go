@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// A Fuzzer probes a target once and then plays one generated session for each input, so that a coverage-guided fuzzer can choose
-// the sessions. It is not safe for concurrent use.
+// A Fuzzer probes a target once and then runs one generated session for each input, so that a coverage-guided fuzzer can choose the
+// sessions. It is not safe for concurrent use.
 type Fuzzer struct {
 	r      *run
 	stop   func()
@@ -21,7 +21,7 @@ const cleanUpEvery = 500
 // quickWatch is how long a first attempt watches for what must not come. A target on loopback answers well within it.
 const quickWatch = 2 * time.Millisecond
 
-// NewFuzzer probes the target. The suite is a [Suite.Campaign].
+// NewFuzzer probes the target and returns a Fuzzer for it. The suite must come from [Suite.Campaign].
 func NewFuzzer(ctx context.Context, suite *Suite, cfg Config) (*Fuzzer, error) {
 	cfg.Sessions = 1
 	r, err := prepare(suite, cfg)
@@ -39,7 +39,7 @@ func NewFuzzer(ctx context.Context, suite *Suite, cfg Config) (*Fuzzer, error) {
 	return &Fuzzer{r: r, stop: stop}, nil
 }
 
-// Generators returns those that are selected and that the target has the features for.
+// Generators returns the selected generators that the target supports.
 func (f *Fuzzer) Generators() (usable []Instance) {
 	for i, in := range f.r.instances {
 		if _, reason := f.r.unmet(in); f.r.selected[i] && reason == "" {
@@ -49,8 +49,8 @@ func (f *Fuzzer) Generators() (usable []Instance) {
 	return usable
 }
 
-// Play plays the session that input chooses. The first attempt has short deadlines, so a fail is confirmed with
-// longer deadlines, or becomes inconclusive. An error says that the target no longer answers, or that Assay is at fault.
+// Play runs the session that input determines. The first attempt has short deadlines; if it fails or is undecided, the session is
+// repeated with longer ones. An error means that the target has stopped responding, or is a [*FaultError].
 func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (CaseResult, error) {
 	if f.played++; f.played%cleanUpEvery == 0 {
 		f.r.cleanUp(ctx, true)
@@ -86,7 +86,7 @@ func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (Ca
 	return again, nil
 }
 
-// Close tidies the target. It returns an error if the target does not answer once it has settled.
+// Close runs the suite's cleanup. It waits for a delayed crash, and returns an error if the target no longer responds.
 func (f *Fuzzer) Close(ctx context.Context) error {
 	defer f.stop()
 	f.r.cleanUp(ctx, true)
@@ -96,8 +96,8 @@ func (f *Fuzzer) Close(ctx context.Context) error {
 	return errors.Join(f.r.faults...)
 }
 
-// Input returns the bytes that choose the session, nil unless a [Fuzzer] plays it. [T.Rand] draws from them too. A generator then
-// plays one session, and shrinks only a fail, briefly.
+// Input returns the fuzzer's input, or nil unless a [Fuzzer] runs the case. [T.Rand] is then derived from the input. A generator with an
+// input runs one session, and shrinks it only briefly and only if it fails.
 func (t *T) Input() []byte { return t.inst.Case.input }
 
 // An inputSource makes each draw depend on one byte of its own, so that a mutation of the input changes little of the session.

@@ -7,10 +7,10 @@ import (
 	"github.com/assay/assay/conformance/internal/transport"
 )
 
-// DefaultListen is where a suite for clients plays the server unless Config.Listen says otherwise.
+// DefaultListen is the address on which a client suite listens if [Config.Listen] is empty.
 const DefaultListen = "127.0.0.1:0"
 
-// A Listener is where a case plays the server. Its methods belong to the case's goroutine.
+// A Listener accepts connections for a case that acts as the server. Call its methods only from the case's goroutine.
 type Listener struct {
 	t        *T
 	listener *transport.Listener
@@ -37,12 +37,12 @@ func (t *T) listen() (*Listener, error) {
 // Address returns host:port.
 func (x *Listener) Address() string { return x.listener.Address() }
 
-// Accept returns the next connection on which somebody has spoken. The error is an [*AcceptError].
+// Accept returns the next connection on which the client has sent data. A non-nil error is an [*AcceptError].
 func (x *Listener) Accept(name string) (*Conn, error) {
 	return x.take(name, x.t.timing.Reply, x.t.record, nil)
 }
 
-// Unused reports whether nobody opens a connection and speaks on it during the quiet window.
+// Unused reports whether no client connects and sends data during the quiet window.
 func (x *Listener) Unused() bool {
 	c, err := x.take("uninvited", x.t.timing.Quiet, x.t.record, nil)
 	if err == nil {
@@ -53,7 +53,7 @@ func (x *Listener) Unused() bool {
 	return true
 }
 
-// Dismiss closes the connections that have been spoken on and that no case has asked for.
+// Dismiss closes the connections that have sent data and have not been accepted.
 func (x *Listener) Dismiss() {
 	for range len(x.listener.Ready()) {
 		if c, err := x.Accept("uninvited"); err == nil {
@@ -62,14 +62,14 @@ func (x *Listener) Dismiss() {
 	}
 }
 
-// AcceptError says that a testee opened no connection.
+// An AcceptError reports that the testee did not open a connection.
 type AcceptError struct {
 	Name   string        // the connection's name in the transcript
-	Within time.Duration // how long it was waited for
-	Ended  string        // how the testee ended, empty if it runs
+	Within time.Duration // the timeout
+	Ended  string        // how the testee exited; empty if it is still running
 }
 
-// Error says what was waited for, and how the testee ended if it did.
+// Error names the expected connection and, if the testee has exited, says how.
 func (e *AcceptError) Error() string {
 	if e.Ended != "" {
 		return fmt.Sprintf("no connection %s: the client ended: %s", e.Name, e.Ended)

@@ -53,7 +53,8 @@ func failedProbe(in Instance, probe *CaseResult) CaseResult {
 	return res
 }
 
-// Probe finds out what a target can do and runs no case. The texts that it returns hold no secret. The target is not the reference.
+// Probe detects a target's capabilities without running any case. Secrets are masked in the text that it returns. The target must not be
+// the reference.
 func Probe(ctx context.Context, suite *Suite, cfg Config) (Capabilities, error) {
 	r, err := prepare(suite, cfg)
 	if err != nil {
@@ -74,20 +75,19 @@ func Probe(ctx context.Context, suite *Suite, cfg Config) (Capabilities, error) 
 	return r.caps, nil
 }
 
-// Capabilities are what the probe found out about a target.
+// Capabilities are the features of a target that the probe detected.
 type Capabilities struct {
 	Versions []string // protocol versions it negotiated
-	Software string   // what it says it is
-	// Missing are options that a case may need and that the target was found not to manage, with
-	// the case that says so and the reason. They block; only a profile can excuse.
+	Software string   // the name and version that it reports
+	// Missing maps options that the target should support, but that did not work, to the reason and the case that tests them. A case that
+	// needs one is blocked, unless the profile lists the option as unsupported.
 	Missing map[string]string
-	// Absent are options that the target was found to do without, as the specification allows, with
-	// the reason. They make a case unsupported.
+	// Absent maps options that the target lacks, as the specification allows, to the reason. A case that needs one is unsupported.
 	Absent   map[string]string
-	Settings map[string]string // what the probe had to choose, such as the host header
+	Settings map[string]string // values that the probe chose, such as the host header
 	RTT      time.Duration     // round trip of one request
-	// Behaviour is what the target was seen to do where the specification leaves it open, for the report.
+	// Behaviour lists, for the report, the target's choices where the specification leaves one.
 	Behaviour []Note
-	// State is the suite's own, shared by all cases of the run.
+	// State is suite-specific data, shared by all cases of the run.
 	State any
 }

@@ -16,35 +16,35 @@ import (
 	"github.com/assay/assay/conformance/internal/mask"
 )
 
-// A Profile is what a person tells us about a target. The zero value suits a target of which nothing needs to be told.
+// A Profile holds the user's settings for one target. The zero value suits a target that needs none.
 type Profile struct {
 	Name  string `yaml:"name"`
 	Title string `yaml:"title"`
-	// Versions are the protocol versions to judge; nil: all that the target negotiates.
+	// Versions are the protocol versions to test; nil: all that the target negotiates.
 	Versions []string `yaml:"versions"`
-	// Unsupported maps options that the target does not have to the reason.
+	// Unsupported maps each option that the target does not support to the reason.
 	Unsupported map[string]string `yaml:"unsupported"`
 	Deadlines   ProfileDeadlines  `yaml:"deadlines"`
 	// Baseline is a file of known deviations, relative to the profile. It is applied whenever the command line names no other.
 	Baseline  string           `yaml:"baseline"`
 	TLS       ProfileTLS       `yaml:"tls"`
 	WebSocket ProfileWebSocket `yaml:"websocket"`
-	// Sections are what protocols want to know besides, one of a type. In a file their keys stand beside those above.
+	// Sections hold protocol-specific settings, at most one of each type. In a file, their keys are at the top level.
 	Sections []Section `yaml:"-"`
-	// Secrets are masked in all results, besides those that the sections name. Values from the environment are put here.
+	// Secrets are masked in all results, as are the secrets of the sections. Values read from the environment are added here.
 	Secrets []string `yaml:"-"`
-	// File is where the profile was read from, empty if nowhere.
+	// File is the file that the profile was read from, if any.
 	File string `yaml:"-"`
 }
 
-// A Section is a struct with the settings of one protocol. Its fields are keys of a profile, as their yaml tags say. One that
-// holds credentials has a method Secrets() []string, and what that returns is masked in all results.
+// A Section is a struct with the settings of one protocol. The yaml tags of its fields are keys of the profile. A section that holds
+// credentials should have a method Secrets() []string; the strings that it returns are masked in all results.
 type Section interface {
 	// Validate reports what is wrong with the section, naming the field.
 	Validate() error
 }
 
-// SectionOf returns the section of that type, and its zero value if p has none.
+// SectionOf returns p's section of type S, or the zero value if there is none.
 func SectionOf[S Section](p Profile) (of S) {
 	for _, s := range p.Sections {
 		if s, ok := s.(S); ok {
@@ -54,7 +54,7 @@ func SectionOf[S Section](p Profile) (of S) {
 	return of
 }
 
-// ProfileDeadlines override the deadlines of DefaultTiming; absent ones stay.
+// ProfileDeadlines override the deadlines of [DefaultTiming]. A zero field keeps the default.
 type ProfileDeadlines struct {
 	Reply     Duration `yaml:"reply"`
 	Close     Duration `yaml:"close"`
@@ -63,7 +63,7 @@ type ProfileDeadlines struct {
 	Case      Duration `yaml:"case"`
 }
 
-// ProfileTLS says whom to trust. Verification cannot be switched off.
+// ProfileTLS configures TLS. Certificate verification cannot be disabled.
 type ProfileTLS struct {
 	CA         string `yaml:"ca"`          // PEM file of the authorities to trust, relative to the profile; default: the system's
 	ServerName string `yaml:"server-name"` // name to verify and to send as SNI; default: the address's host
@@ -71,7 +71,7 @@ type ProfileTLS struct {
 	Key        string `yaml:"key"`         // PEM file of its private key; default: Cert holds both
 }
 
-// ProfileWebSocket says what a WebSocket handshake carries.
+// ProfileWebSocket configures the WebSocket handshake.
 type ProfileWebSocket struct {
 	Header       map[string]string `yaml:"header"`
 	Origin       string            `yaml:"origin"`
@@ -98,10 +98,10 @@ func (d *Duration) UnmarshalYAML(node ast.Node) error {
 	return nil
 }
 
-// MarshalYAML writes a duration as time.Duration prints.
+// MarshalYAML formats a duration as time.Duration.String does.
 func (d Duration) MarshalYAML() ([]byte, error) { return []byte(time.Duration(d).String()), nil }
 
-// LoadProfile reads a profile file with the sections of the types given. Other keys are errors, with their line.
+// LoadProfile reads a profile file that may contain sections of the given types. An unknown key is an error that names its line.
 func LoadProfile(file string, sections ...Section) (Profile, error) {
 	data, err := input.ReadFile(file, input.MaxYAML)
 	if err != nil {
@@ -115,7 +115,7 @@ func LoadProfile(file string, sections ...Section) (Profile, error) {
 	return p, nil
 }
 
-// ParseProfile reads a profile from YAML, with the sections of the types given.
+// ParseProfile is like [LoadProfile], but reads YAML from data.
 func ParseProfile(data []byte, sections ...Section) (Profile, error) {
 	// One struct for all, so that a key which none of them has is an error at its place.
 	fields := []reflect.StructField{{Name: "Profile", Type: reflect.TypeFor[Profile](), Tag: `yaml:",inline"`}}
@@ -160,7 +160,7 @@ func (p Profile) Validate() error {
 	return p.Timing().Validate()
 }
 
-// Timing returns the deadlines that p asks for.
+// Timing returns [DefaultTiming] with p's overrides applied.
 func (p Profile) Timing() Timing {
 	t := DefaultTiming()
 	set := func(dst *time.Duration, v Duration) {

@@ -17,12 +17,12 @@ const ReplayVersion = 1
 
 const maxReplay = 16 << 20 // bytes
 
-// A Replay is one file that reproduces a finding, whichever engine found it.
+// A Replay is a file that reproduces a finding. All engines use this format.
 type Replay struct {
 	Type     string    `json:"type"`     // "replay"
 	Format   int       `json:"format"`   // ReplayVersion
 	Engine   string    `json:"engine"`   // "suite", "property", "fuzz", "explorer", "watch" or "diff"
-	Suite    string    `json:"protocol"` // its name
+	Suite    string    `json:"protocol"` // the suite's name
 	Case     string    `json:"case"`     // case id with version, or the property's name
 	Laws     []string  `json:"laws"`
 	Verdict  Verdict   `json:"verdict"`
@@ -35,9 +35,9 @@ type Replay struct {
 	Nonce    string    `json:"nonce"`
 	// Steps are engine-specific: the actions of a property or campaign. A suite case needs none.
 	Steps json.RawMessage `json:"steps,omitempty"`
-	// Wire is what was sent and what the target said, exact up to the transcript's bounds.
+	// Wire is the data sent to and received from the target, exact up to the transcript's size limits.
 	Wire []Record `json:"wire"`
-	// Origin proves to the user who wrote the file that it is theirs; see [Replay.OwnTarget].
+	// Origin is the target, encrypted with the key of the user who wrote the file. It authenticates the replay; see [Replay.OwnTarget].
 	Origin []byte `json:"origin,omitempty"`
 	// Setup is [Config.Setup], encrypted as Origin is.
 	Setup []byte `json:"setup,omitempty"`
@@ -82,8 +82,8 @@ func (r *run) writeReplay(res CaseResult) (string, error) {
 	return replay.Save(r.cfg, res.ID)
 }
 
-// Save writes the replay into cfg.Out, with cfg's target and setup encrypted. It returns the file's name, which is made of id and
-// relative to that folder.
+// Save writes the replay into cfg.Out, with cfg's target and setup encrypted. It returns the file's name, which is derived from id and
+// relative to cfg.Out.
 func (r Replay) Save(cfg Config, id string) (string, error) {
 	r.seal(cfg.Target.Spec, cfg.Setup)
 	data, err := json.MarshalIndent(r, "", "  ")

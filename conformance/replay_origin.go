@@ -6,8 +6,8 @@ import (
 	"github.com/assay/assay/conformance/internal/userkey"
 )
 
-// OwnTarget returns the target, with its secrets, of a replay that a run of this user wrote. For any other replay ok is false, and
-// its Target and Profile must not be used unasked: they would run a command, or send credentials, where a stranger says.
+// OwnTarget returns the replay's target, including its secrets, if the current user wrote the replay. Otherwise ok is false, and Target
+// and Profile must not be used without the user's consent: the file's author could use them to run a command or to obtain credentials.
 func (r *Replay) OwnTarget() (target string, ok bool) {
 	aead, err := userkey.Cipher()
 	if err != nil {
@@ -17,7 +17,7 @@ func (r *Replay) OwnTarget() (target string, ok bool) {
 	return string(plain), err == nil
 }
 
-// OwnSetup returns the [Config.Setup] of a replay that a run of this user wrote; nil for any other.
+// OwnSetup returns the replay's [Config.Setup] if the current user wrote the replay, and nil otherwise.
 func (r *Replay) OwnSetup() []byte {
 	aead, err := userkey.Cipher()
 	if _, own := r.OwnTarget(); err != nil || !own {

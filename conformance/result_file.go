@@ -11,8 +11,7 @@ import (
 	"github.com/assay/assay/conformance/internal/input"
 )
 
-// A Writer writes a result as JSON Lines, one line at a time, as they come. It is not safe for
-// concurrent use.
+// A Writer streams a result as JSON Lines. It is not safe for concurrent use.
 type Writer struct {
 	enc *json.Encoder
 }
@@ -45,12 +44,11 @@ func (w *Writer) Footer(f Footer) error {
 	return w.enc.Encode(f)
 }
 
-// ErrTruncated is the reason for refusing a result file that has no footer: the run that wrote it
-// did not end.
+// ErrTruncated reports a result file without a footer: the run that wrote it did not finish.
 var ErrTruncated = errors.New("result has no footer: the run did not end")
 
-// ReadResultFile reads the result file of that name as ReadResult does, and knows its folder. A replay that is not there,
-// as in a result that was moved without its folder, is taken from its case: nobody could repeat it.
+// ReadResultFile reads the named file as [ReadResult] does, and sets [Result.Dir]. It clears the Replay field of a case whose replay file
+// is missing, for example because the result was moved without its folder.
 func ReadResultFile(name string) (*Result, error) {
 	f, err := os.Open(name)
 	if err != nil {
@@ -77,8 +75,8 @@ func ReadResultFile(name string) (*Result, error) {
 	return res, nil
 }
 
-// ReadResult reads one result file. It refuses a file without a header, without a footer, with a
-// line of another type, or whose footer does not add up to its cases.
+// ReadResult reads one result file. It rejects a file that has no header, no footer, a line of an unknown type, or a footer whose counts
+// do not match the cases.
 func ReadResult(r io.Reader) (*Result, error) {
 	var res Result
 	err := input.Lines(r, res.readLine)

@@ -19,14 +19,14 @@ import (
 	"github.com/assay/assay/spec"
 )
 
-// A Progress is how far a run is.
+// A Progress describes the progress of a run.
 type Progress struct {
-	Done, Total int // of the cases that are run at all
+	Done, Total int // cases that are not run are not counted
 	Counts      Counts
 	Last        CaseResult
 }
 
-// Scope is the bounded claim of every report (STOMP-INTEROP-003).
+// Scope is the statement of a result's limits that every report includes (STOMP-INTEROP-003).
 const Scope = "A bounded result: these cases, on this target with this profile, at this time. " +
 	"It is no certification, and says nothing about other settings, versions, persistence, mutual TLS, proxies or load."
 
@@ -35,9 +35,8 @@ const (
 	maxRevivals = 300 // restarts of one target in one run; a campaign is bounded by its time instead
 )
 
-// Run judges a target by a suite and returns the whole result. An error means that there is no
-// result: a setting is wrong, a file cannot be written, or Assay itself is at fault (FaultError,
-// beside a complete result).
+// Run runs a suite against a target and returns the result. If a setting is invalid or a file cannot be written, it returns an error and
+// no result. If a case panics, it returns a [*FaultError] together with the complete result.
 func Run(ctx context.Context, suite *Suite, cfg Config) (*Result, error) {
 	r, err := prepare(suite, cfg)
 	if err != nil {

@@ -11,9 +11,8 @@ import (
 
 // A Selection says which instances of a suite to run. The zero value selects all.
 type Selection struct {
-	// Only are globs over case ids (* stays inside a segment, ** does not) or law ids, which may
-	// hold * too. An instance is selected when any of them matches. A glob may leave out the
-	// segments with which all ids begin.
+	// Only lists globs over case ids (* matches within a segment, ** across segments) or law ids, which may also contain *. An instance
+	// is selected if any of them matches. A glob may omit the leading segments that all ids share.
 	Only []string
 	// Skip are patterns like those of Only. An instance that one of them matches is not selected.
 	Skip []string
@@ -24,7 +23,7 @@ type Selection struct {
 	ShardIndex, ShardCount int
 }
 
-// ParseShard reads "2/5".
+// ParseShard parses a shard such as "2/5".
 func ParseShard(s string) (index, count int, err error) {
 	a, b, ok := strings.Cut(s, "/")
 	if ok {
@@ -39,7 +38,7 @@ func ParseShard(s string) (index, count int, err error) {
 	return index, count, nil
 }
 
-// Strings returns the selection as it would be typed, for a result header.
+// Strings returns the selection as command-line flags, for a result header.
 func (s Selection) Strings() []string {
 	var out []string
 	for _, o := range s.Only {
@@ -57,9 +56,8 @@ func (s Selection) Strings() []string {
 	return out
 }
 
-// Select returns, for each instance, whether it is selected. A pattern that is malformed or
-// matches no instance, and a selection that keeps nothing, are errors: a run that judges nothing
-// must not look like one that found nothing.
+// Select reports, for each instance, whether it is selected. It is an error if a pattern is malformed or matches no instance, or if
+// nothing is selected, so that a run that tests nothing cannot be mistaken for a pass.
 func (s Selection) Select(instances []Instance) ([]bool, error) {
 	cases := make([]caseglob.Case, len(instances))
 	for i, in := range instances {

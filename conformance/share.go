@@ -2,7 +2,7 @@ package conformance
 
 import "context"
 
-// A Start runs a function as the case, with a new T whose deadline begins at that moment.
+// A Start runs a function as the body of the case, with a new T whose deadline starts at the call. See [Suite.Share].
 type Start func(ctx context.Context, run func(context.Context, *T)) CaseResult
 
 // shared runs a case, or a trial of one, through the suite's Share.

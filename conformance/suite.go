@@ -11,55 +11,53 @@ import (
 	"github.com/assay/assay/conformance/adapter"
 )
 
-// A Suite is the cases of one protocol and what a run needs to know about it.
+// A Suite holds the cases of one protocol and the settings needed to run them.
 type Suite struct {
-	Name     string // by which the command line and results know it: "stomp-client"
-	Protocol string // whose laws it judges by: "stomp"
-	Title    string // what it judges, before "conformance of" in a page: "STOMP client"
+	Name     string // used on the command line and in results: "stomp-client"
+	Protocol string // the protocol whose laws it checks: "stomp"
+	Title    string // what it tests, shown before "conformance of" in a report: "STOMP client"
 	Cases    []Case
-	// WebSocket says that what the suite plays a server for may come over WebSocket. The protocol's first octet is then never G, as
-	// that of every WebSocket is.
+	// WebSocket makes the suite's listeners accept WebSocket as well as TCP. A WebSocket handshake is recognized by its first byte, G, so
+	// the protocol itself must never start with that byte.
 	WebSocket bool
 	// Subprotocols are offered on a WebSocket.
 	Subprotocols []string
-	// OwnWebSocket says that the suite speaks WebSocket itself, so that it can break it off at any octet: a target of the scheme ws or
-	// wss is dialled by TCP or TLS alone.
+	// OwnWebSocket means that the suite implements WebSocket itself, so that it can cut a connection at any byte. A ws or wss target is
+	// then dialled with plain TCP or TLS.
 	OwnWebSocket bool
-	// Schemes are those of the targets that the suite can judge besides the reference: "tcp", "exec".
+	// Schemes are the target schemes that the suite supports besides the reference, such as "tcp" and "exec".
 	Schemes []string
-	// Section is a zero value of what the suite reads from a profile besides what all read; nil: nothing.
+	// Section is a zero value of the suite's profile section; nil: it has none.
 	Section Section
-	// Reference starts the reference inside the process.
+	// Reference starts the reference implementation in-process.
 	Reference func(ctx context.Context) (*Reference, error)
-	// Clients says that the suite judges clients: it plays the server, and the target is the command of a
-	// testee or adapter, or the reference.
+	// Clients marks a client suite: it acts as the server, and the target is the command of a testee or adapter, or the reference.
 	Clients bool
-	// Probe finds out what the target can do. It ends its T as inconclusive when the target cannot be
-	// judged at all; then nothing else runs.
+	// Probe detects the target's capabilities. If the target cannot be tested at all, it calls [T.Inconclusive], and no case runs.
 	Probe func(ctx context.Context, t *T) Capabilities
-	// Alive repeats the shortest useful dialogue with a target that once managed it, and reports
-	// through T if it does not any more. Nil: that is never asked.
+	// Alive is the health check. It repeats a minimal exchange that the target has completed before, and reports a failure through t. If
+	// it is nil, there are no health checks.
 	Alive func(ctx context.Context, t *T)
 	// Generators are cases that run only in a campaign; see [Suite.Campaign].
 	Generators []Case
 	// SelfTest selects, as [Selection.Only] does, the quick cases that a [Calibrator] runs on the reference; nil: all.
 	SelfTest []string
-	// Invariants are laws that any case, and the probe, may find broken without citing them.
+	// Invariants are laws that any case, and the probe, may report as broken without citing them.
 	Invariants []string
-	// Parallel is how many cases run at a time unless Config says otherwise; 0: see there. A suite that sets it also has the versions
-	// of a case that needs to be alone run side by side.
+	// Parallel is the default for [Config.Parallel]. If it is set, the versions of an Alone case also run in parallel with each other.
 	Parallel int
-	// Share, if not nil, starts each run of a case and of its trials. It may first wait for what only one case can use at a time.
+	// Share, if not nil, wraps each run of a case and of its trials ([T.Try]), and calls start to run it. It may first wait for a
+	// resource that only one case can use at a time.
 	Share func(ctx context.Context, caps Capabilities, c *Case, start Start) CaseResult
-	// Cleanup runs after the last case, if the probe passed. It returns what the run may have left there.
+	// Cleanup runs after the last case, if the probe passed. It returns a description of what the run may have left on the target.
 	Cleanup func(ctx context.Context, t *T) (remains string)
-	// Death is the law that a target breaks when a case leaves it unable to serve others.
+	// Death is the law that a target breaks if a case leaves it unable to serve other clients.
 	Death string
 
 	whole *Suite // the one that WithCases made this of
 }
 
-// Judges returns nil if the suite can judge such a target, and otherwise says which it can.
+// Judges returns nil if the suite supports the target's scheme, and otherwise an error that lists the supported schemes.
 func (s *Suite) Judges(target Target) error {
 	if target.Reference() || slices.Contains(s.Schemes, target.Scheme) {
 		return nil
@@ -70,7 +68,7 @@ func (s *Suite) Judges(target Target) error {
 // TakesCommands reports whether a target of the suite can be a command.
 func (s *Suite) TakesCommands() bool { return slices.Contains(s.Schemes, "exec") }
 
-// Options returns the names that a profile can list as unsupported, sorted: those that some case needs.
+// Options returns the sorted names of the options that the suite's cases need. A profile can list them as unsupported.
 func (s *Suite) Options() []string {
 	var out []string
 	for _, c := range s.Cases {
@@ -80,8 +78,8 @@ func (s *Suite) Options() []string {
 	return slices.Compact(out)
 }
 
-// Understands returns nil if every option that p lists as unsupported and every version is one of the suite's. A misspelt one
-// would excuse nothing, or skip cases, and say nothing.
+// Understands returns an error if p lists an option or version that the suite does not know. A misspelt one would otherwise be ignored,
+// or skip cases, without warning.
 func (s *Suite) Understands(p Profile) error {
 	if s.whole != nil {
 		return s.whole.Understands(p)
@@ -129,23 +127,23 @@ func (s *Suite) Ignores(p Profile) (keys []string) {
 	return keys
 }
 
-// A Reference is our own implementation, running inside the process.
+// A Reference is Assay's own implementation of a protocol, running in-process.
 type Reference struct {
 	Address string  // host:port where it listens
-	Profile Profile // how it is set up; used when the caller names no profile
-	Stop    func()  // ends it and waits for it
-	// Testee is the client for a suite that judges clients, which needs no Address: it connects to the
-	// address, serves until its control connection or ctx ends, and returns when all that it started has ended.
+	Profile Profile // its configuration; used if the caller names no profile
+	Stop    func()  // stops it and waits until it has exited
+	// Testee is the reference client of a client suite, which needs no Address. It connects to address, runs until its control connection
+	// closes or ctx is done, and returns after everything that it started has stopped.
 	Testee func(ctx context.Context, address string) error
 	// Adapter answers the requests of spec/adapter.md.
 	Adapter adapter.Adapter
-	// Transports are those of Needs.Transports over which the reference can be judged; nil: tcp.
+	// Transports are the values of [Needs.Transports] that the reference supports; nil: tcp.
 	Transports []string
-	// WebSocket is its ws:// address, for the cases that need that transport; empty: they are run at Address.
+	// WebSocket is the reference's ws:// address, for cases that need that transport. If it is empty, they use Address.
 	WebSocket string
 }
 
-// WithCases returns the suite with other cases. It takes the same profiles.
+// WithCases returns a copy of the suite with the given cases. It accepts the same profiles as s.
 func (s *Suite) WithCases(cases ...Case) *Suite {
 	c := *s
 	c.Cases, c.whole = cases, s

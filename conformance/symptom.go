@@ -5,10 +5,10 @@ import (
 	"strings"
 )
 
-// A Symptom is what a check found the target doing. Reports take their headlines, their order and their grouping from it:
+// A Symptom describes the faulty behaviour that a check observed. Reports use it to title, sort and group findings:
 //
-//   - Findings with the same Cause are one defect, and so are those with the same Headline but for its When.
-//   - A finding marked Always takes in every finding of the same Kind and Subject.
+//   - Findings with the same Cause are one defect, as are those whose Headline differs only in When.
+//   - A finding marked Always is grouped with every finding of the same Kind and Subject.
 //   - A finding joins the defect that its ExplainedBy names, if the target has that defect.
 //
 // A finding without a symptom is shown under the title of its law.
@@ -18,15 +18,16 @@ type Symptom struct {
 	Consequence Consequence `json:"consequence,omitempty"`
 	// Headline could be the title of a bug report: "Trims spaces from header values". It has no raw bytes, generated names or case names.
 	Headline string `json:"headline,omitempty"`
-	// Cause joins findings whose headlines differ, where one fault is known to be behind them.
+	// Cause groups findings that have different headlines but are known to come from one bug.
 	Cause string `json:"cause,omitempty"`
-	// When is the end of the Headline, where one fault may show in several ways: "in client mode". A defect lists those of its findings.
+	// When is the suffix of Headline that gives the condition, for a bug that shows in several ways: "in client mode". A defect lists the
+	// conditions of its findings.
 	When string `json:"when,omitempty"`
-	// ExplainedBy names more basic faults that would show this symptom too: their Cause or [Symptom.Base], one a line.
+	// ExplainedBy names more basic defects that would also cause this symptom, by their Cause or [Symptom.Base], one per line.
 	ExplainedBy string `json:"explained_by,omitempty"`
-	// Always says that the plainest exchange shows the symptom.
+	// Always means that even the simplest exchange shows the symptom.
 	Always bool `json:"always,omitempty"`
-	// InvalidInput says that a peer that follows the specification never meets it.
+	// InvalidInput means that only invalid input triggers the symptom, so a conforming peer never sees it.
 	InvalidInput bool `json:"invalid_input,omitempty"`
 	// Evidence is the start of the offending line, as [Escape] writes it. Reports mark the last line that starts with it.
 	Evidence string `json:"evidence,omitempty"`
@@ -35,13 +36,13 @@ type Symptom struct {
 // Base returns the headline without its When.
 func (s Symptom) Base() string { return strings.TrimSuffix(s.Headline, " "+s.When) }
 
-// For returns s with another When.
+// For returns s with When, and that suffix of the headline, replaced by when.
 func (s Symptom) For(when string) Symptom {
 	s.Headline, s.When = strings.TrimSpace(s.Base()+" "+when), when
 	return s
 }
 
-// After returns s as something that each of the more basic faults would explain.
+// After returns s with the given symptoms added to ExplainedBy.
 func (s Symptom) After(basic ...Symptom) Symptom {
 	for _, b := range basic {
 		s.ExplainedBy = strings.Trim(s.ExplainedBy+"\n"+cmp.Or(b.Cause, b.Base()), "\n")
@@ -75,7 +76,7 @@ const (
 	SymptomCrash        SymptomKind = "crash"
 )
 
-// A Consequence is what a defect does to the target's users.
+// A Consequence is a defect's impact on the target's users.
 type Consequence string
 
 // Consequences, worst first.
@@ -87,7 +88,7 @@ const (
 	ToleratesInvalid Consequence = "invalid input tolerated"
 )
 
-// OnFailure says what it means if one of the following checks fails and names no symptom itself. The zero Symptom ends that.
+// OnFailure sets the symptom for subsequent failed checks that do not name their own. The zero Symptom clears it.
 func (t *T) OnFailure(s Symptom) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

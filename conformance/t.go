@@ -16,9 +16,8 @@ import (
 	"github.com/assay/assay/spec"
 )
 
-// T is what a case reports through and reaches its target by. Every wait has a deadline, every
-// octet is in the transcript, and names are unique to the case and the run. A T belongs to the
-// case's goroutine.
+// T is passed to a case to reach the target and report findings. Every wait has a deadline, traffic is recorded in the transcript, and
+// generated names are unique to the case and the run. Use a T only from the case's goroutine.
 type T struct {
 	drew       bool // Rand was used
 	timeline   []Sample
@@ -107,7 +106,7 @@ func (t *T) Capabilities() Capabilities { return t.env.caps }
 // Timing returns the deadlines of this attempt, already scaled.
 func (t *T) Timing() Timing { return t.timing }
 
-// Deadline returns how long the case may take in all.
+// Deadline returns the time limit of the whole case.
 func (t *T) Deadline() time.Duration {
 	if t.inst.Case.Explores {
 		return ExploreFactor * t.timing.Case
@@ -128,8 +127,8 @@ func (t *T) Unique(prefix string) string {
 	return fmt.Sprintf("%s-%s-%s-%d-%d", prefix, t.env.cfg.Nonce, strconv.FormatUint(hash64(t.inst.ID())>>24, 36), t.serial, t.names)
 }
 
-// Dial opens a recorded connection. A connection that cannot be opened ends the case as
-// inconclusive: that is not something a law speaks of.
+// Dial opens a connection to the target, recorded in the transcript under name. If it cannot be opened, the case ends as inconclusive,
+// since no law covers that.
 func (t *T) Dial(name string) *Conn {
 	c, err := t.TryDial(name)
 	if err != nil {
@@ -140,7 +139,7 @@ func (t *T) Dial(name string) *Conn {
 
 const notConnected = "not connected: "
 
-// TryDial is Dial for cases that expect to be refused.
+// TryDial is like [T.Dial], but returns the error, for cases that expect to be refused.
 func (t *T) TryDial(name string) (*Conn, error) {
 	ctx, cancel := context.WithTimeout(t.ctx, t.timing.Reply)
 	defer cancel()
@@ -159,8 +158,7 @@ func (t *T) dialer() *transport.Dialer {
 	return t.env.dialer
 }
 
-// Replaying returns the steps that a generated experiment has to repeat instead of generating its own;
-// nil when it is not a replay.
+// Replaying returns the steps that a generator must repeat instead of generating its own, or nil if this is not a replay.
 func (t *T) Replaying() json.RawMessage {
 	if steps := t.inst.Case.steps; steps != nil {
 		return steps
@@ -168,7 +166,7 @@ func (t *T) Replaying() json.RawMessage {
 	return t.env.cfg.Steps
 }
 
-// Steps attaches the steps of a generated experiment to the case's replay.
+// Steps attaches a generator's steps to the case's replay.
 func (t *T) Steps(steps any) {
 	data, err := json.Marshal(steps)
 	if err != nil {
@@ -179,9 +177,9 @@ func (t *T) Steps(steps any) {
 	t.steps = data
 }
 
-// Played attaches what a generator has played lately, in the form of [T.Steps]. If the target dies, that is what is tried again.
+// Played records the steps that a generator ran most recently, in the format of [T.Steps]. If the target crashes, they are run again to
+// reproduce the crash.
 func (t *T) Played(steps any) { t.played = steps }
 
-// Rewind forgets the transcript so far. A generated experiment calls it before each of its runs, so that
-// the evidence is the wire of the run that it reports.
+// Rewind clears the transcript. A generator calls it before each session, so that the transcript shows only the session that it reports.
 func (t *T) Rewind() { t.record.rewind() }

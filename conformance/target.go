@@ -15,13 +15,13 @@ import (
 	"github.com/assay/assay/conformance/internal/transport"
 )
 
-// A Target names the thing being judged.
+// A Target identifies the implementation under test.
 type Target struct {
 	Spec    string   // as given
 	Scheme  string   // "ref", "tcp", "tls", "ws", "wss", "http", "https" or "exec"
 	Address string   // host:port, for the network schemes
 	URL     *url.URL // whole address, for the network schemes
-	Command string   // for exec: a line for the shell
+	Command string   // for exec: a shell command line
 }
 
 // ParseTarget reads a target: ref (or nothing), tcp://host:port, tls://host:port, ws://…, wss://…,
@@ -34,7 +34,7 @@ func ParseTarget(spec string) (Target, error) {
 	return t, err
 }
 
-// ParseTarget is [ParseTarget], and takes a bare host:port for tcp:// if the suite judges such targets.
+// ParseTarget is like the function [ParseTarget], but reads a bare host:port as tcp://host:port if the suite supports tcp.
 func (s *Suite) ParseTarget(spec string) (Target, error) {
 	_, port, _ := net.SplitHostPort(spec)
 	if _, err := strconv.ParseUint(port, 10, 16); err == nil && slices.Contains(s.Schemes, "tcp") {
@@ -60,16 +60,16 @@ func parseTarget(spec string) (Target, error) {
 	return Target{Spec: spec, Scheme: a.Scheme, Address: a.HostPort, URL: a.URL}, nil
 }
 
-// ExecTarget returns the target that is a command with its arguments.
+// ExecTarget returns an exec target for a command and its arguments.
 func ExecTarget(argv []string) Target {
 	command := shell.Join(argv)
 	return Target{Spec: "exec:" + command, Scheme: "exec", Command: command}
 }
 
-// Quote quotes a word for a POSIX shell, if it needs that.
+// Quote quotes a word for a POSIX shell, if necessary.
 func Quote(word string) string { return shell.Quote(word) }
 
-// Reference reports whether the target is our own reference, started inside the process.
+// Reference reports whether the target is Assay's in-process reference.
 func (t Target) Reference() bool { return t.Scheme == "ref" }
 
 // carrier returns the target as a suite dials it.
@@ -89,7 +89,7 @@ func (t Target) address() transport.Address {
 	return transport.Address{Scheme: t.Scheme, HostPort: t.Address, URL: t.URL}
 }
 
-// Dial opens a byte stream to a target as a run does, over TCP, TLS or WebSocket. ctx bounds only the opening.
+// Dial opens a byte stream to a target as a run does, over TCP, TLS or WebSocket. ctx applies only to connecting.
 func Dial(ctx context.Context, target Target, p Profile, subprotocols []string) (io.ReadWriteCloser, error) {
 	d, err := newDialer(target, p, subprotocols)
 	if err != nil {

@@ -16,9 +16,9 @@ const (
 	referencePassed = "the reference returned without an error"
 )
 
-// A Testee is the client under judgement while one case runs: a process of the target's command, or the
-// reference in a goroutine, that connects to a listener of the case's own. spec/testee.md is what it and
-// a suite agree on. Its methods belong to the case's goroutine.
+// A Testee is the client under test during one case: a process started from the target's command, or the reference in a goroutine. It
+// connects to the case's own listener. spec/testee.md defines its contract with the suite. Call its methods only from the case's
+// goroutine.
 type Testee struct {
 	*Listener
 	proc *shell.Process
@@ -27,8 +27,8 @@ type Testee struct {
 	err  error              // why the reference ended; read after over
 }
 
-// Testee starts the client under judgement, once in each case; it is ended with the case. A client that
-// cannot be started ends the case as inconclusive.
+// Testee returns the client under test. It is started once per case and stopped when the case ends. If it cannot be started, the case
+// ends as inconclusive.
 func (t *T) Testee() *Testee {
 	if t.testee != nil {
 		return t.testee
@@ -81,24 +81,24 @@ func (x *Testee) startProcess() error {
 	return nil
 }
 
-// Accept returns the next connection that the testee has opened and spoken on. Its octets go to the
-// transcript. The error is an [*AcceptError].
+// Accept returns the next connection on which the testee has sent data. Its traffic is recorded in the transcript. A non-nil error is an
+// [*AcceptError].
 func (x *Testee) Accept(name string) (*Conn, error) {
 	return x.take(name, x.t.timing.Reply, x.t.record, x)
 }
 
-// AcceptWithin is Accept with another deadline.
+// AcceptWithin is like [Testee.Accept], with the timeout d.
 func (x *Testee) AcceptWithin(name string, d time.Duration) (*Conn, error) {
 	return x.take(name, d, x.t.record, x)
 }
 
-// AcceptControl is Accept for the connection over which a suite steers the testee: it is waited for as long
-// as an interpreter may need to start, and its octets stay out of the transcript.
+// AcceptControl is like [Testee.Accept], for the connection over which the suite controls the testee. It waits long enough for an
+// interpreter to start, and does not record the traffic.
 func (x *Testee) AcceptControl(name string) (*Conn, error) {
 	return x.take(name, startPatience, newTranscript(), x)
 }
 
-// Ended returns how the testee ended, with the last of what it printed; empty while it runs.
+// Ended describes how the testee exited, with the end of its output. It returns "" while the testee is running.
 func (x *Testee) Ended() string {
 	select {
 	case <-x.over:
@@ -118,7 +118,7 @@ func (x *Testee) Ended() string {
 	return text
 }
 
-// EndedWithin is Ended for a testee that may be about to end: it waits for that.
+// EndedWithin is like [Testee.Ended], but first waits up to d for the testee to exit.
 func (x *Testee) EndedWithin(d time.Duration) string {
 	timer := time.NewTimer(d)
 	defer timer.Stop()
@@ -129,7 +129,7 @@ func (x *Testee) EndedWithin(d time.Duration) string {
 	return x.Ended()
 }
 
-// Output returns the newest of what the process printed, at most 2 KiB; nothing for the reference.
+// Output returns the last 2 KiB of the process's output, or "" for the reference.
 func (x *Testee) Output() string {
 	if x.proc == nil {
 		return ""

@@ -5,15 +5,15 @@ import (
 	"time"
 )
 
-// Timing holds the deadlines of a run. Each is a ceiling for something that a healthy target does
-// at once; none of them is what a target is measured against. JSON carries nanoseconds.
+// Timing holds the deadlines of a run. Each is a generous limit for something that a healthy target does at once, not a performance
+// requirement. In JSON the values are nanoseconds.
 type Timing struct {
-	Reply time.Duration `json:"reply"` // until an answer is given up; default 2 s
-	Close time.Duration `json:"close"` // until the end of a connection after ERROR; default 3 s
-	Quiet time.Duration `json:"quiet"` // window behind "nothing arrived"; default 300 ms
+	Reply time.Duration `json:"reply"` // wait for a reply; default 2 s
+	Close time.Duration `json:"close"` // wait for a connection to close after ERROR; default 3 s
+	Quiet time.Duration `json:"quiet"` // wait to establish that nothing arrives; default 300 ms
 	// HeartBeat is the interval that the heart-beat cases offer; default 500 ms.
 	HeartBeat time.Duration `json:"heartbeat"`
-	Case      time.Duration `json:"case"` // until a whole case is given up; default 20 s
+	Case      time.Duration `json:"case"` // limit for a whole case; default 20 s
 	// RTT is the measured round trip of an answered CONNECT; 0 until measured.
 	RTT time.Duration `json:"rtt"`
 }
@@ -45,9 +45,8 @@ func (t Timing) Validate() error {
 // maxStretch bounds what a slow round trip makes of a deadline: one hiccup must not turn each silent case into minutes.
 const maxStretch = 10
 
-// Measured returns t stretched to a measured round trip: a reply may take 50 round trips and a quiet window lasts at least 10,
-// but no deadline becomes more than maxStretch times what it was. It never shortens a deadline. What is stretched is whole
-// milliseconds.
+// Measured returns t adjusted to a measured round-trip time: Reply becomes at least 50 round trips, Close 100, Quiet 10 and Case 1000. A
+// deadline never shrinks and grows at most tenfold. Extended deadlines are rounded to milliseconds.
 func (t Timing) Measured(rtt time.Duration) Timing {
 	stretch := func(d time.Duration, trips int) time.Duration {
 		return max(d, min(time.Duration(trips)*rtt, maxStretch*d).Round(time.Millisecond))
@@ -60,8 +59,8 @@ func (t Timing) Measured(rtt time.Duration) Timing {
 	return t
 }
 
-// Scaled returns t with every waiting time multiplied by f. The heart-beat interval stays: it is
-// negotiated with the target and not a patience of ours.
+// Scaled returns t with its deadlines multiplied by f, except that Case is never shortened. HeartBeat is unchanged, since it is
+// negotiated with the target and is not a timeout.
 func (t Timing) Scaled(f float64) Timing {
 	mul := func(d time.Duration) time.Duration { return time.Duration(float64(d) * f) }
 	t.Reply, t.Close, t.Quiet = mul(t.Reply), mul(t.Close), mul(t.Quiet)

@@ -87,7 +87,7 @@ func (t *Transcript) since() float64 {
 	return float64(time.Since(t.start).Microseconds()) / 1000
 }
 
-// Records returns what was recorded; a last record says how much was left out.
+// Records returns the records. If any were dropped, a final record says how many.
 func (t *Transcript) Records() []Record {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -98,10 +98,11 @@ func (t *Transcript) Records() []Record {
 	return out
 }
 
-// Escape shows octets as printable ASCII, as the corpus writes them: \n, \r, \t, \0 and \\ for those octets, \xNN for others.
+// Escape formats p as printable ASCII, in the notation of the corpus: \n, \r, \t, \0 and \\ for those bytes, and \xNN for other
+// non-printable bytes.
 func Escape(p []byte) string { return corpus.Quote(p) }
 
-// EscapeMax is Escape on at most limit octets; a mark tells that more were there.
+// EscapeMax is like [Escape], but truncates p to limit bytes. If it does, it appends an ellipsis and the full length.
 func EscapeMax(p []byte, limit int) string {
 	if len(p) <= limit {
 		return Escape(p)

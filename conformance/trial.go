@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// Try runs an experiment with a T of its own, and returns the result without touching the case's. Several goroutines may call it.
+// Try runs a trial: it calls run with a new T and returns the result, without affecting the case's own. It is safe for concurrent use.
 func (t *T) Try(run func(context.Context, *T)) CaseResult {
 	c := *t.inst.Case
 	c.Run, c.Explores, c.Lasts = run, false, 0
@@ -16,7 +16,7 @@ func (t *T) Try(run func(context.Context, *T)) CaseResult {
 	return res
 }
 
-// Adopt makes findings of [T.Try] the case's own, with that trial's transcript in place of the case's.
+// Adopt adds findings from a [T.Try] to the case, and replaces the case's transcript with that trial's.
 func (t *T) Adopt(trial CaseResult, findings ...Finding) {
 	for _, f := range findings {
 		t.Step()

@@ -40,7 +40,7 @@ func ParseVerdict(name string) (Verdict, error) {
 	return "", fmt.Errorf("unknown verdict %q", name)
 }
 
-// Decided reports whether v says something about the target.
+// Decided reports whether v is a conclusion about the target: pass, fail, lax or info.
 func (v Verdict) Decided() bool {
 	return v == Pass || v == Fail || v == Lax || v == Info
 }
@@ -68,7 +68,8 @@ func (v Verdict) rank() int {
 	}
 }
 
-// Worse returns the verdict that outweighs the other inside one case.
+// Worse returns whichever of v and w takes precedence within a case. The order is fail, blocked, inconclusive, unsupported, lax, info,
+// pass.
 func (v Verdict) Worse(w Verdict) Verdict {
 	if w.rank() > v.rank() {
 		return w
@@ -76,7 +77,7 @@ func (v Verdict) Worse(w Verdict) Verdict {
 	return v
 }
 
-// Exit statuses of a run that judges (design: "The command").
+// Exit statuses of a run.
 const (
 	ExitHeld         = 0  // every law that was decided held
 	ExitBroken       = 1  // a law is broken
@@ -97,8 +98,8 @@ func (c Counts) Total() int {
 	return n
 }
 
-// Exit returns the exit status that the counts call for, without a baseline. A run that decided
-// nothing at all is inconclusive: it must not look like a run in which everything held.
+// Exit returns the exit status for the counts, without a baseline. A run that decided nothing is inconclusive, so that it cannot be
+// mistaken for a pass.
 func (c Counts) Exit() int {
 	switch {
 	case c[Fail] > 0:
