@@ -7,81 +7,84 @@ import (
 	"github.com/assay/assay/conformance/databustest/internal/driver"
 )
 
-// A Factory makes the bus of one tab, which has not started unless AutoStart says so. It returns [ErrVersion] for a version that it does
-// not have; any other error is what the target threw.
+// A Factory creates the bus of one tab. The bus must not start unless AutoStart is set. A Factory returns [ErrVersion] for a version that
+// it does not support; any other error counts as an error raised by the target.
 //
-// Everything runs on one goroutine: a bus does what it does inside the calls that it gets, and must be quiet when they return. What it
-// would have goroutines or microtasks for it hands to Later and Flush.
+// Everything runs on one goroutine: a bus must do its work inside the calls that it receives, and be idle when they return. It passes
+// work that would otherwise need a goroutine or microtask to the Later and Flush functions of [Settings].
 type Factory func(Settings) (Bus, error)
 
-// ErrVersion is that a factory does not have a version.
+// ErrVersion reports that a factory does not support a version.
 var ErrVersion = errors.New("databustest: the version is not known")
 
-// Settings are what surrounds the bus of one tab, and how it is to be. Zero numbers and empty texts stand for the defaults of the target.
+// Settings holds the environment and configuration of one tab's bus. Zero numbers and empty strings select the target's defaults.
 type Settings struct {
 	// Version is v010 or fenced (DATABUS-FENCE-001).
 	Version            string
 	ClusterKey, Prefix string
-	// TabID and WorkerID are given to most tabs. Empty: of the session, and with chance (DATABUS-IDENTITY-001).
+	// TabID and WorkerID are set for most tabs. If empty, the bus takes the tab id from Session and generates the worker id with Random
+	// (DATABUS-IDENTITY-001).
 	TabID, WorkerID string
-	// Heartbeat and TTL are in ms.
+	// Heartbeat and TTL are in milliseconds.
 	Heartbeat, TTL int64
 	MaxActive      int
 	Visibility     string // visible or hidden
 	AutoStart      bool
 
-	Storage Storage // nil: there is none
-	// Open opens the channel of this name. Messages of other tabs go to receive until it is closed. Nil: there is none.
+	Storage Storage // nil: storage is unavailable
+	// Open opens the named channel. Messages from other tabs are passed to receive until it is closed. If Open is nil, channels are
+	// unavailable.
 	Open      func(name string, receive func(message json.RawMessage)) (Channel, error)
 	Clock     Clock
 	Transport Transport
 	Session   Session
-	Opener    bool          // the page knows who opened it
-	Random    func() string // an id that nobody else has
+	Opener    bool          // the page has an opener (window.opener)
+	Random    func() string // returns a unique id
 
-	// Flush runs a function that writes to the storage what a task has written, at the end of the task or when the case says so.
+	// Flush schedules f, which writes a task's pending changes to the storage. f runs at the end of the task, or when the case requests
+	// it.
 	Flush func(f func())
-	// Later runs a function before time passes or anything arrives, and not inside a call of the bus.
+	// Later schedules f to run outside any call to the bus, before time advances or anything is delivered.
 	Later func(f func())
 
 	Error  func(err error)
 	Status func(status string)
-	Trace  func(name string, m *Metrics) // m: of metrics only; it may panic; nil: nothing is traced
-	Window int64                         // of the metrics of a trace, in ms
+	Trace  func(name string, m *Metrics) // may panic; m is set only for metrics; nil: no tracing
+	Window int64                         // length of a metrics window, in milliseconds
 }
 
-// Metrics are those of one window of a trace (DATABUS-TRACE-002), times in ms.
+// Metrics holds the metrics of one trace window (DATABUS-TRACE-002). Times are in milliseconds.
 type Metrics driver.Metrics
 
-// A Bus is the bus of one tab, as [TestRuntime] drives it. It calls each done once, however the call ended.
+// A Bus is the bus of one tab, as databustest.TestRuntime drives it. It must call each done callback exactly once, on success or failure.
 type Bus interface {
 	Start(done func(error))
 	Stop(done func(error))
 	Ready(done func(error))
-	// Subscribe registers a handler, which may panic, and returns what takes it back.
+	// Subscribe registers a handler, which may panic, and returns a function that removes it.
 	Subscribe(topic string, handler func(topic string, data json.RawMessage)) (cancel func(), err error)
 	Publish(topic string, data json.RawMessage)
 	PageHide()
 	PageShow()
 	Visibility(state string)
-	// View returns what the tab knows, and changes nothing.
+	// View returns the tab's current view. It has no side effects.
 	View() View
 }
 
-// A View is what one tab knows. Of Known and Pending nil is that it cannot be seen.
+// A View is one tab's view of the cluster. A nil Known or Pending means that the target does not expose it.
 type View struct {
 	TabID, WorkerID string
 	Status          string
 	Active          bool     // started and not hidden
-	Local           bool     // degraded: it does not coordinate
-	Subscribed      []string // topics that the application wants
+	Local           bool     // degraded: does not coordinate with other tabs
+	Subscribed      []string // topics that the application subscribes to
 	Assigned        []string // topics that the runtime owns
-	Known           []string // topic keys that it can name
-	Pending         []string // keys that wait to be written
-	Role            string   // of its own record, in memory
+	Known           []string // topic keys whose topic names the tab knows
+	Pending         []string // keys with pending writes
+	Role            string   // the role in the tab's own record, as held in memory
 }
 
-// A Storage is that of the origin, as one tab sees it. Writes fail when the case says so.
+// A Storage is the origin's storage, as one tab sees it. A case can make writes fail.
 type Storage interface {
 	Get(key string) (value string, ok bool, err error)
 	Set(key, value string) error
@@ -89,16 +92,16 @@ type Storage interface {
 	Keys() ([]string, error)
 }
 
-// A Channel carries messages to the other tabs that have opened one of its name.
+// A Channel carries messages to the other tabs that have opened a channel of the same name.
 type Channel interface {
 	Post(message json.RawMessage) error
 	Close()
 }
 
-// A Clock is the time, in ms.
+// A Clock provides the time, in milliseconds.
 type Clock interface {
 	Now() int64
-	// After calls f once after ms, Every each ms, both until stopped.
+	// After calls f once after ms milliseconds, and Every calls it at that interval. stop cancels the timer.
 	After(ms int64, f func()) (stop func())
 	Every(ms int64, f func()) (stop func())
 }
@@ -111,7 +114,7 @@ type Session interface {
 
 // A Transport is the connection of one tab to the server.
 type Transport interface {
-	// Open opens it anew, without subscriptions, and tells done, not inside the call, when that is over.
+	// Open opens a new connection, without subscriptions. It calls done with the outcome, never from within Open.
 	Open(to Receiver, done func(error))
 	Close()
 	Subscribe(topic string)
@@ -119,7 +122,7 @@ type Transport interface {
 	Publish(topic string, data json.RawMessage)
 }
 
-// A Receiver is told what happens on a transport.
+// A Receiver receives the events of a transport.
 type Receiver struct {
 	Status  func(status string) // connecting, connected, disconnected or error
 	Message func(topic string, data json.RawMessage)

@@ -6,33 +6,34 @@ import (
 	"time"
 )
 
-// A Factory makes buses to be judged. It is called once for each bus that a case makes, and once more for each dialect
-// to see what the bus can do. An error that is [ErrDialect] says that the implementation does not speak the
-// dialect; an [*ArgumentError] that it refuses a setting; any other error is taken for a fault of the factory.
+// A Factory creates the buses under test. It is called once for each bus that a case needs, and once more per dialect to detect the bus's
+// features. It returns [ErrDialect] for an unsupported dialect and an [*ArgumentError] for a rejected setting. Any other error counts as
+// a failure of the factory itself.
 type Factory func(Settings) (Bus, error)
 
-// Settings are how a bus is to be made. Zero numbers stand for the implementation's defaults.
+// Settings configures a new bus. A zero number selects the implementation's default.
 type Settings struct {
 	Dialect           string // "seed" or "later"
 	RingSize          int    // events
 	MaxSubscribers    int
-	MaxQueuedBytes    int64 // octets of live frames, for each subscriber
-	ReplayBudgetBytes int64 // octets; dialect later
-	// Now is the wall clock that stamps events. A bus that uses another cannot be judged by it.
+	MaxQueuedBytes    int64 // bytes of live frames, per subscriber
+	ReplayBudgetBytes int64 // bytes; only in the "later" dialect
+	// Now is the wall clock for event timestamps. If a bus uses another clock, its timestamps cannot be checked against this one.
 	Now func() time.Time
-	// Diagnose takes one line of what the bus would write to a side channel. It may be called from any goroutine.
+	// Diagnose receives each diagnostic line that the bus would otherwise log. It may be called from any goroutine.
 	Diagnose func(line string)
 }
 
-// A Bus is an event bus in Go, as [TestBus] asks for it. A frame or event that it gives out is any value that
-// encoding/json encodes as the envelope: a struct with tags, a json.Marshaler, or a json.RawMessage. It is encoded
-// later, when a reply is written, and must not change until then. Methods are called one at a time, but Next of
-// a Subscription may be waiting meanwhile.
+// A Bus is the interface through which eventbustest.TestBus drives a Go event bus. A frame or event that it returns may be any value that
+// encoding/json encodes as the envelope: a struct with tags, a json.Marshaler, or a json.RawMessage. The value is encoded later, when a
+// reply is written, and must not change until then. Methods are called one at a time, but a Subscription's Next may be blocked
+// concurrently.
 type Bus interface {
-	// Publish publishes an event and returns it as stored; ok is false when the bus is closed or refuses it. A panic
-	// counts as thrown (EVENTBUS-PUBLISH-003).
+	// Publish publishes an event and returns it as stored; ok is false if the bus is closed or rejects the event. A panic counts as a
+	// thrown exception (EVENTBUS-PUBLISH-003).
 	Publish(Event) (frame any, ok bool)
-	// Subscribe returns a subscription, a *LimitError or an *ArgumentError. On a closed bus the subscription is at its end.
+	// Subscribe returns a subscription, a *LimitError or an *ArgumentError. On a closed bus it returns a subscription that has already
+	// ended.
 	Subscribe(SubscribeOptions) (Subscription, error)
 	Close()
 	LastEventID() int64
@@ -44,48 +45,47 @@ type Seeder interface {
 	Seed([]Event) []any
 }
 
-// An Epocher is a Bus with an epoch token (EVENTBUS-ID-007). A bus of the dialect seed, which has none, returns an
-// empty one.
+// An Epocher is a Bus with an epoch token (EVENTBUS-ID-007). The seed dialect has no epochs, so its buses return an empty token.
 type Epocher interface {
 	Epoch() string
 }
 
 // A Subscription is one consumer's side of a Bus.
 type Subscription interface {
-	// Next returns the next item, waiting for it, or io.EOF at the end of the stream, for ever. When ctx ends it returns and
-	// loses nothing.
+	// Next blocks until the next item is available and returns it. After the end of the stream, every call returns io.EOF. If ctx is
+	// done, Next returns without losing an item.
 	Next(ctx context.Context) (frame any, err error)
-	// Waiting reports whether a Next is waiting: nothing is buffered for it, and the next event will be handed to it. It is
-	// false as soon as the event has been handed over or the stream has ended, before Next has returned.
+	// Waiting reports whether a call to Next is blocked: nothing is buffered, and it will receive the next event. It becomes false as
+	// soon as the event is handed over or the stream ends, even before Next has returned.
 	Waiting() bool
-	// Return ends the iteration from the consumer's side, as leaving a loop does.
+	// Return ends the iteration from the consumer's side, like breaking out of a loop.
 	Return()
-	// Abort fires the subscription's abort signal and comes back when that has taken effect. After an eviction or the end of the
-	// bus nothing listens to the signal any more, and Abort does nothing.
+	// Abort fires the subscription's abort signal and returns once that has taken effect. It does nothing after an eviction or after the
+	// bus has closed, since the signal then has no listener.
 	Abort()
 }
 
-// An Event is what is published.
+// An Event is an event to publish.
 type Event struct {
 	Type string
-	// Data is a json.RawMessage, nil for no data at all, or a value whose encoding fails or is counted: give it to
-	// encoding/json when, and only when, the bus needs the text.
+	// Data is a json.RawMessage, nil for no data, or a test value whose encoding fails or is counted. Pass it to encoding/json exactly
+	// when the bus needs the text.
 	Data       any
 	Originator string         // originatorClientId; empty: absent
-	Meta       map[string]any // _meta as it came; serverTimestamp may be anything, a NaN too. Nil: absent
+	Meta       map[string]any // _meta as given; serverTimestamp may be any value, even NaN; nil: absent
 }
 
-// SubscribeOptions are how to subscribe.
+// SubscribeOptions configures a subscription.
 type SubscribeOptions struct {
 	After     *int64 // the cursor; nil: none
 	MaxQueued int    // live frames; 0: the default
 	Epoch     string // empty: absent
-	// Signal is the abort signal. It is done already when a case subscribes with an aborted one, and never ends otherwise:
-	// Abort stands for that. A bus that watches it with context.AfterFunc lets listeners be counted.
+	// Signal is the abort signal. It is already done if the case subscribes with an aborted signal. Otherwise it is never cancelled: the
+	// case calls Abort instead. If the bus watches it with context.AfterFunc, the suite can count the listeners.
 	Signal context.Context
-	// Diagnose is the subscription's own diagnostic callback, nil if there is none: kind client_evicted or
-	// slow_client_warning, and the data as a value like a frame. It may panic. True takes the diagnostic over
-	// (EVENTBUS-EVICT-008). Implementations that have no such thing leave it alone and do not implement [Caller].
+	// Diagnose is the subscription's own diagnostic callback, or nil. kind is client_evicted or slow_client_warning, and data is a value
+	// that encodes as JSON, like a frame. It may panic. It returns true if it has handled the diagnostic (EVENTBUS-EVICT-008). A bus
+	// without such callbacks ignores the field and does not implement [Caller].
 	Diagnose func(kind string, data any) bool
 }
 
@@ -94,18 +94,18 @@ type Caller interface {
 	CallsBack() bool
 }
 
-// ErrDialect says that an implementation does not speak a dialect.
+// ErrDialect reports that an implementation does not support a dialect.
 var ErrDialect = errors.New("dialect not spoken")
 
-// A LimitError says that a subscription was refused because the limit is reached.
+// A LimitError reports that a subscription was rejected because the subscriber limit was reached.
 type LimitError struct {
 	Limit   int
-	Message string // of the implementation's own error
+	Message string // the implementation's own error message
 }
 
 func (e *LimitError) Error() string { return e.Message }
 
-// An ArgumentError says that a setting or an option was refused.
+// An ArgumentError reports that a setting or an option was rejected.
 type ArgumentError struct{ Message string }
 
 func (e *ArgumentError) Error() string { return e.Message }

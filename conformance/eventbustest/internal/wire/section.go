@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance/internal/mask"
 )
 
-// A Section is what a profile says of an event bus.
+// A Section is the event bus part of a profile.
 type Section struct {
 	HTTP HTTP `yaml:"http"`
 }
@@ -17,23 +17,23 @@ type Section struct {
 // Validate reports what is wrong with p, naming the field.
 func (p Section) Validate() error { return p.HTTP.validate() }
 
-// An HTTP says where a target serves its event streams and how it is made to produce events. The zero value is an
-// endpoint of which nothing is known but its address: it is read and resumed, and never told to publish.
+// HTTP describes where a target serves its event streams and how to make it publish events. With the zero value only the address is
+// known: the stream is read and resumed, and nothing is published.
 //
-// In the texts of a request, and in paths, {session} stands for the session that was opened, {version} for the version of the protocol
-// that a case runs under, {text} for a word that has to turn up in an event, and {count} for a number of events.
+// Requests and paths may contain placeholders: {session} is the opened session, {version} the protocol version of the case, {text} a word
+// that must appear in an event, and {count} a number of events.
 type HTTP struct {
-	// Events is the path of an event stream, with its query; empty: that of the target's address.
+	// Events is the path and query of an event stream; empty: those of the target's address.
 	Events string `yaml:"events"`
-	// Stream is the request that starts a stream, where that is no plain GET. Its path may be left to Events.
+	// Stream is the request that starts a stream, if that is not a plain GET. Its path defaults to Events.
 	Stream Request `yaml:"stream"`
-	// Init follows Open, for sessions that must be confirmed before use.
+	// Init is sent after Open, for sessions that must be confirmed before use.
 	Init Request `yaml:"init"`
-	// Open makes a session of its own for each case; absent: all cases share one stream.
+	// Open creates a separate session for each case. Without it, all cases share one stream.
 	Open Request `yaml:"open"`
-	// Publish makes the target emit events, at least one of which holds {text}.
+	// Publish makes the target emit events, at least one of which contains {text}.
 	Publish Request `yaml:"publish"`
-	// Burst makes the target emit {count} events or a few more, as fast as it can, whose data holds {text}.
+	// Burst makes the target emit {count} events or a few more, as fast as it can, with {text} in their data.
 	Burst Request `yaml:"burst"`
 	// Shut ends a session.
 	Shut Request `yaml:"shut"`
@@ -41,32 +41,32 @@ type HTTP struct {
 	Capabilities string `yaml:"capabilities"`
 	// Header is sent with every request.
 	Header map[string]string `yaml:"header"`
-	// Ring is how many events the target keeps for a resumed stream; 0: unknown.
+	// Ring is the size of the target's replay buffer, in events; 0: unknown.
 	Ring int `yaml:"ring"`
 	// Subscribers is how many streams of one session the target serves at a time; 0: unknown.
 	Subscribers int `yaml:"subscribers"`
 }
 
-// A Request is an HTTP request that a profile spells out. Without a method it is absent.
+// A Request is an HTTP request defined in a profile. A Request without a method counts as not configured.
 type Request struct {
 	Method string            `yaml:"method"`
 	Path   string            `yaml:"path"`
 	Body   string            `yaml:"body"`
 	Header map[string]string `yaml:"header"`
-	// Status is the status that says that it worked; 0: any from 200 to 299.
+	// Status is the status code that means success; 0: any from 200 to 299.
 	Status int `yaml:"status"`
-	// Session is the member of a JSON answer that holds the session's id.
+	// Session is the member of the JSON response that contains the session id.
 	Session string `yaml:"session"`
-	// SessionHeader is the response header that holds it instead.
+	// SessionHeader is the response header that contains the session id, as an alternative to Session.
 	SessionHeader string `yaml:"session-header"`
-	// Events is how many events one such request makes, at the least; 0: 1.
+	// Events is the minimum number of events that one such request produces; 0 means 1.
 	Events int `yaml:"events"`
 }
 
-// Given reports whether the profile spells the request out.
+// Given reports whether the request is configured.
 func (r Request) Given() bool { return r.Method != "" }
 
-// Worked reports whether a status is the one that says that the request worked.
+// Worked reports whether status means that the request succeeded.
 func (r Request) Worked(status int) bool {
 	if r.Status != 0 {
 		return status == r.Status

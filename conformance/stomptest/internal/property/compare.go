@@ -15,11 +15,11 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
-// A Difference is a shrunk session, and what each of two brokers makes of it.
+// A Difference is a shrunk session on which two brokers behave differently. A and B describe the behaviour of each.
 type Difference struct {
 	Steps []string
 	A, B  string
-	Moves json.RawMessage // the steps as a replay holds them
+	Moves json.RawMessage // the steps in the format of a replay
 
 	features map[string]bool
 }

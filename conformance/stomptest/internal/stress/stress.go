@@ -13,19 +13,19 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
-// Options describe a load test.
+// Options configures a load test.
 type Options struct {
 	For    time.Duration `json:"for"`
-	Expect []string      `json:"expect"` // guarantees whose breach is a fail; see Guarantees. intact and atomic always are.
-	// Version is that of the protocol; empty: the broker's highest.
+	Expect []string      `json:"expect"` // guarantees to enforce besides intact and atomic: at-least-once, at-most-once, ordered
+	// Version is the STOMP version; empty: the highest that the broker supports.
 	Version string `json:"version,omitempty"`
-	// Restarts is how often the broker is killed during the load, by Restart. Messages are then sent with persistent:true.
+	// Restarts is how many times Restart is called during the load. If it is not 0, messages are sent with persistent:true.
 	Restarts int `json:"restarts,omitempty"`
-	// Restart kills the broker and returns when it serves again. That time is not counted in For.
+	// Restart kills the broker and returns once it is serving again. That time does not count towards For.
 	Restart func(context.Context) error `json:"-"`
 	// Stop ends the load early. The messages are still drained and accounted for, but the test cannot pass.
 	Stop <-chan struct{} `json:"-"`
-	// Progress, if not nil, is told each interval.
+	// Progress, if not nil, is called after each interval.
 	Progress func(conformance.Sample) `json:"-"`
 }
 

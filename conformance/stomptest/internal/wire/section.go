@@ -9,21 +9,21 @@ import (
 	"github.com/assay/assay/conformance/internal/mask"
 )
 
-// A Section is what a profile says of a STOMP server. The zero value suits one that needs no credentials and spells destinations
-// /queue/NAME and /topic/NAME.
+// A Section is the STOMP part of a profile. The zero value suits a server that needs no credentials and names destinations /queue/NAME
+// and /topic/NAME.
 type Section struct {
 	Login    string `yaml:"login"`
 	Passcode string `yaml:"passcode"`
 	Host     string `yaml:"host"`  // value of the host header; default: the address's host
-	Queue    string `yaml:"queue"` // how a queue is spelled; {name} stands for its name
-	Topic    string `yaml:"topic"` // how a topic is spelled
+	Queue    string `yaml:"queue"` // destination pattern for queues; {name} stands for the name
+	Topic    string `yaml:"topic"` // destination pattern for topics
 	// Headers are added to frames; nil: none.
 	Headers *Headers `yaml:"headers"`
-	// Destinations exist already and replace generated ones; nil: the server creates destinations on demand.
+	// Destinations are existing destinations to use instead of generated ones; nil: the server creates destinations on demand.
 	Destinations *Destinations `yaml:"destinations"`
 }
 
-// Destinations are spelled as in a destination header. A run consumes whatever is in them.
+// Destinations are existing queues and topics, written as in a destination header. A run consumes any messages in them.
 type Destinations struct {
 	Queues []string `yaml:"queues"`
 	Topics []string `yaml:"topics"`
@@ -53,7 +53,7 @@ func (d *Destinations) validate() error {
 	return nil
 }
 
-// Headers are what a target wants in each frame of a command, such as a token in CONNECT or x-expires in SEND and SUBSCRIBE.
+// Headers are extra headers for every frame of a command, such as a token in CONNECT or x-expires in SEND and SUBSCRIBE.
 type Headers struct {
 	Connect   map[string]string `yaml:"connect"`
 	Send      map[string]string `yaml:"send"`
@@ -87,10 +87,10 @@ func (p Section) Validate() error {
 	return p.Destinations.validate()
 }
 
-// QueueName spells the destination of a queue.
+// QueueName returns the destination of the named queue.
 func (p Section) QueueName(name string) string { return spell(p.Queue, "/queue/{name}", name) }
 
-// TopicName spells the destination of a topic.
+// TopicName returns the destination of the named topic.
 func (p Section) TopicName(name string) string { return spell(p.Topic, "/topic/{name}", name) }
 
 func spell(pattern, fallback, name string) string {

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// A Section is what a profile says of a peer of the substrate.
+// A Section is the substrate part of a profile.
 type Section struct {
 	Substrate Peer `yaml:"substrate"`
 }
@@ -14,24 +14,24 @@ type Section struct {
 // Validate reports what is wrong with s, naming the field.
 func (s Section) Validate() error { return s.Substrate.validate() }
 
-// A Peer says what a target accepts, whom it knows, and what its application does. The zero value is a target that believes whoever
-// comes, accepts every name, and whose application answers each req with the body of the req.
+// A Peer describes which names a target accepts, which peers it knows, and what its application does. The zero value describes a target
+// that has no authentication, accepts every name, and answers each req with the req's body.
 //
-// In a pattern {name} stands for a word of letters, digits and hyphens.
+// In a pattern, {name} stands for a word of letters, digits and hyphens.
 type Peer struct {
-	// ID is the peer id that the target says it has; empty: whatever it says.
+	// ID is the peer id that the target must announce; empty: any.
 	ID string `yaml:"id"`
-	// Peer is the pattern of the ids that the target knows, each case takes one of its own; empty: {name}.
+	// Peer is the pattern of the peer ids that the target knows; empty: {name}. Each case uses its own id.
 	Peer string `yaml:"peer"`
-	// Key is what every such id shares with the target, 64 hexadecimal digits; empty: the target has auth none.
+	// Key is the key that those peers share with the target, as 64 hexadecimal digits; empty: the target uses auth none.
 	Key string `yaml:"key"`
 	// Stranger is the pattern of ids that the target has no key for; empty: there are none.
 	Stranger string `yaml:"stranger"`
-	// None is a path at which the same target listens with auth none; empty: there is none besides.
+	// None is an additional path at which the same target listens with auth none; empty: there is no such path.
 	None string `yaml:"none"`
 	// Session is the pattern of names that the application accepts, of either kind; empty: {name}.
 	Session string `yaml:"session"`
-	// Queue is the pattern of names that it accepts with acceptQueue and takes nothing from; empty: there are none.
+	// Queue is the pattern of names that it accepts with acceptQueue and never reads from; empty: there are none.
 	Queue string `yaml:"queue"`
 	// Reject is the pattern of names that it rejects; empty: there are none.
 	Reject string `yaml:"reject"`
@@ -39,7 +39,7 @@ type Peer struct {
 	Silent string `yaml:"silent"`
 	// Denied is the pattern of names on which the gate denies every operation with unauthorized; empty: there are none.
 	Denied string `yaml:"denied"`
-	// Commands says that the application obeys requests that begin with "assay:", as the package comment lists them.
+	// Commands means that the application executes requests that begin with "assay:". The package comment of substratetest lists them.
 	Commands bool `yaml:"commands"`
 }
 
