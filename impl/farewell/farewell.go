@@ -1,5 +1,5 @@
-// Package farewell ends WebSocket connections whose other side may be hostile: [Say] ends one within a bounded time, and [Taking] and
-// [Dialing] note the stream below it, which that needs.
+// Package farewell closes WebSocket connections within a bounded time, even if the peer is hostile. [Say] performs the close. It needs
+// the underlying connection, which [Taking] captures on a server and [Dialing] on a client.
 package farewell
 
 import (
@@ -13,9 +13,9 @@ import (
 	"github.com/coder/websocket"
 )
 
-// Say says farewell and waits for that of the other side, within a time and until ctx ends; then below, the stream of ws, is cut off. The
-// other side may be in the middle of a frame, which the library reads to its end however long it says to be and however slowly it comes:
-// only the end of the stream below ends that.
+// Say performs the close handshake on ws. If that takes longer than within, or ctx is done first, it closes below, the underlying
+// connection. This is necessary because the WebSocket library reads a partly received frame to its end, however long the frame is and
+// however slowly it arrives; only closing the connection interrupts that read.
 func Say(ctx context.Context, ws *websocket.Conn, below io.Closer, within time.Duration, code websocket.StatusCode, reason string) {
 	cut := func() { _ = below.Close() }
 	late := time.AfterFunc(within, cut)
@@ -24,26 +24,26 @@ func Say(ctx context.Context, ws *websocket.Conn, below io.Closer, within time.D
 	_ = ws.Close(code, reason)
 }
 
-// A Taking is a response whose connection is noted when it is taken over.
+// A Taking is an http.ResponseWriter that records its connection when it is hijacked.
 type Taking struct {
 	http.ResponseWriter
-	Conn net.Conn // nil: it has not been
+	Conn net.Conn // nil until hijacked
 }
 
-// Hijack takes the connection over.
+// Hijack implements http.Hijacker and sets t.Conn.
 func (t *Taking) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 	conn, buffered, err := http.NewResponseController(t.ResponseWriter).Hijack()
 	t.Conn = conn
 	return conn, buffered, err
 }
 
-// A Dialing makes a request and notes the stream of its response, which is the connection if the server has switched protocols.
+// A Dialing is an http.RoundTripper that records the response body. If the server has switched protocols, that is the connection.
 type Dialing struct {
 	http.RoundTripper
-	Stream io.Closer // nil: there was no response
+	Stream io.Closer // nil until there is a response
 }
 
-// Dialer returns a client that does what c does, nil being http.DefaultClient, and what it notes.
+// Dialer returns a copy of c whose transport is wrapped in a [Dialing], and that Dialing. A nil c means http.DefaultClient.
 func Dialer(c *http.Client) (*http.Client, *Dialing) {
 	if c == nil {
 		c = http.DefaultClient
@@ -57,7 +57,7 @@ func Dialer(c *http.Client) (*http.Client, *Dialing) {
 	return &noting, d
 }
 
-// RoundTrip makes a request.
+// RoundTrip sends the request and sets d.Stream.
 func (d *Dialing) RoundTrip(r *http.Request) (*http.Response, error) {
 	response, err := d.RoundTripper.RoundTrip(r)
 	if err == nil {

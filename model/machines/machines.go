@@ -1,4 +1,4 @@
-// Package machines lists the machines of all protocols, for those who explore them by name. Start with [All].
+// Package machines lists the models of all protocols, so that they can be explored by name. Start with [All].
 package machines
 
 import (
@@ -13,18 +13,18 @@ import (
 	"github.com/assay/assay/model/substratemodel"
 )
 
-// A Machine is one of the machines of a protocol, with scopes that are small enough to be explored.
+// A Machine is one model of a protocol, with scopes that are small enough to explore exhaustively.
 type Machine struct {
 	Name, Protocol string
 	// Help says in a few words what is explored.
 	Help string
-	// Version is the one that is explored by default; empty: the protocol has none.
+	// Version is the protocol version explored by default; empty if the protocol has no versions.
 	Version string
 
 	scopes func(version string) ([]Scope, error)
 }
 
-// All returns every machine.
+// All returns every model.
 func All() []Machine {
 	return []Machine{
 		{
@@ -93,15 +93,15 @@ func always[C any](scopes func() []model.Scope[C]) func(struct{}) []model.Scope[
 	return func(struct{}) []model.Scope[C] { return scopes() }
 }
 
-// Named returns the machine of that name or, if it is the name of a protocol, all the models of that.
+// Named returns the model with the given name or, given the name of a protocol, all its models.
 func Named(name string) []Machine {
 	return slices.DeleteFunc(All(), func(m Machine) bool { return m.Name != name && m.Protocol != name })
 }
 
-// Laws returns the laws that the machines of all protocols really check.
+// Laws returns the laws that the models of all protocols check.
 func Laws() []model.Embodied {
 	return slices.Concat(stompmodel.Laws(), eventbusmodel.Laws(), substratemodel.Laws(), databusmodel.Laws())
 }
 
-// Scopes returns the scopes of a version of the protocol; empty means m.Version. An unknown version is an error that names those there are.
+// Scopes returns the scopes for a protocol version; empty means m.Version. The error for an unknown version lists the known ones.
 func (m Machine) Scopes(version string) ([]Scope, error) { return m.scopes(cmp.Or(version, m.Version)) }

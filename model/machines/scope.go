@@ -7,35 +7,36 @@ import (
 	"github.com/assay/assay/model"
 )
 
-// A Scope is a machine in one configuration.
+// A Scope is a model in one configuration.
 type Scope struct {
 	Name string
-	// Laws are the ids of those that the invariants of the machine state.
+	// Laws are the ids of the laws that the model's invariants check.
 	Laws []string
-	// LiveLaw is the id of the law about what comes to be in the end, and LiveTitle what that is. Empty: the machine has none.
+	// LiveLaw is the id of the model's liveness law, and LiveTitle describes the property. Both are empty if there is none.
 	LiveLaw, LiveTitle string
-	// Shows is the id of the law about something that may happen and that the scope is there to show; empty: it is there to show that all its laws hold. Then
-	// an exploration succeeds with a shortest way to where it has happened, and fails with none.
+	// Shows, if not empty, is the id of a law that describes possible behaviour, which the scope demonstrates. An exploration then
+	// succeeds if it finds a trace to that behaviour, and fails if there is none. If Shows is empty, the scope checks that all its laws
+	// hold.
 	Shows string
-	// Explore visits every state within the bounds and looks at every invariant: see model.Exhaust. When that is complete and there is a LiveLaw, it looks at it
-	// as well: see model.Live. progress may be nil.
+	// Explore visits every state within the bounds and checks every invariant; see [model.Exhaust]. If that completes and there is a
+	// LiveLaw, it checks that too; see [model.Live]. progress may be nil.
 	Explore func(ctx context.Context, b model.Bounds, progress func(model.Progress)) (Found, error)
-	// Draw writes the graph within the bounds as DOT, or as Mermaid.
+	// Draw writes the state graph within the bounds as DOT or Mermaid.
 	Draw func(ctx context.Context, w io.Writer, b model.Bounds, mermaid bool) error
 }
 
-// Found is what an exploration found.
+// Found is the result of an exploration.
 type Found struct {
 	model.Summary
-	// Counterexample is in words a shortest way to break a law; empty: none is broken.
+	// Counterexample describes a shortest trace that breaks a law; empty if none is broken.
 	Counterexample string
-	// Shown is in words a shortest way to what the scope is there to show.
+	// Shown describes a shortest trace to the behaviour named by [Scope.Shows].
 	Shown string
-	// Live says that the LiveLaw of the scope was looked at and holds.
+	// Live reports that the scope's LiveLaw was checked and holds.
 	Live bool
 }
 
-// A shower is a machine that denies what may happen, to show it.
+// A shower is a model with an invariant that is meant to fail: its counterexample demonstrates the law that Shows returns.
 type shower interface{ Shows() string }
 
 // of returns what makes the scopes of a version, whose machines build makes.
