@@ -17,6 +17,9 @@ func With[C any](begin func(*T) C) func(run func(C)) func(context.Context, *T) {
 // first called order. f must not report a verdict.
 func (t *T) Cleanup(f func()) { t.cleanups = append(t.cleanups, f) }
 
+// CleanupRun has f called when the whole run has ended. It is for the probe, if that starts something which all cases share.
+func (t *T) CleanupRun(f func()) { t.env.atEnd = append(t.env.atEnd, f) }
+
 func (t *T) cleanUp() {
 	for _, f := range t.cleanups {
 		defer f()

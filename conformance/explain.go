@@ -75,3 +75,13 @@ func (r *run) apply(res *CaseResult, f *Finding, e Explanation) {
 		res.Minimal[f.Headline] = slices.Clone(e.Exchange)
 	}
 }
+
+// Exhibit attaches the shortest exchange for the findings with that headline, for a case that has found it by itself. The first
+// exchange also becomes the case's transcript.
+func (t *T) Exhibit(headline string, exchange []Record) {
+	if t.minimal == nil {
+		t.minimal = map[string][]Record{}
+		t.Adopt(CaseResult{Transcript: exchange})
+	}
+	t.minimal[headline] = slices.Clone(exchange)
+}

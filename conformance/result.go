@@ -66,6 +66,7 @@ type CaseResult struct {
 	Minimal map[string][]Record `json:"minimal,omitempty"`
 
 	Timeline []Sample `json:"timeline,omitempty"` // intervals of a load test
+	Sweeps   []Sweep  `json:"sweeps,omitempty"`
 
 	drew    bool
 	played  any             // by a generator, for the replay of a crash

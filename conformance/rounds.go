@@ -46,7 +46,10 @@ func (r rounds) Attempt(ctx context.Context, round campaign.Round, attempt int) 
 }
 
 func (r rounds) Confirm(ctx context.Context, round campaign.Round, first CaseResult) CaseResult {
-	return r.settle(ctx, r.instance(round), first)
+	if in := r.instance(round); in.Case.Lasts == 0 {
+		return r.settle(ctx, in, first)
+	}
+	return first
 }
 
 var classes = map[Verdict]campaign.Class{

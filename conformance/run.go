@@ -80,12 +80,16 @@ func prepare(suite *Suite, cfg Config) (*run, error) {
 
 // connect makes the target reachable. It starts the reference if that is the target, and stop ends it.
 func (r *run) connect(ctx context.Context) (stop func(), err error) {
-	stop = func() {}
+	stop = func() {
+		for _, f := range slices.Backward(r.atEnd) {
+			f()
+		}
+	}
 	if r.cfg.Target.Reference() {
 		if r.reference, err = r.suite.Reference(ctx); err != nil {
 			return nil, fmt.Errorf("start the reference: %w", err)
 		}
-		stop, err = r.reference.Stop, r.useReference()
+		r.atEnd, err = append(r.atEnd, r.reference.Stop), r.useReference()
 	}
 	if err == nil {
 		r.masker = r.newMasker()
@@ -165,6 +169,11 @@ func newRun(suite *Suite, cfg Config, laws *spec.Catalogue) (*run, error) {
 	}
 	if err := suite.Understands(cfg.Profile); err != nil {
 		return nil, fmt.Errorf("profile: %w", err)
+	}
+	if suite.Check != nil {
+		if err := suite.Check(cfg.Target, cfg.Profile); err != nil {
+			return nil, err
+		}
 	}
 	known := func(id string) bool { _, ok := laws.Law(id); return ok }
 	if err := ValidateCases(suite.Cases, known); err != nil {

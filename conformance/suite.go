@@ -29,6 +29,8 @@ type Suite struct {
 	Schemes []string
 	// Section is a zero value of the suite's profile section; nil: it has none.
 	Section Section
+	// Check, if not nil, refuses a profile that does not fit the target, before anything runs.
+	Check func(Target, Profile) error
 	// Reference starts the reference implementation in-process.
 	Reference func(ctx context.Context) (*Reference, error)
 	// Clients marks a client suite: it acts as the server, and the target is the command of a testee or adapter, or the reference.

@@ -21,6 +21,8 @@ import (
 type T struct {
 	drew       bool // Rand was used
 	timeline   []Sample
+	sweeps     []Sweep
+	minimal    map[string][]Record
 	untested   []string // laws
 	played     any
 	trialFault atomic.Pointer[FaultError]
@@ -65,6 +67,7 @@ type environment struct {
 	caps      Capabilities
 	reference *Reference
 	masker    *mask.Masker
+	atEnd     []func() // added by the probe
 }
 
 func newT(ctx context.Context, env *environment, inst Instance, timing Timing, attempt int) *T {
@@ -109,7 +112,7 @@ func (t *T) Timing() Timing { return t.timing }
 // Deadline returns the time limit of the whole case.
 func (t *T) Deadline() time.Duration {
 	if t.inst.Case.Explores {
-		return ExploreFactor * t.timing.Case
+		return ExploreFactor*t.timing.Case + t.inst.Case.Lasts
 	}
 	return t.timing.Case + t.inst.Case.Lasts
 }

@@ -8,7 +8,7 @@ import (
 	"sync"
 )
 
-//go:embed stomp.yaml eventbus.yaml substrate.yaml databus.yaml
+//go:embed stomp.yaml eventbus.yaml substrate.yaml databus.yaml delivery.yaml
 var files embed.FS
 
 // A Catalogue is a set of laws that does not change. Everything it returns is the caller's to keep and alter. It is safe
@@ -67,7 +67,7 @@ func New(laws []Law) (*Catalogue, error) {
 	return c, nil
 }
 
-// Protocols returns the protocols that have laws, in file order: stomp, eventbus, substrate, databus.
+// Protocols returns the protocols that have laws, in file order: stomp, eventbus, substrate, databus, delivery.
 func (c *Catalogue) Protocols() []string { return slices.Clone(c.protocols) }
 
 // Laws returns every law of a protocol in file order, withdrawn ones included, or nil for an unknown protocol.

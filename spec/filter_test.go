@@ -51,7 +51,7 @@ func TestSelectNamesTheKnownWords(t *testing.T) {
 		filter spec.Filter
 		want   string
 	}{
-		{spec.Filter{Protocols: []string{"mqtt"}}, `unknown protocol "mqtt", known: stomp, eventbus, substrate, databus`},
+		{spec.Filter{Protocols: []string{"mqtt"}}, `unknown protocol "mqtt", known: stomp, eventbus, substrate, databus, delivery`},
 		{spec.Filter{Protocols: []string{"eventbus"}, Groups: []string{"FRAME"}}, `unknown group "FRAME", known: ID, RING, PUBLISH, SUBSCRIBE, REPLAY, RESYNC, QUEUE, WARN, EVICT, ABORT, CLOSE, LIMIT, SSE, HTTP, REDUCER, CONCURRENCY, WHATWG, STREAM, DELIVERY`},
 		{spec.Filter{Levels: []spec.Level{"SHALL"}}, `unknown level "SHALL", known: MUST, SHOULD, MAY, REFERENCE`},
 		{spec.Filter{Protocols: stomp, Roles: []string{"broker"}}, `unknown role "broker", known: codec, server, client, reference-client`},

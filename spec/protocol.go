@@ -42,6 +42,12 @@ func dialects() []dialect {
 			required: []string{"id", "role", "level", "title", "statement", "kind", "source", "check"},
 			optional: []string{"basis", "versions", "decision", "notes", "withdrawn"},
 		},
+		{
+			name: "delivery", prefix: "DELIVERY",
+			roles:    []string{"channel"},
+			required: []string{"id", "role", "level", "title", "statement", "kind", "source", "check"},
+			optional: []string{"basis", "notes", "withdrawn"},
+		},
 	}
 }
 
@@ -57,7 +63,7 @@ func dialectOf(protocol string) (dialect, bool) {
 func (d dialect) keys() []string { return slices.Concat(d.required, d.optional) }
 
 // KnownProtocols returns the name of every protocol that a law file may be written for, in catalogue order:
-// stomp, eventbus, substrate, databus.
+// stomp, eventbus, substrate, databus, delivery.
 func KnownProtocols() []string {
 	var names []string
 	for _, d := range dialects() {

@@ -12,6 +12,7 @@ import (
 	"golang.org/x/net/http/httpguts"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/deliverytest"
 	"github.com/assay/assay/conformance/eventbustest"
 	"github.com/assay/assay/conformance/lab"
 	"github.com/assay/assay/conformance/stomptest"
@@ -30,6 +31,9 @@ type access struct {
 	CA            string   `help:"PEM file of the authorities to trust." placeholder:"FILE"`
 	Cert          string   `help:"PEM file of a client certificate." placeholder:"FILE"`
 	Key           string   `help:"PEM file of its private key." placeholder:"FILE"`
+
+	// Delivery is copied from the commands that have those flags.
+	Delivery deliveryFlags `kong:"-" json:",omitzero"`
 }
 
 // profile loads a profile and applies the flags.
@@ -60,11 +64,13 @@ func (a access) profile(name string, suite *conformance.Suite) (conformance.Prof
 		return p, err
 	}
 	for i, section := range p.Sections {
-		switch section.(type) {
+		switch section := section.(type) {
 		case stomptest.Section:
 			p.Sections[i] = stomp
 		case eventbustest.Section:
 			p.Sections[i] = web
+		case deliverytest.Section:
+			p.Sections[i] = a.Delivery.apply(section)
 		}
 	}
 	p.WebSocket.Origin = cmp.Or(a.Origin, p.WebSocket.Origin)
@@ -102,6 +108,7 @@ func (a access) over(earlier access) access {
 		Data: cmp.Or(a.Data, earlier.Data), Origin: cmp.Or(a.Origin, earlier.Origin), Subprotocol: a.Subprotocol,
 		Login: cmp.Or(a.Login, earlier.Login), Passcode: cmp.Or(a.Passcode, earlier.Passcode),
 		CA: cmp.Or(a.CA, earlier.CA), Cert: cmp.Or(a.Cert, earlier.Cert), Key: cmp.Or(a.Key, earlier.Key),
+		Delivery: a.Delivery.over(earlier.Delivery),
 	}
 }
 
@@ -171,5 +178,8 @@ func (a access) words() (words []string) {
 	add("--ca", a.CA)
 	add("--cert", a.Cert)
 	add("--key", a.Key)
+	add("--broker", a.Delivery.Broker)
+	add("--listens", a.Delivery.Listens)
+	add("--expect", strings.Join(a.Delivery.Expect, ","))
 	return words
 }

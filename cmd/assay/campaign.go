@@ -10,6 +10,7 @@ import (
 	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/cmd/assay/internal/labrun"
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/deliverytest"
 	"github.com/assay/assay/conformance/lab"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/spec"
@@ -39,7 +40,7 @@ func (c *campaign) prepare(ctx context.Context, s streams, t *runFlags, suite *c
 	}
 	if c.AllowRemote {
 		cfg.Command += " --allow-remote"
-	} else if err := requireLoopback(cfg.Target); err != nil {
+	} else if err := requireLoopback(cfg); err != nil {
 		return cfg, nil, err
 	}
 	if err := validate(s, suite, cfg); err != nil || !inLab {
@@ -52,9 +53,11 @@ func (c *campaign) prepare(ctx context.Context, s streams, t *runFlags, suite *c
 }
 
 // requireLoopback resolves no name: what one stands for can change.
-func requireLoopback(t conformance.Target) error {
-	host, _, _ := net.SplitHostPort(t.Address)
-	if t.Reference() || t.Scheme == "exec" || host == "localhost" || net.ParseIP(host).IsLoopback() {
+func requireLoopback(cfg conformance.Config) error {
+	broker, _ := conformance.SectionOf[deliverytest.Section](cfg.Profile).Delivery.BrokerAddress() // validate reports a bad one
+	address := cmp.Or(cfg.Target.Address, broker)
+	host, _, _ := net.SplitHostPort(address)
+	if address == "" || host == "localhost" || net.ParseIP(host).IsLoopback() {
 		return nil
 	}
 	return exit.Usage(fmt.Errorf("%s is not a loopback address, and this command can bring a server down; pass --allow-remote if it is yours to test", host))

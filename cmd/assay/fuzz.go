@@ -13,7 +13,7 @@ import (
 )
 
 type fuzzCommand struct {
-	Suite   string   `arg:"" enum:"stomp,sse-server,eventbus,substrate,databus" help:"One of: ${enum}."`
+	Suite   string   `arg:"" enum:"stomp,sse-server,eventbus,substrate,databus,delivery" help:"One of: ${enum}."`
 	Target  string   `arg:"" optional:"" help:"As in assay test, or lab:NAME; default: the reference."`
 	Command []string `arg:"" optional:"" help:"Arguments of an adapter."`
 
@@ -28,6 +28,7 @@ type fuzzCommand struct {
 	Corpus   string        `help:"Keep findings and position in this folder, and resume from it." placeholder:"DIR"`
 	Campaign campaign      `embed:""`
 	Access   access        `embed:"" group:"Access"`
+	Delivery deliveryFlags `embed:"" group:"Delivery"`
 }
 
 // Help is shown below the flags.
@@ -36,6 +37,7 @@ func (fuzzCommand) Help() string {
   assay fuzz stomp tcp://127.0.0.1:61613 --profile rabbitmq --for 10m
   assay fuzz stomp --list --only 'property/*'
   assay fuzz eventbus -- node adapter.mjs
+  assay fuzz delivery tcp://127.0.0.1:1883 --expect exactly-once -- node driver.mjs
 
 Exit status: 0 nothing found; 1 a law is broken; 2 inconclusive; 64 usage.`
 }
@@ -47,7 +49,7 @@ func (c *fuzzCommand) Run(ctx context.Context, s streams) error {
 	}
 	whole, _ := suites.Named(c.Suite)
 	suite := whole.Campaign()
-	t := &runFlags{Protocol: c.Suite, Target: c.Target, Command: c.Command, Profile: c.Profile, Version: c.Version, Only: c.Only, Skip: c.Skip, Parallel: c.Parallel, Access: c.Access}
+	t := &runFlags{Protocol: c.Suite, Target: c.Target, Command: c.Command, Profile: c.Profile, Version: c.Version, Only: c.Only, Skip: c.Skip, Parallel: c.Parallel, Access: c.Access, Delivery: c.Delivery}
 	if c.List {
 		return t.list(suite, conformance.Config{Selection: conformance.Selection{Only: c.Only, Skip: c.Skip, Version: c.Version}}, s.out)
 	}

@@ -27,7 +27,8 @@ type replayCommand struct {
 
 	AllowRemote bool `help:"For a finding of fuzz, stress or diff: allow a target that is not on this machine."`
 
-	Access access `embed:"" group:"Access"`
+	Access   access        `embed:"" group:"Access"`
+	Delivery deliveryFlags `embed:"" group:"Delivery"`
 }
 
 // Help is shown below the flags.
@@ -41,6 +42,7 @@ Exit status: 0 the finding does not show; 1 it does; 2 it could not be decided; 
 
 // Run executes the command.
 func (c *replayCommand) Run(ctx context.Context, s streams) error {
+	c.Access.Delivery = c.Delivery
 	r, err := conformance.ReadReplay(c.File)
 	if err != nil {
 		return exit.Usage(err)
@@ -164,11 +166,11 @@ func (d side) config(ctx context.Context, s streams, suite *conformance.Suite, a
 	if cfg.Target, err = suite.ParseTarget(d.target); err != nil {
 		return cfg, nil, exit.Usage(err)
 	}
-	if err := requireLoopback(cfg.Target); err != nil && !allowRemote {
-		return cfg, nil, err
-	}
 	if cfg.Profile, err = d.Access.profile(d.profile, suite); err != nil {
 		return cfg, nil, exit.Usage(err)
+	}
+	if err := requireLoopback(cfg); err != nil && !allowRemote {
+		return cfg, nil, err
 	}
 	if stop = func() {}; inLab {
 		stop, err = labrun.Start(ctx, s.err, name, lab.Options{}, suite, &cfg)

@@ -17,7 +17,7 @@ import (
 // runFlags describe one run of a suite. They are the flags of test; fuzz, stress and diff fill in those that they have.
 type runFlags struct {
 	Protocol string   `arg:"" help:"What to judge: ${suites}."`
-	Target   string   `arg:"" optional:"" help:"HOST:PORT, tcp://HOST:PORT, tls://…, ws://…, wss://…; for SSE servers and event buses http://…, https://…; for those, data buses and the substrate exec:COMMAND or -- COMMAND…; for clients exec:COMMAND, or -- COMMAND…; default: ref, the embedded reference."`
+	Target   string   `arg:"" optional:"" help:"HOST:PORT, tcp://HOST:PORT, tls://…, ws://…, wss://…; for SSE servers and event buses http://…, https://…; for those, data buses and the substrate exec:COMMAND or -- COMMAND…; for delivery [tcp://BROKER] -- COMMAND…; for clients exec:COMMAND, or -- COMMAND…; default: ref, the embedded reference."`
 	Command  []string `arg:"" optional:"" help:"Arguments of a command."`
 
 	Profile       string   `help:"Profile of the target: credentials, destination names, options, deadlines; its own baseline applies (spec/profile.md). Or the name of a built-in one, such as rabbitmq." placeholder:"FILE"`
@@ -26,7 +26,7 @@ type runFlags struct {
 	Skip          []string `help:"Leave out the cases that match, as for --only." placeholder:"GLOB|LAW" sep:"none"`
 	Verbose       bool     `help:"List every finding instead of the defects."`
 	List          bool     `help:"List the selected cases with their laws and exit."`
-	Parallel      *int     `help:"Cases at a time, 1 to 64 (default 8; of STOMP brokers 32; of clients 4)." placeholder:"N"`
+	Parallel      *int     `help:"Cases at a time, 1 to 64 (default 8; of STOMP brokers 32; of clients 4; of delivery 32, with four schedules each)." placeholder:"N"`
 	Seed          uint64   `help:"Seed of generated sessions (default 1)." placeholder:"N"`
 	Out           string   `help:"Folder for result.jsonl, reports and replays; those of an earlier run there are replaced." placeholder:"DIR" default:"assay-report"`
 	Baseline      string   `help:"Known deviations; new, changed, fixed and expired ones are red." placeholder:"FILE"`
@@ -35,7 +35,8 @@ type runFlags struct {
 	Shard         string   `help:"Run the I-th of N parts." placeholder:"I/N"`
 	Format        []string `help:"Formats to write into --out: terminal (result.txt), md (result.md), html (result.html), junit (junit.xml), sarif (result.sarif), badge (badge.json, badges/), json (summary.json, and on standard output); may be repeated or joined by commas (default terminal,md,html)." placeholder:"F"`
 
-	Access access `embed:"" group:"Access"`
+	Access   access        `embed:"" group:"Access"`
+	Delivery deliveryFlags `embed:"" group:"Delivery"`
 
 	unexcused bool // the profile's baseline is not for this run
 }
@@ -60,6 +61,7 @@ func (c *runFlags) config(suite *conformance.Suite) (conformance.Config, error) 
 			return cfg, fmt.Errorf("--parallel %d, allowed are 1 to 64", cfg.Parallel)
 		}
 	}
+	c.takeBroker(suite)
 	if cfg.Target, err = c.target(suite); err != nil {
 		return cfg, err
 	}

@@ -32,6 +32,8 @@ func (testCommand) Help() string {
   assay test substrate -- node adapter.mjs             judge the engine that adapter.mjs drives
   assay test sse-server http://127.0.0.1:8000/events   judge any server of Server-Sent Events
   assay test sse-client -- node adapter.mjs            judge the reader of event streams that adapter.mjs drives
+  assay test delivery --expect exactly-once,ordered -- node driver.mjs
+  assay test delivery tcp://127.0.0.1:1883 --expect at-least-once -- python3 driver.py
 
 Exit status: 0 all held; 1 a law is broken; 2 inconclusive; 3 the baseline is stale or expired; 64 usage.`
 }

@@ -32,6 +32,7 @@ type Defect struct {
 	Symptom      conformance.SymptomKind `json:"symptom,omitempty"`
 	InvalidInput bool                    `json:"invalid_input,omitempty"` // a peer that follows the specification never meets it
 	Basis        spec.Basis              `json:"basis,omitempty"`         // of Law
+	Share        string                  `json:"share,omitempty"`         // of the schedules of a sweep that show it
 }
 
 // Defects returns a target's defects: new before known, fail before lax, what hurts a correct peer before what needs invalid input,
@@ -120,6 +121,7 @@ func (m *Matrix) defect(t *Target, c *cause) Defect {
 			d.Blocks = append(d.Blocks, c.ID)
 		}
 	}
+	d.Share = sweepShare(t, d)
 	return d
 }
 
@@ -128,6 +130,9 @@ func (d Defect) scope() string {
 	s := count(len(d.Cases), "case")
 	if d.Versions != nil {
 		s = strings.Join(d.Versions, ", ") + "; " + s
+	}
+	if d.Share != "" {
+		s += "; " + d.Share
 	}
 	if d.Blocks != nil {
 		s += fmt.Sprintf("; blocks %d", len(d.Blocks))

@@ -10,6 +10,8 @@ import (
 
 type pageTarget struct {
 	Timeline                                                                           *pageTimeline
+	Sweeps                                                                             []pageSweeps
+	SweepLine                                                                          string
 	Label, Software, Versions, Brief, Cases, ExitText, Stopped, Calibration, Reference string
 	DeviationLine, RunLine                                                             string
 	Exit, Total                                                                        int
@@ -90,7 +92,7 @@ func newPageTarget(m *Matrix, t *Target) pageTarget {
 	}
 	out.baseline(t)
 	out.facts(t)
-	out.Timeline = timeline(t)
+	out.Timeline, out.Sweeps, out.SweepLine = timeline(t), sweeps(t), sweepLine(t)
 	return out
 }
 

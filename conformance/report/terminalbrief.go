@@ -23,11 +23,14 @@ func (p *terminal) brief(t *Target) {
 	}
 	p.line(p.paint(bold, title))
 	p.line(defectLine(t, defects))
+	if line := sweepLine(t); line != "" {
+		p.line(line)
+	}
 	if h.Calibration.Reference == "red" {
 		p.line(p.paint(red, calibrationShort(h)))
 	}
 	for _, n := range h.Behaviour {
-		if slices.Contains([]string{"order", "redelivery", "replay"}, n.Key) {
+		if slices.Contains([]string{"order", "redelivery", "replay", "expected"}, n.Key) {
 			p.clipped(n.Key + ": " + n.Value)
 		}
 	}
@@ -73,6 +76,11 @@ func (p *terminal) evidence(d Defect) {
 	p.line(indent + p.paint(dim, d.lawLine()+"; "+d.scope()))
 	if _, doubt, ok := strings.Cut(d.Seen, ". The blame is "); ok && d.Symptom == conformance.SymptomCrash {
 		p.line(indent + "The blame is " + doubt)
+	}
+	if n := len(d.Exchange); n > 1 && d.Exchange[0].Conn == "schedule" {
+		p.line(indent + "schedule: " + short(d.Exchange[0].Text, 400))
+		p.line(indent + "history:  " + short(d.Exchange[n-1].Text, 400))
+		p.line(indent + short(d.Seen, 300))
 	}
 	for _, s := range gist(d.Exchange) {
 		for _, line := range s.text(0) {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/databustest"
+	"github.com/assay/assay/conformance/deliverytest"
 	"github.com/assay/assay/conformance/eventbustest"
 	"github.com/assay/assay/conformance/stomptest"
 	"github.com/assay/assay/conformance/substratetest"
@@ -15,7 +16,7 @@ import (
 // All returns every suite in the order of their names, made afresh, so that a caller may change what it gets.
 func All() []*conformance.Suite {
 	return []*conformance.Suite{
-		databustest.Suite(), eventbustest.Suite(), eventbustest.Client(), eventbustest.SSEServer(),
+		databustest.Suite(), deliverytest.Suite(), eventbustest.Suite(), eventbustest.Client(), eventbustest.SSEServer(),
 		stomptest.Server(), stomptest.Client(), substratetest.Suite(),
 	}
 }

@@ -60,7 +60,7 @@ func (c *Config) bind(s *storage, remote string) (*Peer, error) {
 
 func (c *Config) dialer(url string, epoch [8]byte) *link.Dialer {
 	return &link.Dialer{
-		URL: url, Handshake: c.handshake(epoch), Peer: c.Remote, Client: c.Client, Header: c.Header, Jitter: c.Backoff,
+		URL: url, Handshake: c.handshake(epoch), Peer: c.Remote, Client: c.Client, Header: c.Header, Jitter: c.Backoff, Keepalive: c.Keepalive,
 		Failed: func(err error, wait time.Duration) {
 			c.Observe.Log(observe.Info, "no connection, another attempt follows within "+wait.String(), observe.Fields{Peer: c.Remote, Err: err})
 		},

@@ -38,6 +38,8 @@ type Dialer struct {
 	Failed func(err error, wait time.Duration)
 	// Jitter returns a duration in [0, most]. Nil: a uniformly random one.
 	Jitter func(most time.Duration) time.Duration
+	// Keepalive is how long a connection may be silent before it is pinged, and then until it is cut. 0: DefaultKeepalive; negative: never.
+	Keepalive time.Duration
 }
 
 // Run dials until ctx ends, one attempt at a time, and calls ready with each connection that becomes ready. The connection ends when ready
@@ -139,7 +141,7 @@ func (d *Dialer) dial(ctx context.Context, peer string) (*Conn, error) {
 	if err != nil {
 		return nil, fmt.Errorf("substrate link: %s: %w", d.URL, err)
 	}
-	c := &Conn{socket: s, result: result}
+	c := &Conn{socket: s, result: result, alive: keepalive{interval: d.Keepalive}}
 	if peer != "" && peer != c.Peer() {
 		return nil, c.fail(&EndError{Code: CloseOtherPeer, Local: true, Reason: fmt.Sprintf("%s answers in the place of %s", c.Peer(), peer)})
 	}

@@ -32,6 +32,7 @@ type Conn struct {
 	socket
 	result *handshake.Result
 	turn   uint64
+	alive  keepalive
 	ended  atomic.Pointer[EndError] // by this side, before the socket was
 }
 
@@ -51,7 +52,9 @@ func (c *Conn) Result() *handshake.Result { return c.result }
 // Read returns the next message. A message of the wrong form ends the connection, and so does ctx. The error of a connection that ended
 // is an [*EndError].
 func (c *Conn) Read(ctx context.Context) ([]byte, error) {
-	b, err := receive(ctx, c.ws, wire.MaxFrame)
+	stop := c.alive.watch(&c.socket)
+	b, err := receive(ctx, c.ws, wire.MaxFrame, &c.alive)
+	stop()
 	if end := c.ended.Load(); end != nil {
 		// What arrives on a connection that was superseded is dropped (SUBSTRATE-RECONNECT-004).
 		return nil, end
@@ -159,8 +162,8 @@ var (
 	errTooLarge = errors.New("a message above the limit")
 )
 
-// receive reads one binary message of at most limit octets.
-func receive(ctx context.Context, ws *websocket.Conn, limit int64) ([]byte, error) {
+// receive reads one binary message of at most limit bytes, and copies it to progress as it comes.
+func receive(ctx context.Context, ws *websocket.Conn, limit int64, progress io.Writer) ([]byte, error) {
 	kind, r, err := ws.Reader(ctx)
 	if err != nil {
 		return nil, err
@@ -168,7 +171,7 @@ func receive(ctx context.Context, ws *websocket.Conn, limit int64) ([]byte, erro
 	if kind != websocket.MessageBinary {
 		return nil, errText
 	}
-	b, err := io.ReadAll(io.LimitReader(r, limit+1))
+	b, err := io.ReadAll(io.TeeReader(io.LimitReader(r, limit+1), progress))
 	if err != nil {
 		return nil, err
 	}

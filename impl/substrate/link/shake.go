@@ -3,6 +3,7 @@ package link
 import (
 	"context"
 	"errors"
+	"io"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -60,7 +61,7 @@ func converse(ctx context.Context, ws *websocket.Conn, m machine, first []byte) 
 	}
 	octets := int64(0)
 	for range handshake.MaxMessages {
-		b, err := receive(ctx, ws, handshake.MaxOctets-octets)
+		b, err := receive(ctx, ws, handshake.MaxOctets-octets, io.Discard)
 		switch {
 		case errors.Is(err, errText):
 			return nil, &handshake.Failure{CloseCode: handshake.CloseProtocol, Reason: "a text message", Law: "SUBSTRATE-WIRE-006"}

@@ -1,0 +1,233 @@
+package driver
+
+import (
+	"bufio"
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"regexp"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/shell"
+)
+
+// Limits on a driver's standard output.
+const (
+	maxLine     = 1 << 20
+	floodWindow = 10 * time.Second
+	floodLines  = 500_000
+	floodBytes  = 64 << 20
+	shownLog    = 300 // bytes
+)
+
+// A Process is a driver program, as a Library.
+type Process struct {
+	proc    *shell.Process
+	stdin   *os.File
+	stdout  *os.File
+	read    chan struct{} // closed when its output has been read
+	writing sync.Mutex
+
+	mu    sync.Mutex
+	runs  map[string]*run
+	log   string // its last line that was no event
+	ended error
+}
+
+type run struct {
+	events Events
+	ready  chan struct{}
+}
+
+type request struct {
+	Op     string `json:"op"`
+	Run    string `json:"run"`
+	Role   string `json:"role,omitempty"`
+	Host   string `json:"host,omitempty"`
+	Port   int    `json:"port,omitempty"`
+	Listen bool   `json:"listen,omitempty"`
+	Text   string `json:"text,omitempty"`
+}
+
+// Start starts a command line. The caller must call Close.
+func Start(command string) (*Process, error) {
+	proc, stdin, stdout, err := shell.StartPiped(command)
+	if err != nil {
+		return nil, err
+	}
+	p := &Process{proc: proc, stdin: stdin, stdout: stdout, read: make(chan struct{}), runs: map[string]*run{}}
+	go p.readAll()
+	return p, nil
+}
+
+// Close ends the driver. It first gets the end of its input, and a moment to disconnect.
+func (p *Process) Close() {
+	_ = p.stdin.Close()
+	select {
+	case <-p.proc.Done():
+	case <-time.After(200 * time.Millisecond):
+	}
+	_, _ = p.proc.Close()
+	_ = p.stdout.Close()
+	<-p.read
+}
+
+// Err returns why the driver can no longer be used; nil while it can.
+func (p *Process) Err() error {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.ended
+}
+
+// Printed returns the end of what the driver has logged, as the end of a sentence; empty if there is nothing.
+func (p *Process) Printed() string {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	text := cmp.Or(errorLine(p.proc.Output()), p.log)
+	if text == "" {
+		return ""
+	}
+	return "; it printed: " + strings.ToValidUTF8(text[:min(len(text), shownLog)], "")
+}
+
+var errorPattern = regexp.MustCompile(`(?m)^(panic:|[\w.]*(Error|Exception)\b).*`)
+
+// errorLine picks the message out of a stack trace, or else returns the last line.
+func errorLine(log string) string {
+	if all := errorPattern.FindAllString(log, -1); all != nil {
+		return all[len(all)-1]
+	}
+	log = strings.TrimSpace(log)
+	return log[strings.LastIndexByte(log, '\n')+1:]
+}
+
+func (p *Process) readAll() {
+	defer close(p.read)
+	err := p.readLines()
+	if err == nil {
+		err = errors.New("the driver closed its standard output")
+		select {
+		case <-p.proc.Done():
+			err = fmt.Errorf("the driver ended: %w", p.proc.Exit())
+		case <-time.After(time.Second):
+		}
+		err = fmt.Errorf("%w%s", err, p.Printed())
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.ended = err
+}
+
+func (p *Process) readLines() error {
+	lines := bufio.NewScanner(p.stdout)
+	lines.Buffer(make([]byte, 64<<10), maxLine)
+	var since time.Time
+	var count, size int
+	for lines.Scan() {
+		if time.Since(since) > floodWindow {
+			since, count, size = time.Now(), 0, 0
+		}
+		if count, size = count+1, size+len(lines.Bytes()); count > floodLines || size > floodBytes {
+			return fmt.Errorf("the driver floods its output: the limit is %d lines or %d MiB in %v", floodLines, floodBytes>>20, floodWindow)
+		}
+		if err := p.handle(lines.Bytes()); err != nil {
+			return err
+		}
+	}
+	if errors.Is(lines.Err(), bufio.ErrTooLong) {
+		return fmt.Errorf("the driver floods its output: the limit is %d MiB in one line", maxLine>>20)
+	}
+	return nil
+}
+
+func (p *Process) handle(line []byte) error {
+	var e struct {
+		Run, Event string
+		Text       json.RawMessage
+	}
+	isEvent := json.Unmarshal(line, &e) == nil && e.Event != "" && e.Run != ""
+	p.mu.Lock()
+	r := p.runs[e.Run]
+	if !isEvent && len(bytes.TrimSpace(line)) > 0 {
+		p.log = string(line[:min(len(line), shownLog)])
+	}
+	p.mu.Unlock()
+	// An event that is glued to a log would be missed, and its message be taken for lost.
+	if !isEvent && gluedEvent.Match(line) && !json.Valid(line) {
+		return fmt.Errorf("the driver printed an event that is not alone on its line: %s", conformance.EscapeMax(line, shownLog))
+	}
+	if !isEvent || r == nil {
+		return nil
+	}
+	var text string
+	withText := map[string]func(string){"got": r.events.Got, "acked": r.events.Acked, "failed": r.events.Failed}[e.Event]
+	switch {
+	case withText != nil && (string(e.Text) == "null" || json.Unmarshal(e.Text, &text) != nil):
+		return fmt.Errorf("the driver's event %q needs a string as its text: %s", e.Event, conformance.EscapeMax(line, shownLog))
+	case withText != nil:
+		withText(text)
+	case e.Event == "gap":
+		r.events.Gap()
+	case e.Event == "ready":
+		select {
+		case r.ready <- struct{}{}:
+		default:
+		}
+	}
+	return nil
+}
+
+var gluedEvent = regexp.MustCompile(`\{ ?"(run": ?"\w+", ?"event|event)": ?"(got|gap|failed)"`)
+
+func (p *Process) write(q request) {
+	line, _ := json.Marshal(q) // plain fields
+	p.writing.Lock()
+	defer p.writing.Unlock()
+	_, _ = p.stdin.Write(append(line, '\n')) // the end of the driver shows on its output
+}
+
+func (p *Process) open(ctx context.Context, role string, e Endpoint, events Events) error {
+	p.mu.Lock()
+	r := p.runs[e.Run]
+	if r == nil {
+		r = &run{events, make(chan struct{}, 1)}
+		p.runs[e.Run] = r
+		context.AfterFunc(ctx, func() {
+			p.mu.Lock()
+			delete(p.runs, e.Run)
+			p.mu.Unlock()
+			p.write(request{Op: "close", Run: e.Run})
+		})
+	}
+	p.mu.Unlock()
+	select {
+	case <-r.ready: // the other side said it twice
+	default:
+	}
+	p.write(request{Op: "open", Run: e.Run, Role: role, Host: e.Host, Port: e.Port, Listen: e.Listen})
+	select {
+	case <-r.ready:
+		return nil
+	case <-p.read:
+		return p.Err()
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+// Sender opens the sender of a run.
+func (p *Process) Sender(ctx context.Context, e Endpoint, events Events) (func(string), error) {
+	return func(text string) { p.write(request{Op: "send", Run: e.Run, Text: text}) }, p.open(ctx, "sender", e, events)
+}
+
+// Receiver opens the receiver of a run.
+func (p *Process) Receiver(ctx context.Context, e Endpoint, events Events) error {
+	return p.open(ctx, "receiver", e, events)
+}

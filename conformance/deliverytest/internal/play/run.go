@@ -1,0 +1,244 @@
+package play
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"math"
+	"regexp"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
+	"github.com/assay/assay/model/deliverymodel"
+)
+
+const (
+	// moment is how long a library on loopback needs to react. No verdict rests on it.
+	moment    = 30 * time.Millisecond
+	maxEvents = 2000 // of one run
+	maxProbes = 16
+)
+
+// Patience is how long a message must stay away, with nothing else arriving, to count as lost or stuck.
+func Patience(t conformance.Timing) time.Duration { return 15 * t.Reply }
+
+// Options say how long a run waits.
+type Options struct {
+	Timing conformance.Timing
+	// Wait returns how long to wait in that kind of stall; nil: the reply deadline. Its answer may change during the wait.
+	Wait func(Stall) time.Duration
+	// Control reports why a fresh run without faults does not work promptly. It is asked after a wait of the full Patience.
+	Control func() error
+	// Linger is how long to watch for duplicates once all is quiet.
+	Linger time.Duration
+}
+
+// A run is one schedule being played. It is the library's [driver.Events].
+type run struct {
+	*Setup
+	options Options
+	timing  conformance.Timing
+	name    string
+	tag     string // ends each text, so that one from another run is recognised
+	links   map[string]*proxy.Link
+	outbox  chan string
+	began   time.Time
+	outcome Outcome
+
+	mu        sync.Mutex
+	history   deliverymodel.History
+	log       evidence
+	progress  time.Time // of the last first delivery, or the end of the last fault
+	lastEvent time.Time
+	events    int
+	foreign   string
+}
+
+// Play plays a schedule. The caller has reserved a run.
+func (s *Setup) Play(ctx context.Context, schedule Schedule, o Options) *Outcome {
+	serial := s.serial.Add(1)
+	r := &run{
+		Setup: s, options: o, timing: o.Timing, links: map[string]*proxy.Link{}, outbox: make(chan string, 1024), began: time.Now(),
+		// Names and texts have one length in all runs, so that byte offsets mean the same.
+		name: fmt.Sprintf("%s%07d", "r"+s.nonce, serial), tag: fmt.Sprintf("-%04d", serial%10000),
+	}
+	r.outcome.Schedule = schedule
+	ctx, cancel := context.WithCancel(ctx)
+	defer r.close(cancel)
+	err := r.connect(ctx)
+	if r.outcome.Opened = err == nil; err == nil {
+		for _, link := range r.links {
+			link.Arm(proxy.Fault{At: math.MaxInt})
+		}
+		r.touch()
+		r.playSteps(ctx, schedule.Steps)
+	}
+	return r.conclude(cmp.Or(r.Err(), err, ctx.Err()))
+}
+
+func (r *run) playSteps(ctx context.Context, steps []Step) {
+	for i, step := range steps {
+		if step.Fault == nil {
+			r.send(step.Burst...)
+			r.await(ctx, r.timing.Quiet, func() bool { c := r.counts(); return c.Arrived == c.Sent })
+		} else {
+			r.inject(ctx, step)
+		}
+		// The next fault is to meet a channel that works.
+		if last := i == len(steps)-1; (last || step.Fault != nil) && !r.settle(ctx, last) {
+			return
+		}
+	}
+}
+
+// inject plays a burst with its faults, and sends a message after them.
+func (r *run) inject(ctx context.Context, step Step) {
+	link := r.links[step.Link]
+	arm := func(f *Fault) { link.Arm(proxy.Fault{Kind: f.Kind, Direction: direction(step.Link, f.Back), At: f.At}) }
+	quiet := func() bool { return time.Since(link.Status().LastByte) > 2*moment }
+	arm(step.Fault)
+	r.send(step.Burst...)
+	for f := step.Fault; f != nil; f = f.Then {
+		// An exchange may be shorter than the one that was measured. Its end is then the place of the fault.
+		r.await(ctx, r.wait(NoStall), func() bool { return link.Status().Triggered || r.complete() && quiet() })
+		if f.Kind == proxy.Swallow {
+			r.await(ctx, r.timing.Quiet, quiet)
+		}
+		r.beforeFault(link)
+		link.Break()
+		r.outage(ctx, link, f)
+		if f.Then != nil {
+			arm(f.Then)
+		}
+		link.Restore()
+		r.touch()
+		if f.Then != nil && !r.await(ctx, r.wait(Disconnected), func() bool { return link.Status().Accepted > 0 }) {
+			r.outcome.Incomplete = true
+			link.Arm(proxy.Fault{At: math.MaxInt})
+			break
+		}
+	}
+	r.outcome.restored = time.Now()
+	r.await(ctx, r.wait(NoStall), func() bool { return link.Status().Answered > 0 })
+	if link.Status().Stale > 0 {
+		// A server may end the new session when it at last notices that the old connection is gone.
+		r.send(0)
+		r.await(ctx, 2*r.timing.Reply, func() bool { return link.Status().Stale == 0 })
+		sleep(ctx, moment)
+	}
+	r.add(deliverymodel.Restored, "")
+	r.touch()
+	r.send(0)
+}
+
+func (r *run) outage(ctx context.Context, link *proxy.Link, f *Fault) {
+	first := min(1, len(f.During))
+	r.send(f.During[:first]...)
+	if f.OutageMS > 0 {
+		link.Refuse()
+	} else if f.Hold != "" {
+		if f.Hold == "reply" {
+			link.HoldReplies()
+		}
+		if !r.await(ctx, r.wait(Disconnected), func() bool { return link.Status().Accepted > 0 }) {
+			r.outcome.Incomplete = true
+		}
+	}
+	sleep(ctx, moment)
+	r.send(f.During[first:]...)
+	sleep(ctx, moment+time.Duration(f.OutageMS)*time.Millisecond)
+	if f.Hold != "" {
+		sleep(ctx, r.timing.Quiet)
+	}
+}
+
+func (r *run) send(messages ...int) {
+	for _, padding := range messages {
+		text := fmt.Sprint("m", r.counts().Sent+1, r.tag, strings.Repeat("x", padding))
+		r.add(deliverymodel.Sent, text)
+		r.outbox <- text
+	}
+}
+
+func (r *run) Got(text string)    { r.add(deliverymodel.Got, text) }
+func (r *run) Acked(text string)  { r.add(deliverymodel.Acked, text) }
+func (r *run) Failed(text string) { r.add(deliverymodel.Failed, text) }
+func (r *run) Gap()               { r.add(deliverymodel.Gap, "") }
+
+var wellFormed = regexp.MustCompile(`^m[1-9]\d*(-\d{4})x*$`)
+
+func (r *run) add(kind deliverymodel.Kind, text string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.events++; r.events > maxEvents {
+		return
+	}
+	if m := wellFormed.FindStringSubmatch(text); kind == deliverymodel.Got && m != nil && m[1] != r.tag && r.wasIssued(m[1]) {
+		r.foreign = text
+		return
+	}
+	e := deliverymodel.Event{Kind: kind, Text: text[:min(len(text), 2*maxPadding)]}
+	if r.lastEvent = time.Now(); r.history.Add(e) {
+		r.progress = r.lastEvent
+	}
+	r.log.events = append(r.log.events, e)
+}
+
+// wasIssued reports whether some run has had that tag.
+func (r *run) wasIssued(tag string) bool {
+	n, _ := strconv.ParseInt(tag[1:], 10, 64)
+	return n <= r.serial.Load()
+}
+
+func (r *run) record(link string, p proxy.Record) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.log.add(link, p, time.Since(r.began))
+}
+
+func (r *run) touch() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.progress = time.Now()
+}
+
+func (r *run) counts() deliverymodel.Counts {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.history.Counts()
+}
+
+func (r *run) complete() bool {
+	c := r.counts()
+	return c.Arrived == c.Sent && (c.Unanswered == 0 || !r.Acks)
+}
+
+func (r *run) wait(s Stall) time.Duration {
+	if r.options.Wait == nil {
+		return r.timing.Reply
+	}
+	return r.options.Wait(s)
+}
+
+// await polls until done, the limit, or the end of the driver. It polls less often the longer it waits.
+func (r *run) await(ctx context.Context, limit time.Duration, done func() bool) bool {
+	for start := time.Now(); !done(); {
+		if waited := time.Since(start); waited > limit || r.Err() != nil || !sleep(ctx, min(moment/6+waited/2, 3*moment)) {
+			return false
+		}
+	}
+	return true
+}
+
+func sleep(ctx context.Context, d time.Duration) bool {
+	select {
+	case <-time.After(d):
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}

@@ -1,0 +1,180 @@
+package proxy
+
+import (
+	"errors"
+	"io"
+	"net"
+	"slices"
+	"sync"
+	"time"
+)
+
+const (
+	maxConns    = 64 // of one link at a time
+	dialTimeout = 5 * time.Second
+	// closeWithin is how long a side may take to close its end after a cut. Closing ours at once could turn the cut into a reset.
+	closeWithin = 200 * time.Millisecond
+)
+
+// A conn is one connection through a link. The link's lock guards it.
+type conn struct {
+	id     int
+	ends   [2]*net.TCPConn // by the direction that is read from each; ends[Down] is nil until upstream has been dialled
+	spoke  [2]bool
+	broken bool // nothing passes any more
+	stale  bool
+	view   view
+}
+
+func reset(c *net.TCPConn) {
+	if c != nil {
+		_ = c.SetLinger(0)
+		_ = c.Close()
+	}
+}
+
+func (c *conn) breakBy(kind Kind, staleFor time.Duration) {
+	c.broken, c.stale = true, kind == StaleServer || kind == StaleClient
+	for from, end := range c.ends {
+		switch {
+		case end == nil:
+		case kind == StaleClient && Direction(from) == Up, kind == StaleServer && Direction(from) == Down:
+			_ = end.SetReadDeadline(time.Now().Add(staleFor))
+		case kind == Cut || kind == Swallow:
+			_ = end.CloseWrite()
+			_ = end.SetReadDeadline(time.Now().Add(closeWithin))
+		default:
+			reset(end)
+		}
+	}
+}
+
+func (l *Link) accept() {
+	for {
+		client, err := l.listener.Accept()
+		if errors.Is(err, net.ErrClosed) {
+			return
+		}
+		l.mu.Lock()
+		if err != nil {
+			l.status.Unreachable = err
+			l.mu.Unlock()
+			return
+		}
+		l.serial++
+		c := &conn{id: l.serial, ends: [2]*net.TCPConn{client.(*net.TCPConn)}}
+		if l.status.Accepted++; l.closed || len(l.conns) >= maxConns {
+			reset(c.ends[Up])
+		} else {
+			l.conns = append(l.conns, c)
+			l.wg.Go(func() { l.serve(c) })
+		}
+		l.mu.Unlock()
+	}
+}
+
+func (l *Link) serve(c *conn) {
+	if l.connect(c) {
+		var both sync.WaitGroup
+		both.Go(func() { l.pump(c, Down) })
+		l.pump(c, Up)
+		both.Wait()
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, end := range c.ends {
+		if end != nil && !c.broken {
+			_ = end.Close()
+		} else {
+			reset(end)
+		}
+	}
+	l.conns = slices.DeleteFunc(l.conns, func(other *conn) bool { return other == c })
+}
+
+// connect dials upstream once the link lets new connections through.
+func (l *Link) connect(c *conn) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for l.held[Up] && !l.refuse && !c.broken {
+		l.changed.Wait()
+	}
+	if c.broken = c.broken || l.refuse; c.broken {
+		return false
+	}
+	l.mu.Unlock()
+	server, err := net.DialTimeout("tcp", l.cfg.Upstream, dialTimeout)
+	l.mu.Lock()
+	if l.status.Unreachable = err; err != nil {
+		c.broken = true
+		return false
+	}
+	c.ends[Down] = server.(*net.TCPConn)
+	return !c.broken
+}
+
+func (l *Link) pump(c *conn, d Direction) {
+	from, to := c.ends[d], c.ends[1-d]
+	buf := make([]byte, 8<<10)
+	for {
+		n, err := from.Read(buf)
+		pass, breaks, open := l.admit(c, d, buf[:n])
+		if pass > 0 {
+			_, _ = to.Write(buf[:pass]) // the other pump sees the error
+		}
+		if breaks != nil {
+			l.mu.Lock()
+			if l.fault == breaks {
+				l.breakLocked()
+			}
+			l.mu.Unlock()
+		}
+		switch {
+		case err == nil:
+			continue
+		case !open:
+			reset(from)
+		case errors.Is(err, io.EOF):
+			_ = to.CloseWrite()
+		default:
+			reset(to)
+		}
+		return
+	}
+}
+
+// admit waits while d is held. It returns how many of the bytes pass, and the fault that is due after them.
+func (l *Link) admit(c *conn, d Direction, data []byte) (pass int, breaks *Fault, open bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for l.held[d] && !c.broken {
+		l.changed.Wait()
+	}
+	if len(data) == 0 {
+		return 0, nil, !c.broken
+	}
+	if !c.broken {
+		pass, l.status.LastByte = len(data), time.Now()
+		if f := l.fault; f != nil && !l.broken && f.Direction == d && pass > f.At-l.status.Passed[d] {
+			pass, l.status.Triggered = f.At-l.status.Passed[d], true
+			if f.Kind != Swallow {
+				breaks = f
+			}
+		}
+		l.status.Passed[d] += pass
+		if pass > 0 && !c.spoke[d] {
+			if c.spoke[d] = true; c.spoke[1-d] {
+				l.status.Answered++
+				l.status.LastAnswered = time.Now()
+			}
+		}
+	}
+	shown := c.view.of(d, data)
+	if pass > 0 {
+		l.log(Record{Conn: c.id, Direction: d, Data: shown[:pass]})
+	}
+	if pass < len(data) {
+		l.log(Record{Conn: c.id, Direction: d, Data: shown[pass:], Dropped: true})
+	}
+	return pass, breaks, !c.broken
+}

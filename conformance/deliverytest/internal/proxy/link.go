@@ -1,0 +1,202 @@
+// Package proxy is a TCP proxy that breaks its connections at a chosen byte. It knows no protocol.
+package proxy
+
+import (
+	"net"
+	"sync"
+	"time"
+)
+
+// A Direction is one of the two byte streams of a link.
+type Direction int
+
+// The directions.
+const (
+	Up   Direction = iota // from the side that dials
+	Down                  // to it
+)
+
+// A Kind is a way to break a link.
+type Kind string
+
+// The kinds. A half-open link leaves one side with a socket on which nothing comes and all that is written vanishes.
+const (
+	Cut         Kind = ""             // both sides see an orderly close
+	Swallow     Kind = "swallow"      // bytes vanish in one direction until Break cuts the link
+	Reset       Kind = "reset"        // both sides see a reset
+	StaleServer Kind = "stale-server" // half-open: only the side that dialled sees a reset
+	StaleClient Kind = "stale-client" // half-open: only the other side does
+)
+
+// A Fault breaks a link when more than At bytes would pass in one direction, over all its connections.
+type Fault struct {
+	Kind      Kind
+	Direction Direction
+	At        int
+}
+
+// A Record is bytes that one side wrote, or an event of a connection.
+type Record struct {
+	Conn      int // from 1
+	Direction Direction
+	Data      []byte // without credentials, and with WebSocket masking undone
+	Dropped   bool   // the other side did not get it
+	Event     string
+}
+
+// Config configures a Link.
+type Config struct {
+	Upstream string
+	StaleFor time.Duration // until the stale side of a half-open link is reset too, as a keepalive would
+	// Log is called, under the link's lock, with all that happens from the first Arm on. It must not keep Data.
+	Log func(Record)
+}
+
+// Status is the state of a link.
+type Status struct {
+	Passed    [2]int // bytes since Arm, by direction
+	Triggered bool   // the fault's byte has been reached
+	LastByte  time.Time
+	Open      int // connections, without those that were broken
+	Stale     int // sockets of a half-open link that are still open
+	// Since the last break: connections accepted, those that carried bytes both ways, and whether one of those is still open.
+	Accepted, Answered int
+	Established        bool
+	LastAnswered       time.Time
+	Unreachable        error // of the last attempt to dial upstream
+}
+
+// A Link forwards the connections of one client. After a break it holds new connections until Restore.
+type Link struct {
+	cfg      Config
+	listener net.Listener
+	wg       sync.WaitGroup
+
+	mu      sync.Mutex
+	changed *sync.Cond // held, closed, or a connection's broken
+	status  Status
+	fault   *Fault
+	broken  bool // by that fault
+	held    [2]bool
+	refuse  bool
+	closed  bool
+	conns   []*conn
+	serial  int
+}
+
+// Listen starts a link on loopback.
+func Listen(cfg Config) (*Link, error) {
+	listener, err := listen(net.ListenConfig{})
+	if err != nil {
+		return nil, err
+	}
+	l := &Link{cfg: cfg, listener: listener}
+	l.changed = sync.NewCond(&l.mu)
+	l.wg.Go(l.accept)
+	return l, nil
+}
+
+// Port returns the port to dial.
+func (l *Link) Port() int { return l.listener.Addr().(*net.TCPAddr).Port }
+
+// Status returns the state of the link.
+func (l *Link) Status() Status {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	s := l.status
+	for _, c := range l.conns {
+		if !c.broken {
+			s.Open++
+			s.Established = s.Established || c.spoke[Up] && c.spoke[Down]
+		} else if c.stale {
+			s.Stale++
+		}
+	}
+	return s
+}
+
+// Arm sets the next fault and counts bytes from zero.
+func (l *Link) Arm(f Fault) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.fault, l.broken, l.status.Triggered, l.status.Passed = &f, false, false, [2]int{}
+}
+
+// Break carries out the armed fault now, unless that has happened.
+func (l *Link) Break() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.breakLocked()
+}
+
+func (l *Link) breakLocked() {
+	if l.broken {
+		return
+	}
+	l.broken, l.held = true, [2]bool{true, true}
+	l.status.Triggered, l.status.Accepted, l.status.Answered = true, 0, 0
+	for _, c := range l.conns {
+		if !c.broken {
+			l.log(Record{Conn: c.id, Event: l.fault.Kind.event()})
+			c.breakBy(l.fault.Kind, l.cfg.StaleFor)
+		}
+	}
+	l.changed.Broadcast()
+}
+
+func (k Kind) event() string {
+	switch k {
+	case Reset:
+		return "reset by Assay"
+	case StaleServer:
+		return "half-open: Assay resets the client's side and leaves the server's open"
+	case StaleClient:
+		return "half-open: Assay resets the server's side and leaves the client's open"
+	}
+	return "cut by Assay"
+}
+
+// Refuse resets new connections until Restore.
+func (l *Link) Refuse() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.refuse = true
+	l.changed.Broadcast()
+}
+
+// HoldReplies lets new connections reach the server, and holds what it answers until Restore.
+func (l *Link) HoldReplies() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.held[Up] = false
+	l.changed.Broadcast()
+}
+
+// Restore lets everything pass again.
+func (l *Link) Restore() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.held, l.refuse = [2]bool{}, false
+	l.changed.Broadcast()
+}
+
+// Close resets all connections and waits for the link's goroutines.
+func (l *Link) Close() {
+	_ = l.listener.Close()
+	l.mu.Lock()
+	l.closed = true
+	for _, c := range l.conns {
+		c.broken = true
+		reset(c.ends[Up])
+		reset(c.ends[Down])
+	}
+	l.changed.Broadcast()
+	l.mu.Unlock()
+	l.wg.Wait()
+}
+
+func (l *Link) log(r Record) {
+	if l.fault != nil && !l.closed {
+		l.cfg.Log(r)
+	}
+}

@@ -1,0 +1,60 @@
+package sweep
+
+import (
+	"math/rand/v2"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/deliverytest/internal/play"
+	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
+	"github.com/assay/assay/conformance/generate"
+)
+
+// Generator returns the case of a campaign. A round plays random schedules with several faults, on either link.
+func Generator() conformance.Case {
+	c := newCase("delivery/fuzz/schedules", "random bursts and faults", func(w *sweep) {
+		if w.generated = true; w.replay() {
+			return
+		}
+		schedules := make([]play.Schedule, w.t.Sessions(128))
+		for i := range schedules {
+			schedules[i] = w.draw(w.t.Rand())
+		}
+		w.report(w.playAll(schedules, func() bool { return !w.t.TimeUp() }))
+	})
+	c.Explores = true
+	return c
+}
+
+func (w *sweep) draw(r *rand.Rand) (s play.Schedule) {
+	messages := func(least, most int) (m play.Messages, padding int) {
+		for range least + r.IntN(most-least+1) {
+			// The larger ones pass the lengths at which frames get a longer header, and the usual buffers.
+			m = append(m, generate.OneOf(r, 0, 0, 0, 0, 0, r.IntN(300), r.IntN(300), r.IntN(20_000)))
+			padding += m[len(m)-1]
+		}
+		return m, padding
+	}
+	for range 1 + r.IntN(4) {
+		var step play.Step
+		var padding int
+		if step.Burst, padding = messages(1, 8); r.IntN(5) > 0 {
+			step.Link = generate.OneOf(r, w.Links()...)
+			next := &step.Fault
+			for first := true; first || r.IntN(3) == 0 && step.Fault.Then == nil; first = false {
+				f := &play.Fault{Kind: generate.OneOf(r, proxy.Cut, proxy.Cut, proxy.Swallow, proxy.Swallow, proxy.Reset, proxy.StaleServer, proxy.StaleClient)}
+				way := r.IntN(2)
+				size := w.sizes[step.Link][way]*len(step.Burst)/len(exchange) + padding*(1-way)
+				if !first {
+					size += r.IntN(500) // the handshake
+				}
+				f.Back, f.At, f.Hold = way == 1, r.IntN(size+1), generate.OneOf(r, "", "", "", "", "request", "reply")
+				if f.During, _ = messages(1, 4); f.Hold == "" && r.IntN(6) == 0 {
+					f.OutageMS = r.IntN(int(w.timing.Reply.Milliseconds()))
+				}
+				*next, next = f, &f.Then
+			}
+		}
+		s.Steps = append(s.Steps, step)
+	}
+	return s
+}

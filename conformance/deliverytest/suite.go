@@ -1,0 +1,62 @@
+// Package deliverytest checks that a messaging library delivers each message once and in order while its connections break. It needs
+// no knowledge of the protocol: a TCP proxy on each link injects the faults, and package deliverymodel judges what the sender and the
+// receiver saw.
+//
+// Implement [Library] around your library and call [Test]. docs/delivery.md describes the faults, the verdicts, and drivers in other
+// languages.
+package deliverytest
+
+import (
+	"context"
+	"testing"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/deliverytest/internal/driver"
+	"github.com/assay/assay/conformance/deliverytest/internal/sweep"
+	"github.com/assay/assay/conformance/suitetest"
+)
+
+type (
+	// A Library opens the sender and the receiver of a run:
+	//
+	//	Sender(ctx context.Context, e Endpoint, events Events) (send func(text string), err error)
+	//	Receiver(ctx context.Context, e Endpoint, events Events) error
+	//
+	// Both return when their side is ready, and close it when ctx ends. Many runs are open at once. send is called from one goroutine,
+	// in order, and may block.
+	Library = driver.Library
+	// An Endpoint has the Run's unique name, and the Host and Port to dial or, with Listen, to listen at. Address joins the two.
+	Endpoint = driver.Endpoint
+	// Events takes what a library tells its user: Got(text), Acked(text), Failed(text) and Gap(). It is safe for concurrent use.
+	Events = driver.Events
+	// Settings have the guarantees to Expect, and either a Broker's address or the side that Listens.
+	Settings = sweep.Settings
+	// Section is the key delivery of a profile, with the Settings as its field Delivery.
+	Section = sweep.Section
+)
+
+// Suite returns the suite for a driver program, or for the reference.
+func Suite() *conformance.Suite { return SuiteFor(nil) }
+
+// SuiteFor returns the suite for a library in this process. Its target is [suitetest.InGo].
+func SuiteFor(library Library) *conformance.Suite {
+	schemes := []string{"exec"}
+	if library != nil {
+		schemes = []string{suitetest.InGo().Scheme}
+	}
+	return &conformance.Suite{
+		Name: "delivery", Protocol: "delivery", Title: "Delivery", Schemes: schemes, Section: Section{}, Parallel: 32,
+		Cases: sweep.Cases(), Generators: []conformance.Case{sweep.Generator()}, SelfTest: []string{"delivery/no-fault/*", "delivery/*/reset"},
+		Check: sweep.Check, Probe: sweep.Probe(library), Alive: sweep.Alive,
+		Reference: func(context.Context) (*conformance.Reference, error) {
+			return &conformance.Reference{Stop: func() {}}, nil
+		},
+	}
+}
+
+// Test runs the suite on a library, with a subtest for each case.
+func Test(t *testing.T, library Library, s Settings, o suitetest.Options) {
+	t.Helper()
+	o.Profile.Sections = append([]conformance.Section{Section{Delivery: s}}, o.Profile.Sections...)
+	suitetest.Run(t, SuiteFor(library), o.Config(suitetest.InGo()))
+}

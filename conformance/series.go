@@ -1,0 +1,41 @@
+package conformance
+
+// A Sample is one interval of a load test.
+type Sample struct {
+	Seconds   float64 `json:"s"`          // end of the interval, since the start of the test
+	Rate      float64 `json:"rate"`       // messages received per second
+	LatencyMS float64 `json:"latency_ms"` // highest latency of a first delivery
+	Faults    int     `json:"faults"`
+	Restarts  int     `json:"restarts,omitempty"`
+	Anomalies int     `json:"anomalies"`
+}
+
+// Sample adds an interval to the case's timeline.
+func (t *T) Sample(s Sample) { t.timeline = append(t.timeline, s) }
+
+// Promised records the violation of a guarantee that the user asked for. The verdict is fail, whatever the level of the law.
+func (t *T) Promised(b Break) { t.add(b, Fail) }
+
+// A Sweep is the outcomes of one experiment that was repeated at many byte offsets. The HTML report shows it as a strip.
+type Sweep struct {
+	Name   string       `json:"name"`
+	Points []SweepPoint `json:"points"`
+}
+
+// A SweepPoint is the outcome at one offset.
+type SweepPoint struct {
+	At int `json:"at"`
+	// Outcome is one of the constants below, or the [SymptomKind] of each violation, joined by spaces.
+	Outcome string `json:"outcome"`
+}
+
+// Outcomes of a [SweepPoint] that are no violation.
+const (
+	SweepClean     = "clean"
+	SweepAllowed   = "allowed" // something happened that the expectations allow
+	SweepUndecided = "undecided"
+	SweepSkipped   = "skipped" // for lack of time
+)
+
+// Sweep adds a sweep to the case's result.
+func (t *T) Sweep(s Sweep) { t.sweeps = append(t.sweeps, s) }

@@ -1,0 +1,57 @@
+package link
+
+import (
+	"cmp"
+	"context"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+// DefaultKeepalive is how long a connection may be silent before it is pinged.
+const DefaultKeepalive = 30 * time.Second
+
+// keepalive ends a half-open connection. It uses WebSocket pings, which every peer answers, whatever its version of the substrate.
+type keepalive struct {
+	interval time.Duration // 0: the default; negative: none
+	heard    atomic.Bool   // part of a message has come since the last look
+}
+
+// watch pings while one read waits, and cuts the socket if an interval after a ping has brought neither a pong nor data. It runs only
+// during a read, because a pong is seen only then.
+func (k *keepalive) watch(s *socket) (stop func()) {
+	interval := cmp.Or(k.interval, DefaultKeepalive)
+	if interval < 0 {
+		return func() {}
+	}
+	var stopped atomic.Bool
+	var mu sync.Mutex // guards timer
+	var timer *time.Timer
+	mu.Lock()
+	defer mu.Unlock()
+	timer = time.AfterFunc(interval, func() {
+		k.heard.Store(false)
+		ctx, cancel := context.WithTimeout(context.Background(), interval)
+		defer cancel()
+		err := s.ws.Ping(ctx)
+		mu.Lock()
+		defer mu.Unlock()
+		switch {
+		case stopped.Load():
+		case err != nil && !k.heard.Load():
+			s.cut()
+		default:
+			timer.Reset(interval)
+		}
+	})
+	return func() {
+		stopped.Store(true)
+		timer.Stop()
+	}
+}
+
+// Write notes that data has come, so that a large message on a slow link is not taken for silence.
+func (k *keepalive) Write(p []byte) (int, error) {
+	k.heard.Store(true)
+	return len(p), nil
+}

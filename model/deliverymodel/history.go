@@ -1,0 +1,168 @@
+package deliverymodel
+
+import "slices"
+
+// A Kind is the kind of an event.
+type Kind string
+
+// The events of a history.
+const (
+	Sent     Kind = "send"     // the application gave a message to the sender's library
+	Acked    Kind = "acked"    // that library confirmed it
+	Failed   Kind = "failed"   // that library reported that it failed
+	Got      Kind = "got"      // the receiver's library handed over a text
+	Gap      Kind = "gap"      // that library announced a loss
+	Restored Kind = "restored" // a fault of the network has ended
+)
+
+// An Event is one entry of a history. The texts of sent messages differ from each other.
+type Event struct {
+	Kind Kind
+	Text string
+}
+
+const failed = Spare
+
+// A History is the events of one stream, in the order in which they were seen. The zero value is empty.
+type History struct {
+	texts    []string
+	states   []State
+	arrivals []int // numbers of messages, in the order of their first deliveries
+	gaps     []int // for each, how many arrivals came before it
+	newest   int
+	restored int // the first message that was sent after the last fault
+	repeated []string
+	invented []string
+}
+
+// Add appends an event, and reports whether it was the first delivery of a message.
+func (h *History) Add(e Event) (first bool) {
+	n := slices.Index(h.texts, e.Text)
+	switch {
+	case e.Kind == Sent:
+		h.texts, h.states = append(h.texts, e.Text), append(h.states, 0)
+	case e.Kind == Gap:
+		h.gaps = append(h.gaps, len(h.arrivals))
+	case e.Kind == Restored:
+		h.restored = len(h.texts)
+	case n < 0 && e.Kind == Got:
+		h.invented = append(h.invented, e.Text)
+	case n < 0:
+	case e.Kind == Acked:
+		h.states[n] |= Acknowledged
+	case e.Kind == Failed:
+		h.states[n] |= failed
+	case e.Kind == Got && h.states[n]&Delivered != 0:
+		h.repeated = append(h.repeated, e.Text)
+	case e.Kind == Got:
+		h.states[n] |= Delivered
+		h.arrivals, h.newest = append(h.arrivals, n), max(h.newest, n+1)
+		return true
+	}
+	return false
+}
+
+// Shows returns the texts by which the history shows an anomaly, if it ends here; nil if it does not show it. More events can take
+// back Lost and Stuck, so the caller has to have waited for them.
+func (h *History) Shows(a Anomaly, g Guarantees) []string {
+	switch a {
+	case Lost:
+		// Nobody knows which message a corrupted text was.
+		lost := h.missing(Overtaken, false)
+		return append([]string(nil), lost[min(len(lost), len(h.invented)):]...)
+	case Duplicated:
+		return h.repeated
+	case Reordered:
+		return h.late()
+	case Corrupted:
+		return h.invented
+	}
+	switch {
+	case h.invented != nil:
+		return nil
+	case h.newest <= h.restored && h.restored < len(h.texts):
+		return h.texts[h.restored:]
+	case g.Forbid(Lost):
+		return h.missing(Overdue, false)
+	}
+	return nil
+}
+
+// Announced returns the acknowledged messages that did not arrive and that a gap excuses.
+func (h *History) Announced() []string {
+	return append(h.missing(Overtaken, true), h.missing(Overdue, true)...)
+}
+
+func (h *History) missing(fate Fate, excused bool) (texts []string) {
+	for n, s := range h.states {
+		if s&failed == 0 && s.Fate(n, h.newest) == fate && h.excused(n) == excused {
+			texts = append(texts, h.texts[n])
+		}
+	}
+	return texts
+}
+
+// late returns the messages that first arrived after a later one.
+func (h *History) late() (texts []string) {
+	newest := -1
+	for _, n := range h.arrivals {
+		switch {
+		case h.states[n]&failed != 0:
+		case n < newest:
+			texts = append(texts, h.texts[n])
+		default:
+			newest = n
+		}
+	}
+	return texts
+}
+
+// excused reports whether message n falls into an announced gap.
+func (h *History) excused(n int) bool {
+	inOrder := slices.IsSorted(h.arrivals)
+	return slices.ContainsFunc(h.gaps, func(at int) bool {
+		if !inOrder {
+			// Position says little then, so the gap takes all up to the newest message that had arrived, or came next.
+			return at == len(h.arrivals) || n < slices.Max(h.arrivals[:at+1])
+		}
+		from, to := h.between(at)
+		if from == to && at > 0 {
+			// A library that notices a gap by the next message may hand that over first.
+			from, to = h.between(at - 1)
+		}
+		return from <= n && n < to
+	})
+}
+
+// between returns the messages that were sent between the i-th arrival and the one before it.
+func (h *History) between(i int) (from, to int) {
+	if i > 0 {
+		from = h.arrivals[i-1] + 1
+	}
+	if to = len(h.texts); i < len(h.arrivals) {
+		to = h.arrivals[i]
+	}
+	return from, to
+}
+
+// Counts are the numbers of messages in a history.
+type Counts struct {
+	Sent, Arrived, Acked int
+	Unanswered           int // neither acknowledged nor failed
+	// Refused says that messages were sent after the last fault, and all of them failed.
+	Refused bool
+}
+
+// Counts counts the messages.
+func (h *History) Counts() Counts {
+	c := Counts{Sent: len(h.texts), Arrived: len(h.arrivals), Refused: h.restored < len(h.texts)}
+	for n, s := range h.states {
+		if s&Acknowledged != 0 {
+			c.Acked++
+		} else if s&failed == 0 {
+			c.Unanswered++
+		}
+		c.Refused = c.Refused && (n < h.restored || s&failed != 0)
+	}
+	return c
+}
