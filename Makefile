@@ -32,7 +32,7 @@ test: ## Run the quick tier of every package's tests, JOBS (4) packages at a tim
 	GOGC=400 go test -p $(JOBS) -parallel $(JOBS) -vet=off ./...
 
 # The packages that start goroutines of their own.
-CONCURRENT := ./conformance ./conformance/adapter ./conformance/child ./conformance/stomptest ./conformance/testees/... ./model \
+CONCURRENT := ./conformance ./conformance/adapter ./conformance/child ./conformance/deliverytest ./conformance/stomptest ./conformance/testees/... ./model \
 	./impl/stomp/broker ./impl/stomp/client ./impl/eventbus ./impl/eventbus/sse ./impl/eventbus/daemon ./impl/databus \
 	./impl/databus/host ./impl/databus/socket ./impl/substrate ./impl/substrate/link ./impl/substrate/journal \
 	./impl/substrate/relay/... ./impl/substrate/store/sqlite
@@ -43,7 +43,7 @@ test-race: ## Run the tests of concurrent code under the race detector; needs a 
 
 .PHONY: test-references
 test-references: build ## Run every case of every suite on its reference
-	printf '%s\n' stomp stomp-client eventbus sse-client sse-server substrate databus | \
+	printf '%s\n' stomp stomp-client eventbus sse-client sse-server substrate databus delivery | \
 		xargs -P 2 -I{} ./assay test {} --format terminal --out $(OUT)/{}
 
 .PHONY: test-full
@@ -106,6 +106,7 @@ bench: ## Print the speed ratios of codec, broker, client, event bus, data bus, 
 	measure ./impl/stomp/client -run '^$$' -bench Ratios -benchtime 25x; \
 	measure ./conformance/stomptest/internal/stress -run '^$$' -bench . -benchtime 5x; \
 	measure ./conformance/stomptest -run '^$$' -bench FuzzBroker -benchtime 5s; \
+	measure ./conformance/deliverytest -run '^$$' -bench Memory -benchtime 1x; \
 	measure ./impl/eventbus/bench -run '^$$' -bench Ratios -benchtime 11x; \
 	measure ./impl/databus/growth -run '^$$' -bench Growth -benchtime 1x; \
 	measure ./impl/databus/growth -run '^$$' -bench Ratios -benchtime 7x -v; \

@@ -331,10 +331,13 @@ func TestDeathWithoutRevival(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			var dead atomic.Bool
-			killed := make(chan struct{})
+			killed, begun := make(chan struct{}), make(chan struct{})
 			s := scripted(
-				does("before", func(*T) {}),
+				does("before", func(*T) { close(begun) }),
 				does("killer", func(t *T) {
+					if tt.cfg.Parallel > 1 {
+						<-begun
+					}
 					if !dead.Swap(true) {
 						close(killed)
 					}

@@ -41,7 +41,7 @@ func TestCountsOfTheCatalogue(t *testing.T) {
 		}
 	}
 	want := map[string]int{
-		"all": 830, "withdrawn": 2,
+		"all": 835, "withdrawn": 2,
 		"stomp": 281, "stomp MUST": 100, "stomp SHOULD": 20, "stomp MAY": 15, "stomp REFERENCE": 146,
 		"stomp codec": 82, "stomp client": 35, "stomp server": 60, "stomp reference-client": 104,
 		"eventbus": 192, "eventbus MUST": 163, "eventbus SHOULD": 18, "eventbus MAY": 2, "eventbus REFERENCE": 9,
@@ -52,6 +52,7 @@ func TestCountsOfTheCatalogue(t *testing.T) {
 		"substrate acceptor": 6, "substrate relay": 14, "substrate journal": 8, "substrate model": 3,
 		"databus": 164, "databus MUST": 121, "databus SHOULD": 6, "databus REFERENCE": 37, "databus decision": 4,
 		"databus databus": 28, "databus runtime": 95, "databus storage-writer": 6, "databus model": 35,
+		"delivery": 5, "delivery MUST": 5, "delivery channel": 5,
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("counts differ (-want +got):\n%s", diff)

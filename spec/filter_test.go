@@ -20,7 +20,7 @@ func TestSelect(t *testing.T) {
 		filter spec.Filter
 		want   int
 	}{
-		"zero":               {spec.Filter{}, 828},
+		"zero":               {spec.Filter{}, 833},
 		"protocol":           {spec.Filter{Protocols: []string{"stomp"}}, 279},
 		"two protocols":      {spec.Filter{Protocols: []string{"databus", "STOMP"}}, 443},
 		"group everywhere":   {spec.Filter{Groups: []string{"limit"}}, 20 + 5 + 8 + 5},
@@ -30,7 +30,7 @@ func TestSelect(t *testing.T) {
 		"version":            {spec.Filter{Versions: []string{"1.0"}}, 187},
 		"version or version": {spec.Filter{Versions: []string{"1.1", "1.2"}}, 265},
 		"version of few":     {spec.Filter{Versions: []string{"fenced"}}, 153},
-		"kind":               {spec.Filter{Kinds: []string{"liveness"}}, 26},
+		"kind":               {spec.Filter{Kinds: []string{"liveness"}}, 27},
 		"since":              {spec.Filter{Sinces: []string{"later"}}, 19},
 		"decisions":          {spec.Filter{Decisions: true}, 96},
 		"glob":               {spec.Filter{Globs: []string{"stomp-frame-*", "*-ACK-001"}}, 26 + 2},

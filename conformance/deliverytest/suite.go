@@ -46,8 +46,9 @@ func SuiteFor(library Library) *conformance.Suite {
 	}
 	return &conformance.Suite{
 		Name: "delivery", Protocol: "delivery", Title: "Delivery", Schemes: schemes, Section: Section{}, Parallel: 32,
-		Cases: sweep.Cases(), Generators: []conformance.Case{sweep.Generator()}, SelfTest: []string{"delivery/no-fault/*", "delivery/*/reset"},
-		Check: sweep.Check, Probe: sweep.Probe(library), Alive: sweep.Alive,
+		Cases: sweep.Cases(), Generators: []conformance.Case{sweep.Generator()},
+		SelfTest: []string{"delivery/*/{bursts,reset,half-open,held-handshake,long-outage,second-cut}"},
+		Check:    sweep.Check, Probe: sweep.Probe(library), Alive: sweep.Alive,
 		Reference: func(context.Context) (*conformance.Reference, error) {
 			return &conformance.Reference{Stop: func() {}}, nil
 		},

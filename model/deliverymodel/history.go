@@ -78,7 +78,7 @@ func (h *History) Shows(a Anomaly, g Guarantees) []string {
 		return h.invented
 	}
 	switch {
-	case h.invented != nil:
+	case h.invented != nil || h.Counts().Refused:
 		return nil
 	case h.newest <= h.restored && h.restored < len(h.texts):
 		return h.texts[h.restored:]
@@ -149,18 +149,22 @@ func (h *History) between(i int) (from, to int) {
 type Counts struct {
 	Sent, Arrived, Acked int
 	Unanswered           int // neither acknowledged nor failed
-	// Refused says that messages were sent after the last fault, and all of them failed.
+	Dropped              int // failed or unanswered, and not delivered
+	// Refused says that messages were sent after the last fault, and all of them failed and stayed away.
 	Refused bool
 }
 
 // Counts counts the messages.
 func (h *History) Counts() Counts {
-	c := Counts{Sent: len(h.texts), Arrived: len(h.arrivals), Refused: h.restored < len(h.texts)}
+	c := Counts{Sent: len(h.texts), Arrived: len(h.arrivals), Refused: h.newest <= h.restored && h.restored < len(h.texts)}
 	for n, s := range h.states {
 		if s&Acknowledged != 0 {
 			c.Acked++
 		} else if s&failed == 0 {
 			c.Unanswered++
+		}
+		if s&Delivered == 0 && (s&Acknowledged == 0 || s&failed != 0) {
+			c.Dropped++
 		}
 		c.Refused = c.Refused && (n < h.restored || s&failed != 0)
 	}

@@ -639,7 +639,11 @@
   law: SUBSTRATE-DEDUPE-001
   by: case substrate/peer/dedupe/copies
 - mutant: duplicate-is-not-acked
-  hash: 719794e8ae20
+  hash: d6aa0332a1a5
+  law: DELIVERY-RESUME-001
+  by: case delivery/sender-link/cut
+- mutant: duplicate-is-not-acked
+  hash: d6aa0332a1a5
   law: SUBSTRATE-DEDUPE-001
   by: case substrate/peer/dedupe/copies
 - mutant: duplicate-on-another-object-moves-its-frontier
@@ -847,9 +851,13 @@
   law: SUBSTRATE-STORE-002
   by: case substrate/node/store/choice-dbpathfor
 - mutant: first-op-of-a-later-connection-is-acked-and-lost
-  hash: 2874a95cbfff
+  hash: 367fd3bccfb2
+  law: DELIVERY-LOSS-001
+  by: case delivery/sender-link/cut
+- mutant: first-op-of-a-later-connection-is-acked-and-lost
+  hash: 367fd3bccfb2
   law: SUBSTRATE-RECONNECT-001
-  by: case substrate/peer/reconnect/ten-drops
+  by: case substrate/node/cross/two-nodes
 - mutant: flood-ends-the-connection
   hash: 8447caf845fc
   law: SUBSTRATE-LIMIT-005
@@ -1139,9 +1147,13 @@
   law: SUBSTRATE-OBSERVE-005
   by: case substrate/node/observe/ack-latency
 - mutant: ledger-and-frontiers-go-with-the-connection
-  hash: 2d997df5c53b
+  hash: e2fd31c55193
+  law: DELIVERY-DUPLICATE-001
+  by: case delivery/sender-link/cut
+- mutant: ledger-and-frontiers-go-with-the-connection
+  hash: e2fd31c55193
   law: SUBSTRATE-RECONNECT-001
-  by: case substrate/peer/ack/lost
+  by: case substrate/node/cross/two-nodes
 - mutant: ledger-forgets-after-6-days
   hash: 98c07789ac1b
   law: SUBSTRATE-DEDUPE-002
@@ -1607,9 +1619,13 @@
   law: SUBSTRATE-OUTBOX-004
   by: case substrate/peer/cut/ack
 - mutant: outbox-resend-without-a-body
-  hash: bf3175ea9cc5
+  hash: f9abde7877ba
+  law: DELIVERY-INTACT-001
+  by: case delivery/sender-link/cut
+- mutant: outbox-resend-without-a-body
+  hash: f9abde7877ba
   law: SUBSTRATE-OUTBOX-004
-  by: case substrate/peer/cut/ack
+  by: case substrate/node/crash/file-37
 - mutant: outbox-resent-after-20s
   hash: 974e9730c09a
   law: SUBSTRATE-OUTBOX-005
@@ -2043,9 +2059,13 @@
   law: SUBSTRATE-SEQ-007
   by: case substrate/node/seq/gap-asks-thrice-and-ends
 - mutant: seq-handed-over-latest-first
-  hash: 8b08a1478b15
+  hash: c095189e95c7
+  law: DELIVERY-ORDER-001
+  by: case delivery/no-fault/bursts
+- mutant: seq-handed-over-latest-first
+  hash: c095189e95c7
   law: SUBSTRATE-SEQ-003
-  by: case substrate/peer/cut/two-sends
+  by: case substrate/peer/fault/delay
 - mutant: seq-is-shared-by-all-objects
   hash: 6a4233e6f0bd
   law: SUBSTRATE-SEQ-001

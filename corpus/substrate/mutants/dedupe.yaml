@@ -7,7 +7,7 @@
   replace: |-
     Verb: f.Kind, ID: f.ID})
     	}
-  breaks: [SUBSTRATE-DEDUPE-001]
+  breaks: [SUBSTRATE-DEDUPE-001, DELIVERY-RESUME-001]
 
 - name: duplicate-is-acked-twice
   file: impl/substrate/engine/ledger.go

@@ -70,7 +70,7 @@
     		r.Body = nil
     	}
     	h.sent, h.mode = true, waiting
-  breaks: [SUBSTRATE-OUTBOX-004]
+  breaks: [SUBSTRATE-OUTBOX-004, DELIVERY-INTACT-001]
 
 - name: outbox-resent-after-5s
   file: impl/substrate/engine/head.go

@@ -21,7 +21,7 @@
     		e.touch(o).seq.next = 0
     	}
     	e.conn, e.remoteEpoch, e.met = c.ID, c.Epoch, true
-  breaks: [SUBSTRATE-RECONNECT-001]
+  breaks: [SUBSTRATE-RECONNECT-001, DELIVERY-DUPLICATE-001]
 
 - name: first-op-of-a-later-connection-is-acked-and-lost
   file: impl/substrate/engine/resend.go
@@ -33,7 +33,7 @@
     		}
     	}
     	e.conn, e.remoteEpoch, e.met = c.ID, c.Epoch, true
-  breaks: [SUBSTRATE-RECONNECT-001]
+  breaks: [SUBSTRATE-RECONNECT-001, DELIVERY-LOSS-001]
 
 - name: frontiers-begin-at-1-on-each-connection
   file: impl/substrate/engine/resend.go

@@ -43,7 +43,7 @@
   file: impl/substrate/engine/handover.go
   find: 's.in.queue = append(s.in.queue, x)'
   replace: 's.in.queue = slices.Insert(slices.Clone(s.in.queue), min(1, len(s.in.queue)), x)'
-  breaks: [SUBSTRATE-SEQ-003]
+  breaks: [SUBSTRATE-SEQ-003, DELIVERY-ORDER-001]
 
 - name: seq-window-of-65
   file: impl/substrate/engine/limits.go

@@ -120,7 +120,11 @@ func suite(ctx context.Context, s *conformance.Suite, catalogue *spec.Catalogue,
 	if err != nil {
 		return err
 	}
-	res, err := conformance.Run(ctx, s, conformance.Config{Target: target})
+	cfg := conformance.Config{Target: target}
+	if !explores {
+		cfg.Sessions = 32 // of each sweep
+	}
+	res, err := conformance.Run(ctx, s, cfg)
 	if err != nil {
 		return err
 	}

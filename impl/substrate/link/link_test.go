@@ -224,6 +224,26 @@ func TestSupersedingDoesNotWaitForTheDead(t *testing.T) { // SUBSTRATE-RECONNECT
 	})
 }
 
+func TestKeepaliveEndsOnlyAHalfOpenConnection(t *testing.T) {
+	virtual(t, func(t *testing.T, w *world) {
+		answering := w.ready(w.dialer)
+		ctx, cancel := context.WithTimeout(t.Context(), 10*DefaultKeepalive)
+		defer cancel()
+		began := time.Now()
+		if _, err := answering.Read(ctx); time.Since(began) < 10*DefaultKeepalive {
+			t.Errorf("an idle connection ended after %v: %v", time.Since(began), err)
+		}
+		<-w.accepted
+		silent := w.ready(w.dialer) // never reads, and so answers no ping
+		defer silent.cut()
+		accepted := <-w.accepted
+		time.Sleep(2*DefaultKeepalive + time.Second)
+		if err := accepted.Write(t.Context(), []byte{0}); err == nil {
+			t.Error("a connection whose peer is silent is still open")
+		}
+	})
+}
+
 func TestWrongKeysAndChoices(t *testing.T) { // SUBSTRATE-AUTH-003, SUBSTRATE-AUTH-004, SUBSTRATE-AUTH-007
 	for name, test := range map[string]struct {
 		config handshake.Config

@@ -4,6 +4,7 @@ import (
 	"context"
 	"net"
 	"net/http"
+	"sync"
 	"time"
 
 	"github.com/assay/assay/impl/substrate"
@@ -41,6 +42,8 @@ func (Substrate) Sender(ctx context.Context, e Endpoint, events Events) (func(st
 // Receiver accepts the object.
 func (Substrate) Receiver(ctx context.Context, e Endpoint, events Events) error {
 	opened, accepted := context.WithCancel(ctx)
+	// The first message takes a while, so that later ones queue up behind it.
+	busy := sync.OnceFunc(func() { time.Sleep(20 * time.Millisecond) })
 	_, err := peer(ctx, e, "receiver", "sender", substrate.Handler{
 		Open: func(ctx context.Context, o *substrate.Opening) {
 			if o.Accept(ctx) == nil {
@@ -48,6 +51,7 @@ func (Substrate) Receiver(ctx context.Context, e Endpoint, events Events) error 
 			}
 		},
 		Send: func(_ context.Context, m *substrate.Message) error {
+			busy()
 			events.Got(string(m.Body))
 			return nil
 		},

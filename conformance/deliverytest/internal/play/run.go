@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -56,6 +57,8 @@ type run struct {
 	lastEvent time.Time
 	events    int
 	foreign   string
+	faulted   bool
+	early     []deliverymodel.Anomaly // see Outcome
 }
 
 // Play plays a schedule. The caller has reserved a run.
@@ -108,7 +111,7 @@ func (r *run) inject(ctx context.Context, step Step) {
 		if f.Kind == proxy.Swallow {
 			r.await(ctx, r.timing.Quiet, quiet)
 		}
-		r.beforeFault(link)
+		r.outcome.link = link
 		link.Break()
 		r.outage(ctx, link, f)
 		if f.Then != nil {
@@ -198,6 +201,11 @@ func (r *run) record(link string, p proxy.Record) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.log.add(link, p, time.Since(r.began))
+	if !r.faulted && (p.Dropped || p.Event != "") {
+		r.faulted = true
+		r.early = slices.DeleteFunc([]deliverymodel.Anomaly{deliverymodel.Duplicated, deliverymodel.Reordered, deliverymodel.Corrupted},
+			func(a deliverymodel.Anomaly) bool { return r.history.Shows(a, r.Expect) == nil })
+	}
 }
 
 func (r *run) touch() {

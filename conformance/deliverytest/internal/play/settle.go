@@ -49,15 +49,9 @@ type Outcome struct {
 	evidence evidence
 }
 
-func (r *run) beforeFault(link *proxy.Link) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	for _, a := range []deliverymodel.Anomaly{deliverymodel.Duplicated, deliverymodel.Reordered, deliverymodel.Corrupted} {
-		if r.outcome.link == nil && r.history.Shows(a, r.Expect) != nil {
-			r.outcome.Early = append(r.outcome.Early, a)
-		}
-	}
-	r.outcome.link = link
+// Clean reports whether every message arrived, once and in order.
+func (o *Outcome) Clean() bool {
+	return o.Err == nil && len(o.Shows) == 0 && o.Counts.Arrived == o.Counts.Sent
 }
 
 // A view is the state of a run at one moment.
@@ -87,7 +81,7 @@ func (r *run) view() view {
 	c := r.history.Counts()
 	v.progress, v.lastEvent, v.unanswered, v.flooded = r.progress, r.lastEvent, r.Acks && c.Unanswered > 0, r.events > maxEvents
 	switch stuck := r.history.Shows(deliverymodel.Stuck, r.Expect) != nil; {
-	case stuck && c.Refused:
+	case c.Refused:
 		v.stall = Refusing
 	case stuck && (link.Established || looping):
 		v.stall = Silent
@@ -172,6 +166,6 @@ func (r *run) conclude(err error) *Outcome {
 			o.Shows[a] = slices.Clone(texts)
 		}
 	}
-	o.Announced, o.Counts, o.evidence = r.history.Announced(), r.history.Counts(), r.log
+	o.Early, o.Announced, o.Counts, o.evidence = r.early, r.history.Announced(), r.history.Counts(), r.log
 	return &o
 }

@@ -102,7 +102,7 @@ func (w *sweep) playAll(schedules []play.Schedule, going func() bool) []*play.Ou
 		}
 		wg.Go(func() {
 			defer release()
-			if outcomes[i] = w.play(s); len(outcomes[i].Shows)+len(outcomes[i].Announced) == 0 {
+			if outcomes[i] = w.play(s); outcomes[i].Clean() {
 				outcomes[i].Forget()
 			}
 		})

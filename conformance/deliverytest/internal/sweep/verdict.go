@@ -83,7 +83,7 @@ func (w *sweep) breaks(o *play.Outcome, a deliverymodel.Anomaly) bool {
 		// failed attempts have made it back off.
 		steps := o.Schedule.Steps
 		single := len(steps) == 1 && steps[0].Fault != nil && steps[0].Fault.Then == nil && steps[0].Fault.OutageMS == 0
-		return single && w.recovered != nil && w.slowest < play.Patience(w.timing)/10
+		return single && w.recovered != nil && w.slowest < play.Patience(w.timing)/5
 	}
 	return o.Stall != play.Refusing
 }
@@ -120,7 +120,7 @@ func (w *sweep) label(o *play.Outcome) string {
 		return strings.Join(kinds, " ")
 	case w.doubt(o) != "":
 		return conformance.SweepUndecided
-	case len(o.Shows)+len(o.Announced) > 0:
+	case !o.Clean():
 		return conformance.SweepAllowed
 	}
 	return conformance.SweepClean
@@ -150,6 +150,9 @@ func (w *sweep) report(outcomes []*play.Outcome) {
 	}
 	if gaps := where(func(o *play.Outcome) bool { return o.Announced != nil }); len(gaps) > 0 {
 		t.Chose(deliverymodel.Lost.Law(), "messages are lost, and the receiver announces it", share(gaps)+"; first: "+gaps[0].Schedule.String())
+	}
+	if dropped := where(func(o *play.Outcome) bool { return o.Counts.Dropped > 0 && o.Stall <= play.Missing && o.Err == nil }); len(dropped) > 0 {
+		t.Chose(deliverymodel.Lost.Law(), "messages that failed or were never acknowledged do not arrive", share(dropped)+"; first: "+dropped[0].Schedule.String())
 	}
 	if replay != nil {
 		t.Steps(replay)

@@ -5,14 +5,16 @@ import (
 	"fmt"
 	"sync"
 	"time"
+
+	"github.com/assay/assay/model/deliverymodel"
 )
 
 // What is known of one message, as bits of one byte.
 const (
-	confirmed = 1 << iota
-	aborted
-	delivered
-	abandoned // a consumer got it and left without processing it
+	confirmed = byte(deliverymodel.Acknowledged)
+	delivered = byte(deliverymodel.Delivered)
+	aborted   = byte(deliverymodel.Spare)
+	abandoned = aborted << 1 // a consumer got it and left without processing it
 )
 
 // An anomaly is a way in which a message can go wrong.
@@ -183,18 +185,18 @@ func (l *ledger) balance() (b balance) {
 		b.sent += len(states)
 		for n, state := range states {
 			b.confirmed += int(state & confirmed)
-			switch {
+			switch fate := deliverymodel.State(state).Fate(n, l.newest[producer]); {
 			case state&aborted != 0:
 				b.aborted++
-			case state&delivered != 0:
+			case fate == deliverymodel.Arrived:
 				b.arrived++
-			case state&confirmed == 0:
+			case fate == deliverymodel.Unconfirmed:
 				if b.unconfirmed++; n >= l.newest[producer] {
 					b.trailing++
 				}
 			case l.mayBeRedelivered(producer):
 				b.unreturned++
-			case n >= l.newest[producer]:
+			case fate == deliverymodel.Overdue:
 				b.overdue++
 			default:
 				l.add(lost, producer, n)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/model/deliverymodel"
 )
 
 // Options configures a load test.
@@ -34,10 +35,10 @@ var checks = [anomalies]struct {
 	kind                 conformance.SymptomKind
 	required             bool // by STOMP, and so whatever the user expects
 }{
-	lost:             {"lost", "at-least-once", "STOMP-SEND-004", conformance.SymptomMissing, false},
-	duplicated:       {"duplicated", "at-most-once", "STOMP-SEND-004", conformance.SymptomDuplicate, false},
-	reordered:        {"reordered", "ordered", "STOMP-SEND-009", conformance.SymptomReordered, false},
-	corrupted:        {"corrupted", "intact", "STOMP-BODY-014", conformance.SymptomChanged, true},
+	lost:             {"lost", deliverymodel.Lost.Guarantee(), "STOMP-SEND-004", conformance.SymptomMissing, false},
+	duplicated:       {"duplicated", deliverymodel.Duplicated.Guarantee(), "STOMP-SEND-004", conformance.SymptomDuplicate, false},
+	reordered:        {"reordered", deliverymodel.Reordered.Guarantee(), "STOMP-SEND-009", conformance.SymptomReordered, false},
+	corrupted:        {"corrupted", deliverymodel.Corrupted.Guarantee(), "STOMP-BODY-014", conformance.SymptomChanged, true},
 	abortedDelivered: {"aborted yet delivered", "atomic", "STOMP-TX-003", conformance.SymptomUnexpected, true},
 }
 

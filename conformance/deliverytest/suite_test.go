@@ -1,0 +1,173 @@
+package deliverytest_test
+
+import (
+	"bytes"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/deliverytest"
+	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/spec"
+)
+
+const (
+	sound      = "exactly-once,ordered"
+	onTheLink  = " after a fault on the sender's link"
+	cutAndDrop = "delivery/{no-fault/*,*/cut,*/swallow}"
+)
+
+var hasty = conformance.ProfileDeadlines{Reply: conformance.Duration(400 * time.Millisecond), Quiet: conformance.Duration(100 * time.Millisecond)}
+
+func config(target conformance.Target, expect string) conformance.Config {
+	section := deliverytest.Section{Delivery: deliverytest.Settings{Expect: strings.Split(expect, ",")}}
+	return conformance.Config{
+		Target: target, Profile: conformance.Profile{Deadlines: hasty, Sections: []conformance.Section{section}},
+		Selection: conformance.Selection{Only: []string{cutAndDrop}}, Sessions: 24,
+	}
+}
+
+func run(t testing.TB, suite *conformance.Suite, cfg conformance.Config) (res *conformance.Result, headlines []string) {
+	t.Helper()
+	res, err := conformance.Run(t.Context(), suite, cfg)
+	laws, lawsErr := spec.Load()
+	if err != nil || lawsErr != nil {
+		t.Fatal(err, lawsErr)
+	}
+	m := report.Join(laws, res)
+	for _, d := range m.Defects(m.Targets[0]) {
+		headlines = append(headlines, d.Headline)
+	}
+	return res, headlines
+}
+
+// atOnce runs subtests that mostly wait, beyond the limit of -parallel.
+func atOnce[V any](t *testing.T, all map[string]V, test func(*testing.T, V)) {
+	var wg sync.WaitGroup
+	for name, v := range all {
+		wg.Go(func() { t.Run(name, func(t *testing.T) { test(t, v) }) })
+	}
+	wg.Wait()
+}
+
+func told(res *conformance.Result) (text string) {
+	for _, c := range res.Cases {
+		if c.Verdict != conformance.NotRun && c.Verdict != conformance.Unsupported {
+			text += c.ID + ": " + suitetest.Told(c) + "\n"
+		}
+	}
+	return text
+}
+
+func TestVerdicts(t *testing.T) {
+	t.Parallel()
+	type row struct {
+		toy
+		expect  string
+		verdict conformance.Verdict // of the case that cuts
+		says    string              // its one defect, or part of its reason
+	}
+	atOnce(t, map[string]row{
+		"sound":                 {toy{}, sound, conformance.Pass, ""},
+		"slow to reconnect":     {toy{pause: 2 * time.Second}, sound, conformance.Pass, ""},
+		"allowed duplicates":    {toy{noDedupe: true}, "at-least-once,ordered", conformance.Info, "duplicated"},
+		"allowed loss":          {toy{ackOnWrite: true}, "at-most-once,ordered", conformance.Info, "lost"},
+		"announced gaps":        {toy{ackOnWrite: true, announce: true}, sound, conformance.Info, "announces"},
+		"never reconnects":      {toy{pause: time.Hour}, sound, conformance.Inconclusive, "did not reconnect"},
+		"never acknowledges":    {toy{ackOnWrite: true, noAcks: true}, sound, conformance.Inconclusive, "none as acked"},
+		"goes around the proxy": {toy{direct: new(sync.Map)}, sound, conformance.Blocked, "without passing"},
+		"duplicates":            {toy{noDedupe: true}, sound, conformance.Fail, "Delivers a message twice" + onTheLink},
+		"always twice":          {toy{alwaysTwice: true}, sound, conformance.Fail, "Delivers a message twice without any network fault"},
+		"loses":                 {toy{ackOnWrite: true}, sound, conformance.Fail, "Loses acknowledged messages" + onTheLink},
+		"loses beside its gaps": {toy{announce: true, dropThirdSilently: true}, sound, conformance.Fail, "Loses acknowledged messages without any network fault"},
+		"reorders":              {toy{newestFirst: true}, sound, conformance.Fail, "Delivers messages out of order" + onTheLink},
+		"delivers half a line":  {toy{halfLines: true}, sound, conformance.Fail, "Delivers a text that was never sent" + onTheLink},
+		"deaf":                  {toy{deafAfterReconnect: true}, sound, conformance.Fail, "Stops delivering" + onTheLink},
+		"gives up at some cuts": {toy{giveUpOnHalfAck: true}, sound, conformance.Fail, "Does not reconnect" + onTheLink},
+	}, func(t *testing.T, want row) {
+		res, headlines := run(t, deliverytest.SuiteFor(want.toy), config(suitetest.InGo(), want.expect))
+		cut := res.Cases[slices.IndexFunc(res.Cases, func(c conformance.CaseResult) bool { return c.ID == "delivery/sender-link/cut" })]
+		said := headlines == nil && strings.Contains(cut.Reason, want.says)
+		if want.verdict == conformance.Fail {
+			said = slices.Equal(headlines, []string{want.says})
+		}
+		if cut.Verdict != want.verdict || !said {
+			t.Errorf("defects %q, want %s: %s\n%s", headlines, want.verdict, want.says, told(res))
+		}
+	})
+}
+
+func TestSoundLibraryPassesEveryKindOfFault(t *testing.T) {
+	t.Parallel()
+	deliverytest.Test(t, toy{}, deliverytest.Settings{Expect: strings.Split(sound, ",")}, suitetest.Options{Profile: conformance.Profile{Deadlines: hasty}})
+}
+
+func TestFuzzingShrinksAndReplays(t *testing.T) {
+	t.Parallel()
+	cfg := config(suitetest.InGo(), sound)
+	cfg.Selection, cfg.For, cfg.Out = conformance.Selection{}, 1, t.TempDir()
+	suite := deliverytest.SuiteFor(toy{noDedupe: true})
+	res, headlines := run(t, suite.Campaign(), cfg)
+	if len(headlines) != 1 {
+		t.Fatalf("defects %q\n%s", headlines, told(res))
+	}
+	replay, err := conformance.ReadReplay(filepath.Join(cfg.Out, res.Cases[0].Replay))
+	if err != nil || bytes.Count(replay.Steps, []byte(`"fault"`)) != 1 {
+		t.Fatalf("%v: %s", err, replay.Steps)
+	}
+	cfg.For, cfg.Out, cfg.Steps, cfg.Sessions = 0, "", replay.Steps, 0
+	cfg.Selection.Only = []string{replay.Case}
+	for library, want := range map[toy]int{{noDedupe: true}: conformance.ExitBroken, {}: conformance.ExitHeld} {
+		if res, _ := run(t, deliverytest.SuiteFor(library).ForReplay(replay.Case), cfg); res.Footer.Exit != want {
+			t.Errorf("%+v: exit %d\n%s", library, res.Footer.Exit, told(res))
+		}
+	}
+}
+
+func TestBrokenDriverIsNoDefect(t *testing.T) {
+	t.Parallel()
+	// answer is ready for every open, and does this for every send.
+	answer := func(send string) string {
+		return `while read -r line; do run=${line#*run\":\"}; run=${run%%\"*}; case $line in ` +
+			`*open*) echo "{\"run\":\"$run\",\"event\":\"ready\"}";; *'"send"'*) ` + send + `;; esac; done`
+	}
+	atOnce(t, map[string][2]string{
+		"dies":           {answer(`echo 'Error: no socket' >&2; exit 3`), "the driver ended"},
+		"is never ready": {`echo starting; cat >/dev/null`, "ready within"},
+		"does nothing":   {answer(":"), "no message arrives"},
+		"floods lines":   {"yes", "floods its output"},
+		"floods a line":  {"cat /dev/zero", "1 MiB in one line"},
+		"glues":          {answer(`echo "log{\"run\":\"$run\",\"event\":\"got\"}"`), "not alone on its line"},
+		"sends no text":  {answer(`echo "{\"run\":\"$run\",\"event\":\"got\",\"text\":{}}"`), "needs a string"},
+	}, func(t *testing.T, row [2]string) {
+		res, headlines := run(t, deliverytest.Suite(), config(conformance.ExecTarget([]string{"sh", "-c", row[0]}), sound))
+		if headlines != nil || res.Footer.Exit != conformance.ExitInconclusive || !strings.Contains(res.Footer.Stopped, row[1]) {
+			t.Errorf("exit %d, defects %q: %s", res.Footer.Exit, headlines, res.Footer.Stopped)
+		}
+	})
+}
+
+// BenchmarkMemory reports the peak heap of a campaign, and of one that lasts ten times as long.
+func BenchmarkMemory(b *testing.B) {
+	for _, length := range []time.Duration{5 * time.Second, 50 * time.Second} {
+		b.Run(length.String(), func(b *testing.B) {
+			var peak, rounds uint64
+			cfg := config(suitetest.InGo(), sound)
+			cfg.Selection, cfg.For, cfg.Sessions = conformance.Selection{}, length, 128
+			cfg.Progress = func(conformance.Progress) {
+				var m runtime.MemStats
+				runtime.ReadMemStats(&m)
+				peak, rounds = max(peak, m.HeapSys+m.StackSys), rounds+1
+			}
+			run(b, deliverytest.SuiteFor(toy{}).Campaign(), cfg)
+			b.ReportMetric(float64(peak>>20), "MiB")
+			b.ReportMetric(float64(128*(rounds-1)), "schedules")
+		})
+	}
+}
