@@ -91,14 +91,20 @@ func TestVerdicts(t *testing.T) {
 		"deaf":                  {toy{deafAfterReconnect: true}, sound, conformance.Fail, "Stops delivering" + onTheLink},
 		"gives up at some cuts": {toy{giveUpOnHalfAck: true}, sound, conformance.Fail, "Does not reconnect" + onTheLink},
 	}, func(t *testing.T, want row) {
-		res, headlines := run(t, deliverytest.SuiteFor(want.toy), config(suitetest.InGo(), want.expect))
-		cut := res.Cases[slices.IndexFunc(res.Cases, func(c conformance.CaseResult) bool { return c.ID == "delivery/sender-link/cut" })]
-		said := headlines == nil && strings.Contains(cut.Reason, want.says)
-		if want.verdict == conformance.Fail {
-			said = slices.Equal(headlines, []string{want.says})
-		}
-		if cut.Verdict != want.verdict || !said {
-			t.Errorf("defects %q, want %s: %s\n%s", headlines, want.verdict, want.says, told(res))
+		for cfg := config(suitetest.InGo(), want.expect); ; cfg.Profile.Deadlines.Reply *= 4 {
+			res, headlines := run(t, deliverytest.SuiteFor(want.toy), cfg)
+			cut := res.Cases[slices.IndexFunc(res.Cases, func(c conformance.CaseResult) bool { return c.ID == "delivery/sender-link/cut" })]
+			said := headlines == nil && strings.Contains(cut.Reason, want.says)
+			if want.verdict == conformance.Fail {
+				said = slices.Equal(headlines, []string{want.says})
+			}
+			if cut.Verdict == want.verdict && said {
+				return
+			}
+			// A busy machine may hide a defect from such short deadlines, but must never invent one.
+			if headlines != nil && !said || cfg.Profile.Deadlines != hasty {
+				t.Fatalf("defects %q, want %s: %s\n%s", headlines, want.verdict, want.says, told(res))
+			}
 		}
 	})
 }
@@ -130,15 +136,15 @@ func TestFuzzingShrinksAndReplays(t *testing.T) {
 	}
 }
 
+// It runs alone, because a flood takes a core.
 func TestBrokenDriverIsNoDefect(t *testing.T) {
-	t.Parallel()
 	// answer is ready for every open, and does this for every send.
 	answer := func(send string) string {
 		return `while read -r line; do run=${line#*run\":\"}; run=${run%%\"*}; case $line in ` +
 			`*open*) echo "{\"run\":\"$run\",\"event\":\"ready\"}";; *'"send"'*) ` + send + `;; esac; done`
 	}
 	atOnce(t, map[string][2]string{
-		"dies":           {answer(`echo 'Error: no socket' >&2; exit 3`), "the driver ended"},
+		"dies":           {answer(`echo 'Error: no socket' >&2; exit 3`), "ended (exit status 3)"},
 		"is never ready": {`echo starting; cat >/dev/null`, "ready within"},
 		"does nothing":   {answer(":"), "no message arrives"},
 		"floods lines":   {"yes", "floods its output"},

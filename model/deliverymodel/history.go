@@ -148,6 +148,7 @@ func (h *History) between(i int) (from, to int) {
 // Counts are the numbers of messages in a history.
 type Counts struct {
 	Sent, Arrived, Acked int
+	Trailing             int // sent after the newest that has arrived
 	Unanswered           int // neither acknowledged nor failed
 	Dropped              int // failed or unanswered, and not delivered
 	// Refused says that messages were sent after the last fault, and all of them failed and stayed away.
@@ -156,7 +157,7 @@ type Counts struct {
 
 // Counts counts the messages.
 func (h *History) Counts() Counts {
-	c := Counts{Sent: len(h.texts), Arrived: len(h.arrivals), Refused: h.newest <= h.restored && h.restored < len(h.texts)}
+	c := Counts{Sent: len(h.texts), Arrived: len(h.arrivals), Trailing: len(h.texts) - h.newest, Refused: h.newest <= h.restored && h.restored < len(h.texts)}
 	for n, s := range h.states {
 		if s&Acknowledged != 0 {
 			c.Acked++

@@ -14,6 +14,8 @@ func Hint(target Address, reason string) string {
 	}
 	secure := target.secure()
 	switch {
+	case target.HostPort == "":
+		return ""
 	case has("connection refused", "actively refused"):
 		return "does the target run, and is " + target.HostPort + " where it listens?"
 	case has("no such host"):

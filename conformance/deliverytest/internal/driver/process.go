@@ -115,7 +115,7 @@ func (p *Process) readAll() {
 		err = errors.New("the driver closed its standard output")
 		select {
 		case <-p.proc.Done():
-			err = fmt.Errorf("the driver ended: %w", p.proc.Exit())
+			err = fmt.Errorf("the driver %w", p.proc.Exit())
 		case <-time.After(time.Second):
 		}
 		err = fmt.Errorf("%w%s", err, p.Printed())

@@ -69,7 +69,7 @@ func (s *Setup) Play(ctx context.Context, schedule Schedule, o Options) *Outcome
 		// Names and texts have one length in all runs, so that byte offsets mean the same.
 		name: fmt.Sprintf("%s%07d", "r"+s.nonce, serial), tag: fmt.Sprintf("-%04d", serial%10000),
 	}
-	r.outcome.Schedule = schedule
+	r.outcome.Schedule = schedule.clone()
 	ctx, cancel := context.WithCancel(ctx)
 	defer r.close(cancel)
 	err := r.connect(ctx)
@@ -78,7 +78,7 @@ func (s *Setup) Play(ctx context.Context, schedule Schedule, o Options) *Outcome
 			link.Arm(proxy.Fault{At: math.MaxInt})
 		}
 		r.touch()
-		r.playSteps(ctx, schedule.Steps)
+		r.playSteps(ctx, r.outcome.Schedule.Steps)
 	}
 	return r.conclude(cmp.Or(r.Err(), err, ctx.Err()))
 }
@@ -110,6 +110,9 @@ func (r *run) inject(ctx context.Context, step Step) {
 		r.await(ctx, r.wait(NoStall), func() bool { return link.Status().Triggered || r.complete() && quiet() })
 		if f.Kind == proxy.Swallow {
 			r.await(ctx, r.timing.Quiet, quiet)
+		}
+		if status := link.Status(); !status.Triggered {
+			f.At = status.Passed[direction(step.Link, f.Back)]
 		}
 		r.outcome.link = link
 		link.Break()

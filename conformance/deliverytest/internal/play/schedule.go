@@ -73,6 +73,17 @@ func (s Schedule) Validate(links []string) error {
 	return nil
 }
 
+// clone copies the faults, whose offsets a run corrects.
+func (s Schedule) clone() Schedule {
+	s.Steps = slices.Clone(s.Steps)
+	for i := range s.Steps {
+		for f := &s.Steps[i].Fault; *f != nil; f = &(*f).Then {
+			*f = new(**f)
+		}
+	}
+	return s
+}
+
 // Links returns those that s breaks, sorted.
 func (s Schedule) Links() (links []string) {
 	for _, step := range s.Steps {

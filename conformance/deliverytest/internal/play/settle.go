@@ -26,9 +26,9 @@ const (
 
 // An Outcome is what came of one schedule.
 type Outcome struct {
-	Schedule Schedule
-	Opened   bool  // both sides got ready
-	Err      error // why waiting decided nothing; what was recorded still counts
+	Schedule Schedule // with the offsets at which its faults happened
+	Opened   bool     // both sides got ready
+	Err      error    // why waiting decided nothing; what was recorded still counts
 	// Incomplete says that a fault could not be played, because the library did not reconnect in time.
 	Incomplete bool
 	Stall      Stall
@@ -105,7 +105,7 @@ func latest(a, b time.Time) time.Time {
 func (r *run) settle(ctx context.Context, last bool) bool {
 	var since time.Time
 	var nextProbe time.Duration
-	probes, controlled := 0, false
+	probes, controlled, retried := 0, false, false
 	r.await(ctx, math.MaxInt64, func() bool {
 		v := r.view()
 		if v.progress != since {
@@ -123,7 +123,15 @@ func (r *run) settle(ctx context.Context, last bool) bool {
 			}
 			// Heart-beats or a missing acknowledgement must not keep a run open.
 			quiet := time.Since(v.lastEvent) > r.options.Linger && time.Since(v.lastByte) > 3*moment
-			return !last || quiet && !v.unanswered || idle > max(r.timing.Reply, r.options.Linger)
+			done := !last || quiet && !v.unanswered || idle > max(r.timing.Reply, r.options.Linger)
+			if done && last && r.counts().Trailing > 0 && !retried {
+				// The last messages may stay away, but a channel that has stopped must not pass for that.
+				r.add(deliverymodel.Restored, "")
+				r.touch()
+				r.send(0)
+				retried, done = true, false
+			}
+			return done
 		case idle < r.wait(v.stall):
 			if v.stall != Missing && idle > nextProbe && probes < maxProbes {
 				r.send(0)

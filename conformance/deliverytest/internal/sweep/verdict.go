@@ -178,9 +178,19 @@ func (w *sweep) fail(a deliverymodel.Anomaly, bad []*play.Outcome, share string)
 		}
 		least = bad[i]
 	} else if w.t.Replaying() == nil {
-		least = w.shrink(a, least)
-		if outcomes := w.playAll(slices.Repeat([]play.Schedule{least.Schedule}, repeats), nil); w.Err() == nil {
-			again = fmt.Sprintf("; this schedule showed it again in %d of %d repeats", len(w.showing(outcomes, a)), repeats)
+		shown := func(o *play.Outcome) int {
+			return len(w.showing(w.playAll(slices.Repeat([]play.Schedule{o.Schedule}, repeats), nil), a))
+		}
+		shrunk := w.shrink(a, least)
+		n := shown(shrunk)
+		// Shrinking may have left a race, where the schedule that it began with was reliable.
+		if 2*n < repeats && shrunk != least {
+			if before := shown(least); before > n {
+				shrunk, n = least, before
+			}
+		}
+		if least = shrunk; w.Err() == nil {
+			again = fmt.Sprintf("; this schedule showed it again in %d of %d repeats", n, repeats)
 		}
 	}
 	texts, links := least.Shows[a], causes(least, a)
