@@ -152,7 +152,8 @@ func (p *Process) handle(line []byte) error {
 		Run, Event string
 		Text       json.RawMessage
 	}
-	isEvent := json.Unmarshal(line, &e) == nil && e.Event != "" && e.Run != ""
+	named := bytes.Contains(line, []byte(`"event"`))
+	isEvent := named && json.Unmarshal(line, &e) == nil && e.Event != "" && e.Run != ""
 	p.mu.Lock()
 	r := p.runs[e.Run]
 	if !isEvent && len(bytes.TrimSpace(line)) > 0 {
@@ -160,7 +161,7 @@ func (p *Process) handle(line []byte) error {
 	}
 	p.mu.Unlock()
 	// An event that is glued to a log would be missed, and its message be taken for lost.
-	if !isEvent && gluedEvent.Match(line) && !json.Valid(line) {
+	if !isEvent && named && gluedEvent.Match(line) && !json.Valid(line) {
 		return fmt.Errorf("the driver printed an event that is not alone on its line: %s", conformance.EscapeMax(line, shownLog))
 	}
 	if !isEvent || r == nil {
