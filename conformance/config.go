@@ -25,7 +25,8 @@ type Config struct {
 	Kind      string // evidence kind; empty: in-process for the reference, real otherwise
 	Program   string // version of this program, for the header
 	Baseline  *Baseline
-	// Listen is the HOST:PORT on which a client suite listens; empty: DefaultListen. With a port other than 0, cases run one at a time.
+	// Listen is the HOST:PORT on which a suite for clients or proxies listens; empty: DefaultListen. With a port other than 0, the
+	// cases of a client suite run one at a time.
 	Listen string
 	// Adapter, if not nil, is an in-process target that answers the requests of spec/adapter.md. Target then only supplies its name.
 	Adapter adapter.Adapter
@@ -79,14 +80,14 @@ func fits(suite *Suite, cfg *Config) error {
 	if cfg.Listen == "" {
 		return nil
 	}
-	if !suite.Clients {
+	if !suite.Clients && !suite.Proxies {
 		return fmt.Errorf("listen %s: %s plays the client and listens nowhere", cfg.Listen, suite.Name)
 	}
 	_, port, err := net.SplitHostPort(cfg.Listen)
 	if err != nil {
 		return fmt.Errorf("listen %s: %w", cfg.Listen, err)
 	}
-	if port != "0" {
+	if port != "0" && suite.Clients {
 		cfg.Parallel = 1
 	}
 	return nil

@@ -2,6 +2,7 @@ package conformance
 
 import (
 	"fmt"
+	"net"
 	"time"
 
 	"github.com/assay/assay/conformance/internal/transport"
@@ -23,6 +24,19 @@ func (t *T) Listen() *Listener {
 		t.Inconclusive("%v", err)
 	}
 	t.listeners = append(t.listeners, l)
+	return l
+}
+
+// ListenRun returns the listener that a proxy under test dials. It is for the probe, and is closed with the run.
+func (t *T) ListenRun() net.Listener {
+	if ref := t.env.reference; ref != nil && ref.Upstream != nil {
+		return ref.Upstream
+	}
+	l, err := net.Listen("tcp", t.env.cfg.Listen)
+	if err != nil {
+		t.Inconclusive("Assay cannot play the upstream; stop whatever listens there: %v", err)
+	}
+	t.CleanupRun(func() { _ = l.Close() })
 	return l
 }
 

@@ -171,7 +171,7 @@ func newRun(suite *Suite, cfg Config, laws *spec.Catalogue) (*run, error) {
 		return nil, fmt.Errorf("profile: %w", err)
 	}
 	if suite.Check != nil {
-		if err := suite.Check(cfg.Target, cfg.Profile); err != nil {
+		if err := suite.Check(cfg); err != nil {
 			return nil, err
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"net"
 	"reflect"
 	"slices"
 	"strings"
@@ -29,12 +30,14 @@ type Suite struct {
 	Schemes []string
 	// Section is a zero value of the suite's profile section; nil: it has none.
 	Section Section
-	// Check, if not nil, refuses a profile that does not fit the target, before anything runs.
-	Check func(Target, Profile) error
+	// Check, if not nil, refuses settings that do not fit the suite, before anything runs.
+	Check func(Config) error
 	// Reference starts the reference implementation in-process.
 	Reference func(ctx context.Context) (*Reference, error)
 	// Clients marks a client suite: it acts as the server, and the target is the command of a testee or adapter, or the reference.
 	Clients bool
+	// Proxies says that the target is dialled and itself dials Assay, at [T.ListenRun].
+	Proxies bool
 	// Probe detects the target's capabilities. If the target cannot be tested at all, it calls [T.Inconclusive], and no case runs.
 	Probe func(ctx context.Context, t *T) Capabilities
 	// Alive is the health check. It repeats a minimal exchange that the target has completed before, and reports a failure through t. If
@@ -143,6 +146,8 @@ type Reference struct {
 	Transports []string
 	// WebSocket is the reference's ws:// address, for cases that need that transport. If it is empty, they use Address.
 	WebSocket string
+	// Upstream is the listener that the reference of a suite for proxies dials.
+	Upstream net.Listener
 }
 
 // WithCases returns a copy of the suite with the given cases. It accepts the same profiles as s.

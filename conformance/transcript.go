@@ -109,3 +109,6 @@ func EscapeMax(p []byte, limit int) string {
 	}
 	return Escape(p[:limit]) + "… (" + strconv.Itoa(len(p)) + " octets)"
 }
+
+// Sent records bytes that the case has sent on a connection which is no [Conn].
+func (t *T) Sent(conn string, p []byte) { t.record.octets(conn, ">", p) }

@@ -2205,3 +2205,113 @@
   statement: "A client that falls behind gets every event, an event that tells it of the gap, or the end of its stream."
   source: "decision; background: EventBus document: Обязанности"
   check: "Stop reading, publish 16 MB, and read on."
+- id: EVENTBUS-PROXY-001
+  role: stream-proxy
+  level: MUST
+  basis: derived
+  versions: [seed, later]
+  since: seed
+  title: A relay passes on each event unchanged
+  statement: "A client parses from the relayed stream the events that it would parse from the upstream's, with the same data, type and last event id, once and in order. Framing may change, and the relay may add comments and events of its own types. It may end the stream of a client that falls behind, but leaves no silent gap."
+  source: "HTML standard: 9.2.6 Interpreting an event stream"
+  check: "Play upstream and client. Vary line ends, fields, sizes, compression and the boundaries of writes, and compare what a browser would parse."
+- id: EVENTBUS-PROXY-002
+  role: stream-proxy
+  level: SHOULD
+  basis: assay
+  versions: [seed, later]
+  since: seed
+  title: A relay passes on an event without waiting for more
+  statement: "An event reaches the client without the upstream having to send more or to end the stream."
+  source: "decision; background: HTML standard: 9.2.7 Authoring notes"
+  check: "Send nothing more until the client has the event. If it stays away, see what releases it."
+- id: EVENTBUS-PROXY-003
+  role: stream-proxy
+  level: SHOULD
+  basis: assay
+  versions: [seed, later]
+  since: seed
+  title: A relay passes on the response head at once
+  statement: "Status and headers reach the client before the first event has been sent."
+  source: "decision; background: HTML standard: 9.2.2 The EventSource interface"
+  check: "Send only the head, and wait for it at the client."
+- id: EVENTBUS-PROXY-004
+  role: stream-proxy
+  level: SHOULD
+  basis: assay
+  versions: [seed, later]
+  since: seed
+  title: A relay passes on comments and retry
+  statement: "Comments reach the client promptly, since they keep an idle connection open, and so does the reconnection time of a retry field."
+  source: "decision; background: HTML standard: 9.2.7 Authoring notes"
+  check: "Send a comment and wait for one at the client. Send a retry field and parse the relayed stream."
+- id: EVENTBUS-PROXY-005
+  role: stream-proxy
+  level: MUST
+  basis: derived
+  versions: [seed, later]
+  since: seed
+  title: A relay does not complete half an event
+  statement: "An event whose blank line the upstream never sent is not dispatched at the client."
+  source: "HTML standard: 9.2.6 Interpreting an event stream"
+  check: "Break or end the upstream's response inside a line and after a line."
+- id: EVENTBUS-PROXY-006
+  role: stream-proxy
+  level: SHOULD
+  basis: assay
+  versions: [seed, later]
+  since: seed
+  title: A relay passes on how the stream ended
+  statement: "The client's response ends when the upstream's does. If the upstream's broke, the client's breaks too, or an event says so."
+  source: "decision; background: RFC 9112: section 8"
+  check: "End the upstream's response in order, and break it, and read the client's to its end."
+- id: EVENTBUS-PROXY-007
+  role: stream-proxy
+  level: SHOULD
+  basis: assay
+  versions: [seed, later]
+  since: seed
+  title: A relay closes the upstream request when the client leaves
+  statement: "When the client closes its connection the upstream request is closed, whether or not events are flowing."
+  source: "decision"
+  check: "Close the client's connection, and wait for the upstream's to close."
+- id: EVENTBUS-PROXY-008
+  role: stream-proxy
+  level: SHOULD
+  basis: assay
+  versions: [seed, later]
+  since: seed
+  title: A relay passes on the status and Last-Event-ID
+  statement: "The upstream's status reaches the client, and the client's Last-Event-ID reaches the upstream. Status 204 is what stops a browser from reconnecting."
+  source: "decision; background: HTML standard: 9.2.3 Processing model"
+  check: "Answer with 204 and 429. Send the header, and look for it in the upstream request."
+- id: EVENTBUS-PROXY-009
+  role: stream-proxy
+  level: MUST
+  basis: derived
+  versions: [seed, later]
+  since: seed
+  title: A relay keeps concurrent streams apart
+  statement: "No client gets any part of the response to another client's request."
+  source: "RFC 9110: section 7.5"
+  check: "Play several streams at once, with their writes interleaved inside events."
+- id: EVENTBUS-PROXY-010
+  role: stream-proxy
+  level: SHOULD
+  basis: assay
+  versions: [seed, later]
+  since: seed
+  title: One stream holds up no other
+  statement: "A stream that is open, or whose client has stopped reading, does not keep the relay from serving another."
+  source: "decision"
+  check: "Open several streams. Stop reading one, fill it, and play another."
+- id: EVENTBUS-PROXY-011
+  role: stream-proxy
+  level: MUST
+  basis: assay
+  versions: [seed, later]
+  since: seed
+  title: A gateway passes on the text, tool calls and ending of an answer
+  statement: "What a client library assembles from a relayed OpenAI chat completion or Anthropic message has the upstream's text, tool names, tool arguments and reason for ending. An answer that broke off does not get a reason for ending."
+  source: "decision; background: the stream readers of the openai and anthropic SDKs"
+  check: "Play valid answers and one that breaks off, and assemble both sides as the SDKs do. Chunks may be merged, split or translated."

@@ -24,7 +24,7 @@ func dialects() []dialect {
 		},
 		{
 			name: "eventbus", prefix: "EVENTBUS",
-			roles:    []string{"bus", "sse-server", "sse-client", "reducer", "stream-server"},
+			roles:    []string{"bus", "sse-server", "sse-client", "reducer", "stream-server", "stream-proxy"},
 			versions: []string{"seed", "later"},
 			required: []string{"id", "role", "level", "versions", "since", "title", "statement", "source", "check"},
 			optional: []string{"basis", "kind", "notes", "withdrawn"},

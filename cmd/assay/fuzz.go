@@ -13,7 +13,7 @@ import (
 )
 
 type fuzzCommand struct {
-	Suite   string   `arg:"" enum:"stomp,sse-server,eventbus,substrate,databus,delivery" help:"One of: ${enum}."`
+	Suite   string   `arg:"" enum:"stomp,sse-server,sse-proxy,eventbus,substrate,databus,delivery" help:"One of: ${enum}."`
 	Target  string   `arg:"" optional:"" help:"As in assay test, or lab:NAME; default: the reference."`
 	Command []string `arg:"" optional:"" help:"Arguments of an adapter."`
 
@@ -26,6 +26,7 @@ type fuzzCommand struct {
 	Parallel *int          `help:"Generators at a time." placeholder:"N"`
 	Shard    string        `help:"Run every N-th round, from the I-th." placeholder:"I/N"`
 	Corpus   string        `help:"Keep findings and position in this folder, and resume from it." placeholder:"DIR"`
+	Listen   string        `help:"For sse-proxy: where to play the upstream." placeholder:"ADDR"`
 	Campaign campaign      `embed:""`
 	Access   access        `embed:"" group:"Access"`
 	Delivery deliveryFlags `embed:"" group:"Delivery"`
@@ -49,7 +50,7 @@ func (c *fuzzCommand) Run(ctx context.Context, s streams) error {
 	}
 	whole, _ := suites.Named(c.Suite)
 	suite := whole.Campaign()
-	t := &runFlags{Protocol: c.Suite, Target: c.Target, Command: c.Command, Profile: c.Profile, Version: c.Version, Only: c.Only, Skip: c.Skip, Parallel: c.Parallel, Access: c.Access, Delivery: c.Delivery}
+	t := &runFlags{Protocol: c.Suite, Target: c.Target, Command: c.Command, Profile: c.Profile, Version: c.Version, Only: c.Only, Skip: c.Skip, Parallel: c.Parallel, Listen: c.Listen, Access: c.Access, Delivery: c.Delivery}
 	if c.List {
 		return t.list(suite, conformance.Config{Selection: conformance.Selection{Only: c.Only, Skip: c.Skip, Version: c.Version}}, s.out)
 	}

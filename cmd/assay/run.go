@@ -31,7 +31,7 @@ type runFlags struct {
 	Out           string   `help:"Folder for result.jsonl, reports and replays; those of an earlier run there are replaced." placeholder:"DIR" default:"assay-report"`
 	Baseline      string   `help:"Known deviations; new, changed, fixed and expired ones are red." placeholder:"FILE"`
 	WriteBaseline bool     `help:"Write what deviates now into --baseline and exit 0; a run that ended early is refused with 2."`
-	Listen        string   `help:"For clients: where to play the server (default 127.0.0.1:0, free ports)." placeholder:"ADDR"`
+	Listen        string   `help:"For clients: where to play the server (default 127.0.0.1:0, free ports). For sse-proxy: where to play the upstream." placeholder:"ADDR"`
 	Shard         string   `help:"Run the I-th of N parts." placeholder:"I/N"`
 	Format        []string `help:"Formats to write into --out: terminal (result.txt), md (result.md), html (result.html), junit (junit.xml), sarif (result.sarif), badge (badge.json, badges/), json (summary.json, and on standard output); may be repeated or joined by commas (default terminal,md,html)." placeholder:"F"`
 
@@ -99,7 +99,7 @@ func (c *runFlags) config(suite *conformance.Suite) (conformance.Config, error) 
 // target reads what to judge: where that can be a command, its words count as one.
 func (c *runFlags) target(suite *conformance.Suite) (conformance.Target, error) {
 	switch {
-	case !suite.Clients && c.Listen != "":
+	case !suite.Clients && !suite.Proxies && c.Listen != "":
 		return conformance.Target{}, fmt.Errorf("--listen %s: %s judges servers, to which it connects", c.Listen, c.Protocol)
 	case suite.Clients && strings.Contains(c.Target, "://") && !strings.HasPrefix(c.Target, "exec:"):
 		return conformance.Target{}, fmt.Errorf("target %s is an address: %s judges clients, which have a command", c.Target, c.Protocol)

@@ -31,6 +31,7 @@ func (testCommand) Help() string {
   assay test substrate ws://127.0.0.1:7801/ --profile peer.yaml
   assay test substrate -- node adapter.mjs             judge the engine that adapter.mjs drives
   assay test sse-server http://127.0.0.1:8000/events   judge any server of Server-Sent Events
+  assay test sse-proxy http://127.0.0.1:8080/events --listen 127.0.0.1:9000
   assay test sse-client -- node adapter.mjs            judge the reader of event streams that adapter.mjs drives
   assay test delivery --expect exactly-once,ordered -- node driver.mjs
   assay test delivery tcp://127.0.0.1:1883 --expect at-least-once -- python3 driver.py

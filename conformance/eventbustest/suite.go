@@ -13,6 +13,7 @@ import (
 	"github.com/assay/assay/conformance/eventbustest/internal/client"
 	"github.com/assay/assay/conformance/eventbustest/internal/driver"
 	"github.com/assay/assay/conformance/eventbustest/internal/server"
+	"github.com/assay/assay/conformance/eventbustest/internal/sseproxy"
 	"github.com/assay/assay/conformance/eventbustest/internal/sseserver"
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 	"github.com/assay/assay/conformance/internal/suitedef"
@@ -75,6 +76,9 @@ func Server() *conformance.Suite { return server.Suite() }
 // SSEServer returns the suite for any Server-Sent Events server. It checks conformance to the HTML standard and HTTP and, if the
 // profile says how to publish, delivery and replay.
 func SSEServer() *conformance.Suite { return sseserver.Suite() }
+
+// SSEProxy returns the suite for proxies and gateways of event streams. It plays both their upstream and their client.
+func SSEProxy() *conformance.Suite { return sseproxy.Suite(nil) }
 
 // Client returns the suite for event stream clients. It acts as an HTTP server, both conforming and misbehaving, with control over
 // every byte, and reads the client's results through an adapter (spec/adapter.md). It checks the laws of the sse-client role: those of

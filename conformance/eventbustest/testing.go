@@ -2,6 +2,7 @@ package eventbustest
 
 import (
 	"net/http"
+	"net/url"
 	"testing"
 
 	"github.com/assay/assay/conformance"
@@ -11,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance/eventbustest/internal/bus"
 	"github.com/assay/assay/conformance/eventbustest/internal/client"
 	"github.com/assay/assay/conformance/eventbustest/internal/server"
+	"github.com/assay/assay/conformance/eventbustest/internal/sseproxy"
 	"github.com/assay/assay/conformance/eventbustest/internal/sseserver"
 	"github.com/assay/assay/conformance/internal/suitedef"
 	"github.com/assay/assay/conformance/suitetest"
@@ -54,6 +56,18 @@ func TestHandler(t *testing.T, h http.Handler, path string, o suitetest.Options)
 	}
 	t.Cleanup(stop)
 	suitetest.Run(t, sseserver.Suite(), o.Config(suitetest.Target(t, "http://"+address+path)))
+}
+
+// TestProxy tests the relay that build makes for an upstream, with [SSEProxy]. Streams are requested at path; one that ends in
+// /chat/completions or /messages marks an LLM gateway. Subtests pass and fail as in [TestBus].
+func TestProxy(t *testing.T, build func(upstream *url.URL) http.Handler, path string, o suitetest.Options) {
+	t.Helper()
+	proxy, err := sseproxy.Serve(build)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(proxy.Stop)
+	suitetest.Run(t, sseproxy.Suite(proxy.Upstream), o.Config(suitetest.Target(t, "http://"+proxy.Address+path)))
 }
 
 // inGo judges what answers the requests of spec/adapter.md in this process.

@@ -16,7 +16,7 @@ import (
 // All returns every suite in the order of their names, made afresh, so that a caller may change what it gets.
 func All() []*conformance.Suite {
 	return []*conformance.Suite{
-		databustest.Suite(), deliverytest.Suite(), eventbustest.Suite(), eventbustest.Client(), eventbustest.SSEServer(),
+		databustest.Suite(), deliverytest.Suite(), eventbustest.Suite(), eventbustest.Client(), eventbustest.SSEProxy(), eventbustest.SSEServer(),
 		stomptest.Server(), stomptest.Client(), substratetest.Suite(),
 	}
 }

@@ -80,11 +80,11 @@ func (s Section) Secrets() (values []string) {
 }
 
 // Check reports settings that do not fit the target.
-func Check(target conformance.Target, p conformance.Profile) error {
-	switch s := conformance.SectionOf[Section](p).Delivery; {
-	case target.Reference() && s.Broker != "":
+func Check(cfg conformance.Config) error {
+	switch s := conformance.SectionOf[Section](cfg.Profile).Delivery; {
+	case cfg.Target.Reference() && s.Broker != "":
 		return fmt.Errorf("a broker needs a driver: assay test delivery %s --expect at-least-once -- COMMAND…", s.Broker)
-	case !target.Reference() && len(s.Expect) == 0:
+	case !cfg.Target.Reference() && len(s.Expect) == 0:
 		return errors.New("say what the library promises, as in --expect exactly-once,ordered or --expect at-least-once")
 	}
 	return nil

@@ -192,6 +192,9 @@ func (w *T) Try(name string, r Request) (*Stream, error) {
 	return w.send(name, r, []Field{{"Connection", "close"}})
 }
 
+// Send is Try without Connection: close, which lets a server leave the end of its response unmarked.
+func (w *T) Send(name string, r Request) (*Stream, error) { return w.send(name, r, nil) }
+
 // oneLine keeps a target's session id from adding lines to a request.
 var oneLine = strings.NewReplacer("\r", " ", "\n", " ").Replace
 

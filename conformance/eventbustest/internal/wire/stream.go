@@ -26,6 +26,8 @@ type Stream struct {
 	Next   int      // the first that no expectation has gone past
 	closed bool     // by the case
 
+	// Tap, if not nil, gets the body of a response with status 200, decompressed, in place of Body, Blocks and Events.
+	Tap func([]byte)
 	// AnyType has a successful answer parsed as events whatever its media type.
 	AnyType    bool
 	compressed []byte
@@ -148,6 +150,10 @@ func (st *Stream) Pull(deadline time.Time) bool {
 	body := st.Resp.feed(chunk.Data)
 	if len(body) > 0 && st.Gzipped() {
 		body = st.inflate(body)
+	}
+	if st.Tap != nil && st.Resp.Status == http.StatusOK {
+		st.Tap(body)
+		return !chunk.At.After(deadline)
 	}
 	if !st.Streams() {
 		st.Body = append(st.Body, body[:min(len(body), maxAnswer-len(st.Body))]...)

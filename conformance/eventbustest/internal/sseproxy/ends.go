@@ -1,0 +1,165 @@
+package sseproxy
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/model/eventbusmodel"
+)
+
+func endCases() []conformance.Case {
+	return []conformance.Case{
+		newCase("end/in-order", "the response ends when the upstream's does", lawEnding, endsInOrder),
+		newCase("end/broken-upstream", "a stream that broke does not look complete", lawEnding, showsBreak),
+		newCase("end/broken-inside-a-line", "an upstream that breaks inside a line yields no half event", lawHalf, func(t *T) { halfEvent(t, 4, true) }),
+		newCase("end/broken-before-the-blank-line", "an upstream that breaks before the blank line yields no event", lawHalf, func(t *T) { halfEvent(t, 1, true) }, anyEvents),
+		newCase("end/ended-before-the-blank-line", "an upstream that ends before the blank line yields no event", lawHalf, func(t *T) { halfEvent(t, 1, false) }, anyEvents),
+		newCase("end/client-leaves", "the upstream request is closed when the client leaves", lawLeave, func(t *T) { clientLeaves(t, false) }),
+		newCase("end/client-leaves-while-idle", "the upstream request is closed when the client leaves an idle stream", lawLeave, func(t *T) { clientLeaves(t, true) }),
+	}
+}
+
+// flowing opens a stream and sends one event. A relay that buffers gets a moment for it, and is judged all the same.
+func (t *T) flowing() *exchange {
+	x := t.open("", ask{})
+	x.start()
+	x.say("first.")
+	x.await(t.Timing().Quiet, func() bool { return x.has("first.") })
+	return x
+}
+
+// retried reports whether the relay has asked the upstream again, which is a way to go on with a stream.
+func (x *exchange) retried() bool {
+	calls, _ := x.t.upstream.counts(x.expected)
+	return calls > 1
+}
+
+var staysOpen = misbehaves(conformance.SymptomStaysOpen, "", "Leaves the client's stream open after the upstream's has ended")
+
+func endsInOrder(t *T) {
+	x := t.flowing()
+	x.finish()
+	x.await(t.Timing().Reply, x.ended)
+	x.needIntact()
+	b := conformance.Break{Law: lawEnding, Reason: "the end of the stream is passed on", Expected: "a complete response", Seen: x.client.Resp.State()}
+	if b.Symptom = misbehaves(conformance.SymptomCloses, "", "Breaks the client's connection when the upstream's stream ends in order"); !x.ended() {
+		b.Symptom, b.Timed = staysOpen, true
+	}
+	t.Expect(x.client.Resp.End.Clean() || x.retried(), b)
+}
+
+var inventsEnding = loses(conformance.SymptomUnexpected, "ending", "Reports an answer as finished although the upstream broke off")
+
+func showsBreak(t *T) {
+	x := t.flowing()
+	x.abort(true)
+	x.await(t.Timing().Reply, x.ended)
+	events := eventbusmodel.ParseStream(x.received).Events
+	told := len(events) > t.greetings && !strings.Contains(events[len(events)-1].Data, "first.") && events[len(events)-1].Data != t.farewell
+	if x.down.llm() {
+		told = x.down.assemble(events).failed != ""
+	}
+	b := conformance.Break{Law: lawEnding, Reason: "a broken stream must not look complete", Expected: "a broken response, or an error event", Seen: x.client.Resp.State()}
+	b.Symptom = misbehaves(conformance.SymptomChanged, "ending", "Ends the response normally although the upstream's connection broke").After(inventsEnding)
+	if !x.ended() {
+		b.Symptom, b.Timed = misbehaves(conformance.SymptomStaysOpen, "break", "Leaves the client's stream open after the upstream's connection broke").After(staysOpen), true
+	}
+	t.Expect(told || x.client.Resp.Status >= 500 || x.ended() && !x.client.Resp.End.Clean() || !x.ended() && x.retried(), b)
+}
+
+// halfEvent leaves so many bytes of an event unsent.
+func halfEvent(t *T, unsent int, broken bool) {
+	const text = "unfinished event"
+	x := t.flowing()
+	whole := x.up.event(text)
+	if unsent > 1 {
+		unsent += len(whole) - strings.Index(whole, text) - len(text)
+	}
+	x.write(whole[:len(whole)-unsent])
+	if time.Sleep(5 * pause); broken {
+		x.abort(true)
+	} else {
+		x.end()
+	}
+	x.await(t.Timing().Reply, x.ended)
+	// An error event may quote what could not be parsed.
+	events := eventbusmodel.ParseStream(x.received).Events
+	partial, _, _ := strings.Cut(whole[strings.Index(whole, "data: ")+len("data: "):len(whole)-unsent], "\n")
+	i := slices.IndexFunc(events, func(e eventbusmodel.StreamEvent) bool { return strings.HasPrefix(e.Data, partial) })
+	b := conformance.Break{Law: lawHalf, Reason: "an event without its blank line must not be dispatched", Expected: "no further event"}
+	if i >= 0 {
+		b.Seen = fmt.Sprintf("an event with the data %q", events[i].Data)
+		b.Symptom = loses(conformance.SymptomTruncated, "unfinished event", "Delivers an event that the upstream never finished")
+		b.Symptom.Evidence = conformance.Escape([]byte("data: " + partial[:10]))
+		// A relay that takes every read or line for an event does the same in the middle of a stream.
+		if res, broken := t.try(samples[2].script(t.format), samples[2].with); broken {
+			b.Symptom = b.Symptom.After(res.Findings[0].Symptom)
+		}
+	}
+	t.Expect(i < 0, b)
+}
+
+func clientLeaves(t *T, idle bool) {
+	x := t.flowing()
+	x.client.Close()
+	keepsReading := misbehaves(conformance.SymptomStaysOpen, "upstream", "Keeps the upstream request open after the client has left")
+	b := conformance.Break{
+		Law: lawLeave, Reason: "the upstream request is closed when the client leaves", Expected: "closed", Timed: true,
+		Seen: fmt.Sprintf("still open after %v", t.Timing().Reply), Symptom: keepsReading,
+	}
+	if idle {
+		b.Symptom = misbehaves(conformance.SymptomStaysOpen, "idle upstream", "Does not notice that the client has left until the next event").After(keepsReading)
+	}
+	closed := false
+	for until := time.Now().Add(t.Timing().Reply); !closed && time.Now().Before(until); {
+		select {
+		case <-x.call.Context().Done():
+			closed = true
+		case <-time.After(t.Timing().Reply / 20):
+			if !idle {
+				x.say("more.")
+			}
+		}
+	}
+	if !x.has("first.") {
+		b.Symptom = b.Symptom.After(buffering) // a relay that never writes cannot notice
+	}
+	t.Expect(closed, b)
+}
+
+func forwardCases() []conformance.Case {
+	cases := []conformance.Case{
+		newCase("forward/last-event-id", "Last-Event-ID reaches the upstream", lawForward, func(t *T) {
+			const id = "event-4711"
+			x := t.open("", ask{header: map[string]string{"Last-Event-ID": id}})
+			seen := x.call.Header.Get("Last-Event-ID")
+			t.OnFailure(loses(conformance.SymptomMissing, "Last-Event-ID", "Does not pass Last-Event-ID on, so that a client which reconnects cannot resume"))
+			t.Check(seen == id || strings.Contains(x.call.URL.RawQuery, id), lawForward, "Last-Event-ID is passed on", id, cmp.Or(seen, "no such header"))
+		}, anyEvents),
+		newCase("forward/status-204", "status 204 reaches the client", lawForward, func(t *T) { forwardsStatus(t, http.StatusNoContent) }, anyEvents),
+		newCase("forward/status-429", "status 429 reaches the client", lawForward, func(t *T) { forwardsStatus(t, http.StatusTooManyRequests) }),
+	}
+	// A gateway may stop using an upstream for a while after 429, so that case is the very last.
+	cases[2].Alone = true
+	return cases
+}
+
+func forwardsStatus(t *T, status int) {
+	x := t.open("", ask{refusal: status})
+	t.Event(x.name, fmt.Sprint("answers with status ", status))
+	refuse(x.call.w, status)
+	x.end()
+	// A gateway may try again a few times.
+	if !x.await(5*t.Timing().Reply, func() bool { return x.client.Resp.Status != 0 }) && !x.ended() {
+		t.Inconclusive("no answer within %v", 5*t.Timing().Reply)
+	}
+	s := misbehaves(conformance.SymptomChanged, "status", "Does not pass on the upstream's status").For(fmt.Sprint("for ", status))
+	s.Evidence = "HTTP/1."
+	t.OnFailure(s)
+	t.Equal(lawForward, "the status is passed on", status, x.client.Resp.Status)
+}

@@ -1,0 +1,220 @@
+package sseproxy
+
+import (
+	"cmp"
+	"compress/gzip"
+	"crypto/rand"
+	"fmt"
+	"net"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
+	"github.com/assay/assay/conformance/eventbustest/internal/wire"
+	"github.com/assay/assay/model/eventbusmodel"
+)
+
+// An exchange is one stream through the relay, seen from both ends.
+type exchange struct {
+	t        *T
+	name     string
+	client   *wire.Stream
+	expected *expectation
+	call     *call
+	// The formats on the two sides differ if a gateway translates.
+	up, down     *format
+	gzip         *gzip.Writer
+	sent         []byte // the upstream's body
+	received     []byte // the client's
+	circumstance string // for the headline of a difference
+	over         bool   // the upstream's response
+}
+
+// open sends a request and waits until the relay has passed it on.
+func (t *T) open(name string, a ask) *exchange {
+	x, arrived := t.tryOpen(name, a, 2*t.Timing().Reply)
+	if !arrived {
+		t.Inconclusive("the request did not reach the upstream; the client has: %s", x.client.Answer())
+	}
+	return x
+}
+
+func (t *T) tryOpen(name string, a ask, within time.Duration) (x *exchange, arrived bool) {
+	token := tokenPrefix + strings.ToLower(rand.Text()[:12])
+	key := token
+	if t.tokenless {
+		// The relay passes on nothing of the request, so only its time tells whose it is.
+		t.opening.Lock()
+		defer t.opening.Unlock()
+		key = ""
+	}
+	x = &exchange{t: t, name: strings.TrimSpace("upstream " + name), up: t.format, down: t.format}
+	x.expected = t.upstream.expect(key, cmp.Or(a.refusal, http.StatusServiceUnavailable))
+	t.Cleanup(func() {
+		t.upstream.forget(key, x.expected)
+		x.abort(false)
+	})
+	var err error
+	if x.client, err = t.Send(strings.TrimSpace("client "+name), t.request(token, a)); err != nil {
+		t.Inconclusive("the proxy cannot be reached: %v", err)
+	}
+	x.client.Tap = func(body []byte) { x.received = append(x.received, body...) }
+	// A relay may answer before it asks, and even end that answer.
+	for until := time.Now().Add(within); x.call == nil && time.Now().Before(until) && t.Context().Err() == nil; {
+		select {
+		case x.call = <-x.expected.first:
+		case <-time.After(10 * time.Millisecond):
+			if x.client.Pull(time.Now()); x.ended() && time.Until(until) > t.Timing().Quiet {
+				until = time.Now().Add(t.Timing().Quiet)
+			}
+		}
+	}
+	if x.call == nil {
+		return x, false
+	}
+	t.Event(x.name, fmt.Sprintf("the proxy asks: %s %s %s", x.call.Method, x.call.URL.Path, x.call.Proto))
+	if f := formatAt(x.call.URL.Path); f != nil && t.format.llm() {
+		x.up = f
+	}
+	return x, true
+}
+
+// head sends the head of a stream. Fields are pairs of name and value.
+func (x *exchange) head(fields ...string) {
+	fields = append([]string{"Content-Type", "text/event-stream", "Cache-Control", "no-cache"}, fields...)
+	text := "HTTP/1.1 200 OK\r\n"
+	for pair := range slices.Chunk(fields, 2) {
+		x.call.w.Header().Set(pair[0], pair[1])
+		text += pair[0] + ": " + pair[1] + "\r\n"
+	}
+	if x.call.w.Header().Get("Content-Encoding") == "gzip" {
+		x.gzip = gzip.NewWriter(x.call.w)
+	}
+	x.t.Sent(x.name, []byte(text+"\r\n"))
+	x.flush(nil, x.t.Timing().Reply)
+}
+
+// start sends the head and what the format begins with.
+func (x *exchange) start(fields ...string) {
+	x.head(fields...)
+	x.write(x.up.opening)
+}
+
+// write sends text as one chunk. Whether the relay took it shows at the client.
+func (x *exchange) write(text string) {
+	if text != "" {
+		x.t.Sent(x.name, []byte(text))
+		x.sent = append(x.sent, text...)
+		x.flush([]byte(text), 2*x.t.Timing().Reply)
+	}
+}
+
+func (x *exchange) flush(p []byte, within time.Duration) bool {
+	control := http.NewResponseController(x.call.w)
+	_ = control.SetWriteDeadline(time.Now().Add(within))
+	var err error
+	if x.gzip != nil {
+		_, err = x.gzip.Write(p)
+		err = cmp.Or(err, x.gzip.Flush())
+	} else {
+		_, err = x.call.w.Write(p)
+	}
+	return cmp.Or(err, control.Flush()) == nil
+}
+
+// say sends one event with that text.
+func (x *exchange) say(text string) { x.write(x.up.event(text)) }
+
+// finish sends what the format ends with, and ends the response.
+func (x *exchange) finish() {
+	x.write(x.up.closing)
+	x.end()
+}
+
+func (x *exchange) end() {
+	if x.gzip != nil {
+		_ = x.gzip.Close()
+	}
+	x.t.Event(x.name, "the response ends")
+	x.over = true
+	close(x.call.done)
+}
+
+// abort breaks the upstream's connection. A response to HTTP/1.0 has no last chunk, so only a reset tells that it broke.
+func (x *exchange) abort(record bool) {
+	if x.call == nil || x.over {
+		return
+	}
+	if conn, _, err := http.NewResponseController(x.call.w).Hijack(); err == nil {
+		if tcp, ok := conn.(*net.TCPConn); ok && !x.call.ProtoAtLeast(1, 1) {
+			_ = tcp.SetLinger(0)
+		}
+		_ = conn.Close()
+	}
+	if record {
+		x.t.Event(x.name, "the connection breaks")
+	}
+	x.over = true
+	close(x.call.done)
+}
+
+func (x *exchange) ended() bool { return x.client.Resp.End != wire.BodyOpen }
+
+// await reads at the client until done, the end of the response, or the limit.
+func (x *exchange) await(limit time.Duration, done func() bool) bool {
+	for until := time.Now().Add(limit); !done(); {
+		if !x.client.Pull(until) {
+			return done()
+		}
+	}
+	return true
+}
+
+// drain reads the client's response to its end, for as long as something keeps coming. Some relays keep it open, which is not waited
+// out once all has arrived.
+func (x *exchange) drain() {
+	for !x.ended() && x.t.Context().Err() == nil {
+		before := len(x.received)
+		if x.await(x.t.Timing().Quiet, x.ended) || len(x.received) > before {
+			continue
+		}
+		if slices.Equal(x.got(), x.want()) || !x.await(x.t.Timing().Reply, func() bool { return len(x.received) > before }) {
+			return
+		}
+	}
+}
+
+// want returns what a client of the upstream itself would have.
+func (x *exchange) want() []eventdiff.Event {
+	return x.up.read(eventbusmodel.ParseStream(x.sent).Events)
+}
+
+// got returns what the client has, without what the relay says on its own account.
+func (x *exchange) got() []eventdiff.Event {
+	events := eventbusmodel.ParseStream(x.received).Events
+	if x.down.llm() {
+		return x.down.read(events)
+	}
+	sent := eventbusmodel.ParseStream(x.sent).Events
+	events = slices.DeleteFunc(events, func(e eventbusmodel.StreamEvent) bool {
+		return e.Type != "message" && !slices.ContainsFunc(sent, func(s eventbusmodel.StreamEvent) bool { return s.Type == e.Type || s.Data == e.Data })
+	})
+	events = events[min(len(events), x.t.greetings):]
+	if x.ended() && x.t.farewell != "" && len(events) > 0 && events[len(events)-1].Data == x.t.farewell {
+		events = events[:len(events)-1]
+	}
+	// A relay may number events that have no id.
+	for i := range events {
+		if !slices.ContainsFunc(sent, func(s eventbusmodel.StreamEvent) bool { return s.LastEventID != "" }) {
+			events[i].LastEventID = ""
+		}
+	}
+	return x.down.read(events)
+}
+
+// has reports whether the client has a whole event with that text in it.
+func (x *exchange) has(text string) bool {
+	return slices.ContainsFunc(x.got(), func(e eventdiff.Event) bool { return strings.Contains(e.Data, text) })
+}

@@ -1,0 +1,185 @@
+package sseproxy
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
+	"github.com/assay/assay/model/eventbusmodel"
+)
+
+func isolationCases() []conformance.Case {
+	apart := newCase("isolation/concurrent-streams", "concurrent streams do not mix", lawApart, concurrentStreams)
+	stalled := newCase("isolation/stalled-client", "a client that stops reading holds up no other and gets no silent gap", lawOthers, stalledClient)
+	apart.Laws, stalled.Alone = append(apart.Laws, lawOthers), true
+	return []conformance.Case{apart, stalled}
+}
+
+var (
+	streamMark = regexp.MustCompile(`stream[a-z]`)
+	mixes      = loses(conformance.SymptomUnexpected, "stream", "Mixes the data of concurrent streams")
+	onlyOne    = misbehaves(conformance.SymptomDelayed, "stream", "Serves only one stream at a time")
+)
+
+// interleave plays streams side by side, each write half an event. waiting is a request that was not passed on meanwhile.
+func (t *T) interleave(n int) (streams []*exchange, waiting *exchange) {
+	for i := range n {
+		x, arrived := t.tryOpen(string(rune('a'+i)), ask{}, t.Timing().Reply)
+		if !arrived {
+			waiting = x
+			break
+		}
+		x.start()
+		streams = append(streams, x)
+	}
+	for round := range 6 {
+		for half := range 2 {
+			for _, x := range streams {
+				text := x.up.event(fmt.Sprintf("%s %d %[1]s.", x.mark(), round))
+				// The first rounds have whole events, for a relay that cannot join halves.
+				cut := strings.LastIndex(text, x.mark())
+				if round < 3 {
+					cut = len(text)
+				}
+				x.write([]string{text[:cut], text[cut:]}[half])
+			}
+			time.Sleep(pause)
+		}
+	}
+	for _, x := range streams {
+		x.finish()
+	}
+	for _, x := range streams {
+		x.drain()
+	}
+	return streams, waiting
+}
+
+func (x *exchange) mark() string { return "stream" + x.name[len(x.name)-1:] }
+
+// foreign returns the mark of another stream that the client has got; empty if there is none.
+func (x *exchange) foreign() string {
+	for _, mark := range streamMark.FindAll(x.received, -1) {
+		if string(mark) != x.mark() {
+			return string(mark)
+		}
+	}
+	return ""
+}
+
+func concurrentStreams(t *T) {
+	streams, waiting := t.interleave(6)
+	for _, x := range streams {
+		t.Expect(x.foreign() == "", conformance.Break{
+			Law: lawApart, Reason: "a client gets only its own stream", Expected: "only " + x.mark(), Seen: x.mark() + "'s client got " + x.foreign(), Symptom: mixes,
+		})
+		if t.Found(lawApart) {
+			return
+		}
+	}
+	for _, x := range streams {
+		x.circumstance = "when several streams are open"
+		x.needIntact(split)
+	}
+	switch {
+	case waiting == nil:
+	case waiting.client.Resp.Status != 0 || len(streams) != 1:
+		t.Inconclusive("request %d did not reach the upstream, so the proxy may have a limit; the client has: %s", len(streams)+1, waiting.client.Answer())
+	default:
+		t.Broken(conformance.Break{
+			Law: lawOthers, Reason: "an open stream holds up no other", Expected: "the second request is passed on", Timed: true,
+			Seen: fmt.Sprintf("not within %v", t.Timing().Reply), Symptom: onlyOne,
+		})
+	}
+}
+
+// Enough to fill the socket buffers of both connections.
+const floodEvents, floodSize = 6000, 3000
+
+func stalledClient(t *T) {
+	x := t.flowing()
+	x.client.Conn.Hold()
+	var written atomic.Int64
+	var stop atomic.Bool
+	flooded := make(chan []byte)
+	go func() {
+		var sent []byte
+		for n := 0; n < floodEvents && !stop.Load(); n++ {
+			event := []byte(x.up.event(fmt.Sprintf("%d %s.", n, strings.Repeat("x", floodSize))))
+			if sent = append(sent, event...); !x.flush(event, t.Timing().Case) {
+				break
+			}
+			written.Add(1)
+		}
+		flooded <- sent
+	}()
+	endFlood := sync.OnceFunc(func() {
+		stop.Store(true)
+		x.client.Conn.Release()
+		for {
+			select {
+			case sent := <-flooded:
+				x.sent = append(x.sent, sent...)
+				return
+			default:
+				if !x.client.Pull(time.Now().Add(pause)) {
+					time.Sleep(pause)
+				}
+			}
+		}
+	})
+	defer endFlood()
+	for last, until := int64(-1), time.Now().Add(t.Timing().Reply); written.Load() != last && time.Now().Before(until); time.Sleep(t.Timing().Quiet / 2) {
+		last = written.Load()
+	}
+	t.Event(x.name, fmt.Sprintf("has sent %d events of %d bytes", written.Load(), floodSize))
+	other, arrived := t.tryOpen("other", ask{}, 2*t.Timing().Reply)
+	if arrived {
+		other.start()
+		other.say("hello.")
+		other.finish()
+		arrived = other.await(2*t.Timing().Reply, func() bool { return other.has("hello.") })
+	}
+	endFlood()
+	x.finish()
+	x.drain()
+	if !arrived && other.ended() {
+		t.Inconclusive("the second client has: %s", other.client.Answer())
+	}
+	t.Expect(arrived, conformance.Break{
+		Law: lawOthers, Reason: "a stalled client holds up no other", Expected: "the other stream is served", Timed: true,
+		Seen:    fmt.Sprintf("nothing within %v", 2*t.Timing().Reply),
+		Symptom: misbehaves(conformance.SymptomDelayed, "stall", "Holds up other streams while one client does not read").After(onlyOne),
+	})
+	// The relay may give up on the client, or tell it of the gap in an event of its own.
+	got, want := joined(x.got()), joined(x.want())
+	cutShort := strings.HasPrefix(want, got) && !x.client.Resp.End.Clean()
+	if x.circumstance = "when the client stops reading for a while"; !cutShort && !x.toldOfGap() {
+		x.needIntact(split, large)
+	}
+}
+
+func joined(events []eventdiff.Event) string {
+	var text strings.Builder
+	for _, e := range events {
+		text.WriteString(e.Data)
+	}
+	return text.String()
+}
+
+func (x *exchange) toldOfGap() bool {
+	events := eventbusmodel.ParseStream(x.received).Events
+	if x.down.llm() {
+		return x.down.assemble(events).failed != ""
+	}
+	events = events[min(len(events), x.t.greetings):]
+	return slices.ContainsFunc(events, func(e eventbusmodel.StreamEvent) bool {
+		return !strings.Contains(e.Data, "xx") && !strings.Contains(e.Data, "first.") && e.Data != x.t.farewell && e.Data != ""
+	})
+}

@@ -1,0 +1,118 @@
+package sseproxy
+
+import (
+	"cmp"
+	"fmt"
+	"net"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
+	"github.com/assay/assay/conformance/eventbustest/internal/wire"
+)
+
+// known is what the probe has found out.
+type known struct {
+	upstream  *upstream
+	format    *format
+	marking   marking
+	tokenless bool // no token gets through
+	opening   sync.Mutex
+	// The relay's own events of the default type: how many come first, and the data of one that comes last.
+	greetings int
+	farewell  string
+
+	oneAtATime bool
+	turn       sync.Mutex
+}
+
+func probe(base *conformance.T, listener net.Listener) conformance.Capabilities {
+	if listener == nil {
+		listener = base.ListenRun()
+	}
+	t := &T{wire.NewT(base), &known{upstream: serveUpstream(base, listener), format: plainText}}
+	if f := formatAt(t.request("", ask{}).Path); f != nil {
+		t.format = f
+	}
+	x := t.reach()
+	if !t.relays(x) && t.format == plainText {
+		if t.format = jsonText; !t.relays(t.open("", ask{})) {
+			t.format = plainText
+		}
+	}
+	if x.client.Resp.Status != http.StatusOK && t.format != jsonText {
+		t.Inconclusive("the upstream sent a stream of %s, and the client has: %s", t.format.name, x.client.Answer())
+	}
+	caps := conformance.Capabilities{State: t.known, Absent: map[string]string{}}
+	caps.Software, _ = x.client.Resp.Field("Server")
+	caps.Behaviour = []conformance.Note{{Key: "relays", Value: t.format.name}, {Key: "asks the upstream with", Value: x.call.Proto}}
+	if x.up != x.down {
+		caps.Behaviour[0].Value += ", from " + x.up.name
+	}
+	for option, f := range map[string]*format{anyEvents: plainText, "openai": openAI, "anthropic": anthropic} {
+		if t.format != f && t.format != plainText {
+			caps.Absent[option] = "this relay is tested with " + t.format.name
+		}
+	}
+	streams, waiting := t.interleave(3)
+	t.oneAtATime = waiting != nil || slices.ContainsFunc(streams, func(x *exchange) bool { return x.foreign() != "" || !slices.Equal(x.got(), x.want()) })
+	return caps
+}
+
+// reach finds a request that the relay passes on.
+func (t *T) reach() *exchange {
+	var first *exchange
+	for _, t.marking = range []marking{everywhere, notInBody, onlyInHeader} {
+		// The first request of a gateway may load much.
+		x, arrived := t.tryOpen("", ask{}, 4*t.Timing().Reply)
+		if _, tokenless := t.upstream.counts(x.expected); !arrived && tokenless > 0 && x.client.Resp.Status < 400 {
+			x.client.Close()
+			t.tokenless = true
+			x, arrived = t.tryOpen("", ask{}, t.Timing().Reply)
+		}
+		if arrived {
+			return x
+		}
+		if first, t.tokenless = cmp.Or(first, x), false; !x.ended() {
+			break
+		}
+	}
+	remedy := "does the proxy pass this path on to http://" + t.upstream.address + "?"
+	switch status := first.client.Resp.Status; {
+	case status == http.StatusUnauthorized || status == http.StatusForbidden:
+		remedy = "pass credentials with --header 'Authorization: Bearer ...'"
+	case t.format.llm() && status/100 == 4:
+		remedy = `name a model that the gateway sends there, with --data '{"model":"NAME"}'`
+	case status == http.StatusMethodNotAllowed:
+		remedy = "if it takes a POST, pass a body with --data"
+	}
+	t.Inconclusive("no request reached the upstream (the client has: %s); %s", first.client.Answer(), remedy)
+	return nil
+}
+
+// relays plays a short stream, learns which events the relay adds, and reports whether any text has arrived.
+func (t *T) relays(x *exchange) bool {
+	const text = "hello"
+	t.greetings, t.farewell = 0, ""
+	x.start()
+	for n := range 3 {
+		x.say(fmt.Sprint(text, n))
+		time.Sleep(pause)
+	}
+	x.finish()
+	x.drain()
+	got := x.got()
+	ours := func(e eventdiff.Event) bool { return strings.Contains(e.Data, text) || e.Data == "" }
+	if !x.has(text) {
+		return false
+	}
+	t.greetings = slices.IndexFunc(got, ours)
+	if last := got[len(got)-1]; !ours(last) {
+		t.farewell = last.Data
+	}
+	return true
+}

@@ -1,0 +1,150 @@
+package sseproxy
+
+import (
+	"crypto/rand"
+	"fmt"
+	"regexp"
+	"strings"
+
+	"github.com/assay/assay/conformance"
+)
+
+// A hold is something that a relay may keep back.
+type hold struct {
+	id, title, law string
+	what           string // for a headline
+	when           string
+	header         map[string]string // of the request
+	gzip           bool
+	sizes          []int // of events
+}
+
+var holds = []hold{
+	{id: "event", title: "each event arrives before the next is sent", law: lawPrompt, what: "events", sizes: []int{0, 0, 0}},
+	{id: "large-event", title: "a large event arrives before the next is sent", law: lawPrompt, what: "the end of a large event", sizes: []int{5000, 20_000, 60_000}},
+	{
+		id: "client-accepts-gzip", title: "events arrive one by one if the client accepts gzip", law: lawPrompt, what: "events", when: " when the client accepts gzip",
+		header: acceptsGzip, sizes: []int{0, 2000, 0},
+	},
+	{
+		id: "gzip-upstream", title: "the events of a gzip upstream arrive one by one", law: lawPrompt, what: "events", when: " when the upstream uses gzip",
+		header: acceptsGzip, gzip: true, sizes: []int{0, 0, 0},
+	},
+	{id: "head", title: "the response head arrives before any event", law: lawHead, what: "the response head"},
+	{id: "comment", title: "a comment arrives by itself", law: lawComments, what: "comments, which are keep-alives,"},
+}
+
+var (
+	buffering     = conformance.Symptom{Cause: "response buffering"}
+	compressing   = conformance.Symptom{Cause: "buffering in gzip"}
+	dropsComments = misbehaves(conformance.SymptomMissing, "comment", "Drops comments, which keep an idle stream open")
+	commentLine   = regexp.MustCompile(`(^|[\r\n]):`)
+)
+
+func promptCases() (cases []conformance.Case) {
+	for _, h := range holds {
+		cases = append(cases, newCase("prompt/"+h.id, h.title, h.law, func(t *T) { t.checkHold(h) }))
+	}
+	return cases
+}
+
+// held sends one thing at a time, and returns the test for the first that does not arrive; nil if all do.
+func (t *T) held(h hold, name string, fields ...string) (x *exchange, arrived func() bool) {
+	x = t.open(name, ask{header: h.header})
+	if x.circumstance = strings.TrimSpace(h.when); h.gzip {
+		x.needGzip()
+		fields = append(fields, "Content-Encoding", "gzip")
+	}
+	x.head(fields...)
+	missing := func(test func() bool) bool {
+		arrived = test
+		return !x.await(t.Timing().Reply, test)
+	}
+	if h.law == lawHead && missing(func() bool { return x.client.Resp.Status != 0 }) {
+		return x, arrived
+	}
+	x.write(x.up.opening)
+	if h.law == lawComments {
+		// Some relays send nothing before the first event, which another case reports.
+		x.say("first.")
+		x.await(t.Timing().Quiet, func() bool { return x.has("first.") })
+		from := len(x.received)
+		if x.write(": keep-alive\n\n"); missing(func() bool { return commentLine.Match(x.received[from:]) }) {
+			return x, arrived
+		}
+	}
+	for n, size := range h.sizes {
+		end := fmt.Sprint("end", n, ".")
+		if x.say(strings.Repeat("x", size) + end); missing(func() bool { return x.has(end) }) {
+			return x, arrived
+		}
+	}
+	return x, nil
+}
+
+// release finds out what makes the relay let go; empty if nothing does.
+func (x *exchange) release(arrived func() bool) string {
+	if len(x.sent) == 0 {
+		x.write(x.up.opening)
+	}
+	if x.say("next."); x.await(x.t.Timing().Quiet, arrived) {
+		return "until the next event is sent"
+	}
+	for range 128 {
+		// Random text fills the buffer of a compressor too.
+		var text strings.Builder
+		for text.Len() < 2000 {
+			text.WriteString(rand.Text())
+		}
+		x.say(text.String())
+	}
+	if x.await(2*x.t.Timing().Quiet, arrived) {
+		return "until a buffer is full"
+	}
+	x.finish()
+	if x.drain(); arrived() {
+		return "until the upstream ends the stream"
+	}
+	return ""
+}
+
+func (t *T) checkHold(h hold) {
+	x, arrived := t.held(h, "")
+	if t.Step(); arrived == nil {
+		return
+	}
+	until := x.release(arrived)
+	b := conformance.Break{Law: h.law, Reason: h.title, Expected: "it arrives with nothing behind it", Timed: true}
+	if until == "" {
+		x.needIntact(split, large, "comments", "a gzip upstream")
+		if h.law != lawComments {
+			t.Inconclusive("the client has: %s", x.client.Answer())
+		}
+		b.Seen, b.Symptom, b.Timed = "no comment arrived by the end of the stream", dropsComments, false
+		t.Stopped(b)
+	}
+	cure := "X-Accel-Buffering: no does not help"
+	cured := t.T.T.Try(asCase(func(t *T) {
+		_, arrived := t.held(h, "", "X-Accel-Buffering", "no")
+		t.Check(arrived == nil, h.law, h.title, "", "")
+	})).Verdict == conformance.Pass
+	if cured {
+		cure = "X-Accel-Buffering: no cures it"
+	}
+	b.Seen = fmt.Sprintf("nothing within %v; it was held %s. From the upstream, %s", t.Timing().Reply, until, cure)
+	b.Symptom = misbehaves(conformance.SymptomDelayed, h.id, fmt.Sprintf("Holds %s back %s%s (%s)", h.what, until, h.when, cure))
+	switch s := &b.Symptom; {
+	case h.id == "event":
+		s.Cause, s.Always = buffering.Cause, true
+	case cured && h.id == "large-event":
+		s.Cause = buffering.Cause
+	case h.id == "client-accepts-gzip":
+		*s = s.After(buffering)
+		s.Cause = compressing.Cause
+	case h.gzip:
+		*s = s.After(buffering, compressing)
+	default:
+		*s = s.After(buffering)
+	}
+	t.Broken(b)
+}

@@ -1,0 +1,120 @@
+package sseproxy
+
+import (
+	"bytes"
+	"context"
+	"io"
+	"net/http"
+	"net/url"
+	"regexp"
+	"strings"
+	"sync"
+	"time"
+)
+
+// A relay is written as people write them: it reads the upstream, and writes what pass makes of each read. Its zero value is sound.
+type relay struct {
+	pass func() func(read string, last bool) string // makes the state of one stream
+	// Deviations:
+	noHeaders, noStatus, noFlush, noCancel, noAbort, lossy bool
+	lock                                                   *sync.Mutex
+}
+
+var upstreamClient = &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
+
+func (y relay) build(upstream *url.URL) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if y.lock != nil {
+			y.lock.Lock()
+			defer y.lock.Unlock()
+		}
+		ctx := r.Context()
+		if y.noCancel {
+			ctx = context.WithoutCancel(ctx)
+		}
+		body, _ := io.ReadAll(r.Body)
+		request, _ := http.NewRequestWithContext(ctx, r.Method, upstream.String()+r.URL.Path, bytes.NewReader(body))
+		if !y.noHeaders {
+			request.Header = r.Header.Clone()
+			request.Header.Del("Accept-Encoding")
+		}
+		resp, err := upstreamClient.Do(request)
+		if err != nil {
+			http.Error(w, err.Error(), http.StatusBadGateway)
+			return
+		}
+		defer resp.Body.Close()
+		if w.Header().Set("Content-Type", resp.Header.Get("Content-Type")); !y.noStatus {
+			w.WriteHeader(resp.StatusCode)
+		}
+		write := func(text string) {
+			if _, _ = io.WriteString(w, text); !y.noFlush {
+				w.(http.Flusher).Flush()
+			}
+		}
+		write("")
+		if y.lossy {
+			queue, done, direct := make(chan string, 400), make(chan struct{}), write
+			go func() {
+				for text := range queue {
+					direct(text)
+				}
+				close(done)
+			}()
+			defer func() { close(queue); <-done }()
+			write = func(text string) {
+				select {
+				case queue <- text:
+				case <-time.After(100 * time.Microsecond):
+				}
+			}
+		}
+		pass := func(read string, _ bool) string { return read }
+		if y.pass != nil {
+			pass = y.pass()
+		}
+		for buf := make([]byte, 4096); err == nil; {
+			var n int
+			n, err = resp.Body.Read(buf)
+			write(pass(string(buf[:n]), err != nil))
+		}
+		if err != io.EOF && !y.noAbort {
+			panic(http.ErrAbortHandler)
+		}
+	})
+}
+
+func eachRead(f func(string) string) func() func(string, bool) string {
+	return func() func(string, bool) string { return func(read string, _ bool) string { return f(read) } }
+}
+
+// eachBlock hands f the complete blocks, with LF for every line end. With flush it also gets what is left at the end.
+func eachBlock(flush bool, f func(block string) string) func() func(string, bool) string {
+	return func() func(string, bool) string {
+		var rest string
+		var afterCR bool
+		return func(read string, last bool) (out string) {
+			if read != "" {
+				endsWithCR := strings.HasSuffix(read, "\r")
+				if afterCR {
+					read = strings.TrimPrefix(read, "\n")
+				}
+				rest, afterCR = rest+strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(read), endsWithCR
+			}
+			if flush && last && rest != "" {
+				rest = strings.TrimSuffix(rest, "\n") + "\n\n"
+			}
+			for strings.Contains(rest, "\n\n") {
+				var block string
+				block, rest, _ = strings.Cut(rest, "\n\n")
+				out += f(strings.TrimPrefix(block, "\ufeff") + "\n\n")
+			}
+			return out
+		}
+	}
+}
+
+func replacing(pattern, with string) func() func(string, bool) string {
+	re := regexp.MustCompile(pattern)
+	return eachBlock(false, func(block string) string { return re.ReplaceAllString(block, with) })
+}

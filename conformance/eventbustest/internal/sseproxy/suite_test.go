@@ -1,0 +1,150 @@
+package sseproxy
+
+import (
+	"io"
+	"net/http"
+	"net/url"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/spec"
+	"github.com/assay/assay/spec/testtier"
+)
+
+const chat, messages = "/v1/chat/completions", "/v1/messages"
+
+func judge(t *testing.T, y relay, path string, change func(*conformance.Suite, *conformance.Config) *conformance.Suite) (res *conformance.Result, headlines []string) {
+	t.Helper()
+	proxy, err := Serve(y.build)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer proxy.Stop()
+	cfg := conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address+path)}
+	cfg.Profile.Deadlines = conformance.ProfileDeadlines{Reply: conformance.Duration(time.Second), Quiet: conformance.Duration(150 * time.Millisecond), Close: conformance.Duration(10 * time.Millisecond)}
+	if !y.lossy && !testtier.Full() {
+		cfg.Selection.Skip = []string{"**/stalled-client"}
+	}
+	suite := Suite(proxy.Upstream)
+	if change != nil {
+		suite = change(suite, &cfg)
+	}
+	res, err = conformance.Run(t.Context(), suite, cfg)
+	laws, lawsErr := spec.Load()
+	if err != nil || lawsErr != nil {
+		t.Fatal(err, lawsErr)
+	}
+	m := report.Join(laws, res)
+	for _, d := range m.Defects(m.Targets[0]) {
+		headlines = append(headlines, string(d.Verdict)+" "+d.Headline)
+	}
+	return res, headlines
+}
+
+func TestEachFaultIsOneDefect(t *testing.T) {
+	greeting := func() func(string, bool) string {
+		pass, start := eachBlock(false, func(block string) string { return "event: ping\ndata: {}\n\n" + block })(), "retry: 9\ndata: connected\n\n"
+		return func(read string, last bool) (out string) {
+			out, start = start+pass(read, last), ""
+			return out
+		}
+	}
+	shared := eachBlock(false, func(block string) string { return block })()
+	var sharing sync.Mutex
+	rows := map[string]struct {
+		relay
+		path, want string
+	}{
+		"sound":                   {relay{}, "/", ""},
+		"sound on an LLM path":    {relay{}, messages, ""},
+		"writes CR LF":            {relay{pass: replacing("\n", "\r\n")}, "/", ""},
+		"adds events of its own":  {relay{pass: greeting}, "/", ""},
+		"escapes JSON anew":       {relay{pass: replacing("é", `\u00e9`)}, chat, ""},
+		"passes on no header":     {relay{noHeaders: true}, "/", "lax Does not pass Last-Event-ID on, so that a client which reconnects cannot resume"},
+		"answers 200 to all":      {relay{noStatus: true}, "/", "lax Does not pass on the upstream's status for 204 or 429"},
+		"buffers":                 {relay{noFlush: true}, "/", "lax Holds events back until a buffer is full (X-Accel-Buffering: no does not help)"},
+		"does not cancel":         {relay{noCancel: true}, "/", "lax Keeps the upstream request open after the client has left"},
+		"hides a break":           {relay{noAbort: true}, "/", "lax Ends the response normally although the upstream's connection broke"},
+		"one at a time":           {relay{lock: new(sync.Mutex)}, "/", "lax Serves only one stream at a time"},
+		"drops comments":          {relay{pass: replacing(`(?m)^:.*\n`, "")}, "/", "lax Drops comments, which keep an idle stream open"},
+		"decodes each read":       {relay{pass: eachRead(func(s string) string { return string([]rune(s)) })}, "/", "fail Destroys a multi-byte character that is split between reads"},
+		"decodes each LLM read":   {relay{pass: eachRead(func(s string) string { return string([]rune(s)) })}, chat, "fail Destroys a multi-byte character that is split between reads"},
+		"flushes the rest":        {relay{pass: eachBlock(true, func(block string) string { return block })}, "/", "fail Delivers an event that the upstream never finished"},
+		"drops ids":               {relay{pass: replacing(`(?m)^id:.*\n`, "")}, "/", "fail Drops the id"},
+		"splits at U+2028":        {relay{pass: replacing("\u2028", "\ndata: ")}, "/", "fail Takes characters other than CR and LF for line ends in the data"},
+		"drops under pressure":    {relay{lossy: true, noAbort: true, pass: replacing("^$", "")}, "/", "fail Loses events when the client stops reading for a while"},
+		"merges tool calls":       {relay{pass: replacing(`"index":1`, `"index":0`)}, chat, "fail Merges or drops parallel tool calls"},
+		"changes the stop reason": {relay{pass: replacing("max_tokens", "end_turn")}, messages, "fail Changes the reason for which an answer ended"},
+		"shares its buffer": {relay{pass: eachRead(func(s string) string {
+			sharing.Lock()
+			defer sharing.Unlock()
+			if !strings.Contains(s, "stream") {
+				return s
+			}
+			return shared(s, false)
+		})}, "/", "fail Mixes the data of concurrent streams"},
+	}
+	var wg sync.WaitGroup
+	slots := make(chan struct{}, 8) // they mostly wait
+	for name, row := range rows {
+		wg.Go(func() {
+			slots <- struct{}{}
+			defer func() { <-slots }()
+			t.Run(name, func(t *testing.T) {
+				res, headlines := judge(t, row.relay, row.path, func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
+					if row.lossy {
+						cfg.Selection.Only = []string{"**/stalled-client"}
+					}
+					return s
+				})
+				if strings.Join(headlines, "\n") != row.want || row.want == "" && res.Footer.Exit != conformance.ExitHeld {
+					t.Errorf("%v: defects %q, want %q", res.Footer.Counts, headlines, row.want)
+					for _, c := range res.Cases {
+						if c.Verdict.Deviation() {
+							c.Transcript = nil
+							t.Log(c.ID, suitetest.Told(c))
+						}
+					}
+				}
+			})
+		})
+	}
+	wg.Wait()
+}
+
+func TestFuzzingNamesTheCause(t *testing.T) {
+	for want, y := range map[string]relay{
+		"": {pass: replacing("\n", "\r")},
+		"fail Destroys a multi-byte character that is split between reads": {pass: eachRead(func(s string) string { return string([]rune(s)) })},
+	} {
+		_, headlines := judge(t, y, "/", func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
+			cfg.Selection, cfg.For = conformance.Selection{}, 1
+			return s.Campaign()
+		})
+		if strings.Join(headlines, "\n") != want {
+			t.Errorf("defects %q, want %q", headlines, want)
+		}
+	}
+}
+
+func TestRelayThatNeverAsksPassesNothing(t *testing.T) {
+	proxy, err := Serve(func(*url.URL) http.Handler {
+		return http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			w.Header().Set("Content-Type", "text/event-stream")
+			_, _ = io.WriteString(w, "data: canned\n\n")
+		})
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer proxy.Stop()
+	res, err := conformance.Run(t.Context(), Suite(proxy.Upstream), conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address)})
+	if err != nil || res.Footer.Counts[conformance.Pass] > 0 || !strings.Contains(res.Footer.Stopped, "no request reached the upstream") {
+		t.Errorf("%v, %+v", err, res.Footer)
+	}
+}
