@@ -9,12 +9,13 @@ import (
 
 	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/conformance/adapters"
+	"github.com/assay/assay/conformance/drivers"
 	"github.com/assay/assay/conformance/testees"
 	"github.com/assay/assay/corpus"
 )
 
 type extractCommand struct {
-	Dir   string `arg:"" help:"Folder in which to create testees/ and adapters/."`
+	Dir   string `arg:"" help:"Folder in which to create testees/, adapters/ and drivers/."`
 	Seeds string `help:"Write the fuzzing seeds of stomp or sse instead, one file each." placeholder:"PROTOCOL"`
 }
 
@@ -23,8 +24,9 @@ func (extractCommand) Help() string {
 	return `Example:
   assay extract kit
   assay test stomp-client -- python3 kit/testees/stomp.py/testee.py
+  assay test delivery tcp://127.0.0.1:1883 --expect exactly-once,ordered -- node kit/drivers/mqtt.mjs
 
-Install the library under test yourself. Testees and adapters in Go are commands of this module: use go install.`
+Install the library under test yourself; the first lines of a driver say how. Testees and adapters in Go are commands of this module: use go install.`
 }
 
 // Run executes the command.
@@ -35,7 +37,11 @@ func (c *extractCommand) Run(s streams) error {
 	folders := []struct {
 		path    string
 		scripts fs.FS
-	}{{filepath.Join(c.Dir, "testees"), testees.Scripts}, {filepath.Join(c.Dir, "adapters"), adapters.Scripts}}
+	}{
+		{filepath.Join(c.Dir, "testees"), testees.Scripts},
+		{filepath.Join(c.Dir, "adapters"), adapters.Scripts},
+		{filepath.Join(c.Dir, "drivers"), drivers.Sources},
+	}
 	for _, f := range folders {
 		if _, err := os.Lstat(f.path); err == nil {
 			return exit.Usage(fmt.Errorf("%s exists and may hold your changes: remove it or name another folder", f.path))

@@ -32,7 +32,7 @@ type cli struct {
 	Explore exploreCommand `cmd:"" help:"Explore a model exhaustively and check its invariants."`
 	Serve   serveCommand   `cmd:"" help:"Run a reference as a server."`
 	Init    initCommand    `cmd:"" help:"Probe a broker and write a commented profile for it."`
-	Extract extractCommand `cmd:"" help:"Write the built-in testees and adapters into a folder."`
+	Extract extractCommand `cmd:"" help:"Write the built-in testees, adapters and drivers into a folder."`
 	Lab     labCommand     `cmd:"" help:"Third-party software on loopback."`
 }
 
