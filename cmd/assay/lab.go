@@ -27,6 +27,7 @@ func (labCommand) Help() string {
   assay lab test --out lab-report
   assay lab test rabbitmq activemq-classic:tls --out lab-report
   assay lab test stomp.py stompjs
+  assay lab test mqttjs-mosquitto
   assay lab platform
 
 Exit status of lab test: 0 all is as the baselines say; 1 a law is broken that they do not list; 2 inconclusive; 3 a baseline is stale or
@@ -54,6 +55,8 @@ func (labList) Run(ctx context.Context, s streams) error {
 		kind := "client"
 		if ch.Client == nil {
 			kind = strings.Join(ch.Broker.Transports, " ")
+		} else if ch.Suite == "delivery" {
+			kind = "driver"
 		}
 		fmt.Fprintf(w, "%s\t%s\t%s\t%s\n", ch.Name, ch.Title, kind, version)
 	}
@@ -96,9 +99,7 @@ func (c *labTest) Run(ctx context.Context, s streams) error {
 			cfg.Parallel, cfg.Seed, cfg.Program, cfg.Progress = c.Parallel, c.Seed, program(), bar.show
 			cfg.Selection = conformance.Selection{Only: c.Only, Skip: c.Skip}
 			cfg.Calibrate = conformance.Calibrator{Suite: suite, Dir: conformance.CacheDir()}.Calibrate
-			if endpoint != "" {
-				cfg.Setup = setup{Lab: endpoint}.encode()
-			}
+			cfg.Setup = setup{Lab: endpoint}.encode()
 			if err := validate(s, suite, cfg); err != nil {
 				return nil, err
 			}

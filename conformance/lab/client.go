@@ -15,10 +15,11 @@ import (
 	"github.com/google/renameio/v2/maybe"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/deliverytest"
 	"github.com/assay/assay/conformance/testees"
 )
 
-// Client is a library that the lab has a testee or an adapter for: a program that drives it as a suite says.
+// Client is a library that the lab has a testee, an adapter or a driver for: a program that drives it as a suite says.
 type Client struct {
 	Software
 
@@ -27,7 +28,11 @@ type Client struct {
 	folder  string
 	args    string // of the script, behind the interpreter's flags, as a shell reads them
 	flags   string // of the interpreter
+	env     string // NAME=VALUE for the interpreter, as a shell reads it
 	binary  string // compiled testee or adapter in the lab's folder
+
+	delivery deliverytest.Settings // of a driver, without the broker's address
+	broker   *Broker               // that a driver dials; nil if one of its sides listens
 }
 
 // Clients returns every client library that the lab knows, installed or not, in a stable order.
@@ -53,7 +58,7 @@ func Clients() []Client {
 	for i := range clients {
 		clients[i].complete("stomp-client")
 	}
-	return append(clients, eventClients()...)
+	return slices.Concat(clients, eventClients(), deliveryClients())
 }
 
 // FindClient returns the client library of that name, or an error that lists the names there are.
@@ -76,14 +81,17 @@ func (c Client) Target(ctx context.Context) (conformance.Target, error) {
 	if err := writeAll(c.scripts, filepath.Join(c.home, c.folder)); err != nil {
 		return conformance.Target{}, fmt.Errorf("script of %s: %w", c.Name, err)
 	}
-	words := []string{"exec:" + inShell(f.program, c.home), inHome(c.folder + "/" + c.script)}
+	words := []string{inShell(f.program, c.home), inHome(c.folder + "/" + c.script)}
 	if c.flags != "" {
 		words = slices.Insert(words, 1, c.flags)
 	}
 	if c.args != "" {
 		words = append(words, c.args)
 	}
-	return conformance.ParseTarget(strings.Join(words, " "))
+	if c.env != "" {
+		words = slices.Insert(words, 0, "env", c.env)
+	}
+	return conformance.ParseTarget("exec:" + strings.Join(words, " "))
 }
 
 // writeAll writes scripts and what they import into a folder, each whole at once: another process may be about to run them.
@@ -154,6 +162,15 @@ func npmPackage(folder, name string) (found, error) {
 	return found{version: pkg.Version, root: root}, nil
 }
 
+// pip finds a distribution in a folder that pip installed into.
+func pip(folder, distribution string) finder {
+	return func(_ context.Context, home string) (found, error) {
+		root := filepath.Join(home, folder)
+		_, version, err := newest(filepath.Join(root, distribution+"-*.dist-info"))
+		return found{version: version, root: root, program: filepath.Join(home, "venv", "bin", "python")}, err
+	}
+}
+
 // compiled finds a program in the lab's bin folder, which has the version of one of its modules.
 func compiled(binary, module string) finder {
 	return func(_ context.Context, home string) (found, error) {
@@ -163,7 +180,7 @@ func compiled(binary, module string) finder {
 			return found{}, missingError(path)
 		}
 		if info.Main.Path == module {
-			return found{version: strings.Trim(info.Main.Version, "()"), program: path}, nil
+			return found{version: strings.TrimPrefix(strings.Trim(info.Main.Version, "()"), "v"), program: path}, nil
 		}
 		for _, d := range info.Deps {
 			if d.Path == module {

@@ -42,7 +42,7 @@ func TestClientTargetIsACommandThatRuns(t *testing.T) {
 // An adapter keeps the rules of spec/adapter.md that hold for all.
 func TestClientAdaptersKeepTheFrame(t *testing.T) {
 	for _, c := range Clients() {
-		if c.Suite == "stomp-client" {
+		if c.Suite == "stomp-client" || c.Suite == "delivery" {
 			continue
 		}
 		t.Run(c.Name, func(t *testing.T) {

@@ -6,7 +6,8 @@
 // names its endpoints and the profile with which to judge it. Every one that was started must
 // be ended with [Running.Stop]. The script install.sh in this folder installs all of them.
 //
-// A broker is ready when each of its endpoints has answered CONNECT with CONNECTED, or a request over HTTP; no log line
+// A broker is ready when each of its endpoints has answered CONNECT with CONNECTED, or a request over HTTP. One that [Client.Start]
+// starts for a driver of the delivery suite is ready when it accepts a connection. No log line
 // and no pause is ever taken for readiness. Ports are chosen at start, outside of the range from
 // which the system takes those of outgoing connections, and are held by the lab until Stop, so that several
 // labs run side by side. Nothing is ever bound to, or sent to, an address that is not loopback.

@@ -18,7 +18,8 @@ clients="assay-client go-stomp-client stomp.py stompjs stompit net-stomp ruby-st
 buses="qwen-bus-0.24.4 qwen-bus-0.21.2"
 sse_clients="go-sse r3labs-sse launchdarkly-eventsource eventsource node-eventsource qwen-sdk chromium-eventsource"
 sse_servers="sse-starlette starlette-0.45.3 starlette-0.46.0 mcp-sdk mcp-sdk-1.18.0 fastify-sse-4.1.0 fastify-sse-4.2.2 go-sse-server spring-sse"
-all="$brokers $daemons $sse_servers $clients $buses $sse_clients"
+delivery="mqttjs-mosquitto paho-mosquitto mqttjs-aedes-1.2.0 mqttjs-aedes-0.51.3 nats-py nats-py-no-id socketio-retries socketio-recovery eventsource-replay rx-stomp"
+all="$brokers $daemons $sse_servers $clients $buses $sse_clients $delivery"
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 lab=${ASSAY_LAB_DIR:-$HOME/.cache/assay/lab}
 limit=${ASSAY_LAB_STEP_SECONDS:-600}
@@ -273,13 +274,16 @@ install_qwen-sdk() { sse_npm; }
 
 install_chromium-eventsource() { apt chromium && go_program adapter-chromium-eventsource ../adapters/sse-browser; }
 
-# Puts Python packages and uvicorn into a folder of the lab.
-pip_folder() {
-	local folder=$lab/$1
-	shift
+# Puts Python packages into a folder of the lab, unless it has the module: pip_module FOLDER MODULE PACKAGE...
+pip_module() {
+	local folder=$lab/$1 module=$2
+	shift 2
 	[ -x "$lab/venv/bin/pip" ] || python3 -m venv "$lab/venv" >>"$log" 2>&1 || { apt python3-venv && python3 -m venv "$lab/venv"; } || return 1
-	[ -d "$folder/uvicorn" ] || bounded "$lab/venv/bin/pip" install --target "$folder" uvicorn==0.58.0 "$@" >>"$log" 2>&1
+	[ -d "$folder/$module" ] || bounded "$lab/venv/bin/pip" install --target "$folder" "$@" >>"$log" 2>&1
 }
+
+# The same with uvicorn.
+pip_folder() { pip_module "$1" uvicorn uvicorn==0.58.0 "${@:2}"; }
 
 install_sse-starlette() { pip_folder sse-starlette sse-starlette==4.0.1 starlette==1.11.2; }
 
@@ -298,6 +302,31 @@ install_fastify-sse-4.2.2() { npm_folder fastify-sse-4.2.2 "$(node22)" fastify@5
 install_go-sse-server() { go_program gossed ./internal/gossed; }
 
 install_spring-sse() { install_spring; }
+
+# The drivers are written into this folder too, where their imports resolve.
+driver_npm() { npm_folder delivery "$(node22)" "$@"; }
+
+mqttjs() { driver_npm mqtt@5.17.0; }
+
+install_mqttjs-mosquitto() { apt mosquitto && mqttjs; }
+
+install_paho-mosquitto() { apt mosquitto && go_program driver-paho ../drivers/paho; }
+
+install_mqttjs-aedes-1.2.0() { npm_folder aedes-1.2.0 aedes@1.2.0 && mqttjs; }
+
+install_mqttjs-aedes-0.51.3() { npm_folder aedes-0.51.3 aedes@0.51.3 && mqttjs; }
+
+install_nats-py() { pip_module nats-py nats nats-py==2.17.0 && go_program nats-server github.com/nats-io/nats-server/v2; }
+
+install_nats-py-no-id() { install_nats-py; }
+
+install_socketio-retries() { driver_npm socket.io@4.8.4 socket.io-client@4.8.4; }
+
+install_socketio-recovery() { install_socketio-retries; }
+
+install_eventsource-replay() { driver_npm eventsource@5.1.5; }
+
+install_rx-stomp() { driver_npm @stomp/rx-stomp@2.4.0 @stomp/stompjs@7.5.0 rxjs@7.8.2 uuid@11.1.0 ws@8.23.4 && go_program assay ../../cmd/assay; }
 
 mkdir -p "$lab/log" || exit 1
 failed=()

@@ -42,6 +42,13 @@ func Probe(ctx context.Context, suite string, e Endpoint, p conformance.Profile)
 		}
 		_, err := ask(ctx, e, h, first.Fill("text", "ready", "request", "0"))
 		return Connected{}, err
+	case "delivery":
+		// Only the driver knows the protocol. These brokers listen once they serve.
+		conn, err := dial(ctx, e, p)
+		if err != nil {
+			return Connected{}, err
+		}
+		return Connected{}, conn.Close()
 	default:
 		return Connected{}, fmt.Errorf("endpoint %s: nothing tells whether a target of suite %q is ready", e.URL, suite)
 	}

@@ -40,12 +40,7 @@ func sseServer(name, title string, find finder, start func(*plan) error) Broker 
 }
 
 func pythonSSE(name, distribution, mode string) Broker {
-	find := func(_ context.Context, home string) (found, error) {
-		root := filepath.Join(home, name)
-		_, version, err := newest(filepath.Join(root, distribution+"-*.dist-info"))
-		return found{version: version, root: root, program: filepath.Join(home, "venv", "bin", "python")}, err
-	}
-	return sseServer(name, distribution+" (Python)", find, func(p *plan) error { return p.runScript("app.py", mode, "PYTHONPATH="+p.root) })
+	return sseServer(name, distribution+" (Python)", pip(name, distribution), func(p *plan) error { return p.runScript("app.py", mode, "PYTHONPATH="+p.root) })
 }
 
 func nodeSSE(name, pkg, script, mode string) Broker {

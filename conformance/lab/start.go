@@ -55,6 +55,14 @@ const startTries = 3
 // only; the broker runs until Stop or Kill. Errors: *NotInstalledError, *StartError, or a fault of the machine
 // (no free port, a folder that cannot be written).
 func (b Broker) Start(ctx context.Context, o Options) (*Running, error) {
+	profile, err := b.Profile()
+	if err != nil {
+		return nil, err
+	}
+	return b.startWith(ctx, o, profile)
+}
+
+func (b Broker) startWith(ctx context.Context, o Options, profile conformance.Profile) (*Running, error) {
 	if err := o.Validate(); err != nil {
 		return nil, err
 	}
@@ -62,10 +70,6 @@ func (b Broker) Start(ctx context.Context, o Options) (*Running, error) {
 		return nil, fmt.Errorf("%s has no message store in the lab, so a restart would lose everything", b.Name)
 	}
 	f, err := b.locate(ctx)
-	if err != nil {
-		return nil, err
-	}
-	profile, err := b.Profile()
 	if err != nil {
 		return nil, err
 	}

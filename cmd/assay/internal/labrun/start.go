@@ -10,12 +10,20 @@ import (
 
 	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/deliverytest"
 	"github.com/assay/assay/conformance/lab"
 )
 
 // Start starts the lab's NAME or NAME:TRANSPORT and points cfg at it, with the lab's profile unless cfg has read one.
-// cfg.Revive then kills and restarts it.
+// For a broker, cfg.Revive then kills and restarts it.
 func Start(ctx context.Context, stderr io.Writer, name string, o lab.Options, suite *conformance.Suite, cfg *conformance.Config) (stop func(), err error) {
+	if client, err := lab.FindClient(name); err == nil {
+		if client.Suite != suite.Name {
+			return nil, exit.Usage(fmt.Errorf("%s is a target of %s, not of %s", name, client.Suite, suite.Name))
+		}
+		_, stop, err = startClient(ctx, stderr, client, o, cfg)
+		return stop, err
+	}
 	name, transport, _ := strings.Cut(name, ":")
 	broker, err := lab.Find(name)
 	if err != nil {
@@ -44,6 +52,39 @@ func Start(ctx context.Context, stderr io.Writer, name string, o lab.Options, su
 		return running.Restart(ctx)
 	}
 	return func() { stopBroker(running, stderr) }, nil
+}
+
+// startClient points cfg at a client library. For a driver of the delivery suite it starts the broker, and sets the guarantees unless
+// cfg names some.
+func startClient(ctx context.Context, stderr io.Writer, client lab.Client, o lab.Options, cfg *conformance.Config) (version string, stop func(), err error) {
+	if cfg.Target, err = client.Target(ctx); err != nil {
+		return "", nil, err
+	}
+	if version, err = client.Installed(ctx); err != nil {
+		return "", nil, err
+	}
+	if cfg.Profile.File == "" {
+		cfg.Profile.Name, cfg.Profile.Title = client.Name, strings.TrimSpace(client.Title+" "+version)
+	}
+	if client.Suite != "delivery" {
+		return version, func() {}, nil
+	}
+	section, broker, err := client.Start(ctx, o)
+	if err != nil {
+		return "", nil, err
+	}
+	if expect := conformance.SectionOf[deliverytest.Section](cfg.Profile).Delivery.Expect; expect != nil {
+		section.Delivery.Expect = expect
+	}
+	cfg.Profile.Sections = append(slices.DeleteFunc(cfg.Profile.Sections, func(s conformance.Section) bool {
+		_, replaced := s.(deliverytest.Section)
+		return replaced
+	}), section)
+	return version, func() {
+		if broker != nil {
+			stopBroker(broker, stderr)
+		}
+	}, nil
 }
 
 // labProfile returns the profile with which to judge one endpoint.

@@ -25,7 +25,7 @@ type Test struct {
 	Strict         bool
 	NoMatrix       bool
 	Stdout, Stderr io.Writer
-	// Run completes cfg and runs the suite. The endpoint is NAME:TRANSPORT, or empty for a client.
+	// Run completes cfg and runs the suite. The endpoint is what Start takes: NAME:TRANSPORT, or the name of a client.
 	Run func(name, endpoint string, suite *conformance.Suite, cfg conformance.Config) (*conformance.Result, error)
 }
 
@@ -140,19 +140,13 @@ func (c *Test) endpoint(running *lab.Running, e lab.Endpoint) (*conformance.Resu
 
 // client judges one client library.
 func (c *Test) client(ctx context.Context, client lab.Client) (*conformance.Result, error) {
-	target, err := client.Target(ctx)
+	cfg := conformance.Config{Command: "assay lab test " + client.Name}
+	version, stop, err := startClient(ctx, c.Stderr, client, lab.Options{}, &cfg)
 	if err != nil {
 		return nil, err
 	}
-	version, err := client.Installed(ctx)
-	if err != nil {
-		return nil, err
-	}
-	return c.judge(client.Suite, client.Name, version, "", conformance.Config{
-		Target:  target,
-		Profile: conformance.Profile{Name: client.Name, Title: strings.TrimSpace(client.Title + " " + version)},
-		Command: "assay lab test " + client.Name,
-	})
+	defer stop()
+	return c.judge(client.Suite, client.Name, version, client.Name, cfg)
 }
 
 // judge runs a suite on the software of that version, and compares the result with its baseline.
