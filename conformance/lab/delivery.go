@@ -28,8 +28,8 @@ func deliveryClients() []Client {
 			scripts:  drivers.Sources, folder: inDelivery + "/drivers", script: script, delivery: s, broker: b,
 		}
 	}
-	mqttJS := func(name, on string, b *Broker) Client {
-		return script(name, "MQTT.js with QoS 2 on "+on, "mqtt.mjs", ownNode(inDelivery, "mqtt"), exactlyOnce, b)
+	mqttJS := func(name string, b *Broker) Client {
+		return script(name, "QoS 2 with MQTT.js", "mqtt.mjs", ownNode(inDelivery, "mqtt"), exactlyOnce, b)
 	}
 	jetStream := func(name, title, args string) Client {
 		c := script(name, title, "jetstream.py", pip("nats-py", "nats_py"), exactlyOnce, natsServer())
@@ -38,24 +38,24 @@ func deliveryClients() []Client {
 	}
 	socketIO := ownNode(inDelivery, "socket.io")
 	clients := []Client{
-		mqttJS("mqttjs-mosquitto", "Mosquitto", mosquitto()),
+		mqttJS("mqttjs-mosquitto", mosquitto()),
 		{
-			Software: Software{Name: "paho-mosquitto", Title: "paho.mqtt.golang with QoS 2 on Mosquitto", find: compiled("driver-paho", "github.com/eclipse/paho.mqtt.golang")},
+			Software: Software{Name: "paho-mosquitto", Title: "QoS 2 with paho.mqtt.golang", find: compiled("driver-paho", "github.com/eclipse/paho.mqtt.golang")},
 			binary:   "driver-paho", delivery: exactlyOnce, broker: mosquitto(),
 		},
-		mqttJS("mqttjs-aedes-1.2.0", "aedes", aedes("1.2.0")), mqttJS("mqttjs-aedes-0.51.3", "aedes", aedes("0.51.3")),
-		jetStream("nats-py", "nats-py with Nats-Msg-Id on JetStream", ""),
-		jetStream("nats-py-no-id", "nats-py without Nats-Msg-Id on JetStream", "--no-id"),
-		script("socketio-retries", "Socket.IO with retries", "socketio-retries.mjs", socketIO, exactlyOnce, nil),
-		script("socketio-recovery", "Socket.IO with state recovery", "socketio-recovery.mjs", socketIO, pushed, nil),
-		script("eventsource-replay", "eventsource on a server with replay", "eventsource.mjs", ownNode(inDelivery, "eventsource"), pushed, nil),
-		script("rx-stomp", "@stomp/rx-stomp on Assay's broker", "rx-stomp.mjs", ownNode(inDelivery, "@stomp/rx-stomp"),
+		mqttJS("mqttjs-aedes-1.2.0", aedes("1.2.0")), mqttJS("mqttjs-aedes-0.51.3", aedes("0.51.3")),
+		jetStream("nats-py", "JetStream with Nats-Msg-Id, nats-py", ""),
+		jetStream("nats-py-no-id", "JetStream without Nats-Msg-Id, nats-py", "--no-id"),
+		script("socketio-retries", "Retries of Socket.IO", "socketio-retries.mjs", socketIO, exactlyOnce, nil),
+		script("socketio-recovery", "State recovery of Socket.IO", "socketio-recovery.mjs", socketIO, pushed, nil),
+		script("eventsource-replay", "SSE replay with eventsource", "eventsource.mjs", ownNode(inDelivery, "eventsource"), pushed, nil),
+		script("rx-stomp", "Assay's broker with @stomp/rx-stomp", "rx-stomp.mjs", ownNode(inDelivery, "@stomp/rx-stomp"),
 			deliverytest.Settings{Expect: []string{"at-most-once", "ordered"}}, ownBroker()),
 	}
 	for i := range clients {
 		c := &clients[i]
 		if c.complete("delivery"); c.broker != nil {
-			c.broker.Install, c.find = c.Install, withBroker(c.find, c.broker.find)
+			c.broker.Install, c.find = c.Install, withBroker(c.find, c.broker)
 			c.broker.complete("delivery")
 		}
 	}
@@ -76,15 +76,15 @@ func (c Client) Start(ctx context.Context, o Options) (section deliverytest.Sect
 }
 
 // withBroker finds a library and its broker. The version names both, since a baseline depends on both.
-func withBroker(library, broker finder) finder {
+func withBroker(library finder, broker *Broker) finder {
 	return func(ctx context.Context, home string) (found, error) {
 		f, err := library(ctx, home)
 		if err != nil {
 			return f, err
 		}
-		b, err := broker(ctx, home)
+		b, err := broker.find(ctx, home)
 		if b.version != "" {
-			f.version += " on " + b.version
+			f.version += " on " + broker.Name + " " + b.version
 		}
 		return f, err
 	}
