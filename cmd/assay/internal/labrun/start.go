@@ -27,7 +27,7 @@ func Start(ctx context.Context, stderr io.Writer, name string, o lab.Options, su
 	name, transport, _ := strings.Cut(name, ":")
 	broker, err := lab.Find(name)
 	if err != nil {
-		return nil, exit.Usage(err)
+		return nil, exit.Usage(fmt.Errorf("the lab has no target %q: assay lab list names them", name))
 	}
 	at := slices.Index(broker.Transports, cmp.Or(transport, broker.Transports[0]))
 	switch {
