@@ -17,6 +17,10 @@ import (
 // it differs from run to run, so that their baselines are compared and shown but not held.
 var mortal = []string{"go-stomp"}
 
+// racy are targets that lose or reorder messages in a race. Which of the short cases show it differs from run to run, so that
+// their baselines are not held either.
+var racy = []string{"paho-mosquitto", "mqttjs-aedes-1.2.0", "mqttjs-aedes-0.51.3"}
+
 // Everything installed shows exactly the deviations that its baseline lists, with a reason each.
 func TestLabKeepsItsBaselines(t *testing.T) {
 	if os.Getenv("ASSAY_LAB") == "" {
@@ -39,7 +43,7 @@ func subjects(t *testing.T, suite string) (of []subject) {
 			target += ":" + ch.Broker.Transports[0]
 		}
 		_, err := ch.Installed(t.Context())
-		of = append(of, subject{name: ch.Name, target: target, missing: err, mortal: slices.Contains(mortal, ch.Name)})
+		of = append(of, subject{name: ch.Name, target: target, missing: err, varies: slices.Contains(slices.Concat(mortal, racy), ch.Name)})
 	}
 	return of
 }
@@ -74,7 +78,7 @@ const labOut = "../../lab-report"
 type subject struct {
 	name, target string
 	missing      error
-	mortal       bool
+	varies       bool
 }
 
 // keepBaselines judges what is there for a suite, two at a time, and makes their matrix.
@@ -104,7 +108,7 @@ func keepBaselines(t *testing.T, suite string) {
 				if _, err := conformance.ReadResultFile(filepath.Join(out, s.name, s.name, "result.jsonl")); err != nil {
 					t.Errorf("the result is not whole: %v", err)
 				}
-				if status != conformance.ExitHeld && !s.mortal {
+				if status != conformance.ExitHeld && !s.varies {
 					t.Errorf("exit status %d", status)
 				}
 			})

@@ -1,0 +1,3 @@
+target: eventsource-replay
+version: 5.1.5
+entries: []

@@ -1,0 +1,3 @@
+target: rx-stomp
+version: 2.4.0
+entries: []

@@ -1,0 +1,3 @@
+target: socketio-retries
+version: 4.8.4
+entries: []
