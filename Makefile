@@ -43,7 +43,7 @@ test-race: ## Run the tests of concurrent code under the race detector; needs a 
 
 .PHONY: test-references
 test-references: build ## Run every case of every suite on its reference
-	printf '%s\n' stomp stomp-client eventbus sse-client sse-server substrate databus delivery | \
+	printf '%s\n' stomp stomp-client eventbus sse-client sse-server sse-proxy substrate databus delivery | \
 		xargs -P 2 -I{} ./assay test {} --format terminal --out $(OUT)/{}
 
 .PHONY: test-full

@@ -120,10 +120,16 @@ func (b *Baseline) Compare(cases []CaseResult, today time.Time, endedEarly bool)
 			d.Unjudged++
 			continue
 		}
+		if c.Sweeps != nil && c.Verdict == Fail {
+			if known, ok := b.excusesSweep(c); ok {
+				e, listed = known, true
+				e.Fingerprint = ""
+			}
+		}
 		switch deviates := c.Verdict.Deviation(); {
 		case !listed && deviates:
 			d.New = append(d.New, c.ID)
-		case !listed:
+		case !listed, !deviates && c.Sweeps != nil && e.showsInGroup(cases):
 		case !deviates:
 			d.Fixed = append(d.Fixed, c.ID)
 		case e.Expires != "" && day >= e.Expires:

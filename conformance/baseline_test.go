@@ -2,6 +2,7 @@ package conformance
 
 import (
 	"context"
+	"strings"
 	"testing"
 	"time"
 
@@ -69,5 +70,31 @@ func TestEarlyEndOutweighsBaseline(t *testing.T) {
 	b := res.Footer.Baseline
 	if res.Footer.Exit != ExitInconclusive || len(b.New)+len(b.Changed) > 0 || b.Unjudged != 2 {
 		t.Errorf("exit %d, stopped %q, baseline %+v: want exit 2 and nothing new", res.Footer.Exit, res.Footer.Stopped, b)
+	}
+}
+
+func TestSweepsAreKnownByLawAndGroup(t *testing.T) {
+	sweeps := func(broken ...string) (cases []CaseResult) {
+		for i, id := range []string{"d/sender/cut", "d/sender/reset", "d/receiver/cut"} {
+			c := CaseResult{ID: id, Verdict: Pass, Sweeps: []Sweep{{}}}
+			for law := range strings.FieldsSeq(broken[i]) {
+				c.Verdict, c.Findings = Fail, append(c.Findings, Finding{Law: law, Verdict: Fail})
+			}
+			cases = append(cases, c)
+		}
+		return cases
+	}
+	b := new(Baseline).Update("", sweeps("LOSS ORDER", "", ""))
+	for now, want := range map[[3]string]int{
+		{"LOSS ORDER", "", ""}:     ExitHeld,
+		{"LOSS", "ORDER", ""}:      ExitHeld,
+		{"", "LOSS", ""}:           ExitHeld,
+		{"LOSS TWICE", "", ""}:     ExitBroken,
+		{"LOSS ORDER", "", "LOSS"}: ExitBroken,
+		{"", "", ""}:               ExitBaseline,
+	} {
+		if d := b.Compare(sweeps(now[:]...), time.Now(), false); d.Exit() != want {
+			t.Errorf("%q: %+v, want exit %d", now, d, want)
+		}
 	}
 }

@@ -41,12 +41,12 @@ func TestCountsOfTheCatalogue(t *testing.T) {
 		}
 	}
 	want := map[string]int{
-		"all": 835, "withdrawn": 2,
+		"all": 846, "withdrawn": 2,
 		"stomp": 281, "stomp MUST": 100, "stomp SHOULD": 20, "stomp MAY": 15, "stomp REFERENCE": 146,
 		"stomp codec": 82, "stomp client": 35, "stomp server": 60, "stomp reference-client": 104,
-		"eventbus": 192, "eventbus MUST": 163, "eventbus SHOULD": 18, "eventbus MAY": 2, "eventbus REFERENCE": 9,
+		"eventbus": 203, "eventbus MUST": 167, "eventbus SHOULD": 25, "eventbus MAY": 2, "eventbus REFERENCE": 9,
 		"eventbus bus": 98, "eventbus sse-server": 23, "eventbus sse-client": 47, "eventbus reducer": 10, "eventbus stream-server": 14,
-		"eventbus seed": 173, "eventbus later": 19,
+		"eventbus stream-proxy": 11, "eventbus seed": 184, "eventbus later": 19,
 		"substrate": 193, "substrate MUST": 189, "substrate SHOULD": 2, "substrate REFERENCE": 2, "substrate decision": 92,
 		"substrate codec": 8, "substrate peer": 68, "substrate sender": 26, "substrate receiver": 60,
 		"substrate acceptor": 6, "substrate relay": 14, "substrate journal": 8, "substrate model": 3,
@@ -81,7 +81,7 @@ func TestGroupsFollowTheFiles(t *testing.T) {
 	if diff := cmp.Diff(want, c.Groups("stomp")); diff != "" {
 		t.Errorf("groups of stomp differ (-want +got):\n%s", diff)
 	}
-	for protocol, n := range map[string]int{"eventbus": 19, "substrate": 24, "databus": 31, "mqtt": 0} {
+	for protocol, n := range map[string]int{"eventbus": 20, "substrate": 24, "databus": 31, "mqtt": 0} {
 		if got := len(c.Groups(protocol)); got != n {
 			t.Errorf("groups of %s: got %d, want %d", protocol, got, n)
 		}

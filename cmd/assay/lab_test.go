@@ -17,10 +17,6 @@ import (
 // it differs from run to run, so that their baselines are compared and shown but not held.
 var mortal = []string{"go-stomp"}
 
-// racy are targets that lose or reorder messages in a race. Which of the short cases show it differs from run to run, so that
-// their baselines are not held either.
-var racy = []string{"paho-mosquitto", "mqttjs-aedes-1.2.0", "mqttjs-aedes-0.51.3"}
-
 // Everything installed shows exactly the deviations that its baseline lists, with a reason each.
 func TestLabKeepsItsBaselines(t *testing.T) {
 	if os.Getenv("ASSAY_LAB") == "" {
@@ -43,7 +39,7 @@ func subjects(t *testing.T, suite string) (of []subject) {
 			target += ":" + ch.Broker.Transports[0]
 		}
 		_, err := ch.Installed(t.Context())
-		of = append(of, subject{name: ch.Name, target: target, missing: err, varies: slices.Contains(slices.Concat(mortal, racy), ch.Name)})
+		of = append(of, subject{name: ch.Name, target: target, missing: err, varies: slices.Contains(mortal, ch.Name)})
 	}
 	return of
 }

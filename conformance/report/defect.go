@@ -121,7 +121,7 @@ func (m *Matrix) defect(t *Target, c *cause) Defect {
 			d.Blocks = append(d.Blocks, c.ID)
 		}
 	}
-	d.Share = sweepShare(t, d)
+	d.Share = sweepShare(t, c.own, d.Symptom)
 	return d
 }
 

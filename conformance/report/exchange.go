@@ -43,7 +43,7 @@ func exchange(d Deviation) ([]Step, *abbreviator) {
 	}
 	steps = withoutRoutine(steps, d.Finding.Evidence, d.Finding.Law)
 	at := markEvidence(steps, d.Finding.Evidence)
-	if n := len(steps) - maxSteps; n > 0 {
+	if n := len(steps) - maxSteps; n > 0 && steps[0].Conn != scheduleConn {
 		if at >= 0 {
 			n = min(n, max(0, at-maxSteps/2))
 		}

@@ -175,6 +175,9 @@ func (md *markdown) deviation(d Deviation) {
 	item("replay", mdCode(replay))
 	item("run again", mdCode(command))
 	md.printf("\n")
+	if own, ok := c.Minimal[f.Headline]; ok && c.Sweeps != nil {
+		c.Transcript = own // each finding of a sweep has its own run
+	}
 	md.transcript(c)
 }
 

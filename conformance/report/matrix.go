@@ -244,8 +244,8 @@ func (c Case) says(r *Row) int {
 	if c.Verdict == conformance.Fail && len(c.Findings) == 0 {
 		return saysFail // nothing tells which of the laws is meant
 	}
-	// A load test checks all of its laws, whatever it finds.
-	if (c.Verdict == conformance.Fail || c.Verdict == conformance.Lax) && len(c.Timeline) == 0 {
+	// A load test or a sweep checks all of its laws, whatever it finds.
+	if (c.Verdict == conformance.Fail || c.Verdict == conformance.Lax) && len(c.Timeline)+len(c.Sweeps) == 0 {
 		return saysEnded
 	}
 	return saysPass

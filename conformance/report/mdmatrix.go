@@ -46,6 +46,9 @@ func MatrixMarkdown(w io.Writer, o Options, results ...*conformance.Result) erro
 func (md *markdown) defects(t *Target, limit int) {
 	defects := md.m.Defects(t)
 	md.printf("%s\n\n", defectLine(t, defects))
+	for _, line := range sweepLines(t) {
+		md.printf("%s\n\n", mdEscape(line))
+	}
 	for _, d := range defects[:min(limit, len(defects))] {
 		law := mdEscape(d.Law)
 		if d.Link != "" {
@@ -75,6 +78,9 @@ func (md *markdown) behaviour() {
 			}
 		}
 		for _, n := range notes {
+			if n.Key == "expected" {
+				continue // the user's, not the target's
+			}
 			who[n] = append(who[n], t.Label)
 		}
 	}

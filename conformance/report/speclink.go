@@ -20,6 +20,7 @@ var htmlAnchors = map[string]string{
 	"Processing model":             "server-sent-events.html#sse-processing-model",
 	"The Last-Event-ID header":     "server-sent-events.html#the-last-event-id-header",
 	"Parsing an event stream":      "server-sent-events.html#parsing-an-event-stream",
+	"Authoring notes":              "server-sent-events.html#authoring-notes",
 	"Interpreting an event stream": "server-sent-events.html#event-stream-interpretation",
 }
 

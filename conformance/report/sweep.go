@@ -10,6 +10,9 @@ import (
 	"github.com/assay/assay/conformance"
 )
 
+// scheduleConn marks the first record of an exchange from a sweep, which has been shortened already and ends with its history.
+const scheduleConn = "schedule"
+
 // A pageStrip is a sweep as a row of cells, in which neighbours with one outcome are joined.
 type pageStrip struct {
 	Name, Range string
@@ -103,14 +106,29 @@ func sweepLine(t *Target) string {
 	return line + "."
 }
 
+// sweepLines returns the sweepLine, and each allowed anomaly once.
+func sweepLines(t *Target) (lines []string) {
+	if line := sweepLine(t); line != "" {
+		lines = []string{line}
+	}
+	for _, c := range t.Cases {
+		for _, f := range c.Findings {
+			if line := "info: " + f.Reason; c.Sweeps != nil && f.Verdict == conformance.Info && !slices.Contains(lines, line) {
+				lines = append(lines, line)
+			}
+		}
+	}
+	return lines
+}
+
 // sweepShare says how many schedules show a defect, among those of all cases in the same groups as its own.
-func sweepShare(t *Target, d Defect) string {
+func sweepShare(t *Target, own []Deviation, kind conformance.SymptomKind) string {
 	groups := map[string]bool{}
-	for _, id := range d.Cases {
-		groups[path.Dir(id)] = true
+	for _, d := range own {
+		groups[path.Dir(d.Case.ID)] = true
 	}
 	shown := countPoints(t.Cases, func(c Case, outcome string) bool {
-		return slices.Contains(d.Cases, c.ID) && slices.Contains(strings.Fields(outcome), string(d.Symptom))
+		return groups[path.Dir(c.ID)] && slices.Contains(strings.Fields(outcome), string(kind))
 	})
 	if shown == 0 {
 		return ""

@@ -23,7 +23,7 @@ func (p *terminal) brief(t *Target) {
 	}
 	p.line(p.paint(bold, title))
 	p.line(defectLine(t, defects))
-	if line := sweepLine(t); line != "" {
+	for _, line := range sweepLines(t) {
 		p.line(line)
 	}
 	if h.Calibration.Reference == "red" {
@@ -77,7 +77,7 @@ func (p *terminal) evidence(d Defect) {
 	if _, doubt, ok := strings.Cut(d.Seen, ". The blame is "); ok && d.Symptom == conformance.SymptomCrash {
 		p.line(indent + "The blame is " + doubt)
 	}
-	if n := len(d.Exchange); n > 1 && d.Exchange[0].Conn == "schedule" {
+	if n := len(d.Exchange); n > 1 && d.Exchange[0].Conn == scheduleConn {
 		p.line(indent + "schedule: " + short(d.Exchange[0].Text, 400))
 		p.line(indent + "history:  " + short(d.Exchange[n-1].Text, 400))
 		p.line(indent + short(d.Seen, 300))

@@ -454,6 +454,46 @@
   hash: 08312bf4c8a7
   law: EVENTBUS-LIMIT-003
   by: case eventbus/bus/limit/every-exit-frees-a-slot@later
+- mutant: proxy-changes-text-and-ends-the-last-event
+  hash: abd5116b8994
+  law: EVENTBUS-PROXY-001
+  by: case eventbus/proxy/intact/bom
+- mutant: proxy-changes-text-and-ends-the-last-event
+  hash: abd5116b8994
+  law: EVENTBUS-PROXY-005
+  by: case eventbus/proxy/end/broken-before-the-blank-line
+- mutant: proxy-drops-last-event-id-and-serves-one-at-a-time
+  hash: 9aedb1cb2075
+  law: EVENTBUS-PROXY-008
+  by: case eventbus/proxy/forward/last-event-id
+- mutant: proxy-drops-last-event-id-and-serves-one-at-a-time
+  hash: 9aedb1cb2075
+  law: EVENTBUS-PROXY-010
+  by: case eventbus/proxy/isolation/concurrent-streams
+- mutant: proxy-keeps-reading-after-the-client-has-left
+  hash: 217c8fe8c854
+  law: EVENTBUS-PROXY-007
+  by: case eventbus/proxy/end/client-leaves-while-idle
+- mutant: proxy-reads-the-whole-response-first
+  hash: 94ae05cfbc64
+  law: EVENTBUS-PROXY-002
+  by: case eventbus/proxy/prompt/client-accepts-gzip
+- mutant: proxy-reads-the-whole-response-first
+  hash: 94ae05cfbc64
+  law: EVENTBUS-PROXY-003
+  by: case eventbus/proxy/prompt/head
+- mutant: proxy-reads-the-whole-response-first
+  hash: 94ae05cfbc64
+  law: EVENTBUS-PROXY-004
+  by: case eventbus/proxy/prompt/comment
+- mutant: proxy-reads-the-whole-response-first
+  hash: 94ae05cfbc64
+  law: EVENTBUS-PROXY-006
+  by: case eventbus/proxy/end/broken-upstream
+- mutant: proxy-repeats-the-last-read-of-any-stream
+  hash: 7c699b71e578
+  law: EVENTBUS-PROXY-009
+  by: case eventbus/proxy/isolation/concurrent-streams
 - mutant: publish-always-writes-an-originator
   hash: 16fc8ecfb043
   law: EVENTBUS-PUBLISH-005

@@ -18,7 +18,7 @@ import (
 const (
 	maxRecords     = 300
 	maxRecordBytes = 600
-	shownRecords   = 12
+	shownRecords   = 24
 )
 
 // evidence is what a run saw on its links and from the library.
@@ -105,9 +105,11 @@ func (o *Outcome) Exchange(text string) []conformance.Record {
 	needle := []byte(text[:min(len(text), len("m1-0000"))])
 	distance := make([]int, len(records))
 	for i, r := range records {
-		distance[i] = len(records) + i
-		if len(needle) > 0 && bytes.Contains(r.Data, needle) {
+		// What answers the message may explain its fate.
+		if distance[i] = len(records) + i; len(needle) > 0 && bytes.Contains(r.Data, needle) {
 			distance[i] = 1
+		} else if i > 0 {
+			distance[i] = min(distance[i], distance[i-1]+1)
 		}
 	}
 	for _, link := range broken {
@@ -133,8 +135,14 @@ func (o *Outcome) Exchange(text string) []conformance.Record {
 	order = order[:min(len(order), shownRecords)]
 	slices.Sort(order)
 	out := []conformance.Record{{Dir: "-", Conn: "schedule", Text: o.Schedule.String()}}
-	for _, i := range order {
-		out = append(out, records[i].shown())
+	next := 0
+	for _, i := range append(order, len(records)) {
+		if i > next {
+			out = append(out, conformance.Record{Millis: out[len(out)-1].Millis, Dir: "-", Text: fmt.Sprintf("records left out: %d", i-next)})
+		}
+		if next = i + 1; i < len(records) {
+			out = append(out, records[i].shown())
+		}
 	}
 	return append(out, conformance.Record{Millis: out[len(out)-1].Millis, Dir: "-", Conn: "history", Text: o.Story()})
 }

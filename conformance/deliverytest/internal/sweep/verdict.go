@@ -146,6 +146,15 @@ func (w *sweep) report(outcomes []*play.Outcome) {
 			}
 		} else if bad := where(func(o *play.Outcome) bool { return w.breaks(o, a) && !w.known(o.Schedule, a) }); len(bad) > 0 {
 			replay = append(replay, w.fail(a, bad, share(bad))...)
+			// Generated schedules break either link, and the other one may have a defect of its own.
+			if found := replay[len(replay)-min(1, len(replay)):]; w.generated && len(found) > 0 && len(found[0].Links()) == 1 {
+				bad = slices.DeleteFunc(bad, func(o *play.Outcome) bool {
+					return causes(o, a) == nil || slices.Contains(o.Schedule.Links(), found[0].Links()[0])
+				})
+				if len(bad) > 0 {
+					replay = append(replay, w.fail(a, bad, share(bad))...)
+				}
+			}
 		}
 	}
 	if gaps := where(func(o *play.Outcome) bool { return o.Announced != nil }); len(gaps) > 0 {
@@ -196,7 +205,11 @@ func (w *sweep) fail(a deliverymodel.Anomaly, bad []*play.Outcome, share string)
 	texts, links := least.Shows[a], causes(least, a)
 	seen := play.Short(texts[0]) + " " + wording[a].subject
 	if a == deliverymodel.Lost || a == deliverymodel.Stuck {
-		seen += fmt.Sprintf(" (waited %v)", least.Waited.Round(100*time.Millisecond))
+		seen += fmt.Sprintf(" (waited %v", least.Waited.Round(100*time.Millisecond))
+		if !w.patient(least) {
+			seen += fmt.Sprintf(", and %v in another such run", play.Patience(w.timing))
+		}
+		seen += ")"
 	}
 	s := symptom(a, links)
 	if s.Cause = s.Headline; a == deliverymodel.Stuck && least.Stall == play.Disconnected {
@@ -220,7 +233,7 @@ func (w *sweep) showing(outcomes []*play.Outcome, a deliverymodel.Anomaly) []*pl
 func (w *sweep) shrink(a deliverymodel.Anomaly, least *play.Outcome) *play.Outcome {
 	budget, first := 3*w.timing.Reply, least.Schedule
 	if w.generated {
-		budget = 10 * w.timing.Reply
+		budget = 5 * w.timing.Reply
 	}
 	shrink.Minimise(first, time.Now().Add(budget), func(s play.Schedule) bool {
 		// A fixed case stays about its own link, so that its finding is the same in every run.
