@@ -454,12 +454,16 @@
   hash: 08312bf4c8a7
   law: EVENTBUS-LIMIT-003
   by: case eventbus/bus/limit/every-exit-frees-a-slot@later
-- mutant: proxy-changes-text-and-ends-the-last-event
-  hash: abd5116b8994
+- mutant: proxy-changes-the-finish-reason
+  hash: 1617da86c405
+  law: EVENTBUS-PROXY-011
+  by: case eventbus/proxy/llm/openai/length
+- mutant: proxy-destroys-non-ascii-and-ends-the-last-event
+  hash: e51c8e3b8a4a
   law: EVENTBUS-PROXY-001
   by: case eventbus/proxy/intact/bom
-- mutant: proxy-changes-text-and-ends-the-last-event
-  hash: abd5116b8994
+- mutant: proxy-destroys-non-ascii-and-ends-the-last-event
+  hash: e51c8e3b8a4a
   law: EVENTBUS-PROXY-005
   by: case eventbus/proxy/end/broken-before-the-blank-line
 - mutant: proxy-drops-last-event-id-and-serves-one-at-a-time

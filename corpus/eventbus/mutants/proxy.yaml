@@ -12,7 +12,7 @@
     	return p
   breaks: [EVENTBUS-PROXY-002, EVENTBUS-PROXY-003, EVENTBUS-PROXY-004, EVENTBUS-PROXY-006]
 
-- name: proxy-changes-text-and-ends-the-last-event
+- name: proxy-destroys-non-ascii-and-ends-the-last-event
   file: conformance/eventbustest/internal/sseproxy/reference.go
   find: 'return p'
   replace: |-
@@ -31,11 +31,6 @@
     						text = text[:i] + "?" + text[i+1:]
     					}
     				}
-    				for i := range text {
-    					if i >= 6 && text[i-6:i] == "length" {
-    						text = text[:i-6] + "filter" + text[i:]
-    					}
-    				}
     				if err != nil {
     					text += "\n\n"
     				}
@@ -46,7 +41,35 @@
     		return nil
     	}
     	return p
-  breaks: [EVENTBUS-PROXY-001, EVENTBUS-PROXY-005, EVENTBUS-PROXY-011]
+  breaks: [EVENTBUS-PROXY-001, EVENTBUS-PROXY-005]
+
+- name: proxy-changes-the-finish-reason
+  file: conformance/eventbustest/internal/sseproxy/reference.go
+  find: 'return p'
+  replace: |-
+    p.ModifyResponse = func(r *http.Response) error {
+    		from, buf := r.Body, make([]byte, 64<<10)
+    		out, in := io.Pipe()
+    		r.Body = out
+    		go func() {
+    			var err error
+    			for err == nil {
+    				var n int
+    				n, err = from.Read(buf)
+    				text := string(buf[:n])
+    				for i := range text {
+    					if i >= 6 && text[i-6:i] == "length" {
+    						text = text[:i-6] + "filter" + text[i:]
+    					}
+    				}
+    				_, _ = in.Write([]byte(text))
+    			}
+    			in.CloseWithError(err)
+    		}()
+    		return nil
+    	}
+    	return p
+  breaks: [EVENTBUS-PROXY-011]
 
 - name: proxy-drops-last-event-id-and-serves-one-at-a-time
   file: conformance/eventbustest/internal/sseproxy/reference.go

@@ -264,7 +264,8 @@ func bodyServerCases() []conformance.Case {
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
 				captureSession(s).each(s, "STOMP-BODY-007", "a frame with a body should carry its content-type", "content-type", untyped, func(f *wire.Frame) string {
-					if _, ok := f.Lookup("content-type"); len(f.Body) > 0 && !ok {
+					// A blank body belongs to the SEND that had neither a body nor a type. The cases about bodies report it.
+					if _, ok := f.Lookup("content-type"); len(bytes.TrimSpace(f.Body)) > 0 && !ok {
 						return f.String()
 					}
 					return ""

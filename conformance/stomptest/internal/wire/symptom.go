@@ -15,7 +15,7 @@ var (
 	AfterAbort     = Fault(conformance.SymptomUnexpected, "ABORT", conformance.LosesData, "Delivers the messages of an aborted transaction").After(BeforeCommit)
 	AfterLeaving   = Fault(conformance.SymptomUnexpected, "DISCONNECT", conformance.LosesData, "Delivers the messages of an uncommitted transaction when its connection ends").After(BeforeCommit)
 	Unsubscribed   = Fault(conformance.SymptomUnexpected, "UNSUBSCRIBE", conformance.LosesData, "Goes on delivering to a subscription after UNSUBSCRIBE")
-	SecondReceipt  = Fault(conformance.SymptomDuplicate, "RECEIPT", conformance.Misbehaves, "Sends a RECEIPT twice")
+	SecondReceipt  = Fault(conformance.SymptomDuplicate, "RECEIPT", conformance.Misbehaves, "Sends a RECEIPT twice").After(WrongReceiptID)
 	UnaskedReceipt = Fault(conformance.SymptomUnexpected, "RECEIPT", conformance.Misbehaves, "Sends a RECEIPT that no frame asked for")
 	WrongReceiptID = Fault(conformance.SymptomChanged, "receipt-id", conformance.Misbehaves, "The receipt-id of a RECEIPT is not the receipt of the frame")
 	PackedFrames   = conformance.Symptom{Cause: "needs packed"}
