@@ -150,6 +150,7 @@ func TestBrokenDriverIsNoDefect(t *testing.T) {
 		"floods lines":   {"yes", "floods its output"},
 		"floods a line":  {"cat /dev/zero", "1 MiB in one line"},
 		"glues":          {answer(`echo "log{\"run\":\"$run\",\"event\":\"got\"}"`), "not alone on its line"},
+		"mixes runs":     {answer(`echo "{\"run\":\"$run\",\"event\":\"got\",\"text\":\"m1-0001\"}"`), "a message of another run"},
 		"sends no text":  {answer(`echo "{\"run\":\"$run\",\"event\":\"got\",\"text\":{}}"`), "needs a string"},
 	}, func(t *testing.T, row [2]string) {
 		res, headlines := run(t, deliverytest.Suite(), config(conformance.ExecTarget([]string{"sh", "-c", row[0]}), sound))

@@ -56,7 +56,6 @@ type run struct {
 	progress  time.Time // of the last first delivery, or the end of the last fault
 	lastEvent time.Time
 	events    int
-	foreign   string
 	faulted   bool
 	early     []deliverymodel.Anomaly // see Outcome
 }
@@ -75,6 +74,8 @@ func (s *Setup) Play(ctx context.Context, schedule Schedule, o Options) *Outcome
 	err := r.connect(ctx)
 	if r.outcome.Opened = err == nil; err == nil {
 		for _, link := range r.links {
+			// The end of a handshake may follow ready. It is no part of the exchange, and a message must not race it.
+			r.await(ctx, r.timing.Quiet, func() bool { return time.Since(link.Status().LastByte) > moment })
 			link.Arm(proxy.Fault{At: math.MaxInt})
 		}
 		r.touch()
@@ -184,7 +185,7 @@ func (r *run) add(kind deliverymodel.Kind, text string) {
 		return
 	}
 	if m := wellFormed.FindStringSubmatch(text); kind == deliverymodel.Got && m != nil && m[1] != r.tag && r.wasIssued(m[1]) {
-		r.foreign = text
+		r.foreign.Store(&text)
 		return
 	}
 	e := deliverymodel.Event{Kind: kind, Text: text[:min(len(text), 2*maxPadding)]}

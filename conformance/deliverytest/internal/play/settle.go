@@ -160,9 +160,7 @@ func (r *run) conclude(err error) *Outcome {
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if o.Err = cmp.Or(err, o.Err); r.foreign != "" {
-		o.Err = fmt.Errorf("a receiver got %s, a message of another run: the driver must give each run its own topic", Short(r.foreign))
-	}
+	o.Err = cmp.Or(err, o.Err)
 	for _, a := range deliverymodel.Anomalies() {
 		texts := r.history.Shows(a, r.Expect)
 		switch {

@@ -29,6 +29,7 @@ type Setup struct {
 	open, opening chan struct{}
 	nonce         string
 	serial        atomic.Int64
+	foreign       atomic.Pointer[string] // a text that reached the receiver of another run
 }
 
 // maxOpening keeps a burst of new connections within the backlog of a small broker.
@@ -62,11 +63,17 @@ func (s *Setup) Links() []string {
 
 // Err returns why the driver can no longer be used; nil while it can.
 func (s *Setup) Err() error {
+	if s.Mixed() {
+		return fmt.Errorf("a receiver got %s, a message of another run: the driver must give each run its own topic and client id", Short(*s.foreign.Load()))
+	}
 	if s.Process == nil {
 		return nil
 	}
 	return s.Process.Err()
 }
+
+// Mixed reports whether runs have got each other's messages, so that nothing which they show can be trusted.
+func (s *Setup) Mixed() bool { return s.foreign.Load() != nil }
 
 // Printed returns the end of the driver's log, as the end of a sentence.
 func (s *Setup) Printed() string {

@@ -2,6 +2,7 @@
 package sweep
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -113,13 +114,13 @@ func Probe(library driver.Library) func(context.Context, *conformance.T) conform
 		s := start(t, library)
 		o := s.Play(ctx, oneMessage, play.Options{Timing: t.Timing(), Linger: t.Timing().Quiet, Wait: func(play.Stall) time.Duration { return 5 * t.Timing().Reply }})
 		if s.Acks = o.Counts.Acked > 0; o.Err != nil && o.Counts.Arrived == 0 || s.Err() != nil {
-			t.Inconclusive("%v", o.Err)
+			t.Inconclusive("%v", cmp.Or(s.Err(), o.Err))
 		} else if o.Counts.Arrived == 0 {
 			t.Inconclusive("no message arrives as it was sent, even without faults, so check the driver (%s)%s", o.Story(), s.Printed())
 		}
 		o = s.Play(ctx, play.Schedule{Steps: []play.Step{{Burst: exchange}}}, play.Options{Timing: t.Timing(), Linger: t.Timing().Quiet})
-		if o.Err != nil && o.Counts.Arrived == 0 {
-			t.Inconclusive("%v", o.Err)
+		if o.Err != nil && o.Counts.Arrived == 0 || s.Err() != nil {
+			t.Inconclusive("%v", cmp.Or(s.Err(), o.Err))
 		}
 		caps := conformance.Capabilities{State: s, Absent: map[string]string{}}
 		caps.Behaviour = []conformance.Note{{Key: "expected", Value: strings.Join(s.Expect, ", ")}}

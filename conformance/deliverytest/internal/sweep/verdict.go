@@ -70,7 +70,7 @@ func causes(o *play.Outcome, a deliverymodel.Anomaly) []string {
 
 // breaks reports whether an outcome shows an anomaly that the guarantees forbid. It is called when all runs have ended.
 func (w *sweep) breaks(o *play.Outcome, a deliverymodel.Anomaly) bool {
-	if o == nil || o.Shows[a] == nil || !w.Expect.Forbid(a) {
+	if o == nil || o.Shows[a] == nil || !w.Expect.Forbid(a) || w.Mixed() {
 		return false
 	}
 	switch {
