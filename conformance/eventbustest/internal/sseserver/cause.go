@@ -123,6 +123,30 @@ func (h *history) textCause(before, after string, own conformance.Symptom) confo
 			return f.Symptom
 		}
 	}
+	if len(after) <= large || !notASCII(after) {
+		return h.separatorCause(after, own)
+	}
+	if _, f, failed := h.control(func(h *history) { survives(h, "its size", "", strings.Repeat("x", len(after))) }); failed {
+		f.Evidence = own.Evidence
+		return f.Symptom
+	}
+	if own.Kind == conformance.SymptomRecoded && own.Headline != falseLineEnd(eventdiff.Data).Headline && !h.isControl {
+		return eventdiff.When(own, "when the text is long")
+	}
+	return own
+}
+
+// separatorCause is textCause for the separators in a text that has more than one feature.
+func (h *history) separatorCause(text string, own conformance.Symptom) conformance.Symptom {
+	i, cause := strings.IndexAny(text, separators), falseLineEnd(eventdiff.Data)
+	if i < 0 || own.Headline == cause.Headline {
+		return own
+	}
+	separator, _ := utf8.DecodeRuneInString(text[i:])
+	if _, f, failed := h.control(func(h *history) { allSurvive(h, "one feature", around(string(separator))) }); failed && f.Headline == cause.Headline {
+		cause.Evidence = own.Evidence
+		return cause
+	}
 	return own
 }
 
@@ -130,11 +154,11 @@ func (h *history) textCause(before, after string, own conformance.Symptom) confo
 func (s *subscriber) damage(n int, before, after string) conformance.Symptom {
 	e, token := s.events[n], s.h.token(n)
 	want, got := normalise(before+token+after), e.Data()
+	if symptom := s.corruption(n, want); symptom.Kind != "" {
+		return symptom
+	}
 	if !s.h.known.bare {
 		want, got = want[len(normalise(before)):], got[max(0, strings.Index(got, token)):]
-	}
-	if !utf8.ValidString(got) {
-		return notUTF8(e.Lines[slices.IndexFunc(e.Lines, func(line string) bool { return !utf8.ValidString(line) })])
 	}
 	lines := s.lines()
 	for _, line := range strings.Split(want, "\n")[1:] {

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
@@ -26,27 +27,80 @@ func dataCases() (cases []conformance.Case) {
 		{"leading-spaces", "leading spaces", "  ", ""},
 		{"punctuation", "punctuation", ":", ` a: "b" \n %s %41 &c=d+ end`},
 		{"non-ascii", "non-ASCII characters", "", nonASCII},
-		{"unicode-separators", "separators that end no SSE line", "", "\u2028a\u2029b\u0085c\vd\fend"},
-		{"large", "90 KB", "", strings.Repeat("0123456789", 9000)},
 	} {
 		cases = append(cases, newCase("data/"+c.id, "text with "+c.what+" survives", lawData, func(h *history) { survives(h, c.what, c.before, c.after) }, hasPublish))
 	}
-	for _, c := range [][2]string{{"lf", "\n"}, {"cr", "\r"}} {
-		cases = append(cases, newCase("data/cannot-forge-with-"+c[0], "text cannot add a field or an event", lawForge, func(h *history) { cannotForge(h, c[1]) }, hasPublish))
+	for _, c := range []struct {
+		id, what string
+		texts    func(*history) []string
+	}{
+		{"unicode-separators", "separators that end no SSE line", func(*history) []string { return around(unicodeSeparators) }},
+		{"control-separators", "file, group and record separators", func(*history) []string { return around(controlSeparators) }},
+		{"large", "90 KB", func(h *history) []string { return []string{strings.Repeat("0123456789", 9000)} }},
+		{"long-non-ascii", "2,000 CJK characters", func(h *history) []string { return shifted(longCJK) }},
+		{"large-non-ascii", "90 KB of emoji", func(h *history) []string { return shifted(largeEmoji) }},
+	} {
+		cases = append(cases, newCase("data/"+c.id, "text with "+c.what+" survives", lawData, func(h *history) { allSurvive(h, c.what, c.texts(h)) }, hasPublish))
+	}
+	for _, c := range [][2]string{{"lf", "\n"}, {"cr", "\r"}, {"separators", separators}} {
+		cases = append(cases, newCase("data/cannot-forge-with-"+c[0], "text cannot add a field or an event", lawForge, func(h *history) {
+			for _, eol := range c[1] {
+				cannotForge(h, string(eol))
+			}
+		}, hasPublish))
 	}
 	return cases
 }
 
-// deliver publishes a text and returns a stream that has passed it, and its number. A refusal is recorded and ends the case.
+// Long enough to cross the usual buffers of 4 KiB and of 64 KiB. An emoji is also two units of UTF-16.
+var (
+	longCJK    = strings.Repeat("\u65e5", 2000)
+	largeEmoji = strings.Repeat("\U0001F600", 22_500)
+)
+
+// shifted returns a text at three offsets, so that a boundary between chunks falls inside a character in one of them.
+func shifted(text string) []string {
+	return []string{text + "end", "-" + text + "end", "--" + text + "end"}
+}
+
+// around returns a text for each character. In one text, a character that is refused or escaped would hide the others.
+func around(characters string) (texts []string) {
+	for _, c := range characters {
+		texts = append(texts, "a"+string(c)+"the-end")
+	}
+	return texts
+}
+
+func allSurvive(h *history, what string, texts []string) {
+	for _, text := range texts {
+		if survives(h, what, "", text); h.Verdict().Deviation() {
+			return
+		}
+	}
+}
+
+// choseOnce records a choice that several texts of a case may show.
+func (h *history) choseOnce(law, reason, seen string) {
+	if !slices.Contains(h.choices, reason) {
+		h.choices = append(h.choices, reason)
+		h.Chose(law, reason, seen)
+	}
+}
+
+// deliver publishes a text and returns a stream that has passed it, and its number. After a refusal, which it records,
+// there is no stream.
 func (h *history) deliver(law, before, after string) (*subscriber, int) {
-	s := h.subscribe("stream")
+	if h.reader == nil || h.reader.ended() {
+		h.reader = h.subscribe("stream")
+	}
+	s := h.reader
 	answer, accepted := h.offer(before, after)
 	if !accepted {
 		if answer.Resp.End == wire.BodyOpen {
 			h.Inconclusive("the request to publish was not answered in time")
 		}
-		h.Chose(law, "a server may refuse to publish a text", answer.Answer())
-		h.Stop()
+		h.choseOnce(law, "a server may refuse to publish a text", answer.Answer())
+		return nil, 0
 	}
 	n := h.last
 	if !s.sync() && s.events[n] == nil {
@@ -60,6 +114,9 @@ var normalise = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace
 
 func survives(h *history, what, before, after string) {
 	s, n := h.deliver(lawData, before, after)
+	if s == nil {
+		return
+	}
 	want := normalise(before + h.token(n) + after)
 	quote := func(text string) string { return strconv.Quote(strings.ReplaceAll(text, h.token(n), "TEXT")) }
 	b := conformance.Break{Law: lawData, Reason: "text with " + what + " arrives as published", Expected: quote(want), Seen: "no such event, though a later one arrived"}
@@ -78,16 +135,35 @@ func survives(h *history, what, before, after string) {
 	}
 	got := s.events[n].Data()
 	b.Seen = quote(got)
+	if text := unwrap(got, h.token(n)); len(want) > large && notASCII(want) {
+		b.Expected, b.Seen = excerpts(want, text[max(0, strings.Index(text, h.token(n))):])
+	}
 	switch {
 	case holds(html.UnescapeString(got), want) && !holds(got, want), holds(`"`+got+`"`, want) && !holds(got, want), unescapes(got, want):
-		h.Chose(lawData, "the application escapes the text", b.Seen)
+		h.choseOnce(lawData, "the application escapes the text", b.Seen)
+	case s.corruption(n, want).Kind != "":
+		h.Broken(explained())
 	case !h.known.bare && (json.Valid([]byte(got)) || strings.Contains(got[strings.Index(got, h.token(n)):], after[max(0, len(after)-3):])):
-		h.Chose(lawData, "the application changes the text inside a format of its own", b.Seen)
+		h.choseOnce(lawData, "the application changes the text inside a format of its own", b.Seen)
 	case strings.TrimRight(got, "\n") == strings.TrimRight(want, "\n"):
 		h.Loose(explained()) // many libraries take a final line feed for the end of the last line
 	default:
 		h.Broken(explained())
 	}
+}
+
+// excerpts quotes two long texts where they begin to differ.
+func excerpts(want, got string) (string, string) {
+	i := 0
+	for i < min(len(want), len(got)) && want[i] == got[i] {
+		i++
+	}
+	for i = max(0, i-12); i > 0 && !utf8.RuneStart(want[i]); i-- {
+	}
+	quote := func(text string) string {
+		return fmt.Sprintf("%d octets; from octet %d: %.12q", len(text), i, text[i:])
+	}
+	return quote(want), quote(got)
 }
 
 func unescapes(got, want string) bool {
@@ -115,6 +191,9 @@ func cannotForge(h *history, eol string) {
 	word := h.Unique("forged")
 	text := strings.Join([]string{"", "event: " + word, "id: " + word, "", "data: " + word, ""}, eol)
 	s, n := h.deliver(lawForge, "", text)
+	if s == nil {
+		return
+	}
 	for _, e := range s.Events {
 		if slices.Contains(e.EventLines, word) || slices.Contains(e.IDLines, word) || strings.HasPrefix(e.Data(), word) {
 			own := loses(conformance.SymptomNotEscaped, eventdiff.Data, "Lets published text add fields or events to the stream")
@@ -125,6 +204,6 @@ func cannotForge(h *history, eol string) {
 		}
 	}
 	if s.events[n] == nil {
-		h.Chose(lawForge, "a text that is not delivered forges nothing", "the text was accepted and did not arrive")
+		h.choseOnce(lawForge, "a text that is not delivered forges nothing", "the text was accepted and did not arrive")
 	}
 }

@@ -44,10 +44,22 @@ var textFaults = map[string]func(string) string{
 	"64 KiB":     func(s string) string { return s[:min(len(s), 64<<10)] },
 	"two spaces": func(s string) string { return " " + strings.ReplaceAll(s, "\n", "\n ") },
 	"splitlines": strings.NewReplacer("\u2028", "\n", "\u2029", "\n", "\u0085", "\n", "\v", "\n", "\f", "\n").Replace,
+	"only GS":    strings.NewReplacer("\x1d", "\n").Replace,
+	"chunks":     inChunks(4096, "\ufffd"),
 	"Latin-1":    strings.NewReplacer("\u00f6", "\xf6", "\u00df", "\xdf", "\u0085", "\x85").Replace,
 	"ASCII": func(s string) string {
 		return strings.Map(func(r rune) rune { return map[bool]rune{true: '?', false: r}[r > unicode.MaxASCII] }, s)
 	},
+}
+
+// inChunks decodes each chunk of a text alone.
+func inChunks(size int, invalid string) func(string) string {
+	return func(text string) (out string) {
+		for chunk := range slices.Chunk([]byte(text), size) {
+			out += strings.ToValidUTF8(string(chunk), invalid)
+		}
+		return out
+	}
 }
 
 func (f *faulty) block(id int, text string, replayed bool) string {
@@ -143,6 +155,8 @@ var serverFaults = []struct{ fault, cases, headline string }{
 	{"64 KiB", "data/*", "Truncates the data when the data is large"},
 	{"two spaces", "data/*", "Leaves an extra space at the start of the data"},
 	{"splitlines", "data/*", "Takes characters other than CR and LF for line ends in the data"},
+	{"only GS", "data/*", "Takes characters other than CR and LF for line ends in the data"},
+	{"chunks", "data/*", "Destroys multi-byte characters in the data when the text is long"},
 	{"Latin-1", "{data/*,stream/utf-8}", "Sends text that is not UTF-8"},
 	{"ASCII", "data/*", "Destroys multi-byte characters in the data"},
 	{"drops large", "{data/large,resume/after-a-cut}", "Loses events when the data is large"},

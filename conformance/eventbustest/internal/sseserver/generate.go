@@ -27,14 +27,25 @@ func fromInputs[I any](c conformance.Case, draw func(*rand.Rand) I, check func(*
 	return c
 }
 
+// Long pieces are drawn by name, which keeps a replay readable.
+const (
+	pieceCJK   = "{2,000 CJK characters}"
+	pieceEmoji = "{90 KB of emoji}"
+)
+
 func drawText(r *rand.Rand) []string {
-	return generate.UpTo(r, 6, "a", " ", ":", "\n", "\r", "\r\n", "data: ", "\ufeff", "\u2028", "\U0001F600", `\`, `"`, "%", "\t")
+	separator := generate.OneOf(r, strings.Split(separators, "")...)
+	return generate.UpTo(r, 6, "a", " ", ":", "\n", "\r", "\r\n", "data: ", "\ufeff", "\u2028", separator, "\U0001F600", `\`, `"`, "%", "\t", pieceCJK, pieceEmoji)
 }
 
 func checkText(h *history, pieces []string) {
 	text, what := strings.Join(pieces, ""), "unusual characters"
 	if strings.ContainsAny(text, "\r\n") {
 		what = "line ends"
+	}
+	if long := strings.NewReplacer(pieceCJK, longCJK, pieceEmoji, largeEmoji).Replace(text); long != text {
+		allSurvive(h, what, shifted(long))
+		return
 	}
 	survives(h, what, "", text+"end")
 }

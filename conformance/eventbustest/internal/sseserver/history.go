@@ -22,11 +22,13 @@ type history struct {
 
 	began       time.Time
 	subscribers []*subscriber
-	isControl   bool   // it runs no controls of its own
-	resumes     bool   // a stream was asked for with Last-Event-ID
-	missed      int    // events, before the newest such stream
-	largest     int    // octets behind a token
-	when        string // what the case adds to its controls, as the end of a headline
+	reader      *subscriber // of the texts that deliver publishes
+	choices     []string    // reasons that choseOnce has recorded
+	isControl   bool        // it runs no controls of its own
+	resumes     bool        // a stream was asked for with Last-Event-ID
+	missed      int         // events, before the newest such stream
+	largest     int         // octets behind a token
+	when        string      // what the case adds to its controls, as the end of a headline
 }
 
 func newHistory(w *wire.T) *history {

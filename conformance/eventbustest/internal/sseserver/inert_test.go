@@ -112,7 +112,6 @@ func setsID(line string) func([]byte) []byte {
 
 func TestInertVariants(t *testing.T) {
 	t.Parallel()
-	type verdicts = map[string]conformance.Verdict
 	undecided := verdicts{"stream/events-arrive": conformance.Inconclusive, "stream/events-arrive-with-gzip": conformance.Inconclusive}
 	noPromise, hugePromise := referenceHTTP, referenceHTTP
 	noPromise.Ring, hugePromise.Ring = 0, 5000

@@ -34,10 +34,14 @@ func streamCases() []conformance.Case {
 			h.Check(s.Typed(), lawType, "a browser reads a stream only with this media type", "text/event-stream", strconv.Quote(kind))
 		}),
 		newCase("stream/utf-8", "the stream is valid UTF-8", lawUTF8, func(h *history) {
-			for _, line := range h.sampleLines() {
+			lines := h.sampleLines()
+			for _, line := range lines {
 				if !utf8.ValidString(line) {
 					h.Stopped(conformance.Break{Law: lawUTF8, Reason: "an event stream is UTF-8", Expected: "valid UTF-8", Seen: strconv.Quote(line), Symptom: notUTF8(line)})
 				}
+			}
+			if found := replacement.FindString(strings.Join(lines, "\n")); found != "" {
+				h.Chose(lawUTF8, "the stream has U+FFFD, which often means that multi-byte characters were split between chunks and decoded apart", strconv.Quote(found))
 			}
 		}, hasEvents),
 		newCase("stream/no-ignored-lines", "a browser can use every line", lawLines, func(h *history) {
@@ -59,7 +63,9 @@ func streamCases() []conformance.Case {
 
 var (
 	usableLine = regexp.MustCompile(`^(:.*|(data|event)(:.*)?|id(:[^\x00]*)?|retry: ?[0-9]+)$`)
-	dataLine   = regexp.MustCompile(`(^|[\r\n])data:`)
+	// replacement finds U+FFFD, also as JSON escapes it, with some text around it.
+	replacement = regexp.MustCompile(`.{0,30}(\x{FFFD}|\\u(?i:fffd)).{0,30}`)
+	dataLine    = regexp.MustCompile(`(^|[\r\n])data:`)
 )
 
 // patience is how long the first event of a stream may take.
