@@ -2090,7 +2090,7 @@
   title: A stream is UTF-8
   statement: "Every line of an event stream is valid UTF-8."
   source: "HTML standard: 9.2.5 Parsing an event stream"
-  check: "Read a stream, with non-ASCII text where it can be published."
+  check: "Read a stream, with non-ASCII text where it can be published. U+FFFD is recorded."
 - id: EVENTBUS-STREAM-004
   role: stream-server
   level: SHOULD
@@ -2132,6 +2132,17 @@
   statement: "A client that accepts gzip, as browsers do, gets events as one does that does not."
   source: "decision; background: HTML standard: 9.2.5 Parsing an event stream; RFC 9110: section 8.4"
   check: "Compare a stream asked for with Accept-Encoding gzip with an uncompressed control. It passes only if its events are seen to arrive promptly."
+- id: EVENTBUS-STREAM-008
+  role: stream-server
+  level: SHOULD
+  basis: assay
+  versions: [seed, later]
+  since: seed
+  title: An idle stream gets the keep-alives that are promised
+  statement: "A server whose profile states a keep-alive interval sends a comment or an event at least that often."
+  source: "decision; background: HTML standard: 9.2.7 Authoring notes"
+  check: "Publish nothing and wait for two keep-alives. One that is only a little late is inconclusive."
+  notes: "The standard suggests a comment every 15 seconds or so against proxies that drop idle connections, and does not require it."
 - id: EVENTBUS-DELIVERY-001
   role: stream-server
   level: MUST
@@ -2141,7 +2152,7 @@
   title: Published text arrives unchanged, apart from line endings
   statement: "Text that a server accepts reaches a browser unchanged, except that CR LF and CR become LF."
   source: "decision; background: HTML standard: 9.2.6 Interpreting an event stream"
-  check: "Publish line ends, leading spaces, non-ASCII and large text. A lost final line feed is lax; refusing and escaping are recorded."
+  check: "Publish line ends, leading spaces, non-ASCII and large text. A lost final line feed is lax; refusing and escaping are recorded. Inside a format of the application only broken characters and new line breaks fail."
   notes: "The standard says how a stream is read, and nothing of publishing."
 - id: EVENTBUS-DELIVERY-002
   role: stream-server
@@ -2152,7 +2163,7 @@
   title: Published text cannot inject an id, a type or an event
   statement: "No published text sets the id or type of an event, or starts another event."
   source: "decision; background: HTML standard: 9.2.6 Interpreting an event stream"
-  check: "Publish text that holds field lines and a blank line."
+  check: "Publish text that holds field lines and a blank line, and a type and an id that hold a line end."
 - id: EVENTBUS-DELIVERY-003
   role: stream-server
   level: MUST

@@ -44,11 +44,11 @@ func (h *history) undelivered(b conformance.Break) {
 	if len(h.subscribers) > 1 && h.Capabilities().Absent[hasFanOut] == "" {
 		controls = append(controls, twoSubscribers)
 	}
-	if b.Symptom.Headline == eventdiff.NotReplayed().Headline && h.missed > 1 {
+	if b.Symptom.Headline == h.inItsWords(eventdiff.NotReplayed()).Headline && h.missed > 1 {
 		controls = nil // a server that loses some events would still replay others
 	}
 	if size := h.largest; size > large && b.Law != lawData {
-		controls = append(controls, func(h *history) { survives(h, "its size", "", strings.Repeat("x", size)) })
+		controls = append(controls, func(h *history) { survives(h, "its size", "", h.padding("x", size)) })
 	}
 	if h.resumes && h.Capabilities().Absent[hasReplay] == "" {
 		controls = append(controls, plainResume)
@@ -126,7 +126,7 @@ func (h *history) textCause(before, after string, own conformance.Symptom) confo
 	if len(after) <= large || !notASCII(after) {
 		return h.separatorCause(after, own)
 	}
-	if _, f, failed := h.control(func(h *history) { survives(h, "its size", "", strings.Repeat("x", len(after))) }); failed {
+	if _, f, failed := h.control(func(h *history) { survives(h, "its size", "", h.padding("x", len(after))) }); failed {
 		f.Evidence = own.Evidence
 		return f.Symptom
 	}

@@ -93,7 +93,7 @@ func TestCorruptionInsideAnEnvelope(t *testing.T) {
 	} {
 		wg.Go(func() {
 			t.Run(name, func(t *testing.T) {
-				wantHeadline(t, expect(t, &relay{block: func(r *http.Request) string { return c.block(r.FormValue("text")) }}, byForm, c.want), c.headline)
+				wantHeadline(t, expect(t, ofText(c.block), byForm, c.want), c.headline)
 			})
 		})
 	}

@@ -36,9 +36,9 @@ func dataCases() (cases []conformance.Case) {
 	}{
 		{"unicode-separators", "separators that end no SSE line", func(*history) []string { return around(unicodeSeparators) }},
 		{"control-separators", "file, group and record separators", func(*history) []string { return around(controlSeparators) }},
-		{"large", "90 KB", func(h *history) []string { return []string{strings.Repeat("0123456789", 9000)} }},
-		{"long-non-ascii", "2,000 CJK characters", func(h *history) []string { return shifted(longCJK) }},
-		{"large-non-ascii", "90 KB of emoji", func(h *history) []string { return shifted(largeEmoji) }},
+		{"large", "90 KB", func(h *history) []string { return []string{h.fit(strings.Repeat("0123456789", 9000))} }},
+		{"long-non-ascii", "2,000 CJK characters", func(h *history) []string { return shifted(h.fit(longCJK)) }},
+		{"large-non-ascii", "90 KB of emoji", func(h *history) []string { return shifted(h.fit(largeEmoji)) }},
 	} {
 		cases = append(cases, newCase("data/"+c.id, "text with "+c.what+" survives", lawData, func(h *history) { allSurvive(h, c.what, c.texts(h)) }, hasPublish))
 	}
@@ -89,12 +89,12 @@ func (h *history) choseOnce(law, reason, seen string) {
 
 // deliver publishes a text and returns a stream that has passed it, and its number. After a refusal, which it records,
 // there is no stream.
-func (h *history) deliver(law, before, after string) (*subscriber, int) {
+func (h *history) deliver(law, before, after string, fields ...string) (*subscriber, int) {
 	if h.reader == nil || h.reader.ended() {
 		h.reader = h.subscribe("stream")
 	}
 	s := h.reader
-	answer, accepted := h.offer(before, after)
+	answer, accepted := h.offer(before, after, fields...)
 	if !accepted {
 		if answer.Resp.End == wire.BodyOpen {
 			h.Inconclusive("the request to publish was not answered in time")

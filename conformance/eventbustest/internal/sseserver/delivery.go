@@ -51,8 +51,18 @@ func burst(h *history) {
 	const count = 100
 	h.when = "that are published in a burst"
 	s := h.subscribe("stream")
-	word := h.session.Burst(count)
-	came := func() int { return strings.Count(strings.Join(s.lines(), "\n"), word) }
+	word := h.Unique(marker + "b")
+	h.session.BurstText(count, h.encode(word))
+	came := func() int {
+		if h.HTTP().SendsBase64() {
+			n := 0
+			for _, e := range s.Events {
+				n += strings.Count(e.Data(), word)
+			}
+			return n
+		}
+		return strings.Count(strings.Join(s.lines(), "\n"), word)
+	}
 	for n := came(); n < count; n = came() {
 		if s.until(h.patience(), func() bool { return came() > n }) {
 			continue

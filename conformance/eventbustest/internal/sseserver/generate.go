@@ -44,10 +44,10 @@ func checkText(h *history, pieces []string) {
 		what = "line ends"
 	}
 	if long := strings.NewReplacer(pieceCJK, longCJK, pieceEmoji, largeEmoji).Replace(text); long != text {
-		allSurvive(h, what, shifted(long))
+		allSurvive(h, what, shifted(h.fit(long)))
 		return
 	}
-	survives(h, what, "", text+"end")
+	survives(h, what, "", h.fit(text)+"end")
 }
 
 // A resumption is one connection of a client that keeps coming back.

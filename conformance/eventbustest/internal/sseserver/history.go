@@ -58,15 +58,18 @@ func (h *history) numbers(e *wire.Event) (found []int) {
 func (h *history) publish(count int) {
 	for range count {
 		h.last++
-		h.session.PublishText(h.token(h.last))
+		h.session.PublishText(h.encode(h.token(h.last)))
 	}
 }
 
-// offer publishes a token with text around it, which the target may refuse.
-func (h *history) offer(before, after string) (answer *wire.Stream, accepted bool) {
+// offer publishes a token with text around it, which the target may refuse. Fields are as for [wire.Session.Offer].
+func (h *history) offer(before, after string, fields ...string) (answer *wire.Stream, accepted bool) {
+	if before+after != "" && !h.fits(before+h.token(h.last+1)+after) {
+		h.Unsupported("the text of this case is larger than http.largest-event")
+	}
 	h.last++
 	h.largest = max(h.largest, len(after))
-	answer = h.session.Offer(before + h.token(h.last) + after)
+	answer = h.session.Offer(h.encode(before+h.token(h.last)+after), fields...)
 	answer.Close()
 	accepted = h.HTTP().Publish.Worked(answer.Resp.Status)
 	h.refused[h.last] = !accepted

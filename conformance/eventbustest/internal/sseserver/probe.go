@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -28,6 +29,14 @@ func probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	}
 	if p.Ring == 0 {
 		caps.Absent[wire.WebRing] = "the profile has no http.ring"
+	}
+	if p.KeepAlive == 0 {
+		caps.Absent[hasKeepAlive] = "the profile has no http.keep-alive"
+	}
+	for _, f := range publishedFields {
+		if !p.Publish.Sets("{" + f.placeholder + "}") {
+			caps.Absent[f.option] = "http.publish has no {" + f.placeholder + "}"
+		}
 	}
 	start, s := time.Now(), h.open("probe", "", "identity")
 	live := false
@@ -80,6 +89,9 @@ func (s *subscriber) requireStream() {
 
 func (h *history) probeDelivery(s *subscriber, caps *conformance.Capabilities) {
 	first, start := s.events[s.newest], time.Now()
+	if h.HTTP().SendsBase64() && !slices.ContainsFunc(s.Events, wasEncoded) {
+		h.Inconclusive("http.base64 says that events are in base64, but they hold the text as it is: %.200q", first.Raw)
+	}
 	h.known.bare = strings.TrimSpace(first.Data()) == h.token(s.newest)
 	if s.sync() {
 		h.known.delay = time.Since(start)
@@ -104,12 +116,15 @@ func (h *history) probeDelivery(s *subscriber, caps *conformance.Capabilities) {
 	case second.LastID == "" || second.LastID == first.LastID:
 		caps.Absent[hasIDs] = "events have no ids of their own"
 		note(caps.Absent[hasIDs])
+		if h.HTTP().Resume != "" {
+			caps.Absent[hasIDs] += "; http.id names an id inside JSON data"
+		}
 	case ring > 0:
 		h.known.depth = ring / max(1, h.HTTP().Publish.Events)
 		note(fmt.Sprintf("the profile promises %d events", ring))
 	default:
 		if h.known.depth = h.probeDepth(); h.known.depth == 0 {
-			caps.Absent[hasReplay] = "Last-Event-ID is ignored"
+			caps.Absent[hasReplay] = h.cursorName() + " is ignored"
 			note(caps.Absent[hasReplay])
 		} else {
 			note(fmt.Sprintf("seen for %d missed events", h.known.depth))

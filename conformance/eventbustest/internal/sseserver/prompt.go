@@ -13,8 +13,9 @@ import (
 
 // push publishes enough to fill a usual output buffer.
 func (h *history) push() {
-	for range 20 {
-		h.offer("", strings.Repeat("p", 4000))
+	padding := h.padding("p", 4000)
+	for range min(400, 80_000/max(1, len(padding))) {
+		h.offer("", padding)
 	}
 }
 
@@ -71,7 +72,7 @@ func eventsArrive(h *history) {
 		}
 		h.Check(false, lawPrompt, "a browser dispatches only data lines that a blank line ends", "an event", fmt.Sprintf("the published text in no event: %.200q", cmp.Or(string(rest), s.lines()[0])))
 	default:
-		h.Inconclusive("what http.publish published did not arrive on this stream: %s. %s", s, bufferingAdvice)
+		h.Inconclusive("what http.publish published did not arrive on this stream: %s. %s", s, s.encodingAdvice())
 	}
 }
 
@@ -81,8 +82,11 @@ func largeEventsArrive(h *history) {
 	if !s.getsLoneEvent() {
 		h.Unsupported("a small event does not arrive by itself either")
 	}
-	arrived := 0
-	for _, size := range []int{6000, 20_000, 90_000} {
+	arrived, most := 0, len(h.padding("l", 90_000))
+	if most <= large {
+		h.Unsupported("http.largest-event allows no large event")
+	}
+	for _, size := range slices.Compact([]int{min(6000, most), min(20_000, most), most}) {
 		before := len(s.Events)
 		if _, accepted := h.offer("", strings.Repeat("l", size)); !accepted {
 			break

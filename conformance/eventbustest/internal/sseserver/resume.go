@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"sort"
-	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -85,7 +84,7 @@ func resumeCases() []conformance.Case {
 			s := h.subscribe("first")
 			at := s.cursor(s.newest)
 			s.Conn.Hold()
-			if _, accepted := h.offer("", strings.Repeat("c", 90_000)); !accepted {
+			if _, accepted := h.offer("", h.padding("c", 90_000)); !accepted {
 				h.publish(1)
 			}
 			s.Conn.Next(h.Context(), time.Now().Add(h.Timing().Quiet))
@@ -183,7 +182,7 @@ func (h *history) requireReplay() {
 		return // the probe has seen replay; a promise it takes on trust
 	}
 	if ok, _ := newHistory(h.T).honoursIDs(); !ok {
-		h.Blocked("eventbus/sse/resume/missed-events", "Last-Event-ID is ignored")
+		h.Blocked("eventbus/sse/resume/missed-events", "%s is ignored", h.cursorName())
 	}
 }
 

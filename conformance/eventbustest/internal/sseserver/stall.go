@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -19,8 +18,13 @@ func stallCases() []conformance.Case {
 	}
 }
 
-// fillsBuffers is how many events of a stall it takes to fill socket buffers.
-const fillsBuffers = 200
+// What a stall publishes, in octets and events. Each event is a request, so very small ones cannot fill socket buffers in time.
+const (
+	stallEvent     = 32_000
+	fillsBuffers   = 200 * stallEvent
+	stallTotal     = 500 * stallEvent
+	maxStallEvents = 10_000
+)
 
 func octets(events []*wire.Event) (n int) {
 	for _, e := range events {
@@ -36,22 +40,26 @@ func (s *subscriber) stall(active *subscriber) bool {
 	if s.Gzipped() {
 		h.Unsupported("the stream is always compressed, so socket buffers cannot be filled")
 	}
-	padding, before := strings.Repeat("s", 32_000), len(s.Events)
+	padding, before := h.padding("s", stallEvent), len(s.Events)
+	size := len(padding)
+	if size*maxStallEvents < fillsBuffers {
+		h.Unsupported("http.largest-event is too small to fill socket buffers")
+	}
 	if answer, accepted := h.offer("", padding); !accepted {
-		h.Unsupported("events of 32 KB are refused: %s", answer.Answer())
+		h.Unsupported("events of %d octets are refused (%s): state the limit as http.largest-event in the profile", size, answer.Answer())
 	}
 	if !s.until(h.patience(), func() bool { return octets(s.Events[before:]) >= len(padding) }) {
 		if !s.sync() {
-			h.Inconclusive("neither an event of 32 KB nor a later one arrived: %s", s)
+			h.Inconclusive("neither an event of %d octets nor a later one arrived: %s", size, s)
 		}
 		if octets(s.Events[before:]) < len(padding) {
-			h.Unsupported("events of 32 KB do not arrive in full, so socket buffers cannot be filled")
+			h.Unsupported("events of %d octets do not arrive in full: state the limit as http.largest-event in the profile", size)
 		}
 	}
 	s.Conn.Hold()
-	for i, start := 0, time.Now(); i < 500; i++ {
+	for i, start := 0, time.Now(); i < min(stallTotal/size, maxStallEvents); i++ {
 		if time.Since(start) > h.Profile().Timing().Case/3 {
-			if i < fillsBuffers {
+			if i*size < fillsBuffers {
 				h.Unsupported("publishing is too slow to fill socket buffers within deadlines.case")
 			}
 			break
@@ -75,7 +83,7 @@ func holdsUpNobody(h *history) {
 				accepted++
 			}
 		}
-		if accepted < fillsBuffers {
+		if accepted*h.largest < fillsBuffers {
 			h.Unsupported("too many events were refused to fill socket buffers")
 		}
 		return

@@ -29,7 +29,7 @@ type subscriber struct {
 func (h *history) open(name, lastID, coding string) *subscriber {
 	s := &subscriber{h: h, events: map[int]*wire.Event{}, cutAfter: map[*wire.Event]bool{}, published: h.last}
 	h.subscribers = append(h.subscribers, s)
-	s.request = wire.StreamRequest{After: lastID, Fields: []wire.Field{{Name: "Accept-Encoding", Value: coding}}}
+	s.request = wire.StreamRequest{After: lastID, Resume: h.HTTP().Resume, Fields: []wire.Field{{Name: "Accept-Encoding", Value: coding}}}
 	s.dial(name)
 	return s
 }
@@ -39,7 +39,7 @@ func (s *subscriber) dial(name string) {
 	if err != nil {
 		s.h.Inconclusive("connection %s cannot be opened: %v", name, err)
 	}
-	st.AnyType = true
+	st.AnyType, st.Interpret = true, s.h.interpret
 	s.Stream, s.asked = st, time.Now()
 }
 

@@ -16,6 +16,7 @@ const (
 	lawComplete  = "EVENTBUS-STREAM-005"
 	lawPrompt    = "EVENTBUS-STREAM-006"
 	lawGzip      = "EVENTBUS-STREAM-007"
+	lawKeepAlive = "EVENTBUS-STREAM-008"
 	lawData      = "EVENTBUS-DELIVERY-001"
 	lawForge     = "EVENTBUS-DELIVERY-002"
 	lawDelivery  = "EVENTBUS-DELIVERY-003"
@@ -27,11 +28,12 @@ const (
 
 // Options that cases need; spec/profile.md explains them.
 const (
-	hasEvents  = "events"
-	hasPublish = wire.WebPublish
-	hasFanOut  = "fan-out"
-	hasIDs     = "ids"
-	hasReplay  = "replay"
+	hasEvents    = "events"
+	hasPublish   = wire.WebPublish
+	hasFanOut    = "fan-out"
+	hasIDs       = "ids"
+	hasReplay    = "replay"
+	hasKeepAlive = "keep-alive"
 )
 
 // Suite returns the suite sse-server.
@@ -39,7 +41,7 @@ func Suite() *conformance.Suite {
 	return &conformance.Suite{
 		Name: "sse-server", Protocol: "eventbus", Title: "SSE server",
 		Section:    wire.Section{},
-		Cases:      slices.Concat(streamCases(), deliveryCases(), resumeCases(), dataCases(), stallCases()),
+		Cases:      slices.Concat(streamCases(), deliveryCases(), resumeCases(), dataCases(), fieldCases(), stallCases(), idleCases()),
 		Generators: generators(),
 		Schemes:    []string{"http", "https"},
 		Reference:  reference,

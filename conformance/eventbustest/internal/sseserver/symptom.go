@@ -57,10 +57,26 @@ func noBlankLine() conformance.Symptom {
 	return loses(conformance.SymptomMissing, "blank line", "Does not end an event with a blank line, so that clients drop it")
 }
 
+// cursorName is what carries the id of a resumed stream: the header, or the profile's query parameter.
+func (h *history) cursorName() string {
+	before, _, byQuery := strings.Cut(h.HTTP().Resume, "{id}")
+	if !byQuery {
+		return "Last-Event-ID"
+	}
+	name, _, _ := strings.Cut(before[strings.LastIndexAny(before, "?&")+1:], "=")
+	return "?" + name + "="
+}
+
+// inItsWords keeps a headline from blaming a header that was not sent.
+func (h *history) inItsWords(s conformance.Symptom) conformance.Symptom {
+	s.Headline = strings.ReplaceAll(s.Headline, "Last-Event-ID", h.cursorName())
+	return s
+}
+
 // silence is the symptom of an open stream that gets no new event.
 func (s *subscriber) silence() conformance.Symptom {
 	if s.request.After != "" {
-		return loses(conformance.SymptomStaysOpen, "Last-Event-ID", "Sends no new events on a stream that is resumed with Last-Event-ID")
+		return s.h.inItsWords(loses(conformance.SymptomStaysOpen, "Last-Event-ID", "Sends no new events on a stream that is resumed with Last-Event-ID"))
 	}
 	return loses(conformance.SymptomStaysOpen, "", "Stops sending events and leaves the stream open")
 }
@@ -69,14 +85,14 @@ func (s *subscriber) silence() conformance.Symptom {
 func (s *subscriber) notResumed() conformance.Symptom {
 	switch {
 	case s.Resp.Status >= 400:
-		return conformance.Symptom{
+		return s.h.inItsWords(conformance.Symptom{
 			Kind: conformance.SymptomRefused, Subject: "Last-Event-ID", Consequence: conformance.RefusesValid,
 			Headline: "Refuses a request whose Last-Event-ID is an id that it issued", Evidence: "HTTP/1.1 " + strconv.Itoa(s.Resp.Status),
-		}
+		})
 	case len(s.got) == 0 && !s.ended():
 		return s.silence()
 	}
-	return eventdiff.NotReplayed()
+	return s.h.inItsWords(eventdiff.NotReplayed())
 }
 
 // difference is the symptom of a stream that brought the events got where it owed want.
@@ -90,7 +106,7 @@ func (s *subscriber) difference(want, got []int) conformance.Symptom {
 	symptom := eventdiff.Compare(events(want), events(got))
 	if s.request.After != "" {
 		missed, _ := slices.BinarySearch(want, s.published+1)
-		symptom = eventdiff.Resumed(events(expected(0, s.after)), events(want[:missed]), events(want[missed:]), events(got))
+		symptom = s.h.inItsWords(eventdiff.Resumed(events(expected(0, s.after)), events(want[:missed]), events(want[missed:]), events(got)))
 	}
 	for i, n := range got {
 		if i >= len(want) || n != want[i] {

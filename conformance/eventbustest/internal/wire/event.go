@@ -165,6 +165,9 @@ func (e *Event) open() {
 // Data returns the data lines joined.
 func (e *Event) Data() string { return strings.Join(e.dataLines, "\n") }
 
+// SetData replaces the data by its decoded form. Lines and Raw stay as they were sent.
+func (e *Event) SetData(data string) { e.dataLines = []string{data} }
+
 // ID returns the id by which a client resumes: that of the id line; 0 if there is none or it is no number.
 func (e *Event) ID() int64 {
 	if len(e.IDLines) == 0 {

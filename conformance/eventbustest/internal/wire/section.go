@@ -3,9 +3,12 @@ package wire
 import (
 	"fmt"
 	"net/http"
+	"regexp"
 	"slices"
 	"strings"
+	"time"
 
+	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/mask"
 )
 
@@ -45,7 +48,32 @@ type HTTP struct {
 	Ring int `yaml:"ring"`
 	// Subscribers is how many streams of one session the target serves at a time; 0: unknown.
 	Subscribers int `yaml:"subscribers"`
+
+	// The remaining fields are read by the suite sse-server only.
+
+	// Resume is the query that resumes a stream in place of Last-Event-ID, such as "?since={id}".
+	Resume string `yaml:"resume"`
+	// ID is the member of an event's JSON data that holds its id, for a target that sends no id field. Dots separate nested members.
+	ID string `yaml:"id"`
+	// Base64 says where {text} is in base64: "publish", "events" or "both"; empty: nowhere.
+	Base64 string `yaml:"base64"`
+	// LargestEvent is the size of the largest event that the target takes, in bytes; 0: no limit is known.
+	LargestEvent int `yaml:"largest-event"`
+	// KeepAlive is the interval at which the target sends something on an idle stream; 0: it is not tested.
+	KeepAlive conformance.Duration `yaml:"keep-alive"`
 }
+
+// Bounds of what a profile may state. A smaller event has no room for the text by which it is recognised.
+const (
+	minLargestEvent = 128
+	MaxKeepAlive    = 5 * time.Minute
+)
+
+// PublishesBase64 reports whether a request to publish takes its text in base64.
+func (p HTTP) PublishesBase64() bool { return p.Base64 == "publish" || p.Base64 == "both" }
+
+// SendsBase64 reports whether events hold the published text in base64.
+func (p HTTP) SendsBase64() bool { return p.Base64 == "events" || p.Base64 == "both" }
 
 // A Request is an HTTP request defined in a profile. A Request without a method counts as not configured.
 type Request struct {
@@ -98,6 +126,14 @@ func (p HTTP) validate() error {
 		return fmt.Errorf("http: ring %d is negative", p.Ring)
 	case p.Subscribers < 0:
 		return fmt.Errorf("http: subscribers %d is negative", p.Subscribers)
+	case p.Resume != "" && !resumeQuery.MatchString(p.Resume):
+		return fmt.Errorf("http: resume: %q is no query with {id}, such as ?since={id}", p.Resume)
+	case p.Base64 != "" && !p.PublishesBase64() && !p.SendsBase64():
+		return fmt.Errorf("http: base64 %q is none of publish, events, both", p.Base64)
+	case p.LargestEvent != 0 && p.LargestEvent < minLargestEvent:
+		return fmt.Errorf("http: largest-event %d is below %d bytes", p.LargestEvent, minLargestEvent)
+	case p.KeepAlive < 0 || time.Duration(p.KeepAlive) > MaxKeepAlive:
+		return fmt.Errorf("http: keep-alive %v is outside 0 to %v", time.Duration(p.KeepAlive), MaxKeepAlive)
 	}
 	for name, path := range map[string]string{"events": p.Events, "capabilities": p.Capabilities} {
 		if path != "" && !strings.HasPrefix(path, "/") {
@@ -106,6 +142,8 @@ func (p HTTP) validate() error {
 	}
 	return nil
 }
+
+var resumeQuery = regexp.MustCompile(`^\??[^\s?#/]+=[^\s#]*\{id\}[^\s#]*$`)
 
 func (r Request) validate() error {
 	switch {
@@ -125,6 +163,16 @@ func (r Request) validate() error {
 	return nil
 }
 
+// Sets reports whether the request has a placeholder, such as {type}, anywhere.
+func (r Request) Sets(word string) bool {
+	for _, value := range r.Header {
+		if strings.Contains(value, word) {
+			return true
+		}
+	}
+	return r.holds(word)
+}
+
 func (r Request) holds(word string) bool {
 	return strings.Contains(r.Path, word) || strings.Contains(r.Body, word)
 }
@@ -132,7 +180,7 @@ func (r Request) holds(word string) bool {
 // Secrets returns what must not appear in a result.
 func (p Section) Secrets() []string {
 	h := p.HTTP
-	all := slices.Concat(mask.InHeaders(h.Header), mask.Find(h.Events), mask.Find(h.Capabilities))
+	all := slices.Concat(mask.InHeaders(h.Header), mask.Find(h.Events), mask.Find(h.Capabilities), mask.Find(h.Resume))
 	for _, r := range []Request{h.Stream, h.Init, h.Open, h.Publish, h.Burst, h.Shut} {
 		all = slices.Concat(all, mask.InHeaders(r.Header), mask.Find(r.Path), mask.Find(r.Body))
 	}

@@ -105,9 +105,18 @@ func (x *Session) fill(r Request, pairs ...string) Request {
 	return r.withHeaders(x.T.HTTP().Header, x.ID != "").Fill(append(pairs, "session", x.ID, "version", x.Place, "request", fmt.Sprint(x.T.requests))...)
 }
 
-// Offer asks the target to publish a text and returns its answer, which may be a refusal or overdue.
-func (x *Session) Offer(text string) *Stream {
-	st, err := x.T.Try("publish", x.fill(x.T.HTTP().Publish, "text", text))
+// publishing returns the request that publishes a text.
+func (x *Session) publishing(text string, pairs ...string) Request {
+	r := x.T.HTTP().Publish
+	if r.Sets("{id}") {
+		pairs = append(pairs, "id", x.T.Unique("id"))
+	}
+	return x.fill(r, append(pairs, "text", text, "type", "message")...)
+}
+
+// Offer asks the target to publish a text and returns its answer, which may be a refusal or overdue. Pairs set {type} or {id}.
+func (x *Session) Offer(text string, pairs ...string) *Stream {
+	st, err := x.T.Try("publish", x.publishing(text, pairs...))
 	if err != nil {
 		x.T.Inconclusive("connection publish cannot be opened: %v", err)
 	}
@@ -123,7 +132,7 @@ func (x *Session) Publish() string {
 }
 
 func (x *Session) PublishText(text string) {
-	x.T.request("publish", x.fill(x.T.HTTP().Publish, "text", text)).Close()
+	x.T.request("publish", x.publishing(text)).Close()
 }
 
 // Burst makes the target emit count events as fast as it can, and returns the word that they hold. A target may answer before

@@ -29,7 +29,11 @@ type Stream struct {
 	// Tap, if not nil, gets the body of a response with status 200, decompressed, in place of Body, Blocks and Events.
 	Tap func([]byte)
 	// AnyType has a successful answer parsed as events whatever its media type.
-	AnyType    bool
+	AnyType bool
+	// Interpret, if set, may change each event as it arrives.
+	Interpret func(*Event)
+	// Heard is when the last octet of the body arrived.
+	Heard      time.Time
 	compressed []byte
 	inflated   int
 }
@@ -42,8 +46,10 @@ const (
 
 // A StreamRequest says what is asked of an event stream.
 type StreamRequest struct {
-	After  string // Last-Event-ID; empty: the header is absent
-	Query  string // without question mark
+	After string // Last-Event-ID; empty: the header is absent
+	Query string // without question mark
+	// Resume is a query with {id}, which carries After in place of the header.
+	Resume string
 	Fields []Field
 }
 
@@ -65,10 +71,22 @@ func (x *Session) Ask(name string, a StreamRequest) (*Stream, error) {
 		r.Header["Accept"] = "text/event-stream"
 	}
 	var fields []Field
-	if a.After != "" {
+	if a.After != "" && a.Resume != "" {
+		r.Path = withQuery(r.Path, x.fill(Request{Path: "?" + strings.TrimPrefix(a.Resume, "?")}, "id", a.After).Path[1:])
+	} else if a.After != "" {
 		fields = append(fields, Field{"Last-Event-ID", a.After})
 	}
 	return x.T.send(name, r, append(fields, a.Fields...))
+}
+
+// withQuery adds a query to a path, in place of the parameters of the same names: a server would read only one of the two.
+func withQuery(path, query string) string {
+	path, old, _ := strings.Cut(path, "?")
+	kept := slices.DeleteFunc(strings.Split(old, "&"), func(parameter string) bool {
+		name, _, _ := strings.Cut(parameter, "=")
+		return name == "" || strings.Contains("&"+query, "&"+name+"=")
+	})
+	return path + "?" + strings.Join(append(kept, query), "&")
 }
 
 // Path returns the path of the event stream with a query added to it.
@@ -148,6 +166,9 @@ func (st *Stream) Pull(deadline time.Time) bool {
 		return false
 	}
 	body := st.Resp.feed(chunk.Data)
+	if len(body) > 0 {
+		st.Heard = chunk.At
+	}
 	if len(body) > 0 && st.Gzipped() {
 		body = st.inflate(body)
 	}
@@ -159,7 +180,12 @@ func (st *Stream) Pull(deadline time.Time) bool {
 		st.Body = append(st.Body, body[:min(len(body), maxAnswer-len(st.Body))]...)
 	}
 	if st.Streams() || st.AnyType && st.Resp.Status/100 == 2 {
-		st.Events = append(st.Events, st.Blocks.feed(body, chunk.At)...)
+		for _, e := range st.Blocks.feed(body, chunk.At) {
+			if st.Interpret != nil {
+				st.Interpret(e)
+			}
+			st.Events = append(st.Events, e)
+		}
 	}
 	switch {
 	case st.Blocks.fault != "":

@@ -66,6 +66,9 @@ func (r Request) header(name string) string {
 	return ""
 }
 
+// WithDefaults adds the common headers, which may decide how Fill escapes the body.
+func (r Request) WithDefaults(common map[string]string) Request { return r.withHeaders(common, true) }
+
 // withHeaders adds the common headers that r does not set itself. Without a session, those that name one are left out.
 func (r Request) withHeaders(common map[string]string, session bool) Request {
 	header := map[string]string{}
