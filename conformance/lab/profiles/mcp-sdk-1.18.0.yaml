@@ -1,10 +1,14 @@
+# The Streamable HTTP transport of MCP revision 2025-06-18.
 name: mcp-sdk-1.18.0
 title: MCP TypeScript SDK 1.18.0 with its example event store
+unsupported:
+  fan-out: MCP forbids sending one message on several streams
 http:
   events: /mcp
   header:
     Accept: application/json, text/event-stream
     Mcp-Session-Id: "{session}"
+    MCP-Protocol-Version: "2025-06-18"
   open:
     method: POST
     path: /mcp
