@@ -143,10 +143,17 @@ func (t *T) Dial(name string) *Conn {
 const notConnected = "not connected: "
 
 // TryDial is like [T.Dial], but returns the error, for cases that expect to be refused.
-func (t *T) TryDial(name string) (*Conn, error) {
+func (t *T) TryDial(name string) (*Conn, error) { return t.tryDial(name, t.dialer().Dial) }
+
+// TryDialHTTP2 is like [T.TryDial], for one HTTP/2 request: by ALPN on an https target, otherwise by h2c with prior knowledge. Write the
+// request at once, in the syntax of HTTP/1.1. The connection then brings a head that begins with "HTTP/2", and the body without framing.
+// It ends with [EOF] only if the response is complete.
+func (t *T) TryDialHTTP2(name string) (*Conn, error) { return t.tryDial(name, t.dialer().DialHTTP2) }
+
+func (t *T) tryDial(name string, dial func(context.Context) (transport.Stream, error)) (*Conn, error) {
 	ctx, cancel := context.WithTimeout(t.ctx, t.timing.Reply)
 	defer cancel()
-	s, err := t.dialer().Dial(ctx)
+	s, err := dial(ctx)
 	if err != nil {
 		t.record.event(name, notConnected+err.Error())
 		return nil, err

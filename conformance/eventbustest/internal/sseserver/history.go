@@ -32,7 +32,7 @@ type history struct {
 }
 
 func newHistory(w *wire.T) *history {
-	known, _ := w.Capabilities().State.(behaviour)
+	known := speak(w)
 	return &history{T: w, session: w.Open(), known: known, prefix: w.Unique("assay") + "-n", refused: map[int]bool{}, began: time.Now()}
 }
 

@@ -1,7 +1,6 @@
 package sseserver
 
 import (
-	"context"
 	"fmt"
 	"net/http"
 	"slices"
@@ -14,13 +13,13 @@ import (
 
 // behaviour is what the probe tells the cases.
 type behaviour struct {
+	http2 bool
 	bare  bool          // an event's data is the published text and nothing else
 	delay time.Duration // from publishing to arrival; without publishing, until the first event
 	depth int           // how many missed events are promised or were seen to be replayed
 }
 
-func probe(_ context.Context, t *conformance.T) conformance.Capabilities {
-	w := wire.NewT(t)
+func probeOver(w *wire.T) conformance.Capabilities {
 	w.Patience = 4 // the first requests to a new process are slow
 	h, p := newHistory(w), w.HTTP()
 	caps := conformance.Capabilities{Missing: map[string]string{}, Absent: map[string]string{}}

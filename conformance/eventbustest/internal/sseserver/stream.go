@@ -20,7 +20,7 @@ func streamCases() []conformance.Case {
 				h.Chose(lawStatus, "EventSource sends only GET; other clients take any successful status", fmt.Sprint(status))
 				return
 			}
-			h.OnFailure(at(fmt.Sprint("HTTP/1.1 ", status), misbehaves(conformance.SymptomChanged, "status", fmt.Sprintf("Answers a stream request with status %d instead of 200", status))))
+			h.OnFailure(at(fmt.Sprint(h.Protocol(), " ", status), misbehaves(conformance.SymptomChanged, "status", fmt.Sprintf("Answers a stream request with status %d instead of 200", status))))
 			h.Check(status == http.StatusOK, lawStatus, "a browser reads a stream only with status 200", "200", fmt.Sprint(status))
 		}),
 		newCase("stream/media-type", "the media type is text/event-stream", lawType, func(h *history) {
@@ -122,8 +122,14 @@ func complete(h *history) {
 		h.session.Shut()
 		s.Read(h.Timing().Quiet)
 	}
-	h.OnFailure(loses(conformance.SymptomMalformed, "body", "Sends a response body with broken chunked framing or content coding"))
-	h.Check(!s.Resp.End.Malformed(), lawComplete, "the body is framed as its headers say", "a well-formed body", s.Resp.State())
+	// Over HTTP/2 a library reads the frames, which leaves only the content coding to judge.
+	if !h.HTTP2 || s.Gzipped() {
+		h.OnFailure(loses(conformance.SymptomMalformed, "body", "Sends a response body with broken chunked framing or content coding"))
+		h.Check(!s.Resp.End.Malformed(), lawComplete, "the body is framed as its headers say", "a well-formed body", s.Resp.State())
+	}
+	if h.HTTP2 && !s.Resp.End.Clean() && !s.Resp.End.Malformed() {
+		h.Unsupported("HTTP/2 has no chunked framing to judge, and the stream did not come to an end (%s)", s.Resp.State())
+	}
 	rest := s.Blocks.Rest()
 	if !s.ended() && len(rest) == 0 && len(s.lines()) == 0 {
 		h.Unsupported("the stream was empty")

@@ -1,7 +1,6 @@
 package sseserver
 
 import (
-	"context"
 	"slices"
 
 	"github.com/assay/assay/conformance"
@@ -47,7 +46,7 @@ func Suite() *conformance.Suite {
 		Reference:  reference,
 		SelfTest:   []string{"eventbus/sse/data/*"},
 		Probe:      probe,
-		Alive:      func(_ context.Context, t *conformance.T) { t.Dial("alive").Close() },
+		Alive:      wire.Run(alive),
 		Invariants: []string{lawDelivery, lawData, lawResume}, // any case may run the controls
 		Death:      lawDelivery,
 	}

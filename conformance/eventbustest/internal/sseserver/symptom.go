@@ -87,7 +87,7 @@ func (s *subscriber) notResumed() conformance.Symptom {
 	case s.Resp.Status >= 400:
 		return s.h.inItsWords(conformance.Symptom{
 			Kind: conformance.SymptomRefused, Subject: "Last-Event-ID", Consequence: conformance.RefusesValid,
-			Headline: "Refuses a request whose Last-Event-ID is an id that it issued", Evidence: "HTTP/1.1 " + strconv.Itoa(s.Resp.Status),
+			Headline: "Refuses a request whose Last-Event-ID is an id that it issued", Evidence: s.h.Protocol() + " " + strconv.Itoa(s.Resp.Status),
 		})
 	case len(s.got) == 0 && !s.ended():
 		return s.silence()

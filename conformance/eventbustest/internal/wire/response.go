@@ -45,6 +45,7 @@ type webResponse struct {
 	reason string
 	fields []Field
 
+	http2   bool // a library has read the frames, and the end of the connection stands for that of the stream
 	stage   webStage
 	pending []byte // octets of the part that is not complete
 	left    int64  // of the body or the chunk
@@ -196,7 +197,7 @@ func (r *webResponse) readHead() bool {
 	version, rest, _ := strings.Cut(lines[0], " ")
 	code, reason, _ := strings.Cut(rest, " ")
 	status, err := strconv.Atoi(code)
-	if (version != "HTTP/1.1" && version != "HTTP/1.0") || err != nil || status < 100 || status > 999 {
+	if (version != "HTTP/1.1" && version != "HTTP/1.0" && !r.http2) || err != nil || status < 100 || status > 999 {
 		r.fault = fmt.Sprintf("status line %q", Clip(lines[0], 80))
 		return false
 	}
@@ -223,6 +224,8 @@ func (r *webResponse) frame(version string) bool {
 	switch {
 	case r.Status == 204 || r.Status == 304:
 		r.whole()
+	case r.http2:
+		r.stage = webInUnframed
 	case chunked && strings.EqualFold(coding, "chunked") && version == "HTTP/1.1":
 		r.stage = webInChunkSize
 	case chunked:
@@ -245,6 +248,8 @@ func (r *webResponse) frame(version string) bool {
 func (r *webResponse) over(orderly bool) {
 	switch {
 	case r.End != BodyOpen:
+	case r.stage == webInUnframed && orderly && r.http2:
+		r.End = BodyWhole
 	case r.stage == webInUnframed && orderly:
 		r.End = bodyUnframed
 	default:

@@ -51,6 +51,8 @@ type HTTP struct {
 
 	// The remaining fields are read by the suite sse-server only.
 
+	// Version is "1.1" or "2"; empty: HTTP/1.1, or HTTP/2 if the target serves nothing over HTTP/1.1.
+	Version string `yaml:"version"`
 	// Resume is the query that resumes a stream in place of Last-Event-ID, such as "?since={id}".
 	Resume string `yaml:"resume"`
 	// ID is the member of an event's JSON data that holds its id, for a target that sends no id field. Dots separate nested members.
@@ -126,6 +128,8 @@ func (p HTTP) validate() error {
 		return fmt.Errorf("http: ring %d is negative", p.Ring)
 	case p.Subscribers < 0:
 		return fmt.Errorf("http: subscribers %d is negative", p.Subscribers)
+	case p.Version != "" && p.Version != "1.1" && p.Version != "2":
+		return fmt.Errorf("http: version %q is neither 1.1 nor 2", p.Version)
 	case p.Resume != "" && !resumeQuery.MatchString(p.Resume):
 		return fmt.Errorf("http: resume: %q is no query with {id}, such as ?since={id}", p.Resume)
 	case p.Base64 != "" && !p.PublishesBase64() && !p.SendsBase64():

@@ -18,6 +18,26 @@ type T struct {
 	sessions []*Session
 	requests int
 	Patience int // times the reply deadline that an answer may take; 0: 1
+
+	HTTP2 bool // requests go over HTTP/2
+	// Answered is whether any request got a response, and Served whether one succeeded.
+	Answered, Served bool
+}
+
+// Protocol is the version of HTTP, as a status line has it.
+func (w *T) Protocol() string {
+	if w.HTTP2 {
+		return "HTTP/2"
+	}
+	return "HTTP/1.1"
+}
+
+// Connect opens a connection for one request.
+func (w *T) Connect(name string) (*conformance.Conn, error) {
+	if w.HTTP2 {
+		return w.TryDialHTTP2(name)
+	}
+	return w.TryDial(name)
 }
 
 // HTTP is what the profile says of the target.
@@ -198,6 +218,9 @@ func wanted(r Request) string {
 
 // Try sends a request; the error says that no connection could be opened.
 func (w *T) Try(name string, r Request) (*Stream, error) {
+	if w.HTTP2 {
+		return w.send(name, r, nil)
+	}
 	return w.send(name, r, []Field{{"Connection", "close"}})
 }
 
@@ -220,7 +243,11 @@ func (w *T) send(name string, r Request, fields []Field) (*Stream, error) {
 		header["Content-Length"] = fmt.Sprint(len(r.Body))
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s %s HTTP/1.1\r\nHost: %s\r\n", r.Method, r.Path, oneLine(cmp.Or(header["Host"], w.Target().Address)))
+	version := "HTTP/1.1"
+	if w.HTTP2 {
+		version = "HTTP/2.0"
+	}
+	fmt.Fprintf(&b, "%s %s %s\r\nHost: %s\r\n", r.Method, r.Path, version, oneLine(cmp.Or(header["Host"], w.Target().Address)))
 	delete(header, "Host")
 	for _, f := range fields {
 		delete(header, http.CanonicalHeaderKey(f.Name))
@@ -236,11 +263,11 @@ func (w *T) send(name string, r Request, fields []Field) (*Stream, error) {
 
 // SendRaw writes octets on a new connection and reads what comes as one response.
 func (w *T) SendRaw(name, octets string) (*Stream, error) {
-	c, err := w.TryDial(name)
+	c, err := w.Connect(name)
 	if err != nil {
 		return nil, err
 	}
-	st := &Stream{Name: name, T: w, Conn: c}
+	st := &Stream{Name: name, T: w, Conn: c, Resp: webResponse{http2: w.HTTP2}}
 	// A write that fails is no finding by itself: what the target did shows when the answer is read.
 	_, _ = c.Write([]byte(octets))
 	return st, nil

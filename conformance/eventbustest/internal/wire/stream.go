@@ -166,6 +166,7 @@ func (st *Stream) Pull(deadline time.Time) bool {
 		return false
 	}
 	body := st.Resp.feed(chunk.Data)
+	st.T.Answered, st.T.Served = st.T.Answered || st.Resp.headed(), st.T.Served || st.Resp.Status/100 == 2
 	if len(body) > 0 {
 		st.Heard = chunk.At
 	}
