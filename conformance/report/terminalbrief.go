@@ -30,7 +30,7 @@ func (p *terminal) brief(t *Target) {
 		p.line(p.paint(red, calibrationShort(h)))
 	}
 	for _, n := range h.Behaviour {
-		if slices.Contains([]string{"order", "redelivery", "replay", "expected"}, n.Key) {
+		if slices.Contains([]string{"order", "redelivery", "replay", "expected", "http"}, n.Key) {
 			p.clipped(n.Key + ": " + n.Value)
 		}
 	}

@@ -41,10 +41,10 @@ func probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	}
 	switch {
 	case a.caps.State.(behaviour).http2:
-		a.caps.Behaviour = append(a.caps.Behaviour, conformance.Note{Key: "protocol", Value: "tested over HTTP/2"})
+		a.caps.Behaviour = append(a.caps.Behaviour, conformance.Note{Key: "http", Value: "tested over HTTP/2"})
 	case version == "" && t.Target().Scheme == "https":
 		if _, err := t.TryDialHTTP2("alpn"); err == nil {
-			a.caps.Behaviour = append(a.caps.Behaviour, conformance.Note{Key: "protocol", Value: "tested over HTTP/1.1; browsers will use HTTP/2, which http.version: 2 tests"})
+			a.caps.Behaviour = append(a.caps.Behaviour, conformance.Note{Key: "http", Value: "tested over HTTP/1.1; browsers will use HTTP/2, which http.version: 2 tests"})
 		}
 	}
 	return a.caps
