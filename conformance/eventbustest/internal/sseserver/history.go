@@ -78,6 +78,13 @@ func (h *history) offer(before, after string, fields ...string) (answer *wire.St
 
 // expected returns the events up to last that the bus model gives a subscriber who resumes after an event.
 func expected(after, last int) (numbers []int) {
+	// The model's time grows with the square of the events, and a stall with small ones has thousands.
+	if last > 600 {
+		for n := after + 1; n <= last; n++ {
+			numbers = append(numbers, n)
+		}
+		return numbers
+	}
 	bus, err := eventbusmodel.NewBus(eventbusmodel.BusConfig{RingSize: last + 1, Slots: 1})
 	if err != nil {
 		panic(err)

@@ -60,7 +60,7 @@ func (s *subscriber) stall(active *subscriber) bool {
 	for i, start := 0, time.Now(); i < min(stallTotal/size, maxStallEvents); i++ {
 		if time.Since(start) > h.Profile().Timing().Case/3 {
 			if i*size < fillsBuffers {
-				h.Unsupported("publishing is too slow to fill socket buffers within deadlines.case")
+				h.Unsupported("publishing is too slow to fill socket buffers: raise deadlines.case in the profile")
 			}
 			break
 		}
