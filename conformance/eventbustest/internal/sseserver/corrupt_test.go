@@ -62,8 +62,7 @@ func wantHeadline(t *testing.T, res *conformance.Result, headline string) {
 	}
 }
 
-func TestCorruptionInsideAnEnvelope(t *testing.T) {
-	t.Parallel()
+func testCorruptionInsideAnEnvelope(t *testing.T) {
 	const destroys, splits = "Destroys multi-byte characters in the data when the text is long", "Takes characters other than CR and LF for line ends in the data"
 	const fail, info, pass = conformance.Fail, conformance.Info, conformance.Pass
 	wrapped := func(change func(string) string) func(string) string {
@@ -99,9 +98,12 @@ func TestCorruptionInsideAnEnvelope(t *testing.T) {
 	}
 }
 
-func TestReplacementCharacterIsRemarked(t *testing.T) {
-	t.Parallel()
+func testReplacementCharacterIsRemarked(t *testing.T) {
+	var wg sync.WaitGroup
+	defer wg.Wait()
 	for data, want := range (verdicts{"a\ufffd": conformance.Info, `"a\uFFFD"`: conformance.Info, "\u65e5": conformance.Pass}) {
-		expect(t, script{writes: []write{{0, dataBlock(data)}}}, wire.HTTP{}, verdicts{"stream/utf-8": want})
+		wg.Go(func() {
+			expect(t, script{writes: []write{{0, dataBlock(data)}}}, wire.HTTP{}, verdicts{"stream/utf-8": want})
+		})
 	}
 }

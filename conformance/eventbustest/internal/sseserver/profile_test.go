@@ -13,6 +13,26 @@ import (
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 )
 
+// These mostly wait, so more run at once than t.Parallel allows.
+func TestSmallServers(t *testing.T) {
+	t.Parallel()
+	var wg sync.WaitGroup
+	defer wg.Wait()
+	for name, test := range map[string]func(*testing.T){
+		"CorruptionInsideAnEnvelope":       testCorruptionInsideAnEnvelope,
+		"ReplacementCharacterIsRemarked":   testReplacementCharacterIsRemarked,
+		"ResumeByQuery":                    testResumeByQuery,
+		"Base64":                           testBase64,
+		"LargestEvent":                     testLargestEvent,
+		"LineEndsInTypeAndID":              testLineEndsInTypeAndID,
+		"KeepAlive":                        testKeepAlive,
+		"HTTP2":                            testHTTP2,
+		"RefusalOverHTTP2IsTheOneReported": testRefusalOverHTTP2IsTheOneReported,
+	} {
+		wg.Go(func() { t.Run(name, test) })
+	}
+}
+
 // A trial is a server, what its profile adds to byForm, and what must come of it.
 type trial struct {
 	server   http.Handler
@@ -22,8 +42,7 @@ type trial struct {
 }
 
 func runTrials(t *testing.T, trials map[string]trial) {
-	t.Parallel()
-	var wg sync.WaitGroup // the servers mostly wait, so more run at once than t.Parallel allows
+	var wg sync.WaitGroup
 	defer wg.Wait()
 	for name, c := range trials {
 		wg.Go(func() {
@@ -40,7 +59,7 @@ func ofText(block func(text string) string) *relay {
 	return &relay{block: func(r *http.Request) string { return block(r.FormValue("text")) }}
 }
 
-func TestResumeByQuery(t *testing.T) {
+func testResumeByQuery(t *testing.T) {
 	since := func(p *wire.HTTP) { p.Events, p.Resume = "/?since=now&a=b", "?since={id}" }
 	byQuery := func(h http.Handler) http.HandlerFunc {
 		return func(w http.ResponseWriter, r *http.Request) {
@@ -69,7 +88,7 @@ func TestMember(t *testing.T) {
 	}
 }
 
-func TestBase64(t *testing.T) {
+func testBase64(t *testing.T) {
 	in := func(where string) func(*wire.HTTP) { return func(p *wire.HTTP) { p.Base64 = where } }
 	encode := func(s string) string { return base64.StdEncoding.EncodeToString([]byte(s)) }
 	intact := verdicts{"data/crlf": conformance.Pass, "data/leading-spaces": conformance.Pass, "data/long-non-ascii": conformance.Pass}
@@ -90,7 +109,7 @@ func TestBase64(t *testing.T) {
 	})
 }
 
-func TestLargestEvent(t *testing.T) {
+func testLargestEvent(t *testing.T) {
 	limit := func(size int) func(*wire.HTTP) { return func(p *wire.HTTP) { p.LargestEvent = size } }
 	cutsAt := func(size int) *relay {
 		return ofText(func(s string) string { return dataBlock(s[:min(len(s), size)]) })
@@ -108,7 +127,7 @@ func TestLargestEvent(t *testing.T) {
 	})
 }
 
-func TestLineEndsInTypeAndID(t *testing.T) {
+func testLineEndsInTypeAndID(t *testing.T) {
 	fields := func(p *wire.HTTP) { p.Publish.Body += "&type={type}&id={id}" }
 	writes := func(pairs ...string) *relay {
 		clean := strings.NewReplacer(pairs...).Replace
@@ -130,7 +149,7 @@ func TestLineEndsInTypeAndID(t *testing.T) {
 	})
 }
 
-func TestKeepAlive(t *testing.T) {
+func testKeepAlive(t *testing.T) {
 	const interval = 400 * time.Millisecond
 	promise := func(p *wire.HTTP) { *p = wire.HTTP{KeepAlive: conformance.Duration(interval)} }
 	sends := func(text string, times int, every time.Duration) script {

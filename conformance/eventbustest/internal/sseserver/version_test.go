@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/assay/assay/conformance"
@@ -57,16 +58,21 @@ func overHTTP2(t *testing.T, secure bool, h http.Handler, p wire.HTTP, want verd
 	return res
 }
 
-func TestHTTP2(t *testing.T) {
-	t.Parallel()
+func testHTTP2(t *testing.T) {
+	var wg sync.WaitGroup
+	defer wg.Wait()
 	for _, secure := range []bool{false, true} {
-		overHTTP2(t, secure, &faulty{faults: []string{"trims"}}, byForm, verdicts{
-			"data/large": conformance.Pass, "resume/after-a-cut": conformance.Pass, "data/leading-spaces": conformance.Fail,
-			"stream/complete": conformance.Unsupported,
+		wg.Go(func() {
+			overHTTP2(t, secure, &faulty{faults: []string{"trims"}}, byForm, verdicts{
+				"data/large": conformance.Pass, "resume/after-a-cut": conformance.Pass, "data/leading-spaces": conformance.Fail,
+				"stream/complete": conformance.Unsupported,
+			})
 		})
 	}
 	for body, want := range (verdicts{token: conformance.Pass, token + "data: a\n": conformance.Fail}) {
-		overHTTP2(t, false, script{writes: []write{{0, body}}}, wire.HTTP{}, verdicts{"stream/complete": want})
+		wg.Go(func() {
+			overHTTP2(t, false, script{writes: []write{{0, body}}}, wire.HTTP{}, verdicts{"stream/complete": want})
+		})
 	}
 	// A stream that is reset has not ended inside an event by the server's choice.
 	overHTTP2(t, false, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -75,8 +81,7 @@ func TestHTTP2(t *testing.T) {
 	}), wire.HTTP{}, verdicts{"stream/complete": conformance.Unsupported})
 }
 
-func TestRefusalOverHTTP2IsTheOneReported(t *testing.T) {
-	t.Parallel()
+func testRefusalOverHTTP2IsTheOneReported(t *testing.T) {
 	res := overHTTP2(t, true, http.NotFoundHandler(), wire.HTTP{}, verdicts{"stream/status": conformance.Inconclusive})
 	if !strings.Contains(res.Footer.Stopped, "404") {
 		t.Error(res.Footer.Stopped)
