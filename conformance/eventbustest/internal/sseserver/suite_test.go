@@ -89,6 +89,9 @@ var byForm = wire.HTTP{
 	Header:  map[string]string{"content-type": "application/x-www-form-urlencoded"},
 }
 
+// noLateCrash shortens the wait for a crash after a case, for which alone this suite uses deadlines.close.
+const noLateCrash = conformance.Duration(20 * time.Millisecond)
+
 func judge(t *testing.T, suite *conformance.Suite, h http.Handler, p wire.HTTP, sel conformance.Selection) *conformance.Result {
 	t.Helper()
 	return judgeWith(t, suite, h, p, conformance.Config{Selection: sel})
@@ -101,6 +104,7 @@ func judgeWith(t *testing.T, suite *conformance.Suite, h http.Handler, p wire.HT
 		t.Fatal(err)
 	}
 	defer stop()
+	cfg.Profile.Deadlines.Close = noLateCrash
 	cfg.Target, cfg.Profile.Sections = suitetest.Target(t, "http://"+address), []conformance.Section{wire.Section{HTTP: p}}
 	res, err := conformance.Run(t.Context(), suite, cfg)
 	if err != nil {

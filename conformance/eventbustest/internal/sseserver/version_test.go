@@ -30,6 +30,7 @@ func overHTTP2(t *testing.T, secure bool, h http.Handler, p wire.HTTP, want verd
 	server.Config.ErrorLog = log.New(io.Discard, "", 0)
 	defer server.Close()
 	cfg := conformance.Config{Profile: conformance.Profile{Sections: []conformance.Section{wire.Section{HTTP: p}}}}
+	cfg.Profile.Deadlines.Close = noLateCrash
 	if secure {
 		server.EnableHTTP2 = true
 		server.StartTLS()
