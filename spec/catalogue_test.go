@@ -41,12 +41,12 @@ func TestCountsOfTheCatalogue(t *testing.T) {
 		}
 	}
 	want := map[string]int{
-		"all": 846, "withdrawn": 2,
+		"all": 847, "withdrawn": 2,
 		"stomp": 281, "stomp MUST": 100, "stomp SHOULD": 20, "stomp MAY": 15, "stomp REFERENCE": 146,
 		"stomp codec": 82, "stomp client": 35, "stomp server": 60, "stomp reference-client": 104,
-		"eventbus": 203, "eventbus MUST": 167, "eventbus SHOULD": 25, "eventbus MAY": 2, "eventbus REFERENCE": 9,
-		"eventbus bus": 98, "eventbus sse-server": 23, "eventbus sse-client": 47, "eventbus reducer": 10, "eventbus stream-server": 14,
-		"eventbus stream-proxy": 11, "eventbus seed": 184, "eventbus later": 19,
+		"eventbus": 204, "eventbus MUST": 167, "eventbus SHOULD": 26, "eventbus MAY": 2, "eventbus REFERENCE": 9,
+		"eventbus bus": 98, "eventbus sse-server": 23, "eventbus sse-client": 47, "eventbus reducer": 10, "eventbus stream-server": 15,
+		"eventbus stream-proxy": 11, "eventbus seed": 185, "eventbus later": 19,
 		"substrate": 193, "substrate MUST": 189, "substrate SHOULD": 2, "substrate REFERENCE": 2, "substrate decision": 92,
 		"substrate codec": 8, "substrate peer": 68, "substrate sender": 26, "substrate receiver": 60,
 		"substrate acceptor": 6, "substrate relay": 14, "substrate journal": 8, "substrate model": 3,

@@ -89,7 +89,7 @@ func lines(sent, got string) (conformance.SymptomKind, string) {
 // characters classifies changes to the characters of a value.
 func characters(sent, got string) (conformance.SymptomKind, string) {
 	drop := func(is func(rune) bool, s string) string { return strings.Join(strings.FieldsFunc(s, is), "") }
-	separator := func(r rune) bool { return strings.ContainsRune("\n\v\f\u0085\u2028\u2029", r) }
+	separator := func(r rune) bool { return strings.ContainsRune("\n\v\f\x1c\x1d\x1e\u0085\u2028\u2029", r) }
 	foreign := func(r rune) bool { return r >= utf8.RuneSelf || r == '?' }
 	unquoted, _ := strconv.Unquote(`"` + sent + `"`)
 	unescaped, _ := url.QueryUnescape(sent)
