@@ -17,6 +17,7 @@ type answer struct {
 	reason string // for ending: stop, length or tool_calls, in OpenAI's words
 	closed bool   // by [DONE] or message_stop
 	failed string // the error that the library would raise
+	misuse string // a headline, if the events break the format in a way that has one
 }
 
 type toolCall struct{ name, arguments string }
@@ -100,7 +101,7 @@ func assembleChat(events []eventbusmodel.StreamEvent) (a answer) {
 					at[part.Index], a.calls = len(a.calls), append(a.calls, toolCall{})
 				}
 				c := &a.calls[at[part.Index]]
-				c.name, c.arguments = cmp.Or(part.Function.Name, c.name), c.arguments+part.Function.Arguments
+				c.name, c.arguments = c.name+part.Function.Name, c.arguments+part.Function.Arguments
 			}
 		}
 	}
@@ -165,6 +166,7 @@ func assembleMessage(events []eventbusmodel.StreamEvent) (a answer) {
 	var text strings.Builder
 	at := map[int]int{}       // in a.calls, by the index of a block
 	given := map[int]string{} // the input of a block's start, which deltas replace
+	started, blocks := false, 0
 	for _, e := range events {
 		var m struct {
 			Index int
@@ -180,6 +182,21 @@ func assembleMessage(events []eventbusmodel.StreamEvent) (a answer) {
 		}
 		known := strings.HasPrefix(e.Type, "message_") || strings.HasPrefix(e.Type, "content_block_")
 		if e.Type == "error" || known && json.Unmarshal([]byte(e.Data), &m) != nil {
+			a.failed = e.Data + " "
+			break
+		}
+		if started = started || e.Type == "message_start"; e.Type == "content_block_start" {
+			blocks++
+		}
+		switch {
+		case e.Type == "message" && strings.Contains(e.Data, `"message_start"`):
+			a.misuse = "Drops the event type, without which Anthropic's SDK ignores an event"
+		case known && !started:
+			a.misuse = "Does not begin an answer with message_start"
+		case strings.HasPrefix(e.Type, "content_block_") && m.Index >= blocks:
+			a.misuse = "Sends events of a content block without its content_block_start"
+		}
+		if a.misuse != "" {
 			a.failed = e.Data + " "
 			break
 		}
