@@ -30,6 +30,9 @@ type exchange struct {
 	received     []byte // the client's
 	circumstance string // for the headline of a difference
 	over         bool   // the upstream's response
+
+	parsed      []eventbusmodel.StreamEvent // of the first parsedBytes of received
+	parsedBytes int
 }
 
 // open sends a request and waits until the relay has passed it on.
@@ -191,9 +194,17 @@ func (x *exchange) want() []eventdiff.Event {
 	return x.up.read(eventbusmodel.ParseStream(x.sent).Events)
 }
 
+// events returns all events that the client has.
+func (x *exchange) events() []eventbusmodel.StreamEvent {
+	if x.parsedBytes != len(x.received) {
+		x.parsed, x.parsedBytes = eventbusmodel.ParseStream(x.received).Events, len(x.received)
+	}
+	return slices.Clone(x.parsed)
+}
+
 // got returns what the client has, without what the relay says on its own account.
 func (x *exchange) got() []eventdiff.Event {
-	events := eventbusmodel.ParseStream(x.received).Events
+	events := x.events()
 	if x.down.llm() {
 		return x.down.read(events)
 	}
@@ -206,8 +217,8 @@ func (x *exchange) got() []eventdiff.Event {
 		events = events[:len(events)-1]
 	}
 	// A relay may number events that have no id.
-	for i := range events {
-		if !slices.ContainsFunc(sent, func(s eventbusmodel.StreamEvent) bool { return s.LastEventID != "" }) {
+	if !slices.ContainsFunc(sent, func(s eventbusmodel.StreamEvent) bool { return s.LastEventID != "" }) {
+		for i := range events {
 			events[i].LastEventID = ""
 		}
 	}

@@ -24,7 +24,9 @@ func everyCut(s script, text string, at func(rest string) bool) func(*format) sc
 	return func(f *format) script {
 		s, whole := s, s.encode(f, event{Text: []string{text}})
 		for i := 1; i < len(whole); i++ {
-			if at(whole[i:]) {
+			// The middle of a long line of JSON is all alike, and each cut costs two pauses.
+			alike := i > 40 && len(whole)-i > 8 && i%16 != 0 && whole[i] >= ' ' && whole[i] < utf8.RuneSelf
+			if at(whole[i:]) && !alike {
 				s.Events = append(s.Events, event{Text: []string{text}, Cuts: []uint16{uint16(len(whole) - i)}})
 			}
 		}

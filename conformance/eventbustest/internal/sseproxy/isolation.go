@@ -2,6 +2,7 @@ package sseproxy
 
 import (
 	"fmt"
+	"net/http"
 	"regexp"
 	"slices"
 	"strings"
@@ -100,9 +101,13 @@ func concurrentStreams(t *T) {
 }
 
 // Enough to fill the socket buffers of both connections.
-const floodEvents, floodSize = 6000, 3000
+const floodBytes = 18_000_000
 
 func stalledClient(t *T) {
+	floodSize := 3000
+	if t.format.llm() {
+		floodSize = 15_000 // a gateway spends milliseconds on each event, and would hold up others by that alone
+	}
 	x := t.flowing()
 	x.client.Conn.Hold()
 	var written atomic.Int64
@@ -110,7 +115,7 @@ func stalledClient(t *T) {
 	flooded := make(chan []byte)
 	go func() {
 		var sent []byte
-		for n := 0; n < floodEvents && !stop.Load(); n++ {
+		for n := 0; n < floodBytes/floodSize && !stop.Load(); n++ {
 			event := []byte(x.up.event(fmt.Sprintf("%d %s.", n, strings.Repeat("x", floodSize))))
 			if sent = append(sent, event...); !x.flush(event, t.Timing().Case) {
 				break
@@ -150,6 +155,9 @@ func stalledClient(t *T) {
 	x.finish()
 	x.drain()
 	if !arrived && other.ended() {
+		if other.circumstance = "while another client does not read"; other.call != nil && other.client.Resp.Status == http.StatusOK {
+			other.needIntact()
+		}
 		t.Inconclusive("the second client has: %s", other.client.Answer())
 	}
 	t.Expect(arrived, conformance.Break{
@@ -158,8 +166,11 @@ func stalledClient(t *T) {
 		Symptom: misbehaves(conformance.SymptomDelayed, "stall", "Holds up other streams while one client does not read").After(onlyOne),
 	})
 	// The relay may give up on the client, or tell it of the gap in an event of its own.
-	got, want := joined(x.got()), joined(x.want())
-	cutShort := strings.HasPrefix(want, got) && !x.client.Resp.End.Clean()
+	got, want := x.got(), x.want()
+	if slices.Equal(got, want) {
+		return
+	}
+	cutShort := strings.HasPrefix(joined(want), joined(got)) && !x.client.Resp.End.Clean()
 	if x.circumstance = "when the client stops reading for a while"; !cutShort && !x.toldOfGap() {
 		x.needIntact(split, large)
 	}
@@ -174,7 +185,7 @@ func joined(events []eventdiff.Event) string {
 }
 
 func (x *exchange) toldOfGap() bool {
-	events := eventbusmodel.ParseStream(x.received).Events
+	events := x.events()
 	if x.down.llm() {
 		return x.down.assemble(events).failed != ""
 	}

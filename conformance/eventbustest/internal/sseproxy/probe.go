@@ -59,7 +59,13 @@ func probe(base *conformance.T, listener net.Listener) conformance.Capabilities 
 		}
 	}
 	streams, waiting := t.interleave(3)
-	t.oneAtATime = waiting != nil || slices.ContainsFunc(streams, func(x *exchange) bool { return x.foreign() != "" || !slices.Equal(x.got(), x.want()) })
+	t.oneAtATime = waiting != nil || slices.ContainsFunc(streams, func(x *exchange) bool { return x.foreign() != "" })
+	changed := func(x *exchange) bool { return !slices.Equal(x.got(), x.want()) }
+	if !t.oneAtATime && slices.ContainsFunc(streams, changed) {
+		// The other streams are not the cause if one fares no better alone.
+		alone, _ := t.interleave(1)
+		t.oneAtATime = !slices.ContainsFunc(alone, changed)
+	}
 	return caps
 }
 
