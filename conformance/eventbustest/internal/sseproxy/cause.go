@@ -1,6 +1,7 @@
 package sseproxy
 
 import (
+	"bytes"
 	"fmt"
 	"net/http"
 	"slices"
@@ -20,17 +21,7 @@ func (x *exchange) difference(with string) (b conformance.Break, broken bool) {
 	if resp.Status == http.StatusTooManyRequests || resp.Status == http.StatusServiceUnavailable {
 		x.t.Inconclusive("the proxy is at a limit: %s", x.client.Answer())
 	}
-	s := eventdiff.Compare(want, got)
-	switch {
-	case resp.End.Malformed() && x.client.Gzipped():
-		s = loses(conformance.SymptomMalformed, "Content-Encoding", "Sends Content-Encoding: gzip with a body that is not compressed")
-	case resp.End.Malformed():
-		s = loses(conformance.SymptomMalformed, "framing", "Sends a response with broken HTTP framing")
-	case eventdiff.Vague(s) || strings.Contains(with, "split") && s.Kind != conformance.SymptomRecoded:
-		s = eventdiff.When(s, with)
-	case strings.Contains(with, "character is split"):
-		s.Headline = "Destroys a multi-byte character that is split between reads"
-	}
+	s := x.symptom(want, got, with)
 	i := 0
 	for i < min(len(want), len(got)) && want[i] == got[i] {
 		i++
@@ -40,8 +31,12 @@ func (x *exchange) difference(with string) (b conformance.Break, broken bool) {
 	if !resp.End.Clean() || resp.Status != http.StatusOK {
 		b.Seen += fmt.Sprintf("; status %d, %s", resp.Status, resp.State())
 	}
-	if i < len(got) && !x.down.llm() {
+	if i < len(got) && !x.down.llm() && got[i].Data != "" {
+		// The evidence ends early, since the line may go on in another chunk.
 		line, _, _ := strings.Cut(got[i].Data, "\n")
+		if at := strings.Index(line, "\ufffd"); at >= 0 {
+			line = line[:at+len("\ufffd")]
+		}
 		b.Symptom.Evidence = conformance.Escape([]byte("data: " + line[:min(len(line), 60)]))
 	}
 	// A relay may have a size limit, as long as the client can tell.
@@ -49,6 +44,44 @@ func (x *exchange) difference(with string) (b conformance.Break, broken bool) {
 		b.Symptom = conformance.Symptom{Kind: conformance.SymptomRefused, Consequence: conformance.RefusesValid, Headline: "Breaks the stream at a large event"}
 	}
 	return b, true
+}
+
+// endsEachLine is the symptom of a relay that takes every line for an event.
+var endsEachLine = loses(conformance.SymptomChanged, "", "Splits one event into several when the data has several lines")
+
+// symptom names a difference. What is left of a damaged event varies with the reads, so the headline then names only the cause.
+func (x *exchange) symptom(want, got []eventdiff.Event, with string) conformance.Symptom {
+	s := eventdiff.Compare(want, got)
+	switch malformed := x.client.Resp.End.Malformed(); {
+	case malformed && x.client.Gzipped():
+		return loses(conformance.SymptomMalformed, "Content-Encoding", "Sends Content-Encoding: gzip with a body that is not compressed")
+	case malformed:
+		return loses(conformance.SymptomMalformed, "framing", "Sends a response with broken HTTP framing")
+	case x.down.llm():
+		if misuse := x.assembled().misuse; misuse != "" && with == "" {
+			return loses(conformance.SymptomMalformed, "answer", misuse)
+		}
+		if s.Kind == conformance.SymptomTruncated {
+			s = eventdiff.Lost() // the text is that of many events
+		}
+	}
+	switch {
+	case strings.Contains(with, "character is split"):
+		return loses(conformance.SymptomRecoded, eventdiff.Data, "Destroys a multi-byte character that is split between reads")
+	case strings.Contains(with, "event is split"):
+		return loses(conformance.SymptomChanged, "split event", "Loses or damages an event that is split between reads")
+	case strings.Contains(with, "separators") && s.Kind == conformance.SymptomTruncated:
+		s.Headline = "Cuts the data off at a Unicode line separator such as U+2028"
+	case s.Kind == conformance.SymptomMissing && (s.Subject == eventdiff.ID || s.Subject == eventdiff.Type):
+		if s.When = s.Subject; s.Subject == eventdiff.Type && bytes.Contains(x.received, []byte("event:")) {
+			s = s.After(endsEachLine)
+		}
+	case strings.HasPrefix(with, "when lines end") && eventdiff.Vague(s):
+		s = eventdiff.When(s, "when lines end with").For(strings.TrimPrefix(with, "when lines end with "))
+	case eventdiff.Vague(s) || strings.Contains(with, "split"):
+		s = eventdiff.When(s, with)
+	}
+	return s
 }
 
 // shown returns event i of a list, from a little before where it differs from the other's.

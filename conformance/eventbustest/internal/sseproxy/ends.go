@@ -59,7 +59,7 @@ func showsBreak(t *T) {
 	x := t.flowing()
 	x.abort(true)
 	x.await(t.Timing().Reply, x.ended)
-	events := eventbusmodel.ParseStream(x.received).Events
+	events := x.events()
 	told := len(events) > t.greetings && !strings.Contains(events[len(events)-1].Data, "first.") && events[len(events)-1].Data != t.farewell
 	if x.down.llm() {
 		told = x.down.assemble(events).failed != ""
@@ -88,14 +88,24 @@ func halfEvent(t *T, unsent int, broken bool) {
 	}
 	x.await(t.Timing().Reply, x.ended)
 	// An error event may quote what could not be parsed.
-	events := eventbusmodel.ParseStream(x.received).Events
+	events := x.events()
 	partial, _, _ := strings.Cut(whole[strings.Index(whole, "data: ")+len("data: "):len(whole)-unsent], "\n")
-	i := slices.IndexFunc(events, func(e eventbusmodel.StreamEvent) bool { return strings.HasPrefix(e.Data, partial) })
+	// A relay may void what it has passed on by giving it a type of its own. Only OpenAI's SDK reads events of any type.
+	kind, _ := x.down.wrap(text)
+	i := slices.IndexFunc(events, func(e eventbusmodel.StreamEvent) bool {
+		return strings.HasPrefix(e.Data, partial) && (e.Type == cmp.Or(kind, "message") || e.Type == "message" || x.down == openAI)
+	})
 	b := conformance.Break{Law: lawHalf, Reason: "an event without its blank line must not be dispatched", Expected: "no further event"}
 	if i >= 0 {
 		b.Seen = fmt.Sprintf("an event with the data %q", events[i].Data)
 		b.Symptom = loses(conformance.SymptomTruncated, "unfinished event", "Delivers an event that the upstream never finished")
-		b.Symptom.Evidence = conformance.Escape([]byte("data: " + partial[:10]))
+		b.Symptom.Cause = "unfinished event"
+		if len(events[i].Data) > len(partial) && unsent > 1 {
+			b.Symptom.Headline = "Appends its own output to an unfinished event when the upstream breaks, which corrupts both"
+		}
+		if b.Symptom.Evidence = conformance.Escape([]byte("data: " + partial[:10])); unsent == 1 {
+			b.Symptom = b.Symptom.After(endsEachLine)
+		}
 		// A relay that takes every read or line for an event does the same in the middle of a stream.
 		if res, broken := t.try(samples[2].script(t.format), samples[2].with); broken {
 			b.Symptom = b.Symptom.After(res.Findings[0].Symptom)

@@ -55,7 +55,7 @@ func (t *T) openAnswer(f *format, tools bool) *exchange {
 
 // assembled returns the client's answer, without the events that a plain relay adds.
 func (x *exchange) assembled() answer {
-	events := eventbusmodel.ParseStream(x.received).Events
+	events := x.events()
 	if !x.t.format.llm() {
 		events = slices.DeleteFunc(events, func(e eventbusmodel.StreamEvent) bool {
 			return e.Type != "message" && !bytes.Contains(x.sent, []byte(e.Type))
@@ -78,6 +78,8 @@ func relaysAnswer(t *T, f *format, want answer) {
 	switch t.Step(); {
 	case x.client.Resp.Status != http.StatusOK:
 		t.Inconclusive("the client has: %s", x.client.Answer())
+	case got.misuse != "":
+		b.Symptom, b.Expected, b.Seen = loses(conformance.SymptomMalformed, "answer", got.misuse), strconv.Quote(want.text), strconv.Quote(got.text)
 	case got.text != want.text:
 		b.Symptom, b.Expected, b.Seen = eventdiff.Value("answer's text", want.text, got.text), strconv.Quote(want.text), strconv.Quote(got.text)
 	case !slices.EqualFunc(got.calls, want.calls, sameCall):

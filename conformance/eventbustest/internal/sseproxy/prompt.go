@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
+	"sync"
+	"time"
 
 	"github.com/assay/assay/conformance"
 )
@@ -31,7 +33,7 @@ var holds = []hold{
 		header: acceptsGzip, gzip: true, sizes: []int{0, 0, 0},
 	},
 	{id: "head", title: "the response head arrives before any event", law: lawHead, what: "the response head"},
-	{id: "comment", title: "a comment arrives by itself", law: lawComments, what: "comments, which are keep-alives,"},
+	{id: "comment", title: "a comment arrives by itself", law: lawComments, what: "keep-alive comments"},
 }
 
 var (
@@ -90,7 +92,8 @@ func (x *exchange) release(arrived func() bool) string {
 	if x.say("next."); x.await(x.t.Timing().Quiet, arrived) {
 		return "until the next event is sent"
 	}
-	for range 128 {
+	// What a later event has overtaken is lost, and no buffer needs filling.
+	for n := 0; n < 128 && (n > 0 || !x.has("next.")); n++ {
 		// Random text fills the buffer of a compressor too.
 		var text strings.Builder
 		for text.Len() < 2000 {
@@ -109,6 +112,21 @@ func (x *exchange) release(arrived func() bool) string {
 }
 
 func (t *T) checkHold(h hold) {
+	isCured := sync.OnceValue(func() bool {
+		return t.T.T.Try(asCase(func(t *T) {
+			_, arrived := t.held(h, "", "X-Accel-Buffering", "no")
+			t.Check(arrived == nil, h.law, h.title, "", "")
+		})).Verdict == conformance.Pass
+	})
+	if !t.oneAtATime {
+		// On a relay that buffers both streams wait out the deadline, so they overlap.
+		early := time.AfterFunc(t.Timing().Quiet, func() { isCured() })
+		defer func() {
+			if !early.Stop() {
+				isCured()
+			}
+		}()
+	}
 	x, arrived := t.held(h, "")
 	if t.Step(); arrived == nil {
 		return
@@ -123,16 +141,16 @@ func (t *T) checkHold(h hold) {
 		b.Seen, b.Symptom, b.Timed = "no comment arrived by the end of the stream", dropsComments, false
 		t.Stopped(b)
 	}
-	cure := "X-Accel-Buffering: no does not help"
-	cured := t.T.T.Try(asCase(func(t *T) {
-		_, arrived := t.held(h, "", "X-Accel-Buffering", "no")
-		t.Check(arrived == nil, h.law, h.title, "", "")
-	})).Verdict == conformance.Pass
-	if cured {
-		cure = "X-Accel-Buffering: no cures it"
+	if h.law == lawHead {
+		until = strings.Replace(until, "next", "first", 1)
 	}
-	b.Seen = fmt.Sprintf("nothing within %v; it was held %s. From the upstream, %s", t.Timing().Reply, until, cure)
-	b.Symptom = misbehaves(conformance.SymptomDelayed, h.id, fmt.Sprintf("Holds %s back %s%s (%s)", h.what, until, h.when, cure))
+	x.abort(false) // or a relay that serves one stream at a time would keep the trial waiting
+	cured, cure := isCured(), "despite"
+	if cured {
+		cure = "unless the upstream sends"
+	}
+	b.Seen = fmt.Sprintf("nothing within %v; it was held %s", t.Timing().Reply, until)
+	b.Symptom = misbehaves(conformance.SymptomDelayed, h.id, fmt.Sprintf("Holds back %s %s%s, %s X-Accel-Buffering: no", h.what, until, h.when, cure))
 	switch s := &b.Symptom; {
 	case h.id == "event":
 		s.Cause, s.Always = buffering.Cause, true

@@ -18,6 +18,7 @@ type relay struct {
 	// Deviations:
 	noHeaders, noStatus, noFlush, noCancel, noAbort, lossy bool
 	lock                                                   *sync.Mutex
+	lastWords                                              string // written when the upstream breaks
 }
 
 var upstreamClient = &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
@@ -77,6 +78,9 @@ func (y relay) build(upstream *url.URL) http.Handler {
 			var n int
 			n, err = resp.Body.Read(buf)
 			write(pass(string(buf[:n]), err != nil))
+		}
+		if err != io.EOF {
+			write(y.lastWords)
 		}
 		if err != io.EOF && !y.noAbort {
 			panic(http.ErrAbortHandler)

@@ -54,32 +54,50 @@ func TestEachFaultIsOneDefect(t *testing.T) {
 			return out
 		}
 	}
+	knowsOnlyLF := func() func(string, bool) string {
+		var rest string
+		return func(read string, _ bool) (out string) {
+			rest += read
+			if i := strings.LastIndex(rest, "\n\n"); i >= 0 {
+				out, rest = rest[:i+2], rest[i+2:]
+			}
+			return out
+		}
+	}
 	shared := eachBlock(false, func(block string) string { return block })()
 	var sharing sync.Mutex
 	rows := map[string]struct {
 		relay
 		path, want string
 	}{
-		"sound":                   {relay{}, "/", ""},
-		"sound on an LLM path":    {relay{}, messages, ""},
-		"writes CR LF":            {relay{pass: replacing("\n", "\r\n")}, "/", ""},
-		"adds events of its own":  {relay{pass: greeting}, "/", ""},
-		"escapes JSON anew":       {relay{pass: replacing("é", `\u00e9`)}, chat, ""},
-		"passes on no header":     {relay{noHeaders: true}, "/", "lax Does not pass Last-Event-ID on, so that a client which reconnects cannot resume"},
-		"answers 200 to all":      {relay{noStatus: true}, "/", "lax Does not pass on the upstream's status for 204 or 429"},
-		"buffers":                 {relay{noFlush: true}, "/", "lax Holds events back until a buffer is full (X-Accel-Buffering: no does not help)"},
-		"does not cancel":         {relay{noCancel: true}, "/", "lax Keeps the upstream request open after the client has left"},
-		"hides a break":           {relay{noAbort: true}, "/", "lax Ends the response normally although the upstream's connection broke"},
-		"one at a time":           {relay{lock: new(sync.Mutex)}, "/", "lax Serves only one stream at a time"},
-		"drops comments":          {relay{pass: replacing(`(?m)^:.*\n`, "")}, "/", "lax Drops comments, which keep an idle stream open"},
-		"decodes each read":       {relay{pass: eachRead(func(s string) string { return string([]rune(s)) })}, "/", "fail Destroys a multi-byte character that is split between reads"},
-		"decodes each LLM read":   {relay{pass: eachRead(func(s string) string { return string([]rune(s)) })}, chat, "fail Destroys a multi-byte character that is split between reads"},
-		"flushes the rest":        {relay{pass: eachBlock(true, func(block string) string { return block })}, "/", "fail Delivers an event that the upstream never finished"},
-		"drops ids":               {relay{pass: replacing(`(?m)^id:.*\n`, "")}, "/", "fail Drops the id"},
-		"splits at U+2028":        {relay{pass: replacing("\u2028", "\ndata: ")}, "/", "fail Takes characters other than CR and LF for line ends in the data"},
-		"drops under pressure":    {relay{lossy: true, noAbort: true, pass: replacing("^$", "")}, "/", "fail Loses events when the client stops reading for a while"},
-		"merges tool calls":       {relay{pass: replacing(`"index":1`, `"index":0`)}, chat, "fail Merges or drops parallel tool calls"},
-		"changes the stop reason": {relay{pass: replacing("max_tokens", "end_turn")}, messages, "fail Changes the reason for which an answer ended"},
+		"sound":                    {relay{}, "/", ""},
+		"sound on an LLM path":     {relay{}, messages, ""},
+		"writes CR LF":             {relay{pass: replacing("\n", "\r\n")}, "/", ""},
+		"adds events of its own":   {relay{pass: greeting}, "/", ""},
+		"escapes JSON anew":        {relay{pass: replacing("é", `\u00e9`)}, chat, ""},
+		"voids half an event":      {relay{noAbort: true, lastWords: "\nevent: ping\ndata: {}\n\nevent: error\ndata: {}\n\n"}, messages, ""},
+		"passes on no header":      {relay{noHeaders: true}, "/", "lax Does not pass Last-Event-ID on, so that a client which reconnects cannot resume"},
+		"answers 200 to all":       {relay{noStatus: true}, "/", "lax Does not pass on the upstream's status for 204 or 429"},
+		"buffers":                  {relay{noFlush: true}, "/", "lax Holds back events until a buffer is full, despite X-Accel-Buffering: no"},
+		"does not cancel":          {relay{noCancel: true}, "/", "lax Keeps the upstream request open after the client has left"},
+		"hides a break":            {relay{noAbort: true}, "/", "lax Ends the response normally although the upstream's connection broke"},
+		"one at a time":            {relay{lock: new(sync.Mutex)}, "/", "lax Serves only one stream at a time"},
+		"drops comments":           {relay{pass: replacing(`(?m)^:.*\n`, "")}, "/", "lax Drops comments, which keep an idle stream open"},
+		"decodes each read":        {relay{pass: eachRead(func(s string) string { return string([]rune(s)) })}, "/", "fail Destroys a multi-byte character that is split between reads"},
+		"decodes each LLM read":    {relay{pass: eachRead(func(s string) string { return string([]rune(s)) })}, chat, "fail Destroys a multi-byte character that is split between reads"},
+		"flushes the rest":         {relay{pass: eachBlock(true, func(block string) string { return block })}, "/", "fail Delivers an event that the upstream never finished"},
+		"drops ids":                {relay{pass: replacing(`(?m)^id:.*\n`, "")}, "/", "fail Drops the id"},
+		"splits at U+2028":         {relay{pass: replacing("\u2028", "\ndata: ")}, "/", "fail Takes characters other than CR and LF for line ends in the data"},
+		"drops under pressure":     {relay{lossy: true, noAbort: true, pass: replacing("^$", "")}, "/", "fail Loses events when the client stops reading for a while"},
+		"merges tool calls":        {relay{pass: replacing(`"index":1`, `"index":0`)}, chat, "fail Merges or drops parallel tool calls"},
+		"changes the stop reason":  {relay{pass: replacing("max_tokens", "end_turn")}, messages, "fail Changes the reason for which an answer ended"},
+		"drops ids and types":      {relay{pass: replacing(`(?m)^(id|event): [^mcp].*\n`, "")}, "/", "fail Drops the event type or id"},
+		"drops Anthropic's types":  {relay{pass: replacing(`(?m)^event:.*\n`, "")}, messages, "fail Drops the event type, without which Anthropic's SDK ignores an event"},
+		"starts no block":          {relay{pass: replacing(`^event: content_block_start\n.*\n\n`, "")}, messages, "fail Sends events of a content block without its content_block_start"},
+		"repeats a tool's name":    {relay{pass: replacing(`"arguments":"}"`, `$0,"name":"get_time"`)}, chat, "fail Changes the name of a tool call"},
+		"cuts at U+2028":           {relay{pass: replacing("\u2028", "\n")}, "/", "fail Cuts the data off at a Unicode line separator such as U+2028"},
+		"knows only LF":            {relay{pass: knowsOnlyLF}, "/", "fail Loses events when lines end with CR or CR LF"},
+		"corrupts its error event": {relay{noAbort: true, lastWords: "data: {\"error\":{}}\n\n"}, chat, "fail Appends its own output to an unfinished event when the upstream breaks, which corrupts both"},
 		"shares its buffer": {relay{pass: eachRead(func(s string) string {
 			sharing.Lock()
 			defer sharing.Unlock()
