@@ -31,9 +31,9 @@ func (x *exchange) difference(with string) (b conformance.Break, broken bool) {
 	if !resp.End.Clean() || resp.Status != http.StatusOK {
 		b.Seen += fmt.Sprintf("; status %d, %s", resp.Status, resp.State())
 	}
-	if i < len(got) && !x.down.llm() && got[i].Data != "" {
+	if n := slices.IndexFunc(got[i:], func(e eventdiff.Event) bool { return e.Data != "" }); n >= 0 && !x.down.llm() {
 		// The evidence ends early, since the line may go on in another chunk.
-		line, _, _ := strings.Cut(got[i].Data, "\n")
+		line, _, _ := strings.Cut(got[i+n].Data, "\n")
 		if at := strings.Index(line, "\ufffd"); at >= 0 {
 			line = line[:at+len("\ufffd")]
 		}

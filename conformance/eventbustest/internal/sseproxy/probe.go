@@ -1,6 +1,7 @@
 package sseproxy
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"net"
@@ -39,13 +40,20 @@ func probe(base *conformance.T, listener net.Listener) conformance.Capabilities 
 		t.format = f
 	}
 	x := t.reach()
-	if !t.relays(x) && t.format == plainText {
-		if t.format = jsonText; !t.relays(t.open("", ask{})) {
-			t.format = plainText
+	relayed := t.relays(x)
+	if !relayed && t.format == plainText {
+		greetings, farewell := t.greetings, t.farewell
+		t.format = jsonText
+		if relayed = t.relays(t.open("", ask{})); !relayed {
+			t.format, t.greetings, t.farewell = plainText, greetings, farewell
 		}
 	}
 	if x.client.Resp.Status != http.StatusOK && t.format != jsonText {
 		t.Inconclusive("the upstream sent a stream of %s, and the client has: %s", t.format.name, x.client.Answer())
+	}
+	if !relayed && x.expectsOtherFormat() {
+		t.Inconclusive("the proxy asks the upstream for %s and passes on no text of a stream of %s, so it may expect another format. "+
+			"Assay plays plain events, and OpenAI or Anthropic answers if the target's path ends in %s or %s", x.call.URL.Path, x.up.name, openAI.path, anthropic.path)
 	}
 	caps := conformance.Capabilities{State: t.known, Absent: map[string]string{}}
 	caps.Software, _ = x.client.Resp.Field("Server")
@@ -100,25 +108,36 @@ func (t *T) reach() *exchange {
 	return nil
 }
 
-// relays plays a short stream, learns which events the relay adds, and reports whether any text has arrived.
+const probeText = "hello"
+
+// expectsOtherFormat reports whether a probe that was not relayed may have been in a format that the relay does not read.
+func (x *exchange) expectsOtherFormat() bool {
+	asksForLLM := formatAt(x.call.URL.Path) != nil
+	if x.down.llm() {
+		return !asksForLLM
+	}
+	return asksForLLM || !bytes.Contains(x.received, []byte(probeText)) && !x.client.Resp.End.Malformed()
+}
+
+// relays plays a short stream, learns which events the relay adds, and reports whether any text has arrived as it was sent.
 func (t *T) relays(x *exchange) bool {
-	const text = "hello"
 	t.greetings, t.farewell = 0, ""
 	x.start()
 	for n := range 3 {
-		x.say(fmt.Sprint(text, n))
+		x.say(fmt.Sprint(probeText, n))
 		time.Sleep(pause)
 	}
 	x.finish()
 	x.drain()
 	got := x.got()
-	ours := func(e eventdiff.Event) bool { return strings.Contains(e.Data, text) || e.Data == "" }
-	if !x.has(text) {
+	ours := func(e eventdiff.Event) bool { return strings.Contains(e.Data, probeText) || e.Data == "" }
+	if !x.has(probeText) {
 		return false
 	}
 	t.greetings = slices.IndexFunc(got, ours)
 	if last := got[len(got)-1]; !ours(last) {
 		t.farewell = last.Data
 	}
-	return true
+	// An error event may quote the text.
+	return slices.ContainsFunc(got, func(e eventdiff.Event) bool { return strings.HasPrefix(e.Data, probeText) })
 }

@@ -2,6 +2,7 @@ package sseproxy
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"io"
 	"net/http"
@@ -14,7 +15,8 @@ import (
 
 // A relay is written as people write them: it reads the upstream, and writes what pass makes of each read. Its zero value is sound.
 type relay struct {
-	pass func() func(read string, last bool) string // makes the state of one stream
+	pass         func() func(read string, last bool) string // makes the state of one stream
+	upstreamPath string                                     // empty: the client's
 	// Deviations:
 	noHeaders, noStatus, noFlush, noCancel, noAbort, lossy bool
 	lock                                                   *sync.Mutex
@@ -34,7 +36,7 @@ func (y relay) build(upstream *url.URL) http.Handler {
 			ctx = context.WithoutCancel(ctx)
 		}
 		body, _ := io.ReadAll(r.Body)
-		request, _ := http.NewRequestWithContext(ctx, r.Method, upstream.String()+r.URL.Path, bytes.NewReader(body))
+		request, _ := http.NewRequestWithContext(ctx, r.Method, upstream.String()+cmp.Or(y.upstreamPath, r.URL.Path), bytes.NewReader(body))
 		if !y.noHeaders {
 			request.Header = r.Header.Clone()
 			request.Header.Del("Accept-Encoding")

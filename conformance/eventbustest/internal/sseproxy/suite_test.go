@@ -76,6 +76,7 @@ func TestEachFaultIsOneDefect(t *testing.T) {
 		"adds events of its own":   {relay{pass: greeting}, "/", ""},
 		"escapes JSON anew":        {relay{pass: replacing("é", `\u00e9`)}, chat, ""},
 		"voids half an event":      {relay{noAbort: true, lastWords: "\nevent: ping\ndata: {}\n\nevent: error\ndata: {}\n\n"}, messages, ""},
+		"quotes what is not JSON":  {relay{pass: replacing(`^data: (hello.)\n`, "data: cannot parse $1\n")}, "/", ""},
 		"passes on no header":      {relay{noHeaders: true}, "/", "lax Does not pass Last-Event-ID on, so that a client which reconnects cannot resume"},
 		"answers 200 to all":       {relay{noStatus: true}, "/", "lax Does not pass on the upstream's status for 204 or 429"},
 		"buffers":                  {relay{noFlush: true}, "/", "lax Holds back events until a buffer is full, despite X-Accel-Buffering: no"},
@@ -164,5 +165,17 @@ func TestRelayThatNeverAsksPassesNothing(t *testing.T) {
 	res, err := conformance.Run(t.Context(), Suite(proxy.Upstream), conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address)})
 	if err != nil || res.Footer.Counts[conformance.Pass] > 0 || !strings.Contains(res.Footer.Stopped, "no request reached the upstream") {
 		t.Errorf("%v, %+v", err, res.Footer)
+	}
+}
+
+func TestRelayOfAnotherFormatIsNotAccused(t *testing.T) {
+	silent := relay{pass: replacing(`(?s).+`, "")}
+	translating := silent
+	translating.upstreamPath = "/v1/responses"
+	for path, y := range map[string]relay{"/": silent, messages: translating} {
+		res, headlines := judge(t, y, path, nil)
+		if headlines != nil || !strings.Contains(res.Footer.Stopped, "may expect another format") {
+			t.Errorf("%s: defects %q, %+v", path, headlines, res.Footer)
+		}
 	}
 }
