@@ -29,7 +29,7 @@ func (t *T) draw(r *rand.Rand) script {
 	raw := t.format == plainText
 	rarely := func() bool { return r.IntN(5) == 0 }
 	s := script{
-		LineEnd: generate.OneOf(r, "", "", "\r\n", "\r"), Packed: rarely(), NoSpace: rarely(), Comments: rarely(), BOM: raw && rarely() && rarely(), Gzip: rarely() && rarely(),
+		LineEnd: generate.OneOf(r, "", "", "\r\n", "\r"), Packed: rarely(), NoSpace: rarely(), Comments: rarely(), BOM: raw && r.IntN(25) == 0, Gzip: r.IntN(25) == 0,
 	}
 	for range 1 + r.IntN(5) {
 		e := event{Text: generate.UpTo(r, 5, "a", "word", " ", "\t", "\n", ":", "data: ", "é", "中", "😀", "\u2028", "\u0085", "\f", "\ufeff", `\`, `"`, "%s", "<&>")}
