@@ -28,6 +28,7 @@ func All() []Broker {
 		qwenServe("0.24.4"), qwenServe("0.21.2"),
 	}
 	brokers = append(brokers, sseServers()...)
+	brokers = append(brokers, sseProxies()...)
 	for i := range brokers {
 		brokers[i].complete("stomp")
 	}

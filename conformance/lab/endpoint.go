@@ -17,6 +17,8 @@ type Endpoint struct {
 	// CAFile is, for tls, the PEM file of the authority that signed the broker's certificate; its
 	// names are localhost and 127.0.0.1.
 	CAFile string
+	// Upstream is, for a proxy, the HOST:PORT to which it passes requests on. The lab reserves that port and does not listen on it.
+	Upstream string
 }
 
 // loopback returns the URL's host and port after checking that they are numeric and loopback.

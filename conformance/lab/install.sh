@@ -18,8 +18,9 @@ clients="assay-client go-stomp-client stomp.py stompjs stompit net-stomp ruby-st
 buses="qwen-bus-0.24.4 qwen-bus-0.21.2"
 sse_clients="go-sse r3labs-sse launchdarkly-eventsource eventsource node-eventsource qwen-sdk chromium-eventsource"
 sse_servers="sse-starlette starlette-0.45.3 starlette-0.46.0 mcp-sdk mcp-sdk-1.18.0 fastify-sse-4.1.0 fastify-sse-4.2.2 go-sse-server spring-sse"
+sse_proxies="nginx nginx-http11 nginx-unbuffered haproxy caddy aimock-1.14.3 aimock-1.14.5 litellm-openai litellm-anthropic"
 delivery="mqttjs-mosquitto paho-mosquitto mqttjs-aedes-1.2.0 mqttjs-aedes-0.51.3 nats-py nats-py-no-id socketio-retries socketio-recovery eventsource-replay rx-stomp"
-all="$brokers $daemons $sse_servers $clients $buses $sse_clients $delivery"
+all="$brokers $daemons $sse_servers $sse_proxies $clients $buses $sse_clients $delivery"
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 lab=${ASSAY_LAB_DIR:-$HOME/.cache/assay/lab}
 limit=${ASSAY_LAB_STEP_SECONDS:-600}
@@ -302,6 +303,24 @@ install_fastify-sse-4.2.2() { npm_folder fastify-sse-4.2.2 "$(node22)" fastify@5
 install_go-sse-server() { go_program gossed ./internal/gossed; }
 
 install_spring-sse() { install_spring; }
+
+install_nginx() { apt nginx; }
+
+install_nginx-http11() { install_nginx; }
+
+install_nginx-unbuffered() { install_nginx; }
+
+install_haproxy() { apt haproxy; }
+
+install_caddy() { apt caddy; }
+
+install_aimock-1.14.3() { npm_folder aimock-1.14.3 "$(node22)" @copilotkit/aimock@1.14.3; }
+
+install_aimock-1.14.5() { npm_folder aimock-1.14.5 "$(node22)" @copilotkit/aimock@1.14.5; }
+
+install_litellm-openai() { pip_module litellm litellm 'litellm[proxy]==1.108.22'; }
+
+install_litellm-anthropic() { install_litellm-openai; }
 
 # The drivers are written into this folder too, where their imports resolve.
 driver_npm() { npm_folder delivery "$(node22)" "$@"; }

@@ -76,7 +76,7 @@ func assertLoopbackListeners(t *testing.T, r *Running) {
 		}
 	}
 	for _, n := range r.ports.numbers {
-		if !seen[uint16(n)] {
+		if !seen[uint16(n)] && address(n) != r.Targets[0].Upstream {
 			t.Errorf("port %d was claimed and nothing of %s listens on it: %v", n, r.Name, seen)
 		}
 	}

@@ -42,8 +42,8 @@ func Probe(ctx context.Context, suite string, e Endpoint, p conformance.Profile)
 		}
 		_, err := ask(ctx, e, h, first.Fill("text", "ready", "request", "0"))
 		return Connected{}, err
-	case "delivery":
-		// Only the driver knows the protocol. These brokers listen once they serve.
+	case "delivery", "sse-proxy":
+		// Only the driver knows a broker's protocol, and a proxy has no upstream yet. All of them listen once they serve.
 		conn, err := dial(ctx, e, p)
 		if err != nil {
 			return Connected{}, err

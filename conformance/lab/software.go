@@ -14,7 +14,7 @@ type Software struct {
 	Name string
 	// Title says what it is, without a version.
 	Title string
-	// Suite is the one that judges it: "stomp", "stomp-client", "eventbus", "sse-server", "sse-client" or "delivery".
+	// Suite is the one that judges it: "stomp", "stomp-client", "eventbus", "sse-server", "sse-proxy", "sse-client" or "delivery".
 	Suite string
 	// Install is the command that installs it, from the root of the repository.
 	Install string

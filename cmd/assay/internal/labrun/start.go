@@ -44,6 +44,7 @@ func Start(ctx context.Context, stderr io.Writer, name string, o lab.Options, su
 		stopBroker(running, stderr)
 		return nil, err
 	}
+	cfg.Listen = running.Targets[at].Upstream
 	if cfg.Profile.File == "" {
 		cfg.Profile = labProfile(running, running.Targets[at])
 	}

@@ -35,7 +35,11 @@ func Up(ctx context.Context, names []string, stdout, stderr io.Writer) error {
 		}
 		started = append(started, r)
 		for _, e := range r.Targets {
-			fmt.Fprintf(stdout, "%s %s\t%s\t%s\n", r.Name, r.Version, e.Transport, e.URL)
+			target := e.URL
+			if e.Upstream != "" {
+				target += " --listen " + e.Upstream
+			}
+			fmt.Fprintf(stdout, "%s %s\t%s\t%s\n", r.Name, r.Version, e.Transport, target)
 		}
 	}
 	if len(started) == 0 {

@@ -1,0 +1,9 @@
+target: litellm-anthropic
+version: 1.108.22
+entries:
+- case: eventbus/proxy/prompt/head
+  verdict: lax
+  fingerprint: 62a822425db2
+  checks: "EVENTBUS-PROXY-003#1"
+  reason: the response head arrives before any event
+  link: EVENTBUS-PROXY-003

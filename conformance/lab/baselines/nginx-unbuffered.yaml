@@ -1,0 +1,3 @@
+target: nginx-unbuffered
+version: 1.22.1
+entries: []
