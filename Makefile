@@ -175,7 +175,7 @@ lab-install: ## Install the third-party brokers, daemons and client libraries of
 lab-test: ## Judge all that is installed against its baseline, in real processes and a real browser
 	ASSAY_LAB=1 go test -count 1 -timeout 60m -parallel 2 -p 1 -v -run 'Lab|Broker|Browser|Profile|Client|Testee|Qwen|Daemon' ./conformance/lab/... ./conformance/report ./cmd/assay
 
-LAB_SAMPLE := stomp.py qwen-bus-0.24.4 eventsource sse-starlette eventsource-replay
+LAB_SAMPLE := stomp.py qwen-bus-0.24.4 eventsource sse-starlette nginx-unbuffered eventsource-replay
 
 .PHONY: lab-install-sample
 lab-install-sample: ## Install what lab-sample judges
