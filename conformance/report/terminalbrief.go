@@ -35,8 +35,8 @@ func (p *terminal) brief(t *Target) {
 		}
 	}
 	for _, c := range t.Cases {
-		if len(c.Timeline) > 0 {
-			for _, n := range c.Notes {
+		for _, n := range c.Notes {
+			if len(c.Timeline) > 0 || n.Key == "idle stream" {
 				p.line(n.Key + ": " + n.Value)
 			}
 		}

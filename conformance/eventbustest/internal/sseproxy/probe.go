@@ -61,6 +61,9 @@ func probe(base *conformance.T, listener net.Listener) conformance.Capabilities 
 	if x.up != x.down {
 		caps.Behaviour[0].Value += ", from " + x.up.name
 	}
+	if t.HTTP().Idle == 0 {
+		caps.Absent[watchesIdle] = "the profile has no http.idle"
+	}
 	for option, f := range map[string]*format{anyEvents: plainText, "openai": openAI, "anthropic": anthropic} {
 		if t.format != f && t.format != plainText {
 			caps.Absent[option] = "this relay is tested with " + t.format.name

@@ -38,7 +38,7 @@ func Suite(upstream net.Listener) *conformance.Suite {
 	return &conformance.Suite{
 		Name: "sse-proxy", Protocol: "eventbus", Title: "SSE proxy", Schemes: []string{"http", "https"}, Proxies: true, Parallel: 12,
 		Section:    wire.Section{},
-		Cases:      slices.Concat(promptCases(), intactCases(), endCases(), llmCases(), isolationCases(), forwardCases()),
+		Cases:      slices.Concat(promptCases(), intactCases(), endCases(), llmCases(), isolationCases(), forwardCases(), []conformance.Case{idleCase()}),
 		Generators: []conformance.Case{generator()},
 		Reference:  func(context.Context) (*conformance.Reference, error) { return Serve(referenceProxy) },
 		SelfTest:   []string{"eventbus/proxy/intact/*"},

@@ -1,6 +1,7 @@
 package sseproxy
 
 import (
+	"context"
 	"io"
 	"net/http"
 	"net/url"
@@ -10,6 +11,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec"
@@ -176,6 +178,27 @@ func TestRelayOfAnotherFormatIsNotAccused(t *testing.T) {
 		res, headlines := judge(t, y, path, nil)
 		if headlines != nil || !strings.Contains(res.Footer.Stopped, "may expect another format") {
 			t.Errorf("%s: defects %q, %+v", path, headlines, res.Footer)
+		}
+	}
+}
+
+func TestIdleStreamIsTimed(t *testing.T) {
+	for want, timeout := range map[string]time.Duration{"is ended after": 400 * time.Millisecond, "survives 800ms": time.Minute} {
+		proxy, err := Serve(func(upstream *url.URL) http.Handler {
+			return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				ctx, cancel := context.WithTimeout(r.Context(), timeout)
+				defer cancel()
+				referenceProxy(upstream).ServeHTTP(w, r.WithContext(ctx))
+			})
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer proxy.Stop()
+		cfg := conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address)}
+		cfg.Profile.Sections = []conformance.Section{wire.Section{HTTP: wire.HTTP{Idle: conformance.Duration(800 * time.Millisecond)}}}
+		if c := suitetest.One(t, Suite(proxy.Upstream), cfg, "eventbus/proxy/isolation/idle-stream"); c.Verdict != conformance.Info || !strings.Contains(c.Reason, want) {
+			t.Errorf("want %s: %s", want, suitetest.Told(c))
 		}
 	}
 }

@@ -63,12 +63,15 @@ type HTTP struct {
 	LargestEvent int `yaml:"largest-event"`
 	// KeepAlive is the interval at which the target sends something on an idle stream; 0: it is not tested.
 	KeepAlive conformance.Duration `yaml:"keep-alive"`
+	// Idle is how long to leave a stream through a proxy idle, to see whether it survives; 0: it is not tested.
+	Idle conformance.Duration `yaml:"idle"`
 }
 
 // Bounds of what a profile may state. A smaller event has no room for the text by which it is recognised.
 const (
 	minLargestEvent = 128
 	MaxKeepAlive    = 5 * time.Minute
+	MaxIdle         = time.Hour
 )
 
 // PublishesBase64 reports whether a request to publish takes its text in base64.
@@ -138,6 +141,8 @@ func (p HTTP) validate() error {
 		return fmt.Errorf("http: largest-event %d is below %d bytes", p.LargestEvent, minLargestEvent)
 	case p.KeepAlive < 0 || time.Duration(p.KeepAlive) > MaxKeepAlive:
 		return fmt.Errorf("http: keep-alive %v is outside 0 to %v", time.Duration(p.KeepAlive), MaxKeepAlive)
+	case p.Idle < 0 || time.Duration(p.Idle) > MaxIdle:
+		return fmt.Errorf("http: idle %v is outside 0 to %v", time.Duration(p.Idle), MaxIdle)
 	}
 	for name, path := range map[string]string{"events": p.Events, "capabilities": p.Capabilities} {
 		if path != "" && !strings.HasPrefix(path, "/") {
