@@ -2,6 +2,7 @@ package corpus_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/assay/assay/corpus"
@@ -82,8 +83,8 @@ var notInAStream = map[string]string{
 }
 
 func TestEveryLawOfStreamsHasVectors(t *testing.T) {
-	// Vectors are what a reader is given; the role stream-server only writes.
-	covers(t, "eventbus", citations(t), func(l spec.Law) bool { return l.Role != "bus" && l.Role != "stream-server" }, notInAStream, 48)
+	// Vectors are what a reader is given; the roles stream-server and stream-proxy are judged by what they write.
+	covers(t, "eventbus", citations(t), func(l spec.Law) bool { return l.Role != "bus" && !strings.HasPrefix(l.Role, "stream-") }, notInAStream, 48)
 }
 
 func TestEventbusVectorsAreMany(t *testing.T) {

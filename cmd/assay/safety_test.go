@@ -59,6 +59,7 @@ login: me
 passcode: 'p:\"é CANARYpass'
 deadlines: {reply: 500ms, quiet: 20ms}
 substrate: {key: "%x"}
+delivery: {expect: [ordered]}
 http:
   header: {Authorization: {env: FROM_ENV, prefix: "Bearer "}, Cookie: id=CANARYcookie, X-Custom: CANARYcustom}
   open: {method: POST, path: "/s?api_key=CANARYpath", body: '{"password":"CANARYbody"}', session: id, header: {X-Key: CANARYopen}}
@@ -80,6 +81,7 @@ http:
 		{"stomp", "tcp://" + echo},
 		{"stomp", "ws://" + echo + query},
 		{"eventbus", "http://" + echo + query},
+		{"sse-proxy", "http://" + echo + query, "--listen", freeAddress(t)},
 		{"substrate", "ws://" + echo + query},
 	}
 	for _, s := range suites.All() {
@@ -123,4 +125,13 @@ func TestRedirectToAnotherOriginStops(t *testing.T) {
 	if status != conformance.ExitInconclusive || !strings.Contains(out, "another origin, ws://"+other) {
 		t.Errorf("exit %d: %s", status, out)
 	}
+}
+
+func freeAddress(t *testing.T) string {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close()
+	return l.Addr().String()
 }

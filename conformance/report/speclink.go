@@ -22,7 +22,6 @@ var htmlAnchors = map[string]string{
 	"Parsing an event stream":      "server-sent-events.html#parsing-an-event-stream",
 	"Authoring notes":              "server-sent-events.html#authoring-notes",
 	"Interpreting an event stream": "server-sent-events.html#event-stream-interpretation",
-	"Authoring notes":              "server-sent-events.html#authoring-notes",
 }
 
 // specLink returns the address of the first public section that a law's source names for a version; empty if there is none.

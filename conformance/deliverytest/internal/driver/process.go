@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/shell"
 )
 
@@ -94,7 +95,10 @@ func (p *Process) Printed() string {
 	if text == "" {
 		return ""
 	}
-	return "; it printed: " + strings.ToValidUTF8(text[:min(len(text), shownLog)], "")
+	if len(text) > shownLog {
+		text = strings.ToValidUTF8(text[:shownLog], "") + mask.Cut
+	}
+	return "; it printed: " + text
 }
 
 var errorPattern = regexp.MustCompile(`(?m)^(panic:|[\w.]*(Error|Exception)\b).*`)
@@ -157,7 +161,7 @@ func (p *Process) handle(line []byte) error {
 	p.mu.Lock()
 	r := p.runs[e.Run]
 	if !isEvent && len(bytes.TrimSpace(line)) > 0 {
-		p.log = string(line[:min(len(line), shownLog)])
+		p.log = string(line[:min(len(line), shownLog+1)])
 	}
 	p.mu.Unlock()
 	// An event that is glued to a log would be missed, and its message be taken for lost.
