@@ -160,9 +160,9 @@ func TestBrokenDriverIsNoDefect(t *testing.T) {
 	})
 }
 
-// BenchmarkMemory reports the peak heap of a campaign, and of one that lasts ten times as long.
+// BenchmarkMemory reports the peak heap of a campaign, and of one that plays over ten times the schedules.
 func BenchmarkMemory(b *testing.B) {
-	for _, length := range []time.Duration{5 * time.Second, 50 * time.Second} {
+	for _, length := range []time.Duration{5 * time.Second, 80 * time.Second} {
 		b.Run(length.String(), func(b *testing.B) {
 			var peak, rounds uint64
 			cfg := config(suitetest.InGo(), sound)
