@@ -68,8 +68,8 @@ type Config struct {
 	// Backoff returns, for Dial, how long to wait before an attempt, from 0 to most. Nil: a uniformly random duration
 	// (SUBSTRATE-RECONNECT-007).
 	Backoff func(most time.Duration) time.Duration
-	// Keepalive is how long a connection may be silent before it is pinged. It is dropped if as long again brings no answer, so that a
-	// half-open one does not hang. 0 means 30 s, and a negative value turns pings off.
+	// Keepalive is, for Dial, how long a connection may be silent before it is pinged. It is dropped if as long again brings no
+	// answer, so that a half-open one does not hang. 0 means 30 s, and a negative value turns pings off.
 	Keepalive time.Duration
 	// Origins lists patterns of the hosts whose web pages may connect to a listener, besides its own.
 	Origins []string

@@ -54,7 +54,7 @@ func NewListener(c Config) (*Listener, error) {
 	epoch, err := l.storage.epoch()
 	if err == nil {
 		l.link, err = link.NewListener(link.ListenerConfig{
-			Handshake: l.cfg.handshake(epoch), Ready: l.ready, Origins: c.Origins, Keepalive: c.Keepalive,
+			Handshake: l.cfg.handshake(epoch), Ready: l.ready, Origins: c.Origins,
 			Failed: func(remote string, err error) {
 				l.cfg.Observe.Log(observe.Info, "a connection from "+remote+" did not become ready", observe.Fields{Err: err})
 			},

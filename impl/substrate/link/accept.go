@@ -37,8 +37,6 @@ type ListenerConfig struct {
 	Failed func(remote string, err error)
 	// Origins are patterns of the hosts whose pages may connect, besides the listener's own.
 	Origins []string
-	// Keepalive is as in a [Dialer].
-	Keepalive time.Duration
 }
 
 // NewListener returns a listener. It fails if the handshake cannot be used or there is nobody to take connections.
@@ -111,7 +109,7 @@ func (l *Listener) accept(w http.ResponseWriter, r *http.Request) (*Conn, error)
 	if err != nil {
 		return nil, err
 	}
-	return &Conn{socket: s, result: result, alive: keepalive{interval: l.cfg.Keepalive}}, nil
+	return &Conn{socket: s, result: result}, nil
 }
 
 // take makes c the connection of its peer. From the one before nothing is read any more once it returns; the peer may not be there to

@@ -1,6 +1,7 @@
 package link
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math/rand/v2"
@@ -141,7 +142,7 @@ func (d *Dialer) dial(ctx context.Context, peer string) (*Conn, error) {
 	if err != nil {
 		return nil, fmt.Errorf("substrate link: %s: %w", d.URL, err)
 	}
-	c := &Conn{socket: s, result: result, alive: keepalive{interval: d.Keepalive}}
+	c := &Conn{socket: s, result: result, alive: keepalive{interval: cmp.Or(d.Keepalive, DefaultKeepalive)}}
 	if peer != "" && peer != c.Peer() {
 		return nil, c.fail(&EndError{Code: CloseOtherPeer, Local: true, Reason: fmt.Sprintf("%s answers in the place of %s", c.Peer(), peer)})
 	}

@@ -1,7 +1,6 @@
 package link
 
 import (
-	"cmp"
 	"context"
 	"sync"
 	"sync/atomic"
@@ -12,16 +11,17 @@ import (
 const DefaultKeepalive = 30 * time.Second
 
 // keepalive ends a half-open connection. It uses WebSocket pings, which every peer answers, whatever its version of the substrate.
+// Only the dialer pings: its next connection supersedes the listener's, and two pings that cross would deadlock an unbuffered transport.
 type keepalive struct {
-	interval time.Duration // 0: the default; negative: none
+	interval time.Duration // not positive: no pings
 	heard    atomic.Bool   // part of a message has come since the last look
 }
 
 // watch pings while one read waits, and cuts the socket if an interval after a ping has brought neither a pong nor data. It runs only
 // during a read, because a pong is seen only then.
 func (k *keepalive) watch(s *socket) (stop func()) {
-	interval := cmp.Or(k.interval, DefaultKeepalive)
-	if interval < 0 {
+	interval := k.interval
+	if interval <= 0 {
 		return func() {}
 	}
 	var stopped atomic.Bool

@@ -233,14 +233,20 @@ func TestKeepaliveEndsOnlyAHalfOpenConnection(t *testing.T) {
 		if _, err := answering.Read(ctx); time.Since(began) < 10*DefaultKeepalive {
 			t.Errorf("an idle connection ended after %v: %v", time.Since(began), err)
 		}
-		<-w.accepted
-		silent := w.ready(w.dialer) // never reads, and so answers no ping
-		defer silent.cut()
-		accepted := <-w.accepted
-		time.Sleep(2*DefaultKeepalive + time.Second)
-		if err := accepted.Write(t.Context(), []byte{0}); err == nil {
-			t.Error("a connection whose peer is silent is still open")
+		// The listener stops reading, and so answering, once nobody takes what it has received.
+		unanswered := w.ready(w.dialer)
+		for range cap(w.received) + 1 {
+			if err := unanswered.Write(t.Context(), []byte{0}); err != nil {
+				t.Fatal(err)
+			}
 		}
+		ctx, cancel = context.WithTimeout(t.Context(), 10*DefaultKeepalive)
+		defer cancel()
+		began = time.Now()
+		if _, err := unanswered.Read(ctx); time.Since(began) > 2*DefaultKeepalive {
+			t.Errorf("a connection whose peer is silent ended after %v: %v", time.Since(began), err)
+		}
+		<-w.received
 	})
 }
 
