@@ -50,7 +50,9 @@ func (t *T) interleave(n int) (streams []*exchange, waiting *exchange) {
 				}
 				x.write([]string{text[:cut], text[cut:]}[half])
 			}
-			time.Sleep(pause)
+			if time.Sleep(pause); round >= 3 && half == 0 {
+				time.Sleep(10 * pause) // a busy relay would read both halves at once, and show nothing
+			}
 		}
 	}
 	for _, x := range streams {
