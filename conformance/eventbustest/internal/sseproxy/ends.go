@@ -81,6 +81,7 @@ func halfEvent(t *T, unsent int, broken bool) {
 		unsent += len(whole) - strings.Index(whole, text) - len(text)
 	}
 	x.write(whole[:len(whole)-unsent])
+	// A reset discards what the relay has not read yet, and a sound relay gives no sign of having read half an event.
 	if time.Sleep(5 * pause); broken {
 		x.abort(true)
 	} else {
@@ -116,6 +117,9 @@ func halfEvent(t *T, unsent int, broken bool) {
 
 func clientLeaves(t *T, idle bool) {
 	x := t.flowing()
+	if x.call.Context().Err() != nil {
+		t.Inconclusive("the proxy closed the upstream request before the client left; the client has: %s", x.client.Answer())
+	}
 	x.client.Close()
 	keepsReading := misbehaves(conformance.SymptomStaysOpen, "upstream", "Keeps the upstream request open after the client has left")
 	b := conformance.Break{

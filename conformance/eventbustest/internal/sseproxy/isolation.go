@@ -114,7 +114,7 @@ func stalledClient(t *T) {
 	x.client.Conn.Hold()
 	var written atomic.Int64
 	var stop atomic.Bool
-	flooded := make(chan []byte)
+	flooded := make(chan []byte, 1)
 	go func() {
 		var sent []byte
 		for n := 0; n < floodBytes/floodSize && !stop.Load(); n++ {
@@ -130,18 +130,15 @@ func stalledClient(t *T) {
 		stop.Store(true)
 		x.client.Conn.Release()
 		for {
-			select {
-			case sent := <-flooded:
-				x.sent = append(x.sent, sent...)
+			if len(flooded) > 0 || x.ended() {
+				x.sent = append(x.sent, <-flooded...)
 				return
-			default:
-				if !x.client.Pull(time.Now().Add(pause)) {
-					time.Sleep(pause)
-				}
 			}
+			x.client.Pull(time.Now().Add(pause))
 		}
 	})
 	defer endFlood()
+	// Full buffers give no signal: the writes just stop completing.
 	for last, until := int64(-1), time.Now().Add(t.Timing().Reply); written.Load() != last && time.Now().Before(until); time.Sleep(t.Timing().Quiet / 2) {
 		last = written.Load()
 	}
@@ -154,6 +151,15 @@ func stalledClient(t *T) {
 		arrived = other.await(2*t.Timing().Reply, func() bool { return other.has("hello.") })
 	}
 	endFlood()
+	// An event after the client has caught up tells a stream with a gap from one that the relay has ended.
+	for before := -1; len(x.received) > before && !x.ended() && t.Context().Err() == nil; {
+		before = len(x.received)
+		x.await(t.Timing().Quiet, x.ended)
+	}
+	from := len(x.received)
+	x.say("xx last.")
+	x.await(t.Timing().Reply, func() bool { return len(x.received) > from })
+	evicted := x.ended()
 	x.finish()
 	x.drain()
 	if !arrived && other.ended() {
@@ -172,8 +178,8 @@ func stalledClient(t *T) {
 	if slices.Equal(got, want) {
 		return
 	}
-	cutShort := strings.HasPrefix(joined(want), joined(got)) && !x.client.Resp.End.Clean()
-	if x.circumstance = "when the client stops reading for a while"; !cutShort && !x.toldOfGap() {
+	cutShort := strings.HasPrefix(joined(want), joined(got)) && (evicted || !x.client.Resp.End.Clean())
+	if x.circumstance = "when the client stops reading for a while"; !cutShort && !x.toldOfGap(other) {
 		x.needIntact(split, large)
 	}
 }
@@ -186,13 +192,16 @@ func joined(events []eventdiff.Event) string {
 	return text.String()
 }
 
-func (x *exchange) toldOfGap() bool {
+// toldOfGap reports whether the relay has sent an event of its own that it does not send on a healthy stream, as it does a ping.
+func (x *exchange) toldOfGap(healthy *exchange) bool {
 	events := x.events()
 	if x.down.llm() {
 		return x.down.assemble(events).failed != ""
 	}
 	events = events[min(len(events), x.t.greetings):]
+	usual := healthy.events()
 	return slices.ContainsFunc(events, func(e eventbusmodel.StreamEvent) bool {
-		return !strings.Contains(e.Data, "xx") && !strings.Contains(e.Data, "first.") && e.Data != x.t.farewell && e.Data != ""
+		routine := e.Type != "message" && slices.ContainsFunc(usual, func(u eventbusmodel.StreamEvent) bool { return u.Type == e.Type })
+		return !routine && !strings.Contains(e.Data, "xx") && !strings.Contains(e.Data, "first.") && e.Data != x.t.farewell && e.Data != ""
 	})
 }

@@ -19,6 +19,7 @@ type relay struct {
 	upstreamPath string                                     // empty: the client's
 	// Deviations:
 	noHeaders, noStatus, noFlush, noCancel, noAbort, lossy bool
+	evicts                                                 bool // with lossy: it ends the stream in order where it would drop an event
 	lock                                                   *sync.Mutex
 	lastWords                                              string // written when the upstream breaks
 }
@@ -69,6 +70,9 @@ func (y relay) build(upstream *url.URL) http.Handler {
 				select {
 				case queue <- text:
 				case <-time.After(100 * time.Microsecond):
+					if y.evicts {
+						err = io.EOF
+					}
 				}
 			}
 		}

@@ -91,6 +91,8 @@ func TestEachFaultIsOneDefect(t *testing.T) {
 		"flushes the rest":         {relay{pass: eachBlock(true, func(block string) string { return block })}, "/", "fail Delivers an event that the upstream never finished"},
 		"drops ids":                {relay{pass: replacing(`(?m)^id:.*\n`, "")}, "/", "fail Drops the id"},
 		"splits at U+2028":         {relay{pass: replacing("\u2028", "\ndata: ")}, "/", "fail Takes characters other than CR and LF for line ends in the data"},
+		"evicts a slow client":     {relay{lossy: true, evicts: true, pass: replacing("^$", "")}, "/", ""},
+		"drops and sends pings":    {relay{lossy: true, noAbort: true, pass: replacing(`\z`, "event: ping\ndata: {}\n\n")}, "/", "fail Loses events when the client stops reading for a while"},
 		"drops under pressure":     {relay{lossy: true, noAbort: true, pass: replacing("^$", "")}, "/", "fail Loses events when the client stops reading for a while"},
 		"merges tool calls":        {relay{pass: replacing(`"index":1`, `"index":0`)}, chat, "fail Merges or drops parallel tool calls"},
 		"changes the stop reason":  {relay{pass: replacing("max_tokens", "end_turn")}, messages, "fail Changes the reason for which an answer ended"},
