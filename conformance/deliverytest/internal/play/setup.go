@@ -169,13 +169,8 @@ func (r *run) unreachable() error {
 // close gives the library a moment to disconnect by itself, so that it can remove what it keeps on a broker.
 func (r *run) close(cancel func()) {
 	cancel()
-	until := time.Now().Add(r.timing.Quiet)
 	for _, link := range r.links {
-		for link.Status().Open > 0 && time.Now().Before(until) {
-			time.Sleep(moment / 2)
-		}
-	}
-	for _, link := range r.links {
+		r.await(context.Background(), r.timing.Quiet, func() bool { return link.Status().Open == 0 })
 		link.Close()
 	}
 }
