@@ -138,9 +138,14 @@ func stalledClient(t *T) {
 		}
 	})
 	defer endFlood()
-	// Full buffers give no signal: the writes just stop completing.
-	for last, until := int64(-1), time.Now().Add(t.Timing().Reply); written.Load() != last && time.Now().Before(until); time.Sleep(t.Timing().Quiet / 2) {
-		last = written.Load()
+	// Full buffers give no signal: the writes just stop completing, and for longer than a slow relay makes them wait.
+	filled, moved := false, time.Now()
+	for until := moved.Add(t.Timing().Case / 3); !filled && time.Now().Before(until); {
+		last := written.Load()
+		if time.Sleep(10 * pause); written.Load() != last {
+			moved = time.Now()
+		}
+		filled = len(flooded) > 0 || time.Since(moved) > t.Timing().Reply
 	}
 	t.Event(x.name, fmt.Sprintf("has sent %d events of %d bytes", written.Load(), floodSize))
 	other, arrived := t.tryOpen("other", ask{}, 2*t.Timing().Reply)
@@ -176,6 +181,9 @@ func stalledClient(t *T) {
 	// The relay may give up on the client, or tell it of the gap in an event of its own.
 	got, want := x.got(), x.want()
 	if slices.Equal(got, want) {
+		if !filled {
+			t.Unsupported("the proxy took only %d events in %v, which may not have filled its buffers", written.Load(), t.Timing().Case/3)
+		}
 		return
 	}
 	cutShort := strings.HasPrefix(joined(want), joined(got)) && (evicted || !x.client.Resp.End.Clean())
