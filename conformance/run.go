@@ -145,7 +145,7 @@ func newRun(suite *Suite, cfg Config, laws *spec.Catalogue) (*run, error) {
 	if cfg.Parallel == 0 {
 		cfg.Parallel = cmp.Or(suite.Parallel, 8)
 		if suite.Clients {
-			cfg.Parallel = 4
+			cfg.Parallel = cmp.Or(suite.Parallel, 4)
 		}
 	}
 	if err := fits(suite, &cfg); err != nil {

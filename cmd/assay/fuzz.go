@@ -13,7 +13,7 @@ import (
 )
 
 type fuzzCommand struct {
-	Suite   string   `arg:"" enum:"stomp,sse-server,sse-proxy,eventbus,substrate,databus,delivery" help:"One of: ${enum}."`
+	Suite   string   `arg:"" enum:"stomp,stomp-client,sse-client,sse-server,sse-proxy,eventbus,substrate,databus,delivery" help:"One of: ${enum}."`
 	Target  string   `arg:"" optional:"" help:"As in assay test, or lab:NAME; default: the reference."`
 	Command []string `arg:"" optional:"" help:"Arguments of an adapter."`
 
