@@ -31,7 +31,10 @@ func (s *Suite) ForReplay(id string) *Suite {
 
 // Reported reports whether the campaign already has this finding, so that a generator can look for others.
 func (t *T) Reported(law, reason string) bool {
-	return t.env.reported[law+reason] || t.env.reported[law+reason+t.Version()]
+	return slices.ContainsFunc([]string{law + reason, law + reason + t.Version()}, func(key string) bool {
+		// The replay that confirms a pending finding has to see it.
+		return t.env.reported.Has(key) || t.Replaying() == nil && t.env.reported.Pending(key)
+	})
 }
 
 // TimeUp reports whether the campaign is over or the case's context is done. A generator must then start no new session.

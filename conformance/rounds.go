@@ -16,10 +16,9 @@ type rounds struct {
 }
 
 func (r *run) campaign(ctx context.Context, generators []Instance) {
-	r.reported = map[string]bool{}
 	cfg := campaign.Config{
 		For: r.cfg.For, Parallel: r.cfg.Parallel, Patience: r.timing.Case, Corpus: r.corpus, Health: &r.health,
-		BlameCrashes: r.suite.Death != "", Reported: r.reported,
+		BlameCrashes: r.suite.Death != "", Reported: &r.reported, Independent: r.suite.Clients,
 	}
 	if r.cfg.Out != "" {
 		cfg.Replays = r.cfg.Out + "/replays"

@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/campaign"
 	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/transport"
 	"github.com/assay/assay/spec"
@@ -55,10 +56,10 @@ type T struct {
 	explaining *run // set while a finding is explained on a target that can be restarted
 }
 
-// environment is what all cases of a run share. But for the count it does not change while cases run.
+// environment is what all cases of a run share. But for the count and the findings it does not change while cases run.
 type environment struct {
-	reported  map[string]bool // the checks that a campaign has seen fail; written only between rounds
-	made      atomic.Uint64   // how many Ts; attempts may repeat their number, names must not
+	reported  campaign.Keys // the checks that a campaign has seen fail
+	made      atomic.Uint64 // how many Ts; attempts may repeat their number, names must not
 	suite     *Suite
 	cfg       Config // nothing is left to a default; on the reference with its address and, unless another is given, its profile
 	dialer    *transport.Dialer

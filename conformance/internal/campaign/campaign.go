@@ -23,8 +23,10 @@ type Config struct {
 	// BlameCrashes says that a crash is a finding of the round that causes it.
 	BlameCrashes bool
 	Replays      string // their folder; empty: none are written
-	// Reported receives the keys of the findings, only between rounds, so that generators can read it and look for others.
-	Reported map[string]bool
+	// Reported receives the keys of the findings, so that generators can look for others.
+	Reported *Keys
+	// Independent says that each round starts a target of its own, so that no round has to wait for another.
+	Independent bool
 }
 
 type campaign[R any] struct {
@@ -65,33 +67,10 @@ func Run[R any](ctx context.Context, runner Runner[R], cfg Config) error {
 		all, c.alone[g.Case] = append(all, &generator[R]{Generator: g, index: i}), g.Alone
 	}
 	c.recheck(ctx)
-	end := time.Now().Add(c.For)
-	for cleaned := time.Now(); ; {
-		var together, alone []*round[R]
-		for _, g := range all {
-			switch {
-			case g.retired:
-			case c.alone[g.Case] || c.Parallel == 1:
-				alone = append(alone, c.next(g, end))
-			default:
-				together = append(together, c.next(g, end))
-			}
-		}
-		for _, one := range alone {
-			if c.play(ctx, one); c.Reported[CrashKey(one.Case)] {
-				c.awaitCrash(ctx) // or the next generator's round would be spoilt
-			}
-		}
-		c.play(ctx, together...)
-		c.Corpus.Next += c.Corpus.stride
-		if c.saveCorpus(); !c.Health.Going(ctx) || len(together)+len(alone) == 0 || time.Now().After(end) {
-			break
-		}
-		// A long campaign leaves more than one cleanup can take within its deadline.
-		if time.Since(cleaned) > c.Patience {
-			runner.CleanUp(ctx)
-			cleaned = time.Now()
-		}
+	if end := time.Now().Add(c.For); c.Independent && c.Parallel > 1 {
+		c.playIndependently(ctx, all, end)
+	} else {
+		c.playInStep(ctx, all, end)
 	}
 	c.awaitCrash(ctx)
 	for _, u := range c.unconfirmed {
@@ -104,9 +83,40 @@ func Run[R any](ctx context.Context, runner Runner[R], cfg Config) error {
 	return c.err
 }
 
-// next returns the next round of g. Its first one is played whole, however short the campaign.
-func (c *campaign[R]) next(g *generator[R], end time.Time) *round[R] {
-	o := &round[R]{Round: Round{Generator: g.index, Case: fmt.Sprint(g.Case, "/round-", c.Corpus.Next), Alone: c.alone[g.Case]}, of: g, end: end}
+// playInStep plays one round of every generator at a time, and checks the target's health after each.
+func (c *campaign[R]) playInStep(ctx context.Context, all []*generator[R], end time.Time) {
+	for cleaned := time.Now(); ; {
+		var together, alone []*round[R]
+		for _, g := range all {
+			switch {
+			case g.retired:
+			case c.alone[g.Case] || c.Parallel == 1:
+				alone = append(alone, g.round(c.Corpus.Next, end))
+			default:
+				together = append(together, g.round(c.Corpus.Next, end))
+			}
+		}
+		for _, one := range alone {
+			if c.play(ctx, one); c.Reported.Has(CrashKey(one.Case)) {
+				c.awaitCrash(ctx) // or the next generator's round would be spoilt
+			}
+		}
+		c.play(ctx, together...)
+		c.Corpus.Next += c.Corpus.stride
+		if c.saveCorpus(); !c.Health.Going(ctx) || len(together)+len(alone) == 0 || time.Now().After(end) {
+			break
+		}
+		// A long campaign leaves more than one cleanup can take within its deadline.
+		if time.Since(cleaned) > c.Patience {
+			c.runner.CleanUp(ctx)
+			cleaned = time.Now()
+		}
+	}
+}
+
+// round returns the round with that number. The first one is played whole, however short the campaign.
+func (g *generator[R]) round(number int, end time.Time) *round[R] {
+	o := &round[R]{Round: Round{Generator: g.index, Case: fmt.Sprint(g.Case, "/round-", number), Alone: g.Alone}, of: g, end: end}
 	if g.rounds > 0 {
 		o.Until = end
 	}
@@ -169,20 +179,27 @@ func (c *campaign[R]) play(ctx context.Context, rounds ...*round[R]) {
 	// Of several rounds with one finding the first is reported, so the shortest go first.
 	slices.SortStableFunc(rounds, func(a, b *round[R]) int { return c.runner.Describe(a.res).Size - c.runner.Describe(b.res).Size })
 	for _, o := range rounds {
-		c.tally(ctx, o)
+		c.finish(ctx, o)
 		c.runner.Progress(c.Corpus.Next, o.res)
 	}
 }
 
-func (c *campaign[R]) tally(ctx context.Context, o *round[R]) {
+func (c *campaign[R]) finish(ctx context.Context, o *round[R]) {
+	if c.tally(o) {
+		c.conclude(ctx, o, c.confirm(ctx, o))
+	}
+}
+
+// tally counts a round, and reports whether it has a new finding.
+func (c *campaign[R]) tally(o *round[R]) (isNew bool) {
 	g, res, out := o.of, o.res, c.runner.Describe(o.res)
 	if out.Class == NotRun {
-		return
+		return false
 	}
 	g.rounds++
 	switch {
 	case c.isNew(out):
-		c.confirm(ctx, o)
+		return true
 	case out.Class == Deviates:
 	case out.Class != Clean:
 		g.undecided++
@@ -198,4 +215,5 @@ func (c *campaign[R]) tally(ctx context.Context, o *round[R]) {
 		g.last, g.undecided = &res, 0
 		g.clean++
 	}
+	return false
 }

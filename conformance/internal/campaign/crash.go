@@ -31,13 +31,13 @@ func (c *campaign[R]) crashed(ctx context.Context, rounds []*round[R], why strin
 	for _, o := range suspects {
 		blamed := *o
 		blamed.res, blamed.final = c.runner.Crashed(o.res, why, c.runner.Describe(o.res).CrashSteps()), true
-		if c.Reported[CrashKey(o.Case)] || c.shrinkCrash(ctx, &blamed) {
+		if c.Reported.Has(CrashKey(o.Case)) || c.shrinkCrash(ctx, &blamed) {
 			c.alone[o.of.Case] = true // so that its next crash spoils no other generator's round
 			return []*round[R]{&blamed}
 		}
 	}
-	if all := slices.Concat(rounds, earlier); len(all) > 0 && !c.Reported[unrepeatedDeath] {
-		c.Reported[unrepeatedDeath] = true
+	if all := slices.Concat(rounds, earlier); len(all) > 0 && !c.Reported.Has(unrepeatedDeath) {
+		c.Reported.add(unrepeatedDeath)
 		c.runner.RecordSuspect(all[0].res, unrepeatedDeath)
 	}
 	return nil
@@ -73,7 +73,7 @@ func (c *campaign[R]) awaitCrash(ctx context.Context) {
 	}
 	if alive, why := c.Health.Survives(ctx, c.Health.Suspects.Settled()); !alive {
 		for _, o := range c.crashed(ctx, nil, why) {
-			c.tally(ctx, o)
+			c.finish(ctx, o)
 		}
 	}
 }

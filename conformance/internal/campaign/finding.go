@@ -21,7 +21,7 @@ type unconfirmed[R any] struct {
 // unreported returns the keys of the findings that are new to the campaign.
 func (c *campaign[R]) unreported(out Outcome) (keys []string) {
 	for _, f := range out.Findings {
-		if !c.Reported[f.Key] {
+		if !c.Reported.Has(f.Key) {
 			keys = append(keys, f.Key)
 		}
 	}
@@ -30,27 +30,32 @@ func (c *campaign[R]) unreported(out Outcome) (keys []string) {
 
 // isNew looks only at the findings behind the verdict, which are what the steps repeat. Lesser ones get a later round.
 func (c *campaign[R]) isNew(out Outcome) bool {
-	return slices.ContainsFunc(out.Findings, func(f Finding) bool { return f.Decisive && !c.Reported[f.Key] })
+	return slices.ContainsFunc(out.Findings, func(f Finding) bool { return f.Decisive && !c.Reported.Has(f.Key) && !c.Reported.Pending(f.Key) })
 }
 
-// confirm records a round with a new finding, after repeating its steps.
-func (c *campaign[R]) confirm(ctx context.Context, o *round[R]) {
-	res, first := o.res, c.runner.Describe(o.res)
+// confirm repeats the steps of a round with a new finding, and returns the result that holds.
+func (c *campaign[R]) confirm(ctx context.Context, o *round[R]) R {
+	first := c.runner.Describe(o.res)
 	o.Steps = first.Steps
 	switch {
 	case o.final:
+		return o.res
 	case ctx.Err() != nil && first.suspicious():
-		res = c.runner.Inconclusive(res, "interrupted before it could be confirmed: "+first.Reason)
-	default:
-		if res = c.runner.Confirm(ctx, o.Round, res); c.Health.Dead() != "" {
-			c.Health.Blamed.Store(true)
-			c.recordSuspects(c.suspects(c.played), "while a finding was being confirmed")
-			c.played = nil
-			return
-		}
+		return c.runner.Inconclusive(o.res, "interrupted before it could be confirmed: "+first.Reason)
+	}
+	return c.runner.Confirm(ctx, o.Round, o.res)
+}
+
+// conclude records what confirm returned.
+func (c *campaign[R]) conclude(ctx context.Context, o *round[R], res R) {
+	if !o.final && c.Health.Dead() != "" {
+		c.Health.Blamed.Store(true)
+		c.recordSuspects(c.suspects(c.played), "while a finding was being confirmed")
+		c.played = nil
+		return
 	}
 	out := c.runner.Describe(res)
-	u, keys := unconfirmed[R]{res: res, steps: first.Steps, sightings: 1}, c.unreported(out)
+	u, keys := unconfirmed[R]{res: res, steps: o.Steps, sightings: 1}, c.unreported(out)
 	c.unconfirmed = slices.DeleteFunc(c.unconfirmed, func(earlier unconfirmed[R]) bool {
 		same := slices.Contains(keys, earlier.key)
 		if same {
@@ -71,7 +76,7 @@ func (c *campaign[R]) confirm(ctx context.Context, o *round[R]) {
 func (c *campaign[R]) recordFinding(res R, steps json.RawMessage) {
 	out := c.runner.Describe(res)
 	for _, f := range out.Findings {
-		c.Reported[f.Key] = true
+		c.Reported.add(f.Key)
 	}
 	if c.runner.Record(res); out.suspicious() {
 		c.Corpus.add(out.ID, steps)

@@ -14,7 +14,7 @@ import (
 type Runner[R any] interface {
 	// Attempt plays a round once. With ok false the runner itself was at fault.
 	Attempt(ctx context.Context, round Round, attempt int) (res R, ok bool)
-	// Confirm repeats a round, with nothing else running, and returns the result that holds.
+	// Confirm repeats a round, with no other on the same target, and returns the result that holds.
 	Confirm(ctx context.Context, round Round, first R) R
 	Describe(R) Outcome
 	// Inconclusive returns res with that verdict and reason.

@@ -29,6 +29,7 @@ func Suite() *conformance.Suite {
 			clientDeviantCases(),
 			clientOwnCases(),
 		),
+		Generators:   generators(),
 		Subprotocols: []string{"v12.stomp", "v11.stomp", "v10.stomp"},
 		WebSocket:    true,
 		Schemes:      []string{"exec"},

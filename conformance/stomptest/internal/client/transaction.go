@@ -45,8 +45,7 @@ func clientTransactionCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				p := c.Connect()
 				one, two := c.begins(p, "tx-1").Get("transaction"), c.begins(p, "tx-2").Get("transaction")
-				c.holds(one != two, misbehaves(conformance.SymptomDuplicate, "transaction", "Gives two open transactions the same identifier"),
-					"STOMP-TX-002", "different transactions have different names", "two names", one+" twice")
+				c.holds(one != two, sameTransactions, "STOMP-TX-002", "different transactions have different names", "two names", one+" twice")
 				c.joins(p, "tx-2", two, "in the second")
 				c.joins(p, "tx-1", one, "in the first")
 				c.joins(p, "tx-2", two, "in the second again")
@@ -182,6 +181,8 @@ func (c *clientT) joins(p *wire.Conn, name, tx, body string) {
 func (c *clientT) joined(f *wire.Frame, tx string) {
 	c.carries(f, joinsTransaction, "what belongs to a transaction names it", "transaction", tx)
 }
+
+var sameTransactions = misbehaves(conformance.SymptomDuplicate, "transaction", "Gives two open transactions the same identifier")
 
 func joinsUnasked(command string) symptom {
 	return losesData(conformance.SymptomUnexpected, "transaction", "Puts a frame into a transaction without being asked to").For("(" + command + ")")

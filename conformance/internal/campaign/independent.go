@@ -1,0 +1,58 @@
+package campaign
+
+import (
+	"context"
+	"sync"
+	"time"
+)
+
+// playIndependently lets each generator play its rounds at its own pace, and confirms findings beside them. Confirming a loss takes
+// seconds of waiting, so a library with many defects would otherwise get few rounds.
+func (c *campaign[R]) playIndependently(ctx context.Context, all []*generator[R], end time.Time) {
+	var (
+		wg                  sync.WaitGroup
+		mu                  sync.Mutex // guards c and the generators
+		playing, confirming = make(chan struct{}, c.Parallel), make(chan struct{}, c.Parallel)
+	)
+	confirm := func(o round[R], release func()) {
+		confirming <- struct{}{}
+		res := c.confirm(ctx, &o)
+		<-confirming
+		mu.Lock()
+		defer mu.Unlock()
+		c.conclude(ctx, &o, res)
+		release()
+		c.saveCorpus()
+	}
+	play := func(g *generator[R], number int) (goOn bool) {
+		playing <- struct{}{}
+		defer func() { <-playing }()
+		o := g.round(number, end)
+		if g.retired || !c.Health.Going(ctx) || !o.Until.IsZero() && time.Now().After(o.Until) {
+			return false
+		}
+		res, ok := c.runner.Attempt(ctx, o.Round, 1)
+		o.res, o.final = res, !ok
+		mu.Lock()
+		defer mu.Unlock()
+		if c.tally(o) {
+			release := c.Reported.hold(c.unreported(c.runner.Describe(res)))
+			wg.Go(func() { confirm(*o, release) })
+		}
+		// The next campaign starts behind the generator that got furthest, so that no round is played twice.
+		if number >= c.Corpus.Next {
+			c.Corpus.Next = number + c.Corpus.stride
+			c.saveCorpus()
+		}
+		c.runner.Progress(c.Corpus.Next, res)
+		return time.Now().Before(end)
+	}
+	first := c.Corpus.Next
+	for _, g := range all {
+		wg.Go(func() {
+			for number := first; play(g, number); number += c.Corpus.stride {
+			}
+		})
+	}
+	wg.Wait()
+}

@@ -1,0 +1,65 @@
+package client
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+var sendLaws = slices.Concat(encodingLaws, bodyLaws, wireLaws, []string{sendCarries})
+
+// sendKinds are those of a stream that a user can ask for.
+var sendKinds = func() (kinds []kind) {
+	for _, name := range strings.Fields(`
+		header value name padded-value colon backslash escape escaped-cr escaped-backslash escape-in-name control utf-8 four-bytes separator
+		utf-8-name letter-case text empty-body padded-body lines cr backslashes controls like-a-frame non-ascii separators binary nul long-body next`) {
+		k := kindNamed(streamKinds, name)
+		if name == "header" || slices.Contains(k.basics, "header") {
+			k.needs = []string{OwnHeaders}
+		}
+		if name == "nul" {
+			k.needs = []string{Binary}
+		}
+		k.what = strings.NewReplacer("a MESSAGE", "a SEND", "a frame", "a SEND", "1.0 frame", "1.0 SEND").Replace(k.what)
+		kinds = append(kinds, k)
+	}
+	return kinds
+}()
+
+// playSends orders a SEND for each message of the input.
+func (c *clientT) playSends(in edits, _ bool) {
+	p, law := c.Connect(), encodingLaw(c.Version())
+	if kinds := in.kinds(sendKinds, false); len(kinds) > 0 {
+		c.condition = "for " + kinds[len(kinds)-1].what
+	}
+	for n, m := range drafted(in, sendKinds).messages {
+		body, headers := m.content(n), map[string]string{}
+		for _, h := range m.userHeaders() {
+			headers[h.Name] = h.Value
+		}
+		order, frameLaw := fields{"body": octets(body), "text": utf8.ValidString(body) && !strings.Contains(body, "\x00")}, "STOMP-BODY-014"
+		if len(body) > shortOrder {
+			// An order is itself a message, which the library under test may have to read.
+			piece := "0123456789abcde."
+			order["body"], order["size"] = octets(piece), len(body)
+			body = strings.Repeat(piece, len(body)/len(piece)+1)[:len(body)]
+		}
+		if len(headers) > 0 {
+			order["headers"], frameLaw = headers, law
+		}
+		f := c.Sends(p, frameLaw, order)
+		for _, h := range m.userHeaders() {
+			c.Writes(f, law, h.Name, h.Value)
+		}
+		c.bodyIs(f, body)
+		c.carries(f, sendCarries, "SEND names where the message goes", "destination", "/queue/a")
+		c.WellFormed(f)
+		c.taken = nil // two messages of an input may be equal
+	}
+	c.holds(len(p.Drain(wire.Is("SEND"))) == 0, sendsTwice("SEND"), sendCarries, "each message leaves once", "no further SEND", "another SEND")
+}
+
+// shortOrder is the longest body that an order spells out.
+const shortOrder = 2 << 10

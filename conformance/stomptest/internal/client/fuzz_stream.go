@@ -1,0 +1,314 @@
+package client
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/model/stompmodel"
+)
+
+var streamKinds = slices.Concat(headerKinds, bodyKinds, framingKinds, packetKinds)
+
+// lastBody is that of a plain message behind each generated stream. It shows that the client still finds the start of a frame, and
+// which headers it passes on at all.
+const lastBody = "the last message"
+
+// A streamCheck compares what a client delivers of one generated stream with what the codec model decodes.
+type streamCheck struct {
+	*clientT
+	kinds  []kind
+	blamed kind // the last of them
+	wait   time.Duration
+	shown  []event
+	end    event // what the client showed that is no message
+}
+
+func (c *clientT) playStream(in edits, hurry bool) {
+	r := c.newStreamCheck(in, hurry)
+	c.Step()
+	b := r.play(drafted(in, streamKinds))
+	if b == nil {
+		return
+	}
+	if larger := in.doubled(); larger != nil && r.refused() {
+		// A client may have limits. It has none here if it takes twice the size.
+		if c.testee.Ended() != "" || c.newStreamCheck(larger, hurry).play(drafted(larger, streamKinds)) != nil {
+			c.Unsupported("the client refuses a frame of this size: %s", b.Seen)
+		}
+	}
+	c.Broken(*b)
+}
+
+func (c *clientT) newStreamCheck(in edits, hurry bool) *streamCheck {
+	r := &streamCheck{clientT: c, kinds: in.kinds(streamKinds, false), blamed: kind{what: "a plain MESSAGE", law: plainLaw}, wait: c.Timing().Reply}
+	if len(r.kinds) > 0 {
+		r.blamed = r.kinds[len(r.kinds)-1]
+	}
+	if r.blamed.law == escapeLaw && c.Version() == "1.1" {
+		r.blamed.law = "STOMP-ESC-002"
+	}
+	if hurry {
+		r.wait = c.Timing().Quiet
+	}
+	c.meets(r.blamed.what)
+	return r
+}
+
+// doubled returns the input with larger sizes that lie at no edge; nil if it has no sizes.
+func (in edits) doubled() (larger edits) {
+	for i, e := range in {
+		if kindNamed(streamKinds, e.Kind).sizes != nil {
+			if larger == nil {
+				larger = slices.Clone(in)
+			}
+			larger[i].N = 2*e.N + e.N/3
+		}
+	}
+	return larger
+}
+
+func (r *streamCheck) refused() bool {
+	return r.end.Kind == "error" || r.end.Over() || r.subjectEnded()
+}
+
+// play returns the first difference; nil if there is none.
+func (r *streamCheck) play(d *draftSession) *conformance.Break {
+	p, b := r.connect(d)
+	if b != nil {
+		return b
+	}
+	s := r.Subscribe(p, "auto")
+	packets := d.packets(s)
+	want := r.decoded(packets)
+	slow := false
+	for i, packet := range packets {
+		if p.RawString(packet); i == len(packets)-1 || r.end.Kind != "" {
+			break
+		}
+		// An order between two packets has a blocking library read the first.
+		if asked := time.Now(); slow {
+			p.Pull(asked.Add(2 * time.Millisecond))
+		} else {
+			r.take(r.Next(time.Millisecond))
+			slow = time.Since(asked) > longOrder
+		}
+	}
+	if !r.collect(func() bool { return len(r.shown) >= len(want) }) {
+		return r.missing(s, want)
+	}
+	last := s.Deliver(lastBody, plain, "1")
+	isLast := func(e event) bool { return e.Body == lastBody }
+	arrived := r.collect(func() bool { return slices.ContainsFunc(r.shown, isLast) })
+	// Without the last message, only the body can be told from what the library withholds.
+	passesOn := func(name string) bool {
+		at := slices.IndexFunc(r.shown, isLast)
+		if _, defined := last.Lookup(name); !defined {
+			name = plain
+		}
+		return at >= 0 && name != "content-length" && name != "content-type" && r.shown[at].Headers[name] == last.Get(name)
+	}
+	if b := r.compare(want, slices.DeleteFunc(slices.Clone(r.shown), isLast), passesOn); b != nil {
+		return b
+	}
+	if !arrived {
+		b := r.broken(r.end, "the plain MESSAGE behind it is delivered too", r.end.String())
+		if r.end.Kind == "none" {
+			b.Symptom.Headline = strings.Replace(b.Symptom.Headline, "Loses", "Loses the message that follows", 1)
+		}
+		return b
+	}
+	if !passesOn(plain) && slices.ContainsFunc(d.messages, func(m *draftMessage) bool { return len(m.userHeaders()) > 0 }) {
+		r.Unsupported("the library does not show the headers of a message")
+	}
+	return nil
+}
+
+// connect opens the session with the draft's CONNECTED.
+func (r *streamCheck) connect(d *draftSession) (*wire.Conn, *conformance.Break) {
+	// Too long an interval for any beat to be due.
+	const interval = 10 * time.Minute
+	order, headers := fields{}, []string(nil)
+	if d.beats {
+		order["beats"], headers = []int64{0, interval.Milliseconds()}, []string{"heart-beat", ms(interval) + ",0"}
+	}
+	if d.id != "" {
+		headers = append(headers, "session", d.id)
+	}
+	if !d.bare && !d.crlf && d.id == "" && d.cut == 0 {
+		return r.ConnectWith(order, headers...), nil
+	}
+	p, connect, o := r.Dial(order)
+	r.needsOffer(connect)
+	p.Receipts = true
+	f := connectedFrame(p, connect, headers...)
+	if d.bare {
+		f = f.Without("server").Without("heart-beat")
+		if p.Version != "1.0" {
+			f = f.Without("session")
+		}
+	}
+	text := string(p.Encode(f))
+	if d.crlf {
+		text = strings.ReplaceAll(text, "\n", "\r\n")
+	}
+	if d.cut > 0 {
+		at := 1 + d.cut%(len(text)-1)
+		p.RawString(text[:at])
+		p.Pull(time.Now().Add(longOrder))
+		text = text[at:]
+	}
+	p.RawString(text)
+	if report, err := o.Try(); err != nil {
+		return nil, r.broken(failure(err), "connect succeeds", err.Error())
+	} else if report.Error != "" {
+		b := r.broken(failure(nil), "connect succeeds", "the library fails: "+report.Error)
+		b.Timed = true // it may have given up waiting
+		return nil, b
+	}
+	return p, nil
+}
+
+// decoded returns the frames of a stream according to the codec model, which also vouches that the stream is legal.
+func (r *streamCheck) decoded(packets []string) (frames []stompmodel.Frame) {
+	cfg := stompmodel.CodecConfig{Version: stompmodel.Version(r.Version()), Line: 8 * maxN, Headers: maxN, Body: 8 * maxN, Events: maxN}
+	out, err := stompmodel.Decode(cfg, [][]byte{[]byte(strings.Join(packets, ""))}, true)
+	if err != nil || out.Err != nil {
+		r.Inconclusive("the generated stream is not legal in this version: %v %v", err, out.Err)
+	}
+	for _, e := range out.Events {
+		if !e.Heartbeat {
+			frames = append(frames, e.Frame)
+		}
+	}
+	return frames
+}
+
+func (r *streamCheck) take(e event) {
+	switch e.Kind {
+	case "message":
+		r.shown = append(r.shown, e)
+	case "none", "receipt":
+	default:
+		r.end = e
+	}
+}
+
+// collect takes events until done, and reports whether it got there.
+func (r *streamCheck) collect(done func() bool) bool {
+	// A library that shows messages without end must not keep this going.
+	for range 2 * maxMessages {
+		if done() || r.end.Kind != "" {
+			break
+		}
+		e := r.Next(r.wait)
+		if r.take(e); e.Kind == "none" {
+			r.end = e
+		}
+	}
+	return done()
+}
+
+// missing describes a stream of which too few messages were delivered.
+func (r *streamCheck) missing(s *subscription, want []stompmodel.Frame) *conformance.Break {
+	b := r.broken(r.end, fmt.Sprintf("%d of %[1]d messages delivered", len(want)), fmt.Sprintf("%d, then %s", len(r.shown), r.end))
+	if before := len(r.shown); r.end.Kind == "none" && r.wait == r.Timing().Reply {
+		s.Deliver(lastBody)
+		e := r.Next(r.Timing().Quiet)
+		if e.Kind == "message" && e.Body == shown(string(want[before].Body)) {
+			b.Symptom = r.named(symptom{Kind: conformance.SymptomDelayed, Consequence: conformance.Misbehaves, Cause: b.Symptom.Cause, Headline: "Holds back " + r.blamed.what + " until more data arrives"})
+		}
+	}
+	return b
+}
+
+// compare does not judge the order, since a library may run its handlers concurrently.
+func (r *streamCheck) compare(want []stompmodel.Frame, got []event, passesOn func(header string) bool) *conformance.Break {
+	var unmatched []stompmodel.Frame
+	for _, f := range want {
+		if at := slices.IndexFunc(got, func(e event) bool { return e.Body == shown(string(f.Body)) && differingHeader(f, e, passesOn) == "" }); at >= 0 {
+			got = slices.Delete(got, at, at+1)
+		} else {
+			unmatched = append(unmatched, f)
+		}
+	}
+	switch {
+	case len(got) == 0 && len(unmatched) == 0:
+		return nil
+	case len(got) == 0:
+		return r.broken(event{Kind: "none"}, "body "+wire.Quoted(string(unmatched[0].Body), 120), "no such message")
+	case len(unmatched) == 0:
+		b := r.broken(event{Kind: "message"}, "no further message", got[0].String())
+		if got[0].Again {
+			b.Symptom = r.named(deliversTwice)
+		}
+		return b
+	}
+	f, e := unmatched[0], got[0]
+	b := r.broken(event{Kind: "message"}, "", "")
+	var s symptom
+	if body := string(f.Body); e.Body != shown(body) {
+		b.Expected, b.Seen = "body "+describeBody(body), "body "+describeBody(e.Body)
+		s = directed("received", wire.CompareBody(shown(body), e.Body))
+		if s.Kind == conformance.SymptomCutAtNUL {
+			s = cutsAtNUL
+		} else if len(body) > longestShown {
+			b.Expected, b.Seen, s = "body of "+shown(body), "body of "+conformance.EscapeMax([]byte(e.Body), 200), b.Symptom
+		}
+	} else {
+		name := differingHeader(f, e, passesOn)
+		value, _ := f.Get(name)
+		b.Expected, b.Seen = "header "+wire.Quoted(name, 80)+" with value "+wire.Quoted(value, 120), e.String()
+		if seen, ok := e.Headers[name]; ok {
+			b.Seen = "value " + wire.Quoted(seen, 120)
+		}
+		s = r.shownHeader(name, value, e)
+	}
+	// How a value differs says little if the way in which it arrived is the cause.
+	if r.blamed.alphabet != nil || strings.HasPrefix(r.blamed.name, "padded-") || r.blamed.name == "binary" || r.blamed.name == "" {
+		b.Symptom = r.named(s)
+	}
+	return b
+}
+
+// differingHeader returns the name of the first header that e does not show as f has it; empty if there is none.
+func differingHeader(f stompmodel.Frame, e event, passesOn func(string) bool) string {
+	for _, h := range f.Headers {
+		first, _ := f.Get(h.Name)
+		if got, ok := e.Headers[h.Name]; passesOn(h.Name) && (!ok || got != first) {
+			return h.Name
+		}
+	}
+	return ""
+}
+
+// broken is the finding that the client showed e for the stream.
+func (r *streamCheck) broken(e event, expected, seen string) *conformance.Break {
+	s := r.unread(e)
+	if headline := misreadings[feature(slices.Index(featureNames[:], r.blamed.what))]; headline != "" && e.Kind == "message" {
+		s.Headline = headline
+	}
+	return &conformance.Break{
+		Law: r.blamed.law, Reason: "a legal stream is delivered as it was sent", Expected: expected, Seen: seen, Timed: e.Kind == "none" || e.Hangs, Symptom: r.named(s),
+	}
+}
+
+// named adds to a headline what else the input needs.
+func (r *streamCheck) named(s symptom) symptom {
+	var conditions []string
+	if r.blamed.where != "" {
+		conditions = append(conditions, strings.Trim(r.blamed.where, "()"))
+	}
+	for _, k := range r.kinds {
+		if k.name != r.blamed.name && !slices.Contains(r.blamed.after, k.name) {
+			conditions = append(conditions, strings.TrimSpace("only in "+k.what+" "+k.where))
+		}
+	}
+	if conditions == nil {
+		return s
+	}
+	return s.For("(" + strings.Join(conditions, "; ") + ")")
+}
