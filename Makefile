@@ -210,6 +210,11 @@ known-bugs: ## Install old releases of client libraries and find their known bug
 	conformance/testees/releases/install.sh --strict
 	ASSAY_KNOWN_BUGS=1 go test -count 1 -timeout 30m -v -run '^TestKnownBugsAreRediscovered$$' ./conformance/testees/releases
 
+.PHONY: fuzz-known-bugs
+fuzz-known-bugs: ## Fuzz the releases with and without each known decoding bug for 30 s, and see 80 % found
+	conformance/testees/releases/install.sh --strict
+	ASSAY_KNOWN_BUGS=1 go test -count 1 -timeout 40m -v -run '^TestFuzzingFindsDecodingBugs$$' ./conformance/testees/releases
+
 .PHONY: report
 report: ## Judge the reference and write every form of report into OUT
 	go run ./cmd/assay test stomp --out $(OUT) --format terminal,md,junit,sarif,html,badge,json

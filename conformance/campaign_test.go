@@ -194,3 +194,35 @@ func TestUnconfirmedFindingHidesNoLaterOne(t *testing.T) {
 		}
 	}
 }
+
+// The rounds of a client suite go on while a finding is confirmed, and pass over it.
+func TestIndependentRoundsReportAFindingOnce(t *testing.T) {
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	var passedOver, confirmations atomic.Int32
+	enough := make(chan struct{})
+	run := func(_ context.Context, t *conformance.T) {
+		t.Rand()
+		t.Steps(1)
+		if t.Replaying() != nil {
+			confirmations.Add(1)
+			<-enough
+		}
+		known := t.Reported("STOMP-SEND-004", "it is relayed")
+		if known && passedOver.Add(1) == 10 {
+			close(enough)
+		}
+		t.Check(known, "STOMP-SEND-004", "it is relayed", "m", "nothing")
+	}
+	laws := []string{"STOMP-SEND-004"}
+	suite := new(digitTarget).suite().WithCases(conformance.Case{ID: "a", Laws: laws, Run: run}, conformance.Case{ID: "b", Laws: laws, Run: run})
+	suite.Clients, suite.Death, suite.Schemes = true, "", []string{"exec"}
+	res, err := conformance.Run(ctx, suite, conformance.Config{Target: conformance.ExecTarget([]string{os.Args[0]}), For: time.Minute, Progress: func(p conformance.Progress) {
+		if p.Counts[conformance.Fail] > 0 {
+			stop()
+		}
+	}})
+	if err != nil || res.Footer.Counts[conformance.Fail] != 1 || confirmations.Load() != 1 {
+		t.Errorf("%v after %d confirmations, %v", res.Footer.Counts, confirmations.Load(), err)
+	}
+}

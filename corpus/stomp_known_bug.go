@@ -36,6 +36,7 @@ type KnownBug struct {
 	Right     string   `yaml:"right"`     // the right outcome in words
 	Corrected []Text   `yaml:"corrected"` // what the library should have sent
 	Testee    string   `yaml:"testee"`    // program around the library
+	Fuzzed    string   `yaml:"fuzzed"`    // of a decoding bug: words of the reason with which fuzzing reports it
 	Cases     []string `yaml:"cases"`     // ids of the client suite, with @VERSION where a case runs in several
 
 	Place `yaml:"-"`

@@ -5,6 +5,7 @@
 # wire is what the side that errs gets or sends: the packets of the broker where the library misreads
 # (server-to-client), those of the library where it miswrites, and then corrected is what it should have written. The
 # ids are those of an example. testee is the program in conformance/testees/releases; transport is tcp if it is not given.
+# A decoding bug has fuzzed: words of the reason with which assay fuzz must report it (make fuzz-known-bugs).
 
 - name: stomppy-unescape-twice
   library: stomp.py
@@ -21,6 +22,7 @@
     - 'MESSAGE\nsubscription:1\nmessage-id:m1\ndestination:/queue/q\nx-path:C\\\\cache\n\nx\0'
   right: 'x-path is C, one backslash, cache.'
   testee: stomppy.py
+  fuzzed: 'escaped backslash before'
   cases:
     - stomp/client/decode/escapes-single-pass@1.1
     - stomp/client/decode/escapes-single-pass@1.2
@@ -40,6 +42,7 @@
     - 'MESSAGE\nsubscription:1\nmessage-id:m1\ndestination:/queue/q\na\\cb:v\n\nx\0'
   right: 'the header is named a:b.'
   testee: stomppy.py
+  fuzzed: 'escape sequence in a header name'
   cases:
     - stomp/client/decode/escapes-in-names@1.2
 
@@ -102,6 +105,7 @@
     - '\0MESSAGE\nsubscription:1\nmessage-id:m2\ndestination:/queue/q\n\ntwo\0'
   right: 'two messages, bodies one LF and two.'
   testee: stomppy.py
+  fuzzed: 'with an LF in a packet of its own'
   cases:
     - stomp/client/chunk/octet-by-octet@1.2
     - stomp/client/chunk/body-in-many-packets@1.0
@@ -121,6 +125,7 @@
     - 'MESSAGE\r\nsubscription:1\r\nmessage-id:m1\r\ndestination:/queue/q\r\ncontent-length:3\r\n\r\na\0b\0'
   right: 'the body is a NUL b.'
   testee: stomppy.py
+  fuzzed: 'a frame whose lines end with CR LF'
   cases:
     - stomp/client/decode/crlf-lines@1.2
 
@@ -140,6 +145,7 @@
     - 'MESSAGE\nsubscription:1\nmessage-id:m1\ndestination:/queue/q\n\nx\0'
   right: 'the EOL is skipped and the MESSAGE delivered.'
   testee: stomppy.py
+  fuzzed: 'follows an EOL in a packet of its own'
   cases:
     - stomp/client/heart-beat/beats-are-signs-of-life
 
@@ -199,6 +205,7 @@
     - 'MESSAGE\nsubscription:1\nmessage-id:m1\ndestination:/queue/q\nack:a1\ncontent-length:3\n\na\0b\0'
   right: 'the body is a NUL b.'
   testee: stompman_handler.py
+  fuzzed: 'NUL in its body'
   cases:
     - stomp/client/decode/counted-nuls@1.2
 
@@ -218,6 +225,7 @@
     - 'destination:/queue/q\ncontent-length:5\n\nhello\0'
   right: 'one MESSAGE, body hello.'
   testee: stompman_loop.py
+  fuzzed: 'split after a header line'
   cases:
     - stomp/client/chunk/short-message-in-two@1.2
     - stomp/client/chunk/body-in-many-packets@1.2
@@ -237,6 +245,7 @@
     - 'MESSAGE\nsubscription:1\nmessage-id:m1\ndestination:/queue/q\ncontent-length:3\n\na\0b\0'
   right: 'the body is a NUL b.'
   testee: aiostomp_1.py
+  fuzzed: 'NUL in its body'
   cases:
     - stomp/client/decode/counted-nuls@1.1
 
@@ -256,6 +265,7 @@
     - '\nmessage-id:m1\ndestination:/queue/q\n\nhi\0'
   right: 'headers subscription:1 and message-id:m1.'
   testee: aiostomp_1.py
+  fuzzed: 'split before the end of a header line'
   cases:
     - stomp/client/chunk/line-end-first@1.1
 
@@ -275,6 +285,7 @@
     - 'AGE\nsubscription:1\nmessage-id:m1\ndestination:/queue/q\n\nhi\0'
   right: 'one MESSAGE, body hi.'
   testee: aiostomp_1.py
+  fuzzed: 'split inside the command'
   cases:
     - stomp/client/chunk/short-message-in-two@1.1
 
@@ -294,6 +305,7 @@
     - '\ncd\0MESSAGE\nsubscription:1\nmessage-id:m2\ndestination:/queue/q\ncontent-length:3\n\ntwo\0'
   right: 'bodies ab LF cd and two.'
   testee: aiostomp_1.py
+  fuzzed: 'split before an LF in the body'
   cases:
     - stomp/client/chunk/body-in-many-packets@1.1
     - stomp/client/chunk/octet-by-octet@1.1
@@ -313,6 +325,7 @@
     - 'MESSAGE\nsubscription:1\nmessage-id:m1\ndestination:/queue/q\nfoo:a\\cb\n\nhi\0'
   right: 'foo is a:b.'
   testee: aiostomp_1.py
+  fuzzed: 'escape sequence in a header value'
   cases:
     - stomp/client/decode/escapes-in-values-of-1.1@1.1
 
@@ -435,6 +448,7 @@
     - '\xac\0'
   right: 'the body is U+20AC.'
   testee: stompit.js
+  fuzzed: 'split inside a UTF-8 character'
   cases:
     - stomp/client/chunk/body-in-many-packets@1.2
     - stomp/client/chunk/long-body-in-packets@1.2
@@ -493,6 +507,7 @@
     - 'MESSAGE\nsubscription:1\nmessage-id:m1\ndestination:/queue/q\ncontent-length:4\n\n\xc3\xa9\xc3\xa9\0MESSAGE\nsubscription:1\nmessage-id:m2\ndestination:/queue/q\ncontent-length:3\n\ntwo\0'
   right: 'two messages.'
   testee: stompclient.js
+  fuzzed: 'non-ASCII characters in its body'
   cases:
     - stomp/client/decode/length-is-in-octets@1.0
 
@@ -511,6 +526,7 @@
     - 'MESSAGE\nsubscription:1\nmessage-id:m1\ndestination:/queue/q\nfoo:a:b:c\n\nx\0'
   right: 'foo is a:b:c.'
   testee: stompclient.js
+  fuzzed: 'colon in a header value'
   cases:
     - stomp/client/decode/colons-in-1.0@1.0
 
@@ -530,6 +546,7 @@
     - 'MESSAGE\nsubscription:1\nmessage-id:m1\ndestination:/queue/q\nfoo:a\\cb\n\nx\0'
   right: 'foo is a:b.'
   testee: stompjs.js
+  fuzzed: 'escape sequence in a header value'
   cases:
     - stomp/client/decode/escapes-in-values@1.2
 
@@ -572,6 +589,7 @@
     - 'MESSAGE\nsubscription:1\nmessage-id:m1\ndestination:/queue/q\ncontent-length:3\n\na\0b\0'
   right: 'the body is a NUL b.'
   testee: stompjs.js
+  fuzzed: 'NUL in its body'
   cases:
     - stomp/client/decode/counted-nuls@1.2
 
@@ -593,6 +611,7 @@
     - '\0MESSAGE\nsubscription:1\nmessage-id:m2\ndestination:/queue/q\n\ntwo\0'
   right: 'bodies one LF and two.'
   testee: stompjs.js
+  fuzzed: 'with an LF in a packet of its own'
   cases:
     - stomp/client/chunk/octet-by-octet@1.0
 
@@ -612,6 +631,7 @@
     - 'MESSAGE\r\nsubscription:1\r\nmessage-id:m1\r\ndestination:/queue/q\r\nfoo:bar\r\n\r\nx\0'
   right: 'one MESSAGE, foo is bar.'
   testee: stompjs.js
+  fuzzed: 'a frame whose lines end with CR LF'
   cases:
     - stomp/client/decode/crlf-lines@1.2
     - stomp/client/decode/mixed-line-ends@1.2
@@ -632,6 +652,7 @@
     - 'CONNECTED\nversion:1.2\n\n\0'
   right: 'as if it had heart-beat:0,0; the client connects.'
   testee: stompjs.js
+  fuzzed: 'CONNECTED'
   cases:
     - stomp/client/connect/bare-connected@1.1
     - stomp/client/connect/bare-connected@1.2
@@ -690,6 +711,7 @@
     - 'MESSAGE\nsubscription:1\nmessage-id:m1\ndestination:/queue/q\nfoo:a\\cb\n\nx\0'
   right: 'foo is a:b.'
   testee: netty
+  fuzzed: 'escape sequence in a header value'
   cases:
     - stomp/client/decode/escapes-in-values@1.2
     - stomp/client/decode/escapes-in-names@1.2
@@ -730,6 +752,7 @@
     - 'MESSAGE\nsubscription:1\nmessage-id:m1\ndestination:/queue/q\nfoo:\xe2\x82\xac\n\nx\0'
   right: 'foo is U+20AC.'
   testee: netty
+  fuzzed: 'non-ASCII characters in a header value'
   cases:
     - stomp/client/decode/utf-8-values-of-the-basic-plane@1.1
     - stomp/client/decode/utf-8-values-of-the-basic-plane@1.2

@@ -150,12 +150,22 @@ func Trickles(octets string) Handler {
 // Relays carries each connection to an address and back until both directions have ended. What goes there is changed on its way,
 // read by read, unless change is nil.
 func Relays(address string, change func(string) string) Handler {
-	return func(c *net.TCPConn, _ <-chan struct{}) {
+	return func(c *net.TCPConn, stop <-chan struct{}) {
 		up, err := net.Dial("tcp", address)
 		if err != nil {
 			return
 		}
 		defer up.Close()
+		// Nobody may ever accept it.
+		done := make(chan struct{})
+		defer close(done)
+		go func() {
+			select {
+			case <-stop:
+				up.Close()
+			case <-done:
+			}
+		}()
 		var back sync.WaitGroup
 		back.Go(func() {
 			_, _ = io.Copy(c, up)

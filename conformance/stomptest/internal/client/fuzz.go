@@ -18,7 +18,7 @@ type generator struct {
 	name, title string
 	laws        []string
 	own, all    []kind // it is about the former, and mixes them with the latter
-	verb        string // "a client … X"
+	verb        string // in the reason of a finding
 	// play checks one input in a new session. With hurry it may take for lost what has not come within the quiet window.
 	play func(c *clientT, in edits, hurry bool)
 }
@@ -36,7 +36,7 @@ func generators() (cases []conformance.Case) {
 		reader("bodies", "generated bodies are delivered as they were sent", bodyKinds),
 		reader("framing", "line ends, heart-beats and the form of CONNECTED change no message", framingKinds),
 		reader("packets", "where a generated stream is split changes no message", packetKinds),
-		{"sends", "generated messages are written as the version demands", sendLaws, sendKinds, sendKinds, "sends", (*clientT).playSends},
+		{"sends", "generated messages are written as the version demands", sendLaws, sendKinds, sendKinds, "writes", (*clientT).playSends},
 		{"orders", "generated orders lead to the frames that the session model allows", orderLaws, orderKinds, orderKinds, "carries out", (*clientT).playOrders},
 	} {
 		g.laws = slices.Compact(slices.Sorted(slices.Values(g.laws)))
@@ -66,6 +66,11 @@ func (s *search) run() {
 			s.t.Inconclusive("the steps of the replay cannot be read: %v", err)
 		} else if err := in.check(s.all); err != nil {
 			s.t.Inconclusive("the steps of the replay are invalid: %v", err)
+		}
+		for _, k := range in.kinds(s.all, false) {
+			if !s.usable(k) {
+				s.t.Unsupported("%s does not apply to this version, or needs what the testee's hello does not list", k.name)
+			}
 		}
 		s.report(in, s.alone(in))
 		return
@@ -125,9 +130,9 @@ func (s *search) reason(kinds []kind) string {
 		inputs = nil
 	}
 	for _, k := range slices.Backward(kinds[max(0, len(kinds)-2):]) {
-		inputs = append(inputs, strings.TrimSpace(k.what+" "+k.where))
+		inputs = append(inputs, strings.TrimSpace(strings.Replace(k.what, "STOMP 1.0 ", "", 1)+" "+k.where))
 	}
-	return fmt.Sprintf("a STOMP %s client %s %s", s.t.Version(), s.verb, strings.Join(inputs, ", together with "))
+	return fmt.Sprintf("a STOMP %s client correctly %s %s", s.t.Version(), s.verb, strings.Join(inputs, ", together with "))
 }
 
 // known reports whether an input has all that a finding of the campaign needs. Playing it would cost a timeout and show nothing new.
@@ -149,10 +154,10 @@ func (s *search) shrink(in edits) edits {
 	deadline := time.Now().Add(4 * s.t.Timing().Reply)
 	shows := func(less edits) bool { return less.check(s.all) == nil && s.try(less).Verdict.Deviation() }
 	in = shrink.Minimise(in, deadline, shows)
-	for i := range in {
+	for i := 0; i < len(in); i++ {
 		for _, e := range in[i].simpler(s.all) {
 			if less := slices.Replace(slices.Clone(in), i, i+1, e); s.usable(kindNamed(s.all, e.Kind)) && time.Now().Before(deadline) && shows(less) {
-				in = less
+				in, i = less, i-1 // it may get simpler still
 				break
 			}
 		}
@@ -173,6 +178,7 @@ func (s *search) report(in edits, res conformance.CaseResult) {
 		f := res.Findings[at]
 		f.Reason = s.reason(in.kinds(s.all, false))
 		s.t.Steps(append(edits{}, in...))
+		s.t.Exhibit(f.Headline, essence(res.Transcript))
 		s.t.Adopt(res, f)
 		return
 	}
@@ -186,50 +192,22 @@ func (s *search) report(in edits, res conformance.CaseResult) {
 	}
 }
 
-// A worker plays inputs in one testee process until one does not pass, since starting a process costs more than many inputs.
-type worker struct {
-	inputs chan edits
-	passed chan struct{}
-	ended  chan conformance.CaseResult
-}
-
-// try plays an input in a hurry.
-func (s *search) try(in edits) conformance.CaseResult {
-	fresh := s.worker == nil
-	if fresh {
-		w := &worker{make(chan edits, 1), make(chan struct{}), make(chan conformance.CaseResult, 1)}
-		s.worker = w
-		go func() { w.ended <- s.t.Try(runClient(func(c *clientT) { w.serve(c, s.generator) })) }()
-	}
-	s.worker.inputs <- in
-	select {
-	case <-s.worker.passed:
-		return conformance.CaseResult{Verdict: conformance.Pass}
-	case res := <-s.worker.ended:
-		// An earlier session may be why this one could not be judged.
-		if s.worker = nil; !fresh && !res.Verdict.Deviation() && res.Verdict != conformance.Unsupported {
-			return s.try(in)
+// essence returns what a maintainer needs of the transcript of one input: the frames and packets, the orders that led to a frame, and the
+// last report. A handshake that succeeded is left out.
+func essence(records []conformance.Record) (kept []conformance.Record) {
+	var report []conformance.Record
+	for _, r := range records {
+		switch {
+		case r.Conn == "reports":
+			report = []conformance.Record{r}
+		case r.Conn == "orders" && strings.Contains(r.Text, `"do":"receive"`), r.Dir == "-" && r.Text == "closed by us":
+		case r.Conn == "orders" && len(kept) > 0 && strings.Contains(kept[0].Text, `"do":"connect"`):
+			kept = []conformance.Record{r}
+		case r.Dir == ">" && len(kept) > 0 && kept[len(kept)-1].Dir == ">":
+			kept = append(kept, conformance.Record{Millis: r.Millis, Conn: r.Conn, Dir: "-", Text: "next packet"}, r)
+		default:
+			kept = append(kept, r)
 		}
-		return res
 	}
-}
-
-func (w *worker) serve(c *clientT, g generator) {
-	for in := range w.inputs {
-		c.Rewind()
-		c.situation, c.condition, c.taken, c.suspects, c.acked = "", "", nil, nil, event{}
-		// After the trial's deadline no check counts any more.
-		if g.play(c, in, true); c.Verdict() != conformance.Pass || c.Context().Err() != nil {
-			return
-		}
-		w.passed <- struct{}{}
-	}
-}
-
-func (s *search) stopWorker() {
-	if s.worker != nil {
-		close(s.worker.inputs)
-		<-s.worker.ended
-		s.worker = nil
-	}
+	return append(kept, report...)
 }

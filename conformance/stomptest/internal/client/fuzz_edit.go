@@ -79,7 +79,11 @@ func (in edits) kinds(all []kind, basics bool) []kind {
 func (e edit) simpler(all []kind) (list []edit) {
 	k := kindNamed(all, e.Kind)
 	for _, name := range k.basics {
-		list = append(list, edit{Kind: name})
+		basic := edit{Kind: name}
+		if kindNamed(all, name).sizes != nil {
+			basic.N = min(maxN, e.N+e.N/8)
+		}
+		list = append(list, basic)
 	}
 	for _, n := range k.sizes {
 		if n < e.N {

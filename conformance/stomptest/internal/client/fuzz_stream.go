@@ -214,11 +214,12 @@ func (r *streamCheck) collect(done func() bool) bool {
 
 // missing describes a stream of which too few messages were delivered.
 func (r *streamCheck) missing(s *subscription, want []stompmodel.Frame) *conformance.Break {
-	b := r.broken(r.end, fmt.Sprintf("%d of %[1]d messages delivered", len(want)), fmt.Sprintf("%d, then %s", len(r.shown), r.end))
-	if before := len(r.shown); r.end.Kind == "none" && r.wait == r.Timing().Reply {
+	next := want[len(r.shown)]
+	b := r.broken(r.end, fmt.Sprintf("message %d of %d, with %d headers and a body of %d bytes", len(r.shown)+1, len(want), len(next.Headers), len(next.Body)), r.end.String())
+	if r.end.Kind == "none" && r.wait == r.Timing().Reply {
 		s.Deliver(lastBody)
 		e := r.Next(r.Timing().Quiet)
-		if e.Kind == "message" && e.Body == shown(string(want[before].Body)) {
+		if e.Kind == "message" && e.Body == shown(string(next.Body)) {
 			b.Symptom = r.named(symptom{Kind: conformance.SymptomDelayed, Consequence: conformance.Misbehaves, Cause: b.Symptom.Cause, Headline: "Holds back " + r.blamed.what + " until more data arrives"})
 		}
 	}

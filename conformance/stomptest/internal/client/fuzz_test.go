@@ -1,0 +1,230 @@
+package client
+
+import (
+	"context"
+	"io"
+	"math/rand/v2"
+	"net"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/conformance/suitetest/peer"
+	"github.com/assay/assay/conformance/testees/assay/testee"
+	"github.com/assay/assay/model/stompmodel"
+	"github.com/assay/assay/spec/testtier"
+)
+
+func inVersion(version string) func(kind) bool {
+	return func(k kind) bool { return k.versions == nil || slices.Contains(k.versions, version) }
+}
+
+// An illegal stream would accuse a correct client, and a kind without effect would test nothing.
+func TestDrawnStreamsAreLegalAndEveryKindChangesOne(t *testing.T) {
+	t.Parallel()
+	for _, version := range wire.AllVersions {
+		changed := map[string]bool{}
+		for _, in := range (generator{own: streamKinds, all: streamKinds}).draw(rand.New(rand.NewPCG(1, 2)), 200, inVersion(version)) {
+			d := drafted(in, streamKinds)
+			packets := d.packets(listener(version))
+			cfg := stompmodel.CodecConfig{Version: stompmodel.Version(version), Line: maxN, Headers: maxN, Body: maxN, Events: maxN}
+			out, err := stompmodel.Decode(cfg, [][]byte{[]byte(strings.Join(packets, ""))}, true)
+			frames := slices.DeleteFunc(out.Events, func(e stompmodel.Event) bool { return e.Heartbeat })
+			if err != nil || out.Err != nil || len(frames) != len(d.messages) || slices.Contains(packets, "") {
+				t.Fatalf("%s, %+v: %d of %d frames, %v %v", version, in, len(frames), len(d.messages), err, out.Err)
+			}
+			last := in[len(in)-1].Kind
+			if !changed[last] {
+				without := drafted(in[:len(in)-1], streamKinds)
+				changed[last] = !slices.Equal(packets, without.packets(listener(version))) || d.bare || d.crlf || d.beats || d.id != "" || d.cut > 0
+			}
+		}
+		for _, k := range streamKinds {
+			if inVersion(version)(k) && !changed[k.name] {
+				t.Errorf("%s: %s changes no stream", version, k.name)
+			}
+		}
+	}
+}
+
+func TestKindsNameOnlyKindsBeforeThem(t *testing.T) {
+	for _, all := range [][]kind{streamKinds, sendKinds, orderKinds} {
+		for i, k := range all {
+			for _, name := range slices.Concat(k.basics, k.after) {
+				if kindNamed(all[:i], name).name == "" {
+					t.Errorf("%s names %s", k.name, name)
+				}
+			}
+		}
+	}
+}
+
+// misreading is the suite with a reference that gets each packet of the broker as change returns it. An empty one ends the connection.
+func misreading(change func(string) string) *conformance.Suite {
+	suite := Suite()
+	run := func(ctx context.Context, address string) error {
+		relay, stop, err := peer.Listen(peer.Nth(func(n int64) peer.Handler {
+			if n == 1 {
+				return peer.Relays(address, nil)
+			}
+			return func(c *net.TCPConn, _ <-chan struct{}) { relayChanged(c, address, change) }
+		}))
+		if err != nil {
+			return err
+		}
+		defer stop()
+		return testee.Run(ctx, relay)
+	}
+	suite.Reference = func(context.Context) (*conformance.Reference, error) {
+		return &conformance.Reference{Testee: run, Profile: conformance.Profile{Name: "ref", Versions: wire.AllVersions}, Stop: func() {}}, nil
+	}
+	return suite
+}
+
+func relayChanged(client *net.TCPConn, address string, change func(string) string) {
+	broker, err := net.Dial("tcp", address)
+	if err != nil {
+		return
+	}
+	var wg sync.WaitGroup
+	defer wg.Wait()
+	defer client.Close()
+	wg.Go(func() {
+		_, _ = io.Copy(broker, client)
+		broker.Close()
+	})
+	for buf := make([]byte, maxN); ; {
+		n, _ := broker.Read(buf)
+		packet := change(string(buf[:n]))
+		if _, err := io.WriteString(client, packet); err != nil || packet == "" {
+			return
+		}
+	}
+}
+
+// fuzzed runs one generator in 1.2 until it has that many findings, or for one round if none is wanted.
+func fuzzed(t *testing.T, suite *conformance.Suite, generator string, findings int) (found []conformance.CaseResult, res *conformance.Result) {
+	t.Helper()
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	cfg := conformance.Config{
+		Target: suitetest.Target(t, "ref"), For: 1, Out: t.TempDir(), Selection: conformance.Selection{Only: []string{"stomp/client/fuzz/" + generator}, Version: "1.2"},
+	}
+	if findings > 0 {
+		cfg.For, cfg.Progress = 30*time.Second, func(p conformance.Progress) {
+			if p.Counts[conformance.Fail] >= findings {
+				stop()
+			}
+		}
+	}
+	res, err := conformance.Run(ctx, suite.Campaign(), cfg)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return slices.DeleteFunc(slices.Clone(res.Cases), func(c conformance.CaseResult) bool { return !c.Verdict.Deviation() }), res
+}
+
+func TestFuzzingPassesTheReference(t *testing.T) {
+	t.Parallel()
+	if _, res := fuzzed(t, Suite(), "*", 0); res.Footer.Counts[conformance.Pass] != len(generators()) {
+		t.Error(res.Footer.Counts, res.Cases)
+	}
+}
+
+func TestFuzzingNamesTheCause(t *testing.T) {
+	t.Parallel()
+	transaction := regexp.MustCompile(`transaction:.*`)
+	for _, c := range []struct {
+		generator, headline, steps string
+		suite                      *conformance.Suite
+	}{
+		{"headers", "Trims whitespace from received header values", "padded-value", misreading(strings.NewReplacer(": v", ":v", ":\tv", ":v", ":  v", ":v").Replace)},
+		{"bodies", "Misreads a frame with a long body", "long-body", misreading(func(p string) string {
+			if len(p) > 5000 && strings.HasPrefix(p, "MESSAGE\ndestination") && !strings.Contains(p, plain) {
+				return p[:4096] + "?" + p[4097:]
+			}
+			return p
+		})},
+		{"packets", "Fails on a frame that arrives in several packets (split inside a UTF-8 character)", "non-ascii split-character", misreading(func(p string) string {
+			if head, body, _ := strings.Cut(p, "\n\n"); !strings.Contains(body, "\x00") && strings.ToValidUTF8(body, "") != body && len(head) < 200 && len(body) < 16 {
+				return ""
+			}
+			return p
+		})},
+		{"sends", "Does not escape the header values that it sends (CR)", "escaped-cr", spoilt(inFrame("SEND", `a\rz`, "a\rz"))},
+		{"orders", "Sends NACK without the transaction header", "nack-in-transaction", spoilt(inFrame("NACK", "transaction:", "x-transaction:"))},
+		{"orders", sameTransactions.Headline, "begin begin", spoilt(func(f string) string { return transaction.ReplaceAllString(f, "transaction:one") })},
+	} {
+		t.Run(c.steps, func(t *testing.T) {
+			if c.generator != "headers" && c.generator != "orders" {
+				testtier.Long(t)
+			}
+			t.Parallel()
+			found, res := fuzzed(t, c.suite, c.generator, 1)
+			if len(found) == 0 {
+				t.Fatal("nothing found")
+			}
+			if got := found[0].Findings[0].Headline; got != c.headline || found[0].Attempts < 2 {
+				t.Errorf("got %q after %d attempts, want %q", got, found[0].Attempts, c.headline)
+			}
+			replay, err := conformance.ReadReplay(filepath.Join(res.Dir, found[0].Replay))
+			if err != nil || strings.Count(string(replay.Steps), `"kind"`) != len(strings.Fields(c.steps)) || !strings.Contains(string(replay.Steps), c.steps[strings.LastIndex(c.steps, " ")+1:]) {
+				t.Errorf("shrunk to %s, want %s; %v", replay.Steps, c.steps, err)
+			}
+		})
+	}
+}
+
+func TestFuzzingGoesOnBehindADefect(t *testing.T) {
+	t.Parallel()
+	found, _ := fuzzed(t, misreading(strings.NewReplacer(`x-twice:first`, `x-twice:other`, `X-Case`, `x-case`, `\cz`, `\\cz`).Replace), "headers", 2)
+	var reasons []string
+	for _, c := range found {
+		reasons = append(reasons, c.Reason)
+	}
+	if slices.Sort(reasons); len(reasons) < 2 || len(slices.Compact(slices.Clone(reasons))) != len(reasons) {
+		t.Errorf("want each of several defects once: %q", reasons)
+	}
+}
+
+func TestALimitIsNoDefectButAFailureAtOneSizeIs(t *testing.T) {
+	t.Parallel()
+	for want, refuses := range map[conformance.Verdict]func(size int) bool{
+		conformance.Unsupported: func(size int) bool { return size > 2000 },
+		conformance.Fail:        func(size int) bool { return size == 4096 },
+	} {
+		suite := misreading(func(p string) string {
+			if refuses(len(p)) {
+				return ""
+			}
+			return p
+		})
+		cfg := conformance.Config{Target: suitetest.Target(t, "ref"), Steps: []byte(`[{"kind":"frame-size","n":4096}]`)}
+		if got := suitetest.One(t, suite.Campaign(), cfg, "stomp/client/fuzz/bodies@1.2"); got.Verdict != want {
+			t.Errorf("want %s: %s", want, suitetest.Told(got))
+		}
+	}
+}
+
+func TestDamagedReplayIsNotJudged(t *testing.T) {
+	t.Parallel()
+	for steps, want := range map[string]string{
+		`{}`:                                 "cannot be read",
+		`[{"kind":"nope"}]`:                  `no kind of edit is named "nope"`,
+		`[{"kind":"long-body","n":1048577}]`: "allowed are 0 to 1048576",
+		`[{"kind":"text","text":["\n"]}]`:    "has no text",
+		`[{"kind":"crlf"}]`:                  "crlf does not apply",
+	} {
+		cfg := conformance.Config{Target: suitetest.Target(t, "ref"), Steps: []byte(steps)}
+		if got := suitetest.One(t, Suite().Campaign(), cfg, "stomp/client/fuzz/bodies@1.1"); got.Verdict.Decided() || !strings.Contains(got.Reason, want) {
+			t.Errorf("%s: %s", steps, suitetest.Told(got))
+		}
+	}
+}
