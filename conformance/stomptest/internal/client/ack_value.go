@@ -165,17 +165,29 @@ func ackHeader(version string) string {
 
 // named returns the next MESSAGE of a subscription under the name that an acknowledgement has to use for it.
 func (s *subscription) named(value string) *wire.Frame {
-	name := "message-id"
-	if s.p.Version == "1.2" {
-		name = "ack"
-	}
 	m := s.MessageFrame("named")
 	for i := range m.Headers {
-		if m.Headers[i].Name == name {
+		if m.Headers[i].Name == ackSource(s.p.Version) {
 			m.Headers[i].Value = value
 		}
 	}
 	return m
+}
+
+// ackSource returns the header of a MESSAGE whose value its acknowledgement repeats.
+func ackSource(version string) string {
+	if version == "1.2" {
+		return "ack"
+	}
+	return "message-id"
+}
+
+// roundTripLaw returns the law that a value which is read and written again stays the same.
+func roundTripLaw(version string) string {
+	if version == "1.0" {
+		return "STOMP-ESC-010"
+	}
+	return "STOMP-ESC-012"
 }
 
 // acksValue is a case that has a message with that name acknowledged.
@@ -184,12 +196,8 @@ func acksValue(value string) caseFunc {
 		sub := c.SubscribeAs(c.Connect(), "s-1", "client")
 		m := sub.named(value)
 		f := c.acks(sub, c.hands(sub, m))
-		once := "STOMP-ESC-012"
-		if c.Version() == "1.0" {
-			once = "STOMP-ESC-010"
-		}
 		got, named := f.Lookup(ackHeader(c.Version()))
-		if !named || c.names(f, m, once, "a name is decoded once, encoded once and otherwise left as it is", ackHeader(c.Version()), value) {
+		if !named || c.names(f, m, roundTripLaw(c.Version()), "a name is decoded once, encoded once and otherwise left as it is", ackHeader(c.Version()), value) {
 			c.AckNames(f, m)
 		}
 		if named && got == value {

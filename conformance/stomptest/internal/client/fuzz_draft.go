@@ -113,11 +113,11 @@ func (m *draftMessage) frame(s *subscription, n int) string {
 	return write(body)
 }
 
-// withCRLF ends those lines with CR LF that have their bit set.
+// withCRLF ends those lines with CR LF that have their bit set. Bits count from the blank line, so that removing a header moves few.
 func withCRLF(head string, bits int) string {
 	lines := strings.SplitAfter(head, "\n")
 	for i, line := range lines {
-		if line != "" && bits>>(i%10)&1 == 1 {
+		if line != "" && bits>>((len(lines)-2-i)%10)&1 == 1 {
 			lines[i] = strings.TrimSuffix(line, "\n") + "\r\n"
 		}
 	}

@@ -153,7 +153,7 @@ var framingKinds = []kind{
 	{name: "crlf", what: featureNames[crlfLines], law: "STOMP-FRAME-006", versions: wire.Only12, apply: func(d *draft, _ edit) { d.crlf = -1 }},
 	{
 		name: "mixed-line-ends", what: featureNames[mixedLines], law: "STOMP-FRAME-006", versions: wire.Only12, basics: []string{"crlf"},
-		apply: func(d *draft, e edit) { d.crlf = e.N&^2 | 4 },
+		apply: func(d *draft, e edit) { d.crlf = e.N&^8 | 4 },
 	},
 	{
 		name: "crlf-connected", what: "a CONNECTED whose lines end with CR LF", law: "STOMP-FRAME-006", versions: wire.Only12, basics: []string{"crlf"},

@@ -13,7 +13,7 @@ import (
 
 var orderLaws = slices.Concat(ackLaws, encodingLaws, wireLaws, []string{
 	handsOn, plainLaw, sendCarries, subscribeCarries, unsubscribeCarries, transactionCarries, joinsTransaction,
-	"STOMP-SUBSCRIBE-003", "STOMP-SUBSCRIBE-018", "STOMP-UNSUBSCRIBE-001", "STOMP-TX-002",
+	"STOMP-SUBSCRIBE-003", "STOMP-SUBSCRIBE-018", "STOMP-UNSUBSCRIBE-001", "STOMP-TX-002", "STOMP-ESC-012",
 })
 
 var (
@@ -52,7 +52,7 @@ type dialogue struct {
 	open    []*openSubscription
 	begun   []openTransaction
 	unacked []delivery
-	names   int
+	named   int
 }
 
 type openSubscription struct {
@@ -131,8 +131,8 @@ func (d *dialogue) play(e edit) {
 }
 
 func (d *dialogue) name(prefix string) string {
-	d.names++
-	return fmt.Sprint(prefix, "-", d.names)
+	d.named++
+	return fmt.Sprint(prefix, "-", d.named)
 }
 
 func (d *dialogue) send(tx openTransaction) {
@@ -240,6 +240,11 @@ func (d *dialogue) settle(do string, m delivery, tx openTransaction) {
 	} else {
 		o.doneUnder(law)
 		f = d.takes(d.p, law, "what the user acknowledges leads to an ACK", command)
+	}
+	header := ackHeader(d.Version())
+	if id := m.frame.Get(ackSource(d.Version())); strings.ContainsAny(id, `:\`) && headerNamed(f, header) && strings.HasPrefix(f.Get(header), "client") {
+		// The right header was used, so a difference is one of escaping.
+		d.names(f, m.frame, roundTripLaw(d.Version()), "a name is decoded once, encoded once and otherwise left as it is", header, id)
 	}
 	d.AckNames(f, m.frame)
 	d.belongs(f, tx)
