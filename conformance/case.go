@@ -31,6 +31,11 @@ type Case struct {
 	// findings on nondeterministic software vary between runs, so outside a campaign it runs on a target other than the reference only if
 	// [Selection.Only] selects it.
 	Explores bool
+	// Long marks a case that takes seconds on a healthy target. Such cases start first, so that the run does not end by waiting for one.
+	Long bool
+	// Reuses lets the first attempt run in a testee process that an earlier case has kept; see [Testee.Keep]. Any verdict but pass and
+	// info is then repeated in a new process.
+	Reuses bool
 	// Lasts is the duration of a load test. It extends the deadline. Such a case is not repeated to confirm its verdict, so its findings
 	// must not depend on timing.
 	Lasts time.Duration

@@ -18,7 +18,7 @@ type Config struct {
 	Target    Target
 	Profile   Profile
 	Selection Selection
-	Parallel  int    // cases at a time; 0: Suite.Parallel, else 4 for a client suite (one process each), else 8
+	Parallel  int    // cases at a time; 0: Suite.Parallel, else 4 for a client suite, else 8
 	Seed      uint64 // seeds generated input; 0 means 1
 	Nonce     string // makes destination names unique to the run; empty: random
 	Out       string // folder for result.jsonl and replays; empty: nothing is written

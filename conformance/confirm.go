@@ -143,6 +143,16 @@ func (c CaseResult) scales() []float64 {
 // that moves is never a fail.
 func (r *run) settle(ctx context.Context, in Instance, first CaseResult) CaseResult {
 	tries := 1
+	if first.reused && r.health.Dead() == "" {
+		// What earlier cases left in the process may have caused it.
+		fresh, done := r.once(ctx, in, 1, &tries)
+		if !suspicious(fresh) {
+			fresh.Notes = append(fresh.Notes, Note{"reused process", fmt.Sprintf("%s in a process that had run other cases: %s", first.Verdict, first.Reason)})
+		}
+		if first = fresh; done {
+			return first
+		}
+	}
 	if in.Case.Alone && r.mayBlame(in) && suspicious(first) && r.health.Dead() == "" && r.killer(ctx, in, &first) {
 		// Nothing has run since the case but the dialogue that the target still had room for.
 		return first

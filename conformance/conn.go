@@ -2,7 +2,6 @@ package conformance
 
 import (
 	"context"
-	"errors"
 	"time"
 
 	"github.com/assay/assay/conformance/internal/transport"
@@ -102,38 +101,4 @@ func (c *Conn) Close() { c.reader.End(c.stream.Close) }
 func (c *Conn) Reset() {
 	c.log.Event("reset by us")
 	c.reader.End(c.stream.Reset)
-}
-
-// OverWebSocket reports whether the connection is a WebSocket.
-func (c *Conn) OverWebSocket() bool {
-	_, ok := c.stream.(*transport.WebSocket)
-	return ok
-}
-
-// CloseCode returns the status with which the target closed a WebSocket; 0 if it did not.
-func (c *Conn) CloseCode() int {
-	if s, ok := c.stream.(*transport.WebSocket); ok {
-		return s.CloseCode()
-	}
-	return 0
-}
-
-// InvalidText returns the target's first WebSocket text message that was not UTF-8; nil if there was none.
-func (c *Conn) InvalidText() []byte {
-	if s, ok := c.stream.(*transport.WebSocket); ok {
-		return s.InvalidText()
-	}
-	return nil
-}
-
-// WriteFragments sends one WebSocket text message with a fragment for each part. With ping, a ping follows the first fragment and its
-// pong is awaited.
-func (c *Conn) WriteFragments(ctx context.Context, ping bool, parts ...[]byte) error {
-	s, ok := c.stream.(*transport.WebSocket)
-	if !ok {
-		return errors.ErrUnsupported
-	}
-	ctx, cancel := context.WithTimeout(ctx, c.write)
-	defer cancel()
-	return s.WriteFragments(ctx, c.log, ping, parts)
 }

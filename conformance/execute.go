@@ -45,12 +45,14 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 	t.mu.Lock()
 	conns := t.conns
 	t.mu.Unlock()
+	keeps := fault == nil && t.keepsTestee()
 	for _, c := range conns {
-		c.Close()
+		if !keeps || c != t.testee.control {
+			c.Close()
+		}
 	}
-	if t.testee != nil {
-		t.testee.end()
-	}
+	reused := t.testee != nil && t.testee.reused
+	t.releaseTestee(keeps)
 	if t.adapted != nil {
 		if err := t.adapted.end(); err != nil {
 			// A line too many throws doubt on every reply before it.
@@ -64,6 +66,7 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 	fault = cmp.Or(fault, t.trialFault.Load())
 	res := t.result(fault)
 	res.drew, res.played, res.Timeline, res.explain, res.instance = t.drew, t.played, t.timeline, t.explain, t.inst
+	res.reused = reused
 	return res, fault
 }
 

@@ -51,6 +51,10 @@ func (t *T) listen() (*Listener, error) {
 // Address returns host:port.
 func (x *Listener) Address() string { return x.listener.Address() }
 
+// ChooseSubprotocol sets the subprotocol that later WebSocket handshakes are answered with, in place of the first of
+// [Suite.Subprotocols] that the client offers. choose returns "" for none, and is called from another goroutine.
+func (x *Listener) ChooseSubprotocol(choose func(offered []string) string) { x.listener.Choose(choose) }
+
 // Accept returns the next connection on which the client has sent data. A non-nil error is an [*AcceptError].
 func (x *Listener) Accept(name string) (*Conn, error) {
 	return x.take(name, x.t.timing.Reply, x.t.record, nil)

@@ -23,7 +23,7 @@ func (r *run) settlingTime() time.Duration {
 
 // ping runs the suite's health check once.
 func (r *run) ping(ctx context.Context, scale float64, attempt int) (alive bool, why string) {
-	in := Instance{Case: &Case{ID: r.suite.Name + "/alive", Run: r.suite.Alive}}
+	in := Instance{Case: &Case{ID: r.suite.Name + "/alive", Run: r.suite.Alive, Reuses: true}}
 	end := r.health.Suspects.Begin("")
 	res, fault := r.perform(ctx, in, r.timing.Scaled(scale), attempt)
 	end(res.outcome())

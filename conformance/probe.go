@@ -12,6 +12,8 @@ import (
 // probe finds out what the target can do. alive is false when it cannot be judged.
 func (r *run) probe(ctx context.Context) (failed *CaseResult, alive bool) {
 	in := Instance{Case: &Case{ID: r.suite.Name + "/probe", Title: "find out what the target can do"}}
+	// Each experiment on a testee is a trial, which may have to start a process.
+	in.Case.Explores, in.Case.Reuses = r.suite.Testees, r.suite.Testees
 	in.Case.Run = func(ctx context.Context, t *T) { r.caps = r.suite.Probe(ctx, t) }
 	res, fault := r.performAside(ctx, in)
 	if fault != nil || res.Verdict != Pass {
@@ -78,7 +80,9 @@ func Probe(ctx context.Context, suite *Suite, cfg Config) (Capabilities, error) 
 // Capabilities are the features of a target that the probe detected.
 type Capabilities struct {
 	Versions []string // protocol versions it negotiated
-	Software string   // the name and version that it reports
+	// Transports are the values of [Needs.Transports] over which a client connected; nil for a target that is dialled.
+	Transports []string
+	Software   string // the name and version that it reports
 	// Missing maps options that the target should support, but that did not work, to the reason and the case that tests them. A case that
 	// needs one is blocked, unless the profile lists the option as unsupported.
 	Missing map[string]string

@@ -69,6 +69,7 @@ type CaseResult struct {
 	Sweeps   []Sweep  `json:"sweeps,omitempty"`
 
 	drew    bool
+	reused  bool            // it ran in a testee process that had run another case
 	played  any             // by a generator, for the replay of a crash
 	suspect bool            // of a crash, and so worth a replay
 	steps   json.RawMessage // for the replay of a property

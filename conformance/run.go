@@ -91,6 +91,10 @@ func (r *run) connect(ctx context.Context) (stop func(), err error) {
 		}
 		r.atEnd, err = append(r.atEnd, r.reference.Stop), r.useReference()
 	}
+	if r.suite.Testees && !r.cfg.Target.Reference() {
+		r.testees = newTesteePool(r.cfg)
+		r.atEnd = append(r.atEnd, r.testees.close)
+	}
 	if err == nil {
 		r.masker = r.newMasker()
 		r.cfg.Command = r.masker.Text(Redact(r.cfg.Command))
@@ -232,7 +236,7 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 			r.record(blank(in, verdict, r.masker.Text(reason)))
 		case in.Case.Alone:
 			alone = append(alone, in)
-		case in.Case.Explores: // the longest go first
+		case in.Case.Explores || in.Case.Long: // the longest go first
 			parallel = slices.Insert(parallel, 0, in)
 		default:
 			parallel = append(parallel, in)
@@ -332,6 +336,9 @@ func (r *run) first(ctx context.Context, in Instance) (CaseResult, bool) {
 		return blank(in, Blocked, r.health.Dead()), true
 	}
 	res, fault := r.attempt(ctx, in, r.timing, 1)
+	if fault == nil && res.reused && res.Verdict == Unsupported {
+		res, fault = r.attempt(ctx, in, r.timing, 2) // nothing else would repeat it
+	}
 	r.observe(ctx, res, fault)
 	if fault == nil && (r.mayBlame(in) && suspicious(res) || r.chosen == 1 && r.health.Suspects.Settling > 0) && r.killer(ctx, in, &res) {
 		return res, true

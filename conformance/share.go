@@ -11,9 +11,12 @@ func (e *environment) shared(ctx context.Context, in Instance, timing Timing, at
 	start := func(ctx context.Context, run func(context.Context, *T)) CaseResult {
 		c := *in.Case
 		c.Run = run
+		turn := e.testees.await(ctx, c.reuses(attempt))
 		ctx, cancel := context.WithCancelCause(ctx)
 		defer cancel(nil)
-		res, f := newT(ctx, e, Instance{&c, in.Version}, timing, attempt).run(cancel)
+		t := newT(ctx, e, Instance{&c, in.Version}, timing, attempt)
+		t.turn = turn
+		res, f := t.run(cancel)
 		if f != nil {
 			fault = f
 		}

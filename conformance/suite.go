@@ -36,6 +36,8 @@ type Suite struct {
 	Reference func(ctx context.Context) (*Reference, error)
 	// Clients marks a client suite: it acts as the server, and the target is the command of a testee or adapter, or the reference.
 	Clients bool
+	// Testees says that every case drives a [Testee]. Only a few processes then start at a time, and [Testee.Keep] has an effect.
+	Testees bool
 	// Proxies says that the target is dialled and itself dials Assay, at [T.ListenRun].
 	Proxies bool
 	// Probe detects the target's capabilities. If the target cannot be tested at all, it calls [T.Inconclusive], and no case runs.
@@ -138,7 +140,8 @@ type Reference struct {
 	Profile Profile // its configuration; used if the caller names no profile
 	Stop    func()  // stops it and waits until it has exited
 	// Testee is the reference client of a client suite, which needs no Address. It connects to address, runs until its control connection
-	// closes or ctx is done, and returns after everything that it started has stopped.
+	// closes or ctx is done, and returns after everything that it started has stopped. If Transports has ws, address is a ws:// URL in the
+	// cases that need that transport.
 	Testee func(ctx context.Context, address string) error
 	// Adapter answers the requests of spec/adapter.md.
 	Adapter adapter.Adapter

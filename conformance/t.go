@@ -47,6 +47,7 @@ type T struct {
 	window   time.Duration
 	steps    json.RawMessage
 	testee   *Testee
+	turn     testeeTurn
 	cleanups []func() // the case's goroutine's
 	adapted  *adapted
 
@@ -68,7 +69,8 @@ type environment struct {
 	caps      Capabilities
 	reference *Reference
 	masker    *mask.Masker
-	atEnd     []func() // added by the probe
+	testees   *testeePool // nil unless the target is a testee's command
+	atEnd     []func()    // added by the probe
 }
 
 func newT(ctx context.Context, env *environment, inst Instance, timing Timing, attempt int) *T {
@@ -163,10 +165,15 @@ func (t *T) tryDial(name string, dial func(context.Context) (transport.Stream, e
 }
 
 func (t *T) dialer() *transport.Dialer {
-	if by := t.inst.Case.Needs.Transports; t.env.webSocket != nil && by != nil && !slices.Contains(by, "tcp") {
+	if t.env.webSocket != nil && t.needsWebSocket() {
 		return t.env.webSocket
 	}
 	return t.env.dialer
+}
+
+func (t *T) needsWebSocket() bool {
+	by := t.inst.Case.Needs.Transports
+	return by != nil && !slices.Contains(by, "tcp")
 }
 
 // Replaying returns the steps that a generator must repeat instead of generating its own, or nil if this is not a replay.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net"
+	"slices"
 	"strings"
 	"time"
 
@@ -25,12 +26,20 @@ type Testee struct {
 	stop context.CancelFunc // ends the reference
 	over <-chan struct{}    // closed when the process or the reference has ended
 	err  error              // why the reference ended; read after over
+
+	reused  bool  // by this case
+	left    any   // by the case before
+	control *Conn // set by Keep
+	state   any
 }
 
-// Testee returns the client under test. It is started once per case and stopped when the case ends. If it cannot be started, the case
-// ends as inconclusive.
+// Testee returns the client under test. It is started once per case and stopped when the case ends, but see [Testee.Keep]. If it
+// cannot be started, the case ends as inconclusive.
 func (t *T) Testee() *Testee {
 	if t.testee != nil {
+		return t.testee
+	}
+	if t.testee = t.keptTestee(); t.testee != nil {
 		return t.testee
 	}
 	x, err := t.startTestee()
@@ -48,7 +57,11 @@ func (t *T) startTestee() (*Testee, error) {
 	}
 	x := &Testee{Listener: l}
 	if t.env.cfg.Target.Reference() {
-		x.startReference(l.Address())
+		address := l.Address()
+		if t.needsWebSocket() && slices.Contains(t.env.reference.Transports, "ws") {
+			address = "ws://" + address + "/"
+		}
+		x.startReference(address)
 		return x, nil
 	}
 	if err := x.startProcess(); err != nil {
@@ -84,12 +97,16 @@ func (x *Testee) startProcess() error {
 // Accept returns the next connection on which the testee has sent data. Its traffic is recorded in the transcript. A non-nil error is an
 // [*AcceptError].
 func (x *Testee) Accept(name string) (*Conn, error) {
-	return x.take(name, x.t.timing.Reply, x.t.record, x)
+	return x.AcceptWithin(name, x.t.timing.Reply)
 }
 
 // AcceptWithin is like [Testee.Accept], with the timeout d.
 func (x *Testee) AcceptWithin(name string, d time.Duration) (*Conn, error) {
-	return x.take(name, d, x.t.record, x)
+	c, err := x.take(name, d, x.t.record, x)
+	if err == nil {
+		x.t.turn.started() // not at the control connection: a library may load most of its code to connect
+	}
+	return c, err
 }
 
 // AcceptControl is like [Testee.Accept], for the connection over which the suite controls the testee. It waits long enough for an
@@ -140,6 +157,9 @@ func (x *Testee) Output() string {
 // end ends the testee and waits for all that belongs to it.
 func (x *Testee) end() {
 	x.listener.Refuse()
+	if x.control != nil {
+		x.control.Close()
+	}
 	if x.stop != nil {
 		x.stop()
 		<-x.over

@@ -7,6 +7,7 @@ import (
 
 // Try runs a trial: it calls run with a new T and returns the result, without affecting the case's own. It is safe for concurrent use.
 func (t *T) Try(run func(context.Context, *T)) CaseResult {
+	t.turn.started() // the trial may have to wait for it
 	c := *t.inst.Case
 	c.Run, c.Explores, c.Lasts = run, false, 0
 	res, fault := t.env.shared(t.ctx, Instance{&c, t.inst.Version}, t.timing, t.attempt)

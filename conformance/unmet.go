@@ -38,6 +38,8 @@ func (r *run) transports() []string {
 	switch ref := r.reference; {
 	case r.cfg.Adapter != nil:
 		return []string{"exec"}
+	case ref == nil && r.caps.Transports != nil:
+		return r.caps.Transports
 	case ref == nil:
 		return []string{r.cfg.Target.Scheme}
 	case ref.Transports == nil:

@@ -53,6 +53,10 @@ func sides(v corpus.StompVector) (accepts, refuses bool) {
 var notOfTheCodec = map[string]string{
 	"STOMP-HEARTBEAT-002": "says what the absence of a header means; cases of both suites decide it",
 	"STOMP-HEARTBEAT-007": "says what keeps a session alive; cases of both suites decide it",
+	"STOMP-WS-001":        "is about WebSocket messages; cases of both suites decide it",
+	"STOMP-WS-002":        "is about WebSocket messages; cases of both suites decide it",
+	"STOMP-WS-003":        "is about WebSocket messages; cases of both suites decide it",
+	"STOMP-WS-004":        "is about WebSocket messages; cases of both suites decide it",
 }
 
 func TestEveryCodecLawHasVectors(t *testing.T) {

@@ -2662,35 +2662,35 @@
   check: "Differential run: exactly these four classes are reported as lax; any other difference is a finding."
 # ---- WS
 - id: STOMP-WS-001
-  role: server
+  role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
   basis: stated
   title: "Fragmented WebSocket messages are reassembled"
-  statement: "Over WebSocket, a server reads a fragmented message as it reads an unfragmented one."
+  statement: "Over WebSocket, a server or client reads a fragmented message as it reads an unfragmented one."
   source: "RFC 6455: section 5.4"
-  check: "Send a SEND in three fragments, cut inside a character; it is delivered."
+  check: "Send a SEND, or to a client a MESSAGE, in three fragments, cut inside a character; it is delivered."
 - id: STOMP-WS-002
-  role: server
+  role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
   basis: stated
   title: "Text messages are UTF-8"
-  statement: "Every WebSocket text message that a server sends is valid UTF-8."
+  statement: "Every WebSocket text message that a server or client sends is valid UTF-8."
   source: "RFC 6455: sections 5.6 and 8.1"
-  check: "Relay a body of FF FE; it does not come in a text message."
+  check: "Have a server relay, or a client send, a body of FF FE; it does not come in a text message."
   notes: "A client must close the connection on such a message, and browsers do."
 - id: STOMP-WS-003
-  role: server
+  role: codec
   versions: ["1.0", "1.1", "1.2"]
   level: MUST
   basis: stated
   title: "A ping between fragments is answered and the message still processed"
-  statement: "A server answers a ping that comes between two fragments, and still processes the message."
+  statement: "A server or client answers a ping, also one that comes between two fragments, and still processes the message."
   source: "RFC 6455: sections 5.4 and 5.5.2"
-  check: "Ping after the first fragment of a SEND; the pong comes and the SEND is delivered."
+  check: "Ping after the first fragment of a SEND or MESSAGE; the pong comes and the frame is delivered."
 - id: STOMP-WS-004
-  role: server
+  role: codec
   versions: ["1.1", "1.2"]
   level: MUST
   basis: derived
@@ -2698,3 +2698,33 @@
   statement: "A WebSocket message that holds one EOL is a heart-beat and no error."
   source: "STOMP 1.1/1.2 spec: Heart-beating; RFC 6455: section 5.6"
   check: "Send an LF as a message; the session goes on."
+- id: STOMP-WS-005
+  role: client
+  versions: ["1.0", "1.1", "1.2"]
+  level: MUST
+  basis: derived
+  title: "A client reads binary WebSocket messages"
+  statement: "A client reads a frame in a binary WebSocket message as it reads one in a text message, or refuses it by closing with status 1003."
+  source: "RFC 6455: sections 5.6 and 7.4.1; STOMP 1.1/1.2 spec: Protocol Overview"
+  check: "Send an ASCII MESSAGE as a text message, then as a binary one; both are delivered."
+  notes: "A body that is not UTF-8 can travel only in a binary message, and some brokers send every frame so. A client that does not claim binary bodies is lax at worst."
+- id: STOMP-WS-006
+  role: client
+  versions: ["1.0", "1.1", "1.2"]
+  level: MUST
+  basis: stated
+  title: "A client answers a Close frame"
+  statement: "A client that receives a WebSocket Close frame, and has not sent one, sends a Close frame in response."
+  source: "RFC 6455: section 5.5.1"
+  check: "Send Close with status 1000, 1001, 1011 and 4000; a Close frame with any status comes before the connection ends."
+  notes: "That the answer comes soon is only a SHOULD, so a client that keeps the connection open without one is lax."
+- id: STOMP-WS-007
+  role: client
+  versions: ["1.0", "1.1", "1.2"]
+  level: MUST
+  basis: stated
+  title: "A client refuses a subprotocol that it did not offer"
+  statement: "A client fails the WebSocket connection if the server's handshake names a subprotocol that the client did not offer."
+  source: "RFC 6455: section 4.1"
+  check: "Answer the handshake with a subprotocol that was not offered; no session comes about."
+  notes: "No text says that a client offers v12.stomp or its like, or what it does if the server chooses none; both are recorded."

@@ -6,6 +6,7 @@ import (
 	"net"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -16,13 +17,13 @@ const (
 
 // A Listener accepts TCP and WebSocket connections on one port, and hands them out in the order in which they were opened.
 type Listener struct {
-	listener     net.Listener
-	webSocket    bool
-	subprotocols []string
-	spoken       chan struct{}  // one for each caller that has sent data
-	wait         sync.WaitGroup // the acceptor and its sniffers
-	mu           sync.Mutex     // guards callers
-	callers      []*caller
+	listener  net.Listener
+	webSocket bool
+	choose    atomic.Pointer[Chooser]
+	spoken    chan struct{}  // one for each caller that has sent data
+	wait      sync.WaitGroup // the acceptor and its sniffers
+	mu        sync.Mutex     // guards callers
+	callers   []*caller
 }
 
 // Listen listens at address. With webSocket, a connection whose first byte is G is taken for a WebSocket handshake.
@@ -31,10 +32,14 @@ func Listen(ctx context.Context, address string, webSocket bool, subprotocols []
 	if err != nil {
 		return nil, err
 	}
-	x := &Listener{listener: nl, webSocket: webSocket, subprotocols: subprotocols, spoken: make(chan struct{}, maxAccepted)}
+	x := &Listener{listener: nl, webSocket: webSocket, spoken: make(chan struct{}, maxAccepted)}
+	x.Choose(FirstOffered(subprotocols))
 	x.wait.Go(x.accept)
 	return x, nil
 }
+
+// Choose sets how the WebSocket handshakes that follow choose a subprotocol.
+func (x *Listener) Choose(choose Chooser) { x.choose.Store(&choose) }
 
 // Address returns host:port.
 func (x *Listener) Address() string { return x.listener.Addr().String() }
@@ -96,7 +101,7 @@ func (x *Listener) accept() {
 		}
 		x.wait.Go(func() {
 			defer close(k.known)
-			s, err := sniff(k.conn, x.webSocket, x.subprotocols)
+			s, err := sniff(k.conn, x.webSocket, *x.choose.Load())
 			if err != nil {
 				x.forget(k)
 				_ = k.conn.Close()
@@ -109,7 +114,7 @@ func (x *Listener) accept() {
 }
 
 // sniff waits for the first bytes and returns the stream that they belong to.
-func sniff(c *net.TCPConn, webSocket bool, subprotocols []string) (Stream, error) {
+func sniff(c *net.TCPConn, webSocket bool, choose Chooser) (Stream, error) {
 	if err := c.SetReadDeadline(time.Now().Add(firstByteTimeout)); err != nil {
 		return nil, err
 	}
@@ -123,7 +128,7 @@ func sniff(c *net.TCPConn, webSocket bool, subprotocols []string) (Stream, error
 	}
 	peeked := peekedStream{tcpStream{c}, r}
 	if webSocket && first[0] == 'G' {
-		return upgrade(peeked, subprotocols)
+		return upgrade(peeked, choose)
 	}
 	return peeked, nil
 }

@@ -4,7 +4,10 @@ import (
 	"errors"
 	"net"
 	"net/http"
+	"slices"
+	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/coder/websocket"
@@ -13,11 +16,27 @@ import (
 // upgradePatience is how long a WebSocket handshake may take.
 const upgradePatience = 5 * time.Second
 
+const subprotocolHeader = "Sec-WebSocket-Protocol"
+
+// A Chooser returns the subprotocol that answers a client's offer; empty: none.
+type Chooser func(offered []string) string
+
+// FirstOffered chooses the first of names that the client offers.
+func FirstOffered(names []string) Chooser {
+	return func(offered []string) string {
+		if i := slices.IndexFunc(names, func(name string) bool { return slices.Contains(offered, name) }); i >= 0 {
+			return names[i]
+		}
+		return ""
+	}
+}
+
 var errNoUpgrade = errors.New("the client did not complete a WebSocket handshake")
 
 // upgrade does the server's half of a WebSocket handshake on one connection.
-func upgrade(s peekedStream, subprotocols []string) (Stream, error) {
-	done, gone := make(chan *websocket.Conn, 1), make(chan struct{})
+func upgrade(s peekedStream, choose Chooser) (Stream, error) {
+	below := &peekedConn{peekedStream: s}
+	done, gone := make(chan *WebSocket, 1), make(chan struct{})
 	server := &http.Server{
 		ReadHeaderTimeout: upgradePatience,
 		ConnState: func(_ net.Conn, state http.ConnState) {
@@ -26,22 +45,24 @@ func upgrade(s peekedStream, subprotocols []string) (Stream, error) {
 			}
 		},
 		Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			c, err := websocket.Accept(w, r, &websocket.AcceptOptions{
-				Subprotocols: subprotocols, InsecureSkipVerify: true, CompressionMode: websocket.CompressionDisabled,
-			})
+			offered := strings.FieldsFunc(strings.Join(r.Header.Values(subprotocolHeader), ","), func(r rune) bool { return r == ',' || r == ' ' })
+			if name := choose(offered); name != "" {
+				w.Header().Set(subprotocolHeader, name)
+			}
+			c, err := websocket.Accept(w, r, &websocket.AcceptOptions{InsecureSkipVerify: true, CompressionMode: websocket.CompressionDisabled})
 			if err != nil {
 				return
 			}
 			c.SetReadLimit(maxMessage)
-			done <- c
+			done <- &WebSocket{conn: c, below: below, offered: offered}
 		}),
 	}
-	l := &oneConn{conn: peekedConn{s}, closed: make(chan struct{}), addr: s.LocalAddr()}
+	l := &oneConn{conn: below, closed: make(chan struct{}), addr: s.LocalAddr()}
 	var wait sync.WaitGroup
 	wait.Go(func() { _ = server.Serve(l) })
 	timer := time.NewTimer(upgradePatience)
 	defer timer.Stop()
-	var conn *websocket.Conn
+	var conn *WebSocket
 	select {
 	case conn = <-done:
 	case <-gone:
@@ -53,11 +74,21 @@ func upgrade(s peekedStream, subprotocols []string) (Stream, error) {
 		_ = server.Close()
 		return nil, errNoUpgrade
 	}
-	return &WebSocket{conn: conn}, nil
+	return conn, nil
 }
 
 // peekedConn is a net.Conn that reads through what was peeked at.
-type peekedConn struct{ peekedStream }
+type peekedConn struct {
+	peekedStream
+	closing atomic.Bool // a Close frame was sent, and nothing may follow it (RFC 6455, section 5.5.1)
+}
+
+func (c *peekedConn) Write(p []byte) (int, error) {
+	if c.closing.Load() {
+		return len(p), nil
+	}
+	return c.peekedStream.Write(p)
+}
 
 // oneConn is a listener with one connection to give.
 type oneConn struct {

@@ -81,6 +81,9 @@ type WebSocket struct {
 	rest  []byte
 	until time.Time
 
+	below   *peekedConn // of one that was accepted
+	offered []string    // the subprotocols of its handshake
+
 	code    atomic.Int32
 	invalid atomic.Pointer[[]byte]
 }
@@ -109,10 +112,13 @@ func (s *WebSocket) Read(p []byte) (int, error) {
 	return n, nil
 }
 
-func (s *WebSocket) Write(p []byte) (int, error) {
-	kind := websocket.MessageBinary
-	if utf8.Valid(p) {
-		kind = websocket.MessageText
+func (s *WebSocket) Write(p []byte) (int, error) { return s.WriteMessage(p, !utf8.Valid(p)) }
+
+// WriteMessage sends one text or binary message.
+func (s *WebSocket) WriteMessage(p []byte, binary bool) (int, error) {
+	kind := websocket.MessageText
+	if binary {
+		kind = websocket.MessageBinary
 	}
 	ctx := context.Background()
 	if !s.until.IsZero() {
@@ -129,6 +135,23 @@ func (s *WebSocket) Write(p []byte) (int, error) {
 func (s *WebSocket) CloseWrite() error { return errors.ErrUnsupported }
 func (s *WebSocket) Reset() error      { return s.conn.CloseNow() }
 func (s *WebSocket) Close() error      { return s.conn.CloseNow() }
+
+// Offered returns the subprotocols that the client of an accepted WebSocket offered.
+func (s *WebSocket) Offered() []string { return s.offered }
+
+// Ping sends a ping and waits for the pong with the same data.
+func (s *WebSocket) Ping(ctx context.Context) error { return s.conn.Ping(ctx) }
+
+// WriteClose sends a Close frame on an accepted WebSocket. The library's own Close would compete with Read for the answer.
+func (s *WebSocket) WriteClose(code int) error {
+	if s.below == nil {
+		return errors.ErrUnsupported
+	}
+	const finalClose = 0x88
+	s.below.closing.Store(true)
+	_, err := s.below.peekedStream.Write([]byte{finalClose, 2, byte(code >> 8), byte(code)})
+	return err
+}
 
 // CloseCode returns the status with which the peer closed; 0 if it did not.
 func (s *WebSocket) CloseCode() int { return int(s.code.Load()) }

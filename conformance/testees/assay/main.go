@@ -4,6 +4,7 @@ package main
 
 import (
 	"context"
+	"flag"
 	"fmt"
 	"net"
 	"os"
@@ -12,7 +13,13 @@ import (
 )
 
 func main() {
-	if err := testee.Run(context.Background(), net.JoinHostPort(os.Getenv("ASSAY_HOST"), os.Getenv("ASSAY_PORT"))); err != nil {
+	ws := flag.Bool("ws", false, "connect over WebSocket")
+	flag.Parse()
+	address := net.JoinHostPort(os.Getenv("ASSAY_HOST"), os.Getenv("ASSAY_PORT"))
+	if *ws {
+		address = os.Getenv("ASSAY_URL")
+	}
+	if err := testee.Run(context.Background(), address); err != nil {
 		fmt.Fprintln(os.Stderr, "testee-assay:", err)
 		os.Exit(1)
 	}

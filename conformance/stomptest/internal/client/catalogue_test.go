@@ -16,15 +16,13 @@ func TestClientCatalogue(t *testing.T) {
 	cases := Suite().Cases
 	options := append([]string(nil), clientOptions...)
 	for i, name := range options {
-		if mapped, ok := optionNames[name]; ok {
-			options[i] = mapped
-		}
+		options[i] = optionOf(name)
 	}
 	suitetest.Catalogue{
 		Protocol: "stomp", Paths: []string{"stomp/client"}, Nested: "own", Least: 250,
 		Groups: []string{
 			"connect", "send", "escape", "subscribe", "ack", "transaction", "receipt", "disconnect", "decode", "chunk",
-			"heart-beat", "error", "cut", "deviant", "own", "ambiguity",
+			"heart-beat", "error", "cut", "deviant", "own", "ambiguity", "websocket",
 		},
 		Roles: []string{"client"}, Levels: []spec.Level{spec.Must, spec.Should},
 		Hidden: map[string]string{

@@ -104,7 +104,7 @@ func clientSplitCases() []conformance.Case {
 			Laws:     []string{"STOMP-FRAME-012"},
 			Versions: wire.AllVersions,
 			Run: runClient(func(c *clientT) {
-				body := strings.Repeat("0123456789abcdef日", 1000)
+				body := c.repeated("0123456789abcdef日", 1000)
 				k := c.chunk(func(s *subscription) string { return string(s.MessageFrame(body).Encode(s.p.Version)) })
 				for _, size := range []int{997, 4096, 8191} {
 					var pieces []string

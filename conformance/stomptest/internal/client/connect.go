@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -89,6 +90,20 @@ func clientConnectCases() []conformance.Case {
 				s.Evidence = "accept-version:"
 				c.holds(!bad && strictlyIncreasing(list), s, "STOMP-NEGOTIATE-001",
 					"accept-version lists versions in increasing order, without spaces", "1.0,1.1,1.2 or a part of it", fmt.Sprintf("%q", v))
+			}),
+		},
+		{
+			ID:       "stomp/client/connect/offers-the-chosen-version",
+			Title:    "a client whose user chooses a version offers that one",
+			Laws:     []string{"STOMP-NEGOTIATE-001"},
+			Versions: wire.Since11,
+			Needs:    conformance.Needs{Options: []string{ChoiceOfVersion}},
+			Run: runClient(func(c *clientT) {
+				_, f, _ := c.Dial(nil)
+				c.Step()
+				if v := f.Get("accept-version"); v != c.Version() {
+					c.Chose("STOMP-NEGOTIATE-001", "no text says how a user chooses the versions to offer", "accept-version "+wire.Quoted(v, 80))
+				}
 			}),
 		},
 		{
@@ -320,7 +335,9 @@ func (c *clientT) succeeds(o *order, law, reason string) report {
 	case err != nil:
 		c.Stopped(conformance.Break{Law: law, Reason: reason, Expected: o.text + " succeeds", Seen: err.Error(), Timed: hangs(err), Symptom: c.unread(failure(err))})
 	case r.Error != "":
-		c.Stopped(conformance.Break{Law: law, Reason: reason, Expected: o.text + " succeeds", Seen: "the library fails: " + r.Error, Symptom: c.unread(failure(nil))})
+		c.Stopped(conformance.Break{
+			Law: law, Reason: reason, Expected: o.text + " succeeds", Seen: "the library fails: " + r.Error, Timed: time.Since(o.sent) >= o.wait, Symptom: c.unread(failure(nil)),
+		})
 	}
 	return r
 }

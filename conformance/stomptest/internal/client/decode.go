@@ -33,7 +33,7 @@ func clientDecodeBodyCases() []conformance.Case {
 			Laws:     []string{"STOMP-BODY-014"},
 			Versions: wire.AllVersions,
 			Run: runClient(func(c *clientT) {
-				c.conveys("STOMP-BODY-014", opaque, "text/plain", "hello", "größe 日本語 😀", "e\u0301", "\ufeffa", "\U0010ffff", strings.Repeat("long ", 4000))
+				c.conveys("STOMP-BODY-014", opaque, "text/plain", "hello", "größe 日本語 😀", "e\u0301", "\ufeffa", "\U0010ffff", c.repeated("long ", 4000))
 			}),
 		},
 		{

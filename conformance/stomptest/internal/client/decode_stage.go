@@ -98,6 +98,7 @@ func (c *clientT) choosesHeader(law, reason, lines, name string) {
 // bears delivers a frame that is legal and large. A client may have bounds and say so; what it delivers is whole.
 func (c *clientT) bears(law, what string, f *wire.Frame, s *subscription) (e event, delivered bool) {
 	c.Step()
+	c.oversized = true
 	s.p.Send(f)
 	e = c.Await("message")
 	switch {
@@ -106,6 +107,7 @@ func (c *clientT) bears(law, what string, f *wire.Frame, s *subscription) (e eve
 	case e.Kind == "error" || e.Over() || c.subjectEnded():
 		c.Chose(law, "no text says how much a client takes: "+what, "refused")
 		c.Note("refused", "%s", e)
+		c.spent = true
 	default:
 		c.Broken(conformance.Break{
 			Law: law, Reason: what + " is a message like any other", Expected: "delivered, or refused in the open", Seen: e.String(), Timed: true,

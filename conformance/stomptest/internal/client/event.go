@@ -25,7 +25,7 @@ type event struct {
 // String describes the event for a report.
 func (e event) String() string {
 	switch e.Kind {
-	case "message", "error":
+	case "message", "wrong message", "error":
 		var names []string
 		for name, value := range e.Headers {
 			names = append(names, fmt.Sprintf("%s:%s", conformance.EscapeMax([]byte(name), 60), conformance.EscapeMax([]byte(value), 80)))
@@ -46,7 +46,12 @@ func (e event) Over() bool { return e.Kind == "closed" || e.Kind == "lost" && !e
 
 // Next returns what the library shows within the time.
 func (c *clientT) Next(within time.Duration) event {
-	r, err := c.Order("receive", fields{"wait": within}).Try()
+	return c.received(c.Order("receive", fields{"wait": within}))
+}
+
+// received returns the event that answers an order to receive.
+func (c *clientT) received(o *order) event {
+	r, err := o.Try()
 	if err != nil {
 		return event{Kind: "lost", Reason: err.Error(), Hangs: c.testee.Ended() == ""}
 	}
@@ -61,6 +66,7 @@ func (c *clientT) Next(within time.Duration) event {
 		c.suspect(deliversTwice)
 	}
 	c.input.settled = c.input.settled || e.Kind != "none"
+	c.input.ended = c.input.ended || e.Kind == "closed"
 	return e
 }
 

@@ -98,16 +98,19 @@ var definedHeaders = []string{
 
 // An input follows what the broker writes in one session.
 type input struct {
-	reader   wire.Reader
-	session  []feature
-	latest   []feature     // of the writes since the client last did or showed something
-	survived []feature     // of frames that the client has shown
-	frames   []*wire.Frame // those that the latest writes completed
-	settled  bool          // the next write begins the latest ones anew
-	eols     int           // since the last frame, those with CR aside
-	messages int
-	pending  int            // those not yet shown as they were written
-	unshown  map[string]int // by body: MESSAGE frames written, less those shown
+	reader    wire.Reader
+	session   []feature
+	latest    []feature     // of the writes since the client last did or showed something
+	survived  []feature     // of frames that the client has shown
+	frames    []*wire.Frame // those that the latest writes completed
+	completed []*wire.Frame // by the last write
+	ledByEOL  bool          // the last write has an EOL between frames, and then more
+	ended     bool          // the client has shown the end of the session
+	settled   bool          // the next write begins the latest ones anew
+	eols      int           // since the last frame, those with CR aside
+	messages  int
+	pending   int            // those not yet shown as they were written
+	unshown   map[string]int // by body: MESSAGE frames written, less those shown
 }
 
 // follow has an input see the writes to p.
@@ -139,8 +142,11 @@ func (in *input) wrote(octets []byte, version string) {
 	r := &in.reader
 	in.settled, r.Version = false, version
 	eols, crs := r.EOLs, r.CR
+	rest := bytes.TrimLeft(octets, "\r\n")
+	in.ledByEOL = !r.Partial() && len(rest) > 0 && len(rest) < len(octets)
+	in.completed = r.Feed(octets, time.Time{})
 	// Writes with nothing between them may be read as one.
-	for _, f := range r.Feed(octets, time.Time{}) {
+	for _, f := range in.completed {
 		in.frames = append(in.frames, f)
 		in.add(len(in.frames) > 1, packed)
 		in.addHeaders(f, version)

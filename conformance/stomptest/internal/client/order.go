@@ -72,8 +72,15 @@ func (c *clientT) steer() {
 		return
 	}
 	c.testee = c.T.Testee()
+	c.Cleanup(c.keep)
+	if kept, ok := c.testee.Kept().(process); ok {
+		c.process, kept.control.T = kept, c.T
+		return
+	}
 	conn, err := c.testee.AcceptControl("control")
-	if err != nil {
+	if failed, ok := errors.AsType[*conformance.AcceptError](err); ok && failed.Ended != "" {
+		c.Inconclusive("the testee ended before it connected: %s", failed.Ended)
+	} else if err != nil {
 		c.Inconclusive("control connection: %v", err)
 	}
 	p := c.Wrap("control", conn)
@@ -101,7 +108,10 @@ func (c *clientT) controlled(what string, matches ...wire.Match) *wire.Frame {
 		return false
 	}, steerPatience)
 	if o.Frame == nil {
-		c.Inconclusive("control connection: expected %s, seen %s; %s", what, o, c.testee.Ended())
+		if ended := c.testee.EndedWithin(c.Timing().Quiet); ended != "" {
+			c.Inconclusive("the testee ended before its control connection sent %s: %s", what, ended)
+		}
+		c.Inconclusive("control connection: expected %s, seen %s", what, o)
 	}
 	return o.Frame
 }
@@ -123,6 +133,7 @@ type order struct {
 	n    int
 	text string
 	wait time.Duration
+	sent time.Time
 }
 
 // Order tells the testee to do something. Its report must be taken before the next order. What may block
@@ -130,11 +141,15 @@ type order struct {
 func (c *clientT) Order(do string, f fields) *order {
 	c.steer()
 	c.numbered++
-	all := fields{"n": c.numbered, "do": do}
+	n := c.ordered + c.numbered
+	all := fields{"n": n, "do": do}
 	maps.Copy(all, f)
 	wait := c.Timing().Reply
 	if w, ok := all["wait"].(time.Duration); ok {
 		wait = w
+	}
+	if do == "connect" && c.sessions+len(c.subjects) == 0 {
+		wait += c.traits.startup
 	}
 	all["wait"] = wait.Milliseconds()
 	body, err := json.Marshal(all)
@@ -143,12 +158,12 @@ func (c *clientT) Order(do string, f fields) *order {
 	}
 	text := ascii(string(body))
 	c.Event("orders", conformance.EscapeMax([]byte(text), 300))
-	m := wire.NewFrame("MESSAGE", "destination", ordersPlace, "message-id", fmt.Sprintf("order-%d", c.numbered))
+	m := wire.NewFrame("MESSAGE", "destination", ordersPlace, "message-id", fmt.Sprintf("order-%d", n))
 	if c.orders != "" {
 		m.With("subscription", c.orders)
 	}
 	c.control.Send(m.With("content-type", "application/json").Carrying(text))
-	return &order{c, c.numbered, do, wait}
+	return &order{c, n, do, wait, time.Now()}
 }
 
 // ascii writes JSON in printable ASCII, which an order has to be (spec/testee.md).
@@ -206,6 +221,7 @@ func (o *order) read(f *wire.Frame) (report, error) {
 	if err := json.Unmarshal(f.Body, &r); err != nil || r.N != o.n {
 		c.Inconclusive("the testee breaks spec/testee.md: report %s on order %d: %v", wire.Quoted(string(f.Body), 200), o.n, err)
 	}
+	c.reported, c.spent = o.n-c.ordered, c.spent || r.Error != ""
 	if r.Unsupported != "" {
 		c.Unsupported("the testee says: %s", r.Unsupported)
 	}

@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -10,51 +11,161 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
-// clientProbe asks the testee what its library can do, and in which versions it opens a session.
+// A prober finds out what a client can do. Each experiment is a trial, since it may end the testee's process.
+type prober struct {
+	t      *conformance.T
+	caps   conformance.Capabilities
+	traits traits
+}
+
+// clientProbe asks the testee what its library can do, and tries what hello does not say.
 func clientProbe(_ context.Context, t *conformance.T) conformance.Capabilities {
-	caps := conformance.Capabilities{Missing: map[string]string{}, Absent: map[string]string{}, Settings: map[string]string{}}
-	c := clientOf(t)
+	x := &prober{t: t, caps: conformance.Capabilities{Missing: map[string]string{}, Absent: map[string]string{}, Settings: map[string]string{}}}
+	// Whatever the reference fails at is for a case to report.
+	if t.Target().Reference() {
+		x.hello(clientOf(t))
+		return x.caps
+	}
+	if x.connects() {
+		if slices.Contains(x.caps.Transports, "ws") {
+			x.probeMessages()
+		}
+		x.probeLimits()
+	}
+	x.traits.version = ""
+	x.caps.State = x.traits
+	return x.caps
+}
+
+func (x *prober) try(experiment func(c *clientT)) conformance.CaseResult {
+	return x.t.Try(keeping(runClient(func(c *clientT) {
+		// The sessionWriter knows of no limit, so that an experiment writes what it says.
+		c.traits = traits{version: x.traits.version, startup: x.traits.startup, reusable: x.traits.reusable}
+		experiment(c)
+	})))
+}
+
+func (x *prober) note(key, format string, args ...any) {
+	x.caps.Behaviour = append(x.caps.Behaviour, conformance.Note{Key: key, Value: fmt.Sprintf(format, args...)})
+}
+
+func (x *prober) hello(c *clientT) {
 	// The clock starts once the control connection stands: an interpreter's start says nothing of round trips.
 	o := c.Order("hello", nil)
 	start := time.Now()
 	r, err := o.Try()
-	if err != nil {
-		t.Inconclusive("%v", err)
+	switch {
+	case err != nil:
+		c.Inconclusive("%v", err)
+	case r.Error != "":
+		c.Inconclusive("the testee's hello reports an error: %s", r.Error)
 	}
-	caps.RTT = time.Since(start)
-	caps.Software = strings.TrimSpace(r.Library + " " + r.Release)
+	x.caps.RTT = time.Since(start)
+	x.caps.Software = strings.TrimSpace(r.Library + " " + r.Release)
 	if r.Language != "" {
-		caps.Software += " (" + r.Language + ")"
+		x.caps.Software += " (" + r.Language + ")"
 	}
+	known := slices.Clone(wire.AllVersions)
 	for _, name := range clientOptions {
-		if slices.Contains(r.Can, name) {
-			continue
+		option := optionOf(name)
+		if known = append(known, name, option); !slices.Contains(r.Can, name) && !slices.Contains(r.Can, option) {
+			x.caps.Absent[option] = "the testee's hello does not list " + name
 		}
-		option := name
-		if mapped, ok := optionNames[name]; ok {
-			option = mapped
-		}
-		caps.Absent[option] = "the testee's hello does not list " + name
 	}
 	for _, v := range wire.AllVersions {
-		claimed := t.Profile().Versions
+		claimed := c.Profile().Versions
 		if slices.Contains(r.Can, v) && (claimed == nil || slices.Contains(claimed, v)) {
-			caps.Versions = append(caps.Versions, v)
+			x.caps.Versions = append(x.caps.Versions, v)
 		}
 	}
-	if len(caps.Versions) == 0 {
-		t.Inconclusive("the testee's hello lists no version of 1.0, 1.1 and 1.2")
+	if len(x.caps.Versions) == 0 {
+		c.Inconclusive("the testee's hello lists no version of 1.0, 1.1 and 1.2")
 	}
-	return caps
+	if unknown := slices.DeleteFunc(r.Can, func(name string) bool { return slices.Contains(known, name) }); len(unknown) > 0 {
+		x.note("hello", "unknown capabilities are ignored: %s", conformance.EscapeMax([]byte(strings.Join(unknown, ", ")), 200))
+	}
 }
 
-// clientAlive opens a session and takes one message, the least that a client in working order does. No case can do
-// harm to the next one's process; but a testee that manages nothing at all is found out early.
-func clientAlive(_ context.Context, t *conformance.T) {
-	c := clientOf(t)
+// connects says hello and opens a session, in the highest version that works. It ends the run if the testee's connect fails in all of
+// them, and returns false if the library only does not offer them.
+func (x *prober) connects() bool {
+	x.traits.startup = steerPatience - x.t.Timing().Reply
+	var failed *conformance.CaseResult
+	for i := 0; i == 0 || i < len(x.caps.Versions); i++ {
+		var opened bool
+		var began time.Time
+		res := x.try(func(c *clientT) {
+			if i == 0 {
+				x.hello(c)
+			}
+			c.steer()
+			c.traits.version, began = x.caps.Versions[len(x.caps.Versions)-1-i], time.Now()
+			p := c.Connect()
+			opened, x.traits.version, x.traits.startup = true, c.traits.version, startupFactor*time.Since(began)
+			x.caps.Transports = []string{"tcp"}
+			if p.Socket.OverWebSocket() {
+				x.caps.Transports = []string{"ws"}
+			}
+			x.traits.reusable = c.startsOver(p)
+			c.traits.reusable = x.traits.reusable
+		})
+		if opened {
+			return true
+		}
+		if failed == nil && (res.Verdict != conformance.Unsupported || began.IsZero()) {
+			failed = &res
+		}
+		if began.IsZero() || time.Since(began) > x.t.Timing().Reply {
+			break // each further version would take as long
+		}
+	}
+	if failed != nil {
+		x.t.Adopt(*failed)
+		reason := failed.Reason
+		if failed.Verdict == conformance.Blocked {
+			_, reason, _ = strings.Cut(reason, ": ") // without the name of the prerequisite
+			reason = "the testee cannot connect: " + reason
+		}
+		x.t.Inconclusive("%s", reason)
+	}
+	return false
+}
+
+// startupFactor allows for a machine that is busier than during the probe.
+const startupFactor = 8
+
+// probeMessages finds out how the client maps WebSocket messages to frames. A failure counts only if it happens twice.
+func (x *prober) probeMessages() {
+	fails := func(experiment func(c *clientT) event) bool {
+		for range 2 {
+			var e event
+			if x.try(func(c *clientT) { e = experiment(c) }); e.Kind == "" || e.Kind == "message" {
+				return false
+			}
+		}
+		return true
+	}
+	if fails(func(c *clientT) event { return c.listening().inOneMessage() }) {
+		return // without this control, the others show nothing
+	}
+	k := &x.traits
+	if k.noBinary = fails(func(c *clientT) event { return c.listening().inBinary() }); k.noBinary {
+		x.note("binary messages", "not read")
+	}
+	if k.noSpanning = fails(func(c *clientT) event { return c.listening().spanning() }); k.noSpanning {
+		x.note("framing", "a frame must not span WebSocket messages")
+	}
+	if k.noSharing = fails(func(c *clientT) event { return c.listening().sharing() }); k.noSharing {
+		x.note("framing", "frames must not share a WebSocket message")
+	}
+}
+
+// clientAlive opens a session and takes one message, the least that a client in working order does. A testee
+// that manages nothing at all is so found out early.
+func clientAlive(c *clientT) {
 	sub := c.Subscribe(c.Connect(), "auto")
 	sub.Deliver("alive")
 	if e := c.Await("message"); e.Kind != "message" {
-		t.Blocked("stomp/client/decode/text", "a message is not shown: %s", e)
+		c.Blocked("stomp/client/decode/text", "a message is not shown: %s", e)
 	}
 }

@@ -11,8 +11,9 @@ import (
 // clientReference is our own client behind its testee, inside the process.
 func clientReference(context.Context) (*conformance.Reference, error) {
 	return &conformance.Reference{
-		Testee:  testee.Run,
-		Profile: conformance.Profile{Name: "ref", Title: "Assay's reference client", Versions: wire.AllVersions},
-		Stop:    func() {},
+		Testee:     testee.Run,
+		Profile:    conformance.Profile{Name: "ref", Title: "Assay's reference client", Versions: wire.AllVersions},
+		Transports: []string{"tcp", "ws"},
+		Stop:       func() {},
 	}, nil
 }

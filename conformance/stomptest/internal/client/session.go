@@ -1,9 +1,11 @@
 package client
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -12,50 +14,90 @@ import (
 // Dial orders the testee to open a session in the case's version and takes the connection in up to its
 // CONNECT, which it returns. It is to be answered, by Connected or otherwise; then the order has a report.
 func (c *clientT) Dial(f fields) (*wire.Conn, *wire.Frame, *order) {
-	v := c.Version()
-	if v == "" {
-		v = c.Best()
-	}
+	v := cmp.Or(c.traits.version, c.Version(), c.Best())
 	all := fields{"version": v, "beats": []int{0, 0}}
 	for k, x := range f {
 		all[k] = x
 	}
 	_, chosen := all["login"]
-	if len(c.subjects) > 0 {
+	c.steer()
+	earlier := c.sessions + len(c.subjects)
+	if earlier > 0 {
 		c.testee.Dismiss()
 		if !chosen {
 			// A library that reconnects by itself repeats an earlier login, which tells it from the subject that is ordered now.
-			all["login"], all["passcode"] = fmt.Sprint("subject", len(c.subjects)+1), "assay"
+			all["login"], all["passcode"] = fmt.Sprint("subject", earlier+1), "assay"
 		}
 	}
+	c.testee.ChooseSubprotocol(subprotocolOf(v))
 	o := c.Order("connect", all)
-	p, got := c.accept(o, v)
-	for login := got.Get("login"); len(c.subjects) > 0 && !chosen && login != all["login"]; login = got.Get("login") {
+	p, got := c.awaitConnect(o, o.connection(), v)
+	for login := got.Get("login"); earlier > 0 && !chosen && login != all["login"]; login = got.Get("login") {
+		c.spent = true
 		conn, err := c.testee.AcceptWithin("subject", c.Timing().Quiet)
 		if err != nil {
 			break // the testee passes no login on
 		}
 		c.Note("reconnect", "the library opened a connection of its own accord, which is left unanswered")
-		p, got = c.awaitConnect(conn, v)
+		p, got = c.awaitConnect(o, conn, v)
 	}
 	c.subjects, c.input = append(c.subjects, p), follow(p)
+	p.Write = (&sessionWriter{c: c, p: p, in: c.input}).write
 	return p, got, o
 }
 
-func (c *clientT) accept(o *order, version string) (*wire.Conn, *wire.Frame) {
-	conn, err := c.testee.Accept(fmt.Sprintf("subject-%d", len(c.subjects)+1))
-	if err != nil {
-		r, lost := o.Try()
-		c.Blocked("prerequisite", "the client opens no connection: %v; it reports %q %v", err, r.Error, lost)
+// connection waits for the connection that an order to connect leads to, until the order has failed.
+func (o *order) connection() *conformance.Conn {
+	c := o.c
+	for deadline := o.sent.Add(max(o.wait, c.Timing().Reply)); ; {
+		r, _ := o.peek()
+		failed := r.Error != "" || r.Unsupported != "" || over(c.control) || !time.Now().Before(deadline) || c.Context().Err() != nil
+		if conn, err := c.testee.AcceptWithin(fmt.Sprintf("subject-%d", len(c.subjects)+1), glance); err == nil {
+			return conn
+		}
+		if failed {
+			break
+		}
 	}
-	return c.awaitConnect(conn, version)
+	switch r, err := o.Try(); {
+	case err != nil:
+		c.Blocked("prerequisite", "the client opens no connection: %v", err)
+	case r.Error != "":
+		c.Blocked("prerequisite", "the client opens no connection, and reports: %s", r.Error)
+	}
+	c.Blocked("prerequisite", "the client reports a session, but has not connected to Assay")
+	return nil
 }
 
-func (c *clientT) awaitConnect(conn *conformance.Conn, v string) (*wire.Conn, *wire.Frame) {
+func (c *clientT) awaitConnect(o *order, conn *conformance.Conn, v string) (*wire.Conn, *wire.Frame) {
 	p := c.Wrap(conn.Name, conn)
 	p.Version, p.Reader.Version = v, v
-	return p, p.Expect("", "the client connects", "CONNECT", func(f *wire.Frame) bool { return f.Command == "CONNECT" || f.Command == "STOMP" })
+	c.Step()
+	got := o.connectFrame(p)
+	if got.Frame == nil {
+		if o.reports(c.Timing().Quiet) {
+			if r, _ := o.peek(); r.Error != "" {
+				c.Blocked("prerequisite", "the client sends no CONNECT, and reports: %s", r.Error)
+			}
+		}
+		p.Miss("", "the client connects", "CONNECT", got)
+	}
+	return p, got.Frame
 }
+
+// connectFrame waits for the CONNECT on the connection that an order to connect has led to, until the order has failed.
+func (o *order) connectFrame(p *wire.Conn) wire.Reply {
+	for deadline := time.Now().Add(max(o.wait, o.c.Timing().Reply)); ; {
+		r, _ := o.peek()
+		got := p.Await(func(f *wire.Frame) bool { return f.Command == "CONNECT" || f.Command == "STOMP" }, glance)
+		if !got.Timed || r.Error != "" || !time.Now().Before(deadline) || o.c.Context().Err() != nil {
+			return got
+		}
+	}
+}
+
+// glance is how long one of two connections is waited on before the other is looked at.
+const glance = 20 * time.Millisecond
 
 // offers reports whether a CONNECT offers a version; one without accept-version offers 1.0.
 func offers(connect *wire.Frame, version string) bool {

@@ -1,6 +1,8 @@
 package client
 
 import (
+	"cmp"
+	"context"
 	"slices"
 
 	"github.com/assay/assay/conformance"
@@ -12,7 +14,7 @@ import (
 func Suite() *conformance.Suite {
 	return &conformance.Suite{
 		Name: "stomp-client", Protocol: "stomp", Title: "STOMP client",
-		Cases: slices.Concat(
+		Cases: scheduled(slices.Concat(
 			clientConnectCases(),
 			clientSendCases(),
 			clientEscapeCases(),
@@ -25,19 +27,22 @@ func Suite() *conformance.Suite {
 			clientChunkCases(),
 			clientHeartBeatCases(),
 			clientErrorCases(),
+			clientWebSocketCases(),
 			clientCutCases(),
 			clientDeviantCases(),
 			clientOwnCases(),
-		),
+		)),
 		Generators:   generators(),
 		Subprotocols: []string{"v12.stomp", "v11.stomp", "v10.stomp"},
 		WebSocket:    true,
 		Schemes:      []string{"exec"},
 		Clients:      true,
+		Testees:      true,
+		Parallel:     32,
 		Reference:    clientReference,
 		SelfTest:     []string{"stomp/client/{send,decode}/*"},
 		Probe:        clientProbe,
-		Alive:        clientAlive,
+		Alive:        keeping(runClient(clientAlive)),
 		Invariants:   []string{handsOn},
 	}
 }
@@ -46,12 +51,16 @@ func Suite() *conformance.Suite {
 // and the broker's side of the sessions that the testee opens.
 type clientT struct {
 	*wire.T
+	process
+	traits   traits
 	testee   *conformance.Testee
-	control  *wire.Conn
-	orders   string // id of the subscription that orders go to, empty if it has none
-	numbered int    // orders sent
+	numbered int // orders sent
+	reported int // the number of the last one that was reported on
 	subjects []*wire.Conn
 	messages int // MESSAGE frames made
+
+	spent     bool // the process is not kept for a later case
+	oversized bool // the case is about a frame that may be over the client's limit
 
 	// What symptoms are made of.
 	input     *input        // of the latest session
@@ -63,9 +72,18 @@ type clientT struct {
 }
 
 // runClient makes a case of what is written against clientT.
-var runClient = conformance.With(clientOf)
+func runClient(run func(*clientT)) caseFunc {
+	return func(ctx context.Context, t *conformance.T) {
+		c := clientOf(t)
+		c.spent = ctx.Value(keeps{}) == nil
+		run(c)
+	}
+}
 
-func clientOf(t *conformance.T) *clientT { return &clientT{T: wire.NewT(t), input: &input{}} }
+func clientOf(t *conformance.T) *clientT {
+	known, _ := t.Capabilities().State.(traits)
+	return &clientT{T: wire.NewT(t), traits: known, input: &input{}, spent: true}
+}
 
 // Options of a client: what hello lists (spec/testee.md). Receipts, Nack, Transactions and HeartBeats are
 // among those of servers.
@@ -84,6 +102,8 @@ const (
 
 // optionNames maps the names of hello to options of this package where they differ.
 var optionNames = map[string]string{"receipt": wire.Receipts, "transaction": wire.Transactions, "beats": wire.HeartBeats}
+
+func optionOf(capability string) string { return cmp.Or(optionNames[capability], capability) }
 
 // clientOptions are all that hello may list, but the versions.
 var clientOptions = []string{

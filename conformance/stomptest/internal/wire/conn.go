@@ -23,6 +23,7 @@ type Conn struct {
 	Receipts bool        // gives the receipts that a client asks for as soon as its frames are read
 	Opened   time.Time
 	Tap      func([]byte) // if set, sees each write
+	Write    func([]byte) // if set, makes each write in place of the socket
 
 	traffic *traffic  // nil: not monitored
 	erred   time.Time // when the first ERROR came
@@ -53,6 +54,10 @@ func (p *Conn) Raw(octets []byte) {
 	p.traffic.sent(octets)
 	if p.Tap != nil {
 		p.Tap(octets)
+	}
+	if p.Write != nil {
+		p.Write(octets)
+		return
 	}
 	_, _ = p.Socket.Write(octets)
 }

@@ -20,7 +20,7 @@ func (s *subject) Connect(ctx context.Context, o gotestee.Order) (string, error)
 	if len(o.Beats) == 2 {
 		cfg.HeartBeat = heartbeat.Pair{Send: o.Beats[0], Want: o.Beats[1]}
 	}
-	c, err := client.Dial(ctx, "tcp://"+s.address, cfg)
+	c, err := client.Dial(ctx, s.address, cfg)
 	if err != nil {
 		return "", err
 	}

@@ -5,6 +5,7 @@ package testee
 import (
 	"context"
 	"fmt"
+	"strings"
 	"sync"
 
 	"github.com/assay/assay/conformance/testees/gotestee"
@@ -19,10 +20,13 @@ var can = []string{
 
 var every = []frame.Version{frame.V10, frame.V11, frame.V12}
 
-// Run connects to address and carries out orders until the control connection ends, which is no error, or ctx
+// Run connects to address, host:port or a ws:// URL, and carries out orders until the control connection ends, which is no error, or ctx
 // does. When it returns, nothing that it started runs.
 func Run(ctx context.Context, address string) error {
-	control, err := client.Dial(ctx, "tcp://"+address, client.Config{Host: "assay", Login: "assay", Passcode: "assay", Versions: every})
+	if !strings.HasPrefix(address, "ws://") {
+		address = "tcp://" + address
+	}
+	control, err := client.Dial(ctx, address, client.Config{Host: "assay", Login: "assay", Passcode: "assay", Versions: every})
 	if err != nil {
 		return fmt.Errorf("control connection: %w", err)
 	}

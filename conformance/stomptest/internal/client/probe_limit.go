@@ -1,0 +1,128 @@
+package client
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance"
+)
+
+// smallestLimit is the least that counts as a size limit: a client that fails below it fails at ordinary frames.
+const smallestLimit = 1 << 10
+
+// tooBig is the WebSocket status of a message that is over a limit (RFC 6455, section 7.4.1).
+const tooBig = 1009
+
+// A sizeResult is what became of a frame of some size.
+type sizeResult struct {
+	size, body int
+	taken      bool
+	refusal    string // how the client refused it; empty if it took it, or lost it, changed it, hung or crashed
+	tooBig     bool
+}
+
+// A sizeWay is a way to send a frame.
+type sizeWay struct {
+	binary bool
+	pieces int // the largest WebSocket message; 0: one for the whole frame
+}
+
+// probeLimits looks for a limit on WebSocket messages and for one on frames.
+func (x *prober) probeLimits() {
+	k := &x.traits
+	taken, refused, found := x.limit(sizeWay{})
+	if slices.Contains(x.caps.Transports, "ws") && !k.noBinary {
+		if t, r, ok := x.limit(sizeWay{binary: true}); ok && (!found || t.size < taken.size) {
+			taken, refused, found = t, r, true
+		}
+	}
+	if found && refused.tooBig {
+		k.messageLimit = taken.size
+		x.note("message size limit", "takes a WebSocket message of %d bytes; at %d it %s", taken.size, refused.size, refused.refusal)
+		if k.noSpanning {
+			k.frameLimit = taken.size
+			return
+		}
+		taken, refused, found = x.limit(sizeWay{pieces: k.messageLimit})
+	}
+	// A decoder that fails at every frame which it has to read in pieces would look like one with a limit.
+	if found && (k.noSpanning || x.readsPieces()) {
+		k.frameLimit = taken.body // the limit may be on the body
+		x.note("frame size limit", "takes a frame of %d bytes; at %d it %s", taken.size, refused.size, refused.refusal)
+	}
+}
+
+// limit returns the largest size that is taken and the smallest that is refused, to within a sixteenth. There is a limit only if the
+// client refuses openly, and does so at every larger size that is tried: anything else is a bug, for a case to report.
+func (x *prober) limit(way sizeWay) (taken, refused sizeResult, found bool) {
+	for size := smallestLimit; refused.size == 0; size *= 2 {
+		if size > largestProbed {
+			return taken, refused, false
+		}
+		if r := x.send(size, way); r.taken {
+			taken = r
+		} else {
+			refused = r
+		}
+	}
+	if taken.size == 0 || refused.refusal == "" || x.send(2*refused.size+1, way).refusal == "" {
+		return taken, refused, false
+	}
+	// Most limits are powers of two, so the next byte is tried first.
+	for size := taken.size + 1; refused.size-taken.size > taken.size/16; size = (taken.size + refused.size) / 2 {
+		switch r := x.send(size, way); {
+		case r.taken:
+			taken = r
+		case r.refusal == "":
+			return taken, refused, false
+		default:
+			refused = r
+		}
+	}
+	return taken, refused, true
+}
+
+func (x *prober) readsPieces() (ok bool) {
+	x.try(func(c *clientT) { ok = c.listening().spanning().Kind == "message" })
+	return ok
+}
+
+// send delivers a plain MESSAGE of that many bytes.
+func (x *prober) send(size int, way sizeWay) sizeResult {
+	r := sizeResult{size: size}
+	x.try(func(c *clientT) {
+		c.traits.messageLimit = way.pieces
+		s := c.listening()
+		f := s.MessageFrame("")
+		// The second pass makes up for the digits of content-length.
+		for range 2 {
+			f.Body = []byte(strings.Repeat("x", len(f.Body)+size-len(f.Encode(s.p.Version))))
+		}
+		r.body = len(f.Body)
+		// A client that reads only when it is told to would block a long write.
+		o := c.Order("receive", fields{"wait": c.Timing().Quiet})
+		if way.binary {
+			_ = s.p.Socket.WriteBinary(f.Encode(s.p.Version))
+		} else {
+			s.p.Send(f)
+		}
+		e := c.received(o)
+		for deadline := time.Now().Add(c.Timing().Reply); e.Kind == "none" && !over(s.p) && time.Now().Before(deadline); {
+			e = c.Next(c.Timing().Quiet)
+		}
+		told := e.Kind == "closed" || e.Kind == "error"
+		switch {
+		case e.Kind == "message":
+			r.taken = e.Body == shown(string(f.Body))
+		case s.p.Socket.OverWebSocket() && c.subjectEnded() && s.p.Socket.CloseCode() == tooBig:
+			r.refusal, r.tooBig = "closes with status 1009", true
+		case told:
+			r.refusal = "reports " + conformance.EscapeMax([]byte(e.Reason+e.Headers["message"]), 200)
+		case e.Kind == "none" && over(s.p):
+			r.refusal = "closes the connection"
+		}
+		c.spent = c.spent || !r.taken && r.refusal == ""
+	})
+	return r
+}
