@@ -28,7 +28,9 @@ func (r *run) inParallel(ctx context.Context, instances, later []Instance) []Ins
 		again   = make(slots, max(confirmAtOnce, r.cfg.Parallel/2))
 	)
 	confirm := func(s suspect) {
-		<-begun
+		if !r.suite.Testees { // whose load does not fall: each repeat starts a process
+			<-begun
+		}
 		defer again.take()()
 		if res, held := r.again(ctx, s, running); held {
 			defer running.take()()

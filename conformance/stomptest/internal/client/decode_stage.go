@@ -101,6 +101,10 @@ func (c *clientT) bears(law, what string, f *wire.Frame, s *subscription) (e eve
 	c.oversized = true
 	s.p.Send(f)
 	e = c.Await("message")
+	// An interpreter that parses byte by byte needs seconds for a mebibyte on a busy machine.
+	for n := 0; n < 2 && e.Kind == "none" && len(f.Body) > longestShown && !over(s.p); n++ {
+		e = c.Await("message")
+	}
 	switch {
 	case e.Kind == "message":
 		return e, true

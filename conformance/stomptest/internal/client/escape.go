@@ -296,6 +296,7 @@ func (c *clientT) connectsHostile(f fields) *wire.Frame {
 	if err != nil {
 		c.Blocked("prerequisite", "the client neither connects nor refuses to: %v", err)
 	}
+	c.spent = true // the session is not among the subjects, which are ended before a process is kept
 	p := c.Wrap(conn.Name, conn)
 	got := p.Expect("", "the client connects", "CONNECT", func(f *wire.Frame) bool { return f.Command == "CONNECT" || f.Command == "STOMP" })
 	c.needsOffer(got)

@@ -83,8 +83,11 @@ func (c *clientT) Await(kind string) event {
 
 // Delivered waits for the next message. When it does not come law is broken and the case ends.
 func (c *clientT) Delivered(law, reason string) event {
+	return c.delivered(c.Await("message"), law, reason)
+}
+
+func (c *clientT) delivered(e event, law, reason string) event {
 	c.Step()
-	e := c.Await("message")
 	if e.Kind != "message" {
 		c.Stopped(conformance.Break{
 			Law: law, Reason: reason, Expected: "the message is delivered", Seen: e.String(), Timed: e.Kind == "none" || e.Hangs, Symptom: c.unread(e),

@@ -78,6 +78,7 @@ func clientHeartBeatCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    beats,
 			Alone:    true,
+			Idles:    true,
 			Run:      runClient((*clientT).keepsItsPromise),
 		},
 		{
@@ -132,16 +133,24 @@ func clientHeartBeatCases() []conformance.Case {
 				octets := s.raw("", "trickled")
 				p.RawString(octets[:len(octets)-6])
 				began := time.Now()
+				givenUp := func() {
+					c.givenUp(ignoresLife("parts of a frame").After(ignoresBeats, ignoresLife("frames")), lifeLaw, n,
+						"while an octet of a frame came every half interval", time.Since(began))
+				}
 				for i := range octets[len(octets)-6:] {
 					from := time.Now()
 					if p.Ends(n / 2) {
-						c.givenUp(ignoresLife("parts of a frame").After(ignoresBeats, ignoresLife("frames")), lifeLaw, n,
-							"while an octet of a frame came every half interval", time.Since(began))
+						givenUp()
 					}
 					wire.RequirePunctual(c.T.T, from, n)
 					p.RawString(octets[len(octets)-6+i : len(octets)-5+i])
 				}
-				c.DeliveredAs(lifeLaw, "a frame that trickles in is delivered when it is whole", "trickled")
+				const reason = "a frame that trickles in is delivered when it is whole"
+				e := c.Await("message")
+				if e.Kind == "closed" { // a library may give the session up and leave its connection open
+					givenUp()
+				}
+				c.equal(c.shownBody("trickled", c.delivered(e, lifeLaw, reason)), lifeLaw, reason, "trickled", e.Body)
 			}),
 		},
 		{

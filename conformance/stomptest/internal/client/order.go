@@ -163,7 +163,8 @@ func (c *clientT) Order(do string, f fields) *order {
 		m.With("subscription", c.orders)
 	}
 	c.control.Send(m.With("content-type", "application/json").Carrying(text))
-	return &order{c, n, do, wait, time.Now()}
+	c.pending = &order{c, n, do, wait, time.Now()}
+	return c.pending
 }
 
 // ascii writes JSON in printable ASCII, which an order has to be (spec/testee.md).
@@ -207,6 +208,7 @@ func (o *order) Try() (report, error) {
 		}
 		if !time.Now().Before(deadline) || c.Context().Err() != nil {
 			c.Event("reports", "nothing")
+			c.spent = true
 			return report{}, &lost{order: o.text}
 		}
 	}
@@ -221,7 +223,7 @@ func (o *order) read(f *wire.Frame) (report, error) {
 	if err := json.Unmarshal(f.Body, &r); err != nil || r.N != o.n {
 		c.Inconclusive("the testee breaks spec/testee.md: report %s on order %d: %v", wire.Quoted(string(f.Body), 200), o.n, err)
 	}
-	c.reported, c.spent = o.n-c.ordered, c.spent || r.Error != ""
+	c.pending, c.spent = nil, c.spent || r.Hangs
 	if r.Unsupported != "" {
 		c.Unsupported("the testee says: %s", r.Unsupported)
 	}

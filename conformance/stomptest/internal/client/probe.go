@@ -110,6 +110,9 @@ func (x *prober) connects() bool {
 			c.traits.reusable = x.traits.reusable
 		})
 		if opened {
+			if !x.traits.reusable {
+				x.note("testee", "one process per case, which is slower: a second connect does not open a new session with the given login")
+			}
 			return true
 		}
 		if failed == nil && (res.Verdict != conformance.Unsupported || began.IsZero()) {

@@ -23,7 +23,7 @@ var (
 	// These judge what a library does when it first connects, or count its connections.
 	needNewProcess = []string{"connect/", "escape/no-header-made-of-a-login", "error/no-new-connection", "websocket/subprotocol-"}
 	// Their broker breaks the protocol, which may damage more than one session.
-	spendProcess = []string{"deviant/", "cut/", "websocket/subprotocol-not-offered"}
+	spendProcess = []string{"deviant/", "websocket/subprotocol-not-offered"}
 	takeSeconds  = []string{"heart-beat/", "ambiguity/heart-beat-in-1.0", "error/no-new-connection"}
 )
 
@@ -49,41 +49,49 @@ func scheduled(cases []conformance.Case) []conformance.Case {
 	return cases
 }
 
-// startsOver reports whether a new session is free of the one before, p, which is left with events that were not reported.
+// startsOver reports whether a new session is free of what the one before, p, was left with.
 func (c *clientT) startsOver(p *wire.Conn) bool {
 	c.Subscribe(p, "auto").Deliver("left over")
-	p.Close()
-	return c.listening().inOneMessage().Kind == "message" && !c.spent
+	return c.endSessions() && c.listening().inOneMessage().Kind == "message" && !c.spent
 }
 
-// keep ends the case's sessions and, if the library survives that and has nothing more to show, keeps the process for a later case.
+// keep keeps the process for a later case, if nothing went wrong in it.
 func (c *clientT) keep() {
-	if v := c.Verdict(); !c.traits.reusable || c.spent || c.reported != c.numbered || v != conformance.Pass && v != conformance.Info {
-		return
+	if v := c.Verdict(); c.traits.reusable && !c.spent && (v == conformance.Pass || v == conformance.Info) && c.endSessions() {
+		c.testee.Keep(c.control.Socket, process{c.control, c.orders, c.ordered + c.numbered, c.sessions + len(c.subjects)})
 	}
+}
+
+// endSessions closes the case's sessions and takes the events that are left. It reports whether the testee is then idle.
+func (c *clientT) endSessions() bool {
 	for _, p := range c.subjects {
 		p.Close()
+	}
+	if o := c.pending; o != nil {
+		if _, ok := o.settled(c.Timing().Quiet); !ok {
+			return false
+		}
 	}
 	wait := c.patience()
 	if c.input.ended {
 		wait = time.Millisecond
 	}
 	for range 8 {
-		// Not by Try, which may give a verdict.
-		o := c.Order("receive", fields{"wait": wait})
-		if !o.reports(wait + c.Timing().Reply) {
-			return
-		}
-		r, _ := o.peek()
-		for _, f := range c.control.Drain(wire.AnyFrame) {
-			c.control.Confirm(f)
-		}
-		if r.N != o.n || r.Error != "" {
-			return
-		}
-		if r.Event == "closed" || r.Event == "none" {
-			c.testee.Keep(c.control.Socket, process{c.control, c.orders, c.ordered + c.numbered, c.sessions + len(c.subjects)})
-			return
+		r, ok := c.Order("receive", fields{"wait": wait}).settled(wait + c.Timing().Reply)
+		if !ok || r.Error != "" || r.Event == "closed" || r.Event == "none" {
+			return ok
 		}
 	}
+	return false
+}
+
+// settled takes the report if it comes within d. Unlike Try it gives no verdict.
+func (o *order) settled(d time.Duration) (r report, ok bool) {
+	o.reports(d)
+	r, ok = o.peek()
+	o.c.pending = nil
+	for _, f := range o.c.control.Drain(wire.AnyFrame) {
+		o.c.control.Confirm(f)
+	}
+	return r, ok && r.N == o.n && !r.Hangs
 }

@@ -54,8 +54,8 @@ type clientT struct {
 	process
 	traits   traits
 	testee   *conformance.Testee
-	numbered int // orders sent
-	reported int // the number of the last one that was reported on
+	numbered int    // orders sent
+	pending  *order // the latest one, until its report is taken
 	subjects []*wire.Conn
 	messages int // MESSAGE frames made
 

@@ -48,12 +48,15 @@ func clientHandshakeCases() []conformance.Case {
 		webSocketCase(webSocketGroup+"close-status", "the status with which a client closes after DISCONNECT", closing, func(c *clientT) {
 			p := c.Connect()
 			_, _ = c.Order("disconnect", nil).Try()
-			seen := "leaves it to the server"
-			if c.subjectEnded() {
-				seen = "without a Close frame"
-			}
-			if code := p.Socket.CloseCode(); code != 0 {
+			const noStatus = 1005 // RFC 6455, section 7.1.5
+			seen, ended := "leaves it to the server", c.subjectEnded()
+			switch code := p.Socket.CloseCode(); {
+			case code == noStatus:
+				seen = "with a Close frame that has no status"
+			case code != 0:
 				seen = fmt.Sprintf("with status %d", code)
+			case ended:
+				seen = "without a Close frame"
 			}
 			c.Chose(closing, "no text says how a client closes the WebSocket after DISCONNECT", seen)
 		}),
