@@ -26,6 +26,10 @@ func TestMain(m *testing.M) {
 		beHostile(role)
 		return
 	}
+	if name := os.Getenv(playFault); name != "" {
+		beFaulty(name)
+		return
+	}
 	goleak.VerifyTestMain(m)
 }
 

@@ -48,6 +48,7 @@ const (
 	afterEOLs
 	afterCRLF
 	split
+	splitLoneLF
 	splitCRLF
 	splitCharacter
 )
@@ -86,6 +87,7 @@ var featureNames = [...]string{
 	afterEOLs:         "a frame that follows several EOLs",
 	afterCRLF:         "a frame that follows a CR LF",
 	split:             "a frame that arrives in several packets",
+	splitLoneLF:       "a frame of which a single LF arrives in a packet of its own",
 	splitCRLF:         "input that is split between CR and LF",
 	splitCharacter:    "a frame that is split inside a UTF-8 character",
 }
@@ -106,8 +108,9 @@ type input struct {
 	completed []*wire.Frame // by the last write
 	ledByEOL  bool          // the last write has an EOL between frames, and then more
 	ended     bool          // the client has shown the end of the session
-	settled   bool          // the next write begins the latest ones anew
-	eols      int           // since the last frame, those with CR aside
+	webSocket bool
+	settled   bool // the next write begins the latest ones anew
+	eols      int  // since the last frame, those with CR aside
 	messages  int
 	pending   int            // those not yet shown as they were written
 	unshown   map[string]int // by body: MESSAGE frames written, less those shown
@@ -142,8 +145,10 @@ func (in *input) wrote(octets []byte, version string) {
 	r := &in.reader
 	in.settled, r.Version = false, version
 	eols, crs := r.EOLs, r.CR
-	rest := bytes.TrimLeft(octets, "\r\n")
-	in.ledByEOL = !r.Partial() && len(rest) > 0 && len(rest) < len(octets)
+	rest := bytes.TrimPrefix(octets, []byte("\r"))
+	in.ledByEOL = !r.Partial() && len(rest) > 1 && rest[0] == '\n'
+	// Over WebSocket it looks like a heart-beat.
+	in.add(in.webSocket && r.Partial() && string(octets) == "\n", splitLoneLF)
 	in.completed = r.Feed(octets, time.Time{})
 	// Writes with nothing between them may be read as one.
 	for _, f := range in.completed {

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -14,11 +15,14 @@ const smallestLimit = 1 << 10
 // tooBig is the WebSocket status of a message that is over a limit (RFC 6455, section 7.4.1).
 const tooBig = 1009
 
+// runtimeFault matches what a library reports when its code has failed, and has not checked a limit.
+var runtimeFault = regexp.MustCompile(`(?i)uncaught|panic|stack ?(size|overflow)|out ?of ?(range|bounds)|null ?pointer|(Index|Type|Attribute|Range)Error`)
+
 // A sizeResult is what became of a frame of some size.
 type sizeResult struct {
 	size, body int
 	taken      bool
-	refusal    string // how the client refused it; empty if it took it, or lost it, changed it, hung or crashed
+	refusal    string // how the client refused it; empty if it took it, or lost it, changed it, hung or failed
 	tooBig     bool
 }
 
@@ -33,7 +37,8 @@ func (x *prober) probeLimits() {
 	k := &x.traits
 	taken, refused, found := x.limit(sizeWay{})
 	if slices.Contains(x.caps.Transports, "ws") && !k.noBinary {
-		if t, r, ok := x.limit(sizeWay{binary: true}); ok && (!found || t.size < taken.size) {
+		// A limit on frames holds for text as well.
+		if t, r, ok := x.limit(sizeWay{binary: true}); ok && r.tooBig && (!found || t.size < taken.size) {
 			taken, refused, found = t, r, true
 		}
 	}
@@ -117,6 +122,7 @@ func (x *prober) send(size int, way sizeWay) sizeResult {
 			r.taken = e.Body == shown(string(f.Body))
 		case s.p.Socket.OverWebSocket() && c.subjectEnded() && s.p.Socket.CloseCode() == tooBig:
 			r.refusal, r.tooBig = "closes with status 1009", true
+		case runtimeFault.MatchString(e.Reason):
 		case told:
 			r.refusal = "reports " + conformance.EscapeMax([]byte(e.Reason+e.Headers["message"]), 200)
 		case e.Kind == "none" && over(s.p):

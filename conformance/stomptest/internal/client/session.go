@@ -42,6 +42,7 @@ func (c *clientT) Dial(f fields) (*wire.Conn, *wire.Frame, *order) {
 		p, got = c.awaitConnect(o, conn, v)
 	}
 	c.subjects, c.input = append(c.subjects, p), follow(p)
+	c.input.webSocket = p.Socket.OverWebSocket()
 	p.Write = (&sessionWriter{c: c, p: p, in: c.input}).write
 	return p, got, o
 }

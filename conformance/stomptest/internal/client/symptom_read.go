@@ -87,7 +87,9 @@ func (c *clientT) unread(e event) symptom {
 	case e.Kind != "none":
 		s = losesData(conformance.SymptomChanged, "", cmp.Or(headline, "Misreads "+input))
 	}
-	s.Cause = reading(input)
+	if s.Cause = reading(input); c.input.webSocket {
+		s.Headline = strings.ReplaceAll(s.Headline, "packet", "WebSocket message")
+	}
 	return s.After(c.basics(s.Cause)...)
 }
 

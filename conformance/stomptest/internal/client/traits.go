@@ -55,13 +55,13 @@ func (w *sessionWriter) write(octets []byte) {
 	if size := w.largestFrame(); k.frameLimit > 0 && size > k.frameLimit && !c.oversized {
 		c.Unsupported("the case needs a frame of %d bytes, and the client's limit is %d", size, k.frameLimit)
 	}
-	if !w.p.Socket.OverWebSocket() {
+	if !w.in.webSocket {
 		_, _ = w.p.Socket.Write(octets)
 		return
 	}
 	tooLong := k.messageLimit > 0 && len(octets) > k.messageLimit
 	switch frames := len(w.in.completed); {
-	case k.noSpanning && (w.in.reader.Partial() || tooLong && !c.oversized):
+	case k.noSpanning && (w.in.reader.Partial() || w.in.ledByEOL || tooLong && !c.oversized):
 		c.Unsupported("the client does not read a frame that spans WebSocket messages; see %s", spanningCase)
 	case k.noSharing && (frames > 1 || frames == 1 && w.in.reader.Partial() || w.in.ledByEOL):
 		c.Unsupported("the client reads only one frame from a WebSocket message; see %s", sharingCase)
