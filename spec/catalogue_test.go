@@ -41,9 +41,9 @@ func TestCountsOfTheCatalogue(t *testing.T) {
 		}
 	}
 	want := map[string]int{
-		"all": 847, "withdrawn": 2,
-		"stomp": 281, "stomp MUST": 100, "stomp SHOULD": 20, "stomp MAY": 15, "stomp REFERENCE": 146,
-		"stomp codec": 82, "stomp client": 35, "stomp server": 60, "stomp reference-client": 104,
+		"all": 850, "withdrawn": 2,
+		"stomp": 284, "stomp MUST": 103, "stomp SHOULD": 20, "stomp MAY": 15, "stomp REFERENCE": 146,
+		"stomp codec": 86, "stomp client": 38, "stomp server": 56, "stomp reference-client": 104,
 		"eventbus": 204, "eventbus MUST": 167, "eventbus SHOULD": 26, "eventbus MAY": 2, "eventbus REFERENCE": 9,
 		"eventbus bus": 98, "eventbus sse-server": 23, "eventbus sse-client": 47, "eventbus reducer": 10, "eventbus stream-server": 15,
 		"eventbus stream-proxy": 11, "eventbus seed": 185, "eventbus later": 19,
@@ -68,7 +68,7 @@ func TestVersionCountsOfStomp(t *testing.T) {
 			}
 		}
 	}
-	want := map[string]int{"1.0": 174 + 1 + 14, "1.1": 174 + 1 + 64 + 7, "1.2": 174 + 64 + 21}
+	want := map[string]int{"1.0": 177 + 1 + 14, "1.1": 177 + 1 + 64 + 7, "1.2": 177 + 64 + 21}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("laws per version differ (-want +got):\n%s", diff)
 	}

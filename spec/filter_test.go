@@ -20,15 +20,15 @@ func TestSelect(t *testing.T) {
 		filter spec.Filter
 		want   int
 	}{
-		"zero":               {spec.Filter{}, 845},
-		"protocol":           {spec.Filter{Protocols: []string{"stomp"}}, 279},
-		"two protocols":      {spec.Filter{Protocols: []string{"databus", "STOMP"}}, 443},
+		"zero":               {spec.Filter{}, 848},
+		"protocol":           {spec.Filter{Protocols: []string{"stomp"}}, 282},
+		"two protocols":      {spec.Filter{Protocols: []string{"databus", "STOMP"}}, 446},
 		"group everywhere":   {spec.Filter{Groups: []string{"limit"}}, 20 + 5 + 8 + 5},
 		"group of one":       {spec.Filter{Protocols: []string{"stomp"}, Groups: []string{"LIMIT", "ack"}}, 30},
-		"level":              {spec.Filter{Protocols: []string{"stomp"}, Levels: []spec.Level{"must", spec.Should}}, 120},
-		"role":               {spec.Filter{Roles: []string{"codec"}}, 90},
-		"version":            {spec.Filter{Versions: []string{"1.0"}}, 187},
-		"version or version": {spec.Filter{Versions: []string{"1.1", "1.2"}}, 265},
+		"level":              {spec.Filter{Protocols: []string{"stomp"}, Levels: []spec.Level{"must", spec.Should}}, 123},
+		"role":               {spec.Filter{Roles: []string{"codec"}}, 94},
+		"version":            {spec.Filter{Versions: []string{"1.0"}}, 190},
+		"version or version": {spec.Filter{Versions: []string{"1.1", "1.2"}}, 268},
 		"version of few":     {spec.Filter{Versions: []string{"fenced"}}, 153},
 		"kind":               {spec.Filter{Kinds: []string{"liveness"}}, 27},
 		"since":              {spec.Filter{Sinces: []string{"later"}}, 19},
