@@ -2166,6 +2166,18 @@
   hash: 6fd438b152e2
   law: STOMP-UNSUBSCRIBE-003
   by: case stomp/server/unsubscribe/topic-with-another-subscriber@1.0
+- mutant: websocket-client-fails-at-binary
+  hash: b7b1eb0be931
+  law: STOMP-WS-005
+  by: case stomp/client/websocket/binary-message
+- mutant: websocket-client-ignores-the-subprotocol
+  hash: b3eed3366bb2
+  law: STOMP-WS-007
+  by: case stomp/client/websocket/subprotocol-not-offered
+- mutant: websocket-client-sends-no-close-frame
+  hash: e9a152db8cdd
+  law: STOMP-WS-006
+  by: case stomp/client/websocket/close-is-answered
 - mutant: websocket-ignores-pings
   hash: eb562518db26
   law: STOMP-WS-003
