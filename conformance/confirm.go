@@ -15,7 +15,7 @@ import (
 const confirmAtOnce = 4
 
 // inParallel judges instances side by side. Suspects are judged again once the last instance has begun, since the load only falls
-// from then on. Those whose verdict moves, and all of them once the target has died in this run, are then settled one by one with
+// from then on; those of a testee at once. Those whose verdict moves, and all of them once the target has died in this run, are then settled one by one with
 // nothing beside. It returns those of later that have not passed meanwhile; see [Case.Idles].
 func (r *run) inParallel(ctx context.Context, instances, later []Instance) []Instance {
 	var (
@@ -41,6 +41,27 @@ func (r *run) inParallel(ctx context.Context, instances, later []Instance) []Ins
 		defer mu.Unlock()
 		moved = append(moved, s)
 	}
+	tryIdle := func(long bool) {
+		for _, in := range later {
+			if !in.Case.Idles || in.Case.Long != long || r.oneByOne() {
+				continue
+			}
+			wg.Go(func() {
+				defer running.take()()
+				if r.health.HasDied() {
+					return
+				}
+				res, fault := r.attempt(ctx, in, r.timing, 1)
+				if fault == nil && res.Verdict == Pass {
+					r.record(res)
+					mu.Lock()
+					defer mu.Unlock()
+					passed = append(passed, in)
+				}
+			})
+		}
+	}
+	tryIdle(true)
 	for _, in := range instances {
 		release := running.take()
 		wg.Go(func() {
@@ -54,24 +75,7 @@ func (r *run) inParallel(ctx context.Context, instances, later []Instance) []Ins
 		})
 	}
 	close(begun)
-	for _, in := range later {
-		if !in.Case.Idles || r.oneByOne() {
-			continue
-		}
-		wg.Go(func() {
-			defer running.take()()
-			if r.health.HasDied() {
-				return
-			}
-			res, fault := r.attempt(ctx, in, r.timing, 1)
-			if fault == nil && res.Verdict == Pass {
-				r.record(res)
-				mu.Lock()
-				defer mu.Unlock()
-				passed = append(passed, in)
-			}
-		})
-	}
+	tryIdle(false)
 	wg.Wait()
 	for _, s := range moved {
 		r.record(r.explained(ctx, r.settle(ctx, s.in, s.first)))

@@ -37,9 +37,14 @@ func (c *clientT) chunk(frame func(s *subscription) string) *chunking {
 		c.Blocked("stomp/client/decode", "the frame in one piece is not delivered: %s", e)
 	}
 	k.whole, k.wrong = likeness(e), c.shownBody(body, e)
-	asked := time.Now()
-	k.breathe("before")
-	k.slow = time.Since(asked) > longOrder
+	// One slow order may be the machine's doing, and without orders a client may read two packets as one.
+	quick := false
+	for n := 0; n < 5 && !quick; n++ {
+		asked := time.Now()
+		k.breathe("before")
+		quick = time.Since(asked) <= longOrder
+	}
+	k.slow = !quick
 	return k
 }
 

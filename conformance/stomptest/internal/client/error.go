@@ -244,7 +244,12 @@ func clientErrorOverCases() []conformance.Case {
 				s := c.listening()
 				p := s.p
 				p.Send(wire.NewFrame("ERROR", "message", "over"))
-				e := c.Await("error")
+				var e event
+				if c.Has(ErrorEvents) || c.Has(ClosedEvents) {
+					e = c.Await("error")
+				} else {
+					e = c.Next(c.Timing().Quiet) // for it to read the ERROR, which it has no way to show
+				}
 				if p.Ends(c.Timing().Quiet) {
 					c.Note("after an ERROR", "the client closes the connection; it shows %s", e.Kind)
 					return

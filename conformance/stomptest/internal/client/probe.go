@@ -89,7 +89,7 @@ func (x *prober) hello(c *clientT) {
 // connects says hello and opens a session, in the highest version that works. It ends the run if the testee's connect fails in all of
 // them, and returns false if the library only does not offer them.
 func (x *prober) connects() bool {
-	x.traits.startup = steerPatience - x.t.Timing().Reply
+	x.traits.startup = longestStartup
 	var failed *conformance.CaseResult
 	for i := 0; i == 0 || i < len(x.caps.Versions); i++ {
 		var opened bool
@@ -101,7 +101,7 @@ func (x *prober) connects() bool {
 			c.steer()
 			c.traits.version, began = x.caps.Versions[len(x.caps.Versions)-1-i], time.Now()
 			p := c.Connect()
-			opened, x.traits.version, x.traits.startup = true, c.traits.version, startupFactor*time.Since(began)
+			opened, x.traits.version, x.traits.startup = true, c.traits.version, min(startupFactor*time.Since(began), longestStartup)
 			x.caps.Transports = []string{"tcp"}
 			if p.Socket.OverWebSocket() {
 				x.caps.Transports = []string{"ws"}
@@ -134,8 +134,11 @@ func (x *prober) connects() bool {
 	return false
 }
 
-// startupFactor allows for a machine that is busier than during the probe.
-const startupFactor = 8
+// How much longer a process's first connect may take, in which a library loads its code.
+const (
+	startupFactor  = 8 // times that of the probe, since the machine will be busier
+	longestStartup = 8 * time.Second
+)
 
 // probeMessages finds out how the client maps WebSocket messages to frames. A failure counts only if it happens twice.
 func (x *prober) probeMessages() {

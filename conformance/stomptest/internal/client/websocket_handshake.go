@@ -41,7 +41,7 @@ func clientHandshakeCases() []conformance.Case {
 			_ = c.readingText().p.Socket.WriteClose(1001)
 			c.Step()
 			if e := c.Await("closed"); e.Kind != "closed" {
-				c.Chose(closing, "no text says when a library reports the end of a WebSocket", "not before the TCP connection ends")
+				c.Chose(closing, "no text says when a library reports the end of a WebSocket", "not within the reply deadline")
 				c.Note("shown", "%s", e)
 			}
 		}, ClosedEvents),
