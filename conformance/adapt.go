@@ -4,6 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
+	"time"
 
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/internal/shell"
@@ -113,9 +115,42 @@ func (t *T) TryAsk(op string, request, reply any) error {
 	case t.ctx.Err() != nil:
 		t.Stop()
 	}
-	t.Inconclusive("%v", err)
+	t.Inconclusive("%v", t.adapted.explain(err))
 	return nil
 }
+
+// exitPatience is how long a process that has closed its output is given to exit.
+const exitPatience = time.Second
+
+// explain replaces the fault of an adapter whose process has exited, which says only that a pipe was closed, by the command, its
+// exit status and what it printed.
+func (a *adapted) explain(err error) error {
+	fault, ok := errors.AsType[*adapter.FaultError](err)
+	if !ok || a.proc == nil || fault.Kind != adapter.Ended && fault.Kind != adapter.Deaf {
+		return err
+	}
+	select {
+	case <-a.proc.Done():
+	case <-time.After(exitPatience):
+		return err
+	}
+	exit := a.proc.Exit()
+	what := fmt.Sprintf("ended before it answered %q (%s)", fault.Op, exit.Status)
+	// These are the shell's statuses for a program that it could not start.
+	switch exit.Status {
+	case "exit status 126":
+		what = "cannot be executed"
+	case "exit status 127":
+		what = "names a program that was not found"
+	}
+	if out := strings.TrimSpace(a.proc.Tail(lastWords)); out != "" {
+		what += ": " + strings.Join(strings.Fields(out), " ")
+	}
+	return fmt.Errorf("the adapter's command `%s` %s", exit.Name, what)
+}
+
+// lastWords is how many bytes of a process's output fit into a reason.
+const lastWords = 400
 
 // MustAsk is like [T.Ask], for an operation that is a prerequisite: if the target raises an error, the case ends as blocked.
 func (t *T) MustAsk(op string, request, reply any) {

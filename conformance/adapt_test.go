@@ -17,11 +17,9 @@ func asksAdapter() *conformance.Suite {
 		Probe: func(context.Context, *conformance.T) conformance.Capabilities { return conformance.Capabilities{} },
 		Cases: []conformance.Case{{
 			ID: "eventbus/bus/ask", Title: "answer", Laws: []string{"EVENTBUS-ID-001"}, Needs: conformance.Needs{Transports: []string{"exec"}},
-			Run: func(ctx context.Context, t *conformance.T) {
+			Run: func(_ context.Context, t *conformance.T) {
 				var reply struct{ Word string }
-				if err := t.Adapter().Call(ctx, "ask", nil, &reply); err != nil {
-					t.Inconclusive("%v", err)
-				}
+				t.MustAsk("ask", nil, &reply)
 				if reply.Word != "yes" {
 					t.Broken(conformance.Break{Law: "EVENTBUS-ID-001", Reason: "the word is yes", Expected: "yes", Seen: reply.Word})
 				}
@@ -52,8 +50,8 @@ func TestAdapterIsAsked(t *testing.T) {
 		"one in this process":   {adapter: says("no"), want: conformance.Fail, reason: "the word is yes"},
 		"a command":             {target: `exec:sh -c 'read line; echo "{\"n\":1,\"ok\":{\"word\":\"yes\"}}"; cat >/dev/null'`, want: conformance.Pass},
 		"a line too many":       {target: `exec:sh -c 'read line; echo "{\"n\":1,\"ok\":{\"word\":\"yes\"}}"; cat >/dev/null; echo "{}"'`, want: conformance.Inconclusive, reason: "at fault"},
-		"a command that is not": {target: "exec:/nonexistent/adapter", want: conformance.Inconclusive, reason: "adapter"},
-		"one that dies":         {target: "exec:sh -c 'echo last words >&2; exit 3'", want: conformance.Inconclusive, reason: "adapter"},
+		"a command that is not": {target: "exec:/nonexistent/adapter", want: conformance.Inconclusive, reason: "`/nonexistent/adapter` names a program that was not found"},
+		"one that dies":         {target: "exec:sh -c 'echo last words >&2; exit 3'", want: conformance.Inconclusive, reason: "(exit status 3): last words"},
 		"one that talks idly":   {target: "exec:echo hello", want: conformance.Inconclusive, reason: "adapter"},
 	} {
 		t.Run(name, func(t *testing.T) {
