@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/assay/assay/conformance/adapter"
@@ -14,16 +15,20 @@ import (
 // adapterName is what a transcript calls the conversation with an adapter.
 const adapterName = "adapter"
 
-// An adapted is the target's adapter while one case runs.
+// An adapted is a running adapter.
 type adapted struct {
-	conn *adapter.Conn
-	proc *shell.Process // nil: it runs in this process
+	conn   *adapter.Conn
+	proc   *shell.Process             // nil: it runs in this process
+	record atomic.Pointer[Transcript] // of the case that has it; nil between cases
 }
 
 // Adapter returns the connection to the target's adapter (spec/adapter.md). The adapter is either a process started from the target's
-// command, or runs in-process (the reference or Config.Adapter). It is started once per case and stopped when the case ends. If it cannot
-// be started, the case ends as inconclusive.
+// command, or runs in-process (the reference or Config.Adapter). It is started once per case and stopped when the case ends, unless the
+// case calls [T.ReuseAdapter]. If it cannot be started, the case ends as inconclusive.
 func (t *T) Adapter() *adapter.Conn {
+	if t.adapted == nil {
+		t.adapted = t.usedAdapter()
+	}
 	if t.adapted == nil {
 		a, err := t.startAdapter()
 		if err != nil {
@@ -37,10 +42,14 @@ func (t *T) Adapter() *adapter.Conn {
 var errNoAdapter = errors.New("the target is neither a command nor in this process")
 
 func (t *T) startAdapter() (*adapted, error) {
+	a := &adapted{}
+	a.record.Store(t.record)
 	cfg := adapter.Config{
 		Timeout: startPatience,
 		Record: func(dir byte, line []byte) {
-			t.record.octets(adapterName, string(dir), line)
+			if record := a.record.Load(); record != nil {
+				record.octets(adapterName, string(dir), line)
+			}
 		},
 	}
 	local := t.env.cfg.Adapter
@@ -51,13 +60,15 @@ func (t *T) startAdapter() (*adapted, error) {
 	case local != nil:
 		// In this process the race detector and a busy machine slow both sides down.
 		cfg.Timeout = t.Deadline()
-		return &adapted{conn: adapter.Local(local, cfg)}, nil
+		a.conn = adapter.Local(local, cfg)
+		return a, nil
 	case t.env.cfg.Target.Scheme == "exec":
 		proc, requests, replies, err := shell.StartPiped(t.env.cfg.Target.Command)
 		if err != nil {
 			return nil, err
 		}
-		return &adapted{adapter.New(replies, requests, cfg), proc}, nil
+		a.conn, a.proc = adapter.New(replies, requests, cfg), proc
+		return a, nil
 	}
 	return nil, errNoAdapter
 }

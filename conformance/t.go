@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/internal/campaign"
 	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/transport"
@@ -51,6 +52,9 @@ type T struct {
 	cleanups []func() // the case's goroutine's
 	adapted  *adapted
 
+	resetAdapter  func(context.Context, *adapter.Conn) bool
+	reusedAdapter bool
+
 	listeners  []*Listener
 	onFailure  Symptom
 	explain    func(*T, Finding) Explanation
@@ -71,6 +75,8 @@ type environment struct {
 	masker    *mask.Masker
 	testees   *testeePool // nil unless the target is a testee's command
 	atEnd     []func()    // added by the probe
+
+	idleAdapters idleAdapters
 }
 
 func newT(ctx context.Context, env *environment, inst Instance, timing Timing, attempt int) *T {
