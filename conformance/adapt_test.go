@@ -2,6 +2,7 @@ package conformance_test
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"strings"
 	"testing"
@@ -77,5 +78,51 @@ func TestAdapterIsAsked(t *testing.T) {
 				t.Errorf("what the adapter printed at its end is not noted: %v", got.Notes)
 			}
 		})
+	}
+}
+
+// counter is an adapter that answers each request with its number.
+const counter = `exec:sh -c 'n=0; while read line; do n=$((n+1)); echo "{\"n\":$n,\"ok\":{\"count\":$n}}"; done'`
+
+func TestAdapterIsReused(t *testing.T) {
+	target, err := conformance.ParseTarget(counter)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, c := range map[string]struct {
+		fit, failsIfUsed bool
+		want             string // the requests that each case's process has had
+	}{
+		"fit for another case":     {fit: true, want: "123"},
+		"not fit":                  {want: "111"},
+		"spoilt by an earlier one": {fit: true, failsIfUsed: true, want: "111"},
+	} {
+		suite := asksAdapter()
+		one := suite.Cases[0]
+		one.Run = func(_ context.Context, t *conformance.T) {
+			t.ReuseAdapter(func(context.Context, *adapter.Conn) bool { return c.fit })
+			var reply struct{ Count int }
+			t.MustAsk("ask", nil, &reply)
+			t.Note("count", "%d", reply.Count)
+			t.Check(reply.Count == 1 || !c.failsIfUsed, one.Laws[0], "the process is new", "1", "more")
+		}
+		suite.Cases = nil
+		for i := range 3 {
+			one.ID = fmt.Sprint("eventbus/bus/ask-", i)
+			suite.Cases = append(suite.Cases, one)
+		}
+		res, err := conformance.Run(t.Context(), suite, conformance.Config{Target: target, Parallel: 1})
+		if err != nil {
+			t.Fatal(err)
+		}
+		counts := ""
+		for _, got := range res.Cases {
+			if counts += got.Notes[0].Value; got.Verdict != conformance.Pass || len(got.Transcript) != 2 {
+				t.Errorf("%s: %s is %s (%s) after %v", name, got.ID, got.Verdict, got.Reason, got.Transcript)
+			}
+		}
+		if counts != c.want {
+			t.Errorf("%s: counts %s, want %s", name, counts, c.want)
+		}
 	}
 }

@@ -54,7 +54,7 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 	reused := t.testee != nil && t.testee.reused
 	t.releaseTestee(keeps)
 	if t.adapted != nil {
-		if err := t.adapted.end(); err != nil {
+		if err := t.releaseAdapter(); err != nil {
 			// A line too many throws doubt on every reply before it.
 			t.worse(Inconclusive, "the adapter is at fault: %v", err)
 			t.Note("adapter", "%v", err)
@@ -65,6 +65,7 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 	}
 	fault = cmp.Or(fault, t.trialFault.Load())
 	res := t.result(fault)
+	res.reusedAdapter = t.reusedAdapter
 	res.drew, res.played, res.Timeline, res.explain, res.instance = t.drew, t.played, t.timeline, t.explain, t.inst
 	res.reused = reused
 	return res, fault

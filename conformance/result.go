@@ -76,6 +76,8 @@ type CaseResult struct {
 
 	explain  func(*T, Finding) Explanation
 	instance Instance // to explain it as
+
+	reusedAdapter bool // an earlier case had the adapter's process
 }
 
 // A Finding is one expectation that did not hold, or one choice that was observed.

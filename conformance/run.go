@@ -81,6 +81,7 @@ func prepare(suite *Suite, cfg Config) (*run, error) {
 // connect makes the target reachable. It starts the reference if that is the target, and stop ends it.
 func (r *run) connect(ctx context.Context) (stop func(), err error) {
 	stop = func() {
+		r.idleAdapters.close()
 		for _, f := range slices.Backward(r.atEnd) {
 			f()
 		}
