@@ -45,7 +45,7 @@ func TestCatalogues(t *testing.T) {
 		}},
 		"client": {client.Suite(), suitetest.Catalogue{
 			Paths: []string{"eventbus/client"}, Least: 180, Roles: []string{"sse-client"}, Whole: true,
-			Options: append([]string{client.OptionRetried}, client.Options...),
+			Options: client.Options,
 			Groups:  []string{"parse", "field", "id", "retry", "reconnect", "status", "limit", "deviant"},
 		}},
 	} {

@@ -2,6 +2,7 @@ package eventbustest
 
 import (
 	"github.com/assay/assay/conformance/eventbustest/internal/bridge"
+	"github.com/assay/assay/conformance/eventbustest/internal/client"
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 )
 
@@ -48,6 +49,9 @@ type ArgumentError = bridge.ArgumentError
 
 // A Section is the event bus part of a profile.
 type Section = wire.Section
+
+// A ClientSection is the part of a profile that concerns SSE clients.
+type ClientSection = client.Section
 
 // HTTP describes where a target serves its event streams and how to make it publish events. With the zero value only the address is
 // known: the stream is read and resumed, and nothing is published.

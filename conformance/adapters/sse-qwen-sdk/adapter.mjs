@@ -38,7 +38,7 @@ await serveClient({
   software: `@qwen-code/sdk ${about.version} (npm, Node.js ${process.version})`,
   options: {
     text: 'shows envelopes of the daemon only', state: 'tells of errors, not of its state', headers: 'takes none',
-    reconnect: 'its user asks for each further stream', 'max-queued': 'its user looks the capabilities up',
+    'max-queued': 'its user looks the capabilities up',
   },
   open(order) {
     over = new AbortController();

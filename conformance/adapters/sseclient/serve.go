@@ -22,6 +22,9 @@ const (
 	Headers       = "headers"              // it can be given headers of the request
 	StateReported = "state"                // it tells whether it is connecting, open or closed
 	Reconnects    = "reconnect"            // it reconnects by itself
+	HTTP          = "http"                 // it makes the request, and deals with statuses, redirects and the media type
+	EventType     = "event-type"           // it hands out the type of each event
+	EventID       = "event-id"             // it hands out an id with each event
 	StopsAt       = "stop-at"              // its user can leave a stream within an event and read on
 	AsksMaxQueued = "max-queued"           // it looks up whether a daemon knows maxQueued before it asks for it
 )

@@ -45,6 +45,16 @@ func (s *source) drop() {
 	s.request.end()
 }
 
+// runOut ends the stream of a client that does not come back, and collects the expected number of events and any that follow.
+func (s *source) runOut(expected int) {
+	s.request.end()
+	if s.until(func() bool { return len(s.events) >= expected }) && s.state != sseclient.Closed {
+		start := time.Now()
+		s.collect(1, s.c.Timing().Reply)
+		s.c.Watched(time.Since(start))
+	}
+}
+
 // came waits for the next request after an end and returns whether it came. It is not answered yet.
 func (s *source) came() bool {
 	r := s.c.next(s.path, s.c.patience())
@@ -92,6 +102,14 @@ func (s *source) watch() bool {
 	start := time.Now()
 	for range 3 {
 		s.collect(maxUnseen, s.c.Timing().Quiet)
+		if s.c.lacks(again) {
+			// Only events can still come, and the wait for them ends with the client.
+			s.collect(1, s.c.Timing().Reply)
+			if s.state == sseclient.Closed || s.failure != "" || len(s.events) > 0 {
+				break
+			}
+			continue
+		}
 		if r := s.c.next(s.path, time.Millisecond); r != nil {
 			s.take(r)
 			return true

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/adapters/sseclient"
 )
 
 const brokenConnection = "broken connection"
@@ -18,30 +19,30 @@ func clientBrokenCases() []conformance.Case {
 			s := c.brief(broken)
 			s.request.reset()
 			s.asksAgain(broken, "a connection that was reset is one that ended")
-		}),
+		}, sseclient.Reconnects),
 		clientCase("reconnect/after-a-cut-chunk", "after a cut inside a chunk the client asks again", []string{broken}, func(c *client) {
 			c.onEnd = cutOff
 			s := c.brief(broken)
 			s.request.octets("40\r\ndata: never")
 			s.request.conn.Close()
 			s.asksAgain(broken, "a body that breaks off inside a chunk is one that ended")
-		}),
+		}, sseclient.Reconnects),
 		clientCase("reconnect/after-a-missing-end", "after a body without its last chunk the client asks again", []string{broken}, func(c *client) {
 			c.onEnd = cutOff
 			s := c.brief(broken)
 			s.request.conn.Close()
 			s.asksAgain(broken, "a body that ends without its last chunk is one that ended")
-		}),
+		}, sseclient.Reconnects),
 		clientCase("reconnect/after-a-short-body", "after a body shorter than announced the client asks again", []string{broken}, func(c *client) {
 			c.onEvents.when = "when the body is not chunked"
 			c.onEnd = cutOff
 			s := c.open()
-			s.first().octets("HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n" + crossOrigin + "Connection: close\r\nContent-Length: 1000\r\n\r\n")
-			s.request.octets(soon + "data: 1\n\n")
+			s.first().octets("HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n" + crossOrigin + "Content-Length: 100000\r\n\r\n")
+			s.request.octets(s.request.encoded(soon + "data: 1\n\n"))
 			s.delivered(byData, broken, "an event is delivered before the body breaks off", data("1"))
 			s.request.conn.Close()
 			s.asksAgain(broken, "a body that is shorter than announced is one that ended")
-		}),
+		}, sseclient.Reconnects),
 		clientCase("reconnect/id-after-a-reset", "after a reset the last event id is reported", []string{clientLaw("027")}, func(c *client) {
 			c.onID.when = "after the connection is reset"
 			s := c.start()
@@ -52,7 +53,7 @@ func clientBrokenCases() []conformance.Case {
 				c.Blocked("eventbus/client/reconnect/after-a-reset", "no further request came after a reset")
 			}
 			s.lastEventID(s.request, clientLaw("027"), "a last event id that is not empty is reported after a reset as well", "4")
-		}),
+		}, sseclient.Reconnects),
 		clientCase("reconnect/unanswered", "a reconnect without an answer is tried again", []string{unanswered}, func(c *client) {
 			c.onEnd = circumstance{when: "after a reconnection attempt that got no response", cause: "failed attempt"}
 			c.onID.when = "after a failed reconnection attempt"
@@ -61,6 +62,7 @@ func clientBrokenCases() []conformance.Case {
 			s.over()
 			s.again().reset()
 			s.asksAgain(unanswered, "an attempt that was reset is tried again").conn.Close()
+			c.onEnd.when = "after two reconnection attempts that got no response"
 			r := s.asksAgain(unanswered, "an attempt that got no answer is tried again")
 			s.lastEventID(r, unanswered, "the last event id stays over attempts without an answer", "4")
 			s.starts(r)
@@ -85,7 +87,7 @@ func clientBrokenCases() []conformance.Case {
 			}
 			s.collect(0, 0)
 			c.Chose(unanswered, "a client may give up where it knows that trying is futile", "the first attempt is not tried again; the client is "+s.condition())
-		}),
+		}, sseclient.Reconnects),
 	}
 }
 

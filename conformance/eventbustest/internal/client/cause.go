@@ -21,7 +21,8 @@ type search struct {
 	law    string // of the check that failed
 	short  bool   // events stayed away
 
-	idsOnly bool // every stream yields wrong events, so that only Last-Event-ID tells features apart
+	unproven bool // a feature that the client misreads is the cause, whether or not it reads the rest
+	idsOnly  bool // every stream yields wrong events, so that only Last-Event-ID tells features apart
 }
 
 // A cause is a feature and how the client misread a stream with it.
@@ -35,6 +36,9 @@ type cause struct {
 func (f feature) covers(law string) bool {
 	return slices.ContainsFunc(strings.Fields(f.laws), func(number string) bool { return clientLaw(number) == law })
 }
+
+// law returns the feature's own law.
+func (f feature) law() string { return clientLaw(f.laws[:3]) }
 
 func (f feature) parted() bool { return strings.Contains(f.shortest, "|") }
 
@@ -76,11 +80,7 @@ func (q search) misreads(f feature, reads []string) (found *cause, told bool) {
 		return nil, false
 	}
 	by, model := byData, eventbusmodel.ParseStream([]byte(body))
-	var want []sseclient.Event
-	for _, e := range model.Events {
-		want = append(want, sseclient.Event{Type: e.Type, Data: e.Data, ID: e.LastEventID})
-	}
-	got := o.events
+	want, got := eventsOf(body), o.events
 	switch {
 	case q.field == "event":
 		by = byType
@@ -104,6 +104,14 @@ func (q search) misreads(f feature, reads []string) (found *cause, told bool) {
 	return &cause{f, b, o}, true
 }
 
+// eventsOf returns the events of a body, as the model reads it.
+func eventsOf(body string) (events []sseclient.Event) {
+	for _, e := range eventbusmodel.ParseStream([]byte(body)).Events {
+		events = append(events, sseclient.Event{Type: e.Type, Data: e.Data, ID: e.LastEventID})
+	}
+	return events
+}
+
 // reads reports whether the client is seen to read a stream as it should.
 func (q search) reads(reads []string) bool {
 	found, told := q.misreads(feature{field: q.field}, reads)
@@ -112,7 +120,7 @@ func (q search) reads(reads []string) bool {
 
 // find returns the cause of a failure, with its symptom; nil if the stream does not explain it.
 func (q search) find(reads []string) *cause {
-	if q.c.Capabilities().Absent[sseclient.Text] != "" {
+	if q.c.lacks(carries) {
 		return nil
 	}
 	if found := q.plainly(); found != nil {
@@ -140,7 +148,9 @@ func (q search) find(reads []string) *cause {
 			break
 		}
 	}
-	return nil
+	// What the shortest stream shows is certain, which the case's own law is not.
+	q.unproven = true
+	return q.among(reads)
 }
 
 // plainly returns how the client misreads a stream without any feature; nil if it does not.
@@ -180,7 +190,7 @@ func (q search) among(reads []string) *cause {
 		if found == nil || !f.silent && q.spoiled(i, found) {
 			continue
 		}
-		if rest == nil || q.field == "retry" || f.covers(q.law) || q.reads(rest) {
+		if rest == nil || q.unproven || q.field == "retry" || f.covers(q.law) || q.reads(rest) {
 			return found.named(shortest)
 		}
 		reads = rest
@@ -226,14 +236,14 @@ func (found *cause) named(reads []string) *cause {
 	}
 	s.InvalidInput = found.invalid
 	lines := linesOf(strings.Join(reads, ""))
-	if i := slices.IndexFunc(lines, found.has); i >= 0 && s.Evidence == "" {
+	if i := slices.IndexFunc(lines, found.has); i >= 0 && s.Evidence == "" && !strings.HasPrefix("data: "+barrier, lines[i].text) {
 		s.Evidence = evidence(lines[i].text)
 	}
 	return found
 }
 
 // report records a failure with its cause, if the search finds one, and else as it stands. A law that the failure does not need
-// is not accused.
+// is not accused. The laws of the daemon's envelope say the same again for its frames, and stay.
 func (q search) report(b conformance.Break, reads []string) {
 	q.law = b.Law
 	c, found := q.c, q.find(reads)
@@ -246,33 +256,40 @@ func (q search) report(b conformance.Break, reads []string) {
 		c.Adopt(found.trial)
 		b.Expected, b.Seen = found.Expected, found.Seen
 	}
-	if found.outcome != nil && (b.Timed || !found.Timed) && !found.covers(b.Law) && replaceable(b.Law) {
-		c.Untested(b.Law)
-		b.Law, b.Reason = clientLaw(found.laws[:3]), "a shorter stream than this case's is read as the standard says"
-		if found.Symptom.Subject == lastEventIDHeader && found.covers(clientLaw("027")) {
-			b.Law = clientLaw("027")
+	if found.outcome != nil && (b.Timed || !found.Timed) && strings.HasPrefix(b.Law, clientLaw("")) {
+		law := found.law()
+		if found.Symptom.Subject == lastEventIDHeader && law == clientLaw("017") {
+			law = clientLaw("027")
 		}
+		if !found.covers(b.Law) && replaceable(b.Law) {
+			c.Untested(b.Law)
+			b.Law, b.Reason = law, "a shorter stream than this case's is read as the standard says"
+		}
+		// Any other finding keeps its verdict and its fingerprint, and is only reported under the law of its cause.
+		c.causes[b.Symptom.Headline] = law
 	}
+	c.Explain(func(_ *conformance.T, f conformance.Finding) conformance.Explanation {
+		return conformance.Explanation{Symptom: f.Symptom, Law: c.causes[f.Headline]}
+	})
 	c.Broken(b)
 }
 
 var catalogue = sync.OnceValues(spec.Load)
 
-// replaceable reports whether a finding under a law may move to that of a feature. The laws of the daemon's envelope say the
-// same again for its frames, and a lax finding must not become a failure in one attempt and not in the next.
+// replaceable reports whether a finding under a law may take its verdict from that of a feature. A lax finding must not become a failure in one attempt and not in the next.
 func replaceable(id string) bool {
 	laws, err := catalogue()
 	if err != nil {
 		return false
 	}
 	law, _ := laws.Law(id)
-	return law.Level == spec.Must && strings.HasPrefix(id, clientLaw(""))
+	return law.Level == spec.Must
 }
 
 // featureLaws are the laws that a search may find broken in any case.
 func featureLaws() (laws []string) {
 	for _, f := range append([]feature{plain, {laws: "027"}}, features...) {
-		laws = append(laws, clientLaw(f.laws[:3]))
+		laws = append(laws, f.law())
 	}
 	slices.Sort(laws)
 	return slices.Compact(laws)

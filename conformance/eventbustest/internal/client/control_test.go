@@ -22,7 +22,7 @@ func TestNoUnearnedVerdict(t *testing.T) {
 	}{
 		{"never reconnects", "status/204", again, conformance.Blocked},
 		{"never reconnects", "reconnect/shut-while-waiting", again, conformance.Blocked},
-		{"retry is nothing", "retry/shorter", OptionRetried, conformance.Blocked},
+		{"retry is nothing", "retry/shorter", retried, conformance.Blocked},
 		{"reports no id", "id/empty-on-reconnect", "", conformance.Blocked},
 		{"reports no id", "id/empty-without-data", "", conformance.Blocked},
 		{"keeps its timer when shut", "reconnect/shut-while-waiting", "", conformance.Fail},

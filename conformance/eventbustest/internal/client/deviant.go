@@ -1,9 +1,11 @@
 package client
 
 import (
+	"fmt"
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/adapters/sseclient"
 )
 
 func clientDeviantCases() []conformance.Case {
@@ -32,41 +34,43 @@ func clientDeviantCases() []conformance.Case {
 		}),
 		clientCase("deviant/controls", "control characters in a value", []string{colon}, func(c *client) {
 			c.reads(colon, "only CR and LF end a line", "data: a\x01b\x1bc\x7fd\x08\n\ndata: 2\n\n", "a\x01b\x1bc\x7fd\x08", "2")
-		}),
+		}, sseclient.Text),
 		clientCase("deviant/type-error", "an event of type error is an event", []string{kind}, func(c *client) {
 			c.compares(byType, kind, "a type means nothing to the client", "event: error\ndata: 1\n\nevent: open\ndata: 2\n\nevent: close\ndata: 3\n\n",
 				typed("error", "1"), typed("open", "2"), typed("close", "3"))
-		}),
+		}, sseclient.EventType),
 		clientCase("deviant/many-types-and-ids", "a block of a thousand types and ids", []string{kind}, func(c *client) {
 			c.compares(byType, kind, "the last type of a block counts", strings.Repeat("event: first\nid: 1\n", 1000)+"event: last\ndata: 1\n\n", typed("last", "1"))
-		}),
+		}, sseclient.EventType),
 		clientCase("deviant/bad-chunk", "a chunk whose size is no number", []string{broken}, func(c *client) {
 			c.onEnd = circumstance{when: "after a malformed chunk", cause: brokenConnection, invalid: true}
 			s := c.brief(broken)
 			s.request.octets("zz\r\ndata: no\n\n\r\n")
 			s.asksAgain(broken, "a body that is no chunked body is one that ended")
-		}),
+		}, sseclient.Reconnects),
 		clientCase("deviant/body-behind-its-end", "octets behind the announced length", []string{parts}, func(c *client) {
 			c.onEvents = circumstance{when: "when the body goes on past its Content-Length", cause: "past Content-Length", invalid: true}
 			s := c.open()
-			body := soon + "data: 1\n\n"
-			s.first().octets("HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n" + crossOrigin + "Connection: close\r\nContent-Length: 19\r\n\r\n" + body + "data: no\n\n")
+			r := s.first()
+			body := r.encoded(soon + "data: 1\n\n")
+			r.octets(fmt.Sprintf("HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n%sConnection: close\r\nContent-Length: %d\r\n\r\n%s%s",
+				crossOrigin, len(body), body, r.encoded("data: no\n\n")))
 			s.until(func() bool { return s.total > 0 })
 			s.pause()
 			s.delivered(byData, parts, "the body is as long as its head says", data("1"))
 			s.request.conn.Close()
-			if s.came() {
+			if c.comesBack() && s.came() {
 				s.starts(s.request)
 				s.gave(byData, parts, "what stands behind the body is no part of it")
 			}
-		}),
+		}, sseclient.HTTP),
 		clientCase("deviant/event-in-an-error-page", "an answer of 500 that looks like a stream", []string{clientLaw("030")}, func(c *client) {
 			s := c.open()
 			s.first().streamAs("500 Internal Server Error", "text/event-stream")
 			s.request.send(soon + "id: 9\ndata: no\n\n")
 			s.request.end()
 			s.refused(clientLaw("030"), "a status other than 200 fails the source for good")
-		}),
+		}, sseclient.HTTP),
 		clientCase("deviant/split-header-injection", "an id that looks like a header", []string{id}, func(c *client) {
 			c.reports(id, "an id is text", "id: 1; Last-Event-ID: 2\ndata: 1\n\n", "1; Last-Event-ID: 2")
 		}, again),
@@ -74,6 +78,6 @@ func clientDeviantCases() []conformance.Case {
 			s := c.start()
 			s.request.send(soon + "data: 1\n\n" + strings.Repeat("data: x\n", 1000))
 			s.afterEnd(clientLaw("016"), "a block without a blank line is discarded, however long", texts("1"))
-		}, again),
+		}),
 	}
 }

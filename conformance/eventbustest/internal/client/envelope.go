@@ -31,7 +31,7 @@ func daemonJSON(id int, kind, payload string) string {
 // envelopeCase makes a case of a client that reads the daemon's envelope.
 func envelopeCase(name, title string, laws []string, run func(*client), needs ...string) conformance.Case {
 	c := clientCase(name, title, laws, run)
-	c.Needs.Options = append([]string{sseclient.Envelope}, needs...)
+	c.Needs = needing(sseclient.Envelope, needs)
 	return c
 }
 
@@ -59,6 +59,7 @@ func (s *source) took(law, reason string, want ...sseclient.Event) {
 }
 
 var byEnvelope = look{
+	"",
 	func(e sseclient.Event) eventdiff.Event { return eventdiff.Event(e) },
 	func(e sseclient.Event) string { return e.Type + "#" + e.ID + " " + display(e.Data) },
 }

@@ -13,20 +13,24 @@ import (
 
 // A look chooses what of events a case is about. What a client gets wrong elsewhere is not held against it there.
 type look struct {
-	sees func(sseclient.Event) eventdiff.Event
-	text func(sseclient.Event) string
+	needs string // the option without which only the data can be seen
+	sees  func(sseclient.Event) eventdiff.Event
+	text  func(sseclient.Event) string
 }
 
 var (
 	byData = look{
+		"",
 		func(e sseclient.Event) eventdiff.Event { return eventdiff.Event{Data: e.Data} },
 		func(e sseclient.Event) string { return display(e.Data) },
 	}
 	byType = look{
+		sseclient.EventType,
 		func(e sseclient.Event) eventdiff.Event { return eventdiff.Event{Type: e.Type, Data: e.Data} },
 		func(e sseclient.Event) string { return display(e.Type) + "=" + display(e.Data) },
 	}
 	byID = look{
+		sseclient.EventID,
 		func(e sseclient.Event) eventdiff.Event { return eventdiff.Event{Data: e.Data, ID: e.ID} },
 		func(e sseclient.Event) string { return display(e.Data) + " id " + display(e.ID) },
 	}
@@ -98,6 +102,9 @@ func (s *source) gave(by look, law, reason string, want ...sseclient.Event) {
 }
 
 func (s *source) differs(by look, law, reason string, got []sseclient.Event, complete bool, want []sseclient.Event) {
+	if s.c.lacks(by.needs) {
+		by = byData
+	}
 	same := slices.EqualFunc(got, want, func(a, b sseclient.Event) bool { return by.text(a) == by.text(b) })
 	if same && complete {
 		return

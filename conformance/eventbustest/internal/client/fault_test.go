@@ -231,7 +231,7 @@ func faultySuite(faults ...string) *conformance.Suite {
 		profile.Deadlines = conformance.ProfileDeadlines{Reply: conformance.Duration(800 * time.Millisecond)}
 		// What the probe finds out of a client with a fault would keep cases from being run.
 		suite.Probe = func(context.Context, *conformance.T) conformance.Capabilities {
-			return conformance.Capabilities{Settings: map[string]string{ending: endedCleanly}, State: &outcomes{}}
+			return conformance.Capabilities{Settings: map[string]string{ending: endedCleanly}, State: &runState{}}
 		}
 	}
 	suite.Reference = func(context.Context) (*conformance.Reference, error) {

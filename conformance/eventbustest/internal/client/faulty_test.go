@@ -40,6 +40,7 @@ type faulty struct {
 	heard   int  // events of the stream
 	oldest  string
 	eats    bool // the next line is lost
+	lost    bool // a byte was
 	size    int
 	shown   string // id of the last event
 	gave    bool   // this read has given an event
@@ -274,6 +275,9 @@ func (f *faulty) feed(text string) error {
 	if f.gave = false; f.is("decodes each read") {
 		text = strings.ToValidUTF8(text, "\ufffd")
 	}
+	if f.is("strips a mark from each read") && len(f.line) > 0 {
+		text = strings.TrimPrefix(text, "\ufeff")
+	}
 	if f.is("splits at separators") {
 		text = strings.NewReplacer("\u2028", "\n", "\u2029", "\n").Replace(text)
 	}
@@ -292,6 +296,12 @@ func (f *faulty) feed(text string) error {
 		default:
 			f.skip = false
 			f.line = append(f.line, b)
+			if f.is("loses a byte at a buffer edge") && len(f.line) == 4096 && !f.lost {
+				f.line, f.lost = f.line[:4095], true
+			}
+			if f.is("limits lines") && len(f.line) > 5000 {
+				return errOver
+			}
 			if f.is("ends at long lines") && len(f.line) > 1<<18 {
 				return errOver
 			}
@@ -448,7 +458,9 @@ func (f *faulty) field(name, value string) {
 	case "id":
 		f.setID(value)
 	case "retry":
-		f.setRetry(value)
+		if f.setRetry(value); f.is("retry resets the type") {
+			f.kind = ""
+		}
 	default:
 		if f.is("ends at unknown names") {
 			f.has = false

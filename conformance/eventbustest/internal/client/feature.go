@@ -55,11 +55,12 @@ var features = []feature{
 		laws: "003", when: "when lines end with CR or CR LF", has: func(l line) bool { return l.end != "\n" && l.end != "" }, without: strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace,
 		shortest: "data: one\n\rdata: two\r\n\ndata: three\n\r\ndata: four\n\n", headline: "Misses the blank line after an event when line ends are mixed",
 	},
-	{laws: "003 004", when: "when CR and LF arrive in two reads", has: endsWith("\r\n"), shortest: "data: one\r|\ndata: two\r\n\r\n", headline: "Takes CR LF for two line ends when it arrives in two reads"},
+	{laws: "003 004", when: "when CR and LF arrive in two reads", has: endsWith("\r\n"), shortest: "data: one\r|\ndata: two\r\n\r\n", yields: 2, headline: "Takes CR LF for two line ends when it arrives in two reads"},
+	{laws: "003 004", when: "when CR and LF arrive in two reads", has: endsWith("\r\n"), shortest: "data: one\r|\ndata: two\r\n\r\n", headline: "Misreads a CR LF that arrives in two reads"},
 
 	// The syntax of a line.
 	{
-		laws: "006 023", when: "when no space follows the colon", has: func(l line) bool { return l.known() && l.text == l.name+":"+l.value },
+		laws: "006 023", when: "when no space follows the colon", has: func(l line) bool { return l.known() && strings.TrimPrefix(l.text, bom) == l.name+":"+l.value },
 		shortest: "data:one\n\n", headline: "Misreads a field that has no space after the colon",
 	},
 	{laws: "006 022", when: "when a value contains a colon", has: valueWith(":"), shortest: "data: a:b: c\n\n", headline: "Does not split a line at its first colon only"},
@@ -79,7 +80,7 @@ var features = []feature{
 	{laws: "011", when: "when an event has several data lines", field: "data", has: func(l line) bool { return l.is("data") && l.repeats }, shortest: "data: one\ndata: two\n\n"},
 	{laws: "011", when: "when a data line is empty", field: "data", has: emptyData, shortest: "data:\ndata: one\ndata:\ndata: two\ndata:\n\n"},
 	{laws: "013", when: "when a data line is empty", field: "data", has: emptyData, shortest: "data:\n\n", headline: "Dispatches no event when the data field is empty"},
-	{laws: "007 013 019", when: "when a line has no colon", has: line.bare, shortest: "data\ndata: one\n\n", headline: "Does not read a line without a colon as a field with an empty value"},
+	{laws: "007 013 019", when: "when a line has no colon", has: line.bare, shortest: "data: one\ndata\ndata: two\n\n", headline: noColon},
 	{
 		laws: "009", when: "when two events in a row have the same data", field: "data", shortest: "data: one\n\ndata: one\n\n",
 		has: func(l line) bool {
@@ -87,8 +88,12 @@ var features = []feature{
 		},
 	},
 	{
-		laws: "009 012 002", when: "when blank lines follow each other", field: "data", has: func(l line) bool { return l.text == "" && l.previous == "" },
+		laws: "009 012 002", when: "when blank lines follow each other", field: "data", has: blankAgain,
 		shortest: "\ndata: one\n\n\n\ndata: two\n\n", headline: noData,
+	},
+	{
+		laws: "009 012", when: "when blank lines follow each other", field: "data", has: blankAgain,
+		shortest: "id: 1\ndata: one\n\n\ndata: two\n\n", yields: 3, headline: noData,
 	},
 	{laws: "012 021", when: "when a block has no data field", field: "data", has: dataless, shortest: "id: 1\n\nevent: x\n\nretry: 20\n\ndata: one\n\n", headline: noData},
 	{laws: "005", when: "when the stream has a comment", has: line.comment, shortest: ": c\n\nevent: x\n: c\ndata: one\n:\ndata: two\n\n", headline: "Does not ignore comment lines"},
@@ -106,13 +111,15 @@ var features = []feature{
 		shortest: soon + "data: one\n\ndata: two\n", headline: "Does not discard an event that the end of the stream cuts off",
 	},
 
+	{laws: "008", when: "when the stream has a retry field", has: func(l line) bool { return l.is("retry") && l.text+"\n" != soon }},
+
 	// Types.
 	{laws: "014", when: "when an event has a type", field: "event", has: hasType, shortest: "event: update\ndata: one\n\n"},
 	{laws: "015 012 014", when: "when an event has a type", field: "event", has: hasType, shortest: "event: update\ndata: one\n\ndata: two\n\n", headline: "Keeps the type of an event for the next event"},
 	{laws: "012 015", when: "when an event has a type", field: "event", has: hasType, shortest: "event: update\n\ndata: one\n\n", headline: "Keeps the type of a block without data for the next event"},
 	{laws: "014 007", when: "when an event has several types", field: "event", has: repeated("event"), shortest: "event: first\nevent: last\ndata: one\n\n", headline: "Does not let the last event field of a block decide the type"},
 	{laws: "014 007", when: "when the event field is empty", field: "event", has: empty("event"), shortest: "event: update\nevent:\ndata: one\n\n", headline: "Does not reset the type at an empty event field"},
-	{laws: "007", when: "when the event field is empty", field: "event", has: empty("event"), shortest: "event: update\nevent\ndata: one\n\n", headline: "Does not reset the type at an event field without a colon"},
+	{laws: "007", when: "when a line has no colon", field: "event", has: bare("event"), shortest: "event: update\nevent\ndata: one\n\n", headline: noColon},
 	{
 		laws: "014", when: "when the event field follows the data", field: "event", has: func(l line) bool { return l.is("event") && l.afterData },
 		shortest: "data: one\nevent: update\n\n", headline: "Ignores an event field that follows the data",
@@ -129,11 +136,10 @@ var features = []feature{
 		has: inheritsID, headline: "Forgets the last event id at an event without an id field",
 	},
 	{laws: "017", when: "when an event has several ids", field: "id", has: repeated("id"), shortest: "id: 1\nid: 2\ndata: one\n\n", headline: "Does not let the last id field of a block decide the id"},
-	{
-		laws: "018", when: "when an id contains a NUL", field: "id", has: func(l line) bool { return l.is("id") && strings.Contains(l.value, "\x00") },
-		shortest: "id: 1\ndata: one\n\nid: 2\x003\ndata: two\n\n", headline: "Does not ignore an id that contains a NUL",
-	},
+	{laws: "018", when: "when an id contains a NUL", field: "id", has: idWithNUL, shortest: "id: 2\x003\ndata: one\n\n", headline: takesNUL},
+	{laws: "018", when: "when an id contains a NUL", field: "id", has: idWithNUL, shortest: "id: 1\ndata: one\n\nid: 2\x003\ndata: two\n\n", headline: takesNUL},
 	{laws: "019", when: "when an id is empty", field: "id", has: empty("id"), shortest: "id: 1\ndata: one\n\nid:\ndata: two\n\n", headline: "Does not reset the last event id at an empty id field"},
+	{laws: "007 019", when: "when a line has no colon", field: "id", has: bare("id"), shortest: "id: 1\ndata: one\n\nid\ndata: two\n\n", headline: noColon},
 	{laws: "021 019", when: "when an id has no data", field: "id", has: func(l line) bool { return l.is("id") && dataless(l) }, shortest: "id: 1\ndata: one\n\nid: 2\n\ndata: two\n\n", headline: idWithoutData},
 	{laws: "021 019", when: "when an id has no data", field: "id", has: func(l line) bool { return l.is("id") && dataless(l) }, shortest: "id: 1\ndata: one\n\nid: 2\n\n", headline: idWithoutData},
 	{
@@ -159,6 +165,10 @@ var features = []feature{
 	},
 	{laws: "002", when: "when a byte order mark is not at the start", has: markedLater, shortest: "data: one\n\n" + bom + "data: no\ndata: " + bom + "two\n\n", headline: "Strips byte order marks after the start of the stream"},
 	{laws: "002", when: "when a byte order mark is not at the start", has: markedLater, shortest: bom + bom + "data: no\ndata: one\n\n", headline: "Strips two byte order marks at the start of a stream instead of one"},
+	{
+		laws: "002", when: "when the stream starts with U+00EF U+00BB U+00BF", has: func(l line) bool { return l.first && strings.HasPrefix(strings.TrimPrefix(l.text, bom), latin1BOM) },
+		shortest: latin1BOM + "data: no\ndata: one\n\n", headline: "Takes the characters U+00EF U+00BB U+00BF for a byte order mark",
+	},
 
 	// Sizes.
 	{laws: "004", when: "when many events arrive at once", has: func(l line) bool { return l.block.number >= 20 }},
@@ -168,7 +178,9 @@ var features = []feature{
 // Headlines that several features or checks lead to.
 const (
 	noData        = "Dispatches an event for a block without a data field"
+	noColon       = "Does not read a line without a colon as a field with an empty value"
 	idWithoutData = "Ignores the id of a block without a data field"
+	takesNUL      = "Does not ignore an id that contains a NUL"
 	numericIDs    = "Treats ids as numbers instead of text"
 	inventsID     = "Sends Last-Event-ID although the last event id is empty"
 )
@@ -181,6 +193,10 @@ func valueWith(chars string) func(line) bool {
 
 func empty(name string) func(line) bool {
 	return func(l line) bool { return l.is(name) && l.value == "" }
+}
+
+func bare(name string) func(line) bool {
+	return func(l line) bool { return l.is(name) && l.bare() }
 }
 
 func repeated(name string) func(line) bool {
@@ -196,6 +212,10 @@ func emptyData(l line) bool { return l.is("data") && l.value == "" }
 func dataless(l line) bool  { return l.text != "" && l.block.ended && !l.block.has("data") }
 func hasType(l line) bool   { return l.is("event") }
 func laterID(l line) bool   { return l.is("id") && l.block.number > 0 }
+
+func idWithNUL(l line) bool { return l.is("id") && strings.Contains(l.value, "\x00") }
+
+func blankAgain(l line) bool { return l.text == "" && l.previous == "" || l.first && l.text == bom }
 
 func notASCII(l line) bool {
 	return strings.ContainsFunc(l.text, func(r rune) bool { return r > unicode.MaxASCII })

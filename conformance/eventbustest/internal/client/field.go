@@ -1,6 +1,9 @@
 package client
 
-import "github.com/assay/assay/conformance"
+import (
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/adapters/sseclient"
+)
 
 func clientFieldCases() []conformance.Case {
 	comment, colon, bare, names := clientLaw("005"), clientLaw("006"), clientLaw("007"), clientLaw("008")
@@ -22,26 +25,26 @@ func clientFieldCases() []conformance.Case {
 		}),
 		clientCase("field/one-space", "only one space behind the colon is dropped", []string{colon}, func(c *client) {
 			c.reads(colon, "exactly one space is removed", "data:  two\n\ndata:   three\n\n", " two", "  three")
-		}),
+		}, sseclient.Text),
 		clientCase("field/tab", "a tab behind the colon belongs to the value", []string{colon}, func(c *client) {
 			c.reads(colon, "only a space is removed", "data:\ttab\n\ndata: \ttab\n\n", "\ttab", "\ttab")
-		}),
+		}, sseclient.Text),
 		clientCase("field/space-at-the-end", "spaces at the end belong to the value", []string{colon}, func(c *client) {
 			c.reads(colon, "nothing is removed from the end of a value", "data: 1 \n\ndata: 2\t\n\ndata: 3  \n\n", "1 ", "2\t", "3  ")
-		}),
+		}, sseclient.Text),
 		clientCase("field/other-spaces", "other kinds of space belong to the value", []string{colon}, func(c *client) {
 			c.reads(colon, "only U+0020 is removed, and only LF and CR end lines",
 				"data:\u00a0no-break\n\ndata: \u2028line\u2029\n\ndata: a\vb\fc\u0085d\n\n", "\u00a0no-break", "\u2028line\u2029", "a\vb\fc\u0085d")
-		}),
+		}, sseclient.Text),
 		clientCase("field/nul-in-data", "a NUL in data is a character", []string{colon}, func(c *client) {
 			c.reads(colon, "a value is all that stands behind the colon", "data: a\x00b\n\ndata: \x00\n\n", "a\x00b", "\x00")
-		}),
+		}, sseclient.Text),
 		clientCase("field/data-without-colon", "the line data alone is an empty data field", []string{bare}, func(c *client) {
 			c.reads(bare, "a line without a colon is a field with an empty value", "data\ndata\n\ndata\ndata: 1\n\ndata: 1\ndata\n\n", "\n", "\n1", "1\n")
-		}),
+		}, sseclient.Text),
 		clientCase("field/event-without-colon", "the line event alone is an empty type", []string{bare}, func(c *client) {
 			c.compares(byType, bare, "a line without a colon is a field with an empty value", "event: update\nevent\ndata: 1\n\n", typed("message", "1"))
-		}),
+		}, sseclient.EventType),
 		clientCase("field/letter-case", "names in other letter case are other names", []string{names}, func(c *client) {
 			c.compares(byType, names, "names are compared octet for octet", "Data: a\nDATA: b\nEvent: update\nEVENT: update\ndata: 1\n\n", typed("message", "1"))
 		}),
@@ -57,7 +60,7 @@ func clientFieldCases() []conformance.Case {
 		}),
 		clientCase("field/unknown-alone", "a block of unknown fields yields nothing", []string{clientLaw("012")}, func(c *client) {
 			c.reads(clientLaw("012"), "a block without data yields no event", "foo: bar\n\nfoo\n\ndata: 1\n\n", "1")
-		}),
+		}, sseclient.Text),
 		clientCase("field/colon-in-a-name-elsewhere", "a name that holds other characters is another name", []string{names}, func(c *client) {
 			c.reads(names, "a name is what stands before the first colon", "{\"data\": 1}\n\"data\": 2\ndata;: 3\ndata= 4\ndata: 5\n\n", "5")
 		}),

@@ -13,10 +13,10 @@ func clientIDCases() []conformance.Case {
 		clientCase("id/stays", "an id stays until it is set again", []string{stays}, func(c *client) {
 			c.compares(byID, stays, "an event without an id carries the last one", "data: 1\n\nid: 1\ndata: 2\n\ndata: 3\n\ndata: 4\nid: 2\n\ndata: 5\n\n",
 				marked("", "1"), marked("1", "2"), marked("1", "3"), marked("2", "4"), marked("2", "5"))
-		}),
+		}, sseclient.EventID),
 		clientCase("id/last-of-a-block", "of several ids of a block the last counts", []string{stays}, func(c *client) {
 			c.compares(byID, stays, "a later id field replaces an earlier one", "id: 1\ndata: 1\nid: 2\nid:3\n\n", marked("3", "1"))
-		}),
+		}, sseclient.EventID),
 		clientCase("id/over-blocks-without-data", "an id of a block without data is that of the next event", []string{bare}, func(c *client) {
 			s := c.start()
 			s.request.send("id: 1\ndata: 1\n\nid: 2\n\ndata: 2\n\n")
@@ -24,20 +24,20 @@ func clientIDCases() []conformance.Case {
 			// That the block without data yields no event is another law.
 			got = slices.DeleteFunc(got, func(e sseclient.Event) bool { return e.Data == "" })
 			s.differs(byID, bare, "an id without data moves the last event id", got, complete, []sseclient.Event{marked("1", "1"), marked("2", "2")})
-		}),
+		}, sseclient.EventID),
 		clientCase("id/nul", "an id with a NUL is ignored", []string{nul}, func(c *client) {
 			c.compares(byID, nul, "an id that contains U+0000 changes nothing", "id: 1\ndata: 1\n\nid: 2\x003\ndata: 2\n\nid: \x00\ndata: 3\n\n",
 				marked("1", "1"), marked("1", "2"), marked("1", "3"))
-		}),
+		}, sseclient.EventID),
 		clientCase("id/nul-on-reconnect", "an id with a NUL is not reported", []string{nul}, func(c *client) {
 			c.reports(nul, "an id that contains U+0000 changes nothing", "id: 1\ndata: 1\n\nid: 2\x003\ndata: 2\n\n", "1")
 		}, again),
 		clientCase("id/empty", "an empty id resets the id", []string{reset}, func(c *client) {
 			c.compares(byID, reset, "an empty id is the empty string", "id: 1\ndata: 1\n\nid:\ndata: 2\n\ndata: 3\n\n", marked("1", "1"), marked("", "2"), marked("", "3"))
-		}),
+		}, sseclient.EventID),
 		clientCase("id/without-colon", "the line id alone resets the id", []string{reset}, func(c *client) {
 			c.compares(byID, reset, "a line without a colon is a field with an empty value", "id: 1\ndata: 1\n\nid\ndata: 2\n\n", marked("1", "1"), marked("", "2"))
-		}),
+		}, sseclient.EventID),
 		clientCase("id/empty-on-reconnect", "after an empty id none is reported", []string{reset}, func(c *client) {
 			c.reports(reset, "an empty last event id is not reported", "id: 1\ndata: 1\n\nid:\ndata: 2\n\n", "")
 			c.requireReportedID()

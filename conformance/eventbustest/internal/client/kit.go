@@ -1,9 +1,11 @@
 package client
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -21,10 +23,14 @@ type client struct {
 	told     time.Duration // how long the case has told the client to wait
 	replies  int           // how many reply deadlines it is patient for
 	began    time.Time
+	absent   map[string]string // unsupported options
+	timedOut bool              // something that was waited for did not come
 
 	// What it means if events are wrong, no further request comes, Last-Event-ID is wrong, or a request comes too soon.
 	onEvents, onEnd, onID circumstance
 	onRetry               conformance.Symptom
+
+	causes map[string]string // the law of each headline whose cause was found
 }
 
 // barrier is the data of the event behind whatever a case sends: what has not come when it comes does not come.
@@ -50,6 +56,7 @@ func (c *client) call(op string, request, reply any) {
 type source struct {
 	c        *client
 	path     string
+	coding   coding
 	events   []sseclient.Event
 	state    string
 	failure  string         // the newest error that it showed
@@ -65,16 +72,30 @@ func (c *client) open() *source { return c.openWith(sseclient.Order{}) }
 
 // openWith is open with settings; address and types are filled in.
 func (c *client) openWith(order sseclient.Order) *source {
+	s := &source{c: c, path: newPath("stream")}
+	if order.As == "" {
+		s.coding.untyped = c.lacks(sseclient.EventType)
+		s.coding.payload, _ = parsePayload(conformance.SectionOf[Section](c.Profile()).Payload) // the run has validated it
+	}
+	c.Step()
+	c.call("open", c.order(order, s.path), nil)
+	return s
+}
+
+// order fills in the address and the types.
+func (c *client) order(order sseclient.Order, path string) sseclient.Order {
 	if c.listener == nil {
 		c.listener = c.Listen()
 	}
 	c.opened++
-	s := &source{c: c, path: fmt.Sprintf("/stream/%d", c.opened)}
-	order.URL, order.Types = "http://"+c.listener.Address()+s.path, clientTypes
-	c.Step()
-	c.call("open", order, nil)
-	return s
+	order.URL, order.Types = "http://"+c.listener.Address()+path, clientTypes
+	return order
 }
+
+var paths atomic.Uint64
+
+// newPath returns a path that no other client has. One that outlives its case may reach a later case that has got the same port.
+func newPath(folder string) string { return fmt.Sprintf("/%s/%d", folder, paths.Add(1)) }
 
 // start opens a client, takes its request and answers with the head of a stream.
 func (c *client) start() *source {
@@ -100,16 +121,24 @@ func (s *source) first() *clientRequest {
 	return r
 }
 
-func (s *source) take(r *clientRequest) { s.request, s.requests = r, append(s.requests, r) }
+func (s *source) take(r *clientRequest) {
+	s.request, s.requests, r.coding = r, append(s.requests, r), s.coding
+}
+
+type collectRequest struct {
+	Count int   `json:"count"`
+	MS    int64 `json:"ms"`
+}
 
 // collect takes in what the client handed out, as soon as there are count events more or wait has passed.
 func (s *source) collect(count int, wait time.Duration) {
 	var out sseclient.Collection
-	s.c.call("collect", map[string]any{"count": count, "ms": wait.Milliseconds()}, &out)
-	s.events = append(s.events, out.Events...)
+	s.c.call("collect", collectRequest{count, wait.Milliseconds()}, &out)
 	s.total += len(out.Events)
 	for _, e := range out.Events {
 		s.octets += len(e.Type) + len(e.Data) + len(e.ID)
+		e.Type, e.Data = cmp.Or(e.Type, "message"), s.coding.payload.text(e.Data)
+		s.events = append(s.events, e)
 	}
 	s.state = out.State
 	if n := len(out.Errors); n > 0 {
@@ -137,7 +166,10 @@ func (s *source) until(done func() bool) bool {
 		switch {
 		case done():
 			return true
-		case time.Now().After(deadline), s.state == sseclient.Closed, s.c.Context().Err() != nil:
+		case s.state == sseclient.Closed:
+			return false
+		case time.Now().After(deadline), s.c.Context().Err() != nil:
+			s.c.timedOut = true
 			return false
 		}
 	}
@@ -145,7 +177,7 @@ func (s *source) until(done func() bool) bool {
 
 // toBarrier sends the barrier, waits for it and returns what came before it. complete is false if it did not come.
 func (s *source) toBarrier() (got []sseclient.Event, complete bool) {
-	s.request.octets(chunked("data: " + barrier + "\n\n"))
+	s.request.octets(chunked(s.request.encoded("data: " + barrier + "\n\n")))
 	at := func() int {
 		return slices.IndexFunc(s.events, func(e sseclient.Event) bool { return e.Data == barrier })
 	}

@@ -5,7 +5,10 @@ import (
 	"strings"
 )
 
-const bom = "\ufeff"
+const (
+	bom       = "\ufeff"
+	latin1BOM = "\u00ef\u00bb\u00bf" // its bytes, taken for characters
+)
 
 // A line is one line of a body, with what features need to know of its place.
 type line struct {
@@ -38,7 +41,7 @@ func (l line) is(names ...string) bool { return slices.Contains(names, l.name) }
 func (l line) known() bool             { return l.is("data", "event", "id", "retry") }
 func (l line) comment() bool           { return strings.HasPrefix(l.text, ":") }
 func (l line) unknown() bool           { return l.text != "" && !l.known() && !l.comment() }
-func (l line) bare() bool              { return l.known() && l.text == l.name }
+func (l line) bare() bool              { return l.known() && !strings.Contains(l.text, ":") }
 
 func linesOf(body string) (all []line) {
 	b, previous := &block{fields: map[string]string{}}, ""

@@ -51,7 +51,7 @@ func clientParseCases() []conformance.Case {
 				}
 				s.shut()
 			}
-		}),
+		}, sseclient.HTTP),
 		clientCase("parse/invalid-utf-8", "octets that are not UTF-8 do not end the stream", []string{utf8}, func(c *client) {
 			s := c.start()
 			s.request.send("data: a\xffb\n\ndata: \xc3\n\n")
@@ -65,9 +65,7 @@ func clientParseCases() []conformance.Case {
 		}),
 		clientCase("parse/byte-order-mark-parted", "a byte-order mark may come in parts", []string{bom}, func(c *client) {
 			s := c.start()
-			s.request.send("\xef")
-			s.pause()
-			s.request.send("\xbb\xbfdata: 1\n\n")
+			s.sendParted("\xef", "\xbb\xbfdata: 1\n\n")
 			s.gave(byData, bom, "a BOM in two packets is one BOM", data("1"))
 		}),
 		clientCase("parse/second-byte-order-mark", "a second byte-order mark is a character", []string{bom}, func(c *client) {
@@ -91,6 +89,9 @@ func clientParseCases() []conformance.Case {
 		}, again),
 	}
 }
+
+// sendParted sends reads with a pause after each.
+func (s *source) sendParted(reads ...string) { s.request.sendAll(reads, s.pause) }
 
 // pause lets what was sent arrive by itself, so that what follows comes with another read. Nothing rests on it.
 func (s *source) pause() { s.collect(maxUnseen, s.c.Timing().Quiet/6) }

@@ -2,72 +2,133 @@ package client
 
 import (
 	"context"
-	"maps"
+	"slices"
 	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
 )
 
+// payloadHint is the remedy for a client that hands out none of our events.
+const payloadHint = "if it hands out only messages of its own protocol, give one as `payload` in a profile"
+
 // clientProbe asks the adapter what its library can do without, and finds out after which end of a stream the client asks again,
 // so that cases about something else end their streams in that way.
 func clientProbe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	c := clientOf(t)
-	caps := conformance.Capabilities{Missing: map[string]string{}, Absent: map[string]string{}, Settings: map[string]string{}, State: &outcomes{}}
 	hello := t.Greet("sse-client", Options)
-	caps.Software = hello.Software
-	maps.Copy(caps.Absent, hello.Options)
-	order := sseclient.Order{}
-	if caps.Absent[sseclient.Text] != "" {
-		order.As = sseclient.Envelope
+	c.absent = declared(hello.Options, t.Profile())
+	caps := conformance.Capabilities{
+		Software: hello.Software, Absent: c.absent, Missing: map[string]string{}, Settings: map[string]string{},
+		State: newRunState(time.Since(c.began), !c.lacks(again)),
 	}
-	s := c.openWith(order)
-	s.first().stream()
+	if c.lacks(carries) && c.lacks(sseclient.Envelope) {
+		t.Inconclusive("the client supports neither text nor envelope; %s", payloadHint)
+	}
+	s := c.openPlain()
 	start := time.Now()
-	s.request.send(soon + firstWords(order) + firstWords(order))
-	if !s.until(func() bool { return len(s.events) > 0 }) {
-		t.Inconclusive("the client shows no event of a plain stream; it is %s", s.condition())
+	if !s.showsEvent(soon) {
+		if s.coding.payload != nil {
+			t.Inconclusive("the client shows no event whose data is the profile's payload; it is %s", s.condition())
+		}
+		t.Inconclusive("the client shows no event of a plain stream (%s); it is %s", payloadHint, s.condition())
 	}
 	caps.RTT = time.Since(start)
-	caps.Settings[ending] = c.asksAfter(order, s)
-	if caps.Settings[ending] == "" {
-		delete(caps.Settings, ending)
-		caps.Missing[again] = "eventbus/client/reconnect/after-the-end: the client asks again after no end of a stream"
-		return caps
+	if s.coding.payload != nil {
+		s.probeMessages()
 	}
-	if !c.waitsAsTold(order, caps.Settings[ending]) {
-		caps.Missing[OptionRetried] = "eventbus/client/retry/waits: the client does not wait as long as it is told"
+	if !c.lacks(again) {
+		c.probeReconnection(s, caps)
+	}
+	if !c.lacks(carries) && !c.lacks(sseclient.Envelope) && c.ignoresEnvelopes() {
+		c.absent[sseclient.Envelope] = "hands out an envelope as text"
 	}
 	return caps
 }
 
-// waitsAsTold reports whether a client that is told to wait does.
-func (c *client) waitsAsTold(order sseclient.Order, how string) bool {
-	c.told = 3 * time.Second
-	s := c.openWith(order)
+// openPlain starts a client that reads what it can: events, or else envelopes.
+func (c *client) openPlain() *source {
+	if c.lacks(carries) {
+		return c.attach()
+	}
+	return c.start()
+}
+
+// showsEvent sends fields and an event that this kind of client shows, and waits for it. The event is sent twice, for clients that
+// show an event only when another has begun.
+func (s *source) showsEvent(fields string) bool {
+	event := "data: hello\n\n"
+	if s.c.lacks(carries) {
+		event = daemonFrame(1, "session_update", `"hello"`)
+	}
+	s.request.send(fields + event + event)
+	return s.until(func() bool { return s.total > 0 })
+}
+
+// probeMessages finds out whether a client of messages tells the type and the id of the event that carried one. It need not, and
+// may skip types that its protocol does not have.
+func (s *source) probeMessages() {
+	c := s.c
+	if got := s.events[0].Data; got != "hello" {
+		c.Inconclusive("the adapter reports %s, which does not have the text where the profile's payload has %s", display(got), placeholder)
+	}
+	s.request.send("event: update\ndata: 1\n\nid: 7\ndata: 2\n\n")
+	var o outcome
+	s.drain(&o)
+	if !c.lacks(sseclient.EventType) && !slices.ContainsFunc(o.events, func(e sseclient.Event) bool { return e.Type == "update" }) {
+		c.absent[sseclient.EventType] = "hands out messages without the types of their events"
+	}
+	if !c.lacks(sseclient.EventID) && !slices.ContainsFunc(o.events, func(e sseclient.Event) bool { return e.ID == "7" }) {
+		c.absent[sseclient.EventID] = "hands out messages without the ids of their events"
+	}
+}
+
+// ignoresEnvelopes reports whether an adapter that does not list the option envelope takes no notice of it either.
+func (c *client) ignoresEnvelopes() bool {
+	if c.TryAsk("open", c.order(sseclient.Order{As: sseclient.Envelope}, "/envelope"), nil) != nil {
+		return false // its cases will say so
+	}
+	s := &source{c: c, path: "/envelope"}
 	s.first().stream()
-	s.request.send("retry: 3000\n" + firstWords(order) + firstWords(order))
-	s.until(func() bool { return s.total > 0 })
+	s.request.send(daemonFrame(1, "x", "1") + daemonFrame(2, "x", "1"))
+	return s.until(func() bool { return s.total > 0 }) && s.events[0].Data == daemonJSON(1, "x", "1")
+}
+
+// probeReconnection is given a client that has shown an event.
+func (c *client) probeReconnection(s *source, caps conformance.Capabilities) {
+	how := c.asksAfter(s)
+	if how == "" {
+		caps.Missing[again] = "eventbus/client/reconnect/after-the-end: the client asks again after no end of a stream; if that is not its job, list the option reconnect as unsupported"
+		return
+	}
+	caps.Settings[ending] = how
+	if !c.lacks(retried) && !c.waitsAsTold(how) {
+		caps.Missing[retried] = "eventbus/client/retry/waits: the client does not wait as long as it is told"
+	}
+}
+
+// waitsAsTold reports whether a client that is told to wait does. That it comes back in the end is for the cases to see.
+func (c *client) waitsAsTold(how string) bool {
+	s := c.openPlain()
+	s.showsEvent("retry: 3000\n")
 	end := time.Now()
 	if how == endedByReset {
 		s.request.reset()
 	} else {
 		s.request.end()
 	}
-	return s.came() && s.request.at.Sub(end) >= roughly(3*time.Second)
+	r := c.next(s.path, roughly(3*time.Second))
+	return r == nil || r.at.Sub(end) >= roughly(3*time.Second)
 }
 
 // asksAfter tries the ends of a stream until the client asks again; empty: it never did.
-func (c *client) asksAfter(order sseclient.Order, s *source) string {
+func (c *client) asksAfter(s *source) string {
 	s.request.end()
 	if s.came() {
 		return endedCleanly
 	}
 	s.shut()
-	s = c.openWith(order)
-	s.first().stream()
-	s.request.send(soon + firstWords(order) + firstWords(order))
-	if !s.until(func() bool { return len(s.events) > 0 }) {
+	if s = c.openPlain(); !s.showsEvent(soon) {
 		return ""
 	}
 	s.request.reset()
@@ -77,25 +138,9 @@ func (c *client) asksAfter(order sseclient.Order, s *source) string {
 	return ""
 }
 
-// firstWords is an event that this kind of client shows. It is sent twice, for clients that show an event only when another has begun.
-func firstWords(order sseclient.Order) string {
-	if order.As == sseclient.Envelope {
-		return daemonFrame(1, "session_update", `"hello"`)
-	}
-	return "data: hello\n\n"
-}
-
 // clientAlive has a client show one event, the least that one in working order does.
 func clientAlive(_ context.Context, t *conformance.T) {
-	c := clientOf(t)
-	order := sseclient.Order{}
-	if t.Capabilities().Absent[sseclient.Text] != "" {
-		order.As = sseclient.Envelope
-	}
-	s := c.openWith(order)
-	s.first().stream()
-	s.request.send(firstWords(order) + firstWords(order))
-	if !s.until(func() bool { return len(s.events) > 0 }) {
+	if s := clientOf(t).openPlain(); !s.showsEvent("") {
 		t.Blocked("eventbus/client/parse/one-event", "an event is not shown; the client is %s", s.condition())
 	}
 }

@@ -21,7 +21,7 @@ func clientReconnectCases() []conformance.Case {
 			s.request.end()
 			s.starts(s.asksAgain(ended, "the end of the body is not the end of the source"))
 			s.gave(byData, ended, "the further connection is read")
-		}),
+		}, sseclient.Reconnects),
 		clientCase("reconnect/many-times", "the client asks again as often as the body ends", []string{ended}, func(c *client) {
 			c.onEnd = circumstance{when: "any more after a few reconnections", always: true}
 			s := c.start()
@@ -87,7 +87,7 @@ func clientReconnectCases() []conformance.Case {
 			if got, ok := s.toBarrier(); ok && len(got) > 0 {
 				c.Chose(reported, "the standard begins each stream with an empty buffer of ids, and browsers keep the id", "the event carries id "+display(got[len(got)-1].ID))
 			}
-		}, again),
+		}, again, sseclient.EventID),
 		clientCase("reconnect/new-id", "a further stream's id replaces the older", []string{reported}, func(c *client) {
 			c.onID.when = newerID
 			s := c.start()
@@ -101,7 +101,7 @@ func clientReconnectCases() []conformance.Case {
 		clientCase("reconnect/no-id-at-first", "the first request reports no id", []string{none}, func(c *client) {
 			s := c.open()
 			s.lastEventID(s.first(), none, "a client that never saw an id reports none", "")
-		}),
+		}, sseclient.Reconnects),
 		clientCase("reconnect/no-id-without-ids", "a client that saw no id reports none", []string{none}, func(c *client) {
 			c.reports(none, "a client that never saw an id reports none", "data: 1\n\n", "")
 		}, again),
@@ -115,20 +115,28 @@ func clientReconnectCases() []conformance.Case {
 			s.lastEventID(s.again(), reported, "a newer id replaces the one that was given", "42")
 		}, again, sseclient.StartingID),
 		clientCase("reconnect/shut-while-open", "a closed client gives its connection up", []string{silent}, func(c *client) {
+			if c.lacks(again) && c.lacks(sseclient.HTTP) {
+				c.Unsupported("the connection of a parser is its caller's")
+			}
 			s := c.start()
 			s.request.send(soon + "data: 1\n\n")
 			s.delivered(byData, silent, "an event is delivered before the client is closed", data("1"))
 			s.shut()
 			s.givesUp(silent, "a client that its user has closed ends its connection")
-			s.asksNoMore(silent, "a client that its user has closed does not ask again")
+			if !c.lacks(again) {
+				s.asksNoMore(silent, "a client that its user has closed does not ask again")
+			}
 		}),
 		clientCase("reconnect/shut-while-waiting", "a client that is closed while it waits does not ask again", []string{silent}, func(c *client) {
 			s := c.start()
 			s.request.send("retry: 1500\ndata: 1\n\n")
 			s.delivered(byData, silent, "an event is delivered before the end", data("1"))
-			s.over()
+			end := s.over()
 			s.pause()
 			s.shut()
+			if time.Since(end) > roughly(1500*time.Millisecond) {
+				c.Inconclusive("the client could not be closed before its reconnection was due")
+			}
 			time.Sleep(1500 * time.Millisecond) // a timer that was left running has fired by then, whatever the deadlines
 			s.asksNoMore(silent, "a client that its user has closed does not ask again")
 		}, again),

@@ -1,9 +1,8 @@
 package client
 
 import (
-	"fmt"
-
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/adapters/sseclient"
 )
 
 // redirects are the statuses that lead elsewhere.
@@ -21,7 +20,7 @@ func clientRedirectCases() []conformance.Case {
 			s.elsewhere(follows, "a redirect by "+status[:3]+" is followed").stream()
 			s.request.send("data: 1\n\n")
 			s.gave(byData, follows, "the stream at the other address is read", data("1"))
-		}))
+		}, sseclient.HTTP))
 	}
 	return append(cases,
 		clientCase("status/307-on-reconnect", "a reconnecting request is redirected", []string{follows}, func(c *client) {
@@ -35,7 +34,7 @@ func clientRedirectCases() []conformance.Case {
 			s.lastEventID(r, follows, "the last event id goes with a redirected request", "4")
 			s.starts(r)
 			s.gave(byData, follows, "the stream at the other address is read", data("1"))
-		}, again),
+		}, again, sseclient.HTTP),
 		clientCase("status/address-after-a-redirect", "which address a client goes back to", []string{follows}, func(c *client) {
 			for _, status := range []string{redirects[0], redirects[3]} {
 				s := c.open()
@@ -57,14 +56,13 @@ func clientRedirectCases() []conformance.Case {
 				r.conn.Close()
 				s.shut()
 			}
-		}, again),
+		}, again, sseclient.HTTP),
 	)
 }
 
 // redirect answers the newest request with another address, which the source listens at from then on.
 func (s *source) redirect(status string) {
-	s.c.opened++
-	s.path = fmt.Sprintf("/elsewhere/%d", s.c.opened)
+	s.path = newPath("elsewhere")
 	s.request.answer(status, "Location: http://"+s.c.listener.Address()+s.path+"\r\n", "")
 }
 
@@ -73,7 +71,7 @@ func (s *source) elsewhere(law, reason string) *clientRequest {
 	if !s.came() {
 		s.collect(0, 0)
 		s.c.Stopped(conformance.Break{
-			Law: law, Reason: reason, Expected: "a request for " + s.path, Seen: "none; the client is " + s.condition(), Timed: true,
+			Law: law, Reason: reason, Expected: "a request for the other address", Seen: "none; the client is " + s.condition(), Timed: true,
 			Symptom: s.notFollowed(),
 		})
 	}

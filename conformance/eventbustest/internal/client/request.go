@@ -15,14 +15,14 @@ func clientRequestCases() []conformance.Case {
 			if !ok || !strings.Contains(value, "text/event-stream") {
 				c.Chose(accept, "a client may say that it accepts streams of events; some servers answer with one only then", "Accept: "+display(value))
 			}
-		}),
+		}, sseclient.HTTP),
 		clientCase("reconnect/no-caches", "the request asks caches to stand aside", []string{caches}, func(c *client) {
 			value, _ := c.open().first().get("Cache-Control")
 			if !strings.Contains(value, "no-cache") && !strings.Contains(value, "no-store") {
 				c.OnFailure(misbehaves(conformance.SymptomMissing, "Cache-Control", "Requests a stream without Cache-Control: no-cache"))
 				c.Broken(conformance.Break{Law: caches, Reason: "no cache answers a request for a stream", Expected: "Cache-Control: no-cache or no-store", Seen: "Cache-Control: " + display(value)})
 			}
-		}),
+		}, sseclient.HTTP),
 		clientCase("reconnect/own-headers", "headers of the user go with every request", []string{ended}, func(c *client) {
 			s := c.openWith(sseclient.Order{Headers: map[string]string{"X-Assay": "here"}})
 			s.first().stream()
@@ -56,7 +56,7 @@ func clientStateCases() []conformance.Case {
 			r.stream()
 			c.OnFailure(wrongState(notOpen))
 			s.becomes(sseclient.Open, state, "a 200 of the right type opens the source, before any event")
-		}, sseclient.StateReported),
+		}, sseclient.StateReported, sseclient.HTTP),
 		clientCase("reconnect/state-connecting", "a source that waits is connecting", []string{state}, func(c *client) {
 			s := c.start()
 			s.request.send("retry: 600000\ndata: 1\n\n")
@@ -71,7 +71,7 @@ func clientStateCases() []conformance.Case {
 			s.first().answer("404 Not Found", "Content-Type: text/event-stream\r\n", "")
 			c.OnFailure(wrongState("Does not report the state closed after it has failed the connection"))
 			s.becomes(sseclient.Closed, state, "a status other than 200 closes the source")
-		}, sseclient.StateReported),
+		}, sseclient.StateReported, sseclient.HTTP),
 	}
 }
 

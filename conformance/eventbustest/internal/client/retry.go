@@ -6,16 +6,13 @@ import (
 	"github.com/assay/assay/conformance"
 )
 
-// OptionRetried is the option of a client that waits as long as a retry tells, which the probe finds out.
-const OptionRetried = "retry"
-
 func clientRetryCases() []conformance.Case {
 	sets := clientLaw("023")
 	waits := func(name, title, reason, body string, delay time.Duration, means conformance.Symptom) conformance.Case {
 		return clientCase("retry/"+name, title, []string{sets}, func(c *client) {
 			c.onRetry = means
 			c.waits(sets, reason, body, delay)
-		}, again, OptionRetried)
+		}, again, retried)
 	}
 	const told = 2500 * time.Millisecond
 	keepsFirst := tooSoon("Does not let a later retry field replace an earlier one")
@@ -24,6 +21,9 @@ func clientRetryCases() []conformance.Case {
 	noData.Cause, cut.Cause = "retry without an event", "retry without an event"
 	return append(clientNoRetryCases(),
 		clientCase("retry/waits", "a client waits about as long as it was told", []string{sets}, func(c *client) {
+			if c.lacks(retried) {
+				c.Unsupported("%s: %s", retried, c.absent[retried])
+			}
 			c.onRetry = tooSoon("Does not wait for the time that the retry field sets")
 			c.waits(sets, "a client waits the reconnection time before it asks again", "retry: 4000\ndata: 1\n\n", 4*time.Second)
 		}, again),
@@ -39,7 +39,7 @@ func clientRetryCases() []conformance.Case {
 				s.notBefore(r, end, 600*time.Millisecond, sets, "a client may wait longer than the reconnection time, not shorter")
 				s.starts(r)
 			}
-		}, again, OptionRetried),
+		}, again, retried),
 		waits("without-space", "the space behind the colon may be missing", "a client waits the reconnection time before it asks again", "retry:2500\ndata: 1\n\n", told,
 			tooSoon("Ignores a retry field that has no space after the colon")),
 		waits("leading-zeros", "digits are read in base ten", "00002500 is 2500", "retry: 00002500\ndata: 1\n\n", told, tooSoon("Misreads a retry value with leading zeros")),
@@ -53,7 +53,7 @@ func clientRetryCases() []conformance.Case {
 			s.delivered(byData, sets, "a retry changes nothing about its event", texts("1", "2")...)
 			s.over()
 			s.asksAgain(sets, "a later retry replaces an earlier one")
-		}, again, OptionRetried),
+		}, again, retried),
 		clientCase("retry/over-connections", "a reconnection time stays over connections", []string{sets}, func(c *client) {
 			c.onRetry = tooSoon("Forgets the reconnection time when it reconnects")
 			c.told = told
@@ -66,7 +66,7 @@ func clientRetryCases() []conformance.Case {
 			s.until(func() bool { return s.total > s.settled })
 			end := s.over()
 			s.notBefore(s.again(), end, roughly(told), sets, "a reconnection time holds until it is set again")
-		}, again, OptionRetried),
+		}, again, retried),
 		clientCase("retry/beyond-all-numbers", "a retry of many digits is no short one", []string{sets}, func(c *client) {
 			c.onRetry = tooSoon("Reconnects at once after a retry value too large for 64 bits")
 			for _, digits := range []string{"9223372036854775808", "18446744073709551617", "99999999999999999999999999"} {
@@ -81,7 +81,7 @@ func clientRetryCases() []conformance.Case {
 				}
 				s.shut()
 			}
-		}, again, OptionRetried),
+		}, again, retried),
 	)
 }
 
@@ -106,7 +106,7 @@ func clientNoRetryCases() (cases []conformance.Case) {
 				body += "retry: " + v + "\n"
 			}
 			c.waits(ignored, "a retry of anything but ASCII digits leaves the reconnection time as it was", body+"data: 2\n\n", 2*time.Second)
-		}, again, OptionRetried))
+		}, again, retried))
 	}
 	return cases
 }

@@ -23,8 +23,9 @@ type clientRequest struct {
 	at     time.Time           // when it was complete
 
 	// Of the answer.
+	coding              coding
 	status, contentType string
-	sent                []string // the pieces of a stream's body
+	sent                []string // the pieces of a stream's body, before the coding
 }
 
 // under reports whether the request is for a path or for one below it, as clients of the daemon make.
@@ -42,9 +43,10 @@ func (r *clientRequest) get(name string) (string, bool) {
 // crossOrigin lets a page of another origin read the answer, which browsers ask for.
 const crossOrigin = "Access-Control-Allow-Origin: *\r\nAccess-Control-Allow-Headers: *\r\n"
 
-// streamHead is the head of a stream whose body is chunked.
+// streamHead is the head of a stream whose body is chunked. It does not say Connection: close, after which Node 20 takes a
+// connection that is cut for the end of the body.
 const streamHead = "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nCache-Control: no-cache\r\n" + crossOrigin +
-	"Connection: close\r\nTransfer-Encoding: chunked\r\n\r\n"
+	"Transfer-Encoding: chunked\r\n\r\n"
 
 // next takes the next request for a path; nil if none comes within the time. Requests for other paths are those of clients that
 // were closed, or a browser's own.
@@ -120,7 +122,7 @@ func (r *clientRequest) streamAs(status, contentType string) {
 	if contentType != "" {
 		contentType = "Content-Type: " + contentType + "\r\n"
 	}
-	r.octets("HTTP/1.1 " + status + "\r\n" + contentType + crossOrigin + "Connection: close\r\nTransfer-Encoding: chunked\r\n\r\n")
+	r.octets("HTTP/1.1 " + status + "\r\n" + contentType + crossOrigin + "Transfer-Encoding: chunked\r\n\r\n")
 }
 
 // noContent answers with status 204, which has neither length nor body.
@@ -134,19 +136,31 @@ func (r *clientRequest) noContent() {
 func chunked(text string) string { return fmt.Sprintf("%x\r\n%s\r\n", len(text), text) }
 
 // send sends a piece of the body as one chunk.
-func (r *clientRequest) send(text string) {
-	if text != "" {
-		r.sent = append(r.sent, text)
-		r.octets(chunked(text))
+func (r *clientRequest) send(text string) { r.sendAll([]string{text}, func() {}) }
+
+// sendAll sends each read as a chunk and calls after. A line may go over several reads, but not over several calls.
+func (r *clientRequest) sendAll(reads []string, after func()) {
+	for i, text := range r.coding.encode(reads...) {
+		if reads[i] != "" {
+			r.sent = append(r.sent, reads[i])
+		}
+		if text != "" {
+			r.octets(chunked(text))
+			after()
+		}
 	}
 }
 
+// encoded returns whole lines of a body as this client is sent them.
+func (r *clientRequest) encoded(body string) string { return r.coding.encode(body)[0] }
+
 // pieces sends a piece of the body in chunks of n octets, each written by itself.
 func (r *clientRequest) pieces(text string, n int) {
+	var reads []string
 	for ; len(text) > n; text = text[n:] {
-		r.send(text[:n])
+		reads = append(reads, text[:n])
 	}
-	r.send(text)
+	r.sendAll(append(reads, text), func() {})
 }
 
 // end ends the body in an orderly way and returns when it began to, which no reaction of the client can precede.
@@ -166,7 +180,7 @@ func (r *clientRequest) reset() time.Time {
 
 // answer sends a whole response and closes.
 func (r *clientRequest) answer(status, headers, body string) {
-	r.status = status[:3]
+	r.status, body = status[:3], r.encoded(body)
 	if contentType, ok := strings.CutPrefix(headers, "Content-Type: "); ok {
 		r.contentType = strings.TrimSpace(contentType)
 	}

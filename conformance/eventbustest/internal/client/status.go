@@ -12,21 +12,21 @@ func clientStatusCases() []conformance.Case {
 			s := c.open()
 			s.first().noContent()
 			s.asksNoMore(stop, "204 tells a client to stop")
-		}, again),
+		}, again, sseclient.HTTP),
 		clientCase("status/204-on-reconnect", "204 on a reconnect ends the source", []string{stop}, func(c *client) {
 			s := c.start()
 			s.request.send(soon + "data: 1\n\n")
 			s.over()
 			s.again().noContent()
 			s.asksNoMore(stop, "204 tells a client to stop")
-		}, again),
+		}, again, sseclient.HTTP),
 		clientCase("status/404-on-reconnect", "404 on a reconnect ends the source", []string{only200}, func(c *client) {
 			s := c.start()
 			s.request.send(soon + "data: 1\n\n")
 			s.over()
 			s.again().answer("404 Not Found", "Content-Type: text/event-stream\r\n", "data: no\n\n")
 			s.refused(only200, "a status other than 200 fails the source for good", data("1"))
-		}, again),
+		}, again, sseclient.HTTP),
 		clientCase("status/500-on-reconnect", "500 and 503 on a reconnect end the source", []string{only200}, func(c *client) {
 			for _, status := range []string{"500 Internal Server Error", "503 Service Unavailable"} {
 				s := c.start()
@@ -35,14 +35,14 @@ func clientStatusCases() []conformance.Case {
 				s.again().answer(status, "Content-Type: text/event-stream\r\n", "data: no\n\n")
 				s.refused(only200, "a status other than 200 fails the source for good", data("1"))
 			}
-		}, again),
+		}, again, sseclient.HTTP),
 		clientCase("status/type-on-reconnect", "another type on a reconnect ends the source", []string{kind}, func(c *client) {
 			s := c.start()
 			s.request.send(soon + "data: 1\n\n")
 			s.over()
 			s.again().answer("200 OK", "Content-Type: text/html\r\n", "data: no\n\n")
 			s.refused(kind, "only text/event-stream is a stream", data("1"))
-		}, again),
+		}, again, sseclient.HTTP),
 	}
 	for _, status := range []string{
 		"201 Created", "202 Accepted", "205 Reset Content", "206 Partial Content", "299 Odd", "400 Bad Request", "401 Unauthorized", "403 Forbidden",
@@ -56,7 +56,7 @@ func clientStatusCases() []conformance.Case {
 			}
 			s.first().answer(status, "Content-Type: text/event-stream\r\n", body)
 			s.refused(only200, "a status other than 200 fails the source for good")
-		}))
+		}, sseclient.HTTP))
 	}
 	for _, t := range []struct{ name, value string }{
 		{"plain-text", "text/plain"},
@@ -73,7 +73,7 @@ func clientStatusCases() []conformance.Case {
 			s.request.send(soon + "data: no\n\n")
 			s.request.end()
 			s.refused(kind, "only text/event-stream is a stream")
-		}))
+		}, sseclient.HTTP))
 	}
 	for _, t := range []struct{ name, has, value string }{
 		{"parameters", "parameters", "text/event-stream; charset=utf-8; x=y"},
@@ -87,7 +87,7 @@ func clientStatusCases() []conformance.Case {
 			s.first().streamAs("200 OK", t.value)
 			s.request.send("data: 1\n\n")
 			s.gave(byData, kind, "letter case and parameters of the type do not matter", data("1"))
-		}))
+		}, sseclient.HTTP))
 	}
 	return cases
 }

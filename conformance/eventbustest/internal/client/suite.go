@@ -14,24 +14,28 @@ import (
 func Suite() *conformance.Suite {
 	return &conformance.Suite{
 		Name: "sse-client", Protocol: "eventbus", Title: "SSE client",
+		// Those that wait longest come first, so that the others run while they wait.
 		Cases: slices.Concat(
-			clientParseCases(),
+			clientRetryCases(),
 			clientLineCases(),
+			clientReconnectCases(),
+			clientBrokenCases(),
+			clientStatusCases(),
+			clientDeviantCases(),
+			clientParseCases(),
 			clientFieldCases(),
 			clientDispatchCases(),
 			clientIDCases(),
-			clientRetryCases(),
-			clientReconnectCases(),
-			clientBrokenCases(),
 			clientRedirectCases(),
 			clientRequestCases(),
 			clientStateCases(),
-			clientStatusCases(),
 			clientLimitCases(),
-			clientDeviantCases(),
 			clientEnvelopeCases(),
 			clientCursorCases(),
 		),
+		Section:    Section{},
+		Parallel:   mostAtOnce,
+		Share:      share,
 		Clients:    true,
 		Schemes:    []string{"exec"},
 		Reference:  clientReference,
@@ -45,24 +49,28 @@ func Suite() *conformance.Suite {
 // clientLaw is a law of the HTML standard by its number.
 func clientLaw(number string) string { return "EVENTBUS-WHATWG-" + number }
 
-// clientCase makes a case of a client that hands out any event. It needs what is named besides.
+// clientCase makes a case of a client that hands out events. It needs what is named besides.
 func clientCase(name, title string, laws []string, run func(*client), needs ...string) conformance.Case {
 	return conformance.Case{
 		ID: "eventbus/client/" + name, Title: title, Laws: laws, Run: runClient(run),
-		Needs: conformance.Needs{Options: append([]string{sseclient.Text}, needs...)},
+		Needs: needing(carries, needs),
 	}
+}
+
+// needing lists the options of a case. A client that asks again is one that reconnects.
+func needing(kind string, others []string) conformance.Needs {
+	options := []string{kind}
+	if slices.Contains(others, again) {
+		options = append(options, sseclient.Reconnects)
+	}
+	return conformance.Needs{Options: append(options, others...)}
 }
 
 // runClient makes a case of what is written against client.
 var runClient = conformance.With(clientOf)
 
-func clientOf(t *conformance.T) *client { return &client{T: t, replies: 4, began: time.Now()} }
-
-// again is the option of a client that asks again after a stream has ended, which the probe finds out.
-const again = "again"
-
-// Options of a client besides those of package sseclient.
-var Options = []string{
-	sseclient.Text, sseclient.Envelope, sseclient.StartingID, sseclient.Headers, sseclient.StateReported, sseclient.Reconnects, again,
-	sseclient.StopsAt, sseclient.AsksMaxQueued,
+func clientOf(t *conformance.T) *client {
+	c := &client{T: t, replies: 4, began: time.Now(), absent: t.Capabilities().Absent, causes: map[string]string{}}
+	t.ReuseAdapter(c.resetAdapter)
+	return c
 }

@@ -45,10 +45,15 @@ func (l look) compare(want, got []sseclient.Event, complete bool) conformance.Sy
 	return eventdiff.Compare(seen(want), seen(got))
 }
 
+// fieldOf returns the field that a misreading concerns.
+func fieldOf(s conformance.Symptom) string {
+	return cmp.Or(map[string]string{eventdiff.Type: "event", eventdiff.ID: "id"}[s.Subject], "data")
+}
+
 // misread reports that the client did not hand out the events that it was sent.
 func (s *source) misread(b conformance.Break, by look, want, got []sseclient.Event, finished bool) {
 	own := by.compare(want, got, finished)
-	q := search{c: s.c, field: cmp.Or(map[string]string{eventdiff.Type: "event", eventdiff.ID: "id"}[own.Subject], "data"), short: !finished}
+	q := search{c: s.c, field: fieldOf(own), short: !finished}
 	b.Symptom = s.c.onEvents.of(own)
 	if s.c.onEvents.when == "" && len(s.requests) > 1 {
 		b.Symptom = eventdiff.When(own, "after it has reconnected")
@@ -167,7 +172,7 @@ func (s *source) notRefused(r *clientRequest) conformance.Symptom {
 	s.collect(0, 0)
 	did := reaction(s.events, true)
 	// A client that has not read a retry field comes back too late for the first answer to show it.
-	later := second || did == reconnects && c.Capabilities().Missing[again] == ""
+	later := second || did == reconnects && c.comesBack()
 	status := func(code string) string { return meets(code+" Status", eventStream, later) }
 	symptom := misbehaves(conformance.SymptomAccepted, "status", "")
 	symptom.Evidence = "HTTP/1.1 " + r.status

@@ -22,21 +22,30 @@ type outcome struct {
 	trial       conformance.CaseResult
 }
 
-// outcomes keeps them for the run, since most failing cases ask the same questions.
+// outcomes keeps a *kept for each experiment of the run, since most failing cases ask the same questions.
 type outcomes struct{ sync.Map }
+
+type kept struct {
+	sync.Mutex // held during the experiment, so that other cases wait for its outcome
+	last       *outcome
+	final      bool
+}
 
 // try runs an experiment; nil if it could not be made.
 func (c *client) try(key string, run func(*client, *outcome)) *outcome {
-	known, _ := c.Capabilities().State.(*outcomes)
-	if known == nil {
-		known = &outcomes{}
+	known := &kept{}
+	if state, ok := c.Capabilities().State.(*runState); ok {
+		entry, _ := state.outcomes.LoadOrStore(key, known)
+		known = entry.(*kept)
 	}
-	if o, ok := known.Load(key); ok {
-		return o.(*outcome)
+	known.Lock()
+	defer known.Unlock()
+	if known.final {
+		return known.last
 	}
 	// A case that runs out of time loses its finding.
 	if time.Since(c.began)+3*c.Timing().Reply > c.Deadline() {
-		return nil
+		return known.last
 	}
 	o, done := &outcome{}, false
 	o.trial = c.Try(runClient(func(c *client) {
@@ -47,14 +56,19 @@ func (c *client) try(key string, run func(*client, *outcome)) *outcome {
 	if !done {
 		return nil
 	}
-	// What rests on timing may be different next time.
-	if !o.parted && !o.held && (!o.stopped || o.closed) {
-		known.Store(key, o)
-	}
+	// What rests on timing may be different next time, so it has to be seen twice.
+	known.final = !o.parted && !o.held && (!o.stopped || o.closed) || o.repeats(known.last)
+	known.last = o
 	return o
 }
 
-// tryStream sends a body in these reads. With reconnect it ends the stream and sends the barrier on the next.
+func (o *outcome) repeats(last *outcome) bool {
+	return last != nil && slices.Equal(o.events, last.events) && o.lastEventID == last.lastEventID &&
+		o.stopped == last.stopped && o.asked == last.asked && o.held == last.held
+}
+
+// tryStream sends a body in these reads. With reconnect it ends the stream and sends the barrier on the next, if
+// the client comes back.
 func (c *client) tryStream(reads []string, reconnect bool) *outcome {
 	key := "stream "
 	if reconnect {
@@ -63,11 +77,17 @@ func (c *client) tryStream(reads []string, reconnect bool) *outcome {
 	return c.try(key+strings.Join(reads, "|"), func(c *client, o *outcome) {
 		s := c.start()
 		o.parted = len(reads) > 1
-		for _, read := range reads {
+		pause := func() {
 			if o.parted && len(reads) <= 12 {
 				s.collect(maxUnseen, c.Timing().Quiet/3)
 			}
-			s.request.send(read)
+		}
+		pause()
+		s.request.sendAll(reads, pause)
+		if reconnect && !c.comesBack() {
+			s.runOut(len(eventsOf(strings.Join(reads, ""))))
+			o.events = s.events
+			return
 		}
 		if reconnect {
 			c.replies = 2 // a client that ignores retry waits for 3 s
