@@ -33,6 +33,7 @@ func Suite() *conformance.Suite {
 			clientEnvelopeCases(),
 			clientCursorCases(),
 		),
+		Generators: []conformance.Case{generator()},
 		Section:    Section{},
 		Parallel:   mostAtOnce,
 		Share:      share,
