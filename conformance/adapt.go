@@ -3,6 +3,7 @@ package conformance
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -154,14 +155,17 @@ func (a *adapted) explain(err error) error {
 	case "exit status 127":
 		what = "names a program that was not found"
 	}
-	if out := strings.TrimSpace(a.proc.Tail(lastWords)); out != "" {
-		what += ": " + strings.Join(strings.Fields(out), " ")
+	if out := strings.Join(strings.Fields(stackFrame.ReplaceAllString(a.proc.Output(), "")), " "); out != "" {
+		what += ": " + strings.ToValidUTF8(out[max(0, len(out)-lastWords):], "")
 	}
 	return fmt.Errorf("the adapter's command `%s` %s", exit.Name, what)
 }
 
 // lastWords is how many bytes of a process's output fit into a reason.
 const lastWords = 400
+
+// stackFrame matches the lines that Node and Java print below the message of an error, and that would crowd it out.
+var stackFrame = regexp.MustCompile(`(?m)^\s+at .*$`)
 
 // MustAsk is like [T.Ask], for an operation that is a prerequisite: if the target raises an error, the case ends as blocked.
 func (t *T) MustAsk(op string, request, reply any) {
