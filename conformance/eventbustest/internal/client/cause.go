@@ -3,13 +3,11 @@ package client
 import (
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
 	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
 	"github.com/assay/assay/model/eventbusmodel"
-	"github.com/assay/assay/spec"
 )
 
 // A search looks for the feature of a stream that a failure needs. A feature is the cause if the client misreads its shortest
@@ -261,29 +259,17 @@ func (q search) report(b conformance.Break, reads []string) {
 		if found.Symptom.Subject == lastEventIDHeader && law == clientLaw("017") {
 			law = clientLaw("027")
 		}
-		if !found.covers(b.Law) && replaceable(b.Law) {
+		if found.silent && b.Law != law {
+			// An event that is only late breaks a weaker law, so the verdict changes too.
 			c.Untested(b.Law)
-			b.Law, b.Reason = law, "a shorter stream than this case's is read as the standard says"
+			b.Law, b.Reason = law, reasonPrompt
 		}
-		// Any other finding keeps its verdict and its fingerprint, and is only reported under the law of its cause.
 		c.causes[b.Symptom.Headline] = law
 	}
 	c.Explain(func(_ *conformance.T, f conformance.Finding) conformance.Explanation {
 		return conformance.Explanation{Symptom: f.Symptom, Law: c.causes[f.Headline]}
 	})
 	c.Broken(b)
-}
-
-var catalogue = sync.OnceValues(spec.Load)
-
-// replaceable reports whether a finding under a law may take its verdict from that of a feature. A lax finding must not become a failure in one attempt and not in the next.
-func replaceable(id string) bool {
-	laws, err := catalogue()
-	if err != nil {
-		return false
-	}
-	law, _ := laws.Law(id)
-	return law.Level == spec.Must
 }
 
 // featureLaws are the laws that a search may find broken in any case.

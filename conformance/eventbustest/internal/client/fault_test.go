@@ -112,7 +112,7 @@ var clientFaults = []struct{ fault, red string }{
 	{"redirects without id", "status/307-on-reconnect"},
 	{"cuts long data", "limit/line-of-4-kib limit/line-of-64-kib limit/line-of-1-mib limit/line-of-8-mib limit/many-data-lines"},
 	{"loses one of many", "limit/many-events parse/order"},
-	{"ends at long lines", "limit/long-comment limit/long-unknown-field"},
+	{"ends at long lines other than data", "limit/long-comment limit/long-unknown-field"},
 	{"reads behind the end", "deviant/body-behind-its-end"},
 	{"ends at heads", "deviant/http-in-the-body"},
 	{"joins blocks", "parse/one-packet parse/blank-lines"},

@@ -302,7 +302,7 @@ func (f *faulty) feed(text string) error {
 			if f.is("limits lines") && len(f.line) > 5000 {
 				return errOver
 			}
-			if f.is("ends at long lines") && len(f.line) > 1<<18 {
+			if f.is("ends at long lines other than data") && len(f.line) > 1<<18 && f.line[0] != 'd' {
 				return errOver
 			}
 			if f.order.As == sseclient.Envelope && len(f.line) > 1<<24 && !f.is("knows no bound") {

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/adapters/sseclient"
 	"github.com/assay/assay/conformance/generate"
 )
 
@@ -64,7 +63,7 @@ func (c *client) play(reads []string) (*conformance.Break, *cause) {
 		s.request.reset() // an orderly close would block a port for a minute
 		return nil, nil
 	}
-	if c.limitsSize(reads, want, o.events) {
+	if c.hitLimit(reads, want, o.events, !o.stopped) {
 		return nil, nil
 	}
 	by := looks[at]
@@ -81,27 +80,3 @@ func (c *client) play(reads []string) (*conformance.Break, *cause) {
 
 // looks are in the order of what matters most.
 var looks = []look{byData, byType, byID}
-
-// smallestLimit is the size from which a client may refuse a block, as in the cases about limits.
-const smallestLimit = 4000
-
-// limitsSize reports whether a client has only lost events of a stream with a large block, and takes no larger plain event either.
-func (c *client) limitsSize(reads []string, want, got []sseclient.Event) bool {
-	body := strings.Join(reads, "")
-	if !slices.ContainsFunc(linesOf(body), func(l line) bool { return l.block.octets >= smallestLimit }) {
-		return false
-	}
-	for _, e := range got {
-		i := slices.IndexFunc(want, func(w sseclient.Event) bool { return w.Data == e.Data })
-		if i < 0 {
-			return false
-		}
-		want = want[i+1:]
-	}
-	size := smallestLimit
-	for size < len(body) {
-		size *= 2 // few sizes, whose outcomes are kept
-	}
-	o := c.tryStream([]string{"data: " + strings.Repeat("x", size) + "\n\n"}, false)
-	return o == nil || len(o.events) == 0
-}

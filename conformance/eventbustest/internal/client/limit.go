@@ -2,11 +2,14 @@ package client
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
 )
+
+const reasonLimit = "a client may bound what it takes in"
 
 func clientLimitCases() []conformance.Case {
 	bound, join, comment, names, parts := clientLaw("038"), clientLaw("011"), clientLaw("005"), clientLaw("008"), clientLaw("004")
@@ -59,10 +62,39 @@ func (c *client) whole(body, want string) {
 	switch {
 	case len(got) == 1 && got[0].Data == want && complete:
 	case len(got) == 0 || (len(got) == 1 && got[0].Data == want):
-		c.Chose(clientLaw("038"), "a client may bound what it takes in", fmt.Sprintf("an event of %d octets: %s; the client is %s", len(want), seen, s.condition()))
+		c.Chose(clientLaw("038"), reasonLimit, fmt.Sprintf("an event of %d octets: %s; the client is %s", len(want), seen, s.condition()))
 	default:
 		c.onEvents.when = "when a line or an event is large"
 		b := conformance.Break{Law: clientLaw("011"), Reason: "an event is delivered whole or not at all", Expected: byData.list(texts(want)), Seen: seen}
 		s.misread(b, byData, texts(want), got, complete)
 	}
+}
+
+// smallestLimit is the size from which a client may refuse a block.
+const smallestLimit = 4000
+
+// hitLimit reports whether a client has only lost events of a stream with a large block, and takes no larger plain event either.
+// complete says that it got as far as the barrier.
+func (c *client) hitLimit(reads []string, want, got []sseclient.Event, complete bool) bool {
+	body := strings.Join(reads, "")
+	large := slices.ContainsFunc(linesOf(body), func(l line) bool { return l.block.octets >= smallestLimit })
+	if !large || complete && len(got) >= len(want) {
+		return false
+	}
+	for _, e := range got {
+		i := slices.IndexFunc(want, func(w sseclient.Event) bool { return w.Data == e.Data })
+		if i < 0 {
+			return false
+		}
+		want = want[i+1:]
+	}
+	size := smallestLimit
+	for size < len(body) {
+		size *= 2 // few sizes, whose outcomes are kept
+	}
+	o := c.tryStream([]string{"data: " + strings.Repeat("x", size) + "\n\n"}, false)
+	if o == nil {
+		c.Inconclusive("events of a large stream are missing, and there was no time to see whether the client has a size limit")
+	}
+	return len(o.events) == 0
 }

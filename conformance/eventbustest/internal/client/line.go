@@ -10,6 +10,8 @@ import (
 // Line endings by the names of cases.
 var clientEndings = []struct{ name, eol string }{{"lf", "\n"}, {"crlf", "\r\n"}, {"cr", "\r"}}
 
+const reasonPrompt = "an event whose blank line has arrived is delivered while the stream stays silent"
+
 func clientLineCases() []conformance.Case {
 	eol, parts, prompt := clientLaw("003"), clientLaw("004"), clientLaw("010")
 	var cases []conformance.Case
@@ -25,7 +27,7 @@ func clientLineCases() []conformance.Case {
 				}
 				s := c.start()
 				s.request.send(lines("data: now\n\n"))
-				s.delivered(byData, prompt, "an event whose blank line has arrived is delivered while the stream stays silent", data("now"))
+				s.delivered(byData, prompt, reasonPrompt, data("now"))
 			}),
 		)
 	}

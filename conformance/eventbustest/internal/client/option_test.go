@@ -159,6 +159,16 @@ func TestOneFaultOfAParserIsOneDefect(t *testing.T) {
 	}
 }
 
+// A limit on the length of lines is legal, whichever field meets it.
+func TestSizeLimitIsNotBlamedOnTheField(t *testing.T) {
+	t.Parallel()
+	for fault, want := range map[string]conformance.Verdict{"limits lines": conformance.Info, "ends at long lines other than data": conformance.Fail} {
+		if got := suitetest.One(t, Suite(), configFor(parser(fault)), "eventbus/client/limit/long-comment"); got.Verdict != want {
+			t.Errorf("%s: %s: %s", fault, got.Verdict, got.Reason)
+		}
+	}
+}
+
 func TestOneShotReaderIsJudgedOnStatuses(t *testing.T) {
 	t.Parallel()
 	for want, faults := range map[conformance.Verdict][]string{conformance.Pass: nil, conformance.Fail: {"takes any status"}} {

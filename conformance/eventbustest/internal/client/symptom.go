@@ -69,6 +69,11 @@ func (s *source) misread(b conformance.Break, by look, want, got []sseclient.Eve
 			reads = r.sent
 		}
 	}
+	if strings.HasPrefix(b.Law, clientLaw("")) && s.c.hitLimit(reads, want, got, finished) {
+		s.c.Untested(b.Law)
+		s.c.Chose(clientLaw("038"), reasonLimit, b.Seen)
+		return
+	}
 	q.report(b, reads)
 }
 
