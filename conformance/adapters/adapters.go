@@ -6,5 +6,5 @@ import "embed"
 
 // Scripts are the adapters in languages that need no compiler, as FOLDER/FILE, and what they import from there and from the folder above.
 //
-//go:embed *.mjs */*.mjs
+//go:embed *.mjs */*.mjs */*.py
 var Scripts embed.FS

@@ -1,6 +1,7 @@
 // What adapters in JavaScript have in common: the frame of spec/adapter.md around a table of operations. An adapter imports this
 // before the package under judgement, whose prints go nowhere: standard output belongs to the replies alone.
 
+/* global process */
 import { createInterface } from 'node:readline';
 
 const write = process.stdout.write.bind(process.stdout);
@@ -12,10 +13,18 @@ export class Unsupported extends Error {}
 // The adapter itself failed.
 export class Fault extends Error {}
 
-// Answers requests until standard input ends, and ends the process. hello is what the reply to it tells besides the protocol;
-// members are those that each operation takes: one that is unknown must not be ignored, as it would change what was asked.
-// quiet waits until the target is at rest, and encode makes the text of a reply.
+/**
+ * Answers requests until standard input ends, and ends the process.
+ * @param {object} adapter
+ * @param {string} adapter.protocol
+ * @param {object} adapter.hello what the reply to it tells besides the protocol
+ * @param {Record<string, (request: any) => unknown>} adapter.ops
+ * @param {Record<string, string[]>} adapter.members that each operation takes: ignoring an unknown one would change what was asked
+ * @param {() => unknown} [adapter.quiet] waits until the target is at rest
+ * @param {(reply: object) => string} [adapter.encode]
+ */
 export async function serve({ protocol, hello, ops, members, quiet = () => {}, encode = JSON.stringify }) {
+  /** @type {typeof ops} */
   const all = {
     ...ops,
     hello(request) {
@@ -23,8 +32,10 @@ export async function serve({ protocol, hello, ops, members, quiet = () => {}, e
       return { protocol, ...hello };
     },
   };
+  /** @type {typeof members} */
   const known = { ...members, hello: ['protocol'] };
 
+  /** @param {{n: number, op: string}} line */
   async function carryOut({ n, op, ...request }) {
     try {
       if (!Object.hasOwn(all, op)) throw new Unsupported('no such operation');
@@ -34,7 +45,7 @@ export async function serve({ protocol, hello, ops, members, quiet = () => {}, e
       await quiet();
       return { n, ok };
     } catch (error) {
-      const { name, message, limit } = error ?? {};
+      const { name, message, limit } = /** @type {{name?: string, message?: string, limit?: number}} */ (error ?? {});
       if (error instanceof Unsupported) return { n, error: { name: 'unsupported', message } };
       if (error instanceof Fault) return { n, error: { name: 'adapter', message } };
       return { n, error: { name: String(name ?? typeof error), message: String(message ?? error), limit } };

@@ -1,13 +1,37 @@
 // What adapters of readers of event streams in JavaScript have in common: the operations of the suite sse-client.
 
+/* global performance, process, setTimeout */
+import { existsSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { serve } from './serve.mjs';
 
+/** @typedef {{type?: string, data: string, id?: string}} Event */
+/** @typedef {{url: string, lastEventId?: string, headers?: Record<string, string>, types?: string[]}} Order */
+
 const states = ['connecting', 'open', 'closed'];
-let events = [], errors = [], wake = () => {};
+/** @type {Event[]} */
+let events = [];
+/** @type {string[]} */
+let errors = [];
+let wake = () => {};
 
-export function event(e) { events.push(e); wake(); }
+/** @param {Event} e */
+export function event({ type = '', data, id = '' }) { events.push({ type, data, id }); wake(); }
 
+/** @param {string} text */
 export function fail(text) { errors.push(text); wake(); }
+
+// Has a collect that is waiting look at the state.
+export function wakeUp() { wake(); }
+
+/**
+ * Returns the name and the version of the package that the adapter imports under this name.
+ * @param {string} name
+ */
+export function installed(name) {
+  const file = createRequire(process.argv[1]).resolve.paths(name)?.map((folder) => `${folder}/${name}/package.json`).find(existsSync);
+  return `${name} ${file ? JSON.parse(readFileSync(file, 'utf8')).version : 'of unknown version'} (npm, Node.js ${process.version})`;
+}
 
 function take() {
   const out = { events, errors };
@@ -15,32 +39,41 @@ function take() {
   return out;
 }
 
-// Serves a client that open opens and shut ends. state says which of the states it is in; options what it does without.
+/**
+ * Serves a client that open opens and shut ends. state says which of the states it is in; options what it does without.
+ * @param {{software: string, options: Record<string, string>, open(order: Order): unknown, shut(): unknown, state(): string}} client
+ */
 export function serveClient({ software, options, open, shut, state }) {
   return serve({
     protocol: 'sse-client',
     hello: { software, roles: ['sse-client'], options },
     ops: {
+      /** @param {Order} order */
       async open(order) {
         await shut();
         take();
         await open(order);
       },
+      /** @param {{count: number, ms: number}} request */
       async collect({ count, ms }) {
         const end = performance.now() + ms;
         while (events.length < count && state() !== 'closed' && performance.now() < end) {
-          await new Promise(ok => { wake = ok; setTimeout(ok, Math.min(20, Math.max(1, end - performance.now()))); });
+          await new Promise(ok => { wake = () => ok(undefined); setTimeout(ok, Math.min(20, Math.max(1, end - performance.now()))); });
         }
-        return { ...take(), state: Object.hasOwn(options, 'state') ? '' : state() };
+        return { ...take(), state: Object.hasOwn(options, 'state') && state() !== 'closed' ? '' : state() };
       },
-      shut,
+      async shut() { await shut(); },
     },
     members: { open: ['url', 'lastEventId', 'headers', 'types', 'stopAt', 'maxQueued', 'as'], collect: ['count', 'ms'], shut: [] },
   });
 }
 
-// Serves what has the interface of EventSource; make returns one.
+/**
+ * Serves what has the interface of EventSource; make returns one.
+ * @param {{software: string, options?: Record<string, string>, make(order: Order): EventSource}} library
+ */
 export function serveEventSource({ software, options, make }) {
+  /** @type {EventSource} */
   let client;
   return serveClient({
     software, options: { envelope: 'reads any stream of events', ...options },
@@ -53,7 +86,10 @@ export function serveEventSource({ software, options, make }) {
   });
 }
 
-// What the library itself has to tell comes under the types open and error, too, but has no data.
+/**
+ * What the library itself has to tell comes under the types open and error, too, but has no data.
+ * @param {{type: string, data?: string, lastEventId?: string, code?: number, message?: string}} e
+ */
 function keep(e) {
   if (e.data !== undefined) event({ type: e.type, data: e.data, id: e.lastEventId });
   else if (e.type === 'error') fail([e.code, e.message].filter(Boolean).join(' ') || 'error');

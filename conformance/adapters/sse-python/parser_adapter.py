@@ -1,0 +1,84 @@
+"""What adapters of parsers of event streams in Python have in common: this makes the request, and the parser gets the body."""
+
+import contextlib
+import http.client
+import json
+import socket
+import sys
+import threading
+from collections.abc import Callable, Iterable, Iterator
+from typing import Any
+from urllib.parse import urlsplit
+
+# The type, the data and the id of an event. None stands for what the library does not set.
+Event = tuple[str | None, str, str | None]
+Parse = Callable[[Iterator[bytes]], Iterable[Event]]
+
+
+class Stream:
+    """One response, parsed in a thread of its own."""
+
+    def __init__(self, url: str, parse: Parse) -> None:
+        self.changed = threading.Condition()
+        self.events: list[dict[str, str]] = []
+        self.errors: list[str] = []
+        self.closed = False
+        address = urlsplit(url)
+        self.connection = http.client.HTTPConnection(address.netloc)
+        self.connection.request("GET", address.path)
+        self.socket: socket.socket = self.connection.sock
+        self.thread = threading.Thread(target=self.read, args=(parse,), daemon=True)
+        self.thread.start()
+
+    def read(self, parse: Parse) -> None:
+        errors = []
+        try:
+            with self.connection.getresponse() as response:
+                for kind, data, event_id in parse(iter(lambda: response.read1(1 << 16), b"")):
+                    with self.changed:
+                        self.events.append({"type": kind or "", "data": data, "id": event_id or ""})
+                        self.changed.notify()
+        except Exception as error:  # noqa: BLE001 - whatever the library raises is reported
+            errors.append(f"{type(error).__name__}: {error}")
+        with self.changed:
+            self.errors, self.closed = errors, True
+            self.changed.notify()
+
+    def collect(self, count: int, ms: int) -> dict[str, Any]:
+        with self.changed:
+            self.changed.wait_for(lambda: len(self.events) >= count or self.closed, ms / 1000)
+            reply = {"events": self.events, "errors": self.errors, "state": "closed" if self.closed else ""}
+            self.events, self.errors = [], []
+            return reply
+
+    def shut(self) -> None:
+        # Only shutdown wakes a thread that is reading.
+        with contextlib.suppress(OSError):
+            self.socket.shutdown(socket.SHUT_RDWR)
+        self.thread.join()
+        self.connection.close()
+
+
+def serve_parser(software: str, parse: Parse, options: dict[str, str] | None = None) -> None:
+    """Answers Assay until standard input ends.
+
+    parse is called once for each stream, with the chunks of its body. options are what else the parser does without, with the reason.
+    """
+    replies, sys.stdout = sys.stdout, sys.stderr  # what the library prints must not look like a reply
+    absent = dict.fromkeys(["reconnect", "http", "state", "envelope"], "a parser leaves that to its caller") | (options or {})
+    stream = None
+    for line in sys.stdin:
+        request = json.loads(line)
+        op, reply = request["op"], {"n": request["n"], "ok": {}}
+        if op == "hello":
+            reply["ok"] = {"protocol": "sse-client", "software": software, "roles": ["sse-client"], "options": absent}
+        elif op in ("open", "shut"):
+            if stream:
+                stream.shut()
+            if op == "open":
+                stream = Stream(request["url"], parse)
+        elif op == "collect" and stream:
+            reply["ok"] = stream.collect(request["count"], request["ms"])
+        else:
+            reply = {"n": request["n"], "error": {"name": "unsupported", "message": "no such operation"}}
+        print(json.dumps(reply), file=replies, flush=True)
