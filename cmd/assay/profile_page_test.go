@@ -98,6 +98,9 @@ func TestLabProfilesKnowTheirOptions(t *testing.T) {
 	for _, b := range lab.All() {
 		of[b.Name] = b.Suite
 	}
+	for _, c := range lab.Clients() {
+		of[c.Name] = c.Suite
+	}
 	files, err := filepath.Glob("../../conformance/lab/profiles/*.yaml")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("%d profiles: %v", len(files), err)
@@ -110,7 +113,7 @@ func TestLabProfilesKnowTheirOptions(t *testing.T) {
 		}
 		suite, ok := suites.Named(of[strings.TrimSuffix(filepath.Base(file), ".yaml")])
 		if !ok {
-			t.Errorf("%s belongs to no broker of the lab", file)
+			t.Errorf("%s belongs to nothing in the lab", file)
 			continue
 		}
 		if err := suite.Understands(p); err != nil {

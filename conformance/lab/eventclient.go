@@ -12,6 +12,9 @@ import (
 // inSSE is the folder where install.sh puts clients of event streams in JavaScript, with a Node of their own.
 const inSSE = "sse-clients"
 
+// inSSELibraries is a second such folder, since eventsource brings its own release of eventsource-parser.
+const inSSELibraries = "sse-libraries"
+
 // eventClients are the clients of event streams, and the buses inside a process.
 func eventClients() []Client {
 	const suite = "sse-client"
@@ -29,6 +32,14 @@ func eventClients() []Client {
 			Name: "qwen-bus-" + release, Title: "EventBus of qwen-code (JavaScript)", Suite: "eventbus", find: ownNode(folder, name),
 		}, "eventbus-qwen/adapter.mjs", "", inHome(folder+"/node_modules/"+name))
 	}
+	// imports is an adapter that imports its library, and so is written below the library's folder.
+	imports := func(name, title, folder, library, file string) Client {
+		c := script(Software{Name: name, Title: title, find: ownNode(folder, library)}, file, "", "")
+		c.folder = folder + "/adapters"
+		return c
+	}
+	httpx := script(Software{Name: "httpx-sse", Title: "httpx-sse (Python)", find: pip("httpx-sse", "httpx_sse")}, "sse-python/adapter.py", "", "")
+	httpx.env = "PYTHONPATH=" + inHome("httpx-sse")
 	clients := []Client{
 		bus("0.24.4"), bus("0.21.2"),
 		binary("go-sse", "tmaxmax/go-sse client (Go)", "github.com/tmaxmax/go-sse"),
@@ -40,6 +51,10 @@ func eventClients() []Client {
 			"sse-node/adapter.mjs", "--experimental-eventsource", ""),
 		script(Software{Name: "qwen-sdk", Title: "stream client of @qwen-code/sdk (JavaScript)", find: ownNode(inSSE, "@qwen-code/sdk")},
 			"sse-qwen-sdk/adapter.mjs", "", inHome(inSSE)),
+		httpx,
+		imports("eventsource-parser", "eventsource-parser (JavaScript)", inSSELibraries, "eventsource-parser", "sse-eventsource-parser/adapter.mjs"),
+		imports("fetch-event-source", "@microsoft/fetch-event-source (JavaScript)", inSSELibraries, "@microsoft/fetch-event-source", "sse-fetch-event-source/adapter.mjs"),
+		imports("mcp-client", "Streamable HTTP client of @modelcontextprotocol/sdk (JavaScript)", "mcp-sdk", "@modelcontextprotocol/sdk", "sse-mcp/adapter.mjs"),
 		{
 			Software: Software{Name: "chromium-eventsource", Title: "EventSource of Chromium", find: chromium},
 			binary:   "adapter-chromium-eventsource",

@@ -16,7 +16,7 @@ brokers="rabbitmq activemq-classic-debian stompserver stomp-broker-js go-stomp a
 daemons="qwen-serve-0.24.4 qwen-serve-0.21.2"
 clients="assay-client go-stomp-client stomp.py stompjs stompit net-stomp ruby-stomp php-stomp"
 buses="qwen-bus-0.24.4 qwen-bus-0.21.2"
-sse_clients="go-sse r3labs-sse launchdarkly-eventsource eventsource node-eventsource qwen-sdk chromium-eventsource"
+sse_clients="go-sse r3labs-sse launchdarkly-eventsource eventsource node-eventsource qwen-sdk httpx-sse eventsource-parser fetch-event-source mcp-client chromium-eventsource"
 sse_servers="sse-starlette starlette-0.45.3 starlette-0.46.0 mcp-sdk mcp-sdk-1.18.0 fastify-sse-4.1.0 fastify-sse-4.2.2 go-sse-server spring-sse"
 sse_proxies="nginx nginx-http11 nginx-unbuffered haproxy caddy aimock-1.14.3 aimock-1.14.5 litellm-openai litellm-anthropic"
 delivery="mqttjs-mosquitto paho-mosquitto mqttjs-aedes-1.2.0 mqttjs-aedes-0.51.3 nats-py nats-py-no-id socketio-retries socketio-recovery eventsource-replay rx-stomp"
@@ -272,6 +272,14 @@ install_eventsource() { sse_npm; }
 install_node-eventsource() { sse_npm; }
 
 install_qwen-sdk() { sse_npm; }
+
+install_eventsource-parser() { npm_folder sse-libraries "$(node22)" eventsource-parser@3.1.1 @microsoft/fetch-event-source@2.0.1; }
+
+install_fetch-event-source() { install_eventsource-parser; }
+
+install_mcp-client() { install_mcp-sdk; }
+
+install_httpx-sse() { pip_module httpx-sse httpx_sse httpx==0.29.0 httpx-sse==0.4.3; }
 
 install_chromium-eventsource() { apt chromium && go_program adapter-chromium-eventsource ../adapters/sse-browser; }
 

@@ -2,13 +2,15 @@ package lab
 
 import (
 	"embed"
+	"errors"
 	"fmt"
+	"io/fs"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/suites"
 )
 
-// profiles are the profile files of the lab's brokers, profiles/NAME.yaml each.
+// profiles are the profile files of the lab's brokers and of some clients, profiles/NAME.yaml each.
 //
 //go:embed profiles/*.yaml
 var profiles embed.FS
@@ -29,14 +31,25 @@ func Baseline(name string) (*conformance.Baseline, error) {
 }
 
 // Profile returns the broker's profile, with which Assay judges it.
-func (b Broker) Profile() (conformance.Profile, error) {
-	raw, err := profiles.ReadFile("profiles/" + b.Name + ".yaml")
+func (b Broker) Profile() (conformance.Profile, error) { return readProfile(b.Name) }
+
+// Profile returns the library's profile, which is the zero value for most.
+func (c Client) Profile() (conformance.Profile, error) {
+	p, err := readProfile(c.Name)
+	if errors.Is(err, fs.ErrNotExist) {
+		return p, nil
+	}
+	return p, err
+}
+
+func readProfile(name string) (conformance.Profile, error) {
+	raw, err := profiles.ReadFile("profiles/" + name + ".yaml")
 	if err != nil {
-		return conformance.Profile{}, fmt.Errorf("read profile of %s: %w", b.Name, err)
+		return conformance.Profile{}, fmt.Errorf("read profile of %s: %w", name, err)
 	}
 	p, err := conformance.ParseProfile(raw, suites.Sections()...)
 	if err != nil {
-		return conformance.Profile{}, fmt.Errorf("parse profile of %s: %w", b.Name, err)
+		return conformance.Profile{}, fmt.Errorf("parse profile of %s: %w", name, err)
 	}
 	return p, nil
 }

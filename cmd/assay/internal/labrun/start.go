@@ -65,6 +65,11 @@ func startClient(ctx context.Context, stderr io.Writer, client lab.Client, o lab
 		return "", nil, err
 	}
 	if cfg.Profile.File == "" {
+		own, err := client.Profile()
+		if err != nil {
+			return "", nil, err
+		}
+		cfg.Profile.Sections = append(own.Sections, cfg.Profile.Sections...)
 		cfg.Profile.Name, cfg.Profile.Title = client.Name, strings.TrimSpace(client.Title+" "+version)
 	}
 	if client.Suite != "delivery" {

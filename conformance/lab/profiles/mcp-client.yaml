@@ -1,0 +1,2 @@
+name: mcp-client
+payload: '{"jsonrpc":"2.0","method":"notifications/message","params":{"level":"info","data":"{text}"}}'
