@@ -70,7 +70,10 @@ var features = []feature{
 	{laws: "004 002", when: "when a character arrives in two reads", has: notASCII, shortest: "data: a\xe6\x97|\xa5b\n\n", headline: "Destroys a multi-byte character that arrives in two reads"},
 	{laws: "006 018", when: "when a value contains a NUL", has: valueWith("\x00"), shortest: "data: a\x00b\n\n", field: "data"},
 	{laws: "006", when: "when a value contains control characters", has: valueWith("\x01\x1b\x7f\v\f"), shortest: "data: a\x01b\x1bc\x7fd\n\n"},
-	{laws: "006", when: "when a value contains Unicode line separators", has: valueWith("\v\f\u0085\u2028\u2029"), shortest: "data: a\vb\fc\u0085d\u2028e\u2029f\n\n"},
+	{
+		laws: "006", when: "when a value contains Unicode line separators", shortest: "data: a\vb\fc\u0085d\u2028e\u2029f\x1cg\n\n",
+		has: func(l line) bool { return strings.ContainsAny(l.text, "\v\f\u0085\u2028\u2029\x1c") },
+	},
 	{
 		laws: "001", when: "when the stream is not valid UTF-8", invalid: true, has: func(l line) bool { return !utf8.ValidString(l.text) },
 		shortest: "data: a\xffb\n\n", headline: "Does not replace invalid UTF-8 with U+FFFD",

@@ -36,12 +36,13 @@ func explainGenerated(t *conformance.T, s script, symptom conformance.Symptom) c
 	var conditions []string
 	for _, f := range featuresLeft(lines) {
 		conditions = append(conditions, strings.TrimPrefix(f.when, "when "))
-		if f.field == "" || f.field == fieldOf(symptom) {
+		switch field := fieldOf(symptom); {
+		case f.law() == clientLaw("038"):
+			// A limit is legal, so what is broken is the law of the field that was changed.
+			law = cmp.Or(law, clientLaw(map[string]string{"data": "011", "event": "014", "id": "022"}[field]))
+		case f.field == "" || f.field == field:
 			law = cmp.Or(law, f.law())
 		}
-	}
-	if law == clientLaw("038") {
-		law = clientLaw("011") // a limit is legal, but a changed event is not
 	}
 	if len(reads) > 1 {
 		conditions, law = append(conditions, cutAt(reads[0], reads[1])), clientLaw("004")
@@ -65,7 +66,12 @@ func featuresLeft(lines []line) (left []feature) {
 			all = append(all, f)
 		}
 	}
-	implies := func(f, other feature) bool { return slices.ContainsFunc(linesOf(f.shortest), other.has) }
+	implies := func(f, other feature) bool {
+		if f.shortest == "" {
+			return f.field != "" && f.field == other.field && other.shortest != ""
+		}
+		return slices.ContainsFunc(linesOf(f.shortest), other.has)
+	}
 	for _, f := range all {
 		implied := slices.ContainsFunc(all, func(other feature) bool { return implies(other, f) && !implies(f, other) })
 		switch same := slices.IndexFunc(left, func(other feature) bool { return other.when == f.when }); {

@@ -177,6 +177,10 @@ func drawValue(r *rand.Rand, name string, letters []string) []string {
 	switch name {
 	case "event": // some libraries hand out only the types that they were asked for
 		return []string{generate.OneOf(r, clientTypes...)}
+	case "id":
+		if r.IntN(2) == 0 {
+			return []string{generate.OneOf(r, "0", "1", "2", "9", "10", "007", "9007199254740993")}
+		}
 	case "retry":
 		return []string{generate.OneOf(r, "0", "3000", "007", "1x")}
 	}
