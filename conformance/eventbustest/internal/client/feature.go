@@ -169,6 +169,10 @@ var features = []feature{
 	{laws: "002", when: "when a byte order mark is not at the start", has: markedLater, shortest: "data: one\n\n" + bom + "data: no\ndata: " + bom + "two\n\n", headline: "Strips byte order marks after the start of the stream"},
 	{laws: "002", when: "when a byte order mark is not at the start", has: markedLater, shortest: bom + bom + "data: no\ndata: one\n\n", headline: "Strips two byte order marks at the start of a stream instead of one"},
 	{
+		laws: "002", when: "when a byte order mark is not at the start", has: markedLater,
+		shortest: "\n" + bom + "data: no\ndata: one\n\n", headline: "Strips a byte order mark that follows blank lines at the start of a stream",
+	},
+	{
 		laws: "002", when: "when the stream starts with U+00EF U+00BB U+00BF", has: func(l line) bool { return l.first && strings.HasPrefix(strings.TrimPrefix(l.text, bom), latin1BOM) },
 		shortest: latin1BOM + "data: no\ndata: one\n\n", headline: "Takes the characters U+00EF U+00BB U+00BF for a byte order mark",
 	},

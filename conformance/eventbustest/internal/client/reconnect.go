@@ -132,9 +132,11 @@ func clientReconnectCases() []conformance.Case {
 			s.request.send("retry: 1500\ndata: 1\n\n")
 			s.delivered(byData, silent, "an event is delivered before the end", data("1"))
 			end := s.over()
-			s.pause()
+			s.collect(maxUnseen, 50*time.Millisecond)
 			s.shut()
-			if time.Since(end) > roughly(1500*time.Millisecond) {
+			if c.lacks(retried) || c.Capabilities().Missing[retried] != "" {
+				c.listener.Dismiss() // it may have asked again before it was closed
+			} else if time.Since(end) > roughly(1500*time.Millisecond) {
 				c.Inconclusive("the client could not be closed before its reconnection was due")
 			}
 			time.Sleep(1500 * time.Millisecond) // a timer that was left running has fired by then, whatever the deadlines
