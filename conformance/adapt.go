@@ -158,7 +158,7 @@ func (a *adapted) explain(err error) error {
 	if out := strings.Join(strings.Fields(stackFrame.ReplaceAllString(a.proc.Output(), "")), " "); out != "" {
 		what += ": " + strings.ToValidUTF8(out[max(0, len(out)-lastWords):], "")
 	}
-	return fmt.Errorf("the adapter's command `%s` %s", exit.Name, what)
+	return fmt.Errorf("the adapter's command `%s` %s", Redact(exit.Name), what)
 }
 
 // lastWords is how many bytes of a process's output fit into a reason.

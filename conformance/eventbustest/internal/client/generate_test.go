@@ -24,7 +24,7 @@ func TestDrawnStreams(t *testing.T) {
 	for range 500 {
 		reads := drawScript(r).reads()
 		body := strings.Join(reads, "")
-		if !utf8.ValidString(body) || !complete(body) {
+		if !utf8.ValidString(body) || !complete(unmarked(body)) {
 			t.Fatalf("%q", reads)
 		}
 		encoded := coding{payload: p}.encode(reads...)

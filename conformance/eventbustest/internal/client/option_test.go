@@ -169,6 +169,16 @@ func TestSizeLimitIsNotBlamedOnTheField(t *testing.T) {
 	}
 }
 
+// A minimal adapter does not know of envelopes, and so does not list the option.
+func TestClientThatIgnoresEnvelopesIsNotAccused(t *testing.T) {
+	t.Parallel()
+	library := parser("lines decide")
+	delete(library.Absent, sseclient.Envelope)
+	if got := suitetest.One(t, Suite(), configFor(library), "eventbus/client/parse/frames-lf"); got.Verdict != conformance.Unsupported {
+		t.Error(suitetest.Told(got))
+	}
+}
+
 func TestOneShotReaderIsJudgedOnStatuses(t *testing.T) {
 	t.Parallel()
 	for want, faults := range map[conformance.Verdict][]string{conformance.Pass: nil, conformance.Fail: {"takes any status"}} {

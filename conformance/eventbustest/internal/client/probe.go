@@ -85,10 +85,10 @@ func (s *source) probeMessages() {
 
 // ignoresEnvelopes reports whether an adapter that does not list the option envelope takes no notice of it either.
 func (c *client) ignoresEnvelopes() bool {
-	if c.TryAsk("open", c.order(sseclient.Order{As: sseclient.Envelope}, "/envelope"), nil) != nil {
+	s := &source{c: c, path: newPath("stream")}
+	if c.TryAsk("open", c.order(sseclient.Order{As: sseclient.Envelope}, s.path), nil) != nil {
 		return false // its cases will say so
 	}
-	s := &source{c: c, path: "/envelope"}
 	s.first().stream()
 	s.request.send(daemonFrame(1, "x", "1") + daemonFrame(2, "x", "1"))
 	return s.until(func() bool { return s.total > 0 }) && s.events[0].Data == daemonJSON(1, "x", "1")
