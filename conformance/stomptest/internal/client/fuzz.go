@@ -69,15 +69,15 @@ func (s *search) run() {
 		}
 		for _, k := range in.kinds(s.all, false) {
 			if !s.usable(k) {
-				s.t.Unsupported("%s does not apply to this version, or needs what the testee's hello does not list", k.name)
+				s.t.Unsupported("%s does not apply to this version, or the client lacks what it needs", k.name)
 			}
 		}
 		s.report(in, s.alone(in))
 		return
 	}
-	drawn := s.draw(s.t.Rand(), s.t.Sessions(inputsPerRound), s.usable)
+	drawn := draw(s.t.Rand(), s.t.Sessions(inputsPerRound), s.fitting(s.own), s.fitting(s.all))
 	if len(drawn) == 0 {
-		s.t.Unsupported("the testee's hello lists nothing that these inputs need")
+		s.t.Unsupported("the client lacks what each of these inputs needs")
 	}
 	if s.known(nil) {
 		s.t.Blocked("prerequisite", "the client fails without any generated input")
@@ -86,7 +86,7 @@ func (s *search) run() {
 	var undecided conformance.CaseResult
 	// The empty input comes first: what a client gets wrong in every session must not be blamed on an edit.
 	for i, in := range slices.Insert(drawn, 0, nil) {
-		if i > 1 && (s.t.TimeUp() || passed > 0 && time.Since(start) > s.t.Timing().Reply) {
+		if i > 1 && (s.t.TimeUp() || (passed > 0 || i > len(s.own)) && time.Since(start) > s.t.Timing().Reply) {
 			break
 		}
 		if s.known(in) {
@@ -118,9 +118,27 @@ func (s *search) run() {
 	}
 }
 
+// usable reports whether the version has a kind, and the client what it needs.
 func (s *search) usable(k kind) bool {
-	t := wire.NewT(s.t)
-	return (k.versions == nil || slices.Contains(k.versions, t.Version())) && !slices.ContainsFunc(k.needs, func(option string) bool { return !t.Has(option) })
+	c := clientOf(s.t)
+	return (k.versions == nil || slices.Contains(k.versions, c.Version())) && !slices.ContainsFunc(k.needs, func(option string) bool { return !c.Has(option) }) &&
+		!(k.spans && c.traits.noSpanning) && !(k.shares && c.traits.noSharing)
+}
+
+// fitting returns the usable kinds, with only the sizes that leave room for headers within the client's limit.
+func (s *search) fitting(kinds []kind) (fit []kind) {
+	largest := clientOf(s.t).FrameLimit() - 512
+	for _, k := range kinds {
+		if k.sizes != nil {
+			if k.sizes = slices.DeleteFunc(slices.Clone(k.sizes), func(n int) bool { return n > largest }); len(k.sizes) == 0 {
+				continue
+			}
+		}
+		if s.usable(k) {
+			fit = append(fit, k)
+		}
+	}
+	return fit
 }
 
 // reason identifies a finding by the kinds that are left after shrinking, of which it names the last two.

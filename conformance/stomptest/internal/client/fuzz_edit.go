@@ -32,10 +32,12 @@ type kind struct {
 	needs       []string // options
 	basics      []string // a client that fails at one of these kinds would fail at this one too
 	after       []string // one of these kinds must come before it, or it has no effect
-	alphabet    []string
-	inside      bool  // its text is never First or Last
-	sizes       []int // ascending; a client may refuse these as too large
-	apply       func(*draft, edit)
+	// Over WebSocket, a frame spans messages, or shares one with what comes before it.
+	spans, shares bool
+	alphabet      []string
+	inside        bool  // its text is never First or Last
+	sizes         []int // ascending; a client may refuse these as too large
+	apply         func(*draft, edit)
 }
 
 // maxN bounds what a replay file can make Assay allocate.
@@ -111,11 +113,9 @@ func (k kind) text(e edit) string {
 	return text
 }
 
-// draw returns up to n inputs: one for each of the generator's own kinds, and then mixtures. Defects that need one feature are so
+// draw returns up to n inputs: one for each kind of own, and then mixtures with all. Defects that need one feature are so
 // found first, and later mixtures leave that feature out.
-func (g generator) draw(r *rand.Rand, n int, usable func(kind) bool) (inputs []edits) {
-	unusable := func(k kind) bool { return !usable(k) }
-	own, all := slices.DeleteFunc(slices.Clone(g.own), unusable), slices.DeleteFunc(slices.Clone(g.all), unusable)
+func draw(r *rand.Rand, n int, own, all []kind) (inputs []edits) {
 	if len(own) == 0 {
 		return nil
 	}

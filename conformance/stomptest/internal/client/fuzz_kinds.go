@@ -159,17 +159,17 @@ var framingKinds = []kind{
 		name: "crlf-connected", what: "a CONNECTED whose lines end with CR LF", law: "STOMP-FRAME-006", versions: wire.Only12, basics: []string{"crlf"},
 		apply: func(d *draft, _ edit) { d.session.crlf = true },
 	},
-	{name: "packed", what: featureNames[packed], law: "STOMP-FRAME-012", basics: []string{"next"}, apply: func(d *draft, _ edit) { d.next(true) }},
-	{name: "burst", what: "many frames that arrive together in one packet", law: "STOMP-FRAME-012", basics: []string{"next", "packed"}, apply: func(d *draft, e edit) {
+	{name: "packed", shares: true, what: featureNames[packed], law: "STOMP-FRAME-012", basics: []string{"next"}, apply: func(d *draft, _ edit) { d.next(true) }},
+	{name: "burst", shares: true, what: "many frames that arrive together in one packet", law: "STOMP-FRAME-012", basics: []string{"next", "packed"}, apply: func(d *draft, e edit) {
 		for range min(10+e.N%90, maxMessages-len(d.session.messages)) {
 			d.next(true)
 		}
 	}},
 	{name: "trailing-eol", what: "a frame with an EOL behind its NUL", law: "STOMP-FRAME-010", apply: func(d *draft, _ edit) { d.behind += "\n" }},
-	{name: "eol", what: featureNames[afterEOL], law: "STOMP-FRAME-010", apply: func(d *draft, _ edit) { d.before += "\n" }},
+	{name: "eol", shares: true, spans: true, what: featureNames[afterEOL], law: "STOMP-FRAME-010", apply: func(d *draft, _ edit) { d.before += "\n" }},
 	{name: "heart-beat", what: "a frame that follows an EOL in a packet of its own", law: "STOMP-FRAME-010", apply: func(d *draft, _ edit) { d.beats = append(d.beats, "\n") }},
-	{name: "eols", what: featureNames[afterEOLs], law: "STOMP-FRAME-010", basics: []string{"eol"}, apply: func(d *draft, e edit) { d.before += strings.Repeat("\n", 2+e.N%(1<<(e.N%10))) }},
-	{name: "crlf-eol", what: featureNames[afterCRLF], law: "STOMP-FRAME-006", versions: wire.Only12, basics: []string{"eol"}, apply: func(d *draft, _ edit) { d.before += "\r\n" }},
+	{name: "eols", shares: true, spans: true, what: featureNames[afterEOLs], law: "STOMP-FRAME-010", basics: []string{"eol"}, apply: func(d *draft, e edit) { d.before += strings.Repeat("\n", 2+e.N%(1<<(e.N%10))) }},
+	{name: "crlf-eol", shares: true, spans: true, what: featureNames[afterCRLF], law: "STOMP-FRAME-006", versions: wire.Only12, basics: []string{"eol"}, apply: func(d *draft, _ edit) { d.before += "\r\n" }},
 	{
 		name: "crlf-heart-beat", what: "a frame that follows a CR LF in a packet of its own", law: "STOMP-FRAME-006", versions: wire.Only12, basics: []string{"heart-beat", "crlf-eol"},
 		apply: func(d *draft, _ edit) { d.beats = append(d.beats, "\r\n") },
@@ -179,7 +179,7 @@ var framingKinds = []kind{
 // splitting is the kind that ends a packet at one of the places of a frame that placeOf calls name.
 func splitting(name, where string, versions []string, after ...string) kind {
 	return kind{
-		name: name, what: featureNames[split], where: "(" + where + ")", law: "STOMP-FRAME-012", versions: versions, after: after,
+		name: name, what: featureNames[split], where: "(" + where + ")", law: "STOMP-FRAME-012", versions: versions, after: after, spans: true,
 		apply: func(d *draft, e edit) { d.cuts = append(d.cuts, e) },
 	}
 }
@@ -201,7 +201,7 @@ var packetKinds = func() []kind {
 		splitting("lone-lf", "with an LF in a packet of its own", nil),
 		splitting("small-packets", "of a few bytes each", nil),
 		{
-			name: "split-connected", what: "a CONNECTED that arrives in several packets", law: "STOMP-FRAME-012", basics: []string{"split-header", "split-command"},
+			name: "split-connected", spans: true, what: "a CONNECTED that arrives in several packets", law: "STOMP-FRAME-012", basics: []string{"split-header", "split-command"},
 			apply: func(d *draft, e edit) { d.session.cut = e.N + 1 },
 		},
 	}

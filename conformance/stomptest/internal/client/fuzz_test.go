@@ -22,16 +22,13 @@ import (
 	"github.com/assay/assay/spec/testtier"
 )
 
-func inVersion(version string) func(kind) bool {
-	return func(k kind) bool { return k.versions == nil || slices.Contains(k.versions, version) }
-}
-
 // An illegal stream would accuse a correct client, and a kind without effect would test nothing.
 func TestDrawnStreamsAreLegalAndEveryKindChangesOne(t *testing.T) {
 	t.Parallel()
 	for _, version := range wire.AllVersions {
 		changed := map[string]bool{}
-		for _, in := range (generator{own: streamKinds, all: streamKinds}).draw(rand.New(rand.NewPCG(1, 2)), 200, inVersion(version)) {
+		kinds := slices.DeleteFunc(slices.Clone(streamKinds), func(k kind) bool { return k.versions != nil && !slices.Contains(k.versions, version) })
+		for _, in := range draw(rand.New(rand.NewPCG(1, 2)), 200, kinds, kinds) {
 			d := drafted(in, streamKinds)
 			packets := d.packets(listener(version))
 			cfg := stompmodel.CodecConfig{Version: stompmodel.Version(version), Line: maxN, Headers: maxN, Body: maxN, Events: maxN}
@@ -46,8 +43,8 @@ func TestDrawnStreamsAreLegalAndEveryKindChangesOne(t *testing.T) {
 				changed[last] = !slices.Equal(packets, without.packets(listener(version))) || d.bare || d.crlf || d.beats || d.id != "" || d.cut > 0
 			}
 		}
-		for _, k := range streamKinds {
-			if inVersion(version)(k) && !changed[k.name] {
+		for _, k := range kinds {
+			if !changed[k.name] {
 				t.Errorf("%s: %s changes no stream", version, k.name)
 			}
 		}

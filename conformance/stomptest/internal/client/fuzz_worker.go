@@ -35,7 +35,7 @@ func (w *worker) serve(c *clientT, g generator) {
 		c.Rewind()
 		c.situation, c.condition, c.taken, c.suspects, c.acked = "", "", nil, nil, event{}
 		// After the trial's deadline no check counts any more.
-		if g.play(c, in, true); c.Verdict() != conformance.Pass || c.Context().Err() != nil {
+		if g.play(c, in, true); c.Verdict() != conformance.Pass || c.Context().Err() != nil || !c.traits.reusable {
 			return
 		}
 		w.passed <- struct{}{}
