@@ -46,6 +46,7 @@ type generator[R any] struct {
 	undecided     int // rounds since the last clean one
 	last          *R  // of a clean round, or of an undecided one if there was none or the generator gave up
 	retired       bool
+	found         bool // something new, in its latest round
 }
 
 type round[R any] struct {

@@ -2,6 +2,7 @@ package campaign
 
 import (
 	"context"
+	"runtime"
 	"sync"
 	"time"
 )
@@ -14,6 +15,8 @@ func (c *campaign[R]) playIndependently(ctx context.Context, all []*generator[R]
 		mu                  sync.Mutex // guards c and the generators
 		playing, confirming = make(chan struct{}, c.Parallel), make(chan struct{}, c.Parallel)
 	)
+	// Rounds that find nothing mostly compute. More of them than processors would only slow down those that shrink and confirm.
+	searching := make(chan struct{}, runtime.GOMAXPROCS(0)+1)
 	confirm := func(o round[R], release func()) {
 		confirming <- struct{}{}
 		res := c.confirm(ctx, &o)
@@ -25,6 +28,10 @@ func (c *campaign[R]) playIndependently(ctx context.Context, all []*generator[R]
 		c.saveCorpus()
 	}
 	play := func(g *generator[R], number int) (goOn bool) {
+		if g.rounds > 0 && !g.found {
+			searching <- struct{}{}
+			defer func() { <-searching }()
+		}
 		playing <- struct{}{}
 		defer func() { <-playing }()
 		o := g.round(number, end)
@@ -35,7 +42,7 @@ func (c *campaign[R]) playIndependently(ctx context.Context, all []*generator[R]
 		o.res, o.final = res, !ok
 		mu.Lock()
 		defer mu.Unlock()
-		if c.tally(o) {
+		if g.found = c.tally(o); g.found {
 			release := c.Reported.hold(c.unreported(c.runner.Describe(res)))
 			wg.Go(func() { confirm(*o, release) })
 		}

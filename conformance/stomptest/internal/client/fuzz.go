@@ -19,8 +19,9 @@ type generator struct {
 	laws        []string
 	own, all    []kind // it is about the former, and mixes them with the latter
 	verb        string // in the reason of a finding
-	// play checks one input in a new session. With hurry it may take for lost what has not come within the quiet window.
-	play func(c *clientT, in edits, hurry bool)
+	// play checks one input in a new session. With hurry it may take for lost what has not come within the quiet window. It records a
+	// failure itself, or else returns it.
+	play func(c *clientT, in edits, hurry bool) *conformance.Break
 }
 
 func generators() (cases []conformance.Case) {
@@ -55,7 +56,7 @@ const inputsPerRound = 60
 type search struct {
 	generator
 	t      *conformance.T
-	worker *worker // nil after an input that did not pass
+	worker *worker // nil once it has ended
 }
 
 func (s *search) run() {
@@ -86,7 +87,7 @@ func (s *search) run() {
 	var undecided conformance.CaseResult
 	// The empty input comes first: what a client gets wrong in every session must not be blamed on an edit.
 	for i, in := range slices.Insert(drawn, 0, nil) {
-		if i > 1 && (s.t.TimeUp() || (passed > 0 || i > len(s.own)) && time.Since(start) > s.t.Timing().Reply) {
+		if spent := time.Since(start); i > 1 && s.t.TimeUp() || i > len(s.own) && spent > s.t.Timing().Reply || spent > s.t.Timing().Case {
 			break
 		}
 		if s.known(in) {
@@ -186,7 +187,11 @@ func (s *search) shrink(in edits) edits {
 // alone plays an input in a new process, with the full deadlines.
 func (s *search) alone(in edits) conformance.CaseResult {
 	s.stopWorker()
-	return s.t.Try(runClient(func(c *clientT) { s.play(c, in, false) }))
+	return s.t.Try(runClient(func(c *clientT) {
+		if b := s.play(c, in, false); b != nil {
+			c.Broken(*b)
+		}
+	}))
 }
 
 // report makes the outcome of one input that of the round.

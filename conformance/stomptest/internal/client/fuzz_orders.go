@@ -69,7 +69,7 @@ type delivery struct {
 	shown event
 }
 
-func (c *clientT) playOrders(in edits, _ bool) {
+func (c *clientT) playOrders(in edits, _ bool) *conformance.Break {
 	model, err := stompmodel.NewSession(stompmodel.SessionConfig{MultiVersion: true, Limits: stompmodel.DefaultSessionLimits()})
 	if err != nil {
 		panic(err)
@@ -79,7 +79,7 @@ func (c *clientT) playOrders(in edits, _ bool) {
 	d.follow(stompmodel.Delivers(0, stompmodel.NewFrame("CONNECTED", "version", c.Version())))
 	for _, e := range in {
 		if d.play(e); c.Verdict() != conformance.Pass {
-			return
+			return nil
 		}
 	}
 	// Frames arrive in order, so any that an earlier order caused is here once this one is.
@@ -88,6 +88,7 @@ func (c *clientT) playOrders(in edits, _ bool) {
 		s := misbehaves(conformance.SymptomUnexpected, f.Command, "Sends a frame that the user did not ask for").For("(" + conformance.EscapeMax([]byte(f.Command), 20) + ")")
 		c.holds(false, s, d.lawOf(f.Command), "each order leads to one frame", "no further frame", f.String())
 	}
+	return nil
 }
 
 func (d *dialogue) play(e edit) {

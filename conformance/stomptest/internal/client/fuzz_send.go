@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -29,7 +30,7 @@ var sendKinds = func() (kinds []kind) {
 }()
 
 // playSends orders a SEND for each message of the input.
-func (c *clientT) playSends(in edits, _ bool) {
+func (c *clientT) playSends(in edits, _ bool) *conformance.Break {
 	p, law := c.Connect(), encodingLaw(c.Version())
 	if kinds := in.kinds(sendKinds, false); len(kinds) > 0 {
 		c.condition = "for " + kinds[len(kinds)-1].what
@@ -59,6 +60,7 @@ func (c *clientT) playSends(in edits, _ bool) {
 		c.taken = nil // two messages of an input may be equal
 	}
 	c.holds(len(p.Drain(wire.Is("SEND"))) == 0, sendsTwice("SEND"), sendCarries, "each message leaves once", "no further SEND", "another SEND")
+	return nil
 }
 
 // shortOrder is the longest body that an order spells out.

@@ -22,29 +22,27 @@ type streamCheck struct {
 	*clientT
 	kinds  []kind
 	blamed kind // the last of them
-	wait   time.Duration
+	hurry  bool
+	wait   time.Duration // for a message
 	shown  []event
 	end    event // what the client showed that is no message
 }
 
-func (c *clientT) playStream(in edits, hurry bool) {
+func (c *clientT) playStream(in edits, hurry bool) *conformance.Break {
 	r := c.newStreamCheck(in, hurry)
 	c.Step()
 	b := r.play(drafted(in, streamKinds))
-	if b == nil {
-		return
-	}
-	if larger := in.doubled(); larger != nil && r.refused() {
+	if larger := in.doubled(); b != nil && larger != nil && r.refused() {
 		// A client may have limits. It has none here if it takes twice the size.
 		if c.testee.Ended() != "" || c.newStreamCheck(larger, hurry).play(drafted(larger, streamKinds)) != nil {
 			c.Unsupported("the client refuses a frame of this size: %s", b.Seen)
 		}
 	}
-	c.Broken(*b)
+	return b
 }
 
 func (c *clientT) newStreamCheck(in edits, hurry bool) *streamCheck {
-	r := &streamCheck{clientT: c, kinds: in.kinds(streamKinds, false), blamed: kind{what: "a plain MESSAGE", law: plainLaw}, wait: c.Timing().Reply}
+	r := &streamCheck{clientT: c, hurry: hurry, kinds: in.kinds(streamKinds, false), blamed: kind{what: "a plain MESSAGE", law: plainLaw}, wait: c.Timing().Reply}
 	if len(r.kinds) > 0 {
 		r.blamed = r.kinds[len(r.kinds)-1]
 	}
@@ -84,17 +82,21 @@ func (r *streamCheck) play(d *draftSession) *conformance.Break {
 	s := r.Subscribe(p, "auto")
 	packets := d.packets(s)
 	want := r.decoded(packets)
-	slow := false
+	// A library that is late reads two packets as one. That hides a defect, which matters most when one is being confirmed.
+	slow, pause := false, time.Millisecond
+	if !r.hurry {
+		pause = max(pause, min(longOrder, r.wait/time.Duration(len(packets))))
+	}
 	for i, packet := range packets {
 		if p.RawString(packet); i == len(packets)-1 || r.end.Kind != "" {
 			break
 		}
 		// An order between two packets has a blocking library read the first.
 		if asked := time.Now(); slow {
-			p.Pull(asked.Add(2 * time.Millisecond))
+			p.Pull(asked.Add(pause + time.Millisecond))
 		} else {
-			r.take(r.Next(time.Millisecond))
-			slow = time.Since(asked) > longOrder
+			r.take(r.Next(pause))
+			slow = time.Since(asked) > pause+longOrder
 		}
 	}
 	if !r.collect(func() bool { return len(r.shown) >= len(want) }) {
@@ -216,7 +218,7 @@ func (r *streamCheck) collect(done func() bool) bool {
 func (r *streamCheck) missing(s *subscription, want []stompmodel.Frame) *conformance.Break {
 	next := want[len(r.shown)]
 	b := r.broken(r.end, fmt.Sprintf("message %d of %d, with %d headers and a body of %d bytes", len(r.shown)+1, len(want), len(next.Headers), len(next.Body)), r.end.String())
-	if r.end.Kind == "none" && r.wait == r.Timing().Reply {
+	if r.end.Kind == "none" && !r.hurry {
 		s.Deliver(lastBody)
 		e := r.Next(r.Timing().Quiet)
 		if e.Kind == "message" && e.Body == shown(string(next.Body)) {

@@ -2,10 +2,10 @@ package client
 
 import "github.com/assay/assay/conformance"
 
-// A worker plays inputs in one testee process until one does not pass, since starting a process costs more than many inputs.
+// A worker plays inputs in one testee process for as long as that works, since starting a process costs more than many inputs.
 type worker struct {
 	inputs chan edits
-	passed chan struct{}
+	played chan conformance.Verdict
 	ended  chan conformance.CaseResult
 }
 
@@ -13,14 +13,14 @@ type worker struct {
 func (s *search) try(in edits) conformance.CaseResult {
 	fresh := s.worker == nil
 	if fresh {
-		w := &worker{make(chan edits, 1), make(chan struct{}), make(chan conformance.CaseResult, 1)}
+		w := &worker{make(chan edits, 1), make(chan conformance.Verdict), make(chan conformance.CaseResult, 1)}
 		s.worker = w
 		go func() { w.ended <- s.t.Try(runClient(func(c *clientT) { w.serve(c, s.generator) })) }()
 	}
 	s.worker.inputs <- in
 	select {
-	case <-s.worker.passed:
-		return conformance.CaseResult{Verdict: conformance.Pass}
+	case v := <-s.worker.played:
+		return conformance.CaseResult{Verdict: v}
 	case res := <-s.worker.ended:
 		// An earlier session may be why this one could not be judged.
 		if s.worker = nil; !fresh && !res.Verdict.Deviation() && res.Verdict != conformance.Unsupported {
@@ -31,14 +31,30 @@ func (s *search) try(in edits) conformance.CaseResult {
 }
 
 func (w *worker) serve(c *clientT, g generator) {
-	for in := range w.inputs {
+	play := func(in edits) *conformance.Break {
 		c.Rewind()
 		c.situation, c.condition, c.taken, c.suspects, c.acked = "", "", nil, nil, event{}
+		return g.play(c, in, true)
+	}
+	failed := false
+	for in := range w.inputs {
+		// A failure may have damaged more than its session.
+		if failed && play(nil) != nil {
+			c.Inconclusive("the process no longer works")
+		}
+		b := play(in)
 		// After the trial's deadline no check counts any more.
-		if g.play(c, in, true); c.Verdict() != conformance.Pass || c.Context().Err() != nil || !c.traits.reusable {
+		if c.Verdict() != conformance.Pass || c.Context().Err() != nil || !c.traits.reusable && !c.Target().Reference() || c.testee.Ended() != "" {
+			if b != nil {
+				c.Broken(*b)
+			}
 			return
 		}
-		w.passed <- struct{}{}
+		if failed = b != nil; failed {
+			w.played <- conformance.Fail
+		} else {
+			w.played <- conformance.Pass
+		}
 	}
 }
 
