@@ -74,6 +74,9 @@ func (t *T) releaseAdapter() error {
 		if t.resetAdapter(ctx, a.conn) && t.env.idleAdapters.offer(a, t.env.cfg.Parallel) {
 			return nil
 		}
+		if ctx.Err() != nil {
+			a.proc.Kill() // it is stuck, and would only use up its time to exit
+		}
 	}
 	return a.end()
 }

@@ -117,6 +117,7 @@ func (s *source) first() *clientRequest {
 		s.collect(0, 0)
 		s.c.Inconclusive("the client sent no request; it is %s", s.condition())
 	}
+	s.c.started()
 	s.take(r)
 	return r
 }

@@ -2,6 +2,8 @@ package client
 
 import (
 	"context"
+	"runtime"
+	"sync"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -23,6 +25,7 @@ const startBudget = 6 * time.Second
 type runState struct {
 	slots    chan struct{} // one for each running case; nil: no bound
 	outcomes outcomes
+	starting chan struct{} // one for each case whose client has not sent its first request
 }
 
 // newRunState returns the state for an adapter that took so long to answer hello.
@@ -31,19 +34,34 @@ func newRunState(start time.Duration, reconnects bool) *runState {
 	if reconnects {
 		most = mostAtOnce
 	}
-	return &runState{slots: make(chan struct{}, max(fewestAtOnce, min(most, int(startBudget/max(start, 1)))))}
+	return &runState{
+		slots:    make(chan struct{}, max(fewestAtOnce, min(most, int(startBudget/max(start, 1))))),
+		starting: make(chan struct{}, max(fewestAtOnce, runtime.NumCPU())),
+	}
 }
 
-type holdsSlot struct{}
+// startedKey is the context key of a case that has a slot. Its value is the function that ends the case's start.
+type startedKey struct{}
 
-// share has a case wait for a slot before its deadline begins. A trial runs in the slot of its case.
+// share has a case wait for a slot before its deadline begins. A trial runs in the slot of its case. Cases start a few at a time:
+// if all processes started at once, none would begin to wait before the last was ready.
 func share(ctx context.Context, caps conformance.Capabilities, c *conformance.Case, start conformance.Start) conformance.CaseResult {
-	if state, _ := caps.State.(*runState); state != nil && state.slots != nil && ctx.Value(holdsSlot{}) == nil {
+	if state, _ := caps.State.(*runState); state != nil && state.slots != nil && ctx.Value(startedKey{}) == nil {
 		state.slots <- struct{}{}
 		defer func() { <-state.slots }()
-		ctx = context.WithValue(ctx, holdsSlot{}, true)
+		state.starting <- struct{}{}
+		started := sync.OnceFunc(func() { <-state.starting })
+		defer started()
+		ctx = context.WithValue(ctx, startedKey{}, started)
 	}
 	return start(ctx, c.Run)
+}
+
+// started lets the next case start.
+func (c *client) started() {
+	if started, ok := c.Context().Value(startedKey{}).(func()); ok {
+		started()
+	}
 }
 
 // resetAdapter closes the last client and discards what it still handed out. A process whose client kept us waiting may be stuck.

@@ -17,10 +17,11 @@ func Suite() *conformance.Suite {
 		// Those that wait longest come first, so that the others run while they wait.
 		Cases: slices.Concat(
 			clientRetryCases(),
-			clientLineCases(),
+			clientStatusCases(),
 			clientReconnectCases(),
 			clientBrokenCases(),
-			clientStatusCases(),
+			clientLineCases(),
+			clientLimitCases(),
 			clientDeviantCases(),
 			clientParseCases(),
 			clientFieldCases(),
@@ -29,7 +30,6 @@ func Suite() *conformance.Suite {
 			clientRedirectCases(),
 			clientRequestCases(),
 			clientStateCases(),
-			clientLimitCases(),
 			clientEnvelopeCases(),
 			clientCursorCases(),
 		),
