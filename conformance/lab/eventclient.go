@@ -54,7 +54,7 @@ func eventClients() []Client {
 		httpx,
 		imports("eventsource-parser", "eventsource-parser (JavaScript)", inSSELibraries, "eventsource-parser", "sse-eventsource-parser/adapter.mjs"),
 		imports("fetch-event-source", "@microsoft/fetch-event-source (JavaScript)", inSSELibraries, "@microsoft/fetch-event-source", "sse-fetch-event-source/adapter.mjs"),
-		imports("mcp-client", "Streamable HTTP client of @modelcontextprotocol/sdk (JavaScript)", "mcp-sdk", "@modelcontextprotocol/sdk", "sse-mcp/adapter.mjs"),
+		imports("mcp-client", "MCP client of @modelcontextprotocol/sdk (JavaScript)", "mcp-sdk", "@modelcontextprotocol/sdk", "sse-mcp/adapter.mjs"),
 		{
 			Software: Software{Name: "chromium-eventsource", Title: "EventSource of Chromium", find: chromium},
 			binary:   "adapter-chromium-eventsource",
