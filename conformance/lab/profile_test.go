@@ -22,8 +22,16 @@ func TestEveryBrokerHasASoundProfile(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(entries) != len(All()) {
-		t.Errorf("there are %d profiles for %d brokers", len(entries), len(All()))
+	ofClients := 0
+	for _, c := range Clients() {
+		if p, err := c.Profile(); err != nil {
+			t.Errorf("%s: %v", c.Name, err)
+		} else if p.Name == c.Name {
+			ofClients++
+		}
+	}
+	if len(entries) != len(All())+ofClients {
+		t.Errorf("there are %d profiles for %d brokers and %d clients", len(entries), len(All()), ofClients)
 	}
 	for _, b := range All() {
 		p, err := b.Profile()

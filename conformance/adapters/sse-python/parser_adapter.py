@@ -14,6 +14,9 @@ from urllib.parse import urlsplit
 Event = tuple[str | None, str, str | None]
 Parse = Callable[[Iterator[bytes]], Iterable[Event]]
 
+# What each operation takes. To ignore another member would change what was asked.
+MEMBERS = {"hello": {"protocol"}, "open": {"url", "types"}, "collect": {"count", "ms"}, "shut": set()}
+
 
 class Stream:
     """One response, parsed in a thread of its own."""
@@ -69,16 +72,18 @@ def serve_parser(software: str, parse: Parse, options: dict[str, str] | None = N
     stream = None
     for line in sys.stdin:
         request = json.loads(line)
-        op, reply = request["op"], {"n": request["n"], "ok": {}}
-        if op == "hello":
+        op, reply = request.pop("op"), {"n": request.pop("n"), "ok": {}}
+        if op not in MEMBERS or request.keys() - MEMBERS[op] or request.get("protocol", "sse-client") != "sse-client":
+            reply = {"n": reply["n"], "error": {"name": "unsupported", "message": "no such operation, member or protocol"}}
+        elif op == "hello":
             reply["ok"] = {"protocol": "sse-client", "software": software, "roles": ["sse-client"], "options": absent}
         elif op in ("open", "shut"):
             if stream:
                 stream.shut()
             if op == "open":
                 stream = Stream(request["url"], parse)
-        elif op == "collect" and stream:
+        elif stream:
             reply["ok"] = stream.collect(request["count"], request["ms"])
         else:
-            reply = {"n": request["n"], "error": {"name": "unsupported", "message": "no such operation"}}
+            reply = {"n": reply["n"], "error": {"name": "adapter", "message": "no stream is open"}}
         print(json.dumps(reply), file=replies, flush=True)
