@@ -30,7 +30,7 @@ func (p *terminal) brief(t *Target) {
 		p.line(p.paint(red, calibrationShort(h)))
 	}
 	for _, n := range h.Behaviour {
-		if slices.Contains([]string{"order", "redelivery", "replay", "expected", "http"}, n.Key) {
+		if slices.Contains([]string{"order", "redelivery", "replay", "expected", "http", "size limit", "WebSocket", "hello", "testee"}, n.Key) {
 			p.clipped(n.Key + ": " + n.Value)
 		}
 	}

@@ -156,13 +156,13 @@ func (x *prober) probeMessages() {
 	}
 	k := &x.traits
 	if k.noBinary = fails(func(c *clientT) event { return c.listening().inBinary() }); k.noBinary {
-		x.note("binary messages", "not read")
+		x.note("WebSocket", "does not read binary messages")
 	}
 	if k.noSpanning = fails(func(c *clientT) event { return c.listening().spanning() }); k.noSpanning {
-		x.note("framing", "a frame must not span WebSocket messages")
+		x.note("WebSocket", "does not read a frame that spans messages")
 	}
 	if k.noSharing = fails(func(c *clientT) event { return c.listening().sharing() }); k.noSharing {
-		x.note("framing", "frames must not share a WebSocket message")
+		x.note("WebSocket", "does not read frames that share a message")
 	}
 }
 

@@ -44,7 +44,7 @@ func (x *prober) probeLimits() {
 	}
 	if found && refused.tooBig {
 		k.messageLimit = taken.size
-		x.note("message size limit", "takes a WebSocket message of %d bytes; at %d it %s", taken.size, refused.size, refused.refusal)
+		x.note("size limit", "takes a WebSocket message of %d bytes; at %d it %s", taken.size, refused.size, refused.refusal)
 		if k.noSpanning {
 			k.frameLimit = taken.size
 			return
@@ -54,7 +54,7 @@ func (x *prober) probeLimits() {
 	// A decoder that fails at every frame which it has to read in pieces would look like one with a limit.
 	if found && (k.noSpanning || x.readsPieces()) {
 		k.frameLimit = taken.body // the limit may be on the body
-		x.note("frame size limit", "takes a frame of %d bytes; at %d it %s", taken.size, refused.size, refused.refusal)
+		x.note("size limit", "takes a frame of %d bytes; at %d it %s", taken.size, refused.size, refused.refusal)
 	}
 }
 
