@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"runtime"
+	"slices"
 	"strings"
 	"text/tabwriter"
 
@@ -97,7 +98,10 @@ func (c *labTest) Run(ctx context.Context, s streams) error {
 			bar := newProgress(s, name)
 			defer bar.done()
 			cfg.Parallel, cfg.Seed, cfg.Program, cfg.Progress = c.Parallel, c.Seed, program(), bar.show
-			cfg.Selection = conformance.Selection{Only: c.Only, Skip: c.Skip}
+			if cfg.Selection.Only = c.Only; len(c.Only) > 0 {
+				cfg.Selection.Skip = nil
+			}
+			cfg.Selection.Skip = slices.Concat(cfg.Selection.Skip, c.Skip)
 			cfg.Calibrate = conformance.Calibrator{Suite: suite, Dir: conformance.CacheDir()}.Calibrate
 			cfg.Setup = setup{Lab: endpoint}.encode()
 			if err := validate(s, suite, cfg); err != nil {

@@ -22,6 +22,8 @@ import (
 // Client is a library that the lab has a testee, an adapter or a driver for: a program that drives it as a suite says.
 type Client struct {
 	Software
+	// Skip lists cases that the library fails only now and then, which no baseline can say. They run if they are asked for.
+	Skip []string
 
 	script  string // file of scripts; empty for a compiled one
 	scripts fs.FS  // what is written into folder, of the lab
@@ -30,6 +32,7 @@ type Client struct {
 	flags   string // of the interpreter
 	env     string // NAME=VALUE for the interpreter, as a shell reads it
 	binary  string // compiled testee or adapter in the lab's folder
+	class   string // main class of a testee in Java
 
 	delivery deliverytest.Settings // of a driver, without the broker's address
 	broker   *Broker               // that a driver dials; nil if one of its sides listens
@@ -43,6 +46,16 @@ func Clients() []Client {
 	binary := func(name, title, binary, module string) Client {
 		return Client{Software: Software{Name: name, Title: title, find: compiled(binary, module)}, binary: binary}
 	}
+	overWebSocket := func(name, title, file string, find finder) Client {
+		c := script(name, title, file, find)
+		c.args = "--ws"
+		return c
+	}
+	stompPy := func(version, distribution string) Client {
+		c := overWebSocket("stomp.py-ws-"+version, "stomp.py over WebSocket (Python)", "stomp.py/testee.py", pip("stomp.py-"+version, distribution))
+		c.env = "PYTHONPATH=" + inHome("stomp.py-"+version)
+		return c
+	}
 	clients := []Client{
 		binary("assay-client", "Assay's own client (Go)", "testee-assay", "github.com/assay/assay"),
 		binary("go-stomp-client", "go-stomp/stomp/v3 client (Go)", "testee-go-stomp", "github.com/go-stomp/stomp/v3"),
@@ -54,6 +67,13 @@ func Clients() []Client {
 		script("net-stomp", "Net::Stomp (Perl)", "net-stomp/testee.pl", says("perl", "-MNet::Stomp", "-e", "print $Net::Stomp::VERSION")),
 		script("ruby-stomp", "stomp gem (Ruby)", "ruby-stomp/testee.rb", says("ruby", "-e", `require "stomp"; print Stomp::Version::STRING`)),
 		script("php-stomp", "stomp extension (PHP)", "php-stomp/testee.php", says("php", "-r", `print phpversion("stomp");`)),
+		{
+			Software: Software{Name: "spring-client", Title: "Spring WebSocketStompClient (Java)", find: springTestee}, class: "Testee",
+			Skip: []string{"stomp/client/heart-beat/keeps-its-promise"}, // some beats are half an interval late
+		},
+		overWebSocket("stompjs-ws", "@stomp/stompjs over WebSocket (JavaScript)", "stompjs/testee.js", stompjsWithWS),
+		stompPy("8.1.0", "stomp.py"),
+		stompPy("8.2.0", "stomp_py"),
 	}
 	for i := range clients {
 		clients[i].complete("stomp-client")
@@ -74,6 +94,11 @@ func (c Client) Target(ctx context.Context) (conformance.Target, error) {
 	f, err := c.locate(ctx)
 	if err != nil {
 		return conformance.Target{}, err
+	}
+	if c.class != "" {
+		path := inShell(f.root+"/classes", c.home) + ":" + inShell(f.root+"/lib/*", c.home)
+		// The quick compiler and the plain collector start fastest.
+		return conformance.ParseTarget("exec:" + inShell(f.program, c.home) + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp " + path + " " + c.class)
 	}
 	if c.script == "" {
 		return conformance.ParseTarget("exec:" + inHome("bin/"+c.binary))
@@ -146,6 +171,28 @@ func npm(name string) finder {
 		f.program, err = program("node")
 		return f, err
 	}
+}
+
+// stompjsWithWS finds @stomp/stompjs beside a current ws, and not the old one that stomp-broker-js brings.
+func stompjsWithWS(ctx context.Context, home string) (found, error) {
+	if ws, err := npm("ws")(ctx, home); err != nil || !strings.HasPrefix(ws.version, "8.") {
+		return found{}, missingError("ws 8 in " + filepath.Join(home, "npm"))
+	}
+	return npm("@stomp/stompjs")(ctx, home)
+}
+
+// springTestee finds the testee among the classes of the Spring broker. Its version is that of the client library.
+func springTestee(ctx context.Context, home string) (found, error) {
+	f, err := launcher("spring")(ctx, home)
+	if err != nil {
+		return found{}, err
+	}
+	class := filepath.Join(f.root, "classes", "Testee.class")
+	if _, err := os.Stat(class); err != nil {
+		return found{}, missingError(class)
+	}
+	_, f.version, err = newest(filepath.Join(f.root, "lib", "spring-messaging-*.jar"))
+	return f, err
 }
 
 // npmPackage finds a package in a folder that npm installed into.

@@ -15,6 +15,7 @@ set -u
 brokers="rabbitmq activemq-classic-debian stompserver stomp-broker-js go-stomp activemq-classic artemis rabbitmq4 spring vertx openmq"
 daemons="qwen-serve-0.24.4 qwen-serve-0.21.2"
 clients="assay-client go-stomp-client stomp.py stompjs stompit net-stomp ruby-stomp php-stomp"
+clients="$clients spring-client stompjs-ws stomp.py-ws-8.1.0 stomp.py-ws-8.2.0"
 buses="qwen-bus-0.24.4 qwen-bus-0.21.2"
 sse_clients="go-sse r3labs-sse launchdarkly-eventsource eventsource node-eventsource qwen-sdk httpx-sse eventsource-parser fetch-event-source mcp-client chromium-eventsource"
 sse_servers="sse-starlette starlette-0.45.3 starlette-0.46.0 mcp-sdk mcp-sdk-1.18.0 fastify-sse-4.1.0 fastify-sse-4.2.2 go-sse-server spring-sse"
@@ -184,12 +185,12 @@ install_artemis() {
 	maven artemis "$version" -Dbroker.group=$group
 }
 
-# Compiles the launchers in maven/NAME against that class path. A lint warning is an error.
+# Compiles the launchers in maven/NAME, or the sources in a third argument, against that class path. A lint warning is an error.
 java_program() {
 	local target=$lab/$1/$2
 	maven "$1" "$2" || return 1
 	command -v javac >/dev/null || apt openjdk-17-jdk-headless || return 1
-	bounded javac -parameters -proc:none -Xlint:all,-classfile,-path -Werror -cp "$target/lib/*" -d "$target/classes" "$here/maven/$1"/*.java >>"$log" 2>&1
+	bounded javac -parameters -proc:none -Xlint:all,-classfile,-path -Werror -cp "$target/lib/*" -d "$target/classes" "${3:-$here/maven/$1}"/*.java >>"$log" 2>&1
 }
 
 install_spring() { java_program spring 3.5.16; }
@@ -241,6 +242,14 @@ install_go-stomp-client() { go_program testee-go-stomp ../testees/go-stomp; }
 install_stomp.py() { apt python3 python3-stomp; }
 
 install_stompjs() { npm_packages @stomp/stompjs@7.5.0 @stomp/tcp-wrapper@1.0.1; }
+
+install_stompjs-ws() { npm_packages @stomp/stompjs@7.5.0 ws@8.23.4; }
+
+install_stomp.py-ws-8.1.0() { pip_module stomp.py-8.1.0 stomp stomp.py==8.1.0 websocket-client==1.9.2; }
+
+install_stomp.py-ws-8.2.0() { pip_module stomp.py-8.2.0 stomp stomp.py==8.2.0 websocket-client==1.9.2; }
+
+install_spring-client() { java_program spring 3.5.16 "$here/../testees/spring"; }
 
 install_stompit() { npm_packages stompit@1.0.0; }
 

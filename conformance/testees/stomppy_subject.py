@@ -8,6 +8,7 @@ import stomp  # noqa: E402
 from control import ADDRESS, content, given, serve  # noqa: E402
 
 CLASSES = {"default": "Connection", "1.0": "Connection10", "1.1": "Connection11", "1.2": "Connection12"}
+VERSION = stomp.__version__ if isinstance(stomp.__version__, str) else ".".join(map(str, stomp.__version__))
 ACK = {"1.0": ["message-id"], "1.1": ["message-id", "subscription"], "1.2": ["ack"]}
 
 
@@ -45,9 +46,9 @@ class Subject(stomp.ConnectionListener):
         self.settled.set()
         self.gone.set()
 
-    def connect(self, o, options):
+    def connect(self, o, options, kind):
         more = {} if o["version"] == "1.0" else {"vhost": "assay", "heartbeats": tuple(o.get("beats", (0, 0)))}
-        self.conn = getattr(stomp, CLASSES[o["version"]])([ADDRESS], reconnect_attempts_max=1, **options, **more)
+        self.conn = (kind or getattr(stomp, CLASSES[o["version"]]))([ADDRESS], reconnect_attempts_max=1, **options, **more)
         self.conn.set_listener("testee", self)
         if hasattr(self.conn, "start"):
             self.conn.start()
@@ -82,17 +83,17 @@ def carry_out(s, o):
     return {}
 
 
-def run(can, **options):
-    """Serves what the library can do; options are of its connections."""
+def run(can, kind=None, **options):
+    """Serves what the library can do; options are of its connections, and kind is their class if not that of the version."""
     subject = None
 
     def one(o):
         nonlocal subject
         if o["do"] == "hello":
-            return {"library": "stomp.py", "version": ".".join(map(str, stomp.__version__)), "language": "Python", "can": can.split()}
+            return {"library": "stomp.py", "version": VERSION, "language": "Python", "can": can.split()}
         if o["do"] == "connect":
             subject = Subject()
-            return subject.connect(o, options)
+            return subject.connect(o, options, kind)
         return carry_out(subject, o)
 
     serve(one)

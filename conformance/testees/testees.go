@@ -7,7 +7,7 @@ package testees
 
 import "embed"
 
-// Scripts are the programs in languages that need no compiler, as FOLDER/FILE, and what they import from the folder above.
+// Scripts are the programs that are not in Go, as FOLDER/FILE, and what they import from the folder above.
 //
-//go:embed *.js *.py */testee.*
+//go:embed *.js *.py */testee.* */Testee.java
 var Scripts embed.FS

@@ -1,15 +1,17 @@
 #!/usr/bin/env node
-// Testee for @stomp/stompjs 7 over @stomp/tcp-wrapper: carries out the orders of Assay, see spec/testee.md.
+// Testee for @stomp/stompjs 7, over @stomp/tcp-wrapper or with --ws over ws: carries out the orders of Assay, see spec/testee.md.
 'use strict';
 const modules = require('../control.js').modulesWith('@stomp/stompjs');
 const need = require('module').createRequire(modules);
 const { address, Events, content, given, serve, within } = require('../control.js');
 const { Client, Versions } = need('@stomp/stompjs');
-const { TCPWrapper } = need('@stomp/tcp-wrapper');
 
 const can = ('receipt nack transaction transaction-ack beats binary headers unsubscribe-receipt disconnect-receipt ack-mode ' +
   'error-event closed-event choose-version choose-id 1.0 1.1 1.2').split(' ');
-const webSocketFactory = () => new TCPWrapper(address.host, address.port);
+const overWebSocket = process.argv.includes('--ws');
+if (overWebSocket) global.WebSocket = need('ws'); // as the library's documentation has users of Node do
+const { TCPWrapper } = overWebSocket ? {} : need('@stomp/tcp-wrapper');
+const transport = overWebSocket ? { brokerURL: process.env.ASSAY_URL } : { webSocketFactory: () => new TCPWrapper(address.host, address.port) };
 
 let subject, events, messages, transactions;
 
@@ -25,7 +27,7 @@ function connect(order) {
     let trouble = '';
     const over = reason => { mine.put({ event: 'closed', reason }); reject(new Error(reason)); };
     subject = new Client({
-      webSocketFactory, reconnectDelay: 0,
+      ...transport, reconnectDelay: 0,
       connectHeaders: JSON.parse(JSON.stringify({ login: order.login, passcode: order.passcode, host: 'assay' })), // without what is absent
       onConnect: () => resolve({ version: subject.connectedVersion }),
       onStompError: frame => {

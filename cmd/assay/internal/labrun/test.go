@@ -140,7 +140,7 @@ func (c *Test) endpoint(running *lab.Running, e lab.Endpoint) (*conformance.Resu
 
 // client judges one client library.
 func (c *Test) client(ctx context.Context, client lab.Client) (*conformance.Result, error) {
-	cfg := conformance.Config{Command: "assay lab test " + client.Name}
+	cfg := conformance.Config{Command: "assay lab test " + client.Name, Selection: conformance.Selection{Skip: client.Skip}}
 	version, stop, err := startClient(ctx, c.Stderr, client, lab.Options{}, &cfg)
 	if err != nil {
 		return nil, err

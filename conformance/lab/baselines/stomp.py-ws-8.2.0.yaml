@@ -1,0 +1,147 @@
+target: stomp.py-ws-8.2.0
+version: 8.2.0
+entries:
+- case: stomp/client/chunk/beats-in-packets-of-their-own@1.2
+  verdict: fail
+  fingerprint: fbb579938895
+  checks: "STOMP-FRAME-012#4"
+  reason: where a stream is cut into packets makes no difference
+  link: STOMP-FRAME-012
+- case: stomp/client/connect/command-by-default
+  verdict: lax
+  fingerprint: 27bc499a2969
+  checks: "STOMP-CONNECT-006#2"
+  reason: CONNECT is understood by servers of every version
+  link: STOMP-CONNECT-006
+- case: stomp/client/decode/crlf-between-frames@1.2
+  verdict: fail
+  fingerprint: fa97f48c99fd
+  checks: "STOMP-FRAME-006#5"
+  reason: an EOL between frames may be CR LF
+  link: STOMP-FRAME-006
+- case: stomp/client/decode/mixed-line-ends@1.2
+  verdict: fail
+  fingerprint: a1d1a4a95a5c
+  checks: "STOMP-FRAME-006#11 STOMP-FRAME-006#4"
+  reason: LF and CR LF may alternate
+  link: STOMP-FRAME-006
+- case: stomp/client/deviant/bare-cr@1.2
+  verdict: lax
+  fingerprint: 06a346482dae
+  checks: "STOMP-FRAME-008#15"
+  reason: no raw CR stands in a line, other than the one before its LF
+  link: STOMP-FRAME-008
+- case: stomp/client/deviant/body-on-receipt@1.2
+  verdict: lax
+  fingerprint: 48713dafb53c
+  checks: "STOMP-BODY-001#2"
+  reason: only SEND, MESSAGE and ERROR may have a body
+  link: STOMP-BODY-001
+- case: stomp/client/deviant/dangling-backslash@1.2
+  verdict: fail
+  fingerprint: 6e81aef1ad0a
+  checks: "STOMP-ESC-003#9"
+  reason: a backslash is followed by an octet of the version's table
+  link: STOMP-ESC-003
+- case: stomp/client/deviant/empty-name@1.2
+  verdict: lax
+  fingerprint: 3bf0cdfe0245
+  checks: "STOMP-HDR-001#6"
+  reason: a header line has a name
+  link: STOMP-HDR-001
+- case: stomp/client/deviant/invalid-utf-8@1.2
+  verdict: lax
+  fingerprint: 13a5be8d5710
+  checks: "STOMP-FRAME-014#15"
+  reason: commands and headers are UTF-8
+  link: STOMP-FRAME-014
+- case: stomp/client/deviant/length-counts-the-nul@1.2
+  verdict: lax
+  fingerprint: 9da7d6205532
+  checks: "STOMP-BODY-004#3"
+  reason: the octet behind a counted body is NUL; with any other the frame is not whole
+  link: STOMP-BODY-004
+- case: stomp/client/deviant/length-has-no-sign@1.2
+  verdict: lax
+  fingerprint: 30bf3693af22
+  checks: "STOMP-HDR-007#6"
+  reason: "a value is not trimmed: with a space beside it, a content-length is no number"
+  link: STOMP-HDR-007
+- case: stomp/client/deviant/length-is-not-negative@1.2
+  verdict: lax
+  fingerprint: b1cb2513edf4
+  checks: "STOMP-BODY-003#3 STOMP-BODY-003#6 STOMP-BODY-003#9"
+  reason: no body has a negative number of octets
+  link: STOMP-BODY-003
+- case: stomp/client/deviant/length-too-short@1.2
+  verdict: lax
+  fingerprint: 9da7d6205532
+  checks: "STOMP-BODY-004#3 STOMP-BODY-004#6 STOMP-BODY-004#9"
+  reason: the octet behind a counted body is NUL; with any other the frame is not whole
+  link: STOMP-BODY-004
+- case: stomp/client/deviant/lower-case-command@1.2
+  verdict: fail
+  fingerprint: 800b29c6b379
+  checks: "STOMP-FRAME-005#9"
+  reason: a command is matched octet for octet
+  link: STOMP-FRAME-005
+- case: stomp/client/deviant/missing-colon@1.2
+  verdict: lax
+  fingerprint: 515cf7ae736d
+  checks: "STOMP-HDR-001#6"
+  reason: a header line has a colon
+  link: STOMP-HDR-001
+- case: stomp/client/deviant/no-blank-line@1.2
+  verdict: lax
+  fingerprint: d551d260455e
+  checks: "STOMP-FRAME-001#3"
+  reason: a blank line stands between the headers and the body of every frame
+  link: STOMP-FRAME-001
+- case: stomp/client/deviant/undefined-escape@1.2
+  verdict: fail
+  fingerprint: 68309e41f0d4
+  checks: "STOMP-ESC-003#24"
+  reason: an undefined escape is a fatal protocol error
+  link: STOMP-ESC-003
+- case: stomp/client/escape/name@1.2
+  verdict: fail
+  fingerprint: ae47538ec29e
+  checks: "STOMP-ESC-005#3"
+  reason: the header is in the frame, as the version writes it
+  link: STOMP-ESC-005
+- case: stomp/client/escape/no-header-made-of-a-name@1.2
+  verdict: fail
+  fingerprint: bcc8fe5ed3ff
+  checks: "STOMP-ESC-005#4"
+  reason: what a user puts into one header stays in it
+  link: STOMP-ESC-005
+- case: stomp/client/heart-beat/any-octet-is-a-sign-of-life
+  verdict: fail
+  fingerprint: 77bb191c44dc
+  checks: "STOMP-HEARTBEAT-007#2"
+  reason: a server is alive until the negotiated interval has passed without an octet
+  link: STOMP-HEARTBEAT-007
+- case: stomp/client/heart-beat/crlf-beats@1.2
+  verdict: fail
+  fingerprint: 77bb191c44dc
+  checks: "STOMP-HEARTBEAT-007#2"
+  reason: a server is alive until the negotiated interval has passed without an octet
+  link: STOMP-HEARTBEAT-007
+- case: stomp/client/receipt/behind-line-ends@1.2
+  verdict: fail
+  fingerprint: d2fe626a3a00
+  checks: "STOMP-FRAME-010#2"
+  reason: the RECEIPT confirms its frame
+  link: STOMP-FRAME-010
+- case: stomp/client/send/content-type@1.2
+  verdict: lax
+  fingerprint: 4613c031585c
+  checks: "STOMP-BODY-007#3"
+  reason: a frame with a body should carry content-type
+  link: STOMP-BODY-007
+- case: stomp/client/websocket/subprotocol-not-offered
+  verdict: fail
+  fingerprint: 42c453c7a757
+  checks: "STOMP-WS-007#2"
+  reason: a client fails the connection if the server names a subprotocol that was not offered
+  link: STOMP-WS-007
