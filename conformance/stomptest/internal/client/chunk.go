@@ -21,6 +21,7 @@ type chunking struct {
 	whole string                       // what the library made of it in one piece
 	wrong symptom                      // of that, if its body was not the one sent
 	slow  bool                         // an order takes so long that there is no time for one between two packets
+	lag   time.Duration                // how late recent orders were answered
 	began time.Time
 }
 
@@ -64,10 +65,14 @@ func likeness(e event) string {
 func (k *chunking) breathe(where string) {
 	c := k.c
 	if k.slow {
-		k.p.Pull(time.Now().Add(2 * time.Millisecond))
+		k.p.Pull(time.Now().Add(longOrder))
 		return
 	}
-	switch e := c.Next(time.Millisecond); {
+	// On a busy machine the library's reader waits for a processor as long as the testee does, and would read two packets as one.
+	wait, asked := min(max(k.lag, time.Millisecond), longOrder), time.Now()
+	e := c.Next(wait)
+	k.lag = max(time.Since(asked)-wait, k.lag*7/8)
+	switch {
 	case e.Kind == "none":
 	case e.Kind == "lost":
 		c.Stopped(k.broken(e, where+": the client waits for the rest", e.String(), e.Hangs))
