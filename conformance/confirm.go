@@ -15,8 +15,8 @@ import (
 const confirmAtOnce = 4
 
 // inParallel judges instances side by side. Suspects are judged again once the last instance has begun, since the load only falls
-// from then on; those of a testee at once. Those whose verdict moves, and all of them once the target has died in this run, are then settled one by one with
-// nothing beside. It returns those of later that have not passed meanwhile; see [Case.Idles].
+// from then on; those of a testee at once. Those whose verdict moves, and all of them once the target has died in this run, are then
+// settled one by one with nothing beside. It returns those of later that have not passed meanwhile; see [Case.Idles].
 func (r *run) inParallel(ctx context.Context, instances, later []Instance) []Instance {
 	var (
 		wg      sync.WaitGroup

@@ -42,6 +42,7 @@ func (c *clientT) chunk(frame func(s *subscription) string) *chunking {
 	quick := false
 	for n := 0; n < 5 && !quick; n++ {
 		asked := time.Now()
+		k.lag = 0 // only the order is timed
 		k.breathe("before")
 		quick = time.Since(asked) <= longOrder
 	}
@@ -69,9 +70,13 @@ func (k *chunking) breathe(where string) {
 		return
 	}
 	// On a busy machine the library's reader waits for a processor as long as the testee does, and would read two packets as one.
-	wait, asked := min(max(k.lag, time.Millisecond), longOrder), time.Now()
-	e := c.Next(wait)
-	k.lag = max(time.Since(asked)-wait, k.lag*7/8)
+	// The order itself stays short: a blocking library may not return from half a frame.
+	if k.lag > time.Millisecond {
+		k.p.Pull(time.Now().Add(min(k.lag, longOrder)))
+	}
+	asked := time.Now()
+	e := c.Next(time.Millisecond)
+	k.lag = max(time.Since(asked)-time.Millisecond, k.lag*7/8)
 	switch {
 	case e.Kind == "none":
 	case e.Kind == "lost":

@@ -138,7 +138,8 @@ func (s *subscription) spanning() event {
 	f := s.encoded("in pieces")
 	for _, piece := range [][]byte{f[:12], f[12 : len(f)-4]} {
 		_, _ = s.p.Socket.Write(piece)
-		if e := s.c.Next(glance); e.Kind != "none" {
+		s.p.Pull(time.Now().Add(glance))
+		if e := s.c.Next(time.Millisecond); e.Kind != "none" {
 			s.c.spent, e.Kind = true, strings.Replace(e.Kind, "message", "wrong message", 1)
 			return e
 		}

@@ -42,7 +42,7 @@ func TestCloseBesideConnect(t *testing.T) {
 	go func() { served <- b.Serve(t.Context(), l) }()
 	made := 0
 	for i := range 200 {
-		s := newSubject(tcp.Addr().String(), &gotestee.Events{})
+		s := newSubject("tcp://"+tcp.Addr().String(), &gotestee.Events{})
 		connected := make(chan error, 1)
 		go func() {
 			_, err := s.Connect(t.Context(), gotestee.Order{Version: "1.2"})
