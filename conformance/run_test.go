@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -332,11 +333,14 @@ func TestDeathWithoutRevival(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var dead atomic.Bool
 			killed, begun := make(chan struct{}), make(chan struct{})
+			afterBegun := make(chan struct{})
+			begin := sync.OnceFunc(func() { close(afterBegun) })
 			s := scripted(
 				does("before", func(*T) { close(begun) }),
 				does("killer", func(t *T) {
 					if tt.cfg.Parallel > 1 {
 						<-begun
+						<-afterBegun
 					}
 					if !dead.Swap(true) {
 						close(killed)
@@ -347,6 +351,7 @@ func TestDeathWithoutRevival(t *testing.T) {
 					t.Inconclusive("no answer")
 				}),
 				does("after", func(t *T) {
+					begin()
 					<-killed
 					t.Inconclusive("no answer")
 				}),
