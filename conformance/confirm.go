@@ -170,13 +170,6 @@ func (r *run) settle(ctx context.Context, in Instance, first CaseResult) CaseRes
 			return first
 		}
 	}
-	if first.reusedAdapter {
-		// The first verdict may come from what an earlier case left in the adapter.
-		var done bool
-		if first, done = r.once(ctx, in, 1, &tries); done {
-			return first
-		}
-	}
 	// A doubt that turns into a finding has to be confirmed like any other finding, hence twice around.
 	for round := range 2 {
 		if !suspicious(first) {

@@ -51,7 +51,7 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 			c.Close()
 		}
 	}
-	reused := t.testee != nil && t.testee.reused
+	reused := t.testee != nil && t.testee.reused || t.reusedAdapter
 	t.releaseTestee(keeps)
 	if t.adapted != nil {
 		if err := t.releaseAdapter(); err != nil {
@@ -65,7 +65,6 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 	}
 	fault = cmp.Or(fault, t.trialFault.Load())
 	res := t.result(fault)
-	res.reusedAdapter = t.reusedAdapter
 	res.drew, res.played, res.Timeline, res.explain, res.instance = t.drew, t.played, t.timeline, t.explain, t.inst
 	res.reused = reused
 	return res, fault

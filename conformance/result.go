@@ -69,15 +69,13 @@ type CaseResult struct {
 	Sweeps   []Sweep  `json:"sweeps,omitempty"`
 
 	drew    bool
-	reused  bool            // it ran in a testee process that had run another case
+	reused  bool            // it ran in a process that had run another case
 	played  any             // by a generator, for the replay of a crash
 	suspect bool            // of a crash, and so worth a replay
 	steps   json.RawMessage // for the replay of a property
 
 	explain  func(*T, Finding) Explanation
 	instance Instance // to explain it as
-
-	reusedAdapter bool // an earlier case had the adapter's process
 }
 
 // A Finding is one expectation that did not hold, or one choice that was observed.

@@ -15,7 +15,7 @@ import (
 type fuzzCommand struct {
 	Suite   string   `arg:"" enum:"stomp,stomp-client,sse-client,sse-server,sse-proxy,eventbus,substrate,databus,delivery" help:"One of: ${enum}."`
 	Target  string   `arg:"" optional:"" help:"As in assay test, or lab:NAME; default: the reference."`
-	Command []string `arg:"" optional:"" help:"Arguments of an adapter."`
+	Command []string `arg:"" optional:"" help:"Arguments of a testee or an adapter."`
 
 	For      time.Duration `help:"Start no new session after this time." default:"1m" placeholder:"D"`
 	Profile  string        `help:"As in assay test." placeholder:"FILE"`
@@ -37,6 +37,7 @@ func (fuzzCommand) Help() string {
 	return `Examples:
   assay fuzz stomp tcp://127.0.0.1:61613 --profile rabbitmq --for 10m
   assay fuzz stomp --list --only 'property/*'
+  assay fuzz stomp-client -- python3 testee.py
   assay fuzz eventbus -- node adapter.mjs
   assay fuzz delivery tcp://127.0.0.1:1883 --expect exactly-once -- node driver.mjs
 

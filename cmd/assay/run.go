@@ -26,7 +26,7 @@ type runFlags struct {
 	Skip          []string `help:"Leave out the cases that match, as for --only." placeholder:"GLOB|LAW" sep:"none"`
 	Verbose       bool     `help:"List every finding instead of the defects."`
 	List          bool     `help:"List the selected cases with their laws and exit."`
-	Parallel      *int     `help:"Cases at a time, 1 to 64 (default 8; of STOMP brokers and clients 32; of SSE clients 4; of delivery 32, with four schedules each)." placeholder:"N"`
+	Parallel      *int     `help:"Cases at a time, 1 to 64 (default 8; of STOMP brokers and clients 32; of SSE clients up to 24; of delivery 32, with four schedules each)." placeholder:"N"`
 	Seed          uint64   `help:"Seed of generated sessions (default 1)." placeholder:"N"`
 	Out           string   `help:"Folder for result.jsonl, reports and replays; those of an earlier run there are replaced." placeholder:"DIR" default:"assay-report"`
 	Baseline      string   `help:"Known deviations; new, changed, fixed and expired ones are red." placeholder:"FILE"`

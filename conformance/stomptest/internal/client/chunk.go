@@ -20,13 +20,9 @@ type chunking struct {
 	frame func(s *subscription) string // the octets of the next such MESSAGE, always as many
 	whole string                       // what the library made of it in one piece
 	wrong symptom                      // of that, if its body was not the one sent
-	slow  bool                         // an order takes so long that there is no time for one between two packets
-	lag   time.Duration                // how late recent orders were answered
+	pacer
 	began time.Time
 }
-
-// longOrder is how long an order may take for the client to be asked between packets what it shows.
-const longOrder = 20 * time.Millisecond
 
 // chunk opens a session and delivers the frame in one piece, as the yardstick.
 func (c *clientT) chunk(frame func(s *subscription) string) *chunking {
@@ -65,19 +61,7 @@ func likeness(e event) string {
 // breathe lets the client read what was sent before more is. It shows nothing meanwhile, because nothing is whole.
 func (k *chunking) breathe(where string) {
 	c := k.c
-	if k.slow {
-		k.p.Pull(time.Now().Add(longOrder))
-		return
-	}
-	// On a busy machine the library's reader waits for a processor as long as the testee does, and would read two packets as one.
-	// The order itself stays short: a blocking library may not return from half a frame.
-	if k.lag > time.Millisecond {
-		k.p.Pull(time.Now().Add(min(k.lag, longOrder)))
-	}
-	asked := time.Now()
-	e := c.Next(time.Millisecond)
-	k.lag = max(time.Since(asked)-time.Millisecond, k.lag*7/8)
-	switch {
+	switch e := k.pause(c, k.p); {
 	case e.Kind == "none":
 	case e.Kind == "lost":
 		c.Stopped(k.broken(e, where+": the client waits for the rest", e.String(), e.Hangs))

@@ -82,22 +82,16 @@ func (r *streamCheck) play(d *draftSession) *conformance.Break {
 	s := r.Subscribe(p, "auto")
 	packets := d.packets(s)
 	want := r.decoded(packets)
-	// A library that is late reads two packets as one. That hides a defect, which matters most when one is being confirmed.
-	slow, pause := false, time.Millisecond
+	var pace pacer
 	if !r.hurry {
-		pause = max(pause, min(longOrder, r.wait/time.Duration(len(packets))))
+		pace.lag = longOrder // two packets that are read as one hide a defect
 	}
 	for i, packet := range packets {
 		if p.RawString(packet); i == len(packets)-1 || r.end.Kind != "" {
 			break
 		}
-		// An order between two packets has a blocking library read the first.
-		if asked := time.Now(); slow {
-			p.Pull(asked.Add(pause + time.Millisecond))
-		} else {
-			r.take(r.Next(pause))
-			slow = time.Since(asked) > pause+longOrder
-		}
+		r.take(pace.pause(r.clientT, p))
+		pace.slow = pace.lag > r.Timing().Quiet
 	}
 	if !r.collect(func() bool { return len(r.shown) >= len(want) }) {
 		return r.missing(s, want)
