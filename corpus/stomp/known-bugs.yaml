@@ -448,7 +448,7 @@
     - '\xac\0'
   right: 'the body is U+20AC.'
   testee: stompit.js
-  fuzzed: 'split inside a UTF-8 character'
+  fuzzed: 'split inside a UTF-8 character of the body'
   cases:
     - stomp/client/chunk/body-in-many-packets@1.2
     - stomp/client/chunk/long-body-in-packets@1.2

@@ -13,7 +13,7 @@ import (
 	"github.com/assay/assay/corpus"
 )
 
-// fuzzTime includes starting the testee, shrinking and confirming.
+// fuzzTime is how long each release is fuzzed. A find must come within it, which includes starting the testee, shrinking and confirming.
 const fuzzTime = 30 * time.Second
 
 // Fuzzing runs as a user would start it: all generators and versions, and no fixed case.
@@ -28,8 +28,8 @@ func TestFuzzingFindsDecodingBugs(t *testing.T) {
 		}
 		t.Run(b.Name, func(t *testing.T) {
 			tried++
-			if f, after := fuzz(t, b, b.Affected); f == nil {
-				t.Logf("%s: missed", b.Affected)
+			if f, after := fuzz(t, b, b.Affected); f == nil || after > fuzzTime {
+				t.Logf("%s: not found within %v", b.Affected, fuzzTime)
 			} else {
 				found++
 				t.Logf("%s: found after %v: %s", b.Affected, after.Round(100*time.Millisecond), f.Headline)
@@ -44,7 +44,7 @@ func TestFuzzingFindsDecodingBugs(t *testing.T) {
 	}
 }
 
-// fuzz returns the first confirmed finding that is the bug; nil if there is none in time.
+// fuzz returns the first confirmed finding that is the bug; nil if there is none.
 func fuzz(t *testing.T, b corpus.KnownBug, release string) (found *conformance.Finding, after time.Duration) {
 	folder, err := releasesFolder()
 	if err != nil {
@@ -54,7 +54,7 @@ func fuzz(t *testing.T, b corpus.KnownBug, release string) (found *conformance.F
 	if err != nil {
 		t.Fatal(err)
 	}
-	ctx, stop := context.WithTimeout(t.Context(), fuzzTime)
+	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
 	start, passed := time.Now(), false
 	_, err = conformance.Run(ctx, stomptest.Client().Campaign(), conformance.Config{Target: conformance.ExecTarget(argv), For: fuzzTime, Progress: func(p conformance.Progress) {

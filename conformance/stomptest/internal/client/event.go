@@ -59,7 +59,7 @@ func (c *clientT) received(o *order) event {
 		return event{Kind: "closed", Reason: r.Error}
 	}
 	e := event{Kind: r.Event, Message: r.Message, Headers: r.Headers, Body: string(r.Body), ID: r.ID, Reason: r.Reason}
-	if r.SHA256 != "" {
+	if e.Body = shown(e.Body); r.SHA256 != "" {
 		e.Body = digest(r.Size, r.SHA256)
 	}
 	if e.Again = e.Kind == "message" && c.input.showed(e.Body); e.Again {

@@ -189,6 +189,8 @@ func placeOf(frame string, start, body, at int) string {
 		return ""
 	case at == body:
 		return "split-before-body"
+	case !utf8.RuneStart(next) && at < body:
+		return "split-header-character"
 	case !utf8.RuneStart(next):
 		return "split-character"
 	case at == len(frame)-1:

@@ -197,7 +197,8 @@ var packetKinds = func() []kind {
 		splitting("split-body-nul", "split after a NUL in the body", wire.Since11, "nul"),
 		splitting("split-escape", "split inside an escape sequence", wire.Since11, "escape"),
 		splitting("split-crlf", "split between CR and LF", wire.Only12, "crlf", "crlf-eol"),
-		splitting("split-character", "split inside a UTF-8 character", nil, "non-ascii", "utf-8"),
+		splitting("split-character", "split inside a UTF-8 character of the body", nil, "non-ascii"),
+		splitting("split-header-character", "split inside a UTF-8 character of a header", wire.Since11, "utf-8"),
 		splitting("lone-lf", "with an LF in a packet of its own", nil),
 		splitting("small-packets", "of a few bytes each", nil),
 		{

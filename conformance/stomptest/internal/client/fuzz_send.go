@@ -41,16 +41,15 @@ func (c *clientT) playSends(in edits, _ bool) *conformance.Break {
 			headers[h.Name] = h.Value
 		}
 		order, frameLaw := fields{"body": octets(body), "text": utf8.ValidString(body) && !strings.Contains(body, "\x00")}, "STOMP-BODY-014"
-		if len(body) > shortOrder {
-			// An order is itself a message, which the library under test may have to read.
-			piece := "0123456789abcde."
-			order["body"], order["size"] = octets(piece), len(body)
-			body = strings.Repeat(piece, len(body)/len(piece)+1)[:len(body)]
-		}
 		if len(headers) > 0 {
 			order["headers"], frameLaw = headers, law
 		}
-		f := c.Sends(p, frameLaw, order)
+		var f *wire.Frame
+		if len(body) > shortOrder {
+			f, body = c.sendsSized(p, frameLaw, order, len(body))
+		} else {
+			f = c.Sends(p, frameLaw, order)
+		}
 		for _, h := range m.userHeaders() {
 			c.Writes(f, law, h.Name, h.Value)
 		}
@@ -63,5 +62,5 @@ func (c *clientT) playSends(in edits, _ bool) *conformance.Break {
 	return nil
 }
 
-// shortOrder is the longest body that an order spells out.
+// shortOrder is the longest body that an order spells out. An order is itself a message, which the library may have to read.
 const shortOrder = 2 << 10

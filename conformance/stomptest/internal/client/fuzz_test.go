@@ -149,7 +149,7 @@ func TestFuzzingNamesTheCause(t *testing.T) {
 			}
 			return p
 		})},
-		{"packets", "Fails on a frame that arrives in several packets (split inside a UTF-8 character)", "non-ascii split-character", misreading(func(p string) string {
+		{"packets", "Fails on a frame that arrives in several packets (split inside a UTF-8 character of the body)", "non-ascii split-character", misreading(func(p string) string {
 			if head, body, _ := strings.Cut(p, "\n\n"); !strings.Contains(body, "\x00") && strings.ToValidUTF8(body, "") != body && len(head) < 200 && len(body) < 16 {
 				return ""
 			}
@@ -207,6 +207,16 @@ func TestALimitIsNoDefectButAFailureAtOneSizeIs(t *testing.T) {
 		if got := suitetest.One(t, suite.Campaign(), cfg, "stomp/client/fuzz/bodies@1.2"); got.Verdict != want {
 			t.Errorf("want %s: %s", want, suitetest.Told(got))
 		}
+	}
+}
+
+func TestTesteeThatIgnoresTheSizeIsNotAccused(t *testing.T) {
+	t.Parallel()
+	once := regexp.MustCompile(`(?s)content-length:\d+\n(.*?\n\n|\n)(0123456789abcdef).*`)
+	suite := spoilt(func(f string) string { return once.ReplaceAllString(f, "$1$2\x00") })
+	cfg := conformance.Config{Target: suitetest.Target(t, "ref"), Steps: []byte(`[{"kind":"long-body","n":2049}]`)}
+	if got := suitetest.One(t, suite.Campaign(), cfg, "stomp/client/fuzz/sends@1.2"); got.Verdict != conformance.Unsupported {
+		t.Error(suitetest.Told(got))
 	}
 }
 

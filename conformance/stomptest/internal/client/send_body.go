@@ -68,9 +68,7 @@ func clientBodyCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Run: runClient(func(c *clientT) {
 				c.condition = "when the body has 1 MiB"
-				const piece = "0123456789abcdef"
-				f := c.Sends(c.Connect(), "STOMP-BODY-014", fields{"body": octets(piece), "size": 1 << 20})
-				c.bodyIs(f, strings.Repeat(piece, 1<<20/len(piece)))
+				c.bodyIs(c.sendsSized(c.Connect(), "STOMP-BODY-014", fields{}, 1<<20))
 			}),
 		},
 		{
@@ -181,6 +179,17 @@ var bodyLaws = []string{"STOMP-BODY-014", "STOMP-BODY-008"}
 // sendsBody is a case that sends a body, as text or as octets.
 func sendsBody(body string, text bool) caseFunc {
 	return runClient(func(c *clientT) { c.sendsExactly(body, text) })
+}
+
+// sendsSized adds a body of that size to an order to send, and returns the frame with the body that it should have.
+func (c *clientT) sendsSized(p *wire.Conn, law string, order fields, size int) (*wire.Frame, string) {
+	const piece = "0123456789abcdef"
+	order["body"], order["size"] = octets(piece), size
+	f := c.Sends(p, law, order)
+	if string(f.Body) == piece {
+		c.Unsupported("the testee ignores the size in an order to send")
+	}
+	return f, strings.Repeat(piece, size/len(piece)+1)[:size]
 }
 
 // bodyKind ends a headline about a body that is not plain text.

@@ -60,7 +60,7 @@ public final class Testee {
 
     void write(StompCommand command, byte[] body, String... headers) throws Exception {
         StompFrame f = new DefaultStompFrame(command);
-        for (int i = 0; i < headers.length; i += 2) f.headers().set(headers[i], headers[i + 1]);
+        for (int i = 0; i < headers.length; i += 2) if (headers[i + 1] != null) f.headers().set(headers[i], headers[i + 1]);
         f.content().writeBytes(body);
         channel.writeAndFlush(f).sync();
     }
@@ -76,20 +76,24 @@ public final class Testee {
                 hello.add("can", JsonParser.parseString(all));
                 return hello;
             case "connect":
+                if (channel != null) channel.close().sync();
+                GROUP.submit(() -> { events.clear(); connected.clear(); messages = 0; }).sync(); // behind the old channel's last events
                 channel = new Bootstrap().group(GROUP).channel(NioSocketChannel.class).handler(new ChannelInitializer<SocketChannel>() {
                     @Override protected void initChannel(SocketChannel c) {
                         c.pipeline().addLast(new StompSubframeDecoder(), new StompSubframeEncoder(), new StompSubframeAggregator(1 << 20), new Reader());
                     }
                 }).connect(HOST, PORT).sync().channel();
                 String version = o.get("version").getAsString();
-                write(StompCommand.CONNECT, none, "accept-version", version.equals("default") ? "1.1,1.2" : version, "host", "assay", "heart-beat", "0,0");
+                write(StompCommand.CONNECT, none, "accept-version", version.equals("default") ? "1.1,1.2" : version, "host", "assay", "heart-beat", "0,0",
+                        "login", o.has("login") ? o.get("login").getAsString() : null);
                 String got = connected.poll(o.get("wait").getAsLong(), TimeUnit.MILLISECONDS);
                 return got == null ? object("error", "no CONNECTED in time") : object("version", got);
             case "send":
                 StompFrame f = new DefaultStompFrame(StompCommand.SEND);
                 f.headers().set("destination", o.get("destination").getAsString());
                 if (o.has("headers")) for (Map.Entry<String, JsonElement> h : o.getAsJsonObject("headers").entrySet()) f.headers().set(h.getKey(), h.getValue().getAsString());
-                f.content().writeBytes(Base64.getDecoder().decode(o.get("body").getAsString()));
+                byte[] body = Base64.getDecoder().decode(o.get("body").getAsString());
+                for (int i = 0, size = o.has("size") ? o.get("size").getAsInt() : body.length; i < size; i++) f.content().writeByte(body[i % body.length]);
                 channel.writeAndFlush(f).sync();
                 return new JsonObject();
             case "subscribe":
