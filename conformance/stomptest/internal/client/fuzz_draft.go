@@ -124,10 +124,15 @@ func withCRLF(head string, bits int) string {
 	return strings.Join(lines, "")
 }
 
-// packets returns the writes that make the session's messages.
-func (d *draftSession) packets(s *subscription) (packets []string) {
+// packets returns the writes that make the session's messages, and by the index of a write how many messages must have been delivered
+// before it. Without that wait, a client would also have to read frames together that are not packed.
+func (d *draftSession) packets(s *subscription) (packets []string, due map[int]int) {
+	due = map[int]int{}
 	for n, m := range d.messages {
 		frame := m.frame(s, n)
+		if !m.packed {
+			due[len(packets)] = n
+		}
 		packets = append(packets, m.beats...)
 		pieces, from := []string(nil), 0
 		for _, at := range m.cutsOf(frame) {
@@ -140,7 +145,7 @@ func (d *draftSession) packets(s *subscription) (packets []string) {
 		}
 		packets = append(packets, pieces...)
 	}
-	return packets
+	return packets, due
 }
 
 // cutsOf returns the offsets at which a packet begins, ascending.

@@ -141,14 +141,14 @@ var bodyKinds = []kind{
 
 var framingKinds = []kind{
 	{name: "next", what: featureNames[laterMessage], law: plainLaw, apply: func(d *draft, _ edit) { d.next(false) }},
+	{
+		name: "heart-beats", what: "a session with heart-beats turned on", law: plainLaw, versions: wire.Since11, needs: []string{wire.HeartBeats},
+		apply: func(d *draft, _ edit) { d.session.beats = true },
+	},
 	{name: "bare-connected", what: bareConnected, law: "STOMP-CONNECT-018", apply: func(d *draft, _ edit) { d.session.bare = true }},
 	{
 		name: "raw-connected", what: "a CONNECTED with a colon and a backslash in a header", law: "STOMP-ESC-007", versions: wire.Since11,
 		apply: func(d *draft, _ edit) { d.session.id = `ID:host-1:2\q` },
-	},
-	{
-		name: "heart-beats", what: "a MESSAGE of a session with heart-beats", law: plainLaw, versions: wire.Since11, needs: []string{wire.HeartBeats},
-		apply: func(d *draft, _ edit) { d.session.beats = true },
 	},
 	{name: "crlf", what: featureNames[crlfLines], law: "STOMP-FRAME-006", versions: wire.Only12, apply: func(d *draft, _ edit) { d.crlf = -1 }},
 	{

@@ -80,13 +80,16 @@ func (r *streamCheck) play(d *draftSession) *conformance.Break {
 		return b
 	}
 	s := r.Subscribe(p, "auto")
-	packets := d.packets(s)
+	packets, due := d.packets(s)
 	want := r.decoded(packets)
 	var pace pacer
 	if !r.hurry {
 		pace.lag = longOrder // two packets that are read as one hide a defect
 	}
 	for i, packet := range packets {
+		if !r.collect(func() bool { return len(r.shown) >= due[i] }) {
+			return r.missing(s, want)
+		}
 		if p.RawString(packet); i == len(packets)-1 || r.end.Kind != "" {
 			break
 		}
@@ -301,7 +304,7 @@ func (r *streamCheck) named(s symptom) symptom {
 	}
 	for _, k := range r.kinds {
 		if k.name != r.blamed.name && !slices.Contains(r.blamed.after, k.name) {
-			conditions = append(conditions, strings.TrimSpace("only in "+k.what+" "+k.where))
+			conditions = append(conditions, strings.TrimSpace("together with "+k.what+" "+k.where))
 		}
 	}
 	if conditions == nil {

@@ -30,7 +30,7 @@ func TestDrawnStreamsAreLegalAndEveryKindChangesOne(t *testing.T) {
 		kinds := slices.DeleteFunc(slices.Clone(streamKinds), func(k kind) bool { return k.versions != nil && !slices.Contains(k.versions, version) })
 		for _, in := range draw(rand.New(rand.NewPCG(1, 2)), 200, kinds, kinds) {
 			d := drafted(in, streamKinds)
-			packets := d.packets(listener(version))
+			packets, _ := d.packets(listener(version))
 			cfg := stompmodel.CodecConfig{Version: stompmodel.Version(version), Line: maxN, Headers: maxN, Body: maxN, Events: maxN}
 			out, err := stompmodel.Decode(cfg, [][]byte{[]byte(strings.Join(packets, ""))}, true)
 			frames := slices.DeleteFunc(out.Events, func(e stompmodel.Event) bool { return e.Heartbeat })
@@ -39,8 +39,8 @@ func TestDrawnStreamsAreLegalAndEveryKindChangesOne(t *testing.T) {
 			}
 			last := in[len(in)-1].Kind
 			if !changed[last] {
-				without := drafted(in[:len(in)-1], streamKinds)
-				changed[last] = !slices.Equal(packets, without.packets(listener(version))) || d.bare || d.crlf || d.beats || d.id != "" || d.cut > 0
+				without, _ := drafted(in[:len(in)-1], streamKinds).packets(listener(version))
+				changed[last] = !slices.Equal(packets, without) || d.bare || d.crlf || d.beats || d.id != "" || d.cut > 0
 			}
 		}
 		for _, k := range kinds {
