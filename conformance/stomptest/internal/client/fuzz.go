@@ -149,7 +149,7 @@ func (s *search) reason(kinds []kind) string {
 		inputs = nil
 	}
 	for _, k := range slices.Backward(kinds[max(0, len(kinds)-2):]) {
-		inputs = append(inputs, strings.TrimSpace(strings.Replace(k.what, "STOMP 1.0 ", "", 1)+" "+k.where))
+		inputs = append(inputs, strings.Replace(k.String(), "STOMP 1.0 ", "", 1))
 	}
 	return fmt.Sprintf("a STOMP %s client correctly %s %s", s.t.Version(), s.verb, strings.Join(inputs, ", together with "))
 }
@@ -226,7 +226,7 @@ func essence(records []conformance.Record) (kept []conformance.Record) {
 		case r.Conn == "orders" && strings.Contains(r.Text, `"do":"receive"`), r.Dir == "-" && r.Text == "closed by us":
 		case r.Conn == "orders" && len(kept) > 0 && strings.Contains(kept[0].Text, `"do":"connect"`):
 			kept = []conformance.Record{r}
-		case r.Dir == ">" && len(kept) > 0 && kept[len(kept)-1].Dir == ">":
+		case r.Dir == ">" && len(kept) > 0 && kept[len(kept)-1].Dir == ">" && !strings.HasSuffix(kept[len(kept)-1].Text, `\0`):
 			kept = append(kept, conformance.Record{Millis: r.Millis, Conn: r.Conn, Dir: "-", Text: "next packet"}, r)
 		default:
 			kept = append(kept, r)

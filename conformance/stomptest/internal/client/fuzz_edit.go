@@ -66,15 +66,35 @@ func (in edits) check(all []kind) error {
 	return nil
 }
 
-// kinds returns the kinds of the edits in the order of all, with their basics if asked.
-func (in edits) kinds(all []kind, basics bool) []kind {
-	var names []string
+// kinds returns the kinds of the edits in the order of all. One that is repeated says so, since a client may fail only at the second.
+// With implied, it also returns the basics, and a repeated kind once more as a single one.
+func (in edits) kinds(all []kind, implied bool) (kinds []kind) {
+	counts, basic := map[string]int{}, map[string]bool{}
 	for _, e := range in {
-		if names = append(names, e.Kind); basics {
-			names = append(names, kindNamed(all, e.Kind).basics...)
+		counts[e.Kind]++
+		for _, name := range kindNamed(all, e.Kind).basics {
+			basic[name] = true
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(all), func(k kind) bool { return !slices.Contains(names, k.name) })
+	for _, k := range all {
+		n := counts[k.name]
+		if n == 1 || implied && (n > 1 || basic[k.name]) {
+			kinds = append(kinds, k)
+		}
+		if n > 1 {
+			k.where = strings.TrimPrefix(k.where+", more than once", ", ")
+			kinds = append(kinds, k)
+		}
+	}
+	return kinds
+}
+
+// String names the kind as a finding does.
+func (k kind) String() string {
+	if k.where == "" {
+		return k.what
+	}
+	return k.what + " (" + k.where + ")"
 }
 
 // simpler returns what may stand for e in a smaller input, the simplest first.

@@ -176,10 +176,12 @@ var framingKinds = []kind{
 	},
 }
 
+var eolKinds = []string{"trailing-eol", "eol", "heart-beat", "crlf-eol", "crlf-heart-beat"}
+
 // splitting is the kind that ends a packet at one of the places of a frame that placeOf calls name.
 func splitting(name, where string, versions []string, after ...string) kind {
 	return kind{
-		name: name, what: featureNames[split], where: "(" + where + ")", law: "STOMP-FRAME-012", versions: versions, after: after, spans: true,
+		name: name, what: featureNames[split], where: where, law: "STOMP-FRAME-012", versions: versions, after: after, spans: true,
 		apply: func(d *draft, e edit) { d.cuts = append(d.cuts, e) },
 	}
 }

@@ -300,15 +300,19 @@ func (r *streamCheck) broken(e event, expected, seen string) *conformance.Break 
 func (r *streamCheck) named(s symptom) symptom {
 	var conditions []string
 	if r.blamed.where != "" {
-		conditions = append(conditions, strings.Trim(r.blamed.where, "()"))
+		conditions = append(conditions, r.blamed.where)
 	}
 	for _, k := range r.kinds {
 		if k.name != r.blamed.name && !slices.Contains(r.blamed.after, k.name) {
-			conditions = append(conditions, strings.TrimSpace("together with "+k.what+" "+k.where))
+			conditions = append(conditions, "together with "+k.String())
 		}
 	}
 	if conditions == nil {
 		return s
+	}
+	// EOLs of different kinds add up.
+	if !slices.ContainsFunc(r.kinds, func(k kind) bool { return !slices.Contains(eolKinds, k.name) }) {
+		s = s.After(symptom{Cause: afterEOLs.cause()})
 	}
 	return s.For("(" + strings.Join(conditions, "; ") + ")")
 }

@@ -210,6 +210,22 @@ func TestALimitIsNoDefectButAFailureAtOneSizeIs(t *testing.T) {
 	}
 }
 
+// A client that reads one EOL and fails at two must not be said to fail at one.
+func TestRepetitionIsPartOfTheCause(t *testing.T) {
+	t.Parallel()
+	suite := misreading(func(p string) string {
+		if strings.HasPrefix(p, "\n\n") {
+			return ""
+		}
+		return p
+	})
+	cfg := conformance.Config{Target: suitetest.Target(t, "ref"), Steps: []byte(`[{"kind":"eol"},{"kind":"eol"}]`)}
+	got := suitetest.One(t, suite.Campaign(), cfg, "stomp/client/fuzz/framing@1.2")
+	if len(got.Findings) != 1 || got.Findings[0].Headline != "Fails on a frame that follows an EOL (more than once)" || !strings.HasSuffix(got.Reason, "(more than once)") {
+		t.Error(got.Findings)
+	}
+}
+
 func TestTesteeThatIgnoresTheSizeIsNotAccused(t *testing.T) {
 	t.Parallel()
 	once := regexp.MustCompile(`(?s)content-length:\d+\n(.*?\n\n|\n)(0123456789abcdef).*`)

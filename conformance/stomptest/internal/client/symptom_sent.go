@@ -190,6 +190,8 @@ func (c *clientT) sentHeader(f *wire.Frame, name, want string) symptom {
 	}
 	if s.Evidence = conformance.Escape([]byte(f.Command)); named {
 		s.Evidence = conformance.Escape([]byte(spelled(name, version) + ":"))
+	} else if at := strings.IndexAny(name, ":\\\r\n"); at > 0 && bytes.Contains(f.Raw, []byte("\n"+name[:at])) {
+		s.Evidence = conformance.Escape([]byte(name[:at]))
 	}
 	return s
 }
