@@ -170,7 +170,8 @@ func (s *search) known(in edits) bool {
 }
 
 func (s *search) shrink(in edits) edits {
-	deadline := time.Now().Add(4 * s.t.Timing().Reply)
+	// An edit that stays is blamed, so this is generous.
+	deadline := time.Now().Add(s.t.Timing().Case)
 	shows := func(less edits) bool { return less.check(s.all) == nil && s.try(less).Verdict.Deviation() }
 	in = shrink.Minimise(in, deadline, shows)
 	for i := 0; i < len(in); i++ {
