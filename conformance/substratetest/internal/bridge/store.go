@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/substratetest/internal/driver"
 	"github.com/assay/assay/impl/substrate/engine"
+	"github.com/assay/assay/impl/substrate/journal"
 	"github.com/assay/assay/impl/substrate/store"
 	"github.com/assay/assay/impl/substrate/store/sqlite"
 )
@@ -225,6 +226,9 @@ func (b *nodeBridge) restart(q driver.RestartRequest) (any, error) {
 		return nil, &adapter.UnsupportedError{Reason: "torn writes of what is no journal"}
 	}
 	if err := n.Disk.die(to, q.Torn); err != nil {
+		if _, corrupt := errors.AsType[*journal.CorruptError](err); corrupt {
+			return nil, &adapter.TargetError{Name: "CorruptError", Message: err.Error()}
+		}
 		return nil, err
 	}
 	n.did, n.Now = nil, n.Now.Add(time.Duration(q.MS)*time.Millisecond)

@@ -103,6 +103,7 @@ func (n *Node) Restart() Effects { return n.RestartAfter(0) }
 func (n *Node) RestartAfter(ms int64) Effects { return n.restart(RestartRequest{Node: n.Name, MS: ms}) }
 
 // Torn is Restart of a process that dies as it writes to its journal: so many octets of a record are there.
+// A target that then refuses its journal breaks SUBSTRATE-JOURNAL-006.
 func (n *Node) Torn(octets int) Effects { return n.restart(RestartRequest{Node: n.Name, Torn: octets}) }
 
 // Stop ends the node as its host does.
@@ -115,7 +116,11 @@ func (n *Node) restart(q RestartRequest) Effects {
 	n.Conn = ""
 	n.Lives++
 	var r EffectsReply
-	n.T.MustAsk("restart", q, &r)
+	if q.Torn == 0 {
+		n.T.MustAsk("restart", q, &r)
+	} else if thrown := n.T.Ask("restart", q, &r); thrown != nil {
+		n.T.Stopped(conformance.Break{Law: "SUBSTRATE-JOURNAL-006", Reason: "a journal with a torn end opens", Expected: "the node starts", Seen: thrown.Error()})
+	}
 	n.Own = r.Epoch
 	return n.noted(r.Did)
 }
