@@ -225,7 +225,7 @@
     - 'destination:/queue/q\ncontent-length:5\n\nhello\0'
   right: 'one MESSAGE, body hello.'
   testee: stompman_loop.py
-  fuzzed: 'split after a header line'
+  fuzzed: 'a frame that arrives in several packets'
   cases:
     - stomp/client/chunk/short-message-in-two@1.2
     - stomp/client/chunk/body-in-many-packets@1.2

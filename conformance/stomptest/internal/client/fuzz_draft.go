@@ -206,12 +206,12 @@ func placeOf(frame string, start, body, at int) string {
 		return "split-body-nul"
 	case at > body:
 		return "split-body"
+	case at <= start+len("MESSAGE"):
+		return "split-command"
 	case before == '\n':
 		return "split-after-eol"
 	case next == '\n' || next == '\r':
 		return "split-before-eol"
-	case at < start+len("MESSAGE"):
-		return "split-command"
 	case before == '\\':
 		return "split-escape"
 	}

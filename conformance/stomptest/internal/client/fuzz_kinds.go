@@ -190,9 +190,9 @@ var packetKinds = func() []kind {
 	kinds := []kind{
 		splitting("split-body", "split inside the body", nil),
 		splitting("split-header", "split inside a header", nil),
-		splitting("split-command", "split inside the command", nil),
+		splitting("split-command", "split inside the command line", nil),
 		splitting("split-before-eol", "split before the end of a header line", nil),
-		splitting("split-after-eol", "split after a header line", nil),
+		splitting("split-after-eol", "split after the command or a header line", nil),
 		splitting("split-before-body", "split before the body", nil),
 		splitting("split-before-nul", "split before the final NUL", nil),
 		splitting("split-body-lf", "split before an LF in the body", nil, "lines"),
