@@ -87,7 +87,7 @@ func (s *search) run() {
 	var undecided conformance.CaseResult
 	// The empty input comes first: what a client gets wrong in every session must not be blamed on an edit.
 	for i, in := range slices.Insert(drawn, 0, nil) {
-		if spent := time.Since(start); i > 1 && s.t.TimeUp() || i > len(s.own) && spent > s.t.Timing().Reply || spent > s.t.Timing().Case {
+		if spent := time.Since(start); (passed > 0 || undecided.Verdict != "") && s.t.TimeUp() || i > len(s.own) && spent > s.t.Timing().Reply || spent > s.t.Timing().Case {
 			break
 		}
 		if s.known(in) {

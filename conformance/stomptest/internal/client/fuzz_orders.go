@@ -166,7 +166,7 @@ func (d *dialogue) subscribe(mode string) *openSubscription {
 	s := &openSubscription{name: d.name("s")}
 	s.subscription = d.subscribeUnder(subscribeCarries, d.p, s.name, mode)
 	d.carries(s.Frame, subscribeCarries, "SUBSCRIBE names what is subscribed to", "destination", s.Destination)
-	if mode != "auto" || headerNamed(s.Frame, "ack") {
+	if mode != "auto" || headerNamed(s.Frame, "ack") && d.Has(ChoiceOfAck) {
 		d.carries(s.Frame, "STOMP-SUBSCRIBE-018", "the ack header says how messages are acknowledged", "ack", mode)
 	}
 	d.wrote(d.withID(s.Frame, "id", s))

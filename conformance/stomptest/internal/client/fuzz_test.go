@@ -236,6 +236,24 @@ func TestTesteeThatIgnoresTheSizeIsNotAccused(t *testing.T) {
 	}
 }
 
+func TestAckModeIsJudgedOnlyWhereTheUserChoosesIt(t *testing.T) {
+	t.Parallel()
+	suite := spoilt(inFrame("SUBSCRIBE", "SUBSCRIBE\n", "SUBSCRIBE\nack:client\n"))
+	for _, chooses := range []bool{true, false} {
+		cfg := conformance.Config{Target: suitetest.Target(t, "ref")}
+		if !chooses {
+			cfg.Profile = conformance.Profile{File: "p.yaml", Unsupported: map[string]string{ChoiceOfAck: "fixed"}}
+		}
+		fixed := suitetest.One(t, suite, cfg, "stomp/client/subscribe/ack-auto@1.2")
+		cfg.Steps = []byte(`[{"kind":"subscribe"}]`)
+		for _, got := range []conformance.CaseResult{fixed, suitetest.One(t, suite.Campaign(), cfg, "stomp/client/fuzz/orders@1.2")} {
+			if (got.Verdict == conformance.Fail) != chooses {
+				t.Errorf("chooses %v: %s", chooses, suitetest.Told(got))
+			}
+		}
+	}
+}
+
 func TestDamagedReplayIsNotJudged(t *testing.T) {
 	t.Parallel()
 	for steps, want := range map[string]string{

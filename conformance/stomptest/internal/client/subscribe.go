@@ -195,6 +195,9 @@ func subscribesWith(mode string) caseFunc {
 		if mode == "auto" && !ok {
 			return
 		}
+		if got != mode && !c.Has(ChoiceOfAck) {
+			c.Unsupported("the library chooses the ack mode itself: %s", wire.Quoted(got, 40))
+		}
 		s := c.sentHeader(f, "ack", mode)
 		if s.Subject == "ack" {
 			s.Headline = "Does not send the ack mode that the user chose"
