@@ -14,6 +14,8 @@ import (
 	"strings"
 )
 
+const suiteJudge = "./fuzz/mutants/judge"
+
 // A Verdict is what the judge of one mutant found: which laws are broken by the testimony of what.
 type Verdict struct {
 	Caught map[string]string `json:"caught"` // law -> "case ID", "vector NAME" or "way LAW"
@@ -45,7 +47,7 @@ func (m Mutant) Catch(ctx context.Context, root, dir string, patience int) ([]Ca
 	if err != nil {
 		return nil, err
 	}
-	judges := [][]string{{"./fuzz/mutants/judge", "-patience", strconv.Itoa(patience)}}
+	judges := [][]string{{suiteJudge, "-patience", strconv.Itoa(patience)}}
 	visible, err := sansIO(m.File)
 	if err != nil {
 		return nil, err
@@ -67,10 +69,15 @@ func (m Mutant) Catch(ctx context.Context, root, dir string, patience int) ([]Ca
 			break
 		}
 	}
+	return m.conclude(ctx, root, overlay, caught)
+}
+
+// conclude tries the ways of the laws that no judge has seen broken, and returns what Catch does.
+func (m Mutant) conclude(ctx context.Context, root, overlay string, caught map[string]string) (catches []Catch, err error) {
+	open := slices.DeleteFunc(slices.Clone(m.Breaks), func(law string) bool { return caught[law] != "" })
 	if err := m.byWays(ctx, root, overlay, open, caught); err != nil {
 		return nil, err
 	}
-	var catches []Catch
 	for _, law := range m.Breaks {
 		if by := caught[law]; by != "" {
 			catches = append(catches, Catch{Mutant: m.Name, Hash: m.Hash(), Law: law, By: by})
@@ -82,16 +89,35 @@ func (m Mutant) Catch(ctx context.Context, root, dir string, patience int) ([]Ca
 }
 
 // judge builds and runs one judge.
-func (m Mutant) judge(ctx context.Context, root, dir, overlay, judge string, args []string) (v Verdict, err error) {
-	binary := filepath.Join(dir, "judge")
-	build := exec.CommandContext(ctx, "go", "build", "-overlay", overlay, "-ldflags", "-s -w", "-o", binary, judge)
-	build.Dir = root
-	if out, err := build.CombinedOutput(); err != nil {
-		return v, &BuildError{m.Name, fmt.Sprintf("does not build: %s", bytes.TrimSpace(out))}
+func (m Mutant) judge(ctx context.Context, root, dir, overlay, judge string, args []string) (Verdict, error) {
+	binary, err := build(ctx, root, dir, overlay, judge)
+	if err != nil {
+		return Verdict{}, &BuildError{m.Name, err.Error()}
 	}
+	return m.run(ctx, dir, binary, args)
+}
+
+// build builds a command into dir, and returns its path.
+func build(ctx context.Context, root, dir, overlay, command string) (string, error) {
+	binary := filepath.Join(dir, "judge")
+	build := exec.CommandContext(ctx, "go", "build", "-overlay", overlay, "-ldflags", "-s -w", "-o", binary, command)
+	build.Dir = root
+	out, err := build.CombinedOutput()
+	if err != nil && ctx.Err() != nil {
+		return "", fmt.Errorf("the build was stopped: %w", ctx.Err())
+	}
+	if err != nil {
+		return "", fmt.Errorf("does not build: %s", bytes.TrimSpace(out))
+	}
+	return binary, nil
+}
+
+// run runs a judge that is built, with further environment variables.
+func (m Mutant) run(ctx context.Context, dir, binary string, args []string, env ...string) (v Verdict, err error) {
 	var stderr bytes.Buffer
 	run := exec.CommandContext(ctx, binary, args...)
 	run.Dir, run.Stderr = dir, &stderr
+	run.Env = append(run.Environ(), env...)
 	out, err := run.Output()
 	if err != nil {
 		return v, &BuildError{m.Name, fmt.Sprintf("judge failed: %v: %s", err, lastLines(stderr.String(), 12))}
@@ -129,21 +155,40 @@ func (m Mutant) byWays(ctx context.Context, root, overlay string, open []string,
 	return nil
 }
 
-// overlay writes the edited file and the overlay that lays it over the source.
-func (m Mutant) overlay(root, dir string) (string, error) {
-	source := filepath.Join(root, filepath.FromSlash(m.File))
-	data, err := os.ReadFile(source)
+// source returns the path of the file that m edits.
+func (m Mutant) source(root string) string { return filepath.Join(root, filepath.FromSlash(m.File)) }
+
+// edited returns the text of that file with the edit.
+func (m Mutant) edited(root string) (string, error) {
+	data, err := os.ReadFile(m.source(root))
 	if err != nil {
 		return "", &BuildError{m.Name, err.Error()}
 	}
 	if n := strings.Count(string(data), m.Find); n != 1 {
 		return "", &BuildError{m.Name, fmt.Sprintf("the fragment to replace occurs %d times in %s", n, m.File)}
 	}
-	edited := filepath.Join(dir, "edited.go")
-	if err := os.WriteFile(edited, []byte(strings.Replace(string(data), m.Find, m.Replace, 1)), 0o644); err != nil {
+	return strings.Replace(string(data), m.Find, m.Replace, 1), nil
+}
+
+// overlay writes the edited file and the overlay that lays it over the source.
+func (m Mutant) overlay(root, dir string) (string, error) {
+	text, err := m.edited(root)
+	if err != nil {
 		return "", err
 	}
-	spec, err := json.Marshal(map[string]map[string]string{"Replace": {source: edited}})
+	return writeOverlay(dir, map[string]string{m.source(root): text})
+}
+
+// writeOverlay writes an overlay for go build that gives each of the paths its text.
+func writeOverlay(dir string, files map[string]string) (string, error) {
+	replace := map[string]string{}
+	for path, text := range files {
+		replace[path] = filepath.Join(dir, fmt.Sprintf("edited%d.go", len(replace)))
+		if err := os.WriteFile(replace[path], []byte(text), 0o644); err != nil {
+			return "", err
+		}
+	}
+	spec, err := json.Marshal(map[string]map[string]string{"Replace": replace})
 	if err != nil {
 		return "", err
 	}

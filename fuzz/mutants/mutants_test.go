@@ -64,15 +64,17 @@ func catchAll(t *testing.T, protocol string, list []Mutant) {
 		wg      sync.WaitGroup
 		slots   = make(chan struct{}, 2)
 	)
-	for _, m := range chosen(t, protocol, list) {
+	picked := chosen(t, protocol, list)
+	shared := sharedBy(t, here, picked)
+	for _, m := range picked {
 		wg.Go(func() {
 			slots <- struct{}{}
 			defer func() { <-slots }()
-			got, err := catch(t, m, here, 1)
+			got, err := catch(t, m, here, 1, shared)
 			if err != nil {
 				// On a machine that does something else too, what is broken may be slow as well, which is a doubt and no verdict.
-				t.Logf("judged again with more patience: %v", err)
-				got, err = catch(t, m, here, 4)
+				t.Logf("judged again, in a build of its own and with more patience: %v", err)
+				got, err = catch(t, m, here, 4, nil)
 			}
 			mu.Lock()
 			defer mu.Unlock()
@@ -110,11 +112,30 @@ func catchAll(t *testing.T, protocol string, list []Mutant) {
 	t.Logf("%d mutants, %d laws seen broken", len(list), len(catches))
 }
 
-// catch judges a mutant within five minutes.
-func catch(t *testing.T, m Mutant, root string, patience int) ([]Catch, error) {
+// sharedBy builds the judge that the mutants share; nil if there are too few of them to share anything.
+func sharedBy(t *testing.T, root string, list []Mutant) *sharedJudge {
+	if len(list) < 2 {
+		return nil
+	}
+	shared, err := buildShared(t.Context(), root, t.TempDir(), list)
+	if err != nil {
+		t.Fatalf("the judge with %d mutants in it: %v", len(list), err)
+	}
+	t.Logf("%d of %d mutants share one build", len(shared.has), len(list))
+	return shared
+}
+
+// catch judges a mutant within five minutes, with the shared judge if that has it.
+func catch(t *testing.T, m Mutant, root string, patience int, shared *sharedJudge) ([]Catch, error) {
 	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
 	defer cancel()
-	return m.Catch(ctx, root, t.TempDir(), patience)
+	dir := t.TempDir()
+	// Hundreds of judges would otherwise stay on the disk until the test ends.
+	defer os.RemoveAll(dir)
+	if shared != nil && shared.has[m.Name] {
+		return shared.catch(ctx, m, root, dir)
+	}
+	return m.Catch(ctx, root, dir, patience)
 }
 
 // chosen returns the mutants that the flags ask for.
@@ -176,7 +197,10 @@ func judgeAsItIs(t *testing.T, protocol string, list []Mutant) {
 			}
 		}
 	}
-	caught, err := catch(t, same, here, 1)
+	// The judge that all mutants share must be the reference as long as none of them is selected.
+	shared := sharedBy(t, here, list)
+	shared.has[same.Name] = true
+	caught, err := catch(t, same, here, 1, shared)
 	if build := (*BuildError)(nil); errors.As(err, &build) {
 		t.Fatal(build)
 	}

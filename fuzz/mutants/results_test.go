@@ -38,7 +38,7 @@ func resultOf(t *testing.T, m Mutant, flags ...string) *conformance.Result {
 		t.Fatal(err)
 	}
 	defer os.Remove(filepath.Join(dir, "judge"))
-	if _, err := m.judge(t.Context(), root, dir, overlay, "./fuzz/mutants/judge", append(flags, "-suite", "stomp")); err != nil {
+	if _, err := m.judge(t.Context(), root, dir, overlay, suiteJudge, append(flags, "-suite", "stomp")); err != nil {
 		t.Fatal(err)
 	}
 	res, err := conformance.ReadResultFile(file)
