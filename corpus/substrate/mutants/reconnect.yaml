@@ -173,7 +173,8 @@
     s := l.peers[id]
     	for _, other := range l.peers {
     		if s == nil && other.peer != nil {
-    			if _, connected := other.peer.Connected(); !connected {
+    			// One with ops that wait: the peers of the probe are gone too, and have nothing to inherit.
+    			if st, _ := other.peer.Status(context.Background()); st.Conn == "" && slices.ContainsFunc(st.Objects, func(o ObjectStatus) bool { return o.Outbox > 0 }) {
     				s = other
     			}
     		}
