@@ -21,7 +21,7 @@ import (
 // destinations is so. They do not judge the brokers; the suites do.
 
 func TestProfileCredentialsAndVersionsAreRight(t *testing.T) {
-	mustLogIn := []string{"activemq-classic", "go-stomp"}
+	mustLogIn := []string{"activemq-classic", "go-stomp", "openmq"}
 	forEachBroker(t, "stomp", func(t *testing.T, b Broker) {
 		r := startBroker(t, b, Options{Dir: t.TempDir()})
 		ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
@@ -103,54 +103,90 @@ func (s *session) expect(command string) string {
 	}
 }
 
+func (s *session) subscribe(destination string) {
+	s.send(fmt.Sprintf("SUBSCRIBE\nid:1\ndestination:%s\nack:auto\n\n\x00", destination))
+}
+
+// queueOf returns the n-th queue of a broker. The name has no hyphen, which OpenMQ refuses.
+func queueOf(r *Running, n int) string {
+	of := conformance.SectionOf[stomptest.Section](r.Profile)
+	if of.Destinations != nil {
+		return of.Destinations.Queues[n]
+	}
+	return of.QueueName(fmt.Sprint("lab", n))
+}
+
+// family is the software of which a broker of the lab is one configuration.
+func family(b Broker) string {
+	if strings.HasPrefix(b.Name, "spring") {
+		return "spring"
+	}
+	return b.Name
+}
+
 // A topic gives each subscriber its copy; a queue keeps what has no subscriber yet.
 func TestProfileDestinationsAreAQueueAndATopic(t *testing.T) {
+	// Their profiles leave it to the probe to find that their queues are topics.
+	onlyTopics := []string{"vertx", "spring"}
 	forEachBroker(t, "stomp", func(t *testing.T, b Broker) {
 		r := startBroker(t, b, Options{Dir: t.TempDir()})
 		ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
 		defer cancel()
 		of := conformance.SectionOf[stomptest.Section](r.Profile)
-		topic, queue := of.TopicName("assay-lab"), of.QueueName("assay-lab")
-		subscribe := func(s *session, dest string) {
-			s.send(fmt.Sprintf("SUBSCRIBE\nid:1\ndestination:%s\nack:auto\n\n\x00", dest))
+		topic, queue := of.TopicName("lab"), queueOf(r, 0)
+		if of.Destinations != nil {
+			topic = of.Destinations.Topics[0]
 		}
-		one, two, sender := openSession(t, ctx, r), openSession(t, ctx, r), openSession(t, ctx, r)
-		subscribe(one, topic)
-		subscribe(two, topic)
-		// Not every broker gives a receipt for SUBSCRIBE or SEND, so the message is sent until both have it.
-		both := make(chan struct{})
-		sent := make(chan struct{})
-		go func() {
-			defer close(sent)
-			again := time.NewTicker(50 * time.Millisecond)
-			defer again.Stop()
-			for {
-				_, _ = fmt.Fprintf(sender.conn, "SEND\ndestination:%s\n\nto all\x00", topic)
-				select {
-				case <-again.C:
-				case <-both:
-					return
-				case <-ctx.Done():
-					return
-				}
+		fansOut(t, ctx, r, topic)
+		switch {
+		case slices.Contains(onlyTopics, family(b)):
+			fansOut(t, ctx, r, queue)
+		case of.Queue != "" || of.Destinations != nil:
+			early, late := openSession(t, ctx, r), openSession(t, ctx, r)
+			early.send(fmt.Sprintf("SEND\ndestination:%s\nreceipt:1\n\nkept\x00", queue))
+			early.expect("RECEIPT")
+			late.subscribe(queue)
+			if got := late.expect("MESSAGE"); !strings.HasSuffix(got, "kept") {
+				t.Errorf("a queue keeps what has no subscriber yet: %q", got)
 			}
-		}()
-		defer func() { <-sent }()
-		defer close(both)
-		for _, s := range []*session{one, two} {
-			if got := s.expect("MESSAGE"); !strings.HasSuffix(got, "to all") {
-				t.Errorf("each subscriber of a topic gets the message: %q", got)
-			}
-		}
-		if of.Queue == "" {
-			return
-		}
-		early, late := openSession(t, ctx, r), openSession(t, ctx, r)
-		early.send(fmt.Sprintf("SEND\ndestination:%s\nreceipt:1\n\nkept\x00", queue))
-		early.expect("RECEIPT")
-		subscribe(late, queue)
-		if got := late.expect("MESSAGE"); !strings.HasSuffix(got, "kept") {
-			t.Errorf("a queue keeps what has no subscriber yet: %q", got)
 		}
 	})
+}
+
+// fansOut wants that two subscribers of a destination get the same message.
+func fansOut(t *testing.T, ctx context.Context, r *Running, destination string) {
+	one, two, sender := openSession(t, ctx, r), openSession(t, ctx, r), openSession(t, ctx, r)
+	one.subscribe(destination)
+	two.subscribe(destination)
+	// Not every broker gives a receipt for SUBSCRIBE or SEND, so numbered messages are sent until both have the same one.
+	both := make(chan struct{})
+	sent := make(chan struct{})
+	go func() {
+		defer close(sent)
+		again := time.NewTicker(50 * time.Millisecond)
+		defer again.Stop()
+		for n := 0; ; n++ {
+			_, _ = fmt.Fprintf(sender.conn, "SEND\ndestination:%s\n\n%06d\x00", destination, n)
+			select {
+			case <-again.C:
+			case <-both:
+				return
+			case <-ctx.Done():
+				return
+			}
+		}
+	}()
+	defer func() { <-sent }()
+	defer close(both)
+	next := func(s *session) string {
+		_, body, _ := strings.Cut(s.expect("MESSAGE"), "\n\n")
+		return body
+	}
+	for a, b := next(one), next(two); a != b; {
+		if a < b {
+			a = next(one)
+		} else {
+			b = next(two)
+		}
+	}
 }

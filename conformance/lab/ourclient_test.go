@@ -28,9 +28,12 @@ import (
 func TestOurClientWorksOnEveryBroker(t *testing.T) {
 	forEachBroker(t, "stomp", func(t *testing.T, b Broker) {
 		r := startBroker(t, b, Options{Dir: t.TempDir()})
+		if ws := r.Profile.WebSocket; len(ws.Header) > 0 || ws.Origin != "" {
+			t.Skip("our client sets no headers on a WebSocket upgrade")
+		}
 		for i, e := range r.Targets {
 			t.Run(e.Transport, func(t *testing.T) {
-				w := &worker{t: t, r: r, endpoint: e, leave: leaves[b.Name], queue: conformance.SectionOf[stomptest.Section](r.Profile).QueueName(fmt.Sprintf("work-%d", i))}
+				w := &worker{t: t, r: r, endpoint: e, leave: leaves[family(b)], queue: queueOf(r, i)}
 				if l, ok := leaves[b.Name+" "+e.Transport]; ok {
 					w.leave = l
 				}
@@ -46,6 +49,9 @@ type leave struct {
 	receipts []frame.Command // frames that get no receipt
 	auto     bool            // acknowledging
 	serial   bool            // a second message while one is unacknowledged
+	untyped  bool            // content-type
+	direct   bool            // transactions
+	forgets  bool            // a queue that keeps what is sent before a SUBSCRIBE has taken effect
 	fatal    string          // reason for which the client must give the broker up; then nothing else is asked
 }
 
@@ -53,6 +59,8 @@ var leaves = map[string]leave{
 	"stomp-broker-js": {receipts: []frame.Command{frame.SUBSCRIBE, frame.SEND}, fatal: "message"},  // MESSAGE has no message-id
 	"go-stomp":        {receipts: []frame.Command{frame.SUBSCRIBE, frame.UNSUBSCRIBE}, auto: true}, // an ACK settles nothing
 	"stompserver":     {receipts: []frame.Command{frame.DISCONNECT}, serial: true},                 // its backlog fails on Ruby 3
+	"openmq":          {untyped: true, auto: true},                                                 // it refuses the header, and an ACK of 1.2
+	"spring":          {receipts: []frame.Command{frame.SUBSCRIBE, frame.UNSUBSCRIBE, frame.SEND}, auto: true, serial: true, direct: true, forgets: true},
 	"rabbitmq ws":     {receipts: []frame.Command{frame.DISCONNECT}},
 }
 
@@ -84,6 +92,11 @@ func (w *worker) must(what string, err error) {
 func (w *worker) dial() *client.Client {
 	s := conformance.SectionOf[stomptest.Section](w.r.Profile)
 	cfg := client.Config{Host: s.Host, Login: s.Login, Passcode: s.Passcode}
+	if s.Headers != nil {
+		for name, value := range s.Headers.Connect {
+			cfg.Headers = append(cfg.Headers, frame.Header{Name: name, Value: value})
+		}
+	}
 	for _, v := range w.r.Profile.Versions {
 		version, ok := frame.ParseVersion(v)
 		if !ok {
@@ -128,6 +141,9 @@ func (w *worker) run() {
 	}
 	jobs, err := hand.Subscribe(ctx, w.queue, client.SubscribeOptions{Ack: mode, Confirm: w.confirms(frame.SUBSCRIBE)})
 	w.must("subscribe", err)
+	if w.leave.forgets {
+		w.awaitSubscription(boss, jobs)
+	}
 	const n = 20
 	for i := range n {
 		if !w.leave.serial {
@@ -153,12 +169,12 @@ func (w *worker) run() {
 		if mode != client.AckAuto {
 			w.must("ack", d.Ack(ctx))
 		}
-		if w.leave.serial {
+		if w.leave.serial && mode != client.AckAuto {
 			// The answer comes behind the ACK: the broker has dealt with it.
 			w.must("barrier", hand.SendReceipt(ctx, client.Message{Destination: w.queue + "-done", Body: d.Body()}))
 		}
 	}
-	if w.has("transactions") {
+	if w.has("transactions") && !w.leave.direct {
 		w.transactions(boss, jobs, mode)
 	}
 	if w.has("heart-beats") {
@@ -188,6 +204,9 @@ func (w *worker) confirms(c frame.Command) bool {
 func (w *worker) send(cl *client.Client, body string) {
 	w.t.Helper()
 	m := client.Message{Destination: w.queue, ContentType: "text/plain", Body: []byte(body)}
+	if w.leave.untyped {
+		m.ContentType = ""
+	}
 	if w.confirms(frame.SEND) {
 		w.must("send with receipt", cl.SendReceipt(w.ctx, m))
 		return
@@ -199,9 +218,27 @@ func (w *worker) next(jobs *client.Subscription) *client.Delivery {
 	w.t.Helper()
 	ctx, cancel := context.WithTimeout(w.ctx, 10*time.Second)
 	defer cancel()
-	d, err := jobs.Next(ctx)
-	w.must("next message", err)
-	return d
+	for {
+		d, err := jobs.Next(ctx)
+		if w.must("next message", err); string(d.Body()) != ping {
+			return d
+		}
+	}
+}
+
+const ping = "ping"
+
+// awaitSubscription sends pings until one arrives.
+func (w *worker) awaitSubscription(boss *client.Client, jobs *client.Subscription) {
+	for {
+		w.send(boss, ping)
+		ctx, cancel := context.WithTimeout(w.ctx, 100*time.Millisecond)
+		_, err := jobs.Next(ctx)
+		if cancel(); !errors.Is(err, context.DeadlineExceeded) || w.ctx.Err() != nil {
+			w.must("first ping", err)
+			return
+		}
+	}
 }
 
 // batch is how many messages a transaction has.
