@@ -22,6 +22,8 @@ type generator struct {
 	// play checks one input in a new session. With hurry it may take for lost what has not come within the quiet window. It records a
 	// failure itself, or else returns it.
 	play func(c *clientT, in edits, hurry bool) *conformance.Break
+	// tests returns the laws that an input with this kind puts to the test.
+	tests func(k kind, version string) []string
 }
 
 func generators() (cases []conformance.Case) {
@@ -30,15 +32,15 @@ func generators() (cases []conformance.Case) {
 		readLaws = append(readLaws, k.law)
 	}
 	reader := func(name, title string, own []kind) generator {
-		return generator{name, title, readLaws, own, streamKinds, "reads", (*clientT).playStream}
+		return generator{name, title, readLaws, own, streamKinds, "reads", (*clientT).playStream, streamLawsOf}
 	}
 	for _, g := range []generator{
 		reader("headers", "generated headers are delivered as they were sent", headerKinds),
 		reader("bodies", "generated bodies are delivered as they were sent", bodyKinds),
 		reader("framing", "line ends, heart-beats and the form of CONNECTED change no message", framingKinds),
 		reader("packets", "where a generated stream is split changes no message", packetKinds),
-		{"sends", "generated messages are written as the version demands", sendLaws, sendKinds, sendKinds, "writes", (*clientT).playSends},
-		{"orders", "generated orders lead to the frames that the session model allows", orderLaws, orderKinds, orderKinds, "carries out", (*clientT).playOrders},
+		{"sends", "generated messages are written as the version demands", sendLaws, sendKinds, sendKinds, "writes", (*clientT).playSends, sendLawsOf},
+		{"orders", "generated orders lead to the frames that the session model allows", orderLaws, orderKinds, orderKinds, "carries out", (*clientT).playOrders, orderLawsOf},
 	} {
 		g.laws = slices.Compact(slices.Sorted(slices.Values(g.laws)))
 		cases = append(cases, conformance.Case{
@@ -56,11 +58,17 @@ const inputsPerRound = 60
 type search struct {
 	generator
 	t      *conformance.T
-	worker *worker // nil once it has ended
+	worker *worker  // nil once it has ended
+	tested []string // laws
 }
 
 func (s *search) run() {
 	defer s.stopWorker()
+	defer func() {
+		if s.tested != nil {
+			s.t.Untested(slices.DeleteFunc(slices.Clone(s.laws), func(law string) bool { return slices.Contains(s.tested, law) })...)
+		}
+	}()
 	if raw := s.t.Replaying(); raw != nil {
 		var in edits
 		if err := json.Unmarshal(raw, &in); err != nil {
@@ -108,6 +116,7 @@ func (s *search) run() {
 			undecided = res
 		case i > 0:
 			passed++
+			s.passes(in)
 		}
 	}
 	if s.t.Note("inputs", "%d passed", passed); passed > 0 {
@@ -116,6 +125,13 @@ func (s *search) run() {
 		s.report(nil, undecided)
 	} else {
 		s.t.Blocked("prerequisite", "every input has a feature that the client is known to fail at")
+	}
+}
+
+// passes notes the laws that held for an input.
+func (s *search) passes(in edits) {
+	for _, k := range append(in.kinds(s.all, true), kind{}) {
+		s.tested = append(s.tested, s.tests(k, s.t.Version())...)
 	}
 }
 
@@ -170,9 +186,10 @@ func (s *search) known(in edits) bool {
 }
 
 func (s *search) shrink(in edits) edits {
-	// An edit that stays is blamed, so this is generous.
-	deadline := time.Now().Add(s.t.Timing().Case)
 	shows := func(less edits) bool { return less.check(s.all) == nil && s.try(less).Verdict.Deviation() }
+	// A kind that stays is blamed, so this step has no deadline. An input has only a few kinds.
+	in = in.withoutHarmlessKinds(s.all, shows)
+	deadline := time.Now().Add(s.t.Timing().Case)
 	in = shrink.Minimise(in, deadline, shows)
 	for i := 0; i < len(in); i++ {
 		for _, e := range in[i].simpler(s.all) {
@@ -209,6 +226,7 @@ func (s *search) report(in edits, res conformance.CaseResult) {
 	switch s.t.Adopt(res); res.Verdict {
 	case conformance.Pass:
 		s.t.Step()
+		s.passes(in)
 	case conformance.Unsupported, conformance.Info:
 		s.t.Unsupported("%s", res.Reason)
 	default:

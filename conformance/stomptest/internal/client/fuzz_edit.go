@@ -89,6 +89,16 @@ func (in edits) kinds(all []kind, implied bool) (kinds []kind) {
 	return kinds
 }
 
+// withoutHarmlessKinds removes all edits of each kind without which the input still shows a failure.
+func (in edits) withoutHarmlessKinds(all []kind, shows func(edits) bool) edits {
+	for _, k := range slices.Backward(in.kinds(all, false)) {
+		if less := slices.DeleteFunc(slices.Clone(in), func(e edit) bool { return e.Kind == k.name }); len(less) > 0 && shows(less) {
+			in = less
+		}
+	}
+	return in
+}
+
 // String names the kind as a finding does.
 func (k kind) String() string {
 	if k.where == "" {

@@ -43,6 +43,32 @@ var orderKinds = []kind{
 	{name: "ack-by-name", what: "an ack of a message with a colon or a backslash in its id", needs: acking, basics: []string{"ack"}, alphabet: []string{":", `\`, `\n`}},
 }
 
+func orderLawsOf(k kind, version string) []string {
+	laws := append([]string{sendCarries}, wireLaws...)
+	if strings.HasSuffix(k.name, "-in-transaction") {
+		laws = append(laws, joinsTransaction)
+	}
+	switch do, _, _ := strings.Cut(k.name, "-"); do {
+	case "subscribe":
+		laws = append(laws, subscribeCarries, "STOMP-SUBSCRIBE-003")
+		if k.name != do {
+			laws = append(laws, "STOMP-SUBSCRIBE-018")
+		}
+	case "deliver":
+		laws = append(laws, plainLaw, handsOn)
+	case "unsubscribe":
+		laws = append(laws, commandLaw("UNSUBSCRIBE", version))
+	case "begin", "commit", "abort":
+		laws = append(laws, transactionCarries, "STOMP-TX-002")
+	case "ack", "nack":
+		laws = append(laws, ackLaw(version))
+		if k.alphabet != nil {
+			laws = append(laws, roundTripLaw(version))
+		}
+	}
+	return laws
+}
+
 // A dialogue plays orders and follows what the library writes in the session model.
 type dialogue struct {
 	*clientT
@@ -86,7 +112,7 @@ func (c *clientT) playOrders(in edits, _ bool) *conformance.Break {
 	d.send(openTransaction{})
 	for _, f := range d.p.Drain(func(f *wire.Frame) bool { return !d.acksAutomatically(f) }) {
 		s := misbehaves(conformance.SymptomUnexpected, f.Command, "Sends a frame that the user did not ask for").For("(" + conformance.EscapeMax([]byte(f.Command), 20) + ")")
-		c.holds(false, s, d.lawOf(f.Command), "each order leads to one frame", "no further frame", f.String())
+		c.holds(false, s, commandLaw(f.Command, d.Version()), "each order leads to one frame", "no further frame", f.String())
 	}
 	return nil
 }
@@ -192,8 +218,8 @@ func (d *dialogue) inClientMode() *openSubscription {
 }
 
 func (d *dialogue) unsubscribe(s *openSubscription) {
-	d.Order("unsubscribe", fields{"id": s.name}).doneUnder(d.lawOf("UNSUBSCRIBE"))
-	f := d.takes(d.p, d.lawOf("UNSUBSCRIBE"), "the client unsubscribes", "UNSUBSCRIBE")
+	d.Order("unsubscribe", fields{"id": s.name}).doneUnder(commandLaw("UNSUBSCRIBE", d.Version()))
+	f := d.takes(d.p, commandLaw("UNSUBSCRIBE", d.Version()), "the client unsubscribes", "UNSUBSCRIBE")
 	d.namesSubscription(f, s.subscription)
 	d.wrote(d.withID(f, "id", s))
 	d.open = slices.DeleteFunc(d.open, func(other *openSubscription) bool { return other == s })
@@ -289,19 +315,19 @@ func (d *dialogue) follow(a stompmodel.SessionAction) {
 	}
 }
 
-func (d *dialogue) lawOf(command string) string {
+func commandLaw(command, version string) string {
 	switch command {
 	case "SEND":
 		return sendCarries
 	case "SUBSCRIBE":
 		return subscribeCarries
 	case "UNSUBSCRIBE":
-		if d.Version() == "1.0" {
+		if version == "1.0" {
 			return unsubscribeCarries
 		}
 		return "STOMP-UNSUBSCRIBE-001"
 	case "ACK", "NACK":
-		return ackLaw(d.Version())
+		return ackLaw(version)
 	case "BEGIN", "COMMIT", "ABORT":
 		return transactionCarries
 	}

@@ -29,6 +29,14 @@ var sendKinds = func() (kinds []kind) {
 	return kinds
 }()
 
+func sendLawsOf(k kind, version string) []string {
+	laws := slices.Concat(bodyLaws, wireLaws, []string{sendCarries})
+	if slices.Contains(k.needs, OwnHeaders) {
+		laws = append(laws, encodingLaw(version))
+	}
+	return laws
+}
+
 // playSends orders a SEND for each message of the input.
 func (c *clientT) playSends(in edits, _ bool) *conformance.Break {
 	p, law := c.Connect(), encodingLaw(c.Version())

@@ -46,15 +46,22 @@ func (c *clientT) newStreamCheck(in edits, hurry bool) *streamCheck {
 	if len(r.kinds) > 0 {
 		r.blamed = r.kinds[len(r.kinds)-1]
 	}
-	if r.blamed.law == escapeLaw && c.Version() == "1.1" {
-		r.blamed.law = "STOMP-ESC-002"
-	}
+	r.blamed.law = r.blamed.lawIn(c.Version())
 	if hurry {
 		r.wait = c.Timing().Quiet
 	}
 	c.meets(r.blamed.what)
 	return r
 }
+
+func (k kind) lawIn(version string) string {
+	if k.law == escapeLaw && version == "1.1" {
+		return "STOMP-ESC-002"
+	}
+	return k.law
+}
+
+func streamLawsOf(k kind, version string) []string { return []string{plainLaw, k.lawIn(version)} }
 
 // doubled returns the input with larger sizes that lie at no edge; nil if it has no sizes.
 func (in edits) doubled() (larger edits) {

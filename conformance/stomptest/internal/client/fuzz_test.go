@@ -135,6 +135,33 @@ func TestFuzzingPassesTheReference(t *testing.T) {
 	}
 }
 
+func TestAPassNamesOnlyTheLawsThatItsInputsTested(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ id, kind, tested, untested string }{
+		{"headers@1.1", "escape", "STOMP-ESC-002", escapeLaw},
+		{"bodies@1.2", "text", plainLaw, escapeLaw},
+		{"sends@1.2", "text", sendCarries, encodingLaw("1.2")},
+		{"sends@1.2", "escape", encodingLaw("1.2"), encodingLaw("1.1")},
+		{"orders@1.2", "ack", ackLaw("1.2"), joinsTransaction},
+	} {
+		cfg := conformance.Config{Target: suitetest.Target(t, "ref"), Steps: []byte(`[{"kind":"` + c.kind + `"}]`)}
+		got := suitetest.One(t, Suite().Campaign(), cfg, "stomp/client/fuzz/"+c.id)
+		if got.Verdict != conformance.Pass || !slices.Contains(got.Laws, c.tested) || slices.Contains(got.Laws, c.untested) {
+			t.Errorf("%v: %s, laws %v", c, got.Verdict, got.Laws)
+		}
+	}
+}
+
+func TestHarmlessKindsAreNotBlamed(t *testing.T) {
+	in := edits{{Kind: "nul"}, {Kind: "eol"}, {Kind: "colon"}, {Kind: "eol"}, {Kind: "text"}}
+	got := in.withoutHarmlessKinds(streamKinds, func(less edits) bool {
+		return slices.ContainsFunc(less, func(e edit) bool { return e.Kind == "colon" })
+	})
+	if len(got) != 1 || got[0].Kind != "colon" {
+		t.Error(got)
+	}
+}
+
 func TestFuzzingNamesTheCause(t *testing.T) {
 	t.Parallel()
 	transaction := regexp.MustCompile(`transaction:.*`)
