@@ -13,7 +13,11 @@ RELEASES := 411b4f3 37c3795
 RELEASE := $(lastword $(RELEASES))
 VERSION ?= $(shell git describe --tags --always --dirty)
 PLATFORMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
+# Counts, since go test now and then reports the end of a duration as a failure.
 FUZZTIME ?= 20000x
+# An input of these targets runs whole sessions, about ten a second.
+SESSION_TARGETS := FuzzReferenceBroker FuzzReferenceBus FuzzReferenceNodes
+SESSION_FUZZTIME := $(if $(filter file,$(origin FUZZTIME)),300x,$(FUZZTIME))
 OUT ?= assay-report
 
 .PHONY: help
@@ -88,11 +92,12 @@ dist: ## Write static archives of VERSION for PLATFORMS, with checksums, into di
 	.ci/dist $(VERSION) $(PLATFORMS)
 
 .PHONY: fuzz-smoke
-fuzz-smoke: ## Run each fuzz target FUZZTIME (20000x): times, or a duration such as 1h
+fuzz-smoke: ## Run each fuzz target FUZZTIME (20000x; 300x if it runs sessions): times, or a duration such as 1h
 	@for package in $$(grep -rl --include='*_test.go' --exclude-dir=.cache '^func Fuzz' . | xargs -n1 dirname | sort -u); do \
 		go test $$package -list '^Fuzz' | grep '^Fuzz' | while read -r target; do \
 			echo "fuzz $$target in $$package"; \
-			out=$$(go test $$package -run '^$$' -fuzz "^$$target$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 1x 2>&1) || { echo "$$out"; exit 1; }; \
+			case " $(SESSION_TARGETS) " in *" $$target "*) time=$(SESSION_FUZZTIME);; *) time=$(FUZZTIME);; esac; \
+			out=$$(go test $$package -run '^$$' -fuzz "^$$target$$" -fuzztime $$time -fuzzminimizetime 1x 2>&1) || { echo "$$out"; exit 1; }; \
 			echo "$$out" | tail -n 3; \
 		done; \
 	done
