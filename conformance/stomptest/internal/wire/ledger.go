@@ -269,6 +269,11 @@ func (l *ledger) match(a *arrival) {
 			best, a.of, a.repeats = score, s, first
 		}
 	}
+	// It may be the message of a SEND that the journal does not have.
+	if a.of != nil && l.incomplete() && best != 5 && (a.repeats == nil || !a.repeats.sameID(a)) {
+		a.of, a.repeats = nil, nil
+		return
+	}
 	// The body of a frame that was never finished is no changed body of another.
 	if a.of != nil && a.repeats == nil && len(a.Body) > 0 && !bytes.Equal(a.of.Body, a.Body) {
 		for _, p := range l.peers {
@@ -277,6 +282,11 @@ func (l *ledger) match(a *arrival) {
 			}
 		}
 	}
+}
+
+// incomplete reports whether a connection has written something that the journal lacks.
+func (l *ledger) incomplete() bool {
+	return slices.ContainsFunc(l.s.monitor.conns, func(p *Conn) bool { return p.traffic.unseen || p.traffic.forgotten })
 }
 
 func (a *arrival) sameID(other *arrival) bool {

@@ -423,5 +423,12 @@ func (m *minimiser) conclude(a *anomaly) []need {
 	add(counts["BEGIN"]-1, "several transactions", "there is another transaction", "TX")
 	add(counts["leaving"], "leaving", "a client closes its connection", "DISCONNECT", "TX-005", "RECEIPT-002", "SUBSCRIBE-008")
 	add(counts["invalid"], "invalid frame", "an invalid frame follows")
+	// The probe has seen a plain message arrive, so a bare "does not deliver" would be untrue.
+	at := func(command string) int {
+		return slices.IndexFunc(m.script, func(st step) bool { return st.Command == command })
+	}
+	if len(needs) == 0 && m.class == undelivered && at("SEND") >= 0 && at("SEND") < at("SUBSCRIBE") {
+		add(1, "early SEND", "it is sent before the queue has a subscriber")
+	}
 	return needs
 }
