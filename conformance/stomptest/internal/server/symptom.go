@@ -71,7 +71,7 @@ var (
 
 // stopsServing is the symptom of a target that is alive, and fails a new session after something that one client did.
 func stopsServing(after string) conformance.Symptom {
-	return wire.Fault(conformance.SymptomCloses, "other clients", conformance.Crashes, "Stops serving other clients").For("after " + after)
+	return wire.Fault(conformance.SymptomCloses, wire.OtherClients, conformance.Crashes, "Stops serving other clients").For("after " + after)
 }
 
 // inMode words an ack mode for a headline.

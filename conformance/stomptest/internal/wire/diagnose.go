@@ -9,6 +9,9 @@ import (
 	"github.com/assay/assay/conformance"
 )
 
+// OtherClients is the subject of the symptom that a target fails new sessions after what a case has done to it.
+const OtherClients = "other clients"
+
 // offerExplanation has the runner come back to a case with findings, once they are confirmed.
 func (s *T) offerExplanation() {
 	ledger := sync.OnceValue(s.ledger)
@@ -36,6 +39,10 @@ func (s *T) offerExplanation() {
 		}
 		if x.anomaly == nil {
 			return conformance.Explanation{Symptom: f.Symptom, Exchange: x.excerpt}
+		}
+		// Experiments would meet the target as the case has left it, and conclude that it refuses every CONNECT.
+		if x.own.Subject == OtherClients && x.class == refusal && !x.peer.connected && slices.ContainsFunc(l.steps, func(s *sent) bool { return s.peer.connected }) {
+			return conformance.Explanation{Symptom: x.own, Exchange: x.excerpt}
 		}
 		return x.explain(NewT(t), f.Law)
 	})
