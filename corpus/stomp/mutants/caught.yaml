@@ -594,10 +594,6 @@
   hash: f36bf63934d8
   law: STOMP-UNSUBSCRIBE-001
   by: case stomp/client/own/subscribe/ends-what-is-open
-- mutant: connect-counts-a-place-twice
-  hash: 1c243729e267
-  law: STOMP-CONNECT-013
-  by: case stomp/server/connect/rapid-connections@1.1
 - mutant: connect-is-answered-twice
   hash: 891921a46011
   law: STOMP-CONNECT-007
@@ -610,6 +606,10 @@
   hash: 6e4b041d2585
   law: STOMP-CONNECT-008
   by: case stomp/server/connect/wrong-passcode@1.1
+- mutant: connect-refuses-some-of-many-connections
+  hash: 6799ff1c2643
+  law: STOMP-CONNECT-013
+  by: case stomp/server/connect/rapid-connections@1.1
 - mutant: connect-stomp-gets-fewer-headers
   hash: 110e78474381
   law: STOMP-CONNECT-004
@@ -647,11 +647,7 @@
   law: STOMP-CONNECT-010
   by: case stomp/server/connect/version-header
 - mutant: disconnect-gets-no-receipt
-  hash: b35b78326a4c
-  law: STOMP-DISCONNECT-003
-  by: case stomp/server/disconnect/in-the-same-packet@1.1
-- mutant: disconnect-gets-no-receipt
-  hash: b35b78326a4c
+  hash: 528ac0ea6ae9
   law: STOMP-RECEIPT-001
   by: case stomp/server/receipt/disconnect@1.0
 - mutant: error-before-1.2-leaves-the-connection-open
@@ -1183,11 +1179,11 @@
   law: STOMP-RECEIPT-001
   by: case stomp/server/receipt/id-is-kept-octet-for-octet@1.1
 - mutant: receipt-is-ahead-of-buffered-sends
-  hash: 72c1eec80686
+  hash: 47e96c2a57b7
   law: STOMP-DISCONNECT-003
   by: case stomp/server/disconnect/in-the-same-packet@1.1
 - mutant: receipt-is-ahead-of-buffered-sends
-  hash: 72c1eec80686
+  hash: 47e96c2a57b7
   law: STOMP-RECEIPT-002
   by: case stomp/server/receipt/covers-earlier-frames@1.2
 - mutant: receipt-is-ahead-of-the-error

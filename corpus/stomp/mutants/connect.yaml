@@ -74,8 +74,12 @@
     Value: h.highest().String()
   breaks: [STOMP-CONNECT-010]
 
-- name: connect-counts-a-place-twice
+- name: connect-refuses-some-of-many-connections
   file: impl/stomp/broker/hub/connect.go
-  find: h.stats.Connected++
-  replace: h.stats.Connections++
+  find: version, ok := h.Negotiate(f)
+  replace: |-
+    if h.sessions%500 > 495 {
+    		return problem("too many connections in quick succession")
+    	}
+    	version, ok := h.Negotiate(f)
   breaks: [STOMP-CONNECT-013]

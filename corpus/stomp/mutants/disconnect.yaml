@@ -2,4 +2,4 @@
   file: impl/stomp/broker/hub/handle.go
   find: 'if s.state != active && f.Command != frame.DISCONNECT {'
   replace: 'if s.state != active {'
-  breaks: [STOMP-DISCONNECT-003, STOMP-RECEIPT-001]
+  breaks: [STOMP-RECEIPT-001]

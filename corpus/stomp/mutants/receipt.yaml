@@ -31,25 +31,27 @@
 
 - name: receipt-is-ahead-of-buffered-sends
   file: impl/stomp/broker/hub/handle.go
-  find: |-
-    h.hold(m)
-    	h.publish(d, m)
+  find: func (h *Hub) dispatch(s *Session, f *frame.Frame) *Problem {
   replace: |-
-    h.hold(m)
-    	if _, asked := f.Get("receipt"); !asked && d.users == 0 && !d.topic {
-    		tx := s.txs[""]
-    		if tx == nil {
-    			tx = &transaction{}
-    			s.txs[""] = tx
-    		}
-    		if tx.ops = append(tx.ops, op{send: m}); len(tx.ops) < 64 {
-    			return nil
-    		}
-    		delete(s.txs, "")
-    		for _, o := range tx.ops {
-    			h.publish(h.create(o.send.dest), o.send)
-    		}
+    // A SEND to a queue without subscribers stays with its session, and is lost if that ends first.
+    var buffered = map[string][]func(){}
+    func (h *Hub) dispatch(s *Session, f *frame.Frame) *Problem {
+    	name, _ := f.Get("destination")
+    	_, asked := f.Get("receipt")
+    	_, staged := f.Get("transaction")
+    	if d := h.dests[name]; f.Command == frame.SEND && !asked && !staged && strings.HasPrefix(name, "/queue/") && (d == nil || d.users == 0) {
+    		kept := f.Clone()
+    		buffered[strings.Clone(name)] = append(buffered[name], func() { _ = h.dispatchNow(s, kept) })
     		return nil
     	}
-    	h.publish(d, m)
+    	p := h.dispatchNow(s, f)
+    	if f.Command == frame.SUBSCRIBE {
+    		for _, send := range buffered[name] {
+    			send()
+    		}
+    		delete(buffered, name)
+    	}
+    	return p
+    }
+    func (h *Hub) dispatchNow(s *Session, f *frame.Frame) *Problem {
   breaks: [STOMP-RECEIPT-002, STOMP-DISCONNECT-003]
