@@ -1243,7 +1243,7 @@
   law: SUBSTRATE-HANDSHAKE-004
   by: vector listen-equal-nonces
 - mutant: listener-takes-whoever-comes-for-a-peer-that-is-gone
-  hash: 2fa64b148b5b
+  hash: 4fd8771cb18e
   law: SUBSTRATE-RECONNECT-006
   by: case substrate/peer/reconnect/another-peer
 - mutant: member-that-panics-allows

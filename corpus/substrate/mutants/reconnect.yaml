@@ -173,8 +173,8 @@
     s := l.peers[id]
     	for _, other := range l.peers {
     		if s == nil && other.peer != nil {
-    			// One with ops that wait: the peers of the probe are gone too, and have nothing to inherit.
-    			if st, _ := other.peer.Status(context.Background()); st.Conn == "" && slices.ContainsFunc(st.Objects, func(o ObjectStatus) bool { return o.Outbox > 0 }) {
+    			// Only one whose id begins alike, so that it is the same peer each time, and none of the probe or of an earlier attempt.
+    			if _, connected := other.peer.Connected(); !connected && len(id) > 22 && len(other.peer.remote) > 22 && other.peer.remote[:22] == id[:22] {
     				s = other
     			}
     		}
