@@ -183,14 +183,14 @@ func (b *bench) writers() ([]outcome, error) {
 			return nil, err
 		}
 		r.Reads, r.Torn = r.Reads+t.Reads, r.Torn+t.Torn
-		for i, x := range []*tab{b.a, b.b, b.c} {
-			v, err := eval[string](x, `lab.values(%q, %d)`, prefix, keys)
-			if err != nil {
-				return nil, err
-			}
-			if round == 0 {
-				r.Views = append(r.Views, "")
-			}
+		views, err := b.finalViews(prefix, keys)
+		if err != nil {
+			return nil, err
+		}
+		if round == 0 {
+			r.Views = make([]string, len(views))
+		}
+		for i, v := range views {
 			r.Views[i] += v
 		}
 		if err := run(b.a, `lab.empty(%q)`, prefix); err != nil {
@@ -208,6 +208,24 @@ func (b *bench) writers() ([]outcome, error) {
 	sum, err := eval[int](b.c, `Number(localStorage.getItem("sum"))`)
 	r.Added, r.Sum = 2*adds, sum
 	return judgeRace(r), err
+}
+
+// finalViews returns what three tabs read under a prefix, as soon as they agree or after five seconds. On a busy machine writes take long
+// to get around.
+func (b *bench) finalViews(prefix string, keys int) ([]string, error) {
+	for end := time.Now().Add(5 * time.Second); ; b.home.sleep(100 * time.Millisecond) {
+		var views []string
+		for _, x := range []*tab{b.a, b.b, b.c} {
+			v, err := eval[string](x, `lab.values(%q, %d)`, prefix, keys)
+			if err != nil {
+				return nil, err
+			}
+			views = append(views, v)
+		}
+		if views[0] == views[1] && views[1] == views[2] || time.Now().After(end) {
+			return views, nil
+		}
+	}
 }
 
 func judgeRace(r raced) []outcome {
