@@ -16,11 +16,14 @@ type prober struct {
 	t      *conformance.T
 	caps   conformance.Capabilities
 	traits traits
+	until  time.Time // for the sizes, which take dozens of experiments
+	tried  int       // the largest size known to be taken, if the time has run out
 }
 
 // clientProbe asks the testee what its library can do, and tries what hello does not say.
 func clientProbe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	x := &prober{t: t, caps: conformance.Capabilities{Missing: map[string]string{}, Absent: map[string]string{}, Settings: map[string]string{}}}
+	x.until = time.Now().Add(t.Deadline() * 2 / 3)
 	// Whatever the reference fails at is for a case to report.
 	if t.Target().Reference() {
 		x.hello(clientOf(t))

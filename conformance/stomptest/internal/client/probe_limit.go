@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -35,6 +36,7 @@ type sizeWay struct {
 // probeLimits looks for a limit on WebSocket messages and for one on frames.
 func (x *prober) probeLimits() {
 	k := &x.traits
+	defer x.stayWithinTried()
 	taken, refused, found := x.limit(sizeWay{})
 	if slices.Contains(x.caps.Transports, "ws") && !k.noBinary {
 		// A limit on frames holds for text as well.
@@ -58,9 +60,24 @@ func (x *prober) probeLimits() {
 	}
 }
 
+// stayWithinTried keeps the cases from sizes that the probe had no time for, at which a limit would be taken for a defect.
+func (x *prober) stayWithinTried() {
+	if x.tried == 0 {
+		return
+	}
+	k := &x.traits
+	k.frameLimit = min(cmp.Or(k.frameLimit, x.tried), x.tried)
+	x.note("size limit", "not known above %d bytes, so no larger frame is judged: the testee is too slow to try more sizes", x.tried)
+}
+
 // limit returns the largest size that is taken and the smallest that is refused, to within a sixteenth. There is a limit only if the
 // client refuses openly, and does so at every larger size that is tried: anything else is a bug, for a case to report.
 func (x *prober) limit(way sizeWay) (taken, refused sizeResult, found bool) {
+	defer func() {
+		if !found && taken.size < largestProbed && time.Now().After(x.until) {
+			x.tried = max(min(cmp.Or(x.tried, taken.size), taken.size), smallestLimit)
+		}
+	}()
 	for size := smallestLimit; refused.size == 0; size *= 2 {
 		if size > largestProbed {
 			return taken, refused, false
@@ -96,6 +113,9 @@ func (x *prober) readsPieces() (ok bool) {
 // send delivers a plain MESSAGE of that many bytes.
 func (x *prober) send(size int, way sizeWay) sizeResult {
 	r := sizeResult{size: size}
+	if time.Now().After(x.until) {
+		return r
+	}
 	x.try(func(c *clientT) {
 		c.traits.messageLimit = way.pieces
 		s := c.listening()

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/suitetest"
@@ -42,6 +43,14 @@ func TestWebSocketCasesAreUnsupportedOverTCP(t *testing.T) {
 	run := runFaulty(t, overTCP, 0, "websocket/*")
 	if n := run.Footer.Counts[conformance.Unsupported]; n == 0 || n != len(run.cases) || run.starts != 1 {
 		t.Errorf("%v, in %d processes", run.Footer.Counts, run.starts)
+	}
+}
+
+func TestSizesThatTheProbeHadNoTimeForAreNotJudged(t *testing.T) {
+	x := &prober{until: time.Now().Add(-time.Second)}
+	x.probeLimits()
+	if x.traits.frameLimit != smallestLimit || len(x.caps.Behaviour) != 1 || !strings.Contains(x.caps.Behaviour[0].Value, "not known above 1024 bytes") {
+		t.Errorf("%+v, %v", x.traits, x.caps.Behaviour)
 	}
 }
 
