@@ -50,10 +50,12 @@ func clientLimitCases() []conformance.Case {
 	)
 }
 
+// expectsLargeEvent gives a slow client a quarter of the case, so that slowness is not taken for a limit.
+func (c *client) expectsLargeEvent() { c.told += max(0, c.Timing().Case/4-c.patience()) }
+
 // whole sends a large event and sees whether it is delivered whole, refused or delivered otherwise.
 func (c *client) whole(body, want string) {
-	// A slow client may take a quarter of the case for it.
-	c.told += max(0, c.Timing().Case/4-c.patience())
+	c.expectsLargeEvent()
 	s := c.start()
 	s.request.pieces(body, 64<<10)
 	s.c.Step()

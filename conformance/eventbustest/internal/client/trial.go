@@ -75,6 +75,9 @@ func (c *client) tryStream(reads []string, reconnect bool) *outcome {
 		key = "reconnect "
 	}
 	return c.try(key+strings.Join(reads, "|"), func(c *client, o *outcome) {
+		if len(reads) == 1 && len(reads[0]) >= 1<<20 {
+			c.expectsLargeEvent()
+		}
 		s := c.start()
 		o.parted = len(reads) > 1
 		pause := func() {
