@@ -12,6 +12,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"testing"
+	"time"
 
 	_ "pgregory.net/rapid" // defines the flag that init sets
 )
@@ -43,6 +44,9 @@ func Pick[T any](quick, full T) T {
 	}
 	return quick
 }
+
+// Bulk returns the deadline for work that moves megabytes: d, and a multiple of it under the race detector, which slows that work.
+func Bulk(d time.Duration) time.Duration { return slowdown * d }
 
 // Seed returns a seed for a generator other than rapid.
 func Seed() uint64 { return Pick(1, rand.Uint64()) }

@@ -228,7 +228,7 @@ func faultySuite(faults ...string) *conformance.Suite {
 	profile := conformance.Profile{Deadlines: suitedef.InProcessDeadlines()}
 	suite := Suite()
 	if len(faults) > 0 {
-		profile.Deadlines = conformance.ProfileDeadlines{Reply: conformance.Duration(800 * time.Millisecond)}
+		profile.Deadlines = conformance.ProfileDeadlines{Reply: conformance.Duration(800 * time.Millisecond), Case: conformance.Duration(testtier.Bulk(conformance.DefaultTiming().Case))}
 		// What the probe finds out of a client with a fault would keep cases from being run.
 		suite.Probe = func(context.Context, *conformance.T) conformance.Capabilities {
 			return conformance.Capabilities{Settings: map[string]string{ending: endedCleanly}, State: &runState{}}

@@ -29,6 +29,7 @@ func judge(t *testing.T, y relay, path string, change func(*conformance.Suite, *
 	defer proxy.Stop()
 	cfg := conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address+path)}
 	cfg.Profile.Deadlines = conformance.ProfileDeadlines{Reply: conformance.Duration(time.Second), Quiet: conformance.Duration(150 * time.Millisecond), Close: conformance.Duration(10 * time.Millisecond)}
+	cfg.Profile.Deadlines.Case = conformance.Duration(testtier.Bulk(conformance.DefaultTiming().Case))
 	if !y.lossy && !testtier.Full() {
 		cfg.Selection.Skip = []string{"**/stalled-client"}
 	}

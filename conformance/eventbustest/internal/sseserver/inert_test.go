@@ -175,6 +175,7 @@ func TestRefusedEventsShowNoIsolation(t *testing.T) {
 func expect(t *testing.T, h http.Handler, p wire.HTTP, want map[string]conformance.Verdict) *conformance.Result {
 	t.Helper()
 	cfg := conformance.Config{Profile: conformance.Profile{Deadlines: conformance.ProfileDeadlines{Reply: conformance.Duration(time.Second)}}}
+	cfg.Profile.Deadlines.Case = conformance.Duration(testtier.Bulk(conformance.DefaultTiming().Case))
 	for id := range want {
 		cfg.Selection.Only = append(cfg.Selection.Only, "eventbus/sse/"+id)
 	}
