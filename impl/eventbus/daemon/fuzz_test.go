@@ -16,7 +16,7 @@ import (
 func FuzzPublish(f *testing.F) {
 	for _, s := range []string{
 		`{"type":"a"}`, `[{"type":"a","data":null},{"type":"b","data":{"x":[1.0,"\ud800"]},"originatorClientId":"","_meta":{"a":1}}]`, `[]`, `{"type":"\n","id":7,"v":9}`,
-		`{"type":"a","_meta":{"serverTimestamp":"x"}}`, "[", "null",
+		`{"type":"a","_meta":{"serverTimestamp":"x"}}`, "[", "null", "\f[]",
 	} {
 		f.Add(s)
 	}

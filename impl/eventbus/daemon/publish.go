@@ -44,10 +44,10 @@ func (s *session) announce(inputs []eventbus.Input) (count int) {
 
 // inputs reads one event or an array of them.
 func inputs(body []byte) ([]eventbus.Input, error) {
-	body = bytes.TrimSpace(body)
 	if !json.Valid(body) {
 		return nil, fmt.Errorf("the body is not JSON")
 	}
+	body = bytes.TrimSpace(body)
 	list := []json.RawMessage{body}
 	if body[0] == '[' {
 		if err := json.Unmarshal(body, &list); err != nil {
