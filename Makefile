@@ -51,7 +51,7 @@ test-references: build ## Run every case of every suite on its reference
 		xargs -P 2 -I{} ./assay test {} --format terminal --out $(OUT)/{}
 
 .PHONY: test-full
-test-full: test-long test-long-race explore lockstep fuzz-smoke instructions faults mutants fuzz-mutants lab-install lab-test ## Run all long checks, for hours; each part is a target
+test-full: test-long test-long-race explore lockstep fuzz-smoke instructions faults mutants fuzz-mutants known-bugs fuzz-known-bugs lab-install lab-test ## Run all long checks, for hours; each part is a target
 
 .PHONY: test-long
 test-long: ## Run the full tier of every package's tests, with new seeds
