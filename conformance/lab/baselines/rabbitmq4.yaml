@@ -276,6 +276,18 @@ entries:
   checks: "STOMP-LIMIT-019#6"
   reason: a server that limits the size of frames says so by ERROR and closes
   link: STOMP-LIMIT-019
+- case: stomp/server/limit/20-mib-counted-body@1.1
+  verdict: lax
+  fingerprint: 45bfaa6b7515
+  checks: "STOMP-LIMIT-019#6"
+  reason: a server that limits the size of frames says so by ERROR and closes
+  link: STOMP-LIMIT-019
+- case: stomp/server/limit/20-mib-counted-body@1.2
+  verdict: lax
+  fingerprint: 45bfaa6b7515
+  checks: "STOMP-LIMIT-019#6"
+  reason: a server that limits the size of frames says so by ERROR and closes
+  link: STOMP-LIMIT-019
 - case: stomp/server/negotiate/no-common-version
   verdict: fail
   fingerprint: f9d69e1680ab

@@ -30,7 +30,7 @@ func limitCases() []conformance.Case {
 			piece: strings.Repeat("b", 64<<10), pieces: 320, tail: "\x00",
 		}),
 		oversizeCase("stomp/server/limit/20-mib-counted-body", "a counted body of 20 MiB is taken, or refused with ERROR and close", oversize{
-			what: "a counted body of 20 MiB", head: func(s *wire.T, n int) string { return fmt.Sprintf("%scontent-length:%d\n\n", sendTo(s, s.Topic()), n) },
+			what: "a counted body of 20 MiB", head: func(s *wire.T, n int) string { return countedSend(s.Topic())(s, n) },
 			piece: strings.Repeat("b", 64<<10), pieces: 320, tail: "\x00",
 		}),
 		{
@@ -43,10 +43,12 @@ func limitCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
 				p := s.Connect("sender")
-				body := strings.Repeat("0123456789abcdef", mib/16)
+				piece := strings.Repeat("0123456789abcdef", 4<<10)
+				body := strings.Repeat(piece, 16)
 				o := behind(p, string(p.Encode(wire.NewFrame("SEND", "destination", r.place).Carrying(body))))
 				if o.Frame == nil {
-					refusedForSize(s, p, "a body of 1 MiB", o)
+					v := oversize{what: "a body of 1 MiB", head: countedSend(r.place), piece: piece, tail: "\x00"}
+					v.refused(p, 16, o, func() *wire.Conn { return s.Connect("slow-sender") })
 					s.Untested("STOMP-SEND-004")
 					return
 				}
@@ -106,6 +108,29 @@ func sendTo(s *wire.T, destination string) string {
 	return "SEND\n" + s.Lines("SEND", destination)
 }
 
+// countedSend returns the head of a SEND with a content-length.
+func countedSend(destination string) func(*wire.T, int) string {
+	return func(s *wire.T, octets int) string {
+		return fmt.Sprintf("%scontent-length:%d\n\n", sendTo(s, destination), octets)
+	}
+}
+
+// send writes the frame with so many pieces. With a pause behind each piece, it stops where the target refuses.
+func (v oversize) send(p *wire.Conn, pieces int, pause time.Duration) wire.Reply {
+	p.RawString(v.head(p.T, pieces*len(v.piece)))
+	for range pieces {
+		if _, err := p.Unmonitored().Write([]byte(v.piece)); err != nil {
+			break
+		}
+		if pause > 0 {
+			if o := p.Await(wire.Is("RECEIPT"), pause); !o.Timed {
+				return o
+			}
+		}
+	}
+	return p.Behind(v.tail)
+}
+
 // judge sends the frame, each time four times larger, and judges by STOMP-LIMIT-019 what comes of it;
 // then the target must serve others. It stops where the target refuses, and before a step that would
 // keep it busy for longer than the deadline of an answer: slowness is no break.
@@ -120,13 +145,8 @@ func (v oversize) judge(s *wire.T) {
 		pieces := max(1, v.pieces/share)
 		p := s.Connect("sender")
 		start := time.Now()
-		p.RawString(v.head(s, pieces*len(v.piece)))
-		for range pieces {
-			if _, err := p.Unmonitored().Write([]byte(v.piece)); err != nil {
-				break
-			}
-		}
-		o := behind(p, v.tail)
+		s.Step()
+		o := v.send(p, pieces, 0)
 		if o.Timed {
 			o = p.Await(wire.Is("RECEIPT"), largePatience*s.Timing().Close)
 		}
@@ -142,7 +162,7 @@ func (v oversize) judge(s *wire.T) {
 			break
 		}
 		if o.Frame == nil {
-			refusedForSize(s, p, v.what, o)
+			v.refused(p, pieces, o, func() *wire.Conn { return stillConnects(s, "slow-sender", v.what) })
 			break
 		}
 		p.Close()
@@ -154,15 +174,37 @@ func (v oversize) judge(s *wire.T) {
 	serves(s, v.what)
 }
 
-// refusedForSize judges how a frame was refused that is larger than the target takes.
-func refusedForSize(s *wire.T, p *wire.Conn, what string, o wire.Reply) {
-	const law = "STOMP-LIMIT-019"
+// withReset corrects an orderly end that was a reset. A reset is reported once, and a write may have got that report.
+func withReset(p *wire.Conn, o wire.Reply) wire.Reply {
 	if o.Ended == conformance.EOF && !o.TooBig() {
-		// A reset is reported once. If a write got that report, the read saw an orderly end.
 		if _, err := p.Socket.Write([]byte("\n")); err != nil {
 			o.Ended = conformance.Reset
 		}
 	}
+	return o
+}
+
+// refused judges how the frame with so many pieces was refused.
+func (v oversize) refused(p *wire.Conn, pieces int, o wire.Reply, reconnect func() *wire.Conn) {
+	s := p.T
+	o = withReset(p, o)
+	// A target that closes with unread input resets the connection, and whether it has any is chance. Sent slowly, the frame leaves none.
+	// Over WebSocket the pieces would be messages, which is another input.
+	for try := 0; try < 2 && o.Ended == conformance.Reset && !p.Socket.OverWebSocket(); try++ {
+		slow := reconnect()
+		again := withReset(slow, v.send(slow, pieces, min(30*time.Millisecond, s.Timing().Case/5/time.Duration(pieces))))
+		s.Note("sent slowly", "%s", again)
+		if again.Error != nil || again.Ended == conformance.EOF {
+			p, o = slow, again
+		} else if again.Ended != conformance.Reset {
+			break
+		}
+	}
+	refusedForSize(s, p, v.what, o)
+}
+
+func refusedForSize(s *wire.T, p *wire.Conn, what string, o wire.Reply) {
+	const law = "STOMP-LIMIT-019"
 	switch {
 	case o.Error != nil:
 		p.End(law, "the ERROR for a limit is followed by the end of the connection")

@@ -1,0 +1,52 @@
+package server
+
+import (
+	"io"
+	"net"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/reference"
+	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/conformance/suitetest/peer"
+)
+
+// limited relays to a broker, and leaves without a word after 200 KiB. It resets the connection if more is on its way, or always.
+func limited(broker string, always bool) peer.Handler {
+	return func(c *net.TCPConn, _ <-chan struct{}) {
+		up, err := net.Dial("tcp", broker)
+		if err != nil {
+			return
+		}
+		defer up.Close()
+		go func() {
+			if _, err := io.Copy(c, up); err == nil {
+				_ = c.CloseWrite()
+			}
+		}()
+		if _, err := io.CopyN(up, c, 200<<10); err != nil {
+			return
+		}
+		_ = c.SetReadDeadline(time.Now().Add(5 * time.Millisecond))
+		if n, _ := io.Copy(io.Discard, c); n > 64<<10 || always {
+			_ = c.SetLinger(0)
+		}
+	}
+}
+
+func TestResetAtASizeLimitIsJudgedByASlowerFrame(t *testing.T) {
+	t.Parallel()
+	ref, err := reference.Start(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer ref.Stop()
+	for always, want := range map[bool]conformance.Verdict{false: conformance.Lax, true: conformance.Info} {
+		cfg := conformance.Config{Target: suitetest.Target(t, "tcp://"+peer.Serve(t, limited(ref.Address, always))), Profile: reference.Profile()}
+		cfg.Selection.Only = []string{"stomp/server/limit/1-mib-body@1.2", "stomp/server/limit/20-mib-counted-body@1.2"}
+		if got := suitetest.Whole(t, Suite(), cfg, hostileTime).Footer.Counts; got[want] != 2 {
+			t.Errorf("always reset: %v: verdicts %v, want %s twice", always, got, want)
+		}
+	}
+}
