@@ -67,9 +67,12 @@ func (c *Conn) Release() {
 
 // Write sends p, in one piece if the transport allows. It times out after the reply deadline, so that a target that does not read cannot
 // hang the case.
-func (c *Conn) Write(p []byte) (int, error) {
+func (c *Conn) Write(p []byte) (int, error) { return c.WriteWithin(p, c.write) }
+
+// WriteWithin is like [Conn.Write] with another timeout.
+func (c *Conn) WriteWithin(p []byte, timeout time.Duration) (int, error) {
 	c.log.Bytes(">", p)
-	if err := c.stream.SetWriteDeadline(time.Now().Add(c.write)); err != nil {
+	if err := c.stream.SetWriteDeadline(time.Now().Add(timeout)); err != nil {
 		return 0, err
 	}
 	return c.stream.Write(p)

@@ -260,6 +260,16 @@ func TestClientFaults(t *testing.T) {
 	tiered.GoesRed(t, 6, all, slices.DeleteFunc(Suite().Cases, func(c conformance.Case) bool { return records(c.ID) }))
 }
 
+// The socket buffers do not hold the event, so a write has to wait for longer than a reply may take.
+func TestSlowReaderGetsAnIntactStream(t *testing.T) {
+	testtier.Long(t)
+	t.Parallel()
+	got := suitetest.One(t, faultySuite("reads late"), conformance.Config{Target: suitetest.Target(t, "ref")}, "eventbus/client/limit/line-of-8-mib")
+	if got.Verdict != conformance.Pass {
+		t.Errorf("%s: %s", got.Verdict, got.Reason)
+	}
+}
+
 // requireHeadlines has every case of a suite report a deviation that lacks a headline.
 func requireHeadlines(t *testing.T, suite *conformance.Suite) {
 	for i, c := range suite.Cases {

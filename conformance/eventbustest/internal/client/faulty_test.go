@@ -243,6 +243,9 @@ func (f *faulty) read(answer *http.Response) error {
 		f.retry = 30 * time.Millisecond
 	}
 	buf := make([]byte, 32<<10)
+	if f.is("reads late") {
+		time.Sleep(2 * time.Second)
+	}
 	for {
 		n, err := answer.Body.Read(buf)
 		if e := f.feed(string(buf[:n])); e != nil {

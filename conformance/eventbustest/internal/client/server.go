@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 	"time"
@@ -23,6 +24,8 @@ type clientRequest struct {
 	at     time.Time           // when it was complete
 
 	// Of the answer.
+	patience            time.Duration // for a write
+	stalled             bool          // a write has timed out
 	coding              coding
 	status, contentType string
 	sent                []string // the pieces of a stream's body, before the coding
@@ -100,6 +103,7 @@ func (c *client) head(conn *conformance.Conn) *clientRequest {
 			return nil
 		}
 		r := &clientRequest{conn: conn, method: words[0], target: words[1], header: map[string][]string{}, at: chunk.At}
+		r.patience = max(c.Timing().Reply, c.Timing().Case/4)
 		for _, line := range lines[1:] {
 			name, value, _ := strings.Cut(line, ":")
 			name = strings.ToLower(name)
@@ -111,7 +115,13 @@ func (c *client) head(conn *conformance.Conn) *clientRequest {
 }
 
 // octets writes as it stands. A client that has gone away shows in what follows, not here.
-func (r *clientRequest) octets(text string) { _, _ = r.conn.Write([]byte(text)) }
+func (r *clientRequest) octets(text string) {
+	// Writing on behind a partial write would break the chunked coding, and the client would be blamed for that.
+	if !r.stalled {
+		_, err := r.conn.WriteWithin([]byte(text), r.patience)
+		r.stalled = errors.Is(err, os.ErrDeadlineExceeded)
+	}
+}
 
 // stream sends the head of a chunked stream.
 func (r *clientRequest) stream() { r.octets(streamHead) }
