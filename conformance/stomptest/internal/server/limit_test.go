@@ -12,9 +12,10 @@ import (
 	"github.com/assay/assay/conformance/suitetest/peer"
 )
 
-// limited relays to a broker, and leaves without a word after 200 KiB. It resets the connection if more is on its way, or always.
+// limited relays to a broker, and leaves without a word after 200 KiB. It resets the connection if they came at once, or always.
 func limited(broker string, always bool) peer.Handler {
 	return func(c *net.TCPConn, _ <-chan struct{}) {
+		start := time.Now()
 		up, err := net.Dial("tcp", broker)
 		if err != nil {
 			return
@@ -28,10 +29,13 @@ func limited(broker string, always bool) peer.Handler {
 		if _, err := io.CopyN(up, c, 200<<10); err != nil {
 			return
 		}
-		_ = c.SetReadDeadline(time.Now().Add(5 * time.Millisecond))
-		if n, _ := io.Copy(io.Discard, c); n > 64<<10 || always {
+		// A slow sender has paused three times by now, so a busy machine cannot make it look fast.
+		if always || time.Since(start) < 80*time.Millisecond {
 			_ = c.SetLinger(0)
+			return
 		}
+		_ = c.CloseWrite()
+		_, _ = io.Copy(io.Discard, c)
 	}
 }
 
