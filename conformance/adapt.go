@@ -3,9 +3,7 @@ package conformance
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
-	"strings"
 	"sync/atomic"
 	"time"
 
@@ -74,18 +72,25 @@ func (t *T) startAdapter() (*adapted, error) {
 	return nil, errNoAdapter
 }
 
-// end ends the adapter, waits for all that belongs to it, and returns its fault with the last of what the process printed;
+// end ends the adapter, waits for all that belongs to it, and returns its fault with the last error or line that the process printed;
 // nil if there was none.
 func (a *adapted) end() error {
 	err := a.conn.Close()
 	if a.proc != nil {
-		out, unremoved := a.proc.Close()
-		if err != nil && out != "" {
+		unremoved := a.proc.Close()
+		if out := shell.ErrorLine(a.proc.Process); err != nil && out != "" {
 			err = fmt.Errorf("%w; the process printed: %s", err, out)
 		}
 		err = errors.Join(err, unremoved)
 	}
 	return err
+}
+
+func (a *adapted) lastLines() string {
+	if a.proc == nil {
+		return ""
+	}
+	return shell.LastLines(a.proc.Process)
 }
 
 // Greet sends the hello request and returns the adapter's reply. The case ends as inconclusive if the adapter reports another protocol or
@@ -155,17 +160,11 @@ func (a *adapted) explain(err error) error {
 	case "exit status 127":
 		what = "names a program that was not found"
 	}
-	if out := strings.Join(strings.Fields(stackFrame.ReplaceAllString(a.proc.Output(), "")), " "); out != "" {
-		what += ": " + strings.ToValidUTF8(out[max(0, len(out)-lastWords):], "")
+	if out := shell.ErrorLine(a.proc.Process); out != "" {
+		what += ": " + out
 	}
 	return fmt.Errorf("the adapter's command `%s` %s", Redact(exit.Name), what)
 }
-
-// lastWords is how many bytes of a process's output fit into a reason.
-const lastWords = 400
-
-// stackFrame matches the lines that Node and Java print below the message of an error, and that would crowd it out.
-var stackFrame = regexp.MustCompile(`(?m)^\s+at .*$`)
 
 // MustAsk is like [T.Ask], for an operation that is a prerequisite: if the target raises an error, the case ends as blocked.
 func (t *T) MustAsk(op string, request, reply any) {

@@ -35,6 +35,8 @@ type Config struct {
 	Calibrate func(ctx context.Context, laws *spec.Catalogue) Calibration
 	// Revive restarts a target that has stopped responding. If it is nil, the run ends at that point.
 	Revive func(ctx context.Context) error
+	// Output, if not nil, returns the last lines that the target has printed. They are reported, masked, when it stops responding.
+	Output func() string
 	// Progress, if not nil, is called after every case. It must not block.
 	Progress func(Progress)
 	// Steps are the steps of a replay. A generator repeats them instead of generating new ones.
@@ -54,6 +56,8 @@ type Config struct {
 	Keep string
 	// Accept means that the caller will update Baseline from this run. The result is then compared with the updated baseline.
 	Accept bool
+
+	launched *Launched // set by Launch
 }
 
 // Validate reports the first setting that [Run] would reject. It does not contact the target or write to Out.

@@ -48,7 +48,7 @@ func (r *run) inParallel(ctx context.Context, instances, later []Instance) []Ins
 			}
 			wg.Go(func() {
 				defer running.take()()
-				if r.health.HasDied() {
+				if r.health.HasDied() || ctx.Err() != nil {
 					return
 				}
 				res, fault := r.attempt(ctx, in, r.timing, 1)
@@ -100,7 +100,7 @@ func (r *run) again(ctx context.Context, s suspect, running slots) (CaseResult, 
 		release := running.take()
 		wg.Go(func() {
 			defer release()
-			if r.health.HasDied() {
+			if r.health.HasDied() || ctx.Err() != nil {
 				return
 			}
 			res, fault := r.attempt(ctx, s.in, r.timing.Scaled(scale), i+2)
@@ -148,6 +148,21 @@ func (c CaseResult) scales() []float64 {
 // settle confirms a suspect verdict, with no other case running, and returns the outcome. A verdict
 // that moves is never a fail.
 func (r *run) settle(ctx context.Context, in Instance, first CaseResult) CaseResult {
+	if ctx.Err() == nil {
+		if res := r.repeatAlone(ctx, in, first); ctx.Err() == nil {
+			return res
+		}
+	}
+	switch first.Verdict {
+	case Fail, Lax:
+		first.Verdict, first.Reason = Inconclusive, "a deviation was seen once, and the run was interrupted before it could be confirmed"
+	case Inconclusive, Blocked:
+		first = first.interrupted()
+	}
+	return first
+}
+
+func (r *run) repeatAlone(ctx context.Context, in Instance, first CaseResult) CaseResult {
 	tries := 1
 	if first.reused && r.health.Dead() == "" {
 		// What earlier cases left in the process may have caused it.

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"runtime"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -52,12 +53,14 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 		}
 	}
 	reused := t.testee != nil && t.testee.reused || t.reusedAdapter
+	t.output = cmp.Or(t.output, t.testee.lastLines())
 	t.releaseTestee(keeps)
 	if t.adapted != nil {
 		if err := t.releaseAdapter(); err != nil {
 			// A line too many throws doubt on every reply before it.
 			t.worse(Inconclusive, "the adapter is at fault: %v", err)
 			t.Note("adapter", "%v", err)
+			t.output = t.adapted.lastLines()
 		}
 	}
 	for _, l := range t.listeners {
@@ -92,7 +95,26 @@ func (t *T) result(fault *FaultError) CaseResult {
 		r.Verdict = r.Verdict.Worse(Inconclusive)
 		r.Reason = fmt.Sprintf("case did not end within %v", t.Deadline())
 	case t.ctx.Err() != nil && r.Verdict != Fail:
-		r.Verdict, r.Reason = NotRun, "the run was interrupted"
+		r = r.interrupted()
+	}
+	if r.Verdict != Pass {
+		r.Output = splitLines(t.output)
+	}
+	if output := t.trialOutput.Load(); output != nil && r.Output == nil && r.Verdict == Inconclusive {
+		r.Output = *output
 	}
 	return r.masked(t.env.masker)
+}
+
+// interrupted returns c as a case that the end of the run kept from being judged.
+func (c CaseResult) interrupted() CaseResult {
+	c.Verdict, c.Reason, c.unfinished = NotRun, "the run was interrupted", true
+	return c
+}
+
+func splitLines(text string) []string {
+	if text == "" {
+		return nil
+	}
+	return strings.Split(text, "\n")
 }

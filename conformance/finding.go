@@ -47,6 +47,8 @@ type Break struct {
 	Seen     string
 	Timed    bool // the finding depends on a deadline
 	Symptom  Symptom
+	// Recorded says that the finding rests only on what was seen before the case's context ended. Any other is dropped after that.
+	Recorded bool
 }
 
 // Broken records that b.Law is broken; the case continues. The verdict follows from the law's level: fail for MUST, lax for SHOULD and
@@ -105,7 +107,7 @@ func (t *T) add(b Break, v Verdict) {
 	if !slices.Contains(t.inst.Case.Laws, b.Law) && !slices.Contains(t.env.suite.Invariants, b.Law) {
 		panic("case decides " + b.Law + " without citing it")
 	}
-	if t.ctx.Err() != nil {
+	if t.ctx.Err() != nil && !b.Recorded {
 		// Every wait returns at once by now, so what is missing is not the target's fault.
 		return
 	}

@@ -16,7 +16,7 @@ func (r *run) cleanUp(ctx context.Context, alive bool) (remains string) {
 	}
 	in := Instance{Case: &Case{ID: r.suite.Name + "/cleanup", Run: func(ctx context.Context, t *T) { remains = r.suite.Cleanup(ctx, t) }}}
 	r.performAside(context.WithoutCancel(ctx), in)
-	return r.masker.Text(remains)
+	return clip(r.masker.Text(remains))
 }
 
 // unspoken returns the versions that the selection or the profile asks for and that could not be judged.
@@ -37,14 +37,22 @@ func (r *run) unspoken() (versions []string) {
 }
 
 func (r *run) finish(ctx context.Context, remains string) (*Result, error) {
+	// Where no case can be blamed for a death, none may have noticed it. A client is started anew for each case.
+	if r.suite.Death == "" && !r.suite.Clients && r.health.Going(ctx) {
+		if alive, why := r.health.Answers(ctx); !alive {
+			r.health.Stop(why)
+		}
+	}
 	r.health.CheckAtEnd(ctx)
 	f := Footer{
 		Type: "footer", Finished: time.Now().UTC(), Millis: float64(time.Since(r.started).Microseconds()) / 1000,
-		Counts: r.counts, Total: len(r.result.Cases), Exit: r.counts.Exit(), Stopped: r.health.Dead(),
-		Remains: remains, Unspoken: r.unspoken(),
+		Counts: r.counts, Total: len(r.result.Cases), Exit: r.counts.Exit(), Stopped: r.masker.Text(r.health.Dead()),
+		Remains: remains, Unspoken: r.unspoken(), Unfinished: r.unfinished,
 	}
 	if ctx.Err() != nil {
 		f.Stopped, f.Exit = "interrupted", ExitInconclusive
+	} else if f.Stopped != "" && !slices.ContainsFunc(r.result.Cases, r.reportsLastOutput) {
+		f.Output = r.keptOutput()
 	}
 	if r.cfg.Baseline != nil {
 		f.Baseline = r.cfg.Baseline.Compare(r.result.Cases, time.Now(), f.Stopped != "")
@@ -69,4 +77,9 @@ func (r *run) finish(ctx context.Context, remains string) (*Result, error) {
 		return nil, fmt.Errorf("result: %w", r.writeErr)
 	}
 	return &r.result, errors.Join(r.faults...)
+}
+
+// reportsLastOutput reports whether a defect quotes the output already, so that the footer need not.
+func (r *run) reportsLastOutput(c CaseResult) bool {
+	return c.Verdict == Fail && slices.Equal(c.Output, r.keptOutput())
 }

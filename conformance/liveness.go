@@ -27,7 +27,28 @@ func (r *run) ping(ctx context.Context, scale float64, attempt int) (alive bool,
 	end := r.health.Suspects.Begin("")
 	res, fault := r.perform(ctx, in, r.timing.Scaled(scale), attempt)
 	end(res.outcome())
-	return fault == nil && res.Verdict == Pass, res.Reason
+	alive = fault == nil && res.Verdict == Pass
+	if !alive && scale >= liveness.Patience && ctx.Err() == nil {
+		r.keepOutput(res)
+	}
+	return alive, res.Reason
+}
+
+// keepOutput remembers what the process printed that made a probe or a health check fail, before a restart replaces it.
+func (r *run) keepOutput(failed CaseResult) {
+	output := failed.Output
+	if output == nil && r.cfg.Output != nil {
+		output = splitLines(r.masker.Text(r.cfg.Output()))
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.lastOutput = output
+}
+
+func (r *run) keptOutput() []string {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return slices.Clone(r.lastOutput)
 }
 
 func (c CaseResult) outcome() liveness.Outcome {
@@ -93,7 +114,9 @@ func (r *run) killer(ctx context.Context, in Instance, res *CaseResult) bool {
 			return false
 		}
 		others := slices.DeleteFunc(r.health.Suspects.IDs(), func(id string) bool { return id == in.ID() })
-		r.health.MarkDead(ctx, why)
+		if r.health.MarkDead(ctx, why); ctx.Err() != nil {
+			return false
+		}
 		if r.health.Dead() != "" || len(others) == 0 {
 			r.blameForDeath(res, why)
 			r.qualifyBlame(res, others)
@@ -134,7 +157,7 @@ func (r *run) blameForDeath(res *CaseResult, why string) {
 	if res.steps == nil {
 		res.steps = res.crashSteps()
 	}
-	res.Verdict, res.Reason = Fail, deathReason
+	res.Verdict, res.Reason, res.Output = Fail, deathReason, r.keptOutput()
 	r.health.Blamed.Store(true)
 }
 

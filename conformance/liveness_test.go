@@ -179,3 +179,26 @@ func TestUnconfirmedCrashBlamesNobodyAndIsNotSaved(t *testing.T) {
 		t.Errorf("replay %+v, %v", replay, err)
 	}
 }
+
+// An interrupt makes every health check fail, which must not be held against the target.
+func TestInterruptBlamesNobody(t *testing.T) {
+	t.Parallel()
+	for _, parallel := range []int{1, 4} {
+		ctx, interrupt := context.WithCancel(t.Context())
+		l, cfg := new(lateTarget), lateConfig(t)
+		deviates := func(_ context.Context, t *conformance.T) {
+			t.Broken(conformance.Break{Law: "STOMP-SEND-004", Reason: "it must", Timed: true})
+			interrupt()
+		}
+		suite := l.suite(conformance.Case{ID: "deviates", Run: deviates}, conformance.Case{ID: "later", Run: l.alive, Alone: true})
+		cfg.Parallel = parallel
+		res, err := conformance.Run(ctx, suite, cfg)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if c := res.Cases; len(c) != 2 || c[0].Verdict != conformance.Inconclusive || !strings.Contains(c[0].Reason, "interrupted before it could be confirmed") ||
+			c[1].Verdict != conformance.NotRun {
+			t.Errorf("%d at a time: %+v", parallel, c)
+		}
+	}
+}

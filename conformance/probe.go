@@ -2,24 +2,30 @@ package conformance
 
 import (
 	"context"
-	"errors"
+	"net"
 	"slices"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/neterr"
 	"github.com/assay/assay/conformance/internal/transport"
 )
 
 // probe finds out what the target can do. alive is false when it cannot be judged.
 func (r *run) probe(ctx context.Context) (failed *CaseResult, alive bool) {
 	in := Instance{Case: &Case{ID: r.suite.Name + "/probe", Title: "find out what the target can do"}}
-	// Each experiment on a testee is a trial, which may have to start a process.
-	in.Case.Explores, in.Case.Reuses = r.suite.Testees, r.suite.Testees
+	// The longer deadline is for experiments that may each have to start a process.
+	in.Case.Explores, in.Case.Reuses = r.suite.Testees || r.cfg.Target.Scheme == "exec", r.suite.Testees
 	in.Case.Run = func(ctx context.Context, t *T) { r.caps = r.suite.Probe(ctx, t) }
+	held := len(r.atEnd)
 	res, fault := r.performAside(ctx, in)
+	if fault == nil && r.cfg.Revive != nil && r.suite.Death != "" && r.refuses(ctx) {
+		res, fault = r.probeAfterDeath(ctx, in, held)
+	}
 	if fault != nil || res.Verdict != Pass {
 		if h := transport.Hint(r.cfg.Target.address(), res.Reason); h != "" {
 			res.Reason += "; " + h
 		}
+		r.keepOutput(res)
 		r.health.Stop(res.Reason)
 		return &res, false
 	}
@@ -27,6 +33,43 @@ func (r *run) probe(ctx context.Context) (failed *CaseResult, alive bool) {
 	r.timing = r.timing.Measured(r.caps.RTT)
 	r.health.Suspects.Settling = r.settlingTime()
 	return nil, true
+}
+
+// refuses reports whether nothing listens at the target's address. The suite's health check cannot be used before a probe has passed.
+func (r *run) refuses(ctx context.Context) bool {
+	c, err := (&net.Dialer{Timeout: r.timing.Reply}).DialContext(ctx, "tcp", r.cfg.Target.Address)
+	if err == nil {
+		_ = c.Close()
+	}
+	return neterr.Refused(err)
+}
+
+// probeAfterDeath restarts a target that has died during the probe, and probes it again. A second death is the probe's finding, since
+// what a probe has learnt from a dying target would mislead every case.
+func (r *run) probeAfterDeath(ctx context.Context, in Instance, held int) (CaseResult, *FaultError) {
+	died := blank(in, Inconclusive, "the target died while it was probed")
+	r.keepOutput(died)
+	if died.Output = r.keptOutput(); r.cfg.Revive(ctx) != nil {
+		return died, nil
+	}
+	r.release(held) // such as the port of an upstream
+	res, fault := r.performAside(ctx, in)
+	switch {
+	case fault != nil || ctx.Err() != nil:
+		return res, fault
+	case !r.refuses(ctx):
+		died.Reason += ", and not again after a restart"
+		return died, nil
+	}
+	r.keepOutput(CaseResult{})
+	finished := res.Verdict == Pass
+	res.Title, res.Laws = "the probe of what it can do", []string{r.suite.Death}
+	r.blameForDeath(&res, "it died twice while it was probed")
+	if finished && r.cfg.Revive(ctx) == nil {
+		res = r.explained(ctx, res)
+	}
+	res.Reason = "the target dies of what the probe sends"
+	return res, nil
 }
 
 // bearerOf returns the instance that reports a failed probe: the first that cites the law which it found broken, or else the first.
@@ -51,6 +94,7 @@ func failedProbe(in Instance, probe *CaseResult) CaseResult {
 	res.Transcript = probe.Transcript
 	if probe.Verdict == Fail {
 		res.Verdict, res.Findings, res.Laws = Fail, probe.Findings, probe.Laws
+		res.Minimal, res.Output = probe.Minimal, probe.Output
 	}
 	return res
 }
@@ -68,11 +112,11 @@ func Probe(ctx context.Context, suite *Suite, cfg Config) (Capabilities, error) 
 	}
 	defer stop()
 	if failed, alive := r.probe(ctx); !alive {
-		return Capabilities{}, errors.New(failed.Reason)
+		return Capabilities{}, quoting(failed.Reason, r.keptOutput())
 	}
 	r.cleanUp(ctx, true)
 	if r.health.CheckAtEnd(ctx); r.health.Dead() != "" {
-		return Capabilities{}, errors.New(r.health.Dead())
+		return Capabilities{}, quoting(r.health.Dead(), r.keptOutput())
 	}
 	return r.caps, nil
 }

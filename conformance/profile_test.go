@@ -35,7 +35,7 @@ func TestFaultsOfAProfileNameTheirField(t *testing.T) {
 		"name: x\ndeadlines:\n  quiet: soon\n": `[3:10] deadlines.quiet: "soon" is no time`,
 		"name: x\npascode: y\n":                "[2:1] unknown field",
 		"name: x\nhost: {}\nextra: {a: 1}\n":   "[3:9] unknown field \"a\"",
-		"extra: {depth: x}\n":                  "[1:16] cannot unmarshal",
+		"extra: {depth: x}\n":                  "[1:16] depth: expected a whole number",
 		"extra: {depth: -1}\n":                 "extra: depth -1 is negative",
 		"unsupported:\n  nack: \"\"\n":         "unsupported: nack has no reason",
 		"deadlines: {reply: 1ms}\n":            "deadline reply is 1ms",

@@ -44,6 +44,8 @@ type Replay struct {
 	// TargetB and ProfileB name the second target of the engine "diff".
 	TargetB  string `json:"target_b,omitempty"`
 	ProfileB string `json:"profile_b,omitempty"`
+	// Start is the command that started the target, masked. It is for people to read: like Target, it must not be run unasked.
+	Start string `json:"start,omitempty"`
 }
 
 // ReadReplay reads a replay file.
@@ -85,6 +87,9 @@ func (r *run) writeReplay(res CaseResult) (string, error) {
 // Save writes the replay into cfg.Out, with cfg's target and setup encrypted. It returns the file's name, which is derived from id and
 // relative to cfg.Out.
 func (r Replay) Save(cfg Config, id string) (string, error) {
+	if l := cfg.launched; l != nil {
+		r.Start = l.String()
+	}
 	r.seal(cfg.Target.Spec, cfg.Setup)
 	data, err := json.MarshalIndent(r, "", "  ")
 	if err != nil {

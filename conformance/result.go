@@ -67,6 +67,10 @@ type CaseResult struct {
 
 	Timeline []Sample `json:"timeline,omitempty"` // intervals of a load test
 	Sweeps   []Sweep  `json:"sweeps,omitempty"`
+	// Output has the last lines that a process printed which failed during the case: the target, a testee or an adapter.
+	Output []string `json:"output,omitempty"`
+
+	unfinished bool // an interrupt kept it from being judged
 
 	drew    bool
 	reused  bool            // it ran in a process that had run another case
@@ -121,6 +125,10 @@ type Footer struct {
 	Stopped  string         `json:"stopped,omitempty"`  // why the run ended early, when it did
 	Unspoken []string       `json:"unspoken,omitempty"` // requested versions that the target does not negotiate
 	Remains  string         `json:"remains,omitempty"`  // what the run may have left on the target, and how to remove it
+	// Output has the last lines that the process printed whose failure ended the run.
+	Output []string `json:"output,omitempty"`
+	// Unfinished counts the selected cases that are notrun because the run ended early.
+	Unfinished int `json:"unfinished,omitempty"`
 }
 
 // A Result is one whole result file.

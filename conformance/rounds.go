@@ -92,7 +92,7 @@ func (r rounds) Explain(ctx context.Context, res CaseResult) CaseResult { return
 func (r rounds) Record(res CaseResult) { r.record(res) }
 
 func (r rounds) RecordSuspect(res CaseResult, reason string) {
-	res.steps, res.Findings, res.suspect = res.crashSteps(), nil, true
+	res.steps, res.Findings, res.suspect, res.Output = res.crashSteps(), nil, true, r.keptOutput()
 	r.record(r.Inconclusive(res, reason))
 }
 

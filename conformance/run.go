@@ -82,9 +82,7 @@ func prepare(suite *Suite, cfg Config) (*run, error) {
 func (r *run) connect(ctx context.Context) (stop func(), err error) {
 	stop = func() {
 		r.idleAdapters.close()
-		for _, f := range slices.Backward(r.atEnd) {
-			f()
-		}
+		r.release(0)
 	}
 	if r.cfg.Target.Reference() {
 		if r.reference, err = r.suite.Reference(ctx); err != nil {
@@ -105,6 +103,14 @@ func (r *run) connect(ctx context.Context) (stop func(), err error) {
 		stop()
 	}
 	return stop, err
+}
+
+// release ends what the run holds, but for the first so many things.
+func (r *run) release(keep int) {
+	for _, f := range slices.Backward(r.atEnd[keep:]) {
+		f()
+	}
+	r.atEnd = r.atEnd[:keep]
 }
 
 func (r *run) useReference() error {
@@ -144,6 +150,9 @@ type run struct {
 	total    int // instances that are run at all
 	faults   []error
 	writeErr error
+
+	unfinished int      // cases that an interrupt has kept from being judged
+	lastOutput []string // of the process whose failure was noticed last
 }
 
 func newRun(suite *Suite, cfg Config, laws *spec.Catalogue) (*run, error) {
@@ -193,6 +202,7 @@ func newRun(suite *Suite, cfg Config, laws *spec.Catalogue) (*run, error) {
 	if suite.Alive != nil {
 		r.health.Ping = r.ping
 	}
+	r.health.NamesSuspects = suite.Death != ""
 	r.instances = Instances(suite.Cases)
 	var err error
 	if r.corpus, err = campaign.LoadCorpus(cfg.Corpus, suite.Name, cfg.Seed, cfg.Selection.ShardIndex, cfg.Selection.ShardCount); err != nil {
@@ -229,6 +239,8 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 		switch {
 		case idle != "":
 			r.record(blank(in, NotRun, idle))
+		case !alive && ctx.Err() != nil:
+			r.record(blank(in, Pass, "").interrupted())
 		case !alive && i == bearer:
 			r.record(failedProbe(in, probe))
 		case !alive:
@@ -330,6 +342,9 @@ type suspect struct {
 
 // first runs an instance for the first time; ok is false when its verdict must be confirmed.
 func (r *run) first(ctx context.Context, in Instance) (CaseResult, bool) {
+	if ctx.Err() != nil {
+		return blank(in, Pass, "").interrupted(), true
+	}
 	if dead := r.health.Dead(); dead != "" {
 		return blank(in, Blocked, dead), true
 	}
@@ -390,6 +405,9 @@ func (r *run) record(res CaseResult) {
 		res.Replay = name
 	}
 	r.counts[res.Verdict]++
+	if res.unfinished {
+		r.unfinished++
+	}
 	r.result.Cases = append(r.result.Cases, res)
 	if r.writer != nil && r.writeErr == nil {
 		r.writeErr = r.writer.Case(res)

@@ -1,6 +1,7 @@
 package conformance
 
 import (
+	"bytes"
 	"slices"
 	"strings"
 
@@ -30,7 +31,16 @@ func (e *environment) newMasker() *mask.Masker {
 	for _, c := range e.suite.Cases {
 		words = append(words, c.ID, c.Title)
 	}
-	return mask.New(append(e.cfg.Profile.secrets(), mask.Find(e.cfg.Target.Spec)...), strings.Join(words, "\n"))
+	secrets := slices.Concat(e.cfg.Profile.secrets(), mask.Find(e.cfg.Target.Spec))
+	if !e.cfg.Target.Reference() {
+		secrets = append(secrets, mask.InEnvironment()...)
+	}
+	if l := e.cfg.launched; l != nil {
+		secrets, words = append(secrets, mask.Find(l.command)...), append(words, "tcp://"+l.address)
+	}
+	// A header or a variable may repeat an address, which does not make that a secret.
+	words = append(words, e.cfg.Target.Scheme+"://"+e.cfg.Target.Address+"/", "http://"+e.cfg.Listen+"/")
+	return mask.New(secrets, strings.Join(words, "\n"))
 }
 
 // masked returns a result without secrets. Every result of a case passes through here before anything else sees it.
@@ -45,6 +55,7 @@ func (c CaseResult) masked(m *mask.Masker) CaseResult {
 	for i, n := range c.Notes {
 		c.Notes[i] = Note{m.Text(n.Key), m.Text(n.Value)}
 	}
+	c.Output = splitLines(m.Text(strings.Join(c.Output, "\n")))
 	maskRecords(m, c.Transcript)
 	if c.Minimal != nil {
 		minimal := map[string][]Record{}
@@ -72,21 +83,16 @@ func maskRecords(m *mask.Masker, records []Record) {
 	}
 }
 
-// maskStream masks one direction of a connection as a whole, since a secret may be split over any number of writes.
 func maskStream(m *mask.Masker, records []*Record) {
-	var stream []byte
-	spans := make([][2]int, len(records))
+	parts := make([]mask.Part, len(records))
 	for i, r := range records {
 		data, _ := corpus.Unquote(r.Text) // Escape wrote it
-		spans[i] = [2]int{len(stream), len(stream) + len(data)}
-		stream = append(stream, data...)
-		if r.Cut || i == len(records)-1 {
-			stream = append(stream, mask.Cut...)
-		}
+		parts[i] = mask.Part{Data: data, Cut: r.Cut}
 	}
-	if masked := m.Text(string(stream)); masked != string(stream) {
-		for i, r := range records {
-			r.Text = Escape([]byte(masked[spans[i][0]:spans[i][1]]))
+	mask.Stream(parts, m.Text)
+	for i, r := range records {
+		if bytes.Contains(parts[i].Data, []byte("*")) {
+			r.Text = Escape(parts[i].Data)
 		}
 	}
 }

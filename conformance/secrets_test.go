@@ -1,6 +1,8 @@
 package conformance
 
 import (
+	"fmt"
+	"math/rand/v2"
 	"strings"
 	"testing"
 
@@ -34,6 +36,53 @@ func TestMaskingLeavesEvidenceReadable(t *testing.T) {
 	} {
 		if got := mask.New(tc[:1], "a message").Text(tc[1]); got != tc[2] {
 			t.Errorf("%q, want %q", got, tc[2])
+		}
+	}
+}
+
+// However a stream is split into reads, and wherever a text is shortened, at most three bytes of a secret are left together.
+func TestSecretSplitAndCutAnywhere(t *testing.T) {
+	r := rand.New(rand.NewPCG(1, 1))
+	for range 300 {
+		letters := make([]byte, 8+r.IntN(40))
+		for i := range letters {
+			letters[i] = "BDFGHJKQVWXZbdfgjkqvwz123456789"[r.IntN(31)]
+		}
+		secret, record := string(letters), newTranscript()
+		at := r.IntN(len(secret))
+		// The limit of a record falls inside the first secret, and the stream ends inside the last.
+		record.octets("one", "<", []byte(strings.Repeat(".", maxRecordOctets-at)+secret[:(at+len(secret))/2]))
+		for rest := secret[(at+len(secret))/2:] + " " + secret + " " + secret[:at]; rest != ""; {
+			n := 1 + r.IntN(len(rest))
+			record.octets("one", "<", []byte(rest[:n]))
+			rest = rest[n:]
+		}
+		c := CaseResult{
+			Transcript: record.Records(), Reason: EscapeMax(letters, at), Output: []string{mask.Cut + secret[at:]},
+			Notes: []Note{{Value: fmt.Sprintf("%q… (%d octets)", secret[:at], len(secret))}},
+		}.masked(mask.New([]string{secret}, ""))
+		shown := []string{c.Reason, c.Output[0], c.Notes[0].Value, c.Transcript[0].Text, ""}
+		for _, r := range c.Transcript[1:] {
+			shown[4] += r.Text
+		}
+		for i := 0; i+4 <= len(secret); i++ {
+			if all := strings.Join(shown, " "); strings.Contains(all, secret[i:i+4]) {
+				t.Fatalf("%q of %q, cut at %d, is in %q", secret[i:i+4], secret, at, strings.ReplaceAll(all, ".", ""))
+			}
+		}
+	}
+}
+
+func TestSecretsAreFoundByTheirPlace(t *testing.T) {
+	for text, want := range map[string]string{
+		`{"auth":{"user":"me","more":[{"v":"a}b"}]},"model":"x","n":{count}}`: `{"auth":{"user":"**","more":[{"v":"***"}]},"model":"x","n":{count}}`,
+		`{"password":12345678,"max_tokens":100000}`:                           `{"password":********,"max_tokens":100000}`,
+		`auth[value]=abc&q=1`:                     `auth[value]=***&q=1`,
+		`redis-server --requirepass abc --port 1`: `redis-server --requirepass *** --port 1`,
+		`amqp://me:abc@127.0.0.1/`:                `amqp://me:***@127.0.0.1/`,
+	} {
+		if got := Redact(text); got != want {
+			t.Errorf("%s, want %s", got, want)
 		}
 	}
 }

@@ -45,6 +45,8 @@ type Suite struct {
 	// Alive is the health check. It repeats a minimal exchange that the target has completed before, and reports a failure through t. If
 	// it is nil, there are no health checks.
 	Alive func(ctx context.Context, t *T)
+	// Greeting, if not nil, returns bytes that a target over TCP or TLS answers once it has started; see [Launch].
+	Greeting func(Config) []byte
 	// Generators are cases that run only in a campaign; see [Suite.Campaign].
 	Generators []Case
 	// SelfTest selects, as [Selection.Only] does, the quick cases that a [Calibrator] runs on the reference; nil: all.

@@ -13,6 +13,7 @@ import (
 
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/internal/campaign"
+	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/transport"
 	"github.com/assay/assay/spec"
@@ -21,21 +22,23 @@ import (
 // T is passed to a case to reach the target and report findings. Every wait has a deadline, traffic is recorded in the transcript, and
 // generated names are unique to the case and the run. Use a T only from the case's goroutine.
 type T struct {
-	drew       bool // Rand was used
-	timeline   []Sample
-	sweeps     []Sweep
-	minimal    map[string][]Record
-	untested   []string // laws
-	played     any
-	trialFault atomic.Pointer[FaultError]
-	env        *environment
-	inst       Instance
-	timing     Timing
-	attempt    int
-	serial     uint64 // among all that the run makes
-	ctx        context.Context
-	record     *Transcript
-	rand       *rand.Rand
+	drew        bool // Rand was used
+	timeline    []Sample
+	sweeps      []Sweep
+	minimal     map[string][]Record
+	untested    []string // laws
+	output      string   // of a process that the case has seen fail
+	played      any
+	trialFault  atomic.Pointer[FaultError]
+	trialOutput atomic.Pointer[[]string] // of a process that kept a trial from being judged
+	env         *environment
+	inst        Instance
+	timing      Timing
+	attempt     int
+	serial      uint64 // among all that the run makes
+	ctx         context.Context
+	record      *Transcript
+	rand        *rand.Rand
 
 	mu       sync.Mutex
 	step     int
@@ -84,11 +87,13 @@ func newT(ctx context.Context, env *environment, inst Instance, timing Timing, a
 	if input := inst.Case.input; input != nil {
 		source = &inputSource{input: input}
 	}
-	return &T{
-		env: env, inst: inst, timing: timing, attempt: attempt, serial: env.made.Add(1), ctx: ctx, record: newTranscript(),
+	t := &T{
+		env: env, inst: inst, timing: timing, attempt: attempt, serial: env.made.Add(1), record: newTranscript(),
 		rand:    rand.New(source),
 		verdict: Pass,
 	}
+	t.ctx = casecontext.With(ctx, casecontext.Values{Masker: env.masker, SetOutput: func(output string) { t.output = output }})
+	return t
 }
 
 func hash64(s string) uint64 {

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"net"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance/internal/shell"
@@ -115,7 +114,7 @@ func (x *Testee) AcceptControl(name string) (*Conn, error) {
 	return x.take(name, startPatience, newTranscript(), x)
 }
 
-// Ended describes how the testee exited, with the end of its output. It returns "" while the testee is running.
+// Ended describes how the testee exited, with the last error or line that it printed. It returns "" while the testee is running.
 func (x *Testee) Ended() string {
 	select {
 	case <-x.over:
@@ -129,7 +128,7 @@ func (x *Testee) Ended() string {
 		return x.err.Error()
 	}
 	text := x.proc.Exit().Error()
-	if out := strings.TrimSpace(x.Output()); out != "" {
+	if out := shell.ErrorLine(x.proc.Process); out != "" {
 		text += "; it printed: " + out
 	}
 	return text
@@ -154,6 +153,14 @@ func (x *Testee) Output() string {
 	return x.proc.Output()
 }
 
+// lastLines returns the end of the output of a process that has exited by itself.
+func (x *Testee) lastLines() string {
+	if x == nil || x.proc == nil || x.proc.Alive() {
+		return ""
+	}
+	return shell.LastLines(x.proc.Process)
+}
+
 // end ends the testee and waits for all that belongs to it.
 func (x *Testee) end() {
 	x.listener.Refuse()
@@ -165,7 +172,7 @@ func (x *Testee) end() {
 		<-x.over
 	}
 	if x.proc != nil {
-		_, _ = x.proc.Close()
+		_ = x.proc.Close()
 	}
 	x.listener.Close()
 }

@@ -3,6 +3,7 @@ package conformance
 import (
 	"context"
 	"slices"
+	"strings"
 )
 
 // Try runs a trial: it calls run with a new T and returns the result, without affecting the case's own. It is safe for concurrent use.
@@ -14,6 +15,9 @@ func (t *T) Try(run func(context.Context, *T)) CaseResult {
 	if fault != nil {
 		t.trialFault.Store(fault)
 	}
+	if res.Verdict == Inconclusive && res.Output != nil {
+		t.trialOutput.Store(&res.Output)
+	}
 	return res
 }
 
@@ -23,7 +27,7 @@ func (t *T) Adopt(trial CaseResult, findings ...Finding) {
 		t.Step()
 		t.add(Break{Law: f.Law, Reason: f.Reason, Expected: f.Expected, Seen: f.Seen, Timed: f.Timed, Symptom: f.Symptom}, f.Verdict)
 	}
-	t.explain = trial.explain
+	t.explain, t.output = trial.explain, strings.Join(trial.Output, "\n")
 	t.record.mu.Lock()
 	defer t.record.mu.Unlock()
 	t.record.records = slices.Clone(trial.Transcript)

@@ -162,11 +162,16 @@ func (a access) words() (words []string) {
 		add("--data", "***")
 	}
 	for i, line := range slices.Concat(a.Header, a.ConnectHeader) {
-		name, _, _ := strings.Cut(line, ":")
+		name, value, _ := strings.Cut(line, ":")
+		value = strings.TrimSpace(value)
+		alone := eventbustest.Section{HTTP: eventbustest.HTTP{Header: map[string]string{name: value}}}
+		if len(alone.Secrets()) > 0 {
+			value = "***"
+		}
 		if i < len(a.Header) {
-			add("--header", name+": ***")
+			add("--header", name+": "+value)
 		} else {
-			add("--connect-header", name+":***")
+			add("--connect-header", name+":"+value)
 		}
 	}
 	if a.Passcode != "" {
@@ -181,5 +186,8 @@ func (a access) words() (words []string) {
 	add("--broker", a.Delivery.Broker)
 	add("--listens", a.Delivery.Listens)
 	add("--expect", strings.Join(a.Delivery.Expect, ","))
+	if a.Delivery.ShowHandshake {
+		words = append(words, "--show-handshake")
+	}
 	return words
 }

@@ -10,7 +10,6 @@ import (
 	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/cmd/assay/internal/labrun"
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/deliverytest"
 	"github.com/assay/assay/conformance/lab"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/spec"
@@ -19,19 +18,22 @@ import (
 // campaign is what fuzz, stress and diff share.
 type campaign struct {
 	Seed        uint64   `help:"Seed of generated sessions (default 1)." placeholder:"N"`
-	Out         string   `help:"Folder for results, reports and replays." placeholder:"DIR" default:"assay-report"`
+	Out         string   `short:"o" help:"Folder for results, reports and replays." placeholder:"DIR" default:"assay-report"`
 	Format      []string `help:"As in assay test." placeholder:"F"`
 	Verbose     bool     `help:"Show more detail."`
 	AllowRemote bool     `help:"Allow a target that is not on this machine. This command can bring it down."`
 
 	lab     lab.Options
-	restart func(context.Context) error // kills and restarts the lab target that prepare started
+	restart func(context.Context) error // kills and restarts the target that prepare started
 }
 
-// prepare completes t and makes its configuration. It starts a target of the form lab:NAME, which stop ends.
+// prepare completes t and makes its configuration. It starts the target of --start, or one of the form lab:NAME, which stop ends.
 func (c *campaign) prepare(ctx context.Context, s streams, t *runFlags, suite *conformance.Suite) (cfg conformance.Config, stop func(), err error) {
 	t.Seed, t.Out, t.Format, t.Verbose, t.unexcused = c.Seed, cmp.Or(t.Out, c.Out), c.Format, c.Verbose, true
 	name, inLab := strings.CutPrefix(t.Target, "lab:")
+	if inLab && t.Launch.Start != "" {
+		return cfg, nil, exit.Usage(errLabStarts)
+	}
 	if inLab {
 		t.Target = ""
 	}
@@ -43,8 +45,13 @@ func (c *campaign) prepare(ctx context.Context, s streams, t *runFlags, suite *c
 	} else if err := requireLoopback(cfg); err != nil {
 		return cfg, nil, err
 	}
-	if err := validate(s, suite, cfg); err != nil || !inLab {
-		return cfg, func() {}, err
+	if err := validate(s, suite, cfg); err != nil {
+		return cfg, nil, err
+	}
+	if !inLab {
+		target, stop, err := t.Launch.launch(ctx, s, suite, &cfg)
+		c.restart = target.KillAndRestart
+		return cfg, stop, err
 	}
 	cfg.Command, cfg.Setup = cfg.Command+" lab:"+name, setup{Access: t.Access, Lab: name}.encode()
 	stop, err = labrun.Start(ctx, s.err, name, c.lab, suite, &cfg)
@@ -54,8 +61,7 @@ func (c *campaign) prepare(ctx context.Context, s streams, t *runFlags, suite *c
 
 // requireLoopback resolves no name: what one stands for can change.
 func requireLoopback(cfg conformance.Config) error {
-	broker, _ := conformance.SectionOf[deliverytest.Section](cfg.Profile).Delivery.BrokerAddress() // validate reports a bad one
-	address := cmp.Or(cfg.Target.Address, broker)
+	address := serverAddress(cfg)
 	host, _, _ := net.SplitHostPort(address)
 	if address == "" || host == "localhost" || net.ParseIP(host).IsLoopback() {
 		return nil

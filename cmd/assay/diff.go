@@ -27,7 +27,13 @@ type diffCommand struct {
 	Version  string         `help:"Only this protocol version." placeholder:"V"`
 	Only     []string       `help:"As in assay test." placeholder:"GLOB|LAW" sep:"none"`
 	Skip     []string       `help:"As in assay test." placeholder:"GLOB|LAW" sep:"none"`
-	Campaign campaign       `embed:""`
+
+	Start        []string      `help:"As in assay test. Given twice, the first command starts the first broker that has an address, and the second the other." placeholder:"'COMMAND'" sep:"none"`
+	StartA       string        `help:"Command that starts the first broker." placeholder:"'COMMAND'"`
+	StartB       string        `help:"Command that starts the second." placeholder:"'COMMAND'"`
+	StartTimeout time.Duration `help:"As in assay test." placeholder:"D"`
+
+	Campaign campaign `embed:""`
 }
 
 // Help is shown below the flags.
@@ -38,10 +44,32 @@ func (diffCommand) Help() string {
 Exit status: 0 no difference; 1 some; 2 a run ended early or nothing was comparable; 64 usage.`
 }
 
+// launches returns how each broker is started.
+func (c *diffCommand) launches() (both [2]startFlags, err error) {
+	unassigned := c.Start
+	both[0].Start, both[1].Start = c.StartA, c.StartB
+	for i, target := range []string{c.A, c.B} {
+		if both[i].Start == "" && len(unassigned) > 0 && target != "ref" && !strings.HasPrefix(target, "lab:") {
+			both[i].Start, unassigned = unassigned[0], unassigned[1:]
+		}
+		if both[i].Start != "" {
+			both[i].StartTimeout = c.StartTimeout
+		}
+	}
+	if len(unassigned) > 0 {
+		return both, errors.New("--start is given more often than there are brokers with an address left to start")
+	}
+	return both, nil
+}
+
 // Run executes the command.
 func (c *diffCommand) Run(ctx context.Context, s streams) error {
 	if c.For != nil && *c.For < 0 {
 		return exit.Usage(errors.New("--for takes a time such as 30s, or 0s for no generated sessions"))
+	}
+	launches, err := c.launches()
+	if err != nil {
+		return exit.Usage(err)
 	}
 	release, err := report.Lock(c.Campaign.Out)
 	if err != nil {
@@ -55,15 +83,16 @@ func (c *diffCommand) Run(ctx context.Context, s streams) error {
 	for i, side := range [][3]string{{c.A, c.ProfileA, "a"}, {c.B, c.ProfileB, "b"}} {
 		o := &runFlags{
 			Protocol: c.Suite, Target: side[0], Profile: side[1], Out: filepath.Join(c.Campaign.Out, side[2]),
-			Only: c.Only, Skip: c.Skip, Version: c.Version,
+			Only: c.Only, Skip: c.Skip, Version: c.Version, Launch: launches[i],
 		}
 		cfg, stop, err := c.Campaign.prepare(ctx, s, o, suite)
 		if err != nil {
 			return err
 		}
 		defer stop()
-		if cfg.Progress, cfg.Command = bar.show, o.again(cfg.Target); cfg.Revive != nil {
-			cfg.Command = "assay lab test " + strings.TrimPrefix(side[0], "lab:")
+		cfg.Progress, cfg.Command = bar.show, o.again(cfg.Target)
+		if name, inLab := strings.CutPrefix(side[0], "lab:"); inLab {
+			cfg.Command = "assay lab test " + name
 		}
 		d.Configs[i] = cfg
 	}

@@ -9,11 +9,10 @@ import (
 
 	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/suites"
 )
 
 type fuzzCommand struct {
-	Suite   string   `arg:"" enum:"stomp,stomp-client,sse-client,sse-server,sse-proxy,eventbus,substrate,databus,delivery" help:"One of: ${enum}."`
+	Suite   string   `arg:"" help:"One of: ${suites}."`
 	Target  string   `arg:"" optional:"" help:"As in assay test, or lab:NAME; default: the reference."`
 	Command []string `arg:"" optional:"" help:"Arguments of a testee or an adapter."`
 
@@ -27,6 +26,7 @@ type fuzzCommand struct {
 	Shard    string        `help:"Run every N-th round, from the I-th." placeholder:"I/N"`
 	Corpus   string        `help:"Keep findings and position in this folder, and resume from it." placeholder:"DIR"`
 	Listen   string        `help:"For sse-proxy: where to play the upstream." placeholder:"ADDR"`
+	Launch   startFlags    `embed:""`
 	Campaign campaign      `embed:""`
 	Access   access        `embed:"" group:"Access"`
 	Delivery deliveryFlags `embed:"" group:"Delivery"`
@@ -49,9 +49,12 @@ func (c *fuzzCommand) Run(ctx context.Context, s streams) error {
 	if c.For <= 0 {
 		return exit.Usage(errors.New("--for takes a positive time, such as 30s"))
 	}
-	whole, _ := suites.Named(c.Suite)
+	whole, err := findSuite("fuzz", c.Suite)
+	if err != nil {
+		return err
+	}
 	suite := whole.Campaign()
-	t := &runFlags{Protocol: c.Suite, Target: c.Target, Command: c.Command, Profile: c.Profile, Version: c.Version, Only: c.Only, Skip: c.Skip, Parallel: c.Parallel, Listen: c.Listen, Access: c.Access, Delivery: c.Delivery}
+	t := &runFlags{Protocol: c.Suite, Target: c.Target, Command: c.Command, Profile: c.Profile, Version: c.Version, Only: c.Only, Skip: c.Skip, Parallel: c.Parallel, Listen: c.Listen, Launch: c.Launch, Access: c.Access, Delivery: c.Delivery}
 	if c.List {
 		return t.list(suite, conformance.Config{Selection: conformance.Selection{Only: c.Only, Skip: c.Skip, Version: c.Version}}, s.out)
 	}

@@ -21,7 +21,8 @@ type initCommand struct {
 	Profile  string `help:"Profile to start from, or the name of a built-in one. Its settings are kept." placeholder:"FILE"`
 	Out      string `short:"o" help:"File to create, or - for standard output." placeholder:"FILE" default:"assay-profile.yaml"`
 
-	Access access `embed:"" group:"Access"`
+	Launch startFlags `embed:""`
+	Access access     `embed:"" group:"Access"`
 }
 
 // Run executes the command.
@@ -40,6 +41,11 @@ func (c *initCommand) Run(ctx context.Context, s streams) (err error) {
 	if err := validate(s, suite, cfg); err != nil {
 		return err
 	}
+	launched, stop, err := c.Launch.launch(ctx, s, suite, &cfg)
+	if err != nil {
+		return err
+	}
+	defer stop()
 	caps, err := conformance.Probe(ctx, suite, cfg)
 	if err != nil {
 		return err
@@ -56,6 +62,10 @@ func (c *initCommand) Run(ctx context.Context, s streams) (err error) {
 	if len(variables) > 0 {
 		fmt.Fprintln(s.out, "It takes its secrets from the environment: set", strings.Join(variables, ", "))
 	}
-	fmt.Fprintln(s.out, "next: assay test stomp", conformance.Quote(conformance.Redact(c.Target)), "--profile", conformance.Quote(c.Out))
+	next := []string{"next: assay test stomp", conformance.Quote(c.Target), "--profile", conformance.Quote(c.Out)}
+	if launched != nil {
+		next = append(next, startFlags{launched.String(), c.Launch.StartTimeout}.words()...)
+	}
+	fmt.Fprintln(s.out, conformance.Redact(strings.Join(next, " ")))
 	return nil
 }

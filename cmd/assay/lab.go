@@ -80,7 +80,7 @@ func (labDown) Run(s streams) error { return labrun.Down(s.out) }
 
 type labTest struct {
 	Names         []string `arg:"" optional:"" help:"Brokers, as NAME or NAME:TRANSPORT, and client libraries; default: all that are installed, every endpoint."`
-	Out           string   `help:"Folder for the results and the matrix." placeholder:"DIR" default:"lab-report"`
+	Out           string   `short:"o" help:"Folder for the results and the matrix." placeholder:"DIR" default:"lab-report"`
 	Only          []string `help:"As in assay test." placeholder:"GLOB|LAW" sep:"none"`
 	Skip          []string `help:"As in assay test." placeholder:"GLOB|LAW" sep:"none"`
 	Parallel      int      `help:"As in assay test." placeholder:"N"`

@@ -34,6 +34,10 @@ type cli struct {
 	Init    initCommand    `cmd:"" help:"Probe a broker and write a commented profile for it."`
 	Extract extractCommand `cmd:"" help:"Write the built-in testees, adapters and drivers into a folder."`
 	Lab     labCommand     `cmd:"" help:"Third-party software on loopback."`
+
+	Help       helpCommand       `cmd:"" help:"Show the help of a command or a suite."`
+	Version    versionCommand    `cmd:"" help:"Print the version."`
+	Completion completionCommand `cmd:"" help:"Print the completion script for a shell."`
 }
 
 // streams are where a command prints: results for programs and people on out, progress and
@@ -46,7 +50,11 @@ type streams struct {
 }
 
 func main() {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	signals := []os.Signal{os.Interrupt, syscall.SIGTERM}
+	if !signal.Ignored(syscall.SIGHUP) { // as under nohup
+		signals = append(signals, syscall.SIGHUP)
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), signals...)
 	defer stop()
 	// The first signal asks for an orderly end. The second ends the process, whatever it is busy with.
 	context.AfterFunc(ctx, stop)
@@ -57,8 +65,7 @@ func main() {
 func execute(ctx context.Context, args []string, s streams) (status int) {
 	// As a flag of every command it would hide the --version of those that mean a protocol's.
 	if len(args) == 1 && args[0] == "--version" {
-		fmt.Fprintln(s.out, "assay", program())
-		return conformance.ExitHeld
+		args = []string{"version"}
 	}
 	var c cli
 	exited := -1
@@ -66,6 +73,10 @@ func execute(ctx context.Context, args []string, s streams) (status int) {
 	if err != nil {
 		s.complain(err)
 		return conformance.ExitUsage
+	}
+	if len(args) > 0 && args[0] == completeWord {
+		complete(s.out, parser, args[1:])
+		return conformance.ExitHeld
 	}
 	defer func() {
 		if v := recover(); v != nil {
@@ -110,13 +121,14 @@ func newParser(c *cli, s streams, quit func(code int)) (*kong.Kong, error) {
 	return kong.New(
 		c,
 		kong.Name("assay"),
-		kong.Description("Test messaging software for protocol conformance. assay --version prints the version."),
+		kong.Description("Test messaging software for protocol conformance."),
 		exploreVars(),
 		kong.Vars{"suites": strings.Join(suites.Names(), ", ")},
 		kong.Writers(s.out, s.err),
 		kong.Exit(quit),
 		kong.UsageOnError(),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true}),
+		kong.Help(printHelp),
 		kong.ValueFormatter(withDefault),
 	)
 }

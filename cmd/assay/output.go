@@ -57,7 +57,11 @@ func nothingJudged(res *conformance.Result) string {
 			parts = append(parts, fmt.Sprintf("%d %s", n, v))
 		}
 	}
-	return fmt.Sprintf("nothing was judged of %s: %s\n%d cases = %s", report.Line(res.Header.Target), report.Line(res.Footer.Stopped), res.Footer.Total, strings.Join(parts, " + "))
+	text := fmt.Sprintf("nothing was judged of %s: %s\n", report.Line(res.Header.Target), report.Line(res.Footer.Stopped))
+	for _, line := range res.Footer.Output {
+		text += "  | " + report.Line(strings.ReplaceAll(line, "\t", "    ")) + "\n"
+	}
+	return fmt.Sprintf("%s%d cases = %s", text, res.Footer.Total, strings.Join(parts, " + "))
 }
 
 func formatsOrDefault(formats []string) []string {

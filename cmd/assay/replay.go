@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/lab"
 	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/stomptest"
 	"github.com/assay/assay/conformance/suites"
 	"github.com/assay/assay/spec"
 )
@@ -20,13 +21,15 @@ type replayCommand struct {
 	File    string `arg:"" help:"Replay file, as written beside a result."`
 	Target  string `arg:"" optional:"" help:"Another target, or lab:NAME; default: the one of the replay, if your own run wrote it."`
 	Profile string `help:"Profile of the target; default: the one of the replay." placeholder:"FILE"`
-	Out     string `help:"Folder for the result; default: none is written." placeholder:"DIR"`
+	Out     string `short:"o" help:"Folder for the result; default: none is written." placeholder:"DIR"`
 
 	TargetB  string `help:"For a replay of diff: the second target." placeholder:"TARGET"`
 	ProfileB string `help:"Its profile." placeholder:"FILE"`
+	StartB   string `help:"The command that starts it." placeholder:"'COMMAND'"`
 
 	AllowRemote bool `help:"For a finding of fuzz, stress or diff: allow a target that is not on this machine."`
 
+	Launch   startFlags    `embed:""`
 	Access   access        `embed:"" group:"Access"`
 	Delivery deliveryFlags `embed:"" group:"Delivery"`
 }
@@ -59,8 +62,13 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 	if r.Engine == diffEngine {
 		return c.diff(ctx, s, r, sides)
 	}
+	var launched *conformance.Launched // the suite is needed before it can be started
+	var restart func(context.Context) error
+	if sides[0].Launch.Start != "" {
+		restart = func(ctx context.Context) error { return launched.KillAndRestart(ctx) }
+	}
 	fixed := suite
-	if suite, err = replaySuite(fixed, r); err != nil {
+	if suite, err = replaySuite(fixed, r, restart); err != nil {
 		return exit.Usage(err)
 	}
 	cfg, stop, err := sides[0].config(ctx, s, suite, suite == fixed || c.AllowRemote)
@@ -72,6 +80,12 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 	if err := validate(s, suite, cfg); err != nil {
 		return err
 	}
+	// A load test may restart the broker, which it cannot do to one that somebody else has started.
+	sides[0].mayRunAlready = sides[0].mayRunAlready && r.Case != stomptest.StressCase
+	if launched, stop, err = sides[0].launch(ctx, s, suite, &cfg); err != nil {
+		return err
+	}
+	defer stop()
 	res, err := conformance.Run(ctx, suite, cfg)
 	if err != nil {
 		return err
@@ -96,6 +110,18 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 type side struct {
 	target, profile string
 	setup
+	mayRunAlready bool // its command comes from the file
+}
+
+// launch starts the target of a valid cfg, if the side has a command. Somebody who has started it by hand, perhaps in a debugger,
+// wants that one tested.
+func (d side) launch(ctx context.Context, s streams, suite *conformance.Suite, cfg *conformance.Config) (*conformance.Launched, func(), error) {
+	launched, stop, err := d.Launch.launch(ctx, s, suite, cfg)
+	if d.mayRunAlready && errors.Is(err, conformance.ErrAddressInUse) {
+		s.complain(fmt.Errorf("%s is open already, so the replay's --start is not run", serverAddress(*cfg)))
+		return nil, func() {}, nil
+	}
+	return launched, stop, err
 }
 
 // sides returns what to replay against; the second is for a replay of diff. Only the user's own file may choose a command, an address
@@ -103,16 +129,24 @@ type side struct {
 // until back is called, since profile, certificates and commands were named from there.
 func (c *replayCommand) sides(r *conformance.Replay) (sides [2]side, back func(), err error) {
 	twoSided := r.Engine == diffEngine
+	typed := [2]side{
+		{target: c.Target, profile: c.Profile, setup: setup{Access: c.Access, Launch: c.Launch}},
+		{target: c.TargetB, profile: c.ProfileB, setup: setup{Access: c.Access}},
+	}
+	if c.StartB != "" {
+		typed[1].Launch = startFlags{c.StartB, c.Launch.StartTimeout}
+	}
 	target, own := r.OwnTarget()
 	switch {
-	case !twoSided && c.TargetB+c.ProfileB != "":
-		return sides, nil, errors.New("--target-b and --profile-b are for a replay that assay diff wrote")
+	case !twoSided && c.TargetB+c.ProfileB+c.StartB != "":
+		return sides, nil, errors.New("--target-b, --profile-b and --start-b are for a replay that assay diff wrote")
 	case twoSided && (c.Target == "") != (c.TargetB == ""):
 		return sides, nil, errors.New("a replay of assay diff takes two targets or none: name the second with --target-b")
 	case c.Target != "":
-		return [2]side{{c.Target, c.Profile, setup{Access: c.Access}}, {c.TargetB, c.ProfileB, setup{Access: c.Access}}}, func() {}, nil
+		return typed, func() {}, nil
 	case !own && !twoSided && (r.Target == "ref" || r.Target == "") && r.Profile == "":
-		return [2]side{{"ref", c.Profile, setup{Access: c.Access}}}, func() {}, nil
+		typed[0].target = "ref"
+		return typed, func() {}, nil
 	}
 	was := decodeSetup(r.OwnSetup())
 	if !own || twoSided && was.B == nil {
@@ -121,11 +155,12 @@ func (c *replayCommand) sides(r *conformance.Replay) (sides [2]side, back func()
 	if back, err = enter(was.Dir, c.typedFiles()...); err != nil {
 		return sides, nil, err
 	}
-	sides[0] = side{target, cmp.Or(c.Profile, r.Profile), was}
+	sides[0] = side{target: target, profile: cmp.Or(c.Profile, r.Profile), setup: was}
 	if twoSided {
-		sides[1] = side{was.B.Target, cmp.Or(c.ProfileB, was.B.Profile), setup{Lab: was.B.Lab}}
+		sides[1] = side{target: was.B.Target, profile: cmp.Or(c.ProfileB, was.B.Profile), setup: setup{Lab: was.B.Lab, Launch: was.B.Launch}}
 	}
 	for i := range sides {
+		sides[i].Launch, sides[i].mayRunAlready = typed[i].Launch.over(sides[i].Launch), typed[i].Launch.Start == ""
 		if sides[i].Access = c.Access.over(sides[i].Access); sides[i].Lab != "" {
 			sides[i].target = "lab:" + sides[i].Lab
 		}
@@ -146,7 +181,7 @@ func (c *replayCommand) typedFiles() []*string {
 
 func (c *replayCommand) foreign(r *conformance.Replay) error {
 	command := "assay replay " + conformance.Quote(c.File) + " " + conformance.Quote(r.Target)
-	for _, flag := range [][2]string{{"--profile", r.Profile}, {"--target-b", r.TargetB}, {"--profile-b", r.ProfileB}} {
+	for _, flag := range [][2]string{{"--profile", r.Profile}, {"--start", r.Start}, {"--target-b", r.TargetB}, {"--profile-b", r.ProfileB}} {
 		if flag[1] != "" {
 			command += " " + flag[0] + " " + conformance.Quote(flag[1])
 		}
@@ -159,6 +194,9 @@ func (c *replayCommand) foreign(r *conformance.Replay) error {
 func (d side) config(ctx context.Context, s streams, suite *conformance.Suite, allowRemote bool) (cfg conformance.Config, stop func(), err error) {
 	name, inLab := strings.CutPrefix(d.target, "lab:")
 	d.Lab = ""
+	if inLab && d.Launch.Start != "" {
+		return cfg, nil, exit.Usage(errLabStarts)
+	}
 	if inLab {
 		d.Lab, d.target = name, ""
 	}

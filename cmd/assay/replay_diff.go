@@ -26,7 +26,8 @@ func saveDiffReplay(configs [2]conformance.Config, version string, n int, d stom
 		return conformance.Redact(cfg.Target.Spec)
 	}
 	both := decodeSetup(a.Setup)
-	both.B = &sideB{b.Target.Spec, b.Profile.File, decodeSetup(b.Setup).Lab}
+	second := decodeSetup(b.Setup)
+	both.B = &sideB{b.Target.Spec, b.Profile.File, second.Lab, second.Launch}
 	a.Setup = both.encode()
 	name, err := conformance.Replay{
 		Type: "replay", Format: conformance.ReplayVersion, Engine: diffEngine, Suite: "stomp", Case: "stomp/server/diff/sessions@" + version,
@@ -56,6 +57,10 @@ func (c *replayCommand) diff(ctx context.Context, s streams, r *conformance.Repl
 		if err := validate(s, suite, cfg); err != nil {
 			return err
 		}
+		if _, stop, err = side.launch(ctx, s, suite, &cfg); err != nil {
+			return err
+		}
+		defer stop()
 		configs[i] = cfg
 	}
 	out := brokerdiff.Replay(ctx, configs, version, r.Steps)

@@ -6,6 +6,7 @@ import (
 	"io"
 	"net"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/assay/assay/cmd/assay/internal/exit"
@@ -28,13 +29,14 @@ type runFlags struct {
 	List          bool     `help:"List the selected cases with their laws and exit."`
 	Parallel      *int     `help:"Cases at a time, 1 to 64 (default 8; of STOMP brokers and clients 32; of SSE clients up to 24; of delivery 32, with four schedules each)." placeholder:"N"`
 	Seed          uint64   `help:"Seed of generated sessions (default 1)." placeholder:"N"`
-	Out           string   `help:"Folder for result.jsonl, reports and replays; those of an earlier run there are replaced." placeholder:"DIR" default:"assay-report"`
+	Out           string   `short:"o" help:"Folder for result.jsonl, reports and replays; those of an earlier run there are replaced." placeholder:"DIR" default:"assay-report"`
 	Baseline      string   `help:"Known deviations; new, changed, fixed and expired ones are red." placeholder:"FILE"`
 	WriteBaseline bool     `help:"Write what deviates now into --baseline and exit 0; a run that ended early is refused with 2."`
 	Listen        string   `help:"For clients: where to play the server (default 127.0.0.1:0, free ports). For sse-proxy: where to play the upstream." placeholder:"ADDR"`
 	Shard         string   `help:"Run the I-th of N parts." placeholder:"I/N"`
 	Format        []string `help:"Formats to write into --out: terminal (result.txt), md (result.md), html (result.html), junit (junit.xml), sarif (result.sarif), badge (badge.json, badges/), json (summary.json, and on standard output); may be repeated or joined by commas (default terminal,md,html)." placeholder:"F"`
 
+	Launch   startFlags    `embed:""`
 	Access   access        `embed:"" group:"Access"`
 	Delivery deliveryFlags `embed:"" group:"Delivery"`
 
@@ -83,7 +85,10 @@ func (c *runFlags) config(suite *conformance.Suite) (conformance.Config, error) 
 	if err := c.baseline(&cfg); err != nil {
 		return cfg, err
 	}
-	cfg.Command, cfg.Setup = c.again(cfg.Target), setup{Access: c.Access, Listen: c.Listen}.encode()
+	if err := c.Launch.check(cfg); err != nil {
+		return cfg, err
+	}
+	cfg.Command, cfg.Setup = c.again(cfg.Target), setup{Access: c.Access, Listen: c.Listen, Launch: c.Launch}.encode()
 	cfg.Selection = conformance.Selection{Only: c.Only, Skip: c.Skip, Version: c.Version}
 	if c.Shard != "" {
 		if cfg.Selection.ShardIndex, cfg.Selection.ShardCount, err = conformance.ParseShard(c.Shard); err != nil {
@@ -99,6 +104,8 @@ func (c *runFlags) config(suite *conformance.Suite) (conformance.Config, error) 
 // target reads what to judge: where that can be a command, its words count as one.
 func (c *runFlags) target(suite *conformance.Suite) (conformance.Target, error) {
 	switch {
+	case c.Listen != "" && suiteTakes(suite, "listens"):
+		return conformance.Target{}, errors.New("delivery has no --listen, as Assay chooses the ports; --listens sender or --listens receiver says which side listens")
 	case !suite.Clients && !suite.Proxies && c.Listen != "":
 		return conformance.Target{}, fmt.Errorf("--listen %s: %s judges servers, to which it connects", c.Listen, c.Protocol)
 	case suite.Clients && strings.Contains(c.Target, "://") && !strings.HasPrefix(c.Target, "exec:"):
@@ -154,7 +161,7 @@ func (c *runFlags) again(target conformance.Target) string {
 	if c.Profile != "" {
 		words = append(words, "--profile", conformance.Quote(c.Profile))
 	}
-	return strings.Join(append(words, c.Access.words()...), " ")
+	return strings.Join(slices.Concat(words, c.Launch.words(), c.Access.words()), " ")
 }
 
 func (c *runFlags) list(suite *conformance.Suite, cfg conformance.Config, w io.Writer) error {

@@ -40,6 +40,13 @@ func allOutput(t *testing.T, args ...string) string {
 	if execute(t.Context(), append(args, "--out", dir, "--format", everyFormat), streams{out: &out, err: &out}) == conformance.ExitUsage {
 		t.Fatal(out.String())
 	}
+	return out.String() + readAll(t, dir)
+}
+
+// readAll returns the content of all files below a folder.
+func readAll(t *testing.T, dir string) string {
+	t.Helper()
+	var out bytes.Buffer
 	err := filepath.WalkDir(dir, func(name string, _ fs.DirEntry, err error) error {
 		data, _ := os.ReadFile(name) // a folder has none
 		out.Write(data)
@@ -53,16 +60,17 @@ func allOutput(t *testing.T, args ...string) string {
 
 func TestNoSecretReachesAnyOutput(t *testing.T) {
 	t.Setenv("FROM_ENV", "CANARYenv")
+	t.Setenv("MY_TOKEN", "CANARYtoken")
+	t.Setenv("QUEUE_URL", "amqp://me:CANARYurl@127.0.0.1/")
 	key := strings.Repeat("CANARYky", 4)
 	profile := writeFile(t, fmt.Sprintf(`
 login: me
 passcode: 'p:\"é CANARYpass'
 deadlines: {reply: 500ms, quiet: 20ms}
 substrate: {key: "%x"}
-delivery: {expect: [ordered]}
 http:
   header: {Authorization: {env: FROM_ENV, prefix: "Bearer "}, Cookie: id=CANARYcookie, X-Custom: CANARYcustom}
-  open: {method: POST, path: "/s?api_key=CANARYpath", body: '{"password":"CANARYbody"}', session: id, header: {X-Key: CANARYopen}}
+  open: {method: POST, path: "/s?api_key=CANARYpath", body: '{"password":"CANARYbody","auth":{"as":["CANARYnested"]}}', session: id, header: {X-Key: CANARYopen}}
 `, key))
 	echo := peer.Serve(t, func(c *net.TCPConn, _ <-chan struct{}) {
 		got := make([]byte, 4096)
@@ -75,7 +83,7 @@ http:
 		fmt.Fprintf(c, head+"%[1]s %[1]x %s %s\x00", got, base64.StdEncoding.EncodeToString(got), url.QueryEscape(string(got)))
 	})
 	const query = "/?access_token=CANARYquery"
-	command := "exec:sh -c 'echo $FROM_ENV $0 >&2' --token=CANARYflag"
+	command := "exec:sh -c 'echo $FROM_ENV $MY_TOKEN $QUEUE_URL $0 >&2' --token=CANARYflag"
 	runs := [][]string{
 		{"stomp", misnaming(t), "--only", named, "--only", greeted},
 		{"stomp", "tcp://" + echo},
@@ -92,6 +100,9 @@ http:
 	for _, args := range runs {
 		if len(args) == 2 {
 			args = append(args, "--shard", "1/500")
+		}
+		if args[0] == "delivery" {
+			args = append(args, "--expect", "ordered")
 		}
 		out := allOutput(t, slices.Concat([]string{"test"}, args, []string{"--profile", profile})...)
 		// As it is, in hex, and in base64 at each alignment.

@@ -18,9 +18,10 @@ type stressCommand struct {
 
 	For      time.Duration `help:"How long to send." default:"10s" placeholder:"D"`
 	Expect   []string      `help:"Guarantees whose breach is a fail: at-least-once, at-most-once, ordered. intact and atomic always are." placeholder:"G"`
-	Restarts int           `help:"Send persistent messages, and kill and restart a lab:NAME broker this often." placeholder:"N"`
+	Restarts int           `help:"Send persistent messages, and kill and restart the broker this often. Needs --start or lab:NAME." placeholder:"N"`
 	Profile  string        `help:"As in assay test." placeholder:"FILE"`
 	Version  string        `help:"Protocol version; default: the highest." placeholder:"V"`
+	Launch   startFlags    `embed:""`
 	Campaign campaign      `embed:""`
 	Access   access        `embed:"" group:"Access"`
 }
@@ -39,7 +40,7 @@ func (c *stressCommand) Run(ctx context.Context, s streams) error {
 	o := stomptest.StressOptions{For: c.For, Version: c.Version, Restarts: c.Restarts, Expect: c.Expect, Stop: ctx.Done(), Progress: func(p conformance.Sample) {
 		bar.line(fmt.Sprintf("%.0fs of %v, %.0f messages a second", p.Seconds, c.For, p.Rate))
 	}}
-	if strings.HasPrefix(c.Target, "lab:") {
+	if strings.HasPrefix(c.Target, "lab:") || c.Launch.Start != "" {
 		o.Restart = func(ctx context.Context) error { return c.Campaign.restart(ctx) }
 	}
 	c.Campaign.lab.Persistent = c.Restarts > 0
@@ -47,7 +48,7 @@ func (c *stressCommand) Run(ctx context.Context, s streams) error {
 	if err != nil {
 		return exit.Usage(err)
 	}
-	t := &runFlags{Protocol: c.Suite, Target: c.Target, Profile: c.Profile, Access: c.Access}
+	t := &runFlags{Protocol: c.Suite, Target: c.Target, Profile: c.Profile, Launch: c.Launch, Access: c.Access}
 	cfg, stop, err := c.Campaign.prepare(ctx, s, t, suite)
 	if err != nil {
 		return err
@@ -70,12 +71,12 @@ func (c *stressCommand) Run(ctx context.Context, s streams) error {
 	return t.conclude(s, res, fault)
 }
 
-// replaySuite returns the suite that has a replay's case.
-func replaySuite(suite *conformance.Suite, r *conformance.Replay) (*conformance.Suite, error) {
+// replaySuite returns the suite that has a replay's case. restart is nil unless Assay starts the target.
+func replaySuite(suite *conformance.Suite, r *conformance.Replay, restart func(context.Context) error) (*conformance.Suite, error) {
 	if r.Case != stomptest.StressCase {
 		return suite.ForReplay(r.Case), nil
 	}
-	var o stomptest.StressOptions
+	o := stomptest.StressOptions{Restart: restart}
 	if err := json.Unmarshal(r.Steps, &o); err != nil {
 		return nil, fmt.Errorf("steps of the replay: %w", err)
 	}

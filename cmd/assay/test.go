@@ -3,12 +3,10 @@ package main
 import (
 	"context"
 	"fmt"
-	"strings"
 
 	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
-	"github.com/assay/assay/conformance/suites"
 	"github.com/assay/assay/spec"
 )
 
@@ -21,6 +19,7 @@ func (testCommand) Help() string {
 	return `Examples:
   assay test stomp                                     judge the embedded reference broker
   assay test stomp tcp://127.0.0.1:61613 --profile p.yaml
+  assay test stomp tcp://127.0.0.1:61613 --start './broker --port 61613'
   assay test stomp tcp://127.0.0.1:61613 --only 'stomp/server/ack/**' --version 1.2
   assay test stomp --only STOMP-ESC-003 --list
   assay test stomp-client                              judge the reference client
@@ -35,15 +34,16 @@ func (testCommand) Help() string {
   assay test sse-client -- node adapter.mjs            judge the reader of event streams that adapter.mjs drives
   assay test delivery --expect exactly-once,ordered -- node driver.mjs
   assay test delivery tcp://127.0.0.1:1883 --expect at-least-once -- python3 driver.py
+  assay test delivery --help                           only the flags of that suite
 
 Exit status: 0 all held; 1 a law is broken; 2 inconclusive; 3 the baseline is stale or expired; 64 usage.`
 }
 
 // Run executes the command.
 func (c *testCommand) Run(ctx context.Context, s streams) error {
-	suite, ok := suites.Named(c.Protocol)
-	if !ok {
-		return exit.Usage(fmt.Errorf("protocol %q is none of %s", c.Protocol, strings.Join(suites.Names(), ", ")))
+	suite, err := findSuite("test", c.Protocol)
+	if err != nil {
+		return err
 	}
 	cfg, err := c.config(suite)
 	if err != nil {
@@ -55,6 +55,11 @@ func (c *testCommand) Run(ctx context.Context, s streams) error {
 	if err := validate(s, suite, cfg); err != nil {
 		return err
 	}
+	_, stop, err := c.Launch.launch(ctx, s, suite, &cfg)
+	if err != nil {
+		return err
+	}
+	defer stop()
 	bar := newProgress(s, suite.Name)
 	cfg.Progress = bar.show
 	cfg.Calibrate = conformance.Calibrator{Suite: suite, Dir: conformance.CacheDir(), Progress: bar.calibrating}.Calibrate

@@ -39,8 +39,12 @@ func (c *Conn) read() {
 	defer c.workers.Done()
 	defer close(c.lines)
 	r := bufio.NewReaderSize(c.r, min(64<<10, c.cfg.Limit+1))
-	for {
+	for first := true; ; first = false {
 		line, err := readLine(r, c.cfg.Limit)
+		if first {
+			// .NET and PowerShell begin their output with a byte order mark.
+			line = bytes.TrimPrefix(line, []byte("\ufeff"))
+		}
 		if len(line) > 0 || err == nil {
 			c.cfg.Record('<', line)
 		}

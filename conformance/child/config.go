@@ -39,6 +39,8 @@ type Config struct {
 	LogLimit int64
 	// Grace is the time between SIGTERM and SIGKILL in Stop. Zero means DefaultGrace.
 	Grace time.Duration
+	// StopGroup makes Stop send SIGTERM to the whole group, and give the grace to every process that still has the output open.
+	StopGroup bool
 }
 
 // Validate returns an error that names the first field that is out of range.

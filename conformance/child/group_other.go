@@ -10,10 +10,10 @@ import (
 	"runtime"
 )
 
-func startGroup(*exec.Cmd) (wait func(), err error) {
+func startGroup(*exec.Cmd, func()) (wait func(), err error) {
 	return nil, fmt.Errorf("process supervision on %s: %w", runtime.GOOS, errors.ErrUnsupported)
 }
 
-func terminate(p *os.Process) error { return p.Kill() }
+func terminate(p *os.Process, _ bool) error { return p.Kill() }
 
 func groupRSS(int) (int64, error) { return 0, errors.ErrUnsupported }

@@ -17,7 +17,7 @@ var resumeProcess = windows.NewLazySystemDLL("ntdll.dll").NewProc("NtResumeProce
 
 // startGroup starts cmd in a job object, which kills its processes when it is closed, also by Assay's own death. wait returns when
 // cmd has ended and the job is closed.
-func startGroup(cmd *exec.Cmd) (wait func(), err error) {
+func startGroup(cmd *exec.Cmd, _ func()) (wait func(), err error) {
 	job, err := windows.CreateJobObject(nil, nil)
 	if err != nil {
 		return nil, fmt.Errorf("create a job object: %w", err)
@@ -66,6 +66,6 @@ func resumeIn(job windows.Handle, pid int) error {
 }
 
 // terminate kills: Windows has no SIGTERM.
-func terminate(p *os.Process) error { return p.Kill() }
+func terminate(p *os.Process, _ bool) error { return p.Kill() }
 
 func groupRSS(int) (int64, error) { return 0, errors.ErrUnsupported }

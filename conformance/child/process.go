@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"runtime"
+	"sync/atomic"
 	"time"
 )
 
@@ -21,6 +22,11 @@ type Process struct {
 	ended   time.Time
 	done    chan struct{}
 	state   *os.ProcessState
+
+	stopGroup bool
+	stopping  atomic.Bool
+	killed    context.Context // ends with the first Kill
+	kill      context.CancelFunc
 }
 
 // ExitError says that a process ended by itself, or that its end was not the one expected.
@@ -83,6 +89,8 @@ func Start(cfg Config) (*Process, error) {
 		cmd.Stdout = cfg.Stdout
 	}
 	p := &Process{name: cfg.Name, logPath: cfg.LogPath, grace: grace, cmd: cmd, log: log, done: make(chan struct{})}
+	p.stopGroup = cfg.StopGroup
+	p.killed, p.kill = context.WithCancel(context.Background())
 	started := make(chan error)
 	go p.own(r, w, started)
 	if err := <-started; err != nil {
@@ -98,7 +106,16 @@ func (p *Process) own(r, w *os.File, started chan<- error) {
 	defer runtime.UnlockOSThread()
 
 	p.began = time.Now()
-	wait, err := startGroup(p.cmd)
+	copied := make(chan struct{})
+	wait, err := startGroup(p.cmd, func() {
+		// A launcher script ends at SIGTERM long before the server that it has started.
+		if p.stopGroup && p.stopping.Load() {
+			select {
+			case <-copied:
+			case <-p.killed.Done():
+			}
+		}
+	})
 	_ = w.Close()
 	if err != nil {
 		_ = r.Close()
@@ -109,7 +126,6 @@ func (p *Process) own(r, w *os.File, started chan<- error) {
 	started <- nil
 	defer close(p.done)
 
-	copied := make(chan struct{})
 	go func() {
 		defer close(copied)
 		_, _ = io.Copy(p.log, r)
@@ -162,14 +178,15 @@ func (p *Process) Exit() *ExitError {
 	return &ExitError{Name: p.name, Status: p.state.String(), After: p.ended.Sub(p.began)}
 }
 
-// Stop sends SIGTERM to the process, not to its group, and after the grace kills the whole group. It returns when
-// the process has been reaped; if ctx ends first, the kill comes at once. Stopping a process that has ended does
+// Stop sends SIGTERM to the process, or with [Config.StopGroup] to its group, and after the grace kills the whole group. It returns
+// when the process has been reaped; if ctx ends first, the kill comes at once. Stopping a process that has ended does
 // nothing. The error is non-nil only if the kill was needed, and is then an *ExitError.
 func (p *Process) Stop(ctx context.Context) error {
 	if !p.Alive() {
 		return nil
 	}
-	_ = terminate(p.cmd.Process)
+	p.stopping.Store(true)
+	_ = terminate(p.cmd.Process, p.stopGroup)
 	t := time.NewTimer(p.grace)
 	defer t.Stop()
 	select {
@@ -184,6 +201,7 @@ func (p *Process) Stop(ctx context.Context) error {
 
 // Kill sends SIGKILL to the process group and returns when the process has been reaped.
 func (p *Process) Kill() {
+	p.kill()
 	if p.Alive() {
 		// Through the handle, which cannot hit a reused number; the owner sweeps the rest of the group.
 		_ = p.cmd.Process.Kill()

@@ -67,7 +67,7 @@ func parseProcAddr(t *testing.T, s string) netip.AddrPort {
 func assertLoopbackListeners(t *testing.T, r *Running) {
 	t.Helper()
 	seen := map[uint16]bool{}
-	for _, p := range r.procs {
+	for _, p := range r.service.Processes() {
 		for _, a := range listeners(t, p.PID()) {
 			seen[a.Port()] = true
 			if !a.Addr().IsLoopback() {

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net"
+
+	"github.com/assay/assay/conformance/internal/portclaim"
 )
 
 // The ports of the lab lie below the range from which the system takes those of outgoing
@@ -17,14 +19,10 @@ const (
 // ports are loopback ports that no other lab on this machine will use.
 type ports struct {
 	numbers []int
-	claims  []net.Listener
+	claims  []func()
 }
 
 // claimPorts picks n free ports and claims them until release.
-//
-// The broker has to bind the port itself, so it cannot be held by binding it. What is held is a
-// name in the abstract socket name space: exclusive, of the same scope as the ports, and gone with
-// the process that holds it.
 func claimPorts(n int) (*ports, error) {
 	p := new(ports)
 	for range portTries {
@@ -32,18 +30,18 @@ func claimPorts(n int) (*ports, error) {
 			return p, nil
 		}
 		port := firstPort + rand.IntN(lastPort-firstPort+1)
-		claim, err := net.Listen("unix", fmt.Sprintf("@assay-lab-port-%d", port))
+		unclaim, err := portclaim.Claim(port)
 		if err != nil {
 			continue
 		}
 		l, err := net.Listen("tcp", address(port))
 		if err != nil {
-			_ = claim.Close()
+			unclaim()
 			continue
 		}
 		_ = l.Close()
 		p.numbers = append(p.numbers, port)
-		p.claims = append(p.claims, claim)
+		p.claims = append(p.claims, unclaim)
 	}
 	p.release()
 	return nil, fmt.Errorf("find %d free loopback ports from %d to %d: %d found in %d tries", n, firstPort, lastPort, len(p.numbers), portTries)
@@ -51,8 +49,8 @@ func claimPorts(n int) (*ports, error) {
 
 // release gives the ports back. Releasing twice does nothing.
 func (p *ports) release() {
-	for _, c := range p.claims {
-		_ = c.Close()
+	for _, unclaim := range p.claims {
+		unclaim()
 	}
 	p.claims = nil
 }

@@ -3,43 +3,35 @@ package lab
 import (
 	"context"
 	"fmt"
+	"net"
 	"time"
 
 	"github.com/assay/assay/conformance/child"
+	"github.com/assay/assay/conformance/internal/service"
 )
 
-// How readiness is polled: often at first, then less so; one try is cut short, so that an endpoint that accepts and
-// says nothing is asked again.
-const (
-	firstPause = 20 * time.Millisecond
-	lastPause  = 250 * time.Millisecond
-	tryLimit   = 3 * time.Second
-)
+// tryLimit cuts one try short, so that an endpoint that accepts and says nothing is asked again.
+const tryLimit = 3 * time.Second
 
-// await calls try until it succeeds, the process ends or ctx ends. It returns the number of tries and the last error of
-// try, nil on success.
-func await(ctx context.Context, proc *child.Process, try func(context.Context) error) (tries int, last error) {
-	pause := firstPause
-	for {
-		tries++
-		tctx, cancel := context.WithTimeout(ctx, tryLimit)
-		last = try(tctx)
-		cancel()
-		if last == nil {
-			return tries, nil
-		}
-		t := time.NewTimer(pause)
-		select {
-		case <-t.C:
-		case <-proc.Done():
-			t.Stop()
-			return tries, proc.Exit()
-		case <-ctx.Done():
-			t.Stop()
-			return tries, last
-		}
-		pause = min(pause*3/2, lastPause)
+// awaitListener returns when the address that the command names, if any, accepts a connection.
+func (c command) awaitListener(ctx context.Context, proc *child.Process, limit time.Duration) error {
+	if c.listens == "" {
+		return nil
 	}
+	wait, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	tries, err := service.Await(wait, proc, tryLimit, func(ctx context.Context) error {
+		var d net.Dialer
+		conn, err := d.DialContext(ctx, "tcp", c.listens)
+		if err != nil {
+			return err
+		}
+		return conn.Close()
+	})
+	if err != nil {
+		return fmt.Errorf("wait for %s to listen on %s (%d tries): %w", c.name, c.listens, tries, err)
+	}
+	return nil
 }
 
 // await returns when every endpoint of the process has answered. All of them share the limit.
@@ -47,7 +39,7 @@ func (r *Running) await(ctx context.Context, proc *child.Process, limit time.Dur
 	wait, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	for _, e := range r.Targets {
-		tries, err := await(wait, proc, func(ctx context.Context) error {
+		tries, err := service.Await(wait, proc, tryLimit, func(ctx context.Context) error {
 			_, err := Probe(ctx, r.Suite, e, r.Profile)
 			return err
 		})

@@ -1,15 +1,17 @@
 package lab
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"os"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/assay/assay/conformance/child"
+	"github.com/assay/assay/conformance/internal/service"
 
 	"github.com/assay/assay/conformance"
 )
@@ -32,104 +34,62 @@ type Running struct {
 	plan    *plan
 	ports   *ports
 
+	service *service.Service
+
 	life    sync.Mutex // held by what changes the broker's life
-	mu      sync.Mutex // guards the fields below
-	procs   []*child.Process
-	ready   time.Duration
-	ended   bool // the end of the processes was asked for
 	stopped bool
+	ready   atomic.Int64 // a time.Duration
 }
 
-// up starts the commands in order and waits for the endpoints. On failure nothing runs, and the folder is kept.
+// newService returns the plan's commands. Each waits for the address that it names, and the last one for the endpoints.
+func (r *Running) newService() *service.Service {
+	limit := cmp.Or(r.options.ReadyTimeout, DefaultReadyTimeout)
+	var commands []service.Command
+	for i, c := range r.plan.commands {
+		log, ready := r.plan.path(c.name+".log"), c.awaitListener
+		if i == len(r.plan.commands)-1 {
+			log, ready = r.LogPath, r.await
+		}
+		commands = append(commands, service.Command{
+			Start: func(variable string) (*child.Process, error) {
+				return child.Start(child.Config{
+					Name: c.name, Path: c.path, Args: c.args, Env: append(r.plan.env(c.env), variable), Dir: r.plan.dir,
+					LogPath: log, LogLimit: r.options.LogLimit, Grace: c.grace,
+				})
+			},
+			Ready: func(ctx context.Context, proc *child.Process) error { return ready(ctx, proc, limit) },
+		})
+	}
+	return service.New(commands...)
+}
+
+// up starts the broker. On failure nothing runs, and the folder is kept.
 func (r *Running) up(ctx context.Context) error {
 	began := time.Now()
-	limit := r.options.ReadyTimeout
-	if limit == 0 {
-		limit = DefaultReadyTimeout
+	if failed, ok := errors.AsType[*service.StartError](r.service.Start(ctx)); ok {
+		return &StartError{Broker: r.Name, Version: r.Version, LogPath: r.LogPath, Tail: failed.Output, Err: failed.Err}
 	}
-	var procs []*child.Process
-	fail := func(err error) error {
-		var tail string
-		for i := len(procs) - 1; i >= 0; i-- {
-			procs[i].Kill()
-			if tail == "" {
-				tail = procs[i].Tail(tailInErrors)
-			}
-		}
-		return &StartError{Broker: r.Name, Version: r.Version, LogPath: r.LogPath, Tail: tail, Err: err}
-	}
-	for i, c := range r.plan.commands {
-		log := r.LogPath
-		if i < len(r.plan.commands)-1 {
-			log = r.plan.path(c.name + ".log")
-		}
-		proc, err := child.Start(child.Config{
-			Name: c.name, Path: c.path, Args: c.args, Env: r.plan.env(c.env), Dir: r.plan.dir,
-			LogPath: log, LogLimit: r.options.LogLimit, Grace: c.grace,
-		})
-		if err != nil {
-			return fail(err)
-		}
-		procs = append(procs, proc)
-		if c.listens == "" {
-			continue
-		}
-		wait, cancel := context.WithTimeout(ctx, limit)
-		tries, err := await(wait, proc, func(ctx context.Context) error {
-			var d net.Dialer
-			conn, err := d.DialContext(ctx, "tcp", c.listens)
-			if err != nil {
-				return err
-			}
-			return conn.Close()
-		})
-		cancel()
-		if err != nil {
-			return fail(fmt.Errorf("wait for %s to listen on %s (%d tries): %w", c.name, c.listens, tries, err))
-		}
-	}
-	broker := procs[len(procs)-1]
-	if err := r.await(ctx, broker, limit); err != nil {
-		return fail(err)
-	}
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.procs, r.ready, r.ended = procs, time.Since(began), false
+	r.ready.Store(int64(time.Since(began)))
 	return nil
 }
 
-// broker is the process that speaks the protocol.
-func (r *Running) broker() *child.Process {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	return r.procs[len(r.procs)-1]
-}
-
 // ReadyAfter is how long the latest start took until every endpoint had answered.
-func (r *Running) ReadyAfter() time.Duration {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	return r.ready
-}
+func (r *Running) ReadyAfter() time.Duration { return time.Duration(r.ready.Load()) }
 
 // PID is the process id of the broker itself.
-func (r *Running) PID() int { return r.broker().PID() }
+func (r *Running) PID() int { return r.service.Server().PID() }
 
 // Alive reports whether the broker's process runs. A broker that hangs is alive; see Ready.
-func (r *Running) Alive() bool { return r.broker().Alive() }
+func (r *Running) Alive() bool { return r.service.Server().Alive() }
 
 // Done is closed when the broker's current process has ended. After a Restart it has to be asked for again.
-func (r *Running) Done() <-chan struct{} { return r.broker().Done() }
+func (r *Running) Done() <-chan struct{} { return r.service.Server().Done() }
 
 // Crash returns how the broker ended if it did so unasked, otherwise nil.
-func (r *Running) Crash() *child.ExitError {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if r.ended {
-		return nil
-	}
-	return r.procs[len(r.procs)-1].Exit()
-}
+func (r *Running) Crash() *child.ExitError { return r.service.Crash() }
+
+// Output returns the last lines of the broker's output, and whether it has ended, for [conformance.Config].
+func (r *Running) Output() string { return r.service.Output() }
 
 // Ready asks every endpoint once, as [Probe] does.
 func (r *Running) Ready(ctx context.Context) error {
@@ -143,11 +103,8 @@ func (r *Running) Ready(ctx context.Context) error {
 
 // RSS returns the resident memory of all of the broker's processes in bytes.
 func (r *Running) RSS() (int64, error) {
-	r.mu.Lock()
-	procs := r.procs
-	r.mu.Unlock()
 	var sum int64
-	for _, p := range procs {
+	for _, p := range r.service.Processes() {
 		n, err := p.RSS()
 		if err != nil {
 			return 0, fmt.Errorf("%s: %w", r.Name, err)
@@ -158,30 +115,13 @@ func (r *Running) RSS() (int64, error) {
 }
 
 // LogTail returns at most the newest n bytes of the broker's output, n up to 32 KiB.
-func (r *Running) LogTail(n int) string { return r.broker().Tail(n) }
+func (r *Running) LogTail(n int) string { return r.service.Server().Tail(n) }
 
 // Kill ends the broker at once with SIGKILL. Its folder, its ports and with them Restart remain.
 func (r *Running) Kill() {
 	r.life.Lock()
 	defer r.life.Unlock()
-	for _, p := range r.asked() {
-		p.Kill()
-	}
-}
-
-// asked notes that the end is asked for, unless the broker has ended by itself, and returns the processes, the
-// broker's first.
-func (r *Running) asked() []*child.Process {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if r.procs[len(r.procs)-1].Alive() {
-		r.ended = true
-	}
-	var reversed []*child.Process
-	for i := len(r.procs) - 1; i >= 0; i-- {
-		reversed = append(reversed, r.procs[i])
-	}
-	return reversed
+	r.service.Kill()
 }
 
 // Restart ends the broker with SIGTERM if it still runs and starts it again on the same ports with
@@ -190,16 +130,11 @@ func (r *Running) asked() []*child.Process {
 func (r *Running) Restart(ctx context.Context) error {
 	r.life.Lock()
 	defer r.life.Unlock()
-	r.mu.Lock()
-	stopped := r.stopped
-	r.mu.Unlock()
-	if stopped {
+	if r.stopped {
 		return fmt.Errorf("restart %s: it was stopped", r.Name)
 	}
 	// A broker that ignores SIGTERM has been killed, which is good enough here.
-	for _, p := range r.asked() {
-		_ = p.Stop(ctx)
-	}
+	_ = r.service.Stop(ctx)
 	return r.up(ctx)
 }
 
@@ -209,20 +144,15 @@ func (r *Running) Restart(ctx context.Context) error {
 func (r *Running) Stop(ctx context.Context) error {
 	r.life.Lock()
 	defer r.life.Unlock()
-	r.mu.Lock()
-	stopped := r.stopped
-	r.stopped = true
-	r.mu.Unlock()
-	if stopped {
+	if r.stopped {
 		return nil
 	}
+	r.stopped = true
 	var errs []error
 	if crash := r.Crash(); crash != nil {
 		errs = append(errs, fmt.Errorf("%s ended unasked; log %s: %w", r.Name, r.LogPath, crash))
 	}
-	for _, p := range r.asked() {
-		errs = append(errs, p.Stop(ctx))
-	}
+	errs = append(errs, r.service.Stop(ctx))
 	r.ports.release()
 	if err := errors.Join(errs...); err != nil || r.options.KeepLogs {
 		return errors.Join(err, os.RemoveAll(r.plan.path("data")), os.RemoveAll(r.plan.path("tmp")))

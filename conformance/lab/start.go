@@ -18,9 +18,6 @@ import (
 // zero: 90 s. An idle machine needs a tenth of it for the slowest broker.
 const DefaultReadyTimeout = 90 * time.Second
 
-// tailInErrors is how many bytes of log an error quotes.
-const tailInErrors = 2 << 10
-
 // Options say where and how a broker is started. The zero value is good.
 type Options struct {
 	// Dir is the folder in which the broker gets a throw-away folder of its own. Empty means the system's
@@ -111,6 +108,7 @@ func (b Broker) start(ctx context.Context, o Options, f found, profile conforman
 		Name: b.Name, Title: b.Title, Version: f.version, Suite: b.Suite, Targets: p.endpoints, Profile: profile,
 		Dir: p.dir, LogPath: p.path("broker.log"), options: o, plan: p, ports: ports,
 	}
+	r.service = r.newService()
 	if err := r.up(ctx); err != nil {
 		ports.release()
 		return nil, err

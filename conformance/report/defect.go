@@ -33,6 +33,7 @@ type Defect struct {
 	InvalidInput bool                    `json:"invalid_input,omitempty"` // a peer that follows the specification never meets it
 	Basis        spec.Basis              `json:"basis,omitempty"`         // of Law
 	Share        string                  `json:"share,omitempty"`         // of the schedules of a sweep that show it
+	Output       []string                `json:"output,omitempty"`        // the last lines of the process that crashed
 }
 
 // Defects returns a target's defects: new before known, fail before lax, what hurts a correct peer before what needs invalid input,
@@ -121,7 +122,7 @@ func (m *Matrix) defect(t *Target, c *cause) Defect {
 			d.Blocks = append(d.Blocks, c.ID)
 		}
 	}
-	d.Share = sweepShare(t, c.own, d.Symptom)
+	d.Share, d.Output = sweepShare(t, c.own, d.Symptom), best.Case.Output
 	return d
 }
 
@@ -151,16 +152,38 @@ func defectLine(t *Target, defects []Defect) string {
 			known++
 		}
 	}
-	s := "No defects"
-	if len(defects) > 0 {
+	unfinished := min(t.Unfinished, t.Counts[conformance.NotRun]) // another run may have judged them
+	applicable := t.Counts.Total() - t.Counts[conformance.NotRun] - t.Counts[conformance.Unsupported] + unfinished
+	decided := applicable - t.Counts[conformance.Blocked] - t.Counts[conformance.Inconclusive] - unfinished
+	var s string
+	switch {
+	case len(defects) > 0:
 		s = fmt.Sprintf("%s (%s)", count(len(defects), "defect"), brief(n))
-	} else if t.Stopped != "" {
-		s += " before the run ended early"
+		if known > 0 {
+			s += fmt.Sprintf(", %d in the baseline", known)
+		}
+		if t.Stopped != "" {
+			s += ", before the run ended early"
+		}
+	case t.Stopped != "":
+		s = "Inconclusive: the run ended early: " + gistOf(t.Stopped)
+	case decided == 0:
+		s = "Inconclusive: " + gistOf(whyNothingDecided(t))
+	default:
+		s = "No defects"
 	}
-	if known > 0 {
-		s += fmt.Sprintf(", %d in the baseline", known)
-	}
-	applicable := t.Counts.Total() - t.Counts[conformance.NotRun] - t.Counts[conformance.Unsupported]
-	decided := applicable - t.Counts[conformance.Blocked] - t.Counts[conformance.Inconclusive]
 	return fmt.Sprintf("%s. Decided %d of %d applicable cases (%d%%).", s, decided, applicable, 100*decided/max(1, applicable))
+}
+
+// gistOf shortens a reason for the opening line. The end of the report has all of it.
+func gistOf(reason string) string { return strings.TrimSuffix(short(reason, 160), ".") }
+
+// whyNothingDecided returns the commonest reason of the verdict that says most about it.
+func whyNothingDecided(t *Target) string {
+	for _, v := range []conformance.Verdict{conformance.Inconclusive, conformance.Blocked, conformance.Unsupported} {
+		if reasons := t.Reasons(v); len(reasons) > 0 {
+			return slices.MaxFunc(reasons, func(a, b Reason) int { return len(a.Cases) - len(b.Cases) }).Text
+		}
+	}
+	return "no case was run"
 }

@@ -212,6 +212,9 @@ func bugReport(t *Target, d Defect) string {
 	for _, s := range d.Exchange {
 		lines = append(lines, s.text(width)...)
 	}
+	if d.Output != nil {
+		lines = append(append(lines, "", "its last output:"), quoted(d.Output)...)
+	}
 	if d.Command != "" {
 		lines = append(lines, "", d.Command)
 	}

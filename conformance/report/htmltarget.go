@@ -13,14 +13,16 @@ type pageTarget struct {
 	Sweeps                                                                             []pageSweeps
 	SweepLine                                                                          string
 	Label, Software, Versions, Brief, Cases, ExitText, Stopped, Calibration, Reference string
-	DeviationLine, RunLine                                                             string
-	Exit, Total                                                                        int
-	FewDeviations                                                                      bool
-	Bar                                                                                []pageBar
-	Defects                                                                            []pageDefect
-	Undecided                                                                          []pageUndecided
-	Baseline, Commands                                                                 []string
-	Facts                                                                              []pageFact
+
+	Output                 []string
+	DeviationLine, RunLine string
+	Exit, Total            int
+	FewDeviations          bool
+	Bar                    []pageBar
+	Defects                []pageDefect
+	Undecided              []pageUndecided
+	Baseline, Commands     []string
+	Facts                  []pageFact
 }
 
 type pageBar struct {
@@ -57,7 +59,7 @@ func newPageTarget(m *Matrix, t *Target) pageTarget {
 	h := t.Header
 	out := pageTarget{
 		Label: t.Label, Software: short(h.Software, 120), Versions: strings.Join(h.Versions, ", "), Brief: brief(t.Counts),
-		Cases: count(t.Counts.Total(), "case"), ExitText: exitSentence(t), Stopped: t.Stopped, Calibration: calibrationShort(h), Reference: h.Calibration.Reference,
+		Cases: count(t.Counts.Total(), "case"), ExitText: exitSentence(t), Stopped: t.Stopped, Output: t.Output, Calibration: calibrationShort(h), Reference: h.Calibration.Reference,
 		Exit: t.Exit, Total: max(1, t.Counts.Total()), Commands: reproduceCommands(t),
 		RunLine: count(len(t.Runs), "run") + ", " + h.Target,
 	}

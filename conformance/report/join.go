@@ -37,6 +37,10 @@ type Target struct {
 	Remains  string   // what the runs may have left on the target
 	Missing  []string // parts (--shard) of the run that no result holds, as 2/3
 	Baseline *conformance.BaselineDelta
+	// Output has the last lines of the process whose failure ended a run.
+	Output []string
+	// Unfinished counts the selected cases that are notrun because a run ended early.
+	Unfinished int
 }
 
 // A Run is one result file that a target's cases came from.
@@ -135,8 +139,9 @@ func (t *Target) add(h conformance.Header, r *conformance.Result) {
 	t.Runs = append(t.Runs, run)
 	excuse := excuses(r.Footer.Baseline, r.Cases)
 	if t.Stopped == "" {
-		t.Stopped = oneline.Clean(r.Footer.Stopped, maxText)
+		t.Stopped, t.Output = oneline.Clean(r.Footer.Stopped, maxText), tidyOutput(r.Footer.Output)
 	}
+	t.Unfinished += max(0, r.Footer.Unfinished)
 	t.Remains = firstOf(t.Remains, oneline.Clean(r.Footer.Remains, maxText))
 	t.Unspoken = slices.Compact(slices.Sorted(slices.Values(append(t.Unspoken, cleanAll(r.Footer.Unspoken, 40)...))))
 	t.addBaseline(r.Footer.Baseline)

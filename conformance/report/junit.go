@@ -154,6 +154,9 @@ func (m *Matrix) caseText(t *Target, c Case) string {
 	for _, n := range c.Notes {
 		line("note", n.Key+": "+n.Value)
 	}
+	for _, text := range c.Output {
+		line("output", text)
+	}
 	if c.Varies != nil {
 		line("varies", variesText(c.Varies))
 	}

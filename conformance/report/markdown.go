@@ -85,6 +85,14 @@ func (md *markdown) facts(t *Target) {
 		row("ended early", mdEscape(t.Stopped))
 	}
 	md.printf("\n")
+	md.output(t.Output)
+}
+
+// output quotes the last lines of a process.
+func (md *markdown) output(output []string) {
+	if lines := quoted(output); lines != nil {
+		md.printf("Its last output:\n\n%[1]s\n%s\n%[1]s\n\n", mdFence(lines), strings.Join(lines, "\n"))
+	}
 }
 
 func (md *markdown) groups(t *Target) {
@@ -175,6 +183,7 @@ func (md *markdown) deviation(d Deviation) {
 	item("replay", mdCode(replay))
 	item("run again", mdCode(command))
 	md.printf("\n")
+	md.output(c.Output)
 	if own, ok := c.Minimal[f.Headline]; ok && c.Sweeps != nil {
 		c.Transcript = own // each finding of a sweep has its own run
 	}

@@ -109,8 +109,16 @@ func (p *terminal) target(t *Target) {
 	}
 	if t.Stopped != "" {
 		p.line(p.paint(violet, "the run ended early: ") + t.Stopped)
+		p.output("  ", t.Output)
 	}
 	p.line(p.paint(bold, sum(t.Counts)+"; ") + p.paint(exitHue(t.Exit)+";"+bold, exitSentence(t)))
+}
+
+// output quotes the last lines of a process.
+func (p *terminal) output(indent string, lines []string) {
+	for _, line := range lines {
+		p.line(indent + p.paint(dim, "| ") + line)
+	}
 }
 
 func exitHue(code int) string {
@@ -268,6 +276,7 @@ func (p *terminal) block(d Deviation) {
 	field("reason", checkReason(f))
 	field("expected", f.Expected)
 	field("seen", f.Seen)
+	p.output(p.paint(hue(f.Verdict), "│")+" ", c.Output)
 	field("known", c.known())
 	field("timing", c.Timing)
 	field("window", windowText(c))
@@ -306,6 +315,7 @@ func (p *terminal) reasons(t *Target, v conformance.Verdict, commands bool) {
 			return
 		}
 		p.hang("  ", "reason", short(r.Text, maxTerminalField))
+		p.undecidedOutput(t, r)
 		for j, c := range r.Cases {
 			if j == maxTerminalCases {
 				p.line(fmt.Sprintf("    … and %d more", len(r.Cases)-j))

@@ -91,6 +91,10 @@ func (p *terminal) evidence(d Defect) {
 			}
 		}
 	}
+	if d.Output != nil {
+		p.line(indent + "its last output:")
+		p.output(indent, d.Output)
+	}
 	if d.Command != "" {
 		p.line(indent + d.Command)
 	}
@@ -155,6 +159,14 @@ func (p *terminal) undecided(t *Target) {
 				which = count(len(r.Cases), "case")
 			}
 			p.line(p.paint(hue(v), string(v)) + " (" + which + "): " + short(r.Text, 300))
+			p.undecidedOutput(t, r)
 		}
+	}
+}
+
+// undecidedOutput quotes the process that kept cases from being judged, unless the end of the report does.
+func (p *terminal) undecidedOutput(t *Target, r Reason) {
+	if t.Output == nil {
+		p.output("  ", r.Cases[0].Output)
 	}
 }

@@ -57,3 +57,11 @@ func count(n int, thing string) string {
 		return fmt.Sprintf("%d %ss", n, thing)
 	}
 }
+
+// quoted marks the lines of a process, so that none begins with its bytes.
+func quoted(output []string) (lines []string) {
+	for _, line := range output {
+		lines = append(lines, "| "+line)
+	}
+	return lines
+}

@@ -57,6 +57,7 @@ func tidyCase(c conformance.CaseResult) conformance.CaseResult {
 	c.Replay = oneline.Clean(c.Replay, 600)
 	c.Command = tidyCommand(c.Command)
 	c.Millis = finite(c.Millis)
+	c.Output = tidyOutput(c.Output)
 	findings := make([]conformance.Finding, 0, min(len(c.Findings), maxListed))
 	for _, f := range c.Findings[:min(len(c.Findings), maxListed)] {
 		f.Law, f.Level, f.Verdict = oneline.Clean(f.Law, 100), oneline.Clean(f.Level, 40), known(f.Verdict)
@@ -83,6 +84,14 @@ func tidyCommand(s string) string {
 		return ""
 	}
 	return withoutDefaultSeed(s)
+}
+
+// tidyOutput returns the lines of a process, cleaned. A stack trace is indented with tabs.
+func tidyOutput(lines []string) (out []string) {
+	for _, line := range lines[:min(len(lines), maxListed)] {
+		out = append(out, oneline.Clean(strings.ReplaceAll(line, "\t", "    "), 400))
+	}
+	return out
 }
 
 func cleanAll(list []string, limit int) []string {

@@ -1,6 +1,7 @@
 package stomptest
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -34,7 +35,7 @@ func Stress(o StressOptions) (*conformance.Suite, error) {
 		return nil, fmt.Errorf("%d restarts; allowed are 0 to 1000", o.Restarts)
 	}
 	if o.Restarts > 0 && o.Restart == nil {
-		return nil, fmt.Errorf("restarts need a broker that Assay starts itself: run assay stress stomp lab:NAME --restarts %d", o.Restarts)
+		return nil, errors.New("restarts need a broker that Assay starts itself: pass --start 'COMMAND', or test lab:NAME")
 	}
 	s := Server()
 	return s.WithCases(stress.Case(o, s.Subprotocols)), nil

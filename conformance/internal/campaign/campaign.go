@@ -169,9 +169,13 @@ func (c *campaign[R]) play(ctx context.Context, rounds ...*round[R]) {
 		})
 	}
 	wg.Wait()
-	if alive, why := c.Health.Answers(ctx); !alive && ctx.Err() == nil {
+	switch alive, why := c.Health.Answers(ctx); {
+	case !alive && !c.BlameCrashes:
+		// No round is a suspect, and one that needs no confirmation keeps what it has found.
+		c.Health.MarkDead(ctx, why)
+	case !alive:
 		rounds = c.crashed(ctx, rounds, why)
-	} else {
+	default:
 		for _, o := range rounds {
 			c.played = append(c.played, new(*o)) // a confirmation changes the round
 		}

@@ -18,7 +18,7 @@ func (c *campaign[R]) crashed(ctx context.Context, rounds []*round[R], why strin
 	suspects := append(c.suspects(rounds), earlier...)
 	c.played = nil
 	c.Health.Blamed.Store(true)
-	if c.Health.MarkDead(ctx, why); c.Health.Dead() != "" || !c.BlameCrashes {
+	if c.Health.MarkDead(ctx, why); c.Health.Dead() != "" {
 		c.recordSuspects(suspects, why)
 		return nil
 	}

@@ -35,20 +35,16 @@ func (c *campaign[R]) isNew(out Outcome) bool {
 
 // confirm repeats the steps of a round with a new finding, and returns the result that holds.
 func (c *campaign[R]) confirm(ctx context.Context, o *round[R]) R {
-	first := c.runner.Describe(o.res)
-	o.Steps = first.Steps
-	switch {
-	case o.final:
+	o.Steps = c.runner.Describe(o.res).Steps
+	if o.final {
 		return o.res
-	case ctx.Err() != nil && first.suspicious():
-		return c.runner.Inconclusive(o.res, "interrupted before it could be confirmed: "+first.Reason)
 	}
 	return c.runner.Confirm(ctx, o.Round, o.res)
 }
 
 // conclude records what confirm returned.
 func (c *campaign[R]) conclude(ctx context.Context, o *round[R], res R) {
-	if !o.final && c.Health.Dead() != "" {
+	if !o.final && c.BlameCrashes && c.Health.Dead() != "" && ctx.Err() == nil {
 		c.Health.Blamed.Store(true)
 		c.recordSuspects(c.suspects(c.played), "while a finding was being confirmed")
 		c.played = nil

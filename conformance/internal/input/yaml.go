@@ -47,87 +47,18 @@ func Parse(data []byte) (doc ast.Node, tokens token.Tokens, err error) {
 }
 
 // Decode reads a YAML file into what v points to, and refuses unknown keys. A string gets a scalar as it was typed: 007 stays 007.
+// A list of strings may be written a,b, and a field with the tag unit:"bytes" as 4KB.
 // With env, a string may also be {env: NAME, prefix: TEXT}. No error quotes a value, since any may be a secret.
 func Decode(data []byte, v any, env func(name string) string) error {
 	doc, _, err := Parse(data)
 	if err != nil || doc == nil {
 		return err
 	}
-	if err := resolveStrings(&doc, reflect.TypeOf(v), env); err != nil {
+	r := resolver{env: env, keys: map[*token.Token]string{}, unknown: map[*token.Token]reflect.Type{}}
+	if err := r.resolve(&doc, reflect.TypeOf(v)); err != nil {
 		return err
 	}
-	return withoutSource(yaml.NodeToValue(doc, v, yaml.Strict()))
-}
-
-// resolveStrings replaces each node that will be decoded into a string by that string.
-func resolveStrings(at *ast.Node, into reflect.Type, env func(string) string) (err error) {
-	if into == nil {
-		return nil // the decoder names the unknown key
-	}
-	if into.Kind() == reflect.Pointer {
-		into = into.Elem()
-	}
-	text := into.Kind() == reflect.String
-	switch n := (*at).(type) {
-	case *ast.AnchorNode:
-		return resolveStrings(&n.Value, into, env)
-	case *ast.TagNode:
-		if text && !strings.HasPrefix(n.Start.Value, "!!") {
-			return errorAt(n.Start, "put a text that begins with ! in quotes")
-		}
-		return resolveStrings(&n.Value, into, env)
-	case *ast.IntegerNode, *ast.FloatNode, *ast.BoolNode, *ast.InfinityNode, *ast.NanNode:
-		if text {
-			*at = ast.String(n.GetToken())
-		}
-	case *ast.SequenceNode:
-		for i := 0; i < len(n.Values) && into.Kind() == reflect.Slice && err == nil; i++ {
-			err = resolveStrings(&n.Values[i], into.Elem(), env)
-		}
-	case *ast.MappingNode:
-		if text && env != nil {
-			*at, err = fromEnvironment(n, env)
-			return err
-		}
-		for i := 0; i < len(n.Values) && err == nil; i++ {
-			err = resolveStrings(&n.Values[i].Value, typeOfKey(into, n.Values[i].Key.GetToken().Value), env)
-		}
-	}
-	return err
-}
-
-func typeOfKey(in reflect.Type, key string) reflect.Type {
-	switch {
-	case key == "<<":
-		return in
-	case in.Kind() == reflect.Map:
-		return in.Elem()
-	case in.Kind() != reflect.Struct:
-		return nil
-	}
-	for f := range in.Fields() {
-		name, options, _ := strings.Cut(f.Tag.Get("yaml"), ",")
-		if options == "inline" {
-			if t := typeOfKey(f.Type, key); t != nil {
-				return t
-			}
-		} else if name == key || name == "" && strings.ToLower(f.Name) == key {
-			return f.Type
-		}
-	}
-	return nil
-}
-
-func fromEnvironment(n *ast.MappingNode, env func(string) string) (ast.Node, error) {
-	var ref struct{ Env, Prefix string }
-	if err := yaml.NodeToValue(n, &ref, yaml.Strict()); err != nil || ref.Env == "" {
-		return nil, errorAt(n.Start, "expected a text or {env: NAME}; put a text that begins with { in quotes")
-	}
-	value := env(ref.Env)
-	if value == "" {
-		return nil, errorAt(n.Start, "the environment variable %s is not set, or empty", ref.Env)
-	}
-	return ast.String(token.String(ref.Prefix+value, "", n.Start.Position)), nil
+	return r.explain(yaml.NodeToValue(doc, v, yaml.Strict()), reflect.TypeOf(v))
 }
 
 func errorAt(t *token.Token, format string, args ...any) error {

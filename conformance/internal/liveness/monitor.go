@@ -2,8 +2,10 @@
 package liveness
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -23,6 +25,8 @@ type Monitor struct {
 	Restart     func(ctx context.Context) error
 	MaxRestarts int // 0: no limit
 	Suspects    Suspects
+	// NamesSuspects says that a case can kill the target, so that the reader wants to know which ones ran.
+	NamesSuspects bool
 	// Blamed says that some result reports the target's death.
 	Blamed atomic.Bool
 
@@ -33,17 +37,17 @@ type Monitor struct {
 	firstDeath string // of a target that was restarted
 }
 
-// Answers checks the target's health up to three times, and says why it failed.
+// Answers checks the target's health up to three times, and says why it failed. A check that was interrupted counts as answered.
 func (m *Monitor) Answers(ctx context.Context) (alive bool, why string) {
 	if m.Ping == nil {
 		return true, ""
 	}
 	for n, scale := range []float64{1, 1, Patience} {
-		if alive, why = m.Ping(ctx, scale, n+1); alive {
-			break
+		if alive, why = m.Ping(ctx, scale, n+1); alive || ctx.Err() != nil {
+			return true, ""
 		}
 	}
-	return alive, why
+	return false, why
 }
 
 // Survives is Answers at the given time. It asks at growing intervals before, so that an early death is not waited out.
@@ -51,7 +55,7 @@ func (m *Monitor) Survives(ctx context.Context, until time.Time) (alive bool, wh
 	for pause := 50 * time.Millisecond; ; pause *= 3 {
 		left := time.Until(until)
 		if alive, why = m.Answers(ctx); !alive || left <= 0 {
-			return alive || ctx.Err() != nil, why
+			return alive, why
 		}
 		select {
 		case <-time.After(min(pause, time.Until(until))):
@@ -107,6 +111,9 @@ func (m *Monitor) Silent(ctx context.Context) {
 
 // Unconfirmed describes a death whose cause is not known. It names the suspects, so that the reader has somewhere to start.
 func (m *Monitor) Unconfirmed(why string) string {
+	if !m.NamesSuspects {
+		return why
+	}
 	text := fmt.Sprintf("target no longer answers (%s)", why)
 	if ids := m.Suspects.IDs(); ids != nil {
 		text += "; the cause is unconfirmed; suspects, latest first: " + List(ids)
@@ -123,18 +130,25 @@ func (m *Monitor) MarkDead(ctx context.Context, why string) {
 
 func (m *Monitor) markDead(ctx context.Context, why string) {
 	death := m.Unconfirmed(why)
-	if m.Restart != nil && (m.MaxRestarts == 0 || m.restarts < m.MaxRestarts) && ctx.Err() == nil {
-		m.restarts++
-		if err := m.Restart(ctx); err == nil {
-			if alive, _ := m.Answers(ctx); alive {
-				if m.Suspects.clear(); m.firstDeath == "" {
-					m.firstDeath = "the target was restarted, and no case killed it again. Before that: " + death
-				}
-				return
-			}
-		}
+	if m.Restart == nil || m.MaxRestarts > 0 && m.restarts >= m.MaxRestarts || ctx.Err() != nil {
+		m.dead = death
+		return
 	}
-	m.dead = death
+	m.restarts++
+	if err := m.Restart(ctx); err != nil {
+		cause, _, _ := strings.Cut(err.Error(), "\n")
+		m.dead = death + ". The restart failed: " + cause
+		return
+	}
+	if alive, _ := m.Answers(ctx); !alive {
+		m.dead = death
+		return
+	}
+	m.Suspects.clear()
+	if m.NamesSuspects {
+		death = "the target was restarted, and no case killed it again. Before that: " + death
+	}
+	m.firstDeath = cmp.Or(m.firstDeath, death)
 }
 
 // Stop ends the run for that reason.

@@ -2,27 +2,22 @@
 package mask
 
 import (
-	"encoding/base64"
-	"encoding/json"
-	"fmt"
-	"html"
-	"net/url"
+	"maps"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
-
-	"github.com/assay/assay/corpus"
 )
 
-// Cut marks the place where a text was shortened. The beginning of a secret is masked before it.
+// Cut marks the place where a text was shortened. The beginning of a secret is masked before it, and the end of one behind it.
 const Cut = "…"
 
 const (
-	minDistinct = 6  // a shorter text turns up by chance
-	minPrefix   = 4  // bytes of a secret that are recognised before a cut
-	window      = 16 // bytes of a long secret that are recognised anywhere
-	commonWords = "guest admin hello password secret"
+	minDistinct = 6 // a shorter text turns up by chance
+	minAtCut    = 4 // bytes of a secret that are recognised next to a cut
+	// So many bytes of a secret are recognised anywhere. Ordinary words need the longer piece, since other text has them too.
+	shortPiece, longPiece = 8, 16
+
+	commonWords = "guest admin hello password secret localhost 127.0.0.1"
 )
 
 var (
@@ -33,52 +28,56 @@ var (
 
 // A Masker knows the secrets of one run. It is safe for concurrent use.
 type Masker struct {
-	forms   map[string]bool // true: masked only behind a label
-	windows map[string]bool
+	forms      map[string]bool // true: masked only behind a label
+	pieces     map[string]bool
+	vocabulary string
 }
 
 // New returns a masker. A secret that is short, or occurs in vocabulary, is masked only where it is given as a credential. Masking it
 // everywhere would garble the evidence, and the gaps would give the word away.
 func New(secrets []string, vocabulary string) *Masker {
-	m := &Masker{forms: map[string]bool{}, windows: map[string]bool{}}
-	for _, secret := range secrets {
-		common := strings.Contains(vocabulary, secret) || strings.Contains(commonWords, secret)
+	return (&Masker{vocabulary: commonWords}).with(secrets, nil, vocabulary)
+}
+
+// with returns a masker that also knows these secrets, the pieces of raw, and more words.
+func (m *Masker) with(secrets, raw []string, vocabulary string) *Masker {
+	more := &Masker{forms: map[string]bool{}, pieces: map[string]bool{}, vocabulary: m.vocabulary + "\n" + vocabulary}
+	for _, secret := range slices.Compact(slices.Sorted(slices.Values(secrets))) {
+		common := strings.Contains(more.vocabulary, secret)
 		for _, form := range encodings(secret) {
-			m.forms[form] = len(form) < minDistinct || common && form == secret
-			for i := 0; i+window <= len(form) && !common; i++ {
-				m.windows[form[i:i+window]] = true
+			more.forms[form] = len(form) < minDistinct || common && form == secret
+			if !common {
+				more.addPieces(form)
 			}
 		}
 	}
-	delete(m.forms, "")
-	return m
+	for _, text := range raw {
+		more.addPieces(text)
+	}
+	for _, size := range []int{shortPiece, longPiece} {
+		for i := 0; i+size <= len(more.vocabulary) && len(more.pieces) > 0; i++ {
+			delete(more.pieces, more.vocabulary[i:i+size])
+		}
+	}
+	delete(more.forms, "")
+	maps.Copy(more.forms, m.forms)
+	maps.Copy(more.pieces, m.pieces)
+	return more
 }
 
-// encodings returns how a secret may be spelled by a target, and by Assay quoting the target.
-func encodings(s string) []string {
-	all := []string{
-		s, strings.NewReplacer(`\`, `\\`, "\n", `\n`, "\r", `\r`, ":", `\c`).Replace(s), strings.ReplaceAll(s, "/", `\/`),
-		url.QueryEscape(s), url.PathEscape(s), strings.ReplaceAll(url.QueryEscape(s), "+", "%20"), html.EscapeString(s),
-		fmt.Sprintf("%x", s), fmt.Sprintf("%X", s), fmt.Sprintf("% x", s), fmt.Sprintf("% X", s),
-	}
-	for _, alphabet := range []*base64.Encoding{base64.RawStdEncoding, base64.RawURLEncoding} {
-		all = append(all, alphabet.EncodeToString([]byte(s)))
-		// Inside a longer text the secret has one of three alignments, and shares its outer digits with its neighbours.
-		for shift := 0; shift < 3 && len(s) > 1; shift++ {
-			digits := alphabet.EncodeToString(append(make([]byte, shift), s...))
-			all = append(all, digits[(shift*8+5)/6:(shift+len(s))*8/6])
+func (m *Masker) addPieces(text string) {
+	for i := 0; i+shortPiece <= len(text); i++ {
+		if piece := text[i : i+shortPiece]; !ordinary(piece) {
+			m.pieces[piece] = true
+		} else if i+longPiece <= len(text) {
+			m.pieces[text[i:i+longPiece]] = true
 		}
 	}
-	inner := func(quoted string) string { return quoted[1 : len(quoted)-1] }
-	for range 2 {
-		for _, form := range all {
-			asJSON, _ := json.Marshal(form) // a string always can be
-			all = append(all, corpus.Quote([]byte(form)), inner(strconv.Quote(form)), inner(strconv.QuoteToASCII(form)), inner(string(asJSON)))
-		}
-		slices.Sort(all)
-		all = slices.Compact(all)
-	}
-	return all
+}
+
+// ordinary reports whether a piece could as well be prose, JSON or an escape.
+func ordinary(piece string) bool {
+	return strings.Trim(piece, "abcdefghijklmnopqrstuvwxyz0 \t\r\n\x00\"'\\:,{}[]/._-") == ""
 }
 
 // Text returns text with its secrets masked. A nil Masker masks nothing.
@@ -88,27 +87,14 @@ func (m *Masker) Text(text string) string {
 	}
 	out := []byte(text)
 	for form, needsLabel := range m.forms {
-		for at := 0; ; at++ {
-			i := strings.Index(text[at:], form[:min(len(form), minPrefix)])
-			if i < 0 {
-				break
-			}
-			at += i
-			end := at
-			for end < len(text) && end-at < len(form) && text[end] == form[end-at] {
-				end++
-			}
-			if end-at < len(form) && !strings.HasPrefix(text[end:], Cut) {
-				continue
-			}
-			if !needsLabel || label.MatchString(text[max(0, at-64):at]) {
-				blank(out[at:end])
-			}
-		}
+		hideForm(out, text, form, needsLabel)
 	}
-	for i := 0; i+window <= len(text) && len(m.windows) > 0; i++ {
-		if m.windows[text[i:i+window]] {
-			blank(out[i : i+window])
+	m.hideEnds(out, text)
+	for _, size := range []int{shortPiece, longPiece} {
+		for i := 0; i+size <= len(text) && len(m.pieces) > 0; i++ {
+			if m.pieces[text[i:i+size]] {
+				blank(out[i : i+size])
+			}
 		}
 	}
 	if strings.Contains(text, "ookie:") {
@@ -117,6 +103,46 @@ func (m *Masker) Text(text string) string {
 		}
 	}
 	return string(out)
+}
+
+// hideForm masks in out where text has the whole form, or its beginning before a cut.
+func hideForm(out []byte, text, form string, needsLabel bool) {
+	for at := 0; ; at++ {
+		i := strings.Index(text[at:], form[:min(len(form), minAtCut)])
+		if i < 0 {
+			return
+		}
+		at += i
+		end := at
+		for end < len(text) && end-at < len(form) && text[end] == form[end-at] {
+			end++
+		}
+		// A quotation that was shortened has the cut behind its closing quote.
+		if end-at < len(form) && !strings.HasPrefix(strings.TrimPrefix(text[end:], `"`), Cut) {
+			continue
+		}
+		if !needsLabel || label.MatchString(text[max(0, at-64):at]) {
+			blank(out[at:end])
+		}
+	}
+}
+
+// hideEnds masks in out where text has the end of a secret behind a cut. A longer end consists of pieces.
+func (m *Masker) hideEnds(out []byte, text string) {
+	for at := 0; len(m.forms) > 0; {
+		i := strings.Index(text[at:], Cut)
+		if i < 0 {
+			return
+		}
+		at += i + len(Cut)
+		for form, needsLabel := range m.forms {
+			for n := minAtCut; n <= min(len(form), 2*longPiece) && !needsLabel; n++ {
+				if strings.HasPrefix(text[at:], form[len(form)-n:]) {
+					blank(out[at : at+n])
+				}
+			}
+		}
+	}
 }
 
 func blank(b []byte) {

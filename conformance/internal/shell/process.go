@@ -4,7 +4,6 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
-	"strings"
 
 	"github.com/assay/assay/conformance/child"
 )
@@ -58,8 +57,8 @@ func start(command string, cfg child.Config) (*Process, error) {
 // Output returns the last 2 KiB of the log.
 func (p *Process) Output() string { return p.Tail(shownOutput) }
 
-// Close kills the process, removes its log and returns the end of that.
-func (p *Process) Close() (output string, err error) {
+// Close kills the process and removes its log. What it has printed last can still be asked for.
+func (p *Process) Close() error {
 	p.Kill()
-	return strings.TrimSpace(p.Output()), os.RemoveAll(p.dir)
+	return os.RemoveAll(p.dir)
 }

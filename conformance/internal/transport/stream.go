@@ -34,3 +34,18 @@ func (s tlsStream) Reset() error {
 	}
 	return s.NetConn().Close()
 }
+
+// Unread returns how many bytes have reached the peer of a stream and wait for it to read them. That is known only on Linux, for a
+// peer in the same network namespace, and not for a WebSocket.
+func Unread(s io.Writer) (n int, known bool) {
+	c, ok := s.(net.Conn)
+	if !ok {
+		return 0, false
+	}
+	peer, isTCP := c.RemoteAddr().(*net.TCPAddr)
+	own, _ := c.LocalAddr().(*net.TCPAddr)
+	if !isTCP || own == nil {
+		return 0, false
+	}
+	return unreadAt(peer, own)
+}

@@ -48,6 +48,7 @@ func Start(ctx context.Context, stderr io.Writer, name string, o lab.Options, su
 	if cfg.Profile.File == "" {
 		cfg.Profile = labProfile(running, running.Targets[at])
 	}
+	cfg.Output = running.Output
 	cfg.Revive = func(ctx context.Context) error {
 		running.Kill()
 		return running.Restart(ctx)
@@ -79,8 +80,14 @@ func startClient(ctx context.Context, stderr io.Writer, client lab.Client, o lab
 	if err != nil {
 		return "", nil, err
 	}
-	if expect := conformance.SectionOf[deliverytest.Section](cfg.Profile).Delivery.Expect; expect != nil {
-		section.Delivery.Expect = expect
+	given := conformance.SectionOf[deliverytest.Section](cfg.Profile).Delivery
+	if given.Expect != nil {
+		section.Delivery.Expect = given.Expect
+	}
+	// The lab's brokers have no logins.
+	section.Delivery.ShowHandshake = true
+	if broker != nil {
+		cfg.Output = broker.Output
 	}
 	cfg.Profile.Sections = append(slices.DeleteFunc(cfg.Profile.Sections, func(s conformance.Section) bool {
 		_, replaced := s.(deliverytest.Section)

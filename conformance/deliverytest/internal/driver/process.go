@@ -10,12 +10,11 @@ import (
 	"fmt"
 	"os"
 	"regexp"
-	"strings"
 	"sync"
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/mask"
+	"github.com/assay/assay/conformance/internal/input"
 	"github.com/assay/assay/conformance/internal/shell"
 )
 
@@ -68,6 +67,9 @@ func Start(command string) (*Process, error) {
 	return p, nil
 }
 
+// Again starts the same command line once more.
+func (p *Process) Again() (*Process, error) { return Start(p.proc.Name()) }
+
 // Close ends the driver. It first gets the end of its input, and a moment to disconnect.
 func (p *Process) Close() {
 	_ = p.stdin.Close()
@@ -75,7 +77,7 @@ func (p *Process) Close() {
 	case <-p.proc.Done():
 	case <-time.After(200 * time.Millisecond):
 	}
-	_, _ = p.proc.Close()
+	_ = p.proc.Close()
 	_ = p.stdout.Close()
 	<-p.read
 }
@@ -87,30 +89,18 @@ func (p *Process) Err() error {
 	return p.ended
 }
 
-// Printed returns the end of what the driver has logged, as the end of a sentence; empty if there is nothing.
+// Printed returns the last error or line that the driver has logged, as the end of a sentence; empty if there is nothing.
 func (p *Process) Printed() string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	text := cmp.Or(errorLine(p.proc.Output()), p.log)
-	if text == "" {
-		return ""
+	if text := cmp.Or(shell.ErrorLine(p.proc.Process), p.log); text != "" {
+		return "; it printed: " + text
 	}
-	if len(text) > shownLog {
-		text = strings.ToValidUTF8(text[:shownLog], "") + mask.Cut
-	}
-	return "; it printed: " + text
+	return ""
 }
 
-var errorPattern = regexp.MustCompile(`(?m)^(panic:|[\w.]*(Error|Exception)\b).*`)
-
-// errorLine picks the message out of a stack trace, or else returns the last line.
-func errorLine(log string) string {
-	if all := errorPattern.FindAllString(log, -1); all != nil {
-		return all[len(all)-1]
-	}
-	log = strings.TrimSpace(log)
-	return log[strings.LastIndexByte(log, '\n')+1:]
-}
+// LastLines returns the end of the driver's standard error.
+func (p *Process) LastLines() string { return shell.LastLines(p.proc.Process) }
 
 func (p *Process) readAll() {
 	defer close(p.read)
@@ -130,7 +120,7 @@ func (p *Process) readAll() {
 }
 
 func (p *Process) readLines() error {
-	lines := bufio.NewScanner(p.stdout)
+	lines := bufio.NewScanner(input.UTF8(p.stdout))
 	lines.Buffer(make([]byte, 64<<10), maxLine)
 	var since time.Time
 	var count, size int
@@ -161,7 +151,7 @@ func (p *Process) handle(line []byte) error {
 	p.mu.Lock()
 	r := p.runs[e.Run]
 	if !isEvent && len(bytes.TrimSpace(line)) > 0 {
-		p.log = string(line[:min(len(line), shownLog+1)])
+		p.log = shell.Shorten(string(line))
 	}
 	p.mu.Unlock()
 	// An event that is glued to a log would be missed, and its message be taken for lost.

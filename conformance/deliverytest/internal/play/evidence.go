@@ -11,6 +11,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
+	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/model/deliverymodel"
 )
 
@@ -23,35 +24,90 @@ const (
 
 // evidence is what a run saw on its links and from the library.
 type evidence struct {
-	records []record
-	events  []deliverymodel.Event
+	records    []record
+	events     []deliverymodel.Event
+	masker     *mask.Masker
+	handshakes *handshakes // nil: they are shown
 }
 
+// A record is consecutive bytes that met the same fate, or an event.
 type record struct {
-	proxy.Record
-	link string
-	size int
-	at   time.Duration
+	source
+	event   string
+	data    []byte // of a hidden record none
+	size    int
+	dropped bool
+	hidden  bool
+	at      time.Duration
+}
+
+// A source is one direction of one connection.
+type source struct {
+	connID
+	direction proxy.Direction
 }
 
 func (e *evidence) add(link string, p proxy.Record, at time.Duration) {
-	// A library may write one frame in many pieces.
-	for i := len(e.records) - 1; i >= 0 && p.Event == ""; i-- {
-		last := &e.records[i]
-		if last.link != link {
-			continue
-		}
-		if last.Conn != p.Conn || last.Direction != p.Direction || last.Dropped != p.Dropped || last.Event != "" {
-			break
-		}
-		last.Data, last.size = append(last.Data, p.Data[:min(len(p.Data), maxRecordBytes-len(last.Data))]...), last.size+len(p.Data)
+	r := record{source: source{connID{link, p.Conn}, p.Direction}, event: p.Event, at: at}
+	if p.Event != "" {
+		e.append(r, nil)
 		return
 	}
-	if len(e.records) < maxRecords {
-		size := len(p.Data)
-		p.Data = bytes.Clone(p.Data[:min(size, maxRecordBytes)])
-		e.records = append(e.records, record{p, link, size, at})
+	hidden, passed := 0, len(p.Data)-p.Dropped
+	if e.handshakes != nil {
+		hidden = e.handshakes.take(link, p)
 	}
+	from := 0
+	for _, to := range []int{min(hidden, passed), max(hidden, passed), len(p.Data)} {
+		if to > from && !p.Early {
+			r.hidden, r.dropped = from < hidden, from >= passed
+			e.append(r, p.Data[from:to])
+		}
+		from = to
+	}
+}
+
+func (e *evidence) append(r record, data []byte) {
+	if len(e.records) >= maxRecords {
+		return
+	}
+	// A library may write one frame in many pieces.
+	i := len(e.records) - 1
+	for i >= 0 && e.records[i].link != r.link {
+		i--
+	}
+	if i < 0 || !e.records[i].continuedBy(r) {
+		i, e.records = len(e.records), append(e.records, r)
+	}
+	last := &e.records[i]
+	if last.size += len(data); !last.hidden {
+		last.data = append(last.data, data[:min(len(data), maxRecordBytes-len(last.data))]...)
+	}
+}
+
+func (r record) continuedBy(next record) bool {
+	return r.source == next.source && r.dropped == next.dropped && r.hidden == next.hidden && r.event == "" && next.event == ""
+}
+
+// secrets returns the masker for this run's bytes. Making it takes long, so only a run that is reported has one.
+func (e *evidence) secrets() *mask.Masker {
+	if e.handshakes != nil {
+		e.masker, e.handshakes = e.handshakes.masker(e.masker), nil
+	}
+	return e.masker
+}
+
+// masked returns the records without secrets. It masks each direction as a whole, before any record is left out.
+func (e *evidence) masked() []record {
+	records, streams := slices.Clone(e.records), map[source][]mask.Part{}
+	for i, r := range records {
+		records[i].data = bytes.Clone(r.data)
+		streams[r.source] = append(streams[r.source], mask.Part{Data: records[i].data, Cut: r.size > len(r.data)})
+	}
+	for _, parts := range streams {
+		mask.Stream(parts, e.secrets().Text, mask.Found, hideHeaders)
+	}
+	return records
 }
 
 // Forget drops the evidence, to save memory.
@@ -59,8 +115,15 @@ func (o *Outcome) Forget() { o.evidence = evidence{} }
 
 var padded = regexp.MustCompile(`^(m\d+-\d{4})x{9,}$`)
 
-// Short returns a text as a report shows it.
-func Short(text string) string {
+// Short returns a text as a report shows it. A library that has lost its place in the stream may deliver a login as a message.
+func (o *Outcome) Short(text string) string {
+	if !wellFormed.MatchString(text) {
+		text = o.evidence.secrets().Text(text)
+	}
+	return short(text)
+}
+
+func short(text string) string {
 	if m := padded.FindStringSubmatch(text); m != nil {
 		return fmt.Sprintf("%s (%d bytes)", m[1], len(text))
 	}
@@ -83,7 +146,7 @@ func (o *Outcome) Story() string {
 			case wellFormed.MatchString(e.Text):
 				names = append(names, e.Text[:strings.Index(e.Text, "-")])
 			default:
-				names = append(names, Short(e.Text))
+				names = append(names, o.Short(e.Text))
 			}
 		}
 		if len(names) > most {
@@ -101,12 +164,12 @@ func (o *Outcome) Story() string {
 // Exchange returns the bytes that matter most for an anomaly of that text: those that carry it, those around each fault, and the
 // start of each reconnect.
 func (o *Outcome) Exchange(text string) []conformance.Record {
-	records, broken := o.evidence.records, o.Schedule.Links()
+	records, broken := o.evidence.masked(), o.Schedule.Links()
 	needle := []byte(text[:min(len(text), len("m1-0000"))])
 	distance := make([]int, len(records))
 	for i, r := range records {
 		// What answers the message may explain its fate.
-		if distance[i] = len(records) + i; len(needle) > 0 && bytes.Contains(r.Data, needle) {
+		if distance[i] = len(records) + i; len(needle) > 0 && bytes.Contains(r.data, needle) {
 			distance[i] = 1
 		} else if i > 0 {
 			distance[i] = min(distance[i], distance[i-1]+1)
@@ -121,7 +184,7 @@ func (o *Outcome) Exchange(text string) []conformance.Record {
 		}
 		for at, fault := range on {
 			for n, i := range on {
-				if records[fault].Event != "" {
+				if records[fault].event != "" {
 					distance[i] = min(distance[i], max(n-at, 2*(at-n)))
 				}
 			}
@@ -148,11 +211,14 @@ func (o *Outcome) Exchange(text string) []conformance.Record {
 }
 
 func (r record) shown() conformance.Record {
-	out := conformance.Record{Millis: float64(r.at.Microseconds()) / 1000, Conn: fmt.Sprint(r.link, " ", r.Conn), Dir: "-", Text: r.Event}
-	if r.Event == "" {
-		out.Dir, out.Text, out.Octets, out.Cut = [...]string{">", "<"}[r.Direction], conformance.Escape(r.Data), r.size, r.size > len(r.Data)
+	out := conformance.Record{Millis: float64(r.at.Microseconds()) / 1000, Conn: fmt.Sprint(r.link, " ", r.conn), Dir: "-", Text: r.event}
+	switch {
+	case r.hidden:
+		out.Text = fmt.Sprintf("%d bytes from the side that dials are hidden, as they may hold a login (--show-handshake)", r.size)
+	case r.event == "":
+		out.Dir, out.Text, out.Octets, out.Cut = [...]string{">", "<"}[r.direction], conformance.Escape(r.data), r.size, r.size > len(r.data)
 	}
-	if r.Dropped {
+	if r.dropped {
 		out.Conn += ", dropped"
 	}
 	return out

@@ -3,6 +3,7 @@ package play
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"math"
 	"regexp"
@@ -41,6 +42,7 @@ type Options struct {
 // A run is one schedule being played. It is the library's [driver.Events].
 type run struct {
 	*Setup
+	life    *generation
 	options Options
 	timing  conformance.Timing
 	name    string
@@ -49,6 +51,9 @@ type run struct {
 	outbox  chan string
 	began   time.Time
 	outcome Outcome
+
+	port        int // at which one side listens; 0 with a broker
+	releasePort func()
 
 	mu        sync.Mutex
 	history   deliverymodel.History
@@ -60,17 +65,47 @@ type run struct {
 	early     []deliverymodel.Anomaly // see Outcome
 }
 
-// Play plays a schedule. The caller has reserved a run.
+// Play plays a schedule. The caller has reserved a run. A run that another program has spoilt, by taking its port, is played again.
 func (s *Setup) Play(ctx context.Context, schedule Schedule, o Options) *Outcome {
+	for retriedPort := false; ; {
+		r := s.newRun(schedule, o)
+		outcome := r.play(ctx)
+		switch {
+		case ctx.Err() != nil:
+			return outcome
+		case errors.Is(context.Cause(r.life.ctx), errDriverRestarted):
+		case outcome.Counts.Arrived == 0 && r.port != 0 && !retriedPort && s.Err() == nil && r.portStaysInUse(ctx):
+			retriedPort = true
+		default:
+			return outcome
+		}
+	}
+}
+
+// portStaysInUse reports whether the run's port is bound although the library has been told to close it.
+func (r *run) portStaysInUse(ctx context.Context) bool {
+	return !r.await(ctx, r.timing.Quiet, func() bool { return !proxy.InUse(r.port) })
+}
+
+func (s *Setup) newRun(schedule Schedule, o Options) *run {
 	serial := s.serial.Add(1)
 	r := &run{
-		Setup: s, options: o, timing: o.Timing, links: map[string]*proxy.Link{}, outbox: make(chan string, 1024), began: time.Now(),
+		Setup: s, life: s.generation(), options: o, timing: o.Timing, links: map[string]*proxy.Link{}, outbox: make(chan string, 1024), began: time.Now(),
 		// Names and texts have one length in all runs, so that byte offsets mean the same.
 		name: fmt.Sprintf("%s%07d", "r"+s.nonce, serial), tag: fmt.Sprintf("-%04d", serial%10000),
 	}
-	r.outcome.Schedule = schedule.clone()
+	r.outcome.Schedule, r.log.masker = schedule.clone(), s.Masker
+	if !s.ShowHandshake {
+		r.log.handshakes = &handshakes{run: r.name, tag: r.tag, conns: map[connID]*handshake{}}
+		s.first.CompareAndSwap(nil, r.log.handshakes)
+	}
+	return r
+}
+
+func (r *run) play(ctx context.Context) *Outcome {
 	ctx, cancel := context.WithCancel(ctx)
 	defer r.close(cancel)
+	defer context.AfterFunc(r.life.ctx, cancel)()
 	err := r.connect(ctx)
 	if r.outcome.Opened = err == nil; err == nil {
 		for _, link := range r.links {
@@ -81,7 +116,7 @@ func (s *Setup) Play(ctx context.Context, schedule Schedule, o Options) *Outcome
 		r.touch()
 		r.playSteps(ctx, r.outcome.Schedule.Steps)
 	}
-	return r.conclude(cmp.Or(r.Err(), err, ctx.Err()))
+	return r.conclude(cmp.Or(r.Err(), context.Cause(r.life.ctx), ctx.Err(), err))
 }
 
 func (r *run) playSteps(ctx context.Context, steps []Step) {
@@ -193,6 +228,9 @@ func (r *run) add(kind deliverymodel.Kind, text string) {
 		r.progress = r.lastEvent
 	}
 	r.log.events = append(r.log.events, e)
+	if kind == deliverymodel.Got || kind == deliverymodel.Acked {
+		r.active.Store(r.lastEvent.UnixNano())
+	}
 }
 
 // wasIssued reports whether some run has had that tag.
@@ -205,7 +243,7 @@ func (r *run) record(link string, p proxy.Record) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.log.add(link, p, time.Since(r.began))
-	if !r.faulted && (p.Dropped || p.Event != "") {
+	if !r.faulted && (p.Dropped > 0 || p.Event != "") {
 		r.faulted = true
 		r.early = slices.DeleteFunc([]deliverymodel.Anomaly{deliverymodel.Duplicated, deliverymodel.Reordered, deliverymodel.Corrupted},
 			func(a deliverymodel.Anomaly) bool { return r.history.Shows(a, r.Expect) == nil })

@@ -8,40 +8,55 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/assay/assay/conformance/deliverytest/internal/driver"
 	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
+	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/model/deliverymodel"
 )
 
 // A Setup is a library with the way in which its two sides reach each other. All runs share it.
 type Setup struct {
-	Library driver.Library
-	Process *driver.Process // the Library, if that is a program
-	Broker  string          // host:port; empty: one side listens
-	Listens string          // that side
+	Broker  string // host:port; empty: one side listens
+	Listens string // that side
 	Expect  deliverymodel.Guarantees
 	// Acks says that the sender acknowledges messages, so that waiting for that makes sense.
 	Acks bool
+	// ShowHandshake keeps in the evidence what a dialling side writes before a message.
+	ShowHandshake bool
+	Masker        *mask.Masker
 
 	open, opening chan struct{}
 	nonce         string
 	serial        atomic.Int64
 	foreign       atomic.Pointer[string] // a text that reached the receiver of another run
+	first         atomic.Pointer[handshakes]
+	active        atomic.Int64 // when a run last got ready or heard from the library, in Unix nanoseconds
+	checking      sync.Mutex   // held while the broker is checked
+
+	mu       sync.Mutex
+	current  *generation
+	lent     map[int]bool // ports
+	restarts int          // of the driver
 }
 
 // maxOpening keeps a burst of new connections within the backlog of a small broker.
 const maxOpening = 16
 
-// Init prepares s for so many runs at a time.
-func (s *Setup) Init(atOnce int) {
+// Init prepares s for so many runs of a library at a time.
+func (s *Setup) Init(library driver.Library, atOnce int) {
+	s.current, s.lent = newGeneration(library), map[int]bool{}
 	s.open, s.opening, s.nonce = make(chan struct{}, atOnce), make(chan struct{}, maxOpening), strings.ToLower(rand.Text()[:8])
 }
 
 // Reserve waits until another run may start. Waiting callers take turns.
 func (s *Setup) Reserve(ctx context.Context) (release func(), ok bool) {
+	if ctx.Err() != nil {
+		return nil, false
+	}
 	select {
 	case s.open <- struct{}{}:
 		return func() { <-s.open }, true
@@ -61,27 +76,8 @@ func (s *Setup) Links() []string {
 	return []string{Sender}
 }
 
-// Err returns why the driver can no longer be used; nil while it can.
-func (s *Setup) Err() error {
-	if s.Mixed() {
-		return fmt.Errorf("a receiver got %s, a message of another run: the driver must give each run its own topic and client id", Short(*s.foreign.Load()))
-	}
-	if s.Process == nil {
-		return nil
-	}
-	return s.Process.Err()
-}
-
 // Mixed reports whether runs have got each other's messages, so that nothing which they show can be trusted.
 func (s *Setup) Mixed() bool { return s.foreign.Load() != nil }
-
-// Printed returns the end of the driver's log, as the end of a sentence.
-func (s *Setup) Printed() string {
-	if s.Process == nil {
-		return ""
-	}
-	return s.Process.Printed()
-}
 
 const loopback = "127.0.0.1"
 
@@ -93,20 +89,24 @@ func (r *run) connect(ctx context.Context) error {
 	case <-ctx.Done():
 		return ctx.Err()
 	}
-	upstream, roles, port := r.Broker, []string{Receiver, Sender}, 0
+	upstream, roles := r.Broker, []string{Receiver, Sender}
 	if r.Broker == "" {
 		var err error
-		if port, err = proxy.FreePort(); err != nil {
+		if r.port, r.releasePort, err = r.lendPort(); err != nil {
 			return err
 		}
-		if upstream = net.JoinHostPort(loopback, strconv.Itoa(port)); r.Listens == Sender {
+		if upstream = net.JoinHostPort(loopback, strconv.Itoa(r.port)); r.Listens == Sender {
 			slices.Reverse(roles)
 		}
 	}
 	for _, role := range roles {
-		e := driver.Endpoint{Run: r.name, Host: loopback, Port: port, Listen: true}
+		e := driver.Endpoint{Run: r.name, Host: loopback, Port: r.port, Listen: true}
 		if slices.Contains(r.Links(), role) {
-			link, err := proxy.Listen(proxy.Config{Upstream: upstream, StaleFor: r.timing.Reply, Log: func(p proxy.Record) { r.record(role, p) }})
+			cfg := proxy.Config{Upstream: upstream, StaleFor: r.timing.Reply, Log: func(p proxy.Record) { r.record(role, p) }}
+			if r.Broker != "" {
+				cfg.Unreachable = func() { r.checkBroker(r.life) }
+			}
+			link, err := proxy.Listen(cfg)
 			if err != nil {
 				return err
 			}
@@ -116,6 +116,7 @@ func (r *run) connect(ctx context.Context) error {
 			return err
 		}
 	}
+	r.active.Store(time.Now().UnixNano())
 	return nil
 }
 
@@ -123,10 +124,10 @@ func (r *run) openSide(ctx context.Context, role string, e driver.Endpoint) erro
 	opened := make(chan error, 1)
 	go func() {
 		if role == Receiver {
-			opened <- r.Library.Receiver(ctx, e, r)
+			opened <- r.life.library.Receiver(ctx, e, r)
 			return
 		}
-		send, err := r.Library.Sender(ctx, e, r)
+		send, err := r.life.library.Sender(ctx, e, r)
 		if opened <- err; err != nil {
 			return
 		}
@@ -143,7 +144,7 @@ func (r *run) openSide(ctx context.Context, role string, e driver.Endpoint) erro
 	select {
 	case err := <-opened:
 		if err != nil && r.Err() == nil {
-			return fmt.Errorf("the %s cannot be opened: %w", role, err)
+			return fmt.Errorf("the %s cannot be opened: %s", role, r.hide(err.Error()))
 		}
 		return err
 	case <-time.After(within):
@@ -172,5 +173,8 @@ func (r *run) close(cancel func()) {
 	for _, link := range r.links {
 		r.await(context.Background(), r.timing.Quiet, func() bool { return link.Status().Open == 0 })
 		link.Close()
+	}
+	if r.releasePort != nil {
+		r.releasePort()
 	}
 }

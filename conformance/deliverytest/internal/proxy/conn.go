@@ -104,6 +104,9 @@ func (l *Link) connect(c *conn) bool {
 	}
 	l.mu.Unlock()
 	server, err := net.DialTimeout("tcp", l.cfg.Upstream, dialTimeout)
+	if err != nil && l.cfg.Unreachable != nil {
+		l.cfg.Unreachable()
+	}
 	l.mu.Lock()
 	if l.status.Unreachable = err; err != nil {
 		c.broken = true
@@ -169,12 +172,6 @@ func (l *Link) admit(c *conn, d Direction, data []byte) (pass int, breaks *Fault
 			}
 		}
 	}
-	shown := c.view.of(d, data)
-	if pass > 0 {
-		l.log(Record{Conn: c.id, Direction: d, Data: shown[:pass]})
-	}
-	if pass < len(data) {
-		l.log(Record{Conn: c.id, Direction: d, Data: shown[pass:], Dropped: true})
-	}
+	l.log(Record{Conn: c.id, Direction: d, Data: c.view.of(d, data), Dropped: len(data) - pass})
 	return pass, breaks, !c.broken
 }

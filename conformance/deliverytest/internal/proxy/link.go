@@ -39,8 +39,9 @@ type Fault struct {
 type Record struct {
 	Conn      int // from 1
 	Direction Direction
-	Data      []byte // without credentials, and with WebSocket masking undone
-	Dropped   bool   // the other side did not get it
+	Data      []byte // of one read, with WebSocket masking undone
+	Dropped   int    // how many of its last bytes the other side did not get
+	Early     bool   // it came before the first Arm
 	Event     string
 }
 
@@ -48,8 +49,10 @@ type Record struct {
 type Config struct {
 	Upstream string
 	StaleFor time.Duration // until the stale side of a half-open link is reset too, as a keepalive would
-	// Log is called, under the link's lock, with all that happens from the first Arm on. It must not keep Data.
+	// Log is called, under the link's lock, with all that happens. It must not keep Data.
 	Log func(Record)
+	// Unreachable, if not nil, is called when upstream cannot be dialled.
+	Unreachable func()
 }
 
 // Status is the state of a link.
@@ -86,10 +89,11 @@ type Link struct {
 
 // Listen starts a link on loopback.
 func Listen(cfg Config) (*Link, error) {
-	listener, err := listen(net.ListenConfig{})
+	listener, unclaim, err := listen(net.ListenConfig{})
 	if err != nil {
 		return nil, err
 	}
+	unclaim() // it is bound for as long as it is needed
 	l := &Link{cfg: cfg, listener: listener}
 	l.changed = sync.NewCond(&l.mu)
 	l.wg.Go(l.accept)
@@ -196,7 +200,8 @@ func (l *Link) Close() {
 }
 
 func (l *Link) log(r Record) {
-	if l.fault != nil && !l.closed {
+	if !l.closed {
+		r.Early = l.fault == nil
 		l.cfg.Log(r)
 	}
 }

@@ -3,52 +3,39 @@ package proxy
 import (
 	"bytes"
 	"regexp"
-
-	"github.com/assay/assay/conformance/internal/mask"
 )
 
-// A view prepares the bytes of one connection for a report. It keeps their length, so that offsets stay true.
+// maxHead is how much of each direction is searched for a WebSocket handshake, in bytes.
+const maxHead = 16 << 10
+
+// A view makes the bytes of one connection readable. It keeps their length, so that offsets stay true.
 type view struct {
-	started   bool
-	webSocket bool
-	upgraded  bool
+	heads    [2][]byte // by direction, until it is known whether the connection is a WebSocket
+	known    bool
+	upgraded bool
 	// Of the client's current WebSocket frame:
 	header  []byte
 	payload uint64 // bytes left
 	keyAt   int
 }
 
-var (
-	upgrade    = regexp.MustCompile(`(?i)\r\nupgrade: *websocket\r\n`)
-	credential = regexp.MustCompile(`(?im)^(?:[\w-]*(?:authorization|cookie|token|secret|api-?key)|passcode) ?: *([^\r\n]+)`)
-)
+var upgrade = regexp.MustCompile(`(?i)\r\nupgrade: *websocket\r\n`)
 
 func (v *view) of(d Direction, data []byte) []byte {
-	out := bytes.Clone(data)
-	if d == Up {
-		if !v.started {
-			v.started, v.webSocket = true, bytes.HasPrefix(data, []byte("GET ")) && upgrade.Match(data)
-		}
-		if v.upgraded {
-			v.unmask(out)
-		}
-		hideMQTTPassword(out)
-	} else if v.webSocket && bytes.HasPrefix(data, []byte("HTTP/1.1 101")) {
-		v.upgraded = true
+	if v.upgraded && d == Up {
+		data = bytes.Clone(data)
+		v.unmask(data)
 	}
-	if !bytes.ContainsAny(out, ":=") {
-		return out
+	if v.known {
+		return data
 	}
-	for _, at := range credential.FindAllSubmatchIndex(out, -1) {
-		hide(out[at[2]:at[3]])
+	const accepted = "HTTP/1.1 101"
+	v.heads[d] = append(v.heads[d], data[:min(len(data), maxHead-len(v.heads[d]))]...)
+	if len(v.heads[Down]) >= len(accepted) {
+		v.upgraded = bytes.HasPrefix(v.heads[Down], []byte(accepted)) && upgrade.Match(v.heads[Up])
+		v.known, v.heads = true, [2][]byte{}
 	}
-	return []byte(mask.Found(string(out)))
-}
-
-func hide(secret []byte) {
-	for i := range secret {
-		secret[i] = '*'
-	}
+	return data
 }
 
 // unmask rewrites a client's frames as if their masking key were zero. Masked, they could be neither read nor cleared of secrets.
@@ -84,15 +71,5 @@ func (v *view) unmask(data []byte) {
 		if v.payload, v.keyAt = length, 0; length == 0 {
 			v.header = v.header[:0]
 		}
-	}
-}
-
-var mqttConnect = regexp.MustCompile(`\x00(?:\x04MQTT|\x06MQIsdp)[\x03-\x05]`)
-
-// hideMQTTPassword hides the payload of a CONNECT that has a password, which is a field without a label.
-func hideMQTTPassword(data []byte) {
-	const passwordFlag = 0x40
-	if at := mqttConnect.FindIndex(data); at != nil && at[1] < len(data) && data[at[1]]&passwordFlag != 0 {
-		hide(data[at[1]+1:])
 	}
 }

@@ -6,9 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
-	"os"
-	"regexp"
 	"strings"
 	"sync"
 	"time"
@@ -16,6 +13,8 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest/internal/driver"
 	"github.com/assay/assay/conformance/deliverytest/internal/play"
+	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/model/deliverymodel"
 )
 
@@ -32,6 +31,8 @@ type Settings struct {
 	Broker string `yaml:"broker"`
 	// Listens is that side: receiver, the default, or sender.
 	Listens string `yaml:"listens"`
+	// ShowHandshake keeps in reports what a side writes on a connection before a message. Set it only where there is no login.
+	ShowHandshake bool `yaml:"show-handshake"`
 }
 
 // Validate reports the first invalid field.
@@ -67,17 +68,12 @@ func (s Settings) BrokerAddress() (string, error) {
 	return target.Address, nil
 }
 
-var secretName = regexp.MustCompile(`(?i)pass|token|secret|credential|api_?key`)
-
-// Secrets returns the values of environment variables that are named like credentials. The driver inherits them, and may send them
-// over a link in a form that nothing else would recognise.
-func (s Section) Secrets() (values []string) {
-	for _, variable := range os.Environ() {
-		if name, value, _ := strings.Cut(variable, "="); s.Delivery.Expect != nil && secretName.MatchString(name) {
-			values = append(values, value)
-		}
+// Secrets returns the credentials in the environment. The driver inherits them, and may send them over a link.
+func (s Section) Secrets() []string {
+	if s.Delivery.Expect == nil {
+		return nil
 	}
-	return values
+	return mask.InEnvironment()
 }
 
 // Check reports settings that do not fit the target.
@@ -112,6 +108,7 @@ var (
 func Probe(library driver.Library) func(context.Context, *conformance.T) conformance.Capabilities {
 	return func(ctx context.Context, t *conformance.T) conformance.Capabilities {
 		s := start(t, library)
+		defer s.attachOutput(t)
 		o := s.Play(ctx, oneMessage, play.Options{Timing: t.Timing(), Linger: t.Timing().Quiet, Wait: func(play.Stall) time.Duration { return 5 * t.Timing().Reply }})
 		if s.Acks = o.Counts.Acked > 0; o.Err != nil && o.Counts.Arrived == 0 || s.Err() != nil {
 			t.Inconclusive("%v", cmp.Or(s.Err(), o.Err))
@@ -140,17 +137,16 @@ func Probe(library driver.Library) func(context.Context, *conformance.T) conform
 func start(t *conformance.T, library driver.Library) *state {
 	settings := conformance.SectionOf[Section](t.Profile()).Delivery
 	s := &state{healthy: make(chan struct{})}
-	s.Library, s.Listens, s.Expect = library, settings.Listens, settings.Expect
+	s.Listens, s.Expect, s.ShowHandshake = settings.Listens, settings.Expect, settings.ShowHandshake
+	s.Masker = casecontext.From(t.Context()).Masker
 	if s.Broker, _ = settings.BrokerAddress(); s.Broker != "" {
-		c, err := net.DialTimeout("tcp", s.Broker, t.Timing().Reply)
-		if err != nil {
-			t.Inconclusive("the broker at %s cannot be reached; does it run? (%v)", s.Broker, errors.Unwrap(err))
+		if err := s.DialBroker(); err != nil {
+			t.Inconclusive("the broker at %s cannot be reached; does it run? (%v)", s.Broker, err)
 		}
-		_ = c.Close()
 	}
 	switch {
 	case t.Target().Reference():
-		if s.Library = (driver.Substrate{}); len(s.Expect) == 0 {
+		if library = (driver.Substrate{}); len(s.Expect) == 0 {
 			s.Expect = []string{"exactly-once", "ordered"}
 		}
 	case library == nil:
@@ -158,17 +154,26 @@ func start(t *conformance.T, library driver.Library) *state {
 		if err != nil {
 			t.Inconclusive("the driver cannot be started: %v", err)
 		}
-		t.CleanupRun(p.Close)
-		s.Library, s.Process = p, p
+		library = p
 	}
 	// A run mostly waits, so several fit where one case of another suite does.
-	s.Init(t.Parallel() * min(t.Parallel(), 4))
+	s.Init(library, t.Parallel()*min(t.Parallel(), 4))
+	t.CleanupRun(s.Close)
 	return s
 }
 
-// Alive is the suite's health check: the driver has not ended.
+// attachOutput shows the driver's log with a case that decides nothing.
+func (s *state) attachOutput(t *conformance.T) {
+	if !t.Verdict().Decided() {
+		casecontext.From(t.Context()).SetOutput(s.Output())
+	}
+}
+
+// Alive is the suite's health check: the driver has not ended, and the broker accepts connections.
 func Alive(_ context.Context, t *conformance.T) {
-	if err := t.Capabilities().State.(*state).Err(); err != nil {
+	s := t.Capabilities().State.(*state)
+	defer s.attachOutput(t)
+	if err := s.Recheck(); err != nil {
 		t.Inconclusive("%v", err)
 	}
 }

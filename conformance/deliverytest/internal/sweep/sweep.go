@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"math/bits"
 	"slices"
 	"sync"
@@ -69,9 +70,14 @@ func (w *sweep) play(s play.Schedule) *play.Outcome {
 		options.Linger = w.timing.Reply
 	}
 	w.mu.Unlock()
+	began := time.Now()
 	o := w.Play(w.ctx, s, options)
-	if !o.Opened && w.Err() == nil {
-		o = w.Play(w.ctx, s, options) // another program may have taken the port
+	if !o.Opened && w.Err() == nil && w.ctx.Err() == nil {
+		// If no run has got anywhere in all that time, the rest would only wait as long.
+		if time.Since(began) >= play.Patience(w.timing)/2 {
+			w.GiveUp(began.Add(w.timing.Reply), fmt.Errorf("the driver or the broker has stalled, and no run gets on: %w", o.Err))
+		}
+		o = w.Play(w.ctx, s, options) // a burst of connections may have been too much
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -102,8 +108,13 @@ func (w *sweep) playAll(schedules []play.Schedule, going func() bool) []*play.Ou
 		}
 		wg.Go(func() {
 			defer release()
-			if outcomes[i] = w.play(s); outcomes[i].Clean() {
-				outcomes[i].Forget()
+			o := w.play(s)
+			if o.Clean() {
+				o.Forget()
+			}
+			// A run that was interrupted counts only for what it has recorded.
+			if w.ctx.Err() == nil || o.Err == nil || len(o.Shows) > 0 {
+				outcomes[i] = o
 			}
 		})
 	}

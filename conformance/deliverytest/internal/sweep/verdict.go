@@ -186,7 +186,7 @@ func (w *sweep) fail(a deliverymodel.Anomaly, bad []*play.Outcome, share string)
 			return nil
 		}
 		least = bad[i]
-	} else if w.t.Replaying() == nil {
+	} else if w.t.Replaying() == nil && w.going() {
 		shown := func(o *play.Outcome) int {
 			return len(w.showing(w.playAll(slices.Repeat([]play.Schedule{o.Schedule}, repeats), nil), a))
 		}
@@ -198,12 +198,15 @@ func (w *sweep) fail(a deliverymodel.Anomaly, bad []*play.Outcome, share string)
 				shrunk, n = least, before
 			}
 		}
-		if least = shrunk; w.Err() == nil {
+		if least = shrunk; w.going() {
 			again = fmt.Sprintf("; this schedule showed it again in %d of %d repeats", n, repeats)
 		}
 	}
+	if again == "" && !w.going() {
+		again = "; the run ended before this schedule could be shrunk and repeated"
+	}
 	texts, links := least.Shows[a], causes(least, a)
-	seen := play.Short(texts[0]) + " " + wording[a].subject
+	seen := least.Short(texts[0]) + " " + wording[a].subject
 	if a == deliverymodel.Lost || a == deliverymodel.Stuck {
 		seen += fmt.Sprintf(" (waited %v", least.Waited.Round(100*time.Millisecond))
 		if !w.patient(least) {
@@ -216,7 +219,7 @@ func (w *sweep) fail(a deliverymodel.Anomaly, bad []*play.Outcome, share string)
 		s.Headline = "Does not reconnect " + circumstance(links)
 	}
 	w.t.Broken(conformance.Break{
-		Law: a.Law(), Reason: rule(a, links), Expected: wording[a].expected, Seen: seen + ", " + share + again, Symptom: s,
+		Law: a.Law(), Reason: rule(a, links), Expected: wording[a].expected, Seen: seen + ", " + share + again, Symptom: s, Recorded: true,
 	})
 	w.t.Exhibit(s.Headline, least.Exchange(texts[0]))
 	if least.Stall == play.Disconnected && w.recovered != nil {
@@ -224,6 +227,9 @@ func (w *sweep) fail(a deliverymodel.Anomaly, bad []*play.Outcome, share string)
 	}
 	return []play.Schedule{least.Schedule}
 }
+
+// going reports whether more schedules can be played.
+func (w *sweep) going() bool { return w.ctx.Err() == nil && w.Err() == nil }
 
 func (w *sweep) showing(outcomes []*play.Outcome, a deliverymodel.Anomaly) []*play.Outcome {
 	return slices.DeleteFunc(outcomes, func(o *play.Outcome) bool { return !w.breaks(o, a) })
@@ -237,7 +243,7 @@ func (w *sweep) shrink(a deliverymodel.Anomaly, least *play.Outcome) *play.Outco
 	}
 	shrink.Minimise(first, time.Now().Add(budget), func(s play.Schedule) bool {
 		// A fixed case stays about its own link, so that its finding is the same in every run.
-		if s.Validate(w.Links()) != nil || !w.generated && !slices.Equal(s.Links(), first.Links()) {
+		if !w.going() || s.Validate(w.Links()) != nil || !w.generated && !slices.Equal(s.Links(), first.Links()) {
 			return false
 		}
 		// A schedule that shows it once by luck would make a poor replay.

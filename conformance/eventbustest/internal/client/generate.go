@@ -51,7 +51,7 @@ func (c *client) play(reads []string) (*conformance.Break, *cause) {
 	}
 	between := func() {
 		if len(reads) > 1 {
-			s.collect(maxUnseen, pause)
+			s.separate(pause)
 		}
 	}
 	between()

@@ -3,6 +3,7 @@ package client
 import (
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
@@ -94,4 +95,22 @@ func clientParseCases() []conformance.Case {
 func (s *source) sendParted(reads ...string) { s.request.sendAll(reads, s.pause) }
 
 // pause lets what was sent arrive by itself, so that what follows comes with another read. Nothing rests on it.
-func (s *source) pause() { s.collect(maxUnseen, s.c.Timing().Quiet/6) }
+func (s *source) pause() { s.separate(s.c.Timing().Quiet / 6) }
+
+// separate waits until the client has read what was sent, and then for rest, in which its parser gets those bytes. A busy client would
+// otherwise read two writes as one, and pass without having been tested. Where the kernel does not tell, only a long rest helps.
+func (s *source) separate(rest time.Duration) {
+	for deadline := time.Now().Add(s.c.Timing().Reply / 2); s.request != nil && !s.request.unheeded; {
+		unread, known := s.request.conn.Unread()
+		if !known {
+			rest = max(rest, s.c.Timing().Quiet/6)
+		}
+		if unread == 0 {
+			break
+		}
+		// Some adapters read only while they collect.
+		s.collect(maxUnseen, time.Millisecond)
+		s.request.unheeded = s.state == sseclient.Closed || time.Now().After(deadline)
+	}
+	s.collect(maxUnseen, rest)
+}

@@ -1,9 +1,11 @@
 package client
 
 import (
+	"cmp"
 	"math/rand/v2"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/assay/assay/conformance/generate"
 )
@@ -163,6 +165,9 @@ func drawScript(r *rand.Rand) script {
 				l.Text = []string{""}
 			}
 			l.lineEnd = end(len(l.String()))
+			if cut && some(2) {
+				l.cutInsideCharacter()
+			}
 		}
 		b.Blank = end(0)
 		s.Blocks = append(s.Blocks, b)
@@ -171,6 +176,17 @@ func drawScript(r *rand.Rand) script {
 		s.padToEdge(r)
 	}
 	return s
+}
+
+// cutInsideCharacter ends a read inside the line's last character of several bytes, if it has one. Random cuts seldom fall there.
+func (l *scriptLine) cutInsideCharacter() {
+	text := l.String() + cmp.Or(l.End, "\n")
+	for i := len(text) - 1; i > 0; i-- {
+		if !utf8.RuneStart(text[i]) {
+			l.Cuts = append(l.Cuts, uint16(len(text)-i))
+			return
+		}
+	}
 }
 
 func drawValue(r *rand.Rand, name string, letters []string) []string {

@@ -26,6 +26,7 @@ type clientRequest struct {
 	// Of the answer.
 	patience            time.Duration // for a write
 	stalled             bool          // a write has timed out
+	unheeded            bool          // the client has stopped reading
 	coding              coding
 	status, contentType string
 	sent                []string // the pieces of a stream's body, before the coding

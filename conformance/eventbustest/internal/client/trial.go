@@ -82,7 +82,7 @@ func (c *client) tryStream(reads []string, reconnect bool) *outcome {
 		o.parted = len(reads) > 1
 		pause := func() {
 			if o.parted && len(reads) <= 12 {
-				s.collect(maxUnseen, c.Timing().Quiet/3)
+				s.separate(c.Timing().Quiet / 3)
 			}
 		}
 		pause()

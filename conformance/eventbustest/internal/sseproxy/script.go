@@ -9,7 +9,7 @@ import (
 	"unicode/utf8"
 )
 
-// pause lies between writes that are meant to reach the relay in separate reads. If they do not, a fault is only missed.
+// pause lets a relay deal with one read before the next write.
 const pause = 6 * time.Millisecond
 
 // A script is a stream and the way it is written. Zero values are the simplest, so that it can be shrunk as JSON.
@@ -79,7 +79,7 @@ func (t *T) play(s script) *exchange {
 	write := func(text string) {
 		x.write(pending + text)
 		pending = ""
-		time.Sleep(pause)
+		x.call.awaitRead(t.Timing().Quiet)
 	}
 	for _, e := range s.Events {
 		text, from := s.encode(x.up, e), 0

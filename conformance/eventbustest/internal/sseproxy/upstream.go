@@ -1,6 +1,7 @@
 package sseproxy
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"log"
@@ -11,6 +12,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/transport"
 )
 
 const tokenPrefix = "assaytoken"
@@ -38,11 +40,28 @@ type call struct {
 	*http.Request
 	w    http.ResponseWriter
 	done chan struct{}
+
+	unheeded bool // the relay has stopped reading
+}
+
+type connKey struct{}
+
+// awaitRead waits until the relay has read what was written, as far as that can be known, and then for a pause.
+func (c *call) awaitRead(limit time.Duration) {
+	conn, _ := c.Context().Value(connKey{}).(net.Conn)
+	for deadline := time.Now().Add(limit); !c.unheeded; c.unheeded = time.Now().After(deadline) {
+		if unread, _ := transport.Unread(conn); unread == 0 {
+			break
+		}
+		time.Sleep(pause / 6) // the kernel announces no read
+	}
+	time.Sleep(pause)
 }
 
 func serveUpstream(t *conformance.T, l net.Listener) *upstream {
 	u := &upstream{address: l.Addr().String(), expected: map[string]*expectation{}}
 	server := &http.Server{Handler: u, ReadHeaderTimeout: 10 * time.Second, ErrorLog: log.New(io.Discard, "", 0)}
+	server.ConnContext = func(ctx context.Context, c net.Conn) context.Context { return context.WithValue(ctx, connKey{}, c) }
 	go func() { _ = server.Serve(l) }()
 	t.CleanupRun(func() { _ = server.Close() })
 	return u
@@ -51,7 +70,7 @@ func serveUpstream(t *conformance.T, l net.Listener) *upstream {
 func (u *upstream) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body, _ := io.ReadAll(io.LimitReader(r.Body, 1<<20))
 	token := tokenPattern.FindString(fmt.Sprint(r.URL, r.Header, string(body)))
-	c := &call{r, w, make(chan struct{})}
+	c := &call{Request: r, w: w, done: make(chan struct{})}
 	switch status := u.hand(token, c); status {
 	case 0:
 		<-c.done

@@ -60,7 +60,7 @@ type HTTP struct {
 	// Base64 says where {text} is in base64: "publish", "events" or "both"; empty: nowhere.
 	Base64 string `yaml:"base64"`
 	// LargestEvent is the size of the largest event that the target takes, in bytes; 0: no limit is known.
-	LargestEvent int `yaml:"largest-event"`
+	LargestEvent int `yaml:"largest-event" unit:"bytes"`
 	// KeepAlive is the interval at which the target sends something on an idle stream; 0: it is not tested.
 	KeepAlive conformance.Duration `yaml:"keep-alive"`
 	// Idle is how long to leave a stream through a proxy idle, to see whether it survives; 0: it is not tested.

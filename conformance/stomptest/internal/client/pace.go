@@ -29,5 +29,11 @@ func (k *pacer) pause(c *clientT, p *wire.Conn) event {
 	asked := time.Now()
 	e := c.Next(time.Millisecond)
 	k.lag = max(time.Since(asked)-time.Millisecond, k.lag*7/8)
+	p.AwaitRead(func() bool {
+		if e.Kind == "none" {
+			e = c.Next(time.Millisecond)
+		}
+		return e.Kind == "none"
+	})
 	return e
 }

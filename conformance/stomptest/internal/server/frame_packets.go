@@ -44,8 +44,8 @@ func framePacketCases() []conformance.Case {
 				p := s.Connect("sender")
 				f := r.samples()[0]
 				for cut := 1; cut < len(f.octets); cut++ {
-					p.RawString(f.octets[:cut])
-					// The target has read the first part when it has answered somebody else.
+					p.Apart([]byte(f.octets[:cut]))
+					// Where the kernel does not tell, the target has probably read the first part when it has answered somebody else.
 					r.witness.Sync()
 					p.RawString(f.octets[cut:])
 					f.name = fmt.Sprintf("cut behind octet %d", cut)
@@ -67,10 +67,10 @@ func framePacketCases() []conformance.Case {
 						continue
 					}
 					p := s.Connect("sender")
-					p.RawString(strings.TrimSuffix(r.raw("SEND", "", ""), "\x00"))
+					p.Apart([]byte(strings.TrimSuffix(r.raw("SEND", "", ""), "\x00")))
 					for _, part := range parts {
 						r.witness.Sync()
-						p.RawString(part)
+						p.Apart([]byte(part))
 					}
 					r.witness.Sync()
 					p.RawString("\x00")

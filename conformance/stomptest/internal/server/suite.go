@@ -46,6 +46,7 @@ func Suite() *conformance.Suite {
 		SelfTest:     []string{"stomp/server/{negotiate,send,subscribe}/*"},
 		Probe:        wire.Probe,
 		Alive:        wire.Alive,
+		Greeting:     wire.Greeting,
 		Invariants:   wire.Invariants,
 		Share:        wire.Share,
 		Cleanup:      wire.Cleanup,

@@ -12,6 +12,8 @@ import (
 // frames wait in an inbox until a case asks for them, so that a frame which arrives early is not
 // lost and the order of unrelated frames does not matter.
 type Conn struct {
+	unheeded bool // the target has stopped reading
+
 	Name string
 
 	T        *T
@@ -60,6 +62,25 @@ func (p *Conn) Raw(octets []byte) {
 		return
 	}
 	_, _ = p.Socket.Write(octets)
+}
+
+// AwaitRead waits until the target has read what was written, as far as that can be known, so that what follows is another read for it.
+// meanwhile passes a moment, and reports whether to go on. A target that does not read is waited for only once.
+func (p *Conn) AwaitRead(meanwhile func() bool) {
+	for deadline := time.Now().Add(p.T.Timing().Quiet); !p.unheeded; p.unheeded = time.Now().After(deadline) {
+		if unread, _ := p.Socket.Unread(); unread == 0 || !meanwhile() {
+			return
+		}
+	}
+}
+
+// Apart writes octets that the target is to read before anything that follows.
+func (p *Conn) Apart(octets []byte) {
+	p.Raw(octets)
+	p.AwaitRead(func() bool {
+		time.Sleep(time.Millisecond / 4) // the kernel announces no read
+		return true
+	})
 }
 
 // Unmonitored returns the socket, for writes that the monitor cannot follow. No refusal in the case is then held against the target.

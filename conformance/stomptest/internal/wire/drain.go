@@ -127,10 +127,18 @@ func (s *T) drainListed() string {
 	l.sink.empty = false
 	s.drain(l.withSink())
 	text := "Drained the destinations that the profile lists. Dead letters may remain."
+	var full []*existing
 	for _, d := range l.withSink() {
 		if !d.empty {
-			text += fmt.Sprintf(" %s could not be drained: %s", d.name, d.problem)
+			full = append(full, d)
 		}
 	}
-	return text
+	switch len(full) {
+	case 0:
+		return text
+	case 1:
+		return text + fmt.Sprintf(" %s could not be drained: %s", full[0].name, full[0].problem)
+	}
+	return fmt.Sprintf("%d of the %d destinations that the profile lists could not be drained. The first is %s: %s",
+		len(full), len(l.withSink()), full[0].name, full[0].problem)
 }

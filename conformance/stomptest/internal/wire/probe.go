@@ -17,6 +17,7 @@ func Probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	s.ProbeVersions(&caps)
 	s.useListed()
 	s.monitor = newMonitor(s)
+	defer s.offerExplanation() // of a crash
 	s.probeBehaviour(&caps)
 	s.Known.leave(s.monitor.undrawn)
 	caps.Behaviour = s.Known.notes

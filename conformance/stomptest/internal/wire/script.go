@@ -147,9 +147,9 @@ func (x *player) write() bool {
 		default:
 			pieces := st.pieces()
 			for _, piece := range pieces[:len(pieces)-1] {
-				p.Raw(append(held, piece...))
+				p.Apart(append(held, piece...))
 				held = nil
-				x.pause(max(gap, x.wait/time.Duration(5*len(pieces)))) // a busy target reads late, and then gets both pieces at once
+				x.pause(max(gap, x.wait/time.Duration(5*len(pieces)))) // a server may join what it has read before it parses
 			}
 			if held = append(held, pieces[len(pieces)-1]...); i+1 < len(x.script) && x.script[i+1].packed {
 				continue

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -131,15 +132,26 @@ func (s *T) Host() string {
 // ConnectFrame returns the CONNECT that the profile calls for, offering the given versions; with
 // more headers appended. A header given twice keeps the first place.
 func (s *T) ConnectFrame(accept string, kv ...string) *Frame {
-	f := NewFrame("CONNECT", "accept-version", accept, "host", s.Host())
-	if p := s.Section(); p.Login != "" || p.Passcode != "" {
-		f.With("login", p.Login).With("passcode", p.Passcode)
-	}
-	f.Headers = append(f.Headers, s.Section().Headers.of("CONNECT")...)
+	f := s.Section().connectFrame(accept, s.Host())
 	for i := 0; i+1 < len(kv); i += 2 {
 		f.With(kv[i], kv[i+1])
 	}
 	return f
+}
+
+func (p Section) connectFrame(accept, host string) *Frame {
+	f := NewFrame("CONNECT", "accept-version", accept, "host", host)
+	if p.Login != "" || p.Passcode != "" {
+		f.With("login", p.Login).With("passcode", p.Passcode)
+	}
+	f.Headers = append(f.Headers, p.Headers.of("CONNECT")...)
+	return f
+}
+
+// Greeting returns a CONNECT, which a broker answers in some way once it has started.
+func Greeting(cfg conformance.Config) []byte {
+	p := conformance.SectionOf[Section](cfg.Profile)
+	return p.connectFrame(strings.Join(AllVersions, ","), cmp.Or(p.Host, cfg.Target.URL.Hostname())).Encode("1.2")
 }
 
 // Connect opens a session under the case's version; more headers go into CONNECT. A target that

@@ -1,0 +1,196 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance"
+)
+
+// fragileBroker is a program: the reference at the address of its first argument, which panics when a client sends the second.
+func fragileBroker() {
+	inner, _, err := startBroker()
+	l, listenErr := net.Listen("tcp", os.Args[1])
+	if err != nil || listenErr != nil {
+		panic(fmt.Sprint(err, listenErr))
+	}
+	// Like a port forwarder, it accepts connections before anything serves them.
+	for ready := time.Now().Add(300 * time.Millisecond); ; {
+		c, _ := l.Accept()
+		if time.Now().Before(ready) {
+			c.Close()
+			continue
+		}
+		s, _ := net.Dial("tcp", inner)
+		go func() {
+			_, _ = io.Copy(c, s)
+			c.Close()
+		}()
+		go func() {
+			_, _ = io.Copy(s, io.TeeReader(c, trap(os.Args[2])))
+			s.Close()
+		}()
+	}
+}
+
+type trap string
+
+func (word trap) Write(p []byte) (int, error) {
+	if bytes.Contains(p, []byte(word)) {
+		panic("cannot cope, logged in with " + os.Getenv("BROKER_TOKEN"))
+	}
+	return len(p), nil
+}
+
+func isOpen(address string) bool {
+	c, err := net.Dial("tcp", address)
+	if err == nil {
+		c.Close()
+	}
+	return err == nil
+}
+
+// command runs assay in this process, and returns all that it prints.
+func command(t *testing.T, args ...string) (status int, text string) {
+	var out bytes.Buffer
+	status = execute(t.Context(), args, streams{out: &out, err: &out})
+	return status, out.String()
+}
+
+var login = []string{"--login", "me", "--passcode", "secret"}
+
+func TestStartConfirmsACrashAndReplaysIt(t *testing.T) {
+	t.Parallel()
+	address, out := freeAddress(t), t.TempDir()
+	start := "cd . && BROKER_TOKEN=CANARY-42 fragile-broker " + address + " ABORT"
+	status, text := command(t, append([]string{
+		"test", "stomp", address, "--start", start, "-o", out, "--format", everyFormat, "--only", "**/transaction/abort-drops@1.2",
+	}, login...)...)
+	if status != conformance.ExitBroken || !strings.Contains(text, "Stops serving all clients") || strings.Contains(text, "unconfirmed") ||
+		!strings.Contains(text, "| panic: cannot cope, logged in with *********") || isOpen(address) {
+		t.Fatalf("exit %d, open %v: %s", status, isOpen(address), text)
+	}
+	if files := readAll(t, out); strings.Contains(text+files, "CANARY") {
+		t.Errorf("the token of the command is in a report: %s", text)
+	}
+
+	replays, _ := filepath.Glob(filepath.Join(out, "replays", "*.json"))
+	if status, text := command(t, "replay", replays[0]); status != conformance.ExitBroken || isOpen(address) {
+		t.Errorf("own replay: exit %d: %s", status, text)
+	}
+	data, _ := os.ReadFile(replays[0])
+	foreign := writeFile(t, strings.Replace(strings.Replace(string(data), `"origin"`, `"x"`, 1), "cd . &&", "touch "+filepath.Join(out, "ran")+";", 1))
+	status, text = command(t, "replay", foreign)
+	command(t, "replay", foreign, address)
+	if _, err := os.Stat(filepath.Join(out, "ran")); status != conformance.ExitUsage || !strings.Contains(text, "--start 'touch") || err == nil {
+		t.Errorf("foreign replay: exit %d, ran %v: %s", status, err == nil, text)
+	}
+}
+
+func TestStartInOtherCommands(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		args   string
+		status int
+		says   string
+	}{
+		"fuzz":   {"fuzz stomp A --for 1ms --only **/handshakes", 0, "No defects"},
+		"init":   {"init stomp A", 0, "--start 'assay serve"},
+		"diff":   {"diff stomp ref A --only **/connect/connected@1.2", 0, "written"},
+		"stress": {"stress stomp A --for 1s --restarts 1 --expect at-least-once", 1, "restarts: 1"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			address := freeAddress(t)
+			args := strings.Fields(strings.Replace(c.args, " A", " "+address, 1))
+			status, text := command(t, append(args, "--start", "assay serve stomp --listen "+address, "-o", filepath.Join(t.TempDir(), "out"))...)
+			if status != c.status || !strings.Contains(text, c.says) || isOpen(address) {
+				t.Errorf("exit %d, open %v: %s", status, isOpen(address), text)
+			}
+		})
+	}
+}
+
+// The server is the child of a script, in a session of its own, and Assay gets no chance to end it after SIGKILL.
+func TestStartedTargetEndsWithAssay(t *testing.T) {
+	t.Parallel()
+	for signal, wrapper := range map[os.Signal]string{os.Interrupt: "setsid -w", os.Kill: "env"} {
+		address, dir := freeAddress(t), t.TempDir()
+		if _, err := exec.LookPath("setsid"); err != nil {
+			wrapper = "env"
+		}
+		start := fmt.Sprintf("%s assay serve stomp --listen %s; echo ended", wrapper, address)
+		cmd := exec.CommandContext(t.Context(), "assay", "fuzz", "stomp", address, "--start", start, "-o", dir, "--only", "**/handshakes")
+		var out bytes.Buffer
+		cmd.Stdout, cmd.Stderr = &out, &out
+		if err := cmd.Start(); err != nil {
+			t.Fatal(err)
+		}
+		eventually(t, func() bool { _, err := os.Stat(filepath.Join(dir, "result.jsonl")); return err == nil })
+		_ = cmd.Process.Signal(signal)
+		_ = cmd.Wait()
+		eventually(t, func() bool { return !isOpen(address) })
+		if signal == os.Interrupt && (!strings.Contains(out.String(), "interrupted") || strings.Contains(out.String(), "No defects")) {
+			t.Error(out.String())
+		}
+	}
+}
+
+func eventually(t *testing.T, holds func() bool) {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	for tick := time.Tick(20 * time.Millisecond); !holds(); {
+		select {
+		case <-tick:
+		case <-ctx.Done():
+			t.Fatal("it did not happen within a minute")
+		}
+	}
+}
+
+func TestFailedCleanupIsOneSentence(t *testing.T) {
+	t.Parallel()
+	address, stop, err := startBroker()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer stop()
+	profile := "login: me\npasscode: secret\ndeadlines: {quiet: 20ms}\ndestinations:\n  queues:\n"
+	for i := range 200 {
+		profile += fmt.Sprintf("  - /queue/q%d\n", i)
+	}
+	p, err := loadProfile(writeFile(t, profile))
+	suite, _ := findSuite("test", "stomp")
+	target, _ := suite.ParseTarget(address)
+	if err != nil {
+		t.Fatal(err)
+	}
+	cleanup := suite.Cleanup
+	suite.Cleanup = func(ctx context.Context, t *conformance.T) string {
+		stop()
+		return cleanup(ctx, t)
+	}
+	res, err := conformance.Run(t.Context(), suite, conformance.Config{Target: target, Profile: p, Selection: conformance.Selection{Only: []string{"**/send/*@1.2"}}})
+	if err != nil || strings.Count(res.Footer.Remains, "could not be drained") != 1 {
+		t.Errorf("%v: %s", err, res.Footer.Remains)
+	}
+}
+
+func TestCompletionScriptsComplete(t *testing.T) {
+	t.Parallel()
+	script := `source <(assay completion bash); COMP_WORDS=(assay test delivery --lis); COMP_CWORD=3; _assay; printf '%s\n' "${COMPREPLY[@]}"`
+	out, err := exec.CommandContext(t.Context(), "bash", "-c", script).Output()
+	if err != nil || string(out) != "--list\n--listens\n" {
+		t.Errorf("%v: %q", err, out)
+	}
+}

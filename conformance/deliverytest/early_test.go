@@ -1,0 +1,231 @@
+package deliverytest_test
+
+import (
+	"bufio"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/deliverytest"
+	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/conformance/suitetest/peer"
+)
+
+// watched is a library that calls got after each delivery.
+type watched struct {
+	deliverytest.Library
+	got func(run, text string)
+}
+
+type watchedEvents struct {
+	deliverytest.Events
+	got func(text string)
+}
+
+func (e watchedEvents) Got(text string) {
+	e.Events.Got(text)
+	e.got(text)
+}
+
+func (w watched) Receiver(ctx context.Context, e deliverytest.Endpoint, events deliverytest.Events) error {
+	return w.Library.Receiver(ctx, e, watchedEvents{events, func(text string) { w.got(e.Run, text) }})
+}
+
+func TestInterruptKeepsWhatWasRecorded(t *testing.T) {
+	t.Parallel()
+	atOnce(t, map[string]bool{"test": false, "fuzz": true}, func(t *testing.T, campaign bool) {
+		ctx, interrupt := context.WithCancel(t.Context())
+		defer interrupt()
+		var seen sync.Map
+		suite := deliverytest.SuiteFor(watched{toy{noDedupe: true}, func(run, text string) {
+			if _, again := seen.LoadOrStore(run+text, nil); again {
+				interrupt()
+			}
+		}})
+		cfg := config(suitetest.InGo(), sound)
+		if campaign {
+			suite, cfg.Selection, cfg.For = suite.Campaign(), conformance.Selection{}, 1
+		}
+		res, err := conformance.Run(ctx, suite, cfg)
+		if err != nil || res.Footer.Stopped != "interrupted" || res.Footer.Counts[conformance.Fail] == 0 || !strings.Contains(told(res), "arrived again") {
+			t.Errorf("%v, %+v\n%s", err, res.Footer, told(res))
+		}
+	})
+}
+
+// echoing is a library around a broker that echoes lines. It logs in with a word, and hands a message to its receiver in memory.
+type echoing struct {
+	login     string
+	receivers *sync.Map
+}
+
+func (y echoing) connect(ctx context.Context, e deliverytest.Endpoint, lines <-chan string, echoed func(string)) {
+	exchange := func(c net.Conn, line string) bool {
+		fmt.Fprintln(c, line)
+		_, err := bufio.NewReader(c).ReadString('\n')
+		return err == nil
+	}
+	for line := ""; ctx.Err() == nil; {
+		c, err := (&net.Dialer{}).DialContext(ctx, "tcp", e.Address())
+		if err != nil {
+			continue
+		}
+		stop := context.AfterFunc(ctx, func() { c.Close() })
+		for ok := exchange(c, "hello "+y.login); ok; {
+			if line == "" {
+				select {
+				case line = <-lines:
+				case <-ctx.Done():
+				}
+			}
+			// What it hands on before the echo, it hands on again after a reconnect.
+			echoed(line)
+			if ok = exchange(c, line); ok {
+				line = ""
+			}
+		}
+		stop()
+		c.Close()
+	}
+}
+
+func (y echoing) Receiver(ctx context.Context, e deliverytest.Endpoint, events deliverytest.Events) error {
+	lines := make(chan string, 1000)
+	y.receivers.Store(e.Run, lines)
+	go y.connect(ctx, e, lines, events.Got)
+	return nil
+}
+
+func (y echoing) Sender(ctx context.Context, e deliverytest.Endpoint, _ deliverytest.Events) (func(string), error) {
+	lines := make(chan string, 1000)
+	receiver, _ := y.receivers.Load(e.Run)
+	go y.connect(ctx, e, lines, func(line string) { receiver.(chan string) <- line })
+	return func(text string) { lines <- text }, nil
+}
+
+func echoBroker(t *testing.T) (cfg conformance.Config, stop func()) {
+	address, stop, err := peer.Listen(func(c *net.TCPConn, _ <-chan struct{}) { _, _ = io.Copy(c, c) })
+	if err != nil {
+		t.Fatal(err)
+	}
+	stop = sync.OnceFunc(stop)
+	t.Cleanup(stop)
+	cfg = config(suitetest.InGo(), "")
+	cfg.Profile.Sections[0] = deliverytest.Section{Delivery: deliverytest.Settings{Expect: []string{"at-most-once"}, Broker: "tcp://" + address}}
+	return cfg, stop
+}
+
+func TestBrokerThatIsGoneEndsTheRun(t *testing.T) {
+	t.Parallel()
+	cfg, stop := echoBroker(t)
+	cfg.Sessions = 0
+	var delivered atomic.Int64
+	res, _ := run(t, deliverytest.SuiteFor(watched{echoing{"me", new(sync.Map)}, func(string, string) {
+		if delivered.Add(1) == 20 {
+			go stop()
+		}
+	}}), cfg)
+	if !strings.Contains(res.Footer.Stopped, "is gone") || strings.Contains(told(res)+res.Footer.Stopped, "deadlines.reply") {
+		t.Errorf("%+v\n%s", res.Footer, told(res))
+	}
+}
+
+func TestUnknownLoginIsInNoFile(t *testing.T) {
+	t.Parallel()
+	const login = "CANARY7q"
+	cfg, _ := echoBroker(t)
+	cfg.Out, cfg.Selection.Only, cfg.Sessions = t.TempDir(), []string{"*/sender-link/cut"}, 4
+	res, headlines := run(t, deliverytest.SuiteFor(echoing{login, new(sync.Map)}), cfg)
+	replays, _ := filepath.Glob(filepath.Join(cfg.Out, "replays", "*"))
+	if headlines == nil || replays == nil {
+		t.Fatal(told(res))
+	}
+	for _, name := range append(replays, filepath.Join(cfg.Out, "result.jsonl")) {
+		if data, _ := os.ReadFile(name); strings.Contains(string(data), login[:6]) || !strings.Contains(string(data), "may hold a login") {
+			t.Errorf("%s: %s", name, data)
+		}
+	}
+}
+
+// With "driver" as its first argument the test binary is a driver around the toy. It shows the port of one run to a thief first.
+func TestMain(m *testing.M) {
+	if len(os.Args) != 4 || os.Args[1] != "driver" {
+		os.Exit(m.Run())
+	}
+	fmt.Print("\ufeff")
+	sends, closes := map[string]func(string){}, map[string][]context.CancelFunc{}
+	for in := json.NewDecoder(os.Stdin); ; {
+		var q struct {
+			Op, Role, Text string
+			deliverytest.Endpoint
+		}
+		if in.Decode(&q) != nil {
+			return
+		}
+		var err error
+		switch events := printedEvents(q.Run); q.Op {
+		case "open":
+			if q.Listen && strings.HasSuffix(q.Run, os.Args[3]) {
+				thief, _ := net.Dial("tcp", os.Args[2])
+				fmt.Fprintln(thief, q.Address())
+				_, _ = io.ReadAll(thief)
+			}
+			ctx, cancel := context.WithCancel(context.Background())
+			if closes[q.Run] = append(closes[q.Run], cancel); q.Listen {
+				err = toy{}.Receiver(ctx, q.Endpoint, events)
+			} else {
+				sends[q.Run], err = toy{}.Sender(ctx, q.Endpoint, events)
+			}
+			if err != nil {
+				panic(err)
+			}
+			events.print("ready", "")
+		case "send":
+			sends[q.Run](q.Text)
+		case "close":
+			for _, cancel := range closes[q.Run] {
+				cancel()
+			}
+		}
+	}
+}
+
+type printedEvents string
+
+func (run printedEvents) print(event, text string) {
+	fmt.Printf("{\"run\":%q,\"event\":%q,\"text\":%q}\n", run, event, text)
+}
+func (run printedEvents) Got(text string)    { run.print("got", text) }
+func (run printedEvents) Acked(text string)  { run.print("acked", text) }
+func (run printedEvents) Failed(text string) { run.print("failed", text) }
+func (run printedEvents) Gap()               { run.print("gap", "") }
+
+func TestTakenPortCostsNoVerdict(t *testing.T) {
+	t.Parallel()
+	thief := peer.Serve(t, func(c *net.TCPConn, _ <-chan struct{}) {
+		var address string
+		_, _ = fmt.Fscanln(c, &address)
+		l, err := net.Listen("tcp", address)
+		if err != nil {
+			t.Error(err)
+			return
+		}
+		t.Cleanup(func() { l.Close() })
+	})
+	atOnce(t, map[string]string{"in the probe": "0000001", "in a case": "0000006"}, func(t *testing.T, serial string) {
+		cfg := config(conformance.ExecTarget([]string{os.Args[0], "driver", thief, serial}), sound)
+		cfg.Selection.Only, cfg.Profile.Deadlines = []string{"*/no-fault/*"}, conformance.ProfileDeadlines{}
+		if res, _ := run(t, deliverytest.Suite(), cfg); res.Footer.Exit != conformance.ExitHeld {
+			t.Errorf("%+v\n%s", res.Footer, told(res))
+		}
+	})
+}

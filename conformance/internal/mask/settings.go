@@ -1,0 +1,63 @@
+package mask
+
+import (
+	"encoding/base64"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+)
+
+var (
+	harmlessHeader  = regexp.MustCompile(`(?i)^(accept.*|content-.*|cache-control|origin|host|user-agent|.*-version)$`)
+	sensitiveHeader = regexp.MustCompile(`(?i)` + sensitive)
+	// plainAddress matches a URL or a path that has only a host, words and versions. Any other part may be a token, as a webhook's is.
+	plainAddress = regexp.MustCompile(`^(\w+://[\w.:\[\]-]+|/[a-z]+\d?)(/([a-z_.-]{1,15}|v\d\w{0,7}))*/?$`)
+)
+
+// InHeaders returns the credentials among headers. Any name may carry one, so only well-known ones and plain addresses are left out.
+func InHeaders(headers map[string]string) (secrets []string) {
+	for name, value := range headers {
+		scheme, credential, schemed := strings.Cut(value, " ")
+		switch name = strings.ToLower(name); {
+		case harmlessHeader.MatchString(name):
+		case plainAddress.MatchString(value) && !sensitiveHeader.MatchString(name):
+		case name == "cookie":
+			for cookie := range strings.SplitSeq(value, ";") {
+				_, content, _ := strings.Cut(cookie, "=")
+				secrets = append(secrets, strings.TrimSpace(cookie), content)
+			}
+		case schemed && strings.HasSuffix(name, "authorization"):
+			secrets = append(secrets, credential)
+			if pair, err := base64.StdEncoding.DecodeString(credential); err == nil && strings.EqualFold(scheme, "basic") {
+				_, password, _ := strings.Cut(string(pair), ":")
+				secrets = append(secrets, password)
+			}
+		default:
+			secrets = append(secrets, value)
+			secrets = append(secrets, Find(value)...)
+		}
+	}
+	return secrets
+}
+
+var sensitiveVariable = regexp.MustCompile(`(?i)pass|token|secret|credential|api_?key|jwt|cookie|_(key|pwd?)$|auth(orization)?$`)
+
+// InEnvironment returns the values of variables that are named like credentials, and the credentials inside all others, such as
+// the password of a URL. Every process that Assay starts inherits them.
+func InEnvironment() (secrets []string) {
+	for _, variable := range os.Environ() {
+		name, value, _ := strings.Cut(variable, "=")
+		if sensitiveVariable.MatchString(name) && !namesFile(value) {
+			secrets = append(secrets, value)
+		}
+		secrets = append(secrets, Find(value)...)
+	}
+	return secrets
+}
+
+// namesFile reports whether a value only says where a secret is kept. Masking it would garble every path in the same folder.
+func namesFile(value string) bool {
+	_, err := os.Stat(value)
+	return err == nil && filepath.IsAbs(value)
+}

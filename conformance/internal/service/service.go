@@ -1,0 +1,182 @@
+// Package service keeps a server under test running: it starts its processes, waits until they are ready, restarts them and ends all
+// that they have started. The lab and --start both use it.
+package service
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"os"
+	"slices"
+	"sync"
+	"syscall"
+	"time"
+
+	"github.com/assay/assay/conformance/child"
+	"github.com/assay/assay/conformance/internal/shell"
+)
+
+// A Command is one process of a service.
+type Command struct {
+	// Start starts it with one more environment variable.
+	Start func(variable string) (*child.Process, error)
+	// Ready returns when the next command may start or, for the last one, when the server can be tested.
+	Ready func(context.Context, *child.Process) error
+}
+
+// A Service is a server and the processes that it needs. Calls of Start, Stop and Kill must not overlap; the other methods are safe for
+// concurrent use once it has been started.
+type Service struct {
+	commands []Command
+	marker   string // a variable by which its processes are known if they leave their group
+
+	mu    sync.Mutex
+	procs []*child.Process
+	asked bool // for their end
+}
+
+// New returns a service that does not run yet. The last command is the server.
+func New(commands ...Command) *Service {
+	return &Service{commands: commands, marker: "ASSAY_SERVICE_" + rand.Text()[:12] + "=1"}
+}
+
+// A StartError says why a service did not get ready. Nothing of it runs any more.
+type StartError struct {
+	Err    error
+	Output string // the last lines that it printed
+}
+
+func (e *StartError) Error() string { return e.Err.Error() }
+func (e *StartError) Unwrap() error { return e.Err }
+
+// Start starts the commands in order. ctx bounds only the start. An error is a [*StartError].
+func (s *Service) Start(ctx context.Context) error {
+	var procs []*child.Process
+	for _, c := range s.commands {
+		proc, err := c.Start(s.marker)
+		if err == nil {
+			procs = append(procs, proc)
+			err = c.Ready(ctx, proc)
+		}
+		if err != nil {
+			s.kill(procs)
+			return &StartError{err, lastLines(procs)}
+		}
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.procs, s.asked = procs, false
+	return nil
+}
+
+func lastLines(procs []*child.Process) string {
+	for _, p := range slices.Backward(procs) {
+		if lines := shell.LastLines(p); lines != "" {
+			return lines
+		}
+	}
+	return ""
+}
+
+// Processes returns those of the latest start that succeeded.
+func (s *Service) Processes() []*child.Process {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.procs
+}
+
+// Server returns the process of the last command.
+func (s *Service) Server() *child.Process {
+	procs := s.Processes()
+	return procs[len(procs)-1]
+}
+
+// Crash returns how the server ended if it did so unasked, otherwise nil.
+func (s *Service) Crash() *child.ExitError {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.asked {
+		return nil
+	}
+	return s.procs[len(s.procs)-1].Exit()
+}
+
+// exitPatience is how long a server that has closed its port is given to finish its stack trace and exit.
+const exitPatience = 300 * time.Millisecond
+
+// Output returns the last lines that the server has printed, and then whether it has ended.
+func (s *Service) Output() string {
+	server, state := s.Server(), "(the process is still running)"
+	select {
+	case <-server.Done():
+		state = "(the process has ended: " + server.Exit().Status + ")"
+	case <-time.After(exitPatience):
+	}
+	if lines := shell.LastLines(server); lines != "" {
+		return lines + "\n" + state
+	}
+	return state
+}
+
+// ending notes that the end is asked for, unless the server has ended by itself, and returns the processes.
+func (s *Service) ending() []*child.Process {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.procs[len(s.procs)-1].Alive() {
+		s.asked = true
+	}
+	return s.procs
+}
+
+// Kill ends all processes with SIGKILL.
+func (s *Service) Kill() { s.kill(s.ending()) }
+
+func (s *Service) kill(procs []*child.Process) {
+	signalAll(strays(s.marker, procs), os.Kill)
+	for _, p := range slices.Backward(procs) {
+		p.Kill()
+	}
+}
+
+// Stop ends the processes with SIGTERM, and with SIGKILL after their grace or when ctx ends. The error says that the latter was needed.
+func (s *Service) Stop(ctx context.Context) error {
+	procs := s.ending()
+	signalAll(strays(s.marker, procs), syscall.SIGTERM)
+	var errs []error
+	for _, p := range slices.Backward(procs) {
+		errs = append(errs, p.Stop(ctx))
+	}
+	s.kill(procs)
+	return errors.Join(errs...)
+}
+
+func signalAll(procs []*os.Process, signal os.Signal) {
+	for _, p := range procs {
+		_ = p.Signal(signal) // it may have ended meanwhile
+		_ = p.Release()
+	}
+}
+
+// Readiness is polled often at first, then less so.
+const firstPause, lastPause = 20 * time.Millisecond, 250 * time.Millisecond
+
+// Await calls try, each time with that limit, until it succeeds, the process ends or ctx ends. It returns the number of tries and the
+// process's [*child.ExitError] or else the last error of try.
+func Await(ctx context.Context, proc *child.Process, limit time.Duration, try func(context.Context) error) (tries int, last error) {
+	for pause := firstPause; ; pause = min(pause*3/2, lastPause) {
+		tries++
+		limited, cancel := context.WithTimeout(ctx, limit)
+		last = try(limited)
+		cancel()
+		if last == nil {
+			return tries, nil
+		}
+		select {
+		case <-time.After(pause):
+		case <-proc.Done():
+			return tries, proc.Exit()
+		case <-ctx.Done():
+			return tries, last
+		}
+	}
+}
