@@ -38,7 +38,11 @@ func (r *run) ping(ctx context.Context, scale float64, attempt int) (alive bool,
 func (r *run) keepOutput(failed CaseResult) {
 	output := failed.Output
 	if output == nil && r.cfg.Output != nil {
-		output = splitLines(r.masker.Text(r.cfg.Output()))
+		text := r.cfg.Output()
+		if r.maskOutput != nil {
+			text = r.maskOutput(text)
+		}
+		output = splitLines(r.masker.Text(text))
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()

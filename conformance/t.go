@@ -79,6 +79,8 @@ type environment struct {
 	testees   *testeePool // nil unless the target is a testee's command
 	atEnd     []func()    // added by the probe
 
+	maskOutput func(string) string // set by the probe; nil: the masker is enough
+
 	idleAdapters idleAdapters
 }
 
@@ -92,7 +94,11 @@ func newT(ctx context.Context, env *environment, inst Instance, timing Timing, a
 		rand:    rand.New(source),
 		verdict: Pass,
 	}
-	t.ctx = casecontext.With(ctx, casecontext.Values{Masker: env.masker, SetOutput: func(output string) { t.output = output }})
+	t.ctx = casecontext.With(ctx, casecontext.Values{
+		Masker:     env.masker,
+		SetOutput:  func(output string) { t.output = output },
+		MaskOutput: func(hide func(string) string) { env.maskOutput = hide },
+	})
 	return t
 }
 

@@ -88,7 +88,7 @@ func TestStartConfirmsACrashAndReplaysIt(t *testing.T) {
 		t.Errorf("own replay: exit %d: %s", status, text)
 	}
 	data, _ := os.ReadFile(replays[0])
-	foreign := writeFile(t, strings.Replace(strings.Replace(string(data), `"origin"`, `"x"`, 1), "cd . &&", "touch "+filepath.Join(out, "ran")+";", 1))
+	foreign := writeFile(t, strings.Replace(strings.Replace(string(data), `"origin"`, `"x"`, 1), `"start": "`, `"start": "touch `+filepath.Join(out, "ran")+";", 1))
 	status, text = command(t, "replay", foreign)
 	command(t, "replay", foreign, address)
 	if _, err := os.Stat(filepath.Join(out, "ran")); status != conformance.ExitUsage || !strings.Contains(text, "--start 'touch") || err == nil {

@@ -9,6 +9,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -127,14 +128,15 @@ func echoBroker(t *testing.T) (cfg conformance.Config, stop func()) {
 func TestBrokerThatIsGoneEndsTheRun(t *testing.T) {
 	t.Parallel()
 	cfg, stop := echoBroker(t)
-	cfg.Sessions = 0
+	cfg.Sessions, cfg.Output = 0, func() string { return "logged in: CANARY7q" }
 	var delivered atomic.Int64
-	res, _ := run(t, deliverytest.SuiteFor(watched{echoing{"me", new(sync.Map)}, func(string, string) {
+	res, _ := run(t, deliverytest.SuiteFor(watched{echoing{"CANARY7q", new(sync.Map)}, func(string, string) {
 		if delivered.Add(1) == 20 {
 			go stop()
 		}
 	}}), cfg)
-	if !strings.Contains(res.Footer.Stopped, "is gone") || strings.Contains(told(res)+res.Footer.Stopped, "deadlines.reply") {
+	if !strings.Contains(res.Footer.Stopped, "is gone") || strings.Contains(told(res)+res.Footer.Stopped, "deadlines.reply") ||
+		!slices.Equal(res.Footer.Output, []string{"logged in: ********"}) {
 		t.Errorf("%+v\n%s", res.Footer, told(res))
 	}
 }

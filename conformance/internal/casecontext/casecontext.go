@@ -13,6 +13,8 @@ type Values struct {
 	Masker *mask.Masker
 	// SetOutput attaches the last lines of a process to the result of the case, if that is undecided.
 	SetOutput func(output string)
+	// MaskOutput has the target's output pass through hide too, for secrets that the suite learns as it runs. Only a probe may call it.
+	MaskOutput func(hide func(string) string)
 }
 
 type key struct{}

@@ -70,7 +70,7 @@ func (s *Setup) driverEnded(g *generation) {
 			return
 		}
 	}
-	g.end(errors.New(s.hide(err.Error())))
+	g.end(errors.New(s.Hide(err.Error())))
 }
 
 // lendPort returns a port for the driver to listen at, which counts as its own until release.
@@ -157,7 +157,7 @@ func (s *Setup) Close() {
 // Printed returns the last error or line of the driver's log, as the end of a sentence.
 func (s *Setup) Printed() string {
 	if p := s.generation().process; p != nil {
-		return s.hide(p.Printed())
+		return s.Hide(p.Printed())
 	}
 	return ""
 }
@@ -168,11 +168,11 @@ func (s *Setup) Output() string {
 	if _, gone := errors.AsType[*brokerGoneError](context.Cause(g.ctx)); gone || g.process == nil {
 		return ""
 	}
-	return s.hide(g.process.LastLines())
+	return s.Hide(g.process.LastLines())
 }
 
-// hide masks in a driver's log what its first run has sent as a handshake.
-func (s *Setup) hide(text string) string {
+// Hide masks in the log of driver or broker what the first run has sent as a handshake.
+func (s *Setup) Hide(text string) string {
 	if h := s.first.Load(); h != nil && text != "" {
 		return h.masker(s.Masker).Text(text)
 	}

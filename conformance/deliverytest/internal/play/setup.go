@@ -144,7 +144,7 @@ func (r *run) openSide(ctx context.Context, role string, e driver.Endpoint) erro
 	select {
 	case err := <-opened:
 		if err != nil && r.Err() == nil {
-			return fmt.Errorf("the %s cannot be opened: %s", role, r.hide(err.Error()))
+			return fmt.Errorf("the %s cannot be opened: %s", role, r.Hide(err.Error()))
 		}
 		return err
 	case <-time.After(within):

@@ -159,6 +159,7 @@ func start(t *conformance.T, library driver.Library) *state {
 	// A run mostly waits, so several fit where one case of another suite does.
 	s.Init(library, t.Parallel()*min(t.Parallel(), 4))
 	t.CleanupRun(s.Close)
+	casecontext.From(t.Context()).MaskOutput(s.Hide)
 	return s
 }
 
