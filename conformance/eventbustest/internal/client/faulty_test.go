@@ -247,6 +247,9 @@ func (f *faulty) read(answer *http.Response) error {
 		time.Sleep(2 * time.Second)
 	}
 	for {
+		if f.is("is busy") {
+			time.Sleep(30 * time.Millisecond) // the behaviour under test
+		}
 		n, err := answer.Body.Read(buf)
 		if e := f.feed(string(buf[:n])); e != nil {
 			return e

@@ -2,6 +2,7 @@ package client
 
 import (
 	"math/rand/v2"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -74,5 +75,22 @@ func TestFuzzingFindsAndNamesFaults(t *testing.T) {
 		if got := blamed(fuzz(t, configFor(parser(c.fault)), 20_000)); len(got) != 1 || !strings.HasPrefix(got[0], law) || !strings.HasSuffix(got[0], words) {
 			t.Errorf("%s: %q", c.fault, got)
 		}
+	}
+}
+
+// A client that reads late gets two writes in one read, unless Assay waits for the first to be taken.
+func TestSplitReachesABusyClient(t *testing.T) {
+	t.Parallel()
+	if runtime.GOOS != "linux" {
+		t.Skip("only Linux tells whether a peer has read")
+	}
+	split := clientCase("split", "", []string{lawEvents}, func(c *client) {
+		if b, _ := c.play([]string{"data: \xe6", "\x97\xa5\n\n"}); b == nil {
+			c.Inconclusive("the two writes were read as one")
+		}
+	})
+	got := run(t, Suite().WithCases(split), configFor(parser("decodes each read", "is busy")))
+	if len(got) != 1 || got[0].Verdict != conformance.Pass {
+		t.Error(suitetest.Told(got[0]))
 	}
 }

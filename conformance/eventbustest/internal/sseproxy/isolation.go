@@ -141,8 +141,10 @@ func stalledClient(t *T) {
 	// Full buffers give no signal: the writes just stop completing, and for longer than a slow relay makes them wait.
 	filled, moved := false, time.Now()
 	for until := moved.Add(t.Timing().Case / 3); !filled && time.Now().Before(until); {
-		last := written.Load()
-		if time.Sleep(10 * pause); written.Load() != last {
+		// A write that waits is woken only when much of the buffer is free, so a slow relay shows earlier in what it has left unread.
+		last, unread := written.Load(), x.call.unread()
+		time.Sleep(10 * pause)
+		if written.Load() != last || x.call.unread() != unread {
 			moved = time.Now()
 		}
 		filled = len(flooded) > 0 || time.Since(moved) > t.Timing().Reply

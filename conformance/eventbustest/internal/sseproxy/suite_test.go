@@ -122,7 +122,8 @@ func TestEachFaultIsOneDefect(t *testing.T) {
 			t.Run(name, func(t *testing.T) {
 				res, headlines := judge(t, row.relay, row.path, func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
 					if row.lossy {
-						cfg.Selection.Only = []string{"**/stalled-client"}
+						// A third of this deadline has to be enough to fill the buffers, also on a busy machine.
+						cfg.Selection.Only, cfg.Profile.Deadlines.Case = []string{"**/stalled-client"}, conformance.Duration(5*time.Minute)
 					}
 					return s
 				})

@@ -46,11 +46,17 @@ type call struct {
 
 type connKey struct{}
 
+// unread returns how many bytes wait for the relay to read them; 0 if that is not known.
+func (c *call) unread() int {
+	conn, _ := c.Context().Value(connKey{}).(net.Conn)
+	n, _ := transport.Unread(conn)
+	return n
+}
+
 // awaitRead waits until the relay has read what was written, as far as that can be known, and then for a pause.
 func (c *call) awaitRead(limit time.Duration) {
-	conn, _ := c.Context().Value(connKey{}).(net.Conn)
 	for deadline := time.Now().Add(limit); !c.unheeded; c.unheeded = time.Now().After(deadline) {
-		if unread, _ := transport.Unread(conn); unread == 0 {
+		if c.unread() == 0 {
 			break
 		}
 		time.Sleep(pause / 6) // the kernel announces no read

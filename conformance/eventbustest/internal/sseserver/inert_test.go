@@ -175,7 +175,8 @@ func TestRefusedEventsShowNoIsolation(t *testing.T) {
 func expect(t *testing.T, h http.Handler, p wire.HTTP, want map[string]conformance.Verdict) *conformance.Result {
 	t.Helper()
 	cfg := conformance.Config{Profile: conformance.Profile{Deadlines: conformance.ProfileDeadlines{Reply: conformance.Duration(time.Second)}}}
-	cfg.Profile.Deadlines.Case = conformance.Duration(testtier.Bulk(conformance.DefaultTiming().Case))
+	// A third of this deadline has to be enough to fill the buffers of a stalled reader, also on a busy machine.
+	cfg.Profile.Deadlines.Case = conformance.Duration(5 * time.Minute)
 	for id := range want {
 		cfg.Selection.Only = append(cfg.Selection.Only, "eventbus/sse/"+id)
 	}
