@@ -40,7 +40,10 @@ func (r *run) explained(ctx context.Context, res CaseResult) CaseResult {
 		}
 		for i, f := range res.Findings {
 			if f.Verdict.Deviation() {
-				r.apply(&res, &res.Findings[i], res.explain(t, f))
+				// An experiment that is interrupted shows nothing, which would be taken for the absence of the symptom.
+				if e := res.explain(t, f); ctx.Err() == nil {
+					r.apply(&res, &res.Findings[i], e)
+				}
 			}
 		}
 	}
