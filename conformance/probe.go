@@ -18,7 +18,8 @@ func (r *run) probe(ctx context.Context) (failed *CaseResult, alive bool) {
 	in.Case.Run = func(ctx context.Context, t *T) { r.caps = r.suite.Probe(ctx, t) }
 	held := len(r.atEnd)
 	res, fault := r.performAside(ctx, in)
-	if fault == nil && r.cfg.Revive != nil && r.suite.Death != "" && r.refuses(ctx) {
+	reached := len(res.Transcript) > 0 && !res.neverConnected()
+	if fault == nil && reached && r.cfg.Revive != nil && r.suite.Death != "" && r.refuses(ctx) {
 		res, fault = r.probeAfterDeath(ctx, in, held)
 	}
 	if fault != nil || res.Verdict != Pass {
