@@ -155,7 +155,7 @@ func (r *run) settle(ctx context.Context, in Instance, first CaseResult) CaseRes
 	}
 	switch first.Verdict {
 	case Fail, Lax:
-		first.Verdict, first.Reason = Inconclusive, "a deviation was seen once, and the run was interrupted before it could be confirmed"
+		first.Verdict, first.Reason = Inconclusive, "interrupted before it could be confirmed: "+first.Reason
 	case Inconclusive, Blocked:
 		first = first.interrupted()
 	}

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"runtime"
+	"sync"
 	"sync/atomic"
 	"time"
 )
@@ -25,8 +26,8 @@ type Process struct {
 
 	stopGroup bool
 	stopping  atomic.Bool
-	killed    context.Context // ends with the first Kill
-	kill      context.CancelFunc
+	killed    chan struct{} // closed by the first Kill
+	killing   sync.Once
 }
 
 // ExitError says that a process ended by itself, or that its end was not the one expected.
@@ -89,8 +90,7 @@ func Start(cfg Config) (*Process, error) {
 		cmd.Stdout = cfg.Stdout
 	}
 	p := &Process{name: cfg.Name, logPath: cfg.LogPath, grace: grace, cmd: cmd, log: log, done: make(chan struct{})}
-	p.stopGroup = cfg.StopGroup
-	p.killed, p.kill = context.WithCancel(context.Background())
+	p.stopGroup, p.killed = cfg.StopGroup, make(chan struct{})
 	started := make(chan error)
 	go p.own(r, w, started)
 	if err := <-started; err != nil {
@@ -112,7 +112,7 @@ func (p *Process) own(r, w *os.File, started chan<- error) {
 		if p.stopGroup && p.stopping.Load() {
 			select {
 			case <-copied:
-			case <-p.killed.Done():
+			case <-p.killed:
 			}
 		}
 	})
@@ -201,7 +201,7 @@ func (p *Process) Stop(ctx context.Context) error {
 
 // Kill sends SIGKILL to the process group and returns when the process has been reaped.
 func (p *Process) Kill() {
-	p.kill()
+	p.killing.Do(func() { close(p.killed) })
 	if p.Alive() {
 		// Through the handle, which cannot hit a reused number; the owner sweeps the rest of the group.
 		_ = p.cmd.Process.Kill()
