@@ -47,7 +47,7 @@ test-race: ## Run the tests of concurrent code under the race detector; needs a 
 
 .PHONY: test-references
 test-references: build ## Run every case of every suite on its reference
-	printf '%s\n' stomp stomp-client eventbus sse-client sse-server sse-proxy substrate databus delivery | \
+	printf '%s\n' delivery stomp stomp-client eventbus sse-client sse-server sse-proxy substrate databus | \
 		xargs -P 2 -I{} ./assay test {} --format terminal --out $(OUT)/{}
 
 .PHONY: test-full
@@ -111,6 +111,8 @@ bench: ## Print the speed ratios of codec, broker, client, event bus, data bus, 
 	measure ./impl/stomp/client -run '^$$' -bench Ratios -benchtime 25x; \
 	measure ./conformance/stomptest/internal/stress -run '^$$' -bench . -benchtime 5x; \
 	measure ./conformance/stomptest -run '^$$' -bench FuzzBroker -benchtime 5s; \
+	measure ./conformance/stomptest -run '^$$' -bench Watch -benchtime 1x; \
+	measure ./conformance/eventbustest/internal/ssewatch -run '^$$' -bench Watch -benchtime 20000x; \
 	measure ./conformance/deliverytest -run '^$$' -bench Memory -benchtime 1x; \
 	measure ./impl/eventbus/bench -run '^$$' -bench Ratios -benchtime 11x; \
 	measure ./impl/databus/growth -run '^$$' -bench Growth -benchtime 1x; \
@@ -139,12 +141,16 @@ mutants: ## Build the reference with each recorded fault and see it caught; PART
 	go test ./fuzz/mutants -run '^Test(EveryMutantIsCaught|ReferenceIsNoMutant)$$' $(if $(FRESH),-fresh,$(if $(PART),-part $(PART),-all)) -v -count 1 -timeout 4h
 
 .PHONY: defects
-defects: ## Run the whole STOMP suite on each of 62 single faults, and see one defect with the right headline
-	go test ./conformance/stomptest/internal/server -run '^TestEachFaultIsOneDefect$$' -defects "$$(mktemp -d)" -parallel 3 -v -count 1 -timeout 2h
+defects: ## Run the whole STOMP suite on each of 71 single faults and on 20 sets of three, and see one defect for each, with the right headline
+	go test ./conformance/stomptest/internal/server -run '^Test(EachFaultIsOneDefect|ThreeFaultsAreThreeDefects)$$' -defects "$$(mktemp -d)" -parallel 3 -v -count 1 -timeout 2h
 
 .PHONY: fuzz-mutants
 fuzz-mutants: ## Fuzz SAMPLE (40) STOMP broker mutants for 30 s each, without the fixed cases, and see 80 % found
 	go test ./fuzz/mutants -run '^TestFuzzingFindsMutants$$' -results "$$(mktemp -d)" -sample $(or $(SAMPLE),40) -parallel 3 -v -count 1 -timeout 1h
+
+.PHONY: mutants-left-out
+mutants-left-out: ## Test 60 STOMP mutants without the cases that were written to catch them, and see half still caught
+	go test ./fuzz/mutants -run '^TestMutantsAreCaughtWithoutTheirCases$$' -left-out -parallel 2 -v -count 1 -timeout 2h
 
 .PHONY: mutants-sample
 mutants-sample: ## Judge every 120th mutant, and those that are new or changed since the latest release
@@ -213,7 +219,7 @@ faults: ## Kill processes and a cluster, fill disks, set clocks, send hostile fr
 .PHONY: known-bugs
 known-bugs: ## Install old releases of client libraries and find their known bugs again
 	conformance/testees/releases/install.sh --strict
-	ASSAY_KNOWN_BUGS=1 go test -count 1 -timeout 30m -v -run '^TestKnownBugsAreRediscovered$$' ./conformance/testees/releases
+	ASSAY_KNOWN_BUGS=1 go test -count 1 -timeout 30m -v -run '^Test(KnownBugsAreRediscovered|WatchFindsKnownBugs)$$' ./conformance/testees/releases
 
 .PHONY: fuzz-known-bugs
 fuzz-known-bugs: ## Fuzz the releases with and without each known decoding bug for 30 s, and see 80 % found

@@ -1,6 +1,7 @@
 package conformance
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -132,6 +133,9 @@ func (t *T) TryAsk(op string, request, reply any) error {
 	case t.ctx.Err() != nil:
 		t.Stop()
 	}
+	if t.adapted.exited(err) && t.onAdapterExit != nil {
+		t.onAdapterExit(cmp.Or(shell.ErrorLine(t.adapted.proc.Process), t.adapted.proc.Exit().Status))
+	}
 	t.Inconclusive("%v", t.adapted.explain(err))
 	return nil
 }
@@ -139,18 +143,27 @@ func (t *T) TryAsk(op string, request, reply any) error {
 // exitPatience is how long a process that has closed its output is given to exit.
 const exitPatience = time.Second
 
-// explain replaces the fault of an adapter whose process has exited, which says only that a pipe was closed, by the command, its
-// exit status and what it printed.
-func (a *adapted) explain(err error) error {
+// exited reports whether the fault of a call is that the adapter's process has exited.
+func (a *adapted) exited(err error) bool {
 	fault, ok := errors.AsType[*adapter.FaultError](err)
 	if !ok || a.proc == nil || fault.Kind != adapter.Ended && fault.Kind != adapter.Deaf {
-		return err
+		return false
 	}
 	select {
 	case <-a.proc.Done():
+		return true
 	case <-time.After(exitPatience):
+		return false
+	}
+}
+
+// explain replaces the fault of an adapter whose process has exited, which says only that a pipe was closed, by the command, its
+// exit status and what it printed.
+func (a *adapted) explain(err error) error {
+	if !a.exited(err) {
 		return err
 	}
+	fault, _ := errors.AsType[*adapter.FaultError](err)
 	exit := a.proc.Exit()
 	what := fmt.Sprintf("ended before it answered %q (%s)", fault.Op, exit.Status)
 	// These are the shell's statuses for a program that it could not start.

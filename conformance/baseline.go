@@ -101,7 +101,8 @@ func ParseBaseline(data []byte) (*Baseline, error) {
 
 // Compare reports how cases differ from b on the given day. Cases that did not run are ignored. If the run ended early, so are
 // inconclusive and blocked cases, since their verdicts may only reflect the early end. An entry counts as fixed if its case no longer
-// deviates, is unsupported, or is not in cases.
+// deviates, is unsupported, or is not in cases. A monitor's finding is known in any case if a listed case shows its defect, and so is a
+// case that a listed one blocks.
 func (b *Baseline) Compare(cases []CaseResult, today time.Time, endedEarly bool) *BaselineDelta {
 	entries := map[string]BaselineEntry{}
 	for _, e := range b.Entries {
@@ -110,6 +111,7 @@ func (b *Baseline) Compare(cases []CaseResult, today time.Time, endedEarly bool)
 	d := &BaselineDelta{}
 	day := today.UTC().Format(time.DateOnly)
 	seen := map[string]bool{}
+	defects := b.knownDefects(cases, day)
 	for _, c := range cases {
 		e, listed := entries[c.ID]
 		seen[c.ID] = true
@@ -124,6 +126,12 @@ func (b *Baseline) Compare(cases []CaseResult, today time.Time, endedEarly bool)
 			if known, ok := b.excusesSweep(c); ok {
 				e, listed = known, true
 				e.Fingerprint = ""
+			}
+		}
+		if c.Verdict.Deviation() && !(listed && e.matches(c)) {
+			if known, ok := defects.excuse(c, e, listed); ok {
+				e, listed = known, true
+				e.Verdict, e.Fingerprint = c.Verdict, ""
 			}
 		}
 		switch deviates := c.Verdict.Deviation(); {

@@ -31,6 +31,8 @@ type Case struct {
 	// findings on nondeterministic software vary between runs, so outside a campaign it runs on a target other than the reference only if
 	// [Selection.Only] selects it.
 	Explores bool
+	// Monitored marks a case that only provokes, and leaves the judging to a monitor. All its findings count as [Break.Monitored].
+	Monitored bool
 	// Long marks a case that takes seconds on a healthy target. Such cases start first, so that the run does not end by waiting for one.
 	Long bool
 	// Reuses lets the first attempt run in a testee process that an earlier case has kept; see [Testee.Keep]. Any verdict but pass and
@@ -44,6 +46,7 @@ type Case struct {
 
 	steps json.RawMessage // of a campaign's finding that is being confirmed
 	input []byte          // of a Fuzzer
+	side  Side            // that a case of a watch is about
 	until time.Time       // after which a campaign's round starts no session; zero: no limit
 }
 

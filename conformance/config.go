@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/adapter"
+	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/filelock"
 	"github.com/assay/assay/spec"
 )
@@ -25,6 +26,7 @@ type Config struct {
 	Kind      string // evidence kind; empty: in-process for the reference, real otherwise
 	Program   string // version of this program, for the header
 	Baseline  *Baseline
+	Title     string // names the target in reports; empty: the title of Profile
 	// Listen is the HOST:PORT on which a suite for clients or proxies listens; empty: DefaultListen. With a port other than 0, the
 	// cases of a client suite run one at a time.
 	Listen string
@@ -35,6 +37,10 @@ type Config struct {
 	Calibrate func(ctx context.Context, laws *spec.Catalogue) Calibration
 	// Revive restarts a target that has stopped responding. If it is nil, the run ends at that point.
 	Revive func(ctx context.Context) error
+	// Kill ends the target with SIGKILL, after which Revive starts it on the same data. Pause stops it with SIGSTOP until resume. Cases
+	// that crash the target on purpose need all three.
+	Kill  func()
+	Pause func() (resume func(), err error)
 	// Output, if not nil, returns the last lines that the target has printed. They are reported, masked, when it stops responding.
 	Output func() string
 	// Progress, if not nil, is called after every case. It must not block.
@@ -58,6 +64,17 @@ type Config struct {
 	Accept bool
 
 	launched *Launched // set by Launch
+}
+
+func (cfg Config) targetProcess() casecontext.Target {
+	if cfg.Kill == nil || cfg.Revive == nil || cfg.Pause == nil {
+		return casecontext.Target{}
+	}
+	target := casecontext.Target{Kill: cfg.Kill, Revive: cfg.Revive, Pause: cfg.Pause}
+	if cfg.launched != nil {
+		target.Command = cfg.launched.String()
+	}
+	return target
 }
 
 // Validate reports the first setting that [Run] would reject. It does not contact the target or write to Out.

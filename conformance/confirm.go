@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"sync"
 
 	"github.com/assay/assay/conformance/internal/liveness"
@@ -27,14 +26,30 @@ func (r *run) inParallel(ctx context.Context, instances, later []Instance) []Ins
 		running = make(slots, r.cfg.Parallel)
 		again   = make(slots, max(confirmAtOnce, r.cfg.Parallel/2))
 	)
+	r.load = load{} // what ran before is over
 	confirm := func(s suspect) {
 		if !r.suite.Testees { // whose load does not fall: each repeat starts a process
 			<-begun
 		}
+		if s.first.timed() {
+			r.load.await(ctx, s.in.ID())
+		}
 		defer again.take()()
-		if res, held := r.again(ctx, s, running); held {
+		if res, known := r.knownCause(ctx, s.first); known {
+			r.record(res)
+			return
+		}
+		res, held := r.again(ctx, s, running)
+		// A doubt that more patience has cleared needs no run alone: its repeat is the first verdict.
+		if !held && s.first.unsure() && res.Verdict.Decided() && !r.health.HasDied() {
+			s.first, held = res, !suspicious(res)
+			if !held {
+				res, held = r.again(ctx, s, running)
+			}
+		}
+		if held {
 			defer running.take()()
-			r.record(r.explained(ctx, res))
+			r.record(r.confirmed(ctx, res))
 			return
 		}
 		mu.Lock()
@@ -48,6 +63,7 @@ func (r *run) inParallel(ctx context.Context, instances, later []Instance) []Ins
 			}
 			wg.Go(func() {
 				defer running.take()()
+				defer r.load.settled(in.ID())
 				if r.health.HasDied() || ctx.Err() != nil {
 					return
 				}
@@ -65,6 +81,7 @@ func (r *run) inParallel(ctx context.Context, instances, later []Instance) []Ins
 	for _, in := range instances {
 		release := running.take()
 		wg.Go(func() {
+			defer r.load.settled(in.ID())
 			res, ok := r.first(ctx, in)
 			if ok {
 				r.record(r.explained(ctx, res))
@@ -280,7 +297,7 @@ func (c CaseResult) timed() bool {
 // lateCloseHint returns the remedy for a verdict that moved because the target closed a connection late; empty for any other.
 func lateCloseHint(res CaseResult) string {
 	for _, f := range res.Findings {
-		if f.Timed && strings.Contains(f.Seen, "still open") {
+		if f.Timed && f.Kind == SymptomStaysOpen && (f.Subject == "ERROR" || f.Subject == "DISCONNECT") {
 			return "; the target closes late: if that is intended, raise deadlines.close in the profile"
 		}
 	}

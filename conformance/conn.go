@@ -44,11 +44,15 @@ type Conn struct {
 // newConn records s, and closes it with the case.
 func (t *T) newConn(name string, s transport.Stream, record *Transcript) *Conn {
 	c := &Conn{Name: name, stream: s, log: connLog{record, name}, write: t.timing.Reply}
-	c.log.Event("connected")
+	c.log.Event(transport.EventConnected)
 	c.reader = transport.NewReader(s, c.log)
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.conns = append(t.conns, c)
+	if len(t.conns) == manyConnections {
+		t.env.load.add(t.inst.ID())
+		t.isLoad.Store(true)
+	}
 	return c
 }
 
@@ -106,6 +110,6 @@ func (c *Conn) Close() { c.reader.End(c.stream.Close) }
 
 // Reset closes the connection abruptly.
 func (c *Conn) Reset() {
-	c.log.Event("reset by us")
+	c.log.Event(transport.EventReset)
 	c.reader.End(c.stream.Reset)
 }

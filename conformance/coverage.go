@@ -11,11 +11,12 @@ const (
 	ByCase    = "case"    // a case of a suite cites it
 	ByMachine = "machine" // an invariant or transition of a model checks it
 	ByFuzz    = "fuzz"    // the oracle of a fuzz target, or a vector in its corpus, checks it
+	ByMonitor = "monitor" // a monitor checks it in every case, and in watched traffic
 	ByMutant  = "mutant"  // a mutant that breaks it is caught by a check that cites it
 )
 
 // Kinds returns the kinds of evidence in the order of the columns of a coverage matrix.
-func Kinds() []string { return []string{ByCase, ByMachine, ByFuzz, ByMutant} }
+func Kinds() []string { return []string{ByCase, ByMachine, ByFuzz, ByMutant, ByMonitor} }
 
 // Evidence is one case, invariant, fuzz target or mutant that covers a law.
 type Evidence struct {

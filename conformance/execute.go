@@ -40,9 +40,7 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 		defer t.cleanUp()
 		t.inst.Case.Run(t.ctx, t)
 	}()
-	timer := time.AfterFunc(t.Deadline(), func() { cancel(errCaseDeadline) })
-	defer timer.Stop()
-	<-done
+	t.awaitEnd(done, cancel)
 	t.mu.Lock()
 	conns := t.conns
 	t.mu.Unlock()
@@ -73,12 +71,25 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 	return res, fault
 }
 
+// awaitEnd waits for the case's goroutine, and cancels it at its deadline, which may grow meanwhile.
+func (t *T) awaitEnd(done <-chan struct{}, cancel context.CancelCauseFunc) {
+	for began := time.Now(); time.Since(began) < t.Deadline(); {
+		select {
+		case <-done:
+			return
+		case <-time.After(t.Deadline() - time.Since(began)):
+		}
+	}
+	cancel(errCaseDeadline)
+	<-done
+}
+
 func (t *T) result(fault *FaultError) CaseResult {
 	r := CaseResult{
 		Type: "case", ID: t.inst.ID(), Title: t.inst.Case.Title, Verdict: t.verdict, Laws: t.inst.Case.Laws,
 		Version: t.inst.Version, Reason: t.reason, Findings: t.findings, Notes: t.notes, Attempts: t.attempt,
 		Millis: t.record.since(), WindowMS: t.window.Milliseconds(), Transcript: t.record.Records(), steps: t.steps,
-		Sweeps: t.sweeps, Minimal: t.minimal,
+		Sweeps: t.sweeps, Minimal: t.minimal, Repros: t.repros,
 	}
 	if t.untested != nil {
 		r.Laws = slices.DeleteFunc(slices.Clone(r.Laws), func(law string) bool { return slices.Contains(t.untested, law) })

@@ -41,8 +41,10 @@ func (r *run) explained(ctx context.Context, res CaseResult) CaseResult {
 		for i, f := range res.Findings {
 			if f.Verdict.Deviation() {
 				// An experiment that is interrupted shows nothing, which would be taken for the absence of the symptom.
+				t.reproduce = nil
 				if e := res.explain(t, f); ctx.Err() == nil {
 					r.apply(&res, &res.Findings[i], e)
+					r.reproduce(t, &res, res.Findings[i])
 				}
 			}
 		}

@@ -49,6 +49,8 @@ type Break struct {
 	Symptom  Symptom
 	// Recorded says that the finding rests only on what was seen before the case's context ended. Any other is dropped after that.
 	Recorded bool
+	// Monitored says that a monitor found it, which sees every case. A baseline then knows it by its defect; see [Baseline.Compare].
+	Monitored bool
 }
 
 // Broken records that b.Law is broken; the case continues. The verdict follows from the law's level: fail for MUST, lax for SHOULD and
@@ -119,7 +121,7 @@ func (t *T) add(b Break, v Verdict) {
 	if len(t.findings) < maxFindings {
 		t.findings = append(t.findings, Finding{
 			Law: b.Law, Level: string(law.Level), Verdict: v, Step: t.step, Reason: b.Reason,
-			Expected: clip(b.Expected), Seen: clip(b.Seen), Timed: b.Timed, Symptom: b.Symptom,
+			Expected: clip(b.Expected), Seen: clip(b.Seen), Timed: b.Timed, Monitored: b.Monitored || t.inst.Case.Monitored, Symptom: b.Symptom,
 		})
 	}
 	if t.verdict.Worse(v) != t.verdict {

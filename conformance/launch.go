@@ -43,8 +43,8 @@ type Launched struct {
 	service          *service.Service
 }
 
-// Launch starts the target of cfg and returns when it answers. It sets cfg.Revive and cfg.Output, so that a run with cfg restarts the
-// target after a crash and reports its output. ctx bounds only the start; the caller must call [Launched.Stop]. An error quotes the last
+// Launch starts the target of cfg and returns when it answers. It sets Revive, Kill, Pause and Output of cfg, so that a run with cfg
+// can restart the target and report its output. ctx bounds only the start; the caller must call [Launched.Stop]. An error quotes the last
 // lines of the output, masked.
 func Launch(ctx context.Context, suite *Suite, cfg *Config, o LaunchOptions) (*Launched, error) {
 	l := &Launched{command: o.Command, address: cmp.Or(o.Address, cfg.Target.Address), timeout: cmp.Or(o.Timeout, DefaultLaunchTimeout)}
@@ -74,6 +74,7 @@ func Launch(ctx context.Context, suite *Suite, cfg *Config, o LaunchOptions) (*L
 		return nil, quoting(l.masker.Text(failed.Error()), splitLines(l.masker.Text(failed.Output)))
 	}
 	cfg.launched, cfg.Revive, cfg.Output = l, l.revive, l.service.Output
+	cfg.Kill, cfg.Pause = l.service.Kill, l.service.Pause
 	return l, nil
 }
 

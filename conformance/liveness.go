@@ -154,7 +154,8 @@ func (r *run) blameForDeath(res *CaseResult, why string) {
 	res.Findings = slices.DeleteFunc(res.Findings, func(f Finding) bool { return f.Timed || f.Law == law.ID })
 	res.Findings = append(res.Findings, Finding{
 		Law: law.ID, Level: string(law.Level), Verdict: Fail, Reason: deathReason, Expected: "a new connection is served",
-		Seen: fmt.Sprintf("the target no longer answers a new connection, at last within %s: %s", r.timing.Scaled(liveness.Patience).Reply, why),
+		Seen:      fmt.Sprintf("the target no longer answers a new connection, at last within %s: %s", r.timing.Scaled(liveness.Patience).Reply, why),
+		Monitored: res.instance.Case != nil && res.instance.Case.Monitored,
 		// Without an explanation nothing says that two cases bring the target down in the same way.
 		Symptom: Symptom{Kind: SymptomCrash, Consequence: Crashes, Headline: "Stops serving all clients", Cause: "crash in " + name}.For("(" + res.Title + ")"),
 	})

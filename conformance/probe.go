@@ -45,8 +45,9 @@ func (r *run) refuses(ctx context.Context) bool {
 	return neterr.Refused(err)
 }
 
-// probeAfterDeath restarts a target that has died during the probe, and probes it again. A second death is the probe's finding, since
-// what a probe has learnt from a dying target would mislead every case.
+// probeAfterDeath restarts a target that has died during the probe, and probes it again. The suite may now restart it too, to find
+// frames that it survives, and leaves the death to a case. Otherwise a second death is the probe's finding, since what a probe has
+// learnt from a dying target would mislead every case.
 func (r *run) probeAfterDeath(ctx context.Context, in Instance, held int) (CaseResult, *FaultError) {
 	died := blank(in, Inconclusive, "the target died while it was probed")
 	r.keepOutput(died)
@@ -54,10 +55,20 @@ func (r *run) probeAfterDeath(ctx context.Context, in Instance, held int) (CaseR
 		return died, nil
 	}
 	r.release(held) // such as the port of an upstream
+	restarted := false
+	r.restart = func() bool {
+		revived := r.refuses(ctx) && r.cfg.Revive(ctx) == nil
+		restarted = restarted || revived
+		return revived
+	}
+	in.Case.Explores = true // for its longer deadline, since a restart takes time
 	res, fault := r.performAside(ctx, in)
+	r.restart = nil
 	switch {
 	case fault != nil || ctx.Err() != nil:
 		return res, fault
+	case restarted && !r.refuses(ctx):
+		return res, nil
 	case !r.refuses(ctx):
 		died.Reason += ", and not again after a restart"
 		return died, nil
@@ -95,7 +106,7 @@ func failedProbe(in Instance, probe *CaseResult) CaseResult {
 	res.Transcript = probe.Transcript
 	if probe.Verdict == Fail {
 		res.Verdict, res.Findings, res.Laws = Fail, probe.Findings, probe.Laws
-		res.Minimal, res.Output = probe.Minimal, probe.Output
+		res.Minimal, res.Repros, res.Output = probe.Minimal, probe.Repros, probe.Output
 	}
 	return res
 }

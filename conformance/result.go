@@ -29,6 +29,7 @@ type Header struct {
 	Calibration Calibration `json:"calibration"`
 	Selection   []string    `json:"selection,omitempty"` // --only, --version, --shard as given
 	Command     string      `json:"command,omitempty"`   // repeats this run from the same working directory
+	Watched     bool        `json:"watched,omitempty"`   // the cases are laws that other people's traffic was held to; see [Watch]
 	Scope       string      `json:"scope"`               // the limits of the result (STOMP-INTEROP-003)
 }
 
@@ -64,6 +65,8 @@ type CaseResult struct {
 	Transcript []Record `json:"transcript,omitempty"`
 	// Minimal maps the headline of a finding to the shortest exchange found that reproduces it.
 	Minimal map[string][]Record `json:"minimal,omitempty"`
+	// Repros maps the headline of a finding to the program that shows it. Of the cases with one headline, one has it.
+	Repros map[string]*Repro `json:"repros,omitempty"`
 
 	Timeline []Sample `json:"timeline,omitempty"` // intervals of a load test
 	Sweeps   []Sweep  `json:"sweeps,omitempty"`
@@ -72,11 +75,12 @@ type CaseResult struct {
 
 	unfinished bool // an interrupt kept it from being judged
 
-	drew    bool
-	reused  bool            // it ran in a process that had run another case
-	played  any             // by a generator, for the replay of a crash
-	suspect bool            // of a crash, and so worth a replay
-	steps   json.RawMessage // for the replay of a property
+	unconfirmed bool // it may yet be dropped
+	drew        bool
+	reused      bool            // it ran in a process that had run another case
+	played      any             // by a generator, for the replay of a crash
+	suspect     bool            // of a crash, and so worth a replay
+	steps       json.RawMessage // for the replay of a property
 
 	explain  func(*T, Finding) Explanation
 	instance Instance // to explain it as
@@ -92,6 +96,8 @@ type Finding struct {
 	Expected string  `json:"expected,omitempty"`
 	Seen     string  `json:"seen,omitempty"`
 	Timed    bool    `json:"timed,omitempty"` // the finding depends on a deadline
+	// Monitored says that a monitor found it; see [Break].
+	Monitored bool `json:"monitored,omitempty"`
 	// Checked is the law that the check originally cited, if an [Explanation] attributed the finding to Law instead.
 	Checked string `json:"checked_law,omitempty"`
 	Symptom

@@ -55,18 +55,28 @@ func Run(ctx context.Context, suite *Suite, cfg Config) (*Result, error) {
 		return nil, err
 	}
 	defer stop()
-	if cfg.Out != "" {
-		if err := outdir.Clear(cfg.Out, cfg.Keep); err != nil {
-			return nil, fmt.Errorf("result: %w", err)
-		}
-		f, err := os.Create(filepath.Join(cfg.Out, "result.jsonl"))
-		if err != nil {
-			return nil, fmt.Errorf("result: %w", err)
-		}
-		defer f.Close()
-		r.writer, r.result.Dir = NewWriter(f), cfg.Out
+	closeResult, err := r.createResult()
+	if err != nil {
+		return nil, err
 	}
+	defer closeResult()
 	return r.all(ctx)
+}
+
+// createResult replaces the files of an earlier run by an empty result file, if the run has a folder.
+func (r *run) createResult() (closeFile func(), err error) {
+	if r.cfg.Out == "" {
+		return func() {}, nil
+	}
+	if err := outdir.Clear(r.cfg.Out, r.cfg.Keep); err != nil {
+		return nil, fmt.Errorf("result: %w", err)
+	}
+	f, err := os.Create(filepath.Join(r.cfg.Out, "result.jsonl"))
+	if err != nil {
+		return nil, fmt.Errorf("result: %w", err)
+	}
+	r.writer, r.result.Dir = NewWriter(f), r.cfg.Out
+	return func() { _ = f.Close() }, nil
 }
 
 // prepare checks the settings and touches nothing.
@@ -117,7 +127,11 @@ func (r *run) useReference() error {
 	ref := r.reference
 	r.cfg.Target.Address = ref.Address
 	if r.cfg.Profile.File == "" {
+		typed := r.cfg.Profile.Sections
 		r.cfg.Profile, r.timing = ref.Profile, ref.Profile.Timing()
+		if ref.Address == "" && ref.Profile.Sections == nil {
+			r.cfg.Profile.Sections = typed // there is no login that they could spoil
+		}
 	}
 	if r.suite.Clients && ref.Testee == nil && ref.Adapter == nil {
 		return &FaultError{Case: "suite " + r.suite.Name, Cause: errNoTestee}
@@ -143,6 +157,9 @@ type run struct {
 	started   time.Time
 	corpus    *campaign.Corpus
 	health    liveness.Monitor
+	repros    sync.Map // a *reproAttempts by verdict and headline
+	causes    causes
+	watched   bool // it is a watch, whose cases cannot be run again
 
 	mu       sync.Mutex
 	result   Result
@@ -290,7 +307,7 @@ func (r *run) header(ctx context.Context, alive bool) {
 		}
 	}
 	target := r.masker.Text(Redact(r.cfg.Target.Spec))
-	name := cmp.Or(r.cfg.Profile.Title, target)
+	name := cmp.Or(r.masker.Text(r.cfg.Title), r.cfg.Profile.Title, target)
 	h := Header{
 		Assay: r.cfg.Program, Suite: r.suite.Name, Title: r.suite.Title, Target: target, Name: name, Kind: kind,
 		Profile: r.cfg.Profile.Name, Software: r.caps.Software, Versions: r.caps.Versions,
@@ -305,6 +322,9 @@ func (r *run) header(ctx context.Context, alive bool) {
 		h.Calibration.Binary = BinaryHash()
 	case alive && r.cfg.Calibrate != nil:
 		h.Calibration = r.cfg.Calibrate(ctx, r.laws)
+	}
+	if r.watched {
+		h.Watched, h.Command, h.Scope = true, r.cfg.Command, watchScope
 	}
 	r.result.Header = h
 	r.result.Header.Type, r.result.Header.Schema = "header", SchemaVersion
@@ -393,11 +413,11 @@ func (r *run) perform(ctx context.Context, in Instance, timing Timing, n int) (C
 func (r *run) record(res CaseResult) {
 	res.explain, res.instance = nil, Instance{} // they hold on to all that the case read
 	res.Command = r.cfg.commandLine(Selection{Only: []string{campaign.WithoutRound(res.ID)}})
-	if len(r.instances) == 1 && r.instances[0].Case.Lasts > 0 {
+	if r.watched || len(r.instances) == 1 && r.instances[0].Case.Lasts > 0 {
 		res.Command = r.result.Header.Command
 	}
 	r.mu.Lock()
-	if r.cfg.Out != "" && (res.Verdict == Fail || res.Verdict == Lax || res.suspect) {
+	if r.cfg.Out != "" && !r.watched && (res.Verdict == Fail || res.Verdict == Lax || res.suspect) {
 		name, err := r.writeReplay(res)
 		if err != nil && r.writeErr == nil {
 			r.writeErr = err

@@ -23,7 +23,7 @@ func (p Profile) secrets() []string {
 }
 
 // newMasker returns the masker of a run. The laws and the cases supply the words that evidence is made of.
-func (e *environment) newMasker() *mask.Masker {
+func (e *environment) newMasker(more ...string) *mask.Masker {
 	var words []string
 	for _, l := range e.laws.Laws(e.suite.Protocol) {
 		words = append(words, l.Statement)
@@ -31,7 +31,7 @@ func (e *environment) newMasker() *mask.Masker {
 	for _, c := range e.suite.Cases {
 		words = append(words, c.ID, c.Title)
 	}
-	secrets := slices.Concat(e.cfg.Profile.secrets(), mask.Find(e.cfg.Target.Spec))
+	secrets := slices.Concat(e.cfg.Profile.secrets(), mask.Find(e.cfg.Target.Spec), more)
 	if !e.cfg.Target.Reference() {
 		secrets = append(secrets, mask.InEnvironment()...)
 	}
@@ -50,7 +50,7 @@ func (c CaseResult) masked(m *mask.Masker) CaseResult {
 		f := &c.Findings[i]
 		f.Reason, f.Expected, f.Seen = m.Text(f.Reason), m.Text(f.Expected), m.Text(f.Seen)
 		f.Subject, f.Headline, f.Cause, f.Evidence = m.Text(f.Subject), m.Text(f.Headline), m.Text(f.Cause), m.Text(f.Evidence)
-		f.When, f.ExplainedBy = m.Text(f.When), m.Text(f.ExplainedBy)
+		f.When, f.ExplainedBy, f.Exception = m.Text(f.When), m.Text(f.ExplainedBy), m.Text(f.Exception)
 	}
 	for i, n := range c.Notes {
 		c.Notes[i] = Note{m.Text(n.Key), m.Text(n.Value)}
@@ -65,6 +65,7 @@ func (c CaseResult) masked(m *mask.Masker) CaseResult {
 		}
 		c.Minimal = minimal
 	}
+	c.Repros = maskedRepros(m, c.Repros)
 	return c
 }
 

@@ -20,6 +20,12 @@ func (t *T) Promised(b Break) { t.add(b, Fail) }
 type Sweep struct {
 	Name   string       `json:"name"`
 	Points []SweepPoint `json:"points"`
+	// Last is the highest offset of the range that the points were chosen from; 0: that of the last point.
+	Last int `json:"last,omitempty"`
+	// Sends counts the messages of all points, of which some have Failed and some were Unanswered when their run ended.
+	Sends      int `json:"sends,omitempty"`
+	Failed     int `json:"failed,omitempty"`
+	Unanswered int `json:"unanswered,omitempty"`
 }
 
 // A SweepPoint is the outcome at one offset.

@@ -23,12 +23,16 @@ type Symptom struct {
 	// When is the suffix of Headline that gives the condition, for a bug that shows in several ways: "in client mode". A defect lists the
 	// conditions of its findings.
 	When string `json:"when,omitempty"`
+	// Conditional means that the symptom shows only under When, so that the headline would claim too much without it.
+	Conditional bool `json:"conditional,omitempty"`
 	// ExplainedBy names more basic defects that would also cause this symptom, by their Cause or [Symptom.Base], one per line.
 	ExplainedBy string `json:"explained_by,omitempty"`
 	// Always means that even the simplest exchange shows the symptom.
 	Always bool `json:"always,omitempty"`
 	// InvalidInput means that only invalid input triggers the symptom, so a conforming peer never sees it.
 	InvalidInput bool `json:"invalid_input,omitempty"`
+	// Exception is what the library under test raised, or printed as it crashed.
+	Exception string `json:"exception,omitempty"`
 	// Evidence is the start of the offending line, as [Escape] writes it. Reports mark the last line that starts with it.
 	Evidence string `json:"evidence,omitempty"`
 }
@@ -38,7 +42,14 @@ func (s Symptom) Base() string { return strings.TrimSuffix(s.Headline, " "+s.Whe
 
 // For returns s with When, and that suffix of the headline, replaced by when.
 func (s Symptom) For(when string) Symptom {
-	s.Headline, s.When = strings.TrimSpace(s.Base()+" "+when), when
+	s.Headline, s.When, s.Conditional = strings.TrimSpace(s.Base()+" "+when), when, false
+	return s
+}
+
+// If returns s for a condition that it was found to need: "the body is empty".
+func (s Symptom) If(condition string) Symptom {
+	s = s.For("when " + condition)
+	s.Conditional = true
 	return s
 }
 

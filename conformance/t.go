@@ -15,6 +15,7 @@ import (
 	"github.com/assay/assay/conformance/internal/campaign"
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/mask"
+	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/transport"
 	"github.com/assay/assay/spec"
 )
@@ -26,6 +27,7 @@ type T struct {
 	timeline    []Sample
 	sweeps      []Sweep
 	minimal     map[string][]Record
+	repros      map[string]*Repro
 	untested    []string // laws
 	output      string   // of a process that the case has seen fail
 	played      any
@@ -58,10 +60,14 @@ type T struct {
 	resetAdapter  func(context.Context, *adapter.Conn) bool
 	reusedAdapter bool
 
-	listeners  []*Listener
-	onFailure  Symptom
-	explain    func(*T, Finding) Explanation
-	explaining *run // set while a finding is explained on a target that can be restarted
+	listeners []*Listener
+	onFailure Symptom
+	explain   func(*T, Finding) Explanation
+	reproduce repro.Maker // for the finding that is being explained
+
+	onAdapterExit func(lastError string)
+	isLoad        atomic.Bool // it has opened many connections
+	explaining    *run        // set while a finding is explained on a target that can be restarted
 }
 
 // environment is what all cases of a run share. But for the count and the findings it does not change while cases run.
@@ -80,8 +86,10 @@ type environment struct {
 	atEnd     []func()    // added by the probe
 
 	maskOutput func(string) string // set by the probe; nil: the masker is enough
+	restart    func() bool         // for the probe; nil: the target has not died
 
 	idleAdapters idleAdapters
+	load         load
 }
 
 func newT(ctx context.Context, env *environment, inst Instance, timing Timing, attempt int) *T {
@@ -95,11 +103,25 @@ func newT(ctx context.Context, env *environment, inst Instance, timing Timing, a
 		verdict: Pass,
 	}
 	t.ctx = casecontext.With(ctx, casecontext.Values{
-		Masker:     env.masker,
-		SetOutput:  func(output string) { t.output = output },
-		MaskOutput: func(hide func(string) string) { env.maskOutput = hide },
+		Masker:        env.masker,
+		Laws:          inst.Case.Laws,
+		Monitored:     inst.Case.Monitored,
+		Level:         env.level,
+		Dial:          func(ctx context.Context) (transport.Stream, error) { return t.dialer().Dial(ctx) },
+		Reproduce:     func(maker repro.Maker) { t.reproduce = maker },
+		Attach:        t.attach,
+		Target:        env.cfg.targetProcess(),
+		OnAdapterExit: func(handle func(string)) { t.onAdapterExit = handle },
+		Restart:       func() bool { return env.restart != nil && env.restart() },
+		SetOutput:     func(output string) { t.output = output },
+		MaskOutput:    func(hide func(string) string) { env.maskOutput = hide },
 	})
 	return t
+}
+
+func (e *environment) level(id string) spec.Level {
+	law, _ := e.laws.Law(id)
+	return law.Level
 }
 
 func hash64(s string) uint64 {
@@ -133,6 +155,9 @@ func (t *T) Timing() Timing { return t.timing }
 func (t *T) Deadline() time.Duration {
 	if t.inst.Case.Explores {
 		return ExploreFactor*t.timing.Case + t.inst.Case.Lasts
+	}
+	if t.isLoad.Load() {
+		return 2*t.timing.Case + t.inst.Case.Lasts // on a slow target it would else be cut short, only to be repeated
 	}
 	return t.timing.Case + t.inst.Case.Lasts
 }

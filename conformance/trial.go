@@ -25,7 +25,7 @@ func (t *T) Try(run func(context.Context, *T)) CaseResult {
 func (t *T) Adopt(trial CaseResult, findings ...Finding) {
 	for _, f := range findings {
 		t.Step()
-		t.add(Break{Law: f.Law, Reason: f.Reason, Expected: f.Expected, Seen: f.Seen, Timed: f.Timed, Symptom: f.Symptom}, f.Verdict)
+		t.add(Break{Law: f.Law, Reason: f.Reason, Expected: f.Expected, Seen: f.Seen, Timed: f.Timed, Monitored: f.Monitored, Symptom: f.Symptom}, f.Verdict)
 	}
 	t.explain, t.output = trial.explain, strings.Join(trial.Output, "\n")
 	t.record.mu.Lock()

@@ -37,6 +37,7 @@ type KnownBug struct {
 	Corrected []Text   `yaml:"corrected"` // what the library should have sent
 	Testee    string   `yaml:"testee"`    // program around the library
 	Fuzzed    string   `yaml:"fuzzed"`    // of a decoding bug: words of the reason with which fuzzing reports it
+	Watched   string   `yaml:"watched"`   // of a bug that shows in the library's bytes: words of the headline with which a watch reports it
 	Cases     []string `yaml:"cases"`     // ids of the client suite, with @VERSION where a case runs in several
 
 	Place `yaml:"-"`

@@ -2152,7 +2152,7 @@
   title: Published text arrives unchanged, apart from line endings
   statement: "Text that a server accepts reaches a browser unchanged, except that CR LF and CR become LF."
   source: "decision; background: HTML standard: 9.2.6 Interpreting an event stream"
-  check: "Publish line ends, leading spaces, non-ASCII and large text. A lost final line feed is lax; refusing and escaping are recorded. Inside a format of the application only broken characters and new line breaks fail."
+  check: "Publish line ends, leading spaces, non-ASCII and large text, and values that look like numbers, JSON or escapes. Compare live, second and resumed streams: a change on only one of them fails in any format. A lost final line feed is lax; refusing and escaping are recorded. Inside a format of the application only broken characters and new line breaks fail."
   notes: "The standard says how a stream is read, and nothing of publishing."
 - id: EVENTBUS-DELIVERY-002
   role: stream-server
@@ -2235,7 +2235,7 @@
   title: A relay passes on an event without waiting for more
   statement: "An event reaches the client without the upstream having to send more or to end the stream."
   source: "decision; background: HTML standard: 9.2.7 Authoring notes"
-  check: "Send nothing more until the client has the event. If it stays away, see what releases it."
+  check: "Send nothing more until the client has the event, for every pair of line end, size, compression and payload format. If it stays away, see what releases it."
 - id: EVENTBUS-PROXY-003
   role: stream-proxy
   level: SHOULD

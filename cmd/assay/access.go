@@ -183,11 +183,5 @@ func (a access) words() (words []string) {
 	add("--ca", a.CA)
 	add("--cert", a.Cert)
 	add("--key", a.Key)
-	add("--broker", a.Delivery.Broker)
-	add("--listens", a.Delivery.Listens)
-	add("--expect", strings.Join(a.Delivery.Expect, ","))
-	if a.Delivery.ShowHandshake {
-		words = append(words, "--show-handshake")
-	}
-	return words
+	return append(words, a.Delivery.words()...)
 }

@@ -48,6 +48,7 @@ var guardedFlags = []string{
 }
 
 func TestRefusalsNameTheRemedy(t *testing.T) {
+	t.Parallel()
 	s := guarded(t)
 	s.Start()
 	base := "ws://" + s.Listener.Addr().String() + "/ws"

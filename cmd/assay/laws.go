@@ -20,7 +20,8 @@ type lawsCommand struct {
 	Role      []string `help:"Only these roles, as in codec,server." placeholder:"R"`
 	Version   []string `help:"Only laws that hold in one of these protocol versions." placeholder:"V"`
 	Judged    bool     `help:"Select every protocol that has a suite."`
-	Matrix    bool     `help:"Show what covers each law: case, machine, fuzz, mutant."`
+	Matrix    bool     `help:"Show what covers each law: case, machine, fuzz, mutant, monitor."`
+	Monitored bool     `help:"Only laws that a monitor checks in every case and in assay watch."`
 	Undecided bool     `help:"List MUST and REFERENCE laws that nothing checks; exit 1 if there are any." xor:"open"`
 	Unproven  bool     `help:"List MUST and REFERENCE laws without a caught mutant; exit 1 if there are any." xor:"open"`
 	Format    string   `help:"terminal, json or md." enum:"terminal,json,md" default:"terminal" placeholder:"F"`
@@ -54,14 +55,16 @@ func (c *lawsCommand) Run(s streams) error {
 	if err != nil {
 		return exit.Usage(err)
 	}
-	if len(laws) == 0 {
-		return exit.Usage(fmt.Errorf("no law matches"))
-	}
 	coverage, err := lawtable.Coverage()
 	if err != nil {
 		return err
 	}
+	if c.Monitored {
+		laws = slices.DeleteFunc(laws, func(l spec.Law) bool { return !lawtable.Monitored(l, coverage) })
+	}
 	switch {
+	case len(laws) == 0:
+		return exit.Usage(fmt.Errorf("no law matches"))
 	case c.Undecided:
 		return c.unmet(s, coverage.Undecided(laws), len(laws), "without a check", coverage)
 	case c.Unproven:

@@ -25,6 +25,7 @@ type cli struct {
 	Test    testCommand    `cmd:"" help:"Run a conformance suite on a target."`
 	Fuzz    fuzzCommand    `cmd:"" help:"Run generated sessions on a target and check them against the model."`
 	Stress  stressCommand  `cmd:"" help:"Load a broker and account for every message."`
+	Watch   watchCommand   `cmd:"" help:"Relay the traffic of your own clients, and judge both sides."`
 	Diff    diffCommand    `cmd:"" help:"Show where two brokers behave differently."`
 	Replay  replayCommand  `cmd:"" help:"Repeat a finding from its replay file."`
 	Laws    lawsCommand    `cmd:"" help:"List laws, show one in full, or show what covers them."`

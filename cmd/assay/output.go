@@ -34,7 +34,11 @@ func written(dir string, files []string) string {
 	}
 	for i, name := range out {
 		if n := below[name]; n > 0 {
-			out[i] = fmt.Sprintf("%s (%d files)", filepath.Join(dir, name)+string(filepath.Separator), n)
+			count := fmt.Sprint(n, " files")
+			if n == 1 {
+				count = "1 file"
+			}
+			out[i] = fmt.Sprintf("%s%c (%s)", filepath.Join(dir, name), filepath.Separator, count)
 		}
 	}
 	return strings.Join(out, ", ")
@@ -108,4 +112,21 @@ func (c *runFlags) conclude(s streams, res *conformance.Result, fault error) err
 		return exit.Status(res.Footer.Exit)
 	}
 	return err
+}
+
+// concludeWithBaseline is conclude for a command that has --write-baseline.
+func (c *runFlags) concludeWithBaseline(s streams, cfg conformance.Config, res *conformance.Result, fault error) error {
+	err := c.conclude(s, res, fault)
+	if _, isStatus := errors.AsType[exit.Status](err); !c.WriteBaseline || err != nil && !isStatus {
+		return err
+	}
+	if res.Footer.Stopped != "" {
+		return fmt.Errorf("%s is not written: the run ended early: %s", c.Baseline, res.Footer.Stopped)
+	}
+	known := cfg.Baseline.Update(res.Header.Target, res.Cases)
+	if err := known.Write(c.Baseline); err != nil {
+		return err
+	}
+	fmt.Fprintf(s.err, "assay: wrote %s: it excuses %d cases from now on; exit 0\n", c.Baseline, len(known.Entries))
+	return nil
 }

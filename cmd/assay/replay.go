@@ -18,10 +18,11 @@ import (
 )
 
 type replayCommand struct {
-	File    string `arg:"" help:"Replay file, as written beside a result."`
-	Target  string `arg:"" optional:"" help:"Another target, or lab:NAME; default: the one of the replay, if your own run wrote it."`
-	Profile string `help:"Profile of the target; default: the one of the replay." placeholder:"FILE"`
-	Out     string `short:"o" help:"Folder for the result; default: none is written." placeholder:"DIR"`
+	File    string   `arg:"" help:"Replay file, as written beside a result."`
+	Target  string   `arg:"" optional:"" help:"Another target, or lab:NAME; default: the one of the replay, if your own run wrote it."`
+	Command []string `arg:"" optional:"" help:"Behind --, the words of a command as the target; for delivery it may follow a broker's address."`
+	Profile string   `help:"Profile of the target; default: the one of the replay." placeholder:"FILE"`
+	Out     string   `short:"o" help:"Folder for the result; default: none is written." placeholder:"DIR"`
 
 	TargetB  string `help:"For a replay of diff: the second target." placeholder:"TARGET"`
 	ProfileB string `help:"Its profile." placeholder:"FILE"`
@@ -39,13 +40,13 @@ func (replayCommand) Help() string {
 	return `Examples:
   assay replay assay-report/replays/stomp_server_ack_client-mode-is-cumulative_1.2.json
   assay replay finding.json tcp://127.0.0.1:61613 --profile broker.yaml
+  assay replay finding.json tcp://127.0.0.1:1883 -- node driver.mjs
 
 Exit status: 0 the finding does not show; 1 it does; 2 it could not be decided; 64 usage.`
 }
 
 // Run executes the command.
 func (c *replayCommand) Run(ctx context.Context, s streams) error {
-	c.Access.Delivery = c.Delivery
 	r, err := conformance.ReadReplay(c.File)
 	if err != nil {
 		return exit.Usage(err)
@@ -53,6 +54,9 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 	suite, ok := suites.Named(r.Suite)
 	if !ok {
 		return exit.Usage(fmt.Errorf("replay of protocol %q, which this program cannot judge", r.Suite))
+	}
+	if err := c.takeCommand(suite); err != nil {
+		return exit.Usage(err)
 	}
 	sides, back, err := c.sides(r)
 	if err != nil {
@@ -104,6 +108,19 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	return exit.Code(res.Footer.Exit)
+}
+
+// takeCommand makes one target of the words of a command, as test does.
+func (c *replayCommand) takeCommand(suite *conformance.Suite) error {
+	c.Access.Delivery = c.Delivery
+	if len(c.Command) == 0 {
+		return nil
+	}
+	flags := runFlags{Protocol: suite.Name, Target: c.Target, Command: c.Command, Delivery: c.Delivery}
+	flags.takeBroker(suite)
+	target, err := flags.target(suite)
+	c.Target, c.Access.Delivery = target.Spec, flags.Access.Delivery
+	return err
 }
 
 // A side is a target of a replay, with how to get into it.

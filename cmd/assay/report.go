@@ -13,7 +13,7 @@ type reportCommand struct {
 	Files   []string `arg:"" help:"result.jsonl files. Files of one target join (shards); several targets make a matrix." placeholder:"FILE"`
 	Out     string   `short:"o" help:"Folder to write into; default: the first format goes to standard output." placeholder:"DIR"`
 	Verbose bool     `help:"List every finding instead of the defects."`
-	Format  []string `help:"terminal (default), json, md, junit, sarif, html, badge; with -o the files are named as those of assay test." placeholder:"F"`
+	Format  []string `help:"terminal (default), json, md, junit, sarif, html, badge, comment; with -o the files are named as those of assay test." placeholder:"F"`
 }
 
 // Help is shown below the flags.

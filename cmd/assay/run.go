@@ -25,6 +25,7 @@ type runFlags struct {
 	Version       string   `help:"Only cases of this protocol version; of the event bus: this dialect, seed or later; of the data bus: v010 or fenced." placeholder:"V"`
 	Only          []string `help:"Only cases that match a glob over case ids (** crosses slashes) or law ids; may be repeated." placeholder:"GLOB|LAW" sep:"none"`
 	Skip          []string `help:"Leave out the cases that match, as for --only." placeholder:"GLOB|LAW" sep:"none"`
+	Title         string   `help:"Name of the target in reports (default: the profile's title, or else the name that the target gives itself)." placeholder:"TEXT"`
 	Verbose       bool     `help:"List every finding instead of the defects."`
 	List          bool     `help:"List the selected cases with their laws and exit."`
 	Parallel      *int     `help:"Cases at a time, 1 to 64 (default 8; of STOMP brokers and clients 32; of SSE clients up to 24; of delivery 32, with four schedules each)." placeholder:"N"`
@@ -34,11 +35,12 @@ type runFlags struct {
 	WriteBaseline bool     `help:"Write what deviates now into --baseline and exit 0; a run that ended early is refused with 2."`
 	Listen        string   `help:"For clients: where to play the server (default 127.0.0.1:0, free ports). For sse-proxy: where to play the upstream." placeholder:"ADDR"`
 	Shard         string   `help:"Run the I-th of N parts." placeholder:"I/N"`
-	Format        []string `help:"Formats to write into --out: terminal (result.txt), md (result.md), html (result.html), junit (junit.xml), sarif (result.sarif), badge (badge.json, badges/), json (summary.json, and on standard output); may be repeated or joined by commas (default terminal,md,html)." placeholder:"F"`
+	Format        []string `help:"Formats to write into --out: terminal (result.txt), md (result.md), html (result.html), junit (junit.xml), sarif (result.sarif), badge (badge.json, badges/), json (summary.json, and on standard output), comment (comment.md, for a pull request); may be repeated or joined by commas (default terminal,md,html)." placeholder:"F"`
 
-	Launch   startFlags    `embed:""`
-	Access   access        `embed:"" group:"Access"`
-	Delivery deliveryFlags `embed:"" group:"Delivery"`
+	Launch        startFlags    `embed:""`
+	Access        access        `embed:"" group:"Access"`
+	Delivery      deliveryFlags `embed:"" group:"Delivery"`
+	DeliveryCases deliveryCases `embed:"" group:"Delivery"`
 
 	unexcused bool // the profile's baseline is not for this run
 }
@@ -74,6 +76,7 @@ func (c *runFlags) config(suite *conformance.Suite) (conformance.Config, error) 
 	if cfg.Profile, err = c.Access.profile(c.Profile, suite); err != nil {
 		return cfg, err
 	}
+	cfg.Title = c.Title
 	if err := suite.Understands(cfg.Profile); err != nil {
 		return cfg, fmt.Errorf("profile %s: %w", c.Profile, err)
 	}

@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -16,7 +17,7 @@ import (
 	"github.com/assay/assay/conformance"
 )
 
-// fragileBroker is a program: the reference at the address of its first argument, which panics when a client sends the second.
+// fragileBroker is a program: the reference at the address of its first argument, which panics when a client sends its trap.
 func fragileBroker() {
 	inner, _, err := startBroker()
 	l, listenErr := net.Listen("tcp", os.Args[1])
@@ -36,16 +37,18 @@ func fragileBroker() {
 			c.Close()
 		}()
 		go func() {
-			_, _ = io.Copy(s, io.TeeReader(c, trap(os.Args[2])))
+			_, _ = io.Copy(s, io.TeeReader(c, trap(os.Args[2:])))
 			s.Close()
 		}()
 	}
 }
 
-type trap string
+// A trap has the word that is fatal, and then those that make it harmless.
+type trap []string
 
-func (word trap) Write(p []byte) (int, error) {
-	if bytes.Contains(p, []byte(word)) {
+func (words trap) Write(p []byte) (int, error) {
+	has := func(word string) bool { return bytes.Contains(p, []byte(word)) }
+	if has(words[0]) && !slices.ContainsFunc(words[1:], has) {
 		panic("cannot cope, logged in with " + os.Getenv("BROKER_TOKEN"))
 	}
 	return len(p), nil
@@ -93,6 +96,18 @@ func TestStartConfirmsACrashAndReplaysIt(t *testing.T) {
 	command(t, "replay", foreign, address)
 	if _, err := os.Stat(filepath.Join(out, "ran")); status != conformance.ExitUsage || !strings.Contains(text, "--start 'touch") || err == nil {
 		t.Errorf("foreign replay: exit %d, ran %v: %s", status, err == nil, text)
+	}
+}
+
+func TestABrokerThatDiesOfTheProbeIsJudgedWithFramesThatItSurvives(t *testing.T) {
+	t.Parallel()
+	address := freeAddress(t)
+	status, text := command(t, append([]string{
+		"test", "stomp", address, "--start", "fragile-broker " + address + " SUBSCRIBE ack: UNSUBSCRIBE", "-o", t.TempDir(),
+		"--only", "**/{subscribe/ack-defaults-to-auto,transaction/abort-drops}@1.2",
+	}, login...)...)
+	if status != conformance.ExitBroken || !strings.Contains(text, "Stops serving all clients") || !strings.Contains(text, "Decided 2 of 2") {
+		t.Errorf("exit %d: %s", status, text)
 	}
 }
 

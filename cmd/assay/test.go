@@ -2,11 +2,12 @@ package main
 
 import (
 	"context"
-	"fmt"
+	"errors"
+	"slices"
 
 	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/deliverytest"
 	"github.com/assay/assay/spec"
 )
 
@@ -34,6 +35,7 @@ func (testCommand) Help() string {
   assay test sse-client -- node adapter.mjs            judge the reader of event streams that adapter.mjs drives
   assay test delivery --expect exactly-once,ordered -- node driver.mjs
   assay test delivery tcp://127.0.0.1:1883 --expect at-least-once -- python3 driver.py
+  assay test delivery tcp://127.0.0.1:4222 --start 'nats-server -js' --crash broker --expect at-least-once -- python3 driver.py
   assay test delivery --help                           only the flags of that suite
 
 Exit status: 0 all held; 1 a law is broken; 2 inconclusive; 3 the baseline is stale or expired; 64 usage.`
@@ -55,6 +57,9 @@ func (c *testCommand) Run(ctx context.Context, s streams) error {
 	if err := validate(s, suite, cfg); err != nil {
 		return err
 	}
+	if c.Launch.Start == "" && suiteTakes(suite, "crash") && slices.Contains(conformance.SectionOf[deliverytest.Section](cfg.Profile).Delivery.Crash, "broker") {
+		return exit.Usage(errors.New("--crash broker needs --start 'COMMAND', since Assay kills only what it has started"))
+	}
 	_, stop, err := c.Launch.launch(ctx, s, suite, &cfg)
 	if err != nil {
 		return err
@@ -65,35 +70,14 @@ func (c *testCommand) Run(ctx context.Context, s streams) error {
 	cfg.Calibrate = conformance.Calibrator{Suite: suite, Dir: conformance.CacheDir(), Progress: bar.calibrating}.Calibrate
 	res, fault := conformance.Run(ctx, suite, cfg)
 	bar.done()
-	if res == nil {
-		return fault
-	}
-	laws, err := spec.Load()
-	if err != nil {
-		return err
-	}
-	if err := c.print(s, report.Options{Laws: laws, Color: s.color, Brief: !c.Verbose, Part: c.Shard != ""}, res); err != nil {
-		return err
-	}
-	if c.whole(cfg) {
-		conformance.Calibrator{Suite: suite, Dir: conformance.CacheDir()}.Remember(res, laws)
-	}
-	switch {
-	case fault != nil:
-		return fault
-	case c.WriteBaseline && res.Footer.Stopped != "":
-		return fmt.Errorf("%s is not written: the run ended early: %s", c.Baseline, res.Footer.Stopped)
-	case c.WriteBaseline:
-		known := cfg.Baseline.Update(res.Header.Target, res.Cases)
-		if err := known.Write(c.Baseline); err != nil {
+	if res != nil && c.whole(cfg) {
+		laws, err := spec.Load()
+		if err != nil {
 			return err
 		}
-		fmt.Fprintf(s.err, "assay: wrote %s: it excuses %d cases from now on; exit 0\n", c.Baseline, len(known.Entries))
-		return nil
-	case res.Footer.Exit != conformance.ExitHeld:
-		return exit.Status(res.Footer.Exit)
+		conformance.Calibrator{Suite: suite, Dir: conformance.CacheDir()}.Remember(res, laws)
 	}
-	return nil
+	return c.concludeWithBaseline(s, cfg, res, fault)
 }
 
 // whole reports whether a run was one of everything on the reference, which calibrates this binary.

@@ -20,8 +20,7 @@ import (
 
 // Faults that other suites were found with, each of which makes a run greener than the software is.
 func TestFaultsOfOtherSuites(t *testing.T) {
-	// One folder for all, so that the reference is judged once.
-	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	t.Parallel()
 	t.Run("failures and doubts are told apart in JUnit", func(t *testing.T) {
 		out := t.TempDir()
 		exits := assay(t, "test", "stomp", misnaming(t), "--only", named, "--only", greeted, "--format", "junit", "--out", out)

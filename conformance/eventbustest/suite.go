@@ -15,6 +15,7 @@ import (
 	"github.com/assay/assay/conformance/eventbustest/internal/server"
 	"github.com/assay/assay/conformance/eventbustest/internal/sseproxy"
 	"github.com/assay/assay/conformance/eventbustest/internal/sseserver"
+	"github.com/assay/assay/conformance/eventbustest/internal/ssewatch"
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
@@ -79,6 +80,9 @@ func SSEServer() *conformance.Suite { return sseserver.Suite() }
 
 // SSEProxy returns the suite for proxies and gateways of event streams. It plays both their upstream and their client.
 func SSEProxy() *conformance.Suite { return sseproxy.Suite(nil) }
+
+// SSEWatcher returns what [conformance.Watch] needs to judge the event streams between any HTTP clients and a server.
+func SSEWatcher() *conformance.Watcher { return ssewatch.Watcher() }
 
 // Client returns the suite for event stream clients. It acts as an HTTP server, both conforming and misbehaving, with control over
 // every byte, and reads the client's results through an adapter (spec/adapter.md). It checks the laws of the sse-client role: those of

@@ -23,7 +23,7 @@ type recipe struct {
 func All() []Broker {
 	brokers := []Broker{
 		rabbitMQ(), activeMQDebian(), activeMQDebianAuth(), activeMQClassic(), artemis(),
-		stompServer(), stompBrokerJS(), goStomp(), rabbitMQ4(), vertx(), openMQ(), artemisFixed(),
+		stompServer(), stompBrokerJS(), goStomp(), rabbitMQ4(), vertx(), openMQ(), artemisFixed(), coilMQ(),
 		spring(""), spring("bearer"), spring("cookie"), spring("origin"), spring("token"), springOrdered(),
 		qwenServe("0.24.4"), qwenServe("0.21.2"),
 	}

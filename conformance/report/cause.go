@@ -121,7 +121,7 @@ func (c *cause) headline(best conformance.Symptom) string {
 	if list := strings.Join(whens[:len(whens)-1], ", ") + " or " + whens[len(whens)-1]; len(list) <= 30*maxWhens {
 		return best.For(list).Headline
 	}
-	if strings.HasPrefix(best.When, "when ") {
+	if best.Conditional {
 		return best.Headline // without a condition it would claim too much
 	}
 	return best.Base()

@@ -32,8 +32,16 @@ type Defect struct {
 	Symptom      conformance.SymptomKind `json:"symptom,omitempty"`
 	InvalidInput bool                    `json:"invalid_input,omitempty"` // a peer that follows the specification never meets it
 	Basis        spec.Basis              `json:"basis,omitempty"`         // of Law
+	Exception    string                  `json:"exception,omitempty"`     // that the library raised
 	Share        string                  `json:"share,omitempty"`         // of the schedules of a sweep that show it
 	Output       []string                `json:"output,omitempty"`        // the last lines of the process that crashed
+
+	// Repro is the path, from the folder of the report, of a Python script that shows the defect. NoRepro says why there is none.
+	Repro   string `json:"repro,omitempty"`
+	NoRepro string `json:"no_repro,omitempty"`
+
+	shown  Deviation // the finding that stands for the defect
+	script string
 }
 
 // Defects returns a target's defects: new before known, fail before lax, what hurts a correct peer before what needs invalid input,
@@ -48,6 +56,7 @@ func (m *Matrix) Defects(t *Target) []Defect {
 			severity(conformance.Consequence(a.Consequence))-severity(conformance.Consequence(b.Consequence)),
 			falseFirst(a.Symptom != conformance.SymptomMissing, b.Symptom != conformance.SymptomMissing), len(b.Cases)-len(a.Cases))
 	})
+	m.addScripts(t, defects)
 	return defects
 }
 
@@ -92,7 +101,9 @@ func (m *Matrix) defect(t *Target, c *cause) Defect {
 	s := best.symptom()
 	// A lax fault may explain a fail, which must then be the evidence.
 	if worst := slices.MinFunc(group, simpler); worst.Finding.Verdict != best.Finding.Verdict {
-		best = worst
+		best = withProgram(worst, group, simpler)
+	} else {
+		best = withProgram(best, c.own, simpler)
 	}
 	f := best.Finding
 	steps, abbreviated := exchange(best)
@@ -102,7 +113,8 @@ func (m *Matrix) defect(t *Target, c *cause) Defect {
 		Source: best.Law.Source, Link: specLink(best.Law.Source, best.Case.Version), Exchange: steps,
 		Command: cmp.Or(m.published(best.Case)), Known: !slices.ContainsFunc(group, func(d Deviation) bool { return d.Case.Excuse == nil }),
 	}
-	if f.Checked != "" || f.Always || strings.HasPrefix(f.When, "when ") {
+	// A generator's reason ends with the headline, to tell its findings apart.
+	if f.Checked != "" || f.Always || f.Conditional || strings.HasSuffix(f.Reason, ": "+f.Headline) {
 		d.Rule = cmp.Or(best.Law.Title, d.Rule) // the check was about more than the failure needs
 	}
 	names := map[string]bool{}
@@ -122,6 +134,7 @@ func (m *Matrix) defect(t *Target, c *cause) Defect {
 			d.Blocks = append(d.Blocks, c.ID)
 		}
 	}
+	d.shown, d.Exception = best, short(f.Exception, 300)
 	d.Share, d.Output = sweepShare(t, c.own, d.Symptom), best.Case.Output
 	return d
 }
@@ -162,17 +175,28 @@ func defectLine(t *Target, defects []Defect) string {
 		if known > 0 {
 			s += fmt.Sprintf(", %d in the baseline", known)
 		}
-		if t.Stopped != "" {
+		if t.Stopped != "" && !t.Header.Watched {
 			s += ", before the run ended early"
 		}
 	case t.Stopped != "":
-		s = "Inconclusive: the run ended early: " + gistOf(t.Stopped)
+		s = "Inconclusive: " + stoppedLead(t) + gistOf(t.Stopped)
 	case decided == 0:
 		s = "Inconclusive: " + gistOf(whyNothingDecided(t))
 	default:
 		s = "No defects"
 	}
-	return fmt.Sprintf("%s. Decided %d of %d applicable cases (%d%%).", s, decided, applicable, 100*decided/max(1, applicable))
+	if t.Header.Watched {
+		return fmt.Sprintf("%s. The traffic exercised %d of %d checks.", s, decided, t.Counts.Total())
+	}
+	return fmt.Sprintf("%s. Decided %d of %d applicable cases (%d%%)%s.", s, decided, applicable, 100*decided/max(1, applicable), sweepCoverage(t))
+}
+
+// stoppedLead stands before the reason why a run has no verdict. A watch has no end of its own to fall short of.
+func stoppedLead(t *Target) string {
+	if t.Header.Watched {
+		return ""
+	}
+	return "the run ended early: "
 }
 
 // gistOf shortens a reason for the opening line. The end of the report has all of it.

@@ -39,4 +39,5 @@ func ExampleFormats() {
 	// html      result.html   one page with everything, no network needed
 	// badge     badge.json    badge endpoints, overall and for each group of laws
 	// json      summary.json  the outcome for machines
+	// comment   comment.md    Markdown under 60 KB, for a pull request comment
 }

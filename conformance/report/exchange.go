@@ -6,6 +6,10 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/repro"
+	"github.com/assay/assay/conformance/internal/transport"
 )
 
 // A Step is one frame, or other record, of the exchange that shows a defect.
@@ -24,15 +28,16 @@ const (
 
 // exchange returns the least that shows a finding, without successful logins and synchronisation, and the names that it shortened.
 func exchange(d Deviation) ([]Step, *abbreviator) {
-	records, minimal := d.Case.Minimal[d.Finding.Headline]
-	if !minimal {
-		records = d.Case.Transcript
+	_, minimal := d.Case.Minimal[d.Finding.Headline]
+	records := d.records()
+	if !d.hasProgram() {
+		records = withoutChunkSizes(records)
 	}
 	var steps []Step
 	for i, r := range records {
 		last := len(steps) - 1
 		switch {
-		case r.Dir == "-" && (r.Text == "connected" || r.Text == "closed by us" && !minimal):
+		case r.Dir == "-" && (r.Text == transport.EventConnected || r.Text == transport.Ours.String() && !minimal):
 		case r.Dir != "-" && r.Octets == 1 && i > 0 && records[i-1].Octets == 1 && records[i-1].Dir == r.Dir && records[i-1].Conn == r.Conn:
 			steps[last].Text += r.Text // byte by byte
 		default:
@@ -42,8 +47,8 @@ func exchange(d Deviation) ([]Step, *abbreviator) {
 		}
 	}
 	steps = withoutRoutine(steps, d.Finding.Evidence, d.Finding.Law)
-	at := markEvidence(steps, d.Finding.Evidence)
-	if n := len(steps) - maxSteps; n > 0 && steps[0].Conn != scheduleConn {
+	at := d.mark(steps)
+	if n := len(steps) - maxSteps; n > 0 && steps[0].Conn != scheduleConn && !d.hasProgram() {
 		if at >= 0 {
 			n = min(n, max(0, at-maxSteps/2))
 		}
@@ -57,6 +62,38 @@ func exchange(d Deviation) ([]Step, *abbreviator) {
 		steps[i].shorten()
 	}
 	return steps, names
+}
+
+// records returns the exchange of a finding as the result has it.
+func (d Deviation) records() []conformance.Record {
+	if records, minimal := d.Case.Minimal[d.Finding.Headline]; minimal {
+		return records
+	}
+	return d.Case.Transcript
+}
+
+// withoutChunkSizes replaces whole chunks of an HTTP body by their content. Anything else may be what is wrong, and stays.
+func withoutChunkSizes(records []conformance.Record) (out []conformance.Record) {
+	chunked := map[[2]string]bool{}
+	for _, r := range records {
+		side, head, body := [2]string{r.Conn, r.Dir}, "", repro.Text(r.Text).Raw()
+		if before, after, whole := strings.Cut(body, "\r\n\r\n"); whole && !chunked[side] && repro.AnnouncesChunks(before) {
+			chunked[side], head, body = true, before+"\r\n\r\n", after
+		}
+		chunks, whole := repro.Chunks(body)
+		if !chunked[side] || !whole {
+			out = append(out, r)
+			continue
+		}
+		if r.Text = conformance.Escape([]byte(head + strings.Join(chunks, ""))); r.Text != "" {
+			out = append(out, r)
+		}
+		if chunks[len(chunks)-1] == "" {
+			chunked[side] = false
+			out = append(out, conformance.Record{Millis: r.Millis, Conn: r.Conn, Dir: "-", Text: "end of the body"})
+		}
+	}
+	return out
 }
 
 var (
@@ -115,6 +152,24 @@ func withoutRoutine(steps []Step, evidence, law string) []Step {
 	return rest
 }
 
+// mark is markEvidence for a finding. Its program, if it has one, says on which connection the fault shows, and has names of its own.
+func (d Deviation) mark(steps []Step) int {
+	evidence := d.Finding.Evidence
+	if !d.hasProgram() {
+		return markEvidence(steps, evidence)
+	}
+	for i, s := range slices.Backward(steps) {
+		if s.Conn == d.program().Expect.Conn && markEvidence(steps[i:i+1], evidence) == 0 {
+			return i
+		}
+	}
+	if at := markEvidence(steps, evidence); at >= 0 {
+		return at
+	}
+	name, _, _ := strings.Cut(evidence, ":")
+	return markEvidence(steps, name)
+}
+
 // markEvidence marks the last line that starts with evidence, and returns its step; -1 if there is none.
 func markEvidence(steps []Step, evidence string) int {
 	for i, s := range slices.Backward(steps) {
@@ -166,7 +221,7 @@ func (s Step) lines() (out []stepLine) {
 		out = append(out, stepLine{Text: line})
 	}
 	if !slices.ContainsFunc(out, func(l stepLine) bool { return l.Text != "" }) {
-		return []stepLine{{Text: s.Text}} // nothing but line ends, which would not show
+		return []stepLine{{Text: wireText(s.Text)}} // nothing but line ends, which would not show
 	}
 	for i := 0; out[i].Text == ""; i++ {
 		out[i].Text = `\n`
@@ -176,6 +231,9 @@ func (s Step) lines() (out []stepLine) {
 			out[i].Marked = true
 			break
 		}
+	}
+	for i, line := range out {
+		out[i].Text = wireText(line.Text)
 	}
 	return out
 }
@@ -204,7 +262,23 @@ func (s Step) text(width int) (out []string) {
 
 // bugReport writes a defect as Markdown for an issue tracker.
 func bugReport(t *Target, d Defect) string {
+	if d.script == "" {
+		return evidenceText(t, d)
+	}
+	d.Command = "" // the maintainer needs no Assay
+	fence := mdFence([]string{d.script})
+	does := "shows it"
+	if t.servedProtocol() != "" {
+		does = "plays the server"
+	}
+	return fmt.Sprintf("%s\nThis script %s, with Python's standard library alone:\n\n%spython\n%s%[3]s\n", evidenceText(t, d), does, fence, d.script)
+}
+
+func evidenceText(t *Target, d Defect) string {
 	lines := []string{"expected: " + short(d.Expected, 600), "seen:     " + short(d.Seen, 600), ""}
+	if d.Exception != "" {
+		lines = slices.Insert(lines, 0, "the library says: "+d.Exception)
+	}
 	width := 0
 	for _, s := range d.Exchange {
 		width = max(width, len(s.Conn))

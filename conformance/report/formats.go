@@ -36,6 +36,7 @@ type Format struct {
 //	html      result.html    the whole report in one page
 //	badge     badge.json     and badges/GROUP.json for each group of laws, as in badges/stomp-frame.json
 //	json      summary.json   the outcome for machines
+//	comment   comment.md     the new defects, short enough for a pull request comment
 func Formats() []Format {
 	return []Format{
 		{Name: "terminal", File: "result.txt", Title: "a summary for people", Write: Terminal},
@@ -45,6 +46,7 @@ func Formats() []Format {
 		{Name: "html", File: "result.html", Title: "one page with everything, no network needed", Write: HTML},
 		{Name: "badge", File: "badge.json", Title: "badge endpoints, overall and for each group of laws", Write: Badge, more: func(m *Matrix) []File { return m.badges()[1:] }},
 		{Name: "json", File: "summary.json", Title: "the outcome for machines", Write: JSON},
+		{Name: "comment", File: "comment.md", Title: "Markdown under 60 KB, for a pull request comment", Write: Comment},
 	}
 }
 
@@ -82,7 +84,7 @@ func (f Format) Files(o Options, results ...*conformance.Result) ([]File, error)
 	return files, nil
 }
 
-// WriteFiles makes the named forms and writes their files into a folder, which is created. Each file is
+// WriteFiles makes the named forms and writes their files, and the scripts of defects, into a folder, which is created. Each file is
 // written whole or not at all; nothing is written when a name is unknown or a form cannot be made. It
 // returns the paths written.
 func WriteFiles(dir string, names []string, o Options, results ...*conformance.Result) ([]string, error) {
@@ -99,6 +101,7 @@ func WriteFiles(dir string, names []string, o Options, results ...*conformance.R
 		}
 		files = append(files, made...)
 	}
+	files = append(files, o.join(results...).scripts()...)
 	release, err := Lock(dir)
 	if err != nil {
 		return nil, err

@@ -33,6 +33,7 @@ type pageBar struct {
 type pageDefect struct {
 	Defect
 	Symbol, Scope, Report, Rests string
+	Script                       string // the command that runs it
 	Steps                        []pageStep
 	Excuses                      []string
 }
@@ -107,6 +108,7 @@ func (out *pageTarget) defects(m *Matrix, t *Target) {
 	}
 	for _, d := range defects {
 		one := pageDefect{Defect: d, Symbol: symbol(d.Verdict), Scope: d.scope(), Rests: d.Basis.Describe(), Report: bugReport(t, d)}
+		one.Script = m.scriptCommand(t, d)
 		one.Rule, one.Expected, one.Seen = short(d.Rule, 600), short(d.Expected, 600), short(d.Seen, 600)
 		for _, s := range d.Exchange {
 			one.Steps = append(one.Steps, pageStep{map[string]string{">": "sent", "<": "received"}[s.Dir], s.Conn, s.lines()})

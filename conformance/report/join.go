@@ -275,6 +275,14 @@ func (m *Matrix) label() {
 	}
 }
 
+// title names the product. A target that nobody has named is known by its address or its command line, which says less.
+func (t *Target) title() string {
+	if h := t.Header; h.Name == h.Target && h.Software != "" {
+		return short(h.Software, 60)
+	}
+	return t.Label
+}
+
 // caseGroup returns the part of a case id between protocol and name.
 func caseGroup(id string) string {
 	parts := strings.Split(id, "/")

@@ -27,7 +27,7 @@ func Markdown(w io.Writer, o Options, results ...*conformance.Result) error {
 	m := o.join(results...)
 	md := &markdown{m: m, level: 2}
 	for _, t := range m.Targets {
-		md.printf("# %s: %s\n\n", mdEscape(t.Header.Suite), mdEscape(t.Label))
+		md.printf("# %s: %s\n\n", mdEscape(t.Header.Suite), mdEscape(t.title()))
 		md.printf("**%s; %s**\n\n", sum(t.Counts), exitSentence(t))
 		md.defects(t, maxMarkdownDetails)
 		md.facts(t)
@@ -48,6 +48,7 @@ type markdown struct {
 	m     *Matrix
 	level int
 	shown int  // deviations shown in full
+	cut   bool // something has been left out of a comment
 	stood bool // where commands are to be given has been said
 }
 

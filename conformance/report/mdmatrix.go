@@ -50,14 +50,7 @@ func (md *markdown) defects(t *Target, limit int) {
 		md.printf("%s\n\n", mdEscape(line))
 	}
 	for _, d := range defects[:min(limit, len(defects))] {
-		law := mdEscape(d.Law)
-		if d.Link != "" {
-			law = "[" + law + "](" + d.Link + ")"
-		}
-		if basis := d.Basis.Describe(); basis != "" {
-			law += ", " + basis
-		}
-		md.printf("- **%s** %s. Rule: %s (%s; %s)\n", d.Verdict, mdEscape(d.Headline), mdEscape(short(d.Rule, 120)), law, mdEscape(d.scope()))
+		md.printf("- %s", defectItem(d))
 	}
 	if len(defects) > limit {
 		md.printf("- … and %d more in the HTML report\n", len(defects)-limit)
@@ -65,6 +58,25 @@ func (md *markdown) defects(t *Target, limit int) {
 	if len(defects) > 0 {
 		md.printf("\n")
 	}
+}
+
+// defectItem returns a defect as the text of a list item.
+func defectItem(d Defect) string {
+	law := mdEscape(d.Law)
+	if d.Link != "" {
+		law = "[" + law + "](" + d.Link + ")"
+	}
+	if basis := d.Basis.Describe(); basis != "" {
+		law += ", " + basis
+	}
+	item := fmt.Sprintf("**%s** %s. Rule: %s (%s; %s)", d.Verdict, mdEscape(d.Headline), mdEscape(short(d.Rule, 120)), law, mdEscape(d.scope()))
+	if d.Exception != "" {
+		item += ". The library says: " + mdCode(d.Exception)
+	}
+	if d.Repro != "" {
+		item += ". Script: " + mdCode(d.Repro)
+	}
+	return item + "\n"
 }
 
 // behaviour lists each answer to the probe's questions once, with the targets that gave it.

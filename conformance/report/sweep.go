@@ -13,7 +13,10 @@ import (
 // scheduleConn marks the first record of an exchange from a sweep, which has been shortened already and ends with its history.
 const scheduleConn = "schedule"
 
-// A pageStrip is a sweep as a row of cells, in which neighbours with one outcome are joined.
+// backedOffNote is the key of the note that a driver could not serve as many runs as it was given.
+const backedOffNote = "backed off"
+
+// A pageStrip is a sweep as a row of cells over its whole range. Neighbours with one outcome are joined, and what was not played is blank.
 type pageStrip struct {
 	Name, Range string
 	Width       int
@@ -47,26 +50,59 @@ func sweeps(t *Target) (all []pageSweeps) {
 	for _, c := range t.Cases {
 		out := pageSweeps{Title: Line(c.Title)}
 		for _, s := range c.Sweeps {
-			if len(s.Points) == 0 {
-				continue
+			if len(s.Points) > 0 {
+				out.Strips = append(out.Strips, strip(s))
 			}
-			strip := pageStrip{Name: Line(s.Name), Width: len(s.Points), Range: fmt.Sprintf("%d to %d", s.Points[0].At, s.Points[len(s.Points)-1].At)}
-			for from, to := 0, 0; from < len(s.Points); from = to {
-				first := s.Points[from]
-				for to < len(s.Points) && s.Points[to].Outcome == first.Outcome {
-					to++
-				}
-				strip.Cells = append(strip.Cells, stripCell{
-					from, to - from, sweepClass(first.Outcome), fmt.Sprintf("%d to %d: %s", first.At, s.Points[to-1].At, Line(first.Outcome)),
-				})
-			}
-			out.Strips = append(out.Strips, strip)
 		}
 		if out.Strips != nil {
 			all = append(all, out)
 		}
 	}
 	return all
+}
+
+// thinnestCell is the share of a strip that a cell takes at least, so that one offset of thousands can be seen.
+const thinnestCell = 400
+
+func strip(s conformance.Sweep) pageStrip {
+	first, last := s.Points[0].At, max(s.Last, s.Points[len(s.Points)-1].At)
+	played := slices.DeleteFunc(slices.Clone(s.Points), func(p conformance.SweepPoint) bool { return p.Outcome == conformance.SweepSkipped })
+	out := pageStrip{Name: Line(s.Name), Width: max(1, last-first+1), Range: fmt.Sprintf("%d in %d to %d", len(played), first, last)}
+	for from, to := 0, 1; from < len(played); from, to = to, to+1 {
+		p := played[from]
+		for to < len(played) && played[to].Outcome == p.Outcome && played[to].At == played[to-1].At+1 {
+			to++
+		}
+		n := max(to-from, out.Width/thinnestCell)
+		out.Cells = append(out.Cells, stripCell{
+			min(p.At-first, out.Width-n), n, sweepClass(p.Outcome), fmt.Sprintf("%d to %d: %s", p.At, played[to-1].At, Line(p.Outcome)),
+		})
+	}
+	return out
+}
+
+// sweepCoverage says, as the end of a sentence, how many of the planned schedules were played; empty if all were.
+func sweepCoverage(t *Target) string {
+	all := countPoints(t.Cases, func(Case, string) bool { return true })
+	played := countPoints(t.Cases, func(_ Case, outcome string) bool { return outcome != conformance.SweepSkipped })
+	if played == all {
+		return ""
+	}
+	return fmt.Sprintf(", on %d of their %d schedules (%d%%)", played, all, 100*played/all)
+}
+
+// sendLine says how many sends were not acknowledged; empty if all were.
+func sendLine(t *Target) string {
+	var sends, failed, unanswered int
+	for _, c := range t.Cases {
+		for _, s := range c.Sweeps {
+			sends, failed, unanswered = sends+s.Sends, failed+s.Failed, unanswered+s.Unanswered
+		}
+	}
+	if failed+unanswered == 0 {
+		return ""
+	}
+	return fmt.Sprintf(" Of %s, %d failed and %d had no answer when their run ended.", count(sends, "send"), failed, unanswered)
 }
 
 // countPoints counts the points of the cases' sweeps for which match reports true.
@@ -103,7 +139,7 @@ func sweepLine(t *Target) string {
 	if skipped > 0 && t.Stopped == "" {
 		line += fmt.Sprintf("; %d more were not (deadlines.case in a profile gives more time)", skipped)
 	}
-	return line + "."
+	return line + "." + sendLine(t)
 }
 
 // sweepLines returns the sweepLine, and each allowed anomaly once.
@@ -111,12 +147,21 @@ func sweepLines(t *Target) (lines []string) {
 	if line := sweepLine(t); line != "" {
 		lines = []string{line}
 	}
+	backedOff := ""
 	for _, c := range t.Cases {
+		for _, n := range c.Notes {
+			if n.Key == backedOffNote && c.Sweeps != nil {
+				backedOff = "note: " + n.Value
+			}
+		}
 		for _, f := range c.Findings {
 			if line := "info: " + f.Reason; c.Sweeps != nil && f.Verdict == conformance.Info && !slices.Contains(lines, line) {
 				lines = append(lines, line)
 			}
 		}
+	}
+	if backedOff != "" {
+		lines = append(lines, backedOff)
 	}
 	return lines
 }

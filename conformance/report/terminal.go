@@ -108,7 +108,7 @@ func (p *terminal) target(t *Target) {
 		p.hang("", "cleanup", t.Remains)
 	}
 	if t.Stopped != "" {
-		p.line(p.paint(violet, "the run ended early: ") + t.Stopped)
+		p.line(p.paint(violet, stoppedLead(t)) + t.Stopped)
 		p.output("  ", t.Output)
 	}
 	p.line(p.paint(bold, sum(t.Counts)+"; ") + p.paint(exitHue(t.Exit)+";"+bold, exitSentence(t)))

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/repro"
 )
 
 // How many defects a brief report shows with evidence, and how many in all.
@@ -30,7 +31,7 @@ func (p *terminal) brief(t *Target) {
 		p.line(p.paint(red, calibrationShort(h)))
 	}
 	for _, n := range h.Behaviour {
-		if slices.Contains([]string{"order", "redelivery", "replay", "expected", "http", "size limit", "WebSocket", "hello", "testee"}, n.Key) {
+		if slices.Contains([]string{"order", "redelivery", "form", "resets", "replay", "expected", "http", "size limit", "WebSocket", "hello", "testee", "traffic", "not judged"}, n.Key) {
 			p.clipped(n.Key + ": " + n.Value)
 		}
 	}
@@ -53,7 +54,7 @@ func (p *terminal) brief(t *Target) {
 			continue
 		}
 		p.line(label + p.paint(bold, d.Headline))
-		p.evidence(d)
+		p.evidence(t, d)
 	}
 	if n := len(defects) - briefInAll; n > 0 {
 		p.line(fmt.Sprintf("… and %d more", n))
@@ -70,8 +71,11 @@ func (p *terminal) brief(t *Target) {
 
 func (p *terminal) clipped(s string) { p.line(short(s, p.o.width()-1)) }
 
-func (p *terminal) evidence(d Defect) {
+func (p *terminal) evidence(t *Target, d Defect) {
 	const indent = "     "
+	if d.Exception != "" {
+		p.line(indent + "the library says: " + d.Exception)
+	}
 	p.line(indent + short(d.Rule, 200))
 	p.line(indent + p.paint(dim, d.lawLine()+"; "+d.scope()))
 	if _, doubt, ok := strings.Cut(d.Seen, ". The blame is "); ok && d.Symptom == conformance.SymptomCrash {
@@ -82,22 +86,56 @@ func (p *terminal) evidence(d Defect) {
 		p.line(indent + "history:  " + short(d.Exchange[n-1].Text, 400))
 		p.line(indent + short(d.Seen, 300))
 	}
-	for _, s := range gist(d.Exchange) {
-		for _, line := range s.text(0) {
-			if strings.HasSuffix(line, pointer) {
-				p.line(indent + p.paint(bold, line))
-			} else {
-				p.clipped(indent + line)
-			}
+	for _, line := range excerpt(d) {
+		if strings.HasSuffix(line, pointer) {
+			p.line(indent + p.paint(bold, line))
+		} else {
+			p.clipped(indent + line)
 		}
 	}
 	if d.Output != nil {
 		p.line(indent + "its last output:")
 		p.output(indent, d.Output)
 	}
+	if command := p.m.scriptCommand(t, d); command != "" {
+		p.line(indent + command)
+	}
 	if d.Command != "" {
 		p.line(indent + d.Command)
 	}
+}
+
+// excerpt returns the whole exchange of a STOMP script, a line for each frame, or else the gist of the exchange.
+func excerpt(d Defect) (out []string) {
+	if !d.shown.hasProgram() || d.shown.program().Protocol != repro.STOMP {
+		for _, s := range gist(d.Exchange) {
+			out = append(out, s.text(0)...)
+		}
+		return out
+	}
+	for _, s := range d.Exchange {
+		out = append(out, s.Conn+" "+s.Dir+" "+s.oneLine())
+	}
+	return out
+}
+
+// oneLine returns a step with a bar for each line end. Of a target's headers, which are many, it keeps those that say something.
+func (s Step) oneLine() string {
+	var kept []string
+	inBody, suffix := false, ""
+	whole := s.Dir != "<" || s.lines()[0].Marked // what a marked frame lacks shows only among the rest
+	for i, line := range s.lines() {
+		name, _, _ := strings.Cut(line.Text, ":")
+		inBody = inBody || line.Text == ""
+		telling := i == 0 || inBody || line.Marked || slices.Contains([]string{"message", "receipt-id", "ack", "version"}, name)
+		if line.Text != "" && line.Text != "^@" && (telling || whole) {
+			kept = append(kept, short(line.Text, 60))
+		}
+		if line.Marked {
+			suffix = pointer
+		}
+	}
+	return short(strings.Join(kept, " | "), 160) + suffix
 }
 
 // gistLines is how much of a frame a terminal shows, besides the marked line.

@@ -74,6 +74,11 @@ func tidyCase(c conformance.CaseResult) conformance.CaseResult {
 		minimal[oneline.Clean(headline, maxHeadline)] = tidyRecords(exchange)
 	}
 	c.Minimal = minimal
+	programs := map[string]*conformance.Repro{}
+	for headline, program := range c.Repros {
+		programs[oneline.Clean(headline, maxHeadline)] = program // its script quotes every text
+	}
+	c.Repros = programs
 	c.Findings, c.Notes, c.Transcript = findings, notes, records
 	return c
 }

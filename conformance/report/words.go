@@ -80,6 +80,13 @@ func exitMeaning(code int) string {
 	}
 }
 
+func stoppedMeaning(t *Target) string {
+	if t.Header.Watched {
+		return "inconclusive"
+	}
+	return "the run ended early"
+}
+
 // exitSentence explains a target's exit status, with the baseline's part in it.
 func exitSentence(t *Target) string {
 	m := exitMeaning(t.Exit)
@@ -91,13 +98,13 @@ func exitSentence(t *Target) string {
 			m = "a deviation is new or has changed against the baseline"
 		case conformance.ExitInconclusive:
 			if t.Stopped != "" {
-				m = "the run ended early"
+				m = stoppedMeaning(t)
 			}
 		}
 	} else if t.Exit == conformance.ExitHeld && t.Counts[conformance.Lax] > 0 {
 		m = fmt.Sprintf("no law is broken, %s lax", count(t.Counts[conformance.Lax], "case"))
 	} else if t.Exit == conformance.ExitInconclusive && t.Stopped != "" {
-		m = "the run ended early"
+		m = stoppedMeaning(t)
 	} else if t.Exit == conformance.ExitInconclusive && t.Counts[conformance.Inconclusive]+t.Counts[conformance.Blocked] == 0 {
 		m = "the run decided nothing"
 	}

@@ -6,6 +6,7 @@
 # (server-to-client), those of the library where it miswrites, and then corrected is what it should have written. The
 # ids are those of an example. testee is the program in conformance/testees/releases; transport is tcp if it is not given.
 # A decoding bug has fuzzed: words of the reason with which assay fuzz must report it (make fuzz-known-bugs).
+# One that shows in what the library writes has watched: words of the headline with which assay watch must report it.
 
 - name: stomppy-unescape-twice
   library: stomp.py
@@ -63,6 +64,7 @@
   corrected:
     - 'SEND\ncontent-length:1\ndestination:/queue/q\nfoo:a\rb\n\nx\0'
   testee: stomppy.py
+  watched: 'the 1.2 escape \r'
   cases:
     - stomp/client/escape/carriage-return-has-no-escape@1.1
 
@@ -83,6 +85,7 @@
   corrected:
     - 'SEND\ncontent-length:5\ndestination:/queue/q\n\nhello\0'
   testee: stomppy.py
+  watched: 'without content-length'
   cases:
     - stomp/client/send/counts-octets@1.0
     - stomp/client/send/counts-octets@1.1
@@ -149,6 +152,27 @@
   cases:
     - stomp/client/heart-beat/beats-are-signs-of-life
 
+- name: stomppy-receipts-no-sign-of-life
+  library: stomp.py
+  registry: pypi
+  package: 'stomp.py'
+  affected: '4.1.9'
+  fixed: '4.1.10'
+  law: STOMP-HEARTBEAT-007
+  versions: ["1.1", "1.2"]
+  report: 'jasonrbriggs/stomp.py#79'
+  what: 'Only heart-beats and MESSAGE frames count as signs of life, so a producer that gets a steady flow of RECEIPT frames times the broker out.'
+  direction: server-to-client
+  wire:
+    - 'CONNECTED\nversion:1.2\nheart-beat:1000,0\n\n\0'
+    - 'RECEIPT\nreceipt-id:r1\n\n\0'
+    - 'RECEIPT\nreceipt-id:r2\n\n\0'
+  right: 'with a RECEIPT every 500 ms and nothing else, the session lasts.'
+  testee: stomppy.py
+  cases:
+    - stomp/client/crossed/life-by-receipt@1.1
+    - stomp/client/crossed/life-by-receipt@1.2
+
 - name: stompman-connect-escaped
   library: stompman
   registry: pypi
@@ -186,6 +210,7 @@
   corrected:
     - 'ACK\nid:a1\nsubscription:1\n\n\0'
   testee: stompman_handler.py
+  watched: 'Acknowledges by message-id'
   cases:
     - stomp/client/ack/names-the-message@1.2
     - stomp/client/ack/names-the-message-individually@1.2
@@ -346,6 +371,7 @@
   corrected:
     - 'SEND\ncontent-length:1\ndestination:/queue/q\nfoo:a\\nb\\cc\n\nx\0'
   testee: aiostomp_1.py
+  watched: 'Does not escape the header values that it sends (colon)'
   cases:
     - stomp/client/escape/colon-in-value@1.1
     - stomp/client/escape/line-end-in-value@1.1
@@ -368,6 +394,7 @@
   corrected:
     - 'ACK\nsubscription:1\nmessage-id:m1\nid:a1\n\n\0'
   testee: stompit.js
+  watched: 'Acknowledges by message-id'
   cases:
     - stomp/client/ack/names-the-message@1.2
 
@@ -388,6 +415,7 @@
   corrected:
     - 'SEND\ndestination:/queue/q\nfoo:a\\cb\\cc\n\nx\0'
   testee: stompit.js
+  watched: 'Does not escape the header values that it sends (colon)'
   cases:
     - stomp/client/escape/colon-in-value@1.2
 
@@ -429,6 +457,7 @@
   corrected:
     - 'SEND\ndestination:/queue/q\nfoo:a\\rb\n\nx\0'
   testee: stompit.js
+  watched: 'Does not escape the header values that it sends (CR)'
   cases:
     - stomp/client/escape/carriage-return-in-value@1.2
 
@@ -468,6 +497,7 @@
     - 'CONNECT\naccept-version:1.0,1.1,1.2\nhost:/\nheart-beat:300,300\n\n\0'
   right: 'after CONNECTED with heart-beat:0,300 the client sends an octet at least each 300 ms and expects none.'
   testee: stompit.js
+  watched: 'it promised'
   cases:
     - stomp/client/heart-beat/keeps-its-promise@1.2
 
@@ -488,6 +518,7 @@
   corrected:
     - 'SEND\ndestination:/queue/q\ncontent-length:2\n\n\xc3\xa9\0'
   testee: stompclient.js
+  watched: 'Counts characters instead of octets'
   cases:
     - stomp/client/send/counts-octets@1.0
     - stomp/client/send/text-in-utf8@1.0
@@ -568,6 +599,7 @@
   corrected:
     - 'SEND\nfoo:a\\cb\\nc\ndestination:/queue/q\ncontent-length:1\n\nx\0'
   testee: stompjs.js
+  watched: 'Does not escape the header values that it sends (colon)'
   cases:
     - stomp/client/escape/colon-in-value@1.2
     - stomp/client/escape/line-end-in-value@1.2
@@ -733,6 +765,7 @@
   corrected:
     - 'SEND\ndestination:/queue/q\nfoo:a\\cb\n\n\0'
   testee: netty
+  watched: 'Does not escape the header values that it sends (colon)'
   cases:
     - stomp/client/escape/colon-in-value@1.2
     - stomp/client/escape/line-end-in-value@1.2

@@ -1,7 +1,6 @@
 package eventbusmodel
 
 import (
-	"strconv"
 	"strings"
 	"unicode/utf8"
 )
@@ -32,68 +31,16 @@ func ParseStream(body []byte) Stream { return ParseStreamAfter("", body) }
 //
 // EVENTBUS-SSE-010, EVENTBUS-SSE-012, EVENTBUS-WHATWG-003, EVENTBUS-WHATWG-004
 func ParseStreamAfter(lastEventID string, body []byte) Stream {
-	out := Stream{LastEventID: lastEventID}
-	var kind string
-	var data []byte
-	id := lastEventID
-	for _, line := range streamLines(decodeUTF8(body)) {
-		// EVENTBUS-WHATWG-009, EVENTBUS-WHATWG-020, EVENTBUS-WHATWG-021
-		if line == "" {
-			out.LastEventID = id
-			// EVENTBUS-WHATWG-012, EVENTBUS-WHATWG-013: a data field leaves at least the LF that is removed here.
-			if len(data) > 0 {
-				if kind == "" {
-					kind = "message"
-				}
-				out.Events = append(out.Events, StreamEvent{Type: kind, Data: string(data[:len(data)-1]), LastEventID: id})
-			}
-			// EVENTBUS-WHATWG-015
-			kind, data = "", data[:0]
-			continue
+	var out Stream
+	p := NewStreamParser(lastEventID)
+	p.Feed(body, func(l StreamLine) {
+		if l.Kind == LineDispatch {
+			out.Events = append(out.Events, p.Event())
 		}
-		// EVENTBUS-WHATWG-005
-		if strings.HasPrefix(line, ":") {
-			continue
-		}
-		// EVENTBUS-WHATWG-006, EVENTBUS-WHATWG-007
-		field, value, _ := strings.Cut(line, ":")
-		value = strings.TrimPrefix(value, " ")
-		// EVENTBUS-WHATWG-008
-		switch field {
-		case "event":
-			// EVENTBUS-WHATWG-014
-			kind = value
-		case "data":
-			// EVENTBUS-WHATWG-011
-			data = append(append(data, value...), '\n')
-		case "id":
-			// EVENTBUS-WHATWG-017, EVENTBUS-WHATWG-018, EVENTBUS-WHATWG-019, EVENTBUS-WHATWG-022
-			if !strings.Contains(value, "\x00") {
-				id = value
-			}
-		case "retry":
-			// EVENTBUS-WHATWG-023, EVENTBUS-WHATWG-024
-			if digits(value) {
-				// What is too large for a word is the largest one.
-				out.Retry, _ = strconv.ParseUint(value, 10, 64)
-				out.Retried = true
-			}
-		}
-	}
+	})
+	out.LastEventID = DecodeText(p.LastEventID())
+	out.Retry, out.Retried = p.Retry()
 	return out
-}
-
-// streamLines returns the lines that have an end: CR LF, LF or CR. EVENTBUS-WHATWG-003, EVENTBUS-WHATWG-016
-func streamLines(text string) []string {
-	text = strings.ReplaceAll(text, "\r\n", "\n")
-	text = strings.ReplaceAll(text, "\r", "\n")
-	lines := strings.Split(text, "\n")
-	return lines[:len(lines)-1]
-}
-
-// decodeUTF8 makes text of a whole body: one byte order mark in front is dropped. EVENTBUS-WHATWG-002
-func decodeUTF8(body []byte) string {
-	return DecodeText([]byte(strings.TrimPrefix(string(body), "\ufeff")))
 }
 
 // DecodeText makes text of octets inside a body: each longest part of a broken sequence becomes U+FFFD. EVENTBUS-WHATWG-001

@@ -5,16 +5,46 @@ import (
 	"context"
 
 	"github.com/assay/assay/conformance/internal/mask"
+	"github.com/assay/assay/conformance/internal/repro"
+	"github.com/assay/assay/conformance/internal/transport"
+	"github.com/assay/assay/spec"
 )
 
 // Values are what the runner attaches to the context of each case.
 type Values struct {
+	// Laws and Monitored are those of the case.
+	Laws      []string
+	Monitored bool
+	// Level returns the level of a law.
+	Level func(law string) spec.Level
 	// Masker knows the run's secrets, for a suite that has to mask evidence before it shortens it.
 	Masker *mask.Masker
 	// SetOutput attaches the last lines of a process to the result of the case, if that is undecided.
 	SetOutput func(output string)
+	// Dial opens a connection to the target that no transcript records.
+	Dial func(context.Context) (transport.Stream, error)
+	// Reproduce, called while a finding is explained, offers the way to a program that shows it. The runner takes it up if it writes a
+	// report and has no program for that headline yet.
+	Reproduce func(repro.Maker)
+	// Attach gives the findings with a headline the program that shows them, for a case that has found it by itself.
+	Attach func(headline string, program *repro.Repro)
+	// Target controls the process of the target.
+	Target Target
+	// OnAdapterExit sets a function that is called with the last error of an adapter whose process has exited. If it returns, the case
+	// ends as inconclusive.
+	OnAdapterExit func(func(lastError string))
+	// Restart brings back a target that has died, and reports whether it has done so. Only a probe may call it.
+	Restart func() bool
 	// MaskOutput has the target's output pass through hide too, for secrets that the suite learns as it runs. Only a probe may call it.
 	MaskOutput func(hide func(string) string)
+}
+
+// A Target is the process of a server that Assay has started. Otherwise Kill and Pause are nil. Only a case that runs alone may call them.
+type Target struct {
+	Command string // masked; empty if no command line has started it
+	Kill    func()
+	Revive  func(context.Context) error
+	Pause   func() (resume func(), err error)
 }
 
 type key struct{}

@@ -16,6 +16,7 @@ var Changes = []Change{
 	{Released: "five messages arrive before the first ACK"},
 	{Released: "DISCONNECT is answered"},
 	{Released: "connecting once more"},
+	{Released: "the frame is valid in its session"},
 }
 
 // Original returns a reason in its released wording.

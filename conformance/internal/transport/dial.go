@@ -28,11 +28,12 @@ type Dialer struct {
 	subprotocols []string
 	client       *http.Client
 	header       http.Header
+	tcp          *redialer
 }
 
 // NewDialer reads the files that o names, and opens no connection.
 func NewDialer(target Address, o Options) (*Dialer, error) {
-	d := &Dialer{target: target, subprotocols: o.Subprotocols, header: http.Header{}}
+	d := &Dialer{tcp: &redialer{turn: make(chan struct{}, 1)}, target: target, subprotocols: o.Subprotocols, header: http.Header{}}
 	for name, value := range o.Header {
 		d.header.Set(name, value)
 	}
@@ -70,8 +71,7 @@ func NewDialer(target Address, o Options) (*Dialer, error) {
 func (d *Dialer) Dial(ctx context.Context) (Stream, error) {
 	switch d.target.Scheme {
 	case "tcp", "http", "ref":
-		var nd net.Dialer
-		c, err := nd.DialContext(ctx, "tcp", d.target.HostPort)
+		c, err := d.tcp.dial(ctx, d.target.HostPort)
 		if err != nil {
 			return nil, err
 		}

@@ -28,6 +28,12 @@ func (e Ending) String() string {
 	return [...]string{"open", "closed by the target", "reset", "broken", "closed by us"}[e]
 }
 
+// Events of a transcript that are no [Ending]. Result files hold them, so their words are fixed.
+const (
+	EventConnected = "connected"
+	EventReset     = "reset by us"
+)
+
 // A Chunk is what one read brought.
 type Chunk struct {
 	Data []byte

@@ -21,6 +21,9 @@ type Stream interface {
 
 type tcpStream struct{ *net.TCPConn }
 
+// TCP returns c as a Stream.
+func TCP(c *net.TCPConn) Stream { return tcpStream{c} }
+
 func (s tcpStream) Reset() error {
 	_ = s.SetLinger(0)
 	return s.Close()

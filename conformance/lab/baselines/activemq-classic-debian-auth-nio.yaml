@@ -85,6 +85,18 @@ entries:
   checks: "STOMP-BODY-007#10"
   reason: a frame with a body should carry its content-length
   link: STOMP-BODY-007
+- case: stomp/server/crossed/required-headers@1.1
+  verdict: fail
+  fingerprint: 43b0aa1eef3c
+  checks: "STOMP-BODY-007#119/lax STOMP-SEND-001#119"
+  reason: a SEND that cannot be processed is answered with ERROR
+  link: STOMP-SEND-001
+- case: stomp/server/crossed/required-headers@1.2
+  verdict: fail
+  fingerprint: 43b0aa1eef3c
+  checks: "STOMP-BODY-007#85/lax STOMP-SEND-001#85"
+  reason: a SEND that cannot be processed is answered with ERROR
+  link: STOMP-SEND-001
 - case: stomp/server/error/closes-the-connection@1.2
   verdict: fail
   fingerprint: 0fe8631040f0

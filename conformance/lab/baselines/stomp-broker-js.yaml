@@ -1,5 +1,12 @@
 target: stomp-broker-js
+version: 1.3.0
 entries:
+- case: stomp/server/ambiguity/disconnect-without-receipt@1.1
+  verdict: fail
+  fingerprint: 014a613971ec
+  checks: "STOMP-RECEIPT-001#1"
+  reason: a RECEIPT has the receipt of a frame as its receipt-id
+  link: STOMP-RECEIPT-001
 - case: stomp/server/body/all-octets@1.1
   verdict: fail
   fingerprint: f5cc8fd30adb
@@ -158,6 +165,12 @@ entries:
   fingerprint: 6c082eee5a49
   checks: "STOMP-FRAME-001#1"
   reason: "stomp/server/receipt/send: a SEND with receipt was answered with nothing"
+- case: stomp/server/frame/no-headers@1.1
+  verdict: fail
+  fingerprint: 014a613971ec
+  checks: "STOMP-RECEIPT-001#3"
+  reason: a RECEIPT has the receipt of a frame as its receipt-id
+  link: STOMP-RECEIPT-001
 - case: stomp/server/header/empty-name@1.1
   verdict: fail
   fingerprint: 64b38bb8df5f

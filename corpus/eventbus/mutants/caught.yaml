@@ -478,6 +478,10 @@
   hash: 217c8fe8c854
   law: EVENTBUS-PROXY-007
   by: case eventbus/proxy/end/client-leaves-while-idle
+- mutant: proxy-looks-for-two-line-feeds
+  hash: 7ae12ae837dc
+  law: EVENTBUS-PROXY-002
+  by: case eventbus/proxy/crossed/prompt-cr-40kb-identity
 - mutant: proxy-reads-the-whole-response-first
   hash: 94ae05cfbc64
   law: EVENTBUS-PROXY-002
@@ -1358,6 +1362,10 @@
   hash: 996489fe8159
   law: EVENTBUS-DELIVERY-001
   by: case eventbus/sse/data/leading-spaces
+- mutant: text-stream-writes-numbers-anew
+  hash: e3a3d4b1699e
+  law: EVENTBUS-DELIVERY-001
+  by: case eventbus/sse/crossed/numbers
 - mutant: text-stream-writes-under-one-lock
   hash: eaac000943c2
   law: EVENTBUS-DELIVERY-006

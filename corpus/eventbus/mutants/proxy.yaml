@@ -125,3 +125,33 @@
     	}
     	return p
   breaks: [EVENTBUS-PROXY-009]
+
+- name: proxy-looks-for-two-line-feeds
+  file: conformance/eventbustest/internal/sseproxy/reference.go
+  find: 'return p'
+  replace: |-
+    p.ModifyResponse = func(r *http.Response) error {
+    		if r.Header.Get("Content-Encoding") != "" {
+    			return nil
+    		}
+    		from, buf := r.Body, make([]byte, 64<<10)
+    		out, in := io.Pipe()
+    		r.Body = out
+    		go func() {
+    			var held string
+    			var err error
+    			for err == nil {
+    				var n int
+    				n, err = from.Read(buf)
+    				held += string(buf[:n])
+    				if err != nil || len(held) > 1 && held[len(held)-2:] == "\n\n" {
+    					_, _ = in.Write([]byte(held))
+    					held = ""
+    				}
+    			}
+    			in.CloseWithError(err)
+    		}()
+    		return nil
+    	}
+    	return p
+  breaks: [EVENTBUS-PROXY-002]

@@ -81,3 +81,9 @@
   find: "defer sub.Close()"
   replace: "defer func() {\nsub.Close()\nif r.Context().Err() == nil {\nh.ServeHTTP(w, r)\n}\n}()"
   breaks: [EVENTBUS-DELIVERY-007]
+
+- name: text-stream-writes-numbers-anew
+  file: impl/eventbus/sse/text.go
+  find: "m.Data = []byte(text)"
+  replace: "if n, err := strconv.Atoi(text); err == nil {\ntext = strconv.Itoa(n)\n}\nm.Data = []byte(text)"
+  breaks: [EVENTBUS-DELIVERY-001]

@@ -2,7 +2,9 @@ package lawtable
 
 import (
 	"io/fs"
+	"maps"
 	"path"
+	"slices"
 	"strings"
 
 	"github.com/assay/assay/conformance"
@@ -11,13 +13,21 @@ import (
 	"github.com/assay/assay/fuzz"
 	"github.com/assay/assay/fuzz/mutants"
 	"github.com/assay/assay/model/machines"
+	"github.com/assay/assay/spec"
 )
 
-// Coverage collects the evidence for each law: cases, models, fuzz oracles with their vectors, race traces, and caught mutants.
+// Coverage collects the evidence for each law: cases, monitors, models, fuzz oracles with their vectors, race traces, and caught mutants.
 func Coverage() (*conformance.Coverage, error) {
 	var all []conformance.Evidence
 	for _, s := range suites.All() {
 		all = append(all, conformance.CaseEvidence(s.Cases)...)
+	}
+	for _, name := range slices.Sorted(maps.Keys(suites.Watchers())) {
+		for _, side := range []conformance.Side{conformance.ClientSide, conformance.ServerSide} {
+			for _, law := range suites.Watchers()[name].Laws[side] {
+				all = append(all, conformance.Evidence{Law: law, Kind: conformance.ByMonitor, Where: name + " " + side.String()})
+			}
+		}
 	}
 	for _, l := range machines.Laws() {
 		all = append(all, conformance.Evidence{Law: l.Law, Kind: conformance.ByMachine, Where: l.Where})
@@ -54,4 +64,9 @@ func Coverage() (*conformance.Coverage, error) {
 		}
 	}
 	return conformance.NewCoverage(all), nil
+}
+
+// Monitored reports whether a monitor checks the law.
+func Monitored(l spec.Law, coverage *conformance.Coverage) bool {
+	return len(coverage.Where(l.ID, conformance.ByMonitor)) > 0
 }

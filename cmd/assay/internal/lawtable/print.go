@@ -35,6 +35,7 @@ type lawEntry struct {
 	Coverage  map[string][]string `json:"coverage"`
 	Decided   bool                `json:"decided"`
 	Proven    bool                `json:"proven"`
+	Monitored bool                `json:"monitored"`
 }
 
 func entryOf(l spec.Law, coverage *conformance.Coverage) lawEntry {
@@ -42,6 +43,7 @@ func entryOf(l spec.Law, coverage *conformance.Coverage) lawEntry {
 		ID: l.ID, Protocol: l.Protocol, Group: l.Group, Role: l.Role, Level: string(l.Level), Basis: string(l.Basis),
 		Versions: l.Versions, Since: l.Since, Kind: l.Kind, Decision: l.Decision, Title: l.Title, Statement: l.Statement, Source: l.Source,
 		Check: l.Check, Notes: l.Notes, Withdrawn: l.Withdrawn, Coverage: map[string][]string{}, Decided: coverage.Decided(l.ID), Proven: coverage.Proven(l.ID),
+		Monitored: Monitored(l, coverage),
 	}
 	for _, kind := range conformance.Kinds() {
 		e.Coverage[kind] = append([]string{}, coverage.Where(l.ID, kind)...)
@@ -66,6 +68,8 @@ func Print(w io.Writer, format string, matrix bool, laws []spec.Law, coverage *c
 		for _, kind := range conformance.Kinds() {
 			header = append(header, kind)
 		}
+	} else {
+		header = append(header, "monitored")
 	}
 	t.AppendHeader(header)
 	for _, l := range laws {
@@ -74,6 +78,10 @@ func Print(w io.Writer, format string, matrix bool, laws []spec.Law, coverage *c
 			for _, kind := range conformance.Kinds() {
 				row = append(row, count(len(coverage.Where(l.ID, kind))))
 			}
+		} else if Monitored(l, coverage) {
+			row = append(row, "yes")
+		} else {
+			row = append(row, "-")
 		}
 		t.AppendRow(row)
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 )
 
 // soon is a block of a stream that asks for a quick reconnect, in a block of its own event, since some libraries make an
@@ -152,7 +153,7 @@ func (s *source) lastEventID(r *clientRequest, law, reason, want string) {
 	if ok {
 		seen = fmt.Sprintf("Last-Event-ID: %q", got)
 	}
-	b := conformance.Break{Law: law, Reason: reason, Expected: showID(want), Seen: seen, Symptom: s.c.onID.of(wrongID(want, got))}
+	b := conformance.Break{Law: law, Reason: reason, Expected: monitor.ShowID(want), Seen: seen, Symptom: s.c.onID.of(monitor.WrongID(want, got))}
 	stream := s.lastStream("id")
 	if len(s.requests) == 1 && want != "" {
 		b.Symptom.Headline = "Does not send the id that it was started with as Last-Event-ID"

@@ -7,6 +7,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
 	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 	"github.com/assay/assay/model/eventbusmodel"
 )
 
@@ -19,8 +20,9 @@ type search struct {
 	law    string // of the check that failed
 	short  bool   // events stayed away
 
-	unproven bool // a feature that the client misreads is the cause, whether or not it reads the rest
-	idsOnly  bool // every stream yields wrong events, so that only Last-Event-ID tells features apart
+	only     conformance.SymptomKind // the kind of misreading that counts; empty: any
+	unproven bool                    // a feature that the client misreads is the cause, whether or not it reads the rest
+	idsOnly  bool                    // every stream yields wrong events, so that only Last-Event-ID tells features apart
 }
 
 // A cause is a feature and how the client misread a stream with it.
@@ -90,11 +92,15 @@ func (q search) misreads(f feature, reads []string) (found *cause, told bool) {
 		got = slices.DeleteFunc(slices.Clone(got), func(e sseclient.Event) bool { return e.Data == "" })
 	}
 	b := conformance.Break{Expected: by.list(want), Seen: by.list(got), Timed: o.stopped && !o.closed, Symptom: by.compare(want, got, !o.stopped)}
+	b.Symptom.Exception = o.exception
 	switch {
+	case o.crash != "":
+		b.Seen, b.Timed, b.Symptom = "the client crashed: "+o.crash, false, crashes(o.crash)
+		return &cause{f, b, o}, true
 	case header && !o.asked:
 		b.Expected, b.Seen, b.Symptom = "a further request", "none", givesUp("reconnection")
 	case header:
-		b.Expected, b.Seen, b.Symptom = showID(model.LastEventID), showID(o.lastEventID), wrongID(model.LastEventID, o.lastEventID)
+		b.Expected, b.Seen, b.Symptom = monitor.ShowID(model.LastEventID), monitor.ShowID(o.lastEventID), monitor.WrongID(model.LastEventID, o.lastEventID)
 	}
 	if b.Symptom.Kind == "" || f.yields != 0 && len(got) != f.yields {
 		return nil, true
@@ -185,7 +191,7 @@ func (q search) among(reads []string) *cause {
 		}
 		shortest := strings.Split(f.shortest, "|")
 		found, _ := q.misreads(f, shortest)
-		if found == nil || !f.silent && q.spoiled(i, found) {
+		if found == nil || q.only != "" && found.Symptom.Kind != q.only || !f.silent && q.spoiled(i, found) {
 			continue
 		}
 		if rest == nil || q.unproven || q.field == "retry" || f.covers(q.law) || q.reads(rest) {
@@ -222,14 +228,14 @@ func (q search) spoiled(i int, found *cause) bool {
 func (found *cause) named(reads []string) *cause {
 	s := &found.Symptom
 	// A headline about the type or the id would be wrong for a client that loses the whole event.
-	fits := s.Kind != conformance.SymptomCloses
+	fits := s.Kind != conformance.SymptomCloses && s.Kind != conformance.SymptomCrash
 	if found.field == "event" || found.field == "id" {
 		fits = s.Subject != "" && s.Subject != eventdiff.Data
 	}
 	switch {
 	case found.headline != "" && fits:
 		s.Headline = found.headline
-	case eventdiff.Vague(*s) || s.Kind == conformance.SymptomCloses || s.Subject == lastEventIDHeader && found.shortest == "":
+	case eventdiff.Vague(*s) || s.Kind == conformance.SymptomCloses || s.Subject == monitor.LastEventIDHeader && found.shortest == "":
 		*s = eventdiff.When(*s, found.when)
 	}
 	s.InvalidInput = found.invalid
@@ -256,7 +262,7 @@ func (q search) report(b conformance.Break, reads []string) {
 	}
 	if found.outcome != nil && (b.Timed || !found.Timed) && strings.HasPrefix(b.Law, clientLaw("")) {
 		law := found.law()
-		if found.Symptom.Subject == lastEventIDHeader && law == clientLaw("017") {
+		if found.Symptom.Subject == monitor.LastEventIDHeader && law == clientLaw("017") {
 			law = clientLaw("027")
 		}
 		if found.silent && b.Law != law {

@@ -45,10 +45,19 @@ var clientFaults = []struct{ fault, red string }{
 	{"needs a space", "field/no-space retry/without-space"},
 	{"ends at NUL", "field/nul-in-data"},
 	{"drops controls", "deviant/controls field/other-spaces"},
+	{"reads numbers", "crossed/numbers"},
+	{"reads literals", "crossed/literals"},
+	{"null is no id", "crossed/literals"},
+	{"reads JSON", "crossed/json"},
+	{"reads entities", "crossed/escapes"},
+	{"fills placeholders", "crossed/templates"},
+	{"trims spaces", "crossed/field-syntax"},
+	{"normalises the text", "crossed/unicode"},
 	{"folds names", "field/letter-case"},
 	{"trims names", "field/padded-names"},
 	{"names by prefix", "field/similar-names"},
 	{"finds names anywhere", "field/colon-in-a-name-elsewhere deviant/html deviant/json-lines"},
+	{"ends at a bad retry", "field/retry-of-letters"},
 	{"ends at unknown names", "field/unknown-names field/data-parted-by-others"},
 	{"unknown blocks are events", "field/unknown-alone field/type-without-data field/id-without-data field/retry-without-data parse/blank-lines"},
 	{"keeps the last data", "field/data-lines field/empty-data-lines field/data-parted-by-others limit/many-data-lines"},
@@ -142,6 +151,8 @@ var clientHeadlines = []struct{ fault, cases, headline string }{
 	{"keeps the last LF", "{parse/one-event,field/type}", "Leaves an extra line feed at the end of the data"},
 	{"reports no id", "{id/smaller,reconnect/starting-id}", "Reconnects without Last-Event-ID"},
 	{"lowers types", "field/odd-types", "Changes the letter case of the event type"},
+	{"reads numbers", "crossed/*", "Parses the data and writes it anew when it looks like a number"},
+	{"knows no lone CR", "{parse/cr,crossed/*}", "Does not take a lone CR for a line end"},
 	{"retries 5xx", "status/5*", "Reconnects after a response with a 5xx status"},
 	{"retries 204", "status/204*", "Reconnects after a response with status 204"},
 	{"joins with CR LF", "field/*", "Changes the line ends of the data"},
@@ -171,6 +182,16 @@ func TestOneFaultHasOneHeadline(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// The case compares only data, and its stream has an id too.
+func TestMonitorSeesWhatACaseDoesNotLookAt(t *testing.T) {
+	t.Parallel()
+	for _, f := range deviations(t, "field/id-without-data", "ids with data only") {
+		if !f.Monitored || f.Headline != idWithoutData {
+			t.Errorf("%+v", f)
+		}
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -47,6 +48,16 @@ type faulty struct {
 }
 
 func (f *faulty) is(fault string) bool { return slices.Contains(f.faults, fault) }
+
+// valueFaults take data for something else.
+var valueFaults = map[string]*strings.Replacer{
+	"reads numbers":       strings.NewReplacer("1e3", "1000"),
+	"reads literals":      strings.NewReplacer("null", "None"),
+	"reads JSON":          strings.NewReplacer("[1, 2]", "[1,2]"),
+	"reads entities":      strings.NewReplacer("&amp;", "&"),
+	"fills placeholders":  strings.NewReplacer("${a}", ""),
+	"normalises the text": strings.NewReplacer("e\u0301", "\u00e9"),
+}
 
 // errLeft ends a stream that its user has left within an event.
 var errLeft = errors.New("left")
@@ -136,7 +147,7 @@ func (f *faulty) request(ctx context.Context, n int) (*http.Request, error) {
 		}
 		id = f.oldest
 	}
-	if id == "0" && f.is("zero is no id") {
+	if id == "0" && f.is("zero is no id") || id == "null" && f.is("null is no id") {
 		id = ""
 	}
 	if f.is("escapes ids") {
@@ -273,6 +284,9 @@ func (f *faulty) read(answer *http.Response) error {
 
 func (f *faulty) feed(text string) error {
 	if f.is("ends at heads") && strings.HasPrefix(text, "HTTP/") || f.is("ends at controls") && strings.ContainsAny(text, "\x00\x01\x02\x03\x04\x05\x06\x07\x08\x0e\x0f\x1b") {
+		return errOver
+	}
+	if f.is("ends at a bad retry") && regexp.MustCompile(`(?m)^retry: ?\d*[^\d \r\n]`).MatchString(text) {
 		return errOver
 	}
 	if f.is("ends at bad octets") && !utf8.ValidString(text) && strings.Contains(text, "\xff") {
@@ -568,6 +582,11 @@ func (f *faulty) dispatch() {
 		text = strings.Trim(text, "\n")
 	default:
 		text = strings.TrimSuffix(text, "\n")
+	}
+	for fault, change := range valueFaults {
+		if f.is(fault) {
+			text = change.Replace(text)
+		}
 	}
 	if f.is("types are words") && strings.ContainsAny(kind, " \t") || f.is("keeps its own types") && (kind == "error" || kind == "open") {
 		return

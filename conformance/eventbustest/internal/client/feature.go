@@ -5,6 +5,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 )
 
 // A feature is something that a stream may have and a client may get wrong.
@@ -114,6 +116,12 @@ var features = []feature{
 		shortest: soon + "data: one\n\ndata: two\n", headline: "Does not discard an event that the end of the stream cuts off",
 	},
 
+	{
+		laws: "024", when: "when a retry field is not a number", invalid: true, shortest: "retry: 1x\ndata: one\n\n",
+		has: func(l line) bool {
+			return l.is("retry") && (l.value == "" || strings.Trim(l.value, "0123456789") != "")
+		},
+	},
 	{laws: "008", when: "when the stream has a retry field", has: func(l line) bool { return l.is("retry") && l.text+"\n" != soon }},
 
 	// Types.
@@ -132,7 +140,7 @@ var features = []feature{
 
 	// Ids.
 	{laws: "017 027", when: "when an event has an id", field: "id", has: func(l line) bool { return l.is("id") }, shortest: "id: 1\ndata: one\n\n"},
-	{laws: "028 019", when: "when an id is empty", field: "id", has: empty("id"), shortest: "data: one\n\n", headline: inventsID},
+	{laws: "028 019", when: "when an id is empty", field: "id", has: empty("id"), shortest: "data: one\n\n", headline: monitor.InventsID},
 	{laws: "017 027", when: "when the id changes", field: "id", has: laterID, shortest: "id: 1\ndata: one\n\nid: 2\ndata: two\n\n", headline: "Does not replace the last event id with a later one"},
 	{
 		laws: "017 027", when: "when an event without an id follows one with an id", field: "id", shortest: "id: 1\ndata: one\n\ndata: two\n\n",
@@ -147,16 +155,16 @@ var features = []feature{
 	{laws: "021 019", when: "when an id has no data", field: "id", has: func(l line) bool { return l.is("id") && dataless(l) }, shortest: "id: 1\ndata: one\n\nid: 2\n\n", headline: idWithoutData},
 	{
 		laws: "020", when: "when the stream ends after an id field", field: "id", has: func(l line) bool { return l.is("id") && !l.block.ended },
-		shortest: soon + "id: 1\ndata: one\n\nid: 2\n", headline: "Takes over the id of an event before its blank line has arrived",
+		shortest: soon + "id: 1\ndata: one\n\nid: 2\n", headline: monitor.TakesCutID,
 	},
 	{laws: "022", when: "when the id changes", field: "id", has: laterID, shortest: "id: 9\ndata: one\n\nid: 5\ndata: two\n\n", headline: "Keeps the largest id instead of the last"},
-	{laws: "022 027", when: "when an id is not a plain number", field: "id", has: textID, shortest: "id: abc\ndata: one\n\n", headline: numericIDs},
-	{laws: "022", when: "when an id is not a plain number", field: "id", has: textID, shortest: "id: 007\ndata: one\n\nid: 09007199254740993\ndata: two\n\n", headline: numericIDs},
-	{laws: "022", when: "when an id is not a plain number", field: "id", has: textID, shortest: "id: a b;c=\"d\"\ndata: one\n\n", headline: "Changes an id that has spaces or punctuation"},
+	{laws: "022 027", when: "when an id is not a plain number", field: "id", has: textID, shortest: "id: abc\ndata: one\n\n", headline: monitor.NumericIDs},
+	{laws: "022", when: "when an id is not a plain number", field: "id", has: textID, shortest: "id: 007\ndata: one\n\nid: 09007199254740993\ndata: two\n\n", headline: monitor.NumericIDs},
+	{laws: "022", when: "when an id is not a plain number", field: "id", has: textID, shortest: "id: a b;c=\"d\"\ndata: one\n\n", headline: monitor.ChangesID},
 	{laws: "022", when: "when the id is 0", field: "id", has: func(l line) bool { return l.is("id") && l.value == "0" }},
 	{
 		laws: "022", when: "when an id is not ASCII", field: "id", has: func(l line) bool { return l.is("id") && notASCII(l) },
-		shortest: "id: naïve☃\ndata: one\n\n", headline: "Does not send an id outside ASCII back in UTF-8",
+		shortest: "id: naïve☃\ndata: one\n\n", headline: monitor.IDNotUTF8,
 	},
 
 	// Byte order marks.
@@ -188,8 +196,6 @@ const (
 	noColon       = "Does not read a line without a colon as a field with an empty value"
 	idWithoutData = "Ignores the id of a block without a data field"
 	takesNUL      = "Does not ignore an id that contains a NUL"
-	numericIDs    = "Treats ids as numbers instead of text"
-	inventsID     = "Sends Last-Event-ID although the last event id is empty"
 )
 
 func endsWith(end string) func(line) bool { return func(l line) bool { return l.end == end } }

@@ -58,6 +58,9 @@ func clientFieldCases() []conformance.Case {
 		clientCase("field/unknown-names", "a block goes on behind an unknown field", []string{names}, func(c *client) {
 			c.compares(byType, names, "an unknown field is ignored, and nothing else is", "event: update\nfoo: bar\nfoo\ndata: 1\nname: x\ndata: 2\n\n", typed("update", "1\n2"))
 		}),
+		clientCase("field/retry-of-letters", "a block goes on behind a retry field that is no number", []string{clientLaw("024")}, func(c *client) {
+			c.reads(clientLaw("024"), "a retry field that is no number is ignored, and nothing else is", "retry: 1x\ndata: 1\n\n", "1")
+		}),
 		clientCase("field/unknown-alone", "a block of unknown fields yields nothing", []string{clientLaw("012")}, func(c *client) {
 			c.reads(clientLaw("012"), "a block without data yields no event", "foo: bar\n\nfoo\n\ndata: 1\n\n", "1")
 		}, sseclient.Text),

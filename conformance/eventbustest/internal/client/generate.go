@@ -6,11 +6,12 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 	"github.com/assay/assay/conformance/generate"
 )
 
 // lawEvents is the law of a misreading until its cause is known.
-const lawEvents = "EVENTBUS-WHATWG-009"
+const lawEvents = monitor.LawEvents
 
 func generator() conformance.Case {
 	c := clientCase("fuzz/streams", "generated streams, in generated chunks, yield the events of the parser model", []string{lawEvents}, func(c *client) {
@@ -70,6 +71,7 @@ func (c *client) play(reads []string) (*conformance.Break, *cause) {
 	b := &conformance.Break{Expected: by.list(want), Seen: by.list(o.events), Timed: o.stopped && !o.closed, Symptom: by.compare(want, o.events, !o.stopped)}
 	if o.stopped {
 		b.Seen += "; and nothing of the next event, the client is " + s.condition()
+		b.Symptom.Exception = o.exception
 	}
 	q := search{c: c, field: fieldOf(b.Symptom), unproven: true}
 	if found := q.plainly(); found != nil {

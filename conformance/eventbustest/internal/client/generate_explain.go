@@ -17,6 +17,7 @@ func explainGenerated(t *conformance.T, s script, symptom conformance.Symptom) c
 	var exchange []conformance.Record
 	shows := func(s script) (misread bool) {
 		trial := t.Try(runClient(func(c *client) {
+			c.isExperiment = true
 			if b, found := c.play(s.reads()); b != nil && found == nil && !b.Timed {
 				misread, symptom = true, b.Symptom
 			}

@@ -85,6 +85,7 @@ func TestSplitReachesABusyClient(t *testing.T) {
 		t.Skip("only Linux tells whether a peer has read")
 	}
 	split := clientCase("split", "", []string{lawEvents}, func(c *client) {
+		c.isExperiment = true
 		if b, _ := c.play([]string{"data: \xe6", "\x97\xa5\n\n"}); b == nil {
 			c.Inconclusive("the two writes were read as one")
 		}

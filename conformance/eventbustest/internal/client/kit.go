@@ -10,7 +10,10 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
+	"github.com/assay/assay/conformance/eventbustest/internal/crossed"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
+	"github.com/assay/assay/model/eventbusmodel"
 )
 
 // A client is what a case of the client suite works with: the T of the runner, the client under judgement behind its
@@ -31,23 +34,32 @@ type client struct {
 	onRetry               conformance.Symptom
 
 	causes map[string]string // the law of each headline whose cause was found
+
+	monitor *monitor.Monitor
+	policy  monitor.Policy
+	sources []*source // that the monitor follows
+	// isExperiment says that the case's own comparison is all that is wanted: it looks for the cause of a finding.
+	isExperiment bool
+	crash        string        // the exception with which an experiment has ended
+	kind         *crossed.Kind // of the values that a crossed case sends
 }
 
 // barrier is the data of the event behind whatever a case sends: what has not come when it comes does not come.
 const barrier = "assay-end"
 
 // clientTypes are all types of events that cases send, for libraries that want to be asked for each.
-var clientTypes = []string{
+var clientTypes = append([]string{
 	"message", "update", "other", "first", "last", "Update", "a b", "tab\there", "naïve ☃", "error", "open", "close", "1", "data",
 	"session_update", "slow_client_warning", "replay_complete", "client_evicted", "x",
-}
+}, crossed.Texts()...)
 
 // patience is how long something is waited for that has to happen; browsers let 3 s and more pass before they reconnect.
 func (c *client) patience() time.Duration { return time.Duration(c.replies)*c.Timing().Reply + c.told }
 
-// call asks the adapter. What the library throws is no verdict on the client.
+// call asks the adapter. What the library throws is no verdict on the client, unless a stream explains it.
 func (c *client) call(op string, request, reply any) {
 	if thrown := c.Ask(op, request, reply); thrown != nil {
+		c.crashed(thrown.Name + ": " + thrown.Message)
 		c.Inconclusive("the client cannot %s: %s: %s", op, thrown.Name, thrown.Message)
 	}
 }
@@ -65,6 +77,7 @@ type source struct {
 	settled  int            // those that had come when the newest stream began
 	request  *clientRequest // the newest
 	requests []*clientRequest
+	followed *monitor.Client // nil: it is judged by more than the HTML standard
 }
 
 // open opens a client on a path of its own.
@@ -76,6 +89,10 @@ func (c *client) openWith(order sseclient.Order) *source {
 	if order.As == "" {
 		s.coding.untyped = c.lacks(sseclient.EventType)
 		s.coding.payload, _ = parsePayload(conformance.SectionOf[Section](c.Profile()).Payload) // the run has validated it
+		s.followed = c.monitor.Follow(&monitor.Client{
+			Types: !c.lacks(sseclient.EventType), IDs: !c.lacks(sseclient.EventID), Text: s.coding.payload.text, StartingID: order.LastEventID,
+		})
+		c.sources = append(c.sources, s)
 	}
 	c.Step()
 	c.call("open", c.order(order, s.path), nil)
@@ -124,6 +141,10 @@ func (s *source) first() *clientRequest {
 
 func (s *source) take(r *clientRequest) {
 	s.request, s.requests, r.coding = r, append(s.requests, r), s.coding
+	if s.followed != nil {
+		id, _ := r.get(monitor.LastEventIDHeader)
+		r.watched = s.followed.Open(monitor.Request{Method: r.method, LastEventID: id, At: r.at})
+	}
 }
 
 type collectRequest struct {
@@ -140,6 +161,9 @@ func (s *source) collect(count int, wait time.Duration) {
 		s.octets += len(e.Type) + len(e.Data) + len(e.ID)
 		e.Type, e.Data = cmp.Or(e.Type, "message"), s.coding.payload.text(e.Data)
 		s.events = append(s.events, e)
+		if s.followed != nil {
+			s.followed.Dispatched(eventbusmodel.StreamEvent{Type: e.Type, Data: e.Data, LastEventID: e.ID})
+		}
 	}
 	s.state = out.State
 	if n := len(out.Errors); n > 0 {
@@ -178,7 +202,7 @@ func (s *source) until(done func() bool) bool {
 
 // toBarrier sends the barrier, waits for it and returns what came before it. complete is false if it did not come.
 func (s *source) toBarrier() (got []sseclient.Event, complete bool) {
-	s.request.octets(chunked(s.request.encoded("data: " + barrier + "\n\n")))
+	s.request.sendClosing("data: " + barrier + "\n\n")
 	at := func() int {
 		return slices.IndexFunc(s.events, func(e sseclient.Event) bool { return e.Data == barrier })
 	}
@@ -198,6 +222,14 @@ func holdsBarrier(e sseclient.Event) bool {
 
 // shut closes the client.
 func (s *source) shut() { s.c.call("shut", nil, nil) }
+
+// exception returns the error with which the client has given up; empty if it has not.
+func (s *source) exception() string {
+	if s.state != sseclient.Closed {
+		return ""
+	}
+	return s.failure
+}
 
 // condition says what the client shows, without anything that differs from run to run.
 func (s *source) condition() string {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 )
 
 const reasonLimit = "a client may bound what it takes in"
@@ -72,14 +73,11 @@ func (c *client) whole(body, want string) {
 	}
 }
 
-// smallestLimit is the size from which a client may refuse a block.
-const smallestLimit = 4000
-
 // hitLimit reports whether a client has only lost events of a stream with a large block, and takes no larger plain event either.
 // complete says that it got as far as the barrier.
 func (c *client) hitLimit(reads []string, want, got []sseclient.Event, complete bool) bool {
 	body := strings.Join(reads, "")
-	large := slices.ContainsFunc(linesOf(body), func(l line) bool { return l.block.octets >= smallestLimit })
+	large := slices.ContainsFunc(linesOf(body), func(l line) bool { return l.block.octets >= monitor.SmallestLimit })
 	if !large || complete && len(got) >= len(want) {
 		return false
 	}
@@ -90,7 +88,7 @@ func (c *client) hitLimit(reads []string, want, got []sseclient.Event, complete 
 		}
 		want = want[i+1:]
 	}
-	size := smallestLimit
+	size := monitor.SmallestLimit
 	for size < len(body) {
 		size *= 2 // few sizes, whose outcomes are kept
 	}

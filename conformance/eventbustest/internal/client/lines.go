@@ -39,7 +39,7 @@ func (b *block) has(name string) bool {
 
 func (l line) is(names ...string) bool { return slices.Contains(names, l.name) }
 func (l line) known() bool             { return l.is("data", "event", "id", "retry") }
-func (l line) comment() bool           { return strings.HasPrefix(l.text, ":") }
+func (l line) comment() bool           { return l.name == "" && strings.Contains(l.text, ":") }
 func (l line) unknown() bool           { return l.text != "" && !l.known() && !l.comment() }
 func (l line) bare() bool              { return l.known() && !strings.Contains(l.text, ":") }
 

@@ -18,9 +18,10 @@ func clientProbe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	c := clientOf(t)
 	hello := t.Greet("sse-client", Options)
 	c.absent = declared(hello.Options, t.Profile())
+	state := newRunState(time.Since(c.began), !c.lacks(again))
 	caps := conformance.Capabilities{
 		Software: hello.Software, Absent: c.absent, Missing: map[string]string{}, Settings: map[string]string{},
-		State: newRunState(time.Since(c.began), !c.lacks(again)),
+		State: state,
 	}
 	if c.lacks(carries) && c.lacks(sseclient.Envelope) {
 		t.Inconclusive("the client supports neither text nor envelope; %s", payloadHint)
@@ -34,6 +35,7 @@ func clientProbe(_ context.Context, t *conformance.T) conformance.Capabilities {
 		t.Inconclusive("the client shows no event of a plain stream (%s); it is %s", payloadHint, s.condition())
 	}
 	caps.RTT = time.Since(start)
+	state.shown = c.monitor.Headlines()
 	if s.coding.payload != nil {
 		s.probeMessages()
 	}

@@ -7,11 +7,12 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 )
 
 func clientReconnectCases() []conformance.Case {
 	ended, reported, none, silent := clientLaw("025"), clientLaw("027"), clientLaw("028"), clientLaw("037")
-	const afterNoEvent, newerID = "after a stream without events", "when a later connection brought a newer id"
+	const afterNoEvent, newerID = "after a stream without events", monitor.NewerID
 	return []conformance.Case{
 		clientCase("reconnect/after-the-end", "when the body ends the client asks again", []string{ended}, func(c *client) {
 			c.onEnd.when = "when the server ends the response"

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/assay/assay/conformance/eventbustest/internal/crossed"
 	"github.com/assay/assay/conformance/generate"
 )
 
@@ -190,6 +191,9 @@ func (l *scriptLine) cutInsideCharacter() {
 }
 
 func drawValue(r *rand.Rand, name string, letters []string) []string {
+	if name != "retry" && r.IntN(8) == 0 {
+		return []string{crossed.Draw(r)}
+	}
 	switch name {
 	case "event": // some libraries hand out only the types that they were asked for
 		return []string{generate.OneOf(r, clientTypes...)}

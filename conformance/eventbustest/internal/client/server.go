@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
+	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 )
 
 // maxHead bounds the head of a request, in octets.
@@ -30,6 +32,10 @@ type clientRequest struct {
 	coding              coding
 	status, contentType string
 	sent                []string // the pieces of a stream's body, before the coding
+	closing             string   // what followed them to show how far the client has read
+
+	response wire.Response
+	watched  *monitor.Stream // nil: no monitor follows its client
 }
 
 // under reports whether the request is for a path or for one below it, as clients of the daemon make.
@@ -121,7 +127,24 @@ func (r *clientRequest) octets(text string) {
 	if !r.stalled {
 		_, err := r.conn.WriteWithin([]byte(text), r.patience)
 		r.stalled = errors.Is(err, os.ErrDeadlineExceeded)
+		r.show([]byte(text))
 	}
+}
+
+// show gives the monitor what was written.
+func (r *clientRequest) show(octets []byte) {
+	if r.watched == nil {
+		return
+	}
+	extra := r.response.Feed(octets, func(body []byte) {
+		r.watched.Head(r.response.Head())
+		_ = r.watched.Body(body) // only a monitor of endless traffic has a limit
+	})
+	r.watched.Head(r.response.Head())
+	if len(extra) > 0 || r.stalled {
+		r.watched.End(monitor.Unseen, time.Now(), "")
+	}
+	r.watched.End(r.response.End.Ending(), time.Now(), "")
 }
 
 // stream sends the head of a chunked stream.
@@ -162,6 +185,12 @@ func (r *clientRequest) sendAll(reads []string, after func()) {
 	}
 }
 
+// sendClosing sends blocks that are no part of what a case is about.
+func (r *clientRequest) sendClosing(blocks string) {
+	r.closing = blocks
+	r.octets(chunked(r.encoded(blocks)))
+}
+
 // encoded returns whole lines of a body as this client is sent them.
 func (r *clientRequest) encoded(body string) string { return r.coding.encode(body)[0] }
 
@@ -186,6 +215,9 @@ func (r *clientRequest) end() time.Time {
 func (r *clientRequest) reset() time.Time {
 	now := time.Now()
 	r.conn.Reset()
+	if r.watched != nil {
+		r.watched.End(monitor.Cut, now, "")
+	}
 	return now
 }
 

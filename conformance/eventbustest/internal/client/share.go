@@ -25,6 +25,7 @@ const startBudget = 6 * time.Second
 type runState struct {
 	slots    chan struct{} // one for each running case; nil: no bound
 	outcomes outcomes
+	shown    []string      // the headlines that the plainest exchange has
 	starting chan struct{} // one for each case whose client has not sent its first request
 }
 

@@ -1,11 +1,14 @@
 package client
 
 import (
+	"context"
 	"slices"
 	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
+	"github.com/assay/assay/conformance/internal/casecontext"
 )
 
 // Suite returns the suite that judges clients of event streams: it plays the HTTP server, fair and deviant, octet by octet, and
@@ -27,6 +30,7 @@ func Suite() *conformance.Suite {
 			clientFieldCases(),
 			clientDispatchCases(),
 			clientIDCases(),
+			crossedCases(),
 			clientRedirectCases(),
 			clientRequestCases(),
 			clientStateCases(),
@@ -68,10 +72,13 @@ func needing(kind string, others []string) conformance.Needs {
 }
 
 // runClient makes a case of what is written against client.
-var runClient = conformance.With(clientOf)
+func runClient(run func(*client)) func(context.Context, *conformance.T) {
+	return monitor.With(clientOf, (*client).reportMonitored)(run)
+}
 
 func clientOf(t *conformance.T) *client {
-	c := &client{T: t, replies: 4, began: time.Now(), absent: t.Capabilities().Absent, causes: map[string]string{}}
+	c := &client{T: t, replies: 4, began: time.Now(), absent: t.Capabilities().Absent, causes: map[string]string{}, monitor: monitor.New(monitor.Config{})}
 	t.ReuseAdapter(c.resetAdapter)
+	casecontext.From(t.Context()).OnAdapterExit(c.crashed)
 	return c
 }

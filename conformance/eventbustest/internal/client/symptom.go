@@ -2,7 +2,6 @@ package client
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -54,6 +53,9 @@ func fieldOf(s conformance.Symptom) string {
 func (s *source) misread(b conformance.Break, by look, want, got []sseclient.Event, finished bool) {
 	own := by.compare(want, got, finished)
 	q := search{c: s.c, field: fieldOf(own), short: !finished}
+	if !finished {
+		own.Exception = s.exception()
+	}
 	b.Symptom = s.c.onEvents.of(own)
 	if s.c.onEvents.when == "" && len(s.requests) > 1 {
 		b.Symptom = eventdiff.When(own, "after it has reconnected")
@@ -75,33 +77,6 @@ func (s *source) misread(b conformance.Break, by look, want, got []sseclient.Eve
 		return
 	}
 	q.report(b, reads)
-}
-
-const lastEventIDHeader = "Last-Event-ID"
-
-func showID(id string) string {
-	if id == "" {
-		return "no Last-Event-ID"
-	}
-	return fmt.Sprintf("Last-Event-ID: %q", id)
-}
-
-// wrongID is the symptom of a request that reports the id got; the zero Symptom if that is right.
-func wrongID(want, got string) conformance.Symptom {
-	s := conformance.Symptom{Subject: lastEventIDHeader, Consequence: conformance.LosesData}
-	switch {
-	case want == got:
-		return conformance.Symptom{}
-	case got == "":
-		s.Kind, s.Headline = conformance.SymptomMissing, "Reconnects without Last-Event-ID"
-	case want == "":
-		s.Kind, s.Headline = conformance.SymptomUnexpected, inventsID
-	case strings.HasPrefix(want, got):
-		s.Kind, s.Headline = conformance.SymptomTruncated, "Truncates Last-Event-ID"
-	default:
-		s.Kind, s.Headline = conformance.SymptomChanged, "Sends a Last-Event-ID that is not the last event id"
-	}
-	return s
 }
 
 // lastStream returns the reads of the newest stream that has a field.

@@ -16,9 +16,11 @@ type outcome struct {
 	lastEventID string // of the next request
 	stopped     bool   // it did not get as far as the barrier
 	closed      bool
-	asked       bool // it made a further request
-	held        bool // its event came only with more data
-	parted      bool // the stream was sent in several writes, which the client may have read at once
+	asked       bool   // it made a further request
+	held        bool   // its event came only with more data
+	parted      bool   // the stream was sent in several writes, which the client may have read at once
+	exception   string // with which it gave up
+	crash       string // the exception with which its process ended
 	trial       conformance.CaseResult
 }
 
@@ -49,7 +51,8 @@ func (c *client) try(key string, run func(*client, *outcome)) *outcome {
 	}
 	o, done := &outcome{}, false
 	o.trial = c.Try(runClient(func(c *client) {
-		c.replies = 1
+		c.replies, c.isExperiment = 1, true
+		defer func() { o.crash, done = c.crash, done || c.crash != "" }()
 		run(c, o)
 		done = c.Context().Err() == nil
 	}))
@@ -57,14 +60,14 @@ func (c *client) try(key string, run func(*client, *outcome)) *outcome {
 		return nil
 	}
 	// What rests on timing may be different next time, so it has to be seen twice.
-	known.final = !o.parted && !o.held && (!o.stopped || o.closed) || o.repeats(known.last)
+	known.final = !o.parted && o.crash == "" && !o.held && (!o.stopped || o.closed) || o.repeats(known.last)
 	known.last = o
 	return o
 }
 
 func (o *outcome) repeats(last *outcome) bool {
 	return last != nil && slices.Equal(o.events, last.events) && o.lastEventID == last.lastEventID &&
-		o.stopped == last.stopped && o.asked == last.asked && o.held == last.held
+		o.stopped == last.stopped && o.asked == last.asked && o.held == last.held && (o.crash == "") == (last.crash == "")
 }
 
 // tryStream sends a body in these reads. With reconnect it ends the stream and sends the barrier on the next, if
@@ -113,7 +116,7 @@ func (s *source) drain(o *outcome) {
 	s.request.send("data: " + barrier + "\n\n")
 	at := func() int { return slices.IndexFunc(s.events, holdsBarrier) }
 	if !s.until(func() bool { return at() >= 0 }) {
-		o.events, o.stopped, o.closed = s.events, true, s.state == sseclient.Closed
+		o.events, o.stopped, o.closed, o.exception = s.events, true, s.state == sseclient.Closed, s.exception()
 		return
 	}
 	i := at()

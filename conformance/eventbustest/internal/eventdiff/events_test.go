@@ -58,6 +58,7 @@ func TestValue(t *testing.T) {
 		{"a\x00b", "a", "Cuts the data at a NUL"},
 		{"a", " a", "Leaves an extra space at the start of the data"},
 		{"  a ", "a", "Trims white space from both ends of the data"},
+		{"  ", "", "Trims white space from the data"},
 		{"  a", " a", "Loses one leading space of the data"},
 		{"a\n", "a", "Trims line feeds from the end of the data"},
 		{"a\nb", "a", "Keeps only the first line of the data"},

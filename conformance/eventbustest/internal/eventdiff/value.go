@@ -1,8 +1,10 @@
 package eventdiff
 
 import (
+	"encoding/json"
 	"html"
 	"net/url"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,12 +19,56 @@ func Value(field, sent, got string) conformance.Symptom {
 	if sent == got {
 		return conformance.Symptom{}
 	}
+	if as := parsedAs(sent, got); as != "" {
+		return symptom(conformance.SymptomRecoded, field, "Parses the "+field+" and writes it anew when it looks like").For(as)
+	}
 	for _, classify := range []func(sent, got string) (conformance.SymptomKind, string){ends, lines, characters} {
 		if kind, headline := classify(sent, got); kind != "" {
 			return symptom(kind, field, strings.Replace(headline, "FIELD", "the "+field, 1))
 		}
 	}
 	return symptom(conformance.SymptomChanged, field, "Changes the "+field)
+}
+
+// literals are the spellings of one value in several languages.
+var literals = [][]string{{"true", "True", "1"}, {"false", "False", "0"}, {"null", "None", "nil", "<nil>", "undefined"}}
+
+// parsedAs returns what a text was taken for, if got is another spelling of the same value; empty if it is not.
+func parsedAs(sent, got string) string {
+	if sent == "" || strings.TrimSpace(sent) == strings.TrimSpace(got) {
+		return ""
+	}
+	if SameNumber(sent, got) && !strings.EqualFold(sent, got) {
+		return "a number"
+	}
+	for _, same := range literals {
+		if sent == same[0] && slices.Contains(same, got) {
+			return "true or null"
+		}
+	}
+	var first, second any
+	if !strings.ContainsAny(sent[:1], `{["`) || json.Unmarshal([]byte(sent), &first) != nil {
+		return ""
+	}
+	if first == any(got) || json.Unmarshal([]byte(got), &second) == nil && reflect.DeepEqual(first, second) {
+		return "JSON"
+	}
+	return ""
+}
+
+// SameNumber reports whether two texts are spellings of one number, as far as a float can tell.
+func SameNumber(a, b string) bool {
+	first, isNumber := number(a)
+	second, ok := number(b)
+	return isNumber && ok && first == second
+}
+
+func number(text string) (float64, bool) {
+	if n, err := strconv.ParseFloat(text, 64); err == nil {
+		return n, true
+	}
+	n, err := strconv.ParseInt(text, 0, 64)
+	return float64(n), err == nil
 }
 
 // ends classifies changes at the start and the end of a value.
@@ -48,6 +94,8 @@ func ends(sent, got string) (conformance.SymptomKind, string) {
 		what = "line feeds"
 	}
 	switch {
+	case strings.TrimSpace(sent) == "": // which end was trimmed cannot be told
+		return conformance.SymptomTrimmed, "Trims " + what + " from FIELD"
 	case before != "" && after != "":
 		return conformance.SymptomTrimmed, "Trims " + what + " from both ends of FIELD"
 	case before == " " && strings.HasPrefix(got, " "):
@@ -94,6 +142,8 @@ func characters(sent, got string) (conformance.SymptomKind, string) {
 	unquoted, _ := strconv.Unquote(`"` + sent + `"`)
 	unescaped, _ := url.QueryUnescape(sent)
 	switch {
+	case got != "" && (got == unquoted || got == unescaped || got == html.UnescapeString(sent)):
+		return conformance.SymptomRecoded, "Decodes escape sequences in FIELD"
 	case strings.HasPrefix(sent, got):
 		return conformance.SymptomTruncated, "Truncates FIELD"
 	case strings.HasSuffix(sent, got):
@@ -116,8 +166,6 @@ func characters(sent, got string) (conformance.SymptomKind, string) {
 		return conformance.SymptomChanged, "Drops control characters from FIELD"
 	case drop(unicode.IsSpace, sent) == drop(unicode.IsSpace, got):
 		return conformance.SymptomChanged, "Changes white space inside FIELD"
-	case got == unquoted, got == unescaped, got == html.UnescapeString(sent):
-		return conformance.SymptomRecoded, "Decodes escape sequences in FIELD"
 	case strings.Contains(got, "%!"):
 		return conformance.SymptomChanged, "Uses FIELD as a format string"
 	}

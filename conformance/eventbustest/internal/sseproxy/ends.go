@@ -4,12 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"net/http"
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/conformance/internal/repro"
 )
 
 func endCases() []conformance.Case {
@@ -44,6 +43,7 @@ var staysOpen = misbehaves(conformance.SymptomStaysOpen, "", "Leaves the client'
 func endsInOrder(t *T) {
 	x := t.flowing()
 	x.finish()
+	x.claims(lawEnding, atClient(true, "END"))
 	x.await(t.Timing().Reply, x.ended)
 	x.needIntact()
 	b := conformance.Break{Law: lawEnding, Reason: "the end of the stream is passed on", Expected: "a complete response", Seen: x.client.Resp.State()}
@@ -59,8 +59,14 @@ func showsBreak(t *T) {
 	x := t.flowing()
 	x.abort(true)
 	x.await(t.Timing().Reply, x.ended)
-	events := x.events()
-	told := len(events) > t.greetings && !strings.Contains(events[len(events)-1].Data, "first.") && events[len(events)-1].Data != t.farewell
+	x.claims(lawEnding, atClient(false, "END"))
+	if !x.ended() {
+		ends := atClient(true, "END")
+		ends.Closes = true
+		x.claims(lawEnding, ends)
+	}
+	events := x.relay.Events()
+	told := len(events) > t.Greetings && !strings.Contains(events[len(events)-1].Data, "first.") && events[len(events)-1].Data != t.Farewell
 	if x.down.llm() {
 		told = x.down.assemble(events).failed != ""
 	}
@@ -88,32 +94,29 @@ func halfEvent(t *T, unsent int, broken bool) {
 		x.end()
 	}
 	x.await(t.Timing().Reply, x.ended)
-	// An error event may quote what could not be parsed.
-	events := x.events()
-	partial, _, _ := strings.Cut(whole[strings.Index(whole, "data: ")+len("data: "):len(whole)-unsent], "\n")
-	// A relay may void what it has passed on by giving it a type of its own. Only OpenAI's SDK reads events of any type.
-	kind, _ := x.down.wrap(text)
-	i := slices.IndexFunc(events, func(e eventbusmodel.StreamEvent) bool {
-		return strings.HasPrefix(e.Data, partial) && (e.Type == cmp.Or(kind, "message") || e.Type == "message" || x.down == openAI)
-	})
-	b := conformance.Break{Law: lawHalf, Reason: "an event without its blank line must not be dispatched", Expected: "no further event"}
-	if i >= 0 {
-		b.Seen = fmt.Sprintf("an event with the data %q", events[i].Data)
-		b.Symptom = loses(conformance.SymptomTruncated, "unfinished event", "Delivers an event that the upstream never finished")
-		b.Symptom.Cause = "unfinished event"
-		if len(events[i].Data) > len(partial) && unsent > 1 {
-			b.Symptom.Headline = "Appends its own output to an unfinished event when the upstream breaks, which corrupts both"
-		}
-		if b.Symptom.Evidence = conformance.Escape([]byte("data: " + partial[:10])); unsent == 1 {
-			b.Symptom = b.Symptom.After(endsEachLine)
-		}
-		// A relay that takes every read or line for an event does the same in the middle of a stream.
-		if res, broken := t.try(samples[2].script(t.format), samples[2].with); broken {
-			b.Symptom = b.Symptom.After(res.Findings[0].Symptom)
-		}
+	x.claims(lawHalf, atClient(false, "EVENT", "unfinished"))
+	b, found := x.relay.HalfEvent()
+	if found {
+		b = t.explainHalf(b, unsent == 1)
 	}
-	t.Expect(i < 0, b)
+	b.Monitored = true
+	t.Expect(!found, b)
 }
+
+// explainHalf names the defects that would also complete half an event: a relay that takes every read or line for an event does the
+// same in the middle of a stream.
+func (t *T) explainHalf(b conformance.Break, lineEnded bool) conformance.Break {
+	if lineEnded {
+		b.Symptom = b.Symptom.After(endsEachLine)
+	}
+	if res, broken := t.try(samples[2].script(t.format), samples[2].with); broken {
+		b.Symptom = b.Symptom.After(res.Findings[0].Symptom)
+	}
+	return b
+}
+
+// fewSteps leaves room in a script for a few events behind the client's leaving.
+const fewSteps = 6
 
 func clientLeaves(t *T, idle bool) {
 	x := t.flowing()
@@ -121,6 +124,9 @@ func clientLeaves(t *T, idle bool) {
 		t.Inconclusive("the proxy closed the upstream request before the client left; the client has: %s", x.client.Answer())
 	}
 	x.client.Close()
+	x.logged(repro.Step{Conn: clientConn, Do: repro.Close})
+	leaves := repro.Expectation{Conn: upstreamConn, Closes: true, Wanted: true}
+	x.claims(lawLeave, leaves)
 	keepsReading := misbehaves(conformance.SymptomStaysOpen, "upstream", "Keeps the upstream request open after the client has left")
 	b := conformance.Break{
 		Law: lawLeave, Reason: "the upstream request is closed when the client leaves", Expected: "closed", Timed: true,
@@ -138,6 +144,9 @@ func clientLeaves(t *T, idle bool) {
 			if !idle {
 				x.say("more.")
 			}
+			if x.claim.steps < len(x.steps) && len(x.steps) <= fewSteps {
+				x.claims(lawLeave, leaves)
+			}
 		}
 	}
 	if !x.has("first.") {
@@ -151,6 +160,7 @@ func forwardCases() []conformance.Case {
 		newCase("forward/last-event-id", "Last-Event-ID reaches the upstream", lawForward, func(t *T) {
 			const id = "event-4711"
 			x := t.open("", ask{header: map[string]string{"Last-Event-ID": id}})
+			x.claims(lawForward, repro.Expectation{Conn: upstreamConn, Match: repro.Matching("", id), Wanted: true})
 			seen := x.call.Header.Get("Last-Event-ID")
 			t.OnFailure(loses(conformance.SymptomMissing, "Last-Event-ID", "Does not pass Last-Event-ID on, so that a client which reconnects cannot resume"))
 			t.Check(seen == id || strings.Contains(x.call.URL.RawQuery, id), lawForward, "Last-Event-ID is passed on", id, cmp.Or(seen, "no such header"))
@@ -167,7 +177,9 @@ func forwardsStatus(t *T, status int) {
 	x := t.open("", ask{refusal: status})
 	t.Event(x.name, fmt.Sprint("answers with status ", status))
 	refuse(x.call.w, status)
+	x.loggedHead(status, "Content-Length: 0\r\n")
 	x.end()
+	x.claims(lawForward, atClient(true, fmt.Sprint("HTTP/1.1 ", status)))
 	// A gateway may try again a few times.
 	if !x.await(5*t.Timing().Reply, func() bool { return x.client.Resp.Status != 0 }) && !x.ended() {
 		t.Inconclusive("no answer within %v", 5*t.Timing().Reply)

@@ -12,8 +12,9 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
-	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/conformance/internal/repro"
 )
 
 // An exchange is one stream through the relay, seen from both ends.
@@ -23,16 +24,24 @@ type exchange struct {
 	client   *wire.Stream
 	expected *expectation
 	call     *call
+	relay    *monitor.Relay
 	// The formats on the two sides differ if a gateway translates.
-	up, down     *format
-	gzip         *gzip.Writer
-	sent         []byte // the upstream's body
-	received     []byte // the client's
-	circumstance string // for the headline of a difference
-	over         bool   // the upstream's response
+	up, down *format
+	lineEnd  string // that write puts in place of LF; empty: LF
+	gzip     *gzip.Writer
+	sent     []byte // the upstream's body
+	received []byte // the client's
+	over     bool   // the upstream's response
 
-	parsed      []eventbusmodel.StreamEvent // of the first parsedBytes of received
-	parsedBytes int
+	// For the headline of a difference: what the case adds to a plain stream, in words and as the features of a script.
+	circumstance condition
+	features     []string
+	crossing     crossing // of a script
+
+	// For a reproduction: what was done behind the request, and what the case has expected.
+	steps   []repro.Step
+	claim   *claim
+	chunked bool
 }
 
 // open sends a request and waits until the relay has passed it on.
@@ -53,7 +62,10 @@ func (t *T) tryOpen(name string, a ask, within time.Duration) (x *exchange, arri
 		defer t.opening.Unlock()
 		key = ""
 	}
-	x = &exchange{t: t, name: strings.TrimSpace("upstream " + name), up: t.format, down: t.format}
+	x = &exchange{t: t, name: strings.TrimSpace("upstream " + name)}
+	x.relay = t.monitor.Compare(&monitor.Relay{Name: x.name, Habits: &t.Habits, Patience: t.Timing().Reply})
+	x.speak(t.format, t.format)
+	t.exchanges = append(t.exchanges, x)
 	x.expected = t.upstream.expect(key, cmp.Or(a.refusal, http.StatusServiceUnavailable))
 	t.Cleanup(func() {
 		t.upstream.forget(key, x.expected)
@@ -63,13 +75,17 @@ func (t *T) tryOpen(name string, a ask, within time.Duration) (x *exchange, arri
 	if x.client, err = t.Send(strings.TrimSpace("client "+name), t.request(token, a)); err != nil {
 		t.Inconclusive("the proxy cannot be reached: %v", err)
 	}
-	x.client.Tap = func(body []byte) { x.received = append(x.received, body...) }
+	x.client.Tap = func(body []byte) {
+		x.received = append(x.received, body...)
+		x.relay.Delivered(body)
+	}
 	// A relay may answer before it asks, and even end that answer.
 	for until := time.Now().Add(within); x.call == nil && time.Now().Before(until) && t.Context().Err() == nil; {
 		select {
 		case x.call = <-x.expected.first:
 		case <-time.After(10 * time.Millisecond):
-			if x.client.Pull(time.Now()); x.ended() && time.Until(until) > t.Timing().Quiet {
+			x.pull(time.Now())
+			if x.ended() && time.Until(until) > t.Timing().Quiet {
 				until = time.Now().Add(t.Timing().Quiet)
 			}
 		}
@@ -79,15 +95,19 @@ func (t *T) tryOpen(name string, a ask, within time.Duration) (x *exchange, arri
 	}
 	t.Event(x.name, fmt.Sprintf("the proxy asks: %s %s %s", x.call.Method, x.call.URL.Path, x.call.Proto))
 	if f := formatAt(x.call.URL.Path); f != nil && t.format.llm() {
-		x.up = f
+		x.speak(f, x.down)
 	}
 	return x, true
+}
+
+func (x *exchange) speak(up, down *format) {
+	x.up, x.down, x.relay.Up, x.relay.Down = up, down, up, down
 }
 
 // head sends the head of a stream. Fields are pairs of name and value.
 func (x *exchange) head(fields ...string) {
 	fields = append([]string{"Content-Type", "text/event-stream", "Cache-Control", "no-cache"}, fields...)
-	text := "HTTP/1.1 200 OK\r\n"
+	var text string
 	for pair := range slices.Chunk(fields, 2) {
 		x.call.w.Header().Set(pair[0], pair[1])
 		text += pair[0] + ": " + pair[1] + "\r\n"
@@ -95,7 +115,8 @@ func (x *exchange) head(fields ...string) {
 	if x.call.w.Header().Get("Content-Encoding") == "gzip" {
 		x.gzip = gzip.NewWriter(x.call.w)
 	}
-	x.t.Sent(x.name, []byte(text+"\r\n"))
+	x.t.Sent(x.name, []byte("HTTP/1.1 200 OK\r\n"+text+"\r\n"))
+	x.loggedHead(http.StatusOK, text)
 	x.flush(nil, x.t.Timing().Reply)
 }
 
@@ -107,11 +128,19 @@ func (x *exchange) start(fields ...string) {
 
 // write sends text as one chunk. Whether the relay took it shows at the client.
 func (x *exchange) write(text string) {
-	if text != "" {
-		x.t.Sent(x.name, []byte(text))
-		x.sent = append(x.sent, text...)
-		x.flush([]byte(text), 2*x.t.Timing().Reply)
+	if text == "" {
+		return
 	}
+	p := []byte(strings.ReplaceAll(text, "\n", cmp.Or(x.lineEnd, "\n")))
+	x.t.Sent(x.name, p)
+	x.loggedWrite(string(p))
+	x.flush(p, 2*x.t.Timing().Reply)
+	x.wrote(p)
+}
+
+func (x *exchange) wrote(p []byte) {
+	x.sent = append(x.sent, p...)
+	x.relay.Wrote(p, time.Now())
 }
 
 func (x *exchange) flush(p []byte, within time.Duration) bool {
@@ -141,6 +170,8 @@ func (x *exchange) end() {
 		_ = x.gzip.Close()
 	}
 	x.t.Event(x.name, "the response ends")
+	x.loggedEnd()
+	x.relay.UpstreamEnded(monitor.Whole)
 	x.over = true
 	close(x.call.done)
 }
@@ -158,17 +189,29 @@ func (x *exchange) abort(record bool) {
 	}
 	if record {
 		x.t.Event(x.name, "the connection breaks")
+		x.loggedBreak()
 	}
+	x.relay.UpstreamEnded(monitor.Cut)
 	x.over = true
 	close(x.call.done)
 }
 
 func (x *exchange) ended() bool { return x.client.Resp.End != wire.BodyOpen }
 
+// pull reads at the client as [wire.Stream.Pull] does.
+func (x *exchange) pull(deadline time.Time) bool {
+	more := x.client.Pull(deadline)
+	x.relay.Stands(x.client.Resp.Status, x.client.Resp.End.Ending())
+	if !more {
+		x.relay.Waited(time.Now())
+	}
+	return more
+}
+
 // await reads at the client until done, the end of the response, or the limit.
 func (x *exchange) await(limit time.Duration, done func() bool) bool {
 	for until := time.Now().Add(limit); !done(); {
-		if !x.client.Pull(until) {
+		if !x.pull(until) {
 			return done()
 		}
 	}
@@ -183,49 +226,13 @@ func (x *exchange) drain() {
 		if x.await(x.t.Timing().Quiet, x.ended) || len(x.received) > before {
 			continue
 		}
-		if slices.Equal(x.got(), x.want()) || !x.await(x.t.Timing().Reply, func() bool { return len(x.received) > before }) {
+		if slices.Equal(x.relay.Got(), x.relay.Want()) || !x.await(x.t.Timing().Reply, func() bool { return len(x.received) > before }) {
 			return
 		}
 	}
 }
 
-// want returns what a client of the upstream itself would have.
-func (x *exchange) want() []eventdiff.Event {
-	return x.up.read(eventbusmodel.ParseStream(x.sent).Events)
-}
-
-// events returns all events that the client has.
-func (x *exchange) events() []eventbusmodel.StreamEvent {
-	if x.parsedBytes != len(x.received) {
-		x.parsed, x.parsedBytes = eventbusmodel.ParseStream(x.received).Events, len(x.received)
-	}
-	return slices.Clone(x.parsed)
-}
-
-// got returns what the client has, without what the relay says on its own account.
-func (x *exchange) got() []eventdiff.Event {
-	events := x.events()
-	if x.down.llm() {
-		return x.down.read(events)
-	}
-	sent := eventbusmodel.ParseStream(x.sent).Events
-	events = slices.DeleteFunc(events, func(e eventbusmodel.StreamEvent) bool {
-		return e.Type != "message" && !slices.ContainsFunc(sent, func(s eventbusmodel.StreamEvent) bool { return s.Type == e.Type || s.Data == e.Data })
-	})
-	events = events[min(len(events), x.t.greetings):]
-	if x.ended() && x.t.farewell != "" && len(events) > 0 && events[len(events)-1].Data == x.t.farewell {
-		events = events[:len(events)-1]
-	}
-	// A relay may number events that have no id.
-	if !slices.ContainsFunc(sent, func(s eventbusmodel.StreamEvent) bool { return s.LastEventID != "" }) {
-		for i := range events {
-			events[i].LastEventID = ""
-		}
-	}
-	return x.down.read(events)
-}
-
 // has reports whether the client has a whole event with that text in it.
 func (x *exchange) has(text string) bool {
-	return slices.ContainsFunc(x.got(), func(e eventdiff.Event) bool { return strings.Contains(e.Data, text) })
+	return slices.ContainsFunc(x.relay.Got(), func(e eventdiff.Event) bool { return strings.Contains(e.Data, text) })
 }

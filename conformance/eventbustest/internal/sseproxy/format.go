@@ -56,8 +56,17 @@ func encode(kind, data string) string {
 	return data
 }
 
-// read returns what an application takes from the events. Of an answer that is its whole text, since a gateway may merge chunks.
-func (f *format) read(events []eventbusmodel.StreamEvent) (out []eventdiff.Event) {
+// Joins reports whether an application joins the events to one text.
+func (f *format) Joins() bool { return f.llm() }
+
+// Heeds reports whether an application reads events of a type. Only OpenAI's SDK reads all.
+func (f *format) Heeds(kind string) bool {
+	own, _ := f.wrap("")
+	return kind == "message" || kind == own || f == openAI
+}
+
+// Read returns what an application takes from the events. Of an answer that is its whole text, since a gateway may merge chunks.
+func (f *format) Read(events []eventbusmodel.StreamEvent) (out []eventdiff.Event) {
 	if f.llm() {
 		if text := f.assemble(events).text; text != "" {
 			return []eventdiff.Event{{Data: text}}

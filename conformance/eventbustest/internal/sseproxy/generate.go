@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/crossed"
 	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
 	"github.com/assay/assay/conformance/generate"
 )
@@ -29,15 +30,23 @@ func (t *T) draw(r *rand.Rand) script {
 	raw := t.format == plainText
 	rarely := func() bool { return r.IntN(5) == 0 }
 	s := script{
-		LineEnd: generate.OneOf(r, "", "", "\r\n", "\r"), Packed: rarely(), NoSpace: rarely(), Comments: rarely(), BOM: raw && r.IntN(25) == 0, Gzip: r.IntN(25) == 0,
+		Packed: rarely(), NoSpace: rarely(), Comments: rarely(), BOM: raw && r.IntN(25) == 0, Gzip: r.IntN(25) == 0, Waits: rarely(),
+	}
+	if r.IntN(2) == 0 {
+		s.LineEnd = generate.OneOf(r, crossed.LineEnds[1:]...).Text
 	}
 	for range 1 + r.IntN(5) {
 		e := event{Text: generate.UpTo(r, 5, "a", "word", " ", "\t", "\n", ":", "data: ", "é", "中", "😀", "\u2028", "\u0085", "\f", "\ufeff", `\`, `"`, "%s", "<&>")}
-		if rarely() {
+		switch r.IntN(10) {
+		case 0:
 			e.Repeat = uint16(r.IntN(2000))
+		case 1:
+			e.Text, e.Repeat = []string{"x"}, uint16(generate.OneOf(r, crossed.Sizes...).Bytes)
+		case 2, 3:
+			e.Text = []string{crossed.Draw(r)}
 		}
 		if raw {
-			e.Type, e.ID = generate.OneOf(r, "", "", "update", "é"), generate.OneOf(r, "", "", "7", "a b")
+			e.Type, e.ID = generate.OneOf(r, "", "", "update", "é", crossed.Draw(r)), generate.OneOf(r, "", "", "7", "a b", crossed.Draw(r))
 		}
 		for range r.IntN(4) {
 			e.Cuts = append(e.Cuts, uint16(1+r.IntN(min(len(s.encode(t.format, e)), 5000))))
@@ -52,7 +61,8 @@ func (t *T) checkGenerated(s script) {
 	if !slices.Contains([]string{"", "\r\n", "\r"}, s.LineEnd) || len(s.Events) == 0 {
 		t.Unsupported("not a stream")
 	}
-	b, broken := t.play(s).difference("")
+	t.policy.Everything = true
+	b, broken := t.play(s).difference(condition{})
 	if !broken {
 		return
 	}

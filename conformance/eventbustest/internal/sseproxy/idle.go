@@ -28,7 +28,7 @@ func idleStream(t *T) {
 		x.say("after the silence.")
 		x.finish()
 		x.drain()
-		x.circumstance = "after the stream has been idle"
+		x.circumstance = when("after the stream has been idle")
 		x.needIntact()
 		seen = fmt.Sprintf("survives %v", limit)
 	}

@@ -12,9 +12,10 @@ import (
 
 // A sample is a stream with one thing that relays get wrong.
 type sample struct {
-	id, with string // with ends a headline
-	raw      bool   // needs any events
-	script   func(f *format) script
+	id     string
+	with   condition
+	raw    bool // needs any events
+	script func(f *format) script
 }
 
 func fixed(s script) func(*format) script { return func(*format) script { return s } }
@@ -39,27 +40,27 @@ func everyCut(s script, text string, at func(rest string) bool) func(*format) sc
 
 // samples are in the order in which they explain each other.
 var samples = []sample{
-	{"plain", "", false, fixed(script{Events: texts("one", "two", "three")})},
-	{"many-in-a-chunk", "when several events share a chunk", false, fixed(script{Packed: true, Events: texts(strings.Fields("one two three four five six seven eight nine ten")...)})},
-	{"split-event", "when an event is split between reads", false, everyCut(script{}, "whole", func(string) bool { return true })},
-	{"multi-line", "when the data has several lines", false, fixed(script{Events: texts("one\ntwo", "one\n\nthree", "\nfirst", "last\n")})},
-	{"crlf", "when lines end with CR LF", false, fixed(script{LineEnd: "\r\n", Events: texts("one", "two", "three")})},
-	{"cr", "when lines end with CR", false, fixed(script{LineEnd: "\r", Events: texts("one", "two", "three")})},
-	{"split-crlf", "when CR LF is split between reads", false, everyCut(script{LineEnd: "\r\n"}, "one\ntwo", func(rest string) bool { return rest[0] == '\n' })},
-	{"multi-byte", "when the data is not ASCII", false, fixed(script{Events: texts("é € 中 😀")})},
-	{"split-character", "when a character is split between reads", false, everyCut(script{}, "é€😀", func(rest string) bool { return !utf8.RuneStart(rest[0]) })},
-	{"separators", "when the data has Unicode line separators", false, fixed(script{Events: texts("a\u2028b", "a\u2029b", "a\u0085b", "a\vb\fc", "a\x1cb\x1dc\x1ed")})},
-	{"spaces", "when the data begins or ends with white space", false, fixed(script{Events: texts(" one", "  two", "three ", "\tfour\t", " ")})},
-	{"field-like-data", "when the data looks like a field", false, fixed(script{Events: texts("data: one", "a: b: c", ": colon", "id: 7")})},
-	{"no-space", "when no space follows the colon", false, fixed(script{NoSpace: true, Events: texts("one", "two")})},
-	{"comments", "when comments stand between its lines", false, fixed(script{Comments: true, Events: texts("one", "two")})},
-	{"bom", "when the stream begins with a byte order mark", true, fixed(script{BOM: true, Events: texts("one", "two")})},
-	{"empty-data", "whose data is empty", true, fixed(script{Events: texts("one", "", "three")})},
-	{"types", "that have an event type", true, fixed(script{Events: []event{{Text: []string{"one"}, Type: "update"}, {Text: []string{"two"}}, {Text: []string{"three"}, Type: "a.b-c"}}})},
-	{"ids", "that have an id", true, fixed(script{Events: []event{{Text: []string{"one"}, ID: "7"}, {Text: []string{"two"}}, {Text: []string{"three"}, ID: "a/b 9"}}})},
-	{"large", "when an event is large", false, fixed(script{Events: []event{{Text: []string{"abcdefghij"}, Repeat: 500}, {Text: []string{"0123456789"}, Repeat: 15_000}, {Text: []string{"last"}}}})},
-	{"large-multi-byte", "when a large event is not ASCII", false, fixed(script{Events: []event{{Text: []string{"中é😀"}, Repeat: 5000}}})},
-	{"gzip", "when the upstream uses gzip", false, fixed(script{Gzip: true, Events: texts("one", "two", "three")})},
+	{"plain", condition{}, false, fixed(script{Events: texts("one", "two", "three")})},
+	{"many-in-a-chunk", when("when several events share a chunk"), false, fixed(script{Packed: true, Events: texts(strings.Fields("one two three four five six seven eight nine ten")...)})},
+	{"split-event", condition{"when an event is split between reads", splitEvent}, false, everyCut(script{}, "whole", func(string) bool { return true })},
+	{"multi-line", when("when the data has several lines"), false, fixed(script{Events: texts("one\ntwo", "one\n\nthree", "\nfirst", "last\n")})},
+	{"crlf", condition{"when lines end with CR LF", crlfLines}, false, fixed(script{LineEnd: "\r\n", Events: texts("one", "two", "three")})},
+	{"cr", condition{"when lines end with CR", crLines}, false, fixed(script{LineEnd: "\r", Events: texts("one", "two", "three")})},
+	{"split-crlf", condition{"when CR LF is split between reads", splitCRLF}, false, everyCut(script{LineEnd: "\r\n"}, "one\ntwo", func(rest string) bool { return rest[0] == '\n' })},
+	{"multi-byte", when("when the data is not ASCII"), false, fixed(script{Events: texts("é € 中 😀")})},
+	{"split-character", condition{"when a character is split between reads", splitCharacter}, false, everyCut(script{}, "é€😀", func(rest string) bool { return !utf8.RuneStart(rest[0]) })},
+	{"separators", condition{"when the data has Unicode line separators", unicodeSeparators}, false, fixed(script{Events: texts("a\u2028b", "a\u2029b", "a\u0085b", "a\vb\fc", "a\x1cb\x1dc\x1ed")})},
+	{"spaces", when("when the data begins or ends with white space"), false, fixed(script{Events: texts(" one", "  two", "three ", "\tfour\t", " ")})},
+	{"field-like-data", when("when the data looks like a field"), false, fixed(script{Events: texts("data: one", "a: b: c", ": colon", "id: 7")})},
+	{"no-space", when("when no space follows the colon"), false, fixed(script{NoSpace: true, Events: texts("one", "two")})},
+	{"comments", when("when comments stand between its lines"), false, fixed(script{Comments: true, Events: texts("one", "two")})},
+	{"bom", when("when the stream begins with a byte order mark"), true, fixed(script{BOM: true, Events: texts("one", "two")})},
+	{"empty-data", when("whose data is empty"), true, fixed(script{Events: texts("one", "", "three")})},
+	{"types", when("that have an event type"), true, fixed(script{Events: []event{{Text: []string{"one"}, Type: "update"}, {Text: []string{"two"}}, {Text: []string{"three"}, Type: "a.b-c"}}})},
+	{"ids", when("that have an id"), true, fixed(script{Events: []event{{Text: []string{"one"}, ID: "7"}, {Text: []string{"two"}}, {Text: []string{"three"}, ID: "a/b 9"}}})},
+	{"large", when("when an event is large"), false, fixed(script{Events: []event{{Text: []string{"abcdefghij"}, Repeat: 500}, {Text: []string{"0123456789"}, Repeat: 15_000}, {Text: []string{"last"}}}})},
+	{"large-multi-byte", when("when a large event is not ASCII"), false, fixed(script{Events: []event{{Text: []string{"中é😀"}, Repeat: 5000}}})},
+	{"gzip", when("when the upstream uses gzip"), false, fixed(script{Gzip: true, Events: texts("one", "two", "three")})},
 }
 
 func intactCases() (cases []conformance.Case) {
@@ -68,7 +69,7 @@ func intactCases() (cases []conformance.Case) {
 		if s.raw {
 			needs = []string{anyEvents}
 		}
-		cases = append(cases, newCase("intact/"+s.id, strings.TrimSpace("events arrive unchanged "+s.with), lawIntact, func(t *T) {
+		cases = append(cases, newCase("intact/"+s.id, strings.TrimSpace("events arrive unchanged "+s.with.when), lawIntact, func(t *T) {
 			stream := s.script(t.format)
 			if b, broken := t.play(stream).difference(s.with); broken {
 				t.blame(b, stream.features(), samples[:i+1])

@@ -12,6 +12,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 	"github.com/assay/assay/model/eventbusmodel"
 )
 
@@ -24,7 +25,6 @@ func isolationCases() []conformance.Case {
 
 var (
 	streamMark = regexp.MustCompile(`stream[a-z]`)
-	mixes      = loses(conformance.SymptomUnexpected, "stream", "Mixes the data of concurrent streams")
 	onlyOne    = misbehaves(conformance.SymptomDelayed, "stream", "Serves only one stream at a time")
 )
 
@@ -80,14 +80,14 @@ func concurrentStreams(t *T) {
 	streams, waiting := t.interleave(6)
 	for _, x := range streams {
 		t.Expect(x.foreign() == "", conformance.Break{
-			Law: lawApart, Reason: "a client gets only its own stream", Expected: "only " + x.mark(), Seen: x.mark() + "'s client got " + x.foreign(), Symptom: mixes,
+			Law: lawApart, Reason: "a client gets only its own stream", Expected: "only " + x.mark(), Seen: x.mark() + "'s client got " + x.foreign(), Symptom: monitor.Mixes(),
 		})
 		if t.Found(lawApart) {
 			return
 		}
 	}
 	for _, x := range streams {
-		x.circumstance = "when several streams are open"
+		x.circumstance = when("when several streams are open")
 		x.needIntact(split)
 	}
 	switch {
@@ -112,6 +112,7 @@ func stalledClient(t *T) {
 	}
 	x := t.flowing()
 	x.client.Conn.Hold()
+	x.relay.Stalled()
 	var written atomic.Int64
 	var stop atomic.Bool
 	flooded := make(chan []byte, 1)
@@ -131,10 +132,10 @@ func stalledClient(t *T) {
 		x.client.Conn.Release()
 		for {
 			if len(flooded) > 0 || x.ended() {
-				x.sent = append(x.sent, <-flooded...)
+				x.wrote(<-flooded)
 				return
 			}
-			x.client.Pull(time.Now().Add(pause))
+			x.pull(time.Now().Add(pause))
 		}
 	})
 	defer endFlood()
@@ -170,7 +171,7 @@ func stalledClient(t *T) {
 	x.finish()
 	x.drain()
 	if !arrived && other.ended() {
-		if other.circumstance = "while another client does not read"; other.call != nil && other.client.Resp.Status == http.StatusOK {
+		if other.circumstance = when("while another client does not read"); other.call != nil && other.client.Resp.Status == http.StatusOK {
 			other.needIntact()
 		}
 		t.Inconclusive("the second client has: %s", other.client.Answer())
@@ -181,7 +182,7 @@ func stalledClient(t *T) {
 		Symptom: misbehaves(conformance.SymptomDelayed, "stall", "Holds up other streams while one client does not read").After(onlyOne),
 	})
 	// The relay may give up on the client, or tell it of the gap in an event of its own.
-	got, want := x.got(), x.want()
+	got, want := x.relay.Got(), x.relay.Want()
 	if slices.Equal(got, want) {
 		if !filled {
 			t.Unsupported("the proxy took only %d events in %v, which may not have filled its buffers", written.Load(), t.Timing().Case/3)
@@ -189,7 +190,7 @@ func stalledClient(t *T) {
 		return
 	}
 	cutShort := strings.HasPrefix(joined(want), joined(got)) && (evicted || !x.client.Resp.End.Clean())
-	if x.circumstance = "when the client stops reading for a while"; !cutShort && !x.toldOfGap(other) {
+	if x.circumstance = when("when the client stops reading for a while"); !cutShort && !x.toldOfGap(other) {
 		x.needIntact(split, large)
 	}
 }
@@ -204,14 +205,14 @@ func joined(events []eventdiff.Event) string {
 
 // toldOfGap reports whether the relay has sent an event of its own that it does not send on a healthy stream, as it does a ping.
 func (x *exchange) toldOfGap(healthy *exchange) bool {
-	events := x.events()
+	events := x.relay.Events()
 	if x.down.llm() {
 		return x.down.assemble(events).failed != ""
 	}
-	events = events[min(len(events), x.t.greetings):]
-	usual := healthy.events()
+	events = events[min(len(events), x.t.Greetings):]
+	usual := healthy.relay.Events()
 	return slices.ContainsFunc(events, func(e eventbusmodel.StreamEvent) bool {
 		routine := e.Type != "message" && slices.ContainsFunc(usual, func(u eventbusmodel.StreamEvent) bool { return u.Type == e.Type })
-		return !routine && !strings.Contains(e.Data, "xx") && !strings.Contains(e.Data, "first.") && e.Data != x.t.farewell && e.Data != ""
+		return !routine && !strings.Contains(e.Data, "xx") && !strings.Contains(e.Data, "first.") && e.Data != x.t.Farewell && e.Data != ""
 	})
 }

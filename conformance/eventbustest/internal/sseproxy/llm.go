@@ -1,7 +1,6 @@
 package sseproxy
 
 import (
-	"bytes"
 	"cmp"
 	"encoding/json"
 	"fmt"
@@ -14,7 +13,6 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
-	"github.com/assay/assay/model/eventbusmodel"
 )
 
 const answerText = "Grüße, 世界! 😀 \"Quoted\", a \\ and\n\n  an indented line.\ndata: [DONE]\n"
@@ -47,7 +45,7 @@ func llmCases() (cases []conformance.Case) {
 func (t *T) openAnswer(f *format, tools bool) *exchange {
 	x := t.open("", ask{tools: tools})
 	if !t.format.llm() {
-		x.up, x.down = f, f
+		x.speak(f, f)
 	}
 	x.head()
 	return x
@@ -55,14 +53,7 @@ func (t *T) openAnswer(f *format, tools bool) *exchange {
 
 // assembled returns the client's answer, without the events that a plain relay adds.
 func (x *exchange) assembled() answer {
-	events := x.events()
-	if !x.t.format.llm() {
-		events = slices.DeleteFunc(events, func(e eventbusmodel.StreamEvent) bool {
-			return e.Type != "message" && !bytes.Contains(x.sent, []byte(e.Type))
-		})
-		events = events[min(len(events), x.t.greetings):]
-	}
-	return x.down.assemble(events)
+	return x.down.assemble(x.relay.Relayed())
 }
 
 func relaysAnswer(t *T, f *format, want answer) {

@@ -13,7 +13,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
-	"github.com/assay/assay/conformance/eventbustest/internal/wire"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 )
 
 // known is what the probe has found out.
@@ -23,9 +23,9 @@ type known struct {
 	marking   marking
 	tokenless bool // no token gets through
 	opening   sync.Mutex
-	// The relay's own events of the default type: how many come first, and the data of one that comes last.
-	greetings int
-	farewell  string
+	monitor.Habits
+	shown []string // the headlines that the plainest exchange has
+	holds holdTrials
 
 	oneAtATime bool
 	turn       sync.Mutex
@@ -35,17 +35,17 @@ func probe(base *conformance.T, listener net.Listener) conformance.Capabilities 
 	if listener == nil {
 		listener = base.ListenRun()
 	}
-	t := &T{wire.NewT(base), &known{upstream: serveUpstream(base, listener), format: plainText}}
+	t := newTWith(base, &known{upstream: serveUpstream(base, listener), format: plainText})
 	if f := formatAt(t.request("", ask{}).Path); f != nil {
-		t.format = f
+		t.format, t.Rewrites = f, true
 	}
 	x := t.reach()
 	relayed := t.relays(x)
 	if !relayed && t.format == plainText {
-		greetings, farewell := t.greetings, t.farewell
+		greetings, farewell := t.Greetings, t.Farewell
 		t.format = jsonText
 		if relayed = t.relays(t.open("", ask{})); !relayed {
-			t.format, t.greetings, t.farewell = plainText, greetings, farewell
+			t.format, t.Greetings, t.Farewell = plainText, greetings, farewell
 		}
 	}
 	if x.client.Resp.Status != http.StatusOK && t.format != jsonText {
@@ -69,9 +69,10 @@ func probe(base *conformance.T, listener net.Listener) conformance.Capabilities 
 			caps.Absent[option] = "this relay is tested with " + t.format.name
 		}
 	}
+	t.shown = t.monitor.Headlines()
 	streams, waiting := t.interleave(3)
 	t.oneAtATime = waiting != nil || slices.ContainsFunc(streams, func(x *exchange) bool { return x.foreign() != "" })
-	changed := func(x *exchange) bool { return !slices.Equal(x.got(), x.want()) }
+	changed := func(x *exchange) bool { return !slices.Equal(x.relay.Got(), x.relay.Want()) }
 	if !t.oneAtATime && slices.ContainsFunc(streams, changed) {
 		// The other streams are not the cause if one fares no better alone.
 		alone, _ := t.interleave(1)
@@ -124,7 +125,7 @@ func (x *exchange) expectsOtherFormat() bool {
 
 // relays plays a short stream, learns which events the relay adds, and reports whether any text has arrived as it was sent.
 func (t *T) relays(x *exchange) bool {
-	t.greetings, t.farewell = 0, ""
+	t.Greetings, t.Farewell = 0, ""
 	x.start()
 	for n := range 3 {
 		x.say(fmt.Sprint(probeText, n))
@@ -132,14 +133,14 @@ func (t *T) relays(x *exchange) bool {
 	}
 	x.finish()
 	x.drain()
-	got := x.got()
+	got := x.relay.Got()
 	ours := func(e eventdiff.Event) bool { return strings.Contains(e.Data, probeText) || e.Data == "" }
 	if !x.has(probeText) {
 		return false
 	}
-	t.greetings = slices.IndexFunc(got, ours)
+	t.Greetings = slices.IndexFunc(got, ours)
 	if last := got[len(got)-1]; !ours(last) {
-		t.farewell = last.Data
+		t.Farewell = last.Data
 	}
 	// An error event may quote the text.
 	return slices.ContainsFunc(got, func(e eventdiff.Event) bool { return strings.HasPrefix(e.Data, probeText) })

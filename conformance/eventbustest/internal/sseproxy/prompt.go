@@ -19,6 +19,13 @@ type hold struct {
 	header         map[string]string // of the request
 	gzip           bool
 	sizes          []int // of events
+
+	// Of a hold that crosses features; see crossing.
+	crossed  bool
+	lineEnd  string
+	format   *format // nil: the relay's own
+	features []string
+	varies   string // the end of when, in which holds with one cause may differ
 }
 
 var holds = []hold{
@@ -53,7 +60,11 @@ func promptCases() (cases []conformance.Case) {
 // held sends one thing at a time, and returns the test for the first that does not arrive; nil if all do.
 func (t *T) held(h hold, name string, fields ...string) (x *exchange, arrived func() bool) {
 	x = t.open(name, ask{header: h.header})
-	if x.circumstance = strings.TrimSpace(h.when); h.gzip {
+	x.circumstance, x.features, x.lineEnd = when(strings.TrimSpace(h.when)), h.features, h.lineEnd
+	if h.format != nil {
+		x.speak(h.format, h.format)
+	}
+	if h.gzip {
 		x.needGzip()
 		fields = append(fields, "Content-Encoding", "gzip")
 	}
@@ -62,6 +73,7 @@ func (t *T) held(h hold, name string, fields ...string) (x *exchange, arrived fu
 		arrived = test
 		return !x.await(t.Timing().Reply, test)
 	}
+	x.claims(lawHead, atClient(true, "HTTP/"))
 	if h.law == lawHead && missing(func() bool { return x.client.Resp.Status != 0 }) {
 		return x, arrived
 	}
@@ -77,7 +89,9 @@ func (t *T) held(h hold, name string, fields ...string) (x *exchange, arrived fu
 	}
 	for n, size := range h.sizes {
 		end := fmt.Sprint("end", n, ".")
-		if x.say(strings.Repeat("x", size) + end); missing(func() bool { return x.has(end) }) {
+		x.say(strings.Repeat("x", size) + end)
+		x.claims(lawPrompt, atClient(true, "EVENT", end))
+		if missing(func() bool { return x.has(end) }) {
 			return x, arrived
 		}
 	}
@@ -118,7 +132,7 @@ func (t *T) checkHold(h hold) {
 			t.Check(arrived == nil, h.law, h.title, "", "")
 		})).Verdict == conformance.Pass
 	})
-	if !t.oneAtATime {
+	if !t.oneAtATime && !h.crossed {
 		// On a relay that buffers both streams wait out the deadline, so they overlap.
 		early := time.AfterFunc(t.Timing().Quiet, func() { isCured() })
 		defer func() {
@@ -145,11 +159,16 @@ func (t *T) checkHold(h hold) {
 		until = strings.Replace(until, "next", "first", 1)
 	}
 	x.abort(false) // or a relay that serves one stream at a time would keep the trial waiting
+	b.Seen = fmt.Sprintf("nothing within %v; it was held %s", t.Timing().Reply, until)
+	if h.crossed {
+		b.Symptom = misbehaves(conformance.SymptomDelayed, h.id, fmt.Sprintf("Holds back %s %s%s", h.what, until, h.when))
+		b.Symptom.When = h.varies
+		t.Stopped(b)
+	}
 	cured, cure := isCured(), "despite"
 	if cured {
 		cure = "unless the upstream sends"
 	}
-	b.Seen = fmt.Sprintf("nothing within %v; it was held %s", t.Timing().Reply, until)
 	b.Symptom = misbehaves(conformance.SymptomDelayed, h.id, fmt.Sprintf("Holds back %s %s%s, %s X-Accel-Buffering: no", h.what, until, h.when, cure))
 	switch s := &b.Symptom; {
 	case h.id == "event":

@@ -21,6 +21,7 @@ type script struct {
 	Comments bool    `json:"comments,omitempty"`
 	BOM      bool    `json:"bom,omitempty"`
 	Gzip     bool    `json:"gzip,omitempty"`
+	Waits    bool    `json:"waits,omitempty"` // for the events to arrive, before the stream ends
 }
 
 type event struct {
@@ -75,6 +76,7 @@ func (t *T) play(s script) *exchange {
 		x.needGzip()
 	}
 	x.head(fields...)
+	x.features, x.crossing = s.features(), s.crossing()
 	pending := map[bool]string{true: "\ufeff"}[s.BOM] + s.lines(x.up.opening)
 	write := func(text string) {
 		x.write(pending + text)
@@ -92,6 +94,10 @@ func (t *T) play(s script) *exchange {
 		if pending += text[from:]; !s.Packed {
 			write("")
 		}
+	}
+	if s.Waits {
+		write("")
+		x.await(t.Timing().Reply, func() bool { return !x.relay.Behind() })
 	}
 	x.write(pending + s.lines(x.up.closing))
 	x.end()

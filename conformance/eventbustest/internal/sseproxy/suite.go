@@ -12,20 +12,21 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 	"github.com/assay/assay/conformance/eventbustest/internal/sseserver"
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 )
 
 const (
-	lawIntact   = "EVENTBUS-PROXY-001"
-	lawPrompt   = "EVENTBUS-PROXY-002"
+	lawIntact   = monitor.LawIntact
+	lawPrompt   = monitor.LawPrompt
 	lawHead     = "EVENTBUS-PROXY-003"
 	lawComments = "EVENTBUS-PROXY-004"
-	lawHalf     = "EVENTBUS-PROXY-005"
+	lawHalf     = monitor.LawHalf
 	lawEnding   = "EVENTBUS-PROXY-006"
 	lawLeave    = "EVENTBUS-PROXY-007"
 	lawForward  = "EVENTBUS-PROXY-008"
-	lawApart    = "EVENTBUS-PROXY-009"
+	lawApart    = monitor.LawApart
 	lawOthers   = "EVENTBUS-PROXY-010"
 	lawAnswer   = "EVENTBUS-PROXY-011"
 )
@@ -38,14 +39,14 @@ func Suite(upstream net.Listener) *conformance.Suite {
 	return &conformance.Suite{
 		Name: "sse-proxy", Protocol: "eventbus", Title: "SSE proxy", Schemes: []string{"http", "https"}, Proxies: true, Parallel: 12,
 		Section:    wire.Section{},
-		Cases:      slices.Concat(promptCases(), intactCases(), endCases(), llmCases(), isolationCases(), forwardCases(), []conformance.Case{idleCase()}),
+		Cases:      slices.Concat(promptCases(), intactCases(), crossedCases(), endCases(), llmCases(), isolationCases(), forwardCases(), []conformance.Case{idleCase()}),
 		Generators: []conformance.Case{generator()},
 		Reference:  func(context.Context) (*conformance.Reference, error) { return Serve(referenceProxy) },
 		SelfTest:   []string{"eventbus/proxy/intact/*"},
 		Probe:      func(_ context.Context, t *conformance.T) conformance.Capabilities { return probe(t, upstream) },
 		Share:      share,
 		Alive:      func(_ context.Context, t *conformance.T) { t.Dial("alive").Close() },
-		Invariants: []string{lawIntact}, // any case may find that events do not arrive
+		Invariants: []string{lawIntact, lawPrompt, lawHalf, lawApart}, // the monitor sees every case
 		Death:      lawIntact,
 		Check: func(cfg conformance.Config) error {
 			if upstream == nil && !cfg.Target.Reference() && strings.HasSuffix(cfg.Listen, ":0") {
@@ -79,14 +80,43 @@ func Serve(build func(upstream *url.URL) http.Handler) (*conformance.Reference, 
 type T struct {
 	*wire.T
 	*known
+	monitor   *monitor.Monitor
+	policy    monitor.Policy
+	exchanges []*exchange
+	asker     crossing // of a crossed case; see tryHold
 }
 
-func newT(t *conformance.T) *T { return &T{wire.NewT(t), t.Capabilities().State.(*known)} }
+func newT(t *conformance.T) *T {
+	c := newTWith(t, t.Capabilities().State.(*known))
+	c.OfferProgram(c.program)
+	return c
+}
 
-var asCase = conformance.With(newT)
+func newTWith(t *conformance.T, k *known) *T {
+	return &T{T: wire.NewT(t), known: k, monitor: monitor.New(monitor.Config{}), policy: monitor.Policy{Known: k.shown}}
+}
+
+func asCase(run func(*T)) func(context.Context, *conformance.T) {
+	return monitor.With(newT, (*T).reportMonitored)(run)
+}
 
 func newCase(id, title, law string, run func(*T), needs ...string) conformance.Case {
 	return conformance.Case{ID: "eventbus/proxy/" + id, Title: title, Laws: []string{law}, Needs: wire.Needs(needs...), Run: asCase(run)}
+}
+
+// reportMonitored adds what the monitor has found and the case has not, under the headline that a case about it would give.
+func (t *T) reportMonitored() {
+	for _, f := range t.policy.Select(t.T.T, t.monitor.Findings()) {
+		x := t.exchanges[slices.IndexFunc(t.exchanges, func(x *exchange) bool { return x.relay == f.Relay })]
+		switch f.Law {
+		case lawIntact:
+			t.blame(x.described(f.Break, x.circumstance), append(x.features, packed, split, large), samples)
+		case lawPrompt:
+			t.blameHold(f.Break, x)
+		default:
+			t.Broken(f.Break)
+		}
+	}
 }
 
 type holdsTurn struct{}

@@ -5,12 +5,15 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"regexp"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/crossed"
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/suitetest"
@@ -67,43 +70,61 @@ func TestEachFaultIsOneDefect(t *testing.T) {
 			return out
 		}
 	}
+	// holdsIf keeps back, until the stream ends, all from the first read that matches.
+	holdsIf := func(pattern string) func() func(string, bool) string {
+		re := regexp.MustCompile(pattern)
+		return func() func(string, bool) string {
+			var held string
+			return func(read string, last bool) (out string) {
+				held += read
+				if last || !re.MatchString(held) {
+					out, held = held, ""
+				}
+				return out
+			}
+		}
+	}
 	shared := eachBlock(false, func(block string) string { return block })()
 	var sharing sync.Mutex
 	rows := map[string]struct {
 		relay
 		path, want string
 	}{
-		"sound":                    {relay{}, "/", ""},
-		"sound on an LLM path":     {relay{}, messages, ""},
-		"writes CR LF":             {relay{pass: replacing("\n", "\r\n")}, "/", ""},
-		"adds events of its own":   {relay{pass: greeting}, "/", ""},
-		"escapes JSON anew":        {relay{pass: replacing("é", `\u00e9`)}, chat, ""},
-		"voids half an event":      {relay{noAbort: true, lastWords: "\nevent: ping\ndata: {}\n\nevent: error\ndata: {}\n\n"}, messages, ""},
-		"quotes what is not JSON":  {relay{pass: replacing(`^data: (hello.)\n`, "data: cannot parse $1\n")}, "/", ""},
-		"passes on no header":      {relay{noHeaders: true}, "/", "lax Does not pass Last-Event-ID on, so that a client which reconnects cannot resume"},
-		"answers 200 to all":       {relay{noStatus: true}, "/", "lax Does not pass on the upstream's status for 204 or 429"},
-		"buffers":                  {relay{noFlush: true}, "/", "lax Holds back events until a buffer is full, despite X-Accel-Buffering: no"},
-		"does not cancel":          {relay{noCancel: true}, "/", "lax Keeps the upstream request open after the client has left"},
-		"hides a break":            {relay{noAbort: true}, "/", "lax Ends the response normally although the upstream's connection broke"},
-		"one at a time":            {relay{lock: new(sync.Mutex)}, "/", "lax Serves only one stream at a time"},
-		"drops comments":           {relay{pass: replacing(`(?m)^:.*\n`, "")}, "/", "lax Drops comments, which keep an idle stream open"},
-		"decodes each read":        {relay{pass: eachRead(func(s string) string { return string([]rune(s)) })}, "/", "fail Destroys a multi-byte character that is split between reads"},
-		"decodes each LLM read":    {relay{pass: eachRead(func(s string) string { return string([]rune(s)) })}, chat, "fail Destroys a multi-byte character that is split between reads"},
-		"flushes the rest":         {relay{pass: eachBlock(true, func(block string) string { return block })}, "/", "fail Delivers an event that the upstream never finished"},
-		"drops ids":                {relay{pass: replacing(`(?m)^id:.*\n`, "")}, "/", "fail Drops the id"},
-		"splits at U+2028":         {relay{pass: replacing("\u2028", "\ndata: ")}, "/", "fail Takes characters other than CR and LF for line ends in the data"},
-		"evicts a slow client":     {relay{lossy: true, evicts: true, pass: replacing("^$", "")}, "/", ""},
-		"drops and sends pings":    {relay{lossy: true, noAbort: true, pass: replacing(`\z`, "event: ping\ndata: {}\n\n")}, "/", "fail Loses events when the client stops reading for a while"},
-		"drops under pressure":     {relay{lossy: true, noAbort: true, pass: replacing("^$", "")}, "/", "fail Loses events when the client stops reading for a while"},
-		"merges tool calls":        {relay{pass: replacing(`"index":1`, `"index":0`)}, chat, "fail Merges or drops parallel tool calls"},
-		"changes the stop reason":  {relay{pass: replacing("max_tokens", "end_turn")}, messages, "fail Changes the reason for which an answer ended"},
-		"drops ids and types":      {relay{pass: replacing(`(?m)^(id|event): [^mcp].*\n`, "")}, "/", "fail Drops the event type or id"},
-		"drops Anthropic's types":  {relay{pass: replacing(`(?m)^event:.*\n`, "")}, messages, "fail Drops the event type, without which Anthropic's SDK ignores an event"},
-		"starts no block":          {relay{pass: replacing(`^event: content_block_start\n.*\n\n`, "")}, messages, "fail Sends events of a content block without its content_block_start"},
-		"repeats a tool's name":    {relay{pass: replacing(`"arguments":"}"`, `$0,"name":"get_time"`)}, chat, "fail Changes the name of a tool call"},
-		"cuts at U+2028":           {relay{pass: replacing("\u2028", "\n")}, "/", "fail Cuts the data off at a Unicode line separator such as U+2028"},
-		"knows only LF":            {relay{pass: knowsOnlyLF}, "/", "fail Loses events when lines end with CR or CR LF"},
-		"corrupts its error event": {relay{noAbort: true, lastWords: "data: {\"error\":{}}\n\n"}, chat, "fail Appends its own output to an unfinished event when the upstream breaks, which corrupts both"},
+		"sound":                       {relay{}, "/", ""},
+		"sound on an LLM path":        {relay{}, messages, ""},
+		"writes CR LF":                {relay{pass: replacing("\n", "\r\n")}, "/", ""},
+		"adds events of its own":      {relay{pass: greeting}, "/", ""},
+		"escapes JSON anew":           {relay{pass: replacing("é", `\u00e9`)}, chat, ""},
+		"voids half an event":         {relay{noAbort: true, lastWords: "\nevent: ping\ndata: {}\n\nevent: error\ndata: {}\n\n"}, messages, ""},
+		"quotes what is not JSON":     {relay{pass: replacing(`^data: (hello.)\n`, "data: cannot parse $1\n")}, "/", ""},
+		"passes on no header":         {relay{noHeaders: true}, "/", "lax Does not pass Last-Event-ID on, so that a client which reconnects cannot resume"},
+		"answers 200 to all":          {relay{noStatus: true}, "/", "lax Does not pass on the upstream's status for 204 or 429"},
+		"buffers":                     {relay{noFlush: true}, "/", "lax Holds back events until a buffer is full, despite X-Accel-Buffering: no"},
+		"does not cancel":             {relay{noCancel: true}, "/", "lax Keeps the upstream request open after the client has left"},
+		"hides a break":               {relay{noAbort: true}, "/", "lax Ends the response normally although the upstream's connection broke"},
+		"one at a time":               {relay{lock: new(sync.Mutex)}, "/", "lax Serves only one stream at a time"},
+		"drops comments":              {relay{pass: replacing(`(?m)^:.*\n`, "")}, "/", "lax Drops comments, which keep an idle stream open"},
+		"decodes each read":           {relay{pass: eachRead(func(s string) string { return string([]rune(s)) })}, "/", "fail Destroys a multi-byte character that is split between reads"},
+		"decodes each LLM read":       {relay{pass: eachRead(func(s string) string { return string([]rune(s)) })}, chat, "fail Destroys a multi-byte character that is split between reads"},
+		"flushes the rest":            {relay{pass: eachBlock(true, func(block string) string { return block })}, "/", "fail Delivers an event that the upstream never finished"},
+		"drops ids":                   {relay{pass: replacing(`(?m)^id:.*\n`, "")}, "/", "fail Drops the id"},
+		"splits at U+2028":            {relay{pass: replacing("\u2028", "\ndata: ")}, "/", "fail Takes characters other than CR and LF for line ends in the data"},
+		"evicts a slow client":        {relay{lossy: true, evicts: true, pass: replacing("^$", "")}, "/", ""},
+		"drops and sends pings":       {relay{lossy: true, noAbort: true, pass: replacing(`\z`, "event: ping\ndata: {}\n\n")}, "/", "fail Loses events when the client stops reading for a while"},
+		"drops under pressure":        {relay{lossy: true, noAbort: true, pass: replacing("^$", "")}, "/", "fail Loses events when the client stops reading for a while"},
+		"merges tool calls":           {relay{pass: replacing(`"index":1`, `"index":0`)}, chat, "fail Merges or drops parallel tool calls"},
+		"changes the stop reason":     {relay{pass: replacing("max_tokens", "end_turn")}, messages, "fail Changes the reason for which an answer ended"},
+		"drops ids and types":         {relay{pass: replacing(`(?m)^(id|event): [^mcp].*\n`, "")}, "/", "fail Drops the event type or id"},
+		"drops Anthropic's types":     {relay{pass: replacing(`(?m)^event:.*\n`, "")}, messages, "fail Drops the event type, without which Anthropic's SDK ignores an event"},
+		"starts no block":             {relay{pass: replacing(`^event: content_block_start\n.*\n\n`, "")}, messages, "fail Sends events of a content block without its content_block_start"},
+		"repeats a tool's name":       {relay{pass: replacing(`"arguments":"}"`, `$0,"name":"get_time"`)}, chat, "fail Changes the name of a tool call"},
+		"cuts at U+2028":              {relay{pass: replacing("\u2028", "\n")}, "/", "fail Cuts the data off at a Unicode line separator such as U+2028"},
+		"knows only LF":               {relay{pass: knowsOnlyLF}, "/", "fail Loses events when lines end with CR or CR LF"},
+		"looks for LF LF":             {relay{pass: holdsIf(`\r[^\n]|\r\n\r|\r$`)}, chat, "lax Holds back events until the upstream ends the stream when lines end with CR or CR LF"},
+		"holds one format with CR LF": {relay{pass: holdsIf(`message_start\r\n`)}, "/", "lax Holds back events until the upstream ends the stream when the format is Anthropic messages and lines end with CR LF"},
+		"parses ids":                  {relay{pass: replacing(`(?m)^id: 0+(\d)`, "id: $1")}, "/", "fail Parses the id and writes it anew when it looks like a number"},
+		"decodes entities":            {relay{pass: replacing("&amp;", "&")}, chat, "fail Decodes escape sequences in the data"},
+		"corrupts its error event":    {relay{noAbort: true, lastWords: "data: {\"error\":{}}\n\n"}, chat, "fail Appends its own output to an unfinished event when the upstream breaks, which corrupts both"},
 		"shares its buffer": {relay{pass: eachRead(func(s string) string {
 			sharing.Lock()
 			defer sharing.Unlock()
@@ -113,6 +134,7 @@ func TestEachFaultIsOneDefect(t *testing.T) {
 			return shared(s, false)
 		})}, "/", "fail Mixes the data of concurrent streams"},
 	}
+	needCrossed := []string{"sound", "adds events of its own", "looks for LF LF", "holds one format with CR LF", "parses ids", "decodes entities"}
 	var wg sync.WaitGroup
 	slots := make(chan struct{}, 8) // they mostly wait
 	for name, row := range rows {
@@ -121,6 +143,9 @@ func TestEachFaultIsOneDefect(t *testing.T) {
 			defer func() { <-slots }()
 			t.Run(name, func(t *testing.T) {
 				res, headlines := judge(t, row.relay, row.path, func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
+					if !testtier.Full() && !slices.Contains(needCrossed, name) {
+						cfg.Selection.Skip = append(cfg.Selection.Skip, "**/crossed/*")
+					}
 					if row.lossy {
 						// A third of this deadline has to be enough to fill the buffers, also on a busy machine.
 						cfg.Selection.Only, cfg.Profile.Deadlines.Case = []string{"**/stalled-client"}, conformance.Duration(5*time.Minute)
@@ -140,6 +165,32 @@ func TestEachFaultIsOneDefect(t *testing.T) {
 		})
 	}
 	wg.Wait()
+}
+
+// The case only waits for the end of each event.
+func TestMonitorSeesWhatACaseDoesNotLookAt(t *testing.T) {
+	res, headlines := judge(t, relay{pass: replacing("xxend", "xend")}, "/", func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
+		cfg.Selection.Only = []string{"**/prompt/large-event"}
+		return s
+	})
+	i := slices.IndexFunc(res.Cases, func(c conformance.CaseResult) bool { return c.Verdict == conformance.Fail })
+	if i < 0 || !res.Cases[i].Findings[0].Monitored || len(headlines) != 1 {
+		t.Errorf("%v: %q", res.Footer.Counts, headlines)
+	}
+}
+
+func TestCrossedCasesCoverAllPairs(t *testing.T) {
+	pairs := map[[2]string]bool{}
+	for _, c := range crossedCases() {
+		if _, name, ok := strings.Cut(c.ID, "/prompt-"); ok {
+			parts := strings.SplitN(name, "-", 3)
+			pairs[[2]string{parts[0], parts[1]}], pairs[[2]string{parts[0], parts[2]}], pairs[[2]string{parts[1], parts[2]}] = true, true, true
+		}
+	}
+	ends, sizes, codings := len(crossed.LineEnds), len(crossed.Sizes), len(codingIDs)
+	if want := ends*sizes + ends*codings + sizes*codings; len(pairs) != want {
+		t.Errorf("%d pairs of %d", len(pairs), want)
+	}
 }
 
 func TestFuzzingNamesTheCause(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
-	"github.com/assay/assay/conformance/eventbustest/internal/wire"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 )
 
 // A case blames what it is about only if the failure needs it. Before it reports, it runs controls that do with less.
@@ -24,8 +24,7 @@ func (h *history) control(run func(*history)) (trial conformance.CaseResult, fou
 	for _, s := range h.subscribers {
 		s.Close()
 	}
-	trial = h.T.T.Try(wire.Run(func(w *wire.T) {
-		c := newHistory(w)
+	trial = h.T.T.Try(monitored(func(c *history) {
 		c.isControl = true
 		run(c)
 	}))
@@ -69,6 +68,7 @@ func (h *history) undelivered(b conformance.Break) {
 		}
 		if f.Law != b.Law && f.Law != lawResume {
 			h.Untested(b.Law)
+			f.Monitored = b.Monitored
 			h.Adopt(trial, f)
 			h.Stop()
 		}
@@ -88,17 +88,19 @@ var simpleTexts = []struct {
 }{
 	{in: func(string) bool { return true }},
 	{after: "\nsecond", in: containing("\n")},
-	{after: "\nsecond", in: containing("\r"), explains: func(simple, own conformance.Symptom) bool {
-		return simple.Kind == own.Kind
-	}},
+	{after: "\nsecond", in: containing("\r"), explains: sameKind},
 	{after: "\rsecond", in: containing("\r")},
 	{after: "\r\nsecond", in: containing("\r\n")},
 	{before: "  ", after: "  ", in: func(text string) bool { return strings.TrimSpace(text) != text }, explains: func(simple, own conformance.Symptom) bool {
 		return own.Kind == conformance.SymptomTrimmed && simple.Headline == eventdiff.Value(eventdiff.Data, " x ", "x").Headline
 	}},
+	{before: "  ", in: func(text string) bool { return strings.HasPrefix(text, " ") }, explains: sameKind},
 	{after: "\n\nthird", in: func(text string) bool { return strings.Contains(normalise(text)+"\n", "\n\n") }},
 	{after: nonASCII, in: notASCII},
+	{before: ":", after: punctuation, in: func(text string) bool { return strings.ContainsAny(text, `%\&+"`) }},
 }
+
+func sameKind(simple, own conformance.Symptom) bool { return simple.Kind == own.Kind }
 
 func notASCII(text string) bool {
 	return strings.ContainsFunc(text, func(r rune) bool { return r > unicode.MaxASCII })
@@ -170,7 +172,7 @@ func (s *subscriber) damage(n int, before, after string) conformance.Symptom {
 	if eventdiff.Vague(symptom) {
 		symptom = eventdiff.When(symptom, whenText(before+"x"+after))
 	}
-	return at(s.line(n), symptom)
+	return monitor.At(s.line(n), symptom)
 }
 
 // large is the size from which a text is suspected for it, in octets.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 )
 
 // An application may change a text that it wraps in a format of its own. This file knows the changes that none makes on purpose.
@@ -33,11 +34,11 @@ func (s *subscriber) corruption(n int, want string) conformance.Symptom {
 	data := s.events[n].Data()
 	switch {
 	case s.breaksAtSeparator(data, want):
-		return at(s.line(n), falseLineEnd(eventdiff.Data))
+		return monitor.At(s.line(n), falseLineEnd(eventdiff.Data))
 	case !utf8.ValidString(data):
-		return notUTF8(s.invalidLine(n))
+		return monitor.NotUTF8(s.invalidLine(n))
 	case losesCharacters(unwrap(data, s.h.token(n)), want):
-		return at(s.line(n), destroysCharacters())
+		return monitor.At(s.line(n), destroysCharacters())
 	}
 	return conformance.Symptom{}
 }
@@ -55,8 +56,8 @@ func (s *subscriber) breaksAtSeparator(data, want string) bool {
 			continue
 		}
 		last := broken[strings.LastIndex(broken, "\n")+1:]
-		stray := func(line string) bool { return strings.HasPrefix(line, last) && !usableLine.MatchString(line) }
-		if holds(data, broken) || !strings.Contains(want, "\n") && slices.ContainsFunc(s.lines(), stray) {
+		stray := func(line string) bool { return strings.HasPrefix(line, last) && !monitor.Usable(line) }
+		if monitor.Holds(data, broken) || !strings.Contains(want, "\n") && slices.ContainsFunc(s.lines(), stray) {
 			return true
 		}
 	}

@@ -3,8 +3,6 @@ package sseserver
 import (
 	"encoding/json"
 	"fmt"
-	"html"
-	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,10 +10,14 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 )
 
-const nonASCII = " gr\u00f6\u00dfe \u65e5\u672c \U0001F600 end"
+const (
+	nonASCII    = " gr\u00f6\u00dfe \u65e5\u672c \U0001F600 end"
+	punctuation = ` a: "b" \n %s %41 &c=d+ end`
+)
 
 func dataCases() (cases []conformance.Case) {
 	for _, c := range []struct{ id, what, before, after string }{
@@ -25,7 +27,7 @@ func dataCases() (cases []conformance.Case) {
 		{"blank-line", "a blank line", "", "\n\nthird"},
 		{"final-line-feed", "a final line feed", "", "\n"},
 		{"leading-spaces", "leading spaces", "  ", ""},
-		{"punctuation", "punctuation", ":", ` a: "b" \n %s %41 &c=d+ end`},
+		{"punctuation", "punctuation", ":", punctuation},
 		{"non-ascii", "non-ASCII characters", "", nonASCII},
 	} {
 		cases = append(cases, newCase("data/"+c.id, "text with "+c.what+" survives", lawData, func(h *history) { survives(h, c.what, c.before, c.after) }, hasPublish))
@@ -110,9 +112,10 @@ func (h *history) deliver(law, before, after string, fields ...string) (*subscri
 	return s, n
 }
 
-var normalise = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace
+var normalise = monitor.Normalise
 
 func survives(h *history, what, before, after string) {
+	h.policy.Cites = "" // this says all that there is to say about the text
 	s, n := h.deliver(lawData, before, after)
 	if s == nil {
 		return
@@ -129,7 +132,7 @@ func survives(h *history, what, before, after string) {
 		h.undelivered(b)
 	}
 	for _, e := range s.All(wire.Containing(h.token(n))) {
-		if e.Data() == want || !h.known.bare && holds(e.Data(), want) {
+		if e.Data() == want || !h.known.bare && monitor.Holds(e.Data(), want) {
 			return
 		}
 	}
@@ -139,7 +142,7 @@ func survives(h *history, what, before, after string) {
 		b.Expected, b.Seen = excerpts(want, text[max(0, strings.Index(text, h.token(n))):])
 	}
 	switch {
-	case holds(html.UnescapeString(got), want) && !holds(got, want), holds(`"`+got+`"`, want) && !holds(got, want), unescapes(got, want):
+	case monitor.Escaped(got, want):
 		h.choseOnce(lawData, "the application escapes the text", b.Seen)
 	case s.corruption(n, want).Kind != "":
 		h.Broken(explained())
@@ -166,27 +169,6 @@ func excerpts(want, got string) (string, string) {
 	return quote(want), quote(got)
 }
 
-func unescapes(got, want string) bool {
-	text, err := url.QueryUnescape(got)
-	return err == nil && normalise(text) == want
-}
-
-// holds reports whether data contains a text, as it is or in a JSON string at any depth.
-func holds(data, text string) bool {
-	if strings.Contains(normalise(data), text) {
-		return true
-	}
-	for d := json.NewDecoder(strings.NewReader(data)); ; {
-		token, err := d.Token()
-		if err != nil {
-			return false
-		}
-		if s, ok := token.(string); ok && holds(s, text) {
-			return true
-		}
-	}
-}
-
 func cannotForge(h *history, eol string) {
 	word := h.Unique("forged")
 	text := strings.Join([]string{"", "event: " + word, "id: " + word, "", "data: " + word, ""}, eol)
@@ -199,7 +181,7 @@ func cannotForge(h *history, eol string) {
 			own := loses(conformance.SymptomNotEscaped, eventdiff.Data, "Lets published text add fields or events to the stream")
 			h.Stopped(conformance.Break{
 				Law: lawForge, Reason: "published text stays inside the data field", Expected: "each line prefixed with data:", Seen: fmt.Sprintf("%q", e.Raw),
-				Symptom: h.textCause("", text, at(e.Lines[slices.IndexFunc(e.Lines, containing(word))], own)),
+				Symptom: h.textCause("", text, monitor.At(e.Lines[slices.IndexFunc(e.Lines, containing(word))], own)),
 			})
 		}
 	}

@@ -6,10 +6,11 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 )
 
-const inOrder = "a subscriber gets every event once, in order"
+const inOrder = monitor.ReasonOrder
 
 func deliveryCases() []conformance.Case {
 	return []conformance.Case{

@@ -1,6 +1,8 @@
 package sseserver
 
 import (
+	"cmp"
+	"encoding/json"
 	"fmt"
 	"io"
 	"net/http"
@@ -43,10 +45,29 @@ var textFaults = map[string]func(string) string{
 	},
 	"64 KiB":     func(s string) string { return s[:min(len(s), 64<<10)] },
 	"two spaces": func(s string) string { return " " + strings.ReplaceAll(s, "\n", "\n ") },
+	"one space":  func(s string) string { return strings.TrimPrefix(s, " ") },
 	"splitlines": strings.NewReplacer("\u2028", "\n", "\u2029", "\n", "\u0085", "\n", "\v", "\n", "\f", "\n").Replace,
-	"only GS":    strings.NewReplacer("\x1d", "\n").Replace,
-	"chunks":     inChunks(4096, "\ufffd"),
-	"Latin-1":    strings.NewReplacer("\u00f6", "\xf6", "\u00df", "\xdf", "\u0085", "\x85").Replace,
+	"numbers": func(s string) string {
+		if n, err := strconv.ParseFloat(s, 64); err == nil {
+			return fmt.Sprint(n)
+		}
+		return s
+	},
+	"literals": func(s string) string { return cmp.Or(map[string]string{"true": "True", "null": "None"}[s], s) },
+	"JSON": func(s string) string {
+		var value any
+		if strings.ContainsAny(s[:1], "{[") && json.Unmarshal([]byte(s), &value) == nil {
+			again, _ := json.Marshal(value)
+			return string(again)
+		}
+		return s
+	},
+	"percent":      strings.NewReplacer("%41", "A").Replace,
+	"placeholders": strings.NewReplacer("$&", "data").Replace,
+	"NFC":          strings.NewReplacer("e\u0301", "\u00e9").Replace,
+	"only GS":      strings.NewReplacer("\x1d", "\n").Replace,
+	"chunks":       inChunks(4096, "\ufffd"),
+	"Latin-1":      strings.NewReplacer("\u00f6", "\xf6", "\u00df", "\xdf", "\u0085", "\x85").Replace,
 	"ASCII": func(s string) string {
 		return strings.Map(func(r rune) rune { return map[bool]rune{true: '?', false: r}[r > unicode.MaxASCII] }, s)
 	},
@@ -65,7 +86,8 @@ func inChunks(size int, invalid string) func(string) string {
 func (f *faulty) block(id int, text string, replayed bool) string {
 	text = normalise(text)
 	for _, fault := range f.faults {
-		if change := textFaults[fault]; change != nil {
+		name, inReplay := strings.CutSuffix(fault, " in a replay")
+		if change := textFaults[name]; change != nil && (replayed || !inReplay) {
 			text = change(text)
 		}
 	}
@@ -77,7 +99,13 @@ func (f *faulty) block(id int, text string, replayed bool) string {
 		block = fmt.Sprintf("id: %d\n%s", id, block)
 	}
 	switch {
-	case f.is("twice"):
+	case f.is("types only live") && !replayed:
+		return "event: update\n" + block
+	case f.is("Latin-1 comment in a replay") && replayed:
+		return ": zur\xfcck\n" + block
+	case f.is("drops null") && text == "null":
+		return ""
+	case f.is("twice"), f.is("large twice") && len(text) > 50_000:
 		return block + block
 	case f.is("every tenth") && id%10 == 0, f.is("drops large") && len(text) > 50_000:
 		return ""
@@ -148,7 +176,19 @@ var serverFaults = []struct{ fault, cases, headline string }{
 	{"does not split", "data/{line-feed,crlf,carriage-return,cannot-*}", "Does not start a new data field after a line feed in the data"},
 	{"twice", "{delivery/*,resume/missed-events}", "Delivers events more than once"},
 	{"replays one more", "resume/{missed-events,nothing-missed,after-a-cut}", "Replays the event that Last-Event-ID names"},
-	{"trims", "data/*", "Trims white space from both ends of the data"},
+	{"numbers in a replay", "crossed/numbers", "Parses the data and writes it anew when it looks like a number on a resumed stream"},
+	{"Latin-1 comment in a replay", "resume/missed-events", "Sends text that is not UTF-8"},
+	{"types only live", "crossed/numbers", "Drops the event type on a resumed stream"},
+	{"large twice", "{data/large,resume/after-a-cut}", "Delivers events more than once when the data is large"},
+	{"numbers", "crossed/*", "Parses the data and writes it anew when it looks like a number"},
+	{"literals", "crossed/*", "Parses the data and writes it anew when it looks like true or null"},
+	{"JSON", "crossed/*", "Parses the data and writes it anew when it looks like JSON"},
+	{"drops null", "crossed/*", "Loses events when a value looks like true or null"},
+	{"percent", "crossed/*", "Changes the data when the data has spaces or punctuation"},
+	{"placeholders", "crossed/*", "Changes the data when the data has spaces or punctuation"},
+	{"NFC", "crossed/*", "Changes the data when the data is not ASCII"},
+	{"trims", "{data,crossed}/*", "Trims white space from both ends of the data"},
+	{"one space", "{data,crossed}/*", "Loses one leading space of the data"},
 	{"first line", "data/*", "Keeps only the first line of the data"},
 	{"one line", "data/*", "Joins the lines of the data with a space instead of a line feed"},
 	{"no empty lines", "data/*", "Drops empty lines from the data"},
@@ -178,7 +218,7 @@ func TestOneFaultHasOneHeadline(t *testing.T) {
 	p.Ring = 100
 	var wg sync.WaitGroup // the servers mostly wait, so more run at once than t.Parallel allows
 	defer wg.Wait()
-	for _, f := range testtier.Pick(serverFaults[:4], serverFaults) {
+	for _, f := range testtier.Pick(serverFaults[:8], serverFaults) {
 		wg.Go(func() {
 			t.Run(f.fault, func(t *testing.T) {
 				cfg := conformance.Config{Selection: conformance.Selection{Only: []string{"eventbus/sse/" + f.cases}}}

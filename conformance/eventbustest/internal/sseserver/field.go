@@ -8,6 +8,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 )
 
@@ -29,10 +30,16 @@ func fieldCases() (cases []conformance.Case) {
 	return cases
 }
 
+// arrivesPlain reports whether a plain value arrives in the field. A refusal is recorded under law.
+func (f publishedField) arrivesPlain(h *history, law string) bool {
+	plain := h.Unique("plain")
+	s, n := h.deliver(law, "", "", f.placeholder, plain)
+	return s != nil && s.events[n] != nil && slices.Contains(f.values(s.events[n]), plain)
+}
+
 // staysOnItsLine lets a server refuse, escape or remove a line end or a separator, but not start a line at it.
 func (f publishedField) staysOnItsLine(h *history) {
-	plain := h.Unique("plain")
-	if s, n := h.deliver(lawForge, "", "", f.placeholder, plain); s == nil || s.events[n] == nil || !slices.Contains(f.values(s.events[n]), plain) {
+	if !f.arrivesPlain(h, lawForge) {
 		h.Unsupported("a plain {%s} does not arrive as the %s", f.placeholder, f.subject)
 	}
 	for _, c := range "\n\r" + separators {
@@ -55,7 +62,7 @@ func (f publishedField) staysOnItsLine(h *history) {
 		}
 		h.Stopped(conformance.Break{
 			Law: lawForge, Reason: "a published " + f.subject + " stays inside its field", Expected: fmt.Sprintf("%q refused, escaped or on one line", value),
-			Seen: "the line " + strconv.Quote(s.lines()[i]), Symptom: at(s.lines()[i], symptom),
+			Seen: "the line " + strconv.Quote(s.lines()[i]), Symptom: monitor.At(s.lines()[i], symptom),
 		})
 	}
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/eventbustest/internal/wire"
+	"github.com/assay/assay/conformance/eventbustest/internal/crossed"
 	"github.com/assay/assay/conformance/generate"
 )
 
@@ -14,6 +14,7 @@ import (
 func generators() []conformance.Case {
 	return []conformance.Case{
 		fromInputs(newCase("fuzz/text", "generated text survives", lawData, nil, hasPublish), drawText, checkText),
+		fromInputs(newCase("fuzz/values", "generated values arrive unchanged on every path", lawData, nil, hasPublish), drawValues, checkValues),
 		fromInputs(newCase("fuzz/resumes", "generated disconnects lose and repeat nothing", lawResume, nil, hasPublish, hasIDs, hasReplay), drawResumes, checkResumes),
 	}
 }
@@ -21,7 +22,10 @@ func generators() []conformance.Case {
 // fromInputs has a case check generated inputs, one at a time since all share the server's stream.
 func fromInputs[I any](c conformance.Case, draw func(*rand.Rand) I, check func(*history, I)) conformance.Case {
 	inputs := generate.Inputs[I]{Runs: 20, AtOnce: 1, Draw: draw, Check: func(input I) func(context.Context, *conformance.T) {
-		return wire.Run(func(w *wire.T) { check(newHistory(w), input) })
+		return monitored(func(h *history) {
+			h.policy.Everything = true
+			check(h, input)
+		})
 	}}
 	c.Explores, c.Run = true, func(_ context.Context, t *conformance.T) { inputs.Judge(t) }
 	return c
@@ -35,7 +39,7 @@ const (
 
 func drawText(r *rand.Rand) []string {
 	separator := generate.OneOf(r, strings.Split(separators, "")...)
-	return generate.UpTo(r, 6, "a", " ", ":", "\n", "\r", "\r\n", "data: ", "\ufeff", "\u2028", separator, "\U0001F600", `\`, `"`, "%", "\t", pieceCJK, pieceEmoji)
+	return generate.UpTo(r, 6, "a", " ", ":", "\n", "\r", "\r\n", "data: ", "\ufeff", "\u2028", separator, "\U0001F600", `\`, `"`, "%", "\t", pieceCJK, pieceEmoji, crossed.Draw(r))
 }
 
 func checkText(h *history, pieces []string) {
@@ -48,6 +52,10 @@ func checkText(h *history, pieces []string) {
 		return
 	}
 	survives(h, what, "", h.fit(text)+"end")
+}
+
+func drawValues(r *rand.Rand) []string {
+	return []string{crossed.Draw(r), crossed.Draw(r), crossed.Draw(r)}
 }
 
 // A resumption is one connection of a client that keeps coming back.

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 	"github.com/assay/assay/model/eventbusmodel"
 )
@@ -20,20 +21,36 @@ type history struct {
 	last    int
 	refused map[int]bool // the target did not accept these, so they may arrive or not
 
+	monitor *monitor.Monitor
+	ledger  *monitor.Ledger
+	policy  monitor.Policy
+	around  map[int][2]string // the text before and behind the token of each event that has any
+	alone   map[int]string    // the text of each event that has no token
+
 	began       time.Time
 	subscribers []*subscriber
-	reader      *subscriber // of the texts that deliver publishes
-	choices     []string    // reasons that choseOnce has recorded
-	isControl   bool        // it runs no controls of its own
-	resumes     bool        // a stream was asked for with Last-Event-ID
-	missed      int         // events, before the newest such stream
-	largest     int         // octets behind a token
-	when        string      // what the case adds to its controls, as the end of a headline
+	reader      *subscriber      // of the texts that deliver publishes
+	fields      []publishedField // that are known to arrive
+	choices     []string         // reasons that choseOnce has recorded
+	isControl   bool             // it runs no controls of its own
+	resumes     bool             // a stream was asked for with Last-Event-ID
+	missed      int              // events, before the newest such stream
+	changed     int              // the event whose text the monitor has found changed; 0: none
+	largest     int              // octets behind a token
+	when        string           // what the case adds to its controls, as the end of a headline
 }
 
 func newHistory(w *wire.T) *history {
 	known := speak(w)
-	return &history{T: w, session: w.Open(), known: known, prefix: w.Unique("assay") + "-n", refused: map[int]bool{}, began: time.Now()}
+	h := &history{
+		T: w, session: w.Open(), known: known, prefix: w.Unique("assay") + "-n", refused: map[int]bool{}, began: time.Now(),
+		monitor: monitor.New(monitor.Config{}), policy: monitor.Policy{Known: known.shown}, around: map[int][2]string{}, alone: map[int]string{},
+	}
+	h.ledger = h.monitor.Keep(&monitor.Ledger{Numbers: h.numbersIn, Bare: known.bare, Several: w.HTTP().Publish.Events > 1})
+	if w.HTTP().SendsBase64() {
+		h.ledger.Decode = decoded
+	}
+	return h
 }
 
 func (h *history) canPublish() bool {
@@ -44,8 +61,10 @@ func (h *history) canPublish() bool {
 func (h *history) token(n int) string { return fmt.Sprintf("%s%dx", h.prefix, n) }
 
 // numbers returns the numbers of the tokens in an event.
-func (h *history) numbers(e *wire.Event) (found []int) {
-	for _, rest := range strings.Split(e.Data(), h.prefix)[1:] {
+func (h *history) numbers(e *wire.Event) []int { return h.numbersIn(e.Data()) }
+
+func (h *history) numbersIn(data string) (found []int) {
+	for _, rest := range strings.Split(data, h.prefix)[1:] {
 		digits, _, _ := strings.Cut(rest, "x")
 		if n, err := strconv.Atoi(digits); err == nil && n > 0 && n <= h.last && !slices.Contains(found, n) {
 			found = append(found, n)
@@ -59,6 +78,7 @@ func (h *history) publish(count int) {
 	for range count {
 		h.last++
 		h.session.PublishText(h.encode(h.token(h.last)))
+		h.ledger.Published(h.last, monitor.Publication{Text: h.token(h.last)})
 	}
 }
 
@@ -67,12 +87,20 @@ func (h *history) offer(before, after string, fields ...string) (answer *wire.St
 	if before+after != "" && !h.fits(before+h.token(h.last+1)+after) {
 		h.Unsupported("the text of this case is larger than http.largest-event")
 	}
+	h.largest, h.around[h.last+1] = max(h.largest, len(after)), [2]string{before, after}
+	return h.submit(monitor.Publication{Text: before + h.token(h.last+1) + after}, fields...)
+}
+
+// submit asks the target to publish the next event.
+func (h *history) submit(p monitor.Publication, fields ...string) (answer *wire.Stream, accepted bool) {
 	h.last++
-	h.largest = max(h.largest, len(after))
-	answer = h.session.Offer(h.encode(before+h.token(h.last)+after), fields...)
+	answer = h.session.Offer(h.encode(p.Text), fields...)
 	answer.Close()
 	accepted = h.HTTP().Publish.Worked(answer.Resp.Status)
 	h.refused[h.last] = !accepted
+	if accepted {
+		h.ledger.Published(h.last, p)
+	}
 	return answer, accepted
 }
 
@@ -107,24 +135,4 @@ func expected(after, last int) (numbers []int) {
 			numbers = append(numbers, int(item.ID))
 		}
 	}
-}
-
-// spans writes numbers as ranges: "events 1-3, 5".
-func spans(numbers []int) string {
-	if len(numbers) == 0 {
-		return "no event"
-	}
-	var parts []string
-	for i := 0; i < len(numbers); i++ {
-		first := i
-		for i+1 < len(numbers) && numbers[i+1] == numbers[i]+1 {
-			i++
-		}
-		part := strconv.Itoa(numbers[first])
-		if i > first {
-			part += "-" + strconv.Itoa(numbers[i])
-		}
-		parts = append(parts, part)
-	}
-	return "events " + strings.Join(parts, ", ")
 }

@@ -128,7 +128,9 @@ func TestInertVariants(t *testing.T) {
 		"sends no ids":             {rewrites(setsID("")), referenceHTTP, verdicts{"resume/promised-ids": conformance.Fail, "resume/goes-on-live": conformance.Unsupported}},
 		"sends one id for all":     {rewrites(setsID("id: 1\n")), referenceHTTP, verdicts{"resume/promised-ids": conformance.Inconclusive}},
 		"keeps less than promised": {rewrites(bytes.Clone), hugePromise, verdicts{"resume/promised-buffer": conformance.Unsupported}},
-		"cuts long text": {rewrites(func(p []byte) []byte { return bytes.ReplaceAll(p, []byte("ssss"), nil) }), referenceHTTP, verdicts{
+		"shortens long text in a format of its own": {rewrites(func(p []byte) []byte {
+			return []byte(strings.NewReplacer("ssss", "", "data: ", "data: summary of ").Replace(string(p)))
+		}), referenceHTTP, verdicts{
 			"stall/holds-up-nobody": conformance.Unsupported, "stall/no-silent-gap": conformance.Unsupported,
 		}},
 		"drops text with line ends": {rewrites(func(p []byte) []byte {

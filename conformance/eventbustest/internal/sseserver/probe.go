@@ -17,6 +17,7 @@ type behaviour struct {
 	bare  bool          // an event's data is the published text and nothing else
 	delay time.Duration // from publishing to arrival; without publishing, until the first event
 	depth int           // how many missed events are promised or were seen to be replayed
+	shown []string      // the headlines that the plainest exchange has
 }
 
 func probeOver(w *wire.T) conformance.Capabilities {
@@ -63,6 +64,7 @@ func probeOver(w *wire.T) conformance.Capabilities {
 	case h.canPublish():
 		h.probeDelivery(s, &caps)
 	}
+	h.known.shown = h.monitor.Headlines()
 	caps.State = h.known
 	return caps
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 )
 
 // push publishes enough to fill a usual output buffer.
@@ -60,15 +61,15 @@ func eventsArrive(h *history) {
 	case s.reaches(n, h.Timing().Quiet) && s.events[n] != nil:
 		h.Broken(conformance.Break{
 			Law: lawPrompt, Reason: "an event is flushed when it is published", Expected: "the event", Seen: "it arrived only when more events followed", Timed: true,
-			Symptom: at(s.line(n), eventdiff.Held()),
+			Symptom: monitor.At(s.line(n), eventdiff.Held()),
 		})
 	case s.newest > n:
 		s.after = n - 1
 		s.verify(lawDelivery, inOrder)
 	case !s.hasEvent() && strings.Count(strings.Join(s.lines(), ""), h.prefix) > 10:
-		h.OnFailure(noBlankLine())
-		if i := slices.IndexFunc(s.lines(), func(line string) bool { return strings.Contains(line, h.prefix) && !usableLine.MatchString(line) }); i >= 0 {
-			h.OnFailure(ignoredLine(s.lines()[i]))
+		h.OnFailure(monitor.NoBlankLine())
+		if i := slices.IndexFunc(s.lines(), func(line string) bool { return strings.Contains(line, h.prefix) && !monitor.Usable(line) }); i >= 0 {
+			h.OnFailure(monitor.IgnoredLine(s.lines()[i]))
 		}
 		h.Check(false, lawPrompt, "a browser dispatches only data lines that a blank line ends", "an event", fmt.Sprintf("the published text in no event: %.200q", cmp.Or(string(rest), s.lines()[0])))
 	default:
@@ -106,7 +107,7 @@ func largeEventsArrive(h *history) {
 			h.Stopped(conformance.Break{
 				Law: lawPrompt, Reason: "a large event is flushed to its end when it is published", Expected: fmt.Sprintf("an event of %d octets", size),
 				Seen: fmt.Sprintf("%d octets, and the rest only when the next event was published. %s", part, bufferingAdvice), Timed: true,
-				Symptom: at(s.line(n), misbehaves(conformance.SymptomDelayed, "large event", "Holds a large event back until the next event is sent")),
+				Symptom: monitor.At(s.line(n), misbehaves(conformance.SymptomDelayed, "large event", "Holds a large event back until the next event is sent")),
 			})
 		}
 		if !s.sync() && !s.ended() || whole() {

@@ -9,10 +9,11 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 )
 
-const exactly = "a resumed stream brings exactly the events after Last-Event-ID"
+const exactly = monitor.ReasonResume
 
 func resumeCases() []conformance.Case {
 	replay := func(id, title string, run func(*history), needs ...string) conformance.Case {
@@ -73,7 +74,7 @@ func resumeCases() []conformance.Case {
 			if id := s.events[left.n+1].LastID; id == "" {
 				h.Stopped(conformance.Break{
 					Law: lawResume, Reason: "a replayed event keeps its id", Expected: "an id", Seen: "none",
-					Symptom: at(s.line(left.n+1), misbehaves(conformance.SymptomMissing, "replayed id", "Replays events without their ids")),
+					Symptom: monitor.At(s.line(left.n+1), misbehaves(conformance.SymptomMissing, "replayed id", "Replays events without their ids")),
 				})
 			}
 			h.when = "when the id is that of a replayed event"

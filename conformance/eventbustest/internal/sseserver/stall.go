@@ -8,6 +8,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 )
 
@@ -57,6 +58,7 @@ func (s *subscriber) stall(active *subscriber) bool {
 		}
 	}
 	s.Conn.Hold()
+	s.Monitor.Stalled()
 	for i, start := 0, time.Now(); i < min(stallTotal/size, maxStallEvents); i++ {
 		if time.Since(start) > h.Profile().Timing().Case/3 {
 			if i*size < fillsBuffers {
@@ -131,7 +133,7 @@ func noSilentGap(h *history) {
 			}
 		}
 		h.undelivered(conformance.Break{
-			Law: lawGap, Reason: "a stream that stays open skips no event without notice", Expected: spans(want), Seen: spans(got), Symptom: eventdiff.Lost(),
+			Law: lawGap, Reason: "a stream that stays open skips no event without notice", Expected: monitor.Spans(want), Seen: monitor.Spans(got), Symptom: eventdiff.Lost(),
 		})
 	}
 	if !live && !s.ended() {

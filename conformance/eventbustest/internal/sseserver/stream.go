@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance"
 )
 
+// streamCases mostly bring about traffic, which the monitor then judges.
 func streamCases() []conformance.Case {
 	return []conformance.Case{
 		newCase("stream/status", "a stream is answered with status 200", lawStatus, func(h *history) {
@@ -20,40 +21,21 @@ func streamCases() []conformance.Case {
 				h.Chose(lawStatus, "EventSource sends only GET; other clients take any successful status", fmt.Sprint(status))
 				return
 			}
-			h.OnFailure(at(fmt.Sprint(h.Protocol(), " ", status), misbehaves(conformance.SymptomChanged, "status", fmt.Sprintf("Answers a stream request with status %d instead of 200", status))))
-			h.Check(status == http.StatusOK, lawStatus, "a browser reads a stream only with status 200", "200", fmt.Sprint(status))
+			if status != http.StatusOK {
+				h.requireChecked(lawStatus)
+			}
 		}),
 		newCase("stream/media-type", "the media type is text/event-stream", lawType, func(h *history) {
-			s := h.head()
-			kind, _ := s.Resp.Field("Content-Type")
-			symptom := at("Content-Type:", misbehaves(conformance.SymptomChanged, "Content-Type", "Sends a stream with a Content-Type other than text/event-stream"))
-			if kind == "" {
-				symptom = misbehaves(conformance.SymptomMissing, "Content-Type", "Sends a stream without Content-Type")
-			}
-			h.OnFailure(symptom)
-			h.Check(s.Typed(), lawType, "a browser reads a stream only with this media type", "text/event-stream", strconv.Quote(kind))
+			h.head()
+			h.requireChecked(lawType)
 		}),
 		newCase("stream/utf-8", "the stream is valid UTF-8", lawUTF8, func(h *history) {
-			lines := h.sampleLines()
-			for _, line := range lines {
-				if !utf8.ValidString(line) {
-					h.Stopped(conformance.Break{Law: lawUTF8, Reason: "an event stream is UTF-8", Expected: "valid UTF-8", Seen: strconv.Quote(line), Symptom: notUTF8(line)})
-				}
-			}
-			if found := replacement.FindString(strings.Join(lines, "\n")); found != "" {
+			lines := strings.Join(h.sampleLines(), "\n")
+			if found := replacement.FindString(lines); found != "" && utf8.ValidString(lines) {
 				h.Chose(lawUTF8, "the stream has U+FFFD, which often means that multi-byte characters were split between chunks and decoded apart", strconv.Quote(found))
 			}
 		}, hasEvents),
-		newCase("stream/no-ignored-lines", "a browser can use every line", lawLines, func(h *history) {
-			for _, line := range h.sampleLines() {
-				if !usableLine.MatchString(line) {
-					h.Stopped(conformance.Break{
-						Law: lawLines, Reason: "a browser drops a line that is no known field", Expected: "data, event, id, retry or a comment", Seen: strconv.Quote(line),
-						Symptom: ignoredLine(line),
-					})
-				}
-			}
-		}),
+		newCase("stream/no-ignored-lines", "a browser can use every line", lawLines, func(h *history) { h.sampleLines() }),
 		newCase("stream/complete", "the response is well framed and does not end inside an event", lawComplete, complete),
 		newCase("stream/events-arrive", "an event is sent without waiting for more", lawPrompt, eventsArrive),
 		newCase("stream/large-events-arrive", "a large event is sent to its end without waiting for more", lawPrompt, largeEventsArrive, hasPublish),
@@ -62,11 +44,17 @@ func streamCases() []conformance.Case {
 }
 
 var (
-	usableLine = regexp.MustCompile(`^(:.*|(data|event)(:.*)?|id(:[^\x00]*)?|retry: ?[0-9]+)$`)
 	// replacement finds U+FFFD, also as JSON escapes it, with some text around it.
 	replacement = regexp.MustCompile(`.{0,30}(\x{FFFD}|\\u(?i:fffd)).{0,30}`)
 	dataLine    = regexp.MustCompile(`(^|[\r\n])data:`)
 )
+
+// requireChecked keeps a case from passing on a response that the monitor did not take for an event stream.
+func (h *history) requireChecked(law string) {
+	if h.monitor.Checked(law) == 0 {
+		h.Inconclusive("the response is not recognised as an event stream")
+	}
+}
 
 // patience is how long the first event of a stream may take.
 func (h *history) patience() time.Duration { return h.Timing().Reply + 2*h.known.delay }
@@ -123,18 +111,10 @@ func complete(h *history) {
 		s.Read(h.Timing().Quiet)
 	}
 	// Over HTTP/2 a library reads the frames, which leaves only the content coding to judge.
-	if !h.HTTP2 || s.Gzipped() {
-		h.OnFailure(loses(conformance.SymptomMalformed, "body", "Sends a response body with broken chunked framing or content coding"))
-		h.Check(!s.Resp.End.Malformed(), lawComplete, "the body is framed as its headers say", "a well-formed body", s.Resp.State())
-	}
 	if h.HTTP2 && !s.Resp.End.Clean() && !s.Resp.End.Malformed() {
 		h.Unsupported("HTTP/2 has no chunked framing to judge, and the stream did not come to an end (%s)", s.Resp.State())
 	}
-	rest := s.Blocks.Rest()
-	if !s.ended() && len(rest) == 0 && len(s.lines()) == 0 {
+	if !s.ended() && len(s.Blocks.Rest()) == 0 && len(s.lines()) == 0 {
 		h.Unsupported("the stream was empty")
 	}
-	h.OnFailure(noBlankLine())
-	h.Check(!s.Resp.End.Clean() || !dataLine.Match(rest), lawComplete, "a browser drops an event that no blank line ends",
-		"a blank line before the end of the response", fmt.Sprintf("%q", rest))
 }

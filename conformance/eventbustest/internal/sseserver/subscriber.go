@@ -1,11 +1,13 @@
 package sseserver
 
 import (
+	"cmp"
 	"net/http"
 	"slices"
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 )
 
@@ -41,6 +43,9 @@ func (s *subscriber) dial(name string) {
 	}
 	st.AnyType, st.Interpret = true, s.h.interpret
 	s.Stream, s.asked = st, time.Now()
+	st.Monitor = s.h.monitor.Open(monitor.Request{
+		Conn: name, Method: cmp.Or(s.h.HTTP().Stream.Method, http.MethodGet), Accepts: true, LastEventID: s.request.After, At: s.asked,
+	})
 }
 
 func (s *subscriber) ended() bool { return s.Resp.End != wire.BodyOpen }
@@ -124,12 +129,12 @@ func (s *subscriber) String() string {
 	if s.Resp.Status/100 != 2 {
 		return s.Answer()
 	}
-	return spans(s.got) + "; response " + s.Resp.State()
+	return monitor.Spans(s.got) + "; response " + s.Resp.State()
 }
 
 // compare returns what the stream should have brought up to its newest event, and what it did.
 func (s *subscriber) compare() (want, got []int) {
-	optional := func(n int) bool { return s.h.refused[n] || s.request.After == "" && n <= s.after }
+	optional := func(n int) bool { return s.h.refused[n] || s.h.alone[n] != "" || s.request.After == "" && n <= s.after }
 	return slices.DeleteFunc(expected(s.after, max(s.after, s.newest)), optional), slices.DeleteFunc(slices.Clone(s.got), optional)
 }
 
@@ -141,7 +146,7 @@ func (s *subscriber) verify(law, reason string) {
 	s.reaches(owed, h.Timing().Quiet)
 	live := s.sync()
 	if want, got := s.compare(); !slices.Equal(want, got) {
-		h.undelivered(conformance.Break{Law: law, Reason: reason, Expected: spans(want), Seen: spans(got), Symptom: s.difference(want, got)})
+		h.undelivered(conformance.Break{Law: law, Reason: reason, Expected: monitor.Spans(want), Seen: monitor.Spans(got), Symptom: s.difference(want, got)})
 	}
 	switch {
 	case live, s.ended() && s.newest >= owed:
@@ -155,7 +160,7 @@ func (s *subscriber) verify(law, reason string) {
 			h.Inconclusive("event %d did not reach stream %s in time; the server may be slow", owed+1, s.Name)
 		}
 		h.undelivered(conformance.Break{
-			Law: lawDelivery, Reason: "an open stream gets the events that a new stream gets", Expected: spans(control.got), Seen: s.String(), Timed: true,
+			Law: lawDelivery, Reason: "an open stream gets the events that a new stream gets", Expected: monitor.Spans(control.got), Seen: s.String(), Timed: true,
 			Symptom: s.silence(),
 		})
 	}

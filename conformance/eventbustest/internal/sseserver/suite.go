@@ -4,22 +4,23 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 	"github.com/assay/assay/conformance/eventbustest/internal/wire"
 )
 
 const (
-	lawStatus    = "EVENTBUS-STREAM-001"
-	lawType      = "EVENTBUS-STREAM-002"
-	lawUTF8      = "EVENTBUS-STREAM-003"
-	lawLines     = "EVENTBUS-STREAM-004"
-	lawComplete  = "EVENTBUS-STREAM-005"
+	lawStatus    = monitor.LawStatus
+	lawType      = monitor.LawType
+	lawUTF8      = monitor.LawUTF8
+	lawLines     = monitor.LawLines
+	lawComplete  = monitor.LawComplete
 	lawPrompt    = "EVENTBUS-STREAM-006"
 	lawGzip      = "EVENTBUS-STREAM-007"
 	lawKeepAlive = "EVENTBUS-STREAM-008"
-	lawData      = "EVENTBUS-DELIVERY-001"
+	lawData      = monitor.LawData
 	lawForge     = "EVENTBUS-DELIVERY-002"
-	lawDelivery  = "EVENTBUS-DELIVERY-003"
-	lawResume    = "EVENTBUS-DELIVERY-004"
+	lawDelivery  = monitor.LawDelivery
+	lawResume    = monitor.LawResume
 	lawIDs       = "EVENTBUS-DELIVERY-005"
 	lawIsolation = "EVENTBUS-DELIVERY-006"
 	lawGap       = "EVENTBUS-DELIVERY-007"
@@ -40,14 +41,14 @@ func Suite() *conformance.Suite {
 	return &conformance.Suite{
 		Name: "sse-server", Protocol: "eventbus", Title: "SSE server",
 		Section:    wire.Section{},
-		Cases:      slices.Concat(streamCases(), deliveryCases(), resumeCases(), dataCases(), fieldCases(), stallCases(), idleCases()),
+		Cases:      slices.Concat(streamCases(), deliveryCases(), resumeCases(), dataCases(), fieldCases(), crossedCases(), stallCases(), idleCases()),
 		Generators: generators(),
 		Schemes:    []string{"http", "https"},
 		Reference:  reference,
 		SelfTest:   []string{"eventbus/sse/data/*"},
 		Probe:      probe,
 		Alive:      wire.Run(alive),
-		Invariants: []string{lawDelivery, lawData, lawResume}, // any case may run the controls
+		Invariants: []string{lawStatus, lawType, lawUTF8, lawLines, lawComplete, lawDelivery, lawData, lawResume}, // of the monitor and the controls
 		Death:      lawDelivery,
 	}
 }
@@ -56,6 +57,9 @@ func Suite() *conformance.Suite {
 func newCase(id, title, law string, run func(*history), needs ...string) conformance.Case {
 	return conformance.Case{
 		ID: "eventbus/sse/" + id, Title: title, Laws: []string{law}, Needs: wire.Needs(needs...), Alone: true,
-		Run: wire.Run(func(w *wire.T) { run(newHistory(w)) }),
+		Run: monitored(func(h *history) {
+			h.policy.Cites = law
+			run(h)
+		}),
 	}
 }

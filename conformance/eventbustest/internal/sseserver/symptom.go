@@ -7,6 +7,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 )
 
 // Symptoms that several checks may find.
@@ -19,42 +20,13 @@ func misbehaves(kind conformance.SymptomKind, subject, headline string) conforma
 	return conformance.Symptom{Kind: kind, Subject: subject, Consequence: conformance.Misbehaves, Headline: headline}
 }
 
-// at marks the offending line.
-func at(line string, s conformance.Symptom) conformance.Symptom {
-	s.Evidence = conformance.Escape([]byte(line[:min(len(line), 80)]))
-	return s
-}
-
-func notUTF8(line string) conformance.Symptom {
-	return at(line, loses(conformance.SymptomRecoded, "stream", "Sends text that is not UTF-8"))
-}
-
 // unsplit is the symptom of a line of a text that stands in the stream without a field name.
 func unsplit(text, line string) conformance.Symptom {
 	end := "carriage return"
 	if strings.Contains(text, "\n") {
 		end = "line feed"
 	}
-	return at(line, loses(conformance.SymptomNotEscaped, eventdiff.Data, "Does not start a new data field after a "+end+" in the data"))
-}
-
-// ignoredLine is the symptom of a line that is no usable field.
-func ignoredLine(line string) conformance.Symptom {
-	name, _, _ := strings.Cut(line, ":")
-	s := misbehaves(conformance.SymptomMalformed, "field", "Sends a line that is neither a known field nor a comment")
-	switch known := strings.ToLower(strings.TrimSpace(name)); {
-	case name == "retry":
-		s.Subject, s.Headline = name, "Sends a retry field whose value is not only digits"
-	case name == "id":
-		s.Subject, s.Headline = name, "Sends an id field that contains a NUL"
-	case slices.Contains([]string{"data", "event", "id", "retry"}, known):
-		s.Subject, s.Headline = known, "Writes the field name "+known+" with other letter case or with spaces, so that clients ignore it"
-	}
-	return at(line, s)
-}
-
-func noBlankLine() conformance.Symptom {
-	return loses(conformance.SymptomMissing, "blank line", "Does not end an event with a blank line, so that clients drop it")
+	return monitor.At(line, loses(conformance.SymptomNotEscaped, eventdiff.Data, "Does not start a new data field after a "+end+" in the data"))
 }
 
 // cursorName is what carries the id of a resumed stream: the header, or the profile's query parameter.
@@ -97,12 +69,7 @@ func (s *subscriber) notResumed() conformance.Symptom {
 
 // difference is the symptom of a stream that brought the events got where it owed want.
 func (s *subscriber) difference(want, got []int) conformance.Symptom {
-	events := func(numbers []int) (all []eventdiff.Event) {
-		for _, n := range numbers {
-			all = append(all, eventdiff.Event{Data: strconv.Itoa(n)})
-		}
-		return all
-	}
+	events := monitor.Numbered
 	symptom := eventdiff.Compare(events(want), events(got))
 	if s.request.After != "" {
 		missed, _ := slices.BinarySearch(want, s.published+1)
@@ -110,7 +77,7 @@ func (s *subscriber) difference(want, got []int) conformance.Symptom {
 	}
 	for i, n := range got {
 		if i >= len(want) || n != want[i] {
-			return at(s.line(n), symptom)
+			return monitor.At(s.line(n), symptom)
 		}
 	}
 	return symptom

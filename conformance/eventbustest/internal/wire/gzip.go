@@ -12,10 +12,13 @@ import (
 const maxInflated = 16 << 20
 
 // Gzipped reports whether the body is compressed.
-func (st *Stream) Gzipped() bool {
-	coding, _ := st.Resp.Field("Content-Encoding")
+func (r *Response) Gzipped() bool {
+	coding, _ := r.Field("Content-Encoding")
 	return strings.EqualFold(coding, "gzip") || strings.EqualFold(coding, "x-gzip")
 }
+
+// Gzipped reports whether the body of the response is compressed.
+func (st *Stream) Gzipped() bool { return st.Resp.Gzipped() }
 
 // inflate returns what more can be decoded with this piece. It decodes from the start each time: a reader that is left waiting
 // for input holds back output after a partial flush, which would look like the server's delay.

@@ -54,7 +54,7 @@ func TestResponsesAreReadWhateverThePieces(t *testing.T) {
 	for _, c := range responses {
 		t.Run(c.name, func(t *testing.T) {
 			rapid.Check(t, func(t *rapid.T) {
-				var r webResponse
+				var r Response
 				var body []byte
 				for rest := []byte(c.octets); len(rest) > 0; {
 					n := len(rest)
@@ -64,7 +64,7 @@ func TestResponsesAreReadWhateverThePieces(t *testing.T) {
 					body = append(body, r.feed(rest[:n])...)
 					rest = rest[n:]
 				}
-				r.over(c.orderly)
+				r.Over(c.orderly)
 				if r.End != c.end || string(body) != c.body {
 					t.Fatalf("end %v, body %q, want %v, %q", r.End, body, c.end, c.body)
 				}
@@ -77,7 +77,7 @@ func TestResponsesAreReadWhateverThePieces(t *testing.T) {
 }
 
 func TestHeaderFieldsAreFoundWhateverTheirCase(t *testing.T) {
-	var r webResponse
+	var r Response
 	r.feed([]byte("HTTP/1.1 404 Not Found\r\nX-One: a\r\nx-one:  b \r\nContent-Length: 0\r\n\r\n"))
 	if v, ok := r.Field("X-ONE"); v != "a, b" || !ok || r.Status != 404 || r.reason != "Not Found" {
 		t.Errorf("%q %v, status %d %q", v, ok, r.Status, r.reason)
@@ -134,7 +134,7 @@ func FuzzServerResponse(f *testing.F) {
 	f.Add([]byte("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1c\r\nid: 1\nevent: a\ndata: {\"id\":1}\n\n\r\n0\r\n\r\n"), uint16(50))
 	f.Fuzz(func(t *testing.T, octets []byte, at uint16) {
 		read := func(pieces ...[]byte) string {
-			var r webResponse
+			var r Response
 			var b blockReader
 			var events []*Event
 			var body []byte
@@ -143,7 +143,7 @@ func FuzzServerResponse(f *testing.F) {
 				body = append(body, got...)
 				events = append(events, b.feed(got, time.Time{})...)
 			}
-			r.over(true)
+			r.Over(true)
 			seen := fmt.Sprintf("%d %v %q %q", r.Status, r.End, body, b.Rest())
 			for _, e := range events {
 				seen += fmt.Sprintf("|%s %d %q %q", e.Kind(), e.ID(), e.Data(), e.Lines)

@@ -193,5 +193,5 @@ func (p Section) Secrets() []string {
 	for _, r := range []Request{h.Stream, h.Init, h.Open, h.Publish, h.Burst, h.Shut} {
 		all = slices.Concat(all, mask.InHeaders(r.Header), mask.Find(r.Path), mask.Find(r.Body))
 	}
-	return all
+	return slices.DeleteFunc(all, func(secret string) bool { return secret == "{session}" })
 }

@@ -131,7 +131,12 @@ func (x *Session) publishing(text string, pairs ...string) Request {
 	if r.Sets("{id}") {
 		pairs = append(pairs, "id", x.T.Unique("id"))
 	}
-	return x.fill(r, append(pairs, "text", text, "type", "message")...)
+	filled := x.fill(r, append(pairs, "text", text, "type", "message")...)
+	// A body that is only a text must not be called JSON because the text looks like it: the server would be right to parse it.
+	if r.Body != "" && !isJSON(r.Body) && filled.header("Content-Type") == "" {
+		filled.Header["Content-Type"] = plainText
+	}
+	return filled
 }
 
 // Offer asks the target to publish a text and returns its answer, which may be a refusal or overdue. Pairs set {type} or {id}.
@@ -221,20 +226,28 @@ func (w *T) Try(name string, r Request) (*Stream, error) {
 	if w.HTTP2 {
 		return w.send(name, r, nil)
 	}
-	return w.send(name, r, []Field{{"Connection", "close"}})
+	return w.send(name, r, closing)
 }
+
+var closing = []Field{{"Connection", "close"}}
 
 // Send is Try without Connection: close, which lets a server leave the end of its response unmarked.
 func (w *T) Send(name string, r Request) (*Stream, error) { return w.send(name, r, nil) }
+
+const plainText = "text/plain; charset=utf-8"
 
 // oneLine keeps a target's session id from adding lines to a request.
 var oneLine = strings.NewReplacer("\r", " ", "\n", " ").Replace
 
 // send writes one request on a connection of its own. Fields replace the profile's headers of the same name.
 func (w *T) send(name string, r Request, fields []Field) (*Stream, error) {
+	return w.SendRaw(name, w.encode(r, fields))
+}
+
+func (w *T) encode(r Request, fields []Field) string {
 	header := r.withHeaders(w.HTTP().Header, false).Header
 	if r.Body != "" && header["Content-Type"] == "" {
-		header["Content-Type"] = "text/plain; charset=utf-8"
+		header["Content-Type"] = plainText
 		if json.Valid([]byte(r.Body)) {
 			header["Content-Type"] = "application/json"
 		}
@@ -258,7 +271,7 @@ func (w *T) send(name string, r Request, fields []Field) (*Stream, error) {
 	for _, f := range fields {
 		fmt.Fprintf(&b, "%s: %s\r\n", f.Name, f.Value)
 	}
-	return w.SendRaw(name, b.String()+"\r\n"+r.Body)
+	return b.String() + "\r\n" + r.Body
 }
 
 // SendRaw writes octets on a new connection and reads what comes as one response.
@@ -267,7 +280,7 @@ func (w *T) SendRaw(name, octets string) (*Stream, error) {
 	if err != nil {
 		return nil, err
 	}
-	st := &Stream{Name: name, T: w, Conn: c, Resp: webResponse{http2: w.HTTP2}}
+	st := &Stream{Name: name, Request: octets, T: w, Conn: c, Resp: Response{http2: w.HTTP2}}
 	// A write that fails is no finding by itself: what the target did shows when the answer is read.
 	_, _ = c.Write([]byte(octets))
 	return st, nil

@@ -11,15 +11,17 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
 )
 
 // A Stream is one request and what comes back for it: an event stream, or an answer that is none.
 type Stream struct {
-	Name string
+	Name    string
+	Request string // as it was written
 
 	T      *T
 	Conn   *conformance.Conn
-	Resp   webResponse
+	Resp   Response
 	Blocks blockReader
 	Body   []byte   // of an answer that is no event stream, its first maxAnswer octets
 	Events []*Event // all that arrived
@@ -28,6 +30,8 @@ type Stream struct {
 
 	// Tap, if not nil, gets the body of a response with status 200, decompressed, in place of Body, Blocks and Events.
 	Tap func([]byte)
+	// Monitor, if not nil, is shown the response as it is read.
+	Monitor *monitor.Stream
 	// AnyType has a successful answer parsed as events whatever its media type.
 	AnyType bool
 	// Interpret, if set, may change each event as it arrives.
@@ -65,6 +69,11 @@ func (x *Session) Stream(name string, a StreamRequest) *Stream {
 
 // Ask asks for the event stream without waiting.
 func (x *Session) Ask(name string, a StreamRequest) (*Stream, error) {
+	r, fields := x.asking(a)
+	return x.T.send(name, r, fields)
+}
+
+func (x *Session) asking(a StreamRequest) (Request, []Field) {
 	r := x.fill(x.T.HTTP().Stream, "text", "assay")
 	r.Method, r.Path = cmp.Or(r.Method, "GET"), x.Path(a.Query)
 	if !strings.Contains(r.Header["Accept"], "text/event-stream") {
@@ -76,7 +85,7 @@ func (x *Session) Ask(name string, a StreamRequest) (*Stream, error) {
 	} else if a.After != "" {
 		fields = append(fields, Field{"Last-Event-ID", a.After})
 	}
-	return x.T.send(name, r, append(fields, a.Fields...))
+	return r, append(fields, a.Fields...)
 }
 
 // withQuery adds a query to a path, in place of the parameters of the same names: a server would read only one of the two.
@@ -135,8 +144,7 @@ func (st *Stream) Streams() bool { return st.Resp.Status == 200 && st.Typed() }
 // Typed reports whether the media type is that of an event stream. Of several, a browser takes the last.
 func (st *Stream) Typed() bool {
 	kind, _ := st.Resp.Field("Content-Type")
-	kind, _, _ = strings.Cut(kind[strings.LastIndex(kind, ",")+1:], ";")
-	return strings.EqualFold(strings.TrimSpace(kind), "text/event-stream")
+	return monitor.Typed(kind)
 }
 
 // head waits for the head of the answer and, if it is no event stream, for the rest of it.
@@ -161,7 +169,8 @@ func (st *Stream) Pull(deadline time.Time) bool {
 	chunk, ok := st.Conn.Next(st.T.Context(), deadline)
 	if !ok {
 		if e, _ := st.Conn.Ending(); e != conformance.Open {
-			st.Resp.over(e == conformance.EOF)
+			st.Resp.Over(e == conformance.EOF)
+			st.show(nil, time.Now())
 		}
 		return false
 	}
@@ -173,6 +182,7 @@ func (st *Stream) Pull(deadline time.Time) bool {
 	if len(body) > 0 && st.Gzipped() {
 		body = st.inflate(body)
 	}
+	st.show(body, chunk.At)
 	if st.Tap != nil && st.Resp.Status == http.StatusOK {
 		st.Tap(body)
 		return !chunk.At.After(deadline)
@@ -195,6 +205,14 @@ func (st *Stream) Pull(deadline time.Time) bool {
 		st.T.Inconclusive("the target sent over %d events, or %d octets behind the end of a response, on connection %s", maxEvents, maxAnswer, st.Name)
 	}
 	return !chunk.At.After(deadline)
+}
+
+func (st *Stream) show(body []byte, at time.Time) {
+	if st.Monitor != nil {
+		st.Monitor.Head(st.Resp.Head())
+		_ = st.Monitor.Body(body) // only a monitor of endless traffic has a limit
+		st.Monitor.End(st.Resp.End.Ending(), at, st.Resp.fault)
+	}
 }
 
 // Close ends the connection from our side.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -144,7 +145,7 @@ func clientAckCases() []conformance.Case {
 				if r, err := c.Order("nack", fields{"message": e.Message}).Try(); err != nil || r.Error != "" {
 					c.Note("refused", "%s %v", r.Error, err)
 				}
-				c.quiet(sub.p, misbehaves(conformance.SymptomUnexpected, "NACK", "Sends NACK in a STOMP 1.0 session"),
+				c.quiet(sub.p, monitor.NacksIn10,
 					"STOMP-NACK-001", "1.0 has no NACK: a client that is asked for one refuses", wire.Is("NACK"))
 			}),
 		},

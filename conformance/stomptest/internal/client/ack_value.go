@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -140,6 +141,7 @@ func clientAckValueCases() []conformance.Case {
 			Needs:    modes,
 			Run: runClient(func(c *clientT) {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client")
+				c.unmonitored(sub.p) // no broker sends a transaction header
 				e := c.hands(sub, sub.MessageFrame("x", "x-own", "1", "transaction", "of-the-sender"))
 				c.Do("ack", fields{"message": e.Message})
 				f := c.takes(sub.p, "", "the client acknowledges", "ACK")
@@ -195,15 +197,19 @@ func acksValue(value string) caseFunc {
 	return runClient(func(c *clientT) {
 		sub := c.SubscribeAs(c.Connect(), "s-1", "client")
 		m := sub.named(value)
-		f := c.acks(sub, c.hands(sub, m))
-		got, named := f.Lookup(ackHeader(c.Version()))
-		if !named || c.names(f, m, roundTripLaw(c.Version()), "a name is decoded once, encoded once and otherwise left as it is", ackHeader(c.Version()), value) {
-			c.AckNames(f, m)
-		}
-		if named && got == value {
-			c.Writes(f, encodingLaw(c.Version()), ackHeader(c.Version()), value)
-		}
+		c.repeatsID(c.acks(sub, c.hands(sub, m)), m, value)
 	})
+}
+
+// repeatsID checks that an ACK or NACK has the value by which m was named, written as the version writes it.
+func (c *clientT) repeatsID(f, m *wire.Frame, value string) {
+	got, named := f.Lookup(ackHeader(c.Version()))
+	if !named || c.names(f, m, roundTripLaw(c.Version()), "a name is decoded once, encoded once and otherwise left as it is", ackHeader(c.Version()), value) {
+		c.AckNames(f, m)
+	}
+	if named && got == value {
+		c.Writes(f, encodingLaw(c.Version()), ackHeader(c.Version()), value)
+	}
 }
 
 // bodiless checks that a frame without a body has none and says so if it says anything.
@@ -212,12 +218,12 @@ func (c *clientT) bodiless(f *wire.Frame) {
 	if c.Version() == "1.0" {
 		law = "STOMP-BODY-008"
 	}
-	c.equal(bodyOn(f.Command), law, f.Command+" has no body", "", string(f.Body))
+	c.equal(monitor.SendsBodyWith(f.Command), law, f.Command+" has no body", "", string(f.Body))
 	for _, fault := range f.Faults {
 		if fault.Law == "STOMP-BODY-008" {
 			c.Broken(conformance.Break{
 				Law: fault.Law, Reason: "content-length is the number of octets of the body", Expected: "content-length:0 or none", Seen: fault.Text,
-				Symptom: c.miscount(f.Get("content-length"), string(f.Body)),
+				Symptom: monitor.Miscount(f.Get("content-length"), string(f.Body)),
 			})
 		}
 	}

@@ -22,7 +22,7 @@ func TestClientCatalogue(t *testing.T) {
 		Protocol: "stomp", Paths: []string{"stomp/client"}, Nested: "own", Least: 250,
 		Groups: []string{
 			"connect", "send", "escape", "subscribe", "ack", "transaction", "receipt", "disconnect", "decode", "chunk",
-			"heart-beat", "error", "cut", "deviant", "own", "ambiguity", "websocket",
+			"heart-beat", "error", "cut", "crossed", "deviant", "own", "ambiguity", "websocket",
 		},
 		Roles: []string{"client"}, Levels: []spec.Level{spec.Must, spec.Should},
 		Hidden: map[string]string{

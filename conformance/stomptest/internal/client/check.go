@@ -11,6 +11,19 @@ import (
 
 type symptom = conformance.Symptom
 
+// Broken and Expect count the checks that fail, so that a case can leave a session that has gone wrong.
+func (c *clientT) Broken(b conformance.Break) {
+	c.breaks++
+	c.T.Broken(b)
+}
+
+func (c *clientT) Expect(ok bool, b conformance.Break) bool {
+	if !ok {
+		c.breaks++
+	}
+	return c.T.Expect(ok, b)
+}
+
 // holds is Check with a symptom.
 func (c *clientT) holds(ok bool, s symptom, law, reason, expected, seen string) bool {
 	return c.Expect(ok, conformance.Break{Law: law, Reason: reason, Expected: expected, Seen: seen, Symptom: s.After(c.suspects...)})

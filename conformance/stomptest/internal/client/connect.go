@@ -2,19 +2,17 @@ package client
 
 import (
 	"fmt"
-	"regexp"
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 var (
 	connectsAnyway  = misbehaves(conformance.SymptomAccepted, "CONNECTED", "Reports a session although CONNECT was answered with ERROR")
 	connectsOnClose = misbehaves(conformance.SymptomAccepted, "CONNECTED", "Reports a session although the connection ended before CONNECTED").After(connectsAnyway)
-	connectsEarly   = misbehaves(conformance.SymptomUnexpected, "CONNECTED", "Sends another frame before CONNECTED has come")
 )
 
 const bareConnected = "a CONNECTED without optional headers"
@@ -43,7 +41,7 @@ func clientConnectCases() []conformance.Case {
 				c.needsOffer(f)
 				for _, name := range []string{"accept-version", "host"} {
 					v, ok := f.Lookup(name)
-					c.holds(ok && v != "", misbehaves(conformance.SymptomMissing, name, "Sends CONNECT without the "+name+" header"),
+					c.holds(ok && v != "", monitor.Omits("CONNECT", name),
 						"STOMP-CONNECT-001", "CONNECT of 1.1 and 1.2 carries accept-version and host", name, f.String())
 				}
 			}),
@@ -67,7 +65,7 @@ func clientConnectCases() []conformance.Case {
 				_, f, _ := c.Dial(nil)
 				c.needsOffer(f)
 				v, ok := f.Lookup("receipt")
-				c.holds(!ok, misbehaves(conformance.SymptomUnexpected, "receipt", "Asks for a receipt on CONNECT"),
+				c.holds(!ok, monitor.AsksOnConnect,
 					"STOMP-CONNECT-003", "only frames other than CONNECT may ask for a receipt", "no receipt header", fmt.Sprintf("receipt:%q", v))
 			}),
 		},
@@ -82,12 +80,11 @@ func clientConnectCases() []conformance.Case {
 					c.Unsupported("the client offers 1.0 by sending no accept-version")
 				}
 				list := strings.Split(v, ",")
-				bad := slices.ContainsFunc(list, func(v string) bool { return !versionSyntax.MatchString(v) })
-				s := misbehaves(conformance.SymptomReordered, "accept-version", "Does not list versions in increasing order in accept-version")
+				bad := !monitor.VersionsSyntax.MatchString(v)
+				s := monitor.UnorderedVersions
 				if bad {
-					s = misbehaves(conformance.SymptomMalformed, "accept-version", "Sends an accept-version with more in it than versions and commas").After(padsValues)
+					s = monitor.MalformedVersions
 				}
-				s.Evidence = "accept-version:"
 				c.holds(!bad && strictlyIncreasing(list), s, "STOMP-NEGOTIATE-001",
 					"accept-version lists versions in increasing order, without spaces", "1.0,1.1,1.2 or a part of it", fmt.Sprintf("%q", v))
 			}),
@@ -126,7 +123,7 @@ func clientConnectCases() []conformance.Case {
 						c.Chose(law, "the headers of a STOMP frame are no exception from escaping", conformance.EscapeMax([]byte(got), 80))
 						continue
 					}
-					s := directed("sent", wire.CompareText(wire.HeaderValues, want, got))
+					s := monitor.Directed("sent", monitor.CompareText(monitor.HeaderValues, want, got))
 					if s.Kind == conformance.SymptomEscapedTwice {
 						s = misbehaves(s.Kind, "CONNECT", "Escapes the headers of CONNECT, which changes logins and passcodes")
 					}
@@ -144,8 +141,7 @@ func clientConnectCases() []conformance.Case {
 				_, f, _ := c.Dial(fields{"beats": []int{1000, 2000}})
 				c.needsOffer(f)
 				v, ok := f.Lookup("heart-beat")
-				s := misbehaves(conformance.SymptomMalformed, "heart-beat", "Sends a heart-beat header that is not two numbers and a comma")
-				c.holds(!ok || wire.BeatSyntax.MatchString(v), s.After(padsValues), "STOMP-HEARTBEAT-001",
+				c.holds(!ok || monitor.BeatSyntax.MatchString(v), monitor.OffersBadBeats, "STOMP-HEARTBEAT-001",
 					"a heart-beat header is two non-negative integers and a comma", "digits,digits", fmt.Sprintf("%q", v))
 			}),
 		},
@@ -173,7 +169,7 @@ func clientConnectCases() []conformance.Case {
 				}
 				s := misbehaves(conformance.SymptomChanged, "version", "Does not escape headers by the version that the server chose")
 				s.Evidence = "x-colon:"
-				c.holds(strings.Contains(string(sent.Raw), "\n"+want+"\n"), s.After(c.sentHeader(sent, "x-colon", "a:b"), grammarFaults["STOMP-FRAME-007"]), "STOMP-NEGOTIATE-009",
+				c.holds(strings.Contains(string(sent.Raw), "\n"+want+"\n"), s.After(c.sentHeader(sent, "x-colon", "a:b"), monitor.SendsCRLF), "STOMP-NEGOTIATE-009",
 					"after CONNECTED the rules of the version chosen hold, escaping among them", want, conformance.EscapeMax(sent.Raw, 200))
 			}),
 		},
@@ -210,7 +206,7 @@ func clientConnectCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				p, f, _ := c.Dial(nil)
 				c.needsOffer(f)
-				c.quiet(p, connectsEarly, "STOMP-CONNECT-019", "a client waits for CONNECTED before it sends another frame", wire.AnyFrame)
+				c.quiet(p, monitor.SendsEarly, "STOMP-CONNECT-019", "a client waits for CONNECTED before it sends another frame", wire.AnyFrame)
 			}),
 		},
 		{
@@ -297,8 +293,6 @@ func clientConnectCases() []conformance.Case {
 		},
 	}
 }
-
-var versionSyntax = regexp.MustCompile(`^[0-9]+\.[0-9]+$`)
 
 // strictlyIncreasing compares versions of one digit on each side of the point, which are all there are.
 func strictlyIncreasing(versions []string) bool {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -31,7 +32,7 @@ func clientDisconnectCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				p := c.Connect()
 				_, f := c.leaves(p, "STOMP-DISCONNECT-001", 0)
-				c.holds(headerNamed(f, "receipt"), misbehaves(conformance.SymptomMissing, "receipt", "Sends DISCONNECT without asking for a receipt"),
+				c.holds(headerNamed(f, "receipt"), monitor.LeavesUnasking,
 					"STOMP-DISCONNECT-001", "a receipt tells that what was sent has arrived", "receipt", f.String())
 				p.Send(wire.NewFrame("RECEIPT", "receipt-id", f.Get("receipt")))
 			}),
@@ -110,7 +111,7 @@ func clientDisconnectCases() []conformance.Case {
 				for _, body := range wire.NumberedBodies("late", 3) {
 					sub.Deliver(body)
 				}
-				c.quiet(p, afterDisconnect, "STOMP-DISCONNECT-002", "a client must send no frame after DISCONNECT", wire.AnyFrame)
+				c.quiet(p, monitor.AfterDisconnect, "STOMP-DISCONNECT-002", "a client must send no frame after DISCONNECT", wire.AnyFrame)
 				p.Confirm(f)
 			}),
 		},
@@ -125,7 +126,7 @@ func clientDisconnectCases() []conformance.Case {
 				c.begins(p, "tx-1")
 				c.Sends(p, "", fields{"transaction": "tx-1"})
 				_, f := c.leaves(p, "", 0)
-				c.quiet(p, afterDisconnect, "STOMP-DISCONNECT-002", "a client must send no frame after DISCONNECT: what is open ends with it", wire.AnyFrame)
+				c.quiet(p, monitor.AfterDisconnect, "STOMP-DISCONNECT-002", "a client must send no frame after DISCONNECT: what is open ends with it", wire.AnyFrame)
 				p.Confirm(f)
 			}),
 		},
@@ -139,7 +140,7 @@ func clientDisconnectCases() []conformance.Case {
 				c.SubscribeAs(p, "s-1", "auto")
 				_, f := c.leaves(p, "", 0)
 				p.Confirm(f)
-				c.quiet(p, afterDisconnect, "STOMP-DISCONNECT-002", "a client must send no frame after DISCONNECT", wire.AnyFrame)
+				c.quiet(p, monitor.AfterDisconnect, "STOMP-DISCONNECT-002", "a client must send no frame after DISCONNECT", wire.AnyFrame)
 			}),
 		},
 		{
@@ -155,6 +156,7 @@ func clientDisconnectCases() []conformance.Case {
 					c.Unsupported("the library lets its user do nothing meanwhile: %v", err)
 				}
 				seen := "refused"
+				c.unmonitored(p)
 				if r, err := c.Order("send", fields{"destination": "/queue/a", "body": octets("x"), "text": true}).Try(); err != nil || r.Error == "" {
 					seen = "not refused, and not sent"
 				}

@@ -5,6 +5,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -69,7 +70,7 @@ func clientEscapeCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				f := c.Sends(c.Connect(), "STOMP-ESC-006", fields{"headers": map[string]string{"x-cr": "a\rb"}})
 				got, _ := headerAsWritten(f, "x-cr", "1.1")
-				if c.holds(!strings.Contains(got, `\r`), escapesCRIn11, "STOMP-ESC-006", "1.1 has no escape for CR, and takes backslash r for an error",
+				if c.holds(!strings.Contains(got, `\r`), monitor.EscapesCRIn11, "STOMP-ESC-006", "1.1 has no escape for CR, and takes backslash r for an error",
 					"x-cr:a<CR>b", conformance.EscapeMax([]byte(got), 80)) && got != "a\rb" {
 					c.Chose("STOMP-ESC-006", "a CR is neither written as it is nor refused", conformance.EscapeMax([]byte(got), 80))
 				}
@@ -91,7 +92,7 @@ func clientEscapeCases() []conformance.Case {
 			Needs:    own,
 			Run: runClient(func(c *clientT) {
 				f := c.writesHeader("STOMP-FRAME-014", "x-größe", "naïve 漢字 😀")
-				c.holds(utf8.Valid(f.Raw), grammarFaults["STOMP-FRAME-014"], "STOMP-FRAME-014", "header lines are UTF-8", "UTF-8", conformance.EscapeMax(f.Raw, 160))
+				c.holds(utf8.Valid(f.Raw), monitor.SendsNoUTF8, "STOMP-FRAME-014", "header lines are UTF-8", "UTF-8", conformance.EscapeMax(f.Raw, 160))
 			}),
 		},
 		{
@@ -167,7 +168,7 @@ func clientEscapeCases() []conformance.Case {
 			Needs:    own,
 			Run: runClient(func(c *clientT) {
 				f := c.sendsHostile(c.Connect(), "/queue/a", map[string]string{"x-a": "v\ninjected:yes"})
-				c.injects(rawValues.For("(LF)"), headerNamed(f, "injected"), f)
+				c.injects(monitor.RawValues.For("(LF)"), headerNamed(f, "injected"), f)
 			}),
 		},
 		{
@@ -178,7 +179,7 @@ func clientEscapeCases() []conformance.Case {
 			Needs:    own,
 			Run: runClient(func(c *clientT) {
 				f := c.sendsHostile(c.Connect(), "/queue/a", map[string]string{"x-a:v\ninjected": "yes"})
-				c.injects(rawNames, headerNamed(f, "injected"), f)
+				c.injects(monitor.RawNames, headerNamed(f, "injected"), f)
 			}),
 		},
 		{
@@ -188,7 +189,7 @@ func clientEscapeCases() []conformance.Case {
 			Versions: wire.AllVersions,
 			Run: runClient(func(c *clientT) {
 				f := c.sendsHostile(c.Connect(), "/queue/a\ninjected:yes", nil)
-				c.injects(rawDefined.For("(destination)"), headerNamed(f, "injected"), f)
+				c.injects(monitor.RawDefined.For("(destination)"), headerNamed(f, "injected"), f)
 			}),
 		},
 		{
@@ -199,7 +200,7 @@ func clientEscapeCases() []conformance.Case {
 			Needs:    own,
 			Run: runClient(func(c *clientT) {
 				f := c.sendsHostile(c.Connect(), "/queue/a", map[string]string{"x-a": "v\n\ninjected"})
-				c.injects(rawValues.For("(LF)"), strings.HasPrefix(string(f.Body), "injected"), f)
+				c.injects(monitor.RawValues.For("(LF)"), strings.HasPrefix(string(f.Body), "injected"), f)
 			}),
 		},
 		{
@@ -213,7 +214,7 @@ func clientEscapeCases() []conformance.Case {
 				c.sendsHostile(p, "/queue/a", map[string]string{"x-a": "v\n\n\x00SEND\ndestination:/queue/injected\n\nboo"})
 				second := p.Watch(wire.AnyFrame, c.Timing().Quiet)
 				// A client that sends each frame twice injects nothing by that.
-				c.injects(rawValues.For("(LF)").After(sendsTwice("SEND")), second != nil, second)
+				c.injects(monitor.RawValues.For("(LF)").After(sendsTwice("SEND")), second != nil, second)
 			}),
 		},
 		{
@@ -272,6 +273,7 @@ func (c *clientT) sendsHostile(p *wire.Conn, destination string, headers map[str
 	if headers != nil && !headerNamed(c.Sends(p, "", fields{"headers": map[string]string{"x-control": "v"}}), "x-control") {
 		c.Blocked("stomp/client/send/headers-pass", "a plain header is not sent")
 	}
+	c.unmonitored(p)
 	r := c.Order("send", fields{"destination": destination, "headers": headers, "body": octets("x"), "text": true}).survived("")
 	if r.Error != "" {
 		c.Note("refused", "%s", r.Error)

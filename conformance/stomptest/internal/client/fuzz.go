@@ -174,7 +174,7 @@ func (s *search) reason(kinds []kind) string {
 func (s *search) known(in edits) bool {
 	reported := func(kinds ...kind) bool {
 		reason := s.reason(kinds)
-		return slices.ContainsFunc(s.laws, func(law string) bool { return s.t.Reported(law, reason) })
+		return slices.ContainsFunc(slices.Concat(s.laws, invariants), func(law string) bool { return s.t.Reported(law, reason) })
 	}
 	kinds := in.kinds(s.all, true)
 	for i, k := range kinds {

@@ -23,6 +23,16 @@ var (
 	separators  = characters("\u2028\u2029\u0085\u00a0\u3000\ufeff")
 )
 
+// samples returns the texts of a table that no other kind of edit makes. They mean something only as a whole value or body.
+func samples(table []wire.Kind) (texts []string) {
+	for _, k := range table {
+		if reinterpretable(k.Text) {
+			texts = append(texts, k.Text)
+		}
+	}
+	return texts
+}
+
 func inValue(k kind) kind {
 	k.basics = append(k.basics, "header")
 	k.apply = func(d *draft, e edit) { d.header(e).Value += k.text(e) }
@@ -61,6 +71,14 @@ var headerKinds = []kind{
 	}},
 	inValue(kind{name: "value", what: "a frame with punctuation in a header value", law: "STOMP-HDR-001", alphabet: punctuation, inside: true}),
 	inName(kind{name: "name", what: "a frame with punctuation in a header name", law: "STOMP-HDR-001", versions: wire.Since11, alphabet: punctuation, inside: true}),
+	{
+		name: "reinterpretable-value", what: reinterpretedValue, law: "STOMP-HDR-001", basics: []string{"header"}, alphabet: samples(wire.HeaderKinds),
+		apply: func(d *draft, e edit) {
+			for _, text := range e.Text {
+				d.header(edit{}).Value = text
+			}
+		},
+	},
 	adding(kind{name: "empty-value", what: featureNames[emptyValue], law: "STOMP-HDR-002", versions: wire.Since11}, wire.Header{Name: "x-empty"}),
 	adding(kind{name: "property-name", what: "a frame with a header named constructor", law: "STOMP-HDR-001"}, wire.Header{Name: "constructor", Value: "v"}),
 	{
@@ -114,6 +132,11 @@ var headerKinds = []kind{
 
 var bodyKinds = []kind{
 	inBody(kind{name: "text", what: "a frame with punctuation in its body", law: "STOMP-BODY-014", alphabet: append(punctuation, ":", "0"), inside: true}),
+	{name: "reinterpretable-body", what: reinterpretedBody, law: "STOMP-BODY-014", alphabet: samples(wire.BodyKinds), apply: func(d *draft, e edit) {
+		for _, text := range e.Text {
+			d.body = text
+		}
+	}},
 	{name: "uncounted", what: featureNames[uncounted], law: "STOMP-BODY-005", apply: func(d *draft, _ edit) { d.uncounted = true }},
 	{name: "empty-body", what: featureNames[emptyBody], law: plainLaw, apply: func(d *draft, _ edit) { d.empty = true }},
 	{name: "padded-body", what: "a frame with whitespace around its body", law: "STOMP-BODY-014", apply: func(d *draft, e edit) { d.body = pad(d.body+"b", e.N) }},

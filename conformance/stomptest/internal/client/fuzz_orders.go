@@ -283,28 +283,18 @@ func (d *dialogue) settle(do string, m delivery, tx openTransaction) {
 	})
 }
 
-// wrote has the model take a frame of the client. It sees what no check of a single frame does, such as an id that is in use.
+// wrote has the monitor judge a frame of the client, and the model take it.
 func (d *dialogue) wrote(f *wire.Frame) {
-	if d.WellFormed(f); d.Verdict() != conformance.Pass {
+	d.judgeTraffic()
+	if d.Verdict() != conformance.Pass {
 		d.Stop()
 	}
 	next, out, _ := d.model.Do(d.state, stompmodel.SessionAction{Op: stompmodel.SessionSend, Frame: modelFrame(f)})
-	b := conformance.Break{Reason: "the frame is valid in its session", Expected: "an id of its own", Seen: f.String(), Symptom: sameIDs}
-	switch out.Reason {
-	case "":
-		d.state = next
-		return
-	case stompmodel.SubscriptionDuplicate:
-		b.Law = "STOMP-SUBSCRIBE-003"
-	case stompmodel.SubscriptionID:
-		b.Law, b.Symptom = subscribeCarries, d.sentHeader(f, "id", "s-1")
-	case stompmodel.TransactionID:
-		b.Law, b.Symptom = "STOMP-TX-002", sameTransactions
-	default:
+	if out.Reason != "" {
 		// The model also has rules that hold for the reference alone.
 		d.Unsupported("the session model cannot follow %s: %s", f, out.Reason)
 	}
-	d.Stopped(b)
+	d.state = next
 }
 
 // follow has the model take a step of Assay's own.

@@ -3,7 +3,6 @@ package client
 import (
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -14,8 +13,9 @@ var sendLaws = slices.Concat(encodingLaws, bodyLaws, wireLaws, []string{sendCarr
 // sendKinds are those of a stream that a user can ask for.
 var sendKinds = func() (kinds []kind) {
 	for _, name := range strings.Fields(`
-		header value name padded-value colon backslash escape escaped-cr escaped-backslash escape-in-name control utf-8 four-bytes separator
-		utf-8-name letter-case text empty-body padded-body lines cr backslashes controls like-a-frame non-ascii separators binary nul long-body next`) {
+		header value reinterpretable-value name padded-value colon backslash escape escaped-cr escaped-backslash escape-in-name control utf-8 four-bytes separator
+		utf-8-name letter-case text reinterpretable-body empty-body padded-body lines cr backslashes controls like-a-frame non-ascii separators
+		binary nul long-body next`) {
 		k := kindNamed(streamKinds, name)
 		if name == "header" || slices.Contains(k.basics, "header") {
 			k.needs = []string{OwnHeaders}
@@ -48,7 +48,7 @@ func (c *clientT) playSends(in edits, _ bool) *conformance.Break {
 		for _, h := range m.userHeaders() {
 			headers[h.Name] = h.Value
 		}
-		order, frameLaw := fields{"body": octets(body), "text": utf8.ValidString(body) && !strings.Contains(body, "\x00")}, "STOMP-BODY-014"
+		order, frameLaw := fields{"body": octets(body), "text": isText(body)}, "STOMP-BODY-014"
 		if len(headers) > 0 {
 			order["headers"], frameLaw = headers, law
 		}
@@ -63,7 +63,6 @@ func (c *clientT) playSends(in edits, _ bool) *conformance.Break {
 		}
 		c.bodyIs(f, body)
 		c.carries(f, sendCarries, "SEND names where the message goes", "destination", "/queue/a")
-		c.WellFormed(f)
 		c.taken = nil // two messages of an input may be equal
 	}
 	c.holds(len(p.Drain(wire.Is("SEND"))) == 0, sendsTwice("SEND"), sendCarries, "each message leaves once", "no further SEND", "another SEND")

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/model/stompmodel"
 )
@@ -259,7 +260,7 @@ func (r *streamCheck) compare(want []stompmodel.Frame, got []event, passesOn fun
 	var s symptom
 	if body := string(f.Body); e.Body != shown(body) {
 		b.Expected, b.Seen = "body "+describeBody(body), "body "+describeBody(e.Body)
-		s = directed("received", wire.CompareBody(shown(body), e.Body))
+		s = monitor.Directed("received", monitor.CompareBody(shown(body), e.Body))
 		if s.Kind == conformance.SymptomCutAtNUL {
 			s = cutsAtNUL
 		} else if len(body) > longestShown {

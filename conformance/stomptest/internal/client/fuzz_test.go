@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
@@ -28,7 +29,7 @@ func TestDrawnStreamsAreLegalAndEveryKindChangesOne(t *testing.T) {
 	for _, version := range wire.AllVersions {
 		changed := map[string]bool{}
 		kinds := slices.DeleteFunc(slices.Clone(streamKinds), func(k kind) bool { return k.versions != nil && !slices.Contains(k.versions, version) })
-		for _, in := range draw(rand.New(rand.NewPCG(1, 2)), 200, kinds, kinds) {
+		for _, in := range draw(rand.New(rand.NewPCG(1, 2)), 300, kinds, kinds) {
 			d := drafted(in, streamKinds)
 			packets, _ := d.packets(listener(version))
 			cfg := stompmodel.CodecConfig{Version: stompmodel.Version(version), Line: maxN, Headers: maxN, Body: maxN, Events: maxN}
@@ -184,7 +185,7 @@ func TestFuzzingNamesTheCause(t *testing.T) {
 		})},
 		{"sends", "Does not escape the header values that it sends (CR)", "escaped-cr", spoilt(inFrame("SEND", `a\rz`, "a\rz"))},
 		{"orders", "Sends NACK without the transaction header", "nack-in-transaction", spoilt(inFrame("NACK", "transaction:", "x-transaction:"))},
-		{"orders", sameTransactions.Headline, "begin begin", spoilt(func(f string) string { return transaction.ReplaceAllString(f, "transaction:one") })},
+		{"orders", monitor.SameTransactions.Headline, "begin begin", spoilt(func(f string) string { return transaction.ReplaceAllString(f, "transaction:one") })},
 	} {
 		t.Run(c.steps, func(t *testing.T) {
 			if c.generator != "headers" && c.generator != "orders" {

@@ -34,7 +34,12 @@ func (w *worker) serve(c *clientT, g generator) {
 	play := func(in edits) *conformance.Break {
 		c.Rewind()
 		c.situation, c.condition, c.taken, c.suspects, c.acked = "", "", nil, nil, event{}
-		return g.play(c, in, true)
+		b := g.play(c, in, true)
+		// A returned failure is not recorded, and its session must not count against the next input.
+		if findings := c.monitorFindings(); b == nil {
+			c.reportMonitored(findings)
+		}
+		return b
 	}
 	failed := false
 	for in := range w.inputs {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -28,6 +29,9 @@ var (
 	timesOutEarly   = misbehaves(conformance.SymptomCloses, "heart-beat", "Times the server out before the negotiated heart-beat interval has passed")
 	timesOutUnasked = misbehaves(conformance.SymptomCloses, "heart-beat", "Times the server out although it owes no heart-beats")
 	ignoresBeats    = ignoresLife("heart-beats")
+	ignoresCRLF     = ignoresLife("CR LF heart-beats").After(ignoresBeats)
+	ignoresFrames   = ignoresLife("frames").After(ignoresBeats)
+	ignoresParts    = ignoresLife("parts of a frame").After(ignoresBeats, ignoresFrames)
 )
 
 // ignoresLife is the symptom of a client that gives up a server which keeps sending that.
@@ -102,7 +106,7 @@ func clientHeartBeatCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				n := c.beat()
 				p := c.beating(0, n, ms(n)+",0")
-				c.staysAlive(ignoresLife("CR LF heart-beats").After(ignoresBeats), lifeLaw, p, n, n*4/10, 3*n, func(int) { p.RawString("\r\n") })
+				c.staysAlive(ignoresCRLF, lifeLaw, p, n, n*4/10, 3*n, func(int) { p.RawString("\r\n") })
 				c.works(p, "STOMP-FRAME-006", "an EOL of 1.2 may be CR LF")
 			}),
 		},
@@ -115,7 +119,7 @@ func clientHeartBeatCases() []conformance.Case {
 				n := c.beat()
 				p := c.beating(0, n, ms(n)+",0")
 				s := c.Subscribe(p, "auto")
-				c.staysAlive(ignoresLife("frames").After(ignoresBeats), lifeLaw, p, n, n*4/10, 3*n, func(i int) { s.Deliver(fmt.Sprintf("in place of beat %d", i)) })
+				c.staysAlive(ignoresFrames, lifeLaw, p, n, n*4/10, 3*n, func(i int) { s.Deliver(fmt.Sprintf("in place of beat %d", i)) })
 				s.Deliver("at last")
 				for c.Delivered(lifeLaw, "a session in which messages come in place of beats works").Body != "at last" {
 				}
@@ -134,7 +138,7 @@ func clientHeartBeatCases() []conformance.Case {
 				p.RawString(octets[:len(octets)-6])
 				began := time.Now()
 				givenUp := func() {
-					c.givenUp(ignoresLife("parts of a frame").After(ignoresBeats, ignoresLife("frames")), lifeLaw, n,
+					c.givenUp(ignoresParts, lifeLaw, n,
 						"while an octet of a frame came every half interval", time.Since(began))
 				}
 				for i := range octets[len(octets)-6:] {
@@ -314,19 +318,14 @@ func (c *clientT) keepsItsPromise() {
 	c.Note("heart-beats", "longest gap %v at a promise of %v", gap.Round(time.Millisecond), n)
 	c.Step()
 	if gap > n+wire.BeatTolerance {
-		s := misbehaves(conformance.SymptomDelayed, "heart-beat", "Sends heart-beats less often than it promised")
-		if gap >= to.Sub(from)-n/10 {
-			s.Kind, s.Headline = conformance.SymptomMissing, "Sends no heart-beats although it promised them"
-		}
 		c.Broken(conformance.Break{
 			Law: "STOMP-HEARTBEAT-005", Reason: "a client that promised a beat every n ms sends octets at least that often",
 			Expected: fmt.Sprintf("a gap of at most %v, tolerance %v", n, wire.BeatTolerance), Seen: fmt.Sprintf("a gap of %v", gap.Round(time.Millisecond)), Timed: true,
-			Symptom: because("late heart-beats", s),
+			Symptom: monitor.SendsLate(gap >= to.Sub(from)-n/10),
 		})
 	}
 	if c.Version() == "1.1" {
-		s := misbehaves(conformance.SymptomMalformed, "heart-beat", "Sends a heart-beat that is not a single LF in STOMP 1.1")
-		c.holds(p.Reader.CR == 0 && !p.Reader.Partial(), s, "STOMP-HEARTBEAT-006", "a heart-beat of 1.1 is a single LF",
+		c.holds(p.Reader.CR == 0 && !p.Reader.Partial(), monitor.BeatsNotWithLF, "STOMP-HEARTBEAT-006", "a heart-beat of 1.1 is a single LF",
 			"LF octets only", fmt.Sprintf("%d CR octets among the beats, %d octets of something else", p.Reader.CR, len(p.Reader.Buf)))
 	}
 }

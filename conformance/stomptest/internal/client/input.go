@@ -109,8 +109,10 @@ type input struct {
 	ledByEOL  bool          // the last write has an EOL between frames, and then more
 	ended     bool          // the client has shown the end of the session
 	webSocket bool
-	settled   bool // the next write begins the latest ones anew
-	eols      int  // since the last frame, those with CR aside
+	wroteAt   time.Time
+	silence   time.Duration // the longest between two writes
+	settled   bool          // the next write begins the latest ones anew
+	eols      int           // since the last frame, those with CR aside
 	messages  int
 	pending   int            // those not yet shown as they were written
 	unshown   map[string]int // by body: MESSAGE frames written, less those shown
@@ -119,7 +121,13 @@ type input struct {
 // follow has an input see the writes to p.
 func follow(p *wire.Conn) *input {
 	in := &input{unshown: map[string]int{}}
-	p.Tap = func(octets []byte) { in.wrote(octets, p.Version) }
+	monitored := p.Tap
+	p.Tap = func(octets []byte) {
+		if monitored != nil {
+			monitored(octets)
+		}
+		in.wrote(octets, p.Version)
+	}
 	return in
 }
 
@@ -136,6 +144,7 @@ func (in *input) wrote(octets []byte, version string) {
 	if len(octets) == 0 {
 		return
 	}
+	in.silence, in.wroteAt = in.longestSilence(), time.Now()
 	if in.settled && !in.reader.Partial() {
 		if in.pending == 0 && in.command() == "MESSAGE" {
 			in.survived = append(in.survived, slices.DeleteFunc(in.latest, func(f feature) bool { return f >= crlfLines || slices.Contains(in.survived, f) })...)
@@ -168,6 +177,14 @@ func (in *input) wrote(octets []byte, version string) {
 	in.add(octets[len(octets)-1] == '\r' && version == "1.2" && !bytes.Contains(r.Buf, []byte("\n\n")), splitCRLF)
 	last, _ := utf8.DecodeLastRune(r.Buf)
 	in.add(r.Partial() && last == utf8.RuneError, splitCharacter)
+}
+
+// longestSilence returns the longest time without a write, from the first one until now.
+func (in *input) longestSilence() time.Duration {
+	if in.wroteAt.IsZero() {
+		return 0
+	}
+	return max(in.silence, time.Since(in.wroteAt))
 }
 
 func (in *input) addHeaders(f *wire.Frame, version string) {

@@ -95,7 +95,7 @@ func (o *own) accept() (*wire.Conn, *wire.Frame) {
 	if err != nil {
 		o.Stopped(conformance.Break{Law: o.law(), Reason: "the client connects", Expected: "a connection", Seen: err.Error()})
 	}
-	p := o.Wrap(conn.Name, conn)
+	p := o.monitored(conn)
 	o.subjects = append(o.subjects, p)
 	return p, p.Expect(o.law(), "the client connects", "CONNECT", wire.Is("CONNECT"))
 }

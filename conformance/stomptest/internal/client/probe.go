@@ -44,6 +44,7 @@ func (x *prober) try(experiment func(c *clientT)) conformance.CaseResult {
 	return x.t.Try(keeping(runClient(func(c *clientT) {
 		// The sessionWriter knows of no limit, so that an experiment writes what it says.
 		c.traits = traits{version: x.traits.version, startup: x.traits.startup, reusable: x.traits.reusable}
+		c.traffic.muted = true // the cases report what the monitor finds here
 		experiment(c)
 	})))
 }
@@ -111,6 +112,9 @@ func (x *prober) connects() bool {
 			}
 			x.traits.reusable = c.startsOver(p)
 			c.traits.reusable = x.traits.reusable
+			for _, f := range c.monitorFindings() {
+				x.traits.plainFaults = append(x.traits.plainFaults, f.Symptom.Headline)
+			}
 		})
 		if opened {
 			if !x.traits.reusable {
@@ -172,6 +176,7 @@ func (x *prober) probeMessages() {
 // clientAlive opens a session and takes one message, the least that a client in working order does. A testee
 // that manages nothing at all is so found out early.
 func clientAlive(c *clientT) {
+	c.traffic.muted = true // a faulty client is alive all the same
 	sub := c.Subscribe(c.Connect(), "auto")
 	sub.Deliver("alive")
 	if e := c.Await("message"); e.Kind != "message" {

@@ -128,7 +128,7 @@ func (x *prober) send(size int, way sizeWay) sizeResult {
 		// A client that reads only when it is told to would block a long write.
 		o := c.Order("receive", fields{"wait": c.Timing().Quiet})
 		if way.binary {
-			_ = s.p.Socket.WriteBinary(f.Encode(s.p.Version))
+			_ = c.unmonitored(s.p).WriteBinary(f.Encode(s.p.Version))
 		} else {
 			s.p.Send(f)
 		}

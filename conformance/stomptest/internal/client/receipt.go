@@ -360,6 +360,10 @@ func (w *waiting) toldUnder(law, reason string) {
 // untold needs the user not to be told of it within the quiet window. Over is true when the session has ended, as it
 // may where a RECEIPT came that nobody has asked for.
 func (w *waiting) untold(s symptom, reason string) (over bool) {
+	return w.untoldUnder(receiptLaw, s, reason)
+}
+
+func (w *waiting) untoldUnder(law string, s symptom, reason string) (over bool) {
 	c := w.c
 	c.Step()
 	if w.waits {
@@ -367,13 +371,13 @@ func (w *waiting) untold(s symptom, reason string) (over bool) {
 			return false
 		}
 		r, err := w.o.Try()
-		c.holds(err != nil || r.Error != "", s, receiptLaw, reason, "no confirmation", "the library says that its frame is confirmed")
+		c.holds(err != nil || r.Error != "", s, law, reason, "no confirmation", "the library says that its frame is confirmed")
 		return true
 	}
 	for {
 		switch e := c.Next(c.Timing().Quiet); {
 		case e.Kind == "receipt" && e.ID == w.id:
-			c.Stopped(conformance.Break{Law: receiptLaw, Reason: reason, Expected: "no confirmation of " + w.id, Seen: e.String(), Symptom: s})
+			c.Stopped(conformance.Break{Law: law, Reason: reason, Expected: "no confirmation of " + w.id, Seen: e.String(), Symptom: s})
 		case e.Kind == "closed" || e.Kind == "lost":
 			c.Note("instead of a confirmation", "%s", e)
 			return true

@@ -23,8 +23,8 @@ var (
 	// These judge what a library does when it first connects, or count its connections.
 	needNewProcess = []string{"connect/", "escape/no-header-made-of-a-login", "error/no-new-connection", "websocket/subprotocol-"}
 	// Their broker breaks the protocol, which may damage more than one session.
-	spendProcess = []string{"deviant/", "websocket/subprotocol-not-offered"}
-	takeSeconds  = []string{"heart-beat/", "ambiguity/heart-beat-in-1.0", "error/no-new-connection"}
+	spendProcess = []string{"deviant/", "websocket/subprotocol-not-offered", "crossed/message-headers-empty", "crossed/receipt-id-"}
+	takeSeconds  = []string{"heart-beat/", "ambiguity/heart-beat-in-1.0", "error/no-new-connection", "crossed/life-"}
 )
 
 // keeping returns run as a case that offers its process to a later one.
@@ -53,6 +53,12 @@ func scheduled(cases []conformance.Case) []conformance.Case {
 func (c *clientT) startsOver(p *wire.Conn) bool {
 	c.Subscribe(p, "auto").Deliver("left over")
 	return c.endSessions() && c.listening().inOneMessage().Kind == "message" && !c.spent
+}
+
+// startsAgain ends the case's sessions, and reports whether the testee can open another.
+func (c *clientT) startsAgain() bool {
+	c.situation, c.condition, c.taken = "", "", nil
+	return (c.traits.reusable || c.Target().Reference()) && c.endSessions()
 }
 
 // keep keeps the process for a later case, if nothing went wrong in it.

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -143,21 +144,34 @@ func clientSendCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				p := c.Connect()
 				c.wholeSession(p)
-				for _, f := range p.Drain(wire.AnyFrame) {
-					c.inspect(f)
-					c.WellFormed(f)
-					c.ofTheVersion(f)
-					if f.Command != "SEND" && c.Version() != "1.0" {
-						c.equal(bodyOn(f.Command), "STOMP-BODY-001", f.Command+" must not have a body", "", string(f.Body))
-					}
+				findings := c.monitorFindings()
+				for i, f := range findings {
+					findings[i].Reason = wholeSessionReason(f)
 				}
+				c.reportMonitored(findings)
 				c.holds(!p.Reader.Partial(), c.unsent(p, ""), "STOMP-FRAME-001", "a frame ends with NUL", "nothing behind the last NUL but EOLs", "an unfinished frame")
 			}),
 		},
 	})
 }
 
-// wholeSession orders one of everything that the library can do. Frames stay in the peer's inbox.
+// wireLaws are those of the grammar that the monitor decides in any frame.
+var wireLaws = []string{"STOMP-FRAME-007", "STOMP-HDR-001", "STOMP-FRAME-014", "STOMP-BODY-008"}
+
+// wholeSessionReason returns the words by which stored baselines know a finding of that case.
+func wholeSessionReason(f monitor.Finding) string {
+	switch {
+	case slices.Contains(wireLaws, f.Law):
+		return "what a client sends keeps the grammar of the version"
+	case f.Law == "STOMP-FRAME-002" || f.Law == "STOMP-FRAME-003":
+		return "a client sends the commands of the version only"
+	case f.Law == "STOMP-BODY-001":
+		return f.Frame.Command + " must not have a body"
+	}
+	return f.Reason
+}
+
+// wholeSession orders one of everything that the library can do.
 func (c *clientT) wholeSession(p *wire.Conn) {
 	ack := "auto"
 	if c.Has(ChoiceOfAck) {
@@ -166,7 +180,6 @@ func (c *clientT) wholeSession(p *wire.Conn) {
 	destination := "/queue/" + c.Unique("q")
 	c.Do("subscribe", fields{"id": "s-1", "destination": destination, "ack": ack})
 	o := c.takes(p, "", "the client subscribes", "SUBSCRIBE")
-	p.Inbox = append(p.Inbox, o)
 	sub := &subscription{c: c, p: p, ID: o.Get("id"), Destination: destination, Ack: ack, Frame: o}
 	sub.Deliver("a message")
 	e := c.Await("message")
@@ -191,19 +204,6 @@ func (c *clientT) wholeSession(p *wire.Conn) {
 	if r, err := left.Try(); err != nil || r.Error != "" {
 		c.Note("disconnect", "%s %v", r.Error, err)
 	}
-}
-
-// ofTheVersion checks that the case's version has a frame's command.
-func (c *clientT) ofTheVersion(f *wire.Frame) {
-	commands := []string{"SEND", "SUBSCRIBE", "UNSUBSCRIBE", "BEGIN", "COMMIT", "ABORT", "ACK", "DISCONNECT"}
-	law := "STOMP-FRAME-002"
-	if c.Version() != "1.0" {
-		law, commands = "STOMP-FRAME-003", append(commands, "NACK")
-	}
-	s := misbehaves(conformance.SymptomUnexpected, "", "Sends a frame with a command that the session's version does not have")
-	s.Evidence = conformance.EscapeMax([]byte(f.Command), 80)
-	c.holds(slices.Contains(commands, f.Command), s.After(connectsEarly, lengthTooLarge), law, "a client sends the commands of the version only",
-		strings.Join(commands, " "), conformance.EscapeMax([]byte(f.Command), 80))
 }
 
 // Sends orders a SEND, of a text to /queue/a unless f says otherwise, and returns its frame. One that does not

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -80,7 +81,7 @@ func clientBodyCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				f := c.sendsExactly(everyOctet()+"\x00\x00\n", false)
 				_, counted := f.Lookup("content-length")
-				c.holds(counted, uncountedNUL, "STOMP-BODY-006", "a body that holds NUL must be counted", "content-length", f.String())
+				c.holds(counted, monitor.UncountedSend, "STOMP-BODY-006", "a body that holds NUL must be counted", "content-length", f.String())
 			}),
 		},
 		{
@@ -104,14 +105,14 @@ func clientBodyCases() []conformance.Case {
 					if !headerNamed(f, "content-length") {
 						c.Loose(conformance.Break{
 							Law: "STOMP-BODY-006", Reason: "a body that holds NUL must be counted, by the library or by its user",
-							Expected: "content-length, or a refusal", Seen: f.String(), Symptom: uncountedNUL,
+							Expected: "content-length, or a refusal", Seen: f.String(), Symptom: monitor.UncountedSend,
 						})
 					}
 					return
 				}
 				f := c.sendsExactly("a\x00b", true)
 				_, counted := f.Lookup("content-length")
-				c.holds(counted, uncountedNUL, "STOMP-BODY-006", "a body that holds NUL must be counted", "content-length", f.String())
+				c.holds(counted, monitor.UncountedSend, "STOMP-BODY-006", "a body that holds NUL must be counted", "content-length", f.String())
 			}),
 		},
 		{
@@ -137,8 +138,8 @@ func clientBodyCases() []conformance.Case {
 				c.condition = bodyKind(body)
 				f := c.Sends(c.Connect(), "STOMP-BODY-008", fields{"body": octets(body)})
 				v, ok := f.Lookup("content-length")
-				if c.holds(ok, uncountedBody, "STOMP-BODY-007", "a frame with a body should carry content-length", "content-length", f.String()) {
-					c.equal(c.miscount(v, body), "STOMP-BODY-008", "content-length is the number of octets", strconv.Itoa(len(body)), strings.TrimLeft(v, "0"))
+				if c.holds(ok, monitor.Uncounted, "STOMP-BODY-007", "a frame with a body should carry content-length", "content-length", f.String()) {
+					c.equal(monitor.Miscount(v, body), "STOMP-BODY-008", "content-length is the number of octets", strconv.Itoa(len(body)), strings.TrimLeft(v, "0"))
 				}
 				c.bodyIs(f, body)
 			}),
@@ -153,7 +154,7 @@ func clientBodyCases() []conformance.Case {
 				v, ok := f.Lookup("content-type")
 				untyped := misbehaves(conformance.SymptomMissing, "content-type", "Sends a body without content-type")
 				if c.holds(ok, untyped, "STOMP-BODY-007", "a frame with a body should carry content-type", "content-type", f.String()) {
-					c.holds(mimeSyntax.MatchString(v), misbehaves(conformance.SymptomMalformed, "content-type", "Sends a content-type that is not a MIME type").After(padsValues),
+					c.holds(mimeSyntax.MatchString(v), monitor.SendsBadType,
 						"STOMP-HDR-014", "content-type is a MIME type", "type/subtype", fmt.Sprintf("%q", v))
 				}
 			}),
@@ -235,7 +236,7 @@ func (c *clientT) bodyIs(f *wire.Frame, body string) {
 		if fault.Law == "STOMP-BODY-008" {
 			c.Broken(conformance.Break{
 				Law: fault.Law, Reason: "content-length is the number of octets of the body",
-				Expected: fmt.Sprintf("content-length:%d", len(body)), Seen: fault.Text, Symptom: c.miscount(f.Get("content-length"), body),
+				Expected: fmt.Sprintf("content-length:%d", len(body)), Seen: fault.Text, Symptom: monitor.Miscount(f.Get("content-length"), body),
 			})
 		}
 	}

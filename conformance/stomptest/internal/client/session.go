@@ -71,7 +71,7 @@ func (o *order) connection() *conformance.Conn {
 }
 
 func (c *clientT) awaitConnect(o *order, conn *conformance.Conn, v string) (*wire.Conn, *wire.Frame) {
-	p := c.Wrap(conn.Name, conn)
+	p := c.monitored(conn)
 	p.Version, p.Reader.Version = v, v
 	c.Step()
 	got := o.connectFrame(p)
@@ -224,27 +224,4 @@ func (c *clientT) AckNames(f, m *wire.Frame) {
 // names checks one header of an ACK or NACK for m.
 func (c *clientT) names(f, m *wire.Frame, law, reason, name, want string) bool {
 	return c.equal(c.misnamed(f, m, name, want), law, reason, want, f.Get(name))
-}
-
-// WellFormed checks that every frame which the client sent so far keeps the grammar of the case's version. The
-// laws that it may find broken must be cited: see wireLaws.
-func (c *clientT) WellFormed(frames ...*wire.Frame) {
-	for _, f := range frames {
-		c.Step()
-		for _, fault := range f.Faults {
-			s, ok := grammarFaults[fault.Law]
-			if !ok {
-				s = c.miscount(f.Get("content-length"), string(f.Body))
-			}
-			c.Broken(conformance.Break{
-				Law: fault.Law, Reason: "what a client sends keeps the grammar of the version",
-				Expected: "a well-formed frame", Seen: fault.Text + " in " + conformance.EscapeMax(f.Raw, 160), Symptom: s,
-			})
-		}
-	}
-}
-
-// wireLaws are what WellFormed decides.
-var wireLaws = []string{
-	"STOMP-FRAME-007", "STOMP-HDR-001", "STOMP-FRAME-014", "STOMP-HDR-005", "STOMP-ESC-003", "STOMP-BODY-008", "STOMP-BODY-010",
 }

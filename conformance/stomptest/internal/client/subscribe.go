@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -53,7 +54,7 @@ func clientSubscribeCases() []conformance.Case {
 					sub := c.subscribeUnder(subscribeCarries, p, fmt.Sprintf("s-%d", i), "auto")
 					ids[sub.ID], subs = true, append(subs, sub)
 				}
-				c.holds(len(ids) == 10, sameIDs, "STOMP-SUBSCRIBE-003", "open subscriptions of a connection have different ids", "10 ids", fmt.Sprint(len(ids)))
+				c.holds(len(ids) == 10, monitor.SameIDs, "STOMP-SUBSCRIBE-003", "open subscriptions of a connection have different ids", "10 ids", fmt.Sprint(len(ids)))
 				c.meets("a MESSAGE for one of several subscriptions")
 				for i, sub := range subs {
 					want = append(want, fmt.Sprintf("for-%d", i))
@@ -69,7 +70,7 @@ func clientSubscribeCases() []conformance.Case {
 			Versions: wire.Since11,
 			Run: runClient(func(c *clientT) {
 				a, b := c.subscribeTwice(c.Connect())
-				c.holds(a.ID != b.ID, sameIDs, "STOMP-SUBSCRIBE-003", "open subscriptions of a connection have different ids", "two ids", fmt.Sprintf("%q twice", a.ID))
+				c.holds(a.ID != b.ID, monitor.SameIDs, "STOMP-SUBSCRIBE-003", "open subscriptions of a connection have different ids", "two ids", fmt.Sprintf("%q twice", a.ID))
 			}),
 		},
 		{

@@ -29,6 +29,7 @@ func Suite() *conformance.Suite {
 			clientErrorCases(),
 			clientWebSocketCases(),
 			clientCutCases(),
+			clientCrossedCases(),
 			clientDeviantCases(),
 			clientOwnCases(),
 		)),
@@ -43,7 +44,7 @@ func Suite() *conformance.Suite {
 		SelfTest:     []string{"stomp/client/{send,decode}/*"},
 		Probe:        clientProbe,
 		Alive:        keeping(runClient(clientAlive)),
-		Invariants:   []string{handsOn},
+		Invariants:   invariants,
 	}
 }
 
@@ -58,9 +59,11 @@ type clientT struct {
 	pending  *order // the latest one, until its report is taken
 	subjects []*wire.Conn
 	messages int // MESSAGE frames made
+	traffic  traffic
 
 	spent     bool // the process is not kept for a later case
 	oversized bool // the case is about a frame that may be over the client's limit
+	breaks    int  // checks that have failed
 
 	// What symptoms are made of.
 	input     *input        // of the latest session
@@ -76,6 +79,7 @@ func runClient(run func(*clientT)) caseFunc {
 	return func(ctx context.Context, t *conformance.T) {
 		c := clientOf(t)
 		c.spent = ctx.Value(keeps{}) == nil
+		defer c.judgeTraffic()
 		run(c)
 	}
 }

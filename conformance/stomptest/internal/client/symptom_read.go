@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -19,7 +20,7 @@ var (
 	leavesEscapes = always(losesData(conformance.SymptomEscapedTwice, "received headers", "Does not decode escape sequences in received header values"))
 	decodesTwice  = losesData(conformance.SymptomNotEscaped, "headers", "Decodes an escaped backslash in a received header as the start of another escape sequence")
 	decodesIn10   = losesData(conformance.SymptomNotEscaped, "headers", "Decodes escape sequences in a STOMP 1.0 session, which has none")
-	cutsAtNUL     = losesData(conformance.SymptomCutAtNUL, wire.Bodies, "Cuts a received body at the first NUL, whatever content-length says")
+	cutsAtNUL     = losesData(conformance.SymptomCutAtNUL, monitor.Bodies, "Cuts a received body at the first NUL, whatever content-length says")
 	takesCRLF     = because("CR LF before 1.2", accepts("Accepts CR LF as a line end in STOMP 1.0 and 1.1"))
 	confirmsEarly = losesData(conformance.SymptomUnexpected, "RECEIPT", "Reports a frame as confirmed before its RECEIPT has come")
 )
@@ -87,6 +88,9 @@ func (c *clientT) unread(e event) symptom {
 	case e.Kind != "none":
 		s = losesData(conformance.SymptomChanged, "", cmp.Or(headline, "Misreads "+input))
 	}
+	if e.Over() {
+		s.Exception = e.Reason
+	}
 	if s.Cause = reading(input); c.input.webSocket {
 		s.Headline = strings.ReplaceAll(s.Headline, "packet", "WebSocket message")
 	}
@@ -111,7 +115,7 @@ func failure(err error) event {
 
 // shownBody is the symptom of a client that showed e for a frame with that body.
 func (c *clientT) shownBody(want string, e event) symptom {
-	s := wire.CompareBody(shown(want), e.Body)
+	s := monitor.CompareBody(shown(want), e.Body)
 	_, another := c.input.unshown[e.Body]
 	switch {
 	case s.Kind == "":
@@ -125,7 +129,7 @@ func (c *clientT) shownBody(want string, e event) symptom {
 	case len(want) > longestShown || c.misreadBy(split, casedName, repeatedHeader, paddedLength):
 		return c.unread(event{Kind: "message"})
 	}
-	return c.framed(directed("received", s))
+	return c.framed(monitor.Directed("received", s))
 }
 
 // misreadBy reports whether the latest frames have one of these features, any of which is a better account of a wrong value than the
@@ -152,7 +156,7 @@ func (c *clientT) shownHeader(name, want string, e event) symptom {
 		f.With(name, e.Headers[name])
 	}
 	version := c.subjects[len(c.subjects)-1].Version
-	s := wire.CompareHeader(wire.Header{Name: name, Value: want}, f, version)
+	s := monitor.CompareHeader(wire.Header{Name: name, Value: want}, f, version)
 	_, named := e.Headers[name]
 	_, stillEscaped := e.Headers[spelled(name, version)]
 	backslash := strings.Contains(name+want, `\`)
@@ -174,24 +178,8 @@ func (c *clientT) shownHeader(name, want string, e event) symptom {
 	case s.Kind == conformance.SymptomMissing || s.Kind == conformance.SymptomChanged && c.misreadBy(crlfLines, mixedLines) || c.misreadBy(casedName, repeatedHeader):
 		s = c.unread(event{Kind: "message"})
 	default:
-		s = directed("received", s)
+		s = monitor.Directed("received", s)
 	}
 	s.Evidence = conformance.Escape([]byte(spelled(name, version) + ":"))
 	return c.framed(s)
-}
-
-// directed says of a difference whether it is in what the client "received" or "sent": these are two faults.
-func directed(way string, s symptom) symptom {
-	headline := s.Headline
-	for _, noun := range []string{wire.Bodies, wire.HeaderValues, wire.HeaderNames, "headers"} {
-		if s.Headline = strings.Replace(headline, noun, way+" "+noun, 1); s.Headline != headline {
-			break
-		}
-	}
-	basic := s.ExplainedBy
-	s.When, s.Cause, s.ExplainedBy = "", "", ""
-	if basic != "" {
-		s = s.After(directed(way, symptom{Headline: basic}))
-	}
-	return s
 }

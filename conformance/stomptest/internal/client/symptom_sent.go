@@ -4,47 +4,28 @@ import (
 	"bytes"
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
-	"unicode/utf16"
-	"unicode/utf8"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // The symptoms of what a client sends.
 
 var (
-	rawValues       = always(losesData(conformance.SymptomNotEscaped, "sent headers", "Does not escape the header values that it sends"))
-	rawNames        = losesData(conformance.SymptomNotEscaped, "sent headers", "Does not escape the header names that it sends")
-	rawDefined      = losesData(conformance.SymptomNotEscaped, "sent headers", "Does not escape headers that STOMP defines")
-	escapesIn10     = losesData(conformance.SymptomEscapedTwice, "headers", "Sends escaped headers in a STOMP 1.0 session")
-	escapesCRIn11   = losesData(conformance.SymptomEscapedTwice, "headers", `Sends the 1.2 escape \r in a STOMP 1.1 session`)
-	padsValues      = directed("sent", wire.CompareText(wire.HeaderValues, "v", " v"))
-	dropsBody       = losesData(conformance.SymptomMissing, wire.Bodies, "Leaves the body out of SEND")
-	dropsHeaders    = losesData(conformance.SymptomMissing, wire.UserHeaders, "Leaves the user's headers out of SEND")
-	lengthTooLarge  = losesData(conformance.SymptomWrongLength, "content-length", "Sends a content-length that is larger than the body")
-	lengthTooSmall  = losesData(conformance.SymptomWrongLength, "content-length", "Sends a content-length that is smaller than the body")
-	uncountedBody   = misbehaves(conformance.SymptomMissing, "content-length", "Sends a body without content-length")
-	uncountedNUL    = losesData(conformance.SymptomMissing, "content-length", "Sends a body that contains NUL without content-length").After(uncountedBody)
-	reorders        = misbehaves(conformance.SymptomReordered, "", "Sends frames in another order than the user gave them")
-	sameIDs         = misbehaves(conformance.SymptomDuplicate, "id", "Gives two open subscriptions the same id")
-	afterDisconnect = misbehaves(conformance.SymptomUnexpected, "DISCONNECT", "Sends a frame after DISCONNECT")
+	escapesIn10  = losesData(conformance.SymptomEscapedTwice, "headers", "Sends escaped headers in a STOMP 1.0 session")
+	dropsBody    = losesData(conformance.SymptomMissing, monitor.Bodies, "Leaves the body out of SEND")
+	dropsHeaders = losesData(conformance.SymptomMissing, monitor.UserHeaders, "Leaves the user's headers out of SEND")
+	reorders     = misbehaves(conformance.SymptomReordered, "", "Sends frames in another order than the user gave them")
 )
 
-// grammarFaults are the headlines for the laws that a frame's reader finds broken.
-var grammarFaults = map[string]symptom{
-	"STOMP-FRAME-007": misbehaves(conformance.SymptomMalformed, "", "Ends lines with CR LF in a STOMP 1.0 or 1.1 session"),
-	"STOMP-HDR-001":   misbehaves(conformance.SymptomMalformed, "", "Sends a header line without a name or a colon"),
-	"STOMP-FRAME-014": misbehaves(conformance.SymptomMalformed, "", "Sends headers that are not UTF-8").After(directed("sent", wire.CompareText(wire.HeaderValues, "é", "\xe9"))),
-	"STOMP-HDR-005":   rawDefined,
-	"STOMP-ESC-003":   rawDefined,
-	"STOMP-BODY-010":  misbehaves(conformance.SymptomMalformed, "content-length", "Sends a content-length that is not a number"),
-}
-
 // narrowed returns s for the kind of order that the case gives.
-func (c *clientT) narrowed(s symptom) symptom { return s.For(c.condition).After(c.suspects...) }
+func (c *clientT) narrowed(s symptom) symptom {
+	s = s.For(c.condition).After(c.suspects...)
+	s.Conditional = c.condition != ""
+	return s
+}
 
 func sendsTwice(command string) symptom {
 	return misbehaves(conformance.SymptomDuplicate, command, "Sends "+command+" twice")
@@ -52,10 +33,6 @@ func sendsTwice(command string) symptom {
 
 func sendsNo(command string) symptom {
 	return losesData(conformance.SymptomMissing, command, "Does not send "+command)
-}
-
-func bodyOn(command string) symptom {
-	return misbehaves(conformance.SymptomUnexpected, wire.Bodies, "Sends a body with a frame that must have none").For("(" + command + ")")
 }
 
 // inspect looks in a frame of the client for what would explain a later failure of the case.
@@ -66,7 +43,7 @@ func (c *clientT) inspect(f *wire.Frame) {
 	c.taken = append(c.taken, f)
 	for _, fault := range f.Faults {
 		if fault.Law == "STOMP-BODY-008" {
-			c.suspect(c.miscount(f.Get("content-length"), string(f.Body)))
+			c.suspect(monitor.Miscount(f.Get("content-length"), string(f.Body)))
 		}
 	}
 }
@@ -75,20 +52,6 @@ func (c *clientT) suspect(s symptom) {
 	if s = (symptom{Headline: s.Base(), Cause: s.Cause}); !slices.Contains(c.suspects, s) {
 		c.suspects = append(c.suspects, s)
 	}
-}
-
-// miscount is the symptom of a content-length that does not fit its body.
-func (c *clientT) miscount(length, body string) symptom {
-	n, _ := strconv.Atoi(strings.TrimSpace(length))
-	s := lengthTooLarge
-	switch {
-	case n < len(body) && (n == utf8.RuneCountInString(body) || n == len(utf16.Encode([]rune(body)))):
-		s = losesData(conformance.SymptomWrongLength, "content-length", "Counts characters instead of octets in content-length").After(lengthTooSmall)
-	case n < len(body):
-		s = lengthTooSmall
-	}
-	s.Evidence = "content-length:"
-	return s
 }
 
 // unsent is the symptom of a frame that did not come, or not to its end.
@@ -100,9 +63,9 @@ func (c *clientT) unsent(p *wire.Conn, command string) symptom {
 		}
 		return c.narrowed(s)
 	}
-	s := misbehaves(conformance.SymptomMalformed, "", "Does not end a frame with a blank line and NUL")
+	s := monitor.EndsNoFrame
 	if bytes.Contains(p.Reader.Buf, []byte("\ncontent-length:")) && bytes.HasSuffix(bytes.TrimRight(p.Reader.Buf, "\r\n"), []byte{0}) {
-		s = lengthTooLarge
+		s = monitor.LengthTooLarge
 		s.Evidence = "content-length:"
 		if command == "SEND" && bytes.HasSuffix(p.Reader.Buf, []byte("\n\n\x00")) {
 			s = dropsBody.After(s)
@@ -128,16 +91,16 @@ func (o *order) undone(err error) symptom {
 
 // sentBody is the symptom of a frame that should have had that body.
 func (c *clientT) sentBody(f *wire.Frame, want string) symptom {
-	s := wire.CompareBody(want, string(f.Body))
+	s := monitor.CompareBody(want, string(f.Body))
 	switch {
 	case s.Kind == conformance.SymptomCutAtNUL && !headerNamed(f, "content-length"):
-		return uncountedNUL
+		return monitor.UncountedSend
 	case s.Kind == conformance.SymptomCutAtNUL:
 		return losesData(s.Kind, s.Subject, "Cuts sent bodies at the first NUL")
 	case len(f.Body) == 0:
 		return c.narrowed(dropsBody)
 	}
-	return directed("sent", s).After(c.suspects...)
+	return monitor.Directed("sent", s).After(c.suspects...)
 }
 
 // sentBodies is the symptom of a run of SEND frames that is not the user's.
@@ -147,11 +110,11 @@ func (c *clientT) sentBodies(want, got []string) symptom {
 			return sendsTwice("SEND")
 		}
 		if !slices.Contains(want, body) {
-			return c.sentBody(&wire.Frame{Body: []byte(body)}, want[min(i, len(want)-1)]).After(lengthTooLarge, lengthTooSmall)
+			return c.sentBody(&wire.Frame{Body: []byte(body)}, want[min(i, len(want)-1)]).After(monitor.LengthTooLarge, monitor.LengthTooSmall)
 		}
 	}
 	if len(got) < len(want) {
-		return c.narrowed(sendsNo("SEND")).After(lengthTooLarge)
+		return c.narrowed(sendsNo("SEND")).After(monitor.LengthTooLarge)
 	}
 	return reorders
 }
@@ -159,34 +122,34 @@ func (c *clientT) sentBodies(want, got []string) symptom {
 // sentHeader is the symptom of a frame that does not have a header as the version writes it.
 func (c *clientT) sentHeader(f *wire.Frame, name, want string) symptom {
 	version := c.subjects[len(c.subjects)-1].Version
-	s := wire.CompareHeader(wire.Header{Name: name, Value: want}, f, version)
+	s := monitor.CompareHeader(wire.Header{Name: name, Value: want}, f, version)
 	written, named := headerAsWritten(f, name, version)
-	defined := slices.Contains([]string{"destination", "id", "ack", "message-id", "subscription", "transaction", "receipt", "content-type"}, name)
+	defined := slices.Contains(monitor.DefinedHeaders, name)
 	raw := s.Kind == conformance.SymptomNotEscaped || named && (s.Kind == "" || strings.Contains(written, ":") || version == "1.2" && strings.Contains(written, "\r"))
 	switch {
 	case version == "1.0" && strings.Count(written, `\`) > strings.Count(want, `\`):
 		s = escapesIn10
 	case version != "1.0" && raw && defined:
-		s = rawDefined.For("(" + name + ")")
+		s = monitor.RawDefined.For("(" + name + ")")
 	case version != "1.0" && raw && spelled(name, version) != name:
-		s = rawNames
+		s = monitor.RawNames
 	case version != "1.0" && raw:
-		s = rawValues.For(cmp.Or(s.When, rawCharacter(written)))
+		s = monitor.RawValues.For(cmp.Or(s.When, rawCharacter(written)))
 	case s.Kind == conformance.SymptomEscapedTwice:
 		s = losesData(s.Kind, s.Subject, "Escapes sent headers twice")
 	case s.Kind == conformance.SymptomMissing && defined:
-		s = because(writer(f.Command)+" lacks "+name, misbehaves(s.Kind, name, "Sends "+f.Command+" without the "+name+" header"))
+		s = monitor.Omits(f.Command, name)
 		if name == "content-type" || name == "receipt" {
 			s = s.After(dropsHeaders)
 		}
 	case s.Kind == conformance.SymptomMissing:
-		s = c.narrowed(dropsHeaders).After(rawNames)
+		s = c.narrowed(dropsHeaders).After(monitor.RawNames)
 	case defined && (s.Kind == conformance.SymptomChanged && strings.TrimSpace(f.Get(name)) != want || s.Kind == conformance.SymptomTruncated):
-		s = because(writer(f.Command)+" has a wrong "+name, misbehaves(conformance.SymptomChanged, name, "Sends "+f.Command+" with a wrong "+name+" header"))
+		s = monitor.Miswrites(f.Command, name)
 	case s.Kind == "":
 		s = misbehaves(conformance.SymptomMalformed, "headers", "Writes a header in a way that STOMP does not define")
 	default:
-		s = directed("sent", s)
+		s = monitor.Directed("sent", s)
 	}
 	if s.Evidence = conformance.Escape([]byte(f.Command)); named {
 		s.Evidence = conformance.Escape([]byte(spelled(name, version) + ":"))
@@ -207,11 +170,6 @@ func rawCharacter(written string) string {
 	return "(backslash)"
 }
 
-// writer names the commands that have the same headers, and that libraries write with one function.
-func writer(command string) string {
-	return strings.NewReplacer("NACK", "ACK", "ABORT", "COMMIT").Replace(command)
-}
-
 // misnamed is the symptom of an ACK or NACK whose header does not have the value that m gave.
 func (c *clientT) misnamed(f, m *wire.Frame, name, want string) symptom {
 	source, version := name, c.Version()
@@ -223,9 +181,9 @@ func (c *clientT) misnamed(f, m *wire.Frame, name, want string) symptom {
 	var s symptom
 	switch {
 	case version == "1.2" && (!named && headerNamed(f, "message-id") || got == m.Get("message-id")):
-		s = misbehaves(conformance.SymptomChanged, name, "Acknowledges by message-id in STOMP 1.2, instead of by the ack header")
+		s = monitor.AcksByMessageID
 	case version != "1.2" && !headerNamed(f, "message-id") && headerNamed(f, "id"):
-		s = misbehaves(conformance.SymptomChanged, "id", "Acknowledges by the id header of 1.2 in an older session")
+		s = monitor.AcksByID
 	case shows && told != want && !c.acked.Again:
 		return c.shownHeader(source, want, c.acked)
 	default:

@@ -15,6 +15,8 @@ type traits struct {
 	startup  time.Duration // added to the wait of a process's first connect
 	reusable bool          // a second connect drops all of the first session, as spec/testee.md demands
 
+	plainFaults []string // headlines of what the monitor has found in the probe's first session
+
 	frameLimit   int // in bytes; 0: none was found
 	messageLimit int // of a WebSocket message
 

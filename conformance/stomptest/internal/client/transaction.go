@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -45,7 +46,7 @@ func clientTransactionCases() []conformance.Case {
 			Run: runClient(func(c *clientT) {
 				p := c.Connect()
 				one, two := c.begins(p, "tx-1").Get("transaction"), c.begins(p, "tx-2").Get("transaction")
-				c.holds(one != two, sameTransactions, "STOMP-TX-002", "different transactions have different names", "two names", one+" twice")
+				c.holds(one != two, monitor.SameTransactions, "STOMP-TX-002", "different transactions have different names", "two names", one+" twice")
 				c.joins(p, "tx-2", two, "in the second")
 				c.joins(p, "tx-1", one, "in the first")
 				c.joins(p, "tx-2", two, "in the second again")
@@ -126,7 +127,7 @@ func clientTransactionCases() []conformance.Case {
 				for range 5 {
 					got = append(got, c.takesSuch(p, joinsTransaction, "each order leads to its frame", "a frame", wire.AnyFrame).Command)
 				}
-				c.equal(reorders.After(lengthTooLarge), joinsTransaction, "what a transaction holds stands between its BEGIN and its COMMIT", "BEGIN SEND SEND SEND COMMIT", strings.Join(got, " "))
+				c.equal(reorders.After(monitor.LengthTooLarge), joinsTransaction, "what a transaction holds stands between its BEGIN and its COMMIT", "BEGIN SEND SEND SEND COMMIT", strings.Join(got, " "))
 			}),
 		},
 		{
@@ -181,8 +182,6 @@ func (c *clientT) joins(p *wire.Conn, name, tx, body string) {
 func (c *clientT) joined(f *wire.Frame, tx string) {
 	c.carries(f, joinsTransaction, "what belongs to a transaction names it", "transaction", tx)
 }
-
-var sameTransactions = misbehaves(conformance.SymptomDuplicate, "transaction", "Gives two open transactions the same identifier")
 
 func joinsUnasked(command string) symptom {
 	return losesData(conformance.SymptomUnexpected, "transaction", "Puts a frame into a transaction without being asked to").For("(" + command + ")")

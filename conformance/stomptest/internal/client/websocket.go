@@ -72,7 +72,7 @@ func clientWebSocketCases() []conformance.Case {
 		customary(spanningCase, "a frame that spans several messages", (*subscription).spanning),
 		customary(sharingCase, "several frames in one message", (*subscription).sharing),
 		customary(webSocketGroup+"empty-message", "an empty message between two frames", func(s *subscription) event {
-			_, _ = s.p.Socket.Write(nil)
+			_, _ = s.c.unmonitored(s.p).Write(nil)
 			s.c.Event(s.p.Name, "empty WebSocket message")
 			return s.inOneMessage()
 		}),
@@ -125,31 +125,31 @@ func (s *subscription) shows(bodies ...string) (e event) {
 func (s *subscription) encoded(body string) []byte { return s.MessageFrame(body).Encode(s.p.Version) }
 
 func (s *subscription) inOneMessage() event {
-	_, _ = s.p.Socket.Write(s.encoded("whole"))
+	_, _ = s.c.unmonitored(s.p).Write(s.encoded("whole"))
 	return s.shows("whole")
 }
 
 func (s *subscription) inBinary() event {
-	_ = s.p.Socket.WriteBinary(s.encoded("binary"))
+	_ = s.c.unmonitored(s.p).WriteBinary(s.encoded("binary"))
 	return s.shows("binary")
 }
 
 func (s *subscription) spanning() event {
 	f := s.encoded("in pieces")
 	for _, piece := range [][]byte{f[:12], f[12 : len(f)-4]} {
-		_, _ = s.p.Socket.Write(piece)
+		_, _ = s.c.unmonitored(s.p).Write(piece)
 		s.p.Pull(time.Now().Add(glance))
 		if e := s.c.Next(time.Millisecond); e.Kind != "none" {
 			s.c.spent, e.Kind = true, strings.Replace(e.Kind, "message", "wrong message", 1)
 			return e
 		}
 	}
-	_, _ = s.p.Socket.Write(f[len(f)-4:])
+	_, _ = s.c.unmonitored(s.p).Write(f[len(f)-4:])
 	return s.shows("in pieces")
 }
 
 func (s *subscription) sharing() event {
-	_, _ = s.p.Socket.Write(slices.Concat(s.encoded("first"), s.encoded("second")))
+	_, _ = s.c.unmonitored(s.p).Write(slices.Concat(s.encoded("first"), s.encoded("second")))
 	return s.shows("first", "second")
 }
 
@@ -184,7 +184,7 @@ func (s *subscription) fragmented(law, reason string, ping bool) {
 	}
 	f := []byte(s.raw("", body))
 	s.whileReceiving(law, reason, body, func() error {
-		return s.p.Socket.WriteFragments(s.c.Context(), ping, f[:2], f[2:len(f)-2], f[len(f)-2:])
+		return s.c.unmonitored(s.p).WriteFragments(s.c.Context(), ping, f[:2], f[2:len(f)-2], f[len(f)-2:])
 	})
 }
 

@@ -81,7 +81,7 @@ func (c *clientT) connectsWith(subprotocol string) bool {
 	c.spent = true
 	c.testee.ChooseSubprotocol(func([]string) string { return subprotocol })
 	o := c.Order("connect", fields{"version": c.Best(), "beats": []int{0, 0}})
-	p := c.Wrap("subject-2", o.connection())
+	p := c.monitored(o.connection())
 	c.Event(p.Name, "handshake answered with subprotocol "+wire.Quoted(subprotocol, 80))
 	p.Version, p.Reader.Version = c.Best(), c.Best()
 	if connect := o.connectFrame(p).Frame; connect != nil {

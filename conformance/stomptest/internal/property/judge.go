@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/stompmodel"
@@ -153,7 +154,7 @@ func (j *judge) unmet() *departure {
 				}
 			}
 			law, reason := j.book.missing(o)
-			lists[i] = append(lists[i], departure{law: law, reason: reason, expected: o.What, seen: "nothing arrives", timed: true, symptom: cmp.Or(absences[law], wire.Lost)})
+			lists[i] = append(lists[i], departure{law: law, reason: reason, expected: o.What, seen: "nothing arrives", timed: true, symptom: cmp.Or(absences[law], monitor.Lost)})
 		}
 		if len(lists[i]) == 0 {
 			return nil

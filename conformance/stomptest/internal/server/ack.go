@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -21,11 +22,11 @@ func ackCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				q, a, got := unacked(s, "client", 3)
 				a.Confirmed(a.AckFrame("ACK", got[1]))
-				a.Reset()
+				a.Abandon()
 				back := comeBack(s, q, string(got[2].Body))
 				s.Note("unacknowledged message after a reset", "%v", back["m3"])
-				if s.Means(wire.AckCoversLess); back["m2"] {
-					s.Means(wire.AckIgnored.For(inMode("client")))
+				if s.Means(monitor.AckCoversLess); back["m2"] {
+					s.Means(monitor.AckIgnored.For(inMode("client")))
 				}
 				for i, body := range []string{"m1", "m2"} {
 					s.Check(!back[string(got[i].Body)], "STOMP-SUBSCRIBE-006", "a message covered by a cumulative ACK is settled and must not come back", "not redelivered", body+" redelivered")
@@ -56,12 +57,12 @@ func ackCases() []conformance.Case {
 				// A connection without any ACK shows what a reset does by itself.
 				b := s.Connect("b")
 				b.Subscribe("b", control, "auto")
-				beside.Reset()
-				a.Reset()
+				beside.Abandon()
+				a.Abandon()
 				if b.Watch(wire.HasBody("control"), s.Timing().Reply) == nil {
 					s.Unsupported("the target does not redeliver, so that a lost message cannot be told from a settled one")
 				}
-				s.Means(wire.AckCrosses).Check(comeBack(s, other, "other")["other"], "STOMP-SUBSCRIBE-006",
+				s.Means(monitor.AckCrosses).Check(comeBack(s, other, "other")["other"], "STOMP-SUBSCRIBE-006",
 					"a cumulative ACK covers messages of its own subscription only: the target redelivers what is not acknowledged",
 					"the other subscription's message redelivered", "settled by an ACK on another subscription")
 			}),
@@ -75,11 +76,11 @@ func ackCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				q, a, got := unacked(s, "client-individual", 3)
 				a.Confirmed(a.AckFrame("ACK", got[1]))
-				a.Reset()
+				a.Abandon()
 				back := comeBack(s, q, string(got[2].Body))
 				body := func(i int) string { return string(got[i].Body) }
-				s.Means(wire.AckIgnored.For(inMode("client-individual"))).Check(!back[body(1)], "STOMP-SUBSCRIBE-007", settled, "not redelivered", body(1)+" redelivered")
-				s.Means(wire.IndividualIsCumulative).Check(!back[body(2)] || back[body(0)], "STOMP-SUBSCRIBE-007",
+				s.Means(monitor.AckIgnored.For(inMode("client-individual"))).Check(!back[body(1)], "STOMP-SUBSCRIBE-007", settled, "not redelivered", body(1)+" redelivered")
+				s.Means(monitor.IndividualIsCumulative).Check(!back[body(2)] || back[body(0)], "STOMP-SUBSCRIBE-007",
 					"an individual ACK does not settle an earlier message: the target redelivers what is not acknowledged",
 					body(0)+" redelivered like "+body(2), body(0)+" settled")
 				leavesLater(s, "STOMP-SUBSCRIBE-007", "client-individual", back[body(2)])
@@ -121,9 +122,9 @@ func ackCases() []conformance.Case {
 				for _, i := range []int{4, 0, 2, 1, 3} {
 					a.Accepted("STOMP-SUBSCRIBE-007", "an ACK of a message that is neither settled nor covered is accepted", a.AckFrame("ACK", got[i]))
 				}
-				a.Reset()
+				a.Abandon()
 				for body := range comeBack(s, q) {
-					s.Means(harms(conformance.SymptomDuplicate, "ACK", "Redelivers a message that was acknowledged out of order in client-individual mode").After(wire.AckIgnored))
+					s.Means(harms(conformance.SymptomDuplicate, "ACK", "Redelivers a message that was acknowledged out of order in client-individual mode").After(monitor.AckIgnored))
 					s.Check(false, "STOMP-SUBSCRIBE-007", settled, "nothing redelivered", body+" redelivered")
 				}
 			}),
@@ -228,7 +229,7 @@ func leavesLater(s *wire.T, law, mode string, back bool) {
 		s.Step()
 		s.Broken(conformance.Break{
 			Law: law, Reason: "an ACK does not settle a later message: the target redelivers what is not acknowledged",
-			Expected: "the later message redelivered", Seen: "an ACK settled a later message too", Timed: true, Symptom: wire.AckCoversMore.For(inMode(mode)),
+			Expected: "the later message redelivered", Seen: "an ACK settled a later message too", Timed: true, Symptom: monitor.AckCoversMore.For(inMode(mode)),
 		})
 	})
 }
@@ -243,11 +244,11 @@ func ackSettles(s *wire.T, law, mode string) {
 	ack := a.AckFrame("ACK", a.MessageOf("", "the message arrives", "m"))
 	if a.Version == "1.0" {
 		ack.Without("subscription") // other cases add it for a target that insists
-		s.Means(wire.At("ACK", refuses("ACK", "Refuses a STOMP 1.0 ACK that has only a message-id header")))
+		s.Means(monitor.At("ACK", refuses("ACK", "Refuses a STOMP 1.0 ACK that has only a message-id header")))
 	}
 	a.Accepted(law, "the ACK of a delivered message is accepted", ack)
-	a.Reset()
-	s.Means(wire.AckIgnored.For(inMode(mode))).Check(!comeBack(s, q)["m"], law, settled, "not redelivered", "m redelivered")
+	a.Abandon()
+	s.Means(monitor.AckIgnored.For(inMode(mode))).Check(!comeBack(s, q)["m"], law, settled, "not redelivered", "m redelivered")
 }
 
 // redelivery words whether a message came back.

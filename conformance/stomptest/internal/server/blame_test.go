@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
@@ -23,7 +24,7 @@ func replacing(pattern, with string) *setup {
 	return s
 }
 
-// A fault is found under its own law, also by a case that is about something else, and under no other.
+// A fault is found under its own law, also by a case that is about something else, and no case accuses its own feature of it.
 func TestFaultsGetTheirOwnLaw(t *testing.T) {
 	t.Parallel()
 	for _, tc := range []struct {
@@ -41,13 +42,18 @@ func TestFaultsGetTheirOwnLaw(t *testing.T) {
 			cfg := tc.broken.start(t)
 			cfg.Selection.Only = []string{"stomp/server/" + tc.only}
 			res := suitetest.Whole(t, Suite(), cfg, time.Minute)
+			own := 0
 			for _, c := range res.Cases {
-				if c.Verdict.Deviation() && (c.Verdict != conformance.Fail || c.Findings[0].Law != tc.law) {
+				switch {
+				case !c.Verdict.Deviation():
+				case c.Verdict == conformance.Fail && c.Findings[0].Law == tc.law:
+					own++
+				case c.Verdict != conformance.Fail || !c.Findings[0].Monitored:
 					t.Errorf("%s is %s", c.ID, suitetest.Told(c))
 				}
 			}
-			if res.Footer.Counts[conformance.Fail] != 1 {
-				t.Errorf("want one fail: %v", res.Footer.Counts)
+			if defects := report.Join(nil, res).Summary().Targets[0].Defects; own != 1 || len(defects) != 1 {
+				t.Errorf("%d cases fail the law, want one, and one defect:%s", own, headlines(defects))
 			}
 		})
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -139,7 +140,7 @@ func bodyForbidden(s *wire.T, p *wire.Conn, before, frame string) {
 		s.Tolerated(conformance.Break{
 			Law: "STOMP-BODY-001", Reason: "only SEND, MESSAGE and ERROR may have a body",
 			Expected: command + ": ERROR or the end of the connection", Seen: command + ": " + o.String(),
-			Symptom: p.Showing(wire.At("xyz", accepts("a body").For("on "+command).After(wire.NotCarriedOut(command)...))),
+			Symptom: p.Showing(monitor.At("xyz", accepts("a body").For("on "+command).After(monitor.NotCarriedOut(command)...))),
 		})
 	}
 }
@@ -320,7 +321,7 @@ func bodyLengthSyntaxCases() []conformance.Case {
 					if m := r.witness.Watch(wire.Is("MESSAGE"), s.Timing().Quiet); m != nil {
 						s.Broken(conformance.Break{
 							Law: "STOMP-BODY-003", Reason: "a body has exactly the counted octets, however large the number", Expected: v.name + ": no MESSAGE", Seen: m.String(),
-							Symptom: p.Showing(wire.At("content-length:", accepts("a content-length that overflows an integer")).After(cutsAtNUL, ignoresLength), m),
+							Symptom: p.Showing(monitor.At("content-length:", accepts("a content-length that overflows an integer")).After(cutsAtNUL, ignoresLength), m),
 						})
 					}
 					p.Close()

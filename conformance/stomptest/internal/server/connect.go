@@ -2,17 +2,14 @@ package server
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
-
-// serverHeader is the grammar of the CONNECTED server header (STOMP-CONNECT-012): a name token, an
-// optional version, comments each behind a space.
-var serverHeader = regexp.MustCompile(`^[!#$%&'*+.^_|~0-9A-Za-z-]+(/[^ ]+)?( .*)?$`)
 
 // rapidConnections is how often the rapid case connects: more than servers of good size hold at a time,
 // so that one which forgets to give a place back is found.
@@ -31,7 +28,7 @@ func connectCases() []conformance.Case {
 				s.Means(wrong(conformance.SymptomMissing, "CONNECTED", "Does not answer CONNECT with CONNECTED"))
 				f := p.Expect("STOMP-CONNECT-007", "a server that accepts a connection answers CONNECT", "a frame", wire.AnyFrame)
 				s.CheckEqual("STOMP-CONNECT-007", "the first frame of a session is CONNECTED", "CONNECTED", f.Command)
-				s.Means(secondConnected)
+				s.Means(monitor.SecondConnected)
 				p.Quiet("STOMP-CONNECT-007", "a session has one CONNECTED", wire.Is("CONNECTED"))
 			}),
 		},
@@ -51,7 +48,7 @@ func connectCases() []conformance.Case {
 					p := s.Open("offer " + v)
 					p.Send(s.ConnectFrame(v))
 					if o := p.Await(wire.Is("CONNECTED"), s.Timing().Reply); o.Frame != nil {
-						s.Means(versionSymptom(o.Frame, wrongVersion))
+						s.Means(versionSymptom(o.Frame, monitor.WrongVersion))
 						s.CheckEqual("STOMP-CONNECT-010", "CONNECTED carries the version in use, the only one offered", v, o.Frame.Get("version"))
 					}
 				}
@@ -138,7 +135,7 @@ func connectCases() []conformance.Case {
 				if a == "" && b == "" {
 					s.Unsupported("the target sends no session header, which is optional")
 				}
-				s.Means(wire.At("session:", wrong(conformance.SymptomDuplicate, "session", "Gives different connections the same session header")))
+				s.Means(monitor.At("session:", wrong(conformance.SymptomDuplicate, "session", "Gives different connections the same session header")))
 				s.Check(a == "" || a != b, "STOMP-CONNECT-011", "a session id is unique to its session", "two values", fmt.Sprintf("%q twice", a))
 			}),
 		},
@@ -156,8 +153,8 @@ func connectCases() []conformance.Case {
 				if !ok {
 					s.Unsupported("the target sends no server header, which is optional")
 				}
-				s.Means(badServerHeader)
-				s.Check(serverHeader.MatchString(v), "STOMP-CONNECT-012",
+				s.Means(monitor.BadServerHeader)
+				s.Check(monitor.ServerSyntax.MatchString(v), "STOMP-CONNECT-012",
 					"a server header begins with a name token, then an optional /version, then comments behind spaces",
 					"name[/version] *(SP comment)", fmt.Sprintf("%q", v))
 			}),
@@ -290,18 +287,29 @@ func connectCases() []conformance.Case {
 // verbatim opens sessions by f, each with a header more that would hold an escape if it were no CONNECT; judge is
 // Broken or tolerated.
 func verbatim(s *wire.T, law string, judge func(conformance.Break), reason string, f *wire.Frame) {
-	for _, value := range []string{`a\tb`, `v\`, `a\\b:c`} {
-		p := s.Open("verbatim")
-		with := *f
+	connect := func(value string) (*wire.Conn, wire.Reply) {
+		p, with := s.Open("verbatim"), *f
 		with.Headers = append(slices.Clone(f.Headers), wire.Header{Name: "x-verbatim", Value: value})
 		p.Send(&with)
+		return p, p.Await(wire.Is("CONNECTED"), s.Timing().Reply)
+	}
+	if _, o := connect("ab"); o.Frame == nil {
+		s.Unsupported("a CONNECT with an unknown header is refused whatever its value: %s", o)
+	}
+	// Each value has one kind of character that an escaped header could not have, so that a refusal names its cause.
+	for _, value := range []string{`a\tb`, `v\`, `a\\b`, "b:c"} {
+		symptom := decodesConnect
+		if strings.Contains(value, ":") {
+			symptom = refusesColonInConnect
+		}
 		s.Step()
-		switch o := p.Await(wire.Is("CONNECTED"), s.Timing().Reply); {
+		p, o := connect(value)
+		switch {
 		case o.Frame != nil:
 		case o.Ended == conformance.Reset || o.Ended == conformance.Broken:
 			s.Inconclusive("%s: the connection was reset, which may have swallowed the CONNECTED", reason)
 		default:
-			judge(conformance.Break{Law: law, Reason: reason, Expected: value + ": CONNECTED", Seen: value + ": " + o.String(), Timed: o.Timed, Symptom: p.Showing(decodesConnect)})
+			judge(conformance.Break{Law: law, Reason: reason, Expected: value + ": CONNECTED", Seen: value + ": " + o.String(), Timed: o.Timed, Symptom: p.Showing(symptom)})
 		}
 		p.Close()
 	}

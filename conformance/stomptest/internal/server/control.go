@@ -100,7 +100,7 @@ func redelivers(mode string) func(*wire.T) {
 			s.Unsupported("the target redelivers nothing, so a settled message cannot be told from an unsettled one")
 		}
 		q, p, _ := unacked(s, mode, 1)
-		p.Reset()
+		p.Abandon()
 		b := s.Connect("control")
 		if b.Subscribe("control", q, "auto"); b.Watch(wire.HasBody("m1"), 2*s.Timing().Reply) == nil {
 			// The probe saw redelivery, so this is likely a delay, and worth the retry under less load.

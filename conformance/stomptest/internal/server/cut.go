@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -67,7 +68,7 @@ func (c *cutting) everywhere() {
 		attempts = append(attempts, attempt{where(frames, at), c.visible >= 0 && at >= end})
 		p := stillDials(s, "cut", "a connection that was cut")
 		if c.handshake {
-			p.RawString(octets[:at])
+			p.Apart([]byte(octets[:at])) // connections that nobody waits for would overflow a short accept queue
 		} else {
 			p.RawString(connect)
 			p.Expect(served, "the server goes on serving after a connection that was cut", "CONNECTED", wire.Is("CONNECTED"))
@@ -115,7 +116,7 @@ func (c *cutting) judge(attempts []attempt, witness *wire.Conn) {
 		if found == nil {
 			s.Broken(conformance.Break{
 				Law: "STOMP-FRAME-001", Reason: "a frame that was cut short is not whole and not processed", Expected: "no MESSAGE", Seen: f.String(),
-				Symptom: cmp.Or(s.WhatIsWrong(f, ""), s.Showing(incompleteFrame.After(cutsAtNUL, wire.UncountedNUL), f)),
+				Symptom: cmp.Or(s.WhatIsWrong(f, ""), s.Showing(incompleteFrame.After(cutsAtNUL, monitor.UncountedNUL), f)),
 			})
 			continue
 		}
@@ -126,13 +127,13 @@ func (c *cutting) judge(attempts []attempt, witness *wire.Conn) {
 		if times[n]++; times[n] > 1 {
 			s.Broken(conformance.Break{
 				Law: "STOMP-SEND-004", Reason: "a SEND is one message to a subscriber", Expected: attempts[n].where + ": one MESSAGE", Seen: fmt.Sprintf("%d times %s", times[n], f),
-				Symptom: s.Showing(wire.Twice, f),
+				Symptom: s.Showing(monitor.Twice, f),
 			})
 		}
 		if !attempts[n].visible {
 			s.Broken(conformance.Break{
 				Law: c.early, Reason: c.reason, Expected: attempts[n].where + ": no MESSAGE", Seen: attempts[n].where + ": " + f.String(),
-				Symptom: cmp.Or(s.WhatIsWrong(f, ""), s.Showing(incompleteFrame.After(wire.BeforeCommit), f)),
+				Symptom: cmp.Or(s.WhatIsWrong(f, ""), s.Showing(incompleteFrame.After(monitor.BeforeCommit), f)),
 			})
 		}
 	}

@@ -83,13 +83,15 @@ func cutPlainCases() []conformance.Case {
 		cutCase("commit", "BEGIN, SEND and COMMIT", transactional, tx, cutting{
 			visible: 2, early: "STOMP-TX-005", reason: aborted,
 			frames: func(c *cutting, n string) []string {
-				return []string{c.frame("BEGIN", "transaction", "t"), c.send(n, "transaction", "t"), c.frame("COMMIT", "transaction", "t")}
+				tx := c.s.ShortID()
+				return []string{c.frame("BEGIN", "transaction", tx), c.send(n, "transaction", tx), c.frame("COMMIT", "transaction", tx)}
 			},
 		}),
 		cutCase("abort", "BEGIN, SEND and ABORT", transactional, tx, cutting{
 			visible: -1, early: "STOMP-TX-005", reason: aborted,
 			frames: func(c *cutting, n string) []string {
-				return []string{c.frame("BEGIN", "transaction", "t"), c.send(n, "transaction", "t"), c.frame("ABORT", "transaction", "t")}
+				tx := c.s.ShortID()
+				return []string{c.frame("BEGIN", "transaction", tx), c.send(n, "transaction", tx), c.frame("ABORT", "transaction", tx)}
 			},
 		}),
 		cutCase("disconnect", "SEND and DISCONNECT", []string{wire.Receipts}, nil, cutting{

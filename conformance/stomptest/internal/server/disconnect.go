@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -62,10 +63,10 @@ func disconnectCases() []conformance.Case {
 				other := s.Connect("other")
 				other.Subscribe("1", place, "auto")
 				sender := s.Connect("sender")
-				send := "SEND\n" + s.Lines("SEND", place)
+				send, tx := "SEND\n"+s.Lines("SEND", place), s.ShortID()
 				for i, octets := range []string{
 					"", "SE", "SEND\ndest", send + "\nhalf a bo", send + "content-length:100\n\nshort",
-					"BEGIN\ntransaction:t\n\n\x00" + send + "transaction:t\n\nin tx\x00", "SUBSCRIBE\nid:9\n" + s.Lines("SUBSCRIBE", place) + "ack:client\n\n\x00",
+					"BEGIN\ntransaction:" + tx + "\n\n\x00" + send + "transaction:" + tx + "\n\nin tx\x00", "SUBSCRIBE\nid:9\n" + s.Lines("SUBSCRIBE", place) + "ack:client\n\n\x00",
 				} {
 					if !mayUse(s, octets) || strings.HasPrefix(octets, "BEGIN") && !holdsBack(s) {
 						continue
@@ -90,6 +91,11 @@ func disconnectCases() []conformance.Case {
 			}),
 		},
 		{
+			ID: "stomp/server/disconnect/reset-ends-subscriptions", Title: "a consumer whose connection was reset gets no more of a queue's messages",
+			Laws: []string{"STOMP-DISCONNECT-004"}, Needs: conformance.Needs{Options: []string{wire.Delivery, wire.Queues}},
+			Run: wire.Run(resetEndsSubscriptions),
+		},
+		{
 			ID:       "stomp/server/ambiguity/disconnect-without-receipt",
 			Title:    "what happens to the connection after DISCONNECT",
 			Laws:     []string{"STOMP-DISCONNECT-003"},
@@ -105,4 +111,23 @@ func disconnectCases() []conformance.Case {
 			}),
 		},
 	}
+}
+
+func resetEndsSubscriptions(s *wire.T) {
+	const prerequisite = "stomp/server/send/is-delivered"
+	s.Step()
+	taken, ok := s.TakenByDeparted((*wire.Conn).Reset)
+	if !ok {
+		s.Blocked(prerequisite, "a valid frame was refused")
+	}
+	if taken == 0 {
+		return
+	}
+	if control, ok := s.TakenByDeparted((*wire.Conn).Disconnect); !ok || control > 0 {
+		s.Unsupported("messages also miss the next consumer after a DISCONNECT, so what a reset does cannot be seen")
+	}
+	s.Broken(conformance.Break{
+		Law: "STOMP-DISCONNECT-004", Reason: "the messages of a queue go to the consumers that are left", Timed: true, Symptom: monitor.KeepsDeparted,
+		Expected: "every message at the only consumer, as after a DISCONNECT", Seen: fmt.Sprintf("%d did not arrive, %v after the reset", taken, s.Timing().Close),
+	})
 }

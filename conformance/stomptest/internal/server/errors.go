@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -66,7 +67,7 @@ func errorCases() []conformance.Case {
 					answered++
 					p.End("STOMP-ERROR-001", "the connection is closed after the ERROR that answers "+o.name)
 					if late := p.Drain(wire.AnyFrame); len(late) > 0 {
-						s.Means(p.Showing(provoked(wrong(conformance.SymptomUnexpected, "ERROR", "Sends further frames after an ERROR"), late[0].Command).After(wire.StaysOpen)))
+						s.Means(p.Showing(monitor.At(late[0].Command, monitor.FramesAfterError)))
 						s.Check(false, "STOMP-ERROR-001", "no frame follows the ERROR that answers "+o.name, "nothing", late[0].String())
 					}
 				}
@@ -104,7 +105,7 @@ func errorCases() []conformance.Case {
 					}
 					answered++
 					s.Note(o.name, "message:%q", out.Frame.Get("message"))
-					s.Means(p.Showing(errorLacksMessage)).Check(out.Frame.Get("message") != "", "STOMP-ERROR-003", "the ERROR that answers "+o.name+" describes the problem in a message header",
+					s.Means(p.Showing(monitor.ErrorLacksMessage)).Check(out.Frame.Get("message") != "", "STOMP-ERROR-003", "the ERROR that answers "+o.name+" describes the problem in a message header",
 						"a non-empty message header", out.Frame.String())
 				}
 				if answered == 0 {
@@ -125,7 +126,7 @@ func errorCases() []conformance.Case {
 				if out.Frame == nil {
 					s.Blocked("stomp/server/send/destination-is-required", "a SEND without destination is not answered with ERROR: %s", out)
 				}
-				s.Means(errorLacksReceipt).CheckEqual("STOMP-ERROR-004", "an ERROR identifies the frame that it is about by receipt-id", "r7", out.Frame.Get("receipt-id"))
+				s.Means(monitor.ErrorLacksReceipt).CheckEqual("STOMP-ERROR-004", "an ERROR identifies the frame that it is about by receipt-id", "r7", out.Frame.Get("receipt-id"))
 			}),
 		},
 		{
@@ -141,7 +142,7 @@ func errorCases() []conformance.Case {
 				if out.Frame == nil {
 					s.Blocked("stomp/server/subscribe/destination-is-required", "a SUBSCRIBE without destination is not answered with ERROR: %s", out)
 				}
-				s.Means(errorLacksReceipt).CheckEqual("STOMP-ERROR-004", "an ERROR identifies the frame that it is about by receipt-id", "r7", out.Frame.Get("receipt-id"))
+				s.Means(monitor.ErrorLacksReceipt).CheckEqual("STOMP-ERROR-004", "an ERROR identifies the frame that it is about by receipt-id", "r7", out.Frame.Get("receipt-id"))
 			}),
 		},
 		{

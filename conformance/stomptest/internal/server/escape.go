@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -216,7 +217,7 @@ func escaped(s *wire.T, decode, encode string, kv ...string) {
 			continue
 		}
 		line := wire.Escape(kv[i], s.Version()) + ":" + wire.Escape(kv[i+1], s.Version())
-		s.Means(cmp.Or(s.Malformed(m, "STOMP-HDR-005"), wire.Unescaped("CR")))
+		s.Means(cmp.Or(s.Malformed(m, "STOMP-HDR-005"), monitor.Unescaped("CR")))
 		s.Check(strings.Contains(head+"\n", "\n"+line+"\n"), encode, "the octets of the version's table are written as escapes, and no others",
 			conformance.Escape([]byte(line)), conformance.EscapeMax([]byte(head), 400))
 	}
@@ -227,7 +228,7 @@ func rawCR(s *wire.T, m *wire.Frame) {
 	if _, ok := m.Lookup("x"); !ok {
 		s.Unsupported("a header with a CR is not relayed, so that its spelling cannot be looked at")
 	}
-	s.Means(s.Showing(wire.At("x:", wire.EscapedCR), m)).Check(!bytes.Contains(m.Raw, []byte(`\r`)), "STOMP-ESC-006", `1.1 has no escape for CR: it is written raw, never as \r`,
+	s.Means(s.Showing(monitor.At("x:", monitor.EscapedCR), m)).Check(!bytes.Contains(m.Raw, []byte(`\r`)), "STOMP-ESC-006", `1.1 has no escape for CR: it is written raw, never as \r`,
 		`no \r on the wire`, conformance.EscapeMax(m.Raw, 300))
 }
 
@@ -347,7 +348,7 @@ func escapeUndefinedCases() []conformance.Case {
 					if command == "SUBSCRIBE" {
 						takes(s, "stomp/server/subscribe/unknown-headers-are-no-obstacle", head+"\nx:t\n\n\x00")
 					}
-					s.Means(p.Showing(wire.At("x:", undefinedEscape))).Check(o.Frame == nil, "STOMP-ESC-003", "an undefined escape is a fatal error in every frame", command+": ERROR or the end of the connection", command+": "+o.String())
+					s.Means(p.Showing(monitor.At("x:", undefinedEscape))).Check(o.Frame == nil, "STOMP-ESC-003", "an undefined escape is a fatal error in every frame", command+": ERROR or the end of the connection", command+": "+o.String())
 				}
 			}),
 		},
@@ -422,6 +423,14 @@ func fatal(s *wire.T, delivered conformance.Symptom, trials []trial) {
 	}
 }
 
+// closesWithoutBackslash is the control of a trial whose octet may be invalid by itself, as a colon, an LF or half a character is.
+func closesWithoutBackslash(r *relay, v variant) bool {
+	control := variant{v.name + " alone", func(token string) string { return strings.Replace(v.octets(token), "x:a\\", "x:a", 1) }}
+	return r.try(control)[0].answer.Ended == conformance.EOF
+}
+
+const maxEscapeControls = 8
+
 // everyEscape tries each octet that may not follow a backslash.
 func everyEscape(s *wire.T) {
 	r := newRelay(s)
@@ -434,7 +443,8 @@ func everyEscape(s *wire.T) {
 	}
 	trials := r.try(variants...)
 	var delivered, ignored, mute []string
-	var symptoms [3]conformance.Symptom // of the first of each
+	var symptoms [3]conformance.Symptom // of one of each
+	forTheEscape := false               // the backslash has made the target close
 	for i, t := range trials {
 		// Among hundreds of connections, an ERROR may now and then lose the race with the close behind it.
 		for again := 0; again < 2 && mute == nil && t.message == nil && t.answer.Ended == conformance.EOF; again++ {
@@ -442,11 +452,19 @@ func everyEscape(s *wire.T) {
 		}
 		switch {
 		case t.message != nil:
-			delivered, symptoms[0] = append(delivered, t.name), t.showing(wire.At("x:", undefinedEscape))
+			delivered, symptoms[0] = append(delivered, t.name), t.showing(monitor.At("x:", undefinedEscape))
 		case t.answer.Frame != nil:
-			ignored, symptoms[1] = append(ignored, t.name), t.showing(wire.At("x:", wire.NoError(anUndefinedEscape, t.answer).After(undefinedEscape, doesNoEscapes)))
+			ignored, symptoms[1] = append(ignored, t.name), t.showing(monitor.At("x:", wire.NoError(anUndefinedEscape, t.answer).After(undefinedEscape, doesNoEscapes)))
 		case t.answer.Ended == conformance.EOF:
-			mute, symptoms[2] = append(mute, t.name), t.showing(wire.At("x:", wire.NoError(anUndefinedEscape, t.answer)))
+			mute = append(mute, t.name)
+			// Each control takes a quiet window, and a target may close for every octet that is not ASCII.
+			if !forTheEscape && len(mute) <= maxEscapeControls {
+				what := "a malformed header line"
+				if forTheEscape = !closesWithoutBackslash(r, variants[i]); forTheEscape {
+					what = anUndefinedEscape
+				}
+				symptoms[2] = t.showing(monitor.At("x:", wire.NoError(what, t.answer)))
+			}
 		}
 	}
 	const law = "STOMP-ESC-003"

@@ -1,6 +1,8 @@
 package server
 
 import (
+	"bytes"
+	"encoding/json"
 	"flag"
 	"fmt"
 	"path/filepath"
@@ -14,6 +16,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/model/stompmodel"
 )
 
 var faults = []fault{
@@ -162,6 +165,52 @@ var laterFaults = []fault{
 		head, body, _ := strings.Cut(l.encode(f.Frame), "\n\n")
 		f.out = []string{strings.ReplaceAll(head+"\n\n", "\n", "\r\n"), body}
 	})},
+	{"numbers", "^Rewrites header values that look like numbers$", on("SEND", func(_ *link, f *passing) {
+		f.user(func(h *wire.Header) {
+			if n, err := strconv.Atoi(h.Value); err == nil {
+				h.Value = strconv.Itoa(n)
+			}
+		})
+	})},
+	{"json-bodies", "^Rewrites bodies that look like JSON$", on("SEND", func(_ *link, f *passing) {
+		var compact bytes.Buffer
+		if json.Compact(&compact, f.Body) == nil {
+			f.setBody(compact.String())
+		}
+	})},
+	{"redelivers-bare", "^Drops a user header when it redelivers a message$", on("MESSAGE", func(_ *link, f *passing) {
+		if f.Get("redelivered") == "true" {
+			f.user(func(h *wire.Header) { h.Name = "" })
+		}
+	})},
+	{"frames-for-beats", "^Sends a frame whose command STOMP does not define$", on("CONNECT", func(l *link, f *passing) {
+		if _, wanted, _ := stompmodel.ParseHeartBeat(f.Get("heart-beat")); wanted > 0 {
+			_, _ = l.client.Write([]byte("heartbeat\n\n\x00"))
+		}
+	})},
+	{"closes-on-empty", "^Closes the connection without an ERROR after a SUBSCRIBE with an empty destination$", on("SUBSCRIBE", func(l *link, f *passing) {
+		if destination, present := f.Lookup("destination"); present && destination == "" {
+			f.drop = true
+			_ = l.client.CloseWrite()
+		}
+	})},
+	{"needs-an-ack-header", "valid SUBSCRIBE with ERROR when SUBSCRIBE has no ack header$", refusingIf(func(_ *link, f *passing) bool {
+		return f.is("SUBSCRIBE") && f.Get("ack") == ""
+	})},
+	{"overlooks-resets", "^Goes on giving a queue's messages to a consumer whose connection was reset$", on("SUBSCRIBE", func(l *link, f *passing) {
+		l.overlooksResets = l.overlooksResets || strings.HasPrefix(f.Get("destination"), "/queue/")
+	})},
+	{"receipts-again-at-commit", "^Sends a RECEIPT twice.* when it is in a transaction$", func(l *link, f *passing) {
+		if id, asks := f.Lookup("receipt"); asks && f.is("SEND", "ACK") && f.Get("transaction") != "" {
+			l.staged = append(l.staged, id)
+		}
+		for ; f.is("COMMIT") && len(l.staged) > 0; l.staged = l.staged[1:] {
+			_, _ = l.client.Write(wire.NewFrame("RECEIPT", "receipt-id", l.staged[0]).Encode(l.version))
+		}
+	}},
+	{"refuses-one-name", `when a header is named "X-Case"$`, refusingIf(func(_ *link, f *passing) bool {
+		return f.is("SEND") && f.Get("X-Case") != ""
+	})},
 	{"refuses-abort", "^Answers a valid ABORT with ERROR$", refusingIf(func(_ *link, f *passing) bool { return f.is("ABORT") })},
 }
 
@@ -232,7 +281,7 @@ func TestTheCauseIsFoundByExperiment(t *testing.T) {
 		{"refuses-hyphens", "STOMP-SEND-003", `SEND\ndestination:/queue/q1\nx-name:value\n\nhello\0`, []string{"body/line-ends@1.2", "body/counted-nuls@1.2"}},
 		{"refuses-eols", "STOMP-FRAME-010", `\nSEND\ndestination:/queue/q1\n\nhello\0`, []string{"body/uncounted@1.2"}},
 		{"refuses-raw-colons", "STOMP-HDR-004", `SEND\ndestination:/queue/q1\nname:a:b\n\nhello\0`, []string{"escape/encoded-from-1.0@1.2"}},
-		{"twice", "STOMP-SEND-004", `SEND\ndestination:/queue/q1\n\nhello\0`, []string{"body/line-ends@1.2", "transaction/commit-makes-visible@1.2"}},
+		{"twice", "STOMP-SEND-004", `SEND\ndestination:/queue/q1\n\nhello\0`, []string{"send/is-delivered@1.2"}},
 	} {
 		t.Run(c.fault, func(t *testing.T) {
 			t.Parallel()
@@ -243,6 +292,23 @@ func TestTheCauseIsFoundByExperiment(t *testing.T) {
 			}
 			if d := defects[0]; len(d.Cases) != len(c.cases) || !slices.ContainsFunc(d.Exchange, func(s report.Step) bool { return s.Text == c.exchange }) {
 				t.Errorf("want %s in the exchange of all cases: %+v", c.exchange, d)
+			}
+		})
+	}
+}
+
+// No case was written for these faults. The crossed cases provoke them, and the monitor names them.
+func TestTheMonitorFindsWhatCrossedCasesProvoke(t *testing.T) {
+	t.Parallel()
+	for name, only := range map[string]string{
+		"numbers": "crossed/{first-delivery,fan-out}@1.2", "json-bodies": "crossed/transaction@1.1", "redelivers-bare": "crossed/{first-delivery,redelivery,nack}@1.2",
+		"closes-on-empty": "crossed/required-headers@1.2", "frames-for-beats": "heart-beat/header-syntax@1.2",
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			f := faultNamed(name)
+			if defects := defectsOf(t, []string{only}, f); len(defects) != 1 || !regexp.MustCompile(f.headline).MatchString(defects[0].Headline) {
+				t.Errorf("want one defect like %q:%s", f.headline, headlines(defects))
 			}
 		})
 	}
@@ -276,8 +342,9 @@ func TestTwoFaultsAreTwoDefects(t *testing.T) {
 	for _, c := range []struct{ a, b, cases string }{
 		{"refuses-eols", "refuses-crlf", "frame/{crlf-lines,eols-between-frames}@1.2"},
 		{"truncates", "cuts-long-values", "send/{bodies-of-every-size,user-headers-pass-through}@1.2"},
-		{"twice", "trims", "{body/line-ends,header/spaces-of-values-are-kept}@1.2"},
-		{"twice", "abort-commits", "transaction/{abort-drops,commit-makes-visible}@1.2"},
+		{"twice", "trims", "{send/is-delivered,header/spaces-of-values-are-kept}@1.2"},
+		{"twice", "abort-commits", "{send/is-delivered,transaction/abort-drops}@1.2"},
+		{"normalises-line-ends", "twice", "{send/is-delivered,body/line-ends}@1.2"},
 	} {
 		t.Run(c.a+"+"+c.b, func(t *testing.T) {
 			t.Parallel()

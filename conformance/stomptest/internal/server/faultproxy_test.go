@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/neterr"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/impl/stomp/broker"
 )
@@ -25,9 +26,11 @@ type fault struct {
 
 // A link is one connection through the proxy.
 type link struct {
-	client, server *net.TCPConn
-	version        string
-	mu             sync.Mutex
+	client, server  *net.TCPConn
+	version         string
+	mu              sync.Mutex
+	overlooksResets bool     // the broker is not told of a client's reset
+	staged          []string // receipts of frames in a transaction
 }
 
 // A passing frame may be changed by its fields, or replaced by setting out.
@@ -90,7 +93,14 @@ func faulty(t *testing.T, faults ...fault) conformance.Target {
 
 // relay passes frames on. Bytes that do not become a frame in time go on as they are.
 func (l *link) relay(to, from *net.TCPConn, faults []fault) {
-	defer to.CloseWrite()
+	reset := false
+	defer func() {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		if !reset || !l.overlooksResets {
+			_ = to.CloseWrite()
+		}
+	}()
 	reader, buf := wire.Reader{}, make([]byte, 8<<10)
 	var held, eols []byte
 	split, leaked := false, false
@@ -100,6 +110,7 @@ func (l *link) relay(to, from *net.TCPConn, faults []fault) {
 			_ = from.SetReadDeadline(time.Now().Add(100 * time.Millisecond))
 		}
 		n, err := from.Read(buf)
+		reset = from == l.client && neterr.Reset(err)
 		var out []byte
 		behind := false
 		for piece := range bytes.SplitAfterSeq(buf[:n], []byte{0}) {

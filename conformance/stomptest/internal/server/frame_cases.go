@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -22,8 +23,8 @@ func frameCases() []conformance.Case {
 var (
 	unknownCommand = accepts("an unknown command as a SEND")
 	paddedCommand  = accepts("a command with whitespace or other bytes around it").After(unknownCommand)
-	crlfBefore12   = wire.Fault(conformance.SymptomAccepted, "CR LF", conformance.ToleratesInvalid, "Takes CR LF as a line end in STOMP 1.0 and 1.1 sessions")
-	noBlankLine    = wire.At("SEND", accepts("a frame without the blank line after its headers"))
+	crlfBefore12   = monitor.Fault(conformance.SymptomAccepted, "CR LF", conformance.ToleratesInvalid, "Takes CR LF as a line end in STOMP 1.0 and 1.1 sessions")
+	noBlankLine    = monitor.At("SEND", accepts("a frame without the blank line after its headers"))
 )
 
 func frameCommandCases() []conformance.Case {
@@ -247,7 +248,7 @@ func frameLineCases() []conformance.Case {
 		},
 		neverCase("stomp/server/frame/crlf-command-before-1.2", "before 1.2 a command line that ends with CR LF is no known command",
 			[]string{"1.0", "1.1"}, "STOMP-FRAME-007", (*wire.T).Tolerated, "the CR belongs to the command, and SEND with a CR behind it is not SEND",
-			provoked(crlfBefore12, "").After(paddedCommand, unknownCommand),
+			monitor.Provoked(crlfBefore12, "").After(paddedCommand, unknownCommand),
 			func(r *relay) []variant { return []variant{r.command(`SEND\r`, "SEND\r")} }),
 		neverCase("stomp/server/frame/bare-cr", "a CR inside a 1.2 line is illegal",
 			wire.Only12, "STOMP-FRAME-008", (*wire.T).Tolerated, "no raw CR stands in a line, other than the one before its LF", accepts("a raw CR inside a STOMP 1.2 line"),
@@ -301,7 +302,7 @@ func frameLineCases() []conformance.Case {
 				}
 				if o := p.Await(wire.Is("RECEIPT"), s.Timing().Quiet); o.Frame != nil {
 					s.Tolerated(conformance.Break{
-						Law: "STOMP-FRAME-001", Reason: "a blank line stands behind the headers of every frame, whatever an example prints", Symptom: wire.At("DISCONNECT", noBlankLine),
+						Law: "STOMP-FRAME-001", Reason: "a blank line stands behind the headers of every frame, whatever an example prints", Symptom: monitor.At("DISCONNECT", noBlankLine),
 						Expected: "ERROR, the end of the connection, or silence", Seen: o.String(),
 					})
 				}

@@ -1,13 +1,12 @@
 package server
 
 import (
-	"bytes"
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -101,18 +100,6 @@ func hasHeader(name string) wire.Match {
 	return func(f *wire.Frame) bool { return f.Get(name) != "" }
 }
 
-// faults breaks law for every fault that the reader filed under one of the laws in filed.
-func (c *capture) faults(s *wire.T, law, reason string, filed ...string) {
-	for _, f := range c.frames {
-		s.Step()
-		for _, fault := range f.Faults {
-			if slices.Contains(filed, fault.Law) {
-				s.Broken(conformance.Break{Law: law, Reason: reason, Expected: "no such frame", Seen: f.Command + ": " + fault.Text, Symptom: s.Malformed(f, fault.Law)})
-			}
-		}
-	}
-}
-
 // inFrame is the When of a symptom that each completes with the frame's command.
 const inFrame = "in a frame"
 
@@ -121,7 +108,7 @@ func (c *capture) each(s *wire.T, law, reason, expected string, symptom conforma
 	for _, f := range c.frames {
 		s.Step()
 		if seen := check(f); seen != "" {
-			shown := wire.At(cmp.Or(symptom.Evidence, conformance.Escape([]byte(f.Command))), symptom)
+			shown := monitor.At(cmp.Or(symptom.Evidence, conformance.Escape([]byte(f.Command))), symptom)
 			if symptom.When == inFrame {
 				shown = shown.For("in " + f.Command)
 			}
@@ -141,14 +128,7 @@ func frameServerCases() []conformance.Case {
 			Laws:     []string{"STOMP-FRAME-004"},
 			Versions: wire.AllVersions,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
-			Run: wire.Run(func(s *wire.T) {
-				captureSession(s).each(s, "STOMP-FRAME-004", "a server has four commands", "CONNECTED, MESSAGE, RECEIPT or ERROR", conformance.Symptom{}, func(f *wire.Frame) string {
-					if slices.Contains([]string{"CONNECTED", "MESSAGE", "RECEIPT", "ERROR"}, f.Command) {
-						return ""
-					}
-					return "unknown command " + wire.Quoted(string(f.Raw), 120)
-				})
-			}),
+			Run:      wire.Run(sendsEveryFrame),
 		},
 		{
 			ID:       "stomp/server/frame/server-lines",
@@ -156,11 +136,7 @@ func frameServerCases() []conformance.Case {
 			Laws:     []string{"STOMP-HDR-001", "STOMP-FRAME-014"},
 			Versions: wire.AllVersions,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
-			Run: wire.Run(func(s *wire.T) {
-				c := captureSession(s)
-				c.faults(s, "STOMP-HDR-001", "every header line has a name and a colon", "STOMP-HDR-001")
-				c.faults(s, "STOMP-FRAME-014", "commands and headers are UTF-8", "STOMP-FRAME-014")
-			}),
+			Run:      wire.Run(sendsEveryFrame),
 		},
 		{
 			ID:       "stomp/server/frame/server-eols-before-1.2",
@@ -168,14 +144,7 @@ func frameServerCases() []conformance.Case {
 			Laws:     []string{"STOMP-FRAME-007"},
 			Versions: []string{"1.0", "1.1"},
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
-			Run: wire.Run(func(s *wire.T) {
-				c := captureSession(s)
-				c.faults(s, "STOMP-FRAME-007", "a line ends at LF alone", "STOMP-FRAME-007")
-				for _, p := range c.peers {
-					s.Means(wire.CRLFBefore12).Check(p.Reader.CR == 0, "STOMP-FRAME-007", "an EOL between frames is LF alone", "no CR between frames",
-						fmt.Sprintf("%d CRs between frames of connection %s", p.Reader.CR, p.Name))
-				}
-			}),
+			Run:      wire.Run(sendsEveryFrame),
 		},
 		{
 			ID:       "stomp/server/frame/server-sends-no-bare-cr",
@@ -188,16 +157,8 @@ func frameServerCases() []conformance.Case {
 				r.requireHeaders()
 				p := s.Connect("sender")
 				p.RawString(r.raw("SEND", `x:a\rb`+"\n", "CR"))
-				m := r.gets("STOMP-FRAME-008", "a value with a CR can be relayed in 1.2", p, "CR")
-				c := captureSession(s)
-				c.frames = append(c.frames, m)
-				c.each(s, "STOMP-FRAME-008", "no raw CR stands in a 1.2 line, other than the one before its LF", "no such CR", wire.Unescaped("CR"), func(f *wire.Frame) string {
-					head, _, _ := bytes.Cut(bytes.ReplaceAll(f.Raw, []byte("\r\n"), []byte("\n")), []byte("\n\n"))
-					if bytes.IndexByte(head, '\r') < 0 {
-						return ""
-					}
-					return conformance.EscapeMax(head, 200)
-				})
+				r.gets("STOMP-FRAME-008", "a value with a CR can be relayed in 1.2", p, "CR")
+				sendsEveryFrame(s)
 			}),
 		},
 		{
@@ -219,7 +180,7 @@ func frameServerCases() []conformance.Case {
 			Laws:     []string{"STOMP-ESC-005"},
 			Versions: wire.Only12,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
-			Run:      wire.Run(func(s *wire.T) { escapesOf(s, "STOMP-ESC-005") }),
+			Run:      wire.Run(sendsEscapes),
 		},
 		{
 			ID:       "stomp/server/escape/server-escapes-in-1.1",
@@ -227,14 +188,15 @@ func frameServerCases() []conformance.Case {
 			Laws:     []string{"STOMP-ESC-006"},
 			Versions: wire.Only11,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
-			Run:      wire.Run(func(s *wire.T) { escapesOf(s, "STOMP-ESC-006") }),
+			Run:      wire.Run(sendsEscapes),
 		},
 	}
 }
 
-func escapesOf(s *wire.T, law string) {
+// sendsEveryFrame has the target send each kind of frame, for the monitor to judge.
+func sendsEveryFrame(s *wire.T) { captureSession(s) }
+
+func sendsEscapes(s *wire.T) {
 	s.Control("user headers", relaysHeaders)
-	c := captureSession(s)
-	c.faults(s, law, "a colon in a name or value is written as an escape", "STOMP-HDR-005")
-	c.faults(s, law, "only the escapes of the session's version are written", "STOMP-ESC-003")
+	sendsEveryFrame(s)
 }

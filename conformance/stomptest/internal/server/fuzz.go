@@ -54,7 +54,7 @@ func generators() []conformance.Case {
 		Laws: []string{"STOMP-DISCONNECT-004"}, Versions: wire.AllVersions, Alone: true, Run: wire.Run(mutations),
 	}}
 	for i := range cases {
-		cases[i].ID, cases[i].Explores = "stomp/server/fuzz/"+cases[i].ID, true
+		cases[i].ID, cases[i].Explores, cases[i].Monitored = "stomp/server/fuzz/"+cases[i].ID, true, true
 	}
 	return cases
 }
@@ -81,6 +81,9 @@ func (p pieces) String() string { return strings.Join(p, "") }
 
 // drawHeaderValue draws what the session's version can carry.
 func drawHeaderValue(s *wire.T, r *rand.Rand) pieces {
+	if r.IntN(3) == 0 {
+		return pieces{generate.OneOf(r, wire.KindsOf(wire.HeaderKinds, s.Version(), false)...).Text}
+	}
 	choices := []string{"a", "Z", "7"}
 	if s.Version() >= "1.1" {
 		choices = append(choices, " ", ":", `\`, `\n`, "\n", "é", "世")

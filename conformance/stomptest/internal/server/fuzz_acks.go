@@ -10,6 +10,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -100,8 +101,8 @@ func checkConsumer(s *wire.T, in consumer) {
 	p.Ask(wire.NewFrame("DISCONNECT"))
 	p.Close()
 	producer.Send(wire.NewFrame("SUBSCRIBE", "id", "again", "destination", place, "ack", "auto"))
-	if s.Means(wire.AutoUnsettled); strings.HasPrefix(in.Mode, "client") {
-		s.Means(wire.AckIgnored.For(inMode(in.Mode)))
+	if s.Means(monitor.AutoUnsettled); strings.HasPrefix(in.Mode, "client") {
+		s.Means(monitor.AckIgnored.For(inMode(in.Mode)))
 	}
 	producer.Quiet(settles, "a message that was acknowledged, or needs no ACK, does not come back", wire.Is("MESSAGE"))
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -169,7 +170,7 @@ func checkCopy(s *wire.T, sent []byte, m *wire.Frame, repeated bool) {
 	switch {
 	case bytes.Equal(sent, m.Body) && !repeated:
 	case bytes.Equal(sent, m.Body), len(m.Body) == len(sent) && bytes.HasPrefix(m.Body, sent[:numbered-5]) && !bytes.HasPrefix(m.Body, sent[:numbered]):
-		s.Stopped(conformance.Break{Law: "STOMP-SEND-004", Reason: "a SEND is one message to a subscriber", Expected: "one copy", Seen: "delivers a message twice", Symptom: wire.Twice})
+		s.Stopped(conformance.Break{Law: "STOMP-SEND-004", Reason: "a SEND is one message to a subscriber", Expected: "one copy", Seen: "delivers a message twice", Symptom: monitor.Twice})
 	default:
 		at := 0
 		for at < min(len(sent), len(m.Body)) && sent[at] == m.Body[at] {
@@ -177,7 +178,7 @@ func checkCopy(s *wire.T, sent []byte, m *wire.Frame, repeated bool) {
 		}
 		s.Stopped(conformance.Break{
 			Law: "STOMP-BODY-014", Reason: "a body arrives unchanged", Expected: fmt.Sprintf("%d bytes as sent", len(sent)),
-			Seen: fmt.Sprintf("changes a body from byte %d on, delivering %d bytes", at, len(m.Body)), Symptom: wire.CompareBody(string(sent), string(m.Body)),
+			Seen: fmt.Sprintf("changes a body from byte %d on, delivering %d bytes", at, len(m.Body)), Symptom: monitor.CompareBody(string(sent), string(m.Body)),
 		})
 	}
 }

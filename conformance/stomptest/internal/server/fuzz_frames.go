@@ -9,6 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -186,15 +187,15 @@ func (v invalidFrame) check(p *wire.Conn, name, receipt string) {
 
 func (v invalidFrame) checkError(p *wire.Conn, e *wire.Frame, receipt string) {
 	s := p.T
-	s.Means(errorLacksMessage).Check(e.Get("message") != "", "STOMP-ERROR-003", "an ERROR describes the problem in a message header", "a non-empty message header", e.String())
+	s.Means(monitor.ErrorLacksMessage).Check(e.Get("message") != "", "STOMP-ERROR-003", "an ERROR describes the problem in a message header", "a non-empty message header", e.String())
 	if v, ok := e.Lookup("content-type"); ok {
-		s.Means(badContentType).Check(mediaType.MatchString(v), "STOMP-HDR-014", "a content-type is a MIME type", "type/subtype", wire.Quoted(v, 80))
+		s.Means(monitor.BadContentType).Check(monitor.MediaType.MatchString(v), "STOMP-HDR-014", "a content-type is a MIME type", "type/subtype", wire.Quoted(v, 80))
 	}
 	if receipt != "" {
-		s.Means(errorLacksReceipt).CheckEqual("STOMP-ERROR-004", "an ERROR identifies the frame that it is about by receipt-id", receipt, e.Get("receipt-id"))
+		s.Means(monitor.ErrorLacksReceipt).CheckEqual("STOMP-ERROR-004", "an ERROR identifies the frame that it is about by receipt-id", receipt, e.Get("receipt-id"))
 	}
 	if f := p.Watch(wire.Is("RECEIPT"), s.Timing().Quiet); f != nil {
-		s.Means(wire.ReceiptAndError).Check(false, "STOMP-RECEIPT-001", "a frame that is answered with ERROR was not processed and has no RECEIPT", "ERROR alone", "ERROR and "+f.String())
+		s.Means(monitor.ReceiptAndError).Check(false, "STOMP-RECEIPT-001", "a frame that is answered with ERROR was not processed and has no RECEIPT", "ERROR alone", "ERROR and "+f.String())
 	}
 	if s.Version() == "1.2" {
 		p.End("STOMP-ERROR-001", "the connection is closed after an ERROR")

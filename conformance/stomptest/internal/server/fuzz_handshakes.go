@@ -8,6 +8,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -49,13 +50,13 @@ func checkHandshake(s *wire.T, h handshake) {
 	}
 	p.Version = cmp.Or(o.Frame.Get("version"), "1.0")
 	if v, ok := o.Frame.Lookup("server"); ok && p.Version != "1.0" {
-		s.Means(badServerHeader)
-		s.Check(serverHeader.MatchString(v), "STOMP-CONNECT-012", "a server header begins with a name token", "name[/version] *(SP comment)", wire.Quoted(v, 80))
+		s.Means(monitor.BadServerHeader)
+		s.Check(monitor.ServerSyntax.MatchString(v), "STOMP-CONNECT-012", "a server header begins with a name token", "name[/version] *(SP comment)", wire.Quoted(v, 80))
 	}
 	if h.Variation != "" {
 		h.checkVariation(s, p.Version, o.Frame)
 	} else if f := p.Watch(wire.Is("CONNECTED"), s.Timing().Quiet/6); f != nil {
-		s.Means(secondConnected)
+		s.Means(monitor.SecondConnected)
 		s.Check(false, "STOMP-CONNECT-007", "a session has one CONNECTED", "no such frame", f.String())
 	}
 }
@@ -70,17 +71,17 @@ func (h handshake) checkVersion(p *wire.Conn, o wire.Reply) {
 	}
 	switch {
 	case len(h.Offer) == 0 && o.Frame != nil:
-		s.Means(notVersion10)
+		s.Means(monitor.NotVersion10)
 		s.CheckEqual("STOMP-NEGOTIATE-002", "a client that names no version supports 1.0 only", "1.0", cmp.Or(o.Frame.Get("version"), "1.0"))
 	case len(h.Offer) == 0, s.Best() == "1.0": // a refusal is allowed, and 1.0 has no negotiation
 	case want != "" && o.Frame == nil:
 		s.Means(refusesOffer)
 		p.Miss("STOMP-NEGOTIATE-003", "an offer with a common version is accepted", "CONNECTED version:"+want, o)
 	case want != "":
-		s.Means(versionSymptom(o.Frame, wrongVersion))
+		s.Means(versionSymptom(o.Frame, monitor.WrongVersion))
 		s.CheckEqual("STOMP-NEGOTIATE-003", "the highest common version is chosen", want, cmp.Or(o.Frame.Get("version"), "1.0"))
 	case o.Frame != nil:
-		s.Means(versionSymptom(o.Frame, unofferedVersion))
+		s.Means(versionSymptom(o.Frame, monitor.UnofferedVersion))
 		s.Check(slices.Contains(h.Offer, cmp.Or(o.Frame.Get("version"), "1.0")), "STOMP-NEGOTIATE-003", "the version chosen is one that the client listed", "ERROR", o.String())
 		s.Stop()
 	case o.Error != nil:

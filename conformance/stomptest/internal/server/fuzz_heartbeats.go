@@ -8,6 +8,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -31,7 +32,7 @@ func (in idleSession) open(s *wire.T) (p *wire.Conn, client, server time.Duratio
 	}
 	p.Send(connect)
 	v, ok := p.Expect("", "the connection is accepted", "CONNECTED", wire.Is("CONNECTED")).Lookup("heart-beat")
-	if !s.Means(badBeatHeader).Check(!ok || wire.BeatSyntax.MatchString(v), "STOMP-HEARTBEAT-001", "a heart-beat header is two non-negative integers and a comma", "digits,digits", wire.Quoted(v, 80)) {
+	if !s.Means(monitor.BadBeatHeader).Check(!ok || monitor.BeatSyntax.MatchString(v), "STOMP-HEARTBEAT-001", "a heart-beat header is two non-negative integers and a comma", "digits,digits", wire.Quoted(v, 80)) {
 		s.Stop()
 	}
 	var can, wants uint32
@@ -77,7 +78,7 @@ func checkIdleSession(s *wire.T, in idleSession) {
 		}
 		s.Stopped(b)
 	}
-	s.Means(beatWithCR).Check(s.Version() != "1.1" || p.Reader.CR == 0, "STOMP-HEARTBEAT-006", "a heart-beat of 1.1 is a single LF", "LF octets only", "a CR among the beats")
+	s.Means(monitor.BeatWithCR).Check(s.Version() != "1.1" || p.Reader.CR == 0, "STOMP-HEARTBEAT-006", "a heart-beat of 1.1 is a single LF", "LF octets only", "a CR among the beats")
 	// A broker may take a client that misses its own beats for dead, and need not close the socket at once.
 	if client > 0 && max(silence, time.Since(wrote)) > client*9/10 {
 		return
@@ -90,7 +91,7 @@ func checkIdleSession(s *wire.T, in idleSession) {
 	if gap := wire.LongestGap(opened, p.Arrivals, time.Now()); server > 0 && (allLate || gap > 2*server+wire.BeatTolerance) {
 		s.Broken(conformance.Break{
 			Law: "STOMP-HEARTBEAT-004", Reason: "a server that promised a beat every n ms sends octets at least that often",
-			Expected: fmt.Sprintf("a gap of at most %v", server), Seen: fmt.Sprintf("a gap of %v", gap.Round(time.Millisecond)), Timed: true, Symptom: beatsLate,
+			Expected: fmt.Sprintf("a gap of at most %v", server), Seen: fmt.Sprintf("a gap of %v", gap.Round(time.Millisecond)), Timed: true, Symptom: monitor.BeatsLate,
 		})
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -62,6 +63,9 @@ func drawMessages(framings ...string) func(*wire.T, *rand.Rand) messages {
 			}
 			for _, name := range generate.UpTo(r, 3, "ua", "uB", "Uc", "x-d", "subscription") {
 				m.Headers = append(m.Headers, userHeader{name, drawHeaderValue(s, r)})
+			}
+			if r.IntN(4) == 0 {
+				m.Body = pieces{generate.OneOf(r, wire.KindsOf(wire.BodyKinds, s.Version(), false)...).Text}
 			}
 			if r.IntN(10) == 0 {
 				m.Padding = uint16(min(1<<(8+r.IntN(9))-1, cmp.Or(s.Known.MaxBody, 1<<16))) // around the usual buffer sizes
@@ -149,13 +153,13 @@ func checkMessages(s *wire.T, in messages) {
 // whatDiffers returns the symptom of a SEND whose MESSAGE is wrong, or nil.
 func (r *relay) whatDiffers(sent, got *wire.Frame) conformance.Symptom {
 	if got == nil {
-		return cmp.Or(r.witness.WhyNot(wire.Is("MESSAGE")), wire.Lost)
+		return cmp.Or(r.witness.WhyNot(wire.Is("MESSAGE")), monitor.Lost)
 	}
 	symptom := r.s.WhatIsWrong(got, "")
 	for _, h := range sent.Headers {
 		symptom = cmp.Or(symptom, r.s.WhatIsWrong(got, h.Name))
 	}
-	return cmp.Or(symptom, wire.CompareBody(string(sent.Body), string(got.Body)))
+	return cmp.Or(symptom, monitor.CompareBody(string(sent.Body), string(got.Body)))
 }
 
 // next takes and acknowledges a MESSAGE, or returns what came instead.
@@ -170,7 +174,7 @@ func (in messages) next(r *relay, sender *wire.Conn) (*wire.Frame, wire.Reply) {
 	}
 	if m := o.Frame; m != nil && strings.HasPrefix(in.Ack, "client") {
 		if r.witness.Version == "1.2" && m.Get("ack") == "" {
-			r.s.Means(wire.Lacks("MESSAGE", "ack"))
+			r.s.Means(monitor.Lacks("MESSAGE", "ack"))
 			r.witness.Miss("STOMP-SUBSCRIBE-011", "a MESSAGE that needs an ACK carries an ack header", "a non-empty ack header", o)
 		}
 		r.witness.Send(r.witness.AckFrame("ACK", m))
@@ -187,7 +191,7 @@ func checkRelayed(p *wire.Conn, sent, got *wire.Frame) {
 	if p.Version == "1.0" {
 		law = "STOMP-SUBSCRIBE-002"
 	}
-	named := s.Means(wire.WrongSubscription).CheckHeader(got, law, "subscription names the subscription that the MESSAGE is for", "subscription", "w")
+	named := s.Means(monitor.WrongSubscription).CheckHeader(got, law, "subscription names the subscription that the MESSAGE is for", "subscription", "w")
 	for _, h := range sent.Headers {
 		want := sent.Get(h.Name)
 		switch seen, present := got.Lookup(h.Name); {

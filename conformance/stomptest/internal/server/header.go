@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -232,7 +233,7 @@ func carries(s *wire.T, law, reason string, kv ...string) {
 func repeated(s *wire.T, reason, expected, seen string, basic conformance.Symptom) {
 	s.Step()
 	b := conformance.Break{Law: "STOMP-HDR-009", Reason: reason, Expected: expected, Seen: seen, Symptom: lastHeaderWins}
-	if basic.Headline != "" && basic.Headline != "Changes "+wire.HeaderValues {
+	if basic.Headline != "" && basic.Headline != "Changes "+monitor.HeaderValues {
 		b.Symptom = basic
 	}
 	if s.Version() == "1.2" {
@@ -263,7 +264,7 @@ func headerRepeatCases() []conformance.Case {
 					return
 				}
 				if o.Frame == nil || other != nil {
-					repeated(s, reason, "a MESSAGE at the first destination only", fmt.Sprintf("first: %s; second: %s; the sender got %s", o, other, refusal), wire.At("destination:", lastHeaderWins))
+					repeated(s, reason, "a MESSAGE at the first destination only", fmt.Sprintf("first: %s; second: %s; the sender got %s", o, other, refusal), monitor.At("destination:", lastHeaderWins))
 				}
 			}),
 		},
@@ -301,7 +302,7 @@ func headerRepeatCases() []conformance.Case {
 					return
 				}
 				if want, got := token(0)+"\x00b", string(t.message.Body); got != want {
-					symptom := wire.At("content-length:", lastHeaderWins).After(cutsAtNUL, wire.UncountedNUL)
+					symptom := monitor.At("content-length:", lastHeaderWins).After(cutsAtNUL, monitor.UncountedNUL)
 					if got != token(0) {
 						symptom = s.WhatIsWrong(t.message, "")
 					}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -75,7 +76,7 @@ func headerTextCases() []conformance.Case {
 				m := crossing(s, later(s), "STOMP-HDR-003", "x", "a\ninjected:1\n\ncut")
 				_, injected := m.Lookup("injected")
 				symptom := harms(conformance.SymptomNotEscaped, "LF in 1.0", "Writes a raw LF into a header for a STOMP 1.0 subscriber, so a sender can inject headers")
-				if s.Means(s.Showing(wire.At("injected:", symptom), m)); !injected && string(m.Body) != crossed {
+				if s.Means(s.Showing(monitor.At("injected:", symptom), m)); !injected && string(m.Body) != crossed {
 					s.Means(cmp.Or(s.WhatIsWrong(m, ""), symptom))
 				}
 				s.Check(!injected && string(m.Body) == crossed, "STOMP-HDR-003", reason, "no such header, and the body as sent", m.String())
@@ -93,7 +94,7 @@ func headerTextCases() []conformance.Case {
 					if h.Value == "" || strings.ContainsFunc(h.Name+h.Value, func(r rune) bool { return r > 127 }) {
 						s.Tolerated(conformance.Break{
 							Law: "STOMP-HDR-003", Reason: "a 1.0 header is US-ASCII with a value", Expected: "no such header", Seen: fmt.Sprintf("%q:%q", h.Name, h.Value),
-							Symptom: wire.At(conformance.Escape([]byte(h.Name+":")), wrong(conformance.SymptomMalformed, "1.0 header", "Sends empty or non-ASCII header values to a STOMP 1.0 subscriber")),
+							Symptom: monitor.At(conformance.Escape([]byte(h.Name+":")), wrong(conformance.SymptomMalformed, "1.0 header", "Sends empty or non-ASCII header values to a STOMP 1.0 subscriber")),
 						})
 					}
 				}

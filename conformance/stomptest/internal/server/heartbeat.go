@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -30,8 +31,8 @@ func heartBeatCases() []conformance.Case {
 				if !ok {
 					s.Unsupported("the target sends no heart-beat header, which is optional")
 				}
-				s.Means(badBeatHeader)
-				s.Check(wire.BeatSyntax.MatchString(v), "STOMP-HEARTBEAT-001",
+				s.Means(monitor.BadBeatHeader)
+				s.Check(monitor.BeatSyntax.MatchString(v), "STOMP-HEARTBEAT-001",
 					"a heart-beat header is two non-negative integers and a comma", "digits,digits", fmt.Sprintf("%q", v))
 			}),
 		},
@@ -84,7 +85,7 @@ func heartBeatCases() []conformance.Case {
 				if p.Reader.EOLs+p.Reader.CR == 0 {
 					s.Blocked("stomp/server/heart-beat/server-keeps-its-promise", "no beat arrived in %v", 3*n)
 				}
-				s.Means(beatWithCR)
+				s.Means(monitor.BeatWithCR)
 				s.Check(p.Reader.CR == 0 && !p.Reader.Partial(), "STOMP-HEARTBEAT-006", "a heart-beat of 1.1 is a single LF",
 					"LF octets only", fmt.Sprintf("%d CR octets among the beats", p.Reader.CR))
 			}),
@@ -233,7 +234,7 @@ func keepsPromise(s *wire.T) {
 		s.Broken(conformance.Break{
 			Law: "STOMP-HEARTBEAT-004", Reason: "a server that promised a beat every n ms sends octets at least that often",
 			Expected: fmt.Sprintf("a gap of at most %v, tolerance %v", n, wire.BeatTolerance),
-			Seen:     fmt.Sprintf("gaps of up to %v, on %d of %d connections", longest.Round(time.Millisecond), late, promised), Timed: true, Symptom: beatsLate,
+			Seen:     fmt.Sprintf("gaps of up to %v, on %d of %d connections", longest.Round(time.Millisecond), late, promised), Timed: true, Symptom: monitor.BeatsLate,
 		})
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -222,9 +223,9 @@ func refusedForSize(s *wire.T, p *wire.Conn, what string, o wire.Reply) {
 
 func overLimit(what string, o wire.Reply) conformance.Symptom {
 	if o.Timed {
-		return wrong(conformance.SymptomMissing, "limit", "Neither processes nor refuses a very large frame").For("("+what+")").After(wire.PackedFrames, wire.SplitFrames)
+		return wrong(conformance.SymptomMissing, "limit", "Neither processes nor refuses a very large frame").For("("+what+")").After(monitor.PackedFrames, monitor.SplitFrames)
 	}
-	return wrong(conformance.SymptomCloses, "limit", "Drops the connection at a size limit without an ERROR").For("(" + what + ")").After(wire.NoErrorAtAll)
+	return wrong(conformance.SymptomCloses, "limit", "Drops the connection at a size limit without an ERROR").For("("+what+")").After(monitor.NoErrorAtAll, monitor.SplitFrames)
 }
 
 // referenceLimitCases measure the limits that the reference states. Others have limits of their own.

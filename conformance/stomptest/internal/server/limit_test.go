@@ -10,6 +10,7 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/reference"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // limited relays to a broker, and leaves without a word after 200 KiB. It resets the connection if they came at once, or always.
@@ -46,11 +47,13 @@ func TestResetAtASizeLimitIsJudgedByASlowerFrame(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer ref.Stop()
+	only := []string{"stomp/server/limit/1-mib-body@1.2", "stomp/server/limit/20-mib-counted-body@1.2"}
+	only = testtier.Pick(only[:1], only)
 	for always, want := range map[bool]conformance.Verdict{false: conformance.Lax, true: conformance.Info} {
 		cfg := conformance.Config{Target: suitetest.Target(t, "tcp://"+peer.Serve(t, limited(ref.Address, always))), Profile: reference.Profile()}
-		cfg.Selection.Only = []string{"stomp/server/limit/1-mib-body@1.2", "stomp/server/limit/20-mib-counted-body@1.2"}
-		if got := suitetest.Whole(t, Suite(), cfg, hostileTime).Footer.Counts; got[want] != 2 {
-			t.Errorf("always reset: %v: verdicts %v, want %s twice", always, got, want)
+		cfg.Selection.Only = only
+		if got := suitetest.Whole(t, Suite(), cfg, hostileTime).Footer.Counts; got[want] != len(only) {
+			t.Errorf("always reset: %v: verdicts %v, want only %s", always, got, want)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -112,5 +113,28 @@ func TestAckOf10ThatNeedsItsSubscriptionFailsOneCase(t *testing.T) {
 	cfg.Selection.Only = []string{"stomp/server/ack/settles-in-1.0@1.0", "stomp/server/receipt/ack@1.0"}
 	if res := suitetest.Whole(t, Suite(), cfg, time.Minute); res.Footer.Counts[conformance.Fail] != 1 || res.Footer.Counts[conformance.Pass] != 1 {
 		t.Error(res.Footer.Counts)
+	}
+}
+
+func TestALimitOnSubscriptionsDoesNotStopADrain(t *testing.T) {
+	t.Parallel()
+	var queues []string
+	for i := range 140 { // too many to drain one by one within the deadline of a case
+		queues = append(queues, fmt.Sprint("/queue/", i))
+	}
+	limit := fault{apply: refusingIf(func(_ *link, f *passing) bool {
+		n, _ := strconv.Atoi(f.Get("id")) // a drain numbers the subscriptions of a connection
+		return f.is("SUBSCRIBE") && n >= 4
+	})}
+	cfg := conformance.Config{Target: faulty(t, limit)}
+	cfg.Profile.Deadlines = shortDeadlines
+	cfg.Profile.Sections = []conformance.Section{wire.Section{Destinations: &wire.Destinations{Queues: queues, Topics: []string{"/topic/own"}}}}
+	suite := Suite().WithCases(using("one", 1, nothing))
+	res, err := conformance.Run(t.Context(), suite, cfg)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if c := res.Cases[0]; c.Verdict != conformance.Pass {
+		t.Error(suitetest.Told(c))
 	}
 }

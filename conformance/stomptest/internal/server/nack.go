@@ -2,6 +2,7 @@ package server
 
 import (
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -35,10 +36,10 @@ func nackCases() []conformance.Case {
 				for _, i := range []int{0, 2} {
 					p.Accepted("STOMP-NACK-002", "a NACK applies to the message that it names: the others can still be acknowledged", p.AckFrame("ACK", got[i]))
 				}
-				p.Reset()
+				p.Abandon()
 				back := comeBack(s, q)
 				for _, i := range []int{0, 2} {
-					s.Means(wire.NackCoversMore.For(inMode("client-individual")).After(wire.AckIgnored)).Check(!back[string(got[i].Body)], "STOMP-NACK-002", settled, "not redelivered", string(got[i].Body)+" redelivered")
+					s.Means(monitor.NackCoversMore.For(inMode("client-individual")).After(monitor.AckIgnored)).Check(!back[string(got[i].Body)], "STOMP-NACK-002", settled, "not redelivered", string(got[i].Body)+" redelivered")
 				}
 			}),
 		},
@@ -52,7 +53,7 @@ func nackCases() []conformance.Case {
 				s.Control("NACK", nackActs("client"))
 				q, p, got := unacked(s, "client", 3)
 				p.Confirmed(p.AckFrame("NACK", got[1]))
-				s.Means(wire.NackCoversMore.For(inMode("client")))
+				s.Means(monitor.NackCoversMore.For(inMode("client")))
 				p.Quiet("STOMP-NACK-002", "a NACK has no effect on a message delivered later than the one it names", wire.HasBody(string(got[2].Body)))
 				// What becomes of the named message must become of the earlier one, too.
 				first, named := string(got[0].Body), string(got[1].Body)
@@ -61,14 +62,14 @@ func nackCases() []conformance.Case {
 					again[string(m.Body)] = true
 					p.Send(p.AckFrame("ACK", m))
 				}
-				s.Means(wire.NackCoversLess).Check(!again[named] || again[first], "STOMP-NACK-002", "a NACK in client mode covers the messages before the one it names: what was redelivered is redelivered with them",
+				s.Means(monitor.NackCoversLess).Check(!again[named] || again[first], "STOMP-NACK-002", "a NACK in client mode covers the messages before the one it names: what was redelivered is redelivered with them",
 					first+" and "+named+" redelivered", named+" alone redelivered")
 				if !again[named] {
 					p.Accepted("STOMP-NACK-002", "a message delivered later than the one named in NACK can still be acknowledged", p.AckFrame("ACK", got[2]))
 				}
-				p.Reset()
+				p.Abandon()
 				back := comeBack(s, q)
-				s.Means(wire.NackCoversLess).Check(again[named] || back[named] || !back[first], "STOMP-NACK-002", "a NACK in client mode covers the messages before the one it names: they are gone when it is gone",
+				s.Means(monitor.NackCoversLess).Check(again[named] || back[named] || !back[first], "STOMP-NACK-002", "a NACK in client mode covers the messages before the one it names: they are gone when it is gone",
 					first+" gone like "+named, first+" still in the queue")
 			}),
 		},
@@ -91,12 +92,12 @@ func nackCases() []conformance.Case {
 				if other.Watch(wire.Is("MESSAGE"), s.Timing().Quiet) != nil {
 					return // the NACK gave it to another client, which is the broker's choice for each message
 				}
-				p.Reset()
+				p.Abandon()
 				next := func() *wire.Frame { return other.Watch(wire.Is("MESSAGE"), 2*s.Timing().Reply) }
 				if m := next(); m != nil && string(m.Body) == "m1" && next() == nil {
 					s.Broken(conformance.Break{
 						Law: "STOMP-NACK-002", Reason: "a NACK in client mode covers the messages before the one it names: they are gone when it is gone",
-						Expected: "m1 gone like m2", Seen: "m1 still in the queue", Timed: true, Symptom: wire.NackCoversLess,
+						Expected: "m1 gone like m2", Seen: "m1 still in the queue", Timed: true, Symptom: monitor.NackCoversLess,
 					})
 				}
 			}),
@@ -162,7 +163,7 @@ func nackEffect(s *wire.T, mode string) (effect string, seen bool) {
 	if !s.Has(wire.Redelivery) || !s.Has(wire.Queues) {
 		return "it is not redelivered, but neither is a message that gets no answer", false
 	}
-	p.Reset()
+	p.Abandon()
 	redelivers(mode)(s)
 	if comeBack(s, q)["m"] || other.Watch(wire.HasBody("m"), 0) != nil {
 		return "it comes back only when its consumer has left, like a message that gets no answer", false

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -63,7 +64,7 @@ func negotiateCases() []conformance.Case {
 				switch {
 				case o.Frame != nil:
 					v, ok := o.Frame.Lookup("version")
-					s.Means(notVersion10).Check(!ok || v == "1.0", "STOMP-NEGOTIATE-002", reason, "CONNECTED without version or with version:1.0", o.String())
+					s.Means(monitor.NotVersion10).Check(!ok || v == "1.0", "STOMP-NEGOTIATE-002", reason, "CONNECTED without version or with version:1.0", o.String())
 					if s.Has(wire.Delivery) {
 						speaks10(p)
 					}
@@ -102,7 +103,7 @@ func negotiateCases() []conformance.Case {
 					"version:"+strings.Join(s.Capabilities().Versions, ","), fmt.Sprintf("version:%q", v))
 				if len(f.Body) > 0 {
 					ct := f.Get("content-type")
-					s.Means(wire.At("ERROR", wrong(conformance.SymptomMissing, "content-type", "The ERROR for an unsupported version has a body that is not text/plain")).After(untyped, badContentType))
+					s.Means(monitor.At("ERROR", wrong(conformance.SymptomMissing, "content-type", "The ERROR for an unsupported version has a body that is not text/plain")).After(untyped, monitor.BadContentType))
 					s.Check(strings.HasPrefix(ct, "text/plain"), "STOMP-NEGOTIATE-005", "the explanation is text/plain", "content-type:text/plain", fmt.Sprintf("content-type:%q", ct))
 				}
 			}),
@@ -156,7 +157,7 @@ func negotiateCases() []conformance.Case {
 func speaks10(p *wire.Conn) {
 	place := p.T.Place()
 	p.Version = "1.0"
-	p.T.Means(notVersion10)
+	p.T.Means(monitor.NotVersion10)
 	p.Send(wire.NewFrame("SUBSCRIBE", "destination", place))
 	p.SyncUnder("STOMP-NEGOTIATE-002", "the session is a 1.0 session, in which SUBSCRIBE needs no id")
 	other := p.T.ConnectAs("producer", p.T.Best())
@@ -198,28 +199,28 @@ func negotiated(s *wire.T, offer string) {
 		got = "1.0"
 	}
 	if want == "" {
-		s.Means(versionSymptom(o.Frame, unofferedVersion)).Check(slices.Contains(listed, got), "STOMP-NEGOTIATE-003", "the version chosen is one that the client listed", "ERROR, or a version out of "+offer, "version "+got)
+		s.Means(versionSymptom(o.Frame, monitor.UnofferedVersion)).Check(slices.Contains(listed, got), "STOMP-NEGOTIATE-003", "the version chosen is one that the client listed", "ERROR, or a version out of "+offer, "version "+got)
 		return
 	}
-	s.Means(versionSymptom(o.Frame, wrongVersion)).CheckEqual("STOMP-NEGOTIATE-003", "the highest common version of "+offer+" is chosen", want, got)
+	s.Means(versionSymptom(o.Frame, monitor.WrongVersion)).CheckEqual("STOMP-NEGOTIATE-003", "the highest common version of "+offer+" is chosen", want, got)
 }
 
 // versionSymptom returns s, unless CONNECTED names no version at all.
 func versionSymptom(connected *wire.Frame, s conformance.Symptom) conformance.Symptom {
 	if connected.Get("version") == "" {
-		return wire.Lacks("CONNECTED", "version")
+		return monitor.Lacks("CONNECTED", "version")
 	}
 	return s
 }
 
-var refusesOffer = wire.At("accept-version:", refuses("accept-version", "Refuses a CONNECT whose accept-version lists a version that it supports among others"))
+var refusesOffer = monitor.At("accept-version:", refuses("accept-version", "Refuses a CONNECT whose accept-version lists a version that it supports among others"))
 
 // refusedVersion waits for the ERROR that says there is no common version.
 func refusedVersion(p *wire.Conn, law string) *wire.Frame {
 	const reason = "a connection without a common version is refused with ERROR"
 	o := p.Await(wire.Is("CONNECTED"), p.T.Timing().Reply)
 	if o.Frame != nil {
-		p.T.Stopped(conformance.Break{Law: law, Reason: reason, Expected: "ERROR", Seen: o.String(), Symptom: versionSymptom(o.Frame, unofferedVersion)})
+		p.T.Stopped(conformance.Break{Law: law, Reason: reason, Expected: "ERROR", Seen: o.String(), Symptom: versionSymptom(o.Frame, monitor.UnofferedVersion)})
 	}
 	if o.Error == nil {
 		p.T.Means(p.Showing(wire.NoError("a CONNECT without a common version", o)))

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -152,7 +153,7 @@ func receiptCases() []conformance.Case {
 				if o.Ended == conformance.Reset {
 					s.Inconclusive("the connection was reset, which may have swallowed a RECEIPT")
 				}
-				s.Means(wire.ReceiptAndError)
+				s.Means(monitor.ReceiptAndError)
 				p.Quiet("STOMP-RECEIPT-001", "an ERROR says that the frame was not processed; a RECEIPT would say that it was", wire.Is("RECEIPT"))
 			}),
 		},

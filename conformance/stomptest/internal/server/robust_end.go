@@ -1,6 +1,7 @@
 package server
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 
@@ -48,7 +49,9 @@ func robustEndCases() []conformance.Case {
 				serves(s, "a half-closed connection")
 				s.Note("frame before a half-close", "%s", r.witness.Watch(wire.HasBody("whole"), s.Timing().Quiet))
 				s.Means(incompleteFrame)
-				r.witness.Quiet("STOMP-FRAME-001", "a frame without its NUL is not whole and not processed", wire.Is("MESSAGE"))
+				r.witness.Quiet("STOMP-FRAME-001", "a frame without its NUL is not whole and not processed", func(f *wire.Frame) bool {
+					return f.Command == "MESSAGE" && !bytes.HasPrefix(f.Body, []byte("whole"))
+				})
 			}),
 		},
 		{
@@ -108,13 +111,16 @@ func leaveInEachState(s *wire.T, how string, leave func(*wire.Conn)) {
 		s.Untested("STOMP-TX-003")
 	} else {
 		s.Control("transactions", transacts)
-		begin := string(s.Encode(wire.NewFrame("BEGIN", "transaction", "t"))) + r.raw("SEND", "transaction:t\n", "staged")
+		begin := func(tx string) string {
+			return string(s.Encode(wire.NewFrame("BEGIN", "transaction", tx))) + r.raw("SEND", "transaction:"+tx+"\n", "staged")
+		}
+		committing := s.ShortID()
 		states = append(states, []struct {
 			name string
 			run  func(p *wire.Conn)
 		}{
-			{"inside a transaction", inside(s, connect, begin)},
-			{"inside COMMIT", inside(s, connect, begin+"COMMIT\ntransaction:t\n\n")},
+			{"inside a transaction", inside(s, connect, begin(s.ShortID()))},
+			{"inside COMMIT", inside(s, connect, begin(committing)+"COMMIT\ntransaction:"+committing+"\n\n")},
 		}...)
 	}
 	for _, state := range states {

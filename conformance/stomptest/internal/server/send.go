@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -17,11 +18,13 @@ func sendCases() []conformance.Case {
 			Laws:     []string{"STOMP-SEND-004"},
 			Versions: wire.AllVersions,
 			Run: wire.Run(func(s *wire.T) {
+				s.AsWritten()
 				place := s.Place()
 				c := s.Connect("consumer")
 				c.Subscribe("1", place, "auto")
 				s.Connect("producer").Deliver(place, "hello")
 				c.MessageOf("STOMP-SEND-004", "a MESSAGE carries the body of the SEND", "hello")
+				c.Quiet("STOMP-SEND-004", "one SEND makes one MESSAGE", wire.HasBody("hello"))
 			}),
 		},
 		{
@@ -248,13 +251,13 @@ func forgeSubscription(s *wire.T, law, reason string) {
 		}
 		waiting.Miss(law, "a SEND with protocol headers is delivered or refused", "MESSAGE or ERROR", o)
 	}
-	s.Means(wire.At("subscription:", wrong(conformance.SymptomChanged, "subscription", "Lets a sender set the subscription header of a MESSAGE")).After(wire.WrongSubscription))
+	s.Means(monitor.At("subscription:", wrong(conformance.SymptomChanged, "subscription", "Lets a sender set the subscription header of a MESSAGE")).After(monitor.WrongSubscription))
 	s.CheckHeader(o.Frame, law, reason, "subscription", "w")
 }
 
 // renames judges a MESSAGE whose destination is not the one that its SEND named. 1.2 alone says that it should be.
 func renames(s *wire.T, sent, got string) {
-	b := conformance.Break{Law: "STOMP-SEND-002", Reason: "a MESSAGE should carry the destination that its SEND named", Expected: sent, Seen: got, Symptom: renamesDestination.For("when it has unusual characters").After(wire.CompareText(wire.HeaderValues, sent, got))}
+	b := conformance.Break{Law: "STOMP-SEND-002", Reason: "a MESSAGE should carry the destination that its SEND named", Expected: sent, Seen: got, Symptom: renamesDestination.For("when it has unusual characters").After(monitor.CompareText(monitor.HeaderValues, sent, got))}
 	switch {
 	case s.Version() != "1.2":
 		optional(s, b)

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -51,7 +52,7 @@ func subscribeCases() []conformance.Case {
 				c.Subscribe("s1", place, "auto")
 				s.Connect("producer").Deliver(place, "x")
 				m := c.Message("", "the message arrives")
-				s.Means(wire.At("subscription:", wire.WrongSubscription)).CheckHeader(m, "STOMP-SUBSCRIBE-002", "a MESSAGE for a subscription with an id should carry it", "subscription", "s1")
+				s.Means(monitor.At("subscription:", monitor.WrongSubscription)).CheckHeader(m, "STOMP-SUBSCRIBE-002", "a MESSAGE for a subscription with an id should carry it", "subscription", "s1")
 			}),
 		},
 		{
@@ -77,6 +78,7 @@ func subscribeCases() []conformance.Case {
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
+				s.AsWritten()
 				q := s.Place()
 				c := s.Connect("consumer")
 				c.Subscribe("1", q, "")
@@ -91,7 +93,7 @@ func subscribeCases() []conformance.Case {
 				s.Control("redelivery", redelivers("client"))
 				again := s.Connect("again")
 				again.Subscribe("1", q, "")
-				s.Means(wire.AutoUnsettled)
+				s.Means(monitor.AutoUnsettled)
 				again.Quiet("STOMP-SUBSCRIBE-004", "a missing ack means auto: what was delivered counts as received", wire.Is("MESSAGE"))
 			}),
 		},
@@ -108,7 +110,7 @@ func subscribeCases() []conformance.Case {
 				if o.Frame != nil {
 					s.Loose(conformance.Break{
 						Law: "STOMP-SUBSCRIBE-004", Reason: "valid ack values are auto, client and client-individual",
-						Expected: "ERROR", Seen: "ack:bogus accepted: " + o.String(), Symptom: wire.At("ack:", accepts("a SUBSCRIBE with an unknown ack mode")),
+						Expected: "ERROR", Seen: "ack:bogus accepted: " + o.String(), Symptom: monitor.At("ack:", accepts("a SUBSCRIBE with an unknown ack mode")),
 					})
 				}
 			}),
@@ -139,13 +141,13 @@ func subscribeCases() []conformance.Case {
 						return
 					}
 					if s.Version() != "1.0" {
-						if !s.Means(wire.At("subscription:", wire.WrongSubscription)).CheckFrame(m, "subscription", m.Get("subscription") == want, "STOMP-SUBSCRIBE-010",
+						if !s.Means(monitor.At("subscription:", monitor.WrongSubscription)).CheckFrame(m, "subscription", m.Get("subscription") == want, "STOMP-SUBSCRIBE-010",
 							"subscription is the id of the subscription that the MESSAGE is for", want, m.String()) {
 							return
 						}
 					}
 					key := m.Get("subscription") + "\x00" + m.Get("message-id")
-					if !s.Means(wire.At("message-id:", wire.SameMessageID)).CheckFrame(m, "", !seen[key], "STOMP-SUBSCRIBE-010", "message-id identifies a message uniquely", "a fresh message-id", m.String()) {
+					if !s.Means(monitor.At("message-id:", monitor.SameMessageID)).CheckFrame(m, "", !seen[key], "STOMP-SUBSCRIBE-010", "message-id identifies a message uniquely", "a fresh message-id", m.String()) {
 						return
 					}
 					seen[key] = true
@@ -168,8 +170,8 @@ func subscribeCases() []conformance.Case {
 				take := func(destination, body string) *wire.Frame {
 					p.Deliver(destination, body)
 					m := c.MessageOf("", "the message arrives", body)
-					s.Means(wire.Lacks("MESSAGE", "ack")).Check(m.Get("ack") != "", "STOMP-SUBSCRIBE-011", "a MESSAGE that needs an ACK carries an ack header", "a non-empty ack header", m.String())
-					s.Means(wire.At("ack:", wire.SameAck).After(wire.Lacks("MESSAGE", "ack"))).Check(!unsettled[m.Get("ack")], "STOMP-SUBSCRIBE-011", "ack values differ among the unsettled messages of a connection", "another value", m.String())
+					s.Means(monitor.Lacks("MESSAGE", "ack")).Check(m.Get("ack") != "", "STOMP-SUBSCRIBE-011", "a MESSAGE that needs an ACK carries an ack header", "a non-empty ack header", m.String())
+					s.Means(monitor.At("ack:", monitor.SameAck).After(monitor.Lacks("MESSAGE", "ack"))).Check(!unsettled[m.Get("ack")], "STOMP-SUBSCRIBE-011", "ack values differ among the unsettled messages of a connection", "another value", m.String())
 					unsettled[m.Get("ack")] = true
 					return m
 				}
@@ -216,7 +218,7 @@ func subscribeCases() []conformance.Case {
 				a.Subscribe("1", q, "client")
 				s.Connect("producer").Deliver(q, "m")
 				a.MessageOf("", "the message arrives", "m")
-				a.Reset()
+				a.Abandon()
 				b := s.Connect("b")
 				b.Subscribe("1", q, "auto")
 				s.Chose("STOMP-SUBSCRIBE-008", "a message without ACK is not consumed and may be delivered again", redelivery(b.Watch(wire.HasBody("m"), s.Timing().Reply)))
@@ -261,16 +263,16 @@ func subscribeCases() []conformance.Case {
 // lacksAddress is the symptom of a MESSAGE without destination or message-id.
 func lacksAddress(m *wire.Frame) conformance.Symptom {
 	if m.Get("destination") == "" {
-		return wire.Lacks("MESSAGE", "destination")
+		return monitor.Lacks("MESSAGE", "destination")
 	}
-	return wire.Lacks("MESSAGE", "message-id")
+	return monitor.Lacks("MESSAGE", "message-id")
 }
 
 // anonymous subscribes without the id that 1.1 and 1.2 require of clients. A server must say so by ERROR and close
 // only if it cannot create the subscription: one that creates it tolerates the frame.
 func anonymous(s *wire.T) {
 	const law, reason = "STOMP-SUBSCRIBE-001", "a subscription that cannot be created is answered with ERROR"
-	withoutID := wire.At("SUBSCRIBE", accepts("a SUBSCRIBE without id"))
+	withoutID := monitor.At("SUBSCRIBE", accepts("a SUBSCRIBE without id"))
 	s.Control("delivery", delivers)
 	place := s.Place()
 	p := s.Connect("a")
@@ -297,7 +299,7 @@ func anonymous(s *wire.T) {
 		b := conformance.Break{
 			Law: "STOMP-SUBSCRIBE-010", Reason: "a MESSAGE has a subscription header, whatever subscriptions a server lets be made",
 			Expected: "a subscription header", Seen: o.Frame.String(),
-			Symptom: provoked(wrong(conformance.SymptomMissing, "subscription", "Accepts a SUBSCRIBE without id, and sends it a MESSAGE without a subscription header"), "MESSAGE"),
+			Symptom: monitor.Provoked(wrong(conformance.SymptomMissing, "subscription", "Accepts a SUBSCRIBE without id, and sends it a MESSAGE without a subscription header"), "MESSAGE"),
 		}
 		b.Symptom.Cause = withoutID.Headline
 		// 1.1 says that the header is set to the id, which is not there.
@@ -320,6 +322,7 @@ func refusedSubscribe(s *wire.T, f *wire.Frame) {
 
 // modesAccepted subscribes once with each ack mode and expects a message to arrive in each.
 func modesAccepted(s *wire.T, law string, modes ...string) {
+	s.AsWritten()
 	p := s.Connect("producer")
 	for _, mode := range modes {
 		place := s.Place()

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"context"
 	"slices"
 
 	"github.com/assay/assay/conformance"
@@ -37,14 +38,15 @@ func Suite() *conformance.Suite {
 			transactionCases(),
 			interopCases(),
 			deliveryCases(),
+			crossedCases(),
 			webSocketCases(),
 			property.Cases(),
 		),
 		Generators:   generators(),
-		Subprotocols: []string{"v12.stomp", "v11.stomp", "v10.stomp"},
+		Subprotocols: wire.Subprotocols,
 		Reference:    reference.Start,
 		SelfTest:     []string{"stomp/server/{negotiate,send,subscribe}/*"},
-		Probe:        wire.Probe,
+		Probe:        probe,
 		Alive:        wire.Alive,
 		Greeting:     wire.Greeting,
 		Invariants:   wire.Invariants,
@@ -53,4 +55,10 @@ func Suite() *conformance.Suite {
 		Parallel:     32,
 		Death:        "STOMP-DISCONNECT-004",
 	}
+}
+
+func probe(ctx context.Context, t *conformance.T) conformance.Capabilities {
+	caps := wire.Probe(ctx, t)
+	caps.State.(*wire.Behaviour).Reference = reference.Start
+	return caps
 }

@@ -2,6 +2,7 @@ package server
 
 import (
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -26,7 +27,7 @@ func transactionCases() []conformance.Case {
 					if o := p.Ask(wire.NewFrame(command)); o.Error == nil && p.Watch(wire.Is("ERROR"), s.Timing().Quiet) == nil {
 						s.Tolerated(conformance.Break{
 							Law: "STOMP-TX-001", Reason: command + " requires a transaction header; without it the answer is ERROR",
-							Expected: "ERROR", Seen: o.String(), Timed: o.Timed, Symptom: p.Showing(wire.NoError("a BEGIN, COMMIT or ABORT without a transaction header", o).After(wire.NotCarriedOut(command)...)),
+							Expected: "ERROR", Seen: o.String(), Timed: o.Timed, Symptom: p.Showing(wire.NoError(monitor.Unnamed, o).After(monitor.NotCarriedOut(command)...)),
 						})
 						return
 					}
@@ -49,7 +50,7 @@ func transactionCases() []conformance.Case {
 						if e := p.Watch(wire.Is("ERROR"), s.Timing().Quiet); e != nil && o.Frame.Command == "RECEIPT" {
 							s.Broken(conformance.Break{
 								Law: "STOMP-RECEIPT-001", Reason: "a frame that is answered with ERROR was not processed and has no RECEIPT",
-								Expected: command + ": ERROR alone", Seen: command + ": RECEIPT, then ERROR", Symptom: p.Showing(wire.ReceiptAndError),
+								Expected: command + ": ERROR alone", Seen: command + ": RECEIPT, then ERROR", Symptom: p.Showing(monitor.ReceiptAndError),
 							})
 							continue
 						}
@@ -57,7 +58,7 @@ func transactionCases() []conformance.Case {
 					if o.Frame != nil || o.Timed {
 						s.Loose(conformance.Break{
 							Law: "STOMP-TX-001", Reason: command + " must name a transaction in progress", Timed: o.Timed,
-							Expected: "ERROR", Seen: o.String(), Symptom: p.Showing(wire.NoError("a COMMIT or ABORT of a transaction that was never begun", o).After(wire.NotCarriedOut(command)...)),
+							Expected: "ERROR", Seen: o.String(), Symptom: p.Showing(wire.NoError("a COMMIT or ABORT of a transaction that was never begun", o).After(monitor.NotCarriedOut(command)...)),
 						})
 					}
 				}
@@ -211,12 +212,12 @@ func transactionCases() []conformance.Case {
 				a.Confirmed(a.AckFrame("ACK", m).With("transaction", tx))
 				a.Confirmed(wire.NewFrame("ABORT", "transaction", tx))
 				s.Control("transactional ACK", commitSettles)
-				a.Reset()
+				a.Abandon()
 				if !comeBack(s, control, "control")["control"] {
 					// The probe saw redelivery, so this is likely a delay, and worth the retry under less load.
 					s.Inconclusive("the control message was not redelivered in time, so the effect of the ACK cannot be seen")
 				}
-				s.Means(wire.AckOutsideTx.For("when the transaction is aborted")).Check(comeBack(s, q)["m"], "STOMP-TX-004", "an ACK in a transaction takes effect at COMMIT only; after ABORT the message is unacknowledged and redelivered like any other",
+				s.Means(monitor.AckOutsideTx.If("the transaction is aborted")).Check(comeBack(s, q)["m"], "STOMP-TX-004", "an ACK in a transaction takes effect at COMMIT only; after ABORT the message is unacknowledged and redelivered like any other",
 					"m redelivered", "m is gone: acknowledged in spite of ABORT")
 			}),
 		},
@@ -230,7 +231,7 @@ func transactionCases() []conformance.Case {
 				s.Control("redelivery", redelivers("client"))
 				s.Control("transactions", transacts)
 				q := ackedIn(s, "COMMIT")
-				s.Means(wire.CommitDropsAck).Check(!comeBack(s, q)["m"], "STOMP-TX-004", settled, "not redelivered", "m redelivered")
+				s.Means(monitor.CommitDropsAck).Check(!comeBack(s, q)["m"], "STOMP-TX-004", settled, "not redelivered", "m redelivered")
 			}),
 		},
 		{
@@ -248,12 +249,12 @@ func transactionCases() []conformance.Case {
 				a.Send(a.AckFrame("ACK", got[0]).With("transaction", open))
 				a.Confirmed(wire.NewFrame("COMMIT", "transaction", committed))
 				s.Control("transactional ACK", commitSettles)
-				a.Reset()
-				b.Reset()
+				a.Abandon()
+				b.Abandon()
 				if !comeBack(s, control, "m1")["m1"] {
 					s.Inconclusive("the control message was not redelivered in time, so the effect of the ACK cannot be seen")
 				}
-				s.Means(wire.AckOutsideTx.For("when another transaction is committed")).Check(comeBack(s, q, "m1")["m1"], "STOMP-TX-004", "an ACK in a transaction takes effect at the COMMIT of that transaction only",
+				s.Means(monitor.AckOutsideTx.If("another transaction is committed")).Check(comeBack(s, q, "m1")["m1"], "STOMP-TX-004", "an ACK in a transaction takes effect at the COMMIT of that transaction only",
 					"m1 redelivered", "m1 is gone: acknowledged without its COMMIT")
 			}),
 		},
@@ -275,8 +276,8 @@ func transactionCases() []conformance.Case {
 					a.Confirmed(wire.NewFrame("COMMIT", "transaction", tx))
 				}
 				a.Sync()
-				a.Reset()
-				s.Means(wire.CommitDropsAck).Check(len(comeBack(s, q)) == 0, "STOMP-TX-004", settled, "not redelivered", "a message redelivered")
+				a.Abandon()
+				s.Means(monitor.CommitDropsAck).Check(len(comeBack(s, q)) == 0, "STOMP-TX-004", settled, "not redelivered", "a message redelivered")
 			}),
 		},
 		{

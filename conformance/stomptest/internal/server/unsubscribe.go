@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -196,7 +197,7 @@ func unsubscribeInFlight(s *wire.T) {
 			s.Step()
 			s.Stopped(conformance.Break{
 				Law: "STOMP-UNSUBSCRIBE-003", Reason: after, Expected: "no such frame", Seen: late.String(),
-				Symptom: wire.At("MESSAGE", wrong(conformance.SymptomUnexpected, "UNSUBSCRIBE", "Sends messages in flight after the RECEIPT of UNSUBSCRIBE")).After(wire.Unsubscribed),
+				Symptom: monitor.InFlight,
 			})
 		}
 		p.Close()

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/model/deliverymodel"
 )
@@ -121,7 +122,7 @@ func (w *workload) report(o Options, err error) {
 		case c.required || slices.Contains(o.Expect, c.guarantee):
 			s.Promised(conformance.Break{
 				Law: c.law, Reason: "delivery is expected to be " + c.guarantee, Expected: "none " + c.name, Seen: seen,
-				Symptom: wire.Fault(c.kind, "load", conformance.LosesData, "Under load, messages are "+c.name),
+				Symptom: monitor.Fault(c.kind, "load", conformance.LosesData, "Under load, messages are "+c.name),
 			})
 		default:
 			s.Chose(c.law, "messages "+c.name+" under load", seen)

@@ -5,10 +5,11 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/codec"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
 
 // An anomaly is something that a ledger shows the target to have done wrong.
@@ -89,21 +90,21 @@ func (l *ledger) answer(s *sent) *anomaly {
 		return a
 	}
 	if s.Command == "CONNECT" {
-		return &anomaly{Symptom: At("CONNECT", Fault(conformance.SymptomMissing, "CONNECTED", conformance.RefusesValid, "Does not answer CONNECT")), class: unanswered, law: "STOMP-CONNECT-007", step: s, peer: p}
+		return &anomaly{Symptom: monitor.At("CONNECT", monitor.Fault(conformance.SymptomMissing, "CONNECTED", conformance.RefusesValid, "Does not answer CONNECT")), class: unanswered, law: "STOMP-CONNECT-007", step: s, peer: p}
 	}
-	symptom := Fault(conformance.SymptomMissing, "RECEIPT for "+s.Command, conformance.Misbehaves, "Sends no RECEIPT").For("for " + s.Command)
-	symptom.Evidence = line("receipt", s.version) + conformance.Escape([]byte(Escape(s.Get("receipt"), s.version)))
+	symptom := monitor.NoReceipt(s.Command)
+	symptom.Evidence = monitor.Line("receipt", s.version) + conformance.Escape([]byte(Escape(s.Get("receipt"), s.version)))
 	return &anomaly{Symptom: symptom, class: unanswered, law: "STOMP-RECEIPT-001", step: s, peer: p}
 }
 
 func wrongID(s *sent, r *arrival) *anomaly {
 	a := &anomaly{class: wrongReceipt, law: "STOMP-RECEIPT-001", step: s, peer: s.peer}
-	a.Symptom = CompareHeader(Header{"receipt-id", s.Get("receipt")}, r.Frame, s.version)
+	a.Symptom = monitor.CompareHeader(Header{Name: "receipt-id", Value: s.Get("receipt")}, r.Frame, s.version)
 	switch a.named = names(a.Symptom); {
 	case a.Kind == conformance.SymptomMissing:
-		a.Symptom = Lacks("RECEIPT", "receipt-id")
-	case !a.named || a.Subject == HeaderValues:
-		a.Symptom, a.named = WrongReceiptID, false
+		a.Symptom = monitor.Lacks("RECEIPT", "receipt-id")
+	case !a.named || a.Subject == monitor.HeaderValues:
+		a.Symptom, a.named = monitor.WrongReceiptID, false
 		a.Evidence = "receipt-id:"
 	}
 	return a
@@ -111,7 +112,7 @@ func wrongID(s *sent, r *arrival) *anomaly {
 
 // names reports whether a difference says by itself which input it needs.
 func names(s conformance.Symptom) bool {
-	return s.Kind != conformance.SymptomChanged && s.Kind != conformance.SymptomMissing && s.Kind != conformance.SymptomTruncated || s.Headline == cutsAtColon
+	return s.Kind != conformance.SymptomChanged && s.Kind != conformance.SymptomMissing && s.Kind != conformance.SymptomTruncated || s.Headline == monitor.CutsAtColon
 }
 
 // delivery judges what p got of a SEND: its body, or the header of that name.
@@ -135,7 +136,7 @@ func (l *ledger) delivery(s *sent, p *peer, header string) *anomaly {
 	if !l.owed(s, p) {
 		return nil
 	}
-	a := &anomaly{Symptom: Lost, class: undelivered, law: "STOMP-SEND-004", step: s, peer: p}
+	a := &anomaly{Symptom: monitor.Lost, class: undelivered, law: "STOMP-SEND-004", step: s, peer: p}
 	a.Evidence = "SEND"
 	return a
 }
@@ -155,7 +156,7 @@ func (l *ledger) refusal(p *peer) *anomaly {
 		}
 	}
 	a := &anomaly{class: refusal, law: RefusalLaw, step: culprit, peer: p}
-	a.Symptom = Fault(conformance.SymptomRefused, culprit.Command, conformance.RefusesValid, "Drops the connection on a valid "+culprit.Command)
+	a.Symptom = monitor.Fault(conformance.SymptomRefused, culprit.Command, conformance.RefusesValid, "Drops the connection on a valid "+culprit.Command)
 	a.Evidence = culprit.Command
 	if p.erred != nil {
 		a.Headline, a.Evidence = "Answers a valid "+culprit.Command+" with ERROR", "ERROR"
@@ -167,7 +168,7 @@ func (l *ledger) refusal(p *peer) *anomaly {
 		a.law = "STOMP-SEND-004"
 	}
 	if culprit.settles != 0 {
-		a.Symptom = a.After(misnamed...)
+		a.Symptom = a.After(monitor.Misnamed...)
 	}
 	return a
 }
@@ -178,24 +179,15 @@ func (l *ledger) unreadable(p *peer) *anomaly {
 		return a
 	}
 	for _, a := range p.got {
-		if !fromServer(a.Frame) || slices.ContainsFunc(a.Faults, fault.ofLength) {
-			return l.malformed(a, fault.ofLength)
+		if !fromServer(a.Frame) || slices.ContainsFunc(a.Faults, codec.Fault.OfLength) {
+			return l.malformed(a, codec.Fault.OfLength)
 		}
 	}
 	if !p.conn.Reader.Partial() {
 		return nil
 	}
-	a := &anomaly{Symptom: Unterminated, class: malformed, law: "STOMP-FRAME-001", peer: p}
-	if rest := bytes.TrimRight(p.conn.Reader.Buf, "\r\n"); bytes.HasSuffix(rest, []byte{0}) {
-		a.Symptom = Fault(conformance.SymptomMalformed, "EOL", conformance.LosesData, "Sends a frame without the blank line after its headers")
-		if r := (Reader{Version: p.conn.Reader.Version, Buf: rest}); bytes.Contains(rest, []byte("\ncontent-length:")) {
-			if head, at := r.head(); at >= 0 {
-				_, declared, _ := strings.Cut(string(head), "\ncontent-length:")
-				declared, _, _ = strings.Cut(declared, "\n")
-				a.Symptom, a.law = wrongLength(declared, len(rest)-at-1), "STOMP-BODY-008"
-			}
-		}
-	}
+	a := &anomaly{class: malformed, peer: p}
+	a.Symptom, a.law = monitor.Unfinished(p.conn.Reader.Buf)
 	return a
 }
 
@@ -207,7 +199,7 @@ func uncountedNUL(p *peer) *anomaly {
 			continue
 		}
 		if i+1 < len(p.got) && !fromServer(p.got[i+1].Frame) || i+1 == len(p.got) && p.conn.Reader.Partial() {
-			found := &anomaly{Symptom: UncountedNUL, law: "STOMP-BODY-006", step: a.of, peer: p, basic: true}
+			found := &anomaly{Symptom: monitor.UncountedNUL, law: "STOMP-BODY-006", step: a.of, peer: p, basic: true}
 			if p.conn.Version == "1.0" {
 				found.law = "STOMP-SEND-004"
 			}
@@ -221,26 +213,8 @@ func fromServer(f *Frame) bool {
 	return slices.Contains([]string{"CONNECTED", "MESSAGE", "RECEIPT", "ERROR"}, f.Command)
 }
 
-func (f fault) ofLength() bool { return f.Law == "STOMP-BODY-008" || f.Law == "STOMP-BODY-010" }
-
-func wrongLength(declared string, length int) conformance.Symptom {
-	s := WrongLength
-	switch n, err := strconv.Atoi(strings.TrimSpace(declared)); {
-	case err != nil:
-		s.Headline = "Sends a content-length that is not a number"
-	case n == length+1:
-		s.Headline = "Sends a content-length that is one too large"
-	case n > length:
-		s.Headline = "Sends a content-length that is too large"
-	default:
-		s.Headline = "Sends a content-length that is too small"
-	}
-	s.Cause, s.Evidence = WrongLength.Headline, "content-length:"
-	return s
-}
-
 // malformed returns the anomaly of a frame's first fault that match accepts, or of its unknown command.
-func (l *ledger) malformed(a *arrival, match func(fault) bool) *anomaly {
+func (l *ledger) malformed(a *arrival, match func(codec.Fault) bool) *anomaly {
 	found := &anomaly{class: malformed, step: a.of, peer: a.peer, named: true}
 	i := slices.IndexFunc(a.Faults, match)
 	if i < 0 {
@@ -250,40 +224,36 @@ func (l *ledger) malformed(a *arrival, match func(fault) bool) *anomaly {
 		if before := uncountedNUL(a.peer); before != nil {
 			return before
 		}
-		found.Symptom, found.law = Fault(conformance.SymptomMalformed, "command", conformance.Misbehaves, "Sends a frame whose command STOMP does not define"), "STOMP-FRAME-004"
+		found.Symptom, found.law = monitor.UnknownCommand, "STOMP-FRAME-004"
 		found.Evidence = conformance.Escape([]byte(a.Command))
 		return found
 	}
 	f := a.Faults[i]
-	switch found.law = f.Law; f.Law {
-	case "STOMP-FRAME-007":
-		found.Symptom = CRLFBefore12
-	case "STOMP-FRAME-014":
-		found.Symptom = Fault(conformance.SymptomMalformed, "UTF-8", conformance.LosesData, "Sends a header that is not UTF-8").After(CompareText(HeaderValues, "é", "?"))
-	case "STOMP-HDR-001":
-		found.Symptom = Fault(conformance.SymptomMalformed, "header", conformance.Misbehaves, "Sends a header line without a name or a colon").After(Unescaped(""))
-	case "STOMP-HDR-005":
-		found.Symptom = Unescaped("colon")
-	case "STOMP-ESC-003":
-		if found.Symptom = Unescaped("backslash"); a.peer.conn.Version == "1.1" && strings.Contains(strings.ReplaceAll(f.line, `\\`, ""), `\r`) {
-			found.Symptom = EscapedCR
-		}
-	default:
-		found.Symptom, found.law, found.named = wrongLength(a.Get("content-length"), len(a.Body)), "STOMP-BODY-008", false
-		if a.of != nil && slices.ContainsFunc(a.of.Headers, func(h Header) bool {
-			return strings.Contains(h.Value, "\n\n") && bytes.Contains(a.Raw, []byte(h.Value))
-		}) {
-			found.Symptom, found.law, found.named = Unescaped("LF"), "STOMP-SEND-003", true // the headers ended early
-		} else if a.of != nil && a.Command == "MESSAGE" && CompareBody(string(a.of.Body), string(a.Body)).Kind == conformance.SymptomRecoded {
-			// The length is that of the body before it was changed.
-			found.Symptom, found.law, found.class, found.named = CompareBody(string(a.of.Body), string(a.Body)), "STOMP-SEND-004", wrongBody, true
-			found.Evidence = bodyLine(a.Body)
-		} else if a.of != nil && a.Command == "MESSAGE" && bytes.Contains(a.Raw, a.of.Body[:min(len(a.of.Body), len(a.Body))]) {
-			found.Symptom = wrongLength(a.Get("content-length"), len(a.of.Body))
-		}
-		return found
+	if f.OfLength() {
+		return badLength(a, found)
 	}
-	found.Evidence = conformance.EscapeMax([]byte(f.line), maxKeptRaw)
+	found.Symptom, found.law = monitor.Malformed(f, a.peer.conn.Version), f.Law
+	found.Evidence = conformance.EscapeMax([]byte(f.Line), codec.MaxKeptRaw)
+	return found
+}
+
+// badLength completes the anomaly of a frame whose content-length is wrong, which may follow from another fault.
+func badLength(a *arrival, found *anomaly) *anomaly {
+	found.Symptom, found.law, found.named = monitor.BadLength(a.Get("content-length"), len(a.Body)), "STOMP-BODY-008", false
+	switch {
+	case a.of == nil:
+	case slices.ContainsFunc(a.of.Headers, func(h Header) bool {
+		return strings.Contains(h.Value, "\n\n") && bytes.Contains(a.Raw, []byte(h.Value))
+	}):
+		found.Symptom, found.law, found.named = monitor.Unescaped("LF"), "STOMP-SEND-003", true // the headers ended early
+	case a.Command != "MESSAGE":
+	case monitor.CompareBody(string(a.of.Body), string(a.Body)).Kind == conformance.SymptomRecoded:
+		// The length is that of the body before it was changed.
+		found.Symptom, found.law, found.class, found.named = monitor.CompareBody(string(a.of.Body), string(a.Body)), "STOMP-SEND-004", wrongBody, true
+		found.Evidence = bodyLine(a.Body)
+	case bytes.Contains(a.Raw, a.of.Body[:min(len(a.of.Body), len(a.Body))]):
+		found.Symptom = monitor.BadLength(a.Get("content-length"), len(a.of.Body))
+	}
 	return found
 }
 
@@ -292,7 +262,7 @@ func (l *ledger) judge(a *arrival, header string) *anomaly {
 	if a == nil {
 		return nil
 	}
-	if found := l.malformed(a, fault.ofLength); found != nil {
+	if found := l.malformed(a, codec.Fault.OfLength); found != nil {
 		return found
 	}
 	found := &anomaly{law: "STOMP-SEND-004", step: a.of, peer: a.peer}
@@ -304,20 +274,20 @@ func (l *ledger) judge(a *arrival, header string) *anomaly {
 	case header != "":
 		return l.judgeHeader(a, header)
 	case s.withheld != "":
-		found.Symptom = map[string]conformance.Symptom{staged: BeforeCommit, aborted: AfterAbort, abandoned: AfterLeaving}[s.withheld]
+		found.Symptom = map[string]conformance.Symptom{staged: monitor.BeforeCommit, aborted: monitor.AfterAbort, abandoned: monitor.AfterLeaving}[s.withheld]
 	case a.repeats != nil && !a.peer.rejects:
-		found.Symptom, found.class = Twice, duplicated
+		found.Symptom, found.class = monitor.Twice, duplicated
 	case a.late:
-		found.Symptom = Unsubscribed
+		found.Symptom = monitor.Unsubscribed
 	case !bytes.Equal(s.Body, a.Body):
-		if broken := cmp.Or(uncountedNUL(a.peer), l.malformed(a, func(f fault) bool { return f.Law == "STOMP-HDR-001" })); broken != nil {
+		if broken := cmp.Or(uncountedNUL(a.peer), l.malformed(a, func(f codec.Fault) bool { return f.Law == "STOMP-HDR-001" })); broken != nil {
 			return broken
 		}
-		found.Symptom, found.class = CompareBody(string(s.Body), string(a.Body)), wrongBody
+		found.Symptom, found.class = monitor.CompareBody(string(s.Body), string(a.Body)), wrongBody
 		found.named, found.Evidence = names(found.Symptom), bodyLine(a.Body)
 		// A line break that was not escaped turns the rest of the headers into the body.
 		if slices.ContainsFunc(s.Headers, func(h Header) bool { return strings.Contains(h.Name+h.Value, "\n") }) && bytes.HasSuffix(a.Body, s.Body) {
-			found.Symptom, found.named = Unescaped("LF"), true
+			found.Symptom, found.named = monitor.Unescaped("LF"), true
 		}
 		return found
 	default:
@@ -329,7 +299,7 @@ func (l *ledger) judge(a *arrival, header string) *anomaly {
 
 func (l *ledger) judgeReceipt(a *arrival) *anomaly {
 	if a.repeats != nil {
-		found := &anomaly{Symptom: SecondReceipt.For("for " + a.of.Command), class: duplicated, law: "STOMP-RECEIPT-001", step: a.of, peer: a.peer, header: "receipt"}
+		found := &anomaly{Symptom: monitor.SecondReceipt.For("for " + a.of.Command), class: duplicated, law: "STOMP-RECEIPT-001", step: a.of, peer: a.peer, header: "receipt"}
 		found.Evidence = "RECEIPT"
 		return found
 	}
@@ -341,7 +311,7 @@ func (l *ledger) judgeReceipt(a *arrival) *anomaly {
 			return wrongID(s, a)
 		}
 	}
-	return &anomaly{Symptom: UnaskedReceipt, peer: a.peer}
+	return &anomaly{Symptom: monitor.UnaskedReceipt, peer: a.peer}
 }
 
 func (l *ledger) judgeHeader(a *arrival, name string) *anomaly {
@@ -349,19 +319,19 @@ func (l *ledger) judgeHeader(a *arrival, name string) *anomaly {
 	value, sentOne := a.of.Lookup(name)
 	if name == "destination" || slices.Contains(serverHeaders, name) {
 		if _, has := a.Lookup(name); !has {
-			if found.Symptom = Lacks("MESSAGE", name); name == "ack" {
+			if found.Symptom = monitor.Lacks("MESSAGE", name); name == "ack" {
 				found.law = "STOMP-SUBSCRIBE-011"
 			}
 			return found
 		}
 		return nil
 	}
-	if found.Symptom = CompareHeader(Header{name, value}, a.Frame, a.peer.conn.Version); !sentOne || found.Kind == "" {
+	if found.Symptom = monitor.CompareHeader(Header{Name: name, Value: value}, a.Frame, a.peer.conn.Version); !sentOne || found.Kind == "" {
 		return nil
 	}
 	if found.Kind == conformance.SymptomMissing || found.Kind == conformance.SymptomChanged {
-		if broken := l.malformed(a, func(f fault) bool {
-			return strings.HasPrefix(f.line, Escape(name, "1.2")+":") || f.Law == "STOMP-HDR-001"
+		if broken := l.malformed(a, func(f codec.Fault) bool {
+			return strings.HasPrefix(f.Line, Escape(name, "1.2")+":") || f.Law == "STOMP-HDR-001"
 		}); broken != nil {
 			return broken
 		}
@@ -370,7 +340,7 @@ func (l *ledger) judgeHeader(a *arrival, name string) *anomaly {
 		return l.judge(a, "")
 	}
 	found.class, found.header, found.named, found.law = wrongHeader, name, names(found.Symptom), "STOMP-SEND-003"
-	if found.Evidence = cmp.Or(found.Evidence, line(name, a.of.version)); name == "content-type" {
+	if found.Evidence = cmp.Or(found.Evidence, monitor.Line(name, a.of.version)); name == "content-type" {
 		found.law = "STOMP-SEND-004"
 	}
 	return found
@@ -387,7 +357,7 @@ func bodyLine(body []byte) string {
 func (l *ledger) disruption() *anomaly {
 	acks := slices.ContainsFunc(l.steps, func(s *sent) bool { return s.Command == "ACK" || s.Command == "NACK" })
 	for i, a := range l.arrivals {
-		if found := l.malformed(a, fault.ofLength); found != nil {
+		if found := l.malformed(a, codec.Fault.OfLength); found != nil {
 			return found
 		}
 		if a.Command != "MESSAGE" || a.of == nil {
@@ -396,7 +366,7 @@ func (l *ledger) disruption() *anomaly {
 		// What a case sees after a NACK is no duplicate, but one before it is.
 		if a.repeats != nil && !slices.ContainsFunc(a.peer.sent, func(s *sent) bool { return (s.Command == "NACK" || s.Command == "ABORT") && s.At.Before(a.At) }) &&
 			(!acks || a.peer.rejects || a.repeats.Get("message-id") != a.Get("message-id")) {
-			return &anomaly{Symptom: Twice, class: duplicated, law: "STOMP-SEND-004", step: a.of, peer: a.peer}
+			return &anomaly{Symptom: monitor.Twice, class: duplicated, law: "STOMP-SEND-004", step: a.of, peer: a.peer}
 		}
 		// Cases know their messages by short, plain bodies.
 		if a.of.valid && !bytes.Equal(a.of.Body, a.Body) && plainBody.Match(a.of.Body) {
@@ -410,19 +380,19 @@ func (l *ledger) disruption() *anomaly {
 				return found
 			}
 			if name == "subscription" && a.Get(name) != a.listener.id {
-				return &anomaly{Symptom: WrongSubscription, law: "STOMP-SUBSCRIBE-010", peer: a.peer}
+				return &anomaly{Symptom: monitor.WrongSubscription, law: "STOMP-SUBSCRIBE-010", peer: a.peer}
 			}
 			twin := func(o *arrival) bool {
 				return o.peer == a.peer && o.of != a.of && o.listener == a.listener && o.Get(name) == a.Get(name)
 			}
 			if name != "subscription" && slices.ContainsFunc(l.arrivals[:i], twin) {
-				return &anomaly{Symptom: map[string]conformance.Symptom{"message-id": SameMessageID, "ack": SameAck}[name], law: "STOMP-SUBSCRIBE-010", peer: a.peer}
+				return &anomaly{Symptom: map[string]conformance.Symptom{"message-id": monitor.SameMessageID, "ack": monitor.SameAck}[name], law: "STOMP-SUBSCRIBE-010", peer: a.peer}
 			}
 		}
 	}
 	for _, s := range l.steps {
 		// An unfinished frame may only be under way.
-		if a := l.unreadable(s.peer); s == s.peer.sent[0] && a != nil && a.Base() != Unterminated.Headline {
+		if a := l.unreadable(s.peer); s == s.peer.sent[0] && a != nil && a.Base() != monitor.Unterminated.Headline {
 			return a
 		}
 	}

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"context"
 	"fmt"
 	"maps"
 	"slices"
@@ -18,6 +19,8 @@ type Behaviour struct {
 	Reorders  bool     // messages of one sender were seen to overtake each other
 	MaxBody   int      // the largest body that it was seen to take; 0: it took every size tried
 	MaxHeader int      // the same of a header value
+	// Reference starts the reference broker, which says what a reproduction is to expect; nil: none is made.
+	Reference func(context.Context) (*conformance.Reference, error)
 
 	host, best                 string
 	unreceipted                map[string]bool   // commands
@@ -27,15 +30,22 @@ type Behaviour struct {
 	listed                     *listed           // nil: destinations are generated
 	acksBySubscription         bool              // an ACK of 1.0 is refused unless it names the subscription, as one of 1.1 does
 	redeliveryDelay            time.Duration     // after the consumer has left
+	forms                      []form            // that it insists on
+	overlooksResets            bool              // a consumer whose connection was reset goes on taking messages
 	plain                      bool              // generated names are letters and digits only
 	retains, topicsRetain      bool              // without a subscriber
 	perFrame                   time.Duration     // that it takes for a frame of a burst
+	deliversTwice              bool
+	plainFaults                []string // headlines of what the monitor found in the plainest exchanges
 	notes                      []conformance.Note
 	taken, unreached           int // by the cleanups so far
 
-	found     sync.Map    // by Once
-	unrefused sync.Map    // the kinds of invalid frame that got no ERROR
-	errs      atomic.Bool // an ERROR has arrived in some case
+	drainsPerConn atomic.Int32 // how many subscriptions it takes on one connection; 0: all of a drain
+	found         sync.Map     // by Once
+	unrefused     sync.Map     // the kinds of invalid frame that got no ERROR
+	failsSplits   atomic.Bool  // an experiment has failed for nothing but a frame in two packets
+	shortIDs      atomic.Int64
+	errs          atomic.Bool // an ERROR has arrived in some case
 
 	mu      sync.Mutex
 	undrawn map[string]bool // destinations that may still hold messages

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
 
 // A Conn is one connection of the suite to the target: the client's side of a STOMP session. Its
@@ -24,12 +25,15 @@ type Conn struct {
 	Version  string      // rules for what is sent
 	Receipts bool        // gives the receipts that a client asks for as soon as its frames are read
 	Opened   time.Time
-	Tap      func([]byte) // if set, sees each write
-	Write    func([]byte) // if set, makes each write in place of the socket
+	Tap      func([]byte)            // if set, sees each write
+	Heard    func(conformance.Chunk) // if set, sees each read
+	Write    func([]byte)            // if set, makes each write in place of the socket
 
 	traffic *traffic  // nil: not monitored
 	erred   time.Time // when the first ERROR came
 	awaited Match     // by the latest Await
+
+	uncopied []*Frame // messages whose second copy has not come
 }
 
 // Bounds of what a peer keeps.
@@ -87,6 +91,7 @@ func (p *Conn) Apart(octets []byte) {
 func (p *Conn) Unmonitored() *conformance.Conn {
 	if p.traffic != nil {
 		p.traffic.heavy, p.traffic.unseen = true, true
+		p.traffic.monitored.Unseen()
 	}
 	return p.Socket
 }
@@ -116,7 +121,7 @@ func (p *Conn) Pull(deadline time.Time) bool {
 	if e, at := p.Socket.Ending(); !ok && p.traffic != nil && e != conformance.Open && e != conformance.Ours {
 		// An ERROR and the end may both have come since the deadline.
 		if chunk, ok = p.Socket.Next(p.T.Context(), at); !ok {
-			p.traffic.refused(Reply{Ended: e, Code: p.Socket.CloseCode()}, at)
+			p.traffic.ended(e, at)
 		}
 	}
 	if !ok {
@@ -129,9 +134,15 @@ func (p *Conn) Pull(deadline time.Time) bool {
 		p.Arrivals = p.Arrivals[1:]
 	}
 	p.Arrivals = append(p.Arrivals, chunk.At)
+	p.traffic.read(chunk)
+	if p.Heard != nil {
+		p.Heard(chunk)
+	}
 	frames := p.Reader.Feed(chunk.Data, chunk.At)
-	p.Inbox = append(p.Inbox, frames...)
 	for _, f := range frames {
+		if !p.isKnownCopy(f) {
+			p.Inbox = append(p.Inbox, f)
+		}
 		p.traffic.received(f)
 		if f.Command == "ERROR" && p.erred.IsZero() {
 			p.erred = f.At
@@ -141,6 +152,12 @@ func (p *Conn) Pull(deadline time.Time) bool {
 		}
 	}
 	return !chunk.At.After(deadline)
+}
+
+// TakeIn reads what has arrived, as far as the inbox has room.
+func (p *Conn) TakeIn() {
+	for now := time.Now(); len(p.Inbox) < maxInbox && p.Pull(now); {
+	}
 }
 
 // Confirm gives the receipt that a client's frame asks for, if it does.
@@ -277,12 +294,7 @@ func (p *Conn) Miss(law, reason, what string, o Reply) {
 
 // NoError returns the symptom of a target that answers an invalid frame otherwise than with ERROR. what is a noun: "an unknown command".
 func NoError(what string, o Reply) conformance.Symptom {
-	s := Fault(conformance.SymptomMissing, "ERROR", conformance.ToleratesInvalid, "Sends no ERROR for "+what)
-	if o.Ended != conformance.Open {
-		s = Fault(conformance.SymptomCloses, "ERROR", conformance.Misbehaves, "Closes the connection without an ERROR").For("after " + what)
-	}
-	s.InvalidInput = true
-	return s
+	return monitor.NoError(what, o.Ended != conformance.Open)
 }
 
 // Receipt waits for the RECEIPT of an id.
@@ -330,7 +342,7 @@ func (p *Conn) End(law, reason string) {
 		within -= time.Since(p.erred)
 	}
 	if !p.Ends(max(0, within)) {
-		symptom := StaysOpen
+		symptom := monitor.StaysOpen
 		symptom.InvalidInput, symptom.Evidence = true, "ERROR"
 		p.T.Broken(conformance.Break{
 			Law: law, Reason: reason, Timed: true, Symptom: p.Showing(symptom),

@@ -9,6 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/shrink"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
 
 // shape describes a step without what differs between two cases that send it.
@@ -36,22 +37,22 @@ func withArticle(command string) string {
 }
 
 func crashAfter(shape string) conformance.Symptom {
-	return Fault(conformance.SymptomCrash, "", conformance.Crashes, "Stops serving all clients after "+shape)
+	return monitor.Fault(conformance.SymptomCrash, "", conformance.Crashes, "Stops serving all clients after "+shape)
 }
 
 // A fatalFrame is a frame that was seen to bring the target down.
 type fatalFrame struct {
 	shape, version string
-	conformance.Explanation
+	explanation
 }
 
 // explainCrash finds the frame that brings the target down, by playing ever less of the case while the runner restarts the target.
-func (l *ledger) explainCrash(s *T, f conformance.Finding) conformance.Explanation {
+func (l *ledger) explainCrash(s *T, f conformance.Finding) explanation {
 	stored, _ := s.Known.found.LoadOrStore(conformance.SymptomCrash, new([]fatalFrame))
 	fatal := stored.(*[]fatalFrame) // the runner explains crashes one at a time
 	for _, k := range *fatal {
 		if slices.ContainsFunc(l.steps, func(st *sent) bool { return st.shape() == k.shape && (st.version == k.version || !st.valid) }) {
-			return k.Explanation
+			return k.explanation
 		}
 	}
 	var sc script
@@ -73,7 +74,7 @@ func (l *ledger) explainCrash(s *T, f conformance.Finding) conformance.Explanati
 		return true
 	}
 	if len(sc) == 0 || !kills(sc.clone()) {
-		return conformance.Explanation{Symptom: cmp.Or(l.onlySuspect(), f.Symptom)}
+		return explanation{Explanation: conformance.Explanation{Symptom: cmp.Or(l.onlySuspect(), f.Symptom)}}
 	}
 	shrink.List(slices.DeleteFunc(sc.clone(), func(st step) bool { return st.Command == "CONNECT" }), func(dropped []step) bool {
 		less := slices.DeleteFunc(sc.clone(), func(st step) bool { return slices.ContainsFunc(dropped, func(o step) bool { return o.id == st.id }) })
@@ -93,7 +94,7 @@ func (l *ledger) explainCrash(s *T, f conformance.Finding) conformance.Explanati
 		kills(bare)
 	}
 	if time.Now().After(deadline) || len(least.steps) == 0 {
-		return conformance.Explanation{Symptom: f.Symptom}
+		return explanation{Explanation: conformance.Explanation{Symptom: f.Symptom}}
 	}
 	last := least.steps[len(least.steps)-1]
 	k := fatalFrame{shape: last.shape(), version: last.version}
@@ -103,13 +104,14 @@ func (l *ledger) explainCrash(s *T, f conformance.Finding) conformance.Explanati
 		k.Symptom = k.Symptom.After(crashAfter(st.shape()), crashAfter("a valid "+st.Command))
 	}
 	k.Symptom.InvalidInput, k.Symptom.Evidence = !last.valid, conformance.Escape([]byte(last.Command))
-	k.Exchange = least.s.monitor.journal.excerpt(func(e *entry) bool { return e.conn.traffic.scripted }, last.peer.conn)
+	k.Exchange = least.s.recorder.journal.excerpt(func(e *entry) bool { return e.conn.traffic.scripted }, last.peer.conn)
+	k.least = source{least.s.recorder, last.peer.conn}
 	// Nearly every case has a valid SEND, and a frame can be invalid in many ways, so neither tells why another case crashed.
 	common := last.valid && slices.Contains([]string{"", "CONNECT", "SEND", "SUBSCRIBE"}, last.Command)
 	if !common && k.shape != "an invalid "+last.Command {
 		*fatal = append(*fatal, k)
 	}
-	return k.Explanation
+	return k.explanation
 }
 
 // onlySuspect returns the symptom of a crash in a case that sent just one kind of invalid frame; zero for any other case.
@@ -119,7 +121,7 @@ func (l *ledger) onlySuspect() (symptom conformance.Symptom) {
 		if i < 0 {
 			continue
 		}
-		found := At(conformance.Escape([]byte(p.sent[i].Command)), crashAfter(p.sent[i].shape()))
+		found := monitor.At(conformance.Escape([]byte(p.sent[i].Command)), crashAfter(p.sent[i].shape()))
 		if found.InvalidInput = true; symptom.Headline != "" && symptom.Headline != found.Headline {
 			return conformance.Symptom{}
 		}

@@ -80,13 +80,17 @@ func (s *T) WithProfile(f *Frame) *Frame {
 		return f
 	}
 	with := *f
-	with.Headers = append(slices.Clip(f.Headers), s.Section().Headers.of(f.Command)...)
+	with.Headers = slices.Concat(f.Headers, s.Section().Headers.of(f.Command), s.formHeaders(f))
 	return &with
 }
 
 // Lines returns the destination's line and the profile's headers, for a frame that a case writes by hand.
 func (s *T) Lines(command, destination string) string {
-	frame := string(s.WithProfile(NewFrame(command, "destination", destination)).Encode(cmp.Or(s.Version(), s.Best())))
+	f := s.WithProfile(NewFrame(command, "destination", destination))
+	if command == "SUBSCRIBE" && s.formHeaders(NewFrame(command)) != nil {
+		f.Without("ack") // the case may write its own
+	}
+	frame := string(f.Encode(cmp.Or(s.Version(), s.Best())))
 	return frame[len(command)+1 : len(frame)-2]
 }
 
@@ -111,8 +115,8 @@ func Cleanup(_ context.Context, t *conformance.T) string {
 		for i, destination := range some {
 			p.Send(NewFrame("SUBSCRIBE", "id", fmt.Sprint(i), "destination", destination, "ack", "auto"))
 		}
-		if o := p.Behind(""); o.Error != nil && len(some) > 1 {
-			// One name that the target refuses must not keep the others full.
+		if o := p.Behind(""); o.Frame == nil && !o.Timed && len(some) > 1 {
+			// One name that the target refuses, or its limit on subscriptions, must not keep the others full.
 			batches = slices.AppendSeq(batches, slices.Chunk(some, 1))
 		} else if o.Frame == nil {
 			unreached += len(some)

@@ -7,6 +7,8 @@ import (
 	"sync"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
 
 // OtherClients is the subject of the symptom that a target fails new sessions after what a case has done to it.
@@ -15,7 +17,7 @@ const OtherClients = "other clients"
 // offerExplanation has the runner come back to a case with findings, once they are confirmed.
 func (s *T) offerExplanation() {
 	ledger := sync.OnceValue(s.ledger)
-	s.Explain(func(t *conformance.T, f conformance.Finding) conformance.Explanation {
+	explain := func(t *conformance.T, f conformance.Finding) explanation {
 		l, x := ledger(), s.suspicions[f.Symptom]
 		if f.Kind == conformance.SymptomCrash {
 			return l.explainCrash(NewT(t), f)
@@ -35,17 +37,36 @@ func (s *T) offerExplanation() {
 			f.Headline = "Ignores invalid frames: it never sends an ERROR"
 		}
 		if f.Kind == conformance.SymptomCloses && f.Subject == "ERROR" && !s.Known.errs.Load() {
-			f.Cause = NoErrorAtAll.Cause
+			f.Cause = monitor.NoErrorAtAll.Cause
 		}
 		if x.anomaly == nil {
-			return conformance.Explanation{Symptom: f.Symptom, Exchange: x.excerpt}
+			return explanation{Explanation: conformance.Explanation{Symptom: f.Symptom, Exchange: x.excerpt}, on: x.on}
 		}
 		// Experiments would meet the target as the case has left it, and conclude that it refuses every CONNECT.
 		if x.own.Subject == OtherClients && x.class == refusal && !x.peer.connected && slices.ContainsFunc(l.steps, func(s *sent) bool { return s.peer.connected }) {
-			return conformance.Explanation{Symptom: x.own, Exchange: x.excerpt}
+			return explanation{Explanation: conformance.Explanation{Symptom: x.own, Exchange: x.excerpt}, on: x.on}
 		}
 		return x.explain(NewT(t), f.Law)
+	}
+	s.Explain(func(t *conformance.T, f conformance.Finding) conformance.Explanation {
+		e := explain(t, f)
+		e.Symptom = monitor.InVersion(e.Symptom, cmp.Or(s.Version(), s.Best()))
+		// The monitor sees a fault in exchanges that no experiment can repeat. Another case may have found what it needs.
+		if f.Monitored && e.Symptom.Cause == "" && !e.Symptom.Always {
+			e.Symptom = e.Symptom.After(e.Symptom)
+		}
+		if e.Symptom.Headline != "" {
+			casecontext.From(t.Context()).Reproduce(NewT(t).reproducer(e.Symptom, e.least, source{s.recorder, e.on}))
+		}
+		return e.Explanation
 	})
+}
+
+// An explanation knows the exchanges that have shown its symptom.
+type explanation struct {
+	conformance.Explanation
+	least source // that of an experiment
+	on    *Conn  // the connection of the case
 }
 
 // diagnoses are those that a run has made of one symptom, so that hundreds of findings of one fault take one minimisation.
@@ -55,11 +76,14 @@ type diagnoses struct {
 	failures int
 }
 
+// oneRead is the size of the smallest usual read buffer.
+const oneRead = 4 << 10
+
 // maxFailures is how often a run tries to repeat a symptom that does not come again outside its case.
 const maxFailures = 4
 
-func (x suspicion) explain(s *T, law string) conformance.Explanation {
-	fallback := conformance.Explanation{Symptom: x.Symptom, Exchange: x.excerpt}
+func (x suspicion) explain(s *T, law string) explanation {
+	fallback := explanation{Explanation: conformance.Explanation{Symptom: x.Symptom, Exchange: x.excerpt}, on: x.on}
 	if x.class == undelivered && x.own.Kind == conformance.SymptomMissing {
 		fallback.Symptom = x.own
 	}
@@ -67,7 +91,7 @@ func (x suspicion) explain(s *T, law string) conformance.Explanation {
 		fallback.Law = x.law
 	}
 	if x.class == wrongBody {
-		fallback.Symptom = x.After(Twice) // a second copy of one message can look like a changed next one
+		fallback.Symptom = x.After(monitor.Twice) // a second copy of one message can look like a changed next one
 	}
 	if x.script == nil {
 		return fallback
@@ -78,11 +102,17 @@ func (x suspicion) explain(s *T, law string) conformance.Explanation {
 	defer known.Unlock()
 	m := newMinimiser(s, x)
 	d := m.recognise(known.found)
-	if d == nil && known.failures < maxFailures {
+	// No server reads a long script at once. Where one frame in two pieces is known to fail, where it is cut would be chance.
+	long := x.script.size() > oneRead
+	byChance := long && s.Known.failsSplits.Load() && (x.class == refusal || x.absent())
+	if d == nil && known.failures < maxFailures && !byChance {
 		if d = m.minimise(); d == nil {
 			known.failures++
 		} else {
 			known.found = append(known.found, d)
+			if len(d.needs) == 1 && d.needs[0].family == splitNeed.family {
+				s.Known.failsSplits.Store(true)
+			}
 		}
 	}
 	if d == nil {
@@ -95,13 +125,16 @@ func (x suspicion) explain(s *T, law string) conformance.Explanation {
 				fallback.Symptom = fallback.Symptom.After(conformance.Symptom{Cause: "needs " + n.family})
 			}
 		}
+		if long {
+			fallback.Symptom = fallback.Symptom.After(monitor.SplitFrames)
+		}
 		return fallback
 	}
-	e := conformance.Explanation{Symptom: d.symptom(), Exchange: d.exchange}
+	e := explanation{conformance.Explanation{Symptom: d.symptom(), Exchange: d.exchange}, source{d.peer.conn.traffic.recorder, d.peer.conn}, x.on}
 	if !d.breaks(law) {
 		e.Law = d.home(s.Version())
 	} else if x.own.Kind == e.Symptom.Kind && x.own.Subject == e.Symptom.Subject && len(d.needs) > 0 && !slices.ContainsFunc(d.needs, func(n need) bool { return !n.session }) {
-		e.Symptom.Headline, e.Symptom.When = x.own.Headline, "" // the case has better words for a sequence of frames
+		e.Symptom.Headline, e.Symptom.When, e.Symptom.Conditional = x.own.Headline, "", false // the case has better words for a sequence of frames
 	}
 	return e
 }
@@ -121,9 +154,12 @@ func (d *diagnosis) symptom() conformance.Symptom {
 		if spelling = spelling || n.spelling; n.spelling || !d.named {
 			clauses, families = append(clauses, n.when), append(families, n.family)
 		}
+		if n.follows != "" {
+			s = s.After(conformance.Symptom{Cause: "needs " + n.follows})
+		}
 	}
-	if d.class == wrongBody && slices.ContainsFunc(d.needs, func(n need) bool { return n.family == "several messages" }) {
-		s = s.After(Twice)
+	if d.class == wrongBody && slices.ContainsFunc(d.needs, func(n need) bool { return n.family == severalMessages }) {
+		s = s.After(monitor.Twice)
 	}
 	if s.Always = len(d.needs) == 0; len(clauses) == 0 {
 		return s
@@ -141,12 +177,12 @@ func (d *diagnosis) symptom() conformance.Symptom {
 	}
 	s.ExplainedBy = strings.TrimPrefix(s.ExplainedBy+"\nneeds "+strings.Join(families, "\nneeds "), "\n")
 	for _, family := range families {
-		if s = s.After(NotCarriedOut(family)...); d.class == refusal && (family == "ACK" || family == "NACK") {
-			s = s.After(IndividualIsCumulative, AckCoversMore, AckCrosses, NackCoversMore) // the message was settled already
+		if s = s.After(monitor.NotCarriedOut(family)...); d.class == refusal && (family == "ACK" || family == "NACK") {
+			s = s.After(monitor.IndividualIsCumulative, monitor.AckCoversMore, monitor.AckCrosses, monitor.NackCoversMore) // the message was settled already
 		}
 	}
 	s.When = ""
-	return s.For("when " + strings.Join(clauses, " and "))
+	return s.If(strings.Join(clauses, " and "))
 }
 
 // breaks reports whether the least exchange still has what a law is about.

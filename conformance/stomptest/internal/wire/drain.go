@@ -21,20 +21,8 @@ func (s *T) drain(all []*existing) (taken int) {
 	s = &T{T: s.T, Known: s.Known} // not monitored
 	used := slices.DeleteFunc(slices.Clone(all), func(d *existing) bool { return d.empty })
 	for some := range slices.Chunk(used, drainAtOnce) {
-		sender, receiver := s.trySession("drain-sender"), s.trySession("drain")
-		problem := "the target opens no session"
-		if sender != nil && receiver != nil {
-			var n int
-			n, problem = drainOver(sender, receiver, some)
-			taken += n
-			receiver.unsubscribeAndLeave(len(some))
-		}
-		for _, p := range []*Conn{sender, receiver} {
-			if p != nil {
-				p.Close()
-			}
-		}
-		reached := sender != nil && receiver != nil && s.Context().Err() == nil
+		n, problem, reached := s.drainSome(some)
+		taken += n
 		for _, d := range some {
 			switch d.empty, d.problem = problem == "", problem; {
 			case d.empty:
@@ -49,14 +37,61 @@ func (s *T) drain(all []*existing) (taken int) {
 	return taken
 }
 
+// drainSome empties destinations side by side. A target that refuses may allow a connection only a few subscriptions.
+func (s *T) drainSome(some []*existing) (taken int, problem string, reached bool) {
+	for perConn := cmp.Or(int(s.Known.drainsPerConn.Load()), drainAtOnce); ; perConn /= 4 {
+		sender := s.trySession("drain-sender")
+		var receivers []*Conn
+		for range slices.Chunk(some, perConn) {
+			receivers = append(receivers, s.trySession("drain"))
+		}
+		reached, problem = sender != nil && !slices.Contains(receivers, nil), "the target opens no session"
+		refused := false
+		if reached {
+			for i, d := range some {
+				receivers[i/perConn].Send(NewFrame("SUBSCRIBE", "id", strconv.Itoa(i%perConn), "destination", d.name, "ack", "auto"))
+			}
+			var n int
+			n, problem = drainOver(sender, receivers, some)
+			taken += n
+			for i, p := range receivers {
+				refused = refused || p.refusal() != ""
+				p.unsubscribeAndLeave(min(perConn, len(some)-i*perConn))
+			}
+		}
+		for _, p := range append(receivers, sender) {
+			if p != nil {
+				p.Close()
+			}
+		}
+		if problem == "" && perConn < len(some) {
+			s.Known.drainsPerConn.Store(int32(perConn))
+		}
+		if !refused || perConn == 1 || len(some) == 1 {
+			return taken, problem, reached && s.Context().Err() == nil
+		}
+	}
+}
+
+// pullAny is [Conn.Pull] on several connections.
+func pullAny(conns []*Conn, until time.Time) bool {
+	const turn = 2 * time.Millisecond
+	for len(conns) > 1 && time.Until(until) > turn && conns[0].T.Context().Err() == nil {
+		if slices.ContainsFunc(conns, func(p *Conn) bool {
+			return p.Pull(time.Now()) || p.refusal() != "" || slices.ContainsFunc(p.Inbox, Is("MESSAGE"))
+		}) {
+			return true
+		}
+		time.Sleep(turn)
+	}
+	return conns[0].Pull(until)
+}
+
 // drainOver consumes until nothing but its own markers has come for the quiet window. That all markers come shows that no consumer of
 // an earlier case lingers, to take the messages of the next.
-func drainOver(sender, receiver *Conn, all []*existing) (taken int, problem string) {
+func drainOver(sender *Conn, receivers []*Conn, all []*existing) (taken int, problem string) {
 	s := sender.T
 	quiet := max(s.Timing().Quiet, s.Known.listed.quiet) + s.Known.redeliveryDelay
-	for i, d := range all {
-		receiver.Send(NewFrame("SUBSCRIBE", "id", strconv.Itoa(i), "destination", d.name, "ack", "auto"))
-	}
 	// A topic drops a marker that overtakes the SUBSCRIBE, so the first rounds are short.
 	active := time.Now()
 	for wait := quiet / 16; s.Context().Err() == nil; wait *= 2 {
@@ -73,15 +108,20 @@ func drainOver(sender, receiver *Conn, all []*existing) (taken int, problem stri
 			if len(due) > 0 {
 				until = slices.MaxFunc([]time.Time{sent, active}, time.Time.Compare).Add(wait)
 			}
-			more := receiver.Pull(until)
-			for _, m := range receiver.Drain(Is("MESSAGE")) {
+			more, refusal := pullAny(receivers, until), sender.refusal()
+			var messages []*Frame
+			for _, p := range receivers {
+				refusal = cmp.Or(p.refusal(), refusal)
+				messages = append(messages, p.Drain(Is("MESSAGE"))...)
+			}
+			for _, m := range messages {
 				if body := string(m.Body); due[body] {
 					delete(due, body)
 				} else if !strings.HasPrefix(body, drainMarker) {
 					taken, active = taken+1, time.Now()
 				}
 			}
-			if refusal := cmp.Or(receiver.refusal(), sender.refusal()); refusal != "" {
+			if refusal != "" {
 				return taken, refusal
 			}
 			if time.Since(sent) > s.Timing().Case/2 {
@@ -98,10 +138,18 @@ func drainOver(sender, receiver *Conn, all []*existing) (taken int, problem stri
 			}
 		}
 		if wait > s.Timing().Reply {
-			return taken, fmt.Sprintf("%d of %d messages sent to it did not arrive; does it exist, and does nobody else consume from it?", len(due), drainMarkers*len(all))
+			return taken, fmt.Sprintf("%d of %d messages sent to it did not arrive; %s", len(due), drainMarkers*len(all), s.whoConsumes())
 		}
 	}
 	return taken, "the time for it ran out"
+}
+
+// whoConsumes says why messages may miss a drain.
+func (s *T) whoConsumes() string {
+	if s.Known.overlooksResets {
+		return "the target goes on giving them to a consumer whose connection was reset"
+	}
+	return "does it exist, and does nobody else consume from it?"
 }
 
 // unsubscribeAndLeave ends the subscriptions 0 to n-1 and the session, and waits until the target has dealt with that.

@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/codec"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
 
 // A suspicion is what was known of a finding when its check failed.
@@ -14,6 +16,7 @@ type suspicion struct {
 	script   script               // the case up to then
 	excerpt  []conformance.Record // the connections concerned
 	own      conformance.Symptom  // what the case said that it would mean
+	on       *Conn                // that has shown it; nil: unknown
 }
 
 // Means says what a failure of the following checks means, unless the exchange shows a more basic fault.
@@ -36,7 +39,7 @@ func (s *T) suspect(l *ledger, a *anomaly) conformance.Symptom {
 
 func (l *ledger) suspicion(a *anomaly) suspicion {
 	concerned := func(e *entry) bool { return e.conn == a.peer.conn || a.step != nil && e.conn == a.step.peer.conn }
-	return suspicion{a, l.script(a), l.s.monitor.journal.excerpt(concerned, a.peer.conn), l.s.meaning}
+	return suspicion{a, l.script(a), l.s.recorder.journal.excerpt(concerned, a.peer.conn), l.s.meaning, a.peer.conn}
 }
 
 // WhyMissed returns why the frame that p last waited for did not come: by the exchange, by the case, or at least by its kind.
@@ -44,11 +47,11 @@ func (p *Conn) WhyMissed() conformance.Symptom {
 	if p.awaited == nil {
 		return p.T.meaning
 	}
-	vague := Lost
+	vague := monitor.Lost
 	if e, _ := p.Socket.Ending(); e != conformance.Open || !p.erred.IsZero() {
-		vague = endsSession
+		vague = monitor.EndsSession
 	} else if p.awaited(NewFrame("RECEIPT")) {
-		vague = Fault(conformance.SymptomMissing, "RECEIPT", conformance.Misbehaves, "Sends no RECEIPT")
+		vague = monitor.Fault(conformance.SymptomMissing, "RECEIPT", conformance.Misbehaves, "Sends no RECEIPT")
 	}
 	return cmp.Or(p.WhyNot(p.awaited), p.T.meaning, vague)
 }
@@ -70,8 +73,8 @@ func (p *Conn) WhyRefused() conformance.Symptom {
 
 // WhatIsWrong returns what is wrong with a received frame, or with its header of that name; zero if the exchange does not tell.
 func (s *T) WhatIsWrong(f *Frame, header string) conformance.Symptom {
-	if len(s.suspicions) == 0 && s.monitor != nil && f != nil {
-		s.monitor.conns[0].Ends(s.Timing().Quiet / 6) // what follows tells a changed message from a second copy
+	if len(s.suspicions) == 0 && s.recorder != nil && f != nil {
+		s.recorder.conns[0].Ends(s.Timing().Quiet / 6) // what follows tells a changed message from a second copy
 	}
 	l := s.ledger()
 	return s.suspect(l, l.judge(l.arrival(f), header))
@@ -100,7 +103,7 @@ func (s *T) Malformed(f *Frame, laws ...string) conformance.Symptom {
 	if l.arrival(f) == nil {
 		return conformance.Symptom{}
 	}
-	return s.suspect(l, l.malformed(l.arrival(f), func(f fault) bool { return len(laws) == 0 || slices.Contains(laws, f.Law) }))
+	return s.suspect(l, l.malformed(l.arrival(f), func(f codec.Fault) bool { return len(laws) == 0 || slices.Contains(laws, f.Law) }))
 }
 
 // Unreadable returns the symptom of a connection whose last frame is not whole.
@@ -112,14 +115,14 @@ func (p *Conn) Unreadable() conformance.Symptom {
 // they mark the last frame sent.
 func (p *Conn) Showing(symptom conformance.Symptom, frames ...*Frame) conformance.Symptom {
 	s := p.T
-	if s.monitor == nil || symptom.Headline == "" {
+	if s.recorder == nil || symptom.Headline == "" {
 		return symptom
 	}
 	if symptom.Kind == conformance.SymptomMissing && symptom.Subject == "ERROR" {
 		s.Known.unrefused.Store(symptom.Headline, true)
 	}
 	var last []byte
-	excerpt := s.monitor.journal.excerpt(func(e *entry) bool {
+	excerpt := s.recorder.journal.excerpt(func(e *entry) bool {
 		if e.conn != p || e.wrote == nil {
 			return e.got != nil && (e.conn == p || slices.Contains(frames, e.got))
 		}
@@ -130,7 +133,7 @@ func (p *Conn) Showing(symptom conformance.Symptom, frames ...*Frame) conformanc
 	}, p)
 	symptom.Evidence = cmp.Or(symptom.Evidence, conformance.Escape(last))
 	if _, known := s.suspicions[symptom]; !known {
-		s.suspicions[symptom] = suspicion{excerpt: excerpt}
+		s.suspicions[symptom] = suspicion{excerpt: excerpt, on: p}
 	}
 	return symptom
 }
@@ -140,12 +143,16 @@ func (s *T) Showing(symptom conformance.Symptom, f *Frame) conformance.Symptom {
 	if symptom.Headline == "" {
 		return conformance.Symptom{}
 	}
-	if _, known := s.suspicions[symptom]; !known && s.monitor != nil {
+	if _, known := s.suspicions[symptom]; !known && s.recorder != nil {
 		a := s.ledger().arrival(f)
 		concerned := func(e *entry) bool {
 			return e.got == f || a != nil && a.of != nil && e.conn == a.of.peer.conn && e.at.Equal(a.of.At)
 		}
-		s.suspicions[symptom] = suspicion{excerpt: s.monitor.journal.excerpt(concerned)}
+		x := suspicion{excerpt: s.recorder.journal.excerpt(concerned)}
+		if a != nil {
+			x.on = a.peer.conn
+		}
+		s.suspicions[symptom] = x
 	}
 	return symptom
 }
@@ -164,7 +171,7 @@ func (s *T) CheckHeader(f *Frame, law, reason, name, want string) bool {
 	b := conformance.Break{Law: law, Reason: reason, Expected: Quoted(want, 200), Seen: Quoted(f.Get(name), 200)}
 	if f.Get(name) != want {
 		if b.Symptom = s.WhatIsWrong(f, name); !slices.Contains(serverHeaders, name) {
-			b.Symptom = cmp.Or(b.Symptom, CompareHeader(Header{name, want}, f, s.Version()))
+			b.Symptom = cmp.Or(b.Symptom, monitor.CompareHeader(Header{Name: name, Value: want}, f, s.Version()))
 		}
 	}
 	return s.Expect(f.Get(name) == want, b)
@@ -174,7 +181,7 @@ func (s *T) CheckHeader(f *Frame, law, reason, name, want string) bool {
 func (s *T) CheckBody(f *Frame, law, reason, want string) bool {
 	b := conformance.Break{Law: law, Reason: reason, Expected: Quoted(want, 200), Seen: Quoted(string(f.Body), 200)}
 	if string(f.Body) != want {
-		b.Symptom = cmp.Or(s.WhatIsWrong(f, ""), CompareBody(want, string(f.Body)))
+		b.Symptom = cmp.Or(s.WhatIsWrong(f, ""), monitor.CompareBody(want, string(f.Body)))
 	}
 	return s.Expect(string(f.Body) == want, b)
 }

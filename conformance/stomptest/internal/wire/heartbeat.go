@@ -1,7 +1,6 @@
 package wire
 
 import (
-	"regexp"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -17,8 +16,6 @@ func RequirePunctual(t *conformance.T, from time.Time, n time.Duration) {
 // BeatTolerance is how much later than promised an octet may arrive before the promise counts as
 // broken (STOMP-HEARTBEAT-004).
 const BeatTolerance = 100 * time.Millisecond
-
-var BeatSyntax = regexp.MustCompile(`^[0-9]+,[0-9]+$`)
 
 // LongestGap returns the longest time without an octet between from and to.
 func LongestGap(from time.Time, arrivals []time.Time, to time.Time) time.Duration {

@@ -34,7 +34,7 @@ type entry struct {
 }
 
 func (j *journal) add(e entry) {
-	if e.conn.traffic.forgotten || j.aside && (e.got == nil || e.got.Command != "ERROR" && e.got.Command != "MESSAGE") {
+	if e.conn.traffic.forgotten || j.aside && (e.got == nil || strings.HasPrefix(e.got.Get("receipt-id"), "sync") && e.got.Command == "RECEIPT") {
 		return
 	}
 	if len(j.entries) >= maxEntries || j.size+e.size() > maxJournalBytes {

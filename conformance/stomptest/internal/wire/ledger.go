@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
 
 // A ledger is a journal in which each frame of the target is matched with the frame that it answers.
@@ -71,12 +72,12 @@ type arrival struct {
 // ledger parses the journal, after taking in what has arrived. It is empty if the case is not monitored.
 func (s *T) ledger() *ledger {
 	l := &ledger{s: s, peers: map[*Conn]*peer{}, sends: map[string][]*sent{}}
-	if s.monitor == nil {
+	if s.recorder == nil {
 		return l
 	}
-	s.monitor.takeIn()
+	s.recorder.takeIn()
 	var writer *Conn
-	for _, e := range s.monitor.journal.entries {
+	for _, e := range s.recorder.journal.entries {
 		p := l.peers[e.conn]
 		if p == nil {
 			p = &peer{conn: e.conn, index: len(l.peers), open: map[string]bool{}, invalid: e.conn.traffic.unseen}
@@ -257,11 +258,11 @@ func (l *ledger) match(a *arrival) {
 			score = 3
 		case first == nil && s.valid && best < 4:
 			score = 1
-			if CompareBody(string(s.Body), string(a.Body)).Headline != "Changes "+Bodies {
+			if monitor.CompareBody(string(s.Body), string(a.Body)).Headline != "Changes "+monitor.Bodies {
 				score = 2
 			}
 			// A body that was changed may look like an earlier one. It is no second copy unless more came than was sent.
-			if score == 2 && l.s.monitor.undrawn[a.listener.destination] >= 0 && !plainBody.Match(s.Body[:min(len(s.Body), 31)]) && (a.repeats == nil || !a.repeats.sameID(a)) {
+			if score == 2 && l.s.recorder.undrawn[a.listener.destination] >= 0 && !plainBody.Match(s.Body[:min(len(s.Body), 31)]) && (a.repeats == nil || !a.repeats.sameID(a)) {
 				score = 4
 			}
 		}
@@ -270,7 +271,9 @@ func (l *ledger) match(a *arrival) {
 		}
 	}
 	// It may be the message of a SEND that the journal does not have.
-	if a.of != nil && l.incomplete() && best != 5 && (a.repeats == nil || !a.repeats.sameID(a)) {
+	const fewBytes = 4
+	nearly := (best == 2 || best == 4) && a.of != nil && len(a.Body)-len(a.of.Body) <= fewBytes && len(a.of.Body)-len(a.Body) <= fewBytes
+	if a.of != nil && l.incomplete() && best != 5 && !nearly && (a.repeats == nil || !a.repeats.sameID(a)) {
 		a.of, a.repeats = nil, nil
 		return
 	}
@@ -286,7 +289,7 @@ func (l *ledger) match(a *arrival) {
 
 // incomplete reports whether a connection has written something that the journal lacks.
 func (l *ledger) incomplete() bool {
-	return slices.ContainsFunc(l.s.monitor.conns, func(p *Conn) bool { return p.traffic.unseen || p.traffic.forgotten })
+	return slices.ContainsFunc(l.s.recorder.conns, func(p *Conn) bool { return p.traffic.unseen || p.traffic.forgotten })
 }
 
 func (a *arrival) sameID(other *arrival) bool {

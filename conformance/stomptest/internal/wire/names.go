@@ -4,6 +4,7 @@ import (
 	"maps"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -27,6 +28,13 @@ func (s *T) Unique(prefix string) string {
 		return strings.ReplaceAll(s.T.Unique(prefix), "-", "x")
 	}
 	return s.T.Unique(prefix)
+}
+
+// ShortID returns a name for a transaction where each byte counts, as in a dialogue that is cut at each. No other connection of the run
+// has it open, so that a target which shares these names between connections fails only the case about that.
+func (s *T) ShortID() string {
+	const first, many = 36 * 36, 35 * 36 * 36 // three digits of base 36
+	return strconv.FormatInt(first+s.Known.shortIDs.Add(1)%many, 36)
 }
 
 // prefix is Prefix as this target gets it.

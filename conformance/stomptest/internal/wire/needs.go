@@ -19,15 +19,14 @@ type need struct {
 	laws    []string    // starts of the ids of the laws about it, without STOMP-; the first is a whole one
 	remove  func(*step) // takes it out of a step; an id of 0 drops the step
 	refines string      // the family that it says more exactly
+	follows string      // the family of a more basic fault that would need it too
 
-	since11  bool // its first law does not hold for 1.0
-	spelling bool // it is in how frames are written, not in what they say
-	session  bool // it is in which frames are sent
-	weak     bool // it is worth naming only if nothing else is
+	since11      bool // its first law does not hold for 1.0
+	spelling     bool // it is in how frames are written, not in what they say
+	session      bool // it is in which frames are sent
+	impliedByAck bool // an exchange with an ACK cannot do without it, which is no news
+	weak         bool // it is worth naming only if nothing else is
 }
-
-// nulNeed is the cause of whatever goes wrong with a NUL in a body.
-const nulNeed = "needs NUL"
 
 // commandLaws are those that a refusal of the command breaks.
 var commandLaws = map[string][]string{
@@ -49,6 +48,8 @@ var spellingNeeds = []need{
 	}},
 }
 
+const severalMessages = "several messages" // the family of that need
+
 var splitNeed = need{when: "a frame is split across packets", family: "split", laws: []string{"FRAME-012", "WS-001"}, spelling: true, remove: func(st *step) { st.cuts = nil }}
 
 var sessionNeeds = []need{
@@ -58,7 +59,7 @@ var sessionNeeds = []need{
 		}
 	}},
 	{when: "the ack mode is client-individual", family: "ack mode", laws: []string{"SUBSCRIBE-004", "SUBSCRIBE-007"}, remove: ackMode("client-individual", "client")},
-	{when: "the ack mode is client", family: "ack mode", laws: []string{"SUBSCRIBE-004", "SUBSCRIBE-005", "SUBSCRIBE-006"}, remove: ackMode("client", "auto")},
+	{when: "the ack mode is client", family: "ack mode", laws: []string{"SUBSCRIBE-004", "SUBSCRIBE-005", "SUBSCRIBE-006"}, impliedByAck: true, remove: ackMode("client", "auto")},
 	{when: "CONNECT has no accept-version", family: "no accept-version", laws: []string{"NEGOTIATE-002"}, remove: func(st *step) {
 		if st.Command == "CONNECT" && st.Get("accept-version") == "" {
 			st.With("accept-version", st.version)
@@ -156,10 +157,13 @@ func (m *minimiser) dropFeatures() {
 	if !anywhere {
 		return
 	}
+	for _, f := range m.Known.forms {
+		m.try(f.need())
+	}
 	for _, n := range sessionNeeds {
-		// An ACK needs some client mode, which is no news.
 		settles := slices.ContainsFunc(m.script, func(st step) bool { return st.settles != 0 })
-		if n.session = true; !settles || n.when != "the ack mode is client" {
+		n.session = true
+		if !settles || !n.impliedByAck {
 			m.try(n)
 		}
 	}
@@ -236,12 +240,14 @@ func (m *minimiser) optional(st *step, h Header) bool {
 	switch {
 	case slices.Contains(m.Section().Headers.of(st.Command), h):
 		return false
+	case slices.ContainsFunc(m.Known.forms, func(f form) bool { return f.command == st.Command && f.Name == h.Name }):
+		return false
 	case st.Command == "CONNECT":
 		return !slices.Contains(m.ConnectFrame(st.version).Headers, h)
 	case h.Name == "content-length":
 		return !slices.Contains(st.Body, 0)
 	}
-	return h.Name == "content-type" || !slices.Contains(commandHeaders[st.Command], h.Name) || h == Header{"ack", "auto"}
+	return h.Name == "content-type" || !slices.Contains(commandHeaders[st.Command], h.Name) || h == Header{Name: "ack", Value: "auto"}
 }
 
 // ownHeaders are optional, and mean something to the protocol.
@@ -357,18 +363,55 @@ func (m *minimiser) dropText(what string, part func(*Header) *string) {
 		}
 		return
 	}
+	if what == "name" && m.needsItsName(each) {
+		return
+	}
 	for _, f := range headerFeatures {
 		n := need{when: "a header " + what + " " + f.what, family: f.family, laws: f.laws, since11: true, remove: each(f.remove)}
 		if target := m.script.target(); f.family == "escape" && target != nil && target.version == "1.0" {
 			n.family, n.when = "raw character in 1.0", "a STOMP 1.0 header "+what+" "+strings.Replace(f.what, "an escaped", "a", 1)
 			if n.laws, n.since11 = []string{"ESC-010", "HDR-003", "FRAME-007"}, false; strings.HasSuffix(f.what, "colon") {
-				n.laws = []string{"HDR-004"}
+				n.family, n.laws = "raw colon in 1.0", []string{"HDR-004"}
 			}
 		}
 		if !m.try(n) && slices.ContainsFunc(m.needs[:len(m.needs)-1], func(o need) bool { return o.family == n.family }) {
 			m.needs = m.needs[:len(m.needs)-1]
 		}
 	}
+}
+
+// needsItsName reports whether other letters in a name of the same shape lose the anomaly. Its capitals and hyphens are then no cause,
+// although it goes without them too.
+func (m *minimiser) needsItsName(each func(func(string) string) func(*step)) bool {
+	var names []string
+	otherLetters := each(func(name string) string {
+		if name != "" && !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+		return strings.Map(func(r rune) rune {
+			switch {
+			case 'a' <= r && r <= 'z':
+				return 'a' + (r-'a'+1)%26
+			case 'A' <= r && r <= 'Z':
+				return 'A' + (r-'A'+1)%26
+			}
+			return r
+		}, name)
+	})
+	// A name that needs escaping has more in it than its letters.
+	sc := m.edited(otherLetters)
+	if sc == nil || len(names) != 1 || strings.ContainsAny(names[0], " \\:\r\n") || m.shows(sc) {
+		return false
+	}
+	n := need{
+		when: "a header is named " + Quoted(names[0], 40), family: "name " + strings.ToLower(names[0]), laws: []string{"SEND-003", "HDR-006"},
+		since11: true, remove: otherLetters,
+	}
+	if names[0] != strings.ToLower(names[0]) {
+		n.follows = "capital" // a target that folds names meets one of its own
+	}
+	m.needs = append(m.needs, n)
+	return true
 }
 
 // conclude returns the needs worth naming, and adds the frames that the least script has beyond the obvious ones.
@@ -404,7 +447,7 @@ func (m *minimiser) conclude(a *anomaly) []need {
 		if command == "SEND" {
 			counts["SEND"]++
 		}
-		add(counts["SEND"]-1, "several messages", fmt.Sprintf("%d messages are sent", counts["SEND"]))
+		add(counts["SEND"]-1, severalMessages, fmt.Sprintf("%d messages are sent", counts["SEND"]))
 	}
 	if command == "SUBSCRIBE" {
 		counts["SUBSCRIBE"]++

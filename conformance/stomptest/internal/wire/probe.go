@@ -16,10 +16,10 @@ func Probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	caps := conformance.Capabilities{Missing: map[string]string{}, Absent: s.Known.absent, Settings: map[string]string{}, State: s.Known}
 	s.ProbeVersions(&caps)
 	s.useListed()
-	s.monitor = newMonitor(s)
+	s.recorder = newRecorder(s)
 	defer s.offerExplanation() // of a crash
 	s.probeBehaviour(&caps)
-	s.Known.leave(s.monitor.undrawn)
+	s.Known.leave(s.recorder.undrawn)
 	caps.Behaviour = s.Known.notes
 	return caps
 }

@@ -20,17 +20,24 @@ func (s *T) probeBehaviour(caps *conformance.Capabilities) {
 		s.probeReceipts(receiptCommands...)
 		return
 	}
-	if queue, topic := s.probeNames(); !s.Known.adopt(queue, topic) {
+	queue, topic := s.probeNames()
+	if queue.late+topic.late == 0 {
+		if q, t := s.probeForms(); q != nil {
+			queue, topic = q, t
+		}
+	}
+	if !s.Known.adopt(queue, topic) {
 		caps.Missing[Delivery] = "stomp/server/send/is-delivered: a subscriber of a destination did not get what was sent there"
 		if !s.Receipts("SEND") {
 			s.Inconclusive("%s", s.undelivered(cmp.Or(queue.refusal, topic.refusal)))
 		}
 		return
 	}
+	s.recorder.notePlainFaults()
 	if s.Known.noTopicNames {
 		s.probeReceipts("SEND", "SUBSCRIBE", "UNSUBSCRIBE")
 	}
-	for _, experiment := range []func(sender, receiver *Conn){s.probeOrder, s.probeLoopback, s.probeAcks, s.probeNack, s.probeAckOf10, s.probeByteStream, s.probeLimits} {
+	for _, experiment := range []func(sender, receiver *Conn){s.probeOrder, s.probeLoopback, s.probeAcks, s.probeNack, s.probeAckOf10, s.probeByteStream, s.probeLimits, s.probeResets} {
 		s.Recycle()
 		if sender, receiver := s.trySession("probe-sender"), s.trySession("probe-receiver"); sender != nil && receiver != nil {
 			experiment(sender, receiver)
@@ -201,6 +208,10 @@ func (b *Behaviour) adopt(queue, topic *trial) bool {
 	}
 	if queue.late+topic.late == 0 {
 		return false
+	}
+	const twiceToBoth = 4
+	if b.deliversTwice = topic.late == twiceToBoth; b.deliversTwice {
+		b.note("form", "every message is delivered twice, so other cases ignore the second copy")
 	}
 	b.noQueueNames, b.noTopicNames, b.retains, b.topicsRetain = queue.late == 0, topic.late == 0, queue.early+topic.early > 0, topic.early > 0
 	if queue.late != 1 || queue.early != 1 {

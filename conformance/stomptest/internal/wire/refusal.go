@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
 
 // RefusalLaw is broken by an ERROR, or an end of the connection, that answers nothing but valid frames.
@@ -183,6 +184,7 @@ func (p *Conn) leaving(reset bool) {
 		return
 	}
 	defer p.traffic.journal.add(entry{conn: p, leaves: true, reset: reset})
+	defer p.traffic.monitored.Ended(conformance.ClientSide, conformance.Ours, time.Now())
 	if time.Since(p.traffic.refusals.active) > p.T.Timing().Quiet {
 		p.awaitRefusal()
 	}
@@ -191,7 +193,7 @@ func (p *Conn) leaving(reset bool) {
 
 // Why returns the symptom of the refusal.
 func (r *Refusal) Why() conformance.Symptom {
-	return cmp.Or(r.conn.WhyRefused(), endsSession)
+	return cmp.Or(r.conn.WhyRefused(), monitor.EndsSession)
 }
 
 // Report records the refusal.

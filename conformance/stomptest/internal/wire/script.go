@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"slices"
@@ -8,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/codec"
 )
 
 // A script is what the clients of a case did, in a form that can be edited and played again.
@@ -47,6 +49,16 @@ func (sc script) target() *step {
 		return &sc[i]
 	}
 	return nil
+}
+
+// size returns how many bytes the script writes.
+func (sc script) size() (n int) {
+	for _, st := range sc {
+		if !st.leaves {
+			n += len(bytes.Join(st.pieces(), nil))
+		}
+	}
+	return n
 }
 
 // key tells scripts apart.
@@ -91,8 +103,8 @@ type player struct {
 
 func newPlayer(t *conformance.T, sc script, wait time.Duration) *player {
 	x := &player{T: NewT(t), script: sc, wait: wait, conns: map[int]*Conn{}, names: map[string]string{}}
-	x.monitor = newMonitor(x.T)
-	t.Cleanup(func() { x.Known.leave(x.monitor.undrawn) })
+	x.recorder = newRecorder(x.T)
+	t.Cleanup(func() { x.Known.leave(x.recorder.undrawn) })
 	return x
 }
 
@@ -111,7 +123,7 @@ func (sc script) play(t *conformance.T, c class, wait time.Duration) (found *ano
 		if x.write() && t.Context().Err() == nil {
 			if found = x.outcome(c); found != nil && t.Context().Err() == nil {
 				own := func(e *entry) bool { return e.conn.traffic.scripted }
-				exchange = x.monitor.journal.excerpt(own, found.peer.conn)
+				exchange = x.recorder.journal.excerpt(own, found.peer.conn)
 				return
 			}
 		}
@@ -224,16 +236,16 @@ func (x *player) settle(p *Conn) {
 		return
 	}
 	x.pause(gap)
-	x.monitor.journal.aside = true
+	x.recorder.journal.aside = true
 	p.Behind("")
-	x.monitor.journal.aside, p.traffic.settled = false, p.traffic.volume
+	x.recorder.journal.aside, p.traffic.settled = false, p.traffic.volume
 }
 
 // outcome watches until the anomaly of that class has shown, or cannot any more.
 func (x *player) outcome(c class) *anomaly {
 	var found *anomaly
 	for seen, since := -1, time.Now(); x.Context().Err() == nil; x.pause(gap / 2) {
-		if now := x.monitor.takeIn(); now != seen {
+		if now := x.recorder.takeIn(); now != seen {
 			seen, since, found = now, time.Now(), x.examine(c)
 		}
 		patience := x.wait
@@ -271,7 +283,7 @@ func (x *player) examine(c class) *anomaly {
 		return l.answer(s)
 	case c == malformed:
 		if a := s.arrivalAt(func(a *arrival) bool { return a.peer == p }); a != nil {
-			return l.malformed(a, func(fault) bool { return true })
+			return l.malformed(a, func(codec.Fault) bool { return true })
 		}
 	}
 	return l.delivery(s, p, focus)

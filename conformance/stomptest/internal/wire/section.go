@@ -67,14 +67,14 @@ func (h *Headers) of(command string) (all []Header) {
 	}
 	given := map[string]map[string]string{"CONNECT": h.Connect, "SEND": h.Send, "SUBSCRIBE": h.Subscribe}[command]
 	for _, name := range slices.Sorted(maps.Keys(given)) {
-		all = append(all, Header{name, given[name]})
+		all = append(all, Header{Name: name, Value: given[name]})
 	}
 	return all
 }
 
 // Validate reports what is wrong with p, naming the field.
 func (p Section) Validate() error {
-	for _, h := range append(p.Headers.of("CONNECT"), Header{"login", p.Login}, Header{"passcode", p.Passcode}) {
+	for _, h := range append(p.Headers.of("CONNECT"), Header{Name: "login", Value: p.Login}, Header{Name: "passcode", Value: p.Passcode}) {
 		if h.Name == "" || strings.Contains(h.Name, ":") || strings.ContainsAny(h.Name+h.Value, "\n\x00") {
 			return fmt.Errorf("CONNECT cannot carry the header %q: it has a line end or a NUL, or its name a colon", h.Name)
 		}

@@ -16,10 +16,11 @@ type T struct {
 	*conformance.T
 	Known *Behaviour // what the probe found
 
-	monitor   *monitor // nil: the suite plays the broker
+	recorder  *recorder // nil: the suite plays the broker
 	markers   *markers
 	lease     *lease // nil unless the profile lists destinations
 	controls  []control
+	asWritten bool
 	busyUntil time.Time // by when a slow target can have worked off what was sent
 
 	meaning    conformance.Symptom
@@ -30,9 +31,9 @@ type T struct {
 func Run(run func(*T)) func(context.Context, *conformance.T) {
 	return func(_ context.Context, t *conformance.T) {
 		s := NewT(t)
-		s.monitor = newMonitor(s)
+		s.recorder = newRecorder(s)
 		defer s.offerExplanation()
-		defer s.monitor.report()
+		defer s.recorder.report()
 		run(s)
 		for i := 0; i < len(s.controls) && s.Verdict() == conformance.Pass; i++ {
 			s.controls[i].run(s.Means(conformance.Symptom{}))
@@ -101,8 +102,8 @@ func (s *T) Wrap(name string, c *conformance.Conn) *Conn {
 		v = "1.2"
 	}
 	p := &Conn{Name: name, T: s, Socket: c, Reader: Reader{Version: v}, Version: v, Opened: time.Now()}
-	if s.monitor != nil {
-		p.traffic = s.monitor.watch(p)
+	if s.recorder != nil {
+		p.traffic = s.recorder.watch(p)
 	}
 	return p
 }

@@ -42,7 +42,7 @@ func (p *Conn) Behind(octets string) Reply {
 		return p.Await(answers, s.Patience())
 	}
 	for deadline := time.Now().Add(s.Patience()); time.Now().Before(deadline) && s.Context().Err() == nil; {
-		marker := s.markers.conn.Await(HasBody(id), time.Millisecond).Frame
+		marker := s.markers.conn.Await(isMarker(id), time.Millisecond).Frame
 		if o := p.Await(answers, time.Millisecond); !o.Timed {
 			return o
 		}
@@ -51,6 +51,11 @@ func (p *Conn) Behind(octets string) Reply {
 		}
 	}
 	return Reply{Timed: true}
+}
+
+// isMarker matches a marker message also if the target has added to its body, which is for a case to judge.
+func isMarker(id string) Match {
+	return func(f *Frame) bool { return f.Command == "MESSAGE" && string(bytes.TrimSpace(f.Body)) == id }
 }
 
 // synchronises reports whether f is the SEND that Behind adds.

@@ -1,0 +1,150 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"os/exec"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/cmd/assay/internal/exit"
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/suites"
+)
+
+type watchCommand struct {
+	Protocol string   `arg:"" enum:"stomp,sse" help:"stomp or sse."`
+	Target   string   `arg:"" help:"The server: tcp://HOST:PORT, tls://…, ws://… or wss://…; for sse http://… or https://…."`
+	Command  []string `arg:"" optional:"" help:"After --: a command to run, such as your tests. Without one, the watch lasts until Ctrl-C."`
+
+	Listen        string   `help:"Where clients connect instead of the server, without TLS (default 127.0.0.1:0, a free port). The command finds it in ASSAY_ADDRESS." placeholder:"ADDR"`
+	Bodies        bool     `help:"Show the bodies of messages in findings. They are left out otherwise."`
+	Profile       string   `help:"Profile of the server, for its TLS settings, deadlines, secrets and name." placeholder:"FILE"`
+	Verbose       bool     `help:"List every finding instead of the defects."`
+	Out           string   `short:"o" help:"Folder for result.jsonl and reports; those of an earlier run there are replaced." placeholder:"DIR" default:"assay-report"`
+	Baseline      string   `help:"Known deviations; new, changed, fixed and expired ones are red." placeholder:"FILE"`
+	WriteBaseline bool     `help:"Write what deviates now into --baseline and exit 0."`
+	Format        []string `help:"As in assay test." placeholder:"F"`
+
+	Launch startFlags `embed:""`
+
+	CA   string `help:"PEM file of the authorities to trust." placeholder:"FILE" group:"TLS to the server"`
+	Cert string `help:"PEM file of a client certificate." placeholder:"FILE" group:"TLS to the server"`
+	Key  string `help:"PEM file of its private key." placeholder:"FILE" group:"TLS to the server"`
+}
+
+// Help is shown below the flags.
+func (watchCommand) Help() string {
+	return `Examples:
+  assay watch stomp tcp://127.0.0.1:61613 --listen 127.0.0.1:61614 -- pytest tests/
+  assay watch sse http://127.0.0.1:8000 --listen 127.0.0.1:8001
+
+Exit status: 0 all that was exercised held; 1 a law is broken; 2 no traffic, or the command failed; 3 the baseline is stale or expired; 64 usage.`
+}
+
+// Run executes the command.
+func (c *watchCommand) Run(ctx context.Context, s streams) error {
+	watcher := suites.Watchers()[c.Protocol]
+	flags := &runFlags{
+		Protocol: c.Protocol, Target: c.Target, Profile: c.Profile, Verbose: c.Verbose, Out: c.Out, Baseline: c.Baseline, WriteBaseline: c.WriteBaseline,
+		Format: c.Format, Launch: c.Launch, Access: access{CA: c.CA, Cert: c.Cert, Key: c.Key}, unexcused: true,
+	}
+	cfg, err := flags.config(watcher.Suite)
+	if err == nil {
+		err = c.check(cfg)
+	}
+	if err == nil {
+		err = cfg.Validate(watcher.Suite)
+	}
+	if err != nil {
+		return exit.Usage(err)
+	}
+	cfg.Command, cfg.Setup = c.again(flags), nil
+	_, stop, err := c.Launch.launch(ctx, s, watcher.Suite, &cfg)
+	if err != nil {
+		return err
+	}
+	defer stop()
+	res, fault := conformance.Watch(ctx, watcher, cfg, conformance.WatchOptions{
+		Listen: c.Listen, Bodies: c.Bodies,
+		During: func(ctx context.Context, address string) error { return c.during(ctx, s, cfg, address) },
+		Say:    func(line string) { fmt.Fprintln(s.err, "assay:", report.Line(line)) },
+	})
+	return flags.concludeWithBaseline(s, cfg, res, fault)
+}
+
+func (c *watchCommand) check(cfg conformance.Config) error {
+	if cfg.Target.Reference() {
+		return errors.New("watch needs the address of a server; assay serve runs a reference")
+	}
+	if c.Listen != "" {
+		if _, _, err := net.SplitHostPort(c.Listen); err != nil {
+			return fmt.Errorf("--listen takes HOST:PORT, as in 127.0.0.1:8001: %w", err)
+		}
+	}
+	if c.Listen == cfg.Target.Address {
+		return fmt.Errorf("--listen %s is the server's own address; choose another port, and point the clients at that", c.Listen)
+	}
+	if len(c.Command) > 0 {
+		if _, err := exec.LookPath(c.Command[0]); err != nil {
+			return fmt.Errorf("the command cannot be run: %w", err)
+		}
+	}
+	return nil
+}
+
+// again is the command line that repeats the watch.
+func (c *watchCommand) again(flags *runFlags) string {
+	words := []string{"assay", "watch", c.Protocol, conformance.Quote(c.Target)}
+	if c.Listen != "" {
+		words = append(words, "--listen", conformance.Quote(c.Listen))
+	}
+	if c.Profile != "" {
+		words = append(words, "--profile", conformance.Quote(c.Profile))
+	}
+	words = slices.Concat(words, c.Launch.words(), flags.Access.words())
+	if len(c.Command) > 0 {
+		words = append(words, "--")
+	}
+	for _, word := range c.Command {
+		words = append(words, conformance.Quote(word))
+	}
+	return strings.Join(words, " ")
+}
+
+// commandGrace is how long an interrupted command may take to end.
+const commandGrace = 5 * time.Second
+
+// during runs the command, or waits for an interrupt. The command shares the terminal, so that its prompts and debuggers work.
+func (c *watchCommand) during(ctx context.Context, s streams, cfg conformance.Config, address string) error {
+	watching := fmt.Sprintf("assay: relaying %s to %s", address, report.Line(conformance.Redact(cfg.Target.Spec)))
+	if len(c.Command) == 0 {
+		fmt.Fprintln(s.err, watching+"; Ctrl-C ends the watch")
+		<-ctx.Done()
+		return nil
+	}
+	fmt.Fprintln(s.err, watching)
+	command := exec.CommandContext(ctx, c.Command[0], c.Command[1:]...)
+	command.Env = append(os.Environ(), "ASSAY_ADDRESS="+address)
+	command.Stdin, command.Stdout, command.Stderr = s.in, c.commandOutput(s), s.err
+	command.Cancel = func() error { return command.Process.Signal(os.Interrupt) }
+	command.WaitDelay = commandGrace
+	if err := command.Run(); err != nil && !errors.Is(err, exec.ErrWaitDelay) {
+		return fmt.Errorf("the command failed (%w)", err)
+	}
+	return nil
+}
+
+// commandOutput keeps the command's lines out of JSON that a program reads.
+func (c *watchCommand) commandOutput(s streams) io.Writer {
+	if slices.Contains(c.Format, "json") {
+		return s.err
+	}
+	return s.out
+}

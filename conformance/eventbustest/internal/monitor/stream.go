@@ -1,0 +1,246 @@
+package monitor
+
+import (
+	"bytes"
+	"fmt"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/model/eventbusmodel"
+)
+
+// A Request is what a monitor needs to know of one.
+type Request struct {
+	Conn        string // the name of its connection
+	Method      string
+	Path        string // as a finding may show it
+	Accepts     bool   // it names text/event-stream in Accept
+	LastEventID string
+	At          time.Time
+	// Resource is equal for requests that are equal but for Last-Event-ID.
+	Resource uint64
+	// Secrets are for whoever shows a finding about the exchange.
+	Secrets []string
+}
+
+// A Head is the head of a response.
+type Head struct {
+	Protocol    string // as in the status line
+	Status      int
+	ContentType string
+}
+
+// Typed reports whether a Content-Type is that of an event stream. Of several, a browser takes the last.
+func Typed(contentType string) bool {
+	kind, _, _ := strings.Cut(contentType[strings.LastIndex(contentType, ",")+1:], ";")
+	return strings.EqualFold(strings.TrimSpace(kind), "text/event-stream")
+}
+
+// An Ending says how a response has ended.
+type Ending int
+
+// The endings.
+const (
+	Open      Ending = iota
+	Whole            // as its framing says
+	Closed           // with the connection, which is all the framing that it has; a crash looks the same
+	Cut              // before its framing said so
+	Left             // the client went away
+	Malformed        // its framing or content coding is broken
+	Unseen           // the monitor was not shown the rest
+)
+
+// A Stream is one request and its response, which may turn out to be an event stream.
+type Stream struct {
+	Request
+	m      *Monitor
+	head   Head
+	parser *eventbusmodel.StreamParser // nil: the response is no event stream, or is over
+	ending Ending
+	ended  time.Time
+
+	confirmed bool      // as an event stream, by its type or its first event
+	waiting   []Finding // until then
+	stalled   bool
+	size      int
+	largest   int // block
+	block     int // the size of the current one
+
+	lines, nonASCIILines int
+	reported             []string // headlines
+	events               []eventbusmodel.StreamEvent
+	publishedBefore      int  // when the first event arrived
+	handedBefore         int  // by a known client, when it sent the request
+	endsWithEvent        bool // no line follows the last event
+	ids                  idHistory
+}
+
+// MaxBlock bounds the event that a monitor of endless traffic collects, in bytes.
+const MaxBlock = 4 << 20
+
+// ErrLargeBlock says that a stream is no longer judged.
+var ErrLargeBlock = fmt.Errorf("an event or a line of over %d MiB", MaxBlock>>20)
+
+// maxUntyped is how much of a response of another type is searched for an event.
+const maxUntyped = 128 << 10
+
+// Open begins an exchange whose client is not known.
+func (m *Monitor) Open(r Request) *Stream {
+	s := &Stream{Request: r, m: m}
+	if m.endless() {
+		m.judgeReconnection(s)
+		s.ids.resumed = m.resumption(r)
+	}
+	return s
+}
+
+// Head takes the head of the response. Only the first call counts.
+func (s *Stream) Head(h Head) {
+	if s.head.Status != 0 {
+		return
+	}
+	s.head = h
+	typed := Typed(h.ContentType)
+	if h.Status/100 != 2 || h.Status == http.StatusNoContent || h.Status == http.StatusPartialContent || !typed && !s.Accepts {
+		return
+	}
+	s.parser = eventbusmodel.NewStreamParser("")
+	if typed {
+		s.confirm()
+	}
+}
+
+// Reads reports whether the body is of any interest.
+func (s *Stream) Reads() bool { return s.parser != nil }
+
+// confirm judges the head of what is now known to be an event stream.
+func (s *Stream) confirm() {
+	s.confirmed = true
+	s.m.remember(s)
+	if s.Method == http.MethodGet {
+		s.m.checked[LawStatus]++
+		if s.head.Status != http.StatusOK {
+			headline := fmt.Sprintf("Answers a stream request with status %d instead of 200", s.head.Status)
+			s.serverBroke(conformance.Break{
+				Law: LawStatus, Reason: "a browser reads a stream only with status 200", Expected: "200", Seen: strconv.Itoa(s.head.Status),
+				Symptom: At(fmt.Sprint(s.head.Protocol, " ", s.head.Status), misbehaves(conformance.SymptomChanged, "status", headline)),
+			}, false, "")
+		}
+	}
+	s.m.checked[LawType]++
+	if !Typed(s.head.ContentType) {
+		symptom := At("Content-Type:", misbehaves(conformance.SymptomChanged, "Content-Type", "Sends a stream with a Content-Type other than text/event-stream"))
+		if s.head.ContentType == "" {
+			symptom = misbehaves(conformance.SymptomMissing, "Content-Type", "Sends a stream without Content-Type")
+		}
+		s.serverBroke(conformance.Break{
+			Law: LawType, Reason: "a browser reads a stream only with this media type", Expected: "text/event-stream", Seen: strconv.Quote(s.head.ContentType), Symptom: symptom,
+		}, false, "")
+	}
+	for _, f := range s.waiting {
+		s.m.found(f)
+	}
+	s.waiting = nil
+}
+
+// Body takes a piece of the body, without framing or content coding. After an error the stream is no longer judged.
+func (s *Stream) Body(piece []byte) error {
+	if s.parser == nil || len(piece) == 0 {
+		return nil
+	}
+	// A document may quote an event.
+	if !s.confirmed && (s.size > maxUntyped || s.size == 0 && bytes.ContainsAny(piece[:1], `<{[`)) {
+		s.parser = nil
+		return nil
+	}
+	s.size += len(piece)
+	s.parser.Feed(piece, s.line)
+	if data, _, partial := s.parser.Block(); s.m.endless() && len(data)+len(partial) > MaxBlock {
+		s.End(Unseen, time.Time{}, "")
+		return ErrLargeBlock
+	}
+	return nil
+}
+
+func (s *Stream) line(l eventbusmodel.StreamLine) {
+	s.endsWithEvent = l.Kind == eventbusmodel.LineDispatch
+	switch l.Kind {
+	case eventbusmodel.LineDispatch:
+		s.dispatch()
+		s.endBlock()
+	case eventbusmodel.LineBlank:
+		s.endBlock()
+	default:
+		s.block += len(l.Text)
+		s.ids.inBlock = s.ids.inBlock || l.Kind == eventbusmodel.LineID
+		s.judgeLine(l)
+	}
+}
+
+func (s *Stream) dispatch() {
+	if !s.confirmed {
+		s.confirm()
+	}
+	if s.m.endless() {
+		return
+	}
+	if s.events == nil && s.m.ledger != nil {
+		s.publishedBefore = s.m.ledger.newest
+	}
+	s.events = append(s.events, s.parser.Event())
+}
+
+func (s *Stream) endBlock() {
+	s.largest, s.block = max(s.largest, s.block), 0
+	if s.ids.inBlock {
+		s.issued()
+	}
+}
+
+// Stalled says that the client has stopped reading for a while, which allows a server to end the stream anywhere.
+func (s *Stream) Stalled() { s.stalled = true }
+
+// End says how the response has ended, and with Malformed what is wrong. Only the first call counts.
+func (s *Stream) End(how Ending, at time.Time, fault string) {
+	if s.ending != Open || how == Open {
+		return
+	}
+	s.ending, s.ended = how, at
+	if s.parser == nil {
+		return
+	}
+	if s.confirmed {
+		s.m.forgotten = s.m.forgotten || how == Unseen
+		s.judgeEnd(fault)
+		s.ids.finish(s.parser)
+	}
+	s.parser = nil
+}
+
+func (s *Stream) checked(law string) int {
+	switch law {
+	case LawLines:
+		return s.lines
+	case LawUTF8:
+		return s.nonASCIILines
+	}
+	return 0
+}
+
+// serverBroke reports a finding once for each stream. shown is the part of the body that goes with it.
+func (s *Stream) serverBroke(b conformance.Break, loose bool, shown string) {
+	if slices.Contains(s.reported, b.Symptom.Headline) {
+		return
+	}
+	s.reported = append(s.reported, b.Symptom.Headline)
+	f := Finding{Stream: s, Sighting: conformance.Sighting{Break: b, Side: conformance.ServerSide, Loose: loose, Conn: s.Conn, Exchange: s.exchange(shown)}}
+	if s.confirmed {
+		s.m.found(f)
+	} else {
+		s.waiting = append(s.waiting, f)
+	}
+}

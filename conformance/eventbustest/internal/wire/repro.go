@@ -1,0 +1,120 @@
+package wire
+
+import (
+	"cmp"
+	"errors"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/mask"
+	"github.com/assay/assay/conformance/internal/repro"
+)
+
+// Why a finding has no program.
+var (
+	ErrNoProgram = errors.New("no single event, or its absence, shows this kind of fault")
+	ErrNotAgain  = errors.New("the fault did not show when the plainest exchange for it was played")
+	errHTTP2     = errors.New("the target speaks only HTTP/2, which Python's standard library does not")
+)
+
+// OfferProgram has the runner ask for the program that shows a finding of the case. The finding stays as it is.
+func (w *T) OfferProgram(program func(*conformance.T, conformance.Finding) (*repro.Repro, repro.Outcome, error)) {
+	w.Explain(func(t *conformance.T, f conformance.Finding) conformance.Explanation {
+		casecontext.From(t.Context()).Reproduce(func() (*repro.Repro, repro.Outcome, error) {
+			if w.HTTP2 {
+				return nil, repro.Outcome{}, errHTTP2
+			}
+			return program(t, f)
+		})
+		return conformance.Explanation{Symptom: f.Symptom}
+	})
+}
+
+// A Program is a reproduction over HTTP that is being written.
+type Program struct {
+	repro.Repro
+	values  map[string]string
+	secrets map[string]string // the profile's headers that may be credentials
+}
+
+// NewProgram returns one without steps.
+func (w *T) NewProgram() *Program {
+	p := &Program{values: map[string]string{"host": w.Target().Address}, secrets: map[string]string{}}
+	p.Protocol, p.Scheme = repro.SSE, w.Target().Scheme
+	http := w.HTTP()
+	for _, r := range []Request{http.Stream, http.Open, http.Init, http.Publish} {
+		for name, value := range r.withHeaders(http.Header, false).Header {
+			if mask.InHeaders(map[string]string{name: value}) != nil {
+				p.secrets[name] = value
+			}
+		}
+	}
+	return p
+}
+
+var requestLine = regexp.MustCompile(`(?m)^([\w-]+): (.*)\r\n`)
+
+// Request adds a connection that sends a request. Its credentials come from the environment, and its host from the script's argument.
+func (p *Program) Request(conn, request string, answer repro.Match, pause int64) {
+	head, body, _ := strings.Cut(request, "\r\n\r\n")
+	head = requestLine.ReplaceAllStringFunc(head+"\r\n", func(line string) string {
+		groups := requestLine.FindStringSubmatch(line)
+		name, value := groups[1], groups[2]
+		if name == "Host" && value == p.values["host"] {
+			return "Host: {host}\r\n"
+		}
+		if secret, known := p.secrets[name]; !known || secret != value {
+			return line
+		}
+		variable := repro.FromEnvironment("HTTP", name)
+		p.Name(variable, line)
+		return "{" + variable.Token + "}"
+	})
+	p.Steps = append(p.Steps,
+		repro.Step{Conn: conn, Do: repro.Open},
+		repro.Step{Conn: conn, Do: repro.Send, Text: repro.TextOf(head + "\r\n" + body), Match: answer, Millis: cmp.Or(pause, repro.UsualPause)})
+}
+
+// Name adds a name, with the value that it has when Assay plays the program.
+func (p *Program) Name(n repro.Name, value string) {
+	if p.values[n.Token] = value; !slices.Contains(p.Names, n) {
+		p.Names = append(p.Names, n)
+	}
+}
+
+// Target returns the target as the peer of the program.
+func (p *Program) Target(t *conformance.T) repro.Peer {
+	return repro.Peer{Dial: casecontext.From(t.Context()).Dial, Values: p.values}
+}
+
+// Confirm plays the program, and returns it if it makes a script and the fault shows.
+func (p *Program) Confirm(t *conformance.T, peer repro.Peer) (*repro.Repro, repro.Outcome, error) {
+	if _, err := p.Python(repro.Heading{}); err != nil {
+		return nil, repro.Outcome{}, err
+	}
+	r := p.Repro
+	outcome := r.Play(t.Context(), peer)
+	if !outcome.Finished || !outcome.Shows {
+		return nil, outcome, ErrNotAgain
+	}
+	return &r, outcome, nil
+}
+
+// OpeningText returns the request that opens a session, and the one that confirms it if there is one.
+func (x *Session) OpeningText() (open, confirm string) {
+	w := x.T
+	open = w.encode((&Session{T: w, Place: x.Place}).fill(w.HTTP().Open), closing)
+	if w.HTTP().Init.Given() {
+		confirm = w.encode(x.fill(w.HTTP().Init), closing)
+	}
+	return open, confirm
+}
+
+// PublishingText returns the request that publishes a text.
+func (x *Session) PublishingText(text string) string { return x.T.encode(x.publishing(text), closing) }
+
+// AskingText returns the request for the event stream.
+func (x *Session) AskingText(a StreamRequest) string { return x.T.encode(x.asking(a)) }

@@ -1,0 +1,185 @@
+package repro
+
+import (
+	"cmp"
+	_ "embed"
+	"fmt"
+	"slices"
+	"strings"
+	"text/template"
+)
+
+// MaxDeliveryLines is the length of a script that holds a proxy, and runs a driver.
+const MaxDeliveryLines = 120
+
+//go:embed delivery.py.tmpl
+var deliveryText string
+
+var deliveryTemplate = template.Must(template.New("delivery").Parse(deliveryText))
+
+// A Delivery is one schedule of the delivery suite, to be played on a driver.
+type Delivery struct {
+	Anomaly string `json:"anomaly"` // as package deliverymodel names it
+	// Broker is the address of the broker, and Start its command, masked. Both are only for the command that a report prints.
+	Broker  string `json:"broker,omitempty"`
+	Start   string `json:"start,omitempty"`
+	Listens string `json:"listens"` // the side, if there is no broker
+	State   bool   `json:"state,omitempty"`
+	// WaitMS is how long something must stay away to show the fault.
+	WaitMS int64          `json:"wait_ms"`
+	Moves  []DeliveryMove `json:"moves"`
+}
+
+// A DeliveryMove is one line of a script.
+type DeliveryMove struct {
+	Do       DeliveryAction `json:"do"`
+	Link     string         `json:"link,omitempty"` // or the process
+	Kind     string         `json:"kind,omitempty"` // of the fault, or the state of the link behind it
+	Way      int            `json:"way,omitempty"`  // 0: from the side that dials
+	At       int            `json:"at,omitempty"`
+	Paddings []int          `json:"paddings,omitempty"` // one for each message
+	Millis   int64          `json:"ms,omitempty"`
+}
+
+// A DeliveryAction is what a move does.
+type DeliveryAction string
+
+// The actions.
+const (
+	SendMessages  DeliveryAction = "send"   // and then pause
+	SendSlower    DeliveryAction = "slower" // with a pause behind each that doubles
+	SendPaced     DeliveryAction = "paced"  // with a pause behind each
+	AwaitDelivery DeliveryAction = "await"
+	Rest          DeliveryAction = "rest" // so that what has been delivered is old
+	ArmFault      DeliveryAction = "arm"
+	BreakLink     DeliveryAction = "break"
+	RestoreLink   DeliveryAction = "restore"
+	AwaitNotice   DeliveryAction = "notice" // of the client, that its connection is dead
+	EndStale      DeliveryAction = "end-stale"
+	KillProcess   DeliveryAction = "kill" // send, and start it again
+	PauseBroker   DeliveryAction = "pause"
+)
+
+// What a broken link does with new connections.
+const (
+	Holding        = "holding"
+	HoldingReplies = "holding replies"
+	Refusing       = "refusing"
+)
+
+// showsInPython has for each anomaly the lines that end a try, the last of which returns whether it shows.
+var showsInPython = map[string][]string{
+	"lost": {
+		`return await resumes(WAIT) and not await until(WAIT, lambda: SEEN["gap"] or {*SEEN["acked"]} <= {*SEEN["got"], *SEEN["failed"]})`,
+	},
+	"duplicated": {awaitAll, `return [text for text in SENT if SEEN["got"].count(text) > 1 + (text in SEEN["may come again"])]`},
+	"reordered": {
+		awaitAll, `order = [SENT.index(text) for text in dict.fromkeys(SEEN["got"]) if text in SENT and text not in SEEN["failed"]]`,
+		`return order != sorted(order)`,
+	},
+	"corrupted":  {awaitAll, `return set(SEEN["got"]) - set(SENT)`},
+	"stuck":      {`return not await resumes(WAIT)`},
+	"unanswered": {`return not await until(WAIT, lambda: set(SENT) <= {*SEEN["acked"], *SEEN["failed"], *SEEN["no answer is due"]})`},
+	"crashed":    {awaitAll, `return False`},
+	"unnoticed":  {`return not noticed`},
+}
+
+const awaitAll = `await until(WAIT, lambda: SENT[-1] in SEEN["got"] + SEEN["failed"]) and await until(2)`
+
+func (d *Delivery) crashesBroker() bool {
+	return slices.ContainsFunc(d.Moves, func(m DeliveryMove) bool { return m.Do == PauseBroker || m.Do == KillProcess && m.Link == "broker" })
+}
+
+// Arguments returns what the script takes before the driver's command.
+func (d *Delivery) Arguments() (words []string) {
+	if d.Broker != "" {
+		words = append(words, "tcp://"+d.Broker)
+	}
+	if d.crashesBroker() {
+		words = append(words, cmp.Or(d.Start, "COMMAND THAT RUNS THE BROKER"))
+	}
+	return words
+}
+
+func (d *Delivery) python(h Heading) (string, error) {
+	sides := []string{"receiver", "sender"}
+	shows, known := showsInPython[d.Anomaly]
+	if !known || !slices.Contains(sides, d.Listens) {
+		return "", errInvalid
+	}
+	data := struct {
+		Heading
+		*Delivery
+		Title, Wait                         string
+		Sides, Processes                    string // lists
+		Kills, StartsBroker, Split, Notices bool
+		Body                                []string
+	}{Heading: h.commented(), Delivery: d, Title: textLiteral(h.Headline), Wait: seconds(d.WaitMS), StartsBroker: d.crashesBroker()}
+	data.Sides, data.Processes = `["receiver", "sender"]`, `["driver"]`
+	if d.Listens == "sender" {
+		data.Sides = `["sender", "receiver"]`
+	}
+	for _, m := range d.Moves {
+		lines := m.python(d.Broker != "")
+		if lines == nil {
+			return "", errInvalid
+		}
+		data.Body = append(data.Body, lines...)
+		data.Notices = data.Notices || m.Do == AwaitNotice
+		if m.Do == KillProcess {
+			data.Kills = true
+			if m.Link != "broker" {
+				data.Split, data.Processes = true, data.Sides
+			}
+		}
+	}
+	if data.StartsBroker {
+		data.Processes = `["broker", "driver"]`
+	}
+	data.Body = append(data.Body, shows...)
+	return render(deliveryTemplate, MaxDeliveryLines, data)
+}
+
+// python returns the lines of a move; nil if it is not valid.
+func (m DeliveryMove) python(broker bool) []string {
+	link, pause := "links["+textLiteral(m.Link)+"]", seconds(m.Millis)
+	line := func(format string, args ...any) []string { return []string{fmt.Sprintf(format, args...)} }
+	switch m.Do {
+	case SendMessages:
+		return line("await send(%s, pause=%s)", paddings(m.Paddings), pause)
+	case SendSlower:
+		return append(line("for n, padding in enumerate(%s):", paddings(m.Paddings)), line("    await send([padding], pause=%s * 2**n)", pause)...)
+	case SendPaced:
+		return append(line("for padding in %s:", paddings(m.Paddings)), line("    await send([padding], pause=%s)", pause)...)
+	case AwaitDelivery:
+		return line(`await until(%s, lambda: set(SENT) <= set(SEEN["got"]))`, pause)
+	case Rest:
+		return line(`SEEN["old"] = (await asyncio.sleep(%s, SEEN["got"])).copy()`, pause)
+	case ArmFault:
+		return line("%s.kind, %[1]s.way, %[1]s.left = %s, %d, %d", link, textLiteral(m.Kind), m.Way, m.At)
+	case BreakLink:
+		return line("await %s.fail(%s)", link, textLiteral(m.Kind))
+	case RestoreLink:
+		return line("await %s.restore()", link)
+	case AwaitNotice:
+		return line("print(\"noticed:\", noticed := await until(%s, lambda: %s.noticed))", pause, link)
+	case EndStale:
+		return line("reset(*%s.stale)", link)
+	case KillProcess:
+		if !broker || m.Link == "broker" {
+			link = "*links.values()"
+		}
+		return line("await kill(%s, [%s], meanwhile=%s)", textLiteral(m.Link), link, paddings(m.Paddings))
+	case PauseBroker:
+		const signal = `os.killpg(PROCESSES["broker"].pid, signal.%s)`
+		return slices.Concat(line(signal, "SIGSTOP"), line("await send(%s, pause=%s)", paddings(m.Paddings), pause), line(signal, "SIGCONT"))
+	}
+	return nil
+}
+
+func paddings(list []int) string {
+	if len(list) > 1 && slices.Min(list) == slices.Max(list) {
+		return fmt.Sprintf("[%d] * %d", list[0], len(list))
+	}
+	return strings.ReplaceAll(fmt.Sprint(list), " ", ", ")
+}

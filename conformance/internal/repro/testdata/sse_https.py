@@ -1,0 +1,73 @@
+HEADLINE = "Loses a message"
+# STOMP-SEND-004: https://example.org/
+# python3 x.py https://HOST:PORT [UPSTREAM_HOST:PORT] exits 1 if the fault shows, 0 if not, and 2 if it cannot tell.
+import contextlib, os, re, socket, ssl, sys, time, urllib.parse, zlib  # noqa: I001
+
+def end(status: int, text: str) -> None:
+    print(text, flush=True)
+    os._exit(status)
+
+sys.excepthook = lambda kind, error, trace: end(2, f"Cannot tell: {error!r}" if sys.argv[1:] else "Pass the address: https://HOST:PORT [UPSTREAM_HOST:PORT]")
+URL, RUN = urllib.parse.urlsplit(sys.argv[1]), os.urandom(4).hex().encode()
+NAMES: dict[bytes, bytes] = {b"{host}": URL.netloc.encode(), b"{q1}": b"assayq1x" + RUN}
+for name, header, variable in [(b"{login}", b"login", "STOMP_LOGIN")]:  # logins come from the environment
+    NAMES[name] = b"%s: %s\r\n" % (header, os.environ[variable].encode()) if variable in os.environ else b""
+HOST, _, PORT = [*sys.argv, "127.0.0.1:1"][2].rpartition(":")  # where the relay sends its requests
+UPSTREAM = socket.create_server((HOST, int(PORT)))
+UPSTREAM.settimeout(10)
+
+def chunk(text: bytes) -> bytes:
+    return b"%x\r\n%s\r\n" % (len(text), text)
+
+def fill(text: bytes) -> bytes:
+    return re.sub(rb"\{\w+\}", lambda name: NAMES.get(name[0], name[0]), text)
+
+class Conn:
+    def __init__(self, name: str, sock: "socket.socket | None" = None) -> None:
+        self.name, self.got, self.closed = name, b"", False
+        self.sock = sock or socket.create_connection((URL.hostname, URL.port or (443 if URL.scheme in ("wss", "https") else 80)), 5)
+        if URL.scheme in ("tls", "wss", "https") and not sock:  # SSL_CERT_FILE names a private authority
+            self.sock = ssl.create_default_context().wrap_socket(self.sock, server_hostname=URL.hostname)
+    def send(self, data: bytes, *answer: bytes, pause: float = 0.1) -> object:
+        print(self.name, ">", data[:400])
+        with contextlib.suppress(OSError):
+            self.sock.settimeout(5)
+            self.sock.sendall(fill(data))
+        return self.need(*answer) if answer else self.wait(pause)
+    def read(self) -> None:
+        try:
+            self.sock.settimeout(0.01)
+            data = self.sock.recv(1 << 20)
+        except OSError as error:
+            data = b""
+            if isinstance(error, socket.timeout):
+                return
+        print(self.name, "<", data[:400] or "closed")
+        self.got, self.closed = self.got + data, not data
+    def frames(self) -> list[bytes]:  # the head, each event as a browser would parse it, and END for the last chunk
+        head, blank, body = self.got.partition(b"\r\n\r\n")
+        head, last = re.sub(rb"\n([\w-]+): *", lambda name: b"\n%s:" % name[1].lower(), head) + b"\r\n", []
+        rest, body = (body, b"") if b"\ntransfer-encoding:chunked" in head else (b"", body)
+        while size := re.match(rb"([0-9a-fA-F]+).*\n", rest):
+            body, rest, last = body + rest[size.end():][:int(size[1], 16)], rest[size.end() + int(size[1], 16) + 2:], [] if int(size[1], 16) else [b"END"]
+        blocks = re.sub(rb"\r\n?", b"\n", zlib.decompressobj(31).decompress(body) if body[:2] == b"\x1f\x8b" else body).split(b"\n\n")[:-1]
+        fields = [[re.findall(rb"(?m)^%s(?:: ?(.*))?$" % name, block) for name in (b"id", b"event", b"data")] for block in blocks]
+        return [head, *(b"EVENT\nid:%s\nevent:%s\n\n%s\0" % (b"".join(i), b"".join(e), b"\n".join(d)) for i, e, d in fields if d), *last] if blank else []
+    def wait(self, seconds: float, *parts: bytes, count: int = 1, lacks: bytes = b"") -> list[bytes]:
+        deadline = time.monotonic() + seconds
+        while True:  # until count frames begin with the first part and have the others
+            found = [f for f in self.frames() if parts and f.startswith(parts[0]) and all(fill(p) in f for p in parts) and not (lacks and lacks in f)]
+            if len(found) >= count or self.closed or time.monotonic() > deadline:
+                return found[count - 1:]
+            self.read()
+    def need(self, *parts: bytes, count: int = 1) -> bytes:
+        if not (found := self.wait(5, *parts, count=count)):
+            end(2, f"Cannot tell: {self.name} got no {parts}")
+        return found[0]
+
+u = Conn("u", UPSTREAM.accept()[0])
+u.need(b"", b" HTTP/")
+u.send(chunk(b"data: a\n\n"))
+if u.wait(2, b"MESSAGE", lacks=b"\nack:") or u.closed:
+    end(1, "FAULT: " + HEADLINE)
+end(0, "The fault does not show.")

@@ -1,0 +1,68 @@
+HEADLINE = "Loses a message"
+# STOMP-SEND-004: https://example.org/
+# python3 x.py tcp://HOST:PORT exits 1 if the fault shows, 0 if not, and 2 if it cannot tell.
+import contextlib, os, re, socket, struct, sys, time, urllib.parse  # noqa: I001
+
+def end(status: int, text: str) -> None:
+    print(text, flush=True)
+    os._exit(status)
+
+sys.excepthook = lambda kind, error, trace: end(2, f"Cannot tell: {error!r}" if sys.argv[1:] else "Pass the address: tcp://HOST:PORT")
+URL, RUN = urllib.parse.urlsplit(sys.argv[1]), os.urandom(4).hex().encode()
+NAMES: dict[bytes, bytes] = {b"{q1}": b"assayq1x" + RUN}
+for name, header, variable in [(b"{login}", b"login", "STOMP_LOGIN")]:  # logins come from the environment
+    NAMES[name] = b"%s:%s\n" % (header, os.environ[variable].encode()) if variable in os.environ else b""
+
+def fill(text: bytes) -> bytes:
+    return re.sub(rb"\{\w+\}", lambda name: NAMES.get(name[0], name[0]), text)
+
+class Conn:
+    def __init__(self, name: str) -> None:
+        self.name, self.got, self.closed = name, b"", False
+        self.sock = socket.create_connection((URL.hostname, URL.port or 61613), 5)
+    def send(self, data: bytes, *answer: bytes, pause: float = 0.1) -> object:
+        print(self.name, ">", data[:400])
+        with contextlib.suppress(OSError):
+            self.sock.settimeout(5)
+            self.sock.sendall(fill(data))
+        return self.need(*answer) if answer else self.wait(pause)
+    def read(self) -> None:
+        try:
+            self.sock.settimeout(0.01)
+            data = self.sock.recv(1 << 20)
+        except OSError as error:
+            data = b""
+            if isinstance(error, socket.timeout):
+                return
+        print(self.name, "<", data[:400] or "closed")
+        self.got, self.closed = self.got + data, not data
+    def wait(self, seconds: float, *parts: bytes, count: int = 1, lacks: bytes = b"") -> list[bytes]:
+        deadline = time.monotonic() + seconds
+        while True:  # until count frames begin with the first part and have the others
+            frames = re.split(rb"(?<=\0)[\r\n]*(?=[A-Za-z]+\r?\n)", self.got)
+            found = [f for f in frames if parts and f.startswith(parts[0]) and all(fill(p) in f for p in parts) and not (lacks and lacks in f)]
+            if len(found) >= count or self.closed or time.monotonic() > deadline:
+                return found[count - 1:]
+            self.read()
+    def need(self, *parts: bytes, count: int = 1) -> bytes:
+        if not (found := self.wait(5, *parts, count=count)):
+            end(2, f"Cannot tell: {self.name} got no {parts}")
+        return found[0]
+    def close(self, pause: float) -> None:
+        print(self.name, "closes")
+        self.sock.close()
+        time.sleep(pause)
+
+a = Conn("a")
+a.send(b"CONNECT\n{login}\n\0", b"CONNECTED")
+NAMES[b"{id1}"] = a.need(b"MESSAGE", count=2).split(b"\nack:")[1].splitlines()[0]
+a.sock.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))  # close by a reset
+a.close(0.2)
+try:
+    b = Conn("b")
+except OSError:
+    end(1, "FAULT: " + HEADLINE)
+b.send(b"SEND\n\n" + b"ab" * 4000 + b"\x001", pause=0.5)
+if b.wait(2, b"MESSAGE", lacks=b"\nack:") or b.closed:
+    end(1, "FAULT: " + HEADLINE)
+end(0, "The fault does not show.")

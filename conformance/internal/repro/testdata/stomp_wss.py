@@ -1,0 +1,68 @@
+HEADLINE = "Loses a message"
+# STOMP-SEND-004: https://example.org/
+# python3 x.py wss://HOST:PORT/PATH exits 1 if the fault shows, 0 if not, and 2 if it cannot tell.
+import contextlib, os, re, socket, ssl, sys, time, urllib.parse  # noqa: I001
+
+def end(status: int, text: str) -> None:
+    print(text, flush=True)
+    os._exit(status)
+
+sys.excepthook = lambda kind, error, trace: end(2, f"Cannot tell: {error!r}" if sys.argv[1:] else "Pass the address: wss://HOST:PORT/PATH")
+URL, RUN = urllib.parse.urlsplit(sys.argv[1]), os.urandom(4).hex().encode()
+NAMES: dict[bytes, bytes] = {b"{q1}": b"assayq1x" + RUN}
+for name, header, variable in [(b"{login}", b"login", "STOMP_LOGIN")]:  # logins come from the environment
+    NAMES[name] = b"%s:%s\n" % (header, os.environ[variable].encode()) if variable in os.environ else b""
+
+def fill(text: bytes) -> bytes:
+    return re.sub(rb"\{\w+\}", lambda name: NAMES.get(name[0], name[0]), text)
+
+class Conn:
+    def __init__(self, name: str) -> None:
+        self.name, self.got, self.closed, self.raw = name, b"", False, b""
+        self.sock = socket.create_connection((URL.hostname, URL.port or (443 if URL.scheme in ("wss", "https") else 80)), 5)
+        if URL.scheme in ("tls", "wss", "https"):  # SSL_CERT_FILE names a private authority
+            self.sock = ssl.create_default_context().wrap_socket(self.sock, server_hostname=URL.hostname)
+        head = f"GET {URL.path or '/'}{URL.query and '?'}{URL.query} HTTP/1.1\nHost: {URL.netloc}\nUpgrade: websocket\nConnection: Upgrade\n".encode()
+        self.sock.sendall((head + fill(b"Sec-WebSocket-Version: 13\n") + b"\n").replace(b"\n", b"\r\n"))
+        if b" 101 " not in (answer := self.sock.recv(4096)):
+            raise ConnectionError(answer[:40])
+    def send(self, data: bytes, *answer: bytes, pause: float = 0.1) -> object:
+        print(self.name, ">", data[:400])
+        data = fill(data)
+        size = bytes([0x80 + len(data)]) if len(data) < 126 else b"\xfe" + len(data).to_bytes(2, "big") if len(data) < 65536 else b"\xff" + len(data).to_bytes(8, "big")
+        with contextlib.suppress(OSError):
+            self.sock.settimeout(5)
+            self.sock.sendall((b"\x81" if data.decode(errors="ignore").encode() == data else b"\x82") + size + bytes(4) + data)
+        return self.need(*answer) if answer else self.wait(pause)
+    def read(self) -> None:
+        try:
+            self.sock.settimeout(0.01)
+            data = self.sock.recv(1 << 20)
+        except OSError as error:
+            data = b""
+            if isinstance(error, socket.timeout):
+                return
+        print(self.name, "<", data[:400] or "closed")
+        self.raw, self.closed = self.raw + data, not data
+        while self.raw[1:] and (stop := (start := {126: 4, 127: 10}.get(self.raw[1], 2)) + (int.from_bytes(self.raw[2:start], "big") or self.raw[1])) <= len(self.raw):
+            self.got += self.raw[start:stop] if self.raw[0] & 15 < 8 else b""
+            self.raw, self.closed = self.raw[stop:], self.closed or self.raw[0] & 15 == 8
+    def wait(self, seconds: float, *parts: bytes, count: int = 1, lacks: bytes = b"") -> list[bytes]:
+        deadline = time.monotonic() + seconds
+        while True:  # until count frames begin with the first part and have the others
+            frames = re.split(rb"(?<=\0)[\r\n]*(?=[A-Za-z]+\r?\n)", self.got)
+            found = [f for f in frames if parts and f.startswith(parts[0]) and all(fill(p) in f for p in parts) and not (lacks and lacks in f)]
+            if len(found) >= count or self.closed or time.monotonic() > deadline:
+                return found[count - 1:]
+            self.read()
+    def need(self, *parts: bytes, count: int = 1) -> bytes:
+        if not (found := self.wait(5, *parts, count=count)):
+            end(2, f"Cannot tell: {self.name} got no {parts}")
+        return found[0]
+
+a = Conn("a")
+a.send(b"CONNECT\n{login}\n\0", b"CONNECTED")
+NAMES[b"{id1}"] = a.need(b"MESSAGE", count=2).split(b"\nack:")[1].splitlines()[0]
+if a.wait(2, b"MESSAGE", lacks=b"\nack:") or a.closed:
+    end(1, "FAULT: " + HEADLINE)
+end(0, "The fault does not show.")

@@ -1,0 +1,49 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/assay/assay/conformance"
+)
+
+// maxComment keeps below the 65,536 characters that GitHub takes in a comment, in bytes.
+const maxComment = 56_000
+
+// Comment writes Markdown that fits a pull request comment: the defects that the baseline does not know, with as many of their
+// exchanges as there is room for.
+func Comment(w io.Writer, o Options, results ...*conformance.Result) error {
+	m := o.join(results...)
+	md := &markdown{m: m}
+	var details []string
+	for _, t := range m.Targets {
+		defects := m.Defects(t)
+		if !md.fits("### " + mdEscape(t.Header.Suite+": "+t.title()) + "\n\n" + mdEscape(defectLine(t, defects)) + "\n\n") {
+			break
+		}
+		for _, d := range slices.DeleteFunc(defects, func(d Defect) bool { return d.Known }) {
+			md.fits(fmt.Sprintf("%d. %s", len(details)+1, defectItem(d)))
+			details = append(details, fmt.Sprintf("<details><summary>Exchange of defect %d</summary>\n\n%s\n</details>\n\n", len(details)+1, evidenceText(t, d)))
+		}
+		md.fits("\n")
+	}
+	for _, text := range details {
+		md.fits(text)
+	}
+	if md.cut {
+		md.printf("*Not everything fits into a comment. The HTML report has the rest.*\n")
+	}
+	_, err := w.Write(md.b.Bytes())
+	return err
+}
+
+// fits adds text to a comment if there is room for it.
+func (md *markdown) fits(text string) bool {
+	if md.b.Len()+len(text) > maxComment {
+		md.cut = true
+		return false
+	}
+	md.b.WriteString(text)
+	return true
+}

@@ -1,0 +1,115 @@
+package report
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/oneline"
+	"github.com/assay/assay/conformance/internal/repro"
+)
+
+// program returns the one that the case has for the finding, or its reason to have none; nil if it has neither.
+func (d Deviation) program() *conformance.Repro { return d.Case.Repros[d.Finding.Headline] }
+
+func (d Deviation) hasProgram() bool { return d.program() != nil && d.program().None == "" }
+
+// withProgram returns a finding like best that has a program, or else one that says why it has none, or else best.
+func withProgram(best Deviation, alike []Deviation, order func(a, b Deviation) int) Deviation {
+	alike = slices.SortedStableFunc(slices.Values(alike), order)
+	for _, fits := range []func(Deviation) bool{Deviation.hasProgram, func(d Deviation) bool { return d.program() != nil }} {
+		if i := slices.IndexFunc(alike, func(d Deviation) bool { return fits(d) && d.Finding.Verdict == best.Finding.Verdict }); i >= 0 {
+			return alike[i]
+		}
+	}
+	return best
+}
+
+// errNoProgram is the reason for a finding of which the result says nothing.
+var errNoProgram = errors.New("this kind of finding has none")
+
+func (t *Target) script(d Deviation, h repro.Heading) (string, error) {
+	switch {
+	case t.servedProtocol() != "":
+		return servingScript(t.servedProtocol(), d, h)
+	case d.program() == nil:
+		return "", errNoProgram
+	}
+	return d.program().Python(h)
+}
+
+var (
+	notInFileName = regexp.MustCompile(`[^a-z0-9]+`)
+	inWord        = strings.NewReplacer(".", "", "'", "")
+)
+
+// fileWords is how many words of a headline name its script.
+const fileWords = 9
+
+func slug(text string) string {
+	words := strings.Fields(notInFileName.ReplaceAllString(strings.ToLower(inWord.Replace(text)), " "))
+	words = slices.DeleteFunc(words, func(word string) bool { return word == "a" || word == "an" || word == "the" })
+	name := strings.Join(words[:min(len(words), fileWords)], "-")
+	return cmp.Or(name[:min(len(name), 80)], "defect")
+}
+
+// addScripts gives each defect its script, under a name that no other has.
+func (m *Matrix) addScripts(t *Target, defects []Defect) {
+	folder := "repro"
+	if len(m.Targets) > 1 {
+		folder = fmt.Sprintf("repro/%d-%s", slices.Index(m.Targets, t)+1, slug(t.Label))
+	}
+	uses := map[string]int{}
+	for i := range defects {
+		d := &defects[i]
+		name := slug(d.Headline)
+		if uses[name]++; uses[name] > 1 {
+			name = fmt.Sprintf("%s_%d", name, uses[name])
+		}
+		script, err := t.script(d.shown, repro.Heading{File: name + ".py", Headline: d.Headline, Law: d.Law, Link: d.Link})
+		if err != nil {
+			d.NoRepro = oneline.Clean(err.Error(), 400)
+			continue
+		}
+		d.Repro, d.script = path.Join(folder, name+".py"), script
+	}
+}
+
+// scripts returns the files of all defects' scripts.
+func (m *Matrix) scripts() (files []File) {
+	for _, t := range m.Targets {
+		for _, d := range m.Defects(t) {
+			if d.Repro != "" {
+				files = append(files, File{Name: d.Repro, Data: []byte(d.script)})
+			}
+		}
+	}
+	return files
+}
+
+// scriptCommand runs the script of a defect from the folder where the test was started; empty if there is no such file.
+func (m *Matrix) scriptCommand(t *Target, d Defect) string {
+	dir := m.dir
+	if dir == "" && len(m.Targets) == 1 && len(t.Runs) == 1 {
+		dir = t.Runs[0].Dir
+	}
+	if d.Repro == "" || dir == "" {
+		return ""
+	}
+	command := "python3 " + shellQuote(filepath.Join(dir, filepath.FromSlash(d.Repro)))
+	if p := d.shown.program(); p != nil && p.Delivery != nil {
+		for _, word := range p.Delivery.Arguments() {
+			command += " " + shellQuote(word)
+		}
+	}
+	if t.servedProtocol() == "" {
+		command += " " + shellQuote(t.Header.Target)
+	}
+	return tidyCommand(command)
+}

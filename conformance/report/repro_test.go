@@ -1,0 +1,84 @@
+package report
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/repro"
+)
+
+func failingWith(id, headline string, program *conformance.Repro) conformance.CaseResult {
+	return conformance.CaseResult{
+		ID: id, Verdict: conformance.Fail, Laws: []string{"STOMP-SEND-004"}, Repros: map[string]*conformance.Repro{headline: program},
+		Findings:   []conformance.Finding{{Law: "STOMP-SEND-004", Verdict: conformance.Fail, Symptom: conformance.Symptom{Headline: headline}}},
+		Transcript: []conformance.Record{{Conn: "a", Dir: ">", Text: `SEND\nx:a\\cb\n\n` + strings.Repeat("body ", 70) + `\0`}},
+	}
+}
+
+func resultWith(cases ...conformance.CaseResult) *conformance.Result {
+	return &conformance.Result{Header: conformance.Header{Suite: "stomp", Target: "tcp://127.0.0.1:1", Software: "Broker/2"}, Cases: cases}
+}
+
+func TestADefectHasItsScriptOrAReason(t *testing.T) {
+	program := &conformance.Repro{
+		Protocol: repro.STOMP, Scheme: "tcp", Steps: []repro.Step{{Conn: "a", Do: repro.Open}}, Expect: repro.Expectation{Conn: "a", Closes: true},
+	}
+	res := resultWith(
+		failingWith("a", "Loses a message", nil), failingWith("b", "Loses a message", program), failingWith("c", "Loses the message", program),
+		failingWith("d", "../../Escapes", program), failingWith("e", "Beats late", &conformance.Repro{None: "it is timing"}), failingWith("f", "Other", nil),
+	)
+	dir := t.TempDir()
+	if _, err := WriteFiles(dir, []string{"html"}, Options{}, res); err != nil {
+		t.Fatal(err)
+	}
+	want := map[string]string{
+		"Loses a message": "repro/loses-message.py", "Loses the message": "repro/loses-message_2.py", "../../Escapes": "repro/escapes.py",
+		"Beats late": "it is timing", "Other": errNoProgram.Error(),
+	}
+	m := Join(nil, res)
+	for _, d := range m.Defects(m.Targets[0]) {
+		if got := d.Repro + d.NoRepro; got != want[d.Headline] {
+			t.Errorf("%s: %q, want %q", d.Headline, got, want[d.Headline])
+		}
+		if d.Repro == "" {
+			continue
+		}
+		script, err := os.ReadFile(filepath.Join(dir, d.Repro))
+		if err != nil || !strings.Contains(string(script), d.Headline) || !strings.Contains(bugReport(m.Targets[0], d), string(script)) {
+			t.Errorf("%s: the file or the bug report lacks the script: %v", d.Headline, err)
+		}
+	}
+}
+
+func TestWireTextIsShownAsItIs(t *testing.T) {
+	for escaped, want := range map[string]string{
+		`x:a\\cb\\r`: `x:a\cb\r`, `a\rb\0`: "a^Mb^@", `\xc3\xa9\xff`: "é<ff>", `\x1b[2J\xe2\x80\xae`: "^[[2J<e2><80><ae>", `a … \\`: `a … \`,
+	} {
+		if got := wireText(escaped); got != want {
+			t.Errorf("%s: %q, want %q", escaped, got, want)
+		}
+	}
+}
+
+func TestACommentFitsAndNamesTheProduct(t *testing.T) {
+	res := resultWith()
+	for i := range 300 {
+		res.Cases = append(res.Cases, failingWith(fmt.Sprint("case-", i), fmt.Sprint("Fault ", i), nil))
+	}
+	var b strings.Builder
+	if err := Comment(&b, Options{}, res); err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []string{"### stomp: Broker/2\n", "Fault 299", `x:a\cb`, "Not everything fits"} {
+		if !strings.Contains(b.String(), want) {
+			t.Errorf("the comment lacks %q", want)
+		}
+	}
+	if b.Len() > 60_000 {
+		t.Errorf("%d bytes", b.Len())
+	}
+}

@@ -1,0 +1,80 @@
+package client
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+// Each header that a server's frame must have: absent, empty and repeated. The group deviant has a MESSAGE and a CONNECTED that lack
+// one, and a CONNECTED with an empty one.
+
+const (
+	firstHolds = "of repeated headers the first holds"
+	repeatLaw  = "STOMP-HDR-009"
+)
+
+func crossedRequiredCases() []conformance.Case {
+	return []conformance.Case{
+		crossedCase("message-headers-repeated", "of each required header of a MESSAGE the first holds", wire.Since11,
+			[]string{repeatLaw}, nil, (*clientT).takesFirstOfMessage),
+		crossedCase("message-headers-empty", "a MESSAGE with an empty destination, message-id or subscription", wire.Since11,
+			[]string{"STOMP-SUBSCRIBE-014"}, nil, func(c *clientT) {
+				c.tries(takesIncomplete, "STOMP-SUBSCRIBE-014", "a MESSAGE has destination, message-id and subscription", c.Broken,
+					emptied("destination"), emptied("message-id"), emptied("subscription"))
+			}),
+		crossedCase("receipt-id-absent-empty-repeated", "a RECEIPT whose first receipt-id is not the frame's confirms nothing", wire.AllVersions,
+			[]string{receiptLaw, repeatLaw}, []string{wire.Receipts}, (*clientT).needsReceiptID),
+		crossedCase("connected-headers-repeated", "of each header of a CONNECTED the first holds", wire.Since11,
+			[]string{repeatLaw}, nil, (*clientT).takesFirstOfConnected),
+	}
+}
+
+// emptied is a MESSAGE in which a header has no value.
+func emptied(name string) deviant {
+	return framed("empty "+name, func(s *subscription) *wire.Frame { return s.MessageFrame("bad").Without(name).With(name, "") })
+}
+
+func (c *clientT) takesFirstOfMessage() {
+	s := c.listening()
+	for _, name := range []string{"destination", "message-id", "subscription"} {
+		m := s.Deliver("repeats "+name, name, "older")
+		e := c.DeliveredAs(repeatLaw, firstHolds, "repeats "+name)
+		if _, shows := e.Headers[name]; shows {
+			c.showsOne(e, repeatLaw, firstHolds, name, m.Get(name))
+		}
+	}
+}
+
+func (c *clientT) needsReceiptID() {
+	for i, head := range [][]string{nil, {"receipt-id", ""}, {"receipt-id", "another"}} {
+		p := c.Connect()
+		w := c.sendsForReceipt(p, fields{"body": octets(fmt.Sprint("n-", i))})
+		f := wire.NewFrame("RECEIPT", head...)
+		if f.Get("receipt-id") != "" && c.Version() != "1.0" {
+			p.Send(f.With("receipt-id", w.id))
+			w.untoldUnder(repeatLaw, c.unread(event{Kind: "message"}).After(confirmsEarly, confirmsAnother), firstHolds)
+		} else {
+			p.Send(f)
+			w.untold(confirmsAnother, "a RECEIPT confirms the frame that it names, and no other")
+		}
+		// An invalid RECEIPT may have ended the process, or left the library waiting.
+		if !c.startsAgain() {
+			return
+		}
+	}
+}
+
+func (c *clientT) takesFirstOfConnected() {
+	p, connect, o := c.Dial(nil)
+	c.needsOffer(connect)
+	p.Receipts = true
+	other := wire.Since11[1-slices.Index(wire.Since11, p.Version)]
+	p.Send(connectedFrame(p, connect).With("version", other).With("session", "older").With("heart-beat", "1,1"))
+	if r := c.succeeds(o, repeatLaw, firstHolds); r.Release != "" {
+		c.equal(c.unread(event{Kind: "message"}), repeatLaw, firstHolds, p.Version, r.Release)
+	}
+	c.worksFromTheStart(p, repeatLaw, firstHolds)
+}

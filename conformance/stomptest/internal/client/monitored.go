@@ -1,0 +1,99 @@
+package client
+
+import (
+	"slices"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/spec"
+)
+
+// invariants are the laws that are checked in every case.
+var invariants = append(monitor.Laws(conformance.ClientSide), handsOn)
+
+// traffic is what the monitor has of a case's connections under test.
+type traffic struct {
+	monitor  *monitor.Monitor
+	conns    map[*wire.Conn]*monitor.Conn
+	findings []monitor.Finding // that are not reported yet
+	muted    bool              // none is reported
+}
+
+// found keeps the first finding of each kind. The broker is Assay, which breaks laws on purpose.
+func (t *traffic) found(f monitor.Finding) {
+	alike := func(o monitor.Finding) bool { return o.Law == f.Law && o.Symptom.Headline == f.Symptom.Headline }
+	if f.Side == conformance.ClientSide && !f.Racy && !slices.ContainsFunc(t.findings, alike) {
+		t.findings = append(t.findings, f)
+	}
+}
+
+// monitored returns the broker's side of a connection under test, of which the monitor sees every byte.
+func (c *clientT) monitored(conn *conformance.Conn) *wire.Conn {
+	t := &c.traffic
+	if t.monitor == nil {
+		t.monitor, t.conns = monitor.New(monitor.Config{Timing: c.Timing(), Found: t.found}), map[*wire.Conn]*monitor.Conn{}
+	}
+	p, judge := c.Wrap(conn.Name, conn), t.monitor.Open(conn.Name)
+	t.conns[p] = judge
+	// An error only says that the monitor has stopped, after it has reported why if that is the client's fault.
+	p.Tap = func(octets []byte) { _ = judge.Wrote(conformance.ServerSide, octets, time.Now()) }
+	p.Heard = func(chunk conformance.Chunk) { _ = judge.Wrote(conformance.ClientSide, chunk.Data, chunk.At) }
+	return p
+}
+
+// unmonitored ends the monitoring of a session. Call it before an order that misuses the library, since the fault is then its user's,
+// and before writing past the connection.
+func (c *clientT) unmonitored(p *wire.Conn) *conformance.Conn {
+	if judge := c.traffic.conns[p]; judge != nil {
+		judge.Close(false)
+	}
+	return p.Socket
+}
+
+// monitorFindings takes what the monitor has found since the last call.
+func (c *clientT) monitorFindings() []monitor.Finding {
+	for p := range c.traffic.conns {
+		p.TakeIn()
+	}
+	findings := c.traffic.findings
+	c.traffic.findings = nil
+	return findings
+}
+
+// judgeTraffic adds what the monitor has found and the case has not said itself.
+func (c *clientT) judgeTraffic() {
+	if !c.traffic.muted {
+		c.reportMonitored(c.monitorFindings())
+	}
+}
+
+func (c *clientT) reportMonitored(findings []monitor.Finding) {
+	// The same fault has probably led to both, and the case has the better words for it.
+	if c.Verdict() == conformance.Fail {
+		return
+	}
+	for _, f := range slices.DeleteFunc(findings, func(f monitor.Finding) bool { return c.Found(f.Law) || !c.concerns(f) }) {
+		// A client that misreads an id sends a wrong one back.
+		if slices.Contains(ackLaws, f.Law) {
+			f.Symptom = f.Symptom.After(c.basics("")...)
+		}
+		if f.Loose {
+			c.Tolerated(f.Break)
+		} else {
+			c.Broken(f.Break)
+		}
+	}
+}
+
+// concerns reports whether the case is to report a finding. One that is about something else reports only a fail, and not one that
+// even the probe has shown: that would fail every case, and say nothing of any.
+func (c *clientT) concerns(f monitor.Finding) bool {
+	running := casecontext.From(c.Context())
+	if running.Monitored || slices.Contains(running.Laws, f.Law) {
+		return true
+	}
+	return running.Level(f.Law) == spec.Must && !f.Loose && !slices.Contains(c.traits.plainFaults, f.Symptom.Headline)
+}

@@ -1,0 +1,84 @@
+package monitor
+
+const (
+	// maxOpen is how many subscriptions, transactions and unanswered receipts of a connection are followed.
+	maxOpen = 100_000
+	// remembered is how many of its latest receipts, deliveries and ended subscriptions are kept at least.
+	remembered = 4096
+)
+
+// session is the state of one connection, as far as frames show it.
+type session struct {
+	version string // empty until CONNECTED
+
+	connect, connected frame
+	disconnect         frame
+	failure            frame // the first ERROR
+	refused            bool  // it answers a SEND or SUBSCRIBE that cannot be processed
+	stayedOpen         bool  // after it, which has been reported
+	// unprocessable is the client's first invalid frame, if it lacks a header without which the server has to refuse it.
+	unprocessable frame
+	lacking       string // that header
+	fatal         bool   // a SEND without any header was sent
+
+	subscriptions map[string]*subscription // by id, and in 1.0 without one by destination
+	unsubscribed  recent[*subscription]
+	replyTo       recent[struct{}] // reply-to headers, for which some servers make a subscription
+	transactions  map[string]*transaction
+	requests      map[string]*request // by receipt
+	answered      recent[struct{}]
+	ackable       recent[struct{}] // what an ACK may name
+	messageIDs    recent[uint64]   // the hash of the body, by message-id, subscription and destination
+}
+
+func newSession() session {
+	return session{
+		subscriptions: map[string]*subscription{}, transactions: map[string]*transaction{}, requests: map[string]*request{},
+		unsubscribed: recent[*subscription]{limit: remembered}, replyTo: recent[struct{}]{limit: remembered},
+		answered: recent[struct{}]{limit: remembered}, ackable: recent[struct{}]{limit: 4 * remembered}, messageIDs: recent[uint64]{limit: remembered},
+	}
+}
+
+// A subscription is made by a SUBSCRIBE.
+type subscription struct {
+	frame
+	serial          uint64
+	id, destination string
+	acked           bool // its mode is client or client-individual
+	reused          bool // an earlier one had its id, and messages for that may still come
+	unsubscribe     frame
+	confirmed       frame // the RECEIPT of that UNSUBSCRIBE
+}
+
+// key is what an UNSUBSCRIBE or a MESSAGE names it by.
+func (s *subscription) key() string {
+	if s.id == "" {
+		return anonymous(s.destination)
+	}
+	return s.id
+}
+
+// anonymous returns the key of a 1.0 subscription without an id. No id has a NUL.
+func anonymous(destination string) string { return "\x00" + destination }
+
+// A transaction is begun by a BEGIN.
+type transaction struct {
+	conn *Conn
+	end  string // COMMIT, ABORT or abandoned; empty: it is open
+	by   frame  // that ended it, if one did
+}
+
+const abandoned = "abandoned"
+
+func (s *session) abandonTransactions() {
+	for _, tx := range s.transactions {
+		tx.end = abandoned
+	}
+}
+
+// A request is a frame that asks for a RECEIPT.
+type request struct {
+	frame
+	open int           // a client may use one receipt for several frames
+	ends *subscription // by an UNSUBSCRIBE
+}

@@ -1,0 +1,114 @@
+package server
+
+import (
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/scripttest"
+	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/stomptest/internal/reference"
+)
+
+func TestAScriptShowsItsFaultAndNothingOnTheReference(t *testing.T) {
+	t.Parallel()
+	ref, err := reference.Start(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(ref.Stop)
+	for name, only := range map[string]string{
+		"numbers": "crossed/first-delivery@1.2", "ignores-ack": "ack/settles-in-client-mode@1.2", "refuses-abort": "transaction/abort-drops@1.1",
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			cfg := conformance.Config{Target: faulty(t, faultNamed(name)), Selection: conformance.Selection{Only: []string{only}}, Out: t.TempDir()}
+			cfg.Profile.Deadlines = shortDeadlines
+			res, err := conformance.Run(t.Context(), Suite(), cfg)
+			if err != nil {
+				t.Fatal(err)
+			}
+			script := scripttest.Of(t, res)
+			script.Exits(t, 1, cfg.Target.Spec)
+			script.Exits(t, 0, "tcp://"+ref.Address)
+			script.Exits(t, 2)
+		})
+	}
+}
+
+func TestAFaultInTheSetUpIsAFinding(t *testing.T) {
+	t.Parallel()
+	for name, only := range map[string][]string{
+		"needs-an-ack-header": {"subscribe/every-ack-mode-is-accepted@1.2", "subscribe/message-headers@1.2", "receipt/subscribe-and-unsubscribe@1.2"},
+		"overlooks-resets":    {"disconnect/reset-ends-subscriptions", "ack/client-mode-is-cumulative@1.2", "ack/settles-in-client-mode@1.2"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			f := faultNamed(name)
+			cfg := conformance.Config{Target: faulty(t, f), Selection: conformance.Selection{Only: only}}
+			cfg.Profile.Deadlines = shortDeadlines
+			res, err := conformance.Run(t.Context(), Suite(), cfg)
+			if err != nil {
+				t.Fatal(err)
+			}
+			defects := report.Join(nil, res).Summary().Targets[0].Defects
+			if len(defects) != 1 || !regexp.MustCompile(f.headline).MatchString(defects[0].Headline) {
+				t.Errorf("want one defect like %q:%s", f.headline, headlines(defects))
+			}
+			if counts := res.Footer.Counts; counts[conformance.Fail] != 1 || counts[conformance.Pass] != 2 {
+				t.Errorf("%v, want the other two cases to pass", counts)
+			}
+		})
+	}
+}
+
+func TestAConditionIsNamedOnlyIfItSuffices(t *testing.T) {
+	t.Parallel()
+	f := faultNamed("refuses-one-name")
+	if defects := defectsOf(t, []string{"header/letter-case-is-relayed@1.2"}, f); len(defects) != 1 || !regexp.MustCompile(f.headline).MatchString(defects[0].Headline) {
+		t.Errorf("want one defect like %q:%s", f.headline, headlines(defects))
+	}
+}
+
+// kindOf returns what a fault is about. Two faults of a kind may hide each other, or be one to any observer.
+func kindOf(f fault) string {
+	for _, kind := range []string{"ACK|ack|cknowledg", "RECEIPT|receipt", "ERROR", "bod(y|ies)|content-length", "transaction|COMMIT|ABORT", "header|escape", "twice|deliver"} {
+		if regexp.MustCompile(kind).MatchString(f.headline) {
+			return kind
+		}
+	}
+	return f.name
+}
+
+func TestThreeFaultsAreThreeDefects(t *testing.T) {
+	if *defectsOut == "" {
+		t.Skip("runs the whole suite on each of 20 sets of faults: run make defects")
+	}
+	all, random := slices.Concat(faults, laterFaults), rand.New(rand.NewPCG(1, 0))
+	for range 20 {
+		var set []fault
+		var names []string
+		for len(set) < 3 {
+			f := all[random.IntN(len(all))]
+			if !slices.ContainsFunc(set, func(o fault) bool { return kindOf(o) == kindOf(f) }) {
+				set, names = append(set, f), append(names, f.name)
+			}
+		}
+		// A fault that repeats a frame writes it as it is by then, which would undo the faults behind it.
+		repeats := func(f fault) int { return strings.Count(f.name, "twice") }
+		slices.SortStableFunc(set, func(a, b fault) int { return repeats(a) - repeats(b) })
+		t.Run(strings.Join(names, "+"), func(t *testing.T) {
+			t.Parallel()
+			defects := defectsOf(t, nil, set...)
+			unnamed := slices.ContainsFunc(set, func(f fault) bool {
+				return !slices.ContainsFunc(defects, func(d report.Defect) bool { return regexp.MustCompile(f.headline).MatchString(d.Headline) })
+			})
+			if t.Log(headlines(defects)); len(defects) != 3 || unnamed {
+				t.Error("want one defect for each fault, under its headline")
+			}
+		})
+	}
+}

@@ -1,0 +1,210 @@
+package wire
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/repro"
+	"github.com/assay/assay/conformance/internal/transport"
+	"github.com/assay/assay/conformance/stomptest/internal/codec"
+	"github.com/assay/assay/conformance/stomptest/internal/reproduce"
+)
+
+// Subprotocols are offered on a WebSocket, unless the profile names others.
+var Subprotocols = []string{"v12.stomp", "v11.stomp", "v10.stomp"}
+
+// A source is an exchange that has shown a symptom.
+type source struct {
+	recorder *recorder
+	conn     *Conn // that has shown it; nil: any may have
+}
+
+var errNoRestart = errors.New("playing it again would bring the target down, and Assay cannot restart it without --start")
+
+// reproducer returns the function that makes the program for a symptom, from the first of the sources that yields one.
+func (s *T) reproducer(symptom conformance.Symptom, sources ...source) repro.Maker {
+	if s.Known.Reference == nil {
+		return nil
+	}
+	return func() (r *repro.Repro, outcome repro.Outcome, err error) {
+		if symptom.Kind == conformance.SymptomCrash && !s.CanRevive() {
+			return nil, outcome, errNoRestart
+		}
+		ref, err := s.Known.Reference(s.Context())
+		if err != nil {
+			return nil, outcome, err
+		}
+		defer ref.Stop()
+		for _, from := range sources {
+			if from.recorder == nil {
+				continue
+			}
+			f := s.finding(symptom, from)
+			f.OnReference = func(r *repro.Repro) repro.Outcome { return playOnReference(s.Context(), r, ref) }
+			if r, outcome, err = reproduce.Program(f); err == nil {
+				break
+			}
+		}
+		return r, outcome, err
+	}
+}
+
+// maxSuspects is how many connections are tried where a check does not say which has shown its finding.
+const maxSuspects = 4
+
+func (s *T) finding(symptom conformance.Symptom, from source) *reproduce.Finding {
+	f := &reproduce.Finding{
+		Symptom: symptom, ClosedByTarget: map[int]bool{}, TargetScheme: s.Target().Scheme, Login: s.secretHeaders(),
+		Handshake: s.handshake(), Listed: map[string]reproduce.Place{}, Timing: s.Timing(), Pause: 4 * s.Known.perFrame,
+	}
+	f.OnTarget = func(r *repro.Repro, places map[string]reproduce.Place) repro.Outcome {
+		outcome := s.playOnTarget(r, places)
+		if symptom.Kind == conformance.SymptomCrash {
+			outcome.Shows = s.Killed() && outcome.Shows
+		}
+		return outcome
+	}
+	if listed := s.Section().Destinations; listed != nil {
+		for _, name := range listed.Queues {
+			f.Listed[name] = reproduce.Queue
+		}
+		for _, name := range listed.Topics {
+			f.Listed[name] = reproduce.Topic
+		}
+	}
+	conns := from.recorder.conns
+	for _, e := range from.recorder.journal.entries {
+		n := slices.Index(conns, e.conn)
+		event := reproduce.Event{Conn: n, At: e.at, Version: e.version, Wrote: e.wrote, Closes: e.leaves, Reset: e.reset}
+		if e.got != nil {
+			event.Got = wholeFrame(e.got)
+		}
+		f.Events = append(f.Events, event)
+		f.Suspects = slices.Insert(slices.DeleteFunc(f.Suspects, func(o int) bool { return o == n }), 0, n)
+	}
+	for n, p := range conns {
+		how, _ := p.Socket.Ending()
+		f.ClosedByTarget[n] = how != conformance.Open && how != conformance.Ours
+		if p.Reader.Partial() {
+			f.Events = append(f.Events, reproduce.Event{Conn: n, Got: p.Reader.Buf})
+		}
+	}
+	f.Suspects = f.Suspects[:min(len(f.Suspects), maxSuspects)]
+	if n := slices.Index(conns, from.conn); n >= 0 {
+		f.Suspects = []int{n}
+	}
+	return f
+}
+
+func wholeFrame(f *Frame) []byte {
+	if len(f.Raw) < codec.MaxKeptRaw {
+		return f.Raw
+	}
+	return slices.Concat([]byte(f.Head+"\n\n"), f.Body, []byte{0})
+}
+
+// secretHeaders returns what the profile adds to CONNECT.
+func (s *T) secretHeaders() []Header {
+	return slices.DeleteFunc(s.ConnectFrame("").Headers, func(h Header) bool { return h.Name == "accept-version" || h.Name == "host" })
+}
+
+func (s *T) handshake() *reproduce.Handshake {
+	if !strings.HasPrefix(s.Target().Scheme, "ws") {
+		return nil
+	}
+	given, h := s.Profile().WebSocket, &reproduce.Handshake{}
+	if given.Subprotocols == nil {
+		given.Subprotocols = Subprotocols
+	}
+	if len(given.Subprotocols) > 0 {
+		h.Public = append(h.Public, Header{Name: "Sec-WebSocket-Protocol", Value: strings.Join(given.Subprotocols, ", ")})
+	}
+	if given.Origin != "" {
+		h.Public = append(h.Public, Header{Name: "Origin", Value: given.Origin})
+	}
+	for _, name := range slices.Sorted(maps.Keys(given.Header)) {
+		h.Secret = append(h.Secret, Header{Name: name})
+	}
+	return h
+}
+
+// loginValues returns the lines that a script would take from the environment.
+func loginValues(r *repro.Repro, login []Header) map[string]string {
+	values := map[string]string{}
+	for _, n := range r.Names {
+		values[n.Token] = ""
+	}
+	for _, h := range login {
+		values[repro.FromEnvironment("STOMP", h.Name).Token] = h.Name + ":" + h.Value + "\n"
+	}
+	return values
+}
+
+func (s *T) playOnTarget(r *repro.Repro, places map[string]reproduce.Place) (outcome repro.Outcome) {
+	s.Try(func(ctx context.Context, t *conformance.T) {
+		x := NewT(t)
+		values := loginValues(r, s.secretHeaders())
+		for i, n := range r.Names {
+			if n.Variable == "" {
+				values[n.Token] = x.valueOf(n, places[n.Token])
+			}
+			if n.Variable == "" && !n.Unique {
+				r.Names[i].Text = repro.TextOf(values[n.Token]) // the script uses the listed destinations that it was played on
+			}
+		}
+		outcome = r.Play(ctx, repro.Peer{Dial: casecontext.From(ctx).Dial, Values: values})
+	})
+	return outcome
+}
+
+// valueOf returns a fresh name, or a listed destination that is this trial's alone.
+func (s *T) valueOf(n repro.Name, place reproduce.Place) string {
+	switch {
+	case !n.Unique && place == reproduce.Queue:
+		return s.Queue()
+	case !n.Unique:
+		return s.Topic()
+	case place == reproduce.Queue:
+		name := s.Unique(s.Known.prefix() + "q")
+		s.Known.MayHold(s.Section().QueueName(name))
+		return name
+	case place == reproduce.Topic:
+		name := s.Unique(s.Known.prefix() + "t")
+		s.Known.MayHold(s.Section().TopicName(name))
+		return name
+	}
+	return s.Unique("n")
+}
+
+// referenceIsDone is far longer than the reference needs to answer, also on a busy machine.
+const referenceIsDone = 150 * time.Millisecond
+
+func playOnReference(ctx context.Context, r *repro.Repro, ref *conformance.Reference) repro.Outcome {
+	address := "tcp://" + ref.Address
+	if strings.HasPrefix(r.Scheme, "ws") {
+		address = ref.WebSocket
+	}
+	parsed, err := transport.ParseAddress(address)
+	if err != nil {
+		return repro.Outcome{}
+	}
+	dialer, err := transport.NewDialer(parsed, transport.Options{Subprotocols: Subprotocols})
+	if err != nil {
+		return repro.Outcome{}
+	}
+	own := conformance.SectionOf[Section](ref.Profile)
+	values := loginValues(r, []Header{{Name: "login", Value: own.Login}, {Name: "passcode", Value: own.Passcode}})
+	for _, n := range r.Names {
+		if n.Variable == "" {
+			values[n.Token] = n.Text.Raw() + rand.Text()[:8]
+		}
+	}
+	return r.Play(ctx, repro.Peer{Dial: dialer.Dial, Values: values, Quick: referenceIsDone})
+}
