@@ -41,7 +41,7 @@ func TestCountsOfTheCatalogue(t *testing.T) {
 		}
 	}
 	want := map[string]int{
-		"all": 850, "withdrawn": 2,
+		"all": 855, "withdrawn": 2,
 		"stomp": 284, "stomp MUST": 103, "stomp SHOULD": 20, "stomp MAY": 15, "stomp REFERENCE": 146,
 		"stomp codec": 86, "stomp client": 38, "stomp server": 56, "stomp reference-client": 104,
 		"eventbus": 204, "eventbus MUST": 167, "eventbus SHOULD": 26, "eventbus MAY": 2, "eventbus REFERENCE": 9,
@@ -52,7 +52,7 @@ func TestCountsOfTheCatalogue(t *testing.T) {
 		"substrate acceptor": 6, "substrate relay": 14, "substrate journal": 8, "substrate model": 3,
 		"databus": 164, "databus MUST": 121, "databus SHOULD": 6, "databus REFERENCE": 37, "databus decision": 4,
 		"databus databus": 28, "databus runtime": 95, "databus storage-writer": 6, "databus model": 35,
-		"delivery": 5, "delivery MUST": 5, "delivery channel": 5,
+		"delivery": 10, "delivery MUST": 10, "delivery channel": 10,
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("counts differ (-want +got):\n%s", diff)

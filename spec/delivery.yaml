@@ -1,5 +1,6 @@
-# The laws of delivery: what a sender and a receiver may observe of one stream of messages while its connections break. They say
-# nothing of a wire format. Each restates part of a law of the substrate, and binds software that promises the guarantee it names.
+# The laws of delivery: what a sender and a receiver may observe of one stream of messages while its connections break or its
+# processes are killed. They say nothing of a wire format. Each derives from a law of the substrate, and binds software that
+# promises the guarantee it names.
 - id: DELIVERY-LOSS-001
   role: channel
   level: MUST
@@ -13,6 +14,20 @@
   source: SUBSTRATE-DEDUPE-001, SUBSTRATE-RECONNECT-001
   check: Break a link at every byte of an exchange. A message is lost if a later one has arrived and it stays away through a long wait.
 
+- id: DELIVERY-LOSS-002
+  role: channel
+  level: MUST
+  basis: derived
+  title: An acknowledged message survives a crash
+  statement: >-
+    Under at-least-once, each message that the sender's library has acknowledged is handed to the receiver's application, although the broker, the
+    receiver or the sender is killed and started again on its store, or the broker is paused. What a killed sender had not acknowledged may arrive
+    or not.
+  kind: safety
+  source: SUBSTRATE-OUTBOX-001, SUBSTRATE-OUTBOX-007, SUBSTRATE-DEDUPE-008
+  check: Send SIGKILL while many streams are each at another point of an exchange, start the process again, and wait for every acknowledged message.
+  notes: SIGKILL leaves the system's page cache intact, so this does not test fsync.
+
 - id: DELIVERY-DUPLICATE-001
   role: channel
   level: MUST
@@ -24,14 +39,26 @@
   source: SUBSTRATE-DEDUPE-001
   check: Break a link at every byte of an exchange, and count the deliveries of each message.
 
+- id: DELIVERY-DUPLICATE-002
+  role: channel
+  level: MUST
+  basis: derived
+  title: A crash does not bring back an old message
+  statement: >-
+    Under at-most-once, no message is handed to the receiver's application twice, although a process is killed and started again on its store, or
+    the broker is paused. Only a message that was being handed over when the receiver was killed may come once more.
+  kind: safety
+  source: SUBSTRATE-DEDUPE-002, SUBSTRATE-DEDUPE-008, SUBSTRATE-OUTBOX-003
+  check: Deliver some messages and let the receiver rest, send more, kill the process, start it again, and count the deliveries of each message.
+
 - id: DELIVERY-ORDER-001
   role: channel
   level: MUST
   basis: derived
   title: Messages are delivered in the order in which they were sent
   statement: >-
-    Under ordered, the first deliveries of messages are in the order in which they were sent, whatever happens to the connections. A message that
-    failed has no place in that order.
+    Under ordered, the first deliveries of messages are in the order in which they were sent, whatever happens to connections and processes. A
+    message that failed has no place in that order.
   kind: safety
   source: SUBSTRATE-SEQ-003
   check: Break a link at every byte of an exchange, send during the outage and after it, and compare the two orders.
@@ -60,3 +87,38 @@
   check: >-
     After each fault keep sending. The channel is stuck if it has reconnected, or does so promptly after the same fault at other bytes, and
     nothing arrives through a long wait while a fresh channel works.
+
+- id: DELIVERY-ANSWER-001
+  role: channel
+  level: MUST
+  basis: derived
+  title: Every send is acknowledged or fails
+  statement: >-
+    Under answered, once the network is healthy the sender's library acknowledges each message or reports that it failed. No answer is due for what
+    was sent before the sender was killed.
+  kind: liveness
+  source: SUBSTRATE-ANSWER-001
+  check: Break a link at every byte of an exchange, and wait for the answer to each send.
+
+- id: DELIVERY-CRASH-001
+  role: channel
+  level: MUST
+  basis: derived
+  title: No fault brings the library's process down
+  statement: >-
+    The library does not end its process, whatever happens to its connections, to its broker or to the other side. This holds under every guarantee.
+  kind: safety
+  source: SUBSTRATE-RECONNECT-001
+  check: When a driver exits, play the schedules that it was serving again, each in a process of its own, until one has ended it twice.
+
+- id: DELIVERY-KEEPALIVE-001
+  role: channel
+  level: MUST
+  basis: derived
+  title: A silent connection is given up in time
+  statement: >-
+    A library that promises a keepalive closes a connection on which nothing arrives any more, or opens another, within the time that it promises.
+    Its own writes are no sign of life.
+  kind: liveness
+  source: SUBSTRATE-RECONNECT-001
+  check: Drop all bytes of a link and keep both sockets open, while it is idle and while messages are sent.

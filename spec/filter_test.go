@@ -20,7 +20,7 @@ func TestSelect(t *testing.T) {
 		filter spec.Filter
 		want   int
 	}{
-		"zero":               {spec.Filter{}, 848},
+		"zero":               {spec.Filter{}, 853},
 		"protocol":           {spec.Filter{Protocols: []string{"stomp"}}, 282},
 		"two protocols":      {spec.Filter{Protocols: []string{"databus", "STOMP"}}, 446},
 		"group everywhere":   {spec.Filter{Groups: []string{"limit"}}, 20 + 5 + 8 + 5},
@@ -30,7 +30,7 @@ func TestSelect(t *testing.T) {
 		"version":            {spec.Filter{Versions: []string{"1.0"}}, 190},
 		"version or version": {spec.Filter{Versions: []string{"1.1", "1.2"}}, 268},
 		"version of few":     {spec.Filter{Versions: []string{"fenced"}}, 153},
-		"kind":               {spec.Filter{Kinds: []string{"liveness"}}, 27},
+		"kind":               {spec.Filter{Kinds: []string{"liveness"}}, 29},
 		"since":              {spec.Filter{Sinces: []string{"later"}}, 19},
 		"decisions":          {spec.Filter{Decisions: true}, 96},
 		"glob":               {spec.Filter{Globs: []string{"stomp-frame-*", "*-ACK-001"}}, 26 + 2},

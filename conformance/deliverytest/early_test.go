@@ -17,6 +17,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest"
+	"github.com/assay/assay/conformance/deliverytest/internal/driver"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
 )
@@ -69,7 +70,7 @@ type echoing struct {
 	receivers *sync.Map
 }
 
-func (y echoing) connect(ctx context.Context, e deliverytest.Endpoint, lines <-chan string, echoed func(string)) {
+func (y echoing) connect(ctx context.Context, e deliverytest.Endpoint, lines <-chan string, echoed func(string), asks bool, ready func()) {
 	exchange := func(c net.Conn, line string) bool {
 		fmt.Fprintln(c, line)
 		_, err := bufio.NewReader(c).ReadString('\n')
@@ -82,11 +83,16 @@ func (y echoing) connect(ctx context.Context, e deliverytest.Endpoint, lines <-c
 		}
 		stop := context.AfterFunc(ctx, func() { c.Close() })
 		for ok := exchange(c, "hello "+y.login); ok; {
+			ready()
 			if line == "" {
 				select {
 				case line = <-lines:
 				case <-ctx.Done():
 				}
+			}
+			// A delivery that no byte has preceded would look as if it went around the proxy.
+			if asks && !exchange(c, "next") {
+				break
 			}
 			// What it hands on before the echo, it hands on again after a reconnect.
 			echoed(line)
@@ -99,17 +105,24 @@ func (y echoing) connect(ctx context.Context, e deliverytest.Endpoint, lines <-c
 	}
 }
 
+// open returns once the side has logged in, so that no fault meets the first login.
+func (y echoing) open(ctx context.Context, e deliverytest.Endpoint, lines <-chan string, echoed func(string), asks bool) {
+	connecting, ready := context.WithCancel(ctx)
+	go y.connect(ctx, e, lines, echoed, asks, ready)
+	<-connecting.Done()
+}
+
 func (y echoing) Receiver(ctx context.Context, e deliverytest.Endpoint, events deliverytest.Events) error {
 	lines := make(chan string, 1000)
 	y.receivers.Store(e.Run, lines)
-	go y.connect(ctx, e, lines, events.Got)
+	y.open(ctx, e, lines, events.Got, true)
 	return nil
 }
 
 func (y echoing) Sender(ctx context.Context, e deliverytest.Endpoint, _ deliverytest.Events) (func(string), error) {
 	lines := make(chan string, 1000)
 	receiver, _ := y.receivers.Load(e.Run)
-	go y.connect(ctx, e, lines, func(line string) { receiver.(chan string) <- line })
+	y.open(ctx, e, lines, func(line string) { receiver.(chan string) <- line }, false)
 	return func(text string) { lines <- text }, nil
 }
 
@@ -121,14 +134,14 @@ func echoBroker(t *testing.T) (cfg conformance.Config, stop func()) {
 	stop = sync.OnceFunc(stop)
 	t.Cleanup(stop)
 	cfg = config(suitetest.InGo(), "")
-	cfg.Profile.Sections[0] = deliverytest.Section{Delivery: deliverytest.Settings{Expect: []string{"at-most-once"}, Broker: "tcp://" + address}}
+	cfg.Profile.Sections[0] = deliverytest.Section{Delivery: deliverytest.Settings{Expect: []string{"at-most-once"}, Patience: patience, Broker: "tcp://" + address}}
 	return cfg, stop
 }
 
 func TestBrokerThatIsGoneEndsTheRun(t *testing.T) {
 	t.Parallel()
 	cfg, stop := echoBroker(t)
-	cfg.Sessions, cfg.Output = 0, func() string { return "logged in: CANARY7q" }
+	cfg.Sessions, cfg.Output = 0, func() string { return "logged in as <CANARY7q>" }
 	var delivered atomic.Int64
 	res, _ := run(t, deliverytest.SuiteFor(watched{echoing{"CANARY7q", new(sync.Map)}, func(string, string) {
 		if delivered.Add(1) == 20 {
@@ -136,7 +149,7 @@ func TestBrokerThatIsGoneEndsTheRun(t *testing.T) {
 		}
 	}}), cfg)
 	if !strings.Contains(res.Footer.Stopped, "is gone") || strings.Contains(told(res)+res.Footer.Stopped, "deadlines.reply") ||
-		!slices.Equal(res.Footer.Output, []string{"logged in: ********"}) {
+		!slices.Equal(res.Footer.Output, []string{"logged in as <********>"}) {
 		t.Errorf("%+v\n%s", res.Footer, told(res))
 	}
 }
@@ -158,8 +171,14 @@ func TestUnknownLoginIsInNoFile(t *testing.T) {
 	}
 }
 
+// With "toy" the test binary is the driver of one of the programs.
+//
 // With "driver" as its first argument the test binary is a driver around the toy. It shows the port of one run to a thief first.
 func TestMain(m *testing.M) {
+	if len(os.Args) == 3 && os.Args[1] == "toy" {
+		driver.Serve(programs[os.Args[2]], os.Stdin, os.Stdout)
+		return
+	}
 	if len(os.Args) != 4 || os.Args[1] != "driver" {
 		os.Exit(m.Run())
 	}

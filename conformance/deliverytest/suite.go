@@ -1,6 +1,6 @@
-// Package deliverytest checks that a messaging library delivers each message once and in order while its connections break. It needs
-// no knowledge of the protocol: a TCP proxy on each link injects the faults, and package deliverymodel judges what the sender and the
-// receiver saw.
+// Package deliverytest checks that a messaging library delivers each message once and in order while its connections break and
+// its processes are killed. It needs no knowledge of the protocol: a TCP proxy on each link injects the faults, and package deliverymodel
+// judges what the sender and the receiver saw.
 //
 // Implement [Library] around your library and call [Test]. docs/delivery.md describes the faults, the verdicts, and drivers in other
 // languages.
@@ -26,10 +26,11 @@ type (
 	// in order, and may block.
 	Library = driver.Library
 	// An Endpoint has the Run's unique name, and the Host and Port to dial or, with Listen, to listen at. Address joins the two.
+	// If processes are to be killed it has a State folder, and Resume says that the side was open before.
 	Endpoint = driver.Endpoint
 	// Events takes what a library tells its user: Got(text), Acked(text), Failed(text) and Gap(). It is safe for concurrent use.
 	Events = driver.Events
-	// Settings have the guarantees to Expect, and either a Broker's address or the side that Listens.
+	// Settings have the guarantees to Expect, and either a Broker's address or the side that Listens. The rest is optional.
 	Settings = sweep.Settings
 	// Section is the key delivery of a profile, with the Settings as its field Delivery.
 	Section = sweep.Section

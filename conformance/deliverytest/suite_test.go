@@ -25,8 +25,15 @@ const (
 
 var hasty = conformance.ProfileDeadlines{Reply: conformance.Duration(400 * time.Millisecond), Quiet: conformance.Duration(100 * time.Millisecond)}
 
+const patience = conformance.Duration(3 * time.Second)
+
 func config(target conformance.Target, expect string) conformance.Config {
-	section := deliverytest.Section{Delivery: deliverytest.Settings{Expect: strings.Split(expect, ",")}}
+	return configWith(target, deliverytest.Settings{Expect: strings.Split(expect, ",")})
+}
+
+func configWith(target conformance.Target, s deliverytest.Settings) conformance.Config {
+	s.Patience = patience
+	section := deliverytest.Section{Delivery: s}
 	return conformance.Config{
 		Target: target, Profile: conformance.Profile{Deadlines: hasty, Sections: []conformance.Section{section}},
 		Selection: conformance.Selection{Only: []string{cutAndDrop}}, Sessions: 24,
@@ -84,6 +91,9 @@ func TestVerdicts(t *testing.T) {
 		"goes around the proxy": {toy{direct: new(sync.Map)}, sound, conformance.Blocked, "without passing"},
 		"duplicates":            {toy{noDedupe: true}, sound, conformance.Fail, "Delivers a message twice" + onTheLink},
 		"always twice":          {toy{alwaysTwice: true}, sound, conformance.Fail, "Delivers a message twice without any network fault"},
+		"late":                  {toy{late: 5 * time.Second}, "at-least-once", conformance.Info, ""},
+		"never answers":         {toy{forgetsAnswers: true}, "answered", conformance.Fail, "Never answers a send" + onTheLink},
+		"answers":               {toy{}, "answered", conformance.Pass, ""},
 		"loses":                 {toy{ackOnWrite: true}, sound, conformance.Fail, "Loses acknowledged messages" + onTheLink},
 		"loses beside its gaps": {toy{announce: true, dropThirdSilently: true}, sound, conformance.Fail, "Loses acknowledged messages without any network fault"},
 		"reorders":              {toy{newestFirst: true}, sound, conformance.Fail, "Delivers messages out of order" + onTheLink},

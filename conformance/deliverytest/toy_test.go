@@ -24,7 +24,12 @@ type toy struct {
 	halfLines             bool
 	deafAfterReconnect    bool
 	giveUpOnHalfAck       bool
+	panicOnHalfAck        bool
 	noAcks                bool
+	forgetsAnswers        bool          // of what it has resent
+	oldTakesTurns         bool          // while two connections live, the old one holds every other message, once the new one has carried some
+	window                int           // from so many unacknowledged messages on, it sends nothing after a reconnect
+	late                  time.Duration // the first message of a later connection is handed over so much later
 	pause                 time.Duration // before a reconnect
 	direct                *sync.Map     // by run: the receiver's own address
 }
@@ -40,8 +45,22 @@ func (y toy) Receiver(ctx context.Context, e deliverytest.Endpoint, events deliv
 	}
 	var mu sync.Mutex
 	seen, newest := map[int]bool{}, 0
-	serve := func(c net.Conn, deaf bool) {
+	var live int
+	var held []string
+	serve := func(c net.Conn, again bool) {
 		defer c.Close()
+		mu.Lock()
+		live++
+		mu.Unlock()
+		defer func() {
+			mu.Lock()
+			defer mu.Unlock()
+			for _, text := range held {
+				events.Got(text)
+			}
+			live, held = live-1, nil
+		}()
+		deaf, late := again && y.deafAfterReconnect, again && y.late > 0
 		for r := bufio.NewReader(c); ; {
 			line, err := r.ReadString('\n')
 			var n int
@@ -53,7 +72,13 @@ func (y toy) Receiver(ctx context.Context, e deliverytest.Endpoint, events deliv
 			if y.announce && n > newest+1 {
 				events.Gap()
 			}
-			if fresh := !seen[n] && (n > newest || y.newestFirst); (fresh || y.noDedupe) && !deaf && !(y.dropThirdSilently && n == 3) {
+			switch fresh := !seen[n] && (n > newest || y.newestFirst); {
+			case fresh && late:
+				late = false
+				time.AfterFunc(y.late, func() { events.Got(text) })
+			case fresh && y.oldTakesTurns && live > 1 && n > 6 && n%2 == 1:
+				held = append(held, text)
+			case (fresh || y.noDedupe) && !deaf && !(y.dropThirdSilently && n == 3):
 				if events.Got(text); y.alwaysTwice {
 					events.Got(text)
 				}
@@ -69,7 +94,7 @@ func (y toy) Receiver(ctx context.Context, e deliverytest.Endpoint, events deliv
 			if err != nil {
 				return
 			}
-			go serve(c, again && y.deafAfterReconnect)
+			go serve(c, again)
 		}
 	}()
 	return nil
@@ -82,6 +107,7 @@ type toySender struct {
 	conn    net.Conn
 	texts   []string
 	unacked []int
+	resent  []int
 }
 
 func (y toy) Sender(ctx context.Context, e deliverytest.Endpoint, events deliverytest.Events) (func(string), error) {
@@ -124,6 +150,11 @@ func (s *toySender) send(text string) {
 func (s *toySender) resend(c net.Conn) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if s.window > 0 && len(s.unacked) >= s.window {
+		fmt.Fprintln(c, 1, s.texts[0]) // only so that the connection is seen to work
+		return
+	}
+	s.resent = append(s.resent, s.unacked...)
 	if s.conn = c; s.newestFirst {
 		slices.Reverse(s.unacked)
 	}
@@ -138,6 +169,9 @@ func (s *toySender) readAcks(ctx context.Context, c net.Conn) bool {
 	defer c.Close()
 	for r := bufio.NewReader(c); ; {
 		line, err := r.ReadString('\n')
+		if err != nil && line != "" && s.panicOnHalfAck {
+			panic("half an ack")
+		}
 		if err != nil {
 			return line == "" || !s.giveUpOnHalfAck
 		}
@@ -145,7 +179,9 @@ func (s *toySender) readAcks(ctx context.Context, c net.Conn) bool {
 		s.mu.Lock()
 		if i := slices.Index(s.unacked, n); i >= 0 {
 			s.unacked = slices.Delete(s.unacked, i, i+1)
-			s.events.Acked(s.texts[n-1])
+			if !s.forgetsAnswers || !slices.Contains(s.resent, n) {
+				s.events.Acked(s.texts[n-1])
+			}
 		}
 		s.mu.Unlock()
 	}

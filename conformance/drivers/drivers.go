@@ -6,5 +6,5 @@ import "embed"
 
 // Sources are the drivers in JavaScript, Python and Go, and serve.mjs, which those in JavaScript import.
 //
-//go:embed *.mjs *.py paho/main.go
+//go:embed *.mjs *.py paho/main.go franz/main.go
 var Sources embed.FS

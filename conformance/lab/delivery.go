@@ -2,12 +2,6 @@ package lab
 
 import (
 	"context"
-	_ "embed"
-	"fmt"
-	"os"
-	"os/exec"
-	"path/filepath"
-	"regexp"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest"
@@ -36,6 +30,21 @@ func deliveryClients() []Client {
 		c.env, c.args = "PYTHONPATH="+inHome("nats-py"), args
 		return c
 	}
+	atLeastOnce := func(more ...string) deliverytest.Settings {
+		return deliverytest.Settings{Expect: append([]string{"at-least-once"}, more...)}
+	}
+	// crashing adds the crash of processes to a target, and onlyCrashing makes a target of those cases alone.
+	crashing := func(c Client, processes ...string) Client {
+		c.delivery.Crash = processes
+		return c
+	}
+	onlyCrashing := func(c Client, processes ...string) Client {
+		c.Skip = []string{"delivery/*-link/*"}
+		return crashing(c, processes...)
+	}
+	bullMQ := func(name, title string, b *Broker) Client {
+		return script(name, title, "bullmq.mjs", ownNode(inDelivery, "bullmq"), atLeastOnce(), b)
+	}
 	socketIO := ownNode(inDelivery, "socket.io")
 	clients := []Client{
 		mqttJS("mqttjs-mosquitto", mosquitto()),
@@ -51,6 +60,19 @@ func deliveryClients() []Client {
 		script("eventsource-replay", "SSE replay with eventsource", "eventsource.mjs", ownNode(inDelivery, "eventsource"), pushed, nil),
 		script("rx-stomp", "Assay's broker with @stomp/rx-stomp", "rx-stomp.mjs", ownNode(inDelivery, "@stomp/rx-stomp"),
 			deliverytest.Settings{Expect: []string{"at-most-once", "ordered"}}, ownBroker()),
+		script("kafkajs", "KafkaJS", "kafkajs.mjs", ownNode(inDelivery, "kafkajs"), atLeastOnce("ordered"), kafka()),
+		crashing(Client{
+			Software: Software{Name: "franz-go", Title: "franz-go", find: compiled("driver-franz", "github.com/twmb/franz-go")},
+			binary:   "driver-franz", delivery: exactlyOnce, broker: kafka(),
+		}, "broker"),
+		crashing(script("amqp-connection-manager", "amqp-connection-manager", "amqp.mjs", ownNode(inDelivery, "amqp-connection-manager"),
+			atLeastOnce("ordered", "answered"), rabbitAMQP()), "broker"),
+		crashing(bullMQ("bullmq", "BullMQ", redis("with its append-only file", "--appendonly", "yes")), "broker"),
+		// Both products document that they lose what they have not yet saved.
+		onlyCrashing(bullMQ("bullmq-snapshot-crash", "Documented loss: BullMQ", redis("saving on a timer")), "broker"),
+		onlyCrashing(script("mqttjs-mosquitto-crash", "Documented loss, saved on a timer: MQTT.js", "mqtt.mjs", ownNode(inDelivery, "mqtt"), exactlyOnce,
+			mosquitto("persistence true")), "broker"),
+		onlyCrashing(jetStream("nats-py-crash", "JetStream in files, nats-py", ""), "broker", "receiver", "sender"),
 	}
 	for i := range clients {
 		c := &clients[i]
@@ -88,70 +110,4 @@ func withBroker(library finder, broker *Broker) finder {
 		}
 		return f, err
 	}
-}
-
-// deliveryBroker is a broker that only a driver uses. Its first port is the endpoint.
-func deliveryBroker(name string, ports int, find finder, start func(*plan) error) *Broker {
-	return &Broker{Software: Software{Name: name, find: find}, Transports: []string{"tcp"}, recipe: recipe{ports: ports, plan: func(p *plan) error {
-		p.serve("tcp", 0, "")
-		return start(p)
-	}}}
-}
-
-var mosquittoVersion = regexp.MustCompile(`mosquitto version (\S+)`)
-
-func mosquitto() *Broker {
-	find := func(ctx context.Context, _ string) (found, error) {
-		const path = "/usr/sbin/mosquitto"
-		out, _ := exec.CommandContext(ctx, path, "-h").Output() // it exits with 3 after its help
-		m := mosquittoVersion.FindSubmatch(out)
-		if m == nil {
-			return found{}, missingError(path)
-		}
-		return found{version: string(m[1]), program: path}, nil
-	}
-	return deliveryBroker("mosquitto", 1, find, func(p *plan) error {
-		p.run(command{name: "mosquitto", path: p.program, args: []string{"-c", p.path("mosquitto.conf")}})
-		// "user root" only keeps it from changing its user, after which it would outlive a lab that is killed.
-		return p.write("mosquitto.conf", fmt.Sprintf("listener %d 127.0.0.1\nallow_anonymous true\nset_tcp_nodelay true\nuser root\n", p.ports[0]))
-	})
-}
-
-//go:embed assets/aedes.mjs
-var aedesLauncher string
-
-func aedes(version string) *Broker {
-	find := func(_ context.Context, home string) (found, error) {
-		f, err := npmPackage(filepath.Join(home, "aedes-"+version), "aedes")
-		if err == nil {
-			f.program, err = nodeIn(filepath.Join(home, inDelivery))
-		}
-		return f, err
-	}
-	return deliveryBroker("aedes", 1, find, func(p *plan) error {
-		if err := os.Symlink(filepath.Dir(p.root), p.path("node_modules")); err != nil {
-			return err
-		}
-		p.run(command{name: "aedes", path: p.program, args: []string{p.path("aedes.mjs"), fmt.Sprint(p.ports[0])}})
-		return p.write("aedes.mjs", aedesLauncher)
-	})
-}
-
-func natsServer() *Broker {
-	return deliveryBroker("nats-server", 1, compiled("nats-server", "github.com/nats-io/nats-server/v2"), func(p *plan) error {
-		p.run(command{name: "nats-server", path: p.program, args: []string{"-a", "127.0.0.1", "-p", fmt.Sprint(p.ports[0]), "-js", "-sd", p.path("data")}})
-		return nil
-	})
-}
-
-// ownBroker is assay serve stomp. It has no version here, since that changes with every commit.
-func ownBroker() *Broker {
-	find := func(_ context.Context, home string) (found, error) {
-		path := filepath.Join(home, "bin", "assay")
-		return found{program: path}, files(path)
-	}
-	return deliveryBroker("assay", 2, find, func(p *plan) error {
-		p.run(command{name: "assay", path: p.program, args: []string{"serve", "stomp", "--websocket", p.addr(0), "--listen", p.addr(1), "--heart-beat", "1s"}})
-		return nil
-	})
 }

@@ -12,7 +12,7 @@
 # ASSAY_LAB_STEP_SECONDS     limit of one download or install step, default 600
 set -u
 
-brokers="rabbitmq activemq-classic-debian stompserver stomp-broker-js go-stomp activemq-classic artemis rabbitmq4 spring vertx openmq"
+brokers="rabbitmq activemq-classic-debian stompserver stomp-broker-js go-stomp activemq-classic artemis rabbitmq4 spring vertx openmq coilmq"
 daemons="qwen-serve-0.24.4 qwen-serve-0.21.2"
 clients="assay-client go-stomp-client stomp.py stompjs stompit net-stomp ruby-stomp php-stomp"
 clients="$clients spring-client stompjs-ws stomp.py-ws-8.1.0 stomp.py-ws-8.2.0"
@@ -21,6 +21,7 @@ sse_clients="go-sse r3labs-sse launchdarkly-eventsource eventsource node-eventso
 sse_servers="sse-starlette starlette-0.45.3 starlette-0.46.0 mcp-sdk mcp-sdk-1.18.0 fastify-sse-4.1.0 fastify-sse-4.2.2 go-sse-server spring-sse"
 sse_proxies="nginx nginx-http11 nginx-unbuffered haproxy caddy aimock-1.14.3 aimock-1.14.5 litellm-openai litellm-anthropic"
 delivery="mqttjs-mosquitto paho-mosquitto mqttjs-aedes-1.2.0 mqttjs-aedes-0.51.3 nats-py nats-py-no-id socketio-retries socketio-recovery eventsource-replay rx-stomp"
+delivery="$delivery kafkajs franz-go amqp-connection-manager bullmq bullmq-snapshot-crash mqttjs-mosquitto-crash nats-py-crash"
 all="$brokers $daemons $sse_servers $sse_proxies $clients $buses $sse_clients $delivery"
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 lab=${ASSAY_LAB_DIR:-$HOME/.cache/assay/lab}
@@ -171,6 +172,8 @@ install_rabbitmq() { apt rabbitmq-server; }
 install_activemq-classic-debian() { java17 && apt libactivemq-java libslf4j-java; }
 
 install_stompserver() { apt stompserver; }
+
+install_coilmq() { pip_module coilmq coilmq coilmq==1.1.0; }
 
 install_stomp-broker-js() { npm_packages stomp-broker-js@1.3.0; }
 
@@ -363,6 +366,20 @@ install_socketio-recovery() { install_socketio-retries; }
 install_eventsource-replay() { driver_npm eventsource@5.1.5; }
 
 install_rx-stomp() { driver_npm @stomp/rx-stomp@2.4.0 @stomp/stompjs@7.5.0 rxjs@7.8.2 uuid@11.1.0 ws@8.23.4 && go_program assay ../../cmd/assay; }
+
+install_kafkajs() { maven kafka 3.9.1 && driver_npm kafkajs@2.2.4; }
+
+install_franz-go() { maven kafka 3.9.1 && go_program driver-franz ../drivers/franz; }
+
+install_amqp-connection-manager() { install_rabbitmq && driver_npm amqp-connection-manager@5.0.0 amqplib@0.10.9; }
+
+install_bullmq() { apt redis-server && driver_npm bullmq@6.9.0 ioredis@5.8.2; }
+
+install_bullmq-snapshot-crash() { install_bullmq; }
+
+install_mqttjs-mosquitto-crash() { install_mqttjs-mosquitto; }
+
+install_nats-py-crash() { install_nats-py; }
 
 mkdir -p "$lab/log" || exit 1
 failed=()

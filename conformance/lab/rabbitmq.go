@@ -60,17 +60,27 @@ func planRabbitMQ(p *plan) error {
 		"web_stomp.tcp.ip = 127.0.0.1",
 		fmt.Sprintf("web_stomp.tcp.port = %d", p.ports[ws]),
 		"web_stomp.ws_path = /ws",
+	}
+	p.serve("tcp", tcp, "")
+	p.serveTLS(tls, id)
+	p.serve("ws", ws, "/ws")
+	return p.runRabbitMQ(conf, "rabbitmq_stomp,rabbitmq_web_stomp", dist, epmdPort)
+}
+
+// runRabbitMQ runs a node with the listeners of conf, and its port mapper. The numbers are indexes of ports.
+func (p *plan) runRabbitMQ(conf []string, plugins string, dist, epmdPort int) error {
+	conf = append(conf,
 		"vm_memory_high_watermark.absolute = 3GB", // version 4 passes 1 GB in one run of the suite, and then blocks publishers
 		"disk_free_limit.absolute = 50MB",
 		"log.console = true",
 		"log.console.level = info",
 		"log.console.use_colors = off",
 		"log.file = false",
-	}
+	)
 	if err := p.write("rabbitmq.conf", strings.Join(conf, "\n")+"\n"); err != nil {
 		return err
 	}
-	if err := p.write("enabled_plugins", "[rabbitmq_stomp,rabbitmq_web_stomp].\n"); err != nil {
+	if err := p.write("enabled_plugins", "["+plugins+"].\n"); err != nil {
 		return err
 	}
 	epmd := filepath.Join(p.erlang, "epmd")
@@ -98,8 +108,5 @@ func planRabbitMQ(p *plan) error {
 			"RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS=-start_epmd false -kernel inet_dist_use_interface {127,0,0,1} +S 2:2 +sbwt none",
 		),
 	})
-	p.serve("tcp", tcp, "")
-	p.serveTLS(tls, id)
-	p.serve("ws", ws, "/ws")
 	return nil
 }

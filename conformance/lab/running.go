@@ -124,6 +124,9 @@ func (r *Running) Kill() {
 	r.service.Kill()
 }
 
+// Pause stops the broker with SIGSTOP, until resume.
+func (r *Running) Pause() (resume func(), err error) { return r.service.Pause() }
+
 // Restart ends the broker with SIGTERM if it still runs and starts it again on the same ports with
 // the same data folder, and returns when it is ready. If that fails the broker is down, Restart may be
 // tried again, and Stop is still due. What Crash returned before is forgotten.

@@ -19,6 +19,8 @@ const suiteJudge = "./fuzz/mutants/judge"
 // A Verdict is what the judge of one mutant found: which laws are broken by the testimony of what.
 type Verdict struct {
 	Caught map[string]string `json:"caught"` // law -> "case ID", "vector NAME" or "way LAW"
+	// Cases is the answer of a black-box run: case id, without version -> the law and the headline that it reports.
+	Cases map[string]string `json:"cases,omitempty"`
 }
 
 // A BuildError says that a mutant cannot be judged: its edit does not apply or does not compile.

@@ -19,41 +19,61 @@ const (
 	Reordered                 // first delivered after a later message
 	Corrupted                 // delivered but never sent
 	Stuck                     // deliveries have stopped
+	Unanswered                // a send was neither acknowledged nor reported as failed
+	Crashed                   // the library has ended its process
+	Unnoticed                 // the library has kept using a connection that went silent
 )
 
 // Anomalies returns all of them, in order.
-func Anomalies() []Anomaly { return []Anomaly{Lost, Duplicated, Reordered, Corrupted, Stuck} }
+func Anomalies() []Anomaly {
+	return []Anomaly{Lost, Duplicated, Reordered, Corrupted, Stuck, Unanswered, Crashed, Unnoticed}
+}
 
 func (a Anomaly) String() string {
-	return [...]string{"lost", "duplicated", "reordered", "corrupted", "stuck"}[a]
+	return [...]string{"lost", "duplicated", "reordered", "corrupted", "stuck", "unanswered", "crashed", "unnoticed"}[a]
 }
 
 // Law returns the id of the law that forbids a.
 func (a Anomaly) Law() string {
-	return "DELIVERY-" + [...]string{"LOSS", "DUPLICATE", "ORDER", "INTACT", "RESUME"}[a] + "-001"
+	return "DELIVERY-" + [...]string{"LOSS", "DUPLICATE", "ORDER", "INTACT", "RESUME", "ANSWER", "CRASH", "KEEPALIVE"}[a] + "-001"
 }
 
-// Guarantee returns the name of the guarantee that forbids a. It is empty for Stuck, which all of them forbid.
+// LawAcrossCrash returns the id of the law that forbids a when a process is killed.
+func (a Anomaly) LawAcrossCrash() string {
+	switch a {
+	case Lost:
+		return "DELIVERY-LOSS-002"
+	case Duplicated:
+		return "DELIVERY-DUPLICATE-002"
+	default:
+		return a.Law()
+	}
+}
+
+// Guarantee returns the name of the guarantee that forbids a. It is empty for those that all of them forbid.
 func (a Anomaly) Guarantee() string {
-	return [...]string{"at-least-once", "at-most-once", "ordered", "intact", ""}[a]
+	return [...]string{"at-least-once", "at-most-once", "ordered", "intact", "", "answered", "", ""}[a]
 }
 
-// Guarantees are the names of what is promised: at-least-once, at-most-once, exactly-once (both), ordered, and intact.
+// Guarantees are the names of what is promised: at-least-once, at-most-once, exactly-once (both), ordered, answered, and intact.
 type Guarantees []string
 
 // Validate reports the first name that is not known.
 func (g Guarantees) Validate() error {
 	for _, name := range g {
 		if name == "" || name != "exactly-once" && !slices.ContainsFunc(Anomalies(), func(a Anomaly) bool { return a.Guarantee() == name }) {
-			return fmt.Errorf("%q is no guarantee, known: at-least-once, at-most-once, exactly-once, ordered, intact", name)
+			return fmt.Errorf("%q is no guarantee, known: at-least-once, at-most-once, exactly-once, ordered, answered, intact", name)
 		}
 	}
 	return nil
 }
 
-// Forbid reports whether a breaks the guarantees. Corrupted and Stuck always do.
+// Forbid reports whether a breaks the guarantees. Corrupted, Stuck, Crashed and Unnoticed always do.
 func (g Guarantees) Forbid(a Anomaly) bool {
-	return a >= Corrupted || slices.Contains(g, a.Guarantee()) || a <= Duplicated && slices.Contains(g, "exactly-once")
+	if a == Corrupted || a.Guarantee() == "" {
+		return true
+	}
+	return slices.Contains(g, a.Guarantee()) || a <= Duplicated && slices.Contains(g, "exactly-once")
 }
 
 // A State is what is known of one message. The bits from Spare on are the caller's.

@@ -13,6 +13,13 @@ const (
 	Got      Kind = "got"      // the receiver's library handed over a text
 	Gap      Kind = "gap"      // that library announced a loss
 	Restored Kind = "restored" // a fault of the network has ended
+
+	Settled        Kind = "settled"         // the receiver has had time to finish with all that it was handed so far
+	ReceiverKilled Kind = "receiver-killed" // its process was killed, and will be started again
+	SenderKilled   Kind = "sender-killed"
+	Exited         Kind = "exited"   // a process ended by itself; the text is its last error
+	Silenced       Kind = "silenced" // the link that the text names has begun to drop everything
+	Noticed        Kind = "noticed"  // the library has given up that connection
 )
 
 // An Event is one entry of a history. The texts of sent messages differ from each other.
@@ -21,11 +28,17 @@ type Event struct {
 	Text string
 }
 
-const failed = Spare
+const (
+	failed    = Spare << iota
+	abandoned // its sender was killed, so no answer is due
+	handling  // it was handed over, and nothing shows that the receiver has finished with it
+	cutShort  // the receiver was killed while handling it, so it may come once more
+)
 
 // A History is the events of one stream, in the order in which they were seen. The zero value is empty.
 type History struct {
 	texts    []string
+	numbers  map[string]int // by text
 	states   []State
 	arrivals []int // numbers of messages, in the order of their first deliveries
 	gaps     []int // for each, how many arrivals came before it
@@ -33,37 +46,83 @@ type History struct {
 	restored int // the first message that was sent after the last fault
 	repeated []string
 	invented []string
+	again    []string // delivered again, as a kill allows
+	exits    []string
+	silent   []string
 }
 
 // Add appends an event, and reports whether it was the first delivery of a message.
 func (h *History) Add(e Event) (first bool) {
-	n := slices.Index(h.texts, e.Text)
-	switch {
-	case e.Kind == Sent:
+	n, sent := h.numbers[e.Text]
+	switch e.Kind {
+	case Sent:
+		if h.numbers == nil {
+			h.numbers = map[string]int{}
+		}
+		h.numbers[e.Text] = len(h.texts)
 		h.texts, h.states = append(h.texts, e.Text), append(h.states, 0)
-	case e.Kind == Gap:
-		h.gaps = append(h.gaps, len(h.arrivals))
-	case e.Kind == Restored:
-		h.restored = len(h.texts)
-	case n < 0 && e.Kind == Got:
+	case Acked:
+		if sent {
+			h.states[n] |= Acknowledged
+		}
+	case Failed:
+		if sent {
+			h.states[n] |= failed
+		}
+	case Got:
+		if sent {
+			return h.deliver(n)
+		}
 		h.invented = append(h.invented, e.Text)
-	case n < 0:
-	case e.Kind == Acked:
-		h.states[n] |= Acknowledged
-	case e.Kind == Failed:
-		h.states[n] |= failed
-	case e.Kind == Got && h.states[n]&Delivered != 0:
-		h.repeated = append(h.repeated, e.Text)
-	case e.Kind == Got:
-		h.states[n] |= Delivered
-		h.arrivals, h.newest = append(h.arrivals, n), max(h.newest, n+1)
-		return true
+	case Gap:
+		h.gaps = append(h.gaps, len(h.arrivals))
+	case Restored:
+		h.restored = len(h.texts)
+	case Settled, ReceiverKilled, SenderKilled:
+		for n, s := range h.states {
+			h.states[n] = s.after(e.Kind)
+		}
+	case Exited:
+		h.exits = append(h.exits, e.Text)
+	case Silenced:
+		h.silent = append(h.silent, e.Text)
+	case Noticed:
+		h.silent = nil
 	}
 	return false
 }
 
+func (h *History) deliver(n int) (first bool) {
+	was := h.states[n]
+	h.states[n] = (was | Delivered | handling) &^ cutShort
+	switch {
+	case was&cutShort != 0:
+		h.again = append(h.again, h.texts[n])
+	case was&Delivered != 0:
+		h.repeated = append(h.repeated, h.texts[n])
+	default:
+		h.arrivals, h.newest = append(h.arrivals, n), max(h.newest, n+1)
+	}
+	return was&Delivered == 0
+}
+
+// after returns the state of a message after an event that concerns all of them.
+func (s State) after(event Kind) State {
+	switch {
+	case event == Settled:
+		return s &^ handling
+	case event == ReceiverKilled && s&handling != 0:
+		return s | cutShort
+	case event == SenderKilled:
+		return s | abandoned
+	}
+	return s
+}
+
+func (s State) awaitsAnswer() bool { return s&(Acknowledged|failed|abandoned) == 0 }
+
 // Shows returns the texts by which the history shows an anomaly, if it ends here; nil if it does not show it. More events can take
-// back Lost and Stuck, so the caller has to have waited for them.
+// back Lost, Stuck, Unanswered and Unnoticed, so the caller has to have waited for them. Unanswered shows only if g forbids it.
 func (h *History) Shows(a Anomaly, g Guarantees) []string {
 	switch a {
 	case Lost:
@@ -76,17 +135,48 @@ func (h *History) Shows(a Anomaly, g Guarantees) []string {
 		return h.late()
 	case Corrupted:
 		return h.invented
+	case Unanswered:
+		if g.Forbid(a) {
+			return h.unanswered()
+		}
+	case Crashed:
+		return h.exits
+	case Unnoticed:
+		return h.silent
+	case Stuck:
+		return h.stuck(g)
 	}
+	return nil
+}
+
+func (h *History) unanswered() (texts []string) {
+	for n, s := range h.states {
+		if s.awaitsAnswer() {
+			texts = append(texts, h.texts[n])
+		}
+	}
+	return texts
+}
+
+// stuck returns the messages from the first that should have come next.
+func (h *History) stuck(g Guarantees) []string {
 	switch {
 	case h.invented != nil || h.Counts().Refused:
 		return nil
 	case h.newest <= h.restored && h.restored < len(h.texts):
-		return h.texts[h.restored:]
+		next := h.newest
+		for next < h.restored && h.states[next]&failed != 0 {
+			next++
+		}
+		return h.texts[next:]
 	case g.Forbid(Lost):
 		return h.missing(Overdue, false)
 	}
 	return nil
 }
+
+// Redelivered returns the messages that were being handed over when the receiver was killed, and came again. That is no anomaly.
+func (h *History) Redelivered() []string { return h.again }
 
 // Announced returns the acknowledged messages that did not arrive and that a gap excuses.
 func (h *History) Announced() []string {
@@ -119,6 +209,9 @@ func (h *History) late() (texts []string) {
 
 // excused reports whether message n falls into an announced gap.
 func (h *History) excused(n int) bool {
+	if h.gaps == nil {
+		return false
+	}
 	inOrder := slices.IsSorted(h.arrivals)
 	return slices.ContainsFunc(h.gaps, func(at int) bool {
 		if !inOrder {
@@ -149,7 +242,8 @@ func (h *History) between(i int) (from, to int) {
 type Counts struct {
 	Sent, Arrived, Acked int
 	Trailing             int // sent after the newest that has arrived
-	Unanswered           int // neither acknowledged nor failed
+	Unanswered           int // neither acknowledged nor failed, and their sender is alive
+	Failed               int
 	Dropped              int // failed or unanswered, and not delivered
 	// Refused says that messages were sent after the last fault, and all of them failed and stayed away.
 	Refused bool
@@ -161,7 +255,11 @@ func (h *History) Counts() Counts {
 	for n, s := range h.states {
 		if s&Acknowledged != 0 {
 			c.Acked++
-		} else if s&failed == 0 {
+		}
+		if s&failed != 0 {
+			c.Failed++
+		}
+		if s.awaitsAnswer() {
 			c.Unanswered++
 		}
 		if s&Delivered == 0 && (s&Acknowledged == 0 || s&failed != 0) {

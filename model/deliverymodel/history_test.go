@@ -8,12 +8,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/deliverymodel"
 	"github.com/assay/assay/model/substratemodel"
 	"github.com/assay/assay/spec/testtier"
 )
 
-var everything = deliverymodel.Guarantees{"exactly-once", "ordered"}
+var everything = deliverymodel.Guarantees{"exactly-once", "ordered", "answered"}
 
 func shown(h *deliverymodel.History, anomalies ...deliverymodel.Anomaly) (text string) {
 	for _, a := range anomalies {
@@ -60,10 +61,52 @@ func TestHistories(t *testing.T) {
 	}
 }
 
+func TestAnswersAndCrashes(t *testing.T) {
+	kinds := map[byte]deliverymodel.Kind{
+		's': deliverymodel.Sent, 'a': deliverymodel.Acked, 'f': deliverymodel.Failed, 'g': deliverymodel.Got, '|': deliverymodel.Restored,
+		'.': deliverymodel.Settled, 'R': deliverymodel.ReceiverKilled, 'S': deliverymodel.SenderKilled, 'X': deliverymodel.Exited,
+		'?': deliverymodel.Silenced, '!': deliverymodel.Noticed,
+	}
+	for events, want := range map[string]string{
+		"s1 s2 g1 g2 a1":                "unanswered[2]",
+		"s1 s2 g1 g2 a1 f2":             "",
+		"s1 s2 s3 a1 g1 f2 | s4 a3 a4":  "stuck[3 4]",
+		"s1 a1 g1 R g1":                 "again[1]",
+		"s1 a1 g1 R g1 g1":              "duplicated[1]again[1]",
+		"s1 a1 g1 R g1 R g1":            "again[1 1]",
+		"s1 a1 g1 . s2 a2 g2 R g1 g2":   "duplicated[1]again[2]",
+		"s1 a1 R g1 g1":                 "duplicated[1]",
+		"s1 a1 R | s2 a2 g2":            "lost[1]",
+		"s1 S | s2 a2 g2":               "",
+		"s1 s2 a1 S | s3 g3":            "lost[1]unanswered[3]",
+		"s1 g1 S g1":                    "duplicated[1]",
+		"s1 a1 g1 Xpanic":               "crashed[panic]",
+		"s1 a1 g1 ?sender":              "unnoticed[sender]",
+		"s1 a1 g1 ?sender ! | s2 a2 g2": "",
+	} {
+		var h deliverymodel.History
+		for word := range strings.FieldsSeq(events) {
+			h.Add(deliverymodel.Event{Kind: kinds[word[0]], Text: word[1:]})
+		}
+		got := shown(&h, deliverymodel.Anomalies()...)
+		if again := h.Redelivered(); again != nil {
+			got += fmt.Sprint("again", again)
+		}
+		if got != want {
+			t.Errorf("%s: %q, want %q", events, got, want)
+		}
+	}
+}
+
 // Every history that the substrate's model allows is accepted: no state shows an anomaly that cannot be taken back, and no state in
 // which all has settled shows any.
 func TestAcceptsWhatTheSubstrateAllows(t *testing.T) {
-	for _, scope := range substratemodel.PairScopes() {
+	scopes := substratemodel.PairScopes()
+	// The scope in which a crash cuts a handler short has a request, which delivery does not know.
+	i := slices.IndexFunc(scopes, func(s model.Scope[substratemodel.PairConfig]) bool { return s.Config.Handler })
+	scopes[i].Config.Script = []substratemodel.Kind{substratemodel.KindSend, substratemodel.KindSend}
+	redelivered := 0
+	for _, scope := range scopes {
 		// A sender that pipelines does not conform, and one without a durable outbox makes no promise across a crash.
 		onlySends := !slices.ContainsFunc(scope.Config.Script, func(k substratemodel.Kind) bool { return k != substratemodel.KindSend })
 		large := slices.Contains([]string{"D2", "D3", "X2", "C1", "M1"}, scope.Name)
@@ -93,15 +136,16 @@ func TestAcceptsWhatTheSubstrateAllows(t *testing.T) {
 			if pair.Liveness().Goal(at.state) {
 				anomalies, complete = deliverymodel.Anomalies(), complete+1
 			}
+			redelivered += len(h.Redelivered())
 			if got := shown(&h, anomalies...); got != "" {
 				t.Fatalf("%s: %s in %v", scope.Name, got, at.events)
 			}
 			for action := range pair.Actions(at.state) {
 				for state, outcome := range pair.Step(at.state, action) {
-					events := append(slices.Clip(at.events), observed(outcome.Effects())...)
+					events := append(slices.Clip(at.events), observed(scope.Config, action, outcome.Effects())...)
 					key := pair.AppendKey(nil, state)
 					for _, e := range events {
-						key = append(key, e.Kind[0], e.Text[0])
+						key = append(key, string(e.Kind)+e.Text...)
 					}
 					if !seen[string(key)] {
 						seen[string(key)], stack = true, append(stack, node{state, events})
@@ -113,15 +157,27 @@ func TestAcceptsWhatTheSubstrateAllows(t *testing.T) {
 			t.Errorf("%s: no history got to its end", scope.Name)
 		}
 	}
+	if redelivered == 0 {
+		t.Error("no crash has cut a handler short")
+	}
 }
 
 // observed returns what the two applications see of a step.
-func observed(effects []substratemodel.Effect) (events []deliverymodel.Event) {
+func observed(cfg substratemodel.PairConfig, action substratemodel.PairAction, effects []substratemodel.Effect) (events []deliverymodel.Event) {
+	switch {
+	case action.Op != substratemodel.OpCrash:
+	case action.Side == substratemodel.A:
+		events = append(events, deliverymodel.Event{Kind: deliverymodel.SenderKilled})
+	case cfg.Handler:
+		events = append(events, deliverymodel.Event{Kind: deliverymodel.ReceiverKilled})
+	default: // a handover is one step, so a crash excuses nothing
+		events = append(events, deliverymodel.Event{Kind: deliverymodel.Settled}, deliverymodel.Event{Kind: deliverymodel.ReceiverKilled})
+	}
 	for _, e := range effects {
 		text := strconv.Itoa(int(e.Frame.Op))
 		switch {
 		case e.Frame.Op == 0 || e.Frame.Op >= substratemodel.OpOpenB: // of a third peer, or of B
-		case e.What == substratemodel.WhatHanded && e.Side == substratemodel.B:
+		case (e.What == substratemodel.WhatHanded || e.What == substratemodel.WhatAgain) && e.Side == substratemodel.B:
 			events = append(events, deliverymodel.Event{Kind: deliverymodel.Got, Text: text})
 		case e.What == substratemodel.WhatSettled && e.Frame.Code == substratemodel.CodeNone:
 			events = append(events, deliverymodel.Event{Kind: deliverymodel.Acked, Text: text})

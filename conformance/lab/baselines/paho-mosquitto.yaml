@@ -43,6 +43,12 @@ entries:
   checks: "DELIVERY-DUPLICATE-001#2"
   reason: no message may arrive twice after a fault on the receiver's link
   link: DELIVERY-DUPLICATE-001
+- case: delivery/sender-link/backlog
+  verdict: fail
+  fingerprint: 6198d4822a7b
+  checks: "DELIVERY-LOSS-001#1 DELIVERY-ORDER-001#3"
+  reason: every acknowledged message must arrive after a fault on the sender's link
+  link: DELIVERY-LOSS-001
 - case: delivery/sender-link/cut
   verdict: fail
   fingerprint: d683d0f90661
@@ -57,14 +63,14 @@ entries:
   link: DELIVERY-DUPLICATE-001
 - case: delivery/sender-link/held-handshake
   verdict: fail
-  fingerprint: 96deffcddc73
-  checks: "DELIVERY-DUPLICATE-001#2"
+  fingerprint: d683d0f90661
+  checks: "DELIVERY-DUPLICATE-001#2 DELIVERY-ORDER-001#3"
   reason: no message may arrive twice after a fault on the sender's link
   link: DELIVERY-DUPLICATE-001
 - case: delivery/sender-link/long-outage
   verdict: fail
-  fingerprint: 96deffcddc73
-  checks: "DELIVERY-DUPLICATE-001#2"
+  fingerprint: d683d0f90661
+  checks: "DELIVERY-DUPLICATE-001#2 DELIVERY-ORDER-001#3"
   reason: no message may arrive twice after a fault on the sender's link
   link: DELIVERY-DUPLICATE-001
 - case: delivery/sender-link/reset

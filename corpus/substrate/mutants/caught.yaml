@@ -334,6 +334,10 @@
   hash: f2f12737d32e
   law: SUBSTRATE-HANDSHAKE-008
   by: vector listen-65537-octets
+- mutant: call-is-forgotten-with-the-connection
+  hash: 93a5942e505f
+  law: DELIVERY-ANSWER-001
+  by: case delivery/sender-link/backlog
 - mutant: call-without-a-connection-goes-before-the-others
   hash: bc966642c6fc
   law: SUBSTRATE-RECONNECT-005
@@ -650,6 +654,10 @@
   hash: 39f476c5ce10
   law: SUBSTRATE-DEDUPE-005
   by: case substrate/peer/dedupe/other-object
+- mutant: duplicate-panics
+  hash: 39d190270e9d
+  law: DELIVERY-CRASH-001
+  by: case delivery/sender-link/cut
 - mutant: duplicate-refreshes-its-entry
   hash: 58bc1beaaa0c
   law: SUBSTRATE-DEDUPE-003
@@ -954,6 +962,10 @@
   hash: f6d133389b82
   law: SUBSTRATE-STORE-008
   by: case substrate/node/store/every-3
+- mutant: handled-op-stays-in-the-stored-inbox
+  hash: 4e4cfe8f4ba1
+  law: DELIVERY-DUPLICATE-002
+  by: case delivery/receiver-crash/kill
 - mutant: handover-is-marked-before-the-handler
   hash: 78516f2d2d49
   law: SUBSTRATE-DEDUPE-008
@@ -1890,6 +1902,10 @@
   hash: 729380542eb7
   law: SUBSTRATE-OBSERVE-011
   by: case substrate/node/observe/conservation-failing-store
+- mutant: restart-drops-the-inbox
+  hash: 6c94cadf03f2
+  law: DELIVERY-LOSS-002
+  by: case delivery/receiver-crash/kill
 - mutant: restart-hands-nothing-over-again
   hash: 979c8418a73c
   law: SUBSTRATE-DEDUPE-008
@@ -2358,6 +2374,10 @@
   hash: 15fcc1c52c74
   law: SUBSTRATE-HANDSHAKE-002
   by: vector dial-features-and-suites
+- mutant: unanswered-ping-is-sent-again
+  hash: 4c9fe261d358
+  law: DELIVERY-KEEPALIVE-001
+  by: case delivery/sender-link/keepalive
 - mutant: unknown-keys-are-ignored
   hash: 013892787c1f
   law: SUBSTRATE-HANDSHAKE-005

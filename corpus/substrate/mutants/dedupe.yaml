@@ -230,3 +230,15 @@
   find: 'return !at.IsZero() && now.UnixMilli()'
   replace: 'return now.Before(at.Add(-time.Minute)) || !at.IsZero() && now.UnixMilli()'
   breaks: [SUBSTRATE-DEDUPE-003]
+
+- name: restart-drops-the-inbox
+  file: impl/substrate/engine/restore.go
+  find: 'e.epoch, e.lastN = s.Epoch, s.LastN'
+  replace: 'e.epoch, e.lastN, s.Inbound = s.Epoch, s.LastN, nil'
+  breaks: [DELIVERY-LOSS-002]
+
+- name: handled-op-stays-in-the-stored-inbox
+  file: impl/substrate/engine/handover.go
+  find: 'e.batch.DropInbound = append(e.batch.DropInbound, x.N)'
+  replace: '_ = x.N'
+  breaks: [DELIVERY-DUPLICATE-002]

@@ -254,3 +254,31 @@
   find: 'if lasted >= backoffReset {'
   replace: 'if lasted >= backoffReset && b.n == 0 {'
   breaks: [SUBSTRATE-RECONNECT-007]
+
+- name: call-is-forgotten-with-the-connection
+  file: impl/substrate/engine/resend.go
+  find: 'e.conn, e.remoteEpoch, e.met = c.ID, c.Epoch, true'
+  replace: |-
+    if e.met {
+    		clear(e.calls)
+    	}
+    	e.conn, e.remoteEpoch, e.met = c.ID, c.Epoch, true
+  breaks: [DELIVERY-ANSWER-001]
+
+- name: duplicate-panics
+  file: impl/substrate/engine/receive.go
+  find: |-
+    e.duplicate(f, &x)
+    	default:
+    		if e.uncommitted(now, f, false) {
+  replace: |-
+    panic(x.Obj)
+    	default:
+    		if e.uncommitted(now, f, false) {
+  breaks: [DELIVERY-CRASH-001]
+
+- name: unanswered-ping-is-sent-again
+  file: impl/substrate/link/keepalive.go
+  find: 's.cut()'
+  replace: 'timer.Reset(interval)'
+  breaks: [DELIVERY-KEEPALIVE-001]

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/deliverytest"
 	"github.com/assay/assay/conformance/suites"
 	"github.com/assay/assay/fuzz/mutants"
 	"github.com/assay/assay/spec"
@@ -61,7 +62,7 @@ func runWhole(ctx context.Context, name string) error {
 	if *fuzzFor > 0 {
 		return runCampaign(ctx, s)
 	}
-	s.Reference = hasty(s.Reference)
+	s.Reference = hasty(*patience, s.Reference)
 	s.Cases = slices.DeleteFunc(s.Cases, func(c conformance.Case) bool { return c.Explores })
 	target, err := conformance.ParseTarget("ref")
 	if err != nil {
@@ -73,7 +74,11 @@ func runWhole(ctx context.Context, name string) error {
 
 func main() {
 	flag.Parse()
-	ctx, cancel := context.WithTimeout(context.Background(), 4*time.Minute)
+	limit := 4 * time.Minute
+	if *blackBox != "" {
+		limit *= 4 // two whole suites, perhaps more than once
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), limit)
 	defer cancel()
 	v, err := judge(ctx, flag.Args())
 	if err == nil {
@@ -88,6 +93,9 @@ func main() {
 func judge(ctx context.Context, laws []string) (mutants.Verdict, error) {
 	if *whole != "" {
 		return mutants.Verdict{}, runWhole(ctx, *whole)
+	}
+	if *blackBox != "" {
+		return judgeBlackBox(ctx, laws)
 	}
 	v, err := mutants.ByVectors(laws)
 	if err != nil {
@@ -111,8 +119,13 @@ func judge(ctx context.Context, laws []string) (mutants.Verdict, error) {
 // suite runs the cases of s, exploring ones or the others, that cite a law which nothing has decided yet.
 func suite(ctx context.Context, s *conformance.Suite, catalogue *spec.Catalogue, laws []string, caught map[string]string, explores bool) error {
 	undecided := slices.DeleteFunc(slices.Clone(laws), func(law string) bool { return caught[law] != "" })
-	s.Reference = hasty(s.Reference)
+	s.Reference = hasty(*patience, s.Reference)
 	s.Cases = slices.DeleteFunc(s.Cases, func(c conformance.Case) bool { return c.Explores != explores || !cites(c.Laws, undecided) })
+	_, delivery := s.Section.(deliverytest.Section)
+	together := slices.DeleteFunc(slices.Clone(s.Cases), func(c conformance.Case) bool { return c.Alone })
+	if delivery && !slices.ContainsFunc(undecided, func(law string) bool { return citedBy(s.Cases, law) && !citedBy(together, law) }) {
+		s.Cases = together // the others take long, one after the other
+	}
 	if len(s.Cases) == 0 {
 		return nil
 	}
@@ -123,6 +136,10 @@ func suite(ctx context.Context, s *conformance.Suite, catalogue *spec.Catalogue,
 	cfg := conformance.Config{Target: target}
 	if !explores {
 		cfg.Sessions = 32 // of each sweep
+	}
+	if delivery {
+		wait := conformance.Duration(*patience) * conformance.Duration(3*time.Second)
+		cfg.Profile.Sections = []conformance.Section{deliverytest.Section{Delivery: deliverytest.Settings{Patience: wait}}}
 	}
 	res, err := conformance.Run(ctx, s, cfg)
 	if err != nil {
@@ -146,14 +163,14 @@ func suite(ctx context.Context, s *conformance.Suite, catalogue *spec.Catalogue,
 
 // hasty gives the reference the deadlines of somebody in a hurry: it answers within a millisecond, and most
 // of what a judge waits for is what a mutant never sends.
-func hasty(start func(context.Context) (*conformance.Reference, error)) func(context.Context) (*conformance.Reference, error) {
+func hasty(patience int, start func(context.Context) (*conformance.Reference, error)) func(context.Context) (*conformance.Reference, error) {
 	return func(ctx context.Context) (*conformance.Reference, error) {
 		ref, err := start(ctx)
 		if err == nil {
 			ref.Profile.Deadlines = conformance.ProfileDeadlines{
-				Reply: conformance.Duration(*patience) * conformance.Duration(700*time.Millisecond),
-				Close: conformance.Duration(*patience) * conformance.Duration(time.Second),
-				Quiet: conformance.Duration(*patience) * conformance.Duration(150*time.Millisecond),
+				Reply: conformance.Duration(patience) * conformance.Duration(700*time.Millisecond),
+				Close: conformance.Duration(patience) * conformance.Duration(time.Second),
+				Quiet: conformance.Duration(patience) * conformance.Duration(150*time.Millisecond),
 			}
 		}
 		return ref, err
@@ -172,6 +189,10 @@ func broken(catalogue *spec.Catalogue, f conformance.Finding) bool {
 		want = conformance.Info
 	}
 	return f.Verdict == want && f.Expected != ""
+}
+
+func citedBy(cases []conformance.Case, law string) bool {
+	return slices.ContainsFunc(cases, func(c conformance.Case) bool { return slices.Contains(c.Laws, law) })
 }
 
 func cites(have, want []string) bool {

@@ -84,10 +84,10 @@ func startClient(ctx context.Context, stderr io.Writer, client lab.Client, o lab
 	if given.Expect != nil {
 		section.Delivery.Expect = given.Expect
 	}
-	// The lab's brokers have no logins.
+	// The lab's brokers have no logins, or their makers' defaults.
 	section.Delivery.ShowHandshake = true
 	if broker != nil {
-		cfg.Output = broker.Output
+		cfg.Output, cfg.Kill, cfg.Revive, cfg.Pause = broker.Output, broker.Kill, broker.Restart, broker.Pause
 	}
 	cfg.Profile.Sections = append(slices.DeleteFunc(cfg.Profile.Sections, func(s conformance.Section) bool {
 		_, replaced := s.(deliverytest.Section)

@@ -82,10 +82,15 @@ func (c *Test) matrix(out string, results []*conformance.Result) error {
 	if err != nil {
 		return err
 	}
+	// The scripts of an earlier run would stand among those of this one.
+	if err := report.Clear(out); err != nil {
+		return err
+	}
 	files, err := report.WriteFiles(out, []string{"md", "html", "junit"}, report.Options{Laws: laws}, results...)
 	if err != nil {
 		return err
 	}
+	files = slices.DeleteFunc(files, func(name string) bool { return filepath.Ext(name) == ".py" }) // the reports link to them
 	fmt.Fprintf(c.Stdout, "matrix of %d targets: %s\n", len(results), strings.Join(files, ", "))
 	return nil
 }

@@ -21,6 +21,8 @@ type Endpoint struct {
 	Host   string
 	Port   int
 	Listen bool
+	State  string // a folder for the store of this side; empty unless processes are to be killed
+	Resume bool   // this side was open before, in a process that has been killed
 }
 
 // Address returns host:port.

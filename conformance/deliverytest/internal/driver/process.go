@@ -53,6 +53,8 @@ type request struct {
 	Host   string `json:"host,omitempty"`
 	Port   int    `json:"port,omitempty"`
 	Listen bool   `json:"listen,omitempty"`
+	State  string `json:"state,omitempty"`
+	Resume bool   `json:"resume,omitempty"`
 	Text   string `json:"text,omitempty"`
 }
 
@@ -67,8 +69,25 @@ func Start(command string) (*Process, error) {
 	return p, nil
 }
 
-// Again starts the same command line once more.
-func (p *Process) Again() (*Process, error) { return Start(p.proc.Name()) }
+// An ExitError says that a driver has ended by itself, with a status other than 0.
+type ExitError struct {
+	error
+	Exception string // the last error that it printed
+	Output    string // the end of its standard error
+}
+
+// Done is closed when the driver can no longer be used.
+func (p *Process) Done() <-chan struct{} { return p.read }
+
+// Kill sends SIGKILL, and returns when all events that the driver has written have been passed on.
+func (p *Process) Kill() {
+	p.proc.Kill()
+	select {
+	case <-p.read:
+	case <-time.After(time.Second): // a process that has left the group holds the pipe
+	}
+	p.Close()
+}
 
 // Close ends the driver. It first gets the end of its input, and a moment to disconnect.
 func (p *Process) Close() {
@@ -106,17 +125,25 @@ func (p *Process) readAll() {
 	defer close(p.read)
 	err := p.readLines()
 	if err == nil {
-		err = errors.New("the driver closed its standard output")
-		select {
-		case <-p.proc.Done():
-			err = fmt.Errorf("the driver %w", p.proc.Exit())
-		case <-time.After(time.Second):
-		}
-		err = fmt.Errorf("%w%s", err, p.Printed())
+		err = p.whyOutputEnded()
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.ended = err
+}
+
+func (p *Process) whyOutputEnded() error {
+	select {
+	case <-p.proc.Done():
+	case <-time.After(time.Second):
+		return fmt.Errorf("the driver closed its standard output%s", p.Printed())
+	}
+	exit := p.proc.Exit()
+	err := fmt.Errorf("the driver ended (%s)%s", exit.Status, p.Printed())
+	if exit.Status == "exit status 0" {
+		return err
+	}
+	return &ExitError{err, cmp.Or(shell.ErrorLine(p.proc.Process), exit.Status), p.LastLines()}
 }
 
 func (p *Process) readLines() error {
@@ -206,13 +233,11 @@ func (p *Process) open(ctx context.Context, role string, e Endpoint, events Even
 	case <-r.ready: // the other side said it twice
 	default:
 	}
-	p.write(request{Op: "open", Run: e.Run, Role: role, Host: e.Host, Port: e.Port, Listen: e.Listen})
+	p.write(request{Op: "open", Run: e.Run, Role: role, Host: e.Host, Port: e.Port, Listen: e.Listen, State: e.State, Resume: e.Resume})
 	select {
 	case <-r.ready:
 		return nil
-	case <-p.read:
-		return p.Err()
-	case <-ctx.Done():
+	case <-ctx.Done(): // whoever watches Done ends it if the driver dies
 		return ctx.Err()
 	}
 }

@@ -4,15 +4,37 @@ import (
 	"context"
 	"net"
 	"net/http"
-	"sync"
+	"os"
+	"path/filepath"
+	"sync/atomic"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/shell"
 	"github.com/assay/assay/impl/substrate"
 	"github.com/assay/assay/impl/substrate/engine"
 	"github.com/assay/assay/impl/substrate/handshake"
+	"github.com/assay/assay/impl/substrate/store/sqlite"
 )
 
-// Substrate is the reference: one object between two peers of the substrate, in memory.
+// referenceFlag makes any program that contains this package, a test binary too, the driver of the reference. The reference needs a
+// process of its own, so that it can be killed.
+const referenceFlag = "--assay-delivery-reference"
+
+func init() {
+	if len(os.Args) == 2 && os.Args[1] == referenceFlag {
+		Serve(Substrate{}, os.Stdin, os.Stdout)
+		os.Exit(0)
+	}
+}
+
+// ReferenceCommand returns the command line of the reference's driver.
+func ReferenceCommand() (string, error) {
+	program, err := os.Executable()
+	return shell.Join([]string{program, referenceFlag}), err
+}
+
+// Substrate is the reference: one object between two peers of the substrate. Their stores are SQLite files if there is a state folder,
+// and else in memory.
 type Substrate struct{}
 
 const object = "delivery"
@@ -23,9 +45,8 @@ func (Substrate) Sender(ctx context.Context, e Endpoint, events Events) (func(st
 	if err != nil {
 		return nil, err
 	}
-	opening, err := p.EnqueueOpen(ctx, substrate.Session, object, substrate.OpenOptions{})
-	if err == nil && !e.Listen {
-		err = opening.Wait(ctx)
+	if !e.Resume {
+		err = openObject(ctx, p, !e.Listen)
 	}
 	return func(text string) {
 		call, err := p.Object(object).Enqueue(ctx, []byte(text))
@@ -39,11 +60,26 @@ func (Substrate) Sender(ctx context.Context, e Endpoint, events Events) (func(st
 	}, err
 }
 
+func openObject(ctx context.Context, p *substrate.Peer, wait bool) error {
+	opening, err := p.EnqueueOpen(ctx, substrate.Session, object, substrate.OpenOptions{})
+	if err != nil || !wait {
+		return err
+	}
+	return opening.Wait(ctx)
+}
+
 // Receiver accepts the object.
 func (Substrate) Receiver(ctx context.Context, e Endpoint, events Events) error {
 	opened, accepted := context.WithCancel(ctx)
-	// The first message takes a while, so that later ones queue up behind it.
-	busy := sync.OnceFunc(func() { time.Sleep(20 * time.Millisecond) })
+	var handled atomic.Int64
+	busy := func() {
+		switch n := handled.Add(1); {
+		case n == 1: // so that later messages queue up behind it
+			time.Sleep(20 * time.Millisecond)
+		case n == 3 && e.State != "": // so that a kill finds a message that is acknowledged and not handled
+			time.Sleep(300 * time.Millisecond)
+		}
+	}
 	_, err := peer(ctx, e, "receiver", "sender", substrate.Handler{
 		Open: func(ctx context.Context, o *substrate.Opening) {
 			if o.Accept(ctx) == nil {
@@ -56,7 +92,7 @@ func (Substrate) Receiver(ctx context.Context, e Endpoint, events Events) error 
 			return nil
 		},
 	})
-	if err == nil && !e.Listen {
+	if err == nil && !e.Listen && !e.Resume {
 		<-opened.Done()
 	}
 	accepted()
@@ -66,6 +102,15 @@ func (Substrate) Receiver(ctx context.Context, e Endpoint, events Events) error 
 // peer dials or listens until ctx ends. Its waits are short, so that a sweep is quick and a half-open link is noticed within a run.
 func peer(ctx context.Context, e Endpoint, id, remote string, h substrate.Handler) (*substrate.Peer, error) {
 	cfg := substrate.Config{ID: id, Auth: handshake.None(), Authorize: engine.AllowAll, Handler: h, Keepalive: 500 * time.Millisecond}
+	if e.State != "" {
+		// By default the mark of a handled message waits for the next durable write, and the message comes again until then.
+		db, err := sqlite.Open(filepath.Join(e.State, "store.db"), sqlite.Options{HeldBatches: -1})
+		if err != nil {
+			return nil, err
+		}
+		cfg.Storage = db
+		context.AfterFunc(ctx, func() { _ = db.Close() })
+	}
 	if !e.Listen {
 		cfg.Remote, cfg.Backoff = remote, func(most time.Duration) time.Duration { return most / 50 }
 		p, err := substrate.Dial(ctx, "ws://"+e.Address(), cfg)

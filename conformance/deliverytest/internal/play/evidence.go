@@ -150,7 +150,7 @@ func (o *Outcome) Story() string {
 			}
 		}
 		if len(names) > most {
-			names = append(names[:most], "…")
+			names = slices.Concat(names[:most-4], []string{"…"}, names[len(names)-4:])
 		}
 		return cmp.Or(strings.Join(names, " "), "none")
 	}
@@ -164,7 +164,7 @@ func (o *Outcome) Story() string {
 // Exchange returns the bytes that matter most for an anomaly of that text: those that carry it, those around each fault, and the
 // start of each reconnect.
 func (o *Outcome) Exchange(text string) []conformance.Record {
-	records, broken := o.evidence.masked(), o.Schedule.Links()
+	records := o.evidence.masked()
 	needle := []byte(text[:min(len(text), len("m1-0000"))])
 	distance := make([]int, len(records))
 	for i, r := range records {
@@ -175,7 +175,7 @@ func (o *Outcome) Exchange(text string) []conformance.Record {
 			distance[i] = min(distance[i], distance[i-1]+1)
 		}
 	}
-	for _, link := range broken {
+	for _, link := range []string{Sender, Receiver} {
 		var on []int
 		for i, r := range records {
 			if r.link == link {
@@ -217,6 +217,9 @@ func (r record) shown() conformance.Record {
 		out.Text = fmt.Sprintf("%d bytes from the side that dials are hidden, as they may hold a login (--show-handshake)", r.size)
 	case r.event == "":
 		out.Dir, out.Text, out.Octets, out.Cut = [...]string{">", "<"}[r.direction], conformance.Escape(r.data), r.size, r.size > len(r.data)
+	}
+	if r.conn == 0 {
+		out.Conn = "Assay"
 	}
 	if r.dropped {
 		out.Conn += ", dropped"

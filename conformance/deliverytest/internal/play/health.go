@@ -5,39 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"os"
 	"time"
-
-	"github.com/assay/assay/conformance/deliverytest/internal/driver"
-	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
 )
 
-const (
-	maxDriverRestarts = 10
-	brokerDialTimeout = 2 * time.Second
-)
-
-var errDriverRestarted = errors.New("the driver was restarted, because another program had taken a port that it was to listen at")
-
-// A generation is one life of driver and broker. A run that outlives its generation says nothing about the library.
-type generation struct {
-	library driver.Library
-	process *driver.Process // the library, if that is a program
-	ctx     context.Context // ends with the reason
-	end     context.CancelCauseFunc
-}
-
-func newGeneration(library driver.Library) *generation {
-	g := &generation{library: library}
-	g.process, _ = library.(*driver.Process)
-	g.ctx, g.end = context.WithCancelCause(context.Background())
-	return g
-}
-
-func (s *Setup) generation() *generation {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.current
-}
+const brokerDialTimeout = 2 * time.Second
 
 // Err returns why no run can be played; nil while they can.
 func (s *Setup) Err() error {
@@ -46,51 +18,17 @@ func (s *Setup) Err() error {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	g := s.current
-	if g.ctx.Err() == nil && g.process != nil && g.process.Err() != nil {
-		s.driverEnded(g)
-	}
-	return context.Cause(s.current.ctx)
+	return context.Cause(s.epoch)
 }
 
-// driverEnded starts the driver again if it may have died of a port that another program took. Assay has to release a port before
-// the driver can bind it, and most drivers do not survive a failed bind.
-func (s *Setup) driverEnded(g *generation) {
-	err := g.process.Err()
-	g.process.Close()
-	taken := false
-	for port := range s.lent {
-		taken = taken || proxy.InUse(port)
-	}
-	if taken && s.restarts < maxDriverRestarts {
-		if p, startErr := g.process.Again(); startErr == nil {
-			s.restarts++
-			s.current = newGeneration(p)
-			g.end(errDriverRestarted)
-			return
-		}
-	}
-	g.end(errors.New(s.Hide(err.Error())))
-}
-
-// lendPort returns a port for the driver to listen at, which counts as its own until release.
-func (s *Setup) lendPort() (port int, release func(), err error) {
-	port, unclaim, err := proxy.FreePort()
-	if err != nil {
-		return 0, nil, err
-	}
+// stop ends all runs with err.
+func (s *Setup) stop(err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.lent[port] = true
-	return port, func() {
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		delete(s.lent, port)
-		unclaim()
-	}, nil
+	s.endEpoch(err)
 }
 
-// A brokerGoneError ends a generation whose broker no longer accepts connections.
+// A brokerGoneError says that the broker no longer accepts connections.
 type brokerGoneError struct {
 	address string
 	cause   error
@@ -98,6 +36,11 @@ type brokerGoneError struct {
 
 func (e *brokerGoneError) Error() string {
 	return fmt.Sprintf("the broker at %s is gone (%v)", e.address, e.cause)
+}
+
+func (s *Setup) brokerIsGone() bool {
+	_, gone := errors.AsType[*brokerGoneError](s.Err())
+	return gone
 }
 
 // DialBroker reports why the broker does not accept a connection.
@@ -109,66 +52,98 @@ func (s *Setup) DialBroker() error {
 	return c.Close()
 }
 
-// checkBroker ends a generation if its broker is gone. A proxy calls it when it cannot reach the broker.
-func (s *Setup) checkBroker(g *generation) {
+// checkBroker ends all runs if the broker is gone. A proxy calls it when it cannot reach the broker.
+func (s *Setup) checkBroker() {
 	if !s.checking.TryLock() {
 		return
 	}
 	defer s.checking.Unlock()
-	if g.ctx.Err() != nil {
+	if s.Err() != nil {
 		return
 	}
 	// One refusal may be a full backlog.
 	time.Sleep(2 * moment)
 	if err := s.DialBroker(); err != nil {
-		g.end(&brokerGoneError{s.Broker, err})
+		s.stop(&brokerGoneError{s.Broker, err})
 	}
 }
 
 // Recheck is Err after a look at the broker, which may have gone unnoticed or have been restarted.
 func (s *Setup) Recheck() error {
-	g := s.generation()
-	_, gone := errors.AsType[*brokerGoneError](context.Cause(g.ctx))
 	switch {
-	case gone && s.DialBroker() == nil:
+	case s.brokerIsGone() && s.DialBroker() == nil:
 		s.mu.Lock()
-		s.current = newGeneration(g.library)
+		s.epoch, s.endEpoch = context.WithCancelCause(context.Background())
 		s.mu.Unlock()
 	case s.Broker != "":
-		s.checkBroker(g)
+		s.checkBroker()
 	}
 	return s.Err()
+}
+
+// errOverloaded marks the errors that too many runs at once can cause.
+var errOverloaded = errors.New("the driver or the broker has stalled")
+
+// OneMessage is the plainest schedule.
+var OneMessage = Schedule{Steps: []Step{{Burst: make(Messages, 1)}}}
+
+// control shows that driver, broker and machine work, so that a stall is its own run's. Runs that ask at once share one.
+func (r *run) control(ctx context.Context) error {
+	asked, g := time.Now(), r.life
+	g.controlling.Lock()
+	defer g.controlling.Unlock()
+	if g.controlled.After(asked) {
+		return g.controlErr
+	}
+	fresh := r.newRun(g, OneMessage, Options{Timing: r.timing})
+	fresh.isControl, g.controlErr = true, nil
+	if fresh.play(ctx).Counts.Arrived == 0 || time.Since(asked) > 5*r.timing.Reply {
+		g.controlErr = fmt.Errorf("%w: a new run without faults does not work promptly either; try --parallel 1%s", errOverloaded, r.printed(g))
+	}
+	g.controlled = time.Now()
+	return g.controlErr
 }
 
 // GiveUp ends all runs with err, unless some run has made progress since that time.
 func (s *Setup) GiveUp(since time.Time, err error) {
 	if s.active.Load() < since.UnixNano() {
-		s.generation().end(err)
+		s.stop(err)
 	}
 }
 
-// Close ends the driver.
+// Close ends the drivers, and removes their stores.
 func (s *Setup) Close() {
-	if p := s.generation().process; p != nil {
-		p.Close()
+	s.stop(context.Canceled)
+	s.watchers.Wait()
+	if s.stateRoot != "" {
+		_ = os.RemoveAll(s.stateRoot) // a temporary folder
 	}
 }
 
 // Printed returns the last error or line of the driver's log, as the end of a sentence.
-func (s *Setup) Printed() string {
-	if p := s.generation().process; p != nil {
-		return s.Hide(p.Printed())
+func (s *Setup) Printed() string { return s.printed(s.sharedGeneration()) }
+
+func (s *Setup) printed(g *generation) string {
+	for _, side := range []string{Receiver, Sender} {
+		if p := g.process(side); p != nil && p.Printed() != "" {
+			return s.Hide(p.Printed())
+		}
 	}
 	return ""
 }
 
 // Output returns the last lines of the driver's log, unless it is the broker that has gone.
 func (s *Setup) Output() string {
-	g := s.generation()
-	if _, gone := errors.AsType[*brokerGoneError](context.Cause(g.ctx)); gone || g.process == nil {
+	if s.brokerIsGone() {
 		return ""
 	}
-	return s.Hide(g.process.LastLines())
+	s.mu.Lock()
+	text, g := s.lastWords, s.shared
+	s.mu.Unlock()
+	if g != nil && text == "" && g.process(Sender) != nil {
+		text = g.process(Sender).LastLines()
+	}
+	return s.Hide(text)
 }
 
 // Hide masks in the log of driver or broker what the first run has sent as a handshake.

@@ -11,9 +11,11 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/deliverytest/internal/driver"
 	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
 	"github.com/assay/assay/model/deliverymodel"
 )
@@ -21,22 +23,25 @@ import (
 const (
 	// moment is how long a library on loopback needs to react. No verdict rests on it.
 	moment    = 30 * time.Millisecond
-	maxEvents = 2000 // of one run
 	maxProbes = 16
+	// What a run has room for, beyond the messages of its schedule.
+	spareMessages, spareEvents = 1024, 2000
 )
 
-// Patience is how long a message must stay away, with nothing else arriving, to count as lost or stuck.
-func Patience(t conformance.Timing) time.Duration { return 15 * t.Reply }
+// LongWait is how many times the patience a stall lasts before it is called a defect.
+const LongWait = 3
 
 // Options say how long a run waits.
 type Options struct {
 	Timing conformance.Timing
-	// Wait returns how long to wait in that kind of stall; nil: the reply deadline. Its answer may change during the wait.
-	Wait func(Stall) time.Duration
-	// Control reports why a fresh run without faults does not work promptly. It is asked after a wait of the full Patience.
-	Control func() error
+	// Waits reports whether to go on waiting in that kind of stall; nil: up to the reply deadline.
+	Waits func(stall Stall, waited time.Duration) bool
+	// Ended, if not nil, is called with the outcome of each attempt.
+	Ended func(*Outcome)
 	// Linger is how long to watch for duplicates once all is quiet.
 	Linger time.Duration
+	// Going, if not nil, reports whether a run that had to wait for the driver should still be played.
+	Going func() bool
 }
 
 // A run is one schedule being played. It is the library's [driver.Events].
@@ -54,43 +59,33 @@ type run struct {
 
 	port        int // at which one side listens; 0 with a broker
 	releasePort func()
+	endpoints   map[string]driver.Endpoint // by side
+	closeSide   map[string]func()
+	broken      []string // the links that the last fault or crash has hit
+	maxEvents   int
+	lastTaken   atomic.Int64 // when the library last took a message, in Unix nanoseconds
+	isControl   bool
 
-	mu        sync.Mutex
-	history   deliverymodel.History
-	log       evidence
-	progress  time.Time // of the last first delivery, or the end of the last fault
-	lastEvent time.Time
-	events    int
-	faulted   bool
-	early     []deliverymodel.Anomaly // see Outcome
+	round  *round // if it has a crash
+	arrive func() // tells the round not to wait for this run
+
+	mu         sync.Mutex
+	history    deliverymodel.History
+	log        evidence
+	progress   time.Time // of the last first delivery, or the end of the last fault
+	lastEvent  time.Time
+	lastAnswer time.Time
+	lastFault  time.Time
+	events     int
+	early      []deliverymodel.Anomaly // see Outcome
 }
 
-// Play plays a schedule. The caller has reserved a run. A run that another program has spoilt, by taking its port, is played again.
-func (s *Setup) Play(ctx context.Context, schedule Schedule, o Options) *Outcome {
-	for retriedPort := false; ; {
-		r := s.newRun(schedule, o)
-		outcome := r.play(ctx)
-		switch {
-		case ctx.Err() != nil:
-			return outcome
-		case errors.Is(context.Cause(r.life.ctx), errDriverRestarted):
-		case outcome.Counts.Arrived == 0 && r.port != 0 && !retriedPort && s.Err() == nil && r.portStaysInUse(ctx):
-			retriedPort = true
-		default:
-			return outcome
-		}
-	}
-}
-
-// portStaysInUse reports whether the run's port is bound although the library has been told to close it.
-func (r *run) portStaysInUse(ctx context.Context) bool {
-	return !r.await(ctx, r.timing.Quiet, func() bool { return !proxy.InUse(r.port) })
-}
-
-func (s *Setup) newRun(schedule Schedule, o Options) *run {
-	serial := s.serial.Add(1)
+func (s *Setup) newRun(g *generation, schedule Schedule, o Options) *run {
+	serial, messages := s.serial.Add(1), schedule.MessageCount()
 	r := &run{
-		Setup: s, life: s.generation(), options: o, timing: o.Timing, links: map[string]*proxy.Link{}, outbox: make(chan string, 1024), began: time.Now(),
+		Setup: s, life: g, options: o, timing: o.Timing, began: time.Now(),
+		links: map[string]*proxy.Link{}, endpoints: map[string]driver.Endpoint{}, closeSide: map[string]func(){},
+		outbox: make(chan string, messages+spareMessages), maxEvents: spareEvents + 4*messages,
 		// Names and texts have one length in all runs, so that byte offsets mean the same.
 		name: fmt.Sprintf("%s%07d", "r"+s.nonce, serial), tag: fmt.Sprintf("-%04d", serial%10000),
 	}
@@ -116,85 +111,36 @@ func (r *run) play(ctx context.Context) *Outcome {
 		r.touch()
 		r.playSteps(ctx, r.outcome.Schedule.Steps)
 	}
-	return r.conclude(cmp.Or(r.Err(), context.Cause(r.life.ctx), ctx.Err(), err))
+	if ended := context.Cause(r.life.ctx); ended != nil {
+		r.outcome.cutShort = true
+		r.outcome.exit, _ = errors.AsType[*driver.ExitError](ended)
+		err = errors.New(r.Hide(ended.Error()))
+	} else if ctx.Err() != nil {
+		err = ctx.Err()
+	}
+	outcome := r.conclude(cmp.Or(r.Err(), err))
+	if r.options.Ended != nil {
+		r.options.Ended(outcome)
+	}
+	return outcome
 }
 
 func (r *run) playSteps(ctx context.Context, steps []Step) {
 	for i, step := range steps {
-		if step.Fault == nil {
+		switch {
+		case step.Crash != nil:
+			r.meetCrash(ctx, step)
+		case step.Fault != nil:
+			r.inject(ctx, step)
+		default:
 			r.send(step.Burst...)
 			r.await(ctx, r.timing.Quiet, func() bool { c := r.counts(); return c.Arrived == c.Sent })
-		} else {
-			r.inject(ctx, step)
 		}
-		// The next fault is to meet a channel that works.
-		if last := i == len(steps)-1; (last || step.Fault != nil) && !r.settle(ctx, last) {
+		// The next step is to meet a channel that works.
+		last, faulty := i == len(steps)-1, step.Fault != nil || step.Crash != nil
+		if r.outcome.Err != nil || (last || faulty) && !r.settle(ctx, last) {
 			return
 		}
-	}
-}
-
-// inject plays a burst with its faults, and sends a message after them.
-func (r *run) inject(ctx context.Context, step Step) {
-	link := r.links[step.Link]
-	arm := func(f *Fault) { link.Arm(proxy.Fault{Kind: f.Kind, Direction: direction(step.Link, f.Back), At: f.At}) }
-	quiet := func() bool { return time.Since(link.Status().LastByte) > 2*moment }
-	arm(step.Fault)
-	r.send(step.Burst...)
-	for f := step.Fault; f != nil; f = f.Then {
-		// An exchange may be shorter than the one that was measured. Its end is then the place of the fault.
-		r.await(ctx, r.wait(NoStall), func() bool { return link.Status().Triggered || r.complete() && quiet() })
-		if f.Kind == proxy.Swallow {
-			r.await(ctx, r.timing.Quiet, quiet)
-		}
-		if status := link.Status(); !status.Triggered {
-			f.At = status.Passed[direction(step.Link, f.Back)]
-		}
-		r.outcome.link = link
-		link.Break()
-		r.outage(ctx, link, f)
-		if f.Then != nil {
-			arm(f.Then)
-		}
-		link.Restore()
-		r.touch()
-		if f.Then != nil && !r.await(ctx, r.wait(Disconnected), func() bool { return link.Status().Accepted > 0 }) {
-			r.outcome.Incomplete = true
-			link.Arm(proxy.Fault{At: math.MaxInt})
-			break
-		}
-	}
-	r.outcome.restored = time.Now()
-	r.await(ctx, r.wait(NoStall), func() bool { return link.Status().Answered > 0 })
-	if link.Status().Stale > 0 {
-		// A server may end the new session when it at last notices that the old connection is gone.
-		r.send(0)
-		r.await(ctx, 2*r.timing.Reply, func() bool { return link.Status().Stale == 0 })
-		sleep(ctx, moment)
-	}
-	r.add(deliverymodel.Restored, "")
-	r.touch()
-	r.send(0)
-}
-
-func (r *run) outage(ctx context.Context, link *proxy.Link, f *Fault) {
-	first := min(1, len(f.During))
-	r.send(f.During[:first]...)
-	if f.OutageMS > 0 {
-		link.Refuse()
-	} else if f.Hold != "" {
-		if f.Hold == "reply" {
-			link.HoldReplies()
-		}
-		if !r.await(ctx, r.wait(Disconnected), func() bool { return link.Status().Accepted > 0 }) {
-			r.outcome.Incomplete = true
-		}
-	}
-	sleep(ctx, moment)
-	r.send(f.During[first:]...)
-	sleep(ctx, moment+time.Duration(f.OutageMS)*time.Millisecond)
-	if f.Hold != "" {
-		sleep(ctx, r.timing.Quiet)
 	}
 }
 
@@ -202,7 +148,10 @@ func (r *run) send(messages ...int) {
 	for _, padding := range messages {
 		text := fmt.Sprint("m", r.counts().Sent+1, r.tag, strings.Repeat("x", padding))
 		r.add(deliverymodel.Sent, text)
-		r.outbox <- text
+		select {
+		case r.outbox <- text:
+		case <-r.life.ctx.Done():
+		}
 	}
 }
 
@@ -216,7 +165,7 @@ var wellFormed = regexp.MustCompile(`^m[1-9]\d*(-\d{4})x*$`)
 func (r *run) add(kind deliverymodel.Kind, text string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.events++; r.events > maxEvents {
+	if r.events++; r.events > r.maxEvents {
 		return
 	}
 	if m := wellFormed.FindStringSubmatch(text); kind == deliverymodel.Got && m != nil && m[1] != r.tag && r.wasIssued(m[1]) {
@@ -226,6 +175,9 @@ func (r *run) add(kind deliverymodel.Kind, text string) {
 	e := deliverymodel.Event{Kind: kind, Text: text[:min(len(text), 2*maxPadding)]}
 	if r.lastEvent = time.Now(); r.history.Add(e) {
 		r.progress = r.lastEvent
+	}
+	if kind == deliverymodel.Acked || kind == deliverymodel.Failed {
+		r.lastAnswer = r.lastEvent
 	}
 	r.log.events = append(r.log.events, e)
 	if kind == deliverymodel.Got || kind == deliverymodel.Acked {
@@ -243,11 +195,14 @@ func (r *run) record(link string, p proxy.Record) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.log.add(link, p, time.Since(r.began))
-	if !r.faulted && (p.Dropped > 0 || p.Event != "") {
-		r.faulted = true
+	if p.Dropped == 0 && p.Event == "" {
+		return
+	}
+	if r.lastFault.IsZero() {
 		r.early = slices.DeleteFunc([]deliverymodel.Anomaly{deliverymodel.Duplicated, deliverymodel.Reordered, deliverymodel.Corrupted},
 			func(a deliverymodel.Anomaly) bool { return r.history.Shows(a, r.Expect) == nil })
 	}
+	r.lastFault = time.Now()
 }
 
 func (r *run) touch() {
@@ -267,11 +222,18 @@ func (r *run) complete() bool {
 	return c.Arrived == c.Sent && (c.Unanswered == 0 || !r.Acks)
 }
 
-func (r *run) wait(s Stall) time.Duration {
-	if r.options.Wait == nil {
-		return r.timing.Reply
+func (r *run) waits(s Stall, waited time.Duration) bool {
+	if r.options.Waits == nil {
+		return waited < r.timing.Reply
 	}
-	return r.options.Wait(s)
+	return r.options.Waits(s, waited)
+}
+
+// awaitStall is await for as long as that kind of stall is waited out, and at most for the patience.
+func (r *run) awaitStall(ctx context.Context, s Stall, done func() bool) bool {
+	began := time.Now()
+	r.await(ctx, r.Patience, func() bool { return done() || !r.waits(s, min(time.Since(began), r.Patience-1)) })
+	return done()
 }
 
 // await polls until done, the limit, or the end of the driver. It polls less often the longer it waits.

@@ -2,6 +2,7 @@
 package play
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -16,6 +17,9 @@ const (
 	Receiver = "receiver"
 )
 
+// Broker is the third process that can crash.
+const Broker = "broker"
+
 // A Schedule is the messages and faults of one run. Zero values are the simplest, so that it can be shrunk as JSON.
 type Schedule struct {
 	Steps []Step `json:"steps"`
@@ -24,8 +28,35 @@ type Schedule struct {
 // A Step sends a burst. Its fault counts bytes from the start of that burst.
 type Step struct {
 	Burst Messages `json:"burst,omitempty"`
-	Link  string   `json:"link,omitempty"` // that Fault breaks
+	Link  string   `json:"link,omitempty"` // that Fault breaks, or on which Crash drops bytes
 	Fault *Fault   `json:"fault,omitempty"`
+	Crash *Crash   `json:"crash,omitempty"`
+}
+
+// A Crash kills a process and starts it again. If its step names a link, the exchange stops at a byte of that link until then.
+// Otherwise the burst races the crash.
+type Crash struct {
+	Process string   `json:"process"`
+	PauseMS int      `json:"pause_ms,omitempty"` // the broker is not killed, but stopped for so long
+	Back    bool     `json:"back,omitempty"`
+	At      int      `json:"at,omitempty"`
+	LeadMS  int      `json:"lead_ms,omitempty"` // the burst is sent so long before
+	During  Messages `json:"during,omitempty"`  // sent while it is down, unless it is the sender
+}
+
+func (c *Crash) verb() string {
+	if c.PauseMS > 0 {
+		return fmt.Sprintf("pause the broker for %v (SIGSTOP)", time.Duration(c.PauseMS)*time.Millisecond)
+	}
+	return "kill the " + c.Process + " (SIGKILL)"
+}
+
+// Like reports whether one crash can serve for both.
+func (c *Crash) Like(other *Crash) bool {
+	if c == nil || other == nil {
+		return c == other
+	}
+	return c.Process == other.Process && c.PauseMS == other.PauseMS
 }
 
 // Messages has an element for each message: the bytes by which its text is padded.
@@ -41,11 +72,16 @@ type Fault struct {
 	OutageMS int      `json:"outage_ms,omitempty"` // new connections are refused for so long
 	Hold     string   `json:"hold,omitempty"`      // "request" or "reply": that part of the reconnect's handshake waits for During
 	Then     *Fault   `json:"then,omitempty"`      // breaks the link again; its At counts from the reconnect
+	NoticeMS int      `json:"notice_ms,omitempty"` // within which the library promises to give up a silent connection
+	// After are sent while the library recovers from the last fault of the step; see [Setup.Gaps]. Only the first fault has them.
+	After Messages `json:"after,omitempty"`
 }
 
 // Bounds of a schedule, which may come from a file.
 const (
-	maxMessages = 200
+	MaxBacklog  = 20_000
+	maxMessages = MaxBacklog + 200
+	maxAfter    = 20
 	maxPadding  = 64 << 10
 	maxFaults   = 20
 	maxOutageMS = 20 * 60_000
@@ -53,41 +89,89 @@ const (
 
 // Validate reports why s cannot be played on these links.
 func (s Schedule) Validate(links []string) error {
-	var all Messages
-	faults := 0
+	faults, crashes := 0, 0
 	for _, step := range s.Steps {
-		all = append(all, step.Burst...)
-		if step.Fault != nil && !slices.Contains(links, step.Link) {
+		if (step.Fault != nil || step.Crash != nil && step.Link != "") && !slices.Contains(links, step.Link) {
 			return fmt.Errorf("it breaks the link %q, and this set-up has only: %s", step.Link, strings.Join(links, ", "))
 		}
 		for f := step.Fault; f != nil; f = f.Then {
-			all, faults = append(all, f.During...), faults+1
-			if f.At < 0 || f.OutageMS < 0 || f.OutageMS > maxOutageMS || verbs[f.Kind] == "" || !slices.Contains([]string{"", "request", "reply"}, f.Hold) {
+			if faults++; !f.valid() {
 				return fmt.Errorf("fault %d is not one that Assay knows", faults)
 			}
 		}
+		if step.Crash == nil {
+			continue
+		}
+		if crashes++; crashes > 1 || step.Fault != nil || !step.Crash.valid() {
+			return errors.New("its crash is not one that Assay knows")
+		}
+		if own := step.Crash.Process; step.Link != "" && step.Link != own && slices.Contains(links, own) {
+			return fmt.Errorf("a crash of the %s does not break the %s's link", own, step.Link)
+		}
 	}
+	all := s.messages()
 	if len(all)+faults == 0 || len(all) > maxMessages || faults > maxFaults || slices.ContainsFunc(all, func(n int) bool { return n < 0 || n > maxPadding }) {
 		return fmt.Errorf("a schedule has up to %d faults and %d messages of up to %d bytes, and is not empty", maxFaults, maxMessages, maxPadding)
 	}
 	return nil
 }
 
-// clone copies the faults, whose offsets a run corrects.
+func validTime(ms int) bool { return ms >= 0 && ms <= maxOutageMS }
+
+func (f *Fault) valid() bool {
+	return f.At >= 0 && validTime(f.OutageMS) && validTime(f.NoticeMS) && (f.Kind == proxy.Silent) == (f.NoticeMS > 0) &&
+		verbs[f.Kind] != "" && slices.Contains([]string{"", "request", "reply"}, f.Hold) && len(f.After) <= maxAfter
+}
+
+func (c *Crash) valid() bool {
+	return c.At >= 0 && validTime(c.PauseMS) && c.LeadMS >= 0 && int64(c.LeadMS) <= MaxLead.Milliseconds() &&
+		(c.Process == Broker || c.PauseMS == 0 && (c.Process == Sender || c.Process == Receiver))
+}
+
+func (s Schedule) messages() (all Messages) {
+	for _, step := range s.Steps {
+		all = append(all, step.Burst...)
+		for f := step.Fault; f != nil; f = f.Then {
+			all = slices.Concat(all, f.During, f.After)
+		}
+		if step.Crash != nil {
+			all = append(all, step.Crash.During...)
+		}
+	}
+	return all
+}
+
+// MessageCount returns how many messages s names.
+func (s Schedule) MessageCount() int { return len(s.messages()) }
+
+// Crash returns the crash of s; nil if it has none.
+func (s Schedule) Crash() *Crash {
+	for _, step := range s.Steps {
+		if step.Crash != nil {
+			return step.Crash
+		}
+	}
+	return nil
+}
+
+// clone copies faults and crash, whose offsets a run corrects.
 func (s Schedule) clone() Schedule {
 	s.Steps = slices.Clone(s.Steps)
-	for i := range s.Steps {
+	for i, step := range s.Steps {
 		for f := &s.Steps[i].Fault; *f != nil; f = &(*f).Then {
 			*f = new(**f)
+		}
+		if step.Crash != nil {
+			s.Steps[i].Crash = new(*step.Crash)
 		}
 	}
 	return s
 }
 
-// Links returns those that s breaks, sorted.
+// Links returns those on which s has a fault or drops bytes, sorted.
 func (s Schedule) Links() (links []string) {
 	for _, step := range s.Steps {
-		if step.Fault != nil {
+		if step.Fault != nil || step.Crash != nil && step.Link != "" {
 			links = append(links, step.Link)
 		}
 	}
@@ -98,6 +182,7 @@ func (s Schedule) Links() (links []string) {
 var verbs = map[proxy.Kind]string{
 	proxy.Cut: "cut %s", proxy.Swallow: "drop bytes on %s", proxy.Reset: "reset %s",
 	proxy.StaleServer: "leave %s half-open at the server", proxy.StaleClient: "leave %s half-open at the client",
+	proxy.Silent: "silence %s",
 }
 
 // String describes s for a report.
@@ -105,30 +190,65 @@ func (s Schedule) String() string {
 	var parts []string
 	for _, step := range s.Steps {
 		if len(step.Burst) > 0 {
-			parts = append(parts, fmt.Sprint("send ", len(step.Burst)))
+			parts = append(parts, step.Burst.String())
 		}
 		link := "the " + step.Link + "'s link"
+		if step.Crash != nil {
+			parts = append(parts, step.Crash.describe(step, link))
+		}
 		for f := step.Fault; f != nil; f, link = f.Then, "the reconnect" {
-			text := fmt.Sprintf(verbs[f.Kind]+" after byte %d %s", link, f.At, Way(f.Back))
-			if f.Kind == proxy.Swallow {
-				text += ", then cut it"
-			}
-			if f.OutageMS > 0 {
-				text += fmt.Sprintf(", refuse connections for %v", time.Duration(f.OutageMS)*time.Millisecond)
-			}
-			if f.Hold != "" {
-				text += ", hold the " + f.Hold + " of the reconnect's handshake"
-			}
-			if len(f.During) > 0 {
-				text += fmt.Sprintf(", send %d meanwhile", len(f.During))
-			}
-			parts = append(parts, text)
+			parts = append(parts, f.describe(link))
+		}
+		if step.Fault != nil && len(step.Fault.After) > 0 {
+			parts = append(parts, step.Fault.After.String()+" during the recovery")
 		}
 	}
-	if s.Links() != nil {
+	if last := len(s.Steps) - 1; last >= 0 && (s.Steps[last].Fault != nil || s.Steps[last].Crash != nil) {
 		parts = append(parts, "send more")
 	}
 	return strings.Join(parts, "; ")
+}
+
+func (m Messages) String() string {
+	padding := 0
+	for _, n := range m {
+		padding += n
+	}
+	if padding < 1000 {
+		return fmt.Sprint("send ", len(m))
+	}
+	return fmt.Sprintf("send %d (%d KB)", len(m), padding/1000)
+}
+
+func (f *Fault) describe(link string) string {
+	text := fmt.Sprintf(verbs[f.Kind]+" after byte %d %s", link, f.At, Way(f.Back))
+	if f.Kind == proxy.Swallow {
+		text += ", then cut it"
+	}
+	if f.OutageMS > 0 {
+		text += fmt.Sprintf(", refuse connections for %v", time.Duration(f.OutageMS)*time.Millisecond)
+	}
+	if f.Hold != "" {
+		text += ", hold the " + f.Hold + " of the reconnect's handshake"
+	}
+	if len(f.During) > 0 {
+		text += ", " + f.During.String() + " meanwhile"
+	}
+	return text
+}
+
+func (c *Crash) describe(step Step, link string) string {
+	text := c.verb()
+	switch {
+	case step.Link != "":
+		text = fmt.Sprintf("drop bytes on %s after byte %d %s, then %s", link, c.At, Way(c.Back), text)
+	case len(step.Burst) > 0:
+		text = fmt.Sprintf("%d ms later %s", c.LeadMS, text)
+	}
+	if len(c.During) > 0 && c.Process != Sender {
+		text += ", " + c.During.String() + " meanwhile"
+	}
+	return text
 }
 
 // Way names a direction.
@@ -139,8 +259,8 @@ func Way(back bool) string {
 	return "towards the receiver"
 }
 
-// direction returns the direction on a link in which messages flow, or with back the other one.
-func direction(link string, back bool) proxy.Direction {
+// DirectionOf returns the direction on a link in which messages flow, or with back the other one.
+func DirectionOf(link string, back bool) proxy.Direction {
 	if (link == Sender) != back {
 		return proxy.Up
 	}

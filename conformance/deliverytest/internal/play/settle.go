@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/assay/assay/conformance/deliverytest/internal/driver"
 	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
 	"github.com/assay/assay/model/deliverymodel"
 )
@@ -18,6 +19,7 @@ type Stall int
 // The stalls.
 const (
 	NoStall      Stall = iota
+	Unanswered         // all has arrived, and a send is neither acknowledged nor failed
 	Missing            // a later message has arrived, an acknowledged one has not
 	Silent             // the link is up, and nothing arrives
 	Disconnected       // the library has not reconnected
@@ -31,27 +33,40 @@ type Outcome struct {
 	Err      error    // why waiting decided nothing; what was recorded still counts
 	// Incomplete says that a fault could not be played, because the library did not reconnect in time.
 	Incomplete bool
-	Stall      Stall
-	Waited     time.Duration // in that stall
+	// Broke says that a fault has hit a connection. On a busy machine it may come before the first is accepted.
+	Broke bool
+	// Faulted says that the run got as far as a fault or a crash.
+	Faulted bool
+	Stall   Stall
+	Waited  time.Duration // in that stall
 	// Shows has the texts behind each anomaly, whether or not it is allowed.
 	Shows map[deliverymodel.Anomaly][]string
 	// Early has the anomalies that were there before the first fault.
 	Early     []deliverymodel.Anomaly
 	Announced []string
-	Counts    deliverymodel.Counts
+	// Redelivered were being handed over when the receiver was killed, and came again.
+	Redelivered []string
+	Counts      deliverymodel.Counts
 	// Passed has the bytes on each link since its last fault was armed: towards the receiver, and back.
 	Passed map[string][2]int
-	// Recovery is the longest that the run waited for a delivery after its faults.
+	// Reads has the offsets among those at which a side began to write, as far as the proxy can tell.
+	Reads map[string][2][]int
+	// Silence is how long a silent connection was kept.
+	Silence time.Duration
+	// Output is the end of the log of a driver that has crashed.
+	Output string
+	// Recovery is the longest that the run waited for something that then came.
 	Recovery time.Duration
 
-	restored time.Time
-	link     *proxy.Link // that was broken last
-	evidence evidence
+	cutShort   bool              // by the end of its generation
+	exit       *driver.ExitError // if that was the reason
+	keptSilent bool              // the library kept a silent connection for the whole wait
+	evidence   evidence
 }
 
 // Clean reports whether every message arrived, once and in order.
 func (o *Outcome) Clean() bool {
-	return o.Err == nil && len(o.Shows) == 0 && o.Counts.Arrived == o.Counts.Sent
+	return o.Err == nil && len(o.Shows) == 0 && o.Redelivered == nil && o.Counts.Arrived == o.Counts.Sent
 }
 
 // A view is the state of a run at one moment.
@@ -63,9 +78,12 @@ type view struct {
 
 func (r *run) view() view {
 	var v view
+	// Of several links, one that is down decides.
 	link := proxy.Status{Established: true}
-	if r.outcome.link != nil {
-		link = r.outcome.link.Status()
+	for _, name := range r.broken {
+		if link.Established {
+			link = r.links[name].Status()
+		}
 	}
 	for _, l := range r.links {
 		v.lastByte = latest(v.lastByte, l.Status().LastByte)
@@ -77,9 +95,9 @@ func (r *run) view() view {
 	if link.Answered <= attempts {
 		r.progress = latest(r.progress, link.LastAnswered)
 	}
-	looping := link.Answered > attempts && time.Since(link.LastAnswered) < Patience(r.timing)/2
+	looping := link.Answered > attempts && time.Since(link.LastAnswered) < r.Patience/2
 	c := r.history.Counts()
-	v.progress, v.lastEvent, v.unanswered, v.flooded = r.progress, r.lastEvent, r.Acks && c.Unanswered > 0, r.events > maxEvents
+	v.progress, v.lastEvent, v.unanswered, v.flooded = r.progress, r.lastEvent, r.Acks && c.Unanswered > 0, r.events > r.maxEvents
 	switch stuck := r.history.Shows(deliverymodel.Stuck, r.Expect) != nil; {
 	case c.Refused:
 		v.stall = Refusing
@@ -89,6 +107,8 @@ func (r *run) view() view {
 		v.stall = Disconnected
 	case r.Expect.Forbid(deliverymodel.Lost) && r.history.Shows(deliverymodel.Lost, r.Expect) != nil:
 		v.stall = Missing
+	case r.Expect.Forbid(deliverymodel.Unanswered) && c.Unanswered > 0:
+		v.stall, v.progress = Unanswered, latest(v.progress, r.lastAnswer)
 	}
 	return v
 }
@@ -103,24 +123,24 @@ func latest(a, b time.Time) time.Time {
 // settle waits until all that is owed has arrived, and reports whether it has. While nothing arrives it sends more, at growing
 // intervals: a later message shows that an earlier one was lost, and that a channel which may lose messages works again.
 func (r *run) settle(ctx context.Context, last bool) bool {
-	var since time.Time
+	var since, lastChance time.Time
 	var nextProbe time.Duration
 	probes, controlled, retried := 0, false, false
 	r.await(ctx, math.MaxInt64, func() bool {
 		v := r.view()
 		if v.progress != since {
+			if !since.IsZero() {
+				r.outcome.Recovery = max(r.outcome.Recovery, v.progress.Sub(since))
+			}
 			since, nextProbe, controlled = v.progress, r.timing.Reply/8, false
 		}
 		idle := time.Since(since)
 		r.outcome.Stall, r.outcome.Waited = v.stall, idle
 		switch {
 		case v.flooded:
-			r.outcome.Err = fmt.Errorf("the driver floods its output: the limit is %d events in one run", maxEvents)
+			r.outcome.Err = fmt.Errorf("the driver floods its output: the limit is %d events in one run", r.maxEvents)
 			return true
-		case v.stall == NoStall || v.stall == Missing && !last:
-			if !r.outcome.restored.IsZero() {
-				r.outcome.Recovery = max(r.outcome.Recovery, since.Sub(r.outcome.restored))
-			}
+		case v.stall == NoStall || v.stall <= Missing && !last:
 			// Heart-beats or a missing acknowledgement must not keep a run open.
 			quiet := time.Since(v.lastEvent) > r.options.Linger && time.Since(v.lastByte) > 3*moment
 			done := !last || quiet && !v.unanswered || idle > max(r.timing.Reply, r.options.Linger)
@@ -132,16 +152,23 @@ func (r *run) settle(ctx context.Context, last bool) bool {
 				retried, done = true, false
 			}
 			return done
-		case idle < r.wait(v.stall):
-			if v.stall != Missing && idle > nextProbe && probes < maxProbes {
+		case r.waits(v.stall, idle):
+			if v.stall > Missing && idle > nextProbe && probes < maxProbes {
 				r.send(0)
 				probes, nextProbe = probes+1, 2*idle
 			}
 			return false
-		case idle >= Patience(r.timing) && r.options.Control != nil && !controlled:
+		case idle >= r.Patience && !r.isControl && !controlled:
 			// The run is looked at again afterwards: a driver that stood still may have caught up.
-			r.outcome.Err, controlled = r.options.Control(), true
+			r.outcome.Err, controlled = r.control(ctx), true
+			if v.stall > Missing {
+				// While this process stood still it sent nothing, and a library that has reconnected since has had nothing to deliver.
+				r.send(0)
+				lastChance = time.Now().Add(r.timing.Reply)
+			}
 			return r.outcome.Err != nil
+		case controlled && time.Now().Before(lastChance):
+			return false
 		}
 		return true
 	})
@@ -153,10 +180,13 @@ func (r *run) settle(ctx context.Context, last bool) bool {
 
 func (r *run) conclude(err error) *Outcome {
 	o := r.outcome
-	o.Passed, o.Shows, o.link = map[string][2]int{}, map[deliverymodel.Anomaly][]string{}, nil
+	o.Passed, o.Reads, o.Shows = map[string][2]int{}, map[string][2][]int{}, map[deliverymodel.Anomaly][]string{}
 	for name, link := range r.links {
-		passed := link.Status().Passed
-		o.Passed[name] = [2]int{passed[direction(name, false)], passed[direction(name, true)]}
+		status := link.Status()
+		forth, back := DirectionOf(name, false), DirectionOf(name, true)
+		o.Broke = o.Broke || status.Broken > 0
+		o.Passed[name] = [2]int{status.Passed[forth], status.Passed[back]}
+		o.Reads[name] = [2][]int{status.Reads[forth], status.Reads[back]}
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -168,10 +198,13 @@ func (r *run) conclude(err error) *Outcome {
 		// What an event after the wait has brought about was not waited for.
 		case a == deliverymodel.Stuck && (o.Err != nil || o.Stall <= Missing):
 		case a == deliverymodel.Lost && (o.Err != nil || r.Expect.Forbid(a) && o.Stall != Missing):
+		case a == deliverymodel.Unanswered && (o.Err != nil || o.Stall != Unanswered):
+		case a == deliverymodel.Unnoticed && !o.keptSilent:
 		default:
 			o.Shows[a] = slices.Clone(texts)
 		}
 	}
+	o.Faulted, o.Redelivered = !r.lastFault.IsZero() || r.broken != nil, slices.Clone(r.history.Redelivered())
 	o.Early, o.Announced, o.Counts, o.evidence = r.early, r.history.Announced(), r.history.Counts(), r.log
 	return &o
 }

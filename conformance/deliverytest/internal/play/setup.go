@@ -1,10 +1,14 @@
 package play
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
+	"errors"
 	"fmt"
 	"net"
+	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,57 +16,99 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest/internal/driver"
 	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
+	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/model/deliverymodel"
 )
 
 // A Setup is a library with the way in which its two sides reach each other. All runs share it.
 type Setup struct {
+	// Library is one in this process. Without it, Command is the driver's command line.
+	Library driver.Library
+	Command string
+
 	Broker  string // host:port; empty: one side listens
 	Listens string // that side
 	Expect  deliverymodel.Guarantees
+	// Target controls the broker's process.
+	Target casecontext.Target
+	// Stateful gives each side a state folder, and not only those of a run with a crash.
+	Stateful bool
+	// Patience is how long nothing must arrive for a run to count as stalled.
+	Patience time.Duration
+	// HalfOpen is how long a half-open connection lasts.
+	HalfOpen time.Duration
 	// Acks says that the sender acknowledges messages, so that waiting for that makes sense.
 	Acks bool
 	// ShowHandshake keeps in the evidence what a dialling side writes before a message.
 	ShowHandshake bool
 	Masker        *mask.Masker
 
-	open, opening chan struct{}
-	nonce         string
-	serial        atomic.Int64
-	foreign       atomic.Pointer[string] // a text that reached the receiver of another run
-	first         atomic.Pointer[handshakes]
-	active        atomic.Int64 // when a run last got ready or heard from the library, in Unix nanoseconds
-	checking      sync.Mutex   // held while the broker is checked
+	open, opening, alone chan struct{}
+	nonce                string
+	serial               atomic.Int64
+	foreign              atomic.Pointer[string] // a text that reached the receiver of another run
+	first                atomic.Pointer[handshakes]
+	active               atomic.Int64   // when a run last got ready or heard from the library, in Unix nanoseconds
+	checking             sync.Mutex     // held while the broker is checked, or is down on purpose
+	watchers             sync.WaitGroup // of the drivers' processes
 
-	mu       sync.Mutex
-	current  *generation
-	lent     map[int]bool // ports
-	restarts int          // of the driver
+	mu           sync.Mutex
+	epoch        context.Context // ends all generations, with the reason
+	endEpoch     context.CancelCauseFunc
+	shared       *generation
+	atOnce       int
+	works        bool // the driver has delivered a message, so an exit is no mistake in setting it up
+	portRestarts int
+	exits        exits
+	lastWords    string // of a driver that has ended the epoch
+	stateRoot    string
 }
 
 // maxOpening keeps a burst of new connections within the backlog of a small broker.
 const maxOpening = 16
 
-// Init prepares s for so many runs of a library at a time.
-func (s *Setup) Init(library driver.Library, atOnce int) {
-	s.current, s.lent = newGeneration(library), map[int]bool{}
-	s.open, s.opening, s.nonce = make(chan struct{}, atOnce), make(chan struct{}, maxOpening), strings.ToLower(rand.Text()[:8])
+// Init prepares s for so many runs at a time.
+func (s *Setup) Init(atOnce int) {
+	s.epoch, s.endEpoch = context.WithCancelCause(context.Background())
+	s.open, s.opening, s.alone = make(chan struct{}, atOnce), make(chan struct{}, maxOpening), make(chan struct{}, min(atOnce, maxAlone))
+	s.atOnce, s.nonce, s.exits.repeated = atOnce, strings.ToLower(rand.Text()[:8]), map[string]bool{}
+}
+
+// Works notes that the driver has passed the probe. From now on it is restarted if it exits or stalls.
+func (s *Setup) Works() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.works = true
 }
 
 // Reserve waits until another run may start. Waiting callers take turns.
-func (s *Setup) Reserve(ctx context.Context) (release func(), ok bool) {
+func (s *Setup) Reserve(ctx context.Context) (release func(), ok bool) { return acquire(ctx, s.open) }
+
+func acquire(ctx context.Context, slots chan struct{}) (release func(), ok bool) {
 	if ctx.Err() != nil {
 		return nil, false
 	}
 	select {
-	case s.open <- struct{}{}:
-		return func() { <-s.open }, true
+	case slots <- struct{}{}:
+		return func() { <-slots }, true
 	case <-ctx.Done():
 		return nil, false
 	}
+}
+
+// ReadyWithin returns how long a side may take to get ready.
+func (*Setup) ReadyWithin(t conformance.Timing) time.Duration { return 15 * t.Reply / 2 }
+
+// LinksOf returns the links that the crash of a process breaks.
+func (s *Setup) LinksOf(process string) []string {
+	if slices.Contains(s.Links(), process) {
+		return []string{process}
+	}
+	return s.Links()
 }
 
 // Links returns the links that there are.
@@ -92,7 +138,7 @@ func (r *run) connect(ctx context.Context) error {
 	upstream, roles := r.Broker, []string{Receiver, Sender}
 	if r.Broker == "" {
 		var err error
-		if r.port, r.releasePort, err = r.lendPort(); err != nil {
+		if r.port, r.releasePort, err = r.life.lendPort(); err != nil {
 			return err
 		}
 		if upstream = net.JoinHostPort(loopback, strconv.Itoa(r.port)); r.Listens == Sender {
@@ -102,9 +148,9 @@ func (r *run) connect(ctx context.Context) error {
 	for _, role := range roles {
 		e := driver.Endpoint{Run: r.name, Host: loopback, Port: r.port, Listen: true}
 		if slices.Contains(r.Links(), role) {
-			cfg := proxy.Config{Upstream: upstream, StaleFor: r.timing.Reply, Log: func(p proxy.Record) { r.record(role, p) }}
+			cfg := proxy.Config{Upstream: upstream, StaleFor: r.HalfOpen, Log: func(p proxy.Record) { r.record(role, p) }}
 			if r.Broker != "" {
-				cfg.Unreachable = func() { r.checkBroker(r.life) }
+				cfg.Unreachable = r.checkBroker
 			}
 			link, err := proxy.Listen(cfg)
 			if err != nil {
@@ -112,7 +158,12 @@ func (r *run) connect(ctx context.Context) error {
 			}
 			r.links[role], e.Port, e.Listen = link, link.Port(), false
 		}
-		if err := r.openSide(ctx, role, e); err != nil {
+		var err error
+		if e.State, err = r.stateFolder(role); err != nil {
+			return err
+		}
+		r.endpoints[role] = e
+		if err := r.openSide(ctx, role, e, r.ReadyWithin(r.timing)); err != nil {
 			return err
 		}
 	}
@@ -120,27 +171,55 @@ func (r *run) connect(ctx context.Context) error {
 	return nil
 }
 
-func (r *run) openSide(ctx context.Context, role string, e driver.Endpoint) error {
+// stateFolder makes the folder of one side, if it gets one.
+func (r *run) stateFolder(role string) (dir string, err error) {
+	if !r.Stateful && r.outcome.Schedule.Crash() == nil {
+		return "", nil
+	}
+	r.Setup.mu.Lock()
+	defer r.Setup.mu.Unlock()
+	if r.stateRoot == "" {
+		if r.stateRoot, err = os.MkdirTemp("", "assay-state-"); err != nil {
+			return "", err
+		}
+	}
+	dir = filepath.Join(r.stateRoot, r.name+"-"+role)
+	return dir, os.Mkdir(dir, 0o700)
+}
+
+func (r *run) openSide(ctx context.Context, role string, e driver.Endpoint, within time.Duration) error {
+	library := r.Library
+	if p := r.life.process(role); p != nil {
+		library = p
+	} else if library == nil {
+		return cmp.Or(context.Cause(r.life.ctx), errors.New("the driver does not run"))
+	}
+	ctx, r.closeSide[role] = context.WithCancel(ctx)
+	if role == Sender && e.Resume {
+		// What was not yet written to the dead process has died with it.
+		r.outbox = make(chan string, cap(r.outbox))
+	}
+	outbox := r.outbox
 	opened := make(chan error, 1)
 	go func() {
 		if role == Receiver {
-			opened <- r.life.library.Receiver(ctx, e, r)
+			opened <- library.Receiver(ctx, e, r)
 			return
 		}
-		send, err := r.life.library.Sender(ctx, e, r)
+		send, err := library.Sender(ctx, e, r)
 		if opened <- err; err != nil {
 			return
 		}
 		for {
 			select {
-			case text := <-r.outbox:
+			case text := <-outbox:
 				send(text)
+				r.lastTaken.Store(time.Now().UnixNano())
 			case <-ctx.Done():
 				return
 			}
 		}
 	}()
-	within := Patience(r.timing) / 2
 	select {
 	case err := <-opened:
 		if err != nil && r.Err() == nil {
@@ -151,10 +230,23 @@ func (r *run) openSide(ctx context.Context, role string, e driver.Endpoint) erro
 		if err := r.unreachable(); err != nil {
 			return err
 		}
-		return fmt.Errorf("the driver did not report the %s ready within %v (is its output flushed?)%s", role, within, r.Printed())
+		return r.notReady(role, e, within)
 	case <-ctx.Done():
 		return ctx.Err()
 	}
+}
+
+func (r *run) notReady(role string, e driver.Endpoint, within time.Duration) error {
+	late, printed := fmt.Sprintf("the driver did not report the %s ready within %v", role, within), r.printed(r.life)
+	switch {
+	case e.Resume:
+		return fmt.Errorf("%s of its restart (does it handle an open with resume?)%s", late, printed)
+	case r.active.Load() == 0:
+		return fmt.Errorf("%s (is its output flushed?)%s", late, printed)
+	case r.life.split:
+		return fmt.Errorf("%s (does each side work in a process of its own?)%s", late, printed)
+	}
+	return fmt.Errorf("%w: %s; try --parallel 1%s", errOverloaded, late, printed)
 }
 
 // unreachable returns the error of a proxy that cannot reach its server.

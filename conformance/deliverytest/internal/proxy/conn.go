@@ -11,6 +11,7 @@ import (
 
 const (
 	maxConns    = 64 // of one link at a time
+	maxReads    = 64 // whose offsets are kept
 	dialTimeout = 5 * time.Second
 	// closeWithin is how long a side may take to close its end after a cut. Closing ours at once could turn the cut into a reset.
 	closeWithin = 200 * time.Millisecond
@@ -23,6 +24,7 @@ type conn struct {
 	spoke  [2]bool
 	broken bool // nothing passes any more
 	stale  bool
+	kept   []*net.TCPConn // stale ends that stay open until EndStale
 	view   view
 }
 
@@ -34,11 +36,13 @@ func reset(c *net.TCPConn) {
 }
 
 func (c *conn) breakBy(kind Kind, staleFor time.Duration) {
-	c.broken, c.stale = true, kind == StaleServer || kind == StaleClient
+	c.broken, c.stale = true, kind == StaleServer || kind == StaleClient || kind == Silent
 	for from, end := range c.ends {
 		switch {
 		case end == nil:
-		case kind == StaleClient && Direction(from) == Up, kind == StaleServer && Direction(from) == Down:
+		case kind == Silent, kind == StaleServer && Direction(from) == Down:
+			c.kept = append(c.kept, end)
+		case kind == StaleClient && Direction(from) == Up:
 			_ = end.SetReadDeadline(time.Now().Add(staleFor))
 		case kind == Cut || kind == Swallow:
 			_ = end.CloseWrite()
@@ -136,6 +140,9 @@ func (l *Link) pump(c *conn, d Direction) {
 		case err == nil:
 			continue
 		case !open:
+			l.mu.Lock()
+			l.status.Abandoned = l.status.Abandoned || d == Up && slices.Contains(c.kept, from)
+			l.mu.Unlock()
 			reset(from)
 		case errors.Is(err, io.EOF):
 			_ = to.CloseWrite()
@@ -163,6 +170,9 @@ func (l *Link) admit(c *conn, d Direction, data []byte) (pass int, breaks *Fault
 			if f.Kind != Swallow {
 				breaks = f
 			}
+		}
+		if len(l.status.Reads[d]) < maxReads {
+			l.status.Reads[d] = append(l.status.Reads[d], l.status.Passed[d])
 		}
 		l.status.Passed[d] += pass
 		if pass > 0 && !c.spoke[d] {

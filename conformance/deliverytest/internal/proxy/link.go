@@ -26,6 +26,7 @@ const (
 	Reset       Kind = "reset"        // both sides see a reset
 	StaleServer Kind = "stale-server" // half-open: only the side that dialled sees a reset
 	StaleClient Kind = "stale-client" // half-open: only the other side does
+	Silent      Kind = "silent"       // neither does
 )
 
 // A Fault breaks a link when more than At bytes would pass in one direction, over all its connections.
@@ -48,7 +49,7 @@ type Record struct {
 // Config configures a Link.
 type Config struct {
 	Upstream string
-	StaleFor time.Duration // until the stale side of a half-open link is reset too, as a keepalive would
+	StaleFor time.Duration // until the client of a link that is half-open at its side is reset too, as a keepalive would
 	// Log is called, under the link's lock, with all that happens. It must not keep Data.
 	Log func(Record)
 	// Unreachable, if not nil, is called when upstream cannot be dialled.
@@ -57,11 +58,14 @@ type Config struct {
 
 // Status is the state of a link.
 type Status struct {
-	Passed    [2]int // bytes since Arm, by direction
-	Triggered bool   // the fault's byte has been reached
+	Passed    [2]int   // bytes since Arm, by direction
+	Reads     [2][]int // the offsets since Arm at which the first reads began, by direction
+	Triggered bool     // the fault's byte has been reached
 	LastByte  time.Time
-	Open      int // connections, without those that were broken
-	Stale     int // sockets of a half-open link that are still open
+	Open      int  // connections, without those that were broken
+	Broken    int  // connections that breaks have hit
+	Stale     int  // sockets of a half-open link that are still open
+	Abandoned bool // since the last break, the client has closed a connection that was left open at its side
 	// Since the last break: connections accepted, those that carried bytes both ways, and whether one of those is still open.
 	Accepted, Answered int
 	Established        bool
@@ -123,7 +127,8 @@ func (l *Link) Status() Status {
 func (l *Link) Arm(f Fault) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.fault, l.broken, l.status.Triggered, l.status.Passed = &f, false, false, [2]int{}
+	l.fault, l.broken = &f, false
+	l.status.Triggered, l.status.Passed, l.status.Reads = false, [2]int{}, [2][]int{}
 }
 
 // Break carries out the armed fault now, unless that has happened.
@@ -138,11 +143,12 @@ func (l *Link) breakLocked() {
 		return
 	}
 	l.broken, l.held = true, [2]bool{true, true}
-	l.status.Triggered, l.status.Accepted, l.status.Answered = true, 0, 0
+	l.status.Triggered, l.status.Accepted, l.status.Answered, l.status.Abandoned = true, 0, 0, false
 	for _, c := range l.conns {
 		if !c.broken {
 			l.log(Record{Conn: c.id, Event: l.fault.Kind.event()})
 			c.breakBy(l.fault.Kind, l.cfg.StaleFor)
+			l.status.Broken++
 		}
 	}
 	l.changed.Broadcast()
@@ -156,8 +162,22 @@ func (k Kind) event() string {
 		return "half-open: Assay resets the client's side and leaves the server's open"
 	case StaleClient:
 		return "half-open: Assay resets the server's side and leaves the client's open"
+	case Silent:
+		return "silent: Assay drops everything and leaves both sides open"
 	}
 	return "cut by Assay"
+}
+
+// EndStale resets, after a while, what a silent link or one that is half-open at the server has left open.
+func (l *Link) EndStale(after time.Duration) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, c := range l.conns {
+		for _, end := range c.kept {
+			_ = end.SetReadDeadline(time.Now().Add(after))
+		}
+		c.kept = nil
+	}
 }
 
 // Refuse resets new connections until Restore.

@@ -2,7 +2,10 @@ package sweep
 
 import (
 	"fmt"
+	"math"
+	"path"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -11,10 +14,11 @@ import (
 	"github.com/assay/assay/model/deliverymodel"
 )
 
-// A series is schedules that differ in one byte offset. A report shows it as a strip.
+// A series is schedules that differ in one number, most often a byte offset. A report shows it as a strip.
 type series struct {
 	name     string
-	offsets  []int
+	offsets  []int // the most telling first
+	last     int   // of the range that they are drawn from; 0: the highest of them
 	schedule func(at int) play.Schedule
 }
 
@@ -22,32 +26,33 @@ type series struct {
 const (
 	everyByte  = 2048
 	ofRecovery = 96
-	some       = 12
+	several    = 24
+	some       = 6
 )
 
-// spread returns the offsets from 0 to size, or most of them at even distances.
-func spread(size, most int) []int {
-	offsets := make([]int, min(size+1, most))
-	for i := range offsets {
-		offsets[i] = i * size / max(1, len(offsets)-1)
+// broken returns the schedule of a fault. With busy, messages are sent all through the recovery, which takes a second longer.
+func broken(link string, f play.Fault, busy bool) play.Schedule {
+	if f.During == nil {
+		f.During = make(play.Messages, 2)
 	}
-	return offsets
-}
-
-func broken(link string, f play.Fault) play.Schedule {
-	f.During = make(play.Messages, 2)
+	if busy {
+		f.After = make(play.Messages, 8)
+	}
 	return play.Schedule{Steps: []play.Step{{Burst: exchange, Link: link, Fault: &f}}}
 }
 
+// busyEvery is at which offsets of a long series the recovery is busy.
+const busyEvery = 16
+
 // bothWays returns a series of f for each direction of a link.
 func (w *sweep) bothWays(link, name string, f play.Fault, most int) (all []series) {
-	for way, size := range w.sizes[link] {
-		f.Back = way == 1
+	for way, size := range w.measured.Passed[link] {
 		f := f
-		all = append(all, series{name + ", " + play.Way(f.Back), spread(size, most), func(at int) play.Schedule {
+		f.Back = way == 1
+		all = append(all, series{name + ", " + play.Way(f.Back), offsets(size, w.measured.Reads[link][way], most), size, func(at int) play.Schedule {
 			f := f
 			f.At = at
-			return broken(link, f)
+			return broken(link, f, most == some || at%busyEvery == 1)
 		}})
 	}
 	return all
@@ -56,19 +61,52 @@ func (w *sweep) bothWays(link, name string, f play.Fault, most int) (all []serie
 // secondCuts first plays each first fault alone, to measure the recovery from it.
 func (w *sweep) secondCuts(link string) (all []series) {
 	for _, first := range []play.Fault{{Kind: proxy.Swallow}, {Kind: proxy.Swallow, Back: true}} {
-		then := func(second play.Fault) play.Schedule {
-			f := first
-			f.Then = &second
-			return broken(link, f)
-		}
-		pilot := w.playOnce(broken(link, first))
+		pilot := w.playOnce(broken(link, first, false))
 		for way, size := range pilot.Passed[link] {
 			name := fmt.Sprintf("second cut %s, after bytes %s were dropped", play.Way(way == 1), play.Way(first.Back))
-			all = append(all, series{name, spread(size, ofRecovery), func(at int) play.Schedule { return then(play.Fault{Back: way == 1, At: at}) }})
+			all = append(all, series{name, offsets(size, pilot.Reads[link][way], ofRecovery), size, func(at int) play.Schedule {
+				f := first
+				f.Then = &play.Fault{Back: way == 1, At: at}
+				return broken(link, f, at%busyEvery == 1)
+			}})
 		}
 	}
 	return all
 }
+
+// backlogPadding makes a quarter of the default backlog pass a megabyte, the usual limit of a batch or a buffer.
+const backlogPadding = 8000
+
+// backlogs cut an idle link. Their offset is how many messages are sent until it is restored.
+func (w *sweep) backlogs(link string) (all []series) {
+	w.backlog = true
+	for padding, most := range map[int]int{0: w.settings.Backlog, backlogPadding: w.settings.Backlog / 4} {
+		s := series{name: "backlog, by the number of short messages", schedule: func(n int) play.Schedule {
+			// A library that is only kept waiting may think that it is connected, and queue nothing.
+			refused := int(w.timing.Quiet.Milliseconds())
+			return broken(link, play.Fault{At: math.MaxInt32, OutageMS: refused, During: slices.Repeat(play.Messages{padding}, n)}, false)
+		}}
+		if padding > 0 {
+			s.name = "backlog, by the number of messages of 8 KB"
+		}
+		for n := most; n >= play.Backlog; n /= 2 {
+			s.offsets = slices.Insert(s.offsets, 0, n)
+		}
+		all = append(all, s)
+	}
+	slices.SortFunc(all, func(a, b series) int { return strings.Compare(b.name, a.name) })
+	return all
+}
+
+// silences leave an idle link silent. Their offset is how many messages are sent into it.
+func (w *sweep) silences(link string) []series {
+	return []series{{name: "silence, by the messages sent into it", offsets: []int{0, 1, 10}, schedule: func(n int) play.Schedule {
+		promised := int(time.Duration(w.settings.Keepalive).Milliseconds())
+		return broken(link, play.Fault{Kind: proxy.Silent, At: math.MaxInt32, NoticeMS: promised, During: make(play.Messages, n)}, false)
+	}}}
+}
+
+func (w *sweep) outageMS() int { return int(time.Duration(w.settings.Outage).Milliseconds()) }
 
 var faults = []struct {
 	id, title string
@@ -81,38 +119,43 @@ var faults = []struct {
 		return w.bothWays(link, "bytes dropped", play.Fault{Kind: proxy.Swallow}, everyByte)
 	}},
 	{"reset", "is reset", func(w *sweep, link string) []series {
-		return w.bothWays(link, "reset", play.Fault{Kind: proxy.Reset}, some)
+		return w.bothWays(link, "reset", play.Fault{Kind: proxy.Reset}, several)
 	}},
 	{"half-open", "is half-open", func(w *sweep, link string) []series {
-		return append(w.bothWays(link, "half-open at the server", play.Fault{Kind: proxy.StaleServer}, some/2),
-			w.bothWays(link, "half-open at the client", play.Fault{Kind: proxy.StaleClient}, some/2)...)
+		return append(w.bothWays(link, "half-open at the server", play.Fault{Kind: proxy.StaleServer}, some),
+			w.bothWays(link, "half-open at the client", play.Fault{Kind: proxy.StaleClient}, some)...)
 	}},
 	{"held-handshake", "is cut, and messages are sent while the reconnect's handshake is held", func(w *sweep, link string) []series {
-		return append(w.bothWays(link, "request held", play.Fault{Hold: "request"}, some/2), w.bothWays(link, "reply held", play.Fault{Hold: "reply"}, some/2)...)
+		return append(w.bothWays(link, "request held", play.Fault{Hold: "request"}, some), w.bothWays(link, "reply held", play.Fault{Hold: "reply"}, some)...)
 	}},
 	{"long-outage", "refuses connections for some seconds", func(w *sweep, link string) []series {
-		return w.bothWays(link, "long outage", play.Fault{OutageMS: int(w.timing.Reply.Milliseconds()) * 3 / 2}, some/2)
+		return w.bothWays(link, "long outage", play.Fault{OutageMS: w.outageMS()}, some)
 	}},
 	{"second-cut", "is cut again during recovery", (*sweep).secondCuts},
+	{"backlog", "is cut, and many messages are sent before it is restored", (*sweep).backlogs},
 }
 
 // bursts are the schedules without a fault. Their offset is the size of a burst.
-func bursts(*sweep) (all []series) {
-	schedule := func(size int) play.Schedule {
-		return play.Schedule{Steps: slices.Repeat([]play.Step{{Burst: make(play.Messages, size)}}, min(10, 40/size))}
+func bursts(w *sweep) (all []series) {
+	sizes := []int{1, 2, 3, 4, 5, 8, 10, 20}
+	for n := 40; n <= w.largestBurst; n *= 2 {
+		sizes = append(sizes, n)
 	}
-	return []series{{"no fault, by the size of a burst", []int{1, 2, 3, 4, 5, 8, 10, 20}, schedule}}
+	schedule := func(size int) play.Schedule {
+		return play.Schedule{Steps: slices.Repeat([]play.Step{{Burst: make(play.Messages, size)}}, min(10, max(1, 40/size)))}
+	}
+	return []series{{name: "no fault, by the size of a burst", offsets: sizes, schedule: schedule}}
 }
 
 // Cases returns the fixed cases.
 func Cases() []conformance.Case {
-	cases := []conformance.Case{newCase("delivery/no-fault/bursts", "messages are sent in bursts, without a fault", func(w *sweep) {
+	cases := []conformance.Case{newCase("delivery/no-fault/bursts", "messages are sent in bursts, without a fault", kind{}, func(w *sweep) {
 		defer w.once.Do(func() { close(w.healthy) })
 		w.judge(bursts)
 	})}
 	for _, link := range []string{play.Sender, play.Receiver} {
 		for _, f := range faults {
-			c := newCase(fmt.Sprintf("delivery/%s-link/%s", link, f.id), fmt.Sprintf("the %s's link %s", link, f.title), func(w *sweep) {
+			c := newCase(fmt.Sprintf("delivery/%s-link/%s", link, f.id), fmt.Sprintf("the %s's link %s", link, f.title), kind{}, func(w *sweep) {
 				w.judge(func(w *sweep) []series {
 					// The case without faults goes first, so that it meets an idle target. It may not be selected, or wait for long.
 					select {
@@ -125,15 +168,40 @@ func Cases() []conformance.Case {
 			c.Needs.Options = []string{link + "-link"}
 			cases = append(cases, c)
 		}
+		c := newCase(fmt.Sprintf("delivery/%s-link/keepalive", link), fmt.Sprintf("the %s's link goes silent", link), kind{silent: true}, func(w *sweep) {
+			w.judge(func(w *sweep) []series { return w.silences(link) })
+		})
+		c.Needs.Options, c.Alone = []string{link + "-link", "keepalive"}, true
+		cases = append(cases, c)
 	}
-	return cases
+	return append(cases, crashCases()...)
 }
 
-func newCase(id, title string, run func(*sweep)) conformance.Case {
+// A kind says what a case does beyond breaking links, and so which laws it cites.
+type kind struct {
+	crash  string // the process
+	silent bool
+}
+
+// law returns the one that forbids an anomaly; empty if such a case cannot show it.
+func (k kind) law(a deliverymodel.Anomaly) string {
+	switch {
+	case a == deliverymodel.Unnoticed && !k.silent:
+		return ""
+	case k.crash != "":
+		return a.LawAcrossCrash()
+	}
+	return a.Law()
+}
+
+func newCase(id, title string, k kind, run func(*sweep)) conformance.Case {
+	start := func(t *conformance.T) *sweep { return newSweep(t, path.Dir(id), k) }
 	// With Lasts the runner does not repeat the case: a recorded duplicate is proof, and a sweep confirms the rest itself.
-	c := conformance.Case{ID: id, Title: title, Lasts: time.Hour, Run: conformance.With(newSweep)(run)}
+	c := conformance.Case{ID: id, Title: title, Lasts: 2 * time.Hour, Run: conformance.With(start)(run)}
 	for _, a := range deliverymodel.Anomalies() {
-		c.Laws = append(c.Laws, a.Law())
+		if law := k.law(a); law != "" {
+			c.Laws = append(c.Laws, law)
+		}
 	}
 	return c
 }

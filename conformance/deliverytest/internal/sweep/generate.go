@@ -11,15 +11,17 @@ import (
 
 // Generator returns the case of a campaign. A round plays random schedules with several faults, on either link.
 func Generator() conformance.Case {
-	c := newCase("delivery/fuzz/schedules", "random bursts and faults", func(w *sweep) {
-		if w.generated = true; w.replay() {
+	c := newCase("delivery/fuzz/schedules", "random bursts and faults", kind{}, func(w *sweep) {
+		// Rounds break either link, so a long wait in one says nothing of another.
+		w.generated, w.group = true, w.t.Unique("round")
+		if w.replay() {
 			return
 		}
 		schedules := make([]play.Schedule, w.t.Sessions(128))
 		for i := range schedules {
 			schedules[i] = w.draw(w.t.Rand())
 		}
-		w.report(w.playAll(schedules, func() bool { return !w.t.TimeUp() }))
+		w.report(w.decide(schedules, func() bool { return !w.t.TimeUp() }))
 	})
 	c.Explores = true
 	return c
@@ -43,15 +45,18 @@ func (w *sweep) draw(r *rand.Rand) (s play.Schedule) {
 			for first := true; first || r.IntN(3) == 0 && step.Fault.Then == nil; first = false {
 				f := &play.Fault{Kind: generate.OneOf(r, proxy.Cut, proxy.Cut, proxy.Swallow, proxy.Swallow, proxy.Reset, proxy.StaleServer, proxy.StaleClient)}
 				way := r.IntN(2)
-				size := w.sizes[step.Link][way]*len(step.Burst)/len(exchange) + padding*(1-way)
+				size := w.measured.Passed[step.Link][way]*len(step.Burst)/len(exchange) + padding*(1-way)
 				if !first {
 					size += r.IntN(500) // the handshake
 				}
 				f.Back, f.At, f.Hold = way == 1, r.IntN(size+1), generate.OneOf(r, "", "", "", "", "request", "reply")
 				if f.During, _ = messages(1, 4); f.Hold == "" && r.IntN(6) == 0 {
-					f.OutageMS = r.IntN(int(w.timing.Reply.Milliseconds()))
+					f.OutageMS = r.IntN(w.outageMS())
 				}
 				*next, next = f, &f.Then
+			}
+			if r.IntN(3) == 0 {
+				step.Fault.After, _ = messages(1, 8)
 			}
 		}
 		s.Steps = append(s.Steps, step)

@@ -3,10 +3,6 @@ package sweep
 import (
 	"cmp"
 	"context"
-	"encoding/json"
-	"errors"
-	"fmt"
-	"math/bits"
 	"slices"
 	"sync"
 	"time"
@@ -19,116 +15,118 @@ import (
 // A sweep is one case's run of many schedules.
 type sweep struct {
 	*state
+	kind
 	t      *conformance.T
 	ctx    context.Context
 	timing conformance.Timing
+	group  string // of the case's id
 	// generated says that the schedules are random, and so longer than they need be.
 	generated bool
+	backlog   bool                                            // they differ in the size of their backlog
 	known     func(play.Schedule, deliverymodel.Anomaly) bool // a campaign has reported it
 
-	mu        sync.Mutex
-	confirmed map[play.Stall]bool // some run has stayed in it for the full patience
-	slowest   time.Duration       // recovery
-	recovered *play.Schedule      // one that did
-	started   int
+	mu sync.Mutex
+	stalls
+	started int
 }
 
-func newSweep(t *conformance.T) *sweep {
+func newSweep(t *conformance.T, group string, k kind) *sweep {
+	reported := func(a deliverymodel.Anomaly, links ...string) bool {
+		return t.Reported(a.Law(), rule(a, circumstance{links: links}))
+	}
 	return &sweep{
-		state: t.Capabilities().State.(*state), t: t, ctx: t.Context(), timing: t.Timing(), confirmed: map[play.Stall]bool{},
+		state: t.Capabilities().State.(*state), kind: k, t: t, ctx: t.Context(), timing: t.Timing(), group: group,
+		stalls: stalls{confirmed: map[play.Stall]bool{}, patient: map[*play.Outcome]bool{}, waiters: map[play.Stall]int{}},
 		known: func(s play.Schedule, a deliverymodel.Anomaly) bool {
-			return t.Reported(a.Law(), rule(a, nil)) || t.Reported(a.Law(), rule(a, s.Links())) ||
-				slices.ContainsFunc(s.Links(), func(link string) bool { return t.Reported(a.Law(), rule(a, []string{link})) })
+			return reported(a) || reported(a, s.Links()...) || slices.ContainsFunc(s.Links(), func(link string) bool { return reported(a, link) })
 		},
 	}
 }
 
-// wait gives each kind of stall the full patience until one run has confirmed it. The others then only count how common it is.
-func (w *sweep) wait(s play.Schedule, stall play.Stall) time.Duration {
+// options returns those of one run.
+func (w *sweep) options(s play.Schedule) play.Options {
+	r := &waiter{sweep: w, schedule: s}
+	o := play.Options{Timing: w.timing, Linger: 2 * w.timing.Quiet, Waits: r.waits, Ended: r.ended}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	a := deliverymodel.Stuck
-	if stall == play.Missing {
-		a = deliverymodel.Lost
-	}
-	if stall == play.NoStall || w.confirmed[stall] || w.known(s, a) {
-		return min(max(w.timing.Reply, 3*w.slowest), play.Patience(w.timing))
-	}
-	return play.Patience(w.timing)
-}
-
-// play plays a schedule in a run that the caller has reserved.
-func (w *sweep) play(s play.Schedule) *play.Outcome {
-	options := play.Options{
-		Timing: w.timing, Linger: 2 * w.timing.Quiet,
-		Wait:    func(stall play.Stall) time.Duration { return w.wait(s, stall) },
-		Control: func() error { return w.control(w.ctx, w.timing) },
-	}
-	w.mu.Lock()
 	// A duplicate that waits for a timer needs a longer watch than all runs can afford.
-	if w.started++; w.started%16 == 1 {
-		options.Linger = w.timing.Reply
-	}
-	w.mu.Unlock()
-	began := time.Now()
-	o := w.Play(w.ctx, s, options)
-	if !o.Opened && w.Err() == nil && w.ctx.Err() == nil {
-		// If no run has got anywhere in all that time, the rest would only wait as long.
-		if time.Since(began) >= play.Patience(w.timing)/2 {
-			w.GiveUp(began.Add(w.timing.Reply), fmt.Errorf("the driver or the broker has stalled, and no run gets on: %w", o.Err))
-		}
-		o = w.Play(w.ctx, s, options) // a burst of connections may have been too much
-	}
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if w.slowest = max(w.slowest, o.Recovery); w.patient(o) {
-		w.confirmed[o.Stall] = true
-	} else if o.Err == nil && o.Stall <= play.Missing && s.Links() != nil {
-		w.recovered = &s
+	if w.started++; w.started%16 == 1 || w.crash != "" {
+		o.Linger = w.timing.Reply
 	}
 	return o
 }
 
-func (w *sweep) patient(o *play.Outcome) bool {
-	return o.Err == nil && o.Stall != play.NoStall && o.Waited >= play.Patience(w.timing)
+// play plays a schedule in a run that the caller has reserved; nil: it was left out.
+func (w *sweep) play(s play.Schedule, going func() bool) *play.Outcome {
+	options, began := w.options(s), time.Now()
+	options.Going = going
+	o := w.Play(w.ctx, s, options)
+	if o == nil || o.Opened || !w.going() {
+		return o
+	}
+	// If no run has got anywhere in all that time, the rest would only wait as long.
+	if time.Since(began) >= w.ReadyWithin(w.timing) {
+		w.GiveUp(time.Now().Add(w.timing.Reply-w.ReadyWithin(w.timing)), o.Err)
+	}
+	return w.Play(w.ctx, s, options) // a burst of connections may have been too much
 }
 
-// playAll plays schedules side by side. Once going reports false the rest are left out, and their outcomes are nil.
+// kept returns what counts of an outcome. A run that was interrupted counts only for what it has recorded.
+func (w *sweep) kept(o *play.Outcome) *play.Outcome {
+	if o == nil || w.ctx.Err() != nil && o.Err != nil && len(o.Shows) == 0 {
+		return nil
+	}
+	if o.Clean() {
+		o.Forget()
+	}
+	return o
+}
+
+// playAll plays schedules side by side. Once going reports false all but the first may be left out, and their outcomes are nil.
 func (w *sweep) playAll(schedules []play.Schedule, going func() bool) []*play.Outcome {
+	if len(schedules) > 0 && schedules[0].Crash() != nil {
+		return w.playRounds(schedules, going)
+	}
 	outcomes := make([]*play.Outcome, len(schedules))
 	var wg sync.WaitGroup
 	for i, s := range schedules {
+		going := going
+		if i == 0 {
+			going = nil
+		}
 		release, ok := w.Reserve(w.ctx)
 		if !ok {
 			break
 		}
-		if w.Err() != nil || i > 0 && going != nil && !going() {
+		if w.Err() != nil || going != nil && !going() {
 			release()
 			break
 		}
 		wg.Go(func() {
 			defer release()
-			o := w.play(s)
-			if o.Clean() {
-				o.Forget()
-			}
-			// A run that was interrupted counts only for what it has recorded.
-			if w.ctx.Err() == nil || o.Err == nil || len(o.Shows) > 0 {
-				outcomes[i] = o
-			}
+			outcomes[i] = w.kept(w.play(s, going))
 		})
 	}
 	wg.Wait()
 	return outcomes
 }
 
+// playOnce plays a schedule that is not judged, and so need not wait a stall out.
 func (w *sweep) playOnce(s play.Schedule) *play.Outcome {
-	o := w.playAll([]play.Schedule{s}, nil)[0]
-	if o == nil {
+	var o *play.Outcome
+	if release, ok := w.Reserve(w.ctx); ok {
+		defer release()
+		waits := func(_ play.Stall, waited time.Duration) bool { return waited < w.Patience/3 }
+		o = w.Play(w.ctx, s, play.Options{Timing: w.timing, Waits: waits})
+	}
+	if o == nil || !w.going() {
 		w.t.Inconclusive("%v", cmp.Or(w.Err(), w.ctx.Err()))
 	}
 	return o
 }
+
+// going reports whether more schedules can be played.
+func (w *sweep) going() bool { return w.ctx.Err() == nil && w.Err() == nil }
 
 // judge plays the schedules of a replay, or else the series.
 func (w *sweep) judge(plan func(*sweep) []series) {
@@ -140,48 +138,29 @@ func (w *sweep) judge(plan func(*sweep) []series) {
 	var places []place
 	strips := make([]conformance.Sweep, len(all))
 	for n, s := range all {
-		strips[n].Name = s.name
+		strips[n].Name, strips[n].Last = s.name, s.last
 		for i, at := range s.offsets {
 			places, strips[n].Points = append(places, place{n, i}), append(strips[n].Points, conformance.SweepPoint{At: at, Outcome: conformance.SweepSkipped})
 		}
 	}
-	// In this order a sweep that runs out of time has covered its range evenly.
-	slices.SortStableFunc(places, func(a, b place) int {
-		return cmp.Compare(bits.Reverse32(uint32(a.index)), bits.Reverse32(uint32(b.index)))
-	})
+	// A sweep that runs out of time has played the beginning of each series.
+	slices.SortStableFunc(places, func(a, b place) int { return a.index - b.index })
 	places = places[:min(len(places), w.t.Sessions(len(places)))]
 	schedules := make([]play.Schedule, len(places))
 	for i, p := range places {
 		schedules[i] = all[p.series].schedule(all[p.series].offsets[p.index])
 	}
-	until := time.Now().Add(2 * w.timing.Case)
-	outcomes := w.playAll(schedules, func() bool { return time.Now().Before(until) })
+	outcomes := w.decide(schedules, w.budget())
 	for i, p := range places {
-		strips[p.series].Points[p.index].Outcome = w.label(outcomes[i])
+		strip := &strips[p.series]
+		strip.Points[p.index].Outcome = w.label(outcomes[i])
+		if o := outcomes[i]; o != nil && o.Err == nil && w.Acks {
+			strip.Sends, strip.Failed, strip.Unanswered = strip.Sends+o.Counts.Sent, strip.Failed+o.Counts.Failed, strip.Unanswered+o.Counts.Unanswered
+		}
 	}
 	for _, strip := range strips {
+		slices.SortFunc(strip.Points, func(a, b conformance.SweepPoint) int { return a.At - b.At })
 		w.t.Sweep(strip)
 	}
 	w.report(outcomes)
-}
-
-// replay plays each schedule of a replay several times, since a finding may be a race. It reports false if this is no replay.
-func (w *sweep) replay() bool {
-	steps := w.t.Replaying()
-	if steps == nil {
-		return false
-	}
-	var schedules []play.Schedule
-	err := json.Unmarshal(steps, &schedules)
-	if err == nil && (len(schedules) == 0 || len(schedules) > 64) {
-		err = errors.New("a replay has 1 to 64 of them")
-	}
-	for _, s := range schedules {
-		err = cmp.Or(err, s.Validate(w.Links()))
-	}
-	if err != nil {
-		w.t.Inconclusive("the schedules of the replay cannot be played: %v", err)
-	}
-	w.report(w.playAll(slices.Repeat(schedules, repeats), nil))
-	return true
 }

@@ -1,0 +1,200 @@
+package play
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
+	"github.com/assay/assay/model/deliverymodel"
+)
+
+// MaxLead is the longest that a burst is sent before a crash.
+const MaxLead = 100 * time.Millisecond
+
+// roundSize is how many runs one crash serves at most.
+const roundSize = 32
+
+// A round is runs that meet one crash. Each channel is closed when the round has got that far.
+type round struct {
+	arriving          sync.WaitGroup // of the runs that have yet to get to the crash
+	arrived           atomic.Int64
+	at                time.Time
+	planned, down, up chan struct{}
+}
+
+// RoundSize returns how many schedules [Setup.PlayRound] should get.
+func (s *Setup) RoundSize() int {
+	atOnce, _ := s.AtOnce()
+	return min(roundSize, atOnce)
+}
+
+// PlayRound plays schedules that all have the same kind of crash, so that they meet it together. No other run may be in progress.
+func (s *Setup) PlayRound(ctx context.Context, schedules []Schedule, options func(Schedule) Options) []*Outcome {
+	play := func(from, to int) []*Outcome { return s.playRound(ctx, schedules[from:to], options) }
+	exited := func(outcomes []*Outcome) bool {
+		return slices.ContainsFunc(outcomes, func(o *Outcome) bool { return o.exit != nil })
+	}
+	outcomes := play(0, len(schedules))
+	if !exited(outcomes) {
+		return outcomes
+	}
+	// A driver has ended by itself. Halve the round until one schedule is left.
+	from, to := 0, len(schedules)
+	for to-from > 1 && ctx.Err() == nil && s.Err() == nil {
+		if middle := (from + to) / 2; exited(play(from, middle)) {
+			to = middle
+		} else {
+			from = middle
+		}
+	}
+	if o := s.confirmExit(func() *Outcome { return play(from, from+1)[0] }); o.Shows[deliverymodel.Crashed] != nil {
+		clear(outcomes)
+		outcomes[from] = o
+	}
+	return outcomes
+}
+
+func (s *Setup) playRound(ctx context.Context, schedules []Schedule, options func(Schedule) Options) []*Outcome {
+	crash := schedules[0].Crash()
+	g := s.privateGeneration(crash.Process != Broker)
+	defer g.end(nil)
+	together := &round{planned: make(chan struct{}), down: make(chan struct{}), up: make(chan struct{})}
+	together.arriving.Add(len(schedules))
+	outcomes := make([]*Outcome, len(schedules))
+	var playing sync.WaitGroup
+	for i, schedule := range schedules {
+		r := s.newRun(g, schedule, options(schedule))
+		r.round, r.arrive = together, sync.OnceFunc(together.arriving.Done)
+		playing.Go(func() {
+			defer r.arrive()
+			outcomes[i] = r.play(ctx)
+		})
+	}
+	together.arriving.Wait()
+	together.at = time.Now().Add(MaxLead + moment)
+	close(together.planned)
+	if together.arrived.Load() > 0 && sleep(ctx, time.Until(together.at)) && g.ctx.Err() == nil {
+		if err := s.crash(ctx, g, crash, together); err != nil && ctx.Err() == nil {
+			s.stop(err)
+		}
+	}
+	playing.Wait()
+	return outcomes
+}
+
+// crash takes a process down, and brings it back.
+func (s *Setup) crash(ctx context.Context, g *generation, c *Crash, together *round) error {
+	// Meanwhile nobody may conclude that the broker is gone.
+	s.checking.Lock()
+	defer s.checking.Unlock()
+	wentDown := func(d time.Duration) {
+		close(together.down)
+		sleep(ctx, d)
+	}
+	switch {
+	case c.PauseMS > 0:
+		resume, err := s.Target.Pause()
+		if err != nil {
+			return fmt.Errorf("the broker cannot be paused: %w", err)
+		}
+		wentDown(time.Duration(c.PauseMS) * time.Millisecond)
+		resume()
+	case c.Process == Broker:
+		s.Target.Kill()
+		wentDown(4 * moment)
+		if err := s.Target.Revive(ctx); err != nil {
+			return fmt.Errorf("the broker does not start again after SIGKILL: %s", s.Hide(err.Error()))
+		}
+	default:
+		g.kill(c.Process)
+		wentDown(4 * moment)
+		s.mu.Lock()
+		s.startProcess(g, c.Process)
+		s.mu.Unlock()
+	}
+	close(together.up)
+	return nil
+}
+
+// meetCrash brings the run to its point of the exchange, and carries on when the process is back.
+func (r *run) meetCrash(ctx context.Context, step Step) {
+	c, links := step.Crash, r.LinksOf(step.Crash.Process)
+	if r.await(ctx, 3*r.timing.Reply, func() bool { return time.Since(r.view().lastEvent) > r.timing.Reply }) {
+		r.add(deliverymodel.Settled, "")
+	}
+	if link := r.links[step.Link]; link != nil {
+		link.Arm(proxy.Fault{Kind: proxy.Swallow, Direction: DirectionOf(step.Link, c.Back), At: c.At})
+		r.send(step.Burst...)
+		c.At = r.awaitFault(ctx, step.Link, &Fault{Kind: proxy.Swallow, Back: c.Back, At: c.At})
+	}
+	r.round.arrived.Add(1)
+	r.arrive()
+	if !reached(ctx, r.round.planned) {
+		return
+	}
+	if step.Link == "" {
+		sleep(ctx, time.Until(r.round.at)-time.Duration(c.LeadMS)*time.Millisecond)
+		r.send(step.Burst...)
+	}
+	if !reached(ctx, r.round.down) {
+		return
+	}
+	r.crashed(c, links)
+	if !reached(ctx, r.round.up) {
+		return
+	}
+	if r.outcome.Err = r.resume(ctx, c.Process, links); r.outcome.Err == nil {
+		r.afterFault(ctx, nil, links...)
+	}
+}
+
+// crashed notes the crash, and keeps new connections waiting, so that no library backs off for long.
+func (r *run) crashed(c *Crash, links []string) {
+	r.record(links[0], proxy.Record{Event: c.verb()})
+	switch c.Process {
+	case Sender:
+		r.add(deliverymodel.SenderKilled, "")
+		r.closeSide[Sender]()
+	case Receiver:
+		r.add(deliverymodel.ReceiverKilled, "")
+		r.closeSide[Receiver]()
+	}
+	for _, name := range links {
+		if c.PauseMS == 0 {
+			r.links[name].Break()
+		}
+	}
+	if c.Process != Sender {
+		r.send(c.During...)
+	}
+}
+
+// resume opens a side that was killed, and restores the links.
+func (r *run) resume(ctx context.Context, process string, links []string) (err error) {
+	if own := r.links[process]; own != nil {
+		own.Restore()
+	}
+	if process != Broker {
+		e := r.endpoints[process]
+		e.Resume = true
+		// A broker may keep it waiting until the session of the dead process has expired.
+		err = r.openSide(ctx, process, e, r.ReadyWithin(r.timing)+LongWait*r.Patience)
+	}
+	for _, name := range links {
+		r.links[name].Restore()
+	}
+	return err
+}
+
+func reached(ctx context.Context, stage <-chan struct{}) bool {
+	select {
+	case <-stage:
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}

@@ -1,0 +1,177 @@
+package play
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
+	"github.com/assay/assay/model/deliverymodel"
+)
+
+// inject plays a burst with its faults, and sends messages after them.
+func (r *run) inject(ctx context.Context, step Step) {
+	link := r.links[step.Link]
+	arm := func(f *Fault) {
+		link.Arm(proxy.Fault{Kind: f.Kind, Direction: DirectionOf(step.Link, f.Back), At: f.At})
+	}
+	arm(step.Fault)
+	r.send(step.Burst...)
+	for f := step.Fault; f != nil; f = f.Then {
+		f.At = r.awaitFault(ctx, step.Link, f)
+		link.Break()
+		if f.Kind == proxy.Silent {
+			r.silence(ctx, step.Link, f)
+		} else {
+			r.outage(ctx, link, f)
+		}
+		if f.Then != nil {
+			arm(f.Then)
+		}
+		link.Restore()
+		r.touch()
+		if f.Then != nil && !r.awaitReconnect(ctx, link) {
+			link.Arm(proxy.Fault{At: math.MaxInt})
+			break
+		}
+	}
+	r.afterFault(ctx, step.Fault.After, step.Link)
+}
+
+// awaitFault waits until an armed fault is due, and returns its offset.
+func (r *run) awaitFault(ctx context.Context, name string, f *Fault) (at int) {
+	link := r.links[name]
+	quiet := func() bool { return time.Since(link.Status().LastByte) > 2*moment }
+	// An exchange may be shorter than the one that was measured. Its end is then the place of the fault.
+	r.awaitStall(ctx, NoStall, func() bool { return link.Status().Triggered || r.complete() && quiet() })
+	if f.Kind == proxy.Swallow {
+		r.await(ctx, r.timing.Quiet, quiet)
+	}
+	if status := link.Status(); !status.Triggered {
+		return status.Passed[DirectionOf(name, f.Back)]
+	}
+	return f.At
+}
+
+func (r *run) awaitReconnect(ctx context.Context, link *proxy.Link) bool {
+	if r.awaitStall(ctx, Disconnected, func() bool { return link.Status().Accepted > 0 }) {
+		return true
+	}
+	r.outcome.Incomplete = true
+	return false
+}
+
+// Backlog is from how many messages an outage lasts until the sender has dealt with them.
+const Backlog = 5
+
+func (r *run) outage(ctx context.Context, link *proxy.Link, f *Fault) {
+	first := min(1, len(f.During))
+	r.send(f.During[:first]...)
+	if f.OutageMS > 0 {
+		link.Refuse()
+	} else if f.Hold != "" {
+		if f.Hold == "reply" {
+			link.HoldReplies()
+		}
+		r.awaitReconnect(ctx, link)
+	}
+	sleep(ctx, moment)
+	r.sendPaced(ctx, f.During[first:], link != r.links[Sender] && r.Broker != "")
+	sleep(ctx, moment+time.Duration(f.OutageMS)*time.Millisecond)
+	if f.Hold != "" {
+		sleep(ctx, r.timing.Quiet)
+	}
+	if len(f.During) >= Backlog {
+		r.await(ctx, r.Patience/3, r.backlogIsTaken)
+	}
+}
+
+// backlogIsTaken reports whether the library has got all that was sent, or takes no more. What it got after the outage would be a burst.
+func (r *run) backlogIsTaken() bool {
+	rest := r.timing.Reply / 2
+	if len(r.outbox) > 0 {
+		rest = 2 * r.timing.Reply
+	}
+	return time.Since(latest(r.view().lastEvent, time.Unix(0, r.lastTaken.Load()))) > rest
+}
+
+// sendPaced sends messages; with connected set a few at a time, since a backlog is not to test how large a burst the broker takes.
+func (r *run) sendPaced(ctx context.Context, messages Messages, connected bool) {
+	for window := range slices.Chunk(messages, 2*Backlog) {
+		r.send(window...)
+		if connected && len(messages) >= Backlog {
+			connected = r.await(ctx, r.timing.Reply, func() bool { return r.counts().Unanswered == 0 })
+		}
+	}
+}
+
+// silence waits for the library to give up a silent connection, and spreads the messages of the outage over that time.
+func (r *run) silence(ctx context.Context, name string, f *Fault) {
+	link, began, promised := r.links[name], time.Now(), time.Duration(f.NoticeMS)*time.Millisecond
+	noticed := func() bool { return link.Status().Abandoned || link.Status().Accepted > 0 }
+	r.add(deliverymodel.Silenced, name)
+	for _, padding := range f.During {
+		r.send(padding)
+		if r.await(ctx, promised/time.Duration(len(f.During)), noticed) {
+			break
+		}
+	}
+	inTime := r.await(ctx, promised-time.Since(began), noticed)
+	var doubt error
+	if !inTime && !r.await(ctx, r.timing.Reply, noticed) {
+		doubt = r.control(ctx)
+	}
+	r.outcome.Silence = time.Since(began)
+	if !noticed() && doubt == nil && ctx.Err() == nil {
+		r.outcome.keptSilent = true
+		link.EndStale(0)
+		return
+	}
+	r.add(deliverymodel.Noticed, name)
+	if !inTime {
+		r.outcome.Err = cmp.Or(doubt, fmt.Errorf("the library gave up a silent connection after %v, which is too close to --keepalive to tell",
+			r.outcome.Silence.Round(100*time.Millisecond)))
+	}
+}
+
+// Gaps returns the pauses behind so many messages that are sent during a recovery. They double, so that some fall into the handshake,
+// some into what the library sets up again, and some behind that. Together they are half of the half-open time.
+func (s *Setup) Gaps(messages int) []time.Duration {
+	gaps := make([]time.Duration, messages)
+	for i := range gaps {
+		gaps[i] = s.HalfOpen >> (messages - i + 1)
+	}
+	return gaps
+}
+
+// afterFault sends messages while the library recovers on those links, and one when the network is healthy.
+func (r *run) afterFault(ctx context.Context, messages Messages, links ...string) {
+	r.broken = links
+	link, began := r.links[links[0]], time.Now()
+	reconnected := func() bool { return link.Status().Established || link.Status().Answered > 0 }
+	if len(messages) > 0 || link.Status().Stale > 0 {
+		// What follows must meet the new connection, even if the library takes some seconds to dial.
+		r.await(ctx, r.Patience/3, func() bool { return link.Status().Accepted > 0 })
+	}
+	link.EndStale(r.HalfOpen)
+	r.awaitStall(ctx, NoStall, reconnected)
+	if reconnected() {
+		r.outcome.Recovery = max(r.outcome.Recovery, time.Since(began))
+	}
+	for i, gap := range r.Gaps(len(messages)) {
+		r.send(messages[i])
+		sleep(ctx, gap)
+	}
+	if link.Status().Stale > 0 {
+		// A server may end the new session when it at last notices that the old connection is gone.
+		r.send(0)
+		r.await(ctx, r.HalfOpen+r.timing.Reply, func() bool { return link.Status().Stale == 0 })
+		sleep(ctx, moment)
+	}
+	r.add(deliverymodel.Restored, "")
+	r.touch()
+	r.send(0)
+}

@@ -1,0 +1,103 @@
+package sweep
+
+import (
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/deliverytest/internal/play"
+	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
+	"github.com/assay/assay/model/deliverymodel"
+)
+
+// ofCrash is at how many offsets of each direction a crash finds an exchange.
+const ofCrash = 12
+
+// leads are the milliseconds by which a burst precedes a crash.
+var leads = []int{8, 2, 32, 0, 4, 16, 1, 64, 3, 6, 11, 22}
+
+func crashCases() (cases []conformance.Case) {
+	add := func(process, name, title string, plan func(*sweep) []series) {
+		c := newCase(fmt.Sprintf("delivery/%s-crash/%s", process, name), title, kind{crash: process}, func(w *sweep) { w.judge(plan) })
+		c.Needs.Options, c.Alone = []string{process + "-crash"}, true
+		cases = append(cases, c)
+	}
+	for _, process := range processes {
+		add(process, "kill", "the "+process+" is killed and started again", (*sweep).kills)
+	}
+	add(play.Broker, "pause", "the broker is paused for some seconds", func(w *sweep) []series {
+		return racing(play.Crash{Process: play.Broker, PauseMS: w.outageMS()})
+	})
+	return cases
+}
+
+// crashing returns the schedule of a crash. Its first messages are old by then.
+func crashing(c play.Crash, link string, burst play.Messages) play.Schedule {
+	c.During = make(play.Messages, 2)
+	return play.Schedule{Steps: []play.Step{{Burst: make(play.Messages, 2)}, {Burst: burst, Link: link, Crash: &c}}}
+}
+
+// racing returns the series in which nothing holds the exchange up.
+func racing(c play.Crash) []series {
+	return []series{
+		{name: "no exchange in progress", offsets: []int{0}, schedule: func(int) play.Schedule { return crashing(c, "", nil) }},
+		{name: "by the milliseconds since a burst", offsets: leads, schedule: func(lead int) play.Schedule {
+			c := c
+			c.LeadMS = lead
+			return crashing(c, "", exchange)
+		}},
+	}
+}
+
+func (w *sweep) kills() []series {
+	all := racing(play.Crash{Process: w.crash})
+	for _, link := range w.LinksOf(w.crash) {
+		for way, size := range w.measured.Passed[link] {
+			name := fmt.Sprintf("stopped on the %s's link, %s", link, play.Way(way == 1))
+			all = append(all, series{name, offsets(size, w.measured.Reads[link][way], ofCrash), size, func(at int) play.Schedule {
+				return crashing(play.Crash{Process: w.crash, Back: way == 1, At: at}, link, exchange)
+			}})
+		}
+	}
+	return all
+}
+
+// playRounds is playAll for schedules with a crash.
+func (w *sweep) playRounds(schedules []play.Schedule, going func() bool) []*play.Outcome {
+	outcomes := make([]*play.Outcome, 0, len(schedules))
+	for round := range slices.Chunk(schedules, w.RoundSize()) {
+		if !w.going() || len(outcomes) > 0 && going != nil && !going() {
+			break
+		}
+		for _, o := range w.PlayRound(w.ctx, round, w.options) {
+			outcomes = append(outcomes, w.kept(o))
+		}
+	}
+	return outcomes[:len(schedules)]
+}
+
+// needsCrash reports whether an anomaly stays away if the schedule's crash only cuts the links; otherwise on which link it shows.
+func (w *sweep) needsCrash(a deliverymodel.Anomaly, s play.Schedule) (link string, needed bool) {
+	if !w.going() || a == deliverymodel.Crashed || s.Crash().PauseMS > 0 {
+		return "", true
+	}
+	var cuts []play.Schedule
+	for _, link := range w.LinksOf(w.crash) {
+		steps := slices.Clone(s.Steps)
+		for i, step := range steps {
+			if c := step.Crash; c != nil {
+				f := &play.Fault{At: math.MaxInt32, During: c.During}
+				if step.Link == link {
+					f.Kind, f.Back, f.At = proxy.Swallow, c.Back, c.At
+				}
+				steps[i] = play.Step{Burst: step.Burst, Link: link, Fault: f}
+			}
+		}
+		cuts = append(cuts, play.Schedule{Steps: steps})
+	}
+	if shown := w.showing(w.playAll(slices.Repeat(cuts, 3), nil), a); len(shown) > 0 {
+		return shown[0].Schedule.Links()[0], false
+	}
+	return "", true
+}

@@ -1,0 +1,131 @@
+package sweep
+
+import (
+	"cmp"
+
+	"github.com/assay/assay/conformance/deliverytest/internal/play"
+	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
+	"github.com/assay/assay/conformance/internal/repro"
+	"github.com/assay/assay/model/deliverymodel"
+)
+
+// program returns the schedule of a run as the moves of a script. They follow what a run does, with fixed pauses.
+func (w *sweep) program(a deliverymodel.Anomaly, s play.Schedule) *repro.Repro {
+	p := &program{sweep: w}
+	for i, step := range s.Steps {
+		switch {
+		case step.Crash != nil:
+			p.crash(step)
+		case step.Fault != nil:
+			p.fault(step)
+		default:
+			p.send(step.Burst, 0)
+		}
+		if i < len(s.Steps)-1 && s.Steps[i+1].Crash == nil {
+			p.add(repro.DeliveryMove{Do: repro.AwaitDelivery, Millis: w.timing.Reply.Milliseconds()})
+		}
+	}
+	d := &repro.Delivery{
+		Anomaly: a.String(), Broker: w.Broker, Listens: cmp.Or(w.Listens, play.Receiver), Moves: p.moves,
+		State: w.Stateful || s.Crash() != nil, WaitMS: w.longWait().Milliseconds(),
+	}
+	if w.crash == play.Broker {
+		d.Start = w.Target.Command
+	}
+	return &repro.Repro{Delivery: d}
+}
+
+type program struct {
+	*sweep
+	moves []repro.DeliveryMove
+}
+
+// scriptPause lets a library on loopback react, in milliseconds.
+const scriptPause = 50
+
+func (p *program) add(m repro.DeliveryMove) { p.moves = append(p.moves, m) }
+
+func (p *program) send(messages play.Messages, pause int64) {
+	if len(messages) > 0 || pause > 0 {
+		p.add(repro.DeliveryMove{Do: repro.SendMessages, Paddings: messages, Millis: pause})
+	}
+}
+
+func (p *program) arm(link string, kind proxy.Kind, back bool, at int) {
+	p.add(repro.DeliveryMove{Do: repro.ArmFault, Link: link, Kind: cmp.Or(string(kind), "cut"), Way: int(play.DirectionOf(link, back)), At: at})
+}
+
+func (p *program) fault(step play.Step) {
+	link := step.Link
+	p.arm(link, step.Fault.Kind, step.Fault.Back, step.Fault.At)
+	p.send(step.Burst, 0)
+	for f := step.Fault; f != nil; f = f.Then {
+		state := repro.Holding
+		if f.OutageMS > 0 {
+			state = repro.Refusing
+		} else if f.Hold == "reply" {
+			state = repro.HoldingReplies
+		}
+		p.add(repro.DeliveryMove{Do: repro.BreakLink, Link: link, Kind: state})
+		p.outage(link, f)
+		if f.Then != nil {
+			p.arm(link, f.Then.Kind, f.Then.Back, f.Then.At)
+		}
+		p.add(repro.DeliveryMove{Do: repro.RestoreLink, Link: link})
+	}
+	if after := step.Fault.After; len(after) > 0 {
+		p.add(repro.DeliveryMove{Do: repro.SendSlower, Paddings: after, Millis: max(1, p.Gaps(len(after))[0].Milliseconds())})
+	}
+	for f := step.Fault; f != nil; f = f.Then {
+		if f.Kind == proxy.StaleServer || f.Kind == proxy.Silent {
+			p.send(play.Messages{0}, p.HalfOpen.Milliseconds()/2)
+			p.add(repro.DeliveryMove{Do: repro.EndStale, Link: link})
+			break
+		}
+	}
+	p.send(play.Messages{0}, 0)
+}
+
+func (p *program) outage(link string, f *play.Fault) {
+	if f.Kind == proxy.Silent {
+		p.send(f.During, 0)
+		p.add(repro.DeliveryMove{Do: repro.AwaitNotice, Link: link, Millis: int64(f.NoticeMS) + p.timing.Reply.Milliseconds()})
+		return
+	}
+	first, pause := min(1, len(f.During)), int64(scriptPause+f.OutageMS)
+	if f.Hold != "" || len(f.During) >= play.Backlog {
+		pause += p.timing.Reply.Milliseconds() / 2
+	}
+	p.send(f.During[:first], scriptPause)
+	rest := f.During[first:]
+	if len(rest) >= play.Backlog && link == play.Receiver && p.Broker != "" {
+		p.add(repro.DeliveryMove{Do: repro.SendPaced, Paddings: rest, Millis: scriptPause / 5})
+		rest = nil
+	}
+	p.send(rest, pause)
+	if f.Kind == proxy.StaleClient {
+		p.add(repro.DeliveryMove{Do: repro.AwaitNotice, Link: link, Millis: p.HalfOpen.Milliseconds()})
+		p.add(repro.DeliveryMove{Do: repro.EndStale, Link: link})
+	}
+}
+
+func (p *program) crash(step play.Step) {
+	c := step.Crash
+	p.add(repro.DeliveryMove{Do: repro.Rest, Millis: p.timing.Reply.Milliseconds()})
+	if step.Link == "" {
+		p.send(step.Burst, int64(c.LeadMS))
+	} else {
+		p.arm(step.Link, proxy.Swallow, c.Back, c.At)
+		p.send(step.Burst, p.timing.Reply.Milliseconds()/4)
+	}
+	during := c.During
+	if c.Process == play.Sender {
+		during = nil
+	}
+	if c.PauseMS > 0 {
+		p.add(repro.DeliveryMove{Do: repro.PauseBroker, Paddings: during, Millis: int64(c.PauseMS)})
+	} else {
+		p.add(repro.DeliveryMove{Do: repro.KillProcess, Link: c.Process, Paddings: during})
+	}
+	p.send(play.Messages{0}, 0)
+}

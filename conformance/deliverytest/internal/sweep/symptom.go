@@ -1,0 +1,156 @@
+package sweep
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/deliverytest/internal/play"
+	"github.com/assay/assay/model/deliverymodel"
+)
+
+var wording = map[deliverymodel.Anomaly]struct {
+	kind           conformance.SymptomKind
+	consequence    conformance.Consequence
+	headline, rule string
+	expected       string
+}{
+	deliverymodel.Lost: {
+		conformance.SymptomMissing, conformance.LosesData, "Loses acknowledged messages", "every acknowledged message must arrive", "delivered",
+	},
+	deliverymodel.Duplicated: {
+		conformance.SymptomDuplicate, conformance.Misbehaves, "Delivers a message twice", "no message may arrive twice", "delivered once",
+	},
+	deliverymodel.Reordered: {
+		conformance.SymptomReordered, conformance.Misbehaves, "Delivers messages out of order", "messages must arrive in the order sent", "in order",
+	},
+	deliverymodel.Corrupted: {
+		conformance.SymptomChanged, conformance.LosesData, "Delivers a text that was never sent", "only what was sent may arrive", "a text that was sent",
+	},
+	deliverymodel.Stuck: {
+		conformance.SymptomDelayed, conformance.LosesData, "Stops delivering", "delivery must resume", "new messages arrive",
+	},
+	deliverymodel.Unanswered: {
+		"unanswered", conformance.Misbehaves, "Never answers a send", "every send must be acknowledged or fail", "acked or failed",
+	},
+	deliverymodel.Crashed: {
+		conformance.SymptomCrash, conformance.Crashes, "Crashes the process", "the library must not end its process", "it goes on",
+	},
+	deliverymodel.Unnoticed: {
+		conformance.SymptomStaysOpen, conformance.Misbehaves, "Keeps a silent connection", "a silent connection must be given up in time", "closed or replaced",
+	},
+}
+
+// A circumstance is what came before an anomaly.
+type circumstance struct {
+	links []string
+	crash *play.Crash
+}
+
+func circumstanceOf(s play.Schedule) circumstance {
+	if c := s.Crash(); c != nil {
+		return circumstance{crash: c}
+	}
+	return circumstance{links: s.Links()}
+}
+
+// before returns what came before an anomaly of a run.
+func before(o *play.Outcome, a deliverymodel.Anomaly) circumstance {
+	if slices.Contains(o.Early, a) || !o.Faulted {
+		return circumstance{}
+	}
+	return circumstanceOf(o.Schedule)
+}
+
+func (c circumstance) none() bool { return c.crash == nil && c.links == nil }
+
+func (c circumstance) String() string {
+	switch {
+	case c.crash != nil && c.crash.PauseMS > 0:
+		return "after the broker is paused"
+	case c.crash != nil:
+		return "after the " + c.crash.Process + " is killed"
+	case len(c.links) == 0:
+		return "without any network fault"
+	case len(c.links) == 1:
+		return "after a fault on the " + c.links[0] + "'s link"
+	}
+	return "after faults on both links"
+}
+
+// rule is the reason of a finding, by which baselines and campaigns know it.
+func rule(a deliverymodel.Anomaly, c circumstance) string { return wording[a].rule + " " + c.String() }
+
+func symptom(a deliverymodel.Anomaly, c circumstance) conformance.Symptom {
+	s := conformance.Symptom{Kind: wording[a].kind, Consequence: wording[a].consequence, Headline: wording[a].headline + " " + c.String()}
+	s.Cause = s.Headline
+	if !c.none() {
+		s = s.After(symptom(a, circumstance{}))
+	}
+	if len(c.links) > 1 {
+		s = s.After(symptom(a, circumstance{links: c.links[:1]}), symptom(a, circumstance{links: c.links[1:]}))
+	}
+	// What loses the last messages of a run, or holds them back, looks stuck.
+	if a == deliverymodel.Stuck {
+		s = s.After(symptom(deliverymodel.Lost, circumstance{}))
+	}
+	return s
+}
+
+var digits = regexp.MustCompile(`\d+`)
+
+// diagnose returns the symptom of the run that is reported for an anomaly, among all that the case has played.
+func (w *sweep) diagnose(a deliverymodel.Anomaly, least *play.Outcome, played []*play.Outcome) conformance.Symptom {
+	c := before(least, a)
+	s := symptom(a, c)
+	smallerWorks := func(o *play.Outcome) bool { return o.Clean() && compareSize(o.Schedule, least.Schedule) < 0 }
+	switch {
+	case a == deliverymodel.Crashed:
+		// One exception is one defect, on whichever link it shows.
+		s.When, s.Exception = c.String(), least.Shows[a][0]
+		s.Cause, s.ExplainedBy = "crash: "+digits.ReplaceAllString(s.Exception, ""), ""
+	case a == deliverymodel.Unnoticed:
+		s.Headline, s.Cause = "Keeps a silent connection for longer than promised", wording[a].headline
+	case a == deliverymodel.Stuck && least.Stall == play.Disconnected:
+		s.Headline = "Does not reconnect " + c.String()
+	case c.crash != nil:
+		if link, needed := w.needsCrash(a, least.Schedule); !needed {
+			s = s.After(symptom(a, circumstance{links: []string{link}}))
+		}
+	case w.backlog && !c.none() && slices.ContainsFunc(played, smallerWorks):
+		s = s.After(s)
+		s.Headline = fmt.Sprintf("%s after a backlog on the %s's link", wording[a].headline, c.links[0])
+		s.Cause = s.Headline
+	}
+	return s
+}
+
+// seen says how a run shows an anomaly.
+func (w *sweep) seen(a deliverymodel.Anomaly, o *play.Outcome) string {
+	text := o.Short(o.Shows[a][0])
+	within := fmt.Sprint("within ", o.Waited.Round(100*time.Millisecond))
+	if o.Waited < w.longWait() {
+		within += fmt.Sprint(", nor within ", w.longWait(), " in another such run")
+	}
+	within += fmt.Sprintf(" (%d times --patience)", play.LongWait)
+	switch a {
+	case deliverymodel.Lost:
+		return text + " did not arrive " + within
+	case deliverymodel.Duplicated:
+		return text + " arrived again"
+	case deliverymodel.Reordered:
+		return text + " arrived after a later message"
+	case deliverymodel.Corrupted:
+		return text + " arrived and was never sent"
+	case deliverymodel.Stuck:
+		return "neither " + text + " nor any later message arrived " + within
+	case deliverymodel.Unanswered:
+		return text + " was not answered " + within
+	case deliverymodel.Crashed:
+		return "the driver exited, also with no other run in it"
+	default:
+		return fmt.Sprintf("still kept after %v (--keepalive is %v)", o.Silence.Round(100*time.Millisecond), time.Duration(w.settings.Keepalive))
+	}
+}

@@ -1,0 +1,143 @@
+package sweep
+
+import (
+	"slices"
+	"time"
+
+	"github.com/assay/assay/conformance/deliverytest/internal/play"
+	"github.com/assay/assay/model/deliverymodel"
+)
+
+// Only waiting tells a lost message from a late one, and a run that waits keeps others from being played. So a few runs of a case
+// wait each kind of stall out. The others give up sooner, and count once those have confirmed it. If those recover instead, the
+// others are played again.
+
+// maxWaiters is how many runs of a case wait one kind of stall out.
+const maxWaiters = 2
+
+// stalls is what the runs of a case have learnt about waiting. The sweep's lock guards it.
+type stalls struct {
+	confirmed map[play.Stall]bool    // some run has waited it out
+	patient   map[*play.Outcome]bool // those runs
+	waiters   map[play.Stall]int
+	allWait   bool
+	slowest   time.Duration  // recovery
+	recovered *play.Schedule // one that did
+}
+
+// A stallKey is a kind of stall in the cases of one link, or of one process.
+type stallKey struct {
+	group string
+	stall play.Stall
+}
+
+func (w *sweep) longWait() time.Duration { return play.LongWait * w.Patience }
+
+// proven reports whether a run of the case's group has stayed in a stall for the long wait, without which it is no defect.
+func (w *sweep) proven(stall play.Stall) bool {
+	_, ok := w.longStalls.Load(stallKey{w.group, stall})
+	return ok
+}
+
+// A waiter decides how long one run waits.
+type waiter struct {
+	*sweep
+	schedule play.Schedule
+	holds    []play.Stall // for which it is one of the few
+	full     bool         // its last wait was one that confirms
+}
+
+var stallAnomalies = map[play.Stall]deliverymodel.Anomaly{
+	play.Unanswered: deliverymodel.Unanswered, play.Missing: deliverymodel.Lost,
+	play.Silent: deliverymodel.Stuck, play.Disconnected: deliverymodel.Stuck, play.Refusing: deliverymodel.Stuck,
+}
+
+func (r *waiter) waits(stall play.Stall, waited time.Duration) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	short := min(max(r.timing.Reply, 3*r.slowest), r.longWait())
+	r.full = false
+	switch {
+	case stall == play.NoStall:
+		return waited < min(short, r.Patience)
+	case r.confirmed[stall] || r.known(r.schedule, stallAnomalies[stall]):
+		r.full = waited >= max(short, r.Patience)
+		return waited < short
+	case waited < r.Patience/3, stall >= play.Disconnected && waited < r.Patience:
+		return true
+	case stall == play.Refusing, stall == play.Disconnected && (r.recovered == nil || r.crash != ""):
+		r.full = true // it cannot become a fail
+		return false
+	case !r.hold(stall):
+		return waited < short
+	}
+	limit := r.longWait()
+	if r.proven(stall) {
+		limit = max(short, r.Patience)
+	}
+	r.full = waited >= limit
+	return !r.full
+}
+
+func (r *waiter) hold(stall play.Stall) bool {
+	if !slices.Contains(r.holds, stall) && (r.waiters[stall] < maxWaiters || r.allWait) {
+		r.waiters[stall]++
+		r.holds = append(r.holds, stall)
+	}
+	return slices.Contains(r.holds, stall)
+}
+
+// ended takes note of an outcome.
+func (r *waiter) ended(o *play.Outcome) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, stall := range r.holds {
+		r.waiters[stall]--
+	}
+	if r.holds = nil; o.Err != nil {
+		return
+	}
+	r.slowest = max(r.slowest, o.Recovery)
+	switch {
+	case o.Stall != play.NoStall && r.full:
+		r.confirmed[o.Stall], r.patient[o] = true, true
+		if o.Waited >= r.longWait() {
+			r.longStalls.Store(stallKey{r.group, o.Stall}, true)
+		}
+	case o.Stall <= play.Missing && o.Broke:
+		r.recovered = &r.schedule
+	}
+}
+
+// unresolved reports whether a run gave up on a stall that no other has confirmed. It is called when all runs have ended.
+func (w *sweep) unresolved(o *play.Outcome) bool {
+	return o != nil && o.Err == nil && o.Stall != play.NoStall && !w.confirmed[o.Stall] && !w.known(o.Schedule, stallAnomalies[o.Stall])
+}
+
+// decide is playAll, after which the runs that gave up too soon are played again, and all wait.
+func (w *sweep) decide(schedules []play.Schedule, going func() bool) []*play.Outcome {
+	outcomes := w.playAll(schedules, going)
+	var places []int
+	var again []play.Schedule
+	for i, o := range outcomes {
+		if w.unresolved(o) {
+			places, again = append(places, i), append(again, schedules[i])
+		}
+	}
+	if again == nil || !w.going() {
+		return outcomes
+	}
+	w.allWait = true
+	for n, o := range w.playAll(again, w.budget()) {
+		if first := outcomes[places[n]]; !w.recorded(first) {
+			outcomes[places[n]] = o
+		}
+	}
+	return outcomes
+}
+
+// budget returns a function that reports whether there is still time to start a schedule.
+func (w *sweep) budget() func() bool {
+	until := time.Now().Add(2 * w.timing.Case)
+	return func() bool { return time.Now().Before(until) }
+}

@@ -1,0 +1,230 @@
+package deliverytest_test
+
+import (
+	"context"
+	"io"
+	"net"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/deliverytest"
+	"github.com/assay/assay/conformance/internal/scripttest"
+	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/spec"
+	"github.com/assay/assay/spec/testtier"
+)
+
+// programs are the libraries that the test binary serves as a driver.
+var programs = map[string]deliverytest.Library{
+	"sound": toy{}, "duplicates": toy{noDedupe: true}, "panics": toy{panicOnHalfAck: true}, "turns": toy{oldTakesTurns: true},
+	"window": toy{window: 20}, "loses": toy{ackOnWrite: true}, "mute": toy{forgetsAnswers: true},
+	"crowded": &crowded{most: 20}, "dies in a crowd": &crowded{most: 20, dies: true},
+}
+
+// crowded hangs for good, or dies, once too many runs are open.
+type crowded struct {
+	toy
+	most int64
+	dies bool
+	open atomic.Int64
+	hung atomic.Bool
+}
+
+func (c *crowded) Receiver(ctx context.Context, e deliverytest.Endpoint, events deliverytest.Events) error {
+	context.AfterFunc(ctx, func() { c.open.Add(-1) })
+	if c.open.Add(1) > c.most || c.hung.Load() {
+		if c.dies {
+			panic("too many")
+		}
+		c.hung.Store(true)
+		<-ctx.Done()
+	}
+	return c.toy.Receiver(ctx, e, events)
+}
+
+func program(name string) conformance.Target {
+	return conformance.ExecTarget([]string{os.Args[0], "toy", name})
+}
+
+// written returns the terminal report of a run.
+func written(t *testing.T, res *conformance.Result) string {
+	t.Helper()
+	laws, _ := spec.Load() // run has loaded them
+	if _, err := report.WriteFiles(res.Dir, []string{"terminal"}, report.Options{Laws: laws, Brief: true}, res); err != nil {
+		t.Fatal(err)
+	}
+	text, _ := os.ReadFile(filepath.Join(res.Dir, "result.txt"))
+	return string(text)
+}
+
+func TestDefectsOfADriverProgram(t *testing.T) {
+	t.Parallel()
+	type row struct {
+		settings             deliverytest.Settings
+		only, headline, says string
+	}
+	expect := func(names string) deliverytest.Settings {
+		return deliverytest.Settings{Expect: strings.Split(names, ",")}
+	}
+	silent := deliverytest.Settings{Expect: []string{"ordered"}, Keepalive: conformance.Duration(time.Second)}
+	backlog := deliverytest.Settings{Expect: []string{"ordered"}, Backlog: 50}
+	rows := map[string]row{
+		"panics": {expect(sound), "*/cut", "Crashes the process" + onTheLink, "the library says: panic: half an ack"},
+		"turns":  {expect(sound), "*/half-open", "Delivers messages out of order" + onTheLink, "during the recovery"},
+		"window": {backlog, "*/backlog", "Stops delivering after a backlog on the sender's link", "m4-"},
+		"sound":  {silent, "*/keepalive", "Keeps a silent connection for longer than promised", "--keepalive is 1s"},
+		"loses":  {expect(sound), "*/cut", "Loses acknowledged messages" + onTheLink, "within 9s"},
+	}
+	if testtier.Full() {
+		rows["duplicates"] = row{expect(sound), "*/second-cut", "Delivers a message twice" + onTheLink, "arrived again"}
+		rows["mute"] = row{expect("answered"), "*/swallow", "Never answers a send" + onTheLink, "had no answer"}
+	}
+	atOnce(t, rows, func(t *testing.T, want row) {
+		name := filepath.Base(t.Name())
+		cfg := configWith(program(name), want.settings)
+		cfg.Selection.Only, cfg.Out, cfg.Sessions = []string{want.only}, t.TempDir(), 12
+		cfg.Profile.Deadlines.Reply = conformance.Duration(time.Second)
+		res, headlines := run(t, deliverytest.Suite(), cfg)
+		text := written(t, res)
+		if !slices.Equal(headlines, []string{want.headline}) || !strings.Contains(text, want.says) {
+			t.Fatal(text)
+		}
+		script := scripttest.Of(t, res)
+		script.Exits(t, 1, "--", os.Args[0], "toy", name)
+		if name != "sound" && testtier.Full() {
+			script.Exits(t, 0, "--", os.Args[0], "toy", "sound")
+		}
+	})
+}
+
+func TestDriverThatCannotServeManyRuns(t *testing.T) {
+	t.Parallel()
+	atOnce(t, map[string]int{"crowded": conformance.ExitHeld, "dies in a crowd": conformance.ExitInconclusive}, func(t *testing.T, exit int) {
+		cfg := config(program(strings.ReplaceAll(filepath.Base(t.Name()), "_", " ")), sound)
+		cfg.Selection.Only, cfg.Out, cfg.Parallel, cfg.Sessions = []string{"*/cut"}, t.TempDir(), 8, 28
+		res, headlines := run(t, deliverytest.Suite(), cfg)
+		if text := written(t, res); headlines != nil || res.Footer.Exit != exit || !strings.Contains(text, "--parallel") {
+			t.Errorf("exit %d\n%s", res.Footer.Exit, text)
+		}
+	})
+}
+
+func TestHeadlineSaysHowMuchWasPlayed(t *testing.T) {
+	t.Parallel()
+	cfg := config(suitetest.InGo(), sound)
+	cfg.Selection.Only, cfg.Out, cfg.Sessions = []string{"*/cut"}, t.TempDir(), 2
+	res, _ := run(t, deliverytest.SuiteFor(toy{}), cfg)
+	if text := written(t, res); !strings.Contains(text, "(100%), on 2 of their 38 schedules (5%).") {
+		t.Error(text)
+	}
+}
+
+func TestReplayCarriesWhatWasExpected(t *testing.T) {
+	t.Parallel()
+	cfg := config(suitetest.InGo(), "at-most-once")
+	cfg.Selection.Only, cfg.Out = []string{"*/cut"}, t.TempDir()
+	suite := deliverytest.SuiteFor(toy{noDedupe: true})
+	run(t, suite, cfg)
+	replay, err := conformance.ReadReplay(filepath.Join(cfg.Out, "replays", "delivery_sender-link_cut.json"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	cfg.Out, cfg.Steps, cfg.Profile.Sections = "", replay.Steps, nil
+	if res, _ := run(t, suite, cfg); res.Footer.Exit != conformance.ExitBroken {
+		t.Errorf("exit %d\n%s", res.Footer.Exit, told(res))
+	}
+}
+
+func TestSidesAreKilled(t *testing.T) {
+	t.Parallel()
+	reference, _ := conformance.ParseTarget("ref")
+	type row struct {
+		target conformance.Target
+		want   []string
+	}
+	atOnce(t, map[string]row{
+		"reference": {reference, nil},
+		// A new sender numbers from 1 again, and the receiver takes that for a duplicate.
+		"no store": {program("sound"), []string{"Stops delivering after the sender is killed"}},
+	}, func(t *testing.T, row row) {
+		cfg := configWith(row.target, deliverytest.Settings{Expect: strings.Split(sound, ","), Crash: []string{"sender", "receiver"}})
+		cfg.Selection.Only, cfg.Sessions, cfg.Profile.Deadlines.Reply = []string{"delivery/{sender,receiver}-crash/*"}, 6, conformance.Duration(time.Second)
+		res, headlines := run(t, deliverytest.Suite(), cfg)
+		for i, headline := range headlines {
+			headlines[i] = strings.Replace(headline, "Loses acknowledged messages", "Stops delivering", 1) // once its numbers have caught up
+		}
+		if !slices.Equal(slices.Compact(headlines), row.want) || res.Footer.Counts[conformance.Inconclusive] > 0 {
+			t.Errorf("defects %q\n%s", headlines, told(res))
+		}
+	})
+}
+
+// restartable is a broker that echoes, and can be started again at its address.
+type restartable struct {
+	address string
+	stop    func()
+	paused  sync.RWMutex
+}
+
+func (b *restartable) start(context.Context) error {
+	l, err := net.Listen("tcp", b.address)
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	b.address, b.stop = l.Addr().String(), func() {
+		l.Close()
+		cancel()
+	}
+	go func() {
+		for c, err := l.Accept(); err == nil; c, err = l.Accept() {
+			context.AfterFunc(ctx, func() { c.Close() })
+			go func() { _, _ = io.Copy(pausable{c, &b.paused}, c) }()
+		}
+	}()
+	return nil
+}
+
+type pausable struct {
+	w      io.Writer
+	paused *sync.RWMutex
+}
+
+func (p pausable) Write(data []byte) (int, error) {
+	p.paused.RLock()
+	defer p.paused.RUnlock()
+	return p.w.Write(data)
+}
+
+func TestBrokerIsKilledAndPaused(t *testing.T) {
+	t.Parallel()
+	broker := &restartable{address: "127.0.0.1:0"}
+	if err := broker.start(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	defer func() { broker.stop() }()
+	cfg := configWith(suitetest.InGo(), deliverytest.Settings{Expect: []string{"at-most-once"}, Broker: broker.address, Crash: []string{"broker"}})
+	kills := 0
+	cfg.Selection.Only, cfg.Sessions, cfg.Revive = []string{"delivery/broker-crash/*"}, 12, broker.start
+	cfg.Kill = func() {
+		kills++
+		broker.stop()
+	}
+	cfg.Pause = func() (func(), error) {
+		broker.paused.Lock()
+		return broker.paused.Unlock, nil
+	}
+	res, headlines := run(t, deliverytest.SuiteFor(echoing{"me", new(sync.Map)}), cfg)
+	// One kill serves the twelve schedules, and one the repeats.
+	if !slices.Equal(headlines, []string{"Delivers a message twice after the broker is killed"}) || kills != 2 || res.Footer.Counts[conformance.Pass] != 1 {
+		t.Errorf("%d kills, defects %q\n%s", kills, headlines, told(res))
+	}
+}

@@ -1,0 +1,27 @@
+// BullMQ: a job for each message, under its text as the job's id, and one worker.
+//
+//   npm install bullmq ioredis
+//   assay test delivery tcp://127.0.0.1:6379 --expect at-least-once -- node bullmq.mjs
+import { Queue, Worker } from "bullmq";
+import { serve } from "./serve.mjs";
+
+/** @param {import("./serve.mjs").Side} side */
+const connectionOf = ({ host, port }) => ({ host, port, retryStrategy: () => 50, maxRetriesPerRequest: null });
+
+serve({
+  async sender(side) {
+    const queue = new Queue(side.run, { connection: connectionOf(side) });
+    side.onClose(() => queue.disconnect());
+    queue.on("error", () => {}); // it reconnects by itself
+    await queue.waitUntilReady();
+    return (text) =>
+      queue.add("message", text, { jobId: text.split("x")[0] }).then(() => side.emit("acked", text), () => side.emit("failed", text));
+  },
+  async receiver(side) {
+    // A job whose reply was lost stays locked. By default it comes again after about a minute.
+    const worker = new Worker(side.run, async (job) => side.emit("got", job.data), { connection: connectionOf(side) });
+    side.onClose(() => worker.close(true));
+    worker.on("error", () => {});
+    await worker.waitUntilReady();
+  },
+});
