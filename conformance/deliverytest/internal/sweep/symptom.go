@@ -130,9 +130,9 @@ func (w *sweep) diagnose(a deliverymodel.Anomaly, least *play.Outcome, played []
 // seen says how a run shows an anomaly.
 func (w *sweep) seen(a deliverymodel.Anomaly, o *play.Outcome) string {
 	text := o.Short(o.Shows[a][0])
-	within := fmt.Sprint("within ", o.Waited.Round(100*time.Millisecond))
+	within := fmt.Sprint("within ", w.longWait())
 	if o.Waited < w.longWait() {
-		within += fmt.Sprint(", nor within ", w.longWait(), " in another such run")
+		within = fmt.Sprint("within ", o.Waited.Round(100*time.Millisecond), ", nor ", within, " in another such run")
 	}
 	within += fmt.Sprintf(" (%d times --patience)", play.LongWait)
 	switch a {
