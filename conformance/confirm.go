@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/assay/assay/conformance/internal/liveness"
 )
@@ -22,6 +23,7 @@ func (r *run) inParallel(ctx context.Context, instances, later []Instance) []Ins
 		mu      sync.Mutex
 		moved   []suspect
 		passed  []Instance
+		closed  closedResults
 		begun   = make(chan struct{})
 		running = make(slots, r.cfg.Parallel)
 		again   = make(slots, max(confirmAtOnce, r.cfg.Parallel/2))
@@ -82,10 +84,15 @@ func (r *run) inParallel(ctx context.Context, instances, later []Instance) []Ins
 		release := running.take()
 		wg.Go(func() {
 			defer r.load.settled(in.ID())
+			restarts := r.health.Restarts()
 			res, ok := r.first(ctx, in)
-			if ok {
+			switch {
+			case ok && r.mayRestOnACrash(res):
+				closed.add(closedResult{in, res, time.Now(), restarts})
+			case ok:
 				r.record(r.explained(ctx, res))
 			}
+			r.recordOutlived(&closed)
 			if release(); !ok {
 				confirm(suspect{in, res})
 			}
@@ -97,6 +104,7 @@ func (r *run) inParallel(ctx context.Context, instances, later []Instance) []Ins
 	for _, s := range moved {
 		r.record(r.explained(ctx, r.settle(ctx, s.in, s.first)))
 	}
+	r.settleClosed(ctx, &closed)
 	return slices.DeleteFunc(later, func(in Instance) bool { return slices.Contains(passed, in) })
 }
 

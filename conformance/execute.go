@@ -44,6 +44,10 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 	t.mu.Lock()
 	conns := t.conns
 	t.mu.Unlock()
+	closedByTarget := slices.ContainsFunc(conns, func(c *Conn) bool {
+		how, _ := c.Ending()
+		return how != Open && how != Ours
+	})
 	keeps := fault == nil && t.keepsTestee()
 	for _, c := range conns {
 		if !keeps || c != t.testee.control {
@@ -67,7 +71,7 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 	fault = cmp.Or(fault, t.trialFault.Load())
 	res := t.result(fault)
 	res.drew, res.played, res.Timeline, res.explain, res.instance = t.drew, t.played, t.timeline, t.explain, t.inst
-	res.reused = reused
+	res.reused, res.closedByTarget = reused, closedByTarget
 	return res, fault
 }
 

@@ -3,6 +3,7 @@ package conformance_test
 import (
 	"context"
 	"math/rand/v2"
+	"net"
 	"os"
 	"path/filepath"
 	"slices"
@@ -14,6 +15,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/generate"
 	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/conformance/suitetest/peer"
 )
 
 // A lateTarget dies a while after it was poisoned.
@@ -128,6 +130,42 @@ func TestRestartAcquitsTheCaseThatSawALateDeath(t *testing.T) {
 	res := suitetest.Whole(t, l.suite(conformance.Case{ID: "guilty", Run: l.poison}, conformance.Case{ID: "innocent", Run: l.outlast}), cfg, time.Minute)
 	if f := res.Footer; f.Counts[conformance.Fail] > 0 || f.Exit != conformance.ExitInconclusive || !strings.Contains(f.Stopped, "guilty") {
 		t.Errorf("%v, exit %d: %s", f.Counts, f.Exit, f.Stopped)
+	}
+}
+
+func TestCloseByACrashIsNoPass(t *testing.T) {
+	t.Parallel()
+	for _, restarts := range []bool{true, false} {
+		l, cfg := new(lateTarget), lateConfig(t)
+		connected, crashed := make(chan struct{}), make(chan struct{})
+		cfg.Parallel, cfg.Target = 2, suitetest.Target(t, "tcp://"+peer.Serve(t, peer.Nth(func(n int64) peer.Handler {
+			if n > 1 {
+				return peer.Silent
+			}
+			return func(*net.TCPConn, <-chan struct{}) {
+				close(connected)
+				<-crashed
+			}
+		})))
+		if restarts {
+			cfg.Revive = l.revive
+		}
+		crashes := func(context.Context, *conformance.T) {
+			<-connected
+			l.diesAt.Store(new(time.Now()))
+			close(crashed)
+		}
+		expectsClose := func(ctx context.Context, t *conformance.T) {
+			c := t.Dial("a")
+			c.Next(ctx, time.Now().Add(time.Second))
+			if how, _ := c.Ending(); how == conformance.Open {
+				t.Broken(conformance.Break{Law: "STOMP-SEND-004", Reason: "it must close"})
+			}
+		}
+		suite := l.suite(conformance.Case{ID: "crashes", Run: crashes}, conformance.Case{ID: "expects-close", Run: expectsClose})
+		if res := suitetest.Whole(t, suite, cfg, time.Minute); slices.Contains(withVerdict(res, conformance.Pass), "expects-close") {
+			t.Errorf("with restarts %v, it passes", restarts)
+		}
 	}
 }
 

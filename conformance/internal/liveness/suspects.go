@@ -17,6 +17,7 @@ type Suspects struct {
 	mu      sync.Mutex
 	recent  []*attempt
 	lastEnd time.Time
+	alive   time.Time
 }
 
 type attempt struct {
@@ -47,6 +48,9 @@ func (s *Suspects) Begin(id string) (end func(Outcome)) {
 		if one.ended = time.Now(); id != "" && o != SentNothing {
 			s.lastEnd = one.ended
 		}
+		if o == Passed && one.began.After(s.alive) {
+			s.alive = one.began
+		}
 		harmless := id == "" || o == NotConnected || o == SentNothing
 		s.recent = slices.DeleteFunc(s.recent, func(x *attempt) bool {
 			return x == one && harmless || o == Passed && !x.ended.IsZero() && !x.ended.Add(s.Settling).After(one.began)
@@ -59,6 +63,13 @@ func (s *Suspects) clear() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.recent = nil
+}
+
+// LastAlive returns the latest time at which the target is known to have been alive.
+func (s *Suspects) LastAlive() time.Time {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.alive
 }
 
 // Settled returns when the settling time after the latest case is over.
