@@ -105,6 +105,18 @@ func TestDefectsOfADriverProgram(t *testing.T) {
 	})
 }
 
+func TestAnotherConnectionIsNoNoticeOfSilence(t *testing.T) {
+	t.Parallel()
+	atOnce(t, map[string]toy{"pool": {spare: true}, "replaces": {spare: true, replaces: true}}, func(t *testing.T, library toy) {
+		cfg := configWith(suitetest.InGo(), deliverytest.Settings{Expect: []string{"at-least-once"}, Keepalive: conformance.Duration(3 * time.Second)})
+		cfg.Selection.Only = []string{"*/sender-link/keepalive"}
+		res, headlines := run(t, deliverytest.SuiteFor(library), cfg)
+		if held := res.Footer.Exit == conformance.ExitHeld; headlines != nil || held != library.replaces {
+			t.Errorf("exit %d\n%s", res.Footer.Exit, told(res))
+		}
+	})
+}
+
 func TestDriverThatCannotServeManyRuns(t *testing.T) {
 	t.Parallel()
 	atOnce(t, map[string]int{"crowded": conformance.ExitHeld, "dies in a crowd": conformance.ExitInconclusive}, func(t *testing.T, exit int) {

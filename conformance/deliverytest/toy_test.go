@@ -26,6 +26,8 @@ type toy struct {
 	giveUpOnHalfAck       bool
 	panicOnHalfAck        bool
 	noAcks                bool
+	spare                 bool          // it dials again and again, like a pool
+	replaces              bool          // and then goes on with that connection, without closing the old one
 	forgetsAnswers        bool          // of what it has resent
 	oldTakesTurns         bool          // while two connections live, the old one holds every other message, once the new one has carried some
 	window                int           // from so many unacknowledged messages on, it sends nothing after a reconnect
@@ -121,6 +123,9 @@ func (y toy) Sender(ctx context.Context, e deliverytest.Endpoint, events deliver
 		return nil, err
 	}
 	s.conn = c
+	if y.spare {
+		go s.dialSpares(ctx, address)
+	}
 	go func() {
 		for c == nil || s.readAcks(ctx, c) {
 			select {
@@ -134,6 +139,19 @@ func (y toy) Sender(ctx context.Context, e deliverytest.Endpoint, events deliver
 		}
 	}()
 	return s.send, nil
+}
+
+func (s *toySender) dialSpares(ctx context.Context, address string) {
+	for ; ctx.Err() == nil; time.Sleep(400 * time.Millisecond) {
+		c, err := net.Dial("tcp", address)
+		if err != nil {
+			continue
+		}
+		if s.replaces {
+			s.resend(c)
+		}
+		go s.readAcks(ctx, c)
+	}
 }
 
 func (s *toySender) send(text string) {

@@ -126,7 +126,14 @@ func (r *run) meetCrash(ctx context.Context, step Step) {
 	if r.await(ctx, 3*r.timing.Reply, func() bool { return time.Since(r.view().lastEvent) > r.timing.Reply }) {
 		r.add(deliverymodel.Settled, "")
 	}
-	if link := r.links[step.Link]; link != nil {
+	switch link := r.links[step.Link]; {
+	case c.Offline:
+		link.Break()
+		link.Refuse()
+		sleep(ctx, moment) // for the library to notice
+		r.send(step.Burst...)
+		r.await(ctx, r.timing.Quiet, func() bool { return r.counts().Unanswered == 0 })
+	case link != nil:
 		link.Arm(proxy.Fault{Kind: proxy.Swallow, Direction: DirectionOf(step.Link, c.Back), At: c.At})
 		r.send(step.Burst...)
 		c.At = r.awaitFault(ctx, step.Link, &Fault{Kind: proxy.Swallow, Back: c.Back, At: c.At})

@@ -3,6 +3,7 @@ package play
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -131,10 +132,31 @@ func (r *run) silence(ctx context.Context, name string, f *Fault) {
 		return
 	}
 	r.add(deliverymodel.Noticed, name)
-	if !inTime {
+	switch {
+	case !inTime:
 		r.outcome.Err = cmp.Or(doubt, fmt.Errorf("the library gave up a silent connection after %v, which is too close to --keepalive to tell",
 			r.outcome.Silence.Round(100*time.Millisecond)))
+	case !r.hasMovedOn(ctx, link):
+		r.outcome.Err = errNotMovedOn
 	}
+}
+
+var errNotMovedOn = errors.New("the library opened or closed another connection, but kept a silent one, and nothing arrived while it did")
+
+// hasMovedOn reports whether the library does without its silent connections. One with a pool also dials and closes for other reasons.
+func (r *run) hasMovedOn(ctx context.Context, link *proxy.Link) bool {
+	closedAll := func() bool { return link.Status().Kept == 0 }
+	if r.await(ctx, r.timing.Quiet, closedAll) {
+		return true
+	}
+	link.Restore()
+	for began, before := time.Now(), r.counts().Arrived; time.Since(began) < r.Patience && ctx.Err() == nil && r.Err() == nil; {
+		r.send(0)
+		if r.await(ctx, r.timing.Reply, func() bool { return r.counts().Arrived > before }) {
+			return true
+		}
+	}
+	return false
 }
 
 // Gaps returns the pauses behind so many messages that are sent during a recovery. They double, so that some fall into the handshake,

@@ -33,11 +33,12 @@ type Step struct {
 	Crash *Crash   `json:"crash,omitempty"`
 }
 
-// A Crash kills a process and starts it again. If its step names a link, the exchange stops at a byte of that link until then.
-// Otherwise the burst races the crash.
+// A Crash kills a process and starts it again. If its step names a link, the exchange stops at a byte of that link until then, or
+// with Offline the link is down before it begins. Otherwise the burst races the crash.
 type Crash struct {
 	Process string   `json:"process"`
 	PauseMS int      `json:"pause_ms,omitempty"` // the broker is not killed, but stopped for so long
+	Offline bool     `json:"offline,omitempty"`
 	Back    bool     `json:"back,omitempty"`
 	At      int      `json:"at,omitempty"`
 	LeadMS  int      `json:"lead_ms,omitempty"` // the burst is sent so long before
@@ -102,7 +103,7 @@ func (s Schedule) Validate(links []string) error {
 		if step.Crash == nil {
 			continue
 		}
-		if crashes++; crashes > 1 || step.Fault != nil || !step.Crash.valid() {
+		if crashes++; crashes > 1 || step.Fault != nil || !step.Crash.valid() || step.Crash.Offline && step.Link == "" {
 			return errors.New("its crash is not one that Assay knows")
 		}
 		if own := step.Crash.Process; step.Link != "" && step.Link != own && slices.Contains(links, own) {
@@ -189,10 +190,13 @@ var verbs = map[proxy.Kind]string{
 func (s Schedule) String() string {
 	var parts []string
 	for _, step := range s.Steps {
+		link := "the " + step.Link + "'s link"
+		if step.Crash != nil && step.Crash.Offline {
+			parts = append(parts, "cut "+link+" and keep it down")
+		}
 		if len(step.Burst) > 0 {
 			parts = append(parts, step.Burst.String())
 		}
-		link := "the " + step.Link + "'s link"
 		if step.Crash != nil {
 			parts = append(parts, step.Crash.describe(step, link))
 		}
@@ -240,6 +244,7 @@ func (f *Fault) describe(link string) string {
 func (c *Crash) describe(step Step, link string) string {
 	text := c.verb()
 	switch {
+	case c.Offline:
 	case step.Link != "":
 		text = fmt.Sprintf("drop bytes on %s after byte %d %s, then %s", link, c.At, Way(c.Back), text)
 	case len(step.Burst) > 0:

@@ -142,6 +142,7 @@ func (l *Link) pump(c *conn, d Direction) {
 		case !open:
 			l.mu.Lock()
 			l.status.Abandoned = l.status.Abandoned || d == Up && slices.Contains(c.kept, from)
+			c.kept = slices.DeleteFunc(c.kept, func(end *net.TCPConn) bool { return end == from })
 			l.mu.Unlock()
 			reset(from)
 		case errors.Is(err, io.EOF):

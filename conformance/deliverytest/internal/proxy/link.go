@@ -3,6 +3,7 @@ package proxy
 
 import (
 	"net"
+	"slices"
 	"sync"
 	"time"
 )
@@ -66,6 +67,7 @@ type Status struct {
 	Broken    int  // connections that breaks have hit
 	Stale     int  // sockets of a half-open link that are still open
 	Abandoned bool // since the last break, the client has closed a connection that was left open at its side
+	Kept      int  // silent connections that the client has not closed
 	// Since the last break: connections accepted, those that carried bytes both ways, and whether one of those is still open.
 	Accepted, Answered int
 	Established        bool
@@ -118,6 +120,9 @@ func (l *Link) Status() Status {
 			s.Established = s.Established || c.spoke[Up] && c.spoke[Down]
 		} else if c.stale {
 			s.Stale++
+		}
+		if slices.Contains(c.kept, c.ends[Up]) {
+			s.Kept++
 		}
 	}
 	return s

@@ -53,6 +53,10 @@ func racing(c play.Crash) []series {
 func (w *sweep) kills() []series {
 	all := racing(play.Crash{Process: w.crash})
 	for _, link := range w.LinksOf(w.crash) {
+		// What has never been written may be stored in another way than what is in flight.
+		all = append(all, series{name: "queued while the " + link + "'s link is down", offsets: []int{0}, schedule: func(int) play.Schedule {
+			return crashing(play.Crash{Process: w.crash, Offline: true}, link, exchange)
+		}})
 		for way, size := range w.measured.Passed[link] {
 			name := fmt.Sprintf("stopped on the %s's link, %s", link, play.Way(way == 1))
 			all = append(all, series{name, offsets(size, w.measured.Reads[link][way], ofCrash), size, func(at int) play.Schedule {
@@ -88,7 +92,11 @@ func (w *sweep) needsCrash(a deliverymodel.Anomaly, s play.Schedule) (link strin
 		for i, step := range steps {
 			if c := step.Crash; c != nil {
 				f := &play.Fault{At: math.MaxInt32, During: c.During}
-				if step.Link == link {
+				switch {
+				case step.Link != link:
+				case c.Offline:
+					f.During, f.OutageMS, step.Burst = slices.Concat(step.Burst, c.During), int(w.timing.Quiet.Milliseconds()), nil
+				default:
 					f.Kind, f.Back, f.At = proxy.Swallow, c.Back, c.At
 				}
 				steps[i] = play.Step{Burst: step.Burst, Link: link, Fault: f}

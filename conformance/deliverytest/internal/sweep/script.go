@@ -112,9 +112,14 @@ func (p *program) outage(link string, f *play.Fault) {
 func (p *program) crash(step play.Step) {
 	c := step.Crash
 	p.add(repro.DeliveryMove{Do: repro.Rest, Millis: p.timing.Reply.Milliseconds()})
-	if step.Link == "" {
+	switch {
+	case step.Link == "":
 		p.send(step.Burst, int64(c.LeadMS))
-	} else {
+	case c.Offline:
+		p.arm(step.Link, proxy.Cut, false, 0)
+		p.add(repro.DeliveryMove{Do: repro.BreakLink, Link: step.Link, Kind: repro.Refusing})
+		p.send(step.Burst, p.timing.Reply.Milliseconds()/4)
+	default:
 		p.arm(step.Link, proxy.Swallow, c.Back, c.At)
 		p.send(step.Burst, p.timing.Reply.Milliseconds()/4)
 	}
