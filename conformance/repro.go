@@ -25,7 +25,7 @@ type reproAttempts struct {
 
 // reproduce gives a finding the program that its explanation has offered, and the exchange of that program.
 func (r *run) reproduce(t *T, res *CaseResult, f Finding) {
-	if t.reproduce == nil || res.unconfirmed || r.cfg.Out == "" || r.cfg.Target.Reference() {
+	if t.reproduce == nil || res.unconfirmed || r.cfg.Target.Reference() || r.cfg.Out == "" && r.cfg.Keep == "" { // no report, and no replay
 		return
 	}
 	// A defect lists the conditions of its findings, and shows one of them.
