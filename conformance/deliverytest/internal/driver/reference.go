@@ -50,6 +50,10 @@ func (Substrate) Sender(ctx context.Context, e Endpoint, events Events) (func(st
 	}
 	return func(text string) {
 		call, err := p.Object(object).Enqueue(ctx, []byte(text))
+		if err == nil && e.State != "" {
+			events.Acked(text) // the outbox promises it from here on, also across a crash
+			return
+		}
 		go func() {
 			if err == nil && call.Wait(ctx) == nil {
 				events.Acked(text)
