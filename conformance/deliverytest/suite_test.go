@@ -148,6 +148,7 @@ func TestFuzzingShrinksAndReplays(t *testing.T) {
 
 // It runs alone, because a flood takes a core.
 func TestBrokenDriverIsNoDefect(t *testing.T) {
+	const floods, floodsLine = "floods its output", "1 MiB in one line"
 	// answer is ready for every open, and does this for every send.
 	answer := func(send string) string {
 		return `while read -r line; do run=${line#*run\":\"}; run=${run%%\"*}; case $line in ` +
@@ -157,13 +158,17 @@ func TestBrokenDriverIsNoDefect(t *testing.T) {
 		"dies":           {answer(`echo 'Error: no socket' >&2; exit 3`), "ended (exit status 3)"},
 		"is never ready": {`echo starting; cat >/dev/null`, "ready within"},
 		"does nothing":   {answer(":"), "no message arrives"},
-		"floods lines":   {"yes", "floods its output"},
-		"floods a line":  {"cat /dev/zero", "1 MiB in one line"},
+		"floods lines":   {`yes "$(printf %050000d 0)"`, floods}, // short lines would be slower than the limit on a busy machine
+		"floods a line":  {"cat /dev/zero", floodsLine},
 		"glues":          {answer(`echo "log{\"run\":\"$run\",\"event\":\"got\"}"`), "not alone on its line"},
 		"mixes runs":     {answer(`echo "{\"run\":\"$run\",\"event\":\"got\",\"text\":\"m1-0001\"}"`), "a message of another run"},
 		"sends no text":  {answer(`echo "{\"run\":\"$run\",\"event\":\"got\",\"text\":{}}"`), "needs a string"},
 	}, func(t *testing.T, row [2]string) {
-		res, headlines := run(t, deliverytest.Suite(), config(conformance.ExecTarget([]string{"sh", "-c", row[0]}), sound))
+		cfg := config(conformance.ExecTarget([]string{"sh", "-c", row[0]}), sound)
+		if row[1] == floods || row[1] == floodsLine {
+			cfg.Profile.Deadlines.Reply = conformance.Duration(10 * time.Second) // the flood ends the wait
+		}
+		res, headlines := run(t, deliverytest.Suite(), cfg)
 		if headlines != nil || res.Footer.Exit != conformance.ExitInconclusive || !strings.Contains(res.Footer.Stopped, row[1]) {
 			t.Errorf("exit %d, defects %q: %s", res.Footer.Exit, headlines, res.Footer.Stopped)
 		}
