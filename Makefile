@@ -41,9 +41,12 @@ CONCURRENT := ./conformance ./conformance/adapter ./conformance/child ./conforma
 	./impl/databus/host ./impl/databus/socket ./impl/substrate ./impl/substrate/link ./impl/substrate/journal \
 	./impl/substrate/relay/... ./impl/substrate/store/sqlite
 
+# These wait out lost messages for over a minute. test-long-race has them.
+LONG_WAITS := ^Test(SidesAreKilled|DefectsOfADriverProgram)$$
+
 .PHONY: test-race
 test-race: ## Run the tests of concurrent code under the race detector; needs a C compiler
-	go test -race -vet=off $(CONCURRENT)
+	go test -race -vet=off -skip '$(LONG_WAITS)' $(CONCURRENT)
 
 .PHONY: test-references
 test-references: build ## Run every case of every suite on its reference
