@@ -45,6 +45,12 @@ func deliveryClients() []Client {
 	bullMQ := func(name, title string, b *Broker) Client {
 		return script(name, title, "bullmq.mjs", ownNode(inDelivery, "bullmq"), atLeastOnce(), b)
 	}
+	franz := func(name, title string, s deliverytest.Settings) Client {
+		return Client{
+			Software: Software{Name: name, Title: title, find: compiled("driver-franz", "github.com/twmb/franz-go")},
+			binary:   "driver-franz", delivery: s, broker: kafka(),
+		}
+	}
 	socketIO := ownNode(inDelivery, "socket.io")
 	clients := []Client{
 		mqttJS("mqttjs-mosquitto", mosquitto()),
@@ -61,10 +67,9 @@ func deliveryClients() []Client {
 		script("rx-stomp", "Assay's broker with @stomp/rx-stomp", "rx-stomp.mjs", ownNode(inDelivery, "@stomp/rx-stomp"),
 			deliverytest.Settings{Expect: []string{"at-most-once", "ordered"}}, ownBroker()),
 		script("kafkajs", "KafkaJS", "kafkajs.mjs", ownNode(inDelivery, "kafkajs"), atLeastOnce("ordered"), kafka()),
-		crashing(Client{
-			Software: Software{Name: "franz-go", Title: "franz-go", find: compiled("driver-franz", "github.com/twmb/franz-go")},
-			binary:   "driver-franz", delivery: exactlyOnce, broker: kafka(),
-		}, "broker"),
+		franz("franz-go", "franz-go", exactlyOnce),
+		// A restart of Kafka makes it write messages twice in some runs only, which no baseline can hold. They are info here.
+		onlyCrashing(franz("franz-go-crash", "At least once: franz-go", atLeastOnce("ordered")), "broker"),
 		crashing(script("amqp-connection-manager", "amqp-connection-manager", "amqp.mjs", ownNode(inDelivery, "amqp-connection-manager"),
 			atLeastOnce("ordered", "answered"), rabbitAMQP()), "broker"),
 		crashing(bullMQ("bullmq", "BullMQ", redis("with its append-only file", "--appendonly", "yes")), "broker"),

@@ -21,7 +21,7 @@ sse_clients="go-sse r3labs-sse launchdarkly-eventsource eventsource node-eventso
 sse_servers="sse-starlette starlette-0.45.3 starlette-0.46.0 mcp-sdk mcp-sdk-1.18.0 fastify-sse-4.1.0 fastify-sse-4.2.2 go-sse-server spring-sse"
 sse_proxies="nginx nginx-http11 nginx-unbuffered haproxy caddy aimock-1.14.3 aimock-1.14.5 litellm-openai litellm-anthropic"
 delivery="mqttjs-mosquitto paho-mosquitto mqttjs-aedes-1.2.0 mqttjs-aedes-0.51.3 nats-py nats-py-no-id socketio-retries socketio-recovery eventsource-replay rx-stomp"
-delivery="$delivery kafkajs franz-go amqp-connection-manager bullmq bullmq-snapshot-crash mqttjs-mosquitto-crash nats-py-crash"
+delivery="$delivery kafkajs franz-go franz-go-crash amqp-connection-manager bullmq bullmq-snapshot-crash mqttjs-mosquitto-crash nats-py-crash"
 all="$brokers $daemons $sse_servers $sse_proxies $clients $buses $sse_clients $delivery"
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 lab=${ASSAY_LAB_DIR:-$HOME/.cache/assay/lab}
@@ -370,6 +370,7 @@ install_rx-stomp() { driver_npm @stomp/rx-stomp@2.4.0 @stomp/stompjs@7.5.0 rxjs@
 install_kafkajs() { maven kafka 3.9.1 && driver_npm kafkajs@2.2.4; }
 
 install_franz-go() { maven kafka 3.9.1 && go_program driver-franz ../drivers/franz; }
+install_franz-go-crash() { install_franz-go; }
 
 install_amqp-connection-manager() { install_rabbitmq && driver_npm amqp-connection-manager@5.0.0 amqplib@0.10.9; }
 
