@@ -172,8 +172,16 @@ func (c *Test) judge(of, name, version, endpoint string, cfg conformance.Config)
 		fmt.Fprintf(c.Stderr, "assay: the comparison is skipped: %v\n", differs)
 		cfg.Baseline = nil
 	}
+	laws, err := spec.Load()
+	if err != nil {
+		return nil, err
+	}
 	res, err := c.Run(name, endpoint, suite, cfg)
 	if err != nil {
+		return nil, err
+	}
+	// A report of this result alone names the scripts beside it.
+	if _, err := report.WriteFiles(res.Dir, nil, report.Options{Laws: laws}, res); err != nil {
 		return nil, err
 	}
 	fmt.Fprintf(c.Stdout, "%s: %s\n", name, oneLine(res))
