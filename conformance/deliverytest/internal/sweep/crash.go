@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest/internal/play"
@@ -108,4 +109,39 @@ func (w *sweep) needsCrash(a deliverymodel.Anomaly, s play.Schedule) (link strin
 		return shown[0].Schedule.Links()[0], false
 	}
 	return "", true
+}
+
+// repeatCrash is repeat for a crash, where each try at shrinking would take a restart. The smallest schedule may have shown the anomaly
+// by a race, so the same restart repeats a few of other kinds, and the most reliable is reported.
+func (w *sweep) repeatCrash(a deliverymodel.Anomaly, bad tally) (best *play.Outcome, again string) {
+	candidates := crashCandidates(bad, max(1, w.RoundSize()/repeats))
+	var schedules []play.Schedule
+	for _, o := range candidates {
+		schedules = append(schedules, slices.Repeat([]play.Schedule{o.Schedule}, repeats)...)
+	}
+	outcomes, most := w.playAll(schedules, nil), -1
+	for i, o := range candidates {
+		if n := len(w.showing(outcomes[i*repeats:(i+1)*repeats], a)); n > most {
+			best, most = o, n
+		}
+	}
+	return best, w.reliability(most)
+}
+
+// crashCandidates returns the first outcome, then those with a link that is down, which race nothing, then the first of each other link.
+func crashCandidates(bad tally, most int) tally {
+	type kind struct {
+		link    string
+		offline bool
+	}
+	kindOf := func(o *play.Outcome) kind {
+		return kind{strings.Join(o.Schedule.Links(), " "), o.Schedule.Crash().Offline}
+	}
+	var candidates tally
+	for _, o := range slices.Concat(bad[:1], bad.where(func(o *play.Outcome) bool { return kindOf(o).offline }), bad) {
+		if len(candidates) < most && !slices.ContainsFunc(candidates, func(c *play.Outcome) bool { return kindOf(c) == kindOf(o) }) {
+			candidates = append(candidates, o)
+		}
+	}
+	return candidates
 }

@@ -192,7 +192,10 @@ func (w *sweep) fail(a deliverymodel.Anomaly, bad, played tally) []play.Schedule
 	case a == deliverymodel.Crashed, w.t.Replaying() != nil, w.silent:
 	case !w.generated && !w.smallestSoFar(a, least):
 		shown = false
-	case w.going():
+	case !w.going():
+	case w.crash != "":
+		least, again = w.repeatCrash(a, bad)
+	default:
 		least, again = w.repeat(a, least)
 	}
 	if again == "" && !w.going() {
@@ -238,10 +241,7 @@ func (w *sweep) repeat(a deliverymodel.Anomaly, least *play.Outcome) (shrunk *pl
 	shown := func(o *play.Outcome) int {
 		return len(w.showing(w.playAll(slices.Repeat([]play.Schedule{o.Schedule}, repeats), nil), a))
 	}
-	shrunk = least
-	if w.crash == "" { // each try would take a restart
-		shrunk = w.shrink(a, least)
-	}
+	shrunk = w.shrink(a, least)
 	n := shown(shrunk)
 	// Shrinking may have left a race, where the schedule that it began with was reliable.
 	if 2*n < repeats && shrunk != least {
@@ -249,10 +249,14 @@ func (w *sweep) repeat(a deliverymodel.Anomaly, least *play.Outcome) (shrunk *pl
 			shrunk, n = least, before
 		}
 	}
+	return shrunk, w.reliability(n)
+}
+
+func (w *sweep) reliability(shown int) string {
 	if !w.going() {
-		return shrunk, ""
+		return ""
 	}
-	return shrunk, fmt.Sprintf("; this schedule showed it again in %d of %d repeats", n, repeats)
+	return fmt.Sprintf("; this schedule showed it again in %d of %d repeats", shown, repeats)
 }
 
 func (w *sweep) showing(outcomes []*play.Outcome, a deliverymodel.Anomaly) []*play.Outcome {
