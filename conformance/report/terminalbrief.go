@@ -86,7 +86,11 @@ func (p *terminal) evidence(t *Target, d Defect) {
 		p.line(indent + "history:  " + short(d.Exchange[n-1].Text, 400))
 		p.line(indent + short(d.Seen, 300))
 	}
-	for _, line := range excerpt(d) {
+	lines := excerpt(d)
+	if len(lines) == 0 && d.Expected != "" && (len(d.Exchange) == 0 || d.Exchange[0].Conn != scheduleConn) {
+		lines = []string{"expected: " + d.Expected, "seen:     " + d.Seen} // no line of the exchange is marked
+	}
+	for _, line := range lines {
 		if strings.HasSuffix(line, pointer) {
 			p.line(indent + p.paint(bold, line))
 		} else {
