@@ -111,7 +111,7 @@ func ValidateCases(cases []Case, known func(law string) bool) error {
 		seen[c.ID] = true
 		for i, law := range c.Laws {
 			if !known(law) {
-				return fmt.Errorf("case %s cites unknown law %s", c.ID, law)
+				return fmt.Errorf("case %s cites unknown law %s: a law that is not built in belongs in Suite.Laws", c.ID, law)
 			}
 			if slices.Contains(c.Laws[:i], law) {
 				return fmt.Errorf("case %s cites %s twice", c.ID, law)

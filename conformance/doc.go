@@ -1,18 +1,23 @@
 // Package conformance runs test suites against a protocol implementation, the target. Each case cites the laws that it checks. [Run]
 // runs the cases, repeats them to confirm their findings, and writes results and replays; a [Baseline] lists known deviations.
 //
-// The rest of this comment is a guide to writing a suite.
+// The rest of this comment is a guide to writing a suite. docs/writing-a-suite.md walks through a whole one.
 //
 // # Defining a suite
 //
 // A [Suite] names the protocol and provides:
 //
+//   - its laws, as Go values or read from YAML;
 //   - the [Case] values;
-//   - a probe, which runs first and detects the target's [Capabilities];
-//   - a [Reference], Assay's own implementation, on which the suite tests itself.
+//   - optionally a probe, which runs first and detects the target's [Capabilities];
+//   - optionally a [Reference], an implementation on which the suite tests itself.
 //
 // A case receives a [T]. Most suites embed it in a struct with helpers for their protocol; [With] converts functions that take that
-// struct to cases.
+// struct to cases. A first suite needs only a dozen methods:
+//
+//   - to talk: [T.Dial], [T.Timing] for deadlines, [T.Unique] for names, [T.Cleanup];
+//   - to judge: [T.Check], [T.Equal], [T.Expect], [T.Missed];
+//   - to say less than a verdict: [T.Chose], [T.Note], [T.Unsupported], [T.Inconclusive].
 //
 // # Reaching the target
 //
@@ -39,6 +44,6 @@
 //
 // # Testing and registering a suite
 //
-// Package suitetest checks the list of cases against the laws, and checks that the suite detects deliberately broken targets. To make
-// the suite available to the assay command, add it to the list in package suites.
+// Package suitetest checks the list of cases against the laws, and checks that the suite detects deliberately broken targets. The
+// assay command runs the suites in package suites, and reports on the results of any.
 package conformance

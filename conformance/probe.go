@@ -15,7 +15,11 @@ func (r *run) probe(ctx context.Context) (failed *CaseResult, alive bool) {
 	in := Instance{Case: &Case{ID: r.suite.Name + "/probe", Title: "find out what the target can do"}}
 	// The longer deadline is for experiments that may each have to start a process.
 	in.Case.Explores, in.Case.Reuses = r.suite.Testees || r.cfg.Target.Scheme == "exec", r.suite.Testees
-	in.Case.Run = func(ctx context.Context, t *T) { r.caps = r.suite.Probe(ctx, t) }
+	in.Case.Run = func(ctx context.Context, t *T) {
+		if r.suite.Probe != nil {
+			r.caps = r.suite.Probe(ctx, t)
+		}
+	}
 	held := len(r.atEnd)
 	res, fault := r.performAside(ctx, in)
 	reached := len(res.Transcript) > 0 && !res.neverConnected()

@@ -64,6 +64,12 @@ func ReadReplay(file string) (*Replay, error) {
 	return &r, nil
 }
 
+// Configure returns cfg with the seed, the case and the steps that repeat the finding. The target stays that of cfg.
+func (r *Replay) Configure(cfg Config) Config {
+	cfg.Seed, cfg.Selection, cfg.Steps = r.Seed, Selection{Only: []string{r.Case}}, r.Steps
+	return cfg
+}
+
 // writeReplay stores the replay of a result and returns its name relative to the result file.
 func (r *run) writeReplay(res CaseResult) (string, error) {
 	laws := []string{}

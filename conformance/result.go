@@ -31,6 +31,8 @@ type Header struct {
 	Command     string      `json:"command,omitempty"`   // repeats this run from the same working directory
 	Watched     bool        `json:"watched,omitempty"`   // the cases are laws that other people's traffic was held to; see [Watch]
 	Scope       string      `json:"scope"`               // the limits of the result (STOMP-INTEROP-003)
+	// Laws are those that the suite has brought, so that a program which does not know the suite can report on them.
+	Laws []LawText `json:"laws,omitempty"`
 }
 
 // A Calibration records the self-test: the law set that was used, and the reference's outcome under the same binary.

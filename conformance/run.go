@@ -85,6 +85,9 @@ func prepare(suite *Suite, cfg Config) (*run, error) {
 	if err != nil {
 		return nil, err
 	}
+	if laws, err = laws.With(suite.Laws...); err != nil {
+		return nil, fmt.Errorf("suite %s: %w", suite.Name, err)
+	}
 	return newRun(suite, cfg, laws)
 }
 
@@ -313,7 +316,7 @@ func (r *run) header(ctx context.Context, alive bool) {
 		Profile: r.cfg.Profile.Name, Software: r.caps.Software, Versions: r.caps.Versions,
 		Behaviour: r.caps.Behaviour,
 		Started:   r.started.UTC(), Seed: r.cfg.Seed, Nonce: r.cfg.Nonce, Timing: r.timing,
-		Selection: r.cfg.Selection.Strings(), Command: r.cfg.commandLine(r.cfg.Selection), Scope: Scope,
+		Selection: r.cfg.Selection.Strings(), Command: r.cfg.commandLine(r.cfg.Selection), Scope: Scope, Laws: lawTexts(r.suite.Laws),
 		Calibration: Calibration{Laws: r.laws.Hash(), Platform: platform(), Reference: "notrun"},
 	}
 	switch {

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance/adapter"
+	"github.com/assay/assay/spec"
 )
 
 // A Suite holds the cases of one protocol and the settings needed to run them.
@@ -18,6 +19,9 @@ type Suite struct {
 	Protocol string // the protocol whose laws it checks: "stomp"
 	Title    string // what it tests, shown before "conformance of" in a report: "STOMP client"
 	Cases    []Case
+	// Laws are those that the cases may cite besides the built-in ones: Go values, or a file read with [spec.ParseCustom]. Results hold
+	// their texts.
+	Laws []spec.Law
 	// WebSocket makes the suite's listeners accept WebSocket as well as TCP. A WebSocket handshake is recognized by its first byte, G, so
 	// the protocol itself must never start with that byte.
 	WebSocket bool
@@ -32,7 +36,7 @@ type Suite struct {
 	Section Section
 	// Check, if not nil, refuses settings that do not fit the suite, before anything runs.
 	Check func(Config) error
-	// Reference starts the reference implementation in-process.
+	// Reference starts the reference implementation in-process; nil: there is none.
 	Reference func(ctx context.Context) (*Reference, error)
 	// Clients marks a client suite: it acts as the server, and the target is the command of a testee or adapter, or the reference.
 	Clients bool
@@ -41,6 +45,7 @@ type Suite struct {
 	// Proxies says that the target is dialled and itself dials Assay, at [T.ListenRun].
 	Proxies bool
 	// Probe detects the target's capabilities. If the target cannot be tested at all, it calls [T.Inconclusive], and no case runs.
+	// If it is nil, the target is taken to have them all.
 	Probe func(ctx context.Context, t *T) Capabilities
 	// Alive is the health check. It repeats a minimal exchange that the target has completed before, and reports a failure through t. If
 	// it is nil, there are no health checks.
@@ -68,6 +73,9 @@ type Suite struct {
 
 // Judges returns nil if the suite supports the target's scheme, and otherwise an error that lists the supported schemes.
 func (s *Suite) Judges(target Target) error {
+	if target.Reference() && s.Reference == nil {
+		return fmt.Errorf("%s has no reference implementation, so it needs a target", s.Name)
+	}
 	if target.Reference() || slices.Contains(s.Schemes, target.Scheme) {
 		return nil
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 )
 
@@ -42,7 +43,7 @@ var embedded = sync.OnceValues(func() (*Catalogue, error) {
 	return New(all)
 })
 
-// Load returns the catalogue that is embedded in the program: the four law files of this folder. The files are parsed on
+// Load returns the catalogue that is embedded in the program: the law files of this folder. The files are parsed on
 // the first call only. An error joins the Errors of every faulty file.
 func Load() (*Catalogue, error) { return embedded() }
 
@@ -65,6 +66,34 @@ func New(laws []Law) (*Catalogue, error) {
 		c.laws[l.Protocol] = append(c.laws[l.Protocol], l)
 	}
 	return c, nil
+}
+
+// With returns a catalogue of c's laws and more. Each needs an id such as RESP-PING-001, a level and a title; its protocol and group
+// are taken from the id. A law that c has already is an error, unless it says the same.
+func (c *Catalogue) With(laws ...Law) (*Catalogue, error) {
+	if len(laws) == 0 {
+		return c, nil
+	}
+	all := c.All()
+	for _, l := range laws {
+		prefix, _, _ := strings.Cut(l.ID, "-")
+		parts, err := parseID(l.ID, prefix)
+		switch {
+		case err != nil || !isGroup(prefix):
+			return nil, fmt.Errorf("law %q: an id has the form PROTOCOL-GROUP-NNN, as in RESP-PING-001", l.ID)
+		case !slices.Contains(Levels(), l.Level):
+			return nil, fmt.Errorf("law %s: unknown level %q, known: %s", l.ID, l.Level, strings.Join(levelStrings(Levels()), ", "))
+		case l.Title == "":
+			return nil, fmt.Errorf("law %s has no title", l.ID)
+		}
+		l.Protocol, l.Group = strings.ToLower(prefix), parts.group
+		if known, ok := c.index[l.ID]; !ok {
+			all = append(all, l)
+		} else if hashLaws([]Law{known}) != hashLaws([]Law{l}) {
+			return nil, fmt.Errorf("law %s is already defined, with another text", l.ID)
+		}
+	}
+	return New(all)
 }
 
 // Protocols returns the protocols that have laws, in file order: stomp, eventbus, substrate, databus, delivery.

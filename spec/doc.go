@@ -4,7 +4,7 @@
 // The package only parses and looks up laws. It imports nothing from this repository and does no I/O: the law files are
 // embedded.
 //
-// Start with [Load], then [Catalogue.Law] for one law and [Catalogue.Select] for many.
+// Start with [Load], then [Catalogue.Law] for one law and [Catalogue.Select] for many. [ParseCustom] reads the laws of another protocol.
 //
 // # What a law is
 //

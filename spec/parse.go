@@ -17,6 +17,16 @@ func Parse(file, protocol string, data []byte) ([]Law, error) {
 	if !ok {
 		return nil, &UnknownError{What: "protocol", Value: protocol, Known: KnownProtocols()}
 	}
+	return parse(file, d, data)
+}
+
+// ParseCustom is [Parse] for a protocol that this package does not know, such as that of your own suite. The ids begin with the
+// protocol's name in capitals. A law needs id, level, title, statement and source; its role and versions can be any words.
+func ParseCustom(file, protocol string, data []byte) ([]Law, error) {
+	return parse(file, customDialect(protocol), data)
+}
+
+func parse(file string, d dialect, data []byte) ([]Law, error) {
 	seq, faults := syntaxTree(file, data)
 	if len(faults) > 0 {
 		return nil, faults.sorted()
@@ -122,7 +132,7 @@ func (r *reader) readID(law *Law, kv *ast.MappingValueNode) {
 func (r *reader) field(law *Law, key string, n ast.Node) {
 	switch key {
 	case "role":
-		law.Role = r.oneOf(key, n, r.dialect.roles)
+		law.Role = r.word(key, n, r.dialect.roles)
 	case "level":
 		law.Level = Level(r.oneOf(key, n, levelStrings(Levels())))
 	case "basis":

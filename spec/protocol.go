@@ -1,6 +1,9 @@
 package spec
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // A dialect is what the law file of one protocol may say.
 type dialect struct {
@@ -10,6 +13,15 @@ type dialect struct {
 	versions []string // legal values of versions, ascending; nil when the protocol has none
 	required []string // keys that every law must have, in the order of the files
 	optional []string // keys that a law may have
+	custom   bool     // any role and version is legal
+}
+
+func customDialect(protocol string) dialect {
+	return dialect{
+		name: protocol, prefix: strings.ToUpper(protocol), custom: true,
+		required: []string{"id", "level", "title", "statement", "source"},
+		optional: []string{"role", "versions", "basis", "kind", "check", "notes", "withdrawn"},
+	}
 }
 
 // dialects is a function so that the table cannot be changed at run time.

@@ -49,6 +49,15 @@ func (r *reader) oneOf(key string, n ast.Node, known []string) string {
 	return s
 }
 
+// word is oneOf, or any text for a custom protocol.
+func (r *reader) word(key string, n ast.Node, known []string) string {
+	if r.dialect.custom {
+		s, _ := r.text(key, n)
+		return s
+	}
+	return r.oneOf(key, n, known)
+}
+
 func (r *reader) boolean(key string, n ast.Node) bool {
 	b, ok := n.(*ast.BoolNode)
 	if !ok {
@@ -73,11 +82,14 @@ func (r *reader) versions(n ast.Node) []string {
 	var out []string
 	last := -1
 	for _, v := range seq.Values {
-		s := r.oneOf("version", v, r.dialect.versions)
+		s := r.word("version", v, r.dialect.versions)
 		if s == "" {
 			continue
 		}
 		i := slices.Index(r.dialect.versions, s)
+		if r.dialect.custom && !slices.Contains(out, s) {
+			i = len(out)
+		}
 		if i <= last {
 			r.fault(v, "version %q is repeated or out of order", s)
 			continue

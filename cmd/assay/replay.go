@@ -53,7 +53,7 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 	}
 	suite, ok := suites.Named(r.Suite)
 	if !ok {
-		return exit.Usage(fmt.Errorf("replay of protocol %q, which this program cannot judge", r.Suite))
+		return exit.Usage(fmt.Errorf("replay of protocol %q, which this program cannot judge; replay it in the program that has that suite", r.Suite))
 	}
 	if err := c.takeCommand(suite); err != nil {
 		return exit.Usage(err)
@@ -80,7 +80,8 @@ func (c *replayCommand) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	defer stop()
-	cfg.Seed, cfg.Out, cfg.Selection, cfg.Steps, cfg.Keep = r.Seed, c.Out, conformance.Selection{Only: []string{r.Case}}, r.Steps, c.File
+	cfg = r.Configure(cfg)
+	cfg.Out, cfg.Keep = c.Out, c.File
 	if err := validate(s, suite, cfg); err != nil {
 		return err
 	}

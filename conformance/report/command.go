@@ -30,7 +30,7 @@ func runCommand(h conformance.Header, cases []conformance.CaseResult) string {
 	}
 	switch reference := h.Calibration.Reference == "self"; {
 	case command != "":
-	case h.Profile != "" && !reference:
+	case customSuite(h), h.Profile != "" && !reference:
 		return ""
 	case reference:
 		command = "assay test " + shellQuote(h.Suite)
@@ -74,7 +74,11 @@ func replayFile(r Run, target, replay string) string {
 // again returns the commands that reproduce a case: one that replays its file against the target and with the profile
 // that the file names, and one that runs it anew.
 func again(c Case) (replay, command string) {
-	if c.replay != "" {
+	switch {
+	case c.replay == "":
+	case c.custom:
+		replay = "# replay file: " + shellQuote(c.replay)
+	default:
 		replay = "assay replay " + shellQuote(c.replay)
 	}
 	return replay, c.Command

@@ -66,12 +66,13 @@ type Case struct {
 	Excuse *conformance.Excuse
 	raw    string // id before it was cleaned and cut
 	replay string // path of its replay file, from the folder in which the report is made; empty when there is none
+	custom bool   // see customSuite
 }
 
 // Join joins results into a matrix. Results belong to one target when protocol, target, kind, profile,
 // name and law set are the same and the software is, where both name it; seed and nonce do not matter.
 // Of one case's verdicts a case that ran wins over notrun, and of two that differ the worse stays and is
-// marked. A nil catalogue leaves laws without text.
+// marked. A law that neither the catalogue, which may be nil, nor a result has stays without text.
 //
 // Parts of a run (--shard) that no result holds make a target inconclusive.
 func Join(laws *spec.Catalogue, results ...*conformance.Result) *Matrix {
@@ -87,6 +88,7 @@ func (o Options) join(results ...*conformance.Result) *Matrix {
 		if r == nil {
 			continue
 		}
+		m.addLaws(r.Header.Laws)
 		h := tidyHeader(r.Header)
 		t := m.find(h)
 		if t == nil {
@@ -152,7 +154,7 @@ func (t *Target) add(h conformance.Header, r *conformance.Result) {
 	}
 	for _, result := range r.Cases {
 		c := Case{CaseResult: tidyCase(result), raw: result.ID, Excuse: excuse(result)}
-		c.replay = replayFile(run, h.Target, c.Replay)
+		c.replay, c.custom = replayFile(run, h.Target, c.Replay), customSuite(h)
 		c.Group = caseGroup(c.ID)
 		if i, ok := index[c.raw]; ok {
 			t.Cases[i] = t.Cases[i].join(c)

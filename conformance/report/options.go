@@ -4,7 +4,7 @@ import "github.com/assay/assay/spec"
 
 // Options are what the forms of a report share. The zero value works.
 type Options struct {
-	// Laws gives the texts of the laws; nil: laws are named by id only.
+	// Laws gives the texts of the built-in laws; nil: they are named by id only. A result holds those of its own suite.
 	Laws *spec.Catalogue
 	// Brief has terminal text list defects instead of every finding.
 	Brief bool
