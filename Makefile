@@ -19,6 +19,8 @@ FUZZTIME ?= 20000x
 SESSION_TARGETS := FuzzReferenceBroker FuzzReferenceBus FuzzReferenceNodes
 SESSION_FUZZTIME := $(if $(filter file,$(origin FUZZTIME)),300x,$(FUZZTIME))
 OUT ?= assay-report
+# A suite in a module of its own.
+EXAMPLE := docs/examples/resp
 
 .PHONY: help
 help: ## Print this list
@@ -34,6 +36,7 @@ JOBS ?= 4
 .PHONY: test
 test: ## Run the quick tier of every package's tests, JOBS (4) packages at a time; needs nothing but Go
 	GOGC=400 go test -p $(JOBS) -parallel $(JOBS) -vet=off ./...
+	go -C $(EXAMPLE) test -vet=off .
 
 # The packages that start goroutines of their own.
 CONCURRENT := ./conformance ./conformance/adapter ./conformance/child ./conformance/deliverytest ./conformance/stomptest ./conformance/testees/... ./model \
@@ -129,9 +132,10 @@ bench: ## Print the speed ratios of codec, broker, client, event bus, data bus, 
 lint: $(STATICCHECK) $(GOFUMPT) ## Vet, staticcheck, shellcheck, formatting, and the lab's Python and JavaScript
 	go vet ./...
 	$(STATICCHECK) ./...
+	cd $(EXAMPLE) && go vet . && $(STATICCHECK) .
 	shellcheck .ci/run .ci/compat .ci/dist .ci/lint-scripts
 	.ci/lint-scripts
-	@unformatted=$$($(GOFUMPT) -l cmd conformance corpus fuzz impl model spec); if [ -n "$$unformatted" ]; then echo "not formatted:"; echo "$$unformatted"; exit 1; fi
+	@unformatted=$$($(GOFUMPT) -l cmd conformance corpus docs fuzz impl model spec); if [ -n "$$unformatted" ]; then echo "not formatted:"; echo "$$unformatted"; exit 1; fi
 
 $(STATICCHECK):
 	GOBIN=$(TOOLS) go install honnef.co/go/tools/cmd/staticcheck@v0.8.2
