@@ -6,7 +6,7 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// refuses returns the code with which a fresh op or answer is refused because of its object or a cap, or nothing
+// refuses returns the error code for a new op or answer that its object's state or a limit rules out, or "" if it is allowed
 // (SUBSTRATE-OBJ-003, SUBSTRATE-OBJ-004, SUBSTRATE-OBJ-005, SUBSTRATE-BOUNCE-001, SUBSTRATE-BOUNCE-005, SUBSTRATE-LIMIT-002,
 // SUBSTRATE-LIMIT-008).
 func (e *Engine) refuses(o *object, f *wire.Frame) string {
@@ -16,7 +16,7 @@ func (e *Engine) refuses(o *object, f *wire.Frame) string {
 	}
 	switch {
 	case e.waiter(o, f) != nil:
-		// SUBSTRATE-ANSWER-001: whatever has become of the object.
+		// SUBSTRATE-ANSWER-001: an answer to a pending call is allowed in any state of the object.
 		return ""
 	case r == nil:
 		return wire.NoSuchObject
@@ -46,7 +46,7 @@ func (e *Engine) refuses(o *object, f *wire.Frame) string {
 	return ""
 }
 
-// refusesOpen returns the code with which an open is bounced. One that is answered with reject is not bounced.
+// refusesOpen returns the code to bounce an open with, or "". An open that is answered with reject is not bounced.
 func (e *Engine) refusesOpen(o *object, f *wire.Frame) string {
 	r := e.record(o)
 	switch {
@@ -60,19 +60,20 @@ func (e *Engine) refusesOpen(o *object, f *wire.Frame) string {
 	case o != nil && e.depth(o) >= e.limits.Inbox:
 		return wire.QueueFull
 	case e.rejects(o) != "" && (e.refusals >= e.limits.Refusals || o != nil && o.cnt.LastAssigned >= wire.MaxSeq):
-		// SUBSTRATE-LIMIT-005: a peer that does not ack what it is answered gets no more answers to keep.
+		// SUBSTRATE-LIMIT-005: a reject stays in the outbox until it is acked, so queue no more for a peer that does not ack them.
 		return wire.Busy
 	}
 	return ""
 }
 
-// glares reports whether this side has an open for the object that is not answered (SUBSTRATE-OBJ-006).
+// glares reports whether this side has an unanswered open for the object, so that an open from the peer would collide with it
+// (SUBSTRATE-OBJ-006).
 func (e *Engine) glares(o *object) bool {
 	r := e.record(o)
 	return r != nil && r.State == opening && r.Opener == e.cfg.Local
 }
 
-// rejects returns the code with which an open of the peer is rejected, or nothing (SUBSTRATE-OBJ-006, SUBSTRATE-LIMIT-003).
+// rejects returns the code to reject the peer's open with, or "" (SUBSTRATE-OBJ-006, SUBSTRATE-LIMIT-003).
 func (e *Engine) rejects(o *object) string {
 	switch {
 	case e.glares(o) && e.cfg.Local < e.cfg.Remote:
@@ -87,12 +88,12 @@ func (e *Engine) rejects(o *object) string {
 	return ""
 }
 
-// indebted reports whether so many answers of an object await their ack that nothing more is taken that could lead to another: answers are
-// exempt from the cap of the outbox, and a peer that never acks them would fill it (SUBSTRATE-LIMIT-008).
+// indebted reports whether an object has so many unacked answers that ops which could need another answer must be refused. Answers are
+// exempt from the outbox limit, so a peer that never acks them could otherwise grow it without bound (SUBSTRATE-LIMIT-008).
 func (e *Engine) indebted(o *object) bool { return o.answers >= e.limits.Outbox }
 
-// depth returns how many committed ops of an object wait for the application, those that it has put off to answer later included. The
-// host takes rows of a queue behind the back of the engine, so that the count is looked up when it seems to be at the cap.
+// depth returns how many committed ops of an object wait for the application, including requests it has not answered yet. The host
+// removes a queue's rows without telling the engine, so the count is reread from the store when it seems to be at the limit.
 func (e *Engine) depth(o *object) int {
 	in := &o.in
 	n := len(in.queue) + len(in.asked) + in.kept

@@ -11,10 +11,10 @@ import (
 type Op struct {
 	Kind    string // open, close, send or req
 	Obj     string
-	ObjKind string // of open; for the others empty, or the kind that the object is expected to have
-	ID      string // empty: minted. One that is given must not be one of a call that waits, nor of an earlier op
-	Cap     []byte // of open: a token for the gate of the peer (SUBSTRATE-AUTHZ-010); nil: none
-	Body    []byte // nil: none; empty and not nil: one of no octets (SUBSTRATE-WIRE-004)
+	ObjKind string // for open; for other ops empty, or the kind that the object is expected to have
+	ID      string // generated if empty; otherwise it must differ from the id of every pending call and earlier op
+	Cap     []byte // for open: a token for the peer's authorization check (SUBSTRATE-AUTHZ-010); nil: none
+	Body    []byte // nil if absent; empty but not nil for a zero-length body (SUBSTRATE-WIRE-004)
 }
 
 // Open opens an object. The call is settled by the accept or reject of the peer (SUBSTRATE-VERB-001).
@@ -27,21 +27,21 @@ func (e *Engine) Send(now time.Time, obj string, body []byte) (Call, error) {
 	return e.Enqueue(now, Op{Kind: wire.Send, Obj: obj, Body: body})
 }
 
-// Req asks something on a session. The call is settled by the one answer (SUBSTRATE-VERB-003).
+// Req sends a request on a session. The call is settled by its single answer (SUBSTRATE-VERB-003).
 func (e *Engine) Req(now time.Time, obj string, body []byte) (Call, error) {
 	return e.Enqueue(now, Op{Kind: wire.Req, Obj: obj, Body: body})
 }
 
-// Close closes an object: here at once, there once it is committed. What was queued before is still sent; calls that wait for an answer
-// are rejected (SUBSTRATE-VERB-001, SUBSTRATE-ANSWER-006).
+// Close closes an object: locally at once, and at the peer when it commits the close. Ops queued earlier are still sent; calls that wait
+// for an answer fail (SUBSTRATE-VERB-001, SUBSTRATE-ANSWER-006).
 func (e *Engine) Close(now time.Time, obj string) (Call, error) {
 	return e.Enqueue(now, Op{Kind: wire.Close, Obj: obj})
 }
 
-// Enqueue queues an op. Without a connection it waits for one (SUBSTRATE-RECONNECT-005). The error is an [*Error] or one of package wire,
-// and says that nothing has changed; if the store refuses the op later, [Settle] says so. What the op leads to must not be changed.
+// Enqueue queues an op. Without a connection the op stays queued (SUBSTRATE-RECONNECT-005). An error is an [*Error] or comes from package
+// wire, and means that nothing changed; a later store failure is reported by [Settle]. The caller must not modify op's slices.
 //
-// A send or a req may name an object that this side knows nothing of: the peer says what it thinks of it.
+// A send or req may name an object that is unknown on this side: the peer decides whether to accept it.
 func (e *Engine) Enqueue(now time.Time, op Op) (Call, error) {
 	e.now = now
 	if op.ID == "" {
@@ -62,7 +62,7 @@ func (e *Engine) enqueueOp(now time.Time, op *Op, c *call) error {
 	}
 	o := e.find(op.Obj)
 	r := e.record(o)
-	// SUBSTRATE-ADDR-005: the name says nothing of the kind.
+	// SUBSTRATE-ADDR-005: the kind cannot be derived from the name.
 	kind := op.ObjKind
 	if r != nil && op.Kind != wire.Open {
 		kind = r.Kind
@@ -90,7 +90,7 @@ func (e *Engine) enqueueOp(now time.Time, op *Op, c *call) error {
 	return nil
 }
 
-// launch queues an op that nothing speaks against.
+// launch queues an op that has passed all checks.
 func (e *Engine) launch(now time.Time, op *Op, kind string, c *call) {
 	o := e.object(op.Obj)
 	if op.Kind == wire.Open {
@@ -106,14 +106,13 @@ func (e *Engine) launch(now time.Time, op *Op, kind string, c *call) {
 		ObjKind: kind, Class: store.Op, Kind: op.Kind, ID: op.ID, Incarnation: c.incarnation, Cap: op.Cap, Body: op.Body,
 	})
 	if op.Kind == wire.Close {
-		// Whatever was asked before, the close is behind it.
+		// Earlier calls that still wait for an answer fail with the close.
 		e.failCalls(o.name, 0, c.incarnation, wire.Closed)
 		e.close(now, o, wire.Closed)
 	}
 }
 
-// refusesLocal returns the code with which an op of the application is refused because of its kind or the record of its object, or
-// nothing.
+// refusesLocal returns the error code for an application's op that its kind or its object's state rules out, or "".
 func (e *Engine) refusesLocal(op *Op, r *store.Object, kind string) string {
 	known := kind == wire.Session || kind == wire.Queue
 	switch {
@@ -148,7 +147,7 @@ func (e *Engine) refusesLocal(op *Op, r *store.Object, kind string) string {
 	case r != nil && r.State == closed:
 		return wire.Closed
 	case r != nil && r.State == opening && (op.Kind != wire.Close || r.Opener != e.cfg.Local):
-		// SUBSTRATE-OBJ-005: who has not opened it answers the open.
+		// SUBSTRATE-OBJ-005: while an object is opening, only its opener may close it; the other side must accept or reject.
 		return NotLive
 	}
 	return ""

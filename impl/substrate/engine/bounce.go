@@ -9,8 +9,8 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// answerable reports whether an err may answer a frame: none answers an err (SUBSTRATE-BOUNCE-002) or what only controls
-// (SUBSTRATE-BOUNCE-003).
+// answerable reports whether a frame of this kind may be answered with an err. Errs (SUBSTRATE-BOUNCE-002) and control frames
+// (SUBSTRATE-BOUNCE-003) may not.
 func answerable(kind string) bool {
 	switch kind {
 	case wire.Ack, wire.Err, wire.Resync, wire.EstablishOK, wire.EstablishFail:
@@ -19,9 +19,10 @@ func answerable(kind string) bool {
 	return true
 }
 
-// bounce answers a frame with an err that is no op: it is not stored, has no seq and moves nothing (SUBSTRATE-BOUNCE-003). A terminal one
-// is sent once on a connection and remembered by the id of the op (SUBSTRATE-BOUNCE-001, SUBSTRATE-TOMBSTONE-003); a retryable one is
-// forgotten (SUBSTRATE-TOMBSTONE-004). echo says whether the err may name the object (SUBSTRATE-ADDR-003).
+// bounce refuses a frame with an err that bypasses the outbox: it is not stored, has no seq and advances no counter
+// (SUBSTRATE-BOUNCE-003). A terminal err is sent once per connection and remembered in a tombstone under the op's id
+// (SUBSTRATE-BOUNCE-001, SUBSTRATE-TOMBSTONE-003); a retryable err is not remembered (SUBSTRATE-TOMBSTONE-004). echo says whether the err
+// may name the object (SUBSTRATE-ADDR-003).
 func (e *Engine) bounce(now time.Time, f *wire.Frame, code string, echo bool) {
 	if !answerable(f.Kind) {
 		return
@@ -39,8 +40,8 @@ func (e *Engine) bounce(now time.Time, f *wire.Frame, code string, echo bool) {
 	e.sendErr(&x)
 }
 
-// rebounce deals with an op that was bounced before: it is swallowed on the connection that carried the err, and gets the same err once
-// on a later one. It is never committed (SUBSTRATE-TOMBSTONE-003).
+// rebounce handles a resent op that was already bounced. The op is ignored on the connection that carried the err, and gets the same err
+// once on each later connection. It is never committed (SUBSTRATE-TOMBSTONE-003).
 func (e *Engine) rebounce(f *wire.Frame, old *tombstone) {
 	if old.conn == e.conn || !answerable(f.Kind) {
 		return
@@ -66,7 +67,8 @@ func (e *Engine) sendErr(x *tombstone) {
 	e.transmitFrame(f)
 }
 
-// bounced acts upon an err that is no op: on the row that it names, if that is in flight, and on nothing else (SUBSTRATE-FINALITY-008).
+// bounced handles a bounce from the peer. It applies only to the outbox row it names, and only if that row is in flight
+// (SUBSTRATE-FINALITY-008).
 func (e *Engine) bounced(now time.Time, f *wire.Frame) {
 	if e.repaid(e.find(f.Obj), f.ID) {
 		return
@@ -80,7 +82,7 @@ func (e *Engine) bounced(now time.Time, f *wire.Frame) {
 		return
 	}
 	r := &o.rows[0].Row
-	// SUBSTRATE-FINALITY-001: the code alone decides.
+	// SUBSTRATE-FINALITY-001: only the code determines whether the error is terminal.
 	terminal, objectScope := wire.ClassOf(f.Code)
 	if !terminal && e.yields(now, o, f) {
 		return
@@ -99,18 +101,18 @@ func (e *Engine) bounced(now time.Time, f *wire.Frame) {
 	e.advance(now, o)
 }
 
-// maxOwed is how many replies to purged rows are awaited for an object.
+// maxOwed limits how many outstanding replies to purged rows are tracked per object.
 const maxOwed = 16
 
-// owe notes that the reply to a row that is purged is still to come. An op and an answer may have one id, and a bounce does not say which of
-// them it is about; but the peer answers frames in their order, so that the reply to the one that went first comes first
+// owe records that the peer's reply to a purged row is still outstanding. An op and an answer may share an id, and a bounce does not say
+// which it refers to. The peer replies in frame order, though, so the first reply with that id belongs to the purged row
 // (SUBSTRATE-BOUNCE-003).
 func (e *Engine) owe(o *object, id string) {
 	s := e.touch(o)
 	s.owed = append(slices.Clone(s.owed[max(0, len(s.owed)+1-maxOwed):]), id)
 }
 
-// repaid takes a reply for that to a purged row, if one of that id is awaited.
+// repaid reports whether a reply with this id belongs to a purged row, and if so stops expecting it.
 func (e *Engine) repaid(o *object, id string) bool {
 	if o == nil {
 		return false
@@ -140,8 +142,9 @@ func (e *Engine) inFlight(f *wire.Frame) *object {
 	return nil
 }
 
-// yields has the head of an object give way after a retryable bounce, if as many answers as may be wait behind it: two sides whose answers
-// wait behind ops that the other refuses for its own answers would wait for each other for ever (SUBSTRATE-LIMIT-008). It reports whether it did. No tombstone keeps a copy of the op out that is still under way.
+// yields purges the outbox head after a retryable bounce if the answers queued behind it have reached their limit, and reports whether it
+// did. Otherwise two peers could deadlock, each refusing the other's head until its own answers are acked (SUBSTRATE-LIMIT-008). A
+// retryable bounce leaves no tombstone, so the peer may still accept a copy of the op that is in transit.
 func (e *Engine) yields(now time.Time, o *object, f *wire.Frame) bool {
 	h := &e.touch(o).head
 	h.copies = max(h.copies-1, 0)
@@ -159,8 +162,8 @@ func (e *Engine) yields(now time.Time, o *object, f *wire.Frame) bool {
 	return true
 }
 
-// backOff keeps the head where it is and sends it again later, each time after a longer while (SUBSTRATE-FINALITY-007). One transmission
-// is refused once.
+// backOff schedules a resend of the outbox head with a growing delay (SUBSTRATE-FINALITY-007). Further bounces are ignored until that
+// resend.
 func (e *Engine) backOff(now time.Time, o *object) {
 	if o.head.mode != waiting {
 		return
@@ -170,7 +173,7 @@ func (e *Engine) backOff(now time.Time, o *object) {
 	h.mode, h.due = backing, now.Add(e.cfg.Jitter(retryAfter(h.refusals)))
 }
 
-// openFailed ends an object whose open, if r is it, came to nothing (SUBSTRATE-OBJ-001).
+// openFailed marks the object rejected if the failed row r is this side's pending open of it (SUBSTRATE-OBJ-001).
 func (e *Engine) openFailed(now time.Time, o *object, r *store.Row) {
 	rec := e.record(o)
 	if r.Kind != wire.Open || rec == nil || rec.State != opening || rec.OpenID != r.ID || rec.Opener != e.cfg.Local {

@@ -10,26 +10,26 @@ import (
 
 // A Call names an open, send, req or close of this side until [Settle] says how it ended.
 type Call struct {
-	ID   string // the idempotency key, minted once (SUBSTRATE-OUTBOX-003)
+	ID   string // the idempotency key; it never changes (SUBSTRATE-OUTBOX-003)
 	Kind string
 	Obj  string
 }
 
-// A call is one that has not been settled. It lives as long as the process (SUBSTRATE-ANSWER-005).
+// A call is the state of a pending Call. It does not survive a restart (SUBSTRATE-ANSWER-005).
 type call struct {
 	Call
 	objKind     string
 	incarnation uint64
-	seq         uint64    // of its row
+	seq         uint64    // of its outbox row
 	n           uint64    // order of the calls
 	at          time.Time // when it was made
-	trace       *trace    // nil: nobody looks
+	trace       *trace    // nil without a tracer
 }
 
 // answered reports whether an answer settles the call, rather than the ack (SUBSTRATE-VERB-001, -002, -003).
 func (c *call) answered() bool { return c.Kind == wire.Open || c.Kind == wire.Req }
 
-// wait begins to wait for the end of a call, or goes on to with a changed one.
+// wait registers c as pending, replacing any call with the same id.
 func (e *Engine) wait(c *call) {
 	was := e.calls[c.ID]
 	e.calls[c.ID] = c
@@ -42,7 +42,7 @@ func (e *Engine) wait(c *call) {
 	})
 }
 
-// settle ends a call, if it waits (SUBSTRATE-ANSWER-001).
+// settle completes the pending call with this id, and reports whether there was one (SUBSTRATE-ANSWER-001).
 func (e *Engine) settle(id string, s Settle) bool {
 	c := e.calls[id]
 	if c == nil {
@@ -59,7 +59,7 @@ func (e *Engine) settle(id string, s Settle) bool {
 	return true
 }
 
-// failCalls rejects the calls of the incarnations from one to another that wait for an answer (SUBSTRATE-ANSWER-006).
+// failCalls fails obj's calls that wait for an answer and whose incarnation is in [from, to] (SUBSTRATE-ANSWER-006).
 func (e *Engine) failCalls(obj string, from, to uint64, code string) {
 	var dead []*call
 	for _, c := range e.calls {

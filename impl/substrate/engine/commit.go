@@ -9,13 +9,13 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// Commit writes what the inputs since the last Commit have staged, in one transaction, and releases their effects. apply writes the batch,
-// for instance within a transaction of the host; it must not keep it. Nil: the store does.
+// Commit writes the changes staged since the last Commit in one transaction, and releases their effects. apply writes the batch, for
+// instance within a transaction of the host, and must not retain it. If apply is nil, the store's Apply is used.
 //
-// If that fails, memory is put back to where it was and the inputs are played again, one by one, with a transaction each. One that fails by
-// itself has no effect: a call or an answer of the application fails with what the store said (SUBSTRATE-OUTBOX-009), an op of the peer is
-// answered with store_unavailable (SUBSTRATE-STORE-008), what a tick was to do is done later. The first error is returned, for the log:
-// who has to know is told by an effect.
+// If the write fails, memory is rolled back and the inputs are replayed, each in its own transaction. An input that fails alone has no
+// effect: the application's call or answer fails with the store's error (SUBSTRATE-OUTBOX-009), the peer's op is answered with
+// store_unavailable (SUBSTRATE-STORE-008), and a tick's work is postponed. The first error is returned only for logging; the affected
+// callers are notified through effects.
 func (e *Engine) Commit(now time.Time, apply func(*store.Batch) error) error {
 	err := e.flush(now, apply)
 	if err == nil {
@@ -29,10 +29,10 @@ func (e *Engine) Commit(now time.Time, apply func(*store.Batch) error) error {
 	return err
 }
 
-// Discard forgets the inputs since the last Commit, as if they had not been.
+// Discard rolls back all inputs since the last Commit.
 func (e *Engine) Discard() { e.rollback() }
 
-// again plays an input by itself. One that was alone in its batch has failed already.
+// again replays one input of a failed batch in its own transaction. If the input was alone in the batch, it fails without a retry.
 func (e *Engine) again(now time.Time, in *input, apply func(*store.Batch) error, err error, alone bool) {
 	if !alone {
 		if err = e.play(in); err == nil {
@@ -50,18 +50,18 @@ func (e *Engine) again(now time.Time, in *input, apply func(*store.Batch) error,
 	e.cautious = false
 	e.refresh()
 	if err := e.flush(now, func(*store.Batch) error { return err }); err != nil {
-		// What follows a failure stages nothing.
+		// Unreachable: fail stages no writes.
 		panic(err)
 	}
 }
 
-// refused tells the application that what it was allowed to do is not possible any more, because of an input that failed before.
+// refused tells the application that an input, valid at first, became invalid on replay because an earlier input failed.
 func (e *Engine) refused(in *input, err error) error {
 	e.fail(in.at, in, err)
 	return e.flush(in.at, nil)
 }
 
-// fail does what follows from an input that could not be written. It stages nothing.
+// fail handles an input that could not be written. It stages no writes.
 func (e *Engine) fail(now time.Time, in *input, err error) {
 	switch in.what {
 	case inOp:
@@ -99,7 +99,7 @@ func (e *Engine) flush(now time.Time, apply func(*store.Batch) error) error {
 	return nil
 }
 
-// collect adds the records and counters that have changed to the batch. An edge keeps nothing (SUBSTRATE-RELAY-001).
+// collect adds the changed records and counters to the batch. An edge stores nothing (SUBSTRATE-RELAY-001).
 func (e *Engine) collect() {
 	for _, s := range e.undo.states {
 		o := s.o

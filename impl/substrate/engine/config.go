@@ -9,35 +9,35 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 )
 
-// A Config says whom an engine speaks for and to, and what it works with. It must not be changed after [New].
+// A Config names an engine's two peers and its dependencies. It must not be changed after [New].
 type Config struct {
 	// Local and Remote are the authenticated ids of the two peers. They differ, and neither is empty.
 	Local, Remote string
-	// Store keeps what outlives the process, under the id of Remote (SUBSTRATE-STORE-001, SUBSTRATE-STORE-005, SUBSTRATE-STORE-006). Nil: memory. It
-	// is not closed. With Relay it is not used.
+	// Store holds the durable state, under the id of Remote (SUBSTRATE-STORE-001, SUBSTRATE-STORE-005, SUBSTRATE-STORE-006). Nil means an
+	// in-memory store. The engine never closes it, and does not use it with Relay.
 	Store store.Store
-	// Authorize is asked about each inbound operation. It is required; [AllowAll] asks nothing (SUBSTRATE-AUTHZ-001).
+	// Authorize is called for each inbound operation. It is required; [AllowAll] allows everything (SUBSTRATE-AUTHZ-001).
 	Authorize Interceptor
 	// Rand is where ids and receipts come from. Nil: crypto/rand. An engine panics when it fails.
 	Rand io.Reader
-	// Observe is told what happens. The zero value observes nothing.
+	// Observe receives logs, metrics, events and spans. The zero value discards them.
 	Observe observe.Bag
-	// Limits bound what is held. A zero field means its default.
+	// Limits bounds the engine's resources. A zero field means its default.
 	Limits Limits
-	// Jitter lengthens a delay before a retransmission. Nil: it does not, as under a virtual clock (SUBSTRATE-OUTBOX-005).
+	// Jitter lengthens a retransmission delay. Nil leaves delays unchanged, which suits a virtual clock (SUBSTRATE-OUTBOX-005).
 	Jitter func(time.Duration) time.Duration
-	// Relay makes the engine an edge in front of a sink: it keeps nothing itself (SUBSTRATE-RELAY-001). Nil: it is no edge, and nothing of
-	// that form has any effect (SUBSTRATE-RELAY-009).
+	// Relay makes the engine a stateless edge that forwards ops to a sink (SUBSTRATE-RELAY-001). If it is nil, all relay behaviour is off
+	// (SUBSTRATE-RELAY-009).
 	Relay *Relay
-	// Feeds says that the other side is an edge, and that what comes from it are feeds of streams (SUBSTRATE-FEED-001).
+	// Feeds says that the remote peer is an edge, which delivers its frames as resumable streams (SUBSTRATE-FEED-001).
 	Feeds bool
-	// Journal says that the store is one of a browser: it keeps no inbox for the host (SUBSTRATE-JOURNAL-007).
+	// Journal says that Store is a browser-style journal, which has no inbox that the host can read (SUBSTRATE-JOURNAL-007).
 	Journal bool
 }
 
 // A Relay says what the sink behind an edge promises.
 type Relay struct {
-	// Remembers is how long the sink knows an id again. It must not be less than [store.Horizon] (SUBSTRATE-RELAY-007).
+	// Remembers is the sink's deduplication window. It must be at least [store.Horizon] (SUBSTRATE-RELAY-007).
 	Remembers time.Duration
 }
 
@@ -80,5 +80,5 @@ func (c Config) normal() Config {
 // A Conn is a connection that has become ready.
 type Conn struct {
 	ID    string  // connId, new for every connection (SUBSTRATE-HANDSHAKE-003)
-	Epoch [8]byte // of the outbox of the other side, as its hello said (SUBSTRATE-SEQ-011)
+	Epoch [8]byte // the remote outbox's epoch, from its hello (SUBSTRATE-SEQ-011)
 }

@@ -1,15 +1,15 @@
-// Package engine is the core of the substrate, without I/O: the objects that two peers share, what one of them keeps for the other, and
-// what follows from each call of the application, each frame of the link and each moment of the clock. Start with [New].
+// Package engine is the substrate's state machine, without I/O. It tracks the objects that two peers share, with their outboxes and
+// inboxes, and reacts to application calls, received frames and clock ticks. Start with [New].
 //
-// An [Engine] is one side of one pair of peers. It is driven from outside: calls, frames and ticks change its memory at once, [Engine.Commit]
-// writes what they changed in one transaction and releases their effects, and [Engine.Take] hands those out. Nothing that depends on the
-// store leaves before the store has it (SUBSTRATE-OUTBOX-001, SUBSTRATE-ACK-002). Several inputs may be gathered before one Commit.
+// An [Engine] is one side of one pair of peers. Its caller drives it: calls, frames and ticks change its memory at once, [Engine.Commit]
+// writes the changes in one transaction and releases their effects, and [Engine.Take] returns those effects. No effect is released before
+// the write it depends on (SUBSTRATE-OUTBOX-001, SUBSTRATE-ACK-002). Several inputs may share one Commit.
 //
-// Time is an argument. Its wall clock, in milliseconds, dates what is kept; ages in this process are by its monotonic reading if it has
-// one.
+// The caller passes in the current time. Stored timestamps use its wall clock, in milliseconds; durations within the process use its
+// monotonic reading if it has one.
 //
-// It knows no host, carrier, database or operating system (SUBSTRATE-OBJ-009, SUBSTRATE-STORE-007). What goes on for one object never waits for
-// another (SUBSTRATE-SEQ-014).
+// The engine does not depend on any host, transport, database or operating system (SUBSTRATE-OBJ-009, SUBSTRATE-STORE-007). One object
+// never blocks another (SUBSTRATE-SEQ-014).
 //
 // An Engine must not be used from several goroutines at once, and starts none.
 package engine

@@ -5,11 +5,11 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 )
 
-// An Effect is something that whoever drives the engine has to do. It is one of [Transmit], [EndConn], [Deliver], [Arrive], [Settle],
+// An Effect is an action that the engine's caller must perform. It is one of [Transmit], [EndConn], [Deliver], [Arrive], [Settle],
 // [Refuse], [Event], [StoreOp] and [Resume]. Effects come in the order in which they were caused.
 type Effect interface{ effect() }
 
-// Transmit sends octets, one message, on a connection; on no other (SUBSTRATE-ACK-007). If the connection is gone they are dropped.
+// Transmit sends Bytes as one message, only on the named connection (SUBSTRATE-ACK-007). If that connection is gone, they are dropped.
 type Transmit struct {
 	Conn  string
 	Bytes []byte
@@ -25,7 +25,7 @@ type EndConn struct {
 // (SUBSTRATE-SEQ-003).
 type Deliver struct{ Delivery }
 
-// Arrive says that an op waits in the inbox of a queue that the host takes from (SUBSTRATE-OBJ-008).
+// Arrive says that an op was added to the inbox of a queue that the host reads itself (SUBSTRATE-OBJ-008).
 type Arrive struct {
 	Obj string
 	N   uint64
@@ -34,17 +34,17 @@ type Arrive struct {
 // Settle says how a call ended. It comes once for each call.
 type Settle struct {
 	Call Call
-	// Kind is that of the frame that settled it: ack for send and close; accept, reject, res, end or err. Empty if nothing came.
+	// Kind is the kind of the frame that settled the call: ack for send and close; accept, reject, res, end or err. Empty if none did.
 	Kind      string
-	Code, Msg string // of reject and err, or why nothing comes any more
+	Code, Msg string // from reject or err, or the reason why no answer will come
 	Body      []byte // of accept, res and end
-	Retryable bool   // the code is one that passes (SUBSTRATE-FINALITY-007)
-	Unknown   bool   // the op may have been taken nevertheless
-	// Err says that the call never came to be: an error of the store, or an [*Error]. It has consumed nothing (SUBSTRATE-OUTBOX-009).
+	Retryable bool   // the error is temporary (SUBSTRATE-FINALITY-007)
+	Unknown   bool   // the peer may have committed the op despite the error
+	// Err is a store error or an [*Error], and means that the op was never queued and used no seq (SUBSTRATE-OUTBOX-009).
 	Err error
 }
 
-// OK reports whether the call ended well.
+// OK reports whether the call succeeded.
 func (s *Settle) OK() bool { return s.Err == nil && s.Code == "" }
 
 // Refuse says that an answer, or Handled, could not be written, and has changed nothing: the delivery is still to be answered.
@@ -54,18 +54,18 @@ type Refuse struct {
 	Err      error
 }
 
-// Event is one of the events of package observe. The observers have had it already.
+// Event is an event of package observe. It has already been sent to the observers.
 type Event struct{ observe.Event }
 
-// StoreOp asks to store an op in the sink; the result comes back by [Engine.Stored] with the token (SUBSTRATE-RELAY-002).
+// StoreOp asks the caller to store an op in the sink, and to pass the result and Token to [Engine.Stored] (SUBSTRATE-RELAY-002).
 type StoreOp struct {
 	Token uint64
-	Peer  string // with ID: what the sink is idempotent by (SUBSTRATE-RELAY-006)
+	Peer  string // with Class and Row.ID, the sink's idempotency key (SUBSTRATE-RELAY-006)
 	Class store.Class
 	Row   store.Inbound // N and Incarnation are 0
 }
 
-// Resume asks to push the stream of an object, from a seq inclusive, by [Engine.Feed] (SUBSTRATE-FEED-003).
+// Resume asks the caller to push an object's stream through [Engine.Feed], starting at seq From (SUBSTRATE-FEED-003).
 type Resume struct {
 	Obj, ObjKind string
 	From         uint64
@@ -90,7 +90,7 @@ type Delivery struct {
 	Seq          uint64
 	Cap          []byte // of open (SUBSTRATE-AUTHZ-010)
 	Code, Msg    string // of err and reject, from a feed
-	Body         []byte // nil: none; empty and not nil: one of no octets (SUBSTRATE-WIRE-004)
+	Body         []byte // nil if absent; empty but not nil for a zero-length body (SUBSTRATE-WIRE-004)
 	Redelivered  bool   // it was committed before this process began (SUBSTRATE-DEDUPE-008)
 	Feed         bool   // it came from a feed
 }
@@ -102,5 +102,5 @@ func (e *Engine) Take() []Effect {
 	return out
 }
 
-// emit leaves an effect to be released when what was staged with it is written.
+// emit queues an effect, to be released once the current batch is written.
 func (e *Engine) emit(x Effect) { e.pending = append(e.pending, x) }

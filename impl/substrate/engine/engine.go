@@ -20,12 +20,12 @@ type Engine struct {
 	objects map[string]*object
 	calls   map[string]*call // by id
 	tombs   tombstones
-	fresh   map[store.Key]store.Entry // entries of the batch
+	fresh   map[store.Key]store.Entry // ledger entries staged in the current batch
 
 	timers timers
-	busy   map[*object]struct{} // those with rows in the outbox
-	stored map[uint64]*object   // by the token of the op that is being stored
-	stale  []*object            // those whose place in the three above must be looked at
+	busy   map[*object]struct{} // objects with a non-empty outbox
+	stored map[uint64]*object   // objects with a sink call in progress, by its token
+	stale  []*object            // objects whose entries in timers, busy and stored need a refresh
 
 	batch   store.Batch
 	undo    undo
@@ -35,21 +35,21 @@ type Engine struct {
 	out     []Effect
 }
 
-// scalars are the parts of an engine that are copied at the beginning of a batch, to be put back if it fails.
+// scalars are the engine fields that are copied at the start of a batch and restored if it fails.
 type scalars struct {
 	conn        string // id of the live connection, empty: none
 	remoteEpoch [8]byte
-	met         bool   // remoteEpoch is that of a connection
-	lastN       uint64 // of the inbox
-	feedN       uint64 // of deliveries from feeds
-	order       uint64 // of rows and calls in this process
+	met         bool   // there has been a connection, so remoteEpoch is valid
+	lastN       uint64 // last inbox row number assigned
+	feedN       uint64 // last feed delivery number assigned
+	order       uint64 // counter that orders rows and calls within this process
 	token       uint64
 	live        int // objects that are opening or live
 	refusals    int // refused opens that await their ack
 	gapBytes    int
-	hold        time.Time // ticks before do nothing, because the store failed
+	hold        time.Time // ticks are suspended until then, after a store failure
 	swept       time.Time // when old entries were last removed
-	cautious    bool      // nothing may be staged for the input that is played: the store has refused it
+	cautious    bool      // stage no writes: the store has just failed on the input being replayed
 }
 
 // Epoch returns the epoch of the outbox of this side, for the hello (SUBSTRATE-SEQ-011).
@@ -58,13 +58,13 @@ func (e *Engine) Epoch() [8]byte { return e.epoch }
 // up reports whether there is a connection.
 func (e *Engine) up() bool { return e.conn != "" }
 
-// next counts a counter up.
+// next increments *n and returns the new value.
 func next(n *uint64) uint64 {
 	*n++
 	return *n
 }
 
-// wall returns the wall clock of now, in whole milliseconds and without a monotonic reading: what is kept is compared by it alone.
+// wall truncates now to milliseconds and drops its monotonic reading, because stored times are compared by wall clock only.
 func wall(now time.Time) time.Time { return time.UnixMilli(now.UnixMilli()).UTC() }
 
 // random fills b from the source of randomness.

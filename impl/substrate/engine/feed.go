@@ -9,16 +9,16 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// feedRetry is how often a loss is reported until what is missing comes (SUBSTRATE-FEED-004).
+// feedRetry is the interval between resyncs while frames of a feed are missing (SUBSTRATE-FEED-004).
 const feedRetry = 10 * time.Second
 
-// A feed is where the stream of an object stands on the side that receives it.
+// A feed is the receiver's position in an object's stream.
 type feed struct {
 	on      bool
 	kind    string
 	last    uint64 // seq of the last frame that is in the inbox (SUBSTRATE-FEED-004)
 	handled uint64 // seq of the last frame that the application is done with
-	lost    bool   // a resync is out
+	lost    bool   // frames are missing, and a resync was sent or is scheduled
 	due     time.Time
 }
 
@@ -29,9 +29,9 @@ type Following struct {
 	Last uint64
 }
 
-// Follow makes the stream of an object known: it is resumed now, if there is a connection, and on every connection that becomes ready
-// (SUBSTRATE-FEED-007). The streams of objects that are opened, or that were open when the process began, are followed from their
-// beginning without being asked for. The errors are [*Error] and those of package wire.
+// Follow subscribes to an object's stream. The stream is resumed now, if there is a connection, and on every later connection
+// (SUBSTRATE-FEED-007). Objects that this side opens, or that were open at startup, are followed automatically from the start of their
+// streams. An error is an [*Error] or comes from package wire.
 func (e *Engine) Follow(now time.Time, f Following) error {
 	return e.do(input{what: inFollow, at: now, feed: f})
 }
@@ -63,7 +63,7 @@ func (e *Engine) Followed(obj string) uint64 {
 	return 0
 }
 
-// follow makes the stream of an object known.
+// follow marks an object's stream as subscribed.
 func (e *Engine) follow(o *object, kind string) {
 	s := e.touch(o)
 	s.feed.on, s.feed.kind = true, kind
@@ -86,7 +86,7 @@ func (e *Engine) resumeFeeds(time.Time) {
 	}
 }
 
-// fed takes a frame of a stream. It is told apart from a duplicate and from one after a loss by the seq of the frame before it alone
+// fed handles a frame of a stream. Duplicates and gaps are detected only by comparing its Seq and Prev with the last seq received
 // (SUBSTRATE-FEED-002, SUBSTRATE-FEED-005).
 func (e *Engine) fed(now time.Time, f *wire.Frame) {
 	o := e.find(f.Obj)
@@ -110,7 +110,7 @@ func (e *Engine) fed(now time.Time, f *wire.Frame) {
 	e.apply(now, o, f, true)
 }
 
-// lose asks for what is missing: at once, and again every 10 s (SUBSTRATE-FEED-004).
+// lose requests the missing frames every 10 s, and also immediately if atOnce is set (SUBSTRATE-FEED-004).
 func (e *Engine) lose(now time.Time, o *object, atOnce bool) {
 	if o.feed.lost {
 		return
@@ -122,7 +122,7 @@ func (e *Engine) lose(now time.Time, o *object, atOnce bool) {
 	}
 }
 
-// feedBase skips what the stream does not have any more, and says so (SUBSTRATE-FEED-006).
+// feedBase skips the frames that were trimmed from the stream, and reports the gap as an event (SUBSTRATE-FEED-006).
 func (e *Engine) feedBase(o *object, base uint64) {
 	if base-1 <= o.feed.last {
 		return
@@ -132,7 +132,7 @@ func (e *Engine) feedBase(o *object, base uint64) {
 	s.feed.last, s.feed.lost, s.feed.due = base-1, false, time.Time{}
 }
 
-// feedDue returns when a loss is to be reported again.
+// feedDue returns when the next resync for missing frames is due, or the zero time.
 func (e *Engine) feedDue(o *object) time.Time {
 	if !o.feed.lost || !e.up() {
 		return time.Time{}
@@ -177,7 +177,7 @@ func (e *Engine) Feed(now time.Time, x FeedFrame) error {
 	return e.push(now, f)
 }
 
-// FeedBase says that the stream of an object begins at a seq: what was before is trimmed (SUBSTRATE-FEED-006).
+// FeedBase tells the peer that an object's stream now starts at seq base, because earlier frames were trimmed (SUBSTRATE-FEED-006).
 func (e *Engine) FeedBase(now time.Time, obj, objKind string, base uint64) error {
 	return e.push(now, &wire.Frame{
 		V: wire.Version, Kind: wire.Resync, Obj: obj, ObjKind: objKind, Base: base,
@@ -199,7 +199,7 @@ func (e *Engine) push(now time.Time, f *wire.Frame) error {
 	return nil
 }
 
-// resumed passes a resync on to the feed, if the gate lets it; if not, nobody is told (SUBSTRATE-FEED-003, SUBSTRATE-FEED-007).
+// resumed turns an authorized resync into a Resume effect. A denied resync gets no reply (SUBSTRATE-FEED-003, SUBSTRATE-FEED-007).
 func (e *Engine) resumed(f *wire.Frame) {
 	if e.denied(f) == "" {
 		e.emit(Resume{Obj: f.Obj, ObjKind: f.ObjKind, From: f.FromSeq})

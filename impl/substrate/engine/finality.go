@@ -8,23 +8,23 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// participates reports whether the peer of the connection may end an object. An object without a record has nobody to ask
-// (SUBSTRATE-FINALITY-003).
+// participates reports whether the remote peer is a participant of the object, and so may end it. An object without a record has no
+// participant list, so the result is true (SUBSTRATE-FINALITY-003).
 func (e *Engine) participates(o *object) bool {
 	r := e.record(o)
 	return r == nil || slices.Contains(r.Participants, e.cfg.Remote)
 }
 
-// kill ends an incarnation of an object by what the peer said: what is queued for it is purged, calls that wait are rejected, and the
-// object is closed if it is alive (SUBSTRATE-FINALITY-008, SUBSTRATE-ANSWER-006). What was queued for a later open stays. The caller
-// advances.
+// kill ends one incarnation of an object after a close or error from the peer: it purges the incarnation's outbox rows, fails its pending
+// calls, and closes the object if it is alive (SUBSTRATE-FINALITY-008, SUBSTRATE-ANSWER-006). Rows of a later incarnation stay. The
+// caller must call advance.
 func (e *Engine) kill(now time.Time, o *object, incarnation uint64, code string) {
 	for i := 0; i < len(o.rows); {
 		if o.rows[i].Incarnation != incarnation {
 			i++
 			continue
 		}
-		// What has been sent may have been taken.
+		// The peer may already have committed a row that was sent.
 		e.purge(o, i, Settle{Code: code, Unknown: i == 0 && o.transmitted()})
 	}
 	e.failCalls(o.name, incarnation, incarnation, code)
@@ -33,7 +33,7 @@ func (e *Engine) kill(now time.Time, o *object, incarnation uint64, code string)
 	}
 }
 
-// close brings an object to closed (SUBSTRATE-OBJ-001, SUBSTRATE-FINALITY-009).
+// close moves an object to the closed state (SUBSTRATE-OBJ-001, SUBSTRATE-FINALITY-009).
 func (e *Engine) close(now time.Time, o *object, code string) {
 	r := ended(o.rec, closed, now)
 	e.setRecord(o, r)
@@ -41,8 +41,8 @@ func (e *Engine) close(now time.Time, o *object, code string) {
 	e.happen(observe.EventClosed, observe.Info, observe.Fields{Obj: o.name, ObjKind: r.Kind, ID: r.OpenID, Code: code})
 }
 
-// reopen goes back to the open of this side that gave way to one of the peer, which has ended now. The peer has closed its own before it saw
-// the other, or it would have rejected that first (SUBSTRATE-OBJ-006).
+// reopen restores this side's pending open, which was superseded by a concurrent open from the peer, once the peer's incarnation has
+// ended. The peer must have closed that incarnation before it saw our open, or it would have rejected ours first (SUBSTRATE-OBJ-006).
 func (e *Engine) reopen(o *object) {
 	if r := e.record(o); r == nil || alive(r) || r.Opener != e.cfg.Remote {
 		return
@@ -60,8 +60,8 @@ func (e *Engine) reopen(o *object) {
 	}
 }
 
-// kills reports whether an err that is an answer ends an object: its code says so, the peer may, and it is not about an incarnation before
-// the one that this side has just opened (SUBSTRATE-FINALITY-003, SUBSTRATE-ANSWER-005).
+// kills reports whether an err answer ends the object. That requires a code of object scope, a peer that is a participant, and an err
+// that does not refer to an incarnation older than this side's pending open (SUBSTRATE-FINALITY-003, SUBSTRATE-ANSWER-005).
 func (e *Engine) kills(o *object, f *wire.Frame) bool {
 	_, objectScope := wire.ClassOf(f.Code)
 	r := e.record(o)

@@ -13,9 +13,9 @@ const (
 	gapAge = 30 * time.Second
 	// gapResyncs is how many resyncs are sent for a gap before the connection is given up.
 	gapResyncs = 3
-	// answerEvery is how often a resync is answered for an object (SUBSTRATE-SEQ-008).
+	// answerEvery is the minimum interval between answers to resyncs for one object (SUBSTRATE-SEQ-008).
 	answerEvery = 10 * time.Second
-	// tick is the least that a clock moves on.
+	// tick is the clock's resolution.
 	tick = time.Millisecond
 )
 
@@ -25,8 +25,7 @@ type early struct {
 	at time.Time
 }
 
-// buffer keeps a frame that is ahead, in the order of seqs. One that is there already is dropped, as is one that does not fit
-// (SUBSTRATE-SEQ-004).
+// buffer holds an out-of-order frame, sorted by seq. Duplicates and frames that exceed the buffer limits are dropped (SUBSTRATE-SEQ-004).
 func (e *Engine) buffer(now time.Time, o *object, f *wire.Frame) {
 	at, found := slices.BinarySearchFunc(o.seq.gap, f.Seq, func(x early, seq uint64) int {
 		switch {
@@ -54,7 +53,7 @@ func (e *Engine) buffer(now time.Time, o *object, f *wire.Frame) {
 	e.mark(mark{kind: count, name: observe.SeqDeferred, n: 1})
 }
 
-// unbuffer removes the first n frames that wait.
+// unbuffer removes the first n buffered frames.
 func (e *Engine) unbuffer(o *object, n int) {
 	s := &e.touch(o).seq
 	for _, x := range s.gap[:n] {
@@ -66,11 +65,11 @@ func (e *Engine) unbuffer(o *object, n int) {
 	}
 }
 
-// clearGap forgets all frames that wait.
+// clearGap drops all buffered frames of an object.
 func (e *Engine) clearGap(o *object) { e.unbuffer(o, len(o.seq.gap)) }
 
-// drain takes up the frames whose turn has come. What is left waits for another gap, which is as old as the first of them to come
-// (SUBSTRATE-SEQ-007).
+// drain processes the buffered frames that are now in sequence. Any that remain form a new gap, whose age counts from the earliest
+// arrival among them (SUBSTRATE-SEQ-007).
 func (e *Engine) drain(now time.Time, o *object) {
 	moved := false
 	for len(o.seq.gap) > 0 {
@@ -81,7 +80,7 @@ func (e *Engine) drain(now time.Time, o *object) {
 		}
 		e.unbuffer(o, 1)
 		moved = true
-		// SUBSTRATE-SEQ-005, SUBSTRATE-DEDUPE-001: what has come to be below the frontier is acked like any other copy.
+		// SUBSTRATE-SEQ-005, SUBSTRATE-DEDUPE-001: a buffered frame that is now below the expected seq is acked like any duplicate.
 		if taken := e.resume(now, f, v == inSequence); v == inSequence && !taken {
 			break
 		}
@@ -91,7 +90,7 @@ func (e *Engine) drain(now time.Time, o *object) {
 	}
 }
 
-// ageGap begins the age of a new gap.
+// ageGap restarts the gap timer from the earliest arrival among the buffered frames.
 func (e *Engine) ageGap(o *object) {
 	s := &e.touch(o).seq
 	s.since, s.resyncs, s.last = time.Time{}, 0, time.Time{}
@@ -102,7 +101,7 @@ func (e *Engine) ageGap(o *object) {
 	}
 }
 
-// gapDue returns when something is to be done about a gap.
+// gapDue returns when the next resync or the timeout of a gap is due, or the zero time.
 func (e *Engine) gapDue(o *object) time.Time {
 	s := &o.seq
 	if len(s.gap) == 0 || !e.up() {
@@ -115,7 +114,7 @@ func (e *Engine) gapDue(o *object) time.Time {
 	return due
 }
 
-// tickGap asks for what is missing, or gives the connection up (SUBSTRATE-SEQ-006, SUBSTRATE-SEQ-007).
+// tickGap requests the missing frames, or closes the connection after gapResyncs attempts (SUBSTRATE-SEQ-006, SUBSTRATE-SEQ-007).
 func (e *Engine) tickGap(now time.Time, o *object) {
 	if due := e.gapDue(o); due.IsZero() || now.Before(due) {
 		return
@@ -130,7 +129,7 @@ func (e *Engine) tickGap(now time.Time, o *object) {
 	e.sendResync(o, wire.FieldFromSeq, s.next)
 }
 
-// sendResync sends a resync that names a seq in one of its two fields.
+// sendResync sends a resync with seq in the given field, Base or FromSeq.
 func (e *Engine) sendResync(o *object, field wire.Fields, seq uint64) {
 	f := &wire.Frame{
 		V: wire.Version, Kind: wire.Resync, Obj: o.name, ObjKind: o.wireKind(),
@@ -144,7 +143,7 @@ func (e *Engine) sendResync(o *object, field wire.Fields, seq uint64) {
 	e.transmitFrame(f)
 }
 
-// resynced acts upon a resync of the peer. Nobody is told (SUBSTRATE-VERB-005).
+// resynced handles a resync from the peer. It is not delivered to the application (SUBSTRATE-VERB-005).
 func (e *Engine) resynced(now time.Time, f *wire.Frame) {
 	o := e.find(f.Obj)
 	switch {
@@ -158,7 +157,7 @@ func (e *Engine) resynced(now time.Time, f *wire.Frame) {
 	}
 }
 
-// raise moves the frontier up to what the peer says is its first row, and never down (SUBSTRATE-SEQ-008).
+// raise advances the expected seq to base, the first seq left in the peer's outbox. It never lowers it (SUBSTRATE-SEQ-008).
 func (e *Engine) raise(now time.Time, o *object, base uint64) {
 	if o.seq.next == 0 || base <= o.seq.next {
 		return
@@ -167,7 +166,8 @@ func (e *Engine) raise(now time.Time, o *object, base uint64) {
 	e.drain(now, o)
 }
 
-// answerResync sends what there is of what a resync asks for: at most the frame in flight, unchanged (SUBSTRATE-SEQ-008).
+// answerResync sends the outbox's first seq if the requested one is gone, and resends the frame in flight, if any, unchanged
+// (SUBSTRATE-SEQ-008).
 func (e *Engine) answerResync(now time.Time, o *object, from uint64) {
 	if from > o.cnt.LastAssigned+1 || !o.answered.IsZero() && now.Sub(o.answered) < answerEvery {
 		return

@@ -5,34 +5,34 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// An OpContext is an inbound operation that the gate is asked about (SUBSTRATE-AUTHZ-008).
+// An OpContext describes an inbound operation to the authorization check (SUBSTRATE-AUTHZ-008).
 type OpContext struct {
 	Peer    string // authenticated
 	Verb    string // open, close, send, req, chunk, accept, reject, res, end, establish, or resync for a feed
-	Obj     string // as it came: never parsed (SUBSTRATE-ADDR-004)
+	Obj     string // as received, never parsed (SUBSTRATE-ADDR-004)
 	ObjKind string
 	ID      string // none for resync
-	Cap     []byte // of open and establish, as it came (SUBSTRATE-AUTHZ-010); nil: none
+	Cap     []byte // for open and establish, as received (SUBSTRATE-AUTHZ-010); nil: none
 	Conn    string
 }
 
 // A Denial refuses an operation with a code. The zero Denial allows it.
 type Denial struct {
 	Code string
-	Msg  string // for people; it is not sent
+	Msg  string // human-readable; not sent to the peer
 }
 
 // Deny refuses with a code.
 func Deny(code string) Denial { return Denial{Code: code} }
 
-// An Interceptor is asked about an inbound operation, and may look on only: a zero result allows. It must not call the engine. One that
-// panics, or whose code is none, denies with unauthorized (SUBSTRATE-AUTHZ-011).
+// An Interceptor allows or denies an inbound operation; a zero result allows it. It must not modify the operation or call the engine. A
+// panic or an invalid code counts as a denial with unauthorized (SUBSTRATE-AUTHZ-011).
 type Interceptor func(c *OpContext) Denial
 
-// AllowAll allows every operation of any authenticated peer. It is the only way not to ask (SUBSTRATE-AUTHZ-001).
+// AllowAll allows every operation of any authenticated peer. It is the only way to turn authorization off (SUBSTRATE-AUTHZ-001).
 func AllowAll(*OpContext) Denial { return Denial{} }
 
-// Chain asks members in order. The first denial ends it (SUBSTRATE-AUTHZ-005).
+// Chain returns an interceptor that calls members in order and stops at the first denial (SUBSTRATE-AUTHZ-005).
 func Chain(members ...Interceptor) Interceptor {
 	return func(c *OpContext) Denial {
 		for _, m := range members {
@@ -44,7 +44,7 @@ func Chain(members ...Interceptor) Interceptor {
 	}
 }
 
-// ask asks one member; what it cannot say is a denial (SUBSTRATE-AUTHZ-011).
+// ask calls an interceptor, and turns a panic or an invalid code into an unauthorized denial (SUBSTRATE-AUTHZ-011).
 func ask(m Interceptor, c *OpContext) (d Denial) {
 	defer func() {
 		if recover() != nil {
@@ -66,7 +66,7 @@ func ScopeAuthorizer(scopesOf func(peer string) []string, matrix wire.Matrix) In
 		case wire.Accept, wire.Reject, wire.Res, wire.End:
 			return Denial{}
 		}
-		// SUBSTRATE-AUTHZ-007: the rule is defined once, elsewhere.
+		// SUBSTRATE-AUTHZ-007: the scope rule has a single definition, in package wire.
 		if wire.ScopeAllows(matrix, scopesOf(c.Peer), c.Verb) {
 			return Denial{}
 		}
@@ -74,7 +74,7 @@ func ScopeAuthorizer(scopesOf func(peer string) []string, matrix wire.Matrix) In
 	}
 }
 
-// denied offers a frame to the gate, before anything is looked up (SUBSTRATE-AUTHZ-002), and returns the code of the denial, or nothing.
+// denied runs the authorization check, before any state is looked up (SUBSTRATE-AUTHZ-002). It returns the denial's code, or "".
 func (e *Engine) denied(f *wire.Frame) string {
 	c := &OpContext{Peer: e.cfg.Remote, Verb: f.Kind, Obj: f.Obj, ObjKind: f.ObjKind, ID: f.ID, Conn: e.conn}
 	if f.Has&wire.FieldCap != 0 {

@@ -7,15 +7,15 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// An inbox is what an object has for the application.
+// An inbox holds an object's received ops until the application has handled them.
 type inbox struct {
-	queue  []*item  // committed and not done with, in commit order
-	handed bool     // the first of them is with the application
+	queue  []*item  // committed but not yet handled, in commit order
+	handed bool     // queue[0] has been delivered to the application
 	asked  []string // ids of the reqs that were handed over and have no answer yet
-	kept   int      // rows that the host takes itself, at most
+	kept   int      // upper bound on the rows waiting for the host to take them from the store
 }
 
-// An item is an op that waits for the application, or is with it. It is never changed.
+// An item is a received op that the application has not finished handling. It is immutable.
 type item struct {
 	store.Inbound
 	redelivered, feed bool
@@ -29,7 +29,7 @@ func (e *Engine) hand(o *object, f *wire.Frame, fed bool) {
 	if fed {
 		x.N = next(&e.feedN)
 	} else if kept := s.rec != nil && s.rec.Queued; kept && f.Kind == wire.Close {
-		// The rows of a queue are ops for the host to take. That it was closed is in its record, and an event.
+		// A queue's inbox holds only messages for the host. The close shows in the object's record and as an event.
 		return
 	} else {
 		x.N = next(&e.lastN)
@@ -53,7 +53,7 @@ func inboundOf(f *wire.Frame) store.Inbound {
 	}
 }
 
-// handNext hands the first op over if the application is done with the one before (SUBSTRATE-SEQ-003).
+// handNext delivers the next op, unless the application is still handling the previous one (SUBSTRATE-SEQ-003).
 func (e *Engine) handNext(o *object) {
 	s := e.touch(o)
 	if s.in.handed || len(s.in.queue) == 0 {
@@ -74,13 +74,13 @@ func (x *item) delivery() Delivery {
 	}
 }
 
-// holds reports whether a delivery is with the application.
+// holds reports whether d is the op that the application is currently handling.
 func (o *object) holds(d *Delivery) bool {
 	return o.in.handed && o.in.queue[0].N == d.N && o.in.queue[0].feed == d.Feed
 }
 
-// done takes the op that is with the application out of the inbox. The mark need not be on the disk: without it the op is handed over
-// again after a crash, as one whose handler was not done (SUBSTRATE-DEDUPE-008).
+// done removes the handled op from the inbox and delivers the next. The removal need not be synced: if a crash loses it, the op is
+// redelivered as though its handler had not finished (SUBSTRATE-DEDUPE-008).
 func (e *Engine) done(o *object) {
 	s := e.touch(o)
 	x := s.in.queue[0]

@@ -7,14 +7,15 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// The schedule of the head of an outbox.
+// Timeouts for the head of an outbox.
 const (
 	escalateAfter = 60 * time.Second // after the last retransmission (SUBSTRATE-OUTBOX-005)
 	sendHorizon   = 601200000        // ms after the first transmission (SUBSTRATE-OUTBOX-008)
-	storeRetry    = 1 * time.Second  // after the store refused to write what has to be written before a transmission
+	storeRetry    = 1 * time.Second  // before retrying a failed write that must precede a transmission
 )
 
-// resendAfter are the delays before the retransmissions on one connection (SUBSTRATE-OUTBOX-005).
+// resendAfter returns how long to wait for an ack after n resends on one connection, and whether another resend follows
+// (SUBSTRATE-OUTBOX-005).
 func resendAfter(n int) (time.Duration, bool) {
 	delays := [...]time.Duration{10 * time.Second, 20 * time.Second, 40 * time.Second}
 	if n >= len(delays) {
@@ -28,27 +29,27 @@ func retryAfter(n int) time.Duration {
 	return min(time.Second<<min(n-1, 5), 30*time.Second)
 }
 
-// The modes of a head.
+// A mode is the transmission state of an outbox head.
 type mode uint8
 
 const (
 	resting mode = iota // not sent on this connection
-	waiting             // for its ack
-	backing             // off, after a retryable bounce
-	held                // until the store works again
+	waiting             // waiting for its ack
+	backing             // backing off after a retryable bounce
+	held                // held back until the store works again
 )
 
 // A head is the first row of an outbox: the only one that is ever in flight (SUBSTRATE-OUTBOX-002).
 type head struct {
 	seated    bool
-	receipt   [16]byte // minted when the row came to be the head in this process (SUBSTRATE-ACK-005)
-	prev      uint64   // seq of the nearest earlier row that the peer has taken (SUBSTRATE-SEQ-009)
+	receipt   [16]byte // random; generated when the row became the head in this process (SUBSTRATE-ACK-005)
+	prev      uint64   // seq of the latest earlier row that the peer acked or answered (SUBSTRATE-SEQ-009)
 	firstSent time.Time
 	first     time.Time // of the first transmission, by the monotonic clock if that was in this process
-	sent      bool      // in this process
+	sent      bool      // transmitted by this process
 	mode      mode
 	resends   int // on this connection
-	copies    int // transmissions on this connection that no bounce was received for
+	copies    int // transmissions on this connection that have not been bounced
 	refusals  int // retryable bounces; a reconnect does not reset it
 	due       time.Time
 }
@@ -96,7 +97,7 @@ func (e *Engine) transmit(now time.Time, o *object) {
 	e.transmitFrame(r.frame(h))
 }
 
-// tooLate reports whether a row that was first sent at the time may not be sent again (SUBSTRATE-OUTBOX-008).
+// tooLate reports whether a row first sent at firstSent is too old to be resent (SUBSTRATE-OUTBOX-008).
 func tooLate(now, firstSent time.Time) bool {
 	return now.UnixMilli()-firstSent.UnixMilli() >= sendHorizon
 }
@@ -126,7 +127,7 @@ func (r *row) frame(h *head) *wire.Frame {
 	return f
 }
 
-// transmitFrame leaves a frame to be sent on the live connection.
+// transmitFrame queues a frame for sending on the live connection.
 func (e *Engine) transmitFrame(f *wire.Frame) {
 	b, err := wire.Append(nil, f)
 	if err != nil {
@@ -135,7 +136,8 @@ func (e *Engine) transmitFrame(f *wire.Frame) {
 	e.emit(Transmit{Conn: e.conn, Bytes: b})
 }
 
-// expire purges the head of an outbox: it has been sent for so long that the peer may have forgotten it (SUBSTRATE-OUTBOX-008).
+// expire purges an outbox head that was first sent so long ago that the peer might no longer detect it as a duplicate
+// (SUBSTRATE-OUTBOX-008).
 func (e *Engine) expire(now time.Time, o *object) {
 	r := o.rows[0]
 	e.purge(o, 0, Settle{Code: Expired, Unknown: true})
@@ -143,7 +145,7 @@ func (e *Engine) expire(now time.Time, o *object) {
 	e.advance(now, o)
 }
 
-// headDue returns when something is to be done about the head of an outbox.
+// headDue returns the outbox head's next deadline (resend, ack timeout or expiry), or the zero time.
 func (e *Engine) headDue(o *object) time.Time {
 	if len(o.rows) == 0 {
 		return time.Time{}
@@ -161,7 +163,7 @@ func (e *Engine) headDue(o *object) time.Time {
 	return due
 }
 
-// tickHead does what is due about the head of an outbox.
+// tickHead expires or resends the outbox head when that is due, or closes the connection once the resends are used up.
 func (e *Engine) tickHead(now time.Time, o *object) {
 	if len(o.rows) == 0 {
 		return

@@ -8,8 +8,8 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// take commits an op or an answer: what it changes, its entry in the ledger and its row in the inbox are written together
-// (SUBSTRATE-DEDUPE-007). The ack leaves when they are, and waits for no handler (SUBSTRATE-ACK-001, SUBSTRATE-ACK-002).
+// take commits an op or an answer: its state changes, ledger entry and inbox row are written together (SUBSTRATE-DEDUPE-007). The ack is
+// sent after that write, without waiting for a handler (SUBSTRATE-ACK-001, SUBSTRATE-ACK-002).
 func (e *Engine) take(now time.Time, f *wire.Frame) {
 	o := e.object(f.Obj)
 	e.touch(o).seq.next = f.Seq + 1
@@ -18,7 +18,7 @@ func (e *Engine) take(now time.Time, f *wire.Frame) {
 	e.apply(now, o, f, false)
 }
 
-// apply does what an op or an answer says.
+// apply dispatches an op or an answer by its kind.
 func (e *Engine) apply(now time.Time, o *object, f *wire.Frame, fed bool) {
 	switch f.Kind {
 	case wire.Open:
@@ -47,9 +47,9 @@ func (e *Engine) opened(now time.Time, o *object, f *wire.Frame, fed bool) {
 	e.hand(o, f, fed)
 }
 
-// closedBy ends an object that the peer closes. One that has ended already stays as it is (SUBSTRATE-FINALITY-009). So does one whose open by
-// this side is not answered: the peer answers an open with accept or reject (SUBSTRATE-VERB-001), so that its close is about an incarnation
-// before that, and was under way when this one began.
+// closedBy handles a close from the peer. It is ignored if the object has already ended (SUBSTRATE-FINALITY-009), or if this side's open
+// is still unanswered: the peer answers an open with accept or reject (SUBSTRATE-VERB-001), so the close must belong to an earlier
+// incarnation and have crossed the open in transit.
 func (e *Engine) closedBy(now time.Time, o *object, f *wire.Frame, fed bool) {
 	r := e.record(o)
 	if !alive(r) || e.glares(o) {
@@ -61,7 +61,7 @@ func (e *Engine) closedBy(now time.Time, o *object, f *wire.Frame, fed bool) {
 	e.hand(o, f, fed)
 }
 
-// fits reports whether an answer of one kind can be one to an op of the other (SUBSTRATE-VERB-001, SUBSTRATE-VERB-003).
+// fits reports whether answer is a valid kind of answer to an op of kind op (SUBSTRATE-VERB-001, SUBSTRATE-VERB-003).
 func fits(answer, op string) bool {
 	switch answer {
 	case wire.Accept, wire.Reject:
@@ -81,8 +81,8 @@ func (e *Engine) waiter(o *object, f *wire.Frame) *call {
 	return c
 }
 
-// answer settles the call that an answer is keyed to, on whatever connection it comes (SUBSTRATE-ANSWER-001). If the row of the op is still
-// in flight the answer proves that the peer has it (SUBSTRATE-ANSWER-004).
+// answer settles the call with the answer's id, whichever connection the answer arrives on (SUBSTRATE-ANSWER-001). If the op's row is
+// still in flight, the answer also counts as its ack (SUBSTRATE-ANSWER-004).
 func (e *Engine) answer(now time.Time, o *object, f *wire.Frame) {
 	c, there := e.waiter(o, f), false
 	if o.transmitted() {
@@ -104,7 +104,8 @@ func (e *Engine) answer(now time.Time, o *object, f *wire.Frame) {
 		e.settle(c.ID, Settle{Kind: f.Kind, Code: f.Code, Msg: f.Msg, Body: f.Body})
 	}
 	if terminal, _ := wire.ClassOf(f.Code); f.Kind == wire.Err && terminal && (c != nil || there) {
-		// SUBSTRATE-FINALITY-006, SUBSTRATE-FINALITY-008: once. Of an op of which neither caller nor row is left it may have been said before.
+		// SUBSTRATE-FINALITY-006, SUBSTRATE-FINALITY-008: report a failure only once. With no call and no row left, it may have been
+		// reported already.
 		e.futile(f.Obj, f.ObjKind, f.ID, f.Code, false)
 	}
 	if e.kills(o, f) {
@@ -114,8 +115,8 @@ func (e *Engine) answer(now time.Time, o *object, f *wire.Frame) {
 	e.advance(now, o)
 }
 
-// answerObject moves an object that this side has opened, if the answer is the one to its open. The record says so, also after a restart
-// (SUBSTRATE-OBJ-001, SUBSTRATE-OBJ-002).
+// answerObject makes an object live or rejected if f answers this side's open. It matches on the stored record rather than the call, so
+// it also works after a restart (SUBSTRATE-OBJ-001, SUBSTRATE-OBJ-002).
 func (e *Engine) answerObject(now time.Time, o *object, f *wire.Frame) {
 	r := e.record(o)
 	if !e.glares(o) || r.OpenID != f.ID || e.kills(o, f) {
@@ -131,7 +132,7 @@ func (e *Engine) answerObject(now time.Time, o *object, f *wire.Frame) {
 	}
 }
 
-// sent reports whether the row with a seq has left, or at least was sent.
+// sent reports whether the row with this seq has been transmitted or is no longer in the outbox.
 func (o *object) sent(seq uint64) bool {
 	return len(o.rows) == 0 || seq < o.rows[0].Seq || seq == o.rows[0].Seq && o.transmitted()
 }

@@ -22,7 +22,7 @@ const (
 	inPush
 )
 
-// An input is something that the engine was told since the last commit. It is kept so that it can be played again.
+// An input is a call, frame or other event received since the last commit. It is kept for replay in case the commit fails.
 type input struct {
 	what  inputKind
 	at    time.Time
@@ -37,7 +37,7 @@ type input struct {
 	feed  Following
 }
 
-// do plays an input and gathers it. If it returns an error nothing has changed and nothing is gathered.
+// do applies an input and records it for replay. On error nothing is changed or recorded.
 func (e *Engine) do(in input) error {
 	if err := e.play(&in); err != nil {
 		return err
@@ -46,7 +46,7 @@ func (e *Engine) do(in input) error {
 	return nil
 }
 
-// play changes the memory of the engine as an input says, and stages what is to be written.
+// play applies an input to the engine's memory and stages the resulting writes.
 func (e *Engine) play(in *input) error {
 	e.now = in.at
 	var err error
@@ -84,13 +84,13 @@ func (e *Engine) play(in *input) error {
 	return err
 }
 
-// Connected says that a connection is ready. An older one is ended (SUBSTRATE-RECONNECT-004); what has been sent and not been acked is
-// sent again, and what has been waiting is sent (SUBSTRATE-RECONNECT-003).
+// Connected says that a connection is ready. Any older connection is closed (SUBSTRATE-RECONNECT-004), unacked ops are resent, and queued
+// ops are sent (SUBSTRATE-RECONNECT-003).
 func (e *Engine) Connected(now time.Time, c Conn) {
 	_ = e.do(input{what: inConnected, at: now, ready: c})
 }
 
-// Disconnected says that a connection has ended. One that the engine has ended itself, or that was not the live one, is no news.
+// Disconnected says that a connection has ended. It is ignored if the engine closed that connection itself, or if it is not the live one.
 func (e *Engine) Disconnected(now time.Time, conn string) {
 	if e.up() && conn == e.conn {
 		_ = e.do(input{what: inDisconnected, at: now, conn: conn})

@@ -20,8 +20,8 @@ func classOf(kind string) store.Class {
 
 func keyOf(f *wire.Frame) store.Key { return store.Key{Class: classOf(f.Kind), ID: f.ID} }
 
-// committed looks a frame up in the ledger, the batch included. An entry that has outlived the horizon is not found, and is removed so
-// that it does not stand in the way of a new one (SUBSTRATE-DEDUPE-003).
+// committed looks up a key in the dedupe ledger, including the current batch. An entry older than store.Horizon counts as absent, and is
+// deleted so that it does not block a new entry with the same key (SUBSTRATE-DEDUPE-003).
 func (e *Engine) committed(key store.Key) (store.Entry, bool, error) {
 	if x, ok := e.fresh[key]; ok {
 		return x, true, nil
@@ -46,12 +46,12 @@ func (e *Engine) committed(key store.Key) (store.Entry, bool, error) {
 // sweep is how many old entries are removed at once.
 const sweep = 1024
 
-// expireStore removes what the store has held for longer than the horizon.
+// expireStore deletes a limited number of ledger entries and ended objects that are older than store.Horizon.
 func (e *Engine) expireStore() (int, error) {
 	return e.cfg.Store.Expire(e.cfg.Remote, wall(e.now).Add(-store.Horizon), sweep)
 }
 
-// enter stages the entry of a frame (SUBSTRATE-DEDUPE-001, SUBSTRATE-DEDUPE-005).
+// enter stages the ledger entry for a frame (SUBSTRATE-DEDUPE-001, SUBSTRATE-DEDUPE-005).
 func (e *Engine) enter(now time.Time, f *wire.Frame) {
 	x := store.Entry{Key: keyOf(f), Obj: f.Obj, Kind: f.Kind, Digest: digest(f), At: wall(now)}
 	e.batch.Entries = append(e.batch.Entries, x)
@@ -59,7 +59,7 @@ func (e *Engine) enter(now time.Time, f *wire.Frame) {
 	e.fresh[x.Key] = x
 }
 
-// digest is of what a redelivery has in common with the original (SUBSTRATE-DEDUPE-006).
+// digest hashes the fields that a redelivery must share with the original: kind, object and body (SUBSTRATE-DEDUPE-006).
 func digest(f *wire.Frame) [16]byte {
 	h := sha256.New()
 	for _, part := range [...]string{f.Kind, f.Obj} {

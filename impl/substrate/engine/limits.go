@@ -2,16 +2,17 @@ package engine
 
 import "strconv"
 
-// Limits bound what an engine holds. A zero field means its default, which is the one of the laws.
+// Limits bounds an engine's resources. A zero field means its default, which is the value that the laws give.
 type Limits struct {
-	// Outbox is how many unfreed rows an object may have before open, send and req are refused, and how many of them may be answers before
-	// those of the peer are. Default 1024 (SUBSTRATE-LIMIT-002, SUBSTRATE-LIMIT-008).
+	// Outbox is how many outbox rows an object may have before local open, send and req are refused. It is also how many unacked answers
+	// it may have before the peer's are refused. Default 1024 (SUBSTRATE-LIMIT-002, SUBSTRATE-LIMIT-008).
 	Outbox int
 	// Inbox is how many committed ops of an object may wait for the application. Default 1024 (SUBSTRATE-LIMIT-002).
 	Inbox int
-	// Objects is how many may be opening or live. Default 256 (SUBSTRATE-LIMIT-003).
+	// Objects is how many objects may be opening or live. Default 256 (SUBSTRATE-LIMIT-003).
 	Objects int
-	// Window is how far ahead of the frontier a frame is buffered, and how many are for one object. Default 64 (SUBSTRATE-SEQ-004).
+	// Window is how far past the expected seq a frame may be and still be buffered, and how many frames are buffered per object. Default
+	// 64 (SUBSTRATE-SEQ-004).
 	Window int
 	// GapBytes bounds the bodies that are buffered for one object. Default 1 MiB (SUBSTRATE-SEQ-004).
 	GapBytes int
@@ -21,10 +22,11 @@ type Limits struct {
 	Tombstones int
 	// Chain is how many ops of an object may wait behind the one that is being stored. Default 64 (SUBSTRATE-RELAY-008).
 	Chain int
-	// Names is how many names of objects are remembered, dead ones included: beyond it an open of a new name is asked to come later.
-	// Default 262144.
+	// Names is how many object names are remembered, including those of ended objects. Beyond it, an open of a new name gets a retryable
+	// error. Default 262144.
 	Names int
-	// Refusals is how many refused opens may await their ack: beyond it an open is asked to come later. Default 1024.
+	// Refusals is how many rejects of opens may be unacked. Beyond it, an open that would be rejected gets a retryable error. Default
+	// 1024.
 	Refusals int
 }
 

@@ -17,7 +17,8 @@ const (
 	spanEnd
 )
 
-// A mark is a measurement that waits for the batch to be written: what is rolled back has not happened (SUBSTRATE-OBSERVE-003).
+// A mark is a metric or span update that is held until the batch is written, so that rolled-back work is not reported
+// (SUBSTRATE-OBSERVE-003).
 type mark struct {
 	kind   markKind
 	name   string
@@ -32,7 +33,7 @@ type mark struct {
 // A trace is the span of a call.
 type trace struct{ span observe.Span }
 
-// traceCall begins the span of a call, if anybody looks.
+// traceCall starts the span of a call if a tracer is configured.
 func (e *Engine) traceCall(c *call) {
 	if e.cfg.Observe.Tracer == nil {
 		return
@@ -55,18 +56,19 @@ func (e *Engine) mark(m mark) {
 	}
 }
 
-// markDepth says how many rows an object has (SUBSTRATE-OBSERVE-004).
+// markDepth records the length of an object's outbox (SUBSTRATE-OBSERVE-004).
 func (e *Engine) markDepth(o *object) {
 	e.mark(mark{kind: gauge, name: observe.OutboxDepth, labels: observe.Labels{Obj: o.name}, n: int64(len(o.rows))})
 }
 
-// happen leaves an event to be released.
+// happen queues an event, to be released once the batch is written.
 func (e *Engine) happen(name string, level observe.Level, f observe.Fields) {
 	f.Peer = e.cfg.Remote
 	e.emit(Event{observe.Event{Name: name, Level: level, At: e.now, Fields: f}})
 }
 
-// release lets go of what has waited for the batch to be written. The bag keeps panics of observers to itself (SUBSTRATE-OBSERVE-002).
+// release publishes the marks and effects that were held until the batch was written. observe.Bag recovers from observers' panics
+// (SUBSTRATE-OBSERVE-002).
 func (e *Engine) release() {
 	b := &e.cfg.Observe
 	for _, m := range e.marks {

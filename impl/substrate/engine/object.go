@@ -15,27 +15,27 @@ const (
 	closed   = "closed"
 )
 
-// An object is a name and everything that is known of it. What may be rolled back is in state.
+// An object is the engine's data for one named object. The fields that a rollback restores are in state.
 type object struct {
 	name string
 	state
 
-	round                     uint64 // of the batch that has a copy of state
+	round                     uint64 // the last batch that saved a copy of state
 	dirtyRecord, dirtyCounter bool   // to be written with the batch
 	stale                     bool
 	due                       time.Time // zero: no timer
-	at                        int       // in timers, from 1; 0: not there
-	token                     uint64    // under which it is in stored
+	at                        int       // index in timers plus 1; 0 if absent
+	token                     uint64    // its key in Engine.stored
 }
 
-// A state is what an object is at one moment. See [Engine.touch].
+// A state is the part of an object that a rollback restores. See [Engine.touch].
 type state struct {
 	rec      *store.Object // nil: none
 	cnt      store.Counter
 	rows     []*row   // of the outbox, by seq
 	answers  int      // how many of rows are answers
-	head     head     // of the first of rows
-	owed     []string // ids of rows that were purged in flight on this connection, whose reply is still to come; the slice is never changed
+	head     head     // transmission state of rows[0]
+	owed     []string // ids of rows purged in flight on this connection, whose replies are outstanding; copied on write
 	seq      sequencer
 	in       inbox
 	chain    chain
@@ -46,7 +46,7 @@ type state struct {
 // find returns the object of a name, or nil.
 func (e *Engine) find(name string) *object { return e.objects[name] }
 
-// object returns the object of a name, and begins it if need be.
+// object returns the named object, creating it if necessary.
 func (e *Engine) object(name string) *object {
 	if o := e.objects[name]; o != nil {
 		return o
@@ -62,7 +62,7 @@ func (e *Engine) object(name string) *object {
 	return o
 }
 
-// record returns the record of an object if there is one that has not outlived the horizon (SUBSTRATE-BOUNCE-005).
+// record returns an object's record, or nil if it has none or ended more than store.Horizon ago (SUBSTRATE-BOUNCE-005).
 func (e *Engine) record(o *object) *store.Object {
 	if o == nil || o.rec == nil || outlived(e.now, o.rec.Ended) {
 		return nil
@@ -70,8 +70,7 @@ func (e *Engine) record(o *object) *store.Object {
 	return o.rec
 }
 
-// outlived reports whether what was written at the time is older than the horizon. A clock that steps back makes nothing older
-// (SUBSTRATE-DEDUPE-003).
+// outlived reports whether at is more than store.Horizon before now. A clock that steps back expires nothing (SUBSTRATE-DEDUPE-003).
 func outlived(now, at time.Time) bool {
 	return !at.IsZero() && now.UnixMilli()-at.UnixMilli() > store.Horizon.Milliseconds()
 }
@@ -92,10 +91,10 @@ func (e *Engine) setRecord(o *object, r store.Object) {
 	o.dirtyRecord = true
 }
 
-// begins returns the record of a new incarnation, opened by one of the two peers. Both are its participants from the start: who is to
-// accept it is settled by the authenticated connection (SUBSTRATE-OBJ-002).
+// begins returns the record of a new incarnation (one lifetime of a name, from open to close). Both peers are participants from the
+// start, because the authenticated connection already determines who will accept it (SUBSTRATE-OBJ-002).
 func (e *Engine) begins(o *object, kind, opener, openID string) store.Object {
-	// SUBSTRATE-OBJ-007: rows of an incarnation that is forgotten may still be queued, and what it was asked may still wait for the application.
+	// SUBSTRATE-OBJ-007: the outbox and inbox may still hold rows of an incarnation whose record has expired, so skip their numbers too.
 	n := uint64(0)
 	if o.rec != nil {
 		n = o.rec.Incarnation
@@ -115,7 +114,7 @@ func (e *Engine) begins(o *object, kind, opener, openID string) store.Object {
 	return store.Object{Obj: o.name, Kind: kind, State: opening, Opener: opener, OpenID: openID, Incarnation: n + 1, Participants: parties}
 }
 
-// ended returns a record that has come to one of its last two states.
+// ended returns a copy of r in the final state to, which is rejected or closed.
 func ended(r *store.Object, to string, now time.Time) store.Object {
 	x := *r
 	x.State, x.Ended = to, wall(now)

@@ -8,10 +8,10 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// refusal is the incarnation of a reject that the engine itself answers an open with: it belongs to no object and dies with none.
+// refusal is the placeholder incarnation of rejects that the engine generates itself, so that ending an object never purges them.
 const refusal = 1 << 62
 
-// A row is one of the outbox. It is never changed.
+// A row is an outbox entry. It is immutable.
 type row struct {
 	store.Row
 	n  uint64    // order in this process
@@ -27,7 +27,8 @@ const (
 	byPurge
 )
 
-// admits returns why no further row can be queued for an object, or nil. Answers and close are exempt from the cap (SUBSTRATE-LIMIT-002).
+// admits returns an error if an object's outbox cannot take another row. Answers and close are exempt from the size limit
+// (SUBSTRATE-LIMIT-002).
 func (e *Engine) admits(o *object, name, verb string) error {
 	exempt := verb != wire.Open && verb != wire.Send && verb != wire.Req
 	if o == nil {
@@ -72,7 +73,8 @@ func (e *Engine) enqueue(now time.Time, o *object, r store.Row) {
 	}
 }
 
-// free removes the head of an object that the peer has taken, which makes it a predecessor (SUBSTRATE-SEQ-009). The caller advances.
+// free removes an outbox head that the peer has acked or answered, and records its seq as the next frame's prev (SUBSTRATE-SEQ-009). The
+// caller must call advance.
 func (e *Engine) free(now time.Time, o *object, why cause) {
 	s := e.touch(o)
 	r, h := s.rows[0], s.head
@@ -82,15 +84,15 @@ func (e *Engine) free(now time.Time, o *object, why cause) {
 	if why == byAck {
 		// SUBSTRATE-OBSERVE-003, SUBSTRATE-OBSERVE-005
 		e.mark(mark{kind: count, name: observe.OpsAcked, n: 1})
-		// Of a row that an earlier process has sent there is the wall clock alone, which may have been set back since.
+		// A row first sent before a restart has only a wall-clock time, and the clock may have been set back since.
 		e.mark(mark{kind: sample, name: observe.AckLatency, d: max(now.Sub(h.first), 0)})
 	} else {
 		e.mark(mark{kind: count, name: observe.OpsAnswered, n: 1})
 	}
 }
 
-// drop removes a row from memory and stages its removal from the store, which need not be on the disk: a row that comes back is sent
-// again and found to be a duplicate.
+// drop removes a row from memory and stages its deletion. The deletion need not be synced: a row that reappears after a crash is resent,
+// and the peer detects the duplicate.
 func (e *Engine) drop(o *object, i int) {
 	s := e.touch(o)
 	r := s.rows[i]
@@ -115,7 +117,7 @@ func (e *Engine) drop(o *object, i int) {
 	e.markDepth(o)
 }
 
-// advance makes the first row the head, unless it is, and sends it.
+// advance makes the first outbox row the head and sends it, unless it is the head already.
 func (e *Engine) advance(now time.Time, o *object) {
 	if len(o.rows) > 0 && !o.head.seated {
 		e.seat(o)
@@ -123,15 +125,15 @@ func (e *Engine) advance(now time.Time, o *object) {
 	}
 }
 
-// purge removes row i, which has come to a terminal end, and tells the application once (SUBSTRATE-FINALITY-006, SUBSTRATE-FINALITY-008).
-// The caller advances.
+// purge removes row i after a permanent failure, and tells the application once (SUBSTRATE-FINALITY-006, SUBSTRATE-FINALITY-008). The
+// caller must call advance.
 func (e *Engine) purge(o *object, i int, s Settle) {
 	r := o.rows[i]
 	if i == 0 && o.head.mode == waiting {
 		e.owe(o, r.ID)
 	}
 	e.drop(o, i)
-	e.batch.Durable = true // a row that came back would be said to be futile once more
+	e.batch.Durable = true // a row that reappeared after a crash would be reported as failed twice
 	e.mark(mark{kind: count, name: observe.OpsPurged, n: 1})
 	if r.Class == store.Op {
 		e.settle(r.ID, s)
@@ -139,7 +141,7 @@ func (e *Engine) purge(o *object, i int, s Settle) {
 	e.futile(r.Obj, r.ObjKind, r.ID, s.Code, s.Unknown)
 }
 
-// futile says that an op will not take effect.
+// futile reports, as a metric and an event, that an op has failed permanently.
 func (e *Engine) futile(obj, objKind, id, code string, unknown bool) {
 	e.mark(mark{kind: count, name: observe.Futile, labels: observe.Labels{Code: code}, n: 1})
 	e.happen(observe.EventFutile, observe.Warn, observe.Fields{Obj: obj, ObjKind: objKind, ID: id, Code: code, Unknown: unknown})

@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// Receive takes one message that came on a connection. It does not keep raw. What comes on another connection than the live one is dropped
+// Receive processes one message from a connection. It does not retain raw. Messages from any connection but the live one are dropped
 // (SUBSTRATE-RECONNECT-004, SUBSTRATE-ACK-007).
 func (e *Engine) Receive(now time.Time, conn string, raw []byte) {
 	if !e.up() || conn != e.conn {
@@ -27,14 +27,14 @@ func (e *Engine) Receive(now time.Time, conn string, raw []byte) {
 	_ = e.do(in)
 }
 
-// frame takes a frame up to where its kind decides. The order of the checks is that of the laws: verb, address and fields; the gate; who
-// may end an object; then, in operate, the ledger, tombstones, the object, caps and the sequencer (SUBSTRATE-AUTHZ-002).
+// frame validates a frame and dispatches it by kind. The laws fix the order of the checks: verb, address and fields; authorization;
+// permission to end the object; then, in operate, the ledger, tombstones, object state, limits and sequence (SUBSTRATE-AUTHZ-002).
 func (e *Engine) frame(now time.Time, f *wire.Frame) {
 	check := (*wire.Frame).Check
 	if e.cfg.Feeds {
 		check = (*wire.Frame).CheckFeed
 	}
-	// SUBSTRATE-ADDR-002, SUBSTRATE-ADDR-003, SUBSTRATE-VERB-006: an address that is none is not named in the answer.
+	// SUBSTRATE-ADDR-002, SUBSTRATE-ADDR-003, SUBSTRATE-VERB-006: an invalid address is not echoed in the error.
 	if fault := check(f); fault != nil {
 		if fault.Reply {
 			e.bounce(now, f, fault.Code, fault.Echo)
@@ -48,7 +48,7 @@ func (e *Engine) frame(now time.Time, f *wire.Frame) {
 		e.acked(now, f)
 		return
 	case wire.EstablishOK, wire.EstablishFail:
-		// SUBSTRATE-BOUNCE-003: nothing was established here.
+		// SUBSTRATE-BOUNCE-003: this side never sends establish, so ignore replies to it.
 		return
 	case wire.Resync:
 		if e.cfg.Relay != nil && f.Has&wire.FieldFromSeq != 0 {
@@ -72,7 +72,7 @@ func (e *Engine) frame(now time.Time, f *wire.Frame) {
 	e.allowed(now, f)
 }
 
-// refuse answers what the gate has denied. Nothing else is done with it (SUBSTRATE-AUTHZ-003, SUBSTRATE-AUTHZ-004).
+// refuse replies to an unauthorized frame with an error, and does nothing else with it (SUBSTRATE-AUTHZ-003, SUBSTRATE-AUTHZ-004).
 func (e *Engine) refuse(now time.Time, f *wire.Frame, code string) {
 	if f.Kind == wire.Establish {
 		// SUBSTRATE-AUTHZ-009
@@ -90,11 +90,11 @@ func (e *Engine) establishFail(f *wire.Frame, code string) {
 	})
 }
 
-// allowed takes an operation on that the gate has let pass.
+// allowed dispatches an operation that has passed authorization.
 func (e *Engine) allowed(now time.Time, f *wire.Frame) {
 	switch {
 	case f.Kind == wire.Establish:
-		// SUBSTRATE-VERB-006: there are no streams here.
+		// SUBSTRATE-VERB-006: this implementation does not support establishing streams.
 		e.establishFail(f, wire.Unsupported)
 	case f.Kind == wire.Chunk:
 		// SUBSTRATE-VERB-004
@@ -111,7 +111,7 @@ func (e *Engine) allowed(now time.Time, f *wire.Frame) {
 	}
 }
 
-// mayEnd reports whether the peer takes part in the object of a frame, as far as there is one.
+// mayEnd reports whether the peer is a participant of the frame's object. It is true for an unknown object.
 func (e *Engine) mayEnd(f *wire.Frame) bool {
 	o := e.find(f.Obj)
 	return o == nil || e.participates(o)
@@ -135,7 +135,7 @@ func (e *Engine) acked(now time.Time, f *wire.Frame) {
 	e.advance(now, o)
 }
 
-// operate looks an op or an answer up in the ledger, and goes on with it if it is fresh (SUBSTRATE-DEDUPE-004).
+// operate looks up an op or an answer in the dedupe ledger, and processes it if it is new (SUBSTRATE-DEDUPE-004).
 func (e *Engine) operate(now time.Time, f *wire.Frame) {
 	x, known, err := e.committed(keyOf(f))
 	switch {
@@ -151,7 +151,7 @@ func (e *Engine) operate(now time.Time, f *wire.Frame) {
 	}
 }
 
-// resume goes on with a frame that has waited. turn says that it is in sequence now.
+// resume processes a frame from the reorder buffer. turn says that the frame is now in sequence.
 func (e *Engine) resume(now time.Time, f *wire.Frame, turn bool) bool {
 	if e.cfg.Relay != nil {
 		return e.relay(now, f, true)
@@ -168,8 +168,8 @@ func (e *Engine) resume(now time.Time, f *wire.Frame, turn bool) bool {
 	return e.uncommitted(now, f, turn)
 }
 
-// uncommitted judges a fresh op or answer and commits it if it is in sequence. turn says that it is known to be. It reports whether the
-// frontier may have moved.
+// uncommitted checks a new op or answer, and commits it if it is in sequence. turn says that the sequence check has already passed. It
+// reports whether the expected seq may have advanced.
 func (e *Engine) uncommitted(now time.Time, f *wire.Frame, turn bool) bool {
 	if old := e.tombs.find(now, keyOf(f)); old != nil {
 		e.rebounce(f, old)
@@ -203,8 +203,8 @@ func (e *Engine) uncommitted(now time.Time, f *wire.Frame, turn bool) bool {
 	return true
 }
 
-// unroutable acks an err that is an answer and has no object that is alive, so that the peer stops sending it. It is acked without being
-// committed, and so it counts as a predecessor (SUBSTRATE-BOUNCE-004, SUBSTRATE-SEQ-009).
+// unroutable acks an err answer whose object is not alive, so that the peer stops resending it. The err is not committed, but the peer
+// treats any acked frame as a predecessor, so the expected seq advances (SUBSTRATE-BOUNCE-004, SUBSTRATE-SEQ-009).
 func (e *Engine) unroutable(o *object, f *wire.Frame) {
 	if o != nil && o.seq.next != 0 && o.seq.judge(f, e.limits.Window) == inSequence {
 		e.touch(o).seq.next = f.Seq + 1

@@ -14,12 +14,12 @@ const (
 	levelStored = "stored"
 )
 
-// A chain is what an edge is to store for one object: one op at a time, in the order in which they came (SUBSTRATE-RELAY-002).
+// A chain is an edge's queue of one object's ops for the sink. They are stored one at a time, in order (SUBSTRATE-RELAY-002).
 type chain struct {
-	ops     []*chainOp // the first of them is being stored if token is set
+	ops     []*chainOp // ops[0] is being stored if token is set
 	token   uint64
 	started time.Time
-	highest uint64 // seq that was stored on this connection
+	highest uint64 // highest seq stored on this connection
 }
 
 // A chainOp is an op that an edge has accepted. It is never changed.
@@ -34,8 +34,8 @@ type storeResult struct {
 	failed    bool
 }
 
-// relay passes an op on to the sink: all that is kept of it here is volatile, and taken from what the peer sends
-// (SUBSTRATE-RELAY-001). turn says that it has waited for its turn. It reports whether the op was accepted.
+// relay queues an op for the sink. The edge's own state is in memory only, and is derived from the peer's frames (SUBSTRATE-RELAY-001).
+// turn says that the frame comes from the reorder buffer. It reports whether the op was accepted.
 func (e *Engine) relay(now time.Time, f *wire.Frame, turn bool) bool {
 	if old := e.tombs.find(now, keyOf(f)); old != nil {
 		e.rebounce(f, old)
@@ -69,7 +69,7 @@ func (e *Engine) relay(now time.Time, f *wire.Frame, turn bool) bool {
 	return true
 }
 
-// refusesRelay returns the code with which an edge refuses an op, or nothing.
+// refusesRelay returns the code with which an edge refuses an op, or "".
 func (e *Engine) refusesRelay(o *object, f *wire.Frame) string {
 	r := e.record(o)
 	switch {
@@ -94,7 +94,7 @@ func (c *chain) waiting() int {
 	return len(c.ops)
 }
 
-// adopt returns the object of a frame, with a record that is not kept.
+// adopt returns the frame's object, giving it a live, in-memory record if it has none.
 func (e *Engine) adopt(f *wire.Frame) *object {
 	o := e.object(f.Obj)
 	if o.rec == nil {
@@ -105,7 +105,7 @@ func (e *Engine) adopt(f *wire.Frame) *object {
 	return o
 }
 
-// storeNext has the first op of a chain stored, if none is.
+// storeNext starts storing the first op of a chain, unless a sink call is in progress.
 func (e *Engine) storeNext(now time.Time, o *object) {
 	s := e.touch(o)
 	if s.chain.token != 0 || len(s.chain.ops) == 0 {
@@ -116,8 +116,8 @@ func (e *Engine) storeNext(now time.Time, o *object) {
 	e.emit(StoreOp{Token: s.chain.token, Peer: e.cfg.Remote, Class: classOf(f.Kind), Row: inboundOf(f)})
 }
 
-// Stored says how a store call ended: that the sink has the op, under a seq of its own, or had it before; or that it failed. A result that
-// comes late, or twice, is ignored (SUBSTRATE-RELAY-008).
+// Stored reports the result of a [StoreOp]: the sink stored the op under its own seq, found it to be a duplicate, or failed. A late or
+// repeated result is ignored (SUBSTRATE-RELAY-008).
 func (e *Engine) Stored(now time.Time, token, _ uint64, duplicate bool, err error) {
 	_ = e.do(input{what: inStored, at: now, store: storeResult{token, duplicate, err != nil}})
 }
@@ -145,7 +145,7 @@ func (e *Engine) storedOp(now time.Time, r storeResult) {
 	e.storeNext(now, o)
 }
 
-// forget drops the record of an object that was closed, and where it stood if nothing waits: what comes later is adopted anew.
+// forget drops a closed object's record and, if no ops are queued or buffered, its sequence state. A later frame recreates both.
 func (e *Engine) forget(o *object) {
 	s := e.touch(o)
 	e.live--
@@ -162,8 +162,8 @@ func (e *Engine) popChain(s *state) {
 	}
 }
 
-// abandon gives up an op that could not be stored, and all behind it: nothing is sent, and the peer sends them again. The frontier goes
-// back to the first seq that is not stored, so that they are stored in order (SUBSTRATE-RELAY-004, SUBSTRATE-RELAY-005).
+// abandon drops an op that could not be stored, and all ops queued behind it. None is acked, so the peer resends them. The expected seq
+// goes back to the first unstored one, which keeps them in order (SUBSTRATE-RELAY-004, SUBSTRATE-RELAY-005).
 func (e *Engine) abandon(_ time.Time, o *object) {
 	s := e.touch(o)
 	n := s.chain.ops[0].f.Seq
@@ -175,8 +175,8 @@ func (e *Engine) abandon(_ time.Time, o *object) {
 	s.chain.ops, s.chain.token, s.chain.started = nil, 0, time.Time{}
 }
 
-// leaveChain forgets what waits to be stored when the connection ends; what is being stored goes on. The next connection starts anew, as
-// on another replica (SUBSTRATE-RELAY-001).
+// leaveChain drops an object's queued ops when the connection ends; a sink call in progress continues. The next connection starts from
+// scratch, as it would on another replica (SUBSTRATE-RELAY-001).
 func (e *Engine) leaveChain(o *object) {
 	s := e.touch(o)
 	if s.chain.token != 0 {
@@ -192,7 +192,7 @@ func (e *Engine) leaveChain(o *object) {
 	s.rec = nil
 }
 
-// chainDue returns when a store call has taken too long.
+// chainDue returns when the sink call in progress times out, or the zero time.
 func (e *Engine) chainDue(o *object) time.Time {
 	if o.chain.token == 0 {
 		return time.Time{}

@@ -11,7 +11,7 @@ import (
 // handled is the verb of [Engine.Handled].
 const handled = "handled"
 
-// A reply is what the application says to a delivery.
+// A reply is the application's response to a delivery.
 type reply struct {
 	verb      string
 	d         Delivery
@@ -20,14 +20,14 @@ type reply struct {
 	queued    bool
 }
 
-// Accept accepts an open: the object is live (SUBSTRATE-OBJ-001). Like every answer it is an op of this side, queued and written before it
-// is sent (SUBSTRATE-ANSWER-002); and it says that the delivery is handled, if that was not said before. The errors of the answers are
-// [*Error]: nothing has changed then, and Handled is still to be called.
+// Accept accepts an open, which makes the object live (SUBSTRATE-OBJ-001). Like every answer, it is written to the outbox before it is
+// sent (SUBSTRATE-ANSWER-002), and it marks the delivery as handled. If an answering method returns an [*Error], nothing has changed, and
+// Handled must still be called.
 func (e *Engine) Accept(now time.Time, d Delivery) error {
 	return e.replies(now, &reply{verb: wire.Accept, d: d})
 }
 
-// AcceptQueue accepts the open of a queue whose inbox the host takes from with its own store (SUBSTRATE-OBJ-008).
+// AcceptQueue accepts the open of a queue whose inbox the host reads directly from the store (SUBSTRATE-OBJ-008).
 func (e *Engine) AcceptQueue(now time.Time, d Delivery) error {
 	return e.replies(now, &reply{verb: wire.Accept, d: d, queued: true})
 }
@@ -42,13 +42,13 @@ func (e *Engine) Respond(now time.Time, d Delivery, body []byte) error {
 	return e.replies(now, &reply{verb: wire.Res, d: d, body: body})
 }
 
-// End answers a req with nothing (SUBSTRATE-VERB-003).
+// End answers a req with an end, which has no body (SUBSTRATE-VERB-003).
 func (e *Engine) End(now time.Time, d Delivery) error {
 	return e.replies(now, &reply{verb: wire.End, d: d})
 }
 
-// Fail answers a req, or a send that is being handled, with an error; an open it rejects. A code of object scope closes the object here as
-// it does there (SUBSTRATE-FINALITY-002).
+// Fail answers a req, or a send that is being handled, with an error. For an open it sends a reject. A code of object scope closes the
+// object on both sides (SUBSTRATE-FINALITY-002).
 func (e *Engine) Fail(now time.Time, d Delivery, code, msg string) error {
 	verb := wire.Err
 	if d.Kind == wire.Open {
@@ -67,7 +67,7 @@ func (e *Engine) replies(now time.Time, r *reply) error {
 	return e.do(input{what: inReply, at: now, reply: r})
 }
 
-// reply does what the application says, or returns why not and changes nothing.
+// reply applies the application's reply, or returns an error and changes nothing.
 func (e *Engine) reply(now time.Time, r *reply) error {
 	o := e.find(r.d.Obj)
 	if code := e.refusesReply(o, r); code != "" {
@@ -102,7 +102,7 @@ func (e *Engine) reply(now time.Time, r *reply) error {
 	return nil
 }
 
-// settleReply changes the record of the object, or the list of what is still to be answered.
+// settleReply updates the object's record for an accept or reject, and otherwise removes the op from the unanswered requests.
 func (e *Engine) settleReply(now time.Time, o *object, r *reply) {
 	switch r.verb {
 	case wire.Accept:
@@ -119,7 +119,7 @@ func (e *Engine) settleReply(now time.Time, o *object, r *reply) {
 	}
 }
 
-// refusesReply returns the code with which a reply of the application is refused, or nothing. An op is answered once
+// refusesReply returns the error code for an invalid reply from the application, or "". An op may be answered only once
 // (SUBSTRATE-VERB-003).
 func (e *Engine) refusesReply(o *object, r *reply) string {
 	if o == nil || e.cfg.Relay != nil {
@@ -157,7 +157,7 @@ func (e *Engine) refusesReply(o *object, r *reply) string {
 	case r.verb != wire.Err || r.d.Kind != wire.Send || !o.holds(&r.d):
 		return NotPending
 	case o.in.queue[0].Incarnation != e.incarnation(o):
-		// It came before the object was closed and opened again.
+		// The send belongs to an earlier incarnation: the object has since been closed and reopened.
 		return wire.Closed
 	}
 	return ""

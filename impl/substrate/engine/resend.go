@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/impl/substrate/observe"
 )
 
-// connected begins a connection (SUBSTRATE-RECONNECT-002).
+// connected makes c the live connection and sends the head of every outbox (SUBSTRATE-RECONNECT-002).
 func (e *Engine) connected(now time.Time, c Conn) {
 	if e.up() {
 		// SUBSTRATE-RECONNECT-004
@@ -31,8 +31,8 @@ func (e *Engine) connected(now time.Time, c Conn) {
 	e.resumeFeeds(now)
 }
 
-// heads returns the objects whose outbox is not empty, in the order in which their heads are sent on a new connection: first those that
-// have been sent, the first of them first; then the others, as they were enqueued (SUBSTRATE-RECONNECT-003).
+// heads returns the objects with a non-empty outbox, in the order for sending on a new connection: heads that were sent before, oldest
+// transmission first, and then the others in enqueue order (SUBSTRATE-RECONNECT-003).
 func (e *Engine) heads() []*object {
 	all := make([]*object, 0, len(e.busy))
 	for o := range e.busy {
@@ -58,7 +58,7 @@ func (e *Engine) endConn(now time.Time, code uint16) {
 	e.disconnected(now)
 }
 
-// disconnected forgets the live connection and everything that was about it.
+// disconnected clears the live connection and all per-connection state.
 func (e *Engine) disconnected(time.Time) {
 	// SUBSTRATE-OBSERVE-010
 	e.mark(mark{kind: count, name: observe.ConnectionsEnded, n: 1})
@@ -73,7 +73,7 @@ func (e *Engine) disconnected(time.Time) {
 	}
 }
 
-// leave forgets what the peer has sent for an object on the connection that ends.
+// leave clears an object's per-connection state.
 func (e *Engine) leave(o *object) {
 	// SUBSTRATE-SEQ-013
 	if len(o.seq.gap) > 0 {
@@ -85,7 +85,7 @@ func (e *Engine) leave(o *object) {
 	if o.feed.lost {
 		e.touch(o).feed.lost = false
 	}
-	// SUBSTRATE-RELAY-008: nothing that waits could be acked any more.
+	// SUBSTRATE-RELAY-008: queued ops can no longer be acked, because their connection is gone.
 	if e.cfg.Relay != nil {
 		e.leaveChain(o)
 	}

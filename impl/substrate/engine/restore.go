@@ -8,9 +8,9 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// New returns an engine that goes on where the store says the one before has stopped: rows that were not freed, and ops that were not
-// handled, which are handed over again (SUBSTRATE-OUTBOX-007, SUBSTRATE-DEDUPE-008). It has no connection and nobody waits for its calls.
-// The error is a [*ConfigError] or one of the store.
+// New returns an engine that resumes from the stored state: outbox rows are queued again, and unhandled ops are redelivered
+// (SUBSTRATE-OUTBOX-007, SUBSTRATE-DEDUPE-008). The engine starts with no connection and no pending calls. The error is a [*ConfigError]
+// or a store error.
 func New(now time.Time, cfg Config) (*Engine, error) {
 	if err := cfg.Validate(); err != nil {
 		return nil, err
@@ -86,7 +86,7 @@ func (e *Engine) restore(s *store.State) error {
 		o := e.object(x.Obj)
 		o.in.queue = append(o.in.queue, &item{Inbound: x, redelivered: true})
 	}
-	// In commit order, those that come first in their object.
+	// Deliver the first op of each object, in commit order.
 	for _, x := range s.Inbound {
 		if o := e.find(x.Obj); o.in.queue[0].N == x.N {
 			e.handNext(o)

@@ -6,27 +6,28 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// A sequencer is where the incoming direction of an object stands. It is not kept (SUBSTRATE-SEQ-010).
+// A sequencer tracks the order of an object's incoming frames. It is not persisted (SUBSTRATE-SEQ-010).
 type sequencer struct {
-	next     uint64 // the seq that is expected; 0: whatever fresh op comes
+	next     uint64 // the expected seq (the frontier); 0 accepts any new op
 	gap      []early
 	gapBytes int
-	since    time.Time // when the first frame came that waits for the present gap to fill
+	since    time.Time // arrival time of the oldest frame buffered behind the current gap
 	resyncs  int       // sent for the present gap
-	last     time.Time // when the last of them was sent
+	last     time.Time // when the last resync was sent
 }
 
-// A verdict says what the sequencer makes of a fresh frame.
+// A verdict is the position of a new frame relative to the expected seq.
 type verdict uint8
 
 const (
 	inSequence verdict = iota + 1
-	below              // the frontier
-	ahead              // within the window
-	beyond             // the window
+	below              // before the expected seq
+	ahead              // early, but within the window
+	beyond             // past the window
 )
 
-// judge says where a fresh frame is (SUBSTRATE-SEQ-002, SUBSTRATE-SEQ-004, SUBSTRATE-SEQ-005, SUBSTRATE-SEQ-009, SUBSTRATE-SEQ-010).
+// judge classifies a new frame by its seq (SUBSTRATE-SEQ-002, SUBSTRATE-SEQ-004, SUBSTRATE-SEQ-005, SUBSTRATE-SEQ-009,
+// SUBSTRATE-SEQ-010).
 func (s *sequencer) judge(f *wire.Frame, window int) verdict {
 	prev := f.Seq - 1
 	if f.Has&wire.FieldPrev != 0 {

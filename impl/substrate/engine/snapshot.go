@@ -11,13 +11,13 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 )
 
-// A Snapshot is a copy of the state of an engine, without what is drawn at random and never compared: receipts. Two engines whose
-// snapshots are equal go on alike. Bodies are shared with the engine and must not be changed.
+// A Snapshot is a copy of an engine's state, except for receipts, which are random. Two engines with equal snapshots behave alike. Bodies
+// are shared with the engine and must not be changed.
 type Snapshot struct {
 	Epoch      [8]byte
 	LastN      uint64
 	Conn       string           // empty: none
-	Objects    []ObjectSnapshot // by name; those of which nothing is known are left out
+	Objects    []ObjectSnapshot // sorted by name; objects without any state are omitted
 	Tombstones []TombstoneSnapshot
 	Calls      []Call // in the order in which they were made
 }
@@ -30,21 +30,21 @@ type ObjectSnapshot struct {
 	Rows    []store.Row // of the outbox, by seq; the first one has the time when it was first sent
 	Inbox   []store.Inbound
 
-	// What a restart forgets.
+	// The remaining fields are lost on restart.
 	Head    HeadSnapshot
-	Next    uint64   // seq that is expected; 0: none in particular
-	Gap     []uint64 // seqs that wait
+	Next    uint64   // expected seq; 0 accepts any
+	Gap     []uint64 // seqs of the frames buffered out of order
 	Since   time.Time
 	Resyncs int
-	Handed  bool     // the first of Inbox is with the application
+	Handed  bool     // the first op has been delivered to the application
 	Asked   []string // reqs without an answer
-	Last    uint64   // of the feed
+	Last    uint64   // last seq received from the feed
 	Lost    bool
-	Chain   []uint64 // seqs that are to be stored, the first of them by now if Storing is set
+	Chain   []uint64 // seqs queued for the sink; the first is being stored if Storing is set
 	Storing bool
 }
 
-// A HeadSnapshot is the state of the row that is sent, or is to be.
+// A HeadSnapshot is the transmission state of the first row of an outbox.
 type HeadSnapshot struct {
 	Prev              uint64
 	InFlight          bool // on the present connection
@@ -59,7 +59,7 @@ type TombstoneSnapshot struct {
 	Code, Conn string
 }
 
-// Snapshot returns a copy of the present state, with what has not been committed.
+// Snapshot returns a copy of the current state, including uncommitted changes.
 func (e *Engine) Snapshot() Snapshot {
 	s := Snapshot{Epoch: e.epoch, LastN: e.lastN, Conn: e.conn}
 	for _, o := range e.objects {
@@ -90,7 +90,7 @@ func (e *Engine) snapshotOf(o *object) *ObjectSnapshot {
 		Handed: o.in.handed, Asked: slices.Clone(o.in.asked), Last: o.feed.last, Lost: o.feed.lost, Storing: o.chain.token != 0,
 	}
 	if known := (&object{state: o.state}); e.record(o) == nil {
-		// A record that has outlived the horizon is none.
+		// An expired record counts as absent.
 		if known.rec = nil; known.blank() {
 			return nil
 		}
@@ -136,7 +136,7 @@ func (s Snapshot) Durable() Snapshot {
 	return d
 }
 
-// Digest returns a hash of a snapshot: equal for equal ones.
+// Digest returns a hash of the snapshot. Equal snapshots have equal digests.
 func (s Snapshot) Digest() [sha256.Size]byte {
 	b, err := json.Marshal(s)
 	if err != nil {

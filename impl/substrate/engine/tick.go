@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// sweepEvery is how often what has outlived the horizon is removed from the store.
+// sweepEvery is how often entries older than store.Horizon are removed from the store.
 const sweepEvery = time.Hour
 
 // Next returns when the next Tick is due, if one is. It may be in the past.
@@ -28,7 +28,7 @@ func (e *Engine) Next() (time.Time, bool) {
 	return first, true
 }
 
-// Tick says what time it is. What is due by then is done, each thing once.
+// Tick tells the engine the current time, and fires each due timer once.
 func (e *Engine) Tick(now time.Time) {
 	if due, ok := e.Next(); ok && !now.Before(due) {
 		_ = e.do(input{what: inTick, at: now})
@@ -58,8 +58,8 @@ func (e *Engine) tick(now time.Time) {
 	}
 }
 
-// sweep removes what has outlived the horizon (SUBSTRATE-DEDUPE-002, SUBSTRATE-DEDUPE-003). If there is more than is removed at once, or
-// the store fails, the rest waits.
+// sweep removes entries and records older than store.Horizon (SUBSTRATE-DEDUPE-002, SUBSTRATE-DEDUPE-003). If it reaches the limit per
+// call, or the store fails, it runs again after storeRetry.
 func (e *Engine) sweep(now time.Time) {
 	e.swept = now
 	if n, err := e.expireStore(); err != nil || n >= sweep {

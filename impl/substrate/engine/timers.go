@@ -6,8 +6,7 @@ import (
 	"time"
 )
 
-// timers are the objects that have one, the first to be due at the top. They are derived from the states of the objects, so that nothing
-// in them is rolled back.
+// timers is a min-heap of the objects that have a deadline. It is derived from the objects' states, so it needs no rollback of its own.
 type timers []*object
 
 func (t timers) Len() int { return len(t) }
@@ -38,7 +37,7 @@ func (t *timers) Pop() any {
 	return o
 }
 
-// set moves an object to where it belongs.
+// set changes an object's deadline and its position in the heap. A zero deadline removes it.
 func (t *timers) set(o *object, due time.Time) {
 	o.due = due
 	switch {
@@ -52,7 +51,7 @@ func (t *timers) set(o *object, due time.Time) {
 	}
 }
 
-// refresh puts every object that was touched where it belongs.
+// refresh updates timers, busy and stored for every touched object, and deletes objects that have no state left.
 func (e *Engine) refresh() {
 	for _, o := range e.stale {
 		o.stale = false
@@ -85,7 +84,7 @@ func (e *Engine) refresh() {
 	e.stale = e.stale[:0]
 }
 
-// due returns when something is to be done about an object, zero if nothing is.
+// due returns an object's earliest deadline, or the zero time.
 func (e *Engine) due(o *object) time.Time {
 	var first time.Time
 	for _, t := range [...]time.Time{e.headDue(o), e.gapDue(o), e.feedDue(o), e.chainDue(o)} {

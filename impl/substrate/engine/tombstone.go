@@ -6,8 +6,8 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 )
 
-// A tombstone says that an op was bounced, with what, and on which connection last. Nothing is said of its object,
-// which can be opened all the same (SUBSTRATE-TOMBSTONE-001, SUBSTRATE-TOMBSTONE-002).
+// A tombstone records that an op was bounced, with which code, and on which connection most recently. It applies only to that op: the
+// object can still be opened (SUBSTRATE-TOMBSTONE-001, SUBSTRATE-TOMBSTONE-002).
 type tombstone struct {
 	key  store.Key
 	code string
@@ -17,13 +17,13 @@ type tombstone struct {
 	at   time.Time
 }
 
-// tombstones are those that are remembered, the oldest first. They are not kept (SUBSTRATE-TOMBSTONE-004).
+// tombstones holds the tombstones by key and by age, oldest first. They are not persisted (SUBSTRATE-TOMBSTONE-004).
 type tombstones struct {
 	by    map[store.Key]*tombstone // never changed, only replaced
 	order []*tombstone
 }
 
-// find returns the tombstone of an op, or nil. One older than the horizon is none.
+// find returns an op's tombstone, or nil if there is none or it is older than store.Horizon.
 func (t *tombstones) find(now time.Time, key store.Key) *tombstone {
 	x := t.by[key]
 	if x == nil || now.Sub(x.at) > store.Horizon {
@@ -32,7 +32,7 @@ func (t *tombstones) find(now time.Time, key store.Key) *tombstone {
 	return x
 }
 
-// bury remembers a bounced op; the oldest makes room.
+// bury adds a tombstone, evicting the oldest at the limit.
 func (e *Engine) bury(x tombstone) {
 	e.tickTombstones(x.at)
 	t := &e.tombs
@@ -68,7 +68,7 @@ func (e *Engine) exhume() {
 	})
 }
 
-// tickTombstones forgets those that have outlived the horizon.
+// tickTombstones removes the tombstones older than store.Horizon.
 func (e *Engine) tickTombstones(now time.Time) {
 	for len(e.tombs.order) > 0 && now.Sub(e.tombs.order[0].at) > store.Horizon {
 		e.exhume()

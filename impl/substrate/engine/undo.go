@@ -1,7 +1,7 @@
 package engine
 
-// An undo is what puts the memory of an engine back to where it was when the batch began: copies of the objects that were touched since,
-// and steps for what is kept in maps (SUBSTRATE-STORE-008).
+// An undo is the log for rolling the engine's memory back to the start of the batch: copies of the touched objects, and functions that
+// revert changes to maps (SUBSTRATE-STORE-008).
 type undo struct {
 	round  uint64 // of the batch
 	before scalars
@@ -17,14 +17,14 @@ type savedState struct {
 // step records how to undo a change that was just made.
 func (u *undo) step(f func()) { u.steps = append(u.steps, f) }
 
-// begin makes the present the state to come back to.
+// begin starts a new batch, with the current state as its rollback point.
 func (e *Engine) begin() {
 	e.undo.round++
 	e.undo.before = e.scalars
 	clear(e.undo.states)
 	clear(e.undo.steps)
 	e.undo.states, e.undo.steps = e.undo.states[:0], e.undo.steps[:0]
-	// Bodies are not to be held on to.
+	// Let the garbage collector free the message bodies.
 	clear(e.batch.Rows)
 	clear(e.batch.Inbound)
 	clear(e.inputs)
@@ -34,8 +34,8 @@ func (e *Engine) begin() {
 	e.inputs = e.inputs[:0]
 }
 
-// touch returns the state of an object to be changed. Nothing of a state is changed otherwise, and what its slices and pointers lead to
-// is never changed, only replaced or appended to.
+// touch saves an object's state for rollback and returns it for modification. Every change must go through touch. The saved copy is
+// shallow, so slices and pointers in a state may be replaced or appended to, but never modified in place.
 func (e *Engine) touch(o *object) *state {
 	if o.round != e.undo.round {
 		o.round = e.undo.round
@@ -48,7 +48,7 @@ func (e *Engine) touch(o *object) *state {
 	return &o.state
 }
 
-// rollback forgets everything since begin.
+// rollback undoes all changes since begin.
 func (e *Engine) rollback() {
 	for i := len(e.undo.steps) - 1; i >= 0; i-- {
 		e.undo.steps[i]()
