@@ -2,7 +2,7 @@ package journal
 
 import "fmt"
 
-// A LockedError says that a journal has an owner already. Its code is journal_locked (SUBSTRATE-JOURNAL-008).
+// A LockedError says that a journal is already open elsewhere. Its code is journal_locked (SUBSTRATE-JOURNAL-008).
 type LockedError struct {
 	Path string // of the lock
 	Err  error
@@ -24,7 +24,7 @@ func (e *QuotaError) Error() string {
 	return fmt.Sprintf("journal %s: %d octets are needed, the quota is %d", e.Path, e.Needed, e.Limit)
 }
 
-// A CorruptError says where a file is no journal, or no longer one.
+// A CorruptError says that a file is damaged or is not a journal, and at which offset.
 type CorruptError struct {
 	Path   string
 	Offset int64
@@ -35,7 +35,7 @@ func (e *CorruptError) Error() string {
 	return fmt.Sprintf("journal %s: octet %d: %s", e.Path, e.Offset, e.Reason)
 }
 
-// A QueueError says that a queue was to be accepted whose inbox a journal cannot keep. Its code is unsupported
+// A QueueError refuses a queue that needs a durable inbox, which a journal does not have. Its code is unsupported
 // (SUBSTRATE-JOURNAL-007).
 type QueueError struct {
 	Obj string

@@ -8,8 +8,8 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 )
 
-// Expire implements [store.Store]. A record of an object that it removes does not come back after a restart, unless the process dies before
-// the next durable batch; then it expires again.
+// Expire implements [store.Store]. Removals of object records are not synced: after a crash before the next durable batch, the records
+// reappear and expire again.
 func (j *Journal) Expire(peer string, before time.Time, limit int) (int, error) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -37,7 +37,7 @@ func (j *Journal) Expire(peer string, before time.Time, limit int) (int, error) 
 	return n, nil
 }
 
-// hasEnded says whether an object came to its end before a time.
+// hasEnded reports whether any object ended before the given time.
 func (l *live) hasEnded(before time.Time) bool {
 	return slices.ContainsFunc(slices.Collect(maps.Values(l.objects)), func(o store.Object) bool { return !o.Ended.IsZero() && o.Ended.Before(before) })
 }

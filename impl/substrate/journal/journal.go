@@ -1,8 +1,8 @@
-// Package journal keeps the outbox of one side in a file that is only appended to: an op costs one write and one sync before it can reach
-// the wire, and is sent again after a restart. Start with [Open].
+// Package journal stores one side's outbox in an append-only file. An op costs one write and one sync before it is sent, and is resent
+// after a restart. Start with [Open].
 //
-// It is the store of the journal form: outbox and registry are on the disk, while the ledger and the inbox are in memory, for a side
-// whose peer is an edge that feeds from a stream. A queue whose inbox has to last is refused (SUBSTRATE-JOURNAL-007).
+// The outbox and the object records are on disk; the dedupe ledger and the inbox are only in memory. That suits a client of an edge,
+// which can replay its feed from a stream. A queue that needs a durable inbox is refused (SUBSTRATE-JOURNAL-007).
 package journal
 
 import (
@@ -16,25 +16,25 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 )
 
-// DefaultQuota is the limit of the file in octets when Options say nothing.
+// DefaultQuota is the default limit on the file's size, in bytes.
 const DefaultQuota = 1 << 30
 
-// compactAbove is how many octets a file has at least before it is written anew for what is dead in it.
+// compactAbove is the file size in bytes below which the journal is compacted only to stay within its quota.
 const compactAbove = 1 << 20
 
 // Options of a journal. The zero value is ready.
 type Options struct {
-	// Quota is the limit of the file in octets; 0 means DefaultQuota. A write that would make the file larger, with all that is dead
-	// removed, is refused with a [*QuotaError].
+	// Quota limits the file's size in bytes; 0 means DefaultQuota. A write that would exceed it even after compaction fails with a
+	// [*QuotaError].
 	Quota int64
-	// Sync brings what was written to a file onto the disk. Nil: (*os.File).Sync. Another is for a disk that is only played: what returns nil
-	// from it counts as kept (SUBSTRATE-JOURNAL-002).
+	// Sync flushes a file to disk. Nil means (*os.File).Sync; set it to simulate a disk. Data counts as durable once Sync returns nil
+	// (SUBSTRATE-JOURNAL-002).
 	Sync func(*os.File) error
 }
 
 // A Journal is a [store.Store]. Its methods may be called from several goroutines at once.
 type Journal struct {
-	*store.Memory // what the file says, and what is volatile
+	*store.Memory // the file's contents, plus the ledger and inbox
 
 	path  string
 	quota int64
@@ -42,19 +42,19 @@ type Journal struct {
 
 	mu     sync.Mutex
 	file   *os.File
-	size   int64 // of what is good in the file
-	synced bool  // nothing of it waits for a sync
+	size   int64 // length of the file's valid part
+	synced bool  // there are no unsynced writes
 	live   map[string]*live
-	broken error // why nothing can be written any more
+	broken error // if set, the error that makes further writes impossible
 	closed bool
 
 	sync func(*os.File) error
 }
 
-// Open opens the journal at path and makes it if it is not there. A journal that another process or another Journal of this one has open is a
-// [*LockedError] (SUBSTRATE-JOURNAL-008); a file that is none, or whose middle is damaged, is a [*CorruptError]. An end that was torn by a
-// crash is cut off: nothing in it was ever said to be kept. Damage to the last record alone looks the same. A later format is a
-// [*NewerError]. A file that is refused stays untouched.
+// Open opens the journal at path, creating it if necessary. It returns a [*LockedError] if this or another process has the journal open
+// (SUBSTRATE-JOURNAL-008), a [*CorruptError] if the file is not a journal or is damaged in the middle, and a [*NewerError] for a later
+// format; the file then stays untouched. A tail torn by a crash is truncated, because it was never reported as durable. Damage to only
+// the last record looks the same, and is truncated too.
 func Open(path string, o Options) (*Journal, error) {
 	if o.Quota < 0 {
 		return nil, fmt.Errorf("journal %s: quota is %d, allowed are 0 for %d, and more", path, o.Quota, DefaultQuota)
@@ -81,9 +81,9 @@ func Open(path string, o Options) (*Journal, error) {
 	return j, nil
 }
 
-// restore reads the file and leaves it open at its good end.
+// restore loads the file and leaves it open for appending.
 func (j *Journal) restore() error {
-	// A file that was being written when the process died is of no use.
+	// Discard the temporary file of a compaction that a crash interrupted.
 	if err := os.Remove(j.path + ".new"); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return fmt.Errorf("journal %s: %w", j.path, err)
 	}
@@ -114,7 +114,7 @@ func (j *Journal) Load(peer string) (*store.State, error) {
 		s.Epoch = l.epoch
 		return s, nil
 	}
-	// SUBSTRATE-SEQ-011: an epoch is kept before anybody hears of it.
+	// SUBSTRATE-SEQ-011: the epoch must be on disk before it is returned.
 	if _, err := rand.Read(s.Epoch[:]); err != nil {
 		return nil, err
 	}
@@ -125,9 +125,8 @@ func (j *Journal) Load(peer string) (*store.State, error) {
 	return s, nil
 }
 
-// Apply implements [store.Store]. What the batch says of the outbox and of objects is on the disk when it returns nil, if the batch is
-// durable; it counts as kept when the sync has returned and not before (SUBSTRATE-JOURNAL-001, SUBSTRATE-JOURNAL-002). A batch that
-// fails leaves nothing behind (SUBSTRATE-JOURNAL-004).
+// Apply implements [store.Store]. For a durable batch, it returns nil only after the outbox and object changes have been synced
+// (SUBSTRATE-JOURNAL-001, SUBSTRATE-JOURNAL-002). A failed batch leaves no trace (SUBSTRATE-JOURNAL-004).
 func (j *Journal) Apply(peer string, b *store.Batch) error {
 	for _, o := range b.Objects {
 		if o.Queued {
@@ -148,7 +147,7 @@ func (j *Journal) Apply(peer string, b *store.Batch) error {
 	return j.Memory.Apply(peer, b)
 }
 
-// append writes a record behind what is good in the file. The caller holds the lock.
+// append writes a record after the file's valid part. The caller holds the lock.
 func (j *Journal) append(r *record, durable bool) error {
 	switch {
 	case j.closed:
@@ -176,8 +175,8 @@ func (j *Journal) append(r *record, durable bool) error {
 	return nil
 }
 
-// takeBack removes what a failed write may have left behind the good end. After a failed sync nobody knows what is on the disk: the good
-// part is written and synced anew, or the journal ends.
+// takeBack truncates whatever a failed write left after the valid part. After a failed sync the disk's contents are unknown, so it also
+// rewrites the file. If either step fails, the journal accepts no more writes.
 func (j *Journal) takeBack() {
 	if err := j.file.Truncate(j.size); err != nil {
 		j.broken = err
@@ -186,7 +185,7 @@ func (j *Journal) takeBack() {
 	j.broken = j.rewrite()
 }
 
-// makeRoom writes the file anew when half of it or more is dead, or when need would not fit otherwise.
+// makeRoom compacts the file if at least half of it is obsolete, or if need more bytes would exceed the quota.
 func (j *Journal) makeRoom(need int64) error {
 	if j.size+need <= j.quota && (j.size < compactAbove || j.size/2 < j.liveSize()) {
 		return nil
@@ -197,13 +196,13 @@ func (j *Journal) makeRoom(need int64) error {
 	return j.rewrite()
 }
 
-// rewrite replaces the file by one that has only what is alive.
+// rewrite compacts the journal: it replaces the file with one that holds only the current state.
 func (j *Journal) rewrite() error {
 	f, size, err := j.write(j.path + ".new")
 	if err != nil {
 		return fmt.Errorf("journal %s: %w", j.path, err)
 	}
-	// Windows renames no file that is open, nor onto one. The new file has all that is alive, so the old one's Close cannot lose anything.
+	// Windows cannot rename an open file, or onto one. The new file has the whole state, so an error closing the old one loses nothing.
 	if err := f.Close(); err != nil {
 		return fmt.Errorf("journal %s: %w", j.path, err)
 	}
@@ -219,7 +218,7 @@ func (j *Journal) rewrite() error {
 	return nil
 }
 
-// write makes a file of what is alive, synced.
+// write writes the current state to a new file and syncs it.
 func (j *Journal) write(path string) (f *os.File, size int64, err error) {
 	f, err = os.OpenFile(path, os.O_RDWR|os.O_CREATE|os.O_TRUNC, 0o600)
 	if err != nil {
@@ -257,7 +256,7 @@ func (j *Journal) Size() int64 {
 	return j.size
 }
 
-// Close syncs what waits for it and gives the journal up to the next owner.
+// Close syncs any pending writes and releases the journal's lock.
 func (j *Journal) Close() error {
 	j.mu.Lock()
 	defer j.mu.Unlock()

@@ -22,7 +22,7 @@ func acquire(path string) (*os.File, error) {
 	return f, nil
 }
 
-// syncParent makes the entry of a file in its folder last.
+// syncParent syncs a file's directory, so that its directory entry survives a crash.
 func syncParent(path string) error {
 	d, err := os.Open(filepath.Dir(path))
 	if err != nil {

@@ -13,8 +13,8 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 )
 
-// A file is a header and records. A record is the length of its payload and the CRC-32C of it, both in four octets, the low one first, and
-// the payload, a CBOR map.
+// A file is a header followed by records. A record is its payload's length and CRC-32C, each a little-endian uint32, and then the
+// payload, a CBOR map.
 const (
 	magic      = "ASSAYJNL\x01\x00\x00\x00"
 	headerSize = len(magic)
@@ -44,12 +44,12 @@ func (r *record) empty() bool {
 	return len(r.Epoch)+len(r.Objects)+len(r.Counters)+len(r.Rows)+len(r.Sent)+len(r.Drop)+len(r.Gone) == 0
 }
 
-// batch returns what Apply was given, or what makes a peer again.
+// batch converts the record back to a store batch.
 func (r *record) batch() *store.Batch {
 	return &store.Batch{Objects: r.Objects, Counters: r.Counters, Rows: r.Rows, Sent: r.Sent, DropRows: r.Drop}
 }
 
-// table is a Castagnoli table, which processors have instructions for.
+// table returns the CRC-32C (Castagnoli) table, chosen for its hardware support.
 func table() *crc32.Table { return crc32.MakeTable(crc32.Castagnoli) }
 
 func modes() (cbor.EncMode, cbor.DecMode, error) {
@@ -63,7 +63,7 @@ func modes() (cbor.EncMode, cbor.DecMode, error) {
 	return enc, dec, err
 }
 
-// encode returns the record as it stands in the file.
+// encode returns the record in its on-disk form.
 func (r *record) encode() ([]byte, error) {
 	enc, _, err := modes()
 	if err != nil {
@@ -82,7 +82,7 @@ func (r *record) encode() ([]byte, error) {
 	return append(buf, payload...), nil
 }
 
-// A live is what is not dead of one peer.
+// A live is one peer's current state: the part of the journal that compaction keeps.
 type live struct {
 	epoch    [8]byte
 	objects  map[string]store.Object
@@ -95,7 +95,7 @@ func newLive(epoch [8]byte) *live {
 	return &live{epoch: epoch, objects: map[string]store.Object{}, counters: map[string]store.Counter{}, rows: map[store.Place]store.Row{}}
 }
 
-// rowSize is about what a row, a counter or an object takes beside its body.
+// rowSize estimates the encoded size of a row, counter or object, excluding any body.
 const rowSize = 160
 
 func (j *Journal) liveSize() (n int64) {
@@ -140,7 +140,7 @@ func (l *live) drop(at store.Place) {
 	}
 }
 
-// records yields what makes l again, in pieces of bounded size.
+// records yields the records that rebuild l, with one outbox row per record to bound their size.
 func (l *live) records(peer string) iter.Seq[*record] {
 	return func(yield func(*record) bool) {
 		first := &record{
@@ -157,7 +157,7 @@ func (l *live) records(peer string) iter.Seq[*record] {
 	}
 }
 
-// clone keeps nil and empty apart.
+// clone copies b, preserving the difference between nil and empty.
 func clone(b []byte) []byte {
 	if b == nil {
 		return nil

@@ -12,7 +12,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// replay reads all that is good in f and cuts off what a crash tore.
+// replay applies every valid record in f, and truncates a tail torn by a crash.
 func (j *Journal) replay(f *os.File) error {
 	info, err := f.Stat()
 	if err != nil {
@@ -63,7 +63,7 @@ func (j *Journal) replay(f *os.File) error {
 	return nil
 }
 
-// begin makes a journal of a file that has not even a header: it is new, or the process died when it was.
+// begin writes the header of a file that lacks a complete one: it is new, or a crash interrupted its creation.
 func (j *Journal) begin(f *os.File, size int64) error {
 	head := make([]byte, size)
 	if _, err := f.ReadAt(head, 0); err != nil && !errors.Is(err, io.EOF) {
@@ -82,7 +82,7 @@ func (j *Journal) begin(f *os.File, size int64) error {
 	return nil
 }
 
-// frameAt returns the payload of the record at an offset and where the next one begins; no payload when there is no sound record.
+// frameAt returns the payload of the record at an offset, and the next record's offset. The payload is nil if the record is invalid.
 func frameAt(f io.ReaderAt, at, size int64) (payload []byte, next int64, err error) {
 	var frame [frameSize]byte
 	if at+frameSize > size {
@@ -105,7 +105,8 @@ func frameAt(f io.ReaderAt, at, size int64) (payload []byte, next int64, err err
 	return payload, at + frameSize + n, nil
 }
 
-// soundBehind returns where a sound record follows one that is damaged, or -1. The damage may be in a length, so every offset is tried.
+// soundBehind returns the offset of the first valid record after a damaged one, or -1. The damage may be in a length field, so every
+// offset is tried.
 func soundBehind(f io.ReaderAt, at, size int64) (int64, error) {
 	if cutShort(f, at, size) {
 		return -1, nil
@@ -129,11 +130,11 @@ func soundBehind(f io.ReaderAt, at, size int64) (int64, error) {
 // recordStart is how many bytes beginsRecord needs.
 const recordStart = frameSize + 2
 
-// beginsRecord spares most offsets a checksum: every payload is a small CBOR map whose first key is 1.
+// beginsRecord is a cheap filter that avoids a checksum at most offsets: every payload is a small CBOR map whose first key is 1.
 func beginsRecord(b []byte) bool { return b[frameSize]&0xf0 == 0xa0 && b[frameSize+1] == 1 }
 
-// cutShort reports whether both the length of a record and its CBOR say that it runs past the end of the file. What looks like a
-// record behind its start is then part of a body.
+// cutShort reports whether both a record's length field and its CBOR run past the end of the file. The record is then a torn write, and
+// any later bytes that look like a record are part of its body.
 func cutShort(f io.ReaderAt, at, size int64) bool {
 	start := make([]byte, recordStart)
 	if _, err := f.ReadAt(start, at); err != nil || !beginsRecord(start) {
@@ -144,7 +145,7 @@ func cutShort(f io.ReaderAt, at, size int64) bool {
 		errors.Is(cbor.NewDecoder(io.NewSectionReader(f, at+frameSize, rest)).Skip(), io.ErrUnexpectedEOF)
 }
 
-// play takes one record over.
+// play decodes one record and applies it to j.live.
 func (j *Journal) play(payload []byte) error {
 	_, dec, err := modes()
 	if err != nil {
@@ -166,7 +167,7 @@ func (j *Journal) play(payload []byte) error {
 	return nil
 }
 
-// remember puts what the file says into memory.
+// remember copies the replayed state into the in-memory store.
 func (j *Journal) remember() error {
 	for peer, l := range j.live {
 		for r := range l.records(peer) {

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// A Memory is a stream in memory, as a sink and as a feed. The zero value is empty and ready. It forgets nothing but what is trimmed.
+// A Memory is an in-memory [Sink] and [Feed]. The zero value is empty and ready to use. It keeps everything except trimmed events.
 type Memory struct {
 	mu     sync.Mutex
 	last   uint64
@@ -44,7 +44,7 @@ func (m *Memory) Store(ctx context.Context, op Op) (Stored, error) {
 	return Stored{Seq: uint64(len(m.ops))}, nil
 }
 
-// Remembers returns the longest duration there is.
+// Remembers returns the maximum duration, because ids are never forgotten.
 func (m *Memory) Remembers() time.Duration { return 1<<63 - 1 }
 
 // Ops returns what was stored, in order.
@@ -106,7 +106,7 @@ type memoryEvents struct {
 
 func (e *memoryEvents) Next(ctx context.Context) (Event, error) {
 	for {
-		// What has ended must not go on for as long as there is something to read.
+		// Check for Close and cancellation first, so that they take effect even while events are available.
 		select {
 		case <-e.ended:
 			return Event{}, ErrClosed
@@ -128,7 +128,7 @@ func (e *memoryEvents) Next(ctx context.Context) (Event, error) {
 	}
 }
 
-// find returns the next event that is kept, or what tells that there is another.
+// find returns the next untrimmed event or, if there is none, a channel that is closed when an event is published.
 func (e *memoryEvents) find() (ev Event, ok bool, grown <-chan struct{}) {
 	m := e.of
 	m.mu.Lock()

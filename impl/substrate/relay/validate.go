@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// Validate reports why no frame could carry m.
+// Validate returns an error if m cannot be sent as a feed frame.
 func (m Message) Validate() error {
 	f := wire.Frame{
 		V: wire.Version, Kind: cmp.Or(m.Kind, wire.Send), Obj: "any", ObjKind: wire.Session, ID: cmp.Or(m.ID, "any"), Seq: 1,
@@ -37,7 +37,7 @@ func (m Message) Validate() error {
 	return nil
 }
 
-// An UnreadableError is returned by Next of [Events] for one entry that is no event. The next call goes on behind it.
+// An UnreadableError is returned by Next of [Events] for an entry that is not a valid event. The next call continues after that entry.
 type UnreadableError struct {
 	Seq uint64
 }

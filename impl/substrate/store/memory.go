@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// errClosed is what a store returns that has been closed.
+// errClosed is returned by every call on a closed store.
 var errClosed = errors.New("substrate store: used after Close")
 
 // Memory keeps everything in memory: it is gone when the process ends, and exactly-once is not claimed across that
@@ -21,7 +21,7 @@ type Memory struct {
 	closed bool
 }
 
-// A peer is all that is kept for one.
+// A peer holds the stored state for one remote peer.
 type peer struct {
 	epoch    [8]byte
 	objects  map[string]Object
@@ -29,7 +29,7 @@ type peer struct {
 	rows     map[Place]Row
 	entries  map[Key]Entry
 	inbound  map[uint64]Inbound
-	inboxes  map[string][]uint64 // the N of the rows of an object, ascending; those that are dropped may still be there
+	inboxes  map[string][]uint64 // by object, the N of its inbound rows, ascending
 	depths   map[string]int
 	lastN    uint64
 }
@@ -37,7 +37,7 @@ type peer struct {
 // NewMemory returns an empty store.
 func NewMemory() *Memory { return &Memory{peers: map[string]*peer{}} }
 
-// of returns what is kept for a peer, and begins it if need be. The lock is held.
+// of returns a peer's state, creating it if necessary. The caller holds the lock.
 func (m *Memory) of(name string) (*peer, error) {
 	if m.closed {
 		return nil, errClosed
@@ -160,7 +160,7 @@ func (p *peer) drop(n uint64) {
 	delete(p.inbound, n)
 	list := p.inboxes[in.Obj]
 	if at, found := slices.BinarySearch(list, n); found {
-		// Rows are taken from the front as a rule: that costs nothing.
+		// Rows are usually taken from the front, which needs no copying.
 		if at == 0 {
 			list = list[1:]
 		} else {
@@ -204,7 +204,7 @@ func (m *Memory) Depth(name, obj string) (int, error) {
 	return p.depths[obj], nil
 }
 
-// Expire implements [Store]. A limit below one means none.
+// Expire implements [Store]. A limit below one means no limit.
 func (m *Memory) Expire(name string, before time.Time, limit int) (int, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -242,7 +242,7 @@ func (m *Memory) Close() error {
 	return nil
 }
 
-// copyRow returns r with octets of its own. bytes.Clone keeps nil apart from empty (SUBSTRATE-WIRE-004).
+// copyRow returns a deep copy of r. bytes.Clone preserves the difference between nil and empty (SUBSTRATE-WIRE-004).
 func copyRow(r Row) Row {
 	r.Cap, r.Body = bytes.Clone(r.Cap), bytes.Clone(r.Body)
 	return r

@@ -1,7 +1,7 @@
-// Package store says what one side of the substrate keeps, and keeps it in memory. Start with [Store]; package sqlite keeps the same
-// in a file or in the host's own database.
+// Package store defines the durable state of one side of the substrate, and implements it in memory. Start with [Store]; package sqlite
+// implements it in a file or in the host's own database.
 //
-// Everything is scoped by the peer that it is kept for: two peers that share a store never see each other's rows (SUBSTRATE-STORE-005).
+// All state is scoped by remote peer: two peers that share a store never see each other's rows (SUBSTRATE-STORE-005).
 package store
 
 import "time"
@@ -10,20 +10,20 @@ import "time"
 // (SUBSTRATE-DEDUPE-002, SUBSTRATE-DEDUPE-003).
 const Horizon = 7 * 24 * time.Hour
 
-// A Store keeps the outbox, the inbox, the ledger and the registry of the peers of one side (SUBSTRATE-STORE-001).
+// A Store holds, for each remote peer, the outbox, the inbox, the dedupe ledger and the object records (SUBSTRATE-STORE-001).
 //
-// A store may be used from several goroutines at once. Whatever Apply has returned nil for survives a crash if the store is durable at
-// all; whatever it has returned an error for has left no trace (SUBSTRATE-DEDUPE-007, SUBSTRATE-STORE-008).
+// A store is safe for concurrent use. In a persistent store, a durable batch survives a crash once Apply has returned nil. A batch for
+// which Apply returned an error leaves no trace (SUBSTRATE-DEDUPE-007, SUBSTRATE-STORE-008).
 type Store interface {
-	// Load returns all that is kept for peer but for its ledger. A peer that the store has not heard of gets an epoch, which is kept
-	// before Load returns (SUBSTRATE-SEQ-011).
+	// Load returns all of a peer's state except its ledger. An unknown peer gets a new epoch, which is stored before Load returns
+	// (SUBSTRATE-SEQ-011).
 	Load(peer string) (*State, error)
 
-	// Committed looks up an entry of the ledger. now decides nothing: an entry that has outlived the horizon may still be found
-	// until Expire removes it, and the caller looks at its age.
+	// Committed looks up a ledger entry. It may return an entry older than Horizon until Expire removes it, so the caller must check the
+	// age.
 	Committed(peer string, key Key) (Entry, bool, error)
 
-	// Apply writes a batch, all of it or nothing.
+	// Apply writes a batch atomically.
 	Apply(peer string, b *Batch) error
 
 	// Inbox returns the committed rows of an object that have not been taken yet, in commit order, at most limit of them;
@@ -33,15 +33,16 @@ type Store interface {
 	// Depth returns how many rows Inbox has for an object.
 	Depth(peer, obj string) (int, error)
 
-	// Expire removes entries of the ledger, and records of dead objects, that were written before the given time, at most limit of
-	// each. It returns how many it removed.
+	// Expire removes ledger entries written before the given time and records of objects that ended before it, at most limit of each. It
+	// returns how many it removed.
 	Expire(peer string, before time.Time, limit int) (int, error)
 
 	// Close ends the use of the store. Calls that come later fail.
 	Close() error
 }
 
-// A Class tells ops from the answers to them: both sides may use one id for an op of theirs and for an answer (SUBSTRATE-ANSWER-003).
+// A Class distinguishes ops from answers. An answer carries the id of its op, so one peer may send an op and an answer with the same id
+// (SUBSTRATE-ANSWER-003).
 type Class uint8
 
 // The classes of the ledger.
@@ -65,7 +66,7 @@ type Entry struct {
 	At     time.Time
 }
 
-// A Row is one op or answer of this side that is not freed yet.
+// A Row is an outbox entry: an op or answer of this side that the peer has not acknowledged yet.
 type Row struct {
 	Obj         string
 	ObjKind     string
@@ -76,18 +77,18 @@ type Row struct {
 	Incarnation uint64    // of the object, when the row was written
 	Code, Msg   string    // of reject and err
 	Cap         []byte    // of open
-	Body        []byte    // nil: none; empty and not nil: one of no octets
+	Body        []byte    // nil if absent; empty but not nil for a zero-length body
 	FirstSent   time.Time // zero: never (SUBSTRATE-OUTBOX-008)
 }
 
-// A Counter is where the outgoing direction of an object stands. It outlives the rows (SUBSTRATE-OUTBOX-007).
+// A Counter holds an object's outgoing sequence numbers. It outlives the outbox rows (SUBSTRATE-OUTBOX-007).
 type Counter struct {
 	Obj          string
 	LastAssigned uint64 // the seq of the last row that was written
 	LastPred     uint64 // the seq of the last row that was freed by an ack or an answer (SUBSTRATE-SEQ-009)
 }
 
-// An Inbound row is an op or an answer of the peer that is committed and not handed over yet.
+// An Inbound row is an inbox entry: an op or answer from the peer that is committed but not yet handled.
 type Inbound struct {
 	N           uint64 // commit order within the peer, from 1
 	Obj         string
@@ -99,7 +100,7 @@ type Inbound struct {
 	Incarnation uint64
 	Code, Msg   string
 	Cap         []byte
-	Body        []byte // nil: none; empty and not nil: one of no octets
+	Body        []byte // nil if absent; empty but not nil for a zero-length body
 }
 
 // An Object is the record of a named object in the scope of one peer.
@@ -109,10 +110,10 @@ type Object struct {
 	State        string // opening, live, rejected, closed
 	Opener       string // peer id
 	OpenID       string // of the open that began this incarnation
-	Incarnation  uint64 // from 1
+	Incarnation  uint64 // numbers the lifetimes (open to close) of this name, from 1
 	Participants []string
-	Queued       bool      // accepted as a queue whose inbox the host takes from (SUBSTRATE-OBJ-008)
-	Ended        time.Time // when it came to rejected or closed, zero before
+	Queued       bool      // accepted as a queue whose inbox the host reads itself (SUBSTRATE-OBJ-008)
+	Ended        time.Time // when it was rejected or closed; zero until then
 }
 
 // A State is what Load returns. The caller owns it.
@@ -121,21 +122,21 @@ type State struct {
 	Objects  []Object
 	Counters []Counter
 	Rows     []Row     // by object, then by seq
-	Inbound  []Inbound // in commit order, without those of queues whose inbox the host takes from
-	LastN    uint64    // the highest N that was ever given
+	Inbound  []Inbound // in commit order, excluding the rows of Queued objects
+	LastN    uint64    // the highest N ever assigned
 }
 
-// A Batch is what one transaction writes. Parts are applied in the order of the fields, so that what is put can be dropped again in the
-// same batch. The store keeps nothing of it but copies.
+// A Batch is the writes of one transaction. They are applied in field order, so a row can be inserted and dropped in the same batch. The
+// store copies whatever it retains.
 type Batch struct {
-	Objects     []Object  // put, by name
-	Counters    []Counter // put, by name
-	Rows        []Row     // put, by object and seq
-	Sent        []Sent    // set on a row that is there
+	Objects     []Object  // upserted by name
+	Counters    []Counter // upserted by name
+	Rows        []Row     // upserted by object and seq
+	Sent        []Sent    // sets FirstSent on existing rows
 	DropRows    []Place
-	Entries     []Entry // put; an entry that is there stays as it is, with its time (SUBSTRATE-DEDUPE-003)
+	Entries     []Entry // inserted; an existing entry is left unchanged, including its time (SUBSTRATE-DEDUPE-003)
 	Inbound     []Inbound
-	DropInbound []uint64 // by N; one that is not there is no error: the host may have taken it
+	DropInbound []uint64 // by N; a missing row is not an error, because the host may have taken it
 	Durable     bool     // false: nothing in the batch needs to be on the disk before Apply returns
 }
 

@@ -42,7 +42,7 @@ func (s *Sink) checkConfig() error {
 	return nil
 }
 
-// Warnings says how the stream weakens the guarantee without voiding it. A listener logs them when it starts.
+// Warnings lists the stream settings that weaken the delivery guarantee without breaking it. A listener logs them when it starts.
 func (s *Sink) Warnings() (all []string) {
 	c := s.config
 	warn := func(applies bool, text string) {
@@ -60,7 +60,7 @@ func (s *Sink) Warnings() (all []string) {
 	return all
 }
 
-// covered reports whether the stream takes some, and every, subject PREFIX.PEER.OBJECT.
+// covered reports whether the stream's subjects match some, and all, subjects of the form PREFIX.PEER.OBJECT.
 func (s *Sink) covered() (some, every bool) {
 	want := strings.Split(s.prefix+".*.*", ".")
 	for _, subject := range s.config.Subjects {

@@ -30,13 +30,13 @@ func NewPublisher(js jetstream.JetStream, stream, prefix string) *Publisher {
 	return &Publisher{js, stream, prefix}
 }
 
-// Publish appends an event and returns its seq. The event names the one before it, so that a reader can tell one that was lost or
-// trimmed from the events of other objects between them. It fails with what JetStream says, also when others keep being faster. An
-// event that [relay.Message.Validate] refuses is not stored.
+// Publish appends an event and returns its seq. The event records its predecessor's seq, so that a reader can tell a lost or trimmed
+// event from a gap left by other objects' events. Publish returns JetStream's error, also after losing maxContended races with other
+// publishers. An event that [relay.Message.Validate] refuses is not stored.
 //
-// After an error the event may be in the stream all the same, or come into it later. One that has an id may be published again: within
-// the duplicate window of the stream an object takes each kind and id once, and Publish returns the seq that it has. Without an id it
-// would be a second event.
+// After an error the event may still have been stored, or be stored later. An event with an id is safe to publish again: within the
+// stream's duplicate window each object accepts a kind and id once, and Publish returns the original seq. Without an id, a retry can
+// store a duplicate.
 func (p *Publisher) Publish(ctx context.Context, peer, obj string, says relay.Message) (uint64, error) {
 	if err := errors.Join(wire.ValidAddress(peer), wire.ValidAddress(obj), says.Validate()); err != nil {
 		return 0, fmt.Errorf("publish to %q of %q: %w", obj, peer, err)
@@ -48,7 +48,7 @@ func (p *Publisher) Publish(ctx context.Context, peer, obj string, says relay.Me
 	at := subject(p.prefix, peer, obj)
 	var options []jetstream.PublishOpt
 	if says.ID != "" {
-		// Neither a subject nor a kind has a colon.
+		// Subjects and kinds contain no colon, so the message id is unambiguous.
 		options = append(options, jetstream.WithMsgID(at+":"+cmp.Or(says.Kind, "send")+":"+says.ID))
 	}
 	for range maxContended {
@@ -70,9 +70,9 @@ func (p *Publisher) Publish(ctx context.Context, peer, obj string, says relay.Me
 	return 0, fmt.Errorf("publish to %s: %w", obj, err)
 }
 
-// before returns the seq of the last message of a subject, 0 if there is none, and what the next one names as the one before it. Of an
-// object that has no message any more nobody knows where its last one was: it lay below all that the stream still has, and saying
-// too much there reports a gap that may be none, where saying nothing would hide one (SUBSTRATE-FEED-006).
+// before returns the seq of a subject's last message, or 0, and the prev for its next message. If the subject has no messages, earlier
+// ones may have been trimmed, so prev is the seq just below the stream's first. That may report a false gap, but a prev of 0 could hide a
+// real one (SUBSTRATE-FEED-006).
 func before(ctx context.Context, s jetstream.Stream, at string) (last, prev uint64, err error) {
 	switch m, err := s.GetLastMsgForSubject(ctx, at); {
 	case err == nil:
@@ -97,8 +97,8 @@ type Feed struct {
 // NewFeed returns the feed of a stream that takes PREFIX.> as its subjects.
 func NewFeed(js jetstream.JetStream, stream, prefix string) *Feed { return &Feed{js, stream, prefix} }
 
-// An UnlinkedError says that a message of the stream does not name the one before it: no [Publisher] wrote it, and a reader could not
-// tell whether it has all that came before.
+// An UnlinkedError reports a stream message without a valid [HeaderPrev]. It was not written by a [Publisher], and a reader cannot tell
+// whether earlier events are missing.
 type UnlinkedError struct {
 	Stream string
 	Seq    uint64
@@ -108,7 +108,7 @@ func (e *UnlinkedError) Error() string {
 	return fmt.Sprintf("message %d of stream %s has no sound header %s: only what a publisher of this package writes can be fed", e.Seq, e.Stream, HeaderPrev)
 }
 
-// Unwrap tells an edge that it can go on behind the message.
+// Unwrap returns a [*relay.UnreadableError], which tells an edge that it can skip the message and continue.
 func (e *UnlinkedError) Unwrap() error { return &relay.UnreadableError{Seq: e.Seq} }
 
 // Resume reads the events of an object from seq from on.
@@ -146,7 +146,7 @@ type events struct {
 	once     sync.Once
 }
 
-// Next returns the next event. It is trimmed if the event before it was asked for and did not come.
+// Next returns the next event. Trimmed is set if its predecessor was in the requested range but was not delivered.
 func (e *events) Next(ctx context.Context) (relay.Event, error) {
 	m, err := e.messages.Next(jetstream.NextContext(ctx))
 	if errors.Is(err, jetstream.ErrMsgIteratorClosed) {

@@ -1,7 +1,7 @@
-// Package natsstream has the sink and the feed of a relay edge on NATS JetStream. Start with [NewSink] and [NewFeed].
+// Package natsstream implements a relay edge's sink and feed on NATS JetStream. Start with [NewSink] and [NewFeed].
 //
-// Subjects are PREFIX.PEER.OBJECT, with "=" in the place of each "." of an id or an address, which have none. Whatever is needed to
-// read a message stands in its headers; its data is the body of the op or the event, untouched.
+// Subjects are PREFIX.PEER.OBJECT. Each "." in a peer id or address is replaced by "=", which neither can contain. A message's metadata
+// is in its headers; its data is the unchanged body of the op or event.
 //
 // By default a NATS server acknowledges a message at once and syncs its files every two minutes, so a power failure can lose acknowledged
 // ops. Set sync_interval to always in the server's jetstream block, or use three replicas that do not lose power together.
@@ -33,12 +33,12 @@ const (
 	HeaderSeq       = "Substrate-Seq"
 	HeaderCode      = "Substrate-Code"
 	HeaderMsg       = "Substrate-Msg"
-	HeaderMsgBase64 = "Substrate-Msg-Base64" // beside HeaderMsg, where a header would lose line ends or outer spaces
-	HeaderNoBody    = "Substrate-No-Body"    // present: the op has no body, which is not one of no octets
+	HeaderMsgBase64 = "Substrate-Msg-Base64" // added when HeaderMsg would lose line breaks or surrounding spaces
+	HeaderNoBody    = "Substrate-No-Body"    // present if the body is absent, as opposed to empty
 	HeaderPrev      = "Substrate-Prev"       // seq of the event before it in the same object
 )
 
-// A Sink stores into a stream, once for each peer, class and id, by JetStream's own message ids.
+// A Sink stores ops in a stream. JetStream's message ids deduplicate them by peer, class and id.
 type Sink struct {
 	js     jetstream.JetStream
 	stream string
@@ -47,9 +47,9 @@ type Sink struct {
 	config *jetstream.StreamConfig
 }
 
-// NewSink returns the sink of a stream that takes PREFIX.> as its subjects. A stream whose duplicate window is shorter than
-// [relay.Window] is refused with a [*relay.ForgetfulError]: an op that a browser sends again after it would be stored twice
-// (SUBSTRATE-RELAY-007). So is, with a [*ConfigError], one that cannot keep every op exactly once. See also [Sink.Warnings].
+// NewSink returns a sink for a stream whose subjects are PREFIX.>. If the stream's duplicate window is shorter than [relay.Window], an op
+// resent later would be stored twice, so the error is a [*relay.ForgetfulError] (SUBSTRATE-RELAY-007). Other settings that break
+// exactly-once storage give a [*ConfigError]. See also [Sink.Warnings].
 func NewSink(ctx context.Context, js jetstream.JetStream, stream, prefix string) (*Sink, error) {
 	s, err := js.Stream(ctx, stream)
 	if err != nil {
@@ -65,7 +65,7 @@ func NewSink(ctx context.Context, js jetstream.JetStream, stream, prefix string)
 // Remembers returns the duplicate window of the stream.
 func (s *Sink) Remembers() time.Duration { return s.window }
 
-// Store publishes op and waits for the stream to say that it has it.
+// Store publishes op and waits for the stream's acknowledgement.
 func (s *Sink) Store(ctx context.Context, op relay.Op) (relay.Stored, error) {
 	m := message(
 		subject(s.prefix, op.Peer, op.Obj), op.Body,
@@ -76,7 +76,7 @@ func (s *Sink) Store(ctx context.Context, op relay.Op) (relay.Stored, error) {
 	if op.Answer {
 		class = "answer"
 	}
-	// A peer's id has no slash.
+	// A peer id contains no slash, so the message id is unambiguous.
 	ack, err := s.js.PublishMsg(ctx, m, jetstream.WithMsgID(op.Peer+"/"+class+"/"+op.ID), jetstream.WithExpectStream(s.stream))
 	if err != nil {
 		return relay.Stored{}, fmt.Errorf("store %s %s of %s: %w", op.Kind, op.ID, op.Obj, err)
@@ -86,7 +86,7 @@ func (s *Sink) Store(ctx context.Context, op relay.Op) (relay.Stored, error) {
 
 type header struct{ name, value string }
 
-// message returns a message with those of the headers that have a value.
+// message builds a NATS message, omitting empty headers.
 func message(subject string, body []byte, headers ...header) *nats.Msg {
 	m := nats.NewMsg(subject)
 	m.Data = body

@@ -11,7 +11,7 @@ import (
 	"github.com/assay/assay/impl/substrate/relay"
 )
 
-// A Source is a feed and the other end of it.
+// A Source is a feed under test, with functions to write to it.
 type Source struct {
 	Feed relay.Feed
 	// Publish appends an event and returns its seq.
@@ -20,7 +20,7 @@ type Source struct {
 	Trim func(peer, obj string, below uint64)
 }
 
-// Feed checks what open returns: empty streams for each call.
+// Feed tests a feed implementation. Each call of open must return a source with empty streams.
 func Feed(t *testing.T, open func(t *testing.T) Source) {
 	t.Helper()
 	t.Run("events come in order, each naming the one before it (SUBSTRATE-FEED-001)", func(t *testing.T) {
@@ -146,7 +146,7 @@ func (s Source) resume(t *testing.T, peer, obj string, from uint64) relay.Events
 	return events
 }
 
-// patience is how long an event may take that is there.
+// patience is how long to wait for an event that has been published.
 const patience = 30 * time.Second
 
 func next(t *testing.T, events relay.Events) relay.Event {

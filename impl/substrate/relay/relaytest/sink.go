@@ -1,4 +1,4 @@
-// Package relaytest checks sinks and feeds, our own and those of people who bring theirs. Start with [Sink] and [Feed].
+// Package relaytest provides conformance tests for implementations of relay.Sink and relay.Feed. Start with [Sink] and [Feed].
 package relaytest
 
 import (
@@ -11,7 +11,7 @@ import (
 	"github.com/assay/assay/impl/substrate/relay"
 )
 
-// Sink checks what open returns, an empty sink for each call, and reads it back with stored, in the order of the stream.
+// Sink tests a sink implementation. Each call of open must return an empty sink, and a function that lists its ops in stream order.
 func Sink(t *testing.T, open func(t *testing.T) (s relay.Sink, stored func() []relay.Op)) {
 	t.Helper()
 	t.Run("an op is stored once, whoever asks and however often (SUBSTRATE-RELAY-006)", func(t *testing.T) {
@@ -122,7 +122,7 @@ func store(t *testing.T, s relay.Sink, o relay.Op) relay.Stored {
 	return at
 }
 
-// same compares what lies in the sink with what was stored; nil and empty bodies differ.
+// same compares the sink's ops with the expected ones; nil and empty bodies differ.
 func same(t *testing.T, got []relay.Op, want ...relay.Op) {
 	t.Helper()
 	if len(got) != len(want) {

@@ -9,8 +9,7 @@ import (
 	"github.com/assay/assay/impl/internal/sqlitecode"
 )
 
-// What went wrong, for errors.Is. Every error of this package is an [*Error] that wraps one of them, or none if the cause is of no
-// kind that a caller could act upon.
+// The kinds of error, for errors.Is. An [*Error] wraps one of them, or none if the cause is nothing that a caller could act on.
 var (
 	ErrFull     = errors.New("disk or file is full")
 	ErrReadOnly = errors.New("file cannot be written")
@@ -25,12 +24,12 @@ var (
 // An Error says which operation failed on which file, and why. It wraps Kind and Cause.
 type Error struct {
 	Op    string // open, load, look up, apply, read inbox, count inbox, expire, flush, close
-	Path  string // of the file; of a host's database: its prefix, in brackets
+	Path  string // the file's path; for a host's database, the table prefix in parentheses
 	Kind  error  // one of the errors of this package, or nil
-	Cause error  // what SQLite or the operating system said; nil if this package found it
+	Cause error  // the error from SQLite or the operating system; nil if this package detected the problem
 }
 
-// Error says all of it.
+// Error returns the operation, path, kind and cause.
 func (e *Error) Error() string {
 	text := fmt.Sprintf("substrate store: %s %s", e.Op, e.Path)
 	for _, err := range e.Unwrap() {
@@ -39,7 +38,7 @@ func (e *Error) Error() string {
 	return text
 }
 
-// Unwrap returns Kind and Cause, as far as they are there.
+// Unwrap returns Kind and Cause, omitting nil ones.
 func (e *Error) Unwrap() []error {
 	return slices.DeleteFunc([]error{e.Kind, e.Cause}, func(err error) bool { return err == nil })
 }
@@ -54,7 +53,7 @@ func (e *VersionError) Error() string {
 	return fmt.Sprintf("schema version is %d, known up to %d", e.Found, e.Known)
 }
 
-// fail makes an error out of one of SQLite. It returns nil for nil.
+// fail wraps a SQLite error in an [*Error]. It returns nil for nil.
 func (s *Store) fail(op string, err error) error {
 	if err == nil {
 		return nil
@@ -66,7 +65,7 @@ func (s *Store) fail(op string, err error) error {
 	return &Error{Op: op, Path: s.path, Kind: kindOf(err), Cause: err}
 }
 
-// opening makes an error of what went wrong before there was a store. A kind that the error wraps already wins over SQLite's code.
+// opening wraps an error from opening a store. A kind that err already wraps takes precedence over SQLite's result code.
 func opening(path string, err error) error {
 	for _, kind := range []error{ErrForeign, ErrNewer, ErrCorrupt, ErrReadOnly, ErrIO} {
 		if errors.Is(err, kind) {
@@ -76,7 +75,7 @@ func opening(path string, err error) error {
 	return &Error{Op: "open", Path: path, Kind: kindOf(err), Cause: err}
 }
 
-// without returns what err wraps beside kind.
+// without returns err with kind removed, so that the message does not name the kind twice.
 func without(kind, err error) error {
 	if both, ok := err.(interface{ Unwrap() []error }); ok {
 		for _, one := range both.Unwrap() {

@@ -7,17 +7,17 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 )
 
-// held is a batch that need not be on the disk yet.
+// held is a non-durable batch that has not been written yet.
 type held struct {
 	peer  string
 	batch *store.Batch
 	size  int
 }
 
-// holding is what waits for the next transaction. Only its head is ever taken away, so that a round may read what it has seen of it
-// without the lock.
+// holding is the queue of non-durable batches that wait for the next transaction. Batches are removed only from the front and never
+// modified, so a writer can read its snapshot of the slice without the lock.
 type holding struct {
-	maxBatches int // below 0: none
+	maxBatches int // negative: hold no batches
 	maxBytes   int
 	batches    []held
 	size       int
@@ -30,8 +30,8 @@ func (h *holding) drop(n int) {
 	h.batches = append([]held(nil), h.batches[n:]...)
 }
 
-// hold keeps a copy of b until the next transaction. It reports false, and keeps nothing, if there is no room: then b has to be written
-// like a durable one, and takes along what is held.
+// hold keeps a copy of b until the next transaction. If the queue is full it reports false; b must then be written at once, together with
+// the held batches.
 func (s *Store) hold(peer string, b *store.Batch) bool {
 	size := sizeOf(b)
 	s.mu.Lock()
@@ -44,7 +44,7 @@ func (s *Store) hold(peer string, b *store.Batch) bool {
 	return true
 }
 
-// flush writes what is held if any of it is for peer and says so by matters.
+// flush writes all held batches if one of them is for peer and satisfies matters.
 func (s *Store) flush(peer string, matters func(b *store.Batch) bool) error {
 	s.mu.Lock()
 	some := slices.ContainsFunc(s.held.batches, func(h held) bool { return h.peer == peer && matters(h.batch) })
@@ -55,7 +55,7 @@ func (s *Store) flush(peer string, matters func(b *store.Batch) bool) error {
 	return s.submit(&request{})
 }
 
-// heldEntry looks for an entry in what is held.
+// heldEntry looks for a ledger entry in the held batches.
 func (s *Store) heldEntry(peer string, k store.Key) (store.Entry, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -91,7 +91,7 @@ func clone(b *store.Batch) *store.Batch {
 	return &c
 }
 
-// sizeOf is about what b holds in memory.
+// sizeOf estimates the memory that b uses, in bytes.
 func sizeOf(b *store.Batch) int {
 	const each = 128
 	n := each * (1 + len(b.Objects) + len(b.Counters) + len(b.Rows) + len(b.Sent) + len(b.DropRows) + len(b.Entries) + len(b.Inbound))

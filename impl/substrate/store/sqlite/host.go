@@ -8,15 +8,15 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 )
 
-// DefaultPrefix begins the names of the tables in a host's database.
+// DefaultPrefix is the default prefix of the table names in a host's database.
 const DefaultPrefix = "substrate_"
 
-// A Prefix begins the names of all tables and indices of a store in a host's database. Two stores in one database differ in their
-// prefixes. The zero value stands for [DefaultPrefix]. It is 1 to 32 letters of ASCII, digits and underscores, begins with no digit,
-// and not with sqlite.
+// A Prefix starts the name of every table and index of a store in a host's database. Two stores in one database need different prefixes.
+// The zero value means [DefaultPrefix]. A prefix is 1 to 32 ASCII letters, digits and underscores, and must not start with a digit or
+// with "sqlite".
 type Prefix string
 
-// Validate says what is wrong with p.
+// Validate returns an error if p is not a valid prefix.
 func (p Prefix) Validate() error {
 	if p == "" {
 		return nil
@@ -47,12 +47,12 @@ func fold(s string) string {
 	return string(b)
 }
 
-// New returns a store in the host's database. It makes its tables if they are not there, touches no others (SUBSTRATE-STORE-005), and
-// never closes db, Close included (SUBSTRATE-STORE-002). How durable it is, and how long it waits for a lock, is what the host has set
-// up db for: with WAL and synchronous NORMAL, for example, an op may be acked and then be lost with the power.
+// New returns a store in the host's database. It creates its tables if they are missing, touches no others (SUBSTRATE-STORE-005), and
+// never closes db, not even in Close (SUBSTRATE-STORE-002). Durability and lock timeouts depend on how the host configured db: with WAL
+// and synchronous NORMAL, for example, a power failure can lose an acked op.
 //
-// Each batch is written in a transaction of its own, or with those that wait for the same lock; none is held back. While the host has a
-// transaction that writes, use [Store.ApplyIn]: Apply would wait for it, for ever if db has a single connection.
+// Every batch is written at once, possibly in one transaction with concurrent batches. While the host has a write transaction open, use
+// [Store.ApplyIn]: Apply would wait for that transaction, forever if db has a single connection.
 func New(db *sql.DB, p Prefix) (*Store, error) {
 	if err := p.Validate(); err != nil {
 		return nil, err
@@ -88,9 +88,8 @@ func (s *Store) openHost() error {
 	return s.prepare(s.reader, writes, statements)
 }
 
-// ApplyIn writes b inside a transaction of the host, with whatever else the host writes there. Nothing of b counts before the host
-// commits; if it rolls back, nothing of b is there. After an error the host must roll back: a part of b may have been written. Calls of
-// other methods see b once it is committed.
+// ApplyIn writes b inside a transaction of the host, so that b is committed or rolled back with the host's own writes. After an error the
+// host must roll back, because part of b may have been written. Other methods see b once it is committed.
 //
 // It is for stores made by [New] on the same database. It may be called while other calls are under way.
 func (s *Store) ApplyIn(tx *sql.Tx, peer string, b *store.Batch) error {
@@ -105,7 +104,7 @@ func (s *Store) ApplyIn(tx *sql.Tx, peer string, b *store.Batch) error {
 	return s.fail("apply", s.write(&hostTx{s: s, tx: tx}, peer, b))
 }
 
-// InboxIn is [Store.Inbox] inside a transaction of the host: it sees what was taken there.
+// InboxIn is [Store.Inbox] inside a transaction of the host, so it omits rows that the transaction has removed.
 func (s *Store) InboxIn(tx *sql.Tx, peer, obj string, limit int) ([]store.Inbound, error) {
 	s.use.RLock()
 	defer s.use.RUnlock()

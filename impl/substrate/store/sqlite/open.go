@@ -31,13 +31,13 @@ const (
 type Options struct {
 	// BusyTimeout is how long a call waits for the lock of another process, 1 ms to 1 h. Default [DefaultBusyTimeout].
 	BusyTimeout time.Duration
-	// MaxBytes is how large the file may grow, its write-ahead log left aside. A batch that would exceed it fails with [ErrFull].
-	// Default: as large as the disk allows.
+	// MaxBytes limits the file's size, excluding its write-ahead log. A batch that would exceed it fails with [ErrFull]. Default: no
+	// limit.
 	MaxBytes int64
-	// HeldBatches is how many batches that are not durable may wait for one that is. Negative: none waits. Default
+	// HeldBatches is how many non-durable batches may be held in memory until the next durable one. Negative: none. Default
 	// [DefaultHeldBatches].
 	HeldBatches int
-	// HeldBytes is the same for the octets of their keys and bodies, about. Default [DefaultHeldBytes].
+	// HeldBytes limits the approximate total size of the held batches. Default [DefaultHeldBytes].
 	HeldBytes int
 }
 
@@ -59,8 +59,8 @@ func (o Options) Validate() error {
 // when the process ends (SUBSTRATE-STORE-009). Other programs may read the file at any time. A new file has mode 0600; one that
 // exists keeps its mode. Symbolic links are followed; hard links, as everywhere in SQLite, must not be used.
 //
-// Errors: [ErrForeign] for a file of something else, [ErrNewer] for one of a later version, [ErrLocked], [ErrReadOnly], [ErrCorrupt],
-// [ErrFull], [ErrIO].
+// Errors: [ErrForeign] for a file that is not a substrate store, [ErrNewer] for a later schema version, [ErrLocked], [ErrReadOnly],
+// [ErrCorrupt], [ErrFull], [ErrIO].
 func Open(path string, o Options) (*Store, error) {
 	if err := o.Validate(); err != nil {
 		return nil, err
@@ -90,8 +90,8 @@ func Open(path string, o Options) (*Store, error) {
 	return s, nil
 }
 
-// explain asks the system why a file cannot be opened, which SQLite does not tell. It does so by way of another file in the directory:
-// to open and close the very file would give up the locks that this process has on it.
+// explain finds out why a file cannot be opened, which SQLite does not report. It probes with a temporary file in the same directory,
+// because opening and closing the database file itself would release this process's locks on it.
 func explain(abs string, err error) error {
 	if !sqlitecode.CannotOpen(err) {
 		return err
@@ -147,8 +147,8 @@ func (s *Store) open(abs string, o Options) error {
 // creating keeps another Open of this process from locking a new file before it is closed again, which would release that lock.
 var creating sync.Mutex
 
-// createPrivate creates the files that are missing with mode 0600, which SQLite passes on to the write-ahead log. What fails here
-// fails again in SQLite, and is explained there.
+// createPrivate creates missing files with mode 0600, which SQLite copies to the write-ahead log. Errors are ignored: SQLite then fails
+// too, and that error is reported.
 func createPrivate(paths ...string) {
 	creating.Lock()
 	defer creating.Unlock()
@@ -159,7 +159,7 @@ func createPrivate(paths ...string) {
 	}
 }
 
-// connect returns a database of one connection, which is not made yet.
+// connect returns a database handle limited to one connection, which is opened lazily.
 func connect(abs string, o Options, more string) (*sql.DB, error) {
 	dsn := fileuri.Of(abs, fmt.Sprintf(
 		"_busy_timeout=%d&_dqs=0&_pragma=trusted_schema(0)&_pragma=cell_size_check(1)%s", o.BusyTimeout.Milliseconds(), more,
@@ -173,7 +173,7 @@ func connect(abs string, o Options, more string) (*sql.DB, error) {
 	return db, nil
 }
 
-// claim looks at what the file is before it changes anything in it.
+// claim checks that the file is new or a substrate store before modifying it, and then sets up WAL mode and the schema.
 func (s *Store) claim(ctx context.Context, o Options) error {
 	var application, version, objects, size int64
 	err := s.writerConn.QueryRowContext(ctx, `SELECT application_id, user_version, (SELECT count(*) FROM sqlite_schema), page_size

@@ -9,14 +9,14 @@ import (
 // A request is one write that waits for its transaction.
 type request struct {
 	peer  string
-	batch *store.Batch              // nil: do, or nothing but what is held
-	do    func(t transaction) error // something else than a batch
+	batch *store.Batch              // if both batch and do are nil, the request only flushes the held batches
+	do    func(t transaction) error // a write other than a batch
 	err   error
-	turn  chan bool // true: lead the next round; false: done
+	turn  chan bool // receives true if this caller must write the next group, false once its request is finished
 }
 
-// submit writes r together with all that waits meanwhile, in one transaction: the sync that ends it is the cost that counts. One of the
-// callers leads a round, with its own request in it, and then passes the lead on.
+// submit writes r by group commit: all waiting requests share one transaction, because the sync dominates the cost. One caller acts as
+// leader, writes a group that includes its own request, and then hands over to the next waiting caller.
 func (s *Store) submit(r *request) error {
 	s.mu.Lock()
 	s.waiting = append(s.waiting, r)
@@ -54,14 +54,14 @@ func (s *Store) submit(r *request) error {
 	return r.err
 }
 
-// round writes what is held and then the requests. If that fails each request is tried alone, so that none suffers from another one's
-// fault. It reports whether what is held was written.
+// round writes the held batches and then the requests in one transaction. If that fails, each request is retried alone, so that one bad
+// request does not fail the others. It reports whether the held batches were written.
 func (s *Store) round(round []*request, held []held) bool {
 	err := s.transact(held, round)
 	if err == nil {
 		return true
 	}
-	// A lock that was waited for in vain, and a store that cannot be written at all, are nobody's fault in particular.
+	// A lock timeout or a read-only store affects every request alike, so separate retries would not help.
 	if len(round) == 1 || errors.Is(kindOf(err), ErrLocked) || errors.Is(kindOf(err), ErrReadOnly) {
 		for _, r := range round {
 			r.err = err

@@ -17,7 +17,7 @@ func (s *Store) Committed(peer string, key store.Key) (store.Entry, bool, error)
 		return store.Entry{}, false, err
 	}
 	defer s.use.RUnlock()
-	// What is held may be written between the two looks; in this order one of them sees it.
+	// Check the held batches before the database: a batch may be written in between, and in this order one of the lookups finds it.
 	waiting, held := s.heldEntry(peer, key)
 	e := store.Entry{Key: key}
 	var digest sql.RawBytes
@@ -56,7 +56,7 @@ func (s *Store) Load(peer string) (*store.State, error) {
 	}
 	state, err := s.load(peer)
 	if errors.Is(err, sql.ErrNoRows) {
-		// SUBSTRATE-SEQ-011: the epoch is on the disk before anybody hears of it.
+		// SUBSTRATE-SEQ-011: the epoch must be on disk before it is returned.
 		err = s.submit(&request{do: func(t transaction) error {
 			_, err := t.stmt(addPeer).Exec(peer)
 			return err
@@ -71,7 +71,7 @@ func (s *Store) Load(peer string) (*store.State, error) {
 	return state, nil
 }
 
-// load reads all in one transaction, so that it sees no batch by half. Without a record of the peer it returns sql.ErrNoRows.
+// load reads a peer's state in one transaction, so that it never sees part of a batch. It returns sql.ErrNoRows for an unknown peer.
 func (s *Store) load(peer string) (*store.State, error) {
 	tx, err := s.reader.BeginTx(context.Background(), &sql.TxOptions{ReadOnly: true})
 	if err != nil {
@@ -206,7 +206,7 @@ func scanInbound(rows *sql.Rows) (store.Inbound, error) {
 	return r, err
 }
 
-// A blob tells NULL, which stays nil, from a blob of no octets, which the driver hands out as a slice that is nil too.
+// A blob scans NULL as nil and a zero-length blob as an empty slice. The driver returns a nil slice for the latter.
 type blob []byte
 
 // Scan implements [sql.Scanner].

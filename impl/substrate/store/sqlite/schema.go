@@ -13,8 +13,8 @@ const (
 	applicationID = 0x41535342 // marks a file of the substrate
 )
 
-// The tables have no rowid: one tree to write for each, and the rows of an object lie side by side. The ledger's second index serves
-// Expire alone; it grows at its end, so that its cost does not depend on how much is in it.
+// The tables are WITHOUT ROWID, so each is a single B-tree and an object's rows are adjacent. The index ledger_at is only for Expire; a
+// peer's entries are appended to it in time order, so inserts stay cheap as it grows.
 const schema = `
 CREATE TABLE @meta (
 	key TEXT PRIMARY KEY, value INTEGER NOT NULL
@@ -52,14 +52,13 @@ CREATE INDEX @ledger_at ON @ledger (peer, at);
 INSERT INTO @meta (key, value) VALUES ('schema', 1);
 `
 
-// named puts a prefix in the place of each @.
+// named replaces each @ in text with prefix.
 func named(prefix, text string) string { return strings.ReplaceAll(text, "@", prefix) }
 
-// tables are the names without prefix, and without the table that tells the version.
+// tables lists the table names without their prefix, except for meta, which holds the schema version.
 var tables = [...]string{"peers", "objects", "counters", "outbox", "inbox", "ledger"}
 
-// prepareSchema makes the tables if none of them is there, and refuses tables that are newer or somebody else's
-// (SUBSTRATE-STORE-005).
+// prepareSchema creates the tables if none exists, and refuses tables of a newer schema or of another application (SUBSTRATE-STORE-005).
 func prepareSchema(ctx context.Context, tx *sql.Tx, prefix string) error {
 	have := map[string]bool{}
 	rows, err := tx.QueryContext(ctx, `SELECT name FROM sqlite_schema WHERE type IN ('table', 'view')`)
@@ -72,7 +71,7 @@ func prepareSchema(ctx context.Context, tx *sql.Tx, prefix string) error {
 		if err := rows.Scan(&name); err != nil {
 			return err
 		}
-		// Names of tables do not tell case apart.
+		// SQLite table names are case-insensitive.
 		have[strings.ToLower(name)] = true
 	}
 	if err := rows.Err(); err != nil {

@@ -51,7 +51,7 @@ var texts = [statements]string{
 		VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
 	setSent: `UPDATE @outbox SET first_sent = ? WHERE peer = ? AND obj = ? AND seq = ?`,
 	dropRow: `DELETE FROM @outbox WHERE peer = ? AND obj = ? AND seq = ?`,
-	// SUBSTRATE-DEDUPE-003: an entry that is there stays, with its time.
+	// SUBSTRATE-DEDUPE-003: an existing entry keeps its original time.
 	putEntry: `INSERT INTO @ledger (peer, class, id, obj, kind, digest, at) VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING`,
 	putInbound: `INSERT OR REPLACE INTO @inbox (peer, n, obj, obj_kind, class, kind, id, seq, incarnation, code, msg, cap, body)
 		VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
@@ -73,7 +73,7 @@ var texts = [statements]string{
 	getCounter: `SELECT obj, last_assigned, last_pred FROM @counters WHERE peer = ? ORDER BY obj`,
 	getRows: `SELECT obj, seq, obj_kind, class, kind, id, incarnation, code, msg, first_sent, cap, body FROM @outbox WHERE peer = ?
 		ORDER BY obj, seq`,
-	// SUBSTRATE-OBJ-008: what the host takes from is not handed over.
+	// SUBSTRATE-OBJ-008: skip queues that the host reads itself; their rows are not delivered to handlers.
 	getInbound: `SELECT ` + inboundColumns + ` FROM @inbox AS i WHERE peer = ? AND NOT EXISTS
 		(SELECT 1 FROM @objects AS o WHERE o.peer = i.peer AND o.obj = i.obj AND o.queued <> 0) ORDER BY n`,
 	getInbox: `SELECT ` + inboundColumns + ` FROM @inbox WHERE peer = ? AND obj = ? ORDER BY n LIMIT ?`,
@@ -85,7 +85,7 @@ type preparer interface {
 	PrepareContext(ctx context.Context, query string) (*sql.Stmt, error)
 }
 
-// prepare prepares the statements from first up to, without, last.
+// prepare prepares the statements in [first, last).
 func (s *Store) prepare(on preparer, first, last statement) error {
 	for i := first; i < last; i++ {
 		stmt, err := on.PrepareContext(context.Background(), named(s.prefix, texts[i]))

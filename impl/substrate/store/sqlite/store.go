@@ -12,19 +12,19 @@ import (
 type Store struct {
 	path   string
 	prefix string
-	owned  bool // the file is ours
+	owned  bool // made by Open, not in a host's database
 
 	owner      *sql.DB
 	ownership  *sql.Conn
 	writer     *sql.DB
-	writerConn *sql.Conn // of a file of ours
+	writerConn *sql.Conn // set only if owned
 	reader     *sql.DB
 	stmts      [statements]*sql.Stmt
 
 	use    sync.RWMutex // held for reading by every call, for writing by Close
 	closed bool
 
-	mu      sync.Mutex // guards what follows
+	mu      sync.Mutex // guards the fields below
 	waiting []*request
 	leading bool
 	held    holding
@@ -42,8 +42,7 @@ func (s *Store) enter(op string) error {
 	return nil
 }
 
-// Apply implements [store.Store]. It returns when the batch is on the disk, or, for one that is not durable, as soon as it is certain
-// to be in the next transaction.
+// Apply implements [store.Store]. It returns once the batch is on disk or, for a non-durable batch, queued for the next transaction.
 func (s *Store) Apply(peer string, b *store.Batch) error {
 	if err := s.enter("apply"); err != nil {
 		return err
@@ -55,7 +54,7 @@ func (s *Store) Apply(peer string, b *store.Batch) error {
 	return s.fail("apply", s.submit(&request{peer: peer, batch: b}))
 }
 
-// Flush writes what is held. It is needed only before a program outside reads the file: every method sees what is held.
+// Flush writes the held non-durable batches. It is needed only before another program reads the file: the store's own methods see them.
 func (s *Store) Flush() error {
 	if err := s.enter("flush"); err != nil {
 		return err
@@ -74,7 +73,7 @@ func (s *Store) flushAll() error {
 	return s.submit(&request{})
 }
 
-// Expire implements [store.Store]. A limit below one means none. It writes what is held too, so that nothing is held for ever.
+// Expire implements [store.Store]. A limit below one means no limit. It also writes the held batches, so that none is held forever.
 func (s *Store) Expire(peer string, before time.Time, limit int) (int, error) {
 	if err := s.enter("expire"); err != nil {
 		return 0, err
@@ -105,9 +104,8 @@ func (s *Store) Expire(peer string, before time.Time, limit int) (int, error) {
 	return int(removed), nil
 }
 
-// Close writes what is held and ends the use of the store; calls under way are waited for. A host's database stays open
-// (SUBSTRATE-STORE-002). It returns an error if what was held could not be written, or the file could not be closed; the store is
-// closed all the same. A second call does nothing.
+// Close waits for calls in progress, writes the held batches and closes the store. A host's database stays open (SUBSTRATE-STORE-002).
+// The store is closed even if writing the batches or closing the file returns an error. A second call does nothing.
 func (s *Store) Close() error {
 	s.use.Lock()
 	defer s.use.Unlock()

@@ -12,7 +12,7 @@ type transaction interface {
 	rollback()
 }
 
-// ownTx is a transaction on the one connection that writes, by prepared statements throughout.
+// ownTx is a transaction on the store's own writer connection. Even BEGIN and COMMIT are prepared statements.
 type ownTx struct{ s *Store }
 
 func (t ownTx) stmt(i statement) *sql.Stmt { return t.s.stmts[i] }
@@ -22,10 +22,10 @@ func (t ownTx) commit() error {
 	return err
 }
 
-// SQLite may have rolled back on its own, and then says that there is no transaction.
+// The error is ignored: SQLite may have rolled back already, and then reports that there is no transaction.
 func (t ownTx) rollback() { _, _ = t.s.stmts[rollback].Exec() }
 
-// hostTx is a transaction of database/sql, whoever has begun it.
+// hostTx is a database/sql transaction on the host's database, begun by the host or by the store.
 type hostTx struct {
 	s     *Store
 	tx    *sql.Tx

@@ -76,7 +76,7 @@ func (s *Store) writeInbound(t transaction, peer string, b *store.Batch) error {
 	return nil
 }
 
-// millis is what is kept of a time: NULL for none.
+// millis returns t as Unix milliseconds, or NULL for the zero time.
 func millis(t time.Time) any {
 	if t.IsZero() {
 		return nil
@@ -84,7 +84,7 @@ func millis(t time.Time) any {
 	return t.UnixMilli()
 }
 
-// octets keeps none (NULL) apart from no octets (SUBSTRATE-WIRE-004).
+// octets returns NULL for a nil slice, so that it stays distinct from an empty blob (SUBSTRATE-WIRE-004).
 func octets(b []byte) any {
 	if b == nil {
 		return nil

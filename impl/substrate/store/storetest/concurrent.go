@@ -71,7 +71,7 @@ func checkConcurrent(p *probe) {
 	}
 }
 
-// checkReaders loads while a batch after another moves everything by one: a load must never see a part of a batch.
+// checkReaders loads concurrently with a series of batches that each increment every value. A load must never see part of a batch.
 func checkReaders(p *probe) {
 	const rounds = 60
 	p.load("p")

@@ -27,7 +27,7 @@ func checkClosed(p *probe) {
 	}
 }
 
-// checkFailedBatch fails a batch in each of its parts and expects that nothing of it is there, also after reopening.
+// checkFailedBatch makes a batch fail at each of its parts in turn, and expects none of it to be stored, even after reopening.
 func checkFailedBatch(p *probe) {
 	w := newTwin(p.load("p").Epoch)
 	first := full("o")
@@ -68,8 +68,8 @@ func checkFailedBatch(p *probe) {
 	p.same("SUBSTRATE-OUTBOX-009", "apply a batch after failed ones", w.state(), p.load("p"))
 }
 
-// checkCrash crashes between batches: all that was durable is there and nothing by half. What was not durable may be lost from some
-// batch on, but not before one that is there.
+// checkCrash crashes the store between batches. The state must then match a prefix of the batches that includes every durable one: only
+// trailing non-durable batches may be lost, and none partly.
 func checkCrash(p *probe) {
 	epoch := p.load("p").Epoch
 	var history []*twin
@@ -116,7 +116,7 @@ func checkCrash(p *probe) {
 			p.found("", "look up the id of the last batch after a crash", "found exactly if the rest of its batch is there", fmt.Sprintf("%t", ok))
 		}
 		if found != len(history)-1 {
-			// The trace goes on from what is left, so that seqs stay without gaps.
+			// Continue from the state that survived, so that seqs have no gaps.
 			history = append(history[:found+1], w.clone())
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 )
 
-// queued writes rows of a queue and of a session in turns, out of order.
+// queued writes interleaved, out-of-order inbox rows for a queue and a session.
 func queued(p *probe) *twin {
 	w := newTwin(p.load("p").Epoch)
 	b := &store.Batch{Objects: []store.Object{{Obj: "q", Kind: "queue", State: "live", Queued: true}, {Obj: "s", Kind: "session", State: "live"}}}

@@ -10,10 +10,10 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 )
 
-// base is where the clock of the checks stands: any time in this century will do.
+// base is the fixed current time of the checks. Its exact value does not matter.
 var base = time.UnixMilli(1_750_000_000_123).UTC()
 
-// full is a batch that has something of everything, all of it about one object.
+// full returns a batch with a record, a counter, outbox rows, ledger entries and inbox rows, all for one object.
 func full(obj string) *store.Batch {
 	return &store.Batch{
 		Objects: []store.Object{{

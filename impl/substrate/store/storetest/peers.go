@@ -74,7 +74,7 @@ func checkReadingChangesNothing(p *probe) {
 	}
 }
 
-// checkPeers runs one trace for two peers with equal names and ids, and expects for each what a store of its own would have.
+// checkPeers writes the same object names and ids for two peers, and expects neither peer's state to affect the other's.
 func checkPeers(p *probe) {
 	twins := map[string]*twin{}
 	for _, peer := range []string{"a", "b"} {
@@ -104,7 +104,7 @@ func checkPeers(p *probe) {
 	do("b", &store.Batch{})
 }
 
-// checkPeerNames uses names that run into one another when keys are made by joining them.
+// checkPeerNames uses peer and object names that would collide if a store built its keys by concatenating them.
 func checkPeerNames(p *probe) {
 	type place struct{ peer, obj string }
 	places := []place{

@@ -12,13 +12,13 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 )
 
-// subject makes the stores that are examined.
+// subject holds the functions that open, reopen, crash and inject faults into the store under test.
 type subject struct {
 	open     func() store.Store
 	reopen   func(store.Store) store.Store
 	crash    func(store.Store)
 	sabotage func(store.Store, Part) func()
-	tb       rapid.TB // of the property
+	tb       rapid.TB // for the property test
 }
 
 func (s *subject) missing(n needs) string {
@@ -45,7 +45,7 @@ type probe struct {
 
 type stop struct{}
 
-// examine runs a check and returns what it found.
+// examine runs a check and returns its findings.
 func examine(s *subject, c check) []finding {
 	p := &probe{subject: s, check: c, s: s.open()}
 	defer func() { _ = p.s.Close() }()
@@ -60,7 +60,7 @@ func examine(s *subject, c check) []finding {
 	return p.findings
 }
 
-// found notes a finding under the law of the check, or another one.
+// found records a finding under the given law, or under the check's own if law is empty.
 func (p *probe) found(law, doing, expected, seen string) {
 	if law == "" {
 		law = p.check.law
@@ -70,7 +70,7 @@ func (p *probe) found(law, doing, expected, seen string) {
 	p.findings = append(p.findings, finding{p.check.name, law, doing, expected, seen})
 }
 
-// must ends the check if err is not nil. It belongs on the goroutine of the check.
+// must aborts the check if err is not nil. It panics to do so, and must be called on the check's goroutine.
 func (p *probe) must(doing string, err error) {
 	if err != nil {
 		p.found("", doing, "no error", err.Error())
@@ -78,7 +78,7 @@ func (p *probe) must(doing string, err error) {
 	}
 }
 
-// same notes a difference.
+// same records a finding if want and got differ.
 func (p *probe) same(law, doing string, want, got any) {
 	if diff := cmp.Diff(want, got); diff != "" {
 		p.found(law, doing, "", "- is expected, + is seen\n"+diff)
@@ -122,13 +122,13 @@ func (p *probe) expire(peer string, before time.Time, limit int) int {
 	return n
 }
 
-// again closes the store and opens it anew.
+// again closes and reopens the store.
 func (p *probe) again() {
 	p.must("close the store", p.s.Close())
 	p.s = p.reopen(p.s)
 }
 
-// tidyTime drops what a store need not keep: the zone, and what is below a millisecond.
+// tidyTime drops what a store need not preserve: the time zone and sub-millisecond precision.
 func tidyTime(t time.Time) time.Time {
 	if t.IsZero() {
 		return time.Time{}
@@ -136,8 +136,8 @@ func tidyTime(t time.Time) time.Time {
 	return time.UnixMilli(t.UnixMilli()).UTC()
 }
 
-// tidy makes two states that say the same equal, and leaves the order of rows as it is. A body or a capability of no octets stays apart
-// from none.
+// tidy normalizes a state for comparison. It preserves the order of rows, and the difference between a nil and an empty body or
+// capability.
 func tidy(s *store.State) *store.State {
 	c := *s
 	c.Objects = slices.Clone(s.Objects)

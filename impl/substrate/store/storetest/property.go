@@ -12,12 +12,12 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 )
 
-// checkTwin applies random batches to a store and to a plain model of it, peer by peer, and compares what they say; in between it
-// reopens the store if that can be done.
+// checkTwin applies random batches to a store and to a simple model of each peer, and compares the results. It sometimes reopens the
+// store, if that is supported.
 func checkTwin(p *probe) {
 	round := 0
 	rapid.Check(p.tb, func(t *rapid.T) {
-		// Every run has peers of its own in one store: opening a store may cost more than the run.
+		// Runs share one store and use fresh peers, because opening a store may cost more than a run.
 		round++
 		peers := []string{fmt.Sprint("a", round), fmt.Sprint("b", round)}
 		twins := map[string]*twin{}
@@ -39,7 +39,7 @@ func checkTwin(p *probe) {
 		}
 	})
 	if p.tb.Failed() {
-		// rapid has said what and how.
+		// rapid has already reported the failure.
 		panic(stop{})
 	}
 }

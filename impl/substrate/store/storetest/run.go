@@ -1,5 +1,5 @@
-// Package storetest checks that a store keeps what the substrate needs to be kept. It is for those who bring a store of their own:
-// call [Run] from a test. What it finds says what was expected, what was seen, and which law is at stake.
+// Package storetest is a conformance suite for implementations of store.Store: call [Run] from a test. Each failure reports the expected
+// result, the actual result and the law that was violated.
 package storetest
 
 import (
@@ -9,20 +9,20 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 )
 
-// Options say what else can be done to the store. The zero value checks a store in memory. A test that needs what is absent is skipped
-// and says so.
+// Options provides hooks for the checks of persistence and failure. The zero value suits an in-memory store. A check whose hook is nil is
+// skipped, with a message.
 type Options struct {
-	// Reopen opens anew what s has kept; s was closed or crashed before. Nil: the store keeps nothing beyond Close.
+	// Reopen opens a new store on the data of s, which has been closed or crashed. Nil means that the store does not persist data.
 	Reopen func(t *testing.T, s store.Store) store.Store
-	// Crash ends s as the death of its process would, without the courtesies of Close. It is followed by Reopen. Nil: the store is not
-	// checked for what a crash leaves.
+	// Crash stops s as a process crash would, without the flushing and cleanup of Close. Reopen is called next. Nil skips the crash
+	// check.
 	Crash func(t *testing.T, s store.Store)
-	// Sabotage makes s fail where a batch writes or removes the given part, and only there, until mend is called. Nil: the store is not
-	// checked for what a failed write leaves.
+	// Sabotage injects a fault: until mend is called, s must fail when it writes or removes the given part of a batch, and only then. Nil
+	// skips the check of failed writes.
 	Sabotage func(t *testing.T, s store.Store, p Part) (mend func())
 }
 
-// A Part is a field of [store.Batch] that writes.
+// A Part names a field of [store.Batch] that holds writes.
 type Part string
 
 // The parts that can be sabotaged. Each is the name of its field.
@@ -42,8 +42,8 @@ func Parts() []Part {
 	return []Part{Objects, Counters, Rows, Sent, DropRows, Entries, Inbound, DropInbound}
 }
 
-// Run checks the stores that open makes by SUBSTRATE-STORE-010; each must be new and empty, and is closed by Run. There is a subtest for each check, so that
-// one of them can be run alone:
+// Run tests a store implementation against SUBSTRATE-STORE-010. Each call of open must return a new, empty store, which Run closes. Each
+// check is a subtest, so that it can be run alone:
 //
 //	func TestStore(t *testing.T) {
 //		storetest.Run(t, func(t *testing.T) store.Store { return openMine(t, t.TempDir()) }, storetest.Options{})
@@ -72,12 +72,12 @@ func Run(t *testing.T, open func(t *testing.T) store.Store, o Options) {
 	}
 }
 
-// A finding is something that a store does and should not.
+// A finding is a violation that a check has detected in a store.
 type finding struct {
 	check, law, doing, expected, seen string
 }
 
-// String says all of it, in lines that make sense alone.
+// String formats the finding as a self-contained message.
 func (f finding) String() string {
 	text := fmt.Sprintf("%s: %s", f.law, f.doing)
 	if f.expected != "" {
@@ -89,7 +89,7 @@ func (f finding) String() string {
 	return text
 }
 
-// needs are what a check cannot do without.
+// needs is the set of Options hooks that a check requires.
 type needs uint8
 
 const (
@@ -100,7 +100,7 @@ const (
 
 type check struct {
 	name  string
-	law   string // what is at stake unless a finding says otherwise
+	law   string // the default law for its findings
 	needs needs
 	run   func(p *probe)
 }

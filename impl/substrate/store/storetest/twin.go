@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 )
 
-// twin keeps what a store should keep for one peer, in the plainest way.
+// twin is a minimal reference model of a store's state for one peer.
 type twin struct {
 	epoch    [8]byte
 	objects  map[string]store.Object
