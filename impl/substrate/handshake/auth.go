@@ -9,17 +9,17 @@ type Record struct {
 	Scopes []string // what the peer may do, for [wire.ScopeAllows]
 }
 
-// Keys finds the record of the peer that claims an id. It reports false for a peer that is unknown or whose key is revoked. It is called
-// once for each connection, before anything is proven (SUBSTRATE-AUTH-008).
+// Keys looks up the record for a claimed peer id. It reports false if the peer is unknown or its key is revoked. It is called once per
+// connection, before the id is authenticated (SUBSTRATE-AUTH-008).
 type Keys func(peer string) (Record, bool)
 
-// An Auth is how the two sides prove who they are: what [None] or [HMAC] returns. There is no default. The name that is offered to the
-// other side and what is done come from this one value (SUBSTRATE-AUTH-001, SUBSTRATE-AUTH-002).
+// An Auth is an authentication method, as returned by [None] or [HMAC]. There is no default. One value determines both the name offered
+// to the other side and the check performed, so the two cannot differ (SUBSTRATE-AUTH-001, SUBSTRATE-AUTH-002).
 type Auth interface {
-	// Name returns the name that stands for it in the auth slot.
+	// Name returns the method's name in the hello's auth slot.
 	Name() string
 
-	// sealed keeps other packages from adding a third.
+	// sealed prevents implementations in other packages.
 	sealed()
 }
 
@@ -29,11 +29,11 @@ const (
 	nameHMAC = "mka-hmac-sha256"
 )
 
-// None returns the choice to believe what the peer claims to be. It does not go with any other choice: a side that chose HMAC ends
-// the connection (SUBSTRATE-AUTH-003).
+// None returns the method that trusts the id a peer claims. Both sides must choose it: a side that chose HMAC closes the connection
+// (SUBSTRATE-AUTH-003).
 func None() Auth { return noAuth{} }
 
-// HMAC returns the choice that each side proves to the other, by HMAC-SHA-256 over the transcript, that it has the key that they share.
+// HMAC returns mutual authentication: each side proves that it has the shared key with an HMAC-SHA-256 over the handshake transcript.
 func HMAC(keys Keys) Auth { return hmacAuth{keys: keys} }
 
 type noAuth struct{}

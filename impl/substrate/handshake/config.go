@@ -11,19 +11,19 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// Config is what one side brings to a handshake. It may be used for any number of connections and must not be changed meanwhile.
+// Config configures one side of a handshake. It may be shared by any number of connections, and must not be changed while in use.
 type Config struct {
 	// Peer is the id of this side: 1 to 64 characters of a-z, 0-9, ".", "_" and "-" (SUBSTRATE-HANDSHAKE-005).
 	Peer string
-	// Epoch is that of the outbox of this side, from its store; all zero is no epoch (SUBSTRATE-SEQ-011).
+	// Epoch identifies this side's outbox, and comes from its store. It must not be all zero (SUBSTRATE-SEQ-011).
 	Epoch [8]byte
 	// Auth is None or HMAC; nil is refused (SUBSTRATE-AUTH-001).
 	Auth Auth
-	// Unauthenticated is called once for each machine that is made with None, and is where the warning is logged. With None it must not be
-	// nil; with HMAC it is not called (SUBSTRATE-AUTH-001).
+	// Unauthenticated is called once per handshake with None, so that the caller can log a warning. It is required with None, and never
+	// called with HMAC (SUBSTRATE-AUTH-001).
 	Unauthenticated func()
-	// Features are tokens that this side offers besides the one for the scope of dedupe, which is always offered
-	// (SUBSTRATE-HANDSHAKE-006, SUBSTRATE-HANDSHAKE-007).
+	// Features are the feature tokens to offer in addition to the dedupeScope token, which is always offered (SUBSTRATE-HANDSHAKE-006,
+	// SUBSTRATE-HANDSHAKE-007).
 	Features []string
 	// Seal and Sign are the suites for the slots e2eSeal and e2eSign. Empty means PlainSuites.
 	Seal, Sign Registry
@@ -52,7 +52,7 @@ func (c Config) Validate() error {
 	case nil:
 		return &ConfigError{"Auth", "is nil: choose HMAC or, deliberately, None"}
 	default:
-		// A type that embeds one of the two is neither.
+		// A type that only embeds one of the two methods satisfies Auth, but is not supported.
 		return &ConfigError{"Auth", fmt.Sprintf("is a %T: there are only HMAC and None", auth)}
 	}
 	for i, token := range c.Features {
@@ -90,7 +90,7 @@ func (c Config) filled() Config {
 	return c
 }
 
-// offer returns what this side offers.
+// offer returns the versions, features and slot values that this side supports.
 func (c Config) offer() offer {
 	features := append([]string{scopePrefix + scopePeer}, c.Features...)
 	slices.Sort(features)

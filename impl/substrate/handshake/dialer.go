@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// A Dialer is the end of a connection that opened it.
+// A Dialer is the handshake state machine of the side that opened the connection.
 type Dialer struct {
 	*machine
 	hello []byte
@@ -33,8 +33,8 @@ func NewDialer(now time.Time, c Config) (*Dialer, error) {
 // Hello returns the first message of the connection, to be sent once.
 func (d *Dialer) Hello() []byte { return bytes.Clone(d.hello) }
 
-// Receive takes the next message of the listener. Once it has failed it stays failed; the caller ends the connection with the code of the
-// failure. It keeps nothing of b.
+// Receive processes the listener's next message, and does not retain b. A failure is permanent; the caller must close the connection with
+// its code.
 func (d *Dialer) Receive(now time.Time, b []byte) (Step, *Failure) { return d.receive(now, b, d.stage) }
 
 func (d *Dialer) onHelloOK(b []byte) (Step, *Failure) {
@@ -46,7 +46,7 @@ func (d *Dialer) onHelloOK(b []byte) (Step, *Failure) {
 	if bytes.Equal(m.Nonce, d.nonce[:]) {
 		return Step{}, mismatch("both sides have the same nonce", "SUBSTRATE-HANDSHAKE-004")
 	}
-	// SUBSTRATE-HANDSHAKE-006: choosing from what was chosen must change nothing.
+	// SUBSTRATE-HANDSHAKE-006: check that the listener chose only offered values, by negotiating again with its choice as the offer.
 	t, f := choose(d.offer, offer{
 		versions: []uint64{m.V}, features: m.Features,
 		slots: slots[[]string]{
@@ -74,7 +74,7 @@ func (d *Dialer) onResponse(b []byte) (Step, *Failure) {
 	if !read(b, &m) || m.T != typeResponse || len(m.C) != challengeSize || len(m.Proof) != hashSize {
 		return Step{}, mismatch("no response, or a malformed one", "SUBSTRATE-AUTH-007")
 	}
-	// SUBSTRATE-AUTH-004, SUBSTRATE-AUTH-005: before this side proves anything.
+	// SUBSTRATE-AUTH-004, SUBSTRATE-AUTH-005: verify the listener's proof before sending ours.
 	if !d.proven(m.Proof, roleListener, d.challenge[:], m.C) {
 		return Step{}, unproven()
 	}

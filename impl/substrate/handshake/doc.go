@@ -1,11 +1,11 @@
-// Package handshake takes a new connection of the substrate from hello to ready: the two sides agree on a tuple of names, and each proves
-// to the other who it is. Nothing else may pass before (SUBSTRATE-HANDSHAKE-001).
+// Package handshake takes a new substrate connection from hello to ready: the two sides negotiate its parameters (a [Tuple]) and
+// authenticate each other. No other message may be sent before that (SUBSTRATE-HANDSHAKE-001).
 //
 // # Where to start
 //
-// [NewDialer] and [NewListener] make the machine of one end of one connection. Send what [Dialer.Hello] returns, hand every message that
-// arrives to Receive, send what the [Step] says, in order, and go on until a step has a [Result] or a [*Failure] ends the connection with
-// its close code. The machines do no I/O, start nothing and read no clock; whoever drives them calls Tick when Deadline has come.
+// [NewDialer] and [NewListener] return the state machine for one end of a connection. The dialer first sends [Dialer.Hello]. Pass every
+// incoming message to Receive and send the messages of the returned [Step] in order, until a step has a [Result], or a [*Failure] gives
+// the code to close with. The machines do no I/O, start no goroutines and read no clock; the caller calls Tick at Deadline.
 //
 //	dialer                               listener
 //	hello: what it offers           ->
@@ -21,15 +21,14 @@
 //
 // # What is promised
 //
-// Two sides that are ready under [HMAC] have seen the same octets of both hellos, hold the same tuple and the same connection id, and the
-// other side of each holds the key that is recorded for the id it claims (SUBSTRATE-HANDSHAKE-002, SUBSTRATE-AUTH-004). With [None] the id of the peer is
-// a claim, and whoever sits between the two may be anybody.
+// When two sides are ready under [HMAC], they have seen identical hellos and hold the same tuple and connection id, and each has verified
+// that the other holds the key recorded for its id (SUBSTRATE-HANDSHAKE-002, SUBSTRATE-AUTH-004). With [None], the peer's id is
+// unverified, and there is no protection against a man in the middle.
 //
-// A peer that nobody knows and one with the wrong key cannot be told apart from outside, neither by what is sent nor by the failure
-// (SUBSTRATE-AUTH-007).
+// An unknown peer and a peer with the wrong key get indistinguishable messages and the same failure (SUBSTRATE-AUTH-007).
 //
 // # What it leaves to others
 //
-// Close codes are returned, not sent. How many connections may be underway at once ([MaxPending]), what becomes of text messages, and
-// whether the peer is the one that was meant, is for the link to say.
+// Close codes are returned, not sent. Package link limits concurrent handshakes ([MaxPending]), refuses text messages, and checks that
+// the peer is the expected one.
 package handshake

@@ -2,15 +2,15 @@ package handshake
 
 import "fmt"
 
-// The codes with which a connection ends that does not become ready.
+// The close codes for a failed handshake.
 const (
-	// CloseTimeout ends a connection that is over its deadline or its budget (SUBSTRATE-HANDSHAKE-008).
+	// CloseTimeout means that the handshake exceeded its deadline, or its message or size limit (SUBSTRATE-HANDSHAKE-008).
 	CloseTimeout = 4001
-	// CloseMismatch ends one whose two sides do not agree, or of which one says something malformed (SUBSTRATE-HANDSHAKE-006).
+	// CloseMismatch means that negotiation failed or a handshake message was malformed (SUBSTRATE-HANDSHAKE-006).
 	CloseMismatch = 4002
-	// CloseAuth ends one whose peer has not proven who it is (SUBSTRATE-AUTH-007).
+	// CloseAuth means that the peer failed authentication (SUBSTRATE-AUTH-007).
 	CloseAuth = 4003
-	// CloseProtocol ends one on which something else than the handshake came before ready (SUBSTRATE-WIRE-006).
+	// CloseProtocol means that something other than a handshake message arrived before ready (SUBSTRATE-WIRE-006).
 	CloseProtocol = 4004
 )
 
@@ -21,7 +21,7 @@ type Failure struct {
 	Law       string // id of the law
 }
 
-// Error returns a one line description. Failures of authentication all have the same.
+// Error returns a one line description. It is the same for all authentication failures.
 func (f *Failure) Error() string {
 	return fmt.Sprintf("substrate handshake: %s, close %d [%s]", f.Reason, f.CloseCode, f.Law)
 }
@@ -30,7 +30,7 @@ func mismatch(reason, law string) *Failure {
 	return &Failure{CloseCode: CloseMismatch, Reason: reason, Law: law}
 }
 
-// unproven is the one failure of authentication, whatever led to it (SUBSTRATE-AUTH-007).
+// unproven returns the authentication failure, which is the same for every cause (SUBSTRATE-AUTH-007).
 func unproven() *Failure {
 	return &Failure{CloseCode: CloseAuth, Reason: "the peer has not proven who it is", Law: "SUBSTRATE-AUTH-007"}
 }

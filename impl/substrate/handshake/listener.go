@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// A Listener is the end of a connection that accepted it.
+// A Listener is the handshake state machine of the side that accepted the connection.
 type Listener struct {
 	*machine
 	stage  func([]byte) (Step, *Failure)
@@ -23,8 +23,8 @@ func NewListener(now time.Time, c Config) (*Listener, error) {
 	return l, nil
 }
 
-// Receive takes the next message of the dialer. Once it has failed it stays failed; the caller ends the connection with the code of the
-// failure. It keeps nothing of b.
+// Receive processes the dialer's next message, and does not retain b. A failure is permanent; the caller must close the connection with
+// its code.
 func (l *Listener) Receive(now time.Time, b []byte) (Step, *Failure) {
 	return l.receive(now, b, l.stage)
 }

@@ -9,19 +9,19 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// A Step is what a message has led to.
+// A Step is the outcome of processing one handshake message.
 type Step struct {
 	Send  [][]byte // to be sent, each as a binary message, in this order
 	Ready *Result  // nil until the connection is ready; then no further message goes through the machine
 }
 
-// A Result is what both sides of a ready connection hold.
+// A Result is the outcome of a successful handshake.
 type Result struct {
 	Tuple          Tuple
 	TranscriptHash [32]byte
 	// Peer is the id of the other side. Under HMAC it is proven, with None it is what the other side claims (SUBSTRATE-AUTH-008).
 	Peer string
-	// Epoch is that of the outbox of the other side (SUBSTRATE-SEQ-011).
+	// Epoch identifies the other side's outbox (SUBSTRATE-SEQ-011).
 	Epoch [8]byte
 	// Scopes are those of the peer's record under HMAC.
 	Scopes []string
@@ -35,7 +35,7 @@ func (r *Result) ConnID() string { return r.Tuple.ConnID.String() }
 // Allows reports whether the scopes of the peer allow the verb (SUBSTRATE-AUTHZ-007).
 func (r *Result) Allows(m wire.Matrix, verb string) bool { return wire.ScopeAllows(m, r.Scopes, verb) }
 
-// machine is what both ends have in common.
+// machine is the state that Dialer and Listener have in common.
 type machine struct {
 	config Config
 	opened time.Time
@@ -45,8 +45,7 @@ type machine struct {
 
 	nonce     [nonceSize]byte
 	challenge [challengeSize]byte
-	// decoy is a key that nobody has. It stands in for that of a peer without a record, so that such a peer sees what one with a wrong
-	// key sees (SUBSTRATE-AUTH-007).
+	// decoy is a random key used for an unknown peer, so that it sees the same behaviour as a peer with a wrong key (SUBSTRATE-AUTH-007).
 	decoy Key
 
 	tuple  Tuple
@@ -80,10 +79,10 @@ func (m *machine) authenticates() bool {
 	return real
 }
 
-// Deadline returns when the connection is over its time, unless it is ready before.
+// Deadline returns the time at which an unfinished handshake times out.
 func (m *machine) Deadline() time.Time { return m.opened.Add(Deadline + time.Millisecond) }
 
-// Tick returns a failure when the connection has failed before or is over its time, and nil otherwise.
+// Tick returns a failure if the handshake has already failed or has timed out, and nil otherwise.
 func (m *machine) Tick(now time.Time) *Failure {
 	// SUBSTRATE-HANDSHAKE-008
 	if m.failed == nil && !m.ended && now.Sub(m.opened) > Deadline {
@@ -95,7 +94,7 @@ func (m *machine) Tick(now time.Time) *Failure {
 	return m.failed
 }
 
-// receive holds a message against time, budget and form and lets stage judge the rest.
+// receive checks the deadline, size limit and encoding of a message, and then passes it to stage.
 func (m *machine) receive(now time.Time, b []byte, stage func([]byte) (Step, *Failure)) (Step, *Failure) {
 	if f := m.Tick(now); f != nil {
 		return Step{}, f
@@ -126,7 +125,7 @@ func (m *machine) judge(b []byte, stage func([]byte) (Step, *Failure)) (Step, *F
 	return stage(b)
 }
 
-// meet takes in who the other side claims to be and what was agreed on.
+// meet records the peer's claimed id and the negotiated tuple, hashes the transcript, and looks up the peer's key.
 func (m *machine) meet(peer string, epoch []byte, t Tuple, helloDialer, helloListener []byte) {
 	m.tuple, m.peer = t, peer
 	copy(m.epoch[:], epoch)
@@ -139,14 +138,14 @@ func (m *machine) meet(peer string, epoch []byte, t Tuple, helloDialer, helloLis
 	}
 }
 
-// proven reports whether proof is that of the other side, which has the given role.
+// proven reports whether proof is valid for the other side, which has the given role.
 func (m *machine) proven(proof []byte, role string, challengeDialer, challengeListener []byte) bool {
 	// SUBSTRATE-AUTH-006: compared in constant time.
 	right := hmac.Equal(proof, prove(m.record.Key, role, m.th, challengeDialer, challengeListener))
 	return right && m.known
 }
 
-// agreed reports whether a ready is the one that belongs to this handshake.
+// agreed returns a failure unless b is a valid ready message for this handshake.
 func (m *machine) agreed(b []byte) *Failure {
 	if m.authenticates() {
 		var r readyMessage
@@ -166,7 +165,7 @@ func (m *machine) agreed(b []byte) *Failure {
 	return nil
 }
 
-// ready returns the message that says so.
+// ready returns this side's ready message.
 func (m *machine) ready() []byte {
 	if m.authenticates() {
 		return detCBOR(readyMessage{T: typeReady})
@@ -174,7 +173,7 @@ func (m *machine) ready() []byte {
 	return detCBOR(clearReadyMessage{T: typeReady, TH: m.th[:]})
 }
 
-// result returns what the connection was made for.
+// result builds the Result of a completed handshake.
 func (m *machine) result() (*Result, *Failure) {
 	r := &Result{
 		Tuple: m.tuple, TranscriptHash: m.th, Peer: m.peer, Epoch: m.epoch, Scopes: m.record.Scopes,

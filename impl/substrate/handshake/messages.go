@@ -19,7 +19,7 @@ const (
 	typeReady     = "ready"
 )
 
-// Sizes of what is random or hashed, in octets.
+// Sizes of nonces, challenges and hashes, in bytes.
 const (
 	nonceSize     = 16
 	challengeSize = 32
@@ -76,7 +76,7 @@ type (
 	}
 )
 
-// written is how the library is told to write: core deterministic, with an empty list where there is none.
+// written is the CBOR encoding mode: core deterministic, with nil slices encoded as empty arrays.
 var written = sync.OnceValue(func() cbor.EncMode {
 	o := cbor.CoreDetEncOptions()
 	o.NilContainers = cbor.NilContainerAsEmpty
@@ -87,7 +87,7 @@ var written = sync.OnceValue(func() cbor.EncMode {
 	return mode
 })
 
-// detCBOR encodes a value of this package. The types of such values can all be encoded.
+// detCBOR encodes v deterministically. It panics on error, which cannot happen for the types that this package passes.
 func detCBOR(v any) []byte {
 	b, err := written().Marshal(v)
 	if err != nil {
@@ -96,13 +96,12 @@ func detCBOR(v any) []byte {
 	return b
 }
 
-// read decodes a message into m and reports whether the octets are those that m is written as: no field is missing, unknown or of another
-// type then.
+// read decodes b into m, and reports whether m encodes back to exactly b. That rules out missing, unknown and mistyped fields.
 func read(b []byte, m any) bool {
 	return cbor.Unmarshal(b, m) == nil && bytes.Equal(detCBOR(m), b)
 }
 
-// recognize says what is wrong with octets that are no message of any handshake, whatever the stage (SUBSTRATE-WIRE-006).
+// recognize returns a failure if b cannot be a handshake message at any stage: it is invalid CBOR, or a frame (SUBSTRATE-WIRE-006).
 func recognize(b []byte) *Failure {
 	if err := wire.CheckItem(b); err != nil {
 		return &Failure{CloseCode: CloseProtocol, Reason: err.Error(), Law: "SUBSTRATE-WIRE-006"}
@@ -114,7 +113,7 @@ func recognize(b []byte) *Failure {
 	return nil
 }
 
-// whole reports whether the parts that both hellos have are within their bounds.
+// whole reports whether the fields common to hello and hello_ok are valid.
 func whole(features []string, peer string, nonce, epoch []byte) bool {
 	for i, token := range features {
 		if token == "" || i > 0 && features[i-1] >= token {

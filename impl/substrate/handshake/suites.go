@@ -1,16 +1,16 @@
 package handshake
 
-// A Suite does to bodies what a name in the slot e2eSeal or e2eSign means, end to end: no relay in between sees inside, or none can change
-// a body without being noticed.
+// A Suite is an end-to-end transformation of bodies, negotiated in the e2eSeal or e2eSign slot. Sealing hides a body from relays; signing
+// makes tampering detectable.
 type Suite interface {
-	// Outbound returns what is sent in place of a body.
+	// Outbound transforms a body for sending.
 	Outbound(body []byte) ([]byte, error)
-	// Inbound returns the body in place of which something came.
+	// Inbound reverses Outbound on a received body.
 	Inbound(sent []byte) ([]byte, error)
 }
 
-// A Registry has the suites that one slot may be filled with, the most preferred first. What is offered to the other side and what is
-// looked up when a name was chosen is this one list (SUBSTRATE-E2E-001).
+// A Registry lists the suites for one slot, the most preferred first. The same list provides the offered names and resolves the chosen
+// one (SUBSTRATE-E2E-001).
 type Registry []NamedSuite
 
 // A NamedSuite is a suite and its name on the wire.
@@ -19,7 +19,8 @@ type NamedSuite struct {
 	Suite Suite
 }
 
-// PlainSuites returns the registry of the suite "none", which leaves bodies as they are. It is all that is shipped (SUBSTRATE-E2E-003).
+// PlainSuites returns a registry with only the suite "none", which leaves bodies unchanged. No other suite is built in
+// (SUBSTRATE-E2E-003).
 func PlainSuites() Registry { return Registry{{Name: nameNone, Suite: plain{}}} }
 
 type plain struct{}

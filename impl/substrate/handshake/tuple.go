@@ -14,21 +14,21 @@ const (
 	scopePeer   = "peer"
 )
 
-// A ConnID names a connection. Both ends have the same, and no other connection does (SUBSTRATE-HANDSHAKE-003).
+// A ConnID uniquely identifies a connection, and is the same at both ends (SUBSTRATE-HANDSHAKE-003).
 type ConnID [16]byte
 
 // String returns the id in hex.
 func (c ConnID) String() string { return hex.EncodeToString(c[:]) }
 
-// A Tuple is all that the two sides of a connection have agreed on, across the layers (SUBSTRATE-HANDSHAKE-002).
+// A Tuple holds all the parameters that the two sides of a connection have negotiated (SUBSTRATE-HANDSHAKE-002).
 type Tuple struct {
 	Version     uint64
-	Features    []string // sorted, with the token for the scope of dedupe among them
+	Features    []string // sorted; includes the dedupeScope token
 	Auth        string
 	E2ESeal     string
 	E2ESign     string
 	Codec       string
-	DedupeScope string // without the prefix that it has among the features
+	DedupeScope string // the dedupeScope token without its prefix
 	ConnID      ConnID
 }
 
@@ -37,7 +37,7 @@ func (t *Tuple) octets() []byte {
 	return detCBOR([]any{t.Version, t.Features, t.Auth, t.E2ESeal, t.E2ESign, t.Codec, t.DedupeScope, t.ConnID[:]})
 }
 
-// An offer is what one side can do.
+// An offer lists the versions, features and slot values that one side supports.
 type offer struct {
 	versions []uint64
 	features []string
@@ -103,13 +103,13 @@ func transcript(dialer, listener []byte, t *Tuple) [hashSize]byte {
 	return sha256.Sum256(detCBOR([]any{"substrate/1 transcript", dialer, listener, t.octets()}))
 }
 
-// The roles that a proof may name. They are absolute: no side is ever "me" (SUBSTRATE-AUTH-005).
+// The roles named in a proof. They are absolute, not relative to the sender, so a proof cannot be reflected back (SUBSTRATE-AUTH-005).
 const (
 	roleDialer   = "dialer"
 	roleListener = "listener"
 )
 
-// prove makes the proof of the side in a role (SUBSTRATE-AUTH-006).
+// prove computes the HMAC proof for the given role (SUBSTRATE-AUTH-006).
 func prove(key Key, role string, th [hashSize]byte, challengeDialer, challengeListener []byte) []byte {
 	mac := hmac.New(sha256.New, key[:])
 	mac.Write(detCBOR([]any{"substrate/1 proof", role, th[:], challengeDialer, challengeListener}))

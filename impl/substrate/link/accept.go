@@ -12,7 +12,7 @@ import (
 	"github.com/assay/assay/impl/substrate/handshake"
 )
 
-// A Listener takes connections as an [http.Handler]. Make one with [NewListener].
+// A Listener is an [http.Handler] that accepts connections. Make one with [NewListener].
 type Listener struct {
 	cfg    ListenerConfig
 	ctx    context.Context
@@ -26,20 +26,20 @@ type Listener struct {
 	closed  bool
 }
 
-// ListenerConfig is what a listener works with.
+// ListenerConfig configures a [Listener].
 type ListenerConfig struct {
-	// Handshake is what this side brings.
+	// Handshake is this side's handshake configuration.
 	Handshake handshake.Config
 	// Ready is called with each connection that becomes ready, in a goroutine of its own. The connection ends when it returns. It is
 	// required.
 	Ready func(context.Context, *Conn)
-	// Failed is told of each connection that did not become ready. Nil: nobody is.
+	// Failed, if not nil, is called for each connection that fails before it is ready.
 	Failed func(remote string, err error)
 	// Origins are patterns of the hosts whose pages may connect, besides the listener's own.
 	Origins []string
 }
 
-// NewListener returns a listener. It fails if the handshake cannot be used or there is nobody to take connections.
+// NewListener returns a listener. It fails if the handshake configuration is invalid or Ready is nil.
 func NewListener(c ListenerConfig) (*Listener, error) {
 	if err := c.Handshake.Validate(); err != nil {
 		return nil, err
@@ -52,8 +52,8 @@ func NewListener(c ListenerConfig) (*Listener, error) {
 	return l, nil
 }
 
-// ServeHTTP takes one connection and returns when it has ended. Above [handshake.MaxPending] connections that are not ready, and after
-// Close, it answers 503 (SUBSTRATE-HANDSHAKE-008).
+// ServeHTTP serves one connection and returns when it has ended. It responds with 503 while [handshake.MaxPending] handshakes are in
+// progress, and after Close (SUBSTRATE-HANDSHAKE-008).
 func (l *Listener) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if !l.begin() {
 		http.Error(w, "too many connections are not ready", http.StatusServiceUnavailable)
@@ -74,7 +74,7 @@ func (l *Listener) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	c.Close(uint16(websocket.StatusNormalClosure), "")
 }
 
-// begin makes room for a connection that is not ready.
+// begin reserves a slot for a handshake. It reports false if none is free or the listener is closed.
 func (l *Listener) begin() bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -86,7 +86,7 @@ func (l *Listener) begin() bool {
 	return true
 }
 
-// settle gives the room back, whether the connection is ready now or not.
+// settle releases the slot that begin reserved, whether the handshake succeeded or not.
 func (l *Listener) settle() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -112,8 +112,8 @@ func (l *Listener) accept(w http.ResponseWriter, r *http.Request) (*Conn, error)
 	return &Conn{socket: s, result: result}, nil
 }
 
-// take makes c the connection of its peer. From the one before nothing is read any more once it returns; the peer may not be there to
-// say farewell to, so that nobody waits for that (SUBSTRATE-RECONNECT-004).
+// take makes c its peer's live connection. Once it returns, the previous connection delivers no more messages. That connection is closed
+// in the background, because its other end may be gone and never answer (SUBSTRATE-RECONNECT-004).
 func (l *Listener) take(c *Conn) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -136,7 +136,7 @@ func (l *Listener) end(c *Conn, code uint16) {
 	}
 }
 
-// leave forgets c, unless another has its place.
+// leave unregisters c, unless a newer connection has replaced it.
 func (l *Listener) leave(c *Conn) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -145,7 +145,7 @@ func (l *Listener) leave(c *Conn) {
 	}
 }
 
-// Close ends all connections with 1001 and waits for what Ready does with them. When ctx ends first, the sockets are cut off.
+// Close closes all connections with code 1001 and waits for their Ready callbacks to return. If ctx ends first, the sockets are dropped.
 func (l *Listener) Close(ctx context.Context) error {
 	l.mu.Lock()
 	l.closed = true

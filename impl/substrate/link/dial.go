@@ -14,11 +14,11 @@ import (
 	"github.com/assay/assay/impl/substrate/handshake"
 )
 
-// The waiting before an attempt (SUBSTRATE-RECONNECT-007).
+// The backoff between connection attempts (SUBSTRATE-RECONNECT-007).
 const (
 	backoffFirst = 250 * time.Millisecond
 	backoffMost  = 30 * time.Second
-	// backoffReset is how long a connection has been ready after which the next attempt is a first one again.
+	// backoffReset is how long a connection must last for the backoff to start over.
 	backoffReset = 10 * time.Second
 )
 
@@ -26,20 +26,20 @@ const (
 type Dialer struct {
 	// URL of the listener: ws or wss.
 	URL string
-	// Handshake is what this side brings.
+	// Handshake is this side's handshake configuration.
 	Handshake handshake.Config
-	// Peer is the id that the other side must have. Empty: that of the first connection that became ready
+	// Peer is the id that the other side must have. If it is empty, the first successful connection fixes the id
 	// (SUBSTRATE-RECONNECT-006).
 	Peer string
 	// Client makes the requests. Nil: http.DefaultClient.
 	Client *http.Client
 	// Header goes with each request.
 	Header http.Header
-	// Failed is told of each attempt that did not become ready, and how long the next one waits at most. Nil: nobody is.
+	// Failed, if not nil, is called after each failed attempt, with the maximum wait before the next.
 	Failed func(err error, wait time.Duration)
 	// Jitter returns a duration in [0, most]. Nil: a uniformly random one.
 	Jitter func(most time.Duration) time.Duration
-	// Keepalive is how long a connection may be silent before it is pinged, and then until it is cut. 0: DefaultKeepalive; negative: never.
+	// Keepalive is the idle time before a ping, and also the time allowed for its answer. 0: DefaultKeepalive; negative: no pings.
 	Keepalive time.Duration
 }
 
@@ -69,10 +69,10 @@ func (d *Dialer) Run(ctx context.Context, ready func(context.Context, *Conn)) er
 	}
 }
 
-// A Backoff says how long to wait before each attempt: from nothing to a time that doubles (SUBSTRATE-RECONNECT-007). The zero value is
-// before the first.
+// A Backoff computes exponential backoff with full jitter: each wait is between 0 and a limit that doubles (SUBSTRATE-RECONNECT-007). The
+// zero value is ready for the first attempt.
 type Backoff struct {
-	// Jitter is that of a [Dialer].
+	// Jitter is as in [Dialer].
 	Jitter func(most time.Duration) time.Duration
 
 	n int // attempts
@@ -88,7 +88,7 @@ func (b *Backoff) Next() time.Duration {
 	return b.Jitter(most)
 }
 
-// Ready takes note of a connection that has been ready for so long and is no more.
+// Ready records how long a connection lasted, and resets the backoff if that was long enough.
 func (b *Backoff) Ready(lasted time.Duration) {
 	if lasted >= backoffReset {
 		b.n = 0
@@ -109,7 +109,7 @@ func sleep(ctx context.Context, d time.Duration) error {
 	defer timer.Stop()
 	select {
 	case <-timer.C:
-		// Of two that are there select takes either.
+		// select picks at random when both cases are ready, so check ctx again.
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
@@ -119,9 +119,9 @@ func sleep(ctx context.Context, d time.Duration) error {
 	}
 }
 
-// dial makes one attempt. peer is the id that is bound, if any.
+// dial makes one connection attempt. peer is the required remote id, or empty for any.
 func (d *Dialer) dial(ctx context.Context, peer string) (*Conn, error) {
-	// The deadline counts from an open transport; this one bounds the opening.
+	// The handshake's deadline starts only once the WebSocket is open, so opening it needs its own timeout.
 	opening, cancel := context.WithTimeout(ctx, handshake.Deadline)
 	defer cancel()
 	client, dialing := farewell.Dialer(d.Client)

@@ -14,7 +14,7 @@ const DefaultKeepalive = 30 * time.Second
 // Only the dialer pings: its next connection supersedes the listener's, and two pings that cross would deadlock an unbuffered transport.
 type keepalive struct {
 	interval time.Duration // not positive: no pings
-	heard    atomic.Bool   // part of a message has come since the last look
+	heard    atomic.Bool   // data has arrived since the last ping
 }
 
 // watch pings while one read waits, and cuts the socket if an interval after a ping has brought neither a pong nor data. It runs only

@@ -1,7 +1,7 @@
-// Package link carries the substrate over WebSocket: it takes connections from the first octet to ready, dials again when one ends, and
-// lets a new connection of a peer take the place of the old one. Start with [Dialer] and [Listener].
+// Package link carries the substrate over WebSocket: it runs the handshake, redials when a connection ends, and replaces a peer's old
+// connection with its new one. Start with [Dialer] and [Listener].
 //
-// One binary message is one frame (SUBSTRATE-WIRE-001). What is in it is for others to read.
+// One binary message is one frame (SUBSTRATE-WIRE-001). This package does not parse frames.
 package link
 
 import (
@@ -23,7 +23,7 @@ import (
 const (
 	CloseProtocol   = 4004 // a message of the wrong form (SUBSTRATE-WIRE-006)
 	CloseSuperseded = 4005 // the same peer has a newer connection (SUBSTRATE-RECONNECT-004)
-	CloseOtherPeer  = 4006 // another peer answers than the one that was bound (SUBSTRATE-RECONNECT-006)
+	CloseOtherPeer  = 4006 // the remote id differs from the expected one (SUBSTRATE-RECONNECT-006)
 	CloseTooLarge   = 4009 // a message of more than wire.MaxFrame octets (SUBSTRATE-LIMIT-001)
 )
 
@@ -33,24 +33,24 @@ type Conn struct {
 	result *handshake.Result
 	turn   uint64
 	alive  keepalive
-	ended  atomic.Pointer[EndError] // by this side, before the socket was
+	ended  atomic.Pointer[EndError] // set when this side starts to close, before the socket is closed
 }
 
-// ID returns the id of the connection, which both ends have the same and no other connection has (SUBSTRATE-HANDSHAKE-003).
+// ID returns the connection's unique id, which is the same at both ends (SUBSTRATE-HANDSHAKE-003).
 func (c *Conn) ID() string { return c.result.ConnID() }
 
 // Peer returns the id of the other side, proven if authentication is on.
 func (c *Conn) Peer() string { return c.result.Peer }
 
-// Turn counts the connections that a listener has taken: of two of one peer the one with the higher turn has the place of the other, in
-// whatever order Ready hears of them. It is 0 for a connection that was dialled.
+// Turn returns the connection's position in the listener's accept order. Of two connections from one peer, the higher turn supersedes the
+// lower, whichever Ready callback runs first. It is 0 for a dialled connection.
 func (c *Conn) Turn() uint64 { return c.turn }
 
-// Result returns what was agreed upon.
+// Result returns the outcome of the handshake.
 func (c *Conn) Result() *handshake.Result { return c.result }
 
-// Read returns the next message. A message of the wrong form ends the connection, and so does ctx. The error of a connection that ended
-// is an [*EndError].
+// Read returns the next message. A text or oversized message closes the connection, as does the end of ctx. Once the connection has
+// ended, the error is an [*EndError].
 func (c *Conn) Read(ctx context.Context) ([]byte, error) {
 	stop := c.alive.watch(&c.socket)
 	b, err := receive(ctx, c.ws, wire.MaxFrame, &c.alive)
@@ -70,7 +70,7 @@ func (c *Conn) Read(ctx context.Context) ([]byte, error) {
 	return b, nil
 }
 
-// Write sends one message. It blocks while the peer takes nothing; when ctx ends meanwhile the connection does too.
+// Write sends one message. It blocks while the peer is not reading; if ctx ends meanwhile, the connection is closed.
 func (c *Conn) Write(ctx context.Context, b []byte) error {
 	if end := c.ended.Load(); end != nil {
 		return end
@@ -81,8 +81,7 @@ func (c *Conn) Write(ctx context.Context, b []byte) error {
 	return nil
 }
 
-// Close ends the connection with a code that the peer is told. It waits a few seconds for the peer to close as well and then goes on
-// without. Of several calls the first counts.
+// Close sends a close frame with the code, and waits a few seconds at most for the peer's. Only the first call has an effect.
 func (c *Conn) Close(code uint16, reason string) {
 	_ = c.fail(&EndError{Code: code, Local: true, Reason: reason})
 }
@@ -96,7 +95,7 @@ func (c *Conn) fail(end *EndError) error {
 	return end
 }
 
-// farewell tells the peer and closes the socket, whether the peer answers or not.
+// farewell sends a close frame and closes the socket, whether the peer answers or not.
 func (c *Conn) farewell(end *EndError) {
 	c.say(end.Code, end.Reason)
 }
@@ -104,20 +103,20 @@ func (c *Conn) farewell(end *EndError) {
 // farewellTime is how long the peer may take to close as well.
 const farewellTime = 5 * time.Second
 
-// A socket is a WebSocket whose end may be told.
+// A socket is a WebSocket together with its underlying stream, so that it can be closed gracefully or abruptly.
 type socket struct {
-	ctx   context.Context // when it ends, nobody waits for the peer's farewell
+	ctx   context.Context // when it ends, stop waiting for the peer's close frame
 	ws    *websocket.Conn
-	below io.Closer // the stream of ws
+	below io.Closer // the stream underneath ws
 }
 
-// say ends the socket with a code.
+// say performs the close handshake with a code, and closes the socket.
 func (s *socket) say(code uint16, reason string) {
 	farewell.Say(s.ctx, s.ws, s.below, farewellTime, websocket.StatusCode(code), reason)
 	s.cut()
 }
 
-// cut ends the socket without a word.
+// cut closes the socket without a close frame.
 func (s *socket) cut() {
 	_ = s.below.Close()
 	_ = s.ws.CloseNow()
@@ -148,7 +147,7 @@ func (e *EndError) Error() string {
 
 func (e *EndError) Unwrap() error { return e.Err }
 
-// endOf returns how a connection ended whose socket failed with err.
+// endOf converts a socket error to an EndError.
 func endOf(err error) *EndError {
 	var end websocket.CloseError
 	if errors.As(err, &end) {

@@ -19,15 +19,15 @@ type machine interface {
 	Deadline() time.Time
 }
 
-// shake takes a connection to ready. When it fails the connection is closed with the code of the failure.
+// shake runs the handshake. On failure it closes the connection, with the failure's close code if there is one.
 func shake(ctx context.Context, s *socket, m machine, first []byte) (*handshake.Result, error) {
-	s.ws.SetReadLimit(-1) // receive has its own, which ends with the code of the law
+	s.ws.SetReadLimit(-1) // receive enforces its own limit, so that the close code is the one that the law requires
 	var (
 		late   atomic.Bool
 		closed sync.WaitGroup
 	)
 	closed.Add(1)
-	// A context that ends would take the socket with it, and the peer would not be told why.
+	// Use a timer, not a context deadline: an expired context would drop the socket without sending the close code.
 	timer := time.AfterFunc(time.Until(m.Deadline()), func() {
 		defer closed.Done()
 		late.Store(true)
