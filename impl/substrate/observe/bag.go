@@ -2,10 +2,10 @@ package observe
 
 import "time"
 
-// A Level is how much a log line matters.
+// A Level is the severity of a log line.
 type Level uint8
 
-// The levels, from the least.
+// The levels, in increasing severity.
 const (
 	Debug Level = iota
 	Info
@@ -36,8 +36,8 @@ type Fields struct {
 	Verb    string
 	ID      string // of the op
 	Code    string // of an err, a reject, a denial or a close
-	From    uint64 // first of a range, of seqs for the most part
-	To      uint64 // last of it
+	From    uint64 // start of a range, usually of seqs
+	To      uint64 // end of the range, inclusive
 	Unknown bool   // the outcome of the op is not known (SUBSTRATE-OUTBOX-008, SUBSTRATE-FINALITY-008)
 	Err     error
 }
@@ -50,7 +50,7 @@ type Event struct {
 	Fields
 }
 
-// Labels tell the series of one metric apart. Which of them a metric has is said in [Signals]; the others are empty.
+// Labels distinguish the series of one metric. [Signals] lists the labels of each metric; the others are empty.
 type Labels struct {
 	Obj, Verb, ObjKind, Code string
 }
@@ -87,7 +87,7 @@ type Span interface {
 	End(at time.Time, f Fields)
 }
 
-// A Bag holds an observer for each of the four concerns. A nil one observes nothing (SUBSTRATE-OBSERVE-001).
+// A Bag holds the observers for logs, metrics, events and spans. Any of them may be nil (SUBSTRATE-OBSERVE-001).
 type Bag struct {
 	Logger  Logger
 	Metrics Metrics

@@ -2,8 +2,8 @@ package observe
 
 import "time"
 
-// Composite returns a bag that forwards each call to every one of bags, in their order. A member that panics does not keep the later
-// ones from being called (SUBSTRATE-OBSERVE-001, SUBSTRATE-OBSERVE-002). A concern that no member has stays free of cost.
+// Composite returns a bag that forwards each call to all bags, in order. A panic in one does not stop the others (SUBSTRATE-OBSERVE-001,
+// SUBSTRATE-OBSERVE-002). An observer that is nil in all bags is nil in the result, and so costs nothing.
 func Composite(bags ...Bag) Bag {
 	var (
 		c  Bag
@@ -87,7 +87,7 @@ func (all tracers) Start(at time.Time, name string, f Fields) Span {
 	return open
 }
 
-// The members of spans are guarded already.
+// spans needs no recover of its own, because guardStart has wrapped each member.
 type spans []Span
 
 func (all spans) Mark(at time.Time, name string, f Fields) {

@@ -2,8 +2,8 @@ package observe
 
 import "time"
 
-// The functions of this file call one observer and keep its panic (SUBSTRATE-OBSERVE-002). Those that take a pointer read through it
-// only: it spares the fast path of Bag a copy.
+// The functions in this file each call one observer and recover from its panic (SUBSTRATE-OBSERVE-002). Pointer arguments are only read;
+// they save a copy on Bag's fast path.
 
 func swallow() { _ = recover() }
 

@@ -10,7 +10,7 @@ import (
 const DefaultSeries = 16384
 
 // InMemory keeps metrics for a dashboard or a test. The zero value is ready and keeps at most [DefaultSeries] series. When it is full,
-// gauges that stand at 0 make room; if there are none, measurements of a new series are dropped and counted.
+// gauges at 0 are evicted; if there are none, measurements of a new series are dropped and counted.
 type InMemory struct {
 	// MaxSeries bounds the number of series (SUBSTRATE-OBSERVE-013); 0: DefaultSeries. It must not be changed after the first use.
 	MaxSeries int
@@ -41,13 +41,13 @@ type Histogram struct {
 	Labels
 	Count         int64
 	Sum, Min, Max float64
-	Buckets       [BucketCount]int64 // not cumulative; the last one has what is above the last of [Bounds]
+	Buckets       [BucketCount]int64 // not cumulative; the last counts samples above the highest of [Bounds]
 }
 
 // BucketCount is the number of buckets of a [Histogram].
 const BucketCount = 16
 
-// Bounds returns the upper bounds of the buckets of a [Histogram] but for the last, in milliseconds; each belongs to its bucket.
+// Bounds returns the inclusive upper bounds of a [Histogram]'s buckets, in milliseconds. The last bucket is unbounded.
 func Bounds() [BucketCount - 1]float64 {
 	return [...]float64{1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10000, 30000, 60000}
 }
@@ -111,8 +111,8 @@ func (m *InMemory) Observe(name string, l Labels, ms float64) {
 	h.Buckets[bucket]++
 }
 
-// room reports whether a new series may be kept, and counts the measurement as dropped if not. A peer chooses the names of objects, so
-// that drained gauges must not pile up (SUBSTRATE-LIMIT-005).
+// room reports whether a new series fits, evicting gauges at 0 if necessary, and otherwise counts the measurement as dropped. Peers
+// choose object names, so the gauges of empty outboxes must not accumulate (SUBSTRATE-LIMIT-005).
 func (m *InMemory) room() bool {
 	limit := m.MaxSeries
 	if limit <= 0 {
@@ -139,7 +139,7 @@ type Snapshot struct {
 	Counters   []Sample
 	Gauges     []Sample
 	Histograms []Histogram
-	Dropped    int64 // measurements that found no room
+	Dropped    int64 // measurements dropped because of MaxSeries
 }
 
 // Snapshot copies the metrics.

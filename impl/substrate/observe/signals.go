@@ -3,17 +3,17 @@ package observe
 // The metrics. Their labels are in [Signals].
 const (
 	OpsEnqueued      = "substrate.ops.enqueued"      // one per durable enqueue, never for a resend or a failed write (SUBSTRATE-OBSERVE-003)
-	OpsAcked         = "substrate.ops.acked"         // one per row freed by a receipt-fenced ack (SUBSTRATE-OBSERVE-003)
+	OpsAcked         = "substrate.ops.acked"         // one per row freed by an ack with the matching receipt (SUBSTRATE-OBSERVE-003)
 	OpsAnswered      = "substrate.ops.answered"      // one per row freed by an answer (SUBSTRATE-ANSWER-004, SUBSTRATE-OBSERVE-012)
-	OpsPurged        = "substrate.ops.purged"        // one per row that left by bounce, death of its object or expiry (SUBSTRATE-OBSERVE-012)
-	OutboxDepth      = "substrate.outbox.depth"      // unfreed rows of the object (SUBSTRATE-OBSERVE-004)
-	AckLatency       = "substrate.ack.latency_ms"    // first transmission to free by ack (SUBSTRATE-OBSERVE-005)
-	AnswerLatency    = "substrate.answer.latency_ms" // enqueue of req or open to its answer (SUBSTRATE-OBSERVE-005)
-	IngressOp        = "substrate.ingress.op"        // inbound frames that passed codec, address and verb, before the gate (SUBSTRATE-OBSERVE-006)
-	DedupeDuplicate  = "substrate.dedupe.duplicate"  // frames found in the ledger or below the frontier (SUBSTRATE-OBSERVE-007)
+	OpsPurged        = "substrate.ops.purged"        // one per row purged by a bounce, its object's end or expiry (SUBSTRATE-OBSERVE-012)
+	OutboxDepth      = "substrate.outbox.depth"      // rows in the object's outbox (SUBSTRATE-OBSERVE-004)
+	AckLatency       = "substrate.ack.latency_ms"    // time from first transmission to ack (SUBSTRATE-OBSERVE-005)
+	AnswerLatency    = "substrate.answer.latency_ms" // time from enqueueing a req or open to its answer (SUBSTRATE-OBSERVE-005)
+	IngressOp        = "substrate.ingress.op"        // valid inbound frames, counted before authorization (SUBSTRATE-OBSERVE-006)
+	DedupeDuplicate  = "substrate.dedupe.duplicate"  // frames found in the ledger or below the expected seq (SUBSTRATE-OBSERVE-007)
 	SeqDeferred      = "substrate.seq.deferred"      // frames placed in the gap buffer (SUBSTRATE-OBSERVE-007)
 	AuthorizeDenied  = "substrate.authorize.denied"  // denials (SUBSTRATE-OBSERVE-008)
-	Bounce           = "substrate.bounce"            // errs sent as a bounce or a denial, without the swallowed ones (SUBSTRATE-OBSERVE-009)
+	Bounce           = "substrate.bounce"            // errs sent as a bounce or a denial, excluding suppressed repeats (SUBSTRATE-OBSERVE-009)
 	Futile           = "substrate.futile"            // bridge/futile events (SUBSTRATE-OBSERVE-009)
 	ConnectionsReady = "substrate.conn.ready"        // connections that became ready (SUBSTRATE-OBSERVE-010)
 	ConnectionsEnded = "substrate.conn.ended"        // ready connections that ended (SUBSTRATE-OBSERVE-010)
@@ -22,16 +22,16 @@ const (
 // The events.
 const (
 	EventFutile       = "bridge/futile"        // an op will not take effect: obj, objKind, id, code (SUBSTRATE-FINALITY-006)
-	EventOrphanAnswer = "bridge/orphan-answer" // an answer that nobody waits for (SUBSTRATE-ANSWER-005)
+	EventOrphanAnswer = "bridge/orphan-answer" // an answer without a pending call (SUBSTRATE-ANSWER-005)
 	EventIDConflict   = "bridge/id-conflict"   // a known id with another body, at warn (SUBSTRATE-DEDUPE-006)
 	EventFeedGap      = "bridge/feed-gap"      // a stream was trimmed: obj, from, to (SUBSTRATE-FEED-006)
-	EventStaleReceipt = "bridge/stale-receipt" // an ack that frees nothing (SUBSTRATE-ACK-004)
-	EventClosed       = "bridge/closed"        // an object came to closed, once on each side (SUBSTRATE-FINALITY-009)
+	EventStaleReceipt = "bridge/stale-receipt" // an ack that matches no row in flight (SUBSTRATE-ACK-004)
+	EventClosed       = "bridge/closed"        // an object was closed; once on each side (SUBSTRATE-FINALITY-009)
 )
 
 // Spans of a [Tracer].
 const (
-	SpanOp     = "substrate.op"     // enqueue of an op to its free, answer or purge
+	SpanOp     = "substrate.op"     // from enqueueing an op until it is acked, answered or purged
 	SpanCommit = "substrate.commit" // one transaction of the store
 )
 
@@ -75,9 +75,9 @@ func (l Labels) Value(k Label) string {
 type Signal struct {
 	Name       string
 	Instrument Instrument
-	Unit       string  // as UCUM writes it: ms, or {op}, {frame}, {connection} for counts
+	Unit       string  // in UCUM notation: ms, or {op}, {frame}, {connection} for counts
 	Labels     []Label // exactly these
-	About      string  // one line for people
+	About      string  // a one-line description
 }
 
 // Signals returns all metrics that the substrate emits, in a fixed order. The caller owns the result.

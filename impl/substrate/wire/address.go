@@ -2,8 +2,8 @@ package wire
 
 import "strings"
 
-// ValidAddress says whether s is an address: 1 to 128 octets of a-z, 0-9, ".", "_", "/" and "-". The error is a *AddressError. Addresses
-// are equal if their octets are; nothing in one means anything (SUBSTRATE-ADDR-001, SUBSTRATE-ADDR-004).
+// ValidAddress returns a *AddressError unless s is an address: 1 to 128 octets of a-z, 0-9, ".", "_", "/" and "-". Addresses are opaque,
+// and are compared byte by byte (SUBSTRATE-ADDR-001, SUBSTRATE-ADDR-004).
 func ValidAddress(s string) error {
 	if code := addressFault(s); code != "" {
 		return &AddressError{Code: code, Length: len(s)}
@@ -11,11 +11,11 @@ func ValidAddress(s string) error {
 	return nil
 }
 
-// addressFault returns the code of what is wrong with an address, empty if nothing is.
+// addressFault returns the error code for an invalid address, or "".
 func addressFault(s string) string {
 	switch {
 	case strings.IndexByte(s, '@') >= 0:
-		// SUBSTRATE-ADDR-002: whatever else is wrong with it.
+		// SUBSTRATE-ADDR-002: an @ takes precedence over any other fault.
 		return RoutingNotSupported
 	case len(s) < 1 || len(s) > MaxAddress || !made(s, addressOctet):
 		// SUBSTRATE-ADDR-003
@@ -24,7 +24,7 @@ func addressFault(s string) string {
 	return ""
 }
 
-// An AddressError is a string that is no address. It does not hold the string, which must not be repeated to anybody (SUBSTRATE-ADDR-003).
+// An AddressError reports an invalid address. It omits the string itself, which must never be echoed (SUBSTRATE-ADDR-003).
 type AddressError struct {
 	Code   string // RoutingNotSupported or BadAddress
 	Length int    // octets
@@ -44,7 +44,7 @@ func ValidID(s string) bool { return len(s) >= 1 && len(s) <= MaxID && made(s, i
 // ValidCode reports whether s is a code: 1 to 64 characters of a-z, 0-9 and "_" (SUBSTRATE-WIRE-002).
 func ValidCode(s string) bool { return len(s) >= 1 && len(s) <= MaxCode && made(s, codeOctet) }
 
-// made reports whether every octet of s is one of the kind.
+// made reports whether every byte of s satisfies the predicate.
 func made(s string, of func(byte) bool) bool {
 	for i := range len(s) {
 		if !of(s[i]) {

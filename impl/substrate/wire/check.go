@@ -2,17 +2,16 @@ package wire
 
 import "fmt"
 
-// A Fault is what is wrong with a frame that was decoded. It is no error of the connection.
+// A Fault describes an invalid frame that was decoded successfully. It does not close the connection.
 type Fault struct {
-	// Code is that of the err that answers the frame.
+	// Code is the error code to answer the frame with.
 	Code string
-	// Reply says whether an err answers it. It does not if the frame has no id to answer to, is an err itself, or only controls; then the
-	// frame is dropped and nobody is told.
+	// Reply says whether to answer with an err. It is false if the frame has no valid id, is itself an err, or is a control frame; such a
+	// frame is dropped silently.
 	Reply bool
-	// Echo says whether the err may name the object: both address and kind of the object are there and valid, for an err too
-	// (SUBSTRATE-ADDR-003).
+	// Echo says whether the err may name the object: its address and kind are both present, and valid in an err (SUBSTRATE-ADDR-003).
 	Echo bool
-	// Field is what the fault was found at; none for a body.
+	// Field is the faulty field, or 0 for the body.
 	Field Fields
 	// Law is the id of the law that the frame broke.
 	Law string
@@ -31,13 +30,13 @@ func (f *Fault) String() string {
 	return fmt.Sprintf("%s at %s, %s [%s]", f.Code, at, answer, f.Law)
 }
 
-// Check returns what is wrong with the frame, or nil: first with its kind and the kind of its object, then with its address, then with its
-// other fields and at last with the size of its body (SUBSTRATE-WIRE-003, SUBSTRATE-VERB-006). It knows neither objects nor connections.
-// Whoever has negotiated another version than Version compares V before (SUBSTRATE-WIRE-006).
+// Check returns the frame's first fault, or nil. It checks the frame and object kinds, the address, the other fields, and the body size,
+// in that order (SUBSTRATE-WIRE-003, SUBSTRATE-VERB-006). It uses no object or connection state. Comparing V with the negotiated version
+// is up to the caller, before Check (SUBSTRATE-WIRE-006).
 func (f *Frame) Check() *Fault { return f.check(false) }
 
-// CheckFeed is Check for a connection on which feeds come: a sequenced frame without a receipt is one of a feed if it has a prev
-// (SUBSTRATE-FEED-001, SUBSTRATE-FEED-005).
+// CheckFeed is like Check, but also allows feed frames: sequenced frames with a prev and no receipt (SUBSTRATE-FEED-001,
+// SUBSTRATE-FEED-005).
 func (f *Frame) CheckFeed() *Fault { return f.check(true) }
 
 func (f *Frame) check(feed bool) *Fault {

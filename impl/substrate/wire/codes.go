@@ -27,8 +27,9 @@ const (
 	StoreUnavailable = "store_unavailable"
 )
 
-// ClassOf says what a code means to whoever receives it: whether the op is over, and if so, whether the object is too. A code that nobody
-// has heard of is terminal and leaves the object alone. Nothing but the code decides (SUBSTRATE-FINALITY-001, SUBSTRATE-FINALITY-002).
+// ClassOf classifies an error code: terminal means that the op has failed permanently, and objectScope that the object has ended too. An
+// unknown code is terminal and does not end the object. The class depends only on the code (SUBSTRATE-FINALITY-001,
+// SUBSTRATE-FINALITY-002).
 func ClassOf(code string) (terminal, objectScope bool) {
 	switch code {
 	case NoSuchObject, Closed, ObjectFailed:

@@ -6,11 +6,11 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// Decode reads one message. The frame shares no memory with b. Whether the frame is one that its kind allows is for [Frame.Check] to say:
-// a field with a value of another type is there in Has, and a fault of the frame, not of the message.
+// Decode decodes one message. The frame shares no memory with b. Validation is left to [Frame.Check]: a field whose value has the wrong
+// type is listed in Has, and is reported by Check rather than by Decode.
 //
-// On error, which is a *Error, the octets are no frame, and the connection that they came on ends with [Error.CloseCode]
-// (SUBSTRATE-WIRE-006). The time is linear in b, and at most 2 x len(b) + 64 KiB are allocated (SUBSTRATE-CODEC-004).
+// An error is a *Error and means that b is not a frame; the caller must close the connection with [Error.CloseCode] (SUBSTRATE-WIRE-006).
+// Decode takes linear time and allocates at most 2 x len(b) + 64 KiB (SUBSTRATE-CODEC-004).
 func Decode(b []byte) (Frame, error) {
 	l, fault := survey(b)
 	if fault != nil {
@@ -18,7 +18,7 @@ func Decode(b []byte) (Frame, error) {
 	}
 	var in incoming
 	if err := readable().Unmarshal(b, &in); err != nil {
-		// The library reports the first value of another type, after it has read the others.
+		// The library decodes all other fields before it reports a type mismatch, so a mismatch that survey found can be ignored.
 		var other *cbor.UnmarshalTypeError
 		if len(l.odd) == 0 || !errors.As(err, &other) {
 			return Frame{}, &Error{Rule: Library, Cause: err}
@@ -37,7 +37,7 @@ func Decode(b []byte) (Frame, error) {
 	return f, nil
 }
 
-// clear zeroes a field: the library may have found a way to read a value of another type, or half a way.
+// clear zeroes a mistyped field, which the library may have converted or partly filled.
 func (f *Frame) clear(field Fields) {
 	switch n, s, o := f.at(field); {
 	case n != nil:
@@ -49,15 +49,15 @@ func (f *Frame) clear(field Fields) {
 	}
 }
 
-// A layout is what a survey of a message found out about its envelope.
+// A layout lists the envelope fields that a message has, and those with a value of the wrong type.
 type layout struct {
 	has Fields
 	odd []oddValue
 }
 
-// survey walks over a message and says what is in it, or why it is no frame.
+// survey validates a message's CBOR structure and returns its layout.
 func survey(b []byte) (layout, *Error) {
-	// SUBSTRATE-CODEC-004: before anything is looked at.
+	// SUBSTRATE-CODEC-004: check the size before parsing anything.
 	if len(b) > MaxFrame {
 		return layout{}, &Error{Rule: Oversize, Limit: MaxFrame, Found: uint64(len(b))}
 	}
@@ -96,7 +96,7 @@ func survey(b []byte) (layout, *Error) {
 	return l, w.end()
 }
 
-// mapOf takes the head of a map that has depth maps around it.
+// mapOf consumes the header of a map at the given nesting depth.
 func (w *walk) mapOf(depth int) (pairs, *Error) {
 	start := w.at
 	major, arg, err := w.head()

@@ -1,25 +1,25 @@
-// Package wire says what the substrate writes and reads: frames, their codec, and the rules that one frame can break by itself.
+// Package wire defines the substrate's frames, their codec, and the validation that needs no state beyond a single frame.
 //
 // # Where to start
 //
-// [Append] turns a [Frame] into the octets of one binary message, [Decode] turns them back, and [Frame.Check] says whether what was
-// decoded is a frame that the kind allows, and if not, which err answers it. The example shows all three.
+// [Append] encodes a [Frame] as one binary message, and [Decode] decodes it. [Frame.Check] validates a decoded frame, and says which err
+// to answer an invalid one with. The example shows all three.
 //
-// # Three blames
+// # Three kinds of error
 //
-// An error of [Decode] is a message that is no frame at all: the connection ends ([Error.CloseCode]). A [Fault] of [Frame.Check] is a
-// frame with something wrong in it: the connection goes on, and the frame is answered once or dropped. An error of [Append] is the
-// caller's own frame, and no octet of it was written.
+// An error from [Decode] means that the message is not a frame: the connection is closed ([Error.CloseCode]). A [Fault] from
+// [Frame.Check] means an invalid frame: the connection stays open, and the frame is answered once or dropped. An error from [Append]
+// means that the caller's own frame cannot be encoded; nothing is appended.
 //
 // # What the codec promises
 //
-// Encoding is the core deterministic CBOR of RFC 8949: equal frames give equal octets (SUBSTRATE-CODEC-002). Decoding refuses whatever
-// such an encoder does not write, before it allocates anything (SUBSTRATE-CODEC-003, SUBSTRATE-CODEC-004), so that a frame without unknown
-// keys encodes to the octets that it came from, faults and all. The library fxamacker/cbor decodes; what it is too lenient for is a walk
-// over the octets before it. It does not encode: which fields are there is known at run time only, which it can be told without
-// allocating by a detour alone. The tests hold the octets against its own.
+// The encoding is the core deterministic CBOR of RFC 8949: equal frames give equal bytes (SUBSTRATE-CODEC-002). Decoding refuses any
+// other encoding before it allocates (SUBSTRATE-CODEC-003, SUBSTRATE-CODEC-004), so a decoded frame without unknown keys, even an invalid
+// one, encodes back to the same bytes. fxamacker/cbor does the decoding, after a pass that checks what it is too lenient about. Encoding
+// is custom, because the set of fields is known only at run time, which the library cannot easily handle without allocating. The tests
+// compare the output with the library's.
 //
-// Frames own their memory: nothing of a decoded frame is a view of the message (SUBSTRATE-CODEC-005).
+// A decoded frame owns its memory and never aliases the message (SUBSTRATE-CODEC-005).
 //
 // The package does no I/O and reads no clock; [NewIDs] is given one.
 package wire

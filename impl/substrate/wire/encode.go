@@ -7,13 +7,13 @@ import (
 	"unicode/utf8"
 )
 
-// Append appends the octets of f to dst and returns it. It writes the fields that f.Has lists, whether [Frame.Check] likes them or not, and
-// the body if there is one. Nothing is allocated where dst has room for body and cap, and 512 octets more.
+// Append appends the encoding of f to dst and returns the result. It writes the fields that f.Has lists, even if [Frame.Check] would
+// refuse them, and the body if there is one. It does not allocate if dst has room for Body, Cap and another 512 bytes.
 //
-// On error, which is a *Error, it returns dst unchanged: text that is not UTF-8, a field with a value that f.Has does not list, and a
-// frame larger than MaxFrame could not be decoded to what they are (SUBSTRATE-CODEC-001).
+// It returns dst unchanged and a *Error if the frame would not decode to the same value: text is not UTF-8, a non-zero field is missing
+// from f.Has, or the frame is larger than MaxFrame (SUBSTRATE-CODEC-001).
 func Append(dst []byte, f *Frame) ([]byte, error) {
-	// SUBSTRATE-LIMIT-001: not even copied.
+	// SUBSTRATE-LIMIT-001: refuse an oversized body before copying it.
 	if len(f.Body) > MaxFrame {
 		return dst, &Error{Rule: Oversize, Offset: -1, Limit: MaxFrame, Found: uint64(len(f.Body))}
 	}
@@ -41,7 +41,7 @@ func Append(dst []byte, f *Frame) ([]byte, error) {
 	return out, nil
 }
 
-// appendField appends a field with its key if f has it, and reports the rule that f breaks by it.
+// appendField appends a field's key and value if f has the field. It returns the rule that the field violates, or 0.
 func (f *Frame) appendField(dst []byte, field Fields) ([]byte, Rule) {
 	number, text, octets := f.at(field)
 	if f.Has&field == 0 {

@@ -5,10 +5,10 @@ import (
 	"strings"
 )
 
-// A Rule says what is wrong with octets that are no frame, or with a frame that cannot be encoded.
+// A Rule is the reason why bytes cannot be decoded as a frame, or a frame cannot be encoded.
 type Rule uint8
 
-// The rules. All but the last two are of the decoder.
+// The rules. The decoder can report all of them except Unlisted.
 const (
 	// Oversize is a message larger than MaxFrame.
 	Oversize Rule = iota + 1
@@ -36,7 +36,7 @@ const (
 	KeyType
 	// Duplicate is a key that its map has already.
 	Duplicate
-	// Unsorted is a key that sorts before the one before it.
+	// Unsorted is a map key that sorts before the previous key.
 	Unsorted
 	// TooDeep is nesting beyond MaxDepth.
 	TooDeep
@@ -44,11 +44,11 @@ const (
 	TooManyPairs
 	// TooManyUnknown is an envelope with more than MaxUnknown unknown keys.
 	TooManyUnknown
-	// Shape is an item other than a map of env, a map, and perhaps body, a byte string.
+	// Shape is a message that is not a map of env (a map) and optionally body (a byte string).
 	Shape
 	// Unlisted is a field with a value that Has does not list; only Append reports it.
 	Unlisted
-	// Library is a refusal of the CBOR library that the rules above did not foresee. None is known.
+	// Library is an error from the CBOR library that the rules above do not cover. No input is known to cause it.
 	Library
 )
 
@@ -66,7 +66,7 @@ func (r Rule) String() string {
 	return names[r]
 }
 
-// law returns the id of the law that forbids what breaks the rule.
+// law returns the id of the law that the rule enforces.
 func (r Rule) law() string {
 	switch r {
 	case Oversize:
@@ -83,29 +83,29 @@ func (r Rule) law() string {
 	return "SUBSTRATE-CODEC-003"
 }
 
-// Close codes of a connection that this package decides.
+// Close codes for messages that cannot be decoded.
 const (
-	// CloseProtocol ends a connection on which something came that is no frame (SUBSTRATE-WIRE-006).
+	// CloseProtocol is for a message that is not a frame (SUBSTRATE-WIRE-006).
 	CloseProtocol = 4004
-	// CloseOversize ends a connection on which a message larger than MaxFrame came (SUBSTRATE-LIMIT-001).
+	// CloseOversize is for a message larger than MaxFrame (SUBSTRATE-LIMIT-001).
 	CloseOversize = 4009
 )
 
-// Error is every error of this package. Use errors.As to reach it.
+// Error is the type of all encoding and decoding errors. Use errors.As to reach it.
 type Error struct {
 	Rule Rule
-	// Offset is the position of the octet at fault, from 0, or -1 where there are no octets.
+	// Offset is the zero-based position of the faulty byte, or -1 for an error from Append.
 	Offset int
-	// Limit and Found are the bound and the number that met it, where there is one: octets for Oversize and Truncated, pairs,
-	// unknown keys, depth.
+	// Limit and Found are the limit and the value that exceeded it, if any: bytes for Oversize and Truncated, and otherwise pairs,
+	// unknown keys or depth.
 	Limit, Found uint64
-	// Field is, for Append, the field at fault, if it is one.
+	// Field is the faulty field, if an error from Append concerns one.
 	Field Fields
-	// Cause is what the library said.
+	// Cause is the CBOR library's error, if any.
 	Cause error
 }
 
-// CloseCode returns the code with which a connection ends on which the octets came.
+// CloseCode returns the code for closing the connection that carried the message.
 func (e *Error) CloseCode() uint16 {
 	if e.Rule == Oversize {
 		return CloseOversize

@@ -42,13 +42,13 @@ const (
 	majorMap   = 5
 )
 
-// A fieldRow is what the envelope says of a field: its key and the major type of its value.
+// A fieldRow describes an envelope field: its key and the CBOR major type of its value.
 type fieldRow struct {
 	name  string
 	major byte
 }
 
-// fieldRows has the fields by the position of their bit.
+// fieldRows describes the fields, indexed by bit position.
 var fieldRows = [fieldCount]fieldRow{
 	{"v", majorUint},
 	{"id", majorText},
@@ -67,10 +67,10 @@ var fieldRows = [fieldCount]fieldRow{
 	{"receipt", majorBytes},
 }
 
-// row returns what the envelope says of the one field in f.
+// row returns the description of the single field in f.
 func (f Fields) row() fieldRow { return fieldRows[bits.TrailingZeros16(uint16(f))] }
 
-// fieldOf returns the field with a key, or none.
+// fieldOf returns the field with the given key, or 0.
 func fieldOf(key []byte) Fields {
 	for i := range fieldRows {
 		if string(key) == fieldRows[i].name {

@@ -19,7 +19,7 @@ const (
 	EstablishFail = "establish_fail"
 )
 
-// The kinds of objects. Stream is one on establish and on the answers to it only.
+// The kinds of objects. Stream is valid only in establish and its answers.
 const (
 	Session = "session"
 	Queue   = "queue"
@@ -28,8 +28,8 @@ const (
 
 // A Frame is one message of the link: an envelope and a body (SUBSTRATE-WIRE-001).
 //
-// Has says which fields of the envelope are there. A field that is not there is zero; one that is there may be zero too, and the two are
-// not the same frame.
+// Has lists the envelope fields that are present. An absent field is zero, but a present field may be zero too; the two encode
+// differently.
 type Frame struct {
 	V       uint64 // version of the protocol, 1
 	Kind    string // as on the wire, unknown ones included
@@ -50,23 +50,22 @@ type Frame struct {
 	Level   string
 
 	Has  Fields
-	Body []byte // nil: there is none; empty and not nil: one of no octets (SUBSTRATE-WIRE-004)
+	Body []byte // nil if absent; empty but not nil for a zero-length body (SUBSTRATE-WIRE-004)
 
-	// odd are the fields that are there with a value of another type, which no other field of Frame can hold. They are kept so that what
-	// was decoded encodes to what it was.
+	// odd holds the raw values of fields that arrived with the wrong CBOR type, so that a decoded frame encodes back to the same bytes.
 	odd []oddValue
 }
 
-// An oddValue is a field with a value of another type than its own, encoded.
+// An oddValue is the raw encoding of a field value of the wrong type.
 type oddValue struct {
 	field Fields
 	raw   []byte
 }
 
-// has reports whether every field of fs is there, and of its own type.
+// has reports whether every field in fs is present and has the right type.
 func (f *Frame) has(fs Fields) bool { return f.Has&fs == fs && f.oddFields()&fs == 0 }
 
-// oddFields returns the fields that are there with a value of another type.
+// oddFields returns the fields whose values have the wrong type.
 func (f *Frame) oddFields() Fields {
 	var fs Fields
 	for _, o := range f.odd {
@@ -75,7 +74,7 @@ func (f *Frame) oddFields() Fields {
 	return fs
 }
 
-// at returns where the value of a field is, in the one of the three that is not nil.
+// at returns a pointer to a field's value. Exactly one result is non-nil, depending on the field's type.
 func (f *Frame) at(field Fields) (number *uint64, text *string, octets *[]byte) {
 	switch field {
 	case FieldV:

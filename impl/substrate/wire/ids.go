@@ -29,8 +29,8 @@ func NewIDs(now func() time.Time, random io.Reader) *IDs {
 	return &IDs{now: now, rand: random}
 }
 
-// Next mints an id of 26 characters. Within a millisecond, and as long as the clock is behind the id before, ids are counted up from
-// it. Next panics if the source of randomness fails: ids of producers that are told apart by chance must not be guessed.
+// Next returns a new 26-character id. Within one millisecond, or while the clock is behind the previous id, it increments that id. Next
+// panics if the random source fails, because only randomness keeps different producers' ids distinct.
 func (s *IDs) Next() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -43,7 +43,7 @@ func (s *IDs) Next() string {
 	return text(s.last)
 }
 
-// draw makes the last id one of a new millisecond.
+// draw sets s.last to the timestamp ms followed by new random bits.
 func (s *IDs) draw(ms uint64) {
 	for i := range 6 {
 		s.last[i] = byte(ms >> (40 - 8*i))
@@ -53,7 +53,7 @@ func (s *IDs) draw(ms uint64) {
 	}
 }
 
-// count adds one to the random bits of the last id. It reports false when there is no greater one in that millisecond.
+// count increments the random part of the last id. It reports false on overflow.
 func (s *IDs) count() bool {
 	for i := 15; i >= 6; i-- {
 		if s.last[i]++; s.last[i] != 0 {
@@ -71,7 +71,7 @@ func millis(id [16]byte) uint64 {
 	return ms
 }
 
-// text writes the 128 bits of an id, five to a character, behind two zero bits.
+// text encodes an id in Crockford base32, padding its 128 bits with two leading zero bits.
 func text(id [16]byte) string {
 	var out [26]byte
 	var acc uint32

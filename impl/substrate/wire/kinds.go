@@ -1,17 +1,17 @@
 package wire
 
-// What the kinds require, in sets of fields (SUBSTRATE-WIRE-003).
+// The sets of fields that frame kinds require (SUBSTRATE-WIRE-003).
 const (
 	addressed = FieldV | FieldKind | FieldObj | FieldObjKind
 	keyed     = addressed | FieldID
 	sequenced = keyed | FieldSeq | FieldReceipt
 
-	// BounceFields is what an err has that bounces an op: it answers an id, and is no op itself (SUBSTRATE-BOUNCE-003).
+	// BounceFields are the required fields of a bounce: an unsequenced err that refuses the op with that id (SUBSTRATE-BOUNCE-003).
 	BounceFields = FieldV | FieldKind | FieldID | FieldCode
 )
 
-// Required returns the fields that a frame of the kind must have, for an err those of one that is an answer; BounceFields are those of
-// one that is not. A resync must have one of FieldFromSeq and FieldBase besides. A kind that there is none of requires nothing.
+// Required returns the fields that a frame of the kind must have, or 0 for an unknown kind. For err these are the fields of an answer; a
+// bounce needs only BounceFields. A resync also needs either FieldFromSeq or FieldBase.
 func Required(kind string) Fields {
 	switch kind {
 	case Open, Close, Send, Req, Accept, Res, End, Chunk:
@@ -35,7 +35,7 @@ func Required(kind string) Fields {
 // KnownKind reports whether there is such a kind of frame (SUBSTRATE-VERB-006).
 func KnownKind(kind string) bool { return Required(kind) != 0 }
 
-// KnownObjKind reports whether a frame of the kind may speak of an object of objKind. A stream is one to establish and its answers only.
+// KnownObjKind reports whether objKind is valid in a frame of the kind. Stream is valid only in establish and its answers.
 func KnownObjKind(kind, objKind string) bool {
 	return objKind == Session || objKind == Queue || objKind == Stream && establishing(kind)
 }
@@ -44,8 +44,8 @@ func establishing(kind string) bool {
 	return kind == Establish || kind == EstablishOK || kind == EstablishFail
 }
 
-// answerable reports whether a fault in a frame of the kind is answered with an err: an err is not (SUBSTRATE-BOUNCE-002), and neither is
-// a frame that only controls (SUBSTRATE-BOUNCE-003).
+// answerable reports whether an invalid frame of the kind is answered with an err. Errs (SUBSTRATE-BOUNCE-002) and control frames
+// (SUBSTRATE-BOUNCE-003) are not.
 func answerable(kind string) bool {
 	switch kind {
 	case Ack, Err, Resync, EstablishOK, EstablishFail:
@@ -54,23 +54,23 @@ func answerable(kind string) bool {
 	return true
 }
 
-// Bounced reports whether f is an err that is no op: it has neither a seq nor a receipt.
+// Bounced reports whether f is a bounce: an err with neither a seq nor a receipt, which is not itself acked.
 func (f *Frame) Bounced() bool { return f.Kind == Err && f.Has&(FieldSeq|FieldReceipt) == 0 }
 
-// required returns what f must have, given what it is.
+// required returns the fields that f must have, allowing for bounces and feed frames.
 func (f *Frame) required(feed bool) Fields {
 	if f.Bounced() {
 		return BounceFields
 	}
 	need := Required(f.Kind)
-	// SUBSTRATE-FEED-001, SUBSTRATE-FEED-005: a feed has the seq of its stream, says what came before, and is not acked.
+	// SUBSTRATE-FEED-001, SUBSTRATE-FEED-005: a feed frame is not acked, so it needs no receipt, but it must name its predecessor.
 	if feed && need&FieldSeq != 0 && f.Has&FieldReceipt == 0 {
 		return need&^FieldReceipt | FieldPrev
 	}
 	return need
 }
 
-// forbidden returns what f must not have, given what it is. What no law forbids may be there and means nothing.
+// forbidden returns the fields that f must not have. Other unneeded fields are allowed and ignored.
 func (f *Frame) forbidden() Fields {
 	var no Fields
 	if f.Kind != Open && f.Kind != Establish {

@@ -7,8 +7,8 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// readable is how the library is told to read what the walk has passed. Keys match by their octets alone, and the library's own bounds
-// on counts are out of the way: the walk has held the counts against the octets.
+// readable is the CBOR decoding mode for messages that passed survey. Keys are case-sensitive. The library's limit on array length is
+// lifted, because survey has already checked counts against the message's length.
 var readable = sync.OnceValue(func() cbor.DecMode {
 	mode, err := cbor.DecOptions{
 		DupMapKey:         cbor.DupMapKeyEnforcedAPF,
@@ -24,7 +24,7 @@ var readable = sync.OnceValue(func() cbor.DecMode {
 	return mode
 })
 
-// An incoming is a message as the library reads it.
+// An incoming is the struct that the CBOR library decodes a message into.
 type incoming struct {
 	Env struct {
 		V       uint64 `cbor:"v"`

@@ -6,7 +6,7 @@ const (
 
 	// MaxFrame is the largest message, in octets (SUBSTRATE-LIMIT-001).
 	MaxFrame = 1 << 20
-	// MaxBody is the largest body, in octets. A larger one that still fits a message is decoded, and is a fault of its frame.
+	// MaxBody is the largest body, in octets. A larger body within MaxFrame is decoded, but fails [Frame.Check].
 	MaxBody = 983040
 	// MaxSeq is the largest seq, prev, fromSeq and base (SUBSTRATE-SEQ-012).
 	MaxSeq = 1<<53 - 1
@@ -26,7 +26,7 @@ const (
 
 	// MaxUnknown is how many unknown keys an envelope may have (SUBSTRATE-WIRE-005).
 	MaxUnknown = 8
-	// MaxDepth is how deep maps and arrays may be nested, that of the frame included (SUBSTRATE-CODEC-004).
+	// MaxDepth is how deep maps and arrays may be nested, counting the frame's own map (SUBSTRATE-CODEC-004).
 	MaxDepth = 4
 	// MaxPairs is how many pairs a map may have.
 	MaxPairs = 32

@@ -6,9 +6,8 @@ import (
 	"unicode/utf8"
 )
 
-// CheckItem says whether b is exactly one item of the CBOR that the substrate speaks: core deterministic, of unsigned integers, byte
-// strings, text, arrays, maps with text for keys, false and true, within MaxFrame, MaxDepth and MaxPairs. It allocates nothing but the
-// error, which is a *Error.
+// CheckItem returns a *Error unless b is exactly one item in the substrate's CBOR subset: core deterministic; only unsigned integers,
+// byte strings, text, arrays, maps with text keys, false and true; within MaxFrame, MaxDepth and MaxPairs. It allocates only the error.
 func CheckItem(b []byte) error {
 	if err := checkItem(b); err != nil {
 		return err
@@ -27,8 +26,8 @@ func checkItem(b []byte) *Error {
 	return w.end()
 }
 
-// A walk goes over the octets of an item, once and from the left. Its time is linear in the octets: a declared count is held against
-// what is left before it is believed (SUBSTRATE-CODEC-004, SUBSTRATE-CODEC-005).
+// A walk is a single pass over a CBOR item. It takes linear time, because each declared count is checked against the remaining bytes
+// before use (SUBSTRATE-CODEC-004, SUBSTRATE-CODEC-005).
 type walk struct {
 	b  []byte
 	at int
@@ -38,7 +37,7 @@ func (w *walk) left() uint64 { return uint64(len(w.b) - w.at) }
 
 func (w *walk) fault(r Rule, at int) *Error { return &Error{Rule: r, Offset: at} }
 
-// end reports what follows the item.
+// end returns an error if bytes remain after the item.
 func (w *walk) end() *Error {
 	if w.at < len(w.b) {
 		return w.fault(Trailing, w.at)
@@ -46,7 +45,7 @@ func (w *walk) end() *Error {
 	return nil
 }
 
-// major returns the major type of the item that comes next, without taking it.
+// major returns the major type of the next item, without consuming it.
 func (w *walk) major() (byte, *Error) {
 	if w.left() == 0 {
 		return 0, &Error{Rule: Truncated, Offset: w.at, Limit: 0, Found: 1}
@@ -54,7 +53,7 @@ func (w *walk) major() (byte, *Error) {
 	return w.b[w.at] >> 5, nil
 }
 
-// head takes the head of an item: its major type and its argument.
+// head consumes an item's head, and returns its major type and argument.
 func (w *walk) head() (major byte, arg uint64, err *Error) {
 	start := w.at
 	major, err = w.major()
@@ -92,7 +91,7 @@ func (w *walk) head() (major byte, arg uint64, err *Error) {
 	return major, arg, nil
 }
 
-// simple says what is wrong with an item of major type 7, if anything is.
+// simple checks an item of major type 7: only false and true are allowed.
 func (w *walk) simple(info byte, start int) *Error {
 	const no, yes = 20, 21
 	switch info {
@@ -106,7 +105,7 @@ func (w *walk) simple(info byte, start int) *Error {
 	return w.fault(Simple, start)
 }
 
-// item takes one item that has depth maps and arrays around it.
+// item consumes one item at the given nesting depth.
 func (w *walk) item(depth int) *Error {
 	start := w.at
 	major, arg, err := w.head()
@@ -146,7 +145,7 @@ func (w *walk) item(depth int) *Error {
 	return nil
 }
 
-// take takes the n octets of a string that starts at start.
+// take consumes the n content bytes of a string. start is the offset to report in an error.
 func (w *walk) take(start int, n uint64) ([]byte, *Error) {
 	if n > w.left() {
 		return nil, &Error{Rule: Truncated, Offset: start, Limit: w.left(), Found: n}
@@ -156,7 +155,7 @@ func (w *walk) take(start int, n uint64) ([]byte, *Error) {
 	return s, nil
 }
 
-// enter says whether a map or an array that starts at start, with depth others around it, may hold n items.
+// enter checks that a map or array of n items is within MaxDepth and can fit in the remaining bytes.
 func (w *walk) enter(start, depth int, n uint64) *Error {
 	if depth >= MaxDepth {
 		return &Error{Rule: TooDeep, Offset: start, Limit: MaxDepth, Found: uint64(depth) + 1}
@@ -167,13 +166,13 @@ func (w *walk) enter(start, depth int, n uint64) *Error {
 	return nil
 }
 
-// A pairs is a map that is being walked over.
+// A pairs is the iteration state of a map.
 type pairs struct {
 	left uint64
-	last []byte // the key before, encoded
+	last []byte // the previous key, encoded
 }
 
-// pairs begins a map of n pairs that starts at start and has depth maps and arrays around it.
+// pairs checks the limits for a map of n pairs, and returns its iteration state.
 func (w *walk) pairs(start, depth int, n uint64) (pairs, *Error) {
 	if n > MaxPairs {
 		return pairs{}, &Error{Rule: TooManyPairs, Offset: start, Limit: MaxPairs, Found: n}
@@ -181,7 +180,7 @@ func (w *walk) pairs(start, depth int, n uint64) (pairs, *Error) {
 	return pairs{left: n}, w.enter(start, depth, 2*n)
 }
 
-// key takes the next key of p.
+// key consumes the next key of p, and checks that keys are sorted and unique.
 func (w *walk) key(p *pairs) ([]byte, *Error) {
 	start := w.at
 	major, arg, err := w.head()

@@ -18,7 +18,7 @@ import (
 // Scope names this instrumentation; give it to the Meter and Tracer methods of a provider.
 const Scope = "github.com/assay/assay/impl/substrate"
 
-// maxSets bounds how many sets of labels are remembered: names of objects are chosen by the peer (SUBSTRATE-OBSERVE-013).
+// maxSets bounds the cache of attribute sets, because peers choose the object names in them (SUBSTRATE-OBSERVE-013).
 const maxSets = 4096
 
 // Metrics is an [observe.Metrics] on a meter.
@@ -76,7 +76,7 @@ func (s *Metrics) Observe(name string, l observe.Labels, ms float64) {
 	}
 }
 
-// set returns the labels as OpenTelemetry wants them. Making a set costs several allocations, so they are remembered.
+// set converts labels to an OpenTelemetry attribute set. Building a set costs several allocations, so sets are cached.
 func (s *Metrics) set(l observe.Labels) metric.MeasurementOption {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -97,7 +97,7 @@ func (s *Metrics) set(l observe.Labels) metric.MeasurementOption {
 	return set
 }
 
-// Remembered returns how many sets of labels are remembered at present, which never are more than 4096 (SUBSTRATE-OBSERVE-013).
+// Remembered returns the number of cached attribute sets, at most 4096 (SUBSTRATE-OBSERVE-013).
 func (s *Metrics) Remembered() int {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -1,5 +1,4 @@
-// Package slogsink writes what the substrate tells about itself to a [slog.Logger]. Start with [New], or with [Console] to read along
-// while debugging.
+// Package slogsink writes the substrate's logs, events and metrics to a [slog.Logger]. Start with [New], or with [Console] for debugging.
 //
 // The keys are fixed: peer, conn, obj, objKind, verb, id, code, from, to, unknown, error; events add event and at, metrics metric,
 // value and the labels of the metric.

@@ -1,7 +1,7 @@
-// Package cddltest holds octets against a grammar in CDDL (RFC 8610), for tests that hold a grammar and a codec against each other. Start
-// with [Parse] and [Grammar.Match].
+// Package cddltest validates CBOR against a CDDL grammar (RFC 8610), for tests that check a codec and its grammar against each other.
+// Start with [Parse] and [Grammar.Match].
 //
-// It knows the part of CDDL that spec/substrate.cddl is written in: rules, groups, maps, arrays of one repeated type, choices, literals,
-// ranges, and the controls .size, .regexp and .lt. A key with a colon cuts: once it is there, its value must match. Anything else is an
-// error of Parse, so that no part of a grammar is passed over in silence.
+// It supports the subset of CDDL that spec/substrate.cddl uses: rules, groups, maps, arrays of one repeated type, choices, literals,
+// ranges, and the controls .size, .regexp and .lt. A key written with a colon implies a cut: if the key is present, its value must match.
+// Parse rejects anything else, so that no part of a grammar is silently ignored.
 package cddltest

@@ -9,7 +9,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// Match says whether b is one item that the rule allows. How it is encoded makes no difference.
+// Match returns an error unless b is one CBOR item that matches the rule. The encoding need not be deterministic.
 func (g *Grammar) Match(rule string, b []byte) error {
 	mode, err := cbor.DecOptions{DefaultMapType: reflect.TypeFor[map[string]any](), MaxArrayElements: 1 << 30}.DecMode()
 	if err != nil {
@@ -29,7 +29,7 @@ func (g *Grammar) Match(rule string, b []byte) error {
 	return nil
 }
 
-// A node is a type.
+// A node is a parsed CDDL type.
 type node interface {
 	match(g *Grammar, v any) bool
 }
@@ -120,7 +120,7 @@ func (n controlNode) match(g *Grammar, v any) bool {
 	return false
 }
 
-// match of a group is for its members, not for a value.
+// match is always false: a group matches only as part of a map (see members).
 func (n groupNode) match(*Grammar, any) bool { return false }
 
 func (n mapNode) match(g *Grammar, v any) bool {
@@ -132,7 +132,7 @@ func (n mapNode) match(g *Grammar, v any) bool {
 	return members(g, n, left) && len(left) == 0
 }
 
-// members takes from left what the entries allow, and reports false when one of them is not met.
+// members deletes from left the pairs that match entries, and reports false if an entry is not satisfied.
 func members(g *Grammar, entries []entry, left map[string]any) bool {
 	for _, e := range entries {
 		switch {
@@ -150,7 +150,7 @@ func members(g *Grammar, entries []entry, left map[string]any) bool {
 				}
 				continue
 			}
-			// The cut.
+			// A cut: the key is present, so its value must match.
 			if !e.value.match(g, value) {
 				return false
 			}

@@ -126,7 +126,7 @@ func (p *parser) choice() (node, error) {
 	return all, nil
 }
 
-// controlled reads a type and the control behind it, if there is one.
+// controlled parses a type and an optional control operator, such as .size.
 func (p *parser) controlled() (node, error) {
 	n, err := p.primary()
 	if err != nil || !strings.HasPrefix(p.peek(0), ".") {
@@ -194,7 +194,7 @@ func (p *parser) primary() (node, error) {
 
 func isNumber(t string) bool { return t != "" && t[0] >= '0' && t[0] <= '9' }
 
-// numbers reads what is left of a number or of a range of them.
+// numbers parses a number or a range whose first token has been consumed.
 func (p *parser) numbers(first string) (node, error) {
 	last := first
 	if p.take("..") {
