@@ -13,7 +13,7 @@ import (
 type Call struct {
 	verb, obj string
 	id        string
-	durable   chan struct{} // closed when it is written, or cannot be
+	durable   chan struct{} // closed when the op has been written, or the write has failed
 	done      chan struct{} // closed when it is settled
 	result    engine.Settle
 	err       error
@@ -62,7 +62,7 @@ func (c *Call) Wait(ctx context.Context) error {
 	}
 }
 
-// settle ends the call as the engine says.
+// settle completes the call with the engine's result.
 func (c *Call) settle(s *engine.Settle) {
 	c.result = *s
 	switch {
@@ -76,13 +76,13 @@ func (c *Call) settle(s *engine.Settle) {
 	close(c.done)
 }
 
-// abandon ends a call that nobody settles any more.
+// abandon fails a call that is still pending when the peer shuts down.
 func (c *Call) abandon() {
 	c.err = &Error{Verb: c.verb, Obj: c.obj, ID: c.id, Unknown: true, Err: ErrClosed}
 	close(c.done)
 }
 
-// enlist makes a call that the engine has taken one to wait for. It is called by the loop.
+// enlist registers a call that the engine has accepted as pending. It is called by the loop.
 func (p *Peer) enlist(c *Call, made engine.Call) {
 	c.id = made.ID
 	p.waiting[made.ID] = c
@@ -92,7 +92,7 @@ func (p *Peer) enlist(c *Call, made engine.Call) {
 	}
 }
 
-// call has the engine make a call, and returns once it is durable.
+// call runs do on the loop to queue an op, and returns once the op is durable.
 func (p *Peer) call(ctx context.Context, verb, obj string, do func(now time.Time) (engine.Call, error)) (*Call, error) {
 	c := newCall(verb, obj)
 	if p.isClosing() {
@@ -103,7 +103,7 @@ func (p *Peer) call(ctx context.Context, verb, obj string, do func(now time.Time
 		if err != nil {
 			c.err = failed(verb, obj, err)
 			close(c.done)
-			close(c.durable) // whoever waits for this looks at how the call has ended
+			close(c.durable) // last, because the goroutine waiting on durable then reads the outcome
 			return
 		}
 		p.enlist(c, made)
@@ -114,7 +114,7 @@ func (p *Peer) call(ctx context.Context, verb, obj string, do func(now time.Time
 	select {
 	case <-c.durable:
 	case <-p.stopped:
-		// The loop may have got to it at last.
+		// The loop may have written the op just before it stopped.
 		select {
 		case <-c.durable:
 		default:
@@ -123,7 +123,7 @@ func (p *Peer) call(ctx context.Context, verb, obj string, do func(now time.Time
 	case <-ctx.Done():
 		return nil, &Error{Verb: verb, Obj: obj, Unknown: true, Err: context.Cause(ctx)}
 	}
-	// One that was not taken, or could not be written, is settled by now, and was not queued.
+	// An op that the engine refused, or that could not be written, has already failed and was never queued.
 	var refused *Error
 	if errors.As(c.Err(), &refused) && !refused.Remote && !refused.Unknown {
 		return nil, refused

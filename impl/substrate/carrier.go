@@ -15,17 +15,16 @@ import (
 )
 
 const (
-	// writeTimeout is how long a peer may take nothing before its connection ends.
+	// writeTimeout is how long a write may block before the connection is closed.
 	writeTimeout = 30 * time.Second
-	// crowded is how many frames may wait to be written before nothing more is read: a peer that does not take what it is answered
-	// is not asked what else it wants. There is at most one op of each object among them, so that two sides that are both busy
-	// never wait for each other.
+	// crowded is the write queue length at which reading pauses, as backpressure on a peer that does not read its replies. The queue
+	// holds at most one op per object, so two busy peers cannot block each other.
 	crowded = 4096
-	// unreadOctets bounds the frames that were read and wait for the loop.
+	// unreadOctets limits the total size of received frames that wait for the loop.
 	unreadOctets = 4 << 20
 )
 
-// A carrier is a connection of a peer with what waits to be written to it.
+// A carrier is a peer's connection together with its write queue.
 type carrier struct {
 	conn              *link.Conn
 	outbound, inbound bodyFilter
@@ -33,20 +32,20 @@ type carrier struct {
 	mu    sync.Mutex
 	queue [][]byte
 	room  chan struct{} // closed when the queue has been taken
-	over  bool          // nothing is written or ended any more
-	bound bool          // the loop has made it that of the peer
+	over  bool          // the connection is finished: push and end do nothing
+	bound bool          // the loop has made this the peer's connection
 	ends  sync.WaitGroup
 
 	wake   chan struct{} // one slot: there is something to write
 	unread atomic.Int64
-	eaten  chan struct{} // one slot: the loop has taken a frame
+	eaten  chan struct{} // one slot: the loop has consumed a received frame
 }
 
 func newCarrier(conn *link.Conn) *carrier {
 	return &carrier{conn: conn, room: make(chan struct{}), wake: make(chan struct{}, 1), eaten: make(chan struct{}, 1)}
 }
 
-// push leaves a frame to be written. It never waits.
+// push queues a frame for writing. It never blocks.
 func (c *carrier) push(b []byte) {
 	c.mu.Lock()
 	if !c.over {
@@ -63,7 +62,7 @@ func poke(slot chan struct{}) {
 	}
 }
 
-// take takes all that is to be written.
+// take empties the write queue and returns its frames.
 func (c *carrier) take() [][]byte {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -74,7 +73,7 @@ func (c *carrier) take() [][]byte {
 	return batch
 }
 
-// roomy waits until less than most frames wait to be written.
+// roomy blocks until the write queue is shorter than most.
 func (c *carrier) roomy(ctx context.Context, most int) error {
 	for {
 		c.mu.Lock()
@@ -91,7 +90,7 @@ func (c *carrier) roomy(ctx context.Context, most int) error {
 	}
 }
 
-// end ends the connection with a code. It does not wait for the peer to hear of it.
+// end closes the connection with a code, without waiting for the close handshake.
 func (c *carrier) end(code uint16) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -100,7 +99,7 @@ func (c *carrier) end(code uint16) {
 	}
 }
 
-// finish waits for what has been begun with the connection.
+// finish discards the write queue and waits for any closes in progress.
 func (c *carrier) finish() {
 	c.mu.Lock()
 	c.over = true
@@ -109,7 +108,7 @@ func (c *carrier) finish() {
 	c.ends.Wait()
 }
 
-// write writes what is pushed until ctx ends or a write fails. A write that takes too long fails, and takes the connection with it.
+// write sends queued frames until ctx ends or a write fails. A write that times out closes the connection.
 func (c *carrier) write(ctx context.Context, p *Peer) {
 	ctx, cut := context.WithCancel(ctx)
 	defer cut()
@@ -130,7 +129,7 @@ func (c *carrier) write(ctx context.Context, p *Peer) {
 			}
 			dog.Reset(writeTimeout)
 			if err := c.conn.Write(ctx, b); err != nil {
-				// Whoever reads has to notice.
+				// Close the connection so that the reader stops too.
 				c.end(closeAbnormal)
 				return
 			}
@@ -139,10 +138,10 @@ func (c *carrier) write(ctx context.Context, p *Peer) {
 	}
 }
 
-// closeAbnormal is the code with which a connection ends that cannot be written to.
+// closeAbnormal is the close code for a local failure, such as a failed write.
 const closeAbnormal = 1011
 
-// read passes what comes on to the loop until the connection ends, and returns how.
+// read posts received frames to the loop until the connection ends, and returns the reason.
 func (c *carrier) read(ctx context.Context, p *Peer) error {
 	id := c.conn.ID()
 	for {
@@ -176,7 +175,7 @@ func (c *carrier) read(ctx context.Context, p *Peer) error {
 	}
 }
 
-// attach makes a connection that of the peer for as long as it lasts.
+// attach runs conn as the peer's connection, and returns when it has ended.
 func (p *Peer) attach(ctx context.Context, conn *link.Conn) {
 	if !p.enter() {
 		conn.Close(closeGoingAway, "")
@@ -198,7 +197,7 @@ func (p *Peer) attach(ctx context.Context, conn *link.Conn) {
 	c.finish()
 }
 
-// enter reports whether a connection may still begin. The loop outlives those that do.
+// enter registers a new connection, or reports false if the peer is closed. The loop runs until all registered connections have ended.
 func (p *Peer) enter() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -209,7 +208,7 @@ func (p *Peer) enter() bool {
 	return true
 }
 
-// connected binds a connection, unless a newer one has been bound already. It is called by the loop.
+// connected makes c the live connection, unless a newer one has taken that place already. It is called by the loop.
 func (p *Peer) connected(now time.Time, c *carrier) {
 	if turn := c.conn.Turn(); turn != 0 {
 		if turn < p.turn {
@@ -263,7 +262,7 @@ func (p *Peer) disconnected(now time.Time, c *carrier, err error) {
 
 // carrierOf returns the live connection if it has the id. It is called by the loop.
 func (p *Peer) carrierOf(id string) *carrier {
-	// Only the loop changes what it is.
+	// Only the loop changes p.conn, so the result stays valid after unlocking.
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.conn == nil || p.conn.conn.ID() != id {

@@ -83,7 +83,7 @@ type Relay struct {
 	Feed relay.Feed
 }
 
-// defaultMaxPeers bounds a listener that anybody may come to under any name.
+// defaultMaxPeers bounds a listener's memory when clients can connect under arbitrary ids.
 const defaultMaxPeers = 4096
 
 // A ConfigError reports an invalid field of a [Config] and how to fix it.
@@ -155,7 +155,7 @@ func (c *Config) validateHandshake() error {
 	return nil
 }
 
-// validateForm looks at what does not go together.
+// validateForm rejects incompatible combinations of storage, journal, feed and relay options.
 func (c *Config) validateForm() error {
 	stored := c.StorageFor != nil || c.Storage != nil || c.DBPathFor != nil || c.DBPath != ""
 	switch {
@@ -175,7 +175,7 @@ func (c *Config) validateForm() error {
 	return nil
 }
 
-// handshake returns what this side brings to a handshake.
+// handshake returns this side's handshake configuration.
 func (c *Config) handshake(epoch [8]byte) handshake.Config {
 	return handshake.Config{
 		Peer: c.ID, Epoch: epoch, Auth: c.Auth, Seal: c.Seal, Sign: c.Sign,

@@ -30,7 +30,7 @@ func Dial(ctx context.Context, url string, c Config) (*Peer, error) {
 	if err != nil {
 		return nil, err
 	}
-	// The outbox that the hello speaks of is the one for this peer.
+	// The hello carries the epoch of the outbox for this remote peer.
 	d := c.dialer(url, p.eng.Epoch())
 	p.dialers.Go(func() { p.dialOn(d) })
 	return p, nil
@@ -49,7 +49,7 @@ func (c *Config) validateDial(address string) error {
 	return nil
 }
 
-// bind makes the one peer of a side that dials. The storage ends with it.
+// bind creates the single Peer of a dialling side. Closing the Peer closes the storage.
 func (c *Config) bind(s *storage, remote string) (*Peer, error) {
 	st, leave, err := s.of(remote)
 	if err != nil {
@@ -67,7 +67,7 @@ func (c *Config) dialer(url string, epoch [8]byte) *link.Dialer {
 	}
 }
 
-// learn dials until somebody answers, and binds them.
+// learn dials until a connection succeeds, and creates a Peer for the id that answered.
 func learn(ctx context.Context, url string, c *Config, s *storage) (*Peer, error) {
 	epoch, err := s.epoch()
 	if err != nil {
@@ -112,7 +112,8 @@ func learn(ctx context.Context, url string, c *Config, s *storage) (*Peer, error
 	return r.p, r.err
 }
 
-// dialled takes note of what ends the present connection and attempts. It reports false, and ends them, if there are to be none.
+// dialled registers hangUp as the function that cancels dialling and the current connection. If the peer is closed or parked, it calls
+// hangUp at once and reports false.
 func (p *Peer) dialled(hangUp func()) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -124,7 +125,7 @@ func (p *Peer) dialled(hangUp func()) bool {
 	return true
 }
 
-// dialOn dials until the peer is closed, but not while it is parked.
+// dialOn keeps dialling until the peer is closed, pausing between Disconnect and Connect.
 func (p *Peer) dialOn(d *link.Dialer) {
 	for {
 		p.mu.Lock()
@@ -143,7 +144,7 @@ func (p *Peer) dialOn(d *link.Dialer) {
 	}
 }
 
-// hangUp cuts the present connection and attempts of a side that dials.
+// hangUp cancels a dialling side's current connection and connection attempts.
 func (p *Peer) hangUp() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -168,7 +169,7 @@ func (p *Peer) Disconnect() {
 	p.hangUp()
 }
 
-// closeNormal is the code with which a listener ends a connection at the wish of its host.
+// closeNormal is the close code that a listening side sends for Disconnect.
 const closeNormal = 1000
 
 // Connect dials again after Disconnect. It does not wait for a connection.

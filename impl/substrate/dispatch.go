@@ -11,14 +11,14 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// lanes are what is to be done for the application: for each object one thing at a time, in a goroutine that lasts as long as there is
-// something. The engine hands out one op of an object at a time, so that a lane holds little.
+// lanes are per-object queues of application callbacks. Each queue runs serially, in a goroutine that exits when it is empty. The engine
+// delivers one op per object at a time, so the queues stay short.
 type lanes struct {
 	mu  sync.Mutex
-	all map[string][]func() // of an object that has a goroutine
+	all map[string][]func() // waiting callbacks; an object has an entry while its goroutine runs
 }
 
-// lane does something for an object after what is already to be done for it. It is called by the loop.
+// lane queues a callback behind the object's earlier callbacks. It is called by the loop.
 func (p *Peer) lane(obj string, do func()) {
 	if p.quiet {
 		return
@@ -43,7 +43,7 @@ func (p *Peer) lane(obj string, do func()) {
 	})
 }
 
-// next takes what is to be done next, nil if the goroutine of the object is to end: what is left then is in the store.
+// next returns the object's next callback, or nil if its goroutine should exit. Ops skipped during shutdown remain in the store.
 func (l *lanes) next(obj string, closing bool) func() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -84,7 +84,7 @@ func (p *Peer) tellClosed(obj, code string) {
 	}
 }
 
-// message has a message handled.
+// message runs the Send handler and records the outcome.
 func (p *Peer) message(m *Message) {
 	var err error = &Failure{Code: wire.Unsupported}
 	if p.cfg.Handler.Send != nil {
@@ -94,7 +94,7 @@ func (p *Peer) message(m *Message) {
 	case err == nil:
 		p.handled(m.delivery)
 	case p.life.Err() != nil:
-		// It is handed over again (SUBSTRATE-DEDUPE-008).
+		// The peer is closing. The op stays unhandled and is redelivered after a restart (SUBSTRATE-DEDUPE-008).
 	case m.Feed:
 		p.log(observe.Warn, "the handler of an event fails", observe.Fields{Obj: m.delivery.Obj, ID: m.ID, Err: err})
 		p.handled(m.delivery)
@@ -103,7 +103,7 @@ func (p *Peer) message(m *Message) {
 	}
 }
 
-// request has a request handled, and answers it.
+// request runs the Req handler and sends its answer.
 func (p *Peer) request(r *Request) {
 	var body []byte
 	var err error = &Failure{Code: wire.Unsupported}
@@ -122,7 +122,7 @@ func (p *Peer) request(r *Request) {
 	}
 }
 
-// persist calls a handler until it does not ask to be called again.
+// persist calls a handler, and repeats the call after a pause for as long as it returns ErrRetry.
 func (p *Peer) persist(d engine.Delivery, do func() ([]byte, error)) ([]byte, error) {
 	for {
 		body, err := do()
@@ -136,7 +136,7 @@ func (p *Peer) persist(d engine.Delivery, do func() ([]byte, error)) ([]byte, er
 	}
 }
 
-// again is how long to wait before something that has failed is tried again.
+// again is the delay before a retry.
 const again = time.Second
 
 // pause waits, and reports false if the peer is closed meanwhile.
@@ -162,7 +162,8 @@ func (p *Peer) refuseOp(d engine.Delivery, code, msg string) {
 	p.conclude(d, func(now time.Time) error { return p.eng.Fail(now, d, code, msg) })
 }
 
-// conclude answers an op. An answer that cannot be one, as the object has died or somebody has answered already, only ends the handling.
+// conclude answers an op. If the engine refuses the answer, for example because the object has ended or the op was already answered, the
+// op is just marked handled.
 func (p *Peer) conclude(d engine.Delivery, do func(now time.Time) error) {
 	err := p.untilWritten(d, do)
 	var refused *engine.Error
@@ -175,13 +176,13 @@ func (p *Peer) conclude(d engine.Delivery, do func(now time.Time) error) {
 	}
 }
 
-// handled says that an op is done with. One that was answered is already.
+// handled marks an op as handled. It has no effect on an op that answering has marked already.
 func (p *Peer) handled(d engine.Delivery) {
 	_ = p.untilWritten(d, func(now time.Time) error { return p.eng.Handled(now, d) })
 }
 
-// untilWritten has the engine answer an op, again and again while the store fails. When the peer is closed meanwhile, it gives up: the op
-// is handed over again.
+// untilWritten calls reply, and retries while the store fails. It gives up when the peer is closed; the op is then redelivered after a
+// restart.
 func (p *Peer) untilWritten(d engine.Delivery, do func(now time.Time) error) error {
 	for {
 		err := p.reply(context.Background(), d, do)
@@ -195,7 +196,7 @@ func (p *Peer) untilWritten(d engine.Delivery, do func(now time.Time) error) err
 	}
 }
 
-// reply has the engine answer an op and returns when the answer is written.
+// reply runs do on the loop to answer an op, and returns when the answer is written.
 func (p *Peer) reply(ctx context.Context, d engine.Delivery, do func(now time.Time) error) error {
 	a := &answer{delivery: d, done: make(chan error, 1)}
 	err := p.post(ctx, func(now time.Time) {

@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// A bodyFilter is the steps that bodies take in one direction of a connection; nil leaves frames untouched.
+// A bodyFilter is the list of transformations applied to bodies in one direction of a connection; nil leaves frames untouched.
 type bodyFilter []func([]byte) ([]byte, error)
 
 // bodyFilters returns the filters of the suites that a handshake chose (SUBSTRATE-E2E-001).

@@ -14,13 +14,13 @@ import (
 )
 
 const (
-	// sinkTimeout is how long a call of a sink may take. The engine has given it up by then (SUBSTRATE-RELAY-008).
+	// sinkTimeout limits a sink call. It is longer than the engine's own timeout for the call (SUBSTRATE-RELAY-008).
 	sinkTimeout = 31 * time.Second
 	// feedAhead is how many frames may wait to be written before nothing more is read from streams.
 	feedAhead = 64
 )
 
-// storeOp has an op stored, and tells the engine what became of it. For one object there is one call at a time
+// storeOp stores an op in the sink on a new goroutine, and reports the result to the engine. Each object has one such call at a time
 // (SUBSTRATE-RELAY-002). It is called by the loop.
 func (p *Peer) storeOp(x *engine.StoreOp) {
 	if p.quiet {
@@ -38,8 +38,8 @@ func (p *Peer) storeOp(x *engine.StoreOp) {
 	})
 }
 
-// resumeFeed pushes the stream of an object from a seq on, in the place of what was pushed before (SUBSTRATE-FEED-003). It is called by
-// the loop.
+// resumeFeed starts pushing an object's stream from x.From, replacing any earlier follower of that object (SUBSTRATE-FEED-003). It is
+// called by the loop.
 func (p *Peer) resumeFeed(x *engine.Resume) {
 	p.mu.Lock()
 	c := p.conn
@@ -59,7 +59,7 @@ func (p *Peer) resumeFeed(x *engine.Resume) {
 	})
 }
 
-// endFeeds ends what is pushed on the connection that ends. It is called by the loop.
+// endFeeds stops all followers when their connection ends. It is called by the loop.
 func (p *Peer) endFeeds() {
 	for obj, end := range p.feeds {
 		end()
@@ -73,10 +73,10 @@ type follower struct {
 	c         *carrier
 	obj, kind string
 	from      uint64
-	pushed    bool // an event has been pushed since the browser asked
+	pushed    bool // an event has been pushed since the browser's resync
 }
 
-// run pushes until ctx ends. A stream that fails is asked for again: the browser does not know that anything is missing.
+// run pushes events until ctx ends. It resumes a failed stream itself, because the browser cannot tell that events are missing.
 func (f *follower) run(ctx context.Context) {
 	for {
 		err := f.push(ctx)
@@ -104,7 +104,7 @@ func (f *follower) push(ctx context.Context) error {
 		} else if err != nil {
 			return err
 		}
-		// A browser that takes nothing is not read for.
+		// Backpressure: stop reading the stream while the browser is not reading.
 		if err := f.c.roomy(ctx, feedAhead); err != nil {
 			return err
 		}
@@ -120,8 +120,9 @@ func (f *follower) push(ctx context.Context) error {
 	}
 }
 
-// skip gets past an event that cannot be fed, as if it were trimmed. A new base also skips what the browser has dropped for want of
-// room, so it is sent only when the browser has all that came before. Otherwise the next event shows the gap, and the browser asks again.
+// skip passes over an invalid event as if it had been trimmed. A new base would also skip earlier events that the browser dropped for
+// lack of room, so it is sent only if nothing was pushed since the resync. Otherwise the next event reveals the gap, and the browser
+// resyncs.
 func (f *follower) skip(ctx context.Context, seq uint64, cause error) error {
 	f.p.log(observe.Warn, "an invalid event is skipped", observe.Fields{Obj: f.obj, From: seq, To: seq, Err: cause})
 	if f.pushed {
@@ -130,7 +131,7 @@ func (f *follower) skip(ctx context.Context, seq uint64, cause error) error {
 	return f.inLoop(ctx, func(now time.Time) error { return f.p.eng.FeedBase(now, f.obj, f.kind, seq+1) })
 }
 
-// one pushes an event, and what was trimmed before it (SUBSTRATE-FEED-006).
+// one pushes a single event, preceded by a new base if earlier events were trimmed (SUBSTRATE-FEED-006).
 func (f *follower) one(ctx context.Context, e *relay.Event) error {
 	f.pushed = true
 	return f.inLoop(ctx, func(now time.Time) error {
@@ -145,7 +146,7 @@ func (f *follower) one(ctx context.Context, e *relay.Event) error {
 	})
 }
 
-// inLoop has the peer's loop push frames. It returns when they are where roomy sees them.
+// inLoop runs push on the peer's loop and waits for its result.
 func (f *follower) inLoop(ctx context.Context, push func(time.Time) error) error {
 	result := make(chan error, 1)
 	err := f.p.post(ctx, func(now time.Time) {
@@ -167,7 +168,7 @@ func (f *follower) inLoop(ctx context.Context, push func(time.Time) error) error
 	}
 }
 
-// warnOfSink logs what a sink says is weak about its storage.
+// warnOfSink logs the sink's warnings about its durability.
 func (c *Config) warnOfSink() {
 	if c.Relay == nil {
 		return

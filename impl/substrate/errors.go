@@ -58,7 +58,7 @@ func (e *Error) Error() string {
 // Unwrap returns the underlying error.
 func (e *Error) Unwrap() error { return e.Err }
 
-// failed says how a call failed before it was queued.
+// failed returns the Error for a call that failed before it was queued.
 func failed(verb, obj string, err error) *Error {
 	e := &Error{Verb: verb, Obj: obj, Err: err}
 	var refused *engine.Error
@@ -90,7 +90,7 @@ func (f *Failure) Error() string {
 	return f.Code + ": " + f.Msg
 }
 
-// failure returns what the peer is told of the error of a handler.
+// failure returns the code and message to send to the peer for a handler's error.
 func failure(err error) (code, msg string) {
 	var f *Failure
 	if !errors.As(err, &f) || !wire.ValidCode(f.Code) {

@@ -84,7 +84,7 @@ func (in *Inbox) first() (Item, bool, error) {
 	return itemOf(rows[0]), true, nil
 }
 
-// arrival returns what is closed when something comes to an inbox.
+// arrival returns a channel that is closed when the next message arrives in obj's inbox.
 func (p *Peer) arrival(obj string) <-chan struct{} {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -96,7 +96,7 @@ func (p *Peer) arrival(obj string) <-chan struct{} {
 	return c
 }
 
-// arrived wakes those who wait for an inbox.
+// arrived wakes the goroutines that wait on obj's inbox.
 func (p *Peer) arrived(obj string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

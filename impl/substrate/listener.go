@@ -24,17 +24,17 @@ type Listener struct {
 	closed bool
 }
 
-// A seat is where a peer is, or is being made, or is being released.
+// A seat is the listener's entry for one peer id. It exists from the start of the peer's creation until the end of its release.
 type seat struct {
-	made chan struct{} // closed when peer or err is there
+	made chan struct{} // closed once peer or err is set
 	peer *Peer
 	err  error
 }
 
-// storeUnavailable is the reason with which a connection is refused whose peer has no store (SUBSTRATE-STORE-004).
+// storeUnavailable is the close reason for a connection whose peer's store cannot be obtained (SUBSTRATE-STORE-004).
 const storeUnavailable = "store_unavailable"
 
-// errTooMany is what a peer is refused with when there are MaxPeers already.
+// errTooMany is the error for a new peer when the listener already has MaxPeers.
 var errTooMany = errors.New("there are as many peers as Config.MaxPeers allows")
 
 // NewListener returns a listener. It opens no socket: serve it as an HTTP handler, at any path. The error is a [*ConfigError] or a
@@ -85,7 +85,7 @@ func (c *Config) validateListener() error {
 // ServeHTTP serves one connection and returns when it has ended.
 func (l *Listener) ServeHTTP(w http.ResponseWriter, r *http.Request) { l.link.ServeHTTP(w, r) }
 
-// ready binds a connection to its peer, whose id is proven by now.
+// ready attaches an authenticated connection to its peer.
 func (l *Listener) ready(ctx context.Context, conn *link.Conn) {
 	for {
 		p, err := l.Load(conn.Peer())
@@ -102,7 +102,7 @@ func (l *Listener) ready(ctx context.Context, conn *link.Conn) {
 			p.attach(ctx, conn)
 			return
 		}
-		// It is being released, and comes anew.
+		// The peer is being released. Wait for that to finish, and load it again.
 		select {
 		case <-p.done:
 			l.leave(p)
@@ -141,7 +141,7 @@ func (l *Listener) Load(id string) (*Peer, error) {
 
 	s.peer, s.err = l.make(id)
 	if s.err != nil {
-		// SUBSTRATE-STORE-004: what fails now may go well when the peer comes again, and has left nothing behind.
+		// SUBSTRATE-STORE-004: do not cache the failure; the peer's next attempt may succeed.
 		l.mu.Lock()
 		delete(l.peers, id)
 		l.mu.Unlock()
@@ -203,12 +203,12 @@ func (l *Listener) Release(ctx context.Context, id string) error {
 	case <-p.done:
 		l.leave(p)
 	default:
-		// It is still ending. Nobody else may have its store before it has, so that its seat stays taken.
+		// The peer is still shutting down. Keep its entry, so that no new Peer uses its store until it has finished.
 	}
 	return err
 }
 
-// leave forgets a peer that has ended.
+// leave removes the entry of a peer that has shut down.
 func (l *Listener) leave(p *Peer) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -222,7 +222,7 @@ func (l *Listener) leave(p *Peer) {
 			delete(l.peers, p.remote)
 		}
 	default:
-		// Somebody else has forgotten the peer before, and the seat is being made for one that comes anew.
+		// Another goroutine has already removed p; this entry belongs to a new Peer that is being created.
 	}
 }
 

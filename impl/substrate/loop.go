@@ -12,26 +12,26 @@ import (
 const (
 	// mailbox is how many calls and frames may wait while the loop writes.
 	mailbox = 256
-	// gathered is how many of them go into one transaction at most.
+	// gathered is the most calls and frames that are batched into one transaction.
 	gathered = 256
 )
 
-// A loop is what belongs to the one goroutine that drives the engine of a peer, or to whom it has lent it.
+// A loop is the state owned by the goroutine that drives a peer's engine. Within borrows it while that goroutine is paused.
 type loop struct {
 	eng     *engine.Engine
 	waiting map[string]*Call // by id, until they are settled
-	round   []*Call          // those that the next transaction makes durable
-	answers []*answer        // the same for answers
-	turn    uint64           // of the latest connection
-	quiet   bool             // nothing is started any more
-	queues  map[string]bool  // objects whose inbox is with the host
+	round   []*Call          // calls that the next transaction makes durable
+	answers []*answer        // answers that the next transaction writes
+	turn    uint64           // accept order of the latest connection; see link.Conn.Turn
+	quiet   bool             // shutting down: start no more workers
+	queues  map[string]bool  // objects whose inbox the host reads itself
 	ours    map[string]bool  // objects that this side has just closed
 	feeds   map[string]context.CancelFunc
 
-	delivered map[string]string // ids of opens of the peer that were handed over, of objects that have not ended
+	delivered map[string]string // by object, the id of the peer's delivered open, until the object ends
 }
 
-// An answer is one of the application that waits to be written.
+// An answer is a reply from the application that waits to be written.
 type answer struct {
 	delivery engine.Delivery
 	err      error
@@ -45,7 +45,7 @@ func (l *loop) init(eng *engine.Engine) {
 	l.delivered = map[string]string{}
 }
 
-// post has the loop do something. It fails if ctx ends, or the peer has, before the loop has room for it.
+// post queues do to run on the loop. It fails if ctx ends or the loop stops before the queue has room.
 func (p *Peer) post(ctx context.Context, do func(now time.Time)) error {
 	select {
 	case p.in <- do:
@@ -57,8 +57,8 @@ func (p *Peer) post(ctx context.Context, do func(now time.Time)) error {
 	}
 }
 
-// run is the loop: it gathers the calls and frames that wait, has them written in one transaction, and does what follows from them. It
-// waits for the store and for nothing else.
+// run is the peer's event loop: it batches the waiting calls and frames, writes them in one transaction, and performs the resulting
+// effects. Its work blocks only on the store.
 func (p *Peer) run() {
 	defer close(p.stopped)
 	p.perform()
@@ -85,7 +85,7 @@ func (p *Peer) run() {
 	}
 }
 
-// gather does what waits, at most so much.
+// gather runs up to most queued functions, without waiting for more.
 func (p *Peer) gather(most int) {
 	for range most {
 		select {
@@ -97,7 +97,7 @@ func (p *Peer) gather(most int) {
 	}
 }
 
-// commit writes what was gathered and does what follows.
+// commit writes the current batch and performs its effects.
 func (p *Peer) commit(now time.Time) {
 	if err := p.eng.Commit(now, nil); err != nil {
 		p.log(observe.Error, "a transaction failed", observe.Fields{Err: err})
@@ -105,7 +105,7 @@ func (p *Peer) commit(now time.Time) {
 	p.perform()
 }
 
-// perform does what the engine has released, and tells those whose calls and answers are written.
+// perform carries out the engine's released effects, and wakes the callers whose calls and answers were in the batch.
 func (p *Peer) perform() {
 	for _, x := range p.eng.Take() {
 		switch x := x.(type) {
@@ -144,7 +144,7 @@ func (p *Peer) perform() {
 	p.round, p.answers = p.round[:0], p.answers[:0]
 }
 
-// settle tells how a call ended.
+// settle passes the engine's result to the pending Call.
 func (p *Peer) settle(s *engine.Settle) {
 	c := p.waiting[s.Call.ID]
 	if c == nil {
@@ -167,13 +167,13 @@ func (p *Peer) refuse(x *engine.Refuse) {
 	}
 }
 
-// A storeError is a failure to write, which may pass.
+// A storeError is a write failure that may be temporary.
 type storeError struct{ err error }
 
 func (e *storeError) Error() string { return "store_unavailable: " + e.err.Error() }
 func (e *storeError) Unwrap() error { return e.err }
 
-// happened passes an event on, and acts upon those that end objects.
+// happened forwards an event to the handler. For a close event it first ends the Object.
 func (p *Peer) happened(e Event) {
 	if e.Name == observe.EventClosed {
 		ours, queue := p.ours[e.Obj], p.queues[e.Obj]
@@ -183,7 +183,7 @@ func (p *Peer) happened(e Event) {
 		if p.delivered[e.Obj] == e.ID {
 			delete(p.delivered, e.Obj)
 		}
-		// A close of the peer is handed over in its turn, after what came before it, but for that of a queue.
+		// The peer's close reaches Handler.Closed in order, through deliver. Local closes, queue closes and errors are reported here.
 		if ours || queue || e.Code != wire.Closed {
 			p.lane(e.Obj, func() { p.tellClosed(e.Obj, e.Code) })
 		}
@@ -191,7 +191,7 @@ func (p *Peer) happened(e Event) {
 	p.emit(e)
 }
 
-// emit leaves an event for the handler. It does not wait for one that is slow.
+// emit queues an event for Handler.Event, and drops it if the backlog is full.
 func (p *Peer) emit(e Event) {
 	if p.cfg.Handler.Event == nil || p.quiet {
 		return
@@ -206,7 +206,7 @@ func (p *Peer) emit(e Event) {
 // eventBacklog is how many events may wait for their handler.
 const eventBacklog = 1024
 
-// tell hands events over until the peer is closed.
+// tell calls Handler.Event for each queued event until the peer is closed.
 func (p *Peer) tell() {
 	for {
 		select {
@@ -218,7 +218,7 @@ func (p *Peer) tell() {
 	}
 }
 
-// abandon tells all who wait that nothing comes any more.
+// abandon fails all pending calls with ErrClosed.
 func (p *Peer) abandon() {
 	for _, c := range p.waiting {
 		c.abandon()

@@ -21,7 +21,7 @@ type Object struct {
 	peer *Peer
 	addr string
 
-	openID string // of the open that began it; empty: it is but a name. Guarded by the lock of the peer
+	openID string // id of the op that opened it; empty if no open is known. Guarded by peer.mu
 	done   chan struct{}
 	once   sync.Once
 	err    error
@@ -66,7 +66,7 @@ func (p *Peer) Object(addr string) *Object {
 	return o
 }
 
-// opened returns the object that an open begins. What has had the name before has ended, whether its end has been told or not.
+// opened returns the Object for an open. An Object from an earlier open of the same name is ended, if that has not happened yet.
 func (p *Peer) opened(addr, openID string) *Object {
 	p.mu.Lock()
 	o := p.objects[addr]
@@ -83,7 +83,8 @@ func (p *Peer) opened(addr, openID string) *Object {
 	return next
 }
 
-// of returns the object of an op of the peer. The peer may have closed it since: then it has ended, and its name may be another's.
+// of returns the Object for a delivered op. If the object was closed since the op arrived, it returns an ended Object, unless the name
+// has been reused.
 func (p *Peer) of(d *engine.Delivery) *Object {
 	switch {
 	case d.Kind == wire.Open:
@@ -109,7 +110,7 @@ func (p *Peer) of(d *engine.Delivery) *Object {
 	return o
 }
 
-// finish ends the object that an open has begun, and forgets it. A later one of its name has another Object.
+// finish ends and unregisters the Object created by the given open. Reopening the name creates a new Object.
 func (p *Peer) finish(addr, openID, code string) {
 	p.mu.Lock()
 	o := p.objects[addr]

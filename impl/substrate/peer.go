@@ -21,41 +21,41 @@ type Peer struct {
 	owns   func() error
 	dials  bool // this side dials
 
-	in      chan func(time.Time) // what the loop is to do
+	in      chan func(time.Time) // functions for the loop to run
 	closing chan struct{}        // closed when Close has begun
 	stop    chan struct{}        // closed when the loop is to end
 	stopped chan struct{}        // closed when the loop has ended
-	done    chan struct{}        // closed when all has ended
-	err     error                // of done
+	done    chan struct{}        // closed when shutdown is complete
+	err     error                // result of the shutdown; set before done is closed
 
-	life    context.Context // of handlers
+	life    context.Context // passed to handlers; cancelled when Close begins
 	endLife context.CancelFunc
-	cut     context.Context // ends all that Close has lost patience with
+	cut     context.Context // cancelled to drop the connections when Close's context ends
 	endCut  context.CancelFunc
 
-	workers  sync.WaitGroup // of handlers, store calls and feeds: what the loop starts
+	workers  sync.WaitGroup // goroutines for handlers, sink calls and feeds
 	carriers sync.WaitGroup
 
 	lanes  lanes
 	events chan Event
-	inbox  sync.Mutex // held by who takes from an inbox
+	inbox  sync.Mutex // held while taking a message from an inbox
 
-	mu       sync.Mutex // guards what follows
+	mu       sync.Mutex // guards the fields below
 	objects  map[string]*Object
-	arrivals map[string]chan struct{} // closed when something comes to an inbox
+	arrivals map[string]chan struct{} // by object; closed when a message arrives in its inbox
 	ready    chan struct{}            // closed while there is a connection
 	conn     *carrier
 	closed   bool
-	parked   bool               // nothing is dialled
+	parked   bool               // dialling is paused by Disconnect
 	resume   chan struct{}      // closed while not parked
-	dialling context.CancelFunc // ends the present connection and attempts
+	dialling context.CancelFunc // cancels the current connection and connection attempts
 
 	dialers sync.WaitGroup
 
 	loop
 }
 
-// newPeer makes the engine of a peer. When it fails what was opened is closed.
+// newPeer creates a Peer and starts its loop. owns releases the store; it is called at shutdown, or at once if newPeer fails.
 func newPeer(cfg *Config, remote string, st store.Store, owns func() error, dials bool) (*Peer, error) {
 	ec := engine.Config{
 		Local: cfg.ID, Remote: remote, Store: st, Authorize: cfg.Authorize, Observe: cfg.Observe, Limits: cfg.Limits,
@@ -89,7 +89,7 @@ func newPeer(cfg *Config, remote string, st store.Store, owns func() error, dial
 	return p, nil
 }
 
-// restore takes note of the objects that were there before.
+// restore creates handles for the stored objects that have not ended.
 func (p *Peer) restore() {
 	for _, o := range p.eng.Snapshot().Objects {
 		switch {
@@ -196,7 +196,7 @@ func (p *Peer) Close(ctx context.Context) error {
 	}
 }
 
-// shutdown ends everything, in the order in which one thing needs the other.
+// shutdown stops connections, dialers, workers, the loop and the store, in that order, so that each outlives its users.
 func (p *Peer) shutdown() {
 	p.end(closeGoingAway)
 	p.carriers.Wait()
@@ -216,10 +216,10 @@ func (p *Peer) shutdown() {
 	close(p.done)
 }
 
-// closeGoingAway is the code with which a peer that is closed ends its connection.
+// closeGoingAway is the close code sent when the local peer shuts down.
 const closeGoingAway = 1001
 
-// relayOp returns an op for a sink.
+// relayOp converts a StoreOp to the sink's op type.
 func relayOp(x *engine.StoreOp) relay.Op {
 	r := &x.Row
 	return relay.Op{
@@ -228,7 +228,7 @@ func relayOp(x *engine.StoreOp) relay.Op {
 	}
 }
 
-// log passes a line on.
+// log writes a log line tagged with the remote peer's id.
 func (p *Peer) log(level observe.Level, msg string, f observe.Fields) {
 	f.Peer = p.remote
 	p.cfg.Observe.Log(level, msg, f)

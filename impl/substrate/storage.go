@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/impl/substrate/store/sqlite"
 )
 
-// A storage is where the stores of peers come from: the first of the options that is there, and no other is touched
+// A storage provides each peer's store. It uses the first storage option that is set in the Config, and ignores the others
 // (SUBSTRATE-STORE-003).
 type storage struct {
 	cfg    *Config
@@ -21,7 +21,7 @@ type storage struct {
 	files map[string]*file // of DBPathFor, by path
 }
 
-// A file is one that was opened here and is in use.
+// A file is a reference-counted SQLite store that this package opened.
 type file struct {
 	store *sqlite.Store
 	users int
@@ -48,9 +48,9 @@ func openStorage(c *Config) (*storage, error) {
 	return s, nil
 }
 
-// epoch returns the one that goes out with a hello, which names no peer yet. A shared store has one of its own, kept under no peer's name.
-// Where each peer has its own store a fresh one stands for this process: who only claims an id must not have that peer's store opened for
-// it, and an epoch that is new makes the other side forget nothing but where it stood (SUBSTRATE-SEQ-011, SUBSTRATE-AUTH-008).
+// epoch returns the epoch for a hello that is sent before the remote peer is known. A shared store keeps one under the empty peer id.
+// With a store per peer, the epoch is random for each process, because an unauthenticated id must not cause a store to be opened. That is
+// safe: a new epoch only makes the other side reset its expected seqs (SUBSTRATE-SEQ-011, SUBSTRATE-AUTH-008).
 func (s *storage) epoch() (epoch [8]byte, err error) {
 	if s.shared == nil {
 		_, err = rand.Read(epoch[:])
@@ -63,11 +63,11 @@ func (s *storage) epoch() (epoch [8]byte, err error) {
 	return state.Epoch, nil
 }
 
-// errNoStore is what an option has answered for a peer that it has nothing for.
+// errNoStore is the error when StorageFor returns nil or DBPathFor returns an empty path.
 var errNoStore = errors.New("store_unavailable: the option has no store for this peer")
 
-// of returns the store of a peer and what ends its use. What an option does not have is an error, and no other option is asked instead
-// (SUBSTRATE-STORE-004).
+// of returns a peer's store and a function that releases it. If the chosen option has no store for the peer, that is an error: there is
+// no fallback to another option (SUBSTRATE-STORE-004).
 func (s *storage) of(peer string) (store.Store, func() error, error) {
 	keep := func() error { return nil }
 	switch {
@@ -123,7 +123,7 @@ func (s *storage) leave(key string, f *file) error {
 	return f.store.Close()
 }
 
-// close ends the use of what is shared, if it was opened here (SUBSTRATE-STORE-002).
+// close closes the shared store if this package opened it (SUBSTRATE-STORE-002).
 func (s *storage) close() error {
 	if s.owned {
 		return s.shared.Close()

@@ -17,7 +17,7 @@ type Beginner interface {
 	BeginTx(ctx context.Context, o *sql.TxOptions) (*sql.Tx, error)
 }
 
-// A hosted store can write in a transaction of the host. That of package sqlite can, if it was made by sqlite.New.
+// A hosted store can write within a transaction of the host application. Stores made by sqlite.New can.
 type hosted interface {
 	ApplyIn(tx *sql.Tx, peer string, b *store.Batch) error
 	InboxIn(tx *sql.Tx, peer, obj string, limit int) ([]store.Inbound, error)
@@ -75,11 +75,11 @@ func (p *Peer) Within(ctx context.Context, db Beginner, do func(tx *Tx) error) (
 	return t.commit()
 }
 
-// borrow has the loop stand still and lends what belongs to it, until it is given back.
+// borrow pauses the loop and gives the caller exclusive use of its state until giveBack is called.
 func (p *Peer) borrow(ctx context.Context) (giveBack func(), err error) {
 	lent, back := make(chan struct{}), make(chan struct{})
 	err = p.post(ctx, func(now time.Time) {
-		// What was gathered is not part of the transaction.
+		// Commit the pending batch first: it is not part of the host's transaction.
 		p.commit(now)
 		select {
 		case lent <- struct{}{}:
@@ -100,8 +100,8 @@ func (p *Peer) borrow(ctx context.Context) (giveBack func(), err error) {
 	}
 }
 
-// commit writes what the substrate has to and commits. The engine may try again, one thing at a time, which a transaction that has failed
-// does not allow.
+// commit writes the engine's batch and commits the transaction. After a failure the engine retries each input alone, but a failed
+// transaction cannot be reused, so those retries get the same error.
 func (t *Tx) commit() error {
 	p := t.peer
 	var failure error
@@ -123,7 +123,7 @@ func (t *Tx) commit() error {
 		// There was nothing for the engine to write.
 		failure = t.Tx.Commit()
 	}
-	// Calls that could not be written are settled before Within says so.
+	// Settle the calls that could not be written before Within returns the error.
 	p.perform()
 	if failure != nil {
 		return fmt.Errorf("substrate: commit a transaction: %w", failure)
