@@ -8,10 +8,10 @@ import (
 	"unicode/utf8"
 )
 
-// An ItemType is the type of an Item: a major type of CBOR, RFC 8949 section 3.1, but for the last.
+// An ItemType is the type of an Item: a CBOR major type (RFC 8949 section 3.1). ItemBool is only the booleans of major type 7.
 type ItemType uint8
 
-// The types that the substrate has. SUBSTRATE-CODEC-002
+// The CBOR types that the substrate uses. SUBSTRATE-CODEC-002
 const (
 	ItemUint  ItemType = 0
 	ItemBytes ItemType = 2
@@ -21,7 +21,7 @@ const (
 	ItemBool  ItemType = 7
 )
 
-// An Item is one data item. Which fields count depends on Type.
+// An Item is one CBOR data item. Type determines which fields are used.
 type Item struct {
 	Type    ItemType
 	Number  uint64 // of an ItemUint; 0 or 1 of an ItemBool
@@ -30,7 +30,7 @@ type Item struct {
 	Members []Member
 }
 
-// A Member is a key of an ItemMap, which is text, and its value.
+// A Member is one entry of an ItemMap: a text key and its value.
 type Member struct {
 	Key   string
 	Value Item
@@ -42,7 +42,7 @@ func Number(n uint64) Item { return Item{Type: ItemUint, Number: n} }
 // Octets returns a byte string.
 func Octets[T ~string | ~[]byte](b T) Item { return Item{Type: ItemBytes, Octets: string(b)} }
 
-// Text returns a text.
+// Text returns a text string.
 func Text(s string) Item { return Item{Type: ItemText, Octets: s} }
 
 // List returns an array.
@@ -51,7 +51,7 @@ func List(items ...Item) Item { return Item{Type: ItemArray, Items: items} }
 // Map returns a map.
 func Map(members ...Member) Item { return Item{Type: ItemMap, Members: members} }
 
-// Texts returns an array of texts.
+// Texts returns an array of text strings.
 func Texts(all []string) Item {
 	out := Item{Type: ItemArray}
 	for _, s := range all {
@@ -70,7 +70,7 @@ func (it Item) Get(key string) (Item, bool) {
 	return Item{}, false
 }
 
-// Encode writes the item in the one way that there is: RFC 8949 section 4.2.1. SUBSTRATE-CODEC-002
+// Encode returns the item's deterministic encoding, RFC 8949 section 4.2.1. SUBSTRATE-CODEC-002
 func (it Item) Encode() []byte {
 	switch it.Type {
 	case ItemUint:
@@ -99,7 +99,7 @@ func (it Item) Encode() []byte {
 	return []byte{byte(ItemBool)<<5 | 20 + byte(it.Number)}
 }
 
-// headOf writes a major type and its argument in as few octets as there can be.
+// headOf encodes a major type and its argument in the shortest form.
 func headOf(t ItemType, n uint64) []byte {
 	out := []byte{byte(t) << 5}
 	if n < 24 {
@@ -117,15 +117,15 @@ func headOf(t ItemType, n uint64) []byte {
 	return out
 }
 
-// Bounds of a message. SUBSTRATE-CODEC-004
+// Size limits of a message. SUBSTRATE-CODEC-004
 const (
 	MaxOctets  = 1 << 20
 	maxNesting = 4
 	maxMembers = 32
 )
 
-// DecodeItem reads the one item that b is. It reads what CBOR allows, knows only what the substrate has, and then demands that b is how the item is written: whatever
-// is longer than need be or out of order is seen by that. SUBSTRATE-CODEC-003
+// DecodeItem decodes b, which must be exactly one item of a type that the substrate uses. It parses leniently, then re-encodes the item and
+// compares with b, which rejects overlong encodings and unsorted keys. SUBSTRATE-CODEC-003
 func DecodeItem(b []byte) (Item, error) {
 	if len(b) > MaxOctets {
 		return Item{}, errTooLarge
@@ -144,7 +144,7 @@ func DecodeItem(b []byte) (Item, error) {
 
 var errTooLarge = fmt.Errorf("a message has at most %d octets", MaxOctets)
 
-// readItem reads the first item of b, which is nested so deep if it is an array or a map.
+// readItem decodes the first item of b. depth is the item's nesting level, which is limited for arrays and maps.
 func readItem(b []byte, depth int) (it Item, rest []byte, err error) {
 	if len(b) == 0 {
 		return it, nil, errors.New("an item is missing")

@@ -1,27 +1,31 @@
-// Package substratemodel states what two peers of the substrate may do, as executable machines: pure values and functions with no I/O, no clock and no goroutine.
+// Package substratemodel specifies the allowed behaviour of two substrate peers as executable state machines: pure values and functions
+// with no I/O, no clock and no goroutine.
 //
-// [Pair] is one object between two sides: outboxes, ledgers, inboxes, sequencers, tombstones, the gate, an unreliable connection, crashes, a third peer and the
-// marks of the clock. [Relay] is the edge in front of a store, [Feed] the stream from the edge to the browser, [Journal] the outbox of a browser. Each of them
-// is a model.Lively: besides its invariants it says what comes to be in the end. [Handshakes] lists what a middle man can do to a handshake, and [Handshake.Ready]
-// says what comes of it.
+// [Pair] models one object shared by two sides: outboxes, dedupe ledgers, inboxes, sequencers, tombstones, the authorization gate, an
+// unreliable connection, crashes, a third peer and a discrete clock. [Relay] models the edge server in front of a store, [Feed] the stream
+// from the edge to the browser, [Journal] a browser's outbox. Each is a model.Lively: it has invariants and a liveness goal. [Handshakes]
+// lists the ways in which a man in the middle can tamper with a handshake, and [Handshake.Ready] gives the expected result.
 //
-// The scopes ([PairScopes] and so on) are small enough to be explored to their ends. A bug that is seeded in a test shows for each invariant that it can fail.
+// The scopes ([PairScopes] and so on) are configurations small enough to explore exhaustively. For each invariant, a test seeds a bug to
+// show that the invariant can fail.
 //
-// # In step with an implementation
+// # Lockstep testing of an implementation
 //
-// Actions and outcomes are exported for model.Lockstep. A [PairAction] is something that a simulated network, a virtual clock or an application can do to two real
-// engines: enqueue, connect, put the next row on the wire, deliver, lose, copy or swap a frame, end the connection, crash and restart, let a timer run out. A
-// [PairOutcome] is what came of it, in order. Of its effects, those up to WhatFailed show from outside: frames sent, operations handed over, calls settled, events
-// and closed connections; the rest shows in the store or in metrics, and may be left out of the comparison. A real engine transmits at once when it may; so a
-// driver that goes in step lets each action of the machine be followed by the OpTransmit that it makes possible. Numbers of operations stand for ids, and what
-// [ReceiptOf] returns for receipts: a driver keeps a table from one to the other. [PairState.View] says what a side holds.
+// Actions and outcomes are exported for model.Lockstep. A [PairAction] is something that a simulated network, a virtual clock or an
+// application can do to two real engines: enqueue, connect, transmit the next row, deliver, lose, duplicate or reorder a frame, end the
+// connection, crash and restart, fire a timer. A [PairOutcome] lists the action's effects in order. Effects up to WhatFailed are visible
+// from outside: frames sent, operations handed to the application, calls completed, events and closed connections. The others show only in
+// the store or in metrics, and may be left out of the comparison. A real engine transmits as soon as it may, so a lockstep driver follows
+// each model action with any OpTransmit that it enables. The model uses operation numbers for ids and [ReceiptOf] for receipts; the driver
+// maps them to the real values. [PairState.View] returns the state of one side.
 //
-// # Octets
+// # Wire format
 //
-// [DecodeWire] and [WireFrame.Encode] are the wire itself, [WireFrame.Check] says what is wrong with one frame, and [ClassOf] what a code means: a second reading of the same
-// laws and of RFC 8949, with simplicity before speed. A message is read leniently and must then be how it would be written. [Party.Hear] says what one side of a handshake has
-// come to that was sent some messages; [ConnID], [Transcript] and [Prove] are what it derives.
+// [DecodeWire] and [WireFrame.Encode] implement the wire format, [WireFrame.Check] validates one frame, and [ClassOf] classifies an error
+// code. They are a second implementation of the laws and of RFC 8949, written for simplicity rather than speed: a message is parsed
+// leniently and must then re-encode to the same bytes. [Party.Hear] returns the state of one side of a handshake after a list of received
+// messages; [ConnID], [Transcript] and [Prove] compute the values that the handshake derives.
 //
-// Start with [NewPair]. [Laws] lists the laws that the invariants and transitions check. This package must never import a reference implementation: its worth is
-// that it was read independently from the same laws.
+// Start with [NewPair]. [Laws] lists the laws that the invariants and transitions check. This package must never import a reference
+// implementation: it is useful only as an independent reading of the same laws.
 package substratemodel

@@ -10,22 +10,22 @@ import (
 
 const (
 	feedObjects  = 2
-	maxFeedBox   = 4 // frames under way, which is what the connection has room for
+	maxFeedBox   = 4 // the connection's capacity, in frames in transit
 	maxFeedInbox = 3
 )
 
-// A FeedEntry is one frame of the stream: an object and the seq of the stream, which is not dense for one object.
+// A FeedEntry is one frame of the stream: an object and a stream-wide seq, so the seqs of one object may have gaps.
 type FeedEntry struct{ Object, Seq uint8 }
 
 // A FeedConfig is a scope of a Feed. Its zero value has an empty stream.
 type FeedConfig struct {
-	// Stream is in the order of its seqs, of at most two objects, 0 and 1.
+	// Stream is sorted by seq and uses at most two objects, 0 and 1.
 	Stream []FeedEntry
-	// Denied are the objects that the gate of the edge lets nobody follow, a bit for each.
+	// Denied is a bit set of the objects that the edge's authorization gate lets nobody follow.
 	Denied uint8
-	// Inbox is how many frames of an object wait for the application at most, up to 3; 0: one.
+	// Inbox is the browser's inbox capacity per object, at most 3; 0 means 1.
 	Inbox uint8
-	// How often a frame is lost, a connection ends, the browser crashes, and the stream is trimmed by one entry.
+	// Fault budgets: lost frames, disconnects, browser crashes, and entries trimmed from the stream.
 	Drop, Disconnect, Crash, Trim uint8
 }
 
@@ -50,7 +50,8 @@ func (c FeedConfig) Validate() error {
 	return nil
 }
 
-// A Feed is the machine of the stream from an edge to a browser: a model.Lively over [FeedState], [FeedAction] and [FeedOutcome]. Each connection is to another edge.
+// A Feed models the stream from an edge to a browser: a model.Lively over [FeedState], [FeedAction] and [FeedOutcome]. Every connection
+// goes to a different edge.
 type Feed struct {
 	cfg     FeedConfig
 	bug     feedBug
@@ -87,44 +88,45 @@ func FeedScopes() []model.Scope[FeedConfig] {
 	}
 }
 
-// A feedBug is a fault that a test seeds into the machine.
+// A feedBug is a bug that a test seeds into the model.
 type feedBug uint8
 
 const (
 	noFeedBug        feedBug = iota
 	bugJumpIsLoss            // 37: a jump of the seq counts as a loss
-	bugLastTooEarly          // 37: a browser goes on behind what its inbox had
-	bugFeedFullMoves         // last moves over a frame that the inbox has no room for
-	bugResumesAll            // the gate is not asked
-	bugLossUnseen            // a frame whose predecessor is missing is taken
-	bugTakesAgain            // a frame that was taken is taken again
+	bugLastTooEarly          // 37: after a crash the browser skips the frames that were in its inbox
+	bugFeedFullMoves         // last advances past a frame that did not fit in the inbox
+	bugResumesAll            // the edge resumes without checking authorization
+	bugLossUnseen            // a frame is accepted although its predecessor is missing
+	bugTakesAgain            // a duplicate frame is accepted again
 	bugAsksAlways            // every frame after a loss asks for a resync
-	bugHidesTrim             // a trimmed stream goes on without a word
+	bugHidesTrim             // the edge skips trimmed entries without reporting them
 	bugNoRepeat              // a resync is not repeated
 	feedBugCount
 )
 
-// A FeedOp is what is done in one action.
+// A FeedOp is the kind of a FeedAction.
 type FeedOp uint8
 
-// The actions. Those up to FeedHandover are fair.
+// The actions. Those up to FeedHandover are fair: see FeedAction.Fair.
 const (
-	// FeedConnect makes a connection to an edge that knows nothing, on which the browser asks at once for what it has not seen of each object.
+	// FeedConnect connects to an edge without state. The browser at once requests each object from its last seq plus one.
 	FeedConnect FeedOp = iota
 	// FeedPush lets the edge send the next frame of the object, if the connection has room.
 	FeedPush
-	// FeedArrive brings the first frame to the browser, if the connection has room for what it may ask; FeedAsk brings the first resync to the edge.
+	// FeedArrive delivers the first frame to the browser, if the connection has room for a resync in reply. FeedAsk delivers the first
+	// resync to the edge.
 	FeedArrive
 	FeedAsk
-	// FeedRepeat is the timer of the losses, which takes longer than anything is under way: the browser asks again for each object that it misses something of.
+	// FeedRepeat fires the resync timer, only when nothing is in transit: the browser again requests each object with missing frames.
 	FeedRepeat
-	// FeedHandover lets the application have the first frame of the object that waits, and be done with it.
+	// FeedHandover has the application process the first frame in the object's inbox.
 	FeedHandover
-	// FeedDrop loses the first frame to the browser, and FeedLose the first resync, unless nobody could notice.
+	// FeedDrop loses the first frame in transit and FeedLose the first resync, but only if the loss can be detected.
 	FeedDrop
 	FeedLose
 	FeedDisconnect
-	// FeedCrash ends the browser with its inbox. The next goes on behind what the application is done with.
+	// FeedCrash restarts the browser and loses its inbox. It resumes after the last frame that the application processed.
 	FeedCrash
 	// FeedTrim drops the oldest entry of the stream.
 	FeedTrim
@@ -150,47 +152,48 @@ func (a FeedAction) String() string {
 	return a.Op.String()
 }
 
-// Fair says that the action is taken sooner or later while it stays possible.
+// Fair reports whether the action is assumed to happen eventually if it stays enabled.
 func (a FeedAction) Fair() bool { return a.Op <= FeedHandover }
 
-// A FeedOutcome is what came of an action, about one object: each field but the first is a seq, or 0.
+// A FeedOutcome is the result of an action for one object. Every number except Object is a seq, or 0 for none.
 type FeedOutcome struct {
 	Object uint8
 	Pushed uint8
-	// Base is that of a resync which the edge sent before what it pushed.
+	// Base is the base of the resync that the edge sent ahead of the pushed frame.
 	Base uint8
 	// Asked are the fromSeqs of the resyncs that the browser sent, by object.
 	Asked  [feedObjects]uint8
 	Handed uint8
-	// GapFrom and GapTo are the ends of a bridge/feed-gap that the browser reported.
+	// GapFrom and GapTo are the bounds of a bridge/feed-gap event that the browser reported.
 	GapFrom, GapTo uint8
-	// Resumed is the seq from which on the edge begins to push, and Denied says that the gate let a resync not pass.
+	// Resumed is the seq from which the edge starts to push. Denied reports that the gate refused the resync.
 	Resumed uint8
 	Denied  bool
-	// Known says that a frame was taken before.
+	// Known reports that the frame was a duplicate.
 	Known bool
 }
 
-// A feedFrame is a frame of the stream, or the base of a trimmed one.
+// A feedFrame is a frame of the stream or, if base is set, a notice of where a trimmed stream now starts.
 type feedFrame struct{ object, seq, prev, base uint8 }
 
 // A FeedState is one state of a Feed. It is a plain value.
 type FeedState struct {
-	// The edge: the seq from which on it pushes an object; 0: it was not asked to.
+	// The edge. cursor is the seq from which it pushes each object; 0: not requested.
 	up     bool
 	cursor [feedObjects]uint8
 	frames [maxFeedBox]feedFrame
 	n      uint8
 	asks   [maxFeedBox][2]uint8 // object, fromSeq
 	asked  uint8
-	// The browser: the seqs that it has taken, that its application is done with, and that wait in its inbox, and whether it misses something. Only handled outlives it.
+	// The browser, per object: the last seq accepted, the last seq processed, the inbox, and whether frames are missing. Only handled
+	// survives a crash.
 	last, handled [feedObjects]uint8
 	inbox         [feedObjects][maxFeedInbox]uint8
 	depth         [feedObjects]uint8
 	waits         [feedObjects]bool
 	// The stream: how many entries are trimmed.
 	trimmed uint8
-	// What is left, and what the checker remembers: the entries handed over, and those reported as gone.
+	// The remaining fault budgets, and bit sets for the invariants: entries handed over, and entries reported as trimmed.
 	left           [4]uint8
 	handed, silent uint8
 }
@@ -207,7 +210,7 @@ func (f feedFrame) String() string {
 	return fmt.Sprintf("%d: %d after %d", f.object, f.seq, f.prev)
 }
 
-// Init returns the state in which nothing has happened yet.
+// Init returns the initial state.
 func (m *Feed) Init() FeedState {
 	return FeedState{left: [4]uint8{m.cfg.Drop, m.cfg.Disconnect, m.cfg.Crash, m.cfg.Trim}}
 }
@@ -215,7 +218,7 @@ func (m *Feed) Init() FeedState {
 // Actions yields every action.
 func (m *Feed) Actions(FeedState) iter.Seq[FeedAction] { return slices.Values(m.actions) }
 
-// Step yields what a comes to, or nothing if it is impossible.
+// Step yields the next state and the outcome of a, or nothing if a is not enabled.
 func (m *Feed) Step(s FeedState, a FeedAction) iter.Seq2[FeedState, FeedOutcome] {
 	return func(yield func(FeedState, FeedOutcome) bool) {
 		if next, o, ok := m.take(s, a); ok {
@@ -285,7 +288,7 @@ func (m *Feed) take(s FeedState, a FeedAction) (FeedState, FeedOutcome, bool) {
 	return s, o, true
 }
 
-// misses says that the browser misses something.
+// misses reports whether the browser is missing frames of any object.
 func (s *FeedState) misses() bool { return s.waits != [feedObjects]bool{} }
 
 func (s *FeedState) ask(object uint8, o *FeedOutcome) {
@@ -302,8 +305,8 @@ func (s *FeedState) takeFrame() feedFrame {
 	return f
 }
 
-// noticed says that the loss of the first frame under way would come to light: another of the object is still to come, or the browser asks again. Until then the loss of the
-// newest frame of a stream cannot be told from there being none.
+// noticed reports whether the browser would detect the loss of the first frame in transit: another frame of the object follows, or the
+// browser will ask again. Otherwise a lost last frame looks the same as the end of the stream.
 func (m *Feed) noticed(s *FeedState) bool {
 	f := s.frames[0]
 	later := m.between(f.object, f.seq, 255)
@@ -333,7 +336,7 @@ func (m *Feed) crash(s *FeedState) {
 
 func (m *Feed) denied(object uint8) bool { return m.cfg.Denied&(1<<object) != 0 }
 
-// behind says that the stream has entries of the object that were neither taken nor reported.
+// behind reports whether the stream has entries of the object that the browser has neither accepted nor reported as trimmed.
 func (m *Feed) behind(s *FeedState, object uint8) bool {
 	for i, e := range m.cfg.Stream {
 		if e.Object == object && i >= int(s.trimmed) && e.Seq > s.last[object] && !m.denied(object) {
@@ -357,8 +360,8 @@ func (m *Feed) entry(s *FeedState, object uint8) (seq, prev uint8, ok bool) {
 	return 0, 0, false
 }
 
-// push sends the next frame of the object, if the connection has room. SUBSTRATE-FEED-001, SUBSTRATE-FEED-005: with its predecessor, and without a receipt. SUBSTRATE-FEED-006:
-// what the browser asks for and is trimmed is named first.
+// push sends the next frame of the object, if the connection has room. The frame names its predecessor and has no receipt
+// (SUBSTRATE-FEED-001, SUBSTRATE-FEED-005). If requested entries were trimmed, the new base is sent first (SUBSTRATE-FEED-006).
 func (m *Feed) push(s *FeedState, object uint8, o *FeedOutcome) bool {
 	seq, prev, ok := m.entry(s, object)
 	gone := m.gone(s, object) != 0
@@ -389,7 +392,7 @@ func (m *Feed) gone(s *FeedState, object uint8) (seq uint8) {
 	return seq
 }
 
-// resume starts to push from what the browser asks for, if the gate lets it. SUBSTRATE-FEED-003, SUBSTRATE-FEED-007
+// resume moves the edge's cursor to the seq that the browser requested, if the gate allows it. SUBSTRATE-FEED-003, SUBSTRATE-FEED-007
 func (m *Feed) resume(s *FeedState, o *FeedOutcome) {
 	a := s.takeAsk()
 	o.Object, o.Denied = a[0], m.denied(a[0]) && m.bug != bugResumesAll
@@ -398,8 +401,8 @@ func (m *Feed) resume(s *FeedState, o *FeedOutcome) {
 	}
 }
 
-// arrive tells a lost frame from a gap of the stream. SUBSTRATE-FEED-002, SUBSTRATE-FEED-004: last moves when the frame is in the inbox; a frame that finds it full counts as
-// lost and is asked for later.
+// arrive processes the first frame at the browser, using prev to tell a lost frame from a normal jump in seqs. last advances only once the
+// frame is in the inbox; if the inbox is full, the frame counts as lost and is requested later. SUBSTRATE-FEED-002, SUBSTRATE-FEED-004
 func (m *Feed) arrive(s *FeedState, o *FeedOutcome) {
 	f := s.takeFrame()
 	last, depth := s.last[f.object], s.depth[f.object]
@@ -432,7 +435,7 @@ func (m *Feed) arrive(s *FeedState, o *FeedOutcome) {
 	}
 }
 
-// between returns the entries of the object above one seq and below another.
+// between returns, as a bit set, the entries of the object whose seqs lie strictly between above and below.
 func (m *Feed) between(object, above, below uint8) (set uint8) {
 	for i, e := range m.cfg.Stream {
 		if e.Object == object && e.Seq > above && e.Seq < below {
@@ -442,7 +445,7 @@ func (m *Feed) between(object, above, below uint8) (set uint8) {
 	return set
 }
 
-// handover gives the application what is first in the inbox. What it is done with is where the next browser goes on. SUBSTRATE-FEED-004
+// handover gives the first inbox frame to the application. After a crash the browser resumes from the frame after it. SUBSTRATE-FEED-004
 func (m *Feed) handover(s *FeedState, o *FeedOutcome) {
 	box := &s.inbox[o.Object]
 	o.Handed = box[0]
@@ -453,7 +456,7 @@ func (m *Feed) handover(s *FeedState, o *FeedOutcome) {
 	s.handed |= m.between(o.Object, o.Handed-1, o.Handed+1)
 }
 
-// Liveness says that the browser comes to have every entry of the stream, or to know that it is gone. SUBSTRATE-FEED-003
+// Liveness requires that the browser eventually gets every entry of the stream, or learns that it was trimmed. SUBSTRATE-FEED-003
 func (m *Feed) Liveness() model.Liveness[FeedState, FeedAction] {
 	return model.Liveness[FeedState, FeedAction]{
 		Law: "SUBSTRATE-FEED-003", Title: "every entry is handed over, or reported as gone",
@@ -464,16 +467,16 @@ func (m *Feed) Liveness() model.Liveness[FeedState, FeedAction] {
 	}
 }
 
-// A FeedView is what a browser holds of one object.
+// A FeedView is the browser's state for one object.
 type FeedView struct {
 	Last, Handled uint8
-	Waits         bool // it misses something
+	Waits         bool // frames are missing
 }
 
-// View returns what the browser holds of an object, 0 or 1.
+// View returns the browser's state for an object, 0 or 1.
 func (s FeedState) View(object uint8) FeedView {
 	return FeedView{s.last[object], s.handled[object], s.waits[object]}
 }
 
-// Coming returns how many frames and resyncs are under way.
+// Coming returns the number of frames and of resyncs in transit.
 func (s FeedState) Coming() (frames, asks int) { return int(s.n), int(s.asked) }

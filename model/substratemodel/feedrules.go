@@ -13,7 +13,7 @@ type (
 	FeedEdgeInvariant = model.EdgeInvariant[FeedState, FeedAction, FeedOutcome]
 )
 
-// Invariants returns what holds in every state, each named by its law.
+// Invariants returns the state invariants, each labelled with its law.
 func (m *Feed) Invariants() []FeedInvariant {
 	return []FeedInvariant{
 		{Law: "SUBSTRATE-FEED-004", Title: "what last passes was handed over, or is in the inbox, or reported as gone", Holds: func(s FeedState) error {
@@ -27,7 +27,7 @@ func (m *Feed) Invariants() []FeedInvariant {
 	}
 }
 
-// EdgeInvariants returns what holds in every step, each named by its law.
+// EdgeInvariants returns the transition invariants, each labelled with its law.
 func (m *Feed) EdgeInvariants() []FeedEdgeInvariant {
 	return []FeedEdgeInvariant{
 		{Law: "SUBSTRATE-FEED-002", Title: "a frame is handed over once, in order, and with what is before it", Check: func(before FeedState, _ FeedAction, _ FeedState, o FeedOutcome) error {

@@ -2,13 +2,13 @@ package substratemodel
 
 import "fmt"
 
-// A Side is one of the two peers of a Pair. A is the one whose script is played; its peer id is the bytewise smaller one.
+// A Side is one of the two peers of a Pair. A runs the script and has the bytewise smaller peer id.
 type Side uint8
 
 const (
-	// A plays the script.
+	// A runs the script.
 	A Side = iota
-	// B answers, and opens or closes by itself where the scope lets it.
+	// B answers, and opens or closes the object itself if the scope allows it.
 	B
 )
 
@@ -21,7 +21,8 @@ func (x Side) String() string { return string('A' + rune(x)) }
 // A Kind is the kind of a frame.
 type Kind uint8
 
-// The kinds of frames. Err is an error that answers a req; it is an operation of its sender, with a seq and a receipt. Bounce is an error without either.
+// The kinds of frames. Err is an error that answers a req; like an operation it has a seq and a receipt. Bounce is an error that refuses a
+// frame and has neither.
 const (
 	KindNone Kind = iota
 	KindOpen
@@ -41,16 +42,16 @@ func (k Kind) String() string {
 	return name(k, "none", "open", "close", "send", "req", "accept", "reject", "res", "err", "ack", "bounce", "resync")
 }
 
-// Answer says that frames of the kind answer an operation: they carry its id. SUBSTRATE-ANSWER-003
+// Answer reports whether frames of this kind answer an operation, whose id they carry. SUBSTRATE-ANSWER-003
 func (k Kind) Answer() bool { return k >= KindAccept && k <= KindErr }
 
-// Operation says that frames of the kind have a seq and a receipt.
+// Operation reports whether frames of this kind have a seq and a receipt.
 func (k Kind) Operation() bool { return k >= KindOpen && k <= KindErr }
 
-// A Code is what an error or a reject carries.
+// A Code is the error code of an error or a reject.
 type Code uint8
 
-// The codes that the machines use. CodeExpired and CodeLost are known only to the side itself.
+// The codes that the models use. CodeExpired is local to a side and never sent.
 const (
 	CodeNone Code = iota
 	CodeUnauthorized
@@ -75,32 +76,32 @@ func (c Code) String() string {
 		"app_error", "queue_full", "store_unavailable", "busy", "expired", "ack_timeout", "gap_timeout")
 }
 
-// Retryable says that the operation stays where it is, and Object that the code is about the whole object. SUBSTRATE-FINALITY-002
+// Retryable reports whether an operation refused with this code stays in the outbox. SUBSTRATE-FINALITY-002
 func (c Code) Retryable() bool {
 	return c == CodeQueueFull || c == CodeStoreUnavailable || c == CodeBusy
 }
 
-// Object says that the code is about the whole object: see Retryable.
+// Object reports whether the code applies to the whole object rather than to one operation.
 func (c Code) Object() bool { return c == CodeNoSuchObject || c == CodeClosed }
 
 // A Frame is what one side sends to the other.
 type Frame struct {
 	Kind Kind
-	// Op is the operation that the frame is about, as the checker knows it: 1 and up are those of the script, OpOpenB and OpCloseB those of B. No
-	// transition looks at it.
+	// Op numbers the operation that the frame refers to, for the invariants: script operations count from 1, and B's are OpOpenB and
+	// OpCloseB. It is not a field of the wire format.
 	Op uint8
 	// ID is the idempotency key. It is the number of the operation, unless the scope gives operations of both sides the same one.
 	ID uint8
-	// Seq and Prev belong to operations. A resync has fromSeq in Seq, or base in Prev.
+	// Seq and Prev are set on operations. A resync carries fromSeq in Seq, or base in Prev.
 	Seq, Prev uint8
-	// Receipt is the claim token of one row in one life of the process that owns it: see ReceiptOf.
+	// Receipt is the token that identifies one outbox row in one run of the sending process: see ReceiptOf.
 	Receipt uint8
 	Code    Code
-	// OfAnswer says, as the checker knows it, that an ack or a bounce is about an answer.
+	// OfAnswer tells the invariants that an ack or a bounce refers to an answer.
 	OfAnswer bool
 }
 
-// OpOpenB and OpCloseB are the operations that B may come to by itself: an open and a close or, where the scope lets it ask, two reqs.
+// OpOpenB and OpCloseB number the operations that B may start itself: an open and a close or, with Budgets.AskB, two reqs.
 const (
 	OpOpenB  uint8 = 6
 	OpCloseB uint8 = 7
@@ -123,16 +124,16 @@ func (f Frame) String() string {
 	return s
 }
 
-// ReceiptOf returns the receipt of the row with that seq in a life of the process, the first of which is 1. SUBSTRATE-ACK-005
+// ReceiptOf returns the receipt of the row with that seq. life numbers the runs of the process, from 1. SUBSTRATE-ACK-005
 func ReceiptOf(life, seq uint8) uint8 { return life | seq<<3 }
 
 // nobodysReceipt marks a receipt that no row ever had.
 const nobodysReceipt = 1 << 7
 
-// slot is where the frame's operation or answer is noted in sets of the checker.
+// slot is the bit index of the frame's operation or answer in the bit sets that the invariants read.
 func (f Frame) slot() uint8 { return slotOf(f.Op, f.Kind.Answer() || f.OfAnswer) }
 
-// tombSlot is where a tombstone for the frame is noted: by its id.
+// tombSlot is the bit index of the frame's tombstone, which is keyed by id.
 func (f Frame) tombSlot() uint8 { return slotOf(f.ID&7, f.Kind.Answer() || f.OfAnswer) }
 
 func slotOf(op uint8, answer bool) uint8 {
@@ -142,7 +143,7 @@ func slotOf(op uint8, answer bool) uint8 {
 	return op
 }
 
-// name returns the name of one of a few values.
+// name returns the name of the enum value n.
 func name[N ~uint8](n N, names ...string) string {
 	if int(n) < len(names) {
 		return names[n]

@@ -2,7 +2,7 @@ package substratemodel
 
 import "fmt"
 
-// An Element is one of the things that the two sides of a handshake agree on. SUBSTRATE-HANDSHAKE-002
+// An Element is one parameter that the two sides of a handshake negotiate. SUBSTRATE-HANDSHAKE-002
 type Element uint8
 
 // The elements of the tuple. The id of the connection comes from the nonces of both sides (SUBSTRATE-HANDSHAKE-004).
@@ -22,10 +22,10 @@ func (e Element) String() string {
 	return name(e, "version", "features", "auth", "e2eSeal", "e2eSign", "codec", "dedupeScope", "connId")
 }
 
-// A Tampering is what a middle man does to one element of one message.
+// A Tampering is a way in which a man in the middle changes one element of one message.
 type Tampering uint8
 
-// What a middle man can do: put something else in its place, take it away, or change the order or the place of what is there.
+// A man in the middle can replace an element, remove it, or reorder or misplace its values.
 const (
 	Alter Tampering = iota
 	Strip
@@ -38,7 +38,7 @@ func (t Tampering) String() string { return name(t, "alter", "strip", "swap") }
 // A Tamper is one change to one of the two messages that open a handshake: hello, from the dialer, or hello_ok, from the listener.
 type Tamper struct {
 	Element Element
-	Reply   bool // to hello_ok
+	Reply   bool // the change is to hello_ok
 	How     Tampering
 }
 
@@ -50,16 +50,16 @@ func (t Tamper) String() string {
 	return fmt.Sprintf("%v %v of %s", t.How, t.Element, message)
 }
 
-// An Attack is what a middle man without a key does to the proofs.
+// An Attack is an attack on the authentication proofs by a man in the middle who has no key.
 type Attack uint8
 
-// The attacks. Each makes the two sides, or one of them, run the rest of the handshake as it should be.
+// The attacks. In each, one or both sides run the rest of the handshake normally.
 const (
 	// AttackNone leaves the proofs alone.
 	AttackNone Attack = iota
 	// AttackReflect sends the proof of each side back to it.
 	AttackReflect
-	// AttackSplice puts the proofs of another handshake of the same two sides, at the same time, in the place of those of this one.
+	// AttackSplice substitutes the proofs of a concurrent handshake between the same two sides.
 	AttackSplice
 	// AttackReplay plays a whole recorded handshake to one side.
 	AttackReplay
@@ -68,7 +68,7 @@ const (
 
 func (a Attack) String() string { return name(a, "none", "reflect", "splice", "replay") }
 
-// A Handshake is one that a middle man meddles with.
+// A Handshake describes how a man in the middle interferes with one handshake.
 type Handshake struct {
 	Tampers []Tamper
 	Attack  Attack
@@ -100,11 +100,11 @@ func Handshakes() []Handshake {
 	return out
 }
 
-// A handshakeBug is a fault that a test seeds: an element that the transcript leaves out, or one of proofs.
+// A handshakeBug is a bug that a test seeds: an element missing from the transcript, or a flaw in the proofs.
 type handshakeBug uint8
 
 const (
-	// bugLeavesOut plus an element leaves it out of the transcript, and the hellos with it.
+	// bugLeavesOut+e omits element e from the transcript, both from the tuple and from the hellos.
 	bugLeavesOut      handshakeBug = 1 // 39
 	bugRelativeRoles               = bugLeavesOut + handshakeBug(elements)
 	bugReusableProofs              = bugRelativeRoles + 1
@@ -112,30 +112,30 @@ const (
 	handshakeBugCount              = bugNoProof + 1
 )
 
-// Ready says which sides of the handshake come to be ready under a real auth method. Of one that was meddled with neither does (SUBSTRATE-HANDSHAKE-002,
-// SUBSTRATE-AUTH-004, SUBSTRATE-AUTH-005, SUBSTRATE-AUTH-007); of one that was not, both do, with the same tuple.
+// Ready reports which sides become ready under a real auth method. After tampering neither does (SUBSTRATE-HANDSHAKE-002,
+// SUBSTRATE-AUTH-004, SUBSTRATE-AUTH-005, SUBSTRATE-AUTH-007); without tampering both do, with the same tuple.
 func (h Handshake) Ready() (dialer, listener bool) { return h.ready(0) }
 
-// Same says that both sides have the same tuple, whether they are ready or not.
+// Same reports whether both sides negotiated the same tuple, ready or not.
 func (h Handshake) Same() bool {
 	views := h.views()
 	return views[0].tuple == views[1].tuple
 }
 
-// An offer is what a message says about one element: the names in order of preference, or the one name chosen; a nonce is a name as well. 0 is no name.
+// An offer is a message's value for one element: names in order of preference, the one name chosen, or a nonce. 0 means none.
 type offer [2]uint8
 
-// A hello is one of the two messages. Each element is there or not.
+// A hello is a hello or hello_ok message. Any element may be absent.
 type hello [elements]offer
 
-// A view is the handshake as one side sees it: both messages, and what came of them.
+// A view is the handshake as one side sees it: both messages and the negotiated tuple.
 type view struct {
 	hello, reply hello
 	tuple        [elements]uint8
-	refused      bool // there is no choice, or one that was not offered
+	refused      bool // no common name exists, or the chosen name was not offered
 }
 
-// Names of the model: each side offers a good name and a fallback; the other is one that a middle man makes up.
+// Each side offers nameGood and nameFallback; nameOther is made up by the man in the middle.
 const (
 	nameGood     uint8 = 1
 	nameFallback uint8 = 2
@@ -179,7 +179,7 @@ func (h Handshake) views() [2]view {
 	return [2]view{dialer, listener}
 }
 
-// nameOf returns the first name of an offer that the listener knows: it offers the same as the dialer.
+// nameOf returns the first name in o that the listener supports. The listener supports the same names as the dialer.
 func nameOf(o offer) uint8 {
 	for _, n := range o {
 		if n == nameGood || n == nameFallback {
@@ -189,8 +189,8 @@ func nameOf(o offer) uint8 {
 	return 0
 }
 
-// tamper returns the message as it arrives. To alter is to put another name that is known in the place of the first, which no check of the choice sees. To swap the one name of a reply,
-// or a nonce, is to put there what belongs elsewhere: the fallback, or the nonce of the other side.
+// tamper returns the message as it arrives. Alter puts a different supported name first, so that checking the choice against the offer
+// cannot detect it. Where there is only one value to Swap, a chosen name becomes the fallback, and a nonce becomes the other side's nonce.
 func (h Handshake) tamper(m hello, reply bool) hello {
 	for _, t := range h.Tampers {
 		if t.Reply != reply {
@@ -223,7 +223,7 @@ func (h Handshake) tamper(m hello, reply bool) hello {
 	return m
 }
 
-// A proof is what a side shows that it has the key, and to what it shows it. Two proofs are equal if they are over the same. SUBSTRATE-AUTH-006
+// A proof stands for a MAC by the inputs that it covers: two proofs are equal if their inputs are. SUBSTRATE-AUTH-006
 type proof struct {
 	role       uint8
 	transcript [2]hello
@@ -240,7 +240,7 @@ const (
 	challengeOld uint8 = 3
 )
 
-// prove returns the proof of a role over what a side saw.
+// prove returns the proof for a role, computed over this side's view of the handshake.
 func (v *view) prove(role uint8, challenges [2]uint8, bug handshakeBug) proof {
 	p := proof{role: role, transcript: [2]hello{v.hello, v.reply}, tuple: v.tuple, challenges: challenges}
 	if bug >= bugLeavesOut && bug < bugLeavesOut+handshakeBug(elements) {
@@ -266,17 +266,17 @@ func (h Handshake) ready(bug handshakeBug) (dialer, listener bool) {
 		return true, true
 	}
 	fresh := [2]uint8{challengeD, challengeL}
-	// What each side wants to see, and what it makes.
+	// The proof that each side expects, and the proof that it sends.
 	wantFromListener := views[0].prove(roleListener, fresh, bug)
 	wantFromDialer := views[1].prove(roleDialer, fresh, bug)
 	fromDialer := views[0].prove(roleDialer, fresh, bug)
 	fromListener := views[1].prove(roleListener, fresh, bug)
 	switch h.Attack {
 	case AttackReflect:
-		// The middle man has each side's own proof, and nothing else.
+		// The man in the middle can only send each side its own proof.
 		fromDialer, fromListener = views[1].prove(roleListener, fresh, bug), views[0].prove(roleDialer, fresh, bug)
 	case AttackSplice, AttackReplay:
-		// Another handshake has other nonces and other challenges; what was recorded is of an earlier one, with nothing tampered.
+		// Another handshake has different nonces and challenges. A replayed one was recorded without tampering.
 		other := Handshake{Tampers: h.Tampers}.views()
 		if h.Attack == AttackReplay {
 			other = Handshake{}.views()
@@ -289,12 +289,12 @@ func (h Handshake) ready(bug handshakeBug) (dialer, listener bool) {
 		fromDialer, fromListener = other[0].prove(roleDialer, old, bug), other[1].prove(roleListener, old, bug)
 	}
 	dialer = fromListener == wantFromListener
-	// A dialer that is not sure of the listener never shows its own proof; one who plays a recording, or reflects, has it already.
+	// A dialer sends its proof only after verifying the listener's, but an attacker already has a proof to send.
 	listener = fromDialer == wantFromDialer && (dialer || h.Attack != AttackNone) && !views[1].refused
 	return dialer, listener
 }
 
-// meddled says that something was changed on the way: two tampers may undo each other.
+// meddled reports whether anything was really changed in transit: two tampers may cancel out.
 func (h Handshake) meddled() bool {
 	v := h.views()
 	return h.Attack != AttackNone || v[0].hello != v[1].hello || v[0].reply != v[1].reply

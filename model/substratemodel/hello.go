@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// A Hello is the first message of a side. That of a listener offers one name in each place: what it has chosen. SUBSTRATE-HANDSHAKE-005
+// A Hello is the first message of a side. A listener's has one name per slot: its choice. SUBSTRATE-HANDSHAKE-005
 type Hello struct {
 	Offer
 	Peer  string
@@ -13,7 +13,7 @@ type Hello struct {
 	Epoch string // 8 octets
 }
 
-// Encode writes the hello of a dialer, or, as a reply, that of a listener.
+// Encode encodes a dialer's hello or, if reply is set, a listener's hello_ok.
 func (h Hello) Encode(reply bool) []byte {
 	t, v := "hello", List()
 	slot := Texts
@@ -33,7 +33,7 @@ func (h Hello) Encode(reply bool) []byte {
 	).Encode()
 }
 
-// readHello reads the hello of a dialer, or, as a reply, that of a listener, and says whether it is one. SUBSTRATE-HANDSHAKE-005
+// readHello parses a dialer's hello or, if reply is set, a listener's hello_ok, and reports whether it is valid. SUBSTRATE-HANDSHAKE-005
 func readHello(it Item, reply bool) (h Hello, ok bool) {
 	t := "hello"
 	if reply {
@@ -56,7 +56,7 @@ func readHello(it Item, reply bool) (h Hello, ok bool) {
 		}
 		return out
 	}
-	// What was chosen stands alone, what is offered in a list.
+	// A reply has a single value per slot, an offer has a list.
 	slot := func(name string) []string {
 		v, _ := slots.Get(name)
 		if reply {
@@ -83,12 +83,12 @@ func readHello(it Item, reply bool) (h Hello, ok bool) {
 	return h, ok
 }
 
-// peerToken says whether s is the id of a peer: an address of at most 64 octets without a slash.
+// peerToken reports whether s is a valid peer id: an address of at most 64 octets without a slash.
 func peerToken(s string) bool {
 	return wireAddress(s) == "" && !strings.Contains(s, "/") && len(s) <= 64
 }
 
-// messageOf says whether an item is a message of a type with such other members and none besides. SUBSTRATE-AUTH-007
+// messageOf reports whether the item is a message of type t with exactly the named other members. SUBSTRATE-AUTH-007
 func messageOf(it Item, t string, others ...string) bool {
 	typ, _ := it.Get("t")
 	return membersAre(it, append(others, "t")...) && typ.Type == ItemText && typ.Octets == t
@@ -106,7 +106,7 @@ func membersAre(it Item, names ...string) bool {
 	return true
 }
 
-// octetsOf returns a member that is so many octets.
+// octetsOf returns the named member and whether it is a byte string of that size.
 func octetsOf(it Item, name string, size int) ([]byte, bool) {
 	v, _ := it.Get(name)
 	return []byte(v.Octets), v.Type == ItemBytes && len(v.Octets) == size

@@ -11,7 +11,7 @@ import (
 const (
 	maxJournalOps    = 4
 	maxJournalHalves = 3
-	// What is under way at most: each operation, and each again for every half.
+	// The most frames in transit: one per operation, plus one resend per JournalHalf.
 	maxJournalRows = maxJournalOps + maxJournalHalves
 )
 
@@ -19,7 +19,7 @@ const (
 type JournalConfig struct {
 	// Ops is how many operations the application sends, one call after another.
 	Ops uint8
-	// How often a write fails, the page is loaded again, and half the time passes for which a row is sent again.
+	// Budgets: failed writes, page reloads, and JournalHalf steps, each half the resend window.
 	WriteFail, Reload, Halves uint8
 }
 
@@ -36,8 +36,8 @@ func (c JournalConfig) Validate() error {
 	return nil
 }
 
-// A Journal is the machine of an outbox whose writes take time, in a page that is loaded again, with the receiver behind it: a model.Lively over [JournalState],
-// [JournalAction] and [JournalOutcome].
+// A Journal models a browser outbox with asynchronous writes and page reloads, together with its receiver: a model.Lively over
+// [JournalState], [JournalAction] and [JournalOutcome].
 type Journal struct {
 	cfg     JournalConfig
 	bug     journalBug
@@ -66,46 +66,47 @@ func JournalScopes() []model.Scope[JournalConfig] {
 	}
 }
 
-// A journalBug is a fault that a test seeds into the machine.
+// A journalBug is a bug that a test seeds into the model.
 type journalBug uint8
 
 const (
 	noJournalBug       journalBug = iota
 	bugPutIsDurable               // 38: a put that succeeded counts as durable
-	bugWriteBurns                 // 38: a write that failed has taken a seq
-	bugFailsSilently              // a write that failed is not told
+	bugWriteBurns                 // 38: a failed write uses up a seq
+	bugFailsSilently              // a failed write is not reported to the caller
 	bugDeletesEarly               // a row is deleted when it is sent
-	bugRestoresLast               // what is restored comes behind what is new
+	bugRestoresLast               // restored rows are queued behind new ones
 	bugRestoresNothing            // a reload forgets the rows
-	bugExpiresFresh               // the time of a row begins anew with each page
+	bugExpiresFresh               // a row's age is reset whenever it is resent
 	bugSendsExpired               // a row is sent again however old it is
 	journalBugCount
 )
 
-// A JournalOp is what is done in one action.
+// A JournalOp is the kind of a JournalAction.
 type JournalOp uint8
 
-// The actions. Those up to JournalAck are fair.
+// The actions. Those up to JournalDelete are fair: see JournalAction.Fair.
 const (
-	// JournalSend is a call of the application, which begins a write once the one before is done and what was left is restored. JournalPut is the success of its put, and
-	// JournalComplete that of its transaction.
+	// JournalSend is a send by the application. It starts a write, once the previous write is done and stored rows are restored. JournalPut
+	// is the success of the write's put request, and JournalComplete the commit of its transaction.
 	JournalSend JournalOp = iota
 	JournalPut
 	JournalComplete
 	// JournalRestore reads the rows after a reload.
 	JournalRestore
-	// JournalTransmit puts the head on the wire, JournalArrive brings the first frame to the receiver, and JournalAck the first ack to the page.
+	// JournalTransmit sends the first row. JournalArrive delivers the first frame to the receiver, JournalAck the first ack to the page.
 	JournalTransmit
 	JournalArrive
 	JournalAck
-	// JournalDelete is the completion of the first delete that is under way. It is fair as well.
+	// JournalDelete completes the oldest pending delete.
 	JournalDelete
-	// JournalAbort ends the write without effect, whatever its put came to.
+	// JournalAbort aborts the write's transaction, even if its put succeeded.
 	JournalAbort
-	// JournalReload ends the page and its connection, and loads it again. JournalReloadWritten does so when the write was complete, and nobody has heard of it.
+	// JournalReload reloads the page, which ends its connection. JournalReloadWritten reloads it after the write has committed but before
+	// the page is notified.
 	JournalReload
 	JournalReloadWritten
-	// JournalHalf lets half the time pass after which a row that was sent is given up. What is in flight is sent again by then.
+	// JournalHalf advances time by half the resend window, after which a sent row expires. A row in flight is resent first.
 	JournalHalf
 	journalOps
 )
@@ -119,17 +120,17 @@ type JournalAction struct{ Op JournalOp }
 
 func (a JournalAction) String() string { return a.Op.String() }
 
-// Fair says that the action is taken sooner or later while it stays possible.
+// Fair reports whether the action is assumed to happen eventually if it stays enabled.
 func (a JournalAction) Fair() bool { return a.Op <= JournalDelete }
 
-// A JournalOutcome is what came of an action.
+// A JournalOutcome is the result of an action.
 type JournalOutcome struct {
-	// Op and Seq are what it is about.
+	// Op and Seq identify the operation concerned.
 	Op, Seq uint8
-	// Rejected says that the call failed, Sent that a frame is on the wire, Handed that the operation was given to the application of the receiver, and Known that the
-	// receiver had it already.
+	// Rejected: the call failed. Sent: a frame was transmitted. Handed: the receiver's application got the operation. Known: the receiver
+	// recognised a duplicate.
 	Rejected, Sent, Handed, Known bool
-	// Expired are the operations that are given up, a bit for each.
+	// Expired is a bit set of the operations that expired in this step.
 	Expired uint8
 }
 
@@ -168,26 +169,25 @@ const (
 
 // A JournalState is one state of a Journal. It is a plain value.
 type JournalState struct {
-	// Durable: the rows, the seq assigned last, and when each operation was sent for the first time: after so many halves, plus one; 0: never.
+	// Durable: the rows, the last seq assigned, and the time of each operation's first transmission, as halves+1; 0: never sent.
 	disk journalRows
 	last uint8
 	sent [maxJournalOps + 1]uint8
-	// The page: the operations asked for, the one being written and its stage, the rows, whether what was left is restored, whether the head is in flight, and the
-	// rows whose deletes are under way.
+	// The page: the number of sends so far, the operation being written and its stage, the rows in memory, whether stored rows are
+	// restored, whether the first row is in flight, and the pending deletes.
 	asked, writing, stage uint8
 	rows                  journalRows
 	restored, flight      bool
 	deletes               journalRows
-	// The wire: the frames and the acks under way.
+	// The wire: frames and acks in transit.
 	frames, acks journalRows
-	// The receiver: what it has committed, and in which order.
+	// The receiver: the operations that it has committed, in order.
 	taken journalRows
-	// How many halves have passed.
+	// The time that has passed, in halves of the resend window.
 	halves uint8
-	// What is left.
+	// The remaining fault budgets.
 	fails, reloads uint8
-	// What the checker remembers: operations whose transaction is complete, those that were rejected, those that were lost with a page before they were durable, and those that
-	// were given up.
+	// Bit sets for the invariants: operations that were committed, rejected, lost in a reload before they were durable, or expired.
 	complete, rejected, lost, expired uint8
 }
 
@@ -196,7 +196,7 @@ func (s JournalState) String() string {
 		s.disk.all(), s.last, s.sent, s.halves, s.asked, s.writing, s.stage, s.restored, s.rows.all(), s.flight, s.deletes.all(), s.frames.all(), s.acks.all(), s.taken.all())
 }
 
-// Init returns the state in which nothing has happened yet.
+// Init returns the initial state.
 func (m *Journal) Init() JournalState {
 	return JournalState{restored: true, fails: m.cfg.WriteFail, reloads: m.cfg.Reload}
 }
@@ -204,7 +204,7 @@ func (m *Journal) Init() JournalState {
 // Actions yields every action.
 func (m *Journal) Actions(JournalState) iter.Seq[JournalAction] { return slices.Values(m.actions) }
 
-// Step yields what a comes to, or nothing if it is impossible.
+// Step yields the next state and the outcome of a, or nothing if a is not enabled.
 func (m *Journal) Step(s JournalState, a JournalAction) iter.Seq2[JournalState, JournalOutcome] {
 	return func(yield func(JournalState, JournalOutcome) bool) {
 		if next, o, ok := m.take(s, a.Op); ok {
@@ -286,7 +286,7 @@ func (m *Journal) take(s JournalState, op JournalOp) (JournalState, JournalOutco
 	return s, o, true
 }
 
-// transmit puts the head on the wire. SUBSTRATE-OUTBOX-008: when that was for the first time is kept.
+// transmit sends the first row and records the time of its first transmission. SUBSTRATE-OUTBOX-008
 func (m *Journal) transmit(s *JournalState, o *JournalOutcome) {
 	r := s.rows.rows[0]
 	s.flight = true
@@ -300,7 +300,7 @@ func (m *Journal) transmit(s *JournalState, o *JournalOutcome) {
 	}
 }
 
-// expire gives a head up that was sent for the first time too long ago, for good, and the next. SUBSTRATE-OUTBOX-008
+// expire permanently drops rows from the front of the outbox whose resend window has passed. SUBSTRATE-OUTBOX-008
 func (m *Journal) expire(s *JournalState, o *JournalOutcome) {
 	for s.restored && s.rows.n > 0 && s.old(s.rows.rows[0].op) && m.bug != bugSendsExpired {
 		r := s.rows.take(0)
@@ -311,7 +311,7 @@ func (m *Journal) expire(s *JournalState, o *JournalOutcome) {
 	}
 }
 
-// old says that two halves have passed since an operation was sent for the first time.
+// old reports whether the resend window, two halves, has passed since the operation was first sent.
 func (s *JournalState) old(op uint8) bool { return s.sent[op] != 0 && s.halves >= s.sent[op]+1 }
 
 func (b *journalRows) remove(seq uint8) {
@@ -323,8 +323,8 @@ func (b *journalRows) remove(seq uint8) {
 	}
 }
 
-// complete makes a row of what was written. SUBSTRATE-JOURNAL-001, SUBSTRATE-JOURNAL-002: from now on it is durable, and may be sent. SUBSTRATE-OUTBOX-008: if it is the head, the
-// time is written with it, for it counts as sent whatever becomes of the page.
+// complete commits the write: the row is now durable and may be sent (SUBSTRATE-JOURNAL-001, SUBSTRATE-JOURNAL-002). If it is first in the
+// outbox, its send time is stored with it, so it counts as sent even if the page is reloaded (SUBSTRATE-OUTBOX-008).
 func (m *Journal) complete(s *JournalState, o *JournalOutcome) {
 	s.last++
 	r := journalRow{s.writing, s.last}
@@ -340,7 +340,7 @@ func (m *Journal) complete(s *JournalState, o *JournalOutcome) {
 	o.Op, o.Seq = r.op, r.seq
 }
 
-// abort ends a write that failed. SUBSTRATE-JOURNAL-003, SUBSTRATE-JOURNAL-004: the call is told, and nothing else is left of it.
+// abort ends a failed write: the call is rejected and the write leaves no trace. SUBSTRATE-JOURNAL-003, SUBSTRATE-JOURNAL-004
 func (m *Journal) abort(s *JournalState, o *JournalOutcome) {
 	o.Op, o.Rejected = s.writing, m.bug != bugFailsSilently
 	if o.Rejected {
@@ -352,7 +352,7 @@ func (m *Journal) abort(s *JournalState, o *JournalOutcome) {
 	s.writing, s.stage = 0, writeNone
 }
 
-// reload forgets the page. What was being written is not there, and what was being deleted may still be.
+// reload discards the page's state. A pending write is lost, and rows with pending deletes stay on disk.
 func (m *Journal) reload(s *JournalState) {
 	s.lost |= 1 << s.writing
 	s.writing, s.stage = 0, writeNone
@@ -363,7 +363,7 @@ func (m *Journal) reload(s *JournalState) {
 	}
 }
 
-// reloadWritten forgets the page once all that it has written is complete.
+// reloadWritten completes the pending write and deletes, then reloads.
 func (m *Journal) reloadWritten(s *JournalState, o *JournalOutcome) {
 	m.complete(s, o)
 	for s.deletes.n > 0 {
@@ -372,7 +372,7 @@ func (m *Journal) reloadWritten(s *JournalState, o *JournalOutcome) {
 	m.reload(s)
 }
 
-// restore reads the rows that are left, in the order of their seqs. SUBSTRATE-JOURNAL-006: before any new operation.
+// restore loads the stored rows in seq order, ahead of any new operation. SUBSTRATE-JOURNAL-006
 func (m *Journal) restore(s *JournalState) {
 	fresh := s.rows
 	s.rows = s.disk
@@ -387,7 +387,8 @@ func (m *Journal) restore(s *JournalState) {
 	s.restored = true
 }
 
-// Liveness says that every operation that was not rejected or lost with its page is taken by the receiver, and leaves the journal. SUBSTRATE-JOURNAL-006
+// Liveness requires that every committed operation eventually reaches the receiver or expires, and leaves the journal.
+// SUBSTRATE-JOURNAL-006
 func (m *Journal) Liveness() model.Liveness[JournalState, JournalAction] {
 	return model.Liveness[JournalState, JournalAction]{
 		Law: "SUBSTRATE-JOURNAL-006", Title: "what is journaled is resent until it is taken, and then deleted",
@@ -406,21 +407,21 @@ func (m *Journal) Liveness() model.Liveness[JournalState, JournalAction] {
 // A JournalRow is an operation with its seq.
 type JournalRow struct{ Op, Seq uint8 }
 
-// A JournalView is what there is of a journal, and what is under way.
+// A JournalView is the state of a journal, its page and the wire.
 type JournalView struct {
-	// Disk is what the journal has, Last the seq assigned last. Rows are those of the page, of which the first may be in flight.
+	// Disk holds the stored rows and Last the last seq assigned. Rows are the page's rows in memory; the first may be in flight.
 	Disk, Rows   []JournalRow
 	Last         uint8
 	Flight       bool
-	Restored     bool // there is a page that knows the rows
-	Writing      bool // a call has no outcome yet
-	Put          bool // and its put has succeeded
+	Restored     bool // the page has loaded the stored rows
+	Writing      bool // a write is pending
+	Put          bool // the pending write's put has succeeded
 	Frames, Acks int
-	Deletes      int  // that are not complete
-	Young        bool // the head was never sent
+	Deletes      int  // pending deletes
+	Young        bool // the first row was never sent
 }
 
-// View returns what there is.
+// View returns the state in exported form.
 func (s JournalState) View() JournalView {
 	v := JournalView{
 		Last: s.last, Flight: s.flight, Restored: s.restored, Writing: s.stage != writeNone, Put: s.stage == writePut,

@@ -12,7 +12,7 @@ type (
 	JournalEdgeInvariant = model.EdgeInvariant[JournalState, JournalAction, JournalOutcome]
 )
 
-// Invariants returns what holds in every state, each named by its law.
+// Invariants returns the state invariants, each labelled with its law.
 func (m *Journal) Invariants() []JournalInvariant {
 	return []JournalInvariant{
 		{Law: "SUBSTRATE-JOURNAL-004", Title: "seqs follow each other without a gap", Holds: func(s JournalState) error {
@@ -52,7 +52,7 @@ func (m *Journal) Invariants() []JournalInvariant {
 	}
 }
 
-// EdgeInvariants returns what holds in every step, each named by its law.
+// EdgeInvariants returns the transition invariants, each labelled with its law.
 func (m *Journal) EdgeInvariants() []JournalEdgeInvariant {
 	return []JournalEdgeInvariant{
 		{Law: "SUBSTRATE-JOURNAL-001", Title: "what is sent was written", Check: func(before JournalState, _ JournalAction, _ JournalState, o JournalOutcome) error {

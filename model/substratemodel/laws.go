@@ -6,8 +6,8 @@ import (
 	"github.com/assay/assay/model"
 )
 
-// Laws lists the laws that this package really checks: those whose breach an invariant or the liveness reports, or that a transition or a function of octets does
-// otherwise. Each is there once, with the first place that checks it.
+// Laws lists the laws that this package checks, through an invariant, a liveness goal, a transition or a wire-format function. Each law
+// appears once, with the first place that checks it.
 func Laws() []model.Embodied {
 	all := slices.Concat(
 		embodied("Pair", &Pair{}), embodied("Relay", &Relay{}), embodied("Feed", &Feed{}), embodied("Journal", &Journal{}),

@@ -6,57 +6,57 @@ import (
 	"slices"
 )
 
-// A PairOp is what is done in one action.
+// A PairOp is the kind of a PairAction.
 type PairOp uint8
 
-// The actions. Those up to OpHandled are fair: while they stay possible they are taken sooner or later. Each of the rest spends a budget.
+// The actions. Those up to OpHandled are fair: they happen eventually if they stay enabled. The rest are limited by budgets.
 const (
-	// OpEnqueue lets A's application ask for the next operation of the script: an API call. A call that the API must refuse is part of it.
+	// OpEnqueue has A's application call the API with the script's next operation. The API may refuse the call.
 	OpEnqueue PairOp = iota
 	// OpConnect makes a new connection, ready on both sides.
 	OpConnect
 	// OpTransmit puts the next row of the outbox of Side on the wire.
 	OpTransmit
-	// OpDeliver lets Side process the first frame that is under way to it.
+	// OpDeliver has Side process the first frame in transit to it.
 	OpDeliver
-	// OpResend is the timer of Side for the head of its outbox, when neither the frame nor what it leads to is under way.
+	// OpResend fires Side's resend timer for the head of its outbox, when neither that frame nor a reply is in transit.
 	OpResend
-	// OpEscalate is that timer when it has run out: Side ends the connection.
+	// OpEscalate fires that timer after the last resend: Side ends the connection.
 	OpEscalate
-	// OpHandover gives the first arrival of Side to its application, which answers what wants an answer.
+	// OpHandover gives the first entry of Side's inbox to its application, which answers an open or a req.
 	OpHandover
 	// OpHandled is the return of the handler, in scopes where a handover is two steps.
 	OpHandled
-	// OpDrop loses the first frame under way to Side, OpDuplicate lets Side process it and leaves a copy, and OpReorder lets it process the second first.
+	// OpDrop loses the first frame in transit to Side. OpDuplicate delivers it and leaves a copy. OpReorder delivers the second first.
 	OpDrop
 	OpDuplicate
 	OpReorder
-	// OpDisconnect ends the connection with all that is under way.
+	// OpDisconnect ends the connection and loses the frames in transit.
 	OpDisconnect
-	// OpTakeover makes a new connection while frames of the old one are still under way, and OpDeliverOld brings one of those to Side.
+	// OpTakeover makes a new connection while frames of the old one are in transit. OpDeliverOld delivers such a frame to Side.
 	OpTakeover
 	OpDeliverOld
-	// OpCrash stops Side and starts it again: what is volatile is lost.
+	// OpCrash restarts Side, which loses its volatile state.
 	OpCrash
-	// OpSpurious is the timer of OpResend that goes off too early.
+	// OpSpurious fires the resend timer too early.
 	OpSpurious
-	// OpOpenB and OpCloseB let B's application open or close the object by itself.
+	// OpAppOpen and OpAppClose have B's application open or close the object.
 	OpAppOpen
 	OpAppClose
-	// OpFlip changes B's mind about the first operation of the script.
+	// OpFlip toggles whether B's policy denies the first operation of the script.
 	OpFlip
-	// OpEnqueueFails is OpEnqueue with a store that refuses the write, and OpDeliverFails OpDeliver with one that refuses the commit.
+	// OpEnqueueFails and OpDeliverFails are OpEnqueue and OpDeliver with a failing store write.
 	OpEnqueueFails
 	OpDeliverFails
-	// OpStaleAck puts an ack under way to A that names row N of its outbox and must not free it.
+	// OpStaleAck sends A an ack with the id of its outbox row N but a wrong receipt, which must not free the row.
 	OpStaleAck
 	// OpExpire lets more than seven days pass.
 	OpExpire
-	// OpForeign is a frame from a third peer that knows the name: see Foreign.
+	// OpForeign delivers a frame from a third peer that knows the object's name: see ForeignClose and the constants after it.
 	OpForeign
-	// OpTick moves the clock to the next mark, and lets the timers run.
+	// OpTick advances the clock to the next of PairConfig.Marks and runs the timers.
 	OpTick
-	// OpAppAsk lets B's application ask for something.
+	// OpAppAsk has B's application send a req.
 	OpAppAsk
 	pairOps
 )
@@ -72,7 +72,7 @@ const (
 	ForeignClose  uint8 = iota // a close, in sequence
 	ForeignAhead               // a close whose seq is far ahead
 	ForeignErr                 // an error about the object, with a receipt
-	ForeignSame                // an operation for an object of its own of the same name, under the id of A's first operation
+	ForeignSame                // an operation on the peer's own object of the same name, with the id of A's first operation
 	foreignFrames = ForeignSame + 1
 )
 
@@ -94,10 +94,10 @@ func (a PairAction) String() string {
 	return fmt.Sprintf("%v %v", a.Op, a.Side)
 }
 
-// Fair says that the action is taken sooner or later while it stays possible.
+// Fair reports whether the action is assumed to happen eventually if it stays enabled.
 func (a PairAction) Fair() bool { return a.Op <= OpHandled || a.Op == OpDeliverOld }
 
-// repertoire returns every action that the configuration has room for, those of A before those of B.
+// repertoire returns every action that the configuration allows, A's before B's.
 func (m *Pair) repertoire() []PairAction {
 	b := &m.cfg.Budgets
 	out := []PairAction{{Op: OpEnqueue}, {Op: OpConnect}}
@@ -153,5 +153,5 @@ func (m *Pair) repertoire() []PairAction {
 	return out
 }
 
-// Actions yields every action of the scope; those that are impossible have no outcome.
+// Actions yields every action of the scope. Step yields nothing for those that are not enabled.
 func (m *Pair) Actions(PairState) iter.Seq[PairAction] { return slices.Values(m.actions) }

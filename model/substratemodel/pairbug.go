@@ -1,56 +1,56 @@
 package substratemodel
 
-// A pairBug is a fault that a test seeds into the machine, to show that an invariant can fail. The number is that of the list of faults that the model must find,
-// where it is in it.
+// A pairBug is a bug that a test seeds into the model, to show that an invariant can fail. A number in a comment is the bug's position in
+// the list of faults that the model must find.
 type pairBug uint8
 
 const (
 	noPairBug              pairBug = iota
-	bugNoLedger                    // 1: the ledger is not asked
-	bugLedgerVolatile              // 2: it is lost on restart
-	bugLedgerOfConnection          // 3: it is kept by connection
+	bugNoLedger                    // 1: the ledger is not consulted
+	bugLedgerVolatile              // 2: the ledger is lost on restart
+	bugLedgerOfConnection          // 3: the ledger is kept per connection
 	bugFreshID                     // 4: each attempt has a new id
-	bugAckFirst                    // 5: the ack may come before the commit, which may then not come
-	bugAckFreesHead                // 6: an ack frees the head, whatever it names
+	bugAckFirst                    // 5: the ack is sent before the commit, which may never happen
+	bugAckFreesHead                // 6: any ack frees the first row
 	bugAnyReceipt                  // 7: an ack with an old receipt frees the row
-	bugNoReack                     // 8: a duplicate is dropped
+	bugNoReack                     // 8: a duplicate is dropped without an ack
 	bugWireFirst                   // 9: a row may be sent before it is durable
 	bugTwoInFlight                 // 10
-	bugRequeuesAtTail              // 11: what is unacked is queued at the end on reconnect
-	bugNoOrder                     // 12: the receiver takes what comes
-	bugBufferAcks                  // 13: what is buffered is acked
-	bugBelowIsFresh                // 14: what is below the frontier and unknown is delivered
-	bugFrontierIsOne               // 15: a restart expects 1
+	bugRequeuesAtTail              // 11: on reconnect an unacked row moves to the end of the outbox
+	bugNoOrder                     // 12: the receiver accepts frames in any order
+	bugBufferAcks                  // 13: a buffered frame is acked
+	bugBelowIsFresh                // 14: an unknown operation with an already passed seq is delivered
+	bugFrontierIsOne               // 15: after a restart the receiver expects seq 1
 	bugNoEpoch                     // 16
 	bugNoPredecessor               // 17: prev is always seq-1
-	bugBounceIsPredecessor         // 17: prev names what was refused
+	bugBounceIsPredecessor         // 17: prev names a refused row
 	bugInboxVolatile               // 18
 	bugLookupFirst                 // 19: the object is looked up before the ledger
 	bugNoTombstone                 // 20: each copy is refused anew
 	bugTombstoneOfName             // 21
-	bugTombstoneForEver            // 22: it swallows on later connections as well
-	bugTombstoneYields             // 23: it is forgotten once the object lives
+	bugTombstoneForEver            // 22: a tombstone suppresses the error on later connections too
+	bugTombstoneYields             // 23: a tombstone is ignored once the object is live
 	bugErrAnswersErr               // 24
 	bugNoPurge                     // 25
 	bugRetryablePurges             // 26
-	bugDenialMoves                 // 27: a denial moves the frontier
-	bugGateLast                    // 28: the gate comes after the commit
+	bugDenialMoves                 // 27: a denial advances the next expected seq
+	bugGateLast                    // 28: authorization is checked after the commit
 	bugNoEscalation                // 29
-	bugAnswersTwice                // 30: a second answer settles again
+	bugAnswersTwice                // 30: a second answer completes the call again
 	bugVolatileAnswers             // 30
-	bugForeignCloses               // 31: a close of a peer that is no participant is honoured
-	bugForeignMoves                // 31: it moves the frontier
-	bugForeignKept                 // 31: it is in the ledger
+	bugForeignCloses               // 31: a third peer can close the object
+	bugForeignMoves                // 31: a third peer's frame advances the next expected seq
+	bugForeignKept                 // 31: a third peer's frame is recorded in the ledger
 	bugDeadErrUnacked              // 32
-	bugDeathPurgesAll              // 33: the death of an object purges past the next open
-	bugRefreshes                   // 34: a duplicate is remembered for longer
-	bugExpiresEarly                // 34: the ledger forgets at seven days
+	bugDeathPurgesAll              // 33: the end of an object also purges the rows of its next incarnation
+	bugRefreshes                   // 34: a duplicate extends the retention of its ledger entry
+	bugExpiresEarly                // 34: a ledger entry expires at exactly seven days
 	bugResendsAtHorizon            // 34
-	bugGapAtEdge                   // 35: the timer goes off at 30000 ms
-	bugGapRestarts                 // 35: each frame starts it again
-	bugSecondGapFresh              // what is left when a gap is filled is as old as that
-	bugGapHastens                  // an old gap asks at every mark
-	bugOwesNothing                 // a bounce is for the row that is there, whatever was there before
+	bugGapAtEdge                   // 35: the gap timer fires at exactly 30000 ms
+	bugGapRestarts                 // 35: every buffered frame restarts the gap timer
+	bugSecondGapFresh              // filling a gap resets the age of the frames still buffered
+	bugGapHastens                  // an old gap sends a resync at every tick
+	bugOwesNothing                 // a late bounce for a purged row hits a newer row with the same id
 	bugKeyWithoutPeer              // 40
 	bugDeathPurgesAnswers
 	bugCloseMistaken
@@ -69,11 +69,11 @@ const (
 	bugOpeningTakes
 	bugStoreLies
 	bugFullMoves
-	bugNoDebts     // any number of answers may be unfreed
-	bugDebtsMove   // an operation that they keep out moves the frontier
-	bugNeverYields // the operation at the head waits, whatever is behind it
-	bugYieldsSoon  // it does not wait
-	bugYieldsSure  // it gives way as if no copy of it were under way
+	bugNoDebts     // unacked answers are not limited
+	bugDebtsMove   // an operation refused because of that limit advances the next expected seq
+	bugNeverYields // a refused first row is never purged to unblock the answers behind it
+	bugYieldsSoon  // a refused first row is purged below the answer limit
+	bugYieldsSure  // it is purged as undelivered although a copy is in transit
 	bugLedgerBeforeGate
 	bugOldConnectionLives
 	bugForeignToldTwice

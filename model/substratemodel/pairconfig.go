@@ -6,7 +6,7 @@ import (
 	"github.com/assay/assay/model"
 )
 
-// Bounds of a pair: what its state has room for.
+// The capacities of a Pair's fixed-size state.
 const (
 	maxScript = 5
 	maxRows   = 7
@@ -17,61 +17,61 @@ const (
 	maxBudget = 2
 )
 
-// DefaultWindow is how far ahead of the frontier a frame is buffered. SUBSTRATE-SEQ-004
+// DefaultWindow is how far ahead of the frontier (the next expected seq) a frame is buffered. SUBSTRATE-SEQ-004
 const DefaultWindow = 64
 
-// escalateAfter is how many resends on one connection go unanswered before it is ended, unless a scope says otherwise; three in the law
-// (SUBSTRATE-OUTBOX-005), one here, since a second and a third add states and nothing to see.
+// escalateAfter is the default number of unanswered resends after which a side ends the connection. SUBSTRATE-OUTBOX-005 says three; the
+// model uses one, because more add states but no new behaviour.
 const escalateAfter = 1
 
-// Budgets say how often the environment may do what it need not do.
+// Budgets limit how often each fault or optional event may happen.
 type Budgets struct {
-	Drop, Duplicate, Reorder uint8 // of frames under way, in either direction
+	Drop, Duplicate, Reorder uint8 // of frames in transit, in either direction
 	Disconnect, Takeover     uint8 // of the connection
 	CrashA, CrashB           uint8
-	Spurious                 uint8 // resends although the frame or its ack is still under way
+	Spurious                 uint8 // resends while the frame or its ack is still in transit
 	OpenB, CloseB            uint8 // the application of B opens or closes the object by itself
 	Flip                     uint8 // changes of B's policy about the first operation
 	StoreFail                uint8 // writes that fail, of an enqueue or of a commit
 	Full                     uint8 // fresh operations that B refuses as queue_full
-	StaleAck                 uint8 // acks that nobody sent
+	StaleAck                 uint8 // forged acks with a wrong receipt
 	Expire                   uint8 // more than seven days pass at once
-	Foreign                  uint8 // frames of a third peer that knows the name
-	AskB                     uint8 // reqs of the application of B, instead of OpenB and CloseB
+	Foreign                  uint8 // frames from a third peer that knows the object's name
+	AskB                     uint8 // reqs by B's application; excludes OpenB and CloseB
 }
 
 // A PairConfig is a scope of a Pair. Its zero value has an empty script and no faults.
 type PairConfig struct {
-	// Script is what the application of A asks for, in order: open, close, send or req.
+	// Script lists the calls of A's application, in order: open, close, send or req.
 	Script []Kind
-	// Live says that the object lives on both sides from the beginning, opened by A. Otherwise neither knows it.
+	// Live starts with the object live on both sides, opened by A. Otherwise neither side knows it.
 	Live bool
-	// Half says, with Live, that B has lost its record of the object.
+	// Half, together with Live, starts with B having lost its record of the object.
 	Half bool
 	// Denied are the operations of the script, from 1, that B's policy denies at first.
 	Denied []int
-	// Pipeline lets A have two operations under way. No conforming sender does: it is there to see that B keeps order by itself.
+	// Pipeline lets A have several operations in flight. No conforming sender does; it checks that B enforces the order itself.
 	Pipeline bool
-	// Flight is how many operations those are, at most 4; 0: two.
+	// Flight is how many operations Pipeline allows in flight, at most 4; 0 means 2.
 	Flight uint8
-	// Volatile says that A's outbox is lost when A crashes, so that its seqs start again under another epoch.
+	// Volatile makes A lose its outbox in a crash, so that its seqs restart under a new epoch.
 	Volatile bool
 	// Fails makes B's application answer a req with an error.
 	Fails bool
 	// Handler makes a handover two steps, so that a crash can come between them.
 	Handler bool
-	// SameID gives what B does by itself the id of A's first operation.
+	// SameID gives B's own operations the id of A's first operation.
 	SameID bool
 	// Window is how far ahead of the frontier a frame is buffered; 0: DefaultWindow.
 	Window uint8
 	// Resends is how many resends on one connection go unanswered before it is ended, at most 3; 0: one.
 	Resends uint8
-	// Inbox is how many arrivals of B may wait for its application before another is refused as queue_full; 0: any number.
+	// Inbox is the capacity of B's inbox, beyond which operations are refused with queue_full; 0: unlimited.
 	Inbox uint8
-	// Outbox is how many rows either side may have queued before it refuses an open, send or req of its own application, and how many of them may be answers before it
-	// refuses those of the peer; 0: any number.
+	// Outbox is the outbox capacity of each side; 0: unlimited. With that many rows a side refuses its application's opens, sends and reqs.
+	// With that many unacked answers it refuses the peer's as well.
 	Outbox uint8
-	// Marks are the times, in ms from the beginning, to which the clock moves one after another; none: time does not pass.
+	// Marks are the times, in ms from the start, that the clock steps through. Without marks no time passes.
 	Marks   []int64
 	Budgets Budgets
 }
@@ -143,7 +143,7 @@ func (b *Budgets) all() []budget {
 	}
 }
 
-// A Pair is the machine of one object between two sides: a model.Lively over [PairState], [PairAction] and [PairOutcome].
+// A Pair models one object shared by two sides: a model.Lively over [PairState], [PairAction] and [PairOutcome].
 type Pair struct {
 	cfg     PairConfig
 	bug     pairBug

@@ -1,7 +1,8 @@
 package substratemodel
 
-// foreign is a frame from a third peer, on a connection of its own, that knows the name of the object. It is no participant, and what it says goes by its own
-// scope: there the name is unknown, unless the peer has an object of that name of its own. SUBSTRATE-FINALITY-003, SUBSTRATE-FINALITY-004
+// foreign delivers a frame from a third peer, on its own connection, that knows the object's name but is not a participant. Names are
+// scoped per peer, so the name is unknown unless that peer has its own object of the same name.
+// SUBSTRATE-FINALITY-003, SUBSTRATE-FINALITY-004
 func (p *pairRun) foreign(n uint8) {
 	e := &p.s.side[B]
 	f := Frame{Kind: KindClose, Op: 1, ID: 1, Seq: e.next, Receipt: 1}
@@ -24,8 +25,8 @@ func (p *pairRun) foreign(n uint8) {
 			e.ledger[0] |= 1 << f.ID
 		}
 	}
-	// SUBSTRATE-FINALITY-005: a close gets one error on this connection, an error none. What the peer knows is a name that nobody has told it of, so that its error is one
-	// about an unknown object: it is acked, or its sender would never be rid of it (SUBSTRATE-BOUNCE-004).
+	// A close gets one error per connection, and an err gets none (SUBSTRATE-FINALITY-005). The err refers to an unknown object, so it is
+	// acked; otherwise its sender would resend it for ever (SUBSTRATE-BOUNCE-004).
 	if f.Kind == KindErr {
 		p.o.add(WhatSent, B, Frame{Kind: KindAck, ID: f.ID})
 		return
@@ -37,7 +38,7 @@ func (p *pairRun) foreign(n uint8) {
 	p.o.add(WhatSent, B, Frame{Kind: KindBounce, ID: f.ID, Code: CodeNoSuchObject})
 }
 
-// foreignOperation is an operation of the third peer for an object of its own, which has the same name, under an id that A uses as well.
+// foreignOperation delivers an operation on the third peer's own object of the same name, with an id that A also uses.
 // SUBSTRATE-STORE-005, SUBSTRATE-DEDUPE-005
 func (p *pairRun) foreignOperation() {
 	if !p.s.foreignKept {

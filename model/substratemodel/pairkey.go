@@ -1,6 +1,6 @@
 package substratemodel
 
-// AppendKey appends the canonical key of s: everything that Step, Actions or an invariant can tell apart. Lists come after their lengths.
+// AppendKey appends the canonical key of s: everything that Step, Actions or an invariant can distinguish. Lists are length-prefixed.
 func (m *Pair) AppendKey(dst []byte, s PairState) []byte {
 	b := &s.left
 	dst = append(

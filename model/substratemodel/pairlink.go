@@ -5,7 +5,7 @@ func (p *pairRun) connect() {
 	p.s.up = true
 	for x := range p.s.side {
 		e, peer := &p.s.side[x], &p.s.side[Side(x).Peer()]
-		// SUBSTRATE-SEQ-011: seqs of another outbox are not those that the frontier is about.
+		// A new epoch means a new outbox, whose seqs are unrelated to the expected seq. SUBSTRATE-SEQ-011
 		if e.built != peer.epoch && p.m.bug != bugNoEpoch {
 			e.next = 0
 		}
@@ -23,7 +23,7 @@ func (p *pairRun) connect() {
 	}
 }
 
-// hangUp ends the connection with all that is under way. SUBSTRATE-SEQ-013: what is buffered goes with it.
+// hangUp ends the connection and drops the frames in transit and the buffered frames. SUBSTRATE-SEQ-013
 func (p *pairRun) hangUp() {
 	p.s.up = false
 	for x := range p.s.side {
@@ -32,7 +32,7 @@ func (p *pairRun) hangUp() {
 	}
 }
 
-// forget drops what a side knows about the connection.
+// forget clears a side's per-connection state.
 func (p *pairRun) forget(x Side) {
 	e := &p.s.side[x]
 	e.flight, e.resends, e.here, e.heard = 0, 0, 0, 0
@@ -41,13 +41,13 @@ func (p *pairRun) forget(x Side) {
 	p.s.seen[x].bounced, p.s.seen[x].began, p.s.seen[x].left = 0, 0, 0
 }
 
-// end is what a side does that gives a connection up.
+// end has side x close the connection with that code.
 func (p *pairRun) end(x Side, code Code) {
 	p.o.add(WhatEnded, x, Frame{Code: code})
 	p.hangUp()
 }
 
-// takeover makes a connection while the old one still brings frames: those sent last, if there are many. SUBSTRATE-RECONNECT-004
+// takeover makes a new connection while the last maxOld frames of the old one are still in transit. SUBSTRATE-RECONNECT-004
 func (p *pairRun) takeover() {
 	for x := range p.s.wire {
 		in, old := &p.s.wire[x], oldChannel{}
@@ -61,7 +61,7 @@ func (p *pairRun) takeover() {
 	p.connect()
 }
 
-// deliverOld brings a frame of a connection that is superseded. SUBSTRATE-RECONNECT-004, SUBSTRATE-ACK-007: it has no effect.
+// deliverOld delivers a frame from a superseded connection, which is ignored. SUBSTRATE-RECONNECT-004, SUBSTRATE-ACK-007
 func (p *pairRun) deliverOld(x Side) {
 	f := p.s.old[x].take()
 	if p.m.bug == bugOldConnectionLives {
@@ -75,7 +75,7 @@ func (p *pairRun) deliverOld(x Side) {
 func (p *pairRun) crash(x Side) {
 	p.hangUp()
 	e, seen, bug := &p.s.side[x], &p.s.seen[x], p.m.bug
-	// The peer knows nothing of the crash, but that the connection is gone.
+	// The other side sees only that the connection is gone.
 	e.calls, e.tombs, e.codes, e.next = 0, 0, [16]Code{}, 0
 	e.life++
 	if e.busy {

@@ -2,15 +2,15 @@ package substratemodel
 
 import "github.com/assay/assay/model"
 
-// Liveness says that everything comes to an end once the environment does no more harm: whatever was queued is freed or futile, handed over and answered, every
-// caller has its outcome, and an object that was to be opened lives. SUBSTRATE-RECONNECT-001
+// Liveness requires that once the faults stop, every queued row is eventually freed or reported futile, every inbox entry is handled, every
+// call completes, and an object that the script leaves open is live. SUBSTRATE-RECONNECT-001
 func (m *Pair) Liveness() model.Liveness[PairState, PairAction] {
 	return model.Liveness[PairState, PairAction]{
 		Law: "SUBSTRATE-RECONNECT-001", Title: "all that is queued comes to its end",
 		Fair: PairAction.Fair,
 		Goal: func(s PairState) bool { return m.done(s) },
-		// SUBSTRATE-FINALITY-007: what is refused while answers are unfreed is sent again after a while, as often as it takes. Without a clock that is a circle, which
-		// needs no other step.
+		// An operation refused because of unacked answers is retried indefinitely (SUBSTRATE-FINALITY-007). The model has no retry delay,
+		// so with a capped outbox the retries alone form a cycle.
 		Strict: m.cfg.Outbox == 0,
 	}
 }

@@ -1,20 +1,21 @@
 package substratemodel
 
-// closeHere closes the object because the application of x says so. SUBSTRATE-ANSWER-006: what was asked of it and not answered fails at once. What is
-// queued is still sent, in order, before the close.
+// closeHere closes the object at the request of x's application. Unanswered calls fail at once (SUBSTRATE-ANSWER-006). Queued rows are
+// still sent, in order, before the close.
 func (p *pairRun) closeHere(x Side, inc uint8) {
 	p.failCalls(x, 0, inc, CodeClosed)
 	p.ended(x, phaseClosed)
 }
 
-// ended brings the object to one of its last two phases.
+// ended moves the object to a final phase, rejected or closed, and records the time.
 func (p *pairRun) ended(x Side, to phase) {
 	e := &p.s.side[x]
 	e.obj, e.over = to, p.m.stamp(p.s)
 }
 
-// closedBy is a close of the peer, committed. SUBSTRATE-FINALITY-009: of what is closed already it changes nothing, and is no news. Nor does it change an object
-// whose open by this side is not answered: the peer answers an open by accept or reject (SUBSTRATE-VERB-001), so that its close is about an incarnation before, and crossed the open.
+// closedBy applies a committed close from the peer. If the object is already closed, nothing changes and the application is not told
+// (SUBSTRATE-FINALITY-009). The same holds while this side's open is unanswered: the peer answers an open with accept or reject
+// (SUBSTRATE-VERB-001), so the close is for an earlier incarnation and crossed the open.
 func (p *pairRun) closedBy(x Side, f Frame) {
 	e := &p.s.side[x]
 	if (!e.alive() || e.glares()) && p.m.bug != bugCloseMistaken {
@@ -25,8 +26,8 @@ func (p *pairRun) closedBy(x Side, f Frame) {
 	p.arrive(x, f)
 }
 
-// reopen goes back to the open of this side that gave way to one of the peer, which is over now. SUBSTRATE-OBJ-006: had the peer not ended it before it saw the other open, it would
-// have refused that one.
+// reopen resumes this side's pending open, which lost to a simultaneous open by the peer, now that the peer's object has ended. Had that
+// object still existed when this side's open arrived, the peer would have rejected the open. SUBSTRATE-OBJ-006
 func (p *pairRun) reopen(x Side) {
 	e := &p.s.side[x]
 	if e.obj != phaseClosed && e.obj != phaseRejected || e.opener || p.m.bug == bugGivesUp {
@@ -41,9 +42,9 @@ func (p *pairRun) reopen(x Side) {
 	}
 }
 
-// die ends an incarnation of the object because the other side said so. SUBSTRATE-FINALITY-008: what is queued for it is futile, answers too, up to the next open, and
-// what is under way has an outcome that is not known. The reject of an open that found the name taken stays: it is of no incarnation, and would go with an object that the
-// peer does not even know, and its open would wait for ever.
+// die ends an incarnation of the object because the peer closed it or does not know it. Its queued rows, including answers, are purged as
+// futile, and those already sent have an unknown outcome (SUBSTRATE-FINALITY-008). A queued reject stays: it belongs to no incarnation, and
+// without it the peer's open would wait for ever.
 func (p *pairRun) die(x Side, inc uint8, code Code) {
 	e := &p.s.side[x]
 	for i := uint8(0); i < e.queued; {
@@ -64,7 +65,7 @@ func (p *pairRun) die(x Side, inc uint8, code Code) {
 	}
 }
 
-// failCalls fails every open and req of those incarnations that waits for its answer.
+// failCalls fails every unanswered open and req of the incarnations in the range [from, to].
 func (p *pairRun) failCalls(x Side, from, to uint8, code Code) {
 	e := &p.s.side[x]
 	for op := uint8(1); op < 8; op++ {
@@ -75,7 +76,7 @@ func (p *pairRun) failCalls(x Side, from, to uint8, code Code) {
 	}
 }
 
-// lookup returns the code with which an operation or an answer is refused because of the object. An answer that a caller waits for is not.
+// lookup returns the code with which the object's state refuses f, or CodeNone. An answer that a caller waits for is never refused.
 // SUBSTRATE-BOUNCE-001, SUBSTRATE-BOUNCE-005, SUBSTRATE-ANSWER-006
 func (p *pairRun) lookup(x Side, f Frame) Code {
 	e := &p.s.side[x]
@@ -101,13 +102,13 @@ func (p *pairRun) lookup(x Side, f Frame) Code {
 	return CodeNoSuchObject
 }
 
-// deadErr says that f is an error that answers something of an object that is gone, and that nobody waits for. SUBSTRATE-BOUNCE-004: it is acked and has no other effect, so that
-// its sender is rid of it.
+// deadErr reports whether f is an err for an object that is gone, with no caller waiting for it. Such an err is only acked, so that its
+// sender stops resending it. SUBSTRATE-BOUNCE-004
 func (p *pairRun) deadErr(x Side, f Frame) bool {
 	return f.Kind == KindErr && p.lookup(x, f) != CodeNone
 }
 
-// opened is a fresh open, committed. SUBSTRATE-OBJ-006: of a name that is taken it is answered by a reject.
+// opened applies a newly committed open. If the name is in use, it queues a reject. SUBSTRATE-OBJ-006
 func (p *pairRun) opened(x Side, f Frame) {
 	e := &p.s.side[x]
 	switch {
@@ -122,8 +123,8 @@ func (p *pairRun) opened(x Side, f Frame) {
 	p.arrive(x, f)
 }
 
-// answered is an answer, committed. SUBSTRATE-ANSWER-004: it shows that its operation is committed as well. SUBSTRATE-ANSWER-005: it changes the object only
-// if it answers the open that the object waits for.
+// answered applies a committed answer. The answer also acknowledges its operation (SUBSTRATE-ANSWER-004). It changes the object's phase
+// only if it answers the pending open (SUBSTRATE-ANSWER-005).
 func (p *pairRun) answered(x Side, f Frame) {
 	e := &p.s.side[x]
 	i := e.find(f.ID, false)
@@ -149,12 +150,12 @@ func (p *pairRun) answered(x Side, f Frame) {
 		p.o.add(WhatOrphan, x, f)
 	}
 	if f.Kind == KindErr && (settled || row) {
-		// SUBSTRATE-FINALITY-006: once. One whose caller is gone and whose row is gone may have been reported before.
+		// Report futile only once: with neither caller nor row left, it may have been reported already. SUBSTRATE-FINALITY-006
 		p.futile(x, f.Op, f.Code)
 	}
 }
 
-// arrive puts a committed operation before the application.
+// arrive appends a committed operation to the inbox.
 func (p *pairRun) arrive(x Side, f Frame) {
 	e := &p.s.side[x]
 	if e.waiting == maxInbox {
@@ -164,7 +165,7 @@ func (p *pairRun) arrive(x Side, f Frame) {
 	e.waiting++
 }
 
-// handover gives the first arrival to the application. SUBSTRATE-DEDUPE-008
+// handover gives the first inbox entry to the application. SUBSTRATE-DEDUPE-008
 func (p *pairRun) handover(x Side) {
 	e, seen := &p.s.side[x], &p.s.seen[x]
 	in := e.inbox[0]
@@ -185,8 +186,8 @@ func (p *pairRun) handover(x Side) {
 	p.handled(x)
 }
 
-// handled marks the first arrival as done, together with its answer. SUBSTRATE-ANSWER-002. To what was asked of an object that is gone, or of another incarnation, there is
-// none: its caller has failed.
+// handled removes the first inbox entry and queues its answer in the same step (SUBSTRATE-ANSWER-002). A req for an ended object or another
+// incarnation gets no answer, because its call has already failed.
 func (p *pairRun) handled(x Side) {
 	e := &p.s.side[x]
 	e.busy, p.s.seen[x].running = false, 0

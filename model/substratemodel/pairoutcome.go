@@ -2,18 +2,18 @@ package substratemodel
 
 import "strings"
 
-// A What is what happened in a step, at one side.
+// A What is the kind of an Effect.
 type What uint8
 
-// What can happen. Those up to WhatFailed can be seen from outside; the rest shows in the store, in events or in metrics.
+// The kinds of effects. Those up to WhatFailed are visible from outside; the rest show in the store, in events or in metrics.
 const (
 	WhatNothing What = iota
 	// WhatSent: the frame was put on the wire.
 	WhatSent
-	// WhatHanded: the operation was given to the application, and WhatAgain: given again, since a crash cut its handler short.
+	// WhatHanded: the operation was given to the application. WhatAgain: given again, because a crash interrupted its handler.
 	WhatHanded
 	WhatAgain
-	// WhatSettled: the caller of the operation has its outcome, which is good unless the frame has a code.
+	// WhatSettled: the operation's call completed, successfully unless the frame has a code.
 	WhatSettled
 	// WhatFutile: a bridge/futile event for the operation with the code.
 	WhatFutile
@@ -23,21 +23,21 @@ const (
 	WhatFailed
 	// WhatCommitted: the operation or answer is in the ledger.
 	WhatCommitted
-	// WhatAcked and WhatAnswered: its row is freed by an ack, or by the answer.
+	// WhatAcked and WhatAnswered: the outbox row was freed by an ack, or by the answer.
 	WhatAcked
 	WhatAnswered
-	// WhatPurged: its row is gone because of the code.
+	// WhatPurged: the outbox row was removed, for the reason in the code.
 	WhatPurged
-	// WhatDuplicate: the frame was known, and is acked only. WhatBelow: it is below the frontier, and is acked only.
+	// WhatDuplicate: the frame is in the ledger. WhatBelow: its seq is below the next expected one. Either is only acked.
 	WhatDuplicate
 	WhatBelow
-	// WhatDenied: the gate refused it.
+	// WhatDenied: the authorization gate refused the frame.
 	WhatDenied
-	// WhatSwallowed: its error was sent on this connection before.
+	// WhatSwallowed: the frame was refused silently, because its error was already sent on this connection.
 	WhatSwallowed
-	// WhatBuffered: it waits for what comes before it.
+	// WhatBuffered: the frame arrived early and waits for its predecessor.
 	WhatBuffered
-	// WhatDropped: it has no effect and no reply.
+	// WhatDropped: the frame was ignored, without a reply.
 	WhatDropped
 	// WhatDied: the object is closed by the other side.
 	WhatDied
@@ -50,7 +50,7 @@ func (w What) String() string {
 		"below", "denied", "swallowed", "buffered", "dropped", "died", "orphan")
 }
 
-// An Effect is one thing that happened at one side. Of the frame only what the effect is about is set.
+// An Effect is one thing that happened at one side. Only the relevant fields of Frame are set.
 type Effect struct {
 	What  What
 	Side  Side
@@ -66,7 +66,7 @@ func (e Effect) String() string {
 
 const maxEffects = 20
 
-// A PairOutcome is all that happened in a step, in order. It is a plain value.
+// A PairOutcome lists the effects of a step, in order. It is a plain value.
 type PairOutcome struct {
 	effects [maxEffects]Effect
 	n       uint8

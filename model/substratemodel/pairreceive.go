@@ -2,7 +2,7 @@ package substratemodel
 
 import "slices"
 
-// receive processes a frame on the connection that both sides hold for theirs.
+// receive processes a frame that arrived on the current connection.
 func (p *pairRun) receive(x Side, f Frame) {
 	switch f.Kind {
 	case KindAck:
@@ -16,8 +16,8 @@ func (p *pairRun) receive(x Side, f Frame) {
 	}
 }
 
-// receiveInVain processes a frame whose commit fails, if there is one. SUBSTRATE-STORE-008: an operation is refused for now. What waited in a gap for a base stays there, and the base is as
-// if it had not come.
+// receiveInVain processes a frame while commits fail. An operation gets a retryable error (SUBSTRATE-STORE-008). If a resync's base
+// releases buffered frames whose commit fails, the frames stay buffered and the resync is ignored.
 func (p *pairRun) receiveInVain(x Side, f Frame) {
 	was := *p.s
 	p.receive(x, f)
@@ -49,7 +49,7 @@ func (p *pairRun) operation(x Side, f Frame) {
 			return
 		}
 	}
-	// SUBSTRATE-DEDUPE-004: what is known is acked, whatever became of the object.
+	// A duplicate is acked, whatever the object's state. SUBSTRATE-DEDUPE-004
 	if e.knows(f) && bug != bugNoLedger && (bug != bugAnswersTwice || !f.Kind.Answer()) {
 		p.o.add(WhatDuplicate, x, f)
 		if bug == bugRefreshes {
@@ -67,7 +67,7 @@ func (p *pairRun) operation(x Side, f Frame) {
 	if p.deadErr(x, f) {
 		p.o.add(WhatDropped, x, f)
 		if e.next != 0 && f.Seq >= e.next && f.Prev < e.next {
-			// SUBSTRATE-SEQ-009: it is acked, and so the next one names it.
+			// The err is acked, so the next frame will name it as prev. SUBSTRATE-SEQ-009
 			e.next = f.Seq + 1
 		}
 		if bug != bugDeadErrUnacked {
@@ -79,7 +79,7 @@ func (p *pairRun) operation(x Side, f Frame) {
 		p.refuse(x, f, code)
 		return
 	}
-	// SUBSTRATE-LIMIT-008: nothing is taken that could lead to another answer.
+	// At the limit of unacked answers, only answers and closes are accepted: they cause no further answer. SUBSTRATE-LIMIT-008
 	if p.m.indebted(e) && !f.Kind.Answer() && f.Kind != KindClose && bug != bugNoDebts {
 		if bug == bugDebtsMove {
 			e.next = f.Seq + 1
@@ -103,15 +103,15 @@ func (p *pairRun) operation(x Side, f Frame) {
 	p.sequence(x, f)
 }
 
-// fresh says that f would not be acked for its seq alone.
+// fresh reports whether f's seq is not below the next expected one.
 func (e *endpoint) fresh(f Frame) bool { return e.next == 0 || f.Seq >= e.next }
 
-// denies says that the policy of x refuses f. Errors are not offered to it. SUBSTRATE-AUTHZ-008
+// denies reports whether x's policy refuses f. Answers, including errors, bypass the policy. SUBSTRATE-AUTHZ-008
 func (p *pairRun) denies(x Side, f Frame) bool {
 	return x == B && !f.Kind.Answer() && p.s.denied&(1<<f.Op) != 0
 }
 
-// tombstone returns the code that f was refused with before, if it was. SUBSTRATE-TOMBSTONE-001: what is noted is the id.
+// tombstone returns the code with which f was refused before, if any. Tombstones are keyed by id. SUBSTRATE-TOMBSTONE-001
 func (p *pairRun) tombstone(x Side, f Frame) (Code, bool) {
 	e := &p.s.side[x]
 	switch p.m.bug {
@@ -129,7 +129,7 @@ func (p *pairRun) tombstone(x Side, f Frame) (Code, bool) {
 	return e.codes[f.tombSlot()], e.tombs&(1<<f.tombSlot()) != 0
 }
 
-// sequence lets f pass if it is next, and keeps it if it is ahead.
+// sequence commits f if it is next in order, and buffers it if it is early.
 func (p *pairRun) sequence(x Side, f Frame) {
 	e, bug := &p.s.side[x], p.m.bug
 	switch {
@@ -165,7 +165,7 @@ func (p *pairRun) sequence(x Side, f Frame) {
 	p.drain(x)
 }
 
-// buffer keeps f until what is before it has come. SUBSTRATE-SEQ-013: without an ack.
+// buffer holds f, without an ack, until its predecessor arrives. SUBSTRATE-SEQ-013
 func (p *pairRun) buffer(x Side, f Frame) {
 	e := &p.s.side[x]
 	if p.m.bug == bugBufferAcks {
@@ -196,7 +196,8 @@ func (p *pairRun) buffer(x Side, f Frame) {
 	p.o.add(WhatBuffered, x, f)
 }
 
-// drain lets pass what was waiting for the frame that came. What is left then waits in a new gap, which is as old as the first of it to come. SUBSTRATE-SEQ-007
+// drain processes the buffered frames that are now in order. Any that remain form a new gap, whose age counts from the earliest arrival
+// among them. SUBSTRATE-SEQ-007
 func (p *pairRun) drain(x Side) {
 	e, seen := &p.s.side[x], &p.s.seen[x]
 	filled := false
@@ -258,12 +259,12 @@ func (p *pairRun) commit(x Side, f Frame) {
 	}
 }
 
-// acknowledge sends the ack of f, with its receipt as it came. SUBSTRATE-ACK-003
+// acknowledge sends the ack for f, echoing its receipt. SUBSTRATE-ACK-003
 func (p *pairRun) acknowledge(x Side, f Frame) {
 	p.send(x, Frame{Kind: KindAck, Op: f.Op, ID: f.ID, Receipt: f.Receipt, OfAnswer: f.Kind.Answer()})
 }
 
-// refuse sends the one error that f gets on this connection. SUBSTRATE-BOUNCE-001, SUBSTRATE-TOMBSTONE-003
+// refuse records a tombstone for f and sends its error, at most once per connection. SUBSTRATE-BOUNCE-001, SUBSTRATE-TOMBSTONE-003
 func (p *pairRun) refuse(x Side, f Frame, code Code) {
 	e, bit := &p.s.side[x], uint16(1)<<f.tombSlot()
 	// SUBSTRATE-BOUNCE-002
@@ -286,7 +287,8 @@ func (p *pairRun) refuse(x Side, f Frame, code Code) {
 	p.bounce(x, f, code)
 }
 
-// busy refuses f for now: nothing is noted. SUBSTRATE-TOMBSTONE-004. An error gets none, whatever keeps it from being taken. SUBSTRATE-BOUNCE-002
+// busy refuses f with a retryable error and no tombstone (SUBSTRATE-TOMBSTONE-004). An err is dropped instead, because an error never gets
+// an error in reply (SUBSTRATE-BOUNCE-002).
 func (p *pairRun) busy(x Side, f Frame, code Code) {
 	if f.Kind == KindErr {
 		p.o.add(WhatDropped, x, f)
@@ -295,7 +297,7 @@ func (p *pairRun) busy(x Side, f Frame, code Code) {
 	p.bounce(x, f, code)
 }
 
-// bounce sends an error about f, which is no operation itself. SUBSTRATE-BOUNCE-003
+// bounce sends an error about f. The error is not an operation: it has no seq or receipt. SUBSTRATE-BOUNCE-003
 func (p *pairRun) bounce(x Side, f Frame, code Code) {
 	p.send(x, Frame{Kind: KindBounce, Op: f.Op, ID: f.ID, Code: code, OfAnswer: f.Kind.Answer()})
 }

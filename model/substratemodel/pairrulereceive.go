@@ -2,7 +2,7 @@ package substratemodel
 
 import "fmt"
 
-// receiverRules are the laws about what comes in and is taken.
+// receiverRules are the laws about incoming frames that are accepted.
 func (m *Pair) receiverRules() []PairEdgeInvariant {
 	return []PairEdgeInvariant{
 		{Law: "SUBSTRATE-DEDUPE-001", Title: "an operation is handed over once", Check: handedOnce},
@@ -56,7 +56,7 @@ func belowIsNotTaken(before PairState, _ PairAction, _ PairState, o PairOutcome)
 	})
 }
 
-// eachTaken calls check for each frame committed, with the frontier that it met.
+// eachTaken calls check for each frame committed in the step, with the seq that the receiver expected at that point.
 func eachTaken(before *pairState, o *PairOutcome, check func(f Frame, next uint8) error) error {
 	next := [2]uint8{before.side[A].next, before.side[B].next}
 	for i := range o.Effects() {
@@ -72,7 +72,7 @@ func eachTaken(before *pairState, o *PairOutcome, check func(f Frame, next uint8
 	return nil
 }
 
-// copyIsAcked is about what is known and not denied. SUBSTRATE-DEDUPE-001, SUBSTRATE-ACK-003
+// copyIsAcked checks that a duplicate gets exactly one ack, unless the policy denies it. SUBSTRATE-DEDUPE-001, SUBSTRATE-ACK-003
 func (m *Pair) copyIsAcked(before PairState, a PairAction, _ PairState, o PairOutcome) error {
 	f, ok := gotOperation(before.pairState, a)
 	if !ok || !before.side[a.Side].knows(f) || m.gate(before.pairState, a.Side, f) {
@@ -91,7 +91,7 @@ func (m *Pair) copyIsAcked(before PairState, a PairAction, _ PairState, o PairOu
 	return nil
 }
 
-// gate says that the policy refuses f.
+// gate reports whether the policy refuses f.
 func (m *Pair) gate(s *pairState, x Side, f Frame) bool {
 	return x == B && f.Kind.Operation() && !f.Kind.Answer() && s.denied&(1<<f.Op) != 0
 }
@@ -156,7 +156,8 @@ func takesWhileLive(before PairState, _ PairAction, _ PairState, o PairOutcome) 
 	return nil
 }
 
-// takenIsRejected is about names that live or wait for this side, and about opens that cross: that of A survives.
+// takenIsRejected checks that an open is rejected exactly if the name is in use: the object is live or awaits this side's answer. Of two
+// simultaneous opens, A's wins.
 func takenIsRejected(before PairState, _ PairAction, after PairState, o PairOutcome) error {
 	for i := range o.Effects() {
 		e := &o.effects[i]

@@ -2,7 +2,7 @@ package substratemodel
 
 import "fmt"
 
-// refusalRules are the laws about what comes in and is refused.
+// refusalRules are the laws about incoming frames that are refused.
 func (m *Pair) refusalRules() []PairEdgeInvariant {
 	return []PairEdgeInvariant{
 		{Law: "SUBSTRATE-AUTHZ-002", Title: "the gate comes before the commit", Check: m.gateFirst},
@@ -118,7 +118,7 @@ func debtsLeaveNothing(before PairState, _ PairAction, after PairState, o PairOu
 	return refusalLeavesNothing(CodeBusy, before, after, &o)
 }
 
-// refusalLeavesNothing is about bounces with that code, which are forgotten.
+// refusalLeavesNothing checks that a bounce with that code comes with no state change, ack or tombstone.
 func refusalLeavesNothing(code Code, before, after PairState, o *PairOutcome) error {
 	for i := range o.Effects() {
 		e := &o.effects[i]

@@ -13,7 +13,7 @@ type (
 	PairEdgeInvariant = model.EdgeInvariant[PairState, PairAction, PairOutcome]
 )
 
-// Invariants returns what holds in every state, each named by its law.
+// Invariants returns the state invariants, each labelled with its law.
 func (m *Pair) Invariants() []PairInvariant {
 	return []PairInvariant{
 		{Law: "SUBSTRATE-SEQ-001", Title: "seqs follow each other without a gap", Holds: m.seqsFollow},
@@ -30,7 +30,7 @@ func (m *Pair) Invariants() []PairInvariant {
 	}
 }
 
-// EdgeInvariants returns what holds in every step, each named by its law.
+// EdgeInvariants returns the transition invariants, each labelled with its law.
 func (m *Pair) EdgeInvariants() []PairEdgeInvariant {
 	return slices.Concat(m.senderRules(), m.receiverRules(), m.refusalRules(), m.faultRules())
 }
@@ -77,8 +77,9 @@ func (m *Pair) oneInFlight(s PairState) error {
 	return nil
 }
 
-// ackedIsCommitted looks at acks under way. The exceptions are an error about an object that is gone (SUBSTRATE-BOUNCE-004), and what is below the frontier because its
-// sender did not wait: there the seq of an operation is its number. In scopes with acks that nobody sent it looks at none.
+// ackedIsCommitted checks that every ack in transit is for a committed frame. The exceptions are an err for an object that is gone
+// (SUBSTRATE-BOUNCE-004), and a pipelined operation below the expected seq; in those scopes an operation's seq equals its number. Scopes
+// with forged acks are skipped.
 func (m *Pair) ackedIsCommitted(s PairState) error {
 	if m.cfg.Budgets.StaleAck > 0 {
 		return nil
@@ -118,7 +119,7 @@ func (m *Pair) committedIsThere(s PairState) error {
 			there |= 1 << in.op
 		}
 		for op := uint8(1); op < 8; op++ {
-			// An open may be answered at once, and a close change nothing.
+			// An open may be rejected at once and a close may have no effect, so neither need reach the inbox.
 			if committed := s.seen[x].committed&(1<<op) != 0; committed != (there&(1<<op) != 0) && m.kind(op) != KindOpen && m.kind(op) != KindClose {
 				return fmt.Errorf("%v: operation %d is committed: %t, in the inbox or handed over: %t", Side(x), op, committed, !committed)
 			}
@@ -170,7 +171,7 @@ func (m *Pair) asksByAge(s PairState) error {
 			want++
 		}
 		if s.seen[x].left != 0 {
-			// What was left when a gap was filled may be old by then, and asks one step after the other all the same.
+			// A gap left after an earlier one was filled may already be old, but still sends one resync per gapStep.
 			took := m.age(s.pairState, s.seen[x].left-1)
 			want = min(want, uint8(min(maxAsked, took/gapStep+min(took, 1))))
 			if e.asked > want || want > 0 && e.asked == 0 {
@@ -217,7 +218,7 @@ func gotOperation(before *pairState, a PairAction) (Frame, bool) {
 	return f, ok && f.Kind.Operation()
 }
 
-// about returns how many effects of that kind there are at the side about the operation or answer of f.
+// about counts the effects of kind w at side x that refer to f's operation or answer.
 func (o *PairOutcome) about(w What, x Side, f Frame) (n int) {
 	for i := range o.Effects() {
 		if e := &o.effects[i]; e.What == w && e.Side == x && e.Frame.slot() == f.slot() {
@@ -237,7 +238,7 @@ func (o *PairOutcome) replies(k Kind, x Side, f Frame) (n int) {
 	return n
 }
 
-// kept says that nothing durable and no frontier of a side moved: only what it remembers of refusals may have.
+// kept reports whether a side's durable state, next expected seq and gap buffer are unchanged. Tombstones may differ.
 func kept(before, after *endpoint) bool {
 	return before.ledger == after.ledger && before.inbox == after.inbox && before.waiting == after.waiting && before.obj == after.obj && before.next == after.next &&
 		before.gap == after.gap && before.gaps == after.gaps && before.since == after.since && before.asked == after.asked && sameOutbox(before, after)

@@ -40,7 +40,7 @@ func idStays(before PairState, _ PairAction, after PairState, _ PairOutcome) err
 	return nil
 }
 
-// sentRow returns the place in the outbox of the operation that the i-th effect put on the wire, or -1.
+// sentRow returns the outbox index of the row that effect i transmitted, or -1.
 func (o *PairOutcome) sentRow(i int, s *pairState) int {
 	e := &o.effects[i]
 	if e.What != WhatSent || !e.Frame.Kind.Operation() {
@@ -54,7 +54,7 @@ func (o *PairOutcome) sentRow(i int, s *pairState) int {
 	return -1
 }
 
-// sameFrame is a law for senders that wait: of one that does not the predecessor may be freed late.
+// sameFrame checks that a resend keeps prev and receipt. It skips pipelining senders, whose predecessor may be freed later.
 func (m *Pair) sameFrame(before PairState, _ PairAction, _ PairState, o PairOutcome) error {
 	for i := range o.Effects() {
 		at := o.sentRow(i, before.pairState)
@@ -133,7 +133,7 @@ func fenced(before PairState, a PairAction, _ PairState, o PairOutcome) error {
 	return nil
 }
 
-// namesPredecessor is a law for senders that wait.
+// namesPredecessor checks that prev is the seq of the row freed last. It skips pipelining senders.
 func (m *Pair) namesPredecessor(before PairState, _ PairAction, _ PairState, o PairOutcome) error {
 	if m.cfg.Pipeline {
 		return nil
@@ -206,7 +206,7 @@ func terminalPurges(before PairState, a PairAction, after PairState, o PairOutco
 	return nil
 }
 
-// givesWay says that the bounce that a side gets ends the operation at its head, so that the answers behind it come.
+// givesWay reports whether bounce f must purge the first row, to unblock the answers queued behind it.
 func (m *Pair) givesWay(e *endpoint, f Frame) bool {
 	head := e.rows[0]
 	mayGo := head.kind == KindOpen || head.kind == KindSend || head.kind == KindReq
@@ -270,7 +270,8 @@ func refusalStays(before PairState, a PairAction, _ PairState, o PairOutcome) er
 	return nil
 }
 
-// futileIsTrue lets pass what was delivered and then denied (SUBSTRATE-AUTHZ-012), and what was delivered and answered by an error.
+// futileIsTrue checks that an operation reported futile was not delivered, unless its outcome is unknown. It exempts operations that were
+// delivered and then denied (SUBSTRATE-AUTHZ-012) or answered with an error.
 func (m *Pair) futileIsTrue(_ PairState, _ PairAction, after PairState, o PairOutcome) error {
 	for i := range o.Effects() {
 		e := &o.effects[i]
@@ -308,7 +309,7 @@ func phases(before PairState, a PairAction, after PairState, o PairOutcome) erro
 		ok := from == to
 		switch to {
 		case phaseOpening:
-			// An open that gave way is taken up again at once.
+			// When the peer's object ends, an open that had lost to it resumes in the same step.
 			ok = ok || from != phaseLive || o.count(WhatDied, Side(x)) > 0
 		case phaseLive, phaseRejected:
 			ok = ok || from == phaseOpening

@@ -2,14 +2,14 @@ package substratemodel
 
 import "github.com/assay/assay/model"
 
-// PairScopes returns the scopes of a Pair that are explored on every change. The comments say what each is there for; the table of the tests says how large each is,
-// and why it differs from the estimate of whoever first wrote the scopes down.
+// PairScopes returns the Pair scopes that are explored on every change. The comments give the purpose of each; a table in the tests gives
+// its size.
 func PairScopes() []model.Scope[PairConfig] {
 	const open, end, send, req = KindOpen, KindClose, KindSend, KindReq
 	faults := Budgets{Drop: 2, Duplicate: 1, Reorder: 1, Disconnect: 1, CrashA: 1, CrashB: 1, Spurious: 1}
 	denial := Budgets{Drop: 2, Duplicate: 1, Disconnect: 1, CrashB: 1, Spurious: 1}
 	return []model.Scope[PairConfig]{
-		// What is sent is delivered once and in order.
+		// Sends are delivered once and in order.
 		{Name: "D1", Config: live(Budgets{Drop: 2, CrashB: 1, Disconnect: 1}, send, send)},
 		{Name: "D2", Config: live(faults, send, send)},
 		{Name: "D3", Config: live(faults, send, send, send)},
@@ -41,20 +41,20 @@ func PairScopes() []model.Scope[PairConfig] {
 		// B's queue is full; stores fail.
 		{Name: "F1", Config: live(Budgets{Drop: 1, Disconnect: 1, CrashB: 1, Full: 2}, send, send)},
 		{Name: "F2", Config: live(Budgets{Drop: 1, Duplicate: 1, Disconnect: 1, StoreFail: 2}, send, req)},
-		// Both ask, and wait for each other.
+		// Both sides send reqs with capped outboxes, and wait for each other.
 		{Name: "F3", Config: capped(1, live(Budgets{Drop: 1, AskB: 2, Spurious: 1}, req, req))},
 		{Name: "F4", Config: capped(1, live(Budgets{Disconnect: 1, CrashB: 1, AskB: 2}, req, send))},
-		// A sender that does not wait.
+		// A sender that does not wait for acks.
 		{Name: "H1", Config: pipelining(live(Budgets{Drop: 1, Duplicate: 1, Reorder: 2, Spurious: 1}, send, send, send))},
-		// Acks that nobody sent, a ledger that forgets, an outbox that is not durable, a connection that is superseded, a handler that a crash cuts short.
+		// Forged acks, an expiring ledger, a volatile outbox, a superseded connection, and a crash during a handler.
 		{Name: "S1", Config: live(Budgets{Drop: 1, Disconnect: 1, CrashA: 1, StaleAck: 1}, send, send)},
 		{Name: "E1", Config: live(Budgets{Drop: 1, Duplicate: 1, Disconnect: 1, Expire: 1}, send, send)},
 		{Name: "V1", Config: volatile(live(Budgets{Drop: 1, Duplicate: 1, Disconnect: 1, CrashA: 1}, send, send, send))},
 		{Name: "T1", Config: live(Budgets{Drop: 1, Duplicate: 1, Takeover: 2, CrashA: 1}, send, req)},
 		{Name: "W1", Config: handling(live(Budgets{Drop: 1, Disconnect: 1, CrashB: 2}, send, req))},
-		// A third peer that knows the name.
+		// A third peer that knows the object's name.
 		{Name: "P1", Config: live(Budgets{Drop: 1, Duplicate: 1, Disconnect: 1, Foreign: 2}, send, send)},
-		// The clock: gaps, and horizons.
+		// Timers: sequence gaps, and the expiry of outbox rows and ledger entries.
 		{Name: "G1", Config: timed(pipelining(live(Budgets{Drop: 2, Duplicate: 1, Spurious: 1}, send, send, send)), 10_000, 30_000, 30_001, 60_001, 90_001, 120_001)},
 		{Name: "G2", Config: timed(pipelining(live(Budgets{Drop: 1, Reorder: 1}, send, send, send)), 30_000, 30_001, 40_001)},
 		{Name: "G3", Config: timed(flying(4, live(Budgets{Drop: 2}, send, send, send, send, send)), 30_001, 60_002, 60_003, 60_004)},
@@ -69,7 +69,7 @@ func NightlyScopes() []model.Scope[PairConfig] {
 		Budgets{Drop: 2, Duplicate: 2, Reorder: 2, Disconnect: 2, CrashA: 1, CrashB: 1, Spurious: 2}, KindSend, KindSend, KindSend)}}
 }
 
-// live is a script for an object that lives, and fresh one for an object that nobody knows.
+// live returns a scope whose object starts live; fresh returns one whose object is unknown to both sides.
 func live(b Budgets, script ...Kind) PairConfig {
 	return PairConfig{Script: script, Live: true, Budgets: b}
 }

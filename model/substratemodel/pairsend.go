@@ -1,6 +1,6 @@
 package substratemodel
 
-// ask is a call of A's application: it queues the next operation of the script, or is refused without a trace.
+// ask has A's application make the script's next call, which is either queued or refused without changing the side's state.
 func (p *pairRun) ask() {
 	e := &p.s.side[A]
 	k := p.m.cfg.Script[p.s.script]
@@ -13,7 +13,7 @@ func (p *pairRun) ask() {
 	p.call(A, k, op)
 }
 
-// call queues an operation that the application of x may ask for, unless there is no room. SUBSTRATE-LIMIT-002: for a close there is.
+// call queues an operation of x's application, unless the outbox is full. A close is always queued. SUBSTRATE-LIMIT-002
 func (p *pairRun) call(x Side, k Kind, op uint8) {
 	if most := p.m.cfg.Outbox; most > 0 && k != KindClose && p.s.side[x].queued >= most {
 		p.o.add(WhatFailed, x, Frame{Kind: k, Op: op})
@@ -22,9 +22,9 @@ func (p *pairRun) call(x Side, k Kind, op uint8) {
 	p.enqueue(x, k, op)
 }
 
-// refuses says that the API refuses an operation because of what the side knows of the object. SUBSTRATE-OBJ-005, SUBSTRATE-OBJ-006. An object that this
-// side has not opened and not answered it cannot close: that is what a reject is for. Of one that is not there the peer says what it thinks; of one that was there and is
-// gone this side knows as much itself.
+// refuses reports whether the API refuses an operation because of the object's local phase. An unanswered open from the peer must be
+// rejected, not closed. A send or req on an unknown object is left for the peer to refuse, but one on an ended object fails locally.
+// SUBSTRATE-OBJ-005, SUBSTRATE-OBJ-006
 func (e *endpoint) refuses(k Kind) bool {
 	switch k {
 	case KindOpen:
@@ -35,7 +35,7 @@ func (e *endpoint) refuses(k Kind) bool {
 	return e.obj != phaseIdle && e.obj != phaseLive
 }
 
-// askInVain is a call whose write fails. SUBSTRATE-OUTBOX-009: it consumes nothing, and the application asks again.
+// askInVain is a call whose store write fails. It uses up no seq, and the application calls again. SUBSTRATE-OUTBOX-009
 func (p *pairRun) askInVain() {
 	if p.m.bug == bugFailureBurns {
 		p.s.side[A].last++
@@ -48,7 +48,7 @@ func (p *pairRun) enqueue(x Side, k Kind, op uint8) {
 	e := &p.s.side[x]
 	switch k {
 	case KindOpen:
-		// SUBSTRATE-OBJ-007: another open begins another incarnation, and the seqs go on.
+		// A new open starts a new incarnation, and the seqs continue. SUBSTRATE-OBJ-007
 		e.begin(true, p.m.idOf(op))
 	case KindClose:
 		defer p.closeHere(x, e.inc)
@@ -67,7 +67,7 @@ func (p *pairRun) queue(x Side, r row) {
 	e.last++
 	r.seq, r.inc, r.saved = e.last, e.incarnation(), true
 	if r.kind == KindReject {
-		// It is about an incarnation that never began.
+		// A reject refers to an incarnation that never began.
 		r.inc = noIncarnation
 	}
 	// SUBSTRATE-ANSWER-002: answers are as durable as operations.
@@ -79,7 +79,7 @@ func (p *pairRun) queue(x Side, r row) {
 	p.s.seen[x].enqueued++
 }
 
-// transmit sends the first row that is not under way. SUBSTRATE-OUTBOX-002
+// transmit sends the first row that is not in flight. SUBSTRATE-OUTBOX-002
 func (p *pairRun) transmit(x Side) {
 	e := &p.s.side[x]
 	i := e.flight
@@ -96,20 +96,20 @@ func (p *pairRun) transmit(x Side) {
 	p.send(x, r.frame())
 }
 
-// copy counts a copy of the head that is sent, which a bounce counts off. SUBSTRATE-LIMIT-008
+// copy counts one transmission of the first row; a retryable bounce decrements the count. SUBSTRATE-LIMIT-008
 func (p *pairRun) copy(x Side) {
 	if p.m.cfg.Outbox > 0 {
 		p.s.side[x].copies++
 	}
 }
 
-// dress sets what of a row is fixed only when it is about to be sent: the predecessor (SUBSTRATE-SEQ-009) and the receipt, which is the same for one life of the
-// process (SUBSTRATE-ACK-005).
+// dress sets the fields of a row that are determined at transmission: the predecessor (SUBSTRATE-SEQ-009) and the receipt, which is
+// constant until the process restarts (SUBSTRATE-ACK-005).
 func (p *pairRun) dress(x Side, i uint8) {
 	e := &p.s.side[x]
 	r := &e.rows[i]
 	if e.pred < r.seq {
-		// A sender that does not wait may have had an ack of what comes after it.
+		// The check is for a pipelining sender, which may already have an ack for a later row.
 		r.prev = e.pred
 	}
 	if r.receipt == 0 || p.m.bug != bugReceiptSurvives {
@@ -126,7 +126,7 @@ func (p *pairRun) dress(x Side, i uint8) {
 	}
 }
 
-// retransmit sends the head again, as it is. SUBSTRATE-OUTBOX-003, SUBSTRATE-OUTBOX-004
+// retransmit sends the first row again, unchanged. SUBSTRATE-OUTBOX-003, SUBSTRATE-OUTBOX-004
 func (p *pairRun) retransmit(x Side) {
 	r := &p.s.side[x].rows[0]
 	if p.m.bug == bugFreshID {
@@ -150,7 +150,7 @@ func (p *pairRun) acked(x Side, f Frame) {
 	e := &p.s.side[x]
 	for i := range e.queued {
 		r := e.rows[i]
-		// A row that was refused for now is no less under way than before: another copy of it may have been taken.
+		// A row that got a retryable error can still be acked: another copy may have been accepted.
 		if i >= e.flight && r.receipt == 0 {
 			break
 		}
@@ -162,7 +162,7 @@ func (p *pairRun) acked(x Side, f Frame) {
 		p.remove(x, i)
 		p.s.seen[x].freed |= 1 << r.frame().slot()
 		p.precede(x, r.seq)
-		// SUBSTRATE-VERB-002: the ack is the outcome of a send; an open or a req has it from its answer.
+		// A send or a close completes with its ack, an open or a req with its answer. SUBSTRATE-VERB-002
 		if r.kind == KindSend || r.kind == KindClose {
 			p.settle(x, r.op, CodeNone)
 		}
@@ -172,14 +172,15 @@ func (p *pairRun) acked(x Side, f Frame) {
 	e.repaid(f.ID)
 }
 
-// repaid takes a reply for that to a row that was purged, if there is one of that id. SUBSTRATE-BOUNCE-003: replies come in the order of the frames.
+// repaid reports whether a purged row with that id still expected a reply, and marks the reply as received. This works because replies
+// arrive in the order of their frames. SUBSTRATE-BOUNCE-003
 func (e *endpoint) repaid(id uint8) bool {
 	was := e.owed
 	e.owed &^= 1 << id
 	return e.owed != was
 }
 
-// precede notes a row that was freed: the nearest one is what the next row names. SUBSTRATE-SEQ-009
+// precede records the seq of a freed row. The highest such seq is the next row's prev. SUBSTRATE-SEQ-009
 func (p *pairRun) precede(x Side, seq uint8) {
 	e := &p.s.side[x]
 	e.pred = max(e.pred, seq)
@@ -199,7 +200,7 @@ func (p *pairRun) remove(x Side, i uint8) {
 	}
 }
 
-// bounced is an error that refuses an operation or an answer of this side. SUBSTRATE-FINALITY-008: it acts through the row alone that its id names.
+// bounced handles an error that refuses one of this side's rows. It has an effect only if a sent row has its id. SUBSTRATE-FINALITY-008
 func (p *pairRun) bounced(x Side, f Frame) {
 	e := &p.s.side[x]
 	i := e.named(f.ID)
@@ -215,7 +216,7 @@ func (p *pairRun) bounced(x Side, f Frame) {
 	switch {
 	case f.Code.Retryable() && i == 0 && p.yields(x, f.Code):
 	case f.Code.Retryable() && p.m.bug != bugRetryablePurges:
-		// SUBSTRATE-FINALITY-007: it stays where it is, and what is behind it waits as well.
+		// The row keeps its place, and the rows behind it wait too. SUBSTRATE-FINALITY-007
 		if i < int(e.flight) {
 			e.flight = uint8(i)
 			e.resends = 0
@@ -233,8 +234,8 @@ func (p *pairRun) bounced(x Side, f Frame) {
 	}
 }
 
-// yields has the operation at the head of an outbox give way, which is refused for now while as many answers wait behind it as may. SUBSTRATE-LIMIT-008: of a copy that is
-// under way nobody knows what becomes of it. It says whether the operation did.
+// yields purges the first row after a retryable error if the maximum number of answers is queued behind it, and reports whether it did. If
+// another copy is still in transit, the operation's outcome is unknown. SUBSTRATE-LIMIT-008
 func (p *pairRun) yields(x Side, code Code) bool {
 	e := &p.s.side[x]
 	e.copies -= min(e.copies, 1)
@@ -250,7 +251,7 @@ func (p *pairRun) yields(x Side, code Code) bool {
 	return true
 }
 
-// indebted says that as many answers of a side are unfreed as may be. SUBSTRATE-LIMIT-008
+// indebted reports whether the side's outbox holds the maximum number of unacked answers. SUBSTRATE-LIMIT-008
 func (m *Pair) indebted(e *endpoint) bool {
 	n := uint8(0)
 	for i := range e.outbox() {
@@ -261,13 +262,13 @@ func (m *Pair) indebted(e *endpoint) bool {
 	return m.cfg.Outbox > 0 && n >= m.cfg.Outbox
 }
 
-// purge ends a row without an ack or an answer. SUBSTRATE-FINALITY-006: its caller hears of it, and so does who listens for futile operations.
+// purge removes a row that got neither ack nor answer, fails its call and emits a futile event. SUBSTRATE-FINALITY-006
 func (p *pairRun) purge(x Side, i uint8, code Code) {
 	r := p.s.side[x].rows[i]
 	f := r.frame()
 	f.Code = code
 	p.o.add(WhatPurged, x, f)
-	// SUBSTRATE-BOUNCE-003: an id may come again if both sides use it, or if an open that is forgotten is taken once more.
+	// An id can recur if both sides use it, or if an open is accepted again after its ledger entry expired. SUBSTRATE-BOUNCE-003
 	if i < p.s.side[x].flight && (p.m.cfg.SameID || p.m.cfg.Budgets.Expire > 0) {
 		p.s.side[x].owed |= 1 << r.id
 	}
@@ -289,14 +290,14 @@ func (p *pairRun) futile(x Side, op uint8, code Code) {
 	p.s.seen[x].futile |= 1 << op
 }
 
-// openFailed ends an object whose open came to nothing. SUBSTRATE-OBJ-001
+// openFailed marks the object as rejected if r, a purged row, is its pending open. SUBSTRATE-OBJ-001
 func (p *pairRun) openFailed(x Side, r row) {
 	if e := &p.s.side[x]; r.kind == KindOpen && e.glares() && e.opening == r.id {
 		p.ended(x, phaseRejected)
 	}
 }
 
-// settle gives a caller its outcome, once. SUBSTRATE-ANSWER-001
+// settle completes a call, at most once, and reports whether it did. SUBSTRATE-ANSWER-001
 func (p *pairRun) settle(x Side, op uint8, code Code) bool {
 	e := &p.s.side[x]
 	if e.calls&(1<<op) == 0 && p.m.bug != bugAnswersTwice {
@@ -308,7 +309,7 @@ func (p *pairRun) settle(x Side, op uint8, code Code) bool {
 	return true
 }
 
-// forge puts an ack under way to A that nobody sent: with a receipt of no row.
+// forge sends A an ack with the id of row i and a receipt that matches no row.
 func (p *pairRun) forge(i uint8) {
 	e := &p.s.side[A]
 	r := e.rows[i]

@@ -18,28 +18,31 @@ func (p phase) String() string { return name(p, "idle", "opening", "live", "reje
 // A row is one operation or answer in an outbox.
 type row struct {
 	kind  Kind
-	op    uint8 // as the checker knows it
+	op    uint8 // the operation's number, as in Frame.Op
 	id    uint8
 	seq   uint8
 	code  Code
 	inc   uint8 // the incarnation of the object that it belongs to
 	saved bool  // it survives a crash
 	sent  bool  // it was transmitted at least once; durable
-	first uint8 // the mark of the first transmission
+	first uint8 // the time of the first transmission, as a mark
 	// prev and receipt are those of the latest transmission; a crash of the owner forgets the receipt.
 	prev, receipt uint8
 }
 
-// An arrival is committed and waits for the application.
+// An arrival is an inbox entry: a committed operation that waits for the application.
 type arrival struct {
 	kind        Kind
 	op, id, inc uint8
 }
 
-// noIncarnation is the incarnation of a reject: what it refuses never began.
+// noIncarnation is the incarnation of a reject, because the refused open never started one.
 const noIncarnation = 255
 
-// An endpoint is one side. What is durable survives a crash; of the rest nothing does.
+// An endpoint is the state of one side. Only the durable fields survive a crash.
+//
+// Times are marks: positions in PairConfig.Marks, from 1, with 0 for the start. An incarnation is one lifetime of the object, from an open
+// to its end.
 type endpoint struct {
 	// Durable.
 	rows       [maxRows]row
@@ -53,75 +56,75 @@ type endpoint struct {
 	opener     bool  // this side opened it
 	opening    uint8 // the id of the open
 	inc        uint8
-	over       uint8 // the mark at which the object came to rejected or closed
+	over       uint8 // when the object was rejected or closed
 	// Volatile.
-	flight  uint8    // rows, from the head, that are under way on this connection
-	resends uint8    // of the head on this connection
-	copies  uint8    // of the head: how often it was sent on this connection without being refused since; only where outboxes have a cap
+	flight  uint8    // how many rows, from the first, are in flight on this connection
+	resends uint8    // resends of the first row on this connection
+	copies  uint8    // transmissions of the first row on this connection, minus bounces; only with a capped outbox
 	calls   uint16   // operations whose callers wait
-	called  [8]uint8 // the incarnations that they are about
-	next    uint8    // the frontier; 0: unsynced
-	built   uint8    // the epoch of the peer under which next holds
+	called  [8]uint8 // the incarnation of each call
+	next    uint8    // the frontier: the next expected seq; 0: not known yet
+	built   uint8    // the peer's epoch to which next applies
 	gap     [maxGap]Frame
-	came    [maxGap]uint8 // the marks at which they came
+	came    [maxGap]uint8 // when each buffered frame arrived
 	gaps    uint8         // frames in use
-	since   uint8         // the mark from which on the gap ages
+	since   uint8         // when the gap timer started
 	asked   uint8         // resyncs sent for the gap
-	askedAt uint8         // the mark of the latest of them
-	heard   uint8         // the mark after that of the latest resync that was honoured; 0: none
-	owed    uint16        // ids of rows that were purged while they were in flight on this connection, and whose reply is still to come; only where an id may come again
+	askedAt uint8         // when the latest resync was sent
+	heard   uint8         // when the peer's latest resync was honoured, plus 1; 0: never
+	owed    uint16        // ids of rows purged in flight on this connection that still expect a reply; only if ids can recur
 	tombs   uint16
 	here    uint16 // tombstones whose error was sent on this connection
 	codes   [16]Code
-	busy    bool // the handler of the first arrival runs
-	// Of the environment.
-	life uint8 // of the process, from 1
+	busy    bool // the handler of the first inbox entry is running
+	// Kept by the environment.
+	life uint8 // counts the runs of the process, from 1
 }
 
-// A channel holds the frames under way to one side, oldest first.
+// A channel holds the frames in transit to one side, oldest first.
 type channel struct {
 	frames [maxWire]Frame
 	n      uint8
 }
 
-// A record is what the checker remembers of one side. No transition looks at it.
+// A record is the history of one side, kept for the invariants. It does not influence the side's behaviour.
 type record struct {
 	enqueued  uint8  // rows ever queued
-	freed     uint16 // rows that an ack or an answer ended, by slot
-	purged    uint16 // rows that an error, a death or the horizon ended
+	freed     uint16 // rows removed by an ack or an answer, by slot
+	purged    uint16 // rows removed by an error, the end of the object or expiry
 	lost      uint16 // rows that a volatile outbox lost
 	futile    uint16 // operations that were reported futile
 	unknown   uint16 // of these, the ones whose outcome is not known
-	settled   uint16 // calls that came to an end
+	settled   uint16 // calls that completed
 	handed    uint16 // operations given to the application
-	excused   uint16 // operations whose handler a crash cut short
+	excused   uint16 // operations whose handler a crash interrupted
 	committed uint16 // operations and answers ever committed
-	bounced   uint16 // those that were answered by an error on this connection
+	bounced   uint16 // operations and answers refused with an error on this connection
 	running   uint8  // the operation whose handler runs
-	began     uint8  // the mark at which the first frame of the gap came
-	left      uint8  // the mark after that at which the gap was left when an earlier one was filled; 0: there was none
+	began     uint8  // when the first frame of the gap arrived
+	left      uint8  // when filling an earlier gap left this one, plus 1; 0: no earlier gap
 	born      [16]uint8
 }
 
-// A PairState is one state of a Pair. It refers to what never changes, so that it costs nothing to pass around; two states are the same if their keys are.
+// A PairState is one state of a Pair. It points to immutable data, so it is cheap to copy. Two states are equal if their keys are.
 type PairState struct{ *pairState }
 
 type pairState struct {
 	side   [2]endpoint
-	wire   [2]channel    // by the side that they go to
+	wire   [2]channel    // indexed by the receiving side
 	old    [2]oldChannel // of a superseded connection
 	up     bool
 	left   Budgets
-	script uint8        // operations that A's application has asked for
+	script uint8        // how many script operations A's application has called
 	denied uint16       // operations that B's policy denies
-	now    uint8        // the marks that have passed
-	at     [2][16]uint8 // the marks at which things were committed, by slot
-	// The third peer: whether it was told so on its connection, and whether its own operation is committed.
+	now    uint8        // the current time, as a mark
+	at     [2][16]uint8 // when each ledger entry was committed, by slot
+	// The third peer: whether it has been sent its error, and whether its own operation is committed.
 	foreignTold, foreignKept bool
 	seen                     [2]record
 }
 
-// Init returns the state in which nothing has happened yet.
+// Init returns the initial state.
 func (m *Pair) Init() PairState {
 	s := &pairState{left: m.cfg.Budgets}
 	for x := range s.side {
@@ -154,7 +157,7 @@ func (c *channel) take(i uint8) Frame {
 
 func (c *channel) all() []Frame { return c.frames[:c.n] }
 
-// An oldChannel holds what a connection that is superseded still brings.
+// An oldChannel holds the frames still in transit on a superseded connection.
 type oldChannel struct {
 	frames [maxOld]Frame
 	n      uint8
@@ -170,7 +173,7 @@ func (c *oldChannel) take() Frame {
 
 func (e *endpoint) outbox() []row { return e.rows[:e.queued] }
 
-// find returns the place of the row of that id, of an answer or not, or -1.
+// find returns the index of the answer or operation row with that id, or -1.
 func (e *endpoint) find(id uint8, answer bool) int {
 	for i, r := range e.outbox() {
 		if r.id == id && r.kind.Answer() == answer {
@@ -180,7 +183,8 @@ func (e *endpoint) find(id uint8, answer bool) int {
 	return -1
 }
 
-// named returns the place of the row that a bounce is about, or -1: it was transmitted, and has that id. A bounce does not say whether it is about an operation or an answer.
+// named returns the index of the first transmitted row with that id, or -1. A bounce does not say whether it refers to an operation or an
+// answer, so either matches.
 func (e *endpoint) named(id uint8) int {
 	for i, r := range e.outbox() {
 		if r.id == id && r.sent {
@@ -205,16 +209,16 @@ func (e *endpoint) live() bool { return e.obj == phaseLive }
 
 func (e *endpoint) alive() bool { return e.obj == phaseOpening || e.obj == phaseLive }
 
-// glares says that the side has opened the object and has no answer yet. SUBSTRATE-OBJ-006
+// glares reports whether this side has sent an open that is still unanswered. SUBSTRATE-OBJ-006
 func (e *endpoint) glares() bool { return e.obj == phaseOpening && e.opener }
 
-// begin begins an incarnation. SUBSTRATE-OBJ-007: the seqs go on.
+// begin starts a new incarnation of the object. The seqs continue. SUBSTRATE-OBJ-007
 func (e *endpoint) begin(opener bool, id uint8) {
 	e.obj, e.opener, e.opening, e.over = phaseOpening, opener, id, 0
 	e.inc++
 }
 
-// incarnation is what a row belongs to that is queued now: none of an object that is not known.
+// incarnation returns the incarnation for a row queued now, or 0 if the object is unknown.
 func (e *endpoint) incarnation() uint8 {
 	if e.obj == phaseIdle {
 		return 0
@@ -222,16 +226,16 @@ func (e *endpoint) incarnation() uint8 {
 	return e.inc
 }
 
-// Settled says that the calls of that operation of the side came to an end.
+// Settled reports whether side x's call for that operation has completed.
 func (s PairState) Settled(x Side, op uint8) bool { return s.seen[x].settled&(1<<op) != 0 }
 
-// Handed says that the operation was given to the application of the side.
+// Handed reports whether the operation was given to side x's application.
 func (s PairState) Handed(x Side, op uint8) bool { return s.seen[x].handed&(1<<op) != 0 }
 
-// Connected says that there is a connection that both sides hold for ready.
+// Connected reports whether a connection is ready on both sides.
 func (s PairState) Connected() bool { return s.up }
 
-// Drained says that nothing waits: no rows, no arrivals, no calls, no frames.
+// Drained reports whether nothing is pending: no outbox rows, inbox entries, calls or frames.
 func (s PairState) Drained() bool {
 	for x := range s.side {
 		e := &s.side[x]

@@ -2,18 +2,18 @@ package substratemodel
 
 import "iter"
 
-// A pairRun is one step on its way: the state as it is so far, and what happened.
+// A pairRun is one step in progress: the state being updated and the effects so far.
 type pairRun struct {
 	m *Pair
 	s *pairState
 	o *PairOutcome
-	// failing says that the store refuses the commit of this step; failed, that there was one to refuse.
+	// failing makes any commit in this step fail; failed records that one was attempted.
 	failing, failed bool
-	// variant is the outcome that is taken where a seeded bug leaves a choice.
+	// variant selects the outcome where a seeded bug allows more than one.
 	variant int
 }
 
-// Step yields what a comes to in s, or nothing if it is impossible.
+// Step yields the next states and the outcomes of a in s, or nothing if a is not enabled.
 func (m *Pair) Step(s PairState, a PairAction) iter.Seq2[PairState, PairOutcome] {
 	return func(yield func(PairState, PairOutcome) bool) {
 		m.take(s.pairState, a, func(_ PairAction, next PairState, o PairOutcome) bool { return yield(next, o) })
@@ -29,7 +29,7 @@ func (m *Pair) Expand(s PairState, yield func(PairAction, PairState, PairOutcome
 	}
 }
 
-// take yields the outcomes of a in s, and says whether to go on.
+// take yields the outcomes of a in s, and returns false if yield did.
 func (m *Pair) take(s *pairState, a PairAction, yield func(PairAction, PairState, PairOutcome) bool) bool {
 	if !m.possible(s, a) {
 		return true
@@ -57,7 +57,7 @@ func (m *Pair) variants(a PairAction) int {
 	return 1
 }
 
-// possible says that a can be taken in s.
+// possible reports whether a is enabled in s.
 func (m *Pair) possible(s *pairState, a PairAction) bool {
 	e, in := &s.side[a.Side], &s.wire[a.Side]
 	switch a.Op {
@@ -124,7 +124,8 @@ func (s *pairState) crashes(x Side) *uint8 {
 	return &s.left.CrashB
 }
 
-// asks says that A's application has something to ask for. SUBSTRATE-OBJ-005: while this side opens the object the API refuses a send and a req, so it waits.
+// asks reports whether A's application can make the script's next call. It delays a send or req while the object is opening, because the
+// API would refuse it. SUBSTRATE-OBJ-005
 func (m *Pair) asks(s *pairState) bool {
 	if int(s.script) == len(m.cfg.Script) {
 		return false
@@ -133,7 +134,7 @@ func (m *Pair) asks(s *pairState) bool {
 	return s.side[A].obj != phaseOpening || k != KindSend && k != KindReq
 }
 
-// inFlight is how many rows the side may have under way. SUBSTRATE-OUTBOX-002
+// inFlight returns how many rows the side may have in flight. SUBSTRATE-OUTBOX-002
 func (m *Pair) inFlight(x Side) uint8 {
 	if x == A && (m.cfg.Pipeline || m.bug == bugTwoInFlight) {
 		return max(m.cfg.Flight, 2)
@@ -141,7 +142,7 @@ func (m *Pair) inFlight(x Side) uint8 {
 	return 1
 }
 
-// quiet says that neither the head of the outbox of x nor what it leads to is under way, nor will it be without a resend.
+// quiet reports whether neither x's first row nor a reply to it is in transit, so that a resend is needed.
 func (m *Pair) quiet(s *pairState, x Side) bool {
 	head := &s.side[x].rows[0]
 	for _, f := range s.wire[x.Peer()].all() {
@@ -189,7 +190,7 @@ func (p *pairRun) do(a PairAction) {
 		s.side[x].resends++
 		p.retransmit(x)
 	case OpSpurious:
-		// SUBSTRATE-OUTBOX-005: it is a resend like any other.
+		// A premature resend counts towards the resend limit too. SUBSTRATE-OUTBOX-005
 		s.left.Spurious--
 		s.side[x].resends++
 		p.retransmit(x)

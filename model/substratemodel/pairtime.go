@@ -1,12 +1,12 @@
 package substratemodel
 
-// Spans in milliseconds.
+// Durations, in milliseconds.
 const (
-	horizon   = 601_200_000 // after its first transmission a row is not sent again (SUBSTRATE-OUTBOX-008)
-	retention = 604_800_000 // that long a commit is remembered at least (SUBSTRATE-DEDUPE-003)
-	gapStep   = 30_000      // a gap that is older asks for a resync (SUBSTRATE-SEQ-007)
+	horizon   = 601_200_000 // a row expires this long after its first transmission (SUBSTRATE-OUTBOX-008)
+	retention = 604_800_000 // the minimum lifetime of a ledger entry (SUBSTRATE-DEDUPE-003)
+	gapStep   = 30_000      // an older gap triggers a resync (SUBSTRATE-SEQ-007)
 	maxAsked  = 3
-	resyncGap = 10_000 // one resync in that time is honoured (SUBSTRATE-SEQ-008)
+	resyncGap = 10_000 // at most one resync is honoured per interval (SUBSTRATE-SEQ-008)
 )
 
 // time returns the time of a mark, in ms from the beginning.
@@ -17,10 +17,10 @@ func (m *Pair) time(mark uint8) int64 {
 	return m.cfg.Marks[mark-1]
 }
 
-// age returns how long before now a mark was.
+// age returns the time since a mark, in ms.
 func (m *Pair) age(s *pairState, mark uint8) int64 { return m.time(s.now) - m.time(mark) }
 
-// stamp returns the mark to note for something that is forgotten after days; where the clock does not come so far, all of them are the same.
+// stamp returns the timestamp for state that expires after days. It is always 0 in scopes whose clock never gets that far.
 func (m *Pair) stamp(s *pairState) uint8 {
 	if n := len(m.cfg.Marks); n == 0 || m.cfg.Marks[n-1] < horizon {
 		return 0
@@ -41,7 +41,7 @@ func (p *pairRun) tick() {
 	}
 }
 
-// expireRows ends rows that were first sent too long ago: their outcome is not known. SUBSTRATE-OUTBOX-008
+// expireRows purges rows that were first sent too long ago, with an unknown outcome. SUBSTRATE-OUTBOX-008
 func (p *pairRun) expireRows(x Side) {
 	e := &p.s.side[x]
 	for i := uint8(0); i < e.queued; {
@@ -55,7 +55,7 @@ func (p *pairRun) expireRows(x Side) {
 	}
 }
 
-// expireRow ends a row whose outcome nobody can learn any more.
+// expireRow purges row i as expired, with an unknown outcome.
 func (p *pairRun) expireRow(x Side, i uint8) {
 	r := p.s.side[x].rows[i]
 	if !r.kind.Answer() {
@@ -65,7 +65,7 @@ func (p *pairRun) expireRow(x Side, i uint8) {
 	p.openFailed(x, r)
 }
 
-// expireRecord forgets an object that has been over for longer than the retention. SUBSTRATE-BOUNCE-005
+// expireRecord forgets an object that ended more than the retention period ago. SUBSTRATE-BOUNCE-005
 func (p *pairRun) expireRecord(x Side) {
 	e := &p.s.side[x]
 	if over := e.obj == phaseClosed || e.obj == phaseRejected; over && p.m.age(p.s, e.over) > retention && p.m.stamp(p.s) > 0 {
@@ -88,7 +88,8 @@ func (p *pairRun) expireLedger(x Side) {
 	}
 }
 
-// askForGap asks for what is missing when the gap is old, and gives up the connection in the end. SUBSTRATE-SEQ-006, SUBSTRATE-SEQ-007
+// askForGap sends a resync for every gapStep that a gap lasts, and ends the connection after maxAsked of them. SUBSTRATE-SEQ-006,
+// SUBSTRATE-SEQ-007
 func (p *pairRun) askForGap(x Side) {
 	e := &p.s.side[x]
 	if e.gaps == 0 {
@@ -96,7 +97,7 @@ func (p *pairRun) askForGap(x Side) {
 	}
 	age := p.m.age(p.s, e.since)
 	due := int64(e.asked+1) * gapStep
-	// A gap that is old when it comes to be the first asks once, and no sooner again than any other.
+	// A gap may already be old when the one before it is filled. Its resyncs are still gapStep apart.
 	soon := e.asked > 0 && p.m.age(p.s, e.askedAt) < gapStep && p.m.bug != bugGapHastens
 	switch {
 	case soon, age < due || age == due && p.m.bug != bugGapAtEdge:
@@ -109,7 +110,8 @@ func (p *pairRun) askForGap(x Side) {
 	}
 }
 
-// resynced answers a resync with the head as it is, and moves the peer on where nothing is left to send. SUBSTRATE-SEQ-008
+// resynced handles a resync. A base advances the next expected seq. A request is answered with a base if the requested rows are gone, and
+// with a resend of the row in flight. SUBSTRATE-SEQ-008
 func (p *pairRun) resynced(x Side, f Frame) {
 	e := &p.s.side[x]
 	if f.Prev != 0 {
@@ -137,7 +139,8 @@ func (p *pairRun) resynced(x Side, f Frame) {
 	}
 }
 
-// expireAll lets more than seven days pass at once: what was sent has expired, and so has what was committed. SUBSTRATE-OUTBOX-008, SUBSTRATE-TOMBSTONE-004
+// expireAll lets more than seven days pass at once: sent rows, ledger entries and tombstones expire. SUBSTRATE-OUTBOX-008,
+// SUBSTRATE-TOMBSTONE-004
 func (p *pairRun) expireAll() {
 	p.s.foreignTold = false
 	for x := range p.s.side {

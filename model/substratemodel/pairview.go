@@ -2,33 +2,33 @@ package substratemodel
 
 import "slices"
 
-// A SideView is what one side holds in a state of a Pair, for who compares it with a real engine.
+// A SideView is the state of one side of a Pair, for comparison with a real engine.
 type SideView struct {
-	// Object is idle, opening, live, rejected or closed; Opener says, unless it is idle, that the side opened it.
+	// Object is idle, opening, live, rejected or closed. Opener reports that this side opened it, and is false when idle.
 	Object string
 	Opener bool
-	// Rows are those of the outbox, of which the first InFlight are under way on the connection.
+	// Rows is the outbox. The first InFlight rows are in flight on the connection.
 	Rows     []RowView
 	InFlight uint8
 	// Last is the seq assigned last, Pred that of the row freed last.
 	Last, Pred uint8
-	// Inbox holds what is committed and waits for the application, or is with it.
+	// Inbox holds the committed operations that the application has not finished handling.
 	Inbox []Frame
-	// Ledger has the bits of the ids that are committed, of operations and of answers.
+	// Ledger holds two bit sets of committed ids: operations and answers.
 	Ledger [2]uint32
-	// Calls and Unknown have the bits of operations: those whose callers wait, and those that were futile with an outcome that is not known.
+	// Calls and Unknown are bit sets of operations: pending calls, and operations reported futile with an unknown outcome.
 	Calls, Unknown uint16
-	// Next is the frontier, 0: none; Gap holds the seqs that are buffered, Asked is how many resyncs were sent for them.
+	// Next is the next expected seq, or 0. Gap holds the buffered seqs, and Asked counts the resyncs sent for them.
 	Next  uint8
 	Gap   []uint8
 	Asked uint8
-	// Second says that the gap was left when an earlier one was filled.
+	// Second reports that the gap remained after an earlier one was filled.
 	Second bool
-	// Resends is how often the head was sent again on this connection.
+	// Resends counts the resends of the first row on this connection.
 	Resends uint8
 }
 
-// A RowView is a row of an outbox. Sent says that it was transmitted, in this life of the process or before.
+// A RowView is a row of an outbox. Sent reports that it was ever transmitted, even before a restart.
 type RowView struct {
 	Kind    Kind
 	ID, Seq uint8
@@ -36,7 +36,7 @@ type RowView struct {
 	Sent    bool
 }
 
-// View returns what a side holds.
+// View returns the state of a side.
 func (s PairState) View(x Side) SideView {
 	e := &s.side[x]
 	v := SideView{
@@ -56,13 +56,13 @@ func (s PairState) View(x Side) SideView {
 	return v
 }
 
-// Coming returns the frames under way to a side, oldest first.
+// Coming returns the frames in transit to a side, oldest first.
 func (s PairState) Coming(x Side) []Frame { return slices.Clone(s.wire[x].all()) }
 
-// Head returns the seq of the first row of a side, 0 if it has none, and whether it is under way on the connection.
+// Head returns the seq of the first row of a side, or 0, and whether that row is in flight.
 func (s PairState) Head(x Side) (seq uint8, inFlight bool) {
 	return s.side[x].rows[0].seq, s.side[x].flight > 0
 }
 
-// Possible says that an action can be taken in a state, unless the state has no room for what comes of it.
+// Possible reports whether a is enabled in s. It does not check that the result fits in the fixed-size state.
 func (m *Pair) Possible(s PairState, a PairAction) bool { return m.possible(s.pairState, a) }

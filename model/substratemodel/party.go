@@ -5,39 +5,39 @@ import (
 	"slices"
 )
 
-// A Party is one side of a handshake, with all that it brings and draws.
+// A Party is one side of a handshake: its configuration and its random values.
 type Party struct {
 	Dials bool
 	Offer Offer
 	Peer  string
 	Epoch [8]byte
-	// Keys has the key that is shared with each peer that is known. Nil: auth is "none".
+	// Keys holds the shared key of each known peer. Nil: auth is "none".
 	Keys map[string][32]byte
-	// Nonce and Challenge are drawn anew for each connection. Decoy is a key that nobody has: it stands in for that of a peer that is not known, which must not be told from one with
-	// another key. SUBSTRATE-AUTH-007
+	// Nonce and Challenge are random for each connection. Decoy is a key that nobody has. It is used for unknown peers, so that an unknown
+	// peer cannot be told from one with the wrong key. SUBSTRATE-AUTH-007
 	Nonce     [16]byte
 	Challenge [32]byte
 	Decoy     [32]byte
-	// Age is how old the connection is, in milliseconds, when it hears.
+	// Age is the age of the connection, in milliseconds, when the messages arrive.
 	Age int64
 }
 
-// Bounds before ready. SUBSTRATE-HANDSHAKE-008
+// Limits that apply until the connection is ready. SUBSTRATE-HANDSHAKE-008
 const (
 	maxAge          = 5000
 	maxHeardOctets  = 65536
 	challengeOctets = 32
 )
 
-// A Heard is what a party has come to.
+// A Heard is the state of a party after it has received some messages.
 type Heard struct {
-	Sends    [][]byte // all that it has sent
-	Ready    *Agreed  // it is ready
-	Closed   int      // the code that it has ended the connection with
-	Messages int      // how many it has heard
+	Sends    [][]byte // every message that it has sent
+	Ready    *Agreed  // set once it is ready
+	Closed   int      // its close code, if it closed the connection
+	Messages int      // how many messages it has processed
 }
 
-// An Agreed is what a party that is ready holds. SUBSTRATE-HANDSHAKE-003
+// An Agreed is the result of a successful handshake. SUBSTRATE-HANDSHAKE-003
 type Agreed struct {
 	Tuple      Tuple
 	Transcript [32]byte
@@ -45,8 +45,8 @@ type Agreed struct {
 	Epoch      string
 }
 
-// Hear says what a party has come to that was sent these messages, as far as they reach: what follows the one that makes it ready, or end, is not heard. It is a function
-// of the whole: which message means what follows from its place. SUBSTRATE-HANDSHAKE-001, SUBSTRATE-AUTH-007
+// Hear returns the party's state after it receives the messages. Messages after the one that makes it ready or closes the connection are
+// ignored. It takes the whole list because a message's position determines its meaning. SUBSTRATE-HANDSHAKE-001, SUBSTRATE-AUTH-007
 func (p Party) Hear(messages [][]byte) Heard {
 	c := conversation{Party: p}
 	if p.Dials {
@@ -69,7 +69,7 @@ func (p Party) Hear(messages [][]byte) Heard {
 	return c.out
 }
 
-// A conversation is a handshake while it is heard.
+// A conversation is a handshake in progress.
 type conversation struct {
 	Party
 	out    Heard
@@ -88,7 +88,7 @@ func (c *conversation) prove(role string) []byte {
 	return Prove(c.key, role, c.agreed.Transcript, c.fromDialer, c.fromOther)
 }
 
-// steps are what the messages mean, in their order.
+// steps returns a handler for each expected message, in order.
 func (c *conversation) steps() []func(Item, []byte) {
 	switch {
 	case c.Dials && c.proves():
@@ -101,7 +101,7 @@ func (c *conversation) steps() []func(Item, []byte) {
 	return []func(Item, []byte){c.hello, c.ready}
 }
 
-// hear judges what every message is held to, and lets step do the rest.
+// hear applies the checks common to all handshake messages, then calls step.
 func (c *conversation) hear(b []byte, heard int, step func(Item, []byte)) {
 	// SUBSTRATE-HANDSHAKE-008
 	if c.Age > maxAge || heard > maxHeardOctets {
@@ -118,7 +118,7 @@ func (c *conversation) hear(b []byte, heard int, step func(Item, []byte)) {
 	step(it, b)
 }
 
-// hello: a listener chooses. SUBSTRATE-HANDSHAKE-004, SUBSTRATE-HANDSHAKE-006
+// hello handles the dialer's hello: the listener chooses the parameters. SUBSTRATE-HANDSHAKE-004, SUBSTRATE-HANDSHAKE-006
 func (c *conversation) hello(it Item, b []byte) {
 	h, ok := readHello(it, false)
 	t, agreed := h.Choose(c.Offer)
@@ -138,7 +138,7 @@ func (c *conversation) hello(it Item, b []byte) {
 	}
 }
 
-// helloOK: a dialer chooses again, from its own offer and what was chosen, and comes to the same. SUBSTRATE-HANDSHAKE-006
+// helloOK handles the listener's reply: the dialer checks the choices against its own offer. SUBSTRATE-HANDSHAKE-006
 func (c *conversation) helloOK(it Item, b []byte) {
 	h, ok := readHello(it, true)
 	t, agreed := c.Offer.Choose(h.Offer)
@@ -153,7 +153,7 @@ func (c *conversation) helloOK(it Item, b []byte) {
 	}
 }
 
-// meet: the key is that of whom the other side claims to be. SUBSTRATE-AUTH-008
+// meet records the negotiated values and selects the key for the peer id that the other side claims. SUBSTRATE-AUTH-008
 func (c *conversation) meet(h Hello, t Tuple, dialer, listener []byte) {
 	c.agreed = Agreed{t, Transcript(dialer, listener, t), h.Peer, h.Epoch}
 	c.key, c.known = c.Keys[h.Peer]
@@ -172,7 +172,7 @@ func (c *conversation) challenge(it Item, _ []byte) {
 	c.send(Map(Member{"t", Text("response")}, Member{"c", Octets(c.Challenge[:])}, Member{"proof", Octets(c.prove("listener"))}).Encode())
 }
 
-// response: a dialer proves nothing to one that has not proven itself. SUBSTRATE-AUTH-004
+// response verifies the listener's proof, and only then sends the dialer's. SUBSTRATE-AUTH-004
 func (c *conversation) response(it Item, _ []byte) {
 	theirs, ok := octetsOf(it, "c", challengeOctets)
 	if !ok || !messageOf(it, "response", "c", "proof") {
@@ -195,7 +195,7 @@ func (c *conversation) proof(it Item, _ []byte) {
 	}
 }
 
-// verify holds the proof of the other side, whose role is given, against the one that there must be. SUBSTRATE-AUTH-005, SUBSTRATE-AUTH-007
+// verify compares the other side's proof with the expected proof for its role. SUBSTRATE-AUTH-005, SUBSTRATE-AUTH-007
 func (c *conversation) verify(it Item, role string) bool {
 	theirs, ok := octetsOf(it, "proof", 32)
 	switch {
@@ -207,7 +207,7 @@ func (c *conversation) verify(it Item, role string) bool {
 	return c.out.Closed == 0
 }
 
-// ready: without proofs the hashes of the transcript are compared. SUBSTRATE-AUTH-006
+// ready handles the ready message. Without authentication it compares the transcript hashes. SUBSTRATE-AUTH-006
 func (c *conversation) ready(it Item, _ []byte) {
 	fine := messageOf(it, "ready")
 	if !c.proves() {

@@ -15,9 +15,9 @@ const (
 
 // A RelayConfig is a scope of a Relay. Its zero value has no operations.
 type RelayConfig struct {
-	// Ops is how many operations the browser sends for one object, Flight how many it has under way at once; 0: one.
+	// Ops is how many operations the browser sends for one object. Flight is how many may be in flight at once; 0 means 1.
 	Ops, Flight uint8
-	// How often a store call fails, a connection ends, and a resend comes too early.
+	// Fault budgets: failed store calls, disconnects, and premature resends.
 	StoreFail, Disconnect, Spurious uint8
 }
 
@@ -34,8 +34,8 @@ func (c RelayConfig) Validate() error {
 	return nil
 }
 
-// A Relay is the machine of an edge that has nothing of its own, between a browser and a store: a model.Lively over [RelayState], [RelayAction] and [RelayOutcome].
-// Each connection is to another edge.
+// A Relay models a stateless edge server between a browser and a store: a model.Lively over [RelayState], [RelayAction] and [RelayOutcome].
+// Every connection goes to a different edge.
 type Relay struct {
 	cfg     RelayConfig
 	bug     relayBug
@@ -65,47 +65,49 @@ func RelayScopes() []model.Scope[RelayConfig] {
 	}
 }
 
-// A relayBug is a fault that a test seeds into the machine.
+// A relayBug is a bug that a test seeds into the model.
 type relayBug uint8
 
 const (
 	noRelayBug       relayBug = iota
 	bugAcksOnCall             // 36: the ack does not wait for the store
-	bugGoesOn                 // 36: after a failure the chain goes on
-	bugNoRollback             // 36: after a failure the frontier stays
-	bugAcksByMemory           // 36: what is below the frontier is acked without the store
-	bugRollsToReplay          // 36: the failure of a replay lowers the frontier
-	bugStoresTwice            // the sink keeps a replay as well
+	bugGoesOn                 // 36: queued store calls continue after a failure
+	bugNoRollback             // 36: the next expected seq is not rolled back after a failure
+	bugAcksByMemory           // 36: an old seq is acked without calling the store
+	bugRollsToReplay          // 36: a failed duplicate lowers the next expected seq
+	bugStoresTwice            // the sink stores duplicates
 	bugTwoCalls               // two calls of the store for one object at once
-	bugAcksFailure            // a store that fails is acked
+	bugAcksFailure            // a failed store call is acked
 	relayBugCount
 )
 
-// A RelayOp is what is done in one action.
+// A RelayOp is the kind of a RelayAction.
 type RelayOp uint8
 
-// The actions. Those up to RelayEscalate are fair.
+// The actions. Those up to RelayEscalate are fair: see RelayAction.Fair.
 const (
-	// RelayConnect makes a connection to an edge that knows nothing.
+	// RelayConnect connects to an edge without state.
 	RelayConnect RelayOp = iota
-	// RelaySend puts the next operation of the browser on the wire, RelayArrive brings the first that is under way to the edge, and RelayAck the first ack to the browser.
+	// RelaySend sends the browser's next operation. RelayArrive delivers the first operation in transit to the edge, and RelayAck the first
+	// ack to the browser.
 	RelaySend
 	RelayArrive
 	RelayAck
 	// RelayStored is a store call that succeeds.
 	RelayStored
-	// RelayResend is the timer of the browser when nothing is under way, and RelayEscalate the same when it has run out.
+	// RelayResend fires the browser's resend timer when no ack can be expected. RelayEscalate fires it after the last resend, and ends the
+	// connection.
 	RelayResend
 	RelayEscalate
-	// RelayFails is a store call that fails without effect, and RelayLate one that is given up and succeeds after all.
+	// RelayFails is a store call that fails without effect. RelayLate is one that times out but still stores the operation.
 	RelayFails
 	RelayLate
-	// RelayDrop ends the connection; a call that is pending has no effect. After RelayDropLate it has one.
+	// RelayDrop ends the connection, and a pending store call has no effect. With RelayDropLate the call still stores the operation.
 	RelayDrop
 	RelayDropLate
 	// RelaySpurious is a resend that comes too early.
 	RelaySpurious
-	// RelaySecond is a call behind the first that succeeds before it: no edge makes one.
+	// RelaySecond completes the second queued store call before the first. Only a seeded bug enables it.
 	RelaySecond
 	relayOps
 )
@@ -120,17 +122,17 @@ type RelayAction struct{ Op RelayOp }
 
 func (a RelayAction) String() string { return a.Op.String() }
 
-// Fair says that the action is taken sooner or later while it stays possible.
+// Fair reports whether the action is assumed to happen eventually if it stays enabled.
 func (a RelayAction) Fair() bool { return a.Op <= RelayEscalate }
 
-// A RelayOutcome is what came of an action: each field is a seq, or 0.
+// A RelayOutcome is the result of an action. Each number is a seq, or 0 for none.
 type RelayOutcome struct {
 	Sent   uint8 // by the browser
 	Called uint8 // a store call began
-	Stored uint8 // it is in the sink, whether it was there before or not
+	Stored uint8 // now in the sink, possibly as a duplicate
 	Acked  uint8 // by the edge
-	Freed  uint8 // its row at the browser
-	Ended  bool  // the browser gave the connection up
+	Freed  uint8 // the browser removed the row from its outbox
+	Ended  bool  // the browser closed the connection
 }
 
 // A relayBox is a list of seqs, oldest first.
@@ -159,9 +161,10 @@ func (b *relayBox) all() []uint8 { return b.seqs[:b.n] }
 
 // A RelayState is one state of a Relay. It is a plain value.
 type RelayState struct {
-	// The browser: rows are those from head to the last operation.
+	// The browser. Its outbox holds the seqs from head to the last operation.
 	head, flight, resends uint8
-	// The edge: what is lost with the connection. stored is the highest seq stored on it.
+	// The edge, whose state is lost with the connection: the next expected seq, the highest seq stored, the queue of store calls (chain),
+	// and the seqs that arrived early (gap).
 	up           bool
 	next, stored uint8
 	chain, gap   relayBox
@@ -169,7 +172,7 @@ type RelayState struct {
 	in, acks relayBox
 	// The sink.
 	sink relayBox
-	// What is left.
+	// The remaining fault budgets.
 	fails, drops, early uint8
 }
 
@@ -178,7 +181,7 @@ func (s RelayState) String() string {
 		s.up, s.head, s.flight, s.in.all(), s.acks.all(), s.next, s.stored, s.chain.all(), s.gap.all(), s.sink.all())
 }
 
-// Init returns the state in which nothing has happened yet.
+// Init returns the initial state.
 func (m *Relay) Init() RelayState {
 	return RelayState{head: 1, fails: m.cfg.StoreFail, drops: m.cfg.Disconnect, early: m.cfg.Spurious}
 }
@@ -186,7 +189,7 @@ func (m *Relay) Init() RelayState {
 // Actions yields every action.
 func (m *Relay) Actions(RelayState) iter.Seq[RelayAction] { return slices.Values(m.actions) }
 
-// Step yields what a comes to, or nothing if it is impossible.
+// Step yields the next state and the outcome of a, or nothing if a is not enabled.
 func (m *Relay) Step(s RelayState, a RelayAction) iter.Seq2[RelayState, RelayOutcome] {
 	return func(yield func(RelayState, RelayOutcome) bool) {
 		if next, o, ok := m.take(s, a.Op); ok {
@@ -217,7 +220,7 @@ func (m *Relay) take(s RelayState, op RelayOp) (RelayState, RelayOutcome, bool) 
 	case op == RelayArrive && s.in.n > 0:
 		m.arrive(&s, s.in.take(0), &o)
 	case op == RelayAck && s.acks.n > 0:
-		// SUBSTRATE-ACK-004, with one row for each seq: an ack of what is not in flight has no effect.
+		// Each seq has one row, and an ack for a row that is not in flight is ignored. SUBSTRATE-ACK-004
 		if seq := s.acks.take(0); seq == s.head && s.flight > 0 {
 			o.Freed = seq
 			s.head++
@@ -255,19 +258,19 @@ func (m *Relay) take(s RelayState, op RelayOp) (RelayState, RelayOutcome, bool) 
 	return s, o, true
 }
 
-// quiet says that the head is in flight, and neither it nor its ack is under way or in the chain.
+// quiet reports whether the first row awaits an ack that cannot come: neither it nor its ack is in transit or queued for the store.
 func (s *RelayState) quiet() bool {
 	return s.up && s.flight > 0 && !slices.Contains(s.in.all(), s.head) && !slices.Contains(s.acks.all(), s.head) && !slices.Contains(s.chain.all(), s.head)
 }
 
-// disconnect ends the connection: the edge and what is under way are gone. SUBSTRATE-RELAY-001
+// disconnect ends the connection, losing the edge's state and everything in transit. SUBSTRATE-RELAY-001
 func (s *RelayState) disconnect() {
 	s.up, s.flight, s.resends, s.next, s.stored = false, 0, 0, 0, 0
 	s.chain, s.gap, s.in, s.acks = relayBox{}, relayBox{}, relayBox{}, relayBox{}
 }
 
-// arrive puts what is next on the chain, and what is ahead aside. SUBSTRATE-RELAY-001: an edge without a frontier takes the first for its own. SUBSTRATE-RELAY-006: what is
-// below goes through the chain as well.
+// arrive queues the next expected seq for the store, and buffers a later one. A new edge accepts any seq as the first
+// (SUBSTRATE-RELAY-001). An earlier seq is queued for the store too (SUBSTRATE-RELAY-006).
 func (m *Relay) arrive(s *RelayState, seq uint8, o *RelayOutcome) {
 	switch {
 	case s.next == 0 || seq == s.next:
@@ -306,7 +309,7 @@ func (m *Relay) ack(s *RelayState, seq uint8, o *RelayOutcome) {
 	o.Acked = seq
 }
 
-// keep puts an operation into the sink, unless it is there. SUBSTRATE-RELAY-006
+// keep adds an operation to the sink, unless it is already there. SUBSTRATE-RELAY-006
 func (m *Relay) keep(s *RelayState, seq uint8, o *RelayOutcome) {
 	o.Stored = seq
 	if !slices.Contains(s.sink.all(), seq) || m.bug == bugStoresTwice {
@@ -314,7 +317,7 @@ func (m *Relay) keep(s *RelayState, seq uint8, o *RelayOutcome) {
 	}
 }
 
-// stored is a call that succeeded. SUBSTRATE-RELAY-002, SUBSTRATE-RELAY-003
+// stored handles a successful store call: it acks and starts the next call. SUBSTRATE-RELAY-002, SUBSTRATE-RELAY-003
 func (m *Relay) stored(s *RelayState, i uint8, o *RelayOutcome) {
 	seq := s.chain.take(i)
 	m.keep(s, seq, o)
@@ -327,7 +330,8 @@ func (m *Relay) stored(s *RelayState, i uint8, o *RelayOutcome) {
 	}
 }
 
-// failed is a call that failed, or was given up and has an effect that nobody hears of (SUBSTRATE-RELAY-008). SUBSTRATE-RELAY-004, SUBSTRATE-RELAY-005
+// failed handles a store call that failed or, if late, timed out but still took effect (SUBSTRATE-RELAY-008). It drops the queued
+// operations and rolls the next expected seq back. SUBSTRATE-RELAY-004, SUBSTRATE-RELAY-005
 func (m *Relay) failed(s *RelayState, late bool, o *RelayOutcome) {
 	seq := s.chain.take(0)
 	if late {
@@ -349,7 +353,7 @@ func (m *Relay) failed(s *RelayState, late bool, o *RelayOutcome) {
 	}
 }
 
-// Liveness says that every operation is stored and acked in the end. SUBSTRATE-RECONNECT-001
+// Liveness requires that every operation is eventually stored and acked. SUBSTRATE-RECONNECT-001
 func (m *Relay) Liveness() model.Liveness[RelayState, RelayAction] {
 	return model.Liveness[RelayState, RelayAction]{
 		Law: "SUBSTRATE-RECONNECT-001", Title: "every operation is stored and acked",

@@ -13,7 +13,7 @@ type (
 	RelayEdgeInvariant = model.EdgeInvariant[RelayState, RelayAction, RelayOutcome]
 )
 
-// Invariants returns what holds in every state, each named by its law.
+// Invariants returns the state invariants, each labelled with its law.
 func (m *Relay) Invariants() []RelayInvariant {
 	return []RelayInvariant{
 		{Law: "SUBSTRATE-RELAY-002", Title: "the sink has the operations in their order", Holds: func(s RelayState) error {
@@ -49,7 +49,7 @@ func (m *Relay) Invariants() []RelayInvariant {
 	}
 }
 
-// EdgeInvariants returns what holds in every step, each named by its law.
+// EdgeInvariants returns the transition invariants, each labelled with its law.
 func (m *Relay) EdgeInvariants() []RelayEdgeInvariant {
 	failed := func(a RelayAction) bool { return a.Op == RelayFails || a.Op == RelayLate }
 	return []RelayEdgeInvariant{

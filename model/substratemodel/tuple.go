@@ -7,26 +7,26 @@ import (
 	"strings"
 )
 
-// A Tuple is what two sides agree on, and the id that their connection has. SUBSTRATE-HANDSHAKE-002
+// A Tuple holds the parameters that a handshake negotiated, and the connection id. SUBSTRATE-HANDSHAKE-002
 type Tuple struct {
 	Version                 uint64
 	Features                []string // sorted
 	Auth, Seal, Sign, Codec string
-	Scope                   string // of dedupe, without the prefix of its token
+	Scope                   string // the dedupe scope, without the scopeToken prefix
 	ConnID                  [16]byte
 }
 
-// An Offer is what one side can do; names come in the order of preference.
+// An Offer lists what one side supports, with names in order of preference.
 type Offer struct {
 	Versions                []uint64
 	Features                []string // sorted
 	Auth, Codec, Seal, Sign []string
 }
 
-// scopeToken begins the feature that carries the scope of dedupe. SUBSTRATE-HANDSHAKE-007
+// scopeToken is the prefix of the feature that names the dedupe scope. SUBSTRATE-HANDSHAKE-007
 const scopeToken = "dedupeScope:"
 
-// Choose returns what comes of the offers of the dialer, o, and of the listener, but for the id of the connection. SUBSTRATE-HANDSHAKE-006
+// Choose negotiates a tuple from the dialer's offer, o, and the listener's. It leaves ConnID unset. SUBSTRATE-HANDSHAKE-006
 func (o Offer) Choose(listener Offer) (t Tuple, ok bool) {
 	first := func(ours, theirs []string) string {
 		for _, name := range ours {
@@ -66,19 +66,19 @@ func ConnID(dialer, listener []byte) [16]byte {
 	return [16]byte(sum[:16])
 }
 
-// Encode writes the tuple as the transcript has it: T. SUBSTRATE-AUTH-006
+// Encode encodes the tuple for the transcript, where the law calls it T. SUBSTRATE-AUTH-006
 func (t Tuple) Encode() []byte {
 	return List(
 		Number(t.Version), Texts(t.Features), Text(t.Auth), Text(t.Seal), Text(t.Sign), Text(t.Codec), Text(t.Scope), Octets(t.ConnID[:]),
 	).Encode()
 }
 
-// Transcript returns the hash of both hellos, as they were sent, and of what came of them: th. SUBSTRATE-AUTH-006
+// Transcript returns th, the hash of both hellos as sent and of the negotiated tuple. SUBSTRATE-AUTH-006
 func Transcript(helloDialer, helloListener []byte, t Tuple) [32]byte {
 	return sha256.Sum256(List(Text("substrate/1 transcript"), Octets(helloDialer), Octets(helloListener), Octets(t.Encode())).Encode())
 }
 
-// Prove returns the proof of the side with a role, dialer or listener, which is the same whoever looks. SUBSTRATE-AUTH-005, SUBSTRATE-AUTH-006
+// Prove returns the proof for a role, "dialer" or "listener". Both sides compute the same value. SUBSTRATE-AUTH-005, SUBSTRATE-AUTH-006
 func Prove(key [32]byte, role string, th [32]byte, challengeDialer, challengeListener []byte) []byte {
 	mac := hmac.New(sha256.New, key[:])
 	mac.Write(List(Text("substrate/1 proof"), Text(role), Octets(th[:]), Octets(challengeDialer), Octets(challengeListener)).Encode())

@@ -2,17 +2,17 @@ package substratemodel
 
 import "errors"
 
-// A WireFrame is one message of a ready connection, as its octets say it. SUBSTRATE-WIRE-001
+// A WireFrame is one decoded, unvalidated message of a ready connection. SUBSTRATE-WIRE-001
 type WireFrame struct {
-	// Env has the fields that the laws name, by name, with whatever value is there.
+	// Env holds the envelope fields that the laws define, by name, with unchecked values.
 	Env map[string]Item
-	// Unknown counts the other keys of the envelope, which mean nothing. SUBSTRATE-WIRE-005
+	// Unknown counts the other envelope keys, which are ignored. SUBSTRATE-WIRE-005
 	Unknown int
 	Body    string
-	HasBody bool // a body of no octets is not the same as none: SUBSTRATE-WIRE-004
+	HasBody bool // an empty body differs from no body: SUBSTRATE-WIRE-004
 }
 
-// The codes that a connection is closed with over one message.
+// The close codes that a single message can cause.
 const (
 	CloseTimedOut    = 4001
 	CloseDisagreed   = 4002
@@ -21,10 +21,10 @@ const (
 	CloseTooLarge    = 4009
 )
 
-// maxUnknownKeys: SUBSTRATE-WIRE-005
+// maxUnknownKeys limits the unknown keys of an envelope. SUBSTRATE-WIRE-005
 const maxUnknownKeys = 8
 
-// DecodeWire reads a message. If it is no frame, closed is the code that the connection ends with. SUBSTRATE-WIRE-001, SUBSTRATE-WIRE-006, SUBSTRATE-CODEC-004
+// DecodeWire decodes a message. If it is not a frame, closed is the close code. SUBSTRATE-WIRE-001, SUBSTRATE-WIRE-006, SUBSTRATE-CODEC-004
 func DecodeWire(b []byte) (f WireFrame, closed int) {
 	it, err := DecodeItem(b)
 	if errors.Is(err, errTooLarge) {
@@ -56,7 +56,7 @@ func DecodeWire(b []byte) (f WireFrame, closed int) {
 	return f, 0
 }
 
-// Encode writes the frame without the keys that mean nothing. SUBSTRATE-CODEC-001, SUBSTRATE-CODEC-002
+// Encode encodes the frame without its unknown keys. SUBSTRATE-CODEC-001, SUBSTRATE-CODEC-002
 func (f WireFrame) Encode() []byte {
 	env := Map()
 	for name, value := range f.Env {

@@ -2,11 +2,11 @@ package substratemodel
 
 import "strings"
 
-// A WireFault is what is wrong with a frame, and what is done about it. The zero value is none.
+// A WireFault describes why a frame is invalid and how the receiver responds. The zero value means a valid frame.
 type WireFault struct {
-	Code  string // of the err that answers the frame
-	Reply bool   // there is one
-	Echo  bool   // it may name the object
+	Code  string // the error code
+	Reply bool   // the receiver replies with an err
+	Echo  bool   // the reply may name the object
 }
 
 // Maxima. SUBSTRATE-WIRE-002, SUBSTRATE-SEQ-012, SUBSTRATE-LIMIT-001
@@ -21,7 +21,7 @@ type wireField struct {
 	in  func(Item, WireFrame) bool
 }
 
-// wireFieldOf returns what there is to know of the field with a name, if the laws name it. SUBSTRATE-WIRE-002
+// wireFieldOf returns the type and range of a field, and whether the laws define it. SUBSTRATE-WIRE-002
 func wireFieldOf(name string) (field wireField, named bool) {
 	anything := func(Item, WireFrame) bool { return true }
 	count := func(it Item, _ WireFrame) bool { return it.Number >= 1 && it.Number <= maxNumber }
@@ -56,13 +56,13 @@ func wireFieldOf(name string) (field wireField, named bool) {
 	return wireField{}, false
 }
 
-// wireColumns returns the fields of wireTable, in the order of its columns: what an operation has, then the rest.
+// wireColumns returns the field names for the columns of wireTable: an operation's fields first, then the rest.
 func wireColumns() [15]string {
 	return [...]string{"v", "kind", "obj", "objKind", "id", "seq", "receipt", "prev", "code", "cap", "fromSeq", "base", "label", "msg", "level"}
 }
 
-// wireTable says of each kind which fields it must have (x), may have (.) and must not have (-). An err and a resync are one of two things. What no law forbids may be
-// there. SUBSTRATE-WIRE-003, SUBSTRATE-VERB-005
+// wireTable returns the fields that a kind requires (x), allows (.) and forbids (-). err and resync have two variants each. A field that no
+// law forbids is allowed. SUBSTRATE-WIRE-003, SUBSTRATE-VERB-005
 func wireTable(name string) string {
 	switch name {
 	case "open":
@@ -89,7 +89,7 @@ func wireTable(name string) string {
 	return ""
 }
 
-// wireRow is the row of the table that a frame is held to: what it is follows from what it has. SUBSTRATE-WIRE-003, SUBSTRATE-FEED-005
+// wireRow returns the wireTable row for the frame. The fields present select the variant. SUBSTRATE-WIRE-003, SUBSTRATE-FEED-005
 func (f WireFrame) wireRow(kind string, feed bool) string {
 	_, hasSeq := f.Env["seq"]
 	_, hasReceipt := f.Env["receipt"]
@@ -107,7 +107,7 @@ func (f WireFrame) wireRow(kind string, feed bool) string {
 	}
 	row := wireTable(kind)
 	if feed && hasPrev && !hasReceipt && strings.HasPrefix(row, "xxxxxxx") {
-		// A frame of a feed: SUBSTRATE-FEED-001.
+		// A feed frame needs no receipt. SUBSTRATE-FEED-001
 		row = row[:6] + "." + row[7:]
 	}
 	return row
@@ -117,7 +117,7 @@ func wireKind(kind string) bool {
 	return wireTable(kind) != "" && !strings.Contains(kind, ",") || kind == "err" || kind == "resync"
 }
 
-// text returns the value of a field that is there and is text.
+// text returns the value of a field, if it is present and is text.
 func (f WireFrame) text(name string) (string, bool) {
 	it, has := f.Env[name]
 	if !has || it.Type != ItemText {
@@ -126,7 +126,7 @@ func (f WireFrame) text(name string) (string, bool) {
 	return it.Octets, true
 }
 
-// Check says what is wrong with the frame, in the order kind, address, fields, body. On a connection with feeds a frame may be one of those.
+// Check validates the frame in the order kind, address, fields, body. If feed is set, feed frames are valid too.
 // SUBSTRATE-WIRE-003, SUBSTRATE-VERB-006, SUBSTRATE-ADDR-002, SUBSTRATE-ADDR-003
 func (f WireFrame) Check(feed bool) WireFault {
 	code := f.faultCode(feed)

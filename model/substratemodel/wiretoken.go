@@ -5,14 +5,14 @@ import (
 	"strings"
 )
 
-// The tokens are whole: no octet may follow, not even a line feed.
+// The patterns match the whole string: not even a line feed may follow.
 var (
 	addressToken = regexp.MustCompile(`\A[a-z0-9._/-]{1,128}\z`)
 	idToken      = regexp.MustCompile(`\A[A-Za-z0-9_-]{1,64}\z`)
 	codeToken    = regexp.MustCompile(`\A[a-z0-9_]{1,64}\z`)
 )
 
-// wireAddress returns the code for what is wrong with an address. SUBSTRATE-ADDR-001, SUBSTRATE-ADDR-002, SUBSTRATE-ADDR-003
+// wireAddress returns the error code for an invalid address, or "". SUBSTRATE-ADDR-001, SUBSTRATE-ADDR-002, SUBSTRATE-ADDR-003
 func wireAddress(s string) string {
 	switch {
 	case strings.Contains(s, "@"):
@@ -26,7 +26,7 @@ func wireAddress(s string) string {
 func wireID(s string) bool   { return idToken.MatchString(s) }
 func wireCode(s string) bool { return codeToken.MatchString(s) }
 
-// A CodeClass is what a code of an err or a reject means to whoever gets it. SUBSTRATE-FINALITY-001
+// A CodeClass tells the receiver of an err or a reject how to treat its code. SUBSTRATE-FINALITY-001
 type CodeClass string
 
 // The classes.
@@ -36,7 +36,7 @@ const (
 	Retryable      CodeClass = "retryable"
 )
 
-// ClassOf returns the class of a code: SUBSTRATE-FINALITY-002. A code that the table does not have is over for the op and no matter to the object.
+// ClassOf returns the class of a code. An unknown code fails the operation but not the object. SUBSTRATE-FINALITY-002
 func ClassOf(code string) CodeClass {
 	switch code {
 	case "no_such_object", "closed", "object_failed":
