@@ -33,7 +33,7 @@ func Suite() *conformance.Suite {
 	}
 }
 
-// probe finds out what a target can do on each way on which it is reached.
+// probe finds the target's capabilities on each transport that reaches it.
 func probe(ctx context.Context, t *conformance.T) conformance.Capabilities {
 	if !suitedef.OverNetwork(t) {
 		return node.Probe(ctx, t)
@@ -42,7 +42,7 @@ func probe(ctx context.Context, t *conformance.T) conformance.Capabilities {
 	if !t.Target().Reference() {
 		return caps
 	}
-	// Option names of the two ways differ, so that what one way does without is not missed on the other.
+	// The two transports use different option names, so their unsupported options can be merged without conflict.
 	inside := node.Probe(ctx, t)
 	maps.Copy(caps.Absent, inside.Absent)
 	caps.Software = inside.Software

@@ -5,7 +5,7 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// scope asks the rule of scopes, as what authenticates would.
+// scope reports whether the given scopes allow a verb, using the reference's scope rule.
 func (b *nodeBridge) scope(q driver.ScopeRequest) (any, error) {
 	return driver.ScopeReply{Allows: wire.ScopeAllows(q.Matrix, q.Scopes, q.Verb)}, nil
 }

@@ -16,27 +16,27 @@ import (
 	implwire "github.com/assay/assay/impl/substrate/wire"
 )
 
-// ServeReference is the adapter around the engine of the reference, impl/substrate/engine, over its real stores and under a virtual clock:
-// it answers requests from r on w until r ends.
+// ServeReference is the adapter for the reference engine, impl/substrate/engine, with its real stores and a virtual clock. It reads
+// requests from r and writes replies to w until r ends.
 func ServeReference(ctx context.Context, r io.Reader, w io.Writer) error {
 	return Serve(Hooks{})(ctx, r, w)
 }
 
 var _ adapter.Adapter = ServeReference
 
-// Hooks are where tests make the reference break a law. A nil one changes nothing.
+// Hooks let tests make the reference break a law. A nil hook changes nothing.
 type Hooks struct {
 	Config func(*engine.Config)
-	Store  func(*Node, store.Store) store.Store       // around the one that refuses
-	Frame  func(*Node, *wire.Frame) *wire.Frame       // of one that comes; nil: it does not
-	Did    func(*Node, driver.Effects) driver.Effects // of what the node did in one request
-	Op     func(n *Node, op string)                   // before the node is asked for it
-	Code   func(code string) string                   // of a refused call or answer
-	Stored func(*Node, *driver.StoredRequest)         // of how a store call of an edge ended
+	Store  func(*Node, store.Store) store.Store       // wraps the RefStore
+	Frame  func(*Node, *wire.Frame) *wire.Frame       // rewrites an incoming frame; a nil result drops it
+	Did    func(*Node, driver.Effects) driver.Effects // rewrites the effects of one request
+	Op     func(n *Node, op string)                   // runs before the node performs an operation
+	Code   func(code string) string                   // rewrites the code of a refused call or answer
+	Stored func(*Node, *driver.StoredRequest)         // rewrites the result of an edge's store call
 	Reply  func(op string, v any, err error) (any, error)
 }
 
-// Serve returns the adapter around nodes of the reference.
+// Serve returns the adapter for reference nodes, with the given hooks.
 func Serve(h Hooks) adapter.Adapter {
 	return func(ctx context.Context, r io.Reader, w io.Writer) error {
 		b := &nodeBridge{hooks: h, nodes: map[string]*Node{}}
@@ -48,11 +48,11 @@ func Serve(h Hooks) adapter.Adapter {
 type nodeBridge struct {
 	hooks Hooks
 	nodes map[string]*Node
-	dir   string // of files, made when it is needed
+	dir   string // temporary directory for store files, created on first use
 	files int
 }
 
-// end ends all nodes.
+// end closes the stores of all nodes and removes their files.
 func (b *nodeBridge) end() error {
 	var faults []error
 	for _, n := range b.nodes {
@@ -64,7 +64,7 @@ func (b *nodeBridge) end() error {
 	return errors.Join(faults...)
 }
 
-// handle turns a panic of the target into what was thrown.
+// handle dispatches a request, and reports a panic of the target as a TargetError.
 func (b *nodeBridge) handle(_ context.Context, r *adapter.Request) (value any, err error) {
 	defer func() {
 		if v := recover(); v != nil {
@@ -87,19 +87,19 @@ func (b *nodeBridge) handle(_ context.Context, r *adapter.Request) (value any, e
 // A nodeOp carries out a request.
 type nodeOp func(b *nodeBridge, r *adapter.Request) (any, error)
 
-// doing decodes a request and carries it out on what it names.
+// doing returns a nodeOp that decodes the request as a Q and calls f.
 func doing[Q any](f func(*nodeBridge, Q) (any, error)) nodeOp {
 	return func(b *nodeBridge, r *adapter.Request) (any, error) {
 		return adapter.Op(r, func(q Q) (any, error) { return f(b, q) })
 	}
 }
 
-// bind fixes the request of an operation on a node.
+// bind returns op with its request argument set to q.
 func bind[Q any](op func(Q, *Node) error, q Q) func(*Node) error {
 	return func(n *Node) error { return op(q, n) }
 }
 
-// nodeOps are the operations but for hello.
+// nodeOps returns every adapter operation except hello, by name.
 func nodeOps() map[string]nodeOp {
 	ops := map[string]nodeOp{
 		"new":     doing((*nodeBridge).create),
@@ -147,7 +147,7 @@ func nodeOps() map[string]nodeOp {
 	return ops
 }
 
-// A Node is one engine with its store, its clock and what it did.
+// A Node is one engine with its store, its virtual clock and its unreported effects.
 type Node struct {
 	b       *nodeBridge
 	name    string
@@ -158,14 +158,14 @@ type Node struct {
 	gate    engine.Interceptor
 	Seen    *refSeen
 	did     []*driver.Effect
-	Calls   map[string]string          // names by id
-	Given   map[string]engine.Delivery // by name
+	Calls   map[string]string          // call names, by op id
+	Given   map[string]engine.Delivery // deliveries, by name
 	handed  int
-	Lives   int           // processes, the present one included
-	wall    time.Duration // by which the wall clock was set ahead of the time that has passed
+	Lives   int           // how often the process has started
+	wall    time.Duration // the wall clock's offset from elapsed virtual time
 }
 
-// node returns one that was made.
+// node returns the node with that name.
 func (b *nodeBridge) node(name string) (*Node, error) {
 	n := b.nodes[name]
 	if n == nil {
@@ -174,7 +174,7 @@ func (b *nodeBridge) node(name string) (*Node, error) {
 	return n, nil
 }
 
-// at does something with a node, writes what follows, and replies what it did.
+// at runs do on the named node, commits, and returns the effects as the reply.
 func (b *nodeBridge) at(name, op string, do func(*Node) error) (any, error) {
 	n, err := b.node(name)
 	if err != nil {
@@ -188,20 +188,20 @@ func (b *nodeBridge) at(name, op string, do func(*Node) error) (any, error) {
 	return driver.EffectsReply{Did: n.took()}, nil
 }
 
-// asked lets a hook know of an operation.
+// asked calls the Op hook, if there is one.
 func (n *Node) asked(op string) {
 	if h := n.b.hooks.Op; h != nil {
 		h(n, op)
 	}
 }
 
-// Commit writes what the engine was told, and takes what follows. What the store said of it shows in what the engine does.
+// Commit commits the engine's pending batch and collects the effects. It ignores a store error, which shows in the effects.
 func (n *Node) Commit() {
 	_ = n.Engine.Commit(n.Now, nil)
 	n.take()
 }
 
-// took hands out what the node did.
+// took returns the collected effects and clears them.
 func (n *Node) took() []*driver.Effect {
 	out := append(driver.Effects{}, n.did...)
 	n.did = nil
@@ -219,7 +219,7 @@ func (n *Node) Note(d *driver.Effect) {
 	n.did = append(n.did, d)
 }
 
-// refused words an error of the engine as the page asks for it.
+// refused converts an engine error to the error that the adapter contract specifies.
 func (n *Node) refused(err error) error {
 	n.did = nil
 	if e, ok := errors.AsType[*engine.Error](err); ok {
@@ -231,10 +231,10 @@ func (n *Node) refused(err error) error {
 	return err
 }
 
-// mostAtOnce is how often something may fall due at one moment before that counts as endless.
+// mostAtOnce limits the timer rounds at one instant; more count as an endless loop.
 const mostAtOnce = 1000
 
-// pass lets time go by: what is due is done at its time.
+// pass advances virtual time, firing each timer at its due time.
 func pass(q driver.AdvanceRequest, n *Node) error {
 	if q.MS < 0 {
 		return fmt.Errorf("time does not pass by %d ms", q.MS)
@@ -246,7 +246,7 @@ func pass(q driver.AdvanceRequest, n *Node) error {
 			n.Now = end
 			return nil
 		}
-		// What is due is done at the first whole millisecond at which it is.
+		// Round the due time up to a whole millisecond.
 		if whole := time.UnixMilli(due.UnixMilli()).UTC(); whole.Before(due) {
 			due = whole.Add(time.Millisecond)
 		}
@@ -265,7 +265,7 @@ func pass(q driver.AdvanceRequest, n *Node) error {
 	}
 }
 
-// set sets the wall clock. Nothing is due by that.
+// set sets the wall clock without firing any timer.
 func set(q driver.NodeClockRequest, n *Node) error {
 	to := time.UnixMilli(q.Now).UTC()
 	n.wall += to.Sub(n.Now)

@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/impl/substrate/engine"
 )
 
-// coded is a call or an answer that a local rule speaks against.
+// coded returns the adapter error for a call or an answer that the engine refused with that code.
 func (n *Node) coded(code string, err error) error {
 	if h := n.b.hooks.Code; h != nil {
 		code = h(code)
@@ -26,7 +26,7 @@ func QuotedText(s string) json.RawMessage {
 	return raw
 }
 
-// unwritten is a call or an answer that the store did not write. What the node did besides goes with it.
+// unwritten returns the adapter error for a call or an answer whose store write failed. It includes the node's other effects.
 func (n *Node) unwritten(err error) error {
 	did, bad := json.Marshal(n.took())
 	if bad != nil {
@@ -35,7 +35,7 @@ func (n *Node) unwritten(err error) error {
 	return &adapter.TargetError{Name: driver.ErrStoreRefused, Message: err.Error(), Members: map[string]json.RawMessage{"did": did}}
 }
 
-// call makes a call of the application.
+// call makes an API call as the application: open, send, req or close.
 func (b *nodeBridge) call(verb string, q driver.CallRequest) (any, error) {
 	n, err := b.node(q.Node)
 	if err != nil {
@@ -57,7 +57,7 @@ func (b *nodeBridge) call(verb string, q driver.CallRequest) (any, error) {
 	return driver.EffectsReply{ID: c.ID, Did: n.took()}, nil
 }
 
-// answer is what the application says to a delivery.
+// answer responds to a delivery as the application.
 func (b *nodeBridge) answer(verb string, q driver.AnswerRequest) (any, error) {
 	n, err := b.node(q.Node)
 	if err != nil {
@@ -99,7 +99,7 @@ func (b *nodeBridge) answer(verb string, q driver.AnswerRequest) (any, error) {
 	return driver.EffectsReply{Did: n.took()}, nil
 }
 
-// take notes what the engine has released.
+// take collects the engine's pending effects and converts them to the adapter's format.
 func (n *Node) take() {
 	for _, x := range n.Engine.Take() {
 		switch x := x.(type) {

@@ -17,7 +17,7 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 )
 
-// greet has two sides meet over the loopback.
+// greet connects a dialer to a listener over the loopback interface, q.Times times.
 func (b *nodeBridge) greet(q driver.GreetRequest) (any, error) {
 	listens, err := configOf(q.Listener)
 	if err != nil {
@@ -53,20 +53,20 @@ func (b *nodeBridge) greet(q driver.GreetRequest) (any, error) {
 	return driver.GreetReply{Ready: there.ready, Codes: append([]int{}, there.codes...), Listen: here.lines(), Dial: there.lines()}, nil
 }
 
-// A oneSide is what one side notes of how it meets the other.
+// A oneSide records the logs and connection results of the dialer or the listener.
 type oneSide struct {
-	ends bool          // the listener ends each connection
-	news chan struct{} // filled once a dialling has come to its end
+	ends bool          // the listener is expected to close each connection
+	news chan struct{} // signalled when a dial has finished
 
 	mu    sync.Mutex
 	logs  []driver.LogLine
 	ready int
 	codes []int
-	begun bool // the present dialling has made its attempt
-	over  bool // it has come to its end
+	begun bool // the current dial has made its attempt
+	over  bool // the current dial has finished
 }
 
-// wait has each dialling make one attempt.
+// wait is a backoff function that allows one attempt per dial.
 func (s *oneSide) wait(time.Duration) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -77,7 +77,7 @@ func (s *oneSide) wait(time.Duration) time.Duration {
 	return 0
 }
 
-// dial dials until a connection is ready or, if the listener is to end it, until it has; an attempt that fails is the last.
+// dial makes one connection attempt. It waits until the attempt fails or the connection is ready or, if s.ends is set, closed.
 func (s *oneSide) dial(url string, c substrate.Config) error {
 	s.mu.Lock()
 	s.begun, s.over = false, false
@@ -118,7 +118,7 @@ func (s *oneSide) dial(url string, c substrate.Config) error {
 	return context.Cause(ctx)
 }
 
-// end takes note of how a dialling came to its end; what follows is of no interest.
+// end records the close code of the current dial and signals that it has finished. Later calls are ignored.
 func (s *oneSide) end(code int) {
 	if s.news == nil || s.over {
 		return
@@ -142,7 +142,7 @@ func (s *oneSide) Log(level observe.Level, msg string, f observe.Fields) {
 	}
 }
 
-// happened takes note of a connection that is ready or has ended.
+// happened records a connection's ready and ended events.
 func (s *oneSide) happened(e substrate.Event) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -164,7 +164,7 @@ func (s *oneSide) lines() []driver.LogLine {
 	return append([]driver.LogLine{}, s.logs...)
 }
 
-// backoff says how long a side that dials waits before each attempt of its life.
+// backoff returns the dialer's wait before each of a series of connection attempts.
 func (b *nodeBridge) backoff(q driver.BackoffRequest) (any, error) {
 	var life carrier.Backoff
 	waits := []float64{}

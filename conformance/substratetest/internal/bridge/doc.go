@@ -1,2 +1,2 @@
-// Package bridge is the adapter around the reference engine.
+// Package bridge is the adapter for the reference engine.
 package bridge

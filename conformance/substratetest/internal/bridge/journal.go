@@ -11,14 +11,14 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 )
 
-// A refLog is what of a journal is on the disk: a journal is only appended to, so that two lengths say it.
+// A refLog tracks how much of a journal file is durable. The file is append-only, so two lengths are enough.
 type refLog struct {
-	Made    int64 // octets that were made to last
-	Before  int64 // octets before the last of them were
-	failing bool  // the next write is not known to last
+	Made    int64 // the file's length at the latest sync
+	Before  int64 // its length at the sync before that
+	failing bool  // the next sync reports an error
 }
 
-// open opens a journal whose writes last when it is told so.
+// open opens a journal that uses l.sync instead of fsync.
 func (l *refLog) open(path string, quota int64) (store.Store, error) {
 	j, err := journal.Open(path, journal.Options{Quota: quota, Sync: l.sync})
 	if held, ok := errors.AsType[*journal.LockedError](err); ok {
@@ -35,8 +35,8 @@ func (l *refLog) open(path string, quota int64) (store.Store, error) {
 	return j, nil
 }
 
-// sync makes what is in a file last. When it is to fail it says so and the octets are there all the same: nobody knows what a disk has done
-// that fails.
+// sync records the file's length as durable. An injected failure returns an error but keeps the data, because a real failed fsync may have
+// written it too.
 func (l *refLog) sync(f *os.File) error {
 	info, err := f.Stat()
 	if err == nil {
@@ -49,7 +49,7 @@ func (l *refLog) sync(f *os.File) error {
 	return err
 }
 
-// left returns what a kill leaves of a journal: what was made to last, and so many octets of one more record, of which a part is missing.
+// left returns the journal's contents after a kill: the synced data, plus up to torn bytes of an incomplete record.
 func (l *refLog) left(octets []byte, torn int) []byte {
 	made := min(l.Made, int64(len(octets)))
 	last := octets[min(l.Before, made):made]
@@ -57,7 +57,7 @@ func (l *refLog) left(octets []byte, torn int) []byte {
 	return append(octets[:made:made], last[:max(0, min(torn, len(last)-1))]...)
 }
 
-// stop ends a node as its host does: nothing of it is left but what it has kept.
+// stop shuts a node down cleanly. It closes the store, unless another node shares it.
 func (b *nodeBridge) stop(q driver.NodeRequest) (any, error) {
 	n, err := b.node(q.Node)
 	if err != nil {

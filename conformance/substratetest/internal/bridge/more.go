@@ -10,12 +10,12 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 )
 
-// refusedConfig is a configuration of which a field cannot be used.
+// refusedConfig returns the adapter error for an invalid configuration field.
 func refusedConfig(field string, err error) error {
 	return &adapter.TargetError{Name: driver.ErrConfig, Message: err.Error(), Members: map[string]json.RawMessage{"field": QuotedText(field)}}
 }
 
-// limitsOf reads limits by their names.
+// limitsOf converts a map of named limits to engine.Limits.
 func limitsOf(given map[string]int) (l engine.Limits, err error) {
 	fields := map[string]*int{
 		"outbox": &l.Outbox, "inbox": &l.Inbox, "objects": &l.Objects, "window": &l.Window, "gapBytes": &l.GapBytes,
@@ -31,7 +31,7 @@ func limitsOf(given map[string]int) (l engine.Limits, err error) {
 	return l, nil
 }
 
-// interceptor makes the gate of a node.
+// interceptor builds a node's authorization gate.
 func interceptor(q driver.NewNodeRequest) (func(*Node) engine.Interceptor, error) {
 	return gateOf(q.Gate)
 }
@@ -53,7 +53,7 @@ func gateOf(members []driver.GateMember) (func(*Node) engine.Interceptor, error)
 	}, nil
 }
 
-// member makes one member of the gate, which notes that it is asked.
+// member builds one interceptor of the gate. It records a DidAsk effect for every call.
 func (n *Node) member(i int, m *driver.GateMember) engine.Interceptor {
 	scopes := engine.ScopeAuthorizer(func(peer string) []string { return m.Scopes[peer] }, m.Matrix)
 	return func(c *engine.OpContext) engine.Denial {
@@ -76,7 +76,7 @@ func (n *Node) member(i int, m *driver.GateMember) engine.Interceptor {
 	}
 }
 
-// replace puts other members into the gate.
+// replace replaces the members of the node's gate.
 func replace(q driver.GateRequest, n *Node) error {
 	gate, err := gateOf(q.Gate)
 	if err != nil {
@@ -89,7 +89,7 @@ func replace(q driver.GateRequest, n *Node) error {
 	return nil
 }
 
-// tell says how a store call of an edge ended.
+// tell reports the result of a store call to an edge.
 func tell(q driver.StoredRequest, n *Node) error {
 	var token uint64
 	if _, err := fmt.Sscan(q.Token, &token); err != nil {
@@ -106,7 +106,7 @@ func tell(q driver.StoredRequest, n *Node) error {
 	return nil
 }
 
-// push pushes a frame of a stream.
+// push has an edge send a feed frame, or the base of a trimmed stream.
 func push(q driver.FeedRequest, n *Node) error {
 	if q.Base != 0 {
 		return n.Engine.FeedBase(n.Now, q.Obj, q.ObjKind, q.Base)
@@ -128,7 +128,7 @@ func (b *nodeBridge) followed(q driver.ObjRequest) (any, error) {
 	return driver.SeqReply{Seq: n.Engine.Followed(q.Obj)}, nil
 }
 
-// inbox reads the inbox of a queue as the host does, with its own handle of the store.
+// inbox reads a queue's inbox directly from the store, as the host application would, and removes the first q.Take rows.
 func (b *nodeBridge) inbox(q driver.InboxRequest) (any, error) {
 	n, err := b.node(q.Node)
 	if err != nil {
@@ -165,7 +165,7 @@ func inboundRows(rows []store.Inbound) []driver.KeptRow {
 	return out
 }
 
-// kept reads what the store has for the peer of a node.
+// kept returns the outbox, inbox and objects stored for the node's peer.
 func (b *nodeBridge) kept(q driver.NodeRequest) (any, error) {
 	n, err := b.node(q.Node)
 	if err != nil {

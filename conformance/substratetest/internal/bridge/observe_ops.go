@@ -15,13 +15,13 @@ import (
 	"github.com/assay/assay/impl/substrate/observe/otelsink"
 )
 
-// A refSeen is what is observed of a node, through restarts.
+// A refSeen holds a node's recorded signals and injected store failures. It survives restarts.
 type refSeen struct {
 	Refusal refusal
 	Got     driver.SignalsReply
 }
 
-// observers returns an error if there is none of a word.
+// observers returns an error if a word does not name a supported observer.
 func observers(words []string) error {
 	for _, word := range words {
 		if !slices.Contains([]string{"panics", "slow", "copy", "none"}, word) {
@@ -31,7 +31,7 @@ func observers(words []string) error {
 	return nil
 }
 
-// bag returns observers that note everything, behind the others that are asked for.
+// bag returns the requested observers, followed by a recorder.
 func (s *refSeen) bag(others []string) observe.Bag {
 	if slices.Contains(others, "none") {
 		return observe.NoObservability()
@@ -50,13 +50,13 @@ func (s *refSeen) bag(others []string) observe.Bag {
 	return observe.Composite(append(bags, s.recorder(0))...)
 }
 
-// recorder returns a bag that notes everything under a number.
+// recorder returns a bag that records every signal, tagged with the number by.
 func (s *refSeen) recorder(by int) observe.Bag {
 	r := recorder{s, by}
 	return observe.Bag{Logger: r, Metrics: r, Events: r, Tracer: r}
 }
 
-// A recorder notes what it is told.
+// A recorder appends metrics, logs, events and spans to a refSeen.
 type recorder struct {
 	seen *refSeen
 	by   int
@@ -82,7 +82,7 @@ func (r recorder) measure(name, as string, l observe.Labels, v float64) {
 	got.Measures = append(got.Measures, driver.Measurement{Name: name, As: as, Labels: labelsOf(l), Value: v, By: r.by})
 }
 
-// labelsOf returns the labels that are there.
+// labelsOf returns the non-empty labels as a map.
 func labelsOf(l observe.Labels) map[string]string {
 	labels := map[string]string{}
 	for _, k := range []observe.Label{observe.LabelObj, observe.LabelVerb, observe.LabelObjKind, observe.LabelCode} {
@@ -98,7 +98,7 @@ func (r recorder) Log(level observe.Level, msg string, f observe.Fields) {
 	r.seen.Got.Logs = append(r.seen.Got.Logs, driver.LogLine{Level: level.String(), Msg: words(msg, f), By: r.by})
 }
 
-// words is a log line with what it is about.
+// words formats a log message and its fields as one line.
 func words(msg string, f observe.Fields) string {
 	for _, text := range []string{f.Peer, f.Conn, f.Obj, f.ObjKind, f.Verb, f.ID, f.Code} {
 		if text != "" {
@@ -143,7 +143,7 @@ func (s span) End(at time.Time, _ observe.Fields) {
 	s.note(at)
 }
 
-// panicking observes by panics. A span of a call is not even begun.
+// panicking is an observer whose methods panic. Start panics only for an op's span, so that other spans reach Mark and End.
 type panicking struct{}
 
 func (panicking) Count(string, observe.Labels, int64)       { panic("an observer") }
@@ -162,7 +162,7 @@ func (panicking) Start(_ time.Time, name string, _ observe.Fields) observe.Span 
 	return panicking{}
 }
 
-// slow observes for a while.
+// slow is an observer that sleeps a millisecond in its calls.
 type slow struct{}
 
 func (slow) take()                                       { time.Sleep(time.Millisecond) }
@@ -176,7 +176,7 @@ func (s slow) Start(time.Time, string, observe.Fields) observe.Span { return s }
 func (s slow) Mark(time.Time, string, observe.Fields)               { s.take() }
 func (s slow) End(time.Time, observe.Fields)                        { s.take() }
 
-// signals replies what was observed since the last time.
+// signals returns and clears the signals recorded since the last call.
 func (b *nodeBridge) signals(q driver.NodeRequest) (any, error) {
 	n, err := b.node(q.Node)
 	if err != nil {
@@ -190,7 +190,7 @@ func (b *nodeBridge) signals(q driver.NodeRequest) (any, error) {
 	}, nil
 }
 
-// sink puts measurements into one of the sinks that ship.
+// sink records measurements in one of the built-in metrics sinks.
 func (b *nodeBridge) sink(q driver.SinkRequest) (any, error) {
 	switch q.Sink {
 	case "memory":
@@ -201,7 +201,7 @@ func (b *nodeBridge) sink(q driver.SinkRequest) (any, error) {
 	return nil, &adapter.UnsupportedError{Reason: "sink " + q.Sink}
 }
 
-// feed makes the measurements that are asked for.
+// feed records the requested measurements in to.
 func feed(q driver.SinkRequest, to observe.Metrics) error {
 	for _, m := range q.Make {
 		for i := range m.Times {
@@ -278,7 +278,7 @@ func telemetrySink(q driver.SinkRequest) (any, error) {
 	return r, nil
 }
 
-// handedOn is a meter that counts the measurements.
+// handedOn is an OpenTelemetry meter that counts the measurements it receives.
 type handedOn struct {
 	noop.Meter
 	handed *int

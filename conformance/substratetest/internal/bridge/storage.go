@@ -17,7 +17,7 @@ import (
 	"github.com/assay/assay/impl/substrate/store/sqlite"
 )
 
-// configOf makes the configuration that a request describes.
+// configOf builds the configuration that a request describes.
 func configOf(q driver.ConfigRequest) (c substrate.Config, err error) {
 	c.ID, c.Remote, c.Feeds = q.Local, q.Remote, q.Feeds
 	switch q.Auth {
@@ -42,7 +42,7 @@ func configOf(q driver.ConfigRequest) (c substrate.Config, err error) {
 	return c, err
 }
 
-// config says whether a side can be made of a configuration. It makes it, where that opens no socket.
+// config checks a configuration without opening a socket: it constructs a listener, or validates a dialer's configuration.
 func (b *nodeBridge) config(q driver.ConfigRequest) (any, error) {
 	c, err := configOf(q)
 	if err != nil {
@@ -68,7 +68,7 @@ func refusedSubstrate(err error) error {
 	return err
 }
 
-// A hostStore is one that a listener is given. It notes whether it is closed.
+// A hostStore is a store that the host passes to a listener. It records whether it was closed.
 type hostStore struct {
 	store.Store
 	closed bool
@@ -80,7 +80,7 @@ func (s *hostStore) Close() error {
 	return nil
 }
 
-// A choice is a listener that has several places to keep things in.
+// A choice tracks which of several storage options a listener uses.
 type choice struct {
 	q      driver.StorageRequest
 	b      *nodeBridge
@@ -91,7 +91,7 @@ type choice struct {
 	file   string                // of dbPath
 }
 
-// storage makes a listener with some of the options, has peers come, and says where things were kept.
+// storage creates a listener with the given storage options, loads the peers, and reports where their data was stored.
 func (b *nodeBridge) storage(q driver.StorageRequest) (any, error) {
 	c := &choice{q: q, b: b, hosts: map[string]*hostStore{}, files: map[string]string{}}
 	c.reply = driver.StorageReply{Called: []string{}, Kept: []string{}, Closed: []string{}, Refused: []string{}, Resumed: []string{}}
@@ -109,7 +109,7 @@ func (b *nodeBridge) storage(q driver.StorageRequest) (any, error) {
 	return c.reply, c.look()
 }
 
-// listens has peers come to a listener, and to another after it if that is asked for.
+// listens creates a listener and loads the peers. If q.Again is set it loads them again, for "restarted" on a new listener.
 func (c *choice) listens(ctx context.Context, cfg substrate.Config) error {
 	l, err := substrate.NewListener(cfg)
 	if err != nil {
@@ -134,7 +134,7 @@ func (c *choice) listens(ctx context.Context, cfg substrate.Config) error {
 	return errors.Join(err, l.Close(ctx))
 }
 
-// come has each peer come, for the first time or once more.
+// come loads each peer. The first time it enqueues an open; if again is set it checks that the open is still queued.
 func (c *choice) come(ctx context.Context, l *substrate.Listener, again bool) error {
 	for _, peer := range c.q.Peers {
 		p, err := l.Load(peer)
@@ -164,7 +164,7 @@ func (c *choice) come(ctx context.Context, l *substrate.Listener, again bool) er
 	return nil
 }
 
-// give adds an option to a configuration.
+// give sets the named storage option in cfg.
 func (c *choice) give(cfg *substrate.Config, option string) (err error) {
 	called := func(peer string) (nothing bool, err error) {
 		c.reply.Called = append(c.reply.Called, option+" "+peer)
@@ -212,7 +212,7 @@ func (c *choice) give(cfg *substrate.Config, option string) (err error) {
 	return err
 }
 
-// look looks where things were kept, and what was closed.
+// look fills in the reply: which stores hold data, and which were closed.
 func (c *choice) look() error {
 	var faults []error
 	note := func(option, peer string, s store.Store) {
@@ -229,7 +229,7 @@ func (c *choice) look() error {
 		}
 		s, err := sqlite.Open(path, sqlite.Options{BusyTimeout: time.Millisecond})
 		if err != nil {
-			return // it is not closed
+			return // the listener still has the file open
 		}
 		c.reply.Closed = append(c.reply.Closed, option)
 		for _, peer := range peers {

@@ -18,16 +18,16 @@ import (
 
 var errDiskFull = errors.New("the disk is full")
 
-// A refDisk is what nodes keep, and what a restart leaves of it. It is that of several nodes where they share it.
+// A refDisk is a node's store, with a simulation of crashes. Several nodes may share one.
 type refDisk struct {
 	store.Store
-	Path string // of a file; empty: none
-	lost bool   // a restart leaves nothing
+	Path string // empty if the store is not a file
+	lost bool   // a restart loses all data
 	open func(path string) (store.Store, error)
 	Log  *refLog // of a journal
 }
 
-// close ends the use of a store.
+// close closes the store, if it is open.
 func (d *refDisk) close() error {
 	if d.Store == nil {
 		return nil
@@ -37,8 +37,8 @@ func (d *refDisk) close() error {
 	return s.Close()
 }
 
-// die leaves of the store what the death of the process would: nothing, all of it, or what is in the file at this moment, of which a copy
-// is what goes on, with so many octets of a torn record behind it. To close the store would write what it still holds back.
+// die simulates a process kill. A volatile store is emptied and a host store is kept. A file is copied as it is now, plus torn bytes of an
+// incomplete record, and the node continues on the copy, because closing the original would flush pending writes.
 func (d *refDisk) die(to string, torn int) error {
 	switch {
 	case d.lost:
@@ -86,7 +86,7 @@ func (b *nodeBridge) file() (string, error) {
 	return filepath.Join(b.dir, "store"+strconv.Itoa(b.files)), nil
 }
 
-// diskOf opens what a node keeps.
+// diskOf opens the store that the request asks for.
 func (b *nodeBridge) diskOf(q driver.NewNodeRequest) (*refDisk, error) {
 	d := &refDisk{}
 	if q.With != "" {
@@ -153,13 +153,13 @@ func (b *nodeBridge) create(q driver.NewNodeRequest) (any, error) {
 	return n.born(), nil
 }
 
-// born replies to new and restart.
+// born returns the reply to new and restart.
 func (n *Node) born() driver.EffectsReply {
 	epoch := n.Engine.Epoch()
 	return driver.EffectsReply{Epoch: epoch[:], Did: n.took()}
 }
 
-// thrown words why a node cannot be made.
+// thrown converts an error from creating a node to an adapter error.
 func (n *Node) thrown(err error) error {
 	if e, ok := errors.AsType[*engine.ConfigError](err); ok {
 		return refusedConfig(e.Field, err)
@@ -167,7 +167,7 @@ func (n *Node) thrown(err error) error {
 	return err
 }
 
-// begin begins a process over what is kept.
+// begin starts a new engine on the node's store.
 func (n *Node) begin() error {
 	limits, err := limitsOf(n.Request.Limits)
 	if err != nil {
@@ -204,7 +204,7 @@ func (n *Node) begin() error {
 	return nil
 }
 
-// restart ends the process of a node as a kill does, and begins another over what is kept, some time later.
+// restart kills a node's process and, q.MS later, starts a new one on the data that survived.
 func (b *nodeBridge) restart(q driver.RestartRequest) (any, error) {
 	n, err := b.node(q.Node)
 	if err != nil {
@@ -238,13 +238,13 @@ func (b *nodeBridge) restart(q driver.RestartRequest) (any, error) {
 	return n.born(), nil
 }
 
-// A RefStore is the store of a node, which notes commits and refuses some.
+// A RefStore wraps a node's store to record commits and inject failures.
 type RefStore struct {
 	store.Store
 	n *Node
 }
 
-// refusal is which commits of a node are refused.
+// refusal selects which of a node's commits fail, and counts them.
 type refusal struct {
 	after, Times int
 	reads, late  bool
@@ -293,7 +293,7 @@ func (s *RefStore) Committed(peer string, k store.Key) (store.Entry, bool, error
 	return s.Store.Committed(peer, k)
 }
 
-// refuse has the store refuse commits.
+// refuse makes the node's store fail the selected commits.
 func (b *nodeBridge) refuse(q driver.RefuseRequest) (any, error) {
 	n, err := b.node(q.Node)
 	if err != nil {

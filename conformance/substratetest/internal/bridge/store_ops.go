@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/impl/substrate/store/sqlite"
 )
 
-// fileOf opens the file of another node, as a second owner, which does not wait for the first.
+// fileOf opens another node's file as a second owner, without waiting for the lock.
 func (b *nodeBridge) fileOf(name string) (*refDisk, error) {
 	other, err := b.node(name)
 	if err != nil {

@@ -1,2 +1,2 @@
-// Package driver drives nodes of the substrate through their adapter. It knows no case.
+// Package driver controls substrate nodes through their adapter. It contains no test cases.
 package driver

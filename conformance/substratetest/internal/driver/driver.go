@@ -11,24 +11,24 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// A Node is one side of the substrate behind the adapter; the suite has the peer, the application, the clock and the store's moods.
+// A Node is one substrate engine behind the adapter. The suite simulates its peer, application, clock and storage failures.
 type Node struct {
 	T             *T
 	Name          string
 	Local, Remote string
-	Epoch         []byte // that the peer says it has
-	Own           []byte // of the node
-	Conn          string // the live one, empty: none
+	Epoch         []byte // the epoch that the simulated peer announces
+	Own           []byte // the node's own epoch
+	Conn          string // the live connection; empty: none
 	Conns, calls  int
-	Lives         int     // processes before the present one
-	feeding       bool    // it is an edge: what it sends of a stream has no receipt
-	All           Effects // of its whole life
+	Lives         int     // restarts so far
+	feeding       bool    // the node is an edge, whose feed frames have no receipt
+	All           Effects // every effect since the node was created
 }
 
 // Invariants are the laws of frames. No case about them runs on a node, so every case checks what the node sends.
 var Invariants = []string{"SUBSTRATE-WIRE-001", "SUBSTRATE-WIRE-002", "SUBSTRATE-WIRE-003", "SUBSTRATE-CODEC-002"}
 
-// noted reads the frames among deeds, and writes them into the transcript in words.
+// noted decodes and validates the frames among the effects, and logs every effect in the transcript.
 func (n *Node) noted(did []*Effect) Effects {
 	for _, d := range did {
 		if d == nil || !slices.Contains(didKinds(), d.Kind) {
@@ -50,7 +50,7 @@ func (n *Node) noted(did []*Effect) Effects {
 	return did
 }
 
-// faults returns what is wrong with a frame that the node has sent (SUBSTRATE-FEED-005).
+// faults returns the format errors of a frame that the node sent. An edge's feed frames need no receipt (SUBSTRATE-FEED-005).
 func (n *Node) faults(f *wire.Frame) []wire.Fault {
 	if !n.feeding || !f.Has("prev") {
 		return f.Faults
@@ -58,7 +58,7 @@ func (n *Node) faults(f *wire.Frame) []wire.Fault {
 	return slices.DeleteFunc(slices.Clone(f.Faults), func(x wire.Fault) bool { return x.Text == f.Kind()+" lacks receipt" })
 }
 
-// Do makes a request that nothing speaks against, and returns what the node did.
+// Do makes an adapter request that must succeed, and returns the node's effects.
 func (n *Node) Do(op string, q any) Effects {
 	did, _ := n.ask(op, q)
 	return did
@@ -70,13 +70,13 @@ func (n *Node) ask(op string, q any) (Effects, string) {
 	return n.noted(r.Did), r.ID
 }
 
-// Advance lets virtual time pass, in ms. What is due is done at its time.
+// Advance advances virtual time by ms, firing each timer at its due time.
 func (n *Node) Advance(ms int64) Effects { return n.Do("advance", AdvanceRequest{n.Name, ms}) }
 
 // Clock sets the wall clock, in ms since the epoch, without any time passing.
 func (n *Node) Clock(now int64) { n.Do("clock", NodeClockRequest{n.Name, now}) }
 
-// Connect brings a fresh connection to ready; one that is live is superseded.
+// Connect gives the node a new, ready connection, which supersedes any live one.
 func (n *Node) Connect() Effects {
 	n.Conns++
 	n.Conn = fmt.Sprintf("%s-c%d", n.Name, n.Conns)
@@ -96,17 +96,17 @@ func (n *Node) Reconnect() Effects {
 	return append(did, n.Connect()...)
 }
 
-// Restart kills the process and begins another over what is kept; the connection is gone with it.
+// Restart kills the process, which ends its connection, and starts a new one on the same store.
 func (n *Node) Restart() Effects { return n.RestartAfter(0) }
 
 // RestartAfter is Restart with ms of virtual time in between.
 func (n *Node) RestartAfter(ms int64) Effects { return n.restart(RestartRequest{Node: n.Name, MS: ms}) }
 
-// Torn is Restart of a process that dies as it writes to its journal: so many octets of a record are there.
-// A target that then refuses its journal breaks SUBSTRATE-JOURNAL-006.
+// Torn is Restart during a journal write, leaving that many bytes of an incomplete record.
+// A target that then cannot open its journal breaks SUBSTRATE-JOURNAL-006.
 func (n *Node) Torn(octets int) Effects { return n.restart(RestartRequest{Node: n.Name, Torn: octets}) }
 
-// Stop ends the node as its host does.
+// Stop shuts the node down cleanly.
 func (n *Node) Stop() {
 	n.Conn = ""
 	n.Do("stop", NodeRequest{n.Name})
@@ -138,13 +138,13 @@ func (n *Node) GetsOn(conn string, f *wire.Frame) Effects {
 // Ack hands the node the ack of a frame that it sent.
 func (n *Node) Ack(f *wire.Frame) Effects { return n.Gets(wire.AckOf(f)) }
 
-// A Call is a call of the application on a node.
+// A Call is an API call that the application made on a node.
 type Call struct {
 	Name, ID string
 	Did      Effects
 }
 
-// Settled returns how it was settled among deeds; nil: it was not.
+// Settled returns the effect in ds that completed the call, or nil.
 func (c *Call) Settled(ds Effects) *Effect {
 	for _, d := range ds.Of(DidSettle) {
 		if d.Call == c.Name {
@@ -154,7 +154,7 @@ func (c *Call) Settled(ds Effects) *Effect {
 	return nil
 }
 
-// Call makes a call that nothing speaks against.
+// Call makes an API call. If the node refuses it, the case is blocked.
 func (n *Node) Call(verb, obj string, o CallRequest) *Call {
 	c, refused := n.TryCall(verb, obj, o)
 	if refused != nil {
@@ -163,7 +163,7 @@ func (n *Node) Call(verb, obj string, o CallRequest) *Call {
 	return c
 }
 
-// A RefusedCall is why a call or an answer never came to be.
+// A RefusedCall describes why a call or an answer was refused.
 type RefusedCall struct {
 	Name, Code string
 	Did        Effects
@@ -190,7 +190,7 @@ func (n *Node) refusedBy(thrown *adapter.TargetError) *RefusedCall {
 	return r
 }
 
-// TryCall is Call where it may be refused.
+// TryCall is like Call, but returns a refusal.
 func (n *Node) TryCall(verb, obj string, o CallRequest) (*Call, *RefusedCall) {
 	n.calls++
 	o.Node, o.Call, o.Obj = n.Name, fmt.Sprintf("%s-k%d", n.Name, n.calls), obj
@@ -202,17 +202,17 @@ func (n *Node) TryCall(verb, obj string, o CallRequest) (*Call, *RefusedCall) {
 	return &Call{o.Call, r.ID, n.noted(r.Did)}, nil
 }
 
-// Open, Send, Req and Close are Call with what most cases give.
+// Open opens an object of that kind.
 func (n *Node) Open(obj, kind string) *Call {
 	return n.Call("open", obj, CallRequest{ObjKind: kind})
 }
 
-// Send sends a text.
+// Send makes a send with a text body.
 func (n *Node) Send(obj, body string) *Call {
 	return n.Call("send", obj, CallRequest{Body: []byte(body)})
 }
 
-// Req asks a text.
+// Req makes a req with a text body.
 func (n *Node) Req(obj, body string) *Call {
 	return n.Call("req", obj, CallRequest{Body: []byte(body)})
 }
@@ -229,7 +229,7 @@ func (n *Node) Answer(verb string, d *Effect, o AnswerRequest) Effects {
 	return did
 }
 
-// TryAnswer is Answer where it may be refused.
+// TryAnswer is like Answer, but returns a refusal.
 func (n *Node) TryAnswer(verb string, d *Effect, o AnswerRequest) (Effects, *RefusedCall) {
 	o.Node, o.Delivery = n.Name, d.Delivery
 	n.T.Event(n.Name, "the application says "+verb+" to "+d.String())
@@ -240,7 +240,7 @@ func (n *Node) TryAnswer(verb string, d *Effect, o AnswerRequest) (Effects, *Ref
 	return n.noted(r.Did), nil
 }
 
-// Accept accepts an open that was delivered, Handled is done with a delivery, Respond answers a req.
+// Accept accepts a delivered open.
 func (n *Node) Accept(d *Effect) Effects { return n.Answer("accept", d, AnswerRequest{}) }
 
 // Handled says that the application is done with a delivery.
@@ -251,8 +251,8 @@ func (n *Node) Respond(d *Effect, body string) Effects {
 	return n.Answer("respond", d, AnswerRequest{Body: []byte(body)})
 }
 
-// Refuse has the store refuse so many commits after so many that succeed; -1: all of them, 0: none any more. It returns how many commits
-// were tried before.
+// Refuse lets the next after commits succeed and then fails times commits; times -1 fails all, and 0 ends the failures. It returns the
+// commit counts so far.
 func (n *Node) Refuse(after, times int) RefuseReply {
 	return n.RefuseCommits(RefuseRequest{Node: n.Name, After: after, Times: times})
 }
@@ -271,44 +271,44 @@ func (n *Node) Stored(d *Effect, q StoredRequest) Effects {
 	return n.Do("stored", q)
 }
 
-// Feed pushes a frame of a stream by an edge.
+// Feed has an edge push a frame of a stream.
 func (n *Node) Feed(q FeedRequest) Effects {
 	q.Node = n.Name
 	return n.Do("feed", q)
 }
 
-// Follow makes a stream known to a node that follows feeds.
+// Follow has the node follow a stream from the seq after last.
 func (n *Node) Follow(obj, kind string, last uint64) Effects {
 	return n.Do("follow", FollowRequest{n.Name, obj, kind, last})
 }
 
-// Followed returns the seq of the last frame of a stream that the application is done with.
+// Followed returns the seq of the last frame of a stream that the application has handled.
 func (n *Node) Followed(obj string) uint64 {
 	var r SeqReply
 	n.T.MustAsk("followed", ObjRequest{n.Name, obj}, &r)
 	return r.Seq
 }
 
-// Inbox returns the rows that wait in the inbox of a queue, and then takes the first of them out.
+// Inbox returns the rows in a queue's inbox, and then removes the first take rows.
 func (n *Node) Inbox(obj string, take int) []KeptRow {
 	var r RowsReply
 	n.T.MustAsk("inbox", InboxRequest{n.Name, obj, take}, &r)
 	return r.Rows
 }
 
-// Kept returns what the store has.
+// Kept returns the contents of the node's store.
 func (n *Node) Kept() (r KeptReply) {
 	n.T.MustAsk("kept", NodeRequest{n.Name}, &r)
 	return r
 }
 
-// Signals returns what was observed since the last time.
+// Signals returns the metrics, logs, events and spans recorded since the last call.
 func (n *Node) Signals() (r SignalsReply) {
 	n.T.MustAsk("signals", NodeRequest{n.Name}, &r)
 	return r
 }
 
-// Count returns the sum of a counter among measures.
+// Count returns the total of the named counter.
 func (r *SignalsReply) Count(name string) (sum float64) {
 	for _, m := range r.Measures {
 		if m.Name == name && m.As == "count" {
@@ -318,7 +318,7 @@ func (r *SignalsReply) Count(name string) (sum float64) {
 	return sum
 }
 
-// Config has a side made of a configuration, and returns the field that speaks against it, empty if none does.
+// Config has the target validate a configuration, and returns the invalid field, or "".
 func (t *T) Config(q ConfigRequest) (field string) {
 	thrown := t.Ask("config", q, nil)
 	switch {
@@ -330,7 +330,7 @@ func (t *T) Config(q ConfigRequest) (field string) {
 	return field
 }
 
-// Storage has a listener choose where to keep things.
+// Storage creates a listener with the given storage options and reports which it used.
 func (t *T) Storage(q StorageRequest) (r StorageReply) {
 	t.MustAsk("storage", q, &r)
 	return r
@@ -344,7 +344,7 @@ func (r *RefusedCall) String() string {
 	return r.Name + " " + r.Code
 }
 
-// Rows lists what waits in the outbox for the peer, as seqs and bodies.
+// Rows formats the node's outbox: the verb, seq, id and body of each row.
 func (n *Node) Rows() string {
 	all := []string{}
 	for _, r := range n.Kept().Outbox {
@@ -353,7 +353,7 @@ func (n *Node) Rows() string {
 	return fmt.Sprint(all)
 }
 
-// Drains acks what the node sends of an object, beginning with what it did, until it sends no more, and returns the frames.
+// Drains acks each frame that the node sends on o, starting with the one in did, until no more come. It returns the frames.
 func (n *Node) Drains(o *Object, did Effects) (sent []*wire.Frame) {
 	for range 64 {
 		next := slices.DeleteFunc(did.Frames(), func(f *wire.Frame) bool { return f.Obj() != o.Addr || !f.Durable() })
@@ -370,7 +370,7 @@ func (n *Node) Drains(o *Object, did Effects) (sent []*wire.Frame) {
 	return nil
 }
 
-// Unwritten makes a call that the journal does not write.
+// Unwritten makes a call whose journal write fails, and checks that the call fails, sends nothing and leaves no row.
 func (n *Node) Unwritten(law string, q RefuseRequest, verb, obj string, o CallRequest) {
 	before := n.Rows()
 	q.Node = n.Name
@@ -384,8 +384,8 @@ func (n *Node) Unwritten(law string, q RefuseRequest, verb, obj string, o CallRe
 	n.T.Equal("SUBSTRATE-JOURNAL-004", "no row is left", before, n.Rows())
 }
 
-// Measured wants exactly these measurements since the last time, of those whose names are given, separated by spaces and without the
-// prefix of all.
+// Measured checks that the named metrics recorded exactly want since the last call of Signals. names is a space-separated list, without the
+// "substrate." prefix.
 func (n *Node) Measured(law, reason, names string, want ...string) bool {
 	got := []string{}
 	for _, m := range n.Signals().Measures {
@@ -399,7 +399,7 @@ func (n *Node) Measured(law, reason, names string, want ...string) bool {
 	return n.T.Equal(law, reason, want, got)
 }
 
-// Quietly wants no frame among deeds.
+// Quietly checks that got contains no transmitted frame.
 func (n *Node) Quietly(law, reason string, got Effects) bool {
 	seen := got.Of(DidTransmit)
 	return n.T.Check(len(seen) == 0, law, reason, "no frame", seen.String())

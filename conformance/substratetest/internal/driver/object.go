@@ -7,16 +7,16 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// An Object is an object between a node and the peer that the suite plays, which assigns the seqs of its direction.
+// An Object is a substrate object shared by a node and the simulated peer. It assigns the seqs of the peer's frames.
 type Object struct {
 	Node *Node
 	Addr string
 	Kind string
 	Seq  uint64      // last assigned by the peer
-	Open *wire.Frame // that made it live, whoever sent it
+	Open *wire.Frame // the open that created it, from either side
 }
 
-// Object returns an object of a fresh name that nobody has opened.
+// Object returns an unopened object with a fresh name.
 func (n *Node) Object(kind string) *Object {
 	return &Object{Node: n, Addr: n.T.Unique("o"), Kind: kind}
 }
@@ -27,7 +27,7 @@ func (o *Object) Make(kind, body string) *wire.Frame {
 	return o.At(kind, o.Seq, body)
 }
 
-// At returns an op of the peer with a seq of the case's choice. A body of no text is none.
+// At returns an op of the peer with the given seq. An empty body means no body.
 func (o *Object) At(kind string, seq uint64, body string) *wire.Frame {
 	receipt := []byte(o.Node.T.Unique("r"))
 	f := wire.NewFrame("kind", kind, "obj", o.Addr, "objKind", o.Kind, "id", o.Node.T.Unique("i"), "seq", int(seq), "receipt", receipt)
@@ -37,12 +37,12 @@ func (o *Object) At(kind string, seq uint64, body string) *wire.Frame {
 	return f
 }
 
-// Answer returns the answer of a kind of the peer to an op of the node.
+// Answer returns the peer's answer, of the given kind, to an op of the node.
 func (o *Object) Answer(kind string, to *wire.Frame, body string) *wire.Frame {
 	return o.Make(kind, body).With("id", to.ID())
 }
 
-// Theirs makes the object live by an open of the peer, which the application accepts and whose accept is acked.
+// Theirs returns a live object that the peer opened: the application has accepted it, and the accept is acked.
 func (n *Node) Theirs(kind string) *Object {
 	o := n.Object(kind)
 	o.Open = o.Make("open", "")
@@ -53,7 +53,7 @@ func (n *Node) Theirs(kind string) *Object {
 	return o
 }
 
-// Ours makes the object live by an open of the node, which the peer acks and accepts.
+// Ours returns a live object that the node opened: the peer has acked and accepted the open.
 func (n *Node) Ours(kind string) *Object {
 	o := n.Object(kind)
 	o.Open = n.Sent("", "an open is sent", n.Open(o.Addr, kind).Did, "open")
@@ -62,7 +62,7 @@ func (n *Node) Ours(kind string) *Object {
 	return o
 }
 
-// Single returns the only deed of a kind among deeds; any other number of them breaks law and ends the case.
+// Single returns the only effect of that kind in got. Any other count violates law and ends the case.
 func (n *Node) Single(law, reason string, got Effects, kind string) *Effect {
 	found := got.Of(kind)
 	if !n.T.Check(len(found) == 1, law, reason, "one "+kind, got.String()) {
@@ -71,7 +71,7 @@ func (n *Node) Single(law, reason string, got Effects, kind string) *Effect {
 	return found[0]
 }
 
-// Sent returns the only frame of a kind among deeds; any other number of them breaks law and ends the case.
+// Sent returns the only frame of that kind in got. Any other count violates law and ends the case.
 func (n *Node) Sent(law, reason string, got Effects, kind string) *wire.Frame {
 	found := got.Frames(kind)
 	if !n.T.Check(len(found) == 1, law, reason, "one "+kind, got.String()) {
@@ -80,17 +80,17 @@ func (n *Node) Sent(law, reason string, got Effects, kind string) *wire.Frame {
 	return found[0]
 }
 
-// Acked wants one ack of a frame of the peer among deeds, and of no other.
+// Acked checks that got contains exactly one ack, and that it is for f.
 func (n *Node) Acked(law, reason string, got Effects, f *wire.Frame) bool {
 	acks := got.Frames("ack")
 	ok := len(acks) == 1 && acks[0].ID() == f.ID() && acks[0].Obj() == f.Obj() && slices.Equal(acks[0].Receipt(), f.Receipt())
 	return n.T.Check(ok, law, reason, "one "+wire.AckOf(f).String(), got.String())
 }
 
-// Silent wants nothing that is seen outside of the process.
+// Silent checks that got contains no effect that is visible outside the process.
 func (n *Node) Silent(law, reason string, got Effects) bool { return n.T.Now(law, reason, got) }
 
-// Ops makes sends of an object whose bodies are their seqs.
+// Ops returns the peer's next n sends, each with its seq as its body.
 func (o *Object) Ops(n int) (all []*wire.Frame) {
 	for range n {
 		all = append(all, o.Make("send", fmt.Sprint(o.Seq+1)))
@@ -98,7 +98,7 @@ func (o *Object) Ops(n int) (all []*wire.Frame) {
 	return all
 }
 
-// Copy returns an op as it comes when it is sent once more: under another receipt.
+// Copy returns a duplicate of f with a new receipt.
 func (o *Object) Copy(f *wire.Frame) *wire.Frame {
 	return f.With("receipt", []byte(o.Node.T.Unique("r")))
 }

@@ -9,8 +9,8 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// The requests and replies of spec/adapter.md for nodes of the substrate, as both sides of the pipe use them. Octets are in base64; a
-// member of octets that is absent stands for none at all, and an empty text for none of them.
+// The requests and replies of spec/adapter.md for substrate nodes, shared by the suite and the reference adapter. Byte fields are base64.
+// An absent byte field means no value, and an empty string means zero bytes.
 
 // StartOfTime is the virtual wall clock of a node when it is made, in ms since the epoch. Times in replies count from it.
 const StartOfTime = 1_700_000_000_000
@@ -22,7 +22,7 @@ const (
 	FormJournal = "journal"
 )
 
-// Where a node keeps what outlives a connection.
+// The kinds of store that a node can use.
 const (
 	StoreMemory = "memory" // the default: nothing outlives the process
 	StoreFile   = "file"   // a file that the substrate opens
@@ -38,22 +38,22 @@ type NewNodeRequest struct {
 	With      string         `json:"with,omitempty"` // the node whose store it shares
 	File      string         `json:"file,omitempty"` // the node whose file it opens too
 	Feeds     bool           `json:"feeds,omitempty"`
-	Remembers *int64         `json:"remembers,omitempty"` // of the sink of a relay, in ms
-	Quota     int64          `json:"quota,omitempty"`     // of a journal, in octets
+	Remembers *int64         `json:"remembers,omitempty"` // how long a relay's sink remembers ops, in ms
+	Quota     int64          `json:"quota,omitempty"`     // a journal's size limit, in bytes
 	Limits    map[string]int `json:"limits,omitempty"`
 	Gate      []GateMember   `json:"gate,omitempty"`
-	Observe   []string       `json:"observe,omitempty"` // what else observes, before the recorder: panics, slow, copy; or none
+	Observe   []string       `json:"observe,omitempty"` // extra observers: panics, slow, copy; none disables all
 }
 
-// A GateMember is one of the chain that is asked about an inbound operation. It allows what it is not about.
+// A GateMember is one interceptor in the chain that authorizes inbound operations. It allows any that do not match Verb and Obj.
 type GateMember struct {
 	Verb string `json:"verb,omitempty"`
 	Obj  string `json:"obj,omitempty"`
-	Then string `json:"then,omitempty"` // allow, deny, panic, unusable; empty: it goes by Scopes and Matrix
-	Code string `json:"code,omitempty"` // of deny
+	Then string `json:"then,omitempty"` // allow, deny, panic, unusable; empty: decide by Scopes and Matrix
+	Code string `json:"code,omitempty"` // the code for deny
 
-	Scopes map[string][]string `json:"scopes,omitempty"` // of peers
-	Matrix map[string][]string `json:"matrix,omitempty"` // verbs of scopes
+	Scopes map[string][]string `json:"scopes,omitempty"` // the scopes of each peer
+	Matrix map[string][]string `json:"matrix,omitempty"` // the verbs that each scope allows
 }
 
 type GateRequest struct {
@@ -67,8 +67,8 @@ type NodeRequest struct {
 
 type RestartRequest struct {
 	Node string `json:"node"`
-	MS   int64  `json:"ms,omitempty"`   // of time that passes in between
-	Torn int    `json:"torn,omitempty"` // octets of a record that was being written
+	MS   int64  `json:"ms,omitempty"`   // the time between the kill and the start
+	Torn int    `json:"torn,omitempty"` // bytes left of an incomplete journal record
 }
 
 type AdvanceRequest struct {
@@ -84,7 +84,7 @@ type NodeClockRequest struct {
 type ConnRequest struct {
 	Node  string `json:"node"`
 	Conn  string `json:"conn"`
-	Epoch []byte `json:"epoch,omitzero"` // of connect
+	Epoch []byte `json:"epoch,omitzero"` // only for connect
 }
 
 type NodeFrameRequest struct {
@@ -117,13 +117,13 @@ type AnswerRequest struct {
 type RefuseRequest struct {
 	Node  string `json:"node"`
 	After int    `json:"after,omitempty"` // commits that still succeed
-	Times int    `json:"times"`           // commits that are refused then; -1: all; 0: none any more
+	Times int    `json:"times"`           // commits that fail after those; -1: all; 0: stop failing
 	Reads bool   `json:"reads,omitempty"` // look-ups are counted and refused too
-	Late  bool   `json:"late,omitempty"`  // the write succeeds and its completion does not
+	Late  bool   `json:"late,omitempty"`  // the data is written, but its sync fails
 }
 
 type RefuseReply struct {
-	Commits int `json:"commits"` // that were tried since the node was made
+	Commits int `json:"commits"` // commits attempted since the node was created
 	Refused int `json:"refused"`
 }
 
@@ -146,7 +146,7 @@ type FeedRequest struct {
 	Code    string `json:"code,omitempty"`
 	Msg     string `json:"msg,omitempty"`
 	Body    []byte `json:"body,omitzero"`
-	Base    uint64 `json:"base,omitempty"` // instead of a frame: the stream begins here
+	Base    uint64 `json:"base,omitempty"` // if set, announce that the stream starts here instead of sending a frame
 }
 
 type FollowRequest struct {
@@ -175,7 +175,7 @@ type RowsReply struct {
 	Rows []KeptRow `json:"rows"`
 }
 
-// A KeptRow is one of an outbox or of an inbox.
+// A KeptRow is a stored outbox or inbox row.
 type KeptRow struct {
 	Obj  string `json:"obj"`
 	Verb string `json:"verb"`
@@ -184,7 +184,7 @@ type KeptRow struct {
 	Body []byte `json:"body,omitzero"`
 }
 
-// A KeptObject is the record of an object.
+// A KeptObject is the stored record of an object.
 type KeptObject struct {
 	Obj          string   `json:"obj"`
 	ObjKind      string   `json:"objKind"`
@@ -194,7 +194,7 @@ type KeptObject struct {
 
 type KeptReply struct {
 	Outbox  []KeptRow    `json:"outbox"`
-	Inbox   []KeptRow    `json:"inbox"` // without those of queues whose inbox the host takes from
+	Inbox   []KeptRow    `json:"inbox"` // excludes queues whose inbox the host reads directly
 	Objects []KeptObject `json:"objects"`
 }
 
@@ -205,13 +205,13 @@ type SignalsReply struct {
 	Spans    []SeenSpan    `json:"spans"`
 }
 
-// A Measurement is one measurement as it was made.
+// A Measurement is one recorded metric update.
 type Measurement struct {
 	Name   string            `json:"name"`
 	As     string            `json:"as"` // count, gauge, sample
 	Labels map[string]string `json:"labels,omitempty"`
-	Value  float64           `json:"value"`        // what is added to a counter, what a gauge is set to, ms of a sample
-	By     int               `json:"by,omitempty"` // of a copy: its place among what else observes, from 1
+	Value  float64           `json:"value"`        // a counter's increment, a gauge's value, or a sample in ms
+	By     int               `json:"by,omitempty"` // for a copy observer: its position in Observe, from 1
 }
 
 type LogLine struct {
@@ -220,7 +220,7 @@ type LogLine struct {
 	By    int    `json:"by,omitempty"`
 }
 
-// A SeenEvent is an event as an observer is told of it.
+// A SeenEvent is an event as an observer received it.
 type SeenEvent struct {
 	Name  string `json:"name"`
 	Level string `json:"level"`
@@ -230,7 +230,7 @@ type SeenEvent struct {
 	By    int    `json:"by,omitempty"`
 }
 
-// A SeenSpan is the beginning or the end of a span, as a tracer is told of it.
+// A SeenSpan is the start or the end of a span, as a tracer received it.
 type SeenSpan struct {
 	Name string `json:"name"`
 	Ends bool   `json:"ends,omitempty"`
@@ -239,59 +239,59 @@ type SeenSpan struct {
 	By   int    `json:"by,omitempty"`
 }
 
-// A ConfigRequest describes one side; what is left out is not given to the target.
+// A ConfigRequest describes the configuration of one side. Omitted fields are not passed to the target.
 type ConfigRequest struct {
 	Entry     string         `json:"entry,omitempty"` // listener or dialer
 	Local     string         `json:"local,omitempty"`
 	Remote    string         `json:"remote,omitempty"`
-	Auth      string         `json:"auth,omitempty"`      // none or keys; null, or nothing: a factory that is none
+	Auth      string         `json:"auth,omitempty"`      // none, keys, null (unset), or nothing (no key lookup function)
 	Authorize string         `json:"authorize,omitempty"` // all, or null
 	Feeds     bool           `json:"feeds,omitempty"`
 	Limits    map[string]int `json:"limits,omitempty"`
 }
 
 type StorageRequest struct {
-	Options []string `json:"options"` // of storageFor, storage, dbPathFor, dbPath
-	Peers   []string `json:"peers"`   // that come, one after the other
+	Options []string `json:"options"` // any of storageFor, storage, dbPathFor, dbPath
+	Peers   []string `json:"peers"`   // the peers to load, in order
 	Nothing []string `json:"nothing,omitempty"`
 	Fails   []string `json:"fails,omitempty"`   // peers for which the functions fail
-	Same    bool     `json:"same,omitempty"`    // dbPathFor has one path for all
-	Release bool     `json:"release,omitempty"` // each before the next comes
-	Again   string   `json:"again,omitempty"`   // released or restarted: each comes once more after that
+	Same    bool     `json:"same,omitempty"`    // dbPathFor returns the same path for every peer
+	Release bool     `json:"release,omitempty"` // release each peer before loading the next
+	Again   string   `json:"again,omitempty"`   // released or restarted: load each peer again after that
 }
 
-// A StorageReply says what became of the options. Entries are the option, and the peer where one is meant.
+// A StorageReply reports how the storage options were used. An entry names the option and, where relevant, the peer.
 type StorageReply struct {
-	Called  []string `json:"called"`  // functions, in order
-	Kept    []string `json:"kept"`    // where an open for that peer is found afterwards
-	Closed  []string `json:"closed"`  // by the target, in the end
-	Refused []string `json:"refused"` // peers
-	Resumed []string `json:"resumed"` // peers that found their open when they came again
+	Called  []string `json:"called"`  // option functions called, in order
+	Kept    []string `json:"kept"`    // where each peer's open was stored
+	Closed  []string `json:"closed"`  // stores that the target closed
+	Refused []string `json:"refused"` // peers that could not be loaded
+	Resumed []string `json:"resumed"` // peers whose open was still queued when loaded again
 }
 
-// A GreetRequest has two sides meet: a listener and one that dials, so many times.
+// A GreetRequest connects a dialer to a listener, Times times.
 type GreetRequest struct {
 	Listener ConfigRequest `json:"listener"`
 	Dialer   ConfigRequest `json:"dialer"`
 	Times    int           `json:"times"`
-	Nothing  bool          `json:"nothing,omitempty"` // the listener's storageFor yields nothing
+	Nothing  bool          `json:"nothing,omitempty"` // the listener's storageFor returns no store
 }
 
 type GreetReply struct {
-	Ready  int       `json:"ready"`  // connections that became ready on the side that dials
-	Codes  []int     `json:"codes"`  // with which the listener ended attempts and connections
-	Listen []LogLine `json:"listen"` // what the listener logs
+	Ready  int       `json:"ready"`  // connections that became ready at the dialer
+	Codes  []int     `json:"codes"`  // the listener's close codes
+	Listen []LogLine `json:"listen"` // the listener's log
 	Dial   []LogLine `json:"dial"`
 }
 
-// A BackoffRequest is the life of a side that dials.
+// A BackoffRequest describes a dialer's series of connection attempts.
 type BackoffRequest struct {
 	Attempts []BackoffAttempt `json:"attempts"`
 }
 
 type BackoffAttempt struct {
-	Draw  *float64 `json:"draw,omitempty"`  // what chance says, from 0, the shortest wait, to 1; absent: the target's own
-	Ready *int64   `json:"ready,omitempty"` // ms for which a connection was ready; absent: it failed
+	Draw  *float64 `json:"draw,omitempty"`  // the jitter, from 0 (the shortest wait) to 1; absent: the target chooses
+	Ready *int64   `json:"ready,omitempty"` // how many ms the connection stayed ready; absent: it failed
 }
 
 type BackoffReply struct {
@@ -302,11 +302,11 @@ type BackoffReply struct {
 type SinkRequest struct {
 	Sink  string       `json:"sink"` // memory or telemetry
 	Make  []SinkSeries `json:"make"`
-	Named string       `json:"named,omitempty"` // whose series are replied
-	Spoil bool         `json:"spoil,omitempty"` // a first snapshot is taken and overwritten
+	Named string       `json:"named,omitempty"` // the metric whose series the reply lists
+	Spoil bool         `json:"spoil,omitempty"` // take a snapshot first and overwrite its contents
 }
 
-// A SinkSeries is so many measurements, each of which has a label of its own: Prefix and a number from 0.
+// A SinkSeries describes Times measurements, each with its own label value: Prefix followed by a number from 0.
 type SinkSeries struct {
 	Name   string  `json:"name"`
 	As     string  `json:"as"`
@@ -317,9 +317,9 @@ type SinkSeries struct {
 }
 
 type SinkReply struct {
-	Kept    int           `json:"kept"`    // series or sets of labels
-	Dropped int           `json:"dropped"` // measurements, as the sink counts them
-	Handed  int           `json:"handed"`  // measurements that were handed on
+	Kept    int           `json:"kept"`    // series or label sets that the sink retains
+	Dropped int           `json:"dropped"` // measurements that the sink reports as dropped
+	Handed  int           `json:"handed"`  // measurements forwarded to the telemetry meter
 	Series  []Measurement `json:"series"`
 }
 
@@ -333,14 +333,14 @@ type ScopeReply struct {
 	Allows bool `json:"allows"`
 }
 
-// An EffectsReply is what most operations reply.
+// An EffectsReply is the reply to most operations.
 type EffectsReply struct {
-	ID    string    `json:"id,omitempty"`    // of a call
-	Epoch []byte    `json:"epoch,omitempty"` // of new and restart: that of the node's outbox
+	ID    string    `json:"id,omitempty"`    // for a call: the op's id
+	Epoch []byte    `json:"epoch,omitempty"` // for new and restart: the epoch of the node's outbox
 	Did   []*Effect `json:"did"`
 }
 
-// The kinds of a deed.
+// The kinds of Effect.
 const (
 	DidTransmit = "transmit" // a message on a connection
 	DidEnd      = "end"      // a connection is ended
@@ -355,14 +355,14 @@ const (
 	DidAsk      = "ask" // a member of the gate is asked
 )
 
-// didKinds are all of them.
+// didKinds returns every kind of Effect.
 func didKinds() []string {
 	return []string{
 		DidTransmit, DidEnd, DidDeliver, DidArrive, DidSettle, DidEvent, DidStore, DidResume, DidCommit, DidRefused, DidAsk,
 	}
 }
 
-// An Effect is something that a node did, in the order of causes.
+// An Effect is something that a node did. Effects are listed in causal order.
 type Effect struct {
 	Kind string `json:"kind"`
 	At   int64  `json:"at"` // ms since StartOfTime
@@ -377,7 +377,7 @@ type Effect struct {
 
 	Call      string `json:"call,omitempty"` // settle
 	Retryable bool   `json:"retryable,omitempty"`
-	Unknown   bool   `json:"unknown,omitempty"` // settle, event: the op may have been taken nevertheless
+	Unknown   bool   `json:"unknown,omitempty"` // settle, event: the op may still have been delivered
 
 	Name  string `json:"name,omitempty"` // event
 	Level string `json:"level,omitempty"`
@@ -388,10 +388,10 @@ type Effect struct {
 	Member *int   `json:"member,omitempty"`
 	Peer   string `json:"peer,omitempty"`
 
-	Durable bool `json:"durable,omitempty"` // commit: it has to be on the disk
+	Durable bool `json:"durable,omitempty"` // commit: it must be synced to disk
 
-	// Of an op, an answer or an object, whatever the deed is about.
-	Verb    string `json:"verb,omitempty"` // of settle: what settled it, absent if nothing came
+	// The op, answer or object that the effect refers to.
+	Verb    string `json:"verb,omitempty"` // settle: the kind of frame that settled the call, if any
 	Obj     string `json:"obj,omitempty"`
 	ObjKind string `json:"objKind,omitempty"`
 	ID      string `json:"id,omitempty"`
@@ -401,42 +401,42 @@ type Effect struct {
 	Cap     []byte `json:"cap,omitzero"`
 	Body    []byte `json:"body,omitzero"`
 
-	Frame *wire.Frame `json:"-"` // of transmit, as the suite reads it
-	Err   error       `json:"-"` // of a settle that never came to be, within the reference
+	Frame *wire.Frame `json:"-"` // transmit: the decoded Octets
+	Err   error       `json:"-"` // settle: the store error of an unwritten op; only in the reference adapter
 }
 
-// Names of the errors of a node.
+// The names of the errors that a node reports.
 const (
-	ErrRefusedCall  = "Refused"      // with code: the local rule that speaks against the call or the answer
-	ErrStoreRefused = "StoreRefused" // the store did not write it
-	ErrConfig       = "ConfigError"  // with field
+	ErrRefusedCall  = "Refused"      // the node refused a call or an answer; member code says why
+	ErrStoreRefused = "StoreRefused" // the store write failed
+	ErrConfig       = "ConfigError"  // member field names the invalid field
 	ErrLocked       = "StoreLocked"  // the file is in use
 )
 
-// Options that a target or an adapter can do without; a case names in its Needs those it cannot do without.
+// Optional features of a target or an adapter. A case lists those that it requires in its Needs.
 const (
-	RelayForm   = "relay-form"     // form relay: ops stored, feed
-	JournalForm = "journal-form"   // form journal
-	Feeds       = "feeds"          // member feeds of new; ops follow, followed
-	FileStore   = "file-store"     // store file
-	HostStore   = "host-store"     // store host, and member with
-	Refusing    = "refusing-store" // op refuse, deeds commit and refused
-	Lowered     = "limits"         // member limits of new
-	GateRules   = "gate"           // member gate of new, op gate, deed ask
-	Signals     = "signals"        // op signals, member observe of new
-	Happenings  = "events"         // deed event
-	Kept        = "kept"           // op kept
-	HostInbox   = "host-inbox"     // member queue of accept, op inbox, deed arrive
-	WallClock   = "wall-clock"     // op clock
-	Construct   = "construct"      // op config
-	StoreChoice = "storage"        // op storage
-	Quota       = "quota"          // member quota of new
-	LateRefusal = "late-refusal"   // member late of refuse
-	TornJournal = "torn-journal"   // member torn of restart
-	Meeting     = "meeting"        // op greet
-	Waits       = "backoff"        // op backoff
-	Sinks       = "sinks"          // op sink
-	ScopeRule   = "scope-rule"     // op scope
+	RelayForm   = "relay-form"     // the relay form; the stored and feed operations
+	JournalForm = "journal-form"   // the journal form
+	Feeds       = "feeds"          // the feeds field of new; the follow and followed operations
+	FileStore   = "file-store"     // the file store
+	HostStore   = "host-store"     // the host store and the with field
+	Refusing    = "refusing-store" // the refuse operation; the commit and refused effects
+	Lowered     = "limits"         // the limits field of new
+	GateRules   = "gate"           // the gate field of new; the gate operation; the ask effect
+	Signals     = "signals"        // the signals operation; the observe field of new
+	Happenings  = "events"         // the event effect
+	Kept        = "kept"           // the kept operation
+	HostInbox   = "host-inbox"     // the queue field of accept; the inbox operation; the arrive effect
+	WallClock   = "wall-clock"     // the clock operation
+	Construct   = "construct"      // the config operation
+	StoreChoice = "storage"        // the storage operation
+	Quota       = "quota"          // the quota field of new
+	LateRefusal = "late-refusal"   // the late field of refuse
+	TornJournal = "torn-journal"   // the torn field of restart
+	Meeting     = "meeting"        // the greet operation
+	Waits       = "backoff"        // the backoff operation
+	Sinks       = "sinks"          // the sink operation
+	ScopeRule   = "scope-rule"     // the scope operation
 )
 
 func Options() []string {
@@ -446,7 +446,7 @@ func Options() []string {
 	}
 }
 
-// String shows a measurement on one line, without the prefix that all names have.
+// String formats a measurement on one line, without the "substrate." prefix.
 func (m Measurement) String() string {
 	var b strings.Builder
 	b.WriteString(strings.TrimPrefix(m.Name, "substrate."))

@@ -11,14 +11,14 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// T is what a case of a node works with: the T of the runner, and nodes behind the adapter. The suite plays the other side of each node
-// and the application on it, so that it decides about every frame, every moment and every write.
+// T is the test context of a node case: the runner's T plus the adapter's greeting. The suite simulates each node's peer and application,
+// so it controls every frame, the clock and every write.
 type T struct {
 	*conformance.T
 	Hello adapter.Greeting
 }
 
-// onNode makes a case of what is written against T.
+// onNode adapts a function that takes this package's T to the runner.
 var onNode = conformance.With(NewT)
 
 // NewT starts the adapter and greets it.
@@ -26,7 +26,7 @@ func NewT(t *conformance.T) *T {
 	return &T{T: t, Hello: t.Greet("substrate", Options())}
 }
 
-// Case is a case of nodes, with the options that it needs.
+// Case returns a node test case that requires the given options.
 func Case(name, title string, laws, options []string, do func(*T)) conformance.Case {
 	return conformance.Case{
 		ID: "substrate/node/" + name, Title: title, Laws: laws, Run: onNode(do),
@@ -34,7 +34,7 @@ func Case(name, title string, laws, options []string, do func(*T)) conformance.C
 	}
 }
 
-// A Setup sets up a node; a zero value stands for the target's default.
+// A Setup configures a node. A zero field selects the target's default.
 type Setup struct {
 	Local     string // id of the node; empty: node
 	Remote    string // id of the peer; empty: peer
@@ -44,13 +44,13 @@ type Setup struct {
 	File      *Node // whose file it opens too
 	Feeds     bool
 	Remembers *int64 // ms
-	Quota     int64  // of a journal, in octets
+	Quota     int64  // a journal's size limit, in bytes
 	Limits    map[string]int
 	Gate      []GateMember
 	Observe   []string
 }
 
-// New makes a node.
+// New creates a node. If that fails, the case is blocked.
 func (t *T) New(o Setup) *Node {
 	n, thrown := t.TryNew(o)
 	if thrown != nil {
@@ -59,7 +59,7 @@ func (t *T) New(o Setup) *Node {
 	return n
 }
 
-// TryNew is New for a setup that may be refused.
+// TryNew is like New, but returns the target's error.
 func (t *T) TryNew(o Setup) (*Node, *adapter.TargetError) {
 	n := &Node{
 		T: t, Name: t.Unique("n"), Local: cmp.Or(o.Local, "node"), Remote: cmp.Or(o.Remote, "peer"), Epoch: []byte("an epoch"),
@@ -84,10 +84,10 @@ func (t *T) TryNew(o Setup) (*Node, *adapter.TargetError) {
 	return n, nil
 }
 
-// Durable returns a node that is connected, over a store of the host, which outlives a restart; where there is none, over a file.
+// Durable returns a connected node whose store survives a restart.
 func (t *T) Durable() *Node { return t.Connected(Setup{Store: t.Lasting()}) }
 
-// Lasting returns a kind of store that outlives a restart.
+// Lasting returns a kind of store that survives a restart: the host store if the adapter supports it, else a file.
 func (t *T) Lasting() string {
 	if _, none := t.Hello.Options[HostStore]; none {
 		return StoreFile
@@ -102,7 +102,7 @@ func (t *T) Connected(o Setup) *Node {
 	return n
 }
 
-// Now wants exactly these deeds of the node, each as its String begins, commits and asks of the gate left out, and says what it saw.
+// Now checks that the outward effects in got match want, in order. Each entry of want is a prefix of the effect's String.
 func (t *T) Now(law, reason string, got Effects, want ...string) bool {
 	seen := got.Outward()
 	ok := len(seen) == len(want)
@@ -122,7 +122,7 @@ func listed(want []string) string {
 // Effects are what a node did during one request, in order.
 type Effects []*Effect
 
-// Of returns those of a kind.
+// Of returns the effects of one kind.
 func (ds Effects) Of(kind string) (out Effects) {
 	for _, d := range ds {
 		if d.Kind == kind {
@@ -132,7 +132,7 @@ func (ds Effects) Of(kind string) (out Effects) {
 	return out
 }
 
-// Outward leaves out what nobody outside of the process sees: commits, refused ones, and asks of the gate.
+// Outward drops the effects that are not visible outside the process: commits, failed commits and gate checks.
 func (ds Effects) Outward() (out Effects) {
 	for _, d := range ds {
 		switch d.Kind {
@@ -144,7 +144,7 @@ func (ds Effects) Outward() (out Effects) {
 	return out
 }
 
-// Frames returns what was transmitted, of the kinds given, all if there are none.
+// Frames returns the transmitted frames of the given kinds, or all if no kind is given.
 func (ds Effects) Frames(kinds ...string) (out []*wire.Frame) {
 	for _, d := range ds.Of(DidTransmit) {
 		for _, kind := range kinds {
@@ -159,7 +159,7 @@ func (ds Effects) Frames(kinds ...string) (out []*wire.Frame) {
 	return out
 }
 
-// Events returns the events of a name.
+// Events returns the events with that name.
 func (ds Effects) Events(name string) (out Effects) {
 	for _, d := range ds.Of(DidEvent) {
 		if d.Name == name {
@@ -169,7 +169,7 @@ func (ds Effects) Events(name string) (out Effects) {
 	return out
 }
 
-// String lists deeds on one line.
+// String lists the effects on one line.
 func (ds Effects) String() string {
 	if len(ds) == 0 {
 		return "nothing"
@@ -181,7 +181,7 @@ func (ds Effects) String() string {
 	return strings.Join(all, "; ")
 }
 
-// String says what a deed is: its kind, then what tells it from others, then when it was.
+// String formats the effect: its kind, its identifying fields, then its time.
 func (d *Effect) String() string {
 	var b strings.Builder
 	b.WriteString(d.Kind)
@@ -224,7 +224,7 @@ func (d *Effect) String() string {
 	return b.String()
 }
 
-// Asked returns the members of the gate that were asked, in order.
+// Asked returns the indexes of the gate members that were consulted, in order.
 func (ds Effects) Asked() []int {
 	out := []int{}
 	for _, d := range ds.Of(DidAsk) {
@@ -235,7 +235,7 @@ func (ds Effects) Asked() []int {
 	return out
 }
 
-// First shows the first of deeds, which may be none.
+// First formats the first effect, or returns "nothing".
 func (ds Effects) First() string {
 	if len(ds) == 0 || ds[0] == nil {
 		return "nothing"
@@ -243,7 +243,7 @@ func (ds Effects) First() string {
 	return ds[0].String()
 }
 
-// StoreNeeds are the options for a kind of store.
+// StoreNeeds returns the options that a kind of store requires.
 func StoreNeeds(store string) []string {
 	switch store {
 	case StoreFile:
@@ -254,13 +254,13 @@ func StoreNeeds(store string) []string {
 	return nil
 }
 
-// Lacks reports whether the adapter does without an option.
+// Lacks reports whether the adapter declares the option unsupported.
 func (t *T) Lacks(option string) bool {
 	_, none := t.Hello.Options[option]
 	return none
 }
 
-// AnswerFor is what an answer needs.
+// AnswerFor returns a minimal request for the verb: reject and fail need a code.
 func AnswerFor(verb string) (q AnswerRequest) {
 	if verb == "reject" || verb == "fail" {
 		q.Code = "app_error"
@@ -268,7 +268,7 @@ func AnswerFor(verb string) (q AnswerRequest) {
 	return q
 }
 
-// Next acks the first frame among deeds, and returns what follows.
+// Next acks the first frame in ds, and returns the resulting effects.
 func (ds Effects) Next(n *Node) Effects {
 	if all := ds.Frames(); len(all) > 0 {
 		return n.Ack(all[0])
@@ -276,7 +276,7 @@ func (ds Effects) Next(n *Node) Effects {
 	return nil
 }
 
-// Times of the schedule of an outbox, in ms.
+// Durations, in ms. Horizon is the retention of a ledger entry, and SendHorizon is how long an outbox row may be resent.
 const (
 	Day         = 24 * 60 * 60 * 1000
 	Horizon     = 7 * Day

@@ -12,12 +12,11 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/driver"
 )
 
-// longestNodeRun is how many moves no sequence has.
+// longestNodeRun bounds the number of moves in a sequence.
 const longestNodeRun = 60
 
-// Cases are runs of one node that are generated from the run's seed: frames, losses, crashes, refusals and time. What must be
-// true of them whatever happens is looked for at every step, and what must come in the end at the end; a sequence that breaks it is made
-// as small as it can be.
+// Cases returns property tests of one node: sequences of frames, losses, crashes, store failures and delays, generated from the run's seed.
+// Invariants are checked after every step and completion at the end. A failing sequence is shrunk.
 func Cases() []conformance.Case {
 	build := func(name, title string, options []string, scene nodeScene) conformance.Case {
 		c := driver.Case("property/"+name, title, invariants(), options, func(t *driver.T) { campaign(t, scene).Judge(t.T) })
@@ -31,7 +30,7 @@ func Cases() []conformance.Case {
 	}
 }
 
-// Steps are what a replay file keeps of a sequence.
+// Steps is the form of a sequence in a replay file.
 type Steps struct {
 	Dies  bool   `json:"dies,omitempty"`
 	Early bool   `json:"early,omitempty"`
@@ -62,13 +61,13 @@ func campaign(t *driver.T, scene nodeScene) generate.Campaign[nodeScene, Move] {
 	}
 }
 
-// A nodeRun is one sequence on a node of its own, between an honest peer and an application.
+// A nodeRun runs one sequence on its own node, with a conforming peer and a simulated application.
 type nodeRun struct {
 	h    *checkedPeer
 	objs [nodeSlots]*honestObj
 }
 
-// play begins a sequence: one object is opened by the peer, and one by the node.
+// play starts a sequence with two live objects, one opened by the peer and one by the node.
 func play(t *driver.T) *nodeRun {
 	h := newHonest(t.New(driver.Setup{Store: t.Lasting()}))
 	h.connect()
@@ -82,7 +81,7 @@ func play(t *driver.T) *nodeRun {
 	return r
 }
 
-// Play plays one move. One for which there is nothing at hand does nothing.
+// Play performs one move. A move with nothing to act on does nothing.
 func (r *nodeRun) Play(m Move) *conformance.Break {
 	h, o := r.h, r.objs[m.Obj]
 	switch m.Op {
@@ -129,7 +128,7 @@ func (r *nodeRun) Play(m Move) *conformance.Break {
 	return h.broke
 }
 
-// wire is what happens to a frame on its way.
+// wire loses, duplicates or reorders a frame in transit.
 func (r *nodeRun) wire(m Move) {
 	queue := &r.h.toNode
 	if m.Back {

@@ -8,14 +8,14 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/driver"
 )
 
-// How many requests, and how many commits, the dialogue of these cases has, about: a target that needs fewer meets no fault in the last
-// cases, which is no matter.
+// The approximate numbers of adapter requests and of commits in the dialogue. If a target needs fewer, the last cases inject no fault,
+// which is harmless.
 const (
 	dialogueRequests = 40
 	dialogueCommits  = 38
 )
 
-// invariants are the laws that an honest peer holds a node to.
+// invariants returns the laws that a checkedPeer checks.
 func invariants() []string {
 	return suitedef.Laws(
 		"SUBSTRATE-RECONNECT-001", "SUBSTRATE-DEDUPE-001", "SUBSTRATE-DEDUPE-008", "SUBSTRATE-SEQ-003", "SUBSTRATE-OUTBOX-002",
@@ -25,14 +25,14 @@ func invariants() []string {
 	)
 }
 
-// CrashCases are one dialogue, with a crash after each of its requests in turn, and with each of its commits refused in turn.
+// CrashCases runs one fixed dialogue many times: with a crash after each request in turn, and with each commit failing in turn.
 func CrashCases() []conformance.Case {
 	laws := invariants()
 	var out []conformance.Case
 	for _, store := range []string{driver.StoreHost, driver.StoreFile} {
 		for at := 1; at <= dialogueRequests; at++ {
 			if store == driver.StoreFile && at%2 == 0 {
-				continue // a file takes longer; what is written is the same
+				continue // a file store is slower and gets the same writes, so test every other point
 			}
 			out = append(out, driver.Case(fmt.Sprintf("crash/%s-%02d", store, at),
 				fmt.Sprintf("the process dies after request %d of a dialogue, seen by nobody or by the peer; store %s", at, store),
@@ -53,7 +53,7 @@ func CrashCases() []conformance.Case {
 	return out
 }
 
-// dialogue is one in which both sides open, send and ask, with a time without a connection, while something goes wrong.
+// dialogue has both sides open objects and exchange sends and reqs, including across a disconnect, with fault m injected.
 func dialogue(t *driver.T, store string, m fault) {
 	h := newHonest(t.New(driver.Setup{Store: store}))
 	h.mishap = m

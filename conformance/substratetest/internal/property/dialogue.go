@@ -10,35 +10,35 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// A checkedPeer is a peer that keeps the laws, an application that does its work, and the wire between them and a node. It looks at all that
-// the node does, and holds it to what is true whatever happens on the way.
+// A checkedPeer simulates a conforming peer, the node's application, and the network. It checks every effect of the node against the
+// invariants that must hold under any fault.
 type checkedPeer struct {
 	n    *driver.Node
 	objs map[string]*honestObj
-	keys []string // of objs, in the order in which they came to be
+	keys []string // the keys of objs, in creation order
 
 	toNode, toPeer []*wire.Frame
-	given          []*driver.Effect // deliveries that the application has not begun with
+	given          []*driver.Effect // deliveries that the application has not handled yet
 	settles        map[string]int
-	calls          []string // ids of those of the node, of all objects
+	calls          []string // ids of the node's calls, on all objects
 	crashes        int
-	first          map[string][]byte // octets of rows in this process, by object, class and id
+	first          map[string][]byte // each row's bytes as sent since the last crash, by object, class and id
 	broke          *conformance.Break
 	mishap         fault
 	requests       int
-	passing        bool // a bounce said that the peer should come again
+	passing        bool // a retryable bounce arrived, so the peer must resend
 }
 
-// An honestObj is one object as the peer and the application know it.
+// An honestObj is the peer's and the application's state for one object.
 type honestObj struct {
 	*driver.Object
-	out    []*wire.Frame  // of the peer, by seq; the first is in flight
+	out    []*wire.Frame  // the peer's outbox, in seq order; the first is in flight
 	asked  []string       // ids of the peer's ops, in the order in which they were queued
 	first  []string       // ids in the order in which the application saw them first
-	fresh  map[string]int // deliveries that were no redelivery
+	fresh  map[string]int // first deliveries, counted by id
 	again  map[string]int
-	taken  []string // class and id of what the peer has taken from the node, in order
-	flying string   // class and id of what the node has sent and the peer has not acked
+	taken  []string // class and id of each frame that the peer accepted, in order
+	flying string   // class and id of the node's latest op or answer
 	acked  map[string]bool
 	freed  map[string]bool // ids of the peer's ops
 	last   uint64
@@ -48,7 +48,7 @@ func newHonest(n *driver.Node) *checkedPeer {
 	return &checkedPeer{n: n, objs: map[string]*honestObj{}, settles: map[string]int{}, first: map[string][]byte{}}
 }
 
-// object makes an object known.
+// object returns the state for an address, creating it if needed.
 func (h *checkedPeer) object(addr, kind string) *honestObj {
 	o := h.objs[addr]
 	if o == nil {
@@ -62,7 +62,7 @@ func (h *checkedPeer) object(addr, kind string) *honestObj {
 	return o
 }
 
-// wrong notes the first law that was seen broken.
+// wrong records a violation, unless one is already recorded.
 func (h *checkedPeer) wrong(law, reason, expected, seen string) {
 	if h.broke == nil {
 		h.broke = &conformance.Break{Law: law, Reason: reason, Expected: expected, Seen: seen}
@@ -86,14 +86,14 @@ func (h *checkedPeer) queue(o *honestObj, f *wire.Frame) {
 	}
 }
 
-// connect makes a connection ready: both sides send what they have in flight.
+// connect makes a new connection, on which both sides resend their unacked frames.
 func (h *checkedPeer) connect() {
 	h.cut()
 	h.absorb(h.n.Connect())
 	h.again()
 }
 
-// again has the peer send once more what it has in flight.
+// again has the peer resend its unacked frames.
 func (h *checkedPeer) again() {
 	for _, key := range h.keys {
 		if o := h.objs[key]; len(o.out) > 0 && h.n.Conn != "" {
@@ -102,7 +102,7 @@ func (h *checkedPeer) again() {
 	}
 }
 
-// cut empties the wire.
+// cut drops all frames in transit.
 func (h *checkedPeer) cut() {
 	h.toNode, h.toPeer = nil, nil
 }
@@ -115,7 +115,7 @@ func (h *checkedPeer) disconnect() {
 	}
 }
 
-// crash kills the process of the node. What was handed over is handed over again.
+// crash restarts the node. Pending deliveries are dropped, because the node must redeliver them.
 func (h *checkedPeer) crash() {
 	h.cut()
 	h.crashes++
@@ -124,33 +124,33 @@ func (h *checkedPeer) crash() {
 	h.absorb(h.n.Restart())
 }
 
-// hear lets the node have the next frame.
+// hear delivers the next frame to the node.
 func (h *checkedPeer) hear() {
 	f := h.toNode[0]
 	h.toNode = h.toNode[1:]
 	if o := h.objs[f.Obj()]; o != nil && (f.Kind() == "ack" || wire.LedgerClass(f) == "answer") {
-		// What it was about is freed by it, whether that could be written or not.
+		// An ack or an answer frees the node's row, even if the node cannot write that to its store.
 		o.acked["op "+f.ID()], o.acked["answer "+f.ID()] = true, true
 	}
 	h.absorb(h.n.Gets(f))
 }
 
-// tell lets the peer have the next frame.
+// tell delivers the next frame to the peer.
 func (h *checkedPeer) tell() {
 	f := h.toPeer[0]
 	h.toPeer = h.toPeer[1:]
 	h.take(f)
 }
 
-// A fault is what is to go wrong.
+// A fault describes the crash or store failure to inject.
 type fault struct {
-	at    int  // request after which the process dies, or commit that is refused, from 1; 0: none
-	crash bool // it is the process that dies
-	lost  bool // nothing that the node did in the last request is seen by anybody
-	times int  // commits that are refused
+	at    int  // the request after which to crash, or the first commit to fail, from 1; 0: none
+	crash bool // inject a crash
+	lost  bool // the effects of the last request before the crash are lost
+	times int  // how many commits fail
 }
 
-// absorb looks at what the node did in a request, unless that is when its process dies and nobody sees it.
+// absorb processes the effects of one request, and injects the crash if it is due. With fault.lost those effects are dropped.
 func (h *checkedPeer) absorb(did driver.Effects) {
 	h.requests++
 	dies := h.mishap.crash && h.requests == h.mishap.at
@@ -167,7 +167,7 @@ func (h *checkedPeer) absorb(did driver.Effects) {
 	h.connect()
 }
 
-// see looks at what the node did.
+// see checks the node's effects and updates the simulation.
 func (h *checkedPeer) see(did driver.Effects) {
 	for _, d := range did {
 		switch d.Kind {
@@ -187,7 +187,7 @@ func (h *checkedPeer) see(did driver.Effects) {
 	}
 }
 
-// sent looks at a frame that the node sends.
+// sent checks a frame that the node transmitted, and puts it in transit.
 func (h *checkedPeer) sent(d *driver.Effect) {
 	f := d.Frame
 	h.want(d.Conn == h.n.Conn, "SUBSTRATE-ACK-007", "what is sent is sent on the live connection", h.n.Conn, d.Conn)
@@ -208,7 +208,7 @@ func (h *checkedPeer) sent(d *driver.Effect) {
 	h.first[row] = f.Raw
 }
 
-// delivered looks at what the application is handed.
+// delivered checks a delivery to the application, and queues it for handling.
 func (h *checkedPeer) delivered(d *driver.Effect) {
 	o := h.objs[d.Obj]
 	if o == nil {
@@ -230,7 +230,7 @@ func (h *checkedPeer) delivered(d *driver.Effect) {
 	h.given = append(h.given, d)
 }
 
-// inOrder holds the order in which ops were seen first to that in which they were queued.
+// inOrder checks that ops were first delivered in the order in which they were queued.
 func (o *honestObj) inOrder(h *checkedPeer) {
 	at := -1
 	for _, id := range o.first {
@@ -241,7 +241,7 @@ func (o *honestObj) inOrder(h *checkedPeer) {
 	}
 }
 
-// take is what the peer does with a frame.
+// take has the peer process a frame from the node.
 func (h *checkedPeer) take(f *wire.Frame) {
 	o := h.objs[f.Obj()]
 	switch {
@@ -271,7 +271,7 @@ func (h *checkedPeer) take(f *wire.Frame) {
 	}
 }
 
-// freed is an ack for a row of the peer.
+// freed handles an ack: it frees the peer's first row if id and receipt match.
 func (h *checkedPeer) freed(o *honestObj, f *wire.Frame) {
 	if len(o.out) == 0 || o.out[0].ID() != f.ID() || !slices.Equal(o.out[0].Receipt(), f.Receipt()) {
 		return
@@ -289,14 +289,14 @@ func (h *checkedPeer) next(o *honestObj) {
 	}
 }
 
-// bounced is a bounce of what the peer has in flight: a code that passes is waited out, and there is no other reason for one.
+// bounced checks that a bounce is retryable, since the peer sends nothing invalid, and schedules a resend.
 func (h *checkedPeer) bounced(f *wire.Frame) {
 	retryable := slices.Contains([]string{"queue_full", "rate_limited", "busy", "store_unavailable"}, f.Code())
 	h.want(retryable, "SUBSTRATE-BOUNCE-001", "what an honest peer sends is not bounced for good", "an ack", f.String())
 	h.passing = true
 }
 
-// work has the application do its work with the next delivery.
+// work has the application handle the next delivery.
 func (h *checkedPeer) work() {
 	d := h.given[0]
 	h.given = h.given[1:]
@@ -307,7 +307,7 @@ func (h *checkedPeer) work() {
 	life := h.crashes
 	did, refused := h.n.TryAnswer(verb, d, driver.AnswerRequest{})
 	if refused != nil && refused.Name == driver.ErrRefusedCall {
-		// It was answered before a crash, or its object has ended: what is left is to say that it is handled.
+		// It was answered before a crash, or its object has ended, so only mark it as handled.
 		answered := d.Redelivered || d.Verb == "req" || d.Verb == "open"
 		h.want(answered, "SUBSTRATE-DEDUPE-008", "what is handed over can be handled", verb, refused.String())
 		did, refused = h.n.TryAnswer("handled", d, driver.AnswerRequest{})
@@ -322,7 +322,7 @@ func (h *checkedPeer) work() {
 	}
 }
 
-// quiet lets everything happen that can without time.
+// quiet delivers frames and handles deliveries until nothing is pending. Time advances only to retry after a retryable bounce.
 func (h *checkedPeer) quiet() {
 	patience := 10
 	for range 10_000 {
@@ -347,7 +347,7 @@ func (h *checkedPeer) quiet() {
 	h.wrong("SUBSTRATE-RECONNECT-001", "a dialogue comes to an end", "silence", "10000 frames and more")
 }
 
-// finish lets the connection be stable and the store work, and wants everything to have come to its end.
+// finish stops the faults, lets the dialogue drain, and checks that every op was delivered and every row freed.
 func (h *checkedPeer) finish() {
 	h.n.Refuse(0, 0)
 	for range 4 {
@@ -379,7 +379,7 @@ func (h *checkedPeer) finish() {
 	}
 }
 
-// tookEachCall wants what the peer has taken to be what the node was asked to send.
+// tookEachCall checks that the peer received exactly the ops that the application called.
 func (h *checkedPeer) tookEachCall() {
 	var taken []string
 	for _, key := range h.keys {
@@ -396,7 +396,7 @@ func (h *checkedPeer) tookEachCall() {
 	}
 }
 
-// call makes a call of the application, once more if the store refuses it, and reports whether it was taken.
+// call makes an API call, and retries once if it is refused. It returns nil if both attempts fail.
 func (h *checkedPeer) call(verb string, o *honestObj, body string) *driver.Call {
 	for range 2 {
 		q := driver.CallRequest{Body: []byte(body)}

@@ -7,29 +7,29 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/driver"
 )
 
-// What a move does.
+// The kinds of moves.
 const (
-	MoveCall    = "call"    // the application of the node sends or asks
-	moveQueue   = "queue"   // the peer does
-	moveHear    = "hear"    // the node gets frames that are under way
-	moveTell    = "tell"    // the peer does
-	moveWork    = "work"    // the application is done with a delivery
+	MoveCall    = "call"    // the node's application makes a send or a req
+	moveQueue   = "queue"   // the peer queues a send or a req
+	moveHear    = "hear"    // the node receives frames in transit
+	moveTell    = "tell"    // the peer receives frames in transit
+	moveWork    = "work"    // the application handles a delivery
 	moveLose    = "lose"    // a frame is lost
-	moveTwice   = "twice"   // it comes twice
-	moveSwap    = "swap"    // it is overtaken by the next
-	moveEarly   = "early"   // the peer sends something before what is in flight has been acked
+	moveTwice   = "twice"   // a frame is duplicated
+	moveSwap    = "swap"    // a frame is overtaken by the next
+	moveEarly   = "early"   // the peer sends an op before the previous one is acked
 	moveDrop    = "drop"    // the connection ends
-	MoveConnect = "connect" // another begins
+	MoveConnect = "connect" // a new connection starts
 	MoveDie     = "die"     // the process of the node is killed
 	MoveRefuse  = "refuse"  // the store refuses commits
 	MovePass    = "pass"    // time passes
-	MoveFinish  = "finish"  // everything is well again, and comes to its end
+	MoveFinish  = "finish"  // the faults stop, and the final checks run
 )
 
 // nodeSlots is how many objects there are.
 const nodeSlots = 2
 
-// mostDays bounds the time of a sequence, so that nothing outlives its horizon.
+// mostDays bounds the duration of a sequence, so that no row or ledger entry expires.
 const mostDays = 5
 
 // A Move is one command of a generated run: a plain value, chosen before anything is played, so that a sequence can be shrunk, saved
@@ -38,13 +38,13 @@ type Move struct {
 	Op    string `json:"op"`
 	Obj   int    `json:"obj,omitempty"`   // from 0
 	Verb  string `json:"verb,omitempty"`  // send or req
-	Count int    `json:"count,omitempty"` // of frames; of commits that still succeed; how far ahead
-	Times int    `json:"times,omitempty"` // of commits that are refused
-	Back  bool   `json:"back,omitempty"`  // on the way to the peer
+	Count int    `json:"count,omitempty"` // frames to deliver; commits that still succeed; or how far ahead to send
+	Times int    `json:"times,omitempty"` // commits that fail
+	Back  bool   `json:"back,omitempty"`  // affect a frame in transit to the peer, not to the node
 	MS    int64  `json:"ms,omitempty"`
 }
 
-// String says the move in a few words.
+// String describes the move briefly.
 func (m Move) String() string {
 	switch m.Op {
 	case MoveCall:
@@ -68,7 +68,7 @@ func (m Move) String() string {
 	return m.Op
 }
 
-// Simpler returns moves that do less.
+// Simpler returns smaller variants of m, for shrinking.
 func (m Move) Simpler() []Move {
 	var out []Move
 	if m.Count > 1 {
@@ -89,7 +89,7 @@ func (m Move) Simpler() []Move {
 	return out
 }
 
-// A nodeScene is what a sequence of moves has come to, as far as it can be known before it is played. It is a value.
+// A nodeScene is the generator's state: what is known about a sequence without running it. It is a plain value.
 type nodeScene struct {
 	Dies, Early bool
 	left        int // moves still to come
@@ -97,7 +97,7 @@ type nodeScene struct {
 	ended       bool
 }
 
-// String tells what may happen.
+// String describes the scenario.
 func (s nodeScene) String() string {
 	if s.Dies {
 		return "a process that may die"
@@ -105,7 +105,7 @@ func (s nodeScene) String() string {
 	return "a peer that sends ahead"
 }
 
-// Allows reports whether m makes sense.
+// Allows reports whether m is valid in s.
 func (s nodeScene) Allows(m Move) bool {
 	if s.ended || m.Obj < 0 || m.Obj >= nodeSlots || m.Count < 0 || m.Count > 8 {
 		return false
@@ -118,7 +118,7 @@ func (s nodeScene) Allows(m Move) bool {
 	case moveWork, moveLose, moveTwice, moveSwap, moveDrop, MoveConnect, MoveFinish:
 		return true
 	case moveEarly:
-		// A receiver that has lost its frontier takes the first op that comes for the next one (SUBSTRATE-SEQ-010).
+		// Never combined with crashes: a restarted receiver accepts any seq as the next one (SUBSTRATE-SEQ-010).
 		return s.Early && m.Count >= 1
 	case MoveDie:
 		return s.Dies
@@ -142,7 +142,7 @@ func (s nodeScene) After(m Move) nodeScene {
 	return s
 }
 
-// Draw returns a move that makes sense in s; the last one of a sequence is the end.
+// Draw returns a random move that is valid in s. The last move of a sequence is MoveFinish.
 func (s nodeScene) Draw(r *rand.Rand) Move {
 	if s.left == 1 {
 		return Move{Op: MoveFinish}
@@ -154,7 +154,7 @@ func (s nodeScene) Draw(r *rand.Rand) Move {
 	}
 }
 
-// drawNodeMove returns a random move, which need not make sense.
+// drawNodeMove returns a random move, which may be invalid.
 func drawNodeMove(r *rand.Rand) Move {
 	obj, verb := r.Intn(nodeSlots), []string{"send", "send", "req"}[r.Intn(3)]
 	switch n := r.Intn(100); {

@@ -14,9 +14,8 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// PairCases are runs of two nodes of the target against each other, with opens and closes of both sides that cross in every way, and
-// crashes. What is looked for needs no word about who is right: that both ends agree, that every call ends, and that nothing is lost or
-// comes twice.
+// PairCases returns property tests that run two nodes of the target against each other, with crossing opens and closes, and crashes. The
+// checks need no oracle: both ends agree, every call completes, and nothing is lost or duplicated.
 func PairCases() []conformance.Case {
 	laws := suitedef.Laws(
 		"SUBSTRATE-OBJ-010", "SUBSTRATE-OBJ-001", "SUBSTRATE-ANSWER-001", "SUBSTRATE-DEDUPE-001", "SUBSTRATE-ACK-002", "SUBSTRATE-SEQ-003",
@@ -33,7 +32,7 @@ func PairCases() []conformance.Case {
 	}
 }
 
-// A pairSteps is what a replay file keeps of a sequence.
+// A pairSteps is the form of a sequence in a replay file.
 type pairSteps struct {
 	Dies  bool       `json:"dies,omitempty"`
 	Moves []pairMove `json:"moves"`
@@ -66,16 +65,16 @@ type pairRun struct {
 // A pairSide is one of the two nodes.
 type pairSide struct {
 	*driver.Node
-	wire  []*wire.Frame // on the way to this node
+	wire  []*wire.Frame // frames in transit to this node
 	given []*driver.Effect
-	// What this side has called in its present life and what has become of it, and what of its sends and reqs has come through.
+	// Calls since this side's last restart that have not completed.
 	pending []*driver.Call
 	called  []string // ids of sends and reqs, in order
 	ended   map[string]*driver.Effect
-	first   []string // ids in the order in which this side was handed them first
+	first   []string // ids of the sends and reqs delivered here, in order of first delivery
 	fresh   map[string]int
 	closes  map[string]int // calls of close, by object
-	opens   map[string]int // of those there had been when an open was called, by its id
+	opens   map[string]int // by the id of an open: the value of closes when it was called
 }
 
 func pairUp(t *driver.T) *pairRun {
@@ -98,7 +97,7 @@ func (r *pairRun) want(ok bool, law, reason, expected, seen string) {
 	}
 }
 
-// connect makes a connection ready on both sides; what was under way is lost.
+// connect makes a new connection, ready on both sides. Frames in transit are lost.
 func (r *pairRun) connect() {
 	for i, s := range r.sides {
 		s.wire, s.Epoch = nil, r.sides[1-i].Own
@@ -117,7 +116,7 @@ func (r *pairRun) disconnect() {
 	}
 }
 
-// die kills the process of a side, and with it the connection and whoever waits.
+// die restarts a side, which loses its connection, pending calls and deliveries.
 func (r *pairRun) die(side int) {
 	r.disconnect()
 	s := r.sides[side]
@@ -125,7 +124,7 @@ func (r *pairRun) die(side int) {
 	r.absorb(side, s.Restart())
 }
 
-// absorb looks at what a side did.
+// absorb checks a side's effects and updates the simulation.
 func (r *pairRun) absorb(side int, did driver.Effects) {
 	s, other := r.sides[side], r.sides[1-side]
 	for _, d := range did {
@@ -152,7 +151,7 @@ func (r *pairRun) absorb(side int, did driver.Effects) {
 	}
 }
 
-// handed looks at a delivery.
+// handed checks that a delivery is in order and not a duplicate.
 func (r *pairRun) handed(s, from *pairSide, d *driver.Effect) {
 	if !d.Redelivered {
 		s.fresh[d.ID]++
@@ -184,7 +183,7 @@ func (s *pairSide) objOf(id string) string {
 	return ""
 }
 
-// call makes a call, if nothing speaks against it.
+// call makes an API call, and does nothing if the node refuses it.
 func (r *pairRun) call(side int, verb, obj string) {
 	s := r.sides[side]
 	q := driver.CallRequest{}
@@ -208,7 +207,7 @@ func (r *pairRun) call(side int, verb, obj string) {
 	r.absorb(side, c.Did)
 }
 
-// hear lets a side have the next frame.
+// hear delivers the next frame to a side.
 func (r *pairRun) hear(side int) {
 	s := r.sides[side]
 	f := s.wire[0]
@@ -218,7 +217,7 @@ func (r *pairRun) hear(side int) {
 	}
 }
 
-// work has the application of a side do with the next delivery what it is for, or refuse it.
+// work has a side's application handle the next delivery. If refuses is set, it rejects an open or fails a req.
 func (r *pairRun) work(side int, refuses bool) {
 	s := r.sides[side]
 	d := s.given[0]
@@ -238,7 +237,7 @@ func (r *pairRun) work(side int, refuses bool) {
 	}
 }
 
-// quiet lets everything happen that can without time.
+// quiet delivers frames and handles deliveries until nothing is pending, without advancing time.
 func (r *pairRun) quiet() {
 	for range 10_000 {
 		idle := true
@@ -262,7 +261,7 @@ func (r *pairRun) quiet() {
 	r.want(false, "SUBSTRATE-RECONNECT-001", "a dialogue comes to an end", "silence", "10000 frames and more")
 }
 
-// finish lets the connection be stable, and wants both sides to have come to the same.
+// finish stops the faults, lets both sides drain, and checks that they agree.
 func (r *pairRun) finish() {
 	for range 4 {
 		r.disconnect()
@@ -296,7 +295,7 @@ func (r *pairRun) finish() {
 	}
 }
 
-// through wants what was settled well to have been handed over.
+// through checks that every send or req that succeeded was delivered to the other side.
 func (r *pairRun) through(s, other *pairSide) {
 	for _, c := range s.called {
 		_, id, _ := strings.Cut(c, " ")

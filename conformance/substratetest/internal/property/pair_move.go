@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// moveRefuseIt is what an application does that rejects an open and fails a req.
+// moveRefuseIt is like moveWork, but the application rejects an open or fails a req.
 const moveRefuseIt = "refuse-it"
 
 // A pairMove is one command of a generated run of two nodes.
@@ -22,7 +22,7 @@ type pairMove struct {
 	MS    int64  `json:"ms,omitempty"`
 }
 
-// String says the move in a few words.
+// String describes the move briefly.
 func (m pairMove) String() string {
 	side := [2]string{"left", "right"}[m.Side&1]
 	switch m.Op {
@@ -38,7 +38,7 @@ func (m pairMove) String() string {
 	return m.Op
 }
 
-// Simpler returns moves that do less.
+// Simpler returns smaller variants of m, for shrinking.
 func (m pairMove) Simpler() []pairMove {
 	if m.Count > 1 {
 		m.Count--
@@ -47,14 +47,14 @@ func (m pairMove) Simpler() []pairMove {
 	return nil
 }
 
-// A pairScene is what a sequence of moves has come to. It is a value.
+// A pairScene is the generator's state for a sequence of pairMoves. It is a plain value.
 type pairScene struct {
 	Dies  bool
 	left  int
 	ended bool
 }
 
-// String tells what may happen.
+// String describes the scenario.
 func (s pairScene) String() string {
 	if s.Dies {
 		return "two nodes that may die"
@@ -62,7 +62,7 @@ func (s pairScene) String() string {
 	return "two nodes"
 }
 
-// Allows reports whether m makes sense.
+// Allows reports whether m is valid in s.
 func (s pairScene) Allows(m pairMove) bool {
 	if s.ended || m.Side < 0 || m.Side > 1 || m.Obj < 0 || m.Obj >= nodeSlots || m.Count < 0 || m.Count > 8 {
 		return false
@@ -89,7 +89,7 @@ func (s pairScene) After(m pairMove) pairScene {
 	return s
 }
 
-// Draw returns a move that makes sense in s; the last one of a sequence is the end.
+// Draw returns a random move that is valid in s. The last move of a sequence is MoveFinish.
 func (s pairScene) Draw(r *rand.Rand) pairMove {
 	if s.left == 1 {
 		return pairMove{Op: MoveFinish}
@@ -101,12 +101,12 @@ func (s pairScene) Draw(r *rand.Rand) pairMove {
 	}
 }
 
-// drawPairMove returns a random move, which need not make sense.
+// drawPairMove returns a random move, which may be invalid.
 func drawPairMove(r *rand.Rand) pairMove {
 	m := pairMove{Side: r.Intn(2)}
 	switch n := r.Intn(100); {
 	case n < 40:
-		// One of the names is fought over.
+		// Three calls in four use object 0, so that the two sides often conflict.
 		m.Op, m.Obj, m.Verb = MoveCall, r.Intn(4)/3, []string{"open", "open", "open", "send", "req", "close", "close"}[r.Intn(7)]
 	case n < 72:
 		m.Op, m.Count = moveHear, 1+r.Intn(3)
@@ -128,7 +128,7 @@ func drawPairMove(r *rand.Rand) pairMove {
 	return m
 }
 
-// Play plays one move. One for which there is nothing at hand does nothing.
+// Play performs one move. A move with nothing to act on does nothing.
 func (r *pairRun) Play(m pairMove) *conformance.Break {
 	s := r.sides[m.Side]
 	switch m.Op {
@@ -163,7 +163,7 @@ func (r *pairRun) Play(m pairMove) *conformance.Break {
 	return r.broke
 }
 
-// onTheWay is what happens to the first of the frames that are under way.
+// onTheWay loses, duplicates or delays the first frame in transit.
 func onTheWay(op string, q []*wire.Frame) []*wire.Frame {
 	switch {
 	case len(q) == 0:

@@ -10,7 +10,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// LenientCBOR reads any CBOR whose maps have text keys; what is not deterministic is found by encoding it again.
+// LenientCBOR decodes any CBOR whose maps have text keys. Non-deterministic encodings are detected by re-encoding.
 var LenientCBOR = func() cbor.DecMode {
 	mode, err := cbor.DecOptions{
 		DupMapKey: cbor.DupMapKeyEnforcedAPF, DefaultMapType: reflect.TypeFor[map[string]any](), UTF8: cbor.UTF8RejectInvalid,
@@ -21,7 +21,7 @@ var LenientCBOR = func() cbor.DecMode {
 	return mode
 }()
 
-// Decode reads a message that came. One that is no frame has no envelope and a fault that says so.
+// Decode decodes and validates a received message. If it is not a frame, the result has a nil Env and a fault that says why.
 func Decode(raw []byte) *Frame {
 	f := &Frame{Raw: raw}
 	var top map[string]any
@@ -54,7 +54,7 @@ func Decode(raw []byte) *Frame {
 	return f
 }
 
-// deterministic reports whether a message is what its values encode to.
+// deterministic reports whether raw is the deterministic encoding of top.
 func deterministic(top map[string]any, raw []byte) (same bool) {
 	defer func() {
 		if recover() != nil {
@@ -66,7 +66,7 @@ func deterministic(top map[string]any, raw []byte) (same bool) {
 
 func (f *Frame) fault(law, text string) { f.Faults = append(f.Faults, Fault{law, text}) }
 
-// formOf says what the fields of an envelope look like (SUBSTRATE-WIRE-002, SUBSTRATE-ADDR-001).
+// formOf holds a validator for each envelope field (SUBSTRATE-WIRE-002, SUBSTRATE-ADDR-001).
 var formOf = map[string]func(v any) bool{
 	"v":       func(v any) bool { return v == uint64(1) },
 	"kind":    IsText(1, 64, nil),
@@ -105,7 +105,7 @@ func isNumber(least uint64) func(any) bool {
 	}
 }
 
-// ofKind are the fields that frames of a kind must have, and those that they must not (SUBSTRATE-WIRE-003).
+// ofKind lists the required and the forbidden fields of each kind of frame (SUBSTRATE-WIRE-003).
 var ofKind = map[string]struct{ required, forbidden []string }{
 	"op":             {[]string{"obj", "objKind", "id", "seq", "receipt"}, nil},
 	"coded":          {[]string{"obj", "objKind", "id", "seq", "receipt", "code"}, []string{"cap"}},
@@ -116,7 +116,7 @@ var ofKind = map[string]struct{ required, forbidden []string }{
 	"establish_ok":   {[]string{"obj", "objKind", "id", "label"}, []string{"seq"}},
 }
 
-// check finds what is wrong with the fields of f.
+// check validates the envelope and appends the errors to f.Faults.
 func (f *Frame) check() {
 	for name, v := range f.Env {
 		if form, known := formOf[name]; known && !form(v) {

@@ -1,2 +1,2 @@
-// Package wire talks to a peer of the substrate with its own WebSocket, codec and handshake. It knows no case.
+// Package wire talks to a substrate peer with its own WebSocket, codec and handshake code. It contains no test cases.
 package wire

@@ -7,10 +7,10 @@ import (
 	"slices"
 )
 
-// A Verbatim is octets that stand in a message as they are.
+// A Verbatim is raw bytes that Encode copies into a message unchanged.
 type Verbatim []byte
 
-// The major types of CBOR that messages have.
+// The CBOR major types that messages use.
 const (
 	majorUint  = 0
 	majorBytes = 2
@@ -19,8 +19,8 @@ const (
 	MajorMap   = 5
 )
 
-// Encode writes a value in the one form that SUBSTRATE-CODEC-002 allows. Values are what the suite itself makes: uint64 and int, string,
-// []byte, bool, []any, map[string]any, and verbatim.
+// Encode returns the deterministic encoding of v (SUBSTRATE-CODEC-002). It supports uint64, int, string, []byte, bool, []any,
+// map[string]any and Verbatim.
 func Encode(v any) []byte { return appendValue(nil, v) }
 
 func appendValue(dst []byte, v any) []byte {

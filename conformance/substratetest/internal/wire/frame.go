@@ -11,24 +11,24 @@ import (
 	"github.com/assay/assay/conformance"
 )
 
-// A Fields is an envelope: what is under "env".
+// A Fields is an envelope: the map under a frame's "env" key.
 type Fields map[string]any
 
-// A Frame is one message, to be sent or as it came.
+// A Frame is one outgoing or received message.
 type Frame struct {
 	Env  Fields
 	Body []byte // nil: none
 	More Fields // keys besides env and body
 
-	Raw    []byte // as it came
+	Raw    []byte // the bytes as received
 	At     time.Time
-	Faults []Fault // what is wrong with one that came
+	Faults []Fault // format errors of a received frame
 }
 
-// A Fault is one way in which a frame that came is malformed, and the law that says so.
+// A Fault is one format error in a received frame, and the law that it violates.
 type Fault struct{ Law, Text string }
 
-// NewFrame returns a frame with the names and values of its envelope.
+// NewFrame returns a frame whose envelope has v=1 and the given name, value pairs.
 func NewFrame(kv ...any) *Frame {
 	f := &Frame{Env: Fields{"v": 1}}
 	for i := 0; i+1 < len(kv); i += 2 {
@@ -37,7 +37,7 @@ func NewFrame(kv ...any) *Frame {
 	return f
 }
 
-// With returns a copy of f with a field of the envelope.
+// With returns a copy of f with an envelope field set to v.
 func (f *Frame) With(name string, v any) *Frame {
 	c := f.Copy()
 	c.Env[name] = v
@@ -51,7 +51,7 @@ func (f *Frame) Without(name string) *Frame {
 	return c
 }
 
-// Carrying returns a copy of f with a body; nil: with none.
+// Carrying returns a copy of f with that body; nil removes the body.
 func (f *Frame) Carrying(body []byte) *Frame {
 	c := f.Copy()
 	c.Body = body
@@ -62,7 +62,7 @@ func (f *Frame) Copy() *Frame {
 	return &Frame{Env: maps.Clone(f.Env), Body: f.Body, More: maps.Clone(f.More)}
 }
 
-// Octets encodes f as a sender should.
+// Octets returns the deterministic encoding of f.
 func (f *Frame) Octets() []byte {
 	top := map[string]any{"env": map[string]any(f.Env)}
 	maps.Copy(top, f.More)
@@ -107,10 +107,10 @@ func (f *Frame) Has(name string) bool {
 	return ok
 }
 
-// Durable reports whether f is an op or an answer: what is acked.
+// Durable reports whether f is an op or an answer, which the receiver must ack.
 func (f *Frame) Durable() bool { return f.Kind() != "ack" && f.Has("seq") && f.Has("receipt") }
 
-// Bounce reports whether f is an err that is no op.
+// Bounce reports whether f is a bounce: an err without seq and receipt.
 func (f *Frame) Bounce() bool { return f.Kind() == "err" && !f.Has("seq") && !f.Has("receipt") }
 
 // String shows f on one line for a report.
@@ -141,7 +141,7 @@ func (f *Frame) String() string {
 	return b.String()
 }
 
-// ShortHex shows octets as hexadecimal digits, not too many of them.
+// ShortHex formats b in hexadecimal, truncated to 16 bytes.
 func ShortHex(b []byte) string {
 	if len(b) > 16 {
 		return fmt.Sprintf("%x… (%d octets)", b[:16], len(b))
@@ -149,15 +149,15 @@ func ShortHex(b []byte) string {
 	return fmt.Sprintf("%x", b)
 }
 
-// SameBytes reports whether two messages are one, octet by octet.
+// SameBytes reports whether two received frames are byte-identical.
 func SameBytes(a, b *Frame) bool { return bytes.Equal(a.Raw, b.Raw) }
 
-// BounceOf returns a bounce of the suite's for an op of the target.
+// BounceOf returns a bounce that refuses f, an op of the target, with that code.
 func BounceOf(f *Frame, code string) *Frame {
 	return NewFrame("kind", "err", "obj", f.Obj(), "objKind", f.ObjKind(), "id", f.ID(), "code", code)
 }
 
-// LedgerClass returns which of the two kinds of entries of a ledger a frame is.
+// LedgerClass returns the frame's class in the dedupe ledger: "op" or "answer".
 func LedgerClass(f *Frame) string {
 	if slices.Contains([]string{"open", "close", "send", "req"}, f.Kind()) {
 		return "op"

@@ -10,24 +10,24 @@ import (
 	"github.com/assay/assay/conformance"
 )
 
-// A Greeting is what the suite knows of a handshake, as the dialer.
+// A Greeting is the state of a handshake in which the suite is the dialer.
 type Greeting struct {
-	Hello, HelloOK []byte // as they went and came
+	Hello, HelloOK []byte // the raw messages
 	Offered, OK    Fields
 	Mine, Theirs   []byte // challenges
 	ConnID         []byte
 	TranscriptHash []byte
-	Raw            [][]byte // all that came
+	Raw            [][]byte // every message received
 }
 
-// The names in the slot of authentication.
+// The names of the auth methods, and the feature for per-peer dedupe.
 const (
 	AuthNone  = "none"
 	AuthHMAC  = "mka-hmac-sha256"
 	PeerScope = "dedupeScope:peer"
 )
 
-// Offer returns the hello that the party's side of a connection begins with.
+// Offer returns the party's default hello, with a fresh nonce.
 func (l *Link) Offer() Fields {
 	auth := AuthHMAC
 	if l.Party.Key == nil {
@@ -54,13 +54,13 @@ func (l *Link) Say(m Fields) []byte {
 	return b
 }
 
-// shown shows a message of a handshake on one line.
+// shown formats a handshake message on one line.
 func shown(m Fields) string {
 	f := Frame{Env: m}
 	return fmt.Sprint(m["t"]) + f.String()
 }
 
-// Hears wants the next message of the handshake, which has to be t with these fields and no others.
+// Hears reads the next handshake message, which must have type t and exactly the named fields.
 func (l *Link) Hears(law, reason, t string, names ...string) Fields {
 	l.T.Step()
 	for deadline := time.Now().Add(l.T.Timing().Reply); len(l.Socket.In) == 0; {
@@ -93,7 +93,7 @@ func (l *Link) Hears(law, reason, t string, names ...string) Fields {
 	return got
 }
 
-// Chosen wants the reply to the hello and works out what both sides know then.
+// Chosen reads the hello_ok, and derives the connection id and the transcript hash.
 func (l *Link) Chosen(law, reason string) Fields {
 	g := &l.Handshake
 	g.OK = l.Hears(law, reason, "hello_ok", "v", "features", "slots", "peer", "nonce", "epoch")
@@ -117,7 +117,7 @@ func (g *Greeting) Bind() {
 	g.TranscriptHash = th[:]
 }
 
-// texts keeps what is text.
+// texts returns the elements of all that are strings.
 func texts(all []any) []any {
 	out := []any{}
 	for _, x := range all {
@@ -135,7 +135,7 @@ func (g *Greeting) Proof(key []byte, role string) []byte {
 	return mac.Sum(nil)
 }
 
-// Challenges sends the challenge, and wants the response with the target's own and its proof.
+// Challenges sends a challenge, reads the response with the target's challenge, and verifies the target's proof.
 func (l *Link) Challenges(law, reason string) {
 	g := &l.Handshake
 	g.Mine = l.T.Octets(32)
@@ -154,14 +154,14 @@ func (l *Link) Challenges(law, reason string) {
 	}
 }
 
-// Greet takes the connection to ready.
+// Greet performs the whole handshake.
 func (l *Link) Greet(law, reason string) {
 	l.Hello(l.Offer())
 	l.Chosen(law, reason)
 	l.Finish(law, reason)
 }
 
-// Finish is what follows the reply to the hello.
+// Finish performs the part of the handshake after hello_ok.
 func (l *Link) Finish(law, reason string) {
 	g := &l.Handshake
 	if l.Party.Key == nil {
@@ -178,7 +178,7 @@ func (l *Link) Finish(law, reason string) {
 	l.BecomeReady()
 }
 
-// BecomeReady has what comes from now on read as frames.
+// BecomeReady marks the link as ready, so that later messages are decoded as frames.
 func (l *Link) BecomeReady() {
 	l.ready, l.since = true, time.Now()
 	l.Party.Link = l

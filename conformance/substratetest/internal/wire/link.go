@@ -11,7 +11,7 @@ import (
 	"github.com/assay/assay/conformance"
 )
 
-// A Link is one connection of a party. What came and was not asked for yet is kept.
+// A Link is one connection of a Party. Received frames are queued until the case consumes them.
 type Link struct {
 	T      *T
 	Party  *Party
@@ -21,11 +21,11 @@ type Link struct {
 
 	Handshake Greeting
 	ready     bool
-	since     time.Time // before it was
-	AutoAck   bool      // what the target sends is acked as soon as it is read
+	since     time.Time // when the link became ready
+	AutoAck   bool      // ack the target's ops and answers as soon as they are read
 
-	queue []*Frame // not asked for yet
-	All   []*Frame // all that came
+	queue []*Frame // received and not consumed yet
+	All   []*Frame // every frame received
 }
 
 func digest(b []byte) string {
@@ -52,7 +52,7 @@ func (l *Link) Posts(frames ...*Frame) {
 // Binary sends a binary message.
 func (l *Link) Binary(payload []byte) { l.Socket.Write(WebSocketFrame(OpBinary, true, payload)) }
 
-// Acks acks something that the target has sent.
+// Acks sends the ack for a frame of the target.
 func (l *Link) Acks(f *Frame) { l.Post(AckOf(f)) }
 
 // AckOf returns the ack of an op.
@@ -60,7 +60,7 @@ func AckOf(f *Frame) *Frame {
 	return NewFrame("kind", "ack", "obj", f.Obj(), "objKind", f.ObjKind(), "id", f.ID(), "receipt", f.Receipt())
 }
 
-// Pull waits for what comes until deadline and reports whether anything did.
+// Pull waits until deadline for more data, queues any frames, and reports whether data arrived.
 func (l *Link) Pull(deadline time.Time) bool {
 	ok := l.Socket.pull(deadline)
 	if !l.ready {
@@ -99,7 +99,7 @@ func (l *Link) Await(match func(*Frame) bool, within time.Duration) *Frame {
 			}
 		}
 		if !l.Open() || !l.Pull(deadline) {
-			// What came together with the end counts.
+			// Check a frame that arrived together with the close.
 			if n := len(l.queue); n > 0 && match(l.queue[n-1]) {
 				continue
 			}
@@ -108,7 +108,7 @@ func (l *Link) Await(match func(*Frame) bool, within time.Duration) *Frame {
 	}
 }
 
-// Expect wants a frame; one that does not come breaks the law, or blocks when there is none.
+// Expect waits for a matching frame. If none arrives, law is violated or, if law is empty, the case is blocked.
 func (l *Link) Expect(law, reason, expected string, match func(*Frame) bool) *Frame {
 	l.T.Step()
 	f := l.Await(match, l.T.Timing().Reply)
@@ -118,13 +118,13 @@ func (l *Link) Expect(law, reason, expected string, match func(*Frame) bool) *Fr
 	return f
 }
 
-// Missed ends the case over something that did not come.
+// Missed ends the case because an expected message did not arrive.
 func (l *Link) Missed(law, reason, expected string) {
 	ending, _ := l.Conn.Ending()
 	l.T.Missed(conformance.Break{Law: law, Reason: reason, Expected: expected, Seen: l.Heard(), Timed: l.Open()}, ending)
 }
 
-// Heard tells what came that nobody has asked for, and how the connection ended.
+// Heard describes the last unconsumed frames and how the connection ended, for a report.
 func (l *Link) Heard() string {
 	var said []string
 	for _, f := range l.queue[max(0, len(l.queue)-3):] {
@@ -149,7 +149,7 @@ func IsAck(id string) func(*Frame) bool {
 	return func(f *Frame) bool { return f.Kind() == "ack" && f.ID() == id }
 }
 
-// IsBounce matches an err that is no op and names an id.
+// IsBounce matches a bounce with that id.
 func IsBounce(id string) func(*Frame) bool {
 	return func(f *Frame) bool { return f.Bounce() && f.ID() == id }
 }
@@ -165,17 +165,17 @@ func IsAnswer(id string) func(*Frame) bool {
 	}
 }
 
-// HasID matches whatever names an id.
+// HasID matches any frame with that id.
 func HasID(id string) func(*Frame) bool { return func(f *Frame) bool { return f.ID() == id } }
 
-// Acked wants the ack of an op, with its receipt.
+// Acked expects the ack of an op, with the op's receipt.
 func (l *Link) Acked(law, reason string, of *Frame) *Frame {
 	return l.Expect(law, reason, "an ack of "+of.ID()+" with receipt "+ShortHex(of.Receipt()), func(f *Frame) bool {
 		return IsAck(of.ID())(f) && bytes.Equal(f.Receipt(), of.Receipt())
 	})
 }
 
-// Answered wants the answer to an op, which has to be of a kind.
+// Answered expects an answer of the given kind to an op.
 func (l *Link) Answered(law, reason string, to *Frame, kind string) *Frame {
 	f := l.Expect(law, reason, kind+" for "+to.ID(), func(f *Frame) bool { return IsAnswer(to.ID())(f) || IsBounce(to.ID())(f) })
 	if f.Kind() != kind || f.Bounce() {
@@ -187,7 +187,7 @@ func (l *Link) Answered(law, reason string, to *Frame, kind string) *Frame {
 	return f
 }
 
-// Bounced wants an op bounced with a code; it must not be acked.
+// Bounced expects a bounce of op with that code, and not an ack.
 func (l *Link) Bounced(law, reason string, op *Frame, code string) *Frame {
 	expected := "one err " + code + " without seq and receipt for " + op.ID()
 	f := l.Expect(law, reason, expected, HasID(op.ID()))
@@ -197,15 +197,15 @@ func (l *Link) Bounced(law, reason string, op *Frame, code string) *Frame {
 	return f
 }
 
-// Fence waits until the target has dealt with all that was sent: it sends what is always refused. That it is not breaks no law here.
+// Fence waits until the target has processed everything sent so far, by sending an invalid frame and waiting for its bounce. A missing
+// bounce is not reported here.
 func (l *Link) Fence() {
 	id := l.T.Unique("fence")
 	l.Post(NewFrame("kind", "fence", "obj", "fence", "objKind", "session", "id", id))
 	l.Await(IsBounce(id), l.T.Timing().Reply)
 }
 
-// Never wants that nothing comes that matches, neither so far nor until the target has dealt with what was sent and the quiet window is
-// over. What comes breaks the law.
+// Never checks that no matching frame is queued or arrives before a Fence and the quiet window have passed. A match violates law.
 func (l *Link) Never(law, reason string, match func(*Frame) bool) bool {
 	l.Fence()
 	f := l.Await(match, l.T.Timing().Quiet)
@@ -220,10 +220,10 @@ func (l *Link) Never(law, reason string, match func(*Frame) bool) bool {
 	return l.T.Check(f == nil, law, reason, "nothing of the kind", seen)
 }
 
-// ResendAfter is when an op that is not acked is sent again (SUBSTRATE-OUTBOX-005).
+// ResendAfter is how long a sender waits for an ack before it resends (SUBSTRATE-OUTBOX-005).
 const ResendAfter = 10 * time.Second
 
-// resent reports whether a frame may be a copy of one that has come before, because of the time that has gone by.
+// resent reports whether f may be a legitimate resend: it repeats an earlier frame, and ResendAfter has passed since ready.
 func (l *Link) resent(f *Frame) bool {
 	for _, before := range l.All {
 		if before != f && f.Env != nil && f.Durable() && SameBytes(before, f) && f.At.Sub(l.since) >= ResendAfter {
@@ -233,19 +233,19 @@ func (l *Link) resent(f *Frame) bool {
 	return false
 }
 
-// Up wants that the connection is still served.
+// Up checks that the target still responds on the connection.
 func (l *Link) Up(law, reason string) {
 	id := l.T.Unique("up")
 	l.Post(NewFrame("kind", "fence", "obj", "fence", "objKind", "session", "id", id))
 	l.Expect(law, reason, "the connection is served", IsBounce(id))
 }
 
-// Ends wants that the target ends the connection with one of the codes.
+// Ends expects the target to close the connection with one of the codes.
 func (l *Link) Ends(law, reason string, codes ...int) {
 	l.EndsWithin(law, reason, l.T.Timing().Close, codes...)
 }
 
-// EndsWithin is Ends with a patience of the caller's.
+// EndsWithin is like Ends, with the given timeout.
 func (l *Link) EndsWithin(law, reason string, within time.Duration, codes ...int) {
 	l.T.Step()
 	for deadline := time.Now().Add(within); l.Open() && l.Pull(deadline); {
@@ -258,5 +258,5 @@ func (l *Link) EndsWithin(law, reason string, within time.Duration, codes ...int
 	l.Missed(law, reason, fmt.Sprintf("the connection is closed with %v", codes))
 }
 
-// Cut ends the connection from this side, abruptly.
+// Cut resets the connection.
 func (l *Link) Cut() { l.Conn.Reset() }

@@ -43,10 +43,10 @@ type Peer struct {
 	Commands bool `yaml:"commands"`
 }
 
-// FillName puts a word into a pattern.
+// FillName substitutes word for {name} in a pattern.
 func FillName(pattern, word string) string { return strings.ReplaceAll(pattern, "{name}", word) }
 
-// normal returns p with the defaults of what is empty.
+// normal returns p with defaults for its empty patterns.
 func (p Peer) normal() Peer {
 	if p.Peer == "" {
 		p.Peer = "{name}"
@@ -92,5 +92,5 @@ func (p Peer) validate() error {
 	return nil
 }
 
-// Secrets returns what must not appear in a result.
+// Secrets returns the strings that must not appear in a result.
 func (s Section) Secrets() []string { return []string{s.Substrate.Key, string(s.Substrate.secret())} }

@@ -10,18 +10,18 @@ import (
 	"github.com/assay/assay/conformance"
 )
 
-// T is what a case of this suite works with: the T of the runner and peers over it.
+// T is the test context of a WebSocket case: the runner's T plus helpers that simulate peers.
 type T struct {
 	*conformance.T
 	Began time.Time
 }
 
-// Run makes a case of what is written against T.
+// Run adapts a function that takes this package's T to the runner.
 var Run = conformance.With(NewT)
 
 func NewT(t *conformance.T) *T { return &T{t, time.Now()} }
 
-// Option names that a profile can declare unsupported. What it does not spell out is absent.
+// Option names that a profile can declare unsupported. A feature that the profile does not configure counts as unsupported.
 const (
 	Keys     = "keys"      // substrate.key
 	Stranger = "stranger"  // substrate.stranger
@@ -33,28 +33,28 @@ const (
 	Commands = "commands"  // substrate.commands
 )
 
-// PeerProfile returns what the profile says of the target.
+// PeerProfile returns the profile's description of the target, with defaults filled in.
 func (s *T) PeerProfile() Peer { return conformance.SectionOf[Section](s.Profile()).Substrate.normal() }
 
-// A Party is a peer that the suite plays, through any number of connections.
+// A Party is a peer that the suite simulates, across any number of connections.
 type Party struct {
 	T     *T
 	ID    string
 	Epoch []byte
-	Key   []byte // nil: with auth none
+	Key   []byte // nil: auth none
 	Path  string // of the target's listener
-	Link  *Link  // the one that became ready last
+	Link  *Link  // the latest connection to become ready
 	dials int
-	Book  *Object // on which logs are asked for
+	Book  *Object // the object that carries assay:log commands
 }
 
-// Party returns a peer of its own, not connected.
+// Party returns a new peer with a unique id, not yet connected.
 func (s *T) Party() *Party {
 	p := s.PeerProfile()
 	return &Party{T: s, ID: FillName(p.Peer, s.Unique("p")), Epoch: s.Octets(8), Key: p.secret(), Path: s.path()}
 }
 
-// Unproven is a party where the target listens with auth none.
+// Unproven returns a new party without a key, for the path where the target listens with auth none.
 func (s *T) Unproven() *Party {
 	p := s.Party()
 	if at := s.PeerProfile().None; at != "" {
@@ -72,7 +72,7 @@ func (s *T) path() string {
 	return "/"
 }
 
-// host returns what stands in the header Host.
+// host returns the value of the Host header.
 func (s *T) host() string {
 	if u := s.Target().URL; u != nil {
 		return u.Host
@@ -84,7 +84,7 @@ func (s *T) host() string {
 	return net.JoinHostPort(host, port)
 }
 
-// Octets returns n random octets, none of them all zero.
+// Octets returns n random bytes, of which the first is never zero.
 func (s *T) Octets(n int) []byte {
 	b := make([]byte, n)
 	for i := range b {
@@ -96,21 +96,21 @@ func (s *T) Octets(n int) []byte {
 	return b
 }
 
-// Peer connects a party of its own. A target that does not let it blocks the case: handshakes are judged by cases of their own.
+// Peer returns a new, connected party. A failed handshake only blocks the case, because other cases test handshakes.
 func (s *T) Peer() *Party {
 	p := s.Party()
 	p.Connect()
 	return p
 }
 
-// Connect makes a connection and takes it to ready.
+// Connect dials the target and performs the handshake.
 func (p *Party) Connect() *Link {
 	l := p.Dial()
 	l.Greet("", "the connection becomes ready")
 	return l
 }
 
-// Dial opens a WebSocket and says nothing on it.
+// Dial opens a WebSocket without starting the substrate handshake.
 func (p *Party) Dial() *Link {
 	l, err := p.TryDial()
 	if err != nil {
@@ -119,7 +119,7 @@ func (p *Party) Dial() *Link {
 	return l
 }
 
-// TryDial is Dial for cases that may be refused.
+// TryDial is like Dial, but returns the error.
 func (p *Party) TryDial() (*Link, error) {
 	name := p.T.name(p)
 	conn, err := p.T.TryDial(name)
@@ -140,32 +140,32 @@ func (s *T) name(p *Party) string {
 	return words[len(words)-1] + strings.Repeat("'", p.dials-1)
 }
 
-// Session is an object that is live: a party of its own is connected, has opened it, and got its accept.
+// Session connects a new party and returns a live session that it has opened.
 func (s *T) Session() *Object { return s.Peer().Live("session", s.PeerProfile().Session) }
 
-// Live opens an object of a fresh name of a pattern, as a prerequisite.
+// Live opens an object with a fresh name that matches pattern. A failure blocks the case.
 func (p *Party) Live(kind, pattern string) *Object {
 	o := p.Name(kind, pattern)
 	o.Opened("", "an object is opened")
 	return o
 }
 
-// Name returns an object of a fresh name that nobody has opened.
+// Name returns an unopened object with a fresh name that matches pattern.
 func (p *Party) Name(kind, pattern string) *Object {
 	return &Object{Party: p, Addr: FillName(pattern, p.T.Unique("o")), Kind: kind}
 }
 
-// Accepted returns a fresh name that the application accepts.
+// Accepted returns the pattern of the names that the application accepts.
 func (s *T) Accepted() string { return s.PeerProfile().Session }
 
-// An Object is one that the suite has as a sender: it assigns the seqs.
+// An Object is a substrate object on which the suite sends. It assigns the seqs.
 type Object struct {
 	Party *Party
 	Addr  string
 	Kind  string
 	Seq   uint64   // last assigned
-	Open  *Frame   // the latest
-	Asked []string // ids of reqs of the target that were returned
+	Open  *Frame   // the latest open
+	Asked []string // ids of the target's reqs that were already returned to the case
 }
 
 // Make returns the next op: a fresh id, the next seq, a fresh receipt.
@@ -180,7 +180,7 @@ func (o *Object) At(kind string, seq uint64, body []byte) *Frame {
 	return NewFrame("kind", kind, "obj", o.Addr, "objKind", o.Kind, "id", s.Unique("i"), "seq", int(seq), "receipt", s.Octets(16)).Carrying(body)
 }
 
-// Opened opens the object and wants the ack and the accept.
+// Opened opens the object and expects the ack and the accept.
 func (o *Object) Opened(law, reason string) {
 	o.Open = o.Make("open", nil)
 	o.Party.Link.Post(o.Open)
@@ -188,19 +188,19 @@ func (o *Object) Opened(law, reason string) {
 	o.Party.Link.Answered(law, reason, o.Open, "accept")
 }
 
-// Takes posts an op and wants its ack.
+// Takes sends an op and expects its ack.
 func (o *Object) Takes(law, reason string, f *Frame) *Frame {
 	o.Party.Link.Post(f)
 	o.Party.Link.Acked(law, reason, f)
 	return f
 }
 
-// Send sends a body and wants the ack, as a prerequisite.
+// Send makes a send with that body. A missing ack blocks the case.
 func (o *Object) Send(body string) *Frame {
 	return o.Takes("", "a send is acked", o.Make("send", []byte(body)))
 }
 
-// Ask asks and wants the answer of a kind; the op counts as taken.
+// Ask sends a req, and expects its ack and an answer of the given kind.
 func (o *Object) Ask(law, reason string, body []byte, answer string) *Frame {
 	f := o.Make("req", body)
 	o.Party.Link.Post(f)
@@ -208,14 +208,14 @@ func (o *Object) Ask(law, reason string, body []byte, answer string) *Frame {
 	return o.Party.Link.Answered(law, reason, f, answer)
 }
 
-// Served asks something and returns the req when it is answered: all that was sent on the object before has been handled by then.
+// Served sends a req and returns it once it is answered. By then all earlier ops on the object have been handled.
 func (o *Object) Served() *Frame {
 	f := o.Takes("", "a req is acked", o.Make("req", nil))
 	o.Party.Link.Answered("", "a req is answered", f, "res")
 	return f
 }
 
-// LogLine returns how an op shows in a log.
+// LogLine returns the line that assay:log prints for an op.
 func LogLine(f *Frame) string {
 	text := "-"
 	switch {
@@ -228,14 +228,14 @@ func LogLine(f *Frame) string {
 	return f.Kind() + " " + f.ID() + " " + text
 }
 
-// Handed returns what was handed over on the object, as its own answer says: it comes after all that was sent before on it. Only lines
-// of the kinds given, of all if there are none.
+// Handed returns the object's delivery log, filtered by kinds if any are given. It asks on the object itself, so the log covers every op
+// sent on it before.
 func (o *Object) Handed(kinds ...string) []string {
 	res := o.Ask("", "the application says what was handed over", []byte("assay:log "+o.Addr), "res")
 	return lines(res.Body, kinds)
 }
 
-// Handed is that of an object, which need not be live, asked for on another one.
+// Handed returns the delivery log of the object at addr. It asks on a separate object, so addr need not be live.
 func (p *Party) Handed(addr string, kinds ...string) []string {
 	if p.Book == nil {
 		p.Book = p.Live("session", p.T.Accepted())
@@ -244,7 +244,7 @@ func (p *Party) Handed(addr string, kinds ...string) []string {
 	return lines(res.Body, kinds)
 }
 
-// LogLinesOf returns the lines of a log that are of a kind.
+// LogLinesOf returns the log lines of one kind.
 func LogLinesOf(log []string, kind string) []string {
 	return lines([]byte(strings.Join(log, "\n")), []string{kind})
 }
@@ -265,12 +265,12 @@ func lines(text []byte, kinds []string) (out []string) {
 	return out
 }
 
-// Answer returns an answer of the suite's to an op of the target.
+// Answer returns an answer to an op of the target.
 func (o *Object) Answer(kind string, to *Frame, body []byte) *Frame {
 	return o.Make(kind, body).With("id", to.ID())
 }
 
-// Eventually wants the log of an object to be so; an application that is slow is given time.
+// Eventually polls an object's delivery log until so returns true, to allow for a slow application. A timeout violates law.
 func (p *Party) Eventually(law, reason, addr string, so func(lines []string) bool) {
 	p.T.Step()
 	deadline := time.Now().Add(p.T.Timing().Reply)
@@ -286,14 +286,14 @@ func (p *Party) Eventually(law, reason, addr string, so func(lines []string) boo
 	}
 }
 
-// Restart has the target forget the party but for what is in its store, and connects again.
+// Restart has the target drop its in-memory state for the party, as in a restart, and reconnects.
 func (o *Object) Restart() {
 	told := o.Forgotten()
 	o.Takes("", "what told the target to forget is acked again", told)
 }
 
-// Forgotten is Restart up to where the party is connected again. It returns what told the target to forget, which has to come again, since
-// its handler may not have been done.
+// Forgotten is Restart without the final resend. It returns the assay:release op, which the caller must resend because its handler may not
+// have finished.
 func (o *Object) Forgotten() *Frame {
 	l := o.Party.Link
 	told := o.Make("send", []byte("assay:release"))
@@ -307,7 +307,7 @@ func (o *Object) Forgotten() *Frame {
 	return told
 }
 
-// IsRelease reports whether a line of a log is about an order to forget.
+// IsRelease reports whether a log line is for an assay:release command.
 func IsRelease(l string) bool {
 	return strings.HasSuffix(l, hex.EncodeToString([]byte("assay:release")))
 }

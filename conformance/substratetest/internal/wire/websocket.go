@@ -25,29 +25,29 @@ const (
 	opPong     = 10
 )
 
-// maxIncoming bounds one message of a target, in octets.
+// maxIncoming limits the size of a message from the target, in bytes.
 const maxIncoming = 4 << 20
 
-// A message is what came in one WebSocket message.
+// A message is one received WebSocket message.
 type message struct {
 	Op      byte
 	Payload []byte
 	at      time.Time
 }
 
-// A Socket is the suite's own end of a WebSocket, which can be broken off anywhere.
+// A Socket is the suite's own WebSocket client, which lets a case cut the stream at any byte.
 type Socket struct {
 	conn *conformance.Conn
 	t    *conformance.T
 	Buf  []byte
-	part *message // of which more is to come
+	part *message // a fragmented message that is not complete yet
 
 	In   []message
-	Code int    // of the close frame that came; 0: none
-	Why  string // what is wrong with the target's WebSocket; empty: nothing
+	Code int    // the code of the received close frame; 0: none
+	Why  string // the target's WebSocket protocol error; empty: none
 }
 
-// upgrade makes a WebSocket of a connection. It reports what came instead, if anything did.
+// upgrade performs the WebSocket handshake on conn. Its error describes any unexpected response.
 func upgrade(t *conformance.T, conn *conformance.Conn, host, path string) (*Socket, error) {
 	var nonce [16]byte
 	_, _ = rand.Read(nonce[:])
@@ -83,14 +83,14 @@ func upgrade(t *conformance.T, conn *conformance.Conn, host, path string) (*Sock
 	return s, nil
 }
 
-// HandshakeError says that a request for a WebSocket was answered with a status.
+// HandshakeError reports that the target refused the WebSocket upgrade, with the HTTP status.
 type HandshakeError struct{ status int }
 
 func (r *HandshakeError) Error() string {
 	return fmt.Sprintf("the request for a WebSocket is answered with status %d", r.status)
 }
 
-// WebSocketFrame makes a WebSocket frame of a payload. The mask is zero, so that the transcript can be read.
+// WebSocketFrame encodes a WebSocket frame. The mask is zero, so that the transcript stays readable.
 func WebSocketFrame(op byte, fin bool, payload []byte) []byte {
 	b := []byte{op}
 	if fin {
@@ -108,7 +108,7 @@ func WebSocketFrame(op byte, fin bool, payload []byte) []byte {
 	return append(b, payload...)
 }
 
-// Write sends octets; that nobody takes them shows in what comes back.
+// Write sends bytes. It ignores a write error, which shows up when reading.
 func (s *Socket) Write(octets []byte) { _, _ = s.conn.Write(octets) }
 
 // pull waits for more octets until deadline, and reports whether any came.
@@ -123,7 +123,7 @@ func (s *Socket) pull(deadline time.Time) bool {
 	return true
 }
 
-// Take takes one WebSocket frame out of what came, and reports whether there was a whole one.
+// Take consumes one WebSocket frame from Buf, and reports whether a complete one was there.
 func (s *Socket) Take(at time.Time) bool {
 	if len(s.Buf) < 2 {
 		return false
@@ -153,7 +153,7 @@ func (s *Socket) Take(at time.Time) bool {
 	return true
 }
 
-// got deals with one WebSocket frame.
+// got handles one WebSocket frame.
 func (s *Socket) got(op byte, fin bool, payload []byte, at time.Time) {
 	switch op {
 	case OpText, OpBinary:
