@@ -87,7 +87,7 @@ type channel struct {
 	n      uint8
 }
 
-// A record is the history of one side, kept for the invariants. It does not influence the side's behaviour.
+// A record is the history of one side, kept for the invariants. Transitions read it only to mark redeliveries.
 type record struct {
 	enqueued  uint8  // rows ever queued
 	freed     uint16 // rows removed by an ack or an answer, by slot

@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/driver"
 )
 
-// nodeAnswerCases are about answers that come when the ledger has forgotten the first, and about inboxes that the host takes from.
+// nodeAnswerCases test late and misdirected answers, an object's participants, and inboxes that the host reads directly.
 func nodeAnswerCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("answer/first-decides-for-good", "an answer that comes when the ledger has forgotten the first settles nothing", suitedef.Laws("SUBSTRATE-ANSWER-001"), nil,
@@ -21,7 +21,7 @@ func nodeAnswerCases() []conformance.Case {
 	}
 }
 
-// firstDecides answers a req twice, the second time after the horizon of the ledger.
+// firstDecides answers a req twice, the second time after the first answer's ledger entry has expired.
 func firstDecides(t *driver.T) {
 	n := t.Connected(driver.Setup{})
 	o := n.Ours("session")
@@ -39,7 +39,7 @@ func firstDecides(t *driver.T) {
 	t.Equal("SUBSTRATE-ANSWER-001", "a later answer is ignored", 0, len(got.Of(driver.DidSettle)))
 }
 
-// freesItsOwn answers a req that was acked while another one is in flight.
+// freesItsOwn answers an acked req while a second req is in flight, and checks that the second one's row is not freed.
 func freesItsOwn(t *driver.T) {
 	n := t.Connected(driver.Setup{})
 	o := n.Ours("session")
@@ -58,7 +58,7 @@ func freesItsOwn(t *driver.T) {
 	t.Check(!next.Has("prev"), "SUBSTRATE-ANSWER-004", "and makes it a predecessor", "no prev", next.String())
 }
 
-// participants looks at the records of two objects, one of which either side has opened.
+// participants checks the stored records of two objects, one opened by each side.
 func participants(t *driver.T) {
 	n := t.Connected(driver.Setup{})
 	want := []string{n.Local, n.Remote}
@@ -75,7 +75,7 @@ func participants(t *driver.T) {
 	}
 }
 
-// durableInbox sends to a queue whose rows the host takes, with a restart and a close between.
+// durableInbox checks that the inbox of a queue that the host reads directly survives a restart and a close.
 func durableInbox(t *driver.T) {
 	const law = "SUBSTRATE-OBJ-008"
 	n := t.Connected(driver.Setup{Store: driver.StoreFile})

@@ -11,14 +11,14 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// scope asks the rule of scopes itself.
+// scope asks the target whether the given scopes allow a verb.
 func scope(t *driver.T, q driver.ScopeRequest) bool {
 	var r driver.ScopeReply
 	t.MustAsk("scope", q, &r)
 	return r.Allows
 }
 
-// nodeAuthzCases are about the chain that is asked about inbound operations.
+// nodeAuthzCases test the interceptor chain that authorizes inbound operations.
 func nodeAuthzCases() []conformance.Case {
 	return slices.Concat(authzChainCases(), authzPolicyCases(), authzOtherCases())
 }
@@ -32,7 +32,7 @@ func upTo(last int) []int {
 	return out
 }
 
-// chainOf returns four members that allow, of which some do something else.
+// chainOf returns a chain of four members that allow everything, except for the positions that then overrides.
 func chainOf(then map[int]driver.GateMember) []driver.GateMember {
 	out := slices.Repeat([]driver.GateMember{{Then: "allow"}}, 4)
 	for i, m := range then {
@@ -41,7 +41,7 @@ func chainOf(then map[int]driver.GateMember) []driver.GateMember {
 	return out
 }
 
-// authzChainCases are about the order of the chain.
+// authzChainCases test the order in which the chain's members run.
 func authzChainCases() []conformance.Case {
 	const law = "SUBSTRATE-AUTHZ-005"
 	var out []conformance.Case
@@ -117,7 +117,7 @@ func delivered(all driver.Effects, f *wire.Frame) (count int) {
 	return count
 }
 
-// authzPolicyCases are about the policy that ships.
+// authzPolicyCases test the built-in, scope-based policy.
 func authzPolicyCases() []conformance.Case {
 	matrix := map[string][]string{"producer": {"open", "send", "close"}, "admin": {"*"}, "mute": {}}
 	peers := map[string][]string{
@@ -186,7 +186,7 @@ func authzPolicyCases() []conformance.Case {
 	)
 }
 
-// authzOtherCases are about streams, tokens, and the way not to ask.
+// authzOtherCases test the authorization of streams, capability tokens, and the allow-all policy.
 func authzOtherCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("authz/allow-all", "a side that asks nobody allows every op", suitedef.Laws("SUBSTRATE-AUTHZ-001"), suitedef.Needs(driver.GateRules), func(t *driver.T) {

@@ -10,13 +10,13 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/driver"
 )
 
-// meet has two sides meet.
+// meet has the adapter connect a dialer to a listener, and returns the result.
 func meet(t *driver.T, q driver.GreetRequest) (r driver.GreetReply) {
 	t.MustAsk("greet", q, &r)
 	return r
 }
 
-// askBackoff returns how long a side that dials waits before each attempt of its life, in ms.
+// askBackoff returns a dialer's wait before each of the given connection attempts, in ms.
 func askBackoff(t *driver.T, life ...driver.BackoffAttempt) []float64 {
 	var r driver.BackoffReply
 	t.MustAsk("backoff", driver.BackoffRequest{Attempts: life}, &r)
@@ -26,12 +26,12 @@ func askBackoff(t *driver.T, life ...driver.BackoffAttempt) []float64 {
 	return r.Waits
 }
 
-// nodeConfigCases are about what a side is made of, and how it comes to a connection.
+// nodeConfigCases test configuration validation and the negotiation of the auth method.
 func nodeConfigCases() []conformance.Case {
 	return slices.Concat(configFieldCases(), configAuthCases())
 }
 
-// configFieldCases are about what has to be given.
+// configFieldCases test the required configuration fields.
 func configFieldCases() []conformance.Case {
 	var out []conformance.Case
 	for _, entry := range []string{"listener", "dialer"} {
@@ -57,12 +57,12 @@ func configFieldCases() []conformance.Case {
 	return out
 }
 
-// side returns one side with a choice of auth, that allows everything.
+// side returns a configuration with the given id and auth method that authorizes every op.
 func side(local, auth string) driver.ConfigRequest {
 	return driver.ConfigRequest{Local: local, Auth: auth, Authorize: "all"}
 }
 
-// warned counts the lines at warn.
+// warned counts the log lines at level warn.
 func warned(lines []driver.LogLine) (count int) {
 	for _, l := range lines {
 		if l.Level == "warn" {
@@ -72,7 +72,7 @@ func warned(lines []driver.LogLine) (count int) {
 	return count
 }
 
-// configAuthCases have two sides meet.
+// configAuthCases connect a dialer to a listener with each combination of auth methods.
 func configAuthCases() []conformance.Case {
 	var out []conformance.Case
 	for _, x := range []struct {
@@ -107,7 +107,7 @@ func configAuthCases() []conformance.Case {
 	return out
 }
 
-// configBackoffCases are about the wait before an attempt to dial.
+// configBackoffCases test the dialer's backoff between connection attempts.
 func configBackoffCases() []conformance.Case {
 	const law, bound = "SUBSTRATE-RECONNECT-007", "[0, min(30 s, 250 ms x 2^n)]"
 	backoff := suitedef.Laws(law)
@@ -150,7 +150,7 @@ func configBackoffCases() []conformance.Case {
 					return
 				}
 			}
-			// Of 400 uniform draws none is in some eighth of the range less than once in 10^22 runs.
+			// The chance that 400 uniform draws miss an eighth of the range is below 1 in 10^22.
 			for eighth := range 8 {
 				lo := float64(eighth) * 30_000 / 8
 				some := slices.ContainsFunc(got[7:], func(w float64) bool { return w >= lo && w <= lo+30_000/8 })

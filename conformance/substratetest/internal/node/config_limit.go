@@ -10,12 +10,12 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// nodeLimitCases are about the caps that hold inside the process.
+// nodeLimitCases test the limits on outboxes, inboxes, objects and buffered frames.
 func nodeLimitCases() []conformance.Case {
 	return slices.Concat(outboxCapCases(), inboxCapCases(), objectCapCases(), memoryCapCases())
 }
 
-// refusedWith wants a call to be refused with a code, and nothing to have come of it.
+// refusedWith checks that a call is refused with code and leaves the store unchanged.
 func refusedWith(n *driver.Node, law, reason, code, verb, obj string, o driver.CallRequest) {
 	before := n.Kept()
 	_, refused := n.TryCall(verb, obj, o)
@@ -27,7 +27,7 @@ func refusedWith(n *driver.Node, law, reason, code, verb, obj string, o driver.C
 	n.T.Equal(law, reason+": it leaves no trace", before, n.Kept())
 }
 
-// outboxCapCases are about the depth of an outbox.
+// outboxCapCases test the limit on an outbox's depth.
 func outboxCapCases() []conformance.Case {
 	const law = "SUBSTRATE-LIMIT-002"
 	return []conformance.Case{
@@ -76,7 +76,7 @@ func outboxCapCases() []conformance.Case {
 	}
 }
 
-// inboxCapCases are about what waits for the application.
+// inboxCapCases test the limit on ops that wait for the application.
 func inboxCapCases() []conformance.Case {
 	const law = "SUBSTRATE-LIMIT-002"
 	return []conformance.Case{
@@ -138,7 +138,7 @@ func inboxCapCases() []conformance.Case {
 	}
 }
 
-// objectCapCases are about objects that are opening or live.
+// objectCapCases test the limit on objects that are opening or live.
 func objectCapCases() []conformance.Case {
 	const law = "SUBSTRATE-LIMIT-003"
 	return []conformance.Case{
@@ -194,11 +194,11 @@ func objectCapCases() []conformance.Case {
 	}
 }
 
-// memoryCapCases are about what a peer can make a node hold in memory.
+// memoryCapCases test the limits on the memory that a peer can make a node use.
 func memoryCapCases() []conformance.Case {
 	const law = "SUBSTRATE-LIMIT-005"
 	body := func(octets int) string { return string(make([]byte, octets)) }
-	// filled has o wait for a frame while so many others, of so many octets each, come ahead of it, and returns how many were kept.
+	// filled withholds one frame of o, sends count later frames of that size, and returns how many the node buffered.
 	filled := func(n *driver.Node, o *driver.Object, count, octets int) int {
 		lost := o.Make("send", "lost")
 		for range count {

@@ -7,10 +7,10 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// The peer of a glare that wins it: its id is the smaller one.
+// winner is a peer id that sorts before the node's, so its open wins when both sides open the same name at once.
 const winner = "alpha"
 
-// nodeCrossCases are about opens, closes and answers of both sides that cross.
+// nodeCrossCases test opens, closes and answers of the two sides that cross in transit.
 func nodeCrossCases() []conformance.Case {
 	var out []conformance.Case
 	for _, how := range []string{"closed", "rejected", "accepted-and-closed", "killed"} {
@@ -87,7 +87,7 @@ func nodeCrossCases() []conformance.Case {
 	)
 }
 
-// closeCrosses has a close of the peer come while an open of the node is out.
+// closeCrosses delivers a close from the peer while an open of the node is unanswered.
 func closeCrosses(t *driver.T) {
 	n := t.Connected(driver.Setup{})
 	o := n.Theirs("session")
@@ -108,7 +108,7 @@ func closeCrosses(t *driver.T) {
 	t.Check(refused == nil, "SUBSTRATE-OBJ-010", "the object is live", "a call", refused.String())
 }
 
-// takenUp has the open that won a glare end, and the own open answered after that.
+// takenUp has both sides open one name, ends the peer's winning object, and then answers the node's own open.
 func takenUp(t *driver.T, how, answer string) {
 	n := t.Connected(driver.Setup{Remote: winner})
 	o := n.Object("session")
@@ -155,7 +155,7 @@ func takenUp(t *driver.T, how, answer string) {
 	}
 }
 
-// earlierIncarnation answers what was delivered before an object was closed and opened again.
+// earlierIncarnation checks that a delivery cannot be answered after its object was closed and reopened.
 func earlierIncarnation(t *driver.T) {
 	n := t.Connected(driver.Setup{})
 	o := n.Theirs("session")
@@ -173,7 +173,7 @@ func earlierIncarnation(t *driver.T) {
 		t.Check(ok, "SUBSTRATE-ANSWER-008", x.verb+" to the "+x.d.Verb+" of an earlier incarnation is refused",
 			"closed, or not_pending of a req", refused.String())
 	}
-	// The send was handed over before, and what came after it follows when it is handled.
+	// The send is still being handled, and the close and the open are delivered only after it.
 	got := n.Handled(send)
 	for range 2 {
 		next := n.Single("SUBSTRATE-ANSWER-008", "the delivery can be marked as handled, and the next one follows", got, driver.DidDeliver)
@@ -186,7 +186,7 @@ func earlierIncarnation(t *driver.T) {
 	}
 }
 
-// forgottenIncarnation answers what was asked before an object was closed, forgotten and opened again, and is delivered only then.
+// forgottenIncarnation checks that a req cannot be answered if its object was closed, expired and was reopened before delivery.
 func forgottenIncarnation(t *driver.T) {
 	n := t.Connected(driver.Setup{})
 	o := n.Theirs("session")
@@ -201,7 +201,7 @@ func forgottenIncarnation(t *driver.T) {
 		"an answer to a req of an incarnation that is forgotten is refused", "closed or not_pending", refused.String())
 }
 
-// A nodePair is two nodes and the wire between them, on which a frame stays until the case has it delivered.
+// A nodePair is two nodes whose frames the case delivers explicitly.
 type nodePair struct {
 	a, b *driver.Node
 }
@@ -212,7 +212,7 @@ func (p nodePair) connect() (fromA, fromB []*wire.Frame) {
 	return p.a.Connect().Frames(), p.b.Connect().Frames()
 }
 
-// run delivers frames in turn until both are quiet. React is what the application of a node does with what is delivered.
+// run delivers frames alternately until none are left. react simulates the application's response to a delivery.
 func (p nodePair) run(fromA, fromB []*wire.Frame, react func(n *driver.Node, d *driver.Effect) driver.Effects) {
 	for len(fromA)+len(fromB) > 0 {
 		if len(fromA) > 0 {
@@ -226,7 +226,7 @@ func (p nodePair) run(fromA, fromB []*wire.Frame, react func(n *driver.Node, d *
 	}
 }
 
-// hand gives a node a frame as it came, and returns what it sends.
+// hand delivers a frame's raw bytes to a node, and returns the frames that the node sends.
 func (p nodePair) hand(n *driver.Node, f *wire.Frame, react func(n *driver.Node, d *driver.Effect) driver.Effects) (out []*wire.Frame) {
 	got := n.Do("frame", driver.NodeFrameRequest{Node: n.Name, Conn: n.Conn, Octets: f.Raw})
 	for len(got) > 0 {
@@ -242,7 +242,7 @@ func (p nodePair) hand(n *driver.Node, f *wire.Frame, react func(n *driver.Node,
 	return out
 }
 
-// twoNodes is the scripted dialogue of two nodes.
+// twoNodes runs a scripted dialogue between two nodes.
 func twoNodes(t *driver.T) {
 	p := nodePair{t.New(driver.Setup{Local: "left", Remote: "right"}), t.New(driver.Setup{Local: "right", Remote: "left"})}
 	delivered := map[string]int{}
@@ -270,7 +270,7 @@ func twoNodes(t *driver.T) {
 	p.run(send.Did.Frames(), req.Did.Frames(), react)
 	settled("SUBSTRATE-VERB-003", req, "res")
 	settled("SUBSTRATE-VERB-002", send, "ack")
-	// The connection drops with an ack under way.
+	// The connection drops with an ack in transit.
 	send = p.a.Send(obj, "that")
 	p.hand(p.b, p.a.Sent("SUBSTRATE-VERB-002", "a send that nothing is in front of is sent", send.Did, "send"), react)
 	p.a.Disconnect()

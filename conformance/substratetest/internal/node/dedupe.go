@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// nodeDedupeCases are about how long what was taken is known again.
+// nodeDedupeCases test how long a node recognises duplicates of an accepted op.
 func nodeDedupeCases() []conformance.Case {
 	var out []conformance.Case
 	edge := suitedef.Laws("SUBSTRATE-DEDUPE-003")
@@ -91,19 +91,19 @@ func afterWord(after string) string {
 	return after
 }
 
-// takes has the node take a send and its application handle it.
+// takes delivers a send to the node, has the application handle it, and returns the frame.
 func takes(n *driver.Node, o *driver.Object) *wire.Frame {
 	f := o.Make("send", "once")
 	n.Handled(n.Single("", "a send is delivered", n.Gets(f), driver.DidDeliver))
 	return f
 }
 
-// again is a frame under the next seq, so that it is not below the frontier. The id is what is known.
+// again returns a duplicate of f with the next seq, so that the node can recognise it only by its id.
 func again(o *driver.Object, f *wire.Frame) *wire.Frame {
 	return f.With("seq", int(o.Seq+1)).With("prev", int(o.Seq)).With("receipt", []byte(o.Node.T.Unique("r")))
 }
 
-// known wants an op that comes again to be acked and not delivered.
+// known checks that a duplicate of f is acked and not delivered.
 func known(n *driver.Node, o *driver.Object, f *wire.Frame, when string) bool {
 	f = again(o, f)
 	got := n.Gets(f)
@@ -111,7 +111,7 @@ func known(n *driver.Node, o *driver.Object, f *wire.Frame, when string) bool {
 	return n.T.Equal("SUBSTRATE-DEDUPE-003", "a duplicate is not delivered: "+when, 0, len(got.Of(driver.DidDeliver))) && ok
 }
 
-// fresh wants an op that comes again to be taken as a new one.
+// fresh checks that a duplicate of f is acked and delivered as a new op.
 func fresh(n *driver.Node, o *driver.Object, f *wire.Frame, when string) bool {
 	f = again(o, f)
 	got := n.Gets(f)
@@ -119,12 +119,12 @@ func fresh(n *driver.Node, o *driver.Object, f *wire.Frame, when string) bool {
 	return n.T.Equal("SUBSTRATE-DEDUPE-003", "what is forgotten is fresh, and delivered: "+when, 1, len(got.Of(driver.DidDeliver))) && ok
 }
 
-// comesAgain has an op come again at an age.
+// comesAgain repeats an op after age ms. It must count as a duplicate up to the horizon, and as new after it.
 func comesAgain(t *driver.T, n *driver.Node, age int64, pass func() driver.Effects) {
 	o := n.Theirs("session")
 	f := takes(n, o)
 	for _, d := range pass().Of(driver.DidDeliver) {
-		n.Handled(d) // that it was handled need not have been on the disk (SUBSTRATE-DEDUPE-008)
+		n.Handled(d) // after a restart it may be redelivered (SUBSTRATE-DEDUPE-008)
 	}
 	when := fmt.Sprintf("at an age of %d ms", age)
 	if age <= driver.Horizon {

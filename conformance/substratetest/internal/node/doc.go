@@ -1,2 +1,2 @@
-// Package node holds the cases for engines behind an adapter, by law group.
+// Package node holds the test cases for engines behind an adapter, grouped by law.
 package node

@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/driver"
 )
 
-// nodeExpireCases are about the week after which an op may be forgotten by who took it, and so is not sent again.
+// nodeExpireCases test that an op is no longer resent after about a week, when the receiver may have forgotten its id.
 func nodeExpireCases() []conformance.Case {
 	law := suitedef.Laws("SUBSTRATE-OUTBOX-008")
 	var out []conformance.Case
@@ -91,7 +91,7 @@ func nodeExpireCases() []conformance.Case {
 	)
 }
 
-// expires sends an op, has time pass with its ack lost, and wants it sent again or purged, by how much time passed.
+// expires sends an op that is never acked and lets time pass. The op must be resent before SendHorizon, and purged from then on.
 func expires(t *driver.T, n *driver.Node, after int64, pass func() driver.Effects) {
 	o := n.Theirs("session")
 	c := n.Send(o.Addr, "old")
@@ -115,14 +115,14 @@ func expires(t *driver.T, n *driver.Node, after int64, pass func() driver.Effect
 			"event bridge/futile expired id="+f.ID(), got.String())
 	}
 	if n.Lives > 0 {
-		return // who waited went with the process
+		return // the caller was lost in the restart
 	}
 	s := c.Settled(got)
 	t.Check(s != nil && s.Code == "expired" && s.Unknown, "SUBSTRATE-OUTBOX-008", "the call is settled with expired, outcome unknown",
 		"settle expired", driver.Effects{s}.First())
 }
 
-// keepsOn reconnects every hour for more than a week.
+// keepsOn reconnects every hour for more than a week, and checks when an unacked op is last resent.
 func keepsOn(t *driver.T) {
 	n := t.Connected(driver.Setup{})
 	o := n.Theirs("session")

@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// nodeFailCases are about a store that refuses to write, and about what is written before what.
+// nodeFailCases test failed store writes, and that data is written before it is sent.
 func nodeFailCases() []conformance.Case {
 	var out []conformance.Case
 	for k := range 3 {
@@ -97,7 +97,7 @@ func nodeFailCases() []conformance.Case {
 	)
 }
 
-// oneOfThree refuses the kth of three sends.
+// oneOfThree fails the store write of send k of three.
 func oneOfThree(t *driver.T, k int) {
 	n := t.Connected(driver.Setup{})
 	o := n.Theirs("session")
@@ -125,7 +125,7 @@ func oneOfThree(t *driver.T, k int) {
 	}
 }
 
-// callFails refuses a call.
+// callFails fails the store write of an API call.
 func callFails(t *driver.T, verb string) {
 	n := t.Connected(driver.Setup{})
 	o := n.Theirs("session")
@@ -150,7 +150,7 @@ func callFails(t *driver.T, verb string) {
 	t.Equal("SUBSTRATE-OUTBOX-009", "the seq was not consumed", want, f.Seq())
 }
 
-// answerFails refuses an answer.
+// answerFails fails the store write of an answer.
 func answerFails(t *driver.T, verb string) {
 	n := t.Connected(driver.Setup{})
 	var o *driver.Object
@@ -180,7 +180,7 @@ func answerFails(t *driver.T, verb string) {
 	}
 }
 
-// commitFails refuses to take what comes.
+// commitFails fails the commit of an incoming frame.
 func commitFails(t *driver.T, kind, store string) {
 	n := t.Connected(driver.Setup{Store: store})
 	f := coming(n, kind)
@@ -204,7 +204,7 @@ func commitFails(t *driver.T, kind, store string) {
 	}
 }
 
-// coming makes a node ready for a frame of a kind, and returns that.
+// coming brings the node into a state in which it accepts a frame of that kind, and returns the frame.
 func coming(n *driver.Node, kind string) *wire.Frame {
 	switch kind {
 	case "open":
@@ -225,7 +225,7 @@ func coming(n *driver.Node, kind string) *wire.Frame {
 	return o.Make(kind, "x")
 }
 
-// freeFails refuses to write that a row is freed.
+// freeFails fails the store write that removes an acked row.
 func freeFails(t *driver.T) {
 	n := t.Connected(driver.Setup{})
 	o := n.Theirs("session")
@@ -249,7 +249,7 @@ func freeFails(t *driver.T) {
 	n.Silent("SUBSTRATE-OUTBOX-006", "nothing is left to be sent", n.Reconnect())
 }
 
-// writesFirst wants a commit within each request that sends something new, before that is sent.
+// writesFirst checks that the node commits before it sends a new op, answer or ack.
 func writesFirst(t *driver.T) {
 	n := t.Connected(driver.Setup{})
 	wants := func(law, what string, did driver.Effects) driver.Effects {

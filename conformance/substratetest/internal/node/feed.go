@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// A stream is what there is of an object on the other side of an edge: seqs that grow, but not by one.
+// A stream is the feed of one object behind an edge. Its seqs increase but need not be consecutive.
 type stream struct {
 	*driver.Object
 	seqs []uint64
@@ -21,7 +21,7 @@ func newStream(n *driver.Node, seqs ...uint64) *stream {
 	return &stream{Object: n.Object("session"), seqs: seqs}
 }
 
-// prev returns the seq before one of the stream, 0 before the first.
+// prev returns the stream's seq before seq, or 0 if there is none.
 func (s *stream) prev(seq uint64) (prev uint64) {
 	for _, x := range s.seqs {
 		if x >= seq {
@@ -32,7 +32,7 @@ func (s *stream) prev(seq uint64) (prev uint64) {
 	return prev
 }
 
-// from returns the seqs from one on, that one included.
+// from returns the stream's seqs from seq on, inclusive.
 func (s *stream) from(seq uint64) []uint64 {
 	return slices.DeleteFunc(slices.Clone(s.seqs), func(x uint64) bool { return x < seq })
 }
@@ -44,17 +44,17 @@ func (s *stream) Push(seq uint64) driver.Effects {
 	})
 }
 
-// Frame is a frame of the stream as it comes to a browser.
+// Frame returns the feed frame with that seq, as a browser receives it.
 func (s *stream) Frame(seq uint64) *wire.Frame {
 	return s.At("send", seq, fmt.Sprint(seq)).Without("receipt").With("id", fmt.Sprint("f", seq)).With("prev", s.prev(seq))
 }
 
-// Resync is a resync of the browser.
+// Resync returns a browser's request for the stream from that seq on.
 func (s *stream) Resync(from uint64) *wire.Frame {
 	return wire.NewFrame("kind", "resync", "obj", s.Addr, "objKind", s.Kind, "fromSeq", from)
 }
 
-// passed returns seq, prev and body of what an edge sends of a stream.
+// passed formats the kind, seq, prev and body of each frame in got.
 func passed(got driver.Effects) string {
 	all := []string{}
 	for _, f := range got.Frames() {
@@ -63,7 +63,7 @@ func passed(got driver.Effects) string {
 	return fmt.Sprint(all)
 }
 
-// passes returns what passed is to return of sends.
+// passes returns the expected result of passed for sends with these seqs.
 func (s *stream) passes(seqs []uint64) string {
 	all := []string{}
 	for _, seq := range seqs {
@@ -72,18 +72,18 @@ func (s *stream) passes(seqs []uint64) string {
 	return fmt.Sprint(all)
 }
 
-// feedCase is a case of an edge that feeds.
+// feedCase returns a feed test case for an edge.
 func feedCase(name, title string, laws, options []string, do func(*driver.T)) conformance.Case {
 	return driver.Case("feed/"+name, title, laws, append(suitedef.Needs(driver.RelayForm), options...), do)
 }
 
-// nodeFeedCases are about both sides of a feed.
+// nodeFeedCases test both ends of a feed: the edge and the browser.
 func nodeFeedCases() []conformance.Case {
 	return slices.Concat(feedingCases(), resumedCases(), gatedCases(), shedCases(), orderCases(), apartCases(), lossCases(), askingCases(), roomCases(),
 		handoverCases(), trimmedCases(), followCases())
 }
 
-// feedingCases are about what an edge sends of a stream.
+// feedingCases test the feed frames that an edge sends.
 func feedingCases() []conformance.Case {
 	out := []conformance.Case{
 		feedCase("seq-and-prev-of-the-stream", "frames carry the seq of the stream, and prev is that of the frame before in the object", suitedef.Laws("SUBSTRATE-FEED-001"), nil, func(t *driver.T) {
@@ -134,7 +134,7 @@ func feedingCases() []conformance.Case {
 	return out
 }
 
-// resumedCases are about an edge that is asked for a stream.
+// resumedCases test that a new edge resumes a stream from the seq that the browser requests.
 func resumedCases() (out []conformance.Case) {
 	any := suitedef.Laws("SUBSTRATE-FEED-003")
 	seqs := []uint64{3, 4, 9, 11, 30}
@@ -165,7 +165,7 @@ func resumedCases() (out []conformance.Case) {
 	return out
 }
 
-// gatedCases are about a stream that is trimmed, and one that is denied.
+// gatedCases test trimmed streams and denied resyncs.
 func gatedCases() []conformance.Case {
 	return []conformance.Case{
 		feedCase("begins-where-it-is-kept", "where a stream is trimmed the edge says where it begins, and goes on from there", suitedef.Laws("SUBSTRATE-FEED-006"), nil, func(t *driver.T) {
@@ -207,7 +207,7 @@ func gatedCases() []conformance.Case {
 	}
 }
 
-// resumes has the browser ask an edge for a stream.
+// resumes sends the edge a resync, and checks that it resumes the stream from that seq.
 func resumes(t *driver.T, e *edge, s *stream, from uint64) {
 	resumesBy(t, "SUBSTRATE-FEED-003", e, s, from)
 }
@@ -219,7 +219,7 @@ func resumesBy(t *driver.T, law string, e *edge, s *stream, from uint64) {
 	e.Quietly(law, "and nothing is answered by the edge itself", got)
 }
 
-// shedCases are about an edge that has much to send.
+// shedCases test when an edge may drop feed frames: under load, or without a connection.
 func shedCases() []conformance.Case {
 	return []conformance.Case{
 		feedCase("sheds-nothing-in-silence", "a frame that an edge does not send is followed by a later one, or by the end of the connection", suitedef.Laws("SUBSTRATE-FEED-008"), nil, func(t *driver.T) {

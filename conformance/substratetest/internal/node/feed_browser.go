@@ -10,23 +10,23 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// A browser is a node that follows feeds, of which the suite is the edge.
+// A browser is a node that follows feeds. The suite acts as its edge.
 type browser struct {
 	*driver.Node
 }
 
-// newBrowser makes a node that is connected and follows the streams that are given to it.
+// newBrowser returns a connected node with feeds enabled.
 func newBrowser(t *driver.T, o driver.Setup) *browser {
 	o.Feeds = true
 	return &browser{Node: t.Connected(o)}
 }
 
-// browserCase is a case of a node that follows feeds.
+// browserCase returns a feed test case for a browser.
 func browserCase(name, title string, laws, options []string, do func(*driver.T)) conformance.Case {
 	return driver.Case("feed/"+name, title, laws, append(suitedef.Needs(driver.Feeds), options...), do)
 }
 
-// Follows returns a stream that the node follows from a seq on. With a law it wants the node to ask for it.
+// Follows has the node follow a new stream from the seq after last. If law is set, it checks that the node sends a resync.
 func (b *browser) Follows(law string, last uint64, seqs ...uint64) *stream {
 	s := newStream(b.Node, seqs...)
 	got := b.Follow(s.Addr, s.Kind, last)
@@ -36,12 +36,12 @@ func (b *browser) Follows(law string, last uint64, seqs ...uint64) *stream {
 	return s
 }
 
-// Asks wants one resync of a stream among deeds, and nothing else on the wire.
+// Asks checks that the only frame in got is a resync of s from that seq.
 func (b *browser) Asks(law, reason string, got driver.Effects, s *stream, from uint64) bool {
 	return b.AsksAll(law, reason, got, s.Resync(from))
 }
 
-// AsksAll wants these resyncs, in whatever order, and nothing else on the wire.
+// AsksAll checks that the frames in got are exactly these resyncs, in any order.
 func (b *browser) AsksAll(law, reason string, got driver.Effects, want ...*wire.Frame) bool {
 	texts := func(all []*wire.Frame) (out []string) {
 		for _, f := range all {
@@ -53,7 +53,7 @@ func (b *browser) AsksAll(law, reason string, got driver.Effects, want ...*wire.
 	return b.T.Equal(law, reason, texts(want), texts(got.Frames()))
 }
 
-// Takes hands the node a frame of a stream and has the application be done with all that is delivered.
+// Takes gives the node a feed frame and has the application handle every resulting delivery.
 func (b *browser) Takes(f *wire.Frame) driver.Effects {
 	did := b.Gets(f)
 	for i := 0; i < len(did); i++ {
@@ -64,7 +64,7 @@ func (b *browser) Takes(f *wire.Frame) driver.Effects {
 	return did
 }
 
-// Seqs returns what was delivered of a stream, in order.
+// Seqs returns the seqs of the stream's delivered frames, in order.
 func (b *browser) Seqs(s *stream) []uint64 {
 	seqs := []uint64{}
 	for _, d := range b.All.Of(driver.DidDeliver) {
@@ -75,7 +75,7 @@ func (b *browser) Seqs(s *stream) []uint64 {
 	return seqs
 }
 
-// orderCases are about frames that are in order, and those that are not new.
+// orderCases test feed frames that are in order, and duplicates.
 func orderCases() []conformance.Case {
 	const law = "SUBSTRATE-FEED-002"
 	return []conformance.Case{
@@ -122,7 +122,7 @@ func orderCases() []conformance.Case {
 	}
 }
 
-// apartCases are about which stream a frame is of.
+// apartCases test where a followed stream starts, and that streams are independent.
 func apartCases() []conformance.Case {
 	const law = "SUBSTRATE-FEED-002"
 	return []conformance.Case{
@@ -148,7 +148,7 @@ func apartCases() []conformance.Case {
 	}
 }
 
-// lossCases lose each frame of a stream.
+// lossCases lose each frame of a stream in turn, except the last.
 func lossCases() (out []conformance.Case) {
 	const law = "SUBSTRATE-FEED-004"
 	seqs := []uint64{5, 9, 12, 20}
@@ -173,7 +173,7 @@ func lossCases() (out []conformance.Case) {
 	return out
 }
 
-// askingCases are about when what is missing is asked for.
+// askingCases test when a browser requests missing frames.
 func askingCases() []conformance.Case {
 	const law = "SUBSTRATE-FEED-004"
 	return []conformance.Case{

@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// roomCases are about frames for which there is no room.
+// roomCases test feed frames that arrive while the inbox is full.
 func roomCases() []conformance.Case {
 	const law = "SUBSTRATE-FEED-004"
 	return []conformance.Case{
@@ -40,7 +40,7 @@ func roomCases() []conformance.Case {
 	}
 }
 
-// handoverCases are about what has come and is not handled.
+// handoverCases test feed frames that were received but not handled.
 func handoverCases() []conformance.Case {
 	const law = "SUBSTRATE-FEED-004"
 	return []conformance.Case{
@@ -86,13 +86,13 @@ func handoverCases() []conformance.Case {
 	}
 }
 
-// Reconnected wants a new connection to ask for a stream from a seq on.
+// Reconnected reconnects and checks that the node requests s from that seq.
 func (b *browser) Reconnected(law, reason string, s *stream, from uint64) {
 	b.Disconnect()
 	b.Asks(law, reason, b.Connect(), s, from)
 }
 
-// trimmedCases are about a stream whose beginning is not kept.
+// trimmedCases test streams whose oldest entries are gone.
 func trimmedCases() (out []conformance.Case) {
 	const law = "SUBSTRATE-FEED-006"
 	base := func(s *stream, f uint64) *wire.Frame {
@@ -101,7 +101,7 @@ func trimmedCases() (out []conformance.Case) {
 	for _, x := range []struct {
 		name       string
 		last, base uint64
-		from, to   uint64 // of the gap; 0: there is none
+		from, to   uint64 // the expected gap; 0: none
 	}{
 		{"from-the-beginning", 0, 9, 1, 8},
 		{"in-the-middle", 5, 12, 6, 11},
@@ -144,7 +144,7 @@ func trimmedCases() (out []conformance.Case) {
 	}))
 }
 
-// followCases are about what is asked for on a new connection.
+// followCases test the resyncs that a browser sends on a new connection.
 func followCases() []conformance.Case {
 	const law = "SUBSTRATE-FEED-007"
 	return []conformance.Case{

@@ -12,20 +12,20 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// newJournal makes a node of the journal form, connected.
+// newJournal returns a connected node of the journal form.
 func newJournal(t *driver.T) *driver.Node { return t.Connected(driver.Setup{Form: driver.FormJournal}) }
 
-// journalCase is a case of a node with a journal.
+// journalCase returns a test case for the journal form.
 func journalCase(name, title string, laws, options []string, do func(*driver.T)) conformance.Case {
 	return driver.Case("journal/"+name, title, laws, append(suitedef.Needs(driver.JournalForm), options...), do)
 }
 
-// nodeJournalCases are about the outbox in a journal.
+// nodeJournalCases test an outbox that is stored in a journal.
 func nodeJournalCases() []conformance.Case {
 	return slices.Concat(writtenCases(), lateCases(), unwrittenCases(), fullCases(), freedCases(), reloadedCases(), outlivedCases(), tornCases(), queueCases(), ownerCases())
 }
 
-// rowsOf lists frames as Rows lists rows.
+// rowsOf formats frames in the same way as Node.Rows formats rows.
 func rowsOf(sent []*wire.Frame) string {
 	all := []string{}
 	for _, f := range sent {
@@ -34,7 +34,7 @@ func rowsOf(sent []*wire.Frame) string {
 	return fmt.Sprint(all)
 }
 
-// writtenFirst wants a transaction that has to be on the disk before the only op or answer among deeds.
+// writtenFirst checks that a durable commit precedes the first frame of kind verb in got.
 func writtenFirst(t *driver.T, got driver.Effects, verb string) {
 	const law = "SUBSTRATE-JOURNAL-001"
 	written := slices.IndexFunc(got, func(d *driver.Effect) bool { return d.Kind == driver.DidCommit && d.Durable })
@@ -44,7 +44,7 @@ func writtenFirst(t *driver.T, got driver.Effects, verb string) {
 	}
 }
 
-// writtenCases are about what is written before it is sent.
+// writtenCases test that ops and answers are written before they are sent.
 func writtenCases() (out []conformance.Case) {
 	first := suitedef.Laws("SUBSTRATE-JOURNAL-001")
 	for _, verb := range []string{"open", "send", "req", "close"} {
@@ -89,7 +89,7 @@ func writtenCases() (out []conformance.Case) {
 	}))
 }
 
-// journalRefusals are the ways in which a write to a journal is refused, and the options that they need.
+// journalRefusals are the ways in which a journal write can fail, with the options that each needs.
 var journalRefusals = []struct {
 	name, law string
 	options   []string
@@ -99,7 +99,7 @@ var journalRefusals = []struct {
 	{"aborted", "SUBSTRATE-JOURNAL-002", suitedef.Needs(driver.Refusing, driver.LateRefusal, driver.Kept), driver.RefuseRequest{Times: 1, Late: true}},
 }
 
-// lateCases fail the write of each op of three.
+// lateCases fail the write of each of three ops in turn.
 func lateCases() (out []conformance.Case) {
 	const n = 3
 	for _, how := range journalRefusals {
@@ -113,7 +113,7 @@ func lateCases() (out []conformance.Case) {
 	return out
 }
 
-// failsAlone fails the write of op k of n.
+// failsAlone fails the write of op k of n, and checks that the others are sent in order with consecutive seqs.
 func failsAlone(t *driver.T, law string, refuse driver.RefuseRequest, k, n int, where string) {
 	x := newJournal(t)
 	o := x.Ours("session")
@@ -150,7 +150,7 @@ func failsAlone(t *driver.T, law string, refuse driver.RefuseRequest, k, n int, 
 	}
 }
 
-// unwrittenCases are about what else follows from a write that fails.
+// unwrittenCases test that a failed write leaves no row or object and uses up no seq.
 func unwrittenCases() (out []conformance.Case) {
 	for _, how := range journalRefusals {
 		out = append(out,
@@ -198,7 +198,7 @@ func unwrittenCases() (out []conformance.Case) {
 	return out
 }
 
-// fullCases are about a store that is full.
+// fullCases test the metrics after a failed write, and a journal that reaches its quota.
 func fullCases() []conformance.Case {
 	return []conformance.Case{
 		journalCase("refused-without-a-trace", "a write that fails changes no depth and counts nothing as queued", suitedef.Laws("SUBSTRATE-JOURNAL-004", "SUBSTRATE-JOURNAL-003"), suitedef.Needs(driver.Refusing, driver.Signals, driver.Kept), func(t *driver.T) {
@@ -236,7 +236,7 @@ func fullCases() []conformance.Case {
 	}
 }
 
-// refusedAs returns the code of what TryNew was refused with.
+// refusedAs returns the code of an error from TryNew, or its name if it has no code.
 func refusedAs(thrown *adapter.TargetError) (code string) {
 	if thrown == nil {
 		return "no error"

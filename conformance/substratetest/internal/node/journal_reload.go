@@ -9,10 +9,10 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// outboxHorizon is how long after its first transmission a row is sent again, in ms (SUBSTRATE-OUTBOX-008).
+// outboxHorizon is how long after its first transmission a row may be resent, in ms (SUBSTRATE-OUTBOX-008).
 const outboxHorizon = 601_200_000
 
-// freedCases are about the ack that frees a row.
+// freedCases test that an ack removes its row from the journal.
 func freedCases() []conformance.Case {
 	freed := suitedef.Laws("SUBSTRATE-JOURNAL-005")
 	return []conformance.Case{
@@ -65,7 +65,7 @@ func freedCases() []conformance.Case {
 	}
 }
 
-// reloadedCases reload a node at each step of a run.
+// reloadedCases restart a node with each combination of queued and acked ops.
 func reloadedCases() (out []conformance.Case) {
 	const n = 3
 	reload := suitedef.Laws("SUBSTRATE-JOURNAL-006")
@@ -108,7 +108,7 @@ func reloadedCases() (out []conformance.Case) {
 	)
 }
 
-// outlivedCases are about what comes back after a reload, and for how long.
+// outlivedCases test which rows are resent after a reload, and when they expire.
 func outlivedCases() []conformance.Case {
 	reload := suitedef.Laws("SUBSTRATE-JOURNAL-006")
 	return []conformance.Case{
@@ -145,7 +145,7 @@ func outlivedCases() []conformance.Case {
 	}
 }
 
-// reloads queues ops, acks some of them and reloads.
+// reloads queues ops, acks some of them, restarts the node, and checks that the rest are resent in order.
 func reloads(t *driver.T, queued, acked int) {
 	n := newJournal(t)
 	o := n.Ours("session")
@@ -165,7 +165,7 @@ func reloads(t *driver.T, queued, acked int) {
 	head := n.Sent("SUBSTRATE-JOURNAL-006", "what is left is sent again", got, "send")
 	t.Check(head.Seq() <= uint64(acked)+2, "SUBSTRATE-JOURNAL-006", "the first that is left goes first", fmt.Sprint("seq ", acked+2, " at most"), head.String())
 	sent := n.Drains(o, got)
-	// What was acked last may come again (SUBSTRATE-JOURNAL-005).
+	// The most recently acked ops may be resent, because their deletion need not be durable yet (SUBSTRATE-JOURNAL-005).
 	for acked > 0 && len(sent) > queued-acked+1 {
 		acked--
 	}
@@ -177,7 +177,7 @@ func reloads(t *driver.T, queued, acked int) {
 	t.Equal("SUBSTRATE-JOURNAL-006", "all that is left is sent in order under its ids, then what is new", fmt.Sprint(want), rowsOf(sent))
 }
 
-// tornCases end a journal in the middle of a record.
+// tornCases test recovery from a journal that ends in the middle of a record.
 func tornCases() (out []conformance.Case) {
 	for _, torn := range []int{1, 4, 8, 9, 40, 1 << 16} {
 		out = append(out, journalCase(fmt.Sprintf("torn-after-%d-octets", torn), "a write that a crash tore is cut off, and all before it is there", suitedef.Laws("SUBSTRATE-JOURNAL-006"), suitedef.Needs(driver.TornJournal, driver.Kept), func(t *driver.T) {
@@ -199,7 +199,7 @@ func tornCases() (out []conformance.Case) {
 	return out
 }
 
-// queueCases are about acceptQueue.
+// queueCases test that the journal form refuses acceptQueue.
 func queueCases() (out []conformance.Case) {
 	const law = "SUBSTRATE-JOURNAL-007"
 	refused := func(t *driver.T, n *driver.Node, d *driver.Effect) {
@@ -236,7 +236,7 @@ func queueCases() (out []conformance.Case) {
 	)
 }
 
-// ownerCases are about who has a journal.
+// ownerCases test that only one node at a time can open a journal.
 func ownerCases() []conformance.Case {
 	const law = "SUBSTRATE-JOURNAL-008"
 	return []conformance.Case{

@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// nodeAnswerLimitCases are about answers that the peer does not ack.
+// nodeAnswerLimitCases test the limit on answers that the peer has not acked.
 func nodeAnswerLimitCases() []conformance.Case {
 	const law = "SUBSTRATE-LIMIT-008"
 	two := driver.Setup{Limits: map[string]int{"outbox": 2}}
@@ -84,7 +84,8 @@ func nodeAnswerLimitCases() []conformance.Case {
 	}
 }
 
-// gaveWay has an op at the head of an outbox refused for now, with one code after the other, while as many answers as may be wait behind it.
+// gaveWay bounces the first outbox row with each retryable code while the maximum number of answers waits behind it. The op must fail, so
+// that the answers are sent.
 func gaveWay(t *driver.T) {
 	const law = "SUBSTRATE-LIMIT-008"
 	n := t.Connected(driver.Setup{Limits: map[string]int{"outbox": 2}})
@@ -111,7 +112,7 @@ func gaveWay(t *driver.T) {
 	n.Silent(law, "no row comes back", n.Advance(60_000))
 }
 
-// answers has so many reqs of an object asked and answered, and returns them and the first answer that was sent, nil if none was.
+// answers has the peer send count reqs and the application answer them. It returns the reqs and the first answer sent, or nil.
 func answers(n *driver.Node, o *driver.Object, count int) (asked []*wire.Frame, head *wire.Frame) {
 	for range count {
 		f := o.Make("req", "?")
@@ -124,7 +125,7 @@ func answers(n *driver.Node, o *driver.Object, count int) (asked []*wire.Frame, 
 	return asked, head
 }
 
-// keeps says what a node keeps, if it can be asked.
+// keeps formats the node's stored state, or returns "" if the adapter cannot report it.
 func keeps(n *driver.Node) string {
 	if n.T.Lacks(driver.Kept) {
 		return ""

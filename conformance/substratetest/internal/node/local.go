@@ -10,8 +10,8 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// localStates are the states of an object that the local interface tells apart, how a node comes to each, and what open, send, req and
-// close come to there: a code, or nothing where the call is taken.
+// localStates lists the object states that the local API distinguishes. Each has a function that reaches the state, and the expected result
+// of open, send, req and close: an error code, or "" if the call is accepted.
 func localStates() []struct {
 	name                   string
 	make                   func(n *driver.Node) *driver.Object
@@ -62,7 +62,7 @@ func localStates() []struct {
 	}
 }
 
-// nodeLocalCases are about what the local interface takes, and about limits that a case can lower.
+// nodeLocalCases test which calls the local API accepts, and the configurable limits.
 func nodeLocalCases() []conformance.Case {
 	var out []conformance.Case
 	for _, s := range localStates() {
@@ -133,7 +133,7 @@ func nodeLocalCases() []conformance.Case {
 	)
 }
 
-// localCall makes a call in a state, and wants it taken or refused with a code. What is refused leaves nothing.
+// localCall makes a call on the object that make returns. It must succeed if code is "", else fail with code and change nothing.
 func localCall(t *driver.T, make func(n *driver.Node) *driver.Object, verb, code string) {
 	n := t.Connected(driver.Setup{})
 	o := make(n)
@@ -155,7 +155,7 @@ func localCall(t *driver.T, make func(n *driver.Node) *driver.Object, verb, code
 	}
 }
 
-// names opens more names than may be remembered.
+// names has the peer open more distinct names than the node may remember.
 func names(t *driver.T) {
 	n := t.Connected(driver.Setup{Limits: map[string]int{"names": 4}})
 	var known []*driver.Object
@@ -176,7 +176,7 @@ func names(t *driver.T) {
 	n.Single("SUBSTRATE-LIMIT-006", "its open is delivered", got, driver.DidDeliver)
 }
 
-// checkRefusals has more opens refused than may await their ack.
+// checkRefusals exceeds the limit on rejects that the peer has not acked.
 func checkRefusals(t *driver.T) {
 	n := t.Connected(driver.Setup{Limits: map[string]int{"refusals": 4}})
 	o := n.Theirs("session")
@@ -201,7 +201,7 @@ func checkRefusals(t *driver.T) {
 	n.Acked("SUBSTRATE-LIMIT-007", "once one is acked the next is taken", got, f)
 }
 
-// fullOutbox fills an outbox.
+// fullOutbox checks that a full outbox refuses sends and reqs, but not answers or a close.
 func fullOutbox(t *driver.T) {
 	n := t.Connected(driver.Setup{Limits: map[string]int{"outbox": 2}})
 	o := n.Theirs("session")
@@ -224,7 +224,7 @@ func fullOutbox(t *driver.T) {
 	t.Check(refused == nil, "SUBSTRATE-LIMIT-002", "close is exempt", "a call", refused.String())
 }
 
-// fullInbox fills an inbox.
+// fullInbox checks that a full inbox refuses an op with queue_full, and accepts it once there is room.
 func fullInbox(t *driver.T) {
 	n := t.Connected(driver.Setup{Limits: map[string]int{"inbox": 2}})
 	o := n.Theirs("session")
@@ -238,7 +238,7 @@ func fullInbox(t *driver.T) {
 	n.Acked("SUBSTRATE-LIMIT-002", "when there is room it is taken: the frontier has not moved", got, third)
 }
 
-// fullObjects opens more objects than there may be.
+// fullObjects exceeds the limit on open objects.
 func fullObjects(t *driver.T) {
 	n := t.Connected(driver.Setup{Limits: map[string]int{"objects": 2}})
 	n.Theirs("session")

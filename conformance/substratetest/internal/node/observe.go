@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// nodeObserveCases are about what a node tells its observers: which measurements, when, and with which labels.
+// nodeObserveCases test a node's observability: which measurements it reports, when, and with which labels.
 func nodeObserveCases() []conformance.Case {
 	return slices.Concat(
 		observeSentCases(), observeFreedCases(), observeDepthCases(), observeLatencyCases(), observeIngressCases(), observeConnCases(),
@@ -18,10 +18,10 @@ func nodeObserveCases() []conformance.Case {
 	)
 }
 
-// times returns a text so many times.
+// times returns count copies of text.
 func times(count int, text string) []string { return slices.Repeat([]string{text}, count) }
 
-// observeSentCases are about what enters the outbox.
+// observeSentCases test the counter of enqueued rows.
 func observeSentCases() []conformance.Case {
 	const enqueued = "ops.enqueued"
 	counted := suitedef.Laws("SUBSTRATE-OBSERVE-003")
@@ -74,7 +74,7 @@ func observeSentCases() []conformance.Case {
 	}
 }
 
-// observeFreedCases are about what leaves the outbox, and why.
+// observeFreedCases test the counters of rows that leave the outbox: acked, answered and purged.
 func observeFreedCases() []conformance.Case {
 	const freed = "ops.acked ops.answered ops.purged"
 	return []conformance.Case{
@@ -155,7 +155,7 @@ func observeFreedCases() []conformance.Case {
 	}
 }
 
-// last returns what a gauge of an object was set to last; -1: it was not.
+// last returns the latest value of an object's gauge, or -1 if it was never set.
 func last(r *driver.SignalsReply, name, obj string) float64 {
 	v := -1.0
 	for _, m := range r.Measures {
@@ -166,7 +166,7 @@ func last(r *driver.SignalsReply, name, obj string) float64 {
 	return v
 }
 
-// observeDepthCases are about the backlog of an object.
+// observeDepthCases test the gauge of an object's outbox depth.
 func observeDepthCases() []conformance.Case {
 	const depth = "outbox.depth"
 	backlog := suitedef.Laws("SUBSTRATE-OBSERVE-004")
@@ -218,7 +218,7 @@ func observeDepthCases() []conformance.Case {
 	}
 }
 
-// observeLatencyCases are about the time that things take.
+// observeLatencyCases test the ack and answer latency metrics.
 func observeLatencyCases() []conformance.Case {
 	const ack, answer = "ack.latency_ms", "answer.latency_ms"
 	latency := suitedef.Laws("SUBSTRATE-OBSERVE-005")

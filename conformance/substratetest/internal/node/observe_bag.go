@@ -12,7 +12,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// observeBagCases are about the observers themselves.
+// observeBagCases test the handling of observers: none, several, slow or panicking.
 func observeBagCases() []conformance.Case {
 	var out []conformance.Case
 	for _, x := range []struct {
@@ -99,7 +99,7 @@ func observeBagCases() []conformance.Case {
 	)
 }
 
-// life has a little of everything happen on an object of a node that is connected.
+// life runs a varied scenario on one object of a connected node, to produce many kinds of signals.
 func life(n *driver.Node, obj string) {
 	call := func(verb string, o driver.CallRequest) driver.Effects {
 		o.ID = n.T.Unique("fixed")
@@ -129,7 +129,7 @@ func life(n *driver.Node, obj string) {
 	n.Gets(o.At("close", o.Seq+4, ""))
 }
 
-// observed returns what a node does in a life with its store failing now and then, without what is drawn at random.
+// observed runs life and a failed store write, and returns the node's effects and stored state with random values removed.
 func observed(t *driver.T, s driver.Setup) []string {
 	n := t.Connected(s)
 	life(n, "o")
@@ -150,7 +150,7 @@ func observed(t *driver.T, s driver.Setup) []string {
 	return append(out, fmt.Sprintf("%d in the inbox, objects %v", len(kept.Inbox), kept.Objects))
 }
 
-// lines are what one member was told.
+// lines formats the signals that observer number by received.
 func lines(r *driver.SignalsReply, by int) (out []string) {
 	drawn := regexp.MustCompile(`\S*\d+\S*\.\S*`)
 	for _, m := range r.Measures {
@@ -176,7 +176,7 @@ func lines(r *driver.SignalsReply, by int) (out []string) {
 	return out
 }
 
-// turns are the members that were told, one after the other, by what they were told of.
+// turns returns, for each type of signal, the order in which the observers received it.
 func turns(r *driver.SignalsReply) map[string][]int {
 	t := map[string][]int{}
 	for _, m := range r.Measures {

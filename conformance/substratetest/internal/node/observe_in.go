@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// observeIngressCases are about what is measured of frames that come.
+// observeIngressCases test the metrics of incoming frames.
 func observeIngressCases() []conformance.Case {
 	const ingress = "ingress.op"
 	is := func(verb string) string { return ingress + " verb=" + verb + " +1" }
@@ -63,7 +63,7 @@ func observeIngressCases() []conformance.Case {
 	return slices.Concat(out, observeSequenceCases(), observeDeniedCases())
 }
 
-// observeSequenceCases are about frames that come twice, or ahead of their turn.
+// observeSequenceCases test the counters of duplicate and early frames.
 func observeSequenceCases() []conformance.Case {
 	const both = "dedupe.duplicate seq.deferred"
 	both7 := suitedef.Laws("SUBSTRATE-OBSERVE-007")
@@ -112,7 +112,7 @@ func observeSequenceCases() []conformance.Case {
 	}
 }
 
-// observeDeniedCases are about denials and bounces.
+// observeDeniedCases test the counters of denials and bounces.
 func observeDeniedCases() []conformance.Case {
 	var out []conformance.Case
 	for _, verb := range []string{"open", "send", "req", "close", "chunk", "accept", "res"} {
@@ -183,7 +183,7 @@ func observeDeniedCases() []conformance.Case {
 	)
 }
 
-// observeConnCases are about connections.
+// observeConnCases test the connection counters.
 func observeConnCases() []conformance.Case {
 	const conn, ready, ended = "conn.ready conn.ended", "conn.ready +1", "conn.ended +1"
 	both := suitedef.Laws("SUBSTRATE-OBSERVE-010")

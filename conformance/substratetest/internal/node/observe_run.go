@@ -11,7 +11,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// observeRunCases are drawn runs in which every op is accounted for.
+// observeRunCases check, in random runs, that the metrics account for every op.
 func observeRunCases() []conformance.Case {
 	var out []conformance.Case
 	for _, at := range []struct{ name, title string }{
@@ -37,17 +37,17 @@ func observeRunCases() []conformance.Case {
 	return out
 }
 
-// A drawnRun is a node with objects of its own, and what was counted of it.
+// A drawnRun is a random run: a node, its objects, and the totals of its metrics.
 type drawnRun struct {
 	n     *driver.Node
 	objs  []*driver.Object
-	heads map[string]*wire.Frame // last sent, by object
+	heads map[string]*wire.Frame // the op or answer sent last, by object
 	depth map[string]float64
 
 	enqueued, acked, answered, purged float64
 }
 
-// did takes note of what is in flight.
+// did records the latest op or answer sent on each object.
 func (r *drawnRun) did(ds driver.Effects) {
 	for _, f := range ds.Frames() {
 		if f.Durable() {
@@ -56,7 +56,7 @@ func (r *drawnRun) did(ds driver.Effects) {
 	}
 }
 
-// step does something that is drawn.
+// step performs a random action. mood names the scenario, which decides the faults.
 func (r *drawnRun) step(mood string) {
 	n, rand := r.n, r.n.T.Rand()
 	o := r.objs[rand.IntN(len(r.objs))]
@@ -96,7 +96,7 @@ func (r *drawnRun) step(mood string) {
 	}
 }
 
-// reply draws what the peer says to what it got last.
+// reply returns a random reply of the peer to head.
 func (r *drawnRun) reply(o *driver.Object, head *wire.Frame) *wire.Frame {
 	switch rand := r.n.T.Rand(); rand.IntN(8) {
 	case 0:
@@ -116,7 +116,7 @@ func (r *drawnRun) reply(o *driver.Object, head *wire.Frame) *wire.Frame {
 	return wire.AckOf(head)
 }
 
-// settle counts what was measured, and compares it with what is kept. It reports whether all is accounted for.
+// settle adds up the new measurements and reports whether the totals match the stored outbox.
 func (r *drawnRun) settle() bool {
 	t, got := r.n.T, r.n.Signals()
 	r.enqueued += got.Count("substrate.ops.enqueued")

@@ -8,16 +8,16 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/driver"
 )
 
-// sink puts measurements into a sink that ships.
+// sink records measurements in one of the target's built-in metrics sinks.
 func sink(t *driver.T, q driver.SinkRequest) (r driver.SinkReply) {
 	t.MustAsk("sink", q, &r)
 	return r
 }
 
-// manySeries are more than any sink keeps.
+// manySeries exceeds the number of series that a sink may keep.
 const manySeries = 20_000
 
-// observeSinkCases are about the metrics sinks that ship.
+// observeSinkCases test the built-in metrics sinks.
 func observeSinkCases() []conformance.Case {
 	names := driver.SinkSeries{Name: "substrate.outbox.depth", As: "gauge", Label: "obj", Prefix: "o", Times: manySeries, Value: 1}
 	codes := driver.SinkSeries{Name: "substrate.futile", As: "count", Label: "code", Prefix: "c", Times: manySeries, Value: 1}

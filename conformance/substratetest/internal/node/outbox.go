@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// nodeOutboxCases are about what waits to be taken by the peer.
+// nodeOutboxCases test when and in which order outbox rows are sent and resent.
 func nodeOutboxCases() []conformance.Case {
 	ladder := slices.Clip(suitedef.Laws("SUBSTRATE-OUTBOX-005"))
 	return []conformance.Case{
@@ -98,7 +98,7 @@ func nodeOutboxCases() []conformance.Case {
 	}
 }
 
-// rungs wants a frame to go out at these times, in ms, counted from now; the first of them has been.
+// rungs checks that a frame is resent at exactly these times, in ms. at[0] is the transmission that has just happened.
 func rungs(t *driver.T, n *driver.Node, kind string, at ...int64) {
 	for i := 1; i < len(at); i++ {
 		n.Silent("SUBSTRATE-OUTBOX-005", fmt.Sprintf("nothing is sent before %d ms", at[i]), n.Advance(at[i]-at[i-1]-1))
@@ -166,7 +166,7 @@ func headsFirst(t *driver.T) {
 		all = append(all, n.Theirs("session"))
 	}
 	var want []string
-	// Against the order of their names, so that an order by name is none.
+	// Send in reverse name order, so that a node that sorts by name fails.
 	for i := 9; i >= 0; i-- {
 		n.Send(all[i].Addr, "in flight")
 		n.Advance(10)

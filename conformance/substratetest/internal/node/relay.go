@@ -11,25 +11,25 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// An edge is a node of the relay form, connected, of which the suite is the browser and the sink.
+// An edge is a connected node of the relay form. The suite acts as its browser and its sink.
 type edge struct {
 	*driver.Node
-	ended map[*driver.Effect]bool // store calls that need no answer any more
-	sunk  []*driver.Effect        // what lies in the sink, in its order
+	ended map[*driver.Effect]bool // store calls that were answered or abandoned
+	sunk  []*driver.Effect        // the ops in the sink, in order
 }
 
-// newEdge makes an edge.
+// newEdge returns a connected edge.
 func newEdge(t *driver.T, o driver.Setup) *edge {
 	o.Form = driver.FormRelay
 	return &edge{Node: t.Connected(o), ended: map[*driver.Effect]bool{}}
 }
 
-// Out returns the store calls that are not answered, oldest first.
+// Out returns the pending store calls, oldest first.
 func (e *edge) Out() driver.Effects {
 	return slices.DeleteFunc(e.All.Of(driver.DidStore), func(d *driver.Effect) bool { return e.ended[d] })
 }
 
-// Call returns the only store call that is out; any other number breaks law and ends the case.
+// Call returns the only pending store call. Any other count violates law and ends the case.
 func (e *edge) Call(law, reason string) *driver.Effect {
 	out := e.Out()
 	if !e.T.Check(len(out) == 1, law, reason, "one store call", out.String()) {
@@ -38,7 +38,7 @@ func (e *edge) Call(law, reason string) *driver.Effect {
 	return out[0]
 }
 
-// Lies puts what a call is about into the sink, unless it lies there, and returns where and whether it did: the sink is idempotent by id.
+// Lies adds a call's op to the sink without telling the edge. It returns the op's position, and whether its id was already there.
 func (e *edge) Lies(d *driver.Effect) (seq uint64, duplicate bool) {
 	for i, x := range e.sunk {
 		if x.ID == d.ID {
@@ -49,20 +49,20 @@ func (e *edge) Lies(d *driver.Effect) (seq uint64, duplicate bool) {
 	return uint64(len(e.sunk)), false
 }
 
-// Stores has the sink store what a call is about, and tells the edge.
+// Stores adds a call's op to the sink and reports success to the edge.
 func (e *edge) Stores(d *driver.Effect) driver.Effects {
 	seq, duplicate := e.Lies(d)
 	e.ended[d] = true
 	return e.Stored(d, driver.StoredRequest{Seq: seq, Duplicate: duplicate})
 }
 
-// Fails tells the edge that a call has failed, which says nothing of what lies in the sink.
+// Fails reports to the edge that a call failed. The op may be in the sink all the same.
 func (e *edge) Fails(d *driver.Effect) driver.Effects {
 	e.ended[d] = true
 	return e.Stored(d, driver.StoredRequest{Failed: true})
 }
 
-// Settle stores whatever the edge asks for until it asks no more.
+// Settle completes store calls successfully until none is pending.
 func (e *edge) Settle() (did driver.Effects) {
 	for range 1000 {
 		out := e.Out()
@@ -75,7 +75,7 @@ func (e *edge) Settle() (did driver.Effects) {
 	return nil
 }
 
-// Swap kills the edge; another replica takes the browser over. Its calls are gone.
+// Swap replaces the edge with a new replica and reconnects. Pending store calls are abandoned.
 func (e *edge) Swap() {
 	for _, d := range e.Out() {
 		e.ended[d] = true
@@ -84,7 +84,7 @@ func (e *edge) Swap() {
 	e.Connect()
 }
 
-// Sink returns the bodies of what lies in the sink, of one object if obj is given.
+// Sink returns the bodies of the ops in the sink, only those of obj if it is not empty.
 func (e *edge) Sink(obj string) string {
 	var all []string
 	for _, d := range e.sunk {
@@ -95,24 +95,24 @@ func (e *edge) Sink(obj string) string {
 	return strings.Join(all, " ")
 }
 
-// Quiet wants no ack, no err and no store call among deeds.
+// Quiet checks that got contains no frame and no store call.
 func (e *edge) Quiet(law, reason string, got driver.Effects) bool {
 	seen := append(slices.Clone(got.Of(driver.DidTransmit)), got.Of(driver.DidStore)...)
 	return e.T.Check(len(seen) == 0, law, reason, "no frame and no store call", seen.String())
 }
 
-// relayCase is a case of an edge.
+// relayCase returns a test case for the relay form.
 func relayCase(name, title string, laws, options []string, do func(*driver.T)) conformance.Case {
 	return driver.Case("relay/"+name, title, laws, append(suitedef.Needs(driver.RelayForm), options...), do)
 }
 
-// nodeRelayCases are about an edge and what it has the sink store.
+// nodeRelayCases test how an edge stores ops in its sink.
 func nodeRelayCases() []conformance.Case {
 	return slices.Concat(edgeCases(), swapCases(), chainCases(), sideCases(), ackedCases(), failedCases(), rolledBackCases(), unrolledCases(), clearedCases(),
 		replayCases(), forgettingCases(), overdueCases(), strandedCases(), formCases())
 }
 
-// edgeCases are about the edge that knows nothing.
+// edgeCases test that an edge needs no state of its own.
 func edgeCases() []conformance.Case {
 	adopts := suitedef.Laws("SUBSTRATE-RELAY-001")
 	return []conformance.Case{
@@ -198,7 +198,7 @@ func swapCases() (out []conformance.Case) {
 	return out
 }
 
-// swapped takes one op of the browser so far and then replaces the edge.
+// swapped processes op f up to the stage that when names, and then replaces the edge.
 func (e *edge) swapped(when string, f *wire.Frame) {
 	if when != "before-it-comes" {
 		e.Gets(f)
@@ -213,7 +213,7 @@ func (e *edge) swapped(when string, f *wire.Frame) {
 	e.Swap()
 }
 
-// chainCases are about the calls of objects.
+// chainCases test the order and the contents of one object's store calls.
 func chainCases() []conformance.Case {
 	serial := suitedef.Laws("SUBSTRATE-RELAY-002")
 	return []conformance.Case{
@@ -251,7 +251,7 @@ func chainCases() []conformance.Case {
 	}
 }
 
-// sideCases are about calls of several objects.
+// sideCases test that the store calls of different objects are independent.
 func sideCases() []conformance.Case {
 	serial := suitedef.Laws("SUBSTRATE-RELAY-002")
 	return []conformance.Case{
@@ -297,7 +297,7 @@ func sideCases() []conformance.Case {
 	}
 }
 
-// orNone shows octets, and those that are none.
+// orNone quotes b, or returns "none" if it is nil.
 func orNone(b []byte) string {
 	if b == nil {
 		return "none"

@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// ackedCases are about when an edge acks.
+// ackedCases test that an edge acks an op only after it is stored.
 func ackedCases() []conformance.Case {
 	after := suitedef.Laws("SUBSTRATE-RELAY-003")
 	out := []conformance.Case{
@@ -56,21 +56,21 @@ func ackedCases() []conformance.Case {
 	return out
 }
 
-// The ways in which a store call comes to nothing.
+// failures are the ways in which a store call can fail.
 var failures = map[string]func(*edge, *driver.Effect) driver.Effects{
 	"fails": (*edge).Fails,
 	"times-out": func(e *edge, d *driver.Effect) driver.Effects {
 		e.ended[d] = true
 		return e.Advance(30_001)
 	},
-	// The op lies in the sink, but nobody has heard of it.
+	// The op is stored, but the edge is told that the call failed.
 	"fails-though-stored": func(e *edge, d *driver.Effect) driver.Effects {
 		e.Lies(d)
 		return e.Fails(d)
 	},
 }
 
-// failedCases let each op of a chain fail.
+// failedCases fail the store call of each of four queued ops in turn.
 func failedCases() (out []conformance.Case) {
 	const n = 4
 	for _, how := range []string{"fails", "times-out", "fails-though-stored"} {
@@ -101,7 +101,7 @@ func failedCases() (out []conformance.Case) {
 	return out
 }
 
-// rolledBackCases are about the frontier after a failure.
+// rolledBackCases test that a failed store call rolls the next expected seq back.
 func rolledBackCases() (out []conformance.Case) {
 	const n = 3
 	back := suitedef.Laws("SUBSTRATE-RELAY-005")
@@ -114,7 +114,7 @@ func rolledBackCases() (out []conformance.Case) {
 	return out
 }
 
-// unrolledCases are about what a failure leaves as it is.
+// unrolledCases test that a failed store call for a duplicate does not roll back past stored ops.
 func unrolledCases() []conformance.Case {
 	back := suitedef.Laws("SUBSTRATE-RELAY-005", "SUBSTRATE-RELAY-004")
 	return []conformance.Case{
@@ -157,7 +157,7 @@ func unrolledCases() []conformance.Case {
 	}
 }
 
-// clearedCases are about what a failure takes with it.
+// clearedCases test that a failed store call clears the buffered frames of its object, and of no other.
 func clearedCases() []conformance.Case {
 	back := suitedef.Laws("SUBSTRATE-RELAY-005")
 	return []conformance.Case{
@@ -192,7 +192,8 @@ func clearedCases() []conformance.Case {
 	}
 }
 
-// rollsBack fails op k of a chain that begins at a seq, and sends what is behind it again, last first, and the op itself at the end.
+// rollsBack fails op k of n, whose seqs start at first. It resends the later ops in reverse order and op k last, and checks the order in
+// the sink.
 func rollsBack(t *driver.T, first, k uint64, n int) {
 	e := newEdge(t, driver.Setup{})
 	o := e.Object("session")
@@ -224,7 +225,7 @@ func rollsBack(t *driver.T, first, k uint64, n int) {
 	t.Check(len(acks) >= len(ops)-int(k), "SUBSTRATE-RELAY-005", "the object does not stall", fmt.Sprintf("%d acks at least", len(ops)-int(k)), fmt.Sprint(len(acks)))
 }
 
-// replayCases are about an op that comes again.
+// replayCases test duplicate ops at an edge.
 func replayCases() []conformance.Case {
 	replay := suitedef.Laws("SUBSTRATE-RELAY-006")
 	return []conformance.Case{

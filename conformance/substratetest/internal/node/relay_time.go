@@ -10,13 +10,13 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// sinkHorizon is how long a sink must know an id again, in ms (SUBSTRATE-RELAY-007).
+// sinkHorizon is how long a sink must recognise a duplicate id, in ms (SUBSTRATE-RELAY-007).
 const sinkHorizon = 604_800_000
 
 // chainBound is how many ops of an object may wait behind the one that is being stored (SUBSTRATE-RELAY-008).
 const chainBound = 64
 
-// forgettingCases are about for how long a sink knows an op again.
+// forgettingCases test how long a sink must recognise duplicates.
 func forgettingCases() (out []conformance.Case) {
 	for _, ms := range []int64{0, 120_000, sinkHorizon - 1} {
 		out = append(out, relayCase(fmt.Sprintf("sink-that-forgets-after-%d-ms", ms), "an edge in front of a sink that forgets too soon cannot be made",
@@ -59,7 +59,7 @@ func forgettingCases() (out []conformance.Case) {
 	)
 }
 
-// overdueCases are about calls that take long.
+// overdueCases test store calls that time out.
 func overdueCases() []conformance.Case {
 	late := suitedef.Laws("SUBSTRATE-RELAY-008")
 	return []conformance.Case{
@@ -109,7 +109,7 @@ func overdueCases() []conformance.Case {
 	}
 }
 
-// strandedCases are about calls whose connection ends, and about how many wait.
+// strandedCases test store calls whose connection ends, and the limit on queued ops.
 func strandedCases() []conformance.Case {
 	late := suitedef.Laws("SUBSTRATE-RELAY-008")
 	return []conformance.Case{
@@ -169,7 +169,7 @@ func strandedCases() []conformance.Case {
 	}
 }
 
-// formCases are about what the form leaves as it is.
+// formCases test that the relay form keeps authorization, and that other forms do not use a sink.
 func formCases() []conformance.Case {
 	base := suitedef.Laws("SUBSTRATE-RELAY-009")
 	return []conformance.Case{

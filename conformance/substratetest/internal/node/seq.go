@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// nodeSeqCases are about gaps that stay open.
+// nodeSeqCases test the timers of sequence gaps.
 func nodeSeqCases() []conformance.Case {
 	gap := slices.Clip(suitedef.Laws("SUBSTRATE-SEQ-006", "SUBSTRATE-SEQ-007"))
 	return []conformance.Case{
@@ -113,7 +113,7 @@ func nodeSeqCases() []conformance.Case {
 	}
 }
 
-// leaveGap has the peer send the op after the next one, and returns both.
+// leaveGap makes the peer's next two ops, delivers only the second, and returns both.
 func leaveGap(n *driver.Node, o *driver.Object) (missing, ahead *wire.Frame) {
 	missing, ahead = o.Make("send", "missing"), o.Make("send", "ahead")
 	n.Silent("", "a frame ahead of its turn is neither acked nor delivered", n.Gets(ahead))

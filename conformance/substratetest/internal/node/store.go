@@ -11,15 +11,15 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// nodeStoreCases are about where things are kept, and by whom.
+// nodeStoreCases test the choice, contents, failures and ownership of stores.
 func nodeStoreCases() []conformance.Case {
 	return slices.Concat(storeChoiceCases(), storeNothingCases(), storeReleaseCases(), storeScopeCases(), storeKeptCases(), storeFailureCases(), storeOwnerCases())
 }
 
-// storageOptions are those of a listener, the one that counts first.
+// storageOptions returns a listener's storage options, highest precedence first.
 func storageOptions() []string { return []string{"storageFor", "storage", "dbPathFor", "dbPath"} }
 
-// each returns a text with what each of several is.
+// each returns the elements of the list, each prefixed with text and a space.
 func each(of []string, text string) []string {
 	out := []string{}
 	for _, x := range of {
@@ -28,7 +28,7 @@ func each(of []string, text string) []string {
 	return out
 }
 
-// storeChoiceCases are all sixteen subsets of the options.
+// storeChoiceCases test all sixteen subsets of the storage options.
 func storeChoiceCases() []conformance.Case {
 	var out []conformance.Case
 	for subset := range 16 {
@@ -45,7 +45,7 @@ func storeChoiceCases() []conformance.Case {
 		out = append(out, driver.Case("store/choice-"+strings.ToLower(name), "a listener with the options "+name+" keeps things in the first of them, and closes what it opened",
 			suitedef.Laws("SUBSTRATE-STORE-002", "SUBSTRATE-STORE-003"), suitedef.Needs(driver.StoreChoice), func(t *driver.T) {
 				peers := []string{"p1", "p2"}
-				// Options come in the other order than that in which they count.
+				// Pass the options in reverse order of precedence, so that a target that uses the first one given fails.
 				given := slices.Clone(options)
 				slices.Reverse(given)
 				r := t.Storage(driver.StorageRequest{Options: append([]string{}, given...), Peers: peers})
@@ -88,7 +88,7 @@ func storeChoiceCases() []conformance.Case {
 		}))
 }
 
-// storeNothingCases are about options that have nothing for a peer.
+// storeNothingCases test storage functions that return no store for a peer, or fail.
 func storeNothingCases() []conformance.Case {
 	var out []conformance.Case
 	for _, option := range []string{"storageFor", "dbPathFor"} {
@@ -134,7 +134,7 @@ func storeNothingCases() []conformance.Case {
 		}))
 }
 
-// storeReleaseCases are about peers that come again.
+// storeReleaseCases test peers that are loaded again after a release or a restart of the listener.
 func storeReleaseCases() []conformance.Case {
 	var out []conformance.Case
 	for _, option := range append(storageOptions(), "") {
@@ -162,7 +162,7 @@ func storeReleaseCases() []conformance.Case {
 	return out
 }
 
-// storeScopeCases are about peers that share a store.
+// storeScopeCases test peers that share a store.
 func storeScopeCases() []conformance.Case {
 	var out []conformance.Case
 	for _, kind := range []string{driver.StoreHost, driver.StoreFile} {
@@ -187,7 +187,8 @@ func storeScopeCases() []conformance.Case {
 		}))
 }
 
-// sideBySide has nodes do the same in turns, with the same names and ids but other bodies, and returns what each did and has kept.
+// sideBySide runs one interleaved scenario on the nodes, with equal names and ids but different bodies. It returns each node's effects and
+// stored state.
 func sideBySide(t *driver.T, nodes []*driver.Node) [][]string {
 	const obj, id = "shared", "the-same-id"
 	objs := make([]*driver.Object, len(nodes))

@@ -10,14 +10,14 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// A lasting store is one that outlives a restart, and the option that it needs.
+// A lastingStore is a kind of store that survives a restart, with the option that it needs.
 type lastingStore struct{ name, option string }
 
 func lastingStores() []lastingStore {
 	return []lastingStore{{driver.StoreHost, driver.HostStore}, {driver.StoreFile, driver.FileStore}, {driver.FormJournal, driver.JournalForm}}
 }
 
-// setup returns that of a node over the store.
+// setup returns the Setup of a node with this store.
 func (s lastingStore) setup() driver.Setup {
 	if s.name == driver.FormJournal {
 		return driver.Setup{Form: driver.FormJournal}
@@ -25,7 +25,7 @@ func (s lastingStore) setup() driver.Setup {
 	return driver.Setup{Store: s.name}
 }
 
-// storeKeptCases are about what is kept, in each store.
+// storeKeptCases test what each kind of store preserves across a restart.
 func storeKeptCases() []conformance.Case {
 	var out []conformance.Case
 	for _, s := range lastingStores() {
@@ -48,7 +48,7 @@ func storeKeptCases() []conformance.Case {
 	return out
 }
 
-// noneAndEmpty sends bodies and tokens that are none or of no octets, across a restart.
+// noneAndEmpty checks that absent and empty bodies and caps stay distinct across a restart.
 func noneAndEmpty(t *driver.T, s driver.Setup) {
 	const law = "SUBSTRATE-STORE-010"
 	n := t.New(s)
@@ -89,7 +89,7 @@ func noneAndEmpty(t *driver.T, s driver.Setup) {
 	}
 }
 
-// countersOutlive opens an object again when its record has expired.
+// countersOutlive checks that seqs continue when an object is reopened after its record has expired.
 func countersOutlive(t *driver.T, s driver.Setup) {
 	const law = "SUBSTRATE-STORE-010"
 	n := t.Connected(s)
@@ -105,7 +105,7 @@ func countersOutlive(t *driver.T, s driver.Setup) {
 	for _, kept := range n.Kept().Objects {
 		t.Check(kept.Obj != o.Addr, "", "the record has expired", "no record", kept.State)
 	}
-	// That a record is gone need not last by itself, but what is written after it must.
+	// The record's deletion need not be durable by itself, so force it with a durable write.
 	n.Open(n.Object("session").Addr, "session")
 	n.Restart()
 	n.Connect()
@@ -113,7 +113,7 @@ func countersOutlive(t *driver.T, s driver.Setup) {
 	t.Equal(law, "counters outlive the record of their object", last.Seq()+1, open.Seq())
 }
 
-// fourTables restarts a node that has something in each table.
+// fourTables checks that the outbox, inbox, ledger and object registry all survive a restart.
 func fourTables(t *driver.T, s driver.Setup) {
 	const law = "SUBSTRATE-STORE-001"
 	n := t.Connected(s)
@@ -138,7 +138,7 @@ func fourTables(t *driver.T, s driver.Setup) {
 	t.Check(refused != nil && refused.Code == "already_exists", law, "the registry is there: the object is live", "already_exists", fmt.Sprint(refused))
 }
 
-// storeFailureCases are about a store that refuses.
+// storeFailureCases test failing store writes and reads.
 func storeFailureCases() []conformance.Case {
 	const law = "SUBSTRATE-STORE-008"
 	lies := suitedef.Laws(law)
@@ -228,7 +228,7 @@ func storeFailureCases() []conformance.Case {
 	return out
 }
 
-// refusedAgain returns a refusal of the store; one that a rule of this side has given instead is of no use here.
+// refusedAgain returns obj and refused, but blocks the case if the node itself refused the call, not its store.
 func refusedAgain(n *driver.Node, refused *driver.RefusedCall, verb, obj string) (string, *driver.RefusedCall) {
 	if refused != nil && refused.Name == driver.ErrRefusedCall {
 		n.T.Blocked("prerequisite", "%s on %s is refused: %s", verb, obj, refused.Code)
@@ -240,14 +240,14 @@ func refusedAgain(n *driver.Node, refused *driver.RefusedCall, verb, obj string)
 type failingRun struct {
 	n            *driver.Node
 	ours, theirs *driver.Object
-	sent         *wire.Frame // by the peer, and not acked yet
+	sent         *wire.Frame // the peer's op that is not acked yet
 	sends        int
-	taken        []string // ids of what was acked
+	taken        []string // ids of the peer's acked ops
 	handled      int
 	commits      int
 }
 
-// failing has one step in so many fail, and compares what is in memory with what is kept.
+// failing injects a store failure into every nth step, n being every, and compares memory with the store after each step.
 func failing(t *driver.T, every int) {
 	const law = "SUBSTRATE-STORE-008"
 	n := t.Durable()
@@ -283,10 +283,10 @@ func failing(t *driver.T, every int) {
 	n.Acked(law, "and the frontier is where it was", n.Gets(f), f)
 }
 
-// call has the application send.
+// call has the application make a send.
 func (r *failingRun) call() { r.n.TryCall("send", r.ours.Addr, driver.CallRequest{Body: []byte("x")}) }
 
-// get hands the node what it has not acked yet, or something new.
+// get gives the node the peer's unacked op again, or else a new one.
 func (r *failingRun) get() {
 	if r.sent == nil {
 		r.sends++
@@ -299,14 +299,14 @@ func (r *failingRun) get() {
 	}
 }
 
-// free acks what the node has sent last.
+// free acks the node's latest send.
 func (r *failingRun) free() {
 	if sends := r.n.All.Frames("send"); len(sends) > 0 {
 		r.n.Ack(sends[len(sends)-1])
 	}
 }
 
-// done has the application be done with what comes first of what it is not done with.
+// done has the application handle its oldest unhandled delivery.
 func (r *failingRun) done() {
 	if r.handled == len(r.taken) {
 		return
@@ -325,7 +325,7 @@ func (r *failingRun) done() {
 	}
 }
 
-// compare compares memory with what is kept: the heads by what is sent on a new connection, and what waits in the inbox.
+// compare checks the node against its store: a reconnect must resend each outbox's first row, and the inbox must hold the unhandled ops.
 func (r *failingRun) compare() bool {
 	const law, reason = "SUBSTRATE-STORE-008", "in-memory state equals durable state after every failure"
 	kept := r.n.Kept()
@@ -346,7 +346,7 @@ func (r *failingRun) compare() bool {
 	return r.n.T.Equal(law, reason+": what was acked and is not handled", append([]string{}, r.taken[r.handled:]...), waits) && ok
 }
 
-// storeOwnerCases are about files that the substrate opens.
+// storeOwnerCases test that a store file has one owner at a time.
 func storeOwnerCases() []conformance.Case {
 	const law = "SUBSTRATE-STORE-009"
 	return []conformance.Case{

@@ -11,7 +11,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/property"
 )
 
-// Cases are the cases of what is reached through an adapter.
+// Cases returns the test cases for targets behind an adapter.
 func Cases() []conformance.Case {
 	return slices.Concat(
 		nodeRelayCases(),
@@ -38,7 +38,7 @@ func Cases() []conformance.Case {
 	)
 }
 
-// Suite is the cases of nodes alone, for targets in a Go test.
+// Suite returns a suite of only the node cases, for targets in a Go test.
 func Suite() *conformance.Suite {
 	return &conformance.Suite{
 		Name: "substrate", Protocol: "substrate", Title: "Substrate peer", Cases: Cases(), Schemes: []string{"exec"},
@@ -52,7 +52,7 @@ func Suite() *conformance.Suite {
 	}
 }
 
-// Probe greets the adapter of nodes and finds out what target and adapter do without.
+// Probe greets the adapter and returns the options that the target or the adapter does not support.
 func Probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	n := driver.NewT(t)
 	return conformance.Capabilities{Software: n.Hello.Software, Absent: n.Hello.Options}

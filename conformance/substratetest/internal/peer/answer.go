@@ -9,8 +9,8 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// asked has the target ask on the object, and returns its req: one that was not returned before, since what was not acked in time comes
-// again on a new connection.
+// asked commands the target to send a req on the object, and returns that req. It skips reqs returned earlier, because an unacked req is
+// resent on a new connection.
 func asked(o *wire.Object, text string) *wire.Frame {
 	o.Ask("", "the target is told to ask", []byte("assay:req "+o.Addr+" "+text), "res")
 	f := o.Party.Link.Expect("", "the target asks", "a req", func(f *wire.Frame) bool {
@@ -24,7 +24,7 @@ func isSendOn(addr string) func(*wire.Frame) bool {
 	return func(f *wire.Frame) bool { return f.Kind() == "send" && f.Obj() == addr }
 }
 
-// outcomes wants that ops of the target on an object have ended so, in any order.
+// outcomes waits until the target's log shows exactly these outcomes of its own ops on an object, in any order.
 func outcomes(p *wire.Party, law, reason, addr string, want ...string) {
 	slices.Sort(want)
 	p.Eventually(law, reason+": "+strings.Join(want, ", "), addr, func(lines []string) bool {
@@ -89,7 +89,7 @@ func answerCases() []conformance.Case {
 			l := o.Party.Link
 			l.Fence()
 			l.AutoAck = false
-			// Its req stays unacked; the answer to the order for it does not.
+			// Ack the answer to the command, but leave the target's req unacked.
 			told := o.Make("req", []byte("assay:req "+o.Addr+" why"))
 			l.Post(told)
 			first := l.Expect("", "the target asks or answers", "a req", isOp)
@@ -180,7 +180,7 @@ func answerCases() []conformance.Case {
 	}
 }
 
-// opening has the target open an object of a fresh name, and returns it with the open.
+// opening commands the target to open an object with a fresh name, and returns the object with Open set.
 func opening(p *wire.Party, kind string) *wire.Object {
 	p.Handed("nothing")
 	o := p.Name(kind, p.T.Accepted())

@@ -13,17 +13,17 @@ import (
 	"github.com/assay/assay/impl/substrate/engine"
 )
 
-// An app is the application of the reference, which does what the package comment says.
+// An app is the reference's application. It implements the commands in the package comment of substratetest.
 type app struct {
 	listener *substrate.Listener
-	tasks    sync.WaitGroup // what the target does on a command
+	tasks    sync.WaitGroup // goroutines started by commands
 	stopped  context.Context
 	end      context.CancelFunc
 
 	mu     sync.Mutex
 	logs   map[[2]string][]string      // by peer and object
 	held   map[[2]string]chan struct{} // by peer and word
-	closed map[[2]string]bool          // releases that were obeyed, by peer and id
+	closed map[[2]string]bool          // assay:release commands already run, by peer and id
 	denied map[[2]string]bool          // by peer and object
 }
 
@@ -43,7 +43,7 @@ func (a *app) handler() substrate.Handler {
 	}
 }
 
-// note writes a line into the log of an object.
+// note appends a line to an object's log.
 func (a *app) note(peer, obj, text string) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -59,7 +59,7 @@ func (a *app) log(peer, obj string) []byte {
 	return []byte(strings.Join(a.logs[[2]string{peer, obj}], "\n"))
 }
 
-// gate denies what is on names that are denied, or was ordered to be.
+// gate denies ops on names under "denied/", and on names that assay:deny has blocked.
 func (a *app) gate(c *engine.OpContext) engine.Denial {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -69,14 +69,14 @@ func (a *app) gate(c *engine.OpContext) engine.Denial {
 	return engine.Denial{}
 }
 
-// deny has the gate deny what is on an object from now on, or allow it again.
+// deny sets whether the gate denies a peer's ops on an object.
 func (a *app) deny(peer, obj string, denied bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.denied[[2]string{peer, obj}] = denied
 }
 
-// hold returns what is closed when a word is said.
+// hold returns the channel that assay:free closes for that word.
 func (a *app) hold(peer, word string) chan struct{} {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -90,7 +90,7 @@ func (a *app) hold(peer, word string) chan struct{} {
 func (a *app) open(ctx context.Context, o *substrate.Opening) {
 	name := o.Object.Address()
 	a.note(o.Peer.ID(), name, noted("open", o.ID, o.Cap))
-	// What cannot be answered has ended already.
+	// Errors are ignored: an open that cannot be answered has already ended.
 	switch {
 	case strings.HasPrefix(name, "reject/"):
 		_ = o.Reject(ctx, "refused", "this name is refused")
@@ -102,7 +102,7 @@ func (a *app) open(ctx context.Context, o *substrate.Opening) {
 	}
 }
 
-// noted is the line of an op.
+// noted returns the log line for an op.
 func noted(kind, id string, body []byte) string {
 	return wire.LogLine(wire.NewFrame("kind", kind, "id", id).Carrying(body))
 }
@@ -122,7 +122,7 @@ func (a *app) send(ctx context.Context, m *substrate.Message) error {
 	return nil
 }
 
-// wait waits for a word.
+// wait blocks until assay:free releases the word, or ctx ends.
 func (a *app) wait(ctx context.Context, peer, word string) error {
 	select {
 	case <-a.hold(peer, word):
@@ -132,7 +132,7 @@ func (a *app) wait(ctx context.Context, peer, word string) error {
 	}
 }
 
-// release forgets a peer but for its rows, once for each time that it is asked.
+// release drops a peer's in-memory state, once per command id, so that a redelivered command is ignored.
 func (a *app) release(peer, id string) {
 	a.mu.Lock()
 	done := a.closed[[2]string{peer, id}]
@@ -170,7 +170,7 @@ func (a *app) req(ctx context.Context, r *substrate.Request) ([]byte, error) {
 	return r.Body, nil
 }
 
-// command has the target queue an op of its own. What becomes of it is written into the log of its object.
+// command has the target queue an op of its own. The outcome is written to the log of its object.
 func (a *app) command(ctx context.Context, p *substrate.Peer, verb, rest string) error {
 	first, second, _ := strings.Cut(rest, " ")
 	switch verb {
@@ -202,7 +202,7 @@ func (a *app) command(ctx context.Context, p *substrate.Peer, verb, rest string)
 	return nil
 }
 
-// outcome waits for what becomes of an op and writes it down.
+// outcome runs do in the background and logs its result.
 func (a *app) outcome(p *substrate.Peer, verb, obj string, do func() error) {
 	a.tasks.Go(func() {
 		result := "ok"

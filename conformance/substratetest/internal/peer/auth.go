@@ -11,7 +11,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// proving takes a party of its own to where the proof is due.
+// proving runs a new party's handshake up to the point where it must send its proof.
 func proving(s *wire.T) *wire.Link {
 	l := offering(s, func(wire.Fields) {})
 	l.Chosen("", "a hello is answered")
@@ -19,8 +19,8 @@ func proving(s *wire.T) *wire.Link {
 	return l
 }
 
-// refusedWith says a proof and wants the connection to be refused. One of another size than a proof has is malformed as well, which is
-// 4002; no law says what comes first.
+// refusedWith sends a proof and expects the target to close with 4003. A proof of the wrong size is also malformed, and no law says which
+// check comes first, so 4002 is accepted for it too.
 func refusedWith(l *wire.Link, law, reason string, proof []byte) {
 	l.Say(wire.Fields{"t": "proof", "proof": proof})
 	codes := []int{4003}
@@ -177,7 +177,7 @@ func authCases() []conformance.Case {
 	return append(out, tamperCases()...)
 }
 
-// tamperCases prove with a view of the tuple that differs in one element.
+// tamperCases send proofs computed over a transcript that differs in one element.
 func tamperCases() []conformance.Case {
 	var out []conformance.Case
 	for i, element := range []string{"version", "features", "auth", "seal", "sign", "codec", "scope", "connid"} {

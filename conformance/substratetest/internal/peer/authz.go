@@ -98,9 +98,9 @@ func authzVerbCases() []conformance.Case {
 	)
 }
 
-// authzLiveCases have the gate change its mind about an object that is live.
+// authzLiveCases change the authorization policy for a live object.
 func authzLiveCases() []conformance.Case {
-	// switched returns a live object, and what has the target deny or allow it.
+	// switched returns a live object, and a function that commands the target to deny or allow it.
 	switched := func(s *wire.T) (*wire.Object, func(verb string)) {
 		o := s.Session()
 		told := o.Party.Live("session", s.Accepted())

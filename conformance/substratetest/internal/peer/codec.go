@@ -10,14 +10,14 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// A vector is octets that no strict decoder takes, made of a frame that would be taken as it is.
+// A vector is a malformed variant of a valid frame, which a strict decoder must reject.
 type vector struct {
 	name, title string
 	law         string
 	spoil       func(o *wire.Object) []byte
 }
 
-// envelope returns a frame whose envelope is written by hand: pairs of encoded keys and values, sorted as they stand.
+// envelope encodes f's envelope without a body. If set, change edits the sorted key-value pairs, and lead edits the encoded map.
 func envelope(f *wire.Frame, change func(pairs [][2][]byte) [][2][]byte, lead func(env []byte) []byte) []byte {
 	var pairs [][2][]byte
 	for key, v := range f.Env {
@@ -34,14 +34,14 @@ func envelope(f *wire.Frame, change func(pairs [][2][]byte) [][2][]byte, lead fu
 	return slices.Concat(wire.AppendHead(nil, wire.MajorMap, 1), wire.Encode("env"), env)
 }
 
-// extra returns a spoiling that adds an unknown field with a value written by hand.
+// extra returns a spoil function that adds an unknown field with the given raw value.
 func extra(value []byte) func(o *wire.Object) []byte {
 	return func(o *wire.Object) []byte {
 		return o.At("send", o.Seq+1, nil).With("zz", wire.Verbatim(value)).Octets()
 	}
 }
 
-// instead returns a spoiling that writes a field by hand.
+// instead returns a spoil function that replaces a field's value with raw bytes.
 func instead(field string, value func(f *wire.Frame) []byte) func(o *wire.Object) []byte {
 	return func(o *wire.Object) []byte {
 		f := o.At("send", o.Seq+1, nil)

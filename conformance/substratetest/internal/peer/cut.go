@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// strides says how far apart the octets are at which a dialogue is cut: each is, where connections are cheap and there is time.
+// strides returns the distance in bytes between cut points: 1, or more if connections are slow or the case is short of time.
 func strides(s *wire.T) int {
 	spent := time.Since(s.Began)
 	switch {
@@ -22,7 +22,7 @@ func strides(s *wire.T) int {
 	return 1
 }
 
-// leave ends a connection: with a reset after an even number of octets, in an orderly way after an odd one.
+// leave ends a connection: with a reset if n is even, with an orderly close if it is odd.
 func leave(l *wire.Link, n int) {
 	if n%2 == 0 {
 		l.Cut()
@@ -31,8 +31,8 @@ func leave(l *wire.Link, n int) {
 	l.Conn.Close()
 }
 
-// broken has a connection of the party end after each number of octets of a message, made anew each time, and connects again. Resume says
-// what follows, and is told whether the whole message was written.
+// broken cuts the party's connection at successive byte offsets of a frame, with a new frame from make each time, and reconnects. It then
+// calls resume with the frame and whether all of it was written.
 func broken(p *wire.Party, make func() *wire.Frame, resume func(f *wire.Frame, whole bool)) {
 	for n := 0; ; n += strides(p.T) {
 		f := make()
@@ -180,7 +180,7 @@ func cutCases() []conformance.Case {
 	}
 }
 
-// faultCases spoil whole frames of a dialogue at exact places.
+// faultCases drop, duplicate or reorder whole frames, at each position of a dialogue.
 func faultCases() []conformance.Case {
 	const count = 6
 	everywhere := func(name, title string, laws []string, spoil func(frames []*wire.Frame, at int) []*wire.Frame) conformance.Case {

@@ -50,7 +50,7 @@ func dedupeCases() []conformance.Case {
 			f := o.Send("once")
 			behind := o.Served()
 			told.Restart()
-			// Without a frontier the ledger alone knows a copy.
+			// After a restart the target expects no particular seq, so only the ledger can detect the duplicate.
 			o.Takes("SUBSTRATE-DEDUPE-002", "the ledger outlives a restart", f)
 			o.Takes("SUBSTRATE-DEDUPE-002", "the ledger outlives a restart", behind)
 			got := o.Handed("send")
@@ -136,7 +136,7 @@ func dedupeCases() []conformance.Case {
 				p.Eventually("", "the handler has begun", a.Addr, func(lines []string) bool { return slices.Contains(lines, wire.LogLine(held)) })
 				b.Restart()
 				p.Book = nil
-				// Without a frontier the ledger alone knows a copy.
+				// After a restart the target expects no particular seq, so only the ledger can detect the duplicate.
 				a.Takes("SUBSTRATE-DEDUPE-007", whole, behind)
 				b.Ask("SUBSTRATE-DEDUPE-007", whole, []byte("assay:free "+word), "res")
 				p.Eventually("SUBSTRATE-DEDUPE-007", whole+", and each once: "+wire.LogLine(behind), a.Addr, func(lines []string) bool {

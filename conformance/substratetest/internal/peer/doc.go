@@ -1,2 +1,2 @@
-// Package peer holds the cases for peers that listen on a WebSocket, by law group.
+// Package peer holds the test cases for peers that listen on a WebSocket, grouped by law.
 package peer

@@ -34,7 +34,7 @@ func finalityCases() []conformance.Case {
 				id = f.ID()
 			}
 			b.Link.Fence()
-			// The id is one that the other peer has used.
+			// Reuse an id from the other peer's frames, which must not be in the ledger.
 			f := a.Takes("SUBSTRATE-FINALITY-004", "the next legitimate op is in sequence", a.Make("req", nil).With("id", id))
 			a.Party.Link.Answered("SUBSTRATE-FINALITY-004", "and taken: nothing is in the ledger", f, "res")
 		}),
@@ -185,7 +185,7 @@ func finalityCases() []conformance.Case {
 	}
 	for _, c := range []struct {
 		code   string
-		object bool // of object scope
+		object bool // the code ends the whole object
 	}{
 		{"no_such_object", true},
 		{"closed", true},
@@ -217,7 +217,7 @@ func finalityCases() []conformance.Case {
 	return out
 }
 
-// head has the target queue messages and leaves the first in flight, unacked.
+// head commands the target to queue n sends, and returns the object and the first send, which is left unacked.
 func head(s *wire.T, n string) (*wire.Object, *wire.Frame) {
 	p := s.Peer()
 	told, o := p.Live("session", s.Accepted()), p.Live("session", s.Accepted())

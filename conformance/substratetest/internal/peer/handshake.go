@@ -17,7 +17,7 @@ func handshakeCases() []conformance.Case {
 	return slices.Concat(helloCases(), selectionCases(), stageCases())
 }
 
-// offering has a party of its own say an edited hello.
+// offering dials as a new party and sends a hello that edit has changed.
 func offering(s *wire.T, edit func(hello wire.Fields)) *wire.Link {
 	l := s.Party().Dial()
 	hello := l.Offer()
@@ -26,7 +26,7 @@ func offering(s *wire.T, edit func(hello wire.Fields)) *wire.Link {
 	return l
 }
 
-// slot replaces what is offered for a slot.
+// slot returns an edit that replaces the names offered for a slot.
 func slot(name string, offered ...any) func(wire.Fields) {
 	return func(hello wire.Fields) {
 		slots := maps.Clone(hello["slots"].(map[string]any))
@@ -35,7 +35,7 @@ func slot(name string, offered ...any) func(wire.Fields) {
 	}
 }
 
-// helloCases spoil one field of the hello.
+// helloCases send hellos with one invalid field.
 func helloCases() []conformance.Case {
 	set := func(name string, v any) func(wire.Fields) { return func(h wire.Fields) { h[name] = v } }
 	drop := func(name string) func(wire.Fields) { return func(h wire.Fields) { delete(h, name) } }

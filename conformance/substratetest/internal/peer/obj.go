@@ -164,7 +164,7 @@ func objKindCases() []conformance.Case {
 	}
 }
 
-// told has the target open a name, and returns the open, which is not answered.
+// told commands the target to open a name, and returns the object and the target's unanswered open.
 func told(p *wire.Party) (o *wire.Object, theirs *wire.Frame) {
 	told := p.Live("session", p.T.Accepted())
 	o = p.Name("session", p.T.Accepted())
@@ -172,7 +172,7 @@ func told(p *wire.Party) (o *wire.Object, theirs *wire.Frame) {
 	return o, p.Link.Expect("", "the target opens", "an open", func(f *wire.Frame) bool { return f.Kind() == "open" && f.Obj() == o.Addr })
 }
 
-// objGlareCases have both sides open one name, or one close what the other opens.
+// objGlareCases have both sides open the same name at once, or one side close a name while the other opens it.
 func objGlareCases() []conformance.Case {
 	glare := func(prefix string) func(*wire.T) (*wire.Object, *wire.Frame, *wire.Frame) {
 		return func(s *wire.T) (*wire.Object, *wire.Frame, *wire.Frame) {

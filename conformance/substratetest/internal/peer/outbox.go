@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// manual connects a party that acks nothing by itself from here on, with an object that is live.
+// manual connects a new party, opens a session, and turns automatic acks off.
 func manual(s *wire.T) *wire.Object {
 	o := s.Session()
 	o.Party.Link.Fence()
@@ -18,7 +18,7 @@ func manual(s *wire.T) *wire.Object {
 	return o
 }
 
-// comeAgain connects again, acking nothing by itself.
+// comeAgain cuts the party's connection and reconnects with automatic acks off.
 func comeAgain(p *wire.Party) *wire.Link {
 	p.Link.Cut()
 	l := p.Dial()
@@ -27,7 +27,7 @@ func comeAgain(p *wire.Party) *wire.Link {
 	return l
 }
 
-// isOp matches what is acked.
+// isOp matches an op or an answer: a frame that needs an ack.
 func isOp(f *wire.Frame) bool { return f.Env != nil && f.Durable() }
 
 const oneInFlight = "at most one op of an object and direction is in flight"

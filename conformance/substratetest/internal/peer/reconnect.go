@@ -86,7 +86,7 @@ func takeoverCases() []conformance.Case {
 			o.Party.Link.Post(f)
 			o.Party.Link.Expect("", "the answer comes", "a res", wire.IsAnswer(f.ID()))
 			o.Party.Link.Cut()
-			// The first of them may come before the target knows of the cut.
+			// The first of these peers may connect before the target has noticed the cut.
 			for range 3 {
 				other := s.Peer()
 				other.Link.Never("SUBSTRATE-RECONNECT-006", "no row of the first peer is sent to another", func(*wire.Frame) bool { return true })
@@ -121,7 +121,7 @@ func takeoverCases() []conformance.Case {
 				order := told.Forgotten()
 				told.Takes("SUBSTRATE-STORE-006", "the peer goes on from its rows", order)
 				told.Ask("SUBSTRATE-STORE-006", "the object is live as before", nil, "res")
-				// Without a frontier the ledger alone knows a copy.
+				// After a restart the target expects no particular seq, so only the ledger can detect the duplicate.
 				o.Takes("SUBSTRATE-STORE-001", "the ledger is as before", first)
 				o.Takes("SUBSTRATE-STORE-001", "the ledger is as before", behind)
 			}

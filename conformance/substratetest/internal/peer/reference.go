@@ -16,7 +16,7 @@ import (
 	"github.com/assay/assay/impl/substrate/handshake"
 )
 
-// What the reference is called, and what it knows its peers by.
+// The reference's peer id, and the path at which it listens with auth none.
 const (
 	referenceID   = "ref"
 	ReferenceNone = "/none"
@@ -26,7 +26,7 @@ const (
 func Profile() conformance.Profile {
 	return conformance.Profile{
 		Name: "ref", Title: "Assay's reference peer",
-		// Nobody waits for long but where something else keeps the processor.
+		// The deadlines are generous, because they matter only when the machine is busy.
 		Deadlines: conformance.ProfileDeadlines{
 			Reply: conformance.Duration(5 * time.Second), Close: conformance.Duration(6 * time.Second), Case: conformance.Duration(time.Minute),
 		},
@@ -37,8 +37,8 @@ func Profile() conformance.Profile {
 	}
 }
 
-// ServeReference serves the reference on a free loopback port until stop is called: with keys, and at another path with auth none.
-// Around is put around what serves its connections, and handler around its application.
+// ServeReference serves the reference on a free loopback port until stop is called: with keys at /, and with auth none at ReferenceNone.
+// around wraps its HTTP handler, and handler wraps its application.
 func ServeReference(
 	around func(http.Handler) http.Handler, handler func(substrate.Handler) substrate.Handler,
 ) (address string, stop func(), err error) {
@@ -96,10 +96,10 @@ func referenceListener(auth handshake.Auth, handler func(substrate.Handler) subs
 	}, nil
 }
 
-// Unchanged puts nothing around x.
+// Unchanged returns x. It is the no-op wrapper for ServeReference.
 func Unchanged[T any](x T) T { return x }
 
-// Reference starts the reference, and has its engine behind an adapter.
+// Reference starts the reference on a WebSocket, and also provides the adapter for its engine.
 func Reference(context.Context) (*conformance.Reference, error) {
 	address, stop, err := ServeReference(Unchanged[http.Handler], Unchanged[substrate.Handler])
 	if err != nil {

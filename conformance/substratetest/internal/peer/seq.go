@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// window is how far ahead of the frontier a frame is buffered (SUBSTRATE-SEQ-004).
+// window is how far ahead of the next expected seq a frame is buffered (SUBSTRATE-SEQ-004).
 const window = 64
 
 func seqCases() []conformance.Case {

@@ -11,7 +11,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// Cases are those of a peer that listens.
+// Cases returns the test cases for a peer that listens on a WebSocket.
 func Cases() []conformance.Case {
 	all := slices.Concat(
 		wireCases(), codecCases(), addrCases(), verbCases(), objCases(), seqCases(), outboxCases(), ackCases(),
@@ -24,14 +24,14 @@ func Cases() []conformance.Case {
 	return all
 }
 
-// one is a case with no needs but what most have.
+// one returns a peer test case that requires the given options.
 func one(name, title string, laws []string, options []string, do func(*wire.T)) conformance.Case {
 	return conformance.Case{
 		ID: "substrate/peer/" + name, Title: title, Laws: laws, Needs: conformance.Needs{Options: options}, Run: wire.Run(do),
 	}
 }
 
-// Probe finds out whether the target can be judged at all: it lets the suite in, accepts an object, and answers a req.
+// Probe checks that the target can be tested at all: it completes a handshake, accepts an object, and answers a req.
 func Probe(t *conformance.T) conformance.Capabilities {
 	s := wire.NewT(t)
 	p := s.PeerProfile()
@@ -66,7 +66,7 @@ func Probe(t *conformance.T) conformance.Capabilities {
 	return caps
 }
 
-// Alive repeats the shortest useful dialogue.
+// Alive checks that the target still works, by connecting and opening a session.
 func Alive(_ context.Context, t *conformance.T) {
 	if suitedef.OverNetwork(t) {
 		wire.NewT(t).Session()

@@ -18,7 +18,7 @@ func wireCases() []conformance.Case {
 
 const opaque = "a body is carried as it is, and none is not the same as one of no octets"
 
-// showBody tells a body from none.
+// showBody formats a body, distinguishing an absent one from an empty one.
 func showBody(b []byte) string {
 	if b == nil {
 		return "none"
@@ -53,13 +53,13 @@ func wireBodyCases() []conformance.Case {
 		}))
 }
 
-// A spoiling is a field of an op that breaks the rules of the envelope.
+// A spoiling is an envelope field with a list of invalid values for it.
 type spoiling struct {
 	field  string
 	values []any
 }
 
-// A v that is not the version ends the connection, and is not among them.
+// spoilings omits v, because a wrong version ends the connection.
 var spoilings = []spoiling{
 	{"obj", []any{1, []byte("x"), []any{}, true}},
 	{"objKind", []any{1, []byte("session"), true}},
@@ -132,7 +132,7 @@ func wireFieldCases() []conformance.Case {
 	)
 }
 
-// wireKindCases hold each kind to the fields that it must have.
+// wireKindCases test the required fields of each kind of frame.
 func wireKindCases() []conformance.Case {
 	const rule = "a frame that lacks a field which its kind requires is bad_frame"
 	var out []conformance.Case
@@ -152,7 +152,7 @@ func wireKindCases() []conformance.Case {
 				case "id":
 					l.Never("SUBSTRATE-WIRE-003", "a frame without an id is dropped", func(f *wire.Frame) bool { return f.Kind() == "err" || f.Kind() == "ack" })
 				case "obj", "objKind":
-					// Whether what is not there is a fault of the address is left open.
+					// The laws do not say whether a missing field is a frame error or an address error, so several codes are accepted.
 					got := l.Expect("SUBSTRATE-WIRE-003", rule, "one terminal err", wire.HasID(f.ID()))
 					s.Check(got.Bounce() && slices.Contains([]string{"bad_frame", "bad_address", "unsupported"}, got.Code()), "SUBSTRATE-WIRE-003", rule,
 						"err bad_frame", got.String())
