@@ -21,23 +21,23 @@ type Bus struct {
 	env       Environment
 	transport Transport
 
-	// mu guards all below. Each call, frame, message and timer is one task under it.
+	// mu guards the fields below. Each API call, frame, message and timer runs as one task that holds mu.
 	mu      sync.Mutex
 	cluster *cluster.Cluster
 	renew   func() // tells the storage that a task begins
-	settle  func() // tells the channel that a task has ended; nil: it does not want to know
-	micro   queue  // to run at the end of the task
-	calls   queue  // of the application, in order, to be made outside the lock
+	settle  func() // tells the channel that a task has ended; nil if the channel is not a Settler
+	micro   queue  // microtasks, run at the end of the current task
+	calls   queue  // application callbacks, run in order outside the lock
 	calling bool
 
 	handlers  map[string][]*Subscription // by topic
-	topics    []string                   // those with handlers, in the order in which they came
+	topics    []string                   // topics with handlers, in subscription order
 	listeners []*listener
 	life      life
 	trace     tracer
 }
 
-// listener is one function of the application that is told of errors or of the status.
+// A listener is an application callback for errors or for status changes.
 type listener struct {
 	onError  func(error)
 	onStatus func(Status)
@@ -87,8 +87,8 @@ func New(c Config) (*Bus, error) {
 	return b, nil
 }
 
-// do runs one task and its microtasks, and then makes the calls of the application that follow, in order: those that other tasks or
-// the application itself cause meanwhile come after.
+// do runs one task and its microtasks under the lock, then runs the queued application callbacks in order. If another call of do is
+// already running callbacks, that call runs the new ones too.
 func (b *Bus) do(task func()) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -110,7 +110,7 @@ func (b *Bus) do(task func()) {
 	}
 }
 
-// later has a function run at the end of the task, or when the environment says.
+// later schedules f for the end of the current task, or through Environment.Defer if that is set.
 func (b *Bus) later(f func()) {
 	if b.env.Defer != nil {
 		b.env.Defer(func() { b.do(f) })
@@ -119,17 +119,17 @@ func (b *Bus) later(f func()) {
 	b.micro.push(f)
 }
 
-// outside calls a function without the lock, and takes it again however that ends.
+// outside calls f with the lock released, and reacquires the lock even if f panics.
 func (b *Bus) outside(f func()) {
 	b.mu.Unlock()
 	defer b.mu.Lock()
 	f()
 }
 
-// call has a function of the application called after the task.
+// call queues an application callback to run after the task.
 func (b *Bus) call(f func()) { b.calls.push(f) }
 
-// open opens the channel of the cluster. What arrives for a channel that has been closed is ignored.
+// open opens the cluster's channel. Frames that arrive after the channel is closed are ignored.
 func (b *Bus) open(name string) (cluster.Channel, error) {
 	ch := &channel{b: b}
 	inner, err := b.env.Open(name, func(f signal.Frame) {
@@ -149,7 +149,7 @@ func (b *Bus) open(name string) (cluster.Channel, error) {
 	return ch, nil
 }
 
-// channel is a channel that knows whether it is closed.
+// channel wraps a cluster.Channel to record that it was closed.
 type channel struct {
 	cluster.Channel
 	b      *Bus
@@ -162,7 +162,7 @@ func (c *channel) Close() {
 	c.Channel.Close()
 }
 
-// busClock is the clock of the environment, whose functions become tasks.
+// busClock wraps the environment's clock so that timer callbacks run as tasks of the bus.
 type busClock struct{ b *Bus }
 
 func (c busClock) Now() int64 { return c.b.env.Clock.Now() }
@@ -171,7 +171,7 @@ func (c busClock) After(ms int64, f func()) func() { return c.b.timed(c.b.env.Cl
 
 func (c busClock) Every(ms int64, f func()) func() { return c.b.timed(c.b.env.Clock.Every, ms, f) }
 
-// timed starts a timer. Once it was stopped its function is not run, even if the timer has fired.
+// timed starts a timer and returns its stop function. After a stop f never runs, even if the timer has already fired.
 func (b *Bus) timed(start func(int64, func()) func(), ms int64, f func()) func() {
 	stopped := false
 	stop := start(ms, func() {
@@ -234,7 +234,7 @@ func (s *Subscription) Unsubscribe() {
 	})
 }
 
-// live reports whether the handler is still there.
+// live reports whether the handler is still subscribed.
 func (s *Subscription) live() bool { return slices.Contains(s.bus.handlers[s.topic], s) }
 
 // Publish sends data, a JSON value, to the subscribers of a topic through the tab that owns it (DATABUS-PUBLISH-001). Failures go to
@@ -279,7 +279,7 @@ func (b *Bus) fail(op, topic string, err error) {
 	}
 }
 
-// guard calls a function of the application that is told of errors. Whatever it does with them, the bus goes on.
+// guard calls an application callback and ignores any panic, so that a faulty callback cannot stop the bus.
 func guard(f func()) {
 	defer func() { _ = recover() }()
 	f()

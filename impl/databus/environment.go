@@ -64,7 +64,7 @@ func randomID() string {
 	return hex.EncodeToString(octets[:])
 }
 
-// wallClock is the clock of the process.
+// wallClock is the system clock.
 type wallClock struct{}
 
 func (wallClock) Now() int64 { return time.Now().UnixMilli() }

@@ -8,8 +8,8 @@ import (
 	"github.com/assay/assay/impl/databus/signal"
 )
 
-// message is a publication that the transport got. It goes on only if this worker owns the topic at that moment; then it is broadcast once
-// and dispatched here (DATABUS-GATE-001, DATABUS-GATE-002).
+// message handles a publication from the transport. If this worker owns the topic now, the publication is broadcast once and dispatched
+// locally; otherwise it is dropped (DATABUS-GATE-001, DATABUS-GATE-002).
 func (b *Bus) message(topic string, data json.RawMessage) {
 	if !b.cluster.IsAssigned(topic) {
 		return
@@ -26,7 +26,7 @@ func (b *Bus) message(topic string, data json.RawMessage) {
 	b.dispatch(topic, data)
 }
 
-// event is a frame of the owner of some topic (DATABUS-EVENT-001).
+// event handles an EVENT frame, in which a topic's owner forwards a publication (DATABUS-EVENT-001).
 func (b *Bus) event(e signal.Event) {
 	if e.EventType != signal.PublicationType {
 		return
@@ -41,8 +41,8 @@ func (b *Bus) event(e signal.Event) {
 	b.dispatch(p.Topic, p.Data)
 }
 
-// dispatch has the handlers of a topic called if the tab subscribes it (DATABUS-GATE-003). One that is removed before its turn is not
-// called (DATABUS-INV-002), one that panics is reported and holds up no other (DATABUS-GATE-007).
+// dispatch queues calls to a topic's handlers if the tab subscribes to it (DATABUS-GATE-003). A handler that is removed before its turn
+// is skipped (DATABUS-INV-002). A panic is reported and does not affect the other handlers (DATABUS-GATE-007).
 func (b *Bus) dispatch(topic string, data json.RawMessage) {
 	if !b.cluster.HasSubscriber(topic) {
 		return
@@ -67,7 +67,7 @@ func (b *Bus) dispatch(topic string, data json.RawMessage) {
 	}
 }
 
-// handle calls a handler and returns what it panicked with, as an error.
+// handle calls a handler and converts a panic into an error.
 func handle(h Handler, topic string, data json.RawMessage) (err error) {
 	defer func() {
 		if v := recover(); v != nil {

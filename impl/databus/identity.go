@@ -20,7 +20,7 @@ type Page struct {
 	HasOpener bool
 
 	mu  sync.Mutex
-	tab string // empty: no bus has asked yet
+	tab string // the tab id; empty until TabID is first called
 }
 
 // TabID returns the tab id: the one in the session, if there is one and it is not a copy, or else a new one from random

@@ -9,28 +9,28 @@ const RecoveryCooldown = 1000
 // MaxWaiting is the maximum number of publications queued while the transport opens.
 const MaxWaiting = 1000
 
-// life is what a bus knows of its transport.
+// life holds the lifecycle state of a bus and its transport.
 type life struct {
 	started, stopping, suspended bool
-	halted                       bool // stopped by the application: only a start ends that
-	restart                      bool // a start was asked for during the stop
+	halted                       bool // stopped by the application; disables AutoStart until the next Start
+	restart                      bool // Start was called while the bus was stopping
 	ready                        bool // the transport is connected and takes operations
-	proven                       bool // an opening has succeeded since the start
+	proven                       bool // the transport has opened successfully since the start
 	status                       Status
 	flagged                      map[string]bool // topics that the transport was asked to subscribe
 	waiting                      []publication
 
-	opening  *wait // nil: none is asked for or in flight that is still wanted
-	ending   *wait // of the stop that goes on
+	opening  *wait // the queued or running attempt to open the transport; nil if there is none or it was abandoned
+	ending   *wait // completes when the current stop has finished
 	open     bool  // the transport was started and not stopped since
-	session  int   // of the transport; what an older one says is ignored
+	session  int   // numbers the transport's connections; events from an older one are ignored
 	cancel   context.CancelFunc
-	queue    []func() // openings and stops, each after the one before
+	queue    []func() // transport opens and stops, run one at a time in order
 	idle     chan struct{}
 	working  bool
-	recovery func() // stops the timer of the recovery; nil: none runs
-	// recovered is when a recovery was last scheduled. At first it is 0, as in 0.1.0, so that a clock below the cooldown holds the first one
-	// up.
+	recovery func() // stops the reconnect timer; nil if none is running
+	// recovered is when a reconnect was last scheduled. It starts at 0, as in version 0.1.0, so no reconnect is scheduled while the clock
+	// reads less than RecoveryCooldown.
 	recovered int64
 }
 
@@ -60,7 +60,8 @@ func (b *Bus) Start(ctx context.Context) error {
 	return w.until(ctx)
 }
 
-// starting starts the bus and returns what to wait for, and whether that is the stop which goes on, after which it starts.
+// starting starts the bus and returns the operation to wait for. If queued is true, w is the stop in progress, and the bus starts when
+// that has finished.
 func (b *Bus) starting() (w *wait, queued bool) {
 	switch {
 	case !b.life.stopping:
@@ -73,7 +74,7 @@ func (b *Bus) starting() (w *wait, queued bool) {
 	return b.finished(nil), false
 }
 
-// begin starts the bus if it does not run.
+// begin starts the bus unless it is running or stopping.
 func (b *Bus) begin() {
 	l := &b.life
 	if l.started || l.stopping {
@@ -89,14 +90,14 @@ func (b *Bus) begin() {
 	b.trace.note("start")
 }
 
-// wake starts a bus that starts on its own and does not run (DATABUS-LIFECYCLE-002).
+// wake starts the bus if AutoStart is set and the application has not stopped it (DATABUS-LIFECYCLE-002).
 func (b *Bus) wake() {
 	if b.cfg.AutoStart && !b.life.halted {
 		b.begin()
 	}
 }
 
-// pending returns what the opening of the transport waits for. If none goes on and the transport is not ready, one begins.
+// pending returns a wait that completes when the transport is open. It starts an attempt to open the transport if one is needed.
 func (b *Bus) pending() *wait {
 	l := &b.life
 	switch {
@@ -108,7 +109,7 @@ func (b *Bus) pending() *wait {
 	return b.reopen()
 }
 
-// reopen has the transport opened after whatever goes on with it, unless that is due already.
+// reopen queues an attempt to open the transport, unless one is already pending.
 func (b *Bus) reopen() *wait {
 	if b.life.opening == nil {
 		w := b.newWait()
@@ -118,7 +119,7 @@ func (b *Bus) reopen() *wait {
 	return b.life.opening
 }
 
-// enqueue has an opening or a stop run after all that were asked for before (DATABUS-LIFECYCLE-001).
+// enqueue queues a transport open or stop, to run after all earlier ones (DATABUS-LIFECYCLE-001).
 func (b *Bus) enqueue(f func()) {
 	l := &b.life
 	l.queue = append(l.queue, f)
@@ -129,7 +130,7 @@ func (b *Bus) enqueue(f func()) {
 	}
 }
 
-// work runs what is queued until nothing is.
+// work runs the queued transport operations until the queue is empty.
 func (b *Bus) work(idle chan struct{}) {
 	defer close(idle)
 	for {
@@ -146,7 +147,7 @@ func (b *Bus) work(idle chan struct{}) {
 	}
 }
 
-// openTransport opens the transport if it is still wanted.
+// openTransport opens the transport, unless the attempt w has been abandoned.
 func (b *Bus) openTransport(w *wait) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
@@ -169,8 +170,8 @@ func (b *Bus) openTransport(w *wait) {
 	b.do(func() { b.opened(w, err) })
 }
 
-// opened is the end of an opening. If the page was hidden or the bus stopped meanwhile it is no failure, whatever it is
-// (DATABUS-LIFECYCLE-003).
+// opened handles the result of an attempt to open the transport. If the page was hidden or the bus stopped meanwhile, any error is
+// ignored (DATABUS-LIFECYCLE-003).
 func (b *Bus) opened(w *wait, err error) {
 	l := &b.life
 	l.cancel = func() {}
@@ -198,7 +199,7 @@ func (b *Bus) opened(w *wait, err error) {
 	w.finish(err)
 }
 
-// abandon ends a start whose first opening has failed. The handlers stay for the next one (DATABUS-LIFECYCLE-002).
+// abandon undoes a start whose first attempt to open the transport failed. Handlers are kept for the next start (DATABUS-LIFECYCLE-002).
 func (b *Bus) abandon() {
 	b.cluster.Stop()
 	b.life.started = false
@@ -224,7 +225,7 @@ func (b *Bus) stopTransport() {
 	}
 }
 
-// detach gives up the opening that goes on, and what the transport says until it is opened anew.
+// detach abandons the pending open and the queued publications. Transport events are ignored until the next open.
 func (b *Bus) detach() {
 	b.life.opening, b.life.waiting = nil, nil
 	b.life.session++
@@ -287,7 +288,7 @@ func (b *Bus) Stop(ctx context.Context) error {
 	return nil
 }
 
-// end begins to stop the bus, and returns what to wait for.
+// end begins stopping the bus and returns a wait that completes when it has stopped.
 func (b *Bus) end() *wait {
 	l := &b.life
 	clear(b.handlers)
@@ -297,7 +298,7 @@ func (b *Bus) end() *wait {
 		return l.ending
 	}
 	if !l.started {
-		b.setStatus(Disconnected) // of a bus that could not start
+		b.setStatus(Disconnected) // clears the Failed status left by a failed start
 		return b.finished(nil)
 	}
 	l.stopping, l.ending = true, b.newWait()

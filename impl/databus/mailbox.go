@@ -2,8 +2,7 @@ package databus
 
 import "sync"
 
-// A mailbox calls functions one after the other, in the order in which they came, apart from whoever put them in. Its goroutine runs only
-// while there is something to call.
+// A mailbox runs functions one at a time, in FIFO order, on its own goroutine. The goroutine exits when the queue is empty.
 type mailbox struct {
 	mu      sync.Mutex
 	queue   queue
@@ -11,7 +10,7 @@ type mailbox struct {
 	closed  bool
 }
 
-// put has f called. A mailbox that is closed drops it.
+// put queues f, or drops it if the mailbox is closed.
 func (m *mailbox) put(f func()) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -39,7 +38,7 @@ func (m *mailbox) run() {
 	}
 }
 
-// close drops what has not been called.
+// close closes the mailbox and drops the queued functions.
 func (m *mailbox) close() {
 	m.mu.Lock()
 	defer m.mu.Unlock()

@@ -5,13 +5,13 @@ import (
 	"errors"
 )
 
-// receiver is what one session of the transport tells the bus.
+// receiver passes the events of one transport session to the bus. Events of an outdated session are ignored.
 type receiver struct {
 	b       *Bus
 	session int
 }
 
-// Status takes the status of the transport.
+// Status implements [Receiver].
 func (r receiver) Status(s Status) {
 	r.b.do(func() {
 		if r.session == r.b.life.session && r.b.life.started && !r.b.life.suspended && !r.b.life.stopping {
@@ -20,7 +20,7 @@ func (r receiver) Status(s Status) {
 	})
 }
 
-// Message takes a publication of the server.
+// Message implements [Receiver].
 func (r receiver) Message(topic string, data json.RawMessage) {
 	r.b.do(func() {
 		if r.session == r.b.life.session {
@@ -29,7 +29,7 @@ func (r receiver) Message(topic string, data json.RawMessage) {
 	})
 }
 
-// setStatus takes a status of the transport. Handlers, subscriptions and assignments stay as they are (DATABUS-RECONNECT-001).
+// setStatus applies a transport status. It leaves handlers, subscriptions and assignments unchanged (DATABUS-RECONNECT-001).
 func (b *Bus) setStatus(s Status) {
 	l := &b.life
 	before := l.status
@@ -58,8 +58,8 @@ func (b *Bus) setStatus(s Status) {
 	}
 }
 
-// replay asks a transport that has connected for every topic that this worker owns, and for nothing else (DATABUS-RECONNECT-002); then
-// what waited is sent.
+// replay subscribes a newly connected transport to exactly the topics that this worker owns (DATABUS-RECONNECT-002), then sends the
+// queued publications.
 func (b *Bus) replay() {
 	l := &b.life
 	l.ready = true
@@ -74,7 +74,7 @@ func (b *Bus) replay() {
 	}
 }
 
-// recoverLater schedules one opening after an error (DATABUS-RECONNECT-003). Other states schedule none (DATABUS-RECONNECT-004).
+// recoverLater schedules one reconnect after an error (DATABUS-RECONNECT-003). No other status triggers one (DATABUS-RECONNECT-004).
 func (b *Bus) recoverLater() {
 	l := &b.life
 	now := b.env.Clock.Now()
@@ -90,15 +90,15 @@ func (b *Bus) recoverLater() {
 	})
 }
 
-// ensure has the transport opened for an operation that waits for it, unless that is due anyway.
+// ensure opens the transport for an operation that needs it, unless a reconnect is already scheduled.
 func (b *Bus) ensure() {
 	if l := &b.life; l.started && !l.stopping && !l.suspended && l.recovery == nil {
 		b.reopen()
 	}
 }
 
-// assigned asks the transport to subscribe a topic, once in each connection (DATABUS-SUBSCRIBE-005). While it is not open, the replay will
-// (DATABUS-SUBSCRIBE-004).
+// assigned subscribes the transport to a topic, at most once per connection (DATABUS-SUBSCRIBE-005). If the transport is not open yet,
+// replay subscribes later (DATABUS-SUBSCRIBE-004).
 func (b *Bus) assigned(topic string) {
 	l := &b.life
 	switch {
@@ -110,7 +110,7 @@ func (b *Bus) assigned(topic string) {
 	}
 }
 
-// released asks the transport to unsubscribe a topic that it was asked to subscribe.
+// released unsubscribes the transport from a topic, if it was subscribed.
 func (b *Bus) released(topic string) {
 	if b.life.flagged[topic] {
 		delete(b.life.flagged, topic)
@@ -118,10 +118,11 @@ func (b *Bus) released(topic string) {
 	}
 }
 
-// errBacklog is that too much waits for the transport.
+// errBacklog reports that MaxWaiting publications are already queued.
 var errBacklog = errors.New("too many publications wait for the transport")
 
-// published publishes on the transport, or keeps that until it is open. A suspended tab publishes and keeps nothing (DATABUS-PUBLISH-005).
+// published sends a publication on the transport, or queues it until the transport is open. A suspended tab drops it
+// (DATABUS-PUBLISH-005).
 func (b *Bus) published(topic string, data json.RawMessage) {
 	l := &b.life
 	switch {
@@ -138,7 +139,7 @@ func (b *Bus) published(topic string, data json.RawMessage) {
 	}
 }
 
-// dropWaiting reports what waited for an opening that has failed.
+// dropWaiting drops the queued publications after a failed open, and reports an error for each.
 func (b *Bus) dropWaiting(err error) {
 	for _, p := range b.life.waiting {
 		b.fail("publish", p.topic, err)

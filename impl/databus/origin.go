@@ -17,9 +17,9 @@ type Origin struct {
 
 	mu    sync.Mutex
 	held  map[string]string
-	keys  []string // in the order in which they came
+	keys  []string // in insertion order
 	size  int
-	ports map[string][]*port // open, by name of their channel
+	ports map[string][]*port // open ports, by channel name
 }
 
 // Environment returns the environment of a tab of this origin, with the system clock.
@@ -105,7 +105,7 @@ func (o *Origin) open(name string, receive func(signal.Frame)) (cluster.Channel,
 	return p, nil
 }
 
-// Post sends a frame to all other ends of the channel. It fails with an error of package signal if the frame could not travel.
+// Post sends a frame to all other ends of the channel. It returns an error from package signal if the frame cannot be encoded.
 func (p *port) Post(f signal.Frame) error {
 	if _, err := signal.Encode(f); err != nil {
 		return err

@@ -1,6 +1,6 @@
 package databus
 
-// A queue holds functions in the order in which they came. Its room serves again once it is empty.
+// A queue is a FIFO of functions that reuses its backing array.
 type queue struct {
 	all  []func()
 	next int
@@ -10,7 +10,7 @@ func (q *queue) len() int { return len(q.all) - q.next }
 
 func (q *queue) push(f func()) {
 	if q.next > 64 && q.next > len(q.all)/2 {
-		// It is never empty: what has been taken makes room.
+		// Reclaim the popped prefix, or a queue that never drains would grow without bound.
 		kept := copy(q.all, q.all[q.next:])
 		clear(q.all[kept:])
 		q.all, q.next = q.all[:kept], 0
@@ -18,7 +18,7 @@ func (q *queue) push(f func()) {
 	q.all = append(q.all, f)
 }
 
-// pop takes out the function that came first. There is one.
+// pop removes and returns the oldest function. The queue must not be empty.
 func (q *queue) pop() func() {
 	f := q.all[q.next]
 	q.all[q.next] = nil

@@ -13,18 +13,18 @@ import (
 type Server struct {
 	mu    sync.Mutex
 	lines []*Line // open
-	err   error   // of the next openings
+	err   error   // set by Refuse; returned by Line.Start
 }
 
 // A Line is a connection to a [Server], and the [Transport] of one bus.
 type Line struct {
 	server *Server
-	topics map[string]bool // under the lock of the server
+	topics map[string]bool // guarded by server.mu
 	to     Receiver        // nil: closed
 	box    *mailbox
 }
 
-// errClosed is a publication on a line that is not open.
+// errClosed reports a publication on a Line that is not open.
 var errClosed = errors.New("the connection is closed")
 
 // Line returns a new connection that is not yet open.

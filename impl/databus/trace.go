@@ -38,7 +38,7 @@ const (
 type tracer struct {
 	b      *Bus
 	window window
-	stop   func() // of the timer; nil: it does not run
+	stop   func() // stops the window timer; nil if it is not running
 }
 
 type window struct {
@@ -51,7 +51,7 @@ func (t *tracer) init(b *Bus) { t.b = b }
 
 func (t *tracer) on() bool { return t.b.cfg.Trace.Enabled }
 
-// start begins the windows.
+// start starts the timer that emits the metrics of each window.
 func (t *tracer) start() {
 	if !t.on() || t.stop != nil {
 		return
@@ -63,7 +63,7 @@ func (t *tracer) start() {
 	t.stop = busClock{t.b}.Every(interval, t.emit)
 }
 
-// end stops the windows; the open one is lost.
+// end stops the timer and discards the current window.
 func (t *tracer) end() {
 	t.discard()
 	if t.stop != nil {
@@ -72,7 +72,7 @@ func (t *tracer) end() {
 	}
 }
 
-// discard forgets the open window, as a page that hides does (DATABUS-TRACE-002).
+// discard resets the current window, for example on PageHide (DATABUS-TRACE-002).
 func (t *tracer) discard() { t.window = window{} }
 
 func (t *tracer) received() {
@@ -94,7 +94,7 @@ func (t *tracer) dispatched(latency int64) {
 	w.max = max(w.max, latency)
 }
 
-// emit ends a window. One without anything is not told of.
+// emit reports the metrics of the current window, unless it is empty, and starts a new window.
 func (t *tracer) emit() {
 	w := t.window
 	t.discard()
@@ -110,7 +110,7 @@ func (t *tracer) emit() {
 	t.tell(TraceEvent{Name: "metrics", Metrics: m})
 }
 
-// percentile returns the middle of the bucket in which the sample lies below which p percent are; 0 without samples.
+// percentile returns the midpoint of the bucket that holds the p-th percentile, or 0 if there are no samples.
 func (w *window) percentile(p int) int64 {
 	rank := (w.dispatched*p + 99) / 100
 	for i, n := range w.counts {
@@ -121,7 +121,7 @@ func (w *window) percentile(p int) int64 {
 	return 0
 }
 
-// note tells of a step of the life of the bus.
+// note emits a lifecycle event.
 func (t *tracer) note(name string) {
 	if t.on() {
 		t.tell(TraceEvent{Name: name})

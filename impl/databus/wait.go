@@ -2,17 +2,17 @@ package databus
 
 import "context"
 
-// A wait is something that will be over at some time.
+// A wait is a future: the result of an asynchronous open or stop.
 type wait struct {
 	b    *Bus
 	over chan struct{}
 	err  error
-	then []func(error) // of the application, to be called once it is over
+	then []func(error) // application callbacks, run on completion
 }
 
 func (b *Bus) newWait() *wait { return &wait{b: b, over: make(chan struct{})} }
 
-// finished returns a wait that is over.
+// finished returns a wait that has already completed with err.
 func (b *Bus) finished(err error) *wait {
 	w := b.newWait()
 	w.finish(err)
@@ -27,7 +27,7 @@ func (w *wait) finish(err error) {
 	}
 }
 
-// tell has a function called with how it ended, once it has.
+// tell arranges for f to be called with the result once w has completed.
 func (w *wait) tell(f func(error)) {
 	select {
 	case <-w.over:

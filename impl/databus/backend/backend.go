@@ -10,7 +10,7 @@ const (
 	MainThread Kind = "main thread"
 )
 
-// A Mode is what the application wishes for.
+// A Mode is the application's preference for a kind of worker.
 type Mode string
 
 // The modes. The empty mode is [ModeDedicated].
@@ -20,7 +20,7 @@ const (
 	ModeAuto      Mode = "auto"
 )
 
-// A ModeError is a mode that is none of the three.
+// A ModeError reports an unknown [Mode].
 type ModeError struct {
 	Mode Mode
 }
@@ -41,8 +41,8 @@ func Chain(mode Mode) ([]Kind, error) {
 	return nil, &ModeError{mode}
 }
 
-// Pick returns the first kind of the chain of which one can be made. works is asked about workers only: the main thread is always there.
-// It fails with a [*ModeError].
+// Pick returns the first kind in the mode's [Chain] for which works returns true. works is not called for the main thread, which is
+// always available. The error is a [*ModeError].
 func Pick(mode Mode, works func(Kind) bool) (Kind, error) {
 	chain, err := Chain(mode)
 	if err != nil {

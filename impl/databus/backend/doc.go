@@ -1,8 +1,8 @@
-// Package backend decides in which kind of worker the transport of a tab runs, and keeps the ports by which tabs share one.
+// Package backend chooses the kind of worker that runs a tab's transport, and tracks the ports of tabs that use a shared worker.
 //
-// [Pick] chooses among what the browser offers, [Pinger] is a tab that tells the shared worker that it is there, and [Ports] is the shared
-// worker, which cannot see that a tab has crashed and closes the ports of those that it no longer hears (DATABUS-HEARTBEAT-004). All this
-// is apart from the agreement between tabs and its heartbeat.
+// [Pick] chooses among the kinds that the browser supports. [NewPinger] is the tab's side: it pings the shared worker periodically.
+// [Ports] is the shared worker's side: it cannot detect that a tab has crashed, so it closes ports that stay silent
+// (DATABUS-HEARTBEAT-004). These pings are independent of the heartbeat that coordinates the tabs.
 //
-// The types must not be used from several goroutines at once and start none.
+// The types are not safe for concurrent use and start no goroutines.
 package backend

@@ -8,10 +8,10 @@ import (
 // DefaultInterval is the time between two pings of a tab, in milliseconds (DATABUS-HEARTBEAT-004).
 const DefaultInterval = 10000
 
-// silences is how many intervals without a message end a port.
+// silences is the number of ping intervals without a message after which a port is closed.
 const silences = 3
 
-// An IntervalError is an interval of pings that is not positive.
+// An IntervalError reports a ping interval that is not positive.
 type IntervalError struct {
 	Found float64 // milliseconds
 }
@@ -21,21 +21,21 @@ func (e *IntervalError) Error() string {
 	return fmt.Sprintf("databus backend: ping interval: want more than 0 ms, found %g", e.Found)
 }
 
-// checked returns an [*IntervalError] unless the interval is positive. Infinity is: it means never.
+// checked returns an [*IntervalError] unless the interval is positive. +Inf is valid and disables pings.
 func checked(interval float64) error {
-	if !(interval > 0) { // NaN is not
+	if !(interval > 0) { // also rejects NaN
 		return &IntervalError{interval}
 	}
 	return nil
 }
 
-// A Clock calls functions at times, in milliseconds.
+// A Clock provides the time and periodic timers, in milliseconds.
 type Clock interface {
 	Now() int64
 	Every(ms int64, f func()) (stop func())
 }
 
-// NewPinger has ping called every interval, in milliseconds, until stop is called. An infinite interval calls it never. It fails with an
+// NewPinger calls ping every interval milliseconds until stop is called, or never if the interval is infinite. The error is an
 // [*IntervalError].
 func NewPinger(clock Clock, interval float64, ping func()) (stop func(), err error) {
 	if err := checked(interval); err != nil {
@@ -50,7 +50,7 @@ func NewPinger(clock Clock, interval float64, ping func()) (stop func(), err err
 // whole returns an interval in whole milliseconds, at least one.
 func whole(interval float64) int64 { return int64(max(1, min(interval, math.MaxInt32))) }
 
-// Ports are the tabs that share one worker. Use [NewPorts] to make them.
+// Ports tracks the tabs connected to one shared worker. Use [NewPorts] to create it.
 type Ports struct {
 	clock    Clock
 	interval float64
@@ -58,7 +58,7 @@ type Ports struct {
 	open     []*Port
 }
 
-// A Port is one tab.
+// A Port is the connection of one tab to the shared worker.
 type Port struct {
 	all         *Ports
 	heard       int64
@@ -66,7 +66,7 @@ type Port struct {
 	close, stop func()
 }
 
-// NewPorts returns a worker without ports that looks for silent ones every interval, in milliseconds. It fails with an [*IntervalError].
+// NewPorts returns an empty set of ports that checks for silent ones every interval milliseconds. The error is an [*IntervalError].
 func NewPorts(clock Clock, interval float64) (*Ports, error) {
 	p := &Ports{clock: clock, interval: interval}
 	var err error
@@ -77,17 +77,18 @@ func NewPorts(clock Clock, interval float64) (*Ports, error) {
 	return p, nil
 }
 
-// Connect adds a tab. When it ends, by [Port.End] or by silence, close is called to close its port and then stop to end its session.
+// Connect adds a port for a tab. When the port ends, by [Port.End] or by timeout, close is called to close it, and then stop to end its
+// session.
 func (p *Ports) Connect(close, stop func()) *Port {
 	port := &Port{all: p, heard: p.clock.Now(), close: close, stop: stop}
 	p.open = append(p.open, port)
 	return port
 }
 
-// Heard says that a message has come over the port, a ping or any other.
+// Heard records that a message, a ping or any other, has arrived on the port.
 func (t *Port) Heard() { t.heard = t.all.clock.Now() }
 
-// End ends a port and the session behind it, once.
+// End closes the port and stops its session. Further calls have no effect.
 func (t *Port) End() {
 	if t.closed {
 		return
@@ -101,7 +102,7 @@ func (t *Port) End() {
 	}
 	clear(t.all.open[len(kept):])
 	t.all.open = kept
-	// The session must not answer on a port that is about to go.
+	// Close the port first, so that the stopping session cannot send on it.
 	t.close()
 	t.stop()
 }

@@ -1,12 +1,13 @@
 package cluster
 
-// Delays of the looks of [Rules.LookAgain], in milliseconds.
+// The first and the longest delay before [Rules.LookAgain] rereads a route, in milliseconds.
 const (
 	FirstLook = 50
 	LastLook  = 1600
 )
 
-// refused notes a topic whose SUBSCRIBE or ROUTE_RELEASED this worker did not obey. Of very many the later ones wait for a heartbeat.
+// refused schedules a reread of the route for a topic whose SUBSCRIBE or ROUTE_RELEASED this worker rejected. Topics beyond MaxKnown are
+// not tracked and wait for a heartbeat.
 func (c *Cluster) refused(key, topic string) {
 	if !c.cfg.Rules.LookAgain || c.again.len() >= MaxKnown && !c.again.has(key) {
 		return
@@ -26,8 +27,8 @@ func (c *Cluster) lookIn(ms int64) {
 	c.stopLook = c.cfg.Clock.After(ms, c.lookAgain)
 }
 
-// lookAgain takes on the topics that were refused and whose route names this worker by now and waits for nobody, as a SUBSCRIBE that came now
-// would have it do (DATABUS-FENCE-002). While it finds none it looks less and less often, and at last no more.
+// lookAgain rereads the routes of the rejected topics. It takes ownership of each topic whose route now names this worker and has no
+// pending handoff, as a new SUBSCRIBE would (DATABUS-FENCE-002). While it takes none, the delay doubles; it gives up after LastLook.
 func (c *Cluster) lookAgain() {
 	c.stopLook = nil
 	next := 2 * c.lookDelay
@@ -49,7 +50,7 @@ func (c *Cluster) lookAgain() {
 	}
 }
 
-// lookNoMore forgets what was refused.
+// lookNoMore forgets the rejected topics and cancels the reread timer.
 func (c *Cluster) lookNoMore() {
 	c.again.clear()
 	if c.stopLook != nil {

@@ -5,7 +5,8 @@ import (
 	"github.com/assay/assay/impl/databus/signal"
 )
 
-// take makes this worker the owner of a topic: it assigns, confirms, asks the transport and counts (DATABUS-CONTROL-003).
+// take makes this worker the owner of a topic: it records the assignment, confirms the route, subscribes the transport and updates the
+// load (DATABUS-CONTROL-003).
 func (c *Cluster) take(key, topic string) {
 	c.assigned.set(key, topic)
 	c.confirm(key)
@@ -13,8 +14,8 @@ func (c *Cluster) take(key, topic string) {
 	c.count()
 }
 
-// confirm stamps the stored route if it names this worker and is not confirmed; nobody else does, and nothing else in it changes
-// (DATABUS-CONFIRM-001, DATABUS-ROUTE-004).
+// confirm sets ConfirmedAt on the stored route if the route names this worker and is unconfirmed. Only the owner confirms, and it changes
+// no other field (DATABUS-CONFIRM-001, DATABUS-ROUTE-004).
 func (c *Cluster) confirm(key string) {
 	if !c.coordinated {
 		return
@@ -27,15 +28,15 @@ func (c *Cluster) confirm(key string) {
 	c.writeRoute(r)
 }
 
-// drop ends the ownership of a topic that this worker owns, and counts.
+// drop gives up ownership of a topic, if this worker owns it, and updates the load.
 func (c *Cluster) drop(key string) {
 	if c.letGo(key) {
 		c.count()
 	}
 }
 
-// letGo ends the ownership of a topic, and reports whether this worker did own it. A new owner that waits for it is told after the
-// transport has been (DATABUS-HANDOFF-009, DATABUS-HANDOFF-003).
+// letGo gives up ownership of a topic and reports whether this worker owned it. In a handoff, the new owner is notified only after the
+// transport has been unsubscribed (DATABUS-HANDOFF-009, DATABUS-HANDOFF-003).
 func (c *Cluster) letGo(key string) bool {
 	topic, ok := c.assigned.get(key)
 	if !ok {
@@ -50,14 +51,15 @@ func (c *Cluster) letGo(key string) bool {
 	return true
 }
 
-// release tells the new owner of a route that this worker has let go of the topic.
+// release sends ROUTE_RELEASED to the route's new owner.
 func (c *Cluster) release(topic string, r *record.Route) {
 	_ = c.post(signal.RouteReleased{
 		Topic: topic, TopicKey: r.TopicKey, SourceWorkerID: c.self.WorkerID, TargetWorkerID: r.WorkerID, Generation: r.Generation,
 	})
 }
 
-// count records how many topics this worker owns, if that has changed (DATABUS-RECORD-001). While it leaves, its record only goes.
+// count updates the load, the number of owned topics, in this worker's record (DATABUS-RECORD-001). It does nothing while the worker is
+// leaving, because the record is about to be removed.
 func (c *Cluster) count() {
 	if c.self.Load == c.assigned.len() || c.leaving {
 		return

@@ -6,33 +6,33 @@ import (
 	"github.com/assay/assay/impl/databus/writer"
 )
 
-// A Cluster is one worker of one tab. Use [New] to make one.
+// A Cluster is one worker's membership in the cluster of tabs. Use [New] to create one.
 type Cluster struct {
 	cfg       Config
 	keys      record.Keys
 	store     *writer.Writer // nil: there is no storage
 	seen      seen
-	spare     []*view // to serve again
+	spare     []*view // free list of views
 	self      record.Worker
-	workerKey string // of self
+	workerKey string // storage key of self
 
 	started     bool
-	active      bool // it has a heartbeat and listens; a hidden page is not
+	active      bool // started, and not suspended by PageHide
 	leaving     bool
 	coordinated bool // active with storage and channel
-	writable    bool // the storage was, when the cluster started
+	writable    bool // the storage accepted a write when the cluster started
 	channel     Channel
 	stopBeat    func()
 
-	subscribed ordered // keys, by topic
-	assigned   ordered // topics, by key
-	known      ordered // topics, by key
-	idle       places  // of known topics; all that are not owned, and some that have been
+	subscribed ordered // topic to topic key
+	assigned   ordered // topic key to topic, for owned topics
+	known      ordered // topic key to topic: a bounded cache
+	idle       places  // eviction candidates: every known topic that is not owned, plus stale entries
 	unknown    int     // frames ignored
 
-	again     ordered // topics that were refused, by key
+	again     ordered // topic key to topic, for rejected frames (Rules.LookAgain)
 	lookDelay int64   // milliseconds
-	stopLook  func()  // of the timer; nil: it does not run
+	stopLook  func()  // stops the reread timer; nil if it is not running
 }
 
 // New returns a cluster that has not started, or a [*ConfigError].
@@ -60,11 +60,11 @@ func New(cfg Config) (*Cluster, error) {
 	return c, nil
 }
 
-// Coordinated reports whether the cluster runs with a storage and a channel. Otherwise it is alone, suspended or stopped.
+// Coordinated reports whether the cluster runs with a storage and a channel. Otherwise it is in local mode, suspended or stopped.
 func (c *Cluster) Coordinated() bool { return c.coordinated }
 
-// IsAssigned reports whether this worker owns the topic: by its assignments and, failing that, by the stored route (DATABUS-GATE-001). It
-// changes nothing, not even the cache of topics (DATABUS-GATE-005).
+// IsAssigned reports whether this worker owns the topic, according to its assignments or else the stored route (DATABUS-GATE-001). It has
+// no side effects, not even on the topic cache (DATABUS-GATE-005).
 func (c *Cluster) IsAssigned(topic string) bool {
 	key := c.keyOf(topic)
 	if c.assigned.has(key) {
@@ -85,7 +85,7 @@ func (c *Cluster) keyOf(topic string) string {
 	return record.Hash(topic)
 }
 
-// HasSubscriber reports whether the application of this tab subscribes the topic, which is what the third gate asks (DATABUS-GATE-003).
+// HasSubscriber reports whether this tab's application subscribes to the topic: the last check before handlers run (DATABUS-GATE-003).
 func (c *Cluster) HasSubscriber(topic string) bool {
 	if !c.subscribed.has(topic) {
 		return false
@@ -98,11 +98,11 @@ func (c *Cluster) HasSubscriber(topic string) bool {
 	return stored
 }
 
-// Assigned returns the topics that this worker owns, in the order in which it took them on.
+// Assigned returns the topics that this worker owns, in assignment order.
 func (c *Cluster) Assigned() []string { return c.assigned.values() }
 
-// post sends a frame. Frames that coordinate are not missed when that fails: the next reconcile does the same (DATABUS-REGISTRY-003,
-// DATABUS-CONFIRM-002).
+// post sends a frame. Callers may ignore the error for coordination frames, because the next reconcile makes up for a lost one
+// (DATABUS-REGISTRY-003, DATABUS-CONFIRM-002).
 func (c *Cluster) post(f signal.Frame) error {
 	if c.channel == nil {
 		return &PostError{f.Type(), ErrClosed}
@@ -113,12 +113,12 @@ func (c *Cluster) post(f signal.Frame) error {
 	return nil
 }
 
-// nudge has the other tabs reconcile (DATABUS-REGISTRY-001).
+// nudge broadcasts REGISTRY, which makes the other tabs reconcile (DATABUS-REGISTRY-001).
 func (c *Cluster) nudge() {
 	_ = c.post(signal.Registry{SourceWorkerID: c.self.WorkerID})
 }
 
-// writeSelf writes the own record, which refreshes its heartbeat (DATABUS-RECORD-002, DATABUS-RECORD-004).
+// writeSelf writes this worker's record with a fresh heartbeat time (DATABUS-RECORD-002, DATABUS-RECORD-004).
 func (c *Cluster) writeSelf() {
 	c.self.HeartbeatAt = c.cfg.Clock.Now()
 	c.store.Set(c.workerKey, c.self.Encode())

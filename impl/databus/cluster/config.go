@@ -18,51 +18,50 @@ const (
 	DefaultTTL       = 10000
 )
 
-// A Channel carries frames to the other tabs of the cluster, and never back to its own.
+// A Channel carries frames to the other tabs of the cluster, never back to the sender.
 type Channel interface {
 	Post(f signal.Frame) error
 	Close()
 }
 
-// A Clock is the time of a tab, in milliseconds.
+// A Clock provides a tab's time and timers, in milliseconds.
 type Clock interface {
 	Now() int64
-	// After calls f once after ms, Every each ms, both until stopped.
+	// After calls f once after ms; Every calls f every ms. Both return a function that stops the timer.
 	After(ms int64, f func()) (stop func())
 	Every(ms int64, f func()) (stop func())
 }
 
-// A Config says who a cluster is and what it works with. It must not be changed after [New].
+// A Config holds a cluster's identity, settings and dependencies. It must not be changed after [New].
 type Config struct {
 	Rules Rules
 	// ClusterKey and Prefix name the cluster. An empty Prefix means [record.DefaultPrefix].
 	ClusterKey, Prefix string
 	// TabID outlives a reload, WorkerID does not (DATABUS-IDENTITY-001). Both are required.
 	TabID, WorkerID string
-	// Heartbeat is the time between two heartbeats and TTL the age at which a worker is dead, in milliseconds. 0: the defaults. A TTL of less
-	// than two heartbeats kills live workers (DATABUS-TTL-003).
+	// Heartbeat is the heartbeat interval, and TTL the heartbeat age after which a worker counts as dead, in milliseconds. 0: the
+	// defaults. With a TTL of less than two heartbeats, live workers can be declared dead (DATABUS-TTL-003).
 	Heartbeat, TTL int64
 	// MaxActive is how many workers are eligible for new routes. 0: 3 (DATABUS-OWNER-002).
 	MaxActive int
-	// Visibility is that of the page at first. Empty: visible.
+	// Visibility is the page's initial visibility. Empty means visible.
 	Visibility record.Visibility
 	// Storage is shared with the other tabs. Nil: local mode (DATABUS-DEGRADE-001).
 	Storage writer.Storage
-	// Open opens the channel of this name, at each activation anew. Nil, or an error: local mode.
+	// Open opens the named channel, on each Start and PageShow. If Open is nil or fails, the cluster runs in local mode.
 	Open func(name string) (Channel, error)
 	// Clock is required.
 	Clock Clock
-	// Defer runs a function once after the task that is going on. It is required.
+	// Defer runs a function once, after the current task. It is required.
 	Defer func(func())
 
-	// OnAssign asks the transport to subscribe a topic. It may be called again for a topic that is assigned (DATABUS-SUBSCRIBE-005). Nil:
-	// nothing.
+	// OnAssign, if not nil, subscribes the transport to a topic. It may be called again for an assigned topic (DATABUS-SUBSCRIBE-005).
 	OnAssign func(topic string)
-	// OnRelease asks the transport to unsubscribe a topic that was assigned. Nil: nothing.
+	// OnRelease, if not nil, unsubscribes the transport from a topic that was assigned.
 	OnRelease func(topic string)
-	// OnPublish asks the transport to publish. Nil: nothing.
+	// OnPublish, if not nil, publishes on the transport.
 	OnPublish func(topic string, data json.RawMessage)
-	// OnEvent is told of an event of another tab. Nil: nothing.
+	// OnEvent, if not nil, receives the events of other tabs.
 	OnEvent func(e signal.Event)
 }
 
@@ -108,7 +107,7 @@ func (r *Rules) Validate() error {
 
 func isID(id string) bool { return id != "" && len(id) <= record.MaxID && utf8.ValidString(id) }
 
-// badID returns what is wrong with an id that is none.
+// badID describes an invalid id for an error message.
 func badID(id string) string {
 	return fmt.Sprintf("is empty, of more than %d octets (%d) or no UTF-8", record.MaxID, len(id))
 }

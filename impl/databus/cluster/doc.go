@@ -1,21 +1,22 @@
-// Package cluster is the part of the data bus that runs in each tab and agrees with the others, over a storage that they share and a
-// channel between them, which worker owns which topic. It does no I/O.
+// Package cluster is the coordination layer of the data bus. It runs in each tab and uses a shared storage and a channel to agree with
+// the other tabs on which worker owns each topic. It does no I/O itself.
 //
 // # Where to start
 //
-// [New] makes the [Cluster] of one tab from a [Config] with its ports. Its methods are what the application, the page and the transport
-// do, [Cluster.Receive] is a frame of the channel and [Cluster.Tick] the heartbeat, which the clock of the configuration also calls.
-// Everything that follows from a call is done through the ports before it returns, in the order that the laws name: the order of the calls
-// to the ports is the order of the effects.
+// [New] creates the [Cluster] of one tab from a [Config], which supplies its storage, channel, clock and callbacks. The methods are the
+// events of the application, the page and the transport. [Cluster.Receive] handles a frame from the channel, and [Cluster.Tick] is the
+// heartbeat, which the configured clock also calls. A method performs its side effects through those dependencies before it returns, in
+// the order that the laws require.
 //
-// # What it promises
+// # Guarantees
 //
-// The locally subscribed topics are those the application asked for, whatever happens (DATABUS-INV-006). Agreement on an owner is eventual
-// and no lock: two workers may own a topic for a while (DATABUS-LIMIT-004), and with the rules of the document some topics are never
-// served again (DATABUS-LIVE-005). [Rules] says which rules hold; [V010], [Drifted] and [Fenced] are the named sets. Fenced is the document
-// and three fences (DATABUS-FENCE-001, DATABUS-FENCE-002, DATABUS-FENCE-003), after which every topic is served again once the faults end.
+// The locally subscribed topics are always those that the application asked for (DATABUS-INV-006). Ownership is eventually consistent,
+// not a lock: two workers may own a topic for a while (DATABUS-LIMIT-004), and under the documented rules a topic can stay unserved
+// forever (DATABUS-LIVE-005). [Rules] selects the protocol variant; [V010], [Drifted] and [Fenced] are the presets. Fenced adds three
+// checks to the documented rules (DATABUS-FENCE-001, DATABUS-FENCE-002, DATABUS-FENCE-003), so that every topic is served again once
+// faults stop.
 //
-// Without a storage that can be written or without a channel the tab is alone and owns what it subscribes (DATABUS-DEGRADE-001).
+// Without a writable storage or a channel, the tab runs in local mode and owns every topic it subscribes to (DATABUS-DEGRADE-001).
 //
-// A Cluster must not be used from several goroutines at once and starts none. Its ports may not call back into it.
+// A Cluster is not safe for concurrent use and starts no goroutines. Its dependencies must not call back into it.
 package cluster

@@ -2,10 +2,10 @@ package cluster
 
 import "errors"
 
-// ErrClosed is that the channel of the cluster is not open: the page is hidden away or the cluster does not run.
+// ErrClosed reports that the cluster's channel is not open, because the page is suspended or the cluster is not running.
 var ErrClosed = errors.New("the channel is closed")
 
-// A ConfigError is a field of [Config] that is out of range.
+// A ConfigError reports a field of [Config] that is out of range.
 type ConfigError struct {
 	Field, Problem string
 }
@@ -13,7 +13,7 @@ type ConfigError struct {
 // Error returns a one line description.
 func (e *ConfigError) Error() string { return "databus cluster: " + e.Field + " " + e.Problem }
 
-// A PostError is a frame that could not be sent.
+// A PostError reports a frame that could not be sent.
 type PostError struct {
 	Type string // of the frame
 	Err  error
@@ -22,5 +22,5 @@ type PostError struct {
 // Error returns a one line description.
 func (e *PostError) Error() string { return "databus cluster: post " + e.Type + ": " + e.Err.Error() }
 
-// Unwrap returns what the channel said.
+// Unwrap returns the underlying error.
 func (e *PostError) Unwrap() error { return e.Err }

@@ -4,11 +4,11 @@ import (
 	"container/heap"
 )
 
-// MaxKnown is how many topics a cluster can name from their keys, beside those that it owns (DATABUS-CACHE-001).
+// MaxKnown is the capacity of the cache that maps topic keys back to topics. Owned topics are never evicted (DATABUS-CACHE-001).
 const MaxKnown = 500
 
-// remember keeps the topic that belongs to a key, and returns the key. Beyond the cap the entry that came first goes; neither an owned one
-// nor the new one does (DATABUS-CACHE-002).
+// remember caches a topic under its key and returns the key. If the cache is full, it evicts the oldest entry that is neither owned nor
+// the new one (DATABUS-CACHE-002).
 func (c *Cluster) remember(topic string) string {
 	key := c.keyOf(topic)
 	if !c.known.has(key) {
@@ -21,7 +21,7 @@ func (c *Cluster) remember(topic string) string {
 	return key
 }
 
-// evict forgets the first topic that may go, unless it is the one that has just come.
+// evict removes the oldest cached topic that is not owned and whose key is not latest.
 func (c *Cluster) evict(latest string) {
 	if oldest := c.known.first(); c.cfg.Rules.CapSlips && (oldest == latest || c.assigned.has(oldest)) {
 		// DATABUS-CACHE-003
@@ -32,7 +32,7 @@ func (c *Cluster) evict(latest string) {
 		p := heap.Pop(&c.idle).(place)
 		switch {
 		case !c.known.there(p) || c.assigned.has(p.key):
-			// What is owned comes back when this worker lets go of it.
+			// Skip stale and owned entries. letGo pushes an owned topic again when it is released.
 		case p.key == latest:
 			spared = &p
 		default:
@@ -48,7 +48,7 @@ func (c *Cluster) evict(latest string) {
 	}
 }
 
-// forgettable notes that a topic that is known is not owned.
+// forgettable makes a cached topic a candidate for eviction, unless it is owned.
 func (c *Cluster) forgettable(key string) {
 	i, ok := c.known.held[key]
 	if !ok || c.assigned.has(key) {
@@ -58,7 +58,7 @@ func (c *Cluster) forgettable(key string) {
 	if len(c.idle) <= 2*c.known.len()+8 {
 		return
 	}
-	// What has been owned or forgotten since makes the most of it.
+	// Most heap entries are stale by now, so rebuild the heap.
 	c.idle = c.idle[:0]
 	for _, p := range c.known.order {
 		if c.known.there(p) && !c.assigned.has(p.key) {
@@ -67,7 +67,7 @@ func (c *Cluster) forgettable(key string) {
 	}
 }
 
-// places is a heap of places, the first to come on top.
+// places is a min-heap ordered by insertion sequence.
 type places []place
 
 // Len implements [heap.Interface].

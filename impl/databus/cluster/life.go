@@ -5,7 +5,7 @@ import (
 	"github.com/assay/assay/impl/databus/record"
 )
 
-// Start registers this worker and takes up what is subscribed. A cluster that has started changes nothing.
+// Start registers this worker and finds owners for the subscribed topics. It has no effect if the cluster has already started.
 func (c *Cluster) Start() {
 	if c.started {
 		return
@@ -20,7 +20,7 @@ func (c *Cluster) probe() bool {
 	return c.cfg.Storage.Set(c.keys.Probe(), "1") == nil && c.cfg.Storage.Remove(c.keys.Probe()) == nil
 }
 
-// activate makes this worker one of the cluster, at the end of the order of candidates (DATABUS-RECORD-004).
+// activate joins the cluster with a new registration time, which puts this worker last among the candidates (DATABUS-RECORD-004).
 func (c *Cluster) activate() {
 	now := c.cfg.Clock.Now()
 	c.self.RegisteredAt, c.self.HeartbeatAt = now, now
@@ -52,7 +52,7 @@ func (c *Cluster) open() bool {
 	return true
 }
 
-// Stop leaves the cluster and forgets all topics. A cluster that does not run changes nothing.
+// Stop leaves the cluster and forgets all topics. It has no effect if the cluster is not running.
 func (c *Cluster) Stop() {
 	if !c.started {
 		return
@@ -63,18 +63,18 @@ func (c *Cluster) Stop() {
 	c.known.clear()
 }
 
-// PageHide leaves the cluster but keeps what the application subscribes (DATABUS-LIFECYCLE-005).
+// PageHide leaves the cluster but keeps the application's subscriptions (DATABUS-LIFECYCLE-005).
 func (c *Cluster) PageHide() { c.leave() }
 
-// PageShow makes a worker that left by [Cluster.PageHide] one of the cluster again. It comes back without a topic and takes none from its
-// owner (DATABUS-LIFECYCLE-004, DATABUS-STICKY-004).
+// PageShow rejoins the cluster after [Cluster.PageHide]. The worker returns owning no topics, and takes none from a live owner
+// (DATABUS-LIFECYCLE-004, DATABUS-STICKY-004).
 func (c *Cluster) PageShow() {
 	if c.started && !c.active {
 		c.activate()
 	}
 }
 
-// Visibility says how the page is now. It moves no route (DATABUS-VISIBILITY-001).
+// Visibility records the page's visibility. Existing routes keep their owners (DATABUS-VISIBILITY-001).
 func (c *Cluster) Visibility(v record.Visibility) {
 	if v == c.self.Visibility {
 		return
@@ -87,7 +87,7 @@ func (c *Cluster) Visibility(v record.Visibility) {
 	}
 }
 
-// Status says how the transport is now. It moves no route either (DATABUS-STICKY-005).
+// Status records the transport's status. Existing routes keep their owners (DATABUS-STICKY-005).
 func (c *Cluster) Status(s record.Status) {
 	if s == c.self.Status {
 		return
@@ -99,8 +99,8 @@ func (c *Cluster) Status(s record.Status) {
 	}
 }
 
-// leave gives up, in the order that keeps others from serving a topic too early or too late, everything that this worker has
-// (DATABUS-HANDOFF-001).
+// leave gives up this worker's subscriber records, topics and worker record. The order of the steps keeps other workers from serving a
+// topic too early or too late (DATABUS-HANDOFF-001).
 func (c *Cluster) leave() {
 	if !c.active {
 		return
@@ -110,7 +110,7 @@ func (c *Cluster) leave() {
 	if c.coordinated {
 		c.stopBeat()
 		others := c.live().without(c.self.WorkerID)
-		// One look at who subscribes what is enough: while this worker leaves nobody else does anything.
+		// One scan of the subscriber keys is enough, because the whole leave is a single task.
 		interests := c.interests(c.concerns())
 		wanted := func(key string) bool { return c.subscribersAmong(interests[key], others) }
 		for _, topic := range c.subscribed.all() {
@@ -134,7 +134,7 @@ func (c *Cluster) leave() {
 	c.leaving, c.active, c.coordinated = false, false, false
 }
 
-// concerns returns what reports whether this worker subscribes or owns a topic.
+// concerns returns a predicate that reports whether this worker subscribes to or owns a topic key.
 func (c *Cluster) concerns() func(key string) bool {
 	keys := map[string]bool{}
 	for _, topic := range c.subscribed.all() {
@@ -143,7 +143,7 @@ func (c *Cluster) concerns() func(key string) bool {
 	return func(key string) bool { return keys[key] || c.assigned.has(key) }
 }
 
-// handOver gives each owned topic that is still subscribed to one of the others, and drops the rest (DATABUS-HANDOFF-006).
+// handOver hands each owned topic that still has subscribers to another worker, and drops the rest (DATABUS-HANDOFF-006).
 func (c *Cluster) handOver(others *view, wanted func(key string) bool) {
 	plan := owner.NewPlan(others.workers, c.cfg.MaxActive)
 	for _, key := range c.assigned.all() {
@@ -167,12 +167,12 @@ func (c *Cluster) handOver(others *view, wanted func(key string) bool) {
 			HandoffFrom: c.self.WorkerID,
 		})
 		c.store.Flush()
-		// The route says by now who is to be told, after the transport was (DATABUS-HANDOFF-003).
+		// drop unsubscribes the transport, then sends ROUTE_RELEASED to the owner in the new route (DATABUS-HANDOFF-003).
 		c.drop(key)
 	}
 }
 
-// close closes the channel, one task later if the rules say so (DATABUS-RACE-007).
+// close closes the channel, one task later with Rules.DeferClose (DATABUS-RACE-007).
 func (c *Cluster) close() {
 	channel := c.channel
 	c.channel = nil

@@ -1,14 +1,14 @@
 package cluster
 
-// ordered is a map from text to text that remembers in which order its keys came. A key that comes again keeps its place. Each of its
-// operations takes the same time however much it holds, but for those that return all.
+// ordered is a string map that keeps insertion order. Setting an existing key keeps its position. Operations take amortized constant
+// time, except those that return all entries.
 type ordered struct {
-	order []place // also of keys that have gone since
+	order []place // may include keys that were removed since
 	held  map[string]item
 	next  int
 }
 
-// A place is one coming of a key.
+// A place identifies one insertion of a key.
 type place struct {
 	key string
 	seq int
@@ -56,7 +56,7 @@ func (o *ordered) remove(key string) {
 	o.order = kept
 }
 
-// there reports whether the key of a place has not gone since.
+// there reports whether p is still current, that is, its key has not been removed since.
 func (o *ordered) there(p place) bool {
 	i, ok := o.held[p.key]
 	return ok && i.seq == p.seq
@@ -64,7 +64,7 @@ func (o *ordered) there(p place) bool {
 
 func (o *ordered) len() int { return len(o.held) }
 
-// first returns the key that came first, empty if there is none.
+// first returns the oldest key, or "" if the map is empty.
 func (o *ordered) first() string {
 	for len(o.order) > 0 && !o.there(o.order[0]) {
 		o.order = o.order[1:]
@@ -75,7 +75,7 @@ func (o *ordered) first() string {
 	return o.order[0].key
 }
 
-// all returns the keys as they are now: what is called for one of them may change the map.
+// all returns a copy of the keys in order, so the caller may change the map while iterating.
 func (o *ordered) all() []string {
 	keys := make([]string, 0, len(o.held))
 	for _, p := range o.order {
@@ -95,7 +95,7 @@ func (o *ordered) values() []string {
 	return values
 }
 
-// copied returns a map of all.
+// copied returns the entries as a new Go map.
 func (o *ordered) copied() map[string]string {
 	out := make(map[string]string, len(o.held))
 	for key, i := range o.held {

@@ -5,8 +5,8 @@ import (
 	"github.com/assay/assay/impl/databus/signal"
 )
 
-// Receive takes a frame of the channel. What this worker sent itself, what is addressed to another and what comes while it does not listen
-// changes nothing (DATABUS-CONTROL-002, DATABUS-GATE-004).
+// Receive handles a frame from the channel. It ignores this worker's own frames, frames addressed to another worker, and frames that
+// arrive while the worker is not coordinated or is leaving (DATABUS-CONTROL-002, DATABUS-GATE-004).
 func (c *Cluster) Receive(f signal.Frame) {
 	if !c.coordinated || c.leaving || f.Source() == c.self.WorkerID {
 		return
@@ -49,7 +49,7 @@ func (c *Cluster) Receive(f signal.Frame) {
 // Ignored returns how many frames were ignored because of their type or their key (DATABUS-CONTROL-005).
 func (c *Cluster) Ignored() int { return c.unknown }
 
-// obey does what a control asks of this worker, and reports whether it was allowed.
+// obey executes a CONTROL frame addressed to this worker, and reports whether the rules allowed it.
 func (c *Cluster) obey(f signal.Control) bool {
 	if f.Action == signal.Publish {
 		// DATABUS-PUBLISH-002
@@ -73,12 +73,12 @@ func (c *Cluster) obey(f signal.Control) bool {
 	return true
 }
 
-// maySubscribe applies the rules on a SUBSCRIBE (DATABUS-CONTROL-004, DATABUS-FENCE-002).
+// maySubscribe reports whether the rules let this worker accept a SUBSCRIBE (DATABUS-CONTROL-004, DATABUS-FENCE-002).
 func (c *Cluster) maySubscribe(r *record.Route, mine bool) bool {
 	return !c.cfg.Rules.AuthorizeSubscribe || mine && !(r.HandingOver() && c.waiting(r, c.live()))
 }
 
-// accept takes a topic over from the worker that had it, and reports whether the stored route says so (DATABUS-HANDOFF-005).
+// accept completes a handoff if the ROUTE_RELEASED matches the stored route, and reports whether it did (DATABUS-HANDOFF-005).
 func (c *Cluster) accept(f signal.RouteReleased) bool {
 	r, ok := c.route(f.TopicKey)
 	if !ok || r.WorkerID != c.self.WorkerID || r.HandoffFrom != f.SourceWorkerID || !c.fits(f.Generation, r.Generation) {
@@ -88,7 +88,7 @@ func (c *Cluster) accept(f signal.RouteReleased) bool {
 	return true
 }
 
-// fits is the test of the generation of a release (DATABUS-GENERATION-003).
+// fits reports whether the generation in a ROUTE_RELEASED is acceptable for the stored route's (DATABUS-GENERATION-003).
 func (c *Cluster) fits(told, stored int64) bool {
 	switch c.cfg.Rules.Release {
 	case ReleaseNotOlder:

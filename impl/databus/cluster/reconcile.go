@@ -6,8 +6,8 @@ import (
 	"github.com/assay/assay/impl/databus/signal"
 )
 
-// Tick is one heartbeat: it rewrites the own record and reconciles (DATABUS-HEARTBEAT-001). The clock calls it while the cluster is active;
-// before and after it does nothing.
+// Tick runs one heartbeat: it rewrites this worker's record and reconciles (DATABUS-HEARTBEAT-001). The clock calls it while the cluster
+// is active; at other times it has no effect.
 func (c *Cluster) Tick() {
 	if !c.coordinated || c.leaving {
 		return
@@ -16,7 +16,7 @@ func (c *Cluster) Tick() {
 	c.reconcile()
 }
 
-// reconcile brings the storage and the own assignments in line with what this tab sees and wants (DATABUS-HEARTBEAT-002).
+// reconcile brings the storage and this worker's assignments in line with its subscriptions and the live workers (DATABUS-HEARTBEAT-002).
 func (c *Cluster) reconcile() {
 	c.restore()
 	v := c.live()
@@ -30,9 +30,9 @@ func (c *Cluster) reconcile() {
 	c.done(v)
 }
 
-// restore writes the own record if it is missing, as it is when another took this worker for dead while it slept: who sees no other worker
-// takes over what this one has, and tells it to reconcile (DATABUS-FENCE-003, DATABUS-RACE-018). What cannot be read is missing
-// (DATABUS-RECORD-005).
+// restore rewrites this worker's record if it is missing or unreadable (DATABUS-RECORD-005), for example because another worker removed
+// it while this tab was frozen. Otherwise two workers that cannot see each other's record keep taking over each other's routes, and each
+// takeover triggers another reconcile (DATABUS-FENCE-003, DATABUS-RACE-018).
 func (c *Cluster) restore() {
 	if !c.cfg.Rules.RestoreRecord {
 		return
@@ -69,7 +69,7 @@ func (c *Cluster) collect(v *view) {
 	}
 }
 
-// rank writes the own role if it has changed. It moves no route (DATABUS-OWNER-009).
+// rank updates this worker's role if it has changed. Existing routes keep their owners (DATABUS-OWNER-009).
 func (c *Cluster) rank(v *view) {
 	role := owner.RoleOf(v.workers, c.cfg.MaxActive, c.self.WorkerID)
 	if c.cfg.Rules.ActiveOwners && c.assigned.len() > 0 {
@@ -81,7 +81,7 @@ func (c *Cluster) rank(v *view) {
 	}
 }
 
-// uphold rewrites the own subscriber record of a topic, and elects or asks its owner again as needed.
+// uphold rewrites this tab's subscriber record for a topic, then elects an owner or resends SUBSCRIBE if needed.
 func (c *Cluster) uphold(topic string, v *view) {
 	key := c.remember(topic)
 	c.writeSubscriber(key)
@@ -95,9 +95,9 @@ func (c *Cluster) uphold(topic string, v *view) {
 	}
 }
 
-// shed lets go of the assignments that no route backs, as a lost UNSUBSCRIBE or a removed route leaves them (DATABUS-UNSUBSCRIBE-005,
-// DATABUS-GC-004, DATABUS-INV-007), and does what the rules say for the other routes that name this worker. The load follows once for all
-// (DATABUS-HEARTBEAT-002).
+// shed releases assignments whose route is missing or names another worker, as after a lost UNSUBSCRIBE or a removed route
+// (DATABUS-UNSUBSCRIBE-005, DATABUS-GC-004, DATABUS-INV-007). With Rules.Reclaim it also restores lost assignments. The caller updates
+// the load once afterwards (DATABUS-HEARTBEAT-002).
 func (c *Cluster) shed(v *view) {
 	for _, key := range c.assigned.all() {
 		topic, _ := c.assigned.get(key)
@@ -115,7 +115,7 @@ func (c *Cluster) shed(v *view) {
 	}
 }
 
-// repair takes up the confirmed routes that name this worker and whose assignment was lost (DATABUS-CONFIRM-003).
+// repair restores lost assignments from the confirmed routes that name this worker (DATABUS-CONFIRM-003).
 func (c *Cluster) repair(v *view) {
 	interests := c.interests(func(string) bool { return true })
 	for _, key := range c.store.Keys() {
@@ -133,7 +133,8 @@ func (c *Cluster) repair(v *view) {
 	}
 }
 
-// reclaim takes a topic on again or, if the rules say so, has a subscriber, who knows its name, ask for it.
+// reclaim retakes a topic if its name is cached. Otherwise, with Rules.AskAgain, it unconfirms the route so that a subscriber resends
+// SUBSCRIBE, which carries the name.
 func (c *Cluster) reclaim(r record.Route) {
 	if topic, ok := c.known.get(r.TopicKey); ok {
 		c.take(r.TopicKey, topic)

@@ -2,95 +2,94 @@ package cluster
 
 import "github.com/assay/assay/impl/databus/writer"
 
-// A Release says which ROUTE_RELEASED fit the generation of the stored route (DATABUS-GENERATION-003).
+// A Release selects which generations a ROUTE_RELEASED may carry, relative to the stored route's (DATABUS-GENERATION-003).
 type Release uint8
 
-// The tests of a release.
+// The generations accepted in a ROUTE_RELEASED.
 const (
 	ReleaseEqual    Release = iota // the same generation
 	ReleaseNotOlder                // the same or a greater one
-	ReleaseInverted                // the same or a smaller one, as 0.1.0 does against its document
+	ReleaseInverted                // the same or a smaller one, as in the code of 0.1.0, contrary to its documentation
 )
 
-// A Gone says what becomes of a handoff whose old owner no longer exists (DATABUS-HANDOFF-008). An old owner that has registered again
-// since it handed the topic over counts as gone too: it came back without the topic.
+// A Gone selects how a handoff proceeds when its old owner no longer exists (DATABUS-HANDOFF-008). An old owner that has registered again
+// since the handoff also counts as gone, because it came back without the topic.
 type Gone uint8
 
-// What becomes of such a handoff.
+// The policies for a handoff whose old owner is gone.
 const (
-	// GoneAtOnce ends the waiting: the new owner takes the topic over itself if it subscribes it, and otherwise at the next request.
+	// GoneAtOnce stops waiting: the new owner takes the topic itself if it is a subscriber, and otherwise on the next SUBSCRIBE.
 	GoneAtOnce   Gone = iota
-	GoneAfterTTL      // once the route is older than the TTL, a subscriber elects anew
-	GoneNever         // it waits for ever, as 0.1.0 does against its document (DATABUS-RACE-005)
+	GoneAfterTTL      // a subscriber elects a new owner once the route is older than the TTL
+	GoneNever         // wait forever, as in the code of 0.1.0, contrary to its documentation (DATABUS-RACE-005)
 )
 
-// Rules are the points in which releases of the protocol, its document and its repairs differ. The zero value is [V010].
+// Rules are the switches in which the protocol's documentation, releases and fixes differ. The zero value is [V010].
 type Rules struct {
-	// Release is the test of the generation in a ROUTE_RELEASED.
+	// Release is the check on the generation in a ROUTE_RELEASED.
 	Release Release
-	// Gone is what becomes of a handoff whose old owner is gone.
+	// Gone is the policy for a handoff whose old owner is gone.
 	Gone Gone
-	// AuthorizeSubscribe has a worker obey a SUBSCRIBE only if the stored route names it and waits for no handoff (DATABUS-FENCE-002,
-	// DATABUS-CONTROL-004).
+	// AuthorizeSubscribe makes a worker accept a SUBSCRIBE only if the stored route names it and no handoff is pending
+	// (DATABUS-FENCE-002, DATABUS-CONTROL-004).
 	AuthorizeSubscribe bool
-	// AuthorizeUnsubscribe has a worker obey an UNSUBSCRIBE only if the stored route does not name it (DATABUS-FENCE-001,
-	// DATABUS-CONTROL-004). What it refuses it lets go at a later reconcile, once no route backs it (DATABUS-UNSUBSCRIBE-005). No generation
-	// in the frame could stand in for it: once a route is deleted its generations begin anew, and an old frame fits again
+	// AuthorizeUnsubscribe makes a worker accept an UNSUBSCRIBE only if the stored route does not name it (DATABUS-FENCE-001,
+	// DATABUS-CONTROL-004). After a rejection, a later reconcile releases the topic once the route is gone (DATABUS-UNSUBSCRIBE-005). A
+	// generation in the frame cannot replace this check: generations restart when a route is deleted, so a stale frame can match again
 	// (DATABUS-GENERATION-002).
 	AuthorizeUnsubscribe bool
-	// RestoreRecord has a worker whose own record is missing from the storage write it again in every reconcile, before it elects, and not
-	// only with its next heartbeat (DATABUS-FENCE-003).
+	// RestoreRecord makes a worker rewrite its missing record in every reconcile, before any election, rather than only at its next
+	// heartbeat (DATABUS-FENCE-003).
 	RestoreRecord bool
-	// LookAgain has a worker that did not obey a SUBSCRIBE or a ROUTE_RELEASED look at the route again, after [FirstLook] and then each time
-	// twice as long after the time before, up to [LastLook], and take the topic on as soon as the route names it and waits for nobody. Where
-	// what others write is seen later than what they say, as in a browser of several processes, an election or a handoff would otherwise
-	// wait for the next heartbeat. No release has it.
+	// LookAgain makes a worker that rejected a SUBSCRIBE or ROUTE_RELEASED reread the route, with delays that double from [FirstLook] to
+	// [LastLook], and take the topic as soon as the route names it and no handoff is pending. In a multi-process browser a frame can
+	// arrive before its sender's write is visible, and the election or handoff would otherwise wait for the next heartbeat. No release
+	// has this rule.
 	LookAgain bool
-	// Reclaim has a worker take on, in reconcile, the topics of which a confirmed route names it although it has no assignment
-	// (DATABUS-CONFIRM-003). It repairs in a reconcile what AuthorizeUnsubscribe keeps from happening, and cannot stand in for it: an owner
-	// that was made to let go and then unsubscribes has forgotten the topic (DATABUS-CACHE-004), and cannot name it to the transport.
+	// Reclaim makes a reconcile retake each topic whose confirmed route names this worker but whose assignment was lost
+	// (DATABUS-CONFIRM-003). It repairs the state that AuthorizeUnsubscribe prevents, but cannot replace that rule: an owner that lost
+	// the assignment and then unsubscribes has forgotten the topic's name (DATABUS-CACHE-004), so it cannot subscribe the transport.
 	Reclaim bool
-	// AskAgain has a worker that is to reclaim a topic that it cannot name take the confirmation back, so that a subscriber asks again. It
-	// changes nothing without Reclaim. No release has it.
+	// AskAgain makes a worker unconfirm a route that it cannot reclaim for lack of the topic's name, so that a subscriber resends
+	// SUBSCRIBE. It has no effect without Reclaim. No release has this rule.
 	AskAgain bool
-	// DiscardAtTeardown has what could not be flushed when the page hides or the cluster stops forgotten (DATABUS-RACE-014). It does harm. The
-	// handoff is forgotten too, so that an owner that comes back finds a confirmed route that names it and has no assignment, which only
-	// Reclaim mends. So is the removal of the own subscriber record, and a tab that comes back and does not want the topic any more keeps it,
-	// its route and the transport of its owner for as long as it lives (DATABUS-GC-005).
+	// DiscardAtTeardown drops the writes that could not be flushed on PageHide or Stop (DATABUS-RACE-014). This is harmful in two ways.
+	// The handoff is lost, so a returning owner finds a confirmed route that names it but has no assignment, which only Reclaim repairs.
+	// The removal of its subscriber record is lost too, so a returning tab that no longer wants the topic keeps the record, the route and
+	// the owner's transport subscription alive for as long as the tab lives (DATABUS-GC-005).
 	DiscardAtTeardown bool
-	// Guard drops pending writes that have been overtaken (DATABUS-RACE-015).
+	// Guard selects the pending writes that are dropped if another tab has changed their key meanwhile (DATABUS-RACE-015).
 	Guard writer.Guard
-	// DropAfter is how often a write is tried before it is dropped. 0: as long as it fails (DATABUS-BATCH-004).
+	// DropAfter is the number of attempts after which a failing write is dropped. 0: retry forever (DATABUS-BATCH-004).
 	DropAfter int
-	// DeferClose has the channel closed one task after the page hid or the cluster stopped, so that its last frames leave
-	// (DATABUS-RACE-007).
+	// DeferClose closes the channel one task after PageHide or Stop, so that the last frames are still sent (DATABUS-RACE-007).
 	DeferClose bool
-	// IgnoreUnknown has frames of unknown type, and those with the key of another topic, counted and ignored. Otherwise the former nudge and
-	// the key of the latter is not read (DATABUS-CONTROL-005).
+	// IgnoreUnknown counts and ignores frames of unknown type and frames whose topic key does not match their topic. Otherwise an unknown
+	// frame triggers a reconcile, and the key is recomputed from the topic (DATABUS-CONTROL-005).
 	IgnoreUnknown bool
-	// NudgeSubscriptions has a REGISTRY follow each write and removal of a subscriber by the application (DATABUS-REGISTRY-001).
+	// NudgeSubscriptions broadcasts REGISTRY after each Subscribe and Unsubscribe of the application (DATABUS-REGISTRY-001).
 	NudgeSubscriptions bool
-	// ActiveOwners has a worker that owns topics record itself as active though it is not eligible (DATABUS-OWNER-009).
+	// ActiveOwners gives the active role to a worker that owns topics, even if it is not eligible for new ones (DATABUS-OWNER-009).
 	ActiveOwners bool
-	// StoredInterest has the third gate ask the stored subscriber record as well (DATABUS-GATE-006).
+	// StoredInterest makes [Cluster.HasSubscriber] also require the stored subscriber record (DATABUS-GATE-006).
 	StoredInterest bool
-	// QueueStart has a start that is asked for while the bus stops follow the stop. Otherwise it is lost (DATABUS-LIFECYCLE-007). A cluster,
-	// which stops at once, does not read it.
+	// QueueStart defers a Start that is called during a Stop until the Stop has finished; otherwise that Start is lost
+	// (DATABUS-LIFECYCLE-007). Only the bus reads this rule, because a Cluster stops synchronously.
 	QueueStart bool
-	// CapSlips has the cache of topics look at its oldest entry only: while that is owned, nothing is evicted (DATABUS-CACHE-003).
+	// CapSlips makes the topic cache consider only its oldest entry: while that topic is owned, nothing is evicted (DATABUS-CACHE-003).
 	CapSlips bool
 }
 
-// V010 returns the rules of the document of version 0.1.0 and, where it is silent, those of its code, with the races that it admits.
+// V010 returns the documented rules of version 0.1.0, including their races. Where the documentation is silent, it follows the code.
 func V010() Rules { return Rules{} }
 
-// Drifted returns the rules of the code of version 0.1.0, also where it does something else than its document.
+// Drifted returns the rules that the code of version 0.1.0 implements, including its deviations from the documentation.
 func Drifted() Rules {
 	return Rules{Release: ReleaseInverted, Gone: GoneNever, CapSlips: true}
 }
 
-// Fenced returns the least that has to change in [V010] so that no known race leaves a topic silent, or frames going round, for ever
-// (DATABUS-LIVE-005). Each of the three is needed; the other switches are repairs of later releases that shorten what heals anyway.
+// Fenced returns [V010] with the minimal changes that keep every known race from leaving a topic unserved, or frames looping, forever
+// (DATABUS-LIVE-005). All three are needed; the other switches are later fixes that only speed up recovery.
 func Fenced() Rules {
 	return Rules{
 		AuthorizeUnsubscribe: true, // DATABUS-FENCE-001

@@ -8,21 +8,20 @@ import (
 
 var errNoRecord = errors.New("databus cluster: the key is that of no record")
 
-// seen keeps what the keys and values of the storage were last found to say. Each reconcile looks at all of them, and most have not changed
-// since the one before.
+// seen caches parsed storage keys and decoded values. Each reconcile reads all records, and most are unchanged since the last one.
 type seen struct {
 	keys   record.Keys
 	byKey  map[string]*reading
 	routes map[string]*reading // by topic key
-	own    map[string]string   // keys of the subscribers of this tab, by topic key
+	own    map[string]string   // storage keys of this tab's subscriber records, by topic key
 }
 
-// A reading is what a key and the value that was last seen under it say.
+// A reading caches one parsed storage key and the decoded form of its last value.
 type reading struct {
 	name  string
 	key   record.Key
 	value string
-	known bool // the value has been read
+	known bool // value has been decoded
 	err   error
 
 	worker     record.Worker
@@ -34,7 +33,7 @@ func newSeen(keys record.Keys) seen {
 	return seen{keys, map[string]*reading{}, map[string]*reading{}, map[string]string{}}
 }
 
-// trim forgets everything when much of it must have gone, for as many keys as there are.
+// trim empties the cache when it is much larger than the number of keys in the storage.
 func (s *seen) trim(keys int) {
 	if max(len(s.byKey), len(s.own)) > 2*keys+64 {
 		clear(s.byKey)
@@ -43,7 +42,7 @@ func (s *seen) trim(keys int) {
 	}
 }
 
-// at returns the reading of a key.
+// at returns the cache entry for a storage key, creating it if needed.
 func (s *seen) at(key string) *reading {
 	r := s.byKey[key]
 	if r == nil {
@@ -53,7 +52,7 @@ func (s *seen) at(key string) *reading {
 	return r
 }
 
-// routeOf returns the reading of the route of a topic.
+// routeOf returns the cache entry for a topic's route.
 func (s *seen) routeOf(topicKey string) *reading {
 	r := s.routes[topicKey]
 	if r == nil {
@@ -63,7 +62,7 @@ func (s *seen) routeOf(topicKey string) *reading {
 	return r
 }
 
-// subscriberOf returns the key under which the own tab says that it subscribes a topic.
+// subscriberOf returns the storage key of this tab's subscriber record for a topic.
 func (s *seen) subscriberOf(topicKey, tabID string) string {
 	key, ok := s.own[topicKey]
 	if !ok {
@@ -73,7 +72,7 @@ func (s *seen) subscriberOf(topicKey, tabID string) string {
 	return key
 }
 
-// read reads the value of the key as a record of its family, unless it has been read.
+// read decodes value as a record of the key's family, unless that value is already cached.
 func (r *reading) read(value string) {
 	if r.known && r.value == value {
 		return

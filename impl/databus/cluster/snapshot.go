@@ -6,28 +6,28 @@ import (
 	"github.com/assay/assay/impl/databus/record"
 )
 
-// A RouteView is a stored route and, if the tab knows it, the topic of it.
+// A RouteView is a stored route together with its topic, if the tab knows the name.
 type RouteView struct {
 	record.Route
 	Topic string // empty: not known
 }
 
-// A Snapshot is what a tab knows at one moment.
+// A Snapshot is one tab's view of the cluster at one moment.
 type Snapshot struct {
 	Self        record.Worker
 	Active      bool
 	Coordinated bool
-	Workers     []record.Worker // that are live, in the order of their ids
-	Routes      []RouteView     // in the order of their keys
-	Subscribed  []string        // topics, in the order in which they came
-	Assigned    []string        // topics, in the order in which they came
+	Workers     []record.Worker // live workers, sorted by id
+	Routes      []RouteView     // sorted by topic key
+	Subscribed  []string        // topics, in subscription order
+	Assigned    []string        // topics, in assignment order
 	Known       map[string]string
-	Pending     []string // keys that wait to be written, also those of a page that is hidden
+	Pending     []string // keys with unflushed writes, even while the page is suspended
 	Ignored     int
 }
 
-// Snapshot returns what this tab knows. Unlike the diagnostic of the library it changes nothing, in the storage neither
-// (DATABUS-TTL-004).
+// Snapshot returns this tab's view of the cluster. Unlike the original library's diagnostic, it has no side effects, not even on the
+// storage (DATABUS-TTL-004).
 func (c *Cluster) Snapshot() Snapshot {
 	s := Snapshot{
 		Self: c.self, Active: c.active, Coordinated: c.coordinated, Subscribed: c.subscribed.all(), Assigned: c.Assigned(),

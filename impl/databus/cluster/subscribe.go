@@ -7,8 +7,8 @@ import (
 	"github.com/assay/assay/impl/databus/signal"
 )
 
-// Subscribe records that the application of this tab subscribes a topic, and sees to it that somebody owns it. Before the start and while
-// the page is hidden away only the intention is kept (DATABUS-SUBSCRIBE-006). A topic that is subscribed already changes nothing.
+// Subscribe subscribes this tab to a topic and ensures that the topic has an owner. Before Start and after PageHide it only records the
+// intent (DATABUS-SUBSCRIBE-006). It has no effect if the topic is already subscribed.
 func (c *Cluster) Subscribe(topic string) {
 	if c.subscribed.has(topic) {
 		return
@@ -32,14 +32,14 @@ func (c *Cluster) Subscribe(topic string) {
 	}
 }
 
-// writeSubscriber writes the one key that says that this tab subscribes the topic (DATABUS-KEY-005).
+// writeSubscriber writes this tab's subscriber record for a topic (DATABUS-KEY-005).
 func (c *Cluster) writeSubscriber(key string) {
 	s := record.Subscriber{TopicKey: key, TabID: c.self.TabID, UpdatedAt: c.cfg.Clock.Now()}
 	c.store.Set(c.seen.subscriberOf(key, c.self.TabID), s.Encode())
 }
 
-// provide sees to it that the topic has a live owner, and reports whether it had to. Nothing but a missing route or a dead owner leads to
-// an election (DATABUS-OWNER-005, DATABUS-STICKY-001).
+// provide elects an owner if the topic needs one, and reports whether it did. Only a missing route, a dead owner or a stranded handoff
+// causes an election (DATABUS-OWNER-005, DATABUS-STICKY-001).
 func (c *Cluster) provide(topic, key string, r record.Route, ok bool, v *view) bool {
 	if ok && v.has(r.WorkerID) && !c.stranded(&r, v) {
 		return false
@@ -62,7 +62,7 @@ func (c *Cluster) writeRoute(r record.Route) {
 	c.store.Set(c.seen.routeOf(r.TopicKey).name, r.Encode())
 }
 
-// ask sends a control. What a worker asks of itself it does at once, and nobody hears of it (DATABUS-SUBSCRIBE-003).
+// ask sends a CONTROL frame. A frame addressed to this worker is handled at once and never posted (DATABUS-SUBSCRIBE-003).
 func (c *Cluster) ask(action signal.Action, topic, key, workerID string) {
 	f := signal.Control{
 		Action: action, Topic: topic, TopicKey: key, SourceWorkerID: c.self.WorkerID, TargetWorkerID: workerID,
@@ -74,7 +74,7 @@ func (c *Cluster) ask(action signal.Action, topic, key, workerID string) {
 	_ = c.post(f)
 }
 
-// Unsubscribe records that the application of this tab no longer subscribes a topic. An unknown topic changes nothing.
+// Unsubscribe ends this tab's subscription to a topic. It has no effect if the topic is not subscribed.
 func (c *Cluster) Unsubscribe(topic string) {
 	if !c.subscribed.has(topic) {
 		return
@@ -99,8 +99,8 @@ func (c *Cluster) Unsubscribe(topic string) {
 	}
 }
 
-// retire removes the own subscriber record and, if no other live tab subscribes the topic, the route (DATABUS-UNSUBSCRIBE-002,
-// DATABUS-UNSUBSCRIBE-003).
+// retire removes this tab's subscriber record. If no other live tab subscribes to the topic, it also removes the route and sends
+// UNSUBSCRIBE to the owner (DATABUS-UNSUBSCRIBE-002, DATABUS-UNSUBSCRIBE-003).
 func (c *Cluster) retire(topic, key string, others func() bool) {
 	c.store.Remove(c.seen.subscriberOf(key, c.self.TabID))
 	if others() {
@@ -114,9 +114,9 @@ func (c *Cluster) retire(topic, key string, others func() bool) {
 	c.ask(signal.Unsubscribe, topic, key, r.WorkerID)
 }
 
-// Publish hands a publication to the live owner of the topic, and to the own transport if that is this worker or there is none
-// (DATABUS-PUBLISH-001). It changes no route. Nobody acknowledges or repeats it (DATABUS-PUBLISH-004). It fails with a [*PostError] if it
-// could not be sent (DATABUS-PUBLISH-003), which is always so for another owner while the page is hidden away (DATABUS-PUBLISH-005).
+// Publish sends a publication to the topic's live owner, or to this worker's transport if there is no other live owner
+// (DATABUS-PUBLISH-001). It changes no route, and there is no acknowledgement or retry (DATABUS-PUBLISH-004). It returns a [*PostError]
+// if the frame cannot be sent (DATABUS-PUBLISH-003); after PageHide, sending to another owner always fails (DATABUS-PUBLISH-005).
 func (c *Cluster) Publish(topic string, data json.RawMessage) error {
 	key := c.remember(topic)
 	if owner := c.remoteOwner(key); owner != "" {
@@ -128,13 +128,13 @@ func (c *Cluster) Publish(topic string, data json.RawMessage) error {
 	return nil
 }
 
-// remoteOwner returns the id of the live owner of a topic that is another worker, empty if there is none.
+// remoteOwner returns the id of the topic's live owner, or "" if there is none or it is this worker.
 func (c *Cluster) remoteOwner(key string) string {
 	if !c.coordinated {
 		if !c.started || c.active || !c.writable {
 			return ""
 		}
-		// A hidden page looks, but neither prunes nor takes part.
+		// A suspended page reads the route and the workers, but removes no dead records.
 		value, _ := c.store.Get(c.keys.Route(key))
 		r, err := record.DecodeRoute(key, value)
 		if v, _ := c.look(c.store.Keys()); err == nil && v.has(r.WorkerID) {
@@ -150,7 +150,7 @@ func (c *Cluster) remoteOwner(key string) string {
 	return ""
 }
 
-// Broadcast sends an event to all other tabs (DATABUS-GATE-002). Alone, there is nobody to send it to (DATABUS-DEGRADE-002).
+// Broadcast sends an event to all other tabs (DATABUS-GATE-002). In local mode it does nothing (DATABUS-DEGRADE-002).
 func (c *Cluster) Broadcast(eventType string, payload json.RawMessage) error {
 	if c.active && !c.coordinated {
 		return nil

@@ -9,17 +9,17 @@ import (
 
 // A view is the live workers as one tab sees them at one moment.
 type view struct {
-	found   []*reading // of the keys that were looked at
+	found   []*reading // cache entries of all scanned keys
 	workers []record.Worker
-	byID    map[string]int // places in workers; nil: there are few
+	byID    map[string]int // index into workers; nil if there are at most fewWorkers
 	tabs    map[string]bool
-	cut     []record.Worker // the eligible ones; nil: not asked for yet
+	cut     []record.Worker // the eligible workers; nil until choose computes them
 }
 
-// fewWorkers are found as fast without an index.
+// fewWorkers is the size up to which a linear search is as fast as an index.
 const fewWorkers = 8
 
-// index makes the indices, if there is something to gain by them.
+// index builds the lookup maps if there are more than fewWorkers workers.
 func (v *view) index() *view {
 	if len(v.workers) <= fewWorkers {
 		return v
@@ -62,8 +62,8 @@ func (v *view) without(workerID string) *view {
 	return (&view{workers: others}).index()
 }
 
-// choose returns the owner for a topic that has none. The own record counts as it is now, with what was taken on since; nothing else of who
-// is eligible changes in a task (DATABUS-OWNER-002, DATABUS-OWNER-003).
+// choose elects an owner for a topic. It uses this worker's current record, so topics taken earlier in the task count towards its load;
+// the eligible set itself does not change within a task (DATABUS-OWNER-002, DATABUS-OWNER-003).
 func (v *view) choose(self *record.Worker, most int) record.Worker {
 	if v.cut == nil {
 		v.cut = owner.Cut(v.workers, most)
@@ -86,8 +86,9 @@ func (c *Cluster) live() *view {
 	return v
 }
 
-// look returns the live workers among some keys and the keys of the dead, and changes nothing. A record is dead when it is older than the
-// TTL (DATABUS-TTL-001). While this worker is active it counts itself, as it knows itself, and never as dead (DATABUS-OWNER-006).
+// look returns the live workers among keys, and the keys of dead workers, without changing the storage. A worker is dead when its
+// heartbeat is older than the TTL (DATABUS-TTL-001). While active, this worker always counts as live, with its in-memory record
+// (DATABUS-OWNER-006).
 func (c *Cluster) look(keys []string) (v *view, dead []string) {
 	now := c.cfg.Clock.Now()
 	c.seen.trim(len(keys))
@@ -120,7 +121,7 @@ func (c *Cluster) look(keys []string) (v *view, dead []string) {
 	return v.index(), dead
 }
 
-// view returns one without workers. It may serve again once it was [Cluster.done] with; one view is made while another is in use.
+// view returns an empty view, reusing one passed to [Cluster.done] if possible. Several views can be in use at once.
 func (c *Cluster) view() *view {
 	if len(c.spare) == 0 {
 		return &view{}
@@ -131,10 +132,10 @@ func (c *Cluster) view() *view {
 	return v
 }
 
-// done has a view serve again, which nobody uses from now on.
+// done returns v to the free list. The caller must not use v afterwards.
 func (c *Cluster) done(v *view) { c.spare = append(c.spare, v) }
 
-// route returns the route of a topic. Without a storage it follows from what the tab itself subscribes and owns (DATABUS-DEGRADE-003).
+// route returns a topic's route. In local mode it is derived from the tab's subscriptions and assignments (DATABUS-DEGRADE-003).
 func (c *Cluster) route(key string) (record.Route, bool) {
 	if !c.coordinated {
 		topic, known := c.known.get(key)
@@ -160,7 +161,7 @@ func (c *Cluster) routeAt(reading *reading) (record.Route, bool) {
 	return r, err == nil
 }
 
-// subscriber returns what is stored under the key of a subscriber.
+// subscriber returns the subscriber record stored under key.
 func (c *Cluster) subscriber(key string) (record.Subscriber, bool) {
 	return c.subscriberAt(c.seen.at(key))
 }
@@ -175,7 +176,7 @@ func (c *Cluster) subscriberAt(reading *reading) (record.Subscriber, bool) {
 	return s, err == nil
 }
 
-// subscribers reports whether a live tab subscribes the topic. Records of other tabs are removed on sight (DATABUS-UNSUBSCRIBE-004).
+// subscribers reports whether a live tab subscribes to the topic. It removes the topic's records of dead tabs (DATABUS-UNSUBSCRIBE-004).
 func (c *Cluster) subscribers(topicKey string, v *view) bool {
 	var keys []string
 	for _, key := range c.store.Keys() {
@@ -186,7 +187,7 @@ func (c *Cluster) subscribers(topicKey string, v *view) bool {
 	return c.subscribersAmong(keys, v)
 }
 
-// interests returns the keys of the subscribers of some topics.
+// interests returns the storage keys of the subscriber records, by topic key, for the topics that the predicate selects.
 func (c *Cluster) interests(of func(topicKey string) bool) map[string][]string {
 	out := map[string][]string{}
 	for _, key := range c.store.Keys() {
@@ -197,12 +198,12 @@ func (c *Cluster) interests(of func(topicKey string) bool) map[string][]string {
 	return out
 }
 
-// subscribersAmong is subscribers, from the keys that may be those of its subscribers.
+// subscribersAmong is like subscribers, but checks only the given storage keys.
 func (c *Cluster) subscribersAmong(keys []string, v *view) bool {
 	found := false
 	for _, key := range keys {
 		if _, ok := c.store.Get(key); !ok {
-			continue // it has gone since
+			continue // removed since the keys were listed
 		}
 		if s, ok := c.subscriber(key); ok && v.hasTab(s.TabID) {
 			found = true
@@ -213,18 +214,18 @@ func (c *Cluster) subscribersAmong(keys []string, v *view) bool {
 	return found
 }
 
-// waiting reports whether a route waits for its old owner to let go of the topic (DATABUS-HANDOFF-004).
+// waiting reports whether a route waits for its old owner to release the topic (DATABUS-HANDOFF-004).
 func (c *Cluster) waiting(r *record.Route, v *view) bool {
 	// DATABUS-HANDOFF-008
 	return r.HandingOver() && (c.cfg.Rules.Gone != GoneAtOnce || !gone(r, v))
 }
 
-// stranded reports whether a handoff has waited for so long for a worker that is gone that a new owner is due.
+// stranded reports whether, under GoneAfterTTL, a handoff whose old owner is gone is older than the TTL and needs a new election.
 func (c *Cluster) stranded(r *record.Route, v *view) bool {
 	return c.cfg.Rules.Gone == GoneAfterTTL && r.HandingOver() && gone(r, v) && c.cfg.Clock.Now()-r.UpdatedAt > c.cfg.TTL
 }
 
-// gone reports whether the old owner of a route that is handed over no longer is the one that handed it over.
+// gone reports whether the old owner in a handoff is dead, or has registered again since the handoff.
 func gone(r *record.Route, v *view) bool {
 	old := v.find(r.HandoffFrom)
 	return old == nil || old.RegisteredAt >= r.UpdatedAt

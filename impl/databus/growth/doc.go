@@ -1,3 +1,3 @@
-// Package growth measures the data bus: how what it does grows with the tabs and the topics of an origin, and how fast it is beside the
-// original library. It has tests only.
+// Package growth measures how the data bus's work scales with the number of tabs and topics, and compares its speed with the original
+// library's. It contains only tests.
 package growth

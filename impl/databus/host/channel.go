@@ -17,37 +17,37 @@ import (
 )
 
 const (
-	idLength = 16 // of the name of a socket, in hexadecimal digits
-	// A folder that has changed so recently may change again without its time of change doing so.
+	idLength = 16 // length of a socket's name, in hexadecimal digits
+	// settled is the age below which a folder's mtime is not trusted: the folder could change again and keep the same mtime.
 	settled = 100 * time.Millisecond
-	// mostNames is how many names of a folder are read.
+	// mostNames limits the number of entries read from a folder.
 	mostNames = 4096
 )
 
-// A channel is one end of the channel of a cluster: a socket on which others are heard, and a connection to each of the others.
+// A channel is one bus's end of the cluster's channel: a listening socket for incoming frames, and a connection to each peer.
 type channel struct {
 	host    *Host
 	name    string // of the channel
 	dir     string
 	receive func(signal.Frame)
-	ctx     context.Context // ends when nothing that goes on matters any more
+	ctx     context.Context // canceled when the channel's goroutines must stop
 	cancel  context.CancelFunc
-	turn    sync.Mutex // one frame after the other
+	turn    sync.Mutex // serializes calls of receive
 
 	mu       sync.Mutex
 	closed   bool
-	id       string // the name of the own socket
+	id       string // name of this channel's socket
 	listener net.Listener
-	held     [][]byte              // lines that were posted in the task that is going on
-	peers    map[string]*peer      // by the name of their socket
-	inbound  map[string]*inbound   // by the name of the socket of who dialled
-	conns    map[net.Conn]struct{} // that others have made, also those who have not said yet who they are
-	over     bool                  // nothing is left
-	changed  time.Time             // of the folder when it was last read, if it had settled
+	held     [][]byte              // encoded frames posted during the current task
+	peers    map[string]*peer      // by socket name
+	inbound  map[string]*inbound   // by the dialler's socket name
+	conns    map[net.Conn]struct{} // accepted connections, including those that have not sent a hello yet
+	over     bool                  // closed, with no peers or connections left
+	changed  time.Time             // the folder's mtime at the last scan; zero forces a new scan
 	timer    *time.Timer
 }
 
-// begin listens and looks for others. What arrives before it returns waits.
+// begin starts listening and scans for peers. Connections that arrive before it returns wait for the lock.
 func (c *channel) begin() error {
 	if err := os.MkdirAll(c.dir, 0o700); err != nil {
 		return &ChannelError{"open", c.dir, err}
@@ -63,7 +63,8 @@ func (c *channel) begin() error {
 	return nil
 }
 
-// listen makes the own socket. It gets its name when it is ready, so that a named socket that refuses connections is dead.
+// listen creates this channel's socket under a hidden name and renames it once it is listening. A visible socket that refuses connections
+// is therefore always dead.
 func (c *channel) listen() error {
 	id := newID()
 	hidden := filepath.Join(c.dir, "."+id)
@@ -91,14 +92,14 @@ func newID() string {
 	return hex.EncodeToString(octets[:])
 }
 
-// isID reports whether a name is that of a socket.
+// isID reports whether name is a valid socket name.
 func isID(name string) bool {
 	return len(name) == idLength && strings.Trim(name, "0123456789abcdef") == ""
 }
 
 func (c *channel) path(id string) string { return filepath.Join(c.dir, id) }
 
-// look meets those whose sockets are new in the folder. It reads the folder only if that has changed. The lock is held.
+// look adds a peer for each new socket in the folder. It reads the folder only if its mtime has changed. The lock is held.
 func (c *channel) look() {
 	info, err := os.Stat(c.dir)
 	if err != nil || info.ModTime().Equal(c.changed) {
@@ -118,7 +119,7 @@ func (c *channel) look() {
 	}
 }
 
-// names returns those in a folder, of very many not all.
+// names returns the names of up to mostNames entries of a folder.
 func names(dir string) ([]string, error) {
 	d, err := os.Open(dir)
 	if err != nil {
@@ -132,7 +133,7 @@ func names(dir string) ([]string, error) {
 	return names, err
 }
 
-// meet makes a peer of a socket, unless it is one or there are enough. The lock is held.
+// meet adds a peer for a socket, unless the peer exists or MaxPeers is reached. The lock is held.
 func (c *channel) meet(id string) {
 	if c.closed || id == c.id || c.peers[id] != nil || len(c.peers) >= c.host.cfg.MaxPeers {
 		return
@@ -155,7 +156,7 @@ func (c *channel) part(p *peer) {
 	c.ended()
 }
 
-// ended takes note that a closed channel has nothing left, if that is so. The lock is held.
+// ended marks the channel as over if it is closed and has no peers or connections left. The lock is held.
 func (c *channel) ended() {
 	if c.closed && len(c.peers) == 0 && len(c.conns) == 0 {
 		c.over = true
@@ -169,15 +170,15 @@ func (c *channel) isOver() bool {
 	return c.over
 }
 
-// own returns the name of the own socket.
+// own returns the name of this channel's socket.
 func (c *channel) own() string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.id
 }
 
-// Post sends a frame to all others, and waits for none of them. It fails with an error of package signal if the frame cannot travel, and
-// with [ErrClosed].
+// Post queues a frame for all peers without blocking. It returns an error from package signal if the frame cannot be encoded, or
+// [ErrClosed].
 func (c *channel) Post(f signal.Frame) error {
 	octets, err := signal.Encode(f)
 	if err != nil {
@@ -193,7 +194,7 @@ func (c *channel) Post(f signal.Frame) error {
 	return nil
 }
 
-// Settle has what was posted leave: what it speaks of is in the storage now.
+// Settle sends the frames posted during the task, now that the writes they refer to are in the storage.
 func (c *channel) Settle() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -202,9 +203,9 @@ func (c *channel) Settle() {
 	}
 }
 
-// release has what was posted leave. The lock is held.
+// release moves the held frames to the peers' queues. The lock is held.
 func (c *channel) release() {
-	// Who is in the storage was in the folder before.
+	// A bus creates its socket before it writes its record, so this scan finds every worker that the task saw in the storage.
 	c.look()
 	for _, line := range c.held {
 		for _, p := range c.peers {
@@ -215,8 +216,8 @@ func (c *channel) release() {
 	c.held = c.held[:0]
 }
 
-// Close closes this end. It returns at once; what was posted leaves within [Config.Flush] (DATABUS-RACE-007), and nothing is received any
-// more.
+// Close closes this end and stops receiving. It returns at once; posted frames are still sent, for up to [Config.Flush]
+// (DATABUS-RACE-007).
 func (c *channel) Close() { c.shut() }
 
 func (c *channel) shut() {
@@ -237,7 +238,7 @@ func (c *channel) shut() {
 	c.ended()
 }
 
-// deafen has nothing received any more. The lock is held.
+// deafen closes the listener and all inbound connections. The lock is held.
 func (c *channel) deafen() {
 	_ = c.listener.Close()
 	for conn := range c.conns {
@@ -245,7 +246,7 @@ func (c *channel) deafen() {
 	}
 }
 
-// rescan looks for others, and for the own socket, which somebody may have removed.
+// rescan runs periodically. It scans for peers, and recreates this channel's socket if the file has been removed.
 func (c *channel) rescan() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -254,7 +255,7 @@ func (c *channel) rescan() {
 	}
 	defer c.timer.Reset(c.host.cfg.Rescan)
 	if _, err := os.Lstat(c.path(c.id)); errors.Is(err, fs.ErrNotExist) {
-		// Who finds the new socket must not be heard on the old one as well.
+		// Close the old connections first, so that a peer that dials the new socket does not deliver frames through both.
 		c.deafen()
 		err := os.MkdirAll(c.dir, 0o700)
 		if err == nil {

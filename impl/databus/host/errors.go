@@ -82,7 +82,7 @@ func (e *ChannelError) Error() string {
 // Unwrap returns the underlying error.
 func (e *ChannelError) Unwrap() error { return e.Err }
 
-// kindOf returns what kind of error SQLite's is.
+// kindOf maps an error to one of the package's Err values, or nil.
 func kindOf(err error) error {
 	for _, kind := range []error{ErrForeign, ErrNewer, ErrDamaged, ErrClosed} {
 		if errors.Is(err, kind) {

@@ -23,7 +23,7 @@ const StorageName = "databus.db"
 // maxPath is the longest path of a Unix socket that all systems take, in octets.
 const maxPath = 103
 
-// stale is how old what has no name yet is when nobody is going to give it one.
+// stale is the age at which a temporary file or socket counts as abandoned.
 const stale = time.Minute
 
 // A Host is one process's handle to the storage and channels that it shares with others on its machine. Use [Open] to create one. It is
@@ -38,7 +38,7 @@ type Host struct {
 	mu       sync.Mutex
 	closed   bool
 	buses    []*databus.Bus
-	channels map[*channel]struct{} // whose goroutines run
+	channels map[*channel]struct{} // channels whose goroutines may still be running
 }
 
 // Open opens a directory. It fails with a [*ConfigError], a [*StorageError] or a [*ChannelError].
@@ -73,7 +73,8 @@ func Open(c Config) (*Host, error) {
 	return h, nil
 }
 
-// sweep removes what processes have left behind that died while they made something: it gets its name within a moment, or never.
+// sweep removes stale temporary files that match pattern. A live process publishes such a file within moments, so an old one was left by
+// a crash.
 func sweep(dir, pattern string) {
 	all, _ := names(dir)
 	for _, name := range all {
@@ -87,7 +88,7 @@ func sweep(dir, pattern string) {
 	}
 }
 
-// folder returns where the sockets of a channel are. The name of a channel may be long and need not be fit for a path.
+// folder returns the directory of a channel's sockets. The channel's name is hashed, since it may be too long or invalid in a path.
 func folder(dir, channel string) string {
 	return filepath.Join(dir, record.Hash(channel)[:idLength])
 }
@@ -107,7 +108,7 @@ func (h *Host) New(c databus.Config) (*databus.Bus, error) {
 	if closed {
 		return nil, ErrClosed
 	}
-	// A bus that starts on its own opens its channel here.
+	// With AutoStart, the bus opens its channel here, which takes h.mu.
 	b, err := databus.New(c)
 	if err != nil {
 		return nil, err
@@ -189,7 +190,7 @@ func (h *Host) open(name string, receive func(signal.Frame)) (cluster.Channel, e
 	return c, nil
 }
 
-// told tells whoever listens: a cluster goes on without.
+// told reports err to Config.Fault and returns it. The cluster itself carries on without reporting the error.
 func (h *Host) told(err error) error {
 	h.cfg.Fault(err)
 	return err

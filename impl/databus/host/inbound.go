@@ -19,8 +19,8 @@ const (
 type hello struct {
 	Databus int    `json:"databus"` // version
 	Channel string `json:"channel"`
-	From    string `json:"from"` // the name of the socket of who dialled
-	Turn    int64  `json:"turn"` // counts the connections from there to here
+	From    string `json:"from"` // name of the dialler's socket
+	Turn    int64  `json:"turn"` // sequence number of this connection from the dialler
 }
 
 // readHello reads the first line of a connection to this channel.
@@ -42,11 +42,11 @@ func readHello(line []byte, channel string) (hello, error) {
 	return h, nil
 }
 
-// An inbound is the connection on which one of the others is heard.
+// An inbound is the connection on which one peer's frames arrive.
 type inbound struct {
 	conn net.Conn
 	turn int64
-	done chan struct{} // closed when nothing of it is delivered any more
+	done chan struct{} // closed when the connection delivers no more frames
 }
 
 // accept takes connections until the listener is closed.
@@ -72,7 +72,7 @@ func (c *channel) accept(l net.Listener) {
 	}
 }
 
-// admit makes room for a connection, if there is any.
+// admit registers a connection, unless the channel is closed or has MaxPeers connections.
 func (c *channel) admit(conn net.Conn) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -83,7 +83,7 @@ func (c *channel) admit(conn net.Conn) bool {
 	return true
 }
 
-// hear hands on what comes on a connection, until it ends.
+// hear reads a connection's hello, then delivers its frames until it ends.
 func (c *channel) hear(conn net.Conn) {
 	defer func() {
 		_ = conn.Close()
@@ -121,8 +121,8 @@ func (c *channel) hear(conn net.Conn) {
 	}
 }
 
-// greet makes a connection the one on which its sender is heard, in the place of the one before, if it is newer than that. What has not
-// been read from the older one is lost, so that frames stay in order (DATABUS-EVENT-002).
+// greet makes in the sender's current connection, and reports false if the channel is closed or in is not the newest. Unread frames on
+// the previous connection are dropped, so that frames stay in order (DATABUS-EVENT-002).
 func (c *channel) greet(from string, in *inbound) bool {
 	c.mu.Lock()
 	before := c.inbound[from]
@@ -131,7 +131,7 @@ func (c *channel) greet(from string, in *inbound) bool {
 		return false
 	}
 	c.inbound[from] = in
-	// The answer to what comes now is to find its way.
+	// Add the sender as a peer now, so that replies to its frames can reach it.
 	c.meet(from)
 	c.mu.Unlock()
 	if before != nil {
@@ -141,7 +141,7 @@ func (c *channel) greet(from string, in *inbound) bool {
 	return true
 }
 
-// leave ends that.
+// leave unregisters a connection that greet accepted.
 func (c *channel) leave(from string, in *inbound) {
 	close(in.done)
 	c.mu.Lock()
@@ -151,7 +151,7 @@ func (c *channel) leave(from string, in *inbound) {
 	}
 }
 
-// deliver hands a frame on, after the one before.
+// deliver passes a frame to the bus, one frame at a time.
 func (c *channel) deliver(f signal.Frame) {
 	c.turn.Lock()
 	defer c.turn.Unlock()

@@ -13,32 +13,32 @@ import (
 )
 
 const (
-	// How much is written at once: the rest of the queue can still be pushed out by what is newer.
+	// Limits of one write. Lines that stay in the queue can still be dropped in favour of newer ones.
 	batchLines  = 64
 	batchOctets = 256 << 10
-	// again is how soon a peer is dialled again while the channel closes.
+	// again is the redial delay while the channel is closing.
 	again = 10 * time.Millisecond
-	// pause is how soon it is while the channel is open.
+	// pause is the redial delay while the channel is open.
 	pause = 100 * time.Millisecond
 )
 
-// A peer is another end of the channel, as one to send to: what waits for it, and the goroutine that takes it there.
+// A peer is the outgoing side for one other bus: a queue of lines and the goroutine that sends them.
 type peer struct {
 	c    *channel
 	id   string
 	wake chan struct{}
-	// Of run alone.
-	turn    int64     // of the connection
-	dialled time.Time // when it was last tried
+	// Used only by run's goroutine.
+	turn    int64     // sequence number of the current connection
+	dialled time.Time // time of the last dial attempt
 
 	mu     sync.Mutex
-	lines  [][]byte // that wait, the oldest first
+	lines  [][]byte // queued lines, oldest first
 	octets int
 	conn   net.Conn  // nil: there is none
-	until  time.Time // when all must be over; zero: the channel is open
+	until  time.Time // deadline for sending after Close; zero while the channel is open
 }
 
-// put has a line sent. What does not fit in pushes out the oldest lines: those that come after are worth more to who is slow.
+// put queues a line. On overflow it drops the oldest lines, because newer frames are more useful to a slow peer.
 func (p *peer) put(line []byte) {
 	p.mu.Lock()
 	cfg := &p.c.host.cfg
@@ -60,7 +60,7 @@ func (p *peer) shift() []byte {
 	return line
 }
 
-// stir has the goroutine look whether there is something to do.
+// stir wakes the peer's goroutine without blocking.
 func (p *peer) stir() {
 	select {
 	case p.wake <- struct{}{}:
@@ -68,7 +68,7 @@ func (p *peer) stir() {
 	}
 }
 
-// finish has the goroutine end when it has sent what waits, and at that time at the latest (DATABUS-RACE-007).
+// finish tells the goroutine to exit once the queue is sent, or at until at the latest (DATABUS-RACE-007).
 func (p *peer) finish(until time.Time) {
 	p.mu.Lock()
 	p.until = until
@@ -79,7 +79,7 @@ func (p *peer) finish(until time.Time) {
 	p.stir()
 }
 
-// run takes lines to the peer until the peer is gone, or the channel is closed and nothing is left.
+// run sends queued lines until the peer is gone, or the channel is closed and the queue is drained.
 func (p *peer) run() {
 	defer p.c.part(p)
 	defer p.end()
@@ -103,7 +103,7 @@ func (p *peer) run() {
 	}
 }
 
-// take returns the oldest lines that wait, as many as are to be written at once.
+// take removes and returns the next batch of lines to write.
 func (p *peer) take() (lines net.Buffers) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -115,7 +115,8 @@ func (p *peer) take() (lines net.Buffers) {
 	return lines
 }
 
-// send writes lines, however long that takes: one that sleeps holds up nothing but its own queue. What is lost with the connection is lost.
+// send writes lines and reports success. It may block indefinitely, since a stalled peer delays only its own queue. Lines lost with the
+// connection are not resent.
 func (p *peer) send(conn net.Conn, lines net.Buffers) bool {
 	all := len(lines)
 	_, err := lines.WriteTo(conn)
@@ -127,14 +128,14 @@ func (p *peer) send(conn net.Conn, lines net.Buffers) bool {
 	return err == nil
 }
 
-// over reports whether the channel is closed and nothing can be done any more.
+// over reports whether the channel is closed and either the queue is empty or the deadline has passed.
 func (p *peer) over() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return !p.until.IsZero() && (len(p.lines) == 0 || !time.Now().Before(p.until))
 }
 
-// wait waits for something to do, and reports whether the channel is still of use.
+// wait blocks until the goroutine is woken or a redial is due. It reports false if the channel's context has ended.
 func (p *peer) wait() bool {
 	var retry <-chan time.Time
 	p.mu.Lock()
@@ -154,8 +155,8 @@ func (p *peer) wait() bool {
 	return true
 }
 
-// rest returns how long the peer is not to be dialled again: one that ends each connection at once, since it has no room for instance,
-// would be dialled without a pause.
+// rest returns the time left before the peer may be dialled again. Without this delay, a peer that closes every connection at once, for
+// example because it is full, would be redialled in a busy loop.
 func (p *peer) rest(until time.Time) time.Duration {
 	if !until.IsZero() {
 		return time.Until(p.dialled.Add(again))
@@ -163,8 +164,8 @@ func (p *peer) rest(until time.Time) time.Duration {
 	return time.Until(p.dialled.Add(pause))
 }
 
-// reach returns the connection to the peer, and makes one if there is none. Nil: the peer takes none now. A socket that nobody listens on
-// is removed.
+// reach returns the connection to the peer, dialling if needed, or nil if none can be made now. gone reports that the socket is missing
+// or has no listener; such a dead socket is removed.
 func (p *peer) reach() (conn net.Conn, gone bool) {
 	p.mu.Lock()
 	conn, until := p.conn, p.until
@@ -198,7 +199,7 @@ func (p *peer) reach() (conn net.Conn, gone bool) {
 	return p.greet(conn), false
 }
 
-// greet says on a new connection who dials, and makes it the one of the peer.
+// greet sends the hello on a new connection and makes it the peer's current connection. It returns nil if the write fails.
 func (p *peer) greet(conn net.Conn) net.Conn {
 	p.turn++
 	line, err := json.Marshal(hello{Databus: helloVersion, Channel: p.c.name, From: p.c.own(), Turn: p.turn})
@@ -219,7 +220,7 @@ func (p *peer) greet(conn net.Conn) net.Conn {
 	return conn
 }
 
-// watch waits for the end of a connection: nothing comes back on it.
+// watch detects the end of a connection by reading from it; the peer never sends data back.
 func (p *peer) watch(conn net.Conn) {
 	stop := context.AfterFunc(p.c.ctx, func() { _ = conn.Close() })
 	defer stop()
@@ -228,7 +229,7 @@ func (p *peer) watch(conn net.Conn) {
 	p.stir()
 }
 
-// lose gives a connection up.
+// lose closes a connection and forgets it.
 func (p *peer) lose(conn net.Conn) {
 	_ = conn.Close()
 	p.mu.Lock()
@@ -238,7 +239,7 @@ func (p *peer) lose(conn net.Conn) {
 	}
 }
 
-// end drops what is left.
+// end drops the queued lines and closes the connection.
 func (p *peer) end() {
 	p.mu.Lock()
 	defer p.mu.Unlock()

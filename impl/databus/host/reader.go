@@ -9,19 +9,19 @@ import (
 )
 
 const (
-	readAtLeast = 4096     // octets that there is room for before each read
-	keptBuffer  = 64 << 10 // octets of a buffer that is kept though nothing is in it
+	readAtLeast = 4096     // minimum free buffer space for each read, in bytes
+	keptBuffer  = 64 << 10 // an empty buffer with a larger capacity is released
 )
 
-// A reader reads lines from a connection. It has room for what has come, not for what is promised.
+// A reader reads lines from a connection. Its buffer grows with the data received, instead of being allocated for the limit.
 type reader struct {
 	conn     net.Conn
 	patience time.Duration
 	buf      []byte // read and not yet returned
-	used     int    // octets of buf that the last line took
+	used     int    // bytes of buf consumed by the last line
 }
 
-// A lineError is a line that is too long.
+// A lineError reports a line that is too long.
 type lineError struct {
 	limit int
 }
@@ -29,8 +29,8 @@ type lineError struct {
 // Error returns a one line description.
 func (e *lineError) Error() string { return fmt.Sprintf("a line of more than %d octets", e.limit) }
 
-// next returns the next line without its end, valid until the next call. One that has begun must end within the patience, and begin within
-// it too if it is awaited.
+// next returns the next line without its newline; the slice is valid until the next call. The line must be complete within r.patience,
+// counted from its first byte or, if awaited is set, from this call.
 func (r *reader) next(limit int, awaited bool) ([]byte, error) {
 	r.buf = r.buf[r.used:]
 	r.used = 0
@@ -70,7 +70,7 @@ func (r *reader) next(limit int, awaited bool) ([]byte, error) {
 	}
 }
 
-// ordinary reports whether a connection has ended as connections do, and not because of what came on it.
+// ordinary reports whether err is a normal end of a connection, rather than an overlong line or a timeout.
 func ordinary(err error) bool {
 	var late net.Error
 	var long *lineError

@@ -15,9 +15,9 @@ const (
 	MaxKeys  = 100 << 10 // keys in one listing
 )
 
-// A storage keeps keys and values in a file that several processes use at once; of two writes of one key the last one wins
-// (DATABUS-ROUTE-001). It may be used from several goroutines. Each write is a transaction: who is killed in the middle of one has not
-// written. A crash of the whole machine may lose the last writes, whose writers are gone with it.
+// A storage is a key-value store in a file shared by several processes; the last write to a key wins (DATABUS-ROUTE-001). It is safe for
+// concurrent use. Each write is a transaction, so a killed process leaves no partial write. A machine crash may lose the last writes, but
+// it also ends the processes that made them.
 type storage struct {
 	path  string
 	busy  time.Duration
@@ -60,7 +60,7 @@ func (s *storage) Remove(key string) error {
 	return err
 }
 
-// write sets or removes a key, and returns how many writes of this process that makes.
+// write sets or removes a key, and returns this process's total number of writes so far.
 func (s *storage) write(op, key, value string) (writes int64, err error) {
 	do := func() error {
 		_, err := s.remove.Exec(key)
@@ -84,7 +84,7 @@ func (s *storage) write(op, key, value string) (writes int64, err error) {
 	return s.writes.Add(1), nil
 }
 
-// Keys returns all keys, in the order in which they came. It fails with a [*SizeError] or a [*StorageError].
+// Keys returns all keys, in insertion order. It fails with a [*SizeError] or a [*StorageError].
 func (s *storage) Keys() ([]string, error) {
 	var all []string
 	err := s.patiently("list", func() error {
@@ -112,7 +112,7 @@ func (s *storage) Keys() ([]string, error) {
 	return all, nil
 }
 
-// patiently makes one call of the storage.
+// patiently runs one storage operation, retrying while the file is locked, and wraps and reports any failure.
 func (s *storage) patiently(op string, f func() error) error {
 	err := s.insist(f)
 	if err == nil || errors.Is(err, sql.ErrNoRows) {
@@ -121,8 +121,8 @@ func (s *storage) patiently(op string, f func() error) error {
 	return s.told(s.failed(op, err))
 }
 
-// insist calls f again while another process holds a lock. SQLite waits by itself, but for some moments: the first and the last connection
-// of all hold a lock that it does not wait for.
+// insist retries f while another process holds a lock. SQLite's busy timeout covers most locks, but not the one held while the file's
+// first connection opens or its last one closes.
 func (s *storage) insist(f func() error) error {
 	end := time.Now().Add(s.busy)
 	err := f()
@@ -133,7 +133,7 @@ func (s *storage) insist(f func() error) error {
 	return err
 }
 
-// failed makes an error out of one of SQLite.
+// failed wraps a SQLite error in a [*StorageError].
 func (s *storage) failed(op string, err error) error {
 	kind := kindOf(err)
 	if s.closed.Load() && kind == nil {
@@ -142,13 +142,13 @@ func (s *storage) failed(op string, err error) error {
 	return &StorageError{Op: op, Path: s.path, Kind: kind, Cause: err}
 }
 
-// told tells whoever listens: a cluster takes a storage that fails for one that is empty, and goes on.
+// told reports err to Config.Fault and returns it. The cluster itself treats an unreadable storage as empty and carries on.
 func (s *storage) told(err error) error {
 	s.fault(err)
 	return err
 }
 
-// prepare prepares the statements. Of what is larger than the limits only the size is read.
+// prepare prepares the statements. They never load a key or value that exceeds the size limits.
 func (s *storage) prepare(ctx context.Context) error {
 	for text, at := range map[string]**sql.Stmt{
 		`SELECT CASE WHEN octet_length(value) <= ?2 THEN value END, octet_length(value) FROM entries WHERE key = ?1`: &s.get,

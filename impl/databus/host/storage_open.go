@@ -20,7 +20,7 @@ const (
 	applicationID = 0x41534442 // marks a storage of data buses
 )
 
-// Rows keep the number that they got when their key came, which is the order of the keys.
+// A row keeps its id when its value is updated, so ids give the insertion order of the keys.
 const schema = `
 CREATE TABLE entries (id INTEGER PRIMARY KEY, key TEXT NOT NULL UNIQUE, value TEXT NOT NULL) STRICT;
 `
@@ -39,8 +39,8 @@ func openStorage(path string, c *Config) (*storage, error) {
 	return s, nil
 }
 
-// opening makes an error of what kept the file from being opened. SQLite does not say why it cannot open a file, so the system is asked, by
-// way of another file: to open and close the very file would give up the locks that this process may have on it.
+// opening wraps an error from opening the file. SQLite does not say why an open failed, so this probes the directory with a temporary
+// file. Opening and closing the database file itself would release this process's locks on it.
 func (s *storage) opening(err error) error {
 	e := &StorageError{"open", s.path, kindOf(err), err}
 	if e.Kind == nil || e.Kind == ErrIO {
@@ -58,8 +58,8 @@ func (s *storage) opening(err error) error {
 	return e
 }
 
-// create makes the file under another name and gives it its own when it is whole: of several processes that do so at once, one wins, and
-// nobody sees it by half.
+// create builds the database under a temporary name and links it into place when complete. If several processes race, one wins, and none
+// sees a half-initialized file.
 func (s *storage) create(c *Config) error {
 	f, err := os.CreateTemp(filepath.Dir(s.path), ".new-*")
 	if err != nil {
@@ -88,7 +88,7 @@ func (s *storage) create(c *Config) error {
 	return nil
 }
 
-// connect returns a database of one connection, which is not made yet.
+// connect returns a database handle limited to one connection, which is opened lazily.
 func connect(path string, c *Config) (*sql.DB, error) {
 	dsn := fileuri.Of(path, fmt.Sprintf(
 		"mode=rw&_busy_timeout=%d&_dqs=0&_pragma=trusted_schema(0)&_pragma=cell_size_check(1)&_pragma=synchronous(NORMAL)&_txlock=immediate",
@@ -103,7 +103,7 @@ func connect(path string, c *Config) (*sql.DB, error) {
 	return db, nil
 }
 
-// open opens the file and looks at what it is before anything is changed in it.
+// open opens the file and checks its application id, version and integrity before changing anything in it.
 func (s *storage) open(c *Config) (err error) {
 	if s.db, err = connect(s.path, c); err != nil {
 		return err

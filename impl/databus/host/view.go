@@ -6,27 +6,27 @@ import (
 	"sync"
 )
 
-// A view of more than this is not kept: every read goes to the file.
+// Limits of a view. A larger storage is not cached, and every read goes to the file.
 const (
 	mostViewed       = 20_000 // keys
 	mostViewedOctets = 8 << 20
 )
 
-// A view is the storage as one bus sees it. What a task reads is as it was when the task began, but for what the bus has written since; and
-// as long as nobody else writes, nothing is read again. To ask the file for each key costs a transaction each time.
+// A view is one bus's cache of the storage. A task reads the state from when it began, plus the bus's own later writes. The cache is
+// reloaded only after another bus has written. It avoids one transaction per key read.
 type view struct {
 	s *storage
 
 	mu      sync.Mutex
 	valid   bool
-	version int64 // of the file, as far as other processes change it
-	writes  int64 // of this process, as far as they are in the view
+	version int64 // SQLite's data_version, which changes when another process writes
+	writes  int64 // this process's write count, up to which the cache is current
 	keys    []string
 	held    map[string]string
-	large   map[string]struct{} // keys whose values are not held
+	large   map[string]struct{} // keys whose values are too large to cache
 }
 
-// Renew takes what others have written into the view. If that fails, or is too much, reads go to the file.
+// Renew reloads the cache if another bus has written. If that fails or the storage is too large, reads go to the file.
 func (v *view) Renew() {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -40,7 +40,7 @@ func (v *view) Renew() {
 	v.version, v.writes = version, writes
 }
 
-// load reads all.
+// load reads the whole storage into the cache, and reports whether it succeeded within the limits.
 func (v *view) load() bool {
 	octets := 0
 	err := v.s.patiently("load", func() error {
@@ -80,7 +80,7 @@ func (v *view) Get(key string) (string, bool, error) {
 	return value, ok, nil
 }
 
-// Keys returns all keys, in the order in which they came.
+// Keys returns all keys, in insertion order.
 func (v *view) Keys() ([]string, error) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -126,7 +126,7 @@ func (v *view) Remove(key string) error {
 	return nil
 }
 
-// wrote takes note of an own write, which the view has, so that it alone is no reason to read all again.
+// wrote counts a write made through this view, so that this write alone does not force a reload.
 func (v *view) wrote(writes int64) {
 	if writes == v.writes+1 {
 		v.writes = writes

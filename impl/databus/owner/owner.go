@@ -1,8 +1,8 @@
-// Package owner decides which worker owns a topic, from the records of the live workers alone. Equal views give equal owners, whatever the
-// order of the records (DATABUS-OWNER-003).
+// Package owner elects the owner of a topic, using only the records of the live workers. The same records give the same owner, in any
+// order (DATABUS-OWNER-003).
 //
-// [Cut] is who is eligible, [Choose] who is chosen for one topic, [NewPlan] spreads several topics, and [RoleOf] is what a worker records
-// of itself. Who is eligible says nothing of routes that exist (DATABUS-OWNER-008).
+// [Cut] returns the eligible workers, [Choose] elects the owner of one topic, [NewPlan] spreads several topics over workers, and [RoleOf]
+// returns a worker's role. Eligibility does not affect existing routes (DATABUS-OWNER-008).
 package owner
 
 import (
@@ -15,8 +15,8 @@ import (
 // DefaultMaxActive is how many workers are eligible at most (DATABUS-OWNER-002).
 const DefaultMaxActive = 3
 
-// Candidates returns those of the live workers that come before all others: the healthy ones, of those the visible ones, and where there
-// are none of a kind, all (DATABUS-OWNER-001, DATABUS-VISIBILITY-003). It is empty only if there is no worker.
+// Candidates returns the preferred live workers: it keeps the healthy ones, then the visible ones, and skips a filter that would leave
+// none (DATABUS-OWNER-001, DATABUS-VISIBILITY-003). The result is empty only if live is.
 func Candidates(live []record.Worker) []record.Worker {
 	best := bestOf(live)
 	kept := make([]record.Worker, 0, len(live))
@@ -37,7 +37,7 @@ func bestOf(live []record.Worker) int {
 	return best
 }
 
-// merit is the greater the earlier a worker is taken.
+// merit scores a worker for election; higher is preferred, and health outranks visibility.
 func merit(w *record.Worker) int {
 	merit := 0
 	if w.Status.Healthy() {
@@ -49,15 +49,15 @@ func merit(w *record.Worker) int {
 	return merit
 }
 
-// Cut returns the candidates that are eligible: the first most by the time of registration and then by id (DATABUS-OWNER-002). Load plays
-// no part in it.
+// Cut returns the eligible workers: up to most candidates, ordered by registration time and then by id (DATABUS-OWNER-002). It ignores
+// load.
 func Cut(live []record.Worker, most int) []record.Worker {
 	candidates := Candidates(live)
 	if most > fewEligible || most >= len(candidates) {
 		slices.SortFunc(candidates, earlier)
 		return candidates[:min(most, len(candidates))]
 	}
-	// The front of candidates holds the first of those that were looked at, in order.
+	// Partial insertion sort: the front of candidates holds the earliest workers seen so far, in order.
 	for i, w := range candidates {
 		at := min(i, most)
 		for at > 0 && earlier(w, candidates[at-1]) < 0 {
@@ -73,21 +73,21 @@ func Cut(live []record.Worker, most int) []record.Worker {
 	return candidates[:most]
 }
 
-// earlier orders candidates.
+// earlier compares workers by registration time, then by id.
 func earlier(a, b record.Worker) int {
 	return cmp.Or(cmp.Compare(a.RegisteredAt, b.RegisteredAt), record.Compare(a.WorkerID, b.WorkerID))
 }
 
-// fewEligible are picked out faster than all are sorted.
+// fewEligible is the count up to which a partial insertion sort is faster than sorting all candidates.
 const fewEligible = 16
 
-// Choose returns the owner for a topic that has none: the eligible worker with the least load, of several the first by id
-// (DATABUS-OWNER-003). It reports false if no worker is live.
+// Choose elects the owner of a topic: the eligible worker with the lowest load, with ties broken by id (DATABUS-OWNER-003). It reports
+// false if no worker is live.
 func Choose(live []record.Worker, most int) (record.Worker, bool) {
 	return Least(Cut(live, most))
 }
 
-// Least returns the one that [Choose] would, from those that are eligible.
+// Least is like [Choose], but takes the eligible workers that [Cut] returned.
 func Least(eligible []record.Worker) (record.Worker, bool) {
 	if len(eligible) == 0 {
 		return record.Worker{}, false
@@ -126,8 +126,8 @@ func NewPlan(live []record.Worker, most int) *Plan {
 	return &Plan{Cut(live, most)}
 }
 
-// Next returns the owner for one more topic, and counts the topic into its load (DATABUS-HANDOFF-007). It reports false if no worker is
-// live.
+// Next elects the owner of one more topic and increments that worker's load in the plan (DATABUS-HANDOFF-007). It reports false if no
+// worker is live.
 func (p *Plan) Next() (record.Worker, bool) {
 	chosen, ok := Least(p.eligible)
 	if ok {

@@ -1,9 +1,9 @@
-// Package plain reads the JSON that the data bus itself writes: without white space, and with names of printable ASCII without escapes. Whoever
-// reads by it falls back on encoding/json for all else, so that it decides nothing but the time that reading takes.
+// Package plain is a fast path for reading the JSON that the data bus writes: no white space, and names in printable ASCII without
+// escapes. Callers fall back to encoding/json for any other input, so the package affects only speed.
 package plain
 
-// Text takes a text in quotation marks at the beginning of rest, and returns what follows it. It reports false if there is none, or one with
-// escapes or other than printable ASCII.
+// Text parses the quoted string at the start of rest, and returns it and the remaining input. It reports false if there is no string, or
+// if the string contains escapes or bytes outside printable ASCII.
 func Text(rest string) (text, after string, ok bool) {
 	if len(rest) == 0 || rest[0] != '"' {
 		return "", "", false

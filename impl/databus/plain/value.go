@@ -1,10 +1,10 @@
 package plain
 
-// maxDepth is how deep a value may be for [End].
+// maxDepth is the deepest nesting that [End] accepts.
 const maxDepth = 32
 
-// End returns where the JSON value ends that begins at a place of in, or -1 if there is none, or one with white space or with more than 32
-// values around one. It accepts what encoding/json does, also octets that are no UTF-8.
+// End returns the offset just past the JSON value that starts at in[at]. It returns -1 if the value is invalid, contains white space
+// between tokens or is nested more than 32 deep. Like encoding/json, it accepts invalid UTF-8.
 func End[T ~string | ~[]byte](in T, at int) int { return end(in, at, maxDepth) }
 
 func end[T ~string | ~[]byte](in T, at, depth int) int {
@@ -26,7 +26,7 @@ func end[T ~string | ~[]byte](in T, at, depth int) int {
 	return endOfNumber(in, at)
 }
 
-// endOfMembers returns where an object or an array ends whose first member begins at a place.
+// endOfMembers returns the offset past an object (if named) or array whose first member starts at in[at].
 func endOfMembers[T ~string | ~[]byte](in T, at int, named bool, depth int) int {
 	last := byte(']')
 	if named {
@@ -75,7 +75,7 @@ func endOfText[T ~string | ~[]byte](in T, at int) int {
 	return -1
 }
 
-// endOfEscape returns where what follows a backslash ends.
+// endOfEscape returns the offset past an escape sequence; at is the offset after the backslash.
 func endOfEscape[T ~string | ~[]byte](in T, at int) int {
 	if at >= len(in) {
 		return -1
@@ -126,7 +126,7 @@ func endOfNumber[T ~string | ~[]byte](in T, at int) int {
 	return at
 }
 
-// endOfDigits returns where at least one digit ends.
+// endOfDigits returns the offset past a run of digits, or -1 if there is no digit.
 func endOfDigits[T ~string | ~[]byte](in T, at int) int {
 	begin := at
 	for at < len(in) && in[at] >= '0' && in[at] <= '9' {

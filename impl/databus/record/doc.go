@@ -1,13 +1,12 @@
-// Package record is what the tabs of one cluster keep in the storage that they share: opaque keys, and the worker, route and subscriber
-// records under them.
+// Package record defines the keys and records that the tabs of a cluster keep in their shared storage: workers, routes and subscribers.
 //
 // # Where to start
 //
-// [NewKeys] makes the names of one cluster, [DecodeWorker], [DecodeRoute] and [DecodeSubscriber] read a stored value, and the Encode
-// method of each record writes one. [Hash] is the hash behind every key and [Less] the order of ids.
+// [NewKeys] builds the keys of one cluster. [DecodeWorker], [DecodeRoute] and [DecodeSubscriber] parse a stored value, and each record's
+// Encode method produces one. [Hash] is the hash used in keys, and [Less] orders ids.
 //
-// # What it promises
+// # Guarantees
 //
-// No plain topic, URL or payload becomes part of a key or of a record (DATABUS-KEY-003). A value that cannot be read is told apart from
-// none only by its error, and never makes anything fail (DATABUS-RECORD-005). Times are whole milliseconds of the clock of the tabs.
+// No key or record contains a topic, URL or payload in plain text (DATABUS-KEY-003). An unreadable value yields a decode error, and
+// callers treat it as absent instead of failing (DATABUS-RECORD-005). Times are whole milliseconds on the tabs' clock.
 package record

@@ -11,7 +11,7 @@ const idProblem = "is empty, longer than 256 octets or no UTF-8"
 
 func isID(id string) bool { return id != "" && len(id) <= MaxID && utf8.ValidString(id) }
 
-// encodeAny writes the record v as JSON without the escapes that only HTML needs, so that both sides of the house write the same octets.
+// encodeAny encodes v as JSON without HTML escaping, so that Go and JavaScript write the same bytes.
 func encodeAny(v any) string {
 	var out strings.Builder
 	enc := json.NewEncoder(&out)
@@ -22,11 +22,11 @@ func encodeAny(v any) string {
 	return strings.TrimSuffix(out.String(), "\n")
 }
 
-// MaxNumber is the greatest number of a record, also negative: what a browser holds exactly.
+// MaxNumber is the largest magnitude of a number in a record: the limit of exact integers in JavaScript.
 const MaxNumber = 1 << 53
 
-// decode reads one JSON object with at least the required fields. Names are told apart by case, as a browser does. Members that it does not
-// know are of a later release and no reason to take a live worker for dead.
+// decode parses a JSON object that has at least the required fields. Names are case-sensitive, as in a browser. Unknown members are
+// ignored: a later release may add some, and its workers must not be taken for dead.
 func decode(family Family, value string, fields []field) error {
 	if len(value) > MaxRecord {
 		return &Error{family, "", fmt.Sprintf("is longer than %d octets (%d)", MaxRecord, len(value))}
@@ -37,7 +37,7 @@ func decode(family Family, value string, fields []field) error {
 	return general(family, value, fields)
 }
 
-// general reads any JSON object.
+// general is the slow path of decode, which parses any JSON object.
 func general(family Family, value string, fields []field) error {
 	var members map[string]json.RawMessage
 	if err := json.Unmarshal([]byte(value), &members); err != nil {

@@ -8,7 +8,7 @@ const (
 	MaxRecord = 4096 // octets of a stored value
 )
 
-// An Error is a value that is no record, or a record that must not be stored.
+// An Error reports a stored value that is not a valid record, or a record that is invalid to store.
 type Error struct {
 	Family  Family
 	Field   string // empty: the value as a whole

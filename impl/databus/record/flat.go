@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/impl/databus/plain"
 )
 
-// A field is one member of a record and where its value goes: to text or to number.
+// A field describes one JSON member of a record. Either text or number points to its value.
 type field struct {
 	name     string
 	text     *string
@@ -18,9 +18,8 @@ type field struct {
 	optional bool
 }
 
-// flat reads a record that was written as this package and a browser do: one object without white space, escapes or members that the
-// record does not have. It reports false for any other value, which may be good all the same. Every reconcile reads all records, so this
-// is worth its lines.
+// flat is the fast path of decode, for records as this package and browsers write them: no white space, escapes or unknown members. It
+// reports false for any other value, which may still be valid. Speed matters because every reconcile reads all records.
 func flat(value string, fields []field) bool {
 	rest, ok := strings.CutPrefix(value, "{")
 	if !ok {
@@ -58,7 +57,8 @@ func flat(value string, fields []field) bool {
 	return true
 }
 
-// encodeFlat writes a record whose texts need no escapes, with the octets that package json would give it. It reports false for any other.
+// encodeFlat is the fast path for encoding a record, with the same output as encoding/json. It reports false if a string is not plain
+// printable ASCII or needs escaping.
 func encodeFlat(fields []field) (string, bool) {
 	var room [512]byte
 	out := room[:0]
@@ -83,7 +83,7 @@ func encodeFlat(fields []field) (string, bool) {
 	return string(append(out, '}')), true
 }
 
-// read takes the value at the beginning of rest, and returns what follows it.
+// read parses the field's value at the start of rest, and returns the remaining input.
 func (f *field) read(rest string) (string, bool) {
 	if f.text != nil {
 		text, rest, ok := plain.Text(rest)
@@ -102,7 +102,7 @@ func (f *field) read(rest string) (string, bool) {
 	return rest[end:], err == nil && n <= MaxNumber
 }
 
-// decode takes the value of the member, nil if there is none.
+// decode sets the field from raw, which is nil if the member is absent.
 func (f *field) decode(family Family, raw json.RawMessage) error {
 	if raw == nil {
 		raw = json.RawMessage("null")
@@ -110,7 +110,7 @@ func (f *field) decode(family Family, raw json.RawMessage) error {
 	if !f.optional && bytes.Equal(raw, []byte("null")) {
 		return &Error{family, f.name, "is missing"}
 	}
-	// By way of variables of its own, so that only a record that is not flat is anywhere but on the stack.
+	// Unmarshal into locals: passing f's pointers would make every record escape to the heap, even on the fast path.
 	var text string
 	var number int64
 	var err error

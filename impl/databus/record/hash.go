@@ -5,8 +5,8 @@ import "unicode/utf16"
 // HashLen is the length of a hash in hexadecimal digits.
 const HashLen = 32
 
-// Hash returns the opaque 128-bit hash of text in 32 lower-case hexadecimal digits, over its UTF-16 code units (DATABUS-KEY-002). It is not
-// cryptographic: whoever guesses a topic can confirm the guess. Octets of text that are no UTF-8 count as U+FFFD.
+// Hash returns the opaque 128-bit hash of text's UTF-16 code units, as 32 lower-case hexadecimal digits (DATABUS-KEY-002). It is not
+// cryptographic: anyone who guesses a topic can confirm the guess. Invalid UTF-8 bytes count as U+FFFD.
 func Hash(text string) string {
 	units, odd := uint32(len(text)), false
 	for i := range len(text) {
@@ -27,14 +27,14 @@ func Hash(text string) string {
 			stir(&lanes, uint32(text[i]))
 		}
 	}
-	// Each lane is finished with the one after it as it then is, so that the last sees the first finished.
+	// Each lane is mixed in place with the next one, so the last lane uses the already mixed first lane.
 	for i := range lanes {
 		lanes[i] = mix(lanes[i], lanes[(i+1)%4])
 	}
 	return render(lanes)
 }
 
-// stir takes one code unit into each lane.
+// stir mixes one code unit into each lane.
 func stir(lanes *[4]uint32, unit uint32) {
 	lanes[0] = (lanes[0] ^ unit) * 2654435761
 	lanes[1] = (lanes[1] ^ unit) * 1597334677

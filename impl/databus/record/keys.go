@@ -16,12 +16,12 @@ const (
 	SubscriberFamily
 )
 
-// String returns the name of the family as it stands in a key.
+// String returns the family's name as it appears in a key.
 func (f Family) String() string {
 	return [...]string{None: "none", WorkerFamily: "worker", RouteFamily: "route", SubscriberFamily: "subscriber"}[f]
 }
 
-// A Key is a storage key in its parts. Which fields are set follows from the family.
+// A Key is a parsed storage key. Its Family determines which fields are set.
 type Key struct {
 	Family   Family
 	WorkerID string // of a worker
@@ -29,13 +29,14 @@ type Key struct {
 	TabID    string // of a subscriber
 }
 
-// Keys are the names of one cluster. Clusters with different prefix or cluster key have no name in common (DATABUS-KEY-004).
+// Keys builds the storage keys and channel name of one cluster. Clusters with a different prefix or cluster key share none
+// (DATABUS-KEY-004).
 type Keys struct {
 	root string
 }
 
-// NewKeys returns the names of the cluster with this key. An empty prefix means [DefaultPrefix]. Of the cluster key only its hash is
-// part of a name (DATABUS-KEY-003).
+// NewKeys returns the Keys of a cluster. An empty prefix means [DefaultPrefix]. Keys contain only the hash of clusterKey
+// (DATABUS-KEY-003).
 func NewKeys(prefix, clusterKey string) Keys {
 	if prefix == "" {
 		prefix = DefaultPrefix
@@ -46,7 +47,7 @@ func NewKeys(prefix, clusterKey string) Keys {
 // Channel returns the name of the channel of the cluster.
 func (k Keys) Channel() string { return k.root }
 
-// Probe returns the key with which a tab finds out whether the storage can be written. It exists only meanwhile.
+// Probe returns the key that a tab briefly writes to test whether the storage is writable.
 func (k Keys) Probe() string { return k.root + ":probe" }
 
 // Worker returns the key of a worker record.
@@ -55,12 +56,12 @@ func (k Keys) Worker(workerID string) string { return k.root + ":worker:" + work
 // Route returns the key of a route.
 func (k Keys) Route(topicKey string) string { return k.root + ":route:" + topicKey }
 
-// Subscriber returns the key under which one tab, and no other, says that it subscribes a topic (DATABUS-KEY-005).
+// Subscriber returns the key of one tab's subscriber record for a topic. Each tab has its own key (DATABUS-KEY-005).
 func (k Keys) Subscriber(topicKey, tabID string) string {
 	return k.root + ":subscriber:" + topicKey + ":" + tabID
 }
 
-// Parse returns the parts of a key, of family [None] if it is no record of this cluster.
+// Parse splits a key into its parts. The family is [None] if the key is not a record key of this cluster.
 func (k Keys) Parse(key string) Key {
 	rest, ok := strings.CutPrefix(key, k.root)
 	if !ok {

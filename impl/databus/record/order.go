@@ -8,12 +8,11 @@ import (
 	"golang.org/x/text/language"
 )
 
-// ascii are the printable characters of ASCII as the root collation orders them: those that differ in case only are neighbours, lower
-// case first.
+// ascii lists the printable ASCII characters in Unicode root collation order. The two cases of a letter are adjacent, lower case first.
 const ascii = " _-,;:!?.'\"()[]{}@*/\\&#%`^+<=>|~$0123456789aAbBcCdDeEfFgGhHiIjJkKlLmMnNoOpPqQrRsStTuUvVwWxXyYzZ"
 
-// Compare orders ids as browsers do, by the root collation: punctuation before digits before letters, and case only between ids that are
-// otherwise equal (DATABUS-OWNER-004). Ids that the collation does not tell apart are ordered by octets, so that 0 means equal.
+// Compare orders ids as browsers do, by the Unicode root collation: punctuation, then digits, then letters, with case only as a
+// tie-breaker (DATABUS-OWNER-004). Ids that collate equally are compared bytewise, so 0 means identical.
 func Compare(a, b string) int {
 	if a == b {
 		return 0
@@ -21,7 +20,7 @@ func Compare(a, b string) int {
 	if order, ok := compareASCII(a, b); ok {
 		return order
 	}
-	// The tables of the collation are big and its collators not safe for several goroutines, but ids beyond ASCII hardly occur.
+	// A new collator per call is costly, but collators are not safe for concurrent use and non-ASCII ids are rare.
 	if order := collate.New(language.Und).CompareString(a, b); order != 0 {
 		return order
 	}
@@ -31,7 +30,7 @@ func Compare(a, b string) int {
 // Less reports whether id a is ordered before id b.
 func Less(a, b string) bool { return Compare(a, b) < 0 }
 
-// compareASCII orders two texts of printable ASCII without the tables. It reports false for others.
+// compareASCII compares printable ASCII strings without the collation tables. It reports false for other strings.
 func compareASCII(a, b string) (int, bool) {
 	var primary, tertiary int
 	for i := range max(len(a), len(b)) {
@@ -62,7 +61,7 @@ func compareASCII(a, b string) (int, bool) {
 // firstLetter is where the letters begin in ascii.
 const firstLetter = len(ascii) - 52
 
-// fold returns the place of a character without its case.
+// fold maps an index in ascii to the index of the character's lower-case form.
 func fold(at int) int {
 	if at < firstLetter {
 		return at

@@ -1,28 +1,28 @@
 package record
 
-// A Route names the worker that owns a topic (DATABUS-RECORD-003). Without ConfirmedAt it is an intention only, and even with it says
-// nothing of the server (DATABUS-ROUTE-003).
+// A Route names the worker that owns a topic (DATABUS-RECORD-003). Without ConfirmedAt it is only a proposal, and even a confirmed route
+// does not imply a subscription at the server (DATABUS-ROUTE-003).
 type Route struct {
 	TopicKey   string `json:"topicKey"`
 	WorkerID   string `json:"workerId"`
 	TabID      string `json:"tabId"`
-	UpdatedAt  int64  `json:"updatedAt"` // of the last assignment (DATABUS-ROUTE-004)
+	UpdatedAt  int64  `json:"updatedAt"` // time of the last assignment (DATABUS-ROUTE-004)
 	Generation int64  `json:"generation"`
-	// HandoffFrom is the owner before, if it handed the topic over. It stays after the confirmation (DATABUS-HANDOFF-009).
+	// HandoffFrom is the previous owner, if it handed the topic over. It stays set after confirmation (DATABUS-HANDOFF-009).
 	HandoffFrom string `json:"handoffFromWorkerId,omitempty"`
 	ConfirmedAt int64  `json:"confirmedAt,omitempty"` // 0: not confirmed
 }
 
-// Confirmed reports whether the owner has taken the topic on.
+// Confirmed reports whether the owner has accepted the topic.
 func (r *Route) Confirmed() bool { return r.ConfirmedAt != 0 }
 
-// HandingOver reports whether the route waits for the owner before to let go of the topic (DATABUS-HANDOFF-004).
+// HandingOver reports whether the route waits for the previous owner to release the topic (DATABUS-HANDOFF-004).
 func (r *Route) HandingOver() bool { return r.HandoffFrom != "" && !r.Confirmed() }
 
-// Next returns the generation of the route that comes after r (DATABUS-GENERATION-001). Forged ones do not lead beyond [MaxNumber].
+// Next returns the generation of r's successor (DATABUS-GENERATION-001). It is capped at [MaxNumber], in case r's is forged.
 func (r *Route) Next() int64 { return min(r.Generation+1, MaxNumber) }
 
-// Validate returns an [*Error] that names the field of r that is out of its domain, or nil (DATABUS-INV-001).
+// Validate returns an [*Error] that names the invalid field of r, or nil (DATABUS-INV-001).
 func (r *Route) Validate() error {
 	problem := func(field, text string) error { return &Error{RouteFamily, field, text} }
 	switch {
@@ -42,7 +42,7 @@ func (r *Route) Validate() error {
 	return nil
 }
 
-// Encode returns the stored form of r. A record that does not validate is a fault of the caller.
+// Encode returns the stored form of r. The caller must ensure that r is valid.
 func (r *Route) Encode() string {
 	fields := r.fields()
 	if text, ok := encodeFlat(fields[:]); ok {
@@ -51,8 +51,8 @@ func (r *Route) Encode() string {
 	return encodeAny(*r)
 }
 
-// DecodeRoute reads the route that is stored for a topic. Whatever is wrong with it, and also if it is that of another topic, its reader
-// takes it for absent (DATABUS-RECORD-005).
+// DecodeRoute parses the stored route of a topic. It fails if the value is invalid or belongs to another topic; callers then treat the
+// route as absent (DATABUS-RECORD-005).
 func DecodeRoute(topicKey, value string) (Route, error) {
 	var r Route
 	fields := r.fields()

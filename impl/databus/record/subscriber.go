@@ -1,6 +1,6 @@
 package record
 
-// A Subscriber says that one tab subscribes one topic. Nobody but that tab writes it (DATABUS-KEY-005).
+// A Subscriber records that one tab subscribes to one topic. Only that tab writes it (DATABUS-KEY-005).
 type Subscriber struct {
 	TopicKey  string `json:"topicKey"`
 	TabID     string `json:"tabId"`
@@ -16,8 +16,8 @@ func (s *Subscriber) Encode() string {
 	return encodeAny(*s)
 }
 
-// DecodeSubscriber reads what is stored under the key of a subscriber. If it cannot be read, or speaks of another topic or tab than its
-// key, cleanup removes it (DATABUS-RECORD-005).
+// DecodeSubscriber parses a stored subscriber record. It fails if the value is invalid or its topic or tab differs from the key's;
+// cleanup removes such records (DATABUS-RECORD-005).
 func DecodeSubscriber(key Key, value string) (Subscriber, error) {
 	var s Subscriber
 	fields := s.fields()

@@ -9,7 +9,7 @@ const (
 	Standby Role = "standby"
 )
 
-// A Status is that of the transport of a worker.
+// A Status is the state of a worker's transport.
 type Status string
 
 // The states of a transport.
@@ -20,7 +20,7 @@ const (
 	Failed       Status = "error"
 )
 
-// A Visibility is that of the page of a worker.
+// A Visibility says whether a worker's page is visible.
 type Visibility string
 
 // The visibilities of a page.
@@ -29,7 +29,7 @@ const (
 	Hidden  Visibility = "hidden"
 )
 
-// A Worker is one runtime in one tab, as it describes itself (DATABUS-RECORD-001).
+// A Worker is the record that a bus instance in a tab stores about itself (DATABUS-RECORD-001).
 type Worker struct {
 	WorkerID     string     `json:"workerId"`
 	TabID        string     `json:"tabId"`
@@ -41,7 +41,7 @@ type Worker struct {
 	RegisteredAt int64      `json:"registeredAt"`
 }
 
-// Validate returns an [*Error] that names the field of w that is out of its domain, or nil.
+// Validate returns an [*Error] that names the invalid field of w, or nil.
 func (w *Worker) Validate() error {
 	problem := func(field, text string) error { return &Error{WorkerFamily, field, text} }
 	switch {
@@ -68,7 +68,7 @@ func (s Status) known() bool {
 // Healthy reports whether a worker with this status is preferred as an owner (DATABUS-OWNER-001).
 func (s Status) Healthy() bool { return s == Connecting || s == Connected }
 
-// Encode returns the stored form of w. A record that does not validate is a fault of the caller.
+// Encode returns the stored form of w. The caller must ensure that w is valid.
 func (w *Worker) Encode() string {
 	load := int64(w.Load)
 	fields := w.fields(&load)
@@ -78,7 +78,7 @@ func (w *Worker) Encode() string {
 	return encodeAny(*w)
 }
 
-// DecodeWorker reads a stored worker. Whatever is wrong with it, its reader takes it for absent (DATABUS-RECORD-005).
+// DecodeWorker parses a stored worker record. On any error, callers treat the record as absent (DATABUS-RECORD-005).
 func DecodeWorker(value string) (Worker, error) {
 	var w Worker
 	var load int64
@@ -94,7 +94,7 @@ func DecodeWorker(value string) (Worker, error) {
 	return w, nil
 }
 
-// fields returns the members of w; its load goes to a number of its own.
+// fields returns the members of w. The load goes through a separate int64, because w.Load is an int.
 func (w *Worker) fields(load *int64) [8]field {
 	return [...]field{
 		{name: "workerId", text: &w.WorkerID},

@@ -1,8 +1,8 @@
-// Package signal is what the tabs of one cluster tell each other over their channel: frames of four types, and their JSON form.
+// Package signal defines the four types of frame that the tabs of a cluster exchange over their channel, and their JSON encoding.
 //
-// A [Control] and a [RouteReleased] are addressed to one worker, an [Event] and a [Registry] to all (DATABUS-CONTROL-001). Frames are kept
-// nowhere, are not acknowledged and may be lost; those of one sender arrive in order (DATABUS-EVENT-002). [Encode] and [Decode] go between
-// frames and octets; a frame of a type that is not one of the four is an [Unknown], for its reader to decide about (DATABUS-CONTROL-005).
+// A [Control] or [RouteReleased] is addressed to one worker, an [Event] or [Registry] to all (DATABUS-CONTROL-001). Frames are not stored
+// or acknowledged and may be lost; one sender's frames arrive in order (DATABUS-EVENT-002). [Encode] and [Decode] convert between frames
+// and bytes. A frame of any other type decodes to [Unknown], and the receiver decides how to handle it (DATABUS-CONTROL-005).
 //
-// Frames are values. Whoever gets one must not change the octets in it.
+// Frames are values. A receiver must not modify their byte slices.
 package signal

@@ -16,10 +16,10 @@ const (
 	maxType  = 64 // of an event type or the type of an unknown frame
 )
 
-// An Error is a frame that cannot be read or written.
+// An Error reports a frame that cannot be encoded or decoded.
 type Error struct {
 	Verb         string // encode or decode
-	Type, Member string // as far as they are known
+	Type, Member string // empty if unknown
 	Problem      string
 }
 
@@ -35,7 +35,7 @@ func (e *Error) Error() string {
 	return text + ": " + e.Problem
 }
 
-// wire holds the members of every type in the order in which they are written; nil: absent.
+// wire holds the JSON members of all frame types, in encoding order. Nil means absent.
 type wire struct {
 	Type           *string         `json:"type"`
 	Action         *Action         `json:"action,omitempty"`
@@ -49,7 +49,7 @@ type wire struct {
 	Payload        json.RawMessage `json:"payload,omitempty"`
 }
 
-// Encode returns f as one JSON object. It fails with an [*Error] if f is out of bounds or an [Unknown], which nobody sends.
+// Encode returns f as one JSON object. It fails with an [*Error] if f is invalid, too large, or an [Unknown], which is never sent.
 func Encode(f Frame) ([]byte, error) {
 	if octets, ok := encodePlain(f); ok {
 		return octets, nil
@@ -88,9 +88,9 @@ func encodeAny(f Frame) ([]byte, error) {
 	return octets, nil
 }
 
-// Decode reads one frame. It fails with an [*Error] if the octets are no JSON object with a type, are too many, or lack a member that their
-// type has (DATABUS-CONTROL-001); then they are to be ignored. Names of members are told apart by case, and the last of one name counts, as
-// they do for a browser.
+// Decode parses one frame. It fails with an [*Error] if the input is too long, is not a JSON object with a type, or lacks a member that
+// its type requires (DATABUS-CONTROL-001); callers should ignore such input. As in a browser, member names are case-sensitive and the
+// last duplicate wins.
 func Decode(octets []byte) (Frame, error) {
 	if len(octets) > MaxFrame {
 		return nil, &Error{"decode", "", "", fmt.Sprintf("is longer than %d octets (%d)", MaxFrame, len(octets))}
@@ -113,7 +113,7 @@ func decodeAny(octets []byte) (Frame, error) {
 	return w.frame("decode")
 }
 
-// wireOf picks the members that the type has, by their very names. What else there is belongs to a later release, or to nobody.
+// wireOf extracts the members of the frame's type, by exact name. It ignores other members, which a later release may add.
 func wireOf(members map[string]json.RawMessage) (w wire, err error) {
 	kind := ""
 	pick := func(name string, into any) {
@@ -137,7 +137,7 @@ func wireOf(members map[string]json.RawMessage) (w wire, err error) {
 		pick("payload", &w.Payload)
 	case registryType:
 	default:
-		return w, nil // what nobody knows may say of its sender what it likes
+		return w, nil // a frame of unknown type may have a malformed sourceWorkerId
 	}
 	if kind == controlType {
 		pick("action", &w.Action)
@@ -149,7 +149,7 @@ func wireOf(members map[string]json.RawMessage) (w wire, err error) {
 	return w, err
 }
 
-// frame returns the frame that the members make.
+// frame validates the members and builds the frame.
 func (w *wire) frame(verb string) (Frame, error) {
 	if w.Type == nil || !short(*w.Type, maxType) {
 		return nil, &Error{verb, "", "type", "is missing, too long or no UTF-8"}
@@ -199,7 +199,7 @@ func (w *wire) released(verb string) (Frame, error) {
 	return RouteReleased{*w.Topic, *w.TopicKey, *w.SourceWorkerID, *w.TargetWorkerID, *w.Generation}, nil
 }
 
-// addressed checks the members that the two addressed types share.
+// addressed validates the members that CONTROL and ROUTE_RELEASED share.
 func (w *wire) addressed(verb string) error {
 	switch {
 	case w.Topic == nil || !short(*w.Topic, MaxTopic):

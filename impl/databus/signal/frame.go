@@ -10,7 +10,7 @@ import (
 type Frame interface {
 	// Source returns the id of the worker that sent the frame.
 	Source() string
-	// Type returns the type as it stands on the wire.
+	// Type returns the frame's type as it appears on the wire.
 	Type() string
 }
 
@@ -41,12 +41,12 @@ type Event struct {
 	Payload        json.RawMessage // nil: none
 }
 
-// A Registry nudges every tab to reconcile.
+// A Registry tells every tab to reconcile.
 type Registry struct {
 	SourceWorkerID string
 }
 
-// A RouteReleased tells the new owner of a topic that the old one has let go of it.
+// A RouteReleased tells a topic's new owner that the old owner has released it.
 type RouteReleased struct {
 	Topic          string
 	TopicKey       string
@@ -55,7 +55,7 @@ type RouteReleased struct {
 	Generation     int64
 }
 
-// An Unknown is a frame of a type that is none of the four.
+// An Unknown is a frame of an unrecognized type.
 type Unknown struct {
 	SourceWorkerID string
 	Named          string // its type
@@ -98,7 +98,7 @@ const (
 	releasedType = "ROUTE_RELEASED"
 )
 
-// Keyed reports whether a frame that carries a topic carries the key of that topic (DATABUS-CONTROL-001). Other frames are.
+// Keyed reports whether a frame's topic key is the hash of its topic (DATABUS-CONTROL-001). It is true for frames without a topic.
 func Keyed(f Frame) bool {
 	switch f := f.(type) {
 	case Control:

@@ -9,8 +9,8 @@ import (
 	"github.com/assay/assay/impl/databus/record"
 )
 
-// encodePlain writes a frame whose texts need no escapes, as nearly all are, with the octets that package json would give it. It reports
-// false for any other, which may be good all the same.
+// encodePlain is the fast path of Encode, for the usual frames whose strings need no escaping. Its output equals encoding/json's. It
+// reports false for any other frame, which may still be valid.
 func encodePlain(f Frame) ([]byte, bool) {
 	p := plainFrame{ok: true}
 	p.buf.Grow(roomOf(f))
@@ -39,7 +39,7 @@ func encodePlain(f Frame) ([]byte, bool) {
 	return p.buf.Bytes(), p.ok && p.buf.Len() <= MaxFrame
 }
 
-// roomOf returns about as many octets as a frame takes.
+// roomOf estimates the encoded size of a frame, in bytes.
 func roomOf(f Frame) int {
 	switch f := f.(type) {
 	case Control:
@@ -58,7 +58,7 @@ type plainFrame struct {
 	ok  bool
 }
 
-// addressed writes the members that the two addressed types share.
+// addressed writes the members that CONTROL and ROUTE_RELEASED share.
 func (p *plainFrame) addressed(topic, topicKey, source, target string) {
 	p.ok = p.ok && record.IsHash(topicKey)
 	p.text(`,"topic":"`, topic, 0, MaxTopic)
@@ -67,7 +67,7 @@ func (p *plainFrame) addressed(topic, topicKey, source, target string) {
 	p.text(`,"targetWorkerId":"`, target, 1, record.MaxID)
 }
 
-// text writes what begins a member, and its value of least to most octets.
+// text writes begin, value and a closing quote. It clears p.ok if value needs escaping or its length is outside least..most.
 func (p *plainFrame) text(begin, value string, least, most int) {
 	p.ok = p.ok && len(value) >= least && len(value) <= most
 	for i := range len(value) {

@@ -9,8 +9,8 @@ import (
 	"github.com/assay/assay/impl/databus/record"
 )
 
-// decodePlain reads a frame as this package and a browser write it: without white space between members, escapes in its texts, and members
-// that no type has. It reports false for any other, which may be good all the same.
+// decodePlain is the fast path of Decode, for frames as this package and browsers write them: no white space, string escapes or unknown
+// members. It reports false for any other input, which may still be valid.
 func decodePlain(octets []byte) (Frame, bool) {
 	var p parts
 	rest, ok := strings.CutPrefix(string(octets), "{")
@@ -39,7 +39,7 @@ type parts struct {
 	payload    json.RawMessage
 }
 
-// take takes the value of a member from the beginning of rest, and returns what follows it.
+// take parses the value of the named member at the start of rest, and returns the remaining input.
 func (p *parts) take(name, rest string) (after string, ok bool) {
 	var into *member
 	switch name {
@@ -80,7 +80,7 @@ func (p *parts) take(name, rest string) (after string, ok bool) {
 	return after, ok
 }
 
-// frame returns the frame that the parts make, if they are within all bounds.
+// frame builds the frame, and reports false if a member is missing or invalid.
 func (p *parts) frame() (Frame, bool) {
 	if !p.kind.there || !p.source.within(1, record.MaxID) {
 		return nil, false
@@ -109,7 +109,7 @@ func (p *parts) frame() (Frame, bool) {
 	return nil, false
 }
 
-// A member is a text, if it is there.
+// A member is an optional string.
 type member struct {
 	text  string
 	there bool
@@ -119,7 +119,7 @@ func (m *member) within(least, most int) bool {
 	return m.there && len(m.text) >= least && len(m.text) <= most
 }
 
-// value takes the JSON value at the beginning of rest, and returns what follows it.
+// value copies the JSON value at the start of rest to into, and returns the remaining input.
 func value(rest string, into *json.RawMessage) (after string, ok bool) {
 	end := plain.End(rest, 0)
 	if end < 0 {

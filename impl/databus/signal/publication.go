@@ -18,7 +18,7 @@ type Publication struct {
 	Data  json.RawMessage `json:"data"`
 }
 
-// EncodePublication returns p as a payload. It fails if its data is no JSON.
+// EncodePublication encodes p as an event payload. It fails if p.Data is not valid JSON.
 func EncodePublication(p Publication) (json.RawMessage, error) {
 	var plainly plainFrame
 	plainly.ok = len(p.Data) > 0
@@ -37,7 +37,7 @@ func EncodePublication(p Publication) (json.RawMessage, error) {
 	return bytes.TrimSuffix(out.Bytes(), []byte("\n")), nil
 }
 
-// DecodePublication reads a payload. It reports false if that is no publication.
+// DecodePublication parses an event payload. It reports false if the payload is not a publication.
 func DecodePublication(payload json.RawMessage) (Publication, bool) {
 	if p, ok := publicationPlain(payload); ok {
 		return p, true
@@ -55,7 +55,7 @@ func publicationAny(payload json.RawMessage) (Publication, bool) {
 	return p, true
 }
 
-// publicationPlain reads a payload as this package and a browser write it.
+// publicationPlain is the fast path of DecodePublication, for payloads as this package and browsers write them.
 func publicationPlain(payload json.RawMessage) (p Publication, ok bool) {
 	const first, second = `{"topic":"`, `,"data":`
 	if !bytes.HasPrefix(payload, []byte(first)) {

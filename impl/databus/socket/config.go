@@ -74,7 +74,7 @@ func (c Config) normal() Config {
 	return c
 }
 
-// or sets what is 0.
+// or sets *at to value if it is zero.
 func or[T int | time.Duration](at *T, value T) {
 	if *at == 0 {
 		*at = value

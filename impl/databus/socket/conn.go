@@ -13,20 +13,20 @@ import (
 	"github.com/assay/assay/impl/farewell"
 )
 
-// A conn is one connection of a server. It ends when its writer does.
+// A conn is the server's side of one connection. It ends when its write goroutine returns.
 type conn struct {
 	s      *Server
 	ws     *websocket.Conn
 	below  net.Conn
 	queue  *queue
-	topics map[string]struct{} // under the lock of the server
+	topics map[string]struct{} // guarded by s.mu
 
 	mu     sync.Mutex
-	code   websocket.StatusCode // with which it ends; 0: it goes on
+	code   websocket.StatusCode // the close code; 0 until end is called
 	reason string
 }
 
-// end has the connection end with a code. Of several calls the first counts. What waits is dropped.
+// end closes the connection with a code and drops the queued messages. The code of the first call wins.
 func (c *conn) end(code websocket.StatusCode, reason string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -57,13 +57,13 @@ func (c *conn) serve() {
 	_ = c.ws.CloseNow()
 }
 
-// read obeys the client until the connection ends.
+// read handles the client's messages until the connection ends.
 func (c *conn) read(ctx context.Context) {
 	c.ws.SetReadLimit(MaxMessage)
 	for {
 		kind, octets, err := c.ws.Read(ctx)
 		if errors.Is(err, websocket.ErrMessageTooBig) {
-			c.s.malformed() // the library has told the client
+			c.s.malformed() // the WebSocket library has already sent the close frame
 		}
 		if err != nil {
 			return
@@ -88,13 +88,13 @@ func (c *conn) read(ctx context.Context) {
 	}
 }
 
-// refuse ends the connection because of what came on it, and waits until the client knows, or cannot be told.
+// refuse closes the connection because of an invalid message, and waits until the closing handshake completes or fails.
 func (c *conn) refuse(ctx context.Context, code websocket.StatusCode, reason string) {
 	c.s.malformed()
-	const most = 100 // a close frame has little room
+	const most = 100 // a close frame's reason is limited to 123 bytes
 	reason = reason[:min(len(reason), most)]
 	c.end(code, strings.ToValidUTF8(reason, ""))
-	// The farewell of the client is to be read.
+	// Keep reading to receive the client's close frame.
 	for {
 		if _, _, err := c.ws.Read(ctx); err != nil {
 			return
@@ -102,7 +102,7 @@ func (c *conn) refuse(ctx context.Context, code websocket.StatusCode, reason str
 	}
 }
 
-// write sends what waits until nothing comes any more, and says farewell.
+// write sends queued messages until the queue is finished, then performs the closing handshake.
 func (c *conn) write(ctx context.Context) {
 	for {
 		octets, more := c.queue.next(ctx)
@@ -123,15 +123,15 @@ func (c *conn) write(ctx context.Context) {
 	farewell.Say(c.s.ctx, c.ws, c.below, c.s.cfg.Timeout, code, reason)
 }
 
-// writeOne writes one message within a time.
+// writeOne writes one message with a timeout.
 func writeOne(ctx context.Context, ws *websocket.Conn, octets []byte, within time.Duration) error {
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
 	return ws.Write(ctx, websocket.MessageText, octets)
 }
 
-// keepAlive asks from time to time whether the other side is there, and reports false if it is not. It reports true when ctx ends, or the
-// connection has been ended from here.
+// keepAlive pings the peer periodically, and returns false if a ping fails. It returns true when ctx ends or the connection is closed
+// locally.
 func keepAlive(ctx context.Context, ws *websocket.Conn, every, within time.Duration) bool {
 	ticks := time.NewTicker(every)
 	defer ticks.Stop()

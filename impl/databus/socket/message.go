@@ -26,14 +26,14 @@ const (
 	opMessage     = "message"
 )
 
-// A message is what goes over a connection.
+// A message is one JSON message of the protocol.
 type message struct {
 	Op    string          `json:"op"`
 	Topic *string         `json:"topic"`
 	Data  json.RawMessage `json:"data,omitempty"`
 }
 
-// known reports whether the op is one of the protocol.
+// known reports whether the protocol defines the op.
 func (m *message) known() bool {
 	return m.Op == opSubscribe || m.Op == opUnsubscribe || m.Op == opPublish || m.Op == opMessage
 }
@@ -60,13 +60,13 @@ func encode(op, topic string, data json.RawMessage) ([]byte, error) {
 	return octets, nil
 }
 
-// decode reads one message. It fails with a [*MessageError]; an op that is not known is for the reader to judge.
+// decode parses one message. It fails with a [*MessageError]. An unknown op is not an error; the caller decides how to handle it.
 func decode(octets []byte) (message, error) {
 	if len(octets) > MaxMessage {
 		return message{}, &MessageError{"", fmt.Sprintf("is longer than %d octets (%d)", MaxMessage, len(octets))}
 	}
 	if !utf8.Valid(octets) {
-		// Strict clients would end their connection over such data, whoever sent it.
+		// If such data were forwarded, strict subscribers would close their connections.
 		return message{}, &MessageError{"", "is no UTF-8"}
 	}
 	var m message
@@ -85,7 +85,7 @@ func decode(octets []byte) (message, error) {
 	return m, nil
 }
 
-// check returns what is wrong with a message of a known op.
+// check validates a message with a known op.
 func (m *message) check() error {
 	switch {
 	case m.Topic == nil:

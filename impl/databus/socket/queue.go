@@ -5,7 +5,7 @@ import (
 	"sync"
 )
 
-// A queue is what waits to be written to one connection. One goroutine takes out.
+// A queue holds the messages waiting to be written to one connection. It has a single consumer.
 type queue struct {
 	most, mostOctets int
 	wake             chan struct{}
@@ -13,14 +13,14 @@ type queue struct {
 	mu       sync.Mutex
 	messages [][]byte
 	octets   int
-	last     bool // nothing comes any more
+	last     bool // finish was called
 }
 
 func newQueue(most, mostOctets int) *queue {
 	return &queue{most: most, mostOctets: mostOctets, wake: make(chan struct{}, 1)}
 }
 
-// put adds a message, and reports whether it fits in. After the end it takes none and says nothing.
+// put adds a message, and reports false if the queue is full. After finish it drops the message and reports true.
 func (q *queue) put(octets []byte) bool {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -43,7 +43,7 @@ func (q *queue) stir() {
 	}
 }
 
-// finish has next return what is left and then end. With drop nothing is left.
+// finish closes the queue. next still returns the remaining messages, unless drop is set.
 func (q *queue) finish(drop bool) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -54,7 +54,7 @@ func (q *queue) finish(drop bool) {
 	q.stir()
 }
 
-// next waits for a message. It reports false at the end.
+// next waits for a message. It reports false when the queue is finished and empty, or ctx ends.
 func (q *queue) next(ctx context.Context) ([]byte, bool) {
 	for {
 		q.mu.Lock()

@@ -15,13 +15,13 @@ import (
 // use.
 type Server struct {
 	cfg     ServerConfig
-	ctx     context.Context // ends when connections are cut off
+	ctx     context.Context // canceled to abort all connections
 	cancel  context.CancelFunc
 	running sync.WaitGroup // requests
 
 	mu     sync.Mutex
 	closed bool
-	room   int // for connections
+	room   int // free connection slots
 	conns  map[*conn]struct{}
 	topics map[string]map[*conn]struct{}
 	count  ServerStats
@@ -67,7 +67,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	c.serve()
 }
 
-// begin makes room for a connection.
+// begin reserves a connection slot, and reports false if none is free or the server is closed.
 func (s *Server) begin() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -80,7 +80,7 @@ func (s *Server) begin() bool {
 	return true
 }
 
-// settle gives the room back.
+// settle frees the slot that begin reserved.
 func (s *Server) settle() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -96,7 +96,7 @@ func (s *Server) take(c *conn) {
 	}
 }
 
-// leave forgets a connection and what it subscribes.
+// leave removes a connection and its subscriptions.
 func (s *Server) leave(c *conn) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -106,14 +106,14 @@ func (s *Server) leave(c *conn) {
 	delete(s.conns, c)
 }
 
-// malformed counts a connection that ends because of what came on it.
+// malformed counts a connection that is closed because of an invalid message.
 func (s *Server) malformed() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.count.Malformed++
 }
 
-// obey does what a client asks. It returns the code with which the connection ends, if it does.
+// obey executes a client's request. It returns a nonzero close code if the connection must end.
 func (s *Server) obey(c *conn, m message) (code websocket.StatusCode, reason string) {
 	topic := *m.Topic
 	var octets []byte
@@ -152,7 +152,7 @@ func (s *Server) drop(c *conn, topic string) {
 	}
 }
 
-// send puts a message in the queues of all that subscribe the topic, and returns how many those are. The lock is held.
+// send queues a message for every subscriber of the topic, and returns their number. The lock is held.
 func (s *Server) send(topic string, octets []byte) int {
 	s.count.Published++
 	for c := range s.topics[topic] {

@@ -21,7 +21,7 @@ type Transport struct {
 	cfg Config
 
 	mu  sync.Mutex
-	now *session // nil: it is not open
+	now *session // the current session; nil if the transport is not open
 }
 
 // New returns a transport that is not open. It fails with a [*ConfigError].
@@ -73,7 +73,7 @@ func (t *Transport) Subscribe(topic string) { t.ask(opSubscribe, topic) }
 // Unsubscribe ends the subscription to a topic.
 func (t *Transport) Unsubscribe(topic string) { t.ask(opUnsubscribe, topic) }
 
-// ask sends what must not be lost while the connection lives: what does not fit in ends it.
+// ask queues a subscribe or unsubscribe. These must not be lost silently, so a full queue fails the connection.
 func (t *Transport) ask(op, topic string) {
 	s := t.session()
 	if s == nil {
@@ -135,10 +135,10 @@ type session struct {
 	ctx     context.Context // ends with the connection
 	cancel  context.CancelCauseFunc
 	running sync.WaitGroup
-	leaving chan struct{} // closed when the end is asked for
+	leaving chan struct{} // closed when Stop is called
 }
 
-// errLeft is the cause of the end of a session that was asked to end.
+// errLeft is the cancellation cause of a session ended by Stop.
 var errLeft = errors.New("left")
 
 func (s *session) begin() {
@@ -151,13 +151,13 @@ func (s *session) begin() {
 	})
 }
 
-// fail ends the connection. Of several calls the first counts.
+// fail ends the connection. The error of the first call wins.
 func (s *session) fail(err error) {
 	s.cancel(err)
 	s.queue.finish(true)
 }
 
-// read hands on what the server sends, and says so when the connection has ended without being asked to.
+// read delivers the server's messages, and reports a failure if the connection ends unexpectedly.
 func (s *session) read() {
 	err := s.why(s.receive())
 	select {
@@ -175,8 +175,8 @@ func (s *session) read() {
 	s.to.Status(databus.Failed)
 }
 
-// why says how a connection has ended whose reader failed with err. If that only follows from what was done to the connection from here,
-// whoever did that says why.
+// why converts a read error into an [*EndError]. If the read failed only because this side closed the connection, it waits for the
+// session's cancellation cause and reports that instead.
 func (s *session) why(err error) error {
 	var closed websocket.CloseError
 	if errors.As(err, &closed) {
@@ -212,7 +212,7 @@ func (s *session) receive() error {
 	}
 }
 
-// write sends what waits until nothing comes any more.
+// write sends queued messages until the queue is finished.
 func (s *session) write() {
 	for {
 		octets, more := s.queue.next(s.ctx)
@@ -225,12 +225,12 @@ func (s *session) write() {
 		}
 	}
 	if s.ctx.Err() == nil {
-		// The reader sees the farewell of the server.
+		// The read goroutine receives the server's close frame.
 		farewell.Say(s.ctx, s.ws, s.below, s.cfg.Timeout, websocket.StatusNormalClosure, "")
 	}
 }
 
-// stop ends the connection in order, and within a time.
+// stop closes the connection gracefully, or aborts it when Config.Timeout passes or ctx ends.
 func (s *session) stop(ctx context.Context) {
 	close(s.leaving)
 	s.queue.finish(false)

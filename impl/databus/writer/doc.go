@@ -1,7 +1,6 @@
-// Package writer gathers the writes of one task and applies them together, one microtask later, to the storage that tabs share
-// (DATABUS-BATCH-001). Its own tab sees them at once (DATABUS-BATCH-002), and a storage that fails makes nobody else fail
-// (DATABUS-BATCH-005).
+// Package writer batches the writes of one task and applies them to the shared storage one microtask later (DATABUS-BATCH-001). The
+// writing tab sees them at once (DATABUS-BATCH-002), and storage errors never reach the caller (DATABUS-BATCH-005).
 //
-// Make a [Writer] with [New]. It starts no goroutine and reads no clock: microtasks and timers are what [Config] makes of them. It must not
-// be used from several goroutines at once, nor from inside the storage that it calls.
+// Create a [Writer] with [New]. It starts no goroutines and reads no clock; [Config] supplies microtasks and timers. It is not safe for
+// concurrent use, and the storage must not call back into it.
 package writer

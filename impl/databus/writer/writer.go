@@ -2,43 +2,43 @@ package writer
 
 import "slices"
 
-// Delays of the retry of a failed write, in milliseconds (DATABUS-BATCH-003).
+// The first and the longest delay before a failed write is retried, in milliseconds (DATABUS-BATCH-003).
 const (
 	FirstDelay = 50
 	LastDelay  = 1600
 )
 
-// A Storage is a storage of texts that may fail.
+// A Storage is a string key-value store whose operations may fail.
 type Storage interface {
 	// Get returns the value of a key, and whether there is one.
 	Get(key string) (string, bool, error)
 	Set(key, value string) error
 	Remove(key string) error
-	// Keys returns all keys, in an order that only the storage knows. The caller may change what it got.
+	// Keys returns all keys, in an unspecified order. The caller may modify the slice.
 	Keys() ([]string, error)
 }
 
-// A Guard says which writes are dropped, when their turn comes, because another tab has changed their key since they were asked for.
+// A Guard selects which pending writes are dropped at flush time if another tab has changed their key since they were queued.
 type Guard uint8
 
 // The guards.
 const (
-	Unguarded Guard = iota // none: what was asked for lands, however late (DATABUS-RACE-015)
-	Retries                // those that have failed before, or waited behind one that did
-	Every                  // all
+	Unguarded Guard = iota // none: every write is applied, however late (DATABUS-RACE-015)
+	Retries                // writes that have failed before, or were queued behind one that did
+	Every                  // all writes
 )
 
-// A Config says what a writer works with.
+// A Config holds a writer's dependencies and settings.
 type Config struct {
 	// Storage is written to. It is required.
 	Storage Storage
-	// Defer runs a function once, after the task that is going on. It is required.
+	// Defer runs a function once, after the current task. It is required.
 	Defer func(func())
 	// After runs a function once after some milliseconds, unless stopped before. It is required.
 	After func(ms int64, f func()) (stop func())
-	// DropAfter is how often a write is tried before it is dropped. 0: as long as it fails (DATABUS-BATCH-004).
+	// DropAfter is the number of attempts after which a failing write is dropped. 0: retry forever (DATABUS-BATCH-004).
 	DropAfter int
-	// Guard drops writes that have been overtaken.
+	// Guard selects the pending writes that are dropped if another tab has changed their key meanwhile.
 	Guard Guard
 }
 
@@ -59,7 +59,7 @@ func (c *Config) Validate() error {
 	return nil
 }
 
-// A ConfigError is a field of [Config] that is out of range.
+// A ConfigError reports a field of [Config] that is out of range.
 type ConfigError struct {
 	Field, Problem string
 }
@@ -67,14 +67,14 @@ type ConfigError struct {
 // Error returns a one line description.
 func (e *ConfigError) Error() string { return "databus writer: " + e.Field + " " + e.Problem }
 
-// An entry is one write that waits. A removal has no value.
+// An entry is one pending write. A removal has no value.
 type entry struct {
 	key   string
 	value state
-	base  state // what the storage held when this was asked for; only under a guard
+	base  state // the stored value when the write was queued; set only with a Guard
 	tries int
-	late  bool // it has been in a pass that failed
-	// stored is the last look at all keys that found this one in the storage.
+	late  bool // was pending during a failed flush
+	// stored is the value of Writer.looks when Keys last found this key in the storage.
 	stored int
 }
 
@@ -84,18 +84,18 @@ type state struct {
 	set  bool
 }
 
-// A Writer is the storage of one tab. Use [New] to make one.
+// A Writer is one tab's write-behind buffer over the storage. Use [New] to create one.
 type Writer struct {
 	cfg      Config
 	queue    []*entry // by first insertion
-	room     []*entry // of the queue, with what has left its front
-	free     []*entry // to serve again
+	room     []*entry // the queue at the start of the last Flush, kept to reuse its backing array
+	free     []*entry // free list
 	pending  map[string]*entry
 	deferred bool
-	flushNow func() // what is deferred
-	looks    int    // at all keys
+	flushNow func() // the callback passed to Defer, allocated once
+	looks    int    // counts the scans made by Keys
 	delay    int64
-	stop     func() // of the retry timer; nil: none
+	stop     func() // stops the retry timer; nil if none is running
 }
 
 // New returns a writer with nothing pending, or a [*ConfigError].
@@ -111,10 +111,10 @@ func New(cfg Config) (*Writer, error) {
 	return w, nil
 }
 
-// Set has a key written after this task. A later Set or Remove of the key in the same task takes its place (DATABUS-BATCH-001).
+// Set queues a write for the end of this task. A later Set or Remove of the key in the same task replaces it (DATABUS-BATCH-001).
 func (w *Writer) Set(key, value string) { w.put(key, state{value, true}) }
 
-// Remove has a key removed after this task.
+// Remove queues the removal of a key for the end of this task.
 func (w *Writer) Remove(key string) { w.put(key, state{}) }
 
 func (w *Writer) put(key string, value state) {
@@ -134,7 +134,7 @@ func (w *Writer) put(key string, value state) {
 	}
 }
 
-// maxFree is how many entries are kept to serve again.
+// maxFree is the capacity of the free list of entries.
 const maxFree = 64
 
 func (w *Writer) entry(key string) *entry {
@@ -147,7 +147,7 @@ func (w *Writer) entry(key string) *entry {
 	return e
 }
 
-// stored returns what the storage holds for a key, and whether it could be asked.
+// stored returns a key's value in the storage, and whether the read succeeded.
 func (w *Writer) stored(key string) (state, bool) {
 	text, set, err := w.cfg.Storage.Get(key)
 	if err != nil {
@@ -156,7 +156,7 @@ func (w *Writer) stored(key string) (state, bool) {
 	return state{text, set}, true
 }
 
-// Get returns the value of a key as this tab sees it (DATABUS-BATCH-002). A storage that cannot be read holds nothing.
+// Get returns a key's value, taking pending writes into account (DATABUS-BATCH-002). A read error counts as a missing key.
 func (w *Writer) Get(key string) (string, bool) {
 	if e := w.pending[key]; e != nil {
 		return e.value.text, e.value.set
@@ -202,8 +202,8 @@ func (w *Writer) Pending() []string {
 	return keys
 }
 
-// Flush writes what is pending now (DATABUS-BATCH-006). At the first write that fails it stops, keeps that and all later ones and has them
-// tried again later (DATABUS-BATCH-004). It reports whether nothing is left.
+// Flush applies the pending writes now (DATABUS-BATCH-006). It stops at the first failure and schedules a retry of that write and all
+// later ones (DATABUS-BATCH-004). It reports whether the queue is empty.
 func (w *Writer) Flush() bool {
 	w.room = w.queue
 	for len(w.queue) > 0 {
@@ -240,8 +240,7 @@ func (w *Writer) apply(e *entry) error {
 	return w.cfg.Storage.Remove(e.key)
 }
 
-// postpone has the queue tried again, each time twice as long after the time before (DATABUS-BATCH-003). While that is due, other failures
-// do not move it.
+// postpone schedules a retry with exponential backoff (DATABUS-BATCH-003). If a retry is already scheduled, its timer is kept.
 func (w *Writer) postpone() {
 	for _, e := range w.queue {
 		e.late = true
@@ -256,7 +255,7 @@ func (w *Writer) postpone() {
 	w.delay = min(2*w.delay, LastDelay)
 }
 
-// calm ends the retries.
+// calm cancels the retry timer, resets the backoff and empties the queue.
 func (w *Writer) calm() {
 	if w.stop != nil {
 		w.stop()
@@ -267,14 +266,14 @@ func (w *Writer) calm() {
 	w.queue = w.room[:0]
 }
 
-// Discard forgets what is pending.
+// Discard drops the pending writes.
 func (w *Writer) Discard() {
 	clear(w.pending)
 	w.calm()
 }
 
-// Clear forgets what is pending and removes every key of the storage (DATABUS-BATCH-003). Keys that cannot be removed are removed like any
-// others: later.
+// Clear drops the pending writes and removes every key from the storage (DATABUS-BATCH-003). A removal that fails is queued and retried
+// like any other write.
 func (w *Writer) Clear() {
 	w.Discard()
 	keys, err := w.cfg.Storage.Keys()
