@@ -37,7 +37,7 @@ type Bus struct {
 	trace     tracer
 }
 
-// A listener is an application callback for errors or for status changes.
+// listener is an application callback for errors or for status changes.
 type listener struct {
 	onError  func(error)
 	onStatus func(Status)

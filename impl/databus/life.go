@@ -298,7 +298,7 @@ func (b *Bus) end() *wait {
 		return l.ending
 	}
 	if !l.started {
-		b.setStatus(Disconnected) // clears the Failed status left by a failed start
+		b.setStatus(Disconnected) // of a bus that could not start
 		return b.finished(nil)
 	}
 	l.stopping, l.ending = true, b.newWait()

@@ -167,7 +167,7 @@ func (c *Cluster) handOver(others *view, wanted func(key string) bool) {
 			HandoffFrom: c.self.WorkerID,
 		})
 		c.store.Flush()
-		// drop unsubscribes the transport, then sends ROUTE_RELEASED to the owner in the new route (DATABUS-HANDOFF-003).
+		// The route now names the new owner; drop notifies it after unsubscribing the transport (DATABUS-HANDOFF-003).
 		c.drop(key)
 	}
 }
