@@ -5,30 +5,30 @@ import (
 	"iter"
 )
 
-// An Op is what is done in one action.
+// An Op is the kind of an action.
 type Op uint8
 
-// The actions. Those up to OpLeave are fair: while they stay possible they are taken sooner or later. Each of the rest spends a budget.
+// The kinds of action. Those up to OpLeave are fair: if they stay enabled, they are eventually taken. The others each consume a budget.
 const (
 	// OpDeliver lets Tab process the oldest frame from Peer.
 	OpDeliver Op = iota
-	// OpFlush stores what Tab has pending. DATABUS-BATCH-001
+	// OpFlush applies Tab's pending writes to the storage. DATABUS-BATCH-001
 	OpFlush
-	// OpSync shows Tab the oldest write of others that it has not seen yet. DATABUS-ROUTE-001
+	// OpSync makes the oldest write that Tab has not seen yet visible to it. DATABUS-ROUTE-001
 	OpSync
-	// OpLook has Tab look again at the routes of what it refused, once it sees more or all: Rules.LookAgain
+	// OpLook makes Tab reread the routes of the topics whose frames it rejected. See Rules.LookAgain.
 	OpLook
-	// OpRetry is the timer of a flush that failed, once storage takes writes again. DATABUS-BATCH-003
+	// OpRetry retries a failed flush, after the storage has recovered. DATABUS-BATCH-003
 	OpRetry
 	// OpBeat is the heartbeat of Tab, which is due. DATABUS-HEARTBEAT-001
 	OpBeat
-	// OpTime moves the clock to the next mark; nothing is under way then but to those that sleep.
+	// OpTime advances the clock. It is enabled only when nothing is in flight, except to frozen tabs.
 	OpTime
 	// OpReceive hands the publication from the transport of Tab to its bus.
 	OpReceive
 	// OpThaw ends a freeze.
 	OpThaw
-	// OpLeave is the second half of a leave, in scopes where that is two steps.
+	// OpLeave is the second step of a pagehide, in scopes with Config.Split.
 	OpLeave
 	// OpSubscribe and OpUnsubscribe are calls of the application.
 	OpSubscribe
@@ -36,17 +36,17 @@ const (
 	// OpHide is pagehide and OpShow pageshow. DATABUS-HANDOFF-001, DATABUS-LIFECYCLE-004
 	OpHide
 	OpShow
-	// OpCrash ends a tab with all that it has in memory; OpOpen starts a worker that was not there.
+	// OpCrash kills a tab, which loses its in-memory state; OpOpen starts a worker that was absent.
 	OpCrash
 	OpOpen
 	OpFreeze
-	// OpLose loses the oldest frame from Peer to Tab.
+	// OpLose drops the oldest frame from Peer to Tab.
 	OpLose
-	// OpRefuse lets storage refuse the writes of Tab until its timer.
+	// OpRefuse makes the storage reject Tab's writes until its next OpRetry.
 	OpRefuse
-	// OpVisibility turns the visibility of the page of Tab.
+	// OpVisibility toggles the visibility of Tab's page.
 	OpVisibility
-	// OpPublish is a publication of the server, which is under way to every transport that is subscribed.
+	// OpPublish makes the server send a publication to every subscribed transport.
 	OpPublish
 )
 
@@ -55,7 +55,7 @@ func (op Op) String() string {
 		"crash", "open", "freeze", "lose", "refuse", "visibility", "publish")
 }
 
-// An Action is one action.
+// An Action is one step of the model: an Op and its operands.
 type Action struct {
 	Op    Op
 	Tab   uint8
@@ -76,13 +76,13 @@ func (a Action) String() string {
 	return fmt.Sprintf("%v %s", a.Op, tabName(a.Tab))
 }
 
-// Fair says that the action is taken sooner or later while it stays possible.
+// Fair reports whether the action is eventually taken if it stays enabled.
 func (a Action) Fair() bool { return a.Op <= OpLeave }
 
 func tabName(t uint8) string   { return string(rune('A' + t)) }
 func topicName(x uint8) string { return string(rune('x' + x)) }
 
-// repertoire returns every action that the configuration has room for.
+// repertoire returns every action that the configuration permits.
 func (m *Cluster) repertoire() []Action {
 	c, b := &m.cfg, &m.cfg.Budgets
 	var out []Action
@@ -163,7 +163,7 @@ func (m *Cluster) Step(s State, a Action) iter.Seq2[State, Outcome] {
 	}
 }
 
-// Expand yields what Actions and Step yield.
+// Expand yields every enabled action in s with its result, like Actions followed by Step.
 func (m *Cluster) Expand(s State, yield func(Action, State, Outcome) bool) {
 	for _, a := range m.actions {
 		if next, o, ok := m.do(s, a); ok && !yield(a, next, o) {

@@ -1,6 +1,7 @@
 package databusmodel
 
-// post puts a frame under way, unless nobody listens. DATABUS-LIFECYCLE-005: the channel of a page that is hidden is closed.
+// post queues a frame for a worker, or drops it if that worker is not running: a suspended page's channel is closed.
+// DATABUS-LIFECYCLE-005
 func (k *task) post(to uint8, f frame) {
 	k.o.add(Effect{Kind: EffectPost, Tab: k.own, Topic: f.topic, To: to, Gen: f.gen, Frame: f.kind})
 	if to != k.own && k.s.tabs[to].phase == running {
@@ -22,7 +23,7 @@ func (k *task) nudge() {
 	}
 }
 
-// receive is the task of one frame.
+// receive handles one frame.
 func (k *task) receive(from uint8, f frame) {
 	switch f.kind {
 	case FrameSubscribe:
@@ -44,8 +45,8 @@ func (k *task) receive(from uint8, f frame) {
 	}
 }
 
-// onSubscribe obeys, or asks the route whether it may. Only a handoff has it list the workers, which removes the dead. DATABUS-CONTROL-004,
-// DATABUS-FENCE-002, DATABUS-TTL-004
+// onSubscribe takes the topic, unless the rules reject the frame given the stored route. It lists the live workers, which removes dead
+// records, only during a handoff. DATABUS-CONTROL-004, DATABUS-FENCE-002, DATABUS-TTL-004
 func (k *task) onSubscribe(f frame) {
 	r, rules := k.route(f.topic), &k.m.cfg.Rules
 	mine := r.there && r.owner == k.own && !r.released
@@ -56,7 +57,8 @@ func (k *task) onSubscribe(f frame) {
 	k.assign(f.topic)
 }
 
-// onUnsubscribe obeys, or asks the route whether it may. DATABUS-UNSUBSCRIBE-003, DATABUS-CONTROL-004, DATABUS-FENCE-001
+// onUnsubscribe releases the topic, unless the rules reject the frame given the stored route. DATABUS-UNSUBSCRIBE-003,
+// DATABUS-CONTROL-004, DATABUS-FENCE-001
 func (k *task) onUnsubscribe(f frame) {
 	x := f.topic
 	r, rules := k.route(x), &k.m.cfg.Rules
@@ -97,13 +99,13 @@ func (k *task) refuse(f frame) {
 	}
 }
 
-// assigned says that the tab owns x: in its memory or, failing that, by the route. DATABUS-GATE-005
+// assigned reports whether the tab owns x, according to its assignments or else the route. DATABUS-GATE-005
 func (k *task) assigned(x uint8) bool {
 	r := k.route(x)
 	return k.tab.asg&bit(x) != 0 || r.there && r.owner == k.own
 }
 
-// arrive is a publication that comes from the transport. DATABUS-GATE-001, DATABUS-GATE-002, DATABUS-GATE-004
+// arrive handles a publication from the transport. DATABUS-GATE-001, DATABUS-GATE-002, DATABUS-GATE-004
 func (k *task) arrive() {
 	if !k.assigned(0) && k.m.bug != bugNoGate {
 		k.o.add(Effect{Kind: EffectStale, Tab: k.own})
@@ -124,7 +126,7 @@ func (k *task) arrive() {
 	}
 }
 
-// dispatch calls the handlers of the first topic with what a worker accepted. DATABUS-GATE-003, DATABUS-GATE-006
+// dispatch calls the tab's handlers for topic 0 with the publication that the given worker accepted. DATABUS-GATE-003, DATABUS-GATE-006
 func (k *task) dispatch(by uint8) {
 	if k.tab.sub&1 == 0 && k.m.bug != bugDispatchesAll {
 		return

@@ -1,7 +1,7 @@
 package databusmodel
 
-// still says that nothing is due but the clock. Deliveries and flushes take no time that a law could tell, and a tab that sleeps holds up
-// nobody.
+// still reports whether the clock may advance, because no other step is due. Deliveries and flushes take no time, and frozen tabs do not
+// hold back the clock.
 func (m *Cluster) still(s *State) bool {
 	if !m.cfg.Clock || s.pub.inbox&m.awake(s) != 0 {
 		return false
@@ -29,7 +29,7 @@ func (m *Cluster) awake(s *State) (mask uint8) {
 	return mask
 }
 
-// pass moves the clock to the next mark: a heartbeat, or the next second in a scope with every second.
+// pass advances the clock to the next heartbeat, or by one second with Config.Fine.
 func (m *Cluster) pass(s *State) {
 	step := uint8(heartbeat)
 	for i := range m.cfg.Tabs {
@@ -71,7 +71,7 @@ func (m *Cluster) pass(s *State) {
 
 func older(age, step uint8) uint8 { return min(age+step, maxAge) }
 
-// ageRoute lets a route grow old. Beyond the TTL nothing tells its ages apart. DATABUS-GC-002
+// ageRoute ages a route. Ages beyond the TTL are equivalent, so they are capped. DATABUS-GC-002
 func ageRoute(r *route, step uint8) {
 	if r.there {
 		r.age = min(r.age+step, ttl+1)

@@ -6,12 +6,12 @@ import (
 	"github.com/assay/assay/model"
 )
 
-// Bounds of a cluster: what its state has room for.
+// Limits of the fixed-size state.
 const (
 	maxTabs   = 3
 	maxTopics = 2
 	maxQueue  = 8
-	// maxGen is where generations end: routes that are written without end lead in a circle then.
+	// maxGen caps generations, so that endless re-elections form a cycle in a finite state space.
 	maxGen = 30
 )
 
@@ -19,61 +19,63 @@ const (
 const (
 	heartbeat = 3
 	ttl       = 10
-	// maxAge is beyond everything that a law tells apart, and maxIdle beyond every bound.
+	// maxAge and maxIdle cap the age and idle counters, above every threshold that a law checks.
 	maxAge  = heartbeat + ttl + 1
 	maxIdle = 40
 )
 
-// Budgets say how often the users and the environment may act.
+// Budgets limit how often each user action and fault may occur.
 type Budgets struct {
 	User       uint8 // subscriptions and unsubscriptions
 	Hide, Show uint8 // pagehide and pageshow
 	Crash      uint8
-	Open       uint8 // of a worker that was not there at first
+	Open       uint8 // starts of initially absent workers
 	Freeze     uint8
-	Loss       uint8 // of frames
+	Loss       uint8 // lost frames
 	Fail       uint8 // times that storage begins to refuse the writes of a tab
 	Visibility uint8
-	Publish    uint8 // publications of the server, of the first topic
+	Publish    uint8 // publications by the server, all on topic 0
 }
 
-// A Config is a scope of a Cluster. Its zero value has two tabs and one topic, in which nothing happens.
+// A Config defines a scope: the bounds within which a Cluster is explored. The zero value has two tabs, one topic and no budgets.
 type Config struct {
 	Rules Rules
-	// Tabs is the number of workers, at most 3; 0: two. Topics is that of topics, at most 2; 0: one.
+	// Tabs is the number of workers, at most 3; 0 means 2. Topics is the number of topics, at most 2; 0 means 1.
 	Tabs, Topics uint8
-	// TabIDs are the numbers of the tabs that the workers live in; the zero value gives each its own. DATABUS-IDENTITY-001
+	// TabIDs gives the tab id of each worker; the zero value gives each a different id. DATABUS-IDENTITY-001
 	TabIDs [maxTabs]uint8
 	// Absent are the workers that are opened later, as a set of bits.
 	Absent uint8
-	// Users, Hiders, Crashers, Freezers and Failers are the workers to which these things happen, as sets of bits; 0: to each.
+	// Users, Hiders, Crashers, Freezers and Failers are bit sets of the workers that may subscribe and unsubscribe, hide, crash, freeze
+	// and have writes fail. 0 means all workers.
 	Users, Hiders, Crashers, Freezers, Failers uint8
 	// Stay are the workers whose users never unsubscribe, as a set of bits.
 	Stay uint8
 	// Wanted are the topics that users subscribe to, as a set of bits; 0: each.
 	Wanted uint8
-	// Late makes every flush of a tab a step of its own: other tabs read between a task and its flush. DATABUS-BATCH-001
+	// Late makes each flush a separate step, so other tabs can read the storage between a task and its flush. DATABUS-BATCH-001
 	Late bool
-	// Lag is how many writes of others a tab may not have seen yet, at most 4; each comes to be seen in a step of its own, in their order,
-	// whatever frames come before. 0: a write is seen by all at once. While a tab is behind no time passes. DATABUS-ROUTE-001
+	// Lag is the most writes by other tabs that a tab may not have seen yet, up to 4. They become visible in order, one per step,
+	// independently of frames. 0: writes are visible at once. No time passes while a tab lags. DATABUS-ROUTE-001
 	Lag uint8
-	// Split makes a leave two steps: other tabs read between the flush of the routes that are handed on and the release of their transport.
-	// DATABUS-HANDOFF-001
+	// Split divides a pagehide into two steps, so that other tabs can run after the handoff routes are flushed and before the transport
+	// is unsubscribed. DATABUS-HANDOFF-001
 	Split bool
-	// Clock lets time pass, and Fine makes every second a mark, not only each heartbeat.
+	// Clock lets time pass. Fine advances it one second at a time, instead of from heartbeat to heartbeat.
 	Clock, Fine bool
-	// Phases are the seconds from 1 to 3 to the first heartbeat of each worker; 0: 3.
+	// Phases gives the seconds until each worker's first heartbeat, from 1 to 3; 0 means 3.
 	Phases [maxTabs]uint8
-	// Watch counts the seconds for which a topic is not as it should be, and holds them to their bounds.
+	// Watch counts the seconds that each topic spends in an incorrect state, so that invariants can check the recovery deadlines.
 	Watch bool
-	// LossyClose loses what a page posts while it hides. DATABUS-RACE-007
+	// LossyClose drops the frames that a page posts during pagehide. DATABUS-RACE-007
 	LossyClose bool
-	// Setup is what happens first, each action followed by all deliveries and flushes.
+	// Setup lists the actions that produce the initial state. Each is followed by all deliveries and flushes.
 	Setup   []Action
 	Budgets Budgets
-	// Racy says that the rules have races in the scope that nothing mends, so that what comes to be in the end is not claimed.
+	// Racy marks a scope in which the rules have races with permanent effects, so liveness is not checked.
 	Racy bool
-	// Race, if not empty, is the law of the race that the machine denies: see Races. Otherwise it states all laws that hold.
+	// Race, if not empty, is the law id of one of Races. The only invariant is then that this race never occurs, so a counterexample
+	// demonstrates it. Otherwise the regular invariants are checked.
 	Race string
 }
 
@@ -107,7 +109,7 @@ func (c Config) Validate() error {
 	return nil
 }
 
-// A Cluster is the machine of the tabs of one cluster: a model.Lively over [State], [Action] and [Outcome].
+// A Cluster is the model of one cluster of tabs: a model.Lively over [State], [Action] and [Outcome].
 type Cluster struct {
 	cfg     Config
 	bug     bug
@@ -115,7 +117,7 @@ type Cluster struct {
 	actions []Action
 }
 
-// New returns the machine for cfg, or the error of cfg.Validate. An action of the setup that is impossible is an error as well.
+// New returns the model for cfg. It fails if cfg is invalid or one of its Setup actions is not enabled.
 func New(cfg Config) (*Cluster, error) { return newCluster(cfg, 0) }
 
 func newCluster(cfg Config, b bug) (*Cluster, error) {
@@ -134,7 +136,7 @@ func newCluster(cfg Config, b bug) (*Cluster, error) {
 	return m, m.begin()
 }
 
-// begin opens the workers that are there at first and takes the setup.
+// begin builds the initial state: it starts the workers that are not Absent and runs the Setup actions.
 func (m *Cluster) begin() error {
 	m.start.left = Budgets{200, 200, 200, 200, 200, 200, 200, 200, 200, 200}
 	for t := range m.cfg.Tabs {
@@ -169,7 +171,7 @@ func (m *Cluster) phase(t uint8) uint8 {
 	return heartbeat
 }
 
-// Shows returns the law of the race that the scope is there to show, if any.
+// Shows returns the law id of the race that the scope demonstrates, if any.
 func (m *Cluster) Shows() string { return m.cfg.Race }
 
 // Config returns the configuration.

@@ -2,7 +2,7 @@ package databusmodel
 
 import "fmt"
 
-// A FrameKind is what goes over the channel. DATABUS-CONTROL-001
+// A FrameKind is the type of a frame on the channel. DATABUS-CONTROL-001
 type FrameKind uint8
 
 // The kinds. The CONTROL frames are told apart by their action.
@@ -19,21 +19,21 @@ func (k FrameKind) String() string {
 	return name(k, "none", "SUBSCRIBE", "UNSUBSCRIBE", "ROUTE_RELEASED", "REGISTRY", "EVENT")
 }
 
-// A frame is under way from one worker to another.
+// A frame is a message from one worker to another.
 type frame struct {
 	kind  FrameKind
 	topic uint8
-	gen   uint8 // of ROUTE_RELEASED and, with Rules.CarryGeneration, of CONTROL
+	gen   uint8 // route generation; set in ROUTE_RELEASED and, with Rules.CarryGeneration, in CONTROL
 }
 
-// A queue is what is under way from one worker to another, oldest first.
+// A queue holds the frames in flight from one worker to another, oldest first.
 type queue struct {
 	n      uint8
 	frames [maxQueue]frame
 }
 
-// put appends a frame. A REGISTRY right behind another is one: a reconcile after both sees what the first would have seen, and heartbeats
-// come in between anyway. It returns false if there is no room.
+// put appends a frame, and returns false if the queue is full. Consecutive REGISTRY frames are merged: one reconcile after both sees all
+// the writes they announce, and heartbeats add reconciles anyway.
 func (q *queue) put(f frame) bool {
 	if f.kind == FrameRegistry && q.n > 0 && q.frames[q.n-1].kind == FrameRegistry {
 		return true
@@ -62,7 +62,7 @@ func (q *queue) append(dst []byte) []byte {
 	return dst
 }
 
-// name returns the word of a small number.
+// name returns the name of an enum value.
 func name[T ~uint8](v T, words ...string) string {
 	if int(v) < len(words) {
 		return words[v]

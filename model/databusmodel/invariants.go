@@ -7,7 +7,7 @@ import (
 	"github.com/assay/assay/model"
 )
 
-// Invariants returns the laws about states; in a scope with a race, that it does not happen.
+// Invariants returns the state invariants. In a scope with Config.Race, the only one is that the race does not occur.
 func (m *Cluster) Invariants() []model.Invariant[State] {
 	if m.cfg.Race != "" {
 		return m.raceStates()
@@ -23,7 +23,7 @@ func (m *Cluster) Invariants() []model.Invariant[State] {
 	}
 }
 
-// EdgeInvariants returns the laws about steps.
+// EdgeInvariants returns the invariants on transitions.
 func (m *Cluster) EdgeInvariants() []model.EdgeInvariant[State, Action, Outcome] {
 	if m.cfg.Race != "" {
 		return m.raceEdges()
@@ -85,8 +85,8 @@ func (m *Cluster) oneOwner(s State) error {
 	return nil
 }
 
-// graceful says that no owner changes but by a handoff. Where a leave is two steps, a target that leaves between them is taken for dead,
-// and its successor does not wait for the old owner: that is another change.
+// graceful reports whether, in this scope, owners change only by handoff. That excludes two pagehides with Config.Split: a handoff target
+// that leaves between the two steps counts as dead, and its successor does not wait for the old owner.
 func (m *Cluster) graceful() bool {
 	b := &m.cfg.Budgets
 	return (b.Hide < 2 || !m.cfg.Split) && b.User == 0 && b.Crash == 0 && b.Freeze == 0 && b.Fail == 0 && b.Open == 0 &&
@@ -134,7 +134,7 @@ func (m *Cluster) cleaned(s State) error {
 	return m.within(&s, false, heartbeat+ttl+heartbeat*(1+m.lost(&s)))
 }
 
-// within says that no topic that is wanted, or not wanted, has been wrong for longer.
+// within checks that no topic has been in an incorrect state for more than seconds. wanted selects topics with or without subscribers.
 func (m *Cluster) within(s *State, wanted bool, seconds uint8) error {
 	for x := range m.cfg.Topics {
 		if m.wanted(s, x) == wanted && s.idle[x] > seconds {
@@ -173,7 +173,7 @@ func (m *Cluster) intentKept(before State, a Action, after State, _ Outcome) err
 	return nil
 }
 
-// reconciles says that the action is, or ends with, a reconcile of its tab.
+// reconciles reports whether the action makes its tab reconcile.
 func (m *Cluster) reconciles(before *State, a Action) bool {
 	switch a.Op {
 	case OpBeat, OpShow, OpVisibility:
@@ -210,8 +210,8 @@ func (m *Cluster) assignmentsNamed(before State, a Action, after State, _ Outcom
 	return nil
 }
 
-// orphansGone: every worker reconciles with each heartbeat, so that records are gone 13 s after the last one of a tab that crashed.
-// DATABUS-GC-001
+// orphansGone checks that a reconcile leaves no subscriber record of a tab without a worker. Every heartbeat reconciles, so a crashed
+// tab's records are gone 13 s after its last heartbeat. DATABUS-GC-001
 func (m *Cluster) orphansGone(before State, a Action, after State, _ Outcome) error {
 	if !m.reconciles(&before, a) {
 		return nil
@@ -231,8 +231,8 @@ func (m *Cluster) orphansGone(before State, a Action, after State, _ Outcome) er
 	return nil
 }
 
-// letGoFirst: a stale frame must not be taken for the one that is still to come. An old owner that has come back in another life, and owns
-// the topic again by an election, has nothing more to let go.
+// letGoFirst checks that ROUTE_RELEASED is accepted only after the old owner's transport has unsubscribed, which a stale frame would
+// violate. An old owner that has rejoined since the handoff is exempt, because it may own the topic again by election.
 func (m *Cluster) letGoFirst(before State, a Action, _ State, o Outcome) error {
 	k, old := m.task(&before, &Outcome{}, a.Tab), &before.tabs[a.Peer]
 	for _, e := range o.Effects() {

@@ -6,8 +6,8 @@ import (
 	"github.com/assay/assay/model"
 )
 
-// Laws lists the laws that this package really checks, each once: those whose breach an invariant or the liveness reports, and the races
-// that have a scope in which they happen, and what the fenced version cannot do without.
+// Laws lists the laws that this package checks, each once: the invariants, the liveness properties, the races that have a demonstrating
+// scope, and the three rules that the fenced version needs.
 func Laws() []model.Embodied {
 	m := &Cluster{}
 	var shown []model.Embodied

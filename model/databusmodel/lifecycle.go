@@ -10,12 +10,12 @@ func (k *task) open() {
 		t.next = heartbeat
 	}
 	k.putRecord()
-	// DATABUS-REGISTRY-001, DATABUS-STICKY-004: what it wants is written by the reconcile.
+	// DATABUS-REGISTRY-001, DATABUS-STICKY-004: the reconcile writes the tab's subscriber records.
 	k.nudge()
 	k.reconcile()
 }
 
-// hide is pagehide: everything that it writes is in storage before the last frame is posted. DATABUS-HANDOFF-001, DATABUS-REGISTRY-004
+// hide handles pagehide. All its writes are flushed before the last frame is posted. DATABUS-HANDOFF-001, DATABUS-REGISTRY-004
 func (k *task) hide() {
 	t, before := k.tab, k.s.wire[k.own]
 	k.hiding = true
@@ -25,7 +25,7 @@ func (k *task) hide() {
 		}
 	}
 	live := k.live() &^ bit(k.own)
-	// The routes that lose their last subscriber go first: the flush of a handoff finds them gone. DATABUS-HANDOFF-006
+	// Delete the routes that lose their last subscriber first, so that a handoff's flush includes the deletions. DATABUS-HANDOFF-006
 	for x := range k.m.cfg.Topics {
 		if t.sub&bit(x) != 0 && k.prune(x, live) == 0 {
 			k.abandon(x)
@@ -33,7 +33,7 @@ func (k *task) hide() {
 	}
 	var projected [maxTabs]uint8
 	for x := range k.m.cfg.Topics {
-		// Of what it neither loses as a subscriber nor as an owner, nobody asks who is left. DATABUS-UNSUBSCRIBE-004
+		// Subscriber records are pruned only for topics that the tab subscribes to (above) or owns. DATABUS-UNSUBSCRIBE-004
 		if t.asg&bit(x) == 0 {
 			continue
 		}
@@ -55,7 +55,7 @@ func (k *task) hide() {
 	}
 }
 
-// leave lets go of what is still owned, and tells the new owners if there are any, and then ends the leave. DATABUS-HANDOFF-003
+// leave releases the topics still owned, notifies their new owners if any, and completes the pagehide. DATABUS-HANDOFF-003
 func (k *task) leave() {
 	for x := range k.m.cfg.Topics {
 		if k.tab.asg&bit(x) != 0 {
@@ -85,7 +85,7 @@ func (k *task) handOn(x uint8, old route, live uint8, projected *[maxTabs]uint8)
 	k.post(r.owner, frame{kind: FrameReleased, topic: x, gen: r.gen})
 }
 
-// close is the end of a leave.
+// close completes a pagehide: it removes the worker record, notifies the other tabs and suspends the tab.
 func (k *task) close() {
 	t := k.tab
 	t.pend.worker[k.own], t.pend.rec = remove, record{}
@@ -105,7 +105,7 @@ func (k *task) close() {
 	k.s.pub.inbox &^= bit(k.own)
 }
 
-// crash ends a tab with all that it has in memory; what it has posted is still under way.
+// crash discards a tab's in-memory state and incoming frames. Frames that it has posted stay in flight.
 func (k *task) crash() {
 	life := k.tab.life
 	*k.tab = tab{life: life}

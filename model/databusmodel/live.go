@@ -2,9 +2,8 @@ package databusmodel
 
 import "github.com/assay/assay/model"
 
-// Liveness says that once the users and the environment do no more, every topic comes to be as it should be, whatever was before. With the
-// clock that is DATABUS-LIVE-005; without it what remains is DATABUS-LIVE-002, which needs no heartbeat. There is no law in a scope that
-// shows a race, or that has one.
+// Liveness returns the property that every topic eventually reaches a correct state once user actions and faults stop. With the clock
+// that is DATABUS-LIVE-005; without it, DATABUS-LIVE-002, which needs no heartbeat. The law is empty in scopes with Race or Racy.
 func (m *Cluster) Liveness() model.Liveness[State, Action] {
 	law, title := "DATABUS-LIVE-002", "every topic that a running tab wants is served, without any heartbeat"
 	if m.cfg.Clock {

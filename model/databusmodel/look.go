@@ -1,6 +1,6 @@
 package databusmodel
 
-// caughtUp says that the tab sees all that the others have written, but for what storage refuses.
+// caughtUp reports whether the tab sees all writes of the other tabs, except those that the storage is rejecting.
 func (m *Cluster) caughtUp(s *State, own uint8) bool {
 	for i := range m.cfg.Tabs {
 		if t := &s.tabs[i]; i != own && t.awake() && !t.retrying && !t.pend.empty() {
@@ -10,7 +10,7 @@ func (m *Cluster) caughtUp(s *State, own uint8) bool {
 	return s.views[own].n == 0
 }
 
-// looks says that it is worth while for the tab to look again at the routes of what it refused: one names it, or there is no more to see.
+// looks reports whether OpLook would change anything: the tab has rejected topics, and can now take one or has caught up.
 func (m *Cluster) looks(s *State, own uint8) bool {
 	again := s.tabs[own].again
 	if again == 0 || m.caughtUp(s, own) {
@@ -26,14 +26,14 @@ func (m *Cluster) looks(s *State, own uint8) bool {
 	return false
 }
 
-// mayTake says that the route of x names the tab and waits for nobody.
+// mayTake reports whether the route of x names the tab and has no pending handoff.
 func (k *task) mayTake(x uint8) bool {
 	r := k.route(x)
 	return r.there && r.owner == k.own && !r.released && !(r.handingOver() && k.pendingHandoff(r, k.live()))
 }
 
-// look takes the topics whose route names the tab by now and waits for nobody, as a SUBSCRIBE would that came now (DATABUS-FENCE-002), and
-// ends when there is no more to see.
+// look takes each rejected topic that mayTake now allows, as a new SUBSCRIBE would (DATABUS-FENCE-002). Once the tab has caught up, it
+// forgets the remaining ones.
 func (k *task) look() {
 	for x := range k.m.cfg.Topics {
 		if k.tab.again&bit(x) != 0 && k.mayTake(x) {

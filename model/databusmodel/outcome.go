@@ -5,16 +5,16 @@ import (
 	"strings"
 )
 
-// An EffectKind is what can be observed of a step.
+// An EffectKind is a kind of observable side effect of a step.
 type EffectKind uint8
 
-// The effects, in the words of their String.
+// The kinds of effect.
 const (
 	EffectNone        EffectKind = iota
 	EffectElect                  // a route is written for the election of To
 	EffectHandoff                // a route is written for the handoff to To
 	EffectConfirm                // a route is written with confirmedAt
-	EffectDelete                 // a route is deleted or marked
+	EffectDelete                 // a route is deleted or marked as released
 	EffectStore                  // a flush stores a route
 	EffectErase                  // a flush removes a route
 	EffectPost                   // a frame is posted to To
@@ -22,12 +22,12 @@ const (
 	EffectAccept                 // a ROUTE_RELEASED of generation Gen is accepted
 	EffectTake                   // the transport subscribes
 	EffectDrop                   // the transport unsubscribes
-	EffectPublication            // a publication passes the first gate
-	EffectStale                  // a publication does not
-	EffectDispatch               // the handlers are called with what To accepted
+	EffectPublication            // a publication passes the ownership check
+	EffectStale                  // a publication fails the ownership check
+	EffectDispatch               // the handlers are called with the publication that To accepted
 )
 
-// An Effect is one of them, by Tab.
+// An Effect is one observable side effect, caused by Tab.
 type Effect struct {
 	Kind  EffectKind
 	Tab   uint8
@@ -35,14 +35,15 @@ type Effect struct {
 	To    uint8
 	Gen   uint8
 	Frame FrameKind
-	// Odd marks what a law is about: a stored or accepted generation that is older than that of the stored route, a route erased although
-	// a tab wants it, or a drop of what another tab has assigned and not flushed yet.
+	// Odd marks an anomaly that a law checks for: storing a generation older than the stored route's, accepting one that differs from it,
+	// erasing a route that a tab wants, dropping a topic whose assignment another tab has not flushed yet, or dispatching a publication
+	// that is unwanted or was not accepted.
 	Odd bool
 }
 
 const maxEffects = 24
 
-// An Outcome is what can be observed of a step, in order.
+// An Outcome lists the effects of a step, in order.
 type Outcome struct {
 	n       uint8
 	effects [maxEffects]Effect
@@ -94,8 +95,8 @@ func (e Effect) String() string {
 	return fmt.Sprintf("%s %s %s%s", who, verb, what, odd)
 }
 
-// String returns the state in words: the routes and subscribers in storage, and of each worker what it wants (s), owns (a), has at the
-// server (t), the load that storage knows, and what is under way to it.
+// String describes the state: the stored routes and subscribers and, for each worker, its subscribed (s), assigned (a) and transport (t)
+// topics, its stored load and its incoming frames.
 func (s State) String() string {
 	var b strings.Builder
 	for x, r := range s.store.routes {

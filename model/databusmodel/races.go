@@ -7,7 +7,7 @@ import (
 	"github.com/assay/assay/model"
 )
 
-// A Race is a law of the group RACE: something that the protocol lets happen. Exactly one of its two functions says whether it has.
+// A Race is a law of the RACE group: an anomaly that the protocol permits. Exactly one of state and edge is set, and detects it.
 type Race struct {
 	Law, Title string
 
@@ -15,7 +15,7 @@ type Race struct {
 	edge  func(m *Cluster, before *State, a Action, after *State, o Outcome) bool
 }
 
-// Races returns all of them.
+// Races returns all known races.
 func Races() []Race {
 	return []Race{
 		{Law: "DATABUS-RACE-001", Title: "an old UNSUBSCRIBE silences a confirmed route for ever", state: (*Cluster).stranded},
@@ -77,7 +77,7 @@ func (m *Cluster) raceEdges() []model.EdgeInvariant[State, Action, Outcome] {
 
 var errRace = fmt.Errorf("the race has happened")
 
-// anyTopic says that one of the topics is so.
+// anyTopic reports whether the predicate holds for some topic.
 func (m *Cluster) anyTopic(so func(x uint8) bool) bool {
 	for x := range m.cfg.Topics {
 		if so(x) {
@@ -87,7 +87,7 @@ func (m *Cluster) anyTopic(so func(x uint8) bool) bool {
 	return false
 }
 
-// stranded: the route is confirmed, its owner runs and is not assigned. DATABUS-CONFIRM-003
+// stranded detects a topic left unserved for good: its route is confirmed and its owner runs, but has no assignment. DATABUS-CONFIRM-003
 func (m *Cluster) stranded(s *State) bool {
 	return m.anyTopic(func(x uint8) bool {
 		r := s.store.routes[x]
@@ -99,7 +99,7 @@ func (m *Cluster) revivedSilent(s *State) bool {
 	return m.anyTopic(func(x uint8) bool { return s.revived&bit(x) != 0 && m.silent(s, x) })
 }
 
-// handoffStuck: a handoff is pending, and stays so. DATABUS-HANDOFF-008
+// handoffStuck detects a handoff that stays pending forever. DATABUS-HANDOFF-008
 func (m *Cluster) handoffStuck(s *State) bool {
 	return m.anyTopic(func(x uint8) bool {
 		r := s.store.routes[x]
@@ -111,7 +111,7 @@ func (m *Cluster) doubled(s *State) bool {
 	return m.anyTopic(func(x uint8) bool { return m.double(s, x) })
 }
 
-// calledTwice: each tab that wants it was called twice with one publication, once by each of two owners.
+// calledTwice detects that two owners accepted the publication and every subscribing tab received it twice.
 func (m *Cluster) calledTwice(s *State) bool {
 	if count(s.pub.accepted) < 2 {
 		return false
@@ -128,7 +128,7 @@ func (m *Cluster) calledTwice(s *State) bool {
 	return true
 }
 
-// lostPublication: the server has made it and no transport has it any more, and a tab that wanted it was not called.
+// lostPublication detects that the publication left every transport without being accepted, while a subscriber is still running.
 func (m *Cluster) lostPublication(s *State) bool {
 	if s.pub.sent == 0 || s.pub.inbox != 0 || s.pub.accepted != 0 {
 		return false
@@ -141,14 +141,14 @@ func (m *Cluster) lostPublication(s *State) bool {
 	return false
 }
 
-// robbed: a tab wants the topic, and neither its record nor a route is there.
+// robbed detects a subscribed topic that is unserved and has neither a subscriber record nor a route.
 func (m *Cluster) robbed(s *State) bool {
 	return m.anyTopic(func(x uint8) bool {
 		return m.quiet(s) && m.wanted(s, x) && !s.store.routes[x].there && s.store.subs[x] == 0 && !m.served(s, x)
 	})
 }
 
-// leaked: nobody wants the topic, and its route and the duty of its owner stay.
+// leaked detects a topic without subscribers whose route and transport subscription stay forever.
 func (m *Cluster) leaked(s *State) bool {
 	return m.anyTopic(func(x uint8) bool {
 		if !m.quiet(s) || m.wanted(s, x) || !s.store.routes[x].there || !m.served(s, x) {
@@ -159,7 +159,7 @@ func (m *Cluster) leaked(s *State) bool {
 	})
 }
 
-// endless: two workers run and neither has a record, and what is under way leads to more without end while no time passes.
+// endless detects a livelock: two running workers have no stored record, and their frames keep causing more frames while no time passes.
 func (m *Cluster) endless(s *State) bool {
 	missing := 0
 	for t := range m.cfg.Tabs {
@@ -174,17 +174,17 @@ func (m *Cluster) endless(s *State) bool {
 	return !m.quiet(&end)
 }
 
-// overwrites: a retry stores a route over one of a later generation, and two transports hold the topic.
+// overwrites detects a retried write that replaces a confirmed route with an older generation.
 func (m *Cluster) overwrites(before *State, a Action, after *State, o Outcome) bool {
 	return a.Op == OpRetry && oddEdge(EffectStore)(m, before, a, after, o) && before.store.routes[0].confirmed
 }
 
-// handsToDead: a handoff goes to a worker that has crashed. DATABUS-RACE-016
+// handsToDead detects a handoff to a crashed worker. DATABUS-RACE-016
 func (m *Cluster) handsToDead(_ *State, _ Action, after *State, o Outcome) bool {
 	return slices.ContainsFunc(o.Effects(), func(e Effect) bool { return e.Kind == EffectHandoff && after.tabs[e.To].phase == closed })
 }
 
-// oddEdge is a step with an odd effect of that kind.
+// oddEdge returns a detector for steps that have an effect of the given kind with Odd set.
 func oddEdge(kind EffectKind) func(*Cluster, *State, Action, *State, Outcome) bool {
 	return func(_ *Cluster, _ *State, _ Action, _ *State, o Outcome) bool {
 		return slices.ContainsFunc(o.Effects(), func(e Effect) bool { return e.Kind == kind && e.Odd })

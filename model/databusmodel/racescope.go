@@ -2,7 +2,7 @@ package databusmodel
 
 import "github.com/assay/assay/model"
 
-// Sets of workers and topics.
+// Bit masks for workers and topics.
 const (
 	wA, wB, wC uint8 = 1, 2, 4
 	topicX     uint8 = 1
@@ -10,8 +10,8 @@ const (
 
 func sub(tab, topic uint8) Action { return Action{Op: OpSubscribe, Tab: tab, Topic: topic} }
 
-// RaceScopes returns for each race the least scope in which it happens. Rules are those of the documented version, or those of 0.1.0 where
-// only that has the race.
+// RaceScopes returns the smallest scope in which each race occurs. The rules are V010, or Drifted for races that only the code of 0.1.0
+// has.
 func RaceScopes() []model.Scope[Config] {
 	var out []model.Scope[Config]
 	add := func(number string, r Rules, c Config) {

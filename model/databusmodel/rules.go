@@ -1,6 +1,6 @@
 package databusmodel
 
-// A GenerationTest is how the generation of a ROUTE_RELEASED is held against that of the stored route. DATABUS-GENERATION-003
+// A GenerationTest selects how the generation in a ROUTE_RELEASED is compared with the stored route's. DATABUS-GENERATION-003
 type GenerationTest uint8
 
 // The tests.
@@ -10,14 +10,14 @@ const (
 	GenerationInverted                       // accepted if not newer than the route: what 0.1.0 does
 )
 
-// An OldOwner is what comes of a pending handoff whose old owner is gone. DATABUS-HANDOFF-008
+// An OldOwner is the policy for a pending handoff whose old owner is gone. DATABUS-HANDOFF-008
 type OldOwner uint8
 
-// The answers.
+// The policies.
 const (
-	GoneNever  OldOwner = iota // it stays pending: what 0.1.0 does
+	GoneNever  OldOwner = iota // the handoff stays pending, as in 0.1.0
 	GoneTTL                    // a subscriber elects once the route is older than the TTL
-	GoneAtOnce                 // it is no longer pending
+	GoneAtOnce                 // the handoff stops being pending at once
 )
 
 // Rules are the switches in which versions of the data bus differ. The zero value is none of the named sets.
@@ -25,40 +25,40 @@ type Rules struct {
 	// AuthorizeByRoute refuses a SUBSCRIBE unless the stored route names the receiver and no handoff is pending. DATABUS-CONTROL-004,
 	// DATABUS-FENCE-002
 	AuthorizeByRoute bool
-	// AuthorizeUnsubscribe refuses an UNSUBSCRIBE while the stored route names the receiver: the other half, which no version has.
-	// DATABUS-CONTROL-004, DATABUS-FENCE-001
+	// AuthorizeUnsubscribe rejects an UNSUBSCRIBE while the stored route names the receiver. It complements AuthorizeByRoute; no release
+	// has it. DATABUS-CONTROL-004, DATABUS-FENCE-001
 	AuthorizeUnsubscribe bool
-	// CarryGeneration puts the generation of the route into CONTROL frames; a frame of another generation than the stored route that names
-	// the receiver is refused.
+	// CarryGeneration puts the route's generation into CONTROL frames. The receiver rejects a frame whose generation differs from the
+	// stored route's; for UNSUBSCRIBE, only if that route names the receiver.
 	CarryGeneration bool
-	// Release is the test of ROUTE_RELEASED. DATABUS-GENERATION-003
+	// Release is the check on the generation in a ROUTE_RELEASED. DATABUS-GENERATION-003
 	Release GenerationTest
-	// Gone is what comes of a pending handoff whose old owner is gone. DATABUS-HANDOFF-008
+	// Gone is the policy for a pending handoff whose old owner is gone. DATABUS-HANDOFF-008
 	Gone OldOwner
-	// Reclaim lets the worker that a confirmed route names assign itself again in its reconcile. DATABUS-CONFIRM-003
+	// Reclaim makes a reconcile restore a lost assignment if a confirmed route names the worker. DATABUS-CONFIRM-003
 	Reclaim bool
-	// MarkReleased lets the last leaver mark the route, and the owner delete it, so that generations do not start again.
-	// DATABUS-GENERATION-002
+	// MarkReleased makes the last subscriber mark the route as released and leave its deletion to the owner, so that generations do not
+	// restart. DATABUS-GENERATION-002
 	MarkReleased bool
-	// RestoreRecord lets a worker whose record another has deleted write it again in its reconcile, and not only with its next heartbeat.
+	// RestoreRecord makes a worker rewrite its deleted record in any reconcile, rather than only at its next heartbeat.
 	// DATABUS-HEARTBEAT-002, DATABUS-FENCE-003
 	RestoreRecord bool
-	// LookAgain lets a worker that refused a SUBSCRIBE or a ROUTE_RELEASED look at the route again until its view has caught up, and take the
-	// topic as soon as the route names it and waits for nobody. No version has it. DATABUS-FENCE-002
+	// LookAgain makes a worker that rejected a SUBSCRIBE or ROUTE_RELEASED reread the route until its view has caught up, and take the
+	// topic as soon as the route names it and no handoff is pending. No release has it. DATABUS-FENCE-002
 	LookAgain bool
-	// DiscardAtTeardown drops the writes that storage refused when the page hides. DATABUS-BATCH-004
+	// DiscardAtTeardown drops, on pagehide, the writes that the storage has rejected. DATABUS-BATCH-004
 	DiscardAtTeardown bool
-	// DropStaleRetries drops a route that storage refused once if another was stored meanwhile. DATABUS-RACE-015
+	// DropStaleRetries drops a retried route write if the stored route has changed meanwhile. DATABUS-RACE-015
 	DropStaleRetries bool
 }
 
-// V010 returns what the document says, and 0.1.0 where that is silent.
+// V010 returns the documented rules of version 0.1.0. Where the documentation is silent, it follows the code.
 func V010() Rules { return Rules{Release: GenerationEqual, Gone: GoneAtOnce} }
 
-// Drifted returns what 0.1.0 does where it departs from its document.
+// Drifted returns the rules that the code of 0.1.0 implements, including its deviations from the documentation.
 func Drifted() Rules { return Rules{Release: GenerationInverted, Gone: GoneNever} }
 
-// Fenced returns the least that has to change in V010 so that no race is left for ever.
+// Fenced returns V010 with the minimal changes after which no race has a permanent effect.
 func Fenced() Rules {
 	r := V010()
 	r.AuthorizeByRoute, r.AuthorizeUnsubscribe, r.RestoreRecord = true, true, true

@@ -33,7 +33,7 @@ func (k *task) subscribe(x uint8) {
 	}
 }
 
-// assignRoute elects an owner, writes the route and asks the owner. DATABUS-OWNER-005, DATABUS-ROUTE-002, DATABUS-GENERATION-001
+// assignRoute elects an owner, writes the route and sends SUBSCRIBE. DATABUS-OWNER-005, DATABUS-ROUTE-002, DATABUS-GENERATION-001
 func (k *task) assignRoute(x uint8, old route, live uint8) {
 	r := route{there: true, owner: k.elect(live, [maxTabs]uint8{}), gen: min(old.gen+1, maxGen)}
 	if k.m.bug == bugGenerationZero {
@@ -46,7 +46,7 @@ func (k *task) assignRoute(x uint8, old route, live uint8) {
 	k.nudge()
 }
 
-// request asks the owner of a route to take it. DATABUS-SUBSCRIBE-003: nobody asks itself over the channel.
+// request sends SUBSCRIBE to the route's owner, or takes the topic directly if that is this tab. DATABUS-SUBSCRIBE-003
 func (k *task) request(x uint8, r route) {
 	if r.owner == k.own {
 		k.assign(x)
@@ -55,7 +55,7 @@ func (k *task) request(x uint8, r route) {
 	k.post(r.owner, frame{kind: FrameSubscribe, topic: x, gen: k.generation(r)})
 }
 
-// generation returns what a CONTROL frame carries.
+// generation returns the generation to put in a CONTROL frame.
 func (k *task) generation(r route) uint8 {
 	if k.m.cfg.Rules.CarryGeneration {
 		return r.gen
@@ -81,7 +81,7 @@ func (k *task) assign(x uint8) {
 	k.weigh()
 }
 
-// release takes the assignment and the subscription of the transport back.
+// release clears the assignment of x and unsubscribes the transport.
 func (k *task) release(x uint8) {
 	k.tab.asg &^= bit(x)
 	if k.tab.srv&bit(x) != 0 && k.m.bug != bugTransportStays {
@@ -90,7 +90,7 @@ func (k *task) release(x uint8) {
 	}
 }
 
-// unflushed says that another tab has a route to this one that it has not flushed.
+// unflushed reports whether another running tab has an unflushed route for x that names this tab.
 func (k *task) unflushed(x uint8) bool {
 	for w := range k.m.cfg.Tabs {
 		p := &k.s.tabs[w].pend
@@ -101,8 +101,8 @@ func (k *task) unflushed(x uint8) bool {
 	return false
 }
 
-// weigh brings the load up to date; a change is written and told, but not in a leave, which ends with the record. DATABUS-RECORD-001,
-// DATABUS-REGISTRY-001, DATABUS-HANDOFF-001
+// weigh updates the load and, if it changed, writes the record and sends REGISTRY. It is skipped during pagehide, which removes the
+// record anyway. DATABUS-RECORD-001, DATABUS-REGISTRY-001, DATABUS-HANDOFF-001
 func (k *task) weigh() {
 	if k.hiding {
 		return
@@ -128,7 +128,7 @@ func (k *task) unsubscribe(x uint8) {
 	}
 }
 
-// abandon is what the last subscriber of a topic does: it deletes the route and tells the owner. DATABUS-UNSUBSCRIBE-003
+// abandon deletes the route and notifies the owner, when the last subscriber leaves a topic. DATABUS-UNSUBSCRIBE-003
 func (k *task) abandon(x uint8) {
 	r := k.route(x)
 	if !r.there {
@@ -150,21 +150,20 @@ func (k *task) abandon(x uint8) {
 	}
 }
 
-// pendingHandoff says that a new owner has to wait for the old one. DATABUS-HANDOFF-004, DATABUS-HANDOFF-008
+// pendingHandoff reports whether the new owner must still wait for the old one. DATABUS-HANDOFF-004, DATABUS-HANDOFF-008
 func (k *task) pendingHandoff(r route, live uint8) bool {
 	return r.handingOver() && !(k.m.cfg.Rules.Gone == GoneAtOnce && k.gone(r, live))
 }
 
-// handingOver says that the route waits for its old owner to let go. DATABUS-HANDOFF-004
+// handingOver reports whether the route is an unconfirmed handoff. DATABUS-HANDOFF-004
 func (r route) handingOver() bool { return r.from > 0 && !r.confirmed }
 
-// gone says that the old owner of a handoff is not there any more: it is dead, or it came back in another life, in which it knows nothing
-// of the handoff.
+// gone reports whether the old owner in a handoff is dead, or has rejoined since and so knows nothing of the handoff.
 func (k *task) gone(r route, live uint8) bool {
 	return live&bit(r.from-1) == 0 || k.worker(r.from-1).life != r.fromLife
 }
 
-// reconcile is the full one. DATABUS-HEARTBEAT-002
+// reconcile cleans up stale records, then brings routes and assignments in line with the tab's subscriptions. DATABUS-HEARTBEAT-002
 func (k *task) reconcile() {
 	// DATABUS-FENCE-003
 	if k.m.cfg.Rules.RestoreRecord && !k.sees().workers[k.own].there && k.tab.pend.worker[k.own] == keep {
@@ -195,7 +194,7 @@ func (k *task) reconcile() {
 	k.weigh()
 }
 
-// pursue creates, takes over or asks again for the route of a topic that the tab wants. DATABUS-CONFIRM-002
+// pursue elects an owner for a subscribed topic, or resends SUBSCRIBE for an unconfirmed route, as needed. DATABUS-CONFIRM-002
 func (k *task) pursue(x, live uint8) {
 	r := k.route(x)
 	switch {
@@ -217,7 +216,7 @@ func (k *task) settle(x, live uint8) {
 	mine := r.there && r.owner == k.own && !r.released
 	switch {
 	case mine && k.tab.asg&bit(x) == 0:
-		// DATABUS-CONFIRM-003: only with Rules.Reclaim. The text of the topic must be at hand.
+		// DATABUS-CONFIRM-003: only with Rules.Reclaim, and only if the topic's name is cached.
 		if k.m.cfg.Rules.Reclaim && r.confirmed && k.tab.known&bit(x) != 0 {
 			k.assign(x)
 		}
@@ -238,7 +237,7 @@ func (k *task) letGo(x uint8) {
 	}
 }
 
-// lateRelease tells the new owner of a handoff by this tab that it has let go. DATABUS-HANDOFF-009
+// lateRelease sends ROUTE_RELEASED to the new owner if r is a handoff from this tab. DATABUS-HANDOFF-009
 func (k *task) lateRelease(x uint8, r route) {
 	if r.there && r.owner != k.own && r.from == k.own+1 {
 		k.post(r.owner, frame{kind: FrameReleased, topic: x, gen: r.gen})

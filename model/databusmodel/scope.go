@@ -6,8 +6,8 @@ import (
 	"github.com/assay/assay/model"
 )
 
-// V010Scopes returns the scopes in which the documented version is explored. In those with users who leave and come again it has races
-// that nothing mends, so that only its invariants are looked at there.
+// V010Scopes returns the scopes for exploring the documented version. In scopes where users unsubscribe and resubscribe it has races with
+// permanent effects, so only invariants are checked there.
 func V010Scopes() []model.Scope[Config] {
 	scopes := append(calmScopes(), userScopes()...)
 	for i := range scopes {
@@ -27,17 +27,17 @@ func FencedScopes() []model.Scope[Config] {
 	return scopes
 }
 
-// The setups: A owns x, which A and B want; or which only C, or only B wants.
+// The setups. In each, A owns topic x. Its subscribers are A and B (shared), only C (third), or only B (second).
 var (
 	shared = []Action{sub(0, 0), sub(1, 0)}
 	third  = []Action{sub(2, 0)}
 	second = []Action{sub(1, 0)}
 )
 
-// calmScopes are those in which nobody leaves a topic, or only once.
+// calmScopes returns the scopes in which users unsubscribe rarely or never.
 func calmScopes() []model.Scope[Config] {
 	return []model.Scope[Config]{
-		// Graceful handoffs: with frames lost, without a clock, through two pages and back, with a channel that loses what it closes on.
+		// Graceful handoffs: with lost frames, without a clock, across two pages and back, and with frames lost when the channel closes.
 		{Name: "handoff", Config: Config{
 			Tabs: 3, Topics: 1, Setup: third, Hiders: wA | wB, Clock: true,
 			Budgets: Budgets{Hide: 2, Show: 1, Loss: 1},
@@ -51,12 +51,12 @@ func calmScopes() []model.Scope[Config] {
 		{Name: "lossy close", Config: Config{
 			Tabs: 3, Topics: 1, Setup: third, Hiders: wA | wB, LossyClose: true, Clock: true, Budgets: Budgets{Hide: 2, Show: 1},
 		}},
-		// A tab that sleeps beyond its TTL, alone and while its route is handed on.
+		// A tab frozen for longer than the TTL, with and without a concurrent handoff.
 		{Name: "freeze", Config: Config{Tabs: 2, Topics: 1, Setup: shared, Freezers: wA, Clock: true, Budgets: Budgets{Freeze: 1, Publish: 1}}},
 		{Name: "stall", Config: Config{
 			Tabs: 3, Topics: 1, Setup: third, Hiders: wA, Freezers: wB, Clock: true, Budgets: Budgets{Hide: 2, Show: 1, Freeze: 1},
 		}},
-		// A leave while other tabs read.
+		// A pagehide split in two steps, with other tabs running in between.
 		{Name: "leave in two", Config: Config{
 			Tabs: 3, Topics: 1, Setup: third, Hiders: wA | wB, Split: true, Clock: true, Budgets: Budgets{Hide: 1, Show: 1, Loss: 1},
 		}},
@@ -66,8 +66,7 @@ func calmScopes() []model.Scope[Config] {
 		{Name: "stall in two", Config: Config{
 			Tabs: 3, Topics: 1, Setup: third, Hiders: wA, Freezers: wB, Split: true, Clock: true, Budgets: Budgets{Hide: 2, Show: 1, Freeze: 1},
 		}},
-		// Crashes at every second, with heartbeats that are apart by none, one or two; of an owner, of the only subscriber, of the target
-		// of a handoff.
+		// A crash at any second, with heartbeats offset by 0, 1 or 2 s: of the owner, of the only subscriber, of a handoff's target.
 		{Name: "crash", Config: crashing([maxTabs]uint8{3, 3})},
 		{Name: "crash 1", Config: crashing([maxTabs]uint8{3, 1})},
 		{Name: "crash 2", Config: crashing([maxTabs]uint8{3, 2})},
@@ -80,7 +79,7 @@ func calmScopes() []model.Scope[Config] {
 		}},
 		// Frames that are lost.
 		{Name: "loss", Config: Config{Tabs: 3, Topics: 1, Stay: wA | wB | wC, Clock: true, Watch: true, Budgets: Budgets{User: 2, Loss: 2}}},
-		// Two workers of one tab; storage that refuses writes; a cleanup beside a new subscriber.
+		// Two workers with the same tab id; rejected writes; a cleanup concurrent with a new subscriber.
 		{Name: "one id", Config: Config{
 			Tabs: 2, Topics: 1, TabIDs: [maxTabs]uint8{1, 1}, Setup: shared, Clock: true,
 			Budgets: Budgets{User: 2},
@@ -103,7 +102,7 @@ func crashing(phases [maxTabs]uint8) Config {
 	}
 }
 
-// userScopes are those in which users come and go.
+// userScopes returns the scopes in which users subscribe and unsubscribe repeatedly.
 func userScopes() []model.Scope[Config] {
 	return []model.Scope[Config]{
 		{Name: "users", Config: Config{Tabs: 2, Topics: 1, Clock: true, Budgets: Budgets{User: 3, Publish: 1}}},
@@ -115,7 +114,7 @@ func userScopes() []model.Scope[Config] {
 	}
 }
 
-// faultScopes are those with more faults at once.
+// faultScopes returns the scopes that combine several faults.
 func faultScopes() []model.Scope[Config] {
 	return []model.Scope[Config]{
 		{Name: "refused user", Config: Config{
@@ -145,7 +144,7 @@ func faultScopes() []model.Scope[Config] {
 	}
 }
 
-// lagScopes are those in which a frame overtakes the writes that its sender made before it, as it does between the processes of a browser.
+// lagScopes returns the scopes in which a frame can arrive before its sender's earlier writes, as between browser processes.
 func lagScopes() []model.Scope[Config] {
 	return []model.Scope[Config]{
 		{Name: "lag", Config: Config{Tabs: 2, Topics: 1, Lag: maxLag, Clock: true, Budgets: Budgets{User: 3}}},

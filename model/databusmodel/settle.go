@@ -1,7 +1,8 @@
 package databusmodel
 
-// right says that x is as it should be among the tabs that are awake: where one wants it, exactly one is assigned and subscribed, and
-// named by a confirmed route; otherwise no route and no duty is left. DATABUS-LIVE-005, DATABUS-LIVE-004
+// right reports whether x is in a correct state among the awake tabs. If x has a subscriber, exactly one worker is assigned, subscribed
+// at the server and named by a confirmed route. Otherwise no route, assignment or transport subscription is left. DATABUS-LIVE-005,
+// DATABUS-LIVE-004
 func (m *Cluster) right(s *State, x uint8) bool {
 	awake, r := m.awake(s), s.store.routes[x]
 	if awake == 0 {
@@ -28,7 +29,7 @@ func (m *Cluster) right(s *State, x uint8) bool {
 	return !r.there && asg == 0 && srv == 0
 }
 
-// served says that some worker that runs and is not frozen is assigned x and subscribed.
+// served reports whether an awake worker owns x and its transport is subscribed to x.
 func (m *Cluster) served(s *State, x uint8) bool {
 	for i := range m.cfg.Tabs {
 		if t := &s.tabs[i]; t.awake() && t.asg&t.srv&bit(x) != 0 {
@@ -38,7 +39,7 @@ func (m *Cluster) served(s *State, x uint8) bool {
 	return false
 }
 
-// wanted says that a tab that is awake wants x.
+// wanted reports whether an awake tab subscribes to x.
 func (m *Cluster) wanted(s *State, x uint8) bool {
 	for i := range m.cfg.Tabs {
 		if t := &s.tabs[i]; t.awake() && t.sub&bit(x) != 0 {
@@ -48,7 +49,7 @@ func (m *Cluster) wanted(s *State, x uint8) bool {
 	return false
 }
 
-// double says that two workers that run have the transport subscribed to x. DATABUS-INV-004
+// double reports whether two running workers own x, or have their transports subscribed to x. DATABUS-INV-004
 func (m *Cluster) double(s *State, x uint8) bool {
 	var srv, asg uint8
 	for i := range m.cfg.Tabs {
@@ -60,7 +61,7 @@ func (m *Cluster) double(s *State, x uint8) bool {
 	return srv > 1 || asg > 1
 }
 
-// quiet says that nothing is under way to a tab that is awake and nothing waits to be flushed.
+// quiet reports whether no frame is in flight to an awake tab and no write is waiting to be flushed or seen.
 func (m *Cluster) quiet(s *State) bool {
 	for i := range m.cfg.Tabs {
 		t := &s.tabs[i]
@@ -76,8 +77,8 @@ func (m *Cluster) quiet(s *State) bool {
 	return true
 }
 
-// calm lets all that is under way arrive, in one order out of many, while no time passes and each tab sees all. Frames that lead to frames without end are cut
-// off.
+// calm runs all pending deliveries and flushes in one fixed order, without advancing time and without lag. It stops after maxRounds if
+// frames keep causing more frames.
 func (m *Cluster) calm(s State) State {
 	for round, busy := 0, true; busy && round < maxRounds; round++ {
 		busy = false
@@ -101,7 +102,7 @@ func (m *Cluster) calm(s State) State {
 	return s
 }
 
-// later returns what becomes of s in so many rounds of heartbeats without any fault: what is under way arrives, each worker reconciles,
+// later returns the state after the given number of fault-free heartbeat rounds. In each, pending frames arrive, every worker reconciles,
 // and three seconds pass.
 func (m *Cluster) later(s State, rounds int) State {
 	timed := *m
@@ -123,13 +124,13 @@ func (m *Cluster) later(s State, rounds int) State {
 	return s
 }
 
-// maxRounds is more than what any cause leads to that ends by itself.
+// maxRounds exceeds the rounds needed by any exchange of frames that terminates.
 const maxRounds = 50
 
-// forever is more rounds than it takes for all that a heartbeat or the TTL mends.
+// forever exceeds the heartbeat rounds needed by any recovery through heartbeats or the TTL.
 const forever = 20
 
-// silent says that x is wanted and not served now, with nothing under way, and that heartbeats and time alone never change it.
+// silent reports whether, in a quiet state, x has a subscriber but is unserved, and heartbeats and time alone never fix that.
 func (m *Cluster) silent(s *State, x uint8) bool {
 	if !m.quiet(s) || !m.wanted(s, x) || m.served(s, x) {
 		return false

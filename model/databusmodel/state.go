@@ -2,16 +2,16 @@ package databusmodel
 
 import "math/bits"
 
-// A phase of a worker.
+// A phase is a worker's lifecycle state.
 type phase uint8
 
 const (
-	closed    phase = iota // not there yet, or crashed
+	closed    phase = iota // not started yet, or crashed
 	running                // started
-	suspended              // the page is hidden for good or for a while: DATABUS-LIFECYCLE-005
+	suspended              // after pagehide: DATABUS-LIFECYCLE-005
 )
 
-// A record is that of a worker. DATABUS-RECORD-001: registeredAt is there as the number of the life that it began.
+// A record is a stored worker record. life, the number of times the worker has rejoined, stands in for registeredAt. DATABUS-RECORD-001
 type record struct {
 	there, hidden   bool
 	life, load, age uint8 // age: seconds since heartbeatAt
@@ -22,12 +22,12 @@ type route struct {
 	there, confirmed bool
 	released         bool  // Rules.MarkReleased
 	owner            uint8 // a worker
-	from             uint8 // the worker that handed it on, plus 1; 0: none
-	fromLife         uint8 // the life in which it did
+	from             uint8 // the previous owner in a handoff, plus 1; 0: no handoff
+	fromLife         uint8 // the previous owner's life at the time of the handoff
 	gen, age         uint8 // age: seconds since updatedAt
 }
 
-// same says that the two are one assignment in one stage, however old.
+// same reports whether two routes are equal apart from their age.
 func (r route) same(o route) bool {
 	r.age, o.age = 0, 0
 	return r == o
@@ -40,7 +40,7 @@ type storage struct {
 	subs    [maxTopics]uint8 // sets of tabs
 }
 
-// A change is what is to become of a key.
+// A change is the pending operation on a storage key.
 type change uint8
 
 const (
@@ -49,13 +49,13 @@ const (
 	remove
 )
 
-// pending is what a tab has not flushed yet. DATABUS-BATCH-001
+// pending holds a tab's unflushed writes. DATABUS-BATCH-001
 type pending struct {
 	worker  [maxTabs]change
-	rec     record // of the own worker
+	rec     record // new value of the tab's own worker record
 	route   [maxTopics]change
 	routes  [maxTopics]route
-	base    [maxTopics]route // what the change of the route was based on; only with Rules.DropStaleRetries
+	base    [maxTopics]route // the stored route when the change was queued; only with Rules.DropStaleRetries
 	confirm uint8            // routes whose change is a confirmation, as a set of bits
 	setSub  [maxTopics]uint8 // sets of tabs
 	delSub  [maxTopics]uint8
@@ -67,41 +67,41 @@ func (p *pending) empty() bool { return *p == pending{} }
 type tab struct {
 	phase    phase
 	frozen   bool // timers and deliveries stop
-	leaving  bool // half of a leave is done: Config.Split
+	leaving  bool // between the two steps of a pagehide: Config.Split
 	hidden   bool // the page is not visible
 	refusing bool // storage refuses its writes
-	retrying bool // a flush failed: what is pending comes by the timer
+	retrying bool // a flush failed; the pending writes wait for OpRetry
 	life     uint8
 	sub      uint8 // topics that the application wants, as a set of bits: DATABUS-SUBSCRIBE-006
 	asg      uint8 // topics that it owns
 	srv      uint8 // topics that its transport is subscribed to at the server
-	again    uint8 // topics whose route it looks at again: Rules.LookAgain
-	known    uint8 // topics whose text it has cached: DATABUS-CACHE-004
+	again    uint8 // topics whose route it will reread: Rules.LookAgain
+	known    uint8 // topics whose name it has cached: DATABUS-CACHE-004
 	load     uint8
 	age      uint8 // seconds since its last heartbeat
-	next     uint8 // seconds to the next one
+	next     uint8 // seconds until its next heartbeat
 	pend     pending
 }
 
-// A publication is the one of the server.
+// A publication tracks the single message that the server may publish in a scope.
 type publication struct {
 	out      bool
 	sent     uint8 // transports that it went to, as a set of workers
-	inbox    uint8 // transports that have it and have not handed it over, as a set of workers
+	inbox    uint8 // transports that have not passed it to their bus yet, as a set of workers
 	accepted uint8 // workers that accepted it
-	wanted   uint8 // workers that wanted it when it was made
+	wanted   uint8 // workers that were subscribers when it was published
 	calls    [maxTabs][maxTabs]uint8
 }
 
-// A State is that of a cluster.
+// A State is the complete state of a [Cluster].
 type State struct {
 	store   storage
 	views   [maxTabs]view // only with Config.Lag
 	tabs    [maxTabs]tab
 	wire    [maxTabs][maxTabs]queue // by sender and receiver
 	pub     publication
-	idle    [maxTopics]uint8 // seconds for which a topic was not as it should be
-	revived uint8            // topics whose route a confirmation brought back
+	idle    [maxTopics]uint8 // seconds that each topic has been in an incorrect state
+	revived uint8            // topics whose deleted route was recreated by a late confirmation
 	left    Budgets
 }
 
@@ -111,11 +111,11 @@ func count(mask uint8) uint8 { return uint8(bits.OnesCount8(mask)) }
 
 func (t *tab) awake() bool { return t.phase == running && !t.frozen && !t.leaving }
 
-// ready says that the tab can begin a task of a frame or a timer: the flush of the one before comes first. Calls of the application may
-// share a task.
+// ready reports whether the tab can handle a frame or timer, which requires the previous task's flush to have been attempted. Application
+// calls need not wait, since several may share a task.
 func (t *tab) ready() bool { return t.awake() && (t.retrying || t.pend.empty()) }
 
-// record returns the own record as it is in memory. DATABUS-OWNER-006
+// record returns the worker's in-memory record. DATABUS-OWNER-006
 func (t *tab) record() record {
 	return record{there: true, hidden: t.hidden, life: t.life, load: t.load, age: t.age}
 }

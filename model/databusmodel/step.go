@@ -1,6 +1,6 @@
 package databusmodel
 
-// possible says that the action can be taken in s.
+// possible reports whether the action is enabled in s.
 func (m *Cluster) possible(s *State, a Action) bool {
 	t := &s.tabs[a.Tab]
 	switch a.Op {
@@ -32,7 +32,7 @@ func (m *Cluster) possible(s *State, a Action) bool {
 	return m.allowed(s, t, a)
 }
 
-// allowed says that the budget of the action is not spent and the tab is in a state for it.
+// allowed reports whether the action has budget left and the tab's state permits it.
 func (m *Cluster) allowed(s *State, t *tab, a Action) bool {
 	switch a.Op {
 	case OpSubscribe:
@@ -57,7 +57,7 @@ func (m *Cluster) allowed(s *State, t *tab, a Action) bool {
 	return false
 }
 
-// do takes the action.
+// do applies the action to s. It reports false if the action is not enabled or would overflow a queue.
 func (m *Cluster) do(s State, a Action) (State, Outcome, bool) {
 	var o Outcome
 	if !m.possible(&s, a) {
@@ -84,7 +84,7 @@ func (m *Cluster) task(s *State, o *Outcome, own uint8) *task {
 	return &task{m: m, s: s, o: o, own: own, tab: &s.tabs[own]}
 }
 
-// spend takes the action from its budget.
+// spend decrements the budget of op.
 func (m *Cluster) spend(left *Budgets, op Op) {
 	*map[Op]*uint8{
 		OpSubscribe: &left.User, OpUnsubscribe: &left.User, OpHide: &left.Hide, OpShow: &left.Show, OpCrash: &left.Crash, OpOpen: &left.Open,
@@ -92,7 +92,7 @@ func (m *Cluster) spend(left *Budgets, op Op) {
 	}[op]--
 }
 
-// act is the task of the action.
+// act runs the action within the task.
 func (k *task) act(a Action) {
 	switch a.Op {
 	case OpDeliver:
@@ -144,7 +144,7 @@ func (k *task) act(a Action) {
 	}
 }
 
-// publish makes the publication of the server, which is under way to every transport that is subscribed.
+// publish sends the server's publication on topic 0 to every subscribed transport.
 func (k *task) publish() {
 	k.s.pub.out = true
 	for w := range k.m.cfg.Tabs {

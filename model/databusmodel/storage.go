@@ -1,22 +1,22 @@
 package databusmodel
 
-// A task is one turn of one tab: it reads the storage through what the tab has pending, and writes only there. DATABUS-BATCH-002
+// A task is one atomic step of one tab. Its writes go to the tab's pending set, and its reads see them. DATABUS-BATCH-002
 type task struct {
 	m   *Cluster
 	s   *State
 	o   *Outcome
 	own uint8
 	tab *tab
-	// full says that a frame found no room: the task waits until its receiver has taken some, as a bound on how far one tab runs ahead of
-	// another.
+	// full is set when a frame or write did not fit in a receiver's queue. The action is then disabled until the queue drains, which
+	// bounds how far one tab can run ahead of another.
 	full bool
-	// hiding says that the page hides: its load is told nobody any more.
+	// hiding is set during pagehide, when load changes are no longer published.
 	hiding bool
 }
 
 func (k *task) tabID(w uint8) uint8 { return k.m.cfg.TabIDs[w] }
 
-// worker returns the record of w in the view of the tab. DATABUS-OWNER-006: the own one is that in memory.
+// worker returns w's record as the tab sees it. The tab's own record comes from memory. DATABUS-OWNER-006
 func (k *task) worker(w uint8) record {
 	switch {
 	case w == k.own && k.tab.phase == running:
@@ -27,8 +27,7 @@ func (k *task) worker(w uint8) record {
 	return k.sees().workers[w]
 }
 
-// live returns the workers that the tab takes for alive, and removes the records of those that it takes for dead. DATABUS-TTL-001,
-// DATABUS-TTL-004
+// live returns the set of live workers, and queues the removal of expired worker records. DATABUS-TTL-001, DATABUS-TTL-004
 func (k *task) live() (mask uint8) {
 	for w := range k.m.cfg.Tabs {
 		r := k.worker(w)
@@ -58,8 +57,8 @@ func (k *task) route(x uint8) route {
 	return k.sees().routes[x]
 }
 
-// write puts a route into what is pending; one that is not there is a deletion. The value is fixed now, whatever the store holds by the
-// time of the flush. DATABUS-ROUTE-001
+// write queues a route write, or a deletion if r.there is false. The value is fixed now, regardless of what the storage holds at flush
+// time. DATABUS-ROUTE-001
 func (k *task) write(x uint8, r route, confirm bool) {
 	p := &k.tab.pend
 	if k.m.cfg.Rules.DropStaleRetries && p.route[x] == keep {
@@ -81,7 +80,7 @@ func (k *task) subscribers(x uint8) uint8 {
 	return k.sees().subs[x]&^k.tab.pend.delSub[x] | k.tab.pend.setSub[x]
 }
 
-// DATABUS-KEY-005: one key a tab.
+// DATABUS-KEY-005: each tab has its own subscriber key.
 func (k *task) setSubscriber(x, id uint8) {
 	k.tab.pend.setSub[x] |= bit(id)
 	k.tab.pend.delSub[x] &^= bit(id)
@@ -110,7 +109,7 @@ func (k *task) prune(x, live uint8) uint8 {
 	return there & tabs
 }
 
-// putRecord writes the own record.
+// putRecord queues a write of the tab's own worker record.
 func (k *task) putRecord() {
 	k.tab.pend.worker[k.own], k.tab.pend.rec = set, k.tab.record()
 	if k.m.bug == bugLoadWrong {
@@ -168,7 +167,7 @@ func (k *task) store(x uint8, r route, confirm bool) {
 	}
 }
 
-// wanted says that a record of a running tab that wants x is in storage.
+// wanted reports whether a running tab subscribes to x and has a stored subscriber record for it.
 func (k *task) wanted(x uint8) bool {
 	for w := range k.m.cfg.Tabs {
 		if t := &k.s.tabs[w]; t.phase == running && t.sub&bit(x) != 0 && k.s.store.subs[x]&bit(k.tabID(w)) != 0 {

@@ -1,6 +1,6 @@
 package databusmodel
 
-// maxLag is the most writes of others that a tab may not have seen yet.
+// maxLag is the limit of Config.Lag.
 const maxLag = 4
 
 // A keyKind is a family of keys. DATABUS-KEY-001
@@ -12,11 +12,11 @@ const (
 	subscriberKey
 )
 
-// A seenWrite is one write to the storage, as other tabs come to see it.
+// A seenWrite is one storage write on its way to another tab's view.
 type seenWrite struct {
 	kind      keyKind
-	at, topic uint8 // at: a worker, or the tab of a subscriber
-	there     bool  // of a subscriber
+	at, topic uint8 // at: the worker, or the subscriber's tab
+	there     bool  // whether the subscriber record exists
 	rec       record
 	route     route
 }
@@ -40,7 +40,7 @@ func (w *seenWrite) apply(s *storage) {
 	}
 }
 
-// A view is the storage as one tab sees it, and what it has not seen yet, oldest first.
+// A view is the storage as one tab sees it, plus the writes that it has not seen yet, oldest first.
 type view struct {
 	storage
 	n      uint8
@@ -55,14 +55,14 @@ func (k *task) sees() *storage {
 	return &k.s.views[k.own].storage
 }
 
-// catchUp shows a tab everything.
+// catchUp brings a tab's view up to date with the storage.
 func (m *Cluster) catchUp(s *State, t uint8) {
 	if m.cfg.Lag > 0 {
 		s.views[t] = view{storage: s.store}
 	}
 }
 
-// sync shows the tab the oldest write that it has not seen.
+// sync applies the oldest unseen write to the tab's view.
 func (k *task) sync() {
 	v := &k.s.views[k.own]
 	v.behind[0].apply(&v.storage)
@@ -75,9 +75,8 @@ func (v *view) drop(i uint8) {
 	v.behind[v.n] = seenWrite{}
 }
 
-// show lets a write of the tab, which has reached the storage, come to be seen: by itself at once, by tabs that do not run when they do
-// again, and by others, if it has changed anything, as far behind as the bound lets them be; beyond that the tab waits. What a tab has
-// overwritten it does not see any more.
+// show propagates a flushed write to the views. The writer sees it at once, and discards unseen writes to the same key. If the write
+// changed the storage, frozen and stopped tabs also get it at once, and running tabs queue it. A full queue blocks the writer.
 func (k *task) show(w seenWrite, changed bool) {
 	for t := range k.m.cfg.Tabs {
 		v := &k.s.views[t]
@@ -101,7 +100,7 @@ func (k *task) show(w seenWrite, changed bool) {
 	}
 }
 
-// showFlush shows what a flush has written: a record of a worker that was not there before comes first, and that of one that was last.
+// showFlush propagates the writes of a flush: new worker records first, then subscribers and routes, then other worker changes.
 func (k *task) showFlush(before *storage, p *pending) {
 	if k.m.cfg.Lag == 0 {
 		return
@@ -128,7 +127,7 @@ func (k *task) showFlush(before *storage, p *pending) {
 	workers(false)
 }
 
-// appendView appends the key of a view; one that is not behind is the storage.
+// appendView appends the canonical key of a view, including its unseen writes.
 func (m *Cluster) appendView(dst []byte, v *view) []byte {
 	for _, w := range v.workers[:m.cfg.Tabs] {
 		dst = appendRecord(dst, w)
