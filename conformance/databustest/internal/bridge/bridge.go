@@ -13,24 +13,24 @@ import (
 	"github.com/assay/assay/conformance/databustest/internal/driver"
 )
 
-// Hooks are where tests make a bus break a law, between the bus and what surrounds it. A nil one changes nothing.
+// Hooks let tests inject faults between a bus and its environment, to make the bus violate a law. A nil hook has no effect.
 type Hooks struct {
-	settings func(*Settings)                                              // before a bus is made
-	bus      func(Bus, Settings) Bus                                      // around one that was
-	op       func(b *Bridge, op string)                                   // before it is carried out
-	Write    func(p *Page, key string, value *string) (*string, bool)     // value nil: a removal; false: it is not done, and nobody knows
-	read     func(p *Page, key, value string, ok bool) (string, bool)     // what a tab reads
-	Post     func(p *Page, message json.RawMessage) []json.RawMessage     // what goes out instead; none: nothing
-	Receive  func(p *Page, message json.RawMessage) []json.RawMessage     // what comes in instead
-	told     func(p *Page, op, topic string) bool                         // tsub, tunsub or tpub; false: the transport does not hear of it
-	message  func(p *Page, topic string, data json.RawMessage) bool       // of the server; false: it does not come
-	Timer    func(p *Page, ms int64, repeats bool) int64                  // after how many ms it is due instead
-	Did      func(b *Bridge, ds driver.Effects) driver.Effects            // of one request
-	View     func(p *Page, v *driver.TabView)                             // of a snapshot
-	reply    func(op string, value any, err error) (instead any, _ error) // of any request
+	settings func(*Settings)                                              // edits the settings before a bus is created
+	bus      func(Bus, Settings) Bus                                      // wraps a new bus
+	op       func(b *Bridge, op string)                                   // runs before each operation
+	Write    func(p *Page, key string, value *string) (*string, bool)     // rewrites a write; a nil value is a removal; false drops it silently
+	read     func(p *Page, key, value string, ok bool) (string, bool)     // rewrites the result of a read
+	Post     func(p *Page, message json.RawMessage) []json.RawMessage     // returns the messages to send instead, possibly none
+	Receive  func(p *Page, message json.RawMessage) []json.RawMessage     // returns the messages to deliver instead
+	told     func(p *Page, op, topic string) bool                         // op is tsub, tunsub or tpub; false drops the transport call
+	message  func(p *Page, topic string, data json.RawMessage) bool       // false drops a publication from the server
+	Timer    func(p *Page, ms int64, repeats bool) int64                  // returns the delay to use instead, in ms
+	Did      func(b *Bridge, ds driver.Effects) driver.Effects            // rewrites the effects of one request
+	View     func(p *Page, v *driver.TabView)                             // edits a tab's view in a snapshot
+	reply    func(op string, value any, err error) (instead any, _ error) // rewrites the reply to an operation
 }
 
-// Serve returns the adapter around the buses of a factory.
+// Serve returns an adapter that runs the buses created by f.
 func Serve(software string, f Factory, x *extras, h Hooks) adapter.Adapter {
 	return func(ctx context.Context, r io.Reader, w io.Writer) error {
 		b := &Bridge{hooks: h, software: software, factory: f, extras: x, sessions: map[string]session{}}
@@ -38,27 +38,27 @@ func Serve(software string, f Factory, x *extras, h Hooks) adapter.Adapter {
 	}
 }
 
-// A Bridge carries out the operations of spec/adapter.md on one origin. Nothing in it happens but what a request asks for.
+// A Bridge executes the operations of spec/adapter.md on one simulated origin. It does work only in response to requests.
 type Bridge struct {
 	hooks    Hooks
 	software string
 	factory  Factory
-	extras   *extras // nil: there is none
+	extras   *extras // nil if the backend operations are unsupported
 
 	q        driver.OriginRequest
 	Now      int64
-	made     int     // timers and messages, by which what is due at one moment is ordered
-	Pages    []*Page // that live, in the order in which they came
+	made     int     // sequence counter that orders timers and held messages due at the same time
+	Pages    []*Page // live pages, in opening order
 	sessions map[string]session
 	ids      int
 	store    store
-	flying   []*frame // the oldest first
+	flying   []*frame // frames in flight, oldest first
 	frames   int
 	later    []func()
 	did      driver.Effects
 }
 
-// end ends all tabs, so that nobody waits for anything any more.
+// end closes all tabs and completes their pending operations.
 func (b *Bridge) end() error {
 	for _, p := range slices.Clone(b.Pages) {
 		p.die()
@@ -66,7 +66,7 @@ func (b *Bridge) end() error {
 	return b.settle()
 }
 
-// handle turns a panic of the target into what was thrown.
+// handle executes one request. It reports a panic in the target as an adapter.TargetError.
 func (b *Bridge) handle(_ context.Context, r *adapter.Request) (value any, err error) {
 	defer func() {
 		if v := recover(); v != nil {
@@ -90,7 +90,7 @@ func (b *Bridge) handle(_ context.Context, r *adapter.Request) (value any, err e
 	return value, err
 }
 
-// operations are those that can be asked for now.
+// operations returns the operations by name. Those that need an origin fail until one exists.
 func (b *Bridge) operations() map[string]operation {
 	all := ops()
 	if b.store.all == nil {
@@ -106,7 +106,7 @@ func (b *Bridge) operations() map[string]operation {
 	return all
 }
 
-// greeting finds out the versions that the factory has.
+// greeting builds the reply to hello, probing the factory for the versions it supports.
 func (b *Bridge) greeting() adapter.Greeting {
 	g := adapter.Greeting{Protocol: "databus", Software: b.software, Roles: []string{"databus", "runtime", "storage-writer"}, Options: map[string]string{}}
 	if b.extras == nil {
@@ -125,7 +125,7 @@ func (b *Bridge) greeting() adapter.Greeting {
 // An operation carries out a request.
 type operation func(b *Bridge, r *adapter.Request) (any, error)
 
-// world decodes a request and carries it out, settles, and replies what was done.
+// world returns an operation that decodes a request, runs f and any follow-up tasks, and replies with the effects.
 func world[Q any](f func(*Bridge, Q) error) operation {
 	return func(b *Bridge, r *adapter.Request) (any, error) {
 		return adapter.Op(r, func(q Q) (any, error) {
@@ -141,7 +141,7 @@ func world[Q any](f func(*Bridge, Q) error) operation {
 	}
 }
 
-// in is world for a request about one tab.
+// in is like world, for a request addressed to one tab.
 func in[Q any](name func(Q) string, f func(*Page, Q) error) operation {
 	return world(func(b *Bridge, q Q) error {
 		p, err := b.named(name(q))
@@ -152,21 +152,21 @@ func in[Q any](name func(Q) string, f func(*Page, Q) error) operation {
 	})
 }
 
-// asking decodes a request that changes nothing.
+// asking returns a read-only operation that replies with f's result.
 func asking(f func(*Bridge) any) operation {
 	return func(b *Bridge, r *adapter.Request) (any, error) {
 		return adapter.Op(r, func(struct{}) (any, error) { return f(b), nil })
 	}
 }
 
-// replying decodes a request to which only the reply is of interest.
+// replying returns an operation that replies with f's result and does not use the origin.
 func replying[Q, R any](f func(Q) (R, error)) operation {
 	return func(_ *Bridge, r *adapter.Request) (any, error) {
 		return adapter.Op(r, func(q Q) (any, error) { return f(q) })
 	}
 }
 
-// took hands out what was done.
+// took returns the recorded effects and clears them.
 func (b *Bridge) took() driver.Effects {
 	out := append(driver.Effects{}, b.did...)
 	b.did = nil
@@ -176,15 +176,15 @@ func (b *Bridge) took() driver.Effects {
 	return out
 }
 
-// mostAtOnce is how often something may follow at one moment before that counts as endless.
+// mostAtOnce is the number of consecutive tasks, frames or timers at one instant that counts as a livelock.
 const mostAtOnce = 100_000
 
-// errRestless is a target that finds no rest.
+// errRestless reports a livelock in the target.
 func errRestless(what string) error {
 	return &adapter.TargetError{Name: "Restless", Message: fmt.Sprintf("%s do not end: more than %d at one moment", what, mostAtOnce)}
 }
 
-// settle runs what follows at once: what a task wrote is flushed, then what waits for its turn runs as the next task.
+// settle runs the queued follow-up tasks until none is left. Unless flushing is manual, it flushes all pages before each task.
 func (b *Bridge) settle() error {
 	for range mostAtOnce {
 		if b.q.Flush != driver.FlushManual {
@@ -202,7 +202,7 @@ func (b *Bridge) settle() error {
 	return errRestless("the tasks that follow one task")
 }
 
-// named returns a living tab.
+// named returns the live tab with the given name.
 func (b *Bridge) named(name string) (*Page, error) {
 	for _, p := range b.Pages {
 		if p.name == name {

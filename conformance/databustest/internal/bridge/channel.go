@@ -16,7 +16,7 @@ type port struct {
 	receive func(json.RawMessage)
 }
 
-// A frame is one message under way to one port.
+// A frame is one message in flight to one port.
 type frame struct {
 	id       string
 	from, to *port
@@ -75,7 +75,7 @@ func (c *port) Close() {
 	}
 }
 
-// end loses what is under way to the port and, in an origin whose channels close that way, from it.
+// end removes the port and drops the frames in flight to it; with LossyClose, also those from it.
 func (c *port) end() {
 	c.p.ports = slices.DeleteFunc(c.p.ports, func(other *port) bool { return other == c })
 	lost := &driver.Effect{Kind: driver.DidLost}
@@ -102,7 +102,7 @@ func (c *port) arrive(message json.RawMessage) {
 	}
 }
 
-// take takes a frame that is under way.
+// take returns the index of an in-flight frame.
 func (b *Bridge) take(id string) (int, error) {
 	i := slices.IndexFunc(b.flying, func(f *frame) bool { return f.id == id })
 	if i < 0 {
@@ -111,7 +111,7 @@ func (b *Bridge) take(id string) (int, error) {
 	return i, nil
 }
 
-// deliver lets a frame arrive. For a frozen tab it stays under way.
+// deliver delivers one frame. A frame for a frozen tab stays in flight.
 func (b *Bridge) deliver(q driver.FrameRequest) error {
 	i, err := b.take(q.Frame)
 	if err != nil {
@@ -132,7 +132,8 @@ func (b *Bridge) drop(q driver.FrameRequest) error {
 	return err
 }
 
-// drain lets frames arrive, the oldest first, until none is left that can or so many have. 0: so many that they count as endless.
+// drain delivers frames, oldest first, until none is deliverable or limit have been delivered. With limit 0, reaching mostAtOnce frames
+// is a livelock error.
 func (b *Bridge) drain(limit int) error {
 	endless := limit == 0
 	if endless {

@@ -1,2 +1,2 @@
-// Package bridge is the adapter around a data bus written in Go: it simulates the browser.
+// Package bridge is the adapter for a data bus written in Go. It simulates the browser around the bus.
 package bridge

@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/conformance/databustest/internal/driver"
 )
 
-// ops are the operations but for hello.
+// ops returns all operations except hello and the backend ones.
 func ops() map[string]operation {
 	only := func(f func(*Page) error) operation {
 		return in(func(q driver.TabOnlyRequest) string { return q.Tab }, func(p *Page, _ driver.TabOnlyRequest) error { return f(p) })
@@ -58,7 +58,7 @@ func ops() map[string]operation {
 	}
 }
 
-// begin makes an origin, and ends the one that there was with all its tabs.
+// begin creates a new origin, closing the previous one and its tabs.
 func (b *Bridge) begin(q driver.OriginRequest) error {
 	if err := b.end(); err != nil {
 		return err
@@ -83,10 +83,10 @@ func (p *Page) call(name string, f func(Bus, func(error))) error {
 	return nil
 }
 
-// A handled is one handler of the application by its name, which may be registered several times.
+// A handled tracks the registrations of one named handler, which may be registered several times.
 type handled struct {
-	live []func() // what takes it back
-	last func()   // what took it back last
+	live []func() // cancel functions of the active registrations
+	last func()   // the cancel function called most recently
 }
 
 func (p *Page) subscribe(q driver.HandlerRequest) error {
@@ -109,7 +109,7 @@ func (p *Page) subscribe(q driver.HandlerRequest) error {
 	return nil
 }
 
-// unsubscribe takes a handler back, once more if it was taken back already.
+// unsubscribe cancels a handler's latest registration. If none is left, it calls the last cancel function again.
 func (p *Page) unsubscribe(q driver.HandlerRequest) error {
 	h := p.handlers[[2]string{q.Topic, q.Handler}]
 	if h == nil {
@@ -164,7 +164,7 @@ func (p *Page) fail(q driver.FailRequest) error {
 	return nil
 }
 
-// snapshot changes nothing.
+// snapshot returns the state of the origin, without side effects.
 func (b *Bridge) snapshot() driver.SnapshotReply {
 	s := driver.SnapshotReply{Now: b.Now, Storage: b.store.all.held(), Tabs: map[string]*driver.TabView{}}
 	for _, p := range b.Pages {

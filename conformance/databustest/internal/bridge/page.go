@@ -21,12 +21,12 @@ type Page struct {
 	frozen   bool
 	ports    []*port // open
 	timers   []*timer
-	held     []due // messages of the server that came while it was frozen
+	held     []due // server messages that arrived while the page was frozen
 	flushes  []func()
 	handlers map[[2]string]*handled
 	line     *line
-	replica  *cells // what it sees of a replicated storage
-	seen     int    // changes of the storage that it has seen or made
+	replica  *cells // the page's own view of a replicated storage
+	seen     int    // number of entries of the storage log that the page has processed
 
 	failWrites, failPosts int
 }
@@ -43,7 +43,7 @@ func (s session) Get(key string) (string, bool) {
 // Set sets the value of a key.
 func (s session) Set(key, value string) { s[key] = value }
 
-// open opens a document. A name of a tab that has crashed stands for the same tab again.
+// open opens a document. Reusing a crashed tab's name reopens that tab.
 func (b *Bridge) open(q driver.TabRequest) error {
 	if _, err := b.named(q.Tab); err == nil {
 		return fmt.Errorf("there is a tab %q already", q.Tab)
@@ -70,7 +70,7 @@ func (b *Bridge) open(q driver.TabRequest) error {
 	return nil
 }
 
-// page returns a document without its bus.
+// page creates a Page that has no bus yet.
 func (b *Bridge) page(q driver.TabRequest) *Page {
 	p := &Page{Bridge: b, name: q.Tab, q: q, handlers: map[[2]string]*handled{}}
 	p.line = &line{p: p, opens: cmp.Or(q.Opens, driver.OpensOK)}
@@ -78,7 +78,7 @@ func (b *Bridge) page(q driver.TabRequest) *Page {
 	return p
 }
 
-// settings are what surrounds the bus of p.
+// settings returns the environment and configuration for p's bus.
 func (p *Page) settings() Settings {
 	q, b := p.q, p.Bridge
 	s := Settings{
@@ -109,7 +109,7 @@ func (p *Page) settings() Settings {
 	return s
 }
 
-// note adds a deed of this page to what was done. Those who are dead do nothing.
+// note records an effect of this page. Effects of a dead page are ignored.
 func (p *Page) note(d *driver.Effect) {
 	if p.dead {
 		return
@@ -118,7 +118,7 @@ func (p *Page) note(d *driver.Effect) {
 	p.Bridge.did = append(p.Bridge.did, d)
 }
 
-// flush writes what waits to be written at the end of a task.
+// flush runs the callbacks that the bus passed to Settings.Flush.
 func (p *Page) flush() {
 	for len(p.flushes) > 0 && !p.dead {
 		f := p.flushes[0]
@@ -127,7 +127,7 @@ func (p *Page) flush() {
 	}
 }
 
-// crash ends the document.
+// crash kills the page and drops the frames in flight to it.
 func (p *Page) crash() {
 	for _, c := range slices.Clone(p.ports) {
 		c.end()
@@ -135,7 +135,7 @@ func (p *Page) crash() {
 	p.die()
 }
 
-// die ends whatever p still waits for.
+// die removes the page from the origin and discards its timers, ports and pending work.
 func (p *Page) die() {
 	p.dead, p.timers, p.ports, p.flushes, p.held = true, nil, nil, nil, nil
 	p.Bridge.Pages = slices.DeleteFunc(p.Bridge.Pages, func(other *Page) bool { return other == p })
@@ -149,7 +149,7 @@ func (p *Page) inject(q driver.InjectRequest) error {
 	return nil
 }
 
-// view returns what the page knows.
+// view returns the page's state for a snapshot.
 func (p *Page) view() *driver.TabView {
 	v := p.Bus.View()
 	out := &driver.TabView{
@@ -166,8 +166,8 @@ func (p *Page) view() *driver.TabView {
 	return out
 }
 
-// listed returns texts as a list that is never null.
+// listed returns a non-nil copy of texts, so that it encodes as a JSON array rather than null.
 func listed(texts []string) []string { return append([]string{}, texts...) }
 
-// same returns JSON that is nobody else's.
+// same returns a copy of data, so that tabs never share a buffer.
 func same(data json.RawMessage) json.RawMessage { return slices.Clone(data) }

@@ -16,7 +16,7 @@ import (
 	"github.com/assay/assay/impl/databus/signal"
 )
 
-// ServeReference is the adapter around the reference, impl/databus: it answers requests from r on w until r ends.
+// ServeReference is the adapter for the reference, impl/databus. It reads requests from r and writes replies to w until r ends.
 func ServeReference(ctx context.Context, r io.Reader, w io.Writer) error {
 	return Serve("assay databus", Reference, ReferenceBackend(), Hooks{})(ctx, r, w)
 }
@@ -33,7 +33,7 @@ func Reference(s Settings) (Bus, error) {
 	return ReferenceWith(s, r)
 }
 
-// ReferenceWith makes a bus of impl/databus with some rules.
+// ReferenceWith creates a bus of impl/databus with the given rules.
 func ReferenceWith(s Settings, rules cluster.Rules) (Bus, error) {
 	waits := &turns{}
 	cfg := databus.Config{
@@ -134,7 +134,7 @@ func (r referenceChannel) Post(f signal.Frame) error {
 // Close closes the channel.
 func (r referenceChannel) Close() { r.c.Close() }
 
-// referenceLine waits for the transport as a bus of impl/databus wants it to.
+// referenceLine adapts the callback-based Transport to the blocking databus.Transport.
 type referenceLine struct {
 	t     Transport
 	waits *turns
@@ -158,13 +158,13 @@ func (r referenceLine) Stop(context.Context) error {
 	return nil
 }
 
-// Subscribe subscribes a topic.
+// Subscribe subscribes to a topic.
 func (r referenceLine) Subscribe(topic string) { r.t.Subscribe(topic) }
 
-// Unsubscribe ends that.
+// Unsubscribe unsubscribes from a topic.
 func (r referenceLine) Unsubscribe(topic string) { r.t.Unsubscribe(topic) }
 
-// Publish publishes.
+// Publish sends a publication to the server.
 func (r referenceLine) Publish(topic string, data json.RawMessage) error {
 	r.t.Publish(topic, data)
 	return nil

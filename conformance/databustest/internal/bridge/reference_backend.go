@@ -8,19 +8,19 @@ import (
 	"github.com/assay/assay/impl/databus/backend"
 )
 
-// extras are what an adapter can do besides buses: the worker behind a transport. A nil one has none.
+// extras implements the optional backend operations, which test the worker that runs a transport. Nil means they are unsupported.
 type extras struct {
 	pick  func(driver.BackendPickRequest) (driver.BackendPickReply, error)
 	ping  func(driver.BackendPingRequest) (driver.BackendPingReply, error)
 	ports func(driver.BackendPortsRequest) (driver.BackendPortsReply, error)
 }
 
-// ReferenceBackend is that of impl/databus/backend.
+// ReferenceBackend returns the backend operations, implemented with impl/databus/backend.
 func ReferenceBackend() *extras {
 	return &extras{pick: pickByReference, ping: pingByReference, ports: portsByReference}
 }
 
-// operations returns the operations of the worker behind a transport, which need no origin.
+// operations returns the backend operations by name. They need no origin.
 func (x *extras) operations() map[string]operation {
 	return map[string]operation{
 		"backend-pick":  replying(x.pick),
@@ -40,7 +40,7 @@ func pickByReference(q driver.BackendPickRequest) (driver.BackendPickReply, erro
 	return r, err
 }
 
-// A backendClock is the time of one worker.
+// A backendClock is a simulated clock for the backend operations.
 type backendClock struct {
 	now   int64
 	every []*repeated
@@ -54,14 +54,14 @@ type repeated struct {
 // Now returns the time in ms.
 func (c *backendClock) Now() int64 { return c.now }
 
-// Every calls f each ms.
+// Every calls f every ms milliseconds.
 func (c *backendClock) Every(ms int64, f func()) (stop func()) {
 	r := &repeated{c.now + ms, ms, f}
 	c.every = append(c.every, r)
 	return func() { r.f = func() {} }
 }
 
-// until lets time pass until a moment. What is due at that moment is done only if it is included.
+// until advances the clock to end and fires the due timers. Timers due exactly at end fire only if included is set.
 func (c *backendClock) until(end int64, included bool) {
 	for {
 		var next *repeated
@@ -80,7 +80,7 @@ func (c *backendClock) until(end int64, included bool) {
 	}
 }
 
-// interval reads a number of JavaScript.
+// interval parses a JavaScript number, including Infinity and NaN. Empty means the default interval.
 func interval(text string) (float64, error) {
 	if text == "" {
 		return backend.DefaultInterval, nil

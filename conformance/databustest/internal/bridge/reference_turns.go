@@ -1,12 +1,12 @@
 package bridge
 
-// turns let functions that wait run as if they did not: whoever runs one goes on when it waits or is done, so that at any time only one of
-// them does something. Its zero value is ready.
+// turns runs blocking functions as coroutines. The caller resumes only when the function blocks in wait or returns, so only one goroutine
+// runs at a time. The zero value is ready to use.
 type turns struct {
-	back chan any // what the one that runs panicked with, or nil, when it waits or is done
+	back chan any // returns control when the coroutine blocks or ends; carries its panic value, or nil
 }
 
-// run runs f until it waits or is done.
+// run runs f as a coroutine, until f calls wait or returns.
 func (t *turns) run(f func()) {
 	if t.back == nil {
 		t.back = make(chan any)
@@ -18,14 +18,15 @@ func (t *turns) run(f func()) {
 	t.turn()
 }
 
-// turn waits for the one that runs.
+// turn blocks until the coroutine yields, and re-raises its panic if there was one.
 func (t *turns) turn() {
 	if v := <-t.back; v != nil {
 		panic(v)
 	}
 }
 
-// wait is called by what is run. It begins something, and waits until that is over. Over must not be called by begin.
+// wait, called from the coroutine, starts an operation with begin and yields until over is called. begin must not call over
+// synchronously.
 func (t *turns) wait(begin func(over func())) {
 	goOn := make(chan struct{})
 	begin(func() {

@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/conformance/databustest/internal/driver"
 )
 
-// cells are keys with values, which come in the order in which they were first written.
+// cells is a key-value map that keeps insertion order.
 type cells struct {
 	keys   []string
 	values map[string]string
@@ -37,7 +37,7 @@ func (c *cells) apply(key string, value *string) {
 
 // A change is one write to the storage.
 type change struct {
-	by    *Page // nil: none of the tabs
+	by    *Page // nil for a write by the test case
 	key   string
 	value *string // nil: a removal
 }
@@ -45,7 +45,7 @@ type change struct {
 // A store is the storage of the origin.
 type store struct {
 	replicated bool
-	all        *cells // as a tab sees it that has seen all; nil: there is no origin yet
+	all        *cells // the state with all writes applied; nil until an origin exists
 	log        []change
 }
 
@@ -62,7 +62,7 @@ func (s *store) write(by *Page, key string, value *string) {
 	}
 }
 
-// sync lets a tab see the next so many changes of others, 0 all. One that it has overwritten meanwhile is not seen any more.
+// sync applies the next count writes of others to the tab's replica; 0 means all. It skips writes that the tab has overwritten since.
 func (p *Page) sync(count int) {
 	log := p.Bridge.store.log
 	for left := count; p.seen < len(log) && (count == 0 || left > 0); p.seen++ {
@@ -77,7 +77,7 @@ func (p *Page) sync(count int) {
 	}
 }
 
-// cells are those that a tab sees.
+// cells returns the storage as the tab sees it.
 func (p *Page) cells() *cells {
 	if p.Bridge.store.replicated {
 		return p.replica
@@ -90,7 +90,7 @@ var (
 	errGone    = errors.New("the document is gone")
 )
 
-// pageStorage is the storage as one tab has it.
+// pageStorage implements Storage for one tab.
 type pageStorage struct{ p *Page }
 
 // Get returns the value of a key.
@@ -102,13 +102,13 @@ func (s pageStorage) Get(key string) (value string, ok bool, err error) {
 	return value, ok, nil
 }
 
-// Keys returns all keys, in the order in which they came.
+// Keys returns all keys, in insertion order.
 func (s pageStorage) Keys() ([]string, error) { return slices.Clone(s.p.cells().keys), nil }
 
 // Set writes a key.
 func (s pageStorage) Set(key, value string) error { return s.p.write(key, &value) }
 
-// Remove removes one.
+// Remove removes a key.
 func (s pageStorage) Remove(key string) error { return s.p.write(key, nil) }
 
 func (p *Page) write(key string, value *string) error {
@@ -134,7 +134,7 @@ func (p *Page) write(key string, value *string) error {
 	return nil
 }
 
-// spend takes one of the failures that were ordered, and reports whether there was one. -1: there always is.
+// spend consumes one injected failure, and reports whether there was one. A count of -1 means unlimited failures.
 func spend(failures *int) bool {
 	if *failures > 0 {
 		*failures--

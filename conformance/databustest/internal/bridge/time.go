@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/conformance/databustest/internal/driver"
 )
 
-// A timer is something that a tab wants done at a time.
+// A timer is a tab's one-shot or repeating timer.
 type timer struct {
 	p       *Page
 	at      int64
@@ -27,7 +27,7 @@ func (c pageClock) Now() int64 { return c.p.Bridge.Now }
 // After starts a timer.
 func (c pageClock) After(ms int64, f func()) (stop func()) { return c.p.timer(ms, false, f) }
 
-// Every starts one that repeats.
+// Every starts a repeating timer.
 func (c pageClock) Every(ms int64, f func()) (stop func()) { return c.p.timer(ms, true, f) }
 
 func (p *Page) timer(ms int64, repeats bool, f func()) (stop func()) {
@@ -63,14 +63,14 @@ func (t *timer) fire() {
 	t.f()
 }
 
-// A due is something whose time has come.
+// A due is a timer or server message that became due while its tab was frozen.
 type due struct {
 	at   int64
 	made int
 	do   func()
 }
 
-// next returns the timer that is due first, until a moment; nil: none. Those of frozen tabs are not.
+// next returns the earliest timer due by until, or nil. It ignores frozen tabs.
 func (b *Bridge) next(until int64) *timer {
 	var first *timer
 	for _, p := range b.Pages {
@@ -86,7 +86,7 @@ func (b *Bridge) next(until int64) *timer {
 	return first
 }
 
-// advance lets time pass: what is due is done at its time, and things that are due at once in the order in which they were asked for.
+// advance moves the clock forward and fires each timer at its due time. Timers due at the same time fire in creation order.
 func (b *Bridge) advance(q driver.AdvanceRequest) error {
 	if q.MS < 0 {
 		return fmt.Errorf("time does not pass by %d ms", q.MS)
@@ -100,7 +100,7 @@ func (b *Bridge) advance(q driver.AdvanceRequest) error {
 		}
 		t := b.next(end)
 		if t == nil {
-			b.Now = max(b.Now, end) // a handler may have taken its time
+			b.Now = max(b.Now, end) // a slow handler may have moved the clock past end
 			return nil
 		}
 		if t.at > b.Now {
@@ -116,7 +116,7 @@ func (b *Bridge) advance(q driver.AdvanceRequest) error {
 	}
 }
 
-// thaw lets a tab go on with what was due meanwhile, each thing once.
+// thaw resumes a frozen tab and runs its overdue timers and held messages in order, each once.
 func (p *Page) thaw() error {
 	p.frozen = false
 	all := p.held

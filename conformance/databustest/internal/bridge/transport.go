@@ -8,19 +8,19 @@ import (
 	"github.com/assay/assay/conformance/databustest/internal/driver"
 )
 
-// A line is the transport of one tab, and the server behind it.
+// A line simulates one tab's transport and the server behind it.
 type line struct {
 	p         *Page
 	opens     string
 	to        Receiver
-	waiting   func(error) // ends the opening that waits; nil: none does
+	waiting   func(error) // completion callback of the pending Open; nil if there is none
 	connected bool
-	told      []string // topics that it was asked to subscribe and not to leave, in this connection
+	told      []string // topics subscribed on the current connection
 }
 
 var errOpen = errors.New("the connection is refused")
 
-// Open opens the transport as the case says.
+// Open starts connecting. The test case decides whether that succeeds, fails or stays pending.
 func (l *line) Open(to Receiver, done func(error)) {
 	if l.p.dead {
 		l.p.Bridge.later = append(l.p.Bridge.later, func() { done(errGone) })
@@ -38,7 +38,7 @@ func (l *line) Open(to Receiver, done func(error)) {
 	}
 }
 
-// finish ends the opening that waits.
+// finish completes the pending Open, if any.
 func (l *line) finish(err error) {
 	if done := l.waiting; done != nil {
 		l.waiting = nil
@@ -59,7 +59,7 @@ func (l *line) opened(fail bool) error {
 	return nil
 }
 
-// die ends the opening of a document that is gone.
+// die disconnects a dead page's transport and fails its pending Open.
 func (l *line) die() {
 	l.connected = false
 	if l.waiting != nil {
@@ -73,7 +73,7 @@ func (l *line) Close() {
 	l.connected, l.told = false, nil
 }
 
-// Subscribe has the server send a topic.
+// Subscribe subscribes to a topic at the server.
 func (l *line) Subscribe(topic string) {
 	if l.hears(driver.DidTSub, topic) {
 		l.p.note(&driver.Effect{Kind: driver.DidTSub, Topic: topic})
@@ -83,7 +83,7 @@ func (l *line) Subscribe(topic string) {
 	}
 }
 
-// Unsubscribe ends that.
+// Unsubscribe unsubscribes from a topic at the server.
 func (l *line) Unsubscribe(topic string) {
 	if l.hears(driver.DidTUnsub, topic) {
 		l.p.note(&driver.Effect{Kind: driver.DidTUnsub, Topic: topic})
@@ -91,7 +91,7 @@ func (l *line) Unsubscribe(topic string) {
 	}
 }
 
-// Publish takes a publication, which nobody gets unless the case has the server send it.
+// Publish only records the publication. Subscribers receive nothing unless the case makes the server send it.
 func (l *line) Publish(topic string, data json.RawMessage) {
 	if l.hears(driver.DidTPub, topic) {
 		l.p.note(&driver.Effect{Kind: driver.DidTPub, Topic: topic, Data: same(data)})
@@ -103,7 +103,7 @@ func (l *line) hears(op, topic string) bool {
 	return h == nil || h(l.p, op, topic)
 }
 
-// say has the transport tell how its connection is. One that is lost takes what was subscribed with it.
+// say reports a connection status to the bus. A lost connection loses its subscriptions.
 func (l *line) say(status string) {
 	switch status {
 	case "connected":
@@ -116,7 +116,7 @@ func (l *line) say(status string) {
 	}
 }
 
-// served are the topics that the server sends.
+// served returns the topics that the server currently sends to this tab.
 func (l *line) served() []string {
 	if !l.connected {
 		return nil
@@ -126,7 +126,7 @@ func (l *line) served() []string {
 
 func (l *line) sends(topic string) bool { return slices.Contains(l.served(), topic) }
 
-// emit hands in a publication of the server, to a frozen tab when it thaws.
+// emit delivers a publication from the server. A frozen tab receives it when it thaws.
 func (l *line) emit(topic string, data json.RawMessage) {
 	do := func() {
 		if h := l.p.Bridge.hooks.message; h != nil && !h(l.p, topic, data) {

@@ -2,10 +2,10 @@ package driver
 
 import "github.com/assay/assay/conformance"
 
-// BothVersions are the versions that most cases run under.
+// BothVersions returns the protocol versions that most cases run under.
 func BothVersions() []string { return []string{V010, Fenced} }
 
-// Case is a case that runs under both versions; one of a single version names it afterwards.
+// Case returns a test case that runs under both versions. Use [OnlyVersion] to restrict it.
 func Case(name, title string, laws, options []string, do func(*T)) conformance.Case {
 	return conformance.Case{
 		ID: "databus/tab/" + name, Title: title, Laws: laws, Versions: BothVersions(), Run: onTabs(do),
@@ -13,7 +13,7 @@ func Case(name, title string, laws, options []string, do func(*T)) conformance.C
 	}
 }
 
-// OnlyVersion has a case run under one version only.
+// OnlyVersion restricts a case to one version.
 func OnlyVersion(version string, c conformance.Case) conformance.Case {
 	c.Versions = []string{version}
 	return c

@@ -1,2 +1,2 @@
-// Package driver drives the tabs of an origin through their adapter. It knows no case.
+// Package driver controls the tabs of an origin through their adapter. It contains no test cases.
 package driver

@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/conformance/adapter"
 )
 
-// The defaults of the protocol, in ms, and the moment at which the clock of a case begins.
+// The protocol's default durations and the clock's initial value in a case, in ms.
 const (
 	Heartbeat = 3000
 	TTL       = 10_000
@@ -18,13 +18,13 @@ const (
 	StartTime = 1_000_000
 )
 
-// T is what a case works with: the T of the runner, and tabs behind the adapter.
+// T is the handle passed to a case: the runner's T plus the adapter's greeting.
 type T struct {
 	*conformance.T
 	Hello adapter.Greeting
 }
 
-// onTabs makes a case of what is written against T.
+// onTabs adapts a function of [T] to the runner's case signature.
 var onTabs = conformance.With(NewT)
 
 // NewT starts the adapter and greets it.
@@ -32,20 +32,20 @@ func NewT(t *conformance.T) *T {
 	return &T{T: t, Hello: t.Greet("databus", Options())}
 }
 
-// An Origin is the world of one case.
+// An Origin is the simulated browser origin of one case, shared by its tabs.
 type Origin struct {
 	T    *T
 	made OriginRequest
-	All  Effects // of the whole case
+	All  Effects // every effect of the case so far
 	Tabs []*Tab  // in the order in which they were opened
 
-	Throws string // the law that is broken by whatever the target throws; empty: that blocks
+	Throws string // the law that an exception from the target violates; if empty, an exception blocks the case
 }
 
-// Origin makes the world of a case, with the rules of the version that the case runs under.
+// Origin creates an origin with the rules of the version that the case runs under.
 func (t *T) Origin() *Origin { return t.OriginWith(OriginRequest{}) }
 
-// OriginWith is Origin for another setup. Its Version and Now have defaults.
+// OriginWith is like Origin, with options. q.Version and q.Now have defaults.
 func (t *T) OriginWith(q OriginRequest) *Origin {
 	q.Version = cmp.Or(q.Version, t.Version(), V010)
 	q.Now = cmp.Or(q.Now, StartTime)
@@ -54,7 +54,7 @@ func (t *T) OriginWith(q OriginRequest) *Origin {
 	return o
 }
 
-// Do makes a request that nothing speaks against, and returns what happened.
+// Do sends a request that is expected to succeed, and returns its effects.
 func (o *Origin) Do(op string, q any) Effects {
 	var r EffectsReply
 	if o.Throws == "" {
@@ -65,7 +65,7 @@ func (o *Origin) Do(op string, q any) Effects {
 	return o.Noted(r.Did)
 }
 
-// Noted writes deeds into the transcript in words.
+// Noted validates and normalizes effects, and appends them to the transcript and to o.All.
 func (o *Origin) Noted(did []*Effect) Effects {
 	for _, d := range did {
 		if err := d.check(); err != nil {
@@ -87,7 +87,7 @@ type Tab struct {
 	calls  int
 }
 
-// Tab opens a document whose bus runs, and lets its frames arrive. The ids of tabs sort as their names do.
+// Tab opens a tab, starts its bus and delivers the resulting frames. Tab and worker ids sort in the same order as names.
 func (o *Origin) Tab(name string) *Tab {
 	t := o.TabWith(name, TabRequest{})
 	t.Start()
@@ -104,13 +104,13 @@ func (o *Origin) TabWith(name string, q TabRequest) *Tab {
 	return t
 }
 
-// Start starts the bus. How that ended is told as a deed settled.
+// Start starts the bus. The result is reported as a [DidSettled] effect.
 func (t *Tab) Start() Effects { return t.call("start") }
 
-// Stop stops the bus. How that ended is told as a deed settled.
+// Stop stops the bus. The result is reported as a [DidSettled] effect.
 func (t *Tab) Stop() Effects { return t.call("stop") }
 
-// Ready waits for the bus to be ready. How that ended is told as a deed settled.
+// Ready calls the bus's ready method. The result is reported as a [DidSettled] effect.
 func (t *Tab) Ready() Effects { return t.call("ready") }
 
 func (t *Tab) call(op string) Effects {
@@ -118,13 +118,13 @@ func (t *Tab) call(op string) Effects {
 	return t.Origin.Do(op, CallRequest{t.Name, t.LastCall()})
 }
 
-// LastCall is the name of the last Start, Stop or Ready.
+// LastCall returns the id of the latest Start, Stop or Ready call, as it appears in [Effect.Call].
 func (t *Tab) LastCall() string { return fmt.Sprintf("%s%d", t.Name, t.calls) }
 
-// Subscribe registers a handler that is called as the topic, and Handle one of that name.
+// Subscribe registers a handler named after the topic.
 func (t *Tab) Subscribe(topic string) Effects { return t.Handle(topic, topic) }
 
-// Handle registers a handler.
+// Handle registers a handler with the given name.
 func (t *Tab) Handle(topic, handler string) Effects {
 	return t.Origin.Do("subscribe", HandlerRequest{Tab: t.Name, Topic: topic, Handler: handler})
 }
@@ -134,15 +134,15 @@ func (t *Tab) Throw(topic, handler string) Effects {
 	return t.Origin.Do("subscribe", HandlerRequest{Tab: t.Name, Topic: topic, Handler: handler, Throws: true})
 }
 
-// Slow registers a handler that takes so many ms.
+// Slow registers a handler that takes ms milliseconds per call.
 func (t *Tab) Slow(topic, handler string, ms int64) Effects {
 	return t.Origin.Do("subscribe", HandlerRequest{Tab: t.Name, Topic: topic, Handler: handler, Takes: ms})
 }
 
-// Unsubscribe takes the handler of Subscribe back, and Unhandle one of that name.
+// Unsubscribe removes the handler that Subscribe registered.
 func (t *Tab) Unsubscribe(topic string) Effects { return t.Unhandle(topic, topic) }
 
-// Unhandle takes a handler back.
+// Unhandle removes the named handler.
 func (t *Tab) Unhandle(topic, handler string) Effects {
 	return t.Origin.Do("unsubscribe", HandlerRequest{Tab: t.Name, Topic: topic, Handler: handler})
 }
@@ -152,12 +152,12 @@ func (t *Tab) Publish(topic, data string) Effects {
 	return t.Origin.Do("publish", DataRequest{t.Name, topic, json.RawMessage(data)})
 }
 
-// Emit has the transport of this tab hand in a publication, as a server does that still sends it.
+// Emit makes this tab's transport deliver a publication, whether or not it is subscribed to the topic.
 func (t *Tab) Emit(topic, data string) Effects {
 	return t.Origin.Do("emit", DataRequest{t.Name, topic, json.RawMessage(data)})
 }
 
-// Server has the server publish to each tab that is subscribed there.
+// Server makes the server send a publication to every tab whose transport is subscribed to the topic.
 func (o *Origin) Server(topic, data string) Effects {
 	return o.Do("server", DataRequest{"", topic, json.RawMessage(data)})
 }
@@ -165,77 +165,78 @@ func (o *Origin) Server(topic, data string) Effects {
 // Batch makes several requests inside one task.
 func (t *Tab) Batch(ops ...BatchItem) Effects { return t.Origin.Do("batch", BatchRequest{t.Name, ops}) }
 
-// PageHide and PageShow are the events of the page, kept by the browser in between.
+// PageHide fires pagehide. The browser keeps the page, so PageShow can restore it.
 func (t *Tab) PageHide() Effects { return t.Origin.Do("pagehide", TabOnlyRequest{t.Name}) }
 
-// PageShow is the event of a page that comes back.
+// PageShow fires pageshow, which restores a page after PageHide.
 func (t *Tab) PageShow() Effects { return t.Origin.Do("pageshow", TabOnlyRequest{t.Name}) }
 
-// Visibility changes that of the page.
+// Visibility sets the page's visibility: visible or hidden.
 func (t *Tab) Visibility(state string) Effects {
 	return t.Origin.Do("visibility", VisibilityRequest{t.Name, state})
 }
 
-// Crash ends the document with its memory, timers and unflushed writes, and what is under way to it.
+// Crash kills the page. Its memory, timers, unflushed writes and incoming frames are lost.
 func (t *Tab) Crash() Effects { return t.Origin.Do("crash", TabOnlyRequest{t.Name}) }
 
 // Freeze stops timers and deliveries of the tab.
 func (t *Tab) Freeze() Effects { return t.Origin.Do("freeze", TabOnlyRequest{t.Name}) }
 
-// Thaw lets them go on; what was due in between is due now, once.
+// Thaw resumes a frozen tab. Each overdue timer fires once.
 func (t *Tab) Thaw() Effects { return t.Origin.Do("thaw", TabOnlyRequest{t.Name}) }
 
-// Flush writes what is pending (an origin with manual flush).
+// Flush applies the tab's pending writes, in an origin with manual flush.
 func (t *Tab) Flush() Effects { return t.Origin.Do("flush", TabOnlyRequest{t.Name}) }
 
-// Sync lets the tab see the next so many writes of others, 0 all (an origin with replicated storage).
+// Sync makes the next count writes of other tabs visible to this tab, in an origin with replicated storage. 0 means all.
 func (t *Tab) Sync(count int) Effects { return t.Origin.Do("sync", SyncRequest{t.Name, count}) }
 
-// Status has the transport say how its connection is.
+// Status makes the transport report a connection status.
 func (t *Tab) Status(status string) Effects {
 	return t.Origin.Do("status", StatusRequest{t.Name, status})
 }
 
-// Opens says how the next openings of the transport end.
+// Opens sets the outcome of later attempts to open the transport: [OpensOK], [OpensFail] or [OpensManual].
 func (t *Tab) Opens(how string) Effects { return t.Origin.Do("opens", OpensRequest{t.Name, how}) }
 
-// Opened ends the opening that waits.
+// Opened completes the pending attempt to open the transport.
 func (t *Tab) Opened() Effects { return t.Origin.Do("opened", OpenedRequest{Tab: t.Name}) }
 
-// OpenFailed ends the opening that waits with an error.
+// OpenFailed fails the pending attempt to open the transport.
 func (t *Tab) OpenFailed() Effects { return t.Origin.Do("opened", OpenedRequest{t.Name, true}) }
 
-// FailWrites has the next n writes and removals of the tab fail. -1: all; 0: none any more.
+// FailWrites makes the tab's next n writes and removals fail. -1 means all; 0 ends the failures.
 func (t *Tab) FailWrites(n int) Effects {
 	return t.Origin.Do("fail", FailRequest{Tab: t.Name, Writes: &n})
 }
 
-// FailPosts has the next n posts of the tab fail. -1: all; 0: none any more.
+// FailPosts makes the tab's next n posts fail. -1 means all; 0 ends the failures.
 func (t *Tab) FailPosts(n int) Effects {
 	return t.Origin.Do("fail", FailRequest{Tab: t.Name, Posts: &n})
 }
 
-// Inject has the tab receive a frame that no tab sent.
+// Inject delivers a forged frame to the tab.
 func (t *Tab) Inject(message string) Effects {
 	return t.Origin.Do("inject", InjectRequest{t.Name, json.RawMessage(message)})
 }
 
-// Put writes a key, as somebody else on the origin could; Remove removes it.
+// Put writes a key directly, as another script on the origin could.
 func (o *Origin) Put(key, value string) Effects { return o.Do("put", PutRequest{key, &value}) }
 
-// Remove removes a key, as somebody else on the origin could.
+// Remove removes a key directly, as another script on the origin could.
 func (o *Origin) Remove(key string) Effects { return o.Do("put", PutRequest{Key: key}) }
 
-// Advance lets time pass, and frames arrive as soon as they are posted.
+// Advance advances the clock, delivering frames as soon as they are posted.
 func (o *Origin) Advance(ms int64) Effects { return o.Do("advance", AdvanceRequest{ms, true}) }
 
-// Pass lets time pass, and leaves frames under way.
+// Pass advances the clock without delivering frames.
 func (o *Origin) Pass(ms int64) Effects { return o.Do("advance", AdvanceRequest{MS: ms}) }
 
-// Drain lets all frames arrive, and those that they set off.
+// Drain delivers all frames, including those posted in response.
 func (o *Origin) Drain() Effects { return o.Do("drain", DrainRequest{}) }
 
-// Settle lets everything happen that a fault could have left to do: frames arrive, and more time passes than the worst detection takes.
+// Settle lets the cluster recover from any fault: it delivers all frames, then advances the clock by twice the worst-case failure
+// detection time.
 func (o *Origin) Settle() Effects {
 	did := o.Drain()
 	return append(did, o.Advance(2*(Heartbeat+TTL))...)
@@ -247,7 +248,7 @@ func (o *Origin) Deliver(f InFlight) Effects { return o.Do("deliver", FrameReque
 // Drop loses one frame.
 func (o *Origin) Drop(f InFlight) Effects { return o.Do("drop", FrameRequest{f.Frame}) }
 
-// Wire returns the frames under way, the oldest first.
+// Wire returns the frames in flight, oldest first.
 func (o *Origin) Wire() []InFlight {
 	var r WireReply
 	o.T.MustAsk("wire", struct{}{}, &r)
@@ -257,7 +258,7 @@ func (o *Origin) Wire() []InFlight {
 	return r.Frames
 }
 
-// OnWire returns the frames under way to a tab, nil for any, whose message holds each of the texts, such as its type.
+// OnWire returns the frames in flight to a tab (any tab if to is nil) whose message contains all the texts, such as a frame type.
 func (o *Origin) OnWire(to *Tab, texts ...string) []InFlight {
 	var out []InFlight
 	for _, f := range o.Wire() {

@@ -8,10 +8,10 @@ import (
 	"strings"
 )
 
-// Effects are what happened during one request, in order.
+// Effects lists the side effects of one request, in order.
 type Effects []*Effect
 
-// check returns what is wrong with a deed that an adapter tells of.
+// check validates an effect reported by an adapter.
 func (d *Effect) check() error {
 	switch {
 	case d == nil:
@@ -26,7 +26,7 @@ func (d *Effect) check() error {
 	return nil
 }
 
-// spelled returns JSON without spaces, and with characters as themselves, so that the texts of any adapter can be compared.
+// spelled normalizes JSON by removing white space and \u escapes, so that the output of different adapters can be compared as text.
 func spelled(raw json.RawMessage) json.RawMessage {
 	var compact, plain bytes.Buffer
 	if json.Compact(&compact, raw) != nil {
@@ -62,7 +62,7 @@ func (d *Effect) String() string {
 	return strings.Join(words, " ")
 }
 
-// String returns one line for all.
+// String formats the effects on one line.
 func (ds Effects) String() string {
 	if len(ds) == 0 {
 		return "nothing"
@@ -74,17 +74,17 @@ func (ds Effects) String() string {
 	return strings.Join(lines, "; ")
 }
 
-// Of returns those of some kinds.
+// Of returns the effects of the given kinds.
 func (ds Effects) Of(kinds ...string) Effects {
 	return ds.Where(func(d *Effect) bool { return slices.Contains(kinds, d.Kind) })
 }
 
-// By returns those of a tab.
+// By returns the effects of one tab.
 func (ds Effects) By(t *Tab) Effects {
 	return ds.Where(func(d *Effect) bool { return d.Tab == t.Name })
 }
 
-// For returns those about a topic: of the transport, a handler, or a message that names it.
+// For returns the effects that concern a topic: transport calls, handler calls and posts that name it.
 func (ds Effects) For(topic string) Effects {
 	return ds.Where(func(d *Effect) bool {
 		return d.Topic == topic || d.Kind == DidPost && strings.Contains(string(d.Message), fmt.Sprintf("%q", topic))

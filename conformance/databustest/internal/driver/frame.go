@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// What a frame is: its type and, of a CONTROL, its action.
+// Frame kinds, as returned by [Frame.Kind].
 const (
 	IsSubscribe   = "SUBSCRIBE"
 	IsUnsubscribe = "UNSUBSCRIBE"
@@ -16,7 +16,7 @@ const (
 	IsEvent       = "EVENT"
 )
 
-// A Frame is a message of the channel as far as the laws name its members.
+// A Frame is a channel message, with the members that the laws mention.
 type Frame struct {
 	Type           string          `json:"type"`
 	Action         string          `json:"action"`
@@ -30,7 +30,7 @@ type Frame struct {
 	Payload        json.RawMessage `json:"payload"`
 }
 
-// ParseFrame reads a message; one that is no frame is an empty one.
+// ParseFrame parses a message. It returns the zero Frame if the message is malformed.
 func ParseFrame(message json.RawMessage) Frame {
 	var f Frame
 	if json.Unmarshal(message, &f) != nil {
@@ -47,12 +47,12 @@ func (f Frame) Kind() string {
 	return f.Type
 }
 
-// RegistryFrame is a REGISTRY.
+// RegistryFrame returns the JSON of a REGISTRY frame.
 func RegistryFrame(from string) string {
 	return fmt.Sprintf(`{"type":"REGISTRY","sourceWorkerId":%q}`, from)
 }
 
-// Lacks says what a frame lacks that its type has, or none.
+// Lacks describes the first missing or invalid member of a frame, or returns "none".
 func (f Frame) Lacks(message json.RawMessage) string {
 	members := map[string]json.RawMessage{}
 	if json.Unmarshal(message, &members) != nil {
@@ -84,7 +84,7 @@ func (f Frame) Lacks(message json.RawMessage) string {
 	return "none"
 }
 
-// ReleaseFrame is a ROUTE_RELEASED.
+// ReleaseFrame returns the JSON of a ROUTE_RELEASED frame.
 func ReleaseFrame(topic, from, to string, generation int64) string {
 	return JSON(map[string]any{
 		"type": "ROUTE_RELEASED", "topic": topic, "topicKey": Hash(topic), "sourceWorkerId": from, "targetWorkerId": to, "generation": generation,

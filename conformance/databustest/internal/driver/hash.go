@@ -5,7 +5,7 @@ import (
 	"unicode/utf16"
 )
 
-// Hash returns the 128 bits that stand for a topic or a clusterKey in keys, in hexadecimal digits (DATABUS-KEY-002).
+// Hash returns the 128-bit hash that replaces a topic or clusterKey in storage keys, in hexadecimal (DATABUS-KEY-002).
 func Hash(text string) string {
 	units := utf16.Encode([]rune(text))
 	seeds := [4]uint32{0xdeadbeef, 0x41c6ce57, 0xc0decafe, 0x9e3779b9}

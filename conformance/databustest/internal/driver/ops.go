@@ -2,41 +2,41 @@ package driver
 
 import "encoding/json"
 
-// The requests and replies of spec/adapter.md for the data bus, as both sides of the pipe use them.
+// This file defines the data bus's requests and replies from spec/adapter.md, shared by the driver and the Go adapter.
 
-// The versions of the protocol: the document of 0.1.0, and that with its fences (DATABUS-FENCE-001 to DATABUS-FENCE-003).
+// Protocol versions: 0.1.0 as documented, and the same with three fixes (DATABUS-FENCE-001 to DATABUS-FENCE-003).
 const (
 	V010   = "v010"
 	Fenced = "fenced"
 )
 
-// When what a tab writes reaches the storage.
+// Flush modes: when a tab's writes reach the storage.
 const (
 	flushAuto   = "auto"   // at the end of the task that wrote it; the default
-	FlushManual = "manual" // when flush is asked for, or the tab flushes by itself
+	FlushManual = "manual" // on a flush request, or when the tab flushes explicitly
 )
 
-// What the tabs of an origin have in common.
+// Storage modes: when a write becomes visible to other tabs.
 const (
 	StorageShared     = "shared"     // a write is seen by all at once; the default
-	StorageReplicated = "replicated" // a write of another tab is seen when sync is asked for
+	StorageReplicated = "replicated" // another tab's write becomes visible on a sync request
 )
 
-// How the openings of a transport end.
+// Outcomes of an attempt to open a transport.
 const (
 	OpensOK     = "ok" // the default
 	OpensFail   = "fail"
-	OpensManual = "manual" // when opened is asked for
+	OpensManual = "manual" // stays pending until an opened request
 )
 
-// An OriginRequest makes the world that all tabs of a case share; it is the first after hello, and ends the world that there was. A zero value
-// is the target's default.
+// An OriginRequest creates the origin that all tabs of a case share, replacing any previous one. It is the first request after hello.
+// Zero values select the target's defaults.
 type OriginRequest struct {
 	Version    string `json:"version"`
 	Flush      string `json:"flush,omitempty"`
 	Storage    string `json:"storage,omitempty"`
-	LossyClose bool   `json:"lossyClose,omitempty"` // a channel that closes loses what is under way from it
-	Now        int64  `json:"now"`                  // of the clock, in ms
+	LossyClose bool   `json:"lossyClose,omitempty"` // closing a channel drops the frames in flight from it
+	Now        int64  `json:"now"`                  // initial clock value, in ms
 }
 
 // A TabRequest opens a document with a bus that has not started.
@@ -48,8 +48,8 @@ type TabRequest struct {
 	Opens      string `json:"opens,omitempty"`
 	NoStorage  bool   `json:"noStorage,omitempty"`
 	NoChannel  bool   `json:"noChannel,omitempty"`
-	Session    string `json:"session,omitempty"` // the tab whose session storage it begins with a copy of; itself: the one that it had
-	Opener     bool   `json:"opener,omitempty"`  // it knows who opened it
+	Session    string `json:"session,omitempty"` // the tab whose session storage is copied; the tab's own name keeps its previous session
+	Opener     bool   `json:"opener,omitempty"`  // the page has a window.opener
 	ClusterKey string `json:"clusterKey,omitempty"`
 	Prefix     string `json:"prefix,omitempty"`
 	Heartbeat  int64  `json:"heartbeat,omitempty"` // ms
@@ -57,16 +57,16 @@ type TabRequest struct {
 	MaxActive  int    `json:"maxActive,omitempty"`
 	AutoStart  bool   `json:"autoStart,omitempty"`
 	Trace      bool   `json:"trace,omitempty"`
-	Window     int64  `json:"window,omitempty"`   // of the metrics of a trace, in ms
-	BadTrace   bool   `json:"badTrace,omitempty"` // the sink of the trace throws each time that it is called
+	Window     int64  `json:"window,omitempty"`   // length of a trace's metrics window, in ms
+	BadTrace   bool   `json:"badTrace,omitempty"` // the trace sink throws on every call
 }
 
-// A TabOnlyRequest is stop, pagehide, pageshow, crash, freeze, thaw, flush, or the settling of a stop.
+// A TabOnlyRequest is the request of an operation that takes only a tab: pagehide, pageshow, crash, freeze, thaw or flush.
 type TabOnlyRequest struct {
 	Tab string `json:"tab"`
 }
 
-// A CallRequest is start, stop or ready. What becomes of it is told as a deed settled with this call.
+// A CallRequest is a start, stop or ready request. Its result is reported as a settled effect with the same Call.
 type CallRequest struct {
 	Tab  string `json:"tab"`
 	Call string `json:"call"`
@@ -77,11 +77,12 @@ type HandlerRequest struct {
 	Tab     string `json:"tab"`
 	Topic   string `json:"topic"`
 	Handler string `json:"handler"`
-	Throws  bool   `json:"throws,omitempty"` // of subscribe: each time it is called
-	Takes   int64  `json:"takes,omitempty"`  // of subscribe: ms that pass on the clock each time it is called, in which nothing else happens
+	Throws  bool   `json:"throws,omitempty"` // subscribe only: the handler throws on every call
+	Takes   int64  `json:"takes,omitempty"`  // subscribe only: ms by which each call advances the clock, with nothing else running
 }
 
-// A DataRequest is publish of the application, emit of the transport of one tab, or server, for each tab that is subscribed there.
+// A DataRequest carries a publication: from the application (publish), to one tab's transport (emit), or to all subscribed transports
+// (server).
 type DataRequest struct {
 	Tab   string          `json:"tab,omitempty"`
 	Topic string          `json:"topic"`
@@ -93,61 +94,62 @@ type VisibilityRequest struct {
 	State string `json:"state"` // visible or hidden
 }
 
-// A StatusRequest has the transport of a tab say how its connection is.
+// A StatusRequest makes a tab's transport report a connection status.
 type StatusRequest struct {
 	Tab    string `json:"tab"`
 	Status string `json:"status"` // connecting, connected, disconnected or error
 }
 
-// An OpensRequest says how the next openings of a transport end.
+// An OpensRequest sets the outcome of later attempts to open a tab's transport.
 type OpensRequest struct {
 	Tab   string `json:"tab"`
 	Opens string `json:"opens"`
 }
 
-// An OpenedRequest ends an opening that waits.
+// An OpenedRequest completes or fails the pending attempt to open a tab's transport.
 type OpenedRequest struct {
 	Tab  string `json:"tab"`
 	Fail bool   `json:"fail,omitempty"`
 }
 
-// A FailRequest has the next writes to the storage or posts to the channel of a tab fail. -1: all; 0: none any more.
+// A FailRequest makes the given number of a tab's next storage writes or channel posts fail. -1 means all; 0 ends the failures.
 type FailRequest struct {
 	Tab    string `json:"tab"`
 	Writes *int   `json:"writes,omitempty"`
 	Posts  *int   `json:"posts,omitempty"`
 }
 
-// A FrameRequest is deliver or drop of a frame under way.
+// A FrameRequest delivers or drops a frame in flight.
 type FrameRequest struct {
 	Frame string `json:"frame"`
 }
 
 // An InjectRequest posts a frame that no tab sent.
 type InjectRequest struct {
-	Tab     string          `json:"tab"` // that receives it
+	Tab     string          `json:"tab"` // the receiver
 	Message json.RawMessage `json:"message"`
 }
 
-// A PutRequest writes or removes a key of the storage, as somebody else on the origin could.
+// A PutRequest writes or removes a storage key directly, as another script on the origin could.
 type PutRequest struct {
 	Key   string  `json:"key"`
 	Value *string `json:"value,omitempty"` // nil: it is removed
 }
 
-// A SyncRequest lets a tab see the next so many writes of others. 0: all.
+// A SyncRequest makes the next Count writes of other tabs visible to a tab. 0 means all.
 type SyncRequest struct {
 	Tab   string `json:"tab"`
 	Count int    `json:"count,omitempty"`
 }
 
-// An AdvanceRequest lets time pass, and fires what is due at its time; with Drain each frame arrives as soon as it is posted.
+// An AdvanceRequest advances the clock and fires timers at their due times. With Drain, frames are delivered as soon as they are posted.
 type AdvanceRequest struct {
 	MS    int64 `json:"ms"`
 	Drain bool  `json:"drain,omitempty"`
 }
 
-// A DrainRequest delivers frames, the oldest first, and those that they set off, until none is left or Max are delivered. 0: 100000.
+// A DrainRequest delivers frames, oldest first and including those posted in response, until none is left or Max have been delivered. A
+// Max of 0 means 100000.
 type DrainRequest struct {
 	Max int `json:"max,omitempty"`
 }
@@ -165,24 +167,24 @@ type BatchItem struct {
 	Data    json.RawMessage `json:"data,omitempty"`
 }
 
-// Kinds of deeds.
+// Kinds of effect. Each comment starts with the fields that are set.
 const (
 	DidWrite    = "write"    // key, value: reached the storage
 	DidRemove   = "remove"   // key
-	DidRefused  = "refused"  // key: a write or a removal that failed by order of fail
-	DidPost     = "post"     // message, frames: one frame under way for each receiver
-	DidLost     = "lost"     // frames that nobody will receive: of a lossy close, or to a channel that has closed
+	DidRefused  = "refused"  // key: a write or removal failed because of a fail request
+	DidPost     = "post"     // message, frames: one frame in flight for each receiver
+	DidLost     = "lost"     // frames: dropped by a lossy close, or because the receiver's channel closed
 	DidOpen     = "open"     // name: of a channel
 	DidClose    = "close"    // name: of a channel
 	DidTStart   = "tstart"   // the transport is asked to open
-	DidTStop    = "tstop"    // to close
+	DidTStop    = "tstop"    // the transport is asked to close
 	DidTSub     = "tsub"     // topic
 	DidTUnsub   = "tunsub"   // topic
 	DidTPub     = "tpub"     // topic, data
 	DidDispatch = "dispatch" // topic, data, handler: a handler of the application is called
-	DidStatus   = "status"   // status: the application is told
-	DidError    = "error"    // error: the application is told
-	DidSettled  = "settled"  // call, error: how start, stop or ready ended; error empty: well
+	DidStatus   = "status"   // status: reported to the application
+	DidError    = "error"    // error: reported to the application
+	DidSettled  = "settled"  // call, error: the result of start, stop or ready; error is empty on success
 	DidTrace    = "trace"    // name, metrics
 )
 
@@ -193,7 +195,7 @@ func didKinds() []string {
 	}
 }
 
-// An Effect is one thing that happened during a request, in the order of causes.
+// An Effect is one side effect of a request. Effects are listed in causal order.
 type Effect struct {
 	Kind    string          `json:"kind"`
 	Tab     string          `json:"tab"`
@@ -212,15 +214,15 @@ type Effect struct {
 	Metrics *Metrics        `json:"metrics,omitempty"`
 }
 
-// An InFlight frame is under way to one tab.
+// An InFlight is a frame that has been posted to one tab but not yet delivered.
 type InFlight struct {
 	Frame   string          `json:"frame"`
 	From    string          `json:"from,omitempty"`
 	To      string          `json:"to"`
-	Message json.RawMessage `json:"message,omitempty"` // of wire
+	Message json.RawMessage `json:"message,omitempty"` // set only in the reply to wire
 }
 
-// Metrics are those of one window of a trace (DATABUS-TRACE-002), in ms where they are times.
+// Metrics holds the metrics of one trace window (DATABUS-TRACE-002). Times are in ms.
 type Metrics struct {
 	Received   int   `json:"received"`
 	Dispatched int   `json:"dispatched"`
@@ -242,29 +244,29 @@ type WireReply struct {
 // A SnapshotReply is the whole origin at one moment. Taking it changes nothing.
 type SnapshotReply struct {
 	Now     int64               `json:"now"`
-	Storage map[string]string   `json:"storage"` // as a tab sees it that has seen all writes
-	Tabs    map[string]*TabView `json:"tabs"`    // that have not crashed
+	Storage map[string]string   `json:"storage"` // with all flushed writes applied
+	Tabs    map[string]*TabView `json:"tabs"`    // excludes crashed tabs
 }
 
-// A TabView is what one tab knows. Members that the adapter cannot see are absent.
+// A TabView is one tab's state. Members that the adapter cannot observe are absent.
 type TabView struct {
 	TabID      string   `json:"tabId"`
 	WorkerID   string   `json:"workerId"`
-	Channel    string   `json:"channel,omitempty"` // name of the open one
+	Channel    string   `json:"channel,omitempty"` // name of the open channel
 	Status     string   `json:"status"`
 	Active     bool     `json:"active"`            // started and not hidden
 	Local      bool     `json:"local"`             // degraded: it does not coordinate
 	Subscribed []string `json:"subscribed"`        // topics that the application wants
 	Assigned   []string `json:"assigned"`          // topics that the runtime owns
-	Transport  []string `json:"transport"`         // topics that the transport was told to subscribe and not to leave
+	Transport  []string `json:"transport"`         // topics that the bus has subscribed on the transport
 	Server     []string `json:"server"`            // topics that the server sends to this tab
-	Known      []string `json:"known,omitempty"`   // topic keys that it can name
+	Known      []string `json:"known,omitempty"`   // topic keys whose topic names the tab knows
 	Pending    []string `json:"pending,omitempty"` // keys that wait to be written
-	Role       string   `json:"role,omitempty"`    // of its own record, in memory
+	Role       string   `json:"role,omitempty"`    // the role in the tab's in-memory worker record
 	Frozen     bool     `json:"frozen,omitempty"`
 }
 
-// A BackendPickRequest asks for the worker that a transport runs in where some can be made (DATABUS-DEGRADE-004). It needs no origin.
+// A BackendPickRequest asks which kind of worker runs the transport, given the kinds available (DATABUS-DEGRADE-004). It needs no origin.
 type BackendPickRequest struct {
 	Mode      string `json:"mode,omitempty"` // auto, shared or dedicated. Empty: the target's default
 	Shared    bool   `json:"shared"`         // a SharedWorker can be made
@@ -280,30 +282,30 @@ const (
 
 type BackendPickReply struct {
 	Backend string   `json:"backend"`
-	Tried   []string `json:"tried"` // of which one was to be made, in order; without the main thread
+	Tried   []string `json:"tried"` // the kinds of worker tried, in order, excluding the main thread
 }
 
-// A BackendPingRequest asks when a tab sends a PING to its SharedWorker until a moment, in ms from its opening (DATABUS-HEARTBEAT-004). It
-// needs no origin.
+// A BackendPingRequest asks at which times a tab sends PING to its SharedWorker, up to Until, in ms since the tab opened
+// (DATABUS-HEARTBEAT-004). It needs no origin.
 type BackendPingRequest struct {
-	Interval string `json:"interval,omitempty"` // ms as a number of JavaScript, Infinity and NaN too. Empty: the target's default
+	Interval string `json:"interval,omitempty"` // ms as a JavaScript number, including Infinity and NaN. Empty: the target's default
 	Until    int64  `json:"until"`
 }
 
 type BackendPingReply struct {
-	Refused bool    `json:"refused,omitempty"` // the interval was
+	Refused bool    `json:"refused,omitempty"` // the interval was rejected
 	Pings   []int64 `json:"pings,omitempty"`
 }
 
-// A BackendPortsRequest asks what becomes of the ports of one SharedWorker until a moment, in ms from its beginning (DATABUS-HEARTBEAT-004). It
-// needs no origin.
+// A BackendPortsRequest asks when a SharedWorker closes its ports, up to Until, in ms since the worker started (DATABUS-HEARTBEAT-004).
+// It needs no origin.
 type BackendPortsRequest struct {
 	Interval string        `json:"interval,omitempty"` // as in BackendPingRequest
 	Until    int64         `json:"until"`
-	Messages []PortMessage `json:"messages"` // in the order of their times; the first of a port connects it
+	Messages []PortMessage `json:"messages"` // in time order; a port's first message connects it
 }
 
-// A PortMessage arrives at a port, before what is due at the same time. Whether it is a PING changes nothing.
+// A PortMessage is a message, a PING or any other, that arrives on a port. It is handled before timers due at the same time.
 type PortMessage struct {
 	At   int64  `json:"at"`
 	Port string `json:"port"`
@@ -314,9 +316,9 @@ type BackendPortsReply struct {
 	Ended   []PortEnded `json:"ended,omitempty"` // in order
 }
 
-// A PortEnded is one of the two halves of the end of a port.
+// A PortEnded records one of the two steps of ending a port: closing the port, or stopping its session.
 type PortEnded struct {
 	At   int64  `json:"at"`
 	Port string `json:"port"`
-	What string `json:"what"` // port, which is closed, or session, which stops and lets go of its subscriptions
+	What string `json:"what"` // "port" (it is closed) or "session" (it stops and drops its subscriptions)
 }

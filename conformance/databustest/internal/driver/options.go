@@ -1,27 +1,27 @@
 package driver
 
-// What an adapter or its target may do without.
+// Optional features of an adapter or its target.
 const (
-	ManualFlush = "manual-flush" // writes wait until they are asked to go (flush, of origin)
-	Replicated  = "replicated"   // each tab has a view of the storage of its own (sync)
+	ManualFlush = "manual-flush" // writes are held until flushed (the flush field of origin)
+	Replicated  = "replicated"   // each tab has its own view of the storage (sync)
 	LossyClose  = "lossy-close"  // frames are lost when a channel closes
 	Freezes     = "freeze"       // freeze, thaw
 	Degrades    = "degrade"      // noStorage, noChannel
 	Sessions    = "session"      // session, opener
 	Failures    = "fail"         // writes and posts that fail
-	Traces      = "trace"        // trace, and deeds trace
-	Manual      = "manual-open"  // openings that wait (opens, opened)
+	Traces      = "trace"        // trace, and trace effects
+	Manual      = "manual-open"  // opening a transport blocks until released (opens, opened)
 	AutoStarts  = "auto-start"
 	Batches     = "batch"
 	Forges      = "inject" // frames and records that no tab wrote (inject, put)
-	Statuses    = "status" // the transport says how it is
-	KnownTopics = "known"  // the snapshot shows known
+	Statuses    = "status" // the transport reports its status
+	KnownTopics = "known"  // the known field of a snapshot
 	PendingKeys = "pending"
 	Backend     = "backend" // the worker behind a transport (backend-pick, backend-ping, backend-ports)
 	SlowHandler = "slow"    // handlers that take time
 )
 
-// Options are all of them.
+// Options returns all optional features.
 func Options() []string {
 	return []string{
 		ManualFlush, Replicated, LossyClose, Freezes, Degrades, Sessions, Failures, Traces, Manual, AutoStarts, Batches, Forges, Statuses,

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// KeyFamily is the kind of record that a key is of: worker, route or subscriber; other, if it is none.
+// KeyFamily returns the kind of record that a key holds: worker, route, subscriber or other.
 func KeyFamily(key string) string {
 	if parts := strings.Split(key, ":"); len(parts) >= 4 && slices.Contains([]string{"worker", "route", "subscriber"}, parts[2]) {
 		return parts[2]
@@ -16,7 +16,7 @@ func KeyFamily(key string) string {
 	return "other"
 }
 
-// StepOf is a deed in two or three words, without what differs from run to run.
+// StepOf summarizes an effect in a few words, such as "write route", omitting details that vary between runs.
 func StepOf(d *Effect) string {
 	switch d.Kind {
 	case DidWrite, DidRemove, DidRefused:
@@ -34,7 +34,7 @@ func StepOf(d *Effect) string {
 	return d.Kind
 }
 
-// StepsOf are those of all deeds.
+// StepsOf applies [StepOf] to each effect.
 func StepsOf(ds Effects) []string {
 	out := make([]string, len(ds))
 	for i, d := range ds {
@@ -43,10 +43,10 @@ func StepsOf(ds Effects) []string {
 	return out
 }
 
-// CountOf is how many of the deeds are this step.
+// CountOf returns the number of effects whose [StepOf] summary equals what.
 func CountOf(ds Effects, what string) int { return len(ds.Steps(what)) }
 
-// Steps returns the deeds that are one of these steps.
+// Steps returns the effects whose [StepOf] summary is one of those given.
 func (ds Effects) Steps(what ...string) Effects {
 	return ds.Where(func(d *Effect) bool { return slices.Contains(what, StepOf(d)) })
 }
@@ -56,12 +56,12 @@ func (ds Effects) Family(kind string) Effects {
 	return ds.Of(DidWrite, DidRemove).Where(func(d *Effect) bool { return KeyFamily(d.Key) == kind })
 }
 
-// IndexOf is the place of the first deed that is this step; -1 if none is.
+// IndexOf returns the index of the first effect whose [StepOf] summary equals what, or -1.
 func IndexOf(ds Effects, what string) int {
 	return slices.IndexFunc(ds, func(d *Effect) bool { return StepOf(d) == what })
 }
 
-// TabNames of tabs, sorted.
+// TabNames returns the tabs' names, sorted.
 func TabNames(ts ...*Tab) []string {
 	out := []string{}
 	for _, t := range ts {
@@ -71,7 +71,7 @@ func TabNames(ts ...*Tab) []string {
 	return out
 }
 
-// Served wants the server to send a topic to these tabs and to no other, and these to be the ones that own it in memory.
+// Served checks that exactly the given tabs receive a topic from the server and own it in memory.
 func (o *Origin) Served(law, why, topic string, want ...*Tab) *Snapshot {
 	s := o.Snapshot()
 	o.T.Equal(law, why+": whom the server sends "+topic, TabNames(want...), append([]string{}, s.Served(topic)...))
@@ -79,7 +79,7 @@ func (o *Origin) Served(law, why, topic string, want ...*Tab) *Snapshot {
 	return s
 }
 
-// Owner wants the stored route of a topic to name this tab, nil: there to be none, and returns it.
+// Owner checks that a topic's stored route names the tab want, or is absent if want is nil. It returns the route.
 func (o *Origin) Owner(law, why, topic string, want *Tab) RouteRecord {
 	s := o.Snapshot()
 	worker := ""
@@ -91,7 +91,7 @@ func (o *Origin) Owner(law, why, topic string, want *Tab) RouteRecord {
 	return r
 }
 
-// Key is that of a record in the cluster of a tab that runs: its kind and the ids after it.
+// Key returns the storage key of a record in the tab's cluster, from its kind and ids. The tab must be running.
 func (t *Tab) Key(kind string, ids ...string) string {
 	for key := range t.Origin.Snapshot().Storage {
 		if before, found := strings.CutSuffix(key, ":worker:"+t.Worker); found {
@@ -102,7 +102,7 @@ func (t *Tab) Key(kind string, ids ...string) string {
 	return ""
 }
 
-// PutRoute writes a route as somebody else on the origin could. Its topicKey is filled in. UpdatedAt 0: start.
+// PutRoute writes a forged route. It fills in TopicKey, and UpdatedAt defaults to StartTime.
 func (t *Tab) PutRoute(topic string, r RouteRecord) Effects {
 	r.TopicKey = Hash(topic)
 	value := map[string]any{
@@ -117,10 +117,10 @@ func (t *Tab) PutRoute(topic string, r RouteRecord) Effects {
 	return t.Origin.Put(t.Key("route", r.TopicKey), JSON(value))
 }
 
-// PutWorker writes the record of a worker, whose last heartbeat was so many ms ago.
+// PutWorker writes a forged worker record whose last heartbeat was age ms ago.
 func (t *Tab) PutWorker(name string, age int64) Effects { return t.PutWorkerOf(name, "tab"+name, age) }
 
-// PutWorkerOf is PutWorker for a worker of some tab.
+// PutWorkerOf is like PutWorker, with an explicit tab id.
 func (t *Tab) PutWorkerOf(name, tabID string, age int64) Effects {
 	at := t.Origin.Snapshot().Now - age
 	return t.Origin.Put(t.Key("worker", "worker"+name), JSON(WorkerRecord{
@@ -134,7 +134,7 @@ func (t *Tab) PutSubscriber(topic, tabID string) Effects {
 	return t.Origin.Put(t.Key("subscriber", Hash(topic), tabID), JSON(map[string]any{"topicKey": Hash(topic), "tabId": tabID, "updatedAt": now}))
 }
 
-// Nudge has a tab receive a REGISTRY of somebody whom nobody knows.
+// Nudge injects a REGISTRY from an unknown worker, which makes the tab reconcile.
 func (t *Tab) Nudge() Effects { return t.Inject(RegistryFrame("workerNobody")) }
 
 func JSON(v any) string {
@@ -145,7 +145,7 @@ func JSON(v any) string {
 	return string(text)
 }
 
-// Lose loses the frames under way whose message holds each of the texts, to any tab.
+// Lose drops every frame in flight whose message contains all the texts, and returns their number.
 func (o *Origin) Lose(texts ...string) int {
 	lost := o.OnWire(nil, texts...)
 	for _, f := range lost {
@@ -154,7 +154,8 @@ func (o *Origin) Lose(texts ...string) int {
 	return len(lost)
 }
 
-// Arrive delivers the frames under way to a tab whose message holds each of the texts, the oldest first, but not what they set off.
+// Arrive delivers the frames in flight to a tab whose message contains all the texts, oldest first. Frames posted in response stay in
+// flight.
 func (o *Origin) Arrive(to *Tab, texts ...string) Effects {
 	var did Effects
 	for _, f := range o.OnWire(to, texts...) {
@@ -163,7 +164,7 @@ func (o *Origin) Arrive(to *Tab, texts ...string) Effects {
 	return did
 }
 
-// Single wants one tab, whichever, to be sent a topic, to own it in memory and to be named by a confirmed route.
+// Single checks that exactly one tab receives a topic from the server, owns it in memory and is named by its confirmed route.
 func (o *Origin) Single(law, why, topic string) {
 	s := o.Snapshot()
 	r, _ := s.Route(topic)
@@ -175,5 +176,5 @@ func (o *Origin) Single(law, why, topic string) {
 
 func Sorted(in []string) []string { return slices.Sorted(slices.Values(in)) }
 
-// TabName is that of a tab of a history.
+// TabName returns the name of the tab with the given index: A, B, C and so on.
 func TabName(tab int) string { return string(rune('A' + tab)) }

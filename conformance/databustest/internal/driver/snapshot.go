@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// A Snapshot is an origin at one moment, with its records read.
+// A Snapshot is the state of an origin at one moment, with its stored records parsed.
 type Snapshot struct {
 	SnapshotReply
 	Workers           map[string]WorkerRecord // by workerId
@@ -15,7 +15,7 @@ type Snapshot struct {
 	Other             []string                // keys that are none of these, sorted
 }
 
-// The records as they stand in the storage (DATABUS-RECORD-001, DATABUS-RECORD-003).
+// A WorkerRecord is a worker as stored (DATABUS-RECORD-001); a RouteRecord is a route as stored (DATABUS-RECORD-003).
 type WorkerRecord struct {
 	WorkerID     string `json:"workerId"`
 	TabID        string `json:"tabId"`
@@ -37,7 +37,7 @@ type RouteRecord struct {
 	ConfirmedAt int64  `json:"confirmedAt"` // 0: not confirmed
 }
 
-// Snapshot takes one. What cannot be read as a record stands in other only.
+// Snapshot returns the origin's current state. Keys that cannot be parsed as records are listed in Other.
 func (o *Origin) Snapshot() *Snapshot {
 	s := &Snapshot{Workers: map[string]WorkerRecord{}, Routes: map[string]RouteRecord{}, SubscriberRecords: map[string][]string{}}
 	o.T.MustAsk("snapshot", struct{}{}, &s.SnapshotReply)
@@ -117,7 +117,7 @@ func (s *Snapshot) TabsWhere(is func(*TabView) bool) []string {
 	return out
 }
 
-// Tab returns what a tab knows; one that has crashed knows nothing.
+// Tab returns a tab's state, which is empty if the tab has crashed.
 func (s *Snapshot) Tab(t *Tab) *TabView {
 	if v := s.Tabs[t.Name]; v != nil {
 		return v

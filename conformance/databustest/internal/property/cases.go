@@ -13,12 +13,11 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// longestHistory is how many moves no history has.
+// longestHistory bounds the number of moves in a history.
 const longestHistory = 50
 
-// Cases are histories that are generated from the run's seed. What must be true in every state is looked for after each move, and
-// what must come in the end at the end. With every fault 0.1.0 does not come to rest (DATABUS-RACE-001 and others), so that only the fenced
-// version is asked for that.
+// Cases returns the cases that play random histories generated from the run's seed. Invariants are checked after each move, and
+// convergence at the end. With faults, 0.1.0 may never converge (DATABUS-RACE-001 and others), so only the fenced version is required to.
 func Cases() []conformance.Case {
 	states := suitedef.Laws("DATABUS-INV-001", "DATABUS-INV-002", "DATABUS-INV-003", "DATABUS-INV-006", "DATABUS-KEY-003")
 	ends := append(slices.Clone(states), "DATABUS-INV-004", "DATABUS-LIVE-004", "DATABUS-LIVE-005")
@@ -41,7 +40,7 @@ func Cases() []conformance.Case {
 	}
 }
 
-// Steps are what a replay file keeps of a history.
+// Steps is a history as stored in a replay file.
 type Steps struct {
 	Faults bool   `json:"faults,omitempty"`
 	Late   bool   `json:"late,omitempty"`
@@ -75,21 +74,21 @@ func histories(t *driver.T, scene tabScene, rests bool) generate.Campaign[tabSce
 	}
 }
 
-// An unfolding is one history being played.
+// An unfolding is the state of a history while it is played.
 type unfolding struct {
 	o     *driver.Origin
 	scene tabScene
-	rests bool // it must come to rest in the end
-	shown bool // each tab sees at once what another has written
+	rests bool // the cluster must converge at the end
+	shown bool // writes are currently visible to all tabs without lag
 	tabs  [moveTabs]*unfolded
-	sent  int // publications of the server
+	sent  int // number of publications sent by the server
 	broke *conformance.Break
 
 	accepted map[string]int            // how often a publication was accepted by an owner
-	called   map[string]map[string]int // how often each handler was called for it
+	called   map[string]map[string]int // handler calls, by publication and tab
 }
 
-// An unfolded is one document of a history.
+// An unfolded is one tab of a history, with its expected state.
 type unfolded struct {
 	*driver.Tab
 	lives  int
@@ -99,10 +98,10 @@ type unfolded struct {
 	hidden bool
 }
 
-// TopicName is that of a topic: a text that must not show in the storage (DATABUS-KEY-003).
+// TopicName returns the name of the topic with the given index. Its "plain-" prefix must never appear in the storage (DATABUS-KEY-003).
 func TopicName(topic int) string { return fmt.Sprintf("plain-topic-%d", topic) }
 
-// unfold begins a history: three tabs run, and nothing is under way.
+// unfold sets up a history: three running tabs and no frames in flight.
 func unfold(t *driver.T, s tabScene, rests bool) *unfolding {
 	q := driver.OriginRequest{}
 	if s.Late {
@@ -121,7 +120,7 @@ func unfold(t *driver.T, s tabScene, rests bool) *unfolding {
 	return u
 }
 
-// born opens a document in the place of a tab.
+// born opens and starts a new page in the given tab slot.
 func (u *unfolding) born(tab int) {
 	x := u.tabs[tab]
 	x.lives++
@@ -130,7 +129,7 @@ func (u *unfolding) born(tab int) {
 	u.saw(x.Start())
 }
 
-// Play plays one move. One for which there is nothing at hand does nothing.
+// Play plays one move and returns the first violation so far. A move that does not apply, such as deliver without a frame, does nothing.
 func (u *unfolding) Play(m Move) *conformance.Break {
 	x, topic := u.tabs[m.Tab], TopicName(m.Topic)
 	switch m.Op {
@@ -169,7 +168,7 @@ func (u *unfolding) Play(m Move) *conformance.Break {
 	return u.broke
 }
 
-// page is what happens to a page, its transport or its storage.
+// page plays a move that affects a page, its transport or its storage.
 func (u *unfolding) page(x *unfolded, m Move) {
 	switch m.Op {
 	case moveHide:
@@ -197,7 +196,7 @@ func (u *unfolding) page(x *unfolded, m Move) {
 	}
 }
 
-// flush has what a tab has written reach the storage, before it does something else.
+// flush applies a tab's pending writes before its next task, in histories with late writes.
 func (u *unfolding) flush(x *unfolded) {
 	if u.scene.Late {
 		u.saw(x.Flush())
@@ -211,7 +210,7 @@ func (u *unfolding) flushAll() {
 	u.sync()
 }
 
-// sync shows all tabs what was written, in a time when views are not behind.
+// sync brings all tabs' replicas up to date, unless the history is in its lagging phase.
 func (u *unfolding) sync() {
 	if !u.scene.Lags || !u.shown {
 		return
@@ -221,7 +220,7 @@ func (u *unfolding) sync() {
 	}
 }
 
-// heads are the frames that can arrive: the oldest of each sender and receiver that is awake.
+// heads returns the deliverable frames: the oldest for each pair of sender and unfrozen receiver.
 func (u *unfolding) heads() []driver.InFlight {
 	var out []driver.InFlight
 	seen := map[[2]string]bool{}
@@ -235,7 +234,7 @@ func (u *unfolding) heads() []driver.InFlight {
 	return out
 }
 
-// named returns the document of that name, if it lives.
+// named returns the live tab with the given name, or nil.
 func (u *unfolding) named(name string) *unfolded {
 	for _, x := range u.tabs {
 		if x.Name == name {

@@ -1,2 +1,2 @@
-// Package property generates histories of several tabs and checks their invariants.
+// Package property runs random histories, sequences of moves by several tabs, and checks their invariants.
 package property

@@ -10,10 +10,10 @@ import (
 	"github.com/assay/assay/conformance/databustest/internal/driver"
 )
 
-// mostFrames is how many frames may follow one move before they count as endless.
+// mostFrames is the number of frames after one move that counts as a livelock.
 const mostFrames = 500
 
-// calm lets all frames arrive that can, and those that they set off, and then all that was written.
+// calm delivers all deliverable frames, including those posted in response, and flushes pending writes.
 func (u *unfolding) calm() {
 	if !u.stepwise() {
 		u.restlessly("drain", driver.DrainRequest{Max: mostFrames})
@@ -36,10 +36,10 @@ func (u *unfolding) calm() {
 	u.endless()
 }
 
-// stepwise is that tabs are flushed and shown what others wrote between one frame and the next.
+// stepwise reports whether tabs must be flushed or synced explicitly between frames.
 func (u *unfolding) stepwise() bool { return u.scene.Late || u.scene.Lags && u.shown }
 
-// endless is that the target finds no rest, which only who must come to rest has to.
+// endless reports a livelock as a violation, if the history is required to converge.
 func (u *unfolding) endless() {
 	if !u.rests {
 		return
@@ -47,7 +47,7 @@ func (u *unfolding) endless() {
 	u.breaks("DATABUS-LIVE-005", "frames that beget frames come to an end", fmt.Sprintf("at most %d", mostFrames), "more")
 }
 
-// restlessly makes a request after which the target may find no rest.
+// restlessly sends a request that may livelock the target, and treats an error from the target as a livelock.
 func (u *unfolding) restlessly(op string, q any) {
 	var r driver.EffectsReply
 	if thrown := u.o.T.Ask(op, q, &r); thrown != nil {
@@ -57,7 +57,7 @@ func (u *unfolding) restlessly(op string, q any) {
 	u.saw(u.o.Noted(r.Did))
 }
 
-// pass lets time pass, in pieces in which a tab does little more than one thing, and flushes in between.
+// pass advances the clock. If stepwise, it advances at most a second at a time and flushes in between, so that few tasks share a flush.
 func (u *unfolding) pass(ms int64) {
 	if !u.stepwise() {
 		u.restlessly("advance", driver.AdvanceRequest{MS: ms, Drain: !u.scene.Faults})
@@ -72,7 +72,7 @@ func (u *unfolding) pass(ms int64) {
 	u.flushAll()
 }
 
-// server has the server publish a topic. Who accepts it must own it at that moment (DATABUS-INV-002).
+// server publishes on a topic from the server, and checks that every tab that accepts the publication owns the topic (DATABUS-INV-002).
 func (u *unfolding) server(topic string) {
 	u.sent++
 	u.flushAll()
@@ -86,7 +86,7 @@ func (u *unfolding) server(topic string) {
 	}
 }
 
-// saw looks at what a request has set off (DATABUS-INV-002, DATABUS-INV-003, DATABUS-KEY-003).
+// saw checks the effects of a request (DATABUS-INV-002, DATABUS-INV-003, DATABUS-KEY-003).
 func (u *unfolding) saw(did driver.Effects) driver.Effects {
 	for _, d := range did {
 		switch d.Kind {
@@ -130,7 +130,7 @@ func (u *unfolding) dispatched(d *driver.Effect) {
 	}
 }
 
-// look checks what must hold in every state (DATABUS-INV-001, DATABUS-INV-006).
+// look checks the invariants that hold in every state (DATABUS-INV-001, DATABUS-INV-006).
 func (u *unfolding) look() {
 	s := u.o.Snapshot()
 	if len(s.Other) > 0 {
@@ -163,7 +163,7 @@ func (u *unfolding) look() {
 	}
 }
 
-// finish ends all faults, lets time settle what they have left, and checks what must have come (DATABUS-INV-004, DATABUS-LIVE-005).
+// finish ends all faults, gives the cluster time to recover, and checks that it has converged (DATABUS-INV-004, DATABUS-LIVE-005).
 func (u *unfolding) finish() {
 	u.shown = true
 	for _, x := range u.tabs {
@@ -199,7 +199,7 @@ func (u *unfolding) finish() {
 	}
 }
 
-// rest checks that a topic has come to rest.
+// rest checks that a topic has converged: one confirmed owner if it has subscribers, otherwise no owner or route.
 func (u *unfolding) rest(s *driver.Snapshot, n int) {
 	topic := TopicName(n)
 	assigned, served := s.Assigned(topic), s.Served(topic)
@@ -222,7 +222,7 @@ func (u *unfolding) rest(s *driver.Snapshot, n int) {
 	}
 }
 
-// breaks remembers the first thing that is wrong.
+// breaks records a violation, unless an earlier one has been recorded.
 func (u *unfolding) breaks(law, reason, want, got string) {
 	if u.broke == nil {
 		u.broke = &conformance.Break{Law: law, Reason: reason, Expected: want, Seen: got}

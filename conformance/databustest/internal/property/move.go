@@ -7,23 +7,23 @@ import (
 	"github.com/assay/assay/conformance/databustest/internal/driver"
 )
 
-// What a move of a generated history does.
+// The kinds of move in a generated history.
 const (
-	MoveWant    = "want"    // a tab subscribes a topic, or no longer does
+	MoveWant    = "want"    // a tab subscribes to a topic, or unsubscribes
 	movePublish = "publish" // the application of a tab publishes
-	MoveServer  = "server"  // the server does
-	MoveDeliver = "deliver" // a frame arrives, the first of its sender and receiver
-	moveLose    = "lose"    // it is lost
-	moveDrain   = "drain"   // all arrive
+	MoveServer  = "server"  // the server publishes
+	MoveDeliver = "deliver" // the oldest frame between one sender and receiver is delivered
+	moveLose    = "lose"    // like deliver, but the frame is dropped
+	moveDrain   = "drain"   // all frames are delivered
 	MovePass    = "pass"    // time passes
-	moveHide    = "hide"    // a page goes away, or comes back
-	moveLook    = "look"    // it becomes hidden, or visible
-	MoveFreeze  = "freeze"  // it sleeps, or wakes
-	moveCrash   = "crash"   // it crashes, and another is opened in its place
-	moveBreak   = "break"   // its transport fails
-	MoveRefuse  = "refuse"  // the storage refuses its next writes
+	moveHide    = "hide"    // pagehide or pageshow
+	moveLook    = "look"    // a page's visibility toggles
+	MoveFreeze  = "freeze"  // a tab freezes or thaws
+	moveCrash   = "crash"   // a tab crashes, and a new one replaces it
+	moveBreak   = "break"   // a tab's transport fails
+	MoveRefuse  = "refuse"  // the storage rejects a tab's next writes
 	MoveSync    = "sync"    // a tab sees the next writes of others
-	MoveFinish  = "finish"  // all faults end, and time settles what they have left
+	MoveFinish  = "finish"  // all faults end, and the cluster gets time to recover
 )
 
 const (
@@ -37,7 +37,7 @@ type Move struct {
 	Op    string `json:"op"`
 	Tab   int    `json:"tab,omitempty"`   // from 0
 	Topic int    `json:"topic,omitempty"` // from 0
-	Pick  int    `json:"pick,omitempty"`  // which of the frames that can arrive, from the oldest; of refuse: how many writes; of sync: as well, 0: all
+	Pick  int    `json:"pick,omitempty"`  // deliver, lose: index of the frame; refuse, sync: number of writes (sync: 0 means all)
 	MS    int64  `json:"ms,omitempty"`
 }
 
@@ -65,7 +65,7 @@ func (m Move) String() string {
 	return m.Op
 }
 
-// Simpler returns moves that do less.
+// Simpler returns smaller variants of m, for shrinking.
 func (m Move) Simpler() []Move {
 	if m.Pick > 0 && (m.Op != MoveRefuse || m.Pick > 1) {
 		less := m
@@ -75,18 +75,19 @@ func (m Move) Simpler() []Move {
 	return nil
 }
 
-// A tabScene is what a history has come to, as far as it can be known before it is played. It is a value.
+// A tabScene is the generator's state: the settings of a history, and the tab states that follow from its moves without playing them. It
+// is copied by value.
 type tabScene struct {
-	Faults bool // frames are late or lost, tabs sleep, storage refuses; otherwise each frame arrives at once
-	Late   bool // a task is flushed when its tab does something again
-	Lags   bool // a tab sees what others write when it is shown that, in the order in which it was written
+	Faults bool // frames are delayed or lost, tabs freeze, writes fail; otherwise frames arrive at once
+	Late   bool // a tab's writes are flushed only before its next task
+	Lags   bool // other tabs' writes become visible only through sync moves, in order
 	left   int  // moves still to come
 	away   [moveTabs]bool
 	asleep [moveTabs]bool
 	ended  bool
 }
 
-// String tells what may happen.
+// String describes the faults that the scene allows.
 func (s tabScene) String() string {
 	switch {
 	case s.Late:
@@ -99,7 +100,7 @@ func (s tabScene) String() string {
 	return "three tabs whose frames arrive at once"
 }
 
-// Allows reports whether m makes sense.
+// Allows reports whether m is a valid move in s.
 func (s tabScene) Allows(m Move) bool {
 	if s.ended || m.Tab < 0 || m.Tab >= moveTabs || m.Topic < 0 || m.Topic >= moveTopics || m.Pick < 0 || m.Pick > 8 {
 		return false
@@ -141,7 +142,7 @@ func (s tabScene) After(m Move) tabScene {
 	return s
 }
 
-// Draw returns a move that makes sense in s; the last one of a history is the end.
+// Draw returns a random move that is valid in s. The last move of a history is always MoveFinish.
 func (s tabScene) Draw(r *rand.Rand) Move {
 	if s.left == 1 {
 		return Move{Op: MoveFinish}
@@ -156,7 +157,7 @@ func (s tabScene) Draw(r *rand.Rand) Move {
 	}
 }
 
-// drawTabMove returns a random move, which need not make sense.
+// drawTabMove returns a random move, which may be invalid in the current scene.
 func drawTabMove(r *rand.Rand) Move {
 	tab, topic := r.Intn(moveTabs), r.Intn(moveTopics)
 	switch n := r.Intn(100); {

@@ -15,7 +15,7 @@ func batchCases() []conformance.Case {
 	return slices.Concat(batchTaskCases(), batchRetryCases(), batchFailureCases(), batchLeaveCases())
 }
 
-// subscribersOf is Subscribers of several topics.
+// subscribersOf returns the stored subscribers of each topic.
 func subscribersOf(s *driver.Snapshot, topics ...string) [][]string {
 	var out [][]string
 	for _, topic := range topics {
@@ -129,7 +129,7 @@ func batchTaskCases() []conformance.Case {
 	}
 }
 
-// slow is a tab whose heartbeat does not come between its retries.
+// slow starts a tab with a very long heartbeat interval, so that heartbeats do not interfere with write retries.
 func slow(o *driver.Origin) *driver.Tab {
 	a := o.TabWith("A", driver.TabRequest{Heartbeat: 1_000_000, TTL: 3_000_000})
 	a.Start()
@@ -137,7 +137,7 @@ func slow(o *driver.Origin) *driver.Tab {
 	return a
 }
 
-// refusals says how long after a moment writes were refused, each time once.
+// refusals returns the distinct times at which writes were rejected, in ms after since.
 func refusals(did driver.Effects, since int64) []int64 {
 	out := []int64{}
 	for _, d := range did.Of(driver.DidRefused) {
@@ -184,7 +184,7 @@ func batchRetryCases() []conformance.Case {
 			a.Subscribe("y")
 			a.Publish("w", "1")
 			a.Subscribe("z")
-			// Whether what fails at once for a new write makes the delay grow is not said.
+			// The laws do not say whether a new write that fails at once increases the backoff.
 			tries, delays := refusals(o.Advance(1600), driver.StartTime), "50 100 200 400 800"
 			var waited []string
 			for i, at := range tries {
@@ -287,7 +287,7 @@ func batchFailureCases() []conformance.Case {
 	}
 }
 
-// batchLeaveCases are about what is written when a tab leaves.
+// batchLeaveCases cover the writes made on pagehide and stop.
 func batchLeaveCases() []conformance.Case {
 	const law = "DATABUS-BATCH-006"
 	stored := func(t *driver.T, o *driver.Origin, a, b *driver.Tab, did driver.Effects) {

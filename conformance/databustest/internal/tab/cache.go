@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// maxKnown is how many topics a tab can name from their keys (DATABUS-CACHE-001).
+// maxKnown is the capacity of a tab's cache of topic names (DATABUS-CACHE-001).
 const maxKnown = 500
 
 func cacheCases() []conformance.Case {
@@ -25,7 +25,7 @@ func publishMany(t *driver.Tab, from, to int) {
 	t.Batch(ops...)
 }
 
-// knows says which of some topics a tab can name, in their order.
+// knows returns those of the topics that are in the tab's topic cache, in the order given.
 func knows(t *driver.Tab, topics ...string) []string {
 	known := t.Origin.Snapshot().Tab(t).Known
 	out := []string{}
@@ -37,10 +37,10 @@ func knows(t *driver.Tab, topics ...string) []string {
 	return out
 }
 
-// size is how many topics a tab can name.
+// size returns the number of entries in a tab's topic cache.
 func size(t *driver.Tab) int { return len(t.Origin.Snapshot().Tab(t).Known) }
 
-// owner opens two tabs, of which A owns x, which B subscribes, and own, which it subscribes itself.
+// owner opens two tabs. A owns the topics "x", which only B subscribes to, and "own", which A subscribes to.
 func owner(t *driver.T) (o *driver.Origin, a, b *driver.Tab) {
 	o = t.Origin()
 	a = o.Tab("A")
@@ -55,7 +55,7 @@ func owner(t *driver.T) (o *driver.Origin, a, b *driver.Tab) {
 	return o, a, b
 }
 
-// cacheCapCases are about how big the cache becomes.
+// cacheCapCases cover the size limit of the topic cache.
 func cacheCapCases() []conformance.Case {
 	const law = "DATABUS-CACHE-001"
 	return []conformance.Case{
@@ -98,7 +98,7 @@ func cacheCapCases() []conformance.Case {
 	}
 }
 
-// cacheOrderCases are about what goes when the cache is full.
+// cacheOrderCases cover the eviction order of the topic cache.
 func cacheOrderCases() []conformance.Case {
 	const law = "DATABUS-CACHE-002"
 	return []conformance.Case{
@@ -116,8 +116,8 @@ func cacheOrderCases() []conformance.Case {
 			o := t.Origin()
 			a := o.Tab("A")
 			publishMany(a, 0, maxKnown)
-			a.Publish("t0", "1") // again
-			a.Emit("t1", "1")    // a read
+			a.Publish("t0", "1") // already cached
+			a.Emit("t1", "1")    // only a lookup
 			t.Equal(law, "nothing goes for it", maxKnown, size(a))
 			a.Publish("new1", "1")
 			a.Publish("new2", "1")
@@ -150,7 +150,7 @@ func cacheOrderCases() []conformance.Case {
 	}
 }
 
-// cacheMoveCases are about what makes a topic known and what makes it forgotten.
+// cacheMoveCases cover the events that add topics to the cache and remove them.
 func cacheMoveCases() []conformance.Case {
 	const law = "DATABUS-CACHE-004"
 	return []conformance.Case{
@@ -164,7 +164,7 @@ func cacheMoveCases() []conformance.Case {
 				t.Equal(law, "SUBSCRIBE at its target", []string{"x"}, knows(a, "x"))
 				b.Publish("y", "1")
 				t.Equal(law, "publish", []string{"y"}, knows(b, "y"))
-				o.Put(routeKey(o, driver.IsSubscribe), routeTo(o, driver.IsSubscribe, a, 1)) // without it a fenced worker takes no notice
+				o.Put(routeKey(o, driver.IsSubscribe), routeTo(o, driver.IsSubscribe, a, 1)) // without a route, a fenced worker rejects the SUBSCRIBE
 				for _, action := range []string{driver.IsPublish, driver.IsUnsubscribe, driver.IsSubscribe} {
 					a.Inject(controlFrame(action, action, b.Worker, a.Worker, "1"))
 					t.Equal(law, action+" at its target", []string{action}, knows(a, action))
@@ -227,7 +227,7 @@ func cacheMoveCases() []conformance.Case {
 	}
 }
 
-// cacheOwnedCases are about topics that a worker owns, which it can always name.
+// cacheOwnedCases check that a worker never forgets the name of a topic that it owns.
 func cacheOwnedCases() []conformance.Case {
 	const law = "DATABUS-CACHE-005"
 	return []conformance.Case{

@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// confirmCases are about the confirmation of a route, and about asking again until it comes.
+// confirmCases cover route confirmation, and resending SUBSCRIBE until a route is confirmed.
 func confirmCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("confirm/of-a-walk", "only the worker that a route names confirms it, once, and changes nothing else",
@@ -57,7 +57,7 @@ func confirmationsOfAWalk(t *driver.T) {
 		by := w.names[d.Tab].Worker
 		t.Equal(law, "who writes a confirmation is the worker that is named", now.WorkerID, by)
 		if !was || now.Generation != before.Generation {
-			// It has elected itself, and confirms in the same task.
+			// The tab elected itself and confirmed in the same task, so there is no earlier route to compare with.
 			return
 		}
 		t.Equal(law, "a route is confirmed once", int64(0), before.ConfirmedAt)
@@ -171,7 +171,7 @@ func confirmationTaken(t *driver.T) {
 	confirmed("when that one knows", a, true)
 }
 
-// loseControls drops what asks a worker for x, and lets all else arrive.
+// loseControls drops every SUBSCRIBE for x and delivers all other frames. It returns the number dropped.
 func loseControls(o *driver.Origin) int {
 	n := 0
 	for {
@@ -189,7 +189,8 @@ func loseControls(o *driver.Origin) int {
 	}
 }
 
-// retried loses so many SUBSCRIBEs in a row, those of one heartbeat each. A target that asks more often than it has to is no worse.
+// retried drops the SUBSCRIBE frames of the given number of consecutive attempts, one heartbeat apart, and checks that the next succeeds.
+// A target may resend more often than required.
 func retried(t *driver.T, times int) {
 	const law = "DATABUS-CONFIRM-002"
 	o := t.Origin()
@@ -217,7 +218,7 @@ func retried(t *driver.T, times int) {
 	t.Equal("DATABUS-CONFIRM-003", "how often anybody asks for the confirmed route in five heartbeats", 0, len(asks(o.All[from:], "x")))
 }
 
-// asks returns the posts that ask a worker for a topic.
+// asks returns the posts of SUBSCRIBE frames for a topic.
 func asks(ds driver.Effects, topic string) driver.Effects {
 	return ds.Of(driver.DidPost).Where(func(d *driver.Effect) bool {
 		return driver.ContainsAll(string(d.Message), []string{`"CONTROL"`, `"SUBSCRIBE"`, fmt.Sprintf("%q", topic)})
@@ -278,7 +279,7 @@ func retriedAtNudge(t *driver.T) {
 		"a confirmed route", fmt.Sprintf("%+v", r))
 }
 
-// retriedByOwner puts an unconfirmed route that names a subscriber, of which no control was sent.
+// retriedByOwner forges an unconfirmed route that names a subscriber, with no SUBSCRIBE sent, and checks that the tab confirms it.
 func retriedByOwner(t *driver.T) {
 	const law = "DATABUS-CONFIRM-002"
 	o := t.Origin()
@@ -302,7 +303,7 @@ func handoffNotRetried(t *driver.T) {
 		x.Subscribe("x")
 		o.Drain()
 	}
-	// An owner that registered later would have come back without the topic.
+	// Make the route newer than a's registration. Otherwise a counts as having rejoined after the handoff.
 	o.Pass(1)
 	b.PutRoute("x", driver.RouteRecord{WorkerID: b.Worker, TabID: b.ID, UpdatedAt: driver.StartTime + 1, Generation: 2, HandoffFrom: a.Worker})
 	from := len(o.All)
@@ -333,7 +334,7 @@ func neverAgain(t *driver.T) {
 	t.Equal(law, "when all have left and one comes back it is served", "[a]", o.Snapshot().Served("x"))
 }
 
-// silentForEver has the owner of a topic subscribe it while it is told that nobody does (DATABUS-RACE-001).
+// silentForEver reproduces DATABUS-RACE-001: a tab subscribes and elects itself while a stale UNSUBSCRIBE is in flight to it.
 func silentForEver(t *driver.T) {
 	const law = "DATABUS-CONFIRM-003"
 	o := t.Origin()

@@ -17,7 +17,7 @@ func posted(did driver.Effects, kind string) driver.Effects {
 	return did.Of(driver.DidPost).Where(func(d *driver.Effect) bool { return driver.ParseFrame(d.Message).Kind() == kind })
 }
 
-// trail says in a word or two each what happened, without what is said of workers, whose records change for many reasons.
+// trail summarizes the effects in a word or two each. It omits worker records and REGISTRY frames, which have many unrelated causes.
 func trail(did driver.Effects) []string {
 	out := []string{}
 	for _, d := range did {
@@ -37,7 +37,7 @@ func trail(did driver.Effects) []string {
 	return out
 }
 
-// called says which handlers were called with what, in order: tab, handler, data.
+// called lists the handler calls in order, each as "tab handler data".
 func called(did driver.Effects) []string {
 	out := []string{}
 	for _, d := range did.Of(driver.DidDispatch) {
@@ -46,25 +46,25 @@ func called(did driver.Effects) []string {
 	return out
 }
 
-// calledAnyOrder is called, sorted.
+// calledAnyOrder is like called, but sorts the result.
 func calledAnyOrder(did driver.Effects) []string {
 	out := called(did)
 	slices.Sort(out)
 	return out
 }
 
-// quiet wants none of some kinds of deeds.
+// quiet checks that did contains no effect of the given kinds.
 func quiet(t *driver.T, law, reason string, did driver.Effects, kinds ...string) bool {
 	return t.Equal(law, reason, "nothing", did.Of(kinds...))
 }
 
-// twoTabs opens two tabs. Where both could be elected A is, which comes first in every order.
+// twoTabs opens tabs A and B. A wins every tie in an election.
 func twoTabs(t *driver.T) (o *driver.Origin, a, b *driver.Tab) {
 	o = t.Origin()
 	return o, o.Tab("A"), o.Tab("B")
 }
 
-// fanned is pair with a topic x that B subscribes and A owns.
+// fanned is like twoTabs, with a topic x that B subscribes to and A owns.
 func fanned(t *driver.T) (o *driver.Origin, a, b *driver.Tab) {
 	o, a, b = twoTabs(t)
 	b.Subscribe("x")
@@ -73,7 +73,8 @@ func fanned(t *driver.T) (o *driver.Origin, a, b *driver.Tab) {
 	return o, a, b
 }
 
-// owns blocks the case unless a tab, and no other, owns a topic by its confirmed route, in memory and at the server.
+// owns checks a precondition: tab a alone owns the topic, by its confirmed route, in memory and at the server. Otherwise the case is
+// blocked.
 func owns(o *driver.Origin, a *driver.Tab, topic string) {
 	s := o.Snapshot()
 	r, _ := s.Route(topic)
@@ -81,7 +82,7 @@ func owns(o *driver.Origin, a *driver.Tab, topic string) {
 	o.T.Equal("", a.Name+" owns "+topic, fmt.Sprint(a.Worker, true, []string{a.Name}, []string{a.Name}), got)
 }
 
-// state is everything that a snapshot shows but the time, in one text.
+// state serializes a snapshot without its time, for comparisons.
 func state(s *driver.Snapshot) string {
 	s.Now = 0
 	text, err := json.Marshal(s.SnapshotReply)
@@ -91,7 +92,7 @@ func state(s *driver.Snapshot) string {
 	return string(text)
 }
 
-// controlFrame is a CONTROL as one worker sends it to another. Data is JSON, empty: none.
+// controlFrame returns the JSON of a CONTROL frame. data is a JSON value, or empty to omit it.
 func controlFrame(action, topic, from, to, data string) string {
 	if data != "" {
 		data = `,"data":` + data
@@ -100,14 +101,14 @@ func controlFrame(action, topic, from, to, data string) string {
 		action, topic, driver.Hash(topic), from, to, data)
 }
 
-// eventFrame is the EVENT with which a worker fans a publication out, as the bus at hand writes it: it is taken from one.
+// eventFrame returns an EVENT frame in the target's own format, captured by making the server publish.
 func eventFrame(o *driver.Origin, topic, data string) string {
 	sent := posted(o.Server(topic, data), driver.IsEvent)
 	o.T.Equal("", "a publication of the server is fanned out", 1, len(sent))
 	return string(sent[0].Message)
 }
 
-// routeKey is the key of a route in the storage, of which the worker record of a tab shows the beginning.
+// routeKey returns the storage key of a topic's route. The prefix is taken from a stored worker record.
 func routeKey(o *driver.Origin, topic string) string { return key(o, "route", driver.Hash(topic)) }
 
 // subscriberKey is the key of the subscriber record of a tab.
@@ -125,7 +126,7 @@ func key(o *driver.Origin, of, rest string) string {
 	return ""
 }
 
-// routeTo is a confirmed route to a tab.
+// routeTo returns the JSON of a confirmed route that names a tab.
 func routeTo(o *driver.Origin, topic string, to *driver.Tab, generation int64) string {
 	now := o.Snapshot().Now
 	return fmt.Sprintf(`{"topicKey":%q,"workerId":%q,"tabId":%q,"updatedAt":%d,"generation":%d,"confirmedAt":%d}`,
@@ -184,7 +185,7 @@ func controlShapeCases() []conformance.Case {
 	}
 }
 
-// controlTargetCases are about whom a frame concerns and what it does there.
+// controlTargetCases cover which worker a frame applies to, and its effect there.
 func controlTargetCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("control/for-another", "what is addressed to another worker changes nothing",
@@ -205,7 +206,7 @@ func controlTargetCases() []conformance.Case {
 		driver.Case("control/from-oneself", "a frame that the receiver itself sent changes nothing",
 			suitedef.Laws("DATABUS-CONTROL-002"), suitedef.Needs(driver.Forges), func(t *driver.T) {
 				o, a, b := fanned(t)
-				o.Remove(subscriberKey(o, "x", b)) // which a reconcile would mend
+				o.Remove(subscriberKey(o, "x", b)) // a reconcile would restore this record, and so be detected
 				before := state(o.Snapshot())
 				for _, action := range []string{driver.IsSubscribe, driver.IsUnsubscribe, driver.IsPublish} {
 					t.Equal("DATABUS-CONTROL-002", action+" from oneself", "nothing", a.Inject(controlFrame(action, "x", a.Worker, a.Worker, "1")))
@@ -284,10 +285,10 @@ func controlTargetCases() []conformance.Case {
 	}
 }
 
-// tabLike is an id that is like that of the worker, but is not.
+// tabLike returns an id that differs from the tab's worker id only in case.
 func tabLike(t *driver.Tab) string { return strings.ToUpper(t.Worker) }
 
-// firstTo returns the first frame of a kind under way to a tab.
+// firstTo returns the oldest frame of a kind in flight to a tab, and blocks the case if there is none.
 func firstTo(o *driver.Origin, to *driver.Tab, kind string) driver.InFlight {
 	for _, f := range o.Wire() {
 		if f.To == to.Name && driver.ParseFrame(f.Message).Kind() == kind {
@@ -350,7 +351,7 @@ func controlUnknownCases() []conformance.Case {
 	}
 }
 
-// receiveForged has a tab receive a frame that may make it throw, which is reported and nothing else.
+// receiveForged injects a frame. An exception from the target is only logged.
 func receiveForged(t *driver.T, to *driver.Tab, frame string) {
 	var r driver.EffectsReply
 	if thrown := t.Ask("inject", driver.InjectRequest{Tab: to.Name, Message: json.RawMessage(frame)}, &r); thrown != nil {
@@ -360,7 +361,7 @@ func receiveForged(t *driver.T, to *driver.Tab, frame string) {
 	to.Origin.Noted(r.Did)
 }
 
-// brokenFrames are frames for a worker with each member missing, of each wrong type and too big.
+// brokenFrames returns malformed frames for a worker: each member in turn is missing, of a wrong type or oversized.
 func brokenFrames(worker string) []string {
 	whole := []string{
 		controlFrame(driver.IsSubscribe, "z", "workerZ", worker, "1"), controlFrame(driver.IsUnsubscribe, "z", "workerZ", worker, "1"),

@@ -41,7 +41,7 @@ func degradeCases() []conformance.Case {
 	}
 }
 
-// degrades starts a tab that cannot coordinate, because its writes are refused or as the request says.
+// degrades checks a tab that cannot coordinate, because q removes its storage or channel or, if full is set, all its writes fail.
 func degrades(t *driver.T, q driver.TabRequest, full bool) {
 	const law = "DATABUS-DEGRADE-001"
 	o := t.Origin()
@@ -71,7 +71,7 @@ func degrades(t *driver.T, q driver.TabRequest, full bool) {
 	o.Served(law, "it serves itself", "x", a)
 }
 
-// ofRecord reports whether a deed is about a record of coordination, and not about the probe.
+// ofRecord reports whether an effect concerns a worker, route or subscriber record, rather than the storage probe.
 func ofRecord(d *driver.Effect) bool { return driver.KeyFamily(d.Key) != "other" }
 
 func coordinates(t *driver.T) {
@@ -211,7 +211,7 @@ func degradedMany(t *driver.T) {
 	t.Equal(law, "how often it leaves", 1, driver.CountOf(a.Unsubscribe("x"), "tunsub x"))
 }
 
-// pickedFor asks for the worker of a mode.
+// pickedFor asks which kind of worker the target picks for a mode.
 func pickedFor(t *driver.T, mode string, shared, dedicated bool) driver.BackendPickReply {
 	var r driver.BackendPickReply
 	t.MustAsk("backend-pick", driver.BackendPickRequest{Mode: mode, Shared: shared, Dedicated: dedicated}, &r)

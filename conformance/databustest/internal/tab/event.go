@@ -60,7 +60,7 @@ func eventTypeCases() []conformance.Case {
 	}
 }
 
-// eventFanCases are about what the fan-out promises and what it does not.
+// eventFanCases cover the guarantees and limits of forwarding publications to other tabs.
 func eventFanCases() []conformance.Case {
 	const law = "DATABUS-EVENT-002"
 	return []conformance.Case{

@@ -9,8 +9,8 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// fenceCases are about what a tab does with a request or a storage that its own view of the route speaks against. Each is a pair: what the
-// fences prevent, and what 0.1.0 does there.
+// fenceCases cover frames that contradict the receiver's view of the route, and a worker's missing record. Several come in pairs: the
+// behaviour of the fenced version, and that of 0.1.0.
 func fenceCases() []conformance.Case {
 	return []conformance.Case{
 		driver.OnlyVersion(driver.Fenced, driver.Case("fence/an-old-unsubscribe-is-refused", "an UNSUBSCRIBE arrives when the tab owns the topic again",
@@ -40,8 +40,8 @@ func fenceCases() []conformance.Case {
 	}
 }
 
-// oldUnsubscribe has the tab A subscribe and own x while a SUBSCRIBE and an UNSUBSCRIBE of B are under way to it, and returns what it does
-// when they come.
+// oldUnsubscribe makes A subscribe to and own x while a SUBSCRIBE and an UNSUBSCRIBE from B are in flight to it. It returns A's effects
+// when they arrive.
 func oldUnsubscribe(t *driver.T) (o *driver.Origin, did driver.Effects) {
 	o = t.Origin()
 	a, b := o.Tab("A"), o.Tab("B")
@@ -66,7 +66,7 @@ func oldUnsubscribeIsObeyed(t *driver.T) {
 	serves(o, "DATABUS-CONTROL-004", "x")
 }
 
-// serves checks which tabs own a topic and are sent it by the server.
+// serves checks that exactly the given tabs own a topic and receive it from the server.
 func serves(o *driver.Origin, law, topic string, tabs ...string) {
 	s := o.Snapshot()
 	o.T.Equal(law, "tabs that own the topic", tabs, s.Assigned(topic))
@@ -89,10 +89,10 @@ func letsGoLater(t *driver.T) {
 	serves(o, "DATABUS-UNSUBSCRIBE-005", "x")
 }
 
-// flushed opens a document whose bus runs, in an origin with manual flush.
+// flushed opens and starts a tab in an origin with manual flush, and flushes all tabs.
 func flushed(o *driver.Origin, name string) *driver.Tab {
 	t := o.Tab(name)
-	for range 3 { // what arrives has more to write
+	for range 3 { // delivered frames cause more writes
 		for _, other := range o.Tabs {
 			other.Flush()
 		}
@@ -149,7 +149,7 @@ func foreignSubscribeIsObeyed(t *driver.T) {
 	serves(o, "DATABUS-CONTROL-004", "x", "A", "B")
 }
 
-// outrun has B elect A for x, and A hear of it before B has written the route.
+// outrun makes B elect A for x, and delivers the SUBSCRIBE before B has flushed the route. It returns A's effects.
 func outrun(t *driver.T) (o *driver.Origin, did driver.Effects) {
 	o = t.OriginWith(driver.OriginRequest{Flush: driver.FlushManual})
 	a, b := flushed(o, "A"), flushed(o, "B")

@@ -14,12 +14,12 @@ func gateCases() []conformance.Case {
 	return slices.Concat(gateFirstCases(), gateSecondCases(), gateThirdCases(), gateAssignedCases(), gateThrowCases())
 }
 
-// dropped wants a publication to have gone nowhere.
+// dropped checks that a publication caused no EVENT, handler call or error.
 func dropped(t *driver.T, law, reason string, did driver.Effects) {
 	t.Equal(law, reason, "nothing", append(posted(did, driver.IsEvent), did.Of(driver.DidDispatch, driver.DidError)...))
 }
 
-// gateFirstCases are about publications that a transport hands in though its worker does not own the topic.
+// gateFirstCases cover publications that a transport delivers to a worker that does not own the topic.
 func gateFirstCases() []conformance.Case {
 	const law = "DATABUS-GATE-001"
 	return []conformance.Case{
@@ -118,7 +118,7 @@ func tabsOfDeeds(did driver.Effects) []any {
 	return out
 }
 
-// gateThirdCases are about tabs that do not want what they receive.
+// gateThirdCases cover publications that reach a tab that does not subscribe to their topic.
 func gateThirdCases() []conformance.Case {
 	const law, memory = "DATABUS-GATE-003", "DATABUS-GATE-006"
 	return []conformance.Case{

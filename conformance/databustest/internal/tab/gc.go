@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// gcCases are about records that nobody needs any more.
+// gcCases cover the garbage collection of stale records.
 func gcCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("gc/subscribers-of-a-crash", "all that a tab wanted goes when its worker is dead, and not before",

@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// generationCases are about the counter of a route.
+// generationCases cover a route's generation counter.
 func generationCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("generation/of-a-walk", "each owner that is written over another has the next generation, and no confirmation changes it",
@@ -50,7 +50,7 @@ func generationsOfAWalk(t *driver.T) {
 	})
 }
 
-// generation breaks a law unless the route of x is of this worker and generation.
+// generation checks the owner and generation of x's route.
 func generation(o *driver.Origin, law, when string, owner *driver.Tab, want int64) {
 	r, _ := o.Snapshot().Route("x")
 	o.T.Equal(law, "owner and generation "+when, fmt.Sprint(owner.Worker, " ", want), fmt.Sprint(r.WorkerID, " ", r.Generation))
@@ -82,7 +82,7 @@ func generationCounts(t *driver.T) {
 	generation(o, law, "after five heartbeats", c, 4)
 }
 
-// generationFollows has a tab take over topics of a worker that nobody knows.
+// generationFollows checks that a takeover from an unknown worker increments the stored generation, whatever its value.
 func generationFollows(t *driver.T) {
 	const law = "DATABUS-GENERATION-001"
 	for _, g := range []int64{1, 2, 9, 10, 999, 1 << 31, 1 << 40} {
@@ -94,7 +94,7 @@ func generationFollows(t *driver.T) {
 	}
 }
 
-// sameOwner has the owner of a topic be forgotten, and elected again.
+// sameOwner overwrites the route with an unknown owner, and checks that re-electing the previous owner still increments the generation.
 func sameOwner(t *driver.T) {
 	const law = "DATABUS-GENERATION-001"
 	o := t.Origin()
@@ -166,7 +166,7 @@ func generationTwice(t *driver.T) {
 	t.Equal(law, "what two tabs write that have seen nothing of each other", "[workerb 1 workera 1]", got)
 }
 
-// staleRelease moves a topic so many times, and has the next owner told of moves that are over.
+// staleRelease hands a topic over several times, then sends the new owner ROUTE_RELEASED frames of the earlier generations.
 func staleRelease(t *driver.T, moves int) {
 	const law = "DATABUS-GENERATION-003"
 	o := t.Origin()
@@ -200,12 +200,12 @@ func staleRelease(t *driver.T, moves int) {
 	t.Equal(law, "and serves", fmt.Sprintf("[%s]", next.Name), s.Served("x"))
 }
 
-// delayedRelease has two leaves of one owner, and the word of the first arrive after that of the second is stored.
+// delayedRelease makes one owner hand a topic over twice, and delivers the first ROUTE_RELEASED after the second handoff is stored.
 func delayedRelease(t *driver.T) {
 	const law = "DATABUS-GENERATION-003"
 	o := t.Origin()
 	a, b := o.Tab("a"), o.Tab("b")
-	c := o.TabWith("c", driver.TabRequest{Visibility: "hidden"}) // so that the other two are elected, whatever they have owned before
+	c := o.TabWith("c", driver.TabRequest{Visibility: "hidden"}) // hidden, so that a or b is elected regardless of load
 	c.Start()
 	for _, x := range []*driver.Tab{a, b, c} {
 		x.Subscribe("x")

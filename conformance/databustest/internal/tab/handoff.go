@@ -63,7 +63,7 @@ func handoffCases() []conformance.Case {
 	}
 }
 
-// ownedByA is an origin in which A owns topics that it and C want, and B is idle.
+// ownedByA returns an origin in which A owns the topics, A and C subscribe to them, and B is idle.
 func ownedByA(t *driver.T, q driver.OriginRequest, topics ...string) (o *driver.Origin, a, b, c *driver.Tab) {
 	o = t.OriginWith(q)
 	a = o.Tab("A")
@@ -79,7 +79,7 @@ func ownedByA(t *driver.T, q driver.OriginRequest, topics ...string) (o *driver.
 	return o, a, b, c
 }
 
-// told are the deeds of a leave that its law orders.
+// told summarizes the effects of a pagehide or stop, keeping only those whose order the handoff laws prescribe.
 func told(ds driver.Effects) []string {
 	return driver.StepsOf(ds.Where(func(d *driver.Effect) bool {
 		return !slices.Contains([]string{"write worker", driver.DidStatus + " " + d.Status, driver.DidSettled, driver.DidTrace, driver.DidLost}, driver.StepOf(d))

@@ -7,7 +7,7 @@ import (
 	"github.com/assay/assay/conformance/databustest/internal/driver"
 )
 
-// looseRelease is what is said of a target that takes a release newer than the route for one that fits.
+// looseRelease returns the finding for a target that accepts a ROUTE_RELEASED with a newer generation than the route's.
 func looseRelease(law string, did driver.Effects) conformance.Break {
 	return conformance.Break{
 		Law: law, Reason: "a release matches the generation of the route only if it is the same", Expected: "the frame is ignored", Seen: did.String(),
@@ -71,14 +71,14 @@ func dropsForTheDying(t *driver.T) {
 	o.Drain()
 	o.Served("", "of equal workers the first is chosen", "x", a)
 	c.Crash()
-	// C has been dead since 10001 ms, and nobody has looked since 9000 ms.
+	// C expires at 10001 ms, but the last reconcile was at 9000 ms, so its records are still stored.
 	o.Advance(11_000)
 	did := a.PageHide()
 	t.Equal(law, "the releases that it sends", 0, driver.CountOf(did, "post ROUTE_RELEASED"))
 	o.Owner(law, "afterwards", "x", nil)
 }
 
-// spreads gives B so many topics of its own, has A, which owns four that C wants, leave, and wants B and C to get so many of them.
+// spreads checks how A's four topics are distributed when A leaves: B, which already owns load topics, must get toB, and C must get toC.
 func spreads(t *driver.T, load, toB, toC int) {
 	const law = "DATABUS-HANDOFF-007"
 	o := t.Origin()
@@ -109,7 +109,7 @@ func spreads(t *driver.T, load, toB, toC int) {
 	t.Equal(law, "and to the second", toC, got[c.Worker])
 }
 
-// losesOf has A leave, and the frames with a text that are then under way be lost.
+// losesOf makes A leave, drops the frames that contain text, and checks that the topic recovers within one heartbeat.
 func losesOf(t *driver.T, leave func(*driver.Tab) driver.Effects, text string) {
 	o, a, _, c := ownedByA(t, driver.OriginRequest{}, "x")
 	leave(a)

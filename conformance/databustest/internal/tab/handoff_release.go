@@ -2,9 +2,9 @@ package tab
 
 import "github.com/assay/assay/conformance/databustest/internal/driver"
 
-// handOver writes, behind the back of all, that a topic of from goes to another tab, in the generation after the stored one.
+// handOver forges a route that hands a topic from one tab to another, with the next generation. No tab is notified.
 func handOver(o *driver.Origin, topic string, from, to *driver.Tab) driver.RouteRecord {
-	// A leaver that registered at the same moment may have come back from the handoff.
+	// Make the route newer than from's registration. Otherwise from counts as having rejoined after the handoff.
 	o.Pass(1)
 	s := o.Snapshot()
 	r, _ := s.Route(topic)
@@ -58,7 +58,7 @@ func waitsForRelease(t *driver.T) {
 	t.Equal("DATABUS-HANDOFF-008", "who owns the topic then", driver.TabNames(b), without(o.Snapshot().Assigned("x"), a.Name))
 }
 
-// without returns the names but one.
+// without returns all without name.
 func without(all []string, name string) []string {
 	out := []string{}
 	for _, n := range all {
@@ -69,7 +69,7 @@ func without(all []string, name string) []string {
 	return out
 }
 
-// ignores wants a tab to take no notice of a frame.
+// ignores checks that a tab ignores an injected frame.
 func ignores(b *driver.Tab, law, why, frame string) {
 	o := b.Origin
 	did := b.Inject(frame)

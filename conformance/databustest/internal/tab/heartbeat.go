@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// heartbeatCases are about what a worker does from time to time.
+// heartbeatCases cover a worker's periodic work: heartbeats, reconciles and pings.
 func heartbeatCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("heartbeat/every-3000-ms", "a worker writes its record every 3000 ms, not earlier, and tells nobody",
@@ -94,7 +94,7 @@ func beatsAndReconciles(t *driver.T) {
 	t.Equal("DATABUS-HEARTBEAT-002", "who is recorded as a subscriber", []string{a.ID}, o.Snapshot().Subscribers("x"))
 }
 
-// reconcilesInOrder has one reconcile find something of every kind.
+// reconcilesInOrder plants one stale record of each kind, and checks the order in which one reconcile handles them.
 func reconcilesInOrder(t *driver.T) {
 	const law = "DATABUS-HEARTBEAT-002"
 	o := t.Origin()
@@ -170,7 +170,7 @@ func reconcilesRole(t *driver.T) {
 	t.Equal(law, "the roles when one is dead", []string{"active", "active", "active"}, rolesOf(o, []*driver.Tab{tabs[0], tabs[2], tabs[3]}))
 }
 
-// rolesOf are those that the workers of tabs have recorded.
+// rolesOf returns the role in each tab's stored worker record.
 func rolesOf(o *driver.Origin, tabs []*driver.Tab) []string {
 	s := o.Snapshot()
 	var out []string

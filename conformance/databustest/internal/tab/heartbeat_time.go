@@ -14,7 +14,7 @@ func beatsNoMore(t *driver.T, leave func(*driver.Tab) driver.Effects) {
 	t.Equal(law, "whether it is recorded", false, found)
 }
 
-// ticks are the moments of the heartbeats among deeds, in ms from the start of the case.
+// ticks returns the distinct times at which a worker record was written, in ms from the start of the case.
 func ticks(ds driver.Effects) []int64 {
 	var at []int64
 	for _, d := range ds.Family("worker") {
@@ -50,7 +50,7 @@ func beatsOnce(t *driver.T) {
 	t.Equal(law, "when it writes", []int64{5500, 8500}, ticks(o.Pass(8000)))
 }
 
-// pinged asks when a tab pings.
+// pinged asks at which times a tab pings its SharedWorker.
 func pinged(t *driver.T, interval string, until int64) driver.BackendPingReply {
 	var r driver.BackendPingReply
 	t.MustAsk("backend-ping", driver.BackendPingRequest{Interval: interval, Until: until}, &r)
@@ -74,7 +74,7 @@ func pingIntervals(t *driver.T) {
 	}
 }
 
-// ports asks what becomes of ports.
+// ports asks when a SharedWorker ends its ports, given the messages that arrive on them.
 func ports(t *driver.T, until int64, messages ...driver.PortMessage) []driver.PortEnded {
 	var r driver.BackendPortsReply
 	t.MustAsk("backend-ports", driver.BackendPortsRequest{Until: until, Messages: messages}, &r)

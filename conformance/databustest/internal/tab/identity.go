@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// identityCases are about the ids of tabs and workers that nobody has configured.
+// identityCases cover the tab and worker ids that a bus generates when none are configured.
 func identityCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("identity/fresh", "documents without a session have different ids",
@@ -30,7 +30,7 @@ func identityCases() []conformance.Case {
 	}
 }
 
-// document opens a document with a bus that runs and has made its own ids.
+// document opens and starts a tab whose bus generates its own ids.
 func document(o *driver.Origin, name string, q driver.TabRequest) *driver.Tab {
 	q.Tab = name
 	o.Do("tab", q)
@@ -43,7 +43,7 @@ func document(o *driver.Origin, name string, q driver.TabRequest) *driver.Tab {
 	return t
 }
 
-// distinct breaks a law if an id is there twice.
+// distinct checks that the ids are all different.
 func distinct(t *driver.T, law, what string, ids ...string) {
 	seen := map[string]bool{}
 	for _, id := range ids {
@@ -149,7 +149,7 @@ func openerApart(t *driver.T) {
 	s := o.Snapshot()
 	t.Equal(law, "when the opened page leaves, its opener subscribes on", fmt.Sprint([]string{a.ID}), s.Subscribers("x"))
 	t.Equal(law, "and is served", 1, len(s.Served("x")))
-	// Its session holds what it has made.
+	// b's session storage holds the id that b generated, so a reload finds it.
 	b.Stop()
 	b.Crash()
 	t.Equal(law, "without an opener the opened page finds its own id again", b.ID, document(o, "b", driver.TabRequest{Session: "b"}).ID)
@@ -167,7 +167,7 @@ func openerEmpty(t *driver.T) {
 	t.Equal(law, "its tabId when it has stopped and started", b.ID, o.Snapshot().Tab(b).TabID)
 }
 
-// keepsCopy has two documents share a tabId, and with it what they subscribe.
+// keepsCopy checks that a page with a copied session and no opener shares the original's tabId, and so its subscriber records.
 func keepsCopy(t *driver.T) {
 	const law = "DATABUS-IDENTITY-003"
 	o := t.Origin()

@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// invariantCases are about what holds in every state of some given histories.
+// invariantCases check invariants after every step of some fixed scenarios.
 func invariantCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("inv/records", "in every state of a long history each record is in order, and each load is that of its worker",
@@ -35,17 +35,17 @@ func invariantCases() []conformance.Case {
 	}
 }
 
-// A lived is the world of a history at one moment: what each tab wants, and what the last step did.
+// A lived is the state of the history scenario: each tab's expected subscriptions, and the effects of the last step.
 type lived struct {
 	o     *driver.Origin
 	tabs  []*driver.Tab
 	wants map[string][]string // by the name of the tab, sorted
 	did   driver.Effects
-	quiet bool // no frame is under way and no fault is left
+	quiet bool // no frame is in flight and the cluster has had time to recover
 	step  int
 }
 
-// want notes that a tab wants a topic, or no longer does.
+// want records that a tab subscribes to a topic, or no longer does.
 func (l *lived) want(one *driver.Tab, topic string, wanted bool) {
 	l.wants[one.Name] = slices.DeleteFunc(l.wants[one.Name], func(s string) bool { return s == topic })
 	if wanted {
@@ -53,7 +53,7 @@ func (l *lived) want(one *driver.Tab, topic string, wanted bool) {
 	}
 }
 
-// stranger returns a tab that owns nothing of a topic, neither in its memory nor by the stored route.
+// stranger returns a tab that does not own the topic, either in memory or by the stored route.
 func (l *lived) stranger(topic string) *driver.Tab {
 	s := l.o.Snapshot()
 	for _, one := range slices.Backward(l.tabs) {
@@ -75,7 +75,7 @@ func (l *lived) unsub(n int, topic string) {
 	l.want(l.tabs[n], topic, false)
 }
 
-// history has three tabs live through a good deal, and checks the world after each step.
+// history runs a long fixed scenario with three tabs, and calls check after each step.
 func history(t *driver.T, check func(*driver.T, *lived)) {
 	o := t.Origin()
 	l := &lived{o: o, tabs: []*driver.Tab{o.Tab("A"), o.Tab("B"), o.Tab("C")}, wants: map[string][]string{}}

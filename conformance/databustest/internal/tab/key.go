@@ -11,7 +11,7 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// keyCases are about the names under which coordination is stored, and about what must not stand there.
+// keyCases cover the format of storage keys, and the plain text that must never be stored.
 func keyCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("key/families", "whatever tabs do, each key is that of a worker, a route or a subscriber",
@@ -44,7 +44,7 @@ func keyCases() []conformance.Case {
 
 const defaultPrefix = "cross-tab-worker-databus"
 
-// root returns what the keys of the cluster of a tab begin with: prefix and clusterHash.
+// root returns the common start of the keys in a tab's cluster: prefix and clusterHash.
 func root(o *driver.Origin, t *driver.Tab) string {
 	for key := range o.Snapshot().Storage {
 		if k := keyOf(key); k.family == "worker" && k.id == t.Worker {
@@ -55,7 +55,7 @@ func root(o *driver.Origin, t *driver.Tab) string {
 	return ""
 }
 
-// keyFamilies walks, and looks at each key.
+// keyFamilies checks the form of every stored key during a random walk.
 func keyFamilies(t *driver.T) {
 	const law = "DATABUS-KEY-001"
 	root := ""
@@ -86,7 +86,7 @@ func usesDefaultPrefix(t *driver.T) {
 		"a cluster key is hashed as a topic is", "95d6d57b49595457c105bb5cb8414e50", keys[0])
 }
 
-// ownPrefix has tabs of two prefixes and one cluster key subscribe one topic.
+// ownPrefix subscribes two tabs with the same cluster key but different prefixes to one topic.
 func ownPrefix(t *driver.T) {
 	o := t.Origin()
 	a := o.TabWith("a", driver.TabRequest{ClusterKey: "k", Prefix: "bus.1"})
@@ -107,7 +107,7 @@ func ownPrefix(t *driver.T) {
 	t.Equal("DATABUS-KEY-004", "each tab finds no route, and owns the topic", "[a b]", s.Assigned("x"))
 }
 
-// goldenTopics are the texts of DATABUS-KEY-002 that may be the name of a topic.
+// goldenTopics returns the test vectors of DATABUS-KEY-002 that are valid topic names, with their hashes.
 func goldenTopics() map[string]string {
 	return map[string]string{
 		"x":           "350cf08ecd12bd0d7f41ee7a93db2dd5",
@@ -156,7 +156,7 @@ func oddTopics(t *driver.T) {
 	t.Equal("DATABUS-KEY-002", "different texts have different keys", len(topics), len(s.Routes))
 }
 
-// sameKeys has three tabs subscribe topics that they own in turn.
+// sameKeys checks that three tabs derive the same key for each topic, in frames and in records.
 func sameKeys(t *driver.T) {
 	o := t.Origin()
 	tabs := []*driver.Tab{o.Tab("a"), o.Tab("b"), o.Tab("c")}
@@ -174,7 +174,7 @@ func sameKeys(t *driver.T) {
 	t.Equal("DATABUS-KEY-002", "the tabs agree on one route for each topic", 6, len(o.Snapshot().Routes))
 }
 
-// marks are texts that must not be stored, and silent reports it of what is and was stored.
+// marks are marker strings used in topics, cluster keys and payloads. They must never appear in the storage.
 var marks = []string{"markedtopic", "markedcluster", "markeddata", "markedpayload"}
 
 func checkNoPlaintext(o *driver.Origin, when string) {
@@ -236,7 +236,7 @@ func noPlaintextMoving(t *driver.T) {
 	checkNoPlaintext(o, "while topics move")
 }
 
-// clustersApart has two tabs of each of two clusters use one topic.
+// clustersApart checks that two clusters of two tabs each can use the same topic independently.
 func clustersApart(t *driver.T) {
 	const law = "DATABUS-KEY-004"
 	o := t.Origin()
@@ -282,12 +282,12 @@ func hashOf(key string) string {
 	return key
 }
 
-// clusterOf returns the number of the cluster of a tab, of which each has two.
+// clusterOf returns the index of a tab's cluster. Each consecutive pair of tabs forms one cluster.
 func clusterOf(o *driver.Origin, tabs []*driver.Tab, name string) int {
 	return slices.IndexFunc(tabs, func(t *driver.Tab) bool { return t.Name == name }) / 2
 }
 
-// sorted returns deeds in one line, in the order of their texts.
+// sorted formats effects on one line, sorted by their text.
 func sorted(ds driver.Effects) string {
 	lines := make([]string, len(ds))
 	for i, d := range ds {
@@ -297,7 +297,7 @@ func sorted(ds driver.Effects) string {
 	return strings.Join(lines, "; ")
 }
 
-// clusterAlone has the two tabs of a cluster do the same with and without another cluster on the origin.
+// clusterAlone checks that a cluster's effects are the same with and without a second cluster on the origin.
 func clusterAlone(t *driver.T) {
 	run := func(beside bool) []string {
 		o := t.Origin()
@@ -326,7 +326,7 @@ func clusterAlone(t *driver.T) {
 	sameLines(t, "DATABUS-KEY-004", "beside another cluster all is as it is alone", run(false), run(true))
 }
 
-// ownSubscriber walks, and looks at who writes subscribers.
+// ownSubscriber checks during a random walk that each tab writes only its own subscriber keys.
 func ownSubscriber(t *driver.T) {
 	newWalk(t, 150, watch{deed: func(w *walk, d *driver.Effect) {
 		if k := keyOf(d.Key); d.Kind == driver.DidWrite && k.family == "subscriber" {
@@ -335,7 +335,7 @@ func ownSubscriber(t *driver.T) {
 	}})
 }
 
-// subscribersAtOnce has tabs subscribe and unsubscribe between the decision and the write of each other.
+// subscribersAtOnce makes several tabs subscribe and unsubscribe before any of them flushes, and checks that no update is lost.
 func subscribersAtOnce(t *driver.T) {
 	const law = "DATABUS-KEY-005"
 	o := t.OriginWith(driver.OriginRequest{Flush: driver.FlushManual})
@@ -384,7 +384,7 @@ func oneKey(t *driver.T) {
 	}
 }
 
-// atRest compares the keys that are stored with what they are to stand for.
+// atRest checks that the storage holds exactly the given numbers of worker, route and subscriber records.
 func atRest(o *driver.Origin, workers, routes, subscriptions int) {
 	s := o.Snapshot()
 	n := 0

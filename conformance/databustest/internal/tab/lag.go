@@ -8,11 +8,10 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// manyFrames is more than any of these cases needs to come to rest.
+// manyFrames exceeds the number of frames that any of these cases needs to converge.
 const manyFrames = 300
 
-// lagCases are about tabs that hear of something before they can see it: between processes a browser delivers a frame before the writes
-// that its sender made first.
+// lagCases cover frames that arrive before the sender's earlier writes are visible, as happens between browser processes.
 func lagCases() []conformance.Case {
 	behind := suitedef.Needs(driver.Replicated)
 	return []conformance.Case{
@@ -43,7 +42,7 @@ func lagCases() []conformance.Case {
 	}
 }
 
-// apart is an origin whose tabs run, have seen all, and see from now on what they are shown.
+// apart returns an origin with replicated storage and running, up-to-date tabs. Later writes reach other tabs only through Sync.
 func apart(t *driver.T, names ...string) (o *driver.Origin, tabs []*driver.Tab) {
 	o = t.OriginWith(driver.OriginRequest{Storage: driver.StorageReplicated})
 	for _, name := range names {
@@ -53,14 +52,14 @@ func apart(t *driver.T, names ...string) (o *driver.Origin, tabs []*driver.Tab) 
 	return o, tabs
 }
 
-// showWrites has all tabs see what was written.
+// showWrites brings every tab's replica up to date.
 func showWrites(o *driver.Origin) {
 	for _, t := range o.Tabs {
 		t.Sync(0)
 	}
 }
 
-// showAll lets frames arrive, each when its receiver has seen all.
+// showAll delivers all frames, syncing every replica before each one.
 func showAll(o *driver.Origin) driver.Effects {
 	var did driver.Effects
 	for range manyFrames {
@@ -75,7 +74,7 @@ func showAll(o *driver.Origin) driver.Effects {
 	return nil
 }
 
-// passHeartbeat lets one heartbeat pass in which nobody is behind.
+// passHeartbeat advances the clock by one heartbeat, keeping all replicas up to date.
 func passHeartbeat(o *driver.Origin) driver.Effects {
 	did := showAll(o)
 	for range driver.Heartbeat / beatPiece {
@@ -85,13 +84,13 @@ func passHeartbeat(o *driver.Origin) driver.Effects {
 	return did
 }
 
-// Times in ms: by how much views are behind that catch up, and how often they do afterwards.
+// In ms: viewLag is how long replicas lag before they catch up, and beatPiece is the interval between syncs afterwards.
 const (
 	viewLag   = 10
 	beatPiece = 50
 )
 
-// recovers has a tab, and no other, serve a topic within one heartbeat in which views are not behind.
+// recovers checks that, within one heartbeat after the lag ends, the given tab alone serves the topic.
 func recovers(o *driver.Origin, law, why, topic string, by *driver.Tab) {
 	from := o.Snapshot().Now
 	o.Pass(viewLag)
@@ -104,7 +103,7 @@ func recovers(o *driver.Origin, law, why, topic string, by *driver.Tab) {
 	o.T.Check(r.ConfirmedAt != 0, law, why+": the route of "+topic+" is confirmed", "confirmed", "not confirmed")
 }
 
-// electUnseen has B elect A, which hears of it and sees nothing, and returns what A does.
+// electUnseen makes B elect A, and delivers B's frames before A can see the route. It returns A's effects.
 func electUnseen(t *driver.T) (o *driver.Origin, a *driver.Tab, did driver.Effects) {
 	o, tabs := apart(t, "A", "B")
 	a, b := tabs[0], tabs[1]
@@ -128,7 +127,7 @@ func obeyedUnseen(t *driver.T) {
 	recovers(o, "DATABUS-RACE-009", "asked again", "x", a)
 }
 
-// electEachOther has A and B elect each other for one topic. Either has more to do than the other, as far as it can see.
+// electEachOther makes A and B elect each other for x: in its own lagging view, each has the higher load.
 func electEachOther(t *driver.T) *driver.Origin {
 	o, tabs := apart(t, "B")
 	b := tabs[0]
@@ -166,7 +165,7 @@ func electionsGoRound(t *driver.T) {
 	o.Single("DATABUS-RACE-009", "seen by both, it heals", "x")
 }
 
-// behindAnOwner has A own x, for itself and one other.
+// behindAnOwner is like apart, with A owning x, and A and the tab named other subscribed to it.
 func behindAnOwner(t *driver.T, other string, names ...string) (o *driver.Origin, tabs []*driver.Tab) {
 	o, tabs = apart(t, names...)
 	a := tabs[0]
@@ -216,7 +215,8 @@ func subscribesAtALeaver(t *driver.T) {
 	recovers(o, "DATABUS-LIVE-002", "within a heartbeat", "x", b)
 }
 
-// unsubscribeUnseen has B, for whom A owns x, unsubscribe it, and returns what A does that sees nothing of it.
+// unsubscribeUnseen makes B, the only subscriber of x, unsubscribe, and delivers its frames before the owner A can see its writes. It
+// returns A's effects.
 func unsubscribeUnseen(t *driver.T) (o *driver.Origin, did driver.Effects) {
 	o, tabs := apart(t, "A", "B")
 	a, b := tabs[0], tabs[1]
@@ -241,7 +241,7 @@ func unsubscribeObeyed(t *driver.T) {
 	o.Served("DATABUS-LIVE-004", "a heartbeat later", "x")
 }
 
-// unseenBy has B subscribe what A owns, unseen by A, which then goes.
+// unseenBy makes B subscribe to A's topic. Before A sees B's record, A gives the topic up through goes. The topic must then recover.
 func unseenBy(t *driver.T, law string, goes func(a *driver.Tab) driver.Effects) {
 	o, tabs := apart(t, "A", "B")
 	a, b := tabs[0], tabs[1]

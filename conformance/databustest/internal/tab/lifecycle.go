@@ -74,7 +74,7 @@ func stopCases() []conformance.Case {
 	}
 }
 
-// settled returns how a call ended: "" if it has not, "ok", or its error.
+// settled returns the result of a call: "ok", "error", or "" if it is still pending.
 func settled(ds driver.Effects, call string) string {
 	for _, d := range ds.Of(driver.DidSettled) {
 		if d.Call == call {
@@ -87,7 +87,7 @@ func settled(ds driver.Effects, call string) string {
 	return ""
 }
 
-// waiting is a tab whose openings wait.
+// waiting opens a tab whose attempts to open the transport stay pending until the case completes them.
 func waiting(o *driver.Origin, name string) *driver.Tab {
 	return o.TabWith(name, driver.TabRequest{Opens: driver.OpensManual})
 }
@@ -152,13 +152,13 @@ func blinksOften(t *driver.T) {
 	t.Equal("DATABUS-LIFECYCLE-004", "how often x is subscribed in the last session", 1, len(sinceLast(o.All, driver.DidTStart).Of(driver.DidTSub)))
 }
 
-// opening reports whether the last opening of a tab that waits has not ended: a bus that is not connected and asked for one last.
+// opening reports whether a tab's transport is still opening: its last request was an open, and it is not connected.
 func opening(t *driver.T, a *driver.Tab) bool {
 	last := a.Origin.All.By(a).Of(driver.DidTStart, driver.DidTStop)
 	return len(last) > 0 && last[len(last)-1].Kind == driver.DidTStart && a.Origin.Snapshot().Tab(a).Status != "connected"
 }
 
-// sinceLast returns the deeds from the last one of a kind on.
+// sinceLast returns the effects from the last one of the given kind onwards.
 func sinceLast(ds driver.Effects, kind string) driver.Effects {
 	last := 0
 	for i, d := range ds {
@@ -169,7 +169,7 @@ func sinceLast(ds driver.Effects, kind string) driver.Effects {
 	return ds[last:]
 }
 
-// inRow wants no opening while another session is open, unless that one was lost.
+// inRow checks that the transport is never opened again before its previous connection has stopped or failed.
 func inRow(t *driver.T, law string, ds driver.Effects) {
 	open := false
 	for _, d := range ds {

@@ -84,7 +84,7 @@ func hiddenDeaf(t *driver.T) {
 	t.Equal(law, "what others publish goes to the next owner", []string{"3"}, published(did.By(b)))
 }
 
-// published are the data of what a transport published.
+// published returns the data of each publication sent on a transport.
 func published(ds driver.Effects) []string {
 	out := []string{}
 	for _, d := range ds.Of(driver.DidTPub) {

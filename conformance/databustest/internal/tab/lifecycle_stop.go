@@ -157,7 +157,7 @@ func showsWhileStopping(t *driver.T) {
 	t.Equal(law, "the status in the end", "disconnected", o.Snapshot().Tab(a).Status)
 }
 
-// agrees wants the four sets of a tab to fit each other, now that all is quiet.
+// agrees checks that a quiescent tab's handlers, subscriptions, assignments and transport subscriptions are consistent.
 func agrees(t *driver.T, a *driver.Tab, why string, wants ...string) {
 	const law = "DATABUS-LIFECYCLE-008"
 	v := a.Origin.Snapshot().Tab(a)

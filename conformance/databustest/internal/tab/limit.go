@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// limitCases are about what is not promised, and what a target must not do instead.
+// limitCases cover the protocol's known limits, and the guarantees that must hold despite them.
 func limitCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("limit/two-alike", "two publications that are alike are two",
@@ -166,7 +166,7 @@ func endsForged(t *driver.T) {
 	o.Served("DATABUS-LIMIT-005", "in the end", "x", a)
 }
 
-// forged are messages that no tab would send.
+// forged returns malformed or implausible messages that no tab would send.
 func forged(from, to string) []string {
 	long := fmt.Sprintf("%01000d", 0)
 	return []string{

@@ -10,7 +10,7 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// liveCases are about what comes about in the end.
+// liveCases cover liveness: the states that the cluster must eventually reach.
 func liveCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("live/takeover", "a dead owner is replaced within 13000 ms of its last heartbeat",
@@ -163,12 +163,12 @@ func leavesInARow(t *driver.T) {
 	t.Equal(law, "the generation after four leaves", 5, r.Generation)
 }
 
-// A room is one of many clusters in which the same is done.
+// A room is one of several clusters that run the same scenario, each losing a different frame.
 type room struct {
 	a, b, c *driver.Tab
 	x, y    string // topics
-	passed  int    // how many frames arrived or were lost
-	lose    int    // the place of the one that is lost; -1: none
+	passed  int    // number of frames delivered or dropped so far
+	lose    int    // index of the frame to drop; -1: none
 	lost    string
 }
 
@@ -186,7 +186,7 @@ func roomOf(o *driver.Origin, n, lose int) *room {
 	return r
 }
 
-// arrive lets all frames arrive but for the one that is lost.
+// arrive delivers all frames, except the one at index r.lose.
 func (r *room) arrive(o *driver.Origin) {
 	for {
 		all := o.Wire()
@@ -203,7 +203,7 @@ func (r *room) arrive(o *driver.Origin) {
 	}
 }
 
-// run takes subscriptions up and gives them up; what is left is x, wanted by b and c.
+// run plays the scenario of subscribes and unsubscribes. At the end only x is subscribed, by b and c.
 func (r *room) run(o *driver.Origin) {
 	for _, do := range []func(){
 		func() { r.b.Subscribe(r.x) }, func() { r.c.Subscribe(r.y) }, func() { r.c.Subscribe(r.x) }, func() { r.c.Visibility("hidden") },
@@ -214,7 +214,7 @@ func (r *room) run(o *driver.Origin) {
 	}
 }
 
-// state is what one sees of a room, by the first letters of its tabs.
+// state summarizes a room, naming tabs by their first letter so that rooms can be compared.
 func (r *room) state(s *driver.Snapshot) string {
 	var out []string
 	for _, topic := range []string{r.x, r.y} {

@@ -6,7 +6,7 @@ import (
 	"github.com/assay/assay/conformance"
 )
 
-// movingCases are about owners that come and go, and about what is left behind.
+// movingCases gathers the cases about lifecycle, failures, changes of owner and cleanup.
 func movingCases() []conformance.Case {
 	return slices.Concat(
 		handoffCases(), heartbeatCases(), ttlCases(), gcCases(), lifecycleCases(), stopCases(), visibilityCases(), degradeCases(), reconnectCases(),

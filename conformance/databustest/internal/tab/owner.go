@@ -56,8 +56,8 @@ func ownerCases() []conformance.Case {
 	}
 }
 
-// elected returns the worker that equal views elect (DATABUS-OWNER-001, DATABUS-OWNER-002, DATABUS-OWNER-003), for ids of small letters
-// and digits.
+// elected returns the worker that must win an election among live (DATABUS-OWNER-001, DATABUS-OWNER-002, DATABUS-OWNER-003). Ids must
+// consist of lower-case letters and digits, since they are compared bytewise.
 func elected(live []driver.WorkerRecord, most int) string {
 	cut := eligible(live, most)
 	return slices.MinFunc(cut, func(a, b driver.WorkerRecord) int {
@@ -86,7 +86,7 @@ func eligible(live []driver.WorkerRecord, most int) []driver.WorkerRecord {
 	return cut[:min(most, len(cut))]
 }
 
-// An elector is a tab that elects among workers of which there is nothing but a record.
+// An elector is a real tab that holds elections among forged worker records.
 type elector struct {
 	*driver.Tab
 	root   string
@@ -101,7 +101,7 @@ func newElector(t *driver.T, q driver.TabRequest) *elector {
 	return x
 }
 
-// worker returns the record of a worker that is as others are.
+// worker returns a default worker record: connected, visible and without load.
 func worker(id string) driver.WorkerRecord {
 	return driver.WorkerRecord{
 		WorkerID: id, TabID: "tab of " + id, Role: "standby", Status: "connected", Visibility: "visible", HeartbeatAt: driver.StartTime,
@@ -109,7 +109,7 @@ func worker(id string) driver.WorkerRecord {
 	}
 }
 
-// among returns whom the tab elects for a topic that is new while these records are stored, in this order.
+// among stores the records in the given order, subscribes to a new topic, and returns the elected worker's id. It then undoes both.
 func (x *elector) among(workers ...driver.WorkerRecord) string {
 	for _, w := range workers {
 		value, _ := json.Marshal(w)
@@ -130,7 +130,8 @@ func (x *elector) among(workers ...driver.WorkerRecord) string {
 	return owner
 }
 
-// filterTable has a worker in each state elect with two others in each state, of ids before and behind its own.
+// filterTable checks elections for every combination of status and visibility of three workers. The elector's id sorts between the
+// others.
 func filterTable(t *driver.T) {
 	x := newElector(t, driver.TabRequest{})
 	type state struct{ status, visibility string }
@@ -155,7 +156,7 @@ func filterTable(t *driver.T) {
 				}
 				want := views(own)
 				if connecting := views(state{"connecting", own.visibility}); got == connecting && len(x.Origin.All[from:].Of(driver.DidTStart)) > 0 {
-					want = connecting // no law says whether it elects first or sees to its connection
+					want = connecting // the laws allow the tab to start reconnecting before it elects
 				}
 				law := "DATABUS-OWNER-001"
 				if first == own && last == own {
@@ -175,7 +176,7 @@ func healthyFirst(t *driver.T) {
 		o.Drain()
 		did, owner := c.Subscribe(when), o.Snapshot().Owner(when)
 		if owner == c.Worker && len(did.Of(driver.DidTStart)) > 0 {
-			want = owner // it has seen to its connection first, as it may
+			want = owner // the tab started reconnecting before the election, which is allowed
 		}
 		t.Equal(law, "the owner "+when, want, owner)
 		c.Unsubscribe(when)
@@ -192,14 +193,14 @@ func healthyFirst(t *driver.T) {
 	elects("when one of them fails", "workerc")
 	c.Status("disconnected")
 	elects("when none is healthy, and one is visible", "workera")
-	// What was asked of it has made it connect.
+	// Winning the last election made tab a reconnect, so disconnect it again.
 	a.Status("disconnected")
 	b.Visibility("visible")
 	c.Status("connecting")
 	elects("when one that connects is hidden", "workerc")
 }
 
-// cutOfFour has three workers own topics before a fourth comes that owns none.
+// cutOfFour checks that a fourth, newest worker is not eligible despite its zero load, until one of the older three dies.
 func cutOfFour(t *driver.T) {
 	const law = "DATABUS-OWNER-002"
 	o := t.Origin()
@@ -230,7 +231,7 @@ func cutOfFour(t *driver.T) {
 func cutEdge(t *driver.T) {
 	const law = "DATABUS-OWNER-002"
 	x := newElector(t, driver.TabRequest{})
-	// The elector registered at start.
+	// The elector registered at StartTime, so these workers are older.
 	aged := func(id string, age int64, load int) driver.WorkerRecord {
 		w := worker(id)
 		w.RegisteredAt, w.Load = driver.StartTime-age, load
@@ -281,7 +282,7 @@ func cutAfterFilter(t *driver.T) {
 	t.Equal("DATABUS-OWNER-002", "and three that failed those that have not", "worker4", x.among(workers...))
 }
 
-// randomViews has tabs elect among workers of few ages, loads and states, so that there are ties in all.
+// randomViews checks elections among random workers, drawn from few ages, loads and states so that ties are common.
 func randomViews(t *driver.T) {
 	rand := t.Rand()
 	for range 8 {
@@ -301,7 +302,7 @@ func randomViews(t *driver.T) {
 			t.Equal("DATABUS-OWNER-003", fmt.Sprintf("the owner of the first %d of %+v", most, live), elected(live, most), x.among(live[1:]...))
 		}
 	}
-	// What the filter and the cut say on their own.
+	// Check the visibility filter and the MaxActive limit separately.
 	x := newElector(t, driver.TabRequest{MaxActive: 1})
 	hidden, old := worker("workera"), worker("workerz")
 	hidden.Visibility, hidden.RegisteredAt = "hidden", driver.StartTime-2
@@ -353,7 +354,7 @@ func recordOrder(t *driver.T) {
 	turn(nil, workers)
 }
 
-// equalViews has three tabs make a route of one topic before any of them can see another's.
+// equalViews checks that three tabs elect the same owner for a topic when none can see the others' routes.
 func equalViews(t *driver.T) {
 	o := t.OriginWith(driver.OriginRequest{Flush: driver.FlushManual})
 	tabs := []*driver.Tab{o.Tab("a"), o.Tab("b"), o.Tab("c")}
@@ -374,19 +375,19 @@ func equalViews(t *driver.T) {
 	t.Equal("DATABUS-OWNER-003", "and is the owner", "workera", o.Snapshot().Owner("x"))
 }
 
-// collated are ids in the order of the root collation, in which letters of both cases mingle and punctuation comes first.
+// collated lists ids in Unicode root collation order, which puts punctuation first and interleaves upper and lower case.
 var collated = []string{
 	"_", "-1", "0", "10", "9", "a", "A", "a 1", "a_1", "a-1", "a-bd", "a.1", "a1", "ab", "aB", "Ab", "AB", "ab-c", "abc", "b", "B",
 	"e", "\u00e9", "f", "o", "\u00f6", "st", "tab/1", "tab1", "w_1", "w-1", "w.1", "w02", "w1", "w10", "w2", "wa", "WA", "wB", "z",
 	"Z", "\u044f",
 }
 
-// collation elects among each two of the ids, which differ in nothing else, with a cut of two or of one.
+// collation checks elections between pairs of workers that differ only in id, with MaxActive set to most.
 func collation(t *driver.T, most int) {
 	x := newElector(t, driver.TabRequest{Visibility: "hidden", MaxActive: most})
 	for i, first := range collated {
 		for j, second := range collated[i+1:] {
-			// Neighbours, and some of the others.
+			// Test close neighbours and a sample of the other pairs.
 			if j < 4 || (i+j)%5 == 0 {
 				t.Equal("DATABUS-OWNER-004", fmt.Sprintf("the owner of %q and %q", first, second), first, x.among(worker(second), worker(first)))
 			}

@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/conformance/databustest/internal/driver"
 )
 
-// electionsOfAWalk looks at each election of a walk: only without a route, or with one of a worker that is not live.
+// electionsOfAWalk checks that during a random walk every election happens with no route, or with a route whose owner is dead.
 func electionsOfAWalk(t *driver.T) {
 	elections := 0
 	routes(t, 300, func(w *walk, d *driver.Effect) {
@@ -24,7 +24,7 @@ func electionsOfAWalk(t *driver.T) {
 	t.Check(elections > 0, "", "there are elections", "some", "none")
 }
 
-// noElection has an owner be worse than others in each way but death.
+// noElection checks that a live owner keeps its topic even when other workers are better candidates in every respect.
 func noElection(t *driver.T) {
 	const law = "DATABUS-OWNER-005"
 	o := t.Origin()
@@ -131,7 +131,7 @@ func countsUnwritten(t *driver.T) {
 	t.Equal(law, "and serves it", "[b]", s.Served("x"))
 }
 
-// countsMemory has what is stored of the elector say that it is dead, or busy.
+// countsMemory checks that an elector uses its in-memory record even when its stored record has expired.
 func countsMemory(t *driver.T) {
 	const law = "DATABUS-OWNER-006"
 	x := newElector(t, driver.TabRequest{})
@@ -161,7 +161,7 @@ func ownerWithout(t *driver.T) {
 	t.Equal(law, "it stays the owner", "[a]", o.Snapshot().Served("x"))
 }
 
-// sixOwners has three workers that own topics hide before three others come.
+// sixOwners checks that there can be more owners than eligible workers: three owners become hidden, then three new tabs take new topics.
 func sixOwners(t *driver.T) {
 	const law = "DATABUS-OWNER-008"
 	o := t.Origin()
@@ -192,7 +192,7 @@ func sixOwners(t *driver.T) {
 	t.Equal(law, "each of them has one connection", 6, len(o.All.Of(driver.DidTStart)))
 }
 
-// roles compares the role that each worker has stored with the cut of all that are stored.
+// roles checks that each stored worker's role is active exactly if the worker is eligible.
 func roles(o *driver.Origin, when string) {
 	s := o.Snapshot()
 	var live []driver.WorkerRecord

@@ -88,7 +88,7 @@ func publishRouteCases() []conformance.Case {
 	}
 }
 
-// publishOnceCases are about how often a publication is made.
+// publishOnceCases check that a publication is sent at most once, and cover failures to send it.
 func publishOnceCases() []conformance.Case {
 	const once, failed, most = "DATABUS-PUBLISH-002", "DATABUS-PUBLISH-003", "DATABUS-PUBLISH-004"
 	return []conformance.Case{

@@ -15,8 +15,8 @@ import (
 	"github.com/assay/assay/corpus"
 )
 
-// raceCases are the ways into races which the machine of the data bus has found, as far as requests can take them: those that need nobody's
-// clock to run ahead. Under 0.1.0 a way comes to its race, which the law describes and nobody has to have; with the fences it must end well.
+// raceCases replays the model's counterexamples, for the races that adapter requests can reproduce: those in which no tab's clock has to
+// run ahead. Under 0.1.0 each one leads to its race, which the law describes but does not require. The fenced version must recover.
 func raceCases() []conformance.Case {
 	storm := "two workers without records elect each other out"
 	cases := []conformance.Case{
@@ -34,26 +34,26 @@ func raceCases() []conformance.Case {
 	return cases
 }
 
-// A race is a shortest way into one, in the words of the machine.
+// A race is the model's shortest counterexample for one race law, in the model's notation.
 type race struct {
 	Race  string   `yaml:"race"`
 	Title string   `yaml:"title"`
 	Tabs  int      `yaml:"tabs"`
 	Setup []string `yaml:"setup"`
 	Steps []step   `yaml:"steps"`
-	End   string   `yaml:"end"` // of the state
+	End   string   `yaml:"end"` // the model's final state
 
-	tabIDs map[string]string // of tabs that do not have their own
-	silent bool              // nothing but a call of a user ever mends it
+	tabIDs map[string]string // tab ids by tab name, for tabs that share another's id
+	silent bool              // the topic stays unserved until the application acts
 }
 
-// A step is what one tab does next.
+// A step is one action of the model, with its effects.
 type step struct {
 	Do      string   `yaml:"do"`
 	Effects []string `yaml:"effects"`
 }
 
-// races are those that requests can take.
+// races loads the counterexamples that adapter requests can reproduce.
 func races() []race {
 	more := map[string]race{
 		"001": {silent: true}, "002": {}, "003": {}, "004": {silent: true}, "009": {}, "012": {tabIDs: map[string]string{"A": "tabB"}}, "015": {},
@@ -74,15 +74,15 @@ func races() []race {
 	return out
 }
 
-// A racing origin takes the steps of a race.
+// A racing is an origin in which a counterexample is replayed.
 type racing struct {
 	*driver.Origin
 	late bool
 	tab  map[string]*driver.Tab
-	from int // how much had happened when the way began
+	from int // number of effects recorded before the first step
 }
 
-// way opens the tabs of a race and takes all steps. One for which there is nothing at hand is left out.
+// way opens a race's tabs and replays its setup and steps. A step that does not apply, such as deliver without a frame, is skipped.
 func way(t *driver.T, r race) *racing {
 	q := driver.OriginRequest{}
 	late := slices.ContainsFunc(r.Steps, func(s step) bool { return strings.HasPrefix(s.Do, "flush ") })
@@ -108,7 +108,7 @@ func way(t *driver.T, r race) *racing {
 	return w
 }
 
-// calm lets all arrive and be written.
+// calm delivers all frames and flushes all writes.
 func (w *racing) calm() {
 	for range 4 {
 		w.flush()
@@ -125,11 +125,11 @@ func (w *racing) flush() {
 	}
 }
 
-// take takes one step.
+// take performs one action, given in the model's notation.
 func (w *racing) take(do string) {
 	words := strings.Fields(do)
 	if len(words) == 1 {
-		return // publish: what the transports receive is a step of its own
+		return // publish: each transport's delivery is a separate receive step
 	}
 	x := w.tab[words[1]]
 	switch words[0] {
@@ -155,8 +155,8 @@ func (w *racing) take(do string) {
 	}
 }
 
-// hear delivers the next frame of one tab that another has to look at. Those that are addressed to somebody else are under way too, and are
-// none to the machine.
+// hear delivers from's frames to the tab to, up to the first that is a broadcast or addressed to it. The real channel also carries frames
+// addressed to other workers, which the model omits.
 func (w *racing) hear(to, from *driver.Tab) {
 	for _, f := range w.OnWire(to) {
 		if f.From == from.Name {
@@ -168,7 +168,7 @@ func (w *racing) hear(to, from *driver.Tab) {
 	}
 }
 
-// settle lets twenty heartbeats pass in which nothing is late.
+// settle runs twenty heartbeats, delivering and flushing everything after each.
 func (w *racing) settle() {
 	w.calm()
 	for range 20 {
@@ -177,7 +177,7 @@ func (w *racing) settle() {
 	}
 }
 
-// words describe the state as the machine does, without what tells no two ways apart.
+// words describes the routes and each tab's topics in the model's notation, omitting details that the comparison does not need.
 func (w *racing) words() []string {
 	s := w.Snapshot()
 	var out []string
@@ -201,7 +201,7 @@ func (w *racing) words() []string {
 	return out
 }
 
-// wordsOf are those of the end of a race.
+// wordsOf reduces the model's description of a final state to the format of words.
 func wordsOf(end string) []string {
 	route := regexp.MustCompile(`^([xy]: ->[A-C] gen \d+( from [A-C])?( confirmed)?) subscribers`)
 	worker := regexp.MustCompile(`^([A-C]) (?:running|suspended) (s\S+ a\S+ t\S+)`)
@@ -216,7 +216,7 @@ func wordsOf(end string) []string {
 	return out
 }
 
-// asked are what the transports have been asked on the way, as the machine says it.
+// asked returns the transport subscribes and unsubscribes during the replay, in the model's notation.
 func (w *racing) asked() []string {
 	out := []string{}
 	for _, d := range w.All[w.from:].Of(driver.DidTSub, driver.DidTUnsub) {
@@ -225,7 +225,7 @@ func (w *racing) asked() []string {
 	return out
 }
 
-// asks are what they are asked on the way of the machine.
+// asks returns the transport subscribes and unsubscribes in the model's counterexample.
 func (r race) asks() []string {
 	out := []string{}
 	for _, step := range r.Steps {
@@ -256,7 +256,7 @@ func endsWell(t *driver.T, r race) {
 	w.wanted("DATABUS-LIVE-005")
 }
 
-// wanted wants each topic that a tab wants to be served by one.
+// wanted checks that each topic with an active subscriber has exactly one owner.
 func (w *racing) wanted(law string) {
 	s := w.Snapshot()
 	for _, topic := range []string{"x", "y"} {
@@ -266,7 +266,8 @@ func (w *racing) wanted(law string) {
 	}
 }
 
-// storm has two tabs lose their records that both own x, as after a sleep, and one of them reconcile. It returns what is under way when so many frames have arrived.
+// storm tries to start an election loop: it tells B to own x as well as A, removes both worker records, as after a long freeze, and makes
+// B reconcile. It returns the frames still in flight after the given number of deliveries.
 func storm(t *driver.T, frames int) (*driver.Origin, []driver.InFlight) {
 	o := t.Origin()
 	a, b := o.Tab("A"), o.Tab("B")
@@ -282,7 +283,7 @@ func storm(t *driver.T, frames int) (*driver.Origin, []driver.InFlight) {
 	return o, o.Wire()
 }
 
-// stormFrames is more than any cause leads to that ends by itself.
+// stormFrames exceeds the number of frames in any exchange that terminates.
 const stormFrames = 100
 
 func storms(t *driver.T) {

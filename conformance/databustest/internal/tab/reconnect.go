@@ -128,7 +128,7 @@ func replaysOnTransition(t *driver.T) {
 	}
 }
 
-// broken is a tab that owns x and whose transport has just failed.
+// broken returns a tab that owns x and whose transport has just failed.
 func broken(t *driver.T) (*driver.Origin, *driver.Tab) {
 	o := t.Origin()
 	a := o.Tab("A")
@@ -138,7 +138,7 @@ func broken(t *driver.T) (*driver.Origin, *driver.Tab) {
 	return o, a
 }
 
-// openedAt are the moments at which the transport was opened, in ms from the start of the case, without the first.
+// openedAt returns the times at which the transport was reopened, in ms from the start of the case. It omits the first open.
 func openedAt(ds driver.Effects) []int64 {
 	at := []int64{}
 	for n, d := range ds.Of(driver.DidTStart) {
@@ -182,7 +182,7 @@ func suppresses(t *driver.T) {
 	a.Status("error")
 	a.Status("connected")
 	o.Pass(900)
-	// Had the error at 500 ms scheduled one, it would be due at 1500 ms, when this one is not over.
+	// If the error at 500 ms had scheduled a reconnect, that would fire at 1500 ms, while this error persists.
 	a.Status("error")
 	o.Pass(60_000)
 	t.Equal(law, "when it opens for an error at 1400 ms", []int64{2400}, openedAt(o.All))
@@ -202,7 +202,7 @@ func coolsDown(t *driver.T) {
 	o.Pass(500)
 	a.Status("connected")
 	o.Pass(500)
-	// The one at 2999 ms was the last that scheduled; this is 1000 ms later.
+	// The error at 2999 ms was the last to schedule a reconnect; this error comes exactly 1000 ms later.
 	a.Status("error")
 	o.Pass(60_000)
 	t.Equal(law, "when it opens for an error 1000 ms after the last", []int64{4999}, openedAt(o.All))

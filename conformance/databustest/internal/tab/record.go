@@ -11,7 +11,7 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// recordCases are about what is stored, by whom it is written, and what becomes of records that cannot be read.
+// recordCases cover the contents of stored records, who writes them, and the handling of unreadable ones.
 func recordCases() []conformance.Case {
 	out := []conformance.Case{
 		driver.Case("record/worker-shape", "each worker record that is ever written has its members, of their domains",
@@ -62,14 +62,15 @@ var corruptions = map[string]string{
 	"deeply-open": strings.Repeat(`{"a":[`, 1000),
 }
 
-// members reads the members of a record of a family as they were written.
+// members parses a stored record into a generic map.
 func members(value string) map[string]any {
 	var m map[string]any
 	_ = json.Unmarshal([]byte(value), &m)
 	return m
 }
 
-// lacking returns which of the members a record does not have with a text or, with a hash sign before the name, a whole number from 0 on.
+// lacking returns the names of the members that are missing or invalid. A member must be a non-empty string or, if its name is given with
+// a "#" prefix, a non-negative integer.
 func lacking(m map[string]any, names ...string) (out []string) {
 	for _, name := range names {
 		number, isNumber := strings.CutPrefix(name, "#")
@@ -131,7 +132,7 @@ func workerDomains(t *driver.T) {
 	t.Equal(law, "that of a page that begins hidden", "hidden", w.Visibility)
 }
 
-// loadCounts has a worker own topics of its own and of another tab, and be busy with them.
+// loadCounts checks that the load counts owned topics only, regardless of handlers, subscribers and traffic.
 func loadCounts(t *driver.T) {
 	o := t.Origin()
 	a := o.Tab("a")
@@ -193,7 +194,7 @@ func ownWorker(t *driver.T) {
 	}})
 }
 
-// expiredWorker has a tab look at the record of one that crashed, at its last moment and after it.
+// expiredWorker checks that a crashed worker's record survives at exactly the TTL and is removed 1 ms later.
 func expiredWorker(t *driver.T) {
 	o := t.Origin()
 	a, b := o.Tab("a"), o.Tab("b")
@@ -252,7 +253,7 @@ func routeMembers(t *driver.T) {
 	written("of one that is handed over", "true workerb tabb 2 workera false", a.PageHide())
 }
 
-// initialRecord looks at a worker whose transport is not open yet.
+// initialRecord checks a worker's record before and after its transport opens.
 func initialRecord(t *driver.T) {
 	const law = "DATABUS-RECORD-004"
 	o := t.OriginWith(driver.OriginRequest{Now: driver.StartTime + 7})
@@ -304,7 +305,7 @@ func registersAnew(t *driver.T) {
 	t.Equal(law, "heartbeats do not move registeredAt", int64(driver.StartTime+30), w.RegisteredAt)
 }
 
-// writesBeat has the record of a worker change in each way there is, between heartbeats.
+// writesBeat checks that every kind of change to a worker's record also refreshes heartbeatAt.
 func writesBeat(t *driver.T) {
 	const law = "DATABUS-RECORD-004"
 	o := t.Origin()
@@ -343,7 +344,7 @@ func writesBeat(t *driver.T) {
 	t.Equal(law, "heartbeatAt after a heartbeat, which no other write puts off", int64(driver.StartTime+driver.Heartbeat), w.HeartbeatAt)
 }
 
-// corrupt has two tabs do the same with and without worker and route records that cannot be read.
+// corrupt checks that two tabs behave the same with and without unreadable worker and route records.
 func corrupt(t *driver.T, value string) {
 	const law = "DATABUS-RECORD-005"
 	run := func(plant bool) []string {

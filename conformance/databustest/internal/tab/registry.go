@@ -15,13 +15,13 @@ func registryCases() []conformance.Case {
 	return slices.Concat(registrySentCases(), registryReceivedCases(), registryLostCases(), registryLastCases())
 }
 
-// nudges wants a tab to have nudged the others at least once.
+// nudges checks that a tab has posted at least one REGISTRY.
 func nudges(t *driver.T, reason string, did driver.Effects, by *driver.Tab) {
 	sent := posted(did.By(by), driver.IsRegistry)
 	t.Check(len(sent) > 0, "DATABUS-REGISTRY-001", reason, "a REGISTRY of "+by.Name, did.String())
 }
 
-// registrySentCases are about when tabs nudge each other.
+// registrySentCases cover when a tab must send REGISTRY.
 func registrySentCases() []conformance.Case {
 	const law = "DATABUS-REGISTRY-001"
 	return []conformance.Case{
@@ -93,7 +93,7 @@ func registrySentCases() []conformance.Case {
 	}
 }
 
-// registryReceivedCases are about what a nudge sets off.
+// registryReceivedCases cover the reconcile that a REGISTRY triggers.
 func registryReceivedCases() []conformance.Case {
 	const law = "DATABUS-REGISTRY-002"
 	return []conformance.Case{
@@ -156,11 +156,11 @@ func registryReceivedCases() []conformance.Case {
 	}
 }
 
-// deadWorker is a record whose time was over when the clocks of cases began.
+// deadWorker is a worker record that has expired long before StartTime.
 const deadWorker = `{"workerId":"workerZ","tabId":"tabZ","load":0,"role":"active","status":"connected","visibilityState":"visible",` +
 	`"heartbeatAt":1,"registeredAt":1}`
 
-// loseNudges loses each REGISTRY under way, and lets all other frames arrive, and those that they set off.
+// loseNudges drops every REGISTRY and delivers all other frames, including those posted in response.
 func loseNudges(o *driver.Origin) {
 	for frames := o.Wire(); len(frames) > 0; frames = o.Wire() {
 		if driver.ParseFrame(frames[0].Message).Kind() == driver.IsRegistry {
@@ -171,7 +171,7 @@ func loseNudges(o *driver.Origin) {
 	}
 }
 
-// registryLostCases are about nudges that do not arrive.
+// registryLostCases cover lost REGISTRY frames.
 func registryLostCases() []conformance.Case {
 	const law = "DATABUS-REGISTRY-003"
 	return []conformance.Case{
@@ -213,10 +213,10 @@ func registryLostCases() []conformance.Case {
 	}
 }
 
-// registryLastCases are about the last nudge of a tab that leaves.
+// registryLastCases cover the final REGISTRY of a tab that leaves.
 func registryLastCases() []conformance.Case {
 	const law = "DATABUS-REGISTRY-004"
-	// written wants everything that is written to come before the last REGISTRY, and the own record to be gone.
+	// written checks that all writes precede the last REGISTRY, and that the tab's worker record is gone.
 	written := func(t *driver.T, o *driver.Origin, did driver.Effects, a *driver.Tab, next string) {
 		did = did.By(a).Of(driver.DidWrite, driver.DidRemove, driver.DidPost)
 		last := len(did) - 1

@@ -36,7 +36,7 @@ func routeCases() []conformance.Case {
 	}
 }
 
-// right says by which right a route is written: made, moved, handed or confirmed. Without one it says what speaks against it.
+// right classifies a route write as "made", "moved", "handed" or "confirmed". If the tab was not allowed to write, wrong says why.
 func (w *walk) right(d *driver.Effect) (right, wrong string) {
 	before, was := w.route(d.Key)
 	var now driver.RouteRecord
@@ -67,7 +67,7 @@ func (w *walk) right(d *driver.Effect) (right, wrong string) {
 	return "made", ""
 }
 
-// subscribes reports whether a tab has stored that it subscribes a topic, or did when it last could.
+// subscribes reports whether the storage holds the tab's subscriber record for a topic key.
 func (w *walk) subscribes(t *driver.Tab, topic string) bool {
 	for key := range w.store {
 		if k := keyOf(key); k.family == "subscriber" && k.topic == topic && k.id == t.ID {
@@ -77,7 +77,7 @@ func (w *walk) subscribes(t *driver.Tab, topic string) bool {
 	return false
 }
 
-// routes has a walk look at each route that is written.
+// routes runs a random walk and calls look for each route write.
 func routes(t *driver.T, steps int, look func(w *walk, d *driver.Effect)) {
 	newWalk(t, steps, watch{deed: func(w *walk, d *driver.Effect) {
 		if d.Kind == driver.DidWrite && keyOf(d.Key).family == "route" {
@@ -98,7 +98,7 @@ func routeRights(t *driver.T) {
 	t.Check(seen["made"] > 0, "", "routes are made", "some", fmt.Sprint(seen))
 }
 
-// lastWrite has somebody else make a route between the reading and the writing of a tab.
+// lastWrite stores another route between a tab's read and its flush, and checks that the tab's write wins.
 func lastWrite(t *driver.T) {
 	const law = "DATABUS-ROUTE-001"
 	o := t.OriginWith(driver.OriginRequest{Flush: driver.FlushManual})
@@ -114,7 +114,7 @@ func lastWrite(t *driver.T) {
 		fmt.Sprint(r.WorkerID, " generation ", r.Generation))
 }
 
-// twoWriters has two tabs elect different owners without seeing the route of each other.
+// twoWriters makes two tabs elect different owners before either sees the other's route, and checks that the last flush wins.
 func twoWriters(t *driver.T) {
 	const law = "DATABUS-ROUTE-001"
 	for _, last := range []string{"a", "b"} {
@@ -135,8 +135,8 @@ func twoWriters(t *driver.T) {
 	}
 }
 
-// disagree has two tabs decide on a topic, each before it can see what the other stored: a elects b, which owns less, and b elects a,
-// whose load is not stored yet.
+// disagree makes two tabs elect different owners for x before either flushes: a elects b, which has less load, and b elects a, whose load
+// is not stored yet.
 func disagree(t *driver.T, o *driver.Origin) (a, b *driver.Tab) {
 	a, b = o.Tab("a"), o.Tab("b")
 	for _, x := range []*driver.Tab{a, b, a, b} {
@@ -149,7 +149,7 @@ func disagree(t *driver.T, o *driver.Origin) (a, b *driver.Tab) {
 	return a, b
 }
 
-// oneRoute has a topic move by a handoff, a crash and a new beginning.
+// oneRoute checks that a topic has a single stored route through a handoff, a crash and a resubscription.
 func oneRoute(t *driver.T) {
 	const law = "DATABUS-ROUTE-001"
 	o := t.Origin()
@@ -217,7 +217,7 @@ func bystander(t *driver.T) {
 		}))
 }
 
-// takeoverRoute has the owner crash to which the topic was handed over.
+// takeoverRoute crashes an owner that got its topic by handoff, and checks that the replacement route has no handoff field.
 func takeoverRoute(t *driver.T) {
 	const law = "DATABUS-ROUTE-002"
 	o := t.Origin()
@@ -235,7 +235,7 @@ func takeoverRoute(t *driver.T) {
 		fmt.Sprintf("%q %d from %q", r.WorkerID, r.Generation, r.HandoffFrom))
 }
 
-// controls returns the frames under way that ask a worker for a topic.
+// controls returns the CONTROL frames in flight with the given action and topic.
 func controls(o *driver.Origin, action, topic string) []driver.InFlight {
 	return o.OnWire(nil, `"CONTROL"`, fmt.Sprintf("%q", action), fmt.Sprintf("%q", topic))
 }
@@ -279,7 +279,7 @@ func confirmedUnserved(t *driver.T) {
 	t.Equal(law, "which the route does not tell", fmt.Sprintf("%+v", r), fmt.Sprintf("%+v", again))
 }
 
-// updatedAt lets time pass between assignment, confirmation, heartbeats, and the next assignment.
+// updatedAt checks that assignments change a route's updatedAt, and that confirmations and heartbeats do not.
 func updatedAt(t *driver.T) {
 	const law = "DATABUS-ROUTE-004"
 	o := t.Origin()
@@ -306,7 +306,7 @@ func updatedAt(t *driver.T) {
 	t.Equal(law, "the confirmation of the handoff does not", []int64{at, at + 50}, []int64{r.UpdatedAt, r.ConfirmedAt})
 }
 
-// updatedAhead has a worker confirm a route that a tab with another clock has written.
+// updatedAhead checks that confirming a route keeps its updatedAt, even if that lies in the future.
 func updatedAhead(t *driver.T) {
 	const law = "DATABUS-ROUTE-004"
 	o := t.Origin()

@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// stickyCases are about topics that stay where they are.
+// stickyCases check that a topic stays with its live owner.
 func stickyCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("sticky/live-owner", "in a walk only a leaving owner gives away a topic of a live one",
@@ -53,7 +53,7 @@ func liveOwnerKeeps(t *driver.T) {
 	})
 }
 
-// unmoved has something happen, and holds against it all that it does to the route of x.
+// unmoved runs do and one heartbeat, and checks that x's route was neither changed nor rewritten.
 func unmoved(o *driver.Origin, law, when string, do func()) {
 	from, before := len(o.All), o.Snapshot().Storage
 	key := ""
@@ -94,7 +94,7 @@ func whateverChanges(t *driver.T) {
 	unmoved(o, law, "when another worker crashes and is forgotten", func() { o.Advance(1); b.Crash(); o.Settle() })
 }
 
-// sleepingOwner has the owner stop its heart for as long as it may, and then for longer.
+// sleepingOwner freezes the owner first until exactly the TTL, when it must keep its topic, and then for longer, when it must lose it.
 func sleepingOwner(t *driver.T) {
 	const law = "DATABUS-STICKY-001"
 	o := t.Origin()
@@ -142,7 +142,7 @@ func endsOfRoutes(t *driver.T) {
 	t.Equal(law, "an owner that leaves gives it away", "[b]", o.Snapshot().Served("x"))
 }
 
-// ten has one worker own ten topics that another tab subscribes as well.
+// ten returns an origin with one tab, which subscribes to and owns ten topics.
 func ten(t *driver.T) (o *driver.Origin, a *driver.Tab) {
 	o = t.Origin()
 	a = o.Tab("a")
@@ -154,7 +154,7 @@ func ten(t *driver.T) (o *driver.Origin, a *driver.Tab) {
 	return o, a
 }
 
-// routesIn returns what happened to routes.
+// routesIn returns the writes and removals of routes.
 func routesIn(ds driver.Effects) driver.Effects {
 	return ds.Of(driver.DidWrite, driver.DidRemove).Where(func(d *driver.Effect) bool { return keyOf(d.Key).family == "route" })
 }
@@ -193,7 +193,7 @@ func noRebalancingSubscribed(t *driver.T) {
 	t.Equal(law, "topics of the old worker", 10, len(o.Snapshot().Tab(a).Assigned))
 }
 
-// joins has a tab subscribe a topic that has an owner, and looks at all that it does.
+// joins subscribes a tab to a topic that has an owner, and checks that it writes only its subscriber record and sends no CONTROL.
 func joins(x *driver.Tab, topic, when string) {
 	const law = "DATABUS-STICKY-003"
 	t, root := x.Origin.T, root(x.Origin, x)
@@ -256,7 +256,7 @@ func ownerSubscribes(t *driver.T) {
 	t.Equal(law, "one publication reaches each once", "a: dispatch x 1 x; b: dispatch x 1 x", sorted(did.Of(driver.DidDispatch)))
 }
 
-// returns looks at a tab that came back to topics that another has taken over by generation 2.
+// returns checks that a returning tab a is only a subscriber of x, which owner has taken over at generation 2.
 func returns(t *driver.T, o *driver.Origin, a *driver.Tab, owner *driver.Tab) {
 	const law = "DATABUS-STICKY-004"
 	s := o.Snapshot()
@@ -271,7 +271,7 @@ func returns(t *driver.T, o *driver.Origin, a *driver.Tab, owner *driver.Tab) {
 	t.Equal(law, "and is served", "dispatch x 1 x", texts(did.By(a).Of(driver.DidDispatch)))
 }
 
-// texts returns deeds in words, without their tabs.
+// texts formats effects on one line, without their tabs.
 func texts(ds driver.Effects) string {
 	lines := make([]string, len(ds))
 	for i, d := range ds {
@@ -318,7 +318,7 @@ func returningHidden(t *driver.T) {
 	returns(t, o, a, b)
 }
 
-// reloadedOwner has the tab of the owner load its page anew.
+// reloadedOwner checks that an owner that reloads its page does not take its topic back.
 func reloadedOwner(t *driver.T) {
 	o := t.Origin()
 	a, b := o.Tab("a"), o.Tab("b")

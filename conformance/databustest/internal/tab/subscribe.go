@@ -14,7 +14,7 @@ func subscribeCases() []conformance.Case {
 	return slices.Concat(subscribeCountCases(), subscribeOrderCases(), subscribeSelfCases(), subscribeQueueCases(), subscribeIntentCases())
 }
 
-// outward are the kinds of deeds that others of the origin or the server can notice.
+// outward returns the kinds of effect that other tabs or the server can observe.
 func outward() []string {
 	return []string{driver.DidWrite, driver.DidRemove, driver.DidRefused, driver.DidPost, driver.DidTSub, driver.DidTUnsub, driver.DidTPub, driver.DidTStart, driver.DidTStop}
 }
@@ -144,7 +144,7 @@ func startFlushed(o *driver.Origin, name string) *driver.Tab {
 	return t
 }
 
-// drainFlushed lets all frames arrive, and all that running tabs have to write reach the storage, until nothing is left.
+// drainFlushed alternately delivers all frames and flushes all tabs, until nothing is left.
 func drainFlushed(o *driver.Origin) driver.Effects {
 	var did driver.Effects
 	for range 10 {
@@ -160,7 +160,7 @@ func drainFlushed(o *driver.Origin) driver.Effects {
 	return did
 }
 
-// families says of which families keys were written and removed, in order, without those of workers.
+// families returns the key family of each write and removal, in order, omitting worker records.
 func families(did driver.Effects) []string {
 	out := []string{}
 	for _, d := range did.Of(driver.DidWrite, driver.DidRemove) {
@@ -171,7 +171,7 @@ func families(did driver.Effects) []string {
 	return out
 }
 
-// targets says to whom frames are addressed.
+// targets returns the target worker of each posted frame.
 func targets(posts driver.Effects) []string {
 	out := []string{}
 	for _, d := range posts {
@@ -180,12 +180,12 @@ func targets(posts driver.Effects) []string {
 	return out
 }
 
-// noNudge keeps all but a REGISTRY.
+// noNudge is a filter that rejects only posts of REGISTRY.
 func noNudge(d *driver.Effect) bool {
 	return d.Kind != driver.DidPost || driver.ParseFrame(d.Message).Type != driver.IsRegistry
 }
 
-// firstRoute wants the route of x that was written first to name a worker with a generation, and neither confirmed nor handed over.
+// firstRoute checks that the first route written for x names the given tab and generation, and is neither confirmed nor a handoff.
 func firstRoute(o *driver.Origin, law string, did driver.Effects, to *driver.Tab, generation int64) {
 	written := did.Family("route").Of(driver.DidWrite)
 	if !o.T.Check(len(written) > 0, law, "a route is written", "a write", did.String()) {
@@ -221,7 +221,7 @@ func subscribeSelfCases() []conformance.Case {
 			o, a, b := twoTabs(t)
 			selfElected(t, o, a, a.Subscribe("x"), "x")
 			o.Drain()
-			selfElected(t, o, b, b.Subscribe("y"), "y") // the other has the load
+			selfElected(t, o, b, b.Subscribe("y"), "y") // a already owns x, so b has the lower load
 		}),
 		driver.Case("subscribe/self-one-flush", "route and confirmation of oneself are one write",
 			suitedef.Laws(law, "DATABUS-BATCH-001"), suitedef.Needs(driver.ManualFlush), func(t *driver.T) {
@@ -331,14 +331,14 @@ func subscribeQueueCases() []conformance.Case {
 	}
 }
 
-// sortedTrail is trail, sorted.
+// sortedTrail is like trail, but sorts the result.
 func sortedTrail(did driver.Effects) []string {
 	out := trail(did)
 	slices.Sort(out)
 	return out
 }
 
-// subscribeIntentCases are about what an application wants, which nothing but itself changes.
+// subscribeIntentCases check that only the application changes its set of subscriptions.
 func subscribeIntentCases() []conformance.Case {
 	intent := suitedef.Laws("DATABUS-SUBSCRIBE-006")
 	const law = "DATABUS-SUBSCRIBE-006"

@@ -26,7 +26,7 @@ func Suite() *conformance.Suite {
 	}
 }
 
-// cases are all of the suite.
+// cases returns all cases of the suite.
 func cases() []conformance.Case {
 	return slices.Concat(
 		fenceCases(), lagCases(), raceCases(), property.Cases(),
@@ -36,7 +36,7 @@ func cases() []conformance.Case {
 	)
 }
 
-// probe greets the adapter and finds out what target and adapter do without.
+// probe greets the adapter and finds out which optional features the target and adapter lack.
 func probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	b := driver.NewT(t)
 	return conformance.Capabilities{Software: b.Hello.Software, Versions: b.Hello.Versions, Absent: b.Hello.Options}

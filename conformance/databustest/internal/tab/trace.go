@@ -9,10 +9,10 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// traceWindow is the length of a window of metrics, in ms, where nothing else is asked for.
+// traceWindow is the default length of a metrics window, in ms.
 const traceWindow = 5000
 
-// traceCases are about what a bus tells of itself.
+// traceCases cover trace events and metrics.
 func traceCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("trace/off", "a bus tells nothing unless it is asked to",
@@ -34,7 +34,7 @@ func traceCases() []conformance.Case {
 	}
 }
 
-// traced is a tab that tells of itself and wants some topics.
+// traced starts a tab with tracing enabled and subscribes it to the topics.
 func traced(t *driver.T, q driver.TabRequest, topics ...string) (*driver.Origin, *driver.Tab) {
 	o := t.Origin()
 	q.Trace = true
@@ -47,7 +47,7 @@ func traced(t *driver.T, q driver.TabRequest, topics ...string) (*driver.Origin,
 	return o, a
 }
 
-// measured are the metrics among deeds.
+// measured returns the trace effects that carry metrics.
 func measured(ds driver.Effects) driver.Effects {
 	return ds.Of(driver.DidTrace).Where(func(d *driver.Effect) bool { return d.Metrics != nil })
 }
@@ -63,7 +63,7 @@ func tracesNothing(t *driver.T) {
 	t.Equal(law, "what is told of it", "nothing", o.All.Of(driver.DidTrace).String())
 }
 
-// shown are deeds without what differs between two clusters, and without what is told of them.
+// shown summarizes effects so that two clusters can be compared, omitting ids and trace events.
 func shown(ds driver.Effects) []string {
 	out := []string{}
 	for _, d := range ds {
@@ -98,7 +98,7 @@ func tracesPassively(t *driver.T) {
 	} {
 		for n := range rooms {
 			if n > 0 {
-				o.Throws = law // the same step threw nothing in the room without a trace
+				o.Throws = law // the same step threw nothing in the cluster without tracing
 			}
 			do(rooms[n][0], rooms[n][1])
 		}
@@ -115,7 +115,7 @@ func tracesPassively(t *driver.T) {
 	}
 }
 
-// windowsAt are the ends of the windows that were told of, in ms from the start of the case.
+// windowsAt returns the times at which metrics were reported, in ms from the start of the case.
 func windowsAt(ds driver.Effects) []int64 {
 	at := []int64{}
 	for _, d := range measured(ds) {
@@ -161,7 +161,7 @@ func counts(t *driver.T) {
 	}
 	m := got[0].Metrics
 	t.Equal(law, "the publications", 3, m.Received)
-	// One for each call of a handler, or one for each publication: the law does not say which.
+	// The law allows counting either handler calls or publications.
 	t.Check(m.Dispatched == 5 || m.Dispatched == 3, law, "what is dispatched", "5 calls or 3 publications", fmt.Sprint(m.Dispatched))
 	t.Equal(law, "the samples", m.Dispatched, m.Samples)
 	t.Check(m.Max == 0 || m.Max == 25, law, "the longest latency, or the middle of its bucket", "0 or 25", fmt.Sprint(m.Max))
@@ -170,7 +170,7 @@ func counts(t *driver.T) {
 	percentile(t, law, "P95", 0, m.P95)
 }
 
-// percentile wants the middle of the bucket in which a latency is. What is as near to it is met loosely.
+// percentile checks that got is the midpoint of the latency's bucket. The exact latency is accepted as a loose match.
 func percentile(t *driver.T, law, name string, latency, got int64) {
 	t.Step()
 	want := min(latency/50, 19)*50 + 25
@@ -200,7 +200,8 @@ func windowLost(t *driver.T) {
 	t.Check(len(did) == 1 && did[0].Metrics.Received == 1, law, "the next window counts what came in it", "one publication", did.String())
 }
 
-// timesHandlers ends the case where a latency ends before the handlers begin, so that none passes here: no law says where it ends.
+// timesHandlers marks the case unsupported if the target's latency excludes the time spent in handlers, the only time that passes here.
+// The laws do not say where a latency measurement ends.
 func timesHandlers(t *driver.Tab) {
 	t.Slow("probe", "probe", 100)
 	t.Emit("probe", "1")

@@ -102,16 +102,16 @@ func sleepsLong(t *driver.T) {
 	t.Equal(law, "the generation of a topic whose owner slept alone", 1, r.Generation)
 }
 
-// phases are how long before its peer the tab that notices began, in ms.
+// phases returns the offsets, in ms, between the heartbeats of a crashed owner and the tab that detects the crash.
 func phases() []int64 { return []int64{0, 1, 500, 999, 1000, 1001, 1500, 2000, 2999} }
 
-// A pair is one of the clusters of a sweep: an owner, and the tab that wants what it owns.
+// A pair is the cluster for one phase: an owner, and a tab that subscribes to its topic.
 type pair struct {
 	owner, other *driver.Tab
 	phase        int64
 }
 
-// pairs makes a cluster for each phase. All owners beat for the last time now, and are dead.
+// pairs creates one cluster per phase. All owners start at the current time, so their heartbeats coincide.
 func pairs(t *driver.T, o *driver.Origin) []*pair {
 	var all []*pair
 	at := int64(0)
@@ -169,7 +169,7 @@ func noticesLast(t *driver.T) {
 	o.Pass(2000)
 	a := o.Tab("A")
 	a.Crash()
-	// B looks at 1000, 4000, 7000, 10000 and 13000 ms of silence: at 10000 it is too early.
+	// B reconciles 1000, 4000, 7000, 10000 and 13000 ms after A's last heartbeat. At 10000 the record has not expired yet.
 	did := o.Advance(12_999)
 	t.Equal("DATABUS-TTL-001", "how often the record is removed within 12999 ms", 0, driver.CountOf(did, "remove worker"))
 	did = o.Advance(1).By(b)

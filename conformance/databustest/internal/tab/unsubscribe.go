@@ -68,7 +68,7 @@ func unsubscribeCountCases() []conformance.Case {
 	}
 }
 
-// kindsOf says of what kind deeds are, in order.
+// kindsOf returns the kinds of the effects, in order, separated by commas.
 func kindsOf(did driver.Effects) string {
 	var out string
 	for i, d := range did {
@@ -80,7 +80,7 @@ func kindsOf(did driver.Effects) string {
 	return out
 }
 
-// unsubscribeOthersCases are about topics that other tabs subscribe still.
+// unsubscribeOthersCases cover unsubscribing while other tabs still subscribe.
 func unsubscribeOthersCases() []conformance.Case {
 	const law = "DATABUS-UNSUBSCRIBE-002"
 	return []conformance.Case{
@@ -113,7 +113,7 @@ func unsubscribeOthersCases() []conformance.Case {
 	}
 }
 
-// unsubscribeLastCases are about topics that nobody subscribes any more.
+// unsubscribeLastCases cover the last subscriber leaving a topic.
 func unsubscribeLastCases() []conformance.Case {
 	const law = "DATABUS-UNSUBSCRIBE-003"
 	gone := func(t *driver.T, o *driver.Origin, reason string) {
@@ -188,7 +188,7 @@ func unsubscribeLastCases() []conformance.Case {
 	}
 }
 
-// besideCrashed is fanned with a third tab that subscribed the topic and has crashed.
+// besideCrashed is like fanned, with a third tab that subscribed to x and then crashed.
 func besideCrashed(t *driver.T) (o *driver.Origin, b *driver.Tab) {
 	o, _, b = fanned(t)
 	c := o.Tab("C")
@@ -198,7 +198,7 @@ func besideCrashed(t *driver.T) (o *driver.Origin, b *driver.Tab) {
 	return o, b
 }
 
-// unsubscribeDeadCases are about records of tabs that are no more.
+// unsubscribeDeadCases cover the subscriber records of dead tabs.
 func unsubscribeDeadCases() []conformance.Case {
 	const law = "DATABUS-UNSUBSCRIBE-004"
 	return []conformance.Case{

@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// visibilityCases are about pages that are hidden and still there.
+// visibilityCases cover pages that are hidden but still running.
 func visibilityCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("visibility/record", "a change writes the own record, tells the others and reconciles",
@@ -99,7 +99,7 @@ func staysHidden(t *driver.T) {
 	t.Check(slices.Contains(s.Subscribers("x"), c.ID), law, "the hidden subscriber is recorded", c.ID, driver.JSON(s.Subscribers("x")))
 }
 
-// hidden is an origin whose first tabs are hidden, and whose last is not.
+// hidden returns an origin with two hidden tabs, A and B, and a newer visible tab, C.
 func hidden(t *driver.T) (o *driver.Origin, a, b, c *driver.Tab) {
 	o = t.Origin()
 	a, b = o.TabWith("A", driver.TabRequest{Visibility: "hidden"}), o.TabWith("B", driver.TabRequest{Visibility: "hidden"})

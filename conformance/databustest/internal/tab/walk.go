@@ -9,32 +9,32 @@ import (
 	"github.com/assay/assay/conformance/databustest/internal/driver"
 )
 
-// A walk is an origin whose tabs do at random what tabs do, with frames that arrive late or not at all. It keeps a copy of the storage,
-// made of the writes that it is told of.
+// A walk is an origin whose tabs perform random actions, with delayed and lost frames. It keeps a copy of the storage, built from the
+// reported writes.
 type walk struct {
 	*driver.Origin
-	names map[string]*driver.Tab // by the name that deeds have
+	names map[string]*driver.Tab // by Effect.Tab
 	alive []*walker
 	store map[string]string
-	seen  int // deeds of the origin that were looked at
+	seen  int // number of the origin's effects already processed
 	born  int
 	look  watch
 }
 
-// A walker is a live document of a walk.
+// A walker is a live tab in a walk.
 type walker struct {
 	*driver.Tab
 	wants map[string]bool
 	away  bool // hidden by pagehide
 }
 
-// A watch is told of a walk. Either may be nil.
+// A watch holds the callbacks that observe a walk. Either may be nil.
 type watch struct {
-	deed func(w *walk, d *driver.Effect)   // before it is in the copy of the storage
+	deed func(w *walk, d *driver.Effect)   // for each effect, before it is applied to the walk's copy of the storage
 	rest func(w *walk, s *driver.Snapshot) // after each request
 }
 
-// newWalk makes so many requests at random, of up to four tabs and three topics.
+// newWalk runs a walk of the given number of random steps, with up to four tabs and three topics.
 func newWalk(t *driver.T, steps int, look watch) *walk {
 	w := &walk{Origin: t.Origin(), names: map[string]*driver.Tab{}, store: map[string]string{}, look: look}
 	for range 3 {
@@ -49,7 +49,7 @@ func newWalk(t *driver.T, steps int, look watch) *walk {
 	return w
 }
 
-// rest shows what the last requests did.
+// rest passes the new effects to the watch and applies them to the copy of the storage.
 func (w *walk) rest() {
 	for _, d := range w.All[w.seen:] {
 		if w.look.deed != nil {
@@ -77,7 +77,7 @@ func (w *walk) open(tabID string) {
 	x.Start()
 }
 
-// step makes one request, a little more often one that moves the time.
+// step performs one random action.
 func (w *walk) step() {
 	rand := w.T.Rand()
 	if len(w.alive) == 0 {
@@ -134,7 +134,7 @@ func (x *walker) hideOrShow() {
 	x.away = !x.away
 }
 
-// end has a document crash or stop, and now and then come back with the id of its tab.
+// end crashes a tab, half of the time after stopping it, and sometimes reopens it with the same tab id.
 func (w *walk) end(at int) {
 	x := w.alive[at]
 	w.alive = slices.Delete(w.alive, at, at+1)
@@ -147,7 +147,7 @@ func (w *walk) end(at int) {
 	}
 }
 
-// pick does something with the frame that has been under way for longest or, now and then, with any.
+// pick applies do to one of the two oldest frames in flight, chosen at random.
 func (w *walk) pick(do func(driver.InFlight) driver.Effects) {
 	if frames := w.Wire(); len(frames) > 0 {
 		do(frames[w.T.Rand().IntN(min(2, len(frames)))])
@@ -163,7 +163,7 @@ func (w *walk) route(key string) (driver.RouteRecord, bool) {
 
 func readRecord(value string, into any) error { return json.Unmarshal([]byte(value), into) }
 
-// live reports whether a worker is live for the tab that does something.
+// live reports whether a worker is live from the point of view of the tab that caused d.
 func (w *walk) live(workerID string, d *driver.Effect) bool {
 	if w.names[d.Tab].Worker == workerID {
 		return true
@@ -177,7 +177,7 @@ func (w *walk) live(workerID string, d *driver.Effect) bool {
 	return false
 }
 
-// tabOf returns the id of the tab of a worker, dead or alive, empty if the walk knows none.
+// tabOf returns the tab id of a worker, dead or alive, or "" if the worker is unknown.
 func (w *walk) tabOf(workerID string) string {
 	for _, t := range w.names {
 		if t.Worker == workerID {
@@ -187,7 +187,7 @@ func (w *walk) tabOf(workerID string) string {
 	return ""
 }
 
-// linesOf returns deeds in words, one by one, without the names of frames.
+// linesOf formats effects one per line, omitting frame and call ids.
 func linesOf(ds driver.Effects) []string {
 	out := make([]string, len(ds))
 	for i, d := range ds {
@@ -198,7 +198,7 @@ func linesOf(ds driver.Effects) []string {
 	return out
 }
 
-// sameLines breaks a law where two stories part.
+// sameLines checks that two transcripts are equal, and reports the first line that differs.
 func sameLines(t *driver.T, law, reason string, want, got []string) {
 	at := 0
 	for at < min(len(want), len(got)) && want[at] == got[at] {
@@ -213,7 +213,7 @@ func sameLines(t *driver.T, law, reason string, want, got []string) {
 	t.Check(len(want) == len(got) && at == len(want), law, reason, line(want), line(got))
 }
 
-// A storedKey is a key of the storage in its parts (DATABUS-KEY-001).
+// A storedKey is a parsed storage key (DATABUS-KEY-001).
 type storedKey struct {
 	root   string // prefix and clusterHash
 	family string // worker, route, subscriber, or empty: none of them
