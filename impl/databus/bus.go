@@ -106,7 +106,7 @@ func (b *Bus) do(task func()) {
 	b.calling = true
 	defer func() { b.calling = false }()
 	for b.calls.len() > 0 {
-		b.outside(b.calls.pop())
+		b.callUnlocked(b.calls.pop())
 	}
 }
 
@@ -119,8 +119,8 @@ func (b *Bus) later(f func()) {
 	b.micro.push(f)
 }
 
-// outside calls f with the lock released, and reacquires the lock even if f panics.
-func (b *Bus) outside(f func()) {
+// callUnlocked calls f with the lock released, and reacquires the lock even if f panics.
+func (b *Bus) callUnlocked(f func()) {
 	b.mu.Unlock()
 	defer b.mu.Lock()
 	f()
@@ -210,7 +210,7 @@ func (b *Bus) Subscribe(topic string, h Handler) (*Subscription, error) {
 				b.cluster.Subscribe(topic)
 			}
 		}
-		b.wake()
+		b.autoStart()
 	})
 	return s, nil
 }
@@ -242,7 +242,7 @@ func (s *Subscription) live() bool { return slices.Contains(s.bus.handlers[s.top
 func (b *Bus) Publish(topic string, data json.RawMessage) {
 	data = slices.Clone(data)
 	b.do(func() {
-		b.wake()
+		b.autoStart()
 		switch {
 		case !json.Valid(data):
 			b.fail("publish", topic, ErrNoJSON)
@@ -274,13 +274,13 @@ func (b *Bus) fail(op, topic string, err error) {
 	e := &OpError{op, topic, err}
 	for _, l := range b.listeners {
 		if l.onError != nil {
-			b.call(func() { guard(func() { l.onError(e) }) })
+			b.call(func() { ignorePanic(func() { l.onError(e) }) })
 		}
 	}
 }
 
-// guard calls an application callback and ignores any panic, so that a faulty callback cannot stop the bus.
-func guard(f func()) {
+// ignorePanic calls an application callback and ignores any panic, so that a faulty callback cannot stop the bus.
+func ignorePanic(f func()) {
 	defer func() { _ = recover() }()
 	f()
 }
@@ -306,9 +306,9 @@ func (b *Bus) Status() Status {
 // Ready waits until the transport is open. With AutoStart, it starts the bus if that is not running. It fails if the transport fails to
 // open, the bus is not running, or ctx ends.
 func (b *Bus) Ready(ctx context.Context) error {
-	var w *wait
+	var w *future
 	b.do(func() {
-		b.wake()
+		b.autoStart()
 		w = b.pending()
 	})
 	return w.until(ctx)

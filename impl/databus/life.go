@@ -20,10 +20,10 @@ type life struct {
 	flagged                      map[string]bool // topics that the transport was asked to subscribe
 	waiting                      []publication
 
-	opening  *wait // the queued or running attempt to open the transport; nil if there is none or it was abandoned
-	ending   *wait // completes when the current stop has finished
-	open     bool  // the transport was started and not stopped since
-	session  int   // numbers the transport's connections; events from an older one are ignored
+	opening  *future // the queued or running attempt to open the transport; nil if there is none or it was abandoned
+	ending   *future // completes when the current stop has finished
+	open     bool    // the transport was started and not stopped since
+	session  int     // numbers the transport's connections; events from an older one are ignored
 	cancel   context.CancelFunc
 	queue    []func() // transport opens and stops, run one at a time in order
 	idle     chan struct{}
@@ -50,7 +50,7 @@ func (l *life) init() {
 // returns its error and the attempt continues. While the bus is stopping, Start returns at once and has no effect
 // (DATABUS-LIFECYCLE-007), unless Config.Rules.QueueStart is set.
 func (b *Bus) Start(ctx context.Context) error {
-	var w *wait
+	var w *future
 	var queued bool
 	b.do(func() { w, queued = b.starting() })
 	if err := w.until(ctx); err != nil || !queued {
@@ -62,7 +62,7 @@ func (b *Bus) Start(ctx context.Context) error {
 
 // starting starts the bus and returns the operation to wait for. If queued is true, w is the stop in progress, and the bus starts when
 // that has finished.
-func (b *Bus) starting() (w *wait, queued bool) {
+func (b *Bus) starting() (w *future, queued bool) {
 	switch {
 	case !b.life.stopping:
 		b.begin()
@@ -90,15 +90,15 @@ func (b *Bus) begin() {
 	b.trace.note("start")
 }
 
-// wake starts the bus if AutoStart is set and the application has not stopped it (DATABUS-LIFECYCLE-002).
-func (b *Bus) wake() {
+// autoStart starts the bus if AutoStart is set and the application has not stopped it (DATABUS-LIFECYCLE-002).
+func (b *Bus) autoStart() {
 	if b.cfg.AutoStart && !b.life.halted {
 		b.begin()
 	}
 }
 
 // pending returns a wait that completes when the transport is open. It starts an attempt to open the transport if one is needed.
-func (b *Bus) pending() *wait {
+func (b *Bus) pending() *future {
 	l := &b.life
 	switch {
 	case !l.started || l.stopping:
@@ -110,7 +110,7 @@ func (b *Bus) pending() *wait {
 }
 
 // reopen queues an attempt to open the transport, unless one is already pending.
-func (b *Bus) reopen() *wait {
+func (b *Bus) reopen() *future {
 	if b.life.opening == nil {
 		w := b.newWait()
 		b.life.opening = w
@@ -148,7 +148,7 @@ func (b *Bus) work(idle chan struct{}) {
 }
 
 // openTransport opens the transport, unless the attempt w has been abandoned.
-func (b *Bus) openTransport(w *wait) {
+func (b *Bus) openTransport(w *future) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	var r Receiver
@@ -172,7 +172,7 @@ func (b *Bus) openTransport(w *wait) {
 
 // opened handles the result of an attempt to open the transport. If the page was hidden or the bus stopped meanwhile, any error is
 // ignored (DATABUS-LIFECYCLE-003).
-func (b *Bus) opened(w *wait, err error) {
+func (b *Bus) opened(w *future, err error) {
 	l := &b.life
 	l.cancel = func() {}
 	if l.opening != w {
@@ -266,7 +266,7 @@ func (b *Bus) PageShow() {
 // finished (DATABUS-LIFECYCLE-006). It returns at once if the bus is not running. If ctx ends first, Stop returns its error and cancels
 // any attempt to open the transport; the shutdown continues.
 func (b *Bus) Stop(ctx context.Context) error {
-	var w *wait
+	var w *future
 	b.do(func() { w = b.end() })
 	if err := w.until(ctx); err != nil {
 		b.do(func() { b.life.cancel() })
@@ -289,7 +289,7 @@ func (b *Bus) Stop(ctx context.Context) error {
 }
 
 // end begins stopping the bus and returns a wait that completes when it has stopped.
-func (b *Bus) end() *wait {
+func (b *Bus) end() *future {
 	l := &b.life
 	clear(b.handlers)
 	b.topics = nil

@@ -38,7 +38,7 @@ func (b *Bus) setStatus(s Status) {
 		b.cluster.Status(s)
 		for _, listener := range b.listeners {
 			if listener.onStatus != nil {
-				b.call(func() { guard(func() { listener.onStatus(s) }) })
+				b.call(func() { ignorePanic(func() { listener.onStatus(s) }) })
 			}
 		}
 		b.trace.note("status " + string(s))

@@ -107,7 +107,7 @@ func (t *tracer) emit() {
 	if w.dispatched > 0 {
 		m.Average = w.sum / int64(w.dispatched)
 	}
-	t.tell(TraceEvent{Name: "metrics", Metrics: m})
+	t.emitEvent(TraceEvent{Name: "metrics", Metrics: m})
 }
 
 // percentile returns the midpoint of the bucket that holds the p-th percentile, or 0 if there are no samples.
@@ -124,12 +124,12 @@ func (w *window) percentile(p int) int64 {
 // note emits a lifecycle event.
 func (t *tracer) note(name string) {
 	if t.on() {
-		t.tell(TraceEvent{Name: name})
+		t.emitEvent(TraceEvent{Name: name})
 	}
 }
 
-func (t *tracer) tell(e TraceEvent) {
+func (t *tracer) emitEvent(e TraceEvent) {
 	e.At = t.b.env.Clock.Now()
 	sink := t.b.cfg.Trace.Sink
-	t.b.call(func() { guard(func() { sink(e) }) })
+	t.b.call(func() { ignorePanic(func() { sink(e) }) })
 }

@@ -2,42 +2,42 @@ package databus
 
 import "context"
 
-// A wait is a future: the result of an asynchronous open or stop.
-type wait struct {
+// A future is a future: the result of an asynchronous open or stop.
+type future struct {
 	b    *Bus
 	over chan struct{}
 	err  error
 	then []func(error) // application callbacks, run on completion
 }
 
-func (b *Bus) newWait() *wait { return &wait{b: b, over: make(chan struct{})} }
+func (b *Bus) newWait() *future { return &future{b: b, over: make(chan struct{})} }
 
 // finished returns a wait that has already completed with err.
-func (b *Bus) finished(err error) *wait {
+func (b *Bus) finished(err error) *future {
 	w := b.newWait()
 	w.finish(err)
 	return w
 }
 
-func (w *wait) finish(err error) {
+func (w *future) finish(err error) {
 	w.err = err
 	close(w.over)
 	for _, f := range w.then {
-		w.b.call(func() { guard(func() { f(err) }) })
+		w.b.call(func() { ignorePanic(func() { f(err) }) })
 	}
 }
 
-// tell arranges for f to be called with the result once w has completed.
-func (w *wait) tell(f func(error)) {
+// onDone arranges for f to be called with the result once w has completed.
+func (w *future) onDone(f func(error)) {
 	select {
 	case <-w.over:
-		w.b.call(func() { guard(func() { f(w.err) }) })
+		w.b.call(func() { ignorePanic(func() { f(w.err) }) })
 	default:
 		w.then = append(w.then, f)
 	}
 }
 
-func (w *wait) until(ctx context.Context) error {
+func (w *future) until(ctx context.Context) error {
 	select {
 	case <-w.over:
 		return w.err
@@ -52,22 +52,22 @@ func (b *Bus) StartThen(done func(error)) {
 	b.do(func() {
 		w, queued := b.starting()
 		if !queued {
-			w.tell(done)
+			w.onDone(done)
 			return
 		}
-		w.tell(func(error) { b.do(func() { b.pending().tell(done) }) })
+		w.onDone(func(error) { b.do(func() { b.pending().onDone(done) }) })
 	})
 }
 
 // ReadyThen is a non-blocking [Bus.Ready].
 func (b *Bus) ReadyThen(done func(error)) {
 	b.do(func() {
-		b.wake()
-		b.pending().tell(done)
+		b.autoStart()
+		b.pending().onDone(done)
 	})
 }
 
 // StopThen is a non-blocking [Bus.Stop]. It does not wait for goroutines.
 func (b *Bus) StopThen(done func(error)) {
-	b.do(func() { b.end().tell(done) })
+	b.do(func() { b.end().onDone(done) })
 }

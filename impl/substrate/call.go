@@ -82,8 +82,8 @@ func (c *Call) abandon() {
 	close(c.done)
 }
 
-// enlist registers a call that the engine has accepted as pending. It is called by the loop.
-func (p *Peer) enlist(c *Call, made engine.Call) {
+// registerCall registers a call that the engine has accepted as pending. It is called by the loop.
+func (p *Peer) registerCall(c *Call, made engine.Call) {
 	c.id = made.ID
 	p.waiting[made.ID] = c
 	p.round = append(p.round, c)
@@ -106,7 +106,7 @@ func (p *Peer) call(ctx context.Context, verb, obj string, do func(now time.Time
 			close(c.durable) // last, because the goroutine waiting on durable then reads the outcome
 			return
 		}
-		p.enlist(c, made)
+		p.registerCall(c, made)
 	})
 	if err != nil {
 		return nil, &Error{Verb: verb, Obj: obj, Err: err}

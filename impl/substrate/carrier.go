@@ -17,15 +17,15 @@ import (
 const (
 	// writeTimeout is how long a write may block before the connection is closed.
 	writeTimeout = 30 * time.Second
-	// crowded is the write queue length at which reading pauses, as backpressure on a peer that does not read its replies. The queue
+	// maxWriteQueue is the write queue length at which reading pauses, as backpressure on a peer that does not read its replies. The queue
 	// holds at most one op per object, so two busy peers cannot block each other.
-	crowded = 4096
+	maxWriteQueue = 4096
 	// unreadOctets limits the total size of received frames that wait for the loop.
 	unreadOctets = 4 << 20
 )
 
-// A carrier is a peer's connection together with its write queue.
-type carrier struct {
+// A peerConn is a peer's connection together with its write queue.
+type peerConn struct {
 	conn              *link.Conn
 	outbound, inbound bodyFilter
 
@@ -36,26 +36,26 @@ type carrier struct {
 	bound bool          // the loop has made this the peer's connection
 	ends  sync.WaitGroup
 
-	wake   chan struct{} // one slot: there is something to write
-	unread atomic.Int64
-	eaten  chan struct{} // one slot: the loop has consumed a received frame
+	wake     chan struct{} // one slot: there is something to write
+	unread   atomic.Int64
+	consumed chan struct{} // one slot: the loop has consumed a received frame
 }
 
-func newCarrier(conn *link.Conn) *carrier {
-	return &carrier{conn: conn, room: make(chan struct{}), wake: make(chan struct{}, 1), eaten: make(chan struct{}, 1)}
+func newCarrier(conn *link.Conn) *peerConn {
+	return &peerConn{conn: conn, room: make(chan struct{}), wake: make(chan struct{}, 1), consumed: make(chan struct{}, 1)}
 }
 
 // push queues a frame for writing. It never blocks.
-func (c *carrier) push(b []byte) {
+func (c *peerConn) push(b []byte) {
 	c.mu.Lock()
 	if !c.over {
 		c.queue = append(c.queue, b)
 	}
 	c.mu.Unlock()
-	poke(c.wake)
+	notify(c.wake)
 }
 
-func poke(slot chan struct{}) {
+func notify(slot chan struct{}) {
 	select {
 	case slot <- struct{}{}:
 	default:
@@ -63,7 +63,7 @@ func poke(slot chan struct{}) {
 }
 
 // take empties the write queue and returns its frames.
-func (c *carrier) take() [][]byte {
+func (c *peerConn) take() [][]byte {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	batch := c.queue
@@ -73,8 +73,8 @@ func (c *carrier) take() [][]byte {
 	return batch
 }
 
-// roomy blocks until the write queue is shorter than most.
-func (c *carrier) roomy(ctx context.Context, most int) error {
+// waitForRoom blocks until the write queue is shorter than most.
+func (c *peerConn) waitForRoom(ctx context.Context, most int) error {
 	for {
 		c.mu.Lock()
 		n, room := len(c.queue), c.room
@@ -91,7 +91,7 @@ func (c *carrier) roomy(ctx context.Context, most int) error {
 }
 
 // end closes the connection with a code, without waiting for the close handshake.
-func (c *carrier) end(code uint16) {
+func (c *peerConn) end(code uint16) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if !c.over {
@@ -100,7 +100,7 @@ func (c *carrier) end(code uint16) {
 }
 
 // finish discards the write queue and waits for any closes in progress.
-func (c *carrier) finish() {
+func (c *peerConn) finish() {
 	c.mu.Lock()
 	c.over = true
 	c.queue = nil
@@ -109,7 +109,7 @@ func (c *carrier) finish() {
 }
 
 // write sends queued frames until ctx ends or a write fails. A write that times out closes the connection.
-func (c *carrier) write(ctx context.Context, p *Peer) {
+func (c *peerConn) write(ctx context.Context, p *Peer) {
 	ctx, cut := context.WithCancel(ctx)
 	defer cut()
 	dog := time.AfterFunc(writeTimeout, cut)
@@ -142,10 +142,10 @@ func (c *carrier) write(ctx context.Context, p *Peer) {
 const closeAbnormal = 1011
 
 // read posts received frames to the loop until the connection ends, and returns the reason.
-func (c *carrier) read(ctx context.Context, p *Peer) error {
+func (c *peerConn) read(ctx context.Context, p *Peer) error {
 	id := c.conn.ID()
 	for {
-		if err := c.roomy(ctx, crowded); err != nil {
+		if err := c.waitForRoom(ctx, maxWriteQueue); err != nil {
 			return err
 		}
 		b, err := c.conn.Read(ctx)
@@ -159,7 +159,7 @@ func (c *carrier) read(ctx context.Context, p *Peer) error {
 		c.unread.Add(int64(len(b)))
 		err = p.post(ctx, func(now time.Time) {
 			c.unread.Add(-int64(len(b)))
-			poke(c.eaten)
+			notify(c.consumed)
 			p.eng.Receive(now, id, b)
 		})
 		if err != nil {
@@ -167,7 +167,7 @@ func (c *carrier) read(ctx context.Context, p *Peer) error {
 		}
 		for c.unread.Load() > unreadOctets {
 			select {
-			case <-c.eaten:
+			case <-c.consumed:
 			case <-ctx.Done():
 				return context.Cause(ctx)
 			}
@@ -184,7 +184,7 @@ func (p *Peer) attach(ctx context.Context, conn *link.Conn) {
 	defer p.carriers.Done()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	defer context.AfterFunc(p.cut, cancel)()
+	defer context.AfterFunc(p.abortCtx, cancel)()
 	c := newCarrier(conn)
 	c.outbound, c.inbound = p.cfg.bodyFilters(conn.Result())
 	var writer sync.WaitGroup
@@ -209,7 +209,7 @@ func (p *Peer) enter() bool {
 }
 
 // connected makes c the live connection, unless a newer one has taken that place already. It is called by the loop.
-func (p *Peer) connected(now time.Time, c *carrier) {
+func (p *Peer) connected(now time.Time, c *peerConn) {
 	if turn := c.conn.Turn(); turn != 0 {
 		if turn < p.turn {
 			return
@@ -237,7 +237,7 @@ func (p *Peer) connected(now time.Time, c *carrier) {
 }
 
 // disconnected forgets a connection that has ended. It is called by the loop.
-func (p *Peer) disconnected(now time.Time, c *carrier, err error) {
+func (p *Peer) disconnected(now time.Time, c *peerConn, err error) {
 	if !c.bound {
 		return
 	}
@@ -261,7 +261,7 @@ func (p *Peer) disconnected(now time.Time, c *carrier, err error) {
 }
 
 // carrierOf returns the live connection if it has the id. It is called by the loop.
-func (p *Peer) carrierOf(id string) *carrier {
+func (p *Peer) carrierOf(id string) *peerConn {
 	// Only the loop changes p.conn, so the result stays valid after unlocking.
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -118,7 +118,7 @@ func (c *Config) Validate() error {
 	if err := c.validateHandshake(); err != nil {
 		return err
 	}
-	if err := c.validateForm(); err != nil {
+	if err := c.validateStorageOptions(); err != nil {
 		return err
 	}
 	if c.MaxPeers < 0 {
@@ -155,8 +155,8 @@ func (c *Config) validateHandshake() error {
 	return nil
 }
 
-// validateForm rejects incompatible combinations of storage, journal, feed and relay options.
-func (c *Config) validateForm() error {
+// validateStorageOptions rejects incompatible combinations of storage, journal, feed and relay options.
+func (c *Config) validateStorageOptions() error {
 	stored := c.StorageFor != nil || c.Storage != nil || c.DBPathFor != nil || c.DBPath != ""
 	switch {
 	case c.Journal != nil && stored:

@@ -24,7 +24,7 @@ func Dial(ctx context.Context, url string, c Config) (*Peer, error) {
 		return nil, err
 	}
 	if c.Remote == "" {
-		return learn(ctx, url, &c, st)
+		return dialUnknownPeer(ctx, url, &c, st)
 	}
 	p, err := c.bind(st, c.Remote)
 	if err != nil {
@@ -67,8 +67,8 @@ func (c *Config) dialer(url string, epoch [8]byte) *link.Dialer {
 	}
 }
 
-// learn dials until a connection succeeds, and creates a Peer for the id that answered.
-func learn(ctx context.Context, url string, c *Config, s *storage) (*Peer, error) {
+// dialUnknownPeer dials until a connection succeeds, and creates a Peer for the id that answered.
+func dialUnknownPeer(ctx context.Context, url string, c *Config, s *storage) (*Peer, error) {
 	epoch, err := s.epoch()
 	if err != nil {
 		return nil, errors.Join(err, s.close())
@@ -118,7 +118,7 @@ func (p *Peer) dialled(hangUp func()) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.dialling = hangUp
-	if p.closed || p.parked {
+	if p.closed || p.dialPaused {
 		hangUp()
 		return false
 	}
@@ -136,7 +136,7 @@ func (p *Peer) dialOn(d *link.Dialer) {
 		case <-p.closing:
 			return
 		}
-		ctx, cancel := context.WithCancel(p.cut)
+		ctx, cancel := context.WithCancel(p.abortCtx)
 		if p.dialled(cancel) {
 			_ = d.Run(ctx, p.attach)
 		}
@@ -161,8 +161,8 @@ func (p *Peer) Disconnect() {
 		return
 	}
 	p.mu.Lock()
-	if !p.parked {
-		p.parked = true
+	if !p.dialPaused {
+		p.dialPaused = true
 		p.resume = make(chan struct{})
 	}
 	p.mu.Unlock()
@@ -176,8 +176,8 @@ const closeNormal = 1000
 func (p *Peer) Connect() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.parked {
-		p.parked = false
+	if p.dialPaused {
+		p.dialPaused = false
 		close(p.resume)
 	}
 }

@@ -20,7 +20,7 @@ type lanes struct {
 
 // lane queues a callback behind the object's earlier callbacks. It is called by the loop.
 func (p *Peer) lane(obj string, do func()) {
-	if p.quiet {
+	if p.stopping {
 		return
 	}
 	l := &p.lanes
@@ -68,7 +68,7 @@ func (p *Peer) deliver(d engine.Delivery) {
 		case d.Kind == wire.Open && h.Open == nil:
 			p.refuseOp(d, wire.Unsupported, "")
 		case d.Kind == wire.Open:
-			h.Open(p.life, &Opening{Peer: p, Object: obj, ID: d.ID, Redelivered: d.Redelivered, delivery: d, Kind: d.ObjKind, Cap: d.Cap})
+			h.Open(p.handlerCtx, &Opening{Peer: p, Object: obj, ID: d.ID, Redelivered: d.Redelivered, delivery: d, Kind: d.ObjKind, Cap: d.Cap})
 			p.handled(d)
 		case d.Kind == wire.Req:
 			p.request(&Request{Peer: p, Object: obj, ID: d.ID, Redelivered: d.Redelivered, delivery: d, Body: d.Body})
@@ -88,12 +88,12 @@ func (p *Peer) tellClosed(obj, code string) {
 func (p *Peer) message(m *Message) {
 	var err error = &Failure{Code: wire.Unsupported}
 	if p.cfg.Handler.Send != nil {
-		_, err = p.persist(m.delivery, func() ([]byte, error) { return nil, p.cfg.Handler.Send(p.life, m) })
+		_, err = p.callWithRetry(m.delivery, func() ([]byte, error) { return nil, p.cfg.Handler.Send(p.handlerCtx, m) })
 	}
 	switch {
 	case err == nil:
 		p.handled(m.delivery)
-	case p.life.Err() != nil:
+	case p.handlerCtx.Err() != nil:
 		// The peer is closing. The op stays unhandled and is redelivered after a restart (SUBSTRATE-DEDUPE-008).
 	case m.Feed:
 		p.log(observe.Warn, "the handler of an event fails", observe.Fields{Obj: m.delivery.Obj, ID: m.ID, Err: err})
@@ -108,7 +108,7 @@ func (p *Peer) request(r *Request) {
 	var body []byte
 	var err error = &Failure{Code: wire.Unsupported}
 	if p.cfg.Handler.Req != nil {
-		body, err = p.persist(r.delivery, func() ([]byte, error) { return p.cfg.Handler.Req(p.life, r) })
+		body, err = p.callWithRetry(r.delivery, func() ([]byte, error) { return p.cfg.Handler.Req(p.handlerCtx, r) })
 	}
 	d := r.delivery
 	switch {
@@ -116,28 +116,28 @@ func (p *Peer) request(r *Request) {
 		p.conclude(d, func(now time.Time) error { return p.eng.Respond(now, d, body) })
 	case errors.Is(err, ErrEnd):
 		p.conclude(d, func(now time.Time) error { return p.eng.End(now, d) })
-	case p.life.Err() != nil:
+	case p.handlerCtx.Err() != nil:
 	default:
 		p.fail(d, err)
 	}
 }
 
-// persist calls a handler, and repeats the call after a pause for as long as it returns ErrRetry.
-func (p *Peer) persist(d engine.Delivery, do func() ([]byte, error)) ([]byte, error) {
+// callWithRetry calls a handler, and repeats the call after a pause for as long as it returns ErrRetry.
+func (p *Peer) callWithRetry(d engine.Delivery, do func() ([]byte, error)) ([]byte, error) {
 	for {
 		body, err := do()
-		if !errors.Is(err, ErrRetry) || p.life.Err() != nil {
+		if !errors.Is(err, ErrRetry) || p.handlerCtx.Err() != nil {
 			return body, err
 		}
 		p.log(observe.Warn, "a handler asks to be called again", observe.Fields{Obj: d.Obj, ObjKind: d.ObjKind, Verb: d.Kind, ID: d.ID, Err: err})
-		if !p.pause(again) {
+		if !p.pause(retryDelay) {
 			return nil, err
 		}
 	}
 }
 
-// again is the delay before a retry.
-const again = time.Second
+// retryDelay is the delay before a retry.
+const retryDelay = time.Second
 
 // pause waits, and reports false if the peer is closed meanwhile.
 func (p *Peer) pause(d time.Duration) bool {
@@ -190,7 +190,7 @@ func (p *Peer) untilWritten(d engine.Delivery, do func(now time.Time) error) err
 		if !errors.As(err, &unwritten) {
 			return err
 		}
-		if !p.pause(again) {
+		if !p.pause(retryDelay) {
 			return err
 		}
 	}

@@ -41,7 +41,7 @@ func (steps bodyFilter) apply(raw []byte) ([]byte, error) {
 	return wire.Append(nil, &f)
 }
 
-func (p *Peer) suiteFailed(c *carrier, code uint16, err error) {
+func (p *Peer) suiteFailed(c *peerConn, code uint16, err error) {
 	p.log(observe.Warn, "an end-to-end suite failed on a body", observe.Fields{Conn: c.conn.ID(), Err: err})
 	c.end(code)
 }

@@ -23,12 +23,12 @@ const (
 // storeOp stores an op in the sink on a new goroutine, and reports the result to the engine. Each object has one such call at a time
 // (SUBSTRATE-RELAY-002). It is called by the loop.
 func (p *Peer) storeOp(x *engine.StoreOp) {
-	if p.quiet {
+	if p.stopping {
 		return
 	}
 	op, token := relayOp(x), x.Token
 	p.workers.Go(func() {
-		ctx, cancel := context.WithTimeout(p.life, sinkTimeout)
+		ctx, cancel := context.WithTimeout(p.handlerCtx, sinkTimeout)
 		defer cancel()
 		s, err := p.cfg.Relay.Sink.Store(ctx, op)
 		if err != nil {
@@ -44,13 +44,13 @@ func (p *Peer) resumeFeed(x *engine.Resume) {
 	p.mu.Lock()
 	c := p.conn
 	p.mu.Unlock()
-	if p.quiet || c == nil || p.cfg.Relay.Feed == nil {
+	if p.stopping || c == nil || p.cfg.Relay.Feed == nil {
 		return
 	}
 	if end := p.feeds[x.Obj]; end != nil {
 		end()
 	}
-	ctx, end := context.WithCancel(p.life)
+	ctx, end := context.WithCancel(p.handlerCtx)
 	p.feeds[x.Obj] = end
 	f := &follower{p: p, c: c, obj: x.Obj, kind: x.ObjKind, from: x.From}
 	p.workers.Go(func() {
@@ -70,7 +70,7 @@ func (p *Peer) endFeeds() {
 // A follower pushes the stream of an object on one connection.
 type follower struct {
 	p         *Peer
-	c         *carrier
+	c         *peerConn
 	obj, kind string
 	from      uint64
 	pushed    bool // an event has been pushed since the browser's resync
@@ -84,7 +84,7 @@ func (f *follower) run(ctx context.Context) {
 			return
 		}
 		f.p.log(observe.Warn, "a feed has failed", observe.Fields{Obj: f.obj, From: f.from, Err: err})
-		if !f.p.pause(again) {
+		if !f.p.pause(retryDelay) {
 			return
 		}
 	}
@@ -105,7 +105,7 @@ func (f *follower) push(ctx context.Context) error {
 			return err
 		}
 		// Backpressure: stop reading the stream while the browser is not reading.
-		if err := f.c.roomy(ctx, feedAhead); err != nil {
+		if err := f.c.waitForRoom(ctx, feedAhead); err != nil {
 			return err
 		}
 		if invalid != nil {

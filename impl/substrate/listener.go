@@ -20,12 +20,12 @@ type Listener struct {
 	link    *link.Listener
 
 	mu     sync.Mutex
-	peers  map[string]*seat
+	peers  map[string]*peerEntry
 	closed bool
 }
 
-// A seat is the listener's entry for one peer id. It exists from the start of the peer's creation until the end of its release.
-type seat struct {
+// A peerEntry is the listener's entry for one peer id. It exists from the start of the peer's creation until the end of its release.
+type peerEntry struct {
 	made chan struct{} // closed once peer or err is set
 	peer *Peer
 	err  error
@@ -46,7 +46,7 @@ func NewListener(c Config) (*Listener, error) {
 	if c.MaxPeers == 0 {
 		c.MaxPeers = defaultMaxPeers
 	}
-	l := &Listener{cfg: c, peers: map[string]*seat{}}
+	l := &Listener{cfg: c, peers: map[string]*peerEntry{}}
 	var err error
 	if l.storage, err = openStorage(&l.cfg); err != nil {
 		return nil, err
@@ -135,7 +135,7 @@ func (l *Listener) Load(id string) (*Peer, error) {
 		<-s.made
 		return s.peer, s.err
 	}
-	s = &seat{made: make(chan struct{})}
+	s = &peerEntry{made: make(chan struct{})}
 	l.peers[id] = s
 	l.mu.Unlock()
 
@@ -176,7 +176,7 @@ func (l *Listener) Peer(id string) *Peer {
 // Peers returns the peers that have connected or were loaded, sorted by id.
 func (l *Listener) Peers() []*Peer {
 	l.mu.Lock()
-	seats := make([]*seat, 0, len(l.peers))
+	seats := make([]*peerEntry, 0, len(l.peers))
 	for _, s := range l.peers {
 		seats = append(seats, s)
 	}

@@ -12,21 +12,21 @@ import (
 const (
 	// mailbox is how many calls and frames may wait while the loop writes.
 	mailbox = 256
-	// gathered is the most calls and frames that are batched into one transaction.
-	gathered = 256
+	// maxBatch is the most calls and frames that are batched into one transaction.
+	maxBatch = 256
 )
 
 // A loop is the state owned by the goroutine that drives a peer's engine. Within borrows it while that goroutine is paused.
 type loop struct {
-	eng     *engine.Engine
-	waiting map[string]*Call // by id, until they are settled
-	round   []*Call          // calls that the next transaction makes durable
-	answers []*answer        // answers that the next transaction writes
-	turn    uint64           // accept order of the latest connection; see link.Conn.Turn
-	quiet   bool             // shutting down: start no more workers
-	queues  map[string]bool  // objects whose inbox the host reads itself
-	ours    map[string]bool  // objects that this side has just closed
-	feeds   map[string]context.CancelFunc
+	eng      *engine.Engine
+	waiting  map[string]*Call // by id, until they are settled
+	round    []*Call          // calls that the next transaction makes durable
+	answers  []*answer        // answers that the next transaction writes
+	turn     uint64           // accept order of the latest connection; see link.Conn.Turn
+	stopping bool             // shutting down: start no more workers
+	queues   map[string]bool  // objects whose inbox the host reads itself
+	ours     map[string]bool  // objects that this side has just closed
+	feeds    map[string]context.CancelFunc
 
 	delivered map[string]string // by object, the id of the peer's delivered open, until the object ends
 }
@@ -71,7 +71,7 @@ func (p *Peer) run() {
 		select {
 		case do := <-p.in:
 			do(time.Now())
-			p.gather(gathered - 1)
+			p.gather(maxBatch - 1)
 		case <-timer.C:
 		case <-p.stop:
 			p.gather(mailbox)
@@ -126,7 +126,7 @@ func (p *Peer) perform() {
 		case engine.Refuse:
 			p.refuse(&x)
 		case engine.Event:
-			p.happened(x.Event)
+			p.handleEvent(x.Event)
 		case engine.StoreOp:
 			p.storeOp(&x)
 		case engine.Resume:
@@ -173,8 +173,8 @@ type storeError struct{ err error }
 func (e *storeError) Error() string { return "store_unavailable: " + e.err.Error() }
 func (e *storeError) Unwrap() error { return e.err }
 
-// happened forwards an event to the handler. For a close event it first ends the Object.
-func (p *Peer) happened(e Event) {
+// handleEvent forwards an event to the handler. For a close event it first ends the Object.
+func (p *Peer) handleEvent(e Event) {
 	if e.Name == observe.EventClosed {
 		ours, queue := p.ours[e.Obj], p.queues[e.Obj]
 		delete(p.ours, e.Obj)
@@ -193,7 +193,7 @@ func (p *Peer) happened(e Event) {
 
 // emit queues an event for Handler.Event, and drops it if the backlog is full.
 func (p *Peer) emit(e Event) {
-	if p.cfg.Handler.Event == nil || p.quiet {
+	if p.cfg.Handler.Event == nil || p.stopping {
 		return
 	}
 	select {
@@ -206,8 +206,8 @@ func (p *Peer) emit(e Event) {
 // eventBacklog is how many events may wait for their handler.
 const eventBacklog = 1024
 
-// tell calls Handler.Event for each queued event until the peer is closed.
-func (p *Peer) tell() {
+// dispatchEvents calls Handler.Event for each queued event until the peer is closed.
+func (p *Peer) dispatchEvents() {
 	for {
 		select {
 		case e := <-p.events:

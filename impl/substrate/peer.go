@@ -28,10 +28,10 @@ type Peer struct {
 	done    chan struct{}        // closed when shutdown is complete
 	err     error                // result of the shutdown; set before done is closed
 
-	life    context.Context // passed to handlers; cancelled when Close begins
-	endLife context.CancelFunc
-	cut     context.Context // cancelled to drop the connections when Close's context ends
-	endCut  context.CancelFunc
+	handlerCtx context.Context // passed to handlers; cancelled when Close begins
+	endLife    context.CancelFunc
+	abortCtx   context.Context // cancelled to drop the connections when Close's context ends
+	endCut     context.CancelFunc
 
 	workers  sync.WaitGroup // goroutines for handlers, sink calls and feeds
 	carriers sync.WaitGroup
@@ -40,15 +40,15 @@ type Peer struct {
 	events chan Event
 	inbox  sync.Mutex // held while taking a message from an inbox
 
-	mu       sync.Mutex // guards the fields below
-	objects  map[string]*Object
-	arrivals map[string]chan struct{} // by object; closed when a message arrives in its inbox
-	ready    chan struct{}            // closed while there is a connection
-	conn     *carrier
-	closed   bool
-	parked   bool               // dialling is paused by Disconnect
-	resume   chan struct{}      // closed while not parked
-	dialling context.CancelFunc // cancels the current connection and connection attempts
+	mu         sync.Mutex // guards the fields below
+	objects    map[string]*Object
+	arrivals   map[string]chan struct{} // by object; closed when a message arrives in its inbox
+	ready      chan struct{}            // closed while there is a connection
+	conn       *peerConn
+	closed     bool
+	dialPaused bool               // dialling is paused by Disconnect
+	resume     chan struct{}      // closed while not parked
+	dialling   context.CancelFunc // cancels the current connection and connection attempts
 
 	dialers sync.WaitGroup
 
@@ -80,10 +80,10 @@ func newPeer(cfg *Config, remote string, st store.Store, owns func() error, dial
 	close(p.resume)
 	p.loop.init(eng)
 	p.restore()
-	p.life, p.endLife = context.WithCancel(context.Background())
-	p.cut, p.endCut = context.WithCancel(context.Background())
+	p.handlerCtx, p.endLife = context.WithCancel(context.Background())
+	p.abortCtx, p.endCut = context.WithCancel(context.Background())
 	if cfg.Handler.Event != nil {
-		p.workers.Go(p.tell)
+		p.workers.Go(p.dispatchEvents)
 	}
 	go p.run()
 	return p, nil
@@ -204,7 +204,7 @@ func (p *Peer) shutdown() {
 	p.dialers.Wait()
 	quiet := make(chan struct{})
 	p.in <- func(time.Time) {
-		p.quiet = true
+		p.stopping = true
 		close(quiet)
 	}
 	<-quiet

@@ -150,7 +150,7 @@ func (t *Tx) Send(addr string, body []byte) (*Call, error) {
 	if err != nil {
 		return nil, failed(wire.Send, addr, err)
 	}
-	t.peer.enlist(c, made)
+	t.peer.registerCall(c, made)
 	t.calls = append(t.calls, c)
 	return c, nil
 }

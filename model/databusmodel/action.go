@@ -82,8 +82,8 @@ func (a Action) Fair() bool { return a.Op <= OpLeave }
 func tabName(t uint8) string   { return string(rune('A' + t)) }
 func topicName(x uint8) string { return string(rune('x' + x)) }
 
-// repertoire returns every action that the configuration permits.
-func (m *Cluster) repertoire() []Action {
+// allActions returns every action that the configuration permits.
+func (m *Cluster) allActions() []Action {
 	c, b := &m.cfg, &m.cfg.Budgets
 	var out []Action
 	each := func(op Op, budget, who uint8) {

@@ -23,7 +23,7 @@ const (
 	bugEcho                // an owner dispatches its own broadcast a second time
 	bugDispatchesAll       // an event is dispatched in tabs that do not subscribe
 	bugLateUnsubscribe     // a page that hides leaves the transport subscribed
-	bugDeaf                // REGISTRY is ignored
+	bugIgnoresRegistry     // REGISTRY is ignored
 	bugNoHeartbeat         // the heartbeat does not refresh the record
 	bugCount
 )

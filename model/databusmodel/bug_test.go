@@ -42,7 +42,7 @@ func faults(t *testing.T) []machinetest.Fault[Config, bug] {
 		seed(bugOrphansStay, in("orphan"), "DATABUS-LIVE-004", "a reconcile leaves", 17),
 		seed(bugRoutesStay, in("orphan"), "DATABUS-LIVE-004", "what nobody wants", 23),
 		// DATABUS-LIVE-002
-		stuck(bugDeaf, in("leave"), 2),
+		stuck(bugIgnoresRegistry, in("leave"), 2),
 		stuck(bugNoTakeover, in("leave"), 2),
 		// DATABUS-LIVE-005
 		stuck(bugNoConfirm, in("handoff"), 0),

@@ -36,7 +36,7 @@ func (k *task) receive(from uint8, f frame) {
 		k.onReleased(from, f)
 	case FrameRegistry:
 		// DATABUS-REGISTRY-002
-		if k.m.bug != bugDeaf {
+		if k.m.bug != bugIgnoresRegistry {
 			k.reconcile()
 		}
 	case FrameEvent:
@@ -74,7 +74,7 @@ func (k *task) onUnsubscribe(f frame) {
 	if k.tab.asg&bit(x) != 0 {
 		k.release(x)
 		k.lateRelease(x, r)
-		k.weigh()
+		k.updateLoad()
 	}
 }
 

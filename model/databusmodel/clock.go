@@ -1,8 +1,8 @@
 package databusmodel
 
-// still reports whether the clock may advance, because no other step is due. Deliveries and flushes take no time, and frozen tabs do not
+// clockMayAdvance reports whether the clock may advance, because no other step is due. Deliveries and flushes take no time, and frozen tabs do not
 // hold back the clock.
-func (m *Cluster) still(s *State) bool {
+func (m *Cluster) clockMayAdvance(s *State) bool {
 	if !m.cfg.Clock || s.pub.inbox&m.awake(s) != 0 {
 		return false
 	}
@@ -58,7 +58,7 @@ func (m *Cluster) pass(s *State) {
 	}
 	for x := range m.cfg.Topics {
 		ageRoute(&s.store.routes[x], step)
-		if !m.cfg.Watch || m.right(s, x) {
+		if !m.cfg.Watch || m.converged(s, x) {
 			s.idle[x] = 0
 		} else {
 			s.idle[x] = min(s.idle[x]+step, maxIdle)

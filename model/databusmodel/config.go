@@ -132,7 +132,7 @@ func newCluster(cfg Config, b bug) (*Cluster, error) {
 		cfg.TabIDs = [maxTabs]uint8{0, 1, 2}
 	}
 	m := &Cluster{cfg: cfg, bug: b}
-	m.actions = m.repertoire()
+	m.actions = m.allActions()
 	return m, m.begin()
 }
 
@@ -144,7 +144,7 @@ func (m *Cluster) begin() error {
 			k := m.task(&m.start, &Outcome{}, t)
 			k.open()
 			k.flush()
-			m.start = m.calm(m.start)
+			m.start = m.quiesce(m.start)
 		}
 	}
 	for t := range m.cfg.Tabs {
@@ -155,7 +155,7 @@ func (m *Cluster) begin() error {
 		if !ok {
 			return fmt.Errorf("databusmodel: config: Setup[%d] is %v, which is impossible", i, a)
 		}
-		m.start = m.calm(next)
+		m.start = m.quiesce(next)
 	}
 	m.start.left = m.cfg.Budgets
 	return nil

@@ -236,7 +236,7 @@ func (m *Cluster) orphansGone(before State, a Action, after State, _ Outcome) er
 func (m *Cluster) letGoFirst(before State, a Action, _ State, o Outcome) error {
 	k, old := m.task(&before, &Outcome{}, a.Tab), &before.tabs[a.Peer]
 	for _, e := range o.Effects() {
-		if e.Kind == EffectAccept && old.srv&bit(e.Topic) != 0 && k.route(e.Topic).fromLife == old.life {
+		if e.Kind == EffectAccept && old.srv&bit(e.Topic) != 0 && k.route(e.Topic).fromLife == old.incarnation {
 			return fmt.Errorf("%v while the transport of %s is subscribed", e, tabName(a.Peer))
 		}
 	}

@@ -70,7 +70,7 @@ func (k *task) leave() {
 
 // handOn gives an owned topic to another worker. DATABUS-HANDOFF-002, DATABUS-HANDOFF-003, DATABUS-HANDOFF-007
 func (k *task) handOn(x uint8, old route, live uint8, projected *[maxTabs]uint8) {
-	r := route{there: true, owner: k.elect(live, *projected), from: k.own + 1, fromLife: k.tab.life, gen: old.gen + 1}
+	r := route{there: true, owner: k.elect(live, *projected), from: k.own + 1, fromLife: k.tab.incarnation, gen: old.gen + 1}
 	projected[r.owner]++
 	k.write(x, r, false)
 	k.o.add(Effect{Kind: EffectHandoff, Tab: k.own, Topic: x, To: r.owner, Gen: r.gen})
@@ -107,8 +107,8 @@ func (k *task) close() {
 
 // crash discards a tab's in-memory state and incoming frames. Frames that it has posted stay in flight.
 func (k *task) crash() {
-	life := k.tab.life
-	*k.tab = tab{life: life}
+	life := k.tab.incarnation
+	*k.tab = tab{incarnation: life}
 	k.m.catchUp(k.s, k.own)
 	for w := range k.m.cfg.Tabs {
 		k.s.wire[w][k.own] = queue{}
@@ -125,8 +125,8 @@ func (k *task) beat() {
 	k.reconcile()
 }
 
-// turn changes the visibility of the page. DATABUS-VISIBILITY-001
-func (k *task) turn() {
+// toggleVisibility changes the visibility of the page. DATABUS-VISIBILITY-001
+func (k *task) toggleVisibility() {
 	k.tab.hidden, k.tab.age = !k.tab.hidden, 0
 	k.putRecord()
 	k.nudge()

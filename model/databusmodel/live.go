@@ -23,9 +23,9 @@ func (m *Cluster) done(s *State) bool {
 	}
 	for x := range m.cfg.Topics {
 		switch {
-		case m.cfg.Clock && !m.right(s, x):
+		case m.cfg.Clock && !m.converged(s, x):
 			return false
-		case !m.cfg.Clock && m.wanted(s, x) && !m.right(s, x):
+		case !m.cfg.Clock && m.wanted(s, x) && !m.converged(s, x):
 			return false
 		}
 	}

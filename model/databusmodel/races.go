@@ -29,7 +29,7 @@ func Races() []Race {
 		{Law: "DATABUS-RACE-009", Title: "a SUBSCRIBE outruns its route, and is undone", edge: oddEdge(EffectDrop)},
 		{Law: "DATABUS-RACE-010", Title: "an owner that was stalled fans out beside its successor", state: (*Cluster).calledTwice},
 		{Law: "DATABUS-RACE-011", Title: "a publication dies with the owner that had it", state: (*Cluster).lostPublication},
-		{Law: "DATABUS-RACE-012", Title: "a tab of the same id takes a subscriber record away", state: (*Cluster).robbed},
+		{Law: "DATABUS-RACE-012", Title: "a tab of the same id takes a subscriber record away", state: (*Cluster).subscriberRecordLost},
 		{Law: "DATABUS-RACE-013", Title: "a reloaded tab keeps records alive that nobody wants", state: (*Cluster).leaked},
 		{Law: "DATABUS-RACE-014", Title: "a handoff is stored after its acknowledgement is spent", state: (*Cluster).handoffStuck},
 		{Law: "DATABUS-RACE-015", Title: "a retried write takes a generation back", edge: (*Cluster).overwrites},
@@ -141,8 +141,8 @@ func (m *Cluster) lostPublication(s *State) bool {
 	return false
 }
 
-// robbed detects a subscribed topic that is unserved and has neither a subscriber record nor a route.
-func (m *Cluster) robbed(s *State) bool {
+// subscriberRecordLost detects a subscribed topic that is unserved and has neither a subscriber record nor a route.
+func (m *Cluster) subscriberRecordLost(s *State) bool {
 	return m.anyTopic(func(x uint8) bool {
 		return m.quiet(s) && m.wanted(s, x) && !s.store.routes[x].there && s.store.subs[x] == 0 && !m.served(s, x)
 	})
@@ -170,7 +170,7 @@ func (m *Cluster) endless(s *State) bool {
 	if missing < 2 {
 		return false
 	}
-	end := m.calm(*s)
+	end := m.quiesce(*s)
 	return !m.quiet(&end)
 }
 

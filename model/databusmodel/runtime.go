@@ -78,7 +78,7 @@ func (k *task) assign(x uint8) {
 		k.tab.srv |= bit(x)
 		k.o.add(Effect{Kind: EffectTake, Tab: k.own, Topic: x})
 	}
-	k.weigh()
+	k.updateLoad()
 }
 
 // release clears the assignment of x and unsubscribes the transport.
@@ -101,9 +101,9 @@ func (k *task) unflushed(x uint8) bool {
 	return false
 }
 
-// weigh updates the load and, if it changed, writes the record and sends REGISTRY. It is skipped during pagehide, which removes the
+// updateLoad updates the load and, if it changed, writes the record and sends REGISTRY. It is skipped during pagehide, which removes the
 // record anyway. DATABUS-RECORD-001, DATABUS-REGISTRY-001, DATABUS-HANDOFF-001
-func (k *task) weigh() {
+func (k *task) updateLoad() {
 	if k.hiding {
 		return
 	}
@@ -139,7 +139,7 @@ func (k *task) abandon(x uint8) {
 	case r.owner == k.own:
 		k.write(x, route{}, false)
 		k.release(x)
-		k.weigh()
+		k.updateLoad()
 	case k.m.cfg.Rules.MarkReleased:
 		r.released = true
 		k.write(x, r, false)
@@ -185,17 +185,17 @@ func (k *task) reconcile() {
 			if k.m.bug != bugRecordStays {
 				k.setSubscriber(x, k.tabID(k.own))
 			}
-			k.pursue(x, live)
+			k.ensureRoute(x, live)
 		}
 	}
 	for x := range k.m.cfg.Topics {
 		k.settle(x, live)
 	}
-	k.weigh()
+	k.updateLoad()
 }
 
-// pursue elects an owner for a subscribed topic, or resends SUBSCRIBE for an unconfirmed route, as needed. DATABUS-CONFIRM-002
-func (k *task) pursue(x, live uint8) {
+// ensureRoute elects an owner for a subscribed topic, or resends SUBSCRIBE for an unconfirmed route, as needed. DATABUS-CONFIRM-002
+func (k *task) ensureRoute(x, live uint8) {
 	r := k.route(x)
 	switch {
 	case !r.there || r.released || live&bit(r.owner) == 0:

@@ -1,9 +1,9 @@
 package databusmodel
 
-// right reports whether x is in a correct state among the awake tabs. If x has a subscriber, exactly one worker is assigned, subscribed
+// converged reports whether x is in a correct state among the awake tabs. If x has a subscriber, exactly one worker is assigned, subscribed
 // at the server and named by a confirmed route. Otherwise no route, assignment or transport subscription is left. DATABUS-LIVE-005,
 // DATABUS-LIVE-004
-func (m *Cluster) right(s *State, x uint8) bool {
+func (m *Cluster) converged(s *State, x uint8) bool {
 	awake, r := m.awake(s), s.store.routes[x]
 	if awake == 0 {
 		return true
@@ -77,9 +77,9 @@ func (m *Cluster) quiet(s *State) bool {
 	return true
 }
 
-// calm runs all pending deliveries and flushes in one fixed order, without advancing time and without lag. It stops after maxRounds if
+// quiesce runs all pending deliveries and flushes in one fixed order, without advancing time and without lag. It stops after maxRounds if
 // frames keep causing more frames.
-func (m *Cluster) calm(s State) State {
+func (m *Cluster) quiesce(s State) State {
 	for round, busy := 0, true; busy && round < maxRounds; round++ {
 		busy = false
 		for t := range m.cfg.Tabs {
@@ -107,17 +107,17 @@ func (m *Cluster) calm(s State) State {
 func (m *Cluster) later(s State, rounds int) State {
 	timed := *m
 	timed.cfg.Clock, timed.cfg.Fine, timed.cfg.Watch = true, false, false
-	s = timed.calm(s)
+	s = timed.quiesce(s)
 	for range rounds {
 		for t := range m.cfg.Tabs {
 			if s.tabs[t].phase == running {
 				s.tabs[t].next = 0
 			}
 			if next, _, ok := timed.do(s, Action{Op: OpBeat, Tab: t}); ok {
-				s = timed.calm(next)
+				s = timed.quiesce(next)
 			}
 		}
-		if timed.still(&s) {
+		if timed.clockMayAdvance(&s) {
 			timed.pass(&s)
 		}
 	}

@@ -65,22 +65,22 @@ func (p *pending) empty() bool { return *p == pending{} }
 
 // A tab is one worker in its page.
 type tab struct {
-	phase    phase
-	frozen   bool // timers and deliveries stop
-	leaving  bool // between the two steps of a pagehide: Config.Split
-	hidden   bool // the page is not visible
-	refusing bool // storage refuses its writes
-	retrying bool // a flush failed; the pending writes wait for OpRetry
-	life     uint8
-	sub      uint8 // topics that the application wants, as a set of bits: DATABUS-SUBSCRIBE-006
-	asg      uint8 // topics that it owns
-	srv      uint8 // topics that its transport is subscribed to at the server
-	again    uint8 // topics whose route it will reread: Rules.LookAgain
-	known    uint8 // topics whose name it has cached: DATABUS-CACHE-004
-	load     uint8
-	age      uint8 // seconds since its last heartbeat
-	next     uint8 // seconds until its next heartbeat
-	pend     pending
+	phase       phase
+	frozen      bool // timers and deliveries stop
+	leaving     bool // between the two steps of a pagehide: Config.Split
+	hidden      bool // the page is not visible
+	refusing    bool // storage refuses its writes
+	retrying    bool // a flush failed; the pending writes wait for OpRetry
+	incarnation uint8
+	sub         uint8 // topics that the application wants, as a set of bits: DATABUS-SUBSCRIBE-006
+	asg         uint8 // topics that it owns
+	srv         uint8 // topics that its transport is subscribed to at the server
+	again       uint8 // topics whose route it will reread: Rules.LookAgain
+	known       uint8 // topics whose name it has cached: DATABUS-CACHE-004
+	load        uint8
+	age         uint8 // seconds since its last heartbeat
+	next        uint8 // seconds until its next heartbeat
+	pend        pending
 }
 
 // A publication tracks the single message that the server may publish in a scope.
@@ -117,7 +117,7 @@ func (t *tab) ready() bool { return t.awake() && (t.retrying || t.pend.empty()) 
 
 // record returns the worker's in-memory record. DATABUS-OWNER-006
 func (t *tab) record() record {
-	return record{there: true, hidden: t.hidden, life: t.life, load: t.load, age: t.age}
+	return record{there: true, hidden: t.hidden, life: t.incarnation, load: t.load, age: t.age}
 }
 
 // AppendKey appends the canonical key of s: everything that Step, Actions or an invariant can tell apart.
@@ -152,7 +152,7 @@ func (m *Cluster) AppendKey(dst []byte, s State) []byte {
 func (m *Cluster) appendTab(dst []byte, t *tab) []byte {
 	dst = append(
 		dst, byte(t.phase)|flags(t.frozen, t.hidden, t.refusing, t.retrying, t.leaving)<<2,
-		t.sub|t.asg<<4, t.srv|t.known<<4, t.again, t.life|t.load<<4, t.age|t.next<<4,
+		t.sub|t.asg<<4, t.srv|t.known<<4, t.again, t.incarnation|t.load<<4, t.age|t.next<<4,
 	)
 	p := &t.pend
 	if p.empty() {

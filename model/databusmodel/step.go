@@ -17,7 +17,7 @@ func (m *Cluster) possible(s *State, a Action) bool {
 	case OpBeat:
 		return t.ready() && t.next == 0
 	case OpTime:
-		return m.still(s)
+		return m.clockMayAdvance(s)
 	case OpReceive:
 		return t.ready() && s.pub.inbox&bit(a.Tab) != 0
 	case OpThaw:
@@ -124,7 +124,7 @@ func (k *task) act(a Action) {
 	case OpHide:
 		k.hide()
 	case OpShow:
-		k.tab.life++
+		k.tab.incarnation++
 		k.open()
 	case OpCrash:
 		k.crash()
@@ -138,7 +138,7 @@ func (k *task) act(a Action) {
 	case OpRefuse:
 		k.tab.refusing = true
 	case OpVisibility:
-		k.turn()
+		k.toggleVisibility()
 	case OpPublish:
 		k.publish()
 	}

@@ -55,7 +55,7 @@ func TestLagIsBounded(t *testing.T) {
 	}
 	m = mustCluster(t, machinetest.Named(t, FencedScopes(), "lag and freeze"), 0)
 	s := taken(t, m, Action{Op: OpUnsubscribe, Tab: 1})
-	if s.wire = [maxTabs][maxTabs]queue{}; m.still(&s) || m.quiet(&s) {
+	if s.wire = [maxTabs][maxTabs]queue{}; m.clockMayAdvance(&s) || m.quiet(&s) {
 		t.Errorf("time passes while A is behind: %v", s.views[0])
 	}
 	// Who sleeps sees all when it wakes.

@@ -294,8 +294,8 @@ func (h Handshake) ready(bug handshakeBug) (dialer, listener bool) {
 	return dialer, listener
 }
 
-// meddled reports whether anything was really changed in transit: two tampers may cancel out.
-func (h Handshake) meddled() bool {
+// tampered reports whether anything was really changed in transit: two tampers may cancel out.
+func (h Handshake) tampered() bool {
 	v := h.views()
 	return h.Attack != AttackNone || v[0].hello != v[1].hello || v[0].reply != v[1].reply
 }

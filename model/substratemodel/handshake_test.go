@@ -10,7 +10,7 @@ func TestNoTamperReachesReady(t *testing.T) {
 		t.Errorf("%d handshakes, want %d", len(all), n)
 	}
 	for _, h := range all {
-		if !h.meddled() {
+		if !h.tampered() {
 			continue
 		}
 		if dialer, listener := h.Ready(); dialer || listener {
@@ -22,7 +22,7 @@ func TestNoTamperReachesReady(t *testing.T) {
 // TestUntouchedHandshakeIsReady: both sides are ready, with the same tuple. SUBSTRATE-HANDSHAKE-004, SUBSTRATE-HANDSHAKE-006
 func TestUntouchedHandshakeIsReady(t *testing.T) {
 	h := Handshake{}
-	if dialer, listener := h.Ready(); !dialer || !listener || !h.Same() || h.meddled() {
+	if dialer, listener := h.Ready(); !dialer || !listener || !h.Same() || h.tampered() {
 		t.Errorf("dialer ready %t, listener ready %t, same tuple %t", dialer, listener, h.Same())
 	}
 	for _, h := range Handshakes() {
@@ -45,7 +45,7 @@ func TestEveryHandshakeBugIsSeen(t *testing.T) {
 	}
 	for bug := bugLeavesOut; bug < handshakeBugCount; bug++ {
 		h, ok := lets[bug]
-		if dialer, listener := h.ready(bug); !ok || !h.meddled() || !dialer && !listener {
+		if dialer, listener := h.ready(bug); !ok || !h.tampered() || !dialer && !listener {
 			t.Errorf("bug %d does not let %v through", bug, h)
 		}
 	}

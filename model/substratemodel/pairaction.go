@@ -97,8 +97,8 @@ func (a PairAction) String() string {
 // Fair reports whether the action is assumed to happen eventually if it stays enabled.
 func (a PairAction) Fair() bool { return a.Op <= OpHandled || a.Op == OpDeliverOld }
 
-// repertoire returns every action that the configuration allows, A's before B's.
-func (m *Pair) repertoire() []PairAction {
+// allActions returns every action that the configuration allows, A's before B's.
+func (m *Pair) allActions() []PairAction {
 	b := &m.cfg.Budgets
 	out := []PairAction{{Op: OpEnqueue}, {Op: OpConnect}}
 	both := func(op PairOp) { out = append(out, PairAction{Op: op, Side: A}, PairAction{Op: op, Side: B}) }

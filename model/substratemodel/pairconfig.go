@@ -170,7 +170,7 @@ func newPair(cfg PairConfig, bug pairBug) (*Pair, error) {
 	for _, k := range cfg.Script {
 		m.opens = (m.opens || k == KindOpen) && k != KindClose
 	}
-	m.actions = m.repertoire()
+	m.actions = m.allActions()
 	return m, nil
 }
 

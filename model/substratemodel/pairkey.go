@@ -14,7 +14,7 @@ func (m *Pair) AppendKey(dst []byte, s PairState) []byte {
 		dst = appendFrames(append(dst, s.old[x].n), s.old[x].frames[:s.old[x].n])
 		dst = appendRecord(dst, &s.seen[x])
 		if len(m.cfg.Marks) > 0 {
-			dst = append(append(dst, s.at[x][:]...), s.seen[x].born[:]...)
+			dst = append(append(dst, s.at[x][:]...), s.seen[x].committedAt[:]...)
 		}
 	}
 	return dst
@@ -23,7 +23,7 @@ func (m *Pair) AppendKey(dst []byte, s PairState) []byte {
 func appendEndpoint(dst []byte, e *endpoint) []byte {
 	dst = append(
 		dst, e.queued|e.waiting<<4, e.last, e.pred, e.epoch|e.built<<4, byte(e.obj)|e.inc<<4, flags(e.opener, e.busy), e.opening, e.over,
-		e.flight|e.resends<<4, e.next, e.gaps|e.asked<<4, e.since, e.askedAt, e.heard, e.life, e.copies,
+		e.flight|e.resends<<4, e.next, e.gaps|e.asked<<4, e.since, e.askedAt, e.heard, e.run, e.copies,
 	)
 	for _, l := range e.ledger {
 		dst = append(dst, byte(l), byte(l>>8), byte(l>>16), byte(l>>24))
@@ -59,7 +59,7 @@ func appendFrames(dst []byte, frames []Frame) []byte {
 
 func appendRecord(dst []byte, r *record) []byte {
 	dst = append(dst, r.enqueued, r.running, r.began, r.left)
-	return append16(dst, r.freed, r.purged, r.lost, r.futile, r.unknown, r.settled, r.handed, r.excused, r.committed, r.bounced)
+	return append16(dst, r.freed, r.purged, r.lost, r.futile, r.unknown, r.settled, r.handed, r.interrupted, r.committed, r.bounced)
 }
 
 func append16(dst []byte, values ...uint16) []byte {

@@ -77,10 +77,10 @@ func (p *pairRun) crash(x Side) {
 	e, seen, bug := &p.s.side[x], &p.s.seen[x], p.m.bug
 	// The other side sees only that the connection is gone.
 	e.calls, e.tombs, e.codes, e.next = 0, 0, [16]Code{}, 0
-	e.life++
+	e.run++
 	if e.busy {
 		// SUBSTRATE-DEDUPE-008: the handler is called again.
-		seen.excused |= 1 << seen.running
+		seen.interrupted |= 1 << seen.running
 		e.busy, seen.running = false, 0
 	}
 	switch bug {

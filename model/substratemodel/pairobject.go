@@ -18,10 +18,10 @@ func (p *pairRun) ended(x Side, to phase) {
 // (SUBSTRATE-VERB-001), so the close is for an earlier incarnation and crossed the open.
 func (p *pairRun) closedBy(x Side, f Frame) {
 	e := &p.s.side[x]
-	if (!e.alive() || e.glares()) && p.m.bug != bugCloseMistaken {
+	if (!e.alive() || e.awaitsOpenAnswer()) && p.m.bug != bugCloseMistaken {
 		return
 	}
-	p.die(x, e.inc, CodeClosed)
+	p.endIncarnation(x, e.inc, CodeClosed)
 	p.reopen(x)
 	p.arrive(x, f)
 }
@@ -42,10 +42,10 @@ func (p *pairRun) reopen(x Side) {
 	}
 }
 
-// die ends an incarnation of the object because the peer closed it or does not know it. Its queued rows, including answers, are purged as
+// endIncarnation ends an incarnation of the object because the peer closed it or does not know it. Its queued rows, including answers, are purged as
 // futile, and those already sent have an unknown outcome (SUBSTRATE-FINALITY-008). A queued reject stays: it belongs to no incarnation, and
 // without it the peer's open would wait for ever.
-func (p *pairRun) die(x Side, inc uint8, code Code) {
+func (p *pairRun) endIncarnation(x Side, inc uint8, code Code) {
 	e := &p.s.side[x]
 	for i := uint8(0); i < e.queued; {
 		r := e.rows[i]
@@ -112,10 +112,10 @@ func (p *pairRun) deadErr(x Side, f Frame) bool {
 func (p *pairRun) opened(x Side, f Frame) {
 	e := &p.s.side[x]
 	switch {
-	case e.glares() && (x == A || p.m.bug == bugGlareRejectsBoth):
+	case e.awaitsOpenAnswer() && (x == A || p.m.bug == bugGlareRejectsBoth):
 		p.queue(x, row{kind: KindReject, op: f.Op, id: f.ID, code: CodeOpenConflict})
 		return
-	case e.alive() && !e.glares() && p.m.bug != bugOpensTwice:
+	case e.alive() && !e.awaitsOpenAnswer() && p.m.bug != bugOpensTwice:
 		p.queue(x, row{kind: KindReject, op: f.Op, id: f.ID, code: CodeAlreadyExists})
 		return
 	}
@@ -138,7 +138,7 @@ func (p *pairRun) answered(x Side, f Frame) {
 			p.precede(x, r.seq)
 		}
 	}
-	waits := e.glares() && e.opening == f.ID
+	waits := e.awaitsOpenAnswer() && e.opening == f.ID
 	switch {
 	case f.Kind == KindAccept && (waits || p.m.bug == bugAcceptRevives):
 		e.obj = phaseLive
@@ -170,9 +170,9 @@ func (p *pairRun) handover(x Side) {
 	e, seen := &p.s.side[x], &p.s.seen[x]
 	in := e.inbox[0]
 	what := WhatHanded
-	if seen.excused&(1<<in.op) != 0 {
+	if seen.interrupted&(1<<in.op) != 0 {
 		what = WhatAgain
-		seen.excused &^= 1 << in.op
+		seen.interrupted &^= 1 << in.op
 	}
 	p.o.add(what, x, Frame{Kind: in.kind, Op: in.op, ID: in.id})
 	seen.handed |= 1 << in.op

@@ -16,9 +16,9 @@ func (p *pairRun) receive(x Side, f Frame) {
 	}
 }
 
-// receiveInVain processes a frame while commits fail. An operation gets a retryable error (SUBSTRATE-STORE-008). If a resync's base
+// receiveWithFailedCommit processes a frame while commits fail. An operation gets a retryable error (SUBSTRATE-STORE-008). If a resync's base
 // releases buffered frames whose commit fails, the frames stay buffered and the resync is ignored.
-func (p *pairRun) receiveInVain(x Side, f Frame) {
+func (p *pairRun) receiveWithFailedCommit(x Side, f Frame) {
 	was := *p.s
 	p.receive(x, f)
 	if p.failed && f.Kind == KindResync {
@@ -80,7 +80,7 @@ func (p *pairRun) operation(x Side, f Frame) {
 		return
 	}
 	// At the limit of unacked answers, only answers and closes are accepted: they cause no further answer. SUBSTRATE-LIMIT-008
-	if p.m.indebted(e) && !f.Kind.Answer() && f.Kind != KindClose && bug != bugNoDebts {
+	if p.m.atAnswerLimit(e) && !f.Kind.Answer() && f.Kind != KindClose && bug != bugNoDebts {
 		if bug == bugDebtsMove {
 			e.next = f.Seq + 1
 		}
@@ -238,7 +238,7 @@ func (p *pairRun) commit(x Side, f Frame) {
 	}
 	e.ledger[in] |= 1 << f.ID
 	p.s.at[x][f.slot()] = p.m.stamp(p.s)
-	p.s.seen[x].born[f.slot()] = p.m.stamp(p.s)
+	p.s.seen[x].committedAt[f.slot()] = p.m.stamp(p.s)
 	p.s.seen[x].committed |= 1 << f.slot()
 	p.o.add(WhatCommitted, x, f)
 	switch {

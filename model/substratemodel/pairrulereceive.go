@@ -137,7 +137,7 @@ func (m *Pair) notForgottenEarly(before PairState, a PairAction, after PairState
 		for c := range before.side[x].ledger {
 			for id := range uint8(8) {
 				lost := before.side[x].ledger[c]&^after.side[x].ledger[c]&(1<<id) != 0
-				if age := m.age(after.pairState, before.seen[x].born[slotOf(id, c == 1)]); lost && a.Op == OpTick && age <= retention {
+				if age := m.age(after.pairState, before.seen[x].committedAt[slotOf(id, c == 1)]); lost && a.Op == OpTick && age <= retention {
 					return fmt.Errorf("%v forgets %d after %d ms", Side(x), id, age)
 				}
 			}

@@ -134,7 +134,7 @@ func cutShortIsThere(s PairState) error {
 		for _, in := range s.side[x].inbox[:s.side[x].waiting] {
 			there |= 1 << in.op
 		}
-		if lost := s.seen[x].excused &^ there; lost != 0 {
+		if lost := s.seen[x].interrupted &^ there; lost != 0 {
 			return fmt.Errorf("%v: the inbox lacks operations %b, whose handlers never returned", Side(x), lost)
 		}
 	}
@@ -190,7 +190,7 @@ func (m *Pair) forgotten(s PairState) error {
 	for x := range s.side {
 		for c, ids := range s.side[x].ledger {
 			for id := range uint8(8) {
-				age := m.age(s.pairState, s.seen[x].born[slotOf(id, c == 1)])
+				age := m.age(s.pairState, s.seen[x].committedAt[slotOf(id, c == 1)])
 				if ids&(1<<id) != 0 && age > retention && m.stamp(s.pairState) > 0 {
 					return fmt.Errorf("%v still knows %d after %d ms", Side(x), id, age)
 				}

@@ -72,8 +72,8 @@ func (m *Pair) sameFrame(before PairState, _ PairAction, _ PairState, o PairOutc
 func receiptOfLife(before PairState, _ PairAction, _ PairState, o PairOutcome) error {
 	for i := range o.Effects() {
 		e := &o.effects[i]
-		if o.sentRow(i, before.pairState) >= 0 && e.Frame.Receipt&7 != before.side[e.Side].life {
-			return fmt.Errorf("%v: seq %d has receipt %d in life %d", e.Side, e.Frame.Seq, e.Frame.Receipt, before.side[e.Side].life)
+		if o.sentRow(i, before.pairState) >= 0 && e.Frame.Receipt&7 != before.side[e.Side].run {
+			return fmt.Errorf("%v: seq %d has receipt %d in life %d", e.Side, e.Frame.Seq, e.Frame.Receipt, before.side[e.Side].run)
 		}
 	}
 	return nil

@@ -30,13 +30,13 @@ func (e *endpoint) refuses(k Kind) bool {
 	case KindOpen:
 		return e.alive()
 	case KindClose:
-		return e.obj != phaseLive && !e.glares()
+		return e.obj != phaseLive && !e.awaitsOpenAnswer()
 	}
 	return e.obj != phaseIdle && e.obj != phaseLive
 }
 
-// askInVain is a call whose store write fails. It uses up no seq, and the application calls again. SUBSTRATE-OUTBOX-009
-func (p *pairRun) askInVain() {
+// askWithFailedWrite is a call whose store write fails. It uses up no seq, and the application calls again. SUBSTRATE-OUTBOX-009
+func (p *pairRun) askWithFailedWrite() {
 	if p.m.bug == bugFailureBurns {
 		p.s.side[A].last++
 	}
@@ -91,7 +91,7 @@ func (p *pairRun) transmit(x Side) {
 	if !r.sent {
 		r.sent, r.first = true, p.m.stamp(p.s)
 	}
-	p.dress(x, i)
+	p.setPrevAndReceipt(x, i)
 	p.copy(x)
 	p.send(x, r.frame())
 }
@@ -103,9 +103,9 @@ func (p *pairRun) copy(x Side) {
 	}
 }
 
-// dress sets the fields of a row that are determined at transmission: the predecessor (SUBSTRATE-SEQ-009) and the receipt, which is
+// setPrevAndReceipt sets the fields of a row that are determined at transmission: the predecessor (SUBSTRATE-SEQ-009) and the receipt, which is
 // constant until the process restarts (SUBSTRATE-ACK-005).
-func (p *pairRun) dress(x Side, i uint8) {
+func (p *pairRun) setPrevAndReceipt(x Side, i uint8) {
 	e := &p.s.side[x]
 	r := &e.rows[i]
 	if e.pred < r.seq {
@@ -113,7 +113,7 @@ func (p *pairRun) dress(x Side, i uint8) {
 		r.prev = e.pred
 	}
 	if r.receipt == 0 || p.m.bug != bugReceiptSurvives {
-		r.receipt = ReceiptOf(e.life, r.seq)
+		r.receipt = ReceiptOf(e.run, r.seq)
 	}
 	if i > 0 {
 		r.prev = e.rows[i-1].seq
@@ -122,7 +122,7 @@ func (p *pairRun) dress(x Side, i uint8) {
 	case bugNoPredecessor:
 		r.prev = r.seq - 1
 	case bugReceiptPerConnection:
-		r.receipt = ReceiptOf(e.life, r.seq) | p.s.left.Disconnect<<6
+		r.receipt = ReceiptOf(e.run, r.seq) | p.s.left.Disconnect<<6
 	}
 }
 
@@ -169,12 +169,12 @@ func (p *pairRun) acked(x Side, f Frame) {
 		return
 	}
 	p.o.add(WhatDropped, x, f)
-	e.repaid(f.ID)
+	e.consumeOwedReply(f.ID)
 }
 
-// repaid reports whether a purged row with that id still expected a reply, and marks the reply as received. This works because replies
+// consumeOwedReply reports whether a purged row with that id still expected a reply, and marks the reply as received. This works because replies
 // arrive in the order of their frames. SUBSTRATE-BOUNCE-003
-func (e *endpoint) repaid(id uint8) bool {
+func (e *endpoint) consumeOwedReply(id uint8) bool {
 	was := e.owed
 	e.owed &^= 1 << id
 	return e.owed != was
@@ -204,7 +204,7 @@ func (p *pairRun) remove(x Side, i uint8) {
 func (p *pairRun) bounced(x Side, f Frame) {
 	e := &p.s.side[x]
 	i := e.named(f.ID)
-	if e.repaid(f.ID) && p.m.bug != bugOwesNothing || i < 0 {
+	if e.consumeOwedReply(f.ID) && p.m.bug != bugOwesNothing || i < 0 {
 		p.o.add(WhatDropped, x, f)
 		// SUBSTRATE-BOUNCE-002
 		if p.m.bug == bugErrAnswersErr {
@@ -214,7 +214,7 @@ func (p *pairRun) bounced(x Side, f Frame) {
 	}
 	r := e.rows[i]
 	switch {
-	case f.Code.Retryable() && i == 0 && p.yields(x, f.Code):
+	case f.Code.Retryable() && i == 0 && p.purgeBlockedHead(x, f.Code):
 	case f.Code.Retryable() && p.m.bug != bugRetryablePurges:
 		// The row keeps its place, and the rows behind it wait too. SUBSTRATE-FINALITY-007
 		if i < int(e.flight) {
@@ -225,22 +225,22 @@ func (p *pairRun) bounced(x Side, f Frame) {
 	default:
 		// SUBSTRATE-FINALITY-006
 		p.purge(x, uint8(i), f.Code)
-		e.repaid(f.ID)
+		e.consumeOwedReply(f.ID)
 		if f.Code.Object() && r.inc != noIncarnation {
-			p.die(x, r.inc, f.Code)
+			p.endIncarnation(x, r.inc, f.Code)
 			p.reopen(x)
 		}
 		p.openFailed(x, r)
 	}
 }
 
-// yields purges the first row after a retryable error if the maximum number of answers is queued behind it, and reports whether it did. If
+// purgeBlockedHead purges the first row after a retryable error if the maximum number of answers is queued behind it, and reports whether it did. If
 // another copy is still in transit, the operation's outcome is unknown. SUBSTRATE-LIMIT-008
-func (p *pairRun) yields(x Side, code Code) bool {
+func (p *pairRun) purgeBlockedHead(x Side, code Code) bool {
 	e := &p.s.side[x]
 	e.copies -= min(e.copies, 1)
 	r := e.rows[0]
-	if !p.m.indebted(e) && p.m.bug != bugYieldsSoon || r.kind.Answer() || r.kind == KindClose || p.m.bug == bugNeverYields {
+	if !p.m.atAnswerLimit(e) && p.m.bug != bugYieldsSoon || r.kind.Answer() || r.kind == KindClose || p.m.bug == bugNeverYields {
 		return false
 	}
 	if e.copies > 0 && p.m.bug != bugYieldsSure {
@@ -251,8 +251,8 @@ func (p *pairRun) yields(x Side, code Code) bool {
 	return true
 }
 
-// indebted reports whether the side's outbox holds the maximum number of unacked answers. SUBSTRATE-LIMIT-008
-func (m *Pair) indebted(e *endpoint) bool {
+// atAnswerLimit reports whether the side's outbox holds the maximum number of unacked answers. SUBSTRATE-LIMIT-008
+func (m *Pair) atAnswerLimit(e *endpoint) bool {
 	n := uint8(0)
 	for i := range e.outbox() {
 		if e.rows[i].kind.Answer() {
@@ -292,7 +292,7 @@ func (p *pairRun) futile(x Side, op uint8, code Code) {
 
 // openFailed marks the object as rejected if r, a purged row, is its pending open. SUBSTRATE-OBJ-001
 func (p *pairRun) openFailed(x Side, r row) {
-	if e := &p.s.side[x]; r.kind == KindOpen && e.glares() && e.opening == r.id {
+	if e := &p.s.side[x]; r.kind == KindOpen && e.awaitsOpenAnswer() && e.opening == r.id {
 		p.ended(x, phaseRejected)
 	}
 }
@@ -313,5 +313,5 @@ func (p *pairRun) settle(x Side, op uint8, code Code) bool {
 func (p *pairRun) forge(i uint8) {
 	e := &p.s.side[A]
 	r := e.rows[i]
-	p.s.wire[A].put(Frame{Kind: KindAck, Op: r.op, ID: r.id, Receipt: e.life | nobodysReceipt, OfAnswer: r.kind.Answer()})
+	p.s.wire[A].put(Frame{Kind: KindAck, Op: r.op, ID: r.id, Receipt: e.run | nobodysReceipt, OfAnswer: r.kind.Answer()})
 }

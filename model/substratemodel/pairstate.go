@@ -78,7 +78,7 @@ type endpoint struct {
 	codes   [16]Code
 	busy    bool // the handler of the first inbox entry is running
 	// Kept by the environment.
-	life uint8 // counts the runs of the process, from 1
+	run uint8 // counts the runs of the process, from 1
 }
 
 // A channel holds the frames in transit to one side, oldest first.
@@ -89,21 +89,21 @@ type channel struct {
 
 // A record is the history of one side, kept for the invariants. Transitions read it only to mark redeliveries.
 type record struct {
-	enqueued  uint8  // rows ever queued
-	freed     uint16 // rows removed by an ack or an answer, by slot
-	purged    uint16 // rows removed by an error, the end of the object or expiry
-	lost      uint16 // rows that a volatile outbox lost
-	futile    uint16 // operations that were reported futile
-	unknown   uint16 // of these, the ones whose outcome is not known
-	settled   uint16 // calls that completed
-	handed    uint16 // operations given to the application
-	excused   uint16 // operations whose handler a crash interrupted
-	committed uint16 // operations and answers ever committed
-	bounced   uint16 // operations and answers refused with an error on this connection
-	running   uint8  // the operation whose handler runs
-	began     uint8  // when the first frame of the gap arrived
-	left      uint8  // when filling an earlier gap left this one, plus 1; 0: no earlier gap
-	born      [16]uint8
+	enqueued    uint8  // rows ever queued
+	freed       uint16 // rows removed by an ack or an answer, by slot
+	purged      uint16 // rows removed by an error, the end of the object or expiry
+	lost        uint16 // rows that a volatile outbox lost
+	futile      uint16 // operations that were reported futile
+	unknown     uint16 // of these, the ones whose outcome is not known
+	settled     uint16 // calls that completed
+	handed      uint16 // operations given to the application
+	interrupted uint16 // operations whose handler a crash interrupted
+	committed   uint16 // operations and answers ever committed
+	bounced     uint16 // operations and answers refused with an error on this connection
+	running     uint8  // the operation whose handler runs
+	began       uint8  // when the first frame of the gap arrived
+	left        uint8  // when filling an earlier gap left this one, plus 1; 0: no earlier gap
+	committedAt [16]uint8
 }
 
 // A PairState is one state of a Pair. It points to immutable data, so it is cheap to copy. Two states are equal if their keys are.
@@ -128,7 +128,7 @@ type pairState struct {
 func (m *Pair) Init() PairState {
 	s := &pairState{left: m.cfg.Budgets}
 	for x := range s.side {
-		s.side[x].life, s.side[x].epoch, s.side[x].built = 1, 1, 1
+		s.side[x].run, s.side[x].epoch, s.side[x].built = 1, 1, 1
 		if m.cfg.Live && !(m.cfg.Half && Side(x) == B) {
 			s.side[x].obj, s.side[x].opener, s.side[x].inc = phaseLive, Side(x) == A, 1
 		}
@@ -209,8 +209,8 @@ func (e *endpoint) live() bool { return e.obj == phaseLive }
 
 func (e *endpoint) alive() bool { return e.obj == phaseOpening || e.obj == phaseLive }
 
-// glares reports whether this side has sent an open that is still unanswered. SUBSTRATE-OBJ-006
-func (e *endpoint) glares() bool { return e.obj == phaseOpening && e.opener }
+// awaitsOpenAnswer reports whether this side has sent an open that is still unanswered. SUBSTRATE-OBJ-006
+func (e *endpoint) awaitsOpenAnswer() bool { return e.obj == phaseOpening && e.opener }
 
 // begin starts a new incarnation of the object. The seqs continue. SUBSTRATE-OBJ-007
 func (e *endpoint) begin(opener bool, id uint8) {

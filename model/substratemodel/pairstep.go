@@ -166,7 +166,7 @@ func (p *pairRun) do(a PairAction) {
 		p.ask()
 	case OpEnqueueFails:
 		s.left.StoreFail--
-		p.askInVain()
+		p.askWithFailedWrite()
 	case OpConnect:
 		p.connect()
 	case OpTransmit:
@@ -176,7 +176,7 @@ func (p *pairRun) do(a PairAction) {
 	case OpDeliverFails:
 		p.failing = true
 		s.left.StoreFail--
-		p.receiveInVain(x, s.wire[x].take(0))
+		p.receiveWithFailedCommit(x, s.wire[x].take(0))
 	case OpDrop:
 		s.left.Drop--
 		s.wire[x].take(0)

@@ -82,7 +82,7 @@ func (p *pairRun) expireLedger(x Side) {
 			age := p.m.age(p.s, p.s.at[x][slot])
 			if e.ledger[c]&(1<<id) != 0 && (age > retention || p.m.bug == bugExpiresEarly && age == retention) {
 				e.ledger[c] &^= 1 << id
-				p.s.at[x][slot], p.s.seen[x].born[slot] = 0, 0
+				p.s.at[x][slot], p.s.seen[x].committedAt[slot] = 0, 0
 			}
 		}
 	}

@@ -131,7 +131,7 @@ func (c *conversation) hello(it Item, b []byte) {
 		c.Peer, string(c.Nonce[:]), string(c.Epoch[:]),
 	}.Encode(true)
 	t.ConnID = ConnID([]byte(h.Nonce), c.Nonce[:])
-	c.meet(h, t, b, c.mine)
+	c.recordAgreement(h, t, b, c.mine)
 	c.send(c.mine)
 	if !c.proves() {
 		c.sayReady()
@@ -147,14 +147,14 @@ func (c *conversation) helloOK(it Item, b []byte) {
 		return
 	}
 	t.ConnID = ConnID(c.Nonce[:], []byte(h.Nonce))
-	c.meet(h, t, c.mine, b)
+	c.recordAgreement(h, t, c.mine, b)
 	if c.proves() {
 		c.send(Map(Member{"t", Text("challenge")}, Member{"c", Octets(c.Challenge[:])}).Encode())
 	}
 }
 
-// meet records the negotiated values and selects the key for the peer id that the other side claims. SUBSTRATE-AUTH-008
-func (c *conversation) meet(h Hello, t Tuple, dialer, listener []byte) {
+// recordAgreement records the negotiated values and selects the key for the peer id that the other side claims. SUBSTRATE-AUTH-008
+func (c *conversation) recordAgreement(h Hello, t Tuple, dialer, listener []byte) {
 	c.agreed = Agreed{t, Transcript(dialer, listener, t), h.Peer, h.Epoch}
 	c.key, c.known = c.Keys[h.Peer]
 	if !c.known {

@@ -275,26 +275,26 @@ func (m *Relay) arrive(s *RelayState, seq uint8, o *RelayOutcome) {
 	switch {
 	case s.next == 0 || seq == s.next:
 		s.next = seq + 1
-		m.enchain(s, seq, o)
+		m.queueStoreCall(s, seq, o)
 		for i := 0; i < int(s.gap.n); {
 			if s.gap.seqs[i] != s.next {
 				i++
 				continue
 			}
 			s.next++
-			m.enchain(s, s.gap.take(uint8(i)), o)
+			m.queueStoreCall(s, s.gap.take(uint8(i)), o)
 			i = 0
 		}
 	case seq < s.next && m.bug == bugAcksByMemory:
 		m.ack(s, seq, o)
 	case seq < s.next:
-		m.enchain(s, seq, o)
+		m.queueStoreCall(s, seq, o)
 	case !slices.Contains(s.gap.all(), seq):
 		s.gap.put(seq)
 	}
 }
 
-func (m *Relay) enchain(s *RelayState, seq uint8, o *RelayOutcome) {
+func (m *Relay) queueStoreCall(s *RelayState, seq uint8, o *RelayOutcome) {
 	s.chain.put(seq)
 	if s.chain.n == 1 {
 		o.Called = seq

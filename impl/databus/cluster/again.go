@@ -50,8 +50,8 @@ func (c *Cluster) lookAgain() {
 	}
 }
 
-// lookNoMore forgets the rejected topics and cancels the reread timer.
-func (c *Cluster) lookNoMore() {
+// cancelRereads forgets the rejected topics and cancels the reread timer.
+func (c *Cluster) cancelRereads() {
 	c.again.clear()
 	if c.stopLook != nil {
 		c.stopLook()

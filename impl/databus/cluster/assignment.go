@@ -30,20 +30,20 @@ func (c *Cluster) confirm(key string) {
 
 // drop gives up ownership of a topic, if this worker owns it, and updates the load.
 func (c *Cluster) drop(key string) {
-	if c.letGo(key) {
+	if c.releaseTopic(key) {
 		c.count()
 	}
 }
 
-// letGo gives up ownership of a topic and reports whether this worker owned it. In a handoff, the new owner is notified only after the
+// releaseTopic gives up ownership of a topic and reports whether this worker owned it. In a handoff, the new owner is notified only after the
 // transport has been unsubscribed (DATABUS-HANDOFF-009, DATABUS-HANDOFF-003).
-func (c *Cluster) letGo(key string) bool {
+func (c *Cluster) releaseTopic(key string) bool {
 	topic, ok := c.assigned.get(key)
 	if !ok {
 		return false
 	}
 	c.assigned.remove(key)
-	c.forgettable(key)
+	c.markEvictable(key)
 	c.cfg.OnRelease(topic)
 	if r, ok := c.route(key); ok && c.coordinated && r.HandoffFrom == c.self.WorkerID && r.WorkerID != c.self.WorkerID {
 		c.release(topic, &r)

@@ -13,7 +13,7 @@ func (c *Cluster) remember(topic string) string {
 	key := c.keyOf(topic)
 	if !c.known.has(key) {
 		c.known.set(key, topic)
-		c.forgettable(key)
+		c.markEvictable(key)
 	}
 	if c.known.len() > MaxKnown {
 		c.evict(key)
@@ -32,7 +32,7 @@ func (c *Cluster) evict(latest string) {
 		p := heap.Pop(&c.idle).(place)
 		switch {
 		case !c.known.there(p) || c.assigned.has(p.key):
-			// Skip stale and owned entries. letGo pushes an owned topic again when it is released.
+			// Skip stale and owned entries. releaseTopic pushes an owned topic again when it is released.
 		case p.key == latest:
 			spared = &p
 		default:
@@ -48,8 +48,8 @@ func (c *Cluster) evict(latest string) {
 	}
 }
 
-// forgettable makes a cached topic a candidate for eviction, unless it is owned.
-func (c *Cluster) forgettable(key string) {
+// markEvictable makes a cached topic a candidate for eviction, unless it is owned.
+func (c *Cluster) markEvictable(key string) {
 	i, ok := c.known.held[key]
 	if !ok || c.assigned.has(key) {
 		return

@@ -24,7 +24,7 @@ func TestKnownBesidePlain(t *testing.T) {
 				c.assigned.set(key, topic)
 			case i%11 == 0:
 				c.assigned.remove(key)
-				c.forgettable(key)
+				c.markEvictable(key)
 			case i%13 == 0:
 				c.known.remove(key)
 				plain = slices.DeleteFunc(plain, func(k string) bool { return k == key })

@@ -106,16 +106,16 @@ func (c *Cluster) leave() {
 		return
 	}
 	c.leaving = true
-	c.lookNoMore()
+	c.cancelRereads()
 	if c.coordinated {
 		c.stopBeat()
 		others := c.live().without(c.self.WorkerID)
 		// One scan of the subscriber keys is enough, because the whole leave is a single task.
-		interests := c.interests(c.concerns())
+		interests := c.subscriberKeys(c.concerns())
 		wanted := func(key string) bool { return c.subscribersAmong(interests[key], others) }
 		for _, topic := range c.subscribed.all() {
 			key := c.keyOf(topic)
-			c.retire(topic, key, func() bool { return wanted(key) })
+			c.removeSubscriber(topic, key, func() bool { return wanted(key) })
 		}
 		c.handOver(others, wanted)
 		c.store.Remove(c.workerKey)

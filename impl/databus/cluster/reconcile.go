@@ -104,7 +104,7 @@ func (c *Cluster) shed(v *view) {
 		if r, ok := c.route(key); ok && r.WorkerID == c.self.WorkerID {
 			continue
 		}
-		c.letGo(key)
+		c.releaseTopic(key)
 		if !c.subscribed.has(topic) {
 			// DATABUS-CACHE-004
 			c.known.remove(key)
@@ -117,7 +117,7 @@ func (c *Cluster) shed(v *view) {
 
 // repair restores lost assignments from the confirmed routes that name this worker (DATABUS-CONFIRM-003).
 func (c *Cluster) repair(v *view) {
-	interests := c.interests(func(string) bool { return true })
+	interests := c.subscriberKeys(func(string) bool { return true })
 	for _, key := range c.store.Keys() {
 		parsed := &c.seen.at(key).key
 		if parsed.Family != record.RouteFamily {

@@ -88,7 +88,7 @@ func (c *Cluster) Unsubscribe(topic string) {
 		c.drop(key)
 	default:
 		v := c.live()
-		c.retire(topic, key, func() bool { return c.subscribers(key, v) })
+		c.removeSubscriber(topic, key, func() bool { return c.subscribers(key, v) })
 		c.done(v)
 		if c.cfg.Rules.NudgeSubscriptions {
 			c.nudge()
@@ -99,9 +99,9 @@ func (c *Cluster) Unsubscribe(topic string) {
 	}
 }
 
-// retire removes this tab's subscriber record. If no other live tab subscribes to the topic, it also removes the route and sends
+// removeSubscriber removes this tab's subscriber record. If no other live tab subscribes to the topic, it also removes the route and sends
 // UNSUBSCRIBE to the owner (DATABUS-UNSUBSCRIBE-002, DATABUS-UNSUBSCRIBE-003).
-func (c *Cluster) retire(topic, key string, others func() bool) {
+func (c *Cluster) removeSubscriber(topic, key string, others func() bool) {
 	c.store.Remove(c.seen.subscriberOf(key, c.self.TabID))
 	if others() {
 		return

@@ -187,8 +187,8 @@ func (c *Cluster) subscribers(topicKey string, v *view) bool {
 	return c.subscribersAmong(keys, v)
 }
 
-// interests returns the storage keys of the subscriber records, by topic key, for the topics that the predicate selects.
-func (c *Cluster) interests(of func(topicKey string) bool) map[string][]string {
+// subscriberKeys returns the storage keys of the subscriber records, by topic key, for the topics that the predicate selects.
+func (c *Cluster) subscriberKeys(of func(topicKey string) bool) map[string][]string {
 	out := map[string][]string{}
 	for _, key := range c.store.Keys() {
 		if parsed := &c.seen.at(key).key; parsed.Family == record.SubscriberFamily && of(parsed.TopicKey) {

@@ -58,7 +58,7 @@ func (c *channel) begin() error {
 	if err := c.listen(); err != nil {
 		return err
 	}
-	c.look()
+	c.scanPeers()
 	c.timer = time.AfterFunc(c.host.cfg.Rescan, c.rescan)
 	return nil
 }
@@ -99,8 +99,8 @@ func isID(name string) bool {
 
 func (c *channel) path(id string) string { return filepath.Join(c.dir, id) }
 
-// look adds a peer for each new socket in the folder. It reads the folder only if its mtime has changed. The lock is held.
-func (c *channel) look() {
+// scanPeers adds a peer for each new socket in the folder. It reads the folder only if its mtime has changed. The lock is held.
+func (c *channel) scanPeers() {
 	info, err := os.Stat(c.dir)
 	if err != nil || info.ModTime().Equal(c.changed) {
 		return
@@ -114,7 +114,7 @@ func (c *channel) look() {
 	}
 	for _, name := range names {
 		if isID(name) {
-			c.meet(name)
+			c.addPeer(name)
 		}
 	}
 }
@@ -133,8 +133,8 @@ func names(dir string) ([]string, error) {
 	return names, err
 }
 
-// meet adds a peer for a socket, unless the peer exists or MaxPeers is reached. The lock is held.
-func (c *channel) meet(id string) {
+// addPeer adds a peer for a socket, unless the peer exists or MaxPeers is reached. The lock is held.
+func (c *channel) addPeer(id string) {
 	if c.closed || id == c.id || c.peers[id] != nil || len(c.peers) >= c.host.cfg.MaxPeers {
 		return
 	}
@@ -144,8 +144,8 @@ func (c *channel) meet(id string) {
 	c.host.running.Go(p.run)
 }
 
-// part forgets a peer.
-func (c *channel) part(p *peer) {
+// removePeer forgets a peer.
+func (c *channel) removePeer(p *peer) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.peers[p.id] == p {
@@ -206,7 +206,7 @@ func (c *channel) Settle() {
 // release moves the held frames to the peers' queues. The lock is held.
 func (c *channel) release() {
 	// A bus creates its socket before it writes its record, so this scan finds every worker that the task saw in the storage.
-	c.look()
+	c.scanPeers()
 	for _, line := range c.held {
 		for _, p := range c.peers {
 			p.put(line)
@@ -230,7 +230,7 @@ func (c *channel) shut() {
 	c.closed = true
 	c.timer.Stop()
 	_ = os.Remove(c.path(c.id))
-	c.deafen()
+	c.closeInbound()
 	until := time.Now().Add(c.host.cfg.Flush)
 	for _, p := range c.peers {
 		p.finish(until)
@@ -238,8 +238,8 @@ func (c *channel) shut() {
 	c.ended()
 }
 
-// deafen closes the listener and all inbound connections. The lock is held.
-func (c *channel) deafen() {
+// closeInbound closes the listener and all inbound connections. The lock is held.
+func (c *channel) closeInbound() {
 	_ = c.listener.Close()
 	for conn := range c.conns {
 		_ = conn.Close()
@@ -256,19 +256,19 @@ func (c *channel) rescan() {
 	defer c.timer.Reset(c.host.cfg.Rescan)
 	if _, err := os.Lstat(c.path(c.id)); errors.Is(err, fs.ErrNotExist) {
 		// Close the old connections first, so that a peer that dials the new socket does not deliver frames through both.
-		c.deafen()
+		c.closeInbound()
 		err := os.MkdirAll(c.dir, 0o700)
 		if err == nil {
 			err = c.listen()
 		}
 		if err != nil {
-			_ = c.host.told(&ChannelError{"listen", c.dir, err})
+			_ = c.host.reportFault(&ChannelError{"listen", c.dir, err})
 			return
 		}
 	}
 	c.changed = time.Time{}
-	c.look()
+	c.scanPeers()
 	for _, p := range c.peers {
-		p.stir()
+		p.notify()
 	}
 }

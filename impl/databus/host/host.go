@@ -170,7 +170,7 @@ func (h *Host) open(name string, receive func(signal.Frame)) (cluster.Channel, e
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.closed {
-		return nil, h.told(&ChannelError{"open", name, ErrClosed})
+		return nil, h.reportFault(&ChannelError{"open", name, ErrClosed})
 	}
 	c := &channel{
 		host: h, name: name, dir: folder(h.dir, name), receive: receive,
@@ -179,7 +179,7 @@ func (h *Host) open(name string, receive func(signal.Frame)) (cluster.Channel, e
 	c.ctx, c.cancel = context.WithCancel(context.Background())
 	if err := c.begin(); err != nil {
 		c.cancel()
-		return nil, h.told(err)
+		return nil, h.reportFault(err)
 	}
 	for other := range h.channels {
 		if other.isOver() {
@@ -190,8 +190,8 @@ func (h *Host) open(name string, receive func(signal.Frame)) (cluster.Channel, e
 	return c, nil
 }
 
-// told reports err to Config.Fault and returns it. The cluster itself carries on without reporting the error.
-func (h *Host) told(err error) error {
+// reportFault reports err to Config.Fault and returns it. The cluster itself carries on without reporting the error.
+func (h *Host) reportFault(err error) error {
 	h.cfg.Fault(err)
 	return err
 }

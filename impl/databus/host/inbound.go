@@ -57,14 +57,14 @@ func (c *channel) accept(l net.Listener) {
 		case errors.Is(err, net.ErrClosed):
 			return
 		case err != nil:
-			_ = c.host.told(&ChannelError{"accept", c.dir, err})
+			_ = c.host.reportFault(&ChannelError{"accept", c.dir, err})
 			select {
 			case <-time.After(c.host.cfg.Rescan):
 			case <-c.ctx.Done():
 				return
 			}
 		case c.admit(conn):
-			c.host.running.Go(func() { c.hear(conn) })
+			c.host.running.Go(func() { c.serveConn(conn) })
 		default:
 			c.host.count.refused.Add(1)
 			_ = conn.Close()
@@ -83,8 +83,8 @@ func (c *channel) admit(conn net.Conn) bool {
 	return true
 }
 
-// hear reads a connection's hello, then delivers its frames until it ends.
-func (c *channel) hear(conn net.Conn) {
+// serveConn reads a connection's hello, then delivers its frames until it ends.
+func (c *channel) serveConn(conn net.Conn) {
 	defer func() {
 		_ = conn.Close()
 		c.mu.Lock()
@@ -132,7 +132,7 @@ func (c *channel) greet(from string, in *inbound) bool {
 	}
 	c.inbound[from] = in
 	// Add the sender as a peer now, so that replies to its frames can reach it.
-	c.meet(from)
+	c.addPeer(from)
 	c.mu.Unlock()
 	if before != nil {
 		_ = before.conn.Close()

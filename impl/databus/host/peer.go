@@ -49,7 +49,7 @@ func (p *peer) put(line []byte) {
 		p.c.host.count.dropped.Add(1)
 	}
 	p.mu.Unlock()
-	p.stir()
+	p.notify()
 }
 
 // shift takes the oldest line out. The lock is held.
@@ -60,8 +60,8 @@ func (p *peer) shift() []byte {
 	return line
 }
 
-// stir wakes the peer's goroutine without blocking.
-func (p *peer) stir() {
+// notify wakes the peer's goroutine without blocking.
+func (p *peer) notify() {
 	select {
 	case p.wake <- struct{}{}:
 	default:
@@ -76,12 +76,12 @@ func (p *peer) finish(until time.Time) {
 		_ = p.conn.SetWriteDeadline(until)
 	}
 	p.mu.Unlock()
-	p.stir()
+	p.notify()
 }
 
 // run sends queued lines until the peer is gone, or the channel is closed and the queue is drained.
 func (p *peer) run() {
-	defer p.c.part(p)
+	defer p.c.removePeer(p)
 	defer p.end()
 	for {
 		conn, gone := p.reach()
@@ -141,7 +141,7 @@ func (p *peer) wait() bool {
 	p.mu.Lock()
 	until := p.until
 	p.mu.Unlock()
-	if rest := p.rest(until); !until.IsZero() {
+	if rest := p.redialDelay(until); !until.IsZero() {
 		retry = time.After(again)
 	} else if rest > 0 {
 		retry = time.After(rest)
@@ -155,9 +155,9 @@ func (p *peer) wait() bool {
 	return true
 }
 
-// rest returns the time left before the peer may be dialled again. Without this delay, a peer that closes every connection at once, for
+// redialDelay returns the time left before the peer may be dialled again. Without this delay, a peer that closes every connection at once, for
 // example because it is full, would be redialled in a busy loop.
-func (p *peer) rest(until time.Time) time.Duration {
+func (p *peer) redialDelay(until time.Time) time.Duration {
 	if !until.IsZero() {
 		return time.Until(p.dialled.Add(again))
 	}
@@ -173,7 +173,7 @@ func (p *peer) reach() (conn net.Conn, gone bool) {
 	if conn != nil {
 		return conn, false
 	}
-	if p.rest(until) > 0 {
+	if p.redialDelay(until) > 0 {
 		return nil, false
 	}
 	p.dialled = time.Now()
@@ -226,7 +226,7 @@ func (p *peer) watch(conn net.Conn) {
 	defer stop()
 	_, _ = conn.Read(make([]byte, 1))
 	p.lose(conn)
-	p.stir()
+	p.notify()
 }
 
 // lose closes a connection and forgets it.

@@ -114,16 +114,16 @@ func (s *storage) Keys() ([]string, error) {
 
 // patiently runs one storage operation, retrying while the file is locked, and wraps and reports any failure.
 func (s *storage) patiently(op string, f func() error) error {
-	err := s.insist(f)
+	err := s.retryBusy(f)
 	if err == nil || errors.Is(err, sql.ErrNoRows) {
 		return err
 	}
 	return s.told(s.failed(op, err))
 }
 
-// insist retries f while another process holds a lock. SQLite's busy timeout covers most locks, but not the one held while the file's
+// retryBusy retries f while another process holds a lock. SQLite's busy timeout covers most locks, but not the one held while the file's
 // first connection opens or its last one closes.
-func (s *storage) insist(f func() error) error {
+func (s *storage) retryBusy(f func() error) error {
 	end := time.Now().Add(s.busy)
 	err := f()
 	for errors.Is(kindOf(err), ErrBusy) && time.Now().Before(end) {
@@ -142,7 +142,7 @@ func (s *storage) failed(op string, err error) error {
 	return &StorageError{Op: op, Path: s.path, Kind: kind, Cause: err}
 }
 
-// told reports err to Config.Fault and returns it. The cluster itself treats an unreadable storage as empty and carries on.
+// reportFault reports err to Config.Fault and returns it. The cluster itself treats an unreadable storage as empty and carries on.
 func (s *storage) told(err error) error {
 	s.fault(err)
 	return err

@@ -33,7 +33,7 @@ func openStorage(path string, c *Config) (*storage, error) {
 			return nil, s.opening(err)
 		}
 	}
-	if err := s.insist(func() error { return s.open(c) }); err != nil {
+	if err := s.retryBusy(func() error { return s.open(c) }); err != nil {
 		return nil, s.opening(err)
 	}
 	return s, nil

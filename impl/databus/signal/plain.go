@@ -13,7 +13,7 @@ import (
 // reports false for any other frame, which may still be valid.
 func encodePlain(f Frame) ([]byte, bool) {
 	p := plainFrame{ok: true}
-	p.buf.Grow(roomOf(f))
+	p.buf.Grow(estimateSize(f))
 	switch f := f.(type) {
 	case Control:
 		p.ok = f.Action == Subscribe || f.Action == Unsubscribe || f.Action == Publish
@@ -39,8 +39,8 @@ func encodePlain(f Frame) ([]byte, bool) {
 	return p.buf.Bytes(), p.ok && p.buf.Len() <= MaxFrame
 }
 
-// roomOf estimates the encoded size of a frame, in bytes.
-func roomOf(f Frame) int {
+// estimateSize estimates the encoded size of a frame, in bytes.
+func estimateSize(f Frame) int {
 	switch f := f.(type) {
 	case Control:
 		return 224 + len(f.Topic) + len(f.SourceWorkerID) + len(f.TargetWorkerID) + len(f.Data)

@@ -81,7 +81,7 @@ func (c *conn) read(ctx context.Context) {
 			c.refuse(ctx, CloseMalformed, "an op that is none of a client")
 			return
 		}
-		if code, reason := c.s.obey(c, m); code != 0 {
+		if code, reason := c.s.handleRequest(c, m); code != 0 {
 			c.refuse(ctx, code, reason)
 			return
 		}

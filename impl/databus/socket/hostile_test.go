@@ -139,7 +139,7 @@ func TestDeadClient(t *testing.T) {
 func taken(s *Server) int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.cfg.MaxConns - s.room
+	return s.cfg.MaxConns - s.freeSlots
 }
 
 // A client whose message has no end takes no room for longer than a farewell may take, and holds up the end of the server no longer than

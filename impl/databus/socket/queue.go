@@ -32,11 +32,11 @@ func (q *queue) put(octets []byte) bool {
 	}
 	q.messages = append(q.messages, octets)
 	q.octets += len(octets)
-	q.stir()
+	q.notify()
 	return true
 }
 
-func (q *queue) stir() {
+func (q *queue) notify() {
 	select {
 	case q.wake <- struct{}{}:
 	default:
@@ -51,7 +51,7 @@ func (q *queue) finish(drop bool) {
 	if drop {
 		q.messages, q.octets = nil, 0
 	}
-	q.stir()
+	q.notify()
 }
 
 // next waits for a message. It reports false when the queue is finished and empty, or ctx ends.

@@ -19,12 +19,12 @@ type Server struct {
 	cancel  context.CancelFunc
 	running sync.WaitGroup // requests
 
-	mu     sync.Mutex
-	closed bool
-	room   int // free connection slots
-	conns  map[*conn]struct{}
-	topics map[string]map[*conn]struct{}
-	count  ServerStats
+	mu        sync.Mutex
+	closed    bool
+	freeSlots int // free connection slots
+	conns     map[*conn]struct{}
+	topics    map[string]map[*conn]struct{}
+	count     ServerStats
 }
 
 // ServerStats holds a server's counters.
@@ -44,7 +44,7 @@ func NewServer(c ServerConfig) (*Server, error) {
 		return nil, err
 	}
 	c = c.normal()
-	s := &Server{cfg: c, room: c.MaxConns, conns: map[*conn]struct{}{}, topics: map[string]map[*conn]struct{}{}}
+	s := &Server{cfg: c, freeSlots: c.MaxConns, conns: map[*conn]struct{}{}, topics: map[string]map[*conn]struct{}{}}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	return s, nil
 }
@@ -56,7 +56,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	defer s.running.Done()
-	defer s.settle()
+	defer s.releaseSlot()
 	t := &farewell.Taking{ResponseWriter: w}
 	ws, err := websocket.Accept(t, r, &websocket.AcceptOptions{Subprotocols: []string{Subprotocol}, OriginPatterns: s.cfg.Origins})
 	if err != nil {
@@ -71,20 +71,20 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func (s *Server) begin() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.closed || s.room == 0 {
+	if s.closed || s.freeSlots == 0 {
 		s.count.Refused++
 		return false
 	}
-	s.room--
+	s.freeSlots--
 	s.running.Add(1)
 	return true
 }
 
-// settle frees the slot that begin reserved.
-func (s *Server) settle() {
+// releaseSlot frees the slot that begin reserved.
+func (s *Server) releaseSlot() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.room++
+	s.freeSlots++
 }
 
 func (s *Server) take(c *conn) {
@@ -113,8 +113,8 @@ func (s *Server) malformed() {
 	s.count.Malformed++
 }
 
-// obey executes a client's request. It returns a nonzero close code if the connection must end.
-func (s *Server) obey(c *conn, m message) (code websocket.StatusCode, reason string) {
+// handleRequest executes a client's request. It returns a nonzero close code if the connection must end.
+func (s *Server) handleRequest(c *conn, m message) (code websocket.StatusCode, reason string) {
 	topic := *m.Topic
 	var octets []byte
 	if m.Op == opPublish {

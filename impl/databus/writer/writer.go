@@ -220,7 +220,7 @@ func (w *Writer) Flush() bool {
 			w.free = append(w.free, e)
 		}
 	}
-	w.calm()
+	w.resetRetries()
 	return true
 }
 
@@ -255,8 +255,8 @@ func (w *Writer) postpone() {
 	w.delay = min(2*w.delay, LastDelay)
 }
 
-// calm cancels the retry timer, resets the backoff and empties the queue.
-func (w *Writer) calm() {
+// resetRetries cancels the retry timer, resets the backoff and empties the queue.
+func (w *Writer) resetRetries() {
 	if w.stop != nil {
 		w.stop()
 		w.stop = nil
@@ -269,7 +269,7 @@ func (w *Writer) calm() {
 // Discard drops the pending writes.
 func (w *Writer) Discard() {
 	clear(w.pending)
-	w.calm()
+	w.resetRetries()
 }
 
 // Clear drops the pending writes and removes every key from the storage (DATABUS-BATCH-003). A removal that fails is queued and retried

@@ -86,12 +86,12 @@ func (e *Engine) enqueueOp(now time.Time, op *Op, c *call) error {
 	if err := e.admits(o, op.Obj, op.Kind); err != nil {
 		return err
 	}
-	e.launch(now, op, kind, c)
+	e.queueOp(now, op, kind, c)
 	return nil
 }
 
-// launch queues an op that has passed all checks.
-func (e *Engine) launch(now time.Time, op *Op, kind string, c *call) {
+// queueOp queues an op that has passed all checks.
+func (e *Engine) queueOp(now time.Time, op *Op, kind string, c *call) {
 	o := e.object(op.Obj)
 	if op.Kind == wire.Open {
 		e.setRecord(o, e.begins(o, kind, e.cfg.Local, op.ID))

@@ -70,7 +70,7 @@ func (e *Engine) sendErr(x *tombstone) {
 // bounced handles a bounce from the peer. It applies only to the outbox row it names, and only if that row is in flight
 // (SUBSTRATE-FINALITY-008).
 func (e *Engine) bounced(now time.Time, f *wire.Frame) {
-	if e.repaid(e.find(f.Obj), f.ID) {
+	if e.consumePurgedReply(e.find(f.Obj), f.ID) {
 		return
 	}
 	o := e.inFlight(f)
@@ -84,7 +84,7 @@ func (e *Engine) bounced(now time.Time, f *wire.Frame) {
 	r := &o.rows[0].Row
 	// SUBSTRATE-FINALITY-001: only the code determines whether the error is terminal.
 	terminal, objectScope := wire.ClassOf(f.Code)
-	if !terminal && e.yields(now, o, f) {
+	if !terminal && e.purgeBlockingHead(now, o, f) {
 		return
 	}
 	if !terminal {
@@ -92,7 +92,7 @@ func (e *Engine) bounced(now time.Time, f *wire.Frame) {
 		return
 	}
 	e.purge(o, 0, Settle{Kind: wire.Err, Code: f.Code, Msg: f.Msg})
-	e.repaid(o, f.ID)
+	e.consumePurgedReply(o, f.ID)
 	if objectScope && r.Incarnation != refusal {
 		e.kill(now, o, r.Incarnation, f.Code)
 		e.reopen(o)
@@ -101,28 +101,28 @@ func (e *Engine) bounced(now time.Time, f *wire.Frame) {
 	e.advance(now, o)
 }
 
-// maxOwed limits how many outstanding replies to purged rows are tracked per object.
-const maxOwed = 16
+// maxPurgedInFlight limits how many outstanding replies to purged rows are tracked per object.
+const maxPurgedInFlight = 16
 
-// owe records that the peer's reply to a purged row is still outstanding. An op and an answer may share an id, and a bounce does not say
+// expectPurgedReply records that the peer's reply to a purged row is still outstanding. An op and an answer may share an id, and a bounce does not say
 // which it refers to. The peer replies in frame order, though, so the first reply with that id belongs to the purged row
 // (SUBSTRATE-BOUNCE-003).
-func (e *Engine) owe(o *object, id string) {
+func (e *Engine) expectPurgedReply(o *object, id string) {
 	s := e.touch(o)
-	s.owed = append(slices.Clone(s.owed[max(0, len(s.owed)+1-maxOwed):]), id)
+	s.purgedInFlight = append(slices.Clone(s.purgedInFlight[max(0, len(s.purgedInFlight)+1-maxPurgedInFlight):]), id)
 }
 
-// repaid reports whether a reply with this id belongs to a purged row, and if so stops expecting it.
-func (e *Engine) repaid(o *object, id string) bool {
+// consumePurgedReply reports whether a reply with this id belongs to a purged row, and if so stops expecting it.
+func (e *Engine) consumePurgedReply(o *object, id string) bool {
 	if o == nil {
 		return false
 	}
-	at := slices.Index(o.owed, id)
+	at := slices.Index(o.purgedInFlight, id)
 	if at < 0 {
 		return false
 	}
 	s := e.touch(o)
-	s.owed = slices.Delete(slices.Clone(s.owed), at, at+1)
+	s.purgedInFlight = slices.Delete(slices.Clone(s.purgedInFlight), at, at+1)
 	return true
 }
 
@@ -142,10 +142,10 @@ func (e *Engine) inFlight(f *wire.Frame) *object {
 	return nil
 }
 
-// yields purges the outbox head after a retryable bounce if the answers queued behind it have reached their limit, and reports whether it
+// purgeBlockingHead purges the outbox head after a retryable bounce if the answers queued behind it have reached their limit, and reports whether it
 // did. Otherwise two peers could deadlock, each refusing the other's head until its own answers are acked (SUBSTRATE-LIMIT-008). A
 // retryable bounce leaves no tombstone, so the peer may still accept a copy of the op that is in transit.
-func (e *Engine) yields(now time.Time, o *object, f *wire.Frame) bool {
+func (e *Engine) purgeBlockingHead(now time.Time, o *object, f *wire.Frame) bool {
 	h := &e.touch(o).head
 	h.copies = max(h.copies-1, 0)
 	r, copies := o.rows[0], h.copies
@@ -153,9 +153,9 @@ func (e *Engine) yields(now time.Time, o *object, f *wire.Frame) bool {
 		return false
 	}
 	e.purge(o, 0, Settle{Kind: wire.Err, Code: f.Code, Msg: f.Msg, Unknown: copies > 0})
-	e.repaid(o, f.ID)
+	e.consumePurgedReply(o, f.ID)
 	for range copies {
-		e.owe(o, f.ID)
+		e.expectPurgedReply(o, f.ID)
 	}
 	e.openFailed(now, o, &r.Row)
 	e.advance(now, o)

@@ -47,7 +47,7 @@ func (e *Engine) again(now time.Time, in *input, apply func(*store.Batch) error,
 	e.rollback()
 	e.cfg.Observe.Log(observe.Error, "the store refuses to write", observe.Fields{Peer: e.cfg.Remote, Err: err})
 	e.fail(now, in, err)
-	e.cautious = false
+	e.noWrites = false
 	e.refresh()
 	if err := e.flush(now, func(*store.Batch) error { return err }); err != nil {
 		// Unreachable: fail stages no writes.
@@ -73,7 +73,7 @@ func (e *Engine) fail(now time.Time, in *input, err error) {
 			e.bounce(now, in.frame, wire.StoreUnavailable, true)
 		}
 	case inConnected:
-		e.cautious = true
+		e.noWrites = true
 		e.connected(in.at, in.ready)
 	case inTick:
 		e.hold = in.at.Add(storeRetry)

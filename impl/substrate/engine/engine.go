@@ -49,7 +49,7 @@ type scalars struct {
 	gapBytes    int
 	hold        time.Time // ticks are suspended until then, after a store failure
 	swept       time.Time // when old entries were last removed
-	cautious    bool      // stage no writes: the store has just failed on the input being replayed
+	noWrites    bool      // stage no writes: the store has just failed on the input being replayed
 }
 
 // Epoch returns the epoch of the outbox of this side, for the hello (SUBSTRATE-SEQ-011).

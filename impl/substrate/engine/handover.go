@@ -42,7 +42,7 @@ func (e *Engine) hand(o *object, f *wire.Frame, fed bool) {
 		}
 	}
 	s.in.queue = append(s.in.queue, x)
-	e.handNext(o)
+	e.deliverNext(o)
 }
 
 // inboundOf returns the row of a frame.
@@ -53,8 +53,8 @@ func inboundOf(f *wire.Frame) store.Inbound {
 	}
 }
 
-// handNext delivers the next op, unless the application is still handling the previous one (SUBSTRATE-SEQ-003).
-func (e *Engine) handNext(o *object) {
+// deliverNext delivers the next op, unless the application is still handling the previous one (SUBSTRATE-SEQ-003).
+func (e *Engine) deliverNext(o *object) {
 	s := e.touch(o)
 	if s.in.handed || len(s.in.queue) == 0 {
 		return
@@ -93,5 +93,5 @@ func (e *Engine) done(o *object) {
 	if s.in.queue = s.in.queue[1:]; len(s.in.queue) == 0 {
 		s.in.queue = nil
 	}
-	e.handNext(o)
+	e.deliverNext(o)
 }

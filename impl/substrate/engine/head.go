@@ -41,7 +41,7 @@ const (
 
 // A head is the first row of an outbox: the only one that is ever in flight (SUBSTRATE-OUTBOX-002).
 type head struct {
-	seated    bool
+	isSet     bool
 	receipt   [16]byte // random; generated when the row became the head in this process (SUBSTRATE-ACK-005)
 	prev      uint64   // seq of the latest earlier row that the peer acked or answered (SUBSTRATE-SEQ-009)
 	firstSent time.Time
@@ -57,7 +57,7 @@ type head struct {
 // seat makes the first row of an outbox its head.
 func (e *Engine) seat(o *object) {
 	s := e.touch(o)
-	s.head = head{seated: true, prev: s.cnt.LastPred, firstSent: s.rows[0].FirstSent}
+	s.head = head{isSet: true, prev: s.cnt.LastPred, firstSent: s.rows[0].FirstSent}
 	e.random(s.head.receipt[:])
 }
 
@@ -73,7 +73,7 @@ func (e *Engine) transmit(now time.Time, o *object) {
 	r, h := s.rows[0], &s.head
 	first, late := h.firstSent.IsZero(), o.transmitted() && tooLate(now, h.firstSent)
 	switch {
-	case (first || late) && e.cautious:
+	case (first || late) && e.noWrites:
 		h.mode, h.due = held, now.Add(storeRetry)
 		return
 	case late:

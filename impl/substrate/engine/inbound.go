@@ -106,9 +106,9 @@ func (e *Engine) answer(now time.Time, o *object, f *wire.Frame) {
 	if terminal, _ := wire.ClassOf(f.Code); f.Kind == wire.Err && terminal && (c != nil || there) {
 		// SUBSTRATE-FINALITY-006, SUBSTRATE-FINALITY-008: report a failure only once. With no call and no row left, it may have been
 		// reported already.
-		e.futile(f.Obj, f.ObjKind, f.ID, f.Code, false)
+		e.reportFailed(f.Obj, f.ObjKind, f.ID, f.Code, false)
 	}
-	if e.kills(o, f) {
+	if e.endsObject(o, f) {
 		e.kill(now, o, e.record(o).Incarnation, f.Code)
 		e.reopen(o)
 	}
@@ -119,7 +119,7 @@ func (e *Engine) answer(now time.Time, o *object, f *wire.Frame) {
 // it also works after a restart (SUBSTRATE-OBJ-001, SUBSTRATE-OBJ-002).
 func (e *Engine) answerObject(now time.Time, o *object, f *wire.Frame) {
 	r := e.record(o)
-	if !e.glares(o) || r.OpenID != f.ID || e.kills(o, f) {
+	if !e.glares(o) || r.OpenID != f.ID || e.endsObject(o, f) {
 		return
 	}
 	switch f.Kind {

@@ -30,7 +30,7 @@ func (e *Engine) committed(key store.Key) (store.Entry, bool, error) {
 	if err != nil || !ok {
 		return store.Entry{}, false, err
 	}
-	if !outlived(e.now, x.At) {
+	if !expired(e.now, x.At) {
 		return x, true, nil
 	}
 	for ok && err == nil {

@@ -30,17 +30,17 @@ type object struct {
 
 // A state is the part of an object that a rollback restores. See [Engine.touch].
 type state struct {
-	rec      *store.Object // nil: none
-	cnt      store.Counter
-	rows     []*row   // of the outbox, by seq
-	answers  int      // how many of rows are answers
-	head     head     // transmission state of rows[0]
-	owed     []string // ids of rows purged in flight on this connection, whose replies are outstanding; copied on write
-	seq      sequencer
-	in       inbox
-	chain    chain
-	feed     feed
-	answered time.Time // when a resync was last answered; zero: never
+	rec            *store.Object // nil: none
+	cnt            store.Counter
+	rows           []*row   // of the outbox, by seq
+	answers        int      // how many of rows are answers
+	head           head     // transmission state of rows[0]
+	purgedInFlight []string // ids of rows purged in flight on this connection, whose replies are outstanding; copied on write
+	seq            sequencer
+	in             inbox
+	chain          chain
+	feed           feed
+	answered       time.Time // when a resync was last answered; zero: never
 }
 
 // find returns the object of a name, or nil.
@@ -64,14 +64,14 @@ func (e *Engine) object(name string) *object {
 
 // record returns an object's record, or nil if it has none or ended more than store.Horizon ago (SUBSTRATE-BOUNCE-005).
 func (e *Engine) record(o *object) *store.Object {
-	if o == nil || o.rec == nil || outlived(e.now, o.rec.Ended) {
+	if o == nil || o.rec == nil || expired(e.now, o.rec.Ended) {
 		return nil
 	}
 	return o.rec
 }
 
-// outlived reports whether at is more than store.Horizon before now. A clock that steps back expires nothing (SUBSTRATE-DEDUPE-003).
-func outlived(now, at time.Time) bool {
+// expired reports whether at is more than store.Horizon before now. A clock that steps back expires nothing (SUBSTRATE-DEDUPE-003).
+func expired(now, at time.Time) bool {
 	return !at.IsZero() && now.UnixMilli()-at.UnixMilli() > store.Horizon.Milliseconds()
 }
 

@@ -119,7 +119,7 @@ func (e *Engine) drop(o *object, i int) {
 
 // advance makes the first outbox row the head and sends it, unless it is the head already.
 func (e *Engine) advance(now time.Time, o *object) {
-	if len(o.rows) > 0 && !o.head.seated {
+	if len(o.rows) > 0 && !o.head.isSet {
 		e.seat(o)
 		e.transmit(now, o)
 	}
@@ -130,7 +130,7 @@ func (e *Engine) advance(now time.Time, o *object) {
 func (e *Engine) purge(o *object, i int, s Settle) {
 	r := o.rows[i]
 	if i == 0 && o.head.mode == waiting {
-		e.owe(o, r.ID)
+		e.expectPurgedReply(o, r.ID)
 	}
 	e.drop(o, i)
 	e.batch.Durable = true // a row that reappeared after a crash would be reported as failed twice
@@ -138,11 +138,11 @@ func (e *Engine) purge(o *object, i int, s Settle) {
 	if r.Class == store.Op {
 		e.settle(r.ID, s)
 	}
-	e.futile(r.Obj, r.ObjKind, r.ID, s.Code, s.Unknown)
+	e.reportFailed(r.Obj, r.ObjKind, r.ID, s.Code, s.Unknown)
 }
 
-// futile reports, as a metric and an event, that an op has failed permanently.
-func (e *Engine) futile(obj, objKind, id, code string, unknown bool) {
+// reportFailed reports, as a metric and an event, that an op has failed permanently.
+func (e *Engine) reportFailed(obj, objKind, id, code string, unknown bool) {
 	e.mark(mark{kind: count, name: observe.Futile, labels: observe.Labels{Code: code}, n: 1})
 	e.happen(observe.EventFutile, observe.Warn, observe.Fields{Obj: obj, ObjKind: objKind, ID: id, Code: code, Unknown: unknown})
 }

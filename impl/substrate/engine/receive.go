@@ -122,7 +122,7 @@ func (e *Engine) mayEnd(f *wire.Frame) bool {
 func (e *Engine) acked(now time.Time, f *wire.Frame) {
 	o := e.find(f.Obj)
 	if o == nil || len(o.rows) == 0 || !o.head.sent || o.rows[0].ID != f.ID || string(o.head.receipt[:]) != string(f.Receipt) {
-		e.repaid(o, f.ID)
+		e.consumePurgedReply(o, f.ID)
 		e.happen(observe.EventStaleReceipt, observe.Debug, observe.Fields{Obj: f.Obj, ObjKind: f.ObjKind, ID: f.ID})
 		return
 	}

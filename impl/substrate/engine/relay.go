@@ -46,7 +46,7 @@ func (e *Engine) relay(now time.Time, f *wire.Frame, turn bool) bool {
 		e.bounce(now, f, code, true)
 		return false
 	}
-	o = e.adopt(f)
+	o = e.ensureRecord(f)
 	switch o.seq.judge(f, e.limits.Window) {
 	case inSequence:
 		e.touch(o).seq.next = f.Seq + 1
@@ -94,8 +94,8 @@ func (c *chain) waiting() int {
 	return len(c.ops)
 }
 
-// adopt returns the frame's object, giving it a live, in-memory record if it has none.
-func (e *Engine) adopt(f *wire.Frame) *object {
+// ensureRecord returns the frame's object, giving it a live, in-memory record if it has none.
+func (e *Engine) ensureRecord(f *wire.Frame) *object {
 	o := e.object(f.Obj)
 	if o.rec == nil {
 		r := e.begins(o, f.ObjKind, e.cfg.Remote, f.ID)
@@ -175,9 +175,9 @@ func (e *Engine) abandon(_ time.Time, o *object) {
 	s.chain.ops, s.chain.token, s.chain.started = nil, 0, time.Time{}
 }
 
-// leaveChain drops an object's queued ops when the connection ends; a sink call in progress continues. The next connection starts from
+// resetChain drops an object's queued ops when the connection ends; a sink call in progress continues. The next connection starts from
 // scratch, as it would on another replica (SUBSTRATE-RELAY-001).
-func (e *Engine) leaveChain(o *object) {
+func (e *Engine) resetChain(o *object) {
 	s := e.touch(o)
 	if s.chain.token != 0 {
 		s.chain.ops = s.chain.ops[:1:1]

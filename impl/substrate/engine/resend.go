@@ -79,14 +79,14 @@ func (e *Engine) leave(o *object) {
 	if len(o.seq.gap) > 0 {
 		e.clearGap(o)
 	}
-	if len(o.owed) > 0 {
-		e.touch(o).owed = nil
+	if len(o.purgedInFlight) > 0 {
+		e.touch(o).purgedInFlight = nil
 	}
 	if o.feed.lost {
 		e.touch(o).feed.lost = false
 	}
 	// SUBSTRATE-RELAY-008: queued ops can no longer be acked, because their connection is gone.
 	if e.cfg.Relay != nil {
-		e.leaveChain(o)
+		e.resetChain(o)
 	}
 }

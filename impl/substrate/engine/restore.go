@@ -46,7 +46,7 @@ func (e *Engine) restore(s *store.State) error {
 	e.epoch, e.lastN = s.Epoch, s.LastN
 	for i := range s.Objects {
 		r := s.Objects[i]
-		if outlived(e.now, r.Ended) {
+		if expired(e.now, r.Ended) {
 			continue
 		}
 		o := e.object(r.Obj)
@@ -89,7 +89,7 @@ func (e *Engine) restore(s *store.State) error {
 	// Deliver the first op of each object, in commit order.
 	for _, x := range s.Inbound {
 		if o := e.find(x.Obj); o.in.queue[0].N == x.N {
-			e.handNext(o)
+			e.deliverNext(o)
 		}
 	}
 	return nil

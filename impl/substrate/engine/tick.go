@@ -66,7 +66,7 @@ func (e *Engine) sweep(now time.Time) {
 		e.swept = now.Add(storeRetry - sweepEvery)
 	}
 	for _, o := range e.objects {
-		if o.rec != nil && outlived(now, o.rec.Ended) {
+		if o.rec != nil && expired(now, o.rec.Ended) {
 			o.rec = nil
 			if !o.stale {
 				o.stale = true

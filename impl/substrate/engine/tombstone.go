@@ -52,12 +52,12 @@ func (e *Engine) bury(x tombstone) {
 		t.order = before
 	})
 	for len(t.order) > e.limits.Tombstones {
-		e.exhume()
+		e.evictTombstone()
 	}
 }
 
-// exhume forgets the oldest tombstone.
-func (e *Engine) exhume() {
+// evictTombstone forgets the oldest tombstone.
+func (e *Engine) evictTombstone() {
 	t := &e.tombs
 	x, before := t.by[t.order[0].key], t.order
 	delete(t.by, x.key)
@@ -71,6 +71,6 @@ func (e *Engine) exhume() {
 // tickTombstones removes the tombstones older than store.Horizon.
 func (e *Engine) tickTombstones(now time.Time) {
 	for len(e.tombs.order) > 0 && now.Sub(e.tombs.order[0].at) > store.Horizon {
-		e.exhume()
+		e.evictTombstone()
 	}
 }

@@ -39,7 +39,7 @@ func (d *Dialer) Receive(now time.Time, b []byte) (Step, *Failure) { return d.re
 
 func (d *Dialer) onHelloOK(b []byte) (Step, *Failure) {
 	var m helloOKMessage
-	if !read(b, &m) || m.T != typeHelloOK || !whole(m.Features, m.Peer, m.Nonce, m.Epoch) {
+	if !read(b, &m) || m.T != typeHelloOK || !validHelloFields(m.Features, m.Peer, m.Nonce, m.Epoch) {
 		return Step{}, mismatch("no hello_ok, or a malformed one", "SUBSTRATE-HANDSHAKE-005")
 	}
 	// SUBSTRATE-HANDSHAKE-004
@@ -60,7 +60,7 @@ func (d *Dialer) onHelloOK(b []byte) (Step, *Failure) {
 		return Step{}, mismatch("features were chosen that were not offered", "SUBSTRATE-HANDSHAKE-006")
 	}
 	t.ConnID = connID(d.nonce[:], m.Nonce)
-	d.meet(m.Peer, m.Epoch, t, d.hello, b)
+	d.recordPeer(m.Peer, m.Epoch, t, d.hello, b)
 	if !d.authenticates() {
 		d.stage = d.onReady
 		return Step{}, nil
@@ -84,7 +84,7 @@ func (d *Dialer) onResponse(b []byte) (Step, *Failure) {
 }
 
 func (d *Dialer) onReady(b []byte) (Step, *Failure) {
-	if f := d.agreed(b); f != nil {
+	if f := d.checkReady(b); f != nil {
 		return Step{}, f
 	}
 	r, f := d.result()

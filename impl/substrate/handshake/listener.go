@@ -31,7 +31,7 @@ func (l *Listener) Receive(now time.Time, b []byte) (Step, *Failure) {
 
 func (l *Listener) onHello(b []byte) (Step, *Failure) {
 	var m helloMessage
-	if !read(b, &m) || m.T != typeHello || !whole(m.Features, m.Peer, m.Nonce, m.Epoch) {
+	if !read(b, &m) || m.T != typeHello || !validHelloFields(m.Features, m.Peer, m.Nonce, m.Epoch) {
 		return Step{}, mismatch("no hello, or a malformed one", "SUBSTRATE-HANDSHAKE-005")
 	}
 	// SUBSTRATE-HANDSHAKE-004
@@ -48,7 +48,7 @@ func (l *Listener) onHello(b []byte) (Step, *Failure) {
 		Slots: slots[string]{Auth: t.Auth, Codec: t.Codec, E2ESeal: t.E2ESeal, E2ESign: t.E2ESign},
 		Peer:  l.config.Peer, Nonce: l.nonce[:], Epoch: l.config.Epoch[:],
 	})
-	l.meet(m.Peer, m.Epoch, t, b, answer)
+	l.recordPeer(m.Peer, m.Epoch, t, b, answer)
 	if !l.authenticates() {
 		l.stage = l.onReady
 		return Step{Send: [][]byte{answer, l.ready()}}, nil
@@ -82,7 +82,7 @@ func (l *Listener) onProof(b []byte) (Step, *Failure) {
 }
 
 func (l *Listener) onReady(b []byte) (Step, *Failure) {
-	if f := l.agreed(b); f != nil {
+	if f := l.checkReady(b); f != nil {
 		return Step{}, f
 	}
 	r, f := l.result()

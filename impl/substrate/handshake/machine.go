@@ -119,14 +119,14 @@ func (m *machine) judge(b []byte, stage func([]byte) (Step, *Failure)) (Step, *F
 			Law: "SUBSTRATE-HANDSHAKE-008",
 		}
 	}
-	if f := recognize(b); f != nil {
+	if f := checkEncoding(b); f != nil {
 		return Step{}, f
 	}
 	return stage(b)
 }
 
-// meet records the peer's claimed id and the negotiated tuple, hashes the transcript, and looks up the peer's key.
-func (m *machine) meet(peer string, epoch []byte, t Tuple, helloDialer, helloListener []byte) {
+// recordPeer records the peer's claimed id and the negotiated tuple, hashes the transcript, and looks up the peer's key.
+func (m *machine) recordPeer(peer string, epoch []byte, t Tuple, helloDialer, helloListener []byte) {
 	m.tuple, m.peer = t, peer
 	copy(m.epoch[:], epoch)
 	m.th = transcript(helloDialer, helloListener, &m.tuple)
@@ -145,8 +145,8 @@ func (m *machine) proven(proof []byte, role string, challengeDialer, challengeLi
 	return right && m.known
 }
 
-// agreed returns a failure unless b is a valid ready message for this handshake.
-func (m *machine) agreed(b []byte) *Failure {
+// checkReady returns a failure unless b is a valid ready message for this handshake.
+func (m *machine) checkReady(b []byte) *Failure {
 	if m.authenticates() {
 		var r readyMessage
 		if !read(b, &r) || r.T != typeReady {

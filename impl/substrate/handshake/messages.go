@@ -76,8 +76,8 @@ type (
 	}
 )
 
-// written is the CBOR encoding mode: core deterministic, with nil slices encoded as empty arrays.
-var written = sync.OnceValue(func() cbor.EncMode {
+// encMode is the CBOR encoding mode: core deterministic, with nil slices encoded as empty arrays.
+var encMode = sync.OnceValue(func() cbor.EncMode {
 	o := cbor.CoreDetEncOptions()
 	o.NilContainers = cbor.NilContainerAsEmpty
 	mode, err := o.EncMode()
@@ -89,7 +89,7 @@ var written = sync.OnceValue(func() cbor.EncMode {
 
 // detCBOR encodes v deterministically. It panics on error, which cannot happen for the types that this package passes.
 func detCBOR(v any) []byte {
-	b, err := written().Marshal(v)
+	b, err := encMode().Marshal(v)
 	if err != nil {
 		panic(err)
 	}
@@ -101,8 +101,8 @@ func read(b []byte, m any) bool {
 	return cbor.Unmarshal(b, m) == nil && bytes.Equal(detCBOR(m), b)
 }
 
-// recognize returns a failure if b cannot be a handshake message at any stage: it is invalid CBOR, or a frame (SUBSTRATE-WIRE-006).
-func recognize(b []byte) *Failure {
+// checkEncoding returns a failure if b cannot be a handshake message at any stage: it is invalid CBOR, or a frame (SUBSTRATE-WIRE-006).
+func checkEncoding(b []byte) *Failure {
 	if err := wire.CheckItem(b); err != nil {
 		return &Failure{CloseCode: CloseProtocol, Reason: err.Error(), Law: "SUBSTRATE-WIRE-006"}
 	}
@@ -113,8 +113,8 @@ func recognize(b []byte) *Failure {
 	return nil
 }
 
-// whole reports whether the fields common to hello and hello_ok are valid.
-func whole(features []string, peer string, nonce, epoch []byte) bool {
+// validHelloFields reports whether the fields common to hello and hello_ok are valid.
+func validHelloFields(features []string, peer string, nonce, epoch []byte) bool {
 	for i, token := range features {
 		if token == "" || i > 0 && features[i-1] >= token {
 			return false

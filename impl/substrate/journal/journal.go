@@ -93,7 +93,7 @@ func (j *Journal) restore() error {
 	}
 	err = j.replay(f)
 	if err == nil {
-		err = j.remember()
+		err = j.loadIntoMemory()
 	}
 	if err != nil {
 		return errors.Join(err, f.Close())

@@ -39,7 +39,7 @@ func (j *Journal) replay(f *os.File) error {
 			return fmt.Errorf("journal %s: %w", j.path, err)
 		}
 		if payload == nil {
-			behind, err := soundBehind(f, at, size)
+			behind, err := nextValidRecord(f, at, size)
 			if err != nil {
 				return fmt.Errorf("journal %s: %w", j.path, err)
 			}
@@ -105,10 +105,10 @@ func frameAt(f io.ReaderAt, at, size int64) (payload []byte, next int64, err err
 	return payload, at + frameSize + n, nil
 }
 
-// soundBehind returns the offset of the first valid record after a damaged one, or -1. The damage may be in a length field, so every
+// nextValidRecord returns the offset of the first valid record after a damaged one, or -1. The damage may be in a length field, so every
 // offset is tried.
-func soundBehind(f io.ReaderAt, at, size int64) (int64, error) {
-	if cutShort(f, at, size) {
+func nextValidRecord(f io.ReaderAt, at, size int64) (int64, error) {
+	if isTornRecord(f, at, size) {
 		return -1, nil
 	}
 	r := bufio.NewReader(io.NewSectionReader(f, at, size-at))
@@ -133,9 +133,9 @@ const recordStart = frameSize + 2
 // beginsRecord is a cheap filter that avoids a checksum at most offsets: every payload is a small CBOR map whose first key is 1.
 func beginsRecord(b []byte) bool { return b[frameSize]&0xf0 == 0xa0 && b[frameSize+1] == 1 }
 
-// cutShort reports whether both a record's length field and its CBOR run past the end of the file. The record is then a torn write, and
+// isTornRecord reports whether both a record's length field and its CBOR run past the end of the file. The record is then a torn write, and
 // any later bytes that look like a record are part of its body.
-func cutShort(f io.ReaderAt, at, size int64) bool {
+func isTornRecord(f io.ReaderAt, at, size int64) bool {
 	start := make([]byte, recordStart)
 	if _, err := f.ReadAt(start, at); err != nil || !beginsRecord(start) {
 		return false
@@ -167,8 +167,8 @@ func (j *Journal) play(payload []byte) error {
 	return nil
 }
 
-// remember copies the replayed state into the in-memory store.
-func (j *Journal) remember() error {
+// loadIntoMemory copies the replayed state into the in-memory store.
+func (j *Journal) loadIntoMemory() error {
 	for peer, l := range j.live {
 		for r := range l.records(peer) {
 			if err := j.Memory.Apply(peer, r.batch()); err != nil {

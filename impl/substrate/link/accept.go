@@ -61,7 +61,7 @@ func (l *Listener) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	defer l.active.Done()
 	c, err := l.accept(w, r)
-	l.settle()
+	l.releaseSlot()
 	if err != nil {
 		if l.cfg.Failed != nil {
 			l.cfg.Failed(r.RemoteAddr, err)
@@ -86,8 +86,8 @@ func (l *Listener) begin() bool {
 	return true
 }
 
-// settle releases the slot that begin reserved, whether the handshake succeeded or not.
-func (l *Listener) settle() {
+// releaseSlot releases the slot that begin reserved, whether the handshake succeeded or not.
+func (l *Listener) releaseSlot() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.pending--
@@ -105,7 +105,7 @@ func (l *Listener) accept(w http.ResponseWriter, r *http.Request) (*Conn, error)
 		return nil, err
 	}
 	s := socket{l.ctx, ws, taking.Conn}
-	result, err := shake(l.ctx, &s, m, nil)
+	result, err := runHandshake(l.ctx, &s, m, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -132,7 +132,7 @@ func (l *Listener) take(c *Conn) {
 // end closes a connection in a goroutine that Close waits for. The lock is held.
 func (l *Listener) end(c *Conn, code uint16) {
 	if why := (&EndError{Code: code, Local: true}); c.ended.CompareAndSwap(nil, why) {
-		l.active.Go(func() { c.farewell(why) })
+		l.active.Go(func() { c.closeGracefully(why) })
 	}
 }
 

@@ -138,7 +138,7 @@ func (d *Dialer) dial(ctx context.Context, peer string) (*Conn, error) {
 		return nil, err
 	}
 	s := socket{context.WithoutCancel(ctx), ws, dialing.Stream}
-	result, err := shake(ctx, &s, m, m.Hello())
+	result, err := runHandshake(ctx, &s, m, m.Hello())
 	if err != nil {
 		return nil, fmt.Errorf("substrate link: %s: %w", d.URL, err)
 	}

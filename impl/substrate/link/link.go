@@ -91,17 +91,17 @@ func (c *Conn) fail(end *EndError) error {
 	if !c.ended.CompareAndSwap(nil, end) {
 		return c.ended.Load()
 	}
-	c.farewell(end)
+	c.closeGracefully(end)
 	return end
 }
 
-// farewell sends a close frame and closes the socket, whether the peer answers or not.
-func (c *Conn) farewell(end *EndError) {
-	c.say(end.Code, end.Reason)
+// closeGracefully sends a close frame and closes the socket, whether the peer answers or not.
+func (c *Conn) closeGracefully(end *EndError) {
+	c.closeWithCode(end.Code, end.Reason)
 }
 
-// farewellTime is how long the peer may take to close as well.
-const farewellTime = 5 * time.Second
+// closeTimeout is how long the peer may take to close as well.
+const closeTimeout = 5 * time.Second
 
 // A socket is a WebSocket together with its underlying stream, so that it can be closed gracefully or abruptly.
 type socket struct {
@@ -110,9 +110,9 @@ type socket struct {
 	below io.Closer // the stream underneath ws
 }
 
-// say performs the close handshake with a code, and closes the socket.
-func (s *socket) say(code uint16, reason string) {
-	farewell.Say(s.ctx, s.ws, s.below, farewellTime, websocket.StatusCode(code), reason)
+// closeWithCode performs the close handshake with a code, and closes the socket.
+func (s *socket) closeWithCode(code uint16, reason string) {
+	farewell.Say(s.ctx, s.ws, s.below, closeTimeout, websocket.StatusCode(code), reason)
 	s.cut()
 }
 

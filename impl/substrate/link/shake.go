@@ -19,8 +19,8 @@ type machine interface {
 	Deadline() time.Time
 }
 
-// shake runs the handshake. On failure it closes the connection, with the failure's close code if there is one.
-func shake(ctx context.Context, s *socket, m machine, first []byte) (*handshake.Result, error) {
+// runHandshake runs the handshake. On failure it closes the connection, with the failure's close code if there is one.
+func runHandshake(ctx context.Context, s *socket, m machine, first []byte) (*handshake.Result, error) {
 	s.ws.SetReadLimit(-1) // receive enforces its own limit, so that the close code is the one that the law requires
 	var (
 		late   atomic.Bool
@@ -31,9 +31,9 @@ func shake(ctx context.Context, s *socket, m machine, first []byte) (*handshake.
 	timer := time.AfterFunc(time.Until(m.Deadline()), func() {
 		defer closed.Done()
 		late.Store(true)
-		s.say(handshake.CloseTimeout, "")
+		s.closeWithCode(handshake.CloseTimeout, "")
 	})
-	result, err := converse(ctx, s.ws, m, first)
+	result, err := exchangeMessages(ctx, s.ws, m, first)
 	if timer.Stop() {
 		closed.Done()
 	}
@@ -44,7 +44,7 @@ func shake(ctx context.Context, s *socket, m machine, first []byte) (*handshake.
 	if err != nil {
 		var failure *handshake.Failure
 		if errors.As(err, &failure) && !late.Load() {
-			s.say(uint16(failure.CloseCode), "")
+			s.closeWithCode(uint16(failure.CloseCode), "")
 		}
 		s.cut()
 		return nil, err
@@ -52,8 +52,8 @@ func shake(ctx context.Context, s *socket, m machine, first []byte) (*handshake.
 	return result, nil
 }
 
-// converse exchanges messages until the machine is ready or fails.
-func converse(ctx context.Context, ws *websocket.Conn, m machine, first []byte) (*handshake.Result, error) {
+// exchangeMessages exchanges messages until the machine is ready or fails.
+func exchangeMessages(ctx context.Context, ws *websocket.Conn, m machine, first []byte) (*handshake.Result, error) {
 	if first != nil {
 		if err := ws.Write(ctx, websocket.MessageBinary, first); err != nil {
 			return nil, endOf(err)

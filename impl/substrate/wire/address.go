@@ -17,7 +17,7 @@ func addressFault(s string) string {
 	case strings.IndexByte(s, '@') >= 0:
 		// SUBSTRATE-ADDR-002: an @ takes precedence over any other fault.
 		return RoutingNotSupported
-	case len(s) < 1 || len(s) > MaxAddress || !made(s, addressOctet):
+	case len(s) < 1 || len(s) > MaxAddress || !allBytes(s, addressOctet):
 		// SUBSTRATE-ADDR-003
 		return BadAddress
 	}
@@ -39,13 +39,13 @@ func (e *AddressError) Error() string {
 }
 
 // ValidID reports whether s is an id: 1 to 64 characters of A-Z, a-z, 0-9, "_" and "-" (SUBSTRATE-WIRE-002).
-func ValidID(s string) bool { return len(s) >= 1 && len(s) <= MaxID && made(s, idOctet) }
+func ValidID(s string) bool { return len(s) >= 1 && len(s) <= MaxID && allBytes(s, idOctet) }
 
 // ValidCode reports whether s is a code: 1 to 64 characters of a-z, 0-9 and "_" (SUBSTRATE-WIRE-002).
-func ValidCode(s string) bool { return len(s) >= 1 && len(s) <= MaxCode && made(s, codeOctet) }
+func ValidCode(s string) bool { return len(s) >= 1 && len(s) <= MaxCode && allBytes(s, codeOctet) }
 
-// made reports whether every byte of s satisfies the predicate.
-func made(s string, of func(byte) bool) bool {
+// allBytes reports whether every byte of s satisfies the predicate.
+func allBytes(s string, of func(byte) bool) bool {
 	for i := range len(s) {
 		if !of(s[i]) {
 			return false

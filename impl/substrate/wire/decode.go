@@ -12,12 +12,12 @@ import (
 // An error is a *Error and means that b is not a frame; the caller must close the connection with [Error.CloseCode] (SUBSTRATE-WIRE-006).
 // Decode takes linear time and allocates at most 2 x len(b) + 64 KiB (SUBSTRATE-CODEC-004).
 func Decode(b []byte) (Frame, error) {
-	l, fault := survey(b)
+	l, fault := scanMessage(b)
 	if fault != nil {
 		return Frame{}, fault
 	}
 	var in incoming
-	if err := readable().Unmarshal(b, &in); err != nil {
+	if err := decMode().Unmarshal(b, &in); err != nil {
 		// The library decodes all other fields before it reports a type mismatch, so a mismatch that survey found can be ignored.
 		var other *cbor.UnmarshalTypeError
 		if len(l.odd) == 0 || !errors.As(err, &other) {
@@ -52,11 +52,11 @@ func (f *Frame) clear(field Fields) {
 // A layout lists the envelope fields that a message has, and those with a value of the wrong type.
 type layout struct {
 	has Fields
-	odd []oddValue
+	odd []mistypedValue
 }
 
-// survey validates a message's CBOR structure and returns its layout.
-func survey(b []byte) (layout, *Error) {
+// scanMessage validates a message's CBOR structure and returns its layout.
+func scanMessage(b []byte) (layout, *Error) {
 	// SUBSTRATE-CODEC-004: check the size before parsing anything.
 	if len(b) > MaxFrame {
 		return layout{}, &Error{Rule: Oversize, Limit: MaxFrame, Found: uint64(len(b))}
@@ -154,7 +154,7 @@ func (w *walk) envelope() (layout, *Error) {
 		}
 		l.has |= field
 		if field != 0 && major != field.row().major {
-			l.odd = append(l.odd, oddValue{field: field, raw: append([]byte(nil), w.b[start:w.at]...)})
+			l.odd = append(l.odd, mistypedValue{field: field, raw: append([]byte(nil), w.b[start:w.at]...)})
 		}
 	}
 	return l, nil

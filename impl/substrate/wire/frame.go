@@ -53,11 +53,11 @@ type Frame struct {
 	Body []byte // nil if absent; empty but not nil for a zero-length body (SUBSTRATE-WIRE-004)
 
 	// odd holds the raw values of fields that arrived with the wrong CBOR type, so that a decoded frame encodes back to the same bytes.
-	odd []oddValue
+	odd []mistypedValue
 }
 
-// An oddValue is the raw encoding of a field value of the wrong type.
-type oddValue struct {
+// An mistypedValue is the raw encoding of a field value of the wrong type.
+type mistypedValue struct {
 	field Fields
 	raw   []byte
 }

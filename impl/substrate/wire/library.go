@@ -7,9 +7,9 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// readable is the CBOR decoding mode for messages that passed survey. Keys are case-sensitive. The library's limit on array length is
+// decMode is the CBOR decoding mode for messages that passed survey. Keys are case-sensitive. The library's limit on array length is
 // lifted, because survey has already checked counts against the message's length.
-var readable = sync.OnceValue(func() cbor.DecMode {
+var decMode = sync.OnceValue(func() cbor.DecMode {
 	mode, err := cbor.DecOptions{
 		DupMapKey:         cbor.DupMapKeyEnforcedAPF,
 		IndefLength:       cbor.IndefLengthForbidden,

@@ -52,7 +52,7 @@ type Bridge struct {
 	sessions map[string]session
 	ids      int
 	store    store
-	flying   []*frame // frames in flight, oldest first
+	inFlight []*frame // frames in flight, oldest first
 	frames   int
 	later    []func()
 	did      driver.Effects
@@ -61,7 +61,7 @@ type Bridge struct {
 // end closes all tabs and completes their pending operations.
 func (b *Bridge) end() error {
 	for _, p := range slices.Clone(b.Pages) {
-		p.die()
+		p.markDead()
 	}
 	return b.settle()
 }
@@ -125,8 +125,8 @@ func (b *Bridge) greeting() adapter.Greeting {
 // An operation carries out a request.
 type operation func(b *Bridge, r *adapter.Request) (any, error)
 
-// world returns an operation that decodes a request, runs f and any follow-up tasks, and replies with the effects.
-func world[Q any](f func(*Bridge, Q) error) operation {
+// effectsOp returns an operation that decodes a request, runs f and any follow-up tasks, and replies with the effects.
+func effectsOp[Q any](f func(*Bridge, Q) error) operation {
 	return func(b *Bridge, r *adapter.Request) (any, error) {
 		return adapter.Op(r, func(q Q) (any, error) {
 			if err := f(b, q); err != nil {
@@ -141,9 +141,9 @@ func world[Q any](f func(*Bridge, Q) error) operation {
 	}
 }
 
-// in is like world, for a request addressed to one tab.
+// in is like effectsOp, for a request addressed to one tab.
 func in[Q any](name func(Q) string, f func(*Page, Q) error) operation {
-	return world(func(b *Bridge, q Q) error {
+	return effectsOp(func(b *Bridge, q Q) error {
 		p, err := b.named(name(q))
 		if err != nil {
 			return err
@@ -179,8 +179,8 @@ func (b *Bridge) took() driver.Effects {
 // mostAtOnce is the number of consecutive tasks, frames or timers at one instant that counts as a livelock.
 const mostAtOnce = 100_000
 
-// errRestless reports a livelock in the target.
-func errRestless(what string) error {
+// errLivelock reports a livelock in the target.
+func errLivelock(what string) error {
 	return &adapter.TargetError{Name: "Restless", Message: fmt.Sprintf("%s do not end: more than %d at one moment", what, mostAtOnce)}
 }
 
@@ -199,7 +199,7 @@ func (b *Bridge) settle() error {
 		b.later = b.later[1:]
 		f()
 	}
-	return errRestless("the tasks that follow one task")
+	return errLivelock("the tasks that follow one task")
 }
 
 // named returns the live tab with the given name.

@@ -45,7 +45,7 @@ func (c *port) Post(message json.RawMessage) error {
 		messages = h(c.p, message)
 	}
 	for _, m := range messages {
-		c.send(same(m))
+		c.send(cloneJSON(m))
 	}
 	return nil
 }
@@ -60,7 +60,7 @@ func (c *port) send(message json.RawMessage) {
 			}
 			b.frames++
 			f := &frame{fmt.Sprintf("f%d", b.frames), c, to, message}
-			b.flying = append(b.flying, f)
+			b.inFlight = append(b.inFlight, f)
 			d.Frames = append(d.Frames, driver.InFlight{Frame: f.id, To: to.p.name})
 		}
 	}
@@ -79,7 +79,7 @@ func (c *port) Close() {
 func (c *port) end() {
 	c.p.ports = slices.DeleteFunc(c.p.ports, func(other *port) bool { return other == c })
 	lost := &driver.Effect{Kind: driver.DidLost}
-	c.p.Bridge.flying = slices.DeleteFunc(c.p.Bridge.flying, func(f *frame) bool {
+	c.p.Bridge.inFlight = slices.DeleteFunc(c.p.Bridge.inFlight, func(f *frame) bool {
 		gone := f.to == c || f.from == c && c.p.Bridge.q.LossyClose
 		if gone {
 			lost.Frames = append(lost.Frames, driver.InFlight{Frame: f.id, To: f.to.p.name})
@@ -98,13 +98,13 @@ func (c *port) arrive(message json.RawMessage) {
 		messages = h(c.p, message)
 	}
 	for _, m := range messages {
-		c.receive(same(m))
+		c.receive(cloneJSON(m))
 	}
 }
 
 // take returns the index of an in-flight frame.
 func (b *Bridge) take(id string) (int, error) {
-	i := slices.IndexFunc(b.flying, func(f *frame) bool { return f.id == id })
+	i := slices.IndexFunc(b.inFlight, func(f *frame) bool { return f.id == id })
 	if i < 0 {
 		return 0, fmt.Errorf("no frame %q is under way", id)
 	}
@@ -117,8 +117,8 @@ func (b *Bridge) deliver(q driver.FrameRequest) error {
 	if err != nil {
 		return err
 	}
-	if f := b.flying[i]; !f.to.p.frozen {
-		b.flying = slices.Delete(b.flying, i, i+1)
+	if f := b.inFlight[i]; !f.to.p.frozen {
+		b.inFlight = slices.Delete(b.inFlight, i, i+1)
 		f.to.arrive(f.message)
 	}
 	return nil
@@ -127,7 +127,7 @@ func (b *Bridge) deliver(q driver.FrameRequest) error {
 func (b *Bridge) drop(q driver.FrameRequest) error {
 	i, err := b.take(q.Frame)
 	if err == nil {
-		b.flying = slices.Delete(b.flying, i, i+1)
+		b.inFlight = slices.Delete(b.inFlight, i, i+1)
 	}
 	return err
 }
@@ -140,26 +140,26 @@ func (b *Bridge) drain(limit int) error {
 		limit = mostAtOnce
 	}
 	for range limit {
-		i := slices.IndexFunc(b.flying, func(f *frame) bool { return !f.to.p.frozen })
+		i := slices.IndexFunc(b.inFlight, func(f *frame) bool { return !f.to.p.frozen })
 		if i < 0 {
 			return nil
 		}
-		f := b.flying[i]
-		b.flying = slices.Delete(b.flying, i, i+1)
+		f := b.inFlight[i]
+		b.inFlight = slices.Delete(b.inFlight, i, i+1)
 		f.to.arrive(f.message)
 		if err := b.settle(); err != nil {
 			return err
 		}
 	}
 	if endless {
-		return errRestless("frames that beget frames")
+		return errLivelock("frames that beget frames")
 	}
 	return nil
 }
 
 func (b *Bridge) wire() driver.WireReply {
 	r := driver.WireReply{Frames: []driver.InFlight{}}
-	for _, f := range b.flying {
+	for _, f := range b.inFlight {
 		r.Frames = append(r.Frames, driver.InFlight{Frame: f.id, From: f.from.p.name, To: f.to.p.name, Message: f.message})
 	}
 	return r

@@ -132,11 +132,11 @@ func (p *Page) crash() {
 	for _, c := range slices.Clone(p.ports) {
 		c.end()
 	}
-	p.die()
+	p.markDead()
 }
 
-// die removes the page from the origin and discards its timers, ports and pending work.
-func (p *Page) die() {
+// markDead removes the page from the origin and discards its timers, ports and pending work.
+func (p *Page) markDead() {
 	p.dead, p.timers, p.ports, p.flushes, p.held = true, nil, nil, nil, nil
 	p.Bridge.Pages = slices.DeleteFunc(p.Bridge.Pages, func(other *Page) bool { return other == p })
 	p.line.die()
@@ -154,7 +154,7 @@ func (p *Page) view() *driver.TabView {
 	v := p.Bus.View()
 	out := &driver.TabView{
 		TabID: v.TabID, WorkerID: v.WorkerID, Status: v.Status, Active: v.Active, Local: v.Local, Subscribed: listed(v.Subscribed),
-		Assigned: listed(v.Assigned), Transport: listed(p.line.told), Server: listed(p.line.served()), Known: v.Known, Pending: v.Pending,
+		Assigned: listed(v.Assigned), Transport: listed(p.line.subscribed), Server: listed(p.line.served()), Known: v.Known, Pending: v.Pending,
 		Role: v.Role, Frozen: p.frozen,
 	}
 	if len(p.ports) > 0 {
@@ -169,5 +169,5 @@ func (p *Page) view() *driver.TabView {
 // listed returns a non-nil copy of texts, so that it encodes as a JSON array rather than null.
 func listed(texts []string) []string { return append([]string{}, texts...) }
 
-// same returns a copy of data, so that tabs never share a buffer.
-func same(data json.RawMessage) json.RawMessage { return slices.Clone(data) }
+// cloneJSON returns a copy of data, so that tabs never share a buffer.
+func cloneJSON(data json.RawMessage) json.RawMessage { return slices.Clone(data) }

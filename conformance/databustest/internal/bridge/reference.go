@@ -35,7 +35,7 @@ func Reference(s Settings) (Bus, error) {
 
 // ReferenceWith creates a bus of impl/databus with the given rules.
 func ReferenceWith(s Settings, rules cluster.Rules) (Bus, error) {
-	waits := &turns{}
+	waits := &coroutine{}
 	cfg := databus.Config{
 		Transport: referenceLine{s.Transport, waits}, Rules: rules, ClusterKey: s.ClusterKey, Prefix: s.Prefix, TabID: s.TabID,
 		WorkerID: s.WorkerID, Heartbeat: s.Heartbeat, TTL: s.TTL, MaxActive: s.MaxActive, Visibility: record.Visibility(s.Visibility),
@@ -137,7 +137,7 @@ func (r referenceChannel) Close() { r.c.Close() }
 // referenceLine adapts the callback-based Transport to the blocking databus.Transport.
 type referenceLine struct {
 	t     Transport
-	waits *turns
+	waits *coroutine
 }
 
 // Start opens the transport.

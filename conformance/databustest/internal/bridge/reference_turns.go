@@ -1,13 +1,13 @@
 package bridge
 
-// turns runs blocking functions as coroutines. The caller resumes only when the function blocks in wait or returns, so only one goroutine
+// coroutine runs blocking functions as coroutines. The caller resumes only when the function blocks in wait or returns, so only one goroutine
 // runs at a time. The zero value is ready to use.
-type turns struct {
+type coroutine struct {
 	back chan any // returns control when the coroutine blocks or ends; carries its panic value, or nil
 }
 
 // run runs f as a coroutine, until f calls wait or returns.
-func (t *turns) run(f func()) {
+func (t *coroutine) run(f func()) {
 	if t.back == nil {
 		t.back = make(chan any)
 	}
@@ -19,7 +19,7 @@ func (t *turns) run(f func()) {
 }
 
 // turn blocks until the coroutine yields, and re-raises its panic if there was one.
-func (t *turns) turn() {
+func (t *coroutine) turn() {
 	if v := <-t.back; v != nil {
 		panic(v)
 	}
@@ -27,7 +27,7 @@ func (t *turns) turn() {
 
 // wait, called from the coroutine, starts an operation with begin and yields until over is called. begin must not call over
 // synchronously.
-func (t *turns) wait(begin func(over func())) {
+func (t *coroutine) wait(begin func(over func())) {
 	goOn := make(chan struct{})
 	begin(func() {
 		close(goOn)

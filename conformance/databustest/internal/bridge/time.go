@@ -107,7 +107,7 @@ func (b *Bridge) advance(q driver.AdvanceRequest) error {
 			b.Now, restless = t.at, 0
 		}
 		if restless > mostAtOnce {
-			return errRestless("timers")
+			return errLivelock("timers")
 		}
 		t.fire()
 		if err := b.settle(); err != nil {

@@ -10,12 +10,12 @@ import (
 
 // A line simulates one tab's transport and the server behind it.
 type line struct {
-	p         *Page
-	opens     string
-	to        Receiver
-	waiting   func(error) // completion callback of the pending Open; nil if there is none
-	connected bool
-	told      []string // topics subscribed on the current connection
+	p          *Page
+	opens      string
+	to         Receiver
+	waiting    func(error) // completion callback of the pending Open; nil if there is none
+	connected  bool
+	subscribed []string // topics subscribed on the current connection
 }
 
 var errOpen = errors.New("the connection is refused")
@@ -27,7 +27,7 @@ func (l *line) Open(to Receiver, done func(error)) {
 		return
 	}
 	l.p.note(&driver.Effect{Kind: driver.DidTStart})
-	l.to, l.told, l.connected = to, nil, false
+	l.to, l.subscribed, l.connected = to, nil, false
 	l.waiting = done
 	switch l.opens {
 	case driver.OpensFail:
@@ -70,15 +70,15 @@ func (l *line) die() {
 // Close closes the transport.
 func (l *line) Close() {
 	l.p.note(&driver.Effect{Kind: driver.DidTStop})
-	l.connected, l.told = false, nil
+	l.connected, l.subscribed = false, nil
 }
 
 // Subscribe subscribes to a topic at the server.
 func (l *line) Subscribe(topic string) {
 	if l.hears(driver.DidTSub, topic) {
 		l.p.note(&driver.Effect{Kind: driver.DidTSub, Topic: topic})
-		if !slices.Contains(l.told, topic) {
-			l.told = append(l.told, topic)
+		if !slices.Contains(l.subscribed, topic) {
+			l.subscribed = append(l.subscribed, topic)
 		}
 	}
 }
@@ -87,14 +87,14 @@ func (l *line) Subscribe(topic string) {
 func (l *line) Unsubscribe(topic string) {
 	if l.hears(driver.DidTUnsub, topic) {
 		l.p.note(&driver.Effect{Kind: driver.DidTUnsub, Topic: topic})
-		l.told = slices.DeleteFunc(l.told, func(other string) bool { return other == topic })
+		l.subscribed = slices.DeleteFunc(l.subscribed, func(other string) bool { return other == topic })
 	}
 }
 
 // Publish only records the publication. Subscribers receive nothing unless the case makes the server send it.
 func (l *line) Publish(topic string, data json.RawMessage) {
 	if l.hears(driver.DidTPub, topic) {
-		l.p.note(&driver.Effect{Kind: driver.DidTPub, Topic: topic, Data: same(data)})
+		l.p.note(&driver.Effect{Kind: driver.DidTPub, Topic: topic, Data: cloneJSON(data)})
 	}
 }
 
@@ -109,7 +109,7 @@ func (l *line) say(status string) {
 	case "connected":
 		l.connected = true
 	case "disconnected", "error":
-		l.connected, l.told = false, nil
+		l.connected, l.subscribed = false, nil
 	}
 	if l.to.Status != nil {
 		l.to.Status(status)
@@ -121,7 +121,7 @@ func (l *line) served() []string {
 	if !l.connected {
 		return nil
 	}
-	return l.told
+	return l.subscribed
 }
 
 func (l *line) sends(topic string) bool { return slices.Contains(l.served(), topic) }
@@ -133,7 +133,7 @@ func (l *line) emit(topic string, data json.RawMessage) {
 			return
 		}
 		if l.to.Message != nil {
-			l.to.Message(topic, same(data))
+			l.to.Message(topic, cloneJSON(data))
 		}
 	}
 	if !l.p.frozen {

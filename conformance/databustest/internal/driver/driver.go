@@ -71,7 +71,7 @@ func (o *Origin) Noted(did []*Effect) Effects {
 		if err := d.check(); err != nil {
 			o.T.Inconclusive("the adapter tells of a deed that is none: %v", err)
 		}
-		d.Message, d.Data = spelled(d.Message), spelled(d.Data)
+		d.Message, d.Data = normalizeJSON(d.Message), normalizeJSON(d.Data)
 		o.T.Event(d.Tab, d.String())
 	}
 	o.All = append(o.All, did...)
@@ -253,7 +253,7 @@ func (o *Origin) Wire() []InFlight {
 	var r WireReply
 	o.T.MustAsk("wire", struct{}{}, &r)
 	for i := range r.Frames {
-		r.Frames[i].Message = spelled(r.Frames[i].Message)
+		r.Frames[i].Message = normalizeJSON(r.Frames[i].Message)
 	}
 	return r.Frames
 }

@@ -26,8 +26,8 @@ func (d *Effect) check() error {
 	return nil
 }
 
-// spelled normalizes JSON by removing white space and \u escapes, so that the output of different adapters can be compared as text.
-func spelled(raw json.RawMessage) json.RawMessage {
+// normalizeJSON normalizes JSON by removing white space and \u escapes, so that the output of different adapters can be compared as text.
+func normalizeJSON(raw json.RawMessage) json.RawMessage {
 	var compact, plain bytes.Buffer
 	if json.Compact(&compact, raw) != nil {
 		return raw

@@ -16,7 +16,7 @@ func TestSpelled(t *testing.T) {
 		``:                                ``,
 		`{`:                               `{`,
 	} {
-		if got := string(spelled(json.RawMessage(given))); got != want {
+		if got := string(normalizeJSON(json.RawMessage(given))); got != want {
 			t.Errorf("%s is spelled %s, not %s", given, got, want)
 		}
 	}

@@ -21,22 +21,22 @@ const longestHistory = 50
 func Cases() []conformance.Case {
 	states := suitedef.Laws("DATABUS-INV-001", "DATABUS-INV-002", "DATABUS-INV-003", "DATABUS-INV-006", "DATABUS-KEY-003")
 	ends := append(slices.Clone(states), "DATABUS-INV-004", "DATABUS-LIVE-004", "DATABUS-LIVE-005")
-	build := func(name, title string, laws, options []string, scene tabScene, rests bool) conformance.Case {
+	build := func(name, title string, laws, options []string, scene generatorState, rests bool) conformance.Case {
 		c := driver.Case("explore/"+name, title, laws, options, func(t *driver.T) { histories(t, scene, rests).Judge(t.T) })
 		c.Explores = true
 		return c
 	}
 	faults := suitedef.Needs(driver.Freezes, driver.Failures, driver.Statuses)
 	return []conformance.Case{
-		build("prompt", "generated histories in which each frame arrives at once", ends, suitedef.Needs(driver.Statuses), tabScene{}, true),
-		driver.OnlyVersion(driver.Fenced, build("faults", "generated histories with every fault", ends, faults, tabScene{Faults: true}, true)),
+		build("prompt", "generated histories in which each frame arrives at once", ends, suitedef.Needs(driver.Statuses), generatorState{}, true),
+		driver.OnlyVersion(driver.Fenced, build("faults", "generated histories with every fault", ends, faults, generatorState{Faults: true}, true)),
 		driver.OnlyVersion(driver.Fenced, build("late", "generated histories with every fault and writes that come late", ends, append(faults, driver.ManualFlush),
-			tabScene{Faults: true, Late: true}, true)),
+			generatorState{Faults: true, Late: true}, true)),
 		driver.OnlyVersion(driver.Fenced, build("lagging", "generated histories with every fault and views that stay behind", ends, append(faults, driver.Replicated),
-			tabScene{Faults: true, Lags: true}, true)),
-		driver.OnlyVersion(driver.V010, build("raced", "generated histories with every fault, which may end in a race", states, faults, tabScene{Faults: true}, false)),
+			generatorState{Faults: true, Lags: true}, true)),
+		driver.OnlyVersion(driver.V010, build("raced", "generated histories with every fault, which may end in a race", states, faults, generatorState{Faults: true}, false)),
 		driver.OnlyVersion(driver.V010, build("lagging-raced", "generated histories with every fault and views that stay behind, which may end in a race", states,
-			append(faults, driver.Replicated), tabScene{Faults: true, Lags: true}, false)),
+			append(faults, driver.Replicated), generatorState{Faults: true, Lags: true}, false)),
 	}
 }
 
@@ -48,18 +48,18 @@ type Steps struct {
 	Moves  []Move `json:"moves"`
 }
 
-func histories(t *driver.T, scene tabScene, rests bool) generate.Campaign[tabScene, Move] {
-	return generate.Campaign[tabScene, Move]{
+func histories(t *driver.T, scene generatorState, rests bool) generate.Campaign[generatorState, Move] {
+	return generate.Campaign[generatorState, Move]{
 		Runs: 60, Shortest: 8, Longest: longestHistory, Shrinks: 120, Share: 0.4,
-		Begin: func(_ *rand.Rand, moves int) tabScene {
+		Begin: func(_ *rand.Rand, moves int) generatorState {
 			scene.left = moves
 			return scene
 		},
-		Open: func(s tabScene) generate.Play[Move] { return unfold(t, s, rests) },
-		Save: func(s generate.Sequence[tabScene, Move]) any {
+		Open: func(s generatorState) generate.Play[Move] { return unfold(t, s, rests) },
+		Save: func(s generate.Sequence[generatorState, Move]) any {
 			return Steps{s.Begin.Faults, s.Begin.Late, s.Begin.Lags, s.Moves}
 		},
-		Load: func(raw json.RawMessage) (s generate.Sequence[tabScene, Move], err error) {
+		Load: func(raw json.RawMessage) (s generate.Sequence[generatorState, Move], err error) {
 			var steps Steps
 			if err := json.Unmarshal(raw, &steps); err != nil {
 				return s, err
@@ -74,22 +74,22 @@ func histories(t *driver.T, scene tabScene, rests bool) generate.Campaign[tabSce
 	}
 }
 
-// An unfolding is the state of a history while it is played.
-type unfolding struct {
-	o     *driver.Origin
-	scene tabScene
-	rests bool // the cluster must converge at the end
-	shown bool // writes are currently visible to all tabs without lag
-	tabs  [moveTabs]*unfolded
-	sent  int // number of publications sent by the server
-	broke *conformance.Break
+// An run is the state of a history while it is played.
+type run struct {
+	o            *driver.Origin
+	scene        generatorState
+	mustConverge bool // the cluster must converge at the end
+	shown        bool // writes are currently visible to all tabs without lag
+	tabs         [moveTabs]*tabState
+	sent         int // number of publications sent by the server
+	broke        *conformance.Break
 
 	accepted map[string]int            // how often a publication was accepted by an owner
 	called   map[string]map[string]int // handler calls, by publication and tab
 }
 
-// An unfolded is one tab of a history, with its expected state.
-type unfolded struct {
+// An tabState is one tab of a history, with its expected state.
+type tabState struct {
 	*driver.Tab
 	lives  int
 	wants  [moveTopics]bool
@@ -102,7 +102,7 @@ type unfolded struct {
 func TopicName(topic int) string { return fmt.Sprintf("plain-topic-%d", topic) }
 
 // unfold sets up a history: three running tabs and no frames in flight.
-func unfold(t *driver.T, s tabScene, rests bool) *unfolding {
+func unfold(t *driver.T, s generatorState, rests bool) *run {
 	q := driver.OriginRequest{}
 	if s.Late {
 		q.Flush = driver.FlushManual
@@ -110,27 +110,27 @@ func unfold(t *driver.T, s tabScene, rests bool) *unfolding {
 	if s.Lags {
 		q.Storage = driver.StorageReplicated
 	}
-	u := &unfolding{o: t.OriginWith(q), scene: s, rests: rests, shown: true, accepted: map[string]int{}, called: map[string]map[string]int{}}
+	u := &run{o: t.OriginWith(q), scene: s, mustConverge: rests, shown: true, accepted: map[string]int{}, called: map[string]map[string]int{}}
 	for i := range u.tabs {
-		u.tabs[i] = &unfolded{}
-		u.born(i)
+		u.tabs[i] = &tabState{}
+		u.openTab(i)
 	}
-	u.calm()
+	u.quiesce()
 	u.shown = !s.Lags
 	return u
 }
 
-// born opens and starts a new page in the given tab slot.
-func (u *unfolding) born(tab int) {
+// openTab opens and starts a new page in the given tab slot.
+func (u *run) openTab(tab int) {
 	x := u.tabs[tab]
 	x.lives++
 	name := fmt.Sprintf("%s%d", driver.TabName(tab), x.lives)
-	*x = unfolded{Tab: u.o.TabWith(name, driver.TabRequest{}), lives: x.lives}
+	*x = tabState{Tab: u.o.TabWith(name, driver.TabRequest{}), lives: x.lives}
 	u.saw(x.Start())
 }
 
 // Play plays one move and returns the first violation so far. A move that does not apply, such as deliver without a frame, does nothing.
-func (u *unfolding) Play(m Move) *conformance.Break {
+func (u *run) Play(m Move) *conformance.Break {
 	x, topic := u.tabs[m.Tab], TopicName(m.Topic)
 	switch m.Op {
 	case MoveWant, movePublish, moveHide, moveLook, MoveFreeze, moveCrash, moveBreak, MoveRefuse:
@@ -151,7 +151,7 @@ func (u *unfolding) Play(m Move) *conformance.Break {
 	case MoveDeliver, moveLose:
 		u.frame(m)
 	case moveDrain:
-		u.calm()
+		u.quiesce()
 	case MovePass:
 		u.pass(m.MS)
 	case MoveSync:
@@ -162,14 +162,14 @@ func (u *unfolding) Play(m Move) *conformance.Break {
 		u.page(x, m)
 	}
 	if !u.scene.Faults {
-		u.calm()
+		u.quiesce()
 	}
 	u.look()
 	return u.broke
 }
 
 // page plays a move that affects a page, its transport or its storage.
-func (u *unfolding) page(x *unfolded, m Move) {
+func (u *run) page(x *tabState, m Move) {
 	switch m.Op {
 	case moveHide:
 		if x.away = !x.away; x.away {
@@ -188,7 +188,7 @@ func (u *unfolding) page(x *unfolded, m Move) {
 		}
 	case moveCrash:
 		u.saw(x.Crash())
-		u.born(m.Tab)
+		u.openTab(m.Tab)
 	case moveBreak:
 		u.saw(x.Status("error"))
 	case MoveRefuse:
@@ -197,13 +197,13 @@ func (u *unfolding) page(x *unfolded, m Move) {
 }
 
 // flush applies a tab's pending writes before its next task, in histories with late writes.
-func (u *unfolding) flush(x *unfolded) {
+func (u *run) flush(x *tabState) {
 	if u.scene.Late {
 		u.saw(x.Flush())
 	}
 }
 
-func (u *unfolding) flushAll() {
+func (u *run) flushAll() {
 	for _, x := range u.tabs {
 		u.flush(x)
 	}
@@ -211,7 +211,7 @@ func (u *unfolding) flushAll() {
 }
 
 // sync brings all tabs' replicas up to date, unless the history is in its lagging phase.
-func (u *unfolding) sync() {
+func (u *run) sync() {
 	if !u.scene.Lags || !u.shown {
 		return
 	}
@@ -221,7 +221,7 @@ func (u *unfolding) sync() {
 }
 
 // heads returns the deliverable frames: the oldest for each pair of sender and unfrozen receiver.
-func (u *unfolding) heads() []driver.InFlight {
+func (u *run) heads() []driver.InFlight {
 	var out []driver.InFlight
 	seen := map[[2]string]bool{}
 	for _, f := range u.o.Wire() {
@@ -235,7 +235,7 @@ func (u *unfolding) heads() []driver.InFlight {
 }
 
 // named returns the live tab with the given name, or nil.
-func (u *unfolding) named(name string) *unfolded {
+func (u *run) named(name string) *tabState {
 	for _, x := range u.tabs {
 		if x.Name == name {
 			return x
@@ -244,7 +244,7 @@ func (u *unfolding) named(name string) *unfolded {
 	return nil
 }
 
-func (u *unfolding) frame(m Move) {
+func (u *run) frame(m Move) {
 	heads := u.heads()
 	if len(heads) == 0 {
 		return
@@ -257,7 +257,7 @@ func (u *unfolding) frame(m Move) {
 	u.arrive(f)
 }
 
-func (u *unfolding) arrive(f driver.InFlight) {
+func (u *run) arrive(f driver.InFlight) {
 	u.flush(u.named(f.To))
 	u.sync()
 	u.saw(u.o.Deliver(f))

@@ -13,10 +13,10 @@ import (
 // mostFrames is the number of frames after one move that counts as a livelock.
 const mostFrames = 500
 
-// calm delivers all deliverable frames, including those posted in response, and flushes pending writes.
-func (u *unfolding) calm() {
+// quiesce delivers all deliverable frames, including those posted in response, and flushes pending writes.
+func (u *run) quiesce() {
 	if !u.stepwise() {
-		u.restlessly("drain", driver.DrainRequest{Max: mostFrames})
+		u.askAllowingLivelock("drain", driver.DrainRequest{Max: mostFrames})
 		if len(u.heads()) > 0 {
 			u.endless()
 		}
@@ -37,18 +37,18 @@ func (u *unfolding) calm() {
 }
 
 // stepwise reports whether tabs must be flushed or synced explicitly between frames.
-func (u *unfolding) stepwise() bool { return u.scene.Late || u.scene.Lags && u.shown }
+func (u *run) stepwise() bool { return u.scene.Late || u.scene.Lags && u.shown }
 
 // endless reports a livelock as a violation, if the history is required to converge.
-func (u *unfolding) endless() {
-	if !u.rests {
+func (u *run) endless() {
+	if !u.mustConverge {
 		return
 	}
 	u.breaks("DATABUS-LIVE-005", "frames that beget frames come to an end", fmt.Sprintf("at most %d", mostFrames), "more")
 }
 
-// restlessly sends a request that may livelock the target, and treats an error from the target as a livelock.
-func (u *unfolding) restlessly(op string, q any) {
+// askAllowingLivelock sends a request that may livelock the target, and treats an error from the target as a livelock.
+func (u *run) askAllowingLivelock(op string, q any) {
 	var r driver.EffectsReply
 	if thrown := u.o.T.Ask(op, q, &r); thrown != nil {
 		u.endless()
@@ -58,9 +58,9 @@ func (u *unfolding) restlessly(op string, q any) {
 }
 
 // pass advances the clock. If stepwise, it advances at most a second at a time and flushes in between, so that few tasks share a flush.
-func (u *unfolding) pass(ms int64) {
+func (u *run) pass(ms int64) {
 	if !u.stepwise() {
-		u.restlessly("advance", driver.AdvanceRequest{MS: ms, Drain: !u.scene.Faults})
+		u.askAllowingLivelock("advance", driver.AdvanceRequest{MS: ms, Drain: !u.scene.Faults})
 		return
 	}
 	for ms > 0 && u.broke == nil {
@@ -73,7 +73,7 @@ func (u *unfolding) pass(ms int64) {
 }
 
 // server publishes on a topic from the server, and checks that every tab that accepts the publication owns the topic (DATABUS-INV-002).
-func (u *unfolding) server(topic string) {
+func (u *run) server(topic string) {
 	u.sent++
 	u.flushAll()
 	s := u.o.Snapshot()
@@ -87,7 +87,7 @@ func (u *unfolding) server(topic string) {
 }
 
 // saw checks the effects of a request (DATABUS-INV-002, DATABUS-INV-003, DATABUS-KEY-003).
-func (u *unfolding) saw(did driver.Effects) driver.Effects {
+func (u *run) saw(did driver.Effects) driver.Effects {
 	for _, d := range did {
 		switch d.Kind {
 		case driver.DidWrite:
@@ -114,7 +114,7 @@ func dataOf(f driver.Frame) string {
 	return string(payload.Data)
 }
 
-func (u *unfolding) dispatched(d *driver.Effect) {
+func (u *run) dispatched(d *driver.Effect) {
 	x := u.named(d.Tab)
 	if x == nil || !slices.ContainsFunc([]int{0, 1}, func(n int) bool { return x.wants[n] && TopicName(n) == d.Topic }) {
 		u.breaks("DATABUS-INV-002", "who is called wants the topic", "a topic that it subscribes", d.Tab+": "+d.String())
@@ -131,7 +131,7 @@ func (u *unfolding) dispatched(d *driver.Effect) {
 }
 
 // look checks the invariants that hold in every state (DATABUS-INV-001, DATABUS-INV-006).
-func (u *unfolding) look() {
+func (u *run) look() {
 	s := u.o.Snapshot()
 	if len(s.Other) > 0 {
 		u.breaks("DATABUS-INV-001", "each key is that of a record that can be read", "none else", strings.Join(s.Other, " "))
@@ -164,7 +164,7 @@ func (u *unfolding) look() {
 }
 
 // finish ends all faults, gives the cluster time to recover, and checks that it has converged (DATABUS-INV-004, DATABUS-LIVE-005).
-func (u *unfolding) finish() {
+func (u *run) finish() {
 	u.shown = true
 	for _, x := range u.tabs {
 		u.saw(x.FailWrites(0))
@@ -178,16 +178,16 @@ func (u *unfolding) finish() {
 			u.saw(x.PageShow())
 		}
 	}
-	u.calm()
-	if u.broke != nil || !u.rests {
+	u.quiesce()
+	if u.broke != nil || !u.mustConverge {
 		return
 	}
 	if !u.stepwise() {
-		u.restlessly("advance", driver.AdvanceRequest{MS: 2 * (driver.Heartbeat + driver.TTL), Drain: true})
+		u.askAllowingLivelock("advance", driver.AdvanceRequest{MS: 2 * (driver.Heartbeat + driver.TTL), Drain: true})
 	} else {
 		for range 2 * (driver.Heartbeat + driver.TTL) / 1000 {
 			u.pass(1000)
-			u.calm()
+			u.quiesce()
 		}
 	}
 	if u.broke != nil {
@@ -200,13 +200,13 @@ func (u *unfolding) finish() {
 }
 
 // rest checks that a topic has converged: one confirmed owner if it has subscribers, otherwise no owner or route.
-func (u *unfolding) rest(s *driver.Snapshot, n int) {
+func (u *run) rest(s *driver.Snapshot, n int) {
 	topic := TopicName(n)
 	assigned, served := s.Assigned(topic), s.Served(topic)
 	if len(assigned) > 1 || len(served) > 1 {
 		u.breaks("DATABUS-INV-004", "in the end no topic has two owners", "at most one", fmt.Sprintf("assigned %v, served %v", assigned, served))
 	}
-	wanted := slices.ContainsFunc(u.tabs[:], func(x *unfolded) bool { return x.wants[n] })
+	wanted := slices.ContainsFunc(u.tabs[:], func(x *tabState) bool { return x.wants[n] })
 	r, stored := s.Route(topic)
 	if !wanted {
 		if len(assigned)+len(served) > 0 || stored {
@@ -223,7 +223,7 @@ func (u *unfolding) rest(s *driver.Snapshot, n int) {
 }
 
 // breaks records a violation, unless an earlier one has been recorded.
-func (u *unfolding) breaks(law, reason, want, got string) {
+func (u *run) breaks(law, reason, want, got string) {
 	if u.broke == nil {
 		u.broke = &conformance.Break{Law: law, Reason: reason, Expected: want, Seen: got}
 	}

@@ -75,9 +75,9 @@ func (m Move) Simpler() []Move {
 	return nil
 }
 
-// A tabScene is the generator's state: the settings of a history, and the tab states that follow from its moves without playing them. It
+// A generatorState is the generator's state: the settings of a history, and the tab states that follow from its moves without playing them. It
 // is copied by value.
-type tabScene struct {
+type generatorState struct {
 	Faults bool // frames are delayed or lost, tabs freeze, writes fail; otherwise frames arrive at once
 	Late   bool // a tab's writes are flushed only before its next task
 	Lags   bool // other tabs' writes become visible only through sync moves, in order
@@ -88,7 +88,7 @@ type tabScene struct {
 }
 
 // String describes the faults that the scene allows.
-func (s tabScene) String() string {
+func (s generatorState) String() string {
 	switch {
 	case s.Late:
 		return "three tabs with every fault, whose writes come late"
@@ -101,7 +101,7 @@ func (s tabScene) String() string {
 }
 
 // Allows reports whether m is a valid move in s.
-func (s tabScene) Allows(m Move) bool {
+func (s generatorState) Allows(m Move) bool {
 	if s.ended || m.Tab < 0 || m.Tab >= moveTabs || m.Topic < 0 || m.Topic >= moveTopics || m.Pick < 0 || m.Pick > 8 {
 		return false
 	}
@@ -127,7 +127,7 @@ func (s tabScene) Allows(m Move) bool {
 }
 
 // After returns the scene that m leads to.
-func (s tabScene) After(m Move) tabScene {
+func (s generatorState) After(m Move) generatorState {
 	s.left--
 	switch m.Op {
 	case moveHide:
@@ -143,7 +143,7 @@ func (s tabScene) After(m Move) tabScene {
 }
 
 // Draw returns a random move that is valid in s. The last move of a history is always MoveFinish.
-func (s tabScene) Draw(r *rand.Rand) Move {
+func (s generatorState) Draw(r *rand.Rand) Move {
 	if s.left == 1 {
 		return Move{Op: MoveFinish}
 	}

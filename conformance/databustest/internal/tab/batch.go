@@ -273,7 +273,7 @@ func batchFailureCases() []conformance.Case {
 				t.Equal(harmless, "once it works again it holds what is", "0 0 1", held)
 			}),
 		driver.Case("batch/useless-for-owner", "an owner whose writes fail serves the others", suitedef.Laws(harmless), suitedef.Needs(driver.Failures), func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			a.FailWrites(-1)
 			o.Throws = harmless
 			b.Subscribe("y")
@@ -323,7 +323,7 @@ func batchLeaveCases() []conformance.Case {
 			stored(t, o, a, b, a.Stop())
 		}),
 		driver.Case("batch/pagehide-retry", "pagehide does not wait for a retry that is due", suitedef.Laws(law), suitedef.Needs(driver.Failures), func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			a.FailWrites(-1)
 			a.Subscribe("x")
 			a.Subscribe("late")

@@ -171,7 +171,7 @@ func cacheMoveCases() []conformance.Case {
 				}
 			}),
 		driver.Case("cache/no-inserters", "no other frame makes a topic known", suitedef.Laws(law), suitedef.Needs(driver.KnownTopics, driver.Forges), func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			before := fmt.Sprint(o.Snapshot().Tab(b).Known)
 			for _, action := range []string{driver.IsPublish, driver.IsUnsubscribe, driver.IsSubscribe} {
 				b.Inject(controlFrame(action, "y", "workerZ", a.Worker, "1"))
@@ -184,7 +184,7 @@ func cacheMoveCases() []conformance.Case {
 			t.Equal(law, "B knows what it knew", before, fmt.Sprint(o.Snapshot().Tab(b).Known))
 		}),
 		driver.Case("cache/unsubscribe", "unsubscribe forgets a topic that another owns", suitedef.Laws(law), suitedef.Needs(driver.KnownTopics), func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			b.Unsubscribe("x")
 			t.Equal(law, "B forgets", []string{}, knows(b, "x"))
 			o.Drain()
@@ -192,7 +192,7 @@ func cacheMoveCases() []conformance.Case {
 		}),
 		driver.Case("cache/unsubscribe-owner", "unsubscribe keeps a topic that the worker owns still",
 			suitedef.Laws(law), suitedef.Needs(driver.KnownTopics), func(t *driver.T) {
-				o, a, b := fanned(t)
+				o, a, b := remoteOwnerSetup(t)
 				a.Subscribe("x")
 				o.Drain()
 				a.Unsubscribe("x")
@@ -213,7 +213,7 @@ func cacheMoveCases() []conformance.Case {
 				t.Equal(law, "the one that it subscribes is known", []string{"own"}, knows(a, "x", "own"))
 			}),
 		driver.Case("cache/stop", "stop forgets all topics, hiding does not", suitedef.Laws(law), suitedef.Needs(driver.KnownTopics), func(t *driver.T) {
-			o, a, _ := fanned(t)
+			o, a, _ := remoteOwnerSetup(t)
 			a.Subscribe("own")
 			a.Publish("y", "1")
 			o.Drain()
@@ -245,7 +245,7 @@ func cacheOwnedCases() []conformance.Case {
 			}),
 		driver.Case("cache/replay", "an owner names its topics to the next connection after 600 others",
 			suitedef.Laws(law), suitedef.Needs(driver.Statuses, driver.Batches), func(t *driver.T) {
-				o, a, b := fanned(t)
+				o, a, b := remoteOwnerSetup(t)
 				publishMany(a, 0, 600)
 				a.Status("disconnected")
 				t.Equal(law, "it subscribes the topic", "A: tsub x", a.Status("connected").Of(driver.DidTSub))
@@ -254,7 +254,7 @@ func cacheOwnedCases() []conformance.Case {
 				t.Equal(law, "and leaves it", "A: tunsub x", did.Of(driver.DidTUnsub))
 			}),
 		driver.Case("cache/handoff", "an owner names its topics to its successor after 600 others", suitedef.Laws(law), suitedef.Needs(driver.Batches), func(t *driver.T) {
-			o, a, _ := fanned(t)
+			o, a, _ := remoteOwnerSetup(t)
 			publishMany(a, 0, 600)
 			did := append(a.PageHide(), o.Drain()...)
 			t.Equal(law, "the next owner subscribes the topic", "B: tsub x", did.Of(driver.DidTSub))

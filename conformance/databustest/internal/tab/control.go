@@ -17,8 +17,8 @@ func posted(did driver.Effects, kind string) driver.Effects {
 	return did.Of(driver.DidPost).Where(func(d *driver.Effect) bool { return driver.ParseFrame(d.Message).Kind() == kind })
 }
 
-// trail summarizes the effects in a word or two each. It omits worker records and REGISTRY frames, which have many unrelated causes.
-func trail(did driver.Effects) []string {
+// summarize describes the effects in a word or two each. It omits worker records and REGISTRY frames, which have many unrelated causes.
+func summarize(did driver.Effects) []string {
 	out := []string{}
 	for _, d := range did {
 		switch d.Kind {
@@ -64,8 +64,8 @@ func twoTabs(t *driver.T) (o *driver.Origin, a, b *driver.Tab) {
 	return o, o.Tab("A"), o.Tab("B")
 }
 
-// fanned is like twoTabs, with a topic x that B subscribes to and A owns.
-func fanned(t *driver.T) (o *driver.Origin, a, b *driver.Tab) {
+// remoteOwnerSetup is like twoTabs, with a topic x that B subscribes to and A owns.
+func remoteOwnerSetup(t *driver.T) (o *driver.Origin, a, b *driver.Tab) {
 	o, a, b = twoTabs(t)
 	b.Subscribe("x")
 	o.Drain()
@@ -142,7 +142,7 @@ func controlShapeCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("control/shape", "every frame is one of four types, with the members of its type",
 			suitedef.Laws("DATABUS-CONTROL-001"), nil, func(t *driver.T) {
-				o, a, b := fanned(t)
+				o, a, b := remoteOwnerSetup(t)
 				c := o.Tab("C")
 				c.Subscribe("x")
 				c.Publish("x", `{"deep":[1,null]}`)
@@ -190,7 +190,7 @@ func controlTargetCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("control/for-another", "what is addressed to another worker changes nothing",
 			suitedef.Laws("DATABUS-CONTROL-002"), suitedef.Needs(driver.Forges), func(t *driver.T) {
-				o, a, b := fanned(t)
+				o, a, b := remoteOwnerSetup(t)
 				before := state(o.Snapshot())
 				for _, to := range []string{b.Worker, "nobody", tabLike(a)} {
 					for _, topic := range []string{"x", "y"} {
@@ -205,7 +205,7 @@ func controlTargetCases() []conformance.Case {
 			}),
 		driver.Case("control/from-oneself", "a frame that the receiver itself sent changes nothing",
 			suitedef.Laws("DATABUS-CONTROL-002"), suitedef.Needs(driver.Forges), func(t *driver.T) {
-				o, a, b := fanned(t)
+				o, a, b := remoteOwnerSetup(t)
 				o.Remove(subscriberKey(o, "x", b)) // a reconcile would restore this record, and so be detected
 				before := state(o.Snapshot())
 				for _, action := range []string{driver.IsSubscribe, driver.IsUnsubscribe, driver.IsPublish} {
@@ -246,7 +246,7 @@ func controlTargetCases() []conformance.Case {
 			}),
 		driver.Case("control/subscribe-confirmed", "a route that is confirmed is not confirmed again",
 			suitedef.Laws("DATABUS-CONTROL-003"), suitedef.Needs(driver.Forges), func(t *driver.T) {
-				o, a, b := fanned(t)
+				o, a, b := remoteOwnerSetup(t)
 				before, _ := o.Snapshot().Route("x")
 				o.Pass(70)
 				did := a.Inject(controlFrame(driver.IsSubscribe, "x", b.Worker, a.Worker, ""))
@@ -256,7 +256,7 @@ func controlTargetCases() []conformance.Case {
 			}),
 		driver.Case("control/subscribe-no-route", "no route is made by SUBSCRIBE, and none of another confirmed",
 			suitedef.Laws("DATABUS-CONTROL-003"), suitedef.Needs(driver.Forges), func(t *driver.T) {
-				o, a, b := fanned(t)
+				o, a, b := remoteOwnerSetup(t)
 				did := a.Inject(controlFrame(driver.IsSubscribe, "y", b.Worker, a.Worker, ""))
 				t.Equal("DATABUS-CONTROL-003", "without a route", "nothing", did.Family("route"))
 				did = b.Inject(controlFrame(driver.IsSubscribe, "x", a.Worker, b.Worker, ""))
@@ -266,7 +266,7 @@ func controlTargetCases() []conformance.Case {
 			}),
 		driver.OnlyVersion(driver.V010, driver.Case("control/obedient", "0.1.0 obeys a SUBSCRIBE without a route, or with that of another",
 			suitedef.Laws("DATABUS-CONTROL-004"), suitedef.Needs(driver.Forges), func(t *driver.T) {
-				o, a, b := fanned(t)
+				o, a, b := remoteOwnerSetup(t)
 				did := a.Inject(controlFrame(driver.IsSubscribe, "y", b.Worker, a.Worker, ""))
 				t.Equal("DATABUS-CONTROL-004", "without a route", "A: tsub y", did.Of(driver.DidTSub))
 				did = b.Inject(controlFrame(driver.IsSubscribe, "x", a.Worker, b.Worker, ""))
@@ -275,7 +275,7 @@ func controlTargetCases() []conformance.Case {
 			})),
 		driver.OnlyVersion(driver.V010, driver.Case("control/obedient-unsubscribe", "0.1.0 obeys an UNSUBSCRIBE though the route names it",
 			suitedef.Laws("DATABUS-CONTROL-004"), suitedef.Needs(driver.Forges), func(t *driver.T) {
-				o, a, b := fanned(t)
+				o, a, b := remoteOwnerSetup(t)
 				did := a.Inject(controlFrame(driver.IsUnsubscribe, "x", b.Worker, a.Worker, ""))
 				t.Equal("DATABUS-CONTROL-004", "the transport is asked to leave", "A: tunsub x", did.Of(driver.DidTUnsub))
 				s := o.Snapshot()
@@ -304,16 +304,16 @@ func controlUnknownCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("control/unknown-nudges", "a frame of another type has its receiver reconcile",
 			suitedef.Laws("DATABUS-CONTROL-005"), suitedef.Needs(driver.Forges), func(t *driver.T) {
-				o, a, b := fanned(t)
+				o, a, b := remoteOwnerSetup(t)
 				for _, kind := range []string{"NEWER", "control", "Registry", ""} {
 					o.Remove(subscriberKey(o, "x", b))
 					did := b.Inject(fmt.Sprintf(`{"type":%q,"sourceWorkerId":%q}`, kind, a.Worker))
-					t.Equal("DATABUS-CONTROL-005", fmt.Sprintf("a frame of type %q", kind), "write subscriber", strings.Join(trail(did), ", "))
+					t.Equal("DATABUS-CONTROL-005", fmt.Sprintf("a frame of type %q", kind), "write subscriber", strings.Join(summarize(did), ", "))
 				}
 			}),
 		driver.Case("control/unknown-harmless", "whatever the type of a frame, nobody loses or gains a topic",
 			suitedef.Laws("DATABUS-CONTROL-005"), suitedef.Needs(driver.Forges), func(t *driver.T) {
-				o, a, b := fanned(t)
+				o, a, b := remoteOwnerSetup(t)
 				long := strings.Repeat("T", 100_000)
 				for _, kind := range []string{
 					`"NEWER"`, `""`, `"control"`, `"CONTROL "`, `"PING"`, `"__proto__"`, `null`, `7`, `{}`, `["CONTROL"]`, `true`,
@@ -334,7 +334,7 @@ func controlUnknownCases() []conformance.Case {
 			}),
 		driver.Case("control/forged", "forged frames with missing, wrong and huge members leave a bus that works",
 			suitedef.Laws("DATABUS-LIMIT-005"), suitedef.Needs(driver.Forges), func(t *driver.T) {
-				o, a, b := fanned(t)
+				o, a, b := remoteOwnerSetup(t)
 				for _, frame := range brokenFrames(a.Worker) {
 					receiveForged(t, a, frame)
 					receiveForged(t, b, strings.ReplaceAll(frame, a.Worker, b.Worker))

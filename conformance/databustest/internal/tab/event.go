@@ -16,7 +16,7 @@ func eventTypeCases() []conformance.Case {
 	const law = "DATABUS-EVENT-001"
 	return []conformance.Case{
 		driver.Case("event/other-type", "an EVENT of another type calls nobody", suitedef.Laws(law), suitedef.Needs(driver.Forges), func(t *driver.T) {
-			o, _, b := fanned(t)
+			o, _, b := remoteOwnerSetup(t)
 			frame := eventFrame(o, "x", "1")
 			o.Drain()
 			for _, kind := range []string{
@@ -36,7 +36,7 @@ func eventTypeCases() []conformance.Case {
 		}),
 		driver.Case("event/other-channel-types", "a frame that is no EVENT calls nobody, whatever it carries",
 			suitedef.Laws(law), suitedef.Needs(driver.Forges), func(t *driver.T) {
-				o, _, b := fanned(t)
+				o, _, b := remoteOwnerSetup(t)
 				frame := eventFrame(o, "x", "1")
 				o.Drain()
 				for _, kind := range []string{"REGISTRY", "CONTROL", "ROUTE_RELEASED", "event", "PUBLICATION"} {
@@ -47,7 +47,7 @@ func eventTypeCases() []conformance.Case {
 			}),
 		driver.Case("event/broken-payload", "an EVENT whose payload is none leaves a bus that works",
 			suitedef.Laws("DATABUS-LIMIT-005"), suitedef.Needs(driver.Forges), func(t *driver.T) {
-				o, a, b := fanned(t)
+				o, a, b := remoteOwnerSetup(t)
 				for _, payload := range []string{
 					`null`, `"x"`, `1`, `[]`, `{}`, `{"topic":1,"data":1}`, `{"topic":null}`, `{"topic":"y","data":1}`,
 					`{"topic":{"topic":"x"}}`,
@@ -65,7 +65,7 @@ func eventFanCases() []conformance.Case {
 	const law = "DATABUS-EVENT-002"
 	return []conformance.Case{
 		driver.Case("event/order", "publications of one owner arrive in their order", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, _, _ := fanned(t)
+			o, _, _ := remoteOwnerSetup(t)
 			var want []string
 			for i := range 30 {
 				o.Server("x", fmt.Sprint(i))
@@ -74,7 +74,7 @@ func eventFanCases() []conformance.Case {
 			t.Equal(law, "at a subscriber", want, called(o.Drain()))
 		}),
 		driver.Case("event/once", "an EVENT that arrives is dispatched once and answered by nothing", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, _, b := fanned(t)
+			o, _, b := remoteOwnerSetup(t)
 			o.Server("x", "1")
 			frames := o.OnWire(b, `"EVENT"`)
 			t.Equal("", "one EVENT is under way to B", 1, len(frames))
@@ -83,7 +83,7 @@ func eventFanCases() []conformance.Case {
 			quiet(t, law, "and never again", o.Settle(), driver.DidDispatch)
 		}),
 		driver.Case("event/lost", "an EVENT that is lost is not sent again", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, _, b := fanned(t)
+			o, _, b := remoteOwnerSetup(t)
 			o.Server("x", `"marker-of-the-data"`)
 			for _, f := range o.OnWire(nil, `"EVENT"`) {
 				o.Drop(f)
@@ -98,7 +98,7 @@ func eventFanCases() []conformance.Case {
 			t.Check(!strings.Contains(o.All.Of(driver.DidWrite).String(), "marker-of-the-data"), law, "it is stored nowhere", "no marker", "a write of it")
 		}),
 		driver.Case("event/suspended", "a tab that is hidden away when an EVENT arrives misses it", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, _, b := fanned(t)
+			o, _, b := remoteOwnerSetup(t)
 			c := o.Tab("C")
 			c.Subscribe("x")
 			o.Drain()
@@ -112,7 +112,7 @@ func eventFanCases() []conformance.Case {
 			t.Equal(law, "what comes later it gets", []string{"B x 3", "C x 3"}, calledAnyOrder(append(o.Server("x", "3"), o.Drain()...)))
 		}),
 		driver.Case("event/late", "who subscribes later does not get what was before", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, _ := fanned(t)
+			o, a, _ := remoteOwnerSetup(t)
 			o.Server("x", "1")
 			o.Drain()
 			c := o.Tab("C")
@@ -120,7 +120,7 @@ func eventFanCases() []conformance.Case {
 			quiet(t, law, "nothing is replayed", append(did, o.Settle()...), driver.DidDispatch)
 		}),
 		driver.Case("event/gone", "an EVENT for a tab that stopped or crashed reaches nobody", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			c := o.Tab("C")
 			c.Subscribe("x")
 			o.Drain()

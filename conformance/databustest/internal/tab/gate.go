@@ -24,13 +24,13 @@ func gateFirstCases() []conformance.Case {
 	const law = "DATABUS-GATE-001"
 	return []conformance.Case{
 		driver.Case("gate/not-owner", "what comes to a tab that does not own the topic goes nowhere", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			dropped(t, law, "at a subscriber", append(b.Emit("x", "1"), o.Drain()...))
 			dropped(t, law, "of a topic that nobody knows, at a tab that owns another", append(a.Emit("y", "1"), o.Drain()...))
 			t.Equal(law, "at the owner it is taken", []string{"B x 2"}, called(append(a.Emit("x", "2"), o.Drain()...)))
 		}),
 		driver.Case("gate/released", "what comes after the topic was released goes nowhere", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			b.Unsubscribe("x")
 			t.Equal("", "the owner does not know yet", []string{"A"}, o.Snapshot().Assigned("x"))
 			o.Drain()
@@ -45,7 +45,7 @@ func gateFirstCases() []conformance.Case {
 			dropped(t, law, "after", a.Emit("x", "2"))
 		}),
 		driver.Case("gate/overtaken", "what comes after the route went to another worker goes nowhere", suitedef.Laws(law), suitedef.Needs(driver.Forges), func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			a.Subscribe("x")
 			o.Put(routeKey(o, "x"), routeTo(o, "x", b, 2))
 			a.Inject(driver.RegistryFrame(b.Worker))
@@ -60,7 +60,7 @@ func gateSecondCases() []conformance.Case {
 	const law, echo = "DATABUS-GATE-002", "DATABUS-GATE-004"
 	return []conformance.Case{
 		driver.Case("gate/one-event", "each publication that is taken makes one EVENT with topic and payload", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, _ := fanned(t)
+			o, a, _ := remoteOwnerSetup(t)
 			for i, data := range []string{`"one"`, `{"two":[2]}`, `"one"`} {
 				sent := posted(a.Emit("x", data), driver.IsEvent)
 				if !t.Equal(law, fmt.Sprintf("posts of publication %d", i+1), 1, len(sent)) {
@@ -76,7 +76,7 @@ func gateSecondCases() []conformance.Case {
 			t.Equal(law, "handlers of the owner make no more of them", 1, len(posted(a.Emit("x", "1"), driver.IsEvent)))
 		}),
 		driver.Case("gate/fan-out", "a publication reaches each handler of each tab once", suitedef.Laws(law, "DATABUS-GATE-003", echo), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			c := o.Tab("C")
 			a.Handle("x", "h")
 			c.Handle("x", "h1")
@@ -90,7 +90,7 @@ func gateSecondCases() []conformance.Case {
 			quiet(t, echo, "and nothing is called later", o.Settle(), driver.DidDispatch)
 		}),
 		driver.Case("gate/no-echo", "an owner does not take its own EVENT", suitedef.Laws(echo), suitedef.Needs(driver.Forges), func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			a.Subscribe("x")
 			o.Drain()
 			frame := eventFrame(o, "x", "1")
@@ -100,7 +100,7 @@ func gateSecondCases() []conformance.Case {
 			t.Equal(echo, "once more its own", "nothing", a.Inject(frame))
 		}),
 		driver.Case("gate/not-forwarded", "a tab that receives an EVENT does not send it on", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, _, _ := fanned(t)
+			o, _, _ := remoteOwnerSetup(t)
 			c := o.Tab("C")
 			c.Subscribe("x")
 			o.Drain()
@@ -123,7 +123,7 @@ func gateThirdCases() []conformance.Case {
 	const law, memory = "DATABUS-GATE-003", "DATABUS-GATE-006"
 	return []conformance.Case{
 		driver.Case("gate/owner-without-interest", "an owner that does not subscribe calls nobody", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, _ := fanned(t)
+			o, a, _ := remoteOwnerSetup(t)
 			a.Handle("y", "other")
 			o.Drain()
 			did := o.Server("x", "1")
@@ -131,7 +131,7 @@ func gateThirdCases() []conformance.Case {
 			t.Equal(law, "at the subscriber", []string{"B x 1"}, called(o.Drain()))
 		}),
 		driver.Case("gate/left-in-flight", "an EVENT that arrives after its topic was left calls nobody", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			c := o.Tab("C")
 			c.Subscribe("x")
 			o.Drain()
@@ -145,7 +145,7 @@ func gateThirdCases() []conformance.Case {
 		}),
 		driver.Case("gate/joined-in-flight", "an EVENT that arrives after its topic was subscribed calls the handler",
 			suitedef.Laws(law), nil, func(t *driver.T) {
-				o, _, _ := fanned(t)
+				o, _, _ := remoteOwnerSetup(t)
 				c := o.Tab("C")
 				o.Server("x", "1")
 				c.Subscribe("x")
@@ -153,7 +153,7 @@ func gateThirdCases() []conformance.Case {
 			}),
 		driver.Case("gate/strange-topics", "an EVENT of a topic that nobody subscribes calls nobody, whatever its name",
 			suitedef.Laws(law), suitedef.Needs(driver.Forges), func(t *driver.T) {
-				o, a, b := fanned(t)
+				o, a, b := remoteOwnerSetup(t)
 				for _, topic := range []string{"", "X", "x ", "constructor", "__proto__", "toString", driver.Hash("x")} {
 					frame := strings.Replace(eventFrame(o, "x", "1"), `"x"`, fmt.Sprintf("%q", topic), 1)
 					o.Drain()
@@ -162,7 +162,7 @@ func gateThirdCases() []conformance.Case {
 				}
 			}),
 		driver.Case("gate/record-gone", "local interest is what the tab knows, not what is stored", suitedef.Laws(memory), suitedef.Needs(driver.Forges), func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			o.Remove(subscriberKey(o, "x", b))
 			t.Equal(memory, "without its record a handler is called", []string{"B x 1"}, called(append(o.Server("x", "1"), o.Drain()...)))
 			o.Put(subscriberKey(o, "x", a), fmt.Sprintf(`{"topicKey":%q,"tabId":%q,"updatedAt":%d}`, driver.Hash("x"), a.ID, driver.StartTime))
@@ -185,7 +185,7 @@ func gateAssignedCases() []conformance.Case {
 		}),
 		driver.Case("gate/memory-first", "an assignment counts though the stored route is gone or another's",
 			suitedef.Laws(law), suitedef.Needs(driver.Forges), func(t *driver.T) {
-				o, a, b := fanned(t)
+				o, a, b := remoteOwnerSetup(t)
 				o.Put(routeKey(o, "x"), routeTo(o, "x", b, 2))
 				t.Equal(law, "with a route to another", []string{"B x 1"}, called(append(a.Emit("x", "1"), o.Drain()...)))
 				o.Remove(routeKey(o, "x"))
@@ -193,14 +193,14 @@ func gateAssignedCases() []conformance.Case {
 			}),
 		driver.Case("gate/route-second", "without an assignment a stored route that names the worker counts",
 			suitedef.Laws(law), suitedef.Needs(driver.Forges), func(t *driver.T) {
-				o, _, b := fanned(t)
+				o, _, b := remoteOwnerSetup(t)
 				c := o.Tab("C")
 				o.Put(routeKey(o, "y"), routeTo(o, "y", c, 1))
 				t.Equal(law, "it is fanned out", 1, len(posted(c.Emit("y", "1"), driver.IsEvent)))
 				dropped(t, law, "at another worker it is not", b.Emit("y", "1"))
 			}),
 		driver.Case("gate/reads-only", "to ask for the owner changes nothing", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			before := state(o.Snapshot())
 			for i := range 100 {
 				a.Emit(fmt.Sprintf("unknown%d", i), "1")
@@ -209,7 +209,7 @@ func gateAssignedCases() []conformance.Case {
 			t.Equal(law, "everything is as it was", before, state(o.Snapshot()))
 		}),
 		driver.Case("gate/keeps-no-topics", "to ask for the owner of a topic does not cache it", suitedef.Laws(law), suitedef.Needs(driver.KnownTopics), func(t *driver.T) {
-			o, a, _ := fanned(t)
+			o, a, _ := remoteOwnerSetup(t)
 			for i := range 510 {
 				a.Emit(fmt.Sprintf("unknown%d", i), "1")
 			}
@@ -223,7 +223,7 @@ func gateThrowCases() []conformance.Case {
 	const law = "DATABUS-GATE-007"
 	return []conformance.Case{
 		driver.Case("gate/throw-owner", "a handler that throws at the owner stops nothing", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, _ := fanned(t)
+			o, a, _ := remoteOwnerSetup(t)
 			a.Throw("x", "bad")
 			o.Throws = law
 			a.Handle("x", "good")
@@ -235,7 +235,7 @@ func gateThrowCases() []conformance.Case {
 			}
 		}),
 		driver.Case("gate/throw-receiver", "a handler that throws in another tab stops nothing", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			b.Throw("x", "bad")
 			o.Throws = law
 			b.Handle("x", "good")

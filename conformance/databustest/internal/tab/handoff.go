@@ -79,8 +79,8 @@ func ownedByA(t *driver.T, q driver.OriginRequest, topics ...string) (o *driver.
 	return o, a, b, c
 }
 
-// told summarizes the effects of a pagehide or stop, keeping only those whose order the handoff laws prescribe.
-func told(ds driver.Effects) []string {
+// leaveSteps summarizes the effects of a pagehide or stop, keeping only those whose order the handoff laws prescribe.
+func leaveSteps(ds driver.Effects) []string {
 	return driver.StepsOf(ds.Where(func(d *driver.Effect) bool {
 		return !slices.Contains([]string{"write worker", driver.DidStatus + " " + d.Status, driver.DidSettled, driver.DidTrace, driver.DidLost}, driver.StepOf(d))
 	}))
@@ -91,7 +91,7 @@ func leaves(t *driver.T, leave func(*driver.Tab) driver.Effects) {
 	did := leave(a).By(a)
 	t.Equal("DATABUS-HANDOFF-001", "the order of a leave", []string{
 		"remove subscriber", "write route", "tunsub x", "post ROUTE_RELEASED", "remove worker", "post REGISTRY", "close", "tstop",
-	}, told(did))
+	}, leaveSteps(did))
 	t.Check(driver.IndexOf(did, "tunsub x") < driver.IndexOf(did, "post ROUTE_RELEASED"), "DATABUS-HANDOFF-003",
 		"the old owner lets go before it says so", "tunsub, then ROUTE_RELEASED", did.String())
 }

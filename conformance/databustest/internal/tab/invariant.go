@@ -35,8 +35,8 @@ func invariantCases() []conformance.Case {
 	}
 }
 
-// A lived is the state of the history scenario: each tab's expected subscriptions, and the effects of the last step.
-type lived struct {
+// A scenarioState is the state of the history scenario: each tab's expected subscriptions, and the effects of the last step.
+type scenarioState struct {
 	o     *driver.Origin
 	tabs  []*driver.Tab
 	wants map[string][]string // by the name of the tab, sorted
@@ -46,15 +46,15 @@ type lived struct {
 }
 
 // want records that a tab subscribes to a topic, or no longer does.
-func (l *lived) want(one *driver.Tab, topic string, wanted bool) {
+func (l *scenarioState) want(one *driver.Tab, topic string, wanted bool) {
 	l.wants[one.Name] = slices.DeleteFunc(l.wants[one.Name], func(s string) bool { return s == topic })
 	if wanted {
 		l.wants[one.Name] = driver.Sorted(append(l.wants[one.Name], topic))
 	}
 }
 
-// stranger returns a tab that does not own the topic, either in memory or by the stored route.
-func (l *lived) stranger(topic string) *driver.Tab {
+// nonOwner returns a tab that does not own the topic, either in memory or by the stored route.
+func (l *scenarioState) nonOwner(topic string) *driver.Tab {
 	s := l.o.Snapshot()
 	for _, one := range slices.Backward(l.tabs) {
 		if !slices.Contains(s.Assigned(topic), one.Name) && s.Owner(topic) != one.Worker {
@@ -65,20 +65,20 @@ func (l *lived) stranger(topic string) *driver.Tab {
 	return nil
 }
 
-func (l *lived) sub(n int, topic string) {
+func (l *scenarioState) sub(n int, topic string) {
 	l.want(l.tabs[n], topic, true)
 	l.did = append(l.did, l.tabs[n].Subscribe(topic)...)
 }
 
-func (l *lived) unsub(n int, topic string) {
+func (l *scenarioState) unsub(n int, topic string) {
 	l.did = append(l.did, l.tabs[n].Unsubscribe(topic)...)
 	l.want(l.tabs[n], topic, false)
 }
 
 // history runs a long fixed scenario with three tabs, and calls check after each step.
-func history(t *driver.T, check func(*driver.T, *lived)) {
+func history(t *driver.T, check func(*driver.T, *scenarioState)) {
 	o := t.Origin()
-	l := &lived{o: o, tabs: []*driver.Tab{o.Tab("A"), o.Tab("B"), o.Tab("C")}, wants: map[string][]string{}}
+	l := &scenarioState{o: o, tabs: []*driver.Tab{o.Tab("A"), o.Tab("B"), o.Tab("C")}, wants: map[string][]string{}}
 	a, b, c := l.tabs[0], l.tabs[1], l.tabs[2]
 	do := func(ds driver.Effects) { l.did = append(l.did, ds...) }
 	quiet := func() { do(o.Settle()); l.quiet = true }
@@ -86,11 +86,11 @@ func history(t *driver.T, check func(*driver.T, *lived)) {
 		func() { l.sub(2, "x") }, func() { do(o.Drain()) }, func() { l.sub(1, "x") }, func() { l.sub(1, "y") }, func() { l.sub(0, "z") }, quiet,
 		func() { do(o.Server("x", "1")) }, func() { do(o.Drain()) }, func() { do(c.Publish("y", "2")) }, func() { do(a.Visibility("hidden")) },
 		func() { do(o.Advance(driver.Heartbeat)) }, func() { do(a.PageHide()) }, func() { do(o.Drain()) }, func() { do(o.Server("x", "3")) },
-		func() { l.unsub(2, "x") }, quiet, func() { do(a.PageShow()) }, func() { do(l.stranger("z").Emit("z", "4")) },
+		func() { l.unsub(2, "x") }, quiet, func() { do(a.PageShow()) }, func() { do(l.nonOwner("z").Emit("z", "4")) },
 		func() { do(o.Drain()) }, quiet,
 		func() { l.sub(2, "z") }, func() { do(o.Pass(1000)) }, func() { do(b.PageHide()) }, func() { do(b.PageShow()) }, quiet,
 		func() { do(o.Server("y", "5")) }, func() { do(a.Visibility("visible")) }, func() { l.unsub(1, "y") }, func() { do(o.Pass(2*driver.Heartbeat + 1)) },
-		func() { do(o.Server("z", "6")) }, quiet, func() { l.sub(0, "x") }, func() { do(l.stranger("x").Emit("x", "7")) },
+		func() { do(o.Server("z", "6")) }, quiet, func() { l.sub(0, "x") }, func() { do(l.nonOwner("x").Emit("x", "7")) },
 		func() { do(o.Drain()) }, quiet,
 		func() { do(c.PageHide()) }, func() { do(a.PageHide()) }, func() { do(o.Drain()) }, func() { do(c.PageShow()) }, func() { do(a.PageShow()) }, quiet,
 	} {
@@ -101,7 +101,7 @@ func history(t *driver.T, check func(*driver.T, *lived)) {
 	}
 }
 
-func soundRecords(t *driver.T, l *lived) {
+func soundRecords(t *driver.T, l *scenarioState) {
 	const law = "DATABUS-INV-001"
 	s := l.o.Snapshot()
 	at := fmt.Sprintf("step %d: ", l.step)
@@ -126,7 +126,7 @@ func soundRecords(t *driver.T, l *lived) {
 	}
 }
 
-func soundCalls(t *driver.T, l *lived) {
+func soundCalls(t *driver.T, l *scenarioState) {
 	const law = "DATABUS-INV-002"
 	for _, d := range l.did.Of(driver.DidDispatch) {
 		t.Check(slices.Contains(l.wants[d.Tab], d.Topic), law, fmt.Sprintf("step %d: tab %s is called for what it wants", l.step, d.Tab),
@@ -136,7 +136,7 @@ func soundCalls(t *driver.T, l *lived) {
 	}
 }
 
-func soundOwners(t *driver.T, l *lived) {
+func soundOwners(t *driver.T, l *scenarioState) {
 	const law = "DATABUS-INV-004"
 	if !l.quiet {
 		t.Step()
@@ -149,7 +149,7 @@ func soundOwners(t *driver.T, l *lived) {
 	}
 }
 
-func soundIntent(t *driver.T, l *lived) {
+func soundIntent(t *driver.T, l *scenarioState) {
 	const law = "DATABUS-INV-006"
 	s := l.o.Snapshot()
 	for _, one := range l.tabs {
@@ -165,7 +165,7 @@ func soundIntent(t *driver.T, l *lived) {
 	}
 }
 
-func soundAssignments(t *driver.T, l *lived) {
+func soundAssignments(t *driver.T, l *scenarioState) {
 	const law = "DATABUS-INV-007"
 	for _, one := range l.tabs {
 		one.Nudge()

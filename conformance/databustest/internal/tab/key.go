@@ -328,7 +328,7 @@ func clusterAlone(t *driver.T) {
 
 // ownSubscriber checks during a random walk that each tab writes only its own subscriber keys.
 func ownSubscriber(t *driver.T) {
-	newWalk(t, 150, watch{deed: func(w *walk, d *driver.Effect) {
+	newWalk(t, 150, watch{onEffect: func(w *walk, d *driver.Effect) {
 		if k := keyOf(d.Key); d.Kind == driver.DidWrite && k.family == "subscriber" {
 			t.Equal("DATABUS-KEY-005", "the key is that of the tab that writes", w.names[d.Tab].ID, k.id)
 		}

@@ -42,8 +42,8 @@ func lagCases() []conformance.Case {
 	}
 }
 
-// apart returns an origin with replicated storage and running, up-to-date tabs. Later writes reach other tabs only through Sync.
-func apart(t *driver.T, names ...string) (o *driver.Origin, tabs []*driver.Tab) {
+// replicatedOrigin returns an origin with replicated storage and running, up-to-date tabs. Later writes reach other tabs only through Sync.
+func replicatedOrigin(t *driver.T, names ...string) (o *driver.Origin, tabs []*driver.Tab) {
 	o = t.OriginWith(driver.OriginRequest{Storage: driver.StorageReplicated})
 	for _, name := range names {
 		tabs = append(tabs, o.Tab(name))
@@ -105,7 +105,7 @@ func recovers(o *driver.Origin, law, why, topic string, by *driver.Tab) {
 
 // electUnseen makes B elect A, and delivers B's frames before A can see the route. It returns A's effects.
 func electUnseen(t *driver.T) (o *driver.Origin, a *driver.Tab, did driver.Effects) {
-	o, tabs := apart(t, "A", "B")
+	o, tabs := replicatedOrigin(t, "A", "B")
 	a, b := tabs[0], tabs[1]
 	b.Subscribe("x")
 	if owner := o.Snapshot().Owner("x"); owner != a.Worker {
@@ -129,7 +129,7 @@ func obeyedUnseen(t *driver.T) {
 
 // electEachOther makes A and B elect each other for x: in its own lagging view, each has the higher load.
 func electEachOther(t *driver.T) *driver.Origin {
-	o, tabs := apart(t, "B")
+	o, tabs := replicatedOrigin(t, "B")
 	b := tabs[0]
 	b.Subscribe("q")
 	a := o.Tab("A")
@@ -165,9 +165,9 @@ func electionsGoRound(t *driver.T) {
 	o.Single("DATABUS-RACE-009", "seen by both, it heals", "x")
 }
 
-// behindAnOwner is like apart, with A owning x, and A and the tab named other subscribed to it.
+// behindAnOwner is like replicatedOrigin, with A owning x, and A and the tab named other subscribed to it.
 func behindAnOwner(t *driver.T, other string, names ...string) (o *driver.Origin, tabs []*driver.Tab) {
-	o, tabs = apart(t, names...)
+	o, tabs = replicatedOrigin(t, names...)
 	a := tabs[0]
 	a.Subscribe("x")
 	showAll(o)
@@ -204,7 +204,7 @@ func releasedToBystander(t *driver.T) {
 }
 
 func subscribesAtALeaver(t *driver.T) {
-	o, tabs := apart(t, "A", "B")
+	o, tabs := replicatedOrigin(t, "A", "B")
 	a, b := tabs[0], tabs[1]
 	a.Subscribe("x")
 	showAll(o)
@@ -218,7 +218,7 @@ func subscribesAtALeaver(t *driver.T) {
 // unsubscribeUnseen makes B, the only subscriber of x, unsubscribe, and delivers its frames before the owner A can see its writes. It
 // returns A's effects.
 func unsubscribeUnseen(t *driver.T) (o *driver.Origin, did driver.Effects) {
-	o, tabs := apart(t, "A", "B")
+	o, tabs := replicatedOrigin(t, "A", "B")
 	a, b := tabs[0], tabs[1]
 	b.Subscribe("x")
 	showAll(o)
@@ -243,7 +243,7 @@ func unsubscribeObeyed(t *driver.T) {
 
 // unseenBy makes B subscribe to A's topic. Before A sees B's record, A gives the topic up through goes. The topic must then recover.
 func unseenBy(t *driver.T, law string, goes func(a *driver.Tab) driver.Effects) {
-	o, tabs := apart(t, "A", "B")
+	o, tabs := replicatedOrigin(t, "A", "B")
 	a, b := tabs[0], tabs[1]
 	a.Subscribe("x")
 	showAll(o)
@@ -267,7 +267,7 @@ func subscriberLeft(t *driver.T) {
 }
 
 func asksAgain(t *driver.T) {
-	o, tabs := apart(t, "A", "B")
+	o, tabs := replicatedOrigin(t, "A", "B")
 	a, b := tabs[0], tabs[1]
 	b.Subscribe("x")
 	a.Sync(0)

@@ -163,8 +163,8 @@ func leavesInARow(t *driver.T) {
 	t.Equal(law, "the generation after four leaves", 5, r.Generation)
 }
 
-// A room is one of several clusters that run the same scenario, each losing a different frame.
-type room struct {
+// A lossCluster is one of several clusters that run the same scenario, each losing a different frame.
+type lossCluster struct {
 	a, b, c *driver.Tab
 	x, y    string // topics
 	passed  int    // number of frames delivered or dropped so far
@@ -173,8 +173,8 @@ type room struct {
 }
 
 // roomOf makes a cluster of three tabs.
-func roomOf(o *driver.Origin, n, lose int) *room {
-	r := &room{x: fmt.Sprintf("x%d", n), y: fmt.Sprintf("y%d", n), lose: lose}
+func roomOf(o *driver.Origin, n, lose int) *lossCluster {
+	r := &lossCluster{x: fmt.Sprintf("x%d", n), y: fmt.Sprintf("y%d", n), lose: lose}
 	var tabs []*driver.Tab
 	for _, letter := range []string{"a", "b", "c"} {
 		one := o.TabWith(fmt.Sprintf("%s%d", letter, n), driver.TabRequest{ClusterKey: fmt.Sprintf("room%d", n)})
@@ -187,7 +187,7 @@ func roomOf(o *driver.Origin, n, lose int) *room {
 }
 
 // arrive delivers all frames, except the one at index r.lose.
-func (r *room) arrive(o *driver.Origin) {
+func (r *lossCluster) arrive(o *driver.Origin) {
 	for {
 		all := o.Wire()
 		if len(all) == 0 {
@@ -204,7 +204,7 @@ func (r *room) arrive(o *driver.Origin) {
 }
 
 // run plays the scenario of subscribes and unsubscribes. At the end only x is subscribed, by b and c.
-func (r *room) run(o *driver.Origin) {
+func (r *lossCluster) run(o *driver.Origin) {
 	for _, do := range []func(){
 		func() { r.b.Subscribe(r.x) }, func() { r.c.Subscribe(r.y) }, func() { r.c.Subscribe(r.x) }, func() { r.c.Visibility("hidden") },
 		func() { r.c.Unsubscribe(r.y) },
@@ -215,7 +215,7 @@ func (r *room) run(o *driver.Origin) {
 }
 
 // state summarizes a room, naming tabs by their first letter so that rooms can be compared.
-func (r *room) state(s *driver.Snapshot) string {
+func (r *lossCluster) state(s *driver.Snapshot) string {
 	var out []string
 	for _, topic := range []string{r.x, r.y} {
 		route, _ := s.Route(topic)
@@ -238,7 +238,7 @@ func losesAny(t *driver.T) {
 	o := t.Origin()
 	whole := roomOf(o, 0, -1)
 	whole.run(o)
-	rooms := []*room{}
+	rooms := []*lossCluster{}
 	for n := range whole.passed {
 		r := roomOf(o, n+1, n)
 		r.run(o)

@@ -12,7 +12,7 @@ import (
 func electionsOfAWalk(t *driver.T) {
 	elections := 0
 	routes(t, 300, func(w *walk, d *driver.Effect) {
-		right, wrong := w.right(d)
+		right, wrong := w.classifyRouteWrite(d)
 		if right == "confirmed" || right == "handed" {
 			return
 		}

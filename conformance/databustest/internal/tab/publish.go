@@ -39,7 +39,7 @@ func publishRouteCases() []conformance.Case {
 			t.Equal(law, "nothing of the topic is stored", fmt.Sprint(0, []string(nil)), fmt.Sprint(len(s.Routes), s.Subscribers("x")))
 		}),
 		driver.Case("publish/self", "an owner publishes by its own transport", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			own(t, "as the owner", a.Publish("x", "1"), a)
 			a.Subscribe("x")
 			own(t, "as the owner that subscribes", a.Publish("x", "1"), a)
@@ -48,7 +48,7 @@ func publishRouteCases() []conformance.Case {
 			own(t, "as the only subscriber", a.Publish("x", "1"), a)
 		}),
 		driver.Case("publish/owner-elsewhere", "with a live owner elsewhere it is asked, subscribed or not", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			c := o.Tab("C")
 			sent(t, "from a subscriber", b.Publish("x", "1"), a)
 			sent(t, "from anybody", c.Publish("x", "1"), a)
@@ -80,7 +80,7 @@ func publishRouteCases() []conformance.Case {
 			t.Equal(law, "it publishes", "A: tpub x 1", o.Drain().Of(driver.DidTPub))
 		}),
 		driver.Case("publish/unhealthy-owner", "an owner without a connection is still the owner", suitedef.Laws(law), suitedef.Needs(driver.Statuses), func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			a.Status("disconnected")
 			o.Drain()
 			sent(t, "to a disconnected owner", b.Publish("x", "1"), a)
@@ -93,7 +93,7 @@ func publishOnceCases() []conformance.Case {
 	const once, failed, most = "DATABUS-PUBLISH-002", "DATABUS-PUBLISH-003", "DATABUS-PUBLISH-004"
 	return []conformance.Case{
 		driver.Case("publish/each-once", "each PUBLISH is carried out once, with its data, in order", suitedef.Laws(once), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			var want []string
 			for _, data := range []string{"null", "0", "false", `""`, `"text"`, "[1,[2]]", `{"a":{"b":null}}`, `"😀"`, `{"a":{"b":null}}`} {
 				b.Publish("x", data)
@@ -106,7 +106,7 @@ func publishOnceCases() []conformance.Case {
 			quiet(t, once, "and never again", o.Settle(), driver.DidTPub)
 		}),
 		driver.Case("publish/each-frame", "a PUBLISH that comes again is carried out again", suitedef.Laws(once), suitedef.Needs(driver.Forges), func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			frame := controlFrame(driver.IsPublish, "x", b.Worker, a.Worker, "7")
 			for range 3 {
 				t.Equal(once, "once for each frame", "A: tpub x 7", a.Inject(frame).Of(driver.DidTPub))
@@ -114,7 +114,7 @@ func publishOnceCases() []conformance.Case {
 			quiet(t, once, "and never again", o.Settle(), driver.DidTPub)
 		}),
 		driver.Case("publish/not-dispatched", "what is published comes back by the server only", suitedef.Laws(once), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			a.Subscribe("x")
 			did := append(b.Publish("x", "1"), a.Publish("x", "2")...)
 			did = append(did, o.Settle()...)
@@ -123,7 +123,7 @@ func publishOnceCases() []conformance.Case {
 		}),
 		driver.Case("publish/failed-post", "a PUBLISH that cannot be sent is told to the application, once",
 			suitedef.Laws(failed), suitedef.Needs(driver.Failures), func(t *driver.T) {
-				o, a, b := fanned(t)
+				o, a, b := remoteOwnerSetup(t)
 				b.FailPosts(1)
 				var r driver.EffectsReply
 				thrown := t.Ask("publish", driver.DataRequest{Tab: b.Name, Topic: "x", Data: []byte("1")}, &r)
@@ -137,7 +137,7 @@ func publishOnceCases() []conformance.Case {
 				t.Equal("", "the owner stayed", a.Worker, o.Snapshot().Owner("x"))
 			}),
 		driver.Case("publish/lost", "a PUBLISH that is lost is lost", suitedef.Laws(most), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			b.Publish("x", `"marker-of-the-data"`)
 			o.Drop(firstTo(o, a, driver.IsPublish))
 			did := o.Settle()
@@ -151,7 +151,7 @@ func publishOnceCases() []conformance.Case {
 			t.Check(!strings.Contains(o.All.Of(driver.DidWrite).String(), "marker-of-the-data"), most, "it is stored nowhere", "no marker", "a write of it")
 		}),
 		driver.Case("publish/crashed-owner", "a PUBLISH for an owner that has crashed is lost, takeover or not", suitedef.Laws(most), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			a.Crash()
 			did := b.Publish("x", "1")
 			did = append(did, o.Settle()...)
@@ -162,7 +162,7 @@ func publishOnceCases() []conformance.Case {
 			t.Equal(most, "the next one is published", "B: tpub x 2", o.All.Of(driver.DidTPub))
 		}),
 		driver.Case("publish/no-answer", "a PUBLISH is not acknowledged", suitedef.Laws(most), nil, func(t *driver.T) {
-			o, _, b := fanned(t)
+			o, _, b := remoteOwnerSetup(t)
 			b.Publish("x", "1")
 			t.Equal(most, "the owner does nothing but publish", "A: tpub x 1", o.Drain())
 		}),
@@ -185,7 +185,7 @@ func publishWaitCases() []conformance.Case {
 			t.Equal(law, "the next one is published", "B: tpub x 2", b.Publish("x", "2").Of(driver.DidTPub))
 		}),
 		driver.Case("publish/suspended-remote", "a tab that is hidden away cannot reach the owner, and is told", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			c := o.Tab("C")
 			c.PageHide()
 			o.Drain()
@@ -197,7 +197,7 @@ func publishWaitCases() []conformance.Case {
 			t.Equal("", "the owner stayed", fmt.Sprint(a.Worker, []string{b.ID}), fmt.Sprint(o.Snapshot().Owner("x"), o.Snapshot().Subscribers("x")))
 		}),
 		driver.Case("publish/to-suspended", "a PUBLISH under way to an owner that hides away is never made", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			b.Publish("x", "1")
 			a.PageHide()
 			did := o.Settle()

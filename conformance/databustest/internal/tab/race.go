@@ -82,8 +82,8 @@ type racing struct {
 	from int // number of effects recorded before the first step
 }
 
-// way opens a race's tabs and replays its setup and steps. A step that does not apply, such as deliver without a frame, is skipped.
-func way(t *driver.T, r race) *racing {
+// replayRace opens a race's tabs and replays its setup and steps. A step that does not apply, such as deliver without a frame, is skipped.
+func replayRace(t *driver.T, r race) *racing {
 	q := driver.OriginRequest{}
 	late := slices.ContainsFunc(r.Steps, func(s step) bool { return strings.HasPrefix(s.Do, "flush ") })
 	if late {
@@ -239,7 +239,7 @@ func (r race) asks() []string {
 }
 
 func runRace(t *driver.T, r race) {
-	w := way(t, r)
+	w := replayRace(t, r)
 	t.Equal(r.Race, "what the transports are asked on the way", strings.Join(r.asks(), "; "), strings.Join(w.asked(), "; "))
 	t.Equal(r.Race, "where the way ends", strings.Join(wordsOf(r.End), "; "), strings.Join(w.words(), "; "))
 	w.settle()
@@ -251,7 +251,7 @@ func runRace(t *driver.T, r race) {
 }
 
 func endsWell(t *driver.T, r race) {
-	w := way(t, r)
+	w := replayRace(t, r)
 	w.settle()
 	w.wanted("DATABUS-LIVE-005")
 }

@@ -92,7 +92,7 @@ func lacking(m map[string]any, names ...string) (out []string) {
 
 func workerShape(t *driver.T) {
 	const law = "DATABUS-RECORD-001"
-	newWalk(t, 150, watch{deed: func(w *walk, d *driver.Effect) {
+	newWalk(t, 150, watch{onEffect: func(w *walk, d *driver.Effect) {
 		k := keyOf(d.Key)
 		if d.Kind != driver.DidWrite || k.family != "worker" {
 			return
@@ -179,7 +179,7 @@ func loadWalks(t *driver.T) {
 
 func ownWorker(t *driver.T) {
 	const law = "DATABUS-RECORD-002"
-	newWalk(t, 200, watch{deed: func(w *walk, d *driver.Effect) {
+	newWalk(t, 200, watch{onEffect: func(w *walk, d *driver.Effect) {
 		k, own := keyOf(d.Key), w.names[d.Tab]
 		switch {
 		case k.family != "worker" || k.id == own.Worker:
@@ -213,7 +213,7 @@ func expiredWorker(t *driver.T) {
 
 func routeShape(t *driver.T) {
 	const law = "DATABUS-RECORD-003"
-	newWalk(t, 200, watch{deed: func(w *walk, d *driver.Effect) {
+	newWalk(t, 200, watch{onEffect: func(w *walk, d *driver.Effect) {
 		k := keyOf(d.Key)
 		if d.Kind != driver.DidWrite || k.family != "route" {
 			return

@@ -57,7 +57,7 @@ func registrySentCases() []conformance.Case {
 			nudges(t, "a takeover", did, c)
 		}),
 		driver.Case("registry/leave", "a tab that leaves nudges last of all", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			c := o.Tab("C")
 			for _, leaver := range []*driver.Tab{a, c} {
 				did := leaver.PageHide()
@@ -73,7 +73,7 @@ func registrySentCases() []conformance.Case {
 			nudges(t, "stop", did, b)
 		}),
 		driver.Case("registry/heartbeat", "a heartbeat that changes nothing is not followed by a nudge", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, _, b := fanned(t)
+			o, _, b := remoteOwnerSetup(t)
 			b.Subscribe("y")
 			o.Settle()
 			did := o.Advance(4 * driver.Heartbeat)
@@ -81,7 +81,7 @@ func registrySentCases() []conformance.Case {
 			quiet(t, law, "nothing is sent", did, driver.DidPost)
 		}),
 		driver.Case("registry/frame", "a nudge carries nothing but who sent it", suitedef.Laws("DATABUS-REGISTRY-002"), nil, func(t *driver.T) {
-			o, _, b := fanned(t)
+			o, _, b := remoteOwnerSetup(t)
 			b.Visibility("hidden")
 			for _, d := range posted(o.All, driver.IsRegistry) {
 				members := map[string]json.RawMessage{}
@@ -98,7 +98,7 @@ func registryReceivedCases() []conformance.Case {
 	const law = "DATABUS-REGISTRY-002"
 	return []conformance.Case{
 		driver.Case("registry/takeover", "a nudge has a subscriber replace a dead owner at once", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			c := o.Tab("C")
 			a.Crash()
 			o.Advance(driver.TTL + 1)
@@ -122,7 +122,7 @@ func registryReceivedCases() []conformance.Case {
 			owns(o, a, "x")
 		}),
 		driver.Case("registry/full", "a nudge has a tab do everything that a heartbeat would", suitedef.Laws(law), suitedef.Needs(driver.Forges), func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			b.Subscribe("y")
 			o.Drain()
 			owner := o.Snapshot().Owner("y")
@@ -146,7 +146,7 @@ func registryReceivedCases() []conformance.Case {
 			t.Equal(law, "the topic that another owns is let go", "B: tunsub y", did.Of(driver.DidTUnsub))
 		}),
 		driver.Case("registry/each", "each nudge reconciles, however many come", suitedef.Laws(law), suitedef.Needs(driver.Forges), func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			for range 3 {
 				o.Remove(subscriberKey(o, "x", b))
 				b.Inject(driver.RegistryFrame(a.Worker))
@@ -176,7 +176,7 @@ func registryLostCases() []conformance.Case {
 	const law = "DATABUS-REGISTRY-003"
 	return []conformance.Case{
 		driver.Case("registry/lost-takeover", "without nudges a dead owner is replaced within one heartbeat", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			c := o.Tab("C")
 			a.Crash()
 			o.Advance(driver.TTL + 1)
@@ -188,7 +188,7 @@ func registryLostCases() []conformance.Case {
 		}),
 		driver.Case("registry/lost-record", "without nudges a lost record is written within one heartbeat",
 			suitedef.Laws(law), suitedef.Needs(driver.Forges), func(t *driver.T) {
-				o, _, b := fanned(t)
+				o, _, b := remoteOwnerSetup(t)
 				o.Remove(subscriberKey(o, "x", b))
 				o.Advance(driver.Heartbeat)
 				t.Equal(law, "the own record is written again", []string{b.ID}, o.Snapshot().Subscribers("x"))
@@ -232,13 +232,13 @@ func registryLastCases() []conformance.Case {
 	}
 	return []conformance.Case{
 		driver.Case("registry/after-pagehide", "on pagehide everything is stored before the nudge", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			a.Subscribe("x")
 			o.Drain()
 			written(t, o, a.PageHide(), a, b.Worker)
 		}),
 		driver.Case("registry/after-stop", "on stop everything is stored before the nudge", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			a.Subscribe("x")
 			o.Drain()
 			written(t, o, a.Stop(), a, b.Worker)

@@ -36,8 +36,8 @@ func routeCases() []conformance.Case {
 	}
 }
 
-// right classifies a route write as "made", "moved", "handed" or "confirmed". If the tab was not allowed to write, wrong says why.
-func (w *walk) right(d *driver.Effect) (right, wrong string) {
+// classifyRouteWrite classifies a route write as "made", "moved", "handed" or "confirmed". If the tab was not allowed to write, wrong says why.
+func (w *walk) classifyRouteWrite(d *driver.Effect) (right, wrong string) {
 	before, was := w.route(d.Key)
 	var now driver.RouteRecord
 	if err := readRecord(d.Value, &now); err != nil {
@@ -79,7 +79,7 @@ func (w *walk) subscribes(t *driver.Tab, topic string) bool {
 
 // routes runs a random walk and calls look for each route write.
 func routes(t *driver.T, steps int, look func(w *walk, d *driver.Effect)) {
-	newWalk(t, steps, watch{deed: func(w *walk, d *driver.Effect) {
+	newWalk(t, steps, watch{onEffect: func(w *walk, d *driver.Effect) {
 		if d.Kind == driver.DidWrite && keyOf(d.Key).family == "route" {
 			look(w, d)
 		}
@@ -89,7 +89,7 @@ func routes(t *driver.T, steps int, look func(w *walk, d *driver.Effect)) {
 func routeRights(t *driver.T) {
 	seen := map[string]int{}
 	routes(t, 300, func(w *walk, d *driver.Effect) {
-		right, wrong := w.right(d)
+		right, wrong := w.classifyRouteWrite(d)
 		seen[right]++
 		t.Check(wrong == "", "DATABUS-ROUTE-002", "a route is written by right",
 			"a subscriber without a live owner, a leaving owner or a confirmation",

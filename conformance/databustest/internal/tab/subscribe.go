@@ -83,7 +83,7 @@ func subscribeOrderCases() []conformance.Case {
 				quiet(t, law, "and asks its own transport nothing", did, driver.DidTSub)
 			}),
 		driver.Case("subscribe/second", "with a live owner only the own record is written", ordered, nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			did := a.Subscribe("x")
 			t.Equal(law, "the owner itself", []string{"subscriber"}, families(did))
 			quiet(t, law, "the owner sends and asks nothing", did.Where(noNudge), driver.DidPost, driver.DidTSub)
@@ -297,7 +297,7 @@ func subscribeQueueCases() []conformance.Case {
 			}),
 		driver.Case("subscribe/repeated", "SUBSCRIBE again and again asks the transport once for each connection",
 			suitedef.Laws(repeated), suitedef.Needs(driver.Forges, driver.Statuses), func(t *driver.T) {
-				_, a, b := fanned(t)
+				_, a, b := remoteOwnerSetup(t)
 				again := controlFrame(driver.IsSubscribe, "x", b.Worker, a.Worker, "")
 				for range 5 {
 					quiet(t, repeated, "the transport has been asked", a.Inject(again), driver.DidTSub)
@@ -310,7 +310,7 @@ func subscribeQueueCases() []conformance.Case {
 				}
 			}),
 		driver.Case("subscribe/again-after-release", "a topic that was released is subscribed anew, once", suitedef.Laws(repeated), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			for range 3 {
 				did := append(b.Unsubscribe("x"), o.Drain()...)
 				t.Equal("", "A lets go", "A: tunsub x", did.Of(driver.DidTUnsub))
@@ -331,9 +331,9 @@ func subscribeQueueCases() []conformance.Case {
 	}
 }
 
-// sortedTrail is like trail, but sorts the result.
+// sortedTrail is like summarize, but sorts the result.
 func sortedTrail(did driver.Effects) []string {
-	out := trail(did)
+	out := summarize(did)
 	slices.Sort(out)
 	return out
 }
@@ -350,7 +350,7 @@ func subscribeIntentCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("subscribe/intent-transport", "what the transport does leaves the wishes of a tab alone",
 			intent, suitedef.Needs(driver.Statuses, driver.Manual), func(t *driver.T) {
-				o, a, b := fanned(t)
+				o, a, b := remoteOwnerSetup(t)
 				b.Subscribe("y")
 				for _, status := range []string{"disconnected", "connected", "error", "connecting", "connected", "error"} {
 					b.Status(status)
@@ -364,7 +364,7 @@ func subscribeIntentCases() []conformance.Case {
 				wants(t, o, b, "after unsubscribe", "y")
 			}),
 		driver.Case("subscribe/intent-page", "hiding and showing the page leaves the wishes of a tab alone", intent, nil, func(t *driver.T) {
-			o, _, b := fanned(t)
+			o, _, b := remoteOwnerSetup(t)
 			b.Subscribe("y")
 			b.PageHide()
 			wants(t, o, b, "while the page is away", "x", "y")
@@ -380,7 +380,7 @@ func subscribeIntentCases() []conformance.Case {
 			t.Equal(law, "publications of what was wished meanwhile arrive", []string{"B z 1"}, called(did))
 		}),
 		driver.Case("subscribe/intent-owner", "handoff and takeover leave the wishes of a tab alone", intent, nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			c := o.Tab("C")
 			c.Subscribe("x")
 			a.PageHide()
@@ -398,7 +398,7 @@ func subscribeIntentCases() []conformance.Case {
 			t.Equal(law, "and its handler is called", []string{other.Name + " x 1"}, called(did))
 		}),
 		driver.Case("subscribe/intent-stop", "stop ends all wishes", intent, nil, func(t *driver.T) {
-			o, _, b := fanned(t)
+			o, _, b := remoteOwnerSetup(t)
 			b.Subscribe("y")
 			b.Stop()
 			o.Drain()

@@ -20,7 +20,7 @@ func unsubscribeCountCases() []conformance.Case {
 	const law = "DATABUS-UNSUBSCRIBE-001"
 	return []conformance.Case{
 		driver.Case("unsubscribe/count", "only the last handler leaves the cluster", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, _, b := fanned(t)
+			o, _, b := remoteOwnerSetup(t)
 			b.Handle("x", "h")
 			quiet(t, law, "one of two is nobody's business", b.Unhandle("x", "h"), outward()...)
 			quiet(t, law, "nor is it when it is removed again", b.Unhandle("x", "h"), outward()...)
@@ -31,7 +31,7 @@ func unsubscribeCountCases() []conformance.Case {
 			t.Equal(law, "nobody subscribes any more", []string(nil), o.Snapshot().Subscribers("x"))
 		}),
 		driver.Case("unsubscribe/unknown", "to remove what is not there any more does nothing", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			b.Handle("x", "h")
 			b.Handle("y", "h")
 			o.Drain()
@@ -86,12 +86,12 @@ func unsubscribeOthersCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("unsubscribe/owner-stays", "an owner that unsubscribes before others keeps the topic and fans out",
 			suitedef.Laws(law), nil, func(t *driver.T) {
-				o, a, b := fanned(t)
+				o, a, b := remoteOwnerSetup(t)
 				a.Subscribe("x")
 				o.Drain()
 				before, _ := o.Snapshot().Route("x")
 				did := a.Unsubscribe("x")
-				t.Equal(law, "only its own record goes", []string{"remove subscriber"}, trail(did))
+				t.Equal(law, "only its own record goes", []string{"remove subscriber"}, summarize(did))
 				o.Settle()
 				after, _ := o.Snapshot().Route("x")
 				t.Equal(law, "the route stays", before, after)
@@ -101,11 +101,11 @@ func unsubscribeOthersCases() []conformance.Case {
 			}),
 		driver.Case("unsubscribe/other-leaves", "a tab that is not the owner leaves without a word while another stays",
 			suitedef.Laws(law), nil, func(t *driver.T) {
-				o, a, b := fanned(t)
+				o, a, b := remoteOwnerSetup(t)
 				c := o.Tab("C")
 				c.Subscribe("x")
 				o.Drain()
-				t.Equal(law, "only its own record goes", []string{"remove subscriber"}, trail(b.Unsubscribe("x")))
+				t.Equal(law, "only its own record goes", []string{"remove subscriber"}, summarize(b.Unsubscribe("x")))
 				o.Settle()
 				owns(o, a, "x")
 				t.Equal(law, "the other stays", []string{c.ID}, o.Snapshot().Subscribers("x"))
@@ -124,7 +124,7 @@ func unsubscribeLastCases() []conformance.Case {
 	}
 	return []conformance.Case{
 		driver.Case("unsubscribe/last", "the last subscriber deletes the route and tells the owner", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			did := b.Unsubscribe("x")
 			want := []string{"post UNSUBSCRIBE", "remove route", "remove subscriber"}
 			t.Equal(law, "record and route are removed, the owner is told", want, sortedTrail(did))
@@ -150,20 +150,20 @@ func unsubscribeLastCases() []conformance.Case {
 		}),
 		driver.Case("unsubscribe/last-of-three", "of three that leave only the last deletes",
 			suitedef.Laws("DATABUS-UNSUBSCRIBE-002", law), nil, func(t *driver.T) {
-				o, a, b := fanned(t)
+				o, a, b := remoteOwnerSetup(t)
 				c := o.Tab("C")
 				c.Subscribe("x")
 				a.Subscribe("x")
 				o.Drain()
-				t.Equal("DATABUS-UNSUBSCRIBE-002", "the first", []string{"remove subscriber"}, trail(a.Unsubscribe("x")))
-				t.Equal("DATABUS-UNSUBSCRIBE-002", "the second", []string{"remove subscriber"}, trail(c.Unsubscribe("x")))
+				t.Equal("DATABUS-UNSUBSCRIBE-002", "the first", []string{"remove subscriber"}, summarize(a.Unsubscribe("x")))
+				t.Equal("DATABUS-UNSUBSCRIBE-002", "the second", []string{"remove subscriber"}, summarize(c.Unsubscribe("x")))
 				did := append(b.Unsubscribe("x"), o.Drain()...)
 				t.Equal(law, "the last tells the owner", []string{a.Worker}, targets(posted(did, driver.IsUnsubscribe)))
 				t.Equal(law, "which asks its transport once", "A: tunsub x", did.Of(driver.DidTUnsub))
 				gone(t, o, "in the end")
 			}),
 		driver.Case("unsubscribe/last-new-owner", "the owner that is told is the one that the route names now", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			c := o.Tab("C")
 			c.Subscribe("x")
 			o.Drain()
@@ -178,7 +178,7 @@ func unsubscribeLastCases() []conformance.Case {
 			gone(t, o, "in the end")
 		}),
 		driver.Case("unsubscribe/none-to-tell", "the last leaves a topic without a route without a word", suitedef.Laws(law), suitedef.Needs(driver.Forges), func(t *driver.T) {
-			o, _, b := fanned(t)
+			o, _, b := remoteOwnerSetup(t)
 			o.Remove(routeKey(o, "x"))
 			quiet(t, law, "there is nobody to tell", posted(b.Unsubscribe("x"), driver.IsUnsubscribe), driver.DidPost)
 			t.Equal(law, "the record is gone", []string(nil), o.Snapshot().Subscribers("x"))
@@ -188,9 +188,9 @@ func unsubscribeLastCases() []conformance.Case {
 	}
 }
 
-// besideCrashed is like fanned, with a third tab that subscribed to x and then crashed.
+// besideCrashed is like remoteOwnerSetup, with a third tab that subscribed to x and then crashed.
 func besideCrashed(t *driver.T) (o *driver.Origin, b *driver.Tab) {
-	o, _, b = fanned(t)
+	o, _, b = remoteOwnerSetup(t)
 	c := o.Tab("C")
 	c.Subscribe("x")
 	o.Drain()
@@ -204,7 +204,7 @@ func unsubscribeDeadCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("unsubscribe/absent", "the record of a tab without a worker counts for nothing and goes",
 			suitedef.Laws(law), suitedef.Needs(driver.Forges), func(t *driver.T) {
-				o, a, b := fanned(t)
+				o, a, b := remoteOwnerSetup(t)
 				absent := &driver.Tab{ID: "tabZ"}
 				o.Put(subscriberKey(o, "x", absent), fmt.Sprintf(`{"topicKey":%q,"tabId":"tabZ","updatedAt":%d}`, driver.Hash("x"), driver.StartTime))
 				did := b.Unsubscribe("x")
@@ -234,7 +234,7 @@ func unsubscribeDeadCases() []conformance.Case {
 		}),
 		driver.Case("unsubscribe/other-topic", "subscribers of another topic count for nothing",
 			suitedef.Laws(law, "DATABUS-UNSUBSCRIBE-003"), nil, func(t *driver.T) {
-				o, a, b := fanned(t)
+				o, a, b := remoteOwnerSetup(t)
 				c := o.Tab("C")
 				c.Subscribe("y")
 				o.Drain()
@@ -255,7 +255,7 @@ func unsubscribeLostCases() []conformance.Case {
 	}
 	return []conformance.Case{
 		driver.Case("unsubscribe/lost", "an owner that is not told lets go within one heartbeat", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			b.Unsubscribe("x")
 			o.Drop(firstTo(o, a, driver.IsUnsubscribe))
 			o.Drain()
@@ -264,7 +264,7 @@ func unsubscribeLostCases() []conformance.Case {
 		}),
 		driver.Case("unsubscribe/unsent", "an owner that could not be told lets go within one heartbeat",
 			suitedef.Laws(law), suitedef.Needs(driver.Failures), func(t *driver.T) {
-				o, _, b := fanned(t)
+				o, _, b := remoteOwnerSetup(t)
 				b.FailPosts(-1)
 				b.Unsubscribe("x")
 				o.Drain()
@@ -272,7 +272,7 @@ func unsubscribeLostCases() []conformance.Case {
 				healed(t, o, o.Advance(driver.Heartbeat))
 			}),
 		driver.Case("unsubscribe/lost-and-nudged", "an owner that is not told lets go when it reconciles", suitedef.Laws(law), nil, func(t *driver.T) {
-			o, a, b := fanned(t)
+			o, a, b := remoteOwnerSetup(t)
 			b.Unsubscribe("x")
 			o.Drop(firstTo(o, a, driver.IsUnsubscribe))
 			b.Visibility("hidden")

@@ -30,8 +30,8 @@ type walker struct {
 
 // A watch holds the callbacks that observe a walk. Either may be nil.
 type watch struct {
-	deed func(w *walk, d *driver.Effect)   // for each effect, before it is applied to the walk's copy of the storage
-	rest func(w *walk, s *driver.Snapshot) // after each request
+	onEffect func(w *walk, d *driver.Effect)   // for each effect, before it is applied to the walk's copy of the storage
+	rest     func(w *walk, s *driver.Snapshot) // after each request
 }
 
 // newWalk runs a walk of the given number of random steps, with up to four tabs and three topics.
@@ -52,8 +52,8 @@ func newWalk(t *driver.T, steps int, look watch) *walk {
 // rest passes the new effects to the watch and applies them to the copy of the storage.
 func (w *walk) rest() {
 	for _, d := range w.All[w.seen:] {
-		if w.look.deed != nil {
-			w.look.deed(w, d)
+		if w.look.onEffect != nil {
+			w.look.onEffect(w, d)
 		}
 		switch d.Kind {
 		case driver.DidWrite:

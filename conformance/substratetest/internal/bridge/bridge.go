@@ -122,8 +122,10 @@ func nodeOps() map[string]nodeOp {
 		}),
 		"gate":   doing(func(b *nodeBridge, q driver.GateRequest) (any, error) { return b.at(q.Node, "gate", bind(replace, q)) }),
 		"refuse": doing((*nodeBridge).refuse),
-		"stored": doing(func(b *nodeBridge, q driver.StoredRequest) (any, error) { return b.at(q.Node, "stored", bind(tell, q)) }),
-		"feed":   doing(func(b *nodeBridge, q driver.FeedRequest) (any, error) { return b.at(q.Node, "feed", bind(push, q)) }),
+		"stored": doing(func(b *nodeBridge, q driver.StoredRequest) (any, error) {
+			return b.at(q.Node, "stored", bind(reportStored, q))
+		}),
+		"feed": doing(func(b *nodeBridge, q driver.FeedRequest) (any, error) { return b.at(q.Node, "feed", bind(push, q)) }),
 		"follow": doing(func(b *nodeBridge, q driver.FollowRequest) (any, error) {
 			return b.at(q.Node, "follow", bind(follow, q))
 		}),
@@ -185,7 +187,7 @@ func (b *nodeBridge) at(name, op string, do func(*Node) error) (any, error) {
 		return nil, n.refused(err)
 	}
 	n.Commit()
-	return driver.EffectsReply{Did: n.took()}, nil
+	return driver.EffectsReply{Did: n.drainEffects()}, nil
 }
 
 // asked calls the Op hook, if there is one.
@@ -201,8 +203,8 @@ func (n *Node) Commit() {
 	n.take()
 }
 
-// took returns the collected effects and clears them.
-func (n *Node) took() []*driver.Effect {
+// drainEffects returns the collected effects and clears them.
+func (n *Node) drainEffects() []*driver.Effect {
 	out := append(driver.Effects{}, n.did...)
 	n.did = nil
 	if h := n.b.hooks.Did; h != nil {

@@ -28,7 +28,7 @@ func QuotedText(s string) json.RawMessage {
 
 // unwritten returns the adapter error for a call or an answer whose store write failed. It includes the node's other effects.
 func (n *Node) unwritten(err error) error {
-	did, bad := json.Marshal(n.took())
+	did, bad := json.Marshal(n.drainEffects())
 	if bad != nil {
 		return bad
 	}
@@ -54,7 +54,7 @@ func (b *nodeBridge) call(verb string, q driver.CallRequest) (any, error) {
 			return nil, n.unwritten(d.Err)
 		}
 	}
-	return driver.EffectsReply{ID: c.ID, Did: n.took()}, nil
+	return driver.EffectsReply{ID: c.ID, Did: n.drainEffects()}, nil
 }
 
 // answer responds to a delivery as the application.
@@ -96,7 +96,7 @@ func (b *nodeBridge) answer(verb string, q driver.AnswerRequest) (any, error) {
 			return nil, n.unwritten(x.Err)
 		}
 	}
-	return driver.EffectsReply{Did: n.took()}, nil
+	return driver.EffectsReply{Did: n.drainEffects()}, nil
 }
 
 // take collects the engine's pending effects and converts them to the adapter's format.

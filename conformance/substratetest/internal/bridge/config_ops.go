@@ -27,7 +27,7 @@ func (b *nodeBridge) greet(q driver.GreetRequest) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	here, there := &oneSide{}, &oneSide{news: make(chan struct{}, 1), ends: q.Nothing}
+	here, there := &connRecorder{}, &connRecorder{news: make(chan struct{}, 1), ends: q.Nothing}
 	listens.Observe, dials.Observe = observe.Bag{Logger: here}, observe.Bag{Logger: there}
 	if q.Nothing {
 		listens.StorageFor = func(string) (store.Store, error) { return nil, nil }
@@ -53,8 +53,8 @@ func (b *nodeBridge) greet(q driver.GreetRequest) (any, error) {
 	return driver.GreetReply{Ready: there.ready, Codes: append([]int{}, there.codes...), Listen: here.lines(), Dial: there.lines()}, nil
 }
 
-// A oneSide records the logs and connection results of the dialer or the listener.
-type oneSide struct {
+// A connRecorder records the logs and connection results of the dialer or the listener.
+type connRecorder struct {
 	ends bool          // the listener is expected to close each connection
 	news chan struct{} // signalled when a dial has finished
 
@@ -67,7 +67,7 @@ type oneSide struct {
 }
 
 // wait is a backoff function that allows one attempt per dial.
-func (s *oneSide) wait(time.Duration) time.Duration {
+func (s *connRecorder) wait(time.Duration) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.begun {
@@ -78,7 +78,7 @@ func (s *oneSide) wait(time.Duration) time.Duration {
 }
 
 // dial makes one connection attempt. It waits until the attempt fails or the connection is ready or, if s.ends is set, closed.
-func (s *oneSide) dial(url string, c substrate.Config) error {
+func (s *connRecorder) dial(url string, c substrate.Config) error {
 	s.mu.Lock()
 	s.begun, s.over = false, false
 	s.mu.Unlock()
@@ -119,7 +119,7 @@ func (s *oneSide) dial(url string, c substrate.Config) error {
 }
 
 // end records the close code of the current dial and signals that it has finished. Later calls are ignored.
-func (s *oneSide) end(code int) {
+func (s *connRecorder) end(code int) {
 	if s.news == nil || s.over {
 		return
 	}
@@ -131,10 +131,10 @@ func (s *oneSide) end(code int) {
 }
 
 // Log implements [observe.Logger].
-func (s *oneSide) Log(level observe.Level, msg string, f observe.Fields) {
+func (s *connRecorder) Log(level observe.Level, msg string, f observe.Fields) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.logs = append(s.logs, driver.LogLine{Level: level.String(), Msg: words(msg, f)})
+	s.logs = append(s.logs, driver.LogLine{Level: level.String(), Msg: formatLog(msg, f)})
 	if end, ok := errors.AsType[*carrier.EndError](f.Err); ok {
 		s.end(int(end.Code))
 	} else if failure, ok := errors.AsType[*handshake.Failure](f.Err); ok {
@@ -143,7 +143,7 @@ func (s *oneSide) Log(level observe.Level, msg string, f observe.Fields) {
 }
 
 // happened records a connection's ready and ended events.
-func (s *oneSide) happened(e substrate.Event) {
+func (s *connRecorder) happened(e substrate.Event) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	code, err := strconv.Atoi(e.Code)
@@ -158,7 +158,7 @@ func (s *oneSide) happened(e substrate.Event) {
 	}
 }
 
-func (s *oneSide) lines() []driver.LogLine {
+func (s *connRecorder) lines() []driver.LogLine {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return append([]driver.LogLine{}, s.logs...)

@@ -89,8 +89,8 @@ func replace(q driver.GateRequest, n *Node) error {
 	return nil
 }
 
-// tell reports the result of a store call to an edge.
-func tell(q driver.StoredRequest, n *Node) error {
+// reportStored reports the result of a store call to an edge.
+func reportStored(q driver.StoredRequest, n *Node) error {
 	var token uint64
 	if _, err := fmt.Sscan(q.Token, &token); err != nil {
 		return fmt.Errorf("no token %q", q.Token)

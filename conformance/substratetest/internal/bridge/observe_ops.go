@@ -95,11 +95,11 @@ func labelsOf(l observe.Labels) map[string]string {
 
 // Log implements [observe.Logger].
 func (r recorder) Log(level observe.Level, msg string, f observe.Fields) {
-	r.seen.Got.Logs = append(r.seen.Got.Logs, driver.LogLine{Level: level.String(), Msg: words(msg, f), By: r.by})
+	r.seen.Got.Logs = append(r.seen.Got.Logs, driver.LogLine{Level: level.String(), Msg: formatLog(msg, f), By: r.by})
 }
 
-// words formats a log message and its fields as one line.
-func words(msg string, f observe.Fields) string {
+// formatLog formats a log message and its fields as one line.
+func formatLog(msg string, f observe.Fields) string {
 	for _, text := range []string{f.Peer, f.Conn, f.Obj, f.ObjKind, f.Verb, f.ID, f.Code} {
 		if text != "" {
 			msg += " " + text
@@ -267,7 +267,7 @@ func spoil(all []observe.Sample) {
 
 func telemetrySink(q driver.SinkRequest) (any, error) {
 	r := driver.SinkReply{Series: []driver.Measurement{}}
-	m, err := otelsink.NewMetrics(handedOn{handed: &r.Handed})
+	m, err := otelsink.NewMetrics(countingMeter{handed: &r.Handed})
 	if err != nil {
 		return nil, err
 	}
@@ -278,17 +278,17 @@ func telemetrySink(q driver.SinkRequest) (any, error) {
 	return r, nil
 }
 
-// handedOn is an OpenTelemetry meter that counts the measurements it receives.
-type handedOn struct {
+// countingMeter is an OpenTelemetry meter that counts the measurements it receives.
+type countingMeter struct {
 	noop.Meter
 	handed *int
 }
 
-func (m handedOn) Int64Counter(string, ...metric.Int64CounterOption) (metric.Int64Counter, error) {
+func (m countingMeter) Int64Counter(string, ...metric.Int64CounterOption) (metric.Int64Counter, error) {
 	return handedCount{handed: m.handed}, nil
 }
 
-func (m handedOn) Int64Gauge(string, ...metric.Int64GaugeOption) (metric.Int64Gauge, error) {
+func (m countingMeter) Int64Gauge(string, ...metric.Int64GaugeOption) (metric.Int64Gauge, error) {
 	return handedGauge{handed: m.handed}, nil
 }
 

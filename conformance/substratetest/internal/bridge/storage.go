@@ -80,8 +80,8 @@ func (s *hostStore) Close() error {
 	return nil
 }
 
-// A choice tracks which of several storage options a listener uses.
-type choice struct {
+// A storageProbe tracks which of several storage options a listener uses.
+type storageProbe struct {
 	q      driver.StorageRequest
 	b      *nodeBridge
 	reply  driver.StorageReply
@@ -93,7 +93,7 @@ type choice struct {
 
 // storage creates a listener with the given storage options, loads the peers, and reports where their data was stored.
 func (b *nodeBridge) storage(q driver.StorageRequest) (any, error) {
-	c := &choice{q: q, b: b, hosts: map[string]*hostStore{}, files: map[string]string{}}
+	c := &storageProbe{q: q, b: b, hosts: map[string]*hostStore{}, files: map[string]string{}}
 	c.reply = driver.StorageReply{Called: []string{}, Kept: []string{}, Closed: []string{}, Refused: []string{}, Resumed: []string{}}
 	cfg := substrate.Config{ID: "node", Auth: handshake.None(), Authorize: engine.AllowAll}
 	for _, option := range q.Options {
@@ -110,16 +110,16 @@ func (b *nodeBridge) storage(q driver.StorageRequest) (any, error) {
 }
 
 // listens creates a listener and loads the peers. If q.Again is set it loads them again, for "restarted" on a new listener.
-func (c *choice) listens(ctx context.Context, cfg substrate.Config) error {
+func (c *storageProbe) listens(ctx context.Context, cfg substrate.Config) error {
 	l, err := substrate.NewListener(cfg)
 	if err != nil {
 		return err
 	}
-	err = c.come(ctx, l, false)
+	err = c.loadPeers(ctx, l, false)
 	switch {
 	case err != nil || c.q.Again == "":
 	case c.q.Again == "released":
-		err = c.come(ctx, l, true)
+		err = c.loadPeers(ctx, l, true)
 	case c.q.Again == "restarted":
 		if err := l.Close(ctx); err != nil {
 			return err
@@ -127,15 +127,15 @@ func (c *choice) listens(ctx context.Context, cfg substrate.Config) error {
 		if l, err = substrate.NewListener(cfg); err != nil {
 			return err
 		}
-		err = c.come(ctx, l, true)
+		err = c.loadPeers(ctx, l, true)
 	default:
 		err = &adapter.UnsupportedError{Reason: "again " + c.q.Again}
 	}
 	return errors.Join(err, l.Close(ctx))
 }
 
-// come loads each peer. The first time it enqueues an open; if again is set it checks that the open is still queued.
-func (c *choice) come(ctx context.Context, l *substrate.Listener, again bool) error {
+// loadPeers loads each peer. The first time it enqueues an open; if again is set it checks that the open is still queued.
+func (c *storageProbe) loadPeers(ctx context.Context, l *substrate.Listener, again bool) error {
 	for _, peer := range c.q.Peers {
 		p, err := l.Load(peer)
 		if err != nil {
@@ -165,7 +165,7 @@ func (c *choice) come(ctx context.Context, l *substrate.Listener, again bool) er
 }
 
 // give sets the named storage option in cfg.
-func (c *choice) give(cfg *substrate.Config, option string) (err error) {
+func (c *storageProbe) give(cfg *substrate.Config, option string) (err error) {
 	called := func(peer string) (nothing bool, err error) {
 		c.reply.Called = append(c.reply.Called, option+" "+peer)
 		if slices.Contains(c.q.Fails, peer) {
@@ -213,7 +213,7 @@ func (c *choice) give(cfg *substrate.Config, option string) (err error) {
 }
 
 // look fills in the reply: which stores hold data, and which were closed.
-func (c *choice) look() error {
+func (c *storageProbe) look() error {
 	var faults []error
 	note := func(option, peer string, s store.Store) {
 		state, err := s.Load(peer)

@@ -37,9 +37,9 @@ func (d *refDisk) close() error {
 	return s.Close()
 }
 
-// die simulates a process kill. A volatile store is emptied and a host store is kept. A file is copied as it is now, plus torn bytes of an
+// simulateKill simulates a process kill. A volatile store is emptied and a host store is kept. A file is copied as it is now, plus torn bytes of an
 // incomplete record, and the node continues on the copy, because closing the original would flush pending writes.
-func (d *refDisk) die(to string, torn int) error {
+func (d *refDisk) simulateKill(to string, torn int) error {
 	switch {
 	case d.lost:
 		d.Store = store.NewMemory()
@@ -147,20 +147,20 @@ func (b *nodeBridge) create(q driver.NewNodeRequest) (any, error) {
 	}
 	n.gate = gate(n)
 	if err := n.begin(); err != nil {
-		return nil, errors.Join(n.thrown(err), d.close())
+		return nil, errors.Join(n.creationError(err), d.close())
 	}
 	b.nodes[q.Node] = n
-	return n.born(), nil
+	return n.startReply(), nil
 }
 
-// born returns the reply to new and restart.
-func (n *Node) born() driver.EffectsReply {
+// startReply returns the reply to new and restart.
+func (n *Node) startReply() driver.EffectsReply {
 	epoch := n.Engine.Epoch()
-	return driver.EffectsReply{Epoch: epoch[:], Did: n.took()}
+	return driver.EffectsReply{Epoch: epoch[:], Did: n.drainEffects()}
 }
 
-// thrown converts an error from creating a node to an adapter error.
-func (n *Node) thrown(err error) error {
+// creationError converts an error from creating a node to an adapter error.
+func (n *Node) creationError(err error) error {
 	if e, ok := errors.AsType[*engine.ConfigError](err); ok {
 		return refusedConfig(e.Field, err)
 	}
@@ -225,7 +225,7 @@ func (b *nodeBridge) restart(q driver.RestartRequest) (any, error) {
 	if q.Torn != 0 && n.Disk.Log == nil {
 		return nil, &adapter.UnsupportedError{Reason: "torn writes of what is no journal"}
 	}
-	if err := n.Disk.die(to, q.Torn); err != nil {
+	if err := n.Disk.simulateKill(to, q.Torn); err != nil {
 		if _, corrupt := errors.AsType[*journal.CorruptError](err); corrupt {
 			return nil, &adapter.TargetError{Name: "CorruptError", Message: err.Error()}
 		}
@@ -235,7 +235,7 @@ func (b *nodeBridge) restart(q driver.RestartRequest) (any, error) {
 	if err := n.begin(); err != nil {
 		return nil, err
 	}
-	return n.born(), nil
+	return n.startReply(), nil
 }
 
 // A RefStore wraps a node's store to record commits and inject failures.

@@ -16,7 +16,7 @@ func nodeCrossCases() []conformance.Case {
 	for _, how := range []string{"closed", "rejected", "accepted-and-closed", "killed"} {
 		for _, answer := range []string{"accept", "reject"} {
 			out = append(out, driver.Case("cross/glare-"+how+"-"+answer, "the open that won a glare is "+how+", and the own one gets its "+answer,
-				suitedef.Laws("SUBSTRATE-OBJ-011", "SUBSTRATE-OBJ-006", "SUBSTRATE-ANSWER-007"), nil, func(t *driver.T) { takenUp(t, how, answer) }))
+				suitedef.Laws("SUBSTRATE-OBJ-011", "SUBSTRATE-OBJ-006", "SUBSTRATE-ANSWER-007"), nil, func(t *driver.T) { losingOpenResumes(t, how, answer) }))
 		}
 	}
 	return append(out,
@@ -108,8 +108,8 @@ func closeCrosses(t *driver.T) {
 	t.Check(refused == nil, "SUBSTRATE-OBJ-010", "the object is live", "a call", refused.String())
 }
 
-// takenUp has both sides open one name, ends the peer's winning object, and then answers the node's own open.
-func takenUp(t *driver.T, how, answer string) {
+// losingOpenResumes has both sides open one name, ends the peer's winning object, and then answers the node's own open.
+func losingOpenResumes(t *driver.T, how, answer string) {
 	n := t.Connected(driver.Setup{Remote: winner})
 	o := n.Object("session")
 	c := n.Open(o.Addr, "session")

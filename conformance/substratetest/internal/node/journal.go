@@ -22,7 +22,7 @@ func journalCase(name, title string, laws, options []string, do func(*driver.T))
 
 // nodeJournalCases test an outbox that is stored in a journal.
 func nodeJournalCases() []conformance.Case {
-	return slices.Concat(writtenCases(), lateCases(), unwrittenCases(), fullCases(), freedCases(), reloadedCases(), outlivedCases(), tornCases(), queueCases(), ownerCases())
+	return slices.Concat(writtenCases(), failedWriteCases(), unwrittenCases(), fullCases(), freedCases(), reloadedCases(), outlivedCases(), tornCases(), queueCases(), ownerCases())
 }
 
 // rowsOf formats frames in the same way as Node.Rows formats rows.
@@ -99,8 +99,8 @@ var journalRefusals = []struct {
 	{"aborted", "SUBSTRATE-JOURNAL-002", suitedef.Needs(driver.Refusing, driver.LateRefusal, driver.Kept), driver.RefuseRequest{Times: 1, Late: true}},
 }
 
-// lateCases fail the write of each of three ops in turn.
-func lateCases() (out []conformance.Case) {
+// failedWriteCases fail the write of each of three ops in turn.
+func failedWriteCases() (out []conformance.Case) {
 	const n = 3
 	for _, how := range journalRefusals {
 		for k := range n {

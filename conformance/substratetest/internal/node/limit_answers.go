@@ -68,7 +68,7 @@ func nodeAnswerLimitCases() []conformance.Case {
 			n.Acked(law, "a close is admitted", n.Gets(end), end)
 		}),
 		driver.Case("limit/deadlock-broken", "an op that is refused for now while 2 answers wait behind it gives way to them",
-			suitedef.Laws(law), suitedef.Needs(driver.Lowered), gaveWay),
+			suitedef.Laws(law), suitedef.Needs(driver.Lowered), blockedHeadFails),
 		driver.Case("limit/deadlock-not-yet", "an op that is refused for now while 1 answer waits behind it is sent again",
 			suitedef.Laws(law, "SUBSTRATE-FINALITY-007"), suitedef.Needs(driver.Lowered), func(t *driver.T) {
 				n := t.Connected(two)
@@ -84,9 +84,9 @@ func nodeAnswerLimitCases() []conformance.Case {
 	}
 }
 
-// gaveWay bounces the first outbox row with each retryable code while the maximum number of answers waits behind it. The op must fail, so
+// blockedHeadFails bounces the first outbox row with each retryable code while the maximum number of answers waits behind it. The op must fail, so
 // that the answers are sent.
-func gaveWay(t *driver.T) {
+func blockedHeadFails(t *driver.T) {
 	const law = "SUBSTRATE-LIMIT-008"
 	n := t.Connected(driver.Setup{Limits: map[string]int{"outbox": 2}})
 	for _, verb := range []string{"req", "send"} {

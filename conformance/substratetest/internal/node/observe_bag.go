@@ -43,7 +43,7 @@ func observeBagCases() []conformance.Case {
 		driver.Case("observe/later-members-run", "an observer behind one that fails is told everything", suitedef.Laws("SUBSTRATE-OBSERVE-002"), suitedef.Needs(driver.Signals), func(t *driver.T) {
 			told := func(observe ...string) []string {
 				n := t.Connected(driver.Setup{Observe: observe})
-				life(n, "o")
+				runScenario(n, "o")
 				r := n.Signals()
 				return lines(&r, 0)
 			}
@@ -53,7 +53,7 @@ func observeBagCases() []conformance.Case {
 		}),
 		driver.Case("observe/composite", "each call goes to all members, in order", suitedef.Laws("SUBSTRATE-OBSERVE-001"), suitedef.Needs(driver.Signals), func(t *driver.T) {
 			n := t.Connected(driver.Setup{Observe: []string{"copy", "copy"}})
-			life(n, "o")
+			runScenario(n, "o")
 			n.Refuse(0, 1)
 			n.TryCall("send", "o", driver.CallRequest{Body: []byte("refused")})
 			r := n.Signals()
@@ -70,7 +70,7 @@ func observeBagCases() []conformance.Case {
 				n := t.Connected(driver.Setup{})
 				n.Signals()
 				before := len(n.All)
-				life(n, "o")
+				runScenario(n, "o")
 				want, got := []string{}, []string{}
 				for _, d := range n.All[before:].Of(driver.DidEvent) {
 					want = append(want, fmt.Sprint(d.Name, d.Level, d.Obj, d.ID, d.Code))
@@ -99,8 +99,8 @@ func observeBagCases() []conformance.Case {
 	)
 }
 
-// life runs a varied scenario on one object of a connected node, to produce many kinds of signals.
-func life(n *driver.Node, obj string) {
+// runScenario runs a varied scenario on one object of a connected node, to produce many kinds of signals.
+func runScenario(n *driver.Node, obj string) {
 	call := func(verb string, o driver.CallRequest) driver.Effects {
 		o.ID = n.T.Unique("fixed")
 		return n.Call(verb, obj, o).Did
@@ -132,7 +132,7 @@ func life(n *driver.Node, obj string) {
 // observed runs life and a failed store write, and returns the node's effects and stored state with random values removed.
 func observed(t *driver.T, s driver.Setup) []string {
 	n := t.Connected(s)
-	life(n, "o")
+	runScenario(n, "o")
 	n.Refuse(0, 1)
 	n.TryCall("open", "p", driver.CallRequest{ObjKind: "session", ID: t.Unique("fixed")})
 	n.Refuse(0, 0)

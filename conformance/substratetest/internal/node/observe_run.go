@@ -19,7 +19,7 @@ func observeRunCases() []conformance.Case {
 	} {
 		out = append(out, driver.Case("observe/conservation-"+at.name, "at every step of a drawn run each op is in the outbox or was counted out of it, "+at.title,
 			suitedef.Laws("SUBSTRATE-OBSERVE-011", "SUBSTRATE-OBSERVE-012", "SUBSTRATE-OBSERVE-003", "SUBSTRATE-OBSERVE-004"), suitedef.Needs(driver.Signals, driver.Kept, driver.HostStore, driver.Refusing), func(t *driver.T) {
-				r := &drawnRun{n: t.Durable(), heads: map[string]*wire.Frame{}, depth: map[string]float64{}}
+				r := &randomRun{n: t.Durable(), heads: map[string]*wire.Frame{}, depth: map[string]float64{}}
 				for range 3 {
 					r.objs = append(r.objs, r.n.Ours("session"))
 				}
@@ -37,8 +37,8 @@ func observeRunCases() []conformance.Case {
 	return out
 }
 
-// A drawnRun is a random run: a node, its objects, and the totals of its metrics.
-type drawnRun struct {
+// A randomRun is a random run: a node, its objects, and the totals of its metrics.
+type randomRun struct {
 	n     *driver.Node
 	objs  []*driver.Object
 	heads map[string]*wire.Frame // the op or answer sent last, by object
@@ -48,7 +48,7 @@ type drawnRun struct {
 }
 
 // did records the latest op or answer sent on each object.
-func (r *drawnRun) did(ds driver.Effects) {
+func (r *randomRun) did(ds driver.Effects) {
 	for _, f := range ds.Frames() {
 		if f.Durable() {
 			r.heads[f.Obj()] = f
@@ -57,7 +57,7 @@ func (r *drawnRun) did(ds driver.Effects) {
 }
 
 // step performs a random action. mood names the scenario, which decides the faults.
-func (r *drawnRun) step(mood string) {
+func (r *randomRun) step(mood string) {
 	n, rand := r.n, r.n.T.Rand()
 	o := r.objs[rand.IntN(len(r.objs))]
 	head := r.heads[o.Addr]
@@ -97,7 +97,7 @@ func (r *drawnRun) step(mood string) {
 }
 
 // reply returns a random reply of the peer to head.
-func (r *drawnRun) reply(o *driver.Object, head *wire.Frame) *wire.Frame {
+func (r *randomRun) reply(o *driver.Object, head *wire.Frame) *wire.Frame {
 	switch rand := r.n.T.Rand(); rand.IntN(8) {
 	case 0:
 		return wire.BounceOf(head, "app_error")
@@ -117,7 +117,7 @@ func (r *drawnRun) reply(o *driver.Object, head *wire.Frame) *wire.Frame {
 }
 
 // settle adds up the new measurements and reports whether the totals match the stored outbox.
-func (r *drawnRun) settle() bool {
+func (r *randomRun) settle() bool {
 	t, got := r.n.T, r.n.Signals()
 	r.enqueued += got.Count("substrate.ops.enqueued")
 	r.acked += got.Count("substrate.ops.acked")
@@ -144,7 +144,7 @@ func (r *drawnRun) settle() bool {
 }
 
 // drain acks everything, which empties the outbox.
-func (r *drawnRun) drain() {
+func (r *randomRun) drain() {
 	if r.n.Conn != "" {
 		r.n.Disconnect()
 	}

@@ -15,13 +15,13 @@ func nodeOutboxCases() []conformance.Case {
 	ladder := slices.Clip(suitedef.Laws("SUBSTRATE-OUTBOX-005"))
 	return []conformance.Case{
 		driver.Case("outbox/ladder", "an op that is not acked goes out at 0, 10, 30 and 70 s, and at 130 s the connection ends",
-			suitedef.Laws("SUBSTRATE-OUTBOX-005", "SUBSTRATE-OUTBOX-004", "SUBSTRATE-OUTBOX-006"), nil, checkLadder),
+			suitedef.Laws("SUBSTRATE-OUTBOX-005", "SUBSTRATE-OUTBOX-004", "SUBSTRATE-OUTBOX-006"), nil, checkResendSchedule),
 		driver.Case("outbox/ladder-of-an-answer", "an answer has the same schedule", append(ladder, "SUBSTRATE-ANSWER-002"), nil, func(t *driver.T) {
 			n := t.Connected(driver.Setup{})
 			o := n.Object("session")
 			d := n.Single("", "an open is delivered", n.Gets(o.Make("open", "")), driver.DidDeliver)
 			n.Accept(d)
-			rungs(t, n, "accept", 0, 10_000, 30_000, 70_000)
+			checkResendTimes(t, n, "accept", 0, 10_000, 30_000, 70_000)
 		}),
 		driver.Case("outbox/ladder-begins-anew-with-a-connection", "a reconnect resets the schedule",
 			append(ladder, "SUBSTRATE-RECONNECT-003"), nil, func(t *driver.T) {
@@ -98,20 +98,20 @@ func nodeOutboxCases() []conformance.Case {
 	}
 }
 
-// rungs checks that a frame is resent at exactly these times, in ms. at[0] is the transmission that has just happened.
-func rungs(t *driver.T, n *driver.Node, kind string, at ...int64) {
+// checkResendTimes checks that a frame is resent at exactly these times, in ms. at[0] is the transmission that has just happened.
+func checkResendTimes(t *driver.T, n *driver.Node, kind string, at ...int64) {
 	for i := 1; i < len(at); i++ {
 		n.Silent("SUBSTRATE-OUTBOX-005", fmt.Sprintf("nothing is sent before %d ms", at[i]), n.Advance(at[i]-at[i-1]-1))
 		n.Sent("SUBSTRATE-OUTBOX-005", fmt.Sprintf("it goes out at %d ms", at[i]), n.Advance(1), kind)
 	}
 }
 
-func checkLadder(t *driver.T) {
+func checkResendSchedule(t *driver.T) {
 	n := t.Connected(driver.Setup{})
 	o := n.Theirs("session")
 	first := n.Sent("", "a send is sent", n.Send(o.Addr, "a").Did, "send")
 	began := len(n.All)
-	rungs(t, n, "send", 0, 10_000, 30_000, 70_000)
+	checkResendTimes(t, n, "send", 0, 10_000, 30_000, 70_000)
 	n.Silent("SUBSTRATE-OUTBOX-005", "the last one has 60 s", n.Advance(59_999))
 	end := n.Single("SUBSTRATE-OUTBOX-005", "at 130 s the connection is ended", n.Advance(1), driver.DidEnd)
 	t.Equal("SUBSTRATE-OUTBOX-005", "the close code", 4008, end.Close)

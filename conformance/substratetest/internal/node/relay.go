@@ -108,8 +108,8 @@ func relayCase(name, title string, laws, options []string, do func(*driver.T)) c
 
 // nodeRelayCases test how an edge stores ops in its sink.
 func nodeRelayCases() []conformance.Case {
-	return slices.Concat(edgeCases(), swapCases(), chainCases(), sideCases(), ackedCases(), failedCases(), rolledBackCases(), unrolledCases(), clearedCases(),
-		replayCases(), forgettingCases(), overdueCases(), strandedCases(), formCases())
+	return slices.Concat(edgeCases(), swapCases(), chainCases(), sideCases(), ackedCases(), failedCases(), rolledBackCases(), failedReplayCases(), clearedCases(),
+		replayCases(), forgettingCases(), overdueCases(), disconnectedCallCases(), formCases())
 }
 
 // edgeCases test that an edge needs no state of its own.

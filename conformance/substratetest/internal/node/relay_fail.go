@@ -114,8 +114,8 @@ func rolledBackCases() (out []conformance.Case) {
 	return out
 }
 
-// unrolledCases test that a failed store call for a duplicate does not roll back past stored ops.
-func unrolledCases() []conformance.Case {
+// failedReplayCases test that a failed store call for a duplicate does not roll back past stored ops.
+func failedReplayCases() []conformance.Case {
 	back := suitedef.Laws("SUBSTRATE-RELAY-005", "SUBSTRATE-RELAY-004")
 	return []conformance.Case{
 		relayCase("replay-that-fails", "a replay of a stored op that fails takes nothing back", back, nil, func(t *driver.T) {

@@ -109,8 +109,8 @@ func overdueCases() []conformance.Case {
 	}
 }
 
-// strandedCases test store calls whose connection ends, and the limit on queued ops.
-func strandedCases() []conformance.Case {
+// disconnectedCallCases test store calls whose connection ends, and the limit on queued ops.
+func disconnectedCallCases() []conformance.Case {
 	late := suitedef.Laws("SUBSTRATE-RELAY-008")
 	return []conformance.Case{
 		relayCase("result-after-the-connection-has-gone", "the result of an op whose connection has gone acks nothing", late, nil, func(t *driver.T) {

@@ -12,7 +12,7 @@ import (
 
 func ackCases() []conformance.Case {
 	stale := func(name, title string, change func(s *wire.T, ack *wire.Frame) *wire.Frame) conformance.Case {
-		return one("ack/stale-"+name, "an ack with another "+title+" frees nothing and is harmless", suitedef.Laws("SUBSTRATE-ACK-004"), nil, func(s *wire.T) {
+		return peerCase("ack/stale-"+name, "an ack with another "+title+" frees nothing and is harmless", suitedef.Laws("SUBSTRATE-ACK-004"), nil, func(s *wire.T) {
 			o := manual(s)
 			l := o.Party.Link
 			a, b := o.Make("req", []byte("a")), o.Make("req", []byte("b"))
@@ -25,7 +25,7 @@ func ackCases() []conformance.Case {
 		})
 	}
 	return []conformance.Case{
-		one("ack/echo", "receipts of 1 to 64 octets come back as they are, with obj, objKind and id", suitedef.Laws("SUBSTRATE-ACK-003"), nil, func(s *wire.T) {
+		peerCase("ack/echo", "receipts of 1 to 64 octets come back as they are, with obj, objKind and id", suitedef.Laws("SUBSTRATE-ACK-003"), nil, func(s *wire.T) {
 			p := s.Peer()
 			on := []*wire.Object{p.Live("session", s.Accepted()), p.Live("queue", s.Accepted())}
 			const reason = "an ack carries the obj, objKind, id and receipt of what it acks"
@@ -37,7 +37,7 @@ func ackCases() []conformance.Case {
 				s.Equal("SUBSTRATE-ACK-003", reason, fmt.Sprint(want.Obj(), want.ObjKind(), want.ID(), want.Receipt()), fmt.Sprint(got.Obj(), got.ObjKind(), got.ID(), got.Receipt()))
 			}
 		}),
-		one("ack/receipt-of-the-copy", "a copy with another receipt is acked with that one", suitedef.Laws("SUBSTRATE-ACK-003", "SUBSTRATE-ACK-005"), nil, func(s *wire.T) {
+		peerCase("ack/receipt-of-the-copy", "a copy with another receipt is acked with that one", suitedef.Laws("SUBSTRATE-ACK-003", "SUBSTRATE-ACK-005"), nil, func(s *wire.T) {
 			o := s.Session()
 			f := o.Send("x")
 			for range 5 {
@@ -45,7 +45,7 @@ func ackCases() []conformance.Case {
 			}
 			o.Takes("SUBSTRATE-ACK-005", "a receipt is opaque", o.Make("send", nil).With("receipt", f.Receipt()))
 		}),
-		one("ack/before-the-handler-is-done", "an op is acked while its handler still works", suitedef.Laws("SUBSTRATE-ACK-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("ack/before-the-handler-is-done", "an op is acked while its handler still works", suitedef.Laws("SUBSTRATE-ACK-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			p := s.Peer()
 			a, b := p.Live("session", s.Accepted()), p.Live("session", s.Accepted())
 			word := s.Unique("word")
@@ -55,7 +55,7 @@ func ackCases() []conformance.Case {
 			}
 			b.Ask("", "the handler is let go", []byte("assay:free "+word), "res")
 		}),
-		one("ack/before-the-answer", "a req is acked while its answer is not known", suitedef.Laws("SUBSTRATE-ACK-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("ack/before-the-answer", "a req is acked while its answer is not known", suitedef.Laws("SUBSTRATE-ACK-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			p := s.Peer()
 			a, b := p.Live("session", s.Accepted()), p.Live("session", s.Accepted())
 			word := s.Unique("word")
@@ -64,11 +64,11 @@ func ackCases() []conformance.Case {
 			b.Ask("", "the handler is let go", []byte("assay:free "+word), "res")
 			p.Link.Answered("SUBSTRATE-ACK-001", "the answer comes when it is known", f, "res")
 		}),
-		one("ack/before-an-accept", "an open is acked although nobody answers it", suitedef.Laws("SUBSTRATE-ACK-001"), suitedef.Needs(wire.Silences), func(s *wire.T) {
+		peerCase("ack/before-an-accept", "an open is acked although nobody answers it", suitedef.Laws("SUBSTRATE-ACK-001"), suitedef.Needs(wire.Silences), func(s *wire.T) {
 			o := s.Peer().Name("session", s.PeerProfile().Silent)
 			o.Takes("SUBSTRATE-ACK-001", "the ack does not wait for accept or reject", o.Make("open", nil))
 		}),
-		one("ack/never-of-what-is-refused", "what is refused or waits is not acked", suitedef.Laws("SUBSTRATE-ACK-002"), nil, func(s *wire.T) {
+		peerCase("ack/never-of-what-is-refused", "what is refused or waits is not acked", suitedef.Laws("SUBSTRATE-ACK-002"), nil, func(s *wire.T) {
 			o := s.Session()
 			l := o.Party.Link
 			for _, f := range []*wire.Frame{
@@ -85,7 +85,7 @@ func ackCases() []conformance.Case {
 		}),
 		stale("id", "id", func(s *wire.T, f *wire.Frame) *wire.Frame { return f.With("id", s.Unique("i")) }),
 		stale("object", "object", func(s *wire.T, f *wire.Frame) *wire.Frame { return f.With("obj", s.Unique("nobody")) }),
-		one("ack/of-what-was-not-sent", "an ack of a row that waits does not free it", suitedef.Laws("SUBSTRATE-ACK-004"), nil, func(s *wire.T) {
+		peerCase("ack/of-what-was-not-sent", "an ack of a row that waits does not free it", suitedef.Laws("SUBSTRATE-ACK-004"), nil, func(s *wire.T) {
 			o := manual(s)
 			l := o.Party.Link
 			a, b := o.Make("req", []byte("a")), o.Make("req", []byte("b"))
@@ -95,7 +95,7 @@ func ackCases() []conformance.Case {
 			l.Posts(wire.AckOf(head).With("id", b.ID()), wire.AckOf(head).With("id", b.ID()).With("receipt", s.Octets(16)), wire.AckOf(head))
 			l.Expect("SUBSTRATE-ACK-004", "a row that was never sent is not freed by an ack", "the answer to "+b.ID(), wire.IsAnswer(b.ID()))
 		}),
-		one("ack/repeated", "acks that come again are harmless", suitedef.Laws("SUBSTRATE-ACK-004"), nil, func(s *wire.T) {
+		peerCase("ack/repeated", "acks that come again are harmless", suitedef.Laws("SUBSTRATE-ACK-004"), nil, func(s *wire.T) {
 			o := manual(s)
 			l := o.Party.Link
 			var before *wire.Frame
@@ -112,14 +112,14 @@ func ackCases() []conformance.Case {
 			}
 			l.Never("SUBSTRATE-ACK-004", "nothing is sent for an ack", func(f *wire.Frame) bool { return f.Kind() == "err" || f.Durable() })
 		}),
-		one("ack/of-nothing", "acks that nobody waits for are neither acked nor refused", suitedef.Laws("SUBSTRATE-ACK-007", "SUBSTRATE-BOUNCE-003"), nil, func(s *wire.T) {
+		peerCase("ack/of-nothing", "acks that nobody waits for are neither acked nor refused", suitedef.Laws("SUBSTRATE-ACK-007", "SUBSTRATE-BOUNCE-003"), nil, func(s *wire.T) {
 			o := s.Session()
 			l := o.Party.Link
 			f := wire.NewFrame("kind", "ack", "obj", o.Addr, "objKind", o.Kind, "id", s.Unique("i"), "receipt", s.Octets(16))
 			l.Posts(f, f.With("obj", s.Unique("nobody")), f.With("obj", "No"), f.With("objKind", "queue"), f.With("objKind", "state"))
 			l.Never("SUBSTRATE-ACK-007", "an ack is not acked or bounced", func(f *wire.Frame) bool { return f.Kind() == "ack" || f.Kind() == "err" })
 		}),
-		one("ack/has-no-seq", "acks have no seq and take none", suitedef.Laws("SUBSTRATE-ACK-007"), nil, func(s *wire.T) {
+		peerCase("ack/has-no-seq", "acks have no seq and take none", suitedef.Laws("SUBSTRATE-ACK-007"), nil, func(s *wire.T) {
 			o := s.Session()
 			for n := range 5 {
 				o.Send("x")
@@ -130,7 +130,7 @@ func ackCases() []conformance.Case {
 				s.Check(f.Kind() != "ack" || !f.Has("seq"), "SUBSTRATE-ACK-007", "acks are unsequenced", "no seq", f.String())
 			}
 		}),
-		one("ack/lost", "an op whose ack was lost is acked again on the next connection and handed over once", suitedef.Laws("SUBSTRATE-ACK-006", "SUBSTRATE-RECONNECT-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("ack/lost", "an op whose ack was lost is acked again on the next connection and handed over once", suitedef.Laws("SUBSTRATE-ACK-006", "SUBSTRATE-RECONNECT-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			f := o.Make("send", []byte("once"))
 			for range 5 {
@@ -142,7 +142,7 @@ func ackCases() []conformance.Case {
 			o.Takes("SUBSTRATE-ACK-006", "the receiver dedupes the redelivery and acks it again", f)
 			s.Equal("SUBSTRATE-RECONNECT-001", "delivered exactly once", []string{wire.LogLine(f)}, o.Handed("send"))
 		}),
-		one("ack/this-connection-only", "an ack does not come on another connection than its op", suitedef.Laws("SUBSTRATE-ACK-007"), nil, func(s *wire.T) {
+		peerCase("ack/this-connection-only", "an ack does not come on another connection than its op", suitedef.Laws("SUBSTRATE-ACK-007"), nil, func(s *wire.T) {
 			o := s.Session()
 			f := o.Make("send", nil)
 			o.Party.Link.Post(f)
@@ -151,7 +151,7 @@ func ackCases() []conformance.Case {
 			l.Never("SUBSTRATE-ACK-007", "an ack is sent only on the connection on which its op came", wire.IsAck(f.ID()))
 			o.Takes("SUBSTRATE-ACK-007", "what is sent again is acked here", f)
 		}),
-		one("ack/receipts-of-the-target", "receipts of the target have 16 octets and differ", suitedef.Laws("SUBSTRATE-ACK-005"), nil, func(s *wire.T) {
+		peerCase("ack/receipts-of-the-target", "receipts of the target have 16 octets and differ", suitedef.Laws("SUBSTRATE-ACK-005"), nil, func(s *wire.T) {
 			o := s.Session()
 			var seen []string
 			for range 30 {

@@ -14,7 +14,7 @@ const goodAddress = "abcdefghijklmnopqrstuvwxyz0123456789._/-"
 
 func addrCases() []conformance.Case {
 	out := []conformance.Case{
-		one("addr/octets", "of the octets below 128 each is valid or not in an address, as the charset says",
+		peerCase("addr/octets", "of the octets below 128 each is valid or not in an address, as the charset says",
 			suitedef.Laws("SUBSTRATE-ADDR-001", "SUBSTRATE-ADDR-002"), nil, func(s *wire.T) {
 				l := s.Peer().Link
 				for c := range 128 {
@@ -30,7 +30,7 @@ func addrCases() []conformance.Case {
 					l.Bounced(law, fmt.Sprintf("the octet %#x in an address", c), f, code)
 				}
 			}),
-		one("addr/lengths", "an address has 1 to 128 octets", suitedef.Laws("SUBSTRATE-ADDR-001"), nil, func(s *wire.T) {
+		peerCase("addr/lengths", "an address has 1 to 128 octets", suitedef.Laws("SUBSTRATE-ADDR-001"), nil, func(s *wire.T) {
 			l := s.Peer().Link
 			for n, code := range map[int]string{0: "bad_address", 1: "no_such_object", 127: "no_such_object", 128: "no_such_object", 129: "bad_address", 4000: "bad_address"} {
 				f := sendTo(s, strings.Repeat("a", n))
@@ -38,7 +38,7 @@ func addrCases() []conformance.Case {
 				l.Bounced("SUBSTRATE-ADDR-001", fmt.Sprintf("an address of %d octets", n), f, code)
 			}
 		}),
-		one("addr/whole-token", "the whole address has to be valid", suitedef.Laws("SUBSTRATE-ADDR-001"), nil, func(s *wire.T) {
+		peerCase("addr/whole-token", "the whole address has to be valid", suitedef.Laws("SUBSTRATE-ADDR-001"), nil, func(s *wire.T) {
 			l := s.Peer().Link
 			for _, addr := range []string{"a\n", "\na", "a b", "a\x00", "Abc", "abC", "ä", "aä", "日本", "a\u0301", "a:b", "a*", "a#", "a+"} {
 				f := sendTo(s, addr)
@@ -46,14 +46,14 @@ func addrCases() []conformance.Case {
 				l.Bounced("SUBSTRATE-ADDR-001", fmt.Sprintf("the address %q", addr), f, "bad_address")
 			}
 		}),
-		one("addr/longest", "an object whose address has 128 octets can be opened", suitedef.Laws("SUBSTRATE-ADDR-001"), nil, func(s *wire.T) {
+		peerCase("addr/longest", "an object whose address has 128 octets can be opened", suitedef.Laws("SUBSTRATE-ADDR-001"), nil, func(s *wire.T) {
 			p := s.Peer()
 			o := p.Name("session", s.Accepted())
 			o.Addr += strings.Repeat("/._-", 32)[:128-len(o.Addr)]
 			o.Opened("SUBSTRATE-ADDR-001", "an address of 128 octets is valid")
 			o.Takes("SUBSTRATE-ADDR-001", "an address of 128 octets is valid", o.Make("send", nil))
 		}),
-		one("addr/near-misses", "addresses that nearly match are different objects", suitedef.Laws("SUBSTRATE-ADDR-004"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("addr/near-misses", "addresses that nearly match are different objects", suitedef.Laws("SUBSTRATE-ADDR-004"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			p := s.Peer()
 			base := p.Name("session", s.Accepted())
 			const reason = "addresses are matched octet by octet and never parsed"
@@ -72,7 +72,7 @@ func addrCases() []conformance.Case {
 			}
 			s.Equal("SUBSTRATE-ADDR-004", reason, want, got)
 		}),
-		one("addr/close-of-a-near-miss", "closing an object leaves those with longer names alone", suitedef.Laws("SUBSTRATE-ADDR-004"), nil, func(s *wire.T) {
+		peerCase("addr/close-of-a-near-miss", "closing an object leaves those with longer names alone", suitedef.Laws("SUBSTRATE-ADDR-004"), nil, func(s *wire.T) {
 			p := s.Peer()
 			a := p.Live("session", s.Accepted())
 			b := &wire.Object{Party: p, Addr: a.Addr + "/b", Kind: "session"}
@@ -80,7 +80,7 @@ func addrCases() []conformance.Case {
 			a.Takes("", "a close is acked", a.Make("close", nil))
 			b.Takes("SUBSTRATE-ADDR-004", "there is no parent", b.Make("send", nil))
 		}),
-		one("addr/kind-is-not-in-the-name", "the kind of an object is that of the envelope, whatever it is called", suitedef.Laws("SUBSTRATE-ADDR-005"), nil, func(s *wire.T) {
+		peerCase("addr/kind-is-not-in-the-name", "the kind of an object is that of the envelope, whatever it is called", suitedef.Laws("SUBSTRATE-ADDR-005"), nil, func(s *wire.T) {
 			p := s.Peer()
 			a, b := p.Name("session", s.Accepted()), p.Name("queue", s.Accepted())
 			a.Addr, b.Addr = a.Addr+"/queue", b.Addr+"/session"
@@ -92,7 +92,7 @@ func addrCases() []conformance.Case {
 			p.Link.Post(f)
 			p.Link.Bounced("SUBSTRATE-ADDR-005", reason, f, "unsupported")
 		}),
-		one("addr/opens-nothing", "an open of a bad address opens nothing and moves nothing", suitedef.Laws("SUBSTRATE-ADDR-002", "SUBSTRATE-ADDR-003"), nil, func(s *wire.T) {
+		peerCase("addr/opens-nothing", "an open of a bad address opens nothing and moves nothing", suitedef.Laws("SUBSTRATE-ADDR-002", "SUBSTRATE-ADDR-003"), nil, func(s *wire.T) {
 			o := s.Session()
 			l := o.Party.Link
 			for code, addr := range map[string]string{"routing_not_supported": o.Addr + "@host", "bad_address": o.Addr + "!"} {
@@ -114,7 +114,7 @@ func addrCases() []conformance.Case {
 		{"with-spaces", " @ "},
 		{"not-ascii", "ä@b"},
 	} {
-		out = append(out, one("addr/at-"+addr.name, "an @ in an address is routing_not_supported: "+addr.name, suitedef.Laws("SUBSTRATE-ADDR-002", "SUBSTRATE-ADDR-003"), nil, func(s *wire.T) {
+		out = append(out, peerCase("addr/at-"+addr.name, "an @ in an address is routing_not_supported: "+addr.name, suitedef.Laws("SUBSTRATE-ADDR-002", "SUBSTRATE-ADDR-003"), nil, func(s *wire.T) {
 			l := s.Peer().Link
 			f := sendTo(s, addr.text)
 			l.Post(f)
@@ -123,7 +123,7 @@ func addrCases() []conformance.Case {
 		}))
 	}
 	for _, kind := range []string{"open", "close", "send", "req", "accept", "reject", "res", "end"} {
-		out = append(out, one("addr/bad-in-"+kind, "a bad address in "+kind+" is refused and not echoed", suitedef.Laws("SUBSTRATE-ADDR-003", "SUBSTRATE-BOUNCE-001"), nil, func(s *wire.T) {
+		out = append(out, peerCase("addr/bad-in-"+kind, "a bad address in "+kind+" is refused and not echoed", suitedef.Laws("SUBSTRATE-ADDR-003", "SUBSTRATE-BOUNCE-001"), nil, func(s *wire.T) {
 			l := s.Peer().Link
 			f := sendTo(s, "Bad Address").With("kind", kind)
 			if kind == "reject" {

@@ -41,7 +41,7 @@ func outcomes(p *wire.Party, law, reason, addr string, want ...string) {
 
 func answerCases() []conformance.Case {
 	return []conformance.Case{
-		one("answer/after-reconnects", "an answer comes on whichever connection there is", suitedef.Laws("SUBSTRATE-ANSWER-001", "SUBSTRATE-RECONNECT-002"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("answer/after-reconnects", "an answer comes on whichever connection there is", suitedef.Laws("SUBSTRATE-ANSWER-001", "SUBSTRATE-RECONNECT-002"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			p := s.Peer()
 			for n := range 4 {
 				a, b := p.Live("session", s.Accepted()), p.Live("session", s.Accepted())
@@ -55,7 +55,7 @@ func answerCases() []conformance.Case {
 				p.Link.Answered("SUBSTRATE-ANSWER-001", "an answer is keyed to its id and comes on whichever connection there is", f, "res")
 			}
 		}),
-		one("answer/accept-after-a-reconnect", "an open that was acked on a lost connection is answered on the next", suitedef.Laws("SUBSTRATE-ANSWER-001", "SUBSTRATE-VERB-001"), nil, func(s *wire.T) {
+		peerCase("answer/accept-after-a-reconnect", "an open that was acked on a lost connection is answered on the next", suitedef.Laws("SUBSTRATE-ANSWER-001", "SUBSTRATE-VERB-001"), nil, func(s *wire.T) {
 			o := s.Peer().Name("session", s.Accepted())
 			f := o.Make("open", nil)
 			o.Party.Link.AutoAck = false
@@ -66,7 +66,7 @@ func answerCases() []conformance.Case {
 			o.Party.Link.Answered("SUBSTRATE-ANSWER-001", "the answer comes on whichever connection there is", f, "accept")
 			o.Takes("SUBSTRATE-VERB-001", "and the object is live", o.Make("send", nil))
 		}),
-		one("answer/restart", "an answer that was queued before a restart of the target comes after it", suitedef.Laws("SUBSTRATE-ANSWER-002"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("answer/restart", "an answer that was queued before a restart of the target comes after it", suitedef.Laws("SUBSTRATE-ANSWER-002"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := manual(s)
 			a, b := o.Make("req", []byte("a")), o.Make("req", []byte("b"))
 			o.Party.Link.Posts(a, b)
@@ -76,7 +76,7 @@ func answerCases() []conformance.Case {
 			o.Party.Link.Answered("SUBSTRATE-ANSWER-002", "answers are durable", a, "res")
 			o.Party.Link.Answered("SUBSTRATE-ANSWER-002", "answers are durable", b, "res")
 		}),
-		one("answer/same-id-as-an-op", "an answer and an op of one id are two things", suitedef.Laws("SUBSTRATE-ANSWER-003"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("answer/same-id-as-an-op", "an answer and an op of one id are two things", suitedef.Laws("SUBSTRATE-ANSWER-003"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			asked := asked(o, "why")
 			own := o.Takes("SUBSTRATE-ANSWER-003", "an op has the id of an op of the other side", o.Make("send", []byte("mine")).With("id", asked.ID()))
@@ -84,7 +84,7 @@ func answerCases() []conformance.Case {
 			outcomes(o.Party, "SUBSTRATE-ANSWER-003", "nothing is swallowed", o.Addr, "req ok")
 			s.Equal("SUBSTRATE-ANSWER-003", "nothing is swallowed", []string{wire.LogLine(own)}, o.Handed("send"))
 		}),
-		one("answer/frees-the-op", "an answer without an ack frees the op, and the next one goes out", suitedef.Laws("SUBSTRATE-ANSWER-004"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("answer/frees-the-op", "an answer without an ack frees the op, and the next one goes out", suitedef.Laws("SUBSTRATE-ANSWER-004"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			l := o.Party.Link
 			l.Fence()
@@ -110,9 +110,9 @@ func answerCases() []conformance.Case {
 				l.Acks(got)
 			}
 			l.Post(wire.AckOf(asked))
-			comeAgain(o.Party).Never("SUBSTRATE-ANSWER-004", "there is no resend of it", wire.HasID(asked.ID()))
+			reconnectManual(o.Party).Never("SUBSTRATE-ANSWER-004", "there is no resend of it", wire.HasID(asked.ID()))
 		}),
-		one("answer/first-decides", "of two answers the first decides, and both are acked", suitedef.Laws("SUBSTRATE-ANSWER-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("answer/first-decides", "of two answers the first decides, and both are acked", suitedef.Laws("SUBSTRATE-ANSWER-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			asked := asked(o, "why")
 			o.Takes("SUBSTRATE-ANSWER-001", "an answer is acked", o.Answer("res", asked, []byte("yes")))
@@ -120,7 +120,7 @@ func answerCases() []conformance.Case {
 			o.Takes("SUBSTRATE-ANSWER-001", "a later answer is acked and ignored", o.Answer("res", asked, []byte("no")))
 			outcomes(o.Party, "SUBSTRATE-ANSWER-001", "one settlement", o.Addr, "req ok")
 		}),
-		one("answer/replayed", "an answer that comes again settles nothing again", suitedef.Laws("SUBSTRATE-ANSWER-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("answer/replayed", "an answer that comes again settles nothing again", suitedef.Laws("SUBSTRATE-ANSWER-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			answer := o.Answer("end", asked(o, "why"), nil)
 			for range 4 {
@@ -131,7 +131,7 @@ func answerCases() []conformance.Case {
 			o.Takes("SUBSTRATE-ANSWER-001", "on another connection too", answer)
 			outcomes(o.Party, "SUBSTRATE-ANSWER-001", "one settlement", o.Addr, "req ok")
 		}),
-		one("answer/orphans", "answers to nothing are acked, refuse nothing and open nothing", suitedef.Laws("SUBSTRATE-ANSWER-005"), nil, func(s *wire.T) {
+		peerCase("answer/orphans", "answers to nothing are acked, refuse nothing and open nothing", suitedef.Laws("SUBSTRATE-ANSWER-005"), nil, func(s *wire.T) {
 			o := s.Session()
 			for _, kind := range []string{"accept", "res", "end", "reject", "err"} {
 				f := o.Make(kind, nil)
@@ -142,7 +142,7 @@ func answerCases() []conformance.Case {
 			}
 			o.Ask("SUBSTRATE-ANSWER-005", "it changes no object", nil, "res")
 		}),
-		one("answer/accept-opens-nothing", "an accept that nobody waits for opens no object", suitedef.Laws("SUBSTRATE-ANSWER-005"), nil, func(s *wire.T) {
+		peerCase("answer/accept-opens-nothing", "an accept that nobody waits for opens no object", suitedef.Laws("SUBSTRATE-ANSWER-005"), nil, func(s *wire.T) {
 			p := s.Peer()
 			o := p.Name("session", s.Accepted())
 			p.Link.Post(o.Make("accept", nil))
@@ -150,7 +150,7 @@ func answerCases() []conformance.Case {
 			p.Link.Post(f)
 			p.Link.Bounced("SUBSTRATE-ANSWER-005", "no live object appears", f, "no_such_object")
 		}),
-		one("answer/close-fails-what-waits", "a close rejects what the target still waits for", suitedef.Laws("SUBSTRATE-ANSWER-006"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("answer/close-fails-what-waits", "a close rejects what the target still waits for", suitedef.Laws("SUBSTRATE-ANSWER-006"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			asked := asked(o, "why")
 			o.Takes("", "a close is acked", o.Make("close", nil))
@@ -160,7 +160,7 @@ func answerCases() []conformance.Case {
 			got := o.Party.Link.Expect("SUBSTRATE-ANSWER-006", "a later answer is an orphan or bounced closed", "ack or err closed", wire.HasID(late.ID()))
 			s.Check(got.Kind() == "ack" || got.Bounce() && got.Code() == "closed", "SUBSTRATE-ANSWER-006", "a later answer is an orphan or bounced closed", "ack or err closed", got.String())
 		}),
-		one("answer/own-open-accepted", "the target opens, and the suite accepts", suitedef.Laws("SUBSTRATE-VERB-001", "SUBSTRATE-OBJ-002"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("answer/own-open-accepted", "the target opens, and the suite accepts", suitedef.Laws("SUBSTRATE-VERB-001", "SUBSTRATE-OBJ-002"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			p := s.Peer()
 			o := opening(p, "session")
 			o.Takes("SUBSTRATE-VERB-001", "an accept is acked", o.Answer("accept", o.Open, nil))
@@ -168,7 +168,7 @@ func answerCases() []conformance.Case {
 			o.Ask("SUBSTRATE-OBJ-002", "the object exists on both sides", nil, "res")
 			o.Takes("SUBSTRATE-OBJ-002", "who has accepted it takes part in it, and may close it", o.Make("close", nil))
 		}),
-		one("answer/own-open-rejected", "the target opens, and the suite rejects", suitedef.Laws("SUBSTRATE-VERB-001", "SUBSTRATE-OBJ-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("answer/own-open-rejected", "the target opens, and the suite rejects", suitedef.Laws("SUBSTRATE-VERB-001", "SUBSTRATE-OBJ-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			p := s.Peer()
 			o := opening(p, "queue")
 			o.Takes("SUBSTRATE-VERB-001", "a reject is acked", o.Answer("reject", o.Open, nil).With("code", "app_error"))

@@ -33,13 +33,13 @@ func refusedWith(l *wire.Link, law, reason string, proof []byte) {
 
 func authCases() []conformance.Case {
 	wrong := func(name, title string, laws []string, proof func(s *wire.T, l *wire.Link) []byte) conformance.Case {
-		return one("auth/"+name, title+" is refused", laws, suitedef.Needs(wire.Keys), func(s *wire.T) {
+		return peerCase("auth/"+name, title+" is refused", laws, suitedef.Needs(wire.Keys), func(s *wire.T) {
 			l := proving(s)
 			refusedWith(l, laws[0], title+" is refused", proof(s, l))
 		})
 	}
 	out := []conformance.Case{
-		one("auth/mutual", "both sides prove that they have the key, and the connection is served", suitedef.Laws("SUBSTRATE-AUTH-004", "SUBSTRATE-AUTH-006", "SUBSTRATE-AUTH-007"), suitedef.Needs(wire.Keys), func(s *wire.T) {
+		peerCase("auth/mutual", "both sides prove that they have the key, and the connection is served", suitedef.Laws("SUBSTRATE-AUTH-004", "SUBSTRATE-AUTH-006", "SUBSTRATE-AUTH-007"), suitedef.Needs(wire.Keys), func(s *wire.T) {
 			l := s.Party().Dial()
 			l.Hello(l.Offer())
 			l.Chosen("SUBSTRATE-AUTH-007", "hello, hello_ok, challenge, response, proof, ready, ready")
@@ -65,7 +65,7 @@ func authCases() []conformance.Case {
 			return g.Proof(l.Party.Key, "dialer")
 		}),
 		wrong("plain-hash", "a proof without the key", suitedef.Laws("SUBSTRATE-AUTH-006"), func(_ *wire.T, l *wire.Link) []byte { return l.Handshake.TranscriptHash }),
-		one("auth/any-bit", "a proof with any one bit changed is refused", suitedef.Laws("SUBSTRATE-AUTH-006"), suitedef.Needs(wire.Keys), func(s *wire.T) {
+		peerCase("auth/any-bit", "a proof with any one bit changed is refused", suitedef.Laws("SUBSTRATE-AUTH-006"), suitedef.Needs(wire.Keys), func(s *wire.T) {
 			for _, bit := range []int{0, 7, 100, 128, 255} {
 				l := proving(s)
 				proof := l.Handshake.Proof(l.Party.Key, "dialer")
@@ -73,7 +73,7 @@ func authCases() []conformance.Case {
 				refusedWith(l, "SUBSTRATE-AUTH-006", fmt.Sprintf("a proof whose bit %d is changed is refused", bit), proof)
 			}
 		}),
-		one("auth/replayed-proof", "a proof of an earlier connection is refused", suitedef.Laws("SUBSTRATE-AUTH-007", "SUBSTRATE-AUTH-005"), suitedef.Needs(wire.Keys), func(s *wire.T) {
+		peerCase("auth/replayed-proof", "a proof of an earlier connection is refused", suitedef.Laws("SUBSTRATE-AUTH-007", "SUBSTRATE-AUTH-005"), suitedef.Needs(wire.Keys), func(s *wire.T) {
 			p := s.Party()
 			first := p.Dial()
 			first.Greet("", "the connection becomes ready")
@@ -88,7 +88,7 @@ func authCases() []conformance.Case {
 			s.Check(!bytes.Equal(theirs, first.Handshake.Theirs), "SUBSTRATE-AUTH-007", "challenges are fresh for each attempt", "a new challenge", wire.ShortHex(theirs))
 			refusedWith(l, "SUBSTRATE-AUTH-005", "a proof is accepted on the connection whose transcript it covers alone", old)
 		}),
-		one("auth/challenge-sizes", "a challenge that has not 32 octets ends the handshake", suitedef.Laws("SUBSTRATE-AUTH-007"), suitedef.Needs(wire.Keys), func(s *wire.T) {
+		peerCase("auth/challenge-sizes", "a challenge that has not 32 octets ends the handshake", suitedef.Laws("SUBSTRATE-AUTH-007"), suitedef.Needs(wire.Keys), func(s *wire.T) {
 			for _, n := range []int{0, 31, 33, 64} {
 				l := offering(s, func(wire.Fields) {})
 				l.Chosen("", "a hello is answered")
@@ -96,14 +96,14 @@ func authCases() []conformance.Case {
 				l.Ends("SUBSTRATE-AUTH-007", fmt.Sprintf("a challenge of %d octets", n), 4002, 4003)
 			}
 		}),
-		one("auth/proof-first", "a proof without a challenge ends the handshake", suitedef.Laws("SUBSTRATE-AUTH-007"), suitedef.Needs(wire.Keys), func(s *wire.T) {
+		peerCase("auth/proof-first", "a proof without a challenge ends the handshake", suitedef.Laws("SUBSTRATE-AUTH-007"), suitedef.Needs(wire.Keys), func(s *wire.T) {
 			l := offering(s, func(wire.Fields) {})
 			l.Chosen("", "a hello is answered")
 			l.Handshake.Mine, l.Handshake.Theirs = make([]byte, 32), make([]byte, 32)
 			l.Say(wire.Fields{"t": "proof", "proof": l.Handshake.Proof(l.Party.Key, "dialer")})
 			l.Ends("SUBSTRATE-AUTH-007", "the messages come in their order", 4002, 4003, 4004)
 		}),
-		one("auth/stranger", "a peer that nobody knows sees what one with the wrong key sees", suitedef.Laws("SUBSTRATE-AUTH-007", "SUBSTRATE-AUTH-008"), suitedef.Needs(wire.Keys, wire.Stranger), func(s *wire.T) {
+		peerCase("auth/stranger", "a peer that nobody knows sees what one with the wrong key sees", suitedef.Laws("SUBSTRATE-AUTH-007", "SUBSTRATE-AUTH-008"), suitedef.Needs(wire.Keys, wire.Stranger), func(s *wire.T) {
 			known, stranger := s.Party(), s.Party()
 			stranger.ID = wire.FillName(s.PeerProfile().Stranger, s.Unique("p"))
 			var views []string
@@ -131,29 +131,29 @@ func authCases() []conformance.Case {
 			l.Handshake.Theirs, _ = response["c"].([]byte)
 			refusedWith(l, "SUBSTRATE-AUTH-008", "the key is that of the claimed id: another peer's does not do", l.Handshake.Proof(known.Key, "dialer"))
 		}),
-		one("auth/none-against-keys", "who offers none alone to a target with keys is refused with 4002", suitedef.Laws("SUBSTRATE-AUTH-003"), suitedef.Needs(wire.Keys), func(s *wire.T) {
+		peerCase("auth/none-against-keys", "who offers none alone to a target with keys is refused with 4002", suitedef.Laws("SUBSTRATE-AUTH-003"), suitedef.Needs(wire.Keys), func(s *wire.T) {
 			offering(s, slot("auth", "none")).Ends("SUBSTRATE-AUTH-003", "none does not go with a real method", 4002)
 		}),
-		one("auth/no-downgrade", "who offers none before the real method gets the real method", suitedef.Laws("SUBSTRATE-AUTH-003", "SUBSTRATE-AUTH-002"), suitedef.Needs(wire.Keys), func(s *wire.T) {
+		peerCase("auth/no-downgrade", "who offers none before the real method gets the real method", suitedef.Laws("SUBSTRATE-AUTH-003", "SUBSTRATE-AUTH-002"), suitedef.Needs(wire.Keys), func(s *wire.T) {
 			l := offering(s, slot("auth", "none", wire.AuthHMAC))
 			l.Chosen("SUBSTRATE-AUTH-003", "a real method never offers none")
 			slots, _ := l.Handshake.OK["slots"].(map[string]any)
 			s.Equal("SUBSTRATE-AUTH-002", "what is advertised and what is run come from one value", wire.AuthHMAC, slots["auth"])
 			l.Finish("SUBSTRATE-AUTH-002", "and that is what runs")
 		}),
-		one("auth/keys-against-none", "who offers a real method alone to a target with none is refused with 4002", suitedef.Laws("SUBSTRATE-AUTH-003"), suitedef.Needs(wire.None), func(s *wire.T) {
+		peerCase("auth/keys-against-none", "who offers a real method alone to a target with none is refused with 4002", suitedef.Laws("SUBSTRATE-AUTH-003"), suitedef.Needs(wire.None), func(s *wire.T) {
 			l := s.Unproven().Dial()
 			hello := l.Offer()
 			slot("auth", wire.AuthHMAC)(hello)
 			l.Hello(hello)
 			l.Ends("SUBSTRATE-AUTH-003", "none does not go with a real method", 4002)
 		}),
-		one("auth/none", "with none both sides say the transcript in clear, and the connection is served", suitedef.Laws("SUBSTRATE-AUTH-006", "SUBSTRATE-HANDSHAKE-003"), suitedef.Needs(wire.None), func(s *wire.T) {
+		peerCase("auth/none", "with none both sides say the transcript in clear, and the connection is served", suitedef.Laws("SUBSTRATE-AUTH-006", "SUBSTRATE-HANDSHAKE-003"), suitedef.Needs(wire.None), func(s *wire.T) {
 			l := s.Unproven().Dial()
 			l.Greet("SUBSTRATE-HANDSHAKE-003", "both ends have the same transcript")
 			l.Up("SUBSTRATE-AUTH-006", "and the connection is served")
 		}),
-		one("auth/none-with-another-transcript", "with none a transcript that differs ends with 4002", suitedef.Laws("SUBSTRATE-AUTH-006"), suitedef.Needs(wire.None), func(s *wire.T) {
+		peerCase("auth/none-with-another-transcript", "with none a transcript that differs ends with 4002", suitedef.Laws("SUBSTRATE-AUTH-006"), suitedef.Needs(wire.None), func(s *wire.T) {
 			l := s.Unproven().Dial()
 			l.Hello(l.Offer())
 			l.Chosen("", "a hello is answered")
@@ -162,7 +162,7 @@ func authCases() []conformance.Case {
 			l.Say(wire.Fields{"t": "ready", "th": l.Handshake.TranscriptHash})
 			l.Ends("SUBSTRATE-AUTH-006", "a difference in the transcript closes 4002", 4002)
 		}),
-		one("auth/failure-leaves-nothing", "a failed proof disturbs neither the live connection nor what is in flight", suitedef.Laws("SUBSTRATE-AUTH-004", "SUBSTRATE-RECONNECT-004"), suitedef.Needs(wire.Keys), func(s *wire.T) {
+		peerCase("auth/failure-leaves-nothing", "a failed proof disturbs neither the live connection nor what is in flight", suitedef.Laws("SUBSTRATE-AUTH-004", "SUBSTRATE-RECONNECT-004"), suitedef.Needs(wire.Keys), func(s *wire.T) {
 			o := s.Session()
 			live := o.Party.Link
 			other := o.Party.Dial()
@@ -181,7 +181,7 @@ func authCases() []conformance.Case {
 func tamperCases() []conformance.Case {
 	var out []conformance.Case
 	for i, element := range []string{"version", "features", "auth", "seal", "sign", "codec", "scope", "connid"} {
-		out = append(out, one("auth/tampered-"+element, "a proof over another "+element+" is refused", suitedef.Laws("SUBSTRATE-HANDSHAKE-002", "SUBSTRATE-AUTH-004"), suitedef.Needs(wire.Keys), func(s *wire.T) {
+		out = append(out, peerCase("auth/tampered-"+element, "a proof over another "+element+" is refused", suitedef.Laws("SUBSTRATE-HANDSHAKE-002", "SUBSTRATE-AUTH-004"), suitedef.Needs(wire.Keys), func(s *wire.T) {
 			l := proving(s)
 			tuple := []any{1, []any{wire.PeerScope}, wire.AuthHMAC, "none", "none", "cbor", "peer", l.Handshake.ConnID}
 			tuple[i] = []any{2, []any{wire.PeerScope, "x"}, "none", "x", "x", "json", "connection", make([]byte, 16)}[i]
@@ -193,7 +193,7 @@ func tamperCases() []conformance.Case {
 	for name, side := range map[string]func(g *wire.Greeting) []byte{
 		"hello": func(g *wire.Greeting) []byte { return g.Hello }, "reply": func(g *wire.Greeting) []byte { return g.HelloOK },
 	} {
-		out = append(out, one("auth/tampered-"+name, "a proof over another "+name+" is refused", suitedef.Laws("SUBSTRATE-AUTH-006", "SUBSTRATE-AUTH-004"), suitedef.Needs(wire.Keys), func(s *wire.T) {
+		out = append(out, peerCase("auth/tampered-"+name, "a proof over another "+name+" is refused", suitedef.Laws("SUBSTRATE-AUTH-006", "SUBSTRATE-AUTH-004"), suitedef.Needs(wire.Keys), func(s *wire.T) {
 			l := proving(s)
 			octets := side(&l.Handshake)
 			octets[len(octets)-1] ^= 1
@@ -201,7 +201,7 @@ func tamperCases() []conformance.Case {
 			refusedWith(l, "SUBSTRATE-AUTH-006", "the transcript covers the octets of the "+name, l.Handshake.Proof(l.Party.Key, "dialer"))
 		}))
 	}
-	return append(out, one("auth/bound-to-the-key", "the proof is an HMAC, not a hash of key and transcript", suitedef.Laws("SUBSTRATE-AUTH-006"), suitedef.Needs(wire.Keys), func(s *wire.T) {
+	return append(out, peerCase("auth/bound-to-the-key", "the proof is an HMAC, not a hash of key and transcript", suitedef.Laws("SUBSTRATE-AUTH-006"), suitedef.Needs(wire.Keys), func(s *wire.T) {
 		l := proving(s)
 		mac := hmac.New(sha256.New, l.Party.Key)
 		mac.Write(l.Handshake.TranscriptHash)

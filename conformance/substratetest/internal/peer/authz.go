@@ -14,7 +14,7 @@ func authzVerbCases() []conformance.Case {
 	const noTrace = "a denied op leaves no trace and says nothing of the object"
 	var out []conformance.Case
 	for _, kind := range []string{"open", "close", "send", "req", "chunk", "accept", "reject", "res", "end"} {
-		out = append(out, one("authz/"+kind, "a denied "+kind+" gets one err unauthorized, once on each connection",
+		out = append(out, peerCase("authz/"+kind, "a denied "+kind+" gets one err unauthorized, once on each connection",
 			suitedef.Laws("SUBSTRATE-AUTHZ-002", "SUBSTRATE-AUTHZ-003", "SUBSTRATE-AUTHZ-004", "SUBSTRATE-AUTHZ-008"), suitedef.Needs(wire.Denials), func(s *wire.T) {
 				o := s.Peer().Name("session", s.PeerProfile().Denied)
 				f := o.At(kind, 1, nil)
@@ -41,7 +41,7 @@ func authzVerbCases() []conformance.Case {
 			}))
 	}
 	return append(out,
-		one("authz/opens-nothing", "a denied open opens nothing", suitedef.Laws("SUBSTRATE-AUTHZ-003"), suitedef.Needs(wire.Denials, wire.Commands), func(s *wire.T) {
+		peerCase("authz/opens-nothing", "a denied open opens nothing", suitedef.Laws("SUBSTRATE-AUTHZ-003"), suitedef.Needs(wire.Denials, wire.Commands), func(s *wire.T) {
 			o := s.Peer().Name("session", s.PeerProfile().Denied)
 			for range 3 {
 				f := o.Make("open", nil).With("cap", s.Octets(10))
@@ -50,7 +50,7 @@ func authzVerbCases() []conformance.Case {
 			}
 			s.Equal("SUBSTRATE-AUTHZ-003", "the application hears of nothing", []string(nil), o.Party.Handed(o.Addr))
 		}),
-		one("authz/establish", "a denied establish fails with unauthorized, a hundred times", suitedef.Laws("SUBSTRATE-AUTHZ-009"), suitedef.Needs(wire.Denials), func(s *wire.T) {
+		peerCase("authz/establish", "a denied establish fails with unauthorized, a hundred times", suitedef.Laws("SUBSTRATE-AUTHZ-009"), suitedef.Needs(wire.Denials), func(s *wire.T) {
 			o := s.Peer().Name("stream", s.PeerProfile().Denied)
 			for range 100 {
 				f := wire.NewFrame("kind", "establish", "obj", o.Addr, "objKind", "stream", "id", s.Unique("i"))
@@ -59,7 +59,7 @@ func authzVerbCases() []conformance.Case {
 				s.Check(got.Kind() == "establish_fail" && got.Code() == "unauthorized" && !got.Has("label"), "SUBSTRATE-AUTHZ-009", "a stream is no way around the gate", "establish_fail unauthorized", got.String())
 			}
 		}),
-		one("authz/stream-is-no-way-around", "objKind stream on an op does not pass the gate", suitedef.Laws("SUBSTRATE-AUTHZ-009", "SUBSTRATE-VERB-006"), suitedef.Needs(wire.Denials), func(s *wire.T) {
+		peerCase("authz/stream-is-no-way-around", "objKind stream on an op does not pass the gate", suitedef.Laws("SUBSTRATE-AUTHZ-009", "SUBSTRATE-VERB-006"), suitedef.Needs(wire.Denials), func(s *wire.T) {
 			o := s.Peer().Name("stream", s.PeerProfile().Denied)
 			for _, kind := range []string{"open", "send"} {
 				f := o.At(kind, 1, nil)
@@ -68,14 +68,14 @@ func authzVerbCases() []conformance.Case {
 			}
 			s.Check(o.Party.Link.Open(), "SUBSTRATE-AUTHZ-009", "the connection is served", "open", o.Party.Link.Heard())
 		}),
-		one("authz/not-offered", "ack, err and gap-repair resync are not offered to the gate", suitedef.Laws("SUBSTRATE-AUTHZ-008"), suitedef.Needs(wire.Denials), func(s *wire.T) {
+		peerCase("authz/not-offered", "ack, err and gap-repair resync are not offered to the gate", suitedef.Laws("SUBSTRATE-AUTHZ-008"), suitedef.Needs(wire.Denials), func(s *wire.T) {
 			o := s.Peer().Name("session", s.PeerProfile().Denied)
 			l := o.Party.Link
 			l.Posts(wire.AckOf(o.At("send", 1, nil)), wire.BounceOf(o.At("send", 1, nil), "closed"), wire.NewFrame("kind", "resync", "obj", o.Addr, "objKind", o.Kind, "fromSeq", 1))
 			l.Never("SUBSTRATE-AUTHZ-008", "ack, err and gap-repair resync are not offered to the gate", func(f *wire.Frame) bool { return f.Kind() == "err" })
 			o.Takes("SUBSTRATE-AUTHZ-008", "a durable err is not offered either: it is acked", o.At("err", 1, nil).With("code", "app_error"))
 		}),
-		one("authz/after-validation", "what is malformed is told so although the gate would deny it", suitedef.Laws("SUBSTRATE-AUTHZ-002", "SUBSTRATE-VERB-006"), suitedef.Needs(wire.Denials), func(s *wire.T) {
+		peerCase("authz/after-validation", "what is malformed is told so although the gate would deny it", suitedef.Laws("SUBSTRATE-AUTHZ-002", "SUBSTRATE-VERB-006"), suitedef.Needs(wire.Denials), func(s *wire.T) {
 			o := s.Peer().Name("session", s.PeerProfile().Denied)
 			for code, f := range map[string]*wire.Frame{
 				"bad_verb": o.At("propose", 1, nil), "routing_not_supported": o.At("send", 1, nil).With("obj", o.Addr+"@x"),
@@ -85,7 +85,7 @@ func authzVerbCases() []conformance.Case {
 				o.Party.Link.Bounced("SUBSTRATE-AUTHZ-002", "the gate comes after address and verb validation", f, code)
 			}
 		}),
-		one("authz/connection-lives", "denials leave the connection and other ops alone", suitedef.Laws("SUBSTRATE-AUTHZ-003"), suitedef.Needs(wire.Denials), func(s *wire.T) {
+		peerCase("authz/connection-lives", "denials leave the connection and other ops alone", suitedef.Laws("SUBSTRATE-AUTHZ-003"), suitedef.Needs(wire.Denials), func(s *wire.T) {
 			o := s.Session()
 			denied := o.Party.Name("session", s.PeerProfile().Denied)
 			for range 20 {
@@ -107,7 +107,7 @@ func authzLiveCases() []conformance.Case {
 		return o, func(verb string) { told.Ask("", "the gate is told", []byte("assay:"+verb+" "+o.Addr), "res") }
 	}
 	return []conformance.Case{
-		one("authz/live-object", "denied ops on a live object change nothing, wherever their seqs are", suitedef.Laws("SUBSTRATE-AUTHZ-003", "SUBSTRATE-AUTHZ-002"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("authz/live-object", "denied ops on a live object change nothing, wherever their seqs are", suitedef.Laws("SUBSTRATE-AUTHZ-003", "SUBSTRATE-AUTHZ-002"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o, tell := switched(s)
 			first := o.Send("before")
 			tell("deny")
@@ -126,7 +126,7 @@ func authzLiveCases() []conformance.Case {
 				o.Party.Link.Never("SUBSTRATE-AUTHZ-003", "a denied op has no row in the ledger that would have it acked", wire.HasID(f.ID()))
 			}
 		}),
-		one("authz/denied-close", "a denied close closes nothing", suitedef.Laws("SUBSTRATE-AUTHZ-003"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("authz/denied-close", "a denied close closes nothing", suitedef.Laws("SUBSTRATE-AUTHZ-003"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o, tell := switched(s)
 			tell("deny")
 			f := o.At("close", o.Seq+1, nil)
@@ -135,7 +135,7 @@ func authzLiveCases() []conformance.Case {
 			tell("allow")
 			o.Ask("SUBSTRATE-AUTHZ-003", "the object lives on", nil, "res")
 		}),
-		one("authz/denial-beats-dedupe", "an op that was taken is denied when it comes again and the gate has changed its mind", suitedef.Laws("SUBSTRATE-AUTHZ-012", "SUBSTRATE-DEDUPE-004"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("authz/denial-beats-dedupe", "an op that was taken is denied when it comes again and the gate has changed its mind", suitedef.Laws("SUBSTRATE-AUTHZ-012", "SUBSTRATE-DEDUPE-004"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o, tell := switched(s)
 			f := o.Send("once")
 			tell("deny")
@@ -145,7 +145,7 @@ func authzLiveCases() []conformance.Case {
 			o.Takes("SUBSTRATE-DEDUPE-004", "the ledger is asked before the tombstone of the denial: what was taken is acked once it is allowed again", f)
 			s.Equal("SUBSTRATE-AUTHZ-012", "it was delivered once", []string{wire.LogLine(f)}, o.Handed("send"))
 		}),
-		one("authz/cap", "the token of an open reaches the target as it is", suitedef.Laws("SUBSTRATE-AUTHZ-010"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("authz/cap", "the token of an open reaches the target as it is", suitedef.Laws("SUBSTRATE-AUTHZ-010"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			p := s.Peer()
 			for _, token := range [][]byte{nil, {}, {0}, s.Octets(32), s.Octets(4096), []byte(`{"scope":"*"}`)} {
 				o := p.Name("session", s.Accepted())

@@ -129,7 +129,7 @@ func vectors() []vector {
 func codecCases() []conformance.Case {
 	var out []conformance.Case
 	for _, v := range vectors() {
-		out = append(out, one("codec/"+v.name, "a frame is refused for "+v.title, suitedef.Laws(v.law, "SUBSTRATE-WIRE-006"), nil, func(s *wire.T) {
+		out = append(out, peerCase("codec/"+v.name, "a frame is refused for "+v.title, suitedef.Laws(v.law, "SUBSTRATE-WIRE-006"), nil, func(s *wire.T) {
 			o := s.Session()
 			o.Party.Link.Binary(v.spoil(o))
 			o.Party.Link.Ends(v.law, "decoding is strict and bounded: the connection ends for "+v.title, 4004)
@@ -138,7 +138,7 @@ func codecCases() []conformance.Case {
 		}))
 	}
 	return append(out,
-		one("codec/truncated", "a frame that is cut short at any octet is refused", suitedef.Laws("SUBSTRATE-CODEC-003", "SUBSTRATE-CODEC-005"), nil, func(s *wire.T) {
+		peerCase("codec/truncated", "a frame that is cut short at any octet is refused", suitedef.Laws("SUBSTRATE-CODEC-003", "SUBSTRATE-CODEC-005"), nil, func(s *wire.T) {
 			o := s.Session()
 			whole := o.At("send", o.Seq+1, []byte("tail")).Octets()
 			for n := 1; n < len(whole); n += 7 {
@@ -148,7 +148,7 @@ func codecCases() []conformance.Case {
 			}
 			o.Takes("SUBSTRATE-CODEC-005", "what was refused leaves nothing behind", o.Make("send", nil))
 		}),
-		one("codec/noise", "random octets end the connection and nothing else", suitedef.Laws("SUBSTRATE-CODEC-005"), nil, func(s *wire.T) {
+		peerCase("codec/noise", "random octets end the connection and nothing else", suitedef.Laws("SUBSTRATE-CODEC-005"), nil, func(s *wire.T) {
 			o := s.Session()
 			for range 20 {
 				noise := append([]byte{0xa1, 0x63, 'e', 'n', 'v', 0xa9}, s.Octets(1+s.Rand().IntN(200))...)
@@ -158,7 +158,7 @@ func codecCases() []conformance.Case {
 			}
 			o.Takes("SUBSTRATE-CODEC-005", "what was refused leaves nothing behind", o.Make("send", nil))
 		}),
-		one("codec/equal-frames", "equal values are sent as equal octets", suitedef.Laws("SUBSTRATE-CODEC-002"), nil, func(s *wire.T) {
+		peerCase("codec/equal-frames", "equal values are sent as equal octets", suitedef.Laws("SUBSTRATE-CODEC-002"), nil, func(s *wire.T) {
 			o := s.Session()
 			const reason = "encoding is a function: what differs in the id and the receipt alone differs there alone"
 			a, b := o.At("send", 1, nil).With("obj", "nobody"), o.At("send", 1, nil).With("obj", "nobody")

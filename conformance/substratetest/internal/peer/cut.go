@@ -22,8 +22,8 @@ func strides(s *wire.T) int {
 	return 1
 }
 
-// leave ends a connection: with a reset if n is even, with an orderly close if it is odd.
-func leave(l *wire.Link, n int) {
+// endConnection ends a connection: with a reset if n is even, with an orderly close if it is odd.
+func endConnection(l *wire.Link, n int) {
 	if n%2 == 0 {
 		l.Cut()
 		return
@@ -31,16 +31,16 @@ func leave(l *wire.Link, n int) {
 	l.Conn.Close()
 }
 
-// broken cuts the party's connection at successive byte offsets of a frame, with a new frame from make each time, and reconnects. It then
+// cutAtEachOffset cuts the party's connection at successive byte offsets of a frame, with a new frame from make each time, and reconnects. It then
 // calls resume with the frame and whether all of it was written.
-func broken(p *wire.Party, make func() *wire.Frame, resume func(f *wire.Frame, whole bool)) {
+func cutAtEachOffset(p *wire.Party, make func() *wire.Frame, resume func(f *wire.Frame, whole bool)) {
 	for n := 0; ; n += strides(p.T) {
 		f := make()
 		octets := wire.WebSocketFrame(wire.OpBinary, true, f.Octets())
 		n = min(n, len(octets))
 		p.T.Event(p.Link.Name, fmt.Sprintf("> %d of %d octets of %s", n, len(octets), f))
 		p.Link.Socket.Write(octets[:n])
-		leave(p.Link, n)
+		endConnection(p.Link, n)
 		p.Connect()
 		resume(f, n == len(octets))
 		if n == len(octets) {
@@ -53,26 +53,26 @@ const brokenOff = "whatever part of a frame came before its connection ended, it
 
 func cutCases() []conformance.Case {
 	return []conformance.Case{
-		one("cut/send", "a send whose connection ends at any octet", suitedef.Laws("SUBSTRATE-RECONNECT-001", "SUBSTRATE-WIRE-006"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("cut/send", "a send whose connection ends at any octet", suitedef.Laws("SUBSTRATE-RECONNECT-001", "SUBSTRATE-WIRE-006"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			var want []string
-			broken(o.Party, func() *wire.Frame { return o.Make("send", s.Octets(3)) }, func(f *wire.Frame, _ bool) {
+			cutAtEachOffset(o.Party, func() *wire.Frame { return o.Make("send", s.Octets(3)) }, func(f *wire.Frame, _ bool) {
 				want = append(want, wire.LogLine(o.Takes("SUBSTRATE-WIRE-006", brokenOff, f)))
 			})
 			s.Equal("SUBSTRATE-RECONNECT-001", "each op is delivered exactly once, in order", want, o.Handed("send"))
 		}),
-		one("cut/req", "a req whose connection ends at any octet", suitedef.Laws("SUBSTRATE-RECONNECT-001", "SUBSTRATE-VERB-003"), nil, func(s *wire.T) {
+		peerCase("cut/req", "a req whose connection ends at any octet", suitedef.Laws("SUBSTRATE-RECONNECT-001", "SUBSTRATE-VERB-003"), nil, func(s *wire.T) {
 			o := s.Session()
-			broken(o.Party, func() *wire.Frame { return o.Make("req", s.Octets(3)) }, func(f *wire.Frame, _ bool) {
+			cutAtEachOffset(o.Party, func() *wire.Frame { return o.Make("req", s.Octets(3)) }, func(f *wire.Frame, _ bool) {
 				o.Takes("SUBSTRATE-RECONNECT-001", brokenOff, f)
 				res := o.Party.Link.Answered("SUBSTRATE-VERB-003", "a req is answered", f, "res")
 				s.Equal("SUBSTRATE-VERB-003", "by its own answer", wire.ShortHex(f.Body), wire.ShortHex(res.Body))
 			})
 		}),
-		one("cut/open", "an open whose connection ends at any octet", suitedef.Laws("SUBSTRATE-RECONNECT-001", "SUBSTRATE-VERB-001"), nil, func(s *wire.T) {
+		peerCase("cut/open", "an open whose connection ends at any octet", suitedef.Laws("SUBSTRATE-RECONNECT-001", "SUBSTRATE-VERB-001"), nil, func(s *wire.T) {
 			p := s.Peer()
 			var o *wire.Object
-			broken(p, func() *wire.Frame {
+			cutAtEachOffset(p, func() *wire.Frame {
 				o = p.Name("session", s.Accepted())
 				return o.Make("open", nil)
 			}, func(f *wire.Frame, _ bool) {
@@ -81,10 +81,10 @@ func cutCases() []conformance.Case {
 				o.Takes("SUBSTRATE-VERB-001", "and the object is closed again", o.Make("close", nil))
 			})
 		}),
-		one("cut/close", "a close whose connection ends at any octet", suitedef.Laws("SUBSTRATE-RECONNECT-001", "SUBSTRATE-VERB-001"), nil, func(s *wire.T) {
+		peerCase("cut/close", "a close whose connection ends at any octet", suitedef.Laws("SUBSTRATE-RECONNECT-001", "SUBSTRATE-VERB-001"), nil, func(s *wire.T) {
 			p := s.Peer()
 			var o *wire.Object
-			broken(p, func() *wire.Frame {
+			cutAtEachOffset(p, func() *wire.Frame {
 				o = p.Live("session", s.Accepted())
 				return o.Make("close", nil)
 			}, func(f *wire.Frame, whole bool) {
@@ -99,7 +99,7 @@ func cutCases() []conformance.Case {
 				p.Link.Bounced("SUBSTRATE-VERB-001", "the object is closed", late, "closed")
 			})
 		}),
-		one("cut/ack", "an ack whose connection ends at any octet frees nothing until it is whole", suitedef.Laws("SUBSTRATE-ACK-004", "SUBSTRATE-OUTBOX-004"), nil, func(s *wire.T) {
+		peerCase("cut/ack", "an ack whose connection ends at any octet frees nothing until it is whole", suitedef.Laws("SUBSTRATE-ACK-004", "SUBSTRATE-OUTBOX-004"), nil, func(s *wire.T) {
 			o := manual(s)
 			for n, whole := 0, false; !whole; n += strides(s) {
 				l := o.Party.Link
@@ -109,7 +109,7 @@ func cutCases() []conformance.Case {
 				octets := wire.WebSocketFrame(wire.OpBinary, true, wire.AckOf(head).Octets())
 				whole = n >= len(octets)
 				l.Socket.Write(octets[:min(n, len(octets))])
-				leave(l, n)
+				endConnection(l, n)
 				l = o.Party.Dial()
 				l.AutoAck = false
 				l.Greet("", "the connection becomes ready again")
@@ -121,16 +121,16 @@ func cutCases() []conformance.Case {
 				l.Acks(again)
 			}
 		}),
-		one("cut/answer", "an answer whose connection ends at any octet", suitedef.Laws("SUBSTRATE-ANSWER-001", "SUBSTRATE-RECONNECT-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("cut/answer", "an answer whose connection ends at any octet", suitedef.Laws("SUBSTRATE-ANSWER-001", "SUBSTRATE-RECONNECT-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			var want []string
-			broken(o.Party, func() *wire.Frame {
+			cutAtEachOffset(o.Party, func() *wire.Frame {
 				want = append(want, "req ok")
 				return o.Answer("res", asked(o, "why"), s.Octets(3))
 			}, func(f *wire.Frame, _ bool) { o.Takes("SUBSTRATE-RECONNECT-001", brokenOff, f) })
 			outcomes(o.Party, "SUBSTRATE-ANSWER-001", "each is settled once", o.Addr, want...)
 		}),
-		one("cut/two-sends", "two sends in one packet whose connection ends at any octet", suitedef.Laws("SUBSTRATE-RECONNECT-001", "SUBSTRATE-SEQ-003"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("cut/two-sends", "two sends in one packet whose connection ends at any octet", suitedef.Laws("SUBSTRATE-RECONNECT-001", "SUBSTRATE-SEQ-003"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			var want []string
 			for n, whole := 0, false; !whole; n += strides(s) {
@@ -138,7 +138,7 @@ func cutCases() []conformance.Case {
 				octets := append(wire.WebSocketFrame(wire.OpBinary, true, a.Octets()), wire.WebSocketFrame(wire.OpBinary, true, b.Octets())...)
 				whole = n >= len(octets)
 				o.Party.Link.Socket.Write(octets[:min(n, len(octets))])
-				leave(o.Party.Link, n)
+				endConnection(o.Party.Link, n)
 				o.Party.Connect()
 				for _, f := range []*wire.Frame{a, b} {
 					want = append(want, wire.LogLine(o.Takes("SUBSTRATE-RECONNECT-001", brokenOff, f)))
@@ -146,7 +146,7 @@ func cutCases() []conformance.Case {
 			}
 			s.Equal("SUBSTRATE-SEQ-003", "each op is delivered exactly once, in order", want, o.Handed("send"))
 		}),
-		one("cut/hello", "second connections that end at any octet of their hello disturb nobody", suitedef.Laws("SUBSTRATE-RECONNECT-004", "SUBSTRATE-HANDSHAKE-001"), nil, func(s *wire.T) {
+		peerCase("cut/hello", "second connections that end at any octet of their hello disturb nobody", suitedef.Laws("SUBSTRATE-RECONNECT-004", "SUBSTRATE-HANDSHAKE-001"), nil, func(s *wire.T) {
 			o := s.Session()
 			live := o.Party.Link
 			for n, whole := 0, false; !whole; n += strides(s) {
@@ -154,13 +154,13 @@ func cutCases() []conformance.Case {
 				octets := wire.WebSocketFrame(wire.OpBinary, true, wire.Encode(map[string]any(l.Offer())))
 				whole = n >= len(octets)
 				l.Socket.Write(octets[:min(n, len(octets))])
-				leave(l, n)
+				endConnection(l, n)
 			}
 			o.Party.Link = live
 			o.Takes("SUBSTRATE-RECONNECT-004", "a failed handshake never disturbs the live connection", o.Make("send", nil))
 			o.Party.Dial().Greet("SUBSTRATE-HANDSHAKE-001", "and a whole handshake succeeds")
 		}),
-		one("cut/proof", "second connections that end at any octet of their proof disturb nobody", suitedef.Laws("SUBSTRATE-RECONNECT-004", "SUBSTRATE-AUTH-004"), suitedef.Needs(wire.Keys), func(s *wire.T) {
+		peerCase("cut/proof", "second connections that end at any octet of their proof disturb nobody", suitedef.Laws("SUBSTRATE-RECONNECT-004", "SUBSTRATE-AUTH-004"), suitedef.Needs(wire.Keys), func(s *wire.T) {
 			o := s.Session()
 			live := o.Party.Link
 			for n, whole := 0, false; !whole; n += strides(s) {
@@ -171,7 +171,7 @@ func cutCases() []conformance.Case {
 				octets := wire.WebSocketFrame(wire.OpBinary, true, wire.Encode(map[string]any{"t": "proof", "proof": l.Handshake.Proof(l.Party.Key, "dialer")}))
 				whole = n >= len(octets)-1
 				l.Socket.Write(octets[:min(n, len(octets)-1)])
-				leave(l, n)
+				endConnection(l, n)
 			}
 			o.Party.Link = live
 			o.Takes("SUBSTRATE-RECONNECT-004", "a failed handshake never disturbs the live connection", o.Make("send", nil))
@@ -184,7 +184,7 @@ func cutCases() []conformance.Case {
 func faultCases() []conformance.Case {
 	const count = 6
 	everywhere := func(name, title string, laws []string, spoil func(frames []*wire.Frame, at int) []*wire.Frame) conformance.Case {
-		return one("fault/"+name, title, laws, suitedef.Needs(wire.Commands), func(s *wire.T) {
+		return peerCase("fault/"+name, title, laws, suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			var want []string
 			for at := range count {
@@ -195,7 +195,7 @@ func faultCases() []conformance.Case {
 				}
 				o.Party.Link.Posts(spoil(slices.Clone(all), at)...)
 				o.Party.Link.Fence()
-				leave(o.Party.Link, at)
+				endConnection(o.Party.Link, at)
 				o.Party.Connect()
 				for _, f := range all {
 					o.Takes("SUBSTRATE-RECONNECT-001", "what was not acked is sent again and taken", f)
@@ -219,7 +219,7 @@ func faultCases() []conformance.Case {
 			return append(slices.Delete(f, at, at+1), late)
 		}),
 		everywhere("end-after", "the connection ends after each number of six frames", cited, func(f []*wire.Frame, at int) []*wire.Frame { return f[:at] }),
-		one("fault/random", "losses, copies, reorderings and cuts at random", cited, suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("fault/random", "losses, copies, reorderings and cuts at random", cited, suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			var want []string
 			for range 40 {
@@ -234,7 +234,7 @@ func faultCases() []conformance.Case {
 				s.Rand().Shuffle(len(sent), func(i, j int) { sent[i], sent[j] = sent[j], sent[i] })
 				o.Party.Link.Posts(sent...)
 				if s.Rand().IntN(2) == 0 {
-					leave(o.Party.Link, s.Rand().IntN(2))
+					endConnection(o.Party.Link, s.Rand().IntN(2))
 					o.Party.Connect()
 				}
 				for _, f := range all {
@@ -243,7 +243,7 @@ func faultCases() []conformance.Case {
 			}
 			s.Equal("SUBSTRATE-SEQ-003", "each op is delivered exactly once, in order", want, o.Handed("send"))
 		}),
-		one("fault/random-acks", "answers come once and in order although connections end at random before their acks", suitedef.Laws("SUBSTRATE-OUTBOX-004", "SUBSTRATE-SEQ-003"), nil, func(s *wire.T) {
+		peerCase("fault/random-acks", "answers come once and in order although connections end at random before their acks", suitedef.Laws("SUBSTRATE-OUTBOX-004", "SUBSTRATE-SEQ-003"), nil, func(s *wire.T) {
 			o := manual(s)
 			var asked, got []string
 			seen := map[string]*wire.Frame{}
@@ -259,7 +259,7 @@ func faultCases() []conformance.Case {
 				}
 				seen[head.ID()] = head
 				if s.Rand().IntN(3) == 0 {
-					comeAgain(o.Party)
+					reconnectManual(o.Party)
 					continue
 				}
 				got = append(got, head.ID())

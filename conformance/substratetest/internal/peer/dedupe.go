@@ -13,7 +13,7 @@ const handedOnce = "an op is handed over at most once for each peer and id"
 
 func dedupeCases() []conformance.Case {
 	return []conformance.Case{
-		one("dedupe/copies", "each copy of an op is acked, and the op is handed over once", suitedef.Laws("SUBSTRATE-DEDUPE-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("dedupe/copies", "each copy of an op is acked, and the op is handed over once", suitedef.Laws("SUBSTRATE-DEDUPE-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			l := o.Party.Link
 			f := o.Make("send", []byte("once"))
@@ -25,7 +25,7 @@ func dedupeCases() []conformance.Case {
 			s.Equal("SUBSTRATE-DEDUPE-001", handedOnce, []string{wire.LogLine(f)}, o.Handed("send"))
 			o.Takes("SUBSTRATE-DEDUPE-001", "a duplicate moves no frontier", o.Make("send", nil))
 		}),
-		one("dedupe/copies-of-a-req", "a req that comes again is not answered again", suitedef.Laws("SUBSTRATE-DEDUPE-001", "SUBSTRATE-VERB-003"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("dedupe/copies-of-a-req", "a req that comes again is not answered again", suitedef.Laws("SUBSTRATE-DEDUPE-001", "SUBSTRATE-VERB-003"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			f := o.Make("req", []byte("once"))
 			o.Party.Link.Posts(f, f, f)
@@ -33,7 +33,7 @@ func dedupeCases() []conformance.Case {
 			o.Party.Link.Never("SUBSTRATE-VERB-003", "exactly one answer", wire.IsAnswer(f.ID()))
 			s.Equal("SUBSTRATE-DEDUPE-001", handedOnce, []string{wire.LogLine(f)}, o.Handed("req"))
 		}),
-		one("dedupe/after-close", "an op that comes again after the close of its object is acked, not bounced", suitedef.Laws("SUBSTRATE-DEDUPE-004", "SUBSTRATE-DEDUPE-002"), nil, func(s *wire.T) {
+		peerCase("dedupe/after-close", "an op that comes again after the close of its object is acked, not bounced", suitedef.Laws("SUBSTRATE-DEDUPE-004", "SUBSTRATE-DEDUPE-002"), nil, func(s *wire.T) {
 			o := s.Session()
 			f := o.Send("x")
 			closing := o.Takes("", "a close is acked", o.Make("close", nil))
@@ -44,7 +44,7 @@ func dedupeCases() []conformance.Case {
 			o.Party.Connect()
 			o.Takes("SUBSTRATE-DEDUPE-002", "the ledger outlives object and connection", f)
 		}),
-		one("dedupe/after-a-restart", "an op that comes again after a restart of the target is acked and not handed over", suitedef.Laws("SUBSTRATE-DEDUPE-002", "SUBSTRATE-DEDUPE-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("dedupe/after-a-restart", "an op that comes again after a restart of the target is acked and not handed over", suitedef.Laws("SUBSTRATE-DEDUPE-002", "SUBSTRATE-DEDUPE-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			p := s.Peer()
 			told, o := p.Live("session", s.Accepted()), p.Live("session", s.Accepted())
 			f := o.Send("once")
@@ -57,7 +57,7 @@ func dedupeCases() []conformance.Case {
 			s.Equal("SUBSTRATE-DEDUPE-001", handedOnce, []string{wire.LogLine(f)}, got)
 			s.Equal("SUBSTRATE-DEDUPE-002", "the ledger outlives a restart", []string{wire.LogLine(f)}, got)
 		}),
-		one("dedupe/other-object", "an id that was used on another object is a duplicate", suitedef.Laws("SUBSTRATE-DEDUPE-005"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("dedupe/other-object", "an id that was used on another object is a duplicate", suitedef.Laws("SUBSTRATE-DEDUPE-005"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			p := s.Peer()
 			a, b := p.Live("session", s.Accepted()), p.Live("queue", s.Accepted())
 			f := a.Send("first")
@@ -72,7 +72,7 @@ func dedupeCases() []conformance.Case {
 			b.Takes("SUBSTRATE-DEDUPE-005", "the connection is no part of the key", b.At("send", b.Seq+1, []byte("third")).With("id", f.ID()))
 			s.Equal("SUBSTRATE-DEDUPE-005", "a duplicate on a later connection is not handed over", []string{wire.LogLine(next)}, p.Handed(b.Addr, "send"))
 		}),
-		one("dedupe/other-peer", "an id that another peer has used is fresh", suitedef.Laws("SUBSTRATE-DEDUPE-005", "SUBSTRATE-STORE-005"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("dedupe/other-peer", "an id that another peer has used is fresh", suitedef.Laws("SUBSTRATE-DEDUPE-005", "SUBSTRATE-STORE-005"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			a, b := s.Session(), s.Session()
 			f := a.Send("of a")
 			g := b.Takes("SUBSTRATE-DEDUPE-005", "the peer is part of the key", b.Make("send", []byte("of b")).With("id", f.ID()))
@@ -81,7 +81,7 @@ func dedupeCases() []conformance.Case {
 			})
 			s.Equal("SUBSTRATE-STORE-005", "peers never see each other's rows", []string{wire.LogLine(f)}, a.Handed("send"))
 		}),
-		one("dedupe/same-names", "two peers use one name and the same ids, and nothing of one shows at the other", suitedef.Laws("SUBSTRATE-STORE-005"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("dedupe/same-names", "two peers use one name and the same ids, and nothing of one shows at the other", suitedef.Laws("SUBSTRATE-STORE-005"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			a, b := s.Session(), s.Peer().Name("session", s.Accepted())
 			b.Addr = a.Addr
 			b.Opened("SUBSTRATE-STORE-005", "a name in the scope of another peer is free in one's own")
@@ -93,7 +93,7 @@ func dedupeCases() []conformance.Case {
 				return slices.Equal(wire.LogLinesOf(got, "send"), []string{wire.LogLine(x)})
 			})
 		}),
-		one("dedupe/other-body", "an id that comes with another body is still a duplicate", suitedef.Laws("SUBSTRATE-DEDUPE-006"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("dedupe/other-body", "an id that comes with another body is still a duplicate", suitedef.Laws("SUBSTRATE-DEDUPE-006"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			f := o.Send("first")
 			o.Takes("SUBSTRATE-DEDUPE-006", "only the key decides", f.Carrying([]byte("second")))
@@ -101,7 +101,7 @@ func dedupeCases() []conformance.Case {
 			o.Takes("SUBSTRATE-DEDUPE-006", "only the key decides, whatever the kind", o.At("req", o.Seq+1, nil).With("id", f.ID()))
 			s.Equal("SUBSTRATE-DEDUPE-006", "the first is handed over, once", []string{wire.LogLine(f)}, o.Handed("send", "req"))
 		}),
-		one("dedupe/case-of-ids", "ids that differ in case are two", suitedef.Laws("SUBSTRATE-DEDUPE-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("dedupe/case-of-ids", "ids that differ in case are two", suitedef.Laws("SUBSTRATE-DEDUPE-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			id := s.Unique("i")
 			a := o.Takes("", "a send is acked", o.Make("send", nil).With("id", id))
@@ -110,7 +110,7 @@ func dedupeCases() []conformance.Case {
 				return slices.Equal(wire.LogLinesOf(lines, "send"), []string{wire.LogLine(a), wire.LogLine(b)})
 			})
 		}),
-		one("dedupe/handed-over-again", "an op whose handler a restart has broken off is handed over again", suitedef.Laws("SUBSTRATE-DEDUPE-008", "SUBSTRATE-DEDUPE-007"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("dedupe/handed-over-again", "an op whose handler a restart has broken off is handed over again", suitedef.Laws("SUBSTRATE-DEDUPE-008", "SUBSTRATE-DEDUPE-007"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			p := s.Peer()
 			a, b := p.Live("session", s.Accepted()), p.Live("session", s.Accepted())
 			word := s.Unique("word")
@@ -125,7 +125,7 @@ func dedupeCases() []conformance.Case {
 			})
 			a.Takes("SUBSTRATE-DEDUPE-007", "an op that was acked is not lost, nor taken twice", held)
 		}),
-		one("dedupe/commit-is-one", "what a restart finds of an op that was acked is all of it: its place in the ledger, its row in the inbox, its object",
+		peerCase("dedupe/commit-is-one", "what a restart finds of an op that was acked is all of it: its place in the ledger, its row in the inbox, its object",
 			suitedef.Laws("SUBSTRATE-DEDUPE-007"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 				const whole = "ledger, inbox and object are written together"
 				p := s.Peer()

@@ -11,7 +11,7 @@ import (
 
 func finalityCases() []conformance.Case {
 	out := []conformance.Case{
-		one("finality/third-peer", "a peer that is not in an object cannot end it", suitedef.Laws("SUBSTRATE-FINALITY-003", "SUBSTRATE-FINALITY-004", "SUBSTRATE-FINALITY-005"), nil, func(s *wire.T) {
+		peerCase("finality/third-peer", "a peer that is not in an object cannot end it", suitedef.Laws("SUBSTRATE-FINALITY-003", "SUBSTRATE-FINALITY-004", "SUBSTRATE-FINALITY-005"), nil, func(s *wire.T) {
 			a, b := s.Session(), s.Peer()
 			for _, seq := range []uint64{1, a.Seq + 1, a.Seq + 30, 1000} {
 				f := a.At("close", seq, nil)
@@ -25,7 +25,7 @@ func finalityCases() []conformance.Case {
 			a.Ask("SUBSTRATE-FINALITY-003", "the object stays alive and usable", nil, "res")
 			a.Takes("SUBSTRATE-FINALITY-004", "its next op is in sequence", a.Make("send", nil))
 		}),
-		one("finality/third-peer-moves-nothing", "a close of a peer that is not in an object moves nothing of it", suitedef.Laws("SUBSTRATE-FINALITY-004"), nil, func(s *wire.T) {
+		peerCase("finality/third-peer-moves-nothing", "a close of a peer that is not in an object moves nothing of it", suitedef.Laws("SUBSTRATE-FINALITY-004"), nil, func(s *wire.T) {
 			a, b := s.Session(), s.Peer()
 			var id string
 			for _, seq := range []uint64{1, a.Seq + 1, a.Seq + 30, 1000} {
@@ -38,13 +38,13 @@ func finalityCases() []conformance.Case {
 			f := a.Takes("SUBSTRATE-FINALITY-004", "the next legitimate op is in sequence", a.Make("req", nil).With("id", id))
 			a.Party.Link.Answered("SUBSTRATE-FINALITY-004", "and taken: nothing is in the ledger", f, "res")
 		}),
-		one("finality/close-of-what-is-closed", "a close of a closed object is committed and acked", suitedef.Laws("SUBSTRATE-FINALITY-009"), nil, func(s *wire.T) {
+		peerCase("finality/close-of-what-is-closed", "a close of a closed object is committed and acked", suitedef.Laws("SUBSTRATE-FINALITY-009"), nil, func(s *wire.T) {
 			o := s.Session()
 			for range 3 {
 				o.Takes("SUBSTRATE-FINALITY-009", "a close from a participant for a closed object is acked, never bounced", o.Make("close", nil))
 			}
 		}),
-		one("finality/closes-that-cross", "two closes that cross converge without an err", suitedef.Laws("SUBSTRATE-FINALITY-009"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("finality/closes-that-cross", "two closes that cross converge without an err", suitedef.Laws("SUBSTRATE-FINALITY-009"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			l := o.Party.Link
 			l.Fence()
@@ -71,7 +71,7 @@ func finalityCases() []conformance.Case {
 				return n == 1
 			})
 		}),
-		one("finality/purged-op-is-skipped", "an op of the target that is refused is gone, and the next one names its predecessor",
+		peerCase("finality/purged-op-is-skipped", "an op of the target that is refused is gone, and the next one names its predecessor",
 			suitedef.Laws("SUBSTRATE-FINALITY-006", "SUBSTRATE-SEQ-009", "SUBSTRATE-OUTBOX-006"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 				o, a := head(s, "3")
 				l := o.Party.Link
@@ -85,14 +85,14 @@ func finalityCases() []conformance.Case {
 				l.AutoAck = true
 				outcomes(o.Party, "SUBSTRATE-OUTBOX-006", "two are taken and one is refused", o.Addr, "send ok", "send ok", "send unauthorized")
 			}),
-		one("finality/purge-is-told", "an op of the target that is refused is rejected with the code of the refusal", suitedef.Laws("SUBSTRATE-FINALITY-006"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("finality/purge-is-told", "an op of the target that is refused is rejected with the code of the refusal", suitedef.Laws("SUBSTRATE-FINALITY-006"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o, head := head(s, "2")
 			l := o.Party.Link
 			l.AutoAck = true
 			l.Post(wire.BounceOf(head, "kind_mismatch"))
 			outcomes(o.Party, "SUBSTRATE-FINALITY-006", "its promise is rejected with the code, and that of no other", o.Addr, "send kind_mismatch", "send ok")
 		}),
-		one("finality/death-spares-the-next-open", "a bounce of object scope purges nothing from the next open of the name on", suitedef.Laws("SUBSTRATE-FINALITY-008"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("finality/death-spares-the-next-open", "a bounce of object scope purges nothing from the next open of the name on", suitedef.Laws("SUBSTRATE-FINALITY-008"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			const spared = "what is queued is purged up to but not including the next open of the name"
 			p := s.Peer()
 			told, o := p.Live("session", s.Accepted()), p.Name("session", s.Accepted())
@@ -114,7 +114,7 @@ func finalityCases() []conformance.Case {
 			o.Takes("", "an answer is acked", o.Answer("accept", next, nil))
 			outcomes(p, "SUBSTRATE-FINALITY-008", spared, o.Addr, "send no_such_object", "send no_such_object", "open ok")
 		}),
-		one("finality/retryable", "a retryable bounce has the op sent again after a second, unchanged", suitedef.Laws("SUBSTRATE-FINALITY-007"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("finality/retryable", "a retryable bounce has the op sent again after a second, unchanged", suitedef.Laws("SUBSTRATE-FINALITY-007"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o, head := head(s, "2")
 			l := o.Party.Link
 			told := time.Now()
@@ -129,16 +129,16 @@ func finalityCases() []conformance.Case {
 			next := l.Expect("SUBSTRATE-FINALITY-007", "FIFO holds", "the next send", isOp)
 			s.Equal("SUBSTRATE-FINALITY-007", "FIFO holds", "2 false", fmt.Sprint(string(next.Body), " ", next.Has("prev")))
 		}),
-		one("finality/retryable-and-reconnect", "after a retryable bounce a new connection gets the op at once", suitedef.Laws("SUBSTRATE-FINALITY-007"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("finality/retryable-and-reconnect", "after a retryable bounce a new connection gets the op at once", suitedef.Laws("SUBSTRATE-FINALITY-007"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o, head := head(s, "2")
 			for _, code := range []string{"busy", "rate_limited", "store_unavailable"} {
 				o.Party.Link.Post(wire.BounceOf(head, code))
 				o.Party.Link.Fence()
-				again := comeAgain(o.Party).Expect("SUBSTRATE-FINALITY-007", "a reconnect resends at once", "the same send", isOp)
+				again := reconnectManual(o.Party).Expect("SUBSTRATE-FINALITY-007", "a reconnect resends at once", "the same send", isOp)
 				s.Check(wire.SameBytes(head, again), "SUBSTRATE-FINALITY-007", "the row stays head", head.String(), again.String())
 			}
 		}),
-		one("finality/flags-decide-nothing", "what a code means is not changed by other keys", suitedef.Laws("SUBSTRATE-FINALITY-001", "SUBSTRATE-WIRE-005"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("finality/flags-decide-nothing", "what a code means is not changed by other keys", suitedef.Laws("SUBSTRATE-FINALITY-001", "SUBSTRATE-WIRE-005"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o, head := head(s, "2")
 			l := o.Party.Link
 			l.Post(wire.BounceOf(head, "unauthorized").With("retryable", true).With("final", false).With("msg", "try again"))
@@ -146,10 +146,10 @@ func finalityCases() []conformance.Case {
 			s.Equal("SUBSTRATE-FINALITY-001", "a terminal code purges, whatever else is said", "2", string(next.Body))
 			l.Post(wire.BounceOf(next, "busy").With("terminal", true).With("final", true))
 			l.Fence()
-			again := comeAgain(o.Party).Expect("SUBSTRATE-WIRE-005", "a retryable code keeps the op, whatever else is said", "the same send", isOp)
+			again := reconnectManual(o.Party).Expect("SUBSTRATE-WIRE-005", "a retryable code keeps the op, whatever else is said", "the same send", isOp)
 			s.Check(wire.SameBytes(next, again), "SUBSTRATE-WIRE-005", "a retryable code keeps the op, whatever else is said", next.String(), again.String())
 		}),
-		one("finality/bounce-of-nothing", "a bounce for what is not in flight has no effect", suitedef.Laws("SUBSTRATE-FINALITY-008"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("finality/bounce-of-nothing", "a bounce for what is not in flight has no effect", suitedef.Laws("SUBSTRATE-FINALITY-008"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o, head := head(s, "2")
 			l := o.Party.Link
 			for _, code := range []string{"closed", "no_such_object", "unauthorized"} {
@@ -164,7 +164,7 @@ func finalityCases() []conformance.Case {
 			l.Acks(next)
 			o.Takes("SUBSTRATE-FINALITY-008", "a bounce for what was freed has no effect", o.Make("send", nil))
 		}),
-		one("finality/death-purges-the-queue", "a bounce of object scope purges all that is queued for the incarnation", suitedef.Laws("SUBSTRATE-FINALITY-008", "SUBSTRATE-FINALITY-002"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("finality/death-purges-the-queue", "a bounce of object scope purges all that is queued for the incarnation", suitedef.Laws("SUBSTRATE-FINALITY-008", "SUBSTRATE-FINALITY-002"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o, head := head(s, "3")
 			l := o.Party.Link
 			l.Post(wire.BounceOf(head, "no_such_object"))
@@ -175,12 +175,12 @@ func finalityCases() []conformance.Case {
 			l.AutoAck = true
 			outcomes(o.Party, "SUBSTRATE-FINALITY-008", "each is rejected with the death code", o.Addr, "send no_such_object", "send no_such_object", "send no_such_object")
 		}),
-		one("finality/retryable-answer", "a retryable code as an answer only rejects", suitedef.Laws("SUBSTRATE-FINALITY-007"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("finality/retryable-answer", "a retryable code as an answer only rejects", suitedef.Laws("SUBSTRATE-FINALITY-007"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			asked := asked(o, "why")
 			o.Takes("", "an answer is acked", o.Answer("err", asked, nil).With("code", "busy"))
 			outcomes(o.Party, "SUBSTRATE-FINALITY-007", "as an answer the code only rejects the promise", o.Addr, "req busy")
-			comeAgain(o.Party).Never("SUBSTRATE-FINALITY-007", "nothing is sent again", wire.HasID(asked.ID()))
+			reconnectManual(o.Party).Never("SUBSTRATE-FINALITY-007", "nothing is sent again", wire.HasID(asked.ID()))
 		}),
 	}
 	for _, c := range []struct {
@@ -199,7 +199,7 @@ func finalityCases() []conformance.Case {
 		{"queue_full", false},
 		{"never_heard_of_it", false},
 	} {
-		out = append(out, one("finality/answer-"+c.code, "an err answer with "+c.code+" ends the op, and the object if the table says so",
+		out = append(out, peerCase("finality/answer-"+c.code, "an err answer with "+c.code+" ends the op, and the object if the table says so",
 			suitedef.Laws("SUBSTRATE-FINALITY-002", "SUBSTRATE-VERB-003"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 				o := s.Session()
 				asked := asked(o, "why")

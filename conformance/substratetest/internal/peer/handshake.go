@@ -60,21 +60,21 @@ func helloCases() []conformance.Case {
 		{"nonce", []func(wire.Fields){drop("nonce"), set("nonce", make([]byte, 15)), set("nonce", make([]byte, 17)), set("nonce", []byte{}), set("nonce", "0123456789abcdef")}},
 		{"epoch", []func(wire.Fields){drop("epoch"), set("epoch", make([]byte, 7)), set("epoch", bytes.Repeat([]byte{1}, 9)), set("epoch", 1), set("epoch", "12345678")}},
 	} {
-		out = append(out, one("handshake/hello-"+c.name, "a hello whose "+c.name+" is missing, of another type or size ends with 4002", suitedef.Laws("SUBSTRATE-HANDSHAKE-005"), nil, func(s *wire.T) {
+		out = append(out, peerCase("handshake/hello-"+c.name, "a hello whose "+c.name+" is missing, of another type or size ends with 4002", suitedef.Laws("SUBSTRATE-HANDSHAKE-005"), nil, func(s *wire.T) {
 			for n, edit := range c.edits {
 				offering(s, edit).Ends("SUBSTRATE-HANDSHAKE-005", fmt.Sprintf("a fault in %s of hello, variant %d", c.name, n+1), 4002)
 			}
 		}))
 	}
 	return append(out,
-		one("handshake/hello-not-cbor", "what is no strict CBOR before ready ends the connection", suitedef.Laws("SUBSTRATE-HANDSHAKE-005"), nil, func(s *wire.T) {
+		peerCase("handshake/hello-not-cbor", "what is no strict CBOR before ready ends the connection", suitedef.Laws("SUBSTRATE-HANDSHAKE-005"), nil, func(s *wire.T) {
 			for _, octets := range [][]byte{{}, {0xff}, []byte("hello"), {0xa1}, wire.Encode(1), append(wire.Encode(map[string]any{"t": "hello"}), 0)} {
 				l := s.Party().Dial()
 				l.Binary(octets)
 				l.Ends("SUBSTRATE-HANDSHAKE-005", "handshake messages are deterministic CBOR", 4002, 4004)
 			}
 		}),
-		one("handshake/hello-unsorted", "a hello whose keys are not sorted ends the connection", suitedef.Laws("SUBSTRATE-HANDSHAKE-005"), nil, func(s *wire.T) {
+		peerCase("handshake/hello-unsorted", "a hello whose keys are not sorted ends the connection", suitedef.Laws("SUBSTRATE-HANDSHAKE-005"), nil, func(s *wire.T) {
 			l := s.Party().Dial()
 			var pairs [][2][]byte
 			for key, v := range l.Offer() {
@@ -84,7 +84,7 @@ func helloCases() []conformance.Case {
 			l.Binary(wire.AppendPairs(nil, pairs))
 			l.Ends("SUBSTRATE-HANDSHAKE-005", "handshake messages are always deterministic CBOR", 4002, 4004)
 		}),
-		one("handshake/reply", "the reply to a hello has the same fields with single choices", suitedef.Laws("SUBSTRATE-HANDSHAKE-005", "SUBSTRATE-HANDSHAKE-006", "SUBSTRATE-HANDSHAKE-007"), nil, func(s *wire.T) {
+		peerCase("handshake/reply", "the reply to a hello has the same fields with single choices", suitedef.Laws("SUBSTRATE-HANDSHAKE-005", "SUBSTRATE-HANDSHAKE-006", "SUBSTRATE-HANDSHAKE-007"), nil, func(s *wire.T) {
 			l := offering(s, func(wire.Fields) {})
 			ok := l.Chosen("SUBSTRATE-HANDSHAKE-005", "a hello is answered by hello_ok")
 			nonce, _ := ok["nonce"].([]byte)
@@ -108,12 +108,12 @@ func helloCases() []conformance.Case {
 
 func selectionCases() []conformance.Case {
 	ends := func(name, title, law string, edit func(wire.Fields)) conformance.Case {
-		return one("handshake/"+name, title+" ends with 4002", suitedef.Laws(law), nil, func(s *wire.T) {
+		return peerCase("handshake/"+name, title+" ends with 4002", suitedef.Laws(law), nil, func(s *wire.T) {
 			offering(s, edit).Ends(law, title+" closes 4002", 4002)
 		})
 	}
 	chooses := func(name, title, law string, edit func(wire.Fields), field string, want any) conformance.Case {
-		return one("handshake/"+name, title, suitedef.Laws(law, "SUBSTRATE-HANDSHAKE-001"), nil, func(s *wire.T) {
+		return peerCase("handshake/"+name, title, suitedef.Laws(law, "SUBSTRATE-HANDSHAKE-001"), nil, func(s *wire.T) {
 			l := offering(s, edit)
 			ok := l.Chosen(law, title)
 			got := ok[field]
@@ -147,7 +147,7 @@ func selectionCases() []conformance.Case {
 
 func stageCases() []conformance.Case {
 	early := func(name, title string, laws []string, say func(s *wire.T, l *wire.Link), codes ...int) conformance.Case {
-		return one("handshake/early-"+name, title+" ends the connection", laws, nil, func(s *wire.T) {
+		return peerCase("handshake/early-"+name, title+" ends the connection", laws, nil, func(s *wire.T) {
 			l := s.Party().Dial()
 			say(s, l)
 			l.Ends(laws[0], title+" ends the connection", codes...)
@@ -186,22 +186,22 @@ func stageCases() []conformance.Case {
 			l.Chosen("", "a hello is answered")
 			l.Say(wire.Fields{"t": "surprise"})
 		}, 4002, 4004),
-		one("handshake/flood", "more than 65536 octets before ready are not read", suitedef.Laws("SUBSTRATE-HANDSHAKE-008"), nil, func(s *wire.T) {
+		peerCase("handshake/flood", "more than 65536 octets before ready are not read", suitedef.Laws("SUBSTRATE-HANDSHAKE-008"), nil, func(s *wire.T) {
 			l := offering(s, func(h wire.Fields) { h["features"] = []any{wire.PeerScope, strings.Repeat("x", 66_000)} })
 			l.Ends("SUBSTRATE-HANDSHAKE-008", "at most 65536 octets are read before ready", 4001, 4002, 4009, 1009)
 		}),
-		one("handshake/silence", "a connection that says nothing is closed with 4001 after 5 s", suitedef.Laws("SUBSTRATE-HANDSHAKE-008"), nil, func(s *wire.T) {
+		peerCase("handshake/silence", "a connection that says nothing is closed with 4001 after 5 s", suitedef.Laws("SUBSTRATE-HANDSHAKE-008"), nil, func(s *wire.T) {
 			began := time.Now()
 			l := s.Party().Dial()
 			l.EndsWithin("SUBSTRATE-HANDSHAKE-008", "a connection that is not ready after 5 s is closed", 5*time.Second+s.Timing().Close, 4001)
 			s.Check(time.Since(began) >= 5*time.Second, "SUBSTRATE-HANDSHAKE-008", "and not before", "5 s", time.Since(began).String())
 		}),
-		one("handshake/half", "a connection that stops after its hello is closed with 4001 after 5 s", suitedef.Laws("SUBSTRATE-HANDSHAKE-008"), nil, func(s *wire.T) {
+		peerCase("handshake/half", "a connection that stops after its hello is closed with 4001 after 5 s", suitedef.Laws("SUBSTRATE-HANDSHAKE-008"), nil, func(s *wire.T) {
 			l := offering(s, func(wire.Fields) {})
 			l.Chosen("", "a hello is answered")
 			l.EndsWithin("SUBSTRATE-HANDSHAKE-008", "a connection that is not ready after 5 s is closed", 5*time.Second+s.Timing().Close, 4001)
 		}),
-		one("handshake/new-each-time", "each of twenty connections has a nonce of its own, and so an id of its own", suitedef.Laws("SUBSTRATE-HANDSHAKE-003", "SUBSTRATE-HANDSHAKE-004"), nil, func(s *wire.T) {
+		peerCase("handshake/new-each-time", "each of twenty connections has a nonce of its own, and so an id of its own", suitedef.Laws("SUBSTRATE-HANDSHAKE-003", "SUBSTRATE-HANDSHAKE-004"), nil, func(s *wire.T) {
 			p := s.Party()
 			seen := map[string]bool{}
 			var hello wire.Fields

@@ -16,21 +16,21 @@ func objCases() []conformance.Case {
 
 func objLifeCases() []conformance.Case {
 	return []conformance.Case{
-		one("obj/open-twice", "an open of a live name is answered already_exists, and the object lives on", suitedef.Laws("SUBSTRATE-OBJ-006"), nil, func(s *wire.T) {
+		peerCase("obj/open-twice", "an open of a live name is answered already_exists, and the object lives on", suitedef.Laws("SUBSTRATE-OBJ-006"), nil, func(s *wire.T) {
 			o := s.Session()
 			f := o.Takes("SUBSTRATE-OBJ-006", "an open of a live name is committed and acked", o.Make("open", nil))
 			got := o.Party.Link.Answered("SUBSTRATE-OBJ-006", "an open of a live name is answered reject", f, "reject")
 			s.Equal("SUBSTRATE-OBJ-006", "the reject says why", "already_exists", got.Code())
 			o.Ask("SUBSTRATE-OBJ-006", "the object lives on", nil, "res")
 		}),
-		one("obj/open-while-opening", "an open of a name that is opening is answered already_exists", suitedef.Laws("SUBSTRATE-OBJ-006"), suitedef.Needs(wire.Silences), func(s *wire.T) {
+		peerCase("obj/open-while-opening", "an open of a name that is opening is answered already_exists", suitedef.Laws("SUBSTRATE-OBJ-006"), suitedef.Needs(wire.Silences), func(s *wire.T) {
 			o := s.Peer().Name("session", s.PeerProfile().Silent)
 			o.Takes("", "an open is acked", o.Make("open", nil))
 			f := o.Takes("SUBSTRATE-OBJ-006", "a second open is committed and acked", o.Make("open", nil))
 			got := o.Party.Link.Answered("SUBSTRATE-OBJ-006", "the second open is answered reject", f, "reject")
 			s.Equal("SUBSTRATE-OBJ-006", "the reject says why", "already_exists", got.Code())
 		}),
-		one("obj/open-again", "a closed name is opened three times more, and its seqs go on", suitedef.Laws("SUBSTRATE-OBJ-007", "SUBSTRATE-TOMBSTONE-002"), nil, func(s *wire.T) {
+		peerCase("obj/open-again", "a closed name is opened three times more, and its seqs go on", suitedef.Laws("SUBSTRATE-OBJ-007", "SUBSTRATE-TOMBSTONE-002"), nil, func(s *wire.T) {
 			o := s.Session()
 			var last uint64
 			for n := range 3 {
@@ -45,7 +45,7 @@ func objLifeCases() []conformance.Case {
 				}
 			}
 		}),
-		one("obj/open-after-reject", "a rejected name can be opened again", suitedef.Laws("SUBSTRATE-OBJ-007"), suitedef.Needs(wire.Rejects), func(s *wire.T) {
+		peerCase("obj/open-after-reject", "a rejected name can be opened again", suitedef.Laws("SUBSTRATE-OBJ-007"), suitedef.Needs(wire.Rejects), func(s *wire.T) {
 			o := s.Peer().Name("session", s.PeerProfile().Reject)
 			for range 3 {
 				f := o.Takes("SUBSTRATE-OBJ-007", "a rejected name can be opened again", o.Make("open", nil))
@@ -53,7 +53,7 @@ func objLifeCases() []conformance.Case {
 				s.Check(got.Code() != "already_exists", "SUBSTRATE-OBJ-007", "a rejected name does not exist", "the code of the application", got.Code())
 			}
 		}),
-		one("obj/late-duplicates", "late copies of an incarnation are acked and not handed to the next one", suitedef.Laws("SUBSTRATE-OBJ-007"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("obj/late-duplicates", "late copies of an incarnation are acked and not handed to the next one", suitedef.Laws("SUBSTRATE-OBJ-007"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			old := []*wire.Frame{o.Open, o.Send("old")}
 			o.Takes("", "a close is acked", o.Make("close", nil))
@@ -64,7 +64,7 @@ func objLifeCases() []conformance.Case {
 			}
 			s.Equal("SUBSTRATE-OBJ-007", "no op is handed over twice", []string{wire.LogLine(old[1]), wire.LogLine(fresh)}, o.Handed("send"))
 		}),
-		one("obj/not-accepted", "before its accept an object takes close alone", suitedef.Laws("SUBSTRATE-OBJ-005", "SUBSTRATE-OBJ-001"), suitedef.Needs(wire.Silences), func(s *wire.T) {
+		peerCase("obj/not-accepted", "before its accept an object takes close alone", suitedef.Laws("SUBSTRATE-OBJ-005", "SUBSTRATE-OBJ-001"), suitedef.Needs(wire.Silences), func(s *wire.T) {
 			o := s.Peer().Name("session", s.PeerProfile().Silent)
 			l := o.Party.Link
 			open := o.Takes("", "an open is acked", o.Make("open", nil))
@@ -79,7 +79,7 @@ func objLifeCases() []conformance.Case {
 			l.Post(f)
 			l.Bounced("SUBSTRATE-OBJ-001", "close moves opening to closed", f, "closed")
 		}),
-		one("obj/open-handed-over", "an open and a close reach the application once each", suitedef.Laws("SUBSTRATE-OBJ-001", "SUBSTRATE-DEDUPE-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("obj/open-handed-over", "an open and a close reach the application once each", suitedef.Laws("SUBSTRATE-OBJ-001", "SUBSTRATE-DEDUPE-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			o.Takes("", "an open that comes again is acked", o.Open)
 			closing := o.Takes("", "a close is acked", o.Make("close", nil))
@@ -93,14 +93,14 @@ func objLifeCases() []conformance.Case {
 
 func objKindCases() []conformance.Case {
 	return []conformance.Case{
-		one("obj/req-on-a-queue", "a req on a queue is unsupported", suitedef.Laws("SUBSTRATE-OBJ-004"), nil, func(s *wire.T) {
+		peerCase("obj/req-on-a-queue", "a req on a queue is unsupported", suitedef.Laws("SUBSTRATE-OBJ-004"), nil, func(s *wire.T) {
 			o := s.Peer().Live("queue", s.Accepted())
 			f := o.At("req", o.Seq+1, nil)
 			o.Party.Link.Post(f)
 			o.Party.Link.Bounced("SUBSTRATE-OBJ-004", "a queue has no req", f, "unsupported")
 			o.Takes("SUBSTRATE-OBJ-004", "nothing was committed: the next op has the seq", o.Make("send", nil))
 		}),
-		one("obj/kind-mismatch", "an op whose objKind is not that of its object is refused", suitedef.Laws("SUBSTRATE-OBJ-004"), nil, func(s *wire.T) {
+		peerCase("obj/kind-mismatch", "an op whose objKind is not that of its object is refused", suitedef.Laws("SUBSTRATE-OBJ-004"), nil, func(s *wire.T) {
 			p := s.Peer()
 			for _, kind := range []string{"session", "queue"} {
 				o := p.Live(kind, s.Accepted())
@@ -113,7 +113,7 @@ func objKindCases() []conformance.Case {
 				o.Takes("SUBSTRATE-OBJ-004", "nothing was committed: the next op has the seq", o.Make("send", nil))
 			}
 		}),
-		one("obj/queue-like-session", "sends, gaps, duplicates and close of a queue are as those of a session", suitedef.Laws("SUBSTRATE-OBJ-003"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("obj/queue-like-session", "sends, gaps, duplicates and close of a queue are as those of a session", suitedef.Laws("SUBSTRATE-OBJ-003"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			p := s.Peer()
 			var traces [2][]string
 			for i, kind := range []string{"session", "queue"} {
@@ -132,7 +132,7 @@ func objKindCases() []conformance.Case {
 			}
 			s.Equal("SUBSTRATE-OBJ-003", "a queue uses the same machinery", traces[0], traces[1])
 		}),
-		one("obj/both-directions", "on a session both sides send and ask, each in its own order", suitedef.Laws("SUBSTRATE-OBJ-003", "SUBSTRATE-SEQ-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("obj/both-directions", "on a session both sides send and ask, each in its own order", suitedef.Laws("SUBSTRATE-OBJ-003", "SUBSTRATE-SEQ-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			l := o.Party.Link
 			o.Ask("", "the target is told to send", []byte("assay:send "+o.Addr+" 5"), "res")
@@ -147,14 +147,14 @@ func objKindCases() []conformance.Case {
 			s.Equal("SUBSTRATE-OBJ-003", "a req carries its body", "why", string(asked.Body))
 			o.Takes("SUBSTRATE-OBJ-003", "an answer is acked", o.Answer("res", asked, []byte("because")))
 		}),
-		one("obj/participants", "who is in an object is who is at the connection, whatever a frame says", suitedef.Laws("SUBSTRATE-OBJ-002"), nil, func(s *wire.T) {
+		peerCase("obj/participants", "who is in an object is who is at the connection, whatever a frame says", suitedef.Laws("SUBSTRATE-OBJ-002"), nil, func(s *wire.T) {
 			a, b := s.Session(), s.Peer()
 			f := a.At("close", 1, nil).With("peer", a.Party.ID).With("from", a.Party.ID)
 			b.Link.Post(f)
 			b.Link.Bounced("SUBSTRATE-OBJ-002", "peer ids are the authenticated ones, never what a frame says", f, "no_such_object")
 			a.Ask("SUBSTRATE-OBJ-002", "the object of another peer lives on", nil, "res")
 		}),
-		one("obj/durable-queue", "a queue that is accepted with acceptQueue takes sends and is closed", suitedef.Laws("SUBSTRATE-OBJ-008"), suitedef.Needs(wire.Queues), func(s *wire.T) {
+		peerCase("obj/durable-queue", "a queue that is accepted with acceptQueue takes sends and is closed", suitedef.Laws("SUBSTRATE-OBJ-008"), suitedef.Needs(wire.Queues), func(s *wire.T) {
 			o := s.Peer().Live("queue", s.PeerProfile().Queue)
 			for range 10 {
 				o.Takes("SUBSTRATE-OBJ-008", "a send to a durable inbox is acked", o.Make("send", []byte("row")))
@@ -164,8 +164,8 @@ func objKindCases() []conformance.Case {
 	}
 }
 
-// told commands the target to open a name, and returns the object and the target's unanswered open.
-func told(p *wire.Party) (o *wire.Object, theirs *wire.Frame) {
+// commandOpen commands the target to open a name, and returns the object and the target's unanswered open.
+func commandOpen(p *wire.Party) (o *wire.Object, theirs *wire.Frame) {
 	told := p.Live("session", p.T.Accepted())
 	o = p.Name("session", p.T.Accepted())
 	told.Ask("", "the target is told to open", []byte("assay:open session "+o.Addr), "res")
@@ -179,20 +179,20 @@ func objGlareCases() []conformance.Case {
 			p := s.Party()
 			p.ID = wire.FillName(s.PeerProfile().Peer, s.Unique(prefix))
 			p.Connect()
-			o, theirs := told(p)
+			o, theirs := commandOpen(p)
 			return o, o.Takes("SUBSTRATE-OBJ-006", "an open is committed although this side has one of its own", o.Make("open", nil)), theirs
 		}
 	}
 	target := func(p *wire.Party) string { id, _ := p.Link.Handshake.OK["peer"].(string); return id }
 	return []conformance.Case{
-		one("obj/close-crosses-an-open", "a close that crosses an open of the target is acked and changes nothing", suitedef.Laws("SUBSTRATE-OBJ-010"), suitedef.Needs(wire.Commands), func(s *wire.T) {
-			o, theirs := told(s.Peer())
+		peerCase("obj/close-crosses-an-open", "a close that crosses an open of the target is acked and changes nothing", suitedef.Laws("SUBSTRATE-OBJ-010"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+			o, theirs := commandOpen(s.Peer())
 			o.Takes("SUBSTRATE-OBJ-010", "a close that crosses an open is committed and acked", o.Make("close", nil))
 			o.Takes("SUBSTRATE-OBJ-010", "the open is still answered", o.Answer("accept", theirs, nil))
 			outcomes(o.Party, "SUBSTRATE-OBJ-010", "the call that opens is settled by its answer", o.Addr, "open ok")
 			o.Ask("SUBSTRATE-OBJ-010", "the object is live", nil, "res")
 		}),
-		one("obj/glare-of-a-smaller-peer", "of two opens that cross that of the smaller peer id survives: the suite's", suitedef.Laws("SUBSTRATE-OBJ-006"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("obj/glare-of-a-smaller-peer", "of two opens that cross that of the smaller peer id survives: the suite's", suitedef.Laws("SUBSTRATE-OBJ-006"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o, ours, theirs := glare("0")(s)
 			if o.Party.ID >= target(o.Party) {
 				s.Unsupported("the profile allows no peer id below that of the target")
@@ -201,7 +201,7 @@ func objGlareCases() []conformance.Case {
 			o.Takes("SUBSTRATE-OBJ-006", "the other open is answered open_conflict", o.Answer("reject", theirs, nil).With("code", "open_conflict"))
 			o.Ask("SUBSTRATE-OBJ-006", "there is one live object", nil, "res")
 		}),
-		one("obj/glare-of-a-larger-peer", "of two opens that cross that of the smaller peer id survives: the target's", suitedef.Laws("SUBSTRATE-OBJ-006"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("obj/glare-of-a-larger-peer", "of two opens that cross that of the smaller peer id survives: the target's", suitedef.Laws("SUBSTRATE-OBJ-006"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o, ours, theirs := glare("zz")(s)
 			if o.Party.ID <= target(o.Party) {
 				s.Unsupported("the profile allows no peer id above that of the target")

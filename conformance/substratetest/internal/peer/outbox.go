@@ -18,8 +18,8 @@ func manual(s *wire.T) *wire.Object {
 	return o
 }
 
-// comeAgain cuts the party's connection and reconnects with automatic acks off.
-func comeAgain(p *wire.Party) *wire.Link {
+// reconnectManual cuts the party's connection and reconnects with automatic acks off.
+func reconnectManual(p *wire.Party) *wire.Link {
 	p.Link.Cut()
 	l := p.Dial()
 	l.AutoAck = false
@@ -34,7 +34,7 @@ const oneInFlight = "at most one op of an object and direction is in flight"
 
 func outboxCases() []conformance.Case {
 	return []conformance.Case{
-		one("outbox/one-in-flight", "of three answers one is in flight until its ack", suitedef.Laws("SUBSTRATE-OUTBOX-002", "SUBSTRATE-ANSWER-002"), nil, func(s *wire.T) {
+		peerCase("outbox/one-in-flight", "of three answers one is in flight until its ack", suitedef.Laws("SUBSTRATE-OUTBOX-002", "SUBSTRATE-ANSWER-002"), nil, func(s *wire.T) {
 			o := manual(s)
 			l := o.Party.Link
 			asked := []*wire.Frame{o.Make("req", []byte("a")), o.Make("req", []byte("b")), o.Make("req", []byte("c"))}
@@ -46,7 +46,7 @@ func outboxCases() []conformance.Case {
 				l.Acks(got)
 			}
 		}),
-		one("outbox/objects-in-flight-side-by-side", "an answer that is not acked holds up no other object", suitedef.Laws("SUBSTRATE-SEQ-014", "SUBSTRATE-OUTBOX-002"), nil, func(s *wire.T) {
+		peerCase("outbox/objects-in-flight-side-by-side", "an answer that is not acked holds up no other object", suitedef.Laws("SUBSTRATE-SEQ-014", "SUBSTRATE-OUTBOX-002"), nil, func(s *wire.T) {
 			a := s.Session()
 			b := a.Party.Live("session", s.Accepted())
 			l := a.Party.Link
@@ -60,21 +60,21 @@ func outboxCases() []conformance.Case {
 				b.Ask("SUBSTRATE-SEQ-014", "an unacked head of another object delays nothing", nil, "res")
 			}
 		}),
-		one("outbox/resent-on-each-connection", "what is not acked is sent again on each of five connections, octet by octet the same",
+		peerCase("outbox/resent-on-each-connection", "what is not acked is sent again on each of five connections, octet by octet the same",
 			suitedef.Laws("SUBSTRATE-OUTBOX-003", "SUBSTRATE-OUTBOX-004", "SUBSTRATE-OUTBOX-006", "SUBSTRATE-RECONNECT-003"), nil, func(s *wire.T) {
 				o := manual(s)
 				f := o.Make("req", []byte("q"))
 				o.Party.Link.Post(f)
 				first := o.Party.Link.Expect("", "the answer comes", "a res", wire.IsAnswer(f.ID()))
 				for range 5 {
-					again := comeAgain(o.Party).Expect("SUBSTRATE-RECONNECT-003", "when ready, what is in flight is sent again at once", "the same res", isOp)
+					again := reconnectManual(o.Party).Expect("SUBSTRATE-RECONNECT-003", "when ready, what is in flight is sent again at once", "the same res", isOp)
 					s.Equal("SUBSTRATE-OUTBOX-003", "an id is minted once and kept on every resend", first.ID(), again.ID())
 					s.Check(wire.SameBytes(first, again), "SUBSTRATE-OUTBOX-004", "a resend is the same frame", first.String(), again.String())
 				}
 				o.Party.Link.Acks(first)
-				comeAgain(o.Party).Never("SUBSTRATE-OUTBOX-006", "what was acked is gone", isOp)
+				reconnectManual(o.Party).Never("SUBSTRATE-OUTBOX-006", "what was acked is gone", isOp)
 			}),
-		one("outbox/resends-in-order", "twenty ops in flight are sent again oldest first, and before others", suitedef.Laws("SUBSTRATE-RECONNECT-003"), nil, func(s *wire.T) {
+		peerCase("outbox/resends-in-order", "twenty ops in flight are sent again oldest first, and before others", suitedef.Laws("SUBSTRATE-RECONNECT-003"), nil, func(s *wire.T) {
 			p := s.Peer()
 			var all []*wire.Object
 			for range 20 {
@@ -90,14 +90,14 @@ func outboxCases() []conformance.Case {
 				p.Link.Post(behind)
 			}
 			p.Link.Fence()
-			l := comeAgain(p)
+			l := reconnectManual(p)
 			for range all {
 				again = append(again, l.Expect("SUBSTRATE-RECONNECT-003", "what is in flight is sent again at once", "a res", isOp).ID())
 			}
 			s.Equal("SUBSTRATE-RECONNECT-003", "the oldest first transmission goes first", order, again)
 			l.Never("SUBSTRATE-RECONNECT-003", "what is behind them waits for their acks", isOp)
 		}),
-		one("outbox/survives-the-connection", "answers that were never sent go out on the next connection, in their order", suitedef.Laws("SUBSTRATE-OUTBOX-006", "SUBSTRATE-RECONNECT-005"), nil, func(s *wire.T) {
+		peerCase("outbox/survives-the-connection", "answers that were never sent go out on the next connection, in their order", suitedef.Laws("SUBSTRATE-OUTBOX-006", "SUBSTRATE-RECONNECT-005"), nil, func(s *wire.T) {
 			o := manual(s)
 			var asked []string
 			for range 10 {
@@ -106,7 +106,7 @@ func outboxCases() []conformance.Case {
 				o.Party.Link.Post(f)
 			}
 			o.Party.Link.Fence()
-			l := comeAgain(o.Party)
+			l := reconnectManual(o.Party)
 			l.AutoAck = true
 			var got []string
 			for range asked {
@@ -114,7 +114,7 @@ func outboxCases() []conformance.Case {
 			}
 			s.Equal("SUBSTRATE-RECONNECT-005", "what was queued keeps its order", asked, got)
 		}),
-		one("outbox/own-sends", "sends of the target go out one by one, in their order, with seqs without gap and no prev",
+		peerCase("outbox/own-sends", "sends of the target go out one by one, in their order, with seqs without gap and no prev",
 			suitedef.Laws("SUBSTRATE-OUTBOX-002", "SUBSTRATE-SEQ-001", "SUBSTRATE-SEQ-009"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 				o, f := head(s, "30")
 				l := o.Party.Link
@@ -135,7 +135,7 @@ func outboxCases() []conformance.Case {
 					s.Equal("SUBSTRATE-SEQ-001", "seqs have no gap", seqs[i]+1, seqs[i+1])
 				}
 			}),
-		one("outbox/restart", "after a restart of the target the head comes with its id, seq and body and another receipt",
+		peerCase("outbox/restart", "after a restart of the target the head comes with its id, seq and body and another receipt",
 			suitedef.Laws("SUBSTRATE-OUTBOX-001", "SUBSTRATE-OUTBOX-003", "SUBSTRATE-OUTBOX-007", "SUBSTRATE-ACK-005"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 				o := manual(s)
 				l := o.Party.Link
@@ -146,7 +146,7 @@ func outboxCases() []conformance.Case {
 				l.Post(o.Make("send", []byte("assay:release")))
 				for deadline := time.Now().Add(s.Timing().Close); l.Open() && l.Pull(deadline); {
 				}
-				l = comeAgain(o.Party)
+				l = reconnectManual(o.Party)
 				again := l.Expect("SUBSTRATE-OUTBOX-001", "what was sent was durable before", "the res", isOp)
 				s.Equal("SUBSTRATE-OUTBOX-003", "an id is stored with its row and kept over a restart", head.ID(), again.ID())
 				s.Equal("SUBSTRATE-OUTBOX-007", "a restart keeps id, seq and body", fmt.Sprint(head.ID(), head.Seq(), head.Body), fmt.Sprint(again.ID(), again.Seq(), again.Body))
@@ -157,7 +157,7 @@ func outboxCases() []conformance.Case {
 				next := l.Expect("SUBSTRATE-OUTBOX-007", "then the next row goes out", "the res of "+behind.ID(), isOp)
 				s.Equal("SUBSTRATE-OUTBOX-007", "rows are restored in the order of their seqs", fmt.Sprint(behind.ID(), head.Seq()+1), fmt.Sprint(next.ID(), next.Seq()))
 			}),
-		one("outbox/counters-outlive-a-restart", "after a restart of the target seqs go on, though nothing is left in its outbox", suitedef.Laws("SUBSTRATE-OUTBOX-007"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("outbox/counters-outlive-a-restart", "after a restart of the target seqs go on, though nothing is left in its outbox", suitedef.Laws("SUBSTRATE-OUTBOX-007"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			last := o.Ask("", "a req is answered", nil, "res")
 			o.Restart()

@@ -15,7 +15,7 @@ func reconnectCases() []conformance.Case { return slices.Concat(takeoverCases(),
 
 func takeoverCases() []conformance.Case {
 	return []conformance.Case{
-		one("reconnect/ten-drops", "objects, frontiers and calls outlive ten connections", suitedef.Laws("SUBSTRATE-RECONNECT-002", "SUBSTRATE-RECONNECT-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("reconnect/ten-drops", "objects, frontiers and calls outlive ten connections", suitedef.Laws("SUBSTRATE-RECONNECT-002", "SUBSTRATE-RECONNECT-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			var want []string
 			for n := range 10 {
@@ -31,14 +31,14 @@ func takeoverCases() []conformance.Case {
 				return slices.Equal(wire.LogLinesOf(lines, "send"), want)
 			})
 		}),
-		one("reconnect/superseded", "a second connection of a peer ends the first with 4005", suitedef.Laws("SUBSTRATE-RECONNECT-004", "SUBSTRATE-RECONNECT-002"), nil, func(s *wire.T) {
+		peerCase("reconnect/superseded", "a second connection of a peer ends the first with 4005", suitedef.Laws("SUBSTRATE-RECONNECT-004", "SUBSTRATE-RECONNECT-002"), nil, func(s *wire.T) {
 			o := s.Session()
 			old := o.Party.Link
 			o.Party.Connect()
 			old.Ends("SUBSTRATE-RECONNECT-004", "the first connection is closed", 4005)
 			o.Takes("SUBSTRATE-RECONNECT-002", "the second goes on with what the first had", o.Make("send", nil))
 		}),
-		one("reconnect/late-frames", "what comes late on a superseded connection has no effect", suitedef.Laws("SUBSTRATE-RECONNECT-004"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("reconnect/late-frames", "what comes late on a superseded connection has no effect", suitedef.Laws("SUBSTRATE-RECONNECT-004"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			old := o.Party.Link
 			want := []string{wire.LogLine(o.Send("a"))}
@@ -49,7 +49,7 @@ func takeoverCases() []conformance.Case {
 			want = append(want, wire.LogLine(o.Takes("SUBSTRATE-RECONNECT-004", "frames of the first connection are dropped: they move nothing", o.Make("send", []byte("b")))))
 			s.Equal("SUBSTRATE-RECONNECT-004", "frames of the first connection are dropped", want, o.Handed("send"))
 		}),
-		one("reconnect/late-acks", "an ack that comes late on a superseded connection frees nothing", suitedef.Laws("SUBSTRATE-RECONNECT-004", "SUBSTRATE-ACK-007"), nil, func(s *wire.T) {
+		peerCase("reconnect/late-acks", "an ack that comes late on a superseded connection frees nothing", suitedef.Laws("SUBSTRATE-RECONNECT-004", "SUBSTRATE-ACK-007"), nil, func(s *wire.T) {
 			o := manual(s)
 			old := o.Party.Link
 			f, behind := o.Make("req", nil), o.Make("req", nil)
@@ -64,7 +64,7 @@ func takeoverCases() []conformance.Case {
 			l.Acks(head)
 			l.Expect("SUBSTRATE-RECONNECT-004", "on the second it frees the row", "the next answer", wire.IsAnswer(behind.ID()))
 		}),
-		one("reconnect/abandoned-handshakes", "second connections that never become ready disturb nobody", suitedef.Laws("SUBSTRATE-RECONNECT-004"), nil, func(s *wire.T) {
+		peerCase("reconnect/abandoned-handshakes", "second connections that never become ready disturb nobody", suitedef.Laws("SUBSTRATE-RECONNECT-004"), nil, func(s *wire.T) {
 			o := s.Session()
 			live := o.Party.Link
 			for n := range 3 {
@@ -80,7 +80,7 @@ func takeoverCases() []conformance.Case {
 				o.Ask("SUBSTRATE-RECONNECT-004", "the live connection keeps working", nil, "res")
 			}
 		}),
-		one("reconnect/another-peer", "another peer gets nothing of what waits for the first", suitedef.Laws("SUBSTRATE-RECONNECT-006", "SUBSTRATE-STORE-005"), nil, func(s *wire.T) {
+		peerCase("reconnect/another-peer", "another peer gets nothing of what waits for the first", suitedef.Laws("SUBSTRATE-RECONNECT-006", "SUBSTRATE-STORE-005"), nil, func(s *wire.T) {
 			o := manual(s)
 			f := o.Make("req", []byte("for me alone"))
 			o.Party.Link.Post(f)
@@ -91,9 +91,9 @@ func takeoverCases() []conformance.Case {
 				other := s.Peer()
 				other.Link.Never("SUBSTRATE-RECONNECT-006", "no row of the first peer is sent to another", func(*wire.Frame) bool { return true })
 			}
-			comeAgain(o.Party).Expect("SUBSTRATE-STORE-005", "the first peer gets it when it comes back", "the same res", wire.IsAnswer(f.ID()))
+			reconnectManual(o.Party).Expect("SUBSTRATE-STORE-005", "the first peer gets it when it comes back", "the same res", wire.IsAnswer(f.ID()))
 		}),
-		one("reconnect/nothing-before-ready", "the target sends no op before both sides are ready", suitedef.Laws("SUBSTRATE-HANDSHAKE-001"), suitedef.Needs(wire.Keys), func(s *wire.T) {
+		peerCase("reconnect/nothing-before-ready", "the target sends no op before both sides are ready", suitedef.Laws("SUBSTRATE-HANDSHAKE-001"), suitedef.Needs(wire.Keys), func(s *wire.T) {
 			o := manual(s)
 			o.Party.Link.Post(o.Make("req", nil))
 			o.Party.Link.Expect("", "the answer comes", "a res", isOp)
@@ -112,7 +112,7 @@ func takeoverCases() []conformance.Case {
 			l.Say(wire.Fields{"t": "ready"})
 			l.Expect("SUBSTRATE-HANDSHAKE-001", "and then what is in flight is", "the res", isOp)
 		}),
-		one("reconnect/release-leaves-rows", "a target that forgets a peer goes on from its rows when it comes back", suitedef.Laws("SUBSTRATE-STORE-006", "SUBSTRATE-STORE-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("reconnect/release-leaves-rows", "a target that forgets a peer goes on from its rows when it comes back", suitedef.Laws("SUBSTRATE-STORE-006", "SUBSTRATE-STORE-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			p := s.Peer()
 			told, o := p.Live("session", s.Accepted()), p.Live("session", s.Accepted())
 			first := o.Send("before")
@@ -132,13 +132,13 @@ func takeoverCases() []conformance.Case {
 
 func limitCases() []conformance.Case {
 	return []conformance.Case{
-		one("limit/largest-body", "a body of 983040 octets is taken, and comes back", suitedef.Laws("SUBSTRATE-LIMIT-001"), nil, func(s *wire.T) {
+		peerCase("limit/largest-body", "a body of 983040 octets is taken, and comes back", suitedef.Laws("SUBSTRATE-LIMIT-001"), nil, func(s *wire.T) {
 			o := s.Session()
 			body := bytes.Repeat([]byte("0123456789abcdef"), 983040/16)
 			res := o.Ask("SUBSTRATE-LIMIT-001", "a body of 983040 octets is within the limit", body, "res")
 			s.Check(bytes.Equal(res.Body, body), "SUBSTRATE-LIMIT-001", "it comes back as it went", showBody(body), showBody(res.Body))
 		}),
-		one("limit/larger-body", "a body of 983041 octets is payload_too_large", suitedef.Laws("SUBSTRATE-LIMIT-001"), nil, func(s *wire.T) {
+		peerCase("limit/larger-body", "a body of 983041 octets is payload_too_large", suitedef.Laws("SUBSTRATE-LIMIT-001"), nil, func(s *wire.T) {
 			o := s.Session()
 			for _, n := range []int{983041, 1<<20 - 400} {
 				f := o.At("send", o.Seq+1, make([]byte, n))
@@ -147,7 +147,7 @@ func limitCases() []conformance.Case {
 			}
 			o.Takes("SUBSTRATE-LIMIT-001", "and moves nothing", o.Make("send", nil))
 		}),
-		one("limit/message-edge", "a message of 1048576 octets is read, one of 1048577 ends the connection with 4009", suitedef.Laws("SUBSTRATE-LIMIT-001", "SUBSTRATE-CODEC-004"), nil, func(s *wire.T) {
+		peerCase("limit/message-edge", "a message of 1048576 octets is read, one of 1048577 ends the connection with 4009", suitedef.Laws("SUBSTRATE-LIMIT-001", "SUBSTRATE-CODEC-004"), nil, func(s *wire.T) {
 			o := s.Session()
 			sized := func(n int) *wire.Frame {
 				f := o.At("send", o.Seq+1, make([]byte, 1<<20-1000))
@@ -161,7 +161,7 @@ func limitCases() []conformance.Case {
 			o.Party.Connect()
 			o.Takes("SUBSTRATE-LIMIT-001", "nothing of either was taken", o.Make("send", nil))
 		}),
-		one("limit/inbox", "of 1025 ops that the application does not take the last is queue_full, and is taken later", suitedef.Laws("SUBSTRATE-LIMIT-002"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("limit/inbox", "of 1025 ops that the application does not take the last is queue_full, and is taken later", suitedef.Laws("SUBSTRATE-LIMIT-002"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			p := s.Peer()
 			a, b := p.Live("session", s.Accepted()), p.Live("session", s.Accepted())
 			word := s.Unique("word")
@@ -189,7 +189,7 @@ func limitCases() []conformance.Case {
 			a.Takes("SUBSTRATE-LIMIT-002", "after some are consumed the refused one passes", full)
 			s.Equal("SUBSTRATE-LIMIT-002", "in order", append(want, wire.LogLine(full)), a.Handed("send"))
 		}),
-		one("limit/close-is-always-admitted", "a close is taken although the inbox is full", suitedef.Laws("SUBSTRATE-LIMIT-002"), suitedef.Needs(wire.Queues), func(s *wire.T) {
+		peerCase("limit/close-is-always-admitted", "a close is taken although the inbox is full", suitedef.Laws("SUBSTRATE-LIMIT-002"), suitedef.Needs(wire.Queues), func(s *wire.T) {
 			o := s.Peer().Live("queue", s.PeerProfile().Queue)
 			var all []*wire.Frame
 			for range 1024 {
@@ -206,7 +206,7 @@ func limitCases() []conformance.Case {
 			o.Party.Link.Bounced("SUBSTRATE-LIMIT-002", "a further one gets a retryable err", full, "queue_full")
 			o.Takes("SUBSTRATE-LIMIT-002", "close is always admitted", o.Make("close", nil))
 		}),
-		one("limit/objects", "of 257 opens the last is rejected rate_limited; closing one lets one in", suitedef.Laws("SUBSTRATE-LIMIT-003"), nil, func(s *wire.T) {
+		peerCase("limit/objects", "of 257 opens the last is rejected rate_limited; closing one lets one in", suitedef.Laws("SUBSTRATE-LIMIT-003"), nil, func(s *wire.T) {
 			p := s.Peer()
 			var all []*wire.Object
 			for range 256 {
@@ -220,7 +220,7 @@ func limitCases() []conformance.Case {
 			o.Opened("SUBSTRATE-LIMIT-003", "closed records do not count")
 			s.Peer().Live("session", s.Accepted())
 		}),
-		one("limit/refused-opens", "of 1025 opens that are rejected the last is bounced busy while no reject is acked", suitedef.Laws("SUBSTRATE-LIMIT-007"), nil, func(s *wire.T) {
+		peerCase("limit/refused-opens", "of 1025 opens that are rejected the last is bounced busy while no reject is acked", suitedef.Laws("SUBSTRATE-LIMIT-007"), nil, func(s *wire.T) {
 			o := manual(s)
 			l := o.Party.Link
 			var all []*wire.Frame
@@ -242,7 +242,7 @@ func limitCases() []conformance.Case {
 			l.Acks(reject)
 			o.Takes("SUBSTRATE-LIMIT-007", "when a reject has been acked the next open is taken", further)
 		}),
-		one("limit/gaps-of-all-objects", "what waits for missing ops is at most 16 MiB in all", suitedef.Laws("SUBSTRATE-LIMIT-005", "SUBSTRATE-SEQ-004"), nil, func(s *wire.T) {
+		peerCase("limit/gaps-of-all-objects", "what waits for missing ops is at most 16 MiB in all", suitedef.Laws("SUBSTRATE-LIMIT-005", "SUBSTRATE-SEQ-004"), nil, func(s *wire.T) {
 			const size, most = 1 << 19, 16 << 20
 			p := s.Peer()
 			l := p.Link

@@ -10,7 +10,7 @@ import (
 
 func seqResyncCases() []conformance.Case {
 	return []conformance.Case{
-		one("seq/resync-answered-by-the-head", "a resync has the target send its one op in flight again, unchanged", suitedef.Laws("SUBSTRATE-SEQ-008"), nil, func(s *wire.T) {
+		peerCase("seq/resync-answered-by-the-head", "a resync has the target send its one op in flight again, unchanged", suitedef.Laws("SUBSTRATE-SEQ-008"), nil, func(s *wire.T) {
 			o := s.Session()
 			o.Party.Link.AutoAck = false
 			f := o.Make("req", []byte("q"))
@@ -20,7 +20,7 @@ func seqResyncCases() []conformance.Case {
 			again := o.Party.Link.Expect("SUBSTRATE-SEQ-008", "a resync is answered by the op in flight", "the same res", wire.IsAnswer(f.ID()))
 			s.Check(wire.SameBytes(head, again), "SUBSTRATE-SEQ-008", "it is sent unchanged: same id, seq and receipt", head.String(), again.String())
 		}),
-		one("seq/resync-storm", "of a hundred resyncs one is answered", suitedef.Laws("SUBSTRATE-SEQ-008"), nil, func(s *wire.T) {
+		peerCase("seq/resync-storm", "of a hundred resyncs one is answered", suitedef.Laws("SUBSTRATE-SEQ-008"), nil, func(s *wire.T) {
 			o := s.Session()
 			l := o.Party.Link
 			l.AutoAck = false
@@ -32,7 +32,7 @@ func seqResyncCases() []conformance.Case {
 			l.Expect("SUBSTRATE-SEQ-008", "a resync is answered by the op in flight", "the same res", wire.IsAnswer(f.ID()))
 			l.Never("SUBSTRATE-SEQ-008", "at most one request per 10 s is answered, and by the one op in flight", func(f *wire.Frame) bool { return f.Kind() == "res" })
 		}),
-		one("seq/resync-out-of-range", "a resync for what was never assigned is ignored", suitedef.Laws("SUBSTRATE-SEQ-008"), nil, func(s *wire.T) {
+		peerCase("seq/resync-out-of-range", "a resync for what was never assigned is ignored", suitedef.Laws("SUBSTRATE-SEQ-008"), nil, func(s *wire.T) {
 			o := manual(s)
 			l := o.Party.Link
 			f := o.Make("req", nil)
@@ -43,7 +43,7 @@ func seqResyncCases() []conformance.Case {
 			}
 			l.Never("SUBSTRATE-SEQ-008", "a request out of range is ignored", func(f *wire.Frame) bool { return f.Kind() == "resync" || f.Durable() })
 		}),
-		one("seq/resync-of-what-is-gone", "a resync for what was acked is answered by where the target stands", suitedef.Laws("SUBSTRATE-SEQ-008"), nil, func(s *wire.T) {
+		peerCase("seq/resync-of-what-is-gone", "a resync for what was acked is answered by where the target stands", suitedef.Laws("SUBSTRATE-SEQ-008"), nil, func(s *wire.T) {
 			o := s.Session()
 			last := o.Ask("", "a req is answered", nil, "res")
 			o.Party.Link.Fence()
@@ -51,7 +51,7 @@ func seqResyncCases() []conformance.Case {
 			got := o.Party.Link.Expect("SUBSTRATE-SEQ-008", "below what is left the answer is a base", "resync with base", func(f *wire.Frame) bool { return f.Kind() == "resync" })
 			s.Equal("SUBSTRATE-SEQ-008", "the base of an empty outbox is one above the last seq", last.Seq()+1, got.Number("base"))
 		}),
-		one("seq/base-moves-up", "a base moves the frontier up, never down", suitedef.Laws("SUBSTRATE-SEQ-008"), nil, func(s *wire.T) {
+		peerCase("seq/base-moves-up", "a base moves the frontier up, never down", suitedef.Laws("SUBSTRATE-SEQ-008"), nil, func(s *wire.T) {
 			o := s.Session()
 			l := o.Party.Link
 			base := wire.NewFrame("kind", "resync", "obj", o.Addr, "objKind", o.Kind)
@@ -67,7 +67,7 @@ func seqResyncCases() []conformance.Case {
 
 func seqEpochCases() []conformance.Case {
 	kept := func(name, title, law string) conformance.Case {
-		return one("seq/"+name, title, suitedef.Laws(law), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		return peerCase("seq/"+name, title, suitedef.Laws(law), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			want := []string{wire.LogLine(o.Send("a"))}
 			o.Party.Link.Cut()
@@ -78,7 +78,7 @@ func seqEpochCases() []conformance.Case {
 		})
 	}
 	return []conformance.Case{
-		one("seq/another-epoch", "a sender whose outbox is new begins again at 1 and is heard", suitedef.Laws("SUBSTRATE-SEQ-011"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("seq/another-epoch", "a sender whose outbox is new begins again at 1 and is heard", suitedef.Laws("SUBSTRATE-SEQ-011"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			old := []*wire.Frame{o.Send("a"), o.Send("b")}
 			o.Party.Link.Cut()
@@ -93,7 +93,7 @@ func seqEpochCases() []conformance.Case {
 		}),
 		kept("same-epoch", "a reconnect in the same epoch keeps the frontier", "SUBSTRATE-SEQ-011"),
 		kept("reconnect-keeps-the-frontier", "the frontier outlives the connection", "SUBSTRATE-RECONNECT-002"),
-		one("seq/first-op-is-adopted", "the first op that an object ever gets is in sequence, whatever its seq", suitedef.Laws("SUBSTRATE-SEQ-010"), nil, func(s *wire.T) {
+		peerCase("seq/first-op-is-adopted", "the first op that an object ever gets is in sequence, whatever its seq", suitedef.Laws("SUBSTRATE-SEQ-010"), nil, func(s *wire.T) {
 			p := s.Peer()
 			for _, seq := range []uint64{1, 2, 41, 1 << 40} {
 				o := p.Name("session", s.Accepted())
@@ -102,7 +102,7 @@ func seqEpochCases() []conformance.Case {
 				o.Takes("SUBSTRATE-SEQ-010", "and sets the frontier", o.Make("send", nil))
 			}
 		}),
-		one("seq/restart-adopts-the-frontier", "after a restart the target acks what it has and takes what is next", suitedef.Laws("SUBSTRATE-SEQ-010", "SUBSTRATE-DEDUPE-002"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("seq/restart-adopts-the-frontier", "after a restart the target acks what it has and takes what is next", suitedef.Laws("SUBSTRATE-SEQ-010", "SUBSTRATE-DEDUPE-002"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			old := o.Send("a")
 			o.Restart()

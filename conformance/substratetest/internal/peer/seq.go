@@ -20,7 +20,7 @@ const inOrder = "ops are handed over in the order of their seqs, each once"
 
 func seqGapCases() []conformance.Case {
 	return []conformance.Case{
-		one("seq/in-sequence", "a hundred ops in sequence are acked in their order", suitedef.Laws("SUBSTRATE-SEQ-002", "SUBSTRATE-SEQ-003"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("seq/in-sequence", "a hundred ops in sequence are acked in their order", suitedef.Laws("SUBSTRATE-SEQ-002", "SUBSTRATE-SEQ-003"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			var all []*wire.Frame
 			var want []string
@@ -35,7 +35,7 @@ func seqGapCases() []conformance.Case {
 			}
 			s.Equal("SUBSTRATE-SEQ-003", inOrder, want, o.Handed("send"))
 		}),
-		one("seq/backwards", "three ops that come backwards are taken in their order", suitedef.Laws("SUBSTRATE-SEQ-002", "SUBSTRATE-SEQ-003", "SUBSTRATE-SEQ-013"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("seq/backwards", "three ops that come backwards are taken in their order", suitedef.Laws("SUBSTRATE-SEQ-002", "SUBSTRATE-SEQ-003", "SUBSTRATE-SEQ-013"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			l := o.Party.Link
 			a, b, c := o.Make("send", []byte("a")), o.Make("send", []byte("b")), o.Make("send", []byte("c"))
@@ -48,7 +48,7 @@ func seqGapCases() []conformance.Case {
 			}
 			s.Equal("SUBSTRATE-SEQ-003", inOrder, []string{wire.LogLine(a), wire.LogLine(b), wire.LogLine(c)}, o.Handed("send"))
 		}),
-		one("seq/any-order", "ops that come in any order within the window are taken in their order", suitedef.Laws("SUBSTRATE-SEQ-003"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("seq/any-order", "ops that come in any order within the window are taken in their order", suitedef.Laws("SUBSTRATE-SEQ-003"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			for range 5 {
 				var all []*wire.Frame
@@ -66,7 +66,7 @@ func seqGapCases() []conformance.Case {
 				s.Equal("SUBSTRATE-SEQ-003", inOrder, want, got[len(got)-min(len(got), len(want)):])
 			}
 		}),
-		one("seq/copies-in-the-buffer", "copies of what is buffered are dropped", suitedef.Laws("SUBSTRATE-SEQ-013"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("seq/copies-in-the-buffer", "copies of what is buffered are dropped", suitedef.Laws("SUBSTRATE-SEQ-013"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			l := o.Party.Link
 			a, b := o.Make("send", []byte("a")), o.Make("send", []byte("b"))
@@ -76,7 +76,7 @@ func seqGapCases() []conformance.Case {
 			l.Never("SUBSTRATE-SEQ-013", "a duplicate of what is buffered is dropped", wire.IsAck(b.ID()))
 			s.Equal("SUBSTRATE-SEQ-013", inOrder, []string{wire.LogLine(a), wire.LogLine(b)}, o.Handed("send"))
 		}),
-		one("seq/buffer-ends-with-the-connection", "what is buffered is forgotten with the connection", suitedef.Laws("SUBSTRATE-SEQ-013", "SUBSTRATE-RECONNECT-002"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("seq/buffer-ends-with-the-connection", "what is buffered is forgotten with the connection", suitedef.Laws("SUBSTRATE-SEQ-013", "SUBSTRATE-RECONNECT-002"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			a, b := o.Make("send", []byte("a")), o.Make("send", []byte("b"))
 			o.Party.Link.Post(b)
@@ -88,7 +88,7 @@ func seqGapCases() []conformance.Case {
 			o.Takes("SUBSTRATE-SEQ-013", "what is sent again is taken", b)
 			s.Equal("SUBSTRATE-SEQ-013", inOrder, []string{wire.LogLine(a), wire.LogLine(b)}, o.Handed("send"))
 		}),
-		one("seq/below-the-frontier", "an op below the frontier is acked and not handed over, whatever its id", suitedef.Laws("SUBSTRATE-SEQ-005"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("seq/below-the-frontier", "an op below the frontier is acked and not handed over, whatever its id", suitedef.Laws("SUBSTRATE-SEQ-005"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			want := []string{wire.LogLine(o.Send("a")), wire.LogLine(o.Send("b"))}
 			for seq := o.Seq; seq >= 1; seq-- {
@@ -97,7 +97,7 @@ func seqGapCases() []conformance.Case {
 			want = append(want, wire.LogLine(o.Takes("SUBSTRATE-SEQ-005", "below the frontier is a duplicate: it moves nothing, and the next op is in sequence", o.Make("send", []byte("c")))))
 			s.Equal("SUBSTRATE-SEQ-005", "below the frontier is a duplicate: it is not handed over", want, o.Handed("send"))
 		}),
-		one("seq/objects-do-not-block-each-other", "a gap in one object delays no other", suitedef.Laws("SUBSTRATE-SEQ-014"), nil, func(s *wire.T) {
+		peerCase("seq/objects-do-not-block-each-other", "a gap in one object delays no other", suitedef.Laws("SUBSTRATE-SEQ-014"), nil, func(s *wire.T) {
 			p := s.Peer()
 			a, b := p.Live("session", s.Accepted()), p.Live("session", s.Accepted())
 			missing := a.Make("send", nil)
@@ -107,7 +107,7 @@ func seqGapCases() []conformance.Case {
 			}
 			a.Takes("SUBSTRATE-SEQ-014", "and the object itself goes on when the gap fills", missing)
 		}),
-		one("seq/a-slow-handler-blocks-no-other-object", "an object whose handler waits delays no other", suitedef.Laws("SUBSTRATE-SEQ-014"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("seq/a-slow-handler-blocks-no-other-object", "an object whose handler waits delays no other", suitedef.Laws("SUBSTRATE-SEQ-014"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			p := s.Peer()
 			a, b := p.Live("session", s.Accepted()), p.Live("session", s.Accepted())
 			word := s.Unique("word")
@@ -118,7 +118,7 @@ func seqGapCases() []conformance.Case {
 			b.Ask("", "the handler is let go", []byte("assay:free "+word), "res")
 			p.Link.Answered("SUBSTRATE-SEQ-014", "the slow handler's answer comes", held, "res")
 		}),
-		one("seq/of-the-target", "the target's ops on an object have the seqs 1, 2, 3 and so on", suitedef.Laws("SUBSTRATE-SEQ-001"), nil, func(s *wire.T) {
+		peerCase("seq/of-the-target", "the target's ops on an object have the seqs 1, 2, 3 and so on", suitedef.Laws("SUBSTRATE-SEQ-001"), nil, func(s *wire.T) {
 			o := s.Session()
 			for range 10 {
 				o.Ask("SUBSTRATE-SEQ-001", "a req is answered", nil, "res")
@@ -131,7 +131,7 @@ func seqGapCases() []conformance.Case {
 			}
 			s.Equal("SUBSTRATE-SEQ-001", "seqs count the ops of one object and direction, without gap", want, seqs)
 		}),
-		one("seq/of-two-objects", "objects have seqs of their own, in either direction", suitedef.Laws("SUBSTRATE-SEQ-001"), nil, func(s *wire.T) {
+		peerCase("seq/of-two-objects", "objects have seqs of their own, in either direction", suitedef.Laws("SUBSTRATE-SEQ-001"), nil, func(s *wire.T) {
 			p := s.Peer()
 			for range 3 {
 				o := p.Live("session", s.Accepted())
@@ -146,7 +146,7 @@ func seqGapCases() []conformance.Case {
 
 func seqWindowCases() []conformance.Case {
 	return []conformance.Case{
-		one("seq/window-edge", "an op 64 ahead is buffered, one 65 ahead is out_of_seq", suitedef.Laws("SUBSTRATE-SEQ-002", "SUBSTRATE-SEQ-004"), nil, func(s *wire.T) {
+		peerCase("seq/window-edge", "an op 64 ahead is buffered, one 65 ahead is out_of_seq", suitedef.Laws("SUBSTRATE-SEQ-002", "SUBSTRATE-SEQ-004"), nil, func(s *wire.T) {
 			o := s.Session()
 			l := o.Party.Link
 			next := o.Seq + 1
@@ -159,7 +159,7 @@ func seqWindowCases() []conformance.Case {
 			}
 			l.Acked("SUBSTRATE-SEQ-002", "what was buffered at the edge is released when the gap fills", edge)
 		}),
-		one("seq/far-future", "ops far ahead are out_of_seq, once each", suitedef.Laws("SUBSTRATE-SEQ-004"), nil, func(s *wire.T) {
+		peerCase("seq/far-future", "ops far ahead are out_of_seq, once each", suitedef.Laws("SUBSTRATE-SEQ-004"), nil, func(s *wire.T) {
 			o := s.Session()
 			for _, seq := range []uint64{o.Seq + 1 + window + 1, 1000, 1 << 32, wire.MaxSeq - 1, wire.MaxSeq} {
 				f := o.At("send", seq, nil)
@@ -169,7 +169,7 @@ func seqWindowCases() []conformance.Case {
 			}
 			o.Takes("SUBSTRATE-SEQ-004", "the frontier has not moved", o.Make("send", nil))
 		}),
-		one("seq/full-window", "a whole window that comes backwards is taken", suitedef.Laws("SUBSTRATE-SEQ-004"), nil, func(s *wire.T) {
+		peerCase("seq/full-window", "a whole window that comes backwards is taken", suitedef.Laws("SUBSTRATE-SEQ-004"), nil, func(s *wire.T) {
 			o := s.Session()
 			var all []*wire.Frame
 			for range window + 1 {
@@ -181,7 +181,7 @@ func seqWindowCases() []conformance.Case {
 				o.Party.Link.Acked("SUBSTRATE-SEQ-004", "64 frames are buffered", f)
 			}
 		}),
-		one("seq/gap-bytes", "past 1 MiB of buffered bodies of an object a frame is dropped without reply", suitedef.Laws("SUBSTRATE-SEQ-004"), nil, func(s *wire.T) {
+		peerCase("seq/gap-bytes", "past 1 MiB of buffered bodies of an object a frame is dropped without reply", suitedef.Laws("SUBSTRATE-SEQ-004"), nil, func(s *wire.T) {
 			o := s.Session()
 			l := o.Party.Link
 			first := o.Make("send", nil)
@@ -195,7 +195,7 @@ func seqWindowCases() []conformance.Case {
 			o.Takes("SUBSTRATE-SEQ-004", "what is sent again is taken", b)
 			l.Acked("SUBSTRATE-SEQ-004", "what waited behind it is taken too", c)
 		}),
-		one("seq/largest", "the largest seq is a seq, and what would be above is bad_frame", suitedef.Laws("SUBSTRATE-SEQ-012", "SUBSTRATE-SEQ-010"), nil, func(s *wire.T) {
+		peerCase("seq/largest", "the largest seq is a seq, and what would be above is bad_frame", suitedef.Laws("SUBSTRATE-SEQ-012", "SUBSTRATE-SEQ-010"), nil, func(s *wire.T) {
 			o := s.Peer().Name("session", s.Accepted())
 			o.Seq = wire.MaxSeq - 2
 			o.Opened("SUBSTRATE-SEQ-010", "the first op of an object is in sequence by definition")
@@ -204,7 +204,7 @@ func seqWindowCases() []conformance.Case {
 			o.Party.Link.Post(f)
 			o.Party.Link.Bounced("SUBSTRATE-SEQ-012", "above 2^53-1 there is no seq", f, "bad_frame")
 		}),
-		one("seq/zero", "seq 0 is bad_frame", suitedef.Laws("SUBSTRATE-SEQ-012"), nil, func(s *wire.T) {
+		peerCase("seq/zero", "seq 0 is bad_frame", suitedef.Laws("SUBSTRATE-SEQ-012"), nil, func(s *wire.T) {
 			o := s.Session()
 			f := o.At("send", 0, nil)
 			o.Party.Link.Post(f)
@@ -215,7 +215,7 @@ func seqWindowCases() []conformance.Case {
 
 func seqPrevCases() []conformance.Case {
 	return []conformance.Case{
-		one("seq/prev-skips-a-refused-op", "an op that names its predecessor is taken over one that was refused", suitedef.Laws("SUBSTRATE-SEQ-009"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("seq/prev-skips-a-refused-op", "an op that names its predecessor is taken over one that was refused", suitedef.Laws("SUBSTRATE-SEQ-009"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			a := o.Send("a")
 			b := o.Make("send", []byte("b")).With("objKind", "queue")
@@ -225,7 +225,7 @@ func seqPrevCases() []conformance.Case {
 			o.Takes("SUBSTRATE-SEQ-009", "a frame is in sequence iff prev < nextExpected <= seq", c)
 			s.Equal("SUBSTRATE-SEQ-009", inOrder, []string{wire.LogLine(a), wire.LogLine(c)}, o.Handed("send"))
 		}),
-		one("seq/a-refused-op-is-no-predecessor", "without prev, an op behind one that was refused waits", suitedef.Laws("SUBSTRATE-SEQ-009"), nil, func(s *wire.T) {
+		peerCase("seq/a-refused-op-is-no-predecessor", "without prev, an op behind one that was refused waits", suitedef.Laws("SUBSTRATE-SEQ-009"), nil, func(s *wire.T) {
 			o := s.Session()
 			b := o.Make("send", nil).With("objKind", "queue")
 			o.Party.Link.Post(b)
@@ -234,7 +234,7 @@ func seqPrevCases() []conformance.Case {
 			o.Party.Link.Post(c)
 			o.Party.Link.Never("SUBSTRATE-SEQ-009", "a bounce makes no predecessor: absent prev means seq-1", wire.HasID(c.ID()))
 		}),
-		one("seq/prev-far-back", "prev may be far below", suitedef.Laws("SUBSTRATE-SEQ-009"), nil, func(s *wire.T) {
+		peerCase("seq/prev-far-back", "prev may be far below", suitedef.Laws("SUBSTRATE-SEQ-009"), nil, func(s *wire.T) {
 			o := s.Session()
 			for _, skip := range []uint64{1, 5, window, 1000, 1 << 40} {
 				prev := o.Seq
@@ -242,7 +242,7 @@ func seqPrevCases() []conformance.Case {
 				o.Takes("SUBSTRATE-SEQ-009", fmt.Sprintf("a frame that skips %d seqs and says so is in sequence", skip), o.Make("send", nil).With("prev", int(prev)))
 			}
 		}),
-		one("seq/prev-ahead", "a frame whose predecessor is not there waits for it", suitedef.Laws("SUBSTRATE-SEQ-009"), nil, func(s *wire.T) {
+		peerCase("seq/prev-ahead", "a frame whose predecessor is not there waits for it", suitedef.Laws("SUBSTRATE-SEQ-009"), nil, func(s *wire.T) {
 			o := s.Session()
 			l := o.Party.Link
 			first := o.Seq

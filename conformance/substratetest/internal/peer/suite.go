@@ -24,8 +24,8 @@ func Cases() []conformance.Case {
 	return all
 }
 
-// one returns a peer test case that requires the given options.
-func one(name, title string, laws []string, options []string, do func(*wire.T)) conformance.Case {
+// peerCase returns a peer test case that requires the given options.
+func peerCase(name, title string, laws []string, options []string, do func(*wire.T)) conformance.Case {
 	return conformance.Case{
 		ID: "substrate/peer/" + name, Title: title, Laws: laws, Needs: conformance.Needs{Options: options}, Run: wire.Run(do),
 	}

@@ -10,7 +10,7 @@ import (
 
 func tombstoneCases() []conformance.Case {
 	return []conformance.Case{
-		one("tombstone/per-id", "after a hundred bounces on a name each fresh op is judged afresh, and the name can be opened",
+		peerCase("tombstone/per-id", "after a hundred bounces on a name each fresh op is judged afresh, and the name can be opened",
 			suitedef.Laws("SUBSTRATE-TOMBSTONE-001", "SUBSTRATE-TOMBSTONE-002"), nil, func(s *wire.T) {
 				o := s.Peer().Name("session", s.Accepted())
 				for range 100 {
@@ -21,7 +21,7 @@ func tombstoneCases() []conformance.Case {
 				o.Opened("SUBSTRATE-TOMBSTONE-002", "an open proceeds after any number of bounces")
 				o.Takes("SUBSTRATE-TOMBSTONE-002", "and the object takes ops", o.Make("send", nil))
 			}),
-		one("tombstone/once-on-each-connection", "a bounced op gets its err once on each connection", suitedef.Laws("SUBSTRATE-TOMBSTONE-003"), nil, func(s *wire.T) {
+		peerCase("tombstone/once-on-each-connection", "a bounced op gets its err once on each connection", suitedef.Laws("SUBSTRATE-TOMBSTONE-003"), nil, func(s *wire.T) {
 			o := s.Peer().Name("session", s.Accepted())
 			f := o.At("send", 1, nil)
 			var first *wire.Frame
@@ -38,7 +38,7 @@ func tombstoneCases() []conformance.Case {
 				o.Party.Connect()
 			}
 		}),
-		one("tombstone/never-delivered", "a bounced op is not taken when its object has come to life since", suitedef.Laws("SUBSTRATE-TOMBSTONE-003"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("tombstone/never-delivered", "a bounced op is not taken when its object has come to life since", suitedef.Laws("SUBSTRATE-TOMBSTONE-003"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Peer().Name("session", s.Accepted())
 			f := o.At("send", 2, []byte("too early"))
 			o.Party.Link.Post(f)
@@ -52,7 +52,7 @@ func tombstoneCases() []conformance.Case {
 			o.Party.Link.Bounced("SUBSTRATE-TOMBSTONE-003", "on a later connection the identical err is sent once more", f, "no_such_object")
 			s.Equal("SUBSTRATE-TOMBSTONE-003", "a tombstoned op is never delivered", []string(nil), o.Handed("send"))
 		}),
-		one("tombstone/other-codes", "ops that were refused for other reasons have tombstones too", suitedef.Laws("SUBSTRATE-TOMBSTONE-003"), nil, func(s *wire.T) {
+		peerCase("tombstone/other-codes", "ops that were refused for other reasons have tombstones too", suitedef.Laws("SUBSTRATE-TOMBSTONE-003"), nil, func(s *wire.T) {
 			o := s.Session()
 			l := o.Party.Link
 			for code, f := range map[string]*wire.Frame{
@@ -64,7 +64,7 @@ func tombstoneCases() []conformance.Case {
 				l.Never("SUBSTRATE-TOMBSTONE-003", "a copy on the connection that carried the err is swallowed", wire.HasID(f.ID()))
 			}
 		}),
-		one("tombstone/restart", "a restart of the target forgets tombstones: the op is judged afresh", suitedef.Laws("SUBSTRATE-TOMBSTONE-004"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("tombstone/restart", "a restart of the target forgets tombstones: the op is judged afresh", suitedef.Laws("SUBSTRATE-TOMBSTONE-004"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			p := s.Peer()
 			told, o := p.Live("session", s.Accepted()), p.Name("session", s.Accepted())
 			f := o.At("send", 2, []byte("again"))
@@ -77,7 +77,7 @@ func tombstoneCases() []conformance.Case {
 			o.Takes("SUBSTRATE-TOMBSTONE-004", "tombstones are volatile: the op is judged afresh", f)
 			s.Equal("SUBSTRATE-TOMBSTONE-004", "and is handed over", []string{wire.LogLine(f)}, o.Handed("send"))
 		}),
-		one("tombstone/capacity", "of 4097 bounced ops the oldest is forgotten, and the others are not", suitedef.Laws("SUBSTRATE-TOMBSTONE-004"), nil, func(s *wire.T) {
+		peerCase("tombstone/capacity", "of 4097 bounced ops the oldest is forgotten, and the others are not", suitedef.Laws("SUBSTRATE-TOMBSTONE-004"), nil, func(s *wire.T) {
 			o := s.Peer().Name("session", s.Accepted())
 			l := o.Party.Link
 			var all []*wire.Frame
@@ -100,7 +100,7 @@ func tombstoneCases() []conformance.Case {
 
 func bounceCases() []conformance.Case {
 	out := []conformance.Case{
-		one("bounce/closed", "the code tells a closed object from one that never was", suitedef.Laws("SUBSTRATE-BOUNCE-005"), nil, func(s *wire.T) {
+		peerCase("bounce/closed", "the code tells a closed object from one that never was", suitedef.Laws("SUBSTRATE-BOUNCE-005"), nil, func(s *wire.T) {
 			o := s.Session()
 			o.Takes("", "a close is acked", o.Make("close", nil))
 			f, g := o.At("send", o.Seq+1, nil), o.At("send", 1, nil).With("obj", s.Unique("nobody"))
@@ -108,7 +108,7 @@ func bounceCases() []conformance.Case {
 			o.Party.Link.Bounced("SUBSTRATE-BOUNCE-005", "the code is closed while there is a closed record", f, "closed")
 			o.Party.Link.Bounced("SUBSTRATE-BOUNCE-005", "and no_such_object otherwise", g, "no_such_object")
 		}),
-		one("bounce/moves-nothing", "bounces move no frontier and take no seq, in either direction", suitedef.Laws("SUBSTRATE-BOUNCE-003"), nil, func(s *wire.T) {
+		peerCase("bounce/moves-nothing", "bounces move no frontier and take no seq, in either direction", suitedef.Laws("SUBSTRATE-BOUNCE-003"), nil, func(s *wire.T) {
 			o := s.Session()
 			for n := range 5 {
 				f := o.At("send", o.Seq+1, nil).With("objKind", "queue")
@@ -118,7 +118,7 @@ func bounceCases() []conformance.Case {
 				s.Equal("SUBSTRATE-BOUNCE-003", "a bounce takes no seq of the target's", n+2, got.Seq())
 			}
 		}),
-		one("bounce/is-not-repeated", "a bounce that is not acked is not sent again", suitedef.Laws("SUBSTRATE-BOUNCE-003"), nil, func(s *wire.T) {
+		peerCase("bounce/is-not-repeated", "a bounce that is not acked is not sent again", suitedef.Laws("SUBSTRATE-BOUNCE-003"), nil, func(s *wire.T) {
 			o := s.Peer().Name("session", s.Accepted())
 			f := o.At("send", 1, nil)
 			o.Party.Link.Post(f)
@@ -126,7 +126,7 @@ func bounceCases() []conformance.Case {
 			o.Party.Link.Cut()
 			o.Party.Connect().Never("SUBSTRATE-BOUNCE-003", "a bounce is not stored and not retried", wire.HasID(f.ID()))
 		}),
-		one("bounce/control-frames", "control frames that lead nowhere are dropped", suitedef.Laws("SUBSTRATE-BOUNCE-003"), nil, func(s *wire.T) {
+		peerCase("bounce/control-frames", "control frames that lead nowhere are dropped", suitedef.Laws("SUBSTRATE-BOUNCE-003"), nil, func(s *wire.T) {
 			p := s.Peer()
 			id := s.Unique("i")
 			for _, f := range []*wire.Frame{
@@ -140,7 +140,7 @@ func bounceCases() []conformance.Case {
 			}
 			p.Link.Never("SUBSTRATE-BOUNCE-003", "ack, resync, establish_ok and establish_fail are never bounced", func(*wire.Frame) bool { return true })
 		}),
-		one("bounce/control-frames-make-no-tombstone", "a control frame makes no tombstone of the id in it", suitedef.Laws("SUBSTRATE-BOUNCE-003", "SUBSTRATE-TOMBSTONE-004"), nil, func(s *wire.T) {
+		peerCase("bounce/control-frames-make-no-tombstone", "a control frame makes no tombstone of the id in it", suitedef.Laws("SUBSTRATE-BOUNCE-003", "SUBSTRATE-TOMBSTONE-004"), nil, func(s *wire.T) {
 			o := s.Session()
 			f := o.Make("send", nil)
 			for _, kind := range []string{"ack", "establish_fail", "err"} {
@@ -149,7 +149,7 @@ func bounceCases() []conformance.Case {
 			o.Party.Link.Fence()
 			o.Takes("SUBSTRATE-TOMBSTONE-004", "acks and errs create no tombstone", f)
 		}),
-		one("bounce/durable-err-for-nobody", "an err answer for an object that is not there is acked, and nothing else", suitedef.Laws("SUBSTRATE-BOUNCE-004"), nil, func(s *wire.T) {
+		peerCase("bounce/durable-err-for-nobody", "an err answer for an object that is not there is acked, and nothing else", suitedef.Laws("SUBSTRATE-BOUNCE-004"), nil, func(s *wire.T) {
 			p := s.Peer()
 			o := p.Name("session", s.Accepted())
 			f := o.Make("err", nil).With("code", "app_error")
@@ -158,7 +158,7 @@ func bounceCases() []conformance.Case {
 			}
 			p.Link.Never("SUBSTRATE-BOUNCE-004", "and not answered", wire.HasID(f.ID()))
 		}),
-		one("bounce/durable-err-for-a-dead-object", "an err answer for an object that is closed is acked", suitedef.Laws("SUBSTRATE-BOUNCE-004"), nil, func(s *wire.T) {
+		peerCase("bounce/durable-err-for-a-dead-object", "an err answer for an object that is closed is acked", suitedef.Laws("SUBSTRATE-BOUNCE-004"), nil, func(s *wire.T) {
 			o := s.Session()
 			o.Takes("", "a close is acked", o.Make("close", nil))
 			for _, code := range []string{"app_error", "closed", "object_failed", "busy"} {
@@ -166,7 +166,7 @@ func bounceCases() []conformance.Case {
 			}
 			o.Opened("SUBSTRATE-BOUNCE-004", "and the name can be opened again")
 		}),
-		one("bounce/err-begets-no-err", "no err that the suite sends is answered with an err", suitedef.Laws("SUBSTRATE-BOUNCE-002"), nil, func(s *wire.T) {
+		peerCase("bounce/err-begets-no-err", "no err that the suite sends is answered with an err", suitedef.Laws("SUBSTRATE-BOUNCE-002"), nil, func(s *wire.T) {
 			o := s.Session()
 			l := o.Party.Link
 			for _, code := range []string{"closed", "app_error", "busy", "never_heard_of_it", "Not A Code", ""} {
@@ -182,7 +182,7 @@ func bounceCases() []conformance.Case {
 			l.Never("SUBSTRATE-BOUNCE-002", "an err never begets an err", func(f *wire.Frame) bool { return f.Kind() == "err" })
 			o.Takes("SUBSTRATE-BOUNCE-002", "and the object lives on", o.Make("send", nil))
 		}),
-		one("bounce/by-a-second-id", "each op of a name that is not there is bounced once", suitedef.Laws("SUBSTRATE-BOUNCE-001"), nil, func(s *wire.T) {
+		peerCase("bounce/by-a-second-id", "each op of a name that is not there is bounced once", suitedef.Laws("SUBSTRATE-BOUNCE-001"), nil, func(s *wire.T) {
 			o := s.Peer().Name("session", s.Accepted())
 			for range 5 {
 				f := o.At("send", 1, nil)
@@ -193,7 +193,7 @@ func bounceCases() []conformance.Case {
 		}),
 	}
 	for _, kind := range []string{"send", "req", "close"} {
-		out = append(out, one("bounce/unknown-object-"+kind, "a "+kind+" for what is not there yields one err no_such_object", suitedef.Laws("SUBSTRATE-BOUNCE-001", "SUBSTRATE-BOUNCE-005"), nil, func(s *wire.T) {
+		out = append(out, peerCase("bounce/unknown-object-"+kind, "a "+kind+" for what is not there yields one err no_such_object", suitedef.Laws("SUBSTRATE-BOUNCE-001", "SUBSTRATE-BOUNCE-005"), nil, func(s *wire.T) {
 			for _, objKind := range []string{"session", "queue"} {
 				o := s.Peer().Name(objKind, s.Accepted())
 				f := o.At(kind, 1, nil)

@@ -16,7 +16,7 @@ func verbCases() []conformance.Case {
 func verbAnswerCases() []conformance.Case {
 	const once = "exactly one answer settles an op"
 	answer := func(name, command, kind string) conformance.Case {
-		return one("verb/req-"+name, "a req is answered by one "+kind, suitedef.Laws("SUBSTRATE-VERB-003"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		return peerCase("verb/req-"+name, "a req is answered by one "+kind, suitedef.Laws("SUBSTRATE-VERB-003"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			got := o.Ask("SUBSTRATE-VERB-003", once, []byte(command), kind)
 			s.Check(kind != "end" || len(got.Body) == 0, "SUBSTRATE-VERB-003", "an end is an empty answer", "no body", got.String())
@@ -25,17 +25,17 @@ func verbAnswerCases() []conformance.Case {
 		})
 	}
 	return []conformance.Case{
-		one("verb/open-accepted", "an open is answered by one accept", suitedef.Laws("SUBSTRATE-VERB-001"), nil, func(s *wire.T) {
+		peerCase("verb/open-accepted", "an open is answered by one accept", suitedef.Laws("SUBSTRATE-VERB-001"), nil, func(s *wire.T) {
 			o := s.Peer().Name("session", s.Accepted())
 			o.Opened("SUBSTRATE-VERB-001", "an open is answered by accept or reject")
 			o.Party.Link.Never("SUBSTRATE-VERB-001", once, wire.HasID(o.Open.ID()))
 		}),
-		one("verb/open-of-a-queue", "the open of a queue is answered by one accept", suitedef.Laws("SUBSTRATE-VERB-001", "SUBSTRATE-OBJ-003"), nil, func(s *wire.T) {
+		peerCase("verb/open-of-a-queue", "the open of a queue is answered by one accept", suitedef.Laws("SUBSTRATE-VERB-001", "SUBSTRATE-OBJ-003"), nil, func(s *wire.T) {
 			o := s.Peer().Name("queue", s.Accepted())
 			o.Opened("SUBSTRATE-VERB-001", "an open is answered by accept or reject")
 			o.Takes("SUBSTRATE-OBJ-003", "a queue takes sends", o.Make("send", []byte("x")))
 		}),
-		one("verb/open-rejected", "an open is answered by one reject, and there is no object then", suitedef.Laws("SUBSTRATE-VERB-001", "SUBSTRATE-OBJ-001"), suitedef.Needs(wire.Rejects), func(s *wire.T) {
+		peerCase("verb/open-rejected", "an open is answered by one reject, and there is no object then", suitedef.Laws("SUBSTRATE-VERB-001", "SUBSTRATE-OBJ-001"), suitedef.Needs(wire.Rejects), func(s *wire.T) {
 			o := s.Peer().Name("session", s.PeerProfile().Reject)
 			f := o.Takes("SUBSTRATE-VERB-001", "an open is acked once it is committed", o.Make("open", nil))
 			o.Party.Link.Answered("SUBSTRATE-VERB-001", "an open is answered by accept or reject", f, "reject")
@@ -44,26 +44,26 @@ func verbAnswerCases() []conformance.Case {
 			o.Party.Link.Post(late)
 			o.Party.Link.Bounced("SUBSTRATE-OBJ-001", "what is rejected is no object", late, "no_such_object")
 		}),
-		one("verb/send", "a send gets its ack and nothing else", suitedef.Laws("SUBSTRATE-VERB-002"), nil, func(s *wire.T) {
+		peerCase("verb/send", "a send gets its ack and nothing else", suitedef.Laws("SUBSTRATE-VERB-002"), nil, func(s *wire.T) {
 			o := s.Session()
 			f := o.Takes("SUBSTRATE-VERB-002", "a send is acked", o.Make("send", []byte("one way")))
 			o.Party.Link.Never("SUBSTRATE-VERB-002", "a send has no end-to-end answer", wire.HasID(f.ID()))
 		}),
-		one("verb/own-send", "a send of the target ends well with its ack, and not before", suitedef.Laws("SUBSTRATE-VERB-002"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("verb/own-send", "a send of the target ends well with its ack, and not before", suitedef.Laws("SUBSTRATE-VERB-002"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o, head := head(s, "1")
 			o.Party.Link.AutoAck = true
 			s.Equal("SUBSTRATE-VERB-002", "without an ack the promise of a send is open", []string(nil), wire.LogLinesOf(o.Party.Handed(o.Addr), "outcome"))
 			o.Party.Link.Acks(head)
 			outcomes(o.Party, "SUBSTRATE-VERB-002", "the promise of a send is settled by its ack", o.Addr, "send ok")
 		}),
-		one("verb/req-res", "a req is answered by one res", suitedef.Laws("SUBSTRATE-VERB-003"), nil, func(s *wire.T) {
+		peerCase("verb/req-res", "a req is answered by one res", suitedef.Laws("SUBSTRATE-VERB-003"), nil, func(s *wire.T) {
 			o := s.Session()
 			got := o.Ask("SUBSTRATE-VERB-003", once, []byte("what"), "res")
 			o.Party.Link.Never("SUBSTRATE-VERB-003", once, wire.HasID(got.ID()))
 		}),
 		answer("end", "assay:end", "end"),
 		answer("err", "assay:err app_error", "err"),
-		one("verb/reqs-in-a-row", "fifty reqs get fifty answers in their order", suitedef.Laws("SUBSTRATE-VERB-003", "SUBSTRATE-SEQ-003"), nil, func(s *wire.T) {
+		peerCase("verb/reqs-in-a-row", "fifty reqs get fifty answers in their order", suitedef.Laws("SUBSTRATE-VERB-003", "SUBSTRATE-SEQ-003"), nil, func(s *wire.T) {
 			o := s.Session()
 			l := o.Party.Link
 			var asked []*wire.Frame
@@ -77,7 +77,7 @@ func verbAnswerCases() []conformance.Case {
 				s.Check(string(got.Body) == string(f.Body), "SUBSTRATE-VERB-003", "an answer is that of its req", wire.ShortHex(f.Body), wire.ShortHex(got.Body))
 			}
 		}),
-		one("verb/close", "a close is committed, and what comes later is bounced closed", suitedef.Laws("SUBSTRATE-VERB-001", "SUBSTRATE-OBJ-001"), nil, func(s *wire.T) {
+		peerCase("verb/close", "a close is committed, and what comes later is bounced closed", suitedef.Laws("SUBSTRATE-VERB-001", "SUBSTRATE-OBJ-001"), nil, func(s *wire.T) {
 			o := s.Session()
 			o.Takes("SUBSTRATE-VERB-001", "a close is acked once it is committed", o.Make("close", nil))
 			for _, kind := range []string{"send", "req"} {
@@ -86,7 +86,7 @@ func verbAnswerCases() []conformance.Case {
 				o.Party.Link.Bounced("SUBSTRATE-OBJ-001", "a closed object takes nothing", f, "closed")
 			}
 		}),
-		one("verb/close-by-the-target", "a close of the target ends the object for the suite's ops too", suitedef.Laws("SUBSTRATE-VERB-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("verb/close-by-the-target", "a close of the target ends the object for the suite's ops too", suitedef.Laws("SUBSTRATE-VERB-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			l := o.Party.Link
 			o.Ask("", "the target is told to close", []byte("assay:close "+o.Addr), "res")
@@ -95,7 +95,7 @@ func verbAnswerCases() []conformance.Case {
 			l.Post(f)
 			l.Bounced("SUBSTRATE-VERB-001", "close moves the object to closed on both sides", f, "closed")
 		}),
-		one("verb/resync-is-silent", "a resync is neither acked nor answered with an err, valid or not", suitedef.Laws("SUBSTRATE-VERB-005"), nil, func(s *wire.T) {
+		peerCase("verb/resync-is-silent", "a resync is neither acked nor answered with an err, valid or not", suitedef.Laws("SUBSTRATE-VERB-005"), nil, func(s *wire.T) {
 			o := s.Session()
 			l := o.Party.Link
 			base := wire.NewFrame("kind", "resync", "obj", o.Addr, "objKind", "session")
@@ -113,7 +113,7 @@ func verbAnswerCases() []conformance.Case {
 
 func verbRefusedCases() []conformance.Case {
 	refused := func(name, title, law, code string, make func(s *wire.T, o *wire.Object) *wire.Frame) conformance.Case {
-		return one("verb/"+name, title+" is refused once with "+code, suitedef.Laws(law), nil, func(s *wire.T) {
+		return peerCase("verb/"+name, title+" is refused once with "+code, suitedef.Laws(law), nil, func(s *wire.T) {
 			o := s.Session()
 			l := o.Party.Link
 			f := make(s, o)
@@ -156,13 +156,13 @@ func verbRefusedCases() []conformance.Case {
 		}))
 	}
 	return append(out,
-		one("verb/unknown-kind-without-id", "a kind that nobody knows is dropped if there is no id", suitedef.Laws("SUBSTRATE-VERB-006"), nil, func(s *wire.T) {
+		peerCase("verb/unknown-kind-without-id", "a kind that nobody knows is dropped if there is no id", suitedef.Laws("SUBSTRATE-VERB-006"), nil, func(s *wire.T) {
 			l := s.Peer().Link
 			l.Post(wire.NewFrame("kind", "propose", "obj", "a", "objKind", "session"))
 			l.Post(wire.NewFrame("kind", "propose", "obj", "a", "objKind", "session", "id", "no id"))
 			l.Never("SUBSTRATE-VERB-006", "what has no id is dropped", func(*wire.Frame) bool { return true })
 		}),
-		one("verb/establish", "an establish on a target without streams fails with unsupported", suitedef.Laws("SUBSTRATE-VERB-006"), nil, func(s *wire.T) {
+		peerCase("verb/establish", "an establish on a target without streams fails with unsupported", suitedef.Laws("SUBSTRATE-VERB-006"), nil, func(s *wire.T) {
 			l := s.Peer().Link
 			f := wire.NewFrame("kind", "establish", "obj", s.Unique("stream"), "objKind", "stream", "id", s.Unique("i"))
 			l.Post(f)

@@ -32,7 +32,7 @@ func wireBodyCases() []conformance.Case {
 		"absent": nil, "empty": {}, "zero": {0}, "broken-utf8": {0xff, 0xfe, 0xc0, 0x80}, "like-cbor": {0xa1, 0x63, 'e', 'n', 'v', 0xa0},
 		"like-base64": []byte("aGVsbG8="), "like-a-flag": []byte(`{"final":true}`), "large": bytes.Repeat([]byte{0, 0xff, 'x'}, 100_000),
 	} {
-		out = append(out, one("wire/body-"+name, "a body comes back as it went: "+name, suitedef.Laws("SUBSTRATE-WIRE-004", "SUBSTRATE-E2E-003"), nil, func(s *wire.T) {
+		out = append(out, peerCase("wire/body-"+name, "a body comes back as it went: "+name, suitedef.Laws("SUBSTRATE-WIRE-004", "SUBSTRATE-E2E-003"), nil, func(s *wire.T) {
 			o := s.Session()
 			res := o.Ask("SUBSTRATE-WIRE-004", opaque, body, "res")
 			s.Equal("SUBSTRATE-WIRE-004", opaque, showBody(body), showBody(res.Body))
@@ -42,7 +42,7 @@ func wireBodyCases() []conformance.Case {
 		}))
 	}
 	slices.SortFunc(out, func(a, b conformance.Case) int { return strings.Compare(a.ID, b.ID) })
-	return append(out, one("wire/bodies-handed-over", "bodies reach the application as they were sent",
+	return append(out, peerCase("wire/bodies-handed-over", "bodies reach the application as they were sent",
 		suitedef.Laws("SUBSTRATE-WIRE-004"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			var want []string
@@ -53,14 +53,14 @@ func wireBodyCases() []conformance.Case {
 		}))
 }
 
-// A spoiling is an envelope field with a list of invalid values for it.
-type spoiling struct {
+// A invalidField is an envelope field with a list of invalid values for it.
+type invalidField struct {
 	field  string
 	values []any
 }
 
 // spoilings omits v, because a wrong version ends the connection.
-var spoilings = []spoiling{
+var spoilings = []invalidField{
 	{"obj", []any{1, []byte("x"), []any{}, true}},
 	{"objKind", []any{1, []byte("session"), true}},
 	{"id", []any{"", strings.Repeat("i", 65), "a b", "a/b", "ä", 7, []byte("id")}},
@@ -78,7 +78,7 @@ const fieldRule = "a field of another type or range is a fault of the frame"
 func wireFieldCases() []conformance.Case {
 	var out []conformance.Case
 	for _, sp := range spoilings {
-		out = append(out, one("wire/field-"+strings.ToLower(sp.field), "sends whose field "+sp.field+" has another type or range are bad_frame",
+		out = append(out, peerCase("wire/field-"+strings.ToLower(sp.field), "sends whose field "+sp.field+" has another type or range are bad_frame",
 			suitedef.Laws("SUBSTRATE-WIRE-002", "SUBSTRATE-WIRE-003"), nil, func(s *wire.T) {
 				o := s.Session()
 				l := o.Party.Link
@@ -98,7 +98,7 @@ func wireFieldCases() []conformance.Case {
 			}))
 	}
 	return append(out,
-		one("wire/bounds-accepted", "ids, receipts and bodies at their bounds are taken", suitedef.Laws("SUBSTRATE-WIRE-002"), nil, func(s *wire.T) {
+		peerCase("wire/bounds-accepted", "ids, receipts and bodies at their bounds are taken", suitedef.Laws("SUBSTRATE-WIRE-002"), nil, func(s *wire.T) {
 			o := s.Session()
 			const reason = "a field at its bound is within it"
 			for n, change := range map[string]func(*wire.Frame) *wire.Frame{
@@ -111,7 +111,7 @@ func wireFieldCases() []conformance.Case {
 				o.Takes("SUBSTRATE-WIRE-002", reason+": "+n, change(o.Make("send", nil)))
 			}
 		}),
-		one("wire/cap", "a cap of 0 to 4096 octets goes with an open, a larger one and one with another kind do not",
+		peerCase("wire/cap", "a cap of 0 to 4096 octets goes with an open, a larger one and one with another kind do not",
 			suitedef.Laws("SUBSTRATE-WIRE-002", "SUBSTRATE-WIRE-003"), nil, func(s *wire.T) {
 				p := s.Peer()
 				for _, n := range []int{0, 1, 4096} {
@@ -137,7 +137,7 @@ func wireKindCases() []conformance.Case {
 	const rule = "a frame that lacks a field which its kind requires is bad_frame"
 	var out []conformance.Case
 	for _, kind := range []string{"open", "close", "send", "req", "accept", "reject", "res", "end"} {
-		out = append(out, one("wire/lacking-"+kind, kind+" without one of its fields is bad_frame", suitedef.Laws("SUBSTRATE-WIRE-003"), nil, func(s *wire.T) {
+		out = append(out, peerCase("wire/lacking-"+kind, kind+" without one of its fields is bad_frame", suitedef.Laws("SUBSTRATE-WIRE-003"), nil, func(s *wire.T) {
 			o := s.Session()
 			l := o.Party.Link
 			for _, field := range []string{"v", "obj", "objKind", "seq", "receipt", "code", "id"} {
@@ -164,7 +164,7 @@ func wireKindCases() []conformance.Case {
 		}))
 	}
 	return append(out,
-		one("wire/dropped-kinds", "ack, err and resync with faults are dropped", suitedef.Laws("SUBSTRATE-WIRE-003"), nil, func(s *wire.T) {
+		peerCase("wire/dropped-kinds", "ack, err and resync with faults are dropped", suitedef.Laws("SUBSTRATE-WIRE-003"), nil, func(s *wire.T) {
 			o := s.Session()
 			l := o.Party.Link
 			base := wire.NewFrame("obj", o.Addr, "objKind", o.Kind, "id", s.Unique("i"))
@@ -179,7 +179,7 @@ func wireKindCases() []conformance.Case {
 			l.Never("SUBSTRATE-WIRE-003", "a faulty ack, err or resync is dropped", func(f *wire.Frame) bool { return f.Kind() == "err" || f.Kind() == "ack" })
 			o.Takes("SUBSTRATE-WIRE-003", "what is dropped changes nothing", o.Make("send", nil))
 		}),
-		one("wire/order-of-checks", "the kind is looked at before the address, and the address before the fields", suitedef.Laws("SUBSTRATE-WIRE-003"), nil, func(s *wire.T) {
+		peerCase("wire/order-of-checks", "the kind is looked at before the address, and the address before the fields", suitedef.Laws("SUBSTRATE-WIRE-003"), nil, func(s *wire.T) {
 			o := s.Session()
 			l := o.Party.Link
 			const order = "faults are looked for in the order kind, address, fields"
@@ -198,7 +198,7 @@ func wireKindCases() []conformance.Case {
 
 func wireFormCases() []conformance.Case {
 	ends := func(name, title string, send func(s *wire.T, o *wire.Object)) conformance.Case {
-		return one("wire/"+name, title+" ends the connection with 4004, and nothing of it stays",
+		return peerCase("wire/"+name, title+" ends the connection with 4004, and nothing of it stays",
 			suitedef.Laws("SUBSTRATE-WIRE-006"), nil, func(s *wire.T) {
 				o := s.Session()
 				o.Send("before")
@@ -223,7 +223,7 @@ func wireFormCases() []conformance.Case {
 			f.More = wire.Fields{"body": "text"}
 			o.Party.Link.Post(f)
 		}),
-		one("wire/fragments", "a frame in fragments of one octet is one frame", suitedef.Laws("SUBSTRATE-WIRE-001"), nil, func(s *wire.T) {
+		peerCase("wire/fragments", "a frame in fragments of one octet is one frame", suitedef.Laws("SUBSTRATE-WIRE-001"), nil, func(s *wire.T) {
 			o := s.Session()
 			f := o.Make("send", []byte("in pieces"))
 			octets := f.Octets()
@@ -238,7 +238,7 @@ func wireFormCases() []conformance.Case {
 			o.Party.Link.Socket.Write(all)
 			o.Party.Link.Acked("SUBSTRATE-WIRE-001", "a binary message is one frame, however it is carried", f)
 		}),
-		one("wire/frames-are-well-formed", "what the target sends in a long dialogue is deterministic CBOR with the fields of its kind",
+		peerCase("wire/frames-are-well-formed", "what the target sends in a long dialogue is deterministic CBOR with the fields of its kind",
 			suitedef.Laws("SUBSTRATE-WIRE-001", "SUBSTRATE-WIRE-002", "SUBSTRATE-WIRE-003", "SUBSTRATE-CODEC-001", "SUBSTRATE-CODEC-002"), nil, func(s *wire.T) {
 				o := s.Session()
 				l := o.Party.Link
@@ -261,7 +261,7 @@ func wireFormCases() []conformance.Case {
 					}
 				}
 			}),
-		one("wire/unknown-keys", "keys that nobody knows have no effect on an op", suitedef.Laws("SUBSTRATE-WIRE-005"), nil, func(s *wire.T) {
+		peerCase("wire/unknown-keys", "keys that nobody knows have no effect on an op", suitedef.Laws("SUBSTRATE-WIRE-005"), nil, func(s *wire.T) {
 			o := s.Session()
 			const reason = "unknown keys are ignored, whatever they are called"
 			for _, key := range []string{"final", "terminal", "retryable", "class", "peer", "zzz"} {
@@ -276,7 +276,7 @@ func wireFormCases() []conformance.Case {
 			o.Takes("SUBSTRATE-WIRE-005", "eight unknown keys are ignored", f)
 			o.Party.Link.Answered("SUBSTRATE-WIRE-005", reason, f, "res")
 		}),
-		one("wire/unknown-keys-of-what-is-refused", "keys that nobody knows do not change why an op is refused", suitedef.Laws("SUBSTRATE-WIRE-005"), nil, func(s *wire.T) {
+		peerCase("wire/unknown-keys-of-what-is-refused", "keys that nobody knows do not change why an op is refused", suitedef.Laws("SUBSTRATE-WIRE-005"), nil, func(s *wire.T) {
 			o := s.Session()
 			for _, key := range []string{"final", "terminal", "retryable"} {
 				f := o.At("send", 1, nil).With("obj", s.Unique("nobody")).With(key, false)
@@ -284,7 +284,7 @@ func wireFormCases() []conformance.Case {
 				o.Party.Link.Bounced("SUBSTRATE-WIRE-005", "unknown keys are ignored", f, "no_such_object")
 			}
 		}),
-		one("wire/too-many-unknown-keys", "nine unknown keys are not ignored", suitedef.Laws("SUBSTRATE-WIRE-005"), nil, func(s *wire.T) {
+		peerCase("wire/too-many-unknown-keys", "nine unknown keys are not ignored", suitedef.Laws("SUBSTRATE-WIRE-005"), nil, func(s *wire.T) {
 			o := s.Session()
 			f := o.At("send", o.Seq+1, nil)
 			for i := range 9 {
@@ -293,7 +293,7 @@ func wireFormCases() []conformance.Case {
 			o.Party.Link.Post(f)
 			o.Party.Link.Never("SUBSTRATE-WIRE-005", "a decoder ignores at most eight unknown keys", wire.IsAck(f.ID()))
 		}),
-		one("wire/minted-ids", "ids that the target mints are ULIDs and differ", suitedef.Laws("SUBSTRATE-WIRE-007"), suitedef.Needs(wire.Commands), func(s *wire.T) {
+		peerCase("wire/minted-ids", "ids that the target mints are ULIDs and differ", suitedef.Laws("SUBSTRATE-WIRE-007"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			o.Ask("", "the target is told to send", []byte("assay:send "+o.Addr+" 20"), "res")
 			seen := map[string]bool{}

@@ -18,15 +18,15 @@ const longestNodeRun = 60
 // Cases returns property tests of one node: sequences of frames, losses, crashes, store failures and delays, generated from the run's seed.
 // Invariants are checked after every step and completion at the end. A failing sequence is shrunk.
 func Cases() []conformance.Case {
-	build := func(name, title string, options []string, scene nodeScene) conformance.Case {
+	build := func(name, title string, options []string, scene nodeGenState) conformance.Case {
 		c := driver.Case("property/"+name, title, invariants(), options, func(t *driver.T) { campaign(t, scene).Judge(t.T) })
 		c.Explores = true
 		return c
 	}
 	return []conformance.Case{
-		build("crashes", "generated dialogues with losses, crashes, refusals and time", suitedef.Needs(driver.Refusing), nodeScene{Dies: true}),
+		build("crashes", "generated dialogues with losses, crashes, refusals and time", suitedef.Needs(driver.Refusing), nodeGenState{Dies: true}),
 		build("pipelines", "generated dialogues with a peer that sends ahead, with losses, refusals and time", suitedef.Needs(driver.Refusing),
-			nodeScene{Early: true}),
+			nodeGenState{Early: true}),
 	}
 }
 
@@ -37,17 +37,17 @@ type Steps struct {
 	Moves []Move `json:"moves"`
 }
 
-func campaign(t *driver.T, scene nodeScene) generate.Campaign[nodeScene, Move] {
-	return generate.Campaign[nodeScene, Move]{
+func campaign(t *driver.T, scene nodeGenState) generate.Campaign[nodeGenState, Move] {
+	return generate.Campaign[nodeGenState, Move]{
 		Runs: 120, Shortest: 8, Longest: longestNodeRun, Shrinks: 300, Share: 0.4,
-		Begin: func(_ *rand.Rand, moves int) nodeScene {
-			return nodeScene{Dies: scene.Dies, Early: scene.Early, left: moves}
+		Begin: func(_ *rand.Rand, moves int) nodeGenState {
+			return nodeGenState{Dies: scene.Dies, Early: scene.Early, left: moves}
 		},
-		Open: func(nodeScene) generate.Play[Move] { return play(t) },
-		Save: func(s generate.Sequence[nodeScene, Move]) any {
+		Open: func(nodeGenState) generate.Play[Move] { return play(t) },
+		Save: func(s generate.Sequence[nodeGenState, Move]) any {
 			return Steps{s.Begin.Dies, s.Begin.Early, s.Moves}
 		},
-		Load: func(raw json.RawMessage) (s generate.Sequence[nodeScene, Move], err error) {
+		Load: func(raw json.RawMessage) (s generate.Sequence[nodeGenState, Move], err error) {
 			var steps Steps
 			if err := json.Unmarshal(raw, &steps); err != nil {
 				return s, err
@@ -55,7 +55,7 @@ func campaign(t *driver.T, scene nodeScene) generate.Campaign[nodeScene, Move] {
 			if steps.Dies == steps.Early {
 				return s, errors.New("a sequence either dies or is early")
 			}
-			s.Begin, s.Moves = nodeScene{Dies: steps.Dies, Early: steps.Early, left: len(steps.Moves)}, steps.Moves
+			s.Begin, s.Moves = nodeGenState{Dies: steps.Dies, Early: steps.Early, left: len(steps.Moves)}, steps.Moves
 			return s, nil
 		},
 	}
@@ -64,12 +64,12 @@ func campaign(t *driver.T, scene nodeScene) generate.Campaign[nodeScene, Move] {
 // A nodeRun runs one sequence on its own node, with a conforming peer and a simulated application.
 type nodeRun struct {
 	h    *checkedPeer
-	objs [nodeSlots]*honestObj
+	objs [nodeSlots]*objectState
 }
 
 // play starts a sequence with two live objects, one opened by the peer and one by the node.
 func play(t *driver.T) *nodeRun {
-	h := newHonest(t.New(driver.Setup{Store: t.Lasting()}))
+	h := newCheckedPeer(t.New(driver.Setup{Store: t.Lasting()}))
 	h.connect()
 	r := &nodeRun{h: h}
 	r.objs[0] = h.object(t.Unique("o"), "session")
@@ -92,13 +92,13 @@ func (r *nodeRun) Play(m Move) *conformance.Break {
 	case moveHear:
 		for range m.Count {
 			if len(h.toNode) > 0 {
-				h.hear()
+				h.deliverToNode()
 			}
 		}
 	case moveTell:
 		for range m.Count {
 			if len(h.toPeer) > 0 {
-				h.tell()
+				h.deliverToPeer()
 			}
 		}
 	case moveWork:
@@ -134,5 +134,5 @@ func (r *nodeRun) wire(m Move) {
 	if m.Back {
 		queue = &r.h.toPeer
 	}
-	*queue = onTheWay(m.Op, *queue)
+	*queue = applyNetworkFault(m.Op, *queue)
 }

@@ -55,7 +55,7 @@ func CrashCases() []conformance.Case {
 
 // dialogue has both sides open objects and exchange sends and reqs, including across a disconnect, with fault m injected.
 func dialogue(t *driver.T, store string, m fault) {
-	h := newHonest(t.New(driver.Setup{Store: store}))
+	h := newCheckedPeer(t.New(driver.Setup{Store: store}))
 	h.mishap = m
 	if m.times > 0 {
 		h.n.Refuse(m.at-1, m.times)

@@ -14,7 +14,7 @@ import (
 // invariants that must hold under any fault.
 type checkedPeer struct {
 	n    *driver.Node
-	objs map[string]*honestObj
+	objs map[string]*objectState
 	keys []string // the keys of objs, in creation order
 
 	toNode, toPeer []*wire.Frame
@@ -26,11 +26,11 @@ type checkedPeer struct {
 	broke          *conformance.Break
 	mishap         fault
 	requests       int
-	passing        bool // a retryable bounce arrived, so the peer must resend
+	retryPending   bool // a retryable bounce arrived, so the peer must resend
 }
 
-// An honestObj is the peer's and the application's state for one object.
-type honestObj struct {
+// An objectState is the peer's and the application's state for one object.
+type objectState struct {
 	*driver.Object
 	out    []*wire.Frame  // the peer's outbox, in seq order; the first is in flight
 	asked  []string       // ids of the peer's ops, in the order in which they were queued
@@ -44,15 +44,15 @@ type honestObj struct {
 	last   uint64
 }
 
-func newHonest(n *driver.Node) *checkedPeer {
-	return &checkedPeer{n: n, objs: map[string]*honestObj{}, settles: map[string]int{}, first: map[string][]byte{}}
+func newCheckedPeer(n *driver.Node) *checkedPeer {
+	return &checkedPeer{n: n, objs: map[string]*objectState{}, settles: map[string]int{}, first: map[string][]byte{}}
 }
 
 // object returns the state for an address, creating it if needed.
-func (h *checkedPeer) object(addr, kind string) *honestObj {
+func (h *checkedPeer) object(addr, kind string) *objectState {
 	o := h.objs[addr]
 	if o == nil {
-		o = &honestObj{
+		o = &objectState{
 			Object: &driver.Object{Node: h.n, Addr: addr, Kind: kind}, fresh: map[string]int{}, again: map[string]int{},
 			acked: map[string]bool{}, freed: map[string]bool{},
 		}
@@ -76,7 +76,7 @@ func (h *checkedPeer) want(ok bool, law, reason, expected, seen string) {
 }
 
 // queue queues an op or an answer of the peer.
-func (h *checkedPeer) queue(o *honestObj, f *wire.Frame) {
+func (h *checkedPeer) queue(o *objectState, f *wire.Frame) {
 	o.out = append(o.out, f)
 	if wire.LedgerClass(f) == "op" {
 		o.asked = append(o.asked, f.ID())
@@ -124,8 +124,8 @@ func (h *checkedPeer) crash() {
 	h.absorb(h.n.Restart())
 }
 
-// hear delivers the next frame to the node.
-func (h *checkedPeer) hear() {
+// deliverToNode delivers the next frame to the node.
+func (h *checkedPeer) deliverToNode() {
 	f := h.toNode[0]
 	h.toNode = h.toNode[1:]
 	if o := h.objs[f.Obj()]; o != nil && (f.Kind() == "ack" || wire.LedgerClass(f) == "answer") {
@@ -135,8 +135,8 @@ func (h *checkedPeer) hear() {
 	h.absorb(h.n.Gets(f))
 }
 
-// tell delivers the next frame to the peer.
-func (h *checkedPeer) tell() {
+// deliverToPeer delivers the next frame to the peer.
+func (h *checkedPeer) deliverToPeer() {
 	f := h.toPeer[0]
 	h.toPeer = h.toPeer[1:]
 	h.take(f)
@@ -161,7 +161,7 @@ func (h *checkedPeer) absorb(did driver.Effects) {
 		return
 	}
 	for len(h.toPeer) > 0 {
-		h.tell()
+		h.deliverToPeer()
 	}
 	h.crash()
 	h.connect()
@@ -231,7 +231,7 @@ func (h *checkedPeer) delivered(d *driver.Effect) {
 }
 
 // inOrder checks that ops were first delivered in the order in which they were queued.
-func (o *honestObj) inOrder(h *checkedPeer) {
+func (o *objectState) inOrder(h *checkedPeer) {
 	at := -1
 	for _, id := range o.first {
 		next := slices.Index(o.asked, id)
@@ -272,7 +272,7 @@ func (h *checkedPeer) take(f *wire.Frame) {
 }
 
 // freed handles an ack: it frees the peer's first row if id and receipt match.
-func (h *checkedPeer) freed(o *honestObj, f *wire.Frame) {
+func (h *checkedPeer) freed(o *objectState, f *wire.Frame) {
 	if len(o.out) == 0 || o.out[0].ID() != f.ID() || !slices.Equal(o.out[0].Receipt(), f.Receipt()) {
 		return
 	}
@@ -280,7 +280,7 @@ func (h *checkedPeer) freed(o *honestObj, f *wire.Frame) {
 }
 
 // next frees the head of the peer's outbox and sends the one behind it.
-func (h *checkedPeer) next(o *honestObj) {
+func (h *checkedPeer) next(o *objectState) {
 	if wire.LedgerClass(o.out[0]) == "op" {
 		o.freed[o.out[0].ID()] = true
 	}
@@ -293,7 +293,7 @@ func (h *checkedPeer) next(o *honestObj) {
 func (h *checkedPeer) bounced(f *wire.Frame) {
 	retryable := slices.Contains([]string{"queue_full", "rate_limited", "busy", "store_unavailable"}, f.Code())
 	h.want(retryable, "SUBSTRATE-BOUNCE-001", "what an honest peer sends is not bounced for good", "an ack", f.String())
-	h.passing = true
+	h.retryPending = true
 }
 
 // work has the application handle the next delivery.
@@ -330,14 +330,14 @@ func (h *checkedPeer) quiet() {
 		case h.broke != nil:
 			return
 		case len(h.toPeer) > 0:
-			h.tell()
+			h.deliverToPeer()
 		case len(h.toNode) > 0:
-			h.hear()
+			h.deliverToNode()
 		case len(h.given) > 0:
 			h.work()
-		case h.passing && patience > 0:
+		case h.retryPending && patience > 0:
 			patience--
-			h.passing = false
+			h.retryPending = false
 			h.absorb(h.n.Advance(1_000))
 			h.again()
 		default:
@@ -397,7 +397,7 @@ func (h *checkedPeer) tookEachCall() {
 }
 
 // call makes an API call, and retries once if it is refused. It returns nil if both attempts fail.
-func (h *checkedPeer) call(verb string, o *honestObj, body string) *driver.Call {
+func (h *checkedPeer) call(verb string, o *objectState, body string) *driver.Call {
 	for range 2 {
 		q := driver.CallRequest{Body: []byte(body)}
 		if verb == "open" {

@@ -89,8 +89,8 @@ func (m Move) Simpler() []Move {
 	return out
 }
 
-// A nodeScene is the generator's state: what is known about a sequence without running it. It is a plain value.
-type nodeScene struct {
+// A nodeGenState is the generator's state: what is known about a sequence without running it. It is a plain value.
+type nodeGenState struct {
 	Dies, Early bool
 	left        int // moves still to come
 	days        int
@@ -98,7 +98,7 @@ type nodeScene struct {
 }
 
 // String describes the scenario.
-func (s nodeScene) String() string {
+func (s nodeGenState) String() string {
 	if s.Dies {
 		return "a process that may die"
 	}
@@ -106,7 +106,7 @@ func (s nodeScene) String() string {
 }
 
 // Allows reports whether m is valid in s.
-func (s nodeScene) Allows(m Move) bool {
+func (s nodeGenState) Allows(m Move) bool {
 	if s.ended || m.Obj < 0 || m.Obj >= nodeSlots || m.Count < 0 || m.Count > 8 {
 		return false
 	}
@@ -131,7 +131,7 @@ func (s nodeScene) Allows(m Move) bool {
 }
 
 // After returns the scene that m leads to.
-func (s nodeScene) After(m Move) nodeScene {
+func (s nodeGenState) After(m Move) nodeGenState {
 	s.left--
 	switch {
 	case m.Op == MoveFinish:
@@ -143,7 +143,7 @@ func (s nodeScene) After(m Move) nodeScene {
 }
 
 // Draw returns a random move that is valid in s. The last move of a sequence is MoveFinish.
-func (s nodeScene) Draw(r *rand.Rand) Move {
+func (s nodeGenState) Draw(r *rand.Rand) Move {
 	if s.left == 1 {
 		return Move{Op: MoveFinish}
 	}

@@ -21,14 +21,14 @@ func PairCases() []conformance.Case {
 		"SUBSTRATE-OBJ-010", "SUBSTRATE-OBJ-001", "SUBSTRATE-ANSWER-001", "SUBSTRATE-DEDUPE-001", "SUBSTRATE-ACK-002", "SUBSTRATE-SEQ-003",
 		"SUBSTRATE-RECONNECT-001",
 	)
-	build := func(name, title string, scene pairScene) conformance.Case {
+	build := func(name, title string, scene pairGenState) conformance.Case {
 		c := driver.Case("property/"+name, title, laws, suitedef.Needs(driver.Kept), func(t *driver.T) { pairs(t, scene).Judge(t.T) })
 		c.Explores = true
 		return c
 	}
 	return []conformance.Case{
-		build("pairs", "two nodes open and close the same names, and what they send crosses", pairScene{}),
-		build("pairs-that-die", "the same, with processes that die", pairScene{Dies: true}),
+		build("pairs", "two nodes open and close the same names, and what they send crosses", pairGenState{}),
+		build("pairs-that-die", "the same, with processes that die", pairGenState{Dies: true}),
 	}
 }
 
@@ -38,18 +38,18 @@ type pairSteps struct {
 	Moves []pairMove `json:"moves"`
 }
 
-func pairs(t *driver.T, scene pairScene) generate.Campaign[pairScene, pairMove] {
-	return generate.Campaign[pairScene, pairMove]{
+func pairs(t *driver.T, scene pairGenState) generate.Campaign[pairGenState, pairMove] {
+	return generate.Campaign[pairGenState, pairMove]{
 		Runs: 200, Shortest: 8, Longest: longestNodeRun, Shrinks: 300, Share: 0.4,
-		Begin: func(_ *rand.Rand, moves int) pairScene { return pairScene{Dies: scene.Dies, left: moves} },
-		Open:  func(pairScene) generate.Play[pairMove] { return pairUp(t) },
-		Save:  func(s generate.Sequence[pairScene, pairMove]) any { return pairSteps{s.Begin.Dies, s.Moves} },
-		Load: func(raw json.RawMessage) (s generate.Sequence[pairScene, pairMove], err error) {
+		Begin: func(_ *rand.Rand, moves int) pairGenState { return pairGenState{Dies: scene.Dies, left: moves} },
+		Open:  func(pairGenState) generate.Play[pairMove] { return pairUp(t) },
+		Save:  func(s generate.Sequence[pairGenState, pairMove]) any { return pairSteps{s.Begin.Dies, s.Moves} },
+		Load: func(raw json.RawMessage) (s generate.Sequence[pairGenState, pairMove], err error) {
 			var steps pairSteps
 			if err := json.Unmarshal(raw, &steps); err != nil {
 				return s, err
 			}
-			s.Begin, s.Moves = pairScene{Dies: steps.Dies, left: len(steps.Moves)}, steps.Moves
+			s.Begin, s.Moves = pairGenState{Dies: steps.Dies, left: len(steps.Moves)}, steps.Moves
 			return s, nil
 		},
 	}
@@ -285,7 +285,7 @@ func (r *pairRun) finish() {
 		for _, c := range s.pending {
 			r.want(false, "SUBSTRATE-OBJ-010", "each call of "+s.Local+" comes to its end", "all are settled", c.Name+" "+c.ID+" waits")
 		}
-		r.through(s, r.sides[1-i])
+		r.checkDelivered(s, r.sides[1-i])
 	}
 	for _, obj := range r.objs {
 		a, b := states[0][obj], states[1][obj]
@@ -295,8 +295,8 @@ func (r *pairRun) finish() {
 	}
 }
 
-// through checks that every send or req that succeeded was delivered to the other side.
-func (r *pairRun) through(s, other *pairSide) {
+// checkDelivered checks that every send or req that succeeded was delivered to the other side.
+func (r *pairRun) checkDelivered(s, other *pairSide) {
 	for _, c := range s.called {
 		_, id, _ := strings.Cut(c, " ")
 		if d := s.ended[id]; d != nil && d.Code == "" {

@@ -47,15 +47,15 @@ func (m pairMove) Simpler() []pairMove {
 	return nil
 }
 
-// A pairScene is the generator's state for a sequence of pairMoves. It is a plain value.
-type pairScene struct {
+// A pairGenState is the generator's state for a sequence of pairMoves. It is a plain value.
+type pairGenState struct {
 	Dies  bool
 	left  int
 	ended bool
 }
 
 // String describes the scenario.
-func (s pairScene) String() string {
+func (s pairGenState) String() string {
 	if s.Dies {
 		return "two nodes that may die"
 	}
@@ -63,7 +63,7 @@ func (s pairScene) String() string {
 }
 
 // Allows reports whether m is valid in s.
-func (s pairScene) Allows(m pairMove) bool {
+func (s pairGenState) Allows(m pairMove) bool {
 	if s.ended || m.Side < 0 || m.Side > 1 || m.Obj < 0 || m.Obj >= nodeSlots || m.Count < 0 || m.Count > 8 {
 		return false
 	}
@@ -83,14 +83,14 @@ func (s pairScene) Allows(m pairMove) bool {
 }
 
 // After returns the scene that m leads to.
-func (s pairScene) After(m pairMove) pairScene {
+func (s pairGenState) After(m pairMove) pairGenState {
 	s.left--
 	s.ended = m.Op == MoveFinish
 	return s
 }
 
 // Draw returns a random move that is valid in s. The last move of a sequence is MoveFinish.
-func (s pairScene) Draw(r *rand.Rand) pairMove {
+func (s pairGenState) Draw(r *rand.Rand) pairMove {
 	if s.left == 1 {
 		return pairMove{Op: MoveFinish}
 	}
@@ -145,7 +145,7 @@ func (r *pairRun) Play(m pairMove) *conformance.Break {
 			r.work(m.Side, m.Op == moveRefuseIt)
 		}
 	case moveLose, moveTwice, moveSwap:
-		s.wire = onTheWay(m.Op, s.wire)
+		s.wire = applyNetworkFault(m.Op, s.wire)
 	case moveDrop:
 		r.disconnect()
 	case MoveConnect:
@@ -163,8 +163,8 @@ func (r *pairRun) Play(m pairMove) *conformance.Break {
 	return r.broke
 }
 
-// onTheWay loses, duplicates or delays the first frame in transit.
-func onTheWay(op string, q []*wire.Frame) []*wire.Frame {
+// applyNetworkFault loses, duplicates or delays the first frame in transit.
+func applyNetworkFault(op string, q []*wire.Frame) []*wire.Frame {
 	switch {
 	case len(q) == 0:
 	case op == moveLose:

@@ -146,12 +146,12 @@ func (s Source) resume(t *testing.T, peer, obj string, from uint64) relay.Events
 	return events
 }
 
-// patience is how long to wait for an event that has been published.
-const patience = 30 * time.Second
+// eventTimeout is how long to wait for an event that has been published.
+const eventTimeout = 30 * time.Second
 
 func next(t *testing.T, events relay.Events) relay.Event {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), eventTimeout)
 	defer cancel()
 	ev, err := events.Next(ctx)
 	if err != nil {

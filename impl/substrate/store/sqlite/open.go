@@ -130,7 +130,7 @@ func (s *Store) open(abs string, o Options) error {
 	if s.writerConn, err = s.writer.Conn(ctx); err != nil {
 		return err
 	}
-	if err := s.claim(ctx, o); err != nil {
+	if err := s.checkAndInit(ctx, o); err != nil {
 		return err
 	}
 	if s.reader, err = connect(abs, o, "&_pragma=query_only(1)"); err != nil {
@@ -173,8 +173,8 @@ func connect(abs string, o Options, more string) (*sql.DB, error) {
 	return db, nil
 }
 
-// claim checks that the file is new or a substrate store before modifying it, and then sets up WAL mode and the schema.
-func (s *Store) claim(ctx context.Context, o Options) error {
+// checkAndInit checks that the file is new or a substrate store before modifying it, and then sets up WAL mode and the schema.
+func (s *Store) checkAndInit(ctx context.Context, o Options) error {
 	var application, version, objects, size int64
 	err := s.writerConn.QueryRowContext(ctx, `SELECT application_id, user_version, (SELECT count(*) FROM sqlite_schema), page_size
 		FROM pragma_application_id, pragma_user_version, pragma_page_size`).Scan(&application, &version, &objects, &size)

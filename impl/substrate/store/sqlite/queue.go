@@ -34,7 +34,7 @@ func (s *Store) submit(r *request) error {
 	held := s.held.batches
 	s.mu.Unlock()
 
-	written := s.round(round, held)
+	written := s.writeGroup(round, held)
 
 	s.mu.Lock()
 	if written {
@@ -54,9 +54,9 @@ func (s *Store) submit(r *request) error {
 	return r.err
 }
 
-// round writes the held batches and then the requests in one transaction. If that fails, each request is retried alone, so that one bad
+// writeGroup writes the held batches and then the requests in one transaction. If that fails, each request is retried alone, so that one bad
 // request does not fail the others. It reports whether the held batches were written.
-func (s *Store) round(round []*request, held []held) bool {
+func (s *Store) writeGroup(round []*request, held []held) bool {
 	err := s.transact(held, round)
 	if err == nil {
 		return true

@@ -165,7 +165,7 @@ func (s *Store) scanObject(rows *sql.Rows) (store.Object, error) {
 	if err != nil {
 		return o, err
 	}
-	o.Incarnation, o.Ended = uint64(incarnation), moment(ended)
+	o.Incarnation, o.Ended = uint64(incarnation), timeFromMillis(ended)
 	if err := json.Unmarshal([]byte(participants), &o.Participants); err != nil {
 		return o, s.damaged("load", "the participants of an object are no list: %w", err)
 	}
@@ -192,7 +192,7 @@ func scanRow(rows *sql.Rows) (store.Row, error) {
 		sent             sql.NullInt64
 	)
 	err := rows.Scan(&r.Obj, &seq, &r.ObjKind, &r.Class, &r.Kind, &r.ID, &incarnation, &r.Code, &r.Msg, &sent, (*blob)(&r.Cap), (*blob)(&r.Body))
-	r.Seq, r.Incarnation, r.FirstSent = uint64(seq), uint64(incarnation), moment(sent)
+	r.Seq, r.Incarnation, r.FirstSent = uint64(seq), uint64(incarnation), timeFromMillis(sent)
 	return r, err
 }
 
@@ -222,7 +222,7 @@ func (b *blob) Scan(v any) error {
 	return nil
 }
 
-func moment(ms sql.NullInt64) time.Time {
+func timeFromMillis(ms sql.NullInt64) time.Time {
 	if !ms.Valid {
 		return time.Time{}
 	}

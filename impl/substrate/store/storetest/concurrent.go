@@ -11,7 +11,7 @@ import (
 func checkConcurrent(p *probe) {
 	const writers, rounds = 8, 12
 	peers := []string{"a", "b"}
-	twins := map[string]*twin{}
+	twins := map[string]*model{}
 	for _, peer := range peers {
 		twins[peer] = newTwin(p.load(peer).Epoch)
 	}

@@ -58,7 +58,7 @@ func checkFailedBatch(p *probe) {
 		}
 		look(doing)
 		if p.reopen != nil {
-			p.again()
+			p.closeAndReopen()
 			look(doing + ", then reopen")
 		}
 	}
@@ -72,7 +72,7 @@ func checkFailedBatch(p *probe) {
 // trailing non-durable batches may be lost, and none partly.
 func checkCrash(p *probe) {
 	epoch := p.load("p").Epoch
-	var history []*twin
+	var history []*model
 	w := newTwin(epoch)
 	durable := 0
 	for i := range uint64(30) {

@@ -7,7 +7,7 @@ import (
 )
 
 // queued writes interleaved, out-of-order inbox rows for a queue and a session.
-func queued(p *probe) *twin {
+func queued(p *probe) *model {
 	w := newTwin(p.load("p").Epoch)
 	b := &store.Batch{Objects: []store.Object{{Obj: "q", Kind: "queue", State: "live", Queued: true}, {Obj: "s", Kind: "session", State: "live"}}}
 	for _, n := range []uint64{4, 1, 10, 2, 9, 3} {
@@ -22,7 +22,7 @@ func queued(p *probe) *twin {
 	return w
 }
 
-func (p *probe) inboxes(doing string, w *twin) {
+func (p *probe) inboxes(doing string, w *model) {
 	p.same("", "load "+doing+": it leaves out what the host takes from queues", w.state(), p.load("p"))
 	for _, obj := range []string{"q", "s", "none"} {
 		for _, limit := range []int{-1, 0, 1, 2, 100} {
@@ -55,12 +55,12 @@ func checkInbox(p *probe) {
 
 func checkInboxAfterReopen(p *probe) {
 	w := queued(p)
-	p.again()
+	p.closeAndReopen()
 	p.inboxes("after reopening", w)
 	b := &store.Batch{DropInbound: []uint64{4}}
 	p.apply("p", b)
 	w.apply(b)
-	p.again()
+	p.closeAndReopen()
 	p.inboxes("after one was taken and the store was reopened", w)
 }
 
@@ -72,7 +72,7 @@ func checkLastN(p *probe) {
 	p.apply("p", &store.Batch{Inbound: []store.Inbound{{N: 8, Obj: "o", ID: "8"}}, DropInbound: []uint64{8}})
 	p.same("", "load the highest N after a row that was put and taken in one batch", uint64(8), p.load("p").LastN)
 	if p.reopen != nil {
-		p.again()
+		p.closeAndReopen()
 		p.same("", "load the highest N after reopening", uint64(8), p.load("p").LastN)
 	}
 }

@@ -33,7 +33,7 @@ func checkLedgerAfterReopen(p *probe) {
 	p.apply("p", b)
 	w.apply(b)
 	p.apply("p", &store.Batch{DropInbound: []uint64{1, 2}})
-	p.again()
+	p.closeAndReopen()
 	p.entries(w)
 }
 

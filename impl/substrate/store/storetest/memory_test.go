@@ -18,15 +18,15 @@ type memory struct {
 
 	mu       sync.Mutex
 	closed   bool
-	peers    map[string]*twin
-	disk     map[string]*twin // what a crash leaves
+	peers    map[string]*model
+	disk     map[string]*model // what a crash leaves
 	sabotage Part
 	retained []*store.Batch
 	cache    map[string]*store.State
 }
 
 func newMemory(bug string) *memory {
-	return &memory{bug: bug, peers: map[string]*twin{}, disk: map[string]*twin{}}
+	return &memory{bug: bug, peers: map[string]*model{}, disk: map[string]*model{}}
 }
 
 var (
@@ -34,7 +34,7 @@ var (
 	errSabotage = errors.New("sabotaged")
 )
 
-func (m *memory) peer(name string) *twin {
+func (m *memory) peer(name string) *model {
 	if m.bug == "peers share" {
 		name = "p"
 	}

@@ -54,7 +54,7 @@ func checkFields(p *probe) {
 	p.entries(w)
 }
 
-func (p *probe) entries(w *twin) {
+func (p *probe) entries(w *model) {
 	for k, want := range w.entries {
 		got, ok := p.committed("p", k)
 		if !ok {
@@ -71,7 +71,7 @@ func checkFieldsAfterReopen(p *probe) {
 	b := full("o")
 	p.apply("p", b)
 	w.apply(b)
-	p.again()
+	p.closeAndReopen()
 	p.same("", "load after a batch of everything and reopening", w.state(), p.load("p"))
 	p.entries(w)
 }
@@ -131,7 +131,7 @@ func checkRowPut(p *probe) {
 	}
 }
 
-func counted(p *probe) *twin {
+func counted(p *probe) *model {
 	w := newTwin(p.load("p").Epoch)
 	for _, b := range []*store.Batch{
 		{
@@ -161,7 +161,7 @@ func checkCounters(p *probe) {
 
 func checkCountersAfterReopen(p *probe) {
 	w := counted(p)
-	p.again()
+	p.closeAndReopen()
 	p.same("", "load after two of three rows were freed and the store was reopened", w.state(), p.load("p"))
 }
 

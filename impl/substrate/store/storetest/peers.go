@@ -36,7 +36,7 @@ func checkEpoch(p *probe) {
 
 func checkEpochAfterReopen(p *probe) {
 	a := p.load("a").Epoch
-	p.again()
+	p.closeAndReopen()
 	p.same("", "load a peer that nothing was written for after reopening", a, p.load("a").Epoch)
 	if b := p.load("b").Epoch; b == a {
 		p.found("", "load a new peer after reopening", "an epoch of its own", fmt.Sprintf("%x as the other one", b))
@@ -76,7 +76,7 @@ func checkReadingChangesNothing(p *probe) {
 
 // checkPeers writes the same object names and ids for two peers, and expects neither peer's state to affect the other's.
 func checkPeers(p *probe) {
-	twins := map[string]*twin{}
+	twins := map[string]*model{}
 	for _, peer := range []string{"a", "b"} {
 		twins[peer] = newTwin(p.load(peer).Epoch)
 	}

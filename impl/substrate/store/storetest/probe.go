@@ -97,7 +97,7 @@ func (p *probe) load(peer string) *store.State {
 		p.found("", fmt.Sprintf("load %q", peer), "a state", "nil and no error")
 		panic(stop{})
 	}
-	return tidy(s)
+	return normalize(s)
 }
 
 func (p *probe) inbox(peer, obj string, limit int) []store.Inbound {
@@ -122,8 +122,8 @@ func (p *probe) expire(peer string, before time.Time, limit int) int {
 	return n
 }
 
-// again closes and reopens the store.
-func (p *probe) again() {
+// closeAndReopen closes and reopens the store.
+func (p *probe) closeAndReopen() {
 	p.must("close the store", p.s.Close())
 	p.s = p.reopen(p.s)
 }
@@ -136,9 +136,9 @@ func tidyTime(t time.Time) time.Time {
 	return time.UnixMilli(t.UnixMilli()).UTC()
 }
 
-// tidy normalizes a state for comparison. It preserves the order of rows, and the difference between a nil and an empty body or
+// normalize prepares a state for comparison. It preserves the order of rows, and the difference between a nil and an empty body or
 // capability.
-func tidy(s *store.State) *store.State {
+func normalize(s *store.State) *store.State {
 	c := *s
 	c.Objects = slices.Clone(s.Objects)
 	slices.SortFunc(c.Objects, func(a, b store.Object) int { return compareText(a.Obj, b.Obj) })

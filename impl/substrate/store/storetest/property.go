@@ -20,7 +20,7 @@ func checkTwin(p *probe) {
 		// Runs share one store and use fresh peers, because opening a store may cost more than a run.
 		round++
 		peers := []string{fmt.Sprint("a", round), fmt.Sprint("b", round)}
-		twins := map[string]*twin{}
+		twins := map[string]*model{}
 		for _, peer := range peers {
 			s, err := p.s.Load(peer)
 			need(t, "load", err)
@@ -56,7 +56,7 @@ func alike(t *rapid.T, law, doing string, want, got any) {
 	}
 }
 
-func step(t *rapid.T, p *probe, peer string, w *twin) {
+func step(t *rapid.T, p *probe, peer string, w *model) {
 	switch rapid.IntRange(0, 9).Draw(t, "do") {
 	case 0:
 		before := base.Add(time.Duration(rapid.IntRange(0, 9).Draw(t, "before")) * time.Millisecond)
@@ -74,7 +74,7 @@ func step(t *rapid.T, p *probe, peer string, w *twin) {
 	}
 }
 
-func takeFrom(t *rapid.T, s store.Store, peer, obj string, limit int, w *twin) {
+func takeFrom(t *rapid.T, s store.Store, peer, obj string, limit int, w *model) {
 	got, err := s.Inbox(peer, obj, limit)
 	need(t, "read an inbox", err)
 	if len(got) == 0 {
@@ -83,10 +83,10 @@ func takeFrom(t *rapid.T, s store.Store, peer, obj string, limit int, w *twin) {
 	alike(t, "SUBSTRATE-OBJ-008", fmt.Sprintf("read the inbox of %q with limit %d", obj, limit), w.inbox(obj, limit), got)
 }
 
-func compareAll(t *rapid.T, s store.Store, peer string, w *twin) {
+func compareAll(t *rapid.T, s store.Store, peer string, w *model) {
 	got, err := s.Load(peer)
 	need(t, "load", err)
-	alike(t, "SUBSTRATE-STORE-001", "load", w.state(), tidy(got))
+	alike(t, "SUBSTRATE-STORE-001", "load", w.state(), normalize(got))
 	for _, obj := range objs {
 		takeFrom(t, s, peer, obj, 0, w)
 		n, err := s.Depth(peer, obj)
@@ -129,7 +129,7 @@ func drawTime(t *rapid.T, name string) time.Time {
 	return base.Add(time.Duration(rapid.IntRange(0, 9).Draw(t, name)) * time.Millisecond)
 }
 
-func drawBatch(t *rapid.T, w *twin) *store.Batch {
+func drawBatch(t *rapid.T, w *model) *store.Batch {
 	b := &store.Batch{Durable: rapid.Bool().Draw(t, "durable")}
 	count := func(name string) int { return max(0, rapid.IntRange(-2, 2).Draw(t, name)) }
 	class := func() store.Class { return store.Class(rapid.IntRange(1, 2).Draw(t, "class")) }

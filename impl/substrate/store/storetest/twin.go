@@ -10,8 +10,8 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 )
 
-// twin is a minimal reference model of a store's state for one peer.
-type twin struct {
+// model is a minimal reference model of a store's state for one peer.
+type model struct {
 	epoch    [8]byte
 	objects  map[string]store.Object
 	counters map[string]store.Counter
@@ -21,21 +21,21 @@ type twin struct {
 	lastN    uint64
 }
 
-func newTwin(epoch [8]byte) *twin {
-	return &twin{
+func newTwin(epoch [8]byte) *model {
+	return &model{
 		epoch: epoch, objects: map[string]store.Object{}, counters: map[string]store.Counter{}, rows: map[store.Place]store.Row{},
 		entries: map[store.Key]store.Entry{}, inbound: map[uint64]store.Inbound{},
 	}
 }
 
-func (w *twin) clone() *twin {
+func (w *model) clone() *model {
 	c := *w
 	c.objects, c.counters, c.rows = maps.Clone(w.objects), maps.Clone(w.counters), maps.Clone(w.rows)
 	c.entries, c.inbound = maps.Clone(w.entries), maps.Clone(w.inbound)
 	return &c
 }
 
-func (w *twin) apply(b *store.Batch) {
+func (w *model) apply(b *store.Batch) {
 	for _, o := range b.Objects {
 		o.Participants = slices.Clone(o.Participants)
 		w.objects[o.Obj] = o
@@ -71,7 +71,7 @@ func (w *twin) apply(b *store.Batch) {
 	}
 }
 
-func (w *twin) state() *store.State {
+func (w *model) state() *store.State {
 	s := &store.State{Epoch: w.epoch, LastN: w.lastN}
 	for _, o := range w.objects {
 		s.Objects = append(s.Objects, o)
@@ -85,10 +85,10 @@ func (w *twin) state() *store.State {
 	}
 	slices.SortFunc(s.Rows, func(a, b store.Row) int { return cmp.Or(cmp.Compare(a.Obj, b.Obj), cmp.Compare(a.Seq, b.Seq)) })
 	s.Inbound = w.waiting(func(r store.Inbound) bool { return !w.objects[r.Obj].Queued })
-	return tidy(s)
+	return normalize(s)
 }
 
-func (w *twin) waiting(of func(store.Inbound) bool) []store.Inbound {
+func (w *model) waiting(of func(store.Inbound) bool) []store.Inbound {
 	var all []store.Inbound
 	for _, r := range w.inbound {
 		if of(r) {
@@ -100,7 +100,7 @@ func (w *twin) waiting(of func(store.Inbound) bool) []store.Inbound {
 	return all
 }
 
-func (w *twin) inbox(obj string, limit int) []store.Inbound {
+func (w *model) inbox(obj string, limit int) []store.Inbound {
 	all := w.waiting(func(r store.Inbound) bool { return r.Obj == obj })
 	if limit > 0 && len(all) > limit {
 		all = all[:limit]
@@ -108,7 +108,7 @@ func (w *twin) inbox(obj string, limit int) []store.Inbound {
 	return all
 }
 
-func (w *twin) expire(before time.Time, limit int) int {
+func (w *model) expire(before time.Time, limit int) int {
 	n := 0
 	for k, e := range w.entries {
 		if n < limit && e.At.Before(before) {
