@@ -10,8 +10,8 @@ import (
 const customLaw = "- id: RESP-PING-001\n  level: MUST\n  title: t\n  statement: s\n  source: x\n"
 
 func TestParseCustom(t *testing.T) {
-	laws, err := spec.ParseCustom("laws.yaml", "resp", []byte(customLaw+"  role: any\n  versions: [v3, v2]\n"))
-	if err != nil || laws[0].Protocol != "resp" || laws[0].Role != "any" || !laws[0].AppliesTo("v2") || laws[0].AppliesTo("v1") {
+	laws, err := spec.ParseCustom("laws.yaml", "resp", []byte(customLaw+"  role: any\n  versions: [v3, v2]\n  notes: |\n    a\n    b\n"))
+	if err != nil || laws[0].Protocol != "resp" || laws[0].Notes != "a b" || laws[0].Role != "any" || !laws[0].AppliesTo("v2") || laws[0].AppliesTo("v1") {
 		t.Errorf("%+v, %v", laws, err)
 	}
 	for text, want := range map[string]string{

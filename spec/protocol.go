@@ -13,7 +13,7 @@ type dialect struct {
 	versions []string // legal values of versions, ascending; nil when the protocol has none
 	required []string // keys that every law must have, in the order of the files
 	optional []string // keys that a law may have
-	custom   bool     // any role and version is legal
+	custom   bool     // any role and version is legal, and a text may have several lines
 }
 
 func customDialect(protocol string) dialect {

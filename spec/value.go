@@ -19,6 +19,9 @@ func (r *reader) text(key string, n ast.Node) (string, bool) {
 		r.fault(n, "%s must be text, found %s", key, kindOf(n))
 		return "", false
 	}
+	if r.dialect.custom {
+		s = strings.Join(strings.Fields(s), " ") // people write long texts as blocks of any style
+	}
 	if strings.TrimSpace(s) == "" {
 		r.fault(n, "%s is empty", key)
 		return "", false
