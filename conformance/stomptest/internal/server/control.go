@@ -84,7 +84,12 @@ func transacts(s *wire.T) {
 	p.Send(wire.NewFrame("BEGIN", "transaction", tx))
 	p.RawString(r.raw("SEND", "transaction:"+tx+"\n", "staged"))
 	p.Sync()
-	if r.witness.Watch(wire.Is("MESSAGE"), s.Timing().Quiet/3) != nil {
+	// On a busy machine an early delivery can outlast a short wait, but hardly a message that is sent after it.
+	s.Connect("behind").Deliver(r.place, "behind")
+	staged := func(f *wire.Frame) bool {
+		return f != nil && f.Command == "MESSAGE" && strings.Contains(string(f.Body), "staged")
+	}
+	if staged(r.witness.Await(wire.Is("MESSAGE"), s.Patience()).Frame) || r.witness.Watch(staged, s.Timing().Quiet/3) != nil {
 		s.Blocked(prerequisite, "a SEND in a transaction is delivered before its COMMIT")
 	}
 	p.Send(wire.NewFrame("COMMIT", "transaction", tx))
