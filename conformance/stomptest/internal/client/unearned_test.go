@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -31,7 +32,8 @@ func failsOrder(n int, refusal string) *conformance.Suite {
 					case connection > 1 || !strings.Contains(s, number):
 						return s
 					case refusal == "":
-						end()
+						// The library writes the order's frame in the background, and a case is blocked if that never comes.
+						time.AfterFunc(500*time.Millisecond, end)
 						return ""
 					}
 					return strings.Replace(contentLength.ReplaceAllString(s, ""), number, fmt.Sprintf(`%s,"error":%q`, number, refusal), 1)
