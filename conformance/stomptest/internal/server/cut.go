@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"regexp"
 	"strconv"
-	"strings"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
@@ -13,7 +12,7 @@ import (
 )
 
 // A cutting is a short dialogue of a client whose connection ends at one octet of it. It is held once
-// for every octet, but for the middle of the destination's name.
+// for every octet.
 type cutting struct {
 	s     *wire.T
 	place string // where its SENDs go
@@ -54,7 +53,7 @@ func (c *cutting) everywhere() {
 	witness.Subscribe("w", c.place, "auto")
 	connect := string(s.Encode(s.ConnectFrame(s.Version())))
 	var attempts []attempt
-	for next, done := 0, false; !done && next < farthest; next++ {
+	for done := false; !done && len(attempts) < farthest; {
 		frames := c.frames(c, fmt.Sprintf("%04d", len(attempts)))
 		octets, end := "", 0
 		for i, f := range frames {
@@ -63,12 +62,9 @@ func (c *cutting) everywhere() {
 				end = len(octets)
 			}
 		}
-		if insideName(octets, next, c.place) {
-			continue
-		}
-		at := min(next, len(octets))
+		at := min(len(attempts), len(octets))
 		// The whole dialogue is held twice, to be ended in both ways.
-		done = next > len(octets)
+		done = len(attempts) > len(octets)
 		attempts = append(attempts, attempt{where(frames, at), c.visible >= 0 && at >= end})
 		p := stillDials(s, "cut", "a connection that was cut")
 		if c.handshake {
@@ -85,21 +81,6 @@ func (c *cutting) everywhere() {
 	sender.Deliver(c.place, "behind the cuts")
 	witness.Expect(served, "a subscription that was open before goes on after other connections were cut", "MESSAGE", wire.HasBody("behind the cuts"))
 	c.judge(attempts, witness)
-}
-
-var plainEnd = regexp.MustCompile(`[a-z0-9-]*$`)
-
-// insideName reports whether a cut falls into the letters and digits that end a destination, and not near their ends. All such cuts leave
-// a parser in the same state, and they would be a quarter of the connections of a run.
-func insideName(octets string, at int, destination string) bool {
-	const margin = 3
-	name := plainEnd.FindString(destination)
-	for offset := margin; offset <= len(name)-margin; offset++ {
-		if start := at - offset; start >= 0 && start < len(octets) && strings.HasPrefix(octets[start:], name) {
-			return true
-		}
-	}
-	return false
 }
 
 // leave ends the connection, in an orderly way for odd n.

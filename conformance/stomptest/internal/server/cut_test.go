@@ -31,16 +31,3 @@ func TestNumberOfFindsWholeBodiesOnly(t *testing.T) {
 		}
 	}
 }
-
-func TestOnlyTheMiddleOfANameIsNotCut(t *testing.T) {
-	const octets, destination = "SEND\ndestination:/queue/assay-q-1\n\nassay\x00", "/queue/assay-q-1"
-	var skipped string
-	for at := range len(octets) + 2 {
-		if insideName(octets, at, destination) {
-			skipped += octets[at : at+1]
-		}
-	}
-	if skipped != "ay-q" {
-		t.Errorf("no cut before the octets %q", skipped)
-	}
-}
