@@ -67,6 +67,11 @@ func (y relay) build(upstream *url.URL) http.Handler {
 			}()
 			defer func() { close(queue); <-done }()
 			write = func(text string) {
+				// On a busy machine the timer below may have fired before the select, which would then drop although there is room.
+				if len(queue) < cap(queue) {
+					queue <- text
+					return
+				}
 				select {
 				case queue <- text:
 				case <-time.After(100 * time.Microsecond):
