@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"regexp"
 	"strconv"
+	"strings"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
@@ -18,6 +19,8 @@ type cutting struct {
 	place string // where its SENDs go
 	// frames returns what the client sends. The number tells the attempts apart.
 	frames func(c *cutting, number string) []string
+	// common is how many frames the dialogue begins with that another case cuts, byte for byte.
+	common int
 	// handshake says that frames begin with CONNECT, which is then cut too.
 	handshake bool
 	// visible is the index of the frame that makes the SEND visible, negative for a SEND that never is.
@@ -56,15 +59,16 @@ func (c *cutting) everywhere() {
 	for done := false; !done && len(attempts) < farthest; {
 		frames := c.frames(c, fmt.Sprintf("%04d", len(attempts)))
 		octets, end := "", 0
+		n := len(strings.Join(frames[:c.common], "")) + len(attempts)
 		for i, f := range frames {
 			octets += f
 			if i == c.visible {
 				end = len(octets)
 			}
 		}
-		at := min(len(attempts), len(octets))
+		at := min(n, len(octets))
 		// The whole dialogue is held twice, to be ended in both ways.
-		done = len(attempts) > len(octets)
+		done = n > len(octets)
 		attempts = append(attempts, attempt{where(frames, at), c.visible >= 0 && at >= end})
 		p := stillDials(s, "cut", "a connection that was cut")
 		if c.handshake {
@@ -74,7 +78,7 @@ func (c *cutting) everywhere() {
 			p.Expect(served, "the server goes on serving after a connection that was cut", "CONNECTED", wire.Is("CONNECTED"))
 			p.RawString(octets[:at])
 		}
-		leave(p, len(attempts))
+		leave(p, n+1)
 	}
 	serves(s, "connections that were cut at each octet")
 	sender := stillConnects(s, "behind", "connections that were cut")

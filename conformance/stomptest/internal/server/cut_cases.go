@@ -49,8 +49,8 @@ func cutPlainCases() []conformance.Case {
 				return []string{string(c.s.Encode(c.s.ConnectFrame(c.s.Version())))}
 			},
 		}),
-		cutCase("connect-send", "CONNECT and SEND in one packet", nil, nil, cutting{
-			handshake: true, visible: 1,
+		cutCase("connect-send", "a SEND in one packet with CONNECT", nil, nil, cutting{
+			handshake: true, common: 1, visible: 1,
 			frames: func(c *cutting, n string) []string {
 				return []string{string(c.s.Encode(c.s.ConnectFrame(c.s.Version()))), c.send(n)}
 			},
@@ -87,14 +87,15 @@ func cutPlainCases() []conformance.Case {
 				return []string{c.frame("BEGIN", "transaction", tx), c.send(n, "transaction", tx), c.frame("COMMIT", "transaction", tx)}
 			},
 		}),
-		cutCase("abort", "BEGIN, SEND and ABORT", transactional, tx, cutting{
-			visible: -1, early: "STOMP-TX-005", reason: aborted,
+		cutCase("abort", "the ABORT after BEGIN and SEND", transactional, tx, cutting{
+			common: 2, visible: -1, early: "STOMP-TX-005", reason: aborted,
 			frames: func(c *cutting, n string) []string {
 				tx := c.s.ShortID()
 				return []string{c.frame("BEGIN", "transaction", tx), c.send(n, "transaction", tx), c.frame("ABORT", "transaction", tx)}
 			},
 		}),
-		cutCase("disconnect", "SEND and DISCONNECT", []string{wire.Receipts}, nil, cutting{
+		cutCase("disconnect", "the DISCONNECT after a SEND", []string{wire.Receipts}, nil, cutting{
+			common: 1,
 			frames: func(c *cutting, n string) []string {
 				return []string{c.send(n), c.frame("DISCONNECT", "receipt", "bye")}
 			},
