@@ -8,6 +8,7 @@ import (
 	"github.com/assay/assay/conformance/adapters/sseclient"
 	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
 	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
+	"github.com/assay/assay/conformance/internal/cause"
 	"github.com/assay/assay/model/eventbusmodel"
 )
 
@@ -25,8 +26,8 @@ type search struct {
 	idsOnly  bool                    // every stream yields wrong events, so that only Last-Event-ID tells features apart
 }
 
-// A cause is a feature and how the client misread a stream with it.
-type cause struct {
+// A misreading is a feature and how the client misread a stream with it.
+type misreading struct {
 	feature
 	conformance.Break
 	*outcome
@@ -62,13 +63,13 @@ func (q search) remove(f feature, reads []string) (rest []string, had bool) {
 }
 
 // misreads sends a stream and returns how the client's reading differs from the model's; nil if it does not or cannot be told.
-func (q search) misreads(f feature, reads []string) (found *cause, told bool) {
+func (q search) misreads(f feature, reads []string) (found *misreading, told bool) {
 	if f.silent {
 		o := q.c.trySilence(f.shortest)
 		if o == nil || !o.held {
 			return nil, o != nil
 		}
-		return &cause{f, conformance.Break{Expected: "the event at once", Seen: "it came only with the next", Timed: true, Symptom: eventdiff.Held()}, o}, true
+		return &misreading{f, conformance.Break{Expected: "the event at once", Seen: "it came only with the next", Timed: true, Symptom: eventdiff.Held()}, o}, true
 	}
 	header := q.header && f.field == "id"
 	if header && !strings.Contains(reads[0], "retry") {
@@ -96,7 +97,7 @@ func (q search) misreads(f feature, reads []string) (found *cause, told bool) {
 	switch {
 	case o.crash != "":
 		b.Seen, b.Timed, b.Symptom = "the client crashed: "+o.crash, false, crashes(o.crash)
-		return &cause{f, b, o}, true
+		return &misreading{f, b, o}, true
 	case header && !o.asked:
 		b.Expected, b.Seen, b.Symptom = "a further request", "none", givesUp("reconnection")
 	case header:
@@ -105,7 +106,7 @@ func (q search) misreads(f feature, reads []string) (found *cause, told bool) {
 	if b.Symptom.Kind == "" || f.yields != 0 && len(got) != f.yields {
 		return nil, true
 	}
-	return &cause{f, b, o}, true
+	return &misreading{f, b, o}, true
 }
 
 // eventsOf returns the events of a body, as the model reads it.
@@ -123,7 +124,7 @@ func (q search) reads(reads []string) bool {
 }
 
 // find returns the cause of a failure, with its symptom; nil if the stream does not explain it.
-func (q search) find(reads []string) *cause {
+func (q search) find(reads []string) *misreading {
 	if q.c.lacks(carries) {
 		return nil
 	}
@@ -140,16 +141,14 @@ func (q search) find(reads []string) *cause {
 		return found
 	}
 	// No shortest stream fails, so the most unusual feature that the failure needs is named beside it.
-	for _, f := range slices.Backward(features) {
-		if rest, had := q.remove(f, reads); had && rest != nil && q.reads(rest) {
-			if found, _ := q.misreads(feature{field: q.field}, reads); found != nil {
-				found.feature, found.outcome = feature{when: f.when, has: f.has, invalid: f.invalid}, nil
-				if f.parted() {
-					found.headline = f.headline // its shortest stream was read at once
-				}
-				return found.named(reads)
+	if needed := q.needs(reads); needed != nil {
+		if found, _ := q.misreads(feature{field: q.field}, reads); found != nil {
+			f := needed[0]
+			found.feature, found.outcome = feature{when: f.when, has: f.has, invalid: f.invalid}, nil
+			if f.parted() {
+				found.headline = f.headline // its shortest stream was read at once
 			}
-			break
+			return found.named(reads)
 		}
 	}
 	// What the shortest stream shows is certain, which the case's own law is not.
@@ -157,8 +156,26 @@ func (q search) find(reads []string) *cause {
 	return q.among(reads)
 }
 
+// needs returns the features without which the client reads a stream as it should, the most unusual first.
+func (q search) needs(reads []string) []feature {
+	without := func(reads []string, f feature) ([]string, bool) {
+		rest, had := q.remove(f, reads)
+		return rest, had && rest != nil
+	}
+	unusualFirst := slices.Clone(features)
+	slices.Reverse(unusualFirst)
+	_, needed := cause.Reduce(reads, unusualFirst, without, func(rest []string) cause.Outcome {
+		found, told := q.misreads(feature{field: q.field}, rest)
+		if !told {
+			return cause.Undecided
+		}
+		return cause.If(found != nil)
+	})
+	return needed
+}
+
 // plainly returns how the client misreads a stream without any feature; nil if it does not.
-func (q search) plainly() *cause {
+func (q search) plainly() *misreading {
 	found, _ := q.misreads(plain, []string{plain.shortest})
 	// The probe has seen this client read a plain stream, so that one which stays away altogether is late.
 	if found == nil || found.Timed && (len(found.events) == 0 || found.Seen == found.Expected) {
@@ -183,7 +200,7 @@ func (q search) plainly() *cause {
 }
 
 // among returns the first feature that the stream has, that the client misreads, and without which it reads the stream.
-func (q search) among(reads []string) *cause {
+func (q search) among(reads []string) *misreading {
 	for i, f := range features {
 		rest, had := q.remove(f, reads)
 		if !had || f.shortest == "" {
@@ -204,7 +221,7 @@ func (q search) among(reads []string) *cause {
 
 // spoiled reports whether the shortest stream of the i-th feature failed over another feature that it cannot do without, such
 // as the two data lines that show a wrong line end.
-func (q search) spoiled(i int, found *cause) bool {
+func (q search) spoiled(i int, found *misreading) bool {
 	if q.short = false; found.Symptom.Subject == "" || found.Symptom.Subject == eventdiff.Data {
 		q.field, q.header = "data", false
 	}
@@ -225,7 +242,7 @@ func (q search) spoiled(i int, found *cause) bool {
 }
 
 // named gives the symptom the feature's words, and marks its line.
-func (found *cause) named(reads []string) *cause {
+func (found *misreading) named(reads []string) *misreading {
 	s := &found.Symptom
 	// A headline about the type or the id would be wrong for a client that loses the whole event.
 	fits := s.Kind != conformance.SymptomCloses && s.Kind != conformance.SymptomCrash

@@ -41,7 +41,7 @@ func (c *client) checkGenerated(s script) {
 }
 
 // play sends a stream. It returns how the client has misread it, if it has, and a feature of it that the client misreads by itself.
-func (c *client) play(reads []string) (*conformance.Break, *cause) {
+func (c *client) play(reads []string) (*conformance.Break, *misreading) {
 	want := eventsOf(strings.Join(reads, ""))
 	s, o := c.start(), outcome{}
 	pause := c.Timing().Quiet / 150

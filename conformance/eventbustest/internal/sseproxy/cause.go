@@ -8,6 +8,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
+	"github.com/assay/assay/conformance/internal/cause"
 )
 
 // difference compares the two ends of an exchange that is over. with is the circumstance for a headline that says little without.
@@ -87,7 +88,7 @@ func (t *T) report(b conformance.Break) {
 }
 
 // blame reports a difference, or in its place the simpler failure that explains it.
-func (t *T) blame(b conformance.Break, features []string, simpler []sample) {
+func (t *T) blame(b conformance.Break, features []feature, simpler []sample) {
 	if res, ok := t.simplerFailure(features, simpler); ok {
 		t.adopt(res, b.Monitored)
 	} else {
@@ -105,22 +106,23 @@ func (t *T) adopt(trial conformance.CaseResult, monitored bool) {
 }
 
 // simplerFailure returns the first sample that has none but these features and fails.
-func (t *T) simplerFailure(features []string, simpler []sample) (res conformance.CaseResult, ok bool) {
-	controlled := true // a condition may be named only if all that is simpler was seen to pass
-	for _, s := range simpler {
+func (t *T) simplerFailure(features []feature, simpler []sample) (res conformance.CaseResult, ok bool) {
+	_, ok = cause.Simplest(simpler, func(s sample, controlled bool) cause.Outcome {
 		stream := s.script(t.format)
-		if s.raw && t.format != plainText || slices.ContainsFunc(stream.features(), func(f string) bool { return !slices.Contains(features, f) }) {
-			continue
+		if s.raw && t.format != plainText || slices.ContainsFunc(stream.features(), func(f feature) bool { return !slices.Contains(features, f) }) {
+			return cause.Skipped
 		}
 		if !controlled {
 			s.with = condition{}
 		}
-		if res, ok = t.try(stream, s.with); ok {
-			return t.shortest(res, stream, s.with), true
+		var broken bool
+		if res, broken = t.try(stream, s.with); !broken {
+			return cause.Of(res)
 		}
-		controlled = controlled && res.Verdict.Decided()
-	}
-	return res, false
+		res = t.shortest(res, stream, s.with)
+		return cause.Fails
+	})
+	return res, ok
 }
 
 // shortest replaces the evidence of a failed script by that of one of its events, if that fails alone in the same way.
@@ -136,9 +138,9 @@ func (t *T) shortest(res conformance.CaseResult, s script, with condition) confo
 }
 
 // needIntact ends a case that is about something else if its events did not arrive as they were sent.
-func (x *exchange) needIntact(features ...string) {
+func (x *exchange) needIntact(features ...feature) {
 	if b, broken := x.difference(x.circumstance); broken {
-		x.t.blame(b, slices.Concat(features, x.features, []string{packed}), samples)
+		x.t.blame(b, slices.Concat(features, x.features, []feature{packed}), samples)
 		x.t.Stop()
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/crossed"
+	"github.com/assay/assay/conformance/internal/cause"
 )
 
 // A coding says where gzip is used.
@@ -113,26 +114,27 @@ func (c crossing) checkFormats(t *T) {
 
 // simplestHold returns the trial of c or, if that deviates, of as few of its features as the deviation needs.
 func (t *T) simplestHold(c crossing) conformance.CaseResult {
-	deviates := func(res conformance.CaseResult) bool {
-		return res.Verdict == conformance.Fail || res.Verdict == conformance.Lax
-	}
-	for _, single := range c.singles() {
-		if res := t.tryHold(single); deviates(res) {
-			return res
+	var failed conformance.CaseResult
+	play := func(c crossing) cause.Outcome {
+		trial := t.tryHold(c)
+		if trial.Verdict.Deviation() {
+			failed = trial
 		}
+		return cause.Of(trial)
 	}
-	res := t.tryHold(c)
-	for _, remove := range removals {
-		if !deviates(res) {
-			break
-		}
-		less := c
-		remove(&less)
-		if trial := t.tryHold(less); deviates(trial) {
-			c, res = less, trial
-		}
+	if _, found := cause.Simplest(c.singles(), func(single crossing, _ bool) cause.Outcome { return play(single) }); found {
+		return failed
 	}
-	return res
+	if failed = t.tryHold(c); failed.Verdict.Deviation() {
+		cause.Reduce(c, removals, crossing.without, play)
+	}
+	return failed
+}
+
+func (c crossing) without(remove func(*crossing)) (crossing, bool) {
+	less := c
+	remove(&less)
+	return less, less != c
 }
 
 // holdTrials keeps a *holdTrial for each crossing and deadline. A relay that holds events back makes each trial wait, and most

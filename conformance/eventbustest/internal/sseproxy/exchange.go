@@ -35,7 +35,7 @@ type exchange struct {
 
 	// For the headline of a difference: what the case adds to a plain stream, in words and as the features of a script.
 	circumstance condition
-	features     []string
+	features     []feature
 	crossing     crossing // of a script
 
 	// For a reproduction: what was done behind the request, and what the case has expected.

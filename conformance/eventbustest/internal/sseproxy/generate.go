@@ -4,7 +4,6 @@ import (
 	"context"
 	"math/rand/v2"
 	"slices"
-	"strings"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/crossed"
@@ -74,7 +73,7 @@ func (t *T) checkGenerated(s script) {
 		return
 	}
 	if b.Reason += ": " + b.Symptom.Headline; eventdiff.Vague(b.Symptom) && features != nil {
-		b.Symptom = eventdiff.When(b.Symptom, "in a stream with "+strings.Join(features, ", "))
+		b.Symptom = eventdiff.When(b.Symptom, "in a stream with "+listed(features))
 	}
 	t.report(b)
 }

@@ -94,7 +94,7 @@ func relaysAnswer(t *T, f *format, want answer) {
 	if got.failed != "" {
 		b.Seen += "; then the client fails on: " + got.failed
 	}
-	t.blame(b, []string{packed, split, nonASCII, multiLine, "white space around the data", "data that looks like a field", "an event type"}, samples)
+	t.blame(b, []feature{packed, split, nonASCII, multiLine, padded, fieldLike, withType}, samples)
 }
 
 // sameCall compares arguments as JSON, since a gateway may write them anew.

@@ -24,7 +24,7 @@ type hold struct {
 	crossed  bool
 	lineEnd  string
 	format   *format // nil: the relay's own
-	features []string
+	features []feature
 	varies   string // the end of when, in which holds with one cause may differ
 }
 
@@ -148,7 +148,7 @@ func (t *T) checkHold(h hold) {
 	until := x.release(arrived)
 	b := conformance.Break{Law: h.law, Reason: h.title, Expected: "it arrives with nothing behind it", Timed: true}
 	if until == "" {
-		x.needIntact(split, large, "comments", "a gzip upstream")
+		x.needIntact(split, large, commented, gzipped)
 		if h.law != lawComments {
 			t.Inconclusive("the client has: %s", x.client.Answer())
 		}

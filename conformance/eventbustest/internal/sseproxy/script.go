@@ -113,32 +113,62 @@ func (x *exchange) needGzip() {
 	}
 }
 
-// Features of a script, as a headline names them.
+// A feature is something that a script has beyond the plainest stream.
+type feature int
+
 const (
-	packed     = "several events in one chunk"
-	split      = "an event split between reads"
-	crlf       = "CR LF line ends"
-	cr         = "CR line ends"
-	multiLine  = "multi-line data"
-	nonASCII   = "multi-byte characters"
-	separators = "Unicode line separators"
-	large      = "a large event"
+	packed feature = iota
+	split
+	crlf
+	cr
+	multiLine
+	nonASCII
+	separators
+	large
+	noSpace
+	commented
+	byteOrderMark
+	gzipped
+	emptyData
+	padded
+	fieldLike
+	withType
+	withID
 )
 
+// String returns the feature as a headline names it.
+func (f feature) String() string {
+	return map[feature]string{
+		packed: "several events in one chunk", split: "an event split between reads", crlf: "CR LF line ends", cr: "CR line ends",
+		multiLine: "multi-line data", nonASCII: "multi-byte characters", separators: "Unicode line separators", large: "a large event",
+		noSpace: "no space after the colon", commented: "comments", byteOrderMark: "a byte order mark", gzipped: "a gzip upstream",
+		emptyData: "empty data", padded: "white space around the data", fieldLike: "data that looks like a field",
+		withType: "an event type", withID: "an id",
+	}[f]
+}
+
+func listed(features []feature) string {
+	var names []string
+	for _, f := range features {
+		names = append(names, f.String())
+	}
+	return strings.Join(names, ", ")
+}
+
 // features returns what a script has beyond the plainest stream.
-func (s script) features() (all []string) {
-	add := func(feature string, has bool) {
-		if has && !slices.Contains(all, feature) {
-			all = append(all, feature)
+func (s script) features() (all []feature) {
+	add := func(f feature, has bool) {
+		if has && !slices.Contains(all, f) {
+			all = append(all, f)
 		}
 	}
 	add(packed, s.Packed && len(s.Events) > 1)
 	add(crlf, s.LineEnd == "\r\n")
 	add(cr, s.LineEnd == "\r")
-	add("no space after the colon", s.NoSpace)
-	add("comments", s.Comments)
-	add("a byte order mark", s.BOM)
-	add("a gzip upstream", s.Gzip)
+	add(noSpace, s.NoSpace)
+	add(commented, s.Comments)
+	add(byteOrderMark, s.BOM)
+	add(gzipped, s.Gzip)
 	for _, e := range s.Events {
 		text := e.text()
 		add(large, len(text) > 4000)
@@ -146,11 +176,11 @@ func (s script) features() (all []string) {
 		add(multiLine, strings.Contains(text, "\n"))
 		add(nonASCII, strings.ContainsFunc(text, func(r rune) bool { return r >= utf8.RuneSelf }))
 		add(separators, strings.ContainsAny(text, "\v\f\x1c\x1d\x1e\u0085\u2028\u2029"))
-		add("empty data", text == "")
-		add("white space around the data", strings.Trim(text, " \t") != text)
-		add("data that looks like a field", strings.Contains(text, ":"))
-		add("an event type", e.Type != "")
-		add("an id", e.ID != "")
+		add(emptyData, text == "")
+		add(padded, strings.Trim(text, " \t") != text)
+		add(fieldLike, strings.Contains(text, ":"))
+		add(withType, e.Type != "")
+		add(withID, e.ID != "")
 	}
 	return all
 }

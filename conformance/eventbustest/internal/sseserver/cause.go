@@ -10,6 +10,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/eventdiff"
 	"github.com/assay/assay/conformance/eventbustest/internal/monitor"
+	"github.com/assay/assay/conformance/internal/cause"
 )
 
 // A case blames what it is about only if the failure needs it. Before it reports, it runs controls that do with less.
@@ -58,34 +59,43 @@ func (h *history) undelivered(b conformance.Break) {
 			})
 		}
 	}
-	for _, run := range controls {
-		trial, f, failed := h.control(run)
-		if !failed && !trial.Verdict.Decided() && trial.Verdict != conformance.Unsupported && !h.isControl {
+	var trial conformance.CaseResult
+	var f conformance.Finding
+	_, found := cause.Simplest(controls, func(run func(*history), _ bool) cause.Outcome {
+		var failed bool
+		if trial, f, failed = h.control(run); failed {
+			return cause.If(f.Kind == b.Symptom.Kind)
+		}
+		outcome := cause.Of(trial)
+		if outcome == cause.Undecided && !h.isControl {
 			h.when = "" // it is not known that the failure needs it
 		}
-		if !failed || f.Kind != b.Symptom.Kind {
-			continue
-		}
-		if f.Law != b.Law && f.Law != lawResume {
-			h.Untested(b.Law)
-			f.Monitored = b.Monitored
-			h.Adopt(trial, f)
-			h.Stop()
-		}
+		return outcome
+	})
+	switch {
+	case !found:
+		b.Symptom = eventdiff.When(b.Symptom, h.when)
+	case f.Law != b.Law && f.Law != lawResume:
+		h.Untested(b.Law)
+		f.Monitored = b.Monitored
+		h.Adopt(trial, f)
+		h.Stop()
+	default:
 		f.Evidence = b.Symptom.Evidence
 		b.Symptom = f.Symptom
-		h.Stopped(b)
 	}
-	b.Symptom = eventdiff.When(b.Symptom, h.when)
 	h.Stopped(b)
 }
 
-// simpleTexts have one feature each, plainest first.
-var simpleTexts = []struct {
+// A simpleText has one feature.
+type simpleText struct {
 	before, after string
 	in            func(text string) bool
 	explains      func(simple, own conformance.Symptom) bool // nil: any failure does
-}{
+}
+
+// simpleTexts begin with the plainest.
+var simpleTexts = []simpleText{
 	{in: func(string) bool { return true }},
 	{after: "\nsecond", in: containing("\n")},
 	{after: "\nsecond", in: containing("\r"), explains: sameKind},
@@ -112,18 +122,19 @@ func containing(part string) func(string) bool {
 
 // textCause returns the symptom of the simplest text that has a feature of this one and is damaged too, or else own.
 func (h *history) textCause(before, after string, own conformance.Symptom) conformance.Symptom {
-	for _, t := range simpleTexts {
-		if !t.in(before + "x" + after) {
-			continue
-		}
-		if t.before == before && t.after == after {
-			break
-		}
+	simpler := slices.DeleteFunc(slices.Clone(simpleTexts), func(t simpleText) bool { return !t.in(before + "x" + after) })
+	if same := slices.IndexFunc(simpler, func(t simpleText) bool { return t.before == before && t.after == after }); same >= 0 {
+		simpler = simpler[:same]
+	}
+	var simple conformance.Symptom
+	_, found := cause.Simplest(simpler, func(t simpleText, _ bool) cause.Outcome {
 		_, f, failed := h.control(func(h *history) { survives(h, "one feature", t.before, t.after) })
-		if failed && (t.explains == nil || t.explains(f.Symptom, own)) {
-			f.Evidence = own.Evidence
-			return f.Symptom
-		}
+		simple = f.Symptom
+		return cause.If(failed && (t.explains == nil || t.explains(simple, own)))
+	})
+	if found {
+		simple.Evidence = own.Evidence
+		return simple
 	}
 	if len(after) <= large || !notASCII(after) {
 		return h.separatorCause(after, own)
@@ -140,14 +151,14 @@ func (h *history) textCause(before, after string, own conformance.Symptom) confo
 
 // separatorCause is textCause for the separators in a text that has more than one feature.
 func (h *history) separatorCause(text string, own conformance.Symptom) conformance.Symptom {
-	i, cause := strings.IndexAny(text, separators), falseLineEnd(eventdiff.Data)
-	if i < 0 || own.Headline == cause.Headline {
+	i, falseEnd := strings.IndexAny(text, separators), falseLineEnd(eventdiff.Data)
+	if i < 0 || own.Headline == falseEnd.Headline {
 		return own
 	}
 	separator, _ := utf8.DecodeRuneInString(text[i:])
-	if _, f, failed := h.control(func(h *history) { allSurvive(h, "one feature", around(string(separator))) }); failed && f.Headline == cause.Headline {
-		cause.Evidence = own.Evidence
-		return cause
+	if _, f, failed := h.control(func(h *history) { allSurvive(h, "one feature", around(string(separator))) }); failed && f.Headline == falseEnd.Headline {
+		falseEnd.Evidence = own.Evidence
+		return falseEnd
 	}
 	return own
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/conformance/internal/cause"
 )
 
 // An edit is one way in which a generated session differs from the plainest one. Any subset of an input's edits is a valid input, so
@@ -91,11 +92,13 @@ func (in edits) kinds(all []kind, implied bool) (kinds []kind) {
 
 // withoutHarmlessKinds removes all edits of each kind without which the input still shows a failure.
 func (in edits) withoutHarmlessKinds(all []kind, shows func(edits) bool) edits {
-	for _, k := range slices.Backward(in.kinds(all, false)) {
-		if less := slices.DeleteFunc(slices.Clone(in), func(e edit) bool { return e.Kind == k.name }); len(less) > 0 && shows(less) {
-			in = less
-		}
+	kinds := in.kinds(all, false)
+	slices.Reverse(kinds)
+	without := func(in edits, k kind) (edits, bool) {
+		less := slices.DeleteFunc(slices.Clone(in), func(e edit) bool { return e.Kind == k.name })
+		return less, len(less) > 0
 	}
+	in, _ = cause.Reduce(in, kinds, without, func(less edits) cause.Outcome { return cause.If(shows(less)) })
 	return in
 }
 

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/cause"
 	"github.com/assay/assay/conformance/internal/shrink"
 )
 
@@ -65,13 +66,23 @@ func (m *minimiser) simplify(change func(*step)) bool {
 	return sc == nil
 }
 
-// try is simplify that notes the need if the edit loses the anomaly.
-func (m *minimiser) try(n need) bool {
-	if m.simplify(n.remove) {
-		return true
+// try removes each feature in turn, and notes as needs those without which the anomaly is lost. It reports whether there are none.
+func (m *minimiser) try(features ...need) bool {
+	without := func(_ script, n need) (script, bool) {
+		sc := m.edited(n.remove)
+		return sc, sc != nil
 	}
-	m.needs = append(slices.DeleteFunc(m.needs, func(o need) bool { return o.family == n.refines }), n)
-	return false
+	_, needed := cause.Reduce(m.script, features, without, func(sc script) cause.Outcome {
+		if !m.shows(sc) {
+			return cause.Passes // minimise discards a search that has run out of time
+		}
+		m.script = sc
+		return cause.Fails
+	})
+	for _, n := range needed {
+		m.needs = append(slices.DeleteFunc(m.needs, func(o need) bool { return o.family == n.refines }), n)
+	}
+	return needed == nil
 }
 
 // recognise returns the diagnosis that also explains this script: it has what that one needs, and without it the anomaly goes.
