@@ -118,7 +118,7 @@ bench: ## Print the speed ratios of codec, broker, client, event bus, data bus, 
 	measure ./conformance/stomptest/internal/stress -run '^$$' -bench . -benchtime 5x; \
 	measure ./conformance/stomptest -run '^$$' -bench FuzzBroker -benchtime 5s; \
 	measure ./conformance/stomptest -run '^$$' -bench Watch -benchtime 1x; \
-	measure ./conformance/eventbustest/internal/ssewatch -run '^$$' -bench Watch -benchtime 20000x; \
+	measure ./conformance/ssetest/internal/ssewatch -run '^$$' -bench Watch -benchtime 20000x; \
 	measure ./conformance/deliverytest -run '^$$' -bench Memory -benchtime 1x; \
 	measure ./impl/eventbus/bench -run '^$$' -bench Ratios -benchtime 11x; \
 	measure ./impl/databus/growth -run '^$$' -bench Growth -benchtime 1x; \

@@ -17,8 +17,13 @@ type LawText struct {
 	Withdrawn string     `json:"withdrawn,omitempty"`
 }
 
+// lawTexts leaves out the laws that every reader of a result has.
 func lawTexts(laws []spec.Law) (texts []LawText) {
+	builtIn, _ := spec.Load() // the run has loaded them
 	for _, l := range laws {
+		if _, known := builtIn.Law(l.ID); known {
+			continue
+		}
 		texts = append(texts, LawText{
 			ID: l.ID, Level: l.Level, Title: l.Title, Statement: l.Statement, Source: l.Source, Basis: l.Basis, Role: l.Role,
 			Versions: l.Versions, Check: l.Check, Notes: l.Notes, Withdrawn: l.Withdrawn,

@@ -19,8 +19,8 @@ type Suite struct {
 	Protocol string // the protocol whose laws it checks: "stomp"
 	Title    string // what it tests, shown before "conformance of" in a report: "STOMP client"
 	Cases    []Case
-	// Laws are those that the cases may cite besides the built-in ones: Go values, or a file read with [spec.ParseCustom]. Results hold
-	// their texts.
+	// Laws are those that the cases cite: Go values, or a file read with [spec.ParseCustom]. The laws of [spec.Load] may be left out,
+	// and results hold the texts of all others.
 	Laws []spec.Law
 	// WebSocket makes the suite's listeners accept WebSocket as well as TCP. A WebSocket handshake is recognized by its first byte, G, so
 	// the protocol itself must never start with that byte.

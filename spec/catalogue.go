@@ -71,10 +71,7 @@ func New(laws []Law) (*Catalogue, error) {
 // With returns a catalogue of c's laws and more. Each needs an id such as RESP-PING-001, a level and a title; its protocol and group
 // are taken from the id. A law that c has already is an error, unless it says the same.
 func (c *Catalogue) With(laws ...Law) (*Catalogue, error) {
-	if len(laws) == 0 {
-		return c, nil
-	}
-	all := c.All()
+	var added []Law
 	for _, l := range laws {
 		prefix, _, _ := strings.Cut(l.ID, "-")
 		parts, err := parseID(l.ID, prefix)
@@ -88,12 +85,15 @@ func (c *Catalogue) With(laws ...Law) (*Catalogue, error) {
 		}
 		l.Protocol, l.Group = strings.ToLower(prefix), parts.group
 		if known, ok := c.index[l.ID]; !ok {
-			all = append(all, l)
+			added = append(added, l)
 		} else if hashLaws([]Law{known}) != hashLaws([]Law{l}) {
 			return nil, fmt.Errorf("law %s is already defined, with another text", l.ID)
 		}
 	}
-	return New(all)
+	if added == nil {
+		return c, nil
+	}
+	return New(append(c.All(), added...))
 }
 
 // Protocols returns the protocols that have laws, in file order: stomp, eventbus, substrate, databus, delivery.

@@ -43,7 +43,7 @@ Exit status: 0; 1 --undecided or --unproven lists something; 64 usage.`
 
 // Run executes the command.
 func (c *lawsCommand) Run(s streams) error {
-	catalogue, err := spec.Load()
+	catalogue, err := suites.Laws()
 	if err != nil {
 		return err
 	}

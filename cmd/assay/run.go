@@ -12,7 +12,7 @@ import (
 	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/report"
-	"github.com/assay/assay/spec"
+	"github.com/assay/assay/conformance/suites"
 )
 
 // runFlags describe one run of a suite. They are the flags of test; fuzz, stress and diff fill in those that they have.
@@ -168,7 +168,7 @@ func (c *runFlags) again(target conformance.Target) string {
 }
 
 func (c *runFlags) list(suite *conformance.Suite, cfg conformance.Config, w io.Writer) error {
-	laws, err := spec.Load()
+	laws, err := suites.Laws()
 	if err != nil {
 		return err
 	}

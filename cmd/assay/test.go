@@ -72,6 +72,9 @@ func (c *testCommand) Run(ctx context.Context, s streams) error {
 	bar.done()
 	if res != nil && c.whole(cfg) {
 		laws, err := spec.Load()
+		if err == nil {
+			laws, err = laws.With(suite.Laws...)
+		}
 		if err != nil {
 			return err
 		}

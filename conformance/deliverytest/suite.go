@@ -13,6 +13,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest/internal/driver"
 	"github.com/assay/assay/conformance/deliverytest/internal/sweep"
+	"github.com/assay/assay/conformance/internal/suitedef"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
@@ -47,6 +48,7 @@ func SuiteFor(library Library) *conformance.Suite {
 	}
 	return &conformance.Suite{
 		Name: "delivery", Protocol: "delivery", Title: "Delivery", Schemes: schemes, Section: Section{}, Parallel: 32,
+		Laws:  suitedef.LawsOf("delivery"),
 		Cases: sweep.Cases(), Generators: []conformance.Case{sweep.Generator()},
 		SelfTest: []string{"delivery/*/{bursts,reset,half-open,held-handshake,long-outage,second-cut}"},
 		Check:    sweep.Check, Probe: sweep.Probe(library), Alive: sweep.Alive,

@@ -4,4 +4,6 @@
 // an adapter (spec/adapter.md). Both use the same code path, as does the reference.
 //
 // Bus cases use virtual time and never wait: the adapter reports whether a consumer is blocked.
+//
+// Plain Server-Sent Events have a package of their own, ssetest. The functions here that concern them forward to it.
 package eventbustest

@@ -10,13 +10,9 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/bridge"
 	"github.com/assay/assay/conformance/eventbustest/internal/bus"
-	"github.com/assay/assay/conformance/eventbustest/internal/client"
 	"github.com/assay/assay/conformance/eventbustest/internal/driver"
 	"github.com/assay/assay/conformance/eventbustest/internal/server"
-	"github.com/assay/assay/conformance/eventbustest/internal/sseproxy"
-	"github.com/assay/assay/conformance/eventbustest/internal/sseserver"
-	"github.com/assay/assay/conformance/eventbustest/internal/ssewatch"
-	"github.com/assay/assay/conformance/eventbustest/internal/wire"
+	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
@@ -25,6 +21,7 @@ import (
 func Suite() *conformance.Suite {
 	return &conformance.Suite{
 		Name: "eventbus", Protocol: "eventbus", Title: "Event bus",
+		Laws:       suitedef.LawsOf("eventbus"),
 		Section:    wire.Section{},
 		Cases:      slices.Concat(bus.Cases(), server.Cases()),
 		Schemes:    []string{"exec", "http", "https"},
@@ -73,21 +70,6 @@ func alive(ctx context.Context, t *conformance.T) {
 // Server returns the suite for HTTP servers of event streams. It checks the laws of the sse-server role, and those of the bus role that
 // are observable over HTTP.
 func Server() *conformance.Suite { return server.Suite() }
-
-// SSEServer returns the suite for any Server-Sent Events server. It checks conformance to the HTML standard and HTTP and, if the
-// profile says how to publish, delivery and replay.
-func SSEServer() *conformance.Suite { return sseserver.Suite() }
-
-// SSEProxy returns the suite for proxies and gateways of event streams. It plays both their upstream and their client.
-func SSEProxy() *conformance.Suite { return sseproxy.Suite(nil) }
-
-// SSEWatcher returns what [conformance.Watch] needs to judge the event streams between any HTTP clients and a server.
-func SSEWatcher() *conformance.Watcher { return ssewatch.Watcher() }
-
-// Client returns the suite for event stream clients. It acts as an HTTP server, both conforming and misbehaving, with control over
-// every byte, and reads the client's results through an adapter (spec/adapter.md). It checks the laws of the sse-client role: those of
-// the HTML standard for clients that return arbitrary events, and those of the qwen-code daemon's envelope for clients that decode it.
-func Client() *conformance.Suite { return client.Suite() }
 
 // ServerProfile returns the profile of the reference daemon. Both dialects are served at one address, each under a path with its name.
 func ServerProfile() conformance.Profile { return server.Profile() }

@@ -6,11 +6,9 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/bus"
-	"github.com/assay/assay/conformance/eventbustest/internal/client"
 	"github.com/assay/assay/conformance/eventbustest/internal/driver"
 	"github.com/assay/assay/conformance/eventbustest/internal/server"
-	"github.com/assay/assay/conformance/eventbustest/internal/sseserver"
-	"github.com/assay/assay/conformance/eventbustest/internal/wire"
+	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
@@ -37,16 +35,6 @@ func TestCatalogues(t *testing.T) {
 				"cursor", "end", "epoch", "evict", "frame", "header", "idle", "limit", "query", "replay", "resume", "resync", "ring", "robust",
 				"snapshot", "stamp", "warn",
 			},
-		}},
-		"sse-server": {sseserver.Suite(), suitetest.Catalogue{
-			Paths: []string{"eventbus/sse"}, Least: 30, Roles: []string{"stream-server"}, Whole: true,
-			Options: []string{"events", "publish", "burst", "fan-out", "ids", "replay", "ring", "keep-alive", "publish-type", "publish-id"},
-			Groups:  []string{"stream", "data", "delivery", "resume", "stall"},
-		}},
-		"client": {client.Suite(), suitetest.Catalogue{
-			Paths: []string{"eventbus/client"}, Least: 180, Roles: []string{"sse-client"}, Whole: true,
-			Options: client.Options,
-			Groups:  []string{"parse", "field", "id", "retry", "reconnect", "status", "limit", "deviant"},
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {

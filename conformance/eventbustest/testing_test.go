@@ -1,12 +1,14 @@
 package eventbustest
 
 import (
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"strings"
 	"testing"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/adapters/sseclient"
 	"github.com/assay/assay/conformance/eventbustest/internal/bridge"
-	"github.com/assay/assay/conformance/eventbustest/internal/client"
 	"github.com/assay/assay/conformance/eventbustest/internal/server"
 	"github.com/assay/assay/conformance/suitetest"
 )
@@ -16,13 +18,6 @@ import (
 func TestBusOfAUser(t *testing.T) {
 	t.Parallel()
 	TestBus(t, bridge.Reference, suitetest.Options{Only: []string{"EVENTBUS-ID-*"}})
-}
-
-// A client in Go is judged by its own Run function.
-func TestClientOfAUser(t *testing.T) {
-	t.Parallel()
-	library := sseclient.Library{Software: "mine", Absent: map[string]string{sseclient.Envelope: "reads any stream"}, Run: client.RunReference}
-	TestClient(t, library, suitetest.Options{Only: []string{"eventbus/client/field/*"}})
 }
 
 // A server of a user's own is judged as the reference is.
@@ -36,4 +31,19 @@ func TestServerOfAUser(t *testing.T) {
 	TestServer(t, "http://"+ref.Address, suitetest.Options{
 		Profile: server.Profile(), Only: []string{"eventbus/server/resync/*", "EVENTBUS-HTTP-004"}, Baseline: &conformance.Baseline{},
 	})
+}
+
+func TestAPlainServerIsSentToItsOwnSuite(t *testing.T) {
+	t.Parallel()
+	plain := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Content-Type", "text/event-stream")
+		_, _ = io.WriteString(w, "retry: 3000\n\nid: a\ndata: hello\n\n")
+		_ = http.NewResponseController(w).Flush()
+		<-r.Context().Done()
+	}))
+	defer plain.Close()
+	res, err := conformance.Run(t.Context(), Server(), conformance.Config{Target: suitetest.Target(t, plain.URL+"/events")})
+	if err != nil || res.Footer.Exit != conformance.ExitInconclusive || !strings.Contains(res.Footer.Stopped, "assay test sse-server") {
+		t.Errorf("%+v, %v", res.Footer, err)
+	}
 }

@@ -2,8 +2,7 @@ package eventbustest
 
 import (
 	"github.com/assay/assay/conformance/eventbustest/internal/bridge"
-	"github.com/assay/assay/conformance/eventbustest/internal/client"
-	"github.com/assay/assay/conformance/eventbustest/internal/wire"
+	"github.com/assay/assay/conformance/internal/sse/wire"
 )
 
 // A Factory creates the buses under test. It is called once for each bus that a case needs, and once more per dialect to detect the
@@ -49,9 +48,6 @@ type ArgumentError = bridge.ArgumentError
 
 // A Section is the event bus part of a profile.
 type Section = wire.Section
-
-// A ClientSection is the part of a profile that concerns SSE clients.
-type ClientSection = client.Section
 
 // HTTP describes where a target serves its event streams and how to make it publish events. With the zero value only the address is
 // known: the stream is read and resumed, and nothing is published.

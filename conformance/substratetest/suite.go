@@ -20,6 +20,7 @@ import (
 func Suite() *conformance.Suite {
 	return &conformance.Suite{
 		Name: "substrate", Protocol: "substrate", Title: "Substrate peer",
+		Laws:         suitedef.LawsOf("substrate"),
 		Section:      wire.Section{},
 		Cases:        slices.Concat(peer.Cases(), node.Cases()),
 		Schemes:      []string{"ws", "wss", "exec"},

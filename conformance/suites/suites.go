@@ -9,16 +9,30 @@ import (
 	"github.com/assay/assay/conformance/databustest"
 	"github.com/assay/assay/conformance/deliverytest"
 	"github.com/assay/assay/conformance/eventbustest"
+	"github.com/assay/assay/conformance/ssetest"
 	"github.com/assay/assay/conformance/stomptest"
 	"github.com/assay/assay/conformance/substratetest"
+	"github.com/assay/assay/spec"
 )
 
 // All returns every suite in the order of their names, made afresh, so that a caller may change what it gets.
 func All() []*conformance.Suite {
 	return []*conformance.Suite{
-		databustest.Suite(), deliverytest.Suite(), eventbustest.Suite(), eventbustest.Client(), eventbustest.SSEProxy(), eventbustest.SSEServer(),
+		databustest.Suite(), deliverytest.Suite(), eventbustest.Suite(), ssetest.Client(), ssetest.Proxy(), ssetest.Server(),
 		stomptest.Server(), stomptest.Client(), substratetest.Suite(),
 	}
+}
+
+// Laws returns the laws of every suite.
+func Laws() (*spec.Catalogue, error) {
+	laws, err := spec.Load()
+	for _, s := range All() {
+		if err != nil {
+			return nil, err
+		}
+		laws, err = laws.With(s.Laws...)
+	}
+	return laws, err
 }
 
 // Named returns one suite, made afresh.

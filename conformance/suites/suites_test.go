@@ -7,7 +7,6 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/suites"
-	"github.com/assay/assay/spec"
 )
 
 // A fault of a section names its field, and a key that no suite reads is one.
@@ -39,7 +38,7 @@ func TestNamesAreUnique(t *testing.T) {
 		}
 	}
 	for _, s := range suites.All() {
-		if !slices.Contains(spec.KnownProtocols(), s.Protocol) || s.Title == "" || len(s.Schemes) == 0 {
+		if len(s.Laws) == 0 || s.Title == "" || len(s.Schemes) == 0 {
 			t.Errorf("%s: protocol %q, title %q, schemes %v", s.Name, s.Protocol, s.Title, s.Schemes)
 		}
 	}
@@ -56,7 +55,7 @@ func TestNamesAreUnique(t *testing.T) {
 }
 
 func TestSelfTestsPass(t *testing.T) {
-	laws, err := spec.Load()
+	laws, err := suites.Laws()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -2,7 +2,7 @@ package suites
 
 import (
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/eventbustest"
+	"github.com/assay/assay/conformance/ssetest"
 	"github.com/assay/assay/conformance/stomptest"
 )
 
@@ -10,6 +10,6 @@ import (
 func Watchers() map[string]*conformance.Watcher {
 	return map[string]*conformance.Watcher{
 		"stomp": stomptest.Watcher(),
-		"sse":   eventbustest.SSEWatcher(),
+		"sse":   ssetest.Watcher(),
 	}
 }

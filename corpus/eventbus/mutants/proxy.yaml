@@ -1,5 +1,5 @@
 - name: proxy-reads-the-whole-response-first
-  file: conformance/eventbustest/internal/sseproxy/reference.go
+  file: conformance/ssetest/internal/sseproxy/reference.go
   find: 'return p'
   replace: |-
     p.ModifyResponse = func(r *http.Response) error {
@@ -13,7 +13,7 @@
   breaks: [EVENTBUS-PROXY-002, EVENTBUS-PROXY-003, EVENTBUS-PROXY-004, EVENTBUS-PROXY-006]
 
 - name: proxy-destroys-non-ascii-and-ends-the-last-event
-  file: conformance/eventbustest/internal/sseproxy/reference.go
+  file: conformance/ssetest/internal/sseproxy/reference.go
   find: 'return p'
   replace: |-
     p.ModifyResponse = func(r *http.Response) error {
@@ -44,7 +44,7 @@
   breaks: [EVENTBUS-PROXY-001, EVENTBUS-PROXY-005]
 
 - name: proxy-changes-the-finish-reason
-  file: conformance/eventbustest/internal/sseproxy/reference.go
+  file: conformance/ssetest/internal/sseproxy/reference.go
   find: 'return p'
   replace: |-
     p.ModifyResponse = func(r *http.Response) error {
@@ -72,7 +72,7 @@
   breaks: [EVENTBUS-PROXY-011]
 
 - name: proxy-drops-last-event-id-and-serves-one-at-a-time
-  file: conformance/eventbustest/internal/sseproxy/reference.go
+  file: conformance/ssetest/internal/sseproxy/reference.go
   find: 'return p'
   replace: |-
     turn := make(chan bool, 1)
@@ -85,7 +85,7 @@
   breaks: [EVENTBUS-PROXY-008, EVENTBUS-PROXY-010]
 
 - name: proxy-keeps-reading-after-the-client-has-left
-  file: conformance/eventbustest/internal/sseproxy/reference.go
+  file: conformance/ssetest/internal/sseproxy/reference.go
   find: 'return p'
   replace: |-
     direct := p.Director
@@ -99,7 +99,7 @@
   breaks: [EVENTBUS-PROXY-007]
 
 - name: proxy-repeats-the-last-read-of-any-stream
-  file: conformance/eventbustest/internal/sseproxy/reference.go
+  file: conformance/ssetest/internal/sseproxy/reference.go
   find: 'return p'
   replace: |-
     last := make(chan string, 1)
@@ -127,7 +127,7 @@
   breaks: [EVENTBUS-PROXY-009]
 
 - name: proxy-looks-for-two-line-feeds
-  file: conformance/eventbustest/internal/sseproxy/reference.go
+  file: conformance/ssetest/internal/sseproxy/reference.go
   find: 'return p'
   replace: |-
     p.ModifyResponse = func(r *http.Response) error {

@@ -14,6 +14,7 @@ import (
 func Suite() *conformance.Suite {
 	return &conformance.Suite{
 		Name: "eventbus", Protocol: "eventbus", Title: "Event bus", Cases: Cases(), Schemes: []string{"exec"},
+		Laws: suitedef.LawsOf("eventbus"),
 		Reference: func(context.Context) (*conformance.Reference, error) {
 			return &conformance.Reference{
 				Adapter: adapter.Adapter(bridge.ServeReference), Transports: []string{"exec"}, Stop: func() {},

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/eventbustest/internal/wire"
+	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/eventbus"
 	"github.com/assay/assay/impl/eventbus/daemon"

@@ -14,7 +14,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/driver"
-	"github.com/assay/assay/conformance/eventbustest/internal/wire"
+	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/impl/eventbus"
 	"github.com/assay/assay/impl/eventbus/daemon"
 )

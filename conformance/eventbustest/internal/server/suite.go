@@ -4,7 +4,8 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/eventbustest/internal/wire"
+	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
 // Suite returns the suite that judges an HTTP server of event streams: laws of the role sse-server, and those of the role bus
@@ -12,6 +13,7 @@ import (
 func Suite() *conformance.Suite {
 	return &conformance.Suite{
 		Name: "eventbus", Protocol: "eventbus", Title: "Event streams over HTTP",
+		Laws:       suitedef.LawsOf("eventbus"),
 		Section:    wire.Section{},
 		Cases:      Cases(),
 		Schemes:    []string{"http", "https"},

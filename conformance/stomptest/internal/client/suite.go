@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/suitedef"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -14,6 +15,7 @@ import (
 func Suite() *conformance.Suite {
 	return &conformance.Suite{
 		Name: "stomp-client", Protocol: "stomp", Title: "STOMP client",
+		Laws: suitedef.LawsOf("stomp"),
 		Cases: scheduled(slices.Concat(
 			clientConnectCases(),
 			clientSendCases(),

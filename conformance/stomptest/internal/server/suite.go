@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/suitedef"
 	"github.com/assay/assay/conformance/stomptest/internal/property"
 	"github.com/assay/assay/conformance/stomptest/internal/reference"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -14,6 +15,7 @@ import (
 func Suite() *conformance.Suite {
 	return &conformance.Suite{
 		Name: "stomp", Protocol: "stomp", Title: "STOMP",
+		Laws:    suitedef.LawsOf("stomp"),
 		Section: wire.Section{},
 		Schemes: []string{"tcp", "tls", "ws", "wss"},
 		Cases: slices.Concat(

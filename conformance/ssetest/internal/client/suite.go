@@ -1,0 +1,86 @@
+package client
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/adapters/sseclient"
+	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/suitedef"
+)
+
+// Suite returns the suite that judges clients of event streams: it plays the HTTP server, fair and deviant, octet by octet, and
+// pulls what the client made of it through an adapter (spec/adapter.md). Laws of the role sse-client: those of the HTML standard,
+// for clients that hand out any event, and those of the qwen-code daemon's envelope, for clients that read that.
+func Suite() *conformance.Suite {
+	return &conformance.Suite{
+		Name: "sse-client", Protocol: "eventbus", Title: "SSE client",
+		Laws: suitedef.LawsOf("eventbus"),
+		// Those that wait longest come first, so that the others run while they wait.
+		Cases: slices.Concat(
+			clientRetryCases(),
+			clientStatusCases(),
+			clientReconnectCases(),
+			clientBrokenCases(),
+			clientLineCases(),
+			clientLimitCases(),
+			clientDeviantCases(),
+			clientParseCases(),
+			clientFieldCases(),
+			clientDispatchCases(),
+			clientIDCases(),
+			crossedCases(),
+			clientRedirectCases(),
+			clientRequestCases(),
+			clientStateCases(),
+			clientEnvelopeCases(),
+			clientCursorCases(),
+		),
+		Generators: []conformance.Case{generator()},
+		Section:    Section{},
+		Parallel:   mostAtOnce,
+		Share:      share,
+		Clients:    true,
+		Schemes:    []string{"exec"},
+		Reference:  clientReference,
+		SelfTest:   []string{"eventbus/client/field/*"},
+		Probe:      clientProbe,
+		Alive:      clientAlive,
+		Invariants: append(featureLaws(), lawEnded, lawBroken),
+	}
+}
+
+// clientLaw is a law of the HTML standard by its number.
+func clientLaw(number string) string { return "EVENTBUS-WHATWG-" + number }
+
+// clientCase makes a case of a client that hands out events. It needs what is named besides.
+func clientCase(name, title string, laws []string, run func(*client), needs ...string) conformance.Case {
+	return conformance.Case{
+		ID: "eventbus/client/" + name, Title: title, Laws: laws, Run: runClient(run),
+		Needs: needing(carries, needs),
+	}
+}
+
+// needing lists the options of a case. A client that asks again is one that reconnects.
+func needing(kind string, others []string) conformance.Needs {
+	options := []string{kind}
+	if slices.Contains(others, again) {
+		options = append(options, sseclient.Reconnects)
+	}
+	return conformance.Needs{Options: append(options, others...)}
+}
+
+// runClient makes a case of what is written against client.
+func runClient(run func(*client)) func(context.Context, *conformance.T) {
+	return monitor.With(clientOf, (*client).reportMonitored)(run)
+}
+
+func clientOf(t *conformance.T) *client {
+	c := &client{T: t, replies: 4, began: time.Now(), absent: t.Capabilities().Absent, causes: map[string]string{}, monitor: monitor.New(monitor.Config{})}
+	t.ReuseAdapter(c.resetAdapter)
+	casecontext.From(t.Context()).OnAdapterExit(c.crashed)
+	return c
+}

@@ -1,0 +1,146 @@
+package sseproxy
+
+import (
+	"bytes"
+	"fmt"
+	"net/http"
+	"slices"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/cause"
+	"github.com/assay/assay/conformance/internal/sse/eventdiff"
+)
+
+// difference compares the two ends of an exchange that is over. with is the circumstance for a headline that says little without.
+func (x *exchange) difference(with condition) (b conformance.Break, broken bool) {
+	x.t.Step()
+	if b, broken = x.relay.Difference(); !broken {
+		return b, false
+	}
+	if status := x.client.Resp.Status; status == http.StatusTooManyRequests || status == http.StatusServiceUnavailable {
+		x.t.Inconclusive("the proxy is at a limit: %s", x.client.Answer())
+	}
+	return x.described(b, with), true
+}
+
+// described adds to the monitor's finding of a difference what the response and the case tell about it.
+func (x *exchange) described(b conformance.Break, with condition) conformance.Break {
+	resp, evidence := &x.client.Resp, b.Symptom.Evidence
+	b.Symptom = x.symptom(b.Symptom, with)
+	b.Symptom.Evidence = evidence
+	if !resp.End.Clean() || resp.Status != http.StatusOK {
+		b.Seen += fmt.Sprintf("; status %d, %s", resp.Status, resp.State())
+	}
+	// A relay may have a size limit, as long as the client can tell.
+	want, got := x.relay.Want(), x.relay.Got()
+	stopsShort := len(got) <= len(want) && slices.Equal(got, want[:len(got)])
+	if len(x.sent) > 64<<10 && x.ended() && !resp.End.Malformed() && stopsShort && !resp.End.Clean() {
+		b.Symptom = conformance.Symptom{Kind: conformance.SymptomRefused, Consequence: conformance.RefusesValid, Headline: "Breaks the stream at a large event"}
+	}
+	return b
+}
+
+// endsEachLine is the symptom of a relay that takes every line for an event.
+var endsEachLine = loses(conformance.SymptomChanged, "", "Splits one event into several when the data has several lines")
+
+// symptom names a difference. What is left of a damaged event varies with the reads, so the headline then names only the cause.
+func (x *exchange) symptom(s conformance.Symptom, with condition) conformance.Symptom {
+	switch malformed := x.client.Resp.End.Malformed(); {
+	case malformed && x.client.Gzipped():
+		return loses(conformance.SymptomMalformed, "Content-Encoding", "Sends Content-Encoding: gzip with a body that is not compressed")
+	case malformed:
+		return loses(conformance.SymptomMalformed, "framing", "Sends a response with broken HTTP framing")
+	case x.down.llm():
+		if misuse := x.assembled().misuse; misuse != "" && with == (condition{}) {
+			return loses(conformance.SymptomMalformed, "answer", misuse)
+		}
+	}
+	if named, ok := with.name(s); ok {
+		return named
+	}
+	switch {
+	case s.Kind == conformance.SymptomMissing && (s.Subject == eventdiff.ID || s.Subject == eventdiff.Type):
+		if s.When = s.Subject; s.Subject == eventdiff.Type && bytes.Contains(x.received, []byte("event:")) {
+			s = s.After(endsEachLine)
+		}
+	case eventdiff.Vague(s):
+		s = eventdiff.When(s, with.when)
+	}
+	return s
+}
+
+// try plays a script as a trial, and reports whether its events arrived changed.
+func (t *T) try(s script, with condition) (conformance.CaseResult, bool) {
+	res := t.T.T.Try(asCase(func(t *T) {
+		if b, broken := t.play(s).difference(with); broken {
+			t.report(b)
+		}
+	}))
+	return res, len(res.Findings) > 0
+}
+
+func (t *T) report(b conformance.Break) {
+	if b.Symptom.Kind == conformance.SymptomRefused {
+		t.Loose(b)
+	} else {
+		t.Broken(b)
+	}
+}
+
+// blame reports a difference, or in its place the simpler failure that explains it.
+func (t *T) blame(b conformance.Break, features []feature, simpler []sample) {
+	if res, ok := t.simplerFailure(features, simpler); ok {
+		t.adopt(res, b.Monitored)
+	} else {
+		t.report(b)
+	}
+}
+
+// adopt reports the findings of a trial in place of one of the case's own, which may have been the monitor's.
+func (t *T) adopt(trial conformance.CaseResult, monitored bool) {
+	findings := slices.Clone(trial.Findings)
+	for i := range findings {
+		findings[i].Monitored = monitored
+	}
+	t.Adopt(trial, findings...)
+}
+
+// simplerFailure returns the first sample that has none but these features and fails.
+func (t *T) simplerFailure(features []feature, simpler []sample) (res conformance.CaseResult, ok bool) {
+	_, ok = cause.Simplest(simpler, func(s sample, controlled bool) cause.Outcome {
+		stream := s.script(t.format)
+		if s.raw && t.format != plainText || slices.ContainsFunc(stream.features(), func(f feature) bool { return !slices.Contains(features, f) }) {
+			return cause.Skipped
+		}
+		if !controlled {
+			s.with = condition{}
+		}
+		var broken bool
+		if res, broken = t.try(stream, s.with); !broken {
+			return cause.Of(res)
+		}
+		res = t.shortest(res, stream, s.with)
+		return cause.Fails
+	})
+	return res, ok
+}
+
+// shortest replaces the evidence of a failed script by that of one of its events, if that fails alone in the same way.
+func (t *T) shortest(res conformance.CaseResult, s script, with condition) conformance.CaseResult {
+	for _, i := range []int{len(s.Events) / 2, len(s.Events) - 1, 0} {
+		one := s
+		one.Events = s.Events[i : i+1]
+		if alone, broken := t.try(one, with); broken && alone.Findings[0].Headline == res.Findings[0].Headline {
+			return alone
+		}
+	}
+	return res
+}
+
+// needIntact ends a case that is about something else if its events did not arrive as they were sent.
+func (x *exchange) needIntact(features ...feature) {
+	if b, broken := x.difference(x.circumstance); broken {
+		x.t.blame(b, slices.Concat(features, x.features, []feature{packed}), samples)
+		x.t.Stop()
+	}
+}

@@ -1,0 +1,218 @@
+package sseproxy
+
+import (
+	"fmt"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/eventdiff"
+	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/model/eventbusmodel"
+)
+
+func isolationCases() []conformance.Case {
+	apart := newCase("isolation/concurrent-streams", "concurrent streams do not mix", lawApart, concurrentStreams)
+	stalled := newCase("isolation/stalled-client", "a client that stops reading holds up no other and gets no silent gap", lawOthers, stalledClient)
+	apart.Laws, stalled.Alone = append(apart.Laws, lawOthers), true
+	return []conformance.Case{apart, stalled}
+}
+
+var (
+	streamMark = regexp.MustCompile(`stream[a-z]`)
+	onlyOne    = misbehaves(conformance.SymptomDelayed, "stream", "Serves only one stream at a time")
+)
+
+// interleave plays streams side by side, each write half an event. waiting is a request that was not passed on meanwhile.
+func (t *T) interleave(n int) (streams []*exchange, waiting *exchange) {
+	for i := range n {
+		x, arrived := t.tryOpen(string(rune('a'+i)), ask{}, t.Timing().Reply)
+		if !arrived {
+			waiting = x
+			break
+		}
+		x.start()
+		streams = append(streams, x)
+	}
+	for round := range 6 {
+		for half := range 2 {
+			for _, x := range streams {
+				text := x.up.event(fmt.Sprintf("%s %d %[1]s.", x.mark(), round))
+				// The first rounds have whole events, for a relay that cannot join halves.
+				cut := strings.LastIndex(text, x.mark())
+				if round < 3 {
+					cut = len(text)
+				}
+				x.write([]string{text[:cut], text[cut:]}[half])
+			}
+			if time.Sleep(pause); round >= 3 && half == 0 {
+				time.Sleep(10 * pause) // a busy relay would read both halves at once, and show nothing
+			}
+		}
+	}
+	for _, x := range streams {
+		x.finish()
+	}
+	for _, x := range streams {
+		x.drain()
+	}
+	return streams, waiting
+}
+
+func (x *exchange) mark() string { return "stream" + x.name[len(x.name)-1:] }
+
+// foreign returns the mark of another stream that the client has got; empty if there is none.
+func (x *exchange) foreign() string {
+	for _, mark := range streamMark.FindAll(x.received, -1) {
+		if string(mark) != x.mark() {
+			return string(mark)
+		}
+	}
+	return ""
+}
+
+func concurrentStreams(t *T) {
+	streams, waiting := t.interleave(6)
+	for _, x := range streams {
+		t.Expect(x.foreign() == "", conformance.Break{
+			Law: lawApart, Reason: "a client gets only its own stream", Expected: "only " + x.mark(), Seen: x.mark() + "'s client got " + x.foreign(), Symptom: monitor.Mixes(),
+		})
+		if t.Found(lawApart) {
+			return
+		}
+	}
+	for _, x := range streams {
+		x.circumstance = when("when several streams are open")
+		x.needIntact(split)
+	}
+	switch {
+	case waiting == nil:
+	case waiting.client.Resp.Status != 0 || len(streams) != 1:
+		t.Inconclusive("request %d did not reach the upstream, so the proxy may have a limit; the client has: %s", len(streams)+1, waiting.client.Answer())
+	default:
+		t.Broken(conformance.Break{
+			Law: lawOthers, Reason: "an open stream holds up no other", Expected: "the second request is passed on", Timed: true,
+			Seen: fmt.Sprintf("not within %v", t.Timing().Reply), Symptom: onlyOne,
+		})
+	}
+}
+
+// Enough to fill the socket buffers of both connections.
+const floodBytes = 18_000_000
+
+func stalledClient(t *T) {
+	floodSize := 3000
+	if t.format.llm() {
+		floodSize = 15_000 // a gateway spends milliseconds on each event, and would hold up others by that alone
+	}
+	x := t.flowing()
+	x.client.Conn.Hold()
+	x.relay.Stalled()
+	var written atomic.Int64
+	var stop atomic.Bool
+	flooded := make(chan []byte, 1)
+	go func() {
+		var sent []byte
+		for n := 0; n < floodBytes/floodSize && !stop.Load(); n++ {
+			event := []byte(x.up.event(fmt.Sprintf("%d %s.", n, strings.Repeat("x", floodSize))))
+			if sent = append(sent, event...); !x.flush(event, t.Timing().Case) {
+				break
+			}
+			written.Add(1)
+		}
+		flooded <- sent
+	}()
+	endFlood := sync.OnceFunc(func() {
+		stop.Store(true)
+		x.client.Conn.Release()
+		for {
+			if len(flooded) > 0 || x.ended() {
+				x.wrote(<-flooded)
+				return
+			}
+			x.pull(time.Now().Add(pause))
+		}
+	})
+	defer endFlood()
+	// Full buffers give no signal: the writes just stop completing, and for longer than a slow relay makes them wait.
+	filled, moved := false, time.Now()
+	for until := moved.Add(t.Timing().Case / 3); !filled && time.Now().Before(until); {
+		// A write that waits is woken only when much of the buffer is free, so a slow relay shows earlier in what it has left unread.
+		last, unread := written.Load(), x.call.unread()
+		time.Sleep(10 * pause)
+		if written.Load() != last || x.call.unread() != unread {
+			moved = time.Now()
+		}
+		filled = len(flooded) > 0 || time.Since(moved) > t.Timing().Reply
+	}
+	t.Event(x.name, fmt.Sprintf("has sent %d events of %d bytes", written.Load(), floodSize))
+	other, arrived := t.tryOpen("other", ask{}, 2*t.Timing().Reply)
+	if arrived {
+		other.start()
+		other.say("hello.")
+		other.finish()
+		arrived = other.await(2*t.Timing().Reply, func() bool { return other.has("hello.") })
+	}
+	endFlood()
+	// An event after the client has caught up tells a stream with a gap from one that the relay has ended.
+	for before := -1; len(x.received) > before && !x.ended() && t.Context().Err() == nil; {
+		before = len(x.received)
+		x.await(t.Timing().Quiet, x.ended)
+	}
+	from := len(x.received)
+	x.say("xx last.")
+	x.await(t.Timing().Reply, func() bool { return len(x.received) > from })
+	evicted := x.ended()
+	x.finish()
+	x.drain()
+	if !arrived && other.ended() {
+		if other.circumstance = when("while another client does not read"); other.call != nil && other.client.Resp.Status == http.StatusOK {
+			other.needIntact()
+		}
+		t.Inconclusive("the second client has: %s", other.client.Answer())
+	}
+	t.Expect(arrived, conformance.Break{
+		Law: lawOthers, Reason: "a stalled client holds up no other", Expected: "the other stream is served", Timed: true,
+		Seen:    fmt.Sprintf("nothing within %v", 2*t.Timing().Reply),
+		Symptom: misbehaves(conformance.SymptomDelayed, "stall", "Holds up other streams while one client does not read").After(onlyOne),
+	})
+	// The relay may give up on the client, or tell it of the gap in an event of its own.
+	got, want := x.relay.Got(), x.relay.Want()
+	if slices.Equal(got, want) {
+		if !filled {
+			t.Unsupported("the proxy took only %d events in %v, which may not have filled its buffers", written.Load(), t.Timing().Case/3)
+		}
+		return
+	}
+	cutShort := strings.HasPrefix(joined(want), joined(got)) && (evicted || !x.client.Resp.End.Clean())
+	if x.circumstance = when("when the client stops reading for a while"); !cutShort && !x.toldOfGap(other) {
+		x.needIntact(split, large)
+	}
+}
+
+func joined(events []eventdiff.Event) string {
+	var text strings.Builder
+	for _, e := range events {
+		text.WriteString(e.Data)
+	}
+	return text.String()
+}
+
+// toldOfGap reports whether the relay has sent an event of its own that it does not send on a healthy stream, as it does a ping.
+func (x *exchange) toldOfGap(healthy *exchange) bool {
+	events := x.relay.Events()
+	if x.down.llm() {
+		return x.down.assemble(events).failed != ""
+	}
+	events = events[min(len(events), x.t.Greetings):]
+	usual := healthy.relay.Events()
+	return slices.ContainsFunc(events, func(e eventbusmodel.StreamEvent) bool {
+		routine := e.Type != "message" && slices.ContainsFunc(usual, func(u eventbusmodel.StreamEvent) bool { return u.Type == e.Type })
+		return !routine && !strings.Contains(e.Data, "xx") && !strings.Contains(e.Data, "first.") && e.Data != x.t.Farewell && e.Data != ""
+	})
+}

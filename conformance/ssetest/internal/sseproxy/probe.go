@@ -1,0 +1,147 @@
+package sseproxy
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"net"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/eventdiff"
+	"github.com/assay/assay/conformance/internal/sse/monitor"
+)
+
+// known is what the probe has found out.
+type known struct {
+	upstream  *upstream
+	format    *format
+	marking   marking
+	tokenless bool // no token gets through
+	opening   sync.Mutex
+	monitor.Habits
+	shown []string // the headlines that the plainest exchange has
+	holds holdTrials
+
+	oneAtATime bool
+	turn       sync.Mutex
+}
+
+func probe(base *conformance.T, listener net.Listener) conformance.Capabilities {
+	if listener == nil {
+		listener = base.ListenRun()
+	}
+	t := newTWith(base, &known{upstream: serveUpstream(base, listener), format: plainText})
+	if f := formatAt(t.request("", ask{}).Path); f != nil {
+		t.format, t.Rewrites = f, true
+	}
+	x := t.reach()
+	relayed := t.relays(x)
+	if !relayed && t.format == plainText {
+		greetings, farewell := t.Greetings, t.Farewell
+		t.format = jsonText
+		if relayed = t.relays(t.open("", ask{})); !relayed {
+			t.format, t.Greetings, t.Farewell = plainText, greetings, farewell
+		}
+	}
+	if x.client.Resp.Status != http.StatusOK && t.format != jsonText {
+		t.Inconclusive("the upstream sent a stream of %s, and the client has: %s", t.format.name, x.client.Answer())
+	}
+	if !relayed && x.expectsOtherFormat() {
+		t.Inconclusive("the proxy asks the upstream for %s and passes on no text of a stream of %s, so it may expect another format. "+
+			"Assay plays plain events, and OpenAI or Anthropic answers if the target's path ends in %s or %s", x.call.URL.Path, x.up.name, openAI.path, anthropic.path)
+	}
+	caps := conformance.Capabilities{State: t.known, Absent: map[string]string{}}
+	caps.Software, _ = x.client.Resp.Field("Server")
+	caps.Behaviour = []conformance.Note{{Key: "relays", Value: t.format.name}, {Key: "asks the upstream with", Value: x.call.Proto}}
+	if x.up != x.down {
+		caps.Behaviour[0].Value += ", from " + x.up.name
+	}
+	if t.HTTP().Idle == 0 {
+		caps.Absent[watchesIdle] = "the profile has no http.idle"
+	}
+	for option, f := range map[string]*format{anyEvents: plainText, "openai": openAI, "anthropic": anthropic} {
+		if t.format != f && t.format != plainText {
+			caps.Absent[option] = "this relay is tested with " + t.format.name
+		}
+	}
+	t.shown = t.monitor.Headlines()
+	streams, waiting := t.interleave(3)
+	t.oneAtATime = waiting != nil || slices.ContainsFunc(streams, func(x *exchange) bool { return x.foreign() != "" })
+	changed := func(x *exchange) bool { return !slices.Equal(x.relay.Got(), x.relay.Want()) }
+	if !t.oneAtATime && slices.ContainsFunc(streams, changed) {
+		// The other streams are not the cause if one fares no better alone.
+		alone, _ := t.interleave(1)
+		t.oneAtATime = !slices.ContainsFunc(alone, changed)
+	}
+	return caps
+}
+
+// reach finds a request that the relay passes on.
+func (t *T) reach() *exchange {
+	var first *exchange
+	for _, t.marking = range []marking{everywhere, notInBody, onlyInHeader} {
+		// The first request of a gateway may load much.
+		x, arrived := t.tryOpen("", ask{}, 4*t.Timing().Reply)
+		if _, tokenless := t.upstream.counts(x.expected); !arrived && tokenless > 0 && x.client.Resp.Status < 400 {
+			x.client.Close()
+			t.tokenless = true
+			x, arrived = t.tryOpen("", ask{}, t.Timing().Reply)
+		}
+		if arrived {
+			return x
+		}
+		if first, t.tokenless = cmp.Or(first, x), false; !x.ended() {
+			break
+		}
+	}
+	remedy := "does the proxy pass this path on to http://" + t.upstream.address + "?"
+	switch status := first.client.Resp.Status; {
+	case status == http.StatusUnauthorized || status == http.StatusForbidden:
+		remedy = "pass credentials with --header 'Authorization: Bearer ...'"
+	case t.format.llm() && status/100 == 4:
+		remedy = `name a model that the gateway sends there, with --data '{"model":"NAME"}'`
+	case status == http.StatusMethodNotAllowed:
+		remedy = "if it takes a POST, pass a body with --data"
+	}
+	t.Inconclusive("no request reached the upstream (the client has: %s); %s", first.client.Answer(), remedy)
+	return nil
+}
+
+const probeText = "hello"
+
+// expectsOtherFormat reports whether a probe that was not relayed may have been in a format that the relay does not read.
+func (x *exchange) expectsOtherFormat() bool {
+	asksForLLM := formatAt(x.call.URL.Path) != nil
+	if x.down.llm() {
+		return !asksForLLM
+	}
+	return asksForLLM || !bytes.Contains(x.received, []byte(probeText)) && !x.client.Resp.End.Malformed()
+}
+
+// relays plays a short stream, learns which events the relay adds, and reports whether any text has arrived as it was sent.
+func (t *T) relays(x *exchange) bool {
+	t.Greetings, t.Farewell = 0, ""
+	x.start()
+	for n := range 3 {
+		x.say(fmt.Sprint(probeText, n))
+		time.Sleep(pause)
+	}
+	x.finish()
+	x.drain()
+	got := x.relay.Got()
+	ours := func(e eventdiff.Event) bool { return strings.Contains(e.Data, probeText) || e.Data == "" }
+	if !x.has(probeText) {
+		return false
+	}
+	t.Greetings = slices.IndexFunc(got, ours)
+	if last := got[len(got)-1]; !ours(last) {
+		t.Farewell = last.Data
+	}
+	// An error event may quote the text.
+	return slices.ContainsFunc(got, func(e eventdiff.Event) bool { return strings.HasPrefix(e.Data, probeText) })
+}

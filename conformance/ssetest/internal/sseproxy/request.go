@@ -1,0 +1,67 @@
+package sseproxy
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"strings"
+
+	"github.com/assay/assay/conformance/internal/sse/wire"
+)
+
+// A marking says where a request carries its token. A relay may refuse a query or a member of the body that it does not know.
+type marking int
+
+const (
+	everywhere marking = iota
+	notInBody
+	onlyInHeader
+)
+
+// An ask is what a case wants of a request besides the usual.
+type ask struct {
+	header  map[string]string
+	tools   bool
+	refusal int // the status for repeats of the request; 0: 503
+}
+
+// request returns the user's request for a stream, with the token in it.
+func (t *T) request(token string, a ask) wire.Request {
+	r := t.HTTP().Stream
+	r.Method, r.Path = cmp.Or(r.Method, "GET"), cmp.Or(r.Path, t.HTTP().Events)
+	if url := t.Target().URL; r.Path == "" && url != nil {
+		r.Path = url.RequestURI()
+	}
+	r = r.Fill("text", token)
+	if r.Path = cmp.Or(r.Path, "/"); t.marking != onlyInHeader {
+		r.Path += map[bool]string{false: "?", true: "&"}[strings.Contains(r.Path, "?")] + "assay=" + token
+	}
+	r.Header["X-Assay-Token"] = token
+	if !strings.Contains(r.Header["Accept"]+t.HTTP().Header["Accept"], "text/event-stream") {
+		r.Header["Accept"] = "text/event-stream"
+	}
+	maps.Copy(r.Header, a.header)
+	var body map[string]any
+	decoder := json.NewDecoder(strings.NewReader(r.Body))
+	decoder.UseNumber()
+	isObject := decoder.Decode(&body) == nil && body != nil
+	if f := formatAt(r.Path); f != nil && t.format == f && (isObject || r.Body == "") {
+		r.Method, body = "POST", f.request(body, token, a.tools)
+		maps.Copy(r.Header, f.header)
+	} else if isObject && t.marking == everywhere {
+		body["assay"] = token
+	} else {
+		return r
+	}
+	r.Body = toJSON(body)
+	return r
+}
+
+// toJSON leaves characters as they are, as model servers do, so that multi-byte ones can be split.
+func toJSON(v any) string {
+	var b strings.Builder
+	encoder := json.NewEncoder(&b)
+	encoder.SetEscapeHTML(false)
+	_ = encoder.Encode(v) // plain values
+	return strings.NewReplacer(`\\`, `\\`, `\u2028`, "\u2028", `\u2029`, "\u2029").Replace(strings.TrimSuffix(b.String(), "\n"))
+}

@@ -1,0 +1,142 @@
+// Package sseproxy is the suite for proxies and gateways of event streams. Assay plays both their upstream and their client, so it
+// knows what should arrive, and when.
+package sseproxy
+
+import (
+	"context"
+	"errors"
+	"net"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/ssetest/internal/sseserver"
+)
+
+const (
+	lawIntact   = monitor.LawIntact
+	lawPrompt   = monitor.LawPrompt
+	lawHead     = "EVENTBUS-PROXY-003"
+	lawComments = "EVENTBUS-PROXY-004"
+	lawHalf     = monitor.LawHalf
+	lawEnding   = "EVENTBUS-PROXY-006"
+	lawLeave    = "EVENTBUS-PROXY-007"
+	lawForward  = "EVENTBUS-PROXY-008"
+	lawApart    = monitor.LawApart
+	lawOthers   = "EVENTBUS-PROXY-010"
+	lawAnswer   = "EVENTBUS-PROXY-011"
+)
+
+// anyEvents is the option of cases that send more than text; spec/profile.md explains it.
+const anyEvents = "any-events"
+
+// Suite returns the suite sse-proxy. It plays the upstream at the listener or, with nil, where the run's settings say.
+func Suite(upstream net.Listener) *conformance.Suite {
+	return &conformance.Suite{
+		Name: "sse-proxy", Protocol: "eventbus", Title: "SSE proxy", Schemes: []string{"http", "https"}, Proxies: true, Parallel: 12,
+		Laws:       suitedef.LawsOf("eventbus"),
+		Section:    wire.Section{},
+		Cases:      slices.Concat(promptCases(), intactCases(), crossedCases(), endCases(), llmCases(), isolationCases(), forwardCases(), []conformance.Case{idleCase()}),
+		Generators: []conformance.Case{generator()},
+		Reference:  func(context.Context) (*conformance.Reference, error) { return Serve(referenceProxy) },
+		SelfTest:   []string{"eventbus/proxy/intact/*"},
+		Probe:      func(_ context.Context, t *conformance.T) conformance.Capabilities { return probe(t, upstream) },
+		Share:      share,
+		Alive:      func(_ context.Context, t *conformance.T) { t.Dial("alive").Close() },
+		Invariants: []string{lawIntact, lawPrompt, lawHalf, lawApart}, // the monitor sees every case
+		Death:      lawIntact,
+		Check: func(cfg conformance.Config) error {
+			if upstream == nil && !cfg.Target.Reference() && strings.HasSuffix(cfg.Listen, ":0") {
+				return errors.New("sse-proxy plays the upstream too: pass --listen 127.0.0.1:PORT, and point the proxy at that address")
+			}
+			return nil
+		},
+	}
+}
+
+// Serve starts the relay that build makes, with a listener for its upstream.
+func Serve(build func(upstream *url.URL) http.Handler) (*conformance.Reference, error) {
+	upstream, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		return nil, err
+	}
+	address, stop, err := sseserver.Serve(build(&url.URL{Scheme: "http", Host: upstream.Addr().String()}))
+	if err != nil {
+		return nil, errors.Join(err, upstream.Close())
+	}
+	return &conformance.Reference{
+		Address: address, Upstream: upstream, Transports: []string{"http"}, Profile: conformance.Profile{Name: "ref", Title: "Go's httputil.ReverseProxy"},
+		Stop: func() {
+			stop()
+			_ = upstream.Close()
+		},
+	}, nil
+}
+
+// T is what a case works with.
+type T struct {
+	*wire.T
+	*known
+	monitor   *monitor.Monitor
+	policy    monitor.Policy
+	exchanges []*exchange
+	asker     crossing // of a crossed case; see tryHold
+}
+
+func newT(t *conformance.T) *T {
+	c := newTWith(t, t.Capabilities().State.(*known))
+	c.OfferProgram(c.program)
+	return c
+}
+
+func newTWith(t *conformance.T, k *known) *T {
+	return &T{T: wire.NewT(t), known: k, monitor: monitor.New(monitor.Config{}), policy: monitor.Policy{Known: k.shown}}
+}
+
+func asCase(run func(*T)) func(context.Context, *conformance.T) {
+	return monitor.With(newT, (*T).reportMonitored)(run)
+}
+
+func newCase(id, title, law string, run func(*T), needs ...string) conformance.Case {
+	return conformance.Case{ID: "eventbus/proxy/" + id, Title: title, Laws: []string{law}, Needs: wire.Needs(needs...), Run: asCase(run)}
+}
+
+// reportMonitored adds what the monitor has found and the case has not, under the headline that a case about it would give.
+func (t *T) reportMonitored() {
+	for _, f := range t.policy.Select(t.T.T, t.monitor.Findings()) {
+		x := t.exchanges[slices.IndexFunc(t.exchanges, func(x *exchange) bool { return x.relay == f.Relay })]
+		switch f.Law {
+		case lawIntact:
+			t.blame(x.described(f.Break, x.circumstance), append(x.features, packed, split, large), samples)
+		case lawPrompt:
+			t.blameHold(f.Break, x)
+		default:
+			t.Broken(f.Break)
+		}
+	}
+}
+
+type holdsTurn struct{}
+
+// share runs one case at a time on a relay whose streams disturb each other, which would otherwise be blamed on every case.
+func share(ctx context.Context, caps conformance.Capabilities, c *conformance.Case, start conformance.Start) conformance.CaseResult {
+	if k, ok := caps.State.(*known); ok && k.oneAtATime && ctx.Value(holdsTurn{}) == nil {
+		k.turn.Lock()
+		defer k.turn.Unlock()
+		ctx = context.WithValue(ctx, holdsTurn{}, true)
+	}
+	return start(ctx, c.Run)
+}
+
+func misbehaves(kind conformance.SymptomKind, subject, headline string) conformance.Symptom {
+	return conformance.Symptom{Kind: kind, Subject: subject, Consequence: conformance.Misbehaves, Headline: headline}
+}
+
+func loses(kind conformance.SymptomKind, subject, headline string) conformance.Symptom {
+	return conformance.Symptom{Kind: kind, Subject: subject, Consequence: conformance.LosesData, Headline: headline}
+}

@@ -1,0 +1,259 @@
+package sseproxy
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/ssetest/internal/crossed"
+	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/spec"
+	"github.com/assay/assay/spec/testtier"
+)
+
+const chat, messages = "/v1/chat/completions", "/v1/messages"
+
+func judge(t *testing.T, y relay, path string, change func(*conformance.Suite, *conformance.Config) *conformance.Suite) (res *conformance.Result, headlines []string) {
+	t.Helper()
+	proxy, err := Serve(y.build)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer proxy.Stop()
+	cfg := conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address+path)}
+	cfg.Profile.Deadlines = conformance.ProfileDeadlines{Reply: conformance.Duration(time.Second), Quiet: conformance.Duration(150 * time.Millisecond), Close: conformance.Duration(10 * time.Millisecond)}
+	cfg.Profile.Deadlines.Case = conformance.Duration(testtier.Bulk(conformance.DefaultTiming().Case))
+	if !y.lossy && !testtier.Full() {
+		cfg.Selection.Skip = []string{"**/stalled-client"}
+	}
+	suite := Suite(proxy.Upstream)
+	if change != nil {
+		suite = change(suite, &cfg)
+	}
+	res, err = conformance.Run(t.Context(), suite, cfg)
+	laws, lawsErr := spec.Load()
+	if err != nil || lawsErr != nil {
+		t.Fatal(err, lawsErr)
+	}
+	m := report.Join(laws, res)
+	for _, d := range m.Defects(m.Targets[0]) {
+		headlines = append(headlines, string(d.Verdict)+" "+d.Headline)
+	}
+	return res, headlines
+}
+
+func TestEachFaultIsOneDefect(t *testing.T) {
+	greeting := func() func(string, bool) string {
+		pass, start := eachBlock(false, func(block string) string { return "event: ping\ndata: {}\n\n" + block })(), "retry: 9\ndata: connected\n\n"
+		return func(read string, last bool) (out string) {
+			out, start = start+pass(read, last), ""
+			return out
+		}
+	}
+	knowsOnlyLF := func() func(string, bool) string {
+		var rest string
+		return func(read string, _ bool) (out string) {
+			rest += read
+			if i := strings.LastIndex(rest, "\n\n"); i >= 0 {
+				out, rest = rest[:i+2], rest[i+2:]
+			}
+			return out
+		}
+	}
+	// holdsIf keeps back, until the stream ends, all from the first read that matches.
+	holdsIf := func(pattern string) func() func(string, bool) string {
+		re := regexp.MustCompile(pattern)
+		return func() func(string, bool) string {
+			var held string
+			return func(read string, last bool) (out string) {
+				held += read
+				if last || !re.MatchString(held) {
+					out, held = held, ""
+				}
+				return out
+			}
+		}
+	}
+	shared := eachBlock(false, func(block string) string { return block })()
+	var sharing sync.Mutex
+	rows := map[string]struct {
+		relay
+		path, want string
+	}{
+		"sound":                       {relay{}, "/", ""},
+		"sound on an LLM path":        {relay{}, messages, ""},
+		"writes CR LF":                {relay{pass: replacing("\n", "\r\n")}, "/", ""},
+		"adds events of its own":      {relay{pass: greeting}, "/", ""},
+		"escapes JSON anew":           {relay{pass: replacing("é", `\u00e9`)}, chat, ""},
+		"voids half an event":         {relay{noAbort: true, lastWords: "\nevent: ping\ndata: {}\n\nevent: error\ndata: {}\n\n"}, messages, ""},
+		"quotes what is not JSON":     {relay{pass: replacing(`^data: (hello.)\n`, "data: cannot parse $1\n")}, "/", ""},
+		"passes on no header":         {relay{noHeaders: true}, "/", "lax Does not pass Last-Event-ID on, so that a client which reconnects cannot resume"},
+		"answers 200 to all":          {relay{noStatus: true}, "/", "lax Does not pass on the upstream's status for 204 or 429"},
+		"buffers":                     {relay{noFlush: true}, "/", "lax Holds back events until a buffer is full, despite X-Accel-Buffering: no"},
+		"does not cancel":             {relay{noCancel: true}, "/", "lax Keeps the upstream request open after the client has left"},
+		"hides a break":               {relay{noAbort: true}, "/", "lax Ends the response normally although the upstream's connection broke"},
+		"one at a time":               {relay{lock: new(sync.Mutex)}, "/", "lax Serves only one stream at a time"},
+		"drops comments":              {relay{pass: replacing(`(?m)^:.*\n`, "")}, "/", "lax Drops comments, which keep an idle stream open"},
+		"decodes each read":           {relay{pass: eachRead(func(s string) string { return string([]rune(s)) })}, "/", "fail Destroys a multi-byte character that is split between reads"},
+		"decodes each LLM read":       {relay{pass: eachRead(func(s string) string { return string([]rune(s)) })}, chat, "fail Destroys a multi-byte character that is split between reads"},
+		"flushes the rest":            {relay{pass: eachBlock(true, func(block string) string { return block })}, "/", "fail Delivers an event that the upstream never finished"},
+		"drops ids":                   {relay{pass: replacing(`(?m)^id:.*\n`, "")}, "/", "fail Drops the id"},
+		"splits at U+2028":            {relay{pass: replacing("\u2028", "\ndata: ")}, "/", "fail Takes characters other than CR and LF for line ends in the data"},
+		"evicts a slow client":        {relay{lossy: true, evicts: true, pass: replacing("^$", "")}, "/", ""},
+		"drops and sends pings":       {relay{lossy: true, noAbort: true, pass: replacing(`\z`, "event: ping\ndata: {}\n\n")}, "/", "fail Loses events when the client stops reading for a while"},
+		"drops under pressure":        {relay{lossy: true, noAbort: true, pass: replacing("^$", "")}, "/", "fail Loses events when the client stops reading for a while"},
+		"merges tool calls":           {relay{pass: replacing(`"index":1`, `"index":0`)}, chat, "fail Merges or drops parallel tool calls"},
+		"changes the stop reason":     {relay{pass: replacing("max_tokens", "end_turn")}, messages, "fail Changes the reason for which an answer ended"},
+		"drops ids and types":         {relay{pass: replacing(`(?m)^(id|event): [^mcp].*\n`, "")}, "/", "fail Drops the event type or id"},
+		"drops Anthropic's types":     {relay{pass: replacing(`(?m)^event:.*\n`, "")}, messages, "fail Drops the event type, without which Anthropic's SDK ignores an event"},
+		"starts no block":             {relay{pass: replacing(`^event: content_block_start\n.*\n\n`, "")}, messages, "fail Sends events of a content block without its content_block_start"},
+		"repeats a tool's name":       {relay{pass: replacing(`"arguments":"}"`, `$0,"name":"get_time"`)}, chat, "fail Changes the name of a tool call"},
+		"cuts at U+2028":              {relay{pass: replacing("\u2028", "\n")}, "/", "fail Cuts the data off at a Unicode line separator such as U+2028"},
+		"knows only LF":               {relay{pass: knowsOnlyLF}, "/", "fail Loses events when lines end with CR or CR LF"},
+		"looks for LF LF":             {relay{pass: holdsIf(`\r[^\n]|\r\n\r|\r$`)}, chat, "lax Holds back events until the upstream ends the stream when lines end with CR or CR LF"},
+		"holds one format with CR LF": {relay{pass: holdsIf(`message_start\r\n`)}, "/", "lax Holds back events until the upstream ends the stream when the format is Anthropic messages and lines end with CR LF"},
+		"parses ids":                  {relay{pass: replacing(`(?m)^id: 0+(\d)`, "id: $1")}, "/", "fail Parses the id and writes it anew when it looks like a number"},
+		"decodes entities":            {relay{pass: replacing("&amp;", "&")}, chat, "fail Decodes escape sequences in the data"},
+		"corrupts its error event":    {relay{noAbort: true, lastWords: "data: {\"error\":{}}\n\n"}, chat, "fail Appends its own output to an unfinished event when the upstream breaks, which corrupts both"},
+		"shares its buffer": {relay{pass: eachRead(func(s string) string {
+			sharing.Lock()
+			defer sharing.Unlock()
+			if !strings.Contains(s, "stream") {
+				return s
+			}
+			return shared(s, false)
+		})}, "/", "fail Mixes the data of concurrent streams"},
+	}
+	needCrossed := []string{"sound", "adds events of its own", "looks for LF LF", "holds one format with CR LF", "parses ids", "decodes entities"}
+	var wg sync.WaitGroup
+	slots := make(chan struct{}, 8) // they mostly wait
+	for name, row := range rows {
+		wg.Go(func() {
+			slots <- struct{}{}
+			defer func() { <-slots }()
+			t.Run(name, func(t *testing.T) {
+				res, headlines := judge(t, row.relay, row.path, func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
+					if !testtier.Full() && !slices.Contains(needCrossed, name) {
+						cfg.Selection.Skip = append(cfg.Selection.Skip, "**/crossed/*")
+					}
+					if row.lossy {
+						// A third of this deadline has to be enough to fill the buffers, also on a busy machine.
+						cfg.Selection.Only, cfg.Profile.Deadlines.Case = []string{"**/stalled-client"}, conformance.Duration(5*time.Minute)
+					}
+					return s
+				})
+				if strings.Join(headlines, "\n") != row.want || row.want == "" && res.Footer.Exit != conformance.ExitHeld {
+					t.Errorf("%v: defects %q, want %q", res.Footer.Counts, headlines, row.want)
+					for _, c := range res.Cases {
+						if c.Verdict.Deviation() {
+							c.Transcript = nil
+							t.Log(c.ID, suitetest.Told(c))
+						}
+					}
+				}
+			})
+		})
+	}
+	wg.Wait()
+}
+
+// The case only waits for the end of each event.
+func TestMonitorSeesWhatACaseDoesNotLookAt(t *testing.T) {
+	res, headlines := judge(t, relay{pass: replacing("xxend", "xend")}, "/", func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
+		cfg.Selection.Only = []string{"**/prompt/large-event"}
+		return s
+	})
+	i := slices.IndexFunc(res.Cases, func(c conformance.CaseResult) bool { return c.Verdict == conformance.Fail })
+	if i < 0 || !res.Cases[i].Findings[0].Monitored || len(headlines) != 1 {
+		t.Errorf("%v: %q", res.Footer.Counts, headlines)
+	}
+}
+
+func TestCrossedCasesCoverAllPairs(t *testing.T) {
+	pairs := map[[2]string]bool{}
+	for _, c := range crossedCases() {
+		if _, name, ok := strings.Cut(c.ID, "/prompt-"); ok {
+			parts := strings.SplitN(name, "-", 3)
+			pairs[[2]string{parts[0], parts[1]}], pairs[[2]string{parts[0], parts[2]}], pairs[[2]string{parts[1], parts[2]}] = true, true, true
+		}
+	}
+	ends, sizes, codings := len(crossed.LineEnds), len(crossed.Sizes), len(codingIDs)
+	if want := ends*sizes + ends*codings + sizes*codings; len(pairs) != want {
+		t.Errorf("%d pairs of %d", len(pairs), want)
+	}
+}
+
+func TestFuzzingNamesTheCause(t *testing.T) {
+	for want, y := range map[string]relay{
+		"": {pass: replacing("\n", "\r")},
+		"fail Destroys a multi-byte character that is split between reads": {pass: eachRead(func(s string) string { return string([]rune(s)) })},
+	} {
+		_, headlines := judge(t, y, "/", func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
+			cfg.Selection, cfg.For = conformance.Selection{}, 1
+			return s.Campaign()
+		})
+		if strings.Join(headlines, "\n") != want {
+			t.Errorf("defects %q, want %q", headlines, want)
+		}
+	}
+}
+
+func TestRelayThatNeverAsksPassesNothing(t *testing.T) {
+	proxy, err := Serve(func(*url.URL) http.Handler {
+		return http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			w.Header().Set("Content-Type", "text/event-stream")
+			_, _ = io.WriteString(w, "data: canned\n\n")
+		})
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer proxy.Stop()
+	res, err := conformance.Run(t.Context(), Suite(proxy.Upstream), conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address)})
+	if err != nil || res.Footer.Counts[conformance.Pass] > 0 || !strings.Contains(res.Footer.Stopped, "no request reached the upstream") {
+		t.Errorf("%v, %+v", err, res.Footer)
+	}
+}
+
+func TestRelayOfAnotherFormatIsNotAccused(t *testing.T) {
+	silent := relay{pass: replacing(`(?s).+`, "")}
+	translating := silent
+	translating.upstreamPath = "/v1/responses"
+	for path, y := range map[string]relay{"/": silent, messages: translating} {
+		res, headlines := judge(t, y, path, nil)
+		if headlines != nil || !strings.Contains(res.Footer.Stopped, "may expect another format") {
+			t.Errorf("%s: defects %q, %+v", path, headlines, res.Footer)
+		}
+	}
+}
+
+func TestIdleStreamIsTimed(t *testing.T) {
+	for want, timeout := range map[string]time.Duration{"is ended after": 400 * time.Millisecond, "survives 800ms": time.Minute} {
+		proxy, err := Serve(func(upstream *url.URL) http.Handler {
+			return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				ctx, cancel := context.WithTimeout(r.Context(), timeout)
+				defer cancel()
+				referenceProxy(upstream).ServeHTTP(w, r.WithContext(ctx))
+			})
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer proxy.Stop()
+		cfg := conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address)}
+		cfg.Profile.Sections = []conformance.Section{wire.Section{HTTP: wire.HTTP{Idle: conformance.Duration(800 * time.Millisecond)}}}
+		if c := suitetest.One(t, Suite(proxy.Upstream), cfg, "eventbus/proxy/isolation/idle-stream"); c.Verdict != conformance.Info || !strings.Contains(c.Reason, want) {
+			t.Errorf("want %s: %s", want, suitetest.Told(c))
+		}
+	}
+}

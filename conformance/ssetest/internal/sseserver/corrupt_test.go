@@ -1,0 +1,109 @@
+package sseserver
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/wire"
+)
+
+type verdicts = map[string]conformance.Verdict
+
+// A relay sends each open stream the block that it makes of a request to publish. It refuses a request of which it makes none.
+type relay struct {
+	block func(*http.Request) string
+	log   variant
+}
+
+func (v *relay) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if r.Method == http.MethodPost {
+		if block := v.block(r); block != "" {
+			v.log.log(block)
+		} else {
+			w.WriteHeader(http.StatusRequestEntityTooLarge)
+		}
+		return
+	}
+	w.Header().Set("Content-Type", "text/event-stream")
+	for next := len(v.log.log()); r.Context().Err() == nil; time.Sleep(time.Millisecond) {
+		for _, block := range v.log.log()[next:] {
+			next++
+			fmt.Fprint(w, block)
+		}
+		w.(http.Flusher).Flush()
+	}
+}
+
+func dataBlock(text string) string {
+	return "data: " + strings.ReplaceAll(normalise(text), "\n", "\ndata: ") + "\n\n"
+}
+
+// inJSON leaves U+2028 unescaped, as JavaScript does.
+func inJSON(text string) string {
+	b, _ := json.Marshal(map[string]string{"text": text})
+	return strings.ReplaceAll(string(b), `\u2028`, "\u2028")
+}
+
+// wantHeadline checks that every deviation has that headline.
+func wantHeadline(t *testing.T, res *conformance.Result, headline string) {
+	t.Helper()
+	for _, c := range res.Cases {
+		for _, f := range c.Findings {
+			if f.Verdict.Deviation() && f.Headline != headline {
+				t.Errorf("%s: %q, want %q", c.ID, f.Headline, headline)
+			}
+		}
+	}
+}
+
+func testCorruptionInsideAnEnvelope(t *testing.T) {
+	const destroys, splits = "Destroys multi-byte characters in the data when the text is long", "Takes characters other than CR and LF for line ends in the data"
+	const fail, info, pass = conformance.Fail, conformance.Info, conformance.Pass
+	wrapped := func(change func(string) string) func(string) string {
+		return func(text string) string { return dataBlock(inJSON(change(text))) }
+	}
+	var wg sync.WaitGroup
+	defer wg.Wait()
+	for name, c := range map[string]struct {
+		block    func(string) string
+		want     verdicts
+		headline string
+	}{
+		"decodes chunks alone":   {wrapped(inChunks(4096, "\ufffd")), verdicts{"data/long-non-ascii": fail, "data/non-ascii": pass}, destroys},
+		"drops split characters": {wrapped(inChunks(64<<10, "")), verdicts{"data/large-non-ascii": fail, "data/long-non-ascii": pass}, destroys},
+		"splits the JSON": {
+			func(text string) string { return dataBlock(strings.ReplaceAll(inJSON(text), "\u2028", "\n")) }, verdicts{"data/unicode-separators": fail}, splits,
+		},
+		"splits at a form feed": {wrapped(strings.NewReplacer("\f", "\n").Replace), verdicts{"data/unicode-separators": fail}, splits},
+		"splits the stream": {
+			func(text string) string { return strings.ReplaceAll(dataBlock(text), "\x1e", "\n") },
+			verdicts{"data/control-separators": fail, "data/cannot-forge-with-separators": fail},
+			splits,
+		},
+		"replaces controls": {wrapped(strings.NewReplacer("\x1c", "\ufffd", "\f", " ").Replace), verdicts{"data/control-separators": info, "data/unicode-separators": info}, ""},
+		"shortens":          {wrapped(func(s string) string { return s[:min(len(s), 5900)] }), verdicts{"data/long-non-ascii": info}, ""},
+		"drops emoji":       {wrapped(strings.NewReplacer("\U0001F600", "").Replace), verdicts{"data/large-non-ascii": info}, ""},
+	} {
+		wg.Go(func() {
+			t.Run(name, func(t *testing.T) {
+				wantHeadline(t, expect(t, ofText(c.block), byForm, c.want), c.headline)
+			})
+		})
+	}
+}
+
+func testReplacementCharacterIsRemarked(t *testing.T) {
+	var wg sync.WaitGroup
+	defer wg.Wait()
+	for data, want := range (verdicts{"a\ufffd": conformance.Info, `"a\uFFFD"`: conformance.Info, "\u65e5": conformance.Pass}) {
+		wg.Go(func() {
+			expect(t, script{writes: []write{{0, dataBlock(data)}}}, wire.HTTP{}, verdicts{"stream/utf-8": want})
+		})
+	}
+}

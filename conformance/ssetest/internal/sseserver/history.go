@@ -1,0 +1,138 @@
+package sseserver
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/model/eventbusmodel"
+)
+
+// A history is what one case publishes in one session. Its events are numbered from 1, and each holds a token with its number.
+type history struct {
+	*wire.T
+	session *wire.Session
+	known   behaviour
+	prefix  string
+	last    int
+	refused map[int]bool // the target did not accept these, so they may arrive or not
+
+	monitor *monitor.Monitor
+	ledger  *monitor.Ledger
+	policy  monitor.Policy
+	around  map[int][2]string // the text before and behind the token of each event that has any
+	alone   map[int]string    // the text of each event that has no token
+
+	began       time.Time
+	subscribers []*subscriber
+	reader      *subscriber      // of the texts that deliver publishes
+	fields      []publishedField // that are known to arrive
+	choices     []string         // reasons that choseOnce has recorded
+	isControl   bool             // it runs no controls of its own
+	resumes     bool             // a stream was asked for with Last-Event-ID
+	missed      int              // events, before the newest such stream
+	changed     int              // the event whose text the monitor has found changed; 0: none
+	largest     int              // octets behind a token
+	when        string           // what the case adds to its controls, as the end of a headline
+}
+
+func newHistory(w *wire.T) *history {
+	known := speak(w)
+	h := &history{
+		T: w, session: w.Open(), known: known, prefix: w.Unique("assay") + "-n", refused: map[int]bool{}, began: time.Now(),
+		monitor: monitor.New(monitor.Config{}), policy: monitor.Policy{Known: known.shown}, around: map[int][2]string{}, alone: map[int]string{},
+	}
+	h.ledger = h.monitor.Keep(&monitor.Ledger{Numbers: h.numbersIn, Bare: known.bare, Several: w.HTTP().Publish.Events > 1})
+	if w.HTTP().SendsBase64() {
+		h.ledger.Decode = decoded
+	}
+	return h
+}
+
+func (h *history) canPublish() bool {
+	_, declined := h.Profile().Unsupported[hasPublish]
+	return h.HTTP().Publish.Given() && !declined
+}
+
+func (h *history) token(n int) string { return fmt.Sprintf("%s%dx", h.prefix, n) }
+
+// numbers returns the numbers of the tokens in an event.
+func (h *history) numbers(e *wire.Event) []int { return h.numbersIn(e.Data()) }
+
+func (h *history) numbersIn(data string) (found []int) {
+	for _, rest := range strings.Split(data, h.prefix)[1:] {
+		digits, _, _ := strings.Cut(rest, "x")
+		if n, err := strconv.Atoi(digits); err == nil && n > 0 && n <= h.last && !slices.Contains(found, n) {
+			found = append(found, n)
+		}
+	}
+	return found
+}
+
+// publish publishes plain events, each after the one before was accepted.
+func (h *history) publish(count int) {
+	for range count {
+		h.last++
+		h.session.PublishText(h.encode(h.token(h.last)))
+		h.ledger.Published(h.last, monitor.Publication{Text: h.token(h.last)})
+	}
+}
+
+// offer publishes a token with text around it, which the target may refuse. Fields are as for [wire.Session.Offer].
+func (h *history) offer(before, after string, fields ...string) (answer *wire.Stream, accepted bool) {
+	if before+after != "" && !h.fits(before+h.token(h.last+1)+after) {
+		h.Unsupported("the text of this case is larger than http.largest-event")
+	}
+	h.largest, h.around[h.last+1] = max(h.largest, len(after)), [2]string{before, after}
+	return h.submit(monitor.Publication{Text: before + h.token(h.last+1) + after}, fields...)
+}
+
+// submit asks the target to publish the next event.
+func (h *history) submit(p monitor.Publication, fields ...string) (answer *wire.Stream, accepted bool) {
+	h.last++
+	answer = h.session.Offer(h.encode(p.Text), fields...)
+	answer.Close()
+	accepted = h.HTTP().Publish.Worked(answer.Resp.Status)
+	h.refused[h.last] = !accepted
+	if accepted {
+		h.ledger.Published(h.last, p)
+	}
+	return answer, accepted
+}
+
+// expected returns the events up to last that the bus model gives a subscriber who resumes after an event.
+func expected(after, last int) (numbers []int) {
+	// The model's time grows with the square of the events, and a stall with small ones has thousands.
+	if last > 600 {
+		for n := after + 1; n <= last; n++ {
+			numbers = append(numbers, n)
+		}
+		return numbers
+	}
+	bus, err := eventbusmodel.NewBus(eventbusmodel.BusConfig{RingSize: last + 1, Slots: 1})
+	if err != nil {
+		panic(err)
+	}
+	state := bus.Init()
+	do := func(a eventbusmodel.BusAction) (out eventbusmodel.BusOutput) {
+		state, out, _ = bus.Do(state, a)
+		return out
+	}
+	for range last {
+		do(eventbusmodel.BusAction{Op: eventbusmodel.OpPublish, Input: eventbusmodel.Input{Type: "message"}})
+	}
+	do(eventbusmodel.BusAction{Op: eventbusmodel.OpSubscribe, Cursor: true, After: int64(after)})
+	for {
+		item := do(eventbusmodel.BusAction{Op: eventbusmodel.OpNext}).Item
+		if item == nil {
+			return numbers
+		}
+		if item.ID != 0 {
+			numbers = append(numbers, int(item.ID))
+		}
+	}
+}

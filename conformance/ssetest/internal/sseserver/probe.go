@@ -1,0 +1,147 @@
+package sseserver
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/wire"
+)
+
+// behaviour is what the probe tells the cases.
+type behaviour struct {
+	http2 bool
+	bare  bool          // an event's data is the published text and nothing else
+	delay time.Duration // from publishing to arrival; without publishing, until the first event
+	depth int           // how many missed events are promised or were seen to be replayed
+	shown []string      // the headlines that the plainest exchange has
+}
+
+func probeOver(w *wire.T) conformance.Capabilities {
+	w.Patience = 4 // the first requests to a new process are slow
+	h, p := newHistory(w), w.HTTP()
+	caps := conformance.Capabilities{Missing: map[string]string{}, Absent: map[string]string{}}
+	if !strings.Contains(p.Burst.Path+p.Burst.Body, "{text}") {
+		caps.Absent[wire.WebBurst] = "the profile has no http.burst with {text}"
+	}
+	if p.Ring == 0 {
+		caps.Absent[wire.WebRing] = "the profile has no http.ring"
+	}
+	if p.KeepAlive == 0 {
+		caps.Absent[hasKeepAlive] = "the profile has no http.keep-alive"
+	}
+	for _, f := range publishedFields {
+		if !p.Publish.Sets("{" + f.placeholder + "}") {
+			caps.Absent[f.option] = "http.publish has no {" + f.placeholder + "}"
+		}
+	}
+	start, s := time.Now(), h.open("probe", "", "identity")
+	live := false
+	if h.canPublish() {
+		s.until(h.Timing().Quiet, func() bool { return s.Resp.Status != 0 })
+		if s.Resp.Status >= 300 {
+			s.requireStream()
+		}
+		if live = s.sync() || s.reaches(1, h.Timing().Reply); !live {
+			caps.Missing[hasPublish] = "eventbus/sse/stream/events-arrive: a published event did not arrive"
+			h.push()
+			s.reaches(1, h.Timing().Quiet)
+		}
+	} else {
+		caps.Absent[hasPublish] = "the profile has no http.publish"
+		if live = s.until(3*h.Timing().Reply, s.hasEvent); live {
+			h.known.delay = time.Since(start)
+		}
+	}
+	s.requireStream()
+	caps.Software, _ = s.Resp.Field("Server")
+	switch {
+	case !live:
+		caps.Absent[hasEvents] = "no event arrived"
+	case h.canPublish():
+		h.probeDelivery(s, &caps)
+	}
+	h.known.shown = h.monitor.Headlines()
+	caps.State = h.known
+	return caps
+}
+
+func (s *subscriber) hasEvent() bool { return len(s.Events) > 0 }
+
+// requireStream ends the case, with the remedy, unless the response is at least meant as an event stream.
+func (s *subscriber) requireStream() {
+	status, remedy := s.Resp.Status, "Check the URL; a stream that starts with a POST needs --data, or http.stream in a profile"
+	switch {
+	case status/100 == 2 && status != http.StatusNoContent && (s.Typed() || s.hasEvent()):
+		return
+	case status == 0 && !s.ended():
+		remedy = "Some servers answer only with the first event: http.publish in a profile says how to cause one on this stream. " + bufferingAdvice
+	case status == http.StatusUnauthorized || status == http.StatusForbidden:
+		remedy = "Pass credentials with --header"
+	case status/100 == 3:
+		location, _ := s.Resp.Field("Location")
+		remedy = "Use the URL that it redirects to: " + wire.Clip(location, 200)
+	}
+	s.h.Inconclusive("%s gives no event stream (%s). %s", s.h.session.Path(""), s.Answer(), remedy)
+}
+
+func (h *history) probeDelivery(s *subscriber, caps *conformance.Capabilities) {
+	first, start := s.events[s.newest], time.Now()
+	if h.HTTP().SendsBase64() && !slices.ContainsFunc(s.Events, wasEncoded) {
+		h.Inconclusive("http.base64 says that events are in base64, but they hold the text as it is: %.200q", first.Raw)
+	}
+	h.known.bare = strings.TrimSpace(first.Data()) == h.token(s.newest)
+	if s.sync() {
+		h.known.delay = time.Since(start)
+	}
+	caps.RTT = h.known.delay
+	second := s.events[s.newest]
+	other := h.open("probe-second", "", "identity")
+	other.until(h.Timing().Quiet, func() bool { return other.Resp.Status != 0 })
+	if s.sync(); other.Resp.Status >= 300 && h.HTTP().Subscribers < 2 || s.ended() || h.HTTP().Subscribers == 1 || !other.sync() && !s.reaches(h.last, 0) {
+		caps.Absent[hasFanOut] = "the server serves one stream at a time"
+	}
+	other.Close()
+	s.Close()
+
+	_, declined := h.Profile().Unsupported[hasReplay]
+	note := func(text string) {
+		caps.Behaviour = append(caps.Behaviour, conformance.Note{Key: hasReplay, Value: text})
+	}
+	switch ring := h.HTTP().Ring; {
+	case declined:
+		caps.Absent[hasIDs] = "the profile declares replay unsupported"
+	case second.LastID == "" || second.LastID == first.LastID:
+		caps.Absent[hasIDs] = "events have no ids of their own"
+		note(caps.Absent[hasIDs])
+		if h.HTTP().Resume != "" {
+			caps.Absent[hasIDs] += "; http.id names an id inside JSON data"
+		}
+	case ring > 0:
+		h.known.depth = ring / max(1, h.HTTP().Publish.Events)
+		note(fmt.Sprintf("the profile promises %d events", ring))
+	default:
+		if h.known.depth = h.probeDepth(); h.known.depth == 0 {
+			caps.Absent[hasReplay] = h.cursorName() + " is ignored"
+			note(caps.Absent[hasReplay])
+		} else {
+			note(fmt.Sprintf("seen for %d missed events", h.known.depth))
+		}
+	}
+}
+
+// probeDepth finds how many events a case may miss without outrunning the buffer. One event too few still counts as replay, so
+// that an off-by-one fault does not pass for a small buffer.
+func (h *history) probeDepth() (depth int) {
+	for _, missed := range []int{1, 2, 8, 64} {
+		if n, _ := newHistory(h.T).replayed(missed); n >= max(1, missed-1) {
+			depth = missed
+		} else if missed > 1 {
+			break
+		}
+	}
+	return depth
+}

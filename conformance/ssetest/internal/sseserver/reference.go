@@ -1,0 +1,63 @@
+package sseserver
+
+import (
+	"context"
+	"encoding/json"
+	"net"
+	"net/http"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/impl/eventbus"
+	"github.com/assay/assay/impl/eventbus/sse"
+)
+
+const referenceRing = 100
+
+// Serve serves h on a free loopback port until stop is called.
+func Serve(h http.Handler) (address string, stop func(), err error) {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		return "", nil, err
+	}
+	server := &http.Server{Handler: h, ReadHeaderTimeout: 10 * time.Second}
+	go func() { _ = server.Serve(l) }() // ends with Close
+	return l.Addr().String(), func() { _ = server.Close() }, nil
+}
+
+var referenceHTTP = wire.HTTP{
+	Events: "/events", Ring: referenceRing,
+	Publish: wire.Request{Method: "POST", Path: "/publish", Body: `{"text":"{text}"}`},
+	Burst:   wire.Request{Method: "POST", Path: "/publish", Body: `{"text":"{text}","count":{count}}`},
+}
+
+func reference(context.Context) (*conformance.Reference, error) {
+	bus, err := eventbus.New(eventbus.Config{RingSize: referenceRing})
+	if err != nil {
+		return nil, err
+	}
+	address, stop, err := Serve(referenceHandler(bus))
+	return &conformance.Reference{Address: address, Stop: stop, Transports: []string{"http"}, Profile: conformance.Profile{
+		Name: "ref", Title: "Assay's reference SSE server", Sections: []conformance.Section{wire.Section{HTTP: referenceHTTP}},
+	}}, err
+}
+
+func referenceHandler(bus *eventbus.Bus) http.Handler {
+	mux := http.NewServeMux()
+	mux.Handle("GET /events", sse.TextHandler(bus))
+	mux.HandleFunc("POST /publish", func(w http.ResponseWriter, r *http.Request) {
+		var order struct {
+			Text  string
+			Count uint8
+		}
+		if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 1<<20)).Decode(&order); err != nil {
+			http.Error(w, err.Error(), http.StatusBadRequest)
+			return
+		}
+		for range max(1, order.Count) {
+			bus.Publish(eventbus.Input{Type: "message", Value: order.Text})
+		}
+	})
+	return mux
+}

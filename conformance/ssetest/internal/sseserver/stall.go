@@ -1,0 +1,146 @@
+package sseserver
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/eventdiff"
+	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/wire"
+)
+
+func stallCases() []conformance.Case {
+	return []conformance.Case{
+		newCase("stall/holds-up-nobody", "a reader that stops does not delay another", lawIsolation, holdsUpNobody, hasPublish, hasFanOut),
+		newCase("stall/no-silent-gap", "a reader that stops gets every event, a notice, or the end of its stream", lawGap, noSilentGap, hasPublish),
+	}
+}
+
+// What a stall publishes, in octets and events. Each event is a request, so very small ones cannot fill socket buffers in time.
+const (
+	stallEvent     = 32_000
+	fillsBuffers   = 200 * stallEvent
+	stallTotal     = 500 * stallEvent
+	maxStallEvents = 10_000
+)
+
+func octets(events []*wire.Event) (n int) {
+	for _, e := range events {
+		n += len(e.Raw)
+	}
+	return n
+}
+
+// stall stops reading and publishes 16 MB, which is more than socket buffers hold. It reports whether the target kept going:
+// it answered each request, and each event reached the active subscriber, if there is one.
+func (s *subscriber) stall(active *subscriber) bool {
+	h := s.h
+	if s.Gzipped() {
+		h.Unsupported("the stream is always compressed, so socket buffers cannot be filled")
+	}
+	padding, before := h.padding("s", stallEvent), len(s.Events)
+	size := len(padding)
+	if size*maxStallEvents < fillsBuffers {
+		h.Unsupported("http.largest-event is too small to fill socket buffers")
+	}
+	if answer, accepted := h.offer("", padding); !accepted {
+		h.Unsupported("events of %d octets are refused (%s): state the limit as http.largest-event in the profile", size, answer.Answer())
+	}
+	if !s.until(h.patience(), func() bool { return octets(s.Events[before:]) >= len(padding) }) {
+		if !s.sync() {
+			h.Inconclusive("neither an event of %d octets nor a later one arrived: %s", size, s)
+		}
+		if octets(s.Events[before:]) < len(padding) {
+			h.Unsupported("events of %d octets do not arrive in full: state the limit as http.largest-event in the profile", size)
+		}
+	}
+	s.Conn.Hold()
+	s.Monitor.Stalled()
+	for i, start := 0, time.Now(); i < min(stallTotal/size, maxStallEvents); i++ {
+		if time.Since(start) > h.Profile().Timing().Case/3 {
+			if i*size < fillsBuffers {
+				h.Unsupported("publishing is too slow to fill socket buffers: raise deadlines.case in the profile")
+			}
+			break
+		}
+		answer, accepted := h.offer("", padding)
+		// The newest event is not awaited: a buffer may keep its end until the next one, whatever the stalled reader does.
+		if answer.Resp.End == wire.BodyOpen || accepted && !h.refused[h.last-1] && active != nil && i%10 == 9 && !active.reaches(h.last-1, h.patience()) {
+			return false
+		}
+	}
+	return true
+}
+
+func holdsUpNobody(h *history) {
+	h.when = "while another subscriber does not read"
+	stalled, active := h.subscribe("stalled"), h.subscribe("active")
+	if stalled.stall(active) {
+		accepted := 0
+		for _, refused := range h.refused {
+			if !refused {
+				accepted++
+			}
+		}
+		if accepted*h.largest < fillsBuffers {
+			h.Unsupported("too many events were refused to fill socket buffers")
+		}
+		return
+	}
+	// The control: the delay ends with the stall, and needs no further event to end.
+	awaited := h.last
+	if !h.refused[awaited] {
+		awaited--
+	}
+	stalled.Conn.Release()
+	stalled.reaches(h.last, h.Timing().Quiet)
+	freed := h.refused[awaited] || active.reaches(awaited, h.patience())
+	if !active.sync() {
+		h.Inconclusive("the other stream stayed silent after the stall ended: %s", active)
+	}
+	if active.events[awaited] == nil && !h.refused[awaited] {
+		active.verify(lawDelivery, inOrder) // lost, not delayed
+	}
+	if !freed {
+		h.Inconclusive("events reached the other stream only when more followed, not when the stall ended. %s", bufferingAdvice)
+	}
+	h.Broken(conformance.Break{
+		Law: lawIsolation, Reason: "a stalled reader does not hold up others", Expected: "events on the other stream",
+		Seen: "none until the stalled reader went on", Timed: true,
+		Symptom: misbehaves(conformance.SymptomDelayed, "other streams", "Lets a subscriber that stops reading hold up the events of all others"),
+	})
+}
+
+func noSilentGap(h *history) {
+	h.when = "without notice when a subscriber falls behind"
+	s := h.subscribe("stalled")
+	s.stall(nil)
+	s.Conn.Release()
+	s.reaches(h.last, h.Timing().Quiet)
+	live := s.sync()
+	want, got := s.compare()
+	for _, n := range want {
+		if s.events[n] != nil {
+			continue
+		}
+		for _, e := range s.Events[slices.Index(s.Events, s.events[s.after]):] {
+			if h.numbers(e) == nil && !keepAlive.MatchString(e.Kind()) {
+				h.Chose(lawGap, "events were dropped, and another event may be the notice", fmt.Sprintf("%q", e.Raw))
+				return
+			}
+		}
+		h.undelivered(conformance.Break{
+			Law: lawGap, Reason: "a stream that stays open skips no event without notice", Expected: monitor.Spans(want), Seen: monitor.Spans(got), Symptom: eventdiff.Lost(),
+		})
+	}
+	if !live && !s.ended() {
+		h.when = "after a subscriber has fallen behind"
+		s.verify(lawGap, "a stream that stays open skips no event without notice")
+	}
+	h.Note("stalled reader", "%s", s)
+}
+
+var keepAlive = regexp.MustCompile(`(?i)^(ping|heart.?beat|keep.?alive)$`)

@@ -1,0 +1,167 @@
+package sseserver
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/wire"
+)
+
+// A subscriber is one stream and the events of a history that it has brought.
+type subscriber struct {
+	*wire.Stream
+	h       *history
+	request wire.StreamRequest
+	after   int   // it is owed every event after this one
+	got     []int // in order of arrival
+	events  map[int]*wire.Event
+	newest  int
+
+	published int // the last event before it was asked for
+
+	asked    time.Time
+	cutAfter map[*wire.Event]bool // the read that completed the event stopped inside the next
+}
+
+// open asks for a stream and does not wait: many servers send the response head only with the first event.
+func (h *history) open(name, lastID, coding string) *subscriber {
+	s := &subscriber{h: h, events: map[int]*wire.Event{}, cutAfter: map[*wire.Event]bool{}, published: h.last}
+	h.subscribers = append(h.subscribers, s)
+	s.request = wire.StreamRequest{After: lastID, Resume: h.HTTP().Resume, Fields: []wire.Field{{Name: "Accept-Encoding", Value: coding}}}
+	s.dial(name)
+	return s
+}
+
+func (s *subscriber) dial(name string) {
+	st, err := s.h.session.Ask(name, s.request)
+	if err != nil {
+		s.h.Inconclusive("connection %s cannot be opened: %v", name, err)
+	}
+	st.AnyType, st.Interpret = true, s.h.interpret
+	s.Stream, s.asked = st, time.Now()
+	st.Monitor = s.h.monitor.Open(monitor.Request{
+		Conn: name, Method: cmp.Or(s.h.HTTP().Stream.Method, http.MethodGet), Accepts: true, LastEventID: s.request.After, At: s.asked,
+	})
+}
+
+func (s *subscriber) ended() bool { return s.Resp.End != wire.BodyOpen }
+
+// busy reports a refusal that may pass, as when the server has not yet noticed that the previous stream is gone.
+func (s *subscriber) busy() bool {
+	return slices.Contains([]int{http.StatusConflict, http.StatusTooManyRequests, http.StatusServiceUnavailable}, s.Resp.Status)
+}
+
+// until reads until done holds, and reports whether it does. The time runs anew with each newer event of the history.
+func (s *subscriber) until(within time.Duration, done func() bool) bool {
+	deadline := time.Now().Add(within)
+	for more := true; more && !done(); {
+		more = s.Pull(deadline)
+		if s.Next < len(s.Events) && s.insideEvent() {
+			s.cutAfter[s.Events[len(s.Events)-1]] = true
+		}
+		for ; s.Next < len(s.Events); s.Next++ {
+			if s.take(s.Events[s.Next]) {
+				deadline, more = time.Now().Add(within), true
+			}
+		}
+		if s.busy() && !done() && time.Until(deadline) > within/2 {
+			s.Close()
+			time.Sleep(within / 4)
+			s.dial(s.Name)
+			more = true
+		}
+	}
+	return done()
+}
+
+// take records an event. One publish may make several different events with its token; only an equal one is a duplicate.
+func (s *subscriber) take(e *wire.Event) (newer bool) {
+	for _, n := range s.h.numbers(e) {
+		if first := s.events[n]; first == nil {
+			s.events[n] = e
+		} else if first.Data() != e.Data() || first.Kind() != e.Kind() || s.h.HTTP().Publish.Events > 1 && first.LastID != e.LastID {
+			continue
+		}
+		s.got = append(s.got, n)
+		newer, s.newest = newer || n > s.newest, max(s.newest, n)
+	}
+	return newer
+}
+
+// reaches waits for event n or a later one.
+func (s *subscriber) reaches(n int, within time.Duration) bool {
+	return s.until(within, func() bool { return s.newest >= n })
+}
+
+// sync publishes markers until one arrives. Nothing else shows that a subscription is in place, or that an earlier event is
+// lost rather than late.
+func (s *subscriber) sync() bool {
+	first, reply := s.h.last+1, s.h.Timing().Reply
+	for wait := reply / 64; wait < reply; wait *= 2 {
+		s.h.publish(1)
+		if s.reaches(first, wait+s.h.known.delay) {
+			return true
+		}
+		if s.ended() && !s.busy() {
+			break
+		}
+	}
+	return false
+}
+
+// subscribe returns a stream that is known to be live.
+func (h *history) subscribe(name string) *subscriber {
+	s := h.open(name, "", "identity")
+	if !s.sync() {
+		h.Inconclusive("no published event arrived on the new stream %s: %s", name, s)
+	}
+	s.reaches(h.last, h.Timing().Quiet)
+	s.after, s.got = s.newest, nil
+	return s
+}
+
+// String says what the stream has brought.
+func (s *subscriber) String() string {
+	if s.Resp.Status/100 != 2 {
+		return s.Answer()
+	}
+	return monitor.Spans(s.got) + "; response " + s.Resp.State()
+}
+
+// compare returns what the stream should have brought up to its newest event, and what it did.
+func (s *subscriber) compare() (want, got []int) {
+	optional := func(n int) bool { return s.h.refused[n] || s.h.alone[n] != "" || s.request.After == "" && n <= s.after }
+	return slices.DeleteFunc(expected(s.after, max(s.after, s.newest)), optional), slices.DeleteFunc(slices.Clone(s.got), optional)
+}
+
+// verify ends the case unless the stream brings exactly the events that it is owed.
+func (s *subscriber) verify(law, reason string) {
+	h := s.h
+	h.Step()
+	owed := h.last
+	s.reaches(owed, h.Timing().Quiet)
+	live := s.sync()
+	if want, got := s.compare(); !slices.Equal(want, got) {
+		h.undelivered(conformance.Break{Law: law, Reason: reason, Expected: monitor.Spans(want), Seen: monitor.Spans(got), Symptom: s.difference(want, got)})
+	}
+	switch {
+	case live, s.ended() && s.newest >= owed:
+	case s.ended():
+		h.Inconclusive("the server ended stream %s before event %d, as it may: %s", s.Name, owed, s)
+	default:
+		// The control: a server that is merely slow keeps a new stream waiting too.
+		control := h.open("control", "", "identity")
+		served := control.sync()
+		if s.reaches(owed+1, h.Timing().Quiet) || !served {
+			h.Inconclusive("event %d did not reach stream %s in time; the server may be slow", owed+1, s.Name)
+		}
+		h.undelivered(conformance.Break{
+			Law: lawDelivery, Reason: "an open stream gets the events that a new stream gets", Expected: monitor.Spans(control.got), Seen: s.String(), Timed: true,
+			Symptom: s.silence(),
+		})
+	}
+}

@@ -1,0 +1,67 @@
+package sseserver
+
+import (
+	"slices"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/suitedef"
+)
+
+const (
+	lawStatus    = monitor.LawStatus
+	lawType      = monitor.LawType
+	lawUTF8      = monitor.LawUTF8
+	lawLines     = monitor.LawLines
+	lawComplete  = monitor.LawComplete
+	lawPrompt    = "EVENTBUS-STREAM-006"
+	lawGzip      = "EVENTBUS-STREAM-007"
+	lawKeepAlive = "EVENTBUS-STREAM-008"
+	lawData      = monitor.LawData
+	lawForge     = "EVENTBUS-DELIVERY-002"
+	lawDelivery  = monitor.LawDelivery
+	lawResume    = monitor.LawResume
+	lawIDs       = "EVENTBUS-DELIVERY-005"
+	lawIsolation = "EVENTBUS-DELIVERY-006"
+	lawGap       = "EVENTBUS-DELIVERY-007"
+)
+
+// Options that cases need; spec/profile.md explains them.
+const (
+	hasEvents    = "events"
+	hasPublish   = wire.WebPublish
+	hasFanOut    = "fan-out"
+	hasIDs       = "ids"
+	hasReplay    = "replay"
+	hasKeepAlive = "keep-alive"
+)
+
+// Suite returns the suite sse-server.
+func Suite() *conformance.Suite {
+	return &conformance.Suite{
+		Name: "sse-server", Protocol: "eventbus", Title: "SSE server",
+		Laws:       suitedef.LawsOf("eventbus"),
+		Section:    wire.Section{},
+		Cases:      slices.Concat(streamCases(), deliveryCases(), resumeCases(), dataCases(), fieldCases(), crossedCases(), stallCases(), idleCases()),
+		Generators: generators(),
+		Schemes:    []string{"http", "https"},
+		Reference:  reference,
+		SelfTest:   []string{"eventbus/sse/data/*"},
+		Probe:      probe,
+		Alive:      wire.Run(alive),
+		Invariants: []string{lawStatus, lawType, lawUTF8, lawLines, lawComplete, lawDelivery, lawData, lawResume}, // of the monitor and the controls
+		Death:      lawDelivery,
+	}
+}
+
+// newCase makes a case that runs alone: most servers have one stream and one replay buffer, which cases would share.
+func newCase(id, title, law string, run func(*history), needs ...string) conformance.Case {
+	return conformance.Case{
+		ID: "eventbus/sse/" + id, Title: title, Laws: []string{law}, Needs: wire.Needs(needs...), Alone: true,
+		Run: monitored(func(h *history) {
+			h.policy.Cites = law
+			run(h)
+		}),
+	}
+}

@@ -1,0 +1,208 @@
+package ssewatch
+
+import (
+	"bufio"
+	"bytes"
+	"errors"
+	"fmt"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/wire"
+)
+
+// maxPipelined bounds the requests of one connection that have no response yet.
+const maxPipelined = 64
+
+// Why a connection is no longer judged. None quotes the traffic, which is the user's.
+var (
+	errTLS       = errors.New("the client speaks TLS; point it at http://, also if the server has https")
+	errHTTP2     = errors.New("the client speaks HTTP/2, and only HTTP/1.x is judged")
+	errRequest   = errors.New("a request cannot be read as HTTP/1.x, or has a head of over 64 KiB")
+	errResponse  = errors.New("a response cannot be read as HTTP/1.x: its head or its chunked framing is broken, or the head has over 64 KiB")
+	errUnasked   = errors.New("the server has answered before a request was complete")
+	errPipelined = fmt.Errorf("over %d requests wait for their responses", maxPipelined)
+	errCoding    = errors.New("a stream has a Content-Encoding other than gzip")
+)
+
+// A conn pairs the requests of one connection with their responses.
+type conn struct {
+	watch *watch
+	name  string
+
+	head      []byte        // of the request that is being read
+	body      *wire.Framing // of that request, once its head is complete
+	exchanges []*exchange   // whose responses are not over, the oldest first
+	tunnel    bool          // the connection has left HTTP
+}
+
+// An exchange is a request and its response.
+type exchange struct {
+	request  *http.Request
+	response wire.Response
+	stream   *monitor.Stream
+	begun    bool // the head of the response has been looked at
+	gzip     *inflater
+	err      error
+}
+
+func (c *conn) Wrote(side conformance.Side, data []byte, at time.Time) (err error) {
+	for len(data) > 0 && !c.tunnel && err == nil {
+		if side == conformance.ClientSide {
+			data, err = c.readRequest(data, at)
+		} else {
+			data, err = c.readResponse(data, at)
+		}
+	}
+	return err
+}
+
+// tlsHandshake is the first byte of a TLS connection.
+const tlsHandshake = 0x16
+
+func (c *conn) readRequest(data []byte, at time.Time) (rest []byte, err error) {
+	if c.body != nil {
+		rest = c.body.Feed(data, func([]byte) {})
+		if c.body.End.Malformed() {
+			return nil, errRequest
+		}
+		if c.body.End.Clean() {
+			c.body = nil
+		}
+		return rest, nil
+	}
+	if len(c.head) == 0 {
+		data = bytes.TrimLeft(data, "\r\n") // which RFC 9112 lets a server skip
+		if len(data) > 0 && data[0] == tlsHandshake {
+			return nil, errTLS
+		}
+	}
+	head, rest, err := wire.CutHead(&c.head, data)
+	if err != nil {
+		return nil, errRequest
+	}
+	if head == "" {
+		return nil, nil
+	}
+	return rest, c.begin(head, at)
+}
+
+func (c *conn) begin(head string, at time.Time) error {
+	r, err := http.ReadRequest(bufio.NewReaderSize(strings.NewReader(head+"\r\n"), len(head)+2))
+	switch {
+	case err != nil:
+		return errRequest
+	case r.ProtoMajor != 1:
+		return errHTTP2
+	case len(c.exchanges) == maxPipelined:
+		return errPipelined
+	case len(r.TransferEncoding) > 0:
+		c.body = new(wire.Chunked())
+	case r.ContentLength > 0:
+		c.body = new(wire.Sized(r.ContentLength))
+	}
+	x := &exchange{request: r, stream: c.watch.monitor.Open(c.describe(r, at))}
+	x.response.ToHEAD = r.Method == http.MethodHead
+	c.exchanges = append(c.exchanges, x)
+	return nil
+}
+
+func (c *conn) readResponse(data []byte, at time.Time) (rest []byte, err error) {
+	if len(c.exchanges) == 0 {
+		return nil, errUnasked
+	}
+	x := c.exchanges[0]
+	rest = x.response.Feed(data, func(body []byte) {
+		c.readHead(x)
+		x.readBody(body)
+	})
+	c.readHead(x)
+	switch {
+	case c.tunnel:
+	case x.response.End.Malformed():
+		return nil, errResponse
+	case x.response.End != wire.BodyOpen && x.err == nil:
+		x.end(x.response.End.Ending(), at)
+		c.exchanges[0] = nil
+		c.exchanges = c.exchanges[1:]
+	}
+	return rest, x.err
+}
+
+// readHead looks at the head of a response, once that is complete.
+func (c *conn) readHead(x *exchange) {
+	status := x.response.Status
+	if x.begun || status == 0 {
+		return
+	}
+	x.begun = true
+	c.tunnel = status == http.StatusSwitchingProtocols || x.request.Method == http.MethodConnect && status/100 == 2
+	head := x.response.Head()
+	if c.watch.cfg.Bodies || x.stream.Accepts || monitor.Typed(head.ContentType) {
+		x.stream.Secrets = secrets(x.request, &x.response)
+	}
+	if c.watch.cfg.Bodies {
+		c.watch.hide(x.stream.Secrets) // an event may repeat what any request has sent
+	}
+	if c.tunnel || x.response.ToHEAD {
+		return
+	}
+	x.stream.Head(head)
+	switch coding, _ := x.response.Field("Content-Encoding"); {
+	case !x.stream.Reads(), coding == "", strings.EqualFold(coding, "identity"):
+	case x.response.Gzipped():
+		x.gzip = newInflater(x.stream.Body)
+	case monitor.Typed(head.ContentType):
+		x.err = errCoding
+	default:
+		x.stream.End(monitor.Unseen, time.Time{}, "")
+	}
+}
+
+func (x *exchange) readBody(body []byte) {
+	switch {
+	case x.err != nil || !x.stream.Reads():
+	case x.gzip != nil:
+		x.err = x.gzip.write(body)
+	default:
+		x.err = x.stream.Body(body)
+	}
+}
+
+func (x *exchange) end(how monitor.Ending, at time.Time) {
+	if x.gzip != nil && x.gzip.close() != nil {
+		how = monitor.Unseen
+	}
+	x.stream.End(how, at, "")
+}
+
+func (c *conn) Ended(side conformance.Side, how conformance.Ending, at time.Time) {
+	for _, x := range c.exchanges {
+		switch {
+		case side == conformance.ServerSide:
+			x.response.Over(how == conformance.EOF)
+			x.end(x.response.End.Ending(), at)
+		case x.begun:
+			x.end(monitor.Left, at)
+		default:
+			// A client may close its sending direction and go on reading, but a server may take that for its leaving.
+			x.stream.Stalled()
+		}
+	}
+}
+
+func (c *conn) Tick(time.Time) {}
+
+func (c *conn) Close(whole bool) {
+	how := monitor.Left
+	if !whole {
+		how = monitor.Unseen
+		c.watch.monitor.Missed()
+	}
+	for _, x := range c.exchanges {
+		x.end(how, time.Now())
+	}
+}

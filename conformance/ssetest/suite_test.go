@@ -1,0 +1,42 @@
+package ssetest
+
+import (
+	"testing"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/adapters/sseclient"
+	"github.com/assay/assay/conformance/ssetest/internal/client"
+	"github.com/assay/assay/conformance/ssetest/internal/sseserver"
+	"github.com/assay/assay/conformance/suitetest"
+)
+
+func TestCatalogues(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		suite *conformance.Suite
+		suitetest.Catalogue
+	}{
+		"sse-server": {sseserver.Suite(), suitetest.Catalogue{
+			Paths: []string{"eventbus/sse"}, Least: 30, Roles: []string{"stream-server"}, Whole: true,
+			Options: []string{"events", "publish", "burst", "fan-out", "ids", "replay", "ring", "keep-alive", "publish-type", "publish-id"},
+			Groups:  []string{"stream", "data", "delivery", "resume", "stall"},
+		}},
+		"client": {client.Suite(), suitetest.Catalogue{
+			Paths: []string{"eventbus/client"}, Least: 180, Roles: []string{"sse-client"}, Whole: true,
+			Options: client.Options,
+			Groups:  []string{"parse", "field", "id", "retry", "reconnect", "status", "limit", "deviant"},
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c.Protocol = "eventbus"
+			c.Check(t, c.suite.Cases)
+		})
+	}
+}
+
+// A client in Go is judged by its own Run function.
+func TestClientOfAUser(t *testing.T) {
+	t.Parallel()
+	library := sseclient.Library{Software: "mine", Absent: map[string]string{sseclient.Envelope: "reads any stream"}, Run: client.RunReference}
+	TestClient(t, library, suitetest.Options{Only: []string{"eventbus/client/field/*"}})
+}

@@ -1,0 +1,48 @@
+package ssetest
+
+import (
+	"net/http"
+	"net/url"
+	"testing"
+
+	"github.com/assay/assay/conformance/adapters/sseclient"
+	"github.com/assay/assay/conformance/ssetest/internal/client"
+	"github.com/assay/assay/conformance/ssetest/internal/sseproxy"
+	"github.com/assay/assay/conformance/ssetest/internal/sseserver"
+	"github.com/assay/assay/conformance/suitetest"
+)
+
+// TestServer serves h on loopback and tests the event stream at path, with one subtest per case. Delivery and replay are tested if the
+// profile has a [Section] that says how to publish.
+//
+// A violated MUST or an inconclusive result fails the subtest. A violated SHOULD or an informational result is logged. Cases that do
+// not apply are skipped.
+func TestServer(t *testing.T, h http.Handler, path string, o suitetest.Options) {
+	t.Helper()
+	address, stop, err := sseserver.Serve(h)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(stop)
+	suitetest.Run(t, sseserver.Suite(), o.Config(suitetest.Target(t, "http://"+address+path)))
+}
+
+// TestProxy tests the relay that build makes for an upstream. Streams are requested at path; one that ends in /chat/completions,
+// /v1/messages or /responses marks an LLM gateway. Subtests pass and fail as in [TestServer].
+func TestProxy(t *testing.T, build func(upstream *url.URL) http.Handler, path string, o suitetest.Options) {
+	t.Helper()
+	proxy, err := sseproxy.Serve(build)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(proxy.Stop)
+	suitetest.Run(t, sseproxy.Suite(proxy.Upstream), o.Config(suitetest.Target(t, "http://"+proxy.Address+path)))
+}
+
+// TestClient tests a Go event stream client. The cases act as its server on loopback. Subtests pass and fail as in [TestServer].
+func TestClient(t *testing.T, library sseclient.Library, o suitetest.Options) {
+	t.Helper()
+	cfg := o.Config(suitetest.InGo())
+	cfg.Adapter = sseclient.Adapter(library)
+	suitetest.Run(t, client.Suite(), cfg)
+}
