@@ -1,23 +1,23 @@
 package stomptest
 
 import (
-	"github.com/assay/assay/conformance/stomptest/internal/client"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // Optional features of a client, as listed in its hello (spec/testee.md). Receipts, Nack, Transactions and HeartBeats
 // apply to clients too, and are declared with the server options.
 const (
-	TransactionAcks     = client.TransactionAcks
-	ChoiceOfAck         = client.ChoiceOfAck
-	Binary              = client.Binary
-	OwnHeaders          = client.OwnHeaders
-	UnsubscribeReceipts = client.UnsubscribeReceipts
-	DisconnectReceipts  = client.DisconnectReceipts
-	ErrorEvents         = client.ErrorEvents
-	ClosedEvents        = client.ClosedEvents
-	ChoiceOfVersion     = client.ChoiceOfVersion
-	ChoiceOfID          = client.ChoiceOfID
+	TransactionAcks     = driver.TransactionAcks
+	ChoiceOfAck         = driver.ChoiceOfAck
+	Binary              = driver.Binary
+	OwnHeaders          = driver.OwnHeaders
+	UnsubscribeReceipts = driver.UnsubscribeReceipts
+	DisconnectReceipts  = driver.DisconnectReceipts
+	ErrorEvents         = driver.ErrorEvents
+	ClosedEvents        = driver.ClosedEvents
+	ChoiceOfVersion     = driver.ChoiceOfVersion
+	ChoiceOfID          = driver.ChoiceOfID
 )
 
 // Option names that a profile can declare unsupported.

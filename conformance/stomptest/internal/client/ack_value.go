@@ -5,14 +5,15 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // clientAckValueCases are about the value by which an acknowledgement names its message: it comes back as it went.
 func clientAckValueCases() []conformance.Case {
-	modes := conformance.Needs{Options: []string{ChoiceOfAck}}
-	escaped := slices.Concat(encodingLaws, ackLaws, []string{"STOMP-ESC-012"})
+	modes := conformance.Needs{Options: []string{driver.ChoiceOfAck}}
+	escaped := slices.Concat(driver.EncodingLaws, driver.AckLaws, []string{"STOMP-ESC-012"})
 	return []conformance.Case{
 		{
 			ID:       "stomp/client/ack/value-with-colon-and-backslash",
@@ -52,12 +53,12 @@ func clientAckValueCases() []conformance.Case {
 			Laws:     append([]string{"STOMP-HDR-007"}, escaped...),
 			Versions: wire.Since11,
 			Needs:    modes,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client")
-				m := sub.named(" a b ")
-				f := c.acks(sub, c.hands(sub, m))
-				header := ackHeader(c.Version())
-				if !headerNamed(f, header) || c.names(f, m, "STOMP-HDR-007", "headers are never trimmed", header, " a b ") {
+				m := sub.Named(" a b ")
+				f := acks(c, sub, hands(c, sub, m))
+				header := driver.AckHeader(c.Version())
+				if !driver.HeaderNamed(f, header) || c.Names(f, m, "STOMP-HDR-007", "headers are never trimmed", header, " a b ") {
 					c.AckNames(f, m)
 				}
 			}),
@@ -68,11 +69,11 @@ func clientAckValueCases() []conformance.Case {
 			Laws:     escaped,
 			Versions: wire.AllVersions,
 			Needs:    modes,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client")
 				for _, value := range []string{"007", "1e3", "0", "-0.50", "90071992547409931234"} {
-					m := sub.named(value)
-					c.AckNames(c.acks(sub, c.hands(sub, m)), m)
+					m := sub.Named(value)
+					c.AckNames(acks(c, sub, hands(c, sub, m)), m)
 				}
 			}),
 		},
@@ -87,25 +88,25 @@ func clientAckValueCases() []conformance.Case {
 		{
 			ID:       "stomp/client/ack/first-of-repeated-headers",
 			Title:    "of a repeated header the first names the message",
-			Laws:     append([]string{"STOMP-HDR-009"}, ackLaws...),
+			Laws:     append([]string{"STOMP-HDR-009"}, driver.AckLaws...),
 			Versions: wire.Since11,
 			Needs:    modes,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client")
 				name := map[string]string{"1.1": "message-id", "1.2": "ack"}[c.Version()]
 				m := sub.MessageFrame("one", name, "an older one")
-				sub.p.Send(m)
+				sub.Conn.Send(m)
 				e := c.Await("message")
 				if e.Kind != "message" {
-					c.Stopped(conformance.Break{Law: "STOMP-HDR-009", Reason: "headers may be repeated", Expected: "the message is shown", Seen: e.String(), Symptom: c.unread(e)})
+					c.Stopped(conformance.Break{Law: "STOMP-HDR-009", Reason: "headers may be repeated", Expected: "the message is shown", Seen: e.String(), Symptom: c.Unread(e)})
 				}
-				f := c.acks(sub, e)
-				got, named := f.Lookup(ackHeader(c.Version()))
-				s := c.misnamed(f, m, ackHeader(c.Version()), m.Get(name))
+				f := acks(c, sub, e)
+				got, named := f.Lookup(driver.AckHeader(c.Version()))
+				s := c.Misnamed(f, m, driver.AckHeader(c.Version()), m.Get(name))
 				if got == "an older one" {
-					s = c.unread(event{Kind: "message"})
+					s = c.Unread(driver.Event{Kind: "message"})
 				}
-				if !named || c.equal(s, "STOMP-HDR-009", "of repeated headers the first holds", m.Get(name), got) {
+				if !named || c.Matches(s, "STOMP-HDR-009", "of repeated headers the first holds", m.Get(name), got) {
 					c.AckNames(f, m)
 				}
 			}),
@@ -113,24 +114,24 @@ func clientAckValueCases() []conformance.Case {
 		{
 			ID:       "stomp/client/ack/takes-nothing-from-the-message",
 			Title:    "what a MESSAGE says of its own body does not stand in its ACK",
-			Laws:     append([]string{"STOMP-BODY-001", "STOMP-BODY-008"}, ackLaws...),
+			Laws:     append([]string{"STOMP-BODY-001", "STOMP-BODY-008"}, driver.AckLaws...),
 			Versions: wire.AllVersions,
 			Needs:    modes,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client")
 				m := sub.MessageFrame("twelve octet", "content-length", "12", "content-type", "text/plain", "x-own", "1", "priority", "4")
-				e := c.hands(sub, m)
-				c.condition = "when it acknowledges a MESSAGE that has more headers"
-				c.Do("ack", fields{"message": e.Message})
-				o := sub.p.Await(wire.Is("ACK"), c.Timing().Reply)
+				e := hands(c, sub, m)
+				c.Condition = "when it acknowledges a MESSAGE that has more headers"
+				c.Do("ack", driver.Fields{"message": e.Message})
+				o := sub.Conn.Await(wire.Is("ACK"), c.Timing().Reply)
 				if o.Frame == nil {
 					c.Stopped(conformance.Break{
 						Law: "STOMP-BODY-008", Reason: "an ACK says no length but that of its own body", Expected: "an ACK that ends",
-						Seen: o.String() + ", a frame begun: " + conformance.EscapeMax(sub.p.Reader.Buf, 200), Timed: o.Timed, Symptom: c.unsent(sub.p, "ACK"),
+						Seen: o.String() + ", a frame begun: " + conformance.EscapeMax(sub.Conn.Reader.Buf, 200), Timed: o.Timed, Symptom: c.Unsent(sub.Conn, "ACK"),
 					})
 				}
 				c.AckNames(o.Frame, m)
-				c.bodiless(o.Frame)
+				bodiless(c, o.Frame)
 			}),
 		},
 		{
@@ -139,15 +140,15 @@ func clientAckValueCases() []conformance.Case {
 			Laws:     []string{"STOMP-ACK-005"},
 			Versions: wire.AllVersions,
 			Needs:    modes,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				sub := c.SubscribeAs(c.Connect(), "s-1", "client")
-				c.unmonitored(sub.p) // no broker sends a transaction header
-				e := c.hands(sub, sub.MessageFrame("x", "x-own", "1", "transaction", "of-the-sender"))
-				c.Do("ack", fields{"message": e.Message})
-				f := c.takes(sub.p, "", "the client acknowledges", "ACK")
+				c.Unmonitored(sub.Conn) // no broker sends a transaction header
+				e := hands(c, sub, sub.MessageFrame("x", "x-own", "1", "transaction", "of-the-sender"))
+				c.Do("ack", driver.Fields{"message": e.Message})
+				f := c.Takes(sub.Conn, "", "the client acknowledges", "ACK")
 				seen := ""
 				for _, name := range []string{"x-own", "transaction", "destination"} {
-					if headerNamed(f, name) {
+					if driver.HeaderNamed(f, name) {
 						seen += " " + name
 					}
 				}
@@ -157,68 +158,33 @@ func clientAckValueCases() []conformance.Case {
 	}
 }
 
-// ackHeader returns the header by which a version's ACK names its message.
-func ackHeader(version string) string {
-	if version == "1.2" {
-		return "id"
-	}
-	return "message-id"
-}
-
-// named returns the next MESSAGE of a subscription under the name that an acknowledgement has to use for it.
-func (s *subscription) named(value string) *wire.Frame {
-	m := s.MessageFrame("named")
-	for i := range m.Headers {
-		if m.Headers[i].Name == ackSource(s.p.Version) {
-			m.Headers[i].Value = value
-		}
-	}
-	return m
-}
-
-// ackSource returns the header of a MESSAGE whose value its acknowledgement repeats.
-func ackSource(version string) string {
-	if version == "1.2" {
-		return "ack"
-	}
-	return "message-id"
-}
-
-// roundTripLaw returns the law that a value which is read and written again stays the same.
-func roundTripLaw(version string) string {
-	if version == "1.0" {
-		return "STOMP-ESC-010"
-	}
-	return "STOMP-ESC-012"
-}
-
 // acksValue is a case that has a message with that name acknowledged.
-func acksValue(value string) caseFunc {
-	return runClient(func(c *clientT) {
+func acksValue(value string) driver.CaseFunc {
+	return driver.Run(func(c *driver.T) {
 		sub := c.SubscribeAs(c.Connect(), "s-1", "client")
-		m := sub.named(value)
-		c.repeatsID(c.acks(sub, c.hands(sub, m)), m, value)
+		m := sub.Named(value)
+		repeatsID(c, acks(c, sub, hands(c, sub, m)), m, value)
 	})
 }
 
 // repeatsID checks that an ACK or NACK has the value by which m was named, written as the version writes it.
-func (c *clientT) repeatsID(f, m *wire.Frame, value string) {
-	got, named := f.Lookup(ackHeader(c.Version()))
-	if !named || c.names(f, m, roundTripLaw(c.Version()), "a name is decoded once, encoded once and otherwise left as it is", ackHeader(c.Version()), value) {
+func repeatsID(c *driver.T, f, m *wire.Frame, value string) {
+	got, named := f.Lookup(driver.AckHeader(c.Version()))
+	if !named || c.Names(f, m, driver.RoundTripLaw(c.Version()), "a name is decoded once, encoded once and otherwise left as it is", driver.AckHeader(c.Version()), value) {
 		c.AckNames(f, m)
 	}
 	if named && got == value {
-		c.Writes(f, encodingLaw(c.Version()), ackHeader(c.Version()), value)
+		c.Writes(f, driver.EncodingLaw(c.Version()), driver.AckHeader(c.Version()), value)
 	}
 }
 
 // bodiless checks that a frame without a body has none and says so if it says anything.
-func (c *clientT) bodiless(f *wire.Frame) {
+func bodiless(c *driver.T, f *wire.Frame) {
 	law := "STOMP-BODY-001"
 	if c.Version() == "1.0" {
 		law = "STOMP-BODY-008"
 	}
-	c.equal(monitor.SendsBodyWith(f.Command), law, f.Command+" has no body", "", string(f.Body))
+	c.Matches(monitor.SendsBodyWith(f.Command), law, f.Command+" has no body", "", string(f.Body))
 	for _, fault := range f.Faults {
 		if fault.Law == "STOMP-BODY-008" {
 			c.Broken(conformance.Break{

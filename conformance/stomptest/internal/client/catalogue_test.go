@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec"
 )
@@ -14,9 +15,9 @@ const ofItsVersion = "later versions state it: recorded before them"
 func TestClientCatalogue(t *testing.T) {
 	t.Parallel()
 	cases := Suite().Cases
-	options := append([]string(nil), clientOptions...)
+	options := append([]string(nil), driver.Options...)
 	for i, name := range options {
-		options[i] = optionOf(name)
+		options[i] = driver.OptionOf(name)
 	}
 	suitetest.Catalogue{
 		Protocol: "stomp", Paths: []string{"stomp/client"}, Nested: "own", Least: 250,

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -21,11 +22,11 @@ func clientSplitCases() []conformance.Case {
 			Title:    "a packet may begin with the line end of a header",
 			Laws:     []string{"STOMP-FRAME-012"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				k := c.chunk(fixed(shortFrame))
-				lines := strings.Count(k.frame(k.subscription), "\n") - 1 // the last one is the blank line
+			Run: driver.Run(func(c *driver.T) {
+				k := chunk(c, fixed(shortFrame))
+				lines := strings.Count(k.frame(k.Subscription), "\n") - 1 // the last one is the blank line
 				for n := 1; n < lines; n++ {
-					f := k.frame(k.subscription)
+					f := k.frame(k.Subscription)
 					cut := 0
 					for range n + 1 {
 						cut += 1 + strings.IndexByte(f[cut:], '\n')
@@ -39,47 +40,47 @@ func clientSplitCases() []conformance.Case {
 			Title:    "a MESSAGE in two packets is read the same, wherever it is cut",
 			Laws:     []string{"STOMP-FRAME-012"},
 			Versions: wire.AllVersions,
-			Run:      runClient(func(c *clientT) { c.chunk(fixed(shortFrame)).inTwo() }),
+			Run:      driver.Run(func(c *driver.T) { chunk(c, fixed(shortFrame)).inTwo() }),
 		},
 		{
 			ID:       "stomp/client/chunk/full-message-in-two",
 			Title:    "a MESSAGE with escapes, UTF-8 and a counted NUL is read the same, wherever it is cut",
 			Laws:     []string{"STOMP-FRAME-012"},
 			Versions: wire.AllVersions,
-			Run:      runClient(func(c *clientT) { c.chunk(fixed(fullFrame)).inTwo() }),
+			Run:      driver.Run(func(c *driver.T) { chunk(c, fixed(fullFrame)).inTwo() }),
 		},
 		{
 			ID:       "stomp/client/chunk/crlf-message-in-two",
 			Title:    "a MESSAGE whose lines end with CR LF is read the same, also cut between CR and LF",
 			Laws:     []string{"STOMP-FRAME-012"},
 			Versions: wire.Only12,
-			Run:      runClient(func(c *clientT) { c.chunk(fixed(crlfFrame)).inTwo() }),
+			Run:      driver.Run(func(c *driver.T) { chunk(c, fixed(crlfFrame)).inTwo() }),
 		},
 		{
 			ID:       "stomp/client/chunk/crlf-octet-by-octet",
 			Title:    "a MESSAGE whose lines end with CR LF and that comes octet by octet is read the same",
 			Laws:     []string{"STOMP-FRAME-012"},
 			Versions: wire.Only12,
-			Run:      runClient(func(c *clientT) { c.chunk(fixed(crlfFrame)).octetwise() }),
+			Run:      driver.Run(func(c *driver.T) { chunk(c, fixed(crlfFrame)).octetwise() }),
 		},
 		{
 			ID:       "stomp/client/chunk/octet-by-octet",
 			Title:    "a MESSAGE that comes octet by octet is read the same",
 			Laws:     []string{"STOMP-FRAME-012"},
 			Versions: wire.AllVersions,
-			Run:      runClient(func(c *clientT) { c.chunk(fixed(fullFrame)).octetwise() }),
+			Run:      driver.Run(func(c *driver.T) { chunk(c, fixed(fullFrame)).octetwise() }),
 		},
 		{
 			ID:       "stomp/client/chunk/nul-alone",
 			Title:    "a NUL that comes alone ends its frame, and the next frame may stand in its packet",
 			Laws:     []string{"STOMP-FRAME-012"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				k := c.chunk(fixed(fullFrame))
+			Run: driver.Run(func(c *driver.T) {
+				k := chunk(c, fixed(fullFrame))
 				for range 2 {
-					f, next := k.frame(k.subscription), k.frame(k.subscription)
+					f, next := k.frame(k.Subscription), k.frame(k.Subscription)
 					k.pieces("NUL alone", f[:len(f)-1], "\x00")
-					k.pieces("NUL alone, then a frame", next[:len(next)-1], "\x00"+k.frame(k.subscription))
+					k.pieces("NUL alone, then a frame", next[:len(next)-1], "\x00"+k.frame(k.Subscription))
 					k.same("the frame behind a NUL")
 				}
 			}),
@@ -89,11 +90,11 @@ func clientSplitCases() []conformance.Case {
 			Title:    "a body is put together however its packets cut it, also inside a character",
 			Laws:     []string{"STOMP-FRAME-012"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				for _, parts := range [][]string{{"BO", "DY"}, {"\xe6", "\x97", "\xa5\xe6\x9c", "\xac"}, {"a\r", "\nb"}, {"\n", "\n\n"}} {
 					body := strings.Join(parts, "")
-					k := c.chunk(func(s *subscription) string { return s.raw("", body) })
-					head := strings.TrimSuffix(k.raw("", ""), "\x00")
+					k := chunk(c, func(s *driver.Subscription) string { return raw(s, "", body) })
+					head := strings.TrimSuffix(raw(k.Subscription, "", ""), "\x00")
 					k.pieces(fmt.Sprintf("body in %d pieces and a NUL", len(parts)), append(append([]string{head}, parts...), "\x00")...)
 				}
 			}),
@@ -103,12 +104,12 @@ func clientSplitCases() []conformance.Case {
 			Title:    "a long body is put together from many packets",
 			Laws:     []string{"STOMP-FRAME-012"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				body := c.repeated("0123456789abcdef日", 1000)
-				k := c.chunk(func(s *subscription) string { return string(s.MessageFrame(body).Encode(s.p.Version)) })
+			Run: driver.Run(func(c *driver.T) {
+				body := c.Repeated("0123456789abcdef日", 1000)
+				k := chunk(c, func(s *driver.Subscription) string { return string(s.MessageFrame(body).Encode(s.Conn.Version)) })
 				for _, size := range []int{997, 4096, 8191} {
 					var pieces []string
-					for p := range slices.Chunk([]byte(k.frame(k.subscription)), size) {
+					for p := range slices.Chunk([]byte(k.frame(k.Subscription)), size) {
 						pieces = append(pieces, string(p))
 					}
 					k.pieces(fmt.Sprintf("in packets of %d octets", size), pieces...)
@@ -125,16 +126,16 @@ func clientPackedCases() []conformance.Case {
 			Title:    "every MESSAGE of a packet is delivered, in order",
 			Laws:     []string{"STOMP-FRAME-012"},
 			Versions: wire.AllVersions,
-			Run:      runClient(func(c *clientT) { c.packed(200, 1<<20, "") }),
+			Run:      driver.Run(func(c *driver.T) { packed(c, 200, 1<<20, "") }),
 		},
 		{
 			ID:       "stomp/client/chunk/packets-across-frames",
 			Title:    "packets that begin and end inside of frames",
 			Laws:     []string{"STOMP-FRAME-012"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				c.packed(30, 61, "")
-				c.packed(30, 200, "\n")
+			Run: driver.Run(func(c *driver.T) {
+				packed(c, 30, 61, "")
+				packed(c, 30, 200, "\n")
 			}),
 		},
 		{
@@ -142,9 +143,9 @@ func clientPackedCases() []conformance.Case {
 			Title:    "EOLs between frames, alone in a packet, before a frame and behind one",
 			Laws:     []string{"STOMP-FRAME-012"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				k := c.chunk(fixed(fullFrame))
-				f := func() string { return k.frame(k.subscription) }
+			Run: driver.Run(func(c *driver.T) {
+				k := chunk(c, fixed(fullFrame))
+				f := func() string { return k.frame(k.Subscription) }
 				k.pieces("an EOL in a packet of its own", "\n", f())
 				k.pieces("EOLs in several packets", "\n", "\n", "\n\n\n", f())
 				k.pieces("an EOL at the start of a packet", "\n"+f())
@@ -158,9 +159,9 @@ func clientPackedCases() []conformance.Case {
 			Title:    "a CR LF between frames, also in two packets",
 			Laws:     []string{"STOMP-FRAME-012"},
 			Versions: wire.Only12,
-			Run: runClient(func(c *clientT) {
-				k := c.chunk(fixed(func(s *subscription) string { return "\r\n" + shortFrame(s) }))
-				f := func() string { return k.frame(k.subscription)[2:] }
+			Run: driver.Run(func(c *driver.T) {
+				k := chunk(c, fixed(func(s *driver.Subscription) string { return "\r\n" + shortFrame(s) }))
+				f := func() string { return k.frame(k.Subscription)[2:] }
 				k.pieces("CR LF in a packet of its own", "\r\n", f())
 				k.pieces("CR and LF in packets of their own", "\r", "\n", f())
 				k.pieces("LF of a CR LF at the start of a packet", "\r", "\n"+f())
@@ -172,17 +173,17 @@ func clientPackedCases() []conformance.Case {
 			Laws:     []string{"STOMP-FRAME-012"},
 			Versions: wire.AllVersions,
 			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
-			Run: runClient(func(c *clientT) {
-				s := c.listening()
+			Run: driver.Run(func(c *driver.T) {
+				s := c.Listening()
 				for _, packed := range []bool{false, true} {
-					w := c.sendsForReceipt(s.p, nil)
+					w := sendsForReceipt(c, s.Conn, nil)
 					frames := []*wire.Frame{s.MessageFrame("before"), w.receipt(), s.MessageFrame("behind")}
 					if packed {
-						s.p.SendAll(frames...)
+						s.Conn.SendAll(frames...)
 					} else {
 						for _, f := range frames {
-							s.p.Send(f)
-							s.p.Pull(time.Now().Add(2 * time.Millisecond))
+							s.Conn.Send(f)
+							s.Conn.Pull(time.Now().Add(2 * time.Millisecond))
 						}
 					}
 					var got []string
@@ -205,7 +206,7 @@ func clientPackedCases() []conformance.Case {
 					if !packed && seen != want {
 						c.Blocked("stomp/client/receipt/message-before-it", "in packets of their own: %s", seen)
 					}
-					c.equal(c.unread(event{Kind: "none"}), "STOMP-FRAME-012", sameInPieces, want, seen)
+					c.Matches(c.Unread(driver.Event{Kind: "none"}), "STOMP-FRAME-012", sameInPieces, want, seen)
 				}
 			}),
 		},
@@ -214,35 +215,35 @@ func clientPackedCases() []conformance.Case {
 			Title:    "a MESSAGE is delivered whether or not an ERROR follows in its packet",
 			Laws:     []string{"STOMP-FRAME-012"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				apart := c.listening()
+			Run: driver.Run(func(c *driver.T) {
+				apart := c.Listening()
 				apart.Deliver("before an ERROR")
 				if e := c.Await("message"); e.Kind != "message" {
 					c.Blocked("stomp/client/decode/text", "%s", e)
 				}
-				apart.p.Send(wire.NewFrame("ERROR", "message", "over"))
-				apart.p.Close()
-				together := c.listening()
+				apart.Conn.Send(wire.NewFrame("ERROR", "message", "over"))
+				apart.Conn.Close()
+				together := c.Listening()
 				// The user is waiting: what a library does with messages that nobody waits for when an ERROR comes is its affair.
 				o := c.Order("receive", nil)
-				together.p.Pull(time.Now().Add(c.Timing().Quiet / 4))
-				together.p.SendAll(together.MessageFrame("before an ERROR"), wire.NewFrame("ERROR", "message", "over"))
+				together.Conn.Pull(time.Now().Add(c.Timing().Quiet / 4))
+				together.Conn.SendAll(together.MessageFrame("before an ERROR"), wire.NewFrame("ERROR", "message", "over"))
 				r, err := o.Try()
 				// No text orders a library's callbacks: the error and the end may be shown first.
 				for n := 0; n < 3 && err == nil && (r.Event == "error" || r.Event == "closed"); n++ {
-					next, lost := c.Order("receive", fields{"wait": c.Timing().Quiet}).Try()
+					next, lost := c.Order("receive", driver.Fields{"wait": c.Timing().Quiet}).Try()
 					if lost == nil && next.Event == "message" {
 						r = next
 					}
 				}
-				c.meets("a MESSAGE that an ERROR follows in the same packet")
-				symptom := c.unread(event{Kind: "none"})
+				c.Meets("a MESSAGE that an ERROR follows in the same packet")
+				symptom := c.Unread(driver.Event{Kind: "none"})
 				if err != nil {
-					symptom = c.unread(failure(err))
+					symptom = c.Unread(driver.Failure(err))
 				} else if r.Event == "message" {
-					symptom = c.shownBody("before an ERROR", event{Kind: r.Event, Body: string(r.Body)})
+					symptom = c.ShownBody("before an ERROR", driver.Event{Kind: r.Event, Body: string(r.Body)})
 				}
-				c.holds(err == nil && r.Event == "message" && string(r.Body) == "before an ERROR", symptom, "STOMP-FRAME-012",
+				c.Holds(err == nil && r.Event == "message" && string(r.Body) == "before an ERROR", symptom, "STOMP-FRAME-012",
 					"what follows a frame in its packet does not change it", "the message is delivered", fmt.Sprintf("%s %q %s %v", r.Event, r.Body, r.Error, err))
 			}),
 		},
@@ -250,16 +251,16 @@ func clientPackedCases() []conformance.Case {
 }
 
 // packed delivers n messages as one stream in packets of size octets, with eol behind each frame.
-func (c *clientT) packed(n, size int, eol string) {
-	s := c.listening()
+func packed(c *driver.T, n, size int, eol string) {
+	s := c.Listening()
 	bodies := wire.NumberedBodies("packed", n)
 	var stream []byte
 	for _, b := range bodies {
-		stream = append(append(stream, s.MessageFrame(b).Encode(s.p.Version)...), eol...)
+		stream = append(append(stream, s.MessageFrame(b).Encode(s.Conn.Version)...), eol...)
 	}
 	for part := range slices.Chunk(stream, size) {
-		s.p.Raw(part)
-		s.p.Pull(time.Now().Add(time.Millisecond))
+		s.Conn.Raw(part)
+		s.Conn.Pull(time.Now().Add(time.Millisecond))
 	}
 	for _, b := range bodies {
 		if e := c.DeliveredAs("STOMP-FRAME-012", fmt.Sprintf("each of %d messages is delivered once, in order", n), b); e.Body != b {
@@ -276,9 +277,9 @@ func clientOtherSplitCases() []conformance.Case {
 			Laws:     []string{"STOMP-FRAME-012"},
 			Versions: wire.AllVersions,
 			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
-				w := c.sendsForReceipt(p, nil)
+				w := sendsForReceipt(c, p, nil)
 				p.Send(w.receipt())
 				if told, seen := w.isTold(); !told {
 					c.Blocked("stomp/client/receipt/is-told", "%s", seen)
@@ -292,7 +293,7 @@ func clientOtherSplitCases() []conformance.Case {
 					if told, seen := w.isTold(); !told {
 						c.Stopped(conformance.Break{
 							Law: "STOMP-FRAME-012", Reason: sameInPieces, Expected: fmt.Sprintf("RECEIPT cut behind octet %d of %d is told", cut, len(f)), Seen: seen, Timed: true,
-							Symptom: c.unread(w.instead),
+							Symptom: c.Unread(w.instead),
 						})
 					}
 				}
@@ -303,15 +304,15 @@ func clientOtherSplitCases() []conformance.Case {
 			Title:    "CONNECTED in two packets is read the same, wherever it is cut",
 			Laws:     []string{"STOMP-FRAME-012"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				c.Connect() // in one piece, as the yardstick
 				began := time.Now()
 				for cut, more := 1, true; more && time.Since(began) < c.Deadline()/2; cut += 2 {
 					p, connect, o := c.Dial(nil)
-					f := connectedFrame(p, connect).Encode(p.Version)
+					f := driver.ConnectedFrame(p, connect).Encode(p.Version)
 					more = cut+2 < len(f)
 					inPieces(p, f[:cut], f[cut:])
-					c.succeeds(o, "STOMP-FRAME-012", fmt.Sprintf("%s: CONNECTED cut behind octet %d", sameInPieces, cut))
+					succeeds(c, o, "STOMP-FRAME-012", fmt.Sprintf("%s: CONNECTED cut behind octet %d", sameInPieces, cut))
 					p.Close()
 				}
 			}),
@@ -321,26 +322,26 @@ func clientOtherSplitCases() []conformance.Case {
 			Title:    "an ERROR in several packets is read the same",
 			Laws:     []string{"STOMP-FRAME-012"},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{ErrorEvents}},
-			Run: runClient(func(c *clientT) {
+			Needs:    conformance.Needs{Options: []string{driver.ErrorEvents}},
+			Run: driver.Run(func(c *driver.T) {
 				whole := ""
 				for _, size := range []int{1 << 10, 1, 2, 7, 16} {
-					s := c.listening()
-					f := wire.NewFrame("ERROR", "message", "over and out", "content-type", "text/plain").Carrying("it is over").Encode(s.p.Version)
+					s := c.Listening()
+					f := wire.NewFrame("ERROR", "message", "over and out", "content-type", "text/plain").Carrying("it is over").Encode(s.Conn.Version)
 					var pieces [][]byte
 					for part := range slices.Chunk(f, size) {
 						pieces = append(pieces, part)
 					}
-					inPieces(s.p, pieces...)
+					inPieces(s.Conn, pieces...)
 					e := c.Await("error")
-					s.p.Close()
+					s.Conn.Close()
 					switch {
 					case whole == "" && e.Kind != "error":
 						c.Unsupported("the library shows no ERROR frame: %s", e)
 					case whole == "":
 						whole = likeness(e)
 					default:
-						c.equal(c.unread(misread(e, "error")), "STOMP-FRAME-012", fmt.Sprintf("%s: ERROR in packets of %d octets", sameInPieces, size), whole, likeness(e))
+						c.Matches(c.Unread(driver.Misread(e, "error")), "STOMP-FRAME-012", fmt.Sprintf("%s: ERROR in packets of %d octets", sameInPieces, size), whole, likeness(e))
 					}
 				}
 			}),
@@ -361,8 +362,8 @@ func inPieces(p *wire.Conn, pieces ...[]byte) {
 // again orders another SEND with a receipt from a library of which it is known whether it waits for one by itself.
 func (w *waiting) again(p *wire.Conn) *waiting {
 	c := w.c
-	next := &waiting{c: c, o: c.Order("send", fields{"destination": "/queue/a", "body": octets("x"), "text": true, "receipt": true}), waits: w.waits}
-	next.frame = next.o.leadsTo(p, "SEND")
+	next := &waiting{c: c, o: c.Order("send", driver.Fields{"destination": "/queue/a", "body": driver.Octets("x"), "text": true, "receipt": true}), waits: w.waits}
+	next.frame = next.o.LeadsTo(p, "SEND")
 	next.id = next.frame.Get("receipt")
 	if !next.waits {
 		next.o.Done()

@@ -6,16 +6,15 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 var (
-	connectsAnyway  = misbehaves(conformance.SymptomAccepted, "CONNECTED", "Reports a session although CONNECT was answered with ERROR")
-	connectsOnClose = misbehaves(conformance.SymptomAccepted, "CONNECTED", "Reports a session although the connection ended before CONNECTED").After(connectsAnyway)
+	connectsAnyway  = driver.Misbehaves(conformance.SymptomAccepted, "CONNECTED", "Reports a session although CONNECT was answered with ERROR")
+	connectsOnClose = driver.Misbehaves(conformance.SymptomAccepted, "CONNECTED", "Reports a session although the connection ended before CONNECTED").After(connectsAnyway)
 )
-
-const bareConnected = "a CONNECTED without optional headers"
 
 func clientConnectCases() []conformance.Case {
 	return []conformance.Case{
@@ -24,11 +23,11 @@ func clientConnectCases() []conformance.Case {
 			Title:    "CONNECT, answered with CONNECTED, is a session to the user",
 			Laws:     []string{"STOMP-CONNECT-018"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p, f, o := c.Dial(nil)
-				c.needsOffer(f)
-				p.Send(connectedFrame(p, f))
-				c.succeeds(o, "STOMP-CONNECT-018", "a client that is answered with CONNECTED is connected")
+				c.NeedsOffer(f)
+				p.Send(driver.ConnectedFrame(p, f))
+				succeeds(c, o, "STOMP-CONNECT-018", "a client that is answered with CONNECTED is connected")
 			}),
 		},
 		{
@@ -36,12 +35,12 @@ func clientConnectCases() []conformance.Case {
 			Title:    "the first frame is CONNECT with accept-version and host",
 			Laws:     []string{"STOMP-CONNECT-001"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				_, f, _ := c.Dial(nil)
-				c.needsOffer(f)
+				c.NeedsOffer(f)
 				for _, name := range []string{"accept-version", "host"} {
 					v, ok := f.Lookup(name)
-					c.holds(ok && v != "", monitor.Omits("CONNECT", name),
+					c.Holds(ok && v != "", monitor.Omits("CONNECT", name),
 						"STOMP-CONNECT-001", "CONNECT of 1.1 and 1.2 carries accept-version and host", name, f.String())
 				}
 			}),
@@ -50,9 +49,9 @@ func clientConnectCases() []conformance.Case {
 			ID:    "stomp/client/connect/command-by-default",
 			Title: "a client that is not told otherwise sends CONNECT, not STOMP",
 			Laws:  []string{"STOMP-CONNECT-006"},
-			Run: runClient(func(c *clientT) {
-				_, f, _ := c.Dial(fields{"version": "default"})
-				c.equal(misbehaves(conformance.SymptomUnexpected, "STOMP", "Connects with the STOMP command by default, which 1.0 servers do not know"),
+			Run: driver.Run(func(c *driver.T) {
+				_, f, _ := c.Dial(driver.Fields{"version": "default"})
+				c.Matches(driver.Misbehaves(conformance.SymptomUnexpected, "STOMP", "Connects with the STOMP command by default, which 1.0 servers do not know"),
 					"STOMP-CONNECT-006", "CONNECT is understood by servers of every version", "CONNECT", f.Command)
 			}),
 		},
@@ -61,11 +60,11 @@ func clientConnectCases() []conformance.Case {
 			Title:    "CONNECT asks for no receipt",
 			Laws:     []string{"STOMP-CONNECT-003"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				_, f, _ := c.Dial(nil)
-				c.needsOffer(f)
+				c.NeedsOffer(f)
 				v, ok := f.Lookup("receipt")
-				c.holds(!ok, monitor.AsksOnConnect,
+				c.Holds(!ok, monitor.AsksOnConnect,
 					"STOMP-CONNECT-003", "only frames other than CONNECT may ask for a receipt", "no receipt header", fmt.Sprintf("receipt:%q", v))
 			}),
 		},
@@ -73,8 +72,8 @@ func clientConnectCases() []conformance.Case {
 			ID:    "stomp/client/connect/accept-version-increases",
 			Title: "accept-version is a comma-separated list in increasing order",
 			Laws:  []string{"STOMP-NEGOTIATE-001"},
-			Run: runClient(func(c *clientT) {
-				_, f, _ := c.Dial(fields{"version": "default"})
+			Run: driver.Run(func(c *driver.T) {
+				_, f, _ := c.Dial(driver.Fields{"version": "default"})
 				v, ok := f.Lookup("accept-version")
 				if !ok {
 					c.Unsupported("the client offers 1.0 by sending no accept-version")
@@ -85,7 +84,7 @@ func clientConnectCases() []conformance.Case {
 				if bad {
 					s = monitor.MalformedVersions
 				}
-				c.holds(!bad && strictlyIncreasing(list), s, "STOMP-NEGOTIATE-001",
+				c.Holds(!bad && strictlyIncreasing(list), s, "STOMP-NEGOTIATE-001",
 					"accept-version lists versions in increasing order, without spaces", "1.0,1.1,1.2 or a part of it", fmt.Sprintf("%q", v))
 			}),
 		},
@@ -94,8 +93,8 @@ func clientConnectCases() []conformance.Case {
 			Title:    "a client whose user chooses a version offers that one",
 			Laws:     []string{"STOMP-NEGOTIATE-001"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{ChoiceOfVersion}},
-			Run: runClient(func(c *clientT) {
+			Needs:    conformance.Needs{Options: []string{driver.ChoiceOfVersion}},
+			Run: driver.Run(func(c *driver.T) {
 				_, f, _ := c.Dial(nil)
 				c.Step()
 				if v := f.Get("accept-version"); v != c.Version() {
@@ -108,10 +107,10 @@ func clientConnectCases() []conformance.Case {
 			Title:    "login and passcode are sent when the user gives them, as they are",
 			Laws:     []string{"STOMP-CONNECT-002", "STOMP-ESC-007"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				// A colon and a backslash stay as they are: the headers of CONNECT are not escaped.
-				_, f, _ := c.Dial(fields{"login": `user:one`, "passcode": `p\:c`})
-				c.needsOffer(f)
+				_, f, _ := c.Dial(driver.Fields{"login": `user:one`, "passcode": `p\:c`})
+				c.NeedsOffer(f)
 				for name, want := range map[string]string{"login": `user:one`, "passcode": `p\:c`} {
 					got, ok := f.Lookup(name)
 					if !ok {
@@ -125,10 +124,10 @@ func clientConnectCases() []conformance.Case {
 					}
 					s := monitor.Directed("sent", monitor.CompareText(monitor.HeaderValues, want, got))
 					if s.Kind == conformance.SymptomEscapedTwice {
-						s = misbehaves(s.Kind, "CONNECT", "Escapes the headers of CONNECT, which changes logins and passcodes")
+						s = driver.Misbehaves(s.Kind, "CONNECT", "Escapes the headers of CONNECT, which changes logins and passcodes")
 					}
 					s.Evidence = name + ":"
-					c.equal(s, law, "CONNECT is not escaped, so that a server of any version can read it", want, got)
+					c.Matches(s, law, "CONNECT is not escaped, so that a server of any version can read it", want, got)
 				}
 			}),
 		},
@@ -137,11 +136,11 @@ func clientConnectCases() []conformance.Case {
 			Title:    "a heart-beat header is two numbers and a comma",
 			Laws:     []string{"STOMP-HEARTBEAT-001"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
-				_, f, _ := c.Dial(fields{"beats": []int{1000, 2000}})
-				c.needsOffer(f)
+			Run: driver.Run(func(c *driver.T) {
+				_, f, _ := c.Dial(driver.Fields{"beats": []int{1000, 2000}})
+				c.NeedsOffer(f)
 				v, ok := f.Lookup("heart-beat")
-				c.holds(!ok || monitor.BeatSyntax.MatchString(v), monitor.OffersBadBeats, "STOMP-HEARTBEAT-001",
+				c.Holds(!ok || monitor.BeatSyntax.MatchString(v), monitor.OffersBadBeats, "STOMP-HEARTBEAT-001",
 					"a heart-beat header is two non-negative integers and a comma", "digits,digits", fmt.Sprintf("%q", v))
 			}),
 		},
@@ -150,26 +149,26 @@ func clientConnectCases() []conformance.Case {
 			Title:    "a client that offers several versions speaks the one that the broker chose",
 			Laws:     []string{"STOMP-NEGOTIATE-009"},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{OwnHeaders}},
-			Run: runClient(func(c *clientT) {
-				p, f, o := c.Dial(fields{"version": "default"})
-				c.needsOffer(f)
+			Needs:    conformance.Needs{Options: []string{driver.OwnHeaders}},
+			Run: driver.Run(func(c *driver.T) {
+				p, f, o := c.Dial(driver.Fields{"version": "default"})
+				c.NeedsOffer(f)
 				if !strings.Contains(f.Get("accept-version"), ",") {
 					c.Unsupported("the client offers one version only: accept-version %q", f.Get("accept-version"))
 				}
 				p.Receipts = true
-				p.Send(connectedFrame(p, f))
-				c.meets("a CONNECTED that chooses among the versions it offered")
-				c.succeeds(o, "STOMP-NEGOTIATE-009", "the broker chooses among the versions offered")
-				c.Do("send", fields{"destination": "/queue/a", "headers": map[string]string{"x-colon": "a:b"}, "body": octets("x"), "text": true})
-				sent := c.takes(p, "STOMP-NEGOTIATE-009", "a session in the chosen version works", "SEND")
+				p.Send(driver.ConnectedFrame(p, f))
+				c.Meets("a CONNECTED that chooses among the versions it offered")
+				succeeds(c, o, "STOMP-NEGOTIATE-009", "the broker chooses among the versions offered")
+				c.Do("send", driver.Fields{"destination": "/queue/a", "headers": map[string]string{"x-colon": "a:b"}, "body": driver.Octets("x"), "text": true})
+				sent := c.Takes(p, "STOMP-NEGOTIATE-009", "a session in the chosen version works", "SEND")
 				want := `x-colon:a\cb`
 				if c.Version() == "1.0" {
 					want = "x-colon:a:b"
 				}
-				s := misbehaves(conformance.SymptomChanged, "version", "Does not escape headers by the version that the server chose")
+				s := driver.Misbehaves(conformance.SymptomChanged, "version", "Does not escape headers by the version that the server chose")
 				s.Evidence = "x-colon:"
-				c.holds(strings.Contains(string(sent.Raw), "\n"+want+"\n"), s.After(c.sentHeader(sent, "x-colon", "a:b"), monitor.SendsCRLF), "STOMP-NEGOTIATE-009",
+				c.Holds(strings.Contains(string(sent.Raw), "\n"+want+"\n"), s.After(c.SentHeader(sent, "x-colon", "a:b"), monitor.SendsCRLF), "STOMP-NEGOTIATE-009",
 					"after CONNECTED the rules of the version chosen hold, escaping among them", want, conformance.EscapeMax(sent.Raw, 200))
 			}),
 		},
@@ -178,12 +177,12 @@ func clientConnectCases() []conformance.Case {
 			Title:    "CONNECT answered with ERROR is no session",
 			Laws:     []string{"STOMP-CONNECT-018"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p, f, o := c.Dial(nil)
-				c.needsOffer(f)
+				c.NeedsOffer(f)
 				p.Send(wire.NewFrame("ERROR", "message", "login failed").Carrying("who are you"))
 				p.Close()
-				c.fails(o, connectsAnyway, "STOMP-CONNECT-018", "a refused connection is no session")
+				fails(c, o, connectsAnyway, "STOMP-CONNECT-018", "a refused connection is no session")
 			}),
 		},
 		{
@@ -191,11 +190,11 @@ func clientConnectCases() []conformance.Case {
 			Title:    "a connection that ends before CONNECTED is no session",
 			Laws:     []string{"STOMP-CONNECT-018"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p, f, o := c.Dial(nil)
-				c.needsOffer(f)
+				c.NeedsOffer(f)
 				p.Close()
-				c.fails(o, connectsOnClose, "STOMP-CONNECT-018", "without CONNECTED there is no session")
+				fails(c, o, connectsOnClose, "STOMP-CONNECT-018", "without CONNECTED there is no session")
 			}),
 		},
 		{
@@ -203,10 +202,10 @@ func clientConnectCases() []conformance.Case {
 			Title:    "no frame is sent before CONNECTED has come",
 			Laws:     []string{"STOMP-CONNECT-019"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p, f, _ := c.Dial(nil)
-				c.needsOffer(f)
-				c.quiet(p, monitor.SendsEarly, "STOMP-CONNECT-019", "a client waits for CONNECTED before it sends another frame", wire.AnyFrame)
+				c.NeedsOffer(f)
+				c.Quiet(p, monitor.SendsEarly, "STOMP-CONNECT-019", "a client waits for CONNECTED before it sends another frame", wire.AnyFrame)
 			}),
 		},
 		{
@@ -214,9 +213,9 @@ func clientConnectCases() []conformance.Case {
 			Title:    "headers of CONNECTED that the client does not know are passed over",
 			Laws:     []string{"STOMP-HDR-012"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
-				c.opens("STOMP-HDR-012", "a server may add headers of its own to CONNECTED", "a session whose CONNECTED had more headers works", func(p *wire.Conn, f *wire.Frame) {
-					p.Send(connectedFrame(p, f, "x-server", "1", "x-empty", "", "user-name", "assay"))
+			Run: driver.Run(func(c *driver.T) {
+				opens(c, "STOMP-HDR-012", "a server may add headers of its own to CONNECTED", "a session whose CONNECTED had more headers works", func(p *wire.Conn, f *wire.Frame) {
+					p.Send(driver.ConnectedFrame(p, f, "x-server", "1", "x-empty", "", "user-name", "assay"))
 				})
 			}),
 		},
@@ -225,9 +224,9 @@ func clientConnectCases() []conformance.Case {
 			Title:    "CONNECTED with a version, or in 1.0 a session, and nothing else is enough",
 			Laws:     []string{"STOMP-CONNECT-018"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				c.meets(bareConnected)
-				c.opens("STOMP-CONNECT-018", "the version is all that CONNECTED must have, and in 1.0 a session", "a session with a bare CONNECTED works", func(p *wire.Conn, f *wire.Frame) {
+			Run: driver.Run(func(c *driver.T) {
+				c.Meets(driver.BareConnected)
+				opens(c, "STOMP-CONNECT-018", "the version is all that CONNECTED must have, and in 1.0 a session", "a session with a bare CONNECTED works", func(p *wire.Conn, f *wire.Frame) {
 					// The 1.0 text shows a session header and does not say that it may be left out.
 					bare := wire.NewFrame("CONNECTED", "session", "s")
 					if c.Version() != "1.0" {
@@ -242,10 +241,10 @@ func clientConnectCases() []conformance.Case {
 			Title:    "header values of CONNECTED may hold colons and backslashes as they are",
 			Laws:     []string{"STOMP-ESC-007"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				c.meets("a CONNECTED with a colon and a backslash in a header")
-				c.opens("STOMP-ESC-007", "CONNECTED is not escaped: a backslash and a colon in it are data", "a session with such a CONNECTED works", func(p *wire.Conn, f *wire.Frame) {
-					p.Send(connectedFrame(p, f, "session", `ID:host-1:2\q`))
+			Run: driver.Run(func(c *driver.T) {
+				c.Meets("a CONNECTED with a colon and a backslash in a header")
+				opens(c, "STOMP-ESC-007", "CONNECTED is not escaped: a backslash and a colon in it are data", "a session with such a CONNECTED works", func(p *wire.Conn, f *wire.Frame) {
+					p.Send(driver.ConnectedFrame(p, f, "session", `ID:host-1:2\q`))
 				})
 			}),
 		},
@@ -254,9 +253,9 @@ func clientConnectCases() []conformance.Case {
 			Title:    "EOLs after CONNECTED are no frames",
 			Laws:     []string{"STOMP-FRAME-010"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				c.opens("STOMP-FRAME-010", "any number of EOLs may follow the NUL of a frame", "a session with EOLs behind CONNECTED works", func(p *wire.Conn, f *wire.Frame) {
-					p.Raw(append(connectedFrame(p, f).Encode(p.Version), "\n\n\n\n"...))
+			Run: driver.Run(func(c *driver.T) {
+				opens(c, "STOMP-FRAME-010", "any number of EOLs may follow the NUL of a frame", "a session with EOLs behind CONNECTED works", func(p *wire.Conn, f *wire.Frame) {
+					p.Raw(append(driver.ConnectedFrame(p, f).Encode(p.Version), "\n\n\n\n"...))
 				})
 			}),
 		},
@@ -265,10 +264,10 @@ func clientConnectCases() []conformance.Case {
 			Title:    "EOLs before the first frame of the broker",
 			Laws:     []string{"STOMP-FRAME-010"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p, f, o := c.Dial(nil)
-				c.needsOffer(f)
-				p.Raw(append([]byte("\n\n"), connectedFrame(p, f).Encode(p.Version)...))
+				c.NeedsOffer(f)
+				p.Raw(append([]byte("\n\n"), driver.ConnectedFrame(p, f).Encode(p.Version)...))
 				r, err := o.Try()
 				seen := "connected"
 				if err != nil || r.Error != "" {
@@ -283,9 +282,9 @@ func clientConnectCases() []conformance.Case {
 			Title:    "CONNECTED that comes octet by octet is CONNECTED",
 			Laws:     []string{"STOMP-FRAME-012"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				c.opens("STOMP-FRAME-012", "where a stream is cut into packets makes no difference", "a session whose CONNECTED came in pieces works", func(p *wire.Conn, f *wire.Frame) {
-					for _, b := range connectedFrame(p, f).Encode(p.Version) {
+			Run: driver.Run(func(c *driver.T) {
+				opens(c, "STOMP-FRAME-012", "where a stream is cut into packets makes no difference", "a session whose CONNECTED came in pieces works", func(p *wire.Conn, f *wire.Frame) {
+					for _, b := range driver.ConnectedFrame(p, f).Encode(p.Version) {
 						p.Raw([]byte{b})
 					}
 				})
@@ -304,33 +303,26 @@ func strictlyIncreasing(versions []string) bool {
 	return true
 }
 
-// needsOffer ends the case as unsupported when the client does not offer the case's version.
-func (c *clientT) needsOffer(connect *wire.Frame) {
-	if v := c.Version(); v != "" && !offers(connect, v) {
-		c.Unsupported("the client does not offer %s: accept-version %q", v, connect.Get("accept-version"))
-	}
-}
-
 // opens answers a CONNECT in a way of its own; the session must be one, and work.
-func (c *clientT) opens(law, reason, works string, answer func(p *wire.Conn, connect *wire.Frame)) {
+func opens(c *driver.T, law, reason, works string, answer func(p *wire.Conn, connect *wire.Frame)) {
 	p, f, o := c.Dial(nil)
-	c.needsOffer(f)
+	c.NeedsOffer(f)
 	p.Receipts = true
 	answer(p, f)
-	c.succeeds(o, law, reason)
-	c.worksFromTheStart(p, law, works)
+	succeeds(c, o, law, reason)
+	worksFromTheStart(c, p, law, works)
 }
 
 // succeeds waits for the report of an order that the library must manage.
-func (c *clientT) succeeds(o *order, law, reason string) report {
+func succeeds(c *driver.T, o *driver.Order, law, reason string) driver.Report {
 	c.Step()
 	r, err := o.Try()
 	switch {
 	case err != nil:
-		c.Stopped(conformance.Break{Law: law, Reason: reason, Expected: o.text + " succeeds", Seen: err.Error(), Timed: hangs(err), Symptom: c.unread(failure(err))})
+		c.Stopped(conformance.Break{Law: law, Reason: reason, Expected: o.Text + " succeeds", Seen: err.Error(), Timed: driver.Hangs(err), Symptom: c.Unread(driver.Failure(err))})
 	case r.Error != "":
 		c.Stopped(conformance.Break{
-			Law: law, Reason: reason, Expected: o.text + " succeeds", Seen: "the library fails: " + r.Error, Timed: time.Since(o.sent) >= o.wait, Symptom: c.unread(failure(nil)),
+			Law: law, Reason: reason, Expected: o.Text + " succeeds", Seen: "the library fails: " + r.Error, Timed: time.Since(o.Sent) >= o.Wait, Symptom: c.Unread(driver.Failure(nil)),
 		})
 	}
 	return r
@@ -338,29 +330,31 @@ func (c *clientT) succeeds(o *order, law, reason string) report {
 
 // fails waits for the report of an order that the library must not say to have managed. That it ends or hangs
 // is noted: it does not claim what is not.
-func (c *clientT) fails(o *order, s symptom, law, reason string) {
+func fails(c *driver.T, o *driver.Order, s driver.Symptom, law, reason string) {
 	c.Step()
 	r, err := o.Try()
 	switch {
 	case err != nil:
 		c.Note("instead of an error", "%v", err)
 	case r.Error == "":
-		c.Broken(conformance.Break{Law: law, Reason: reason, Expected: o.text + " fails", Seen: "the library says that it succeeded", Symptom: s})
+		c.Broken(conformance.Break{Law: law, Reason: reason, Expected: o.Text + " fails", Seen: "the library says that it succeeded", Symptom: s})
 	default:
 		c.Note("error", "%s", r.Error)
 	}
 }
 
-// works checks that a session carries a message in each direction.
-func (c *clientT) works(p *wire.Conn, law, reason string) { c.Subscribe(p, "auto").works(law, reason) }
-
-// worksFromTheStart is works for a new session, in which a failure to subscribe breaks law too. With heart-beats it could be a
-// timeout that this machine caused.
-func (c *clientT) worksFromTheStart(p *wire.Conn, law, reason string) {
-	c.subscribeUnder(law, p, fmt.Sprintf("s%d", c.numbered), "auto").works(law, reason)
+// sessionWorks checks that a session carries a message in each direction.
+func sessionWorks(c *driver.T, p *wire.Conn, law, reason string) {
+	works(c.Subscribe(p, "auto"), law, reason)
 }
 
-func (s *subscription) works(law, reason string) {
+// worksFromTheStart is sessionWorks for a new session, in which a failure to subscribe breaks law too. With heart-beats it could be a
+// timeout that this machine caused.
+func worksFromTheStart(c *driver.T, p *wire.Conn, law, reason string) {
+	works(c.SubscribeUnder(law, p, fmt.Sprintf("s%d", c.Numbered), "auto"), law, reason)
+}
+
+func works(s *driver.Subscription, law, reason string) {
 	s.Deliver("works")
-	s.c.DeliveredAs(law, reason, "works")
+	s.Client.DeliveredAs(law, reason, "works")
 }

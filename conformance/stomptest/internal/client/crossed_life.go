@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -12,34 +13,34 @@ import (
 type sign struct {
 	name, what string
 	versions   []string
-	symptom    symptom
+	symptom    driver.Symptom
 	// prepare returns what gives the i-th of n signs. The last one must leave no frame unfinished.
-	prepare func(s *subscription, n int) func(i int)
+	prepare func(s *driver.Subscription, n int) func(i int)
 }
 
 var signs = []sign{
 	{"eol", "EOLs", wire.Since11, ignoresBeats, beatsWith("\n")},
 	{"crlf", "CR LF", wire.Only12, ignoresCRLF, beatsWith("\r\n")},
-	{"message", "MESSAGE frames", wire.Since11, ignoresFrames, func(s *subscription, _ int) func(int) {
+	{"message", "MESSAGE frames", wire.Since11, ignoresFrames, func(s *driver.Subscription, _ int) func(int) {
 		return func(i int) { s.Deliver(fmt.Sprintf("in place of beat %d", i)) }
 	}},
-	{"receipt", "RECEIPT frames", wire.Since11, ignoresLife("RECEIPT frames").After(ignoresBeats, ignoresFrames), (*subscription).confirmsSends},
+	{"receipt", "RECEIPT frames", wire.Since11, ignoresLife("RECEIPT frames").After(ignoresBeats, ignoresFrames), confirmsSends},
 	{"part-of-head", "parts of a frame's headers", wire.Since11, ignoresParts, trickles(func(frame string) int { return 0 })},
 	{"part-of-body", "parts of a frame's body", wire.Since11, ignoresParts, trickles(func(frame string) int { return len(frame) - len(trickledBody) })},
 }
 
 const trickledBody = "a-body-with-more-octets-than-there-are-signs"
 
-func beatsWith(eol string) func(*subscription, int) func(int) {
-	return func(s *subscription, _ int) func(int) {
-		return func(int) { s.p.RawString(eol) }
+func beatsWith(eol string) func(*driver.Subscription, int) func(int) {
+	return func(s *driver.Subscription, _ int) func(int) {
+		return func(int) { s.Conn.RawString(eol) }
 	}
 }
 
 // trickles sends a MESSAGE octet by octet from an offset on, and the rest with the last sign.
-func trickles(from func(frame string) int) func(*subscription, int) func(int) {
-	return func(s *subscription, n int) func(int) {
-		frame := string(s.MessageFrame(trickledBody).Encode(s.p.Version))
+func trickles(from func(frame string) int) func(*driver.Subscription, int) func(int) {
+	return func(s *driver.Subscription, n int) func(int) {
+		frame := string(s.MessageFrame(trickledBody).Encode(s.Conn.Version))
 		written, end := 0, from(frame)
 		return func(i int) {
 			end++
@@ -50,20 +51,20 @@ func trickles(from func(frame string) int) func(*subscription, int) func(int) {
 			if i == n-1 {
 				end = len(frame)
 			}
-			s.p.RawString(frame[written:end])
+			s.Conn.RawString(frame[written:end])
 			written = end
 		}
 	}
 }
 
 // confirmsSends returns what has the client ask for a RECEIPT, which the broker gives at once.
-func (s *subscription) confirmsSends(int) func(int) {
-	c := s.c
-	if !c.Has(wire.Receipts) && !c.Has(OwnHeaders) {
+func confirmsSends(s *driver.Subscription, _ int) func(int) {
+	c := s.Client
+	if !c.Has(wire.Receipts) && !c.Has(driver.OwnHeaders) {
 		c.Unsupported("a user can ask for a receipt neither by the library's call nor by a header")
 	}
 	ask := func(i int) (confirmed bool) {
-		order := fields{"destination": "/queue/a", "body": octets("x"), "text": true, "receipt": true}
+		order := driver.Fields{"destination": "/queue/a", "body": driver.Octets("x"), "text": true, "receipt": true}
 		if !c.Has(wire.Receipts) {
 			order["receipt"], order["headers"] = false, map[string]string{"receipt": fmt.Sprint("sign-", i)}
 		}
@@ -71,14 +72,14 @@ func (s *subscription) confirmsSends(int) func(int) {
 		if err != nil || r.Error != "" {
 			return false
 		}
-		f := s.p.Await(wire.Is("SEND"), c.Timing().Reply).Frame
-		return f != nil && headerNamed(f, "receipt")
+		f := s.Conn.Await(wire.Is("SEND"), c.Timing().Reply).Frame
+		return f != nil && driver.HeaderNamed(f, "receipt")
 	}
 	// The control: a library that cannot read a RECEIPT, or expects none, does not time the server out.
 	if !ask(-1) {
 		c.Unsupported("the library sends no SEND that asks for a receipt")
 	}
-	if e := c.Next(c.beat() / 10); e.Kind != "none" && e.Kind != "receipt" || over(s.p) {
+	if e := c.Next(beat(c) / 10); e.Kind != "none" && e.Kind != "receipt" || driver.Over(s.Conn) {
 		c.Unsupported("the library does not go on after a RECEIPT: %s", e)
 	}
 	// One that fails later has ended the session, which the caller sees.
@@ -97,10 +98,10 @@ func crossedLifeCases() (cases []conformance.Case) {
 // once in each.
 const lifeIntervals = 5
 
-func (s sign) keepsAlive(c *clientT) {
+func (s sign) keepsAlive(c *driver.T) {
 	const perInterval = 2
-	n := c.beat()
-	sub := c.Subscribe(c.beating(0, n, ms(n)+",0"), "auto")
+	n := beat(c)
+	sub := c.Subscribe(beating(c, 0, n, driver.Millis(n)+",0"), "auto")
 	began, count := time.Now(), lifeIntervals*perInterval+1
 	give := s.prepare(sub, count)
 	for i := range count {
@@ -114,19 +115,19 @@ func (s sign) keepsAlive(c *clientT) {
 }
 
 // watch needs the session to last until a time.
-func (s sign) watch(sub *subscription, n time.Duration, began, until time.Time) {
-	c := sub.c
+func (s sign) watch(sub *driver.Subscription, n time.Duration, began, until time.Time) {
+	c := sub.Client
 	c.Step()
 	for first := true; first || time.Now().Before(until); first = false {
-		e := event{Kind: "none"}
-		if c.input.reader.Partial() {
+		e := driver.Event{Kind: "none"}
+		if c.Fed.Reader.Partial() {
 			// A blocking library may not return from half a frame.
-			sub.p.Ends(time.Until(until))
+			sub.Conn.Ends(time.Until(until))
 		} else {
 			e = c.Next(max(time.Until(until), time.Millisecond))
 		}
-		ended := e.Kind == "error" || e.Kind == "lost" || e.Over() || over(sub.p)
-		if silence := c.input.longestSilence(); silence > n {
+		ended := e.Kind == "error" || e.Kind == "lost" || e.Over() || driver.Over(sub.Conn)
+		if silence := c.Fed.LongestSilence(); silence > n {
 			c.Inconclusive("this machine let %v pass at a promise of %v", silence.Round(time.Millisecond), n)
 		}
 		switch after := time.Since(began); {
@@ -135,10 +136,10 @@ func (s sign) watch(sub *subscription, n time.Duration, began, until time.Time) 
 			// No interval has passed since the last frame, so it is the sign itself that the client fails at.
 			c.Stopped(conformance.Break{
 				Law: lifeLaw, Reason: aliveReason, Expected: "the session lasts", Seen: "ended with " + e.String(), Timed: true,
-				Symptom: c.unread(failure(nil)).After(timesOutEarly),
+				Symptom: c.Unread(driver.Failure(nil)).After(timesOutEarly),
 			})
 		default:
-			c.givenUp(s.symptom, lifeLaw, n, "with "+e.String(), after)
+			givenUp(c, s.symptom, lifeLaw, n, "with "+e.String(), after)
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -19,62 +20,62 @@ const (
 func crossedRequiredCases() []conformance.Case {
 	return []conformance.Case{
 		crossedCase("message-headers-repeated", "of each required header of a MESSAGE the first holds", wire.Since11,
-			[]string{repeatLaw}, nil, (*clientT).takesFirstOfMessage),
+			[]string{repeatLaw}, nil, takesFirstOfMessage),
 		crossedCase("message-headers-empty", "a MESSAGE with an empty destination, message-id or subscription", wire.Since11,
-			[]string{"STOMP-SUBSCRIBE-014"}, nil, func(c *clientT) {
-				c.tries(takesIncomplete, "STOMP-SUBSCRIBE-014", "a MESSAGE has destination, message-id and subscription", c.Broken,
+			[]string{"STOMP-SUBSCRIBE-014"}, nil, func(c *driver.T) {
+				tries(c, takesIncomplete, "STOMP-SUBSCRIBE-014", "a MESSAGE has destination, message-id and subscription", c.Broken,
 					emptied("destination"), emptied("message-id"), emptied("subscription"))
 			}),
 		crossedCase("receipt-id-absent-empty-repeated", "a RECEIPT whose first receipt-id is not the frame's confirms nothing", wire.AllVersions,
-			[]string{receiptLaw, repeatLaw}, []string{wire.Receipts}, (*clientT).needsReceiptID),
+			[]string{receiptLaw, repeatLaw}, []string{wire.Receipts}, needsReceiptID),
 		crossedCase("connected-headers-repeated", "of each header of a CONNECTED the first holds", wire.Since11,
-			[]string{repeatLaw}, nil, (*clientT).takesFirstOfConnected),
+			[]string{repeatLaw}, nil, takesFirstOfConnected),
 	}
 }
 
 // emptied is a MESSAGE in which a header has no value.
 func emptied(name string) deviant {
-	return framed("empty "+name, func(s *subscription) *wire.Frame { return s.MessageFrame("bad").Without(name).With(name, "") })
+	return framed("empty "+name, func(s *driver.Subscription) *wire.Frame { return s.MessageFrame("bad").Without(name).With(name, "") })
 }
 
-func (c *clientT) takesFirstOfMessage() {
-	s := c.listening()
+func takesFirstOfMessage(c *driver.T) {
+	s := c.Listening()
 	for _, name := range []string{"destination", "message-id", "subscription"} {
 		m := s.Deliver("repeats "+name, name, "older")
 		e := c.DeliveredAs(repeatLaw, firstHolds, "repeats "+name)
 		if _, shows := e.Headers[name]; shows {
-			c.showsOne(e, repeatLaw, firstHolds, name, m.Get(name))
+			showsOne(c, e, repeatLaw, firstHolds, name, m.Get(name))
 		}
 	}
 }
 
-func (c *clientT) needsReceiptID() {
+func needsReceiptID(c *driver.T) {
 	for i, head := range [][]string{nil, {"receipt-id", ""}, {"receipt-id", "another"}} {
 		p := c.Connect()
-		w := c.sendsForReceipt(p, fields{"body": octets(fmt.Sprint("n-", i))})
+		w := sendsForReceipt(c, p, driver.Fields{"body": driver.Octets(fmt.Sprint("n-", i))})
 		f := wire.NewFrame("RECEIPT", head...)
 		if f.Get("receipt-id") != "" && c.Version() != "1.0" {
 			p.Send(f.With("receipt-id", w.id))
-			w.untoldUnder(repeatLaw, c.unread(event{Kind: "message"}).After(confirmsEarly, confirmsAnother), firstHolds)
+			w.untoldUnder(repeatLaw, c.Unread(driver.Event{Kind: "message"}).After(driver.ConfirmsEarly, confirmsAnother), firstHolds)
 		} else {
 			p.Send(f)
 			w.untold(confirmsAnother, "a RECEIPT confirms the frame that it names, and no other")
 		}
 		// An invalid RECEIPT may have ended the process, or left the library waiting.
-		if !c.startsAgain() {
+		if !c.StartsAgain() {
 			return
 		}
 	}
 }
 
-func (c *clientT) takesFirstOfConnected() {
+func takesFirstOfConnected(c *driver.T) {
 	p, connect, o := c.Dial(nil)
-	c.needsOffer(connect)
+	c.NeedsOffer(connect)
 	p.Receipts = true
 	other := wire.Since11[1-slices.Index(wire.Since11, p.Version)]
-	p.Send(connectedFrame(p, connect).With("version", other).With("session", "older").With("heart-beat", "1,1"))
-	if r := c.succeeds(o, repeatLaw, firstHolds); r.Release != "" {
-		c.equal(c.unread(event{Kind: "message"}), repeatLaw, firstHolds, p.Version, r.Release)
+	p.Send(driver.ConnectedFrame(p, connect).With("version", other).With("session", "older").With("heart-beat", "1,1"))
+	if r := succeeds(c, o, repeatLaw, firstHolds); r.Release != "" {
+		c.Matches(c.Unread(driver.Event{Kind: "message"}), repeatLaw, firstHolds, p.Version, r.Release)
 	}
-	c.worksFromTheStart(p, repeatLaw, firstHolds)
+	worksFromTheStart(c, p, repeatLaw, firstHolds)
 }

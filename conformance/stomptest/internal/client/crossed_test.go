@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 )
 
 // Each fault shows only where one kind of text or header meets one path.
@@ -35,7 +36,7 @@ func TestCrossedCasesFindPairs(t *testing.T) {
 		{"values-refused@1.2", "Does not escape headers that STOMP defines (id)", spoilt(inFrame("NACK", `\c`, ":"))},
 		{"values-of-subscriptions@1.2", "Rewrites sent header values that look like numbers", spoilt(inFrame("UNSUBSCRIBE", ":1e3\n", ":1000\n"))},
 		{"values-received@1.2", "Rewrites received header values that look like numbers", misreading(swap(":007\n", ":7\n"))},
-		{"values-received@1.1", "Misreads " + reinterpretedValue, misreading(swap("x-value:0\n", ""))},
+		{"values-received@1.1", "Misreads " + driver.ReinterpretedValue, misreading(swap("x-value:0\n", ""))},
 		{"values-of-error@1.2", "Trims whitespace from received header values", misreading(inFrame("ERROR", ":  a  \n", ":a\n"))},
 		{"bodies-received@1.0", "received bodies", misreading(swap("\n\nYQ==\x00", "\n\nyq==\x00"))},
 		{"message-headers-repeated@1.2", firstIgnored, lastWins("message-id")},

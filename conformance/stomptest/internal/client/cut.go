@@ -6,14 +6,15 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 const noWhole = "without its NUL there is no frame: a part of one is shown to nobody"
 
 // takesPart is the symptom of a client that takes the beginning of a frame for the frame. One parser reads them all.
-func takesPart(command string) symptom {
-	s := misbehaves(conformance.SymptomAccepted, "", "Accepts a frame that was cut off before its NUL")
+func takesPart(command string) driver.Symptom {
+	s := driver.Misbehaves(conformance.SymptomAccepted, "", "Accepts a frame that was cut off before its NUL")
 	if command == "MESSAGE" || command == "RECEIPT" {
 		s.Consequence = conformance.LosesData
 	}
@@ -27,11 +28,11 @@ func clientCutCases() []conformance.Case {
 			Title:    "a connection that ends inside CONNECTED is no session",
 			Laws:     []string{"STOMP-FRAME-001"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				c.everyCut(1, func(cut int, end func(*wire.Conn)) (of int, going bool) {
-					p, connect, o := c.Dial(fields{"wait": c.Timing().Reply / 2})
-					c.needsOffer(connect)
-					f := connectedFrame(p, connect).Encode(p.Version)
+			Run: driver.Run(func(c *driver.T) {
+				everyCut(c, 1, func(cut int, end func(*wire.Conn)) (of int, going bool) {
+					p, connect, o := c.Dial(driver.Fields{"wait": c.Timing().Reply / 2})
+					c.NeedsOffer(connect)
+					f := driver.ConnectedFrame(p, connect).Encode(p.Version)
 					p.Raw(f[:cut])
 					end(p)
 					r, err := o.Try()
@@ -44,7 +45,7 @@ func clientCutCases() []conformance.Case {
 					}
 					return len(f), err == nil
 				})
-				c.servesStill()
+				servesStill(c)
 			}),
 		},
 		{
@@ -52,14 +53,14 @@ func clientCutCases() []conformance.Case {
 			Title:    "a CONNECTED that never ends is no session",
 			Laws:     []string{"STOMP-FRAME-001"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				for i, cut := range []int{1, 2} {
-					p, connect, o := c.Dial(fields{"wait": c.Timing().Quiet * 2})
-					c.needsOffer(connect)
-					f := connectedFrame(p, connect).Encode(p.Version)
+					p, connect, o := c.Dial(driver.Fields{"wait": c.Timing().Quiet * 2})
+					c.NeedsOffer(connect)
+					f := driver.ConnectedFrame(p, connect).Encode(p.Version)
 					p.Raw(f[:len(f)-cut])
 					r, err := o.Try()
-					c.holds(err != nil || r.Error != "", takesPart("CONNECTED").After(connectsAnyway), "STOMP-FRAME-001", noWhole,
+					c.Holds(err != nil || r.Error != "", takesPart("CONNECTED").After(connectsAnyway), "STOMP-FRAME-001", noWhole,
 						fmt.Sprintf("no session of a CONNECTED that lacks its last %d octets", i+1), "the library says that it is connected")
 					if err != nil {
 						c.Note("instead of an error", "%v", err)
@@ -73,15 +74,17 @@ func clientCutCases() []conformance.Case {
 			Title:    "a connection that ends inside a MESSAGE without content-length",
 			Laws:     []string{"STOMP-FRAME-001"},
 			Versions: wire.AllVersions,
-			Run:      runClient(func(c *clientT) { c.cutMessages(shortFrame) }),
+			Run:      driver.Run(func(c *driver.T) { cutMessages(c, shortFrame) }),
 		},
 		{
 			ID:       "stomp/client/cut/counted-message",
 			Title:    "a connection that ends inside a MESSAGE with content-length",
 			Laws:     []string{"STOMP-FRAME-001"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				c.cutMessages(func(s *subscription) string { return string(s.MessageFrame("counted\nbody").Encode(s.p.Version)) })
+			Run: driver.Run(func(c *driver.T) {
+				cutMessages(c, func(s *driver.Subscription) string {
+					return string(s.MessageFrame("counted\nbody").Encode(s.Conn.Version))
+				})
 			}),
 		},
 		{
@@ -90,23 +93,23 @@ func clientCutCases() []conformance.Case {
 			Laws:     []string{"STOMP-FRAME-001"},
 			Versions: wire.AllVersions,
 			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
-			Run: runClient(func(c *clientT) {
-				c.everyCut(3, func(cut int, end func(*wire.Conn)) (of int, going bool) {
+			Run: driver.Run(func(c *driver.T) {
+				everyCut(c, 3, func(cut int, end func(*wire.Conn)) (of int, going bool) {
 					p := c.Connect()
-					w := c.sendsForReceipt(p, nil)
+					w := sendsForReceipt(c, p, nil)
 					f := w.receipt().Encode(p.Version)
 					p.Raw(f[:cut])
 					end(p)
 					where := fmt.Sprintf("no receipt of the first %d of %d octets of RECEIPT", cut, len(f))
 					if w.waits {
 						r, err := w.o.Try()
-						c.holds(err != nil || r.Error != "", takesPart("RECEIPT").After(confirmsEarly), "STOMP-FRAME-001", noWhole,
+						c.Holds(err != nil || r.Error != "", takesPart("RECEIPT").After(driver.ConfirmsEarly), "STOMP-FRAME-001", noWhole,
 							where, "the library says that the frame is confirmed")
 						return len(f), err == nil
 					}
-					return len(f), c.showsNo("receipt", where)
+					return len(f), showsNo(c, "receipt", where)
 				})
-				c.servesStill()
+				servesStill(c)
 			}),
 		},
 		{
@@ -115,15 +118,15 @@ func clientCutCases() []conformance.Case {
 			Laws:     []string{"STOMP-FRAME-001"},
 			Versions: wire.AllVersions,
 			Needs:    shownErrors,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				f := wire.NewFrame("ERROR", "message", "over").Carrying("it is over").Encode(c.Version())
-				c.everyCut(4, func(cut int, end func(*wire.Conn)) (of int, going bool) {
-					s := c.listening()
-					s.p.Raw(f[:cut])
-					end(s.p)
-					return len(f), c.showsNo("error", fmt.Sprintf("no ERROR of the first %d of %d octets", cut, len(f)))
+				everyCut(c, 4, func(cut int, end func(*wire.Conn)) (of int, going bool) {
+					s := c.Listening()
+					s.Conn.Raw(f[:cut])
+					end(s.Conn)
+					return len(f), showsNo(c, "error", fmt.Sprintf("no ERROR of the first %d of %d octets", cut, len(f)))
 				})
-				c.servesStill()
+				servesStill(c)
 			}),
 		},
 	}
@@ -132,7 +135,7 @@ func clientCutCases() []conformance.Case {
 // everyCut tries places to cut, stride octets apart and the last octet always, over sessions of one process: an
 // orderly end and a reset by turns. A slow client is tried at fewer. try tells how many octets there are, and whether
 // the client can go on.
-func (c *clientT) everyCut(stride int, try func(cut int, end func(*wire.Conn)) (of int, going bool)) {
+func everyCut(c *driver.T, stride int, try func(cut int, end func(*wire.Conn)) (of int, going bool)) {
 	began := time.Now()
 	for n, cut := 0, 1; ; n++ {
 		c.Step()
@@ -164,25 +167,25 @@ func (c *clientT) everyCut(stride int, try func(cut int, end func(*wire.Conn)) (
 }
 
 // cutMessages cuts a MESSAGE at every other octet, and before the last one.
-func (c *clientT) cutMessages(frame func(s *subscription) string) {
-	c.everyCut(2, func(cut int, end func(*wire.Conn)) (of int, going bool) {
-		s := c.listening()
+func cutMessages(c *driver.T, frame func(s *driver.Subscription) string) {
+	everyCut(c, 2, func(cut int, end func(*wire.Conn)) (of int, going bool) {
+		s := c.Listening()
 		f := fixed(frame)(s)
-		s.p.RawString(f[:cut])
-		end(s.p)
-		return len(f), c.showsNo("message", fmt.Sprintf("no message of the first %d of %d octets, %s", cut, len(f), wire.Quoted(f[max(0, cut-6):cut], 6)))
+		s.Conn.RawString(f[:cut])
+		end(s.Conn)
+		return len(f), showsNo(c, "message", fmt.Sprintf("no message of the first %d of %d octets, %s", cut, len(f), wire.Quoted(f[max(0, cut-6):cut], 6)))
 	})
-	c.servesStill()
+	servesStill(c)
 }
 
 // showsNo takes what the library shows of a session that was cut, up to its end, and needs none of it to be of that
 // kind. It tells whether the client can go on.
-func (c *clientT) showsNo(kind, expected string) bool {
+func showsNo(c *driver.T, kind, expected string) bool {
 	for range 8 {
-		e := c.Next(c.patience())
+		e := c.Next(c.CloseWait())
 		b := conformance.Break{Law: "STOMP-FRAME-001", Reason: noWhole, Expected: expected, Seen: e.String(), Symptom: takesPart(strings.ToUpper(kind))}
 		if kind == "receipt" {
-			b.Symptom = b.Symptom.After(confirmsEarly)
+			b.Symptom = b.Symptom.After(driver.ConfirmsEarly)
 		}
 		switch {
 		case e.Kind == kind && kind == "error":
@@ -201,17 +204,9 @@ func (c *clientT) showsNo(kind, expected string) bool {
 	return true
 }
 
-// patience is how long the end of a session is waited for: not long for a library that has no way to show it.
-func (c *clientT) patience() time.Duration {
-	if c.Has(ClosedEvents) {
-		return c.Timing().Quiet
-	}
-	return c.Timing().Quiet / 10
-}
-
 // servesStill opens one more session in the same process.
-func (c *clientT) servesStill() {
-	c.meets("a new session after one that ended inside a frame")
+func servesStill(c *driver.T) {
+	c.Meets("a new session after one that ended inside a frame")
 	p := c.Connect()
 	s := c.Subscribe(p, "auto")
 	s.Deliver("behind the cuts")

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -32,8 +33,8 @@ func clientDecodeBodyCases() []conformance.Case {
 			Title:    "text bodies, also in UTF-8, are delivered as they are",
 			Laws:     []string{"STOMP-BODY-014"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				c.conveys("STOMP-BODY-014", opaque, "text/plain", "hello", "größe 日本語 😀", "e\u0301", "\ufeffa", "\U0010ffff", c.repeated("long ", 4000))
+			Run: driver.Run(func(c *driver.T) {
+				conveys(c, "STOMP-BODY-014", opaque, "text/plain", "hello", "größe 日本語 😀", "e\u0301", "\ufeffa", "\U0010ffff", c.Repeated("long ", 4000))
 			}),
 		},
 		{
@@ -41,10 +42,10 @@ func clientDecodeBodyCases() []conformance.Case {
 			Title:    "bodies of any octets are delivered as they are",
 			Laws:     []string{"STOMP-BODY-014"},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{Binary}},
-			Run: runClient(func(c *clientT) {
+			Needs:    conformance.Needs{Options: []string{driver.Binary}},
+			Run: driver.Run(func(c *driver.T) {
 				up, down := octetRange(1)
-				c.conveys("STOMP-BODY-014", opaque, "application/octet-stream", up, down, "a\xc0\xaf", "\xed\xa0\x80", "\xe4\xb8", "\xff\xfe\xfd")
+				conveys(c, "STOMP-BODY-014", opaque, "application/octet-stream", up, down, "a\xc0\xaf", "\xed\xa0\x80", "\xe4\xb8", "\xff\xfe\xfd")
 			}),
 		},
 		{
@@ -52,9 +53,9 @@ func clientDecodeBodyCases() []conformance.Case {
 			Title:    "a body without content-type is a binary blob",
 			Laws:     []string{"STOMP-HDR-015"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{Binary}},
-			Run: runClient(func(c *clientT) {
-				s := c.listening()
+			Needs:    conformance.Needs{Options: []string{driver.Binary}},
+			Run: driver.Run(func(c *driver.T) {
+				s := c.Listening()
 				for _, body := range []string{"\xff\xfe\x00", "\x00\x80", "\xe4\xb8"} {
 					s.Deliver(body)
 					c.DeliveredAs("STOMP-HDR-015", "without a content-type the body is opaque octets, not text", body)
@@ -66,8 +67,8 @@ func clientDecodeBodyCases() []conformance.Case {
 			Title:    "line ends and spaces of a body are data",
 			Laws:     []string{"STOMP-BODY-014"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				c.conveys("STOMP-BODY-014", "EOLs and spaces of a body are neither converted nor trimmed", "text/plain",
+			Run: driver.Run(func(c *driver.T) {
+				conveys(c, "STOMP-BODY-014", "EOLs and spaces of a body are neither converted nor trimmed", "text/plain",
 					"a\r\n\r\nb", "a\r\nb", "\na", "\n\na", "\r\na", "a\n", "a\r\n", "\n", "\n\n\n", "a\rb", "\r", " a ", "\ta\t", "a\n\n")
 			}),
 		},
@@ -76,8 +77,8 @@ func clientDecodeBodyCases() []conformance.Case {
 			Title:    "a body holds no escapes",
 			Laws:     []string{"STOMP-BODY-014"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				c.conveys("STOMP-BODY-014", "a body is not unescaped", "text/plain", `a\cb\n\\ \t:\`, `\`, `\r\n`, `{"a":"\\n"}`)
+			Run: driver.Run(func(c *driver.T) {
+				conveys(c, "STOMP-BODY-014", "a body is not unescaped", "text/plain", `a\cb\n\\ \t:\`, `\`, `\r\n`, `{"a":"\\n"}`)
 			}),
 		},
 		{
@@ -85,9 +86,9 @@ func clientDecodeBodyCases() []conformance.Case {
 			Title:    "a body that looks like a frame is a body",
 			Laws:     []string{"STOMP-BODY-014"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				c.meets("a MESSAGE whose body looks like a frame")
-				c.conveys("STOMP-BODY-014", "what looks like a frame in a body is data", "text/plain",
+			Run: driver.Run(func(c *driver.T) {
+				c.Meets("a MESSAGE whose body looks like a frame")
+				conveys(c, "STOMP-BODY-014", "what looks like a frame in a body is data", "text/plain",
 					"MESSAGE\ndestination:/x\nmessage-id:1\n\nbody", "ERROR\n\n", "content-length:3\n\nabc", "\nRECEIPT\nreceipt-id:1\n\n")
 			}),
 		},
@@ -96,10 +97,10 @@ func clientDecodeBodyCases() []conformance.Case {
 			Title:    "a counted body may hold whole frames",
 			Laws:     []string{"STOMP-BODY-003"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				const reason = "exactly the counted octets are the body, whatever they look like"
-				s := c.listening()
-				body := "outer\x00\n" + s.raw("", "inner") + "\nERROR\nmessage:inner\n\n\x00"
+				s := c.Listening()
+				body := "outer\x00\n" + raw(s, "", "inner") + "\nERROR\nmessage:inner\n\n\x00"
 				s.Deliver(body)
 				c.DeliveredAs("STOMP-BODY-003", reason, body)
 				s.Deliver("behind")
@@ -111,11 +112,11 @@ func clientDecodeBodyCases() []conformance.Case {
 			Title:    "a body of 1 MiB is delivered whole",
 			Laws:     []string{"STOMP-BODY-014"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				s := c.listening()
+			Run: driver.Run(func(c *driver.T) {
+				s := c.Listening()
 				body := strings.Repeat("0123456789abcde\n", 1<<16)
-				if e, ok := c.bears("STOMP-BODY-014", "a body of 1 MiB", s.MessageFrame(body), s); ok {
-					c.holds(e.Body == shown(body), c.shownBody(body, e), "STOMP-BODY-014", opaque, "the body as sent", e.String())
+				if e, ok := bears(c, "STOMP-BODY-014", "a body of 1 MiB", s.MessageFrame(body), s); ok {
+					c.Holds(e.Body == driver.Shown(body), c.ShownBody(body, e), "STOMP-BODY-014", opaque, "the body as sent", e.String())
 				}
 			}),
 		},
@@ -129,8 +130,8 @@ func clientDecodeLengthCases() []conformance.Case {
 			Title:    "a counted body may hold NULs",
 			Laws:     []string{"STOMP-BODY-003"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
-				c.conveys("STOMP-BODY-003", "exactly the counted octets are the body, NULs included", "text/plain", "a\x00b", "\x00a", "a\x00", "\x00", "\x00\x00\n\x00", "a\x00\nMESSAGE\n")
+			Run: driver.Run(func(c *driver.T) {
+				conveys(c, "STOMP-BODY-003", "exactly the counted octets are the body, NULs included", "text/plain", "a\x00b", "\x00a", "a\x00", "\x00", "\x00\x00\n\x00", "a\x00\nMESSAGE\n")
 			}),
 		},
 		{
@@ -138,14 +139,14 @@ func clientDecodeLengthCases() []conformance.Case {
 			Title:    "a counted 1.0 body may hold NULs",
 			Laws:     []string{"STOMP-BODY-014"},
 			Versions: wire.Only10,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				// 1.0 words it as should: a content-length should be read, and if so, the octets counted.
-				s := c.listening()
+				s := c.Listening()
 				s.Deliver("a\x00b")
 				if e := c.Await("message"); e.Kind != "message" || e.Body != "a\x00b" {
-					symptom := c.unread(e)
+					symptom := c.Unread(e)
 					if e.Kind == "message" {
-						symptom = c.shownBody("a\x00b", e)
+						symptom = c.ShownBody("a\x00b", e)
 					}
 					c.Loose(conformance.Break{
 						Law: "STOMP-BODY-014", Reason: "a body that 1.0 counts by content-length is read by its count", Expected: `"a\x00b"`, Seen: e.String(),
@@ -159,10 +160,10 @@ func clientDecodeLengthCases() []conformance.Case {
 			Title:    "a body without content-length ends at the first NUL",
 			Laws:     []string{"STOMP-BODY-005"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				s := c.listening()
+			Run: driver.Run(func(c *driver.T) {
+				s := c.Listening()
 				for _, body := range []string{"ab", "cd\n", "\n", "größe"} {
-					s.write("", body)
+					write(s, "", body)
 					c.DeliveredAs("STOMP-BODY-005", "a body without content-length ends at the first NUL", body)
 				}
 			}),
@@ -172,14 +173,14 @@ func clientDecodeLengthCases() []conformance.Case {
 			Title:    "a message without octets is a message, counted or not",
 			Laws:     []string{"STOMP-FRAME-001"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				const reason = "a frame has zero or more body octets: a NUL may stand directly behind the blank line"
-				s := c.listening()
+				s := c.Listening()
 				for _, lines := range []string{"", "content-length:0\n", ""} {
-					s.write(lines, "")
+					write(s, lines, "")
 					c.DeliveredAs("STOMP-FRAME-001", reason, "")
 				}
-				s.write("", "behind")
+				write(s, "", "behind")
 				c.DeliveredAs("STOMP-FRAME-001", reason, "behind")
 			}),
 		},
@@ -188,9 +189,9 @@ func clientDecodeLengthCases() []conformance.Case {
 			Title:    "content-length counts octets, not characters",
 			Laws:     []string{"STOMP-BODY-008"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				const reason = "content-length is the number of octets of the body, without the NUL behind it"
-				s := c.listening()
+				s := c.Listening()
 				for _, body := range []string{"日本語", "😀😀", "größe", "abc", "a"} {
 					s.Deliver(body)
 					c.DeliveredAs("STOMP-BODY-008", reason, body)
@@ -202,10 +203,10 @@ func clientDecodeLengthCases() []conformance.Case {
 			Title:    "leading zeros of a content-length do not matter to the reference",
 			Laws:     []string{"STOMP-BODY-010"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				s := c.listening()
+			Run: driver.Run(func(c *driver.T) {
+				s := c.Listening()
 				for _, v := range []string{"04", "0004", strings.Repeat("0", 29) + "4"} {
-					s.write("content-length:"+v+"\n", "a\x00\nb")
+					write(s, "content-length:"+v+"\n", "a\x00\nb")
 					c.DeliveredAs("STOMP-BODY-010", "only the number matters, not how many zeros stand before it", "a\x00\nb")
 				}
 			}),
@@ -215,11 +216,24 @@ func clientDecodeLengthCases() []conformance.Case {
 			Title:    "Content-Length is not content-length",
 			Laws:     []string{"STOMP-HDR-006"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				s := c.listening()
-				s.write("Content-Length:1\nCONTENT-LENGTH:2\n", "longer")
+			Run: driver.Run(func(c *driver.T) {
+				s := c.Listening()
+				write(s, "Content-Length:1\nCONTENT-LENGTH:2\n", "longer")
 				c.DeliveredAs("STOMP-HDR-006", "a header name in another letter case does not stand for content-length", "longer")
 			}),
 		},
 	}
+}
+
+// clientCase is a case of one law that needs nothing of the client but its versions.
+func clientCase(id, title string, versions []string, law string, body func(c *driver.T)) conformance.Case {
+	return conformance.Case{ID: id, Title: title, Versions: versions, Laws: []string{law}, Run: driver.Run(body)}
+}
+
+func decodeCase(id, title string, versions []string, law, reason, lines string, kv ...string) conformance.Case {
+	return clientCase(id, title, versions, law, func(c *driver.T) { decodes(c, law, reason, lines, kv...) })
+}
+
+func headerChoice(id, title string, versions []string, law, reason, lines, name string) conformance.Case {
+	return clientCase(id, title, versions, law, func(c *driver.T) { choosesHeader(c, law, reason, lines, name) })
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -15,8 +16,8 @@ func clientDecodeLineCases() []conformance.Case {
 			Title:    "1.2 lines may end with CR LF",
 			Laws:     []string{"STOMP-FRAME-006"},
 			Versions: wire.Only12,
-			Run: runClient(func(c *clientT) {
-				c.linesEnd("a frame with CR LF ends its lines as one with LF", func(int) string { return "\r\n" })
+			Run: driver.Run(func(c *driver.T) {
+				linesEnd(c, "a frame with CR LF ends its lines as one with LF", func(int) string { return "\r\n" })
 			}),
 		},
 		{
@@ -24,8 +25,8 @@ func clientDecodeLineCases() []conformance.Case {
 			Title:    "1.2 lines may end with LF and CR LF inside one frame",
 			Laws:     []string{"STOMP-FRAME-006"},
 			Versions: wire.Only12,
-			Run: runClient(func(c *clientT) {
-				c.linesEnd("LF and CR LF may alternate",
+			Run: driver.Run(func(c *driver.T) {
+				linesEnd(c, "LF and CR LF may alternate",
 					func(i int) string { return []string{"\n", "\r\n"}[i%2] }, func(i int) string { return []string{"\r\n", "\n"}[i%2] })
 			}),
 		},
@@ -34,13 +35,13 @@ func clientDecodeLineCases() []conformance.Case {
 			Title:    "1.2 EOLs between frames may be CR LF",
 			Laws:     []string{"STOMP-FRAME-006"},
 			Versions: wire.Only12,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				const reason = "an EOL between frames may be CR LF"
-				s := c.listening()
-				s.p.RawString("\r\n" + s.raw("", "first") + "\r\n\n\r\n" + s.raw("", "second") + "\r\n")
+				s := c.Listening()
+				s.Conn.RawString("\r\n" + raw(s, "", "first") + "\r\n\n\r\n" + raw(s, "", "second") + "\r\n")
 				c.DeliveredAs("STOMP-FRAME-006", reason, "first")
 				c.DeliveredAs("STOMP-FRAME-006", reason, "second")
-				s.write("", "third")
+				write(s, "", "third")
 				c.DeliveredAs("STOMP-FRAME-006", reason, "third")
 			}),
 		},
@@ -49,22 +50,22 @@ func clientDecodeLineCases() []conformance.Case {
 			Title:    "before 1.2 a CR belongs to the value that it stands in",
 			Laws:     []string{"STOMP-FRAME-007"},
 			Versions: []string{"1.0", "1.1"},
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				const reason = "a line ends at LF alone; a CR is an octet of the value"
-				s := c.listening()
-				s.write(plain+":1\nx-inside:a\rb\nx-end:a\r\nx-after:1\n", "CR")
+				s := c.Listening()
+				write(s, driver.Plain+":1\nx-inside:a\rb\nx-end:a\r\nx-after:1\n", "CR")
 				e := c.DeliveredAs("STOMP-FRAME-007", reason, "CR")
-				c.showsHeaders(e)
+				showsHeaders(c, e)
 				for _, h := range []wire.Header{{Name: "x-inside", Value: "a\rb"}, {Name: "x-end", Value: "a\r"}, {Name: "x-after", Value: "1"}} {
 					if got := e.Headers[h.Name]; got != strings.ReplaceAll(h.Value, "\r", "") || got == h.Value {
-						c.showsOne(e, "STOMP-FRAME-007", reason, h.Name, h.Value)
+						showsOne(c, e, "STOMP-FRAME-007", reason, h.Name, h.Value)
 						continue
 					}
 					// It took the CR away; that is known of peers that are meant for 1.2 as well.
-					strips := because(takesCRLF.Cause, losesData(conformance.SymptomTrimmed, "headers", "Strips CR from received header values in STOMP 1.0 and 1.1"))
+					strips := driver.Because(driver.TakesCRLF.Cause, driver.LosesData(conformance.SymptomTrimmed, "headers", "Strips CR from received header values in STOMP 1.0 and 1.1"))
 					c.Tolerated(conformance.Break{
 						Law: "STOMP-FRAME-007", Reason: reason, Expected: fmt.Sprintf("%q", h.Value), Seen: h.Name + ":" + e.Headers[h.Name],
-						Symptom: strips.After(trimsValues),
+						Symptom: strips.After(driver.TrimsValues),
 					})
 				}
 			}),
@@ -74,12 +75,12 @@ func clientDecodeLineCases() []conformance.Case {
 			Title:    "any number of EOLs may follow a frame",
 			Laws:     []string{"STOMP-FRAME-010"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				s := c.listening()
+			Run: driver.Run(func(c *driver.T) {
+				s := c.Listening()
 				for _, n := range []int{0, 1, 2, 1000} {
 					first, second := fmt.Sprintf("before %d", n), fmt.Sprintf("behind %d", n)
 					reason := fmt.Sprintf("%d EOLs between two frames change neither", n)
-					s.p.RawString(s.raw("", first) + strings.Repeat("\n", n) + s.raw("", second))
+					s.Conn.RawString(raw(s, "", first) + strings.Repeat("\n", n) + raw(s, "", second))
 					c.DeliveredAs("STOMP-FRAME-010", reason, first)
 					c.DeliveredAs("STOMP-FRAME-010", reason, second)
 				}
@@ -90,9 +91,9 @@ func clientDecodeLineCases() []conformance.Case {
 			Title:    "a frame is whole at its NUL and needs no EOL behind it",
 			Laws:     []string{"STOMP-FRAME-001"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				s := c.listening()
-				s.write("", "no EOL behind")
+			Run: driver.Run(func(c *driver.T) {
+				s := c.Listening()
+				write(s, "", "no EOL behind")
 				c.DeliveredAs("STOMP-FRAME-001", "a frame ends with its NUL", "no EOL behind")
 			}),
 		},
@@ -100,18 +101,18 @@ func clientDecodeLineCases() []conformance.Case {
 }
 
 // linesEnd delivers a MESSAGE for each pattern, whose i-th line ends with eol(i), and expects it as if all had been LF.
-func (c *clientT) linesEnd(reason string, eols ...func(i int) string) {
-	s := c.listening()
+func linesEnd(c *driver.T, reason string, eols ...func(i int) string) {
+	s := c.Listening()
 	for n, eol := range eols {
 		body := fmt.Sprintf("b\r\n %d", n)
-		head := strings.TrimSuffix(s.raw(plain+":1\nx:one\nz:\n", ""), "\x00")
+		head := strings.TrimSuffix(raw(s, driver.Plain+":1\nx:one\nz:\n", ""), "\x00")
 		var b strings.Builder
 		for i, line := range strings.Split(strings.TrimSuffix(head, "\n"), "\n") {
 			b.WriteString(line + eol(i))
 		}
-		s.p.RawString(b.String() + body + "\x00")
+		s.Conn.RawString(b.String() + body + "\x00")
 		e := c.DeliveredAs("STOMP-FRAME-006", reason, body)
-		c.shows(e, "STOMP-FRAME-006", "an EOL leaves no CR in a name or value", "x", "one", "z", "", "destination", s.Destination)
+		shows(c, e, "STOMP-FRAME-006", "an EOL leaves no CR in a name or value", "x", "one", "z", "", "destination", s.Destination)
 	}
 }
 
@@ -122,14 +123,14 @@ func clientDecodeOrderCases() []conformance.Case {
 			Title:    "a MESSAGE may come as soon as the broker has read SUBSCRIBE",
 			Laws:     []string{"STOMP-SUBSCRIBE-016"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
-				c.meets("a MESSAGE that arrives right after SUBSCRIBE")
+			Run: driver.Run(func(c *driver.T) {
+				c.Meets("a MESSAGE that arrives right after SUBSCRIBE")
 				p := c.Connect()
 				dest := "/queue/" + c.Unique("q")
-				o := c.Order("subscribe", fields{"id": "early", "destination": dest, "ack": "auto"})
-				f := o.leadsTo(p, "SUBSCRIBE")
+				o := c.Order("subscribe", driver.Fields{"id": "early", "destination": dest, "ack": "auto"})
+				f := o.LeadsTo(p, "SUBSCRIBE")
 				p.Send(wire.NewFrame("MESSAGE", "subscription", f.Get("id"), "message-id", "m-1", "destination", dest).Carrying("early"))
-				o.survived("STOMP-SUBSCRIBE-016")
+				o.Survived("STOMP-SUBSCRIBE-016")
 				c.DeliveredAs("STOMP-SUBSCRIBE-016", "a subscription exists once its SUBSCRIBE was read", "early")
 			}),
 		},
@@ -138,12 +139,12 @@ func clientDecodeOrderCases() []conformance.Case {
 			Title:    "two subscriptions may get messages with the same message-id",
 			Laws:     []string{"STOMP-SUBSCRIBE-016"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
-				c.meets("a MESSAGE whose message-id another subscription has had")
+			Run: driver.Run(func(c *driver.T) {
+				c.Meets("a MESSAGE whose message-id another subscription has had")
 				const reason = "a message-id identifies a message within its subscription"
 				p := c.Connect()
 				a, b := c.Subscribe(p, "auto"), c.Subscribe(p, "auto")
-				for i, s := range []*subscription{a, b, a} {
+				for i, s := range []*driver.Subscription{a, b, a} {
 					id := "shared-1"
 					if i == 2 {
 						id = "shared-2"

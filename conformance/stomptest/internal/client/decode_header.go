@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -16,9 +17,9 @@ func clientDecodeHeaderCases() []conformance.Case {
 			Title:    "a MESSAGE with headers that no text defines is a message",
 			Laws:     []string{"STOMP-HDR-012", "STOMP-SUBSCRIBE-016"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				const reason = "a server may add headers of its own to a MESSAGE"
-				s := c.listening()
+				s := c.Listening()
 				s.Deliver("extended", "x-server", "1", "redelivered", "false", "timestamp", "1700000000000", "priority", "4", "persistent", "true", "JMSXGroupID", "g")
 				c.DeliveredAs("STOMP-SUBSCRIBE-016", reason, "extended")
 			}),
@@ -28,9 +29,9 @@ func clientDecodeHeaderCases() []conformance.Case {
 			Title:    "the headers of a MESSAGE may stand in any order",
 			Laws:     []string{"STOMP-FRAME-001"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				c.meets("a MESSAGE whose headers are in another order")
-				s := c.listening()
+			Run: driver.Run(func(c *driver.T) {
+				c.Meets("a MESSAGE whose headers are in another order")
+				s := c.Listening()
 				for turn := range 3 {
 					body := fmt.Sprintf("a\x00\nb %d", turn)
 					if c.Version() == "1.0" {
@@ -41,7 +42,7 @@ func clientDecodeHeaderCases() []conformance.Case {
 					if turn == 2 {
 						slices.Reverse(f.Headers)
 					}
-					s.p.Send(f)
+					s.Conn.Send(f)
 					c.DeliveredAs("STOMP-FRAME-001", "a frame has header lines in no particular order", body)
 				}
 			}),
@@ -72,13 +73,13 @@ func clientDecodeHeaderCases() []conformance.Case {
 			Title:    "Subscription and Message-Id are not subscription and message-id",
 			Laws:     []string{"STOMP-HDR-006"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				const reason = "a header name in another letter case does not stand for the defined one"
-				s := c.listening()
-				head, tail, _ := strings.Cut(s.raw(plain+":1\n", "cased"), "\n")
-				s.p.RawString(head + "\nSubscription:nobody\nMessage-Id:other\nDestination:/other\n" + tail)
+				s := c.Listening()
+				head, tail, _ := strings.Cut(raw(s, driver.Plain+":1\n", "cased"), "\n")
+				s.Conn.RawString(head + "\nSubscription:nobody\nMessage-Id:other\nDestination:/other\n" + tail)
 				e := c.DeliveredAs("STOMP-HDR-006", reason, "cased")
-				c.shows(e, "STOMP-HDR-006", reason, "destination", s.Destination, "subscription", s.ID)
+				shows(c, e, "STOMP-HDR-006", reason, "destination", s.Destination, "subscription", s.ID)
 			}),
 		},
 		{
@@ -86,19 +87,19 @@ func clientDecodeHeaderCases() []conformance.Case {
 			Title:    "a MESSAGE with 100 headers is delivered with all of them",
 			Laws:     []string{"STOMP-SUBSCRIBE-016", "STOMP-HDR-001"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
-				s := c.listening()
-				f := s.MessageFrame("many headers", plain, "1")
+			Run: driver.Run(func(c *driver.T) {
+				s := c.Listening()
+				f := s.MessageFrame("many headers", driver.Plain, "1")
 				for i := range 100 {
 					f.With(fmt.Sprintf("x-%d", i), fmt.Sprint(i))
 				}
-				e, ok := c.bears("STOMP-SUBSCRIBE-016", "a MESSAGE with 100 headers", f, s)
+				e, ok := bears(c, "STOMP-SUBSCRIBE-016", "a MESSAGE with 100 headers", f, s)
 				if !ok {
 					return
 				}
-				c.showsHeaders(e)
+				showsHeaders(c, e)
 				for i := range 100 {
-					if !c.showsOne(e, "STOMP-HDR-001", "each header line is a header", fmt.Sprintf("x-%d", i), fmt.Sprint(i)) {
+					if !showsOne(c, e, "STOMP-HDR-001", "each header line is a header", fmt.Sprintf("x-%d", i), fmt.Sprint(i)) {
 						return
 					}
 				}
@@ -109,11 +110,11 @@ func clientDecodeHeaderCases() []conformance.Case {
 			Title:    "a header value of 4 KiB is delivered whole",
 			Laws:     []string{"STOMP-SUBSCRIBE-016", "STOMP-HDR-001"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
-				s := c.listening()
+			Run: driver.Run(func(c *driver.T) {
+				s := c.Listening()
 				value := strings.Repeat("0123456789abcdef", 256)
-				if e, ok := c.bears("STOMP-SUBSCRIBE-016", "a header value of 4 KiB", s.MessageFrame("long header", plain, "1", "x-long", value), s); ok {
-					c.shows(e, "STOMP-HDR-001", "a value is what stands between the first colon and the line end", "x-long", value)
+				if e, ok := bears(c, "STOMP-SUBSCRIBE-016", "a header value of 4 KiB", s.MessageFrame("long header", driver.Plain, "1", "x-long", value), s); ok {
+					shows(c, e, "STOMP-HDR-001", "a value is what stands between the first colon and the line end", "x-long", value)
 				}
 			}),
 		},

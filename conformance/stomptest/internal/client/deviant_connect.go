@@ -4,12 +4,13 @@ import (
 	"fmt"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 var (
-	takesEarlyFrame = accepts("Accepts another frame before CONNECTED")
-	takesAnyVersion = accepts("Accepts a version that it did not offer")
+	takesEarlyFrame = driver.Accepts("Accepts another frame before CONNECTED")
+	takesAnyVersion = driver.Accepts("Accepts a version that it did not offer")
 )
 
 func clientDeviantConnectCases() []conformance.Case {
@@ -19,18 +20,18 @@ func clientDeviantConnectCases() []conformance.Case {
 			Title:    "a MESSAGE or RECEIPT in answer to CONNECT is no session",
 			Laws:     []string{"STOMP-CONNECT-018", "STOMP-CONNECT-017"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				for _, f := range []*wire.Frame{
 					wire.NewFrame("MESSAGE", "destination", "/queue/a", "message-id", "1", "subscription", "1").Carrying("bad"),
 					wire.NewFrame("RECEIPT", "receipt-id", "1"),
 				} {
-					p, connect, o := c.Dial(fields{"wait": 2 * c.Timing().Quiet})
-					c.needsOffer(connect)
+					p, connect, o := c.Dial(driver.Fields{"wait": 2 * c.Timing().Quiet})
+					c.NeedsOffer(connect)
 					p.Send(f)
 					r, err := o.Try()
-					c.holds(err != nil || r.Error != "", accepts("Takes a MESSAGE or RECEIPT for CONNECTED").After(connectsAnyway),
+					c.Holds(err != nil || r.Error != "", driver.Accepts("Takes a MESSAGE or RECEIPT for CONNECTED").After(connectsAnyway),
 						"STOMP-CONNECT-018", "only CONNECTED opens a session", f.Command+": no session", "the library says that it is connected")
-					c.holds(p.Ends(c.Timing().Quiet), takesEarlyFrame, "STOMP-CONNECT-017", "only CONNECTED and ERROR answer a CONNECT", f.Command+": the client closes the connection", "it is open")
+					c.Holds(p.Ends(c.Timing().Quiet), takesEarlyFrame, "STOMP-CONNECT-017", "only CONNECTED and ERROR answer a CONNECT", f.Command+": the client closes the connection", "it is open")
 					p.Close()
 					if err != nil {
 						c.Note("instead of an error", "%v", err)
@@ -44,11 +45,11 @@ func clientDeviantConnectCases() []conformance.Case {
 			Title:    "a MESSAGE before CONNECTED",
 			Laws:     []string{"STOMP-CONNECT-017"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p, connect, o := c.Dial(nil)
-				c.needsOffer(connect)
-				p.SendAll(wire.NewFrame("MESSAGE", "destination", "/queue/a", "message-id", "1", "subscription", "1").Carrying("bad"), connectedFrame(p, connect))
-				c.reports(o, takesEarlyFrame, "STOMP-CONNECT-017", "CONNECTED comes before any MESSAGE", "MESSAGE, then CONNECTED")
+				c.NeedsOffer(connect)
+				p.SendAll(wire.NewFrame("MESSAGE", "destination", "/queue/a", "message-id", "1", "subscription", "1").Carrying("bad"), driver.ConnectedFrame(p, connect))
+				reports(c, o, takesEarlyFrame, "STOMP-CONNECT-017", "CONNECTED comes before any MESSAGE", "MESSAGE, then CONNECTED")
 			}),
 		},
 		{
@@ -56,17 +57,17 @@ func clientDeviantConnectCases() []conformance.Case {
 			Title:    "CONNECTED with a version that the client did not offer",
 			Laws:     []string{"STOMP-NEGOTIATE-008"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				for _, v := range []string{"1.0", "1.1", "1.2", "1.3", "2.0", "1.2 ", "", "one"} {
 					p, connect, o := c.Dial(nil)
-					c.needsOffer(connect)
-					if offers(connect, v) {
+					c.NeedsOffer(connect)
+					if driver.Offers(connect, v) {
 						p.Close()
 						_, _ = o.Try()
 						continue
 					}
 					p.Send(wire.NewFrame("CONNECTED", "version", v))
-					going := c.reports(o, takesAnyVersion, "STOMP-NEGOTIATE-008", "CONNECTED names a version that the client offered", fmt.Sprintf("version:%q to accept-version:%q", v, connect.Get("accept-version")))
+					going := reports(c, o, takesAnyVersion, "STOMP-NEGOTIATE-008", "CONNECTED names a version that the client offered", fmt.Sprintf("version:%q to accept-version:%q", v, connect.Get("accept-version")))
 					p.Close()
 					if !going {
 						return
@@ -79,14 +80,14 @@ func clientDeviantConnectCases() []conformance.Case {
 			Title:    "CONNECTED without a version to a client that did not offer 1.0",
 			Laws:     []string{"STOMP-NEGOTIATE-008"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p, connect, o := c.Dial(nil)
-				c.needsOffer(connect)
-				if offers(connect, "1.0") {
+				c.NeedsOffer(connect)
+				if driver.Offers(connect, "1.0") {
 					c.Unsupported("the client offers 1.0 too: accept-version %q", connect.Get("accept-version"))
 				}
 				p.Send(wire.NewFrame("CONNECTED", "session", "session-1"))
-				c.reports(o, takesAnyVersion, "STOMP-NEGOTIATE-008", "a CONNECTED without version opens a 1.0 session", fmt.Sprintf("no version to accept-version:%q", connect.Get("accept-version")))
+				reports(c, o, takesAnyVersion, "STOMP-NEGOTIATE-008", "a CONNECTED without version opens a 1.0 session", fmt.Sprintf("no version to accept-version:%q", connect.Get("accept-version")))
 			}),
 		},
 		{
@@ -94,12 +95,12 @@ func clientDeviantConnectCases() []conformance.Case {
 			Title:    "CONNECTED with a heart-beat that is not two numbers",
 			Laws:     []string{"STOMP-HEARTBEAT-009"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				for _, v := range []string{"", ",", "1", "1,2,3", "a,b", "1.5,2", "-1,-1", "1000, 1000", "99999999999999999999,0"} {
 					p, connect, o := c.Dial(nil)
-					c.needsOffer(connect)
-					p.Send(connectedFrame(p, connect, "heart-beat", v))
-					going := c.reports(o, accepts("Accepts a malformed heart-beat header"),
+					c.NeedsOffer(connect)
+					p.Send(driver.ConnectedFrame(p, connect, "heart-beat", v))
+					going := reports(c, o, driver.Accepts("Accepts a malformed heart-beat header"),
 						"STOMP-HEARTBEAT-009", "a heart-beat is two numbers and a comma", fmt.Sprintf("heart-beat:%q", v))
 					p.Close()
 					if !going {
@@ -113,7 +114,7 @@ func clientDeviantConnectCases() []conformance.Case {
 
 // reports takes the report of a connect order whose CONNECTED no conforming broker sends. The reference refuses it;
 // what others do is recorded. It tells whether the client can go on.
-func (c *clientT) reports(o *order, s symptom, law, reason, what string) bool {
+func reports(c *driver.T, o *driver.Order, s driver.Symptom, law, reason, what string) bool {
 	c.Step()
 	r, err := o.Try()
 	switch {

@@ -5,17 +5,18 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // A client that ends a counted body at a NUL takes any length for it.
-var failsAtNUL = symptom{Cause: bodyWithNUL.cause()}
+var failsAtNUL = driver.Symptom{Cause: driver.BodyWithNUL.Cause()}
 
-var takesWrongLength = accepts("Delivers a MESSAGE whose content-length does not match its body").After(cutsAtNUL, failsAtNUL)
+var takesWrongLength = driver.Accepts("Delivers a MESSAGE whose content-length does not match its body").After(driver.CutsAtNUL, failsAtNUL)
 
 // lengthened is a MESSAGE with the body abcd and a content-length.
 func lengthened(value string) deviant {
-	return deviant{fmt.Sprintf("content-length:%q", value), "content-length:" + value, func(s *subscription) string { return s.raw("content-length:"+value+"\n", "abcd") }}
+	return deviant{fmt.Sprintf("content-length:%q", value), "content-length:" + value, func(s *driver.Subscription) string { return raw(s, "content-length:"+value+"\n", "abcd") }}
 }
 
 func lengths(values ...string) []deviant {
@@ -29,19 +30,19 @@ func lengths(values ...string) []deviant {
 func clientDeviantLengthCases() []conformance.Case {
 	return []conformance.Case{
 		deviantCase("stomp/client/deviant/length-is-a-number", "a content-length that is no number is refused by the reference",
-			wire.AllVersions, accepts("Accepts a content-length that is not a number"),
-			"STOMP-BODY-010", (*clientT).Broken, "content-length is a number in decimal digits",
+			wire.AllVersions, driver.Accepts("Accepts a content-length that is not a number"),
+			"STOMP-BODY-010", (*driver.T).Broken, "content-length is a number in decimal digits",
 			lengths("", "0x4", "4.0", "four", "4;", "4a")...),
 		{
 			ID:       "stomp/client/deviant/length-has-no-sign",
 			Title:    "a content-length has digits only",
 			Laws:     []string{"STOMP-HDR-007", "STOMP-BODY-010"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
-				c.tries(accepts("Accepts spaces around the number in content-length").After(trimsValues, cutsAtNUL),
+			Run: driver.Run(func(c *driver.T) {
+				tries(c, driver.Accepts("Accepts spaces around the number in content-length").After(driver.TrimsValues, driver.CutsAtNUL),
 					"STOMP-HDR-007", "a value is not trimmed: with a space beside it, a content-length is no number", c.Tolerated, lengths(" 4", "4 ")...)
 				// No text forbids the sign, as long as the number is read.
-				c.tries(accepts("Accepts a plus sign in content-length"), "STOMP-BODY-010", "content-length is digits, without a sign", c.Broken, lengths("+4")...)
+				tries(c, driver.Accepts("Accepts a plus sign in content-length"), "STOMP-BODY-010", "content-length is digits, without a sign", c.Broken, lengths("+4")...)
 			}),
 		},
 		{
@@ -49,8 +50,8 @@ func clientDeviantLengthCases() []conformance.Case {
 			Title:    "a negative content-length is no length of a body",
 			Laws:     []string{"STOMP-BODY-003"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
-				c.eachLength("a negative content-length", "no body has a negative number of octets", c.Tolerated, "-1", "-4", "-2147483649")
+			Run: driver.Run(func(c *driver.T) {
+				eachLength(c, "a negative content-length", "no body has a negative number of octets", c.Tolerated, "-1", "-4", "-2147483649")
 			}),
 		},
 		{
@@ -58,9 +59,9 @@ func clientDeviantLengthCases() []conformance.Case {
 			Title:    "a content-length too large for a machine word is not read as a small one",
 			Laws:     []string{"STOMP-BODY-003"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				// 2^32+4, 2^64+4: each the length of the body modulo a machine word; and one beyond any word.
-				c.eachLength("a content-length that overflows an integer", "a body has exactly the counted octets, however large the number", c.Broken,
+				eachLength(c, "a content-length that overflows an integer", "a body has exactly the counted octets, however large the number", c.Broken,
 					"4294967300", "18446744073709551620", "9223372036854775808", strings.Repeat("9", 40))
 			}),
 		},
@@ -69,12 +70,12 @@ func clientDeviantLengthCases() []conformance.Case {
 			Title:    "a NUL stands behind the counted octets of a body",
 			Laws:     []string{"STOMP-BODY-004"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				for _, v := range []string{"0", "2", "3"} {
-					s := c.listening()
-					r := s.reacts(s.raw("content-length:"+v+"\n", "abcd"))
-					s.p.Close()
-					c.miscounted(v, r)
+					s := c.Listening()
+					r := reacts(s, raw(s, "content-length:"+v+"\n", "abcd"))
+					s.Conn.Close()
+					miscounted(c, v, r)
 					if r.stuck {
 						return
 					}
@@ -86,9 +87,9 @@ func clientDeviantLengthCases() []conformance.Case {
 			Title:    "a content-length that counts the NUL behind the body",
 			Laws:     []string{"STOMP-BODY-004"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				s := c.listening()
-				c.miscounted("5", s.reacts(s.raw("content-length:5\n", "abcd")))
+			Run: driver.Run(func(c *driver.T) {
+				s := c.Listening()
+				miscounted(c, "5", reacts(s, raw(s, "content-length:5\n", "abcd")))
 			}),
 		},
 		{
@@ -96,18 +97,18 @@ func clientDeviantLengthCases() []conformance.Case {
 			Title:    "a MESSAGE is not whole before its counted octets have come, even at the end",
 			Laws:     []string{"STOMP-BODY-003"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				for _, v := range []string{"1000", "6"} {
-					s := c.listening()
-					s.p.RawString(s.raw("content-length:"+v+"\n", "abcd"))
-					before := s.watch()
-					s.p.Close()
-					after := s.watch()
+					s := c.Listening()
+					s.Conn.RawString(raw(s, "content-length:"+v+"\n", "abcd"))
+					before := watch(s)
+					s.Conn.Close()
+					after := watch(s)
 					for _, e := range append(before.wrong, after.wrong...) {
 						c.Broken(conformance.Break{
 							Law: "STOMP-BODY-003", Reason: "a body has exactly the counted octets; before they have come there is nothing to deliver",
 							Expected: "content-length:" + v + " on 4 octets: no message", Seen: e.String(),
-							Symptom: accepts("Delivers a MESSAGE whose body is shorter than its content-length").After(cutsAtNUL, failsAtNUL, takesPart("MESSAGE")),
+							Symptom: driver.Accepts("Delivers a MESSAGE whose body is shorter than its content-length").After(driver.CutsAtNUL, failsAtNUL, takesPart("MESSAGE")),
 						})
 					}
 					if after.stuck {
@@ -121,15 +122,15 @@ func clientDeviantLengthCases() []conformance.Case {
 			Title:    "of a repeated content-length the first counts, if any",
 			Laws:     []string{"STOMP-HDR-009"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				// The second value would end the body at the NUL inside.
-				s := c.listening()
-				r := s.reacts(s.raw("content-length:6\ncontent-length:4\n", "abcd\x00b"))
+				s := c.Listening()
+				r := reacts(s, raw(s, "content-length:6\ncontent-length:4\n", "abcd\x00b"))
 				if len(r.wrong) == 0 {
 					c.Note("two values", "stricter than the rule: %s", r)
 					return
 				}
-				c.equal(c.shownBody("abcd\x00b", r.wrong[0]), "STOMP-HDR-009", "of a repeated content-length the first counts the body", "abcd\x00b", r.wrong[0].Body)
+				c.Matches(c.ShownBody("abcd\x00b", r.wrong[0]), "STOMP-HDR-009", "of a repeated content-length the first counts the body", "abcd\x00b", r.wrong[0].Body)
 			}),
 		},
 	}
@@ -138,22 +139,22 @@ func clientDeviantLengthCases() []conformance.Case {
 // eachLength gives a body of four octets lengths that it cannot have, each in a session of its own, with a good message in the
 // same packet. To wait for the rest, and to refuse what no memory holds, are both right; a message of the four octets is
 // judged by four, and one that holds octets of the good message is wrong in any case.
-func (c *clientT) eachLength(what, reason string, four func(conformance.Break), values ...string) {
+func eachLength(c *driver.T, what, reason string, four func(conformance.Break), values ...string) {
 	for _, d := range lengths(values...) {
-		s := c.listening()
+		s := c.Listening()
 		c.Step()
-		s.p.RawString(d.octets(s) + string(s.MessageFrame(behind).Encode(s.p.Version)))
-		r := s.watch()
-		s.p.Close()
+		s.Conn.RawString(d.octets(s) + string(s.MessageFrame(behind).Encode(s.Conn.Version)))
+		r := watch(s)
+		s.Conn.Close()
 		c.Note(d.name, "%s", r)
 		for _, e := range r.wrong {
-			judge, symptom := four, because(what, accepts("Delivers a MESSAGE with "+what))
+			judge, symptom := four, driver.Because(what, driver.Accepts("Delivers a MESSAGE with "+what))
 			if e.Body != "abcd" {
 				judge, symptom.Consequence, symptom.Headline = c.Broken, conformance.LosesData, "Delivers a corrupt body for a MESSAGE with "+what
 			}
 			symptom.Evidence = d.line
 			judge(conformance.Break{
-				Law: "STOMP-BODY-003", Reason: reason, Expected: d.name + ": no message", Seen: d.name + ": " + e.String(), Symptom: symptom.After(cutsAtNUL, failsAtNUL),
+				Law: "STOMP-BODY-003", Reason: reason, Expected: d.name + ": no message", Seen: d.name + ": " + e.String(), Symptom: symptom.After(driver.CutsAtNUL, failsAtNUL),
 			})
 		}
 		if r.stuck {
@@ -164,7 +165,7 @@ func (c *clientT) eachLength(what, reason string, four func(conformance.Break), 
 
 // miscounted judges what came of a body of four octets that content-length says to be of another length, with
 // no NUL behind it.
-func (c *clientT) miscounted(length string, r reaction) {
+func miscounted(c *driver.T, length string, r reaction) {
 	c.Note("content-length:"+length+" on 4 octets", "%s", r)
 	const reason = "the octet behind a counted body is NUL; with any other the frame is not whole"
 	b := conformance.Break{Law: "STOMP-BODY-004", Reason: reason, Expected: "content-length:" + length + " on 4 octets: no message", Symptom: takesWrongLength}

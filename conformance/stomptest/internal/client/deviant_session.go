@@ -5,31 +5,32 @@ import (
 	"slices"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
-var takesIncomplete = accepts("Delivers a MESSAGE that lacks a required header")
+var takesIncomplete = driver.Accepts("Delivers a MESSAGE that lacks a required header")
 
 // without is a MESSAGE that lacks headers.
 func without(names ...string) deviant {
-	return deviant{fmt.Sprintf("without %s", names[0]), "", func(s *subscription) string {
+	return deviant{fmt.Sprintf("without %s", names[0]), "", func(s *driver.Subscription) string {
 		f := s.MessageFrame("bad")
 		f.Headers = slices.DeleteFunc(f.Headers, func(h wire.Header) bool { return slices.Contains(names, h.Name) })
-		return string(f.Encode(s.p.Version))
+		return string(f.Encode(s.Conn.Version))
 	}}
 }
 
 // framed is a frame of its own.
-func framed(name string, f func(s *subscription) *wire.Frame) deviant {
-	return deviant{name, "", func(s *subscription) string { return string(f(s).Encode(s.p.Version)) }}
+func framed(name string, f func(s *driver.Subscription) *wire.Frame) deviant {
+	return deviant{name, "", func(s *driver.Subscription) string { return string(f(s).Encode(s.Conn.Version)) }}
 }
 
 func clientDeviantSessionCases() []conformance.Case {
 	return []conformance.Case{
 		deviantCase("stomp/client/deviant/unknown-subscription", "a MESSAGE for a subscription that nobody has",
-			wire.Since11, accepts("Delivers a MESSAGE for an unknown subscription"),
-			"STOMP-SUBSCRIBE-014", (*clientT).Broken, "a MESSAGE names an open subscription",
-			framed("another id", func(s *subscription) *wire.Frame {
+			wire.Since11, driver.Accepts("Delivers a MESSAGE for an unknown subscription"),
+			"STOMP-SUBSCRIBE-014", (*driver.T).Broken, "a MESSAGE names an open subscription",
+			framed("another id", func(s *driver.Subscription) *wire.Frame {
 				f := s.MessageFrame("bad")
 				for i, h := range f.Headers {
 					if h.Name == "subscription" {
@@ -40,25 +41,25 @@ func clientDeviantSessionCases() []conformance.Case {
 			})),
 		deviantCase("stomp/client/deviant/missing-headers", "a MESSAGE without subscription, message-id or destination",
 			wire.Since11, takesIncomplete,
-			"STOMP-SUBSCRIBE-014", (*clientT).Broken, "a MESSAGE has destination, message-id and subscription",
+			"STOMP-SUBSCRIBE-014", (*driver.T).Broken, "a MESSAGE has destination, message-id and subscription",
 			without("subscription"), without("message-id"), without("destination")),
 		deviantCase("stomp/client/deviant/missing-headers-in-1.0", "a 1.0 MESSAGE without message-id or destination",
 			wire.Only10, takesIncomplete,
-			"STOMP-SUBSCRIBE-014", (*clientT).Broken, "a MESSAGE has destination and message-id",
+			"STOMP-SUBSCRIBE-014", (*driver.T).Broken, "a MESSAGE has destination and message-id",
 			without("message-id"), without("destination")),
 		{
 			ID:       "stomp/client/deviant/missing-ack",
 			Title:    "a 1.2 MESSAGE without ack on a subscription in client mode",
 			Laws:     []string{"STOMP-SUBSCRIBE-015"},
 			Versions: wire.Only12,
-			Needs:    conformance.Needs{Options: []string{ChoiceOfAck}},
-			Run: runClient(func(c *clientT) {
+			Needs:    conformance.Needs{Options: []string{driver.ChoiceOfAck}},
+			Run: driver.Run(func(c *driver.T) {
 				for _, mode := range []string{"client", "client-individual"} {
 					s := c.Subscribe(c.Connect(), mode)
 					f := s.MessageFrame("bad")
 					f.Headers = slices.DeleteFunc(f.Headers, func(h wire.Header) bool { return h.Name == "ack" })
-					s.p.Send(f)
-					r := s.watch()
+					s.Conn.Send(f)
+					r := watch(s)
 					if len(r.wrong) == 0 {
 						c.Note(mode, "%s", r)
 						if r.stuck {
@@ -68,14 +69,14 @@ func clientDeviantSessionCases() []conformance.Case {
 					}
 					c.Broken(conformance.Break{
 						Law: "STOMP-SUBSCRIBE-015", Reason: "without an ack header a MESSAGE cannot be acknowledged", Expected: mode + ": no message", Seen: r.wrong[0].String(),
-						Symptom: accepts("Delivers a MESSAGE that needs acknowledging but has no ack header"),
+						Symptom: driver.Accepts("Delivers a MESSAGE that needs acknowledging but has no ack header"),
 					})
-					report, err := c.Order("ack", fields{"message": r.wrong[0].Message}).Try()
+					report, err := c.Order("ack", driver.Fields{"message": r.wrong[0].Message}).Try()
 					if err != nil {
 						c.Note(mode, "acknowledging it: %v", err)
 						return
 					}
-					c.Note(mode, "acknowledging it sends %s; error %q", s.p.Await(wire.Is("ACK"), c.Timing().Quiet), report.Error)
+					c.Note(mode, "acknowledging it sends %s; error %q", s.Conn.Await(wire.Is("ACK"), c.Timing().Quiet), report.Error)
 				}
 			}),
 		},
@@ -84,10 +85,10 @@ func clientDeviantSessionCases() []conformance.Case {
 			Title:    "a RECEIPT that nobody asked for, or without receipt-id",
 			Laws:     []string{"STOMP-RECEIPT-005"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				c.refuses(accepts("Accepts a RECEIPT that it did not ask for"), "STOMP-RECEIPT-005", "a RECEIPT answers a frame that asked for it",
-					framed("unknown id", func(*subscription) *wire.Frame { return wire.NewFrame("RECEIPT", "receipt-id", "nobody-asked") }),
-					framed("no id", func(*subscription) *wire.Frame { return wire.NewFrame("RECEIPT") }))
+			Run: driver.Run(func(c *driver.T) {
+				refuses(c, driver.Accepts("Accepts a RECEIPT that it did not ask for"), "STOMP-RECEIPT-005", "a RECEIPT answers a frame that asked for it",
+					framed("unknown id", func(*driver.Subscription) *wire.Frame { return wire.NewFrame("RECEIPT", "receipt-id", "nobody-asked") }),
+					framed("no id", func(*driver.Subscription) *wire.Frame { return wire.NewFrame("RECEIPT") }))
 			}),
 		},
 		{
@@ -96,13 +97,13 @@ func clientDeviantSessionCases() []conformance.Case {
 			Laws:     []string{"STOMP-BODY-001"},
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
-			Run: runClient(func(c *clientT) {
-				w := c.sendsForReceipt(c.Connect(), nil)
-				c.subjects[0].Send(w.receipt().Carrying("body"))
+			Run: driver.Run(func(c *driver.T) {
+				w := sendsForReceipt(c, c.Connect(), nil)
+				c.Subjects[0].Send(w.receipt().Carrying("body"))
 				if told, seen := w.isTold(); told {
 					c.Tolerated(conformance.Break{
 						Law: "STOMP-BODY-001", Reason: "only SEND, MESSAGE and ERROR may have a body", Expected: "an error, or the end of the session", Seen: "it is taken as the receipt",
-						Symptom: accepts("Accepts a RECEIPT that has a body").After(confirmsEarly),
+						Symptom: driver.Accepts("Accepts a RECEIPT that has a body").After(driver.ConfirmsEarly),
 					})
 				} else {
 					c.Note("receipt with a body", "%s", seen)
@@ -114,9 +115,9 @@ func clientDeviantSessionCases() []conformance.Case {
 			Title:    "a second CONNECTED in a session",
 			Laws:     []string{"STOMP-CONNECT-017"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				c.refuses(accepts("Accepts a second CONNECTED"), "STOMP-CONNECT-017", "CONNECTED is answered to CONNECT, once", framed("second CONNECTED", func(s *subscription) *wire.Frame {
-					return wire.NewFrame("CONNECTED", "version", s.p.Version, "session", "session-2")
+			Run: driver.Run(func(c *driver.T) {
+				refuses(c, driver.Accepts("Accepts a second CONNECTED"), "STOMP-CONNECT-017", "CONNECTED is answered to CONNECT, once", framed("second CONNECTED", func(s *driver.Subscription) *wire.Frame {
+					return wire.NewFrame("CONNECTED", "version", s.Conn.Version, "session", "session-2")
 				}))
 			}),
 		},
@@ -125,16 +126,16 @@ func clientDeviantSessionCases() []conformance.Case {
 			Title:    "frames that follow an ERROR in its packet",
 			Laws:     []string{"STOMP-ERROR-007"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				s := c.listening()
-				s.p.SendAll(wire.NewFrame("ERROR", "message", "over"), s.MessageFrame("bad"))
+			Run: driver.Run(func(c *driver.T) {
+				s := c.Listening()
+				s.Conn.SendAll(wire.NewFrame("ERROR", "message", "over"), s.MessageFrame("bad"))
 				var seen []string
 				for range 4 {
 					e := c.Next(c.Timing().Quiet)
 					if e.Kind == "message" {
 						c.Broken(conformance.Break{
 							Law: "STOMP-ERROR-007", Reason: "an ERROR is the last frame of its connection", Expected: "no message behind it", Seen: e.String(),
-							Symptom: accepts("Delivers a MESSAGE that follows an ERROR"),
+							Symptom: driver.Accepts("Delivers a MESSAGE that follows an ERROR"),
 						})
 					}
 					if seen = append(seen, e.Kind); e.Kind == "none" || e.Over() || e.Kind == "lost" {
@@ -149,11 +150,11 @@ func clientDeviantSessionCases() []conformance.Case {
 
 // refuses sends each deviant, which is no MESSAGE, in a session of its own. The reference ends the session; what
 // others do is recorded.
-func (c *clientT) refuses(symptom symptom, law, reason string, deviants ...deviant) {
+func refuses(c *driver.T, symptom driver.Symptom, law, reason string, deviants ...deviant) {
 	for _, d := range deviants {
-		s := c.listening()
-		r := s.reacts(d.octets(s))
-		s.p.Close()
+		s := c.Listening()
+		r := reacts(s, d.octets(s))
+		s.Conn.Close()
 		c.Note(d.name, "%s", r)
 		if r.told == "" && !r.closed {
 			c.Broken(conformance.Break{Law: law, Reason: reason, Expected: d.name + ": the session ends", Seen: d.name + ": " + r.String(), Symptom: symptom})

@@ -5,13 +5,14 @@ import (
 	"testing"
 	"time"
 
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/impl/stomp/frame"
 )
 
 // listener returns a subscription as the cases have one, with nothing behind it.
-func listener(version string) *subscription {
-	return &subscription{c: &clientT{}, p: &wire.Conn{Version: version}, ID: "s1", Destination: "/queue/a", Ack: "auto"}
+func listener(version string) *driver.Subscription {
+	return &driver.Subscription{Client: &driver.T{}, Conn: &wire.Conn{Version: version}, ID: "s1", Destination: "/queue/a", Ack: "auto"}
 }
 
 // read decodes octets by the suite's own tolerant reader.
@@ -23,7 +24,7 @@ func read(version, octets string) []*wire.Frame {
 // Every frame that is cut has the same octets but for its message-id, so that a place to cut is a place (STOMP-FRAME-012).
 func TestFramesToCut(t *testing.T) {
 	for _, v := range wire.AllVersions {
-		for name, f := range map[string]func(*subscription) string{"short": shortFrame, "full": fullFrame, "crlf": crlfFrame} {
+		for name, f := range map[string]func(*driver.Subscription) string{"short": shortFrame, "full": fullFrame, "crlf": crlfFrame} {
 			if name == "crlf" && v != "1.2" {
 				continue
 			}
@@ -51,12 +52,12 @@ func TestDeviantsAreRefused(t *testing.T) {
 			commanded("unknown", "BOGUS"), commanded("letter case", "message"), commanded("padded", "MESSAGE "), commanded("CR", "MESSAGE\r\r"),
 			lengthened("-1"), lengthened("+4"), lengthened(""), lengthened("2"), lengthened("99999999999999999999"),
 		} {
-			if refused := decodes(t, v, d.octets(listener(name))); !refused {
+			if refused := isRefused(t, v, d.octets(listener(name))); !refused {
 				t.Errorf("%s of %s is no deviant: the reference decodes it", d.name, name)
 			}
 		}
 		for _, legal := range []string{lined("plain", "x:v\n").octets(listener(name)), lengthened("4").octets(listener(name)), commanded("as is", "MESSAGE").octets(listener(name))} {
-			if refused := decodes(t, v, legal); refused {
+			if refused := isRefused(t, v, legal); refused {
 				t.Errorf("%q of %s is refused without a fault", legal, name)
 			}
 		}
@@ -64,7 +65,7 @@ func TestDeviantsAreRefused(t *testing.T) {
 }
 
 // decodes feeds octets to the reference decoder and tells whether it refuses them.
-func decodes(t *testing.T, v frame.Version, octets string) (refused bool) {
+func isRefused(t *testing.T, v frame.Version, octets string) (refused bool) {
 	t.Helper()
 	d, err := frame.NewDecoder(frame.DecoderConfig{Version: v})
 	if err != nil {
@@ -90,13 +91,13 @@ func TestWithoutLacksOneHeader(t *testing.T) {
 func TestReactionSaysTheSameEachTime(t *testing.T) {
 	for want, r := range map[string]reaction{
 		"goes on":                            {good: true},
-		"delivers it and goes on":            {wrong: []event{{Kind: "message", Body: "bad"}}, good: true},
+		"delivers it and goes on":            {wrong: []driver.Event{{Kind: "message", Body: "bad"}}, good: true},
 		"tells of it":                        {told: "tells of it"},
 		"closes the connection":              {closed: true},
 		"hangs":                              {stuck: true},
 		"its process ends":                   {told: "its process ends", stuck: true},
 		"shows nothing more":                 {},
-		"delivers it and shows nothing more": {wrong: []event{{Kind: "message"}}},
+		"delivers it and shows nothing more": {wrong: []driver.Event{{Kind: "message"}}},
 	} {
 		if got := r.String(); got != want {
 			t.Errorf("%+v says %q, want %q", r, got, want)
@@ -106,8 +107,8 @@ func TestReactionSaysTheSameEachTime(t *testing.T) {
 
 // What differs from one message to the next is no part of its likeness.
 func TestLikeness(t *testing.T) {
-	a := event{Kind: "message", Body: "b", Headers: map[string]string{"message-id": "1", "x": "v", "y": ""}}
-	b := event{Kind: "message", Body: "b", Headers: map[string]string{"y": "", "x": "v", "message-id": "2"}}
+	a := driver.Event{Kind: "message", Body: "b", Headers: map[string]string{"message-id": "1", "x": "v", "y": ""}}
+	b := driver.Event{Kind: "message", Body: "b", Headers: map[string]string{"y": "", "x": "v", "message-id": "2"}}
 	if likeness(a) != likeness(b) {
 		t.Errorf("%s and %s are alike", likeness(a), likeness(b))
 	}

@@ -7,13 +7,14 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 var (
-	leavesEarly  = misbehaves(conformance.SymptomCloses, "DISCONNECT", "Closes the connection without waiting for the RECEIPT of DISCONNECT")
-	hangsLeaving = symptom{
+	leavesEarly  = driver.Misbehaves(conformance.SymptomCloses, "DISCONNECT", "Closes the connection without waiting for the RECEIPT of DISCONNECT")
+	hangsLeaving = driver.Symptom{
 		Kind: conformance.SymptomCrash, Subject: "DISCONNECT", Consequence: conformance.Crashes,
 		Headline: "Hangs when the connection ends during DISCONNECT", Cause: "an end during DISCONNECT",
 	}
@@ -22,17 +23,17 @@ var (
 const lastReceipt = "the RECEIPT of DISCONNECT"
 
 func clientDisconnectCases() []conformance.Case {
-	withReceipt := conformance.Needs{Options: []string{DisconnectReceipts}}
+	withReceipt := conformance.Needs{Options: []string{driver.DisconnectReceipts}}
 	return []conformance.Case{
 		{
 			ID:       "stomp/client/disconnect/with-receipt",
 			Title:    "a client that leaves sends DISCONNECT and asks for a receipt",
 			Laws:     []string{"STOMP-DISCONNECT-001"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
-				_, f := c.leaves(p, "STOMP-DISCONNECT-001", 0)
-				c.holds(headerNamed(f, "receipt"), monitor.LeavesUnasking,
+				_, f := leaves(c, p, "STOMP-DISCONNECT-001", 0)
+				c.Holds(driver.HeaderNamed(f, "receipt"), monitor.LeavesUnasking,
 					"STOMP-DISCONNECT-001", "a receipt tells that what was sent has arrived", "receipt", f.String())
 				p.Send(wire.NewFrame("RECEIPT", "receipt-id", f.Get("receipt")))
 			}),
@@ -43,9 +44,9 @@ func clientDisconnectCases() []conformance.Case {
 			Laws:     []string{"STOMP-DISCONNECT-001"},
 			Versions: wire.Since11,
 			Needs:    withReceipt,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
-				_, f := c.leavesWithReceipt(p)
+				_, f := leavesWithReceipt(c, p)
 				c.Step()
 				if p.Ends(c.Timing().Quiet) {
 					c.Broken(conformance.Break{
@@ -63,35 +64,35 @@ func clientDisconnectCases() []conformance.Case {
 			Laws:     []string{"STOMP-DISCONNECT-001"},
 			Versions: wire.Since11,
 			Needs:    withReceipt,
-			Run: runClient(func(c *clientT) {
-				c.meets(lastReceipt)
+			Run: driver.Run(func(c *driver.T) {
+				c.Meets(lastReceipt)
 				p := c.Connect()
-				o, f := c.leavesWithReceipt(p)
+				o, f := leavesWithReceipt(c, p)
 				p.Confirm(f)
-				c.closes(p, misbehaves(conformance.SymptomStaysOpen, "DISCONNECT", "Leaves the connection open after the RECEIPT of DISCONNECT").After(c.basics("")...),
+				c.Closes(p, driver.Misbehaves(conformance.SymptomStaysOpen, "DISCONNECT", "Leaves the connection open after the RECEIPT of DISCONNECT").After(c.Basics("")...),
 					"STOMP-DISCONNECT-001", "a graceful client closes the connection after the RECEIPT")
 				p.Close()
-				c.succeeds(o, "STOMP-DISCONNECT-001", "with the RECEIPT and the end of the connection the client is done")
+				succeeds(c, o, "STOMP-DISCONNECT-001", "with the RECEIPT and the end of the connection the client is done")
 			}),
 		},
 		{
 			ID:       "stomp/client/disconnect/everything-sent-before",
 			Title:    "what was sent before DISCONNECT leaves before it",
-			Laws:     []string{sendCarries},
+			Laws:     []string{driver.SendCarries},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				for _, body := range wire.NumberedBodies("n", 20) {
-					c.Do("send", fields{"destination": "/queue/a", "body": octets(body), "text": true})
+					c.Do("send", driver.Fields{"destination": "/queue/a", "body": driver.Octets(body), "text": true})
 				}
-				c.Order("disconnect", nil).leadsTo(p, "DISCONNECT")
+				c.Order("disconnect", nil).LeadsTo(p, "DISCONNECT")
 				var got []string
 				for _, f := range p.Drain(wire.Is("SEND")) {
 					got = append(got, string(f.Body))
 				}
 				want := wire.NumberedBodies("n", 20)
-				c.condition = "for messages that are still queued at DISCONNECT"
-				c.equal(c.sentBodies(want, got), sendCarries, "leaving in order loses nothing", strings.Join(want, " "), strings.Join(got, " "))
+				c.Condition = "for messages that are still queued at DISCONNECT"
+				c.Matches(c.SentBodies(want, got), driver.SendCarries, "leaving in order loses nothing", strings.Join(want, " "), strings.Join(got, " "))
 			}),
 		},
 		{
@@ -99,19 +100,19 @@ func clientDisconnectCases() []conformance.Case {
 			Title:    "no frame follows DISCONNECT while messages still arrive",
 			Laws:     []string{"STOMP-DISCONNECT-002"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				ack := "auto"
-				if c.Has(ChoiceOfAck) {
+				if c.Has(driver.ChoiceOfAck) {
 					ack = "client"
 				}
 				sub := c.SubscribeAs(p, "s-1", ack)
-				c.deliversAll(sub, 2)
-				_, f := c.leaves(p, "", 0)
+				deliversAll(c, sub, 2)
+				_, f := leaves(c, p, "", 0)
 				for _, body := range wire.NumberedBodies("late", 3) {
 					sub.Deliver(body)
 				}
-				c.quiet(p, monitor.AfterDisconnect, "STOMP-DISCONNECT-002", "a client must send no frame after DISCONNECT", wire.AnyFrame)
+				c.Quiet(p, monitor.AfterDisconnect, "STOMP-DISCONNECT-002", "a client must send no frame after DISCONNECT", wire.AnyFrame)
 				p.Confirm(f)
 			}),
 		},
@@ -121,12 +122,12 @@ func clientDisconnectCases() []conformance.Case {
 			Laws:     []string{"STOMP-DISCONNECT-002"},
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Transactions}},
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
-				c.begins(p, "tx-1")
-				c.Sends(p, "", fields{"transaction": "tx-1"})
-				_, f := c.leaves(p, "", 0)
-				c.quiet(p, monitor.AfterDisconnect, "STOMP-DISCONNECT-002", "a client must send no frame after DISCONNECT: what is open ends with it", wire.AnyFrame)
+				c.Begins(p, "tx-1")
+				c.Sends(p, "", driver.Fields{"transaction": "tx-1"})
+				_, f := leaves(c, p, "", 0)
+				c.Quiet(p, monitor.AfterDisconnect, "STOMP-DISCONNECT-002", "a client must send no frame after DISCONNECT: what is open ends with it", wire.AnyFrame)
 				p.Confirm(f)
 			}),
 		},
@@ -135,12 +136,12 @@ func clientDisconnectCases() []conformance.Case {
 			Title:    "no frame follows the RECEIPT of a DISCONNECT",
 			Laws:     []string{"STOMP-DISCONNECT-002"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				c.SubscribeAs(p, "s-1", "auto")
-				_, f := c.leaves(p, "", 0)
+				_, f := leaves(c, p, "", 0)
 				p.Confirm(f)
-				c.quiet(p, monitor.AfterDisconnect, "STOMP-DISCONNECT-002", "a client must send no frame after DISCONNECT", wire.AnyFrame)
+				c.Quiet(p, monitor.AfterDisconnect, "STOMP-DISCONNECT-002", "a client must send no frame after DISCONNECT", wire.AnyFrame)
 			}),
 		},
 		{
@@ -149,15 +150,15 @@ func clientDisconnectCases() []conformance.Case {
 			Laws:     []string{"STOMP-DISCONNECT-005"},
 			Versions: wire.Since11,
 			Needs:    withReceipt,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
-				o, _ := c.leaves(p, "", c.Timing().Quiet)
+				o, _ := leaves(c, p, "", c.Timing().Quiet)
 				if _, err := o.Try(); err != nil {
 					c.Unsupported("the library lets its user do nothing meanwhile: %v", err)
 				}
 				seen := "refused"
-				c.unmonitored(p)
-				if r, err := c.Order("send", fields{"destination": "/queue/a", "body": octets("x"), "text": true}).Try(); err != nil || r.Error == "" {
+				c.Unmonitored(p)
+				if r, err := c.Order("send", driver.Fields{"destination": "/queue/a", "body": driver.Octets("x"), "text": true}).Try(); err != nil || r.Error == "" {
 					seen = "not refused, and not sent"
 				}
 				if p.Watch(wire.Is("SEND"), c.Timing().Quiet) != nil {
@@ -173,19 +174,19 @@ func clientDisconnectCases() []conformance.Case {
 			Laws:     []string{receiptLaw},
 			Versions: wire.AllVersions,
 			Needs:    withReceipt,
-			Run: runClient(func(c *clientT) {
-				c.meets("messages that arrive before the RECEIPT of DISCONNECT")
-				c.suspect(symptom{Cause: reading(lastReceipt)})
+			Run: driver.Run(func(c *driver.T) {
+				c.Meets("messages that arrive before the RECEIPT of DISCONNECT")
+				c.Suspect(driver.Symptom{Cause: driver.Reading(lastReceipt)})
 				p := c.Connect()
 				sub := c.SubscribeAs(p, "s-1", "auto")
-				o, f := c.leavesWithReceipt(p)
+				o, f := leavesWithReceipt(c, p)
 				for _, body := range wire.NumberedBodies("late", 5) {
 					sub.Deliver(body)
 				}
 				p.RawString("\n")
 				p.Confirm(f)
 				partsWithClient(p)
-				c.succeeds(o, receiptLaw, "a broker may send until it has read DISCONNECT; its RECEIPT confirms it")
+				succeeds(c, o, receiptLaw, "a broker may send until it has read DISCONNECT; its RECEIPT confirms it")
 			}),
 		},
 		{
@@ -193,27 +194,27 @@ func clientDisconnectCases() []conformance.Case {
 			Title:    "the RECEIPT of an earlier frame is not that of DISCONNECT",
 			Laws:     []string{receiptLaw},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{DisconnectReceipts, wire.Receipts}},
-			Run: runClient(func(c *clientT) {
-				c.meets("another RECEIPT before that of DISCONNECT")
-				c.suspect(symptom{Cause: reading(lastReceipt)})
+			Needs:    conformance.Needs{Options: []string{driver.DisconnectReceipts, wire.Receipts}},
+			Run: driver.Run(func(c *driver.T) {
+				c.Meets("another RECEIPT before that of DISCONNECT")
+				c.Suspect(driver.Symptom{Cause: driver.Reading(lastReceipt)})
 				p := c.Connect()
-				w := c.sendsForReceipt(p, nil)
+				w := sendsForReceipt(c, p, nil)
 				if w.waits {
 					c.Unsupported("the library waits for each RECEIPT before it does anything else")
 				}
-				o, f := c.leavesWithReceipt(p)
+				o, f := leavesWithReceipt(c, p)
 				p.Send(w.receipt())
 				c.Step()
 				if p.Ends(c.Timing().Quiet) {
 					c.Broken(conformance.Break{
 						Law: receiptLaw, Reason: "a RECEIPT confirms the frame that it names", Expected: "an open connection", Seen: "closed after the RECEIPT of another frame",
-						Symptom: misbehaves(conformance.SymptomCloses, "DISCONNECT", "Takes the RECEIPT of an earlier frame for that of DISCONNECT").After(leavesEarly, confirmsAnother),
+						Symptom: driver.Misbehaves(conformance.SymptomCloses, "DISCONNECT", "Takes the RECEIPT of an earlier frame for that of DISCONNECT").After(leavesEarly, confirmsAnother),
 					})
 				}
 				p.Confirm(f)
 				partsWithClient(p)
-				c.succeeds(o, receiptLaw, "the RECEIPT confirms DISCONNECT")
+				succeeds(c, o, receiptLaw, "the RECEIPT confirms DISCONNECT")
 			}),
 		},
 		{
@@ -248,9 +249,9 @@ func clientDisconnectCases() []conformance.Case {
 			Laws:     []string{"STOMP-ERROR-012"},
 			Versions: wire.AllVersions,
 			Needs:    withReceipt,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
-				o, _ := c.leavesWithReceipt(p)
+				o, _ := leavesWithReceipt(c, p)
 				p.Send(wire.NewFrame("ERROR", "message", "cannot leave").Carrying("no"))
 				p.Close()
 				r, err := o.Try()
@@ -264,7 +265,7 @@ func clientDisconnectCases() []conformance.Case {
 					c.Broken(conformance.Break{
 						Law: "STOMP-ERROR-012", Reason: "an ERROR is not swallowed", Expected: "a failure, the ERROR or the end", Timed: true,
 						Seen:    strings.TrimSpace(fmt.Sprintf("%s %v", seen, err)),
-						Symptom: misbehaves(conformance.SymptomMissing, "ERROR", "Does not tell the user of an ERROR that answers DISCONNECT").After(swallowsError, leavesEarly, hangsLeaving),
+						Symptom: driver.Misbehaves(conformance.SymptomMissing, "ERROR", "Does not tell the user of an ERROR that answers DISCONNECT").After(swallowsError, leavesEarly, hangsLeaving),
 					})
 				}
 			}),
@@ -274,20 +275,20 @@ func clientDisconnectCases() []conformance.Case {
 			Title:    "a client that has left opens another session",
 			Laws:     []string{"STOMP-CONNECT-018"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				o := c.Order("disconnect", nil)
-				o.leadsTo(p, "DISCONNECT")
+				o.LeadsTo(p, "DISCONNECT")
 				partsWithClient(p)
 				if _, err := o.Try(); err != nil {
 					c.Blocked("prerequisite", "%v", err)
 				}
-				c.meets("a second session after DISCONNECT")
+				c.Meets("a second session after DISCONNECT")
 				p, f, o := c.Dial(nil)
 				p.Receipts = true
-				p.Send(connectedFrame(p, f))
-				c.succeeds(o, "STOMP-CONNECT-018", "each connection has a session of its own")
-				c.worksFromTheStart(p, "STOMP-CONNECT-018", "a session after another one works")
+				p.Send(driver.ConnectedFrame(p, f))
+				succeeds(c, o, "STOMP-CONNECT-018", "each connection has a session of its own")
+				worksFromTheStart(c, p, "STOMP-CONNECT-018", "a session after another one works")
 			}),
 		},
 	}
@@ -296,16 +297,16 @@ func clientDisconnectCases() []conformance.Case {
 // leaves orders the end of the session and takes DISCONNECT in, whose receipt the broker withholds; those of frames
 // before it, it gives. One that does not come breaks law, or blocks when law is empty. Zero for the wait means the
 // reply deadline.
-func (c *clientT) leaves(p *wire.Conn, law string, wait time.Duration) (*order, *wire.Frame) {
+func leaves(c *driver.T, p *wire.Conn, law string, wait time.Duration) (*driver.Order, *wire.Frame) {
 	p.Drain(wire.AnyFrame)
 	p.Receipts = false
-	more := fields{}
+	more := driver.Fields{}
 	if wait > 0 {
 		more["wait"] = wait
 	}
 	o := c.Order("disconnect", more)
 	before := 0
-	f := c.takesSuch(p, law, "a client that leaves says so", "DISCONNECT", func(f *wire.Frame) bool {
+	f := c.TakesSuch(p, law, "a client that leaves says so", "DISCONNECT", func(f *wire.Frame) bool {
 		if f.Command == "DISCONNECT" {
 			return true
 		}
@@ -325,9 +326,9 @@ func partsWithClient(p *wire.Conn) {
 }
 
 // leavesWithReceipt is leaves for a library whose DISCONNECT asks for a receipt.
-func (c *clientT) leavesWithReceipt(p *wire.Conn) (*order, *wire.Frame) {
-	o, f := c.leaves(p, "", 0)
-	if !headerNamed(f, "receipt") {
+func leavesWithReceipt(c *driver.T, p *wire.Conn) (*driver.Order, *wire.Frame) {
+	o, f := leaves(c, p, "", 0)
+	if !driver.HeaderNamed(f, "receipt") {
 		c.Unsupported("the library asks for no receipt on DISCONNECT")
 	}
 	return o, f
@@ -335,10 +336,10 @@ func (c *clientT) leavesWithReceipt(p *wire.Conn) (*order, *wire.Frame) {
 
 // leavesWhen is a case in which the broker ends the connection in its own way once it has read DISCONNECT. The
 // client comes to an end, successful or not, and does not hang.
-func leavesWhen(end func(*wire.Conn, *wire.Frame)) caseFunc {
-	return runClient(func(c *clientT) {
+func leavesWhen(end func(*wire.Conn, *wire.Frame)) driver.CaseFunc {
+	return driver.Run(func(c *driver.T) {
 		p := c.Connect()
-		o, f := c.leaves(p, "", 0)
+		o, f := leaves(c, p, "", 0)
 		end(p, f)
 		c.Step()
 		r, err := o.Try()
@@ -348,7 +349,7 @@ func leavesWhen(end func(*wire.Conn, *wire.Frame)) caseFunc {
 		switch {
 		case err != nil:
 			s := hangsLeaving
-			if e := failure(err); e.Kind == "lost" && !e.Hangs {
+			if e := driver.Failure(err); e.Kind == "lost" && !e.Hangs {
 				s.Headline = "Crashes when the connection ends during DISCONNECT"
 			}
 			c.Broken(conformance.Break{

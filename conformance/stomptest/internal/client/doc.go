@@ -1,2 +1,2 @@
-// Package client holds the cases for STOMP clients, by law group, and steers the testee.
+// Package client holds the cases for STOMP clients, by law group.
 package client

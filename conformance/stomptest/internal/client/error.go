@@ -7,20 +7,21 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 var (
-	swallowsError = misbehaves(conformance.SymptomMissing, "ERROR", "Does not tell the user of an ERROR")
-	confirmsError = losesData(conformance.SymptomAccepted, "ERROR", "Reports a frame as confirmed although it was answered with ERROR").After(confirmsEarly)
+	swallowsError = driver.Misbehaves(conformance.SymptomMissing, "ERROR", "Does not tell the user of an ERROR")
+	confirmsError = driver.LosesData(conformance.SymptomAccepted, "ERROR", "Reports a frame as confirmed although it was answered with ERROR").After(driver.ConfirmsEarly)
 )
 
 // errorHeader is the symptom of a client that showed e for an ERROR with that message header.
-func (c *clientT) errorHeader(want string, e event) symptom {
+func errorHeader(c *driver.T, want string, e driver.Event) driver.Symptom {
 	if _, ok := e.Headers["message"]; !ok {
-		return misbehaves(conformance.SymptomMissing, "message", "Does not pass the message header of an ERROR to the user").After(c.basics("")...)
+		return driver.Misbehaves(conformance.SymptomMissing, "message", "Does not pass the message header of an ERROR to the user").After(c.Basics("")...)
 	}
-	return c.shownHeader("message", want, e)
+	return c.ShownHeader("message", want, e)
 }
 
 func clientErrorCases() []conformance.Case {
@@ -29,25 +30,25 @@ func clientErrorCases() []conformance.Case {
 
 // erred sends an ERROR on a session with a subscription and closes it, as a broker does, and returns what the
 // library shows.
-func (c *clientT) erred(f *wire.Frame) event {
-	s := c.listening()
-	s.p.Send(f)
-	s.p.Close()
+func erred(c *driver.T, f *wire.Frame) driver.Event {
+	s := c.Listening()
+	s.Conn.Send(f)
+	s.Conn.Close()
 	return c.Await("error")
 }
 
 // told waits for an ERROR to be shown. A library that shows the end of the session instead has told too, and so
 // has one that fails when it is used next; one that shows nothing at all breaks law.
-func (c *clientT) told(s symptom, law, reason string) event {
+func told(c *driver.T, s driver.Symptom, law, reason string) driver.Event {
 	c.Step()
 	e := c.Await("error")
 	if e.Kind == "error" || e.Over() {
 		return e
 	}
 	if e.Kind == "none" {
-		r, err := c.Order("send", fields{"destination": "/queue/a", "body": octets("x"), "text": true}).Try()
+		r, err := c.Order("send", driver.Fields{"destination": "/queue/a", "body": driver.Octets("x"), "text": true}).Try()
 		if err != nil || r.Error != "" {
-			return event{Kind: "closed", Reason: fmt.Sprintf("the next call fails: %s %v", r.Error, err)}
+			return driver.Event{Kind: "closed", Reason: fmt.Sprintf("the next call fails: %s %v", r.Error, err)}
 		}
 	}
 	c.Broken(conformance.Break{
@@ -58,15 +59,15 @@ func (c *clientT) told(s symptom, law, reason string) event {
 }
 
 // showsError is erred for what needs the ERROR itself to be shown.
-func (c *clientT) showsError(f *wire.Frame) event {
-	e := c.erred(f)
+func showsError(c *driver.T, f *wire.Frame) driver.Event {
+	e := erred(c, f)
 	if e.Kind != "error" {
 		c.Unsupported("the library shows no ERROR frame: %s", e)
 	}
 	return e
 }
 
-var shownErrors = conformance.Needs{Options: []string{ErrorEvents}}
+var shownErrors = conformance.Needs{Options: []string{driver.ErrorEvents}}
 
 func clientErrorShownCases() []conformance.Case {
 	return []conformance.Case{
@@ -76,21 +77,21 @@ func clientErrorShownCases() []conformance.Case {
 			Laws:     []string{"STOMP-ERROR-012"},
 			Versions: wire.AllVersions,
 			Needs:    shownErrors,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				const reason = "the user learns of an ERROR, with its headers and its body"
-				s := c.listening()
-				s.p.Send(wire.NewFrame("ERROR", "message", "malformed frame received", "content-type", "text/plain").Carrying("The message:\n-----\nSEND"))
-				s.p.Close()
-				e := c.told(swallowsError, "STOMP-ERROR-012", reason)
+				s := c.Listening()
+				s.Conn.Send(wire.NewFrame("ERROR", "message", "malformed frame received", "content-type", "text/plain").Carrying("The message:\n-----\nSEND"))
+				s.Conn.Close()
+				e := told(c, swallowsError, "STOMP-ERROR-012", reason)
 				if e.Kind != "error" {
 					c.Unsupported("the library shows no ERROR frame: %s", e)
 				}
-				c.equal(c.errorHeader("malformed frame received", e), "STOMP-ERROR-012", reason, "malformed frame received", e.Headers["message"])
-				symptom := c.shownBody("The message:\n-----\nSEND", e)
+				c.Matches(errorHeader(c, "malformed frame received", e), "STOMP-ERROR-012", reason, "malformed frame received", e.Headers["message"])
+				symptom := c.ShownBody("The message:\n-----\nSEND", e)
 				if e.Body == "" {
-					symptom = misbehaves(conformance.SymptomMissing, "ERROR", "Does not pass the body of an ERROR to the user")
+					symptom = driver.Misbehaves(conformance.SymptomMissing, "ERROR", "Does not pass the body of an ERROR to the user")
 				}
-				c.equal(symptom, "STOMP-ERROR-012", reason, "The message:\n-----\nSEND", e.Body)
+				c.Matches(symptom, "STOMP-ERROR-012", reason, "The message:\n-----\nSEND", e.Body)
 			}),
 		},
 		{
@@ -99,13 +100,13 @@ func clientErrorShownCases() []conformance.Case {
 			Laws:     []string{"STOMP-BODY-005"},
 			Versions: wire.AllVersions,
 			Needs:    shownErrors,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				f := wire.NewFrame("ERROR", "message", "over", "content-type", "text/plain").Carrying("why it is over\n")
 				f.Uncounted = true
-				if e := c.showsError(f); e.Body != "" {
-					c.equal(c.shownBody("why it is over\n", e), "STOMP-BODY-005", "a body without content-length ends at the first NUL", "why it is over\n", e.Body)
+				if e := showsError(c, f); e.Body != "" {
+					c.Matches(c.ShownBody("why it is over\n", e), "STOMP-BODY-005", "a body without content-length ends at the first NUL", "why it is over\n", e.Body)
 				}
-				c.erred(wire.NewFrame("ERROR"))
+				erred(c, wire.NewFrame("ERROR"))
 			}),
 		},
 		{
@@ -113,11 +114,11 @@ func clientErrorShownCases() []conformance.Case {
 			Title:    "an ERROR on a session without a subscription is told, at the latest by the next call",
 			Laws:     []string{"STOMP-ERROR-012"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				p.Send(wire.NewFrame("ERROR", "message", "over"))
 				p.Close()
-				c.Note("what the client shows", "%s", c.told(swallowsError, "STOMP-ERROR-012", "an ERROR is not swallowed: the user learns of it, or at least of the end"))
+				c.Note("what the client shows", "%s", told(c, swallowsError, "STOMP-ERROR-012", "an ERROR is not swallowed: the user learns of it, or at least of the end"))
 			}),
 		},
 		{
@@ -126,12 +127,12 @@ func clientErrorShownCases() []conformance.Case {
 			Laws:     []string{"STOMP-BODY-003"},
 			Versions: wire.Since11,
 			Needs:    shownErrors,
-			Run: runClient(func(c *clientT) {
-				e := c.showsError(wire.NewFrame("ERROR", "message", "over", "content-type", "text/plain").Carrying("a\x00b\x00"))
+			Run: driver.Run(func(c *driver.T) {
+				e := showsError(c, wire.NewFrame("ERROR", "message", "over", "content-type", "text/plain").Carrying("a\x00b\x00"))
 				if e.Body == "" {
 					c.Unsupported("the library does not show the body of an ERROR")
 				}
-				c.equal(c.shownBody("a\x00b\x00", e), "STOMP-BODY-003", "exactly the counted octets are the body, NULs included", "a\x00b\x00", e.Body)
+				c.Matches(c.ShownBody("a\x00b\x00", e), "STOMP-BODY-003", "exactly the counted octets are the body, NULs included", "a\x00b\x00", e.Body)
 			}),
 		},
 		{
@@ -140,8 +141,8 @@ func clientErrorShownCases() []conformance.Case {
 			Laws:     []string{"STOMP-ESC-001"},
 			Versions: wire.Only12,
 			Needs:    shownErrors,
-			Run: runClient(func(c *clientT) {
-				c.errorDecoded("STOMP-ESC-001", "an escape of the version's table stands for its octet", `a\cb\\d\ne\rf`, "a:b\\d\ne\rf")
+			Run: driver.Run(func(c *driver.T) {
+				errorDecoded(c, "STOMP-ESC-001", "an escape of the version's table stands for its octet", `a\cb\\d\ne\rf`, "a:b\\d\ne\rf")
 			}),
 		},
 		{
@@ -150,8 +151,8 @@ func clientErrorShownCases() []conformance.Case {
 			Laws:     []string{"STOMP-ESC-002"},
 			Versions: wire.Only11,
 			Needs:    shownErrors,
-			Run: runClient(func(c *clientT) {
-				c.errorDecoded("STOMP-ESC-002", "an escape of the version's table stands for its octet", `a\cb\\d\ne`, "a:b\\d\ne")
+			Run: driver.Run(func(c *driver.T) {
+				errorDecoded(c, "STOMP-ESC-002", "an escape of the version's table stands for its octet", `a\cb\\d\ne`, "a:b\\d\ne")
 			}),
 		},
 		{
@@ -160,8 +161,8 @@ func clientErrorShownCases() []conformance.Case {
 			Laws:     []string{"STOMP-ESC-010"},
 			Versions: wire.Only10,
 			Needs:    shownErrors,
-			Run: runClient(func(c *clientT) {
-				c.errorDecoded("STOMP-ESC-010", "a backslash is an ordinary octet of a 1.0 header", `a\cb\\c:d`, `a\cb\\c:d`)
+			Run: driver.Run(func(c *driver.T) {
+				errorDecoded(c, "STOMP-ESC-010", "a backslash is an ordinary octet of a 1.0 header", `a\cb\\c:d`, `a\cb\\c:d`)
 			}),
 		},
 		{
@@ -170,9 +171,9 @@ func clientErrorShownCases() []conformance.Case {
 			Laws:     []string{"STOMP-HDR-012"},
 			Versions: wire.Since11,
 			Needs:    shownErrors,
-			Run: runClient(func(c *clientT) {
-				e := c.erred(wire.NewFrame("ERROR", "x-before", "1", "version", "1.2", "message", "over", "x-server", "1", "receipt-id", "unknown").Carrying("over"))
-				c.holds(e.Kind == "error", c.unread(e).After(swallowsError), "STOMP-HDR-012", "a server may add headers of its own to an ERROR", "the ERROR is shown", e.String())
+			Run: driver.Run(func(c *driver.T) {
+				e := erred(c, wire.NewFrame("ERROR", "x-before", "1", "version", "1.2", "message", "over", "x-server", "1", "receipt-id", "unknown").Carrying("over"))
+				c.Holds(e.Kind == "error", c.Unread(e).After(swallowsError), "STOMP-HDR-012", "a server may add headers of its own to an ERROR", "the ERROR is shown", e.String())
 			}),
 		},
 		{
@@ -181,18 +182,18 @@ func clientErrorShownCases() []conformance.Case {
 			Laws:     []string{"STOMP-RECEIPT-007"},
 			Versions: wire.AllVersions,
 			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				const reason = "an ERROR that names a frame's receipt says that the frame failed"
 				p := c.Connect()
-				w := c.sendsForReceipt(p, nil)
+				w := sendsForReceipt(c, p, nil)
 				p.Send(wire.NewFrame("ERROR", "message", "no such queue", "receipt-id", w.id))
 				p.Close()
 				if w.waits {
-					c.fails(w.o, confirmsError, "STOMP-RECEIPT-007", reason)
+					fails(c, w.o, confirmsError, "STOMP-RECEIPT-007", reason)
 				}
 				for deadline := time.Now().Add(c.Timing().Reply); ; {
 					e := c.Next(c.Timing().Quiet)
-					c.holds(e.Kind != "receipt", confirmsError, "STOMP-RECEIPT-007", reason, "no receipt", e.String())
+					c.Holds(e.Kind != "receipt", confirmsError, "STOMP-RECEIPT-007", reason, "no receipt", e.String())
 					if e.Kind == "none" || e.Kind == "lost" || e.Kind == "closed" || time.Now().After(deadline) {
 						return
 					}
@@ -203,19 +204,19 @@ func clientErrorShownCases() []conformance.Case {
 }
 
 // errorDecoded sends an ERROR with a header as it is on the wire and checks how the library shows it.
-func (c *clientT) errorDecoded(law, reason, wire, want string) {
-	s := c.listening()
-	s.p.RawString("ERROR\nmessage:" + wire + "\n\n\x00")
-	s.p.Close()
+func errorDecoded(c *driver.T, law, reason, wire, want string) {
+	s := c.Listening()
+	s.Conn.RawString("ERROR\nmessage:" + wire + "\n\n\x00")
+	s.Conn.Close()
 	e := c.Await("error")
 	if e.Kind != "error" {
 		c.Unsupported("the library shows no ERROR frame: %s", e)
 	}
 	if got, ok := e.Headers["message"]; ok {
-		c.equal(c.errorHeader(want, e), law, reason, want, got)
+		c.Matches(errorHeader(c, want, e), law, reason, want, got)
 		return
 	}
-	c.holds(strings.Contains(e.Body, want), c.errorHeader(want, e), law, reason, "message "+want, e.String())
+	c.Holds(strings.Contains(e.Body, want), errorHeader(c, want, e), law, reason, "message "+want, e.String())
 }
 
 func clientErrorOverCases() []conformance.Case {
@@ -225,12 +226,12 @@ func clientErrorOverCases() []conformance.Case {
 			Title:    "after an ERROR and the end of the connection the session is over",
 			Laws:     []string{"STOMP-ERROR-012"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				if e := c.erred(wire.NewFrame("ERROR", "message", "over")); e.Over() {
+			Run: driver.Run(func(c *driver.T) {
+				if e := erred(c, wire.NewFrame("ERROR", "message", "over")); e.Over() {
 					return
 				}
-				s := misbehaves(conformance.SymptomStaysOpen, "ERROR", "Treats the session as open after an ERROR and the end of the connection")
-				e := c.told(s.After(swallowsError), "STOMP-ERROR-012", "the session is over when the server closes the connection after its ERROR")
+				s := driver.Misbehaves(conformance.SymptomStaysOpen, "ERROR", "Treats the session as open after an ERROR and the end of the connection")
+				e := told(c, s.After(swallowsError), "STOMP-ERROR-012", "the session is over when the server closes the connection after its ERROR")
 				c.Note("what the client shows", "%s", e)
 			}),
 		},
@@ -239,13 +240,13 @@ func clientErrorOverCases() []conformance.Case {
 			Title:    "what a client makes of its session after an ERROR",
 			Laws:     []string{"STOMP-ERROR-012"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				const reason = "no text says what a client does with a session after an ERROR that is not followed by the end of the connection"
-				s := c.listening()
-				p := s.p
+				s := c.Listening()
+				p := s.Conn
 				p.Send(wire.NewFrame("ERROR", "message", "over"))
-				var e event
-				if c.Has(ErrorEvents) || c.Has(ClosedEvents) {
+				var e driver.Event
+				if c.Has(driver.ErrorEvents) || c.Has(driver.ClosedEvents) {
 					e = c.Await("error")
 				} else {
 					e = c.Next(c.Timing().Quiet) // for it to read the ERROR, which it has no way to show
@@ -254,7 +255,7 @@ func clientErrorOverCases() []conformance.Case {
 					c.Note("after an ERROR", "the client closes the connection; it shows %s", e.Kind)
 					return
 				}
-				r, err := c.Order("send", fields{"destination": "/queue/a", "body": octets("x"), "text": true}).Try()
+				r, err := c.Order("send", driver.Fields{"destination": "/queue/a", "body": driver.Octets("x"), "text": true}).Try()
 				switch sent := p.Watch(wire.Is("SEND"), c.Timing().Quiet); {
 				case sent != nil:
 					c.Chose("STOMP-ERROR-012", reason, "it keeps the connection and goes on to send")
@@ -270,9 +271,9 @@ func clientErrorOverCases() []conformance.Case {
 			Title:    "a client that was not told to reconnect does not",
 			Laws:     []string{"STOMP-ERROR-012"},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				c.erred(wire.NewFrame("ERROR", "message", "over"))
-				if _, err := c.testee.Accept("uninvited"); err == nil {
+			Run: driver.Run(func(c *driver.T) {
+				erred(c, wire.NewFrame("ERROR", "message", "over"))
+				if _, err := c.Process.Accept("uninvited"); err == nil {
 					c.Chose("STOMP-ERROR-012", "no text says whether a client connects again by itself", "it opens a new connection")
 				}
 			}),

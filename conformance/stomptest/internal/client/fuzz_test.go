@@ -3,7 +3,6 @@ package client
 import (
 	"context"
 	"io"
-	"math/rand/v2"
 	"net"
 	"path/filepath"
 	"regexp"
@@ -14,55 +13,15 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/client/fuzzer"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
 	"github.com/assay/assay/conformance/testees/assay/testee"
-	"github.com/assay/assay/model/stompmodel"
 	"github.com/assay/assay/spec/testtier"
 )
-
-// An illegal stream would accuse a correct client, and a kind without effect would test nothing.
-func TestDrawnStreamsAreLegalAndEveryKindChangesOne(t *testing.T) {
-	t.Parallel()
-	for _, version := range wire.AllVersions {
-		changed := map[string]bool{}
-		kinds := slices.DeleteFunc(slices.Clone(streamKinds), func(k kind) bool { return k.versions != nil && !slices.Contains(k.versions, version) })
-		for _, in := range draw(rand.New(rand.NewPCG(1, 2)), 300, kinds, kinds) {
-			d := drafted(in, streamKinds)
-			packets, _ := d.packets(listener(version))
-			cfg := stompmodel.CodecConfig{Version: stompmodel.Version(version), Line: maxN, Headers: maxN, Body: maxN, Events: maxN}
-			out, err := stompmodel.Decode(cfg, [][]byte{[]byte(strings.Join(packets, ""))}, true)
-			frames := slices.DeleteFunc(out.Events, func(e stompmodel.Event) bool { return e.Heartbeat })
-			if err != nil || out.Err != nil || len(frames) != len(d.messages) || slices.Contains(packets, "") {
-				t.Fatalf("%s, %+v: %d of %d frames, %v %v", version, in, len(frames), len(d.messages), err, out.Err)
-			}
-			last := in[len(in)-1].Kind
-			if !changed[last] {
-				without, _ := drafted(in[:len(in)-1], streamKinds).packets(listener(version))
-				changed[last] = !slices.Equal(packets, without) || d.bare || d.crlf || d.beats || d.id != "" || d.cut > 0
-			}
-		}
-		for _, k := range kinds {
-			if !changed[k.name] {
-				t.Errorf("%s: %s changes no stream", version, k.name)
-			}
-		}
-	}
-}
-
-func TestKindsNameOnlyKindsBeforeThem(t *testing.T) {
-	for _, all := range [][]kind{streamKinds, sendKinds, orderKinds} {
-		for i, k := range all {
-			for _, name := range slices.Concat(k.basics, k.after) {
-				if kindNamed(all[:i], name).name == "" {
-					t.Errorf("%s names %s", k.name, name)
-				}
-			}
-		}
-	}
-}
 
 // misreading is the suite with a reference that gets each packet of the broker as change returns it. An empty one ends the connection.
 func misreading(change func(string) string) *conformance.Suite {
@@ -98,7 +57,7 @@ func relayChanged(client *net.TCPConn, address string, change func(string) strin
 		_, _ = io.Copy(broker, client)
 		broker.Close()
 	})
-	for buf := make([]byte, maxN); ; {
+	for buf := make([]byte, 1<<20); ; {
 		n, _ := broker.Read(buf)
 		packet := change(string(buf[:n]))
 		if _, err := io.WriteString(client, packet); err != nil || packet == "" {
@@ -131,7 +90,7 @@ func fuzzed(t *testing.T, suite *conformance.Suite, generator string, findings i
 
 func TestFuzzingPassesTheReference(t *testing.T) {
 	t.Parallel()
-	if _, res := fuzzed(t, Suite(), "*", 0); res.Footer.Counts[conformance.Pass] != len(generators()) {
+	if _, res := fuzzed(t, Suite(), "*", 0); res.Footer.Counts[conformance.Pass] != len(fuzzer.Generators()) {
 		t.Error(res.Footer.Counts, res.Cases)
 	}
 }
@@ -139,27 +98,17 @@ func TestFuzzingPassesTheReference(t *testing.T) {
 func TestAPassNamesOnlyTheLawsThatItsInputsTested(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ id, kind, tested, untested string }{
-		{"headers@1.1", "escape", "STOMP-ESC-002", escapeLaw},
-		{"bodies@1.2", "text", plainLaw, escapeLaw},
-		{"sends@1.2", "text", sendCarries, encodingLaw("1.2")},
-		{"sends@1.2", "escape", encodingLaw("1.2"), encodingLaw("1.1")},
-		{"orders@1.2", "ack", ackLaw("1.2"), joinsTransaction},
+		{"headers@1.1", "escape", "STOMP-ESC-002", "STOMP-ESC-001"},
+		{"bodies@1.2", "text", "STOMP-FRAME-001", "STOMP-ESC-001"},
+		{"sends@1.2", "text", driver.SendCarries, driver.EncodingLaw("1.2")},
+		{"sends@1.2", "escape", driver.EncodingLaw("1.2"), driver.EncodingLaw("1.1")},
+		{"orders@1.2", "ack", driver.AckLaw("1.2"), driver.JoinsTransaction},
 	} {
 		cfg := conformance.Config{Target: suitetest.Target(t, "ref"), Steps: []byte(`[{"kind":"` + c.kind + `"}]`)}
 		got := suitetest.One(t, Suite().Campaign(), cfg, "stomp/client/fuzz/"+c.id)
 		if got.Verdict != conformance.Pass || !slices.Contains(got.Laws, c.tested) || slices.Contains(got.Laws, c.untested) {
 			t.Errorf("%v: %s, laws %v", c, got.Verdict, got.Laws)
 		}
-	}
-}
-
-func TestHarmlessKindsAreNotBlamed(t *testing.T) {
-	in := edits{{Kind: "nul"}, {Kind: "eol"}, {Kind: "colon"}, {Kind: "eol"}, {Kind: "text"}}
-	got := in.withoutHarmlessKinds(streamKinds, func(less edits) bool {
-		return slices.ContainsFunc(less, func(e edit) bool { return e.Kind == "colon" })
-	})
-	if len(got) != 1 || got[0].Kind != "colon" {
-		t.Error(got)
 	}
 }
 
@@ -172,7 +121,7 @@ func TestFuzzingNamesTheCause(t *testing.T) {
 	}{
 		{"headers", "Trims whitespace from received header values", "padded-value", misreading(strings.NewReplacer(": v", ":v", ":\tv", ":v", ":  v", ":v").Replace)},
 		{"bodies", "Misreads a frame with a long body", "long-body", misreading(func(p string) string {
-			if len(p) > 5000 && strings.HasPrefix(p, "MESSAGE\ndestination") && !strings.Contains(p, plain) {
+			if len(p) > 5000 && strings.HasPrefix(p, "MESSAGE\ndestination") && !strings.Contains(p, driver.Plain) {
 				return p[:4096] + "?" + p[4097:]
 			}
 			return p
@@ -270,7 +219,7 @@ func TestAckModeIsJudgedOnlyWhereTheUserChoosesIt(t *testing.T) {
 	for _, chooses := range []bool{true, false} {
 		cfg := conformance.Config{Target: suitetest.Target(t, "ref")}
 		if !chooses {
-			cfg.Profile = conformance.Profile{File: "p.yaml", Unsupported: map[string]string{ChoiceOfAck: "fixed"}}
+			cfg.Profile = conformance.Profile{File: "p.yaml", Unsupported: map[string]string{driver.ChoiceOfAck: "fixed"}}
 		}
 		fixed := suitetest.One(t, suite, cfg, "stomp/client/subscribe/ack-auto@1.2")
 		cfg.Steps = []byte(`[{"kind":"subscribe"}]`)

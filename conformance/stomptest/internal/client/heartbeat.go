@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -26,8 +27,8 @@ const beatLaw = "STOMP-HEARTBEAT-003"
 const lifeLaw = "STOMP-HEARTBEAT-007"
 
 var (
-	timesOutEarly   = misbehaves(conformance.SymptomCloses, "heart-beat", "Times the server out before the negotiated heart-beat interval has passed")
-	timesOutUnasked = misbehaves(conformance.SymptomCloses, "heart-beat", "Times the server out although it owes no heart-beats")
+	timesOutEarly   = driver.Misbehaves(conformance.SymptomCloses, "heart-beat", "Times the server out before the negotiated heart-beat interval has passed")
+	timesOutUnasked = driver.Misbehaves(conformance.SymptomCloses, "heart-beat", "Times the server out although it owes no heart-beats")
 	ignoresBeats    = ignoresLife("heart-beats")
 	ignoresCRLF     = ignoresLife("CR LF heart-beats").After(ignoresBeats)
 	ignoresFrames   = ignoresLife("frames").After(ignoresBeats)
@@ -35,8 +36,8 @@ var (
 )
 
 // ignoresLife is the symptom of a client that gives up a server which keeps sending that.
-func ignoresLife(what string) symptom {
-	return misbehaves(conformance.SymptomCloses, "heart-beat", "Times the server out although it keeps sending "+what).After(timesOutEarly)
+func ignoresLife(what string) driver.Symptom {
+	return driver.Misbehaves(conformance.SymptomCloses, "heart-beat", "Times the server out although it keeps sending "+what).After(timesOutEarly)
 }
 
 func clientHeartBeatCases() []conformance.Case {
@@ -47,15 +48,15 @@ func clientHeartBeatCases() []conformance.Case {
 			Title:    "a client sends no flood of EOLs when no heart-beats were negotiated",
 			Laws:     []string{"STOMP-HEARTBEAT-017"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				for _, offer := range []int{0, 1000} {
 					if offer > 0 && !c.Has(wire.HeartBeats) {
 						break
 					}
-					p := c.ConnectWith(fields{"beats": []int{offer, offer}})
+					p := c.ConnectWith(driver.Fields{"beats": []int{offer, offer}})
 					p.Ends(c.Timing().Quiet)
 					// Some libraries put an EOL behind each frame.
-					c.holds(p.EOLs() <= 3, misbehaves(conformance.SymptomUnexpected, "heart-beat", "Sends heart-beats although none were negotiated"),
+					c.Holds(p.EOLs() <= 3, driver.Misbehaves(conformance.SymptomUnexpected, "heart-beat", "Sends heart-beats although none were negotiated"),
 						"STOMP-HEARTBEAT-017", "an interval of 0 means no heart-beats", "no EOLs",
 						fmt.Sprintf("%d EOLs in %v at heart-beat:0,0", p.EOLs(), c.Timing().Quiet))
 					p.Close()
@@ -67,12 +68,12 @@ func clientHeartBeatCases() []conformance.Case {
 			Title: "a server that can beat more often than the client asked need not",
 			Laws:  []string{"STOMP-HEARTBEAT-003"},
 			Needs: conformance.Needs{Options: []string{wire.HeartBeats}},
-			Run: runClient(func(c *clientT) {
-				n := 2 * c.beat()
-				p := c.beating(0, n, ms(100*time.Millisecond)+",0")
-				c.staysAlive(timesOutEarly, beatLaw, p, n, n*9/10, n*9/10, nil)
-				c.meets(afterSilence)
-				c.works(p, "STOMP-HEARTBEAT-003", "a session in which beats come every MAX of both values works")
+			Run: driver.Run(func(c *driver.T) {
+				n := 2 * beat(c)
+				p := beating(c, 0, n, driver.Millis(100*time.Millisecond)+",0")
+				staysAlive(c, timesOutEarly, beatLaw, p, n, n*9/10, n*9/10, nil)
+				c.Meets(afterSilence)
+				sessionWorks(c, p, "STOMP-HEARTBEAT-003", "a session in which beats come every MAX of both values works")
 			}),
 		},
 		{
@@ -83,18 +84,18 @@ func clientHeartBeatCases() []conformance.Case {
 			Needs:    beats,
 			Alone:    true,
 			Idles:    true,
-			Run:      runClient((*clientT).keepsItsPromise),
+			Run:      driver.Run(keepsItsPromise),
 		},
 		{
 			ID:    "stomp/client/heart-beat/beats-are-signs-of-life",
 			Title: "a server that sends one EOL per interval is not given up",
 			Laws:  []string{lifeLaw, "STOMP-FRAME-010"},
 			Needs: beats,
-			Run: runClient(func(c *clientT) {
-				n := c.beat()
-				p := c.beating(0, n, ms(n)+",0")
-				c.staysAlive(ignoresBeats, lifeLaw, p, n, n*4/10, 3*n, func(int) { p.RawString("\n") })
-				c.works(p, "STOMP-FRAME-010", "EOLs between frames change nothing")
+			Run: driver.Run(func(c *driver.T) {
+				n := beat(c)
+				p := beating(c, 0, n, driver.Millis(n)+",0")
+				staysAlive(c, ignoresBeats, lifeLaw, p, n, n*4/10, 3*n, func(int) { p.RawString("\n") })
+				sessionWorks(c, p, "STOMP-FRAME-010", "EOLs between frames change nothing")
 			}),
 		},
 		{
@@ -103,11 +104,11 @@ func clientHeartBeatCases() []conformance.Case {
 			Laws:     []string{lifeLaw, "STOMP-FRAME-006"},
 			Versions: wire.Only12,
 			Needs:    beats,
-			Run: runClient(func(c *clientT) {
-				n := c.beat()
-				p := c.beating(0, n, ms(n)+",0")
-				c.staysAlive(ignoresCRLF, lifeLaw, p, n, n*4/10, 3*n, func(int) { p.RawString("\r\n") })
-				c.works(p, "STOMP-FRAME-006", "an EOL of 1.2 may be CR LF")
+			Run: driver.Run(func(c *driver.T) {
+				n := beat(c)
+				p := beating(c, 0, n, driver.Millis(n)+",0")
+				staysAlive(c, ignoresCRLF, lifeLaw, p, n, n*4/10, 3*n, func(int) { p.RawString("\r\n") })
+				sessionWorks(c, p, "STOMP-FRAME-006", "an EOL of 1.2 may be CR LF")
 			}),
 		},
 		{
@@ -115,11 +116,11 @@ func clientHeartBeatCases() []conformance.Case {
 			Title: "a server that sends messages in place of beats is not given up",
 			Laws:  []string{lifeLaw},
 			Needs: beats,
-			Run: runClient(func(c *clientT) {
-				n := c.beat()
-				p := c.beating(0, n, ms(n)+",0")
+			Run: driver.Run(func(c *driver.T) {
+				n := beat(c)
+				p := beating(c, 0, n, driver.Millis(n)+",0")
 				s := c.Subscribe(p, "auto")
-				c.staysAlive(ignoresFrames, lifeLaw, p, n, n*4/10, 3*n, func(i int) { s.Deliver(fmt.Sprintf("in place of beat %d", i)) })
+				staysAlive(c, ignoresFrames, lifeLaw, p, n, n*4/10, 3*n, func(i int) { s.Deliver(fmt.Sprintf("in place of beat %d", i)) })
 				s.Deliver("at last")
 				for c.Delivered(lifeLaw, "a session in which messages come in place of beats works").Body != "at last" {
 				}
@@ -130,15 +131,15 @@ func clientHeartBeatCases() []conformance.Case {
 			Title: "a server that trickles one long frame is not given up",
 			Laws:  []string{lifeLaw},
 			Needs: beats,
-			Run: runClient(func(c *clientT) {
-				n := c.beat()
-				p := c.beating(0, n, ms(n)+",0")
+			Run: driver.Run(func(c *driver.T) {
+				n := beat(c)
+				p := beating(c, 0, n, driver.Millis(n)+",0")
 				s := c.Subscribe(p, "auto")
-				octets := s.raw("", "trickled")
+				octets := raw(s, "", "trickled")
 				p.RawString(octets[:len(octets)-6])
 				began := time.Now()
 				givenUp := func() {
-					c.givenUp(ignoresParts, lifeLaw, n,
+					givenUp(c, ignoresParts, lifeLaw, n,
 						"while an octet of a frame came every half interval", time.Since(began))
 				}
 				for i := range octets[len(octets)-6:] {
@@ -154,7 +155,7 @@ func clientHeartBeatCases() []conformance.Case {
 				if e.Kind == "closed" { // a library may give the session up and leave its connection open
 					givenUp()
 				}
-				c.equal(c.shownBody("trickled", c.delivered(e, lifeLaw, reason)), lifeLaw, reason, "trickled", e.Body)
+				c.Matches(c.ShownBody("trickled", c.RequireMessage(e, lifeLaw, reason)), lifeLaw, reason, "trickled", e.Body)
 			}),
 		},
 		{
@@ -162,12 +163,12 @@ func clientHeartBeatCases() []conformance.Case {
 			Title: "the interval of the server's beats is the larger of what it can and what the client wants",
 			Laws:  []string{"STOMP-HEARTBEAT-003"},
 			Needs: beats,
-			Run: runClient(func(c *clientT) {
-				n := c.beat()
-				p := c.beating(0, n, ms(3*n)+",0")
-				c.staysAlive(timesOutEarly, beatLaw, p, 3*n, n*5/2, n*5/2, nil)
-				c.meets(afterSilence)
-				c.works(p, "STOMP-HEARTBEAT-003", "a session in which beats come every MAX of both values works")
+			Run: driver.Run(func(c *driver.T) {
+				n := beat(c)
+				p := beating(c, 0, n, driver.Millis(3*n)+",0")
+				staysAlive(c, timesOutEarly, beatLaw, p, 3*n, n*5/2, n*5/2, nil)
+				c.Meets(afterSilence)
+				sessionWorks(c, p, "STOMP-HEARTBEAT-003", "a session in which beats come every MAX of both values works")
 			}),
 		},
 		{
@@ -175,27 +176,27 @@ func clientHeartBeatCases() []conformance.Case {
 			Title: "a server that offers 0,0 is not given up for its silence",
 			Laws:  []string{"STOMP-HEARTBEAT-003"},
 			Needs: beats,
-			Run:   runClient(func(c *clientT) { c.idles(beatLaw, c.beat(), "0,0") }),
+			Run:   driver.Run(func(c *driver.T) { idles(c, beatLaw, beat(c), "0,0") }),
 		},
 		{
 			ID:    "stomp/client/heart-beat/missing-means-none",
 			Title: "a server that sends no heart-beat header is not given up for its silence",
 			Laws:  []string{"STOMP-HEARTBEAT-002", "STOMP-CONNECT-018"},
 			Needs: beats,
-			Run:   runClient(func(c *clientT) { c.idles("STOMP-HEARTBEAT-002", c.beat(), "") }),
+			Run:   driver.Run(func(c *driver.T) { idles(c, "STOMP-HEARTBEAT-002", beat(c), "") }),
 		},
 		{
 			ID:    "stomp/client/heart-beat/unwanted-means-none",
 			Title: "a client that wants no beats does not give a silent server up",
 			Laws:  []string{"STOMP-HEARTBEAT-003"},
-			Run:   runClient(func(c *clientT) { c.idles(beatLaw, 0, ms(c.beat())+","+ms(c.beat())) }),
+			Run:   driver.Run(func(c *driver.T) { idles(c, beatLaw, 0, driver.Millis(beat(c))+","+driver.Millis(beat(c))) }),
 		},
 		{
 			ID:    "stomp/client/heart-beat/silence",
 			Title: "a server that promised beats and is silent is not given up before the interval",
 			Laws:  []string{"STOMP-HEARTBEAT-003", "STOMP-HEARTBEAT-008"},
 			Needs: beats,
-			Run:   runClient((*clientT).noticesSilence),
+			Run:   driver.Run(noticesSilence),
 		},
 		{
 			ID:       "stomp/client/ambiguity/heart-beat-in-1.0",
@@ -203,35 +204,33 @@ func clientHeartBeatCases() []conformance.Case {
 			Laws:     []string{"STOMP-HEARTBEAT-016"},
 			Versions: wire.Only10,
 			Needs:    beats,
-			Run: runClient(func(c *clientT) {
-				n := c.beat()
-				p := c.ConnectWith(fields{"beats": []int64{n.Milliseconds(), n.Milliseconds()}}, "heart-beat", ms(n)+","+ms(n))
+			Run: driver.Run(func(c *driver.T) {
+				n := beat(c)
+				p := c.ConnectWith(driver.Fields{"beats": []int64{n.Milliseconds(), n.Milliseconds()}}, "heart-beat", driver.Millis(n)+","+driver.Millis(n))
 				e := c.Next(n * 5 / 2)
-				c.Chose("STOMP-HEARTBEAT-016", "heart-beats are not defined in 1.0", fmt.Sprintf("sends EOLs: %v; gives a silent server up: %v", p.EOLs() > 0, e.Over() || over(p)))
+				c.Chose("STOMP-HEARTBEAT-016", "heart-beats are not defined in 1.0", fmt.Sprintf("sends EOLs: %v; gives a silent server up: %v", p.EOLs() > 0, e.Over() || driver.Over(p)))
 			}),
 		},
 	}
 }
 
 // beat returns the interval that heart-beat cases negotiate.
-func (c *clientT) beat() time.Duration { return max(c.Timing().HeartBeat, shortestBeat) }
-
-func ms(d time.Duration) string { return strconv.FormatInt(d.Milliseconds(), 10) }
+func beat(c *driver.T) time.Duration { return max(c.Timing().HeartBeat, shortestBeat) }
 
 // beating opens a session in which the client was told to send and to want beats, and answers with a heart-beat
 // header; none if it is empty. A client that offers anything else in its CONNECT cannot be asked this.
-func (c *clientT) beating(send, want time.Duration, connected string) *wire.Conn {
-	p, _ := c.beatingAs(send, want, connected)
+func beating(c *driver.T, send, want time.Duration, connected string) *wire.Conn {
+	p, _ := beatingAs(c, send, want, connected)
 	return p
 }
 
 // beatingAs is beating for what needs the interval that the client promised.
-func (c *clientT) beatingAs(send, want time.Duration, connected string) (p *wire.Conn, promised time.Duration) {
+func beatingAs(c *driver.T, send, want time.Duration, connected string) (p *wire.Conn, promised time.Duration) {
 	if c.Version() == "" && c.Best() == "1.0" {
 		c.Unsupported("the client speaks 1.0 only, which has no heart-beats")
 	}
-	p, f, o := c.Dial(fields{"beats": []int64{send.Milliseconds(), want.Milliseconds()}})
-	c.needsOffer(f)
+	p, f, o := c.Dial(driver.Fields{"beats": []int64{send.Milliseconds(), want.Milliseconds()}})
+	c.NeedsOffer(f)
 	// The library may add to what it was told, as a margin.
 	cx, cy, _ := strings.Cut(f.Get("heart-beat"), ",")
 	for _, offer := range []struct {
@@ -239,19 +238,19 @@ func (c *clientT) beatingAs(send, want time.Duration, connected string) (p *wire
 		sent string
 	}{{send, cx}, {want, cy}} {
 		if n, err := strconv.Atoi(offer.sent); (err != nil || n == 0) != (offer.told == 0) || n > 2*int(offer.told.Milliseconds()) {
-			c.Unsupported("the client was told to offer %s,%s and offers heart-beat %q", ms(send), ms(want), f.Get("heart-beat"))
+			c.Unsupported("the client was told to offer %s,%s and offers heart-beat %q", driver.Millis(send), driver.Millis(want), f.Get("heart-beat"))
 		}
 	}
 	p.Receipts = true
-	answer := connectedFrame(p, f, "heart-beat", connected)
+	answer := driver.ConnectedFrame(p, f, "heart-beat", connected)
 	if connected == "" {
 		answer.Headers = slices.DeleteFunc(answer.Headers, func(h wire.Header) bool { return h.Name == "heart-beat" })
 	}
 	p.Send(answer)
 	if connected == "" {
-		c.meets("a CONNECTED without a heart-beat header")
-		c.suspect(symptom{Cause: reading(bareConnected)})
-		c.succeeds(o, "STOMP-CONNECT-018", "heart-beat is an optional header of CONNECTED")
+		c.Meets("a CONNECTED without a heart-beat header")
+		c.Suspect(driver.Symptom{Cause: driver.Reading(driver.BareConnected)})
+		succeeds(c, o, "STOMP-CONNECT-018", "heart-beat is an optional header of CONNECTED")
 	} else {
 		o.Done()
 	}
@@ -259,22 +258,16 @@ func (c *clientT) beatingAs(send, want time.Duration, connected string) (p *wire
 	return p, time.Duration(n) * time.Millisecond
 }
 
-// over reports whether the connection has ended as far as is known by now.
-func over(p *wire.Conn) bool {
-	e, _ := p.Socket.Ending()
-	return e != conformance.Open
-}
-
-func (c *clientT) givenUp(s symptom, law string, n time.Duration, when string, after time.Duration) {
+func givenUp(c *driver.T, s driver.Symptom, law string, n time.Duration, when string, after time.Duration) {
 	c.Stopped(conformance.Break{
 		Law: law, Reason: aliveReason, Expected: fmt.Sprintf("the session lasts, at an interval of %v", n),
-		Seen: fmt.Sprintf("ended %s, after %v", when, after.Round(time.Millisecond)), Timed: true, Symptom: s.After(c.basics("")...),
+		Seen: fmt.Sprintf("ended %s, after %v", when, after.Round(time.Millisecond)), Timed: true, Symptom: s.After(c.Basics("")...),
 	})
 }
 
 // staysAlive has the broker send something at a pace for as long as given, or nothing, and needs the session to last.
 // n is the interval that was negotiated, zero for none.
-func (c *clientT) staysAlive(s symptom, law string, p *wire.Conn, n, pace, long time.Duration, feed func(i int)) {
+func staysAlive(c *driver.T, s driver.Symptom, law string, p *wire.Conn, n, pace, long time.Duration, feed func(i int)) {
 	c.Step()
 	began := time.Now()
 	last := began
@@ -288,31 +281,31 @@ func (c *clientT) staysAlive(s symptom, law string, p *wire.Conn, n, pace, long 
 			if n > 0 {
 				wire.RequirePunctual(c.T.T, last, n)
 			}
-			if e.Kind == "error" || e.Kind == "lost" || e.Over() || over(p) {
-				c.givenUp(s, law, n, "with "+e.String(), time.Since(began))
+			if e.Kind == "error" || e.Kind == "lost" || e.Over() || driver.Over(p) {
+				givenUp(c, s, law, n, "with "+e.String(), time.Since(began))
 			}
 		}
 	}
 }
 
 // idles lets a session without beats from the server be idle.
-func (c *clientT) idles(law string, offer time.Duration, connected string) {
-	p := c.beating(offer, offer, connected)
-	c.staysAlive(timesOutUnasked, law, p, 0, c.beat()*5/2, c.beat()*5/2, nil)
-	c.meets(afterSilence)
-	c.works(p, law, "an idle session without heart-beats goes on working")
+func idles(c *driver.T, law string, offer time.Duration, connected string) {
+	p := beating(c, offer, offer, connected)
+	staysAlive(c, timesOutUnasked, law, p, 0, beat(c)*5/2, beat(c)*5/2, nil)
+	c.Meets(afterSilence)
+	sessionWorks(c, p, law, "an idle session without heart-beats goes on working")
 }
 
 // keepsItsPromise watches an idle client for four intervals. The runner repeats what rests on a deadline.
-func (c *clientT) keepsItsPromise() {
-	n := c.beat()
-	p, promised := c.beatingAs(n, 0, "0,"+ms(n))
+func keepsItsPromise(c *driver.T) {
+	n := beat(c)
+	p, promised := beatingAs(c, n, 0, "0,"+driver.Millis(n))
 	n = max(n, promised)
 	from := time.Now()
 	c.Next(4 * n)
 	to := time.Now()
-	if _, at := p.Socket.Ending(); over(p) {
-		c.givenUp(timesOutUnasked, beatLaw, 0, "though the server promised no beats", at.Sub(from))
+	if _, at := p.Socket.Ending(); driver.Over(p) {
+		givenUp(c, timesOutUnasked, beatLaw, 0, "though the server promised no beats", at.Sub(from))
 	}
 	gap := wire.LongestGap(from, p.Arrivals, to)
 	c.Note("heart-beats", "longest gap %v at a promise of %v", gap.Round(time.Millisecond), n)
@@ -325,31 +318,31 @@ func (c *clientT) keepsItsPromise() {
 		})
 	}
 	if c.Version() == "1.1" {
-		c.holds(p.Reader.CR == 0 && !p.Reader.Partial(), monitor.BeatsNotWithLF, "STOMP-HEARTBEAT-006", "a heart-beat of 1.1 is a single LF",
+		c.Holds(p.Reader.CR == 0 && !p.Reader.Partial(), monitor.BeatsNotWithLF, "STOMP-HEARTBEAT-006", "a heart-beat of 1.1 is a single LF",
 			"LF octets only", fmt.Sprintf("%d CR octets among the beats, %d octets of something else", p.Reader.CR, len(p.Reader.Buf)))
 	}
 }
 
 // noticesSilence watches a client whose server promised beats and sends none.
-func (c *clientT) noticesSilence() {
-	n := c.beat()
-	p := c.beating(0, n, ms(n)+",0")
+func noticesSilence(c *driver.T) {
+	n := beat(c)
+	p := beating(c, 0, n, driver.Millis(n)+",0")
 	from := time.Now()
 	var after time.Duration
 	for after = 0; after < 5*n; after = time.Since(from) {
-		if e := c.Next(n / 4); e.Kind != "none" || over(p) {
+		if e := c.Next(n / 4); e.Kind != "none" || driver.Over(p) {
 			break
 		}
 	}
 	seen := "kept for over 5 intervals"
 	if after < 5*n {
-		if _, at := p.Socket.Ending(); over(p) && at.Sub(from) < after {
+		if _, at := p.Socket.Ending(); driver.Over(p) && at.Sub(from) < after {
 			after = at.Sub(from)
 		} else {
 			after = time.Since(from)
 		}
 		if after < n-n/10 {
-			c.givenUp(timesOutEarly, beatLaw, n, "in silence", after)
+			givenUp(c, timesOutEarly, beatLaw, n, "in silence", after)
 		}
 		seen = fmt.Sprintf("given up after about %d intervals", int(after/n))
 	}

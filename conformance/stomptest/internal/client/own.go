@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/impl/stomp/client"
 	"github.com/assay/assay/impl/stomp/frame"
@@ -23,7 +24,7 @@ func clientOwnCases() []conformance.Case {
 
 // An own is what such a case works with: the T, and clients that it runs itself.
 type own struct {
-	*clientT
+	*driver.T
 	ctx      context.Context // ends with the case, before its clients are closed
 	laws     []string
 	listener *conformance.Listener
@@ -35,9 +36,9 @@ type own struct {
 func ownCase(id, title string, run func(*own), laws ...string) conformance.Case {
 	return conformance.Case{
 		ID: "stomp/client/own/" + id, Title: title, Laws: laws, Needs: conformance.Needs{Reference: true},
-		Run: runClient(func(c *clientT) {
+		Run: driver.Run(func(c *driver.T) {
 			ctx, cancel := context.WithCancel(c.Context())
-			o := &own{clientT: c, ctx: ctx, laws: laws, listener: c.Listen()}
+			o := &own{T: c, ctx: ctx, laws: laws, listener: c.Listen()}
 			defer o.running.Wait()
 			defer func() {
 				for _, cl := range o.clients {
@@ -91,12 +92,12 @@ func (o *own) tries(address string, cfg client.Config) (*client.Client, error) {
 
 // accept takes the next connection in, up to its CONNECT.
 func (o *own) accept() (*wire.Conn, *wire.Frame) {
-	conn, err := o.listener.Accept(fmt.Sprintf("broker-%d", len(o.subjects)+1))
+	conn, err := o.listener.Accept(fmt.Sprintf("broker-%d", len(o.Subjects)+1))
 	if err != nil {
 		o.Stopped(conformance.Break{Law: o.law(), Reason: "the client connects", Expected: "a connection", Seen: err.Error()})
 	}
-	p := o.monitored(conn)
-	o.subjects = append(o.subjects, p)
+	p := o.Monitored(conn)
+	o.Subjects = append(o.Subjects, p)
 	return p, p.Expect(o.law(), "the client connects", "CONNECT", wire.Is("CONNECT"))
 }
 
@@ -107,7 +108,7 @@ func (o *own) law() string { return o.laws[0] }
 func (o *own) session(cfg client.Config, connected ...string) (*client.Client, *wire.Conn) {
 	d := o.dial(o.url(), cfg)
 	p, f := o.accept()
-	p.Send(connectedFrame(p, f, connected...))
+	p.Send(driver.ConnectedFrame(p, f, connected...))
 	cl, err := o.result(d)
 	if err != nil {
 		o.Stopped(conformance.Break{Law: o.law(), Reason: "the client connects", Expected: "a session", Seen: err.Error()})
@@ -116,14 +117,14 @@ func (o *own) session(cfg client.Config, connected ...string) (*client.Client, *
 }
 
 // subscribed opens a session with one subscription, of which nobody reads.
-func (o *own) subscribed(cfg client.Config) (*client.Client, *wire.Conn, *subscription) {
+func (o *own) subscribed(cfg client.Config) (*client.Client, *wire.Conn, *driver.Subscription) {
 	cl, p := o.session(cfg)
 	sub, err := cl.Subscribe(o.Context(), "/queue/own", client.SubscribeOptions{ID: "s"})
 	if err != nil {
 		o.Stopped(conformance.Break{Law: o.law(), Reason: "the client subscribes", Expected: "a subscription", Seen: err.Error()})
 	}
 	f := p.Expect(o.law(), "the client subscribes", "SUBSCRIBE", wire.Is("SUBSCRIBE"))
-	return cl, p, &subscription{c: o.clientT, p: p, ID: sub.ID(), Destination: "/queue/own", Ack: "auto", Frame: f}
+	return cl, p, &driver.Subscription{Client: o.T, Conn: p, ID: sub.ID(), Destination: "/queue/own", Ack: "auto", Frame: f}
 }
 
 // settled waits until the client has dealt with all that the broker sent: with a receipt, which comes behind it.

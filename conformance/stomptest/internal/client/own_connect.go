@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/impl/stomp/client"
 	"github.com/assay/assay/impl/stomp/frame"
@@ -45,7 +46,7 @@ func ownConnectCases() []conformance.Case {
 			for name, answer := range map[string]func(p *wire.Conn, f *wire.Frame){
 				"silence": func(*wire.Conn, *wire.Frame) {},
 				"CONNECTED and then ERROR": func(p *wire.Conn, f *wire.Frame) {
-					p.SendAll(connectedFrame(p, f), wire.NewFrame("ERROR", "message", "no"))
+					p.SendAll(driver.ConnectedFrame(p, f), wire.NewFrame("ERROR", "message", "no"))
 				},
 				"ERROR":   func(p *wire.Conn, _ *wire.Frame) { p.Send(wire.NewFrame("ERROR", "message", "no")) },
 				"the end": func(p *wire.Conn, _ *wire.Frame) { p.Close() },
@@ -89,7 +90,7 @@ func ownConnectCases() []conformance.Case {
 			_, login := f.Lookup("login")
 			_, passcode := f.Lookup("passcode")
 			o.Check(!login && !passcode, "STOMP-TLS-001", "without credentials there are no such headers", "neither", f.String())
-			o.subjects[0].Close()
+			o.Subjects[0].Close()
 			_, _ = o.result(d)
 			d = o.dial(o.url(), client.Config{Login: `us:er`, Passcode: `pass\:`})
 			p, f := o.accept()
@@ -120,7 +121,7 @@ func ownConnectCases() []conformance.Case {
 		ownCase("connect/one-frame-at-a-time", "frames of the session that follow CONNECTED in one packet are not lost", func(o *own) {
 			d := o.dial(o.url(), client.Config{})
 			p, f := o.accept()
-			p.RawString(string(connectedFrame(p, f).Encode("1.2")) + "\n\n")
+			p.RawString(string(driver.ConnectedFrame(p, f).Encode("1.2")) + "\n\n")
 			cl, err := o.result(d)
 			o.must(err)
 			o.must(cl.SendFrame(frame.New(frame.SEND, "destination", "/queue/own")))

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/impl/stomp/client"
 	"github.com/assay/assay/impl/stomp/frame"
@@ -84,12 +85,12 @@ func ownLimitCases() []conformance.Case {
 }
 
 // flood sends n messages of a subscription in one piece.
-func (o *own) flood(sub *subscription, n int) {
+func (o *own) flood(sub *driver.Subscription, n int) {
 	var frames []*wire.Frame
 	for i := range n {
 		frames = append(frames, sub.MessageFrame(fmt.Sprint(i)))
 	}
-	sub.p.SendAll(frames...)
+	sub.Conn.SendAll(frames...)
 }
 
 // fillsWriteBuffer fills the buffer of a client whose server reads nothing, to the octet.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/impl/stomp/client"
 	"github.com/assay/assay/impl/stomp/frame"
@@ -81,12 +82,12 @@ func ownSessionCases() []conformance.Case {
 		}, "STOMP-SUBSCRIBE-003"),
 		ownCase("subscribe/each-gets-its-own", "of two subscriptions to one destination each hands out the messages that name it", func(o *own) {
 			cl, p := o.session(client.Config{})
-			subs, wires := map[string]*client.Subscription{}, map[string]*subscription{}
+			subs, wires := map[string]*client.Subscription{}, map[string]*driver.Subscription{}
 			for _, id := range []string{"a", "b"} {
 				sub, err := cl.Subscribe(o.Context(), "/topic/own", client.SubscribeOptions{ID: id})
 				o.must(err)
 				p.Expect("STOMP-SUBSCRIBE-016", "the client subscribes", "SUBSCRIBE", wire.Is("SUBSCRIBE", "id", id))
-				subs[id], wires[id] = sub, &subscription{c: o.clientT, p: p, ID: id, Destination: "/topic/own", Ack: "auto"}
+				subs[id], wires[id] = sub, &driver.Subscription{Client: o.T, Conn: p, ID: id, Destination: "/topic/own", Ack: "auto"}
 			}
 			for _, id := range []string{"b", "a", "b", "a"} {
 				wires[id].Deliver("for " + id)
@@ -121,7 +122,7 @@ func ownSessionCases() []conformance.Case {
 				d := o.dial(o.url(), client.Config{Versions: []frame.Version{frame.V10, frame.V11, frame.V12}})
 				p, f := o.accept()
 				p.Version, p.Reader.Version = version, version
-				p.Send(connectedFrame(p, f))
+				p.Send(driver.ConnectedFrame(p, f))
 				cl, err := o.result(d)
 				o.must(err)
 				o.must(cl.SendFrame(frame.New(frame.SUBSCRIBE, "id", "s", "destination", "/queue/own")))

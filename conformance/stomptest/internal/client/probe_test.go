@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
 	"github.com/assay/assay/conformance/testees/assay/testee"
@@ -47,10 +48,10 @@ func TestWebSocketCasesAreUnsupportedOverTCP(t *testing.T) {
 }
 
 func TestSizesThatTheProbeHadNoTimeForAreNotJudged(t *testing.T) {
-	x := &prober{until: time.Now().Add(-time.Second)}
-	x.probeLimits()
-	if x.traits.frameLimit != smallestLimit || len(x.caps.Behaviour) != 1 || !strings.Contains(x.caps.Behaviour[0].Value, "not known above 1024 bytes") {
-		t.Errorf("%+v, %v", x.traits, x.caps.Behaviour)
+	x := &driver.Prober{Until: time.Now().Add(-time.Second)}
+	x.ProbeLimits()
+	if x.Traits.FrameLimit != driver.SmallestLimit || len(x.Caps.Behaviour) != 1 || !strings.Contains(x.Caps.Behaviour[0].Value, "not known above 1024 bytes") {
+		t.Errorf("%+v, %v", x.Traits, x.Caps.Behaviour)
 	}
 }
 
@@ -74,7 +75,7 @@ func documented(t *testing.T, file, heading string) (names []string) {
 func saysInHello(name, instead string) *conformance.Suite {
 	suite := Suite()
 	suite.Reference = func(ctx context.Context) (*conformance.Reference, error) {
-		ref, err := clientReference(ctx)
+		ref, err := driver.Reference(ctx)
 		ref.Transports = []string{"tcp"}
 		ref.Testee = func(ctx context.Context, address string) error {
 			relay, stop, err := peer.Listen(peer.Relays(address, func(s string) string {
@@ -96,17 +97,17 @@ func saysInHello(name, instead string) *conformance.Suite {
 
 func TestEveryDocumentedOptionHasAnEffect(t *testing.T) {
 	t.Parallel()
-	if got := documented(t, "testee.md", "## Capabilities"); !slices.Equal(got, slices.Sorted(slices.Values(clientOptions))) {
-		t.Errorf("testee.md has %v, and hello may list %v", got, clientOptions)
+	if got := documented(t, "testee.md", "## Capabilities"); !slices.Equal(got, slices.Sorted(slices.Values(driver.Options))) {
+		t.Errorf("testee.md has %v, and hello may list %v", got, driver.Options)
 	}
 	if got, want := documented(t, "profile.md", "### stomp-client"), Suite().Options(); !slices.Equal(got, want) {
 		t.Errorf("profile.md has %v, and cases need %v", got, want)
 	}
 	all := conformance.Instances(Suite().Cases)
-	for _, name := range clientOptions {
+	for _, name := range driver.Options {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			option := optionOf(name)
+			option := driver.OptionOf(name)
 			i := slices.IndexFunc(all, func(in conformance.Instance) bool { return slices.Contains(in.Case.Needs.Options, option) })
 			if i < 0 {
 				t.Fatal("no case needs it")

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -14,8 +15,8 @@ const receiptLaw = "STOMP-RECEIPT-007"
 
 const unordered = "RECEIPT frames that arrive in another order than it asked for them"
 
-var confirmsAnother = losesData(conformance.SymptomAccepted, "receipt-id", "Takes a RECEIPT with another receipt-id as the confirmation of its frame").
-	After(confirmsEarly)
+var confirmsAnother = driver.LosesData(conformance.SymptomAccepted, "receipt-id", "Takes a RECEIPT with another receipt-id as the confirmation of its frame").
+	After(driver.ConfirmsEarly)
 
 func clientReceiptCases() []conformance.Case {
 	needs := conformance.Needs{Options: []string{wire.Receipts}}
@@ -45,7 +46,7 @@ func clientReceiptCases() []conformance.Case {
 			Versions: wire.Only12,
 			Needs:    needs,
 			Run: confirms(receiptLaw, func(p *wire.Conn, w *waiting) {
-				w.c.meets("a RECEIPT with content-length:0")
+				w.c.Meets("a RECEIPT with content-length:0")
 				p.Send(w.receipt().With("content-length", "0"))
 			}),
 		},
@@ -55,14 +56,14 @@ func clientReceiptCases() []conformance.Case {
 			Laws:     []string{receiptLaw, "STOMP-HDR-009"},
 			Versions: wire.Since11,
 			Needs:    needs,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
-				w := c.sendsForReceipt(p, nil)
+				w := sendsForReceipt(c, p, nil)
 				p.Send(w.receipt().With("receipt-id", "another"))
 				if told, seen := w.isTold(); !told {
 					c.Broken(conformance.Break{
 						Law: "STOMP-HDR-009", Reason: "of repeated headers the first holds", Expected: "RECEIPT " + w.id + " is told", Seen: seen,
-						Symptom: c.unread(w.instead),
+						Symptom: c.Unread(w.instead),
 					})
 				}
 			}),
@@ -96,10 +97,10 @@ func clientReceiptCases() []conformance.Case {
 			Laws:     []string{receiptLaw},
 			Versions: wire.AllVersions,
 			Needs:    needs,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
-				w := c.sendsForReceipt(p, nil)
-				w.untold(confirmsEarly, "without a RECEIPT nothing is confirmed")
+				w := sendsForReceipt(c, p, nil)
+				w.untold(driver.ConfirmsEarly, "without a RECEIPT nothing is confirmed")
 				p.Send(w.receipt())
 				w.told("the RECEIPT confirms its frame")
 			}),
@@ -110,14 +111,14 @@ func clientReceiptCases() []conformance.Case {
 			Laws:     []string{receiptLaw},
 			Versions: wire.AllVersions,
 			Needs:    needs,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
-				w := c.sendsForReceipt(p, nil)
+				w := sendsForReceipt(c, p, nil)
 				p.Send(wire.NewFrame("RECEIPT", "receipt-id", w.id+"-not"))
 				if w.untold(confirmsAnother, "a RECEIPT confirms the frame that it names, and no other") {
 					return
 				}
-				c.meets("a RECEIPT that follows one with an unknown receipt-id")
+				c.Meets("a RECEIPT that follows one with an unknown receipt-id")
 				p.Send(w.receipt())
 				w.told("the RECEIPT confirms its frame")
 			}),
@@ -128,10 +129,10 @@ func clientReceiptCases() []conformance.Case {
 			Laws:     []string{receiptLaw},
 			Versions: wire.AllVersions,
 			Needs:    needs,
-			Run: runClient(func(c *clientT) {
-				c.meets(unordered)
+			Run: driver.Run(func(c *driver.T) {
+				c.Meets(unordered)
 				p := c.Connect()
-				w := c.threeWaiting(p)
+				w := threeWaiting(c, p)
 				for _, i := range []int{2, 0, 1} {
 					p.Send(w[i].receipt())
 					w[i].told("receipts are told in whatever order they come")
@@ -144,13 +145,13 @@ func clientReceiptCases() []conformance.Case {
 			Laws:     []string{receiptLaw, "STOMP-SUBSCRIBE-016"},
 			Versions: wire.AllVersions,
 			Needs:    needs,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				sub := c.Subscribe(p, "auto")
-				w := c.threeWaiting(p)
-				c.suspect(symptom{Cause: reading(unordered)})
+				w := threeWaiting(c, p)
+				c.Suspect(driver.Symptom{Cause: driver.Reading(unordered)})
 				p.SendAll(w[1].receipt(), sub.MessageFrame("between"), w[0].receipt(), w[2].receipt())
-				c.tells([]string{w[0].id, w[1].id, w[2].id}, []string{"between"})
+				tells(c, []string{w[0].id, w[1].id, w[2].id}, []string{"between"})
 			}),
 		},
 		{
@@ -159,11 +160,11 @@ func clientReceiptCases() []conformance.Case {
 			Laws:     []string{"STOMP-RECEIPT-003"},
 			Versions: wire.AllVersions,
 			Needs:    needs,
-			Run: runClient(func(c *clientT) {
-				w := c.threeWaiting(c.Connect())
+			Run: driver.Run(func(c *driver.T) {
+				w := threeWaiting(c, c.Connect())
 				ids := fmt.Sprintf("%q %q %q", w[0].id, w[1].id, w[2].id)
-				s := misbehaves(conformance.SymptomDuplicate, "receipt", "Gives two pending receipts the same id")
-				c.holds(w[0].id != w[1].id && w[1].id != w[2].id && w[0].id != w[2].id, s, "STOMP-RECEIPT-003",
+				s := driver.Misbehaves(conformance.SymptomDuplicate, "receipt", "Gives two pending receipts the same id")
+				c.Holds(w[0].id != w[1].id && w[1].id != w[2].id && w[0].id != w[2].id, s, "STOMP-RECEIPT-003",
 					"else a RECEIPT does not say what it confirms", "three ids", ids)
 			}),
 		},
@@ -173,21 +174,21 @@ func clientReceiptCases() []conformance.Case {
 			Laws:     []string{receiptLaw, "STOMP-SUBSCRIBE-016"},
 			Versions: wire.AllVersions,
 			Needs:    needs,
-			Run: runClient(func(c *clientT) {
-				c.meets("a MESSAGE that arrives while it waits for a RECEIPT")
+			Run: driver.Run(func(c *driver.T) {
+				c.Meets("a MESSAGE that arrives while it waits for a RECEIPT")
 				p := c.Connect()
 				sub := c.Subscribe(p, "auto")
-				w := c.sendsForReceipt(p, nil)
+				w := sendsForReceipt(c, p, nil)
 				sub.Deliver("between-1")
 				sub.Deliver("between-2")
 				p.Send(w.receipt())
 				bodies := []string{"between-1", "between-2"}
 				if !w.waits {
-					c.tells([]string{w.id}, bodies)
+					tells(c, []string{w.id}, bodies)
 					return
 				}
 				w.told("messages may come before a RECEIPT")
-				c.tells(nil, slices.DeleteFunc(bodies, func(body string) bool { return slices.Contains(w.passed, body) }))
+				tells(c, nil, slices.DeleteFunc(bodies, func(body string) bool { return slices.Contains(w.passed, body) }))
 			}),
 		},
 		{
@@ -196,13 +197,13 @@ func clientReceiptCases() []conformance.Case {
 			Laws:     []string{receiptLaw},
 			Versions: wire.AllVersions,
 			Needs:    needs,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				for i := range 4 {
 					if i > 0 {
-						c.meets("a RECEIPT that is not the first of its session")
+						c.Meets("a RECEIPT that is not the first of its session")
 					}
-					w := c.sendsForReceipt(p, fields{"body": octets(fmt.Sprintf("n-%d", i))})
+					w := sendsForReceipt(c, p, driver.Fields{"body": driver.Octets(fmt.Sprintf("n-%d", i))})
 					p.Send(w.receipt())
 					w.told("each RECEIPT confirms its frame")
 				}
@@ -214,10 +215,10 @@ func clientReceiptCases() []conformance.Case {
 			Laws:     []string{receiptLaw},
 			Versions: wire.AllVersions,
 			Needs:    needs,
-			Run: runClient(func(c *clientT) {
-				c.meets("the RECEIPT of a SUBSCRIBE")
+			Run: driver.Run(func(c *driver.T) {
+				c.Meets("the RECEIPT of a SUBSCRIBE")
 				p := c.Connect()
-				w := c.awaitsReceipt(p, "subscribe", "SUBSCRIBE", fields{"id": "s-1", "destination": "/queue/a", "ack": "auto"})
+				w := awaitsReceipt(c, p, "subscribe", "SUBSCRIBE", driver.Fields{"id": "s-1", "destination": "/queue/a", "ack": "auto"})
 				p.Send(w.receipt())
 				w.told("any frame but CONNECT may be confirmed")
 			}),
@@ -227,12 +228,12 @@ func clientReceiptCases() []conformance.Case {
 			Title:    "the RECEIPT of an UNSUBSCRIBE is told",
 			Laws:     []string{receiptLaw},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{UnsubscribeReceipts}},
-			Run: runClient(func(c *clientT) {
-				c.meets("the RECEIPT of an UNSUBSCRIBE")
+			Needs:    conformance.Needs{Options: []string{driver.UnsubscribeReceipts}},
+			Run: driver.Run(func(c *driver.T) {
+				c.Meets("the RECEIPT of an UNSUBSCRIBE")
 				p := c.Connect()
 				c.SubscribeAs(p, "s-1", "auto")
-				w := c.awaitsReceipt(p, "unsubscribe", "UNSUBSCRIBE", fields{"id": "s-1"})
+				w := awaitsReceipt(c, p, "unsubscribe", "UNSUBSCRIBE", driver.Fields{"id": "s-1"})
 				p.Send(w.receipt())
 				w.told("any frame but CONNECT may be confirmed")
 			}),
@@ -240,23 +241,23 @@ func clientReceiptCases() []conformance.Case {
 		{
 			ID:       "stomp/client/receipt/id-with-escapes",
 			Title:    "an id with a colon and a backslash is written, read and told as it is",
-			Laws:     append([]string{receiptLaw}, encodingLaws...),
+			Laws:     append([]string{receiptLaw}, driver.EncodingLaws...),
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{wire.Receipts, OwnHeaders}},
-			Run: runClient(func(c *clientT) {
+			Needs:    conformance.Needs{Options: []string{wire.Receipts, driver.OwnHeaders}},
+			Run: driver.Run(func(c *driver.T) {
 				const id = `r:1\c2`
 				p := c.Connect()
 				p.Receipts = false
-				f := c.Sends(p, "", fields{"headers": map[string]string{"receipt": id}})
-				if got, ok := headerAsWritten(f, "receipt", c.Version()); !ok || !strings.HasPrefix(got, "r") || !strings.HasSuffix(got, "c2") {
+				f := c.Sends(p, "", driver.Fields{"headers": map[string]string{"receipt": id}})
+				if got, ok := driver.HeaderAsWritten(f, "receipt", c.Version()); !ok || !strings.HasPrefix(got, "r") || !strings.HasSuffix(got, "c2") {
 					c.Unsupported("the library does not let its user choose the id: receipt %q", got)
 				}
-				c.Writes(f, encodingLaw(c.Version()), "receipt", id)
+				c.Writes(f, driver.EncodingLaw(c.Version()), "receipt", id)
 				p.Send(wire.NewFrame("RECEIPT", "receipt-id", id))
 				switch e := c.Await("receipt"); e.Kind {
 				case "receipt":
-					s := c.shownHeader("receipt-id", id, event{Headers: map[string]string{"receipt-id": e.ID}})
-					c.equal(s, receiptLaw, "the id is told decoded", id, e.ID)
+					s := c.ShownHeader("receipt-id", id, driver.Event{Headers: map[string]string{"receipt-id": e.ID}})
+					c.Matches(s, receiptLaw, "the id is told decoded", id, e.ID)
 				default:
 					c.Unsupported("the library does not tell of a RECEIPT under an id of the user's: %s", e)
 				}
@@ -267,44 +268,44 @@ func clientReceiptCases() []conformance.Case {
 
 // A waiting is a frame of the client that waits for its RECEIPT.
 type waiting struct {
-	c     *clientT
-	o     *order
+	c     *driver.T
+	o     *driver.Order
 	frame *wire.Frame
 	id    string
 	waits bool // the library waits by itself, and reports when it has the RECEIPT
 	// passed are the bodies of messages that were shown before the RECEIPT was.
 	passed  []string
-	instead event // what the user got in place of the RECEIPT
+	instead driver.Event // what the user got in place of the RECEIPT
 }
 
 // sendsForReceipt orders a SEND with a receipt, which the broker withholds.
-func (c *clientT) sendsForReceipt(p *wire.Conn, f fields) *waiting {
-	all := fields{"destination": "/queue/a", "body": octets("x"), "text": true}
+func sendsForReceipt(c *driver.T, p *wire.Conn, f driver.Fields) *waiting {
+	all := driver.Fields{"destination": "/queue/a", "body": driver.Octets("x"), "text": true}
 	maps.Copy(all, f)
-	return c.awaitsReceipt(p, "send", "SEND", all)
+	return awaitsReceipt(c, p, "send", "SEND", all)
 }
 
 // awaitsReceipt orders something with a receipt, which the broker withholds.
-func (c *clientT) awaitsReceipt(p *wire.Conn, do, command string, f fields) *waiting {
+func awaitsReceipt(c *driver.T, p *wire.Conn, do, command string, f driver.Fields) *waiting {
 	p.Receipts = false
 	f["receipt"] = true
 	w := &waiting{c: c, o: c.Order(do, f)}
-	w.frame = w.o.leadsTo(p, command)
+	w.frame = w.o.LeadsTo(p, command)
 	var asked bool
 	if w.id, asked = w.frame.Lookup("receipt"); !asked {
 		c.Unsupported("the library asks for no receipt on %s", command)
 	}
-	if w.waits = !w.o.reports(c.Timing().Quiet); !w.waits {
+	if w.waits = !w.o.Reports(c.Timing().Quiet); !w.waits {
 		w.o.Done()
 	}
 	return w
 }
 
 // threeWaiting orders three SENDs with receipts, all withheld.
-func (c *clientT) threeWaiting(p *wire.Conn) [3]*waiting {
+func threeWaiting(c *driver.T, p *wire.Conn) [3]*waiting {
 	var w [3]*waiting
 	for i := range w {
-		w[i] = c.sendsForReceipt(p, fields{"body": octets(fmt.Sprintf("n-%d", i))})
+		w[i] = sendsForReceipt(c, p, driver.Fields{"body": driver.Octets(fmt.Sprintf("n-%d", i))})
 		if w[i].waits {
 			c.Unsupported("the library waits for each RECEIPT before it does anything else")
 		}
@@ -321,7 +322,7 @@ func (w *waiting) isTold() (told bool, seen string) {
 	if w.waits {
 		r, err := w.o.Try()
 		if err != nil {
-			w.instead = failure(err)
+			w.instead = driver.Failure(err)
 			return false, err.Error()
 		}
 		if r.Error == "" {
@@ -332,7 +333,7 @@ func (w *waiting) isTold() (told bool, seen string) {
 	for {
 		e := w.c.Next(w.c.Timing().Reply)
 		if w.instead = e; seen != "" && e.Kind == "none" {
-			w.instead = failure(nil)
+			w.instead = driver.Failure(nil)
 		}
 		switch e.Kind {
 		case "receipt":
@@ -352,26 +353,26 @@ func (w *waiting) toldUnder(law, reason string) {
 	if told, seen := w.isTold(); !told {
 		w.c.Stopped(conformance.Break{
 			Law: law, Reason: reason, Expected: "RECEIPT " + w.id + " is told", Seen: seen,
-			Timed: strings.HasSuffix(seen, "nothing") || strings.Contains(seen, "in time"), Symptom: w.c.unread(w.instead),
+			Timed: strings.HasSuffix(seen, "nothing") || strings.Contains(seen, "in time"), Symptom: w.c.Unread(w.instead),
 		})
 	}
 }
 
 // untold needs the user not to be told of it within the quiet window. Over is true when the session has ended, as it
 // may where a RECEIPT came that nobody has asked for.
-func (w *waiting) untold(s symptom, reason string) (over bool) {
+func (w *waiting) untold(s driver.Symptom, reason string) (over bool) {
 	return w.untoldUnder(receiptLaw, s, reason)
 }
 
-func (w *waiting) untoldUnder(law string, s symptom, reason string) (over bool) {
+func (w *waiting) untoldUnder(law string, s driver.Symptom, reason string) (over bool) {
 	c := w.c
 	c.Step()
 	if w.waits {
-		if !w.o.reports(c.Timing().Quiet) {
+		if !w.o.Reports(c.Timing().Quiet) {
 			return false
 		}
 		r, err := w.o.Try()
-		c.holds(err != nil || r.Error != "", s, law, reason, "no confirmation", "the library says that its frame is confirmed")
+		c.Holds(err != nil || r.Error != "", s, law, reason, "no confirmation", "the library says that its frame is confirmed")
 		return true
 	}
 	for {
@@ -388,17 +389,17 @@ func (w *waiting) untoldUnder(law string, s symptom, reason string) (over bool) 
 }
 
 // confirms is a case that gives the receipt of a SEND in some way.
-func confirms(law string, give func(*wire.Conn, *waiting)) caseFunc {
-	return runClient(func(c *clientT) {
+func confirms(law string, give func(*wire.Conn, *waiting)) driver.CaseFunc {
+	return driver.Run(func(c *driver.T) {
 		p := c.Connect()
-		w := c.sendsForReceipt(p, nil)
+		w := sendsForReceipt(c, p, nil)
 		give(p, w)
 		w.toldUnder(law, "the RECEIPT confirms its frame")
 	})
 }
 
 // tells needs these receipts and messages to be told, in any order.
-func (c *clientT) tells(receipts, bodies []string) {
+func tells(c *driver.T, receipts, bodies []string) {
 	c.Step()
 	for len(receipts)+len(bodies) > 0 {
 		e := c.Next(c.Timing().Reply)
@@ -414,7 +415,7 @@ func (c *clientT) tells(receipts, bodies []string) {
 			}
 			c.Stopped(conformance.Break{
 				Law: law, Reason: "neither a RECEIPT nor a MESSAGE hides the other", Seen: e.String(), Timed: e.Kind == "none" || e.Hangs,
-				Expected: strings.TrimSpace("receipts " + strings.Join(receipts, " ") + " messages " + strings.Join(bodies, " ")), Symptom: c.unread(e),
+				Expected: strings.TrimSpace("receipts " + strings.Join(receipts, " ") + " messages " + strings.Join(bodies, " ")), Symptom: c.Unread(e),
 			})
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
@@ -25,7 +26,7 @@ func TestHeaderAsWritten(t *testing.T) {
 		{"1.2", "SEND\nxx:1\n\nx:2\n\x00", "x", "none"},
 		{"1.2", "SEND\n\nx:2\n\x00", "x", "none"},
 	} {
-		got, ok := headerAsWritten(&wire.Frame{Raw: []byte(c.raw)}, c.name, c.version)
+		got, ok := driver.HeaderAsWritten(&wire.Frame{Raw: []byte(c.raw)}, c.name, c.version)
 		if !ok {
 			got = "none"
 		}
@@ -52,7 +53,7 @@ func TestSentCasesTellRightFromWrong(t *testing.T) {
 	}{
 		{"body", "stomp/client/send/text@1.2", "STOMP-BODY-014", swap("hello", "HELLO")},
 		{"length", "stomp/client/send/counts-octets@1.2", "STOMP-BODY-008", swap("content-length:11\n", "content-length:12\n")},
-		{"destination", "stomp/client/send/destination@1.1", sendCarries, swap("/queue/a", "/queue/x")},
+		{"destination", "stomp/client/send/destination@1.1", driver.SendCarries, swap("/queue/a", "/queue/x")},
 		{"escape", "stomp/client/escape/colon-in-value@1.2", "STOMP-ESC-005", swap(`\ca\cb`, ":a:b")},
 		{"escape in 1.0", "stomp/client/escape/backslash-in-value@1.0", "STOMP-ESC-010", swap(`\a`, `\\a`)},
 		{"injection", "stomp/client/escape/no-header-made-of-a-value@1.1", "STOMP-ESC-006", swap(`v\ninjected\c`, "v\ninjected:")},
@@ -63,8 +64,8 @@ func TestSentCasesTellRightFromWrong(t *testing.T) {
 		{"unsubscribe", "stomp/client/subscribe/unsubscribe-names-it@1.2", "STOMP-UNSUBSCRIBE-001", inFrame("UNSUBSCRIBE", "id:", "id:x")},
 		{"ids", "stomp/client/subscribe/ids-differ-on-one-destination@1.2", "STOMP-SUBSCRIBE-003", inFrame("SUBSCRIBE", "id:s-2", "id:s-1")},
 		{"ack mode", "stomp/client/subscribe/ack-client@1.2", "STOMP-SUBSCRIBE-018", swap("ack:client\n", "ack:auto\n")},
-		{"transaction", "stomp/client/transaction/commit@1.2", transactionCarries, inFrame("COMMIT", "transaction:", "transaction:x")},
-		{"no transaction", "stomp/client/transaction/commit@1.0", joinsTransaction, inFrame("SEND", "transaction:", "x-transaction:")},
+		{"transaction", "stomp/client/transaction/commit@1.2", driver.TransactionCarries, inFrame("COMMIT", "transaction:", "transaction:x")},
+		{"no transaction", "stomp/client/transaction/commit@1.0", driver.JoinsTransaction, inFrame("SEND", "transaction:", "x-transaction:")},
 		{"receipt of leaving", "stomp/client/disconnect/with-receipt@1.2", "STOMP-DISCONNECT-001", inFrame("DISCONNECT", "receipt:", "x-receipt:")},
 	} {
 		all = append(all, suitetest.Broken{Name: c.name, Law: c.law, Only: []string{c.id}, Config: cfg, Suite: spoilt(c.spoil)})

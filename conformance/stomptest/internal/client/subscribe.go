@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -16,51 +17,51 @@ func clientSubscribeCases() []conformance.Case {
 		{
 			ID:       "stomp/client/subscribe/destination-and-id",
 			Title:    "SUBSCRIBE carries the destination and, since 1.1, an id",
-			Laws:     []string{subscribeCarries, sendCarries},
+			Laws:     []string{driver.SubscribeCarries, driver.SendCarries},
 			Versions: wire.AllVersions,
-			Run: runClient(func(c *clientT) {
-				sub := c.subscribeUnder(subscribeCarries, c.Connect(), "s-1", "auto")
-				law := subscribeCarries
+			Run: driver.Run(func(c *driver.T) {
+				sub := c.SubscribeUnder(driver.SubscribeCarries, c.Connect(), "s-1", "auto")
+				law := driver.SubscribeCarries
 				if c.Version() == "1.0" {
-					law = sendCarries
+					law = driver.SendCarries
 				}
-				c.carries(sub.Frame, law, "SUBSCRIBE names what is subscribed to", "destination", sub.Destination)
+				c.Carries(sub.Frame, law, "SUBSCRIBE names what is subscribed to", "destination", sub.Destination)
 				if c.Version() != "1.0" {
-					c.holds(sub.ID != "", c.sentHeader(sub.Frame, "id", "s-1"), law, "since 1.1 a subscription has an id", "id", sub.Frame.String())
+					c.Holds(sub.ID != "", c.SentHeader(sub.Frame, "id", "s-1"), law, "since 1.1 a subscription has an id", "id", sub.Frame.String())
 				}
 			}),
 		},
 		{
 			ID:       "stomp/client/subscribe/id-of-the-user",
 			Title:    "the id that the user chooses is the one sent",
-			Laws:     []string{subscribeCarries},
+			Laws:     []string{driver.SubscribeCarries},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{ChoiceOfID}},
-			Run: runClient(func(c *clientT) {
-				sub := c.subscribeUnder(subscribeCarries, c.Connect(), "the-one", "auto")
-				c.carries(sub.Frame, subscribeCarries, "the library lets its user choose the id", "id", "the-one")
+			Needs:    conformance.Needs{Options: []string{driver.ChoiceOfID}},
+			Run: driver.Run(func(c *driver.T) {
+				sub := c.SubscribeUnder(driver.SubscribeCarries, c.Connect(), "the-one", "auto")
+				c.Carries(sub.Frame, driver.SubscribeCarries, "the library lets its user choose the id", "id", "the-one")
 			}),
 		},
 		{
 			ID:       "stomp/client/subscribe/ids-differ",
 			Title:    "ten open subscriptions have ten ids, and each gets its messages",
-			Laws:     []string{"STOMP-SUBSCRIBE-003", "STOMP-SUBSCRIBE-016", subscribeCarries},
+			Laws:     []string{"STOMP-SUBSCRIBE-003", "STOMP-SUBSCRIBE-016", driver.SubscribeCarries},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				p := c.Connect()
 				ids, want := map[string]bool{}, []string(nil)
-				var subs []*subscription
+				var subs []*driver.Subscription
 				for i := range 10 {
-					sub := c.subscribeUnder(subscribeCarries, p, fmt.Sprintf("s-%d", i), "auto")
+					sub := c.SubscribeUnder(driver.SubscribeCarries, p, fmt.Sprintf("s-%d", i), "auto")
 					ids[sub.ID], subs = true, append(subs, sub)
 				}
-				c.holds(len(ids) == 10, monitor.SameIDs, "STOMP-SUBSCRIBE-003", "open subscriptions of a connection have different ids", "10 ids", fmt.Sprint(len(ids)))
-				c.meets("a MESSAGE for one of several subscriptions")
+				c.Holds(len(ids) == 10, monitor.SameIDs, "STOMP-SUBSCRIBE-003", "open subscriptions of a connection have different ids", "10 ids", fmt.Sprint(len(ids)))
+				c.Meets("a MESSAGE for one of several subscriptions")
 				for i, sub := range subs {
 					want = append(want, fmt.Sprintf("for-%d", i))
 					sub.Deliver(want[i])
 				}
-				c.ShownOnce("STOMP-SUBSCRIBE-016", "each message goes to the subscription that it names", want...)
+				ShownOnce(c, "STOMP-SUBSCRIBE-016", "each message goes to the subscription that it names", want...)
 			}),
 		},
 		{
@@ -68,9 +69,9 @@ func clientSubscribeCases() []conformance.Case {
 			Title:    "two subscriptions to one destination have different ids",
 			Laws:     []string{"STOMP-SUBSCRIBE-003"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
-				a, b := c.subscribeTwice(c.Connect())
-				c.holds(a.ID != b.ID, monitor.SameIDs, "STOMP-SUBSCRIBE-003", "open subscriptions of a connection have different ids", "two ids", fmt.Sprintf("%q twice", a.ID))
+			Run: driver.Run(func(c *driver.T) {
+				a, b := subscribeTwice(c, c.Connect())
+				c.Holds(a.ID != b.ID, monitor.SameIDs, "STOMP-SUBSCRIBE-003", "open subscriptions of a connection have different ids", "two ids", fmt.Sprintf("%q twice", a.ID))
 			}),
 		},
 		{
@@ -85,7 +86,7 @@ func clientSubscribeCases() []conformance.Case {
 			Title:    "a subscription with cumulative acknowledgements says ack:client",
 			Laws:     []string{"STOMP-SUBSCRIBE-018"},
 			Versions: wire.AllVersions,
-			Needs:    conformance.Needs{Options: []string{ChoiceOfAck}},
+			Needs:    conformance.Needs{Options: []string{driver.ChoiceOfAck}},
 			Run:      subscribesWith("client"),
 		},
 		{
@@ -93,7 +94,7 @@ func clientSubscribeCases() []conformance.Case {
 			Title:    "a subscription with acknowledgements of single messages says ack:client-individual",
 			Laws:     []string{"STOMP-SUBSCRIBE-018"},
 			Versions: wire.Since11,
-			Needs:    conformance.Needs{Options: []string{ChoiceOfAck}},
+			Needs:    conformance.Needs{Options: []string{driver.ChoiceOfAck}},
 			Run:      subscribesWith("client-individual"),
 		},
 		{
@@ -101,14 +102,14 @@ func clientSubscribeCases() []conformance.Case {
 			Title:    "a MESSAGE goes to the subscription that it names, whatever its destination",
 			Laws:     []string{"STOMP-SUBSCRIBE-016"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
-				c.meets("a MESSAGE whose destination differs from its subscription's")
+			Run: driver.Run(func(c *driver.T) {
+				c.Meets("a MESSAGE whose destination differs from its subscription's")
 				p := c.Connect()
 				a, b := c.SubscribeAs(p, "s-1", "auto"), c.SubscribeAs(p, "s-2", "auto")
 				// A broker may deliver to b what was sent to another place, as with wildcards.
 				p.Send(wire.NewFrame("MESSAGE", "destination", a.Destination, "message-id", "m-1", "subscription", b.ID).Carrying("to b"))
 				p.Send(wire.NewFrame("MESSAGE", "destination", "/queue/elsewhere", "message-id", "m-2", "subscription", a.ID).Carrying("to a"))
-				c.ShownOnce("STOMP-SUBSCRIBE-016", "the subscription header decides who gets a message", "to a", "to b")
+				ShownOnce(c, "STOMP-SUBSCRIBE-016", "the subscription header decides who gets a message", "to a", "to b")
 			}),
 		},
 		{
@@ -116,12 +117,12 @@ func clientSubscribeCases() []conformance.Case {
 			Title:    "of two subscriptions to one destination each gets its own messages",
 			Laws:     []string{"STOMP-SUBSCRIBE-016"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
-				a, b := c.subscribeTwice(c.Connect())
+			Run: driver.Run(func(c *driver.T) {
+				a, b := subscribeTwice(c, c.Connect())
 				b.Deliver("b-1")
 				a.Deliver("a-1")
 				b.Deliver("b-2")
-				c.ShownOnce("STOMP-SUBSCRIBE-016", "a message is shown once, to the subscription that it names", "a-1", "b-1", "b-2")
+				ShownOnce(c, "STOMP-SUBSCRIBE-016", "a message is shown once, to the subscription that it names", "a-1", "b-1", "b-2")
 			}),
 		},
 		{
@@ -129,15 +130,15 @@ func clientSubscribeCases() []conformance.Case {
 			Title:    "the messages of a subscription are shown in the order in which they came",
 			Laws:     []string{"STOMP-SUBSCRIBE-016"},
 			Versions: wire.Since11,
-			Run: runClient(func(c *clientT) {
+			Run: driver.Run(func(c *driver.T) {
 				sub := c.Subscribe(c.Connect(), "auto")
 				want := wire.NumberedBodies("m", 30)
 				for _, body := range want {
 					sub.Deliver(body)
 				}
-				got, s := c.showsAll("STOMP-SUBSCRIBE-016", "every message is shown", want)
+				got, s := showsAll(c, "STOMP-SUBSCRIBE-016", "every message is shown", want)
 				slices.Sort(want)
-				if !c.equal(s, "STOMP-SUBSCRIBE-016", "every message is shown once", strings.Join(want, " "), strings.Join(slices.Sorted(slices.Values(got)), " ")) {
+				if !c.Matches(s, "STOMP-SUBSCRIBE-016", "every message is shown once", strings.Join(want, " "), strings.Join(slices.Sorted(slices.Values(got)), " ")) {
 					return
 				}
 				if !slices.Equal(got, wire.NumberedBodies("m", 30)) {
@@ -151,16 +152,16 @@ func clientSubscribeCases() []conformance.Case {
 			Laws:     []string{"STOMP-SUBSCRIBE-016"},
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
-			Run: runClient(func(c *clientT) {
-				c.meets("a MESSAGE that arrives before the RECEIPT of its SUBSCRIBE")
+			Run: driver.Run(func(c *driver.T) {
+				c.Meets("a MESSAGE that arrives before the RECEIPT of its SUBSCRIBE")
 				p := c.Connect()
 				p.Receipts = false
-				o := c.Order("subscribe", fields{"id": "s-1", "destination": "/queue/a", "ack": "auto", "receipt": true})
-				f := o.leadsTo(p, "SUBSCRIBE")
-				sub := &subscription{c: c, p: p, ID: f.Get("id"), Destination: "/queue/a", Ack: "auto", Frame: f}
+				o := c.Order("subscribe", driver.Fields{"id": "s-1", "destination": "/queue/a", "ack": "auto", "receipt": true})
+				f := o.LeadsTo(p, "SUBSCRIBE")
+				sub := &driver.Subscription{Client: c, Conn: p, ID: f.Get("id"), Destination: "/queue/a", Ack: "auto", Frame: f}
 				sub.Deliver("early")
 				p.Confirm(f)
-				o.survived("STOMP-SUBSCRIBE-016")
+				o.Survived("STOMP-SUBSCRIBE-016")
 				c.DeliveredAs("STOMP-SUBSCRIBE-016", "the broker has subscribed before it says so", "early")
 			}),
 		},
@@ -170,63 +171,63 @@ func clientSubscribeCases() []conformance.Case {
 			Laws:     []string{"STOMP-SUBSCRIBE-016"},
 			Versions: wire.Since11,
 			Needs:    conformance.Needs{Options: []string{wire.Receipts}},
-			Run: runClient(func(c *clientT) {
-				c.meets("a MESSAGE in the same packet as the RECEIPT of its SUBSCRIBE")
+			Run: driver.Run(func(c *driver.T) {
+				c.Meets("a MESSAGE in the same packet as the RECEIPT of its SUBSCRIBE")
 				p := c.Connect()
 				p.Receipts = false
-				o := c.Order("subscribe", fields{"id": "s-1", "destination": "/queue/a", "ack": "auto", "receipt": true})
-				f := o.leadsTo(p, "SUBSCRIBE")
-				sub := &subscription{c: c, p: p, ID: f.Get("id"), Destination: "/queue/a", Ack: "auto", Frame: f}
+				o := c.Order("subscribe", driver.Fields{"id": "s-1", "destination": "/queue/a", "ack": "auto", "receipt": true})
+				f := o.LeadsTo(p, "SUBSCRIBE")
+				sub := &driver.Subscription{Client: c, Conn: p, ID: f.Get("id"), Destination: "/queue/a", Ack: "auto", Frame: f}
 				p.SendAll(wire.NewFrame("RECEIPT", "receipt-id", f.Get("receipt")), sub.MessageFrame("one"), sub.MessageFrame("two"))
-				o.survived("STOMP-SUBSCRIBE-016")
-				c.ShownOnce("STOMP-SUBSCRIBE-016", "what comes with a RECEIPT is not lost", "one", "two")
+				o.Survived("STOMP-SUBSCRIBE-016")
+				ShownOnce(c, "STOMP-SUBSCRIBE-016", "what comes with a RECEIPT is not lost", "one", "two")
 			}),
 		},
 	})
 }
 
 // subscribesWith is a case that reads the ack header of a SUBSCRIBE.
-func subscribesWith(mode string) caseFunc {
-	return runClient(func(c *clientT) {
+func subscribesWith(mode string) driver.CaseFunc {
+	return driver.Run(func(c *driver.T) {
 		if mode != "auto" {
-			c.condition = "with ack:" + mode
+			c.Condition = "with ack:" + mode
 		}
-		f := c.subscribeUnder("STOMP-SUBSCRIBE-018", c.Connect(), "s-1", mode).Frame
+		f := c.SubscribeUnder("STOMP-SUBSCRIBE-018", c.Connect(), "s-1", mode).Frame
 		got, ok := f.Lookup("ack")
 		if mode == "auto" && !ok {
 			return
 		}
-		if got != mode && !c.Has(ChoiceOfAck) {
+		if got != mode && !c.Has(driver.ChoiceOfAck) {
 			c.Unsupported("the library chooses the ack mode itself: %s", wire.Quoted(got, 40))
 		}
-		s := c.sentHeader(f, "ack", mode)
+		s := c.SentHeader(f, "ack", mode)
 		if s.Subject == "ack" {
 			s.Headline = "Does not send the ack mode that the user chose"
 		}
-		c.equal(s, "STOMP-SUBSCRIBE-018", "the ack header says how messages are acknowledged", mode, got)
+		c.Matches(s, "STOMP-SUBSCRIBE-018", "the ack header says how messages are acknowledged", mode, got)
 	})
 }
 
 // subscribeTwice orders two subscriptions, s-1 and s-2, to one destination.
-func (c *clientT) subscribeTwice(p *wire.Conn) (a, b *subscription) {
+func subscribeTwice(c *driver.T, p *wire.Conn) (a, b *driver.Subscription) {
 	destination := "/topic/" + c.Unique("t")
-	var subs [2]*subscription
+	var subs [2]*driver.Subscription
 	for i, id := range []string{"s-1", "s-2"} {
-		o := c.Order("subscribe", fields{"id": id, "destination": destination, "ack": "auto"})
-		f := o.leadsTo(p, "SUBSCRIBE")
+		o := c.Order("subscribe", driver.Fields{"id": id, "destination": destination, "ack": "auto"})
+		f := o.LeadsTo(p, "SUBSCRIBE")
 		o.Done()
-		subs[i] = &subscription{c: c, p: p, ID: f.Get("id"), Destination: destination, Ack: "auto", Frame: f}
+		subs[i] = &driver.Subscription{Client: c, Conn: p, ID: f.Get("id"), Destination: destination, Ack: "auto", Frame: f}
 	}
-	c.meets("messages for two subscriptions to one destination")
+	c.Meets("messages for two subscriptions to one destination")
 	return subs[0], subs[1]
 }
 
 // showsAll takes as many messages as there are bodies. The symptom is that of the first that is not one of them, or is shown again.
-func (c *clientT) showsAll(law, reason string, bodies []string) (got []string, s symptom) {
+func showsAll(c *driver.T, law, reason string, bodies []string) (got []string, s driver.Symptom) {
 	for _, body := range bodies {
 		e := c.Delivered(law, reason)
 		if s.Headline == "" && (e.Again || !slices.Contains(bodies, e.Body)) {
-			s = c.shownBody(body, e)
+			s = c.ShownBody(body, e)
 		}
 		got = append(got, e.Body)
 	}
@@ -235,12 +236,12 @@ func (c *clientT) showsAll(law, reason string, bodies []string) (got []string, s
 
 // ShownOnce needs exactly these bodies to be shown, in any order: each once, and nothing else within the quiet
 // window.
-func (c *clientT) ShownOnce(law, reason string, bodies ...string) {
-	got, s := c.showsAll(law, reason, bodies)
+func ShownOnce(c *driver.T, law, reason string, bodies ...string) {
+	got, s := showsAll(c, law, reason, bodies)
 	if e := c.Next(c.Timing().Quiet); e.Kind == "message" {
-		got, s = append(got, e.Body), cmp.Or(s, c.unread(e))
+		got, s = append(got, e.Body), cmp.Or(s, c.Unread(e))
 	}
 	slices.Sort(got)
 	want := slices.Sorted(slices.Values(bodies))
-	c.equal(s, law, reason, strings.Join(want, ", "), strings.Join(got, ", "))
+	c.Matches(s, law, reason, strings.Join(want, ", "), strings.Join(got, ", "))
 }

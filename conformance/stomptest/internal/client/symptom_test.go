@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 )
@@ -85,9 +86,9 @@ func TestHeadlinesOfWhatIsSent(t *testing.T) {
 }
 
 // reader returns a case whose broker has written these pieces.
-func reader(version string, pieces ...string) *clientT {
+func reader(version string, pieces ...string) *driver.T {
 	p := &wire.Conn{Version: version}
-	c := &clientT{subjects: []*wire.Conn{p}, input: follow(p)}
+	c := &driver.T{Subjects: []*wire.Conn{p}, Fed: driver.Follow(p)}
 	for _, piece := range pieces {
 		p.Tap([]byte(piece))
 	}
@@ -101,26 +102,26 @@ func TestLossIsBlamedOnTheLastFeature(t *testing.T) {
 	for _, c := range []struct {
 		want   string
 		pieces []string
-		basics []feature
+		basics []driver.Feature
 	}{
 		{"Loses a plain MESSAGE", []string{plainMessage}, nil},
 		{"Loses a frame without content-length", []string{"MESSAGE\n\nx\x00"}, nil},
-		{"Loses frames that arrive together in one packet", []string{plainMessage + plainMessage}, []feature{laterMessage}},
-		{"Loses a frame that follows several EOLs", []string{"\n", "\n\n", plainMessage}, []feature{afterEOL}},
-		{"Loses a frame that arrives in several packets", []string{"MESSAGE\nx:\\c\n", "\na\x00"}, []feature{escapedHeader, uncounted}},
-		{"Loses input that is split between CR and LF", []string{"MESSAGE\r", "\n\r\na\x00"}, []feature{split}},
-		{"Loses a frame that is split inside a UTF-8 character", []string{"MESSAGE\n\n\xe6", "\x97\xa5\x00"}, []feature{split, nonASCIIBody}},
+		{"Loses frames that arrive together in one packet", []string{plainMessage + plainMessage}, []driver.Feature{driver.LaterMessage}},
+		{"Loses a frame that follows several EOLs", []string{"\n", "\n\n", plainMessage}, []driver.Feature{driver.AfterEOL}},
+		{"Loses a frame that arrives in several packets", []string{"MESSAGE\nx:\\c\n", "\na\x00"}, []driver.Feature{driver.EscapedHeader, driver.Uncounted}},
+		{"Loses input that is split between CR and LF", []string{"MESSAGE\r", "\n\r\na\x00"}, []driver.Feature{driver.Split}},
+		{"Loses a frame that is split inside a UTF-8 character", []string{"MESSAGE\n\n\xe6", "\x97\xa5\x00"}, []driver.Feature{driver.Split, driver.NonASCIIBody}},
 	} {
-		got := reader("1.2", c.pieces...).unread(event{Kind: "none"})
+		got := reader("1.2", c.pieces...).Unread(driver.Event{Kind: "none"})
 		basics := strings.Split(got.ExplainedBy, "\n")
 		if got.Headline != c.want || slices.Contains(basics, got.Cause) ||
-			slices.ContainsFunc(c.basics, func(f feature) bool { return !slices.Contains(basics, f.cause()) }) {
+			slices.ContainsFunc(c.basics, func(f driver.Feature) bool { return !slices.Contains(basics, f.Cause()) }) {
 			t.Errorf("%q: got %+v, want %q", c.pieces, got, c.want)
 		}
 	}
 	fit := regexp.MustCompile(`^[ -~]+$`)
-	for f, name := range featureNames {
-		if !fit.MatchString(name) || slices.Index(featureNames[:], name) != f {
+	for f, name := range driver.FeatureNames {
+		if !fit.MatchString(name) || slices.Index(driver.FeatureNames[:], name) != f {
 			t.Errorf("feature %d is named %q", f, name)
 		}
 	}
@@ -132,18 +133,18 @@ func TestHeadlinesOfWhatIsShown(t *testing.T) {
 		{"1.2", "x: v\n", "x", " v", "x", "v", "Trims whitespace from received header values"},
 		{"1.2", " x:v\n", " x", "v", "x", "v", "Trims whitespace from received header names"},
 		{"1.1", "x:a\\cb\n", "x", "a:b", "x", `a\cb`, "Does not decode escape sequences in received header values (colon)"},
-		{"1.2", "x:\\\\n\n", "x", `\n`, "x", "\n", decodesTwice.Headline},
-		{"1.0", "x:a\\cb\n", "x", `a\cb`, "x", "a:b", decodesIn10.Headline},
+		{"1.2", "x:\\\\n\n", "x", `\n`, "x", "\n", driver.DecodesTwice.Headline},
+		{"1.0", "x:a\\cb\n", "x", `a\cb`, "x", "a:b", driver.DecodesIn10.Headline},
 		{"1.2", "x:one\nx:two\n", "x", "one", "x", "two", "Does not use the first value of a repeated header"},
 		{"1.2", "x:\n", "x", "", "y", "1", "Drops a received header whose value is empty"},
 	} {
-		e := event{Kind: "message", Headers: map[string]string{c.shownName: c.shownValue}}
-		if got := reader(c.version, "MESSAGE\n"+c.lines+"\nx\x00").shownHeader(c.name, c.value, e); got.Headline != c.want {
+		e := driver.Event{Kind: "message", Headers: map[string]string{c.shownName: c.shownValue}}
+		if got := reader(c.version, "MESSAGE\n"+c.lines+"\nx\x00").ShownHeader(c.name, c.value, e); got.Headline != c.want {
 			t.Errorf("%q shown as %v: got %q, want %q", c.lines, e.Headers, got.Headline, c.want)
 		}
 	}
 	c := reader("1.2", plainMessage)
-	if first, second := c.input.showed("x"), c.input.showed("x"); first || !second {
+	if first, second := c.Fed.Showed("x"), c.Fed.Showed("x"); first || !second {
 		t.Errorf("a message counts as repeated when shown once: %v, twice: %v", first, second)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
@@ -59,18 +60,18 @@ func TestFailureAtTheSubjectIsAFinding(t *testing.T) {
 	}{
 		{"escape/line-end-in-value", "STOMP-ESC-005", failsOrder(2, "")},
 		{"send/text", "STOMP-BODY-014", failsOrder(2, "")},
-		{"send/many-in-a-row", sendCarries, failsOrder(50, "")},
+		{"send/many-in-a-row", driver.SendCarries, failsOrder(50, "")},
 		{"subscribe/ack-client-individual", "STOMP-SUBSCRIBE-018", failsOrder(2, "no")},
-		{"subscribe/destination-and-id", subscribeCarries, failsOrder(2, "")},
-		{"subscribe/ids-differ", subscribeCarries, failsOrder(9, "")},
+		{"subscribe/destination-and-id", driver.SubscribeCarries, failsOrder(2, "")},
+		{"subscribe/ids-differ", driver.SubscribeCarries, failsOrder(9, "")},
 		{"subscribe/unsubscribe-names-it", "STOMP-UNSUBSCRIBE-001", failsOrder(4, "no")},
 		{"subscribe/message-that-crosses-unsubscribe", "STOMP-SUBSCRIBE-016", failsOrder(4, "")},
 		{"subscribe/message-before-receipt", "STOMP-SUBSCRIBE-016", failsOrder(2, "")},
 		{"subscribe/message-with-the-receipt", "STOMP-SUBSCRIBE-016", failsOrder(2, "")},
 		{"decode/message-right-behind-subscribe", "STOMP-SUBSCRIBE-016", failsOrder(2, "")},
 		{"ack/long-value", "STOMP-SUBSCRIBE-016", failsOrder(3, "")},
-		{"ack/in-transaction", joinsTransaction, failsOrder(6, "no")},
-		{"transaction/abort", transactionCarries, failsOrder(4, "no")},
+		{"ack/in-transaction", driver.JoinsTransaction, failsOrder(6, "no")},
+		{"transaction/abort", driver.TransactionCarries, failsOrder(4, "no")},
 		{"disconnect/and-again", "STOMP-CONNECT-018", failsOrder(4, "no")},
 	} {
 		all = append(all, suitetest.Broken{

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
@@ -61,7 +62,7 @@ func TestWebSocketFaultsAndLimits(t *testing.T) {
 func TestWholeCharacters(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]int{"": 0, "a": 1, "a日": 4, "a\xe6": 1, "a\xe6\x97": 1, "\xf0\x9f\x98": 0, "a\xff": 2, "\x97\xa5": 2} {
-		if got := wholeCharacters([]byte(text)); got != want {
+		if got := driver.WholeCharacters([]byte(text)); got != want {
 			t.Errorf("%q: got %d, want %d", text, got, want)
 		}
 	}

@@ -1,4 +1,4 @@
-package client
+package driver
 
 import (
 	"bytes"
@@ -13,17 +13,17 @@ import (
 type traits struct {
 	version  string        // of the probe's sessions; empty once the probe is over
 	startup  time.Duration // added to the wait of a process's first connect
-	reusable bool          // a second connect drops all of the first session, as spec/testee.md demands
+	Reusable bool          // a second connect drops all of the first session, as spec/testee.md demands
 
 	plainFaults []string // headlines of what the monitor has found in the probe's first session
 
-	frameLimit   int // in bytes; 0: none was found
+	FrameLimit   int // in bytes; 0: none was found
 	messageLimit int // of a WebSocket message
 
 	// No specification maps STOMP frames to WebSocket messages, so a client may lack these.
 	noBinary   bool // it does not read binary messages
-	noSpanning bool // nor a frame that spans messages
-	noSharing  bool // nor frames that share one
+	NoSpanning bool // nor a frame that spans messages
+	NoSharing  bool // nor frames that share one
 }
 
 // largestProbed is the size of the largest frame that the probe sends.
@@ -31,31 +31,31 @@ const largestProbed = 256 << 10
 
 // FrameLimit returns the size in bytes, headers and NUL included, of the largest frame that a case may send: the client's limit, or
 // largestProbed if it has none below that. A frame over the client's limit ends the case as unsupported.
-func (c *clientT) FrameLimit() int {
-	if c.traits.frameLimit == 0 {
+func (c *T) FrameLimit() int {
+	if c.Traits.FrameLimit == 0 {
 		return largestProbed
 	}
-	return c.traits.frameLimit
+	return c.Traits.FrameLimit
 }
 
-// repeated returns text n times, or as often as fits into a frame with the usual headers.
-func (c *clientT) repeated(text string, n int) string {
+// Repeated returns text n times, or as often as fits into a frame with the usual headers.
+func (c *T) Repeated(text string, n int) string {
 	const headers = 256
 	return string(bytes.Repeat([]byte(text), min(n, (c.FrameLimit()-headers)/len(text))))
 }
 
 // A sessionWriter keeps what the broker writes in one session within what the client takes, so that a case fails only for its own subject.
 type sessionWriter struct {
-	c    *clientT
+	c    *T
 	p    *wire.Conn
 	in   *input
 	held []byte // the start of a character, which goes with the next write
 }
 
 func (w *sessionWriter) write(octets []byte) {
-	c, k := w.c, &w.c.traits
-	if size := w.largestFrame(); k.frameLimit > 0 && size > k.frameLimit && !c.oversized {
-		c.Unsupported("the case needs a frame of %d bytes, and the client's limit is %d", size, k.frameLimit)
+	c, k := w.c, &w.c.Traits
+	if size := w.largestFrame(); k.FrameLimit > 0 && size > k.FrameLimit && !c.Oversized {
+		c.Unsupported("the case needs a frame of %d bytes, and the client's limit is %d", size, k.FrameLimit)
 	}
 	if !w.in.webSocket {
 		_, _ = w.p.Socket.Write(octets)
@@ -63,25 +63,25 @@ func (w *sessionWriter) write(octets []byte) {
 	}
 	tooLong := k.messageLimit > 0 && len(octets) > k.messageLimit
 	switch frames := len(w.in.completed); {
-	case k.noSpanning && (w.in.reader.Partial() || w.in.ledByEOL || tooLong && !c.oversized):
-		c.Unsupported("the client does not read a frame that spans WebSocket messages; see %s", spanningCase)
-	case k.noSharing && (frames > 1 || frames == 1 && w.in.reader.Partial() || w.in.ledByEOL):
-		c.Unsupported("the client reads only one frame from a WebSocket message; see %s", sharingCase)
+	case k.NoSpanning && (w.in.Reader.Partial() || w.in.ledByEOL || tooLong && !c.Oversized):
+		c.Unsupported("the client does not read a frame that spans WebSocket messages; see %s", SpanningCase)
+	case k.NoSharing && (frames > 1 || frames == 1 && w.in.Reader.Partial() || w.in.ledByEOL):
+		c.Unsupported("the client reads only one frame from a WebSocket message; see %s", SharingCase)
 	}
 	octets, w.held = slices.Concat(w.held, octets), nil
-	if w.in.reader.Partial() && (k.noBinary || !c.Has(Binary)) {
+	if w.in.Reader.Partial() && (k.noBinary || !c.Has(Binary)) {
 		// Either half of a character would need a binary message.
-		n := wholeCharacters(octets)
+		n := WholeCharacters(octets)
 		octets, w.held = octets[:n], octets[n:]
 	}
 	if k.noBinary && !utf8.Valid(octets) {
-		c.Unsupported("bytes that are not UTF-8 need a binary WebSocket message, which the client does not read; see %s", binaryCase)
+		c.Unsupported("bytes that are not UTF-8 need a binary WebSocket message, which the client does not read; see %s", BinaryCase)
 	}
 	for len(octets) > 0 {
 		n := len(octets)
-		if k.messageLimit > 0 && n > k.messageLimit && !k.noSpanning {
-			n = wholeCharacters(octets[:k.messageLimit])
-			w.in.add(true, split)
+		if k.messageLimit > 0 && n > k.messageLimit && !k.NoSpanning {
+			n = WholeCharacters(octets[:k.messageLimit])
+			w.in.add(true, Split)
 		}
 		if utf8.Valid(octets[:n]) {
 			_, _ = w.p.Socket.Write(octets[:n])
@@ -94,15 +94,15 @@ func (w *sessionWriter) write(octets []byte) {
 
 // largestFrame returns the size of the largest frame, whole or not, that the latest write has a part in.
 func (w *sessionWriter) largestFrame() int {
-	size := len(w.in.reader.Buf)
+	size := len(w.in.Reader.Buf)
 	for _, f := range w.in.completed {
 		size = max(size, len(f.Encode(w.p.Version)))
 	}
 	return size
 }
 
-// wholeCharacters returns the length of p without the incomplete UTF-8 character that it may end in.
-func wholeCharacters(p []byte) int {
+// WholeCharacters returns the length of p without the incomplete UTF-8 character that it may end in.
+func WholeCharacters(p []byte) int {
 	for i := len(p) - 1; i >= max(0, len(p)-utf8.UTFMax+1); i-- {
 		if utf8.RuneStart(p[i]) && !utf8.FullRune(p[i:]) {
 			return i

@@ -1,10 +1,11 @@
-package client
+package fuzzer
 
 import (
 	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -26,7 +27,7 @@ var (
 // samples returns the texts of a table that no other kind of edit makes. They mean something only as a whole value or body.
 func samples(table []wire.Kind) (texts []string) {
 	for _, k := range table {
-		if reinterpretable(k.Text) {
+		if driver.Reinterpretable(k.Text) {
 			texts = append(texts, k.Text)
 		}
 	}
@@ -64,22 +65,22 @@ func adding(k kind, headers ...wire.Header) kind {
 }
 
 var headerKinds = []kind{
-	{name: "header", what: featureNames[unknownHeader], law: "STOMP-HDR-001", apply: func(d *draft, e edit) { d.header(e).Value += "v" }},
+	{name: "header", what: driver.FeatureNames[driver.UnknownHeader], law: "STOMP-HDR-001", apply: func(d *draft, e edit) { d.header(e).Value += "v" }},
 	{name: "header-order", what: "a MESSAGE whose headers are in another order", law: plainLaw, apply: func(d *draft, e edit) { d.order = e.N + 1 }},
-	{name: "content-type", what: featureNames[typed], law: plainLaw, apply: func(d *draft, e edit) {
+	{name: "content-type", what: driver.FeatureNames[driver.Typed], law: plainLaw, apply: func(d *draft, e edit) {
 		d.contentType = []string{"text/plain", "text/plain;charset=utf-8", "text/plain; charset=UTF-8"}[e.N%3]
 	}},
 	inValue(kind{name: "value", what: "a frame with punctuation in a header value", law: "STOMP-HDR-001", alphabet: punctuation, inside: true}),
 	inName(kind{name: "name", what: "a frame with punctuation in a header name", law: "STOMP-HDR-001", versions: wire.Since11, alphabet: punctuation, inside: true}),
 	{
-		name: "reinterpretable-value", what: reinterpretedValue, law: "STOMP-HDR-001", basics: []string{"header"}, alphabet: samples(wire.HeaderKinds),
+		name: "reinterpretable-value", what: driver.ReinterpretedValue, law: "STOMP-HDR-001", basics: []string{"header"}, alphabet: samples(wire.HeaderKinds),
 		apply: func(d *draft, e edit) {
 			for _, text := range e.Text {
 				d.header(edit{}).Value = text
 			}
 		},
 	},
-	adding(kind{name: "empty-value", what: featureNames[emptyValue], law: "STOMP-HDR-002", versions: wire.Since11}, wire.Header{Name: "x-empty"}),
+	adding(kind{name: "empty-value", what: driver.FeatureNames[driver.EmptyValue], law: "STOMP-HDR-002", versions: wire.Since11}, wire.Header{Name: "x-empty"}),
 	adding(kind{name: "property-name", what: "a frame with a header named constructor", law: "STOMP-HDR-001"}, wire.Header{Name: "constructor", Value: "v"}),
 	{
 		name: "padded-value", what: "a frame with whitespace around a header value", law: "STOMP-HDR-007", versions: wire.Since11, basics: []string{"header"},
@@ -89,8 +90,8 @@ var headerKinds = []kind{
 		name: "padded-name", what: "a frame with whitespace around a header name", law: "STOMP-HDR-007", versions: wire.Since11, basics: []string{"header"},
 		apply: func(d *draft, e edit) { h := d.header(e); h.Name = pad(h.Name, e.N) },
 	},
-	inValue(kind{name: "colon", what: featureNames[colonInValue], law: "STOMP-HDR-004", versions: wire.Only10, alphabet: []string{":"}}),
-	inValue(kind{name: "backslash", what: featureNames[backslashIn10], law: "STOMP-ESC-010", versions: wire.Only10, alphabet: []string{`\`, `\n`, `\c`, `\\`, `\r`}}),
+	inValue(kind{name: "colon", what: driver.FeatureNames[driver.ColonInValue], law: "STOMP-HDR-004", versions: wire.Only10, alphabet: []string{":"}}),
+	inValue(kind{name: "backslash", what: driver.FeatureNames[driver.BackslashIn10], law: "STOMP-ESC-010", versions: wire.Only10, alphabet: []string{`\`, `\n`, `\c`, `\\`, `\r`}}),
 	inValue(kind{name: "escape", what: "a frame with an escape sequence in a header value", law: escapeLaw, versions: wire.Since11, alphabet: characters(":\n\\")}),
 	inValue(kind{
 		name: "escaped-cr", what: "a frame with an escaped CR in a header value", law: escapeLaw, versions: wire.Only12, basics: []string{"escape"},
@@ -115,16 +116,16 @@ var headerKinds = []kind{
 		name: "utf-8-name", what: "a frame with non-ASCII characters in a header name", law: "STOMP-FRAME-014", versions: wire.Since11,
 		basics: []string{"utf-8"}, alphabet: characters("éß日€"),
 	}),
-	adding(kind{name: "letter-case", what: featureNames[casedName], law: "STOMP-HDR-006", versions: wire.Since11},
+	adding(kind{name: "letter-case", what: driver.FeatureNames[driver.CasedName], law: "STOMP-HDR-006", versions: wire.Since11},
 		wire.Header{Name: "x-case", Value: "lower"}, wire.Header{Name: "X-Case", Value: "upper"}),
-	adding(kind{name: "repeated", what: featureNames[repeatedHeader], law: "STOMP-HDR-009", versions: wire.Since11},
+	adding(kind{name: "repeated", what: driver.FeatureNames[driver.RepeatedHeader], law: "STOMP-HDR-009", versions: wire.Since11},
 		wire.Header{Name: "x-twice", Value: "first"}, wire.Header{Name: "x-twice", Value: "second"}),
-	{name: "many-headers", what: featureNames[manyHeaders], law: "STOMP-HDR-001", basics: []string{"header"}, sizes: around(16, 128, -5, 1), apply: func(d *draft, e edit) {
+	{name: "many-headers", what: driver.FeatureNames[driver.ManyHeaders], law: "STOMP-HDR-001", basics: []string{"header"}, sizes: around(16, 128, -5, 1), apply: func(d *draft, e edit) {
 		for len(d.headers) < min(e.N, 1<<10) {
 			d.header(edit{})
 		}
 	}},
-	{name: "long-value", what: featureNames[longHeader], law: "STOMP-HDR-001", basics: []string{"header"}, sizes: around(128, 16<<10, -1, 0, 1), apply: func(d *draft, e edit) {
+	{name: "long-value", what: driver.FeatureNames[driver.LongHeader], law: "STOMP-HDR-001", basics: []string{"header"}, sizes: around(128, 16<<10, -1, 0, 1), apply: func(d *draft, e edit) {
 		h := d.header(e)
 		h.Value = lengthen(h.Value, e.N)
 	}},
@@ -132,28 +133,28 @@ var headerKinds = []kind{
 
 var bodyKinds = []kind{
 	inBody(kind{name: "text", what: "a frame with punctuation in its body", law: "STOMP-BODY-014", alphabet: append(punctuation, ":", "0"), inside: true}),
-	{name: "reinterpretable-body", what: reinterpretedBody, law: "STOMP-BODY-014", alphabet: samples(wire.BodyKinds), apply: func(d *draft, e edit) {
+	{name: "reinterpretable-body", what: driver.ReinterpretedBody, law: "STOMP-BODY-014", alphabet: samples(wire.BodyKinds), apply: func(d *draft, e edit) {
 		for _, text := range e.Text {
 			d.body = text
 		}
 	}},
-	{name: "uncounted", what: featureNames[uncounted], law: "STOMP-BODY-005", apply: func(d *draft, _ edit) { d.uncounted = true }},
-	{name: "empty-body", what: featureNames[emptyBody], law: plainLaw, apply: func(d *draft, _ edit) { d.empty = true }},
+	{name: "uncounted", what: driver.FeatureNames[driver.Uncounted], law: "STOMP-BODY-005", apply: func(d *draft, _ edit) { d.uncounted = true }},
+	{name: "empty-body", what: driver.FeatureNames[driver.EmptyBody], law: plainLaw, apply: func(d *draft, _ edit) { d.empty = true }},
 	{name: "padded-body", what: "a frame with whitespace around its body", law: "STOMP-BODY-014", apply: func(d *draft, e edit) { d.body = pad(d.body+"b", e.N) }},
-	inBody(kind{name: "lines", what: featureNames[bodyWithLines], law: "STOMP-BODY-014", alphabet: []string{"\n", "\n\n"}}),
+	inBody(kind{name: "lines", what: driver.FeatureNames[driver.BodyWithLines], law: "STOMP-BODY-014", alphabet: []string{"\n", "\n\n"}}),
 	inBody(kind{name: "cr", what: "a frame with a CR in its body", law: "STOMP-BODY-014", basics: []string{"lines"}, alphabet: []string{"\r", "\r\n", "\r\n\r\n"}}),
-	inBody(kind{name: "backslashes", what: featureNames[bodyWithBackslash], law: "STOMP-BODY-014", alphabet: []string{`\`, `\n`, `\c`, `\\`, `\r`, `\0`}}),
+	inBody(kind{name: "backslashes", what: driver.FeatureNames[driver.BodyWithBackslash], law: "STOMP-BODY-014", alphabet: []string{`\`, `\n`, `\c`, `\\`, `\r`, `\0`}}),
 	inBody(kind{name: "controls", what: "a frame with a control character in its body", law: "STOMP-BODY-014", alphabet: controls, inside: true}),
 	inBody(kind{
 		name: "like-a-frame", what: "a frame whose body looks like a frame", law: "STOMP-BODY-014", basics: []string{"lines"},
 		alphabet: []string{"\ncontent-length:1\n", "MESSAGE\n\n", "\nERROR\n\n", "\nsubscription:other\n", "CONNECTED\n"},
 	}),
-	inBody(kind{name: "non-ascii", what: featureNames[nonASCIIBody], law: "STOMP-BODY-014", alphabet: slices.Concat(basicPlane, otherPlanes)}),
+	inBody(kind{name: "non-ascii", what: driver.FeatureNames[driver.NonASCIIBody], law: "STOMP-BODY-014", alphabet: slices.Concat(basicPlane, otherPlanes)}),
 	inBody(kind{name: "separators", what: "a frame with a BOM or a Unicode space in its body", law: "STOMP-BODY-014", basics: []string{"non-ascii"}, alphabet: separators}),
-	{name: "binary", what: featureNames[binaryBody], law: "STOMP-BODY-014", needs: []string{Binary}, apply: func(d *draft, e edit) {
+	{name: "binary", what: driver.FeatureNames[driver.BinaryBody], law: "STOMP-BODY-014", needs: []string{driver.Binary}, apply: func(d *draft, e edit) {
 		d.body += []string{"\xff\xfe", "\xc0\xaf", "\xed\xa0\x80", "\xe4\xb8.", string([]byte{0x80 | byte(e.N>>3), '.'})}[e.N%5]
 	}},
-	inBody(kind{name: "nul", what: featureNames[bodyWithNUL], law: "STOMP-BODY-003", versions: wire.Since11, alphabet: []string{"\x00", "\x00\x00"}}),
+	inBody(kind{name: "nul", what: driver.FeatureNames[driver.BodyWithNUL], law: "STOMP-BODY-003", versions: wire.Since11, alphabet: []string{"\x00", "\x00\x00"}}),
 	{name: "long-body", what: "a frame with a long body", law: "STOMP-BODY-014", sizes: around(256, 128<<10, -1, 0, 1), apply: func(d *draft, e edit) { d.bodySize = e.N }},
 	// The next frame's head, or this one's end, then lies across the edge of a buffer.
 	{
@@ -163,36 +164,36 @@ var bodyKinds = []kind{
 }
 
 var framingKinds = []kind{
-	{name: "next", what: featureNames[laterMessage], law: plainLaw, apply: func(d *draft, _ edit) { d.next(false) }},
+	{name: "next", what: driver.FeatureNames[driver.LaterMessage], law: plainLaw, apply: func(d *draft, _ edit) { d.next(false) }},
 	{
 		name: "heart-beats", what: "a session with heart-beats turned on", law: plainLaw, versions: wire.Since11, needs: []string{wire.HeartBeats},
 		apply: func(d *draft, _ edit) { d.session.beats = true },
 	},
-	{name: "bare-connected", what: bareConnected, law: "STOMP-CONNECT-018", apply: func(d *draft, _ edit) { d.session.bare = true }},
+	{name: "bare-connected", what: driver.BareConnected, law: "STOMP-CONNECT-018", apply: func(d *draft, _ edit) { d.session.bare = true }},
 	{
 		name: "raw-connected", what: "a CONNECTED with a colon and a backslash in a header", law: "STOMP-ESC-007", versions: wire.Since11,
 		apply: func(d *draft, _ edit) { d.session.id = `ID:host-1:2\q` },
 	},
-	{name: "crlf", what: featureNames[crlfLines], law: "STOMP-FRAME-006", versions: wire.Only12, apply: func(d *draft, _ edit) { d.crlf = -1 }},
+	{name: "crlf", what: driver.FeatureNames[driver.CrlfLines], law: "STOMP-FRAME-006", versions: wire.Only12, apply: func(d *draft, _ edit) { d.crlf = -1 }},
 	{
-		name: "mixed-line-ends", what: featureNames[mixedLines], law: "STOMP-FRAME-006", versions: wire.Only12, basics: []string{"crlf"},
+		name: "mixed-line-ends", what: driver.FeatureNames[driver.MixedLines], law: "STOMP-FRAME-006", versions: wire.Only12, basics: []string{"crlf"},
 		apply: func(d *draft, e edit) { d.crlf = e.N&^8 | 4 },
 	},
 	{
 		name: "crlf-connected", what: "a CONNECTED whose lines end with CR LF", law: "STOMP-FRAME-006", versions: wire.Only12, basics: []string{"crlf"},
 		apply: func(d *draft, _ edit) { d.session.crlf = true },
 	},
-	{name: "packed", shares: true, what: featureNames[packed], law: "STOMP-FRAME-012", basics: []string{"next"}, apply: func(d *draft, _ edit) { d.next(true) }},
+	{name: "packed", shares: true, what: driver.FeatureNames[driver.Packed], law: "STOMP-FRAME-012", basics: []string{"next"}, apply: func(d *draft, _ edit) { d.next(true) }},
 	{name: "burst", shares: true, what: "many frames that arrive together in one packet", law: "STOMP-FRAME-012", basics: []string{"next", "packed"}, apply: func(d *draft, e edit) {
 		for range min(10+e.N%90, maxMessages-len(d.session.messages)) {
 			d.next(true)
 		}
 	}},
 	{name: "trailing-eol", what: "a frame with an EOL behind its NUL", law: "STOMP-FRAME-010", apply: func(d *draft, _ edit) { d.behind += "\n" }},
-	{name: "eol", shares: true, spans: true, what: featureNames[afterEOL], law: "STOMP-FRAME-010", apply: func(d *draft, _ edit) { d.before += "\n" }},
+	{name: "eol", shares: true, spans: true, what: driver.FeatureNames[driver.AfterEOL], law: "STOMP-FRAME-010", apply: func(d *draft, _ edit) { d.before += "\n" }},
 	{name: "heart-beat", what: "a frame that follows an EOL in a packet of its own", law: "STOMP-FRAME-010", apply: func(d *draft, _ edit) { d.beats = append(d.beats, "\n") }},
-	{name: "eols", shares: true, spans: true, what: featureNames[afterEOLs], law: "STOMP-FRAME-010", basics: []string{"eol"}, apply: func(d *draft, e edit) { d.before += strings.Repeat("\n", 2+e.N%(1<<(e.N%10))) }},
-	{name: "crlf-eol", shares: true, spans: true, what: featureNames[afterCRLF], law: "STOMP-FRAME-006", versions: wire.Only12, basics: []string{"eol"}, apply: func(d *draft, _ edit) { d.before += "\r\n" }},
+	{name: "eols", shares: true, spans: true, what: driver.FeatureNames[driver.AfterEOLs], law: "STOMP-FRAME-010", basics: []string{"eol"}, apply: func(d *draft, e edit) { d.before += strings.Repeat("\n", 2+e.N%(1<<(e.N%10))) }},
+	{name: "crlf-eol", shares: true, spans: true, what: driver.FeatureNames[driver.AfterCRLF], law: "STOMP-FRAME-006", versions: wire.Only12, basics: []string{"eol"}, apply: func(d *draft, _ edit) { d.before += "\r\n" }},
 	{
 		name: "crlf-heart-beat", what: "a frame that follows a CR LF in a packet of its own", law: "STOMP-FRAME-006", versions: wire.Only12, basics: []string{"heart-beat", "crlf-eol"},
 		apply: func(d *draft, _ edit) { d.beats = append(d.beats, "\r\n") },
@@ -204,7 +205,7 @@ var eolKinds = []string{"trailing-eol", "eol", "heart-beat", "crlf-eol", "crlf-h
 // splitting is the kind that ends a packet at one of the places of a frame that placeOf calls name.
 func splitting(name, where string, versions []string, after ...string) kind {
 	return kind{
-		name: name, what: featureNames[split], where: where, law: "STOMP-FRAME-012", versions: versions, after: after, spans: true,
+		name: name, what: driver.FeatureNames[driver.Split], where: where, law: "STOMP-FRAME-012", versions: versions, after: after, spans: true,
 		apply: func(d *draft, e edit) { d.cuts = append(d.cuts, e) },
 	}
 }

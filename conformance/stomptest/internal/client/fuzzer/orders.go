@@ -1,4 +1,4 @@
-package client
+package fuzzer
 
 import (
 	"cmp"
@@ -7,18 +7,19 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/model/stompmodel"
 )
 
-var orderLaws = slices.Concat(ackLaws, encodingLaws, wireLaws, []string{
-	handsOn, plainLaw, sendCarries, subscribeCarries, unsubscribeCarries, transactionCarries, joinsTransaction,
+var orderLaws = slices.Concat(driver.AckLaws, driver.EncodingLaws, driver.WireLaws, []string{
+	driver.HandsOn, plainLaw, driver.SendCarries, driver.SubscribeCarries, driver.UnsubscribeCarries, driver.TransactionCarries, driver.JoinsTransaction,
 	"STOMP-SUBSCRIBE-003", "STOMP-SUBSCRIBE-018", "STOMP-UNSUBSCRIBE-001", "STOMP-TX-002", "STOMP-ESC-012",
 })
 
 var (
 	inTransaction = []string{wire.Transactions}
-	acking        = []string{ChoiceOfAck}
+	acking        = []string{driver.ChoiceOfAck}
 )
 
 // orderKinds are the steps of a session. A step does first what it needs, such as a subscription and a message before an ACK.
@@ -34,36 +35,36 @@ var orderKinds = []kind{
 	{name: "abort", what: "an abort", needs: inTransaction, basics: []string{"begin"}},
 	{name: "send-in-transaction", what: "a send in a transaction", needs: inTransaction, basics: []string{"send", "begin"}},
 	{name: "ack", what: "an ack", needs: acking, basics: []string{"subscribe-client", "deliver"}},
-	{name: "nack", what: "a nack", versions: wire.Since11, needs: []string{ChoiceOfAck, wire.Nack}, basics: []string{"subscribe-client", "deliver"}},
-	{name: "ack-in-transaction", what: "an ack in a transaction", needs: []string{ChoiceOfAck, wire.Transactions, TransactionAcks}, basics: []string{"begin", "ack"}},
+	{name: "nack", what: "a nack", versions: wire.Since11, needs: []string{driver.ChoiceOfAck, wire.Nack}, basics: []string{"subscribe-client", "deliver"}},
+	{name: "ack-in-transaction", what: "an ack in a transaction", needs: []string{driver.ChoiceOfAck, wire.Transactions, driver.TransactionAcks}, basics: []string{"begin", "ack"}},
 	{
 		name: "nack-in-transaction", what: "a nack in a transaction", versions: wire.Since11, basics: []string{"begin", "nack"},
-		needs: []string{ChoiceOfAck, wire.Nack, wire.Transactions, TransactionAcks},
+		needs: []string{driver.ChoiceOfAck, wire.Nack, wire.Transactions, driver.TransactionAcks},
 	},
 	{name: "ack-by-name", what: "an ack of a message with a colon or a backslash in its id", needs: acking, basics: []string{"ack"}, alphabet: []string{":", `\`, `\n`}},
 }
 
 func orderLawsOf(k kind, version string) []string {
-	laws := append([]string{sendCarries}, wireLaws...)
+	laws := append([]string{driver.SendCarries}, driver.WireLaws...)
 	if strings.HasSuffix(k.name, "-in-transaction") {
-		laws = append(laws, joinsTransaction)
+		laws = append(laws, driver.JoinsTransaction)
 	}
 	switch do, _, _ := strings.Cut(k.name, "-"); do {
 	case "subscribe":
-		laws = append(laws, subscribeCarries, "STOMP-SUBSCRIBE-003")
+		laws = append(laws, driver.SubscribeCarries, "STOMP-SUBSCRIBE-003")
 		if k.name != do {
 			laws = append(laws, "STOMP-SUBSCRIBE-018")
 		}
 	case "deliver":
-		laws = append(laws, plainLaw, handsOn)
+		laws = append(laws, plainLaw, driver.HandsOn)
 	case "unsubscribe":
 		laws = append(laws, commandLaw("UNSUBSCRIBE", version))
 	case "begin", "commit", "abort":
-		laws = append(laws, transactionCarries, "STOMP-TX-002")
+		laws = append(laws, driver.TransactionCarries, "STOMP-TX-002")
 	case "ack", "nack":
-		laws = append(laws, ackLaw(version))
+		laws = append(laws, driver.AckLaw(version))
 		if k.alphabet != nil {
-			laws = append(laws, roundTripLaw(version))
+			laws = append(laws, driver.RoundTripLaw(version))
 		}
 	}
 	return laws
@@ -71,36 +72,33 @@ func orderLawsOf(k kind, version string) []string {
 
 // A dialogue plays orders and follows what the library writes in the session model.
 type dialogue struct {
-	*clientT
+	*driver.T
 	p       *wire.Conn
 	model   *stompmodel.Session
 	state   stompmodel.SessionState
 	open    []*openSubscription
-	begun   []openTransaction
+	begun   []driver.OpenTransaction
 	unacked []delivery
 	named   int
 }
 
 type openSubscription struct {
-	*subscription
+	*driver.Subscription
 	name string // in orders
 }
-
-// An openTransaction has a name in orders, and one on the wire.
-type openTransaction struct{ name, id string }
 
 type delivery struct {
 	to    *openSubscription
 	frame *wire.Frame
-	shown event
+	shown driver.Event
 }
 
-func (c *clientT) playOrders(in edits, _ bool) *conformance.Break {
+func playOrders(c *driver.T, in edits, _ bool) *conformance.Break {
 	model, err := stompmodel.NewSession(stompmodel.SessionConfig{MultiVersion: true, Limits: stompmodel.DefaultSessionLimits()})
 	if err != nil {
 		panic(err)
 	}
-	d := &dialogue{clientT: c, p: c.Connect(), model: model, state: model.Init()}
+	d := &dialogue{T: c, p: c.Connect(), model: model, state: model.Init()}
 	d.follow(stompmodel.Sends(0, "CONNECT", "host", "assay", "accept-version", c.Version()))
 	d.follow(stompmodel.Delivers(0, stompmodel.NewFrame("CONNECTED", "version", c.Version())))
 	for _, e := range in {
@@ -109,16 +107,16 @@ func (c *clientT) playOrders(in edits, _ bool) *conformance.Break {
 		}
 	}
 	// Frames arrive in order, so any that an earlier order caused is here once this one is.
-	d.send(openTransaction{})
+	d.send(driver.OpenTransaction{})
 	for _, f := range d.p.Drain(func(f *wire.Frame) bool { return !d.acksAutomatically(f) }) {
-		s := misbehaves(conformance.SymptomUnexpected, f.Command, "Sends a frame that the user did not ask for").For("(" + conformance.EscapeMax([]byte(f.Command), 20) + ")")
-		c.holds(false, s, commandLaw(f.Command, d.Version()), "each order leads to one frame", "no further frame", f.String())
+		s := driver.Misbehaves(conformance.SymptomUnexpected, f.Command, "Sends a frame that the user did not ask for").For("(" + conformance.EscapeMax([]byte(f.Command), 20) + ")")
+		c.Holds(false, s, commandLaw(f.Command, d.Version()), "each order leads to one frame", "no further frame", f.String())
 	}
 	return nil
 }
 
 func (d *dialogue) play(e edit) {
-	var tx openTransaction
+	var tx driver.OpenTransaction
 	do, inside := strings.CutSuffix(e.Kind, "-in-transaction")
 	if inside || do == "commit" || do == "abort" {
 		if len(d.begun) == 0 {
@@ -139,11 +137,11 @@ func (d *dialogue) play(e edit) {
 	case "begin":
 		d.begin()
 	case "commit", "abort":
-		d.Order(do, fields{"transaction": tx.name}).doneUnder(transactionCarries)
-		f := d.takes(d.p, transactionCarries, "the transaction ends", strings.ToUpper(do))
-		d.carries(f, transactionCarries, f.Command+" names its transaction", "transaction", tx.id)
+		d.Order(do, driver.Fields{"transaction": tx.Name}).DoneUnder(driver.TransactionCarries)
+		f := d.Takes(d.p, driver.TransactionCarries, "the transaction ends", strings.ToUpper(do))
+		d.Carries(f, driver.TransactionCarries, f.Command+" names its transaction", "transaction", tx.ID)
 		d.wrote(f)
-		d.begun = slices.DeleteFunc(d.begun, func(other openTransaction) bool { return other == tx })
+		d.begun = slices.DeleteFunc(d.begun, func(other driver.OpenTransaction) bool { return other == tx })
 	case "ack", "nack":
 		if len(d.unacked) == 0 {
 			d.deliver(d.inClientMode(), "")
@@ -162,38 +160,38 @@ func (d *dialogue) name(prefix string) string {
 	return fmt.Sprint(prefix, "-", d.named)
 }
 
-func (d *dialogue) send(tx openTransaction) {
-	order := fields{"body": octets(d.name("body"))}
-	if tx.name != "" {
-		order["transaction"] = tx.name
+func (d *dialogue) send(tx driver.OpenTransaction) {
+	order := driver.Fields{"body": driver.Octets(d.name("body"))}
+	if tx.Name != "" {
+		order["transaction"] = tx.Name
 	}
-	f := d.Sends(d.p, sendCarries, order)
-	d.carries(f, sendCarries, "SEND names where the message goes", "destination", "/queue/a")
+	f := d.Sends(d.p, driver.SendCarries, order)
+	d.Carries(f, driver.SendCarries, "SEND names where the message goes", "destination", "/queue/a")
 	d.belongs(f, tx)
 	d.wrote(f)
 }
 
-func (d *dialogue) belongs(f *wire.Frame, tx openTransaction) {
-	if tx.name != "" {
-		d.joined(f, tx.id)
+func (d *dialogue) belongs(f *wire.Frame, tx driver.OpenTransaction) {
+	if tx.Name != "" {
+		d.Joined(f, tx.ID)
 	} else {
-		d.holds(!headerNamed(f, "transaction"), joinsUnasked(f.Command), joinsTransaction, "a frame takes part in a transaction when it is told to", "no transaction", f.String())
+		d.Holds(!driver.HeaderNamed(f, "transaction"), driver.JoinsUnasked(f.Command), driver.JoinsTransaction, "a frame takes part in a transaction when it is told to", "no transaction", f.String())
 	}
 }
 
 func (d *dialogue) begin() {
 	name := d.name("tx")
-	f := d.begins(d.p, name)
+	f := d.Begins(d.p, name)
 	d.wrote(f)
-	d.begun = append(d.begun, openTransaction{name, f.Get("transaction")})
+	d.begun = append(d.begun, driver.OpenTransaction{Name: name, ID: f.Get("transaction")})
 }
 
 func (d *dialogue) subscribe(mode string) *openSubscription {
 	s := &openSubscription{name: d.name("s")}
-	s.subscription = d.subscribeUnder(subscribeCarries, d.p, s.name, mode)
-	d.carries(s.Frame, subscribeCarries, "SUBSCRIBE names what is subscribed to", "destination", s.Destination)
-	if mode != "auto" || headerNamed(s.Frame, "ack") && d.Has(ChoiceOfAck) {
-		d.carries(s.Frame, "STOMP-SUBSCRIBE-018", "the ack header says how messages are acknowledged", "ack", mode)
+	s.Subscription = d.SubscribeUnder(driver.SubscribeCarries, d.p, s.name, mode)
+	d.Carries(s.Frame, driver.SubscribeCarries, "SUBSCRIBE names what is subscribed to", "destination", s.Destination)
+	if mode != "auto" || driver.HeaderNamed(s.Frame, "ack") && d.Has(driver.ChoiceOfAck) {
+		d.Carries(s.Frame, "STOMP-SUBSCRIBE-018", "the ack header says how messages are acknowledged", "ack", mode)
 	}
 	d.wrote(d.withID(s.Frame, "id", s))
 	d.open = append(d.open, s)
@@ -202,7 +200,7 @@ func (d *dialogue) subscribe(mode string) *openSubscription {
 
 // withID returns f with the header that names its subscription. The model needs it even in 1.0, where a destination is enough.
 func (d *dialogue) withID(f *wire.Frame, header string, s *openSubscription) *wire.Frame {
-	if d.Version() != "1.0" || headerNamed(f, header) {
+	if d.Version() != "1.0" || driver.HeaderNamed(f, header) {
 		return f
 	}
 	named := *f
@@ -218,9 +216,9 @@ func (d *dialogue) inClientMode() *openSubscription {
 }
 
 func (d *dialogue) unsubscribe(s *openSubscription) {
-	d.Order("unsubscribe", fields{"id": s.name}).doneUnder(commandLaw("UNSUBSCRIBE", d.Version()))
-	f := d.takes(d.p, commandLaw("UNSUBSCRIBE", d.Version()), "the client unsubscribes", "UNSUBSCRIBE")
-	d.namesSubscription(f, s.subscription)
+	d.Order("unsubscribe", driver.Fields{"id": s.name}).DoneUnder(commandLaw("UNSUBSCRIBE", d.Version()))
+	f := d.Takes(d.p, commandLaw("UNSUBSCRIBE", d.Version()), "the client unsubscribes", "UNSUBSCRIBE")
+	d.NamesSubscription(f, s.Subscription)
 	d.wrote(d.withID(f, "id", s))
 	d.open = slices.DeleteFunc(d.open, func(other *openSubscription) bool { return other == s })
 	// A library may refuse to acknowledge for a subscription that has ended.
@@ -230,11 +228,11 @@ func (d *dialogue) unsubscribe(s *openSubscription) {
 // deliver sends a message, whose id ends with suffix.
 func (d *dialogue) deliver(s *openSubscription, suffix string) {
 	body := d.name("message")
-	m := s.named(d.name(s.Ack) + suffix).Carrying(body)
-	d.meets("a MESSAGE that follows other orders")
+	m := s.Named(d.name(s.Ack) + suffix).Carrying(body)
+	d.Meets("a MESSAGE that follows other orders")
 	d.p.Send(m)
 	e := d.DeliveredAs(plainLaw, "an open subscription gets its messages", body)
-	d.meets("")
+	d.Meets("")
 	d.follow(stompmodel.Delivers(0, modelFrame(d.withID(m, "subscription", s))))
 	if s.Ack != "auto" {
 		d.unacked = append(d.unacked, delivery{s, m, e})
@@ -246,32 +244,32 @@ func (d *dialogue) acksAutomatically(f *wire.Frame) bool {
 	return f.Command == "ACK" && !slices.ContainsFunc(f.Headers, func(h wire.Header) bool { return strings.HasPrefix(h.Value, "client") })
 }
 
-func (d *dialogue) settle(do string, m delivery, tx openTransaction) {
-	command, law := strings.ToUpper(do), ackLaw(d.Version())
+func (d *dialogue) settle(do string, m delivery, tx driver.OpenTransaction) {
+	command, law := strings.ToUpper(do), driver.AckLaw(d.Version())
 	// The model tells whether the order is valid: an ACK must not cover one that waits for a COMMIT.
 	ideal := modelFrame(wire.NewFrame(command, "id", m.frame.Get("ack"), "message-id", m.frame.Get("message-id"), "subscription", m.to.ID))
 	if _, out, _ := d.model.Do(d.state, stompmodel.SessionAction{Op: stompmodel.SessionSend, Frame: ideal}); out.Reason != "" {
 		return
 	}
-	order := fields{"message": m.shown.Message}
-	if tx.name != "" {
-		order["transaction"] = tx.name
+	order := driver.Fields{"message": m.shown.Message}
+	if tx.Name != "" {
+		order["transaction"] = tx.Name
 	}
-	d.acked = m.shown
+	d.Acked = m.shown
 	d.p.Drain(d.acksAutomatically)
 	o := d.Order(do, order)
 	var f *wire.Frame
 	if do == "nack" {
-		f = o.leadsTo(d.p, command)
+		f = o.LeadsTo(d.p, command)
 		o.Done()
 	} else {
-		o.doneUnder(law)
-		f = d.takes(d.p, law, "what the user acknowledges leads to an ACK", command)
+		o.DoneUnder(law)
+		f = d.Takes(d.p, law, "what the user acknowledges leads to an ACK", command)
 	}
-	header := ackHeader(d.Version())
-	if id := m.frame.Get(ackSource(d.Version())); strings.ContainsAny(id, `:\`) && headerNamed(f, header) && strings.HasPrefix(f.Get(header), "client") {
+	header := driver.AckHeader(d.Version())
+	if id := m.frame.Get(driver.AckSource(d.Version())); strings.ContainsAny(id, `:\`) && driver.HeaderNamed(f, header) && strings.HasPrefix(f.Get(header), "client") {
 		// The right header was used, so a difference is one of escaping.
-		d.names(f, m.frame, roundTripLaw(d.Version()), "a name is decoded once, encoded once and otherwise left as it is", header, id)
+		d.Names(f, m.frame, driver.RoundTripLaw(d.Version()), "a name is decoded once, encoded once and otherwise left as it is", header, id)
 	}
 	d.AckNames(f, m.frame)
 	d.belongs(f, tx)
@@ -285,7 +283,7 @@ func (d *dialogue) settle(do string, m delivery, tx openTransaction) {
 
 // wrote has the monitor judge a frame of the client, and the model take it.
 func (d *dialogue) wrote(f *wire.Frame) {
-	d.judgeTraffic()
+	d.JudgeTraffic()
 	if d.Verdict() != conformance.Pass {
 		d.Stop()
 	}
@@ -308,18 +306,18 @@ func (d *dialogue) follow(a stompmodel.SessionAction) {
 func commandLaw(command, version string) string {
 	switch command {
 	case "SEND":
-		return sendCarries
+		return driver.SendCarries
 	case "SUBSCRIBE":
-		return subscribeCarries
+		return driver.SubscribeCarries
 	case "UNSUBSCRIBE":
 		if version == "1.0" {
-			return unsubscribeCarries
+			return driver.UnsubscribeCarries
 		}
 		return "STOMP-UNSUBSCRIBE-001"
 	case "ACK", "NACK":
-		return ackLaw(version)
+		return driver.AckLaw(version)
 	case "BEGIN", "COMMIT", "ABORT":
-		return transactionCarries
+		return driver.TransactionCarries
 	}
 	return plainLaw
 }

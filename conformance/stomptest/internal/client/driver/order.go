@@ -1,4 +1,4 @@
-package client
+package driver
 
 import (
 	"crypto/sha256"
@@ -24,11 +24,11 @@ const (
 // steerPatience is how long the control connection may take to become one.
 const steerPatience = 10 * time.Second
 
-// fields are the fields of an order.
-type fields map[string]any
+// Fields are the fields of an order.
+type Fields map[string]any
 
-// A report is what a testee answered to an order.
-type report struct {
+// A Report is what a testee answered to an order.
+type Report struct {
 	N           int               `json:"n"`
 	Unsupported string            `json:"unsupported"`
 	Error       string            `json:"error"`
@@ -47,37 +47,37 @@ type report struct {
 	Reason      string            `json:"reason"`
 }
 
-// A lost error says that a testee did not report: it hangs, or it has ended.
-type lost struct {
-	order string
+// A Lost error says that a testee did not report: it hangs, or it has ended.
+type Lost struct {
+	Order string
 	ended string // how it ended, empty if it only says nothing
 }
 
-func (e *lost) Error() string {
+func (e *Lost) Error() string {
 	if e.ended != "" {
-		return fmt.Sprintf("no report on %q: the client ended: %s", e.order, e.ended)
+		return fmt.Sprintf("no report on %q: the client ended: %s", e.Order, e.ended)
 	}
-	return fmt.Sprintf("no report on %q in time: the client hangs", e.order)
+	return fmt.Sprintf("no report on %q in time: the client hangs", e.Order)
 }
 
-// hangs reports whether err says only that a report is overdue, which rests on a deadline.
-func hangs(err error) bool {
-	e, ok := errors.AsType[*lost](err)
+// Hangs reports whether err says only that a report is overdue, which rests on a deadline.
+func Hangs(err error) bool {
+	e, ok := errors.AsType[*Lost](err)
 	return ok && e.ended == ""
 }
 
 // steer starts the testee and takes its control connection in.
-func (c *clientT) steer() {
-	if c.control != nil {
+func (c *T) steer() {
+	if c.ControlConn != nil {
 		return
 	}
-	c.testee = c.T.Testee()
+	c.Process = c.T.Testee()
 	c.Cleanup(c.keep)
-	if kept, ok := c.testee.Kept().(process); ok {
-		c.process, kept.control.T = kept, c.T
+	if kept, ok := c.Process.Kept().(process); ok {
+		c.process, kept.ControlConn.T = kept, c.T
 		return
 	}
-	conn, err := c.testee.AcceptControl("control")
+	conn, err := c.Process.AcceptControl("control")
 	if failed, ok := errors.AsType[*conformance.AcceptError](err); ok && failed.Ended != "" {
 		c.Inconclusive("the testee ended before it connected: %s", failed.Ended)
 	} else if err != nil {
@@ -85,7 +85,7 @@ func (c *clientT) steer() {
 	}
 	p := c.Wrap("control", conn)
 	p.Reader.Version = "1.2"
-	c.control = p
+	c.ControlConn = p
 	f := c.controlled("CONNECT", wire.Is("CONNECT"), wire.Is("STOMP"))
 	version := highest(f.Get("accept-version"))
 	if version == "" {
@@ -98,8 +98,8 @@ func (c *clientT) steer() {
 	p.Confirm(f)
 }
 
-func (c *clientT) controlled(what string, matches ...wire.Match) *wire.Frame {
-	o := c.control.Await(func(f *wire.Frame) bool {
+func (c *T) controlled(what string, matches ...wire.Match) *wire.Frame {
+	o := c.ControlConn.Await(func(f *wire.Frame) bool {
 		for _, m := range matches {
 			if m(f) {
 				return true
@@ -108,7 +108,7 @@ func (c *clientT) controlled(what string, matches ...wire.Match) *wire.Frame {
 		return false
 	}, steerPatience)
 	if o.Frame == nil {
-		if ended := c.testee.EndedWithin(c.Timing().Quiet); ended != "" {
+		if ended := c.Process.EndedWithin(c.Timing().Quiet); ended != "" {
 			c.Inconclusive("the testee ended before its control connection sent %s: %s", what, ended)
 		}
 		c.Inconclusive("control connection: expected %s, seen %s", what, o)
@@ -127,29 +127,29 @@ func highest(accept string) string {
 	return best
 }
 
-// An order is one that was sent and not reported on yet.
-type order struct {
-	c    *clientT
-	n    int
-	text string
-	wait time.Duration
-	sent time.Time
+// An Order is one that was sent and not reported on yet.
+type Order struct {
+	Client *T
+	n      int
+	Text   string
+	Wait   time.Duration
+	Sent   time.Time
 }
 
 // Order tells the testee to do something. Its report must be taken before the next order. What may block
 // in the library is given the reply deadline unless f says otherwise.
-func (c *clientT) Order(do string, f fields) *order {
+func (c *T) Order(do string, f Fields) *Order {
 	c.steer()
-	c.numbered++
-	n := c.ordered + c.numbered
-	all := fields{"n": n, "do": do}
+	c.Numbered++
+	n := c.ordered + c.Numbered
+	all := Fields{"n": n, "do": do}
 	maps.Copy(all, f)
 	wait := c.Timing().Reply
 	if w, ok := all["wait"].(time.Duration); ok {
 		wait = w
 	}
-	if do == "connect" && c.sessions+len(c.subjects) == 0 {
-		wait += c.traits.startup
+	if do == "connect" && c.sessions+len(c.Subjects) == 0 {
+		wait += c.Traits.startup
 	}
 	all["wait"] = wait.Milliseconds()
 	body, err := json.Marshal(all)
@@ -162,8 +162,8 @@ func (c *clientT) Order(do string, f fields) *order {
 	if c.orders != "" {
 		m.With("subscription", c.orders)
 	}
-	c.control.Send(m.With("content-type", "application/json").Carrying(text))
-	c.pending = &order{c, n, do, wait, time.Now()}
+	c.ControlConn.Send(m.With("content-type", "application/json").Carrying(text))
+	c.pending = &Order{c, n, do, wait, time.Now()}
 	return c.pending
 }
 
@@ -184,46 +184,46 @@ func ascii(text string) string {
 
 // Try waits for the report, whatever it says. Meanwhile the subjects' frames are taken in and the receipts
 // that they ask for are given, as a broker does. The error is a [*lost].
-func (o *order) Try() (report, error) {
-	c := o.c
-	for deadline := time.Now().Add(o.wait + c.Timing().Reply + time.Second); ; {
-		for _, p := range c.subjects {
+func (o *Order) Try() (Report, error) {
+	c := o.Client
+	for deadline := time.Now().Add(o.Wait + c.Timing().Reply + time.Second); ; {
+		for _, p := range c.Subjects {
 			for p.Pull(time.Now()) {
 			}
 		}
-		if got := c.control.Drain(wire.Is("SEND", "destination", reportsPlace)); len(got) > 0 {
+		if got := c.ControlConn.Drain(wire.Is("SEND", "destination", reportsPlace)); len(got) > 0 {
 			return o.read(got[0])
 		}
-		if c.control.Pull(time.Now().Add(4 * time.Millisecond)) {
+		if c.ControlConn.Pull(time.Now().Add(4 * time.Millisecond)) {
 			continue
 		}
-		if e, _ := c.control.Socket.Ending(); e != conformance.Open {
+		if e, _ := c.ControlConn.Socket.Ending(); e != conformance.Open {
 			// The process may be a moment behind its connection.
-			ended := c.testee.EndedWithin(c.Timing().Quiet)
+			ended := c.Process.EndedWithin(c.Timing().Quiet)
 			if ended == "" {
 				ended = "control connection " + e.String()
 			}
 			c.Event("reports", ended)
-			return report{}, &lost{o.text, ended}
+			return Report{}, &Lost{o.Text, ended}
 		}
 		if !time.Now().Before(deadline) || c.Context().Err() != nil {
 			c.Event("reports", "nothing")
-			c.spent = true
-			return report{}, &lost{order: o.text}
+			c.Spent = true
+			return Report{}, &Lost{Order: o.Text}
 		}
 	}
 }
 
-func (o *order) read(f *wire.Frame) (report, error) {
-	c := o.c
+func (o *Order) read(f *wire.Frame) (Report, error) {
+	c := o.Client
 	c.Event("reports", conformance.EscapeMax(f.Body, 300))
-	c.control.Confirm(f)
-	c.input.settled = c.input.settled || o.text != "receive"
-	var r report
+	c.ControlConn.Confirm(f)
+	c.Fed.settled = c.Fed.settled || o.Text != "receive"
+	var r Report
 	if err := json.Unmarshal(f.Body, &r); err != nil || r.N != o.n {
 		c.Inconclusive("the testee breaks spec/testee.md: report %s on order %d: %v", wire.Quoted(string(f.Body), 200), o.n, err)
 	}
-	c.pending, c.spent = nil, c.spent || r.Hangs
+	c.pending, c.Spent = nil, c.Spent || r.Hangs
 	if r.Unsupported != "" {
 		c.Unsupported("the testee says: %s", r.Unsupported)
 	}
@@ -231,54 +231,54 @@ func (o *order) read(f *wire.Frame) (report, error) {
 }
 
 // Done waits for the report and needs it to tell of no error; else the case is blocked.
-func (o *order) Done() report {
-	r := o.survived("")
+func (o *Order) Done() Report {
+	r := o.Survived("")
 	if r.Error != "" {
-		o.c.Blocked("prerequisite", "%s failed in the library: %s", o.text, r.Error)
+		o.Client.Blocked("prerequisite", "%s failed in the library: %s", o.Text, r.Error)
 	}
 	return r
 }
 
-// survived waits for the report, whatever it says. A client that ends or hangs instead breaks law; an empty law blocks.
-func (o *order) survived(law string) report {
+// Survived waits for the report, whatever it says. A client that ends or hangs instead breaks law; an empty law blocks.
+func (o *Order) Survived(law string) Report {
 	r, err := o.Try()
 	switch {
 	case err == nil:
 	case law == "":
-		o.c.Blocked("prerequisite", "%v", err)
+		o.Client.Blocked("prerequisite", "%v", err)
 	default:
-		o.c.Stopped(conformance.Break{
-			Law: law, Reason: "the client neither ends nor hangs at a valid " + o.text, Expected: o.text + " returns", Seen: err.Error(), Timed: hangs(err),
-			Symptom: o.undone(err),
+		o.Client.Stopped(conformance.Break{
+			Law: law, Reason: "the client neither ends nor hangs at a valid " + o.Text, Expected: o.Text + " returns", Seen: err.Error(), Timed: Hangs(err),
+			Symptom: o.Undone(err),
 		})
 	}
 	return r
 }
 
-// doneUnder is Done for the order that a case is about, where a failure breaks law. An empty law blocks.
-func (o *order) doneUnder(law string) {
+// DoneUnder is Done for the order that a case is about, where a failure breaks law. An empty law blocks.
+func (o *Order) DoneUnder(law string) {
 	if law == "" {
 		o.Done()
-	} else if r := o.survived(law); r.Error != "" {
-		o.c.Stopped(conformance.Break{
-			Law: law, Reason: "a valid " + o.text + " is carried out", Expected: o.text + " succeeds", Seen: "the library fails: " + r.Error,
-			Symptom: o.undone(nil),
+	} else if r := o.Survived(law); r.Error != "" {
+		o.Client.Stopped(conformance.Break{
+			Law: law, Reason: "a valid " + o.Text + " is carried out", Expected: o.Text + " succeeds", Seen: "the library fails: " + r.Error,
+			Symptom: o.Undone(nil),
 		})
 	}
 }
 
 // Do gives an order and waits until it is done.
-func (c *clientT) Do(do string, f fields) report { return c.Order(do, f).Done() }
+func (c *T) Do(do string, f Fields) Report { return c.Order(do, f).Done() }
 
-// octets are a body in an order.
-func octets(body string) string { return base64.StdEncoding.EncodeToString([]byte(body)) }
+// Octets are a body in an order.
+func Octets(body string) string { return base64.StdEncoding.EncodeToString([]byte(body)) }
 
-// longestShown is how many octets of a body a testee reports as they are.
-const longestShown = 64 << 10
+// LongestShown is how many octets of a body a testee reports as they are.
+const LongestShown = 64 << 10
 
-// shown is how a body appears in an event: as it is, or by its size and digest when it is long.
-func shown(body string) string {
-	if len(body) <= longestShown {
+// Shown is how a body appears in an event: as it is, or by its size and digest when it is long.
+func Shown(body string) string {
+	if len(body) <= LongestShown {
 		return body
 	}
 	return digest(len(body), fmt.Sprintf("%x", sha256.Sum256([]byte(body))))

@@ -1,4 +1,4 @@
-package client
+package fuzzer
 
 import (
 	"fmt"
@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/model/stompmodel"
@@ -20,30 +21,30 @@ const lastBody = "the last message"
 
 // A streamCheck compares what a client delivers of one generated stream with what the codec model decodes.
 type streamCheck struct {
-	*clientT
+	*driver.T
 	kinds  []kind
 	blamed kind // the last of them
 	hurry  bool
 	wait   time.Duration // for a message
-	shown  []event
-	end    event // what the client showed that is no message
+	shown  []driver.Event
+	end    driver.Event // what the client showed that is no message
 }
 
-func (c *clientT) playStream(in edits, hurry bool) *conformance.Break {
-	r := c.newStreamCheck(in, hurry)
+func playStream(c *driver.T, in edits, hurry bool) *conformance.Break {
+	r := newStreamCheck(c, in, hurry)
 	c.Step()
 	b := r.play(drafted(in, streamKinds))
 	if larger := in.doubled(); b != nil && larger != nil && r.refused() {
 		// A client may have limits. It has none here if it takes twice the size.
-		if c.testee.Ended() != "" || c.newStreamCheck(larger, hurry).play(drafted(larger, streamKinds)) != nil {
+		if c.Process.Ended() != "" || newStreamCheck(c, larger, hurry).play(drafted(larger, streamKinds)) != nil {
 			c.Unsupported("the client refuses a frame of this size: %s", b.Seen)
 		}
 	}
 	return b
 }
 
-func (c *clientT) newStreamCheck(in edits, hurry bool) *streamCheck {
-	r := &streamCheck{clientT: c, hurry: hurry, kinds: in.kinds(streamKinds, false), blamed: kind{what: "a plain MESSAGE", law: plainLaw}, wait: c.Timing().Reply}
+func newStreamCheck(c *driver.T, in edits, hurry bool) *streamCheck {
+	r := &streamCheck{T: c, hurry: hurry, kinds: in.kinds(streamKinds, false), blamed: kind{what: "a plain MESSAGE", law: plainLaw}, wait: c.Timing().Reply}
 	if len(r.kinds) > 0 {
 		r.blamed = r.kinds[len(r.kinds)-1]
 	}
@@ -51,7 +52,7 @@ func (c *clientT) newStreamCheck(in edits, hurry bool) *streamCheck {
 	if hurry {
 		r.wait = c.Timing().Quiet
 	}
-	c.meets(r.blamed.what)
+	c.Meets(r.blamed.what)
 	return r
 }
 
@@ -78,7 +79,7 @@ func (in edits) doubled() (larger edits) {
 }
 
 func (r *streamCheck) refused() bool {
-	return r.end.Kind == "error" || r.end.Over() || r.subjectEnded()
+	return r.end.Kind == "error" || r.end.Over() || r.SubjectEnded()
 }
 
 // play returns the first difference; nil if there is none.
@@ -90,9 +91,9 @@ func (r *streamCheck) play(d *draftSession) *conformance.Break {
 	s := r.Subscribe(p, "auto")
 	packets, due := d.packets(s)
 	want := r.decoded(packets)
-	var pace pacer
+	var pace driver.Pacer
 	if !r.hurry {
-		pace.lag = longOrder // two packets that are read as one hide a defect
+		pace.Lag = driver.LongOrder // two packets that are read as one hide a defect
 	}
 	for i, packet := range packets {
 		if !r.collect(func() bool { return len(r.shown) >= due[i] }) {
@@ -101,20 +102,20 @@ func (r *streamCheck) play(d *draftSession) *conformance.Break {
 		if p.RawString(packet); i == len(packets)-1 || r.end.Kind != "" {
 			break
 		}
-		r.take(pace.pause(r.clientT, p))
-		pace.slow = pace.lag > r.Timing().Quiet
+		r.take(pace.Pause(r.T, p))
+		pace.Slow = pace.Lag > r.Timing().Quiet
 	}
 	if !r.collect(func() bool { return len(r.shown) >= len(want) }) {
 		return r.missing(s, want)
 	}
-	last := s.Deliver(lastBody, plain, "1")
-	isLast := func(e event) bool { return e.Body == lastBody }
+	last := s.Deliver(lastBody, driver.Plain, "1")
+	isLast := func(e driver.Event) bool { return e.Body == lastBody }
 	arrived := r.collect(func() bool { return slices.ContainsFunc(r.shown, isLast) })
 	// Without the last message, only the body can be told from what the library withholds.
 	passesOn := func(name string) bool {
 		at := slices.IndexFunc(r.shown, isLast)
 		if _, defined := last.Lookup(name); !defined {
-			name = plain
+			name = driver.Plain
 		}
 		return at >= 0 && name != "content-length" && name != "content-type" && r.shown[at].Headers[name] == last.Get(name)
 	}
@@ -128,7 +129,7 @@ func (r *streamCheck) play(d *draftSession) *conformance.Break {
 		}
 		return b
 	}
-	if !passesOn(plain) && slices.ContainsFunc(d.messages, func(m *draftMessage) bool { return len(m.userHeaders()) > 0 }) {
+	if !passesOn(driver.Plain) && slices.ContainsFunc(d.messages, func(m *draftMessage) bool { return len(m.userHeaders()) > 0 }) {
 		r.Unsupported("the library does not show the headers of a message")
 	}
 	return nil
@@ -138,9 +139,9 @@ func (r *streamCheck) play(d *draftSession) *conformance.Break {
 func (r *streamCheck) connect(d *draftSession) (*wire.Conn, *conformance.Break) {
 	// Too long an interval for any beat to be due.
 	const interval = 10 * time.Minute
-	order, headers := fields{}, []string(nil)
+	order, headers := driver.Fields{}, []string(nil)
 	if d.beats {
-		order["beats"], headers = []int64{0, interval.Milliseconds()}, []string{"heart-beat", ms(interval) + ",0"}
+		order["beats"], headers = []int64{0, interval.Milliseconds()}, []string{"heart-beat", driver.Millis(interval) + ",0"}
 	}
 	if d.id != "" {
 		headers = append(headers, "session", d.id)
@@ -149,9 +150,9 @@ func (r *streamCheck) connect(d *draftSession) (*wire.Conn, *conformance.Break) 
 		return r.ConnectWith(order, headers...), nil
 	}
 	p, connect, o := r.Dial(order)
-	r.needsOffer(connect)
+	r.NeedsOffer(connect)
 	p.Receipts = true
-	f := connectedFrame(p, connect, headers...)
+	f := driver.ConnectedFrame(p, connect, headers...)
 	if d.bare {
 		f = f.Without("server").Without("heart-beat")
 		if p.Version != "1.0" {
@@ -165,14 +166,14 @@ func (r *streamCheck) connect(d *draftSession) (*wire.Conn, *conformance.Break) 
 	if d.cut > 0 {
 		at := 1 + d.cut%(len(text)-1)
 		p.RawString(text[:at])
-		p.Pull(time.Now().Add(longOrder))
+		p.Pull(time.Now().Add(driver.LongOrder))
 		text = text[at:]
 	}
 	p.RawString(text)
 	if report, err := o.Try(); err != nil {
-		return nil, r.broken(failure(err), "connect succeeds", err.Error())
+		return nil, r.broken(driver.Failure(err), "connect succeeds", err.Error())
 	} else if report.Error != "" {
-		b := r.broken(failure(nil), "connect succeeds", "the library fails: "+report.Error)
+		b := r.broken(driver.Failure(nil), "connect succeeds", "the library fails: "+report.Error)
 		b.Timed = true // it may have given up waiting
 		return nil, b
 	}
@@ -194,7 +195,7 @@ func (r *streamCheck) decoded(packets []string) (frames []stompmodel.Frame) {
 	return frames
 }
 
-func (r *streamCheck) take(e event) {
+func (r *streamCheck) take(e driver.Event) {
 	switch e.Kind {
 	case "message":
 		r.shown = append(r.shown, e)
@@ -220,24 +221,26 @@ func (r *streamCheck) collect(done func() bool) bool {
 }
 
 // missing describes a stream of which too few messages were delivered.
-func (r *streamCheck) missing(s *subscription, want []stompmodel.Frame) *conformance.Break {
+func (r *streamCheck) missing(s *driver.Subscription, want []stompmodel.Frame) *conformance.Break {
 	next := want[len(r.shown)]
 	b := r.broken(r.end, fmt.Sprintf("message %d of %d, with %d headers and a body of %d bytes", len(r.shown)+1, len(want), len(next.Headers), len(next.Body)), r.end.String())
 	if r.end.Kind == "none" && !r.hurry {
 		s.Deliver(lastBody)
 		e := r.Next(r.Timing().Quiet)
-		if e.Kind == "message" && e.Body == shown(string(next.Body)) {
-			b.Symptom = r.named(symptom{Kind: conformance.SymptomDelayed, Consequence: conformance.Misbehaves, Cause: b.Symptom.Cause, Headline: "Holds back " + r.blamed.what + " until more data arrives"})
+		if e.Kind == "message" && e.Body == driver.Shown(string(next.Body)) {
+			b.Symptom = r.named(driver.Symptom{Kind: conformance.SymptomDelayed, Consequence: conformance.Misbehaves, Cause: b.Symptom.Cause, Headline: "Holds back " + r.blamed.what + " until more data arrives"})
 		}
 	}
 	return b
 }
 
 // compare does not judge the order, since a library may run its handlers concurrently.
-func (r *streamCheck) compare(want []stompmodel.Frame, got []event, passesOn func(header string) bool) *conformance.Break {
+func (r *streamCheck) compare(want []stompmodel.Frame, got []driver.Event, passesOn func(header string) bool) *conformance.Break {
 	var unmatched []stompmodel.Frame
 	for _, f := range want {
-		if at := slices.IndexFunc(got, func(e event) bool { return e.Body == shown(string(f.Body)) && differingHeader(f, e, passesOn) == "" }); at >= 0 {
+		if at := slices.IndexFunc(got, func(e driver.Event) bool {
+			return e.Body == driver.Shown(string(f.Body)) && differingHeader(f, e, passesOn) == ""
+		}); at >= 0 {
 			got = slices.Delete(got, at, at+1)
 		} else {
 			unmatched = append(unmatched, f)
@@ -247,24 +250,24 @@ func (r *streamCheck) compare(want []stompmodel.Frame, got []event, passesOn fun
 	case len(got) == 0 && len(unmatched) == 0:
 		return nil
 	case len(got) == 0:
-		return r.broken(event{Kind: "none"}, "body "+wire.Quoted(string(unmatched[0].Body), 120), "no such message")
+		return r.broken(driver.Event{Kind: "none"}, "body "+wire.Quoted(string(unmatched[0].Body), 120), "no such message")
 	case len(unmatched) == 0:
-		b := r.broken(event{Kind: "message"}, "no further message", got[0].String())
+		b := r.broken(driver.Event{Kind: "message"}, "no further message", got[0].String())
 		if got[0].Again {
-			b.Symptom = r.named(deliversTwice)
+			b.Symptom = r.named(driver.DeliversTwice)
 		}
 		return b
 	}
 	f, e := unmatched[0], got[0]
-	b := r.broken(event{Kind: "message"}, "", "")
-	var s symptom
-	if body := string(f.Body); e.Body != shown(body) {
-		b.Expected, b.Seen = "body "+describeBody(body), "body "+describeBody(e.Body)
-		s = monitor.Directed("received", monitor.CompareBody(shown(body), e.Body))
+	b := r.broken(driver.Event{Kind: "message"}, "", "")
+	var s driver.Symptom
+	if body := string(f.Body); e.Body != driver.Shown(body) {
+		b.Expected, b.Seen = "body "+driver.DescribeBody(body), "body "+driver.DescribeBody(e.Body)
+		s = monitor.Directed("received", monitor.CompareBody(driver.Shown(body), e.Body))
 		if s.Kind == conformance.SymptomCutAtNUL {
-			s = cutsAtNUL
-		} else if len(body) > longestShown {
-			b.Expected, b.Seen, s = "body of "+shown(body), "body of "+conformance.EscapeMax([]byte(e.Body), 200), b.Symptom
+			s = driver.CutsAtNUL
+		} else if len(body) > driver.LongestShown {
+			b.Expected, b.Seen, s = "body of "+driver.Shown(body), "body of "+conformance.EscapeMax([]byte(e.Body), 200), b.Symptom
 		}
 	} else {
 		name := differingHeader(f, e, passesOn)
@@ -273,7 +276,7 @@ func (r *streamCheck) compare(want []stompmodel.Frame, got []event, passesOn fun
 		if seen, ok := e.Headers[name]; ok {
 			b.Seen = "value " + wire.Quoted(seen, 120)
 		}
-		s = r.shownHeader(name, value, e)
+		s = r.ShownHeader(name, value, e)
 	}
 	// How a value differs says little if the way in which it arrived is the cause.
 	if r.blamed.alphabet != nil || strings.HasPrefix(r.blamed.name, "padded-") || r.blamed.name == "binary" || r.blamed.name == "" {
@@ -283,7 +286,7 @@ func (r *streamCheck) compare(want []stompmodel.Frame, got []event, passesOn fun
 }
 
 // differingHeader returns the name of the first header that e does not show as f has it; empty if there is none.
-func differingHeader(f stompmodel.Frame, e event, passesOn func(string) bool) string {
+func differingHeader(f stompmodel.Frame, e driver.Event, passesOn func(string) bool) string {
 	for _, h := range f.Headers {
 		first, _ := f.Get(h.Name)
 		if got, ok := e.Headers[h.Name]; passesOn(h.Name) && (!ok || got != first) {
@@ -294,9 +297,9 @@ func differingHeader(f stompmodel.Frame, e event, passesOn func(string) bool) st
 }
 
 // broken is the finding that the client showed e for the stream.
-func (r *streamCheck) broken(e event, expected, seen string) *conformance.Break {
-	s := r.unread(e)
-	if headline := misreadings[feature(slices.Index(featureNames[:], r.blamed.what))]; headline != "" && e.Kind == "message" {
+func (r *streamCheck) broken(e driver.Event, expected, seen string) *conformance.Break {
+	s := r.Unread(e)
+	if headline := driver.Misreadings[driver.Feature(slices.Index(driver.FeatureNames[:], r.blamed.what))]; headline != "" && e.Kind == "message" {
 		s.Headline = headline
 	}
 	return &conformance.Break{
@@ -305,7 +308,7 @@ func (r *streamCheck) broken(e event, expected, seen string) *conformance.Break 
 }
 
 // named adds to a headline what else the input needs.
-func (r *streamCheck) named(s symptom) symptom {
+func (r *streamCheck) named(s driver.Symptom) driver.Symptom {
 	var conditions []string
 	if r.blamed.where != "" {
 		conditions = append(conditions, r.blamed.where)
@@ -320,7 +323,7 @@ func (r *streamCheck) named(s symptom) symptom {
 	}
 	// EOLs of different kinds add up.
 	if !slices.ContainsFunc(r.kinds, func(k kind) bool { return !slices.Contains(eolKinds, k.name) }) {
-		s = s.After(symptom{Cause: afterEOLs.cause()})
+		s = s.After(driver.Symptom{Cause: driver.AfterEOLs.Cause()})
 	}
 	return s.For("(" + strings.Join(conditions, "; ") + ")")
 }

@@ -1,14 +1,15 @@
-package client
+package fuzzer
 
 import (
 	"slices"
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
-var sendLaws = slices.Concat(encodingLaws, bodyLaws, wireLaws, []string{sendCarries})
+var sendLaws = slices.Concat(driver.EncodingLaws, driver.BodyLaws, driver.WireLaws, []string{driver.SendCarries})
 
 // sendKinds are those of a stream that a user can ask for.
 var sendKinds = func() (kinds []kind) {
@@ -18,10 +19,10 @@ var sendKinds = func() (kinds []kind) {
 		binary nul long-body next`) {
 		k := kindNamed(streamKinds, name)
 		if name == "header" || slices.Contains(k.basics, "header") {
-			k.needs = []string{OwnHeaders}
+			k.needs = []string{driver.OwnHeaders}
 		}
 		if name == "nul" {
-			k.needs = []string{Binary}
+			k.needs = []string{driver.Binary}
 		}
 		k.what = strings.NewReplacer("a MESSAGE", "a SEND", "a frame", "a SEND", "1.0 frame", "1.0 SEND").Replace(k.what)
 		kinds = append(kinds, k)
@@ -30,42 +31,42 @@ var sendKinds = func() (kinds []kind) {
 }()
 
 func sendLawsOf(k kind, version string) []string {
-	laws := slices.Concat(bodyLaws, wireLaws, []string{sendCarries})
-	if slices.Contains(k.needs, OwnHeaders) {
-		laws = append(laws, encodingLaw(version))
+	laws := slices.Concat(driver.BodyLaws, driver.WireLaws, []string{driver.SendCarries})
+	if slices.Contains(k.needs, driver.OwnHeaders) {
+		laws = append(laws, driver.EncodingLaw(version))
 	}
 	return laws
 }
 
 // playSends orders a SEND for each message of the input.
-func (c *clientT) playSends(in edits, _ bool) *conformance.Break {
-	p, law := c.Connect(), encodingLaw(c.Version())
+func playSends(c *driver.T, in edits, _ bool) *conformance.Break {
+	p, law := c.Connect(), driver.EncodingLaw(c.Version())
 	if kinds := in.kinds(sendKinds, false); len(kinds) > 0 {
-		c.condition = "for " + kinds[len(kinds)-1].what
+		c.Condition = "for " + kinds[len(kinds)-1].what
 	}
 	for n, m := range drafted(in, sendKinds).messages {
 		body, headers := m.content(n), map[string]string{}
 		for _, h := range m.userHeaders() {
 			headers[h.Name] = h.Value
 		}
-		order, frameLaw := fields{"body": octets(body), "text": isText(body)}, "STOMP-BODY-014"
+		order, frameLaw := driver.Fields{"body": driver.Octets(body), "text": driver.IsText(body)}, "STOMP-BODY-014"
 		if len(headers) > 0 {
 			order["headers"], frameLaw = headers, law
 		}
 		var f *wire.Frame
 		if len(body) > shortOrder {
-			f, body = c.sendsSized(p, frameLaw, order, len(body))
+			f, body = c.SendsSized(p, frameLaw, order, len(body))
 		} else {
 			f = c.Sends(p, frameLaw, order)
 		}
 		for _, h := range m.userHeaders() {
 			c.Writes(f, law, h.Name, h.Value)
 		}
-		c.bodyIs(f, body)
-		c.carries(f, sendCarries, "SEND names where the message goes", "destination", "/queue/a")
-		c.taken = nil // two messages of an input may be equal
+		c.BodyIs(f, body)
+		c.Carries(f, driver.SendCarries, "SEND names where the message goes", "destination", "/queue/a")
+		c.Taken = nil // two messages of an input may be equal
 	}
-	c.holds(len(p.Drain(wire.Is("SEND"))) == 0, sendsTwice("SEND"), sendCarries, "each message leaves once", "no further SEND", "another SEND")
+	c.Holds(len(p.Drain(wire.Is("SEND"))) == 0, driver.SendsTwice("SEND"), driver.SendCarries, "each message leaves once", "no further SEND", "another SEND")
 	return nil
 }
 

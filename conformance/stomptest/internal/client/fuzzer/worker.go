@@ -1,6 +1,9 @@
-package client
+package fuzzer
 
-import "github.com/assay/assay/conformance"
+import (
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+)
 
 // A worker plays inputs in one testee process for as long as that works, since starting a process costs more than many inputs.
 type worker struct {
@@ -15,7 +18,7 @@ func (s *search) try(in edits) conformance.CaseResult {
 	if fresh {
 		w := &worker{make(chan edits, 1), make(chan conformance.Verdict), make(chan conformance.CaseResult, 1)}
 		s.worker = w
-		go func() { w.ended <- s.t.Try(runClient(func(c *clientT) { w.serve(c, s.generator) })) }()
+		go func() { w.ended <- s.t.Try(driver.Run(func(c *driver.T) { w.serve(c, s.generator) })) }()
 	}
 	s.worker.inputs <- in
 	select {
@@ -30,14 +33,14 @@ func (s *search) try(in edits) conformance.CaseResult {
 	}
 }
 
-func (w *worker) serve(c *clientT, g generator) {
+func (w *worker) serve(c *driver.T, g generator) {
 	play := func(in edits) *conformance.Break {
 		c.Rewind()
-		c.situation, c.condition, c.taken, c.suspects, c.acked = "", "", nil, nil, event{}
+		c.Situation, c.Condition, c.Taken, c.Suspects, c.Acked = "", "", nil, nil, driver.Event{}
 		b := g.play(c, in, true)
 		// A returned failure is not recorded, and its session must not count against the next input.
-		if findings := c.monitorFindings(); b == nil {
-			c.reportMonitored(findings)
+		if findings := c.MonitorFindings(); b == nil {
+			c.ReportMonitored(findings)
 		}
 		return b
 	}
@@ -49,7 +52,7 @@ func (w *worker) serve(c *clientT, g generator) {
 		}
 		b := play(in)
 		// After the trial's deadline no check counts any more.
-		if c.Verdict() != conformance.Pass || c.Context().Err() != nil || !c.traits.reusable && !c.Target().Reference() || c.testee.Ended() != "" {
+		if c.Verdict() != conformance.Pass || c.Context().Err() != nil || !c.Traits.Reusable && !c.Target().Reference() || c.Process.Ended() != "" {
 			if b != nil {
 				c.Broken(*b)
 			}

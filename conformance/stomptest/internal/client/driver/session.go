@@ -1,4 +1,4 @@
-package client
+package driver
 
 import (
 	"cmp"
@@ -13,47 +13,47 @@ import (
 
 // Dial orders the testee to open a session in the case's version and takes the connection in up to its
 // CONNECT, which it returns. It is to be answered, by Connected or otherwise; then the order has a report.
-func (c *clientT) Dial(f fields) (*wire.Conn, *wire.Frame, *order) {
-	v := cmp.Or(c.traits.version, c.Version(), c.Best())
-	all := fields{"version": v, "beats": []int{0, 0}}
+func (c *T) Dial(f Fields) (*wire.Conn, *wire.Frame, *Order) {
+	v := cmp.Or(c.Traits.version, c.Version(), c.Best())
+	all := Fields{"version": v, "beats": []int{0, 0}}
 	for k, x := range f {
 		all[k] = x
 	}
 	_, chosen := all["login"]
 	c.steer()
-	earlier := c.sessions + len(c.subjects)
+	earlier := c.sessions + len(c.Subjects)
 	if earlier > 0 {
-		c.testee.Dismiss()
+		c.Process.Dismiss()
 		if !chosen {
 			// A library that reconnects by itself repeats an earlier login, which tells it from the subject that is ordered now.
 			all["login"], all["passcode"] = fmt.Sprint("subject", earlier+1), "assay"
 		}
 	}
-	c.testee.ChooseSubprotocol(subprotocolOf(v))
+	c.Process.ChooseSubprotocol(subprotocolOf(v))
 	o := c.Order("connect", all)
-	p, got := c.awaitConnect(o, o.connection(), v)
+	p, got := c.awaitConnect(o, o.Connection(), v)
 	for login := got.Get("login"); earlier > 0 && !chosen && login != all["login"]; login = got.Get("login") {
-		c.spent = true
-		conn, err := c.testee.AcceptWithin("subject", c.Timing().Quiet)
+		c.Spent = true
+		conn, err := c.Process.AcceptWithin("subject", c.Timing().Quiet)
 		if err != nil {
 			break // the testee passes no login on
 		}
 		c.Note("reconnect", "the library opened a connection of its own accord, which is left unanswered")
 		p, got = c.awaitConnect(o, conn, v)
 	}
-	c.subjects, c.input = append(c.subjects, p), follow(p)
-	c.input.webSocket = p.Socket.OverWebSocket()
-	p.Write = (&sessionWriter{c: c, p: p, in: c.input}).write
+	c.Subjects, c.Fed = append(c.Subjects, p), Follow(p)
+	c.Fed.webSocket = p.Socket.OverWebSocket()
+	p.Write = (&sessionWriter{c: c, p: p, in: c.Fed}).write
 	return p, got, o
 }
 
-// connection waits for the connection that an order to connect leads to, until the order has failed.
-func (o *order) connection() *conformance.Conn {
-	c := o.c
-	for deadline := o.sent.Add(max(o.wait, c.Timing().Reply)); ; {
+// Connection waits for the connection that an order to connect leads to, until the order has failed.
+func (o *Order) Connection() *conformance.Conn {
+	c := o.Client
+	for deadline := o.Sent.Add(max(o.Wait, c.Timing().Reply)); ; {
 		r, _ := o.peek()
-		failed := r.Error != "" || r.Unsupported != "" || over(c.control) || !time.Now().Before(deadline) || c.Context().Err() != nil
-		if conn, err := c.testee.AcceptWithin(fmt.Sprintf("subject-%d", len(c.subjects)+1), glance); err == nil {
+		failed := r.Error != "" || r.Unsupported != "" || Over(c.ControlConn) || !time.Now().Before(deadline) || c.Context().Err() != nil
+		if conn, err := c.Process.AcceptWithin(fmt.Sprintf("subject-%d", len(c.Subjects)+1), glance); err == nil {
 			return conn
 		}
 		if failed {
@@ -70,13 +70,13 @@ func (o *order) connection() *conformance.Conn {
 	return nil
 }
 
-func (c *clientT) awaitConnect(o *order, conn *conformance.Conn, v string) (*wire.Conn, *wire.Frame) {
-	p := c.monitored(conn)
+func (c *T) awaitConnect(o *Order, conn *conformance.Conn, v string) (*wire.Conn, *wire.Frame) {
+	p := c.Monitored(conn)
 	p.Version, p.Reader.Version = v, v
 	c.Step()
-	got := o.connectFrame(p)
+	got := o.ConnectFrame(p)
 	if got.Frame == nil {
-		if o.reports(c.Timing().Quiet) {
+		if o.Reports(c.Timing().Quiet) {
 			if r, _ := o.peek(); r.Error != "" {
 				c.Blocked("prerequisite", "the client sends no CONNECT, and reports: %s", r.Error)
 			}
@@ -86,12 +86,12 @@ func (c *clientT) awaitConnect(o *order, conn *conformance.Conn, v string) (*wir
 	return p, got.Frame
 }
 
-// connectFrame waits for the CONNECT on the connection that an order to connect has led to, until the order has failed.
-func (o *order) connectFrame(p *wire.Conn) wire.Reply {
-	for deadline := time.Now().Add(max(o.wait, o.c.Timing().Reply)); ; {
+// ConnectFrame waits for the CONNECT on the connection that an order to connect has led to, until the order has failed.
+func (o *Order) ConnectFrame(p *wire.Conn) wire.Reply {
+	for deadline := time.Now().Add(max(o.Wait, o.Client.Timing().Reply)); ; {
 		r, _ := o.peek()
 		got := p.Await(func(f *wire.Frame) bool { return f.Command == "CONNECT" || f.Command == "STOMP" }, glance)
-		if !got.Timed || r.Error != "" || !time.Now().Before(deadline) || o.c.Context().Err() != nil {
+		if !got.Timed || r.Error != "" || !time.Now().Before(deadline) || o.Client.Context().Err() != nil {
 			return got
 		}
 	}
@@ -100,8 +100,8 @@ func (o *order) connectFrame(p *wire.Conn) wire.Reply {
 // glance is how long one of two connections is waited on before the other is looked at.
 const glance = 20 * time.Millisecond
 
-// offers reports whether a CONNECT offers a version; one without accept-version offers 1.0.
-func offers(connect *wire.Frame, version string) bool {
+// Offers reports whether a CONNECT offers a version; one without accept-version offers 1.0.
+func Offers(connect *wire.Frame, version string) bool {
 	accept, ok := connect.Lookup("accept-version")
 	if !ok {
 		return version == "1.0"
@@ -109,8 +109,8 @@ func offers(connect *wire.Frame, version string) bool {
 	return slices.Contains(strings.Split(strings.ReplaceAll(accept, " ", ""), ","), version)
 }
 
-// connectedFrame returns the CONNECTED that a broker answers a CONNECT with, in the peer's version.
-func connectedFrame(p *wire.Conn, connect *wire.Frame, kv ...string) *wire.Frame {
+// ConnectedFrame returns the CONNECTED that a broker answers a CONNECT with, in the peer's version.
+func ConnectedFrame(p *wire.Conn, connect *wire.Frame, kv ...string) *wire.Frame {
 	f := wire.NewFrame("CONNECTED")
 	if _, ok := connect.Lookup("accept-version"); ok {
 		f.With("version", p.Version)
@@ -127,16 +127,16 @@ func connectedFrame(p *wire.Conn, connect *wire.Frame, kv ...string) *wire.Frame
 }
 
 // Connect opens a session in the case's version, which the broker chooses from what the client offers.
-func (c *clientT) Connect() *wire.Conn { return c.ConnectWith(nil) }
+func (c *T) Connect() *wire.Conn { return c.ConnectWith(nil) }
 
 // ConnectWith is Connect with more fields in the order.
-func (c *clientT) ConnectWith(f fields, connected ...string) *wire.Conn {
+func (c *T) ConnectWith(f Fields, connected ...string) *wire.Conn {
 	p, connect, o := c.Dial(f)
-	if !offers(connect, p.Version) {
+	if !Offers(connect, p.Version) {
 		c.Unsupported("the client does not offer %s: accept-version %q", p.Version, connect.Get("accept-version"))
 	}
 	p.Receipts = true
-	p.Send(connectedFrame(p, connect, connected...))
+	p.Send(ConnectedFrame(p, connect, connected...))
 	r, err := o.Try()
 	switch {
 	case err != nil:
@@ -147,10 +147,10 @@ func (c *clientT) ConnectWith(f fields, connected ...string) *wire.Conn {
 	return p
 }
 
-// A subscription is a subscription of the subject.
-type subscription struct {
-	c           *clientT
-	p           *wire.Conn
+// A Subscription is a subscription of the subject.
+type Subscription struct {
+	Client      *T
+	Conn        *wire.Conn
 	ID          string // as on the wire; empty if the client sent none
 	Destination string
 	Ack         string
@@ -158,23 +158,23 @@ type subscription struct {
 }
 
 // Subscribe orders a subscription and takes its SUBSCRIBE in.
-func (c *clientT) Subscribe(p *wire.Conn, ack string) *subscription {
-	return c.SubscribeAs(p, fmt.Sprintf("s%d", c.numbered), ack)
+func (c *T) Subscribe(p *wire.Conn, ack string) *Subscription {
+	return c.SubscribeAs(p, fmt.Sprintf("s%d", c.Numbered), ack)
 }
 
 // SubscribeAs is Subscribe under an id, which a library may overrule.
-func (c *clientT) SubscribeAs(p *wire.Conn, id, ack string) *subscription {
-	return c.subscribeUnder("", p, id, ack)
+func (c *T) SubscribeAs(p *wire.Conn, id, ack string) *Subscription {
+	return c.SubscribeUnder("", p, id, ack)
 }
 
-// subscribeUnder is SubscribeAs for a case about subscribing, where a failure breaks law.
-func (c *clientT) subscribeUnder(law string, p *wire.Conn, id, ack string) *subscription {
+// SubscribeUnder is SubscribeAs for a case about subscribing, where a failure breaks law.
+func (c *T) SubscribeUnder(law string, p *wire.Conn, id, ack string) *Subscription {
 	dest := "/queue/" + c.Unique("q")
-	o := c.Order("subscribe", fields{"id": id, "destination": dest, "ack": ack})
+	o := c.Order("subscribe", Fields{"id": id, "destination": dest, "ack": ack})
 	// The report comes first: it may say that the testee cannot ask its library for this, and then no frame is due.
-	o.doneUnder(law)
-	f := c.takes(p, law, "the client subscribes", "SUBSCRIBE")
-	s := &subscription{c: c, p: p, ID: f.Get("id"), Destination: dest, Ack: ack, Frame: f}
+	o.DoneUnder(law)
+	f := c.Takes(p, law, "the client subscribes", "SUBSCRIBE")
+	s := &Subscription{Client: c, Conn: p, ID: f.Get("id"), Destination: dest, Ack: ack, Frame: f}
 	if s.Ack == "" {
 		s.Ack = "auto"
 	}
@@ -182,14 +182,14 @@ func (c *clientT) subscribeUnder(law string, p *wire.Conn, id, ack string) *subs
 }
 
 // MessageFrame returns the next MESSAGE of a subscription, as the version has it.
-func (s *subscription) MessageFrame(body string, kv ...string) *wire.Frame {
-	s.c.messages++
-	n := s.c.messages
+func (s *Subscription) MessageFrame(body string, kv ...string) *wire.Frame {
+	s.Client.Messages++
+	n := s.Client.Messages
 	f := wire.NewFrame("MESSAGE", "destination", s.Destination, "message-id", fmt.Sprintf("m-%d", n))
 	if s.ID != "" {
 		f.With("subscription", s.ID)
 	}
-	if s.p.Version == "1.2" && s.Ack != "auto" {
+	if s.Conn.Version == "1.2" && s.Ack != "auto" {
 		f.With("ack", fmt.Sprintf("a-%d", n))
 	}
 	for i := 0; i+1 < len(kv); i += 2 {
@@ -200,28 +200,43 @@ func (s *subscription) MessageFrame(body string, kv ...string) *wire.Frame {
 }
 
 // Deliver sends one MESSAGE and returns it.
-func (s *subscription) Deliver(body string, kv ...string) *wire.Frame {
+func (s *Subscription) Deliver(body string, kv ...string) *wire.Frame {
 	f := s.MessageFrame(body, kv...)
-	s.p.Send(f)
+	s.Conn.Send(f)
 	return f
 }
 
 // AckNames checks that an ACK or NACK names a message as its version demands (STOMP-ACK-001 to -003).
-func (c *clientT) AckNames(f, m *wire.Frame) {
+func (c *T) AckNames(f, m *wire.Frame) {
 	law := map[string]string{"1.0": "STOMP-ACK-001", "1.1": "STOMP-ACK-002", "1.2": "STOMP-ACK-003"}[c.Version()]
 	const reason = "an acknowledgement names the message by the header that the version has for it"
 	switch c.Version() {
 	case "1.2":
-		c.names(f, m, law, reason, "id", m.Get("ack"))
+		c.Names(f, m, law, reason, "id", m.Get("ack"))
 	case "1.1":
-		c.names(f, m, law, reason, "subscription", m.Get("subscription"))
+		c.Names(f, m, law, reason, "subscription", m.Get("subscription"))
 		fallthrough
 	default:
-		c.names(f, m, law, reason, "message-id", m.Get("message-id"))
+		c.Names(f, m, law, reason, "message-id", m.Get("message-id"))
 	}
 }
 
-// names checks one header of an ACK or NACK for m.
-func (c *clientT) names(f, m *wire.Frame, law, reason, name, want string) bool {
-	return c.equal(c.misnamed(f, m, name, want), law, reason, want, f.Get(name))
+// Names checks one header of an ACK or NACK for m.
+func (c *T) Names(f, m *wire.Frame, law, reason, name, want string) bool {
+	return c.Matches(c.Misnamed(f, m, name, want), law, reason, want, f.Get(name))
+}
+
+const BareConnected = "a CONNECTED without optional headers"
+
+// NeedsOffer ends the case as unsupported when the client does not offer the case's version.
+func (c *T) NeedsOffer(connect *wire.Frame) {
+	if v := c.Version(); v != "" && !Offers(connect, v) {
+		c.Unsupported("the client does not offer %s: accept-version %q", v, connect.Get("accept-version"))
+	}
+}
+
+// Over reports whether the connection has ended as far as is known by now.
+func Over(p *wire.Conn) bool {
+	e, _ := p.Socket.Ending()
+	return e != conformance.Open
 }

@@ -1,4 +1,4 @@
-package client
+package fuzzer
 
 import (
 	"context"
@@ -10,6 +10,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/shrink"
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -21,26 +22,26 @@ type generator struct {
 	verb        string // in the reason of a finding
 	// play checks one input in a new session. With hurry it may take for lost what has not come within the quiet window. It records a
 	// failure itself, or else returns it.
-	play func(c *clientT, in edits, hurry bool) *conformance.Break
+	play func(c *driver.T, in edits, hurry bool) *conformance.Break
 	// tests returns the laws that an input with this kind puts to the test.
 	tests func(k kind, version string) []string
 }
 
-func generators() (cases []conformance.Case) {
+func Generators() (cases []conformance.Case) {
 	readLaws := []string{plainLaw, "STOMP-ESC-002"}
 	for _, k := range streamKinds {
 		readLaws = append(readLaws, k.law)
 	}
 	reader := func(name, title string, own []kind) generator {
-		return generator{name, title, readLaws, own, streamKinds, "reads", (*clientT).playStream, streamLawsOf}
+		return generator{name, title, readLaws, own, streamKinds, "reads", playStream, streamLawsOf}
 	}
 	for _, g := range []generator{
 		reader("headers", "generated headers are delivered as they were sent", headerKinds),
 		reader("bodies", "generated bodies are delivered as they were sent", bodyKinds),
 		reader("framing", "line ends, heart-beats and the form of CONNECTED change no message", framingKinds),
 		reader("packets", "where a generated stream is split changes no message", packetKinds),
-		{"sends", "generated messages are written as the version demands", sendLaws, sendKinds, sendKinds, "writes", (*clientT).playSends, sendLawsOf},
-		{"orders", "generated orders lead to the frames that the session model allows", orderLaws, orderKinds, orderKinds, "carries out", (*clientT).playOrders, orderLawsOf},
+		{"sends", "generated messages are written as the version demands", sendLaws, sendKinds, sendKinds, "writes", playSends, sendLawsOf},
+		{"orders", "generated orders lead to the frames that the session model allows", orderLaws, orderKinds, orderKinds, "carries out", playOrders, orderLawsOf},
 	} {
 		g.laws = slices.Compact(slices.Sorted(slices.Values(g.laws)))
 		cases = append(cases, conformance.Case{
@@ -137,14 +138,14 @@ func (s *search) passes(in edits) {
 
 // usable reports whether the version has a kind, and the client what it needs.
 func (s *search) usable(k kind) bool {
-	c := clientOf(s.t)
+	c := driver.Of(s.t)
 	return (k.versions == nil || slices.Contains(k.versions, c.Version())) && !slices.ContainsFunc(k.needs, func(option string) bool { return !c.Has(option) }) &&
-		!(k.spans && c.traits.noSpanning) && !(k.shares && c.traits.noSharing)
+		!(k.spans && c.Traits.NoSpanning) && !(k.shares && c.Traits.NoSharing)
 }
 
 // fitting returns the usable kinds, with only the sizes that leave room for headers within the client's limit.
 func (s *search) fitting(kinds []kind) (fit []kind) {
-	largest := clientOf(s.t).FrameLimit() - 512
+	largest := driver.Of(s.t).FrameLimit() - 512
 	for _, k := range kinds {
 		if k.sizes != nil {
 			if k.sizes = slices.DeleteFunc(slices.Clone(k.sizes), func(n int) bool { return n > largest }); len(k.sizes) == 0 {
@@ -174,7 +175,7 @@ func (s *search) reason(kinds []kind) string {
 func (s *search) known(in edits) bool {
 	reported := func(kinds ...kind) bool {
 		reason := s.reason(kinds)
-		return slices.ContainsFunc(slices.Concat(s.laws, invariants), func(law string) bool { return s.t.Reported(law, reason) })
+		return slices.ContainsFunc(slices.Concat(s.laws, driver.Invariants), func(law string) bool { return s.t.Reported(law, reason) })
 	}
 	kinds := in.kinds(s.all, true)
 	for i, k := range kinds {
@@ -205,7 +206,7 @@ func (s *search) shrink(in edits) edits {
 // alone plays an input in a new process, with the full deadlines.
 func (s *search) alone(in edits) conformance.CaseResult {
 	s.stopWorker()
-	return s.t.Try(runClient(func(c *clientT) {
+	return s.t.Try(driver.Run(func(c *driver.T) {
 		if b := s.play(c, in, false); b != nil {
 			c.Broken(*b)
 		}

@@ -1,4 +1,4 @@
-package client
+package driver
 
 import (
 	"context"
@@ -11,49 +11,49 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
-// A prober finds out what a client can do. Each experiment is a trial, since it may end the testee's process.
-type prober struct {
+// A Prober finds out what a client can do. Each experiment is a trial, since it may end the testee's process.
+type Prober struct {
 	t      *conformance.T
-	caps   conformance.Capabilities
-	traits traits
-	until  time.Time // for the sizes, which take dozens of experiments
+	Caps   conformance.Capabilities
+	Traits traits
+	Until  time.Time // for the sizes, which take dozens of experiments
 	tried  int       // the largest size known to be taken, if the time has run out
 }
 
-// clientProbe asks the testee what its library can do, and tries what hello does not say.
-func clientProbe(_ context.Context, t *conformance.T) conformance.Capabilities {
-	x := &prober{t: t, caps: conformance.Capabilities{Missing: map[string]string{}, Absent: map[string]string{}, Settings: map[string]string{}}}
-	x.until = time.Now().Add(t.Deadline() * 2 / 3)
+// Probe asks the testee what its library can do, and tries what hello does not say.
+func Probe(_ context.Context, t *conformance.T) conformance.Capabilities {
+	x := &Prober{t: t, Caps: conformance.Capabilities{Missing: map[string]string{}, Absent: map[string]string{}, Settings: map[string]string{}}}
+	x.Until = time.Now().Add(t.Deadline() * 2 / 3)
 	// Whatever the reference fails at is for a case to report.
 	if t.Target().Reference() {
-		x.hello(clientOf(t))
-		return x.caps
+		x.hello(Of(t))
+		return x.Caps
 	}
 	if x.connects() {
-		if slices.Contains(x.caps.Transports, "ws") {
+		if slices.Contains(x.Caps.Transports, "ws") {
 			x.probeMessages()
 		}
-		x.probeLimits()
+		x.ProbeLimits()
 	}
-	x.traits.version = ""
-	x.caps.State = x.traits
-	return x.caps
+	x.Traits.version = ""
+	x.Caps.State = x.Traits
+	return x.Caps
 }
 
-func (x *prober) try(experiment func(c *clientT)) conformance.CaseResult {
-	return x.t.Try(keeping(runClient(func(c *clientT) {
+func (x *Prober) try(experiment func(c *T)) conformance.CaseResult {
+	return x.t.Try(Keeping(Run(func(c *T) {
 		// The sessionWriter knows of no limit, so that an experiment writes what it says.
-		c.traits = traits{version: x.traits.version, startup: x.traits.startup, reusable: x.traits.reusable}
+		c.Traits = traits{version: x.Traits.version, startup: x.Traits.startup, Reusable: x.Traits.Reusable}
 		c.traffic.muted = true // the cases report what the monitor finds here
 		experiment(c)
 	})))
 }
 
-func (x *prober) note(key, format string, args ...any) {
-	x.caps.Behaviour = append(x.caps.Behaviour, conformance.Note{Key: key, Value: fmt.Sprintf(format, args...)})
+func (x *Prober) note(key, format string, args ...any) {
+	x.Caps.Behaviour = append(x.Caps.Behaviour, conformance.Note{Key: key, Value: fmt.Sprintf(format, args...)})
 }
 
-func (x *prober) hello(c *clientT) {
+func (x *Prober) hello(c *T) {
 	// The clock starts once the control connection stands: an interpreter's start says nothing of round trips.
 	o := c.Order("hello", nil)
 	start := time.Now()
@@ -64,25 +64,25 @@ func (x *prober) hello(c *clientT) {
 	case r.Error != "":
 		c.Inconclusive("the testee's hello reports an error: %s", r.Error)
 	}
-	x.caps.RTT = time.Since(start)
-	x.caps.Software = strings.TrimSpace(r.Library + " " + r.Release)
+	x.Caps.RTT = time.Since(start)
+	x.Caps.Software = strings.TrimSpace(r.Library + " " + r.Release)
 	if r.Language != "" {
-		x.caps.Software += " (" + r.Language + ")"
+		x.Caps.Software += " (" + r.Language + ")"
 	}
 	known := slices.Clone(wire.AllVersions)
-	for _, name := range clientOptions {
-		option := optionOf(name)
+	for _, name := range Options {
+		option := OptionOf(name)
 		if known = append(known, name, option); !slices.Contains(r.Can, name) && !slices.Contains(r.Can, option) {
-			x.caps.Absent[option] = "the testee's hello does not list " + name
+			x.Caps.Absent[option] = "the testee's hello does not list " + name
 		}
 	}
 	for _, v := range wire.AllVersions {
 		claimed := c.Profile().Versions
 		if slices.Contains(r.Can, v) && (claimed == nil || slices.Contains(claimed, v)) {
-			x.caps.Versions = append(x.caps.Versions, v)
+			x.Caps.Versions = append(x.Caps.Versions, v)
 		}
 	}
-	if len(x.caps.Versions) == 0 {
+	if len(x.Caps.Versions) == 0 {
 		c.Inconclusive("the testee's hello lists no version of 1.0, 1.1 and 1.2")
 	}
 	if unknown := slices.DeleteFunc(r.Can, func(name string) bool { return slices.Contains(known, name) }); len(unknown) > 0 {
@@ -92,32 +92,32 @@ func (x *prober) hello(c *clientT) {
 
 // connects says hello and opens a session, in the highest version that works. It ends the run if the testee's connect fails in all of
 // them, and returns false if the library only does not offer them.
-func (x *prober) connects() bool {
-	x.traits.startup = longestStartup
+func (x *Prober) connects() bool {
+	x.Traits.startup = longestStartup
 	var failed *conformance.CaseResult
-	for i := 0; i == 0 || i < len(x.caps.Versions); i++ {
+	for i := 0; i == 0 || i < len(x.Caps.Versions); i++ {
 		var opened bool
 		var began time.Time
-		res := x.try(func(c *clientT) {
+		res := x.try(func(c *T) {
 			if i == 0 {
 				x.hello(c)
 			}
 			c.steer()
-			c.traits.version, began = x.caps.Versions[len(x.caps.Versions)-1-i], time.Now()
+			c.Traits.version, began = x.Caps.Versions[len(x.Caps.Versions)-1-i], time.Now()
 			p := c.Connect()
-			opened, x.traits.version, x.traits.startup = true, c.traits.version, min(startupFactor*time.Since(began), longestStartup)
-			x.caps.Transports = []string{"tcp"}
+			opened, x.Traits.version, x.Traits.startup = true, c.Traits.version, min(startupFactor*time.Since(began), longestStartup)
+			x.Caps.Transports = []string{"tcp"}
 			if p.Socket.OverWebSocket() {
-				x.caps.Transports = []string{"ws"}
+				x.Caps.Transports = []string{"ws"}
 			}
-			x.traits.reusable = c.startsOver(p)
-			c.traits.reusable = x.traits.reusable
-			for _, f := range c.monitorFindings() {
-				x.traits.plainFaults = append(x.traits.plainFaults, f.Symptom.Headline)
+			x.Traits.Reusable = c.startsOver(p)
+			c.Traits.Reusable = x.Traits.Reusable
+			for _, f := range c.MonitorFindings() {
+				x.Traits.plainFaults = append(x.Traits.plainFaults, f.Symptom.Headline)
 			}
 		})
 		if opened {
-			if !x.traits.reusable {
+			if !x.Traits.Reusable {
 				x.note("testee", "one process per case, which is slower: a second connect does not open a new session with the given login")
 			}
 			return true
@@ -148,34 +148,34 @@ const (
 )
 
 // probeMessages finds out how the client maps WebSocket messages to frames. A failure counts only if it happens twice.
-func (x *prober) probeMessages() {
-	fails := func(experiment func(c *clientT) event) bool {
+func (x *Prober) probeMessages() {
+	fails := func(experiment func(c *T) Event) bool {
 		for range 2 {
-			var e event
-			if x.try(func(c *clientT) { e = experiment(c) }); e.Kind == "" || e.Kind == "message" {
+			var e Event
+			if x.try(func(c *T) { e = experiment(c) }); e.Kind == "" || e.Kind == "message" {
 				return false
 			}
 		}
 		return true
 	}
-	if fails(func(c *clientT) event { return c.listening().inOneMessage() }) {
+	if fails(func(c *T) Event { return c.Listening().InOneMessage() }) {
 		return // without this control, the others show nothing
 	}
-	k := &x.traits
-	if k.noBinary = fails(func(c *clientT) event { return c.listening().inBinary() }); k.noBinary {
+	k := &x.Traits
+	if k.noBinary = fails(func(c *T) Event { return c.Listening().InBinary() }); k.noBinary {
 		x.note("WebSocket", "does not read binary messages")
 	}
-	if k.noSpanning = fails(func(c *clientT) event { return c.listening().spanning() }); k.noSpanning {
+	if k.NoSpanning = fails(func(c *T) Event { return c.Listening().Spanning() }); k.NoSpanning {
 		x.note("WebSocket", "does not read a frame that spans messages")
 	}
-	if k.noSharing = fails(func(c *clientT) event { return c.listening().sharing() }); k.noSharing {
+	if k.NoSharing = fails(func(c *T) Event { return c.Listening().Sharing() }); k.NoSharing {
 		x.note("WebSocket", "does not read frames that share a message")
 	}
 }
 
-// clientAlive opens a session and takes one message, the least that a client in working order does. A testee
+// Alive opens a session and takes one message, the least that a client in working order does. A testee
 // that manages nothing at all is so found out early.
-func clientAlive(c *clientT) {
+func Alive(c *T) {
 	c.traffic.muted = true // a faulty client is alive all the same
 	sub := c.Subscribe(c.Connect(), "auto")
 	sub.Deliver("alive")

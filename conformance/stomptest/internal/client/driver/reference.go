@@ -1,4 +1,4 @@
-package client
+package driver
 
 import (
 	"context"
@@ -8,8 +8,8 @@ import (
 	"github.com/assay/assay/conformance/testees/assay/testee"
 )
 
-// clientReference is our own client behind its testee, inside the process.
-func clientReference(context.Context) (*conformance.Reference, error) {
+// Reference is our own client behind its testee, inside the process.
+func Reference(context.Context) (*conformance.Reference, error) {
 	return &conformance.Reference{
 		Testee:     testee.Run,
 		Profile:    conformance.Profile{Name: "ref", Title: "Assay's reference client", Versions: wire.AllVersions},

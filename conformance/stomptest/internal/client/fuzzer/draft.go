@@ -1,4 +1,4 @@
-package client
+package fuzzer
 
 import (
 	"cmp"
@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -87,7 +88,7 @@ func (m *draftMessage) content(n int) string {
 }
 
 // frame returns the n-th MESSAGE as it is written, with the EOLs before it.
-func (m *draftMessage) frame(s *subscription, n int) string {
+func (m *draftMessage) frame(s *driver.Subscription, n int) string {
 	base, body := s.MessageFrame(""), m.content(n)
 	write := func(body string) string {
 		f := &wire.Frame{Command: "MESSAGE", Headers: slices.Concat(base.Headers, m.userHeaders()), Uncounted: true}
@@ -101,7 +102,7 @@ func (m *draftMessage) frame(s *subscription, n int) string {
 			by := 1 + m.order%(len(f.Headers)-1)
 			f.Headers = slices.Concat(f.Headers[by:], f.Headers[:by])
 		}
-		head := strings.TrimSuffix(string(f.Encode(s.p.Version)), "\x00")
+		head := strings.TrimSuffix(string(f.Encode(s.Conn.Version)), "\x00")
 		return m.before + withCRLF(head, m.crlf) + body + "\x00"
 	}
 	// Twice, since the digits of content-length count too.
@@ -126,7 +127,7 @@ func withCRLF(head string, bits int) string {
 
 // packets returns the writes that make the session's messages, and by the index of a write how many messages must have been delivered
 // before it. Without that wait, a client would also have to read frames together that are not packed.
-func (d *draftSession) packets(s *subscription) (packets []string, due map[int]int) {
+func (d *draftSession) packets(s *driver.Subscription) (packets []string, due map[int]int) {
 	due = map[int]int{}
 	for n, m := range d.messages {
 		frame := m.frame(s, n)

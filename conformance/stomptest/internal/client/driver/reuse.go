@@ -1,4 +1,4 @@
-package client
+package driver
 
 import (
 	"context"
@@ -12,10 +12,10 @@ import (
 
 // A process is what a case needs to go on with the testee that an earlier one has kept.
 type process struct {
-	control  *wire.Conn
-	orders   string // id of the subscription that orders go to, empty if it has none
-	ordered  int    // orders of earlier cases
-	sessions int    // of earlier cases
+	ControlConn *wire.Conn
+	orders      string // id of the subscription that orders go to, empty if it has none
+	ordered     int    // orders of earlier cases
+	sessions    int    // of earlier cases
 }
 
 // Cases by the start of their id, without stomp/client/.
@@ -27,15 +27,15 @@ var (
 	takeSeconds  = []string{"heart-beat/", "ambiguity/heart-beat-in-1.0", "error/no-new-connection", "crossed/life-"}
 )
 
-// keeping returns run as a case that offers its process to a later one.
-func keeping(run caseFunc) caseFunc {
+// Keeping returns run as a case that offers its process to a later one.
+func Keeping(run CaseFunc) CaseFunc {
 	return func(ctx context.Context, t *conformance.T) { run(context.WithValue(ctx, keeps{}, true), t) }
 }
 
 type keeps struct{}
 
-// scheduled says of each case when it runs, and in which process.
-func scheduled(cases []conformance.Case) []conformance.Case {
+// Scheduled says of each case when it runs, and in which process.
+func Scheduled(cases []conformance.Case) []conformance.Case {
 	for i := range cases {
 		c := &cases[i]
 		among := func(starts []string) bool {
@@ -43,34 +43,34 @@ func scheduled(cases []conformance.Case) []conformance.Case {
 		}
 		c.Reuses, c.Long = !c.Alone && !among(needNewProcess), among(takeSeconds)
 		if !among(spendProcess) {
-			c.Run = keeping(c.Run)
+			c.Run = Keeping(c.Run)
 		}
 	}
 	return cases
 }
 
 // startsOver reports whether a new session is free of what the one before, p, was left with.
-func (c *clientT) startsOver(p *wire.Conn) bool {
+func (c *T) startsOver(p *wire.Conn) bool {
 	c.Subscribe(p, "auto").Deliver("left over")
-	return c.endSessions() && c.listening().inOneMessage().Kind == "message" && !c.spent
+	return c.endSessions() && c.Listening().InOneMessage().Kind == "message" && !c.Spent
 }
 
-// startsAgain ends the case's sessions, and reports whether the testee can open another.
-func (c *clientT) startsAgain() bool {
-	c.situation, c.condition, c.taken = "", "", nil
-	return (c.traits.reusable || c.Target().Reference()) && c.endSessions()
+// StartsAgain ends the case's sessions, and reports whether the testee can open another.
+func (c *T) StartsAgain() bool {
+	c.Situation, c.Condition, c.Taken = "", "", nil
+	return (c.Traits.Reusable || c.Target().Reference()) && c.endSessions()
 }
 
 // keep keeps the process for a later case, if nothing went wrong in it.
-func (c *clientT) keep() {
-	if v := c.Verdict(); c.traits.reusable && !c.spent && (v == conformance.Pass || v == conformance.Info) && c.endSessions() {
-		c.testee.Keep(c.control.Socket, process{c.control, c.orders, c.ordered + c.numbered, c.sessions + len(c.subjects)})
+func (c *T) keep() {
+	if v := c.Verdict(); c.Traits.Reusable && !c.Spent && (v == conformance.Pass || v == conformance.Info) && c.endSessions() {
+		c.Process.Keep(c.ControlConn.Socket, process{c.ControlConn, c.orders, c.ordered + c.Numbered, c.sessions + len(c.Subjects)})
 	}
 }
 
 // endSessions closes the case's sessions and takes the events that are left. It reports whether the testee is then idle.
-func (c *clientT) endSessions() bool {
-	for _, p := range c.subjects {
+func (c *T) endSessions() bool {
+	for _, p := range c.Subjects {
 		p.Close()
 	}
 	if o := c.pending; o != nil {
@@ -78,12 +78,12 @@ func (c *clientT) endSessions() bool {
 			return false
 		}
 	}
-	wait := c.patience()
-	if c.input.ended {
+	wait := c.CloseWait()
+	if c.Fed.ended {
 		wait = time.Millisecond
 	}
 	for range 8 {
-		r, ok := c.Order("receive", fields{"wait": wait}).settled(wait + c.Timing().Reply)
+		r, ok := c.Order("receive", Fields{"wait": wait}).settled(wait + c.Timing().Reply)
 		if !ok || r.Error != "" || r.Event == "closed" || r.Event == "none" {
 			return ok
 		}
@@ -92,12 +92,12 @@ func (c *clientT) endSessions() bool {
 }
 
 // settled takes the report if it comes within d. Unlike Try it gives no verdict.
-func (o *order) settled(d time.Duration) (r report, ok bool) {
-	o.reports(d)
+func (o *Order) settled(d time.Duration) (r Report, ok bool) {
+	o.Reports(d)
 	r, ok = o.peek()
-	o.c.pending = nil
-	for _, f := range o.c.control.Drain(wire.AnyFrame) {
-		o.c.control.Confirm(f)
+	o.Client.pending = nil
+	for _, f := range o.Client.ControlConn.Drain(wire.AnyFrame) {
+		o.Client.ControlConn.Confirm(f)
 	}
 	return r, ok && r.N == o.n && !r.Hangs
 }

@@ -1,4 +1,4 @@
-package client
+package driver
 
 import (
 	"fmt"
@@ -10,8 +10,8 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
-// An event is what the library showed its user next.
-type event struct {
+// An Event is what the library showed its user next.
+type Event struct {
 	Kind    string // "message", "error", "receipt", "closed", "none", and "lost" when the testee hangs or has ended
 	Message int    // its number, to acknowledge it by
 	Headers map[string]string
@@ -23,7 +23,7 @@ type event struct {
 }
 
 // String describes the event for a report.
-func (e event) String() string {
+func (e Event) String() string {
 	switch e.Kind {
 	case "message", "wrong message", "error":
 		var names []string
@@ -42,37 +42,37 @@ func (e event) String() string {
 }
 
 // Over reports whether the session is over for the user.
-func (e event) Over() bool { return e.Kind == "closed" || e.Kind == "lost" && !e.Hangs }
+func (e Event) Over() bool { return e.Kind == "closed" || e.Kind == "lost" && !e.Hangs }
 
 // Next returns what the library shows within the time.
-func (c *clientT) Next(within time.Duration) event {
-	return c.received(c.Order("receive", fields{"wait": within}))
+func (c *T) Next(within time.Duration) Event {
+	return c.Received(c.Order("receive", Fields{"wait": within}))
 }
 
-// received returns the event that answers an order to receive.
-func (c *clientT) received(o *order) event {
+// Received returns the event that answers an order to receive.
+func (c *T) Received(o *Order) Event {
 	r, err := o.Try()
 	if err != nil {
-		return event{Kind: "lost", Reason: err.Error(), Hangs: c.testee.Ended() == ""}
+		return Event{Kind: "lost", Reason: err.Error(), Hangs: c.Process.Ended() == ""}
 	}
 	if r.Error != "" {
-		return event{Kind: "closed", Reason: r.Error}
+		return Event{Kind: "closed", Reason: r.Error}
 	}
-	e := event{Kind: r.Event, Message: r.Message, Headers: r.Headers, Body: string(r.Body), ID: r.ID, Reason: r.Reason}
-	if e.Body = shown(e.Body); r.SHA256 != "" {
+	e := Event{Kind: r.Event, Message: r.Message, Headers: r.Headers, Body: string(r.Body), ID: r.ID, Reason: r.Reason}
+	if e.Body = Shown(e.Body); r.SHA256 != "" {
 		e.Body = digest(r.Size, r.SHA256)
 	}
-	if e.Again = e.Kind == "message" && c.input.showed(e.Body); e.Again {
-		c.suspect(deliversTwice)
+	if e.Again = e.Kind == "message" && c.Fed.Showed(e.Body); e.Again {
+		c.Suspect(DeliversTwice)
 	}
-	c.input.settled = c.input.settled || e.Kind != "none"
-	c.input.ended = c.input.ended || e.Kind == "closed"
+	c.Fed.settled = c.Fed.settled || e.Kind != "none"
+	c.Fed.ended = c.Fed.ended || e.Kind == "closed"
 	return e
 }
 
 // Await returns the first event of a kind that the library shows within the reply deadline, passing over
 // others but for the end.
-func (c *clientT) Await(kind string) event {
+func (c *T) Await(kind string) Event {
 	for deadline := time.Now().Add(c.Timing().Reply); ; {
 		e := c.Next(max(time.Until(deadline), time.Millisecond))
 		if e.Kind == kind || e.Kind == "none" || e.Kind == "lost" || e.Kind == "closed" {
@@ -82,31 +82,38 @@ func (c *clientT) Await(kind string) event {
 }
 
 // Delivered waits for the next message. When it does not come law is broken and the case ends.
-func (c *clientT) Delivered(law, reason string) event {
-	return c.delivered(c.Await("message"), law, reason)
+func (c *T) Delivered(law, reason string) Event {
+	return c.RequireMessage(c.Await("message"), law, reason)
 }
 
-func (c *clientT) delivered(e event, law, reason string) event {
+func (c *T) RequireMessage(e Event, law, reason string) Event {
 	c.Step()
 	if e.Kind != "message" {
 		c.Stopped(conformance.Break{
-			Law: law, Reason: reason, Expected: "the message is delivered", Seen: e.String(), Timed: e.Kind == "none" || e.Hangs, Symptom: c.unread(e),
+			Law: law, Reason: reason, Expected: "the message is delivered", Seen: e.String(), Timed: e.Kind == "none" || e.Hangs, Symptom: c.Unread(e),
 		})
 	}
 	return e
 }
 
 // DeliveredAs waits for the next message and needs its body to be this one.
-func (c *clientT) DeliveredAs(law, reason, body string) event {
+func (c *T) DeliveredAs(law, reason, body string) Event {
 	e := c.Delivered(law, reason)
-	c.equal(c.shownBody(body, e), law, reason, shown(body), e.Body)
+	c.Matches(c.ShownBody(body, e), law, reason, Shown(body), e.Body)
 	return e
 }
 
-// subjectEnded reports whether the client has ended the latest subject connection.
-func (c *clientT) subjectEnded() bool {
-	if len(c.subjects) == 0 {
+// SubjectEnded reports whether the client has ended the latest subject connection.
+func (c *T) SubjectEnded() bool {
+	if len(c.Subjects) == 0 {
 		return false
 	}
-	return c.subjects[len(c.subjects)-1].Ends(c.Timing().Quiet)
+	return c.Subjects[len(c.Subjects)-1].Ends(c.Timing().Quiet)
 }
+
+// Plain is a header that stands in every MESSAGE whose headers are judged. A library that does not show it
+// shows its user no headers of a sender's own, and then the others are not to be seen either.
+const Plain = "x-plain"
+
+// Listening opens a session with one subscription in mode auto.
+func (c *T) Listening() *Subscription { return c.Subscribe(c.Connect(), "auto") }

@@ -1,4 +1,4 @@
-package client
+package driver
 
 import (
 	"slices"
@@ -11,8 +11,8 @@ import (
 	"github.com/assay/assay/spec"
 )
 
-// invariants are the laws that are checked in every case.
-var invariants = append(monitor.Laws(conformance.ClientSide), handsOn)
+// Invariants are the laws that are checked in every case.
+var Invariants = append(monitor.Laws(conformance.ClientSide), HandsOn)
 
 // traffic is what the monitor has of a case's connections under test.
 type traffic struct {
@@ -30,8 +30,8 @@ func (t *traffic) found(f monitor.Finding) {
 	}
 }
 
-// monitored returns the broker's side of a connection under test, of which the monitor sees every byte.
-func (c *clientT) monitored(conn *conformance.Conn) *wire.Conn {
+// Monitored returns the broker's side of a connection under test, of which the monitor sees every byte.
+func (c *T) Monitored(conn *conformance.Conn) *wire.Conn {
 	t := &c.traffic
 	if t.monitor == nil {
 		t.monitor, t.conns = monitor.New(monitor.Config{Timing: c.Timing(), Found: t.found}), map[*wire.Conn]*monitor.Conn{}
@@ -44,17 +44,17 @@ func (c *clientT) monitored(conn *conformance.Conn) *wire.Conn {
 	return p
 }
 
-// unmonitored ends the monitoring of a session. Call it before an order that misuses the library, since the fault is then its user's,
+// Unmonitored ends the monitoring of a session. Call it before an order that misuses the library, since the fault is then its user's,
 // and before writing past the connection.
-func (c *clientT) unmonitored(p *wire.Conn) *conformance.Conn {
+func (c *T) Unmonitored(p *wire.Conn) *conformance.Conn {
 	if judge := c.traffic.conns[p]; judge != nil {
 		judge.Close(false)
 	}
 	return p.Socket
 }
 
-// monitorFindings takes what the monitor has found since the last call.
-func (c *clientT) monitorFindings() []monitor.Finding {
+// MonitorFindings takes what the monitor has found since the last call.
+func (c *T) MonitorFindings() []monitor.Finding {
 	for p := range c.traffic.conns {
 		p.TakeIn()
 	}
@@ -63,22 +63,22 @@ func (c *clientT) monitorFindings() []monitor.Finding {
 	return findings
 }
 
-// judgeTraffic adds what the monitor has found and the case has not said itself.
-func (c *clientT) judgeTraffic() {
+// JudgeTraffic adds what the monitor has found and the case has not said itself.
+func (c *T) JudgeTraffic() {
 	if !c.traffic.muted {
-		c.reportMonitored(c.monitorFindings())
+		c.ReportMonitored(c.MonitorFindings())
 	}
 }
 
-func (c *clientT) reportMonitored(findings []monitor.Finding) {
+func (c *T) ReportMonitored(findings []monitor.Finding) {
 	// The same fault has probably led to both, and the case has the better words for it.
 	if c.Verdict() == conformance.Fail {
 		return
 	}
 	for _, f := range slices.DeleteFunc(findings, func(f monitor.Finding) bool { return c.Found(f.Law) || !c.concerns(f) }) {
 		// A client that misreads an id sends a wrong one back.
-		if slices.Contains(ackLaws, f.Law) {
-			f.Symptom = f.Symptom.After(c.basics("")...)
+		if slices.Contains(AckLaws, f.Law) {
+			f.Symptom = f.Symptom.After(c.Basics("")...)
 		}
 		if f.Loose {
 			c.Tolerated(f.Break)
@@ -90,10 +90,10 @@ func (c *clientT) reportMonitored(findings []monitor.Finding) {
 
 // concerns reports whether the case is to report a finding. One that is about something else reports only a fail, and not one that
 // even the probe has shown: that would fail every case, and say nothing of any.
-func (c *clientT) concerns(f monitor.Finding) bool {
+func (c *T) concerns(f monitor.Finding) bool {
 	running := casecontext.From(c.Context())
 	if running.Monitored || slices.Contains(running.Laws, f.Law) {
 		return true
 	}
-	return running.Level(f.Law) == spec.Must && !f.Loose && !slices.Contains(c.traits.plainFaults, f.Symptom.Headline)
+	return running.Level(f.Law) == spec.Must && !f.Loose && !slices.Contains(c.Traits.plainFaults, f.Symptom.Headline)
 }

@@ -1,0 +1,79 @@
+package driver
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+// T is what a case of the client suite works with: the T of the runner, the testee that it steers by orders,
+// and the broker's side of the sessions that the testee opens.
+type T struct {
+	*wire.T
+	process
+	Traits   traits
+	Process  *conformance.Testee
+	Numbered int    // orders sent
+	pending  *Order // the latest one, until its report is taken
+	Subjects []*wire.Conn
+	Messages int // MESSAGE frames made
+	traffic  traffic
+
+	Spent     bool // the process is not kept for a later case
+	Oversized bool // the case is about a frame that may be over the client's limit
+	Breaks    int  // checks that have failed
+
+	// What symptoms are made of.
+	Fed       *input        // of the latest session
+	Situation string        // see Meets
+	Condition string        // ends a headline about an order that is not plain: "when the body is empty"
+	Taken     []*wire.Frame // from the client
+	Acked     Event         // the message that the user acknowledged last
+	Suspects  []Symptom     // faults that showed on the way, and would explain a later failure
+}
+
+// Run makes a case of what is written against T.
+func Run(run func(*T)) CaseFunc {
+	return func(ctx context.Context, t *conformance.T) {
+		c := Of(t)
+		c.Spent = ctx.Value(keeps{}) == nil
+		defer c.JudgeTraffic()
+		run(c)
+	}
+}
+
+func Of(t *conformance.T) *T {
+	known, _ := t.Capabilities().State.(traits)
+	return &T{T: wire.NewT(t), Traits: known, Fed: &input{}, Spent: true}
+}
+
+// Options of a client: what hello lists (spec/testee.md). Receipts, Nack, Transactions and HeartBeats are
+// among those of servers.
+const (
+	TransactionAcks     = "transaction-ack"
+	ChoiceOfAck         = "ack-mode"
+	Binary              = "binary"
+	OwnHeaders          = "headers"
+	UnsubscribeReceipts = "unsubscribe-receipt"
+	DisconnectReceipts  = "disconnect-receipt"
+	ErrorEvents         = "error-event"
+	ClosedEvents        = "closed-event"
+	ChoiceOfVersion     = "choose-version"
+	ChoiceOfID          = "choose-id"
+)
+
+// optionNames maps the names of hello to options of this package where they differ.
+var optionNames = map[string]string{"receipt": wire.Receipts, "transaction": wire.Transactions, "beats": wire.HeartBeats}
+
+func OptionOf(capability string) string { return cmp.Or(optionNames[capability], capability) }
+
+// Options are all that hello may list, but the versions.
+var Options = []string{
+	"receipt", "nack", "transaction", TransactionAcks, "beats", Binary, OwnHeaders, UnsubscribeReceipts, DisconnectReceipts,
+	ChoiceOfAck, ErrorEvents, ClosedEvents, ChoiceOfVersion, ChoiceOfID,
+}
+
+// A CaseFunc is what a case runs.
+type CaseFunc = func(context.Context, *conformance.T)

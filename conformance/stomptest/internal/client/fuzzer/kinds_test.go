@@ -1,0 +1,67 @@
+package fuzzer
+
+import (
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/model/stompmodel"
+)
+
+// An illegal stream would accuse a correct client, and a kind without effect would test nothing.
+func TestDrawnStreamsAreLegalAndEveryKindChangesOne(t *testing.T) {
+	t.Parallel()
+	for _, version := range wire.AllVersions {
+		changed := map[string]bool{}
+		kinds := slices.DeleteFunc(slices.Clone(streamKinds), func(k kind) bool { return k.versions != nil && !slices.Contains(k.versions, version) })
+		for _, in := range draw(rand.New(rand.NewPCG(1, 2)), 300, kinds, kinds) {
+			d := drafted(in, streamKinds)
+			packets, _ := d.packets(detached(version))
+			cfg := stompmodel.CodecConfig{Version: stompmodel.Version(version), Line: maxN, Headers: maxN, Body: maxN, Events: maxN}
+			out, err := stompmodel.Decode(cfg, [][]byte{[]byte(strings.Join(packets, ""))}, true)
+			frames := slices.DeleteFunc(out.Events, func(e stompmodel.Event) bool { return e.Heartbeat })
+			if err != nil || out.Err != nil || len(frames) != len(d.messages) || slices.Contains(packets, "") {
+				t.Fatalf("%s, %+v: %d of %d frames, %v %v", version, in, len(frames), len(d.messages), err, out.Err)
+			}
+			last := in[len(in)-1].Kind
+			if !changed[last] {
+				without, _ := drafted(in[:len(in)-1], streamKinds).packets(detached(version))
+				changed[last] = !slices.Equal(packets, without) || d.bare || d.crlf || d.beats || d.id != "" || d.cut > 0
+			}
+		}
+		for _, k := range kinds {
+			if !changed[k.name] {
+				t.Errorf("%s: %s changes no stream", version, k.name)
+			}
+		}
+	}
+}
+
+func TestKindsNameOnlyKindsBeforeThem(t *testing.T) {
+	for _, all := range [][]kind{streamKinds, sendKinds, orderKinds} {
+		for i, k := range all {
+			for _, name := range slices.Concat(k.basics, k.after) {
+				if kindNamed(all[:i], name).name == "" {
+					t.Errorf("%s names %s", k.name, name)
+				}
+			}
+		}
+	}
+}
+
+func TestHarmlessKindsAreNotBlamed(t *testing.T) {
+	in := edits{{Kind: "nul"}, {Kind: "eol"}, {Kind: "colon"}, {Kind: "eol"}, {Kind: "text"}}
+	got := in.withoutHarmlessKinds(streamKinds, func(less edits) bool {
+		return slices.ContainsFunc(less, func(e edit) bool { return e.Kind == "colon" })
+	})
+	if len(got) != 1 || got[0].Kind != "colon" {
+		t.Error(got)
+	}
+}
+
+func detached(version string) *driver.Subscription {
+	return &driver.Subscription{Client: &driver.T{}, Conn: &wire.Conn{Version: version}, ID: "s1", Destination: "/queue/a", Ack: "auto"}
+}
