@@ -30,7 +30,8 @@ func (r *run) inParallel(ctx context.Context, instances, later []Instance) []Ins
 	)
 	r.load = load{} // what ran before is over
 	confirm := func(s suspect) {
-		if !r.suite.Testees { // whose load does not fall: each repeat starts a process
+		// The load of testees does not fall, since each repeat starts a process. A case that is a load holds up all timed repeats.
+		if urgent := r.load.has(s.in.ID()) && !s.first.silent() && !s.first.timed(); !r.suite.Testees && !urgent {
 			<-begun
 		}
 		if s.first.timed() {

@@ -35,6 +35,12 @@ func (l *load) settled(id string) {
 	}
 }
 
+func (l *load) has(id string) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.cases[id] != nil
+}
+
 // await returns when no case is a load, or at once for a case that is one itself.
 func (l *load) await(ctx context.Context, id string) {
 	for other := l.other(id); other != nil && ctx.Err() == nil; other = l.other(id) {

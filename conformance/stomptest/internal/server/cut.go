@@ -21,6 +21,8 @@ type cutting struct {
 	frames func(c *cutting, number string) []string
 	// common is how many frames the dialogue begins with that another case cuts, byte for byte.
 	common int
+	// long marks the dialogues that start first. They keep a broker busy while the other long cases only wait.
+	long bool
 	// handshake says that frames begin with CONNECT, which is then cut too.
 	handshake bool
 	// visible is the index of the frame that makes the SEND visible, negative for a SEND that never is.

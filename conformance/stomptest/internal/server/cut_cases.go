@@ -20,6 +20,7 @@ func cutCase(name, title string, options, laws []string, c cutting) conformance.
 		ID: "stomp/server/robustness/cut-" + name, Title: "a connection that is cut at any octet of " + title,
 		Laws:     append([]string{served, "STOMP-FRAME-001", "STOMP-SEND-004"}, laws...),
 		Versions: wire.AllVersions, Needs: conformance.Needs{Options: append([]string{wire.Delivery, wire.ByteStream}, options...)},
+		Long: c.long,
 		Run: wire.Run(func(s *wire.T) {
 			c := c
 			c.s = s
@@ -59,7 +60,7 @@ func cutPlainCases() []conformance.Case {
 			frames: func(c *cutting, n string) []string { return []string{c.send(n)} },
 		}),
 		cutCase("two-sends", "two SENDs, with escapes and an EOL between them", nil, nil, cutting{
-			visible: 1,
+			long: true, visible: 1,
 			frames: func(c *cutting, n string) []string {
 				first := c.frame("SEND", "destination", c.s.Sink(), "x", "first") + "\n"
 				if c.s.Version() == "1.0" {
@@ -75,13 +76,13 @@ func cutPlainCases() []conformance.Case {
 			},
 		}),
 		cutCase("unsubscribe", "SUBSCRIBE and UNSUBSCRIBE", nil, nil, cutting{
-			visible: -1,
+			long: true, visible: -1,
 			frames: func(c *cutting, _ string) []string {
 				return []string{c.frame("SUBSCRIBE", "id", "1", "destination", c.place), c.frame("UNSUBSCRIBE", "id", "1", "destination", c.place)}
 			},
 		}),
 		cutCase("commit", "BEGIN, SEND and COMMIT", transactional, tx, cutting{
-			visible: 2, early: "STOMP-TX-005", reason: aborted,
+			long: true, visible: 2, early: "STOMP-TX-005", reason: aborted,
 			frames: func(c *cutting, n string) []string {
 				tx := c.s.ShortID()
 				return []string{c.frame("BEGIN", "transaction", tx), c.send(n, "transaction", tx), c.frame("COMMIT", "transaction", tx)}

@@ -302,6 +302,7 @@ func escapeUndefinedCases() []conformance.Case {
 			Laws:     []string{"STOMP-ESC-003", "STOMP-SEND-001"},
 			Versions: wire.Since11,
 			Needs:    relayed,
+			Long:     true,
 			Run:      wire.Run(everyEscape),
 		},
 		{
