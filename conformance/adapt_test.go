@@ -117,7 +117,8 @@ func TestAdapterIsReused(t *testing.T) {
 		}
 		counts := ""
 		for _, got := range res.Cases {
-			if counts += got.Notes[0].Value; got.Verdict != conformance.Pass || len(got.Transcript) != 2 {
+			counts += got.Notes[0].Value
+			if got.Verdict != conformance.Pass || len(got.Transcript) != 2 {
 				t.Errorf("%s: %s is %s (%s) after %v", name, got.ID, got.Verdict, got.Reason, got.Transcript)
 			}
 		}

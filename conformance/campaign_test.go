@@ -113,7 +113,8 @@ func TestTargetThatStopsWorkingIsNotGreen(t *testing.T) {
 		d, rounds := new(digitTarget), 0
 		suite := d.suite().WithCases(conformance.Case{ID: "once", Laws: []string{"STOMP-SEND-004"}, Run: func(_ context.Context, t *conformance.T) {
 			t.Rand()
-			if rounds++; rounds > 1 {
+			rounds++
+			if rounds > 1 {
 				d.dead.Store(dies)
 				t.Inconclusive("nothing is delivered")
 			}
@@ -168,7 +169,8 @@ func TestEveryGeneratorRunsBesideCrashes(t *testing.T) {
 	for _, c := range res.Cases {
 		got = append(got, c.ID+" "+string(c.Verdict))
 	}
-	if slices.Sort(got); !slices.Equal(got, []string{"digits/round-1 fail", "innocent pass", "other/round-1 fail"}) {
+	slices.Sort(got)
+	if !slices.Equal(got, []string{"digits/round-1 fail", "innocent pass", "other/round-1 fail"}) {
 		t.Errorf("got %q", got)
 	}
 }
@@ -182,14 +184,16 @@ func TestUnconfirmedFindingHidesNoLaterOne(t *testing.T) {
 			t.Steps(1)
 			generated := t.Replaying() == nil
 			if generated {
-				if rounds++; rounds == 6 {
+				rounds++
+				if rounds == 6 {
 					stop()
 				}
 			}
 			t.Check(!generated && (!steady || rounds == 1), "STOMP-SEND-004", "it is relayed", "m", "nothing")
 		}})
 		res, err := conformance.Run(ctx, suite, conformance.Config{Target: suitetest.Target(t, "ref"), For: time.Minute})
-		if stop(); err != nil || len(res.Cases) != 1 || res.Cases[0].Verdict != want {
+		stop()
+		if err != nil || len(res.Cases) != 1 || res.Cases[0].Verdict != want {
 			t.Errorf("steady %v: %v, %v", steady, res.Footer.Counts, err)
 		}
 	}

@@ -94,7 +94,8 @@ func (r *run) inParallel(ctx context.Context, instances, later []Instance) []Ins
 				r.record(r.explained(ctx, res))
 			}
 			r.recordOutlived(&closed)
-			if release(); !ok {
+			release()
+			if !ok {
 				confirm(suspect{in, res})
 			}
 		})
@@ -130,7 +131,8 @@ func (r *run) again(ctx context.Context, s suspect, running slots) (CaseResult, 
 				return
 			}
 			res, fault := r.attempt(ctx, s.in, r.timing.Scaled(scale), i+2)
-			if r.observe(ctx, res, fault); fault == nil {
+			r.observe(ctx, res, fault)
+			if fault == nil {
 				repeats[i] = res
 			}
 		})
@@ -196,7 +198,8 @@ func (r *run) repeatAlone(ctx context.Context, in Instance, first CaseResult) Ca
 		if !suspicious(fresh) {
 			fresh.Notes = append(fresh.Notes, Note{"reused process", fmt.Sprintf("%s in a process that had run other cases: %s", first.Verdict, first.Reason)})
 		}
-		if first = fresh; done {
+		first = fresh
+		if done {
 			return first
 		}
 	}
@@ -207,7 +210,8 @@ func (r *run) repeatAlone(ctx context.Context, in Instance, first CaseResult) Ca
 	if suspicious(first) && r.health.Dead() == "" && (!r.health.Check(ctx) || r.health.HasDied()) && r.health.Dead() == "" {
 		// The first verdict may be another case's doing: that one killed the target under this one.
 		var done bool
-		if first, done = r.once(ctx, in, 1, &tries); done {
+		first, done = r.once(ctx, in, 1, &tries)
+		if done {
 			return first
 		}
 	}
@@ -224,7 +228,8 @@ func (r *run) repeatAlone(ctx context.Context, in Instance, first CaseResult) Ca
 		last, moved, cleared := first, "", true
 		for _, scale := range first.scales() {
 			var done bool
-			if last, done = r.once(ctx, in, scale, &tries); !done && !doubt && last.unsure() {
+			last, done = r.once(ctx, in, scale, &tries)
+			if !done && !doubt && last.unsure() {
 				// A doubt neither confirms nor refutes what was found.
 				scale *= liveness.Patience
 				last, done = r.once(ctx, in, scale, &tries)

@@ -52,7 +52,8 @@ func (f *Fuzzer) Generators() (usable []Instance) {
 // Play runs the session that input determines. The first attempt has short deadlines; if it fails or is undecided, the session is
 // repeated with longer ones. An error means that the target has stopped responding, or is a [*FaultError].
 func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (CaseResult, error) {
-	if f.played++; f.played%cleanUpEvery == 0 {
+	f.played++
+	if f.played%cleanUpEvery == 0 {
 		f.r.cleanUp(ctx, true)
 	}
 	c := *generator.Case
@@ -90,7 +91,8 @@ func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (Ca
 func (f *Fuzzer) Close(ctx context.Context) error {
 	defer f.stop()
 	f.r.cleanUp(ctx, true)
-	if f.r.health.CheckAtEnd(ctx); f.r.health.Dead() != "" {
+	f.r.health.CheckAtEnd(ctx)
+	if f.r.health.Dead() != "" {
 		return errors.New(f.r.health.Dead())
 	}
 	return errors.Join(f.r.faults...)

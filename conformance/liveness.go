@@ -73,7 +73,8 @@ func (c CaseResult) neverConnected() bool {
 func (r *run) performAside(ctx context.Context, in Instance) (CaseResult, *FaultError) {
 	end := r.health.Suspects.Begin(in.ID())
 	res, fault := r.perform(ctx, in, r.timing, 1)
-	switch r.noteFault(fault); {
+	r.noteFault(fault)
+	switch {
 	case len(res.Transcript) == 0:
 		end(liveness.SentNothing)
 	case res.neverConnected():
@@ -86,7 +87,8 @@ func (r *run) performAside(ctx context.Context, in Instance) (CaseResult, *Fault
 
 // observe tells the health monitor how an attempt went.
 func (r *run) observe(ctx context.Context, res CaseResult, fault *FaultError) {
-	switch r.noteFault(fault); {
+	r.noteFault(fault)
+	switch {
 	case res.silent():
 		r.health.Silent(ctx)
 	case res.Verdict == Pass:
@@ -118,7 +120,8 @@ func (r *run) killer(ctx context.Context, in Instance, res *CaseResult) bool {
 			return false
 		}
 		others := slices.DeleteFunc(r.health.Suspects.IDs(), func(id string) bool { return id == in.ID() })
-		if r.health.MarkDead(ctx, why); ctx.Err() != nil {
+		r.health.MarkDead(ctx, why)
+		if ctx.Err() != nil {
 			return false
 		}
 		if r.health.Dead() != "" || len(others) == 0 {

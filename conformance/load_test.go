@@ -20,7 +20,8 @@ func TestAWaitIsNotRepeatedBesideACaseThatLoadsTheTarget(t *testing.T) {
 			overloaded.Store(false)
 		}),
 		does("light", func(t *T) {
-			if <-loaded; overloaded.Load() {
+			<-loaded
+			if overloaded.Load() {
 				t.Broken(Break{Law: "STOMP-FRAME-001", Reason: "an answer comes", Timed: true})
 			}
 		}),

@@ -55,7 +55,8 @@ func (r *run) refuses(ctx context.Context) bool {
 func (r *run) probeAfterDeath(ctx context.Context, in Instance, held int) (CaseResult, *FaultError) {
 	died := blank(in, Inconclusive, "the target died while it was probed")
 	r.keepOutput(died)
-	if died.Output = r.keptOutput(); r.cfg.Revive(ctx) != nil {
+	died.Output = r.keptOutput()
+	if r.cfg.Revive(ctx) != nil {
 		return died, nil
 	}
 	r.release(held) // such as the port of an upstream
@@ -131,7 +132,8 @@ func Probe(ctx context.Context, suite *Suite, cfg Config) (Capabilities, error) 
 		return Capabilities{}, quoting(failed.Reason, r.keptOutput())
 	}
 	r.cleanUp(ctx, true)
-	if r.health.CheckAtEnd(ctx); r.health.Dead() != "" {
+	r.health.CheckAtEnd(ctx)
+	if r.health.Dead() != "" {
 		return Capabilities{}, quoting(r.health.Dead(), r.keptOutput())
 	}
 	return r.caps, nil

@@ -216,7 +216,8 @@ func newRun(suite *Suite, cfg Config, laws *spec.Catalogue) (*run, error) {
 	r := &run{
 		environment: &environment{suite: suite, cfg: cfg, laws: laws}, started: time.Now(), counts: Counts{}, timing: cfg.Profile.Timing(),
 	}
-	if r.health.Restart = cfg.Revive; cfg.For == 0 {
+	r.health.Restart = cfg.Revive
+	if cfg.For == 0 {
 		r.health.MaxRestarts = maxRevivals
 	}
 	if suite.Alive != nil {
@@ -288,7 +289,8 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 			n++
 		}
 		versions := alone[:n]
-		if alone = alone[n:]; n > 1 {
+		alone = alone[n:]
+		if n > 1 {
 			r.inParallel(ctx, versions, nil)
 			continue
 		}

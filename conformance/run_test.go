@@ -99,7 +99,8 @@ func TestSuspectsAreConfirmed(t *testing.T) {
 	once := map[string]int{}
 	res, err := judge(t, Config{Parallel: 1},
 		does("flaky", func(t *T) {
-			if once["flaky"]++; once["flaky"] == 1 {
+			once["flaky"]++
+			if once["flaky"] == 1 {
 				broken("STOMP-FRAME-001")(t)
 			}
 		}),
@@ -109,24 +110,28 @@ func TestSuspectsAreConfirmed(t *testing.T) {
 			}
 		}),
 		does("stall", func(t *T) {
-			if once["stall"]++; once["stall"] == 1 {
+			once["stall"]++
+			if once["stall"] == 1 {
 				t.Broken(Break{Law: "STOMP-FRAME-001", Reason: "it comes in time", Timed: true})
 			}
 		}),
 		does("two-stalls", func(t *T) {
-			if once["two-stalls"]++; once["two-stalls"] == 1 || once["two-stalls"] == 4 {
+			once["two-stalls"]++
+			if once["two-stalls"] == 1 || once["two-stalls"] == 4 {
 				t.Broken(Break{Law: "STOMP-FRAME-001", Reason: "it comes in time", Timed: true})
 			}
 		}),
 		does("never", func(t *T) { t.Broken(Break{Law: "STOMP-FRAME-001", Reason: "it comes in time", Timed: true}) }),
 		does("doubted-repeat", func(t *T) {
-			if once["repeat"]++; once["repeat"] == 2 || once["repeat"] == 3 {
+			once["repeat"]++
+			if once["repeat"] == 2 || once["repeat"] == 3 {
 				t.Inconclusive("a hiccup")
 			}
 			broken("STOMP-FRAME-001")(t)
 		}),
 		does("doubt-that-clears", func(t *T) {
-			if once["doubt"]++; once["doubt"] == 1 {
+			once["doubt"]++
+			if once["doubt"] == 1 {
 				t.Inconclusive("a hiccup")
 			}
 		}),
@@ -363,7 +368,8 @@ func TestDeathWithoutRevival(t *testing.T) {
 				if !dead.Load() {
 					return
 				}
-				if left--; left < 0 {
+				left--
+				if left < 0 {
 					t.Inconclusive("connection refused")
 				}
 			}

@@ -38,7 +38,8 @@ func (t *T) Testee() *Testee {
 	if t.testee != nil {
 		return t.testee
 	}
-	if t.testee = t.keptTestee(); t.testee != nil {
+	t.testee = t.keptTestee()
+	if t.testee != nil {
 		return t.testee
 	}
 	x, err := t.startTestee()

@@ -98,7 +98,8 @@ func (x *Testee) Kept() any { return x.left }
 // keptTestee returns a kept process for the case, or nil if it has to start one.
 func (t *T) keptTestee() *Testee {
 	x := t.turn.kept
-	if t.turn.kept = nil; x == nil && t.env.testees != nil && t.inst.Case.reuses(t.attempt) {
+	t.turn.kept = nil
+	if x == nil && t.env.testees != nil && t.inst.Case.reuses(t.attempt) {
 		x = t.env.testees.take()
 	}
 	if x == nil {

@@ -45,7 +45,8 @@ func (t *Transcript) octets(conn, dir string, p []byte) {
 	limit := maxRecordOctets
 	if len(p) > 0 && len(bytes.Trim(p, "\r\n")) == 0 && dir == "<" {
 		// Heart-beats without end must not crowd out the frames.
-		if t.blank++; t.blank > maxBlankRecords {
+		t.blank++
+		if t.blank > maxBlankRecords {
 			t.dropped++
 			return
 		}

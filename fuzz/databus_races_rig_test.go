@@ -254,16 +254,19 @@ func (t *raceTab) act(words []string) error {
 	case "flush":
 		t.flush()
 	case "beat":
-		if able = able && t.next == 0; able {
+		able = able && t.next == 0
+		if able {
 			t.next = 3
 			t.beat()
 		}
 	case "receive":
-		if able = able && t.inbox; able {
+		able = able && t.inbox
+		if able {
 			t.receive()
 		}
 	case "look":
-		if able = able && t.look != nil; able {
+		able = able && t.look != nil
+		if able {
 			t.looks()
 		}
 	case "freeze":

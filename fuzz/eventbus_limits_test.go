@@ -65,7 +65,8 @@ func TestEventbusLongRing(t *testing.T) {
 	}
 	items := 0
 	for e, ok := slow.TryNext(); ok; e, ok = slow.TryNext() {
-		if items++; e.Type == eventbusmodel.TypeEvicted && items != eventbusmodel.DefaultMaxQueued+2 {
+		items++
+		if e.Type == eventbusmodel.TypeEvicted && items != eventbusmodel.DefaultMaxQueued+2 {
 			t.Errorf("evicted at item %d", items)
 		}
 	}

@@ -97,7 +97,8 @@ func (r *busRig) Do(a eventbusmodel.BusAction) eventbusmodel.BusOutput {
 	case eventbusmodel.OpPublish:
 		e, ok := r.real.Publish(r.input(a.Input))
 		o.Sized = r.sized > sized
-		if o.Refused = !ok; ok {
+		o.Refused = !ok
+		if ok {
 			o.Event = r.frame(e)
 		}
 		// EVENTBUS-QUEUE-009 does not speak of what a closed bus does with a payload.
@@ -214,7 +215,8 @@ func (r *busRig) next(sub *rigSub, o *eventbusmodel.BusOutput) {
 	select {
 	case got := <-ask.answer:
 		cancel()
-		if o.Next = eventbusmodel.NextItem; got.err != nil {
+		o.Next = eventbusmodel.NextItem
+		if got.err != nil {
 			o.Next = eventbusmodel.NextDone
 			r.ended(got.err)
 			return

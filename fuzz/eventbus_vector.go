@@ -121,7 +121,8 @@ func parseStream(v *corpus.EventbusVector, chunks [][]byte) (parsed, error) {
 			// EVENTBUS-SSE-015: what follows the limit is not read.
 			p.Feed([]byte("\n\ndata: x\n\n"))
 			before := len(out.events)
-			if out.take(p); len(out.events) != before || p.Err() == nil {
+			out.take(p)
+			if len(out.events) != before || p.Err() == nil {
 				return parsed{}, errors.New("a parser that has failed went on")
 			}
 			break
@@ -153,7 +154,8 @@ func chunkOf(e *corpus.StreamError, chunks [][]byte) int {
 	}
 	end := int64(0)
 	for i, c := range chunks {
-		if end += int64(len(c)); *e.Offset < end {
+		end += int64(len(c))
+		if *e.Offset < end {
 			return i + 1
 		}
 	}

@@ -44,7 +44,8 @@ func streamWrongs(v *corpus.EventbusVector) []streamWrong {
 		parseWrongs(v, change)
 	case corpus.ReadEnvelope:
 		change("dropped", func(w *corpus.EventbusWant) {
-			if w.Dropped = !w.Dropped; !w.Dropped {
+			w.Dropped = !w.Dropped
+			if !w.Dropped {
 				w.Envelope = &corpus.Envelope{Type: new(corpus.Text)}
 			}
 		})

@@ -52,7 +52,8 @@ func listen(stream []byte) *account {
 	for _, octet := range stream {
 		v := s.Version()
 		next, event, fault := m.Step(m.BeginFeed(s), octet)
-		if s = next; fault != nil {
+		s = next
+		if fault != nil {
 			return a
 		}
 		if event == nil || event.Heartbeat {
@@ -62,8 +63,11 @@ func listen(stream []byte) *account {
 			if v, ok := frame.ParseVersion(string(version(event.Frame))); ok {
 				a.start = v
 			}
-		} else if a.tell(v, event.Frame, open); a.over {
-			return a
+		} else {
+			a.tell(v, event.Frame, open)
+			if a.over {
+				return a
+			}
 		}
 		first = false
 	}
@@ -229,7 +233,8 @@ func subset(some, all []posting) error {
 		left[p]++
 	}
 	for _, p := range some {
-		if left[p]--; left[p] < 0 {
+		left[p]--
+		if left[p] < 0 {
 			return fmt.Errorf("%q became visible, and only %q were sent or committed", p, all)
 		}
 	}

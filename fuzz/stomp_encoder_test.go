@@ -232,7 +232,8 @@ func faults(v stompmodel.Version, f stompmodel.Frame) map[stompmodel.Rule]bool {
 		}
 	}
 	bare := stompmodel.Frame{Command: f.Command}
-	if try(bare); len(out) > 0 {
+	try(bare)
+	if len(out) > 0 {
 		return out
 	}
 	try(stompmodel.Frame{Command: f.Command, Body: f.Body})

@@ -24,7 +24,8 @@ func judgeStream(version stompmodel.Version, server bool, stream []byte) ([]corp
 	for i, octet := range stream {
 		v := s.Version()
 		next, event, fault := m.Step(m.BeginFeed(s), octet)
-		if s = next; fault != nil {
+		s = next
+		if fault != nil {
 			j.refused(v, stream[begun:i+1], fault.Rule)
 			break
 		}

@@ -116,7 +116,8 @@ func runDecode(v *corpus.StompVector, version frame.Version, borrow bool) error 
 		}
 	}
 	if failed == nil && v.End {
-		if failed = d.End(); failed != nil && (want == nil || !want.End) {
+		failed = d.End()
+		if failed != nil && (want == nil || !want.End) {
 			return fmt.Errorf("end failed: %w", failed)
 		}
 	}

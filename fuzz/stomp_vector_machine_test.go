@@ -31,7 +31,8 @@ func machineDecode(v *corpus.StompVector, version stompmodel.Version) error {
 	for _, chunk := range v.Feeds {
 		feed++
 		var got []stompmodel.Event
-		if s, got, fault = m.Feed(s, chunk); fault != nil {
+		s, got, fault = m.Feed(s, chunk)
+		if fault != nil {
 			break
 		}
 		events = append(events, got...)

@@ -124,7 +124,8 @@ func (*feedRig) Observe(string, observe.Labels, float64) {}
 
 // Do takes an action and returns what browser and edge did.
 func (r *feedRig) Do(a substratemodel.FeedAction) feedSeen {
-	if r.seen = (feedSeen{}); r.browser == nil {
+	r.seen = (feedSeen{})
+	if r.browser == nil {
 		r.begin()
 	}
 	r.seen.Object = a.Object
@@ -135,7 +136,8 @@ func (r *feedRig) Do(a substratemodel.FeedAction) feedSeen {
 		r.push(a.Object)
 	case substratemodel.FeedArrive:
 		p := r.next(&r.frames)
-		if r.browser.Receive(r.now, r.conn, bytes.Clone(p.raw)); r.twice {
+		r.browser.Receive(r.now, r.conn, bytes.Clone(p.raw))
+		if r.twice {
 			r.browser.Receive(r.now, r.conn, p.raw)
 		}
 	case substratemodel.FeedAsk:
@@ -143,7 +145,8 @@ func (r *feedRig) Do(a substratemodel.FeedAction) feedSeen {
 	case substratemodel.FeedRepeat:
 		// SUBSTRATE-FEED-004: a moment earlier nothing is due.
 		r.browser.Tick(r.now.Add(r.step - time.Millisecond))
-		if r.commit(); len(r.asks) > 0 {
+		r.commit()
+		if len(r.asks) > 0 {
 			r.fault("asks before it is time")
 		}
 		r.now = r.now.Add(r.step)
@@ -255,7 +258,8 @@ func (r *feedRig) handover(object uint8) {
 		r.fault("nothing is handed over")
 		return
 	}
-	if r.given[object] = nil; !d.Feed || d.Redelivered || d.Kind != wire.Send || d.ObjKind != wire.Session || !bytes.Equal(d.Body, []byte{byte(d.Seq)}) {
+	r.given[object] = nil
+	if !d.Feed || d.Redelivered || d.Kind != wire.Send || d.ObjKind != wire.Session || !bytes.Equal(d.Body, []byte{byte(d.Seq)}) {
 		r.fault("hands over %+v", d)
 	}
 	r.seen.Handed = uint8(d.Seq)
@@ -286,7 +290,8 @@ func (r *feedRig) effect(edge bool, x engine.Effect) {
 	case engine.Transmit:
 		f, err := wire.Decode(x.Bytes)
 		fault := f.CheckFeed()
-		if r.sent(edge, &f, feedPacket{feedObject(f.Obj), x.Bytes}); err != nil || fault != nil || x.Conn != r.conn {
+		r.sent(edge, &f, feedPacket{feedObject(f.Obj), x.Bytes})
+		if err != nil || fault != nil || x.Conn != r.conn {
 			r.fault("a frame on %q: %v, %v", x.Conn, err, fault)
 		}
 	case engine.Resume:
@@ -300,7 +305,8 @@ func (r *feedRig) effect(edge bool, x engine.Effect) {
 		if r.given[object] != nil {
 			r.fault("%d is handed over before the one before is done with", x.Seq)
 		}
-		if r.given[object] = &x.Delivery; r.hasty {
+		r.given[object] = &x.Delivery
+		if r.hasty {
 			r.kept[object] = x.Seq
 		}
 	case engine.Event:

@@ -61,7 +61,8 @@ func feedsTogether(d draws, limit int, spoil func(*feedRig), reached ways) error
 		// A life in which nothing is possible is a step as well.
 		for more := true; more && i < limit; i++ {
 			a, ok := feedNext(d, machine, r.State())
-			if more = ok; !ok {
+			more = ok
+			if !ok {
 				continue
 			}
 			before, want, err := r.Take(a)

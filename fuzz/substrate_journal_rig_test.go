@@ -123,7 +123,8 @@ func (s journalStore) Apply(peer string, b *store.Batch) error {
 // sync is the disk of the page.
 func (r *journalRig) sync(f *os.File) error {
 	if r.pause != nil && r.fails == nil {
-		if r.pause("put"); r.fails != nil {
+		r.pause("put")
+		if r.fails != nil {
 			err := r.fails
 			r.pause = nil
 			return err
@@ -246,7 +247,8 @@ func (r *journalRig) arrive() {
 		r.fault("%v", err)
 	}
 	r.seen.Op, r.seen.Seq = numberOf(f.ID), uint8(f.Seq)
-	if r.edge.Receive(r.now, r.conn, raw); r.bad.twice {
+	r.edge.Receive(r.now, r.conn, raw)
+	if r.bad.twice {
 		r.edge.Receive(r.now, r.conn, raw)
 	}
 	r.commit(r.edge)
@@ -275,7 +277,8 @@ func (r *journalRig) half() {
 		if r.seen.Expired != 0 {
 			r.fault("%b are given up before it is time", r.seen.Expired)
 		}
-		if r.now = r.now.Add(step); r.eng != nil {
+		r.now = r.now.Add(step)
+		if r.eng != nil {
 			r.eng.Tick(r.now)
 			r.commit(r.eng)
 		}
@@ -304,7 +307,8 @@ func (r *journalRig) crash(written bool) {
 	if err := r.journal.Close(); err != nil {
 		r.fault("close: %v", err)
 	}
-	if r.journal, r.eng, r.edge, r.deletes = nil, nil, nil, nil; written || r.bad.keeps {
+	r.journal, r.eng, r.edge, r.deletes = nil, nil, nil, nil
+	if written || r.bad.keeps {
 		kept = int64(len(file))
 	} else if next := int64(len(file)); next > kept {
 		if len(deletes) > 0 {
@@ -318,7 +322,8 @@ func (r *journalRig) crash(written bool) {
 			file = file[:kept+r.rand.Int64N(next-kept)]
 		}
 	}
-	if r.kept = kept; r.bad.forgets {
+	r.kept = kept
+	if r.bad.forgets {
 		file = nil
 	}
 	if err := os.WriteFile(r.path, file, 0o600); err != nil {
@@ -350,7 +355,8 @@ func (r *journalRig) take(eng *engine.Engine) {
 			r.sent(eng == r.edge, x)
 		case engine.StoreOp:
 			was, err := r.sink.Store(context.Background(), relay.Op{Peer: x.Peer, Obj: x.Row.Obj, Kind: x.Row.Kind, ID: x.Row.ID, Seq: x.Row.Seq, Body: x.Row.Body})
-			if r.seen.Known, r.seen.Handed = was.Duplicate, !was.Duplicate; string(x.Row.Body) != x.Row.ID {
+			r.seen.Known, r.seen.Handed = was.Duplicate, !was.Duplicate
+			if string(x.Row.Body) != x.Row.ID {
 				r.fault("the body of %s is %q", x.Row.ID, x.Row.Body)
 			}
 			r.edge.Stored(r.now, x.Token, was.Seq, was.Duplicate, err)

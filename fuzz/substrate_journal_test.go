@@ -102,8 +102,10 @@ func (r *journalRig) lookAtDisk(want *substratemodel.JournalView) error {
 	if err != nil {
 		return err
 	}
-	if file = file[:min(r.kept, int64(len(file)))]; r.left == nil || !bytes.Equal(file, r.left) {
-		if r.left, r.leaves, err = file, nil, os.WriteFile(r.path+" copy", file, 0o600); err != nil {
+	file = file[:min(r.kept, int64(len(file)))]
+	if r.left == nil || !bytes.Equal(file, r.left) {
+		r.left, r.leaves, err = file, nil, os.WriteFile(r.path+" copy", file, 0o600)
+		if err != nil {
 			return err
 		}
 		j, err := journal.Open(r.path+" copy", journal.Options{Sync: func(*os.File) error { return nil }})
@@ -141,7 +143,8 @@ func journalsTogether(t testing.TB, d draws, limit int, bad journalFaults, reach
 			return err
 		}
 		m, rig := journalMachine{machine}, newJournalRig(path, empty)
-		if rig.bad = bad; empty == nil {
+		rig.bad = bad
+		if empty == nil {
 			if empty, err = os.ReadFile(path); err != nil {
 				return err
 			}
@@ -155,7 +158,8 @@ func journalsTogether(t testing.TB, d draws, limit int, bad journalFaults, reach
 					possible = append(possible, a)
 				}
 			}
-			if more = len(possible) > 0; more {
+			more = len(possible) > 0
+			if more {
 				err = journalStep(r, likely(d, possible), reached)
 			}
 		}

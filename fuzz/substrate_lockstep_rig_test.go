@@ -203,10 +203,12 @@ func (r *pairRig) network(s *pairSide, op substratemodel.PairOp) {
 	if op == substratemodel.OpDrop || s.eng == nil {
 		return
 	}
-	if s.store.fail = op == substratemodel.OpDeliverFails; s.store.fail {
+	s.store.fail = op == substratemodel.OpDeliverFails
+	if s.store.fail {
 		s.store.lied = false
 	}
-	if s.receive(p); r.again {
+	s.receive(p)
+	if r.again {
 		s.receive(p)
 	}
 	if s.store.fail && !s.store.lied {
@@ -269,7 +271,8 @@ func (r *pairRig) hangUp() {
 func (r *pairRig) crash(s *pairSide) {
 	r.hangUp()
 	if s.eng == nil {
-		if s.life++; r.cfg.Volatile {
+		s.life++
+		if r.cfg.Volatile {
 			r.epoch++
 		}
 		return

@@ -28,7 +28,8 @@ func pairsTogether(d pairDrafter, limit int, begin func(*pairRun)) error {
 		// A life in which nothing is possible is a step as well.
 		for more := true; more && i < limit; i++ {
 			a, ok := d.next(r)
-			if more = ok; !ok {
+			more = ok
+			if !ok {
 				continue
 			}
 			switch err := r.take(a); {

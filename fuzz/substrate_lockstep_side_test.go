@@ -251,7 +251,8 @@ func (s *pairSide) hand() {
 		s.fault("%s is handed over again and does not say so", d.ID)
 	}
 	s.seen().Handed = append(s.seen().Handed, seenOp{Kind: kindNamed(d.Kind), ID: numberOf(d.ID), Flag: again})
-	if s.busy = s.rig.cfg.Handler; !s.busy {
+	s.busy = s.rig.cfg.Handler
+	if !s.busy {
 		s.finish()
 	}
 }

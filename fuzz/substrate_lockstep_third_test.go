@@ -49,7 +49,8 @@ func (p *thirdPeers) say(n uint8) {
 	if sn := b.snapshot().Next; sn != 0 {
 		f.Seq = uint8(sn)
 	}
-	switch f.Prev = f.Seq - 1; n {
+	f.Prev = f.Seq - 1
+	switch n {
 	case substratemodel.ForeignAhead:
 		f.Seq += 3
 		f.Prev += 3

@@ -46,7 +46,8 @@ func (s *pairSide) view() substratemodel.SideView {
 		for _, in := range o.Inbox {
 			v.Inbox = append(v.Inbox, substratemodel.Frame{Kind: kindNamed(in.Kind), ID: numberOf(in.ID)})
 		}
-		if v.Next = uint8(o.Next); len(o.Gap) > 0 {
+		v.Next = uint8(o.Next)
+		if len(o.Gap) > 0 {
 			v.Asked = uint8(o.Resyncs)
 		}
 		for _, seq := range o.Gap {

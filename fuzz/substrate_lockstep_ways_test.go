@@ -39,7 +39,8 @@ func wayOfEffect(op substratemodel.PairOp, e *substratemodel.Effect) string {
 	f, way := &e.Frame, e.What.String()
 	switch e.What {
 	case substratemodel.WhatSent, substratemodel.WhatSettled:
-		if way += " " + f.Kind.String(); f.Code != substratemodel.CodeNone {
+		way += " " + f.Kind.String()
+		if f.Code != substratemodel.CodeNone {
 			way += " " + f.Code.String()
 		}
 		if f.Kind == substratemodel.KindResync && f.Prev != 0 {

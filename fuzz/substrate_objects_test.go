@@ -92,7 +92,8 @@ func objectDo(now *time.Time, eng [2]*engine.Engine, under *[2][2][][]byte, give
 			return
 		}
 		raw := (*queue)[0]
-		if *queue = (*queue)[1:]; s.op != "lose" {
+		*queue = (*queue)[1:]
+		if s.op != "lose" {
 			eng[to].Receive(*now, "conn", raw)
 		}
 	case "handled":
@@ -100,7 +101,8 @@ func objectDo(now *time.Time, eng [2]*engine.Engine, under *[2][2][][]byte, give
 		if d == nil {
 			return
 		}
-		if given[s.object] = nil; d.Kind != wire.Req || eng[1].Respond(*now, *d, []byte("re")) != nil {
+		given[s.object] = nil
+		if d.Kind != wire.Req || eng[1].Respond(*now, *d, []byte("re")) != nil {
 			_ = eng[1].Handled(*now, *d)
 		}
 	case "wait":
@@ -122,7 +124,8 @@ func TestSubstrateObjectsAreIndependent(t *testing.T) {
 		for range 100 {
 			s := objectStep{one(d, objectOps...), d.draw(2)}
 			if s.op == "wait" {
-				if waits++; waits > 10 {
+				waits++
+				if waits > 10 {
 					continue
 				}
 			}
@@ -131,7 +134,8 @@ func TestSubstrateObjectsAreIndependent(t *testing.T) {
 		both := objectsRun(steps, 0, 1)
 		for object := range both {
 			alone := objectsRun(steps, object)
-			if said += len(alone[object]); alone[object] != both[object] {
+			said += len(alone[object])
+			if alone[object] != both[object] {
 				t.Fatalf("%v\nobject %d alone:\n%s\nbeside another:\n%s", steps, object, alone[object], both[object])
 			}
 		}

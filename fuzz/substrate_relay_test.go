@@ -169,7 +169,8 @@ func relaysTogether(d draws, limit int, reached ways) error {
 					possible = append(possible, a)
 				}
 			}
-			if more = len(possible) > 0; !more {
+			more = len(possible) > 0
+			if !more {
 				continue
 			}
 			a := one(d, possible...)

@@ -88,7 +88,8 @@ func hearAll(dials bool, s *corpus.Side, hears []corpus.Hex, age int64) (heard, 
 		out.at++
 		out.sends = append(out.sends, step.Send...)
 		if failure != nil {
-			if out.closes = int(failure.CloseCode); len(step.Send) > 0 || step.Ready != nil {
+			out.closes = int(failure.CloseCode)
+			if len(step.Send) > 0 || step.Ready != nil {
 				return out, fmt.Errorf("failed and went on: %+v", step)
 			}
 			break

@@ -45,7 +45,8 @@ func (acc *Acceptor[S, A, O]) Step(a A, got O) error {
 		return acc.failed
 	}
 	p := acc.possible
-	if p.limit = acc.MaxStates; p.limit <= 0 {
+	p.limit = acc.MaxStates
+	if p.limit <= 0 {
 		p.limit = DefaultMaxStates
 	}
 	switch {

@@ -46,7 +46,8 @@ func (a *ancestry) take() ([]link, uint32) {
 			return slabs[slab][at : at : at+idBlock], uint32(first)
 		}
 		a.mu.Lock()
-		if slabs = *a.slabs.Load(); slab >= len(slabs) {
+		slabs = *a.slabs.Load()
+		if slab >= len(slabs) {
 			longer := append(slabs[:len(slabs):len(slabs)], new([slabSize]link))
 			a.slabs.Store(&longer)
 		}

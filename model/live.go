@@ -150,7 +150,8 @@ func (g *fairGraph[S, A, O]) circle(first, sources []uint32) ([]uint32, error) {
 			if left[from] == 0 {
 				continue
 			}
-			if left[from]--; left[from] == 0 {
+			left[from]--
+			if left[from] == 0 {
 				waiting = append(waiting, from)
 			}
 		}

@@ -199,7 +199,8 @@ func (m fickleMachine) Init() int { return 0 }
 
 func (m fickleMachine) Actions(int) iter.Seq[string] {
 	return func(yield func(string) bool) {
-		if *m.asked++; *m.asked < 2 {
+		*m.asked++
+		if *m.asked < 2 {
 			yield("once")
 		}
 	}

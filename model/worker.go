@@ -80,7 +80,8 @@ func (w *worker[S, A, O]) run(ctx context.Context, level *frontier[S], taken *at
 		}
 		w.x.table.growing.RLock()
 		for _, from := range level.chunks[i] {
-			if w.expand(from); w.x.stopped.Load() {
+			w.expand(from)
+			if w.x.stopped.Load() {
 				break
 			}
 		}
@@ -147,7 +148,8 @@ func (w *worker[S, A, O]) flush() {
 		w.keep(p.state, p.parent, p.ordinal)
 	}
 	w.waiting = 0
-	if w.unreported += inserted; w.unreported >= reportEvery-pendingSize {
+	w.unreported += inserted
+	if w.unreported >= reportEvery-pendingSize {
 		full := t.report(w.unreported)
 		w.unreported = 0
 		if full {

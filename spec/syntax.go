@@ -102,7 +102,8 @@ func refused(file string, tokens token.Tokens) Errors {
 		case token.MappingStartType:
 			refuse(t, "a flow mapping {}")
 		case token.SequenceStartType:
-			if flow++; flow > 1 {
+			flow++
+			if flow > 1 {
 				refuse(t, "a list in a list")
 			}
 		case token.SequenceEndType:
@@ -112,7 +113,8 @@ func refused(file string, tokens token.Tokens) Errors {
 				refuse(t, "a second key on one line (quote a text that holds a colon)")
 			}
 			lastColon = t.Position.Line
-			if keys++; keys == maxKeys+1 {
+			keys++
+			if keys == maxKeys+1 {
 				refuse(t, fmt.Sprintf("a law of more than %d keys", maxKeys))
 			}
 		case token.SequenceEntryType:

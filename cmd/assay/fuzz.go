@@ -63,7 +63,8 @@ func (c *fuzzCommand) Run(ctx context.Context, s streams) error {
 		return err
 	}
 	defer stop()
-	if t.Shard = c.Shard; c.Shard != "" {
+	t.Shard = c.Shard
+	if c.Shard != "" {
 		if cfg.Selection.ShardIndex, cfg.Selection.ShardCount, err = conformance.ParseShard(c.Shard); err != nil {
 			return exit.Usage(err)
 		}

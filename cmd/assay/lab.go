@@ -98,7 +98,8 @@ func (c *labTest) Run(ctx context.Context, s streams) error {
 			bar := newProgress(s, name)
 			defer bar.done()
 			cfg.Parallel, cfg.Seed, cfg.Program, cfg.Progress = c.Parallel, c.Seed, program(), bar.show
-			if cfg.Selection.Only = c.Only; len(c.Only) > 0 {
+			cfg.Selection.Only = c.Only
+			if len(c.Only) > 0 {
 				cfg.Selection.Skip = nil
 			}
 			cfg.Selection.Skip = slices.Concat(cfg.Selection.Skip, c.Skip)

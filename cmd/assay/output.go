@@ -28,7 +28,8 @@ func written(dir string, files []string) string {
 			out = append(out, file)
 			continue
 		}
-		if below[folder]++; below[folder] == 1 {
+		below[folder]++
+		if below[folder] == 1 {
 			out = append(out, folder)
 		}
 	}

@@ -40,7 +40,8 @@ func printed(t *testing.T, name string, data []byte) []string {
 	var out []string
 	for line := range strings.SplitSeq(text, "\n") {
 		line = regexp.MustCompile(`^(│ )?((replay|run again|Replay:|Run again:) +)?`).ReplaceAllString(line, "")
-		if line = strings.TrimSpace(line); strings.HasPrefix(line, "assay ") {
+		line = strings.TrimSpace(line)
+		if strings.HasPrefix(line, "assay ") {
 			out = append(out, line)
 		}
 	}

@@ -179,7 +179,8 @@ func (c *replayCommand) sides(r *conformance.Replay) (sides [2]side, back func()
 	}
 	for i := range sides {
 		sides[i].Launch, sides[i].mayRunAlready = typed[i].Launch.over(sides[i].Launch), typed[i].Launch.Start == ""
-		if sides[i].Access = c.Access.over(sides[i].Access); sides[i].Lab != "" {
+		sides[i].Access = c.Access.over(sides[i].Access)
+		if sides[i].Lab != "" {
 			sides[i].target = "lab:" + sides[i].Lab
 		}
 	}
@@ -228,7 +229,8 @@ func (d side) config(ctx context.Context, s streams, suite *conformance.Suite, a
 	if err := requireLoopback(cfg); err != nil && !allowRemote {
 		return cfg, nil, err
 	}
-	if stop = func() {}; inLab {
+	stop = func() {}
+	if inLab {
 		stop, err = labrun.Start(ctx, s.err, name, lab.Options{}, suite, &cfg)
 	}
 	return cfg, stop, err

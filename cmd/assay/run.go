@@ -61,7 +61,8 @@ func (c *runFlags) config(suite *conformance.Suite) (conformance.Config, error) 
 	var err error
 	if c.Parallel != nil {
 		// The runner takes 0 for "as you see fit", which nobody means who types it.
-		if cfg.Parallel = *c.Parallel; cfg.Parallel < 1 {
+		cfg.Parallel = *c.Parallel
+		if cfg.Parallel < 1 {
 			return cfg, fmt.Errorf("--parallel %d, allowed are 1 to 64", cfg.Parallel)
 		}
 	}

@@ -115,7 +115,8 @@ func (c *Conn) exchange(ctx context.Context, op string, line []byte) (reply, err
 	for taken := false; ; {
 		select {
 		case err := <-written:
-			if taken = true; err != nil {
+			taken = true
+			if err != nil {
 				return reply{}, c.unwritten(op, err)
 			}
 		case in, ok := <-c.lines:

@@ -58,7 +58,8 @@ func (c *capture) Tail(n int) string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	t := c.tail
-	if n = min(n, tailSize); len(t) > n {
+	n = min(n, tailSize)
+	if len(t) > n {
 		t = t[len(t)-n:]
 		if i := bytes.IndexByte(t, '\n'); i >= 0 && i+1 < len(t) {
 			t = t[i+1:]

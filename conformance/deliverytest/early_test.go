@@ -201,7 +201,8 @@ func TestMain(m *testing.M) {
 				_, _ = io.ReadAll(thief)
 			}
 			ctx, cancel := context.WithCancel(context.Background())
-			if closes[q.Run] = append(closes[q.Run], cancel); q.Listen {
+			closes[q.Run] = append(closes[q.Run], cancel)
+			if q.Listen {
 				err = toy{}.Receiver(ctx, q.Endpoint, events)
 			} else {
 				sends[q.Run], err = toy{}.Sender(ctx, q.Endpoint, events)

@@ -81,7 +81,8 @@ func (y toy) Receiver(ctx context.Context, e deliverytest.Endpoint, events deliv
 			case fresh && y.oldTakesTurns && live > 1 && n > 6 && n%2 == 1:
 				held = append(held, text)
 			case (fresh || y.noDedupe) && !deaf && !(y.dropThirdSilently && n == 3):
-				if events.Got(text); y.alwaysTwice {
+				events.Got(text)
+				if y.alwaysTwice {
 					events.Got(text)
 				}
 			}
@@ -158,7 +159,8 @@ func (s *toySender) send(text string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.texts = append(s.texts, text)
-	if fmt.Fprintln(s.conn, len(s.texts), text); !s.ackOnWrite {
+	fmt.Fprintln(s.conn, len(s.texts), text)
+	if !s.ackOnWrite {
 		s.unacked = append(s.unacked, len(s.texts))
 	} else if !s.noAcks {
 		s.events.Acked(text)
@@ -173,7 +175,8 @@ func (s *toySender) resend(c net.Conn) {
 		return
 	}
 	s.resent = append(s.resent, s.unacked...)
-	if s.conn = c; s.newestFirst {
+	s.conn = c
+	if s.newestFirst {
 		slices.Reverse(s.unacked)
 	}
 	for _, n := range s.unacked {

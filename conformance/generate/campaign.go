@@ -57,10 +57,14 @@ func (c Campaign[S, M]) Judge(t *conformance.T) {
 			t.Inconclusive("the steps of the replay cannot be read: %v", err)
 		}
 		r.again(steps)
-	} else if r.generate(); r.worst != nil {
+	} else {
+		r.generate()
+	}
+	if t.Replaying() == nil && r.worst != nil {
 		// Once more, so that the evidence is the wire of the smallest sequence.
 		small := *r.worst
-		if r.again(small.Sequence); r.worst == nil {
+		r.again(small.Sequence)
+		if r.worst == nil {
 			t.Note("again", "played once more, the sequence did not show it")
 			r.worst = &small
 		}

@@ -45,7 +45,8 @@ func (s sums) After(step) sums    { return s - 1 }
 type broken struct{ sum int }
 
 func (b *broken) Play(m step) *conformance.Break {
-	if b.sum += int(m); b.sum > 20 {
+	b.sum += int(m)
+	if b.sum > 20 {
 		return &conformance.Break{Law: "STOMP-FRAME-001", Reason: "it adds", Expected: fmt.Sprint(b.sum), Seen: "20"}
 	}
 	return nil

@@ -46,7 +46,8 @@ func (g Inputs[I]) Judge(t *conformance.T) {
 				g.report(t, inputs[at+i], res, end-at == 1)
 				return
 			}
-			if last = res; res.Verdict.Decided() {
+			last = res
+			if res.Verdict.Decided() {
 				decided++
 			}
 		}

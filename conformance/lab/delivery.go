@@ -81,7 +81,8 @@ func deliveryClients() []Client {
 	}
 	for i := range clients {
 		c := &clients[i]
-		if c.complete("delivery"); c.broker != nil {
+		c.complete("delivery")
+		if c.broker != nil {
 			c.broker.Install, c.find = c.Install, withBroker(c.find, c.broker)
 			c.broker.complete("delivery")
 		}

@@ -20,9 +20,11 @@ buses="qwen-bus-0.24.4 qwen-bus-0.21.2"
 sse_clients="go-sse r3labs-sse launchdarkly-eventsource eventsource node-eventsource qwen-sdk httpx-sse eventsource-parser fetch-event-source mcp-client chromium-eventsource"
 sse_servers="sse-starlette starlette-0.45.3 starlette-0.46.0 mcp-sdk mcp-sdk-1.18.0 fastify-sse-4.1.0 fastify-sse-4.2.2 go-sse-server spring-sse"
 sse_proxies="nginx nginx-http11 nginx-unbuffered haproxy caddy aimock-1.14.3 aimock-1.14.5 litellm-openai litellm-anthropic"
+sse_proxies="$sse_proxies litellm-responses litellm-1.61.16 litellm-1.63.14 portkey-1.9.8 portkey-1.15.2 claude-code-router"
+sdks="llm-sdks"
 delivery="mqttjs-mosquitto paho-mosquitto mqttjs-aedes-1.2.0 mqttjs-aedes-0.51.3 nats-py nats-py-no-id socketio-retries socketio-recovery eventsource-replay rx-stomp"
 delivery="$delivery kafkajs franz-go franz-go-crash amqp-connection-manager bullmq bullmq-snapshot-crash mqttjs-mosquitto-crash nats-py-crash"
-all="$brokers $daemons $sse_servers $sse_proxies $clients $buses $sse_clients $delivery"
+all="$brokers $daemons $sse_servers $sse_proxies $clients $buses $sse_clients $delivery $sdks"
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 lab=${ASSAY_LAB_DIR:-$HOME/.cache/assay/lab}
 limit=${ASSAY_LAB_STEP_SECONDS:-600}
@@ -341,6 +343,24 @@ install_aimock-1.14.5() { npm_folder aimock-1.14.5 "$(node22)" @copilotkit/aimoc
 install_litellm-openai() { pip_module litellm litellm 'litellm[proxy]==1.108.22'; }
 
 install_litellm-anthropic() { install_litellm-openai; }
+
+install_litellm-responses() { install_litellm-openai; }
+
+install_litellm-1.61.16() { pip_module litellm-1.61.16 litellm 'litellm[proxy]==1.61.16'; }
+
+install_litellm-1.63.14() { pip_module litellm-1.63.14 litellm 'litellm[proxy]==1.63.14'; }
+
+install_portkey-1.9.8() { npm_folder portkey-1.9.8 "$(node22)" @portkey-ai/gateway@1.9.8; }
+
+install_portkey-1.15.2() { npm_folder portkey-1.15.2 "$(node22)" @portkey-ai/gateway@1.15.2; }
+
+install_claude-code-router() { npm_folder claude-code-router "$(node22)" @musistudio/claude-code-router@2.0.0; }
+
+# The models of LLM streams are compared with these.
+install_llm-sdks() {
+	pip_module llm-sdks-python anthropic openai==3.76.1 anthropic==2.25.0 &&
+		npm_folder llm-sdks-js "$(node22)" openai@7.79.0 @anthropic-ai/sdk@1.25.0
+}
 
 # The drivers are written into this folder too, where their imports resolve.
 driver_npm() { npm_folder delivery "$(node22)" "$@"; }

@@ -220,7 +220,8 @@ func (w *worker) next(jobs *client.Subscription) *client.Delivery {
 	defer cancel()
 	for {
 		d, err := jobs.Next(ctx)
-		if w.must("next message", err); string(d.Body()) != ping {
+		w.must("next message", err)
+		if string(d.Body()) != ping {
 			return d
 		}
 	}
@@ -234,7 +235,8 @@ func (w *worker) awaitSubscription(boss *client.Client, jobs *client.Subscriptio
 		w.send(boss, ping)
 		ctx, cancel := context.WithTimeout(w.ctx, 100*time.Millisecond)
 		_, err := jobs.Next(ctx)
-		if cancel(); !errors.Is(err, context.DeadlineExceeded) || w.ctx.Err() != nil {
+		cancel()
+		if !errors.Is(err, context.DeadlineExceeded) || w.ctx.Err() != nil {
 			w.must("first ping", err)
 			return
 		}

@@ -95,7 +95,8 @@ func (c *cause) headline(best conformance.Symptom) string {
 		}
 	}
 	slices.Sort(whens)
-	switch whens = slices.Compact(whens); {
+	whens = slices.Compact(whens)
+	switch {
 	case len(whens) == 1:
 		return best.Headline
 	case whens[0] == "":
@@ -106,7 +107,8 @@ func (c *cause) headline(best conformance.Symptom) string {
 			items = append(items, strings.Split(strings.Trim(when, "()"), ", ")...)
 		}
 		slices.Sort(items)
-		if items = slices.Compact(items); len(strings.Join(items, ", ")) > 60 {
+		items = slices.Compact(items)
+		if len(strings.Join(items, ", ")) > 60 {
 			return best.Base()
 		}
 		return best.For("(" + strings.Join(items, ", ") + ")").Headline

@@ -41,7 +41,8 @@ func runCommand(h conformance.Header, cases []conformance.CaseResult) string {
 	}
 	for _, s := range h.Selection {
 		flag, value, ok := strings.Cut(s, " ")
-		if command += " " + flag; ok {
+		command += " " + flag
+		if ok {
 			command += " " + shellQuote(value)
 		}
 	}

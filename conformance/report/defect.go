@@ -161,7 +161,8 @@ func (d Defect) scope() string {
 func defectLine(t *Target, defects []Defect) string {
 	n, known := conformance.Counts{}, 0
 	for _, d := range defects {
-		if n[d.Verdict]++; d.Known {
+		n[d.Verdict]++
+		if d.Known {
 			known++
 		}
 	}

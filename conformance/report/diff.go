@@ -73,7 +73,8 @@ func Diff(a, b []*conformance.Result) (differences []Difference, compared int) {
 		if !ok {
 			continue
 		}
-		if compared++; conduct(x) == conduct(y) {
+		compared++
+		if conduct(x) == conduct(y) {
 			continue
 		}
 		shown := Deviation{Case: x}

@@ -52,7 +52,8 @@ func exchange(d Deviation) ([]Step, *abbreviator) {
 		if at >= 0 {
 			n = min(n, max(0, at-maxSteps/2))
 		}
-		if steps = steps[n : n+maxSteps]; n > 0 {
+		steps = steps[n : n+maxSteps]
+		if n > 0 {
 			steps = slices.Insert(steps, 0, Step{Dir: "-", Text: count(n, "earlier record") + " left out"})
 		}
 	}
@@ -85,7 +86,8 @@ func withoutChunkSizes(records []conformance.Record) (out []conformance.Record) 
 			out = append(out, r)
 			continue
 		}
-		if r.Text = conformance.Escape([]byte(head + strings.Join(chunks, ""))); r.Text != "" {
+		r.Text = conformance.Escape([]byte(head + strings.Join(chunks, "")))
+		if r.Text != "" {
 			out = append(out, r)
 		}
 		if chunks[len(chunks)-1] == "" {
@@ -252,7 +254,8 @@ func (s Step) text(width int) (out []string) {
 		if width > 0 {
 			lead = fmt.Sprintf("%-*s %s", width, conn, s.Dir)
 		}
-		if conn = ""; line.Text != "" {
+		conn = ""
+		if line.Text != "" {
 			lead += " "
 		}
 		out = append(out, lead+line.Text)

@@ -234,7 +234,8 @@ func (p *page) portable(m *Matrix) {
 				one.Laws = append(one.Laws, spec.Law{ID: r.ID, Title: r.Title()})
 			}
 		}
-		if total += len(one.Laws); len(one.Laws) > 0 {
+		total += len(one.Laws)
+		if len(one.Laws) > 0 {
 			p.Portable = append(p.Portable, one)
 		}
 	}

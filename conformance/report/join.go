@@ -177,7 +177,8 @@ func (t *Target) addBaseline(d *conformance.BaselineDelta) {
 	}
 	merge := func(into *[]string, from []string) {
 		for _, id := range from {
-			if id = oneline.Clean(id, 300); !slices.Contains(*into, id) {
+			id = oneline.Clean(id, 300)
+			if !slices.Contains(*into, id) {
 				*into = append(*into, id)
 			}
 		}
@@ -210,7 +211,8 @@ func (c Case) join(d Case) Case {
 	slices.SortFunc(seen, func(a, b conformance.Verdict) int {
 		return cmp.Compare(slices.Index(conformance.Verdicts(), a), slices.Index(conformance.Verdicts(), b))
 	})
-	if out.Varies = slices.Compact(seen); len(out.Varies) == 1 {
+	out.Varies = slices.Compact(seen)
+	if len(out.Varies) == 1 {
 		out.Varies = nil
 	}
 	// What one run's baseline does not excuse is not excused.
@@ -235,7 +237,8 @@ func (t *Target) settle() {
 		return
 	}
 	if t.Baseline == nil {
-		if t.Exit = t.Counts.Exit(); t.Exit == conformance.ExitHeld && (t.Stopped != "" || len(t.Unspoken) > 0) {
+		t.Exit = t.Counts.Exit()
+		if t.Exit == conformance.ExitHeld && (t.Stopped != "" || len(t.Unspoken) > 0) {
 			t.Exit = conformance.ExitInconclusive
 		}
 		return

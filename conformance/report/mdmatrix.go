@@ -164,7 +164,8 @@ func (md *markdown) portable() {
 				ids = append(ids, mdEscape(r.ID)+" "+mdEscape(r.Title()))
 			}
 		}
-		if n += len(ids); len(ids) > 0 {
+		n += len(ids)
+		if len(ids) > 0 {
 			md.printf("**%s** (%d)\n\n- %s\n\n", g, len(ids), strings.Join(ids, "\n- "))
 		}
 	}

@@ -69,7 +69,8 @@ func (m *Matrix) addScripts(t *Target, defects []Defect) {
 	for i := range defects {
 		d := &defects[i]
 		name := slug(d.Headline)
-		if uses[name]++; uses[name] > 1 {
+		uses[name]++
+		if uses[name] > 1 {
 			name = fmt.Sprintf("%s_%d", name, uses[name])
 		}
 		script, err := t.script(d.shown, repro.Heading{File: name + ".py", Headline: d.Headline, Law: d.Law, Link: d.Link})

@@ -41,7 +41,8 @@ func servingScript(protocol repro.Protocol, d Deviation, h repro.Heading) (strin
 			if err != nil && r.Conn == ordersConn {
 				return "", errCut
 			}
-			if m.Raw = call; call != "" {
+			m.Raw = call
+			if call != "" {
 				m.Kind = repro.Called
 			}
 		case r.Conn == reportsConn, r.Conn == adapterConn:

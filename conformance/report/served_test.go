@@ -43,7 +43,8 @@ func serving(t *testing.T, suite string, records ...[3]string) (address string, 
 	}
 	return strings.Fields(first)[2], func() string {
 		rest, _ := io.ReadAll(printed)
-		if _ = cmd.Wait(); cmd.ProcessState.ExitCode() != 2 {
+		_ = cmd.Wait()
+		if cmd.ProcessState.ExitCode() != 2 {
 			t.Errorf("%v, want exit status 2", cmd.ProcessState)
 		}
 		return string(rest)

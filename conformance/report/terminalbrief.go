@@ -49,7 +49,8 @@ func (p *terminal) brief(t *Target) {
 			p.line("")
 		}
 		label := p.paint(hue(d.Verdict)+";"+bold, fmt.Sprintf("%-5s", strings.ToUpper(string(d.Verdict))))
-		if spaced = i < briefInFull && (d.Verdict == conformance.Fail || len(defects) <= briefInFull); !spaced {
+		spaced = i < briefInFull && (d.Verdict == conformance.Fail || len(defects) <= briefInFull)
+		if !spaced {
 			p.line(label + d.Headline + p.paint(dim, " ("+d.lawLine()+")"))
 			continue
 		}
@@ -155,7 +156,8 @@ func gist(steps []Step) (shown []Step) {
 	for from > 0 && steps[from].Dir != ">" {
 		from--
 	}
-	if shown = []Step{steps[at]}; from < at && steps[from].Dir == ">" {
+	shown = []Step{steps[at]}
+	if from < at && steps[from].Dir == ">" {
 		shown = []Step{steps[from], steps[at]}
 	}
 	if to < len(steps) && (steps[at].Dir == ">" && to == len(steps)-1 || steps[to].Dir == "-") {

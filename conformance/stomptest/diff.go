@@ -36,7 +36,10 @@ func DiffSessions(ctx context.Context, a, b conformance.Config, o DiffOptions) (
 		inner = o.within(ctx, b, func(right *conformance.T) {
 			if o.Repeat == nil {
 				found, compared = property.Compare(left, right, time.Now().Add(o.For), o.Progress)
-			} else if found, repeating = property.Repeat(left, right, o.Repeat); repeating == nil {
+				return
+			}
+			found, repeating = property.Repeat(left, right, o.Repeat)
+			if repeating == nil {
 				compared = 1
 			}
 		})

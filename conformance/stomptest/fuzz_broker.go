@@ -52,7 +52,8 @@ func FuzzBroker(f *testing.F, url string, o suitetest.Options) {
 		defer cancel()
 		generator, steps := pickGenerator(generators, input)
 		res, err := fuzzer.Play(ctx, generator, steps)
-		if played++; res.Verdict.Decided() {
+		played++
+		if res.Verdict.Decided() {
 			decided++
 		}
 		if err != nil {

@@ -75,7 +75,8 @@ func TestQuickSessionsStillSeeWhatMustNotCome(t *testing.T) {
 			t.Fatal(err)
 		}
 		if c.Verdict == conformance.Fail {
-			if fails++; fails == 3 {
+			fails++
+			if fails == 3 {
 				return
 			}
 		}

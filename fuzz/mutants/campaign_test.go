@@ -53,7 +53,8 @@ func TestFuzzingFindsMutants(t *testing.T) {
 			})
 		}
 	})
-	if slices.Sort(frames); 10*len(frames) < 8*len(list) || frames[len(frames)/2] > 6 {
+	slices.Sort(frames)
+	if 10*len(frames) < 8*len(list) || frames[len(frames)/2] > 6 {
 		t.Error("want 80 % found, with a median of at most 6 frames")
 	}
 	t.Logf("%d of %d found; frames: %v", len(frames), len(list), frames)

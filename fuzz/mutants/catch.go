@@ -67,7 +67,8 @@ func (m Mutant) Catch(ctx context.Context, root, dir string, patience int) ([]Ca
 		for law, by := range v.Caught {
 			caught[law] = by
 		}
-		if open = slices.DeleteFunc(open, func(law string) bool { return caught[law] != "" }); len(open) == 0 {
+		open = slices.DeleteFunc(open, func(law string) bool { return caught[law] != "" })
+		if len(open) == 0 {
 			break
 		}
 	}

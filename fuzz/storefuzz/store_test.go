@@ -103,7 +103,8 @@ func storesAgree(d *script, db *sql.DB, path, peer string) (err error) {
 		if err != nil {
 			return fmt.Errorf("%s: %w", k.name, err)
 		}
-		if k.epoch = state.Epoch; k.epoch == [8]byte{} {
+		k.epoch = state.Epoch
+		if k.epoch == [8]byte{} {
 			return fmt.Errorf("%s: no epoch", k.name)
 		}
 	}

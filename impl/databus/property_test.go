@@ -48,7 +48,8 @@ func play(t *testing.T, plan []string, picks []int) (fault string) {
 	for i, step := range plan {
 		s.step(step, []string{"x", "y"}[picks[i]])
 		synctest.Wait()
-		if fault = s.check(); fault != "" {
+		fault = s.check()
+		if fault != "" {
 			fault = fmt.Sprintf("step %d: %s", i, fault)
 			break
 		}

@@ -22,7 +22,8 @@ func (q *queue) push(f func()) {
 func (q *queue) pop() func() {
 	f := q.all[q.next]
 	q.all[q.next] = nil
-	if q.next++; q.next == len(q.all) {
+	q.next++
+	if q.next == len(q.all) {
 		q.all, q.next = q.all[:0], 0
 	}
 	return f

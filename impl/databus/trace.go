@@ -114,7 +114,8 @@ func (t *tracer) emit() {
 func (w *window) percentile(p int) int64 {
 	rank := (w.dispatched*p + 99) / 100
 	for i, n := range w.counts {
-		if rank -= n; rank <= 0 && w.dispatched > 0 {
+		rank -= n
+		if rank <= 0 && w.dispatched > 0 {
 			return int64(i)*bucketWidth + bucketWidth/2
 		}
 	}

@@ -134,7 +134,8 @@ func TestTraceIsPassive(t *testing.T) {
 		t.Errorf("got %s, want %s", got, want)
 	}
 	off := &told{}
-	if run(t, Trace{Sink: off.sink}); len(off.events) != 0 {
+	run(t, Trace{Sink: off.sink})
+	if len(off.events) != 0 {
 		t.Errorf("told %v", off.events)
 	}
 }

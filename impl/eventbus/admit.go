@@ -24,7 +24,8 @@ func (b *Bus) admitAll(a arrival, after *aftermath) {
 			s.admit(a, after)
 		default:
 			// Consumers may go on meanwhile: that only lowers the backlog, and no threshold is reached from below by that.
-			if s.watch(s.from(s.place())); a.place >= s.nextPlace || b.octets >= s.nextOctets {
+			s.watch(s.from(s.place()))
+			if a.place >= s.nextPlace || b.octets >= s.nextOctets {
 				s.admit(a, after)
 			}
 		}

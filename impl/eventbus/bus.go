@@ -167,7 +167,8 @@ func (b *Bus) release() {
 			return
 		}
 		if end > b.needed {
-			if b.lookup(); end > b.needed {
+			b.lookup()
+			if end > b.needed {
 				return
 			}
 		}

@@ -157,7 +157,8 @@ func (e *Event) encode(with func() *encoder) error {
 		r.data = e.data
 		enc := with()
 		if r.value != nil {
-			if r.data, r.err = enc.encode(r.value); r.err != nil {
+			r.data, r.err = enc.encode(r.value)
+			if r.err != nil {
 				return
 			}
 		}

@@ -59,7 +59,8 @@ func (s spec) step(c call) (r reply, after spec, waits bool) {
 		}
 		r.n = s.next
 		s.next++
-		if s.stored = append(slices.Clone(s.stored), r.n); len(s.stored) > s.ring {
+		s.stored = append(slices.Clone(s.stored), r.n)
+		if len(s.stored) > s.ring {
 			s.stored = s.stored[1:]
 		}
 		for k, sub := range s.subs {

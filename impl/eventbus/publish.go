@@ -23,7 +23,8 @@ func (b *Bus) Publish(in Input) (*Event, bool) {
 		b.thaw()
 		b.mu.Unlock()
 		err := b.encode(e)
-		if known = err == nil; known {
+		known = err == nil
+		if known {
 			size = e.sizeButID()
 		}
 		b.mu.Lock()

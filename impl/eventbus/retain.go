@@ -51,7 +51,8 @@ func (r *retained) add(place int64, e *Event) {
 
 // at returns the i-th chunk from the oldest.
 func (r *retained) at(i int) *chunk {
-	if i += r.head; i >= len(r.chunks) {
+	i += r.head
+	if i >= len(r.chunks) {
 		i -= len(r.chunks)
 	}
 	return r.chunks[i]
@@ -95,7 +96,8 @@ func (r *retained) oldestEnd() (int64, bool) {
 // dropOldest lets the oldest chunk go.
 func (r *retained) dropOldest() {
 	r.chunks[r.head] = nil
-	if r.head++; r.head == len(r.chunks) {
+	r.head++
+	if r.head == len(r.chunks) {
 		r.head = 0
 	}
 	r.n--

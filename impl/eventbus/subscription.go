@@ -116,7 +116,8 @@ func (s *Subscription) detach(end int64, after *aftermath) {
 	b := s.bus
 	s.detached, s.end = true, end
 	// Chunks of its own, so that a consumer that never comes back does not keep what is published later.
-	if s.chunks = b.retained.span(s.freeze(), end); s.chunks == nil {
+	s.chunks = b.retained.span(s.freeze(), end)
+	if s.chunks == nil {
 		s.chunk.Store(nil)
 	}
 	s.takeOff(after)

@@ -88,7 +88,8 @@ func (s *Subscription) takeLocked() *Event {
 	if len(s.marks) > 0 && s.marks[0].at == pos {
 		m := s.marks[0]
 		s.marks[0] = mark{}
-		if s.marks = s.marks[1:]; len(s.marks) == 0 {
+		s.marks = s.marks[1:]
+		if len(s.marks) == 0 {
 			s.marks = nil
 		}
 		if m.skipTo > 0 {

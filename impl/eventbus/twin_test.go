@@ -222,7 +222,8 @@ func (b *twin) subscribe(cursor, maxQueued int64, epoch string) *twinSub {
 		if !reset && e.id <= cursor || cut > 0 {
 			continue
 		}
-		if sum += int64(len(e.json)); b.later && sum > b.budget && count > 0 {
+		sum += int64(len(e.json))
+		if b.later && sum > b.budget && count > 0 {
 			cut = e.id
 			continue
 		}

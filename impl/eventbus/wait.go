@@ -39,10 +39,12 @@ func (q *waiters) remove(w *waiter) {
 func (s *Subscription) park() *waiter {
 	q := &s.waiters
 	w := q.spare
-	if q.spare = nil; w == nil {
+	q.spare = nil
+	if w == nil {
 		w = &waiter{ready: make(chan struct{}, 1)}
 	}
-	if w.prev = q.last; w.prev == nil {
+	w.prev = q.last
+	if w.prev == nil {
 		q.first = w
 		s.waitIndex = len(s.bus.waiting)
 		s.bus.waiting = append(s.bus.waiting, s)

@@ -52,7 +52,8 @@ func TestPeerThatTakesNothing(t *testing.T) {
 		l := w.listen(c)
 		connections := 0
 		w.stranger("deaf", func(ctx context.Context, conn *link.Conn) {
-			if connections++; connections == 1 {
+			connections++
+			if connections == 1 {
 				<-ctx.Done() // it neither reads nor closes
 			}
 			for {
@@ -183,7 +184,8 @@ func TestNoFrameEndsTheConnection(t *testing.T) {
 				got := make(chan string, 10)
 				n := 0
 				w.stranger("x", func(ctx context.Context, conn *link.Conn) {
-					if n++; n == 1 {
+					n++
+					if n == 1 {
 						m := test.message
 						if m == nil {
 							f := wire.Frame{V: 2, Kind: wire.Send, Obj: "o", ObjKind: wire.Session, ID: "i", Seq: 1, Receipt: []byte{1}, Has: wire.Required(wire.Send)}

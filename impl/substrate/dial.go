@@ -86,7 +86,8 @@ func dialUnknownPeer(ctx context.Context, url string, c *Config, s *storage) (*P
 		var failure error
 		err := d.Run(first, func(ctx context.Context, conn *link.Conn) {
 			if p == nil {
-				if p, failure = c.bind(s, conn.Peer()); failure != nil {
+				p, failure = c.bind(s, conn.Peer())
+				if failure != nil {
 					conn.Close(closeAbnormal, storeUnavailable)
 					hangUp(failure)
 					return

@@ -257,7 +257,8 @@ func TestHandlerIsCalledAgain(t *testing.T) {
 		good := c.Handler.Send
 		tries := 0
 		c.Handler.Send = func(ctx context.Context, m *substrate.Message) error {
-			if tries++; tries < 4 {
+			tries++
+			if tries < 4 {
 				return fmt.Errorf("%w: the database is away", substrate.ErrRetry)
 			}
 			return good(ctx, m)

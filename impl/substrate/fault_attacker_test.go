@@ -194,7 +194,8 @@ func (e *attacker) stranger() {
 		must(e.t, err)
 		// It is held as long as there are not too many of them.
 		_, _ = conn.Write([]byte("GET / HTTP/1.1\r\nHost: gate\r\n"))
-		if e.held = append(e.held, conn); len(e.held) > 16 {
+		e.held = append(e.held, conn)
+		if len(e.held) > 16 {
 			_ = e.held[0].Close()
 			e.held = e.held[1:]
 		}

@@ -183,7 +183,8 @@ func (l *Listener) Peers() []*Peer {
 	l.mu.Unlock()
 	peers := make([]*Peer, 0, len(seats))
 	for _, s := range seats {
-		if <-s.made; s.peer != nil {
+		<-s.made
+		if s.peer != nil {
 			peers = append(peers, s.peer)
 		}
 	}

@@ -116,7 +116,8 @@ func (s *storage) open(path string) (store.Store, func() error, error) {
 func (s *storage) leave(key string, f *file) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if f.users--; f.users > 0 {
+	f.users--
+	if f.users > 0 {
 		return nil
 	}
 	delete(s.files, key)

@@ -111,7 +111,8 @@ func (t *Tx) commit() error {
 			return failure
 		}
 		over = true
-		if failure = t.store.ApplyIn(t.Tx, p.remote, b); failure != nil {
+		failure = t.store.ApplyIn(t.Tx, p.remote, b)
+		if failure != nil {
 			_ = t.Tx.Rollback()
 			return failure
 		}

@@ -55,11 +55,13 @@ func TestLagIsBounded(t *testing.T) {
 	}
 	m = mustCluster(t, machinetest.Named(t, FencedScopes(), "lag and freeze"), 0)
 	s := taken(t, m, Action{Op: OpUnsubscribe, Tab: 1})
-	if s.wire = [maxTabs][maxTabs]queue{}; m.clockMayAdvance(&s) || m.quiet(&s) {
+	s.wire = [maxTabs][maxTabs]queue{}
+	if m.clockMayAdvance(&s) || m.quiet(&s) {
 		t.Errorf("time passes while A is behind: %v", s.views[0])
 	}
 	// Who sleeps sees all when it wakes.
-	if s = taken(t, m, Action{Op: OpUnsubscribe, Tab: 1}, Action{Op: OpFreeze}); s.views[0].n != 0 || s.views[0].storage != s.store {
+	s = taken(t, m, Action{Op: OpUnsubscribe, Tab: 1}, Action{Op: OpFreeze})
+	if s.views[0].n != 0 || s.views[0].storage != s.store {
 		t.Errorf("A sleeps with %v", s.views[0])
 	}
 }

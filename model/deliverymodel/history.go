@@ -232,7 +232,8 @@ func (h *History) between(i int) (from, to int) {
 	if i > 0 {
 		from = h.arrivals[i-1] + 1
 	}
-	if to = len(h.texts); i < len(h.arrivals) {
+	to = len(h.texts)
+	if i < len(h.arrivals) {
 		to = h.arrivals[i]
 	}
 	return from, to

@@ -39,7 +39,8 @@ func resyncRules() []edgeRule {
 				leading := 0
 				for i, f := range st.frames {
 					if f.Type == TypeResync && f.Control.Reason != ReasonBudget {
-						if leading++; i != 0 {
+						leading++
+						if i != 0 {
 							return unless(false, "%v", st.frames)
 						}
 					}

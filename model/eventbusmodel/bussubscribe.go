@@ -105,7 +105,8 @@ func (m *Bus) replay(s *BusState, a BusAction, o *BusOutput) {
 	m.complete(s, a, count, last, force)
 	seen := &s.subs[a.Sub].seen
 	seen.cursor, seen.after = true, a.After
-	if seen.start = max(a.After+1, earliest); reset {
+	seen.start = max(a.After+1, earliest)
+	if reset {
 		seen.start = earliest
 	}
 	if cut != 0 {

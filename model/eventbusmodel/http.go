@@ -64,7 +64,8 @@ func decimal(text string, limit int64) (int64, bool) {
 func Unframed(text string) bool {
 	units := 0
 	for _, r := range text {
-		if units++; r > 0xffff {
+		units++
+		if r > 0xffff {
 			units++
 		}
 	}

@@ -110,7 +110,8 @@ func TestTheJudgeAcceptsTheExplicitBroker(t *testing.T) {
 				continue
 			}
 			seen[step.Outcome.Command]++
-			if compare = compare && slow.States() <= 64; compare {
+			compare = compare && slow.States() <= 64
+			if compare {
 				if err := slow.Step(step.Action, step.Outcome); err != nil {
 					t.Fatalf("rejected: %v\nafter\n%v", err, observed)
 				}

@@ -12,7 +12,8 @@ func (c Codec) Feed(s CodecState, chunk []byte) (CodecState, []Event, *CodecErro
 	var events []Event
 	s = c.BeginFeed(s)
 	for len(chunk) > 0 {
-		if s, chunk = c.collect(s, chunk); len(chunk) == 0 {
+		s, chunk = c.collect(s, chunk)
+		if len(chunk) == 0 {
 			break
 		}
 		next, event, err := c.Step(s, chunk[0])

@@ -26,7 +26,8 @@ func TestFeedAgreesWithStep(t *testing.T) {
 		var wantErr *CodecError
 		for _, b := range stream {
 			var e *Event
-			if stepped, e, wantErr = c.Step(stepped, b); wantErr != nil {
+			stepped, e, wantErr = c.Step(stepped, b)
+			if wantErr != nil {
 				want, rules[wantErr.Rule] = nil, true
 				break
 			} else if e != nil {

@@ -160,7 +160,8 @@ func TestChunksDoNotMatter(t *testing.T) {
 		for rest := stream; ; {
 			n := rapid.IntRange(0, len(rest)).Draw(t, "cut")
 			cut = append(cut, rest[:n])
-			if rest = rest[n:]; len(rest) == 0 {
+			rest = rest[n:]
+			if len(rest) == 0 {
 				break
 			}
 		}

@@ -251,7 +251,8 @@ func (m *Journal) take(s JournalState, op JournalOp) (JournalState, JournalOutco
 	case op == JournalArrive && s.frames.n > 0:
 		r := s.frames.take(0)
 		o = JournalOutcome{Op: r.op, Seq: r.seq, Known: slices.Contains(s.taken.all(), r)}
-		if o.Handed = !o.Known; o.Handed {
+		o.Handed = !o.Known
+		if o.Handed {
 			s.taken.put(r)
 		}
 		s.acks.put(r)

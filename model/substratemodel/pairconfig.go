@@ -164,7 +164,8 @@ func newPair(cfg PairConfig, bug pairBug) (*Pair, error) {
 	if m.window == 0 {
 		m.window = DefaultWindow
 	}
-	if m.resends = cfg.Resends; m.resends == 0 {
+	m.resends = cfg.Resends
+	if m.resends == 0 {
 		m.resends = escalateAfter
 	}
 	for _, k := range cfg.Script {

@@ -90,7 +90,8 @@ func TestNothingIsReadyThatWasChanged(t *testing.T) {
 				if at != n {
 					return b
 				}
-				if out = bit >= 8*len(b); out {
+				out = bit >= 8*len(b)
+				if out {
 					return b
 				}
 				b = slices.Clone(b)

@@ -44,7 +44,8 @@ func wireKinds() []string {
 // with returns f with a field that is another one; a nil value takes it away.
 func (f WireFrame) with(name string, value *Item) WireFrame {
 	f.Env = maps.Clone(f.Env)
-	if delete(f.Env, name); value != nil {
+	delete(f.Env, name)
+	if value != nil {
 		f.Env[name] = *value
 	}
 	return f

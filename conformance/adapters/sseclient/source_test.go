@@ -22,7 +22,8 @@ func TestCollect(t *testing.T) {
 		if len(got.Events) != 2 || got.Events[0].Type != "message" || got.Events[1].ID != "7" || got.State != Open || time.Since(start) != time.Second {
 			t.Errorf("after %v: %+v", time.Since(start), got)
 		}
-		if got = s.Collect(t.Context(), 1, time.Second); len(got.Events) != 0 || time.Since(start) != 2*time.Second {
+		got = s.Collect(t.Context(), 1, time.Second)
+		if len(got.Events) != 0 || time.Since(start) != 2*time.Second {
 			t.Errorf("after %v: %+v", time.Since(start), got)
 		}
 	})

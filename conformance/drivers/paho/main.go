@@ -33,11 +33,13 @@ func open(ctx context.Context, q request, outbox <-chan string) {
 		SetKeepAlive(2 * time.Second).SetPingTimeout(2 * time.Second).SetMaxReconnectInterval(50 * time.Millisecond))
 	defer client.Disconnect(100)
 	token := client.Connect()
-	if token.Wait(); token.Error() == nil && q.Role == "receiver" {
+	token.Wait()
+	if token.Error() == nil && q.Role == "receiver" {
 		outbox = nil
 		token = client.Subscribe(q.Run, 2, func(_ mqtt.Client, m mqtt.Message) { emit(q.Run, "got", string(m.Payload())) })
 	}
-	if token.Wait(); token.Error() != nil {
+	token.Wait()
+	if token.Error() != nil {
 		log.Print(token.Error())
 		return
 	}

@@ -98,13 +98,15 @@ func (c *campaign[R]) playInStep(ctx context.Context, all []*generator[R], end t
 			}
 		}
 		for _, one := range alone {
-			if c.play(ctx, one); c.Reported.Has(CrashKey(one.Case)) {
+			c.play(ctx, one)
+			if c.Reported.Has(CrashKey(one.Case)) {
 				c.awaitCrash(ctx) // or the next generator's round would be spoilt
 			}
 		}
 		c.play(ctx, together...)
 		c.Corpus.Next += c.Corpus.stride
-		if c.saveCorpus(); !c.Health.Going(ctx) || len(together)+len(alone) == 0 || time.Now().After(end) {
+		c.saveCorpus()
+		if !c.Health.Going(ctx) || len(together)+len(alone) == 0 || time.Now().After(end) {
 			break
 		}
 		// A long campaign leaves more than one cleanup can take within its deadline.
@@ -208,7 +210,8 @@ func (c *campaign[R]) tally(o *round[R]) (isNew bool) {
 	case out.Class == Deviates:
 	case out.Class != Clean:
 		g.undecided++
-		if g.retired = g.undecided >= 3; g.retired && g.clean > 0 {
+		g.retired = g.undecided >= 3
+		if g.retired && g.clean > 0 {
 			res = c.runner.Inconclusive(res, "sessions that worked at first can no longer be judged: "+out.Reason)
 		}
 		if g.retired || g.clean == 0 {

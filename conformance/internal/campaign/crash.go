@@ -18,7 +18,8 @@ func (c *campaign[R]) crashed(ctx context.Context, rounds []*round[R], why strin
 	suspects := append(c.suspects(rounds), earlier...)
 	c.played = nil
 	c.Health.Blamed.Store(true)
-	if c.Health.MarkDead(ctx, why); c.Health.Dead() != "" {
+	c.Health.MarkDead(ctx, why)
+	if c.Health.Dead() != "" {
 		c.recordSuspects(suspects, why)
 		return nil
 	}
@@ -83,7 +84,8 @@ func (c *campaign[R]) awaitCrash(ctx context.Context) {
 func (c *campaign[R]) playEachAlone(ctx context.Context, rounds []*round[R]) (diedAgain bool) {
 	before := c.Health.Restarts()
 	for _, o := range rounds {
-		if o.Until = (time.Time{}); c.Health.Restarts() > before {
+		o.Until = (time.Time{})
+		if c.Health.Restarts() > before {
 			o.Until = o.end
 		}
 		c.play(ctx, o)

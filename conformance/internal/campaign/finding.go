@@ -74,7 +74,8 @@ func (c *campaign[R]) recordFinding(res R, steps json.RawMessage) {
 	for _, f := range out.Findings {
 		c.Reported.add(f.Key)
 	}
-	if c.runner.Record(res); out.suspicious() {
+	c.runner.Record(res)
+	if out.suspicious() {
 		c.Corpus.add(out.ID, steps)
 	}
 }

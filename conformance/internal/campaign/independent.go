@@ -42,7 +42,8 @@ func (c *campaign[R]) playIndependently(ctx context.Context, all []*generator[R]
 		o.res, o.final = res, !ok
 		mu.Lock()
 		defer mu.Unlock()
-		if g.found = c.tally(o); g.found {
+		g.found = c.tally(o)
+		if g.found {
 			release := c.Reported.hold(c.unreported(c.runner.Describe(res)))
 			wg.Go(func() { confirm(*o, release) })
 		}

@@ -15,7 +15,8 @@ func Lines(r io.Reader, read func([]byte) error) error {
 	sc := bufio.NewScanner(UTF8(r))
 	sc.Buffer(make([]byte, 0, 64<<10), maxLine)
 	for sc.Scan() {
-		if line++; len(bytes.TrimSpace(sc.Bytes())) == 0 {
+		line++
+		if len(bytes.TrimSpace(sc.Bytes())) == 0 {
 			continue
 		}
 		if err := read(sc.Bytes()); err != nil {

@@ -89,7 +89,8 @@ func (r *resolver) resolveEntry(entry *ast.MappingValueNode, in reflect.Type) er
 func splitList(t *token.Token) ast.Node {
 	list := ast.Sequence(t, true)
 	for item := range strings.SplitSeq(t.Value, ",") {
-		if item = strings.TrimSpace(item); item != "" {
+		item = strings.TrimSpace(item)
+		if item != "" {
 			list.Values = append(list.Values, ast.String(token.String(item, "", t.Position)))
 		}
 	}

@@ -43,7 +43,8 @@ func (m *Monitor) Answers(ctx context.Context) (alive bool, why string) {
 		return true, ""
 	}
 	for n, scale := range []float64{1, 1, Patience} {
-		if alive, why = m.Ping(ctx, scale, n+1); alive || ctx.Err() != nil {
+		alive, why = m.Ping(ctx, scale, n+1)
+		if alive || ctx.Err() != nil {
 			return true, ""
 		}
 	}
@@ -54,7 +55,8 @@ func (m *Monitor) Answers(ctx context.Context) (alive bool, why string) {
 func (m *Monitor) Survives(ctx context.Context, until time.Time) (alive bool, why string) {
 	for pause := 50 * time.Millisecond; ; pause *= 3 {
 		left := time.Until(until)
-		if alive, why = m.Answers(ctx); !alive || left <= 0 {
+		alive, why = m.Answers(ctx)
+		if !alive || left <= 0 {
 			return alive, why
 		}
 		select {
@@ -103,7 +105,8 @@ func (m *Monitor) Passed() {
 func (m *Monitor) Silent(ctx context.Context) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.silent++; m.silent >= silentLimit && m.dead == "" {
+	m.silent++
+	if m.silent >= silentLimit && m.dead == "" {
 		m.silent = 0
 		m.check(ctx)
 	}

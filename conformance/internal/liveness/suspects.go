@@ -45,7 +45,8 @@ func (s *Suspects) Begin(id string) (end func(Outcome)) {
 	return func(o Outcome) {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		if one.ended = time.Now(); id != "" && o != SentNothing {
+		one.ended = time.Now()
+		if id != "" && o != SentNothing {
 			s.lastEnd = one.ended
 		}
 		if o == Passed && one.began.After(s.alive) {

@@ -19,7 +19,8 @@ var (
 func InHeaders(headers map[string]string) (secrets []string) {
 	for name, value := range headers {
 		scheme, credential, schemed := strings.Cut(value, " ")
-		switch name = strings.ToLower(name); {
+		name = strings.ToLower(name)
+		switch {
 		case harmlessHeader.MatchString(name):
 		case plainAddress.MatchString(value) && !sensitiveHeader.MatchString(name):
 		case name == "cookie":

@@ -109,7 +109,8 @@ func (d *Difference) NoteFeatures(features ...Feature) {
 			present = append(present, f.Text)
 		}
 	}
-	if d.features = strings.Join(present, ", "); present != nil {
+	d.features = strings.Join(present, ", ")
+	if present != nil {
 		d.Notes = append(d.Notes, "It has "+d.features+".")
 	}
 }

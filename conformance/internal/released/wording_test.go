@@ -45,6 +45,31 @@ func TestRewordedReasonsAreListed(t *testing.T) {
 	}
 }
 
+// A new wording that is also a part of another text would change that text's fingerprint.
+func TestRewordedReasonsAreUnambiguous(t *testing.T) {
+	texts := map[string]bool{}
+	for _, dir := range []string{"substratetest", "databustest", "eventbustest", "ssetest", "stomptest", "deliverytest"} {
+		for _, n := range nodes(t, filepath.Join("../..", dir)) {
+			if file, ok := n.(*ast.File); ok {
+				addStrings(texts, file)
+			}
+		}
+	}
+	for _, c := range reworded.Changes {
+		if c.Now == "" {
+			continue
+		}
+		if !texts[c.Now] || reworded.Original(c.Now) != c.Released {
+			t.Errorf("%q is not in the source, or does not lead back to %q", c.Now, c.Released)
+		}
+		for text := range texts {
+			if text != c.Now && strings.Contains(text, c.Now) {
+				t.Errorf("%q is a part of %q", c.Now, text)
+			}
+		}
+	}
+}
+
 // nodes returns the syntax of all source below a folder, without tests.
 func nodes(t *testing.T, root string) (all []ast.Node) {
 	t.Helper()

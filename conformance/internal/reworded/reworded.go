@@ -2,7 +2,10 @@
 // so a check whose reason differs from the released one is listed here. make compat names the reasons that are missing.
 package reworded
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // A Change is a reason, or a constant part of one, as it was released and as it reads now.
 type Change struct {
@@ -11,7 +14,9 @@ type Change struct {
 }
 
 // Changes are all of them.
-var Changes = []Change{
+var Changes = slices.Concat(removed, substrate, databus)
+
+var removed = []Change{
 	{Released: "three messages arrive before the "},
 	{Released: "five messages arrive before the first ACK"},
 	{Released: "DISCONNECT is answered"},

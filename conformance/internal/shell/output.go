@@ -22,7 +22,8 @@ var errorPattern = regexp.MustCompile(`^(panic:|fatal error:|thread .* panicked|
 func lines(p *child.Process) (all []string, message int) {
 	message = -1
 	for line := range strings.Lines(p.Tail(searchedOutput)) {
-		if line = strings.TrimRight(line, " \t\r\n"); line == "" {
+		line = strings.TrimRight(line, " \t\r\n")
+		if line == "" {
 			continue
 		}
 		if errorPattern.MatchString(line) {

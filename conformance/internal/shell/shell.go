@@ -68,7 +68,8 @@ func splitCommand(line string) ([]string, error) {
 				part, rest = "'", line[2:]
 			case part == "'" || part == `"`:
 				var closed bool
-				if part, rest, closed = strings.Cut(rest, part); !closed {
+				part, rest, closed = strings.Cut(rest, part)
+				if !closed {
 					return nil, errors.New("a quote in the command is not closed")
 				}
 			}

@@ -22,13 +22,15 @@ func Minimise[V any](v V, deadline time.Time, shows func(V) bool) V {
 		skip, smaller = 0, from > 0
 		for candidate := range reductions(tree) {
 			var next V
-			if at++; at < from || !decode(encode(candidate), &next) || tried[encode(next)] {
+			at++
+			if at < from || !decode(encode(candidate), &next) || tried[encode(next)] {
 				continue
 			}
 			if time.Now().After(deadline) {
 				return v
 			}
-			if tried[encode(next)] = true; shows(next) {
+			tried[encode(next)] = true
+			if shows(next) {
 				v, skip, smaller = next, at, true
 				break
 			}
@@ -107,11 +109,13 @@ func reduceArray(array []any, yield func(any) bool) {
 func reduceObject(object map[string]any, yield func(any) bool) {
 	for _, key := range slices.Sorted(maps.Keys(object)) {
 		changed := maps.Clone(object)
-		if delete(changed, key); !yield(changed) {
+		delete(changed, key)
+		if !yield(changed) {
 			return
 		}
 		for less := range reductions(object[key]) {
-			if changed[key] = less; !yield(changed) {
+			changed[key] = less
+			if !yield(changed) {
 				return
 			}
 		}

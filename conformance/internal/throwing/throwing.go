@@ -23,7 +23,8 @@ func At(inner adapter.Adapter, when func(requests []Request) bool) adapter.Adapt
 			}
 			delete(members, "n")
 			delete(members, "op")
-			if requests = append(requests, Request{request.Op, members}); when(requests) {
+			requests = append(requests, Request{request.Op, members})
+			if when(requests) {
 				return nil, &adapter.TargetError{Name: "Error", Message: "thrown by the test"}
 			}
 			var reply json.RawMessage

@@ -16,7 +16,8 @@ type endless struct {
 func (e *endless) Read(p []byte) (int, error) {
 	select {
 	case <-e.closed:
-		if e.after--; e.after < 0 {
+		e.after--
+		if e.after < 0 {
 			return 0, io.ErrClosedPipe
 		}
 	default:

@@ -39,7 +39,8 @@ func TestFuzzingFindsDecodingBugs(t *testing.T) {
 			}
 		})
 	}
-	if t.Logf("%d of %d found", found, tried); found*100 < tried*80 {
+	t.Logf("%d of %d found", found, tried)
+	if found*100 < tried*80 {
 		t.Error("less than 80 % were found")
 	}
 }

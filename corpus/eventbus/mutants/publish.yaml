@@ -54,13 +54,13 @@
 - name: publish-panics-at-what-has-no-text
   file: impl/eventbus/publish.go
   find: |-
-    if known = err == nil; known {
-    			size
+    if known {
+    			size = e.sizeButID()
   replace: |-
-    if known = err == nil; !known {
+    if !known {
     			panic(err)
     		} else {
-    			size
+    			size = e.sizeButID()
   breaks: [EVENTBUS-PUBLISH-003]
 
 - name: publish-replaces-timestamp-0

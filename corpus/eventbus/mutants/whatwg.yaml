@@ -306,29 +306,20 @@
     if c < '0' || c > '9' {
     			return
     		}
-    		if ms
   replace: |-
     if c < '0' || c > '9' {
     			break
     		}
-    		if ms
   breaks: [EVENTBUS-WHATWG-024]
 
 - name: whatwg-retry-may-have-a-sign
   file: impl/eventbus/sse/parser.go
-  find: |-
-    if c < '0' || c > '9' {
-    			return
-    		}
-    		if ms
+  find: 'if c < ''0'' || c > ''9'' {'
   replace: |-
     if c == '+' || c == '-' {
     			continue
     		}
     		if c < '0' || c > '9' {
-    			return
-    		}
-    		if ms
   breaks: [EVENTBUS-WHATWG-024]
 
 - name: whatwg-retry-may-end-in-spaces

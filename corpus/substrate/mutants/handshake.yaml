@@ -110,8 +110,8 @@
 
 - name: budget-of-one-message
   file: impl/substrate/handshake/machine.go
-  find: 'if m.octets += len(b); m.octets > MaxOctets {'
-  replace: 'if m.octets = len(b); m.octets > MaxOctets {'
+  find: 'm.octets += len(b)'
+  replace: 'm.octets = len(b)'
   breaks: [SUBSTRATE-HANDSHAKE-008]
 
 - name: peer-with-a-slash

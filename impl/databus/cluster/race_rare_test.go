@@ -144,7 +144,8 @@ func TestRace015(t *testing.T) {
 		w.advance(50, false)
 		w.routed("x", c.route)
 		w.owned("x", "b", "c")
-		if w.healed("x"); t.Failed() {
+		w.healed("x")
+		if t.Failed() {
 			t.Fatal(name)
 		}
 	}

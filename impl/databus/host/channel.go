@@ -109,7 +109,8 @@ func (c *channel) scanPeers() {
 	if err != nil {
 		return
 	}
-	if c.changed = info.ModTime(); time.Since(c.changed) < settled {
+	c.changed = info.ModTime()
+	if time.Since(c.changed) < settled {
 		c.changed = time.Time{}
 	}
 	for _, name := range names {

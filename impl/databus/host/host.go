@@ -114,7 +114,8 @@ func (h *Host) New(c databus.Config) (*databus.Bus, error) {
 		return nil, err
 	}
 	h.mu.Lock()
-	if closed = h.closed; !closed {
+	closed = h.closed
+	if !closed {
 		h.buses = append(h.buses, b)
 	}
 	h.mu.Unlock()

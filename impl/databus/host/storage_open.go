@@ -51,7 +51,8 @@ func (s *storage) opening(err error) error {
 			_ = f.Close()
 			_ = os.Remove(f.Name())
 		}
-		if e.Kind = ErrIO; errors.Is(cause, fs.ErrPermission) || errors.Is(cause, syscall.EROFS) {
+		e.Kind = ErrIO
+		if errors.Is(cause, fs.ErrPermission) || errors.Is(cause, syscall.EROFS) {
 			e.Kind = ErrReadOnly
 		}
 	}

@@ -67,7 +67,8 @@ func endOfText[T ~string | ~[]byte](in T, at int) int {
 		case c < ' ':
 			return -1
 		case c == '\\':
-			if at = endOfEscape(in, at+1) - 1; at < 0 {
+			at = endOfEscape(in, at+1) - 1
+			if at < 0 {
 				return -1
 			}
 		}
@@ -108,11 +109,13 @@ func endOfNumber[T ~string | ~[]byte](in T, at int) int {
 		at++
 	}
 	whole := at
-	if at = endOfDigits(in, at); at < 0 || in[whole] == '0' && at > whole+1 {
+	at = endOfDigits(in, at)
+	if at < 0 || in[whole] == '0' && at > whole+1 {
 		return -1
 	}
 	if at < len(in) && in[at] == '.' {
-		if at = endOfDigits(in, at+1); at < 0 {
+		at = endOfDigits(in, at+1)
+		if at < 0 {
 			return -1
 		}
 	}

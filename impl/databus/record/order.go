@@ -36,12 +36,14 @@ func compareASCII(a, b string) (int, bool) {
 	for i := range max(len(a), len(b)) {
 		x, y := -1, -1
 		if i < len(a) {
-			if x = strings.IndexByte(ascii, a[i]); x < 0 {
+			x = strings.IndexByte(ascii, a[i])
+			if x < 0 {
 				return 0, false
 			}
 		}
 		if i < len(b) {
-			if y = strings.IndexByte(ascii, b[i]); y < 0 {
+			y = strings.IndexByte(ascii, b[i])
+			if y < 0 {
 				return 0, false
 			}
 		}

@@ -24,7 +24,8 @@ func EncodePublication(p Publication) (json.RawMessage, error) {
 	plainly.ok = len(p.Data) > 0
 	plainly.buf.Grow(32 + len(p.Topic) + len(p.Data))
 	plainly.text(`{"topic":"`, p.Topic, 0, MaxTopic)
-	if plainly.raw(`,"data":`, p.Data); plainly.ok {
+	plainly.raw(`,"data":`, p.Data)
+	if plainly.ok {
 		plainly.buf.WriteByte('}')
 		return plainly.buf.Bytes(), nil
 	}

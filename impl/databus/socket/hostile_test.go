@@ -240,7 +240,8 @@ func TestHostileServers(t *testing.T) {
 			ctx, cancel := context.WithCancel(t.Context())
 			url := listens(t, acts(ctx, c.does))
 			l := made(t, url, func(c *Config) {
-				if c.KeepAlive = 20 * time.Millisecond; name == "dead" {
+				c.KeepAlive = 20 * time.Millisecond
+				if name == "dead" {
 					c.Timeout = 100 * time.Millisecond
 				}
 			})

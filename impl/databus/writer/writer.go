@@ -209,7 +209,8 @@ func (w *Writer) Flush() bool {
 	for len(w.queue) > 0 {
 		e := w.queue[0]
 		if !w.overtaken(e) && w.apply(e) != nil {
-			if e.tries++; w.cfg.DropAfter == 0 || e.tries < w.cfg.DropAfter {
+			e.tries++
+			if w.cfg.DropAfter == 0 || e.tries < w.cfg.DropAfter {
 				w.postpone()
 				return false
 			}

@@ -78,7 +78,8 @@ func FuzzPublish(f *testing.F) {
 			if e.ID == 0 {
 				continue
 			}
-			if events++; e.ID != int64(events) || events <= len(want) && e.Type == "session_closed" && want[events-1].Type != "session_closed" && want[events-1].Type != "" {
+			events++
+			if e.ID != int64(events) || events <= len(want) && e.Type == "session_closed" && want[events-1].Type != "session_closed" && want[events-1].Type != "" {
 				t.Fatalf("event %d is %d %q, posted %q", events, e.ID, e.Type, body)
 			}
 		}

@@ -94,7 +94,8 @@ func (r *reader) run(ctx context.Context, gate *sync.RWMutex) {
 	for {
 		e, err := r.take(ctx, gate)
 		r.mu.Lock()
-		if r.done = err != nil; !r.done {
+		r.done = err != nil
+		if !r.done {
 			r.taken++
 			r.last = e.Type
 		}

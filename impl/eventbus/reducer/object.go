@@ -14,7 +14,8 @@ type object map[string]json.RawMessage
 
 // asObject returns raw as an object, or false if it is something else.
 func asObject(raw json.RawMessage) (object, bool) {
-	if raw = bytes.TrimSpace(raw); len(raw) == 0 || raw[0] != '{' {
+	raw = bytes.TrimSpace(raw)
+	if len(raw) == 0 || raw[0] != '{' {
 		return nil, false
 	}
 	var o object

@@ -109,7 +109,8 @@ func BenchmarkReplayOverHTTP(b *testing.B) {
 			if err != nil {
 				b.Fatal(err)
 			}
-			if n++; n >= b.N || e.Type == "replay_complete" {
+			n++
+			if n >= b.N || e.Type == "replay_complete" {
 				break
 			}
 		}

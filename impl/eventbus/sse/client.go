@@ -205,7 +205,8 @@ func (c *Client) read(ctx context.Context, bus bool, on func(Message) bool) erro
 			return err
 		}
 		// EVENTBUS-WHATWG-025, EVENTBUS-WHATWG-026, EVENTBUS-WHATWG-029
-		if failures++; some {
+		failures++
+		if some {
 			failures = 0
 		}
 		if limit := c.cfg.MaxFailures; limit > 0 && failures >= limit {

@@ -86,7 +86,8 @@ func take(t *testing.T, c *sse.Client, n int) (ids []string) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if ids = append(ids, fmt.Sprintf("%s %d", e.Type, e.ID)); len(ids) == n {
+		ids = append(ids, fmt.Sprintf("%s %d", e.Type, e.ID))
+		if len(ids) == n {
 			break
 		}
 	}
@@ -210,7 +211,8 @@ func TestRetryAndBackoff(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if got = append(got, string(m.Data)); len(got) == 3 {
+			got = append(got, string(m.Data))
+			if len(got) == 3 {
 				break
 			}
 		}
@@ -231,7 +233,8 @@ func TestJitterLengthensWaits(t *testing.T) {
 	asked := bubble(t, s, sse.ClientConfig{Retry: 4 * time.Second, Jitter: func() float64 { return 0.5 }}, func(t *testing.T, c *sse.Client) {
 		n := 0
 		for range c.Messages(t.Context()) {
-			if n++; n == 2 {
+			n++
+			if n == 2 {
 				break
 			}
 		}
@@ -321,7 +324,8 @@ func TestMessagesResume(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if got = append(got, m.ID+":"+m.Type+":"+string(m.Data)); len(got) == 4 {
+			got = append(got, m.ID+":"+m.Type+":"+string(m.Data))
+			if len(got) == 4 {
 				break
 			}
 		}
@@ -670,7 +674,8 @@ func TestNothingIsLostOverCuts(t *testing.T) {
 				if e.ID != next {
 					t.Fatalf("%v: event %d, want %d", d, e.ID, next)
 				}
-				if next++; next > 200 {
+				next++
+				if next > 200 {
 					break
 				}
 			}

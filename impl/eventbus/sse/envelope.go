@@ -140,7 +140,8 @@ func members(raw []byte, f func(key, value []byte)) bool {
 		i = space(raw, space(raw, end)+1)
 		end = skip(raw, i)
 		f(key, raw[i:end:end])
-		if i = space(raw, end); raw[i] == ',' {
+		i = space(raw, end)
+		if raw[i] == ',' {
 			i = space(raw, i+1)
 		}
 	}
@@ -174,7 +175,8 @@ func skip(raw []byte, i int) int {
 			if depth == 0 {
 				return i
 			}
-			if depth--; depth == 0 {
+			depth--
+			if depth == 0 {
 				return i + 1
 			}
 		case ',', ':', ' ', '\t', '\n', '\r':

@@ -203,7 +203,8 @@ func TestEpoch(t *testing.T) {
 			answer := site.get(t.Context(), "", headers...)
 			want, lines := c.want, c.logged
 			if d == eventbus.Seed {
-				if lines = 0; c.cursor != "" {
+				lines = 0
+				if c.cursor != "" {
 					want = "3 replay_complete"
 				}
 			}

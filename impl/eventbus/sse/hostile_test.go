@@ -102,7 +102,8 @@ func TestEndlessEvent(t *testing.T) {
 			w.Header().Set("Content-Type", "text/event-stream")
 			for r.Context().Err() == nil {
 				n, err := io.WriteString(w, "data: never a blank line\n")
-				if sent.Add(int64(n)); err != nil {
+				sent.Add(int64(n))
+				if err != nil {
 					return
 				}
 			}

@@ -139,9 +139,11 @@ func (p *Parser) nextLine() ([]byte, bool) {
 	p.cr = p.chunk[end] == '\r'
 	p.at = end + 1
 	line := part
-	if p.lies = len(p.line) == 0; !p.lies {
+	p.lies = len(p.line) == 0
+	if !p.lies {
 		line = append(p.line, part...)
-		if p.line = line[:0]; cap(line) > keep {
+		p.line = line[:0]
+		if cap(line) > keep {
 			p.line = nil
 		}
 	}
@@ -203,7 +205,8 @@ func (p *Parser) field(line []byte) {
 	if line[0] == ':' {
 		return
 	}
-	if p.block += len(line) + 1; p.block > p.limits.MaxEvent {
+	p.block += len(line) + 1
+	if p.block > p.limits.MaxEvent {
 		p.fail(&LimitError{What: "event", Limit: int64(p.limits.MaxEvent), Offset: p.offset + int64(p.at) - 1})
 		return
 	}
@@ -326,7 +329,8 @@ func (p *Parser) setRetry(value []byte) {
 		if c < '0' || c > '9' {
 			return
 		}
-		if ms = ms*10 + int64(c-'0'); ms > most {
+		ms = ms*10 + int64(c-'0')
+		if ms > most {
 			ms = most
 		}
 	}

@@ -91,7 +91,8 @@ func decode(b []byte) string {
 		}
 		low, high = 0x80, 0xbf
 		point = point<<6 | rune(c&0x3f)
-		if need--; need == 0 {
+		need--
+		if need == 0 {
 			out.WriteRune(point)
 		}
 	}

@@ -193,7 +193,8 @@ func (s *stream) flush() error {
 		_ = s.control.SetWriteDeadline(time.Now().Add(t))
 	}
 	_, err := s.w.Write(s.buf)
-	if s.buf = s.buf[:0]; cap(s.buf) > keep {
+	s.buf = s.buf[:0]
+	if cap(s.buf) > keep {
 		s.buf = nil
 	}
 	if err == nil {

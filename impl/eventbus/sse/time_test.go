@@ -41,7 +41,8 @@ func listen(ctx context.Context, s *site, query string, d time.Duration) []beat 
 			}
 			return all
 		}
-		if block.WriteString(line); line == "\n" {
+		block.WriteString(line)
+		if line == "\n" {
 			all = append(all, beat{time.Since(start), strings.TrimSpace(block.String())})
 			block.Reset()
 		}
@@ -327,7 +328,8 @@ func TestSlowLoopIsNoSilence(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if count++; count == 1 {
+			count++
+			if count == 1 {
 				time.Sleep(30 * time.Second)
 			}
 		}

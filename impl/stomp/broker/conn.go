@@ -190,7 +190,8 @@ func boundary(chunk []byte) int {
 	if n > 0 {
 		return n
 	}
-	if n = bytes.IndexByte(chunk, 0); n < 0 {
+	n = bytes.IndexByte(chunk, 0)
+	if n < 0 {
 		return len(chunk)
 	}
 	return n + 1

@@ -231,7 +231,8 @@ func TestLingeringIsBounded(t *testing.T) {
 				start, sent := time.Now(), 0
 				for chatty {
 					n, err := ours.Write(make([]byte, 10))
-					if sent += n; err != nil {
+					sent += n
+					if err != nil {
 						break
 					}
 				}
@@ -264,7 +265,8 @@ func TestRefusalLingers(t *testing.T) {
 			start, sent := time.Now(), 0
 			for chatty {
 				n, err := ours.Write(make([]byte, 10))
-				if sent += n; err != nil {
+				sent += n
+				if err != nil {
 					break
 				}
 			}

@@ -108,7 +108,8 @@ func (c *conn) drain() error {
 	b.mu.Lock()
 	for {
 		rest := c.left
-		if c.left = nil; rest == nil {
+		c.left = nil
+		if rest == nil {
 			if !c.take() {
 				b.unlock(c)
 				return nil

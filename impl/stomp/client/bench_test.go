@@ -262,7 +262,8 @@ func BenchmarkDeliver(b *testing.B) {
 		if err != nil {
 			b.Fatal(err)
 		}
-		if n++; n == b.N {
+		n++
+		if n == b.N {
 			break
 		}
 	}

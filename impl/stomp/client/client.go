@@ -193,7 +193,8 @@ func (c *Client) over() bool { return c.err != nil || c.broken != nil }
 func (c *Client) closed(op string) error {
 	// STOMP-CLIENT-010, STOMP-ERROR-010
 	e := misuse(op, "closed", "")
-	if e.Cause = c.err; e.Cause == nil {
+	e.Cause = c.err
+	if e.Cause == nil {
 		e.Cause = c.broken
 	}
 	return e

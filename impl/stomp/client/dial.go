@@ -145,7 +145,8 @@ func (a address) dial(ctx context.Context, cfg *Config) (transport, error) {
 	}
 	var secure *tls.Config
 	if a.secure() {
-		if secure = cfg.TLS.Clone(); secure == nil {
+		secure = cfg.TLS.Clone()
+		if secure == nil {
 			secure = new(tls.Config)
 		}
 		if secure.ServerName == "" {

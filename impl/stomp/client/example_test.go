@@ -120,7 +120,8 @@ func Example_workQueue() {
 			if err := tx.Commit(ctx); err != nil {
 				return err
 			}
-			if done++; done == 5 {
+			done++
+			if done == 5 {
 				break
 			}
 		}

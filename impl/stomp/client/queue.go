@@ -62,7 +62,8 @@ func (q *queue) remove(n *node) {
 	q.n--
 	q.size -= n.size
 	if id, ok := ReceiptID(n.event); ok {
-		if q.receipts[id]--; q.receipts[id] == 0 {
+		q.receipts[id]--
+		if q.receipts[id] == 0 {
 			delete(q.receipts, id)
 		}
 	}

@@ -240,7 +240,8 @@ func TestNextEndsWithItsContext(t *testing.T) {
 		}
 		n := 0
 		for _, err := range s.Messages(short) {
-			if n++; !errors.Is(err, context.DeadlineExceeded) {
+			n++
+			if !errors.Is(err, context.DeadlineExceeded) {
 				t.Error(err)
 			}
 		}

@@ -58,7 +58,8 @@ func (s *stream) write(batch []byte, _ []int, within time.Duration, done func(in
 			if err != nil {
 				return err
 			}
-			if n += m; n < len(p) {
+			n += m
+			if n < len(p) {
 				return io.ErrShortWrite
 			}
 		}

@@ -117,7 +117,8 @@ func (c *Client) push(direct bool) {
 
 // take returns what is to be written next. The caller holds the lock.
 func (c *Client) take() (batch []byte, ends []int) {
-	if batch = c.rest; batch != nil {
+	batch = c.rest
+	if batch != nil {
 		c.rest = nil
 		return batch, nil
 	}

@@ -17,9 +17,11 @@ func (d *Decoder) commandLine(chunk []byte, i int) int {
 	line, at, next := []byte(nil), d.offset+int64(i), i+lf+1
 	if lf >= 0 && lf <= d.limits.Line && len(d.line) == 0 {
 		line = chunk[i : i+lf]
-	} else if line, _, seen, next = d.spanLine(chunk, i, lf, colon, seen); line == nil {
-		return next
 	} else {
+		line, _, seen, next = d.spanLine(chunk, i, lf, colon, seen)
+		if line == nil {
+			return next
+		}
 		at = d.lineAt
 		d.line = d.line[:0]
 	}

@@ -143,7 +143,8 @@ func (d *Decoder) Feed(chunk []byte) ([]Event, error) {
 			return nil, d.fault
 		}
 	}
-	if d.carried = d.phase != inCommand; d.carried && d.borrow {
+	d.carried = d.phase != inCommand
+	if d.carried && d.borrow {
 		if b := &d.banks[d.cur]; len(b.headers.block)-d.h0 > d.detached {
 			d.detach(b)
 		}

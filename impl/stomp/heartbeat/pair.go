@@ -52,7 +52,8 @@ func interval(s string) (ms int64, reason string) {
 			return 0, "is not all decimal digits"
 		}
 		// Checked at every digit, so that no length of input overflows.
-		if ms = ms*10 + int64(s[i]-'0'); ms > MaxInterval {
+		ms = ms*10 + int64(s[i]-'0')
+		if ms > MaxInterval {
 			return 0, "is over " + strconv.Itoa(MaxInterval)
 		}
 	}

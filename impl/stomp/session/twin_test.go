@@ -252,7 +252,8 @@ func (w *twin) take(f *frame.Frame) string {
 		}
 		d := twinDelivery{sub: sub.id, ack: sub.ack, id: get("message-id")}
 		if w.v == frame.V12 {
-			if d.id = get("ack"); d.id == "" {
+			d.id = get("ack")
+			if d.id == "" {
 				return "message-ack"
 			}
 		}

@@ -60,7 +60,8 @@ func (e *Engine) unbuffer(o *object, n int) {
 		s.gapBytes -= len(x.f.Body)
 		e.gapBytes -= len(x.f.Body)
 	}
-	if s.gap = s.gap[n:]; len(s.gap) == 0 {
+	s.gap = s.gap[n:]
+	if len(s.gap) == 0 {
 		s.gap = nil
 	}
 }

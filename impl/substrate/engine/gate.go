@@ -51,7 +51,8 @@ func ask(m Interceptor, c *OpContext) (d Denial) {
 			d = Deny(wire.Unauthorized)
 		}
 	}()
-	if d = m(c); d != (Denial{}) && !wire.ValidCode(d.Code) {
+	d = m(c)
+	if d != (Denial{}) && !wire.ValidCode(d.Code) {
 		return Deny(wire.Unauthorized)
 	}
 	return d

@@ -90,7 +90,8 @@ func (e *Engine) done(o *object) {
 		s.feed.handled = x.Seq
 	}
 	s.in.handed = false
-	if s.in.queue = s.in.queue[1:]; len(s.in.queue) == 0 {
+	s.in.queue = s.in.queue[1:]
+	if len(s.in.queue) == 0 {
 		s.in.queue = nil
 	}
 	e.deliverNext(o)

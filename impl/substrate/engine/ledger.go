@@ -35,7 +35,8 @@ func (e *Engine) committed(key store.Key) (store.Entry, bool, error) {
 	}
 	for ok && err == nil {
 		var n int
-		if n, err = e.expireStore(); n == 0 {
+		n, err = e.expireStore()
+		if n == 0 {
 			break
 		}
 		_, ok, err = e.cfg.Store.Committed(e.cfg.Remote, key)

@@ -157,7 +157,8 @@ func (e *Engine) forget(o *object) {
 
 func (e *Engine) popChain(s *state) {
 	s.chain.token, s.chain.started = 0, time.Time{}
-	if s.chain.ops = s.chain.ops[1:]; len(s.chain.ops) == 0 {
+	s.chain.ops = s.chain.ops[1:]
+	if len(s.chain.ops) == 0 {
 		s.chain.ops = nil
 	}
 }

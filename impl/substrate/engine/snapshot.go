@@ -91,7 +91,8 @@ func (e *Engine) snapshotOf(o *object) *ObjectSnapshot {
 	}
 	if known := (&object{state: o.state}); e.record(o) == nil {
 		// An expired record counts as absent.
-		if known.rec = nil; known.blank() {
+		known.rec = nil
+		if known.blank() {
 			return nil
 		}
 	}

@@ -128,7 +128,8 @@ func TestHelloFields(t *testing.T) {
 						return m.octets
 					}
 					return edit(t, m.octets, func(m map[string]any) {
-						if slotsOf(m)[slot] = value; value == nil {
+						slotsOf(m)[slot] = value
+						if value == nil {
 							delete(slotsOf(m), slot)
 						}
 					})

@@ -113,7 +113,8 @@ func (m *machine) receive(now time.Time, b []byte, stage func([]byte) (Step, *Fa
 
 func (m *machine) judge(b []byte, stage func([]byte) (Step, *Failure)) (Step, *Failure) {
 	// SUBSTRATE-HANDSHAKE-008
-	if m.octets += len(b); m.octets > MaxOctets {
+	m.octets += len(b)
+	if m.octets > MaxOctets {
 		return Step{}, &Failure{
 			CloseCode: CloseTimeout, Reason: fmt.Sprintf("%d octets before ready (limit %d)", m.octets, MaxOctets),
 			Law: "SUBSTRATE-HANDSHAKE-008",
@@ -132,7 +133,8 @@ func (m *machine) recordPeer(peer string, epoch []byte, t Tuple, helloDialer, he
 	m.th = transcript(helloDialer, helloListener, &m.tuple)
 	if auth, real := m.config.Auth.(hmacAuth); real {
 		// SUBSTRATE-AUTH-008
-		if m.record, m.known = auth.keys(peer); !m.known {
+		m.record, m.known = auth.keys(peer)
+		if !m.known {
 			m.record = Record{Key: m.decoy}
 		}
 	}

@@ -210,7 +210,8 @@ func TestFailedSyncIsTakenBack(t *testing.T) { // SUBSTRATE-JOURNAL-002
 	full := errors.New("no space left")
 	failing := 0
 	j := open(t, path, Options{Sync: func(f *os.File) error {
-		if failing--; failing >= 0 {
+		failing--
+		if failing >= 0 {
 			return full
 		}
 		return f.Sync()

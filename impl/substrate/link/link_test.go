@@ -306,7 +306,8 @@ func TestDialerWaits(t *testing.T) { // SUBSTRATE-RECONNECT-007
 		enough := errors.New("enough")
 		attempts := 0
 		d.Failed = func(err error, wait time.Duration) {
-			if attempts++; attempts == 10 {
+			attempts++
+			if attempts == 10 {
 				cancel(enough)
 			}
 		}
@@ -335,7 +336,8 @@ func TestDialerBeginsAnewAfterTenSecondsOfReady(t *testing.T) { // SUBSTRATE-REC
 			ctx, cancel := context.WithCancel(t.Context())
 			ready := 0
 			_ = d.Run(ctx, func(context.Context, *Conn) {
-				if ready++; ready == 2 {
+				ready++
+				if ready == 2 {
 					cancel()
 					return
 				}

@@ -168,7 +168,8 @@ func (p *peer) drop(n uint64) {
 		}
 	}
 	p.inboxes[in.Obj] = list
-	if p.depths[in.Obj]--; p.depths[in.Obj] == 0 {
+	p.depths[in.Obj]--
+	if p.depths[in.Obj] == 0 {
 		delete(p.depths, in.Obj)
 		delete(p.inboxes, in.Obj)
 	}

@@ -140,7 +140,8 @@ func (w *walk) envelope() (layout, *Error) {
 		field := fieldOf(key)
 		if field == 0 {
 			// SUBSTRATE-WIRE-005
-			if unknown++; unknown > MaxUnknown {
+			unknown++
+			if unknown > MaxUnknown {
 				return l, &Error{Rule: TooManyUnknown, Offset: at, Limit: MaxUnknown, Found: unknown}
 			}
 		}

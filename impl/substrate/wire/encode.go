@@ -28,7 +28,8 @@ func Append(dst []byte, f *Frame) ([]byte, error) {
 	out = appendHead(out, majorMap, uint64(bits.OnesCount16(uint16(f.Has&AllFields))))
 	for i := range fieldRows {
 		var rule Rule
-		if out, rule = f.appendField(out, 1<<i); rule != 0 {
+		out, rule = f.appendField(out, 1<<i)
+		if rule != 0 {
 			return dst, &Error{Rule: rule, Offset: -1, Field: 1 << i}
 		}
 	}

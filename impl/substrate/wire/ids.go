@@ -56,7 +56,8 @@ func (s *IDs) draw(ms uint64) {
 // count increments the random part of the last id. It reports false on overflow.
 func (s *IDs) count() bool {
 	for i := 15; i >= 6; i-- {
-		if s.last[i]++; s.last[i] != 0 {
+		s.last[i]++
+		if s.last[i] != 0 {
 			return true
 		}
 	}

@@ -67,7 +67,8 @@ func (d Diff) compareCases(ctx context.Context, out *report.Comparison) ([]strin
 				return nil, fmt.Errorf("%s no longer works as it did at first: %s", res.Header.Name, res.Cases[at].Reason)
 			}
 			runs[i], *names[i] = append(runs[i], res), res.Header.Name
-			if out.Differences, out.Cases = report.Diff(runs[0], runs[1]); res.Footer.Stopped != "" {
+			out.Differences, out.Cases = report.Diff(runs[0], runs[1])
+			if res.Footer.Stopped != "" {
 				return nil, fmt.Errorf("%s: %s", res.Header.Name, res.Footer.Stopped)
 			}
 			if n > 0 && len(out.Differences) == 0 {
@@ -96,7 +97,8 @@ func (d Diff) compareSessions(ctx context.Context, out *report.Comparison) error
 		difference.Replay, unwritten = d.SaveReplay(d.Sessions.Version, i+1, session)
 		out.Differences, err = append(out.Differences, difference), cmp.Or(err, unwritten)
 	}
-	if out.Sessions = compared; err == nil && compared == 0 {
+	out.Sessions = compared
+	if err == nil && compared == 0 {
 		return errors.New("no generated session could be played on both brokers")
 	}
 	return err
@@ -112,7 +114,8 @@ func Replay(ctx context.Context, configs [2]conformance.Config, version string, 
 	for _, d := range found {
 		out.Differences = append(out.Differences, sessionDifference(version, d))
 	}
-	if out.Sessions = compared; err != nil {
+	out.Sessions = compared
+	if err != nil {
 		out.Stopped = err.Error()
 	}
 	return out

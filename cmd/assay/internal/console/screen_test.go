@@ -59,7 +59,8 @@ func played(text string) []string {
 			continue
 		}
 		r := []rune(text)[0]
-		if text = text[len(string(r)):]; r == '\n' {
+		text = text[len(string(r)):]
+		if r == '\n' {
 			rows = append(rows, "")
 		} else {
 			rows[len(rows)-1] += string(r)

@@ -37,7 +37,8 @@ func (c *Test) findBaselines() error {
 
 // loadBaseline returns the baseline of a run with that name and profile, and the name of the baseline.
 func (c *Test) loadBaseline(name string, p conformance.Profile) (b *conformance.Baseline, own string, err error) {
-	if own = name; p.Baseline != "" && name == p.Name {
+	own = name
+	if p.Baseline != "" && name == p.Name {
 		// Set-ups of one broker that differ only in their login share a baseline.
 		own = strings.TrimSuffix(filepath.Base(p.Baseline), ".yaml")
 	}

@@ -121,7 +121,8 @@ func (p *Page) write(key string, value *string) error {
 	}
 	if h := p.Bridge.hooks.Write; h != nil {
 		var done bool
-		if value, done = h(p, key, value); !done {
+		value, done = h(p, key, value)
+		if !done {
 			return nil
 		}
 	}

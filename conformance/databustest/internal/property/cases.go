@@ -172,7 +172,8 @@ func (u *run) Play(m Move) *conformance.Break {
 func (u *run) page(x *tabState, m Move) {
 	switch m.Op {
 	case moveHide:
-		if x.away = !x.away; x.away {
+		x.away = !x.away
+		if x.away {
 			u.saw(x.PageHide())
 		} else {
 			u.saw(x.PageShow())
@@ -181,7 +182,8 @@ func (u *run) page(x *tabState, m Move) {
 		x.hidden = !x.hidden
 		u.saw(x.Visibility(map[bool]string{true: "hidden", false: "visible"}[x.hidden]))
 	case MoveFreeze:
-		if x.asleep = !x.asleep; x.asleep {
+		x.asleep = !x.asleep
+		if x.asleep {
 			u.saw(x.Freeze())
 		} else {
 			u.saw(x.Thaw())

@@ -126,7 +126,8 @@ func rewriting(change func(p *bridge.Page, m map[string]any) map[string]any) fun
 		if json.Unmarshal(message, &m) != nil {
 			return []json.RawMessage{message}
 		}
-		if m = change(p, m); m == nil {
+		m = change(p, m)
+		if m == nil {
 			return nil
 		}
 		text, err := json.Marshal(m)
@@ -148,7 +149,8 @@ func storing(family string, change func(p *bridge.Page, m map[string]any) map[st
 			if json.Unmarshal([]byte(*value), &m) != nil {
 				return value, true
 			}
-			if m = change(p, m); m == nil {
+			m = change(p, m)
+			if m == nil {
 				return nil, false
 			}
 			text, err := json.Marshal(m)

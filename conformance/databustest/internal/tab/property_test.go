@@ -137,7 +137,8 @@ func exploreDeviants() []deviant {
 func callsOthers() bridge.Hooks {
 	return bridge.Hooks{Did: func(_ *bridge.Bridge, ds driver.Effects) (out driver.Effects) {
 		for _, d := range ds {
-			if out = append(out, d); d.Kind == driver.DidDispatch {
+			out = append(out, d)
+			if d.Kind == driver.DidDispatch {
 				other := *d
 				other.Topic = property.TopicName(9)
 				out = append(out, &other)

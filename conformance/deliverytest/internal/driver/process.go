@@ -155,7 +155,8 @@ func (p *Process) readLines() error {
 		if time.Since(since) > floodWindow {
 			since, count, size = time.Now(), 0, 0
 		}
-		if count, size = count+1, size+len(lines.Bytes()); count > floodLines || size > floodBytes {
+		count, size = count+1, size+len(lines.Bytes())
+		if count > floodLines || size > floodBytes {
 			return fmt.Errorf("the driver floods its output: the limit is %d lines or %d MiB in %v", floodLines, floodBytes>>20, floodWindow)
 		}
 		if err := p.handle(lines.Bytes()); err != nil {

@@ -154,7 +154,8 @@ func (r *run) meetCrash(ctx context.Context, step Step) {
 	if !reached(ctx, r.round.up) {
 		return
 	}
-	if r.outcome.Err = r.resume(ctx, c.Process, links); r.outcome.Err == nil {
+	r.outcome.Err = r.resume(ctx, c.Process, links)
+	if r.outcome.Err == nil {
 		r.afterFault(ctx, nil, links...)
 	}
 }

@@ -80,7 +80,8 @@ func (e *evidence) append(r record, data []byte) {
 		i, e.records = len(e.records), append(e.records, r)
 	}
 	last := &e.records[i]
-	if last.size += len(data); !last.hidden {
+	last.size += len(data)
+	if !last.hidden {
 		last.data = append(last.data, data[:min(len(data), maxRecordBytes-len(last.data))]...)
 	}
 }
@@ -169,7 +170,8 @@ func (o *Outcome) Exchange(text string) []conformance.Record {
 	distance := make([]int, len(records))
 	for i, r := range records {
 		// What answers the message may explain its fate.
-		if distance[i] = len(records) + i; len(needle) > 0 && bytes.Contains(r.data, needle) {
+		distance[i] = len(records) + i
+		if len(needle) > 0 && bytes.Contains(r.data, needle) {
 			distance[i] = 1
 		} else if i > 0 {
 			distance[i] = min(distance[i], distance[i-1]+1)
@@ -203,7 +205,8 @@ func (o *Outcome) Exchange(text string) []conformance.Record {
 		if i > next {
 			out = append(out, conformance.Record{Millis: out[len(out)-1].Millis, Dir: "-", Text: fmt.Sprintf("records left out: %d", i-next)})
 		}
-		if next = i + 1; i < len(records) {
+		next = i + 1
+		if i < len(records) {
 			out = append(out, records[i].shown())
 		}
 	}

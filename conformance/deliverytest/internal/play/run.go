@@ -102,7 +102,8 @@ func (r *run) play(ctx context.Context) *Outcome {
 	defer r.close(cancel)
 	defer context.AfterFunc(r.life.ctx, cancel)()
 	err := r.connect(ctx)
-	if r.outcome.Opened = err == nil; err == nil {
+	r.outcome.Opened = err == nil
+	if err == nil {
 		for _, link := range r.links {
 			// The end of a handshake may follow ready. It is no part of the exchange, and a message must not race it.
 			r.await(ctx, r.timing.Quiet, func() bool { return time.Since(link.Status().LastByte) > moment })
@@ -165,7 +166,8 @@ var wellFormed = regexp.MustCompile(`^m[1-9]\d*(-\d{4})x*$`)
 func (r *run) add(kind deliverymodel.Kind, text string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.events++; r.events > r.maxEvents {
+	r.events++
+	if r.events > r.maxEvents {
 		return
 	}
 	if m := wellFormed.FindStringSubmatch(text); kind == deliverymodel.Got && m != nil && m[1] != r.tag && r.wasIssued(m[1]) {
@@ -173,7 +175,8 @@ func (r *run) add(kind deliverymodel.Kind, text string) {
 		return
 	}
 	e := deliverymodel.Event{Kind: kind, Text: text[:min(len(text), 2*maxPadding)]}
-	if r.lastEvent = time.Now(); r.history.Add(e) {
+	r.lastEvent = time.Now()
+	if r.history.Add(e) {
 		r.progress = r.lastEvent
 	}
 	if kind == deliverymodel.Acked || kind == deliverymodel.Failed {

@@ -96,14 +96,16 @@ func (s Schedule) Validate(links []string) error {
 			return fmt.Errorf("it breaks the link %q, and this set-up has only: %s", step.Link, strings.Join(links, ", "))
 		}
 		for f := step.Fault; f != nil; f = f.Then {
-			if faults++; !f.valid() {
+			faults++
+			if !f.valid() {
 				return fmt.Errorf("fault %d is not one that Assay knows", faults)
 			}
 		}
 		if step.Crash == nil {
 			continue
 		}
-		if crashes++; crashes > 1 || step.Fault != nil || !step.Crash.valid() || step.Crash.Offline && step.Link == "" {
+		crashes++
+		if crashes > 1 || step.Fault != nil || !step.Crash.valid() || step.Crash.Offline && step.Link == "" {
 			return errors.New("its crash is not one that Assay knows")
 		}
 		if own := step.Crash.Process; step.Link != "" && step.Link != own && slices.Contains(links, own) {

@@ -141,7 +141,8 @@ func (r *run) connect(ctx context.Context) error {
 		if r.port, r.releasePort, err = r.life.lendPort(); err != nil {
 			return err
 		}
-		if upstream = net.JoinHostPort(loopback, strconv.Itoa(r.port)); r.Listens == Sender {
+		upstream = net.JoinHostPort(loopback, strconv.Itoa(r.port))
+		if r.Listens == Sender {
 			slices.Reverse(roles)
 		}
 	}
@@ -207,7 +208,8 @@ func (r *run) openSide(ctx context.Context, role string, e driver.Endpoint, with
 			return
 		}
 		send, err := library.Sender(ctx, e, r)
-		if opened <- err; err != nil {
+		opened <- err
+		if err != nil {
 			return
 		}
 		for {

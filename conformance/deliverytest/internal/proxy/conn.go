@@ -67,7 +67,8 @@ func (l *Link) accept() {
 		}
 		l.serial++
 		c := &conn{id: l.serial, ends: [2]*net.TCPConn{client.(*net.TCPConn)}}
-		if l.status.Accepted++; l.closed || len(l.conns) >= maxConns {
+		l.status.Accepted++
+		if l.closed || len(l.conns) >= maxConns {
 			reset(c.ends[Up])
 		} else {
 			l.conns = append(l.conns, c)
@@ -103,7 +104,8 @@ func (l *Link) connect(c *conn) bool {
 	for l.held[Up] && !l.refuse && !c.broken {
 		l.changed.Wait()
 	}
-	if c.broken = c.broken || l.refuse; c.broken {
+	c.broken = c.broken || l.refuse
+	if c.broken {
 		return false
 	}
 	l.mu.Unlock()
@@ -112,7 +114,8 @@ func (l *Link) connect(c *conn) bool {
 		l.cfg.Unreachable()
 	}
 	l.mu.Lock()
-	if l.status.Unreachable = err; err != nil {
+	l.status.Unreachable = err
+	if err != nil {
 		c.broken = true
 		return false
 	}
@@ -177,7 +180,8 @@ func (l *Link) admit(c *conn, d Direction, data []byte) (pass int, breaks *Fault
 		}
 		l.status.Passed[d] += pass
 		if pass > 0 && !c.spoke[d] {
-			if c.spoke[d] = true; c.spoke[1-d] {
+			c.spoke[d] = true
+			if c.spoke[1-d] {
 				l.status.Answered++
 				l.status.LastAnswered = time.Now()
 			}

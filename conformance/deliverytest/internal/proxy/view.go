@@ -44,12 +44,14 @@ func (v *view) unmask(data []byte) {
 		if v.payload > 0 {
 			data[i] ^= v.header[len(v.header)-4+v.keyAt%4]
 			v.keyAt++
-			if v.payload--; v.payload == 0 {
+			v.payload--
+			if v.payload == 0 {
 				v.header = v.header[:0]
 			}
 			continue
 		}
-		if v.header = append(v.header, b); len(v.header) < 2 {
+		v.header = append(v.header, b)
+		if len(v.header) < 2 {
 			continue
 		}
 		length, keyFrom := uint64(v.header[1]&0x7f), 2
@@ -68,7 +70,8 @@ func (v *view) unmask(data []byte) {
 				length = length<<8 | uint64(digit)
 			}
 		}
-		if v.payload, v.keyAt = length, 0; length == 0 {
+		v.payload, v.keyAt = length, 0
+		if length == 0 {
 			v.header = v.header[:0]
 		}
 	}

@@ -39,7 +39,8 @@ func (w *sweep) draw(r *rand.Rand) (s play.Schedule) {
 	for range 1 + r.IntN(4) {
 		var step play.Step
 		var padding int
-		if step.Burst, padding = messages(1, 8); r.IntN(5) > 0 {
+		step.Burst, padding = messages(1, 8)
+		if r.IntN(5) > 0 {
 			step.Link = generate.OneOf(r, w.Links()...)
 			next := &step.Fault
 			for first := true; first || r.IntN(3) == 0 && step.Fault.Then == nil; first = false {
@@ -50,7 +51,8 @@ func (w *sweep) draw(r *rand.Rand) (s play.Schedule) {
 					size += r.IntN(500) // the handshake
 				}
 				f.Back, f.At, f.Hold = way == 1, r.IntN(size+1), generate.OneOf(r, "", "", "", "", "request", "reply")
-				if f.During, _ = messages(1, 4); f.Hold == "" && r.IntN(6) == 0 {
+				f.During, _ = messages(1, 4)
+				if f.Hold == "" && r.IntN(6) == 0 {
 					f.OutageMS = r.IntN(w.outageMS())
 				}
 				*next, next = f, &f.Then

@@ -100,7 +100,8 @@ func start(t *conformance.T, library driver.Library) *state {
 	if slices.Contains(given.Crash, play.Broker) && s.Target.Kill == nil {
 		t.Inconclusive("--crash broker needs --start, since Assay kills only what it has started")
 	}
-	if s.Broker, _ = given.BrokerAddress(); s.Broker != "" {
+	s.Broker, _ = given.BrokerAddress()
+	if s.Broker != "" {
 		if err := s.DialBroker(); err != nil {
 			t.Inconclusive("the broker at %s cannot be reached; does it run? (%v)", s.Broker, err)
 		}

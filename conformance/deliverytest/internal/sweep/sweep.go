@@ -50,7 +50,8 @@ func (w *sweep) options(s play.Schedule) play.Options {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	// A duplicate that waits for a timer needs a longer watch than all runs can afford.
-	if w.started++; w.started%16 == 1 || w.crash != "" {
+	w.started++
+	if w.started%16 == 1 || w.crash != "" {
 		o.Linger = w.timing.Reply
 	}
 	return o

@@ -94,7 +94,8 @@ func (r *waiter) ended(o *play.Outcome) {
 	for _, stall := range r.holds {
 		r.waiters[stall]--
 	}
-	if r.holds = nil; o.Err != nil {
+	r.holds = nil
+	if o.Err != nil {
 		return
 	}
 	r.slowest = max(r.slowest, o.Recovery)

@@ -44,7 +44,8 @@ func spoils(op string, spoil func(line string) string) adapter.Adapter {
 				return err
 			}
 			line := string(reply) + "\n"
-			if spoilt = spoilt || strings.Contains(string(request), `"op":"`+op+`"`); spoilt {
+			spoilt = spoilt || strings.Contains(string(request), `"op":"`+op+`"`)
+			if spoilt {
 				line = spoil(line)
 			}
 			if _, err := io.WriteString(w, line); err != nil {

@@ -85,7 +85,8 @@ func busReplayBudgetCases() []conformance.Case {
 					budget = max(1, budget-rand.IntN(3))
 					last, sum := cursor, 0
 					for _, size := range sizes[cursor:] {
-						if sum += size; sum > budget && last > cursor {
+						sum += size
+						if sum > budget && last > cursor {
 							break
 						}
 						last++

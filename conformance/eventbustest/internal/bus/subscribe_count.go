@@ -129,7 +129,8 @@ func busSubscribeCountCases() []conformance.Case {
 					if n := rand.IntN(4); len(subs) > 0 && n > 0 {
 						// Those that have left already are among them.
 						sub := subs[rand.IntN(len(subs))]
-						if delete(attached, sub); n == 1 {
+						delete(attached, sub)
+						if n == 1 {
 							sub.Return()
 						} else {
 							sub.Abort()

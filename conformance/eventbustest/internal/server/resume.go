@@ -82,7 +82,8 @@ func serverResumeCases() []conformance.Case {
 				from := x.Primed(2).Last()
 				for range maxTries {
 					r := resume(x, "a", from, wire.StreamRequest{})
-					if w.Check(r.resync() == nil, "EVENTBUS-REPLAY-009", "the last id is up to date, not beyond the end", "no state_resync_required", r.String()); len(r.frames) == 0 {
+					w.Check(r.resync() == nil, "EVENTBUS-REPLAY-009", "the last id is up to date, not beyond the end", "no state_resync_required", r.String())
+					if len(r.frames) == 0 {
 						exactly(w, "EVENTBUS-REPLAY-004", "an empty replay has no last replayed id", r.complete, "replayedCount")
 						equals(w, "EVENTBUS-REPLAY-004", "an empty replay counts no frame", r.complete, "replayedCount", 0)
 						return

@@ -137,7 +137,8 @@ func without(all, some []Event) (rest []Event) {
 		count[e]++
 	}
 	for _, e := range all {
-		if count[e]--; count[e] < 0 {
+		count[e]--
+		if count[e] < 0 {
 			rest = append(rest, e)
 		}
 	}

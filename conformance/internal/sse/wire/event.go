@@ -68,7 +68,8 @@ func (r *blockReader) feed(body []byte, at time.Time) []*Event {
 	if n := webOpening - len(r.First); n > 0 {
 		r.First = append(r.First, body[:min(n, len(body))]...)
 	}
-	if r.total += int64(len(body)); r.total > maxWebBody && r.fault == "" {
+	r.total += int64(len(body))
+	if r.total > maxWebBody && r.fault == "" {
 		r.fault = fmt.Sprintf("a body of over %d octets", maxWebBody)
 	}
 	var out []*Event
@@ -98,7 +99,8 @@ func (r *blockReader) feed(body []byte, at time.Time) []*Event {
 		r.afterCR = body[i] == '\r'
 		r.block.Raw = append(append(r.block.Raw, r.line...), body[i])
 		body = body[i+1:]
-		if r.size += len(r.line) + perLine; r.size > maxWebBlock {
+		r.size += len(r.line) + perLine
+		if r.size > maxWebBlock {
 			r.fault = fmt.Sprintf("a block of over %d octets", maxWebBlock)
 			break
 		}

@@ -80,7 +80,8 @@ func (p *Program) Request(conn, request string, answer repro.Match, pause int64)
 
 // Name adds a name, with the value that it has when Assay plays the program.
 func (p *Program) Name(n repro.Name, value string) {
-	if p.values[n.Token] = value; !slices.Contains(p.Names, n) {
+	p.values[n.Token] = value
+	if !slices.Contains(p.Names, n) {
 		p.Names = append(p.Names, n)
 	}
 }

@@ -95,7 +95,8 @@ func (w *T) OpenAt(place string) *Session {
 	st := w.request("open", x.fill(open))
 	var answer map[string]json.RawMessage
 	if open.SessionHeader != "" {
-		if x.ID, _ = st.Resp.Field(open.SessionHeader); x.ID == "" {
+		x.ID, _ = st.Resp.Field(open.SessionHeader)
+		if x.ID == "" {
 			w.Blocked("prerequisite", "opening a session: expected the header %s, seen %s", open.SessionHeader, st.Answer())
 		}
 	} else if json.Unmarshal(st.Body, &answer) != nil || json.Unmarshal(answer[open.Session], &x.ID) != nil || x.ID == "" {

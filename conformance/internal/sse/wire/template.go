@@ -21,7 +21,8 @@ func (r Request) Fill(pairs ...string) Request {
 		return strings.NewReplacer(all...).Replace(template)
 	}
 	path, query, asks := strings.Cut(r.Path, "?")
-	if r.Path = fill(path, url.PathEscape); asks {
+	r.Path = fill(path, url.PathEscape)
+	if asks {
 		r.Path += "?" + fill(query, inQuery)
 	}
 	switch {

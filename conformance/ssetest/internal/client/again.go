@@ -133,7 +133,8 @@ func (s *source) asksNoMore(law, reason string) {
 	if s.state == sseclient.Closed {
 		b.Seen += " of a client that says that it is closed"
 	}
-	if b.Symptom = afterClose(conformance.SymptomUnexpected, "Reconnects"); answered.status != "" {
+	b.Symptom = afterClose(conformance.SymptomUnexpected, "Reconnects")
+	if answered.status != "" {
 		b.Symptom = s.notRefused(answered)
 	}
 	s.c.Stopped(b)

@@ -222,7 +222,8 @@ func (q search) among(reads []string) *misreading {
 // spoiled reports whether the shortest stream of the i-th feature failed over another feature that it cannot do without, such
 // as the two data lines that show a wrong line end.
 func (q search) spoiled(i int, found *misreading) bool {
-	if q.short = false; found.Symptom.Subject == "" || found.Symptom.Subject == eventdiff.Data {
+	q.short = false
+	if found.Symptom.Subject == "" || found.Symptom.Subject == eventdiff.Data {
 		q.field, q.header = "data", false
 	}
 	for j, f := range features {

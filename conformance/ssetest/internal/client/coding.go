@@ -40,7 +40,8 @@ func (k coding) encode(reads ...string) []string {
 				earlier.Reset()
 				w.insert(before[:1])
 			}
-			if remaining[l.block]--; remaining[l.block] > 0 {
+			remaining[l.block]--
+			if remaining[l.block] > 0 {
 				earlier.WriteString(l.value + "\n")
 				w.copy(len(l.value), dropped)
 				break

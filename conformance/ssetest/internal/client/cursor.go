@@ -62,7 +62,8 @@ func clientCursorCases() []conformance.Case {
 			r := s.again()
 			_, cursor := r.get("Last-Event-ID")
 			epoch, ok := r.get("X-Qwen-Event-Epoch")
-			if c.Step(); ok && !cursor {
+			c.Step()
+			if ok && !cursor {
 				c.Broken(conformance.Break{
 					Law: "EVENTBUS-HTTP-012", Reason: "an epoch without a cursor says nothing", Expected: "no X-Qwen-Event-Epoch", Seen: "X-Qwen-Event-Epoch: " + epoch,
 					Symptom: misbehaves(conformance.SymptomUnexpected, "X-Qwen-Event-Epoch", "Sends X-Qwen-Event-Epoch without Last-Event-ID"),

@@ -55,7 +55,8 @@ func clientDeviantCases() []conformance.Case {
 			body := r.encoded(soon + "data: 1\n\n")
 			r.octets(fmt.Sprintf("HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n%sConnection: close\r\nContent-Length: %d\r\n\r\n%s%s",
 				crossOrigin, len(body), body, r.encoded("data: no\n\n")))
-			if s.until(func() bool { return s.total > 0 || s.failure != "" }); s.total == 0 && s.failure != "" {
+			s.until(func() bool { return s.total > 0 || s.failure != "" })
+			if s.total == 0 && s.failure != "" {
 				c.Chose(parts, "a client may refuse a response that is longer than its head says", "the client is "+s.condition())
 				return
 			}

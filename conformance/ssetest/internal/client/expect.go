@@ -114,7 +114,8 @@ func (s *source) differs(by look, law, reason string, got []sseclient.Event, com
 		b.Seen += "; and nothing of the next event, the client is " + s.condition()
 		b.Timed = s.state != sseclient.Closed && !slices.ContainsFunc(got, holdsBarrier)
 	}
-	if s.misread(b, by, want, got, complete); !complete {
+	s.misread(b, by, want, got, complete)
+	if !complete {
 		s.c.Stop()
 	}
 }

@@ -137,7 +137,8 @@ func (f *faulty) request(ctx context.Context, n int) (*http.Request, error) {
 	}
 	id := f.id
 	if f.order.As == sseclient.Envelope && !f.is("cursor from lines") {
-		if id = ""; f.cursor > 0 {
+		id = ""
+		if f.cursor > 0 {
 			id = fmt.Sprint(f.cursor)
 		}
 	}
@@ -292,7 +293,8 @@ func (f *faulty) feed(text string) error {
 	if f.is("ends at bad octets") && !utf8.ValidString(text) && strings.Contains(text, "\xff") {
 		return errOver
 	}
-	if f.gave = false; f.is("decodes each read") {
+	f.gave = false
+	if f.is("decodes each read") {
 		text = strings.ToValidUTF8(text, "\ufffd")
 	}
 	if f.is("strips a mark from each read") && len(f.line) > 0 {
@@ -309,7 +311,8 @@ func (f *faulty) feed(text string) error {
 			continue
 		case b == '\n', b == '\r' && !f.is("knows no CR") && (!f.is("knows no lone CR") || i+1 < len(text) && text[i+1] == '\n'):
 			f.skip = b == '\r'
-			if f.end(); f.left {
+			f.end()
+			if f.left {
 				f.left = false
 				return errLeft
 			}
@@ -457,7 +460,8 @@ func (f *faulty) field(name, value string) {
 			return
 		}
 		f.has = true
-		if f.size += len(value); f.is("cuts long data") && f.size > 2000 {
+		f.size += len(value)
+		if f.is("cuts long data") && f.size > 2000 {
 			return
 		}
 		f.data.WriteString(value)
@@ -472,13 +476,15 @@ func (f *faulty) field(name, value string) {
 		if f.has && f.is("type before data only") {
 			return
 		}
-		if f.kind = value; f.is("lowers types") {
+		f.kind = value
+		if f.is("lowers types") {
 			f.kind = strings.ToLower(value)
 		}
 	case "id":
 		f.setID(value)
 	case "retry":
-		if f.setRetry(value); f.is("retry resets the type") {
+		f.setRetry(value)
+		if f.is("retry resets the type") {
 			f.kind = ""
 		}
 	default:
@@ -615,7 +621,8 @@ func (f *faulty) dispatch() {
 
 func (f *faulty) flush() {
 	for _, e := range f.queued {
-		if f.heard++; f.is("loses one of many") && f.heard == 777 || f.is("loses the first") && f.heard == 1 || f.is("one event a read") && f.gave {
+		f.heard++
+		if f.is("loses one of many") && f.heard == 777 || f.is("loses the first") && f.heard == 1 || f.is("one event a read") && f.gave {
 			continue
 		}
 		if f.is("drops repeated ids") && e.ID != "" && e.ID == f.shown {

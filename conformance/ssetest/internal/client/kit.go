@@ -207,7 +207,8 @@ func (s *source) toBarrier() (got []sseclient.Event, complete bool) {
 		return slices.IndexFunc(s.events, func(e sseclient.Event) bool { return e.Data == barrier })
 	}
 	// A barrier that the client has changed ends the wait too, and counts as not having come.
-	if s.until(func() bool { return slices.ContainsFunc(s.events, holdsBarrier) }); at() < 0 {
+	s.until(func() bool { return slices.ContainsFunc(s.events, holdsBarrier) })
+	if at() < 0 {
 		got, s.events = s.events, nil
 		return got, false
 	}

@@ -60,7 +60,8 @@ func linesOf(body string) (all []line) {
 		}
 		l.value, l.repeats = strings.TrimPrefix(l.value, " "), b.has(l.name)
 		all = append(all, l)
-		if b.octets += len(l.text); l.text != "" {
+		b.octets += len(l.text)
+		if l.text != "" {
 			b.fields[l.name] = l.value
 			continue
 		}

@@ -130,7 +130,8 @@ func (c *client) asksAfter(s *source) string {
 		return endedCleanly
 	}
 	s.shut()
-	if s = c.openPlain(); !s.showsEvent(soon) {
+	s = c.openPlain()
+	if !s.showsEvent(soon) {
 		return ""
 	}
 	s.request.reset()

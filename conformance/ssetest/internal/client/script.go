@@ -51,7 +51,8 @@ func (l scriptLine) String() string {
 	if l.Text == nil {
 		value = plainValues[name]
 	}
-	switch value = strings.Repeat(padding, int(l.Pad)/len(padding)+1)[:l.Pad] + value; {
+	value = strings.Repeat(padding, int(l.Pad)/len(padding)+1)[:l.Pad] + value
+	switch {
 	case l.Bare && name != "":
 		return name
 	case l.NoSpace:

@@ -172,14 +172,16 @@ func (s *source) notRefused(r *clientRequest) conformance.Symptom {
 			did, what = reconnects, anyRefusal
 		}
 	case status(like) == "":
-		if what = "status " + r.status; r.status != "204" {
+		what = "status " + r.status
+		if r.status != "204" {
 			symptom.Cause = did + "some statuses"
 		}
 	default:
 		did = status(like) // an answer without a body does not show whether it is read
 		switch errors := status("404") == did && status("500") == did; {
 		case errors && status("201") == did:
-			if what = "a status other than 200"; did == reconnects && meets("200 OK", "text/plain", later) == reconnects {
+			what = "a status other than 200"
+			if did == reconnects && meets("200 OK", "text/plain", later) == reconnects {
 				what = anyRefusal
 			}
 		case like == "201":

@@ -98,7 +98,8 @@ func (c *client) tryStream(reads []string, reconnect bool) *outcome {
 		if reconnect {
 			c.replies = 2 // a client that ignores retry waits for 3 s
 			s.over()
-			if o.asked = s.came(); !o.asked {
+			o.asked = s.came()
+			if !o.asked {
 				s.collect(0, 0)
 				o.events, o.stopped, o.closed = s.events, true, s.state == sseclient.Closed
 				return
@@ -152,7 +153,8 @@ func (c *client) tryAnswer(status, contentType string, second bool) *outcome {
 			c.replies = 2
 			s.request.stream()
 			s.request.send(soon + "data: 1\n\n")
-			if s.over(); !s.came() {
+			s.over()
+			if !s.came() {
 				c.Stop()
 			}
 		}

@@ -45,7 +45,8 @@ func (p parser) parse(body []byte) (events []eventbusmodel.StreamEvent) {
 	}
 	lines := bufio.NewScanner(bytes.NewReader(bytes.TrimPrefix(body, []byte("\ufeff"))))
 	lines.Buffer(nil, cmp.Or(p.buffer, 1<<30))
-	if lines.Split(splitLines); p.split != nil {
+	lines.Split(splitLines)
+	if p.split != nil {
 		lines.Split(p.split)
 	}
 	var e eventbusmodel.StreamEvent
@@ -58,15 +59,18 @@ func (p parser) parse(body []byte) (events []eventbusmodel.StreamEvent) {
 			continue
 		}
 		name, value, _ := strings.Cut(line, ":")
-		if value = strings.TrimPrefix(value, " "); p.field != nil {
+		value = strings.TrimPrefix(value, " ")
+		if p.field != nil {
 			name, value = p.field(name, value)
 		}
 		switch {
 		case line == "":
-			if e.Data = strings.Join(data, "\n"); data != nil && !refused {
+			e.Data = strings.Join(data, "\n")
+			if data != nil && !refused {
 				events = append(events, e)
 			}
-			if data, refused = nil, false; !p.keepsType {
+			data, refused = nil, false
+			if !p.keepsType {
 				e.Type = ""
 			}
 			if p.forgetsID {
@@ -94,7 +98,8 @@ func firstDifference(t *testing.T, p parser, stated Limits) (compared int, d *pa
 	}
 	for _, seed := range slices.Concat(seeds, stated.Seeds()) {
 		n, d := Check(seed, stated, p.parse)
-		if compared += n; d != nil {
+		compared += n
+		if d != nil {
 			return compared, d
 		}
 	}

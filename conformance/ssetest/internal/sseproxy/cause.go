@@ -14,7 +14,8 @@ import (
 // difference compares the two ends of an exchange that is over. with is the circumstance for a headline that says little without.
 func (x *exchange) difference(with condition) (b conformance.Break, broken bool) {
 	x.t.Step()
-	if b, broken = x.relay.Difference(); !broken {
+	b, broken = x.relay.Difference()
+	if !broken {
 		return b, false
 	}
 	if status := x.client.Resp.Status; status == http.StatusTooManyRequests || status == http.StatusServiceUnavailable {
@@ -60,7 +61,8 @@ func (x *exchange) symptom(s conformance.Symptom, with condition) conformance.Sy
 	}
 	switch {
 	case s.Kind == conformance.SymptomMissing && (s.Subject == eventdiff.ID || s.Subject == eventdiff.Type):
-		if s.When = s.Subject; s.Subject == eventdiff.Type && bytes.Contains(x.received, []byte("event:")) {
+		s.When = s.Subject
+		if s.Subject == eventdiff.Type && bytes.Contains(x.received, []byte("event:")) {
 			s = s.After(endsEachLine)
 		}
 	case eventdiff.Vague(s):
@@ -116,7 +118,8 @@ func (t *T) simplerFailure(features []feature, simpler []sample) (res conformanc
 			s.with = condition{}
 		}
 		var broken bool
-		if res, broken = t.try(stream, s.with); !broken {
+		res, broken = t.try(stream, s.with)
+		if !broken {
 			return cause.Of(res)
 		}
 		res = t.shortest(res, stream, s.with)

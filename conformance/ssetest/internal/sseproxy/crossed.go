@@ -125,7 +125,8 @@ func (t *T) simplestHold(c crossing) conformance.CaseResult {
 	if _, found := cause.Simplest(c.singles(), func(single crossing, _ bool) cause.Outcome { return play(single) }); found {
 		return failed
 	}
-	if failed = t.tryHold(c); failed.Verdict.Deviation() {
+	failed = t.tryHold(c)
+	if failed.Verdict.Deviation() {
 		cause.Reduce(c, removals, crossing.without, play)
 	}
 	return failed

@@ -47,7 +47,8 @@ func endsInOrder(t *T) {
 	x.await(t.Timing().Reply, x.ended)
 	x.needIntact()
 	b := conformance.Break{Law: lawEnding, Reason: "the end of the stream is passed on", Expected: "a complete response", Seen: x.client.Resp.State()}
-	if b.Symptom = misbehaves(conformance.SymptomCloses, "", "Breaks the client's connection when the upstream's stream ends in order"); !x.ended() {
+	b.Symptom = misbehaves(conformance.SymptomCloses, "", "Breaks the client's connection when the upstream's stream ends in order")
+	if !x.ended() {
 		b.Symptom, b.Timed = staysOpen, true
 	}
 	t.Expect(x.client.Resp.End.Clean() || x.retried(), b)
@@ -88,7 +89,8 @@ func halfEvent(t *T, unsent int, broken bool) {
 	}
 	x.write(whole[:len(whole)-unsent])
 	// A reset discards what the relay has not read yet, and a sound relay gives no sign of having read half an event.
-	if time.Sleep(5 * pause); broken {
+	time.Sleep(5 * pause)
+	if broken {
 		x.abort(true)
 	} else {
 		x.end()

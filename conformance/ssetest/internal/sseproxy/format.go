@@ -50,7 +50,8 @@ func (f *format) event(text string) string {
 }
 
 func encode(kind, data string) string {
-	if data = "data: " + strings.ReplaceAll(data, "\n", "\ndata: ") + "\n\n"; kind != "" {
+	data = "data: " + strings.ReplaceAll(data, "\n", "\ndata: ") + "\n\n"
+	if kind != "" {
 		return "event: " + kind + "\n" + data
 	}
 	return data

@@ -72,7 +72,8 @@ func (t *T) checkGenerated(s script) {
 		t.Adopt(res, f)
 		return
 	}
-	if b.Reason += ": " + b.Symptom.Headline; eventdiff.Vague(b.Symptom) && features != nil {
+	b.Reason += ": " + b.Symptom.Headline
+	if eventdiff.Vague(b.Symptom) && features != nil {
 		b.Symptom = eventdiff.When(b.Symptom, "in a stream with "+listed(features))
 	}
 	t.report(b)

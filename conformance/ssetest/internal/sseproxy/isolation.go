@@ -50,7 +50,8 @@ func (t *T) interleave(n int) (streams []*exchange, waiting *exchange) {
 				}
 				x.write([]string{text[:cut], text[cut:]}[half])
 			}
-			if time.Sleep(pause); round >= 3 && half == 0 {
+			time.Sleep(pause)
+			if round >= 3 && half == 0 {
 				time.Sleep(10 * pause) // a busy relay would read both halves at once, and show nothing
 			}
 		}
@@ -120,7 +121,8 @@ func stalledClient(t *T) {
 		var sent []byte
 		for n := 0; n < floodBytes/floodSize && !stop.Load(); n++ {
 			event := []byte(x.up.event(fmt.Sprintf("%d %s.", n, strings.Repeat("x", floodSize))))
-			if sent = append(sent, event...); !x.flush(event, t.Timing().Case) {
+			sent = append(sent, event...)
+			if !x.flush(event, t.Timing().Case) {
 				break
 			}
 			written.Add(1)
@@ -171,7 +173,8 @@ func stalledClient(t *T) {
 	x.finish()
 	x.drain()
 	if !arrived && other.ended() {
-		if other.circumstance = when("while another client does not read"); other.call != nil && other.client.Resp.Status == http.StatusOK {
+		other.circumstance = when("while another client does not read")
+		if other.call != nil && other.client.Resp.Status == http.StatusOK {
 			other.needIntact()
 		}
 		t.Inconclusive("the second client has: %s", other.client.Answer())
@@ -190,7 +193,8 @@ func stalledClient(t *T) {
 		return
 	}
 	cutShort := strings.HasPrefix(joined(want), joined(got)) && (evicted || !x.client.Resp.End.Clean())
-	if x.circumstance = when("when the client stops reading for a while"); !cutShort && !x.toldOfGap(other) {
+	x.circumstance = when("when the client stops reading for a while")
+	if !cutShort && !x.toldOfGap(other) {
 		x.needIntact(split, large)
 	}
 }

@@ -66,7 +66,8 @@ func relaysAnswer(t *T, f *format, want answer) {
 	x.await(2*t.Timing().Reply, func() bool { return x.ended() || x.assembled().closed })
 	got := x.assembled()
 	b := conformance.Break{Law: lawAnswer, Reason: "the answer must arrive as the upstream gave it", Timed: !x.ended() && !got.closed}
-	switch t.Step(); {
+	t.Step()
+	switch {
 	case x.client.Resp.Status != http.StatusOK:
 		t.Inconclusive("the client has: %s", x.client.Answer())
 	case got.misuse != "":
@@ -77,7 +78,8 @@ func relaysAnswer(t *T, f *format, want answer) {
 		b.Symptom, b.Expected, b.Seen = changedCalls(want.calls, got.calls), fmt.Sprint(want.calls), fmt.Sprint(got.calls)
 	case got.reason != want.reason:
 		b.Symptom = loses(conformance.SymptomChanged, "ending", "Changes the reason for which an answer ended")
-		if b.Expected, b.Seen = want.reason, cmp.Or(got.reason, "none"); got.reason == "" {
+		b.Expected, b.Seen = want.reason, cmp.Or(got.reason, "none")
+		if got.reason == "" {
 			b.Symptom.Headline = "Drops the reason for which an answer ended"
 		}
 	case !got.closed:

@@ -86,7 +86,8 @@ func assembleChat(events []eventbusmodel.StreamEvent) (a answer) {
 				}
 			}
 		}
-		if a.closed = strings.HasPrefix(e.Data, "[DONE]"); a.closed {
+		a.closed = strings.HasPrefix(e.Data, "[DONE]")
+		if a.closed {
 			break
 		}
 		if err := json.Unmarshal([]byte(e.Data), &c); err != nil || c.Error != nil {
@@ -185,7 +186,8 @@ func assembleMessage(events []eventbusmodel.StreamEvent) (a answer) {
 			a.failed = e.Data + " "
 			break
 		}
-		if started = started || e.Type == "message_start"; e.Type == "content_block_start" {
+		started = started || e.Type == "message_start"
+		if e.Type == "content_block_start" {
 			blocks++
 		}
 		switch {

@@ -44,7 +44,8 @@ func probe(base *conformance.T, listener net.Listener) conformance.Capabilities 
 	if !relayed && t.format == plainText {
 		greetings, farewell := t.Greetings, t.Farewell
 		t.format = jsonText
-		if relayed = t.relays(t.open("", ask{})); !relayed {
+		relayed = t.relays(t.open("", ask{}))
+		if !relayed {
 			t.format, t.Greetings, t.Farewell = plainText, greetings, farewell
 		}
 	}
@@ -95,7 +96,8 @@ func (t *T) reach() *exchange {
 		if arrived {
 			return x
 		}
-		if first, t.tokenless = cmp.Or(first, x), false; !x.ended() {
+		first, t.tokenless = cmp.Or(first, x), false
+		if !x.ended() {
 			break
 		}
 	}

@@ -83,7 +83,8 @@ func (t *T) held(h hold, name string, fields ...string) (x *exchange, arrived fu
 		x.say("first.")
 		x.await(t.Timing().Quiet, func() bool { return x.has("first.") })
 		from := len(x.received)
-		if x.write(": keep-alive\n\n"); missing(func() bool { return commentLine.Match(x.received[from:]) }) {
+		x.write(": keep-alive\n\n")
+		if missing(func() bool { return commentLine.Match(x.received[from:]) }) {
 			return x, arrived
 		}
 	}
@@ -103,7 +104,8 @@ func (x *exchange) release(arrived func() bool) string {
 	if len(x.sent) == 0 {
 		x.write(x.up.opening)
 	}
-	if x.say("next."); x.await(x.t.Timing().Quiet, arrived) {
+	x.say("next.")
+	if x.await(x.t.Timing().Quiet, arrived) {
 		return "until the next event is sent"
 	}
 	// What a later event has overtaken is lost, and no buffer needs filling.
@@ -119,7 +121,8 @@ func (x *exchange) release(arrived func() bool) string {
 		return "until a buffer is full"
 	}
 	x.finish()
-	if x.drain(); arrived() {
+	x.drain()
+	if arrived() {
 		return "until the upstream ends the stream"
 	}
 	return ""
@@ -142,7 +145,8 @@ func (t *T) checkHold(h hold) {
 		}()
 	}
 	x, arrived := t.held(h, "")
-	if t.Step(); arrived == nil {
+	t.Step()
+	if arrived == nil {
 		return
 	}
 	until := x.release(arrived)

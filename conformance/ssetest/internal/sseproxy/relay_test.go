@@ -48,11 +48,13 @@ func (y relay) build(upstream *url.URL) http.Handler {
 			return
 		}
 		defer resp.Body.Close()
-		if w.Header().Set("Content-Type", resp.Header.Get("Content-Type")); !y.noStatus {
+		w.Header().Set("Content-Type", resp.Header.Get("Content-Type"))
+		if !y.noStatus {
 			w.WriteHeader(resp.StatusCode)
 		}
 		write := func(text string) {
-			if _, _ = io.WriteString(w, text); !y.noFlush {
+			_, _ = io.WriteString(w, text)
+			if !y.noFlush {
 				w.(http.Flusher).Flush()
 			}
 		}

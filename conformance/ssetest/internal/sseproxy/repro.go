@@ -42,7 +42,8 @@ func (x *exchange) logged(step repro.Step) {
 
 func (x *exchange) loggedHead(status int, fields string) {
 	x.chunked = x.call.ProtoAtLeast(1, 1) && status == http.StatusOK
-	if fields += "Connection: close\r\n"; x.chunked {
+	fields += "Connection: close\r\n"
+	if x.chunked {
 		fields += "Transfer-Encoding: chunked\r\n"
 	}
 	head := fmt.Sprintf("HTTP/1.1 %d %s\r\n%s\r\n", status, http.StatusText(status), fields)

@@ -33,7 +33,8 @@ func (t *T) request(token string, a ask) wire.Request {
 		r.Path = url.RequestURI()
 	}
 	r = r.Fill("text", token)
-	if r.Path = cmp.Or(r.Path, "/"); t.marking != onlyInHeader {
+	r.Path = cmp.Or(r.Path, "/")
+	if t.marking != onlyInHeader {
 		r.Path += map[bool]string{false: "?", true: "&"}[strings.Contains(r.Path, "?")] + "assay=" + token
 	}
 	r.Header["X-Assay-Token"] = token

@@ -91,7 +91,8 @@ func (t *T) play(s script) *exchange {
 				from = to
 			}
 		}
-		if pending += text[from:]; !s.Packed {
+		pending += text[from:]
+		if !s.Packed {
 			write("")
 		}
 	}

@@ -98,7 +98,8 @@ func (u *upstream) hand(token string, c *call) (status int) {
 	case e == nil:
 		return http.StatusServiceUnavailable
 	}
-	if e.calls++; e.calls > 1 {
+	e.calls++
+	if e.calls > 1 {
 		return e.refusal
 	}
 	e.first <- c

@@ -63,7 +63,8 @@ func (h *history) undelivered(b conformance.Break) {
 	var f conformance.Finding
 	_, found := cause.Simplest(controls, func(run func(*history), _ bool) cause.Outcome {
 		var failed bool
-		if trial, f, failed = h.control(run); failed {
+		trial, f, failed = h.control(run)
+		if failed {
 			return cause.If(f.Kind == b.Symptom.Kind)
 		}
 		outcome := cause.Of(trial)

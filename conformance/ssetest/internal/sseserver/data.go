@@ -75,7 +75,8 @@ func around(characters string) (texts []string) {
 
 func allSurvive(h *history, what string, texts []string) {
 	for _, text := range texts {
-		if survives(h, what, "", text); h.Verdict().Deviation() {
+		survives(h, what, "", text)
+		if h.Verdict().Deviation() {
 			return
 		}
 	}

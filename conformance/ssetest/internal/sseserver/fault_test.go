@@ -146,7 +146,8 @@ func (f *faulty) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		for _, text := range f.log()[next:] {
 			next++
 			open := f.count(0)
-			if sent++; f.is("tires") && sent > 30 || f.is("round robin") && open > 1 && next%2 != rank%2 {
+			sent++
+			if f.is("tires") && sent > 30 || f.is("round robin") && open > 1 && next%2 != rank%2 {
 				continue
 			}
 			blocks = append(blocks, f.block(next, text, next <= opened))

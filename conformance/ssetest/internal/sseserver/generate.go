@@ -81,7 +81,8 @@ func checkResumes(h *history, all []resumption) {
 		h.publish(int(r.Missed) % room)
 		s := h.resume(at)
 		h.publish(int(r.Live) % room)
-		if s.verify(lawResume, exactly); r.Reset {
+		s.verify(lawResume, exactly)
+		if r.Reset {
 			s.Conn.Reset()
 		}
 		s.Close()

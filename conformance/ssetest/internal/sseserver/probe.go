@@ -45,14 +45,16 @@ func probeOver(w *wire.T) conformance.Capabilities {
 		if s.Resp.Status >= 300 {
 			s.requireStream()
 		}
-		if live = s.sync() || s.reaches(1, h.Timing().Reply); !live {
+		live = s.sync() || s.reaches(1, h.Timing().Reply)
+		if !live {
 			caps.Missing[hasPublish] = "eventbus/sse/stream/events-arrive: a published event did not arrive"
 			h.push()
 			s.reaches(1, h.Timing().Quiet)
 		}
 	} else {
 		caps.Absent[hasPublish] = "the profile has no http.publish"
-		if live = s.until(3*h.Timing().Reply, s.hasEvent); live {
+		live = s.until(3*h.Timing().Reply, s.hasEvent)
+		if live {
 			h.known.delay = time.Since(start)
 		}
 	}
@@ -101,7 +103,8 @@ func (h *history) probeDelivery(s *subscriber, caps *conformance.Capabilities) {
 	second := s.events[s.newest]
 	other := h.open("probe-second", "", "identity")
 	other.until(h.Timing().Quiet, func() bool { return other.Resp.Status != 0 })
-	if s.sync(); other.Resp.Status >= 300 && h.HTTP().Subscribers < 2 || s.ended() || h.HTTP().Subscribers == 1 || !other.sync() && !s.reaches(h.last, 0) {
+	s.sync()
+	if other.Resp.Status >= 300 && h.HTTP().Subscribers < 2 || s.ended() || h.HTTP().Subscribers == 1 || !other.sync() && !s.reaches(h.last, 0) {
 		caps.Absent[hasFanOut] = "the server serves one stream at a time"
 	}
 	other.Close()
@@ -124,7 +127,8 @@ func (h *history) probeDelivery(s *subscriber, caps *conformance.Capabilities) {
 		h.known.depth = ring / max(1, h.HTTP().Publish.Events)
 		note(fmt.Sprintf("the profile promises %d events", ring))
 	default:
-		if h.known.depth = h.probeDepth(); h.known.depth == 0 {
+		h.known.depth = h.probeDepth()
+		if h.known.depth == 0 {
 			caps.Absent[hasReplay] = h.cursorName() + " is ignored"
 			note(caps.Absent[hasReplay])
 		} else {

@@ -67,7 +67,8 @@ func resumeCases() []conformance.Case {
 			left := h.leave()
 			h.publish(3)
 			s := h.resume(left)
-			if s.reaches(h.last, h.patience()); s.events[left.n+1] == nil {
+			s.reaches(h.last, h.patience())
+			if s.events[left.n+1] == nil {
 				s.verify(lawResume, exactly)
 			}
 			s.Close()
@@ -201,7 +202,8 @@ func (h *history) replayed(missed int) (n int, s *subscriber) {
 	if s.events[at.n-1] != nil {
 		s.Close()
 		control := h.subscribe("control")
-		if control.Close(); control.events[at.n] != nil {
+		control.Close()
+		if control.events[at.n] != nil {
 			return 0, s
 		}
 	}
@@ -247,7 +249,8 @@ func bufferSize(h *history) {
 // outcome says what a stream brings whose id the server cannot know.
 func (s *subscriber) outcome() string {
 	before := s.h.last
-	switch s.sync(); {
+	s.sync()
+	switch {
 	case s.Resp.Status/100 != 2:
 		return s.Answer()
 	case len(s.got) == 0:

@@ -66,7 +66,8 @@ func (v *variant) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	for ; r.Context().Err() == nil; time.Sleep(time.Millisecond) {
 		for _, text := range v.log()[next:] {
-			if next++; v.wrap {
+			next++
+			if v.wrap {
 				b, _ := json.MarshalIndent(map[string]string{"text": text}, "", " ")
 				text = string(b)
 			}

@@ -33,7 +33,8 @@ func probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 			a = second
 		}
 	}
-	if t.Adopt(a.CaseResult, a.Findings...); a.Verdict != conformance.Pass {
+	t.Adopt(a.CaseResult, a.Findings...)
+	if a.Verdict != conformance.Pass {
 		if version == "2" && !a.answered {
 			a.Reason += "; http.version is 2: does the server speak HTTP/2, by ALPN or by h2c with prior knowledge?"
 		}

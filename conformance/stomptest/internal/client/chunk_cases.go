@@ -189,7 +189,8 @@ func clientPackedCases() []conformance.Case {
 					var got []string
 					if w.waits {
 						r, err := w.o.Try()
-						if got = append(got, "receipt"); err != nil || r.Error != "" {
+						got = append(got, "receipt")
+						if err != nil || r.Error != "" {
 							got[0] = r.Error
 						}
 					}

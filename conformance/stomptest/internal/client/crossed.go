@@ -333,7 +333,8 @@ func (s *sender) subscriptionID(id string) {
 	}
 	sub.Frame = s.Takes(s.p, law, "the client subscribes", "SUBSCRIBE")
 	// A library may choose an id of its own, so the text is only checked where it needs escaping.
-	if sub.ID = sub.Frame.Get("id"); driver.Spelled(id, s.Version()) != id {
+	sub.ID = sub.Frame.Get("id")
+	if driver.Spelled(id, s.Version()) != id {
 		before := s.Breaks
 		s.Writes(sub.Frame, law, "id", id)
 		if s.Breaks > before {

@@ -138,7 +138,8 @@ func clientDeviantSessionCases() []conformance.Case {
 							Symptom: driver.Accepts("Delivers a MESSAGE that follows an ERROR"),
 						})
 					}
-					if seen = append(seen, e.Kind); e.Kind == "none" || e.Over() || e.Kind == "lost" {
+					seen = append(seen, e.Kind)
+					if e.Kind == "none" || e.Over() || e.Kind == "lost" {
 						break
 					}
 				}

@@ -163,7 +163,8 @@ func TestFuzzingGoesOnBehindADefect(t *testing.T) {
 	for _, c := range found {
 		reasons = append(reasons, c.Reason)
 	}
-	if slices.Sort(reasons); len(reasons) < 2 || len(slices.Compact(slices.Clone(reasons))) != len(reasons) {
+	slices.Sort(reasons)
+	if len(reasons) < 2 || len(slices.Compact(slices.Clone(reasons))) != len(reasons) {
 		t.Errorf("want each of several defects once: %q", reasons)
 	}
 }

@@ -84,7 +84,8 @@ type faltering struct {
 func (f *faltering) Write(b []byte) (int, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.writes++; f.writes != 2 {
+	f.writes++
+	if f.writes != 2 {
 		return f.Conn.Write(b)
 	}
 	n, _ := f.Conn.Write(b[:len(b)/2])

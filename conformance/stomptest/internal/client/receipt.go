@@ -292,10 +292,12 @@ func awaitsReceipt(c *driver.T, p *wire.Conn, do, command string, f driver.Field
 	w := &waiting{c: c, o: c.Order(do, f)}
 	w.frame = w.o.LeadsTo(p, command)
 	var asked bool
-	if w.id, asked = w.frame.Lookup("receipt"); !asked {
+	w.id, asked = w.frame.Lookup("receipt")
+	if !asked {
 		c.Unsupported("the library asks for no receipt on %s", command)
 	}
-	if w.waits = !w.o.Reports(c.Timing().Quiet); !w.waits {
+	w.waits = !w.o.Reports(c.Timing().Quiet)
+	if !w.waits {
 		w.o.Done()
 	}
 	return w
@@ -332,7 +334,8 @@ func (w *waiting) isTold() (told bool, seen string) {
 	}
 	for {
 		e := w.c.Next(w.c.Timing().Reply)
-		if w.instead = e; seen != "" && e.Kind == "none" {
+		w.instead = e
+		if seen != "" && e.Kind == "none" {
 			w.instead = driver.Failure(nil)
 		}
 		switch e.Kind {

@@ -110,7 +110,8 @@ func (r *Reader) frame(f *Frame) int {
 		crlf = strings.HasSuffix(command, "\r")
 		f.fault("STOMP-FRAME-007", "lines end with CR LF in a "+r.Version+" session")
 	}
-	if f.Command = command; crlf {
+	f.Command = command
+	if crlf {
 		f.Command = strings.TrimSuffix(command, "\r")
 	}
 	count := strings.Count(f.Head, "\n")
@@ -118,7 +119,8 @@ func (r *Reader) frame(f *Frame) int {
 	// Nearly all heads have nothing to decode, which one look at the whole shows faster than a look at each line.
 	plain := strings.IndexByte(f.Head, '\\') < 0 && utf8.ValidString(f.Head)
 	for line := ""; more; {
-		if line, lines, more = strings.Cut(lines, "\n"); crlf {
+		line, lines, more = strings.Cut(lines, "\n")
+		if crlf {
 			line = strings.TrimSuffix(line, "\r")
 		}
 		if colon := strings.IndexByte(line, ':'); plain && colon > 0 && strings.IndexByte(line[colon+1:], ':') < 0 {

@@ -135,7 +135,8 @@ func readsAsMachine(version stompmodel.Version, stream []byte) error {
 	beats := 0
 	for i := range stream {
 		next, event, fault := m.Step(m.BeginFeed(s), stream[i])
-		if s = next; fault != nil {
+		s = next
+		if fault != nil {
 			return nil
 		}
 		got := r.Feed(stream[i:i+1], time.Time{})

@@ -25,7 +25,8 @@ func firstDifference(t *testing.T, d decoder, stated Limits) (compared int, diff
 	}
 	for _, seed := range slices.Concat(seeds, stated.Seeds()) {
 		n, diff := Check(seed, stated, d.decode, func(...any) {})
-		if compared += n; diff != nil {
+		compared += n
+		if diff != nil {
 			return compared, diff
 		}
 	}

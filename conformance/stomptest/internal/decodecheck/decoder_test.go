@@ -25,7 +25,8 @@ type decoder struct {
 func (d decoder) decode(rest []byte) (frames []stompmodel.Frame) {
 	for len(rest) > 0 {
 		f, behind, fits, ok := d.next(rest)
-		switch rest = behind; {
+		rest = behind
+		switch {
 		case ok && f.Command == "" && !d.heartBeats, ok && !fits && d.skipsRefused:
 			continue
 		case !ok || !fits || d.refuses != nil && d.refuses(f):
@@ -46,12 +47,14 @@ func (d decoder) next(stream []byte) (f stompmodel.Frame, rest []byte, fits, ok 
 	line := func() string {
 		var text []byte
 		text, rest, ok = bytes.Cut(rest, []byte("\n"))
-		if longest = max(longest, len(text)+1); d.onlyLF {
+		longest = max(longest, len(text)+1)
+		if d.onlyLF {
 			return string(text)
 		}
 		return strings.TrimSuffix(string(text), "\r")
 	}
-	if f.Command = line(); f.Command == "" {
+	f.Command = line()
+	if f.Command == "" {
 		return f, rest, true, ok
 	}
 	verbatim := d.verbatim

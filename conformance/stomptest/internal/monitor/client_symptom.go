@@ -58,7 +58,8 @@ func losesData(kind conformance.SymptomKind, subject, headline string) conforman
 func Directed(way string, s conformance.Symptom) conformance.Symptom {
 	headline := s.Headline
 	for _, noun := range []string{Bodies, HeaderValues, HeaderNames, "headers"} {
-		if s.Headline = strings.Replace(headline, noun, way+" "+noun, 1); s.Headline != headline {
+		s.Headline = strings.Replace(headline, noun, way+" "+noun, 1)
+		if s.Headline != headline {
 			break
 		}
 	}

@@ -54,7 +54,8 @@ func CompareHeader(sent Header, got *codec.Frame, version string) conformance.Sy
 		s.Subject, s.Headline = sent.Name, "Drops the "+sent.Name+" header"
 	}
 	if found {
-		if s.Evidence = Line(sent.Name, version); s.Kind == conformance.SymptomChanged && slices.Contains(sendHeaders, sent.Name) {
+		s.Evidence = Line(sent.Name, version)
+		if s.Kind == conformance.SymptomChanged && slices.Contains(sendHeaders, sent.Name) {
 			s.Subject, s.Headline = sent.Name, "Changes the "+sent.Name+" header"
 		}
 	}

@@ -101,7 +101,8 @@ func (c *campaign) generate() {
 			clear(c.mute)
 		}
 		c.sought, c.skip, c.index, c.repeating = f.law, f.index-1, 0, true
-		if c.pass(); c.worst == nil {
+		c.pass()
+		if c.worst == nil {
 			c.worst = f
 		}
 	}
@@ -116,7 +117,8 @@ func (c *campaign) minimise() {
 	}
 	shrink.Minimise(c.worst.moves, c.shrinking.Add(shrinkFor), func(moves []move) bool {
 		before := c.worst
-		if moves = c.abilities.possible(moves); len(moves) >= len(before.moves) {
+		moves = c.abilities.possible(moves)
+		if len(moves) >= len(before.moves) {
 			return false
 		}
 		d := c.begin()
@@ -272,11 +274,13 @@ func (c *campaign) confirm() {
 		if time.Since(c.start) > c.s.Deadline()*9/10 {
 			break
 		}
-		if c.again(small.moves); c.worst != nil {
+		c.again(small.moves)
+		if c.worst != nil {
 			return
 		}
 	}
-	if c.worst = small; small.timed {
+	c.worst = small
+	if small.timed {
 		c.worst = first
 	}
 	c.s.Note("again", "played %d times more, the sequence did not show it: it depends on time", confirmations)

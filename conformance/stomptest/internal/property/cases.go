@@ -103,7 +103,8 @@ func (c *campaign) replay(raw json.RawMessage) {
 	c.repeating = true
 	// A race needs several tries. Each is judged by itself, so that more of them accuse nobody wrongly.
 	for start, try := time.Now(), 0; try < 20 && c.worst == nil && time.Since(start) < c.s.Timing().Reply; try++ {
-		if c.again(moves); !c.s.Try(wire.Alive).Verdict.Decided() {
+		c.again(moves)
+		if !c.s.Try(wire.Alive).Verdict.Decided() {
 			break // another try would replace the evidence of a crash
 		}
 	}
@@ -115,7 +116,8 @@ func (c *campaign) replayCrash(sequences [][]move) {
 	// A race needs several tries.
 	for start, try := time.Now(), 0; try == 0 || try < 20 && time.Since(start) < c.s.Timing().Reply/2; try++ {
 		for _, moves := range sequences {
-			if c.again(c.abilities.possible(moves)); !c.s.Try(wire.Alive).Verdict.Decided() {
+			c.again(c.abilities.possible(moves))
+			if !c.s.Try(wire.Alive).Verdict.Decided() {
 				return // another one would replace the evidence
 			}
 		}

@@ -116,7 +116,8 @@ func (d *dialogue) Play(m move) bool {
 		m.Bare = true
 	}
 	d.played = append(d.played, m)
-	if d.perform(m); d.campaign.mute[m.command()] {
+	d.perform(m)
+	if d.campaign.mute[m.command()] {
 		d.linger() // nothing else lets the frame take effect before the next
 	}
 	if !d.held() {
@@ -209,7 +210,8 @@ func (d *dialogue) patience() time.Duration {
 // late ends the dialogue because the RECEIPT of a frame did not come.
 func (d *dialogue) late(command string) {
 	d.s.Watched(d.patience())
-	if d.judge.found = d.judge.unmet(); d.judge.found == nil {
+	d.judge.found = d.judge.unmet()
+	if d.judge.found == nil {
 		d.stop("no RECEIPT of %s within %v", command, d.patience())
 	}
 }
@@ -384,7 +386,8 @@ func (d *dialogue) acknowledge(m move) {
 	waiting := d.judge.book.waiting(m.Conn)
 	if len(waiting) == 0 {
 		d.linger()
-		if waiting = d.judge.book.waiting(m.Conn); len(waiting) == 0 || !d.open(m.Conn) {
+		waiting = d.judge.book.waiting(m.Conn)
+		if len(waiting) == 0 || !d.open(m.Conn) {
 			return
 		}
 	}

@@ -46,7 +46,8 @@ func (s scene) Draw(r *rand.Rand) move {
 	for range tries {
 		n := r.Intn(total)
 		for _, w := range propertyWeights {
-			if n -= w.weights[s.theme]; n < 0 {
+			n -= w.weights[s.theme]
+			if n < 0 {
 				if m := s.draw(r, w.op); s.Allows(m) {
 					return m
 				}

@@ -16,7 +16,8 @@ import (
 func (c *comparison) outcome(t *conformance.T, moves []move, pause time.Duration) (seen string) {
 	res := t.Try(wire.Run(func(s *wire.T) {
 		d := newDialogue(s, 0, c.abilities.peers, false)
-		if d.campaign, d.judge.acc = (&campaign{mute: c.mute, tardy: true}), nil; d.over != "" {
+		d.campaign, d.judge.acc = (&campaign{mute: c.mute, tardy: true}), nil
+		if d.over != "" {
 			return
 		}
 		steps := map[string]int{} // of the SEND, by body
@@ -25,8 +26,10 @@ func (c *comparison) outcome(t *conformance.T, moves []move, pause time.Duration
 			for body := range d.judge.book.posts {
 				steps[body] = cmp.Or(steps[body], i+1)
 			}
-			if d.collect(time.Now().Add(pause)); d.over != "" {
-				if seen = fmt.Sprintf("step %d is refused", i+1); strings.HasPrefix(d.over, "no RECEIPT") {
+			d.collect(time.Now().Add(pause))
+			if d.over != "" {
+				seen = fmt.Sprintf("step %d is refused", i+1)
+				if strings.HasPrefix(d.over, "no RECEIPT") {
 					seen = fmt.Sprintf("step %d gets no RECEIPT", i+1)
 				}
 				return
@@ -62,7 +65,8 @@ func describeDeliveries(b *book, steps map[string]int) string {
 func (a abilities) determinate(moves []move) (kept []move) {
 	s := newScene(a, len(moves), mixed)
 	for _, m := range moves {
-		if m.Bare = false; !s.Allows(m) || m.Op == opWatch || m.Op == opEnd {
+		m.Bare = false
+		if !s.Allows(m) || m.Op == opWatch || m.Op == opEnd {
 			continue
 		}
 		competes := m.Dest != topicDest && slices.ContainsFunc(s.conns[:], func(c sceneConn) bool { return c.subscribed(m.Dest) })

@@ -93,7 +93,8 @@ func units(events []Event) (all []*unit, got map[int][]string) {
 		reader.Version = e.Version
 		u.writes, u.frames = append(u.writes, write{string(e.Wrote), e.At}), append(u.frames, reader.Feed(e.Wrote, e.At)...)
 		u.synchronises = synchronising.FindString(u.text()) == u.text()
-		if unfinished[e.Conn] = u; !reader.Partial() {
+		unfinished[e.Conn] = u
+		if !reader.Partial() {
 			delete(unfinished, e.Conn)
 		}
 	}

@@ -176,7 +176,8 @@ func fewerMessages(c comparison) (claims []claim) {
 
 func otherBody(c comparison) (claims []claim) {
 	for _, x := range fewerMessages(c) {
-		if x = c.after("MESSAGE", x); x.given.Parts != nil {
+		x = c.after("MESSAGE", x)
+		if x.given.Parts != nil {
 			claims = append(claims, x)
 		}
 	}

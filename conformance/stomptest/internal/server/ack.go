@@ -25,7 +25,8 @@ func ackCases() []conformance.Case {
 				a.Abandon()
 				back := comeBack(s, q, string(got[2].Body))
 				s.Note("unacknowledged message after a reset", "%v", back["m3"])
-				if s.Means(monitor.AckCoversLess); back["m2"] {
+				s.Means(monitor.AckCoversLess)
+				if back["m2"] {
 					s.Means(monitor.AckIgnored.For(inMode("client")))
 				}
 				for i, body := range []string{"m1", "m2"} {

@@ -107,7 +107,8 @@ func redelivers(mode string) func(*wire.T) {
 		q, p, _ := unacked(s, mode, 1)
 		p.Abandon()
 		b := s.Connect("control")
-		if b.Subscribe("control", q, "auto"); b.Watch(wire.HasBody("m1"), 2*s.Timing().Reply) == nil {
+		b.Subscribe("control", q, "auto")
+		if b.Watch(wire.HasBody("m1"), 2*s.Timing().Reply) == nil {
 			// The probe saw redelivery, so this is likely a delay, and worth the retry under less load.
 			s.Inconclusive("a control message without ACK in %s mode was not redelivered in time, so the effect of an ACK cannot be seen", mode)
 		}

@@ -130,7 +130,8 @@ func (c *cutting) judge(attempts []attempt, witness *wire.Conn) {
 		if n >= len(attempts) {
 			continue
 		}
-		if times[n]++; times[n] > 1 {
+		times[n]++
+		if times[n] > 1 {
 			s.Broken(conformance.Break{
 				Law: "STOMP-SEND-004", Reason: "a SEND is one message to a subscriber", Expected: attempts[n].where + ": one MESSAGE", Seen: fmt.Sprintf("%d times %s", times[n], f),
 				Symptom: s.Showing(monitor.Twice, f),

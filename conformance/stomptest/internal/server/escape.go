@@ -268,7 +268,8 @@ func crossing(s *wire.T, from, law string, kv ...string) *wire.Frame {
 	p.Send(wire.NewFrame("SEND", "destination", r.place, "x-plain", "1").Carrying("control"))
 	if m := r.witness.Await(wire.Is("MESSAGE"), s.Timing().Reply).Frame; m == nil || m.Get("x-plain") != "1" {
 		// Unless no message crosses at all, which the frame below shows.
-		if p = s.ConnectAs("sender-"+from, from); m == nil {
+		p = s.ConnectAs("sender-"+from, from)
+		if m == nil {
 			p.Deliver(r.place, "control")
 			m = r.witness.Await(wire.Is("MESSAGE"), s.Timing().Reply).Frame
 		}
@@ -461,7 +462,8 @@ func everyEscape(s *wire.T) {
 			// Each control takes a quiet window, and a target may close for every octet that is not ASCII.
 			if !forTheEscape && len(mute) <= maxEscapeControls {
 				what := "a malformed header line"
-				if forTheEscape = !closesWithoutBackslash(r, variants[i]); forTheEscape {
+				forTheEscape = !closesWithoutBackslash(r, variants[i])
+				if forTheEscape {
 					what = anUndefinedEscape
 				}
 				symptoms[2] = t.showing(monitor.At("x:", wire.NoError(what, t.answer)))

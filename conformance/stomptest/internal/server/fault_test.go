@@ -96,7 +96,8 @@ var laterFaults = []fault{
 	{"keeps-ten-headers", "Drops a user header when a frame has 1[01] user headers or more", on("SEND", func(_ *link, f *passing) {
 		n := 0
 		f.user(func(h *wire.Header) {
-			if n++; n > 10 {
+			n++
+			if n > 10 {
 				h.Name = ""
 			}
 		})
@@ -126,7 +127,8 @@ var laterFaults = []fault{
 	{"drops-large-messages", "^Does not deliver a message when the body has 8193 bytes or more$", on("MESSAGE", func(_ *link, f *passing) { f.drop = len(f.Body) > 8192 })},
 	{"refuses-nul", "SEND with ERROR when the body contains a NUL$", refusingIf(func(_ *link, f *passing) bool { return slices.Contains(f.Body, 0) })},
 	{"closes-on-non-ascii", "^Drops the connection on a valid SEND when a header (name|value) contains non-ASCII", on("SEND", func(l *link, f *passing) {
-		if f.drop = f.anyUser(func(h wire.Header) bool { return latin1(h.Name+h.Value) != h.Name+h.Value }); f.drop {
+		f.drop = f.anyUser(func(h wire.Header) bool { return latin1(h.Name+h.Value) != h.Name+h.Value })
+		if f.drop {
 			_ = l.client.CloseWrite()
 		}
 	})},
@@ -264,7 +266,8 @@ func TestEachFaultIsOneDefect(t *testing.T) {
 		t.Run(f.name, func(t *testing.T) {
 			t.Parallel()
 			defects := defectsOf(t, nil, f)
-			if t.Log(headlines(defects)); len(defects) != 1 || !regexp.MustCompile(f.headline).MatchString(defects[0].Headline) {
+			t.Log(headlines(defects))
+			if len(defects) != 1 || !regexp.MustCompile(f.headline).MatchString(defects[0].Headline) {
 				t.Errorf("want one defect like %q", f.headline)
 			}
 		})

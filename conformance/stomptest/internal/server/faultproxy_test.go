@@ -128,10 +128,12 @@ func (l *link) relay(to, from *net.TCPConn, faults []fault) {
 			}
 			l.mu.Unlock()
 		}
-		if split = reader.Partial() && n < 4096; len(held) > 0 && (err != nil || leaked || len(held) > 2<<20) {
+		split = reader.Partial() && n < 4096
+		if len(held) > 0 && (err != nil || leaked || len(held) > 2<<20) {
 			out, held, leaked = append(out, held...), nil, true
 		}
-		if _, _ = to.Write(out); err != nil && !errors.Is(err, os.ErrDeadlineExceeded) {
+		_, _ = to.Write(out)
+		if err != nil && !errors.Is(err, os.ErrDeadlineExceeded) {
 			return
 		}
 	}
@@ -187,7 +189,8 @@ func refusingIf(match func(l *link, f *passing) bool) func(*link, *passing) {
 // ignoring returns a fault that confirms a command and does not carry it out.
 func ignoring(command string) func(*link, *passing) {
 	return on(command, func(l *link, f *passing) {
-		if f.drop = true; f.Get("receipt") != "" {
+		f.drop = true
+		if f.Get("receipt") != "" {
 			_, _ = l.client.Write(wire.NewFrame("RECEIPT", "receipt-id", f.Get("receipt")).Encode(l.version))
 		}
 	})

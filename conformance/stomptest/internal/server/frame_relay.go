@@ -121,7 +121,8 @@ func (r *relay) try(variants ...variant) []trial {
 		p.Close()
 		out = append(out, t)
 		if t.answer.Timed {
-			if unanswered++; unanswered == patience {
+			unanswered++
+			if unanswered == patience {
 				r.s.Note("left out", "%d of %d variants, since %d got no answer at all", len(variants)-i-1, len(variants), patience)
 				break
 			}

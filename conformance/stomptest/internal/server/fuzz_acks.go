@@ -86,7 +86,8 @@ func checkConsumer(s *wire.T, in consumer) {
 		if ack.Headers[0].Value == "" {
 			return // the messages generator reports that
 		}
-		if unsettled = slices.Delete(unsettled, from, at+1); in.NackLast && len(unsettled) == 0 {
+		unsettled = slices.Delete(unsettled, from, at+1)
+		if in.NackLast && len(unsettled) == 0 {
 			ack.Command = "NACK"
 			p.Accepted("STOMP-NACK-002", "the NACK of an unsettled message is accepted", ack)
 			return
@@ -101,7 +102,8 @@ func checkConsumer(s *wire.T, in consumer) {
 	p.Ask(wire.NewFrame("DISCONNECT"))
 	p.Close()
 	producer.Send(wire.NewFrame("SUBSCRIBE", "id", "again", "destination", place, "ack", "auto"))
-	if s.Means(monitor.AutoUnsettled); strings.HasPrefix(in.Mode, "client") {
+	s.Means(monitor.AutoUnsettled)
+	if strings.HasPrefix(in.Mode, "client") {
 		s.Means(monitor.AckIgnored.For(inMode(in.Mode)))
 	}
 	producer.Quiet(settles, "a message that was acknowledged, or needs no ACK, does not come back", wire.Is("MESSAGE"))

@@ -150,7 +150,8 @@ func (in workload) collect(conns []*wire.Conn, body []byte, copies int) {
 			}
 		}
 	}
-	if s.Step(); arrived < copies {
+	s.Step()
+	if arrived < copies {
 		s.Watched(wait)
 		seen := fmt.Sprintf("delivers a body of %d bytes to only %d of %d subscribers", len(body), arrived, copies)
 		if arrived == 0 {

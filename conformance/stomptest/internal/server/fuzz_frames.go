@@ -111,7 +111,8 @@ func checkRequests(s *wire.T, in requests) {
 	var frames []*wire.Frame
 	var owed []string
 	for n, q := range in.Valid {
-		if frames = append(frames, q.frames(s, n)...); len(q.Receipt) > 0 {
+		frames = append(frames, q.frames(s, n)...)
+		if len(q.Receipt) > 0 {
 			owed = append(owed, q.receipt(n))
 		}
 	}

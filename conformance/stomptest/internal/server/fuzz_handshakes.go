@@ -45,7 +45,8 @@ func checkHandshake(s *wire.T, h handshake) {
 	p := s.Open("a")
 	p.Send(h.frame(s))
 	o := p.Await(wire.Is("CONNECTED"), s.Timing().Reply)
-	if h.checkVersion(p, o); o.Frame == nil {
+	h.checkVersion(p, o)
+	if o.Frame == nil {
 		return
 	}
 	p.Version = cmp.Or(o.Frame.Get("version"), "1.0")
@@ -119,7 +120,8 @@ func (h handshake) checkVariation(s *wire.T, version string, connected *wire.Fra
 	case h.Variation == "stomp":
 		s.Means(refusesSTOMP)
 		law := "STOMP-CONNECT-005"
-		if f.Command = "STOMP"; version == "1.2" {
+		f.Command = "STOMP"
+		if version == "1.2" {
 			law = "STOMP-CONNECT-004"
 		}
 		if o := answer(); o.Frame == nil || o.Frame.Get("version") != version {

@@ -78,7 +78,8 @@ func drawMessages(framings ...string) func(*wire.T, *rand.Rand) messages {
 
 func (m validSend) frame(place string) *wire.Frame {
 	f := wire.NewFrame("SEND", "destination", place).Carrying(m.Body.String() + strings.Repeat("b", int(m.Padding)))
-	if f.Uncounted = m.Uncounted && !m.Binary; m.Binary {
+	f.Uncounted = m.Uncounted && !m.Binary
+	if m.Binary {
 		f.Body, m.Type = append(f.Body, 0, 0xff), "application/octet-stream"
 	}
 	if m.Type != "" {
@@ -128,7 +129,8 @@ func checkMessages(s *wire.T, in messages) {
 			sender.Miss("STOMP-SEND-004", "a valid SEND is delivered or refused", "MESSAGE", told)
 		}
 		// The plain frame is the control: only what differs from its MESSAGE is charged to the framing.
-		if checkRelayed(r.witness, f, plain); m.writeFramed(sender, f) {
+		checkRelayed(r.witness, f, plain)
+		if m.writeFramed(sender, f) {
 			got, told := in.next(r, sender)
 			b := conformance.Break{Law: framings[m.Framing].law, Reason: framings[m.Framing].reason, Expected: "the same MESSAGE again", Seen: got.String()}
 			if got == nil {
@@ -166,7 +168,8 @@ func (r *relay) whatDiffers(sent, got *wire.Frame) conformance.Symptom {
 func (in messages) next(r *relay, sender *wire.Conn) (*wire.Frame, wire.Reply) {
 	o := wire.Reply{Timed: true}
 	for deadline := time.Now().Add(r.s.Patience()); o.Timed && time.Now().Before(deadline) && r.s.Context().Err() == nil; {
-		if o = r.witness.Await(wire.Is("MESSAGE"), 20*time.Millisecond); o.Timed {
+		o = r.witness.Await(wire.Is("MESSAGE"), 20*time.Millisecond)
+		if o.Timed {
 			o = sender.Await(func(*wire.Frame) bool { return false }, 0)
 		} else if o.Frame == nil {
 			r.s.Unsupported("the subscriber got %s", o)

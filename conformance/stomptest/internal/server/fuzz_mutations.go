@@ -91,7 +91,8 @@ func mutations(s *wire.T) {
 			}
 			p.RawString(strings.ReplaceAll(string(w), ownPlace, s.Lines(command, place)))
 		}
-		if p.Ends(s.Timing().Quiet / 30); m.Reset {
+		p.Ends(s.Timing().Quiet / 30)
+		if m.Reset {
 			p.Reset()
 		} else {
 			p.Close()

@@ -76,7 +76,8 @@ func headerTextCases() []conformance.Case {
 				m := crossing(s, later(s), "STOMP-HDR-003", "x", "a\ninjected:1\n\ncut")
 				_, injected := m.Lookup("injected")
 				symptom := harms(conformance.SymptomNotEscaped, "LF in 1.0", "Writes a raw LF into a header for a STOMP 1.0 subscriber, so a sender can inject headers")
-				if s.Means(s.Showing(monitor.At("injected:", symptom), m)); !injected && string(m.Body) != crossed {
+				s.Means(s.Showing(monitor.At("injected:", symptom), m))
+				if !injected && string(m.Body) != crossed {
 					s.Means(cmp.Or(s.WhatIsWrong(m, ""), symptom))
 				}
 				s.Check(!injected && string(m.Body) == crossed, "STOMP-HDR-003", reason, "no such header, and the body as sent", m.String())

@@ -73,7 +73,8 @@ var inert = []struct {
 	}},
 	{"transactions ignored", transactionCasesGlob, func() *setup {
 		return hasty(each(func(f *wire.Frame) {
-			if f.Without("transaction"); isOneOf(f, "BEGIN", "COMMIT", "ABORT") {
+			f.Without("transaction")
+			if isOneOf(f, "BEGIN", "COMMIT", "ABORT") {
 				ignore(f)
 			}
 		}))

@@ -20,7 +20,8 @@ func refusing(n int, match wire.Match) func() func(*wire.Frame) {
 		seen := 0
 		return func(f *wire.Frame) {
 			if match(f) {
-				if seen++; seen == n {
+				seen++
+				if seen == n {
 					refuse(f)
 				}
 			}

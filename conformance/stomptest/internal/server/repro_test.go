@@ -106,7 +106,8 @@ func TestThreeFaultsAreThreeDefects(t *testing.T) {
 			unnamed := slices.ContainsFunc(set, func(f fault) bool {
 				return !slices.ContainsFunc(defects, func(d report.Defect) bool { return regexp.MustCompile(f.headline).MatchString(d.Headline) })
 			})
-			if t.Log(headlines(defects)); len(defects) != 3 || unnamed {
+			t.Log(headlines(defects))
+			if len(defects) != 3 || unnamed {
 				t.Error("want one defect for each fault, under its headline")
 			}
 		})

@@ -265,7 +265,8 @@ func robustLoadCases() []conformance.Case {
 					o := behind(p, strings.Repeat("\n", n))
 					if o.Timed && n > 1000 {
 						// Fewer EOLs were taken, so silence may only mean that these take long.
-						if o = p.Await(wire.Is("RECEIPT"), s.Deadline()/2); o.Timed {
+						o = p.Await(wire.Is("RECEIPT"), s.Deadline()/2)
+						if o.Timed {
 							s.Inconclusive("%d EOLs were taken, and %d are not answered yet", n/2, n)
 						}
 					}

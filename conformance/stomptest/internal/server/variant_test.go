@@ -85,7 +85,8 @@ func (s *setup) upstream(b *broker.Broker, server, client net.Conn) {
 	reader, buf := wire.Reader{Version: "1.2"}, make([]byte, 8<<10)
 	for total := 0; ; {
 		n, err := client.Read(buf)
-		if total += n; total < 64<<10 {
+		total += n
+		if total < 64<<10 {
 			for _, f := range reader.Feed(buf[:n], time.Time{}) {
 				if s.heard != nil {
 					s.heard(f)
@@ -115,7 +116,8 @@ func editing(server, client net.Conn, edit func(*wire.Frame)) {
 					reader.Version = offer[strings.LastIndex(offer, ",")+1:]
 				}
 				before := f.Encode(reader.Version)
-				if edit(f); !bytes.Equal(before, f.Encode(reader.Version)) && (len(f.Faults) == 0 || f.Command == "REFUSED") {
+				edit(f)
+				if !bytes.Equal(before, f.Encode(reader.Version)) && (len(f.Faults) == 0 || f.Command == "REFUSED") {
 					held = f.Encode(reader.Version)
 				}
 				_, _ = server.Write(held)
@@ -298,7 +300,8 @@ func TestFuzzingAcquitsLegalVariants(t *testing.T) {
 					t.Errorf("%s is %s", c.ID, suitetest.Told(c))
 				}
 			}
-			if t.Log(res.Footer.Counts); res.Footer.Counts[conformance.Pass] < 10 {
+			t.Log(res.Footer.Counts)
+			if res.Footer.Counts[conformance.Pass] < 10 {
 				t.Error("too little was judged")
 			}
 		})

@@ -42,7 +42,8 @@ func webSocketCases() []conformance.Case {
 // fragmented sends a SEND whole, as a control, and then cut inside its command and inside a character.
 func fragmented(s *wire.T, law, reason string, ping bool) {
 	r := newRelay(s)
-	if s.Means(refuses("WebSocket", "Does not process a frame in a fragmented WebSocket message")); ping {
+	s.Means(refuses("WebSocket", "Does not process a frame in a fragmented WebSocket message"))
+	if ping {
 		s.Means(refuses("WebSocket ping", "Does not handle a ping between the fragments of a WebSocket message"))
 	}
 	f := r.controlled(sample{octets: r.raw("SEND", "", "日本"), body: "日本"})

@@ -49,7 +49,8 @@ func (c *client) close() {
 
 // queue buffers a frame, which may be changed afterwards. Over WebSocket each is a message of its own.
 func (c *client) queue(f *wire.Frame) {
-	if c.out = f.Append(c.out, c.codec.Version); c.webSocket {
+	c.out = f.Append(c.out, c.codec.Version)
+	if c.webSocket {
 		_ = c.flush() // the error is kept for the next flush
 	}
 }

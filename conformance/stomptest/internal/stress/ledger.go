@@ -123,7 +123,8 @@ func (l *ledger) knows(producer, n int) bool {
 }
 
 func (l *ledger) add(a anomaly, producer, n int) {
-	if l.counts[a]++; l.counts[a] == 1 && a != corrupted {
+	l.counts[a]++
+	if l.counts[a] == 1 && a != corrupted {
 		l.first[a] = fmt.Sprintf("; the first was message %d of producer %d", n, producer)
 	}
 }
@@ -191,7 +192,8 @@ func (l *ledger) balance() (b balance) {
 			case fate == deliverymodel.Arrived:
 				b.arrived++
 			case fate == deliverymodel.Unconfirmed:
-				if b.unconfirmed++; n >= l.newest[producer] {
+				b.unconfirmed++
+				if n >= l.newest[producer] {
 					b.trailing++
 				}
 			case l.mayBeRedelivered(producer):

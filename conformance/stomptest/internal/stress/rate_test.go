@@ -70,7 +70,8 @@ func bareCount(b *testing.B) float64 {
 		for range 2 {
 			connect(func(c *stomp.Client) (err error) {
 				for n := 0; err == nil && ctx.Err() == nil; n++ {
-					if err = bareBatch(ctx, c, stomp.Message{Destination: queue, Body: make([]byte, 42)}, n); n%10 != 0 {
+					err = bareBatch(ctx, c, stomp.Message{Destination: queue, Body: make([]byte, 42)}, n)
+					if n%10 != 0 {
 						select {
 						case ahead <- struct{}{}:
 						case <-ctx.Done():
@@ -86,7 +87,8 @@ func bareCount(b *testing.B) float64 {
 					if d, err = sub.Next(ctx); err != nil {
 						break
 					}
-					if err = d.Ack(ctx); taken.Add(1)%batch == 0 {
+					err = d.Ack(ctx)
+					if taken.Add(1)%batch == 0 {
 						received.Add(batch)
 						select {
 						case <-ahead:

@@ -36,7 +36,8 @@ func (w *workload) run(o Options) (err error) {
 			return context.Cause(ctx)
 		}
 		err := w.restart(ctx, o, line)
-		if stop(); err != nil {
+		stop()
+		if err != nil {
 			return err
 		}
 		w.ledger.restarted()

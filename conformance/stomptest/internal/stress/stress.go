@@ -117,7 +117,8 @@ func (w *workload) report(o Options, err error) {
 		}
 		seen := fmt.Sprintf("%d of %d messages %s%s", n, b.sent, c.name, l.first[a])
 		s.Note(c.name, "%d", n)
-		switch s.Step(); {
+		s.Step()
+		switch {
 		case n == 0:
 		case c.required || slices.Contains(o.Expect, c.guarantee):
 			s.Promised(conformance.Break{

@@ -68,7 +68,8 @@ func parseBody(body []byte) (producer, n int, at time.Duration) {
 }
 
 func (w *workload) record(f *wire.Frame, last *[producers]int) {
-	if w.subscribed.Store(true); string(f.Body) != hello {
+	w.subscribed.Store(true)
+	if string(f.Body) != hello {
 		producer, n, at := parseBody(f.Body)
 		w.ledger.deliver(producer, n, f.At.Sub(w.start)-at, last)
 	}
@@ -96,7 +97,8 @@ func (w *workload) produce(ctx context.Context, id int, place string, r *rand.Ra
 			}
 			continue
 		}
-		if end = ""; transacts && r.IntN(5) == 0 {
+		end = ""
+		if transacts && r.IntN(5) == 0 {
 			end = []string{"COMMIT", "ABORT"}[r.IntN(2)]
 		}
 		if err := w.sendBatch(c, id, place, end); err != nil {
@@ -126,7 +128,8 @@ func (w *workload) sendBatch(c *client, id int, place, end string) error {
 		receipts = batch
 	}
 	for n := from; n < from+batch; n++ {
-		if f.Body = appendBody(f.Body[:0], id, n, now); receipts > 0 {
+		f.Body = appendBody(f.Body[:0], id, n, now)
+		if receipts > 0 {
 			f.Headers[len(f.Headers)-1].Value = strconv.Itoa(n)
 		}
 		c.queue(f)
@@ -175,7 +178,8 @@ func (w *workload) consume(ctx context.Context, place string, faults *rand.Rand)
 				producer, n, _ := parseBody(f.Body)
 				w.ledger.abandon(producer, n)
 			}
-			if w.ledger.fault(); faults.IntN(2) == 0 {
+			w.ledger.fault()
+			if faults.IntN(2) == 0 {
 				return c.send(wire.NewFrame("UNSUBSCRIBE", "id", "1"))
 			}
 			return nil
@@ -184,7 +188,8 @@ func (w *workload) consume(ctx context.Context, place string, faults *rand.Rand)
 			if f.Command != "MESSAGE" {
 				continue
 			}
-			if w.record(f, last); w.mode != "auto" {
+			w.record(f, last)
+			if w.mode != "auto" {
 				c.queue(c.codec.AckFrame("ACK", f))
 			}
 		}

@@ -100,7 +100,8 @@ func (l *ledger) answer(s *sent) *anomaly {
 func wrongID(s *sent, r *arrival) *anomaly {
 	a := &anomaly{class: wrongReceipt, law: "STOMP-RECEIPT-001", step: s, peer: s.peer}
 	a.Symptom = monitor.CompareHeader(Header{Name: "receipt-id", Value: s.Get("receipt")}, r.Frame, s.version)
-	switch a.named = names(a.Symptom); {
+	a.named = names(a.Symptom)
+	switch {
 	case a.Kind == conformance.SymptomMissing:
 		a.Symptom = monitor.Lacks("RECEIPT", "receipt-id")
 	case !a.named || a.Subject == monitor.HeaderValues:
@@ -319,14 +320,16 @@ func (l *ledger) judgeHeader(a *arrival, name string) *anomaly {
 	value, sentOne := a.of.Lookup(name)
 	if name == "destination" || slices.Contains(serverHeaders, name) {
 		if _, has := a.Lookup(name); !has {
-			if found.Symptom = monitor.Lacks("MESSAGE", name); name == "ack" {
+			found.Symptom = monitor.Lacks("MESSAGE", name)
+			if name == "ack" {
 				found.law = "STOMP-SUBSCRIBE-011"
 			}
 			return found
 		}
 		return nil
 	}
-	if found.Symptom = monitor.CompareHeader(Header{Name: name, Value: value}, a.Frame, a.peer.conn.Version); !sentOne || found.Kind == "" {
+	found.Symptom = monitor.CompareHeader(Header{Name: name, Value: value}, a.Frame, a.peer.conn.Version)
+	if !sentOne || found.Kind == "" {
 		return nil
 	}
 	if found.Kind == conformance.SymptomMissing || found.Kind == conformance.SymptomChanged {
@@ -340,7 +343,8 @@ func (l *ledger) judgeHeader(a *arrival, name string) *anomaly {
 		return l.judge(a, "")
 	}
 	found.class, found.header, found.named, found.law = wrongHeader, name, names(found.Symptom), "STOMP-SEND-003"
-	if found.Evidence = cmp.Or(found.Evidence, monitor.Line(name, a.of.version)); name == "content-type" {
+	found.Evidence = cmp.Or(found.Evidence, monitor.Line(name, a.of.version))
+	if name == "content-type" {
 		found.law = "STOMP-SEND-004"
 	}
 	return found

@@ -122,7 +122,8 @@ func (l *ledger) onlySuspect() (symptom conformance.Symptom) {
 			continue
 		}
 		found := monitor.At(conformance.Escape([]byte(p.sent[i].Command)), crashAfter(p.sent[i].shape()))
-		if found.InvalidInput = true; symptom.Headline != "" && symptom.Headline != found.Headline {
+		found.InvalidInput = true
+		if symptom.Headline != "" && symptom.Headline != found.Headline {
 			return conformance.Symptom{}
 		}
 		symptom = found

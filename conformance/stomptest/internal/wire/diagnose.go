@@ -106,7 +106,8 @@ func (x suspicion) explain(s *T, law string) explanation {
 	long := x.script.size() > oneRead
 	byChance := long && s.Known.failsSplits.Load() && (x.class == refusal || x.absent())
 	if d == nil && known.failures < maxFailures && !byChance {
-		if d = m.minimise(); d == nil {
+		d = m.minimise()
+		if d == nil {
 			known.failures++
 		} else {
 			known.found = append(known.found, d)
@@ -121,7 +122,8 @@ func (x suspicion) explain(s *T, law string) explanation {
 		}
 		// How bytes fall into packets is chance, so that a fault of that kind may not come again.
 		for _, n := range append([]need{splitNeed}, spellingNeeds...) {
-			if m.script = x.script.clone().tidy(); m.edited(n.remove) != nil {
+			m.script = x.script.clone().tidy()
+			if m.edited(n.remove) != nil {
 				fallback.Symptom = fallback.Symptom.After(conformance.Symptom{Cause: "needs " + n.family})
 			}
 		}
@@ -151,7 +153,8 @@ func (d *diagnosis) symptom() conformance.Symptom {
 	var clauses, families []string
 	spelling := false
 	for _, n := range d.needs {
-		if spelling = spelling || n.spelling; n.spelling || !d.named {
+		spelling = spelling || n.spelling
+		if n.spelling || !d.named {
 			clauses, families = append(clauses, n.when), append(families, n.family)
 		}
 		if n.follows != "" {
@@ -161,7 +164,8 @@ func (d *diagnosis) symptom() conformance.Symptom {
 	if d.class == wrongBody && slices.ContainsFunc(d.needs, func(n need) bool { return n.family == severalMessages }) {
 		s = s.After(monitor.Twice)
 	}
-	if s.Always = len(d.needs) == 0; len(clauses) == 0 {
+	s.Always = len(d.needs) == 0
+	if len(clauses) == 0 {
 		return s
 	}
 	slices.Sort(families)
@@ -177,7 +181,8 @@ func (d *diagnosis) symptom() conformance.Symptom {
 	}
 	s.ExplainedBy = strings.TrimPrefix(s.ExplainedBy+"\nneeds "+strings.Join(families, "\nneeds "), "\n")
 	for _, family := range families {
-		if s = s.After(monitor.NotCarriedOut(family)...); d.class == refusal && (family == "ACK" || family == "NACK") {
+		s = s.After(monitor.NotCarriedOut(family)...)
+		if d.class == refusal && (family == "ACK" || family == "NACK") {
 			s = s.After(monitor.IndividualIsCumulative, monitor.AckCoversMore, monitor.AckCrosses, monitor.NackCoversMore) // the message was settled already
 		}
 	}

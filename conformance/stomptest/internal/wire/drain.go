@@ -24,7 +24,8 @@ func (s *T) drain(all []*existing) (taken int) {
 		n, problem, reached := s.drainSome(some)
 		taken += n
 		for _, d := range some {
-			switch d.empty, d.problem = problem == "", problem; {
+			d.empty, d.problem = problem == "", problem
+			switch {
 			case d.empty:
 				d.failures.Store(0)
 			case reached && len(some) > 1: // which of them?

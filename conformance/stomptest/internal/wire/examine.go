@@ -89,7 +89,8 @@ func (s *T) Unexpected(f *Frame) conformance.Symptom {
 		found = l.refusal(a.peer)
 	}
 	if own := s.meaning; own.Headline != "" && (found == nil || found.class == unrepeatable || found.class == wrongBody) {
-		if own.Evidence = conformance.Escape([]byte(f.Command)); found != nil && found.class == unrepeatable && found.Base() != own.Base() {
+		own.Evidence = conformance.Escape([]byte(f.Command))
+		if found != nil && found.class == unrepeatable && found.Base() != own.Base() {
 			return own.After(found.Symptom)
 		}
 		return own
@@ -126,7 +127,8 @@ func (p *Conn) Showing(symptom conformance.Symptom, frames ...*Frame) conformanc
 		if e.conn != p || e.wrote == nil {
 			return e.got != nil && (e.conn == p || slices.Contains(frames, e.got))
 		}
-		if e.wrote = bytes.TrimSuffix(e.wrote, p.traffic.sync); len(e.wrote) > 0 {
+		e.wrote = bytes.TrimSuffix(e.wrote, p.traffic.sync)
+		if len(e.wrote) > 0 {
 			last, _, _ = bytes.Cut(e.wrote[:min(len(e.wrote), 20)], []byte("\n"))
 		}
 		return len(e.wrote) > 0
@@ -170,7 +172,8 @@ func (s *T) CheckFrame(f *Frame, header string, ok bool, law, reason, expected, 
 func (s *T) CheckHeader(f *Frame, law, reason, name, want string) bool {
 	b := conformance.Break{Law: law, Reason: reason, Expected: Quoted(want, 200), Seen: Quoted(f.Get(name), 200)}
 	if f.Get(name) != want {
-		if b.Symptom = s.WhatIsWrong(f, name); !slices.Contains(serverHeaders, name) {
+		b.Symptom = s.WhatIsWrong(f, name)
+		if !slices.Contains(serverHeaders, name) {
 			b.Symptom = cmp.Or(b.Symptom, monitor.CompareHeader(Header{Name: name, Value: want}, f, s.Version()))
 		}
 	}

@@ -139,7 +139,8 @@ func (st *step) pieces() (out [][]byte) {
 		if at < 0 {
 			at = (len(raw) - len(st.eols)) / 2
 		}
-		if at += len(st.eols); at > from && at < len(raw) {
+		at += len(st.eols)
+		if at > from && at < len(raw) {
 			out, from = append(out, raw[from:at]), at
 		}
 	}

@@ -93,7 +93,8 @@ func (s *T) ledger() *ledger {
 				l.wrote(p, st)
 			}
 		}
-		if writer = e.conn; e.got != nil {
+		writer = e.conn
+		if e.got != nil {
 			writer = nil
 		}
 	}

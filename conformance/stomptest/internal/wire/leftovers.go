@@ -44,7 +44,8 @@ func (l *lease) saw(f *Frame, needsAck bool) {
 		l.leftovers.stale = f.Get("destination")
 	}
 	m.received++
-	if m.ids = append(m.ids, f.Get("message-id")); needsAck {
+	m.ids = append(m.ids, f.Get("message-id"))
+	if needsAck {
 		m.unsettledIDs = append(m.unsettledIDs, f.Get("message-id"))
 	}
 }

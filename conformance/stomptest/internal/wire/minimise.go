@@ -50,7 +50,8 @@ func (m *minimiser) edited(change func(*step)) script {
 			change(&sc[i])
 		}
 	}
-	if sc = slices.DeleteFunc(sc, func(st step) bool { return st.id == 0 }).tidy(); sc.key() == m.script.key() {
+	sc = slices.DeleteFunc(sc, func(st step) bool { return st.id == 0 }).tidy()
+	if sc.key() == m.script.key() {
 		return nil
 	}
 	return sc

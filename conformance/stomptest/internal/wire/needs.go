@@ -54,7 +54,8 @@ var splitNeed = need{when: "a frame is split across packets", family: "split", l
 
 var sessionNeeds = []need{
 	{when: "it is in a transaction", family: "transaction", laws: []string{"TX"}, remove: func(st *step) {
-		if st.Without("transaction"); st.Command == "BEGIN" || st.Command == "COMMIT" || st.Command == "ABORT" {
+		st.Without("transaction")
+		if st.Command == "BEGIN" || st.Command == "COMMIT" || st.Command == "ABORT" {
 			st.id = 0
 		}
 	}},
@@ -206,7 +207,8 @@ func (m *minimiser) dropBodies() {
 	numbers := map[int]int{}
 	longest := 0
 	for _, st := range m.script {
-		if longest = max(longest, len(st.Body)); st.Command == "SEND" {
+		longest = max(longest, len(st.Body))
+		if st.Command == "SEND" {
 			numbers[st.id] = len(numbers) + 1
 		}
 	}
@@ -259,7 +261,8 @@ func (m *minimiser) eachHeader(change func(Header) Header) func(*step) {
 		focus := st.focus
 		for i, h := range st.Headers {
 			if m.optional(st, h) {
-				if st.Headers[i] = change(h); h.Name == focus {
+				st.Headers[i] = change(h)
+				if h.Name == focus {
 					st.focus = st.Headers[i].Name
 				}
 			}
@@ -370,7 +373,8 @@ func (m *minimiser) dropText(what string, part func(*Header) *string) {
 		n := need{when: "a header " + what + " " + f.what, family: f.family, laws: f.laws, since11: true, remove: each(f.remove)}
 		if target := m.script.target(); f.family == "escape" && target != nil && target.version == "1.0" {
 			n.family, n.when = "raw character in 1.0", "a STOMP 1.0 header "+what+" "+strings.Replace(f.what, "an escaped", "a", 1)
-			if n.laws, n.since11 = []string{"ESC-010", "HDR-003", "FRAME-007"}, false; strings.HasSuffix(f.what, "colon") {
+			n.laws, n.since11 = []string{"ESC-010", "HDR-003", "FRAME-007"}, false
+			if strings.HasSuffix(f.what, "colon") {
 				n.family, n.laws = "raw colon in 1.0", []string{"HDR-004"}
 			}
 		}

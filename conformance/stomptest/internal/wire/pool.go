@@ -58,7 +58,8 @@ func (p *pool) lend(title string, atLeast count) (loan []*existing) {
 	p.mu.Lock()
 	want := p.needs[title]
 	p.mu.Unlock()
-	if want = (count{max(want[0], atLeast[0]), max(want[1], atLeast[1])}); want == (count{}) {
+	want = (count{max(want[0], atLeast[0]), max(want[1], atLeast[1])})
+	if want == (count{}) {
 		return nil
 	}
 	p.turn.Lock()
@@ -82,7 +83,8 @@ func (p *pool) giveBack(loan []*existing) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, d := range loan {
-		if p.lent[d.kind]--; !d.retired() {
+		p.lent[d.kind]--
+		if !d.retired() {
 			p.free[d.kind] = append(p.free[d.kind], d)
 		}
 	}
@@ -95,7 +97,8 @@ func (p *pool) needsMore(title string, k kind, loan []*existing) bool {
 	defer p.mu.Unlock()
 	had := len(slices.DeleteFunc(slices.Clone(loan), func(d *existing) bool { return d.kind != k || d.retired() }))
 	need := p.needs[title]
-	if need[k] = max(need[k], had+1); had >= 4 { // it takes them in a loop
+	need[k] = max(need[k], had+1)
+	if had >= 4 { // it takes them in a loop
 		need[k] = max(need[k], 4*had)
 	}
 	p.needs[title] = need

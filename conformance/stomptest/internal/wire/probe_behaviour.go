@@ -131,7 +131,8 @@ func (s *T) tryDestinations() (queue, topic *trial) {
 			return true
 		}
 		t.destination = map[*trial]func() string{queue: s.Queue, topic: s.Topic}[t]()
-		if t.conns = []*Conn{s.trySession("probe-sender"), s.trySession("probe-a"), s.trySession("probe-b")}; slices.Contains(t.conns, nil) {
+		t.conns = []*Conn{s.trySession("probe-sender"), s.trySession("probe-a"), s.trySession("probe-b")}
+		if slices.Contains(t.conns, nil) {
 			t.conns = nil
 		}
 		return t.conns == nil
@@ -210,7 +211,8 @@ func (b *Behaviour) adopt(queue, topic *trial) bool {
 		return false
 	}
 	const twiceToBoth = 4
-	if b.deliversTwice = topic.late == twiceToBoth; b.deliversTwice {
+	b.deliversTwice = topic.late == twiceToBoth
+	if b.deliversTwice {
 		b.note("form", "every message is delivered twice, so other cases ignore the second copy")
 	}
 	b.noQueueNames, b.noTopicNames, b.retains, b.topicsRetain = queue.late == 0, topic.late == 0, queue.early+topic.early > 0, topic.early > 0
@@ -286,7 +288,8 @@ func (s *T) arrives(body string, sender, receiver *Conn, place string) bool {
 
 func (s *T) probeLoopback(sender, receiver *Conn) {
 	place := receiver.trySubscribe("auto")
-	if receiver.Deliver(place, "own"); !s.arrives("own", sender, receiver, place) {
+	receiver.Deliver(place, "own")
+	if !s.arrives("own", sender, receiver, place) {
 		s.Known.absent[Loopback] = "a message is not delivered to the connection that sent it"
 	}
 }
@@ -357,7 +360,8 @@ func (s *T) probeAckOf10(sender, _ *Conn) {
 		return
 	}
 	s.Known.acksBySubscription = true
-	if s.Known.acksBySubscription = ack().Frame != nil; s.Known.acksBySubscription {
+	s.Known.acksBySubscription = ack().Frame != nil
+	if s.Known.acksBySubscription {
 		s.Known.note("ack", "an ACK of 1.0 is refused unless it has a subscription header")
 	}
 }
@@ -386,7 +390,8 @@ func (s *T) probeByteStream(sender, receiver *Conn) {
 	packed := send("first") + send("second")
 	p.RawString(packed[:len(packed)-3])
 	if s.arrives("first", sender, receiver, place) {
-		if p.RawString(packed[len(packed)-3:]); s.arrives("second", sender, receiver, place) {
+		p.RawString(packed[len(packed)-3:])
+		if s.arrives("second", sender, receiver, place) {
 			return
 		}
 	}

@@ -126,7 +126,8 @@ func (t *traffic) refused(o Reply, at time.Time) {
 	w, p := &t.refusals, t.conn
 	excused := w.done || !w.connected || t.written.Partial() || t.heavy || o.TooBig() ||
 		w.client.leaving && o.Error == nil || at.Sub(w.active) > 2*t.s.Timing().Reply // idle timeouts have cases of their own
-	if w.done = true; excused {
+	w.done = true
+	if excused {
 		return
 	}
 	suspects := t.suspects(o)
@@ -198,7 +199,8 @@ func (r *Refusal) Why() conformance.Symptom {
 
 // Report records the refusal.
 func (r *Refusal) Report(s *T) {
-	if r.Symptom = r.Why(); r.Loose {
+	r.Symptom = r.Why()
+	if r.Loose {
 		s.Tolerated(r.Break)
 		return
 	}

@@ -22,7 +22,8 @@ func (l *ledger) script(a *anomaly) (sc script) {
 	}
 	for _, s := range l.steps {
 		st := s.step
-		if st.target, st.conn = s == a.step, st.conn+1; st.target {
+		st.target, st.conn = s == a.step, st.conn+1
+		if st.target {
 			st.focus = a.header
 		}
 		if s.peer == a.peer {
@@ -121,7 +122,8 @@ func (sc script) play(t *conformance.T, c class, wait time.Duration) (found *ano
 	res := t.Try(func(_ context.Context, t *conformance.T) {
 		x := newPlayer(t, sc, wait)
 		if x.write() && t.Context().Err() == nil {
-			if found = x.outcome(c); found != nil && t.Context().Err() == nil {
+			found = x.outcome(c)
+			if found != nil && t.Context().Err() == nil {
 				own := func(e *entry) bool { return e.conn.traffic.scripted }
 				exchange = x.recorder.journal.excerpt(own, found.peer.conn)
 				return
@@ -149,7 +151,8 @@ func (x *player) write() bool {
 			x.target, reached = [2]int{st.conn, written[st.conn]}, true
 		}
 		written[st.conn]++
-		switch last = p; {
+		last = p
+		switch {
 		case st.leaves && st.reset:
 			p.Reset()
 		case st.leaves:
@@ -163,7 +166,8 @@ func (x *player) write() bool {
 				held = nil
 				x.pause(max(gap, x.wait/time.Duration(5*len(pieces)))) // a server may join what it has read before it parses
 			}
-			if held = append(held, pieces[len(pieces)-1]...); i+1 < len(x.script) && x.script[i+1].packed {
+			held = append(held, pieces[len(pieces)-1]...)
+			if i+1 < len(x.script) && x.script[i+1].packed {
 				continue
 			}
 			p.Raw(held)

@@ -65,7 +65,8 @@ func (c *clientState) accept(f *Frame) (leeway, bool) {
 	}
 	switch f.Command {
 	case "SEND":
-		if c.sends++; inTx {
+		c.sends++
+		if inTx {
 			c.transactions[tx] = true
 		}
 		return byError, c.sends <= probedSends && c.ownDestination(f)
@@ -79,7 +80,8 @@ func (c *clientState) accept(f *Frame) (leeway, bool) {
 		c.transactions[tx] = false
 		return none, tx != "" && s.Has(Transactions) && len(c.transactions) <= fewOpen
 	case "COMMIT", "ABORT":
-		if c.finish(tx, f.Command == "COMMIT"); hasSend && f.Command == "COMMIT" {
+		c.finish(tx, f.Command == "COMMIT")
+		if hasSend && f.Command == "COMMIT" {
 			return byError, inTx // its SENDs may be processed only now
 		}
 		return none, inTx

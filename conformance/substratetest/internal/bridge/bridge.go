@@ -294,7 +294,8 @@ func receive(q driver.NodeFrameRequest, n *Node) error {
 	if h := n.b.hooks.Frame; h != nil {
 		f := wire.Decode(raw)
 		if f.Env != nil {
-			if f = h(n, f); f == nil {
+			f = h(n, f)
+			if f == nil {
 				return nil
 			}
 			raw = f.Octets()

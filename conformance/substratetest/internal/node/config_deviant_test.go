@@ -34,7 +34,8 @@ func throwing(e *adapter.TargetError, from int, ops ...string) func() bridge.Hoo
 		asked := 0
 		return bridge.Hooks{Reply: func(op string, v any, err error) (any, error) {
 			if slices.Contains(ops, op) {
-				if asked++; asked > from {
+				asked++
+				if asked > from {
 					return nil, e
 				}
 			}

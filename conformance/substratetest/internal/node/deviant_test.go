@@ -71,7 +71,8 @@ func changing(change func(n *bridge.Node, d *driver.Effect) *driver.Effect) func
 	return func() bridge.Hooks {
 		return bridge.Hooks{Did: func(n *bridge.Node, did driver.Effects) (out driver.Effects) {
 			for _, d := range did {
-				if d = change(n, d); d != nil {
+				d = change(n, d)
+				if d != nil {
 					out = append(out, d)
 				}
 			}

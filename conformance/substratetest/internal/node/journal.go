@@ -220,7 +220,8 @@ func fullCases() []conformance.Case {
 			did := n.Send(o.Addr, body).Did
 			var refused *driver.RefusedCall
 			for range 16 {
-				if _, refused = n.TryCall("send", o.Addr, driver.CallRequest{Body: []byte(body)}); refused != nil {
+				_, refused = n.TryCall("send", o.Addr, driver.CallRequest{Body: []byte(body)})
+				if refused != nil {
 					break
 				}
 			}

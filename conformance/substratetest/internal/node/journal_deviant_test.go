@@ -130,7 +130,8 @@ func freeDeviants() []nodeDeviant {
 			sent := map[string]int{}
 			return bridge.Hooks{Frame: func(_ *bridge.Node, f *wire.Frame) *wire.Frame {
 				if f.Kind() == "ack" {
-					if sent[f.Obj()]++; sent[f.Obj()] > 1 {
+					sent[f.Obj()]++
+					if sent[f.Obj()] > 1 {
 						return nil
 					}
 				}

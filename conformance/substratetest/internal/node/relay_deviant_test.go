@@ -27,7 +27,8 @@ func (g *ghost) over(h bridge.Hooks) bridge.Hooks {
 	out := h
 	out.Frame = func(n *bridge.Node, f *wire.Frame) *wire.Frame {
 		if h.Frame != nil {
-			if f = h.Frame(n, f); f == nil {
+			f = h.Frame(n, f)
+			if f == nil {
 				return nil
 			}
 		}

@@ -254,7 +254,8 @@ func failing(t *driver.T, every int) {
 	r := &failingRun{n: n, ours: n.Ours("session"), theirs: n.Theirs("session")}
 	for range 12 {
 		for _, do := range []func(){r.call, r.get, r.free, r.done} {
-			if r.commits++; r.commits%every == 0 {
+			r.commits++
+			if r.commits%every == 0 {
 				n.Refuse(0, 1)
 			}
 			do()
@@ -270,7 +271,8 @@ func failing(t *driver.T, every int) {
 	waited := slices.Clone(r.taken[r.handled:])
 	for r.handled < len(r.taken) {
 		handled := r.handled
-		if r.done(); handled == r.handled {
+		r.done()
+		if handled == r.handled {
 			break
 		}
 	}

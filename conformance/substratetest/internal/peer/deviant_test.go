@@ -118,7 +118,8 @@ func (d deviant) pass(b *between, from, to *websocket.Conn, fromTarget bool) {
 				return
 			}
 			if fromTarget && d.code != nil {
-				if code = d.code(code); code == 0 {
+				code = d.code(code)
+				if code == 0 {
 					<-b.ctx.Done()
 					return
 				}
@@ -135,7 +136,8 @@ func (d deviant) pass(b *between, from, to *websocket.Conn, fromTarget bool) {
 		}
 		if f := wire.Decode(octets); f.Env != nil && (change != nil || d.text) {
 			if change != nil {
-				if f = change(b, f); f == nil {
+				f = change(b, f)
+				if f == nil {
 					continue
 				}
 				if len(f.Raw) == 0 {

@@ -286,7 +286,8 @@ func opDeviants() []deviant {
 		{law: "SUBSTRATE-SEQ-003", name: "every other op is left out", only: "seq/in-sequence", handler: func(h substrate.Handler) substrate.Handler {
 			send, n := h.Send, 0
 			h.Send = func(ctx context.Context, m *substrate.Message) error {
-				if n++; n%2 == 0 {
+				n++
+				if n%2 == 0 {
 					return nil
 				}
 				return send(ctx, m)

@@ -284,7 +284,8 @@ func (h *checkedPeer) next(o *objectState) {
 	if wire.LedgerClass(o.out[0]) == "op" {
 		o.freed[o.out[0].ID()] = true
 	}
-	if o.out = o.out[1:]; len(o.out) > 0 && h.n.Conn != "" {
+	o.out = o.out[1:]
+	if len(o.out) > 0 && h.n.Conn != "" {
 		h.toNode = append(h.toNode, o.out[0])
 	}
 }

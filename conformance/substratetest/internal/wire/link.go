@@ -68,7 +68,8 @@ func (l *Link) Pull(deadline time.Time) bool {
 	}
 	for _, m := range l.Socket.In {
 		f := Decode(m.Payload)
-		if f.At = m.at; m.Op != OpBinary {
+		f.At = m.at
+		if m.Op != OpBinary {
 			f.fault("SUBSTRATE-WIRE-001", "it is a text message")
 		}
 		l.T.Event(l.Name, "< "+f.String())

@@ -65,7 +65,8 @@ func upgrade(t *conformance.T, conn *conformance.Conn, host, path string) (*Sock
 			ending, _ := conn.Ending()
 			return nil, fmt.Errorf("no answer to the request for a WebSocket: the connection is %s, %d octets came", ending, len(s.Buf))
 		}
-		if s.Buf = append(s.Buf, chunk.Data...); len(s.Buf) > 64<<10 {
+		s.Buf = append(s.Buf, chunk.Data...)
+		if len(s.Buf) > 64<<10 {
 			return nil, fmt.Errorf("the answer to the request for a WebSocket has no end within 64 KiB")
 		}
 	}

@@ -47,7 +47,8 @@ func (s *subject) tells() (done func()) {
 	return func() {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		if s.telling--; s.telling == 0 {
+		s.telling--
+		if s.telling == 0 {
 			s.silent.Broadcast()
 		}
 	}

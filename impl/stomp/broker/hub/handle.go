@@ -87,7 +87,8 @@ func (h *Hub) onSend(s *Session, f *frame.Frame) *Problem {
 		return p
 	}
 	m := compose(f, name)
-	if p = h.affordable(m.size); p == nil && !d.topic {
+	p = h.affordable(m.size)
+	if p == nil && !d.topic {
 		p = h.room(d, 1, m.size)
 	}
 	if p != nil {

@@ -56,7 +56,8 @@ func TestTimesOfASession(t *testing.T) {
 	if at := h.Deadline(s, 1000); at != 1050 {
 		t.Errorf("CONNECT is due at %d", at)
 	}
-	if h.Tick(s, 1049); s.Ended() {
+	h.Tick(s, 1049)
+	if s.Ended() {
 		t.Error("ended before its time")
 	}
 	h.Connect(s, frame.New(frame.CONNECT, "accept-version", "1.2", "heart-beat", "200,100"), 1049, nil)
@@ -67,7 +68,8 @@ func TestTimesOfASession(t *testing.T) {
 	if at := h.Deadline(s, 1049); at != 1049+75 {
 		t.Errorf("the first beat is due at %d", at)
 	}
-	if h.Tick(s, 1123); !s.Idle() {
+	h.Tick(s, 1123)
+	if !s.Idle() {
 		t.Error("a beat before its time")
 	}
 	h.Tick(s, 1124)
@@ -86,7 +88,8 @@ func TestTimesOfASession(t *testing.T) {
 		t.Errorf("look again at %d", at)
 	}
 	h.Written(s, 1300)
-	if h.Tick(s, 1340); s.Ended() {
+	h.Tick(s, 1340)
+	if s.Ended() {
 		t.Error("dead at the interval and the tolerance exactly")
 	}
 	h.Tick(s, 1341)
@@ -101,7 +104,8 @@ func TestTimesOfASession(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if h.Tick(late, 2050); !late.Ended() {
+	h.Tick(late, 2050)
+	if !late.Ended() {
 		t.Error("no CONNECT, and still open")
 	}
 }

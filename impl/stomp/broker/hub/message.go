@@ -98,7 +98,8 @@ func fits(f *frame.Frame, limits frame.Limits) *Problem {
 		}
 		n++
 		if size := len(h.Name) + len(h.Value) + 1; 2*size > limits.Line {
-			if size += escapes(h.Name) + escapes(h.Value); size > limits.Line {
+			size += escapes(h.Name) + escapes(h.Value)
+			if size > limits.Line {
 				return limit("header line octets", limits.Line, size)
 			}
 		}

@@ -59,10 +59,12 @@ func (c *T) Received(o *Order) Event {
 		return Event{Kind: "closed", Reason: r.Error}
 	}
 	e := Event{Kind: r.Event, Message: r.Message, Headers: r.Headers, Body: string(r.Body), ID: r.ID, Reason: r.Reason}
-	if e.Body = Shown(e.Body); r.SHA256 != "" {
+	e.Body = Shown(e.Body)
+	if r.SHA256 != "" {
 		e.Body = digest(r.Size, r.SHA256)
 	}
-	if e.Again = e.Kind == "message" && c.Fed.Showed(e.Body); e.Again {
+	e.Again = e.Kind == "message" && c.Fed.Showed(e.Body)
+	if e.Again {
 		c.Suspect(DeliversTwice)
 	}
 	c.Fed.settled = c.Fed.settled || e.Kind != "none"

@@ -120,7 +120,8 @@ func (c *T) controlled(what string, matches ...wire.Match) *wire.Frame {
 func highest(accept string) string {
 	best := ""
 	for _, v := range strings.Split(accept, ",") {
-		if v = strings.TrimSpace(v); v == "1.0" || v == "1.1" || v == "1.2" {
+		v = strings.TrimSpace(v)
+		if v == "1.0" || v == "1.1" || v == "1.2" {
 			best = max(best, v)
 		}
 	}

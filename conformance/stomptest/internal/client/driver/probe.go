@@ -72,7 +72,8 @@ func (x *Prober) hello(c *T) {
 	known := slices.Clone(wire.AllVersions)
 	for _, name := range Options {
 		option := OptionOf(name)
-		if known = append(known, name, option); !slices.Contains(r.Can, name) && !slices.Contains(r.Can, option) {
+		known = append(known, name, option)
+		if !slices.Contains(r.Can, name) && !slices.Contains(r.Can, option) {
 			x.Caps.Absent[option] = "the testee's hello does not list " + name
 		}
 	}
@@ -152,7 +153,8 @@ func (x *Prober) probeMessages() {
 	fails := func(experiment func(c *T) Event) bool {
 		for range 2 {
 			var e Event
-			if x.try(func(c *T) { e = experiment(c) }); e.Kind == "" || e.Kind == "message" {
+			x.try(func(c *T) { e = experiment(c) })
+			if e.Kind == "" || e.Kind == "message" {
 				return false
 			}
 		}
@@ -162,13 +164,16 @@ func (x *Prober) probeMessages() {
 		return // without this control, the others show nothing
 	}
 	k := &x.Traits
-	if k.noBinary = fails(func(c *T) Event { return c.Listening().InBinary() }); k.noBinary {
+	k.noBinary = fails(func(c *T) Event { return c.Listening().InBinary() })
+	if k.noBinary {
 		x.note("WebSocket", "does not read binary messages")
 	}
-	if k.NoSpanning = fails(func(c *T) Event { return c.Listening().Spanning() }); k.NoSpanning {
+	k.NoSpanning = fails(func(c *T) Event { return c.Listening().Spanning() })
+	if k.NoSpanning {
 		x.note("WebSocket", "does not read a frame that spans messages")
 	}
-	if k.NoSharing = fails(func(c *T) Event { return c.Listening().Sharing() }); k.NoSharing {
+	k.NoSharing = fails(func(c *T) Event { return c.Listening().Sharing() })
+	if k.NoSharing {
 		x.note("WebSocket", "does not read frames that share a message")
 	}
 }

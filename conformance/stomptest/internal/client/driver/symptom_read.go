@@ -91,7 +91,8 @@ func (c *T) Unread(e Event) Symptom {
 	if e.Over() {
 		s.Exception = e.Reason
 	}
-	if s.Cause = Reading(input); c.Fed.webSocket {
+	s.Cause = Reading(input)
+	if c.Fed.webSocket {
 		s.Headline = strings.ReplaceAll(s.Headline, "packet", "WebSocket message")
 	}
 	return s.After(c.Basics(s.Cause)...)

@@ -49,7 +49,8 @@ func (c *T) Inspect(f *wire.Frame) {
 }
 
 func (c *T) Suspect(s Symptom) {
-	if s = (Symptom{Headline: s.Base(), Cause: s.Cause}); !slices.Contains(c.Suspects, s) {
+	s = (Symptom{Headline: s.Base(), Cause: s.Cause})
+	if !slices.Contains(c.Suspects, s) {
 		c.Suspects = append(c.Suspects, s)
 	}
 }
@@ -151,7 +152,8 @@ func (c *T) SentHeader(f *wire.Frame, name, want string) Symptom {
 	default:
 		s = monitor.Directed("sent", s)
 	}
-	if s.Evidence = conformance.Escape([]byte(f.Command)); named {
+	s.Evidence = conformance.Escape([]byte(f.Command))
+	if named {
 		s.Evidence = conformance.Escape([]byte(Spelled(name, version) + ":"))
 	} else if at := strings.IndexAny(name, ":\\\r\n"); at > 0 && bytes.Contains(f.Raw, []byte("\n"+name[:at])) {
 		s.Evidence = conformance.Escape([]byte(name[:at]))

@@ -58,7 +58,8 @@ func subprotocolOf(version string) func(offered []string) string {
 // another body has the kind "wrong message".
 func (s *Subscription) Shows(bodies ...string) (e Event) {
 	for _, body := range bodies {
-		if e = s.Client.Next(s.Client.Timing().Reply); e.Kind == "message" && e.Body != body {
+		e = s.Client.Next(s.Client.Timing().Reply)
+		if e.Kind == "message" && e.Body != body {
 			e.Kind = "wrong message"
 		}
 		if e.Kind != "message" {

@@ -157,7 +157,8 @@ func (m *draftMessage) cutsOf(frame string) (cuts []int) {
 	start := len(m.before)
 	body := start
 	for line := range strings.Lines(frame[start:]) {
-		if body += len(line); strings.Trim(line, "\r\n") == "" {
+		body += len(line)
+		if strings.Trim(line, "\r\n") == "" {
 			break
 		}
 	}
@@ -177,7 +178,8 @@ func (m *draftMessage) cutsOf(frame string) (cuts []int) {
 			}
 		} else if list := places[e.Kind]; len(list) > 0 {
 			at := list[e.N*max(1, len(list)>>10)%len(list)]
-			if cuts = append(cuts, at); e.Kind == "lone-lf" {
+			cuts = append(cuts, at)
+			if e.Kind == "lone-lf" {
 				cuts = append(cuts, at+1)
 			}
 		}

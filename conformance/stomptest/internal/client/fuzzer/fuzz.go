@@ -104,7 +104,8 @@ func (s *search) run() {
 		}
 		res := s.try(in)
 		if res.Verdict.Deviation() {
-			if in = s.shrink(in); s.known(in) {
+			in = s.shrink(in)
+			if s.known(in) {
 				continue
 			}
 			res = s.alone(in)
@@ -120,7 +121,8 @@ func (s *search) run() {
 			s.passes(in)
 		}
 	}
-	if s.t.Note("inputs", "%d passed", passed); passed > 0 {
+	s.t.Note("inputs", "%d passed", passed)
+	if passed > 0 {
 		s.t.Step()
 	} else if undecided.Verdict != "" {
 		s.report(nil, undecided)
@@ -148,7 +150,8 @@ func (s *search) fitting(kinds []kind) (fit []kind) {
 	largest := driver.Of(s.t).FrameLimit() - 512
 	for _, k := range kinds {
 		if k.sizes != nil {
-			if k.sizes = slices.DeleteFunc(slices.Clone(k.sizes), func(n int) bool { return n > largest }); len(k.sizes) == 0 {
+			k.sizes = slices.DeleteFunc(slices.Clone(k.sizes), func(n int) bool { return n > largest })
+			if len(k.sizes) == 0 {
 				continue
 			}
 		}
@@ -224,7 +227,8 @@ func (s *search) report(in edits, res conformance.CaseResult) {
 		s.t.Adopt(res, f)
 		return
 	}
-	switch s.t.Adopt(res); res.Verdict {
+	s.t.Adopt(res)
+	switch res.Verdict {
 	case conformance.Pass:
 		s.t.Step()
 		s.passes(in)

@@ -102,7 +102,8 @@ func playOrders(c *driver.T, in edits, _ bool) *conformance.Break {
 	d.follow(stompmodel.Sends(0, "CONNECT", "host", "assay", "accept-version", c.Version()))
 	d.follow(stompmodel.Delivers(0, stompmodel.NewFrame("CONNECTED", "version", c.Version())))
 	for _, e := range in {
-		if d.play(e); c.Verdict() != conformance.Pass {
+		d.play(e)
+		if c.Verdict() != conformance.Pass {
 			return nil
 		}
 	}
@@ -298,7 +299,8 @@ func (d *dialogue) wrote(f *wire.Frame) {
 // follow has the model take a step of Assay's own.
 func (d *dialogue) follow(a stompmodel.SessionAction) {
 	var out stompmodel.SessionOutput
-	if d.state, out, _ = d.model.Do(d.state, a); out.Reason != "" {
+	d.state, out, _ = d.model.Do(d.state, a)
+	if out.Reason != "" {
 		d.Inconclusive("the session model refuses %s: %s", a, out.Reason)
 	}
 }

@@ -99,7 +99,8 @@ func (r *streamCheck) play(d *draftSession) *conformance.Break {
 		if !r.collect(func() bool { return len(r.shown) >= due[i] }) {
 			return r.missing(s, want)
 		}
-		if p.RawString(packet); i == len(packets)-1 || r.end.Kind != "" {
+		p.RawString(packet)
+		if i == len(packets)-1 || r.end.Kind != "" {
 			break
 		}
 		r.take(pace.Pause(r.T, p))
@@ -213,7 +214,8 @@ func (r *streamCheck) collect(done func() bool) bool {
 			break
 		}
 		e := r.Next(r.wait)
-		if r.take(e); e.Kind == "none" {
+		r.take(e)
+		if e.Kind == "none" {
 			r.end = e
 		}
 	}

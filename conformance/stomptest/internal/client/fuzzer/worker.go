@@ -26,7 +26,8 @@ func (s *search) try(in edits) conformance.CaseResult {
 		return conformance.CaseResult{Verdict: v}
 	case res := <-s.worker.ended:
 		// An earlier session may be why this one could not be judged.
-		if s.worker = nil; !fresh && !res.Verdict.Deviation() && res.Verdict != conformance.Unsupported {
+		s.worker = nil
+		if !fresh && !res.Verdict.Deviation() && res.Verdict != conformance.Unsupported {
 			return s.try(in)
 		}
 		return res
@@ -58,7 +59,8 @@ func (w *worker) serve(c *driver.T, g generator) {
 			}
 			return
 		}
-		if failed = b != nil; failed {
+		failed = b != nil
+		if failed {
 			w.played <- conformance.Fail
 		} else {
 			w.played <- conformance.Pass

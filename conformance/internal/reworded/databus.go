@@ -1,0 +1,3 @@
+package reworded
+
+var databus = []Change{}
