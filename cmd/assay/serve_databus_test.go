@@ -68,7 +68,7 @@ func TestServeDatabus(t *testing.T) {
 	p2.tell("unsubscribe nothing")
 	p2.expect(`error: nothing is not subscribed`)
 	p2.tell("publish x {")
-	p2.expect(`error: databus publish x: the data is no JSON`)
+	p2.expect(`error: databus publish x: the data is not valid JSON`)
 	p2.tell("publish x")
 	p2.expect(`error: publish x: say publish TOPIC JSON`)
 	p2.tell("subscribe")

@@ -418,7 +418,7 @@ func TestListenersEnd(t *testing.T) {
 		n := 0
 		cancelError := r.OnError(func(err error) {
 			n++
-			if !errors.Is(err, ErrNoJSON) || err.Error() != "databus publish x: the data is no JSON" {
+			if !errors.Is(err, ErrNoJSON) || err.Error() != "databus publish x: the data is not valid JSON" {
 				t.Errorf("told %v", err)
 			}
 		})

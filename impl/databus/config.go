@@ -37,7 +37,7 @@ func (c *Config) Validate() error {
 		return &ConfigError{"Transport", "is missing"}
 	case c.Trace.Interval < 0:
 		// DATABUS-TRACE-002
-		return &ConfigError{"Trace.Interval", fmt.Sprintf("is %d ms", c.Trace.Interval)}
+		return &ConfigError{"Trace.Interval", fmt.Sprintf("must not be negative, got %d ms", c.Trace.Interval)}
 	case c.Trace.Enabled && c.Trace.Sink == nil:
 		return &ConfigError{"Trace.Sink", "is missing"}
 	}

@@ -9,9 +9,9 @@ import (
 var (
 	// ErrNotStarted reports that a request was dropped because the bus is not
 	// running.
-	ErrNotStarted = errors.New("the bus does not run")
+	ErrNotStarted = errors.New("the bus is not running")
 	// ErrNoJSON reports that the data of a publication is not valid JSON.
-	ErrNoJSON = errors.New("the data is no JSON")
+	ErrNoJSON = errors.New("the data is not valid JSON")
 )
 
 // A ConfigError reports a field of [Config] that is out of range.
@@ -48,7 +48,7 @@ type TopicError struct {
 // Error returns a one line description.
 func (e *TopicError) Error() string {
 	if e.Found > e.Limit {
-		return fmt.Sprintf("databus: subscribe: a topic of more than %d octets (%d)", e.Limit, e.Found)
+		return fmt.Sprintf("databus: subscribe: the topic is longer than %d octets (%d)", e.Limit, e.Found)
 	}
-	return "databus: subscribe: a topic that is no UTF-8"
+	return "databus: subscribe: the topic is not valid UTF-8"
 }

@@ -119,7 +119,7 @@ func (b *Bus) released(topic string) {
 }
 
 // errBacklog reports that MaxWaiting publications are already queued.
-var errBacklog = errors.New("too many publications wait for the transport")
+var errBacklog = errors.New("too many publications are queued for the transport")
 
 // published sends a publication on the transport, or queues it until the transport is open. A suspended tab drops it
 // (DATABUS-PUBLISH-005).

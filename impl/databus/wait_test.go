@@ -32,7 +32,7 @@ func TestThen(t *testing.T) {
 			ends = nil
 		}
 		r.ReadyThen(then("ready"))
-		ended("ready databus open: the bus does not run")
+		ended("ready databus open: the bus is not running")
 		r.StopThen(then("stop"))
 		ended("stop <nil>")
 		r.StartThen(then("start"))

@@ -38,9 +38,9 @@ func faults(t *testing.T) []machinetest.Fault[Config, bug] {
 		seed(bugNoTakeover, in("crash"), "DATABUS-LIVE-001", "", 19),
 		seed(bugNoRetry, in("loss"), "DATABUS-LIVE-003", "", 9),
 		seed(bugNoConfirm, in("loss"), "DATABUS-LIVE-003", "", 4),
-		seed(bugNoDeath, in("orphan"), "DATABUS-LIVE-004", "what nobody wants", 19),
+		seed(bugNoDeath, in("orphan"), "DATABUS-LIVE-004", "unsubscribed topics", 19),
 		seed(bugOrphansStay, in("orphan"), "DATABUS-LIVE-004", "a reconcile leaves", 17),
-		seed(bugRoutesStay, in("orphan"), "DATABUS-LIVE-004", "what nobody wants", 23),
+		seed(bugRoutesStay, in("orphan"), "DATABUS-LIVE-004", "unsubscribed topics", 23),
 		// DATABUS-LIVE-002
 		stuck(bugIgnoresRegistry, in("leave"), 2),
 		stuck(bugNoTakeover, in("leave"), 2),

@@ -153,7 +153,7 @@ func (m *Cluster) begin() error {
 	for i, a := range m.cfg.Setup {
 		next, _, ok := m.do(m.start, a)
 		if !ok {
-			return fmt.Errorf("databusmodel: config: Setup[%d] is %v, which is impossible", i, a)
+			return fmt.Errorf("databusmodel: config: Setup[%d] is %v, which is not enabled at that step", i, a)
 		}
 		m.start = m.quiesce(next)
 	}

@@ -13,13 +13,13 @@ func (m *Cluster) Invariants() []model.Invariant[State] {
 		return m.raceStates()
 	}
 	return []model.Invariant[State]{
-		{Law: "DATABUS-INV-001", Title: "records are well-formed, and a load is the number of assignments", Holds: m.wellFormed},
-		{Law: "DATABUS-INV-003", Title: "each handler is called at most once for an acceptance", Holds: m.onceEach},
-		{Law: "DATABUS-INV-004", Title: "no two owners once all is delivered, flushed and reconciled", Holds: m.oneOwner},
-		{Law: "DATABUS-INV-005", Title: "a graceful handoff does not overlap", Holds: m.noOverlap},
-		{Law: "DATABUS-LIVE-001", Title: "served again 13 s after the last heartbeat of a crashed owner", Holds: m.takenOver},
-		{Law: "DATABUS-LIVE-003", Title: "a lost frame costs one heartbeat", Holds: m.compensated},
-		{Law: "DATABUS-LIVE-004", Title: "what nobody wants is gone 16 s later, records of the dead after 13", Holds: m.cleaned},
+		{Law: "DATABUS-INV-001", Title: "records are well-formed, and a worker's load equals its number of assignments", Holds: m.wellFormed},
+		{Law: "DATABUS-INV-003", Title: "each handler is called at most once per accepted publication", Holds: m.onceEach},
+		{Law: "DATABUS-INV-004", Title: "no topic has two owners once all frames are delivered and all tabs have flushed and reconciled", Holds: m.oneOwner},
+		{Law: "DATABUS-INV-005", Title: "old and new owner are never both subscribed during a graceful handoff", Holds: m.noOverlap},
+		{Law: "DATABUS-LIVE-001", Title: "a topic is served again within 13 s of its crashed owner's last heartbeat", Holds: m.takenOver},
+		{Law: "DATABUS-LIVE-003", Title: "each lost frame delays recovery by at most one heartbeat", Holds: m.compensated},
+		{Law: "DATABUS-LIVE-004", Title: "unsubscribed topics are cleaned up within 16 s, and dead workers' records within 13 s", Holds: m.cleaned},
 	}
 }
 
@@ -29,11 +29,11 @@ func (m *Cluster) EdgeInvariants() []model.EdgeInvariant[State, Action, Outcome]
 		return m.raceEdges()
 	}
 	return []model.EdgeInvariant[State, Action, Outcome]{
-		{Law: "DATABUS-INV-002", Title: "handlers are called only where wanted, with what an owner accepted", Check: m.rightfulCalls},
-		{Law: "DATABUS-INV-006", Title: "only the application changes what is wanted", Check: m.intentKept},
-		{Law: "DATABUS-INV-006", Title: "a reconcile leaves a subscriber record for all that is wanted", Check: m.intentStored},
+		{Law: "DATABUS-INV-002", Title: "handlers run only in subscribed tabs, for publications that an owner accepted", Check: m.rightfulCalls},
+		{Law: "DATABUS-INV-006", Title: "only the application changes a tab's subscriptions", Check: m.intentKept},
+		{Law: "DATABUS-INV-006", Title: "a reconcile leaves a subscriber record for every subscribed topic", Check: m.intentStored},
 		{Law: "DATABUS-INV-007", Title: "a reconcile leaves no assignment without a route that names the worker", Check: m.assignmentsNamed},
-		{Law: "DATABUS-HANDOFF-003", Title: "the old owner has let go when ROUTE_RELEASED is accepted", Check: m.letGoFirst},
+		{Law: "DATABUS-HANDOFF-003", Title: "the old owner's transport has unsubscribed when ROUTE_RELEASED is accepted", Check: m.letGoFirst},
 		{Law: "DATABUS-LIVE-004", Title: "a reconcile leaves no subscriber record of a tab without a worker", Check: m.orphansGone},
 	}
 }
@@ -41,7 +41,7 @@ func (m *Cluster) EdgeInvariants() []model.EdgeInvariant[State, Action, Outcome]
 func (m *Cluster) wellFormed(s State) error {
 	for x, r := range s.store.routes[:m.cfg.Topics] {
 		if r.there && (r.gen < 1 || r.owner >= m.cfg.Tabs) {
-			return fmt.Errorf("the route of %s is %v", topicName(uint8(x)), r)
+			return fmt.Errorf("the route of %s is malformed: %v", topicName(uint8(x)), r)
 		}
 	}
 	for i := range m.cfg.Tabs {
@@ -56,7 +56,7 @@ func (m *Cluster) wellFormed(s State) error {
 			rec = s.store.workers[i]
 		}
 		if n := count(t.asg); rec.load != n || t.load != n {
-			return fmt.Errorf("%s has %d assignments, and says %d", tabName(i), n, rec.load)
+			return fmt.Errorf("%s has %d assignments but records load %d", tabName(i), n, rec.load)
 		}
 	}
 	return nil
@@ -66,7 +66,7 @@ func (m *Cluster) onceEach(s State) error {
 	for by := range m.cfg.Tabs {
 		for t := range m.cfg.Tabs {
 			if n := s.pub.calls[by][t]; n > 1 {
-				return fmt.Errorf("%s called its handlers %d times with what %s accepted", tabName(t), n, tabName(by))
+				return fmt.Errorf("%s called its handlers %d times for one publication that %s accepted", tabName(t), n, tabName(by))
 			}
 		}
 	}
@@ -103,7 +103,7 @@ func (m *Cluster) noOverlap(s State) error {
 			srv |= s.tabs[i].srv >> x & 1 << i
 		}
 		if count(srv) > 1 {
-			return fmt.Errorf("the transports of %s hold %s at once", tabSet(srv), topicName(x))
+			return fmt.Errorf("the transports of %s are subscribed to %s at the same time", tabSet(srv), topicName(x))
 		}
 	}
 	return nil
@@ -128,7 +128,7 @@ func (m *Cluster) compensated(s State) error {
 func (m *Cluster) cleaned(s State) error {
 	for w := range m.cfg.Tabs {
 		if r := s.store.workers[w]; r.there && r.age > heartbeat+ttl && s.tabs[w].phase != running && m.awake(&s) != 0 {
-			return fmt.Errorf("the record of %s is there %d s after its last heartbeat", tabName(w), r.age)
+			return fmt.Errorf("the worker record of %s still exists %d s after its last heartbeat", tabName(w), r.age)
 		}
 	}
 	return m.within(&s, false, heartbeat+ttl+heartbeat*(1+m.lost(&s)))
@@ -138,7 +138,7 @@ func (m *Cluster) cleaned(s State) error {
 func (m *Cluster) within(s *State, wanted bool, seconds uint8) error {
 	for x := range m.cfg.Topics {
 		if m.wanted(s, x) == wanted && s.idle[x] > seconds {
-			return fmt.Errorf("%s is not as it should be for %d s, want at most %d", topicName(x), s.idle[x], seconds)
+			return fmt.Errorf("topic %s has not converged for %d s, want at most %d", topicName(x), s.idle[x], seconds)
 		}
 	}
 	return nil
@@ -167,7 +167,7 @@ func (m *Cluster) intentKept(before State, a Action, after State, _ Outcome) err
 			}
 		}
 		if got := after.tabs[i].sub; got != want {
-			return fmt.Errorf("%s wants %s, its application %s", tabName(i), topicSet(got), topicSet(want))
+			return fmt.Errorf("%s subscribes to %s, but its application subscribed to %s", tabName(i), topicSet(got), topicSet(want))
 		}
 	}
 	return nil
@@ -191,7 +191,7 @@ func (m *Cluster) intentStored(before State, a Action, after State, _ Outcome) e
 	k := m.task(&after, &Outcome{}, a.Tab)
 	for x := range m.cfg.Topics {
 		if k.tab.sub&bit(x) != 0 && k.subscribers(x)&bit(k.tabID(a.Tab)) == 0 {
-			return fmt.Errorf("%s wants %s and has no record", tabName(a.Tab), topicName(x))
+			return fmt.Errorf("%s subscribes to %s but has no subscriber record", tabName(a.Tab), topicName(x))
 		}
 	}
 	return nil
@@ -225,7 +225,7 @@ func (m *Cluster) orphansGone(before State, a Action, after State, _ Outcome) er
 	}
 	for x := range m.cfg.Topics {
 		if orphans := k.subscribers(x) &^ tabs; orphans != 0 {
-			return fmt.Errorf("%s leaves records of %s for %s", tabName(a.Tab), tabSet(orphans), topicName(x))
+			return fmt.Errorf("the reconcile of %s leaves orphan subscriber records of %s for topic %s", tabName(a.Tab), tabSet(orphans), topicName(x))
 		}
 	}
 	return nil

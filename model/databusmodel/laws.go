@@ -18,6 +18,6 @@ func Laws() []model.Embodied {
 		model.Embody("Cluster: invariant", model.LawsOf(m)...),
 		model.Embody("Cluster: liveness", "DATABUS-LIVE-002", "DATABUS-LIVE-005"),
 		shown,
-		model.Embody("Fenced: a topic is never right again without it", "DATABUS-FENCE-001", "DATABUS-FENCE-002", "DATABUS-FENCE-003"),
+		model.Embody("Fenced: without the rule a topic never converges", "DATABUS-FENCE-001", "DATABUS-FENCE-002", "DATABUS-FENCE-003"),
 	)
 }

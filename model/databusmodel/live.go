@@ -5,9 +5,9 @@ import "github.com/assay/assay/model"
 // Liveness returns the property that every topic eventually reaches a correct state once user actions and faults stop. With the clock
 // that is DATABUS-LIVE-005; without it, DATABUS-LIVE-002, which needs no heartbeat. The law is empty in scopes with Race or Racy.
 func (m *Cluster) Liveness() model.Liveness[State, Action] {
-	law, title := "DATABUS-LIVE-002", "every topic that a running tab wants is served, without any heartbeat"
+	law, title := "DATABUS-LIVE-002", "every topic that a running tab subscribes to is served without waiting for a heartbeat"
 	if m.cfg.Clock {
-		law, title = "DATABUS-LIVE-005", "every topic that a running tab wants has one owner, and others have none"
+		law, title = "DATABUS-LIVE-005", "every topic that a running tab subscribes to has one owner, and other topics have none"
 	}
 	if m.cfg.Race != "" || m.cfg.Racy {
 		law, title = "", ""

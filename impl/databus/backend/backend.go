@@ -53,5 +53,5 @@ func Pick(mode Mode, works func(Kind) bool) (Kind, error) {
 			return kind, nil
 		}
 	}
-	panic("databus backend: a chain without the main thread")
+	panic("databus backend: the fallback chain does not end with the main thread")
 }

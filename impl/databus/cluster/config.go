@@ -73,13 +73,13 @@ func (c *Config) Validate() error {
 	case !isID(c.WorkerID):
 		return &ConfigError{"WorkerID", badID(c.WorkerID)}
 	case strings.Contains(c.Prefix, "\x00") || len(c.Prefix) > record.MaxID:
-		return &ConfigError{"Prefix", fmt.Sprintf("holds a NUL or has more than %d octets (%d)", record.MaxID, len(c.Prefix))}
+		return &ConfigError{"Prefix", fmt.Sprintf("contains a NUL or is longer than %d octets (%d)", record.MaxID, len(c.Prefix))}
 	case c.Heartbeat < 0:
-		return &ConfigError{"Heartbeat", fmt.Sprintf("is %d ms", c.Heartbeat)}
+		return &ConfigError{"Heartbeat", fmt.Sprintf("must not be negative, got %d ms", c.Heartbeat)}
 	case c.TTL < 0:
-		return &ConfigError{"TTL", fmt.Sprintf("is %d ms", c.TTL)}
+		return &ConfigError{"TTL", fmt.Sprintf("must not be negative, got %d ms", c.TTL)}
 	case c.MaxActive < 0:
-		return &ConfigError{"MaxActive", fmt.Sprintf("is %d", c.MaxActive)}
+		return &ConfigError{"MaxActive", fmt.Sprintf("must not be negative, got %d", c.MaxActive)}
 	case c.Visibility != "" && c.Visibility != record.Visible && c.Visibility != record.Hidden:
 		return &ConfigError{"Visibility", "is unknown"}
 	case c.Clock == nil:
@@ -109,7 +109,7 @@ func isID(id string) bool { return id != "" && len(id) <= record.MaxID && utf8.V
 
 // badID describes an invalid id for an error message.
 func badID(id string) string {
-	return fmt.Sprintf("is empty, of more than %d octets (%d) or no UTF-8", record.MaxID, len(id))
+	return fmt.Sprintf("is empty, longer than %d octets (%d) or not valid UTF-8", record.MaxID, len(id))
 }
 
 // normal returns c with its defaults filled in.

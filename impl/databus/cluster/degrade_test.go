@@ -179,7 +179,7 @@ func TestValidate(t *testing.T) {
 	}
 	long := good
 	long.TabID = strings.Repeat("x", record.MaxID+1)
-	want := fmt.Sprintf("databus cluster: TabID is empty, of more than %d octets (%d) or no UTF-8", record.MaxID, record.MaxID+1)
+	want := fmt.Sprintf("databus cluster: TabID is empty, longer than %d octets (%d) or not valid UTF-8", record.MaxID, record.MaxID+1)
 	if _, err := New(long); err == nil || err.Error() != want {
 		t.Errorf("got %v, want %s", err, want)
 	}

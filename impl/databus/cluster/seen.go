@@ -6,7 +6,7 @@ import (
 	"github.com/assay/assay/impl/databus/record"
 )
 
-var errNoRecord = errors.New("databus cluster: the key is that of no record")
+var errNoRecord = errors.New("databus cluster: the key is not a worker, route or subscriber key")
 
 // seen caches parsed storage keys and decoded values. Each reconcile reads all records, and most are unchanged since the last one.
 type seen struct {

@@ -52,21 +52,21 @@ func (c *Config) Validate() error {
 	case c.Dir == "":
 		return &ConfigError{"Dir", "is missing"}
 	case c.BusyTimeout != 0 && (c.BusyTimeout < time.Millisecond || c.BusyTimeout > time.Minute):
-		return &ConfigError{"BusyTimeout", fmt.Sprintf("is not 0 and not 1ms to 1m0s (%v)", c.BusyTimeout)}
+		return &ConfigError{"BusyTimeout", fmt.Sprintf("must be 0 or between 1ms and 1m0s, got %v", c.BusyTimeout)}
 	case c.MaxBytes < 0:
-		return &ConfigError{"MaxBytes", fmt.Sprintf("is %d", c.MaxBytes)}
+		return &ConfigError{"MaxBytes", fmt.Sprintf("must not be negative, got %d", c.MaxBytes)}
 	case c.Queue < 0:
-		return &ConfigError{"Queue", fmt.Sprintf("is %d", c.Queue)}
+		return &ConfigError{"Queue", fmt.Sprintf("must not be negative, got %d", c.Queue)}
 	case c.QueueBytes != 0 && c.QueueBytes < minQueueBytes:
-		return &ConfigError{"QueueBytes", fmt.Sprintf("is not 0 and less than %d (%d)", minQueueBytes, c.QueueBytes)}
+		return &ConfigError{"QueueBytes", fmt.Sprintf("must be 0 or at least %d, got %d", minQueueBytes, c.QueueBytes)}
 	case c.MaxPeers < 0:
-		return &ConfigError{"MaxPeers", fmt.Sprintf("is %d", c.MaxPeers)}
+		return &ConfigError{"MaxPeers", fmt.Sprintf("must not be negative, got %d", c.MaxPeers)}
 	case negative(c.Rescan):
-		return &ConfigError{"Rescan", fmt.Sprintf("is %v", c.Rescan)}
+		return &ConfigError{"Rescan", fmt.Sprintf("must not be negative, got %v", c.Rescan)}
 	case negative(c.Flush):
-		return &ConfigError{"Flush", fmt.Sprintf("is %v", c.Flush)}
+		return &ConfigError{"Flush", fmt.Sprintf("must not be negative, got %v", c.Flush)}
 	case negative(c.Patience):
-		return &ConfigError{"Patience", fmt.Sprintf("is %v", c.Patience)}
+		return &ConfigError{"Patience", fmt.Sprintf("must not be negative, got %v", c.Patience)}
 	}
 	return nil
 }

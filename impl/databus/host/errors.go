@@ -15,7 +15,7 @@ var (
 	ErrFull     = errors.New("file or disk is full")
 	ErrReadOnly = errors.New("file cannot be written")
 	ErrDamaged  = errors.New("file is damaged")
-	ErrForeign  = errors.New("not a storage of data buses")
+	ErrForeign  = errors.New("not a data bus storage file")
 	ErrNewer    = errors.New("written by a newer version")
 	ErrIO       = errors.New("input or output failed")
 	ErrClosed   = errors.New("is closed")
@@ -56,7 +56,7 @@ func (e *SizeError) Error() string {
 	if e.What == "keys" {
 		return fmt.Sprintf("databus storage: %s: more than %d keys", e.Op, e.Limit)
 	}
-	return fmt.Sprintf("databus storage: %s: a %s of more than %d octets (%d)", e.Op, e.What, e.Limit, e.Found)
+	return fmt.Sprintf("databus storage: %s: the %s is longer than %d octets (%d)", e.Op, e.What, e.Limit, e.Found)
 }
 
 // A ConfigError reports a field of [Config] that is out of range.

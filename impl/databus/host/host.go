@@ -52,7 +52,7 @@ func Open(c Config) (*Host, error) {
 		return nil, &ChannelError{"open", c.Dir, err}
 	}
 	if n := len(folder(dir, "")) + 1 + idLength; n > maxPath {
-		return nil, &ConfigError{"Dir", fmt.Sprintf("is too long for sockets in it: they would be named by more than %d octets (%d)", maxPath, n)}
+		return nil, &ConfigError{"Dir", fmt.Sprintf("is too long: socket paths in it would exceed %d octets (%d)", maxPath, n)}
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, &ChannelError{"open", dir, err}
@@ -63,7 +63,7 @@ func Open(c Config) (*Host, error) {
 	}
 	// Whoever can write here can forge (DATABUS-LIMIT-005). Windows has access lists, and reports 0777 for every folder.
 	if runtime.GOOS != "windows" && info.Mode().Perm()&0o002 != 0 {
-		return nil, &ConfigError{"Dir", fmt.Sprintf("may be written by everybody (%v)", info.Mode().Perm())}
+		return nil, &ConfigError{"Dir", fmt.Sprintf("is world-writable (%v)", info.Mode().Perm())}
 	}
 	h := &Host{cfg: c, dir: dir, channels: map[*channel]struct{}{}}
 	sweep(dir, ".new-*")

@@ -175,17 +175,17 @@ func TestOpenRefuses(t *testing.T) {
 		t.Fatal(err)
 	}
 	for field, c := range map[string]Config{
-		"Dir is missing":                  {},
-		"Dir is too long":                 {Dir: filepath.Join(dir, strings.Repeat("d", 100))},
-		"Dir may be written by everybody": {Dir: exposed},
-		"BusyTimeout":                     {Dir: dir, BusyTimeout: time.Hour},
-		"MaxBytes":                        {Dir: dir, MaxBytes: -1},
-		"Queue is":                        {Dir: dir, Queue: -1},
-		"QueueBytes":                      {Dir: dir, QueueBytes: 1000},
-		"MaxPeers":                        {Dir: dir, MaxPeers: -1},
-		"Rescan":                          {Dir: dir, Rescan: -1},
-		"Flush":                           {Dir: dir, Flush: -1},
-		"Patience":                        {Dir: dir, Patience: -1},
+		"Dir is missing":        {},
+		"Dir is too long":       {Dir: filepath.Join(dir, strings.Repeat("d", 100))},
+		"Dir is world-writable": {Dir: exposed},
+		"BusyTimeout":           {Dir: dir, BusyTimeout: time.Hour},
+		"MaxBytes":              {Dir: dir, MaxBytes: -1},
+		"Queue must":            {Dir: dir, Queue: -1},
+		"QueueBytes":            {Dir: dir, QueueBytes: 1000},
+		"MaxPeers":              {Dir: dir, MaxPeers: -1},
+		"Rescan":                {Dir: dir, Rescan: -1},
+		"Flush":                 {Dir: dir, Flush: -1},
+		"Patience":              {Dir: dir, Patience: -1},
 	} {
 		h, err := Open(c)
 		var e *ConfigError

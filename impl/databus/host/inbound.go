@@ -31,13 +31,13 @@ func readHello(line []byte, channel string) (hello, error) {
 	}
 	switch {
 	case h.Databus != helloVersion:
-		return hello{}, fmt.Errorf("hello: version %d, known is %d", h.Databus, helloVersion)
+		return hello{}, fmt.Errorf("hello: version is %d, want %d", h.Databus, helloVersion)
 	case h.Channel != channel:
-		return hello{}, errors.New("hello: another channel")
+		return hello{}, errors.New("hello: the peer names a different channel")
 	case !isID(h.From):
-		return hello{}, errors.New("hello: from is no name of a socket")
+		return hello{}, errors.New("hello: from is not a valid socket name")
 	case h.Turn < 1:
-		return hello{}, fmt.Errorf("hello: turn is %d", h.Turn)
+		return hello{}, fmt.Errorf("hello: turn is %d, want at least 1", h.Turn)
 	}
 	return h, nil
 }

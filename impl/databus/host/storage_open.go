@@ -124,7 +124,7 @@ func (s *storage) open(c *Config) (err error) {
 	case application != applicationID:
 		return fmt.Errorf("%w: application id is %#x", ErrForeign, application)
 	case version > schemaVersion:
-		return fmt.Errorf("%w: version is %d, known up to %d", ErrNewer, version, schemaVersion)
+		return fmt.Errorf("%w: schema version is %d, newest supported is %d", ErrNewer, version, schemaVersion)
 	}
 	var sound, mode string
 	if err := s.db.QueryRowContext(ctx, `PRAGMA quick_check(1)`).Scan(&sound); err != nil {

@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 )
 
-const idProblem = "is empty, longer than 256 octets or no UTF-8"
+const idProblem = "is empty, longer than 256 octets or not valid UTF-8"
 
 func isID(id string) bool { return id != "" && len(id) <= MaxID && utf8.ValidString(id) }
 
@@ -41,7 +41,7 @@ func decode(family Family, value string, fields []field) error {
 func general(family Family, value string, fields []field) error {
 	var members map[string]json.RawMessage
 	if err := json.Unmarshal([]byte(value), &members); err != nil {
-		return &Error{family, "", "is no JSON object: " + err.Error()}
+		return &Error{family, "", "is not a JSON object: " + err.Error()}
 	}
 	for i := range fields {
 		if err := fields[i].decode(family, members[fields[i].name]); err != nil {

@@ -123,9 +123,9 @@ func (f *field) decode(family Family, raw json.RawMessage) error {
 	}
 	switch {
 	case err != nil:
-		return &Error{family, f.name, "is of another type"}
+		return &Error{family, f.name, "has the wrong type"}
 	case number > MaxNumber || number < -MaxNumber:
-		return &Error{family, f.name, fmt.Sprintf("is beyond %d", int64(MaxNumber))}
+		return &Error{family, f.name, fmt.Sprintf("exceeds %d in magnitude", int64(MaxNumber))}
 	}
 	return nil
 }

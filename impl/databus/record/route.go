@@ -27,7 +27,7 @@ func (r *Route) Validate() error {
 	problem := func(field, text string) error { return &Error{RouteFamily, field, text} }
 	switch {
 	case !IsHash(r.TopicKey):
-		return problem("topicKey", "is no hash")
+		return problem("topicKey", "is not 32 lower-case hex digits")
 	case !isID(r.WorkerID):
 		return problem("workerId", idProblem)
 	case !isID(r.TabID):
@@ -61,7 +61,7 @@ func DecodeRoute(topicKey, value string) (Route, error) {
 		err = r.Validate()
 	}
 	if err == nil && r.TopicKey != topicKey {
-		err = &Error{RouteFamily, "topicKey", "is not that of the key"}
+		err = &Error{RouteFamily, "topicKey", "does not match the storage key"}
 	}
 	if err != nil {
 		return Route{}, err

@@ -25,9 +25,9 @@ func DecodeSubscriber(key Key, value string) (Subscriber, error) {
 	switch {
 	case err != nil:
 	case s.TopicKey != key.TopicKey:
-		err = &Error{SubscriberFamily, "topicKey", "is not that of the key"}
+		err = &Error{SubscriberFamily, "topicKey", "does not match the storage key"}
 	case s.TabID != key.TabID:
-		err = &Error{SubscriberFamily, "tabId", "is not that of the key"}
+		err = &Error{SubscriberFamily, "tabId", "does not match the storage key"}
 	}
 	if err != nil {
 		return Subscriber{}, err

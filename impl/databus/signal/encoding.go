@@ -70,7 +70,7 @@ func encodeAny(f Frame) ([]byte, error) {
 		w.EventType, w.Payload = &f.EventType, f.Payload
 	case Registry:
 	default:
-		return nil, &Error{"encode", kind, "", "is none of the four types"}
+		return nil, &Error{"encode", kind, "", "is not CONTROL, EVENT, REGISTRY or ROUTE_RELEASED"}
 	}
 	if _, err := w.frame("encode"); err != nil {
 		return nil, err
@@ -118,7 +118,7 @@ func wireOf(members map[string]json.RawMessage) (w wire, err error) {
 	kind := ""
 	pick := func(name string, into any) {
 		if raw, ok := members[name]; ok && json.Unmarshal(raw, into) != nil && err == nil {
-			err = &Error{"decode", kind, name, "is of another JSON type"}
+			err = &Error{"decode", kind, name, "has the wrong JSON type"}
 		}
 	}
 	pick("type", &w.Type)
@@ -152,7 +152,7 @@ func wireOf(members map[string]json.RawMessage) (w wire, err error) {
 // frame validates the members and builds the frame.
 func (w *wire) frame(verb string) (Frame, error) {
 	if w.Type == nil || !short(*w.Type, maxType) {
-		return nil, &Error{verb, "", "type", "is missing, too long or no UTF-8"}
+		return nil, &Error{verb, "", "type", "is missing, too long or not valid UTF-8"}
 	}
 	kind := *w.Type
 	if kind != controlType && kind != eventType && kind != registryType && kind != releasedType {
@@ -163,7 +163,7 @@ func (w *wire) frame(verb string) (Frame, error) {
 		return u, nil
 	}
 	if !isID(w.SourceWorkerID) {
-		return nil, &Error{verb, kind, "sourceWorkerId", "is no id"}
+		return nil, &Error{verb, kind, "sourceWorkerId", "is not a valid worker id"}
 	}
 	switch kind {
 	case controlType:
@@ -172,7 +172,7 @@ func (w *wire) frame(verb string) (Frame, error) {
 		return w.released(verb)
 	case eventType:
 		if w.EventType == nil || !short(*w.EventType, maxType) {
-			return nil, &Error{verb, kind, "eventType", "is missing, too long or no UTF-8"}
+			return nil, &Error{verb, kind, "eventType", "is missing, too long or not valid UTF-8"}
 		}
 		return Event{*w.SourceWorkerID, *w.EventType, w.Payload}, nil
 	}
@@ -184,7 +184,7 @@ func (w *wire) control(verb string) (Frame, error) {
 		return nil, err
 	}
 	if w.Action == nil || *w.Action != Subscribe && *w.Action != Unsubscribe && *w.Action != Publish {
-		return nil, &Error{verb, controlType, "action", "is none of SUBSCRIBE, UNSUBSCRIBE and PUBLISH"}
+		return nil, &Error{verb, controlType, "action", "is not SUBSCRIBE, UNSUBSCRIBE or PUBLISH"}
 	}
 	return Control{*w.Action, *w.Topic, *w.TopicKey, *w.SourceWorkerID, *w.TargetWorkerID, w.Data}, nil
 }
@@ -203,11 +203,11 @@ func (w *wire) released(verb string) (Frame, error) {
 func (w *wire) addressed(verb string) error {
 	switch {
 	case w.Topic == nil || !short(*w.Topic, MaxTopic):
-		return &Error{verb, *w.Type, "topic", fmt.Sprintf("is missing, longer than %d octets or no UTF-8", MaxTopic)}
+		return &Error{verb, *w.Type, "topic", fmt.Sprintf("is missing, longer than %d octets or not valid UTF-8", MaxTopic)}
 	case w.TopicKey == nil || !record.IsHash(*w.TopicKey):
-		return &Error{verb, *w.Type, "topicKey", "is no hash"}
+		return &Error{verb, *w.Type, "topicKey", "is not 32 lower-case hex digits"}
 	case !isID(w.TargetWorkerID):
-		return &Error{verb, *w.Type, "targetWorkerId", "is no id"}
+		return &Error{verb, *w.Type, "targetWorkerId", "is not a valid worker id"}
 	}
 	return nil
 }

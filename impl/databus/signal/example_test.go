@@ -23,5 +23,5 @@ func ExampleDecode() {
 	fmt.Println(err)
 	// Output:
 	// REGISTRY w1 <nil>
-	// databus: decode frame REGISTRY: sourceWorkerId: is no id
+	// databus: decode frame REGISTRY: sourceWorkerId: is not a valid worker id
 }

@@ -44,20 +44,20 @@ func (c *Config) Validate() error {
 		return &ConfigError{"URL", fmt.Sprintf("is not ws://HOST:PORT/ or wss://HOST:PORT/ (%q)", c.URL)}
 	}
 	if c.Timeout < 0 {
-		return &ConfigError{"Timeout", fmt.Sprintf("is %v", c.Timeout)}
+		return &ConfigError{"Timeout", fmt.Sprintf("must not be negative, got %v", c.Timeout)}
 	}
 	if c.KeepAlive < 0 {
-		return &ConfigError{"KeepAlive", fmt.Sprintf("is %v", c.KeepAlive)}
+		return &ConfigError{"KeepAlive", fmt.Sprintf("must not be negative, got %v", c.KeepAlive)}
 	}
 	return validQueue(c.Queue, c.QueueBytes)
 }
 
 func validQueue(most, octets int) error {
 	if most < 0 {
-		return &ConfigError{"Queue", fmt.Sprintf("is %d", most)}
+		return &ConfigError{"Queue", fmt.Sprintf("must not be negative, got %d", most)}
 	}
 	if octets != 0 && octets < minQueueBytes {
-		return &ConfigError{"QueueBytes", fmt.Sprintf("is not 0 and less than %d (%d)", minQueueBytes, octets)}
+		return &ConfigError{"QueueBytes", fmt.Sprintf("must be 0 or at least %d, got %d", minQueueBytes, octets)}
 	}
 	return nil
 }
@@ -101,13 +101,13 @@ type ServerConfig struct {
 func (c *ServerConfig) Validate() error {
 	switch {
 	case c.MaxConns < 0:
-		return &ConfigError{"MaxConns", fmt.Sprintf("is %d", c.MaxConns)}
+		return &ConfigError{"MaxConns", fmt.Sprintf("must not be negative, got %d", c.MaxConns)}
 	case c.MaxTopics < 0:
-		return &ConfigError{"MaxTopics", fmt.Sprintf("is %d", c.MaxTopics)}
+		return &ConfigError{"MaxTopics", fmt.Sprintf("must not be negative, got %d", c.MaxTopics)}
 	case c.Timeout < 0:
-		return &ConfigError{"Timeout", fmt.Sprintf("is %v", c.Timeout)}
+		return &ConfigError{"Timeout", fmt.Sprintf("must not be negative, got %v", c.Timeout)}
 	case c.KeepAlive < 0:
-		return &ConfigError{"KeepAlive", fmt.Sprintf("is %v", c.KeepAlive)}
+		return &ConfigError{"KeepAlive", fmt.Sprintf("must not be negative, got %v", c.KeepAlive)}
 	}
 	return validQueue(c.Queue, c.QueueBytes)
 }

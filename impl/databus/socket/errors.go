@@ -18,7 +18,7 @@ var (
 	ErrNotOpen = errors.New("databus socket: the connection is not open")
 	// ErrBacklog reports that the send queue is full because the server reads
 	// too slowly.
-	ErrBacklog = errors.New("databus socket: too much waits to be sent")
+	ErrBacklog = errors.New("databus socket: the send queue is full")
 	// ErrSilent reports that the server did not answer a ping.
 	ErrSilent = errors.New("databus socket: the server does not answer")
 	// ErrSubprotocol reports that the server did not agree to [Subprotocol].

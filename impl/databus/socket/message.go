@@ -93,11 +93,11 @@ func (m *message) check() error {
 	case len(*m.Topic) > MaxTopic:
 		return &MessageError{m.Op, fmt.Sprintf("a topic of more than %d octets (%d)", MaxTopic, len(*m.Topic))}
 	case !utf8.ValidString(*m.Topic):
-		return &MessageError{m.Op, "a topic that is no UTF-8"}
+		return &MessageError{m.Op, "the topic is not valid UTF-8"}
 	case m.carries() && m.Data == nil:
 		return &MessageError{m.Op, "has no data"}
 	case !utf8.Valid(m.Data):
-		return &MessageError{m.Op, "data that is no UTF-8"}
+		return &MessageError{m.Op, "the data is not valid UTF-8"}
 	}
 	return nil
 }
