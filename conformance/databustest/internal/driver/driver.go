@@ -69,7 +69,7 @@ func (o *Origin) Do(op string, q any) Effects {
 func (o *Origin) Noted(did []*Effect) Effects {
 	for _, d := range did {
 		if err := d.check(); err != nil {
-			o.T.Inconclusive("the adapter tells of a deed that is none: %v", err)
+			o.T.Inconclusive("the adapter reported an invalid effect: %v", err)
 		}
 		d.Message, d.Data = normalizeJSON(d.Message), normalizeJSON(d.Data)
 		o.T.Event(d.Tab, d.String())

@@ -17,11 +17,11 @@ func (d *Effect) check() error {
 	case d == nil:
 		return fmt.Errorf("null")
 	case !slices.Contains(didKinds(), d.Kind):
-		return fmt.Errorf("kind %q", d.Kind)
+		return fmt.Errorf("unknown kind %q", d.Kind)
 	case d.Tab == "":
-		return fmt.Errorf("%s of no tab", d.Kind)
+		return fmt.Errorf("%s names no tab", d.Kind)
 	case d.Kind == DidTrace && d.Name == "metrics" && d.Metrics == nil:
-		return fmt.Errorf("metrics without any")
+		return fmt.Errorf("a metrics trace event has no metrics")
 	}
 	return nil
 }

@@ -56,7 +56,7 @@ func RegistryFrame(from string) string {
 func (f Frame) Lacks(message json.RawMessage) string {
 	members := map[string]json.RawMessage{}
 	if json.Unmarshal(message, &members) != nil {
-		return "it is no object"
+		return "the frame is not a JSON object"
 	}
 	need := []string{"type", "sourceWorkerId"}
 	switch f.Type {
@@ -79,7 +79,7 @@ func (f Frame) Lacks(message json.RawMessage) string {
 		return "the action is " + f.Action
 	}
 	if _, ok := members["topic"]; ok && f.TopicKey != Hash(f.Topic) {
-		return "topicKey is not that of the topic"
+		return "topicKey is not the hash of the topic"
 	}
 	return "none"
 }

@@ -74,8 +74,8 @@ func TabNames(ts ...*Tab) []string {
 // Served checks that exactly the given tabs receive a topic from the server and own it in memory.
 func (o *Origin) Served(law, why, topic string, want ...*Tab) *Snapshot {
 	s := o.Snapshot()
-	o.T.Equal(law, why+": whom the server sends "+topic, TabNames(want...), append([]string{}, s.Served(topic)...))
-	o.T.Equal(law, why+": who is assigned "+topic, TabNames(want...), append([]string{}, s.Assigned(topic)...))
+	o.T.Equal(law, why+": tabs subscribed at the server to "+topic, TabNames(want...), append([]string{}, s.Served(topic)...))
+	o.T.Equal(law, why+": tabs with an assignment for "+topic, TabNames(want...), append([]string{}, s.Assigned(topic)...))
 	return s
 }
 
@@ -86,7 +86,7 @@ func (o *Origin) Owner(law, why, topic string, want *Tab) RouteRecord {
 	if want != nil {
 		worker = want.Worker
 	}
-	o.T.Equal(law, why+": whom the route of "+topic+" names", worker, s.Owner(topic))
+	o.T.Equal(law, why+": the worker that the stored route of "+topic+" names", worker, s.Owner(topic))
 	r, _ := s.Route(topic)
 	return r
 }
@@ -98,7 +98,7 @@ func (t *Tab) Key(kind string, ids ...string) string {
 			return before + ":" + kind + ":" + strings.Join(ids, ":")
 		}
 	}
-	t.Origin.T.Blocked("prerequisite", "tab %s has no record of its worker, which it runs", t.Name)
+	t.Origin.T.Blocked("prerequisite", "tab %s is running but has no stored worker record", t.Name)
 	return ""
 }
 
@@ -170,8 +170,8 @@ func (o *Origin) Single(law, why, topic string) {
 	r, _ := s.Route(topic)
 	served, assigned, named := s.Served(topic), s.Assigned(topic), s.TabsWhere(func(v *TabView) bool { return v.WorkerID == r.WorkerID })
 	o.T.Check(len(served) == 1 && slices.Equal(served, assigned) && slices.Equal(served, named) && r.ConfirmedAt != 0, law,
-		why+": "+topic+" has one owner", "one tab that is assigned, sent and named by a confirmed route",
-		fmt.Sprintf("sent %v, assigned %v, named %v, confirmed at %d", served, assigned, named, r.ConfirmedAt))
+		why+": "+topic+" has one owner", "one tab that is assigned the topic, subscribed at the server and named by a confirmed route",
+		fmt.Sprintf("subscribed at the server %v, assigned %v, named by the route %v, confirmed at %d", served, assigned, named, r.ConfirmedAt))
 }
 
 func Sorted(in []string) []string { return slices.Sorted(slices.Values(in)) }

@@ -65,7 +65,7 @@ func histories(t *driver.T, scene generatorState, rests bool) generate.Campaign[
 				return s, err
 			}
 			if steps.Faults != scene.Faults || steps.Late != scene.Late || steps.Lags != scene.Lags {
-				return s, errors.New("a history of another case")
+				return s, errors.New("the recorded steps belong to another case")
 			}
 			s.Begin, s.Moves = scene, steps.Moves
 			s.Begin.left = len(steps.Moves)

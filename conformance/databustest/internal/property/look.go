@@ -44,7 +44,7 @@ func (u *run) endless() {
 	if !u.mustConverge {
 		return
 	}
-	u.breaks("DATABUS-LIVE-005", "frames that beget frames come to an end", fmt.Sprintf("at most %d", mostFrames), "more")
+	u.breaks("DATABUS-LIVE-005", "frames posted in response to frames eventually stop", fmt.Sprintf("at most %d", mostFrames), "more")
 }
 
 // askAllowingLivelock sends a request that may livelock the target, and treats an error from the target as a livelock.
@@ -117,7 +117,7 @@ func dataOf(f driver.Frame) string {
 func (u *run) dispatched(d *driver.Effect) {
 	x := u.named(d.Tab)
 	if x == nil || !slices.ContainsFunc([]int{0, 1}, func(n int) bool { return x.wants[n] && TopicName(n) == d.Topic }) {
-		u.breaks("DATABUS-INV-002", "who is called wants the topic", "a topic that it subscribes", d.Tab+": "+d.String())
+		u.breaks("DATABUS-INV-002", "handlers are called only in tabs that subscribe to the topic", "a topic that it subscribes", d.Tab+": "+d.String())
 		return
 	}
 	data := string(d.Data)
@@ -134,16 +134,16 @@ func (u *run) dispatched(d *driver.Effect) {
 func (u *run) look() {
 	s := u.o.Snapshot()
 	if len(s.Other) > 0 {
-		u.breaks("DATABUS-INV-001", "each key is that of a record that can be read", "none else", strings.Join(s.Other, " "))
+		u.breaks("DATABUS-INV-001", "every storage key holds a readable worker, route or subscriber record", "no other keys", strings.Join(s.Other, " "))
 	}
 	for id, w := range s.Workers {
 		if w.WorkerID != id || w.TabID == "" || w.Load < 0 || w.RegisteredAt > w.HeartbeatAt || w.HeartbeatAt > s.Now {
-			u.breaks("DATABUS-INV-001", "the record of a worker is in order", id, fmt.Sprintf("%+v", w))
+			u.breaks("DATABUS-INV-001", "each stored worker record has valid fields", id, fmt.Sprintf("%+v", w))
 		}
 	}
 	for key, r := range s.Routes {
 		if r.TopicKey != key || r.WorkerID == "" || r.Generation < 1 || r.ConfirmedAt != 0 && r.ConfirmedAt < r.UpdatedAt {
-			u.breaks("DATABUS-INV-001", "a route is in order", key, fmt.Sprintf("%+v", r))
+			u.breaks("DATABUS-INV-001", "the fields of each route record are valid", key, fmt.Sprintf("%+v", r))
 		}
 	}
 	for _, x := range u.tabs {
@@ -158,7 +158,7 @@ func (u *run) look() {
 			u.breaks("DATABUS-INV-006", x.Name+" subscribes what its application asked for", fmt.Sprint(want), fmt.Sprint(got))
 		}
 		if w, stored := s.Worker(x.Tab); stored && !u.scene.Late && len(v.Pending) == 0 && w.Load != len(v.Assigned) {
-			u.breaks("DATABUS-INV-001", "the load of "+x.Name+" is how much it is assigned", fmt.Sprint(v.Assigned), fmt.Sprint(w.Load))
+			u.breaks("DATABUS-INV-001", "the load of "+x.Name+" equals its number of assigned topics", fmt.Sprint(v.Assigned), fmt.Sprint(w.Load))
 		}
 	}
 }

@@ -55,7 +55,8 @@ func batchTaskCases() []conformance.Case {
 				t.Check(len(did.Family("subscriber")) <= 1, law, "the record is removed at most once", "1", did.String())
 				t.Equal(law, "nothing is left", fmt.Sprint(0, 0), fmt.Sprint(len(o.Snapshot().Routes), len(o.Snapshot().SubscriberRecords)))
 				did = a.Batch(x("subscribe"), x("unsubscribe"), x("subscribe"))
-				t.Equal(law, "the last one counts", "write write", fmt.Sprint(kindsOf(did.Family("subscriber")), " ", kindsOf(did.Family("route"))))
+				t.Equal(law, "only the last change to a key in a task is applied",
+					"write write", fmt.Sprint(kindsOf(did.Family("subscriber")), " ", kindsOf(did.Family("route"))))
 			}),
 		driver.Case("batch/one-pass", "what several tasks wrote goes in one pass when it goes",
 			suitedef.Laws(law), suitedef.Needs(driver.ManualFlush, driver.PendingKeys), func(t *driver.T) {
@@ -75,9 +76,9 @@ func batchTaskCases() []conformance.Case {
 			o := t.OriginWith(driver.OriginRequest{Flush: driver.FlushManual})
 			a := startFlushed(o, "A")
 			a.Subscribe("x")
-			t.Equal(read, "its own route, when it leaves", "A: tunsub x", a.Unsubscribe("x").Of(driver.DidTUnsub))
+			t.Equal(read, "unsubscribe finds the tab's own unflushed route", "A: tunsub x", a.Unsubscribe("x").Of(driver.DidTUnsub))
 			did := a.Subscribe("x")
-			t.Equal(read, "its own removal, when it comes again", "A: tsub x", did.Of(driver.DidTSub))
+			t.Equal(read, "a new subscribe sees the tab's own unflushed removal of the route", "A: tsub x", did.Of(driver.DidTSub))
 			a.Flush()
 			r, _ := o.Snapshot().Route("x")
 			t.Equal(read, "the route began anew", int64(1), r.Generation)
@@ -110,7 +111,7 @@ func batchTaskCases() []conformance.Case {
 				a.Inject(driver.RegistryFrame("workerZ"))
 				t.Equal(read, "then the record is written", 1, len(a.Flush().Family("subscriber")))
 				r, _ := o.Snapshot().Route("x")
-				t.Equal(read, "a route that only it subscribes is not collected", int64(7), r.Generation)
+				t.Equal(read, "a route whose only subscriber record is unflushed is not garbage collected", int64(7), r.Generation)
 			}),
 		driver.Case("batch/others-view", "other tabs see writes and removals only when they are made",
 			suitedef.Laws(read), suitedef.Needs(driver.ManualFlush), func(t *driver.T) {
@@ -120,11 +121,12 @@ func batchTaskCases() []conformance.Case {
 				a.Subscribe("x")
 				t.Equal(read, "B finds no owner", "B: tpub x 1", b.Publish("x", "1").Of(driver.DidTPub))
 				a.Flush()
-				t.Equal(read, "once written B finds it", []string{a.Worker}, targets(posted(b.Publish("x", "2"), driver.IsPublish)))
+				t.Equal(read, "after A flushes the route, B sends PUBLISH to A", []string{a.Worker}, targets(posted(b.Publish("x", "2"), driver.IsPublish)))
 				a.Unsubscribe("x")
-				t.Equal(read, "a removal B does not see", []string{a.Worker}, targets(posted(b.Publish("x", "3"), driver.IsPublish)))
+				t.Equal(read, "B still sends PUBLISH to A while A's removal of the route is unflushed",
+					[]string{a.Worker}, targets(posted(b.Publish("x", "3"), driver.IsPublish)))
 				a.Flush()
-				t.Equal(read, "once made B does", "B: tpub x 4", b.Publish("x", "4").Of(driver.DidTPub))
+				t.Equal(read, "after A flushes the removal, B publishes on its own transport", "B: tpub x 4", b.Publish("x", "4").Of(driver.DidTPub))
 			}),
 	}
 }
@@ -194,7 +196,7 @@ func batchRetryCases() []conformance.Case {
 				waited = append(waited, fmt.Sprint(at))
 			}
 			got := strings.Join(waited, " ")
-			t.Check(len(tries) > 2 && strings.HasSuffix(delays, got), law, "how long it waits for each try", "an end of "+delays, got)
+			t.Check(len(tries) > 2 && strings.HasSuffix(delays, got), law, "delays in ms between retries of a failed write", "a suffix of "+delays, got)
 		}),
 	}
 }
@@ -216,7 +218,7 @@ func batchFailureCases() []conformance.Case {
 				t.Equal(order, "the subscriber record is refused, and nothing else tried", []string{subscriberKey(o, "x", a)}, refused)
 				quiet(t, order, "nothing is written", did, driver.DidWrite)
 				pending := o.Snapshot().Tab(a).Pending
-				t.Check(len(pending) >= 3, order, "all wait", "subscriber, route and worker", strings.Join(pending, " "))
+				t.Check(len(pending) >= 3, order, "all writes stay pending behind the failed write", "subscriber, route and worker", strings.Join(pending, " "))
 				var written []string
 				did = o.Advance(50).Of(driver.DidWrite, driver.DidRemove)
 				for _, d := range did {
@@ -239,7 +241,7 @@ func batchFailureCases() []conformance.Case {
 				a.FailWrites(0)
 				did := o.Advance(5000)
 				t.Equal(order, "x is removed, y is written", [][]string{nil, {a.ID}}, subscribersOf(o.Snapshot(), "x", "y"))
-				t.Equal(order, "in that order", "remove, write", kindsOf(did.Family("subscriber")))
+				t.Equal(order, "the pending removal of x is applied before the write of y", "remove, write", kindsOf(did.Family("subscriber")))
 			}),
 		driver.Case("batch/forever", "a write that fails is tried without limit", suitedef.Laws(order), suitedef.Needs(driver.Failures), func(t *driver.T) {
 			o := t.Origin()
@@ -249,7 +251,7 @@ func batchFailureCases() []conformance.Case {
 			t.Check(len(did.Of(driver.DidRefused)) > 60, order, "tries in 100 s", "more than 60", fmt.Sprint(len(did.Of(driver.DidRefused))))
 			a.FailWrites(0)
 			o.Advance(1600)
-			t.Equal(order, "it is made in the end", []string{a.ID}, o.Snapshot().Subscribers("x"))
+			t.Equal(order, "the failed write is applied once storage works again", []string{a.ID}, o.Snapshot().Subscribers("x"))
 		}),
 		driver.Case("batch/useless-storage", "a storage that takes nothing stops no subscription and no publication",
 			suitedef.Laws(harmless), suitedef.Needs(driver.Failures), func(t *driver.T) {
@@ -264,13 +266,13 @@ func batchFailureCases() []conformance.Case {
 				t.Equal(harmless, "publications arrive", []string{"A x 1"}, called(o.Server("x", "1")))
 				t.Equal(harmless, "publications leave", "A: tpub x 2", a.Publish("x", "2").Of(driver.DidTPub))
 				o.Settle()
-				t.Equal(harmless, "later too", []string{"A x 3"}, called(o.Server("x", "3")))
+				t.Equal(harmless, "handlers are still called after several heartbeats of failing writes", []string{"A x 3"}, called(o.Server("x", "3")))
 				t.Equal(harmless, "the transport unsubscribes", "A: tunsub x", a.Unsubscribe("x").Of(driver.DidTUnsub))
 				a.FailWrites(0)
 				o.Settle()
 				s := o.Snapshot()
 				held := fmt.Sprint(len(s.Routes), len(s.SubscriberRecords), len(s.Workers))
-				t.Equal(harmless, "once it works again it holds what is", "0 0 1", held)
+				t.Equal(harmless, "numbers of routes, subscribers and workers stored after storage recovers", "0 0 1", held)
 			}),
 		driver.Case("batch/useless-for-owner", "an owner whose writes fail serves the others", suitedef.Laws(harmless), suitedef.Needs(driver.Failures), func(t *driver.T) {
 			o, a, b := remoteOwnerSetup(t)
@@ -282,7 +284,7 @@ func batchFailureCases() []conformance.Case {
 			did := append(o.Server("x", "1"), o.Drain()...)
 			t.Equal(harmless, "handlers here and there are called", []string{"A x 1", "B x 1"}, calledAnyOrder(did))
 			b.Publish("x", "2")
-			t.Equal(harmless, "and publications of others are made", "A: tpub x 2", o.Drain().Of(driver.DidTPub))
+			t.Equal(harmless, "the owner still publishes for other tabs while its writes fail", "A: tpub x 2", o.Drain().Of(driver.DidTPub))
 		}),
 	}
 }
@@ -300,7 +302,7 @@ func batchLeaveCases() []conformance.Case {
 			t.Equal(law, "nothing waits", 0, len(v.Pending))
 		}
 		quiet(t, law, "nothing is written later", o.Pass(2*driver.Heartbeat).By(a), driver.DidWrite, driver.DidRemove)
-		t.Check(len(did.Of(driver.DidWrite, driver.DidRemove)) > 0, law, "it was written at once", "writes", did.String())
+		t.Check(len(did.Of(driver.DidWrite, driver.DidRemove)) > 0, law, "pending writes are flushed during pagehide or stop", "writes", did.String())
 	}
 	manual := func(t *driver.T) (o *driver.Origin, a, b *driver.Tab) {
 		o = t.OriginWith(driver.OriginRequest{Flush: driver.FlushManual})

@@ -83,7 +83,7 @@ func cacheCapCases() []conformance.Case {
 				}
 				t.Equal(law, "after 20 more", maxKnown, size(a))
 				o.Settle()
-				t.Check(size(a) <= maxKnown, law, "and later", "at most 500", fmt.Sprint(size(a)))
+				t.Check(size(a) <= maxKnown, law, "topic cache size after the cluster has settled", "at most 500", fmt.Sprint(size(a)))
 			}),
 		driver.Case("cache/cap-owned", "an owned topic that came first does not lift the limit",
 			suitedef.Laws(law, "DATABUS-CACHE-003"), suitedef.Needs(driver.KnownTopics, driver.Batches), func(t *driver.T) {
@@ -91,8 +91,9 @@ func cacheCapCases() []conformance.Case {
 				a := o.Tab("A")
 				a.Subscribe("own")
 				publishMany(a, 0, 2*maxKnown)
-				t.Check(size(a) <= maxKnown+1, law, "500 topics and what is owned", "at most 501", fmt.Sprint(size(a)))
-				t.Check(size(a) <= maxKnown+1, "DATABUS-CACHE-003", "500 topics and what is owned", "at most 501", fmt.Sprint(size(a)))
+				t.Check(size(a) <= maxKnown+1, law, "the topic cache holds at most 500 topics plus the owned topics", "at most 501", fmt.Sprint(size(a)))
+				t.Check(size(a) <= maxKnown+1, "DATABUS-CACHE-003", "the topic cache holds at most 500 topics plus the owned topics",
+					"at most 501", fmt.Sprint(size(a)))
 				t.Equal("", "the owned one is known", []string{"own"}, knows(a, "own"))
 			}),
 	}
@@ -108,9 +109,11 @@ func cacheOrderCases() []conformance.Case {
 			publishMany(a, 0, maxKnown)
 			t.Equal("", "the first are known", []string{"t0", "t1", "t2"}, knows(a, "t0", "t1", "t2"))
 			a.Publish("new1", "1")
-			t.Equal(law, "one more", []string{"t1", "t2", "t499", "new1"}, knows(a, "t0", "t1", "t2", "t499", "new1"))
+			t.Equal(law, "cached topics after one insertion into a full cache",
+				[]string{"t1", "t2", "t499", "new1"}, knows(a, "t0", "t1", "t2", "t499", "new1"))
 			a.Publish("new2", "1")
-			t.Equal(law, "two more", []string{"t2", "t499", "new1", "new2"}, knows(a, "t0", "t1", "t2", "t499", "new1", "new2"))
+			t.Equal(law, "cached topics after two insertions into a full cache",
+				[]string{"t2", "t499", "new1", "new2"}, knows(a, "t0", "t1", "t2", "t499", "new1", "new2"))
 		}),
 		driver.Case("cache/no-refresh", "a topic that comes again keeps its place", suitedef.Laws(law), suitedef.Needs(driver.KnownTopics, driver.Batches), func(t *driver.T) {
 			o := t.Origin()
@@ -118,7 +121,7 @@ func cacheOrderCases() []conformance.Case {
 			publishMany(a, 0, maxKnown)
 			a.Publish("t0", "1") // already cached
 			a.Emit("t1", "1")    // only a lookup
-			t.Equal(law, "nothing goes for it", maxKnown, size(a))
+			t.Equal(law, "using a topic that is already cached evicts nothing", maxKnown, size(a))
 			a.Publish("new1", "1")
 			a.Publish("new2", "1")
 			t.Equal(law, "the first two go", []string{"t2", "t3"}, knows(a, "t0", "t1", "t2", "t3"))
@@ -127,7 +130,7 @@ func cacheOrderCases() []conformance.Case {
 			o, a, b := owner(t)
 			publishMany(a, 0, 2*maxKnown)
 			t.Equal(law, "both topics that A owns are known", []string{"x", "own"}, knows(a, "x", "own"))
-			t.Equal(law, "and the last one is", []string{"t999"}, knows(a, "t999"))
+			t.Equal(law, "the most recently inserted topic stays cached", []string{"t999"}, knows(a, "t999"))
 			o.Drain()
 			b.Subscribe("y")
 			publishMany(b, 0, 2*maxKnown)
@@ -188,7 +191,7 @@ func cacheMoveCases() []conformance.Case {
 			b.Unsubscribe("x")
 			t.Equal(law, "B forgets", []string{}, knows(b, "x"))
 			o.Drain()
-			t.Equal(law, "A, which was told, does not", []string{"x"}, knows(a, "x"))
+			t.Equal(law, "the owner keeps the topic cached after receiving UNSUBSCRIBE", []string{"x"}, knows(a, "x"))
 		}),
 		driver.Case("cache/unsubscribe-owner", "unsubscribe keeps a topic that the worker owns still",
 			suitedef.Laws(law), suitedef.Needs(driver.KnownTopics), func(t *driver.T) {
@@ -201,7 +204,7 @@ func cacheMoveCases() []conformance.Case {
 				b.Unsubscribe("x")
 				o.Drain()
 				a.Unsubscribe("x")
-				t.Equal(law, "as the last it forgets", []string{}, knows(a, "x"))
+				t.Equal(law, "the owner drops the topic from its cache when it unsubscribes as the last subscriber", []string{}, knows(a, "x"))
 			}),
 		driver.Case("cache/drop", "a topic that goes to another worker is forgotten unless it is subscribed",
 			suitedef.Laws(law), suitedef.Needs(driver.KnownTopics, driver.Forges), func(t *driver.T) {
@@ -210,7 +213,7 @@ func cacheMoveCases() []conformance.Case {
 				o.Put(routeKey(o, "own"), routeTo(o, "own", b, 2))
 				a.Inject(driver.RegistryFrame(b.Worker))
 				t.Equal("", "both are let go", 0, len(o.Snapshot().Tab(a).Assigned))
-				t.Equal(law, "the one that it subscribes is known", []string{"own"}, knows(a, "x", "own"))
+				t.Equal(law, "after losing both routes, the tab caches only the topic it subscribes to", []string{"own"}, knows(a, "x", "own"))
 			}),
 		driver.Case("cache/stop", "stop forgets all topics, hiding does not", suitedef.Laws(law), suitedef.Needs(driver.KnownTopics), func(t *driver.T) {
 			o, a, _ := remoteOwnerSetup(t)
@@ -218,7 +221,7 @@ func cacheMoveCases() []conformance.Case {
 			a.Publish("y", "1")
 			o.Drain()
 			a.PageHide()
-			t.Equal(law, "a page that is hidden away", []string{"own", "y"}, knows(a, "own", "y"))
+			t.Equal(law, "topics still cached after pagehide", []string{"own", "y"}, knows(a, "own", "y"))
 			a.PageShow()
 			o.Drain()
 			a.Stop()
@@ -241,7 +244,7 @@ func cacheOwnedCases() []conformance.Case {
 				t.Equal(law, "the topic is assigned", []string{"x"}, o.Snapshot().Tab(a).Assigned)
 				t.Equal(law, "its publications are taken", []string{"A x 1"}, called(o.Server("x", "1")))
 				t.Equal(law, "it publishes itself", "A: tpub x 1", a.Publish("x", "1").Of(driver.DidTPub))
-				t.Equal(law, "it names it when it lets go", "A: tunsub x", a.Unsubscribe("x").Of(driver.DidTUnsub))
+				t.Equal(law, "unsubscribe passes the topic's name to the transport", "A: tunsub x", a.Unsubscribe("x").Of(driver.DidTUnsub))
 			}),
 		driver.Case("cache/replay", "an owner names its topics to the next connection after 600 others",
 			suitedef.Laws(law), suitedef.Needs(driver.Statuses, driver.Batches), func(t *driver.T) {
@@ -251,7 +254,7 @@ func cacheOwnedCases() []conformance.Case {
 				t.Equal(law, "it subscribes the topic", "A: tsub x", a.Status("connected").Of(driver.DidTSub))
 				o.Settle()
 				did := append(b.Unsubscribe("x"), o.Drain()...)
-				t.Equal(law, "and leaves it", "A: tunsub x", did.Of(driver.DidTUnsub))
+				t.Equal(law, "the owner unsubscribes its transport after the last subscriber leaves", "A: tunsub x", did.Of(driver.DidTUnsub))
 			}),
 		driver.Case("cache/handoff", "an owner names its topics to its successor after 600 others", suitedef.Laws(law), suitedef.Needs(driver.Batches), func(t *driver.T) {
 			o, a, _ := remoteOwnerSetup(t)

@@ -80,8 +80,9 @@ func confirmationCopies(t *driver.T) {
 		t.Check(before["confirmedAt"] == nil && after["confirmedAt"] != nil, law, "the route "+when+" is confirmed", "confirmedAt",
 			fmt.Sprint(after))
 		delete(after, "confirmedAt")
-		t.Equal(law, "all else, "+when, before, after)
-		t.Equal(law, "writes of others, "+when, "nothing", routesIn(did).Where(func(d *driver.Effect) bool { return d.Tab != by.Name }))
+		t.Equal(law, "confirmation leaves all other fields unchanged in the route "+when, before, after)
+		t.Equal(law, "writes by tabs other than the owner to the route "+when,
+			"nothing", routesIn(did).Where(func(d *driver.Effect) bool { return d.Tab != by.Name }))
 	}
 	o.Pass(1)
 	b.Subscribe("x")
@@ -121,8 +122,8 @@ func confirmedByAnother(t *driver.T) {
 	o.Drain()
 	o.Settle()
 	s := o.Snapshot()
-	t.Equal(law, "the one that is named confirms", a.Worker, s.Owner("x"))
-	t.Equal(law, "and serves", "[a]", s.Served("x"))
+	t.Equal(law, "the route still names the elected worker", a.Worker, s.Owner("x"))
+	t.Equal(law, "the worker that the route names is subscribed at the server", "[a]", s.Served("x"))
 }
 
 func confirmedGone(t *driver.T) {
@@ -136,10 +137,10 @@ func confirmedGone(t *driver.T) {
 	for _, f := range ask {
 		did = append(did, o.Deliver(f)...)
 	}
-	t.Equal(law, "what a SUBSCRIBE does whose route is gone", "nothing", routesIn(did))
+	t.Equal(law, "route writes caused by a SUBSCRIBE whose route was deleted", "nothing", routesIn(did))
 	did = a.Inject(controlFrame("SUBSCRIBE", "x", b.Worker, a.Worker, ""))
 	did = append(did, o.Settle()...)
-	t.Equal(law, "also later", "nothing", routesIn(did))
+	t.Equal(law, "route writes caused by a second SUBSCRIBE for the deleted route", "nothing", routesIn(did))
 	_, ok := o.Snapshot().Route("x")
 	t.Check(!ok, law, "there is no route", "none", "a route")
 }
@@ -160,15 +161,15 @@ func confirmationTaken(t *driver.T) {
 	a.PageHide()
 	confirmed("when it is handed over", b, false)
 	o.Drain()
-	confirmed("when the next one knows", b, true)
+	confirmed("after the new owner received ROUTE_RELEASED", b, true)
 	o.Advance(1)
 	a.PageShow()
 	o.Drain()
 	b.Crash()
 	o.Pass(driver.Heartbeat + driver.TTL)
-	confirmed("when a subscriber has elected another for it", a, false)
+	confirmed("after a subscriber elected a replacement for the crashed owner", a, false)
 	o.Drain()
-	confirmed("when that one knows", a, true)
+	confirmed("after the replacement received SUBSCRIBE", a, true)
 }
 
 // loseControls drops every SUBSCRIBE for x and delivers all other frames. It returns the number dropped.
@@ -211,8 +212,8 @@ func retried(t *driver.T, times int) {
 	r, _ := s.Route("x")
 	t.Check(r.WorkerID == a.Worker && r.ConfirmedAt != 0, law, "one heartbeat after the last loss the route is confirmed",
 		"a confirmed route of workera", fmt.Sprintf("%+v", r))
-	t.Equal(law, "and served", "[a]", s.Served("x"))
-	t.Equal(law, "a retry is no assignment", int64(1), r.Generation)
+	t.Equal(law, "the owner is subscribed at the server after the retry", "[a]", s.Served("x"))
+	t.Equal(law, "resending SUBSCRIBE does not change the generation", int64(1), r.Generation)
 	from := len(o.All)
 	o.Advance(5 * driver.Heartbeat)
 	t.Equal("DATABUS-CONFIRM-003", "how often anybody asks for the confirmed route in five heartbeats", 0, len(asks(o.All[from:], "x")))
@@ -260,7 +261,7 @@ func retriedByLast(t *driver.T) {
 	r, _ := s.Route("x")
 	t.Check(r.WorkerID == a.Worker && r.ConfirmedAt != 0, law, "the other subscriber has asked", "a confirmed route of workera",
 		fmt.Sprintf("%+v", r))
-	t.Equal(law, "and is served", "[a]", s.Served("x"))
+	t.Equal(law, "the topic is subscribed at the server and reaches the subscriber", "[a]", s.Served("x"))
 	did := o.Server("x", `1`)
 	did = append(did, o.Drain()...)
 	t.Equal(law, "what comes of a publication", "c: dispatch x 1 x", did.By(c).Of(driver.DidDispatch))
@@ -275,7 +276,7 @@ func retriedAtNudge(t *driver.T) {
 	a.Visibility("hidden")
 	o.Drain()
 	r, _ := o.Snapshot().Route("x")
-	t.Check(r.WorkerID == a.Worker && r.ConfirmedAt != 0, law, "what the owner says of its page sets off a reconcile, which asks it",
+	t.Check(r.WorkerID == a.Worker && r.ConfirmedAt != 0, law, "the owner's REGISTRY makes the subscriber reconcile and resend SUBSCRIBE",
 		"a confirmed route", fmt.Sprintf("%+v", r))
 }
 
@@ -291,7 +292,7 @@ func retriedByOwner(t *driver.T) {
 	r, _ := s.Route("x")
 	t.Check(r.ConfirmedAt != 0 && r.Generation == 5, law, "it is confirmed within a heartbeat", "a confirmed route of generation 5",
 		fmt.Sprintf("%+v", r))
-	t.Equal(law, "and served", "[a]", s.Served("x"))
+	t.Equal(law, "the owner is subscribed at the server after the retry", "[a]", s.Served("x"))
 	t.Equal(law, "a worker sends itself no control", "nothing", asks(o.All, "x"))
 }
 
@@ -309,9 +310,9 @@ func handoffNotRetried(t *driver.T) {
 	from := len(o.All)
 	c.Visibility("hidden")
 	o.Pass(1)
-	t.Equal(law, "asks for a topic that its owner has yet to let go of", "nothing", asks(o.All[from:], "x"))
+	t.Equal(law, "SUBSCRIBE frames sent while the handoff is pending", "nothing", asks(o.All[from:], "x"))
 	o.Settle()
-	t.Equal(law, "it goes over when it has", "[b]", o.Snapshot().Served("x"))
+	t.Equal(law, "the new owner subscribes once the old owner has released the topic", "[b]", o.Snapshot().Served("x"))
 }
 
 func neverAgain(t *driver.T) {
@@ -323,10 +324,10 @@ func neverAgain(t *driver.T) {
 	o.Drain()
 	from := len(o.All)
 	o.Advance(60_000)
-	t.Equal(law, "asks for a confirmed route in a minute", "nothing", asks(o.All[from:], "x"))
+	t.Equal(law, "SUBSCRIBE frames sent for a confirmed route within a minute", "nothing", asks(o.All[from:], "x"))
 	s := o.Snapshot()
 	t.Equal(law, "nobody has taken it on", "[]", s.Assigned("x"))
-	t.Equal(law, "it is as it was", a.Worker, s.Owner("x"))
+	t.Equal(law, "the confirmed route keeps its owner", a.Worker, s.Owner("x"))
 	b.Unsubscribe("x")
 	o.Drain()
 	b.Subscribe("x")
@@ -359,5 +360,5 @@ func silentForEver(t *driver.T) {
 	o.Drain()
 	c.Subscribe("x")
 	o.Drain()
-	t.Equal(law, "it does when all had left", "[a]", o.Snapshot().Served("x"))
+	t.Equal(law, "the topic is served again after all subscribers leave and one resubscribes", "[a]", o.Snapshot().Served("x"))
 }

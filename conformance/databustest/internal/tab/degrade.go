@@ -99,15 +99,15 @@ func degradesBeside(t *driver.T) {
 	o.Drain()
 	did := append(c.Subscribe("x"), o.Drain()...)
 	t.Equal("DATABUS-DEGRADE-002", "how often it subscribes what others serve", 1, driver.CountOf(did.By(c), "tsub x"))
-	t.Equal("DATABUS-DEGRADE-001", "what others do about it", "nothing", append(did.By(a), did.By(b)...).String())
+	t.Equal("DATABUS-DEGRADE-001", "effects in other tabs when a tab in local mode subscribes", "nothing", append(did.By(a), did.By(b)...).String())
 	did = append(o.Server("x", "1"), o.Drain()...)
 	t.Equal("DATABUS-DEGRADE-002", "how often the tab on its own is called", 1, driver.CountOf(did.By(c), "dispatch x"))
-	t.Equal("DATABUS-DEGRADE-002", "how often the subscriber among others is", 1, driver.CountOf(did.By(b), "dispatch x"))
+	t.Equal("DATABUS-DEGRADE-002", "handler calls in the subscribing tab that is not in local mode", 1, driver.CountOf(did.By(b), "dispatch x"))
 	did = append(a.Emit("x", "2"), o.Drain()...)
-	t.Equal("DATABUS-DEGRADE-002", "what it hears of others", 0, len(did.By(c)))
+	t.Equal("DATABUS-DEGRADE-002", "effects in the tab in local mode when another tab's transport receives a publication", 0, len(did.By(c)))
 	c.Stop()
 	o.Settle()
-	o.Served("DATABUS-DEGRADE-001", "when it is gone", "x", a)
+	o.Served("DATABUS-DEGRADE-001", "after the tab in local mode has stopped", "x", a)
 }
 
 func degradesTwice(t *driver.T) {
@@ -122,9 +122,9 @@ func degradesTwice(t *driver.T) {
 	o.Served(law, "each serves itself", "x", a, b)
 	did := append(o.Server("x", "1"), o.Drain()...)
 	t.Equal(law, "how often the handlers are called", []string{"dispatch x", "dispatch x"}, driver.StepsOf(did.Of(driver.DidDispatch)))
-	t.Equal(law, "how often that of A is", 1, driver.CountOf(did.By(a), "dispatch x"))
+	t.Equal(law, "handler calls in tab A for one publication", 1, driver.CountOf(did.By(a), "dispatch x"))
 	did = a.Emit("x", "2")
-	t.Equal(law, "what one hands on to the other", 0, len(append(did, o.Drain()...).By(b)))
+	t.Equal(law, "effects in tab B when A's transport receives a publication", 0, len(append(did, o.Drain()...).By(b)))
 	did = a.Unsubscribe("x")
 	t.Equal(law, "how often the transport of A is told to leave", 1, driver.CountOf(did, "tunsub x"))
 	o.Served(law, "who is left", "x", b)
@@ -140,7 +140,7 @@ func degradedPublish(t *driver.T) {
 	a.Start()
 	did := append(a.Publish("x", "1"), a.Publish("y", "2")...)
 	t.Equal(law, "what it publishes itself", []string{"1", "2"}, published(did.By(a)))
-	t.Equal(law, "what others do for it", 0, len(append(did, o.Drain()...).By(b).Of(driver.DidTPub)))
+	t.Equal(law, "publications that another tab sends for the tab in local mode", 0, len(append(did, o.Drain()...).By(b).Of(driver.DidTPub)))
 }
 
 func degradedPage(t *driver.T) {
@@ -171,9 +171,10 @@ func degradedGates(t *driver.T) {
 	a.Subscribe("left")
 	a.Unsubscribe("left")
 	for _, topic := range []string{"unknown", "published", "left"} {
-		t.Equal(law, "how often a publication of what is "+topic+" is handed on", 0, len(a.Emit(topic, "7").Of(driver.DidDispatch)))
+		t.Equal(law, "handler calls for a publication on the topic named "+topic+", which has no subscription",
+			0, len(a.Emit(topic, "7").Of(driver.DidDispatch)))
 	}
-	t.Equal(law, "how often one of what is wanted is", 1, len(a.Emit("wanted", "7").Of(driver.DidDispatch)))
+	t.Equal(law, "handler calls for a publication on the subscribed topic", 1, len(a.Emit("wanted", "7").Of(driver.DidDispatch)))
 	s := o.Snapshot()
 	t.Equal(law, "what it owns", []string{"wanted"}, s.Tab(a).Assigned)
 	t.Equal(law, "what the server sends it", []string{"wanted"}, s.Tab(a).Server)
@@ -188,8 +189,8 @@ func degradedLast(t *driver.T) {
 		one.Subscribe("x")
 		one.Handle("x", "second")
 	}
-	t.Equal(law, "how often it leaves with a handler left", 0, driver.CountOf(a.Unsubscribe("x"), "tunsub x"))
-	t.Equal(law, "how often it leaves without one, another tab or not", 1, driver.CountOf(a.Unhandle("x", "second"), "tunsub x"))
+	t.Equal(law, "transport unsubscribes while one handler remains", 0, driver.CountOf(a.Unsubscribe("x"), "tunsub x"))
+	t.Equal(law, "transport unsubscribes when the tab's last handler is removed", 1, driver.CountOf(a.Unhandle("x", "second"), "tunsub x"))
 	t.Equal(law, "what it owns then", 0, len(o.Snapshot().Tab(a).Assigned))
 	o.Served(law, "the other tab", "x", b)
 }
@@ -203,12 +204,12 @@ func degradedMany(t *driver.T) {
 	for n := range 600 {
 		a.Publish(fmt.Sprintf("other%d", n), "1")
 	}
-	o.Served(law, "what it wanted first", "x", a)
+	o.Served(law, "after publishing to 600 other topics", "x", a)
 	t.Equal(law, "what it publishes for x", []string{"2"}, published(a.Publish("x", "2")))
 	t.Equal(law, "how often its handler is called", 1, driver.CountOf(a.Emit("x", "3"), "dispatch x"))
 	o.Advance(driver.Heartbeat)
 	t.Equal(law, "what it owns one heartbeat later", []string{"x"}, o.Snapshot().Tab(a).Assigned)
-	t.Equal(law, "how often it leaves", 1, driver.CountOf(a.Unsubscribe("x"), "tunsub x"))
+	t.Equal(law, "transport unsubscribes after the application unsubscribes", 1, driver.CountOf(a.Unsubscribe("x"), "tunsub x"))
 }
 
 // pickedFor asks which kind of worker the target picks for a mode.

@@ -32,7 +32,7 @@ func eventTypeCases() []conformance.Case {
 				}
 			}
 			t.Equal(law, "only what came of the server was dispatched", []string{"B x 1"}, called(o.All))
-			t.Equal(law, "one of the type does", []string{"B x 1"}, called(b.Inject(frame)))
+			t.Equal(law, "an EVENT of type DATABUS_PUBLICATION calls the handler", []string{"B x 1"}, called(b.Inject(frame)))
 		}),
 		driver.Case("event/other-channel-types", "a frame that is no EVENT calls nobody, whatever it carries",
 			suitedef.Laws(law), suitedef.Needs(driver.Forges), func(t *driver.T) {
@@ -80,7 +80,7 @@ func eventFanCases() []conformance.Case {
 			t.Equal("", "one EVENT is under way to B", 1, len(frames))
 			did := o.Deliver(frames[0])
 			t.Equal(law, "nothing but a call follows", "B: dispatch x 1 x", did)
-			quiet(t, law, "and never again", o.Settle(), driver.DidDispatch)
+			quiet(t, law, "the publication is not repeated later", o.Settle(), driver.DidDispatch)
 		}),
 		driver.Case("event/lost", "an EVENT that is lost is not sent again", suitedef.Laws(law), nil, func(t *driver.T) {
 			o, _, b := remoteOwnerSetup(t)
@@ -95,7 +95,8 @@ func eventFanCases() []conformance.Case {
 			did = append(did, o.Settle()...)
 			quiet(t, law, "nobody is called", did, driver.DidDispatch)
 			quiet(t, law, "nothing is sent", posted(did, driver.IsEvent), driver.DidPost)
-			t.Check(!strings.Contains(o.All.Of(driver.DidWrite).String(), "marker-of-the-data"), law, "it is stored nowhere", "no marker", "a write of it")
+			t.Check(!strings.Contains(o.All.Of(driver.DidWrite).String(), "marker-of-the-data"), law, "it is stored nowhere", "no marker",
+				"a write that contains the marker")
 		}),
 		driver.Case("event/suspended", "a tab that is hidden away when an EVENT arrives misses it", suitedef.Laws(law), nil, func(t *driver.T) {
 			o, _, b := remoteOwnerSetup(t)
@@ -108,8 +109,8 @@ func eventFanCases() []conformance.Case {
 			did = append(did, o.Drain()...)
 			did = append(did, b.PageShow()...)
 			did = append(did, o.Settle()...)
-			t.Equal(law, "the other tab gets both, it none", []string{"C x 1", "C x 2"}, called(did))
-			t.Equal(law, "what comes later it gets", []string{"B x 3", "C x 3"}, calledAnyOrder(append(o.Server("x", "3"), o.Drain()...)))
+			t.Equal(law, "the running tab gets both publications, and the suspended tab gets none", []string{"C x 1", "C x 2"}, called(did))
+			t.Equal(law, "after pageshow the tab gets new publications", []string{"B x 3", "C x 3"}, calledAnyOrder(append(o.Server("x", "3"), o.Drain()...)))
 		}),
 		driver.Case("event/late", "who subscribes later does not get what was before", suitedef.Laws(law), nil, func(t *driver.T) {
 			o, a, _ := remoteOwnerSetup(t)

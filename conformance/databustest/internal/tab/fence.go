@@ -123,7 +123,7 @@ func lateConfirmationServes(t *driver.T) {
 	s := o.Snapshot()
 	t.Check(len(s.Served("x")) == 1 && len(s.Assigned("x")) == 1, "DATABUS-LIVE-005", "a topic with a subscriber is served", "by one tab",
 		fmt.Sprintf("assigned %v, served %v", s.Assigned("x"), s.Served("x")))
-	t.Check(s.Owner("x") == a.Worker, "DATABUS-FENCE-001", "who is named by the route that came back goes on", a.Worker, s.Owner("x"))
+	t.Check(s.Owner("x") == a.Worker, "DATABUS-FENCE-001", "the worker named by the restored route remains the owner", a.Worker, s.Owner("x"))
 }
 
 func foreignSubscribe(t *driver.T) (o *driver.Origin, did driver.Effects) {

@@ -34,7 +34,7 @@ func gateFirstCases() []conformance.Case {
 			b.Unsubscribe("x")
 			t.Equal("", "the owner does not know yet", []string{"A"}, o.Snapshot().Assigned("x"))
 			o.Drain()
-			dropped(t, law, "after the owner let go", append(a.Emit("x", "1"), o.Drain()...))
+			dropped(t, law, "a publication is discarded after the owner has released the topic", append(a.Emit("x", "1"), o.Drain()...))
 		}),
 		driver.Case("gate/own-release", "what comes after the owner itself unsubscribed as the last goes nowhere", suitedef.Laws(law), nil, func(t *driver.T) {
 			o := t.Origin()
@@ -73,7 +73,7 @@ func gateSecondCases() []conformance.Case {
 			a.Handle("x", "h1")
 			a.Handle("x", "h2")
 			o.Drain()
-			t.Equal(law, "handlers of the owner make no more of them", 1, len(posted(a.Emit("x", "1"), driver.IsEvent)))
+			t.Equal(law, "the owner posts one EVENT however many handlers it has", 1, len(posted(a.Emit("x", "1"), driver.IsEvent)))
 		}),
 		driver.Case("gate/fan-out", "a publication reaches each handler of each tab once", suitedef.Laws(law, "DATABUS-GATE-003", echo), nil, func(t *driver.T) {
 			o, a, b := remoteOwnerSetup(t)
@@ -97,7 +97,7 @@ func gateSecondCases() []conformance.Case {
 			o.Drain()
 			t.Equal(echo, "its own EVENT", "nothing", a.Inject(frame))
 			t.Equal("", "the same from another worker is taken", []string{"A x 1"}, called(a.Inject(strings.Replace(frame, a.Worker, b.Worker, 1))))
-			t.Equal(echo, "once more its own", "nothing", a.Inject(frame))
+			t.Equal(echo, "the owner ignores its own EVENT a second time", "nothing", a.Inject(frame))
 		}),
 		driver.Case("gate/not-forwarded", "a tab that receives an EVENT does not send it on", suitedef.Laws(law), nil, func(t *driver.T) {
 			o, _, _ := remoteOwnerSetup(t)
@@ -141,7 +141,8 @@ func gateThirdCases() []conformance.Case {
 			a.Subscribe("x")
 			o.Drain()
 			a.Unsubscribe("x")
-			t.Equal(law, "the owner that left", []string{"C x 2"}, called(append(o.Server("x", "2"), o.Drain()...)))
+			t.Equal(law, "an owner that has unsubscribed forwards the publication but calls no local handler",
+				[]string{"C x 2"}, called(append(o.Server("x", "2"), o.Drain()...)))
 		}),
 		driver.Case("gate/joined-in-flight", "an EVENT that arrives after its topic was subscribed calls the handler",
 			suitedef.Laws(law), nil, func(t *driver.T) {
@@ -166,7 +167,7 @@ func gateThirdCases() []conformance.Case {
 			o.Remove(subscriberKey(o, "x", b))
 			t.Equal(memory, "without its record a handler is called", []string{"B x 1"}, called(append(o.Server("x", "1"), o.Drain()...)))
 			o.Put(subscriberKey(o, "x", a), fmt.Sprintf(`{"topicKey":%q,"tabId":%q,"updatedAt":%d}`, driver.Hash("x"), a.ID, driver.StartTime))
-			t.Equal(memory, "a record calls nobody", []string{"B x 2"}, called(append(o.Server("x", "2"), o.Drain()...)))
+			t.Equal(memory, "a stored subscriber record alone causes no handler call", []string{"B x 2"}, called(append(o.Server("x", "2"), o.Drain()...)))
 		}),
 	}
 }
@@ -197,7 +198,7 @@ func gateAssignedCases() []conformance.Case {
 				c := o.Tab("C")
 				o.Put(routeKey(o, "y"), routeTo(o, "y", c, 1))
 				t.Equal(law, "it is fanned out", 1, len(posted(c.Emit("y", "1"), driver.IsEvent)))
-				dropped(t, law, "at another worker it is not", b.Emit("y", "1"))
+				dropped(t, law, "a worker that the route does not name discards the publication", b.Emit("y", "1"))
 			}),
 		driver.Case("gate/reads-only", "to ask for the owner changes nothing", suitedef.Laws(law), nil, func(t *driver.T) {
 			o, a, b := remoteOwnerSetup(t)
@@ -231,7 +232,7 @@ func gateThrowCases() []conformance.Case {
 			for _, data := range []string{"1", "2"} {
 				did := append(o.Server("x", data), o.Drain()...)
 				t.Equal(law, "all handlers are called", []string{"A bad " + data, "A good " + data, "B x " + data}, calledAnyOrder(did))
-				t.Equal(law, "one error is told, to its tab", "A", fmt.Sprint(tabsOfDeeds(did.Of(driver.DidError))...))
+				t.Equal(law, "one error is reported, in the tab whose handler threw", "A", fmt.Sprint(tabsOfDeeds(did.Of(driver.DidError))...))
 			}
 		}),
 		driver.Case("gate/throw-receiver", "a handler that throws in another tab stops nothing", suitedef.Laws(law), nil, func(t *driver.T) {
@@ -242,7 +243,7 @@ func gateThrowCases() []conformance.Case {
 			for _, data := range []string{"1", "2"} {
 				did := append(o.Server("x", data), o.Drain()...)
 				t.Equal(law, "all handlers are called", []string{"B bad " + data, "B good " + data, "B x " + data}, calledAnyOrder(did))
-				t.Equal(law, "one error is told, to its tab", "B", fmt.Sprint(tabsOfDeeds(did.Of(driver.DidError))...))
+				t.Equal(law, "one error is reported, in the tab whose handler threw", "B", fmt.Sprint(tabsOfDeeds(did.Of(driver.DidError))...))
 			}
 			o.Settle()
 			owns(o, a, "x")
@@ -254,7 +255,8 @@ func gateThrowCases() []conformance.Case {
 			o.Throws = law
 			for range 3 {
 				did := o.Server("x", "1")
-				t.Equal(law, "it is called, and one error told", "1 1", fmt.Sprint(len(did.Of(driver.DidDispatch)), len(did.Of(driver.DidError))))
+				t.Equal(law, "the throwing handler is called once and one error is reported",
+					"1 1", fmt.Sprint(len(did.Of(driver.DidDispatch)), len(did.Of(driver.DidError))))
 			}
 			a.Unhandle("x", "bad")
 			quiet(t, law, "it can be removed", o.Server("x", "1"), driver.DidDispatch)

@@ -107,7 +107,7 @@ func keepsWanted(t *driver.T) {
 	did := o.Advance(120_000)
 	did = append(did, a.Nudge()...)
 	t.Equal("DATABUS-GC-002", "how often the route is removed in two minutes", 0, driver.CountOf(did, "remove route"))
-	t.Equal("DATABUS-GC-003", "how often a subscriber is", 0, driver.CountOf(did, "remove subscriber"))
+	t.Equal("DATABUS-GC-003", "removals of subscriber records in two minutes", 0, driver.CountOf(did, "remove subscriber"))
 	o.Served("DATABUS-GC-003", "in the end", "x", a)
 }
 
@@ -162,7 +162,7 @@ func keepsWithOneWorker(t *driver.T) {
 	a.PutWorkerOf("Older", b.ID, 2*driver.TTL)
 	did := a.Nudge()
 	t.Equal(law, "how often the older worker is removed", 1, driver.CountOf(did, "remove worker"))
-	t.Equal(law, "how often what its tab wants is", 0, driver.CountOf(did, "remove subscriber"))
+	t.Equal(law, "removals of subscriber records of a tab that still has a live worker", 0, driver.CountOf(did, "remove subscriber"))
 	t.Equal(law, "who wants x", []string{b.ID}, o.Snapshot().Subscribers("x"))
 }
 
@@ -195,7 +195,7 @@ func freesOwnerAtOnce(t *driver.T) {
 	b.Crash()
 	o.Remove(a.Key("route", driver.Hash("x")))
 	did := o.Pass(driver.Heartbeat)
-	t.Equal(law, "how often it lets go within one heartbeat", 1, driver.CountOf(did.By(a), "tunsub x"))
+	t.Equal(law, "transport unsubscribes by the owner within one heartbeat", 1, driver.CountOf(did.By(a), "tunsub x"))
 	o.Served(law, "one heartbeat later", "x")
 	w, _ := o.Snapshot().Worker(a)
 	t.Equal(law, "the load that it records", 0, w.Load)

@@ -163,7 +163,7 @@ func generationTwice(t *driver.T) {
 			}
 		}
 	}
-	t.Equal(law, "what two tabs write that have seen nothing of each other", "[workerb 1 workera 1]", got)
+	t.Equal(law, "owner and generation written by two tabs that elect concurrently", "[workerb 1 workera 1]", got)
 }
 
 // staleRelease hands a topic over several times, then sends the new owner ROUTE_RELEASED frames of the earlier generations.
@@ -196,8 +196,8 @@ func staleRelease(t *driver.T, moves int) {
 	}
 	s := o.Snapshot()
 	r, _ := s.Route("x")
-	t.Check(r.ConfirmedAt != 0, law, "the generation that fits confirms", "confirmedAt", fmt.Sprintf("%+v", r))
-	t.Equal(law, "and serves", fmt.Sprintf("[%s]", next.Name), s.Served("x"))
+	t.Check(r.ConfirmedAt != 0, law, "ROUTE_RELEASED with the matching generation confirms the route", "confirmedAt", fmt.Sprintf("%+v", r))
+	t.Equal(law, "the worker that the route names is subscribed at the server", fmt.Sprintf("[%s]", next.Name), s.Served("x"))
 }
 
 // delayedRelease makes one owner hand a topic over twice, and delivers the first ROUTE_RELEASED after the second handoff is stored.

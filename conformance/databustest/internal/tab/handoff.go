@@ -93,7 +93,7 @@ func leaves(t *driver.T, leave func(*driver.Tab) driver.Effects) {
 		"remove subscriber", "write route", "tunsub x", "post ROUTE_RELEASED", "remove worker", "post REGISTRY", "close", "tstop",
 	}, leaveSteps(did))
 	t.Check(driver.IndexOf(did, "tunsub x") < driver.IndexOf(did, "post ROUTE_RELEASED"), "DATABUS-HANDOFF-003",
-		"the old owner lets go before it says so", "tunsub, then ROUTE_RELEASED", did.String())
+		"the old owner unsubscribes its transport before it sends ROUTE_RELEASED", "tunsub, then ROUTE_RELEASED", did.String())
 }
 
 func leavesMany(t *driver.T) {
@@ -115,12 +115,13 @@ func leavesMany(t *driver.T) {
 		}
 		let := did.Of(driver.DidTUnsub).For(driver.ParseFrame(gone[0].Message).Topic)
 		last = slices.Index(did, gone[0])
-		t.Check(len(let) == 1 && at < slices.Index(did, let[0]), "DATABUS-HANDOFF-001", "the route is stored before the transport lets go",
+		t.Check(len(let) == 1 && at < slices.Index(did, let[0]), "DATABUS-HANDOFF-001", "the new route is stored before the transport unsubscribes",
 			"route, tunsub", did.String())
-		t.Check(len(let) == 1 && slices.Index(did, let[0]) < last, "DATABUS-HANDOFF-003", "the transport lets go before the release is sent",
+		t.Check(len(let) == 1 && slices.Index(did, let[0]) < last, "DATABUS-HANDOFF-003", "the transport unsubscribes before ROUTE_RELEASED is sent",
 			"tunsub, ROUTE_RELEASED", did.String())
 	}
-	t.Check(last < driver.IndexOf(did, "remove worker"), "DATABUS-HANDOFF-001", "the worker goes last", "remove worker behind all releases", did.String())
+	t.Check(last < driver.IndexOf(did, "remove worker"), "DATABUS-HANDOFF-001", "the worker goes last", "remove worker after every ROUTE_RELEASED",
+		did.String())
 	o.Drain()
 }
 
@@ -141,7 +142,8 @@ func leavesSilently(t *driver.T) {
 	c.Subscribe("y")
 	did := append(o.Drain(), o.Advance(60_000)...)
 	t.Equal("DATABUS-HEARTBEAT-003", "what it writes in a minute", 0, len(did.By(a).Of(driver.DidWrite, driver.DidRemove)))
-	t.Equal("DATABUS-HANDOFF-001", "what reaches it or leaves it", 0, len(did.By(a).Of(driver.DidPost, driver.DidTSub, driver.DidTPub, driver.DidDispatch)))
+	t.Equal("DATABUS-HANDOFF-001", "posts, transport calls and handler calls by the tab after pagehide",
+		0, len(did.By(a).Of(driver.DidPost, driver.DidTSub, driver.DidTPub, driver.DidDispatch)))
 }
 
 func handedRecord(t *driver.T) {
@@ -175,9 +177,9 @@ func handedTwice(t *driver.T) {
 func releasesFirst(t *driver.T) {
 	o, a, b, _ := ownedByA(t, driver.OriginRequest{}, "x")
 	did := a.PageHide()
-	t.Equal("DATABUS-HANDOFF-003", "what the next owner subscribes before it knows", 0, driver.CountOf(did, "tsub x"))
+	t.Equal("DATABUS-HANDOFF-003", "transport subscribes by the new owner before ROUTE_RELEASED arrives", 0, driver.CountOf(did, "tsub x"))
 	did = o.Arrive(b, "ROUTE_RELEASED")
-	t.Equal("DATABUS-HANDOFF-005", "what it subscribes then", 1, driver.CountOf(did.By(b), "tsub x"))
+	t.Equal("DATABUS-HANDOFF-005", "transport subscribes by the new owner once ROUTE_RELEASED arrives", 1, driver.CountOf(did.By(b), "tsub x"))
 	t.Equal("DATABUS-HANDOFF-005", "the control frames that a handoff takes", 0, driver.CountOf(did, "post CONTROL SUBSCRIBE"))
 	r := o.Owner("DATABUS-HANDOFF-005", "afterwards", "x", b)
 	t.Check(r.ConfirmedAt != 0 && r.Generation == 2, "DATABUS-HANDOFF-005", "it confirms the route as it is", "confirmed, generation 2", driver.JSON(r))

@@ -42,8 +42,8 @@ func dropsOneOfTwo(t *driver.T) {
 	o.Served("", "the first tab serves itself", "alone", a)
 	did := a.PageHide()
 	t.Equal(law, "the topics that it hands over", 1, driver.CountOf(did, "post ROUTE_RELEASED"))
-	t.Equal(law, "what is said of the lonely one", 0, len(did.Of(driver.DidPost).For("alone")))
-	o.Owner(law, "the lonely one", "alone", nil)
+	t.Equal(law, "frames posted about the topic that has no other subscriber", 0, len(did.Of(driver.DidPost).For("alone")))
+	o.Owner(law, "for the topic that has no other subscriber", "alone", nil)
 	o.Owner("DATABUS-HANDOFF-001", "the other", "x", b)
 	o.Drain()
 	o.Served("DATABUS-HANDOFF-001", "afterwards", "x", b)
@@ -106,7 +106,7 @@ func spreads(t *driver.T, load, toB, toC int) {
 		got[s.Owner(topic)]++
 	}
 	t.Equal(law, "how many topics go to the first", toB, got[b.Worker])
-	t.Equal(law, "and to the second", toC, got[c.Worker])
+	t.Equal(law, "topics handed over to the second worker", toC, got[c.Worker])
 }
 
 // losesOf makes A leave, drops the frames that contain text, and checks that the topic recovers within one heartbeat.

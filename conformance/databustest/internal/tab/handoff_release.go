@@ -18,7 +18,7 @@ func releasesLate(t *driver.T) {
 	o, a, b, c := ownedByA(t, driver.OriginRequest{}, "x")
 	handOver(o, "x", a, b)
 	did := append(b.Nudge(), c.Nudge()...)
-	t.Equal("DATABUS-HANDOFF-004", "what is asked for while the old owner holds the topic", 0, len(did.Of(driver.DidPost).For("x")))
+	t.Equal("DATABUS-HANDOFF-004", "frames posted about the topic before the old owner releases it", 0, len(did.Of(driver.DidPost).For("x")))
 	t.Equal("DATABUS-HANDOFF-003", "what the new owner subscribes by then", 0, driver.CountOf(did, "tsub x"))
 	did = a.Nudge().By(a)
 	t.Equal(law, "what the old owner does when it notices", []string{"tunsub x", "post ROUTE_RELEASED"},
@@ -26,11 +26,11 @@ func releasesLate(t *driver.T) {
 	for _, d := range did.Steps("post ROUTE_RELEASED") {
 		f := driver.ParseFrame(d.Message)
 		t.Equal(law, "the generation that it names", 2, f.Generation)
-		t.Equal(law, "whom it tells", b.Worker, f.TargetWorkerID)
+		t.Equal(law, "targetWorkerId of ROUTE_RELEASED", b.Worker, f.TargetWorkerID)
 	}
 	o.Drain()
 	o.Served(law, "when that has arrived", "x", b)
-	t.Equal(law, "who handed over, after the confirmation", a.Worker, o.Owner(law, "still", "x", b).HandoffFrom)
+	t.Equal(law, "handoffFromWorkerId after the route is confirmed", a.Worker, o.Owner(law, "still", "x", b).HandoffFrom)
 }
 
 func releasesOnUnsubscribe(t *driver.T) {
@@ -89,7 +89,7 @@ func refusesReleases(t *driver.T) {
 	ignores(c, law, "a worker that the route does not name", driver.ReleaseFrame("x", a.Worker, c.Worker, 2))
 	t.Equal(law, "when the route was confirmed", 0, o.Owner(law, "after all that", "x", b).ConfirmedAt)
 	did := b.Inject(driver.ReleaseFrame("x", a.Worker, b.Worker, 2))
-	t.Equal(law, "what the one that fits sets off", 1, driver.CountOf(did, "tsub x"))
+	t.Equal(law, "transport subscribes caused by the matching ROUTE_RELEASED", 1, driver.CountOf(did, "tsub x"))
 	t.Check(o.Owner(law, "then", "x", b).ConfirmedAt != 0, law, "the new owner confirms", "confirmed", "not confirmed")
 }
 

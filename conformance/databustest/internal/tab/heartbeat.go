@@ -58,7 +58,7 @@ func beats(t *driver.T) {
 		if t.Check(len(w) == 1 && w[0].Kind == driver.DidWrite, law, "a heartbeat is one write of the own record", "one write", did.String()) {
 			r, _ := o.Snapshot().Worker(a)
 			t.Equal(law, "the heartbeat that it wrote", driver.StartTime+(n+1)*driver.Heartbeat, r.HeartbeatAt)
-			t.Equal(law, "when it says that it began", driver.StartTime, r.RegisteredAt)
+			t.Equal(law, "registeredAt in the worker record", driver.StartTime, r.RegisteredAt)
 		}
 		t.Equal(law, "what it tells others", "nothing", did.Of(driver.DidPost).String())
 	}
@@ -90,7 +90,7 @@ func beatsAndReconciles(t *driver.T) {
 	did := o.Pass(driver.Heartbeat - 1)
 	t.Equal("DATABUS-HEARTBEAT-001", "what it does before its heartbeat", 0, len(did.Family("subscriber")))
 	did = o.Pass(1)
-	t.Equal("DATABUS-HEARTBEAT-001", "how often the heartbeat looks after its subscription", 1, len(did.Family("subscriber")))
+	t.Equal("DATABUS-HEARTBEAT-001", "writes of the missing subscriber record by one heartbeat", 1, len(did.Family("subscriber")))
 	t.Equal("DATABUS-HEARTBEAT-002", "who is recorded as a subscriber", []string{a.ID}, o.Snapshot().Subscribers("x"))
 }
 
@@ -127,10 +127,10 @@ func reconcilesRoutes(t *driver.T) {
 	a.PutRoute("x", driver.RouteRecord{WorkerID: a.Worker, TabID: a.ID, UpdatedAt: now, Generation: 1})
 	did := b.Nudge()
 	t.Equal(law, "how often a subscriber asks for what is not confirmed", 1, driver.CountOf(did, "post CONTROL SUBSCRIBE"))
-	t.Equal(law, "the routes that it writes for that", 0, driver.CountOf(did, "write route"))
+	t.Equal(law, "route writes by the subscriber when it resends SUBSCRIBE", 0, driver.CountOf(did, "write route"))
 	o.Drain()
 	o.Single(law, "when that has arrived", "x")
-	t.Equal("DATABUS-CONFIRM-003", "how often it asks for what is confirmed", 0, driver.CountOf(b.Nudge(), "post CONTROL SUBSCRIBE"))
+	t.Equal("DATABUS-CONFIRM-003", "SUBSCRIBE frames sent for a route that is already confirmed", 0, driver.CountOf(b.Nudge(), "post CONTROL SUBSCRIBE"))
 	a.PutRoute("x", driver.RouteRecord{WorkerID: "workerGone", TabID: "tabGone", UpdatedAt: now, Generation: 3, ConfirmedAt: now})
 	b.Nudge()
 	r, _ := o.Snapshot().Route("x")

@@ -11,7 +11,7 @@ func beatsNoMore(t *driver.T, leave func(*driver.Tab) driver.Effects) {
 	did := o.Advance(60_000).By(a)
 	t.Equal(law, "what it does in a minute", "nothing", did.Of(driver.DidWrite, driver.DidRemove, driver.DidPost).String())
 	_, found := o.Snapshot().Worker(a)
-	t.Equal(law, "whether it is recorded", false, found)
+	t.Equal(law, "whether the worker record exists after pagehide or stop", false, found)
 }
 
 // ticks returns the distinct times at which a worker record was written, in ms from the start of the case.
@@ -35,7 +35,7 @@ func beatsAnew(t *driver.T) {
 	o.Drain()
 	t.Equal("DATABUS-HEARTBEAT-001", "when it writes afterwards", []int64{8700, 11_700}, ticks(o.Pass(8999)))
 	r, _ := o.Snapshot().Worker(a)
-	t.Equal("DATABUS-RECORD-004", "when it says that it began", driver.StartTime+5700, r.RegisteredAt)
+	t.Equal("DATABUS-RECORD-004", "registeredAt in the worker record", driver.StartTime+5700, r.RegisteredAt)
 }
 
 func beatsOnce(t *driver.T) {
@@ -88,13 +88,14 @@ func reaps(t *driver.T) {
 	talks := []driver.PortMessage{silent, {At: 200, Port: "talks"}, {At: 10_200, Port: "talks"}, {At: 20_200, Port: "talks"}, {At: 30_200, Port: "talks"}}
 	t.Equal(law, "what ends within 30100 ms", []driver.PortEnded{}, ports(t, 30_100, talks...))
 	got := ports(t, 40_100, talks...)
-	if !t.Check(len(got) == 2, law, "a silent port and its session end, and no other", "two ends of silent", driver.JSON(got)) {
+	if !t.Check(len(got) == 2, law, "a silent port and its session end, and no other", "the port named silent and its session close", driver.JSON(got)) {
 		return
 	}
 	for n, what := range []string{"port", "session"} {
 		t.Equal(law, "whose port or session ends", "silent", got[n].Port)
 		t.Equal(law, "the port goes before the session", what, got[n].What)
-		t.Check(got[n].At > 30_100 && got[n].At <= 40_100, law, "it goes at the first look behind 30000 ms of silence", "at most one interval later",
+		t.Check(got[n].At > 30_100 && got[n].At <= 40_100, law, "the port and its session close at the first sweep after 30000 ms of silence",
+			"at most one interval later",
 			driver.JSON(got[n]))
 	}
 }
@@ -103,10 +104,13 @@ func reapsAtTheEdge(t *driver.T) {
 	const law = "DATABUS-HEARTBEAT-004"
 	t.Equal(law, "what ends at exactly 30000 ms of silence", []driver.PortEnded{}, ports(t, 30_000, driver.PortMessage{At: 0, Port: "a"}))
 	got := ports(t, 40_000, driver.PortMessage{At: 0, Port: "a"})
-	t.Check(len(got) == 2 && got[0].At > 30_000, law, "it ends at the first look behind 30000 ms", "two ends", driver.JSON(got))
-	t.Equal(law, "what ends of a port that spoke 1 ms earlier", []driver.PortEnded{}, ports(t, 59_999, driver.PortMessage{At: 0, Port: "a"}, driver.PortMessage{At: 29_999, Port: "a"}))
-	t.Equal(law, "what ends of one that spoke at that moment", []driver.PortEnded{}, ports(t, 60_000, driver.PortMessage{At: 0, Port: "a"}, driver.PortMessage{At: 30_000, Port: "a"}))
+	t.Check(len(got) == 2 && got[0].At > 30_000, law, "a silent port is closed at the first sweep after 30000 ms",
+		"the port and its session close", driver.JSON(got))
+	t.Equal(law, "ports closed by 59999 ms after a message at 29999 ms",
+		[]driver.PortEnded{}, ports(t, 59_999, driver.PortMessage{At: 0, Port: "a"}, driver.PortMessage{At: 29_999, Port: "a"}))
+	t.Equal(law, "ports closed by 60000 ms after a message at 30000 ms",
+		[]driver.PortEnded{}, ports(t, 60_000, driver.PortMessage{At: 0, Port: "a"}, driver.PortMessage{At: 30_000, Port: "a"}))
 	got = ports(t, 60_000, driver.PortMessage{At: 0, Port: "a"}, driver.PortMessage{At: 0, Port: "b"}, driver.PortMessage{At: 25_000, Port: "b"})
-	t.Check(len(got) == 4 && got[0].Port == "a" && got[2].Port == "b" && got[2].At > 55_000, law, "each port has a silence of its own",
-		"a, and b behind 55000 ms", driver.JSON(got))
+	t.Check(len(got) == 4 && got[0].Port == "a" && got[2].Port == "b" && got[2].At > 55_000, law, "each port has its own idle timeout",
+		"port a closes first, port b after 55000 ms", driver.JSON(got))
 }

@@ -148,7 +148,7 @@ func openerApart(t *driver.T) {
 	o.Drain()
 	s := o.Snapshot()
 	t.Equal(law, "when the opened page leaves, its opener subscribes on", fmt.Sprint([]string{a.ID}), s.Subscribers("x"))
-	t.Equal(law, "and is served", 1, len(s.Served("x")))
+	t.Equal(law, "the topic is subscribed at the server and reaches the subscriber", 1, len(s.Served("x")))
 	// b's session storage holds the id that b generated, so a reload finds it.
 	b.Stop()
 	b.Crash()
@@ -179,5 +179,5 @@ func keepsCopy(t *driver.T) {
 	o.Drain()
 	b.Subscribe("x")
 	o.Drain()
-	t.Equal(law, "subscribers that both are", fmt.Sprint([]string{a.ID}), o.Snapshot().Subscribers("x"))
+	t.Equal(law, "subscriber records of two tabs that share a tabId", fmt.Sprint([]string{a.ID}), o.Snapshot().Subscribers("x"))
 }

@@ -110,11 +110,11 @@ func soundRecords(t *driver.T, l *scenarioState) {
 		t.Check(w.WorkerID == id && w.TabID != "" && w.Load >= 0 && slices.Contains([]string{"active", "standby"}, w.Role) &&
 			slices.Contains([]string{"connecting", "connected", "disconnected", "error"}, w.Status) &&
 			slices.Contains([]string{"visible", "hidden"}, w.Visibility) && w.RegisteredAt <= w.HeartbeatAt && w.HeartbeatAt <= s.Now,
-			law, at+"a worker's record is in order", "each member in its domain", driver.JSON(w))
+			law, at+"the fields of each worker record are valid", "a valid value in each field", driver.JSON(w))
 	}
 	for key, r := range s.Routes {
 		t.Check(r.TopicKey == key && r.WorkerID != "" && r.TabID != "" && r.Generation >= 1 && (r.ConfirmedAt == 0 || r.ConfirmedAt >= r.UpdatedAt),
-			law, at+"a route is in order", "its topic, an owner, a generation, and a confirmation that is not older", driver.JSON(r))
+			law, at+"the fields of each route record are valid", "its topic, an owner, a generation, and a confirmation that is not older", driver.JSON(r))
 		if w, found := s.Workers[r.WorkerID]; found {
 			t.Equal(law, at+"the tab of a route is that of its worker", w.TabID, r.TabID)
 		}
@@ -187,9 +187,9 @@ func formerOwner(t *driver.T) {
 	did := append(a.Emit("x", "1"), o.Drain()...)
 	t.Equal(law, "what the former owner hands on", 0, len(did.Of(driver.DidDispatch))+driver.CountOf(did, "post EVENT"))
 	did = append(b.Emit("x", "2"), o.Drain()...)
-	t.Equal(law, "how often who wants it is called by the owner", 1, driver.CountOf(did.By(c), "dispatch x"))
+	t.Equal(law, "handler calls in the subscriber for a publication that the current owner receives", 1, driver.CountOf(did.By(c), "dispatch x"))
 	did = append(b.Emit("never", "3"), o.Drain()...)
-	t.Equal(law, "what comes of a topic that nobody has", 0, len(did.Of(driver.DidDispatch)))
+	t.Equal(law, "handler calls for a publication on a topic without an owner", 0, len(did.Of(driver.DidDispatch)))
 }
 
 func takesOnce(t *driver.T) {

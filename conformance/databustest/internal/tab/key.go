@@ -180,7 +180,8 @@ var marks = []string{"markedtopic", "markedcluster", "markeddata", "markedpayloa
 func checkNoPlaintext(o *driver.Origin, when string) {
 	for _, d := range o.All.Of(driver.DidWrite, driver.DidRemove) {
 		for _, mark := range marks {
-			o.T.Check(!strings.Contains(strings.ToLower(d.Key+d.Value), mark), "DATABUS-KEY-003", when+" no write holds what an application says",
+			o.T.Check(!strings.Contains(strings.ToLower(d.Key+d.Value), mark), "DATABUS-KEY-003",
+				when+" no storage write contains a plaintext topic, cluster key or payload",
 				"nothing with "+mark, d.String())
 		}
 	}
@@ -254,19 +255,20 @@ func clustersApart(t *driver.T) {
 	s := o.Snapshot()
 	t.Equal(law, "each cluster has its own owner", "[a c]", s.Assigned("x"))
 	channels := []string{s.Tab(tabs[0]).Channel, s.Tab(tabs[1]).Channel, s.Tab(tabs[2]).Channel, s.Tab(tabs[3]).Channel}
-	t.Check(channels[0] == channels[1] && channels[2] == channels[3], law, "tabs of one cluster use one channel", "two and two",
+	t.Check(channels[0] == channels[1] && channels[2] == channels[3], law, "tabs of one cluster use one channel", "one channel for a and b, one for c and d",
 		fmt.Sprint(channels))
-	t.Check(channels[0] != channels[2], law, "those of another another one", "different names", fmt.Sprint(channels))
+	t.Check(channels[0] != channels[2], law, "different clusters use different channels", "different names", fmt.Sprint(channels))
 	did := tabs[0].Emit("x", `"of a"`)
 	did = append(did, o.Drain()...)
 	t.Equal(law, "a publication to one cluster is dispatched there only", "a: dispatch x \"of a\" x; b: dispatch x \"of a\" x",
 		sorted(did.Of(driver.DidDispatch)))
 	did = tabs[1].Publish("x", `"of b"`)
 	did = append(did, o.Drain()...)
-	t.Equal(law, "and one of its tabs is published by its owner", `a: tpub x "of b"`, did.Of(driver.DidTPub))
+	t.Equal(law, "a tab's publication is sent by the owner in its own cluster", `a: tpub x "of b"`, did.Of(driver.DidTPub))
 	for _, d := range o.All.Of(driver.DidPost) {
 		for _, f := range d.Frames {
-			t.Check(clusterOf(o, tabs, d.Tab) == clusterOf(o, tabs, f.To), law, "no frame leaves its cluster", "two tabs of one", d.Tab+" to "+f.To)
+			t.Check(clusterOf(o, tabs, d.Tab) == clusterOf(o, tabs, f.To), law, "no frame leaves its cluster", "sender and receiver in the same cluster",
+				d.Tab+" to "+f.To)
 		}
 	}
 	for _, d := range o.All.Of(driver.DidWrite, driver.DidRemove) {
@@ -361,8 +363,8 @@ func subscribersAtOnce(t *driver.T) {
 	a.Subscribe("y")
 	flush()
 	s := o.Snapshot()
-	t.Equal(law, "of those that leave at once nobody else is lost", "[tabb]", s.Subscribers("x"))
-	t.Equal(law, "nor of those that come", "[taba tabb]", s.Subscribers("y"))
+	t.Equal(law, "concurrent unsubscribes remove no other tab's record", "[tabb]", s.Subscribers("x"))
+	t.Equal(law, "concurrent subscribes to another topic are all stored", "[taba tabb]", s.Subscribers("y"))
 }
 
 func oneKey(t *driver.T) {
@@ -394,7 +396,7 @@ func atRest(o *driver.Origin, workers, routes, subscriptions int) {
 	const law = "DATABUS-KEY-006"
 	o.T.Equal(law, "one key for each worker, each subscribed topic and each subscription", []int{workers, routes, subscriptions},
 		[]int{len(s.Workers), len(s.Routes), n})
-	o.T.Equal(law, "and no other", workers+routes+subscriptions, len(s.Storage))
+	o.T.Equal(law, "storage holds only worker, route and subscriber keys", workers+routes+subscriptions, len(s.Storage))
 }
 
 func keysAtRest(t *driver.T) {

@@ -70,7 +70,7 @@ func showAll(o *driver.Origin) driver.Effects {
 		}
 		did = append(did, o.Deliver(flying[0])...)
 	}
-	o.T.Blocked("prerequisite", "more than %d frames follow one another", manyFrames)
+	o.T.Blocked("prerequisite", "frames are still being posted after %d deliveries", manyFrames)
 	return nil
 }
 
@@ -123,7 +123,7 @@ func electedUnseen(t *driver.T) {
 func obeyedUnseen(t *driver.T) {
 	o, a, did := electUnseen(t)
 	t.Equal("DATABUS-CONTROL-004", "the subscriptions at A for a SUBSCRIBE without a route", 1, driver.CountOf(did, "tsub x"))
-	t.Equal("DATABUS-UNSUBSCRIBE-005", "those that the REGISTRY after it ends", 1, driver.CountOf(did, "tunsub x"))
+	t.Equal("DATABUS-UNSUBSCRIBE-005", "transport unsubscribes at A when the following REGISTRY arrives", 1, driver.CountOf(did, "tunsub x"))
 	recovers(o, "DATABUS-RACE-009", "asked again", "x", a)
 }
 
@@ -162,7 +162,7 @@ func electionsGoRound(t *driver.T) {
 	t.Note("transports", "%d subscriptions and %d releases of one topic in %d frames",
 		driver.CountOf(did, "tsub x"), driver.CountOf(did, "tunsub x"), manyFrames)
 	passHeartbeat(o)
-	o.Single("DATABUS-RACE-009", "seen by both, it heals", "x")
+	o.Single("DATABUS-RACE-009", "once both tabs see all writes", "x")
 }
 
 // behindAnOwner is like replicatedOrigin, with A owning x, and A and the tab named other subscribed to it.
@@ -187,9 +187,9 @@ func releasedUnseen(t *driver.T) {
 	o.Pass(1)
 	t.Equal("", "the releases that A posts", 1, driver.CountOf(a.PageHide(), "post ROUTE_RELEASED"))
 	did := o.Arrive(b)
-	t.Equal("DATABUS-HANDOFF-005", "what B subscribes on a release that its route does not speak of", 0, driver.CountOf(did, "tsub x"))
+	t.Equal("DATABUS-HANDOFF-005", "transport subscribes by B for a ROUTE_RELEASED whose route it cannot see yet", 0, driver.CountOf(did, "tsub x"))
 	recovers(o, "DATABUS-HANDOFF-008", "within a heartbeat", "x", b)
-	t.Equal("DATABUS-HANDOFF-008", "the owner that is gone does not block: whom the route waited for", a.Worker,
+	t.Equal("DATABUS-HANDOFF-008", "handoffFromWorkerId after the handoff completes without the old owner", a.Worker,
 		o.Owner("DATABUS-HANDOFF-008", "still", "x", b).HandoffFrom)
 }
 
@@ -199,7 +199,7 @@ func releasedToBystander(t *driver.T) {
 	o.Pass(1)
 	t.Equal("", "the releases that A posts", 1, driver.CountOf(a.PageHide(), "post ROUTE_RELEASED"))
 	did := append(o.Arrive(b), o.Arrive(c)...)
-	t.Equal("DATABUS-HANDOFF-005", "what is subscribed on a release that no route speaks of", 0, driver.CountOf(did, "tsub x"))
+	t.Equal("DATABUS-HANDOFF-005", "transport subscribes for a ROUTE_RELEASED whose route is not visible yet", 0, driver.CountOf(did, "tsub x"))
 	recovers(o, "DATABUS-HANDOFF-008", "within a heartbeat", "x", b)
 }
 
@@ -255,7 +255,7 @@ func unseenBy(t *driver.T, law string, goes func(a *driver.Tab) driver.Effects) 
 	o.Single(law, "within a heartbeat", "x")
 	s := o.Snapshot()
 	t.Check(len(s.Served("x")) < 2 && len(s.Assigned("x")) < 2, "DATABUS-INV-004", "who has x, at rest", "at most one",
-		fmt.Sprintf("assigned %v, sent %v", s.Assigned("x"), s.Served("x")))
+		fmt.Sprintf("assigned %v, subscribed at the server %v", s.Assigned("x"), s.Served("x")))
 }
 
 func subscriberUnseen(t *driver.T) {
@@ -279,7 +279,7 @@ func asksAgain(t *driver.T) {
 		a.Sync(0)
 	}
 	did := o.All[from:]
-	t.Equal("DATABUS-CONFIRM-002", "how often B asks that does not see the confirmation, in two heartbeats", 2,
+	t.Equal("DATABUS-CONFIRM-002", "SUBSCRIBE frames that B sends in two heartbeats while it cannot see the confirmation", 2,
 		driver.CountOf(did.By(b), "post CONTROL SUBSCRIBE"))
 	t.Equal("DATABUS-SUBSCRIBE-005", "what A asks its transport for", "nothing", did.By(a).Of(driver.DidTSub, driver.DidTUnsub).String())
 	o.Served("DATABUS-SUBSCRIBE-005", "all the while", "x", a)

@@ -124,8 +124,8 @@ func blinksWhileOpening(t *driver.T) {
 	did := a.Opened()
 	t.Equal("DATABUS-LIFECYCLE-001", "what follows the opening", []string{"tstop", "tstart"}, driver.StepsOf(did.Of(driver.DidTStart, driver.DidTStop)))
 	did = a.Opened()
-	t.Equal("DATABUS-LIFECYCLE-003", "the errors that the application is told", 0, len(o.All.Of(driver.DidError)))
-	t.Equal("DATABUS-LIFECYCLE-001", "what follows the second one", 0, len(did.Of(driver.DidTStart, driver.DidTStop)))
+	t.Equal("DATABUS-LIFECYCLE-003", "errors reported to the application", 0, len(o.All.Of(driver.DidError)))
+	t.Equal("DATABUS-LIFECYCLE-001", "transport starts and stops after the second open completes", 0, len(did.Of(driver.DidTStart, driver.DidTStop)))
 	t.Equal("DATABUS-LIFECYCLE-001", "the status after the second opening", "connected", o.Snapshot().Tab(a).Status)
 }
 
@@ -219,7 +219,7 @@ func failsFirst(t *driver.T) {
 	t.Equal(law, "the records that are left", 0, len(o.Snapshot().Storage))
 	a.Opens(driver.OpensOK)
 	did = o.Advance(60_000)
-	t.Equal(law, "the openings of a minute", 0, len(did.Of(driver.DidTStart)))
+	t.Equal(law, "transport opens in the minute after a failed start", 0, len(did.Of(driver.DidTStart)))
 	t.Equal(law, "what it writes in a minute", 0, len(did.Of(driver.DidWrite)))
 }
 
@@ -268,7 +268,7 @@ func startsByItself(t *driver.T) {
 		o.Drain()
 		t.Equal(law, "the openings of a bus that starts by itself", 1, len(o.All.By(a).Of(driver.DidTStart)))
 		a.Opens(driver.OpensOK)
-		t.Equal(law, "the openings of a minute", 0, len(o.Advance(60_000).By(a).Of(driver.DidTStart)))
+		t.Equal(law, "transport opens in the minute after a failed start", 0, len(o.Advance(60_000).By(a).Of(driver.DidTStart)))
 		did := c.ask(a)
 		t.Equal(law, "the openings that "+c.name+" sets off", 1, len(did.By(a).Of(driver.DidTStart)))
 		t.Equal(law, "the status then", "connected", o.Snapshot().Tab(a).Status)
@@ -285,10 +285,10 @@ func hidesWhileOpening(t *driver.T, end func(*driver.Tab) driver.Effects) {
 	t.Equal(law, "what is asked of the transport while it opens", 0, len(did.Of(driver.DidTStart, driver.DidTStop)))
 	did = append(did, end(a)...)
 	did = append(did, o.Advance(60_000)...)
-	t.Equal(law, "what is asked of it afterwards", []string{"tstop"}, driver.StepsOf(did.Of(driver.DidTStart, driver.DidTStop)))
-	t.Equal(law, "the errors that the application is told", 0, len(did.Of(driver.DidError)))
+	t.Equal(law, "transport starts and stops after the pending open ends", []string{"tstop"}, driver.StepsOf(did.Of(driver.DidTStart, driver.DidTStop)))
+	t.Equal(law, "errors reported to the application", 0, len(did.Of(driver.DidError)))
 	t.Check(!slices.Contains(driver.StepsOf(did), "status error"), law, "nothing has failed", "no status error", did.Of(driver.DidStatus).String())
 	v := o.Snapshot().Tab(a)
-	t.Check(!v.Active && len(v.Server) == 0, law, "it is not ready", "not active, and sent nothing", driver.JSON(v))
+	t.Check(!v.Active && len(v.Server) == 0, law, "it is not ready", "not active, and no subscription at the server", driver.JSON(v))
 	t.Equal(law, "what it subscribes", 0, len(did.Of(driver.DidTSub)))
 }

@@ -18,8 +18,9 @@ func comesBack(t *driver.T) {
 	s := o.Snapshot()
 	w, found := s.Worker(a)
 	t.Check(found, law, "its worker registers again", "a record", "none")
-	t.Equal("DATABUS-RECORD-004", "when its worker says that it began", driver.StartTime+700, w.RegisteredAt)
-	t.Check(slices.Contains(s.Subscribers("x"), a.ID), law, "what it wants is recorded again", a.ID, driver.JSON(s.Subscribers("x")))
+	t.Equal("DATABUS-RECORD-004", "registeredAt is reset to the time of pageshow", driver.StartTime+700, w.RegisteredAt)
+	t.Check(slices.Contains(s.Subscribers("x"), a.ID), law, "the tab's subscriber record is written again after pageshow",
+		a.ID, driver.JSON(s.Subscribers("x")))
 	o.Served(law, "who took over keeps the topic", "x", b)
 	did = append(o.Server("x", "1"), o.Drain()...)
 	t.Equal(law, "how often its handler is called", 1, driver.CountOf(did.By(a), "dispatch x"))
@@ -104,7 +105,8 @@ func wishesWhileHidden(t *driver.T) {
 	o.Settle()
 	s := o.Snapshot()
 	t.Check(slices.Contains(s.Subscribers("x"), a.ID), "DATABUS-LIFECYCLE-004", "x is wanted again", a.ID, driver.JSON(s.Subscribers("x")))
-	t.Check(!slices.Contains(s.Subscribers("y"), a.ID), "DATABUS-LIFECYCLE-004", "y is not", "not "+a.ID, driver.JSON(s.Subscribers("y")))
+	t.Check(!slices.Contains(s.Subscribers("y"), a.ID), "DATABUS-LIFECYCLE-004", "a topic unsubscribed while suspended is not restored by pageshow",
+		"not "+a.ID, driver.JSON(s.Subscribers("y")))
 	t.Equal("DATABUS-LIFECYCLE-004", "who wants z", []string{a.ID}, s.Subscribers("z"))
 	o.Single("DATABUS-LIFECYCLE-004", "what was asked for meanwhile", "z")
 }

@@ -22,7 +22,7 @@ func stops(t *driver.T) {
 	t.Check(!found && slices.Equal(s.Subscribers("x"), []string{c.ID}), law, "no record of it is left", "only "+c.ID, driver.JSON(s.Subscribers("x")))
 	did = append(o.Server("x", "1"), o.Drain()...)
 	t.Equal(law, "how often its handlers are called", 0, len(did.By(a).Of(driver.DidDispatch)))
-	t.Equal(law, "how often those of others are", 1, driver.CountOf(did.By(c), "dispatch x"))
+	t.Equal(law, "handler calls in another tab after this bus has stopped", 1, driver.CountOf(did.By(c), "dispatch x"))
 }
 
 func stopsTwice(t *driver.T) {
@@ -64,7 +64,8 @@ func stopsWhileOpening(t *driver.T) {
 	t.Check(settled(o.All, starting) != "", "DATABUS-LIFECYCLE-006", "the start ends too", "it ends", "it never ends")
 	t.Equal("DATABUS-LIFECYCLE-006", "the records that are left", 0, len(o.Snapshot().Storage))
 	t.Equal("DATABUS-LIFECYCLE-006", "the status of a bus that stopped", "disconnected", o.Snapshot().Tab(a).Status)
-	t.Equal("DATABUS-LIFECYCLE-006", "what a minute brings", 0, len(o.Advance(60_000).Of(driver.DidTStart, driver.DidTStop, driver.DidWrite)))
+	t.Equal("DATABUS-LIFECYCLE-006", "transport starts, transport stops and writes in the minute after stop",
+		0, len(o.Advance(60_000).Of(driver.DidTStart, driver.DidTStop, driver.DidWrite)))
 }
 
 func stopsSuspended(t *driver.T) {
@@ -161,12 +162,12 @@ func showsWhileStopping(t *driver.T) {
 func agrees(t *driver.T, a *driver.Tab, why string, wants ...string) {
 	const law = "DATABUS-LIFECYCLE-008"
 	v := a.Origin.Snapshot().Tab(a)
-	t.Equal(law, why+": what it wants is what its handlers are for", driver.Sorted(wants), driver.Sorted(v.Subscribed))
+	t.Equal(law, why+": the subscribed topics are exactly those with handlers", driver.Sorted(wants), driver.Sorted(v.Subscribed))
 	for _, topic := range v.Transport {
-		t.Check(slices.Contains(v.Assigned, topic), law, why+": what its transport was told belongs to it", "assigned", topic)
+		t.Check(slices.Contains(v.Assigned, topic), law, why+": each topic subscribed on the transport is assigned to the worker", "assigned", topic)
 	}
 	if v.Status == "connected" {
-		t.Equal(law, why+": what its transport was told", driver.Sorted(v.Assigned), driver.Sorted(v.Transport))
+		t.Equal(law, why+": the topics subscribed on the transport equal the assigned topics", driver.Sorted(v.Assigned), driver.Sorted(v.Transport))
 	}
 }
 

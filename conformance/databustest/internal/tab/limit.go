@@ -60,7 +60,7 @@ func losesEvent(t *driver.T) {
 	did := o.Settle()
 	t.Equal("DATABUS-LIMIT-003", "how often it is called for what was lost", 0, driver.CountOf(did.By(c), "dispatch x"))
 	did = append(o.Server("x", "2"), o.Drain()...)
-	t.Equal("DATABUS-LIMIT-001", "how often for the next one", 1, driver.CountOf(did.By(c), "dispatch x"))
+	t.Equal("DATABUS-LIMIT-001", "handler calls for the publication after the lost EVENT", 1, driver.CountOf(did.By(c), "dispatch x"))
 }
 
 func losesInWindow(t *driver.T) {
@@ -76,7 +76,7 @@ func losesInWindow(t *driver.T) {
 	t.Equal(law, "what is published afterwards", []string{"3"}, published(did))
 	did = append(o.Server("x", "4"), o.Drain()...)
 	t.Equal(law, "how often the subscriber is called afterwards", 1, driver.CountOf(did.By(c), "dispatch x"))
-	t.Equal(law, "how often who wants nothing is", 0, len(did.By(b).Of(driver.DidDispatch)))
+	t.Equal(law, "handler calls in a tab without subscriptions", 0, len(did.By(b).Of(driver.DidDispatch)))
 }
 
 func losesNothing(t *driver.T) {
@@ -124,7 +124,7 @@ func replaysNoLoss(t *driver.T) {
 	did := o.Server("x", "1")
 	did = append(did, o.Advance(driver.Cooldown)...)
 	did = append(did, o.Settle()...)
-	t.Equal(law, "what comes of what was published meanwhile", 0, len(did.Of(driver.DidDispatch)))
+	t.Equal(law, "handler calls for a publication sent while the transport was down", 0, len(did.Of(driver.DidDispatch)))
 	did = append(o.Server("x", "2"), o.Drain()...)
 	t.Equal(law, "what comes afterwards", 1, driver.CountOf(did.By(c), "dispatch x"))
 }

@@ -54,7 +54,7 @@ func takesOver(t *driver.T) {
 	o.Advance(driver.Heartbeat + driver.TTL)
 	r, _ := o.Snapshot().Route("x")
 	t.Check(r.WorkerID != a.Worker && r.Generation == 2, law, "the route names a live worker", "another worker, generation 2", driver.JSON(r))
-	o.Single(law, "as frames arrive, it serves by then", "x")
+	o.Single(law, "13000 ms after the crash, with frames delivered", "x")
 	did := append(o.Server("x", "1"), o.Drain()...)
 	t.Equal(law, "how often the subscriber is called", 1, driver.CountOf(did.By(c), "dispatch x"))
 }
@@ -77,7 +77,7 @@ func takesOverLate(t *driver.T) {
 		o.Pass(driver.Heartbeat)
 	}
 	o.Drain()
-	o.Served("DATABUS-LIVE-003", "with the third", "x", b)
+	o.Served("DATABUS-LIVE-003", "after the third SUBSCRIBE is delivered", "x", b)
 	r := o.Owner("DATABUS-LIVE-001", "in the end", "x", b)
 	t.Equal("DATABUS-LIVE-001", "the generation after one takeover", 2, r.Generation)
 }

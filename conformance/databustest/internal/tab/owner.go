@@ -225,7 +225,7 @@ func cutOfFour(t *driver.T) {
 	o.Advance(driver.Heartbeat + driver.TTL)
 	newest.Subscribe("z")
 	o.Drain()
-	t.Equal(law, "with one of them gone it is eligible", newest.Worker, o.Snapshot().Owner("z"))
+	t.Equal(law, "the newest worker becomes eligible after an older worker dies", newest.Worker, o.Snapshot().Owner("z"))
 }
 
 func cutEdge(t *driver.T) {
@@ -237,16 +237,18 @@ func cutEdge(t *driver.T) {
 		w.RegisteredAt, w.Load = driver.StartTime-age, load
 		return w
 	}
-	t.Equal(law, "two older ones: the elector is the third", "workerm", x.among(aged("workera", 2, 1), aged("workerb", 1, 1)))
-	t.Equal(law, "three older ones: it is not", "workera", x.among(aged("workera", 3, 1), aged("workerb", 2, 1), aged("workerc", 1, 1)))
+	t.Equal(law, "with two older workers, the electing worker is the third candidate", "workerm", x.among(aged("workera", 2, 1), aged("workerb", 1, 1)))
+	t.Equal(law, "with three older workers, the electing worker is not a candidate",
+		"workera", x.among(aged("workera", 3, 1), aged("workerb", 2, 1), aged("workerc", 1, 1)))
 	t.Equal(law, "a third that is older by a millisecond is eligible", "workerz",
 		x.among(aged("workera", 3, 2), aged("workerb", 2, 2), aged("workerz", 1, 0)))
 	t.Equal(law, "of the same age the smaller id is the third", "workerl",
 		x.among(aged("workera", 3, 5), aged("workerb", 2, 5), aged("workerl", 0, 4)))
-	t.Equal(law, "and the greater is not", "workerm", x.among(aged("workera", 3, 5), aged("workerb", 2, 5), aged("workern", 0, 0)))
-	t.Equal(law, "one that is younger is not either", "workerm",
+	t.Equal(law, "with equal registeredAt, the worker with the greater id is not a candidate",
+		"workerm", x.among(aged("workera", 3, 5), aged("workerb", 2, 5), aged("workern", 0, 0)))
+	t.Equal(law, "a fourth worker that registered later is not a candidate", "workerm",
 		x.among(aged("workera", 3, 5), aged("workerb", 2, 5), aged("workerb1", -1, 0)))
-	t.Equal(law, "nor one of a clock that is ahead", "workerm",
+	t.Equal(law, "a fourth worker with registeredAt in the future is not a candidate", "workerm",
 		x.among(aged("workera", 3, 5), aged("workerb", 2, 5), aged("workerb1", -1_000_000, 0)))
 }
 
@@ -279,7 +281,7 @@ func cutAfterFilter(t *driver.T) {
 			workers[i].Status = "error"
 		}
 	}
-	t.Equal("DATABUS-OWNER-002", "and three that failed those that have not", "worker4", x.among(workers...))
+	t.Equal("DATABUS-OWNER-002", "three older workers in status error do not displace healthy candidates", "worker4", x.among(workers...))
 }
 
 // randomViews checks elections among random workers, drawn from few ages, loads and states so that ties are common.
@@ -307,8 +309,8 @@ func randomViews(t *driver.T) {
 	hidden, old := worker("workera"), worker("workerz")
 	hidden.Visibility, hidden.RegisteredAt = "hidden", driver.StartTime-2
 	old.RegisteredAt, old.Load = driver.StartTime-1, 9
-	t.Equal("DATABUS-OWNER-001", "hidden is out", "workerm", x.among(hidden))
-	t.Equal("DATABUS-OWNER-002", "older is in", "workerz", x.among(hidden, old))
+	t.Equal("DATABUS-OWNER-001", "a hidden worker is not a candidate while a visible one exists", "workerm", x.among(hidden))
+	t.Equal("DATABUS-OWNER-002", "the oldest visible worker is the candidate despite its load", "workerz", x.among(hidden, old))
 }
 
 func leastLoad(t *driver.T) {
@@ -322,14 +324,14 @@ func leastLoad(t *driver.T) {
 		o.Drain()
 		got = append(got, strings.TrimPrefix(o.Snapshot().Owner(topic), "worker"))
 	}
-	t.Equal(law, "seven topics in turn go round", "[a b c a b c a]", got)
+	t.Equal(law, "owners of seven topics subscribed one after another", "[a b c a b c a]", got)
 	tabs[1].Unsubscribe("x1")
 	tabs[2].Unsubscribe("x2")
 	o.Drain()
 	// The loads are 3, 1 and 1 now.
 	tabs[2].Subscribe("y")
 	o.Drain()
-	t.Equal(law, "of two that own less the smaller id", "workerb", o.Snapshot().Owner("y"))
+	t.Equal(law, "of two workers with the least load, the smaller id is elected", "workerb", o.Snapshot().Owner("y"))
 	tabs[0].Subscribe("z")
 	o.Drain()
 	t.Equal(law, "then the one that owns least", "workerc", o.Snapshot().Owner("z"))
@@ -372,7 +374,7 @@ func equalViews(t *driver.T) {
 			t.Equal("DATABUS-OWNER-003", "who is elected by "+x.Name, "workera", fmt.Sprint(members(d.Value)["workerId"]))
 		}
 	}
-	t.Equal("DATABUS-OWNER-003", "and is the owner", "workera", o.Snapshot().Owner("x"))
+	t.Equal("DATABUS-OWNER-003", "the worker that all tabs elected is the stored owner", "workera", o.Snapshot().Owner("x"))
 }
 
 // collated lists ids in Unicode root collation order, which puts punctuation first and interleaves upper and lower case.

@@ -19,7 +19,7 @@ func electionsOfAWalk(t *driver.T) {
 		elections++
 		before, was := w.route(d.Key)
 		t.Check(!was || !w.live(before.WorkerID, d), "DATABUS-OWNER-005", "who elects sees no route or a dead owner",
-			"none, or one of a dead worker", fmt.Sprint(wrong, ": ", d.Tab, " ", d, " over ", w.store[d.Key]))
+			"no route, or a route of a dead worker", fmt.Sprint(wrong, ": ", d.Tab, " ", d, " over ", w.store[d.Key]))
 	})
 	t.Check(elections > 0, "", "there are elections", "some", "none")
 }
@@ -89,7 +89,7 @@ func ownerLeft(t *driver.T) {
 	c.Subscribe("z")
 	o.Drain()
 	r, _ = o.Snapshot().Route("z")
-	t.Equal(law, "so does a subscription to a topic of a worker that is unknown", "workerc 42", fmt.Sprint(r.WorkerID, " ", r.Generation))
+	t.Equal(law, "subscribing to a topic whose route names an unknown worker elects a new owner", "workerc 42", fmt.Sprint(r.WorkerID, " ", r.Generation))
 }
 
 func countsItself(t *driver.T) {
@@ -106,13 +106,13 @@ func countsItself(t *driver.T) {
 	o.Remove(root + ":worker:workerb")
 	o.Remove(root + ":worker:workera")
 	b.Subscribe("y")
-	t.Equal(law, "with another that is gone too it is the only one", b.Worker, o.Snapshot().Owner("y"))
+	t.Equal(law, "a worker elects itself when its own record and the other worker's are missing", b.Worker, o.Snapshot().Owner("y"))
 	o.Remove(root + ":worker:workerb")
 	b.Visibility("hidden")
 	b.Unsubscribe("y")
 	o.Remove(root + ":worker:workerb")
 	b.Subscribe("z")
-	t.Equal(law, "though it is hidden", b.Worker, o.Snapshot().Owner("z"))
+	t.Equal(law, "a hidden worker without a stored record still elects itself", b.Worker, o.Snapshot().Owner("z"))
 }
 
 func countsUnwritten(t *driver.T) {
@@ -128,7 +128,7 @@ func countsUnwritten(t *driver.T) {
 	b.Subscribe("x")
 	s := o.Snapshot()
 	t.Equal(law, "it owns the topic, though it can store nothing", "[b]", s.Assigned("x"))
-	t.Equal(law, "and serves it", "[b]", s.Served("x"))
+	t.Equal(law, "the owner's transport is subscribed to the topic", "[b]", s.Served("x"))
 }
 
 // countsMemory checks that an elector uses its in-memory record even when its stored record has expired.
@@ -187,7 +187,7 @@ func sixOwners(t *driver.T) {
 	t.Equal(law, "each of six workers owns a topic", 6, len(owners))
 	for i, x := range tabs {
 		topic := fmt.Sprint("x", i)
-		t.Equal(law, "and serves it", fmt.Sprintf("[%s]", x.Name), s.Served(topic))
+		t.Equal(law, "the owner's transport is subscribed to the topic", fmt.Sprintf("[%s]", x.Name), s.Served(topic))
 	}
 	t.Equal(law, "each of them has one connection", 6, len(o.All.Of(driver.DidTStart)))
 }
@@ -257,6 +257,6 @@ func hiddenOwner(t *driver.T) {
 	o.Settle()
 	s = o.Snapshot()
 	w, _ = s.Worker(a)
-	t.Equal(law, "when all are hidden it is", "active", w.Role)
+	t.Equal(law, "a hidden worker has role active when all workers are hidden", "active", w.Role)
 	t.Equal(law, "its route has stayed", a.Worker, s.Owner("x"))
 }

@@ -62,7 +62,7 @@ func publishRouteCases() []conformance.Case {
 			o.Drain()
 			a.Crash()
 			o.Advance(driver.TTL)
-			sent(t, "at the very end of its time", b.Publish("x", "1"), a)
+			sent(t, "when the owner's last heartbeat is exactly workerTtlMs old", b.Publish("x", "1"), a)
 			o.Advance(1)
 			own(t, "a millisecond later", b.Publish("x", "1"), b)
 			t.Equal(law, "the route is as it was", a.Worker, o.Snapshot().Owner("x"))
@@ -103,7 +103,7 @@ func publishOnceCases() []conformance.Case {
 			a.Subscribe("x")
 			b.Publish("x", "1")
 			t.Equal(once, "with a subscription of its own", "A: tpub x 1", o.Drain().Of(driver.DidTPub))
-			quiet(t, once, "and never again", o.Settle(), driver.DidTPub)
+			quiet(t, once, "the publication is not repeated later", o.Settle(), driver.DidTPub)
 		}),
 		driver.Case("publish/each-frame", "a PUBLISH that comes again is carried out again", suitedef.Laws(once), suitedef.Needs(driver.Forges), func(t *driver.T) {
 			o, a, b := remoteOwnerSetup(t)
@@ -111,7 +111,7 @@ func publishOnceCases() []conformance.Case {
 			for range 3 {
 				t.Equal(once, "once for each frame", "A: tpub x 7", a.Inject(frame).Of(driver.DidTPub))
 			}
-			quiet(t, once, "and never again", o.Settle(), driver.DidTPub)
+			quiet(t, once, "the publication is not repeated later", o.Settle(), driver.DidTPub)
 		}),
 		driver.Case("publish/not-dispatched", "what is published comes back by the server only", suitedef.Laws(once), nil, func(t *driver.T) {
 			o, a, b := remoteOwnerSetup(t)
@@ -129,8 +129,8 @@ func publishOnceCases() []conformance.Case {
 				thrown := t.Ask("publish", driver.DataRequest{Tab: b.Name, Topic: "x", Data: []byte("1")}, &r)
 				t.Check(thrown == nil, failed, "publish returns normally", "nothing thrown", fmt.Sprint(thrown))
 				did := o.Noted(r.Did)
-				t.Equal(failed, "one error is told", 1, len(did.Of(driver.DidError)))
-				quiet(t, failed, "the own transport is no stopgap", did, driver.DidTPub)
+				t.Equal(failed, "exactly one error is reported to the application", 1, len(did.Of(driver.DidError)))
+				quiet(t, failed, "the tab does not fall back to its own transport", did, driver.DidTPub)
 				quiet(t, failed, "it is not tried again", append(o.Settle(), o.Drain()...), driver.DidTPub, driver.DidError)
 				b.Publish("x", "2")
 				t.Equal(failed, "the next one is sent", "A: tpub x 2", o.Drain().Of(driver.DidTPub))
@@ -147,8 +147,9 @@ func publishOnceCases() []conformance.Case {
 			did = append(did, o.Settle()...)
 			quiet(t, most, "nobody ever publishes it", did, driver.DidTPub)
 			quiet(t, most, "nobody sends it again", posted(did, driver.IsPublish), driver.DidPost)
-			quiet(t, most, "and nobody is told", did, driver.DidError)
-			t.Check(!strings.Contains(o.All.Of(driver.DidWrite).String(), "marker-of-the-data"), most, "it is stored nowhere", "no marker", "a write of it")
+			quiet(t, most, "no error is reported for the lost PUBLISH", did, driver.DidError)
+			t.Check(!strings.Contains(o.All.Of(driver.DidWrite).String(), "marker-of-the-data"), most, "it is stored nowhere", "no marker",
+				"a write that contains the marker")
 		}),
 		driver.Case("publish/crashed-owner", "a PUBLISH for an owner that has crashed is lost, takeover or not", suitedef.Laws(most), nil, func(t *driver.T) {
 			o, a, b := remoteOwnerSetup(t)
@@ -181,7 +182,7 @@ func publishWaitCases() []conformance.Case {
 			quiet(t, law, "without an owner it is dropped", did, driver.DidTPub, driver.DidPost, driver.DidWrite)
 			did = append(o.Settle(), b.PageShow()...)
 			did = append(did, o.Settle()...)
-			quiet(t, law, "and not made up for", did, driver.DidTPub)
+			quiet(t, law, "the dropped publication is not sent after pageshow", did, driver.DidTPub)
 			t.Equal(law, "the next one is published", "B: tpub x 2", b.Publish("x", "2").Of(driver.DidTPub))
 		}),
 		driver.Case("publish/suspended-remote", "a tab that is hidden away cannot reach the owner, and is told", suitedef.Laws(law), nil, func(t *driver.T) {
@@ -190,10 +191,10 @@ func publishWaitCases() []conformance.Case {
 			c.PageHide()
 			o.Drain()
 			did := c.Publish("x", "1")
-			t.Equal(law, "one error is told", 1, len(did.Of(driver.DidError)))
+			t.Equal(law, "exactly one error is reported to the application", 1, len(did.Of(driver.DidError)))
 			quiet(t, law, "nothing is sent or published", did, driver.DidTPub, driver.DidPost)
 			did = append(c.PageShow(), o.Settle()...)
-			quiet(t, law, "it is not made up for", did, driver.DidTPub)
+			quiet(t, law, "the failed publication is not sent after pageshow", did, driver.DidTPub)
 			t.Equal("", "the owner stayed", fmt.Sprint(a.Worker, []string{b.ID}), fmt.Sprint(o.Snapshot().Owner("x"), o.Snapshot().Subscribers("x")))
 		}),
 		driver.Case("publish/to-suspended", "a PUBLISH under way to an owner that hides away is never made", suitedef.Laws(law), nil, func(t *driver.T) {
@@ -212,8 +213,8 @@ func publishWaitCases() []conformance.Case {
 			did := append(a.Publish("x", "1"), a.Publish("x", "2")...)
 			did = append(did, o.Settle()...)
 			quiet(t, law, "a transport that opens publishes nothing", did, driver.DidTPub)
-			t.Equal(law, "once it has it publishes each once", "A: tpub x 1; A: tpub x 2", a.Opened().Of(driver.DidTPub))
-			quiet(t, law, "and no second time", o.Settle(), driver.DidTPub)
+			t.Equal(law, "when the transport has opened, each queued publication is sent once", "A: tpub x 1; A: tpub x 2", a.Opened().Of(driver.DidTPub))
+			quiet(t, law, "the queued operations are not repeated later", o.Settle(), driver.DidTPub)
 		}),
 	}
 }

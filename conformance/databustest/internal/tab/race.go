@@ -151,7 +151,7 @@ func (w *racing) take(do string) {
 		x.FailWrites(0)
 		w.Pass(50)
 	default:
-		w.T.Inconclusive("nobody can %s", do)
+		w.T.Inconclusive("the model action %s cannot be replayed through an adapter", do)
 	}
 }
 
@@ -240,8 +240,8 @@ func (r race) asks() []string {
 
 func runRace(t *driver.T, r race) {
 	w := replayRace(t, r)
-	t.Equal(r.Race, "what the transports are asked on the way", strings.Join(r.asks(), "; "), strings.Join(w.asked(), "; "))
-	t.Equal(r.Race, "where the way ends", strings.Join(wordsOf(r.End), "; "), strings.Join(w.words(), "; "))
+	t.Equal(r.Race, "transport subscribes and unsubscribes while the counterexample is replayed", strings.Join(r.asks(), "; "), strings.Join(w.asked(), "; "))
+	t.Equal(r.Race, "routes and topics of each tab after the counterexample is replayed", strings.Join(wordsOf(r.End), "; "), strings.Join(w.words(), "; "))
 	w.settle()
 	if r.silent {
 		t.Equal(r.Race, "whom the server sends x in the end", "[]", fmt.Sprint(append([]string{}, w.Snapshot().Served("x")...)))

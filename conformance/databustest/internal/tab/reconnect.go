@@ -58,10 +58,10 @@ func losesFlags(t *driver.T, status string) {
 	did := a.Status(status)
 	s := o.Snapshot()
 	v := s.Tab(a)
-	t.Equal(law, "what the transport was told", 0, len(v.Transport))
+	t.Equal(law, "topics still marked as subscribed on the transport after the connection is lost", 0, len(v.Transport))
 	t.Equal(law, "what is wanted", []string{"x", "y"}, driver.Sorted(v.Subscribed))
 	t.Equal(law, "what is owned", []string{"x", "y"}, driver.Sorted(v.Assigned))
-	t.Equal(law, "what the transport is told to leave, which it has lost", 0, len(did.Of(driver.DidTUnsub)))
+	t.Equal(law, "transport unsubscribes after the connection is lost", 0, len(did.Of(driver.DidTUnsub)))
 	t.Equal(law, "who wants x", []string{a.ID, c.ID}, s.Subscribers("x"))
 	t.Equal(law, "the routes that move", 0, len(append(did, o.Drain()...).Family("route")))
 	w, _ := o.Snapshot().Worker(a)
@@ -91,7 +91,7 @@ func replaysChanges(t *driver.T) {
 	o.Drain()
 	a.Status("error")
 	did := append(a.Subscribe("comes"), a.Unsubscribe("goes")...)
-	t.Equal("DATABUS-RECONNECT-001", "what it is told to leave, which it has lost already", 0, len(did.Of(driver.DidTUnsub)))
+	t.Equal("DATABUS-RECONNECT-001", "transport unsubscribes while the transport is in error", 0, len(did.Of(driver.DidTUnsub)))
 	did = o.Advance(driver.Cooldown)
 	t.Equal(law, "what is subscribed when it is open again", []string{"tsub comes", "tsub stays"}, driver.Sorted(driver.StepsOf(did.Of(driver.DidTSub))))
 	v := o.Snapshot().Tab(a)
@@ -120,11 +120,11 @@ func replaysOnTransition(t *driver.T) {
 	a := o.Tab("A")
 	a.Subscribe("x")
 	o.Drain()
-	t.Equal(law, "what connected without a loss sets off", 0, len(a.Status("connected").Of(driver.DidTSub)))
+	t.Equal(law, "transport subscribes on status connected without an earlier disconnect", 0, len(a.Status("connected").Of(driver.DidTSub)))
 	for range 3 {
 		a.Status("disconnected")
 		t.Equal(law, "what the return of the connection sets off", 1, driver.CountOf(a.Status("connected"), "tsub x"))
-		t.Equal(law, "what saying it again does", 0, driver.CountOf(a.Status("connected"), "tsub x"))
+		t.Equal(law, "transport subscribes on a repeated status connected", 0, driver.CountOf(a.Status("connected"), "tsub x"))
 	}
 }
 
@@ -155,7 +155,7 @@ func reopens(t *driver.T) {
 	o.Pass(driver.Cooldown - 1)
 	t.Equal(law, "when it opens within 999 ms", []int64{}, openedAt(o.All))
 	did := o.Pass(1)
-	t.Equal(law, "when it opens", []int64{1000}, openedAt(o.All))
+	t.Equal(law, "times in ms at which the transport is reopened", []int64{1000}, openedAt(o.All))
 	t.Equal("DATABUS-RECONNECT-002", "what is subscribed then", 1, driver.CountOf(did, "tsub x"))
 	t.Equal(law, "the status after a reopening", "connected", o.Snapshot().Tab(a).Status)
 	o.Pass(60_000)
@@ -170,7 +170,7 @@ func reopensOnce(t *driver.T) {
 	o.Pass(499)
 	a.Status("error")
 	o.Pass(60_000)
-	t.Equal(law, "when it opens", []int64{1000}, openedAt(o.All))
+	t.Equal(law, "times in ms at which the transport is reopened", []int64{1000}, openedAt(o.All))
 }
 
 func suppresses(t *driver.T) {
@@ -226,7 +226,7 @@ func doesNotReopen(t *driver.T, first func(*driver.Tab)) {
 	o.Pass(500)
 	first(a)
 	o.Pass(60_000)
-	t.Equal(law, "when it opens", []int64{}, openedAt(o.All))
+	t.Equal(law, "times in ms at which the transport is reopened", []int64{}, openedAt(o.All))
 }
 
 func reopensByReturn(t *driver.T) {
@@ -237,7 +237,7 @@ func reopensByReturn(t *driver.T) {
 	o.Pass(300)
 	a.PageShow()
 	o.Pass(60_000)
-	t.Equal(law, "when it opens", []int64{600}, openedAt(o.All))
+	t.Equal(law, "times in ms at which the transport is reopened", []int64{600}, openedAt(o.All))
 	o.Served(law, "in the end", "x", a)
 }
 

@@ -103,7 +103,8 @@ func workerShape(t *driver.T) {
 		r := driver.WorkerRecord{}
 		t.Check(json.Unmarshal([]byte(d.Value), &r) == nil, law, "a worker record is JSON", "a record", d.Value)
 		t.Check(r.Role == "active" || r.Role == "standby", law, "the role in a worker record", "active or standby", r.Role)
-		t.Check(slices.Contains([]string{"connecting", "connected", "disconnected", "error"}, r.Status), law, "the status in a worker record", "one of four",
+		t.Check(slices.Contains([]string{"connecting", "connected", "disconnected", "error"}, r.Status), law, "the status in a worker record",
+			"connecting, connected, disconnected or error",
 			r.Status)
 		t.Check(r.Visibility == "visible" || r.Visibility == "hidden", law, "the visibility in a worker record", "visible or hidden", r.Visibility)
 		t.Equal(law, "it is the record of the worker and the tab that write it", w.names[d.Tab].Worker+" of "+w.names[d.Tab].ID,
@@ -129,7 +130,7 @@ func workerDomains(t *driver.T) {
 	b := o.TabWith("b", driver.TabRequest{Visibility: "hidden"})
 	b.Start()
 	w, _ := o.Snapshot().Worker(b)
-	t.Equal(law, "that of a page that begins hidden", "hidden", w.Visibility)
+	t.Equal(law, "visibilityState in the worker record of a page that starts hidden", "hidden", w.Visibility)
 }
 
 // loadCounts checks that the load counts owned topics only, regardless of handlers, subscribers and traffic.
@@ -157,11 +158,11 @@ func loadCounts(t *driver.T) {
 	b := o.Tab("b")
 	b.Subscribe("x0")
 	loads("after another subscriber", 5, a)
-	loads("of one that subscribes what another owns", 0, b)
+	loads("of a tab that subscribes to a topic owned by another tab", 0, b)
 	a.Unsubscribe("x0")
 	loads("after one of two handlers has left", 5, a)
 	a.Unhandle("x0", "another")
-	loads("of one that owns what only another subscribes", 5, a)
+	loads("of an owner whose topic has subscribers only in another tab", 5, a)
 	b.Unsubscribe("x0")
 	a.Unsubscribe("x1")
 	loads("after the last subscribers have left", 3, a)
@@ -206,7 +207,7 @@ func expiredWorker(t *driver.T) {
 	o.Advance(1)
 	did = a.Visibility("visible")
 	_, ok = o.Snapshot().Worker(b)
-	t.Check(!ok, "DATABUS-RECORD-002", "one that is older is removed by who finds it", "none", did.String())
+	t.Check(!ok, "DATABUS-RECORD-002", "a worker record older than the TTL is removed by the tab that reads it", "none", did.String())
 	t.Equal("DATABUS-RECORD-002", "and it is the only foreign record that was touched", "a: remove "+root(o, a)+":worker:workerb",
 		o.All.By(a).Where(func(d *driver.Effect) bool { k := keyOf(d.Key); return k.family == "worker" && k.id != a.Worker }))
 }
@@ -299,7 +300,7 @@ func registersAnew(t *driver.T) {
 	t.Equal(law, "the load begins at 0", 0, w.Load)
 	a.Subscribe("after")
 	o.Drain()
-	t.Equal(law, "who came back is behind the others", "workerb", o.Snapshot().Owner("after"))
+	t.Equal(law, "a resumed tab moves to the end of the candidate order", "workerb", o.Snapshot().Owner("after"))
 	o.Advance(3 * driver.Heartbeat)
 	w, _ = o.Snapshot().Worker(a)
 	t.Equal(law, "heartbeats do not move registeredAt", int64(driver.StartTime+30), w.RegisteredAt)
@@ -395,13 +396,13 @@ func corruptOwn(t *driver.T) {
 	o.Put(root+":route:"+driver.Hash("x"), `{"topicKey"`)
 	did := o.Advance(driver.Heartbeat)
 	did = append(did, o.Drain()...)
-	t.Equal(law, "no error is told", "nothing", did.Of(driver.DidError))
+	t.Equal(law, "no error is reported for a corrupt record", "nothing", did.Of(driver.DidError))
 	s := o.Snapshot()
 	w, ok := s.Worker(a)
 	t.Check(ok && w.WorkerID == "workera", law, "the worker record is written again", "workera", fmt.Sprint(w))
-	t.Equal(law, "and the subscriber", "[tabb]", s.Subscribers("x"))
+	t.Equal(law, "the corrupt subscriber record is written again", "[tabb]", s.Subscribers("x"))
 	var m map[string]any
-	t.Check(json.Unmarshal([]byte(s.Storage[root+":subscriber:"+driver.Hash("x")+":tabb"]), &m) == nil, law, "with a value that can be read",
+	t.Check(json.Unmarshal([]byte(s.Storage[root+":subscriber:"+driver.Hash("x")+":tabb"]), &m) == nil, law, "the rewritten subscriber record is valid JSON",
 		"JSON", s.Storage[root+":subscriber:"+driver.Hash("x")+":tabb"])
 	r, ok := s.Route("x")
 	t.Check(ok && r.Generation == 1, law, "and a route is made as for a topic that has none", "generation 1", fmt.Sprint(r))
@@ -434,7 +435,8 @@ func corruptSubscriber(t *driver.T) {
 		o.Put(key, values[name])
 		b.Unsubscribe("x")
 		_, ok = o.Snapshot().Route("x")
-		t.Check(!ok, law, "and counts as none: the last subscriber removes the route", "no route", "a route beside a subscriber that is "+name)
+		t.Check(!ok, law, "an invalid subscriber record does not stop the last subscriber from removing the route",
+			"no route", "a route beside a subscriber that is "+name)
 	}
 }
 
@@ -459,7 +461,7 @@ func corruptOwner(t *driver.T) {
 	a.Crash()
 	o.Put(root(o, b)+":worker:workera", `{"workerId":"workera","heartbeatAt":`)
 	did := o.Advance(driver.Heartbeat)
-	t.Equal(law, "no error is told", "nothing", did.Of(driver.DidError))
+	t.Equal(law, "no error is reported for a corrupt record", "nothing", did.Of(driver.DidError))
 	s := o.Snapshot()
 	r, _ := s.Route("x")
 	t.Equal(law, "the next heartbeat elects, as after a leave", "workerb generation 2", fmt.Sprint(r.WorkerID, " generation ", r.Generation))

@@ -40,10 +40,10 @@ func registrySentCases() []conformance.Case {
 				o.Drain()
 			}
 			b.Subscribe("x")
-			nudges(t, "a topic more at its owner", o.Deliver(firstTo(o, a, driver.IsSubscribe)), a)
+			nudges(t, "the owner posts REGISTRY when its load rises", o.Deliver(firstTo(o, a, driver.IsSubscribe)), a)
 			o.Drain()
 			b.Unsubscribe("x")
-			nudges(t, "a topic less at its owner", o.Deliver(firstTo(o, a, driver.IsUnsubscribe)), a)
+			nudges(t, "the owner posts REGISTRY when its load falls", o.Deliver(firstTo(o, a, driver.IsUnsubscribe)), a)
 		}),
 		driver.Case("registry/route", "a route that is made or given to another is followed by a nudge", suitedef.Laws(law), nil, func(t *driver.T) {
 			o, a, b := twoTabs(t)
@@ -87,7 +87,7 @@ func registrySentCases() []conformance.Case {
 				members := map[string]json.RawMessage{}
 				_ = json.Unmarshal(d.Message, &members)
 				t.Equal("DATABUS-REGISTRY-002", "the members of a REGISTRY", []string{"sourceWorkerId", "type"}, slices.Sorted(maps.Keys(members)))
-				t.Equal("DATABUS-REGISTRY-002", "who a REGISTRY says it is of", "worker"+d.Tab, driver.ParseFrame(d.Message).SourceWorkerID)
+				t.Equal("DATABUS-REGISTRY-002", "sourceWorkerId of REGISTRY", "worker"+d.Tab, driver.ParseFrame(d.Message).SourceWorkerID)
 			}
 		}),
 	}
@@ -184,7 +184,7 @@ func registryLostCases() []conformance.Case {
 			loseNudges(o)
 			o.Advance(driver.Heartbeat)
 			t.Equal(law, "a live worker owns the topic", b.Worker, o.Snapshot().Owner("x"))
-			t.Equal(law, "and serves it", []string{"B"}, o.Snapshot().Served("x"))
+			t.Equal(law, "the owner's transport is subscribed to the topic", []string{"B"}, o.Snapshot().Served("x"))
 		}),
 		driver.Case("registry/lost-record", "without nudges a lost record is written within one heartbeat",
 			suitedef.Laws(law), suitedef.Needs(driver.Forges), func(t *driver.T) {
@@ -221,10 +221,11 @@ func registryLastCases() []conformance.Case {
 		did = did.By(a).Of(driver.DidWrite, driver.DidRemove, driver.DidPost)
 		last := len(did) - 1
 		nudged := last > 0 && driver.ParseFrame(did[last].Message).Kind() == driver.IsRegistry
-		if !t.Check(nudged, law, "the nudge comes after all writes", "REGISTRY at last", did.String()) {
+		if !t.Check(nudged, law, "the final REGISTRY is posted after all storage writes", "REGISTRY as the last effect", did.String()) {
 			return
 		}
-		t.Check(len(did.Family("worker").Of(driver.DidRemove)) == 1, law, "the own record is removed before it", "one removal", did.String())
+		t.Check(len(did.Family("worker").Of(driver.DidRemove)) == 1, law, "the tab's worker record is removed before the final REGISTRY",
+			"one removal", did.String())
 		s := o.Snapshot()
 		_, there := s.Worker(a)
 		t.Equal(law, "the own record is gone", false, there)

@@ -41,7 +41,7 @@ func (w *walk) classifyRouteWrite(d *driver.Effect) (right, wrong string) {
 	before, was := w.route(d.Key)
 	var now driver.RouteRecord
 	if err := readRecord(d.Value, &now); err != nil {
-		return "", "it cannot be read"
+		return "", "the route cannot be parsed"
 	}
 	by, topic := w.names[d.Tab], keyOf(d.Key).topic
 	confirmed := before
@@ -49,18 +49,18 @@ func (w *walk) classifyRouteWrite(d *driver.Effect) (right, wrong string) {
 	switch {
 	case was && now == confirmed && before.ConfirmedAt == 0 && now.ConfirmedAt != 0:
 		if by.Worker != now.WorkerID {
-			return "", "it is confirmed by a worker that it does not name"
+			return "", "the route is confirmed by a worker that it does not name"
 		}
 		return "confirmed", ""
 	case now.HandoffFrom != "":
 		if now.HandoffFrom != by.Worker || !was || before.WorkerID != by.Worker {
-			return "", "it is handed over by a worker that does not own the topic"
+			return "", "the route is handed over by a worker that does not own the topic"
 		}
 		return "handed", ""
 	case was && w.live(before.WorkerID, d):
-		return "", "it is written over that of a live owner"
+		return "", "the route of a live owner is overwritten"
 	case !w.subscribes(by, topic):
-		return "", "it is written by a tab that does not subscribe"
+		return "", "the route is written by a tab that does not subscribe"
 	case was:
 		return "moved", ""
 	}
@@ -91,7 +91,7 @@ func routeRights(t *driver.T) {
 	routes(t, 300, func(w *walk, d *driver.Effect) {
 		right, wrong := w.classifyRouteWrite(d)
 		seen[right]++
-		t.Check(wrong == "", "DATABUS-ROUTE-002", "a route is written by right",
+		t.Check(wrong == "", "DATABUS-ROUTE-002", "a route is written only by a tab that is allowed to write it",
 			"a subscriber without a live owner, a leaving owner or a confirmation",
 			fmt.Sprint(wrong, ": ", d.Tab, " ", d, " over ", w.store[d.Key]))
 	})
@@ -110,7 +110,7 @@ func lastWrite(t *driver.T) {
 	a.PutRoute("x", driver.RouteRecord{WorkerID: b.Worker, TabID: b.ID, Generation: 7, ConfirmedAt: driver.StartTime})
 	a.Flush()
 	r, _ := o.Snapshot().Route("x")
-	t.Equal(law, "what was decided without a route is written over one", "workera generation 1",
+	t.Equal(law, "a pending route write overwrites a route stored in the meantime", "workera generation 1",
 		fmt.Sprint(r.WorkerID, " generation ", r.Generation))
 }
 
@@ -198,7 +198,7 @@ func publisherWrites(t *driver.T) {
 	did := c.Publish("x", `3`)
 	t.Equal("", "the owner is dead, and nobody has taken the topic over yet", `c: tpub x 3`, did.Of(driver.DidTPub))
 	t.Equal(law, "a publisher writes no route", "nothing", routesBy(o.All, c))
-	t.Equal(law, "that of a dead owner stays as it is", "workera", o.Snapshot().Owner("x"))
+	t.Equal(law, "publishing leaves the route of a dead owner unchanged", "workera", o.Snapshot().Owner("x"))
 }
 
 func bystander(t *driver.T) {
@@ -254,7 +254,7 @@ func lostControl(t *driver.T) {
 	r, ok := s.Route("x")
 	t.Check(ok && r.WorkerID == a.Worker && r.ConfirmedAt == 0, law, "the route stays as an intention", "of workera, not confirmed",
 		fmt.Sprintf("%+v", r))
-	t.Equal(law, "the owner knows of nothing", "nothing", did.By(a).Of(driver.DidTSub))
+	t.Equal(law, "the owner does not subscribe its transport when SUBSCRIBE is lost", "nothing", did.By(a).Of(driver.DidTSub))
 	t.Equal(law, "nobody is assigned", "[]", s.Assigned("x"))
 }
 
@@ -274,9 +274,9 @@ func confirmedUnserved(t *driver.T) {
 	t.Equal(law, "the server sends to nobody", "[]", s.Served("x"))
 	a.Opened()
 	s = o.Snapshot()
-	t.Equal(law, "it does when the transport is open", "[a]", s.Served("x"))
+	t.Equal(law, "the owner is subscribed at the server once its transport opens", "[a]", s.Served("x"))
 	again, _ := s.Route("x")
-	t.Equal(law, "which the route does not tell", fmt.Sprintf("%+v", r), fmt.Sprintf("%+v", again))
+	t.Equal(law, "the route is unchanged when the owner's transport opens", fmt.Sprintf("%+v", r), fmt.Sprintf("%+v", again))
 }
 
 // updatedAt checks that assignments change a route's updatedAt, and that confirmations and heartbeats do not.
@@ -295,15 +295,16 @@ func updatedAt(t *driver.T) {
 		[]int64{r.UpdatedAt, r.ConfirmedAt})
 	o.Advance(5 * driver.Heartbeat)
 	r, _ = o.Snapshot().Route("x")
-	t.Equal(law, "heartbeats move neither", []int64{driver.StartTime + 100, driver.StartTime + 300}, []int64{r.UpdatedAt, r.ConfirmedAt})
+	t.Equal(law, "heartbeats change neither updatedAt nor confirmedAt",
+		[]int64{driver.StartTime + 100, driver.StartTime + 300}, []int64{r.UpdatedAt, r.ConfirmedAt})
 	a.PageHide()
 	r, _ = o.Snapshot().Route("x")
 	at := int64(driver.StartTime + 300 + 5*driver.Heartbeat)
-	t.Equal(law, "a handoff moves it", at, r.UpdatedAt)
+	t.Equal(law, "a handoff sets updatedAt to the current time", at, r.UpdatedAt)
 	o.Pass(50)
 	o.Drain()
 	r, _ = o.Snapshot().Route("x")
-	t.Equal(law, "the confirmation of the handoff does not", []int64{at, at + 50}, []int64{r.UpdatedAt, r.ConfirmedAt})
+	t.Equal(law, "confirming a handoff leaves updatedAt unchanged", []int64{at, at + 50}, []int64{r.UpdatedAt, r.ConfirmedAt})
 }
 
 // updatedAhead checks that confirming a route keeps its updatedAt, even if that lies in the future.
@@ -319,5 +320,5 @@ func updatedAhead(t *driver.T) {
 	t.Equal(law, "its updatedAt is what it was", int64(driver.StartTime+60_000), r.UpdatedAt)
 	o.Advance(2 * driver.Heartbeat)
 	r, _ = o.Snapshot().Route("x")
-	t.Equal(law, "and stays", int64(driver.StartTime+60_000), r.UpdatedAt)
+	t.Equal(law, "heartbeats leave an updatedAt in the future unchanged", int64(driver.StartTime+60_000), r.UpdatedAt)
 }

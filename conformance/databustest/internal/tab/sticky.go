@@ -65,7 +65,7 @@ func unmoved(o *driver.Origin, law, when string, do func()) {
 	do()
 	o.Advance(driver.Heartbeat)
 	o.T.Equal(law, "the route of x, "+when, before[key], o.Snapshot().Storage[key])
-	o.T.Equal(law, "writes of it, "+when, "nothing", o.All[from:].Where(func(d *driver.Effect) bool { return d.Key == key }))
+	o.T.Equal(law, "writes and removals of x's route, "+when, "nothing", o.All[from:].Where(func(d *driver.Effect) bool { return d.Key == key }))
 }
 
 func whateverChanges(t *driver.T) {
@@ -129,17 +129,17 @@ func endsOfRoutes(t *driver.T) {
 		o.Drain()
 	}
 	unmoved(o, law, "when the owner unsubscribes", func() { a.Unsubscribe("x") })
-	unmoved(o, law, "when another one does", func() { b.Unsubscribe("x") })
+	unmoved(o, law, "when a second subscriber unsubscribes", func() { b.Unsubscribe("x") })
 	c.Unsubscribe("x")
 	o.Drain()
 	_, ok := o.Snapshot().Route("x")
-	t.Check(!ok, law, "the last one takes the route along", "no route", "a route")
+	t.Check(!ok, law, "the route is removed when the last subscriber unsubscribes", "no route", "a route")
 	c.Subscribe("x")
 	o.Drain()
 	t.Equal(law, "and a new one is made", a.Worker, o.Snapshot().Owner("x"))
 	a.Stop()
 	o.Drain()
-	t.Equal(law, "an owner that leaves gives it away", "[b]", o.Snapshot().Served("x"))
+	t.Equal(law, "an owner that stops hands the topic to another worker", "[b]", o.Snapshot().Served("x"))
 }
 
 // ten returns an origin with one tab, which subscribes to and owns ten topics.
@@ -202,9 +202,9 @@ func joins(x *driver.Tab, topic, when string) {
 	want := root + ":subscriber:" + driver.Hash(topic) + ":" + x.ID
 	t.Check(len(got) == 1 && got[0].Kind == driver.DidWrite && got[0].Key == want, law, "a subscriber "+when+" writes one key", "write "+want,
 		got.String())
-	t.Equal(law, "it asks no worker for the topic, "+when, "nothing",
+	t.Equal(law, "no CONTROL frame is sent by a subscriber "+when, "nothing",
 		did.Of(driver.DidPost).Where(func(d *driver.Effect) bool { return strings.Contains(string(d.Message), `"CONTROL"`) }))
-	t.Equal(law, "nor its own transport, "+when, "nothing", did.Of(driver.DidTSub, driver.DidTUnsub))
+	t.Equal(law, "no transport call is made by a subscriber "+when, "nothing", did.Of(driver.DidTSub, driver.DidTUnsub))
 }
 
 func secondSubscriber(t *driver.T) {
@@ -268,7 +268,7 @@ func returns(t *driver.T, o *driver.Origin, a *driver.Tab, owner *driver.Tab) {
 		fmt.Sprint(s.Subscribers("x")))
 	did := o.Server("x", `1`)
 	did = append(did, o.Drain()...)
-	t.Equal(law, "and is served", "dispatch x 1 x", texts(did.By(a).Of(driver.DidDispatch)))
+	t.Equal(law, "the topic is subscribed at the server and reaches the subscriber", "dispatch x 1 x", texts(did.By(a).Of(driver.DidDispatch)))
 }
 
 // texts formats effects on one line, without their tabs.
@@ -350,5 +350,5 @@ func failedTransport(t *driver.T) {
 	a.Opens(driver.OpensOK)
 	a.Status("error")
 	o.Advance(driver.Cooldown)
-	t.Equal(law, "it is when the transport is back", "[a]", o.Snapshot().Served("x"))
+	t.Equal(law, "the topic is served again when the owner's transport recovers", "[a]", o.Snapshot().Served("x"))
 }

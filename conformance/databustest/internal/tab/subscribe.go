@@ -28,8 +28,8 @@ func subscribeCountCases() []conformance.Case {
 			o := t.Origin()
 			a := o.Tab("A")
 			t.Equal(law, "the first writes the subscriber record once", 1, len(a.Handle("x", "h1").Family("subscriber")))
-			quiet(t, law, "the second is nobody's business", a.Handle("x", "h2"), outward()...)
-			quiet(t, law, "nor is the third", a.Handle("x", "h3"), outward()...)
+			quiet(t, law, "a second handler causes no storage, channel or transport activity", a.Handle("x", "h2"), outward()...)
+			quiet(t, law, "a third handler causes no storage, channel or transport activity", a.Handle("x", "h3"), outward()...)
 			t.Equal(law, "one publication calls each once", []string{"A h1 1", "A h2 1", "A h3 1"}, calledAnyOrder(o.Server("x", "1")))
 		}),
 		driver.Case("subscribe/count-remote", "three handlers, with the owner elsewhere, make one SUBSCRIBE", counted, nil, func(t *driver.T) {
@@ -48,8 +48,8 @@ func subscribeCountCases() []conformance.Case {
 			o := t.Origin()
 			a := o.Tab("A")
 			for range 3 {
-				t.Equal(law, "the first enters", 1, len(a.Handle("x", "h1").Family("subscriber").Of(driver.DidWrite)))
-				quiet(t, law, "the second does not", a.Handle("x", "h2"), outward()...)
+				t.Equal(law, "the first handler of a topic writes the subscriber record", 1, len(a.Handle("x", "h1").Family("subscriber").Of(driver.DidWrite)))
+				quiet(t, law, "a further handler causes no storage, channel or transport activity", a.Handle("x", "h2"), outward()...)
 				a.Unhandle("x", "h1")
 				a.Unhandle("x", "h2")
 			}
@@ -59,8 +59,8 @@ func subscribeCountCases() []conformance.Case {
 			o := t.Origin()
 			a := o.Tab("A")
 			a.Handle("x", "h")
-			t.Equal(law, "another topic enters", 1, len(a.Handle("X", "h").Family("subscriber")))
-			t.Equal(law, "and another", 1, len(a.Handle("x ", "h").Family("subscriber")))
+			t.Equal(law, "a topic that differs only in case gets its own subscriber record", 1, len(a.Handle("X", "h").Family("subscriber")))
+			t.Equal(law, "a topic that differs only by a trailing space gets its own subscriber record", 1, len(a.Handle("x ", "h").Family("subscriber")))
 			t.Equal(law, "a publication is of one topic", []string{"A h 1"}, called(o.Server("X", "1")))
 		}),
 	}
@@ -85,11 +85,11 @@ func subscribeOrderCases() []conformance.Case {
 		driver.Case("subscribe/second", "with a live owner only the own record is written", ordered, nil, func(t *driver.T) {
 			o, a, b := remoteOwnerSetup(t)
 			did := a.Subscribe("x")
-			t.Equal(law, "the owner itself", []string{"subscriber"}, families(did))
+			t.Equal(law, "records written when the owner subscribes", []string{"subscriber"}, families(did))
 			quiet(t, law, "the owner sends and asks nothing", did.Where(noNudge), driver.DidPost, driver.DidTSub)
 			c := o.Tab("C")
 			did = c.Subscribe("x")
-			t.Equal(law, "a third tab", []string{"subscriber"}, families(did))
+			t.Equal(law, "records written when a third tab subscribes", []string{"subscriber"}, families(did))
 			quiet(t, law, "it sends and asks nothing", did.Where(noNudge), driver.DidPost, driver.DidTSub)
 			t.Equal(law, "all three subscribe", []string{a.ID, b.ID, c.ID}, o.Snapshot().Subscribers("x"))
 		}),
@@ -101,7 +101,7 @@ func subscribeOrderCases() []conformance.Case {
 			a.Crash()
 			o.Advance(driver.TTL)
 			did := c.Subscribe("x")
-			quiet(t, law, "at the very end of its time the owner lives", did.Where(noNudge), driver.DidPost)
+			quiet(t, law, "an owner whose last heartbeat is exactly workerTtlMs old is not replaced", did.Where(noNudge), driver.DidPost)
 			c.Unsubscribe("x")
 			o.Advance(1)
 			did = c.Subscribe("x")
@@ -265,7 +265,7 @@ func subscribeQueueCases() []conformance.Case {
 				did = a.Opened().Of(driver.DidTSub)
 				t.Equal(queued, "each topic is subscribed once", []string{"tsub x", "tsub y"}, sortedTrail(append(did.For("x"), did.For("y")...)))
 				t.Equal(queued, "what is not wanted any more is not served", []string(nil), o.Snapshot().Served("gone"))
-				quiet(t, queued, "and no second time", o.Settle(), driver.DidTSub)
+				quiet(t, queued, "the queued operations are not repeated later", o.Settle(), driver.DidTSub)
 				t.Equal(queued, "publications arrive", []string{"A h1 1", "A h2 1"}, calledAnyOrder(o.Server("x", "1")))
 			}),
 		driver.Case("subscribe/before-start", "what is subscribed before the start is subscribed once it has", suitedef.Laws(queued), nil, func(t *driver.T) {
@@ -293,20 +293,20 @@ func subscribeQueueCases() []conformance.Case {
 				t.Equal("", "A is the owner", []string{"A"}, o.Snapshot().Assigned("x"))
 				quiet(t, queued, "a transport that opens is asked nothing", did, driver.DidTSub)
 				did = append(a.Opened(), o.Settle()...)
-				t.Equal(queued, "it is asked once it has", "A: tsub x", did.Of(driver.DidTSub))
+				t.Equal(queued, "the owner subscribes its transport once, after the transport opens", "A: tsub x", did.Of(driver.DidTSub))
 			}),
 		driver.Case("subscribe/repeated", "SUBSCRIBE again and again asks the transport once for each connection",
 			suitedef.Laws(repeated), suitedef.Needs(driver.Forges, driver.Statuses), func(t *driver.T) {
 				_, a, b := remoteOwnerSetup(t)
 				again := controlFrame(driver.IsSubscribe, "x", b.Worker, a.Worker, "")
 				for range 5 {
-					quiet(t, repeated, "the transport has been asked", a.Inject(again), driver.DidTSub)
+					quiet(t, repeated, "a repeated SUBSCRIBE causes no further transport subscribe", a.Inject(again), driver.DidTSub)
 				}
 				a.Status("disconnected")
 				did := append(a.Inject(again), a.Status("connected")...)
-				t.Equal(repeated, "once when it has a connection again", "A: tsub x", did.Of(driver.DidTSub))
+				t.Equal(repeated, "the owner subscribes its transport once after reconnecting", "A: tsub x", did.Of(driver.DidTSub))
 				for range 3 {
-					quiet(t, repeated, "and not again", a.Inject(again), driver.DidTSub)
+					quiet(t, repeated, "a repeated SUBSCRIBE after reconnecting causes no further transport subscribe", a.Inject(again), driver.DidTSub)
 				}
 			}),
 		driver.Case("subscribe/again-after-release", "a topic that was released is subscribed anew, once", suitedef.Laws(repeated), nil, func(t *driver.T) {
@@ -377,7 +377,7 @@ func subscribeIntentCases() []conformance.Case {
 			wants(t, o, b, "when the page is back", "x", "z")
 			t.Equal(law, "and it is served", []string{b.ID}, o.Snapshot().Subscribers("z"))
 			did := append(o.Server("z", "1"), o.Drain()...)
-			t.Equal(law, "publications of what was wished meanwhile arrive", []string{"B z 1"}, called(did))
+			t.Equal(law, "publications arrive for a topic subscribed while the page was suspended", []string{"B z 1"}, called(did))
 		}),
 		driver.Case("subscribe/intent-owner", "handoff and takeover leave the wishes of a tab alone", intent, nil, func(t *driver.T) {
 			o, a, b := remoteOwnerSetup(t)

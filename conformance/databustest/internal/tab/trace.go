@@ -60,7 +60,7 @@ func tracesNothing(t *driver.T) {
 	o.Advance(3 * traceWindow)
 	a.PageHide()
 	o.Settle()
-	t.Equal(law, "what is told of it", "nothing", o.All.Of(driver.DidTrace).String())
+	t.Equal(law, "trace events emitted with tracing disabled", "nothing", o.All.Of(driver.DidTrace).String())
 }
 
 // shown summarizes effects so that two clusters can be compared, omitting ids and trace events.
@@ -106,11 +106,11 @@ func tracesPassively(t *driver.T) {
 		o.Advance(700)
 	}
 	o.Advance(2 * traceWindow)
-	t.Check(len(measured(o.All.By(rooms[1][1]))) > 0, law, "who is asked to tell tells", "metrics", "none")
+	t.Check(len(measured(o.All.By(rooms[1][1]))) > 0, law, "a bus with tracing enabled emits metrics", "metrics", "none")
 	for n := range rooms {
 		for m := range rooms[n] {
 			want, got := shown(o.All.By(rooms[0][m])), shown(o.All.By(rooms[n][m]))
-			t.Check(slices.Equal(want, got), law, "what a bus does, told of or not", fmt.Sprint(want), fmt.Sprint(got))
+			t.Check(slices.Equal(want, got), law, "a bus behaves the same with and without tracing", fmt.Sprint(want), fmt.Sprint(got))
 		}
 	}
 }
@@ -136,7 +136,7 @@ func windows(t *driver.T) {
 	did := o.Pass(traceWindow)
 	t.Equal(law, "the third window", []int64{15_000}, windowsAt(did))
 	for _, d := range measured(did) {
-		t.Equal(law, "what it counts, of this window alone", 2, d.Metrics.Received)
+		t.Equal(law, "the received count covers only the current metrics window", 2, d.Metrics.Received)
 	}
 }
 
@@ -206,7 +206,7 @@ func timesHandlers(t *driver.Tab) {
 	t.Slow("probe", "probe", 100)
 	t.Emit("probe", "1")
 	if got := measured(t.Origin.Pass(100_000)); len(got) == 1 && got[0].Metrics.Max < 100 {
-		t.Origin.T.Unsupported("a latency ends before the handlers begin")
+		t.Origin.T.Unsupported("the target's latency metric excludes the time spent in handlers")
 	}
 }
 

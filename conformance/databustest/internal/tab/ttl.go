@@ -84,7 +84,7 @@ func agesItself(t *driver.T) {
 	o.Served(law, "a worker that nobody else counts", "x", a)
 	o.Advance(driver.Heartbeat)
 	w, found := o.Snapshot().Worker(a)
-	t.Check(found && w.HeartbeatAt == driver.StartTime+33_000, law, "its heart still beats", "a heartbeat at 33000", driver.JSON(w))
+	t.Check(found && w.HeartbeatAt == driver.StartTime+33_000, law, "the worker still writes its heartbeat", "a heartbeat at 33000", driver.JSON(w))
 }
 
 func sleepsLong(t *driver.T) {
@@ -97,7 +97,7 @@ func sleepsLong(t *driver.T) {
 	o.Pass(60_000)
 	did := append(a.Thaw(), o.Pass(driver.Heartbeat)...)
 	t.Equal(law, "how often it removes its own record", 0, driver.CountOf(did, "remove worker"))
-	t.Equal(law, "how often it lets go of its topic", 0, driver.CountOf(did, "tunsub x"))
+	t.Equal(law, "transport unsubscribes by an owner that was frozen for a minute", 0, driver.CountOf(did, "tunsub x"))
 	r := o.Owner(law, "when it woke", "x", a)
 	t.Equal(law, "the generation of a topic whose owner slept alone", 1, r.Generation)
 }
@@ -173,7 +173,7 @@ func noticesLast(t *driver.T) {
 	did := o.Advance(12_999)
 	t.Equal("DATABUS-TTL-001", "how often the record is removed within 12999 ms", 0, driver.CountOf(did, "remove worker"))
 	did = o.Advance(1).By(b)
-	t.Equal("DATABUS-TTL-002", "how often at 13000 ms", 1, driver.CountOf(did, "remove worker"))
+	t.Equal("DATABUS-TTL-002", "removals of the dead worker's record at 13000 ms", 1, driver.CountOf(did, "remove worker"))
 }
 
 func noticedByAll(t *driver.T) {
@@ -188,12 +188,12 @@ func noticedByAll(t *driver.T) {
 	o.Advance(driver.Heartbeat + driver.TTL)
 	for _, one := range []*driver.Tab{b, c} {
 		did := one.Publish("x", "1")
-		t.Equal(law, "what tab "+one.Name+" sends to the dead", 0, len(did.Of(driver.DidPost).Where(func(d *driver.Effect) bool {
+		t.Equal(law, "what tab "+one.Name+" posts to the dead worker", 0, len(did.Of(driver.DidPost).Where(func(d *driver.Effect) bool {
 			return driver.ParseFrame(d.Message).TargetWorkerID == a.Worker
 		})))
 	}
 	did := b.Subscribe("x")
-	t.Equal(law, "what another subscriber has to do", 0, driver.CountOf(did, "write route"))
+	t.Equal(law, "route writes by a new subscriber after the takeover", 0, driver.CountOf(did, "write route"))
 	o.Drain()
 	o.Single(law, "afterwards", "x")
 }
@@ -224,5 +224,5 @@ func publishPrunes(t *driver.T) {
 	a.PutRoute("x", driver.RouteRecord{WorkerID: "workerOld", TabID: "tabOld", UpdatedAt: now, Generation: 4, ConfirmedAt: now})
 	did := a.Publish("x", "1")
 	t.Equal(law, "how often a publication removes a dead worker", 1, driver.CountOf(did, "remove worker"))
-	t.Equal(law, "who publishes for the dead", 1, driver.CountOf(did, "tpub x"))
+	t.Equal(law, "publications on the tab's own transport when the owner is dead", 1, driver.CountOf(did, "tpub x"))
 }

@@ -22,8 +22,8 @@ func unsubscribeCountCases() []conformance.Case {
 		driver.Case("unsubscribe/count", "only the last handler leaves the cluster", suitedef.Laws(law), nil, func(t *driver.T) {
 			o, _, b := remoteOwnerSetup(t)
 			b.Handle("x", "h")
-			quiet(t, law, "one of two is nobody's business", b.Unhandle("x", "h"), outward()...)
-			quiet(t, law, "nor is it when it is removed again", b.Unhandle("x", "h"), outward()...)
+			quiet(t, law, "removing one of two handlers causes no storage, channel or transport activity", b.Unhandle("x", "h"), outward()...)
+			quiet(t, law, "removing the same handler again causes no storage, channel or transport activity", b.Unhandle("x", "h"), outward()...)
 			did := append(o.Server("x", "1"), o.Drain()...)
 			t.Equal(law, "the other is still called", []string{"B x 1"}, called(did))
 			did = b.Unsubscribe("x")
@@ -48,7 +48,7 @@ func unsubscribeCountCases() []conformance.Case {
 			a.Subscribe("x")
 			o.Settle()
 			quiet(t, law, "a handler that was removed, of a topic that another tab subscribes", b.Unsubscribe("x"), outward()...)
-			t.Equal(law, "that one stays", []string{a.ID}, o.Snapshot().Subscribers("x"))
+			t.Equal(law, "the other tab's subscriber record stays", []string{a.ID}, o.Snapshot().Subscribers("x"))
 			a.Stop()
 			quiet(t, law, "a handler that went with a stop", a.Unsubscribe("x"), outward()...)
 		}),
@@ -59,10 +59,10 @@ func unsubscribeCountCases() []conformance.Case {
 				for _, h := range []string{"h1", "h2", "h3"} {
 					a.Handle("x", h)
 				}
-				quiet(t, law, "the first to go", a.Unhandle("x", order[0]), outward()...)
-				quiet(t, law, "the second to go", a.Unhandle("x", order[1]), outward()...)
+				quiet(t, law, "removing the first of three handlers has no outside effect", a.Unhandle("x", order[0]), outward()...)
+				quiet(t, law, "removing the second of three handlers has no outside effect", a.Unhandle("x", order[1]), outward()...)
 				t.Equal(law, "the last is called", []string{"A " + order[2] + " 1"}, called(o.Server("x", "1")))
-				t.Equal(law, "the last to go leaves", "A: tunsub x", a.Unhandle("x", order[2]).Of(driver.DidTUnsub))
+				t.Equal(law, "removing the last handler unsubscribes the transport", "A: tunsub x", a.Unhandle("x", order[2]).Of(driver.DidTUnsub))
 			}
 		}),
 	}
@@ -155,11 +155,13 @@ func unsubscribeLastCases() []conformance.Case {
 				c.Subscribe("x")
 				a.Subscribe("x")
 				o.Drain()
-				t.Equal("DATABUS-UNSUBSCRIBE-002", "the first", []string{"remove subscriber"}, summarize(a.Unsubscribe("x")))
-				t.Equal("DATABUS-UNSUBSCRIBE-002", "the second", []string{"remove subscriber"}, summarize(c.Unsubscribe("x")))
+				t.Equal("DATABUS-UNSUBSCRIBE-002", "the first of three tabs to unsubscribe removes only its own record",
+					[]string{"remove subscriber"}, summarize(a.Unsubscribe("x")))
+				t.Equal("DATABUS-UNSUBSCRIBE-002", "the second of three tabs to unsubscribe removes only its own record",
+					[]string{"remove subscriber"}, summarize(c.Unsubscribe("x")))
 				did := append(b.Unsubscribe("x"), o.Drain()...)
 				t.Equal(law, "the last tells the owner", []string{a.Worker}, targets(posted(did, driver.IsUnsubscribe)))
-				t.Equal(law, "which asks its transport once", "A: tunsub x", did.Of(driver.DidTUnsub))
+				t.Equal(law, "the owner unsubscribes its transport once on UNSUBSCRIBE", "A: tunsub x", did.Of(driver.DidTUnsub))
 				gone(t, o, "in the end")
 			}),
 		driver.Case("unsubscribe/last-new-owner", "the owner that is told is the one that the route names now", suitedef.Laws(law), nil, func(t *driver.T) {
@@ -211,7 +213,7 @@ func unsubscribeDeadCases() []conformance.Case {
 				s := o.Snapshot()
 				_, routed := s.Route("x")
 				t.Equal(law, "the route is deleted", false, routed)
-				t.Equal(law, "the owner is told", []string{a.Worker}, targets(posted(did, driver.IsUnsubscribe)))
+				t.Equal(law, "UNSUBSCRIBE is sent to the owner", []string{a.Worker}, targets(posted(did, driver.IsUnsubscribe)))
 				t.Equal(law, "the record is removed on sight", []string(nil), s.Subscribers("x"))
 			}),
 		driver.Case("unsubscribe/crashed", "a crashed subscriber counts until its time is over", suitedef.Laws(law), nil, func(t *driver.T) {
@@ -219,8 +221,8 @@ func unsubscribeDeadCases() []conformance.Case {
 			o.Advance(driver.TTL)
 			did := b.Unsubscribe("x")
 			_, routed := o.Snapshot().Route("x")
-			t.Equal(law, "at the very end of its time the route stays", true, routed)
-			quiet(t, law, "and the owner is not told", posted(did, driver.IsUnsubscribe), driver.DidPost)
+			t.Equal(law, "the route stays while the crashed subscriber's last heartbeat is exactly workerTtlMs old", true, routed)
+			quiet(t, law, "no UNSUBSCRIBE is sent while the crashed subscriber has not expired", posted(did, driver.IsUnsubscribe), driver.DidPost)
 		}),
 		driver.Case("unsubscribe/dead", "a dead subscriber does not count", suitedef.Laws(law), nil, func(t *driver.T) {
 			o, b := besideCrashed(t)
@@ -228,8 +230,8 @@ func unsubscribeDeadCases() []conformance.Case {
 			did := b.Unsubscribe("x")
 			s := o.Snapshot()
 			_, routed := s.Route("x")
-			t.Equal(law, "a millisecond after its time the route is deleted", false, routed)
-			t.Equal(law, "the owner is told", 1, len(posted(did, driver.IsUnsubscribe)))
+			t.Equal(law, "the route is deleted once the crashed subscriber has expired", false, routed)
+			t.Equal(law, "UNSUBSCRIBE is sent to the owner", 1, len(posted(did, driver.IsUnsubscribe)))
 			t.Equal(law, "the record is removed on sight", []string(nil), s.Subscribers("x"))
 		}),
 		driver.Case("unsubscribe/other-topic", "subscribers of another topic count for nothing",
@@ -239,7 +241,7 @@ func unsubscribeDeadCases() []conformance.Case {
 				c.Subscribe("y")
 				o.Drain()
 				did := b.Unsubscribe("x")
-				t.Equal("DATABUS-UNSUBSCRIBE-003", "the owner is told", []string{a.Worker}, targets(posted(did, driver.IsUnsubscribe)))
+				t.Equal("DATABUS-UNSUBSCRIBE-003", "UNSUBSCRIBE is sent to the owner", []string{a.Worker}, targets(posted(did, driver.IsUnsubscribe)))
 				t.Equal(law, "their record stays", []string{c.ID}, o.Snapshot().Subscribers("y"))
 			}),
 	}
@@ -250,8 +252,9 @@ func unsubscribeLostCases() []conformance.Case {
 	const law = "DATABUS-UNSUBSCRIBE-005"
 	healed := func(t *driver.T, o *driver.Origin, did driver.Effects) {
 		s := o.Snapshot()
-		t.Equal(law, "within one heartbeat the owner asks its transport itself", "A: tunsub x", did.Of(driver.DidTUnsub))
-		t.Equal(law, "it has let go", fmt.Sprint([]string(nil), []string(nil)), fmt.Sprint(s.Assigned("x"), s.Served("x")))
+		t.Equal(law, "the owner unsubscribes its transport within one heartbeat without UNSUBSCRIBE", "A: tunsub x", did.Of(driver.DidTUnsub))
+		t.Equal(law, "the topic is no longer assigned or subscribed at the server",
+			fmt.Sprint([]string(nil), []string(nil)), fmt.Sprint(s.Assigned("x"), s.Served("x")))
 	}
 	return []conformance.Case{
 		driver.Case("unsubscribe/lost", "an owner that is not told lets go within one heartbeat", suitedef.Laws(law), nil, func(t *driver.T) {

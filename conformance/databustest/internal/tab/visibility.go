@@ -47,7 +47,7 @@ func showsItself(t *driver.T) {
 		w, _ := o.Snapshot().Worker(a)
 		t.Equal(law, "what its record says", state, w.Visibility)
 		t.Check(driver.CountOf(did, "post REGISTRY") >= 1, law, "it tells the others", "a REGISTRY", did.String())
-		t.Equal(law, "who wants x, which the reconcile sees to", []string{a.ID}, o.Snapshot().Subscribers("x"))
+		t.Equal(law, "subscriber records of x after the reconcile that a visibility change triggers", []string{a.ID}, o.Snapshot().Subscribers("x"))
 		o.Drain()
 	}
 }
@@ -80,7 +80,7 @@ func worksHidden(t *driver.T) {
 	o.Served(law, "the owner stays", "x", a)
 	did := append(o.Server("x", "1"), o.Drain()...)
 	t.Equal(law, "how often the handler of the owner is called", 1, driver.CountOf(did.By(a), "dispatch x"))
-	t.Equal(law, "how often that of the subscriber is", 1, driver.CountOf(did.By(c), "dispatch x"))
+	t.Equal(law, "handler calls in the hidden subscriber", 1, driver.CountOf(did.By(c), "dispatch x"))
 	c.Publish("x", "2")
 	did = o.Drain()
 	t.Equal(law, "what the hidden owner publishes for others", []string{"2"}, published(did.By(a)))
@@ -135,8 +135,8 @@ func prefersVisibleAgain(t *driver.T) {
 	a.Subscribe("z")
 	o.Drain()
 	o.Owner(law, "when one is hidden again", "y", c)
-	o.Owner(law, "and once more", "z", c)
-	o.Owner(law, "what it had", "x", b)
+	o.Owner(law, "for a second new topic", "z", c)
+	o.Owner(law, "for the topic assigned before its owner was hidden", "x", b)
 }
 
 func orphanToVisible(t *driver.T) {
