@@ -198,8 +198,8 @@
   level: MUST
   basis: stated
   title: Candidates are the first 3 by registeredAt, then workerId
-  statement: Sort candidates by registeredAt ascending, then workerId, and keep at most maxActiveWorkers (default
-    3). The cut happens before load is considered.
+  statement: Sort candidates by registeredAt ascending, then workerId, and keep at most maxActiveWorkers (default 3).
+    This limit is applied before load is considered.
   kind: function
   source: 'DataBus document: Owner 选择'
   check: 'Four healthy visible workers, the newest with the lowest load: it must not be chosen.'
@@ -250,8 +250,8 @@
   level: MUST
   basis: derived
   title: An owner need not subscribe locally
-  statement: Ownership is a transport duty; election considers all candidates, subscribers or not. A non-subscribing
-    owner holds the transport subscription, fans out, and dispatches nothing locally.
+  statement: Owning a topic means holding its transport subscription; election considers all candidates, subscribers or
+    not. A non-subscribing owner holds the transport subscription, fans out, and dispatches nothing locally.
   kind: function
   source: 'DataBus document: 消息流程'
   check: Elect a non-subscriber; server publication must reach the subscribing tabs only.
@@ -271,8 +271,9 @@
   level: REFERENCE
   basis: derived
   title: 'A hidden owner''s role: active in the document, standby in the code'
-  statement: The seed glossary keeps a hidden tab that owns topics active; the source computes role purely from
-    membership in the candidate cut, so such an owner is recorded as standby while it keeps its routes.
+  statement: The glossary of the DataBus document says that a hidden tab that owns topics stays active; the source
+    computes role purely from whether the worker is among the candidates for election, so such an owner is recorded as
+    standby while it keeps its routes.
   kind: limit
   source: 'DataBus document: 术语表 (drift: 0.1.0 source)'
   check: 'Do not assert role = active for owners. Assert instead: role equals cut membership at each own reconcile,
@@ -336,8 +337,8 @@
   level: MUST
   basis: stated
   title: Only a topic's first local handler subscribes in the cluster
-  statement: For each topic the cluster subscription is entered only on the 0 to 1 transition of local handlers;
-    further handlers of the same tab cause no storage or channel activity.
+  statement: For each topic a tab subscribes in the cluster only on the 0 to 1 transition of local handlers; further
+    handlers of the same tab cause no storage or channel activity.
   kind: function
   source: 'DataBus document: 订阅流程'
   check: 'Add three handlers: exactly one subscriber write and at most one SUBSCRIBE; one publication calls each
@@ -398,8 +399,8 @@
   level: MUST
   basis: derived
   title: Only removing the last local handler unsubscribes in the cluster
-  statement: Removing a handler leaves the cluster only on the n to 0 transition; removing an unknown handler or
-    topic is a no-op.
+  statement: Removing a handler unsubscribes the tab in the cluster only on the n to 0 transition of local handlers;
+    removing an unknown handler or topic is a no-op.
   kind: function
   source: 'DataBus document: 订阅流程'
   check: 'Two handlers, remove one: no storage or channel event. Remove again the same one: no event.'
@@ -491,7 +492,8 @@
   basis: derived
   title: No publish from a suspended tab
   statement: 'A suspended tab publishes nothing and defers nothing: with a remote owner the send failure is reported,
-    otherwise the operation is dropped. When merely not ready, operations wait behind the opening.'
+    otherwise the operation is dropped. While the transport is merely not ready, operations are queued until it has
+    opened.'
   kind: function
   source: 0.1.0 source
   check: 'pagehide, deliver or issue publish, pageshow: no transport.publish for it.'
@@ -549,8 +551,8 @@
   level: REFERENCE
   basis: derived
   title: Gate 3 reads memory, not the stored record
-  statement: The seed speaks of the stored subscriber record; the source tests the in-memory intent set. A missing,
-    deleted or shared stored record does not change local dispatch.
+  statement: The DataBus document speaks of the stored subscriber record; the source tests the in-memory set of
+    subscribed topics. A missing, deleted or shared stored record does not change local dispatch.
   kind: limit
   source: 'DataBus document: 消息流程 (drift: 0.1.0 source)'
   check: 'Delete the stored subscriber record behind the tab: an EVENT is still dispatched.'
@@ -612,8 +614,8 @@
   level: REFERENCE
   basis: derived
   title: Unknown frame types
-  statement: 0.1.0 treats every frame that is not CONTROL, ROUTE_RELEASED or EVENT as a reconcile nudge; later source
-    counts and ignores unknown types and drops frames whose topicKey is not H(topic).
+  statement: 0.1.0 treats every frame that is not CONTROL, ROUTE_RELEASED or EVENT as a trigger to reconcile; later
+    source counts and ignores unknown types and drops frames whose topicKey is not H(topic).
   kind: function
   source: 0.1.0 source / later source
   check: 'Fuzz the type field: no exception, no ownership change beyond what a reconcile may do.'
@@ -642,8 +644,8 @@
   level: MUST
   basis: derived
   title: When REGISTRY is sent
-  statement: A REGISTRY nudge is broadcast after worker-record changes other than the periodic heartbeat (start,
-    status, visibility, load), after a route is created or reassigned, and at the end of pagehide or stop.
+  statement: REGISTRY is broadcast after worker-record changes other than the periodic heartbeat (start, status,
+    visibility, load), after a route is created or reassigned, and at the end of pagehide or stop.
   kind: function
   source: 'DataBus document: 协调与收敛'
   check: 'Effect list per transition. Drift: seed also names subscriber writes, the source posts nothing for a pure
@@ -747,8 +749,8 @@
   level: REFERENCE
   basis: derived
   title: Batch handoff spreads load
-  statement: When several topics are handed over in one leave, each choice uses loads projected with the topics
-    already handed in this leave.
+  statement: When several topics are handed over in one pagehide or stop, each choice of a new owner counts the topics
+    already handed over in that pagehide or stop towards the loads.
   kind: function
   source: 0.1.0 source
   check: 'Owner of 4 topics leaves 2 idle workers: 2 topics each.'
@@ -801,8 +803,8 @@
   level: MUST
   basis: derived
   title: ROUTE_RELEASED with an older generation is ignored
-  statement: ROUTE_RELEASED with a generation older than the stored route must be ignored. The seed says both matching
-    and not older; acceptance by equality satisfies both readings.
+  statement: ROUTE_RELEASED with a generation older than the stored route must be ignored. The DataBus document requires
+    both a matching generation and one that is not older; acceptance by equality satisfies both readings.
   kind: safety
   source: 'DataBus document: 术语表'
   check: 'Inject generation g-1 against stored g. 0.1.0 source FAILS: its comparison is inverted, it accepts older
@@ -910,7 +912,7 @@
   basis: derived
   title: TTL should be at least twice the heartbeat
   statement: workerTtlMs >= 2 x heartbeatIntervalMs; shorter values, or background timer throttling to once a minute,
-    cause false deaths and migrations of live owners.
+    cause live owners to be declared dead and their topics to move.
   kind: limit
   source: 0.1.0 source
   check: 'Parameter sweep: with ratio < 2 and jitter the model must show false takeovers; with throttled timers
@@ -1176,8 +1178,8 @@
   level: MUST
   basis: derived
   title: visibilitychange updates the worker record and moves no route
-  statement: A visibility change rewrites the own worker record, nudges peers and reconciles; it deletes no subscription
-    and moves no route.
+  statement: A visibility change rewrites the own worker record, posts REGISTRY and reconciles; it deletes no
+    subscription and moves no route.
   kind: function
   source: 'DataBus document: 故障转移'
   check: 'Toggle visibility of an owner and of a subscriber 10 times: no route write.'
@@ -1267,8 +1269,8 @@
   level: REFERENCE
   basis: derived
   title: Duplicate-tab without opener keeps the copied id
-  statement: Where the browser copies sessionStorage without an opener reference the guard cannot fire and two live
-    tabs share a tabId.
+  statement: Where the browser copies sessionStorage without an opener reference the copied tabId cannot be detected and
+    two live tabs share a tabId.
   kind: limit
   source: 0.1.0 source
   check: Observed. Uniqueness of tabId is an assumption of KEY-005 and GC, not a guarantee.
@@ -1455,9 +1457,9 @@
   level: SHOULD
   basis: assay
   title: Once faults stop, a subscribed topic eventually has exactly one confirmed owner
-  statement: 'Wished-for property: if faults stop and a topic keeps a subscriber and a connected eligible worker,
-    eventually exactly one worker is assigned, subscribed and named by a confirmed route. 0.1.0 violates it even
-    without faults (RACE-001); with later repairs it should hold.'
+  statement: 'Desired property: if faults stop and a topic keeps a subscriber and a connected eligible worker,
+    eventually exactly one worker is assigned, subscribed and named by a confirmed route. 0.1.0 violates it even without
+    faults (RACE-001); with later repairs it should hold.'
   kind: liveness
   source: 'DataBus document: 能力矩阵 验收标准'
   check: Check as stable eventuality; report counterexamples by RACE id, treat unknown ones as new findings.
@@ -1608,10 +1610,10 @@
   basis: derived
   versions: [v010]
   title: Inverted generation test accepts a stale acknowledgement
-  statement: '1 A hides, hands x to B with generation 2; B is stalled past the TTL with the frame queued. 2 A returns,
-    B is expired, A takes x over (3). 3 B wakes; its timer runs first and re-registers it. 4 A leaves again and
-    stores the handoff to B with generation 4. 5 B now handles the queued generation 2 frame: route names B, handoffFrom
-    A, the inverted test passes, B subscribes on the strength of the old round.'
+  statement: '1 A hides, hands x to B with generation 2; B is stalled past the TTL with the frame queued. 2 A returns, B
+    is expired, A takes x over (3). 3 B wakes; its timer runs first and re-registers it. 4 A leaves again and stores the
+    handoff to B with generation 4. 5 B now handles the queued generation 2 frame: route names B, handoffFrom A, the
+    inverted test passes, B subscribes because of a frame from the earlier handoff.'
   kind: limit
   source: 0.1.0 source (observed)
   check: Library accepts frame 2 against route 4. Overlap is possible only if step 5 falls between the route flush
@@ -1680,9 +1682,9 @@
   basis: derived
   versions: [v010]
   title: A rejected flush at pagehide leaves a handoff that cannot complete
-  statement: '1 Owner A hides while storage rejects writes: the handoff route is not stored, ROUTE_RELEASED is sent
-    and refused by B (route does not name it). 2 A is restored: the queued writes land late, route->B pending handoff
-    whose acknowledgement is already spent.'
+  statement: '1 Owner A hides while storage rejects writes: the handoff route is not stored, ROUTE_RELEASED is sent and
+    refused by B (route does not name it). 2 A is restored: the queued writes land late, route->B pending handoff whose
+    ROUTE_RELEASED has already been sent and refused.'
   kind: limit
   source: 0.1.0 source (observed)
   check: Silent after 60 s. Later source discards pending writes at teardown and reclaims phantoms.
@@ -1739,8 +1741,8 @@
   basis: assay
   versions: [fenced]
   title: UNSUBSCRIBE is ignored while the route names the worker
-  statement: In fenced mode a worker changes nothing on CONTROL/UNSUBSCRIBE while the stored route, in its own view,
-    names it. It lets go at its next reconcile once no route does.
+  statement: In fenced mode a worker ignores CONTROL/UNSUBSCRIBE while the stored route, as that worker sees it, names
+    the worker as owner. Once no route names the worker, it releases the topic at its next reconcile.
   kind: safety
   source: decision
   decision: true
@@ -1753,8 +1755,8 @@
   basis: assay
   versions: [fenced]
   title: SUBSCRIBE is ignored unless the route names the worker and no handoff is pending
-  statement: In fenced mode a worker changes nothing on CONTROL/SUBSCRIBE unless the stored route, in its own view, names
-    it and no handoff is pending.
+  statement: In fenced mode a worker ignores CONTROL/SUBSCRIBE unless the stored route, as that worker sees it, names
+    the worker as owner and no handoff is pending.
   kind: safety
   source: decision
   decision: true
