@@ -122,11 +122,11 @@ func (c *Config) Validate() error {
 		return err
 	}
 	if c.MaxPeers < 0 {
-		return &ConfigError{Field: "MaxPeers", Problem: "is negative", Remedy: "0 stands for 4096"}
+		return &ConfigError{Field: "MaxPeers", Problem: "is negative", Remedy: "use 0 for the default of 4096"}
 	}
 	var part *engine.ConfigError
 	if err := c.Limits.Validate(); errors.As(err, &part) {
-		return &ConfigError{Field: part.Field, Problem: part.Problem, Remedy: "0 stands for the default", Err: err}
+		return &ConfigError{Field: part.Field, Problem: part.Problem, Remedy: "use 0 for the default", Err: err}
 	}
 	return nil
 }
@@ -142,7 +142,7 @@ func (c *Config) validateHandshake() error {
 			continue
 		}
 		if part.Field == "Seal" || part.Field == "Sign" {
-			return &ConfigError{Field: part.Field, Problem: part.What, Remedy: "give each suite a name of its own", Err: err}
+			return &ConfigError{Field: part.Field, Problem: part.What, Remedy: "give each suite a unique name and an implementation", Err: err}
 		}
 		if part.Field == "Peer" {
 			return &ConfigError{Field: id.field, Problem: part.What, Remedy: "choose another id", Err: err}
@@ -150,7 +150,7 @@ func (c *Config) validateHandshake() error {
 		return &ConfigError{Field: part.Field, Problem: part.What, Remedy: "use what handshake.HMAC or handshake.None returns", Err: err}
 	}
 	if c.ID == c.Remote {
-		return &ConfigError{Field: "Remote", Problem: "is ID", Remedy: "two peers have two ids"}
+		return &ConfigError{Field: "Remote", Problem: "equals ID", Remedy: "the local and the remote peer need different ids"}
 	}
 	return nil
 }
@@ -160,17 +160,17 @@ func (c *Config) validateStorageOptions() error {
 	stored := c.StorageFor != nil || c.Storage != nil || c.DBPathFor != nil || c.DBPath != ""
 	switch {
 	case c.Journal != nil && stored:
-		return &ConfigError{Field: "Journal", Problem: "is given besides a storage", Remedy: "leave one of them out"}
+		return &ConfigError{Field: "Journal", Problem: "is set together with a storage option", Remedy: "set only one of them"}
 	case c.Relay == nil:
 		return nil
 	case c.Relay.Sink == nil:
-		return &ConfigError{Field: "Relay.Sink", Problem: "is missing", Remedy: "give a sink, such as natsstream.NewSink"}
+		return &ConfigError{Field: "Relay.Sink", Problem: "is missing", Remedy: "set a sink, such as natsstream.NewSink"}
 	case stored || c.Journal != nil || c.Feeds:
-		return &ConfigError{Field: "Relay", Problem: "is given besides a storage, a journal or feeds", Remedy: "an edge keeps nothing: leave the others out"}
+		return &ConfigError{Field: "Relay", Problem: "is set together with a storage option, Journal or Feeds", Remedy: "a relay edge is stateless: remove the other options"}
 	}
 	if err := relay.Check(c.Relay.Sink); err != nil {
 		// SUBSTRATE-RELAY-007
-		return &ConfigError{Field: "Relay.Sink", Problem: "forgets too soon", Remedy: err.Error(), Err: err}
+		return &ConfigError{Field: "Relay.Sink", Problem: "has too short a deduplication window", Remedy: err.Error(), Err: err}
 	}
 	return nil
 }
@@ -181,7 +181,7 @@ func (c *Config) handshake(epoch [8]byte) handshake.Config {
 		Peer: c.ID, Epoch: epoch, Auth: c.Auth, Seal: c.Seal, Sign: c.Sign,
 		Unauthenticated: func() {
 			// SUBSTRATE-AUTH-001
-			c.Observe.Log(observe.Warn, "auth is none: whoever connects is believed", observe.Fields{})
+			c.Observe.Log(observe.Warn, "auth is none: peer ids are accepted without authentication", observe.Fields{})
 		},
 	}
 }

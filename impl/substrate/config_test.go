@@ -38,19 +38,19 @@ func TestConfig(t *testing.T) {
 		"no id":        {func(c *substrate.Config) { c.ID = "" }, "ID", "another", false, false},
 		"a slash":      {func(c *substrate.Config) { c.ID = "a/b" }, "ID", "another", false, false},
 		"bad remote":   {func(c *substrate.Config) { c.Remote = "A" }, "Remote", "another", true, false},
-		"itself":       {func(c *substrate.Config) { c.Remote = c.ID }, "Remote", "two", true, false},
+		"itself":       {func(c *substrate.Config) { c.Remote = c.ID }, "Remote", "different ids", true, false},
 		"limits":       {func(c *substrate.Config) { c.Limits.Outbox = -1 }, "Limits.Outbox", "default", false, false},
 		"peers":        {func(c *substrate.Config) { c.MaxPeers = -1 }, "MaxPeers", "4096", false, false},
-		"two storages": {func(c *substrate.Config) { c.Journal, c.DBPath = &journal.Journal{}, "x" }, "Journal", "leave", false, false},
+		"two storages": {func(c *substrate.Config) { c.Journal, c.DBPath = &journal.Journal{}, "x" }, "Journal", "only one", false, false},
 		"no sink":      {func(c *substrate.Config) { c.Relay = &substrate.Relay{} }, "Relay.Sink", "natsstream", false, false},
 		"forgetful":    {func(c *substrate.Config) { c.Relay = &substrate.Relay{Sink: &forgetful{}} }, "Relay.Sink", "2m0s", false, false},
 		"edge, stored": {func(c *substrate.Config) {
 			c.Relay, c.Storage = &substrate.Relay{Sink: &relay.Memory{}}, store.NewMemory()
-		}, "Relay", "leave", false, false},
+		}, "Relay", "remove", false, false},
 		"edge dials":    {func(c *substrate.Config) { c.Relay = &substrate.Relay{Sink: &relay.Memory{}} }, "Relay", "NewListener", true, false},
 		"named remote":  {func(c *substrate.Config) { c.Remote = "x" }, "Remote", "Auth", false, true},
 		"journal there": {func(c *substrate.Config) { c.Journal = &journal.Journal{} }, "Journal", "DBPath", false, true},
-		"feeds there":   {func(c *substrate.Config) { c.Feeds = true }, "Feeds", "dials", false, true},
+		"feeds there":   {func(c *substrate.Config) { c.Feeds = true }, "Feeds", "Dial", false, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := config("a")

@@ -41,10 +41,10 @@ func (c *Config) validateDial(address string) error {
 		return err
 	}
 	if c.Relay != nil {
-		return &ConfigError{Field: "Relay", Problem: "is given to Dial", Remedy: "an edge listens: use NewListener"}
+		return &ConfigError{Field: "Relay", Problem: "is not supported by Dial", Remedy: "a relay edge accepts connections: use NewListener"}
 	}
 	if u, err := url.Parse(address); err != nil || u.Scheme != "ws" && u.Scheme != "wss" || u.Host == "" {
-		return &ConfigError{Field: "url", Problem: "is no address of a listener: " + address, Remedy: "write ws://HOST:PORT/ or wss://HOST:PORT/", Err: err}
+		return &ConfigError{Field: "url", Problem: "is not a WebSocket URL: " + address, Remedy: "use ws://HOST:PORT/ or wss://HOST:PORT/", Err: err}
 	}
 	return nil
 }
@@ -62,7 +62,7 @@ func (c *Config) dialer(url string, epoch [8]byte) *link.Dialer {
 	return &link.Dialer{
 		URL: url, Handshake: c.handshake(epoch), Peer: c.Remote, Client: c.Client, Header: c.Header, Jitter: c.Backoff, Keepalive: c.Keepalive,
 		Failed: func(err error, wait time.Duration) {
-			c.Observe.Log(observe.Info, "no connection, another attempt follows within "+wait.String(), observe.Fields{Peer: c.Remote, Err: err})
+			c.Observe.Log(observe.Info, "not connected, retrying within "+wait.String(), observe.Fields{Peer: c.Remote, Err: err})
 		},
 	}
 }

@@ -96,7 +96,7 @@ func (p *Peer) message(m *Message) {
 	case p.handlerCtx.Err() != nil:
 		// The peer is closing. The op stays unhandled and is redelivered after a restart (SUBSTRATE-DEDUPE-008).
 	case m.Feed:
-		p.log(observe.Warn, "the handler of an event fails", observe.Fields{Obj: m.delivery.Obj, ID: m.ID, Err: err})
+		p.log(observe.Warn, "the handler failed on a feed event", observe.Fields{Obj: m.delivery.Obj, ID: m.ID, Err: err})
 		p.handled(m.delivery)
 	default:
 		p.fail(m.delivery, err)
@@ -129,7 +129,7 @@ func (p *Peer) callWithRetry(d engine.Delivery, do func() ([]byte, error)) ([]by
 		if !errors.Is(err, ErrRetry) || p.handlerCtx.Err() != nil {
 			return body, err
 		}
-		p.log(observe.Warn, "a handler asks to be called again", observe.Fields{Obj: d.Obj, ObjKind: d.ObjKind, Verb: d.Kind, ID: d.ID, Err: err})
+		p.log(observe.Warn, "the handler returned ErrRetry: retrying the op", observe.Fields{Obj: d.Obj, ObjKind: d.ObjKind, Verb: d.Kind, ID: d.ID, Err: err})
 		if !p.pause(retryDelay) {
 			return nil, err
 		}
@@ -154,7 +154,7 @@ func (p *Peer) pause(d time.Duration) bool {
 // fail answers an op with the error of its handler.
 func (p *Peer) fail(d engine.Delivery, err error) {
 	code, msg := failure(err)
-	p.log(observe.Info, "a handler refuses an op", observe.Fields{Obj: d.Obj, ObjKind: d.ObjKind, Verb: d.Kind, ID: d.ID, Code: code, Err: err})
+	p.log(observe.Info, "the handler returned an error for an op", observe.Fields{Obj: d.Obj, ObjKind: d.ObjKind, Verb: d.Kind, ID: d.ID, Code: code, Err: err})
 	p.refuseOp(d, code, msg)
 }
 
@@ -168,7 +168,7 @@ func (p *Peer) conclude(d engine.Delivery, do func(now time.Time) error) {
 	err := p.untilWritten(d, do)
 	var refused *engine.Error
 	if errors.As(err, &refused) && (refused.Code == wire.PayloadTooLarge || refused.Code == wire.BadFrame) {
-		p.log(observe.Warn, "an answer cannot be sent", observe.Fields{Obj: d.Obj, ID: d.ID, Err: err})
+		p.log(observe.Warn, "the handler's answer is invalid or too large: sending an err instead", observe.Fields{Obj: d.Obj, ID: d.ID, Err: err})
 		err = p.untilWritten(d, func(now time.Time) error { return p.eng.Fail(now, d, refused.Code, "") })
 	}
 	if errors.As(err, &refused) {

@@ -32,7 +32,7 @@ func (p *Peer) storeOp(x *engine.StoreOp) {
 		defer cancel()
 		s, err := p.cfg.Relay.Sink.Store(ctx, op)
 		if err != nil {
-			p.log(observe.Warn, "the sink does not store an op", observe.Fields{Obj: op.Obj, ObjKind: op.ObjKind, Verb: op.Kind, ID: op.ID, Err: err})
+			p.log(observe.Warn, "the sink failed to store an op", observe.Fields{Obj: op.Obj, ObjKind: op.ObjKind, Verb: op.Kind, ID: op.ID, Err: err})
 		}
 		_ = p.post(context.Background(), func(now time.Time) { p.eng.Stored(now, token, s.Seq, s.Duplicate, err) })
 	})
@@ -124,7 +124,7 @@ func (f *follower) push(ctx context.Context) error {
 // lack of room, so it is sent only if nothing was pushed since the resync. Otherwise the next event reveals the gap, and the browser
 // resyncs.
 func (f *follower) skip(ctx context.Context, seq uint64, cause error) error {
-	f.p.log(observe.Warn, "an invalid event is skipped", observe.Fields{Obj: f.obj, From: seq, To: seq, Err: cause})
+	f.p.log(observe.Warn, "skipping an invalid feed event", observe.Fields{Obj: f.obj, From: seq, To: seq, Err: cause})
 	if f.pushed {
 		return nil
 	}

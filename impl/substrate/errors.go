@@ -17,7 +17,7 @@ var ErrEnd = errors.New("end of answer")
 
 // ErrRetry is returned, possibly wrapped, by a handler after a temporary failure. The handler is called again with the same op after a
 // second, and later ops wait.
-var ErrRetry = errors.New("to be tried again")
+var ErrRetry = errors.New("temporary failure, retry")
 
 // An Error describes a failed call.
 type Error struct {

@@ -35,7 +35,7 @@ type peerEntry struct {
 const storeUnavailable = "store_unavailable"
 
 // errTooMany is the error for a new peer when the listener already has MaxPeers.
-var errTooMany = errors.New("there are as many peers as Config.MaxPeers allows")
+var errTooMany = errors.New("peer limit reached (Config.MaxPeers)")
 
 // NewListener returns a listener. It opens no socket: serve it as an HTTP handler, at any path. The error is a [*ConfigError] or a
 // storage error.
@@ -56,7 +56,7 @@ func NewListener(c Config) (*Listener, error) {
 		l.link, err = link.NewListener(link.ListenerConfig{
 			Handshake: l.cfg.handshake(epoch), Ready: l.ready, Origins: c.Origins,
 			Failed: func(remote string, err error) {
-				l.cfg.Observe.Log(observe.Info, "a connection from "+remote+" did not become ready", observe.Fields{Err: err})
+				l.cfg.Observe.Log(observe.Info, "a connection from "+remote+" failed the handshake", observe.Fields{Err: err})
 			},
 		})
 	}
@@ -73,11 +73,11 @@ func (c *Config) validateListener() error {
 	c.warnOfSink()
 	switch {
 	case c.Remote != "":
-		return &ConfigError{Field: "Remote", Problem: "is given to NewListener", Remedy: "who may come is for Auth to say"}
+		return &ConfigError{Field: "Remote", Problem: "is not supported by NewListener", Remedy: "use Auth to restrict which peers may connect"}
 	case c.Journal != nil:
-		return &ConfigError{Field: "Journal", Problem: "is given to NewListener", Remedy: "use DBPath"}
+		return &ConfigError{Field: "Journal", Problem: "is not supported by NewListener", Remedy: "use DBPath"}
 	case c.Feeds:
-		return &ConfigError{Field: "Feeds", Problem: "is given to NewListener", Remedy: "who follows feeds dials"}
+		return &ConfigError{Field: "Feeds", Problem: "is not supported by NewListener", Remedy: "to follow feeds, use Dial"}
 	}
 	return nil
 }
@@ -152,7 +152,7 @@ func (l *Listener) Load(id string) (*Peer, error) {
 
 func (l *Listener) make(id string) (*Peer, error) {
 	if probe := (&Config{ID: id, Auth: l.cfg.Auth}); probe.validateHandshake() != nil || id == l.cfg.ID {
-		return nil, &ConfigError{Field: "peer", Problem: "is no id of another peer: " + id}
+		return nil, &ConfigError{Field: "peer", Problem: "is invalid or is the listener's own id: " + id}
 	}
 	st, leave, err := l.storage.of(id)
 	if err != nil {

@@ -199,7 +199,7 @@ func (p *Peer) emit(e Event) {
 	select {
 	case p.events <- e:
 	default:
-		p.log(observe.Warn, "the handler of events is too slow: one is dropped", observe.Fields{Obj: e.Obj, ID: e.ID, Code: e.Code})
+		p.log(observe.Warn, "the event handler is too slow: dropping an event", observe.Fields{Obj: e.Obj, ID: e.ID, Code: e.Code})
 	}
 }
 

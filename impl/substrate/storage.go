@@ -64,7 +64,7 @@ func (s *storage) epoch() (epoch [8]byte, err error) {
 }
 
 // errNoStore is the error when StorageFor returns nil or DBPathFor returns an empty path.
-var errNoStore = errors.New("store_unavailable: the option has no store for this peer")
+var errNoStore = errors.New("store_unavailable: StorageFor or DBPathFor returned nothing for this peer")
 
 // of returns a peer's store and a function that releases it. If the chosen option has no store for the peer, that is an error: there is
 // no fallback to another option (SUBSTRATE-STORE-004).

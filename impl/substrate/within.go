@@ -24,9 +24,9 @@ type hosted interface {
 }
 
 // ErrNotHosted is returned by Within if the peer's store is not in the host application's database.
-var ErrNotHosted = errors.New("the store is not one in a database of the host")
+var ErrNotHosted = errors.New("the peer's store is not in the host application's database")
 
-var errPanic = errors.New("a panic")
+var errPanic = errors.New("the transaction function panicked")
 
 // A Tx is a transaction that the host application shares with the substrate. It may be used only by the goroutine that runs the
 // function it was passed to, and only until that function returns.

@@ -137,12 +137,12 @@ func DecodeItem(b []byte) (Item, error) {
 	case len(rest) > 0:
 		return Item{}, fmt.Errorf("%d octets follow the item", len(rest))
 	case !bytes.Equal(it.Encode(), b):
-		return Item{}, errors.New("the item is not written as it should be")
+		return Item{}, errors.New("the item is not in deterministic CBOR encoding")
 	}
 	return it, nil
 }
 
-var errTooLarge = fmt.Errorf("a message has at most %d octets", MaxOctets)
+var errTooLarge = fmt.Errorf("the message exceeds %d octets", MaxOctets)
 
 // readItem decodes the first item of b. depth is the item's nesting level, which is limited for arrays and maps.
 func readItem(b []byte, depth int) (it Item, rest []byte, err error) {
@@ -172,12 +172,12 @@ func readItem(b []byte, depth int) (it Item, rest []byte, err error) {
 	need := n
 	if major == ItemMap {
 		if n > maxMembers {
-			return it, nil, fmt.Errorf("a map has %d members", n)
+			return it, nil, fmt.Errorf("a map has too many members: %d", n)
 		}
 		need = 2 * n
 	}
 	if need > uint64(len(b)) {
-		return it, nil, fmt.Errorf("%d octets are left for %d", len(b), need)
+		return it, nil, fmt.Errorf("truncated item: %d octets are left, at least %d are needed", len(b), need)
 	}
 	switch major {
 	case ItemBytes, ItemText:
@@ -200,7 +200,7 @@ func readItem(b []byte, depth int) (it Item, rest []byte, err error) {
 				return it, nil, errors.New("a key is not text")
 			}
 			if _, twice := it.Get(key.Octets); twice {
-				return it, nil, fmt.Errorf("key %q stands twice", key.Octets)
+				return it, nil, fmt.Errorf("duplicate key %q", key.Octets)
 			}
 		}
 		if value, b, err = readItem(b, depth+1); err != nil {
@@ -221,7 +221,7 @@ func argument(info byte, b []byte) (n uint64, rest []byte, err error) {
 		return uint64(info), b, nil
 	}
 	if info > 27 {
-		return 0, nil, fmt.Errorf("additional information %d: a length that is not given, or nothing", info)
+		return 0, nil, fmt.Errorf("additional information %d is reserved or means indefinite length", info)
 	}
 	size := 1 << (info - 24)
 	if len(b) < size {

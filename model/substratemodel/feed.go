@@ -459,7 +459,7 @@ func (m *Feed) handover(s *FeedState, o *FeedOutcome) {
 // Liveness requires that the browser eventually gets every entry of the stream, or learns that it was trimmed. SUBSTRATE-FEED-003
 func (m *Feed) Liveness() model.Liveness[FeedState, FeedAction] {
 	return model.Liveness[FeedState, FeedAction]{
-		Law: "SUBSTRATE-FEED-003", Title: "every entry is handed over, or reported as gone",
+		Law: "SUBSTRATE-FEED-003", Title: "every entry is delivered or reported as trimmed",
 		Fair: FeedAction.Fair,
 		Goal: func(s FeedState) bool {
 			return s.depth == [feedObjects]uint8{} && !m.behind(&s, 0) && !m.behind(&s, 1)

@@ -30,13 +30,13 @@ func TestEveryFeedInvariantCanFail(t *testing.T) {
 	seed, stuck := machinetest.Seed[FeedConfig, feedBug], machinetest.Stuck[FeedConfig, feedBug]
 	machinetest.Faults(t, model.Bounds{States: 4000}, feedBugCount, func(cfg FeedConfig, bug feedBug) *Feed { return mustFeed(t, cfg, bug) },
 		[]machinetest.Fault[FeedConfig, feedBug]{
-			seed(bugJumpIsLoss, in("sparse"), "SUBSTRATE-FEED-002", "is no loss", 6),
+			seed(bugJumpIsLoss, in("sparse"), "SUBSTRATE-FEED-002", "triggers no resync", 6),
 			stuck(bugJumpIsLoss, in("sparse"), 0), // SUBSTRATE-FEED-003
-			seed(bugLastTooEarly, in("crash"), "SUBSTRATE-FEED-004", "passes", 5),
-			seed(bugFeedFullMoves, in("inbox"), "SUBSTRATE-FEED-004", "passes", 8),
+			seed(bugLastTooEarly, in("crash"), "SUBSTRATE-FEED-004", "up to last", 5),
+			seed(bugFeedFullMoves, in("inbox"), "SUBSTRATE-FEED-004", "up to last", 8),
 			seed(bugResumesAll, in("inbox"), "SUBSTRATE-FEED-007", "", 4),
-			seed(bugLossUnseen, in("reconnects"), "SUBSTRATE-FEED-002", "handed over once", 7),
-			seed(bugTakesAgain, in("reconnects"), "SUBSTRATE-FEED-002", "handed over once", 16),
+			seed(bugLossUnseen, in("reconnects"), "SUBSTRATE-FEED-002", "delivered once", 7),
+			seed(bugTakesAgain, in("reconnects"), "SUBSTRATE-FEED-002", "delivered once", 16),
 			seed(bugAsksAlways, in("sparse"), "SUBSTRATE-FEED-004", "outstanding", 8),
 			seed(bugHidesTrim, in("trimmed"), "SUBSTRATE-FEED-006", "", 4),
 			stuck(bugNoRepeat, in("reconnects"), 6),

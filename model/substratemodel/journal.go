@@ -144,7 +144,7 @@ type journalRows struct {
 
 func (b *journalRows) put(r journalRow) {
 	if b.n == maxJournalRows {
-		panic("substratemodel: journal: a list with more rows than there is room for")
+		panic("substratemodel: journal: row list capacity exceeded")
 	}
 	b.rows[b.n] = r
 	b.n++
@@ -392,7 +392,7 @@ func (m *Journal) restore(s *JournalState) {
 // SUBSTRATE-JOURNAL-006
 func (m *Journal) Liveness() model.Liveness[JournalState, JournalAction] {
 	return model.Liveness[JournalState, JournalAction]{
-		Law: "SUBSTRATE-JOURNAL-006", Title: "what is journaled is resent until it is taken, and then deleted",
+		Law: "SUBSTRATE-JOURNAL-006", Title: "a journaled operation is resent until the peer commits it, and then deleted",
 		Fair: JournalAction.Fair,
 		Goal: func(s JournalState) bool {
 			taken := uint8(0)

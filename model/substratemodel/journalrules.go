@@ -21,7 +21,7 @@ func (m *Journal) Invariants() []JournalInvariant {
 			}
 			return nil
 		}},
-		{Law: "SUBSTRATE-JOURNAL-005", Title: "what is complete is in the journal until it is taken or given up", Holds: func(s JournalState) error {
+		{Law: "SUBSTRATE-JOURNAL-005", Title: "a written operation stays in the journal until the peer commits it or it expires", Holds: func(s JournalState) error {
 			kept := s.expired
 			for _, b := range []*journalRows{&s.disk, &s.taken} {
 				for _, r := range b.all() {
@@ -29,19 +29,19 @@ func (m *Journal) Invariants() []JournalInvariant {
 				}
 			}
 			if gone := s.complete &^ kept; gone != 0 {
-				return fmt.Errorf("operations %b are neither in the journal nor taken nor given up", gone)
+				return fmt.Errorf("operations %b (bit set) are not in the journal, not committed by the peer and not expired", gone)
 			}
 			return nil
 		}},
-		{Law: "SUBSTRATE-JOURNAL-006", Title: "operations are taken in order", Holds: func(s JournalState) error {
+		{Law: "SUBSTRATE-JOURNAL-006", Title: "the peer commits operations in order", Holds: func(s JournalState) error {
 			for i, r := range s.taken.all() {
 				if i > 0 && r.op <= s.taken.rows[i-1].op {
-					return fmt.Errorf("operation %d is taken after %d", r.op, s.taken.rows[i-1].op)
+					return fmt.Errorf("operation %d is committed after operation %d", r.op, s.taken.rows[i-1].op)
 				}
 			}
 			return nil
 		}},
-		{Law: "SUBSTRATE-JOURNAL-003", Title: "every call has an outcome, unless its page is gone", Holds: func(s JournalState) error {
+		{Law: "SUBSTRATE-JOURNAL-003", Title: "every call completes or fails, unless the page is reloaded", Holds: func(s JournalState) error {
 			for op := uint8(1); op <= s.asked; op++ {
 				if op != s.writing && (s.complete|s.rejected|s.lost)&(1<<op) == 0 {
 					return fmt.Errorf("the call of operation %d has no outcome", op)
@@ -55,23 +55,23 @@ func (m *Journal) Invariants() []JournalInvariant {
 // EdgeInvariants returns the transition invariants, each labelled with its law.
 func (m *Journal) EdgeInvariants() []JournalEdgeInvariant {
 	return []JournalEdgeInvariant{
-		{Law: "SUBSTRATE-JOURNAL-001", Title: "what is sent was written", Check: func(before JournalState, _ JournalAction, _ JournalState, o JournalOutcome) error {
+		{Law: "SUBSTRATE-JOURNAL-001", Title: "an operation is written before it is sent", Check: func(before JournalState, _ JournalAction, _ JournalState, o JournalOutcome) error {
 			if o.Sent && before.complete&(1<<o.Op) == 0 {
 				return fmt.Errorf("operation %d is sent, and its transaction is not complete", o.Op)
 			}
 			return nil
 		}},
-		{Law: "SUBSTRATE-OUTBOX-008", Title: "what is old is not sent", Check: func(before JournalState, _ JournalAction, after JournalState, o JournalOutcome) error {
+		{Law: "SUBSTRATE-OUTBOX-008", Title: "an expired row is not sent", Check: func(before JournalState, _ JournalAction, after JournalState, o JournalOutcome) error {
 			first := before.sent[o.Op]
 			if o.Sent && first != 0 && (before.halves >= first+1 || after.sent[o.Op] != first) {
-				return fmt.Errorf("operation %d is sent after %d halves, and was first after %d", o.Op, before.halves, first-1)
+				return fmt.Errorf("operation %d is sent at time %d and was first sent at time %d, in halves of the resend window", o.Op, before.halves, first-1)
 			}
 			return nil
 		}},
-		{Law: "SUBSTRATE-JOURNAL-002", Title: "a row is one of a transaction that is complete", Check: func(_ JournalState, _ JournalAction, after JournalState, _ JournalOutcome) error {
+		{Law: "SUBSTRATE-JOURNAL-002", Title: "an outbox row exists only after its transaction completes", Check: func(_ JournalState, _ JournalAction, after JournalState, _ JournalOutcome) error {
 			for _, r := range after.rows.all() {
 				if after.complete&(1<<r.op) == 0 {
-					return fmt.Errorf("operation %d is a row, and its transaction is not complete", r.op)
+					return fmt.Errorf("operation %d is in the outbox, but its transaction is not complete", r.op)
 				}
 			}
 			return nil

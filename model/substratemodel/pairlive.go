@@ -6,7 +6,7 @@ import "github.com/assay/assay/model"
 // call completes, and an object that the script leaves open is live. SUBSTRATE-RECONNECT-001
 func (m *Pair) Liveness() model.Liveness[PairState, PairAction] {
 	return model.Liveness[PairState, PairAction]{
-		Law: "SUBSTRATE-RECONNECT-001", Title: "all that is queued comes to its end",
+		Law: "SUBSTRATE-RECONNECT-001", Title: "every queued operation eventually finishes",
 		Fair: PairAction.Fair,
 		Goal: func(s PairState) bool { return m.done(s) },
 		// An operation refused because of unacked answers is retried indefinitely (SUBSTRATE-FINALITY-007). The model has no retry delay,

@@ -159,7 +159,7 @@ func (p *pairRun) answered(x Side, f Frame) {
 func (p *pairRun) arrive(x Side, f Frame) {
 	e := &p.s.side[x]
 	if e.waiting == maxInbox {
-		panic("substratemodel: an inbox with more arrivals than there is room for")
+		panic("substratemodel: inbox capacity exceeded")
 	}
 	e.inbox[e.waiting] = arrival{f.Kind, f.Op, f.ID, e.incarnation()}
 	e.waiting++

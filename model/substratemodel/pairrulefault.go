@@ -5,19 +5,19 @@ import "fmt"
 // faultRules are the laws about crashes, connections, stores, third peers and time.
 func (m *Pair) faultRules() []PairEdgeInvariant {
 	return []PairEdgeInvariant{
-		{Law: "SUBSTRATE-OUTBOX-007", Title: "a restart has the rows and counters of before", Check: m.restartKeeps},
+		{Law: "SUBSTRATE-OUTBOX-007", Title: "a restart preserves outbox rows and counters", Check: m.restartKeeps},
 		{Law: "SUBSTRATE-ANSWER-002", Title: "answers survive a restart", Check: answersSurvive},
 		{Law: "SUBSTRATE-SEQ-010", Title: "a restart leaves the receiver unsynced", Check: restartIsUnsynced},
-		{Law: "SUBSTRATE-SEQ-011", Title: "another epoch leaves the receiver unsynced", Check: epochUnsyncs},
-		{Law: "SUBSTRATE-RECONNECT-004", Title: "a connection that is superseded has no effect", Check: oldHasNoEffect},
+		{Law: "SUBSTRATE-SEQ-011", Title: "a new epoch leaves the receiver unsynced", Check: epochUnsyncs},
+		{Law: "SUBSTRATE-RECONNECT-004", Title: "a frame on a superseded connection has no effect", Check: oldHasNoEffect},
 		{Law: "SUBSTRATE-STORE-008", Title: "a commit that fails is not acked, and leaves no trace", Check: failedCommit},
 		{Law: "SUBSTRATE-OUTBOX-009", Title: "an enqueue that fails consumes nothing", Check: failedEnqueue},
 		{Law: "SUBSTRATE-FINALITY-003", Title: "a third peer cannot close the object", Check: foreignCloses},
-		{Law: "SUBSTRATE-FINALITY-004", Title: "finality without authority has no effect at all", Check: foreignHasNoEffect},
-		{Law: "SUBSTRATE-FINALITY-005", Title: "a third peer hears of its close once, and of its error never", Check: foreignHears},
-		{Law: "SUBSTRATE-STORE-005", Title: "what a peer commits is its own", Check: foreignKeepsOwn},
+		{Law: "SUBSTRATE-FINALITY-004", Title: "a close or err from a non-participant has no effect", Check: foreignHasNoEffect},
+		{Law: "SUBSTRATE-FINALITY-005", Title: "a non-participant's close is bounced once, and its err never", Check: foreignHears},
+		{Law: "SUBSTRATE-STORE-005", Title: "one peer's commits do not affect another peer's state", Check: foreignKeepsOwn},
 		{Law: "SUBSTRATE-SEQ-008", Title: "a base never lowers a frontier", Check: baseNeverLowers},
-		{Law: "SUBSTRATE-SEQ-008", Title: "one resync in ten seconds is honoured", Check: m.oneResync},
+		{Law: "SUBSTRATE-SEQ-008", Title: "at most one resync in ten seconds is honoured", Check: m.oneResync},
 	}
 }
 
@@ -31,7 +31,7 @@ func (m *Pair) restartKeeps(before PairState, a PairAction, after PairState, _ P
 		same = same && was.rows[i].seq == is.rows[i].seq && was.rows[i].id == is.rows[i].id && was.rows[i].sent == is.rows[i].sent
 	}
 	if !same {
-		return fmt.Errorf("%v had %d rows, last %d and predecessor %d, and has %d, %d and %d", a.Side, was.queued, was.last, was.pred, is.queued, is.last, is.pred)
+		return fmt.Errorf("%v had %d rows, last seq %d and predecessor %d before the restart, and has %d, %d and %d after it", a.Side, was.queued, was.last, was.pred, is.queued, is.last, is.pred)
 	}
 	return nil
 }
@@ -42,7 +42,7 @@ func answersSurvive(before PairState, a PairAction, after PairState, _ PairOutco
 	}
 	for _, r := range before.side[a.Side].outbox() {
 		if r.kind.Answer() && after.side[a.Side].find(r.id, true) < 0 {
-			return fmt.Errorf("%v forgets its answer to %d", a.Side, r.id)
+			return fmt.Errorf("%v loses its answer to id %d in a restart", a.Side, r.id)
 		}
 	}
 	return nil
@@ -62,7 +62,7 @@ func epochUnsyncs(before PairState, a PairAction, after PairState, _ PairOutcome
 	for x := range before.side {
 		epoch := before.side[Side(x).Peer()].epoch
 		if before.side[x].built != epoch && (after.side[x].next != 0 || after.side[x].built != epoch) {
-			return fmt.Errorf("%v expects %d of an outbox that is another", Side(x), after.side[x].next)
+			return fmt.Errorf("%v still expects seq %d after the peer's epoch changed", Side(x), after.side[x].next)
 		}
 	}
 	return nil
@@ -70,7 +70,7 @@ func epochUnsyncs(before PairState, a PairAction, after PairState, _ PairOutcome
 
 func oldHasNoEffect(before PairState, a PairAction, after PairState, o PairOutcome) error {
 	if a.Op == OpDeliverOld && (before.side != after.side || before.wire != after.wire || o.n != 1 || o.effects[0].What != WhatDropped) {
-		return fmt.Errorf("%v heeds a connection that is superseded", a.Side)
+		return fmt.Errorf("%v acts on a frame from a superseded connection", a.Side)
 	}
 	return nil
 }
@@ -84,28 +84,28 @@ func failedCommit(before PairState, a PairAction, after PairState, o PairOutcome
 		want = 0
 	}
 	if !kept(&before.side[a.Side], &after.side[a.Side]) || o.sent(KindAck, a.Side) > 0 || o.sent(KindBounce, a.Side) != want {
-		return fmt.Errorf("%v did not commit, and says or does something else", a.Side)
+		return fmt.Errorf("%v changes state, acks or bounces wrongly after a failed commit", a.Side)
 	}
 	return nil
 }
 
 func failedEnqueue(before PairState, a PairAction, after PairState, o PairOutcome) error {
 	if a.Op == OpEnqueueFails && (before.side != after.side || o.n != 1 || o.effects[0].What != WhatFailed) {
-		return fmt.Errorf("a call that failed left a trace")
+		return fmt.Errorf("a failed enqueue changed state or had other effects")
 	}
 	return nil
 }
 
 func foreignCloses(before PairState, a PairAction, after PairState, _ PairOutcome) error {
 	if a.Op == OpForeign && before.side[B].obj != after.side[B].obj {
-		return fmt.Errorf("the object goes from %v to %v, because of a peer that is no participant", before.side[B].obj, after.side[B].obj)
+		return fmt.Errorf("a non-participant moves the object from %v to %v", before.side[B].obj, after.side[B].obj)
 	}
 	return nil
 }
 
 func foreignHasNoEffect(before PairState, a PairAction, after PairState, o PairOutcome) error {
 	if a.Op == OpForeign && a.N < ForeignSame && (!kept(&before.side[B], &after.side[B]) || before.side[A] != after.side[A] || a.N != ForeignErr && o.sent(KindAck, B) > 0) {
-		return fmt.Errorf("a frame of a peer that is no participant leaves a trace")
+		return fmt.Errorf("a frame from a non-participant changes state or is acked")
 	}
 	return nil
 }
@@ -119,14 +119,14 @@ func foreignHears(before PairState, a PairAction, _ PairState, o PairOutcome) er
 		want = 0
 	}
 	if n := o.sent(KindBounce, B); n != want {
-		return fmt.Errorf("%d errors for a peer that is no participant, want %d", n, want)
+		return fmt.Errorf("%d bounces sent to a non-participant, want %d", n, want)
 	}
 	return nil
 }
 
 func foreignKeepsOwn(before PairState, a PairAction, after PairState, _ PairOutcome) error {
 	if a.Op == OpForeign && a.N == ForeignSame && before.side != after.side {
-		return fmt.Errorf("what a third peer does shows in the scope of another")
+		return fmt.Errorf("a third peer's frame changes the state of another peer")
 	}
 	return nil
 }

@@ -5,17 +5,17 @@ import "fmt"
 // receiverRules are the laws about incoming frames that are accepted.
 func (m *Pair) receiverRules() []PairEdgeInvariant {
 	return []PairEdgeInvariant{
-		{Law: "SUBSTRATE-DEDUPE-001", Title: "an operation is handed over once", Check: handedOnce},
-		{Law: "SUBSTRATE-SEQ-003", Title: "operations are handed over in the order of their enqueueing", Check: handedInOrder},
-		{Law: "SUBSTRATE-SEQ-002", Title: "what is taken is next", Check: takenIsNext},
-		{Law: "SUBSTRATE-SEQ-005", Title: "what is below the frontier is not taken", Check: belowIsNotTaken},
-		{Law: "SUBSTRATE-ACK-006", Title: "each copy of what is known is acked once, with its own receipt", Check: m.copyIsAcked},
-		{Law: "SUBSTRATE-ANSWER-003", Title: "what passes for known was committed in its class", Check: knownInClass},
-		{Law: "SUBSTRATE-DEDUPE-002", Title: "the ledger forgets only with time", Check: ledgerStays},
-		{Law: "SUBSTRATE-DEDUPE-003", Title: "the ledger forgets nothing before seven days are over", Check: m.notForgottenEarly},
-		{Law: "SUBSTRATE-DEDUPE-005", Title: "the ledger is that of the peer, not of the connection", Check: ledgerOfPeer},
-		{Law: "SUBSTRATE-OBJ-005", Title: "an object takes sends and reqs only while it lives", Check: takesWhileLive},
-		{Law: "SUBSTRATE-OBJ-006", Title: "an open of a name that is taken is rejected, and no other", Check: takenIsRejected},
+		{Law: "SUBSTRATE-DEDUPE-001", Title: "an operation is delivered once", Check: handedOnce},
+		{Law: "SUBSTRATE-SEQ-003", Title: "operations are delivered in enqueue order", Check: handedInOrder},
+		{Law: "SUBSTRATE-SEQ-002", Title: "an operation is committed only when it is in sequence", Check: takenIsNext},
+		{Law: "SUBSTRATE-SEQ-005", Title: "an operation below the frontier is not committed", Check: belowIsNotTaken},
+		{Law: "SUBSTRATE-ACK-006", Title: "each duplicate is acked once, with its own receipt", Check: m.copyIsAcked},
+		{Law: "SUBSTRATE-ANSWER-003", Title: "a frame is a duplicate only if its id was committed in the same class", Check: knownInClass},
+		{Law: "SUBSTRATE-DEDUPE-002", Title: "ledger entries are removed only by expiry", Check: ledgerStays},
+		{Law: "SUBSTRATE-DEDUPE-003", Title: "ledger entries last at least seven days", Check: m.notForgottenEarly},
+		{Law: "SUBSTRATE-DEDUPE-005", Title: "the ledger is scoped to the peer, not to the connection", Check: ledgerOfPeer},
+		{Law: "SUBSTRATE-OBJ-005", Title: "sends and reqs are committed only while the object is live", Check: takesWhileLive},
+		{Law: "SUBSTRATE-OBJ-006", Title: "an open is rejected if and only if the name is in use", Check: takenIsRejected},
 		{Law: "SUBSTRATE-BOUNCE-004", Title: "an error about an object that is gone is acked and not committed", Check: deadErrIsAcked},
 	}
 }
@@ -41,7 +41,7 @@ func handedInOrder(before PairState, _ PairAction, _ PairState, o PairOutcome) e
 func takenIsNext(before PairState, _ PairAction, _ PairState, o PairOutcome) error {
 	return eachTaken(before.pairState, &o, func(f Frame, next uint8) error {
 		if next != 0 && f.Prev >= next {
-			return fmt.Errorf("seq %d, prev %d is taken at frontier %d", f.Seq, f.Prev, next)
+			return fmt.Errorf("seq %d, prev %d is committed at frontier %d", f.Seq, f.Prev, next)
 		}
 		return nil
 	})
@@ -50,7 +50,7 @@ func takenIsNext(before PairState, _ PairAction, _ PairState, o PairOutcome) err
 func belowIsNotTaken(before PairState, _ PairAction, _ PairState, o PairOutcome) error {
 	return eachTaken(before.pairState, &o, func(f Frame, next uint8) error {
 		if f.Seq < next {
-			return fmt.Errorf("seq %d is taken at frontier %d", f.Seq, next)
+			return fmt.Errorf("seq %d is committed at frontier %d", f.Seq, next)
 		}
 		return nil
 	})
@@ -86,7 +86,7 @@ func (m *Pair) copyIsAcked(before PairState, a PairAction, _ PairState, o PairOu
 		}
 	}
 	if acks != 1 {
-		return fmt.Errorf("%v acks a copy of %d %d times", a.Side, f.ID, acks)
+		return fmt.Errorf("%v acks a duplicate of id %d %d times, want once", a.Side, f.ID, acks)
 	}
 	return nil
 }
@@ -99,7 +99,7 @@ func (m *Pair) gate(s *pairState, x Side, f Frame) bool {
 func knownInClass(before PairState, _ PairAction, _ PairState, o PairOutcome) error {
 	for i := range o.Effects() {
 		if e := &o.effects[i]; e.What == WhatDuplicate && before.seen[e.Side].committed&(1<<e.Frame.slot()) == 0 {
-			return fmt.Errorf("%v takes (%v) for a copy, which it is not", e.Side, e.Frame)
+			return fmt.Errorf("%v treats (%v) as a duplicate, but never committed it", e.Side, e.Frame)
 		}
 	}
 	return nil
@@ -112,7 +112,7 @@ func ledgerStays(before PairState, a PairAction, after PairState, _ PairOutcome)
 	for x := range before.side {
 		for c := range before.side[x].ledger {
 			if lost := before.side[x].ledger[c] &^ after.side[x].ledger[c]; lost != 0 {
-				return fmt.Errorf("%v forgets %b in %v", Side(x), lost, a)
+				return fmt.Errorf("%v loses ledger ids %b (bit set) in step %v", Side(x), lost, a)
 			}
 		}
 	}
@@ -126,7 +126,7 @@ func overConnection(op PairOp) bool {
 func ledgerOfPeer(before PairState, a PairAction, after PairState, _ PairOutcome) error {
 	for x := range before.side {
 		if overConnection(a.Op) && before.side[x].ledger != after.side[x].ledger {
-			return fmt.Errorf("%v has another ledger on another connection", Side(x))
+			return fmt.Errorf("the ledger of %v changes with the connection", Side(x))
 		}
 	}
 	return nil
@@ -138,7 +138,7 @@ func (m *Pair) notForgottenEarly(before PairState, a PairAction, after PairState
 			for id := range uint8(8) {
 				lost := before.side[x].ledger[c]&^after.side[x].ledger[c]&(1<<id) != 0
 				if age := m.age(after.pairState, before.seen[x].committedAt[slotOf(id, c == 1)]); lost && a.Op == OpTick && age <= retention {
-					return fmt.Errorf("%v forgets %d after %d ms", Side(x), id, age)
+					return fmt.Errorf("%v removes id %d from its ledger after only %d ms", Side(x), id, age)
 				}
 			}
 		}
@@ -150,7 +150,7 @@ func takesWhileLive(before PairState, _ PairAction, _ PairState, o PairOutcome) 
 	for i := range o.Effects() {
 		e := &o.effects[i]
 		if e.What == WhatCommitted && (e.Frame.Kind == KindSend || e.Frame.Kind == KindReq) && !before.side[e.Side].live() {
-			return fmt.Errorf("%v takes (%v) while the object is %v", e.Side, e.Frame, before.side[e.Side].obj)
+			return fmt.Errorf("%v commits (%v) while the object is %v", e.Side, e.Frame, before.side[e.Side].obj)
 		}
 	}
 	return nil
@@ -169,7 +169,7 @@ func takenIsRejected(before PairState, _ PairAction, after PairState, o PairOutc
 		is := &after.side[e.Side]
 		at := is.find(e.Frame.ID, true)
 		if rejected := at >= 0 && is.rows[at].kind == KindReject; rejected != taken {
-			return fmt.Errorf("%v: the name is taken: %t, and the open is rejected: %t", e.Side, taken, rejected)
+			return fmt.Errorf("%v: name in use: %t, but open rejected: %t", e.Side, taken, rejected)
 		}
 	}
 	return nil
@@ -182,7 +182,7 @@ func deadErrIsAcked(before PairState, a PairAction, _ PairState, o PairOutcome) 
 		return nil
 	}
 	if n := o.replies(KindAck, a.Side, f); n != 1 || o.about(WhatCommitted, a.Side, f) > 0 {
-		return fmt.Errorf("%v acks (%v) %d times, about an object that is gone", a.Side, f, n)
+		return fmt.Errorf("%v acks (%v) %d times; an err for an object that is gone must be acked once and not committed", a.Side, f, n)
 	}
 	return nil
 }

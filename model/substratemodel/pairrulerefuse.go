@@ -6,31 +6,31 @@ import "fmt"
 func (m *Pair) refusalRules() []PairEdgeInvariant {
 	return []PairEdgeInvariant{
 		{Law: "SUBSTRATE-AUTHZ-002", Title: "the gate comes before the commit", Check: m.gateFirst},
-		{Law: "SUBSTRATE-AUTHZ-003", Title: "what is denied leaves no trace", Check: deniedLeavesNothing},
-		{Law: "SUBSTRATE-AUTHZ-012", Title: "a denial beats dedupe", Check: m.denialBeatsDedupe},
-		{Law: "SUBSTRATE-DEDUPE-004", Title: "what is known draws no error", Check: m.knownDrawsNone},
-		{Law: "SUBSTRATE-BOUNCE-001", Title: "one error for an id on a connection", Check: oneError},
-		{Law: "SUBSTRATE-TOMBSTONE-001", Title: "what is swallowed was refused itself", Check: swallowedWasRefused},
-		{Law: "SUBSTRATE-TOMBSTONE-003", Title: "what was refused is not taken", Check: refusedIsNotTaken},
+		{Law: "SUBSTRATE-AUTHZ-003", Title: "a denied operation changes no state", Check: deniedLeavesNothing},
+		{Law: "SUBSTRATE-AUTHZ-012", Title: "a denied duplicate is not acked", Check: m.denialBeatsDedupe},
+		{Law: "SUBSTRATE-DEDUPE-004", Title: "a duplicate is not bounced", Check: m.knownDrawsNone},
+		{Law: "SUBSTRATE-BOUNCE-001", Title: "an id is bounced at most once per connection", Check: oneError},
+		{Law: "SUBSTRATE-TOMBSTONE-001", Title: "only an operation with its own tombstone is dropped silently", Check: swallowedWasRefused},
+		{Law: "SUBSTRATE-TOMBSTONE-003", Title: "a tombstoned operation is not committed", Check: refusedIsNotTaken},
 		{Law: "SUBSTRATE-TOMBSTONE-003", Title: "on a later connection the error is sent again", Check: m.servedAgain},
-		{Law: "SUBSTRATE-FINALITY-009", Title: "a close of what is closed is taken", Check: m.closeIsTaken},
-		{Law: "SUBSTRATE-LIMIT-002", Title: "what a full queue refuses leaves no trace", Check: fullLeavesNothing},
-		{Law: "SUBSTRATE-LIMIT-008", Title: "what unacked answers keep out leaves no trace", Check: debtsLeaveNothing},
-		{Law: "SUBSTRATE-LIMIT-008", Title: "nothing is taken that leads to more answers than may be unfreed", Check: m.debtsKeepOut},
+		{Law: "SUBSTRATE-FINALITY-009", Title: "a close of a closed object is not bounced", Check: m.closeIsTaken},
+		{Law: "SUBSTRATE-LIMIT-002", Title: "an operation bounced with queue_full changes no state", Check: fullLeavesNothing},
+		{Law: "SUBSTRATE-LIMIT-008", Title: "an operation bounced with busy changes no state", Check: debtsLeaveNothing},
+		{Law: "SUBSTRATE-LIMIT-008", Title: "no open, send or req is committed while unacked answers fill the outbox", Check: m.debtsKeepOut},
 	}
 }
 
 func (m *Pair) gateFirst(before PairState, a PairAction, _ PairState, o PairOutcome) error {
 	f, ok := gotOperation(before.pairState, a)
 	if ok && m.gate(before.pairState, a.Side, f) && (o.about(WhatDenied, a.Side, f) != 1 || o.effects[0].What != WhatDenied) {
-		return fmt.Errorf("%v: the policy refuses (%v), and is not asked first", a.Side, f)
+		return fmt.Errorf("%v: the policy denies (%v), but is not consulted first", a.Side, f)
 	}
 	return nil
 }
 
 func deniedLeavesNothing(before PairState, a PairAction, after PairState, o PairOutcome) error {
 	if o.n > 0 && o.effects[0].What == WhatDenied && (!kept(&before.side[a.Side], &after.side[a.Side]) || o.sent(KindAck, a.Side) > 0) {
-		return fmt.Errorf("%v: (%v) is denied, and leaves a trace", a.Side, o.effects[0].Frame)
+		return fmt.Errorf("%v: (%v) is denied, but changes state or is acked", a.Side, o.effects[0].Frame)
 	}
 	return nil
 }
@@ -38,7 +38,7 @@ func deniedLeavesNothing(before PairState, a PairAction, after PairState, o Pair
 func (m *Pair) denialBeatsDedupe(before PairState, a PairAction, _ PairState, o PairOutcome) error {
 	f, ok := gotOperation(before.pairState, a)
 	if ok && m.gate(before.pairState, a.Side, f) && before.side[a.Side].knows(f) && o.replies(KindAck, a.Side, f) > 0 {
-		return fmt.Errorf("%v acks a copy of %d, which the policy refuses", a.Side, f.ID)
+		return fmt.Errorf("%v acks a duplicate of id %d, which the policy denies", a.Side, f.ID)
 	}
 	return nil
 }
@@ -46,7 +46,7 @@ func (m *Pair) denialBeatsDedupe(before PairState, a PairAction, _ PairState, o 
 func (m *Pair) knownDrawsNone(before PairState, a PairAction, _ PairState, o PairOutcome) error {
 	f, ok := gotOperation(before.pairState, a)
 	if ok && before.side[a.Side].knows(f) && !m.gate(before.pairState, a.Side, f) && o.replies(KindBounce, a.Side, f) > 0 {
-		return fmt.Errorf("%v answers a copy of %d with an error", a.Side, f.ID)
+		return fmt.Errorf("%v bounces a duplicate of id %d", a.Side, f.ID)
 	}
 	return nil
 }
@@ -67,7 +67,7 @@ func oneError(before PairState, a PairAction, _ PairState, o PairOutcome) error 
 		n++
 	}
 	if n > 1 {
-		return fmt.Errorf("%v answers %d with more than one error on this connection", a.Side, f.ID)
+		return fmt.Errorf("%v bounces id %d more than once on this connection", a.Side, f.ID)
 	}
 	return nil
 }
@@ -75,7 +75,7 @@ func oneError(before PairState, a PairAction, _ PairState, o PairOutcome) error 
 func swallowedWasRefused(before PairState, _ PairAction, _ PairState, o PairOutcome) error {
 	for i := range o.Effects() {
 		if e := &o.effects[i]; e.What == WhatSwallowed && before.side[e.Side].tombs&(1<<e.Frame.tombSlot()) == 0 {
-			return fmt.Errorf("%v swallows (%v), which it never refused", e.Side, e.Frame)
+			return fmt.Errorf("%v silently drops (%v), which has no tombstone", e.Side, e.Frame)
 		}
 	}
 	return nil
@@ -84,7 +84,7 @@ func swallowedWasRefused(before PairState, _ PairAction, _ PairState, o PairOutc
 func refusedIsNotTaken(before PairState, _ PairAction, _ PairState, o PairOutcome) error {
 	for i := range o.Effects() {
 		if e := &o.effects[i]; e.What == WhatCommitted && before.side[e.Side].tombs&(1<<e.Frame.tombSlot()) != 0 {
-			return fmt.Errorf("%v takes (%v), which it refused before", e.Side, e.Frame)
+			return fmt.Errorf("%v commits (%v), which has a tombstone", e.Side, e.Frame)
 		}
 	}
 	return nil
@@ -97,7 +97,7 @@ func (m *Pair) servedAgain(before PairState, a PairAction, _ PairState, o PairOu
 	}
 	e, bit := &before.side[a.Side], uint16(1)<<f.tombSlot()
 	if e.tombs&bit != 0 && e.here&bit == 0 && !e.knows(f) && o.replies(KindBounce, a.Side, f) != 1 {
-		return fmt.Errorf("%v refused %d on an earlier connection, and does not say so on this one", a.Side, f.ID)
+		return fmt.Errorf("%v bounced id %d on an earlier connection, but not on this one", a.Side, f.ID)
 	}
 	return nil
 }
@@ -124,7 +124,7 @@ func refusalLeavesNothing(code Code, before, after PairState, o *PairOutcome) er
 		e := &o.effects[i]
 		said := e.What == WhatSent && e.Frame.Kind == KindBounce && e.Frame.Code == code
 		if said && (!kept(&before.side[e.Side], &after.side[e.Side]) || o.sent(KindAck, e.Side) > 0 || before.side[e.Side].tombs != after.side[e.Side].tombs) {
-			return fmt.Errorf("%v says %v, and %d leaves a trace", e.Side, code, e.Frame.ID)
+			return fmt.Errorf("%v bounces with %v, but id %d changes state or is acked", e.Side, code, e.Frame.ID)
 		}
 	}
 	return nil
@@ -135,7 +135,7 @@ func (m *Pair) debtsKeepOut(before PairState, _ PairAction, _ PairState, o PairO
 		e := &o.effects[i]
 		leads := e.Frame.Kind == KindOpen || e.Frame.Kind == KindSend || e.Frame.Kind == KindReq
 		if e.What == WhatCommitted && leads && m.cfg.Outbox > 0 && answersOf(&before.side[e.Side]) >= int(m.cfg.Outbox) {
-			return fmt.Errorf("%v takes (%v) with %d answers unfreed", e.Side, e.Frame, answersOf(&before.side[e.Side]))
+			return fmt.Errorf("%v commits (%v) with %d answers unacked", e.Side, e.Frame, answersOf(&before.side[e.Side]))
 		}
 	}
 	return nil

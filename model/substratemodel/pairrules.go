@@ -18,15 +18,15 @@ func (m *Pair) Invariants() []PairInvariant {
 	return []PairInvariant{
 		{Law: "SUBSTRATE-SEQ-001", Title: "seqs follow each other without a gap", Holds: m.seqsFollow},
 		{Law: "SUBSTRATE-SEQ-003", Title: "an outbox is in the order of its seqs", Holds: inOrder},
-		{Law: "SUBSTRATE-OUTBOX-001", Title: "what was sent survives a crash", Holds: savedFirst},
-		{Law: "SUBSTRATE-OUTBOX-002", Title: "one row in flight", Holds: m.oneInFlight},
-		{Law: "SUBSTRATE-ACK-002", Title: "what is acked is committed", Holds: m.ackedIsCommitted},
-		{Law: "SUBSTRATE-SEQ-013", Title: "what is buffered is neither committed nor acked", Holds: bufferedIsNothing},
-		{Law: "SUBSTRATE-DEDUPE-007", Title: "what is committed is in the inbox, or was handed over", Holds: m.committedIsThere},
-		{Law: "SUBSTRATE-DEDUPE-008", Title: "what a crash cut short is handed over again", Holds: cutShortIsThere},
-		{Law: "SUBSTRATE-OBSERVE-011", Title: "rows queued are rows freed, purged or there", Holds: conserved},
-		{Law: "SUBSTRATE-SEQ-007", Title: "resyncs sent are those that the age of the gap asks for", Holds: m.asksByAge},
-		{Law: "SUBSTRATE-DEDUPE-003", Title: "a commit is forgotten after seven days", Holds: m.forgotten},
+		{Law: "SUBSTRATE-OUTBOX-001", Title: "a row is durable before it is sent", Holds: savedFirst},
+		{Law: "SUBSTRATE-OUTBOX-002", Title: "at most one row is in flight", Holds: m.oneInFlight},
+		{Law: "SUBSTRATE-ACK-002", Title: "an acked operation is committed", Holds: m.ackedIsCommitted},
+		{Law: "SUBSTRATE-SEQ-013", Title: "a buffered frame is neither committed nor acked", Holds: bufferedIsNothing},
+		{Law: "SUBSTRATE-DEDUPE-007", Title: "a committed operation is in the inbox or was delivered", Holds: m.committedIsThere},
+		{Law: "SUBSTRATE-DEDUPE-008", Title: "an operation whose handler a crash interrupted is delivered again", Holds: cutShortIsThere},
+		{Law: "SUBSTRATE-OBSERVE-011", Title: "every enqueued row is freed, purged or still in the outbox", Holds: conserved},
+		{Law: "SUBSTRATE-SEQ-007", Title: "the number of resyncs matches the age of the gap", Holds: m.asksByAge},
+		{Law: "SUBSTRATE-DEDUPE-003", Title: "a ledger entry expires after seven days", Holds: m.forgotten},
 	}
 }
 
@@ -50,7 +50,7 @@ func inOrder(s PairState) error {
 		e := &s.side[x]
 		for i := 1; i < int(e.queued); i++ {
 			if e.rows[i].seq <= e.rows[i-1].seq {
-				return fmt.Errorf("%v has seq %d behind seq %d", Side(x), e.rows[i].seq, e.rows[i-1].seq)
+				return fmt.Errorf("%v has seq %d queued after seq %d", Side(x), e.rows[i].seq, e.rows[i-1].seq)
 			}
 		}
 	}
@@ -121,7 +121,7 @@ func (m *Pair) committedIsThere(s PairState) error {
 		for op := uint8(1); op < 8; op++ {
 			// An open may be rejected at once and a close may have no effect, so neither need reach the inbox.
 			if committed := s.seen[x].committed&(1<<op) != 0; committed != (there&(1<<op) != 0) && m.kind(op) != KindOpen && m.kind(op) != KindClose {
-				return fmt.Errorf("%v: operation %d is committed: %t, in the inbox or handed over: %t", Side(x), op, committed, !committed)
+				return fmt.Errorf("%v: operation %d is committed: %t, in the inbox or delivered: %t", Side(x), op, committed, !committed)
 			}
 		}
 	}
@@ -175,12 +175,12 @@ func (m *Pair) asksByAge(s PairState) error {
 			took := m.age(s.pairState, s.seen[x].left-1)
 			want = min(want, uint8(min(maxAsked, took/gapStep+min(took, 1))))
 			if e.asked > want || want > 0 && e.asked == 0 {
-				return fmt.Errorf("%v: %d ms after it was left, a gap of %d ms and %d resyncs, want %d", Side(x), took, age, e.asked, want)
+				return fmt.Errorf("%v: %d ms after an earlier gap was filled, a gap aged %d ms has caused %d resyncs, want %d", Side(x), took, age, e.asked, want)
 			}
 			continue
 		}
 		if e.asked != want || age > (maxAsked+1)*gapStep {
-			return fmt.Errorf("%v: a gap of %d ms and %d resyncs, want %d", Side(x), age, e.asked, want)
+			return fmt.Errorf("%v: a gap aged %d ms has caused %d resyncs, want %d", Side(x), age, e.asked, want)
 		}
 	}
 	return nil
@@ -192,7 +192,7 @@ func (m *Pair) forgotten(s PairState) error {
 			for id := range uint8(8) {
 				age := m.age(s.pairState, s.seen[x].committedAt[slotOf(id, c == 1)])
 				if ids&(1<<id) != 0 && age > retention && m.stamp(s.pairState) > 0 {
-					return fmt.Errorf("%v still knows %d after %d ms", Side(x), id, age)
+					return fmt.Errorf("%v still has id %d in its ledger after %d ms", Side(x), id, age)
 				}
 			}
 		}

@@ -5,25 +5,25 @@ import "fmt"
 // senderRules are the laws about outboxes and callers.
 func (m *Pair) senderRules() []PairEdgeInvariant {
 	return []PairEdgeInvariant{
-		{Law: "SUBSTRATE-OUTBOX-003", Title: "the id of a row stays", Check: idStays},
-		{Law: "SUBSTRATE-OUTBOX-004", Title: "each transmission of a row in one life is the same", Check: m.sameFrame},
-		{Law: "SUBSTRATE-ACK-005", Title: "a receipt is of this life of the process", Check: receiptOfLife},
-		{Law: "SUBSTRATE-OUTBOX-006", Title: "a row leaves for a reason", Check: m.leavesForReason},
+		{Law: "SUBSTRATE-OUTBOX-003", Title: "the id of a row never changes", Check: idStays},
+		{Law: "SUBSTRATE-OUTBOX-004", Title: "resends of a row by the same process are identical", Check: m.sameFrame},
+		{Law: "SUBSTRATE-ACK-005", Title: "a restart mints new receipts", Check: receiptOfLife},
+		{Law: "SUBSTRATE-OUTBOX-006", Title: "a row leaves the outbox only by an ack, an answer or a purge", Check: m.leavesForReason},
 		{Law: "SUBSTRATE-OUTBOX-008", Title: "no row is sent seven days less an hour after its first transmission", Check: m.notSentLate},
-		{Law: "SUBSTRATE-ACK-004", Title: "an ack frees the row that was sent and that it names by id and receipt", Check: fenced},
+		{Law: "SUBSTRATE-ACK-004", Title: "an ack frees only the transmitted row with its id and receipt", Check: fenced},
 		{Law: "SUBSTRATE-SEQ-009", Title: "prev names the row freed last", Check: m.namesPredecessor},
-		{Law: "SUBSTRATE-SEQ-009", Title: "what was refused is no predecessor", Check: m.predecessorMoves},
+		{Law: "SUBSTRATE-SEQ-009", Title: "only a row freed by an ack or an answer becomes the predecessor", Check: m.predecessorMoves},
 		{Law: "SUBSTRATE-ANSWER-001", Title: "a call is settled once", Check: settledOnce},
 		{Law: "SUBSTRATE-ANSWER-004", Title: "an answer shows that its operation is committed", Check: answerFrees},
-		{Law: "SUBSTRATE-FINALITY-006", Title: "a terminal error ends its row, and is reported once", Check: terminalPurges},
-		{Law: "SUBSTRATE-FINALITY-007", Title: "a retryable error ends no row", Check: m.retryableKeeps},
-		{Law: "SUBSTRATE-LIMIT-008", Title: "an operation that is refused for now gives way to as many answers as may be unfreed", Check: m.debtsCome},
-		{Law: "SUBSTRATE-FINALITY-008", Title: "the death of an object ends what is queued for that incarnation only", Check: deathOfIncarnation},
-		{Law: "SUBSTRATE-FINALITY-008", Title: "what is futile was not delivered, unless the outcome is not known", Check: m.futileIsTrue},
-		{Law: "SUBSTRATE-ANSWER-002", Title: "what refuses an open stays until it is acked, whatever becomes of the object", Check: refusalStays},
-		{Law: "SUBSTRATE-BOUNCE-002", Title: "an error begets none", Check: errBegetsNone},
-		{Law: "SUBSTRATE-TOMBSTONE-002", Title: "an open that is allowed is not refused for what was before", Check: m.opensAgain},
-		{Law: "SUBSTRATE-OBJ-001", Title: "an object goes from phase to phase as it should", Check: phases},
+		{Law: "SUBSTRATE-FINALITY-006", Title: "a terminal error purges its row, and is reported once", Check: terminalPurges},
+		{Law: "SUBSTRATE-FINALITY-007", Title: "a retryable error purges no row", Check: m.retryableKeeps},
+		{Law: "SUBSTRATE-LIMIT-008", Title: "a retryable bounce purges its row while unacked answers fill the outbox", Check: m.debtsCome},
+		{Law: "SUBSTRATE-FINALITY-008", Title: "the death of an object purges only the rows of that incarnation", Check: deathOfIncarnation},
+		{Law: "SUBSTRATE-FINALITY-008", Title: "a futile operation was not delivered, unless it is flagged outcome-unknown", Check: m.futileIsTrue},
+		{Law: "SUBSTRATE-ANSWER-002", Title: "a reject stays in the outbox until it is acked, even if the object dies", Check: refusalStays},
+		{Law: "SUBSTRATE-BOUNCE-002", Title: "an error is never answered with an error", Check: errBegetsNone},
+		{Law: "SUBSTRATE-TOMBSTONE-002", Title: "earlier bounces do not block an allowed open", Check: m.opensAgain},
+		{Law: "SUBSTRATE-OBJ-001", Title: "an object makes only valid state transitions", Check: phases},
 	}
 }
 
@@ -63,7 +63,7 @@ func (m *Pair) sameFrame(before PairState, _ PairAction, _ PairState, o PairOutc
 		}
 		f, r := o.effects[i].Frame, before.side[o.effects[i].Side].rows[at]
 		if r.sent && (f.Prev != r.prev || f.Receipt != r.receipt && r.receipt != 0) {
-			return fmt.Errorf("seq %d was sent with prev %d and receipt %d, and is now with %d and %d", f.Seq, r.prev, r.receipt, f.Prev, f.Receipt)
+			return fmt.Errorf("seq %d was sent with prev %d and receipt %d, and is resent with %d and %d", f.Seq, r.prev, r.receipt, f.Prev, f.Receipt)
 		}
 	}
 	return nil
@@ -73,7 +73,7 @@ func receiptOfLife(before PairState, _ PairAction, _ PairState, o PairOutcome) e
 	for i := range o.Effects() {
 		e := &o.effects[i]
 		if o.sentRow(i, before.pairState) >= 0 && e.Frame.Receipt&7 != before.side[e.Side].run {
-			return fmt.Errorf("%v: seq %d has receipt %d in life %d", e.Side, e.Frame.Seq, e.Frame.Receipt, before.side[e.Side].run)
+			return fmt.Errorf("%v: seq %d has receipt %d, which was not minted in run %d of the process", e.Side, e.Frame.Seq, e.Frame.Receipt, before.side[e.Side].run)
 		}
 	}
 	return nil
@@ -95,7 +95,7 @@ func (m *Pair) leavesForReason(before PairState, a PairAction, after PairState, 
 				there = there || ends && e.Side == Side(x) && e.Frame.Seq == was.seq
 			}
 			if !there {
-				return fmt.Errorf("%v: seq %d is gone after %v", Side(x), was.seq, a)
+				return fmt.Errorf("%v: seq %d left the outbox without an ack, an answer or a purge in step %v", Side(x), was.seq, a)
 			}
 		}
 	}
@@ -127,7 +127,7 @@ func fenced(before PairState, a PairAction, _ PairState, o PairOutcome) error {
 		fits := ok && f.Kind == KindAck && e.Side == a.Side
 		at := side.find(e.Frame.ID, e.Frame.Kind.Answer())
 		if !fits || at < 0 || side.rows[at].receipt == 0 || side.rows[at].id != f.ID || side.rows[at].receipt != f.Receipt {
-			return fmt.Errorf("%v: (%v) freed %d by (%v)", e.Side, a, e.Frame.ID, f)
+			return fmt.Errorf("%v: step (%v) freed id %d on (%v), which is not its ack", e.Side, a, e.Frame.ID, f)
 		}
 	}
 	return nil
@@ -178,7 +178,7 @@ func settledOnce(before PairState, _ PairAction, _ PairState, o PairOutcome) err
 func answerFrees(before PairState, a PairAction, after PairState, o PairOutcome) error {
 	for i := range o.Effects() {
 		if e := &o.effects[i]; e.What == WhatAnswered && after.side[e.Side].pred < e.Frame.Seq {
-			return fmt.Errorf("%v: seq %d was answered, and %d is the predecessor", e.Side, e.Frame.Seq, after.side[e.Side].pred)
+			return fmt.Errorf("%v: seq %d was answered, but the predecessor is seq %d", e.Side, e.Frame.Seq, after.side[e.Side].pred)
 		}
 	}
 	return nil
@@ -192,16 +192,16 @@ func terminalPurges(before PairState, a PairAction, after PairState, o PairOutco
 	at := before.side[a.Side].named(f.ID)
 	if at < 0 || before.side[a.Side].owed&(1<<f.ID) != 0 {
 		if o.n != 1 || o.effects[0].What != WhatDropped {
-			return fmt.Errorf("%v: (%v) names no row, and has effects", a.Side, f)
+			return fmt.Errorf("%v: (%v) matches no row, but has effects", a.Side, f)
 		}
 		return nil
 	}
 	r := before.side[a.Side].rows[at]
 	if after.side[a.Side].find(r.id, r.kind.Answer()) >= 0 {
-		return fmt.Errorf("%v: (%v) left its row", a.Side, f)
+		return fmt.Errorf("%v: (%v) did not purge its row", a.Side, f)
 	}
 	if n := o.about(WhatFutile, a.Side, Frame{Op: r.op, OfAnswer: r.kind.Answer()}); n != 1 {
-		return fmt.Errorf("%v: (%v) was reported %d times", a.Side, f, n)
+		return fmt.Errorf("%v: (%v) was reported as futile %d times, want once", a.Side, f, n)
 	}
 	return nil
 }
@@ -220,7 +220,7 @@ func (m *Pair) debtsCome(before PairState, a PairAction, after PairState, o Pair
 	}
 	head := before.side[a.Side].rows[0]
 	if after.side[a.Side].rows[0].seq == head.seq || o.about(WhatFutile, a.Side, Frame{Op: head.op}) != 1 {
-		return fmt.Errorf("%v: (%v) keeps its row before answers that wait", a.Side, f)
+		return fmt.Errorf("%v: (%v) did not purge its row as futile, although the row blocks a full outbox of answers", a.Side, f)
 	}
 	return nil
 }
@@ -231,7 +231,7 @@ func (m *Pair) retryableKeeps(before PairState, a PairAction, after PairState, o
 		return nil
 	}
 	if ok && f.Kind == KindBounce && f.Code.Retryable() && (before.side[a.Side].rows != after.side[a.Side].rows || o.count(WhatFutile, a.Side) > 0) {
-		return fmt.Errorf("%v: (%v) ended a row", a.Side, f)
+		return fmt.Errorf("%v: (%v) purged or changed a row", a.Side, f)
 	}
 	return nil
 }
@@ -252,7 +252,7 @@ func deathOfIncarnation(before PairState, a PairAction, _ PairState, o PairOutco
 			continue
 		}
 		if at := e.find(gone.Frame.ID, gone.Frame.Kind.Answer()); at >= 0 && e.rows[at].inc != inc {
-			return fmt.Errorf("%v: (%v) purged seq %d of incarnation %d, and is about %d", a.Side, f, gone.Frame.Seq, e.rows[at].inc, inc)
+			return fmt.Errorf("%v: (%v) purged seq %d of incarnation %d, but applies to incarnation %d", a.Side, f, gone.Frame.Seq, e.rows[at].inc, inc)
 		}
 	}
 	return nil
@@ -264,7 +264,7 @@ func refusalStays(before PairState, a PairAction, _ PairState, o PairOutcome) er
 		gone := &o.effects[i]
 		named := f.Kind == KindBounce && f.ID == gone.Frame.ID
 		if gone.What == WhatPurged && gone.Frame.Kind == KindReject && gone.Frame.Code != CodeExpired && !named {
-			return fmt.Errorf("%v: the refusal (%v) is gone", gone.Side, gone.Frame)
+			return fmt.Errorf("%v: the reject (%v) was purged before its ack", gone.Side, gone.Frame)
 		}
 	}
 	return nil
@@ -279,7 +279,7 @@ func (m *Pair) futileIsTrue(_ PairState, _ PairAction, after PairState, o PairOu
 			continue
 		}
 		if bit := uint16(1) << e.Frame.Op; after.seen[e.Side.Peer()].committed&bit != 0 && after.seen[e.Side].unknown&bit == 0 {
-			return fmt.Errorf("%v: %d is futile as %v, and was delivered", e.Side, e.Frame.ID, e.Frame.Code)
+			return fmt.Errorf("%v: id %d is reported futile with %v, but was delivered", e.Side, e.Frame.ID, e.Frame.Code)
 		}
 	}
 	return nil

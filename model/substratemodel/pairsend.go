@@ -62,7 +62,7 @@ func (p *pairRun) enqueue(x Side, k Kind, op uint8) {
 func (p *pairRun) queue(x Side, r row) {
 	e := &p.s.side[x]
 	if e.queued == maxRows {
-		panic("substratemodel: an outbox with more rows than there is room for")
+		panic("substratemodel: outbox capacity exceeded")
 	}
 	e.last++
 	r.seq, r.inc, r.saved = e.last, e.incarnation(), true

@@ -38,7 +38,7 @@ func TestEveryRelayInvariantCanFail(t *testing.T) {
 			seed(bugGoesOn, in("R2"), "SUBSTRATE-RELAY-002", "", 7),
 			seed(bugNoRollback, in("R2"), "SUBSTRATE-RELAY-005", "", 4),
 			seed(bugNoRollback, in("R2"), "SUBSTRATE-RELAY-002", "", 7),
-			seed(bugAcksByMemory, in("R1"), "SUBSTRATE-RELAY-006", "by memory", 5),
+			seed(bugAcksByMemory, in("R1"), "SUBSTRATE-RELAY-006", "without a store call", 5),
 			seed(bugAcksByMemory, in("R1"), "SUBSTRATE-RELAY-003", "", 5),
 			seed(bugRollsToReplay, in("R1"), "SUBSTRATE-RELAY-005", "", 7),
 			seed(bugStoresTwice, in("R1"), "SUBSTRATE-RELAY-006", "once", 7),

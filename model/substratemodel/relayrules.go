@@ -32,15 +32,15 @@ func (m *Relay) Invariants() []RelayInvariant {
 			}
 			return nil
 		}},
-		{Law: "SUBSTRATE-RELAY-003", Title: "what is acked is stored", Holds: func(s RelayState) error {
+		{Law: "SUBSTRATE-RELAY-003", Title: "an acked operation is stored", Holds: func(s RelayState) error {
 			for _, seq := range s.acks.all() {
 				if !slices.Contains(s.sink.all(), seq) {
-					return fmt.Errorf("%d is acked, and the sink has %d", seq, s.sink.all())
+					return fmt.Errorf("seq %d is acked, but the sink has only %d", seq, s.sink.all())
 				}
 			}
 			return nil
 		}},
-		{Law: "SUBSTRATE-RECONNECT-001", Title: "what is freed is stored", Holds: func(s RelayState) error {
+		{Law: "SUBSTRATE-RECONNECT-001", Title: "a freed operation is stored", Holds: func(s RelayState) error {
 			if s.sink.n+1 < s.head {
 				return fmt.Errorf("%d operations are freed, and the sink has %d", s.head-1, s.sink.n)
 			}
@@ -53,30 +53,30 @@ func (m *Relay) Invariants() []RelayInvariant {
 func (m *Relay) EdgeInvariants() []RelayEdgeInvariant {
 	failed := func(a RelayAction) bool { return a.Op == RelayFails || a.Op == RelayLate }
 	return []RelayEdgeInvariant{
-		{Law: "SUBSTRATE-RELAY-004", Title: "a failure is not acked, and what is behind it is dropped", Check: func(_ RelayState, a RelayAction, after RelayState, o RelayOutcome) error {
+		{Law: "SUBSTRATE-RELAY-004", Title: "a failed store call is not acked, and the operations queued after it are dropped", Check: func(_ RelayState, a RelayAction, after RelayState, o RelayOutcome) error {
 			if failed(a) && (o.Acked != 0 || after.chain.n > 0 || after.gap.n > 0 || o.Called != 0) {
-				return fmt.Errorf("acked %d, called %d, %d are left in the chain and %d aside", o.Acked, o.Called, after.chain.n, after.gap.n)
+				return fmt.Errorf("after a failed store call: acked seq %d, store called for seq %d, %d operations still queued and %d buffered", o.Acked, o.Called, after.chain.n, after.gap.n)
 			}
 			return nil
 		}},
 		{
-			Law: "SUBSTRATE-RELAY-005", Title: "a failure restarts at the first that is not stored",
+			Law: "SUBSTRATE-RELAY-005", Title: "after a failed store call the edge expects the first unstored seq",
 			Check: func(before RelayState, a RelayAction, after RelayState, _ RelayOutcome) error {
 				want := before.chain.seqs[0]
 				if before.stored > 0 {
 					want = before.stored + 1
 				}
 				if failed(a) && after.next != want {
-					return fmt.Errorf("%d failed after %d, and the frontier is %d, want %d", before.chain.seqs[0], before.stored, after.next, want)
+					return fmt.Errorf("storing seq %d failed with seq %d stored last; the frontier is %d, want %d", before.chain.seqs[0], before.stored, after.next, want)
 				}
 				return nil
 			},
 		},
 		{
-			Law: "SUBSTRATE-RELAY-006", Title: "what is below the frontier is not acked by memory",
+			Law: "SUBSTRATE-RELAY-006", Title: "an operation below the frontier is not acked without a store call",
 			Check: func(_ RelayState, a RelayAction, _ RelayState, o RelayOutcome) error {
 				if a.Op == RelayArrive && o.Acked != 0 {
-					return fmt.Errorf("%d is acked before a store call", o.Acked)
+					return fmt.Errorf("seq %d is acked before a store call", o.Acked)
 				}
 				return nil
 			},
@@ -86,7 +86,7 @@ func (m *Relay) EdgeInvariants() []RelayEdgeInvariant {
 			Check: func(before RelayState, a RelayAction, after RelayState, o RelayOutcome) error {
 				late := a.Op == RelayLate || a.Op == RelayDropLate
 				if late && (o.Acked != 0 || after.acks.n > before.acks.n) {
-					return fmt.Errorf("the late result of %d is acked", o.Stored)
+					return fmt.Errorf("the late result of seq %d is acked", o.Stored)
 				}
 				return nil
 			},

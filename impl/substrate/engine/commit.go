@@ -45,7 +45,7 @@ func (e *Engine) again(now time.Time, in *input, apply func(*store.Batch) error,
 		return
 	}
 	e.rollback()
-	e.cfg.Observe.Log(observe.Error, "the store refuses to write", observe.Fields{Peer: e.cfg.Remote, Err: err})
+	e.cfg.Observe.Log(observe.Error, "store write failed", observe.Fields{Peer: e.cfg.Remote, Err: err})
 	e.fail(now, in, err)
 	e.noWrites = false
 	e.refresh()

@@ -49,15 +49,15 @@ func (c *Config) Validate() error {
 	case c.Remote == "":
 		return &ConfigError{"Remote", "is empty"}
 	case c.Local == c.Remote:
-		return &ConfigError{"Remote", "is Local"}
+		return &ConfigError{"Remote", "equals Local"}
 	case c.Authorize == nil:
 		// SUBSTRATE-AUTHZ-001
-		return &ConfigError{"Authorize", "is missing; AllowAll must be asked for"}
+		return &ConfigError{"Authorize", "is missing; set AllowAll to allow every op"}
 	case c.Relay != nil && c.Relay.Remembers < store.Horizon:
 		// SUBSTRATE-RELAY-007
 		return &ConfigError{"Relay.Remembers", "is " + c.Relay.Remembers.String() + ", which is less than " + store.Horizon.String()}
 	case c.Relay != nil && c.Feeds:
-		return &ConfigError{"Feeds", "is set besides Relay"}
+		return &ConfigError{"Feeds", "is set together with Relay"}
 	}
 	return c.Limits.Validate()
 }

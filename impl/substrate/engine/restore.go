@@ -29,7 +29,7 @@ func New(now time.Time, cfg Config) (*Engine, error) {
 	} else {
 		s, err := cfg.Store.Load(cfg.Remote)
 		if err != nil {
-			return nil, fmt.Errorf("load what is kept for %s: %w", cfg.Remote, err)
+			return nil, fmt.Errorf("load the stored state of %s: %w", cfg.Remote, err)
 		}
 		if err := e.restore(s); err != nil {
 			return nil, err

@@ -43,7 +43,7 @@ func (c Config) Validate() error {
 	switch auth := c.Auth.(type) {
 	case noAuth:
 		if c.Unauthenticated == nil {
-			return &ConfigError{"Unauthenticated", "is nil, and None must not go unnoticed"}
+			return &ConfigError{"Unauthenticated", "is nil: with auth None it is required, to report unauthenticated connections"}
 		}
 	case hmacAuth:
 		if auth.keys == nil {
@@ -53,14 +53,14 @@ func (c Config) Validate() error {
 		return &ConfigError{"Auth", "is nil: choose HMAC or, deliberately, None"}
 	default:
 		// A type that only embeds one of the two methods satisfies Auth, but is not supported.
-		return &ConfigError{"Auth", fmt.Sprintf("is a %T: there are only HMAC and None", auth)}
+		return &ConfigError{"Auth", fmt.Sprintf("is a %T: only HMAC and None are supported", auth)}
 	}
 	for i, token := range c.Features {
 		switch {
 		case token == "" || !utf8.ValidString(token):
-			return &ConfigError{"Features", fmt.Sprintf("has %q", token)}
+			return &ConfigError{"Features", fmt.Sprintf("has the empty or non-UTF-8 token %q", token)}
 		case strings.HasPrefix(token, scopePrefix):
-			return &ConfigError{"Features", fmt.Sprintf("has %q, which is offered anyway or not at all", token)}
+			return &ConfigError{"Features", fmt.Sprintf("has %q: dedupe scope tokens are set by the handshake and cannot be configured", token)}
 		case slices.Contains(c.Features[:i], token):
 			return &ConfigError{"Features", fmt.Sprintf("has %q twice", token)}
 		}

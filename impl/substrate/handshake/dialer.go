@@ -40,7 +40,7 @@ func (d *Dialer) Receive(now time.Time, b []byte) (Step, *Failure) { return d.re
 func (d *Dialer) onHelloOK(b []byte) (Step, *Failure) {
 	var m helloOKMessage
 	if !read(b, &m) || m.T != typeHelloOK || !validHelloFields(m.Features, m.Peer, m.Nonce, m.Epoch) {
-		return Step{}, mismatch("no hello_ok, or a malformed one", "SUBSTRATE-HANDSHAKE-005")
+		return Step{}, mismatch("expected a well-formed hello_ok", "SUBSTRATE-HANDSHAKE-005")
 	}
 	// SUBSTRATE-HANDSHAKE-004
 	if bytes.Equal(m.Nonce, d.nonce[:]) {
@@ -57,7 +57,7 @@ func (d *Dialer) onHelloOK(b []byte) (Step, *Failure) {
 		return Step{}, f
 	}
 	if !slices.Equal(t.Features, m.Features) {
-		return Step{}, mismatch("features were chosen that were not offered", "SUBSTRATE-HANDSHAKE-006")
+		return Step{}, mismatch("the listener chose features that were not offered", "SUBSTRATE-HANDSHAKE-006")
 	}
 	t.ConnID = connID(d.nonce[:], m.Nonce)
 	d.recordPeer(m.Peer, m.Epoch, t, d.hello, b)
@@ -72,7 +72,7 @@ func (d *Dialer) onHelloOK(b []byte) (Step, *Failure) {
 func (d *Dialer) onResponse(b []byte) (Step, *Failure) {
 	var m responseMessage
 	if !read(b, &m) || m.T != typeResponse || len(m.C) != challengeSize || len(m.Proof) != hashSize {
-		return Step{}, mismatch("no response, or a malformed one", "SUBSTRATE-AUTH-007")
+		return Step{}, mismatch("expected a well-formed response", "SUBSTRATE-AUTH-007")
 	}
 	// SUBSTRATE-AUTH-004, SUBSTRATE-AUTH-005: verify the listener's proof before sending ours.
 	if !d.proven(m.Proof, roleListener, d.challenge[:], m.C) {

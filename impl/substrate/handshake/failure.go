@@ -32,5 +32,5 @@ func mismatch(reason, law string) *Failure {
 
 // unproven returns the authentication failure, which is the same for every cause (SUBSTRATE-AUTH-007).
 func unproven() *Failure {
-	return &Failure{CloseCode: CloseAuth, Reason: "the peer has not proven who it is", Law: "SUBSTRATE-AUTH-007"}
+	return &Failure{CloseCode: CloseAuth, Reason: "peer authentication failed", Law: "SUBSTRATE-AUTH-007"}
 }

@@ -32,7 +32,7 @@ func (l *Listener) Receive(now time.Time, b []byte) (Step, *Failure) {
 func (l *Listener) onHello(b []byte) (Step, *Failure) {
 	var m helloMessage
 	if !read(b, &m) || m.T != typeHello || !validHelloFields(m.Features, m.Peer, m.Nonce, m.Epoch) {
-		return Step{}, mismatch("no hello, or a malformed one", "SUBSTRATE-HANDSHAKE-005")
+		return Step{}, mismatch("expected a well-formed hello", "SUBSTRATE-HANDSHAKE-005")
 	}
 	// SUBSTRATE-HANDSHAKE-004
 	if bytes.Equal(m.Nonce, l.nonce[:]) {
@@ -60,7 +60,7 @@ func (l *Listener) onHello(b []byte) (Step, *Failure) {
 func (l *Listener) onChallenge(b []byte) (Step, *Failure) {
 	var m challengeMessage
 	if !read(b, &m) || m.T != typeChallenge || len(m.C) != challengeSize {
-		return Step{}, mismatch("no challenge, or a malformed one", "SUBSTRATE-AUTH-007")
+		return Step{}, mismatch("expected a well-formed challenge", "SUBSTRATE-AUTH-007")
 	}
 	l.stage = l.onProof
 	l.theirs = m.C
@@ -71,7 +71,7 @@ func (l *Listener) onChallenge(b []byte) (Step, *Failure) {
 func (l *Listener) onProof(b []byte) (Step, *Failure) {
 	var m proofMessage
 	if !read(b, &m) || m.T != typeProof || len(m.Proof) != hashSize {
-		return Step{}, mismatch("no proof, or a malformed one", "SUBSTRATE-AUTH-007")
+		return Step{}, mismatch("expected a well-formed proof", "SUBSTRATE-AUTH-007")
 	}
 	// SUBSTRATE-AUTH-004, SUBSTRATE-AUTH-005
 	if !l.proven(m.Proof, roleDialer, l.theirs, l.challenge[:]) {

@@ -100,7 +100,7 @@ func (m *machine) receive(now time.Time, b []byte, stage func([]byte) (Step, *Fa
 		return Step{}, f
 	}
 	if m.ended {
-		return Step{}, &Failure{CloseCode: CloseProtocol, Reason: "a message of the handshake came after ready", Law: "SUBSTRATE-WIRE-006"}
+		return Step{}, &Failure{CloseCode: CloseProtocol, Reason: "received a handshake message after ready", Law: "SUBSTRATE-WIRE-006"}
 	}
 	step, f := m.judge(b, stage)
 	if f != nil {
@@ -152,17 +152,17 @@ func (m *machine) checkReady(b []byte) *Failure {
 	if m.authenticates() {
 		var r readyMessage
 		if !read(b, &r) || r.T != typeReady {
-			return mismatch("no ready, or a malformed one", "SUBSTRATE-AUTH-007")
+			return mismatch("expected a well-formed ready", "SUBSTRATE-AUTH-007")
 		}
 		return nil
 	}
 	var r clearReadyMessage
 	if !read(b, &r) || r.T != typeReady {
-		return mismatch("no ready, or a malformed one", "SUBSTRATE-AUTH-007")
+		return mismatch("expected a well-formed ready", "SUBSTRATE-AUTH-007")
 	}
 	// SUBSTRATE-AUTH-006
 	if !hmac.Equal(r.TH, m.th[:]) {
-		return mismatch("the other side has another transcript", "SUBSTRATE-AUTH-006")
+		return mismatch("the peer's transcript hash differs", "SUBSTRATE-AUTH-006")
 	}
 	return nil
 }
@@ -183,7 +183,7 @@ func (m *machine) result() (*Result, *Failure) {
 	}
 	// SUBSTRATE-E2E-002
 	if r.Seal == nil || r.Sign == nil {
-		return nil, mismatch("a suite was chosen that is not there", "SUBSTRATE-E2E-002")
+		return nil, mismatch("the negotiated end-to-end suite is not registered", "SUBSTRATE-E2E-002")
 	}
 	return r, nil
 }

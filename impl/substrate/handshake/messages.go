@@ -108,7 +108,7 @@ func checkEncoding(b []byte) *Failure {
 	}
 	// SUBSTRATE-HANDSHAKE-001
 	if _, err := wire.Decode(b); err == nil {
-		return &Failure{CloseCode: CloseProtocol, Reason: "a frame came before ready", Law: "SUBSTRATE-HANDSHAKE-001"}
+		return &Failure{CloseCode: CloseProtocol, Reason: "received a frame before ready", Law: "SUBSTRATE-HANDSHAKE-001"}
 	}
 	return nil
 }

@@ -54,9 +54,9 @@ func (r Registry) fault() string {
 		case s.Name == "":
 			return "has a suite without a name"
 		case s.Suite == nil:
-			return "has a name without a suite"
+			return "has a nil suite"
 		case r[:i].resolve(s.Name) != nil:
-			return "has a name twice"
+			return "has two suites with the same name"
 		}
 	}
 	return ""

@@ -87,7 +87,7 @@ func choose(dialer, listener offer) (Tuple, *Failure) {
 	}
 	slices.Sort(t.Features)
 	if scopes != 1 {
-		return t, mismatch("not exactly one scope of dedupe in common", law)
+		return t, mismatch("the peers must have exactly one dedupeScope token in common", law)
 	}
 	return t, nil
 }

@@ -57,7 +57,7 @@ type Journal struct {
 // the last record looks the same, and is truncated too.
 func Open(path string, o Options) (*Journal, error) {
 	if o.Quota < 0 {
-		return nil, fmt.Errorf("journal %s: quota is %d, allowed are 0 for %d, and more", path, o.Quota, DefaultQuota)
+		return nil, fmt.Errorf("journal %s: quota is %d, must be positive, or 0 for the default of %d", path, o.Quota, DefaultQuota)
 	}
 	resolved, err := realpath.Resolve(path)
 	if err != nil {
@@ -136,7 +136,7 @@ func (j *Journal) Apply(peer string, b *store.Batch) error {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	if j.live[peer] == nil {
-		return fmt.Errorf("journal %s: %q was written before it was loaded", j.path, peer)
+		return fmt.Errorf("journal %s: write for peer %q before its state was loaded", j.path, peer)
 	}
 	if r := recordOf(peer, b); !r.empty() || b.Durable && !j.synced {
 		if err := j.append(r, b.Durable); err != nil {
@@ -153,7 +153,7 @@ func (j *Journal) append(r *record, durable bool) error {
 	case j.closed:
 		return fmt.Errorf("journal %s: %w", j.path, os.ErrClosed)
 	case j.broken != nil:
-		return fmt.Errorf("journal %s: an earlier write could not be taken back, nothing is written any more: %w", j.path, j.broken)
+		return fmt.Errorf("journal %s: writes are disabled because a failed write could not be rolled back: %w", j.path, j.broken)
 	}
 	buf, err := r.encode()
 	if err != nil {

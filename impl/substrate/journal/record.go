@@ -74,7 +74,7 @@ func (r *record) encode() ([]byte, error) {
 		return nil, err
 	}
 	if len(payload) > maxPayload {
-		return nil, fmt.Errorf("a batch of %d octets, the limit is %d", len(payload), maxPayload)
+		return nil, fmt.Errorf("the batch has %d octets, the limit is %d", len(payload), maxPayload)
 	}
 	buf := make([]byte, frameSize, frameSize+len(payload))
 	binary.LittleEndian.PutUint32(buf, uint32(len(payload)))

@@ -30,7 +30,7 @@ func (j *Journal) replay(f *os.File) error {
 		return &NewerError{j.path, format}
 	}
 	if string(head) != magic {
-		return &CorruptError{j.path, 0, fmt.Sprintf("begins with %q, a journal with %q", head, magic)}
+		return &CorruptError{j.path, 0, fmt.Sprintf("not a journal: the file begins with %q, expected %q", head, magic)}
 	}
 	at := int64(headerSize)
 	for at < size {
@@ -44,7 +44,7 @@ func (j *Journal) replay(f *os.File) error {
 				return fmt.Errorf("journal %s: %w", j.path, err)
 			}
 			if behind >= 0 {
-				return &CorruptError{j.path, at, fmt.Sprintf("a record that is damaged, with a sound one behind it at %d", behind)}
+				return &CorruptError{j.path, at, fmt.Sprintf("damaged record, followed by an intact one at octet %d", behind)}
 			}
 			break
 		}
@@ -58,7 +58,7 @@ func (j *Journal) replay(f *os.File) error {
 		return nil
 	}
 	if err := errors.Join(f.Truncate(at), j.sync(f)); err != nil {
-		return fmt.Errorf("journal %s: cut off a torn end: %w", j.path, err)
+		return fmt.Errorf("journal %s: truncate an incomplete last record: %w", j.path, err)
 	}
 	return nil
 }
@@ -70,7 +70,7 @@ func (j *Journal) begin(f *os.File, size int64) error {
 		return fmt.Errorf("journal %s: %w", j.path, err)
 	}
 	if string(head) != magic[:size] {
-		return &CorruptError{j.path, 0, fmt.Sprintf("begins with %q, a journal with %q", head, magic)}
+		return &CorruptError{j.path, 0, fmt.Sprintf("not a journal: the file begins with %q, expected %q", head, magic)}
 	}
 	if _, err := f.WriteAt(header(), 0); err != nil {
 		return fmt.Errorf("journal %s: %w", j.path, err)
@@ -158,7 +158,7 @@ func (j *Journal) play(payload []byte) error {
 	l := j.live[r.Peer]
 	switch {
 	case l == nil && len(r.Epoch) != len(live{}.epoch):
-		return fmt.Errorf("a record of %q before its epoch", r.Peer)
+		return fmt.Errorf("a record of peer %q precedes that peer's epoch record", r.Peer)
 	case l == nil:
 		l = newLive([8]byte(r.Epoch))
 		j.live[r.Peer] = l

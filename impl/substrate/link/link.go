@@ -139,9 +139,9 @@ func (e *EndError) Error() string {
 	case e.Code == 0:
 		return fmt.Sprintf("substrate link: the connection ended without a close frame: %v", e.Err)
 	case e.Reason == "":
-		return fmt.Sprintf("substrate link: ended %s with %d", by, e.Code)
+		return fmt.Sprintf("substrate link: closed %s with code %d", by, e.Code)
 	default:
-		return fmt.Sprintf("substrate link: ended %s with %d: %s", by, e.Code, e.Reason)
+		return fmt.Sprintf("substrate link: closed %s with code %d: %s", by, e.Code, e.Reason)
 	}
 }
 

@@ -39,7 +39,7 @@ func runHandshake(ctx context.Context, s *socket, m machine, first []byte) (*han
 	}
 	closed.Wait()
 	if late.Load() {
-		err = &handshake.Failure{CloseCode: handshake.CloseTimeout, Reason: "not ready in time", Law: "SUBSTRATE-HANDSHAKE-008"}
+		err = &handshake.Failure{CloseCode: handshake.CloseTimeout, Reason: "the handshake timed out", Law: "SUBSTRATE-HANDSHAKE-008"}
 	}
 	if err != nil {
 		var failure *handshake.Failure
@@ -88,5 +88,5 @@ func exchangeMessages(ctx context.Context, ws *websocket.Conn, m machine, first 
 }
 
 func overBudget() *handshake.Failure {
-	return &handshake.Failure{CloseCode: handshake.CloseTimeout, Reason: "more than may come before ready", Law: "SUBSTRATE-HANDSHAKE-008"}
+	return &handshake.Failure{CloseCode: handshake.CloseTimeout, Reason: "received too much data before ready", Law: "SUBSTRATE-HANDSHAKE-008"}
 }

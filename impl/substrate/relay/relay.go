@@ -49,7 +49,7 @@ type ForgetfulError struct {
 }
 
 func (e *ForgetfulError) Error() string {
-	return fmt.Sprintf("the sink knows an op again for %v, needed are %v (SUBSTRATE-RELAY-007)", e.Remembers, Window)
+	return fmt.Sprintf("the sink deduplicates ops for %v, at least %v is required (SUBSTRATE-RELAY-007)", e.Remembers, Window)
 }
 
 // Check returns a [*ForgetfulError] if the sink's deduplication window is too short.
@@ -96,4 +96,4 @@ type Events interface {
 }
 
 // ErrClosed is returned by Next of events that were closed.
-var ErrClosed = errors.New("the events were closed")
+var ErrClosed = errors.New("the event stream is closed")

@@ -32,7 +32,7 @@ func (m Message) Validate() error {
 	case !utf8.ValidString(m.Msg):
 		return errors.New("the event's Msg is not UTF-8")
 	case fault != nil:
-		return fmt.Errorf("an event of kind %.80q cannot be fed: %s is missing, invalid or not allowed (%s)", f.Kind, fault.Field, fault.Law)
+		return fmt.Errorf("an event of kind %.80q cannot be sent on a feed: %s is missing, invalid or not allowed (%s)", f.Kind, fault.Field, fault.Law)
 	}
 	return nil
 }
@@ -43,5 +43,5 @@ type UnreadableError struct {
 }
 
 func (e *UnreadableError) Error() string {
-	return fmt.Sprintf("entry %d of the stream is no event", e.Seq)
+	return fmt.Sprintf("entry %d of the stream is not a valid event", e.Seq)
 }

@@ -33,7 +33,7 @@ type AddressError struct {
 // Error returns a one line description.
 func (e *AddressError) Error() string {
 	if e.Code == RoutingNotSupported {
-		return "substrate address: holds an @: routing is not supported [SUBSTRATE-ADDR-002]"
+		return "substrate address: contains an @: routing is not supported [SUBSTRATE-ADDR-002]"
 	}
 	return "substrate address: not 1 to 128 octets of [a-z0-9._/-] [SUBSTRATE-ADDR-001]"
 }

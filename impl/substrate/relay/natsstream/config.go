@@ -25,7 +25,7 @@ func (s *Sink) checkConfig() error {
 	tooSmall := fmt.Sprintf("would refuse a large op and block its object: allow %d bytes", largestMessage)
 	switch some, _ := s.covered(); {
 	case !some:
-		return &ConfigError{"Subjects", fmt.Sprintf("%q do not take %s.PEER.OBJECT: add %s.>", c.Subjects, s.prefix, s.prefix)}
+		return &ConfigError{"Subjects", fmt.Sprintf("%q do not match %s.PEER.OBJECT: add %s.>", c.Subjects, s.prefix, s.prefix)}
 	case c.Retention != jetstream.LimitsPolicy:
 		return &ConfigError{"Retention", c.Retention.String() + " removes ops, and a restarted server forgets their ids: use Limits"}
 	case c.Storage == jetstream.MemoryStorage && c.Replicas <= 1:
@@ -35,9 +35,9 @@ func (s *Sink) checkConfig() error {
 	case s.js.Conn().MaxPayload() < largestMessage:
 		return &ConfigError{"max_payload", "of the server " + tooSmall}
 	case c.NoAck:
-		return &ConfigError{"NoAck", "confirms no op: turn it off"}
+		return &ConfigError{"NoAck", "disables the publish acks that the sink needs: turn it off"}
 	case c.Sealed:
-		return &ConfigError{"Sealed", "takes no more ops: use another stream"}
+		return &ConfigError{"Sealed", "makes the stream read-only: use another stream"}
 	}
 	return nil
 }
@@ -51,7 +51,7 @@ func (s *Sink) Warnings() (all []string) {
 		}
 	}
 	_, every := s.covered()
-	warn(!every, "takes the subjects of only some peers or objects")
+	warn(!every, "matches the subjects of only some peers or objects")
 	warn(c.Replicas <= 1, "has one replica: a power failure loses up to two minutes of ops unless the server's sync_interval is always")
 	warn(c.Storage == jetstream.MemoryStorage, "is in memory: ops are lost when its replicas stop together")
 	warn(c.PersistMode == jetstream.AsyncPersistMode, "acknowledges ops before writing them: use the default PersistMode")

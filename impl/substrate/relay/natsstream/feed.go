@@ -105,7 +105,7 @@ type UnlinkedError struct {
 }
 
 func (e *UnlinkedError) Error() string {
-	return fmt.Sprintf("message %d of stream %s has no sound header %s: only what a publisher of this package writes can be fed", e.Seq, e.Stream, HeaderPrev)
+	return fmt.Sprintf("message %d of stream %s has no valid %s header: a feed can carry only messages written by this package's publisher", e.Seq, e.Stream, HeaderPrev)
 }
 
 // Unwrap returns a [*relay.UnreadableError], which tells an edge that it can skip the message and continue.

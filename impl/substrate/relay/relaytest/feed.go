@@ -41,17 +41,17 @@ func Feed(t *testing.T, open func(t *testing.T) Source) {
 			follows(t, s.resume(t, "p", "a", from), want)
 		}
 	})
-	t.Run("what comes later is seen at once", func(t *testing.T) {
+	t.Run("an event published later arrives at once", func(t *testing.T) {
 		s := open(t)
 		events := s.resume(t, "p", "a", 1)
 		for i := range 3 {
 			seq := s.Publish("p", "a", relay.Message{Body: []byte{byte(i)}})
 			if ev := next(t, events); ev.Seq != seq || !bytes.Equal(ev.Body, []byte{byte(i)}) {
-				t.Errorf("event %d is %+v, published was %d", i, ev, seq)
+				t.Errorf("event %d is %+v, want seq %d", i, ev, seq)
 			}
 		}
 	})
-	t.Run("bodies are untouched, none and empty ones told apart (SUBSTRATE-WIRE-004)", func(t *testing.T) {
+	t.Run("bodies are unchanged, and an absent body differs from an empty one (SUBSTRATE-WIRE-004)", func(t *testing.T) {
 		s := open(t)
 		bodies := [][]byte{nil, {}, {0}, {0xff, 0, 0xfe}, bytes.Repeat([]byte{1}, 983040)}
 		for _, b := range bodies {
@@ -64,7 +64,7 @@ func Feed(t *testing.T, open func(t *testing.T) Source) {
 			}
 		}
 	})
-	t.Run("ops and answers of every kind come as they were said", func(t *testing.T) {
+	t.Run("ops and answers of every kind arrive as published", func(t *testing.T) {
 		s := open(t)
 		all := []relay.Message{
 			{}, {Kind: "res", ID: "01J", Body: []byte("answer")}, {Kind: "reject", ID: "x", Code: "app_error", Msg: "no: \u00fc"}, {Kind: "close", ID: "y"},
@@ -79,7 +79,7 @@ func Feed(t *testing.T, open func(t *testing.T) Source) {
 			}
 		}
 	})
-	t.Run("objects and peers are apart, also where their names are alike", func(t *testing.T) {
+	t.Run("objects and peers with similar names have separate streams", func(t *testing.T) {
 		s := open(t)
 		names := []struct{ peer, obj string }{{"p", "a.b"}, {"p", "a/b"}, {"p", "a-b"}, {"p.a", "b"}, {"p", "a"}}
 		for i, n := range names {
@@ -91,7 +91,7 @@ func Feed(t *testing.T, open func(t *testing.T) Source) {
 			}
 		}
 	})
-	t.Run("what is trimmed is told, once, where it is missed (SUBSTRATE-FEED-006)", func(t *testing.T) {
+	t.Run("trimmed events are reported once, on the first event after them (SUBSTRATE-FEED-006)", func(t *testing.T) {
 		s := open(t)
 		all := s.sparse("p", "a")
 		s.Trim("p", "a", all[2].Seq)
@@ -101,13 +101,13 @@ func Feed(t *testing.T, open func(t *testing.T) Source) {
 		follows(t, events, append([]relay.Event{first}, all[3:]...))
 		follows(t, s.resume(t, "p", "a", all[1].Seq+1), all[2:])
 	})
-	t.Run("waiting ends with the context and with Close", func(t *testing.T) {
+	t.Run("Next returns when the context is canceled or on Close", func(t *testing.T) {
 		s := open(t)
 		events := s.resume(t, "p", "a", 1)
 		ctx, cancel := context.WithCancel(t.Context())
 		cancel()
 		if _, err := events.Next(ctx); !errors.Is(err, context.Canceled) {
-			t.Errorf("Next of an ended context: %v", err)
+			t.Errorf("Next with a canceled context: %v", err)
 		}
 		done := make(chan error, 1)
 		go func() {
@@ -116,7 +116,7 @@ func Feed(t *testing.T, open func(t *testing.T) Source) {
 		}()
 		events.Close()
 		if err := <-done; !errors.Is(err, relay.ErrClosed) {
-			t.Errorf("Next of closed events: %v", err)
+			t.Errorf("Next after Close: %v", err)
 		}
 	})
 }

@@ -14,7 +14,7 @@ import (
 // Sink tests a sink implementation. Each call of open must return an empty sink, and a function that lists its ops in stream order.
 func Sink(t *testing.T, open func(t *testing.T) (s relay.Sink, stored func() []relay.Op)) {
 	t.Helper()
-	t.Run("an op is stored once, whoever asks and however often (SUBSTRATE-RELAY-006)", func(t *testing.T) {
+	t.Run("an op is stored once, however often Store is called (SUBSTRATE-RELAY-006)", func(t *testing.T) {
 		s, stored := open(t)
 		first := store(t, s, op("p", "a", "id-1", 1))
 		if first.Duplicate {
@@ -23,7 +23,7 @@ func Sink(t *testing.T, open func(t *testing.T) (s relay.Sink, stored func() []r
 		for range 3 {
 			again := store(t, s, op("p", "a", "id-1", 1))
 			if want := (relay.Stored{Seq: first.Seq, Duplicate: true}); again != want {
-				t.Errorf("an op that lies there already: %+v, want %+v", again, want)
+				t.Errorf("storing an op again returns %+v, want %+v", again, want)
 			}
 		}
 		same(t, stored(), op("p", "a", "id-1", 1))
@@ -35,7 +35,7 @@ func Sink(t *testing.T, open func(t *testing.T) (s relay.Sink, stored func() []r
 		all := []relay.Op{op("p", "a", "id-1", 1), answer, op("q", "a", "id-1", 1), op("p", "a", "id-2", 3), op("p", "a", "ID-2", 4)}
 		for _, o := range all {
 			if store(t, s, o).Duplicate {
-				t.Errorf("%+v is taken for another op", o)
+				t.Errorf("%+v is wrongly reported as a duplicate", o)
 			}
 		}
 		if again := store(t, s, op("p", "other", "id-1", 9)); !again.Duplicate {
@@ -43,7 +43,7 @@ func Sink(t *testing.T, open func(t *testing.T) (s relay.Sink, stored func() []r
 		}
 		same(t, stored(), all...)
 	})
-	t.Run("all of an op comes back, its body untouched (SUBSTRATE-WIRE-004)", func(t *testing.T) {
+	t.Run("every field of an op is stored, and the body is unchanged (SUBSTRATE-WIRE-004)", func(t *testing.T) {
 		s, stored := open(t)
 		var all []relay.Op
 		for i, body := range [][]byte{nil, {}, {0}, []byte("text\r\n\x00"), {0xff, 0xfe}, bytes.Repeat([]byte{7}, 983040)} {
@@ -57,7 +57,7 @@ func Sink(t *testing.T, open func(t *testing.T) (s relay.Sink, stored func() []r
 		store(t, s, refused)
 		same(t, stored(), append(all, refused)...)
 	})
-	t.Run("order is that of the calls, and seqs grow (SUBSTRATE-RELAY-002)", func(t *testing.T) {
+	t.Run("ops are stored in call order, with increasing seqs (SUBSTRATE-RELAY-002)", func(t *testing.T) {
 		s, stored := open(t)
 		var all []relay.Op
 		var last uint64
@@ -65,13 +65,13 @@ func Sink(t *testing.T, open func(t *testing.T) (s relay.Sink, stored func() []r
 			o := op("p", "a", fmt.Sprint("id-", i), uint64(i)+1)
 			at := store(t, s, o)
 			if at.Seq <= last {
-				t.Fatalf("op %d lies at %d, the one before it at %d", i, at.Seq, last)
+				t.Fatalf("op %d has seq %d, the previous op has seq %d", i, at.Seq, last)
 			}
 			last, all = at.Seq, append(all, o)
 		}
 		same(t, stored(), all...)
 	})
-	t.Run("objects store side by side", func(t *testing.T) {
+	t.Run("objects can be stored concurrently", func(t *testing.T) {
 		s, stored := open(t)
 		var wg sync.WaitGroup
 		for obj := range 8 {
@@ -87,21 +87,21 @@ func Sink(t *testing.T, open func(t *testing.T) (s relay.Sink, stored func() []r
 		}
 		wg.Wait()
 		if n := len(stored()); n != 80 {
-			t.Errorf("%d ops are stored, each of 80 was offered twice", n)
+			t.Errorf("%d ops are stored, want 80: each was offered twice", n)
 		}
 	})
-	t.Run("a call that was given up stores nothing or all", func(t *testing.T) {
+	t.Run("a canceled call stores all or nothing", func(t *testing.T) {
 		s, stored := open(t)
 		ctx, cancel := context.WithCancel(t.Context())
 		cancel()
 		_, err := s.Store(ctx, op("p", "a", "id-1", 1))
 		if err == nil {
-			t.Error("a store with an ended context succeeds")
+			t.Error("Store succeeds with a canceled context")
 		}
 		store(t, s, op("p", "a", "id-1", 1))
 		same(t, stored(), op("p", "a", "id-1", 1))
 	})
-	t.Run("ids are known as long as the ledger knows them (SUBSTRATE-RELAY-007)", func(t *testing.T) {
+	t.Run("the deduplication window is at least the ledger's retention (SUBSTRATE-RELAY-007)", func(t *testing.T) {
 		s, _ := open(t)
 		if err := relay.Check(s); err != nil {
 			t.Error(err)

@@ -15,7 +15,7 @@ var (
 	ErrReadOnly = errors.New("file cannot be written")
 	ErrCorrupt  = errors.New("file is damaged")
 	ErrLocked   = errors.New("another process or connection holds the lock")
-	ErrForeign  = errors.New("not a file of the substrate")
+	ErrForeign  = errors.New("not a substrate database")
 	ErrNewer    = errors.New("written by a newer version")
 	ErrIO       = errors.New("input or output failed")
 	ErrClosed   = errors.New("store is closed")
@@ -50,7 +50,7 @@ type VersionError struct {
 
 // Error names both versions.
 func (e *VersionError) Error() string {
-	return fmt.Sprintf("schema version is %d, known up to %d", e.Found, e.Known)
+	return fmt.Sprintf("schema version is %d, the newest supported is %d", e.Found, e.Known)
 }
 
 // fail wraps a SQLite error in an [*Error]. It returns nil for nil.

@@ -22,17 +22,17 @@ func (p Prefix) Validate() error {
 		return nil
 	}
 	if len(p) > 32 {
-		return fmt.Errorf("open substrate store: a prefix has at most 32 octets, found %d", len(p))
+		return fmt.Errorf("open substrate store: the table prefix must have at most 32 octets, found %d", len(p))
 	}
 	for i := range len(p) {
 		c := p[i]
 		letter := c == '_' || 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z'
 		if !letter && (i == 0 || c < '0' || c > '9') {
-			return fmt.Errorf("open substrate store: a prefix has letters, digits and underscores and begins with no digit, found %q", string(p))
+			return fmt.Errorf("open substrate store: the table prefix must consist of letters, digits and underscores and not begin with a digit, found %q", string(p))
 		}
 	}
 	if reserved := "sqlite"; len(p) >= len(reserved) && fold(string(p[:len(reserved)])) == reserved {
-		return fmt.Errorf("open substrate store: a prefix does not begin with sqlite, found %q", string(p))
+		return fmt.Errorf("open substrate store: the table prefix must not begin with sqlite, found %q", string(p))
 	}
 	return nil
 }

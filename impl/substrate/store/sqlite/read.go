@@ -167,7 +167,7 @@ func (s *Store) scanObject(rows *sql.Rows) (store.Object, error) {
 	}
 	o.Incarnation, o.Ended = uint64(incarnation), timeFromMillis(ended)
 	if err := json.Unmarshal([]byte(participants), &o.Participants); err != nil {
-		return o, s.damaged("load", "the participants of an object are no list: %w", err)
+		return o, s.damaged("load", "the participants of an object are not a JSON list: %w", err)
 	}
 	if len(o.Participants) == 0 {
 		o.Participants = nil
@@ -217,7 +217,7 @@ func (b *blob) Scan(v any) error {
 	case []byte:
 		*b = append(make([]byte, 0, len(v)), v...)
 	default:
-		return fmt.Errorf("%w: a body is kept as %T", ErrCorrupt, v)
+		return fmt.Errorf("%w: a body is stored as %T, not as a blob", ErrCorrupt, v)
 	}
 	return nil
 }

@@ -81,7 +81,7 @@ func prepareSchema(ctx context.Context, tx *sql.Tx, prefix string) error {
 	if !have[at("meta")] {
 		for _, table := range tables {
 			if have[at(table)] {
-				return fmt.Errorf("%w: there is a table %s%s, but none %smeta", ErrForeign, prefix, table, prefix)
+				return fmt.Errorf("%w: table %s%s exists, but table %smeta does not", ErrForeign, prefix, table, prefix)
 			}
 		}
 		_, err := tx.ExecContext(ctx, named(prefix, schema))

@@ -118,7 +118,7 @@ func checkReaders(p *probe) {
 					whole = s.Rows[0].Seq == k && s.Inbound[0].N == k && s.Objects[0].Incarnation == k && s.Counters[0].LastAssigned == k
 				}
 				if !whole {
-					p.found("", "load while another goroutine applies batches that move everything by one", "one row of each, all of the same batch",
+					p.found("", "load while another goroutine applies batches that increment every counter", "one row of each, all of the same batch",
 						fmt.Sprintf("%+v", s))
 					return
 				}

@@ -50,7 +50,7 @@ func checkFailedBatch(p *probe) {
 			continue
 		}
 		look := func(doing string) {
-			p.same("", doing+", then load: nothing of it is there", w.state(), p.load("p"))
+			p.same("", doing+", then load: no part of the batch is stored", w.state(), p.load("p"))
 			p.same("", doing+", then read the inbox", w.inbox("o", 0), p.inbox("p", "o", 0))
 			if _, ok := p.committed("p", b.Entries[0].Key); ok {
 				p.found("", doing+", then look its id up", "not found: a redelivery would be taken for a duplicate and be lost", "found")
@@ -113,7 +113,7 @@ func checkCrash(p *probe) {
 		w = history[found].clone()
 		p.entries(w)
 		if _, ok := p.committed("p", store.Key{Class: store.Op, ID: fmt.Sprint(i)}); ok != (found == len(history)-1) {
-			p.found("", "look up the id of the last batch after a crash", "found exactly if the rest of its batch is there", fmt.Sprintf("%t", ok))
+			p.found("", "look up the id of the last batch after a crash", "found if and only if the rest of its batch is stored", fmt.Sprintf("%t", ok))
 		}
 		if found != len(history)-1 {
 			// Continue from the state that survived, so that seqs have no gaps.

@@ -23,7 +23,7 @@ func queued(p *probe) *model {
 }
 
 func (p *probe) inboxes(doing string, w *model) {
-	p.same("", "load "+doing+": it leaves out what the host takes from queues", w.state(), p.load("p"))
+	p.same("", "load "+doing+": inbox rows of queues that the host consumes are omitted", w.state(), p.load("p"))
 	for _, obj := range []string{"q", "s", "none"} {
 		for _, limit := range []int{-1, 0, 1, 2, 100} {
 			p.same("", fmt.Sprintf("read the inbox of %s with limit %d %s", obj, limit, doing), w.inbox(obj, limit), p.inbox("p", obj, limit))
@@ -41,11 +41,11 @@ func checkInbox(p *probe) {
 		doing string
 		b     store.Batch
 	}{
-		{"after one was taken from the middle", store.Batch{DropInbound: []uint64{4}}},
-		{"after it was taken again, with one that never was", store.Batch{DropInbound: []uint64{4, 77}}},
-		{"after the queue became one that the host does not take from", store.Batch{Objects: []store.Object{{Obj: "q", Kind: "queue", State: "live"}}}},
+		{"after a row in the middle was dropped", store.Batch{DropInbound: []uint64{4}}},
+		{"after that row was dropped again, along with one that never existed", store.Batch{DropInbound: []uint64{4, 77}}},
+		{"after the queue stopped being consumed by the host", store.Batch{Objects: []store.Object{{Obj: "q", Kind: "queue", State: "live"}}}},
 		{"after the record of the session ended", store.Batch{Objects: []store.Object{{Obj: "s", Kind: "session", State: "closed", Ended: base}}}},
-		{"after all were taken", store.Batch{DropInbound: []uint64{1, 2, 3, 9, 10}}},
+		{"after all rows were dropped", store.Batch{DropInbound: []uint64{1, 2, 3, 9, 10}}},
 	} {
 		p.apply("p", &c.b)
 		w.apply(&c.b)
@@ -61,16 +61,16 @@ func checkInboxAfterReopen(p *probe) {
 	p.apply("p", b)
 	w.apply(b)
 	p.closeAndReopen()
-	p.inboxes("after one was taken and the store was reopened", w)
+	p.inboxes("after a row was dropped and the store was reopened", w)
 }
 
 func checkLastN(p *probe) {
 	p.apply("p", &store.Batch{Inbound: []store.Inbound{{N: 7, Obj: "o", ID: "7"}, {N: 5, Obj: "o", ID: "5"}}})
 	p.same("", "load the highest N after 7 and 5", uint64(7), p.load("p").LastN)
 	p.apply("p", &store.Batch{DropInbound: []uint64{5, 7}})
-	p.same("", "load the highest N after its row was taken", uint64(7), p.load("p").LastN)
+	p.same("", "load the highest N after its row was dropped", uint64(7), p.load("p").LastN)
 	p.apply("p", &store.Batch{Inbound: []store.Inbound{{N: 8, Obj: "o", ID: "8"}}, DropInbound: []uint64{8}})
-	p.same("", "load the highest N after a row that was put and taken in one batch", uint64(8), p.load("p").LastN)
+	p.same("", "load the highest N after a row was put and dropped in one batch", uint64(8), p.load("p").LastN)
 	if p.reopen != nil {
 		p.closeAndReopen()
 		p.same("", "load the highest N after reopening", uint64(8), p.load("p").LastN)

@@ -42,12 +42,12 @@ func checkLedgerKeepsTheFirst(p *probe) {
 	first := store.Entry{Key: k, Obj: "first", Kind: "send", Digest: [16]byte{1}, At: base}
 	later := store.Entry{Key: k, Obj: "later", Kind: "req", Digest: [16]byte{2}, At: base.Add(time.Hour)}
 	p.apply("p", &store.Batch{Entries: []store.Entry{first, later}})
-	for _, doing := range []string{"put an entry twice in one batch", "put an entry that is there in another batch"} {
+	for _, doing := range []string{"put an entry twice in one batch", "put an existing entry again in a later batch"} {
 		got, ok := p.committed("p", k)
 		if !ok {
 			p.found("SUBSTRATE-DEDUPE-002", doing, "found", "not found")
 		}
-		p.same("", doing+": the first stays, with its time", first, got)
+		p.same("", doing+": the first entry and its time are kept", first, got)
 		p.apply("p", &store.Batch{Entries: []store.Entry{later}})
 	}
 }
@@ -63,16 +63,16 @@ func checkExpire(p *probe) {
 		before[id] = at.Before(edge)
 	}
 	p.apply("p", &b)
-	p.same("", "expire what is older than a time: how many", 2, p.expire("p", edge, 100))
+	p.same("", "expire entries older than a cutoff: number removed", 2, p.expire("p", edge, 100))
 	for id, gone := range before {
 		_, ok := p.committed("p", store.Key{Class: store.Op, ID: id})
-		p.same("", fmt.Sprintf("look up %q after what is older than a time was expired: found", id), !gone, ok)
+		p.same("", fmt.Sprintf("look up %q after expiring entries older than a cutoff: found", id), !gone, ok)
 	}
-	p.same("", "expire again: how many", 0, p.expire("p", edge, 100))
+	p.same("", "expire again: number removed", 0, p.expire("p", edge, 100))
 	p.apply("p", &store.Batch{Entries: []store.Entry{{Key: store.Key{Class: store.Op, ID: "old"}, At: edge}}})
 	got, ok := p.committed("p", store.Key{Class: store.Op, ID: "old"})
 	if !ok || !got.At.Equal(edge) {
-		p.found("", "commit an id anew that was expired", fmt.Sprintf("found, of %v", edge), fmt.Sprintf("%t, of %v", ok, got.At))
+		p.found("", "commit an expired id again", fmt.Sprintf("found, of %v", edge), fmt.Sprintf("%t, of %v", ok, got.At))
 	}
 }
 
@@ -104,7 +104,7 @@ func checkExpireLimit(p *probe) {
 		if n == 0 || n != entries-old+objects-ended || entries-old > limit || objects-ended > limit || young != many {
 			p.found("", fmt.Sprintf("expire with a limit of %d while %d entries and %d objects are old", limit, entries, objects),
 				"some of them removed and counted, at most the limit of each, and no young ones",
-				fmt.Sprintf("said %d; %d entries, %d objects and %d of %d young entries left", n, old, ended, young, many))
+				fmt.Sprintf("returned %d; %d entries, %d objects and %d of %d young entries left", n, old, ended, young, many))
 			return
 		}
 		entries, objects = old, ended
@@ -121,7 +121,7 @@ func checkExpireObjects(p *probe) {
 	}}
 	p.apply("p", b)
 	w.apply(b)
-	p.same("", "expire records of objects that ended before a time: how many", w.expire(base.Add(time.Hour), 10), p.expire("p", base.Add(time.Hour), 10))
+	p.same("", "expire records of objects that ended before a cutoff: number removed", w.expire(base.Add(time.Hour), 10), p.expire("p", base.Add(time.Hour), 10))
 	p.same("", "load after records of dead objects expired", w.state(), p.load("p"))
 }
 
@@ -134,6 +134,6 @@ func checkObjects(p *probe) {
 	} {
 		p.apply("p", b)
 		w.apply(b)
-		p.same("", "put the record of an object in the place of an earlier one", w.state(), p.load("p"))
+		p.same("", "overwrite the record of an object", w.state(), p.load("p"))
 	}
 }

@@ -50,7 +50,7 @@ func checkFields(p *probe) {
 	b := full("o")
 	p.apply("p", b)
 	w.apply(b)
-	p.same("", "load after a batch of everything", w.state(), p.load("p"))
+	p.same("", "load after a batch with every kind of change", w.state(), p.load("p"))
 	p.entries(w)
 }
 
@@ -72,7 +72,7 @@ func checkFieldsAfterReopen(p *probe) {
 	p.apply("p", b)
 	w.apply(b)
 	p.closeAndReopen()
-	p.same("", "load after a batch of everything and reopening", w.state(), p.load("p"))
+	p.same("", "load after a batch with every kind of change and reopening", w.state(), p.load("p"))
 	p.entries(w)
 }
 
@@ -101,7 +101,7 @@ func checkExtremes(p *probe) {
 	}
 	p.apply("p", b)
 	w.apply(b)
-	p.same("", "load the greatest and the least of each field", w.state(), p.load("p"))
+	p.same("", "load the maximum and the minimum value of each field", w.state(), p.load("p"))
 	p.entries(w)
 }
 
@@ -127,7 +127,7 @@ func checkRowPut(p *probe) {
 	} {
 		p.apply("p", b)
 		w.apply(b)
-		p.same("", "put a row in the place of another, then drop it beside some that are not there", w.state(), p.load("p"))
+		p.same("", "overwrite a row, then drop it along with rows that do not exist", w.state(), p.load("p"))
 	}
 }
 
@@ -175,7 +175,7 @@ func checkSent(p *probe) {
 	} {
 		p.apply("p", b)
 		w.apply(b)
-		p.same("", "say when rows were sent: on one that is there, one that is not, and one of the same batch", w.state(), p.load("p"))
+		p.same("", "set the first-sent time of an existing row, a missing row and a row of the same batch", w.state(), p.load("p"))
 	}
 }
 
@@ -190,7 +190,7 @@ func checkPartsInOrder(p *probe) {
 	b.Rows = append(b.Rows, store.Row{Obj: "o", Seq: 2, ID: "second"})
 	p.apply("p", b)
 	w.apply(b)
-	p.same("", "load after one batch that puts, sends and drops the same", w.state(), p.load("p"))
+	p.same("", "load after one batch that puts, marks as sent and drops the same row", w.state(), p.load("p"))
 }
 
 func checkCopiesOfBatch(p *probe) {
@@ -210,8 +210,8 @@ func checkCopiesOfBatch(p *probe) {
 	b.Objects[0].Participants[0] = "changed"
 	b.Reset()
 	b.Rows = append(b.Rows, store.Row{Obj: "o", Seq: 50})
-	p.same("", "load after the caller has used its batch for something else", w.state(), p.load("p"))
-	p.same("", "read the inbox after the caller has used its batch for something else", waiting, p.inbox("p", "o", 0))
+	p.same("", "load after the caller has modified and reused its batch", w.state(), p.load("p"))
+	p.same("", "read the inbox after the caller has modified and reused its batch", waiting, p.inbox("p", "o", 0))
 }
 
 func overwrite(b []byte) {
@@ -241,12 +241,12 @@ func checkCopiesOfState(p *probe) {
 		}
 	}
 	slices.Reverse(first.Rows)
-	p.same("", "load after the caller has written to an earlier state", w.state(), p.load("p"))
+	p.same("", "load after the caller has modified a state returned earlier", w.state(), p.load("p"))
 	for _, r := range p.inbox("p", "o", 0) {
 		overwrite(r.Body)
 		overwrite(r.Cap)
 	}
-	p.same("", "read the inbox after the caller has written to an earlier result", w.inbox("o", 0), p.inbox("p", "o", 0))
+	p.same("", "read the inbox after the caller has modified rows returned earlier", w.inbox("o", 0), p.inbox("p", "o", 0))
 }
 
 func checkLarge(p *probe) {

@@ -17,7 +17,7 @@ func checkEmpty(p *probe) {
 	n, err := p.s.Depth("p", "o")
 	p.must("count an inbox that nothing was written to", err)
 	p.same("", "count an inbox that nothing was written to", 0, n)
-	p.same("", "expire what is not there", 0, p.expire("p", base.Add(store.Horizon), 10))
+	p.same("", "expire when nothing is stored", 0, p.expire("p", base.Add(store.Horizon), 10))
 	p.apply("p", &store.Batch{})
 	p.same("", "load after an empty batch", &store.State{Epoch: s.Epoch}, p.load("p"))
 }
@@ -39,7 +39,7 @@ func checkEpochAfterReopen(p *probe) {
 	p.closeAndReopen()
 	p.same("", "load a peer that nothing was written for after reopening", a, p.load("a").Epoch)
 	if b := p.load("b").Epoch; b == a {
-		p.found("", "load a new peer after reopening", "an epoch of its own", fmt.Sprintf("%x as the other one", b))
+		p.found("", "load a new peer after reopening", "an epoch of its own", fmt.Sprintf("%x, the same as the other peer's", b))
 	}
 }
 

@@ -62,7 +62,7 @@ func step(t *rapid.T, p *probe, peer string, w *model) {
 		before := base.Add(time.Duration(rapid.IntRange(0, 9).Draw(t, "before")) * time.Millisecond)
 		n, err := p.s.Expire(peer, before, 1000)
 		need(t, "expire", err)
-		alike(t, "SUBSTRATE-DEDUPE-003", "expire: how many", w.expire(before, 1000), n)
+		alike(t, "SUBSTRATE-DEDUPE-003", "expire: number removed", w.expire(before, 1000), n)
 	case 1:
 		takeFrom(t, p.s, peer, drawObj(t), rapid.IntRange(-1, 3).Draw(t, "limit"), w)
 	case 2:

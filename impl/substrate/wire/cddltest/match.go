@@ -21,7 +21,7 @@ func (g *Grammar) Match(rule string, b []byte) error {
 	}
 	n, known := g.rules[rule]
 	if !known {
-		return fmt.Errorf("cddl: there is no %s", rule)
+		return fmt.Errorf("cddl: rule %s is not defined", rule)
 	}
 	if !n.match(g, v) {
 		return fmt.Errorf("cddl: not a %s: %v", rule, v)

@@ -27,7 +27,7 @@ func Parse(source string) (*Grammar, error) {
 			return nil, fmt.Errorf("cddl: rule expected at %q", name)
 		}
 		if _, twice := g.rules[name]; twice {
-			return nil, fmt.Errorf("cddl: %s is there twice", name)
+			return nil, fmt.Errorf("cddl: rule %s is defined twice", name)
 		}
 		n, err := p.choice()
 		if err != nil {
@@ -37,7 +37,7 @@ func Parse(source string) (*Grammar, error) {
 	}
 	for _, name := range p.used {
 		if _, known := g.rules[name]; !known && !isPrelude(name) {
-			return nil, fmt.Errorf("cddl: there is no %s", name)
+			return nil, fmt.Errorf("cddl: rule %s is not defined", name)
 		}
 	}
 	return g, nil
@@ -164,7 +164,7 @@ func (p *parser) primary() (node, error) {
 		return mapNode(entries), err
 	case t == "[":
 		if !p.take("*") {
-			return nil, fmt.Errorf("only arrays of one repeated type are known, not one at %q", p.peek(0))
+			return nil, fmt.Errorf("only arrays of one repeated type are supported, at %q", p.peek(0))
 		}
 		of, err := p.choice()
 		if err == nil && !p.take("]") {
