@@ -239,7 +239,7 @@ const mostAtOnce = 1000
 // pass advances virtual time, firing each timer at its due time.
 func pass(q driver.AdvanceRequest, n *Node) error {
 	if q.MS < 0 {
-		return fmt.Errorf("time does not pass by %d ms", q.MS)
+		return fmt.Errorf("cannot advance the clock by %d ms", q.MS)
 	}
 	end := n.Now.Add(time.Duration(q.MS) * time.Millisecond)
 	for restless := 0; ; restless++ {
@@ -260,7 +260,7 @@ func pass(q driver.AdvanceRequest, n *Node) error {
 			n.Now, restless = due, 0
 		}
 		if restless > mostAtOnce {
-			return fmt.Errorf("more than %d times something is due at %d ms", mostAtOnce, n.Millis())
+			return fmt.Errorf("timers fired more than %d times at %d ms", mostAtOnce, n.Millis())
 		}
 		n.Engine.Tick(n.Now)
 		n.Commit()

@@ -32,7 +32,7 @@ var Invariants = []string{"SUBSTRATE-WIRE-001", "SUBSTRATE-WIRE-002", "SUBSTRATE
 func (n *Node) noted(did []*Effect) Effects {
 	for _, d := range did {
 		if d == nil || !slices.Contains(didKinds(), d.Kind) {
-			n.T.Inconclusive("the adapter tells of a deed that is none: %+v", d)
+			n.T.Inconclusive("the adapter reports an unknown effect: %+v", d)
 		}
 		if d.Kind == DidTransmit {
 			d.Frame = wire.Decode(d.Octets)
@@ -183,7 +183,7 @@ func (n *Node) refusedBy(thrown *adapter.TargetError) *RefusedCall {
 	if raw, given := thrown.Members["did"]; given {
 		var did []*Effect
 		if err := json.Unmarshal(raw, &did); err != nil {
-			n.T.Inconclusive("what the node did besides: %v", err)
+			n.T.Inconclusive("cannot decode the effects that the adapter reports: %v", err)
 		}
 		r.Did = n.noted(did)
 	}
@@ -339,7 +339,7 @@ func (t *T) Storage(q StorageRequest) (r StorageReply) {
 // String says why a call was refused, or that it was not.
 func (r *RefusedCall) String() string {
 	if r == nil {
-		return "it is not refused"
+		return "the call is not refused"
 	}
 	return r.Name + " " + r.Code
 }
@@ -377,7 +377,7 @@ func (n *Node) Unwritten(law string, q RefuseRequest, verb, obj string, o CallRe
 	n.RefuseCommits(q)
 	_, refused := n.TryCall(verb, obj, o)
 	n.RefuseCommits(RefuseRequest{Node: n.Name})
-	if !n.T.Check(refused != nil && refused.Name == ErrStoreRefused, law, "the call fails with what the store says", ErrStoreRefused, fmt.Sprintf("%+v", refused)) {
+	if !n.T.Check(refused != nil && refused.Name == ErrStoreRefused, law, "the call fails with the store's error", ErrStoreRefused, fmt.Sprintf("%+v", refused)) {
 		n.T.Stop()
 	}
 	n.Quietly(law, "nothing is on the wire", refused.Did)

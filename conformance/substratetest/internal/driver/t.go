@@ -54,7 +54,7 @@ type Setup struct {
 func (t *T) New(o Setup) *Node {
 	n, thrown := t.TryNew(o)
 	if thrown != nil {
-		t.Blocked("prerequisite", "a node cannot be made: %s: %s", thrown.Name, thrown.Message)
+		t.Blocked("prerequisite", "cannot create a node: %s: %s", thrown.Name, thrown.Message)
 	}
 	return n
 }

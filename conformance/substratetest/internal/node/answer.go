@@ -47,15 +47,15 @@ func freesItsOwn(t *driver.T) {
 	q := n.Sent("", "a req is sent", first.Did, "req")
 	n.Ack(q)
 	second := n.Sent("", "a second req is sent", n.Req(o.Addr, "second").Did, "req")
-	n.Silent("", "what is behind it waits", n.Send(o.Addr, "behind").Did)
+	n.Silent("", "a send queued after an unacked req is not transmitted yet", n.Send(o.Addr, "behind").Did)
 	answer := o.Answer("res", q, "!")
 	got := n.Gets(answer)
 	n.Acked("SUBSTRATE-ANSWER-004", "an answer is acked", got, answer)
 	t.Check(first.Settled(got) != nil, "SUBSTRATE-ANSWER-004", "an answer settles its own call", "settle res", got.String())
-	t.Equal("SUBSTRATE-ANSWER-004", "it does not free the row of another op", 0, len(got.Frames("send")))
+	t.Equal("SUBSTRATE-ANSWER-004", "an answer does not free the outbox row of another op", 0, len(got.Frames("send")))
 	answer = o.Answer("res", second, "!")
 	next := n.Sent("SUBSTRATE-ANSWER-004", "an answer frees the row of its own op", n.Gets(answer), "send")
-	t.Check(!next.Has("prev"), "SUBSTRATE-ANSWER-004", "and makes it a predecessor", "no prev", next.String())
+	t.Check(!next.Has("prev"), "SUBSTRATE-ANSWER-004", "an op freed by an answer counts as the predecessor, so the next op has no prev", "no prev", next.String())
 }
 
 // participants checks the stored records of two objects, one opened by each side.
@@ -71,7 +71,7 @@ func participants(t *driver.T) {
 				got = fmt.Sprint(k.ObjKind, k.State, k.Participants)
 			}
 		}
-		t.Equal("SUBSTRATE-OBJ-002", "after the accept there is a record, and the two peers take part", fmt.Sprint(o.Kind, "live", want), got)
+		t.Equal("SUBSTRATE-OBJ-002", "after the accept the object has a record with both peers as participants", fmt.Sprint(o.Kind, "live", want), got)
 	}
 }
 
@@ -86,7 +86,7 @@ func durableInbox(t *driver.T) {
 		f := o.Make(kind, body)
 		got := n.Gets(f)
 		n.Acked(law, "a "+kind+" is committed and acked", got, f)
-		t.Equal(law, "it is not handed over", 0, len(got.Of(driver.DidDeliver)))
+		t.Equal(law, "an op on a queue accepted with acceptQueue is not delivered to the handler", 0, len(got.Of(driver.DidDeliver)))
 	}
 	for i := range 3 {
 		takes("send", fmt.Sprint(i))

@@ -50,8 +50,8 @@ func authzChainCases() []conformance.Case {
 			for at := range 4 {
 				n := t.Connected(driver.Setup{Gate: chainOf(map[int]driver.GateMember{at: {Then: "deny", Code: fmt.Sprint("denial_", at)}, 3: {Then: "deny", Code: "denial_3"}})})
 				got := n.Gets(n.Object("session").At(verb, 1, ""))
-				t.Equal(law, "members before it have run, in order, and later ones are not called", upTo(at), got.Asked())
-				t.Now(law, "the first denial is told", got, fmt.Sprint("transmit err code=denial_", at))
+				t.Equal(law, "the interceptors before the denying one run in order, and later ones are not called", upTo(at), got.Asked())
+				t.Now(law, "the err carries the code of the first denial", got, fmt.Sprint("transmit err code=denial_", at))
 			}
 		}))
 	}
@@ -62,7 +62,7 @@ func authzChainCases() []conformance.Case {
 				n := t.Connected(driver.Setup{Gate: chainOf(map[int]driver.GateMember{at: {Then: then, Verb: "req"}})})
 				o := n.Theirs("session")
 				got := n.Gets(o.At("req", o.Seq+1, "?"))
-				t.Now("SUBSTRATE-AUTHZ-011", "it is a denial with code unauthorized", got, "transmit err code=unauthorized")
+				t.Now("SUBSTRATE-AUTHZ-011", "a failing interceptor counts as a denial with code unauthorized", got, "transmit err code=unauthorized")
 				t.Equal("SUBSTRATE-AUTHZ-011", "later members are not called", upTo(at), got.Asked())
 				f := o.Make("send", "a")
 				n.Acked("SUBSTRATE-AUTHZ-011", "the connection and other ops continue", n.Gets(f), f)
@@ -85,12 +85,12 @@ func authzChainCases() []conformance.Case {
 				o := n.Theirs("session")
 				f := o.Make("send", "a")
 				n.Acked("", "it is taken", n.Gets(f), f)
-				t.Equal(law, "the copy is offered too", []int{0}, n.Gets(f).Asked())
+				t.Equal(law, "a redelivered op is passed to the interceptors again", []int{0}, n.Gets(f).Asked())
 				n.Gate(driver.GateMember{Verb: "send", Then: "deny", Code: "revoked"})
 				n.Reconnect()
 				t.Now("SUBSTRATE-AUTHZ-012", "the redelivery is denied and not acked again", n.Gets(f), "transmit err code=revoked")
 				n.Gate(driver.GateMember{Then: "allow"})
-				t.Equal("SUBSTRATE-AUTHZ-012", "it was delivered once", 1, delivered(n.All, f))
+				t.Equal("SUBSTRATE-AUTHZ-012", "the op is delivered exactly once although a copy was denied", 1, delivered(n.All, f))
 			}),
 		driver.Case("authz/gate-before-store", "the gate is asked before the store is read", suitedef.Laws("SUBSTRATE-AUTHZ-012", "SUBSTRATE-AUTHZ-002"), suitedef.Needs(driver.GateRules, driver.Refusing), func(t *driver.T) {
 			n := t.Connected(driver.Setup{Gate: []driver.GateMember{{Then: "allow"}}})
@@ -100,9 +100,9 @@ func authzChainCases() []conformance.Case {
 			n.Gate(driver.GateMember{Then: "deny", Code: "revoked"})
 			before := n.Refuse(0, 0)
 			n.RefuseCommits(driver.RefuseRequest{Node: n.Name, Times: -1, Reads: true})
-			t.Now("SUBSTRATE-AUTHZ-002", "a store that fails does not show", n.Gets(f), "transmit err code=revoked")
+			t.Now("SUBSTRATE-AUTHZ-002", "a denied op gets the denial's code even while the store fails", n.Gets(f), "transmit err code=revoked")
 			after := n.Refuse(0, 0)
-			t.Equal("SUBSTRATE-AUTHZ-012", "a denial beats dedupe: the ledger is not asked", before, after)
+			t.Equal("SUBSTRATE-AUTHZ-012", "a denied duplicate gets the denial: the ledger is not consulted", before, after)
 		}),
 	)
 }
@@ -208,7 +208,7 @@ func authzOtherCases() []conformance.Case {
 				return out
 			}
 			free := run(driver.Setup{})
-			t.Equal("SUBSTRATE-AUTHZ-001", "it allows what a chain that allows everything does", run(driver.Setup{Gate: []driver.GateMember{{Then: "allow"}}}), free)
+			t.Equal("SUBSTRATE-AUTHZ-001", "allowing all ops has the same effects as an interceptor that always allows", run(driver.Setup{Gate: []driver.GateMember{{Then: "allow"}}}), free)
 			for _, line := range free {
 				t.Check(!strings.Contains(line, "unauthorized"), "SUBSTRATE-AUTHZ-001", "every op of any authenticated peer is allowed", "no denial", line)
 			}
@@ -224,15 +224,15 @@ func authzOtherCases() []conformance.Case {
 				got := n.Gets(f)
 				t.Equal(law, "an establish is offered to the chain", upTo(2), got.Asked())
 				fail := n.Sent(law, "it is refused with establish_fail", got, "establish_fail")
-				t.Check(fail.Code() == "unauthorized" && !fail.Has("label") && fail.ID() == f.ID(), law, "before a label is allocated", "establish_fail unauthorized without a label", fail.String())
+				t.Check(fail.Code() == "unauthorized" && !fail.Has("label") && fail.ID() == f.ID(), law, "a denied establish fails with unauthorized and gets no label", "establish_fail unauthorized without a label", fail.String())
 				for _, d := range got.Of(driver.DidAsk) {
-					t.Equal(law, "the token is shown to each", "token", string(d.Cap))
+					t.Equal(law, "each interceptor sees the cap of the establish", "token", string(d.Cap))
 				}
 			}
 			n.Gate(chainOf(nil)...)
 			got := n.Gets(establish())
-			t.Equal(law, "one that is allowed is offered to all", upTo(3), got.Asked())
-			t.Check(!slices.ContainsFunc(got.Frames(), func(f *wire.Frame) bool { return f.Code() == "unauthorized" }), law, "it is not refused by the gate", "anything else", got.String())
+			t.Equal(law, "an allowed establish is passed to every interceptor", upTo(3), got.Asked())
+			t.Check(!slices.ContainsFunc(got.Frames(), func(f *wire.Frame) bool { return f.Code() == "unauthorized" }), law, "an allowed establish is not refused as unauthorized", "anything else", got.String())
 		}),
 		driver.Case("authz/cap", "the token of an open reaches the chain and the application octet by octet", suitedef.Laws("SUBSTRATE-AUTHZ-010"), suitedef.Needs(driver.GateRules), func(t *driver.T) {
 			const law = "SUBSTRATE-AUTHZ-010"
@@ -250,7 +250,7 @@ func authzOtherCases() []conformance.Case {
 			}
 			none := n.Gets(n.Object("session").Make("open", ""))
 			for _, d := range append(none.Of(driver.DidAsk), none.Of(driver.DidDeliver)...) {
-				t.Check(d.Cap == nil, law, "no token is none", "none", wire.ShortHex(d.Cap))
+				t.Check(d.Cap == nil, law, "an open without a cap reaches the interceptors and the application without one", "none", wire.ShortHex(d.Cap))
 			}
 		}),
 		driver.Case("authz/cap-is-not-told", "a token is in no measurement, log line, event or span", suitedef.Laws("SUBSTRATE-AUTHZ-010"), suitedef.Needs(driver.GateRules, driver.Signals, driver.Refusing), func(t *driver.T) {
@@ -268,8 +268,8 @@ func authzOtherCases() []conformance.Case {
 			n.Refuse(0, 0)
 			n.Call("open", "ours", driver.CallRequest{ObjKind: "session", Cap: []byte(token)})
 			seen := fmt.Sprintf("%+v", n.Signals())
-			t.Check(len(seen) > 200, "", "something is observed", "measurements", seen)
-			t.Check(!strings.Contains(seen, token), "SUBSTRATE-AUTHZ-010", "the substrate never stores it in metrics or logs it", "no token", seen)
+			t.Check(len(seen) > 200, "", "the observers record some output", "measurements", seen)
+			t.Check(!strings.Contains(seen, token), "SUBSTRATE-AUTHZ-010", "the cap never appears in metrics, logs, events or spans", "no token", seen)
 		}),
 	}
 }

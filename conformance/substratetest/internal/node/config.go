@@ -40,7 +40,7 @@ func configFieldCases() []conformance.Case {
 			driver.Case("config/auth-"+entry, "a "+entry+" cannot be made without a choice of auth", suitedef.Laws("SUBSTRATE-AUTH-001"), suitedef.Needs(driver.Construct), func(t *driver.T) {
 				for auth, wants := range map[string]bool{"": false, "null": false, "nothing": false, "none": true, "keys": true} {
 					field := t.Config(driver.ConfigRequest{Entry: entry, Local: "node", Remote: remote, Auth: auth, Authorize: "all"})
-					t.Check((field == "") == wants, "SUBSTRATE-AUTH-001", "there is no default and no third option: "+auth, fmt.Sprint("it can be made: ", wants), "speaks against it: "+field)
+					t.Check((field == "") == wants, "SUBSTRATE-AUTH-001", "there is no default and no third option: "+auth, fmt.Sprint("the configuration is valid: ", wants), "invalid field: "+field)
 					t.Check(wants || strings.EqualFold(field, "auth"), "SUBSTRATE-AUTH-001", "the error names what is missing", "auth", field)
 				}
 			}),
@@ -48,7 +48,7 @@ func configFieldCases() []conformance.Case {
 				for authorize, wants := range map[string]bool{"": false, "null": false, "all": true} {
 					for _, auth := range []string{"none", "keys"} {
 						field := t.Config(driver.ConfigRequest{Entry: entry, Local: "node", Remote: remote, Auth: auth, Authorize: authorize})
-						t.Check((field == "") == wants, "SUBSTRATE-AUTHZ-001", "authorize is required with no default: "+authorize, fmt.Sprint("it can be made: ", wants), "speaks against it: "+field)
+						t.Check((field == "") == wants, "SUBSTRATE-AUTHZ-001", "authorize is required with no default: "+authorize, fmt.Sprint("the configuration is valid: ", wants), "invalid field: "+field)
 						t.Check(wants || strings.EqualFold(field, "authorize"), "SUBSTRATE-AUTHZ-001", "the error names what is missing", "authorize", field)
 					}
 				}
@@ -93,8 +93,8 @@ func configAuthCases() []conformance.Case {
 				if !x.ready {
 					ready, codes = 0, slices.Repeat([]int{4002}, attempts)
 				}
-				t.Equal(x.law, "the name that is offered and the provider that runs are of one value", ready, r.Ready)
-				t.Equal(x.law, "the sides that do not fit part with 4002", codes, r.Codes)
+				t.Equal(x.law, "the connection becomes ready only if both sides use the same auth method", ready, r.Ready)
+				t.Equal(x.law, "peers with different auth methods close with 4002", codes, r.Codes)
 				for who, lines := range map[string][]driver.LogLine{x.listens + " that listens": r.Listen, x.dials + " that dials": r.Dial} {
 					want := 0
 					if strings.HasPrefix(who, "none") {
@@ -129,7 +129,7 @@ func configBackoffCases() []conformance.Case {
 		driver.Case("config/backoff-has-no-end", "there is no attempt limit", backoff, suitedef.Needs(driver.Waits), func(t *driver.T) {
 			got := askBackoff(t, failing(&full, 300)...)
 			t.Equal(law, "the three hundredth attempt waits like the tenth", 30_000.0, got[299])
-			t.Equal(law, "and so does each between", []float64{30_000, 30_000}, []float64{slices.Min(got[7:]), slices.Max(got[7:])})
+			t.Equal(law, "the backoff stays at its 30 s cap for every attempt after reaching it", []float64{30_000, 30_000}, []float64{slices.Min(got[7:]), slices.Max(got[7:])})
 		}),
 		driver.Case("config/backoff-begins-anew", "n begins anew after 10 s of ready, and not before", backoff, suitedef.Needs(driver.Waits), func(t *driver.T) {
 			for _, x := range []struct {

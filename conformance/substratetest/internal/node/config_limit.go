@@ -47,11 +47,11 @@ func outboxCapCases() []conformance.Case {
 			}
 			next := n.Sent("", "the next is sent", n.Ack(heads[0]), "send")
 			n.Send(o.Addr, "last")
-			refusedWith(n, law, "after one is freed one passes", "queue_full", "send", o.Addr, driver.CallRequest{})
+			refusedWith(n, law, "freeing one outbox row makes room for exactly one more call", "queue_full", "send", o.Addr, driver.CallRequest{})
 			for range 1023 {
 				next = n.Sent(law, "stored rows are never dropped", n.Ack(next), "send")
 			}
-			t.Equal(law, "the refused one passes, in order", "last", string(next.Body))
+			t.Equal(law, "the call made after a row was freed is sent last, in order", "last", string(next.Body))
 		}),
 		driver.Case("config/outbox-exempts", "answers and close are exempt from the depth cap", suitedef.Laws(law), suitedef.Needs(driver.Lowered), func(t *driver.T) {
 			n := t.Connected(driver.Setup{Limits: map[string]int{"outbox": 2}})
@@ -96,9 +96,9 @@ func inboxCapCases() []conformance.Case {
 				t.Now(law, "a further fresh op gets a retryable err, each time it comes", n.Gets(f), "transmit err code=queue_full")
 			}
 			t.Equal(law, "there is no commit", kept, n.Kept())
-			t.Now(law, "there is no move of the frontier", n.Gets(o.At("send", f.Seq(), "another in its place")), "transmit err code=queue_full")
+			t.Now(law, "an op bounced with queue_full does not advance nextExpected", n.Gets(o.At("send", f.Seq(), "another in its place")), "transmit err code=queue_full")
 			n.Handled(first)
-			n.Acked(law, "after one is consumed the refused one passes", n.Gets(f), f)
+			n.Acked(law, "once the application consumes an op, the op bounced with queue_full is accepted", n.Gets(f), f)
 		}),
 		driver.Case("config/inbox-exempts", "close and answers are always admitted", suitedef.Laws(law), suitedef.Needs(driver.Lowered), func(t *driver.T) {
 			n := t.Connected(driver.Setup{Limits: map[string]int{"inbox": 2}})
@@ -133,7 +133,7 @@ func inboxCapCases() []conformance.Case {
 			f := o.Make("send", "last")
 			t.Now(law, "1 more than the cap", n.Gets(f), "transmit err code=queue_full")
 			n.Inbox(o.Addr, 1)
-			n.Acked(law, "after one is taken the refused one passes", n.Gets(f), f)
+			n.Acked(law, "once the host removes an inbox row, the op bounced with queue_full is accepted", n.Gets(f), f)
 		}),
 	}
 }
@@ -167,10 +167,10 @@ func objectCapCases() []conformance.Case {
 			a := n.Ours("queue")
 			b := n.Object("session")
 			n.Open(b.Addr, b.Kind)
-			refusedWith(n, law, "opening and live ones count, of whoever", "rate_limited", "open", n.Object("session").Addr, driver.CallRequest{ObjKind: "session"})
+			refusedWith(n, law, "opening and live objects count toward the limit, whichever side opened them", "rate_limited", "open", n.Object("session").Addr, driver.CallRequest{ObjKind: "session"})
 			n.Gets(a.Make("close", ""))
 			_, refused := n.TryCall("open", n.Object("session").Addr, driver.CallRequest{ObjKind: "session"})
-			t.Check(refused == nil, law, "closing one allows one", "an open", fmt.Sprint(refused))
+			t.Check(refused == nil, law, "closing an object makes room for one more open", "an open", fmt.Sprint(refused))
 		}),
 		driver.Case("config/objects-after-restart", "objects are counted on after a restart", suitedef.Laws(law), suitedef.Needs(driver.Lowered), func(t *driver.T) {
 			n := t.Connected(driver.Setup{Store: t.Lasting(), Limits: map[string]int{"objects": 2}})
@@ -215,7 +215,7 @@ func memoryCapCases() []conformance.Case {
 		}),
 		driver.Case("config/gap-of-an-object", "the bodies that are buffered for an object are bounded", suitedef.Laws(law), suitedef.Needs(driver.Lowered), func(t *driver.T) {
 			n := t.Connected(driver.Setup{Limits: map[string]int{"gapBytes": 1000}})
-			t.Equal(law, "what does not fit is not held", 4, filled(n, n.Theirs("session"), 8, 250))
+			t.Equal(law, "frames beyond the gap buffer's byte limit for an object are dropped", 4, filled(n, n.Theirs("session"), 8, 250))
 		}),
 		driver.Case("config/gap-of-a-peer", "the bodies that are buffered for all objects of a peer are bounded", suitedef.Laws(law), suitedef.Needs(driver.Lowered), func(t *driver.T) {
 			n := t.Connected(driver.Setup{Limits: map[string]int{"peerGapBytes": 1000}})
@@ -224,9 +224,9 @@ func memoryCapCases() []conformance.Case {
 			for range 3 {
 				n.Gets(a.Make("send", body(250)))
 			}
-			t.Equal(law, "one object takes from what another may have", 1, filled(n, b, 5, 250))
-			t.Equal(law, "what was held is there", 4, len(n.Gets(lost).Frames("ack")))
-			t.Equal(law, "and what is let go leaves room", 4, filled(n, b, 5, 250))
+			t.Equal(law, "all objects of a peer share one byte limit for buffered frames", 1, filled(n, b, 5, 250))
+			t.Equal(law, "the buffered frames are acked when the gap fills", 4, len(n.Gets(lost).Frames("ack")))
+			t.Equal(law, "frames released from the gap buffer no longer count toward its limit", 4, filled(n, b, 5, 250))
 		}),
 		driver.Case("config/gap-and-reconnect", "what was buffered on a connection leaves its room with it", suitedef.Laws(law), suitedef.Needs(driver.Lowered), func(t *driver.T) {
 			n := t.Connected(driver.Setup{Limits: map[string]int{"peerGapBytes": 1000}})
@@ -235,7 +235,7 @@ func memoryCapCases() []conformance.Case {
 				n.Gets(o.At("send", o.Seq+2+uint64(i), body(250)))
 			}
 			n.Reconnect()
-			t.Equal(law, "nothing is left of what the old one held", 4, filled(n, o, 6, 250))
+			t.Equal(law, "frames buffered on an earlier connection no longer count toward the limit", 4, filled(n, o, 6, 250))
 		}),
 		driver.Case("config/tombstones", "the oldest tombstone makes room for a new one", suitedef.Laws(law), suitedef.Needs(driver.Lowered), func(t *driver.T) {
 			n := t.Connected(driver.Setup{Limits: map[string]int{"tombstones": 3}})
@@ -246,9 +246,9 @@ func memoryCapCases() []conformance.Case {
 				n.Sent("", "an op of no object is bounced", n.Gets(f), "err")
 			}
 			for _, f := range all[1:] {
-				n.Silent(law, "three are remembered", n.Gets(f))
+				n.Silent(law, "the three newest tombstones are kept, so their ops get no second err", n.Gets(f))
 			}
-			n.Sent(law, "the fourth is not held any more", n.Gets(all[0]), "err")
+			n.Sent(law, "the oldest tombstone was evicted, so its op is bounced again", n.Gets(all[0]), "err")
 		}),
 	}
 }

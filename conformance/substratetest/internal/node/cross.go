@@ -29,11 +29,11 @@ func nodeCrossCases() []conformance.Case {
 			f := o.Make("close", "")
 			got := n.Gets(f)
 			n.Acked("SUBSTRATE-FINALITY-009", "the close of the peer is acked", got, f)
-			t.Equal("SUBSTRATE-FINALITY-009", "nothing else comes of it", 1, len(got.Outward()))
+			t.Equal("SUBSTRATE-FINALITY-009", "a close that crosses a local close has no effect besides its ack", 1, len(got.Outward()))
 			got = n.Ack(own)
-			t.Equal("SUBSTRATE-FINALITY-009", "and its ack settles the own one", 1, len(got.Of(driver.DidSettle)))
+			t.Equal("SUBSTRATE-FINALITY-009", "the peer's ack settles the local close", 1, len(got.Of(driver.DidSettle)))
 			if !t.Lacks(driver.Happenings) {
-				t.Equal("SUBSTRATE-FINALITY-009", "the object has come to its end once", 1, len(n.All.Events("bridge/closed")))
+				t.Equal("SUBSTRATE-FINALITY-009", "simultaneous closes end the object only once", 1, len(n.All.Events("bridge/closed")))
 			}
 		}),
 		driver.Case("cross/close-of-what-the-peer-opened", "an open of the peer is answered and not closed",
@@ -43,9 +43,9 @@ func nodeCrossCases() []conformance.Case {
 				d := n.Single("", "an open is delivered", n.Gets(o.Make("open", "")), driver.DidDeliver)
 				_, refused := n.TryCall("close", o.Addr, driver.CallRequest{})
 				if t.Check(refused != nil, "SUBSTRATE-OBJ-010", "close is refused", "not_live", "a call") {
-					t.Equal("SUBSTRATE-OBJ-010", "its code", "not_live", refused.Code)
+					t.Equal("SUBSTRATE-OBJ-010", "the error has the code that the law requires", "not_live", refused.Code)
 				}
-				n.Sent("SUBSTRATE-OBJ-010", "reject is there for that", n.Answer("reject", d, driver.AnswerRequest{Code: "app_error"}), "reject")
+				n.Sent("SUBSTRATE-OBJ-010", "an unanswered open of the peer can still be rejected", n.Answer("reject", d, driver.AnswerRequest{Code: "app_error"}), "reject")
 			}),
 		driver.Case("cross/answer-without-a-record", "an answer that somebody waits for settles a req of which there is no record",
 			suitedef.Laws("SUBSTRATE-ANSWER-007", "SUBSTRATE-OBJ-012"), nil,
@@ -59,7 +59,7 @@ func nodeCrossCases() []conformance.Case {
 				got := n.Gets(f)
 				n.Acked("SUBSTRATE-ANSWER-007", "the answer is acked", got, f)
 				s := c.Settled(got)
-				t.Check(s != nil && s.Verb == "res" && string(s.Body) == "!", "SUBSTRATE-ANSWER-007", "and settles the req",
+				t.Check(s != nil && s.Verb == "res" && string(s.Body) == "!", "SUBSTRATE-ANSWER-007", "the answer settles the req although the object has no record",
 					"settle res", driver.Effects{s}.First())
 			}),
 		driver.Case("cross/answer-of-an-earlier-incarnation", "answers to what an earlier incarnation delivered are refused",
@@ -98,12 +98,12 @@ func closeCrosses(t *driver.T) {
 	f := o.Make("close", "")
 	got := n.Gets(f)
 	n.Acked("SUBSTRATE-OBJ-010", "the close is committed and acked", got, f)
-	t.Check(c.Settled(got) == nil, "SUBSTRATE-OBJ-010", "the open waits on", "no settle", got.String())
+	t.Check(c.Settled(got) == nil, "SUBSTRATE-OBJ-010", "the peer's close does not settle the pending local open", "no settle", got.String())
 	accept := o.Answer("accept", open, "")
 	got = n.Gets(accept)
 	n.Acked("SUBSTRATE-OBJ-010", "the accept is acked", got, accept)
 	s := c.Settled(got)
-	t.Check(s != nil && s.Verb == "accept", "SUBSTRATE-OBJ-010", "and settles the open", "settle accept", got.String())
+	t.Check(s != nil && s.Verb == "accept", "SUBSTRATE-OBJ-010", "the accept settles the pending local open", "settle accept", got.String())
 	_, refused := n.TryCall("send", o.Addr, driver.CallRequest{})
 	t.Check(refused == nil, "SUBSTRATE-OBJ-010", "the object is live", "a call", refused.String())
 }
@@ -132,7 +132,7 @@ func losingOpenResumes(t *driver.T, how, answer string) {
 		accept := n.Sent("", "an accept is sent", n.Accept(d), "accept")
 		n.Gets(wire.BounceOf(accept, "no_such_object"))
 	}
-	t.Check(c.Settled(n.All) == nil, "SUBSTRATE-OBJ-011", "the own open still waits for its answer",
+	t.Check(c.Settled(n.All) == nil, "SUBSTRATE-OBJ-011", "the local open that lost is still waiting for its answer",
 		"no settle", driver.Effects{c.Settled(n.All)}.First())
 	for _, d := range n.All.Of(driver.DidDeliver) {
 		if d.Verb == "close" {
@@ -144,12 +144,12 @@ func losingOpenResumes(t *driver.T, how, answer string) {
 		f = f.With("code", "open_conflict")
 	}
 	got = n.Gets(f)
-	n.Acked("SUBSTRATE-ANSWER-007", "the answer of the own open is acked, not bounced", got, f)
+	n.Acked("SUBSTRATE-ANSWER-007", "the answer to the local open is acked, not bounced", got, f)
 	s := c.Settled(got)
-	t.Check(s != nil && s.Verb == answer, "SUBSTRATE-ANSWER-007", "it settles the open", "settle "+answer, got.String())
+	t.Check(s != nil && s.Verb == answer, "SUBSTRATE-ANSWER-007", "the answer settles the local open that had lost", "settle "+answer, got.String())
 	_, refused := n.TryCall("send", o.Addr, driver.CallRequest{})
 	if answer == "accept" {
-		t.Check(refused == nil, "SUBSTRATE-OBJ-011", "the own open was taken up: the object is live", "a call", refused.String())
+		t.Check(refused == nil, "SUBSTRATE-OBJ-011", "the local open was resumed and accepted, so the object is live", "a call", refused.String())
 	} else {
 		t.Check(refused != nil && refused.Code == "not_live", "SUBSTRATE-OBJ-011", "the object is rejected", "not_live", refused.String())
 	}
@@ -191,7 +191,7 @@ func forgottenIncarnation(t *driver.T) {
 	n := t.Connected(driver.Setup{})
 	o := n.Theirs("session")
 	slow := n.Single("", "a send is delivered", n.Gets(o.Make("send", "!")), driver.DidDeliver)
-	t.Equal("", "a req waits behind it", 0, len(n.Gets(o.Make("req", "?")).Of(driver.DidDeliver)))
+	t.Equal("", "a req is not delivered until the earlier send is handled", 0, len(n.Gets(o.Make("req", "?")).Of(driver.DidDeliver)))
 	n.Gets(o.Make("close", ""))
 	n.Advance(8 * driver.Day)
 	n.Gets(o.Make("open", ""))
@@ -272,7 +272,7 @@ func twoNodes(t *driver.T) {
 	settled("SUBSTRATE-VERB-002", send, "ack")
 	// The connection drops with an ack in transit.
 	send = p.a.Send(obj, "that")
-	p.hand(p.b, p.a.Sent("SUBSTRATE-VERB-002", "a send that nothing is in front of is sent", send.Did, "send"), react)
+	p.hand(p.b, p.a.Sent("SUBSTRATE-VERB-002", "a send is transmitted at once when the outbox is empty", send.Did, "send"), react)
 	p.a.Disconnect()
 	p.b.Disconnect()
 	offline := p.b.Send(obj, "later")

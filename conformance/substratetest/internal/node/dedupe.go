@@ -61,7 +61,7 @@ func nodeDedupeCases() []conformance.Case {
 					n.Advance(50_000)
 					got := n.Gets(f)
 					n.Acked("SUBSTRATE-ACK-006", "a duplicate is acked", got, f)
-					t.Equal("SUBSTRATE-DEDUPE-001", "and not delivered", 0, len(got.Of(driver.DidDeliver)))
+					t.Equal("SUBSTRATE-DEDUPE-001", "a duplicate op is not delivered again", 0, len(got.Of(driver.DidDeliver)))
 				}
 			}),
 		driver.Case("dedupe/tombstone-ages", "a tombstone lasts 7 days",
@@ -78,7 +78,7 @@ func nodeDedupeCases() []conformance.Case {
 				open.Addr = o.Addr
 				n.Handled(n.Single("", "an open is delivered", n.Gets(open.At("open", 2, "")), driver.DidDeliver))
 				got := n.Gets(f)
-				t.Check(len(got.Frames("err"))+len(got.Frames("ack")) == 1, "SUBSTRATE-TOMBSTONE-004", "it is answered once more",
+				t.Check(len(got.Frames("err"))+len(got.Frames("ack")) == 1, "SUBSTRATE-TOMBSTONE-004", "the resent op gets an err or an ack",
 					"an err or an ack", got.String())
 			}),
 	)
@@ -116,7 +116,7 @@ func fresh(n *driver.Node, o *driver.Object, f *wire.Frame, when string) bool {
 	f = again(o, f)
 	got := n.Gets(f)
 	ok := n.Acked("SUBSTRATE-DEDUPE-003", "it is acked: "+when, got, f)
-	return n.T.Equal("SUBSTRATE-DEDUPE-003", "what is forgotten is fresh, and delivered: "+when, 1, len(got.Of(driver.DidDeliver))) && ok
+	return n.T.Equal("SUBSTRATE-DEDUPE-003", "an op whose ledger entry has expired is delivered as a new op: "+when, 1, len(got.Of(driver.DidDeliver))) && ok
 }
 
 // comesAgain repeats an op after age ms. It must count as a duplicate up to the horizon, and as new after it.
@@ -174,9 +174,9 @@ func outlives(t *driver.T, after string) {
 	}
 	got := n.Gets(f)
 	n.Acked("SUBSTRATE-DEDUPE-002", "it is known again after "+after, got, f)
-	t.Equal("SUBSTRATE-DEDUPE-002", "and not delivered by that", 0, len(got.Of(driver.DidDeliver)))
+	t.Equal("SUBSTRATE-DEDUPE-002", "the resent op is not delivered a second time", 0, len(got.Of(driver.DidDeliver)))
 	if after == "restart" {
-		t.Equal("SUBSTRATE-DEDUPE-008", "what was not handled is handed over once more by the restart", 1, again)
+		t.Equal("SUBSTRATE-DEDUPE-008", "an unhandled op is delivered once more after the restart", 1, again)
 	}
 }
 
@@ -186,7 +186,7 @@ func tombstoneAges(t *driver.T) {
 	f := o.Make("send", "too early")
 	n.Sent("", "a send on no object is bounced", n.Gets(f), "err")
 	n.Advance(driver.Horizon - 60_000)
-	n.Silent("SUBSTRATE-TOMBSTONE-003", "on the same connection it is swallowed", n.Gets(f))
+	n.Silent("SUBSTRATE-TOMBSTONE-003", "a tombstoned op resent on the same connection gets no reply", n.Gets(f))
 	n.Advance(60_000 + 1)
-	n.Sent("SUBSTRATE-TOMBSTONE-004", "after 7 days it is judged anew", n.Gets(f), "err")
+	n.Sent("SUBSTRATE-TOMBSTONE-004", "after 7 days the tombstone has expired and the op is evaluated again", n.Gets(f), "err")
 }

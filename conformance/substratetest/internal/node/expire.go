@@ -47,7 +47,7 @@ func nodeExpireCases() []conformance.Case {
 			n.Silent("SUBSTRATE-OUTBOX-008", "a row that was never transmitted does not expire", n.Advance(8*driver.Day))
 			f := n.Sent("SUBSTRATE-OUTBOX-008", "it is sent", n.Connect(), "send")
 			n.Advance(5_000)
-			n.Sent("SUBSTRATE-OUTBOX-008", "and so is the next", n.Ack(f), "send")
+			n.Sent("SUBSTRATE-OUTBOX-008", "the next never-transmitted row is sent too", n.Ack(f), "send")
 		}),
 		driver.Case("expire/the-next-one-goes-on", "what was queued behind an op that expires is sent, and says that it follows another",
 			suitedef.Laws("SUBSTRATE-OUTBOX-008", "SUBSTRATE-SEQ-009"), nil, func(t *driver.T) {
@@ -62,7 +62,7 @@ func nodeExpireCases() []conformance.Case {
 				f := n.Sent("SUBSTRATE-OUTBOX-008", "the next one is sent", n.Connect(), "send")
 				t.Equal("SUBSTRATE-OUTBOX-008", "its body", "new", string(f.Body))
 				t.Equal("SUBSTRATE-SEQ-009", "its seq", old.Seq()+1, f.Seq())
-				t.Equal("SUBSTRATE-SEQ-009", "what expired is no predecessor", taken.Seq(), f.Number("prev"))
+				t.Equal("SUBSTRATE-SEQ-009", "an expired op does not count as the predecessor in prev", taken.Seq(), f.Number("prev"))
 			}),
 		driver.Case("expire/late-ack", "an ack that comes when the op has expired is stale", law, nil, func(t *driver.T) {
 			n := t.Connected(driver.Setup{})
@@ -74,7 +74,7 @@ func nodeExpireCases() []conformance.Case {
 			t.Check(c.Settled(did) != nil, "SUBSTRATE-OUTBOX-008", "the op has expired", "it is settled", did.String())
 			n.Connect()
 			got := n.Ack(f)
-			t.Check(c.Settled(got) == nil && len(got.Of(driver.DidTransmit)) == 0, "SUBSTRATE-OUTBOX-008", "nothing comes of the ack",
+			t.Check(c.Settled(got) == nil && len(got.Of(driver.DidTransmit)) == 0, "SUBSTRATE-OUTBOX-008", "an ack for an expired op has no effect",
 				"nothing", got.String())
 		}),
 		driver.Case("expire/an-open", "an open that expires leaves the name free",
@@ -101,14 +101,14 @@ func expires(t *driver.T, n *driver.Node, after int64, pass func() driver.Effect
 	got := n.All[before:]
 	sent, futile := got.Frames("send"), got.Events("bridge/futile")
 	if after < driver.SendHorizon {
-		ok := t.Check(len(sent) == 1 && sent[0].ID() == f.ID(), "SUBSTRATE-OUTBOX-008", "before the horizon it is sent again",
+		ok := t.Check(len(sent) == 1 && sent[0].ID() == f.ID(), "SUBSTRATE-OUTBOX-008", "an unacked op is resent until 7 days minus one hour have passed",
 			f.String(), got.String())
 		if ok && !t.Lacks(driver.Happenings) {
 			t.Equal("SUBSTRATE-OUTBOX-008", "nothing is futile yet", 0, len(futile))
 		}
 		return
 	}
-	t.Check(len(sent) == 0, "SUBSTRATE-OUTBOX-008", "at the horizon and after it nothing is sent again", "nothing", got.String())
+	t.Check(len(sent) == 0, "SUBSTRATE-OUTBOX-008", "an op is not resent once 7 days minus one hour have passed", "nothing", got.String())
 	if !t.Lacks(driver.Happenings) {
 		ok := len(futile) == 1 && futile[0].Code == "expired" && futile[0].ID == f.ID() && futile[0].Unknown
 		t.Check(ok, "SUBSTRATE-OUTBOX-008", "one futile event says expired, outcome unknown",

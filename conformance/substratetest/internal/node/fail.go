@@ -45,11 +45,11 @@ func nodeFailCases() []conformance.Case {
 				n.Ack(q)
 				f := o.Answer("err", q, "").With("code", "app_error")
 				n.Refuse(0, 1)
-				n.Silent("SUBSTRATE-STORE-008", "nothing is said of it", n.Gets(f))
+				n.Silent("SUBSTRATE-STORE-008", "an err whose commit fails gets neither an ack nor an err", n.Gets(f))
 				got := n.Gets(f)
-				n.Acked("SUBSTRATE-STORE-008", "it is taken when it comes again", got, f)
+				n.Acked("SUBSTRATE-STORE-008", "the err is committed and acked when it is resent", got, f)
 				s := c.Settled(got)
-				t.Check(s != nil && s.Code == "app_error", "SUBSTRATE-STORE-008", "and settles the call", "settle app_error", got.String())
+				t.Check(s != nil && s.Code == "app_error", "SUBSTRATE-STORE-008", "the resent err settles the call", "settle app_error", got.String())
 			}),
 		driver.Case("fail/first-transmission", "what has not been written as sent is not sent",
 			suitedef.Laws("SUBSTRATE-OUTBOX-008", "SUBSTRATE-RECONNECT-003"),
@@ -59,11 +59,11 @@ func nodeFailCases() []conformance.Case {
 				n.Disconnect()
 				n.Send(o.Addr, "a")
 				n.Refuse(0, -1)
-				n.Silent("SUBSTRATE-OUTBOX-008", "the time of the first transmission is written before it", n.Connect())
-				n.Silent("SUBSTRATE-OUTBOX-008", "and it is not sent later, as long as that cannot be", n.Advance(20_000))
+				n.Silent("SUBSTRATE-OUTBOX-008", "an op is not transmitted until its first-transmission time is stored", n.Connect())
+				n.Silent("SUBSTRATE-OUTBOX-008", "the op stays unsent for as long as the store refuses writes", n.Advance(20_000))
 				n.Refuse(0, 0)
 				got := append(n.Advance(60_000), n.Reconnect()...)
-				t.Check(len(got.Frames("send")) > 0, "SUBSTRATE-RECONNECT-003", "it is sent when that can be", "transmit send", got.String())
+				t.Check(len(got.Frames("send")) > 0, "SUBSTRATE-RECONNECT-003", "the op is transmitted once the store accepts writes again", "transmit send", got.String())
 			}),
 		driver.Case("fail/free", "the store refuses to free a row: nothing is lost, and the next op is sent once",
 			suitedef.Laws("SUBSTRATE-STORE-008", "SUBSTRATE-OUTBOX-006", "SUBSTRATE-SEQ-001"), suitedef.Needs(driver.Refusing), freeFails),
@@ -78,7 +78,7 @@ func nodeFailCases() []conformance.Case {
 					"neither", got.String())
 				n.Refuse(0, 0)
 				got = n.Gets(f)
-				n.Acked("SUBSTRATE-STORE-008", "it is taken when the store works again", got, f)
+				n.Acked("SUBSTRATE-STORE-008", "the op is committed and acked once the store works again", got, f)
 				n.Single("SUBSTRATE-STORE-008", "and delivered", got, driver.DidDeliver)
 			}),
 		driver.Case("fail/others-go-on", "a store that refuses one op delays no other",
@@ -90,7 +90,7 @@ func nodeFailCases() []conformance.Case {
 				n.Gets(bad)
 				got := n.Gets(good)
 				n.Acked("SUBSTRATE-SEQ-014", "the other object goes on", got, good)
-				n.Single("SUBSTRATE-SEQ-014", "and is delivered", got, driver.DidDeliver)
+				n.Single("SUBSTRATE-SEQ-014", "the op of the other object is delivered", got, driver.DidDeliver)
 			}),
 		driver.Case("fail/write-before-wire", "whatever is sent was written before",
 			suitedef.Laws("SUBSTRATE-OUTBOX-001", "SUBSTRATE-ACK-002"), suitedef.Needs(driver.Refusing), writesFirst),
@@ -118,7 +118,7 @@ func oneOfThree(t *driver.T, k int) {
 		}
 		f := n.Sent("SUBSTRATE-OUTBOX-009", "the others are sent", got, "send")
 		before++
-		t.Equal("SUBSTRATE-OUTBOX-009", "in their order", fmt.Sprint(i), string(f.Body))
+		t.Equal("SUBSTRATE-OUTBOX-009", "the calls that were stored are sent in call order", fmt.Sprint(i), string(f.Body))
 		t.Equal("SUBSTRATE-OUTBOX-009", "the seqs have no gap", before, f.Seq())
 		t.Check(!f.Has("prev") || f.Number("prev") == before-1, "SUBSTRATE-OUTBOX-009", "nothing is skipped", "no prev", f.String())
 		got = n.Ack(f)
@@ -135,12 +135,12 @@ func callFails(t *driver.T, verb string) {
 	}
 	n.Refuse(0, 1)
 	_, refused := n.TryCall(verb, obj, driver.CallRequest{})
-	if !t.Check(refused != nil && refused.Name == driver.ErrStoreRefused, "SUBSTRATE-OUTBOX-009", "the call fails", driver.ErrStoreRefused, "it does not") {
+	if !t.Check(refused != nil && refused.Name == driver.ErrStoreRefused, "SUBSTRATE-OUTBOX-009", "the call fails", driver.ErrStoreRefused, "the call succeeds") {
 		return
 	}
-	t.Now("SUBSTRATE-OUTBOX-001", "what is not written is not sent", refused.Did)
-	n.Silent("SUBSTRATE-OUTBOX-001", "not later either", n.Advance(100_000))
-	n.Silent("SUBSTRATE-OUTBOX-009", "nor on another connection", n.Reconnect())
+	t.Now("SUBSTRATE-OUTBOX-001", "an op or answer that could not be stored is not transmitted", refused.Did)
+	n.Silent("SUBSTRATE-OUTBOX-001", "a call that could not be stored is not transmitted later", n.Advance(100_000))
+	n.Silent("SUBSTRATE-OUTBOX-009", "a call that could not be stored is not transmitted after a reconnect", n.Reconnect())
 	c := n.Call(verb, obj, driver.CallRequest{})
 	f := n.Sent("SUBSTRATE-OUTBOX-009", "the same call succeeds afterwards", c.Did, verb)
 	want := uint64(1)
@@ -170,13 +170,13 @@ func answerFails(t *driver.T, verb string) {
 	if !t.Check(failed, "SUBSTRATE-OUTBOX-009", "the answer fails", driver.ErrStoreRefused, refused.String()) {
 		return
 	}
-	t.Now("SUBSTRATE-OUTBOX-001", "what is not written is not sent", refused.Did)
-	n.Silent("SUBSTRATE-OUTBOX-001", "nor later", n.Reconnect())
+	t.Now("SUBSTRATE-OUTBOX-001", "an op or answer that could not be stored is not transmitted", refused.Did)
+	n.Silent("SUBSTRATE-OUTBOX-001", "an answer that could not be stored is not transmitted after a reconnect", n.Reconnect())
 	got, again := n.TryAnswer(verb, d, answer)
 	if t.Check(again == nil, "SUBSTRATE-OUTBOX-009", "the op can still be answered", "an answer", "it is refused") {
 		kind := map[string]string{"accept": "accept", "reject": "reject", "respond": "res", "end": "end", "fail": "err"}[verb]
 		f := n.Sent("SUBSTRATE-ANSWER-002", "the answer is sent", got, kind)
-		t.Equal("SUBSTRATE-ANSWER-001", "to that op", op.ID(), f.ID())
+		t.Equal("SUBSTRATE-ANSWER-001", "the answer carries the id of the op it answers", op.ID(), f.ID())
 	}
 }
 
@@ -188,19 +188,19 @@ func commitFails(t *driver.T, kind, store string) {
 	got := n.Gets(f)
 	t.Now("SUBSTRATE-STORE-008", "a commit that fails acks and delivers nothing, and says store_unavailable", got, "transmit err")
 	err := n.Sent("SUBSTRATE-STORE-008", "a retryable err", got, "err")
-	t.Equal("SUBSTRATE-STORE-008", "its code", "store_unavailable", err.Code())
-	t.Equal("SUBSTRATE-STORE-008", "its id", f.ID(), err.ID())
+	t.Equal("SUBSTRATE-STORE-008", "the error has the code that the law requires", "store_unavailable", err.Code())
+	t.Equal("SUBSTRATE-STORE-008", "the frame carries the id of the original op", f.ID(), err.ID())
 	if store == driver.StoreFile {
 		again := append(n.Restart(), n.Connect()...)
-		t.Check(len(again.Of(driver.DidDeliver)) == 0, "SUBSTRATE-DEDUPE-007", "nothing of it is found after a restart", "no delivery", again.String())
+		t.Check(len(again.Of(driver.DidDeliver)) == 0, "SUBSTRATE-DEDUPE-007", "the failed commit leaves nothing to deliver after a restart", "no delivery", again.String())
 	}
 	got = n.Gets(f)
-	n.Acked("SUBSTRATE-TOMBSTONE-004", "it is taken when it comes again: a retryable code leaves no tombstone", got, f)
+	n.Acked("SUBSTRATE-TOMBSTONE-004", "the resent op is committed: a retryable code leaves no tombstone", got, f)
 	if kind != "accept" && kind != "res" {
 		d := n.Single("SUBSTRATE-STORE-008", "and delivered", got, driver.DidDeliver)
-		t.Check(d.ID == f.ID() && !d.Redelivered, "SUBSTRATE-STORE-008", "for the first time", f.ID(), d.String())
+		t.Check(d.ID == f.ID() && !d.Redelivered, "SUBSTRATE-STORE-008", "the resent op is delivered as new, not as a redelivery", f.ID(), d.String())
 	} else if n.Lives == 0 {
-		t.Check(len(got.Of(driver.DidSettle)) == 1, "SUBSTRATE-STORE-008", "and settles its call", "settle", got.String())
+		t.Check(len(got.Of(driver.DidSettle)) == 1, "SUBSTRATE-STORE-008", "the accepted frame settles the pending call", "settle", got.String())
 	}
 }
 
@@ -245,7 +245,7 @@ func freeFails(t *driver.T) {
 	}
 	t.Equal("SUBSTRATE-SEQ-001", "its seq is the next", first.Seq()+1, second.Seq())
 	got = n.Ack(second)
-	t.Check(c.Settled(got) != nil, "SUBSTRATE-STORE-008", "and is settled by its ack", "settle ack", got.String())
+	t.Check(c.Settled(got) != nil, "SUBSTRATE-STORE-008", "the next op is settled by its own ack", "settle ack", got.String())
 	n.Silent("SUBSTRATE-OUTBOX-006", "nothing is left to be sent", n.Reconnect())
 }
 

@@ -101,21 +101,21 @@ func feedingCases() []conformance.Case {
 					gotB = append(gotB, did...)
 				}
 			}
-			t.Equal("SUBSTRATE-FEED-001", "the chain of one object", a.passes(a.seqs), passed(gotA))
-			t.Equal("SUBSTRATE-FEED-001", "the chain of the other", b.passes(b.seqs), passed(gotB))
+			t.Equal("SUBSTRATE-FEED-001", "seq and prev of the first object's frames follow its stream", a.passes(a.seqs), passed(gotA))
+			t.Equal("SUBSTRATE-FEED-001", "seq and prev of the second object's frames follow its stream", b.passes(b.seqs), passed(gotB))
 		}),
 		feedCase("no-receipt-and-no-row", "frames of a feed have no receipt, wait for no ack, and are not sent again", suitedef.Laws("SUBSTRATE-FEED-005"), nil, func(t *driver.T) {
 			e := newEdge(t, driver.Setup{})
 			s := newStream(e.Node, 2, 3, 4, 8, 20)
 			for _, seq := range s.seqs {
 				got := s.Push(seq)
-				t.Equal("SUBSTRATE-FEED-005", "one does not wait for the one before it", s.passes([]uint64{seq}), passed(got))
+				t.Equal("SUBSTRATE-FEED-005", "a feed frame is sent without waiting for an ack of the previous one", s.passes([]uint64{seq}), passed(got))
 				for _, f := range got.Frames() {
 					t.Check(!f.Has("receipt"), "SUBSTRATE-FEED-005", "no receipt", "a frame without receipt", f.String())
 				}
 			}
 			e.Quietly("SUBSTRATE-FEED-005", "nothing is sent again as time passes", e.Advance(120_000))
-			e.Quietly("SUBSTRATE-FEED-005", "nor on another connection, unless it is asked for", e.Reconnect())
+			e.Quietly("SUBSTRATE-FEED-005", "feed frames are not resent on a new connection without a resync", e.Reconnect())
 		}),
 	}
 	for _, verb := range []string{"open", "close", "req", "accept", "reject", "res", "end", "err"} {
@@ -128,7 +128,7 @@ func feedingCases() []conformance.Case {
 				q.Code, q.Msg = "app_error", "no"
 				want = want.With("code", q.Code).With("msg", q.Msg)
 			}
-			t.Equal("SUBSTRATE-FEED-001", "it comes as it was said", want.String(), e.Sent("SUBSTRATE-FEED-001", "it is sent", e.Feed(q), verb).String())
+			t.Equal("SUBSTRATE-FEED-001", "a feed frame carries the fields and body that were published", want.String(), e.Sent("SUBSTRATE-FEED-001", "it is sent", e.Feed(q), verb).String())
 		}))
 	}
 	return out
@@ -159,7 +159,7 @@ func resumedCases() (out []conformance.Case) {
 			for _, seq := range s.from(from) {
 				got = append(got, s.Push(seq)...)
 			}
-			t.Equal("SUBSTRATE-FEED-003", "what comes is the stream, in order, once", s.passes(seqs), passed(got))
+			t.Equal("SUBSTRATE-FEED-003", "the pushed frames are the stream's entries, in order and once each", s.passes(seqs), passed(got))
 		}))
 	}
 	return out
@@ -175,9 +175,9 @@ func gatedCases() []conformance.Case {
 			got := e.Feed(driver.FeedRequest{Obj: s.Addr, ObjKind: s.Kind, Base: 9})
 			base := e.Sent("SUBSTRATE-FEED-006", "a resync with the base", got, "resync")
 			want := wire.NewFrame("kind", "resync", "obj", s.Addr, "objKind", s.Kind, "base", 9)
-			t.Equal("SUBSTRATE-FEED-006", "it names the first that is kept", want.String(), base.String())
+			t.Equal("SUBSTRATE-FEED-006", "base is the first seq that the stream retains", want.String(), base.String())
 			got = append(s.Push(9), s.Push(12)...)
-			t.Equal("SUBSTRATE-FEED-006", "and goes on from there", s.passes([]uint64{9, 12}), passed(got))
+			t.Equal("SUBSTRATE-FEED-006", "after the resync with base, the edge pushes the stream from that seq on", s.passes([]uint64{9, 12}), passed(got))
 		}),
 		feedCase("gate-on-resume", "a resync is offered to the gate, and a denial pushes nothing and is not answered", suitedef.Laws("SUBSTRATE-FEED-007"), suitedef.Needs(driver.GateRules), func(t *driver.T) {
 			e := newEdge(t, driver.Setup{Gate: []driver.GateMember{{Then: "allow"}}})
@@ -186,7 +186,7 @@ func gatedCases() []conformance.Case {
 			got := e.Gets(no.Resync(1))
 			asks := got.Of(driver.DidAsk)
 			if t.Check(len(asks) > 0, "SUBSTRATE-FEED-007", "the gate is asked", "an ask", got.String()) {
-				t.Equal("SUBSTRATE-FEED-007", "about a resync of the object", "resync "+no.Addr, asks[0].Verb+" "+asks[0].Obj)
+				t.Equal("SUBSTRATE-FEED-007", "the interceptor sees verb resync and the object's name", "resync "+no.Addr, asks[0].Verb+" "+asks[0].Obj)
 			}
 			t.Check(len(got.Of(driver.DidResume)) == 0, "SUBSTRATE-FEED-007", "a denial resumes nothing", "no resume", got.String())
 			e.Quietly("SUBSTRATE-FEED-007", "a denial is not answered", got)
@@ -214,9 +214,9 @@ func resumes(t *driver.T, e *edge, s *stream, from uint64) {
 
 func resumesBy(t *driver.T, law string, e *edge, s *stream, from uint64) {
 	got := e.Gets(s.Resync(from))
-	d := e.Node.Single(law, "the stream is asked for", got, driver.DidResume)
-	t.Equal(law, "that of the object, from the seq on, inclusive", fmt.Sprintf("%s %s %d", s.Addr, s.Kind, from), fmt.Sprintf("%s %s %d", d.Obj, d.ObjKind, d.From))
-	e.Quietly(law, "and nothing is answered by the edge itself", got)
+	d := e.Node.Single(law, "a resync makes the edge resume the object's stream", got, driver.DidResume)
+	t.Equal(law, "the edge resumes the requested object at fromSeq, inclusive", fmt.Sprintf("%s %s %d", s.Addr, s.Kind, from), fmt.Sprintf("%s %s %d", d.Obj, d.ObjKind, d.From))
+	e.Quietly(law, "the edge sends no reply of its own to a feed resync", got)
 }
 
 // shedCases test when an edge may drop feed frames: under load, or without a connection.
@@ -253,10 +253,10 @@ func shedCases() []conformance.Case {
 			s.Push(1)
 			e.Disconnect()
 			e.Quietly("SUBSTRATE-FEED-005", "there is no connection to send it on", s.Push(2))
-			e.Quietly("SUBSTRATE-FEED-005", "it is not kept for the next one", e.Connect())
+			e.Quietly("SUBSTRATE-FEED-005", "a frame pushed while disconnected is not sent on the next connection", e.Connect())
 			resumesBy(t, "SUBSTRATE-FEED-008", e, s, 2)
 			got := append(s.Push(2), s.Push(3)...)
-			t.Equal("SUBSTRATE-FEED-008", "on the next one it is sent when it is pushed again", s.passes([]uint64{2, 3}), passed(got))
+			t.Equal("SUBSTRATE-FEED-008", "the frame is sent on the next connection when it is pushed again", s.passes([]uint64{2, 3}), passed(got))
 		}),
 	}
 }

@@ -31,7 +31,7 @@ func (b *browser) Follows(law string, last uint64, seqs ...uint64) *stream {
 	s := newStream(b.Node, seqs...)
 	got := b.Follow(s.Addr, s.Kind, last)
 	if law != "" {
-		b.Asks(law, "a stream that is followed is asked for", got, s, last+1)
+		b.Asks(law, "following a feed sends a resync for its stream", got, s, last+1)
 	}
 	return s
 }
@@ -84,9 +84,9 @@ func orderCases() []conformance.Case {
 			s := b.Follows("", 0, 5, 9, 12, 1000, wire.MaxSeq)
 			for _, seq := range s.seqs {
 				got := b.Takes(s.Frame(seq))
-				b.Quietly("SUBSTRATE-FEED-005", "a frame of a feed is not acked, and nothing is asked for", got)
-				d := b.Single(law, "it is handed over", got, driver.DidDeliver)
-				t.Equal(law, "as it came", fmt.Sprintf("send f%d %d %d", seq, seq, seq), fmt.Sprintf("%s %s %d %s", d.Verb, d.ID, d.Seq, d.Body))
+				b.Quietly("SUBSTRATE-FEED-005", "an in-order feed frame is not acked and triggers no resync", got)
+				d := b.Single(law, "an in-order feed frame is delivered to the application", got, driver.DidDeliver)
+				t.Equal(law, "the delivered feed frame has the kind, id, seq and body that were sent", fmt.Sprintf("send f%d %d %d", seq, seq, seq), fmt.Sprintf("%s %s %d %s", d.Verb, d.ID, d.Seq, d.Body))
 			}
 		}),
 		browserCase("duplicates-are-ignored", "a frame whose seq has come is ignored, whatever its id", suitedef.Laws(law, "SUBSTRATE-FEED-005"), nil, func(t *driver.T) {
@@ -97,18 +97,18 @@ func orderCases() []conformance.Case {
 			}
 			for _, seq := range s.seqs {
 				for _, f := range []*wire.Frame{s.Frame(seq), s.Frame(seq).With("id", "another")} {
-					b.Silent(law, "it is no frame that is new, and no loss", b.Gets(f))
+					b.Silent(law, "a feed frame whose seq was already received is ignored and triggers no resync", b.Gets(f))
 				}
 			}
-			b.Silent(law, "nor is a seq that the stream does not have", b.Gets(s.Frame(7)))
-			t.Equal(law, "each once", s.seqs, b.Seqs(s))
+			b.Silent(law, "a feed frame below last is ignored even if its seq was never in the stream", b.Gets(s.Frame(7)))
+			t.Equal(law, "each feed frame is delivered exactly once", s.seqs, b.Seqs(s))
 		}),
 		browserCase("same-id-under-another-seq", "frames of a feed are told apart by seq and not by the ledger", suitedef.Laws("SUBSTRATE-FEED-005"), nil, func(t *driver.T) {
 			b := newBrowser(t, driver.Setup{})
 			s := b.Follows("", 0, 5, 9)
 			b.Takes(s.Frame(5))
 			got := b.Takes(s.Frame(9).With("id", "f5"))
-			b.Single("SUBSTRATE-FEED-005", "another seq is another frame", got, driver.DidDeliver)
+			b.Single("SUBSTRATE-FEED-005", "a feed frame with a known id and a new seq is delivered", got, driver.DidDeliver)
 		}),
 		browserCase("prev-before-last", "a frame whose prev is before the last one is in order", suitedef.Laws(law), nil, func(t *driver.T) {
 			b := newBrowser(t, driver.Setup{})
@@ -117,7 +117,7 @@ func orderCases() []conformance.Case {
 			b.Takes(s.Frame(9))
 			got := b.Takes(s.Frame(12).With("prev", 5))
 			b.Single(law, "seq > last with prev <= last is in order", got, driver.DidDeliver)
-			b.Quietly(law, "and no loss", got)
+			b.Quietly(law, "a feed frame with prev <= last triggers no resync", got)
 		}),
 	}
 }
@@ -129,8 +129,8 @@ func apartCases() []conformance.Case {
 		browserCase("starts-where-it-is-told", "a stream that is followed from a seq on begins behind it", suitedef.Laws(law, "SUBSTRATE-FEED-003"), nil, func(t *driver.T) {
 			b := newBrowser(t, driver.Setup{})
 			s := b.Follows("SUBSTRATE-FEED-003", 9, 5, 9, 12)
-			b.Silent(law, "what is not behind it is a duplicate", append(b.Gets(s.Frame(5)), b.Gets(s.Frame(9))...))
-			b.Single(law, "what is behind it is new", b.Takes(s.Frame(12)), driver.DidDeliver)
+			b.Silent(law, "a feed frame at or below the starting seq is a duplicate", append(b.Gets(s.Frame(5)), b.Gets(s.Frame(9))...))
+			b.Single(law, "a feed frame above the starting seq is delivered", b.Takes(s.Frame(12)), driver.DidDeliver)
 		}),
 		browserCase("stream-that-is-not-followed", "a frame of a stream that is not followed is dropped", suitedef.Laws("SUBSTRATE-FEED-005"), nil, func(t *driver.T) {
 			b := newBrowser(t, driver.Setup{})
@@ -141,9 +141,9 @@ func apartCases() []conformance.Case {
 			b := newBrowser(t, driver.Setup{})
 			one, two := b.Follows("", 0, 5, 9, 13), b.Follows("", 0, 6, 12)
 			for _, f := range []*wire.Frame{one.Frame(5), two.Frame(6), one.Frame(9), two.Frame(12), one.Frame(13)} {
-				b.Quietly(law, "the other's seqs between are no loss", b.Takes(f))
+				b.Quietly(law, "seqs used by another object's feed do not count as lost frames", b.Takes(f))
 			}
-			t.Equal(law, "all of both", fmt.Sprint(one.seqs, two.seqs), fmt.Sprint(b.Seqs(one), b.Seqs(two)))
+			t.Equal(law, "every frame of both feeds is delivered", fmt.Sprint(one.seqs, two.seqs), fmt.Sprint(b.Seqs(one), b.Seqs(two)))
 		}),
 	}
 }
@@ -165,9 +165,9 @@ func lossCases() (out []conformance.Case) {
 				b.Asks("SUBSTRATE-FEED-002", "prev > last: frames were lost", got, s, from)
 				t.Check(len(got.Of(driver.DidDeliver)) == 0, law, "the frame is dropped", "no delivery", got.String())
 				for _, seq := range s.from(from) {
-					b.Quietly(law, "what is in order is not asked for", b.Takes(s.Frame(seq)))
+					b.Quietly(law, "feed frames that arrive in order trigger no further resync", b.Takes(s.Frame(seq)))
 				}
-				t.Equal("SUBSTRATE-FEED-003", "what is taken is the stream, in order, once", seqs, b.Seqs(s))
+				t.Equal("SUBSTRATE-FEED-003", "the delivered frames are the stream's entries, in order and once each", seqs, b.Seqs(s))
 			}))
 	}
 	return out
@@ -184,36 +184,36 @@ func askingCases() []conformance.Case {
 				s.seqs = append(s.seqs, 12+i)
 			}
 			b.Takes(s.Frame(5))
-			b.Asks(law, "at once", b.Takes(s.Frame(12)), s, 6)
+			b.Asks(law, "a lost feed frame triggers a resync at once", b.Takes(s.Frame(12)), s, 6)
 			for _, seq := range s.from(13) {
-				b.Silent(law, "one is outstanding", b.Takes(s.Frame(seq)))
+				b.Silent(law, "no second resync is sent while one is outstanding", b.Takes(s.Frame(seq)))
 			}
 			for range 13 {
 				// The gap timer would end the connection after 120 s.
-				b.Silent(law, "not before 10 s", b.Advance(9_999))
-				b.Asks(law, "again after 10 s, and no gap timer", b.Advance(1), s, 6)
+				b.Silent(law, "the feed resync is not repeated before 10 s have passed", b.Advance(9_999))
+				b.Asks(law, "the feed resync is repeated after 10 s, and the 30 s gap timer does not apply", b.Advance(1), s, 6)
 			}
 			b.Takes(s.Frame(9))
-			b.Silent(law, "nothing any more once a frame is in order", b.Advance(60_000))
+			b.Silent(law, "resyncs stop once an in-order feed frame arrives", b.Advance(60_000))
 		}),
 		browserCase("losses-of-two-objects", "each object has a loss of its own", suitedef.Laws(law), nil, func(t *driver.T) {
 			b := newBrowser(t, driver.Setup{})
 			one, two := b.Follows("", 0, 5, 9, 12), b.Follows("", 0, 6, 10, 14)
 			b.Takes(one.Frame(5))
-			b.Asks(law, "the first", b.Takes(one.Frame(12)), one, 6)
-			b.Asks(law, "the second", b.Takes(two.Frame(14)), two, 1)
+			b.Asks(law, "the first loss triggers its own resync", b.Takes(one.Frame(12)), one, 6)
+			b.Asks(law, "the second loss triggers its own resync", b.Takes(two.Frame(14)), two, 1)
 			b.Takes(one.Frame(9))
-			b.Asks(law, "what is in order of one does not end the other's", b.Advance(10_000), two, 1)
+			b.Asks(law, "an in-order frame of one feed does not stop the resyncs of another", b.Advance(10_000), two, 1)
 		}),
 		browserCase("second-loss-is-asked-for-at-once", "a loss after one that was made good is asked for at once", suitedef.Laws(law), nil, func(t *driver.T) {
 			b := newBrowser(t, driver.Setup{})
 			s := b.Follows("", 0, 5, 9, 12, 20, 21, 30)
-			b.Asks(law, "the first", b.Takes(s.Frame(9)), s, 1)
+			b.Asks(law, "the first loss triggers its own resync", b.Takes(s.Frame(9)), s, 1)
 			b.Takes(s.Frame(5))
 			b.Takes(s.Frame(9))
-			b.Asks(law, "the second", b.Takes(s.Frame(20)), s, 10)
+			b.Asks(law, "the second loss triggers its own resync", b.Takes(s.Frame(20)), s, 10)
 			b.Takes(s.Frame(12))
-			b.Asks(law, "the third", b.Takes(s.Frame(21)), s, 13)
+			b.Asks(law, "the third loss triggers its own resync", b.Takes(s.Frame(21)), s, 13)
 		}),
 		browserCase("last-begins-at-0", "the first frame of a stream has prev 0, and any other shows a loss", suitedef.Laws(law), nil, func(t *driver.T) {
 			b := newBrowser(t, driver.Setup{})

@@ -19,12 +19,12 @@ func roomCases() []conformance.Case {
 			first := b.Single(law, "the first is handed over", b.Gets(s.Frame(5)), driver.DidDeliver)
 			b.Gets(s.Frame(9))
 			b.Gets(s.Frame(12))
-			b.Reconnected(law, "last is that of the last frame in the inbox", s, 10)
+			b.Reconnected(law, "last advances only to the newest frame that fit into the inbox", s, 10)
 			second := b.Single(law, "the second follows", b.Handled(first), driver.DidDeliver)
 			b.Handled(second)
 			got := b.Takes(s.Frame(12))
-			d := b.Single(law, "there is room when it comes again", got, driver.DidDeliver)
-			t.Equal(law, "and it is that frame", uint64(12), d.Seq)
+			d := b.Single(law, "the dropped feed frame is delivered when it is resent and the inbox has room", got, driver.DidDeliver)
+			t.Equal(law, "the delivered frame is the one that the full inbox had dropped", uint64(12), d.Seq)
 		}),
 		browserCase("full-inbox-asks-again", "a frame that finds the inbox full is asked for later", suitedef.Laws(law), suitedef.Needs(driver.Lowered), func(t *driver.T) {
 			b := newBrowser(t, driver.Setup{Limits: map[string]int{"inbox": 2}})
@@ -33,8 +33,8 @@ func roomCases() []conformance.Case {
 				b.Gets(s.Frame(seq))
 			}
 			got := b.Advance(10_001)
-			if t.Check(len(got.Frames("resync")) > 0, law, "what was dropped is asked for", "a resync", got.String()) {
-				t.Equal(law, "from where the inbox ends", uint64(10), got.Frames("resync")[0].Number("fromSeq"))
+			if t.Check(len(got.Frames("resync")) > 0, law, "a feed frame dropped by a full inbox is requested with a resync", "a resync", got.String()) {
+				t.Equal(law, "fromSeq follows the last frame that fit into the inbox", uint64(10), got.Frames("resync")[0].Number("fromSeq"))
 			}
 		}),
 	}
@@ -55,7 +55,7 @@ func handoverCases() []conformance.Case {
 			b.Gets(s.Frame(12))
 			b.Restart()
 			b.Follow(s.Addr, s.Kind, 5)
-			b.Asks(law, "the stream goes on behind what was handled", b.Connect(), s, 6)
+			b.Asks(law, "after a restart the feed resumes after the last handled frame", b.Connect(), s, 6)
 			for _, seq := range []uint64{9, 12} {
 				d := b.Single(law, "it comes again", b.Takes(s.Frame(seq)), driver.DidDeliver)
 				t.Equal(law, "in order", seq, d.Seq)
@@ -67,9 +67,9 @@ func handoverCases() []conformance.Case {
 			s := b.Follows("", 0, 5, 9)
 			got := b.Gets(s.Frame(5))
 			t.Equal(law, "it is bounced", "unauthorized", b.Sent(law, "a denial is answered", got, "err").Code())
-			t.Check(len(got.Of(driver.DidDeliver)) == 0, law, "and not handed over", "no delivery", got.String())
+			t.Check(len(got.Of(driver.DidDeliver)) == 0, law, "a denied feed frame is not delivered", "no delivery", got.String())
 			b.Gate()
-			b.Asks(law, "so the next frame shows a loss", b.Gets(s.Frame(9)), s, 1)
+			b.Asks(law, "a denied frame does not advance last, so the next frame triggers a resync", b.Gets(s.Frame(9)), s, 1)
 		}),
 		browserCase("loss-ends-with-its-connection", "on another connection what is missing is asked for once", suitedef.Laws(law, "SUBSTRATE-FEED-007"), nil, func(t *driver.T) {
 			b := newBrowser(t, driver.Setup{})
@@ -77,8 +77,8 @@ func handoverCases() []conformance.Case {
 			b.Takes(s.Frame(5))
 			b.Asks(law, "a loss is asked for", b.Takes(s.Frame(12)), s, 6)
 			b.Disconnect()
-			b.Quietly(law, "there is nobody to ask", b.Advance(60_000))
-			b.Asks("SUBSTRATE-FEED-007", "on the next connection it is asked for at once", b.Connect(), s, 6)
+			b.Quietly(law, "no resync is sent while disconnected", b.Advance(60_000))
+			b.Asks("SUBSTRATE-FEED-007", "the missing feed frames are requested as soon as the next connection is ready", b.Connect(), s, 6)
 			b.Takes(s.Frame(9))
 			b.Takes(s.Frame(12))
 			b.Silent(law, "nothing is missing any more", b.Advance(60_000))
@@ -123,7 +123,7 @@ func trimmedCases() (out []conformance.Case) {
 			} else if len(got) > 1 {
 				seen = got.String()
 			}
-			t.Equal(law, "the gap", want, seen)
+			t.Equal(law, "the bridge/feed-gap event names the trimmed range", want, seen)
 			again := b.Gets(base(s, x.base))
 			t.Check(len(again.Events("bridge/feed-gap")) == 0, law, "once", "no event", again.String())
 			b.Reconnected(law, "last is the seq before the base, and never less than it was", s, max(x.last+1, x.base))
@@ -137,8 +137,8 @@ func trimmedCases() (out []conformance.Case) {
 		b.Quietly(law, "a base is not answered", b.Gets(base(s, 12)))
 		for _, seq := range []uint64{12, 20} {
 			got := b.Takes(s.Frame(seq))
-			b.Single(law, "it is handed over", got, driver.DidDeliver)
-			b.Quietly(law, "though its prev is gone", got)
+			b.Single(law, "an in-order feed frame is delivered to the application", got, driver.DidDeliver)
+			b.Quietly(law, "the first frame after a base triggers no resync, although its prev was trimmed", got)
 		}
 		b.Quietly(law, "nothing is missing", b.Advance(60_000))
 	}))
@@ -153,20 +153,20 @@ func followCases() []conformance.Case {
 			one, two, unknown := b.Follows("", 0, 5, 9), b.Follows("", 7, 8, 20), newStream(b.Node, 1)
 			b.Gets(unknown.Frame(1))
 			b.Disconnect()
-			b.AsksAll(law, "right after ready", b.Connect(), one.Resync(1), two.Resync(8))
+			b.AsksAll(law, "each followed feed is resynced right after ready", b.Connect(), one.Resync(1), two.Resync(8))
 			b.Takes(one.Frame(5))
 			b.Takes(two.Frame(8))
 			b.Takes(two.Frame(20))
 			b.Disconnect()
-			b.AsksAll(law, "behind what has come", b.Connect(), one.Resync(6), two.Resync(21))
-			b.AsksAll(law, "also when the connection is superseded", b.Connect(), one.Resync(6), two.Resync(21))
+			b.AsksAll(law, "each resync starts after the last frame received on that feed", b.Connect(), one.Resync(6), two.Resync(21))
+			b.AsksAll(law, "feeds are also resynced on a connection that supersedes another", b.Connect(), one.Resync(6), two.Resync(21))
 		}),
 		browserCase("known-before-there-is-a-connection", "a stream that is known before the first connection is asked for on it", suitedef.Laws(law), nil, func(t *driver.T) {
 			b := &browser{Node: t.New(driver.Setup{Feeds: true})}
 			s := newStream(b.Node, 5)
-			b.Quietly(law, "there is nobody to ask", b.Follow(s.Addr, s.Kind, 4))
-			b.Asks(law, "right after ready", b.Connect(), s, 5)
-			b.Single(law, "and it flows", b.Takes(s.Frame(5)), driver.DidDeliver)
+			b.Quietly(law, "no resync is sent while disconnected", b.Follow(s.Addr, s.Kind, 4))
+			b.Asks(law, "each followed feed is resynced right after ready", b.Connect(), s, 5)
+			b.Single(law, "after the resync, feed frames are delivered", b.Takes(s.Frame(5)), driver.DidDeliver)
 		}),
 		driver.Case("feed/nothing-is-asked-without-feeds", "a node that follows no feeds asks for none", suitedef.Laws(law), nil, func(t *driver.T) {
 			n := t.Connected(driver.Setup{})

@@ -40,7 +40,7 @@ func writtenFirst(t *driver.T, got driver.Effects, verb string) {
 	written := slices.IndexFunc(got, func(d *driver.Effect) bool { return d.Kind == driver.DidCommit && d.Durable })
 	sent := slices.IndexFunc(got, func(d *driver.Effect) bool { return d.Kind == driver.DidTransmit && d.Frame.Kind() == verb })
 	if t.Check(sent >= 0, law, "what is written is sent", "a "+verb, got.String()) {
-		t.Check(written >= 0 && written < sent, law, "it is written and durable before it is on the wire", "a durable commit, then "+verb, got.String())
+		t.Check(written >= 0 && written < sent, law, "an op is durable in the journal before it is transmitted", "a durable commit, then "+verb, got.String())
 	}
 }
 
@@ -85,7 +85,7 @@ func writtenCases() (out []conformance.Case) {
 		c := n.Send(o.Addr, "kept")
 		n.Restart()
 		sent := n.Drains(o, n.Connect())
-		t.Equal("SUBSTRATE-JOURNAL-001", "it is there after a crash", fmt.Sprintf("[send 2 %s kept]", c.ID), rowsOf(sent))
+		t.Equal("SUBSTRATE-JOURNAL-001", "the op is still in the journal after a crash", fmt.Sprintf("[send 2 %s kept]", c.ID), rowsOf(sent))
 	}))
 }
 
@@ -163,7 +163,7 @@ func unwrittenCases() (out []conformance.Case) {
 				n.Restart()
 				second := n.Send(o.Addr, "2")
 				sent := n.Drains(o, n.Connect())
-				t.Equal("SUBSTRATE-JOURNAL-004", "what is sent", fmt.Sprintf("[send 2 %s 1 send 3 %s 2]", first.ID, second.ID), rowsOf(sent))
+				t.Equal("SUBSTRATE-JOURNAL-004", "only the ops that were written are sent after the crash", fmt.Sprintf("[send 2 %s 1 send 3 %s 2]", first.ID, second.ID), rowsOf(sent))
 			}),
 			journalCase(how.name+"-answer", "an answer that is not written can be given again, under the same seq", suitedef.Laws(how.law, "SUBSTRATE-JOURNAL-004"), how.options, func(t *driver.T) {
 				n := newJournal(t)
@@ -174,12 +174,12 @@ func unwrittenCases() (out []conformance.Case) {
 				n.RefuseCommits(q)
 				_, refused := n.TryAnswer("respond", d, driver.AnswerRequest{Body: []byte("!")})
 				n.RefuseCommits(driver.RefuseRequest{Node: n.Name})
-				if !t.Check(refused != nil && refused.Name == driver.ErrStoreRefused, how.law, "the answer fails with what the store says", driver.ErrStoreRefused, fmt.Sprintf("%+v", refused)) {
+				if !t.Check(refused != nil && refused.Name == driver.ErrStoreRefused, how.law, "the answer fails with the store's error", driver.ErrStoreRefused, fmt.Sprintf("%+v", refused)) {
 					return
 				}
 				n.Quietly(how.law, "nothing is on the wire", refused.Did)
 				res := n.Sent("SUBSTRATE-JOURNAL-004", "it can be given again", n.Respond(d, "!"), "res")
-				t.Equal("SUBSTRATE-JOURNAL-004", "under the seq that was not consumed", uint64(2), res.Seq())
+				t.Equal("SUBSTRATE-JOURNAL-004", "the repeated answer gets the seq that the failed one did not consume", uint64(2), res.Seq())
 			}),
 			journalCase(how.name+"-open", "an open that is not written leaves no object", suitedef.Laws(how.law, "SUBSTRATE-JOURNAL-004"), how.options, func(t *driver.T) {
 				n := newJournal(t)
@@ -191,7 +191,7 @@ func unwrittenCases() (out []conformance.Case) {
 					return
 				}
 				open := n.Sent("SUBSTRATE-JOURNAL-004", "it is sent then", c.Did, "open")
-				t.Equal("SUBSTRATE-JOURNAL-004", "from the first seq on", uint64(1), open.Seq())
+				t.Equal("SUBSTRATE-JOURNAL-004", "the failed open consumed no seq, so the next open has the first seq", uint64(1), open.Seq())
 			}),
 		)
 	}

@@ -22,9 +22,9 @@ func freedCases() []conformance.Case {
 			f := n.Sent("", "it is sent", n.Send(o.Addr, "x").Did, "send")
 			n.Gets(wire.AckOf(f).With("receipt", []byte("another")))
 			n.Gets(wire.AckOf(f).With("id", "another"))
-			t.Equal("SUBSTRATE-JOURNAL-005", "no other ack frees it", rowsOf([]*wire.Frame{f}), n.Rows())
+			t.Equal("SUBSTRATE-JOURNAL-005", "an ack with another receipt does not delete the journal row", rowsOf([]*wire.Frame{f}), n.Rows())
 			n.Ack(f)
-			t.Equal("SUBSTRATE-JOURNAL-005", "its ack does", "[]", n.Rows())
+			t.Equal("SUBSTRATE-JOURNAL-005", "the ack with the row's receipt deletes the journal row", "[]", n.Rows())
 		}),
 		journalCase("freed-for-good", "a row that was freed before a later write is not sent after a crash", freed, suitedef.Needs(driver.Kept), func(t *driver.T) {
 			n := newJournal(t)
@@ -43,9 +43,9 @@ func freedCases() []conformance.Case {
 			n.Restart()
 			n.Refuse(0, 0)
 			again := n.Sent("SUBSTRATE-JOURNAL-005", "it comes again", n.Connect(), "send")
-			t.Equal("SUBSTRATE-JOURNAL-005", "as a duplicate", rowsOf([]*wire.Frame{f}), rowsOf([]*wire.Frame{again}))
+			t.Equal("SUBSTRATE-JOURNAL-005", "the row is resent unchanged after its deletion was lost", rowsOf([]*wire.Frame{f}), rowsOf([]*wire.Frame{again}))
 			n.Ack(again)
-			t.Equal("SUBSTRATE-JOURNAL-005", "and is gone then", "[]", n.Rows())
+			t.Equal("SUBSTRATE-JOURNAL-005", "the ack of the duplicate deletes the journal row", "[]", n.Rows())
 			n.Quietly("SUBSTRATE-JOURNAL-005", "it is not sent a third time", append(n.Reconnect(), n.Advance(60_000)...))
 		}),
 		journalCase("crash-after-the-ack", "a crash right after an ack causes a duplicate at most", freed, nil, func(t *driver.T) {
@@ -59,8 +59,8 @@ func freedCases() []conformance.Case {
 				t.Equal("SUBSTRATE-JOURNAL-005", "the same op", rowsOf([]*wire.Frame{f}), rowsOf(again))
 				n.Ack(again[0])
 			}
-			next := n.Sent("SUBSTRATE-JOURNAL-005", "the next op goes on behind it", n.Send(o.Addr, "y").Did, "send")
-			t.Equal("SUBSTRATE-JOURNAL-005", "under the next seq", f.Seq()+1, next.Seq())
+			next := n.Sent("SUBSTRATE-JOURNAL-005", "after the crash the next op is sent", n.Send(o.Addr, "y").Did, "send")
+			t.Equal("SUBSTRATE-JOURNAL-005", "after the crash the next op has the next seq", f.Seq()+1, next.Seq())
 		}),
 	}
 }
@@ -90,7 +90,7 @@ func reloadedCases() (out []conformance.Case) {
 			n.Restart()
 			got := n.Connect()
 			for k, o := range objs {
-				t.Equal("SUBSTRATE-JOURNAL-006", "all of an object, in order", "["+want[k][:len(want[k])-1]+"]", rowsOf(n.Drains(o, got)))
+				t.Equal("SUBSTRATE-JOURNAL-006", "all journal rows of an object are resent in seq order", "["+want[k][:len(want[k])-1]+"]", rowsOf(n.Drains(o, got)))
 			}
 			t.Equal("SUBSTRATE-JOURNAL-006", "nothing is left", "[]", n.Rows())
 		}),
@@ -135,7 +135,7 @@ func outlivedCases() []conformance.Case {
 				c := n.Send(o.Addr, "y")
 				n.RestartAfter(outboxHorizon)
 				got := append(n.Connect(), n.Advance(0)...)
-				t.Equal("SUBSTRATE-OUTBOX-008", "what was never sent is sent, and nothing else", fmt.Sprintf("[send 3 %s y]", c.ID), rowsOf(got.Frames("send")))
+				t.Equal("SUBSTRATE-OUTBOX-008", "only the row that was never transmitted is sent after the reload", fmt.Sprintf("[send 3 %s y]", c.ID), rowsOf(got.Frames("send")))
 				var gone []string
 				for _, d := range n.All.Events("bridge/futile") {
 					gone = append(gone, d.ID+" "+d.Code)
@@ -174,7 +174,7 @@ func reloads(t *driver.T, queued, acked int) {
 		want = append(want, fmt.Sprintf("send %d %s %d", i+2, ids[i], i))
 	}
 	want = append(want, fmt.Sprintf("send %d %s fresh", queued+2, fresh.ID))
-	t.Equal("SUBSTRATE-JOURNAL-006", "all that is left is sent in order under its ids, then what is new", fmt.Sprint(want), rowsOf(sent))
+	t.Equal("SUBSTRATE-JOURNAL-006", "the remaining rows are sent in order with their ids, before new ops", fmt.Sprint(want), rowsOf(sent))
 }
 
 // tornCases test recovery from a journal that ends in the middle of a record.
@@ -188,11 +188,11 @@ func tornCases() (out []conformance.Case) {
 			n.Send(o.Addr, "b")
 			rows := n.Rows()
 			n.Torn(torn)
-			t.Equal("SUBSTRATE-JOURNAL-006", "what was written is there", rows, n.Rows())
+			t.Equal("SUBSTRATE-JOURNAL-006", "rows written before the torn write are restored", rows, n.Rows())
 			n.Send(o.Addr, "c")
 			rows = n.Rows()
 			n.Torn(torn)
-			t.Equal("SUBSTRATE-JOURNAL-006", "and so is what was written behind the torn end", rows, n.Rows())
+			t.Equal("SUBSTRATE-JOURNAL-006", "rows written after recovery from a torn write are restored too", rows, n.Rows())
 			t.Equal("SUBSTRATE-JOURNAL-006", "and it is sent", rows, rowsOf(n.Drains(o, n.Connect())))
 		}))
 	}
@@ -211,7 +211,7 @@ func queueCases() (out []conformance.Case) {
 		t.Equal(law, "nothing is queued", rows, n.Rows())
 		t.Equal(law, "nothing is accepted", objects, fmt.Sprint(n.Kept().Objects))
 		n.Quietly(law, "nothing is sent", n.Advance(60_000))
-		n.Sent(law, "it can still be accepted without", n.Accept(d), "accept")
+		n.Sent(law, "after acceptQueue fails, a plain accept still works", n.Accept(d), "accept")
 	}
 	return append(out,
 		journalCase("accept-queue", "acceptQueue is refused at once", suitedef.Laws(law), suitedef.Needs(driver.HostInbox, driver.Kept), func(t *driver.T) {
@@ -251,13 +251,13 @@ func ownerCases() []conformance.Case {
 			}
 			b := n.Send(o.Addr, "b")
 			rows := n.Rows()
-			t.Equal(law, "the owner goes on", fmt.Sprintf("[send 2 %s a send 3 %s b]", a.ID, b.ID), rows)
+			t.Equal(law, "the current owner keeps working", fmt.Sprintf("[send 2 %s a send 3 %s b]", a.ID, b.ID), rows)
 			n.Stop()
 			next, thrown := t.TryNew(driver.Setup{Form: driver.FormJournal, With: n})
-			if !t.Check(thrown == nil, law, "after its end the journal can be opened", "a node", fmt.Sprint(thrown)) {
+			if !t.Check(thrown == nil, law, "the journal can be opened after its owner has closed it", "a node", fmt.Sprint(thrown)) {
 				return
 			}
-			t.Equal(law, "with what it has", rows, next.Rows())
+			t.Equal(law, "the next owner of the journal finds its rows", rows, next.Rows())
 			t.Equal(law, "and it is sent", rows, rowsOf(next.Drains(&driver.Object{Node: next, Addr: o.Addr, Kind: o.Kind}, next.Connect())))
 		}),
 		journalCase("one-owner-after-a-crash", "a crash gives the journal up, and the next owner has it alone", suitedef.Laws(law), nil, func(t *driver.T) {
@@ -267,7 +267,7 @@ func ownerCases() []conformance.Case {
 			n.Connect()
 			_, thrown := t.TryNew(driver.Setup{Form: driver.FormJournal, With: n})
 			t.Equal(law, "the second open fails", "journal_locked", refusedAs(thrown))
-			n.Sent(law, "the owner goes on", n.Send(o.Addr, "x").Did, "send")
+			n.Sent(law, "the current owner keeps working", n.Send(o.Addr, "x").Did, "send")
 		}),
 		journalCase("a-journal-for-each", "journals of two nodes are apart", suitedef.Laws(law), suitedef.Needs(driver.Kept), func(t *driver.T) {
 			a, b := newJournal(t), newJournal(t)
@@ -276,7 +276,7 @@ func ownerCases() []conformance.Case {
 			a.Send(o.Addr, "x")
 			t.Equal(law, "the other has none of its rows", "[]", b.Rows())
 			b.Restart()
-			t.Equal(law, "nor after a reload", "[]", b.Rows())
+			t.Equal(law, "a node has no rows of another node's journal after a reload", "[]", b.Rows())
 		}),
 	}
 }

@@ -27,13 +27,13 @@ func nodeAnswerLimitCases() []conformance.Case {
 					}
 				}
 				t.Equal(law, "nothing is committed", kept, keeps(n))
-				n.Acked(law, "a copy of what is known is acked", n.Gets(asked[0]), asked[0])
+				n.Acked(law, "a duplicate of a committed op is still acked", n.Gets(asked[0]), asked[0])
 				f := other.Make("req", "of another object")
 				n.Acked(law, "another object is not affected", n.Gets(f), f)
 				n.Ack(head)
 				f = o.Make("req", "?")
 				got := n.Gets(f)
-				n.Acked(law, "once one is acked the next is taken: the frontier has not moved", got, f)
+				n.Acked(law, "once an answer is acked the bounced op is accepted: nextExpected has not moved", got, f)
 				n.Single(law, "and delivered", got, driver.DidDeliver)
 			}),
 		driver.Case("limit/answers-count", "rejects and errs are answers like others, and they are counted on after a restart", suitedef.Laws(law), suitedef.Needs(driver.Lowered),
@@ -44,12 +44,12 @@ func nodeAnswerLimitCases() []conformance.Case {
 				d := n.Single("", "a send is delivered", n.Gets(o.Make("send", "a")), driver.DidDeliver)
 				n.Answer("fail", d, driver.AnswerRequest{Code: "app_error"})
 				f := o.At("req", o.Seq+1, "b")
-				t.Now(law, "a reject and an err are two", n.Gets(f), "transmit err code=busy")
+				t.Now(law, "a reject and an err both count as unacked answers", n.Gets(f), "transmit err code=busy")
 				n.Restart()
 				again := n.Sent("", "the reject is sent again", n.Connect(), "reject")
-				t.Now(law, "two are there after a restart", n.Gets(f), "transmit err code=busy")
+				t.Now(law, "both unacked answers still count after a restart", n.Gets(f), "transmit err code=busy")
 				n.Ack(again)
-				n.Acked(law, "and one once one is acked", n.Gets(f), f)
+				n.Acked(law, "acking one of the two answers makes room for the bounced op", n.Gets(f), f)
 			}),
 		driver.Case("limit/answers-exempt", "close and answers are taken however many answers are unfreed", suitedef.Laws(law), suitedef.Needs(driver.Lowered), func(t *driver.T) {
 			n := t.Connected(two)
@@ -58,12 +58,12 @@ func nodeAnswerLimitCases() []conformance.Case {
 			req := n.Sent("", "a req is sent", call.Did, "req")
 			n.Ack(req)
 			answers(n, o, 2)
-			t.Now("", "no more is taken", n.Gets(o.At("send", o.Seq+1, "")), "transmit err code=busy")
+			t.Now("", "a further op is bounced busy while the answers are unacked", n.Gets(o.At("send", o.Seq+1, "")), "transmit err code=busy")
 			answer := o.Answer("res", req, "!")
 			got := n.Gets(answer)
 			n.Acked(law, "an answer is admitted", got, answer)
 			s := call.Settled(got)
-			t.Check(s != nil && s.Code == "", law, "and settles its call", "settle", got.String())
+			t.Check(s != nil && s.Code == "", law, "the accepted frame settles the pending call", "settle", got.String())
 			end := o.Make("close", "")
 			n.Acked(law, "a close is admitted", n.Gets(end), end)
 		}),
@@ -105,11 +105,11 @@ func blockedHeadFails(t *driver.T) {
 			}
 			first := n.Sent(law, "the answers follow", got, "res")
 			second := n.Sent(law, "one after the other", n.Ack(first), "res")
-			t.Equal(law, "the op is no predecessor", fmt.Sprint(own.Seq()-1), fmt.Sprint(first.Number("prev")))
+			t.Equal(law, "the purged op does not count as the predecessor in prev", fmt.Sprint(own.Seq()-1), fmt.Sprint(first.Number("prev")))
 			n.Silent(law, "nothing else is left", n.Ack(second))
 		}
 	}
-	n.Silent(law, "no row comes back", n.Advance(60_000))
+	n.Silent(law, "the purged op is never resent", n.Advance(60_000))
 }
 
 // answers has the peer send count reqs and the application answer them. It returns the reqs and the first answer sent, or nil.

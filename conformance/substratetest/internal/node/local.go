@@ -126,7 +126,7 @@ func nodeLocalCases() []conformance.Case {
 					n.Sent("", "a send on no object is bounced", n.Gets(f), "err")
 				}
 				for _, f := range all[1:] {
-					n.Silent("SUBSTRATE-TOMBSTONE-003", "a tombstone swallows", n.Gets(f))
+					n.Silent("SUBSTRATE-TOMBSTONE-003", "a resent op with a tombstone gets no reply", n.Gets(f))
 				}
 				n.Sent("SUBSTRATE-TOMBSTONE-004", "the oldest was evicted", n.Gets(all[0]), "err")
 			}),
@@ -151,7 +151,7 @@ func localCall(t *driver.T, make func(n *driver.Node) *driver.Object, verb, code
 	t.Check(refused != nil && refused.Code == code, "SUBSTRATE-OBJ-012", verb+" is refused", code, refused.String())
 	n.Silent("SUBSTRATE-OBJ-012", "nothing is sent", n.Advance(9_000))
 	if before != "" {
-		t.Equal("SUBSTRATE-OBJ-012", "what is kept has not changed", before, fmt.Sprint(n.Kept()))
+		t.Equal("SUBSTRATE-OBJ-012", "a refused call leaves the stored state unchanged", before, fmt.Sprint(n.Kept()))
 	}
 }
 
@@ -198,7 +198,7 @@ func checkRefusals(t *driver.T) {
 	t.Equal("SUBSTRATE-OBJ-006", "the code of the rejects", "already_exists", head.Code())
 	n.Ack(head)
 	got := n.Gets(f)
-	n.Acked("SUBSTRATE-LIMIT-007", "once one is acked the next is taken", got, f)
+	n.Acked("SUBSTRATE-LIMIT-007", "once a reject is acked, the next open is accepted", got, f)
 }
 
 // fullOutbox checks that a full outbox refuses sends and reqs, but not answers or a close.
@@ -235,7 +235,7 @@ func fullInbox(t *driver.T) {
 	t.Now("SUBSTRATE-LIMIT-002", "the third is not taken", n.Gets(third), "transmit err code=queue_full")
 	n.Handled(d)
 	got := n.Gets(third)
-	n.Acked("SUBSTRATE-LIMIT-002", "when there is room it is taken: the frontier has not moved", got, third)
+	n.Acked("SUBSTRATE-LIMIT-002", "the bounced op is accepted once there is room: nextExpected has not moved", got, third)
 }
 
 // fullObjects exceeds the limit on open objects.

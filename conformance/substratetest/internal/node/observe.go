@@ -49,7 +49,7 @@ func observeSentCases() []conformance.Case {
 			n.Signals()
 			n.Sent("", "the head is sent again", n.Advance(10_000), "send")
 			n.Sent("", "the head is sent again", n.Reconnect(), "send")
-			n.Measured("SUBSTRATE-OBSERVE-003", "never on resend", enqueued)
+			n.Measured("SUBSTRATE-OBSERVE-003", "a resend does not increment ops.enqueued", enqueued)
 		}),
 		driver.Case("observe/failed-writes-are-not-enqueued", "what the store refuses does not count as enqueued", counted, suitedef.Needs(driver.Signals, driver.Refusing), func(t *driver.T) {
 			n := t.Connected(driver.Setup{})
@@ -59,7 +59,7 @@ func observeSentCases() []conformance.Case {
 			_, refused := n.TryCall("send", o.Addr, driver.CallRequest{Body: []byte("a")})
 			t.Check(refused != nil && refused.Name == driver.ErrStoreRefused, "", "the store refuses the call", driver.ErrStoreRefused, fmt.Sprint(refused))
 			n.Refuse(0, 0)
-			n.Measured("SUBSTRATE-OBSERVE-003", "never on a failed write", enqueued+" outbox.depth ops.purged")
+			n.Measured("SUBSTRATE-OBSERVE-003", "a failed write does not increment ops.enqueued", enqueued+" outbox.depth ops.purged")
 		}),
 		driver.Case("observe/refused-calls-are-not-enqueued", "what a rule of this side refuses does not count as enqueued", counted, suitedef.Needs(driver.Signals, driver.Lowered), func(t *driver.T) {
 			n := t.New(driver.Setup{Limits: map[string]int{"outbox": 2}})
@@ -69,7 +69,7 @@ func observeSentCases() []conformance.Case {
 			n.TryCall("send", o.Addr, driver.CallRequest{})
 			n.TryCall("open", o.Addr, driver.CallRequest{ObjKind: "session"})
 			n.TryCall("send", "no address", driver.CallRequest{})
-			n.Measured("SUBSTRATE-OBSERVE-003", "a call that never came to be is not counted", enqueued+" outbox.depth")
+			n.Measured("SUBSTRATE-OBSERVE-003", "a locally refused call changes neither ops.enqueued nor outbox.depth", enqueued+" outbox.depth")
 		}),
 	}
 }
@@ -89,7 +89,7 @@ func observeFreedCases() []conformance.Case {
 			n.Ack(f)
 			n.Measured(law, "acked +1 per row that is freed", freed, "ops.acked +1")
 			n.Ack(f)
-			n.Measured(law, "never on a duplicate ack", freed)
+			n.Measured(law, "a duplicate ack does not increment ops.acked", freed)
 		}),
 		driver.Case("observe/answered", "a row that an answer frees is counted as answered", suitedef.Laws("SUBSTRATE-OBSERVE-012", "SUBSTRATE-OBSERVE-003"), suitedef.Needs(driver.Signals), func(t *driver.T) {
 			n := t.Connected(driver.Setup{})
@@ -120,7 +120,7 @@ func observeFreedCases() []conformance.Case {
 			n.Gets(wire.BounceOf(f, "unauthorized"))
 			n.Measured("SUBSTRATE-OBSERVE-012", "purged +1 per row that a bounce purges", freed+" futile", "ops.purged +1", "futile code=unauthorized +1")
 			n.Gets(wire.BounceOf(f, "unauthorized"))
-			n.Measured("SUBSTRATE-OBSERVE-009", "the same bounce again is about nothing", freed+" futile")
+			n.Measured("SUBSTRATE-OBSERVE-009", "a repeated bounce for a purged row changes no counter", freed+" futile")
 		}),
 		driver.Case("observe/purged-by-death", "all rows of an object that dies are counted as purged",
 			suitedef.Laws("SUBSTRATE-OBSERVE-012", "SUBSTRATE-OBSERVE-009", "SUBSTRATE-OBSERVE-004"), suitedef.Needs(driver.Signals), func(t *driver.T) {
@@ -213,7 +213,7 @@ func observeDepthCases() []conformance.Case {
 			n.Refuse(0, 0)
 			n.Signals()
 			n.Send(o.Addr, "3")
-			n.Measured("SUBSTRATE-OBSERVE-004", "what was refused does not count", depth, is(o, 2))
+			n.Measured("SUBSTRATE-OBSERVE-004", "a failed write does not change outbox.depth", depth, is(o, 2))
 		}),
 	}
 }
@@ -235,7 +235,7 @@ func observeLatencyCases() []conformance.Case {
 			n.Measured(law, "first transmission to free by ack", ack+" "+answer, ack+" <1234")
 			n.Advance(7)
 			n.Ack(next)
-			n.Measured(law, "the time behind another does not count", ack+" "+answer, ack+" <7")
+			n.Measured(law, "time queued behind another op is not part of the ack latency", ack+" "+answer, ack+" <7")
 		}),
 		driver.Case("observe/ack-latency-across-resends", "the latency of an ack goes on across resends and reconnects", latency, suitedef.Needs(driver.Signals), func(t *driver.T) {
 			n := t.Connected(driver.Setup{})

@@ -29,7 +29,7 @@ func observeBagCases() []conformance.Case {
 				gate := []driver.GateMember{{Verb: "req", Obj: "denied", Then: "deny", Code: "unauthorized"}}
 				plain := observed(t, driver.Setup{Gate: gate})
 				other := observed(t, driver.Setup{Gate: gate, Observe: x.observe})
-				t.Equal("SUBSTRATE-OBSERVE-002", "trace, state and results equal those of the other run", plain, other)
+				t.Equal("SUBSTRATE-OBSERVE-002", "trace, state and results equal those of a run without observers", plain, other)
 			}))
 	}
 	return append(out,
@@ -38,7 +38,7 @@ func observeBagCases() []conformance.Case {
 			o := n.Theirs("session")
 			n.Gets(o.Make("send", "a"))
 			r := n.Signals()
-			t.Check(len(r.Measures)+len(r.Logs)+len(r.Events)+len(r.Spans) == 0, "SUBSTRATE-OBSERVE-001", "the default is null", "nothing", fmt.Sprint(r))
+			t.Check(len(r.Measures)+len(r.Logs)+len(r.Events)+len(r.Spans) == 0, "SUBSTRATE-OBSERVE-001", "a node without observers records no metrics, logs, events or spans", "nothing", fmt.Sprint(r))
 		}),
 		driver.Case("observe/later-members-run", "an observer behind one that fails is told everything", suitedef.Laws("SUBSTRATE-OBSERVE-002"), suitedef.Needs(driver.Signals), func(t *driver.T) {
 			told := func(observe ...string) []string {
@@ -48,7 +48,7 @@ func observeBagCases() []conformance.Case {
 				return lines(&r, 0)
 			}
 			plain := told()
-			t.Check(len(plain) > 10, "", "a life is observed", "more than ten calls", fmt.Sprint(plain))
+			t.Check(len(plain) > 10, "", "the observers record the run of a node", "more than ten calls", fmt.Sprint(plain))
 			t.Equal("SUBSTRATE-OBSERVE-002", "a panicking member is isolated and later members still run", plain, told("panics"))
 		}),
 		driver.Case("observe/composite", "each call goes to all members, in order", suitedef.Laws("SUBSTRATE-OBSERVE-001"), suitedef.Needs(driver.Signals), func(t *driver.T) {

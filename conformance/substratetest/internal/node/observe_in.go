@@ -27,9 +27,9 @@ func observeIngressCases() []conformance.Case {
 				}
 				n.Measured(law, "a duplicate counts too", ingress, times(2, is("send"))...)
 				n.Gets(o.At("req", o.Seq+1, "?"))
-				n.Measured(law, "what the gate denies counts: it comes after", ingress, is("req"))
+				n.Measured(law, "a denied frame is counted in ingress.op, which is incremented before authorization", ingress, is("req"))
 				n.Gets(o.At("send", o.Seq+900, "far"))
-				n.Measured(law, "what is out of the window counts", ingress, is("send"))
+				n.Measured(law, "a frame beyond the window is counted in ingress.op", ingress, is("send"))
 				for _, f := range []*wire.Frame{
 					wire.AckOf(send), wire.BounceOf(send, "closed"), wire.NewFrame("kind", "resync", "obj", o.Addr, "objKind", o.Kind, "fromSeq", 1),
 					o.At("res", 90, "nobody asked"), o.At("close", 900, ""),
@@ -47,7 +47,7 @@ func observeIngressCases() []conformance.Case {
 				o.At("send", 9, "").Without("seq"), o.At("send", 9, "").With("objKind", "stream"),
 			} {
 				n.Gets(f)
-				n.Measured("SUBSTRATE-OBSERVE-006", "codec, address and verb come before: "+f.String(), ingress)
+				n.Measured("SUBSTRATE-OBSERVE-006", "a frame that fails codec, address or verb validation is not counted in ingress.op: "+f.String(), ingress)
 			}
 		}),
 		driver.Case("observe/ingress-of-old-connections", "a frame on a connection that was superseded is not counted", suitedef.Laws("SUBSTRATE-OBSERVE-006"), suitedef.Needs(driver.Signals), func(t *driver.T) {
@@ -57,7 +57,7 @@ func observeIngressCases() []conformance.Case {
 			n.Connect()
 			n.Signals()
 			n.GetsOn(old, o.Make("send", "late"))
-			n.Measured("SUBSTRATE-OBSERVE-006", "it is dropped before everything", ingress)
+			n.Measured("SUBSTRATE-OBSERVE-006", "a frame on a superseded connection is not counted in ingress.op", ingress)
 		}),
 	}
 	return slices.Concat(out, observeSequenceCases(), observeDeniedCases())
@@ -75,12 +75,12 @@ func observeSequenceCases() []conformance.Case {
 			f := o.Make("send", "a")
 			n.Signals()
 			n.Gets(f)
-			n.Measured(law, "the first is no duplicate", both)
+			n.Measured(law, "the first delivery of an op is not counted as a duplicate", both)
 			n.Gets(f)
-			n.Measured(law, "a frame that the ledger has", both, dup)
+			n.Measured(law, "a frame whose id is in the ledger is counted as a duplicate", both, dup)
 			n.Reconnect()
 			n.Gets(f)
-			n.Measured(law, "on another connection as well", both, dup)
+			n.Measured(law, "a duplicate on another connection is counted too", both, dup)
 			n.Gets(o.At("send", 1, "another op"))
 			n.Measured(law, "a frame below the frontier", both, dup)
 		}),
@@ -93,11 +93,11 @@ func observeSequenceCases() []conformance.Case {
 			n.Gets(ahead)
 			n.Measured(law, "a frame ahead of its turn is deferred", both, deferred)
 			n.Gets(ahead)
-			n.Measured(law, "a copy is not placed beside it", both)
+			n.Measured(law, "a duplicate of a buffered frame is not counted as deferred", both)
 			n.Gets(o.At("send", o.Seq+1, "further"))
 			n.Measured(law, "the next is deferred too", both, deferred)
 			n.Gets(o.At("send", o.Seq+40, "beyond"))
-			n.Measured(law, "one beyond the window is not", both)
+			n.Measured(law, "a frame beyond the window is not counted as deferred", both)
 		}),
 		driver.Case("observe/deferred-frames-are-no-duplicates", "a deferred frame is counted once, and not again when its turn comes", both7, suitedef.Needs(driver.Signals), func(t *driver.T) {
 			n := t.Connected(driver.Setup{})
@@ -107,7 +107,7 @@ func observeSequenceCases() []conformance.Case {
 			n.Signals()
 			got := n.Gets(lost)
 			t.Equal("", "both are acked", 2, len(got.Frames("ack")))
-			n.Measured(law, "nothing comes twice, or ahead", both)
+			n.Measured(law, "releasing a buffered frame counts neither as a duplicate nor as deferred", both)
 		}),
 	}
 }
@@ -197,9 +197,9 @@ func observeConnCases() []conformance.Case {
 			n.Disconnect()
 			n.Measured(law, "ended +1 when it ends", conn, ended)
 			n.Do("disconnect", driver.ConnRequest{Node: n.Name, Conn: first})
-			n.Measured(law, "once each", conn)
+			n.Measured(law, "conn.ready and conn.ended are incremented once per connection", conn)
 			n.Connect()
-			n.Measured(law, "the next one counts anew", conn, ready)
+			n.Measured(law, "the next connection increments conn.ready again", conn, ready)
 		}),
 		driver.Case("observe/superseded-connections", "a connection that is superseded has ended", both, suitedef.Needs(driver.Signals), func(t *driver.T) {
 			n := t.Connected(driver.Setup{})
@@ -218,7 +218,7 @@ func observeConnCases() []conformance.Case {
 			n.Single("", "octets that are no frame end the connection", got, driver.DidEnd)
 			n.Measured(law, "ended +1 when it ends", conn, ended)
 			n.Disconnect()
-			n.Measured(law, "once each", conn)
+			n.Measured(law, "conn.ready and conn.ended are incremented once per connection", conn)
 		}),
 	}
 }

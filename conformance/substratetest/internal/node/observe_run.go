@@ -140,7 +140,7 @@ func (r *randomRun) settle() bool {
 	ok := t.Equal("SUBSTRATE-OBSERVE-004", "at every step the gauge is the row count in the store", kept, shown)
 	seen := fmt.Sprintf("%v enqueued, %v acked, %v answered, %v purged, depth %v", r.enqueued, r.acked, r.answered, r.purged, sum)
 	return t.Check(r.enqueued == r.acked+r.answered+r.purged+sum, "SUBSTRATE-OBSERVE-011",
-		"at every step enqueued = acked + answered + purged + depth", "a sum that comes out even", seen) && ok
+		"at every step enqueued = acked + answered + purged + depth", "both sides of the equation are equal", seen) && ok
 }
 
 // drain acks everything, which empties the outbox.

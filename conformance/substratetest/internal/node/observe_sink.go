@@ -40,13 +40,13 @@ func observeSinkCases() []conformance.Case {
 			for _, m := range r.Series {
 				values[m.Labels["code"]] = m.Value
 			}
-			t.Equal(law, "what is there grows on", []float64{3, 3, 3, 1}, []float64{values["c0"], values["c1"], values["c2"], values["c3"]})
+			t.Equal(law, "existing series are still updated when the sink is full", []float64{3, 3, 3, 1}, []float64{values["c0"], values["c1"], values["c2"], values["c3"]})
 		}),
 		driver.Case("observe/memory-sink-makes-room", "gauges at 0 make room for others", bounded, suitedef.Needs(driver.Sinks), func(t *driver.T) {
 			idle, busy := names, names
 			idle.Value, busy.Prefix, busy.Times = 0, "busy", 10
 			r := sink(t, driver.SinkRequest{Sink: "memory", Make: []driver.SinkSeries{idle, busy}, Named: "substrate.outbox.depth"})
-			t.Equal(law, "nothing is dropped for the sake of what stands at 0", 0, r.Dropped)
+			t.Equal(law, "gauges at 0 are evicted before a new series is dropped", 0, r.Dropped)
 			kept := 0
 			for _, m := range r.Series {
 				if m.Value == 1 {
@@ -59,7 +59,7 @@ func observeSinkCases() []conformance.Case {
 		driver.Case("observe/telemetry-sink-is-bounded", "the OpenTelemetry sink remembers 4096 sets of labels and hands everything on", bounded, suitedef.Needs(driver.Sinks), func(t *driver.T) {
 			r := sink(t, driver.SinkRequest{Sink: "telemetry", Make: []driver.SinkSeries{names, codes}})
 			t.Check(r.Kept <= 4096, law, "a bounded number of label sets", "at most 4096", fmt.Sprint(r.Kept))
-			t.Equal(law, "what is not remembered is handed on", 2*manySeries, r.Handed)
+			t.Equal(law, "measurements whose label set is not cached are still forwarded", 2*manySeries, r.Handed)
 		}),
 		driver.Case("observe/snapshot", "a snapshot is a copy, which can be filtered by name", suitedef.Laws("SUBSTRATE-OBSERVE-001"), suitedef.Needs(driver.Sinks), func(t *driver.T) {
 			few, other, lap := names, codes, driver.SinkSeries{Name: "substrate.ack.latency_ms", As: "sample", Times: 2, Value: 5}

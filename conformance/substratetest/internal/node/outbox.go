@@ -46,7 +46,7 @@ func nodeOutboxCases() []conformance.Case {
 				second := n.Sent("SUBSTRATE-OUTBOX-002", "the next one follows its ack", n.Ack(first), "send")
 				t.Equal("SUBSTRATE-SEQ-001", "its seq is the next", first.Seq()+1, second.Seq())
 				n.Silent("SUBSTRATE-OUTBOX-005", "it waits 10 s", n.Advance(9_999))
-				again := n.Sent("SUBSTRATE-OUTBOX-005", "and goes out once more", n.Advance(1), "send")
+				again := n.Sent("SUBSTRATE-OUTBOX-005", "the next op is resent after 10 s", n.Advance(1), "send")
 				t.Check(wire.SameBytes(second, again), "SUBSTRATE-OUTBOX-004", "a resend is the same frame", second.String(), again.String())
 			}),
 		driver.Case("outbox/ladder-of-each-object", "two objects keep two schedules", append(ladder, "SUBSTRATE-SEQ-014"), nil, func(t *driver.T) {
@@ -59,9 +59,9 @@ func nodeOutboxCases() []conformance.Case {
 				ms  int64
 				obj string
 			}{{5_000, a.Addr}, {5_000, b.Addr}, {15_000, a.Addr}, {5_000, b.Addr}} {
-				n.Silent("SUBSTRATE-OUTBOX-005", "nothing is due before", n.Advance(want.ms-1))
-				f := n.Sent("SUBSTRATE-OUTBOX-005", "one of them is due", n.Advance(1), "send")
-				t.Equal("SUBSTRATE-OUTBOX-005", "its object", want.obj, f.Obj())
+				n.Silent("SUBSTRATE-OUTBOX-005", "neither object resends before its own timer is due", n.Advance(want.ms-1))
+				f := n.Sent("SUBSTRATE-OUTBOX-005", "each object resends when its own timer is due", n.Advance(1), "send")
+				t.Equal("SUBSTRATE-OUTBOX-005", "the resent op belongs to the object whose timer is due", want.obj, f.Obj())
 			}
 		}),
 		driver.Case("outbox/silence-without-a-connection", "no timer sends anything while there is no connection",
@@ -70,7 +70,7 @@ func nodeOutboxCases() []conformance.Case {
 				o := n.Theirs("session")
 				f := n.Sent("", "a send is sent", n.Send(o.Addr, "a").Did, "send")
 				n.Disconnect()
-				n.Silent("SUBSTRATE-OUTBOX-005", "for a day", n.Advance(driver.Day))
+				n.Silent("SUBSTRATE-OUTBOX-005", "nothing is sent during a day without a connection", n.Advance(driver.Day))
 				got := n.Sent("SUBSTRATE-OUTBOX-006", "the row is still there", n.Connect(), "send")
 				t.Check(wire.SameBytes(f, got), "SUBSTRATE-OUTBOX-004", "a resend is the same frame", f.String(), got.String())
 			}),
@@ -87,7 +87,7 @@ func nodeOutboxCases() []conformance.Case {
 				n.Sent("SUBSTRATE-FINALITY-007", "a reconnect resends at once", n.Reconnect(), "send")
 				n.Gets(wire.BounceOf(f, "busy"))
 				n.Silent("SUBSTRATE-FINALITY-007", "the third wait is 4 s", n.Advance(3_999))
-				n.Sent("SUBSTRATE-FINALITY-007", "then it is sent", n.Advance(1), "send")
+				n.Sent("SUBSTRATE-FINALITY-007", "the op is resent after the third wait of 4 s", n.Advance(1), "send")
 			}),
 		driver.Case("outbox/offline-order", "100 calls without a connection keep their order",
 			suitedef.Laws("SUBSTRATE-RECONNECT-005"), nil, offline),
@@ -112,10 +112,10 @@ func checkResendSchedule(t *driver.T) {
 	first := n.Sent("", "a send is sent", n.Send(o.Addr, "a").Did, "send")
 	began := len(n.All)
 	checkResendTimes(t, n, "send", 0, 10_000, 30_000, 70_000)
-	n.Silent("SUBSTRATE-OUTBOX-005", "the last one has 60 s", n.Advance(59_999))
+	n.Silent("SUBSTRATE-OUTBOX-005", "the sender waits 60 s after the last resend before closing", n.Advance(59_999))
 	end := n.Single("SUBSTRATE-OUTBOX-005", "at 130 s the connection is ended", n.Advance(1), driver.DidEnd)
 	t.Equal("SUBSTRATE-OUTBOX-005", "the close code", 4008, end.Close)
-	for _, f := range append(n.All[began:].Frames("send"), n.Sent("SUBSTRATE-OUTBOX-006", "it is still there", n.Connect(), "send")) {
+	for _, f := range append(n.All[began:].Frames("send"), n.Sent("SUBSTRATE-OUTBOX-006", "the unacked op is still in the outbox after the connection closes", n.Connect(), "send")) {
 		t.Check(wire.SameBytes(first, f), "SUBSTRATE-OUTBOX-004", "a resend is the same frame", first.String(), f.String())
 	}
 }
@@ -127,7 +127,7 @@ func backsOff(t *driver.T) {
 	f := n.Sent("", "a send is sent", c.Did, "send")
 	n.Send(o.Addr, "b")
 	for _, s := range []int64{1, 2, 4, 8, 16, 30, 30} {
-		n.Silent("SUBSTRATE-FINALITY-007", "a retryable code changes nothing that shows", n.Gets(wire.BounceOf(f, "queue_full")))
+		n.Silent("SUBSTRATE-FINALITY-007", "a retryable bounce has no immediate visible effect", n.Gets(wire.BounceOf(f, "queue_full")))
 		n.Silent("SUBSTRATE-FINALITY-007", fmt.Sprintf("it waits for %d s", s), n.Advance(s*1000-1))
 		again := n.Sent("SUBSTRATE-FINALITY-007", fmt.Sprintf("after %d s it is sent", s), n.Advance(1), "send")
 		t.Check(wire.SameBytes(f, again), "SUBSTRATE-FINALITY-007", "the row keeps id, seq and receipt", f.String(), again.String())
@@ -156,7 +156,7 @@ func offline(t *driver.T) {
 		}
 		got = n.Ack(f)
 	}
-	n.Silent("SUBSTRATE-RECONNECT-005", "nothing is left but what was settled", driver.Effects(got.Of(driver.DidTransmit)))
+	n.Silent("SUBSTRATE-RECONNECT-005", "nothing more is transmitted after the last op is acked", driver.Effects(got.Of(driver.DidTransmit)))
 }
 
 func headsFirst(t *driver.T) {
@@ -185,7 +185,7 @@ func headsFirst(t *driver.T) {
 		if i < 10 {
 			seen = append(seen, f.Obj())
 		} else {
-			t.Equal("SUBSTRATE-RECONNECT-003", "what was never sent comes after what is in flight", "new", string(f.Body))
+			t.Equal("SUBSTRATE-RECONNECT-003", "ops that were never transmitted are sent after those in flight", "new", string(f.Body))
 		}
 	}
 	t.Equal("SUBSTRATE-RECONNECT-003", "the oldest first transmission goes first", fmt.Sprint(want), fmt.Sprint(seen))
@@ -200,7 +200,7 @@ func restores(t *driver.T) {
 	third := n.Sent("", "the third is sent", n.Ack(n.Sent("", "the second is sent", n.Ack(first), "send")), "send")
 	n.Silent("SUBSTRATE-OUTBOX-007", "without a connection nothing is sent", n.Restart())
 	again := n.Sent("SUBSTRATE-OUTBOX-007", "the head is sent, and it alone", n.Connect(), "send")
-	t.Equal("SUBSTRATE-OUTBOX-007", "its id", third.ID(), again.ID())
+	t.Equal("SUBSTRATE-OUTBOX-007", "the frame carries the id of the original op", third.ID(), again.ID())
 	t.Equal("SUBSTRATE-OUTBOX-007", "its seq", third.Seq(), again.Seq())
 	t.Equal("SUBSTRATE-OUTBOX-007", "its body", string(third.Body), string(again.Body))
 	t.Check(string(third.Receipt()) != string(again.Receipt()), "SUBSTRATE-ACK-005", "its receipt is minted anew",
@@ -209,5 +209,5 @@ func restores(t *driver.T) {
 	n.Send(o.Addr, "4")
 	fourth := n.Sent("SUBSTRATE-ACK-005", "the ack of the resend frees it", n.Ack(again), "send")
 	t.Equal("SUBSTRATE-OUTBOX-007", "the next seq is one more than the last that was assigned", third.Seq()+1, fourth.Seq())
-	t.Check(!fourth.Has("prev"), "SUBSTRATE-OUTBOX-007", "its predecessor is the one before", "no prev", fourth.String())
+	t.Check(!fourth.Has("prev"), "SUBSTRATE-OUTBOX-007", "after a restart the predecessor is still the previous op", "no prev", fourth.String())
 }

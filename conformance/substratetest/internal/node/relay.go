@@ -121,9 +121,9 @@ func edgeCases() []conformance.Case {
 			o := e.Object("session")
 			first := o.At("send", 41, "first")
 			e.Gets(first)
-			e.Acked("SUBSTRATE-RELAY-001", "the first op is stored without an open, and acked", e.Stores(e.Call("SUBSTRATE-RELAY-001", "it is to be stored")), first)
+			e.Acked("SUBSTRATE-RELAY-001", "the first op is stored without an open, and acked", e.Stores(e.Call("SUBSTRATE-RELAY-001", "an accepted op is passed to sink.store")), first)
 			e.Gets(o.At("send", 43, "third"))
-			t.Check(len(e.Out()) == 0, "SUBSTRATE-RELAY-001", "the frontier is that of the first op: 43 waits for 42", "no store call", e.Out().String())
+			t.Check(len(e.Out()) == 0, "SUBSTRATE-RELAY-001", "nextExpected is adopted from the first op, so seq 43 waits for seq 42", "no store call", e.Out().String())
 			e.Gets(o.At("send", 42, "second"))
 			e.Settle()
 			t.Equal("SUBSTRATE-RELAY-001", "all are stored in order", "first second third", e.Sink(""))
@@ -133,7 +133,7 @@ func edgeCases() []conformance.Case {
 			o := e.Object("session")
 			bye := o.At("close", 7, "")
 			e.Gets(bye)
-			e.Acked("SUBSTRATE-RELAY-001", "a close is stored and acked", e.Stores(e.Call("SUBSTRATE-RELAY-001", "a close is to be stored")), bye)
+			e.Acked("SUBSTRATE-RELAY-001", "a close is stored and acked", e.Stores(e.Call("SUBSTRATE-RELAY-001", "the edge calls sink.store for a close")), bye)
 		}),
 		relayCase("writes-nothing-itself", "an edge writes nothing but by the sink", adopts, suitedef.Needs(driver.Refusing), func(t *driver.T) {
 			e := newEdge(t, driver.Setup{})
@@ -143,7 +143,7 @@ func edgeCases() []conformance.Case {
 			}
 			e.Settle()
 			e.Gets(o.Make("send", "c"))
-			e.Fails(e.Call("", "it is to be stored"))
+			e.Fails(e.Call("", "an accepted op is passed to sink.store"))
 			e.Feed(driver.FeedRequest{Obj: o.Addr, ObjKind: o.Kind, Verb: "send", ID: "f1", Seq: 3})
 			e.Advance(60_000)
 			e.Swap()
@@ -157,7 +157,7 @@ func edgeCases() []conformance.Case {
 			for _, f := range ops {
 				e.Gets(f)
 			}
-			d := e.Call("SUBSTRATE-RELAY-001", "one op is being stored")
+			d := e.Call("SUBSTRATE-RELAY-001", "sink.store is called for only the first of the queued ops")
 			e.Disconnect()
 			e.Quiet("SUBSTRATE-RELAY-001", "nothing that waited is stored after the end of its connection", e.Stores(d))
 			e.Connect()
@@ -191,7 +191,7 @@ func swapCases() (out []conformance.Case) {
 						got := e.Settle()
 						e.Acked("SUBSTRATE-RELAY-006", "each op is acked, whichever replica has it", got, f)
 					}
-					t.Equal("SUBSTRATE-RELAY-001", "the sink has what it would have without the swap", "1 2 3", e.Sink(""))
+					t.Equal("SUBSTRATE-RELAY-001", "the sink holds the same ops as without the change of replica", "1 2 3", e.Sink(""))
 				}))
 		}
 	}
@@ -202,7 +202,7 @@ func swapCases() (out []conformance.Case) {
 func (e *edge) swapped(when string, f *wire.Frame) {
 	if when != "before-it-comes" {
 		e.Gets(f)
-		d := e.Call("SUBSTRATE-RELAY-001", "the op is to be stored")
+		d := e.Call("SUBSTRATE-RELAY-001", "the edge calls sink.store for the op")
 		switch when {
 		case "when-it-lies-there":
 			e.Lies(d)
@@ -223,10 +223,10 @@ func chainCases() []conformance.Case {
 			const n = 6
 			for _, f := range o.Ops(n) {
 				e.Gets(f)
-				t.Equal("SUBSTRATE-RELAY-002", "one call is out", 1, len(e.Out()))
+				t.Equal("SUBSTRATE-RELAY-002", "exactly one sink.store call is pending for the object", 1, len(e.Out()))
 			}
 			for i := range n {
-				d := e.Call("SUBSTRATE-RELAY-002", "one call is out as long as ops wait")
+				d := e.Call("SUBSTRATE-RELAY-002", "one sink.store call is pending for as long as ops are queued")
 				t.Equal("SUBSTRATE-RELAY-002", "calls are made in the order of seqs", uint64(i)+1, d.Seq)
 				e.Stores(d)
 			}
@@ -238,7 +238,7 @@ func chainCases() []conformance.Case {
 			f := o.Make("open", "").With("cap", []byte{0, 255})
 			e.Gets(f)
 			d := e.Call("SUBSTRATE-RELAY-002", "every accepted op is stored")
-			t.Equal("SUBSTRATE-RELAY-002", "what is stored is the op", fmt.Sprint("peer open ", o.Addr, " queue ", f.ID(), " 1 [0 255] none"),
+			t.Equal("SUBSTRATE-RELAY-002", "sink.store receives the peer and all fields of the op", fmt.Sprint("peer open ", o.Addr, " queue ", f.ID(), " 1 [0 255] none"),
 				fmt.Sprint(d.Peer, " ", d.Verb, " ", d.Obj, " ", d.ObjKind, " ", d.ID, " ", d.Seq, " ", d.Cap, " ", orNone(d.Body)))
 			e.Stores(d)
 			for _, body := range [][]byte{{}, {0}, []byte("a\x00b\xff")} {
@@ -282,7 +282,7 @@ func sideCases() []conformance.Case {
 				}
 				for range 3 {
 					out := e.Out()
-					if !t.Check(len(out) == len(objs), "SUBSTRATE-RELAY-002", "one call of each object is out", "3 store calls", out.String()) {
+					if !t.Check(len(out) == len(objs), "SUBSTRATE-RELAY-002", "one sink.store call is pending for each of the objects", "3 store calls", out.String()) {
 						t.Stop()
 					}
 					for _, i := range order {

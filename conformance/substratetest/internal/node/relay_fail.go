@@ -18,14 +18,14 @@ func ackedCases() []conformance.Case {
 			e := newEdge(t, driver.Setup{})
 			o := e.Object("session")
 			f := o.Make("send", "slow")
-			e.Quietly("SUBSTRATE-RELAY-003", "no ack on the call", e.Gets(f))
+			e.Quietly("SUBSTRATE-RELAY-003", "no ack is sent when sink.store is called", e.Gets(f))
 			e.Quietly("SUBSTRATE-RELAY-003", "no ack after 29999 ms", e.Advance(29_999))
-			e.Acked("SUBSTRATE-RELAY-003", "an ack on the result", e.Stores(e.Call("", "the op is being stored")), f)
+			e.Acked("SUBSTRATE-RELAY-003", "the ack is sent when sink.store succeeds", e.Stores(e.Call("", "the op is being stored")), f)
 		}),
 		relayCase("no-ack-of-a-call-that-takes-too-long", "a timeout is no result", after, nil, func(t *driver.T) {
 			e := newEdge(t, driver.Setup{})
 			e.Gets(e.Object("session").Make("send", "slow"))
-			e.Quietly("SUBSTRATE-RELAY-003", "no ack ever", e.Advance(600_000))
+			e.Quietly("SUBSTRATE-RELAY-003", "an op whose sink.store call timed out is never acked", e.Advance(600_000))
 		}),
 		relayCase("each-ack-is-of-its-op", "each op of a chain is acked by its own result", after, nil, func(t *driver.T) {
 			e := newEdge(t, driver.Setup{})
@@ -35,7 +35,7 @@ func ackedCases() []conformance.Case {
 				e.Gets(f)
 			}
 			for _, f := range ops {
-				e.Acked("SUBSTRATE-RELAY-003", "the result of an op acks that one", e.Stores(e.Call("SUBSTRATE-RELAY-003", "the next op is being stored")), f)
+				e.Acked("SUBSTRATE-RELAY-003", "a successful sink.store call acks only its own op", e.Stores(e.Call("SUBSTRATE-RELAY-003", "the next op is being stored")), f)
 			}
 		}),
 	}
@@ -46,9 +46,9 @@ func ackedCases() []conformance.Case {
 			if verb == "reject" || verb == "err" {
 				f = f.With("code", "app_error")
 			}
-			e.Quietly("SUBSTRATE-RELAY-003", "no ack on the call", e.Gets(f))
-			got := e.Stores(e.Call("SUBSTRATE-RELAY-003", "it is to be stored"))
-			if e.Acked("SUBSTRATE-RELAY-003", "an ack on the result", got, f) {
+			e.Quietly("SUBSTRATE-RELAY-003", "no ack is sent when sink.store is called", e.Gets(f))
+			got := e.Stores(e.Call("SUBSTRATE-RELAY-003", "an accepted op is passed to sink.store"))
+			if e.Acked("SUBSTRATE-RELAY-003", "the ack is sent when sink.store succeeds", got, f) {
 				t.Equal("SUBSTRATE-RELAY-003", "the level of the ack", "stored", got.Frames("ack")[0].Text("level"))
 			}
 		}))
@@ -87,8 +87,8 @@ func failedCases() (out []conformance.Case) {
 						e.Acked("", "those before it are stored and acked", e.Stores(e.Call("", "the next op is being stored")), f)
 					}
 					got := failures[how](e, e.Call("", "the op is being stored"))
-					e.Quiet("SUBSTRATE-RELAY-004", "no ack, no err, and no call for what is behind", got)
-					e.Quiet("SUBSTRATE-RELAY-004", "also later", e.Advance(60_000))
+					e.Quiet("SUBSTRATE-RELAY-004", "after a failed sink.store there is no ack, no err and no call for the ops queued after it", got)
+					e.Quiet("SUBSTRATE-RELAY-004", "the ops dropped after a failed sink.store are not stored or acked later", e.Advance(60_000))
 					for _, f := range ops[k:] {
 						f = o.Copy(f)
 						e.Gets(f)
@@ -147,7 +147,7 @@ func failedReplayCases() []conformance.Case {
 			}
 			e.Gets(o.Copy(ops[0]))
 			e.Gets(ops[2])
-			e.Quiet("SUBSTRATE-RELAY-005", "nothing of the chain goes on", e.Fails(e.Call("", "the replay is being stored")))
+			e.Quiet("SUBSTRATE-RELAY-005", "the ops queued after a failed replay are neither stored nor acked", e.Fails(e.Call("", "the replay is being stored")))
 			e.Gets(ops[3])
 			t.Check(len(e.Out()) == 0, "SUBSTRATE-RELAY-005", "op 4 is ahead of op 3, which is not stored", "no store call", e.Out().String())
 			e.Gets(o.Copy(ops[2]))
@@ -209,7 +209,7 @@ func rollsBack(t *driver.T, first, k uint64, n int) {
 	behind := ops[k+1:]
 	for _, f := range slices.Backward(behind) {
 		e.Gets(o.Copy(f))
-		t.Check(len(e.Out()) == 0, "SUBSTRATE-RELAY-005", "seqs behind the one that failed are ahead of the frontier", "no store call", e.Out().String())
+		t.Check(len(e.Out()) == 0, "SUBSTRATE-RELAY-005", "ops after the failed one are ahead of nextExpected and are not stored first", "no store call", e.Out().String())
 	}
 	e.Gets(o.Copy(ops[k]))
 	acks := e.Settle().Frames("ack")
@@ -241,10 +241,10 @@ func replayCases() []conformance.Case {
 				f = o.Copy(f)
 				e.Quietly("SUBSTRATE-RELAY-006", "an edge acks nothing from its own memory", e.Gets(f))
 				d := e.Call("SUBSTRATE-RELAY-006", "a replay goes to the sink")
-				t.Equal("SUBSTRATE-RELAY-006", "as the same op", f.ID(), d.ID)
+				t.Equal("SUBSTRATE-RELAY-006", "a resent op reaches sink.store with the same id", f.ID(), d.ID)
 				e.Acked("SUBSTRATE-RELAY-006", "a duplicate is acked like a first one", e.Stores(d), f)
 			}
-			t.Equal("SUBSTRATE-RELAY-006", "each lies there once", "1 2 3", e.Sink(""))
+			t.Equal("SUBSTRATE-RELAY-006", "the sink holds each op exactly once", "1 2 3", e.Sink(""))
 		}),
 		relayCase("replay-of-what-is-not-stored-yet", "an op that comes again while it is accepted and not stored is not acked", replay, nil, func(t *driver.T) {
 			e := newEdge(t, driver.Setup{})
@@ -255,12 +255,12 @@ func replayCases() []conformance.Case {
 			}
 			copies := []*wire.Frame{o.Copy(ops[2]), o.Copy(ops[0])}
 			for _, f := range copies {
-				e.Quietly("SUBSTRATE-RELAY-006", "such a seq is accepted and not stored", e.Gets(f))
+				e.Quietly("SUBSTRATE-RELAY-006", "a duplicate of an op that is queued but not yet stored is not acked", e.Gets(f))
 			}
 			for _, f := range append(slices.Clone(ops), copies...) {
 				e.Acked("SUBSTRATE-RELAY-006", "each copy is acked by a result of its own", e.Stores(e.Call("SUBSTRATE-RELAY-006", "each copy goes to the sink")), f)
 			}
-			t.Equal("SUBSTRATE-RELAY-006", "each lies there once", "1 2 3", e.Sink(""))
+			t.Equal("SUBSTRATE-RELAY-006", "the sink holds each op exactly once", "1 2 3", e.Sink(""))
 		}),
 		relayCase("replay-after-its-end", "an object that was closed is still the sink's to know", replay, nil, func(t *driver.T) {
 			e := newEdge(t, driver.Setup{})
@@ -271,9 +271,9 @@ func replayCases() []conformance.Case {
 				e.Settle()
 			}
 			bye := o.Copy(ops[2])
-			e.Quietly("SUBSTRATE-RELAY-006", "not from memory", e.Gets(bye))
+			e.Quietly("SUBSTRATE-RELAY-006", "a resent close is not acked before the sink confirms it", e.Gets(bye))
 			e.Acked("SUBSTRATE-RELAY-006", "a close that comes again is acked by the sink", e.Settle(), bye)
-			t.Equal("SUBSTRATE-RELAY-006", "each lies there once", len(ops), len(e.sunk))
+			t.Equal("SUBSTRATE-RELAY-006", "the sink holds each op exactly once", len(ops), len(e.sunk))
 		}),
 	}
 }

@@ -40,7 +40,7 @@ func forgettingCases() (out []conformance.Case) {
 				e.Connect()
 				f := e.Object("session").Make("send", "x")
 				e.Gets(f)
-				e.Acked("SUBSTRATE-RELAY-007", "it stores", e.Settle(), f)
+				e.Acked("SUBSTRATE-RELAY-007", "an edge with a long enough deduplication window stores ops", e.Settle(), f)
 			}
 		}),
 		relayCase("replay-after-six-days", "what was stored six days ago is stored again, and the sink knows it", suitedef.Laws("SUBSTRATE-RELAY-006", "SUBSTRATE-RELAY-007"), nil, func(t *driver.T) {
@@ -53,7 +53,7 @@ func forgettingCases() (out []conformance.Case) {
 			e.Advance(6 * 86_400_000)
 			e.Connect()
 			f = o.Copy(f)
-			e.Quietly("SUBSTRATE-RELAY-006", "the edge does not say so itself", e.Gets(f))
+			e.Quietly("SUBSTRATE-RELAY-006", "the edge does not ack a resent op before the sink confirms it", e.Gets(f))
 			e.Acked("SUBSTRATE-RELAY-006", "it is acked as a duplicate", e.Settle(), f)
 		}),
 	)
@@ -103,7 +103,7 @@ func overdueCases() []conformance.Case {
 			}
 			for _, f := range ops {
 				e.Quietly("SUBSTRATE-RELAY-008", "29999 ms are not too long", e.Advance(29_999))
-				e.Acked("SUBSTRATE-RELAY-008", "a result in time counts", e.Stores(e.Call("SUBSTRATE-RELAY-008", "the call is out")), f)
+				e.Acked("SUBSTRATE-RELAY-008", "a sink.store call that succeeds within 30000 ms is acked", e.Stores(e.Call("SUBSTRATE-RELAY-008", "a sink.store call is pending for the op")), f)
 			}
 		}),
 	}
@@ -147,8 +147,8 @@ func disconnectedCallCases() []conformance.Case {
 			if len(acks) == 1 {
 				seen = acks[0].Without("level").String()
 			}
-			t.Equal("SUBSTRATE-RELAY-008", "one ack, of the copy", wire.AckOf(f).String(), seen)
-			t.Equal("SUBSTRATE-RELAY-008", "it lies there once", 1, len(e.sunk))
+			t.Equal("SUBSTRATE-RELAY-008", "only the copy resent on the new connection is acked, once", wire.AckOf(f).String(), seen)
+			t.Equal("SUBSTRATE-RELAY-008", "the sink holds the resent op only once", 1, len(e.sunk))
 		}),
 		relayCase("chain-is-bounded", "64 ops wait behind the one that is being stored, and the next is refused", late, nil, func(t *driver.T) {
 			e := newEdge(t, driver.Setup{})
@@ -210,12 +210,12 @@ func formCases() []conformance.Case {
 			n := t.Connected(driver.Setup{})
 			o := n.Theirs("session")
 			got := n.Gets(wire.NewFrame("kind", "resync", "obj", o.Addr, "objKind", o.Kind, "fromSeq", 1))
-			base := n.Sent("SUBSTRATE-RELAY-009", "what was sent and freed is told by its base", got, "resync")
+			base := n.Sent("SUBSTRATE-RELAY-009", "a resync for ops that were already freed is answered with a resync that has base", got, "resync")
 			t.Equal("SUBSTRATE-RELAY-009", "the base is the next seq", 2, int(base.Number("base")))
 			t.Check(len(got.Of(driver.DidResume)) == 0, "SUBSTRATE-RELAY-009", "no stream is asked for", "no resume", got.String())
 			f := o.Make("send", "x").Without("receipt").With("prev", 0)
-			bounce := n.Sent("SUBSTRATE-FEED-005", "a frame without receipt is no frame of a feed here", n.Gets(f), "err")
-			t.Equal("SUBSTRATE-FEED-005", "it is bad", "bad_frame", bounce.Code())
+			bounce := n.Sent("SUBSTRATE-FEED-005", "without feeds, a frame that has no receipt is bounced", n.Gets(f), "err")
+			t.Equal("SUBSTRATE-FEED-005", "without feeds, a frame that has no receipt is bad_frame", "bad_frame", bounce.Code())
 		}),
 	}
 }

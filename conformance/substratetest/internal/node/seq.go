@@ -34,9 +34,9 @@ func nodeSeqCases() []conformance.Case {
 				n := t.Connected(driver.Setup{})
 				o := n.Theirs("session")
 				missing, _ := leaveGap(n, o)
-				n.Silent("SUBSTRATE-SEQ-007", "the gap is young", n.Advance(29_000))
+				n.Silent("SUBSTRATE-SEQ-007", "no resync is sent while the gap is younger than 30 s", n.Advance(29_000))
 				got := n.Gets(missing)
-				t.Now("SUBSTRATE-SEQ-002", "what waited is released in order", got, "transmit ack", "deliver send", "transmit ack")
+				t.Now("SUBSTRATE-SEQ-002", "buffered frames are released in seq order when the missing op arrives", got, "transmit ack", "deliver send", "transmit ack")
 				t.Equal("SUBSTRATE-SEQ-003", "the missing one comes first",
 					missing.ID(), n.Single("SUBSTRATE-SEQ-003", "one at a time", got, driver.DidDeliver).ID)
 				n.Handled(got.Of(driver.DidDeliver)[0])
@@ -48,7 +48,7 @@ func nodeSeqCases() []conformance.Case {
 				o := n.Theirs("session")
 				leaveGap(n, o)
 				for range 5 {
-					n.Silent("SUBSTRATE-SEQ-007", "the gap is young", n.Advance(6_000))
+					n.Silent("SUBSTRATE-SEQ-007", "no resync is sent while the gap is younger than 30 s", n.Advance(6_000))
 					n.Silent("SUBSTRATE-SEQ-013", "what is ahead is not acked", n.Gets(o.Make("send", "more")))
 				}
 				n.Sent("SUBSTRATE-SEQ-007", "the age is that of the first frame of the gap", n.Advance(1), "resync")
@@ -60,8 +60,8 @@ func nodeSeqCases() []conformance.Case {
 			n.Advance(20_000)
 			n.Handled(n.Single("", "the gap is filled", n.Gets(missing), driver.DidDeliver))
 			leaveGap(n, o)
-			n.Silent("SUBSTRATE-SEQ-007", "30000 ms of the new gap", n.Advance(30_000))
-			n.Sent("SUBSTRATE-SEQ-007", "30001 ms of the new gap", n.Advance(1), "resync")
+			n.Silent("SUBSTRATE-SEQ-007", "no resync is sent when the new gap is 30000 ms old", n.Advance(30_000))
+			n.Sent("SUBSTRATE-SEQ-007", "a resync is sent when the new gap is 30001 ms old", n.Advance(1), "resync")
 		}),
 		driver.Case("seq/second-hole-new-age", "a hole behind the one that is filled is as old as the first frame that waits for it", gap, nil, func(t *driver.T) {
 			n := t.Connected(driver.Setup{})
@@ -71,8 +71,8 @@ func nodeSeqCases() []conformance.Case {
 			leaveGap(n, o)
 			n.Advance(5_000)
 			n.Handled(n.Single("", "the first hole is filled", n.Gets(missing), driver.DidDeliver))
-			n.Silent("SUBSTRATE-SEQ-007", "30000 ms after what waits for the second hole came", n.Advance(25_000))
-			n.Sent("SUBSTRATE-SEQ-007", "30001 ms after it came", n.Advance(1), "resync")
+			n.Silent("SUBSTRATE-SEQ-007", "no resync is sent 30000 ms after the first frame beyond the second gap arrived", n.Advance(25_000))
+			n.Sent("SUBSTRATE-SEQ-007", "a resync is sent 30001 ms after the first frame beyond the second gap arrived", n.Advance(1), "resync")
 		}),
 		driver.Case("seq/gap-of-each-object", "each object has its own gap, age and resync", append(gap, "SUBSTRATE-SEQ-014"), nil, func(t *driver.T) {
 			n := t.Connected(driver.Setup{})
@@ -80,9 +80,9 @@ func nodeSeqCases() []conformance.Case {
 			leaveGap(n, a)
 			n.Advance(10_000)
 			leaveGap(n, b)
-			ask := n.Sent("SUBSTRATE-SEQ-006", "the older gap is asked about", n.Advance(20_001), "resync")
+			ask := n.Sent("SUBSTRATE-SEQ-006", "the object with the older gap sends its resync first", n.Advance(20_001), "resync")
 			t.Equal("SUBSTRATE-SEQ-006", "it names its object", a.Addr, ask.Obj())
-			ask = n.Sent("SUBSTRATE-SEQ-006", "then the younger one", n.Advance(10_000), "resync")
+			ask = n.Sent("SUBSTRATE-SEQ-006", "the object with the newer gap sends its resync later", n.Advance(10_000), "resync")
 			t.Equal("SUBSTRATE-SEQ-006", "it names its object", b.Addr, ask.Obj())
 		}),
 		driver.Case("seq/gap-goes-with-the-connection", "the end of a connection discards what waits in a gap",
@@ -94,7 +94,7 @@ func nodeSeqCases() []conformance.Case {
 				n.Silent("SUBSTRATE-SEQ-007", "there is no gap any more", n.Advance(60_000))
 				n.Handled(n.Single("SUBSTRATE-SEQ-013", "only the missing one is delivered", n.Gets(missing), driver.DidDeliver))
 				got := n.Gets(ahead)
-				n.Acked("SUBSTRATE-SEQ-013", "what was discarded is taken when it comes again", got, ahead)
+				n.Acked("SUBSTRATE-SEQ-013", "a frame discarded with the connection is accepted when it is resent", got, ahead)
 				t.Equal("SUBSTRATE-SEQ-013", "and delivered once", 1, len(got.Of(driver.DidDeliver)))
 			}),
 		driver.Case("seq/gap-holds-nobody-else-up", "an object with a gap delays no other for as long as it lasts",
@@ -127,7 +127,7 @@ func gapAsks(t *driver.T) {
 	n.Silent("SUBSTRATE-SEQ-007", "at an age of 29999 ms nothing is sent", n.Advance(29_999))
 	n.Silent("SUBSTRATE-SEQ-007", "at an age of 30000 ms nothing is sent", n.Advance(1))
 	ask := n.Sent("SUBSTRATE-SEQ-006", "at an age of 30001 ms one resync is sent", n.Advance(1), "resync")
-	t.Equal("SUBSTRATE-SEQ-006", "the resync names what is expected", missing.Seq(), ask.Number("fromSeq"))
+	t.Equal("SUBSTRATE-SEQ-006", "fromSeq of the resync is nextExpected", missing.Seq(), ask.Number("fromSeq"))
 }
 
 func gapGivesUp(t *driver.T) {
@@ -140,13 +140,13 @@ func gapGivesUp(t *driver.T) {
 		now = at
 		n.Sent("SUBSTRATE-SEQ-007", fmt.Sprintf("at %d ms one resync is sent", at), n.Advance(1), "resync")
 	}
-	n.Silent("SUBSTRATE-SEQ-007", "the third has 30 s too", n.Advance(29_999))
+	n.Silent("SUBSTRATE-SEQ-007", "the receiver waits 30 s after the third resync before closing", n.Advance(29_999))
 	end := n.Single("SUBSTRATE-SEQ-007", "after the third the connection is ended", n.Advance(1), driver.DidEnd)
 	t.Equal("SUBSTRATE-SEQ-007", "the close code", 4008, end.Close)
 	n.Connect()
 	for _, f := range []*wire.Frame{missing, ahead} {
 		got := n.Gets(f)
-		n.Acked("SUBSTRATE-SEQ-013", "on the next connection it is taken", got, f)
+		n.Acked("SUBSTRATE-SEQ-013", "the missing op is accepted on the next connection", got, f)
 		n.Handled(n.Single("SUBSTRATE-SEQ-013", "and delivered", got, driver.DidDeliver))
 	}
 }

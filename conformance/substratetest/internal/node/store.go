@@ -183,7 +183,7 @@ func storeScopeCases() []conformance.Case {
 			peers := []string{"p1", "p2"}
 			r := t.Storage(driver.StorageRequest{Options: []string{"dbPathFor"}, Peers: peers, Same: true})
 			t.Equal("SUBSTRATE-STORE-009", "no peer is refused", []string{}, r.Refused)
-			t.Equal("SUBSTRATE-STORE-005", "each finds what is its own", each(peers, "dbPathFor"), r.Kept)
+			t.Equal("SUBSTRATE-STORE-005", "each peer finds its own rows in the shared file", each(peers, "dbPathFor"), r.Kept)
 		}))
 }
 

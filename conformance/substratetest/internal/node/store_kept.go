@@ -124,15 +124,15 @@ func fourTables(t *driver.T, s driver.Setup) {
 	n.Send(o.Addr, "queued")
 	before := n.Kept()
 	did := n.Restart()
-	t.Equal(law, "what is kept is what was kept", before, n.Kept())
+	t.Equal(law, "the stored state is the same before and after a restart", before, n.Kept())
 	did = append(did, n.Connect()...)
 	t.Equal(law, "the outbox is there", "queued", string(n.Sent(law, "the head of the outbox is sent", did, "send").Body))
 	t.Equal(law, "the inbox is there", 1, delivered(did, waits))
-	t.Equal(law, "what was handled is not", 0, delivered(did, taken))
+	t.Equal(law, "an op that was already handled is not delivered after a restart", 0, delivered(did, taken))
 	for _, f := range []*wire.Frame{taken, waits} {
 		got := n.Gets(f)
 		n.Acked(law, "the ledger is there: a copy is acked", got, f)
-		t.Equal(law, "and not delivered", 0, delivered(got, f))
+		t.Equal(law, "a duplicate op is not delivered again", 0, delivered(got, f))
 	}
 	_, refused := n.TryCall("open", o.Addr, driver.CallRequest{ObjKind: "session"})
 	t.Check(refused != nil && refused.Code == "already_exists", law, "the registry is there: the object is live", "already_exists", fmt.Sprint(refused))
@@ -178,7 +178,7 @@ func storeFailureCases() []conformance.Case {
 			n.Gets(known)
 			n.RefuseCommits(driver.RefuseRequest{Node: n.Name, Times: -1, Reads: true})
 			for _, f := range []*wire.Frame{known, fresh} {
-				t.Now(law, "a failing store never lies", n.Gets(f), "transmit err code=store_unavailable")
+				t.Now(law, "an op is bounced with store_unavailable when the ledger cannot be read", n.Gets(f), "transmit err code=store_unavailable")
 			}
 			n.Refuse(0, 0)
 			n.Acked(law, "the known one is acked when it is found", n.Gets(known), known)
@@ -213,10 +213,10 @@ func storeFailureCases() []conformance.Case {
 			n.Ack(req)
 			f := o.Answer("err", req, "").With("code", "app_error")
 			n.Refuse(0, 1)
-			n.Silent(law, "no err begets an err", n.Gets(f))
+			n.Silent(law, "an err whose commit fails is not answered with an err", n.Gets(f))
 			got := n.Gets(f)
 			n.Acked(law, "when it comes again it is taken", got, f)
-			n.Single(law, "and settles the call", got, driver.DidSettle)
+			n.Single(law, "the resent err settles the call", got, driver.DidSettle)
 		}),
 	}
 	for every := range 6 {
@@ -322,7 +322,7 @@ func (r *failingRun) done() {
 			r.handled++
 			return
 		}
-		r.n.T.Check(refused.Name == driver.ErrStoreRefused, "SUBSTRATE-STORE-008", "what was not written is still to be done", driver.ErrStoreRefused, refused.Name+" "+refused.Code)
+		r.n.T.Check(refused.Name == driver.ErrStoreRefused, "SUBSTRATE-STORE-008", "a step whose write fails reports the store's error and can be retried", driver.ErrStoreRefused, refused.Name+" "+refused.Code)
 		return
 	}
 }
@@ -361,16 +361,16 @@ func storeOwnerCases() []conformance.Case {
 				t.Check(second == nil && thrown != nil && thrown.Name == driver.ErrLocked, law, "the second open fails as locked", driver.ErrLocked, fmt.Sprint(thrown))
 			}
 			f := o.Make("send", "a")
-			n.Acked(law, "the owner goes on", n.Gets(f), f)
+			n.Acked(law, "the current owner keeps working", n.Gets(f), f)
 			kept := n.Kept()
 			n.Stop()
 			after, thrown := t.TryNew(driver.Setup{File: n})
 			if !t.Check(thrown == nil, law, "when the owner has ended it can be opened", "a node", fmt.Sprint(thrown)) {
 				return
 			}
-			t.Equal(law, "and what it kept is there", kept, after.Kept())
+			t.Equal(law, "the next owner of the file finds the stored state", kept, after.Kept())
 			_, thrown = t.TryNew(driver.Setup{File: n})
-			t.Check(thrown != nil && thrown.Name == driver.ErrLocked, law, "now that one owns it", driver.ErrLocked, fmt.Sprint(thrown))
+			t.Check(thrown != nil && thrown.Name == driver.ErrLocked, law, "the file is locked again by its new owner", driver.ErrLocked, fmt.Sprint(thrown))
 		}),
 		driver.Case("store/owner-of-another-file", "a file that is in use is none of another's business", suitedef.Laws(law), suitedef.Needs(driver.FileStore), func(t *driver.T) {
 			for range 3 {
@@ -380,7 +380,7 @@ func storeOwnerCases() []conformance.Case {
 				}
 				n.Connect()
 				f := n.Object("session").Make("open", "")
-				n.Acked(law, "which writes to it", n.Gets(f), f)
+				n.Acked(law, "a node with a file of its own can commit an op", n.Gets(f), f)
 			}
 		}),
 	}

@@ -51,9 +51,9 @@ func ackCases() []conformance.Case {
 			word := s.Unique("word")
 			a.Takes("SUBSTRATE-ACK-001", "the ack does not wait for the handler", a.Make("send", []byte("assay:hold "+word)))
 			for range 3 {
-				a.Takes("SUBSTRATE-ACK-001", "nor do those of the ops behind it", a.Make("send", nil))
+				a.Takes("SUBSTRATE-ACK-001", "acks of later ops do not wait for the handler either", a.Make("send", nil))
 			}
-			b.Ask("", "the handler is let go", []byte("assay:free "+word), "res")
+			b.Ask("", "the command that unblocks the handler is accepted", []byte("assay:free "+word), "res")
 		}),
 		peerCase("ack/before-the-answer", "a req is acked while its answer is not known", suitedef.Laws("SUBSTRATE-ACK-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			p := s.Peer()
@@ -61,7 +61,7 @@ func ackCases() []conformance.Case {
 			word := s.Unique("word")
 			f := a.Takes("SUBSTRATE-ACK-001", "the ack does not wait for any answer", a.Make("req", []byte("assay:hold "+word)))
 			p.Link.Never("", "the answer is not known yet", wire.IsAnswer(f.ID()))
-			b.Ask("", "the handler is let go", []byte("assay:free "+word), "res")
+			b.Ask("", "the command that unblocks the handler is accepted", []byte("assay:free "+word), "res")
 			p.Link.Answered("SUBSTRATE-ACK-001", "the answer comes when it is known", f, "res")
 		}),
 		peerCase("ack/before-an-accept", "an open is acked although nobody answers it", suitedef.Laws("SUBSTRATE-ACK-001"), suitedef.Needs(wire.Silences), func(s *wire.T) {

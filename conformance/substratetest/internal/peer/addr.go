@@ -119,7 +119,7 @@ func addrCases() []conformance.Case {
 			f := sendTo(s, addr.text)
 			l.Post(f)
 			got := l.Bounced("SUBSTRATE-ADDR-002", "an @ in an address decides, whatever else is wrong with it", f, "routing_not_supported")
-			s.Check(!got.Has("obj") && !got.Has("objKind"), "SUBSTRATE-ADDR-003", "an address that is none is not echoed", "no obj and no objKind", got.String())
+			s.Check(!got.Has("obj") && !got.Has("objKind"), "SUBSTRATE-ADDR-003", "the err does not echo an invalid address", "no obj and no objKind", got.String())
 		}))
 	}
 	for _, kind := range []string{"open", "close", "send", "req", "accept", "reject", "res", "end"} {
@@ -131,7 +131,7 @@ func addrCases() []conformance.Case {
 			}
 			l.Posts(slices.Repeat([]*wire.Frame{f}, 3)...)
 			got := l.Bounced("SUBSTRATE-ADDR-003", "a bad address is refused", f, "bad_address")
-			s.Check(!got.Has("obj") && !got.Has("objKind"), "SUBSTRATE-ADDR-003", "an address that is none is not echoed", "no obj and no objKind", got.String())
+			s.Check(!got.Has("obj") && !got.Has("objKind"), "SUBSTRATE-ADDR-003", "the err does not echo an invalid address", "no obj and no objKind", got.String())
 			l.Never("SUBSTRATE-BOUNCE-001", "an op with a bad address yields one err on a connection", wire.HasID(f.ID()))
 		}))
 	}

@@ -81,8 +81,8 @@ func answerCases() []conformance.Case {
 			asked := asked(o, "why")
 			own := o.Takes("SUBSTRATE-ANSWER-003", "an op has the id of an op of the other side", o.Make("send", []byte("mine")).With("id", asked.ID()))
 			o.Takes("SUBSTRATE-ANSWER-003", "and an answer has that id too", o.Answer("res", asked, nil))
-			outcomes(o.Party, "SUBSTRATE-ANSWER-003", "nothing is swallowed", o.Addr, "req ok")
-			s.Equal("SUBSTRATE-ANSWER-003", "nothing is swallowed", []string{wire.LogLine(own)}, o.Handed("send"))
+			outcomes(o.Party, "SUBSTRATE-ANSWER-003", "an op and an answer with the same id are not treated as duplicates", o.Addr, "req ok")
+			s.Equal("SUBSTRATE-ANSWER-003", "an op and an answer with the same id are not treated as duplicates", []string{wire.LogLine(own)}, o.Handed("send"))
 		}),
 		peerCase("answer/frees-the-op", "an answer without an ack frees the op, and the next one goes out", suitedef.Laws("SUBSTRATE-ANSWER-004"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()

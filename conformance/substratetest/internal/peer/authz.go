@@ -104,7 +104,9 @@ func authzLiveCases() []conformance.Case {
 	switched := func(s *wire.T) (*wire.Object, func(verb string)) {
 		o := s.Session()
 		told := o.Party.Live("session", s.Accepted())
-		return o, func(verb string) { told.Ask("", "the gate is told", []byte("assay:"+verb+" "+o.Addr), "res") }
+		return o, func(verb string) {
+			told.Ask("", "the target accepts the command that changes its authorization policy", []byte("assay:"+verb+" "+o.Addr), "res")
+		}
 	}
 	return []conformance.Case{
 		peerCase("authz/live-object", "denied ops on a live object change nothing, wherever their seqs are", suitedef.Laws("SUBSTRATE-AUTHZ-003", "SUBSTRATE-AUTHZ-002"), suitedef.Needs(wire.Commands), func(s *wire.T) {
@@ -143,7 +145,7 @@ func authzLiveCases() []conformance.Case {
 			o.Party.Link.Bounced("SUBSTRATE-AUTHZ-012", "the redelivery is denied, not acked again", f, "unauthorized")
 			tell("allow")
 			o.Takes("SUBSTRATE-DEDUPE-004", "the ledger is asked before the tombstone of the denial: what was taken is acked once it is allowed again", f)
-			s.Equal("SUBSTRATE-AUTHZ-012", "it was delivered once", []string{wire.LogLine(f)}, o.Handed("send"))
+			s.Equal("SUBSTRATE-AUTHZ-012", "the op is delivered exactly once although a copy was denied", []string{wire.LogLine(f)}, o.Handed("send"))
 		}),
 		peerCase("authz/cap", "the token of an open reaches the target as it is", suitedef.Laws("SUBSTRATE-AUTHZ-010"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			p := s.Peer()

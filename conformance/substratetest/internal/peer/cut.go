@@ -49,7 +49,7 @@ func cutAtEachOffset(p *wire.Party, make func() *wire.Frame, resume func(f *wire
 	}
 }
 
-const brokenOff = "whatever part of a frame came before its connection ended, it is taken once when it is sent again"
+const brokenOff = "an op whose frame was cut off by a disconnect is committed once when it is resent"
 
 func cutCases() []conformance.Case {
 	return []conformance.Case{
@@ -66,7 +66,7 @@ func cutCases() []conformance.Case {
 			cutAtEachOffset(o.Party, func() *wire.Frame { return o.Make("req", s.Octets(3)) }, func(f *wire.Frame, _ bool) {
 				o.Takes("SUBSTRATE-RECONNECT-001", brokenOff, f)
 				res := o.Party.Link.Answered("SUBSTRATE-VERB-003", "a req is answered", f, "res")
-				s.Equal("SUBSTRATE-VERB-003", "by its own answer", wire.ShortHex(f.Body), wire.ShortHex(res.Body))
+				s.Equal("SUBSTRATE-VERB-003", "each req is answered with its own body", wire.ShortHex(f.Body), wire.ShortHex(res.Body))
 			})
 		}),
 		peerCase("cut/open", "an open whose connection ends at any octet", suitedef.Laws("SUBSTRATE-RECONNECT-001", "SUBSTRATE-VERB-001"), nil, func(s *wire.T) {
@@ -90,7 +90,7 @@ func cutCases() []conformance.Case {
 			}, func(f *wire.Frame, whole bool) {
 				if !whole {
 					o.Party.Link.Post(f.With("kind", "send").With("id", s.Unique("i")))
-					o.Party.Link.Expect("SUBSTRATE-VERB-001", "a close of which a part came closes nothing", "an ack of a send", func(f *wire.Frame) bool { return f.Kind() == "ack" })
+					o.Party.Link.Expect("SUBSTRATE-VERB-001", "a partially received close does not close the object", "an ack of a send", func(f *wire.Frame) bool { return f.Kind() == "ack" })
 					f = o.Make("close", nil)
 				}
 				o.Takes("SUBSTRATE-RECONNECT-001", brokenOff, f)
@@ -116,7 +116,7 @@ func cutCases() []conformance.Case {
 				if whole {
 					break
 				}
-				again := l.Expect("SUBSTRATE-ACK-004", "an ack of which a part came frees nothing", "the same res", isOp)
+				again := l.Expect("SUBSTRATE-ACK-004", "a partially received ack does not free the outbox row", "the same res", isOp)
 				s.Check(wire.SameBytes(head, again), "SUBSTRATE-OUTBOX-004", "a resend is the same frame", head.String(), again.String())
 				l.Acks(again)
 			}

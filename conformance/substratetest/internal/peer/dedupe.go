@@ -88,7 +88,7 @@ func dedupeCases() []conformance.Case {
 			x, y := a.Send("a"), b.Send("b")
 			a.Takes("", "a close is acked", a.Make("close", nil))
 			z := b.Takes("SUBSTRATE-STORE-005", "a close of one peer closes nothing of another", b.Make("send", nil))
-			s.Equal("SUBSTRATE-STORE-005", "each has its own", []string{wire.LogLine(y), wire.LogLine(z)}, b.Handed("send"))
+			s.Equal("SUBSTRATE-STORE-005", "each peer's object receives only that peer's ops", []string{wire.LogLine(y), wire.LogLine(z)}, b.Handed("send"))
 			a.Party.Eventually("SUBSTRATE-STORE-005", "each has its own: "+wire.LogLine(x), a.Addr, func(got []string) bool {
 				return slices.Equal(wire.LogLinesOf(got, "send"), []string{wire.LogLine(x)})
 			})
@@ -96,9 +96,9 @@ func dedupeCases() []conformance.Case {
 		peerCase("dedupe/other-body", "an id that comes with another body is still a duplicate", suitedef.Laws("SUBSTRATE-DEDUPE-006"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o := s.Session()
 			f := o.Send("first")
-			o.Takes("SUBSTRATE-DEDUPE-006", "only the key decides", f.Carrying([]byte("second")))
-			o.Takes("SUBSTRATE-DEDUPE-006", "only the key decides, at the next seq too", o.At("send", o.Seq+1, []byte("third")).With("id", f.ID()))
-			o.Takes("SUBSTRATE-DEDUPE-006", "only the key decides, whatever the kind", o.At("req", o.Seq+1, nil).With("id", f.ID()))
+			o.Takes("SUBSTRATE-DEDUPE-006", "an op with a known id is a duplicate even if its body differs", f.Carrying([]byte("second")))
+			o.Takes("SUBSTRATE-DEDUPE-006", "an op with a known id is a duplicate even if it has the next seq", o.At("send", o.Seq+1, []byte("third")).With("id", f.ID()))
+			o.Takes("SUBSTRATE-DEDUPE-006", "an op with a known id is a duplicate even if its kind differs", o.At("req", o.Seq+1, nil).With("id", f.ID()))
 			s.Equal("SUBSTRATE-DEDUPE-006", "the first is handed over, once", []string{wire.LogLine(f)}, o.Handed("send", "req"))
 		}),
 		peerCase("dedupe/case-of-ids", "ids that differ in case are two", suitedef.Laws("SUBSTRATE-DEDUPE-001"), suitedef.Needs(wire.Commands), func(s *wire.T) {
@@ -119,7 +119,7 @@ func dedupeCases() []conformance.Case {
 			p.Eventually("", "the handler has begun", a.Addr, func(lines []string) bool { return slices.Contains(lines, wire.LogLine(held)) })
 			b.Restart()
 			p.Book = nil
-			b.Ask("", "the handler is let go", []byte("assay:free "+word), "res")
+			b.Ask("", "the command that unblocks the handler is accepted", []byte("assay:free "+word), "res")
 			p.Eventually("SUBSTRATE-DEDUPE-008", "what was committed and not done is handed over again, in commit order", a.Addr, func(lines []string) bool {
 				return len(lines) == 4 && slices.Equal(lines[1:], []string{wire.LogLine(held), wire.LogLine(held), wire.LogLine(next)})
 			})

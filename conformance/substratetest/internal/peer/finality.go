@@ -36,7 +36,7 @@ func finalityCases() []conformance.Case {
 			b.Link.Fence()
 			// Reuse an id from the other peer's frames, which must not be in the ledger.
 			f := a.Takes("SUBSTRATE-FINALITY-004", "the next legitimate op is in sequence", a.Make("req", nil).With("id", id))
-			a.Party.Link.Answered("SUBSTRATE-FINALITY-004", "and taken: nothing is in the ledger", f, "res")
+			a.Party.Link.Answered("SUBSTRATE-FINALITY-004", "frames of a non-participant leave no ledger entry, so an op with the same id is answered", f, "res")
 		}),
 		peerCase("finality/close-of-what-is-closed", "a close of a closed object is committed and acked", suitedef.Laws("SUBSTRATE-FINALITY-009"), nil, func(s *wire.T) {
 			o := s.Session()
@@ -83,7 +83,7 @@ func finalityCases() []conformance.Case {
 				s.Equal("SUBSTRATE-SEQ-009", "prev is the nearest earlier row that was freed by an ack", fmt.Sprint(a.Seq(), true), fmt.Sprint(c.Number("prev"), c.Has("prev")))
 				l.Acks(c)
 				l.AutoAck = true
-				outcomes(o.Party, "SUBSTRATE-OUTBOX-006", "two are taken and one is refused", o.Addr, "send ok", "send ok", "send unauthorized")
+				outcomes(o.Party, "SUBSTRATE-OUTBOX-006", "two sends succeed and the bounced one fails with unauthorized", o.Addr, "send ok", "send ok", "send unauthorized")
 			}),
 		peerCase("finality/purge-is-told", "an op of the target that is refused is rejected with the code of the refusal", suitedef.Laws("SUBSTRATE-FINALITY-006"), suitedef.Needs(wire.Commands), func(s *wire.T) {
 			o, head := head(s, "2")

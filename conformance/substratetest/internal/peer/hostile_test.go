@@ -18,15 +18,15 @@ import (
 
 // hostilePeers are no substrates, each in its way.
 var hostilePeers = []suitetest.Hostile{
-	{Name: "never answers", Serve: peer.Silent, Why: "no answer to the request"},
-	{Name: "closes at once", Serve: peer.Leaves(""), Why: "no answer to the request"},
+	{Name: "never answers", Serve: peer.Silent, Why: "no response to the WebSocket upgrade request"},
+	{Name: "closes at once", Serve: peer.Leaves(""), Why: "no response to the WebSocket upgrade request"},
 	{Name: "resets", Serve: peer.Resets},
-	{Name: "answers no HTTP", Serve: peer.SaysAndCloses("hello\r\n\r\n"), Why: "is no HTTP"},
+	{Name: "answers no HTTP", Serve: peer.SaysAndCloses("hello\r\n\r\n"), Why: "is not HTTP"},
 	{Name: "answers with a page", Serve: peer.SaysAndCloses("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"), Why: "answered with status 200"},
 	{Name: "is not there", Serve: peer.SaysAndCloses("HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\n\r\n"), Why: "is / the path of a substrate?"},
 	{Name: "accepts without the key", Serve: peer.Says("HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n\r\n", peer.Silent), Why: "status 101"},
-	{Name: "floods instead of a head", Serve: peer.Floods([]byte(strings.Repeat("x", 64<<10))), Why: "no end within 64 KiB"},
-	{Name: "trickles", Serve: peer.Trickles("HTTP/1.1 101 Switching Protocols\r\nX"), Why: "no answer to the request"},
+	{Name: "floods instead of a head", Serve: peer.Floods([]byte(strings.Repeat("x", 64<<10))), Why: "longer than 64 KiB"},
+	{Name: "trickles", Serve: peer.Trickles("HTTP/1.1 101 Switching Protocols\r\nX"), Why: "no response to the WebSocket upgrade request"},
 }
 
 func hostileProfile() conformance.Profile {

@@ -71,7 +71,7 @@ func objLifeCases() []conformance.Case {
 			for _, kind := range []string{"send", "req"} {
 				f := o.At(kind, o.Seq+1, nil)
 				l.Post(f)
-				l.Bounced("SUBSTRATE-OBJ-005", "what is not accepted takes no send and no req", f, "not_accepted")
+				l.Bounced("SUBSTRATE-OBJ-005", "send and req are bounced with not_accepted while the object is opening", f, "not_accepted")
 			}
 			l.Never("SUBSTRATE-OBJ-001", "an open that the application does not answer has no answer", wire.IsAnswer(open.ID()))
 			o.Takes("SUBSTRATE-OBJ-005", "the opener may close what is not accepted", o.Make("close", nil))

@@ -95,7 +95,7 @@ func outboxCases() []conformance.Case {
 				again = append(again, l.Expect("SUBSTRATE-RECONNECT-003", "what is in flight is sent again at once", "a res", isOp).ID())
 			}
 			s.Equal("SUBSTRATE-RECONNECT-003", "the oldest first transmission goes first", order, again)
-			l.Never("SUBSTRATE-RECONNECT-003", "what is behind them waits for their acks", isOp)
+			l.Never("SUBSTRATE-RECONNECT-003", "ops queued after an in-flight op are not sent until it is acked", isOp)
 		}),
 		peerCase("outbox/survives-the-connection", "answers that were never sent go out on the next connection, in their order", suitedef.Laws("SUBSTRATE-OUTBOX-006", "SUBSTRATE-RECONNECT-005"), nil, func(s *wire.T) {
 			o := manual(s)

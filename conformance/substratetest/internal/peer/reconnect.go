@@ -184,7 +184,7 @@ func limitCases() []conformance.Case {
 				p.Link.Post(full)
 				p.Link.Bounced("SUBSTRATE-LIMIT-002", "a further one gets a retryable err, each time: it makes no tombstone", full, "queue_full")
 			}
-			b.Ask("", "the handler is let go", []byte("assay:free "+word), "res")
+			b.Ask("", "the command that unblocks the handler is accepted", []byte("assay:free "+word), "res")
 			p.Eventually("", "the application takes what waits", a.Addr, func(lines []string) bool { return len(lines) >= 1025 })
 			a.Takes("SUBSTRATE-LIMIT-002", "after some are consumed the refused one passes", full)
 			s.Equal("SUBSTRATE-LIMIT-002", "in order", append(want, wire.LogLine(full)), a.Handed("send"))

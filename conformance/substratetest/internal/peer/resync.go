@@ -48,7 +48,7 @@ func seqResyncCases() []conformance.Case {
 			last := o.Ask("", "a req is answered", nil, "res")
 			o.Party.Link.Fence()
 			o.Party.Link.Post(wire.NewFrame("kind", "resync", "obj", o.Addr, "objKind", o.Kind, "fromSeq", 1))
-			got := o.Party.Link.Expect("SUBSTRATE-SEQ-008", "below what is left the answer is a base", "resync with base", func(f *wire.Frame) bool { return f.Kind() == "resync" })
+			got := o.Party.Link.Expect("SUBSTRATE-SEQ-008", "a resync from a seq that was already freed is answered with a resync that has base", "resync with base", func(f *wire.Frame) bool { return f.Kind() == "resync" })
 			s.Equal("SUBSTRATE-SEQ-008", "the base of an empty outbox is one above the last seq", last.Seq()+1, got.Number("base"))
 		}),
 		peerCase("seq/base-moves-up", "a base moves the frontier up, never down", suitedef.Laws("SUBSTRATE-SEQ-008"), nil, func(s *wire.T) {
@@ -110,7 +110,7 @@ func seqEpochCases() []conformance.Case {
 			fresh := o.Takes("SUBSTRATE-SEQ-010", "a duplicate leaves it unsynced, and the first fresh op is in sequence", o.Make("send", []byte("b")))
 			later := o.Takes("SUBSTRATE-SEQ-010", "the one after that is in sequence", o.Make("send", []byte("c")))
 			got := o.Handed("send")
-			s.Equal("SUBSTRATE-SEQ-010", "never a loss, never a second time", []string{wire.LogLine(old), wire.LogLine(fresh), wire.LogLine(later)}, slices.DeleteFunc(got, wire.IsRelease))
+			s.Equal("SUBSTRATE-SEQ-010", "across the restart each op is delivered exactly once", []string{wire.LogLine(old), wire.LogLine(fresh), wire.LogLine(later)}, slices.DeleteFunc(got, wire.IsRelease))
 		}),
 	}
 }

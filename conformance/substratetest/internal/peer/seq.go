@@ -115,7 +115,7 @@ func seqGapCases() []conformance.Case {
 			for range 20 {
 				b.Ask("SUBSTRATE-SEQ-014", "a slow handler of another object delays nothing", nil, "res")
 			}
-			b.Ask("", "the handler is let go", []byte("assay:free "+word), "res")
+			b.Ask("", "the command that unblocks the handler is accepted", []byte("assay:free "+word), "res")
 			p.Link.Answered("SUBSTRATE-SEQ-014", "the slow handler's answer comes", held, "res")
 		}),
 		peerCase("seq/of-the-target", "the target's ops on an object have the seqs 1, 2, 3 and so on", suitedef.Laws("SUBSTRATE-SEQ-001"), nil, func(s *wire.T) {
@@ -152,8 +152,8 @@ func seqWindowCases() []conformance.Case {
 			next := o.Seq + 1
 			edge, beyond := o.At("send", next+window, nil), o.At("send", next+window+1, nil)
 			l.Posts(edge, beyond)
-			l.Bounced("SUBSTRATE-SEQ-004", "beyond the window is refused", beyond, "out_of_seq")
-			l.Never("SUBSTRATE-SEQ-002", "at the edge of the window is buffered", wire.HasID(edge.ID()))
+			l.Bounced("SUBSTRATE-SEQ-004", "an op beyond the window of 64 is bounced with out_of_seq", beyond, "out_of_seq")
+			l.Never("SUBSTRATE-SEQ-002", "an op exactly 64 ahead of nextExpected is buffered", wire.HasID(edge.ID()))
 			for seq := next; seq < next+window; seq++ {
 				l.Post(o.At("send", seq, nil))
 			}
@@ -164,8 +164,8 @@ func seqWindowCases() []conformance.Case {
 			for _, seq := range []uint64{o.Seq + 1 + window + 1, 1000, 1 << 32, wire.MaxSeq - 1, wire.MaxSeq} {
 				f := o.At("send", seq, nil)
 				o.Party.Link.Posts(f, f)
-				o.Party.Link.Bounced("SUBSTRATE-SEQ-004", "far ahead is refused", f, "out_of_seq")
-				o.Party.Link.Never("SUBSTRATE-SEQ-004", "far ahead is refused once", wire.HasID(f.ID()))
+				o.Party.Link.Bounced("SUBSTRATE-SEQ-004", "an op far beyond the window is bounced with out_of_seq", f, "out_of_seq")
+				o.Party.Link.Never("SUBSTRATE-SEQ-004", "an op far beyond the window is bounced only once per connection", wire.HasID(f.ID()))
 			}
 			o.Takes("SUBSTRATE-SEQ-004", "the frontier has not moved", o.Make("send", nil))
 		}),
@@ -191,9 +191,9 @@ func seqWindowCases() []conformance.Case {
 			l.Post(first)
 			l.Acked("SUBSTRATE-SEQ-004", "the gap fills", first)
 			l.Acked("SUBSTRATE-SEQ-004", "what was within the cap is taken", a)
-			l.Never("SUBSTRATE-SEQ-004", "what was past the cap was dropped, and what is behind it waits", func(f *wire.Frame) bool { return f.Kind() == "ack" })
+			l.Never("SUBSTRATE-SEQ-004", "the frame past the byte cap was dropped, so later frames stay buffered", func(f *wire.Frame) bool { return f.Kind() == "ack" })
 			o.Takes("SUBSTRATE-SEQ-004", "what is sent again is taken", b)
-			l.Acked("SUBSTRATE-SEQ-004", "what waited behind it is taken too", c)
+			l.Acked("SUBSTRATE-SEQ-004", "the frames buffered after the dropped one are committed too", c)
 		}),
 		peerCase("seq/largest", "the largest seq is a seq, and what would be above is bad_frame", suitedef.Laws("SUBSTRATE-SEQ-012", "SUBSTRATE-SEQ-010"), nil, func(s *wire.T) {
 			o := s.Peer().Name("session", s.Accepted())
@@ -208,7 +208,7 @@ func seqWindowCases() []conformance.Case {
 			o := s.Session()
 			f := o.At("send", 0, nil)
 			o.Party.Link.Post(f)
-			o.Party.Link.Bounced("SUBSTRATE-SEQ-012", "a seq of 0 is none", f, "bad_frame")
+			o.Party.Link.Bounced("SUBSTRATE-SEQ-012", "a frame with seq 0 is bounced with bad_frame", f, "bad_frame")
 		}),
 	}
 }
@@ -252,7 +252,7 @@ func seqPrevCases() []conformance.Case {
 			l.Never("SUBSTRATE-SEQ-009", "a frame whose predecessor has not come waits", wire.HasID(b.ID()))
 			l.Post(a)
 			l.Acked("SUBSTRATE-SEQ-009", "the predecessor is in sequence", a)
-			l.Acked("SUBSTRATE-SEQ-009", "and then the one that waited", b)
+			l.Acked("SUBSTRATE-SEQ-009", "the buffered frame is committed after its predecessor", b)
 		}),
 	}
 }

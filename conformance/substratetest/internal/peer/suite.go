@@ -41,7 +41,7 @@ func Probe(t *conformance.T) conformance.Capabilities {
 		wire.Silences: p.Silent != "", wire.Denials: p.Denied != "", wire.Commands: p.Commands,
 	} {
 		if !given {
-			caps.Absent[option] = "the profile does not spell it out"
+			caps.Absent[option] = "the profile does not configure it"
 		}
 	}
 	me := s.Party()
@@ -53,7 +53,7 @@ func Probe(t *conformance.T) conformance.Capabilities {
 		}
 		t.Inconclusive("no WebSocket can be opened: %v", err)
 	}
-	l.Greet("", "the target takes the suite's peer to ready")
+	l.Greet("", "the target completes the handshake with the suite's peer")
 	o := me.Live("session", p.Session)
 	began := time.Now()
 	if res := o.Ask("", "the application answers a req", []byte("hello"), "res"); string(res.Body) != "hello" {

@@ -42,7 +42,7 @@ func tombstoneCases() []conformance.Case {
 			o := s.Peer().Name("session", s.Accepted())
 			f := o.At("send", 2, []byte("too early"))
 			o.Party.Link.Post(f)
-			o.Party.Link.Bounced("", "a send to nobody is bounced", f, "no_such_object")
+			o.Party.Link.Bounced("", "a send to an unknown object is bounced", f, "no_such_object")
 			o.Opened("", "the object is opened")
 			o.Party.Link.Post(f)
 			o.Party.Link.Never("SUBSTRATE-TOMBSTONE-003", "a tombstoned op is never committed", wire.HasID(f.ID()))
@@ -60,7 +60,7 @@ func tombstoneCases() []conformance.Case {
 				"unsupported": o.At("chunk", o.Seq+1, nil),
 			} {
 				l.Posts(f, f, f)
-				l.Bounced("SUBSTRATE-TOMBSTONE-003", "what is refused is told once", f, code)
+				l.Bounced("SUBSTRATE-TOMBSTONE-003", "a refused op gets one err per connection", f, code)
 				l.Never("SUBSTRATE-TOMBSTONE-003", "a copy on the connection that carried the err is swallowed", wire.HasID(f.ID()))
 			}
 		}),
@@ -69,7 +69,7 @@ func tombstoneCases() []conformance.Case {
 			told, o := p.Live("session", s.Accepted()), p.Name("session", s.Accepted())
 			f := o.At("send", 2, []byte("again"))
 			p.Link.Post(f)
-			p.Link.Bounced("", "a send to nobody is bounced", f, "no_such_object")
+			p.Link.Bounced("", "a send to an unknown object is bounced", f, "no_such_object")
 			o.Opened("", "the object is opened")
 			told.Restart()
 			p.Book = nil
@@ -122,7 +122,7 @@ func bounceCases() []conformance.Case {
 			o := s.Peer().Name("session", s.Accepted())
 			f := o.At("send", 1, nil)
 			o.Party.Link.Post(f)
-			o.Party.Link.Bounced("", "a send to nobody is bounced", f, "no_such_object")
+			o.Party.Link.Bounced("", "a send to an unknown object is bounced", f, "no_such_object")
 			o.Party.Link.Cut()
 			o.Party.Connect().Never("SUBSTRATE-BOUNCE-003", "a bounce is not stored and not retried", wire.HasID(f.ID()))
 		}),
@@ -179,7 +179,7 @@ func bounceCases() []conformance.Case {
 					l.Post(o.At("err", 1, nil).With("obj", s.Unique("nobody")).With("code", code))
 				}
 			}
-			l.Never("SUBSTRATE-BOUNCE-002", "an err never begets an err", func(f *wire.Frame) bool { return f.Kind() == "err" })
+			l.Never("SUBSTRATE-BOUNCE-002", "a received err is never answered with an err", func(f *wire.Frame) bool { return f.Kind() == "err" })
 			o.Takes("SUBSTRATE-BOUNCE-002", "and the object lives on", o.Make("send", nil))
 		}),
 		peerCase("bounce/by-a-second-id", "each op of a name that is not there is bounced once", suitedef.Laws("SUBSTRATE-BOUNCE-001"), nil, func(s *wire.T) {

@@ -160,7 +160,7 @@ func verbRefusedCases() []conformance.Case {
 			l := s.Peer().Link
 			l.Post(wire.NewFrame("kind", "propose", "obj", "a", "objKind", "session"))
 			l.Post(wire.NewFrame("kind", "propose", "obj", "a", "objKind", "session", "id", "no id"))
-			l.Never("SUBSTRATE-VERB-006", "what has no id is dropped", func(*wire.Frame) bool { return true })
+			l.Never("SUBSTRATE-VERB-006", "a frame of an unknown kind without an id is dropped", func(*wire.Frame) bool { return true })
 		}),
 		peerCase("verb/establish", "an establish on a target without streams fails with unsupported", suitedef.Laws("SUBSTRATE-VERB-006"), nil, func(s *wire.T) {
 			l := s.Peer().Link

@@ -16,7 +16,7 @@ func wireCases() []conformance.Case {
 	return slices.Concat(wireBodyCases(), wireFieldCases(), wireKindCases(), wireFormCases())
 }
 
-const opaque = "a body is carried as it is, and none is not the same as one of no octets"
+const opaque = "a body is carried unchanged, and an absent body differs from an empty one"
 
 // showBody formats a body, distinguishing an absent one from an empty one.
 func showBody(b []byte) string {
@@ -89,7 +89,7 @@ func wireFieldCases() []conformance.Case {
 					}
 					l.Post(f)
 					if sp.field == "id" {
-						l.Never("SUBSTRATE-WIRE-003", "a frame whose id is none is dropped", func(f *wire.Frame) bool { return f.Kind() == "ack" || f.Kind() == "err" })
+						l.Never("SUBSTRATE-WIRE-003", "a frame with an invalid id is dropped", func(f *wire.Frame) bool { return f.Kind() == "ack" || f.Kind() == "err" })
 						continue
 					}
 					l.Bounced("SUBSTRATE-WIRE-002", fieldRule, f, "bad_frame")
@@ -100,7 +100,7 @@ func wireFieldCases() []conformance.Case {
 	return append(out,
 		peerCase("wire/bounds-accepted", "ids, receipts and bodies at their bounds are taken", suitedef.Laws("SUBSTRATE-WIRE-002"), nil, func(s *wire.T) {
 			o := s.Session()
-			const reason = "a field at its bound is within it"
+			const reason = "a field at its minimum or maximum size is accepted"
 			for n, change := range map[string]func(*wire.Frame) *wire.Frame{
 				"receipt of 1":  func(f *wire.Frame) *wire.Frame { return f.With("receipt", []byte{0}) },
 				"receipt of 64": func(f *wire.Frame) *wire.Frame { return f.With("receipt", s.Octets(64)) },

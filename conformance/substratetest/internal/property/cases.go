@@ -53,7 +53,7 @@ func campaign(t *driver.T, scene nodeGenState) generate.Campaign[nodeGenState, M
 				return s, err
 			}
 			if steps.Dies == steps.Early {
-				return s, errors.New("a sequence either dies or is early")
+				return s, errors.New("a sequence cannot both crash the node and send ahead")
 			}
 			s.Begin, s.Moves = nodeGenState{Dies: steps.Dies, Early: steps.Early, left: len(steps.Moves)}, steps.Moves
 			return s, nil

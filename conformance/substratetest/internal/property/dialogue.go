@@ -293,7 +293,7 @@ func (h *checkedPeer) next(o *objectState) {
 // bounced checks that a bounce is retryable, since the peer sends nothing invalid, and schedules a resend.
 func (h *checkedPeer) bounced(f *wire.Frame) {
 	retryable := slices.Contains([]string{"queue_full", "rate_limited", "busy", "store_unavailable"}, f.Code())
-	h.want(retryable, "SUBSTRATE-BOUNCE-001", "what an honest peer sends is not bounced for good", "an ack", f.String())
+	h.want(retryable, "SUBSTRATE-BOUNCE-001", "a valid op of the peer never gets a terminal bounce", "an ack", f.String())
 	h.retryPending = true
 }
 
@@ -363,7 +363,7 @@ func (h *checkedPeer) finish() {
 		for _, id := range o.asked {
 			law, reason := "SUBSTRATE-RECONNECT-001", "each op is handed over"
 			if o.freed[id] {
-				law, reason = "SUBSTRATE-ACK-002", "what is acked was taken for good, and is handed over"
+				law, reason = "SUBSTRATE-ACK-002", "an acked op is durably committed and is delivered"
 			}
 			h.want(slices.Contains(o.first, id), law, reason, id, strings.Join(o.first, " "))
 		}
@@ -392,7 +392,7 @@ func (h *checkedPeer) tookEachCall() {
 		}
 	}
 	for _, id := range h.calls {
-		h.want(slices.Contains(taken, id), "SUBSTRATE-OUTBOX-006", "each op of the node arrives: nothing rids an outbox of it",
+		h.want(slices.Contains(taken, id), "SUBSTRATE-OUTBOX-006", "each op of the node reaches the peer: no outbox row is lost",
 			id, strings.Join(taken, " "))
 	}
 }

@@ -144,7 +144,7 @@ func (r *pairRun) absorb(side int, did driver.Effects) {
 			r.want(s.ended[d.ID] == nil, "SUBSTRATE-ANSWER-001", "a call is settled once", "no second time", d.String())
 			s.ended[d.ID] = d
 			if before, open := s.opens[d.ID]; open && d.Code == "closed" {
-				r.want(s.closes[d.Obj] > before, "SUBSTRATE-OBJ-010", "an open is ended by a close of its own side alone", "no settle", d.String())
+				r.want(s.closes[d.Obj] > before, "SUBSTRATE-OBJ-010", "a pending open fails with closed only after a close by its own side", "no settle", d.String())
 			}
 			s.pending = slices.DeleteFunc(s.pending, func(c *driver.Call) bool { return c.Name == d.Call })
 		}
@@ -300,7 +300,7 @@ func (r *pairRun) checkDelivered(s, other *pairSide) {
 	for _, c := range s.called {
 		_, id, _ := strings.Cut(c, " ")
 		if d := s.ended[id]; d != nil && d.Code == "" {
-			r.want(slices.Contains(other.first, id), "SUBSTRATE-ACK-002", "what is settled well was handed over", id, strings.Join(other.first, " "))
+			r.want(slices.Contains(other.first, id), "SUBSTRATE-ACK-002", "an op whose call succeeded was delivered to the other node", id, strings.Join(other.first, " "))
 		}
 	}
 }

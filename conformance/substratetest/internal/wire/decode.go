@@ -26,11 +26,11 @@ func Decode(raw []byte) *Frame {
 	f := &Frame{Raw: raw}
 	var top map[string]any
 	if err := LenientCBOR.Unmarshal(raw, &top); err != nil {
-		f.fault("SUBSTRATE-WIRE-001", "no CBOR map: "+err.Error())
+		f.fault("SUBSTRATE-WIRE-001", "not a CBOR map: "+err.Error())
 		return f
 	}
 	if !deterministic(top, raw) {
-		f.fault("SUBSTRATE-CODEC-002", "it is not what its own values encode to: "+ShortHex(raw))
+		f.fault("SUBSTRATE-CODEC-002", "not in deterministic CBOR encoding: "+ShortHex(raw))
 	}
 	for key := range top {
 		if key != "env" && key != "body" {
@@ -39,7 +39,7 @@ func Decode(raw []byte) *Frame {
 	}
 	env, ok := top["env"].(map[string]any)
 	if !ok {
-		f.fault("SUBSTRATE-WIRE-001", "env is no map")
+		f.fault("SUBSTRATE-WIRE-001", "env is not a map")
 		return f
 	}
 	f.Env = env
@@ -134,7 +134,7 @@ func (f *Frame) check() {
 	}
 	rule, known := ofKind[kind]
 	if !known {
-		f.fault("SUBSTRATE-WIRE-003", fmt.Sprintf("kind %q is none that is sent", f.Kind()))
+		f.fault("SUBSTRATE-WIRE-003", fmt.Sprintf("kind %q is not one that a peer may send", f.Kind()))
 	}
 	for _, name := range append([]string{"v", "kind"}, rule.required...) {
 		if !f.Has(name) {
@@ -148,8 +148,8 @@ func (f *Frame) check() {
 	}
 	switch {
 	case f.Has("prev") && (!f.Has("seq") || f.Number("prev") >= f.Seq()):
-		f.fault("SUBSTRATE-WIRE-002", fmt.Sprintf("prev %d beside seq %d", f.Number("prev"), f.Seq()))
+		f.fault("SUBSTRATE-WIRE-002", fmt.Sprintf("prev %d is not valid with seq %d", f.Number("prev"), f.Seq()))
 	case f.Kind() == "resync" && f.Has("fromSeq") == f.Has("base"):
-		f.fault("SUBSTRATE-WIRE-003", "resync has not exactly one of fromSeq and base")
+		f.fault("SUBSTRATE-WIRE-003", "resync must have exactly one of fromSeq and base")
 	}
 }

@@ -119,7 +119,7 @@ func (f *Frame) String() string {
 		return "nothing"
 	}
 	if f.Env == nil {
-		return "no frame: " + conformance.EscapeMax(f.Raw, 60)
+		return "not a frame: " + conformance.EscapeMax(f.Raw, 60)
 	}
 	var b strings.Builder
 	b.WriteString(f.Kind())

@@ -214,11 +214,11 @@ func (l *Link) Never(law, reason string, match func(*Frame) bool) bool {
 	seen := "nothing"
 	if f != nil {
 		if l.resent(f) {
-			l.T.Inconclusive("%s: so much time has gone by that the target sends again what is not acked: %s", reason, f)
+			l.T.Inconclusive("%s: the case ran so slowly that the target resent an unacked frame: %s", reason, f)
 		}
 		seen = f.String()
 	}
-	return l.T.Check(f == nil, law, reason, "nothing of the kind", seen)
+	return l.T.Check(f == nil, law, reason, "no such frame", seen)
 }
 
 // ResendAfter is how long a sender waits for an ack before it resends (SUBSTRATE-OUTBOX-005).

@@ -87,7 +87,7 @@ func (p Peer) validate() error {
 	case p.None != "" && !strings.HasPrefix(p.None, "/"):
 		return fmt.Errorf("substrate: none: %q does not begin with /", p.None)
 	case p.Stranger != "" && p.Key == "":
-		return fmt.Errorf("substrate: stranger: is given without a key: with auth none nobody is one")
+		return fmt.Errorf("substrate: stranger: requires a key, because auth none accepts every peer")
 	}
 	return nil
 }

@@ -231,7 +231,7 @@ func LogLine(f *Frame) string {
 // Handed returns the object's delivery log, filtered by kinds if any are given. It asks on the object itself, so the log covers every op
 // sent on it before.
 func (o *Object) Handed(kinds ...string) []string {
-	res := o.Ask("", "the application says what was handed over", []byte("assay:log "+o.Addr), "res")
+	res := o.Ask("", "the application returns its delivery log for assay:log", []byte("assay:log "+o.Addr), "res")
 	return lines(res.Body, kinds)
 }
 
@@ -240,7 +240,7 @@ func (p *Party) Handed(addr string, kinds ...string) []string {
 	if p.Book == nil {
 		p.Book = p.Live("session", p.T.Accepted())
 	}
-	res := p.Book.Ask("", "the application says what was handed over", []byte("assay:log "+addr), "res")
+	res := p.Book.Ask("", "the application returns its delivery log for assay:log", []byte("assay:log "+addr), "res")
 	return lines(res.Body, kinds)
 }
 
@@ -280,7 +280,7 @@ func (p *Party) Eventually(law, reason, addr string, so func(lines []string) boo
 			return
 		}
 		if !time.Now().Before(deadline) {
-			p.T.Stopped(conformance.Break{Law: law, Reason: reason, Expected: "another log", Seen: fmt.Sprintf("%q", got), Timed: true})
+			p.T.Stopped(conformance.Break{Law: law, Reason: reason, Expected: "a delivery log that meets this condition", Seen: fmt.Sprintf("%q", got), Timed: true})
 		}
 		p.Link.Await(func(*Frame) bool { return false }, p.T.Timing().Quiet/10)
 	}
@@ -289,7 +289,7 @@ func (p *Party) Eventually(law, reason, addr string, so func(lines []string) boo
 // Restart has the target drop its in-memory state for the party, as in a restart, and reconnects.
 func (o *Object) Restart() {
 	told := o.Forgotten()
-	o.Takes("", "what told the target to forget is acked again", told)
+	o.Takes("", "the resent assay:release command is acked", told)
 }
 
 // Forgotten is Restart without the final resend. It returns the assay:release op, which the caller must resend because its handler may not

@@ -63,17 +63,17 @@ func upgrade(t *conformance.T, conn *conformance.Conn, host, path string) (*Sock
 		chunk, ok := conn.Next(t.Context(), deadline)
 		if !ok {
 			ending, _ := conn.Ending()
-			return nil, fmt.Errorf("no answer to the request for a WebSocket: the connection is %s, %d octets came", ending, len(s.Buf))
+			return nil, fmt.Errorf("no response to the WebSocket upgrade request: the connection is %s, %d octets received", ending, len(s.Buf))
 		}
 		s.Buf = append(s.Buf, chunk.Data...)
 		if len(s.Buf) > 64<<10 {
-			return nil, fmt.Errorf("the answer to the request for a WebSocket has no end within 64 KiB")
+			return nil, fmt.Errorf("the response to the WebSocket upgrade request has headers longer than 64 KiB")
 		}
 	}
 	head, rest, _ := bytes.Cut(s.Buf, []byte("\r\n\r\n"))
 	resp, err := http.ReadResponse(bufio.NewReader(strings.NewReader(string(head)+"\r\n\r\n")), nil)
 	if err != nil {
-		return nil, fmt.Errorf("the answer to the request for a WebSocket is no HTTP: %w", err)
+		return nil, fmt.Errorf("the response to the WebSocket upgrade request is not HTTP: %w", err)
 	}
 	_ = resp.Body.Close()
 	sum := sha1.Sum([]byte(key + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11"))
@@ -88,7 +88,7 @@ func upgrade(t *conformance.T, conn *conformance.Conn, host, path string) (*Sock
 type HandshakeError struct{ status int }
 
 func (r *HandshakeError) Error() string {
-	return fmt.Sprintf("the request for a WebSocket is answered with status %d", r.status)
+	return fmt.Sprintf("the WebSocket upgrade request is answered with status %d", r.status)
 }
 
 // WebSocketFrame encodes a WebSocket frame. The mask is zero, so that the transcript stays readable.
@@ -161,7 +161,7 @@ func (s *Socket) got(op byte, fin bool, payload []byte, at time.Time) {
 		s.part = &message{Op: op, Payload: payload, at: at}
 	case OpContinue:
 		if s.part == nil {
-			s.Why = "a continuation of nothing"
+			s.Why = "a WebSocket continuation frame without a first fragment"
 			return
 		}
 		s.part.Payload = append(s.part.Payload, payload...)
@@ -180,7 +180,7 @@ func (s *Socket) got(op byte, fin bool, payload []byte, at time.Time) {
 	case opPong:
 		return
 	default:
-		s.Why = fmt.Sprintf("a WebSocket frame of kind %d", op)
+		s.Why = fmt.Sprintf("a WebSocket frame with opcode %d", op)
 		return
 	}
 	if len(s.part.Payload) > maxIncoming {
