@@ -263,10 +263,10 @@
   basis: derived
   title: Object lifecycle is open, accept or reject, live, close or terminal err
   statement: >-
-    States: idle -> opening -> live -> closed, or opening -> rejected. accept moves opening to live; reject, and an open that ends without one (an op-scope
-    terminal bounce or denial, an err answer, expiry), move opening to rejected; close or an object-scope terminal err from a participant moves opening or
-    live to closed, save that a close ends an opening object only if it is of its opener (OBJ-010). No other transition exists; closed and rejected are
-    terminal for that incarnation.
+    States: idle -> opening -> live -> closed, or opening -> rejected. accept moves opening to live. reject moves opening to rejected, and so does an open
+    that fails in another way (an op-scope terminal bounce or denial, an err answer, expiry). A close or an object-scope terminal err from a participant
+    moves opening or live to closed, except that only the opener's close ends an opening object (OBJ-010). No other transition exists; closed and rejected
+    are terminal for that incarnation.
   kind: invariant
   source: Object model
   check: >-
@@ -326,7 +326,8 @@
   basis: assay
   title: While an object is opening, send and req get not_accepted
   statement: >-
-    While an object is opening, the only op honoured from the opener is close (cancel). send or req yields terminal err not_accepted. Locally see OBJ-012.
+    While an object is opening, the only op honoured from the opener is close (cancel). send or req yields terminal err not_accepted. For local calls see
+    OBJ-012.
   kind: function
   source: decision
   check: >-
@@ -339,8 +340,9 @@
   basis: assay
   title: Opening a name that is in use, and simultaneous opens
   statement: >-
-    A fresh-id open for a name that is live here, or that the same opener has opening, is answered reject already_exists. If both sides have an unanswered
-    open for one name, the open of the bytewise smaller peer id survives and the other is answered reject open_conflict.
+    An open with a fresh id is answered with reject already_exists if the name is live at the receiver, or is still opening from an earlier open by the same
+    peer. If both sides have an unanswered open for one name, the open from the peer with the bytewise smaller id wins and the other is answered with reject
+    open_conflict.
   kind: function
   source: decision
   check: >-
@@ -400,8 +402,9 @@
   basis: assay
   title: A peer's close has no effect while a local open is unanswered
   statement: >-
-    While an open of this side is unanswered, a close of the peer for that name is committed and acked, and changes neither the record nor a pending call.
-    The local API refuses close for an object that the other side has opened and this one not answered, with not_live: reject is there for that.
+    While a local open is unanswered, a close from the peer for that name is committed and acked, and changes neither the object record nor a pending call.
+    If the peer has opened an object and the application has not answered yet, the local API refuses close with not_live; the application uses reject
+    instead.
   kind: safety
   source: decision
   check: >-
@@ -417,8 +420,8 @@
   basis: assay
   title: The losing open of two simultaneous opens resumes if the winner ends
   statement: >-
-    If the open that won under OBJ-006 is closed, rejected or killed while the own open that gave way is still unanswered, the record goes back to opening
-    for the own open, as a new incarnation.
+    If the open that won under OBJ-006 is closed, rejected or killed while the local open that lost is still unanswered, the record goes back to opening for
+    the local open, as a new incarnation.
   kind: liveness
   source: decision
   check: >-
@@ -434,9 +437,10 @@
   basis: assay
   title: Which local calls are allowed in each object state
   statement: >-
-    send and req: for a name without record they are queued, as objKind session unless another is asked for, and the peer says what it thinks of them; for
-    opening or rejected not_live; for closed closed. open: for opening or live already_exists. close: without record, for rejected, and for opening by the
-    other side not_live; for closed closed. A refused call leaves no row, seq or wire byte.
+    send and req: on a name without a record they are queued (as objKind session unless the caller names another) and the peer accepts or refuses them; on
+    an opening or rejected object they fail with not_live; on a closed object they fail with closed. open: on an opening or live object it fails with
+    already_exists. close: it fails with not_live on a name without a record, on a rejected object and on an object that the peer is opening; it fails with
+    closed on a closed object. A refused call creates no row, consumes no seq and sends nothing.
   kind: function
   source: decision
   check: >-
@@ -770,7 +774,7 @@
   basis: derived
   title: A resend by the same process is byte-identical
   statement: >-
-    Within one process life every transmission of a row is byte-identical: same id, seq, prev, receipt, body.
+    Until the process restarts, every transmission of a row is byte-identical: same id, seq, prev, receipt, body.
   kind: invariant
   source: The two acknowledgment levels
   check: Hash each transmission per row across 5 forced reconnects; one distinct hash.
@@ -905,8 +909,8 @@
   basis: assay
   title: A receipt is 16 random bytes, stable until a restart
   statement: >-
-    A receipt is the claim token of one outbox row by one process life: 16 CSPRNG bytes minted when the row becomes head, stable across resends and reconnects,
-    re-minted when the row is claimed after a restart. It is opaque to the peer.
+    A receipt is the token with which one run of a process claims one outbox row: 16 CSPRNG bytes minted when the row becomes head, stable across resends
+    and reconnects, re-minted when the row is claimed after a restart. It is opaque to the peer.
   kind: function
   source: decision
   check: >-
@@ -994,11 +998,11 @@
   basis: assay
   title: Answers that no caller is waiting for
   statement: >-
-    An answer for an opening or live object whose id matches no live waiter of this process is committed, acked and surfaced once as event
-    bridge/orphan-answer. It creates no object and no err, and changes no object, except that an object-scope err from a participant kills the object, and
-    that an accept, reject or err whose id is the open of a record that is opening by this side moves that record. For an unknown or dead object an accept,
-    reject, res or end without a waiter may be bounced instead (no_such_object, closed), and err is acked (BOUNCE-004). While an open of this side is
-    unanswered an object-scope err kills the object only if its id is that open.
+    An answer for an opening or live object whose id matches no call waiting in this process is committed, acked and reported once as event
+    bridge/orphan-answer. It creates no object, causes no err and changes no object, with two exceptions: an object-scope err from a participant kills the
+    object, and an accept, reject or err whose id is that of the local open of an opening object changes that object's state. For an unknown or dead object,
+    an accept, reject, res or end that no call waits for may be bounced instead (no_such_object, closed), and an err is acked (BOUNCE-004). While a local
+    open is unanswered, an object-scope err kills the object only if it carries the id of that open.
   kind: function
   source: decision
   check: >-
@@ -1028,7 +1032,8 @@
   basis: assay
   title: An answer that a caller is waiting for is committed in any object state
   statement: >-
-    An answer whose id matches a live waiter on that object is committed, acked and settles it, also if the record is rejected, closed or gone.
+    An answer whose id matches a call that is waiting on that object is committed and acked and settles the call, even if the object's record is rejected,
+    closed or gone.
   kind: function
   source: decision
   check: >-
@@ -1043,8 +1048,9 @@
   basis: assay
   title: Answering a delivery is refused once its object has ended, even if reopened
   statement: >-
-    An answer of the application, err to a send included, to a delivery of an incarnation that has ended, is refused locally, also when the name is open
-    again: with closed, or with not_pending for a req once it is open again. Nothing is queued; the delivery can still be marked as handled.
+    Once an incarnation of an object has ended, the local API refuses every answer to an op delivered in that incarnation (including an err for a send),
+    even if the name has been opened again. The error code is closed, or not_pending for a req once the name is open again. Nothing is queued; the delivery
+    can still be marked as handled.
   kind: function
   source: decision
   check: >-
@@ -1221,8 +1227,9 @@
   basis: assay
   title: A non-participant's close gets not_participant; its err is dropped
   statement: >-
-    A close for a name found in the scope of the sender, whose participants lack the sender, gets one terminal err not_participant under the bounce rules;
-    a name known only in the scope of another peer is an unknown object; a non-participant err is dropped silently, without ack even when it carries a receipt.
+    If a close names an object in the sender's scope and the sender is not a participant, it gets one terminal err not_participant under the bounce rules. A
+    name known only in another peer's scope is an unknown object. An err from a non-participant is dropped silently, without an ack even if it carries a
+    receipt.
   kind: function
   source: decision
   check: 'Count replies: 1 and 0; second copy on the same connection: 0.'
@@ -1268,11 +1275,11 @@
   basis: assay
   title: A bounce acts only through the row it names; at most one bridge/futile per op
   statement: >-
-    A bounce acts only on the outbox row its id names, if that row is the head and was transmitted, and an object-scope code in it kills only that row's
-    incarnation; with no such row it has no effect. When an object dies by the peer (close, object-scope err or bounce), queued ops of that incarnation, a
-    close included, are purged futile with the death code, up to but not including the next queued open of the name; one that was ever transmitted is
-    flagged outcome-unknown. The reject of an open that found the name taken is never purged by a death. Each op emits at most one bridge/futile; a reject
-    or res that arrives never does.
+    A bounce affects only the outbox row with its id, and only if that row is the head and was transmitted; otherwise it has no effect. An object-scope code
+    in a bounce kills only that row's incarnation. When the peer ends an object (by close, object-scope err or bounce), the queued ops of that incarnation,
+    including a close, are purged as futile with the code that ended the object, up to but not including the next queued open of the name. A purged op that
+    was ever transmitted is flagged outcome-unknown. A queued reject of an open whose name was in use is never purged because the object ended. Each op
+    emits at most one bridge/futile; a received reject or res never emits one.
   kind: safety
   source: decision
   check: >-
@@ -1332,8 +1339,8 @@
   basis: assay
   title: A tombstoned op is never delivered and gets its err once per connection
   statement: >-
-    A redelivery of a tombstoned op id on the connection that carried its err is swallowed. On each later connection the identical err is sent once more,
-    then swallowed again. A tombstoned op is never committed or delivered, also when the object has come to life since.
+    A redelivery of a tombstoned op id on the connection that carried its err is dropped without reply. On each later connection the identical err is sent
+    once more, and further copies are dropped again. A tombstoned op is never committed or delivered, even if the object has been opened since.
   kind: safety
   source: decision
   check: >-
@@ -2051,9 +2058,10 @@
   basis: assay
   title: 'Store contract: empty values, crash loss, counters and expiry limits'
   statement: >-
-    A body or cap of no bytes is kept apart from none. A batch that need not be durable may be lost in a crash only as a tail: nothing later than a lost
-    one is there. The highest commit number outlives its row, and counters the record of their object. Expiry with a limit below one has no limit; its limit
-    holds for ledger entries and for object records each, and its result is their sum.
+    A store distinguishes an empty body or cap from an absent one. A crash may lose batches that were not required to be durable, but only the most recent
+    ones: if a batch is lost, so is every later batch. The highest commit number is kept after its inbox row is removed, and an object's counters are kept
+    after its record is removed. An expiry limit below one means no limit. The limit applies separately to ledger entries and to object records, and expiry
+    returns the total number removed.
   kind: function
   source: decision
   check: >-
@@ -2288,7 +2296,7 @@
   basis: assay
   title: An edge that drops a feed frame sends a later one or ends the connection
   statement: >-
-    An edge that does not send a frame of a stream on a connection that follows it ends the connection, or sends a later frame of that object.
+    If an edge skips a frame of a stream that a connection is following, it either sends a later frame of that object or ends the connection.
   kind: liveness
   source: decision
   check: >-
@@ -2545,7 +2553,8 @@
   basis: assay
   title: Built-in metrics sinks bound their label cardinality
   statement: >-
-    Object names and codes that are labels come from the peer. Each shipped metrics sink keeps a bounded number of series or label sets, whatever arrives.
+    The peer controls the object names and codes that are used as labels. Each shipped metrics sink keeps a bounded number of series or label sets, whatever
+    the peer sends.
   kind: limit
   source: decision
   check: >-
@@ -2591,8 +2600,8 @@
   basis: assay
   title: At most 256 opening or live objects per peer
   statement: >-
-    At most 256 opening or live objects per peer; a further open is answered reject with code rate_limited, and a local open is refused with it. An edge
-    (RELAY-001) has no outbox for a reject: there any op of a further name is bounced rate_limited. Closed records do not count.
+    At most 256 objects per peer are opening or live; a further open is answered with reject rate_limited, and a local open fails with the same code. An
+    edge (RELAY-001) has no outbox to hold a reject, so it bounces any op for a further name with rate_limited. Closed records do not count.
   kind: limit
   source: decision
   check: 256 opens ok, 257th rejected; closing one allows one.
@@ -2635,8 +2644,8 @@
   basis: assay
   title: New names are refused once 262144 are remembered for a peer
   statement: >-
-    While 262144 names of objects or more are remembered for a peer, dead ones included, its open of a new name is bounced rate_limited (retryable): nothing
-    is committed or acked. Names that are known are not affected.
+    While 262144 or more object names are remembered for a peer, including those of dead objects, that peer's open of a new name is bounced with
+    rate_limited (retryable): nothing is committed or acked. Known names are not affected.
   kind: limit
   source: decision
   check: >-
@@ -2649,8 +2658,9 @@
   basis: assay
   title: At most 1024 unacked automatic rejects per peer
   statement: >-
-    At most 1024 rejects that this side has queued by its own rules (already_exists, open_conflict, rate_limited) may be unfreed per peer. Beyond it an open
-    that would be rejected is bounced busy (retryable): nothing is committed or acked. So is one whose reject would need a seq above the last (SEQ-012).
+    At most 1024 automatic rejects (already_exists, open_conflict, rate_limited) may be unfreed per peer. At that limit, an open that would be rejected is
+    bounced with busy (retryable) instead: nothing is committed or acked. The same applies to an open whose reject would need a seq above the maximum
+    (SEQ-012).
   kind: limit
   source: decision
   check: >-
@@ -2666,10 +2676,10 @@
   basis: assay
   title: New ops are bounced busy while unacked answers fill the outbox
   statement: >-
-    While as many answers as the outbox cap of LIMIT-002 are unfreed on an object, an open, send or req of the peer for it is bounced busy (retryable):
-    nothing is committed or acked and the frontier does not move. A copy of an op that the ledger knows is acked as always, close and answers are admitted.
-    While it is so, a retryable bounce of the own open, send or req at the head of that outbox is terminal for that op: its row is purged and told as futile
-    with that code, flagged outcome-unknown if a further copy of it was sent on that connection and is not bounced.
+    While the unfreed answers on an object reach the outbox cap of LIMIT-002, an open, send or req from the peer for that object is bounced with busy
+    (retryable): nothing is committed or acked and the frontier does not move. A duplicate of an op in the ledger is still acked, and close and answers are
+    still admitted. In this state, a retryable bounce of the local open, send or req at the head of that outbox is terminal for that op: its row is purged
+    and reported as futile with that code. It is flagged outcome-unknown if another copy of it was sent on that connection and has not been bounced.
   kind: limit
   source: decision
   check: >-
