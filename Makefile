@@ -56,28 +56,58 @@ test-references: build ## Run every case of every suite on its reference
 	printf '%s\n' delivery stomp stomp-client eventbus sse-client sse-server sse-proxy substrate databus | \
 		xargs -P 2 -I{} ./assay test {} --format terminal --out $(OUT)/{}
 
+# The long checks take P, a protocol. eventbus includes SSE, and core is what belongs to no protocol.
+PROTOCOLS := stomp eventbus substrate databus delivery core
+PARTS.stomp := mutants instructions fuzz-mutants known-bugs fuzz-known-bugs lab-install lab-test
+PARTS.eventbus := mutants lab-install lab-test llm-sdks
+PARTS.substrate := mutants explore lockstep faults
+PARTS.databus := mutants explore lockstep
+PARTS.delivery := lab-install lab-test
+PARTS.core := lab-install lab-test
+ifneq ($(filter-out $(PROTOCOLS),$(P))$(word 2,$(P)),)
+$(error P is one of: $(PROTOCOLS))
+endif
+
+# A package belongs to a protocol by its path. The package fuzz serves all, and its tests belong to one by their names.
+PATHS.stomp := stomp|testees
+PATHS.eventbus := eventbus|/sse|/adapters|llm
+PATHS.substrate := substrate|storefuzz
+PATHS.databus := databus
+PATHS.delivery := delivery|/drivers
+OF_A_PROTOCOL := $(PATHS.stomp)|$(PATHS.eventbus)|$(PATHS.substrate)|$(PATHS.databus)|$(PATHS.delivery)
+OWN_PATHS := $(if $(filter core,$(P)),grep -vE '$(OF_A_PROTOCOL)',grep -E '$(PATHS.$(P))')
+OWN_NAMES := $(if $(filter core,$(P)),grep -viE 'stomp|eventbus|substrate|databus',grep -iE '$(P)')
+PACKAGES := $$(go list ./... | grep -v '/fuzz$$' | $(OWN_PATHS))
+FUZZ_TESTS := "^($$(go test ./fuzz -list . | grep -E '^(Test|Fuzz)' | $(OWN_NAMES) | paste -sd '|'))$$"
+
 .PHONY: test-full
-test-full: test-long test-long-race explore lockstep fuzz-smoke instructions faults mutants fuzz-mutants known-bugs fuzz-known-bugs lab-install lab-test ## Run all long checks, for hours; each part is a target
+test-full: ## Run the long checks of one protocol, as in P=stomp, or of all, for hours; what has passed on this source is not run again
+	@.ci/full $(foreach p,$(or $(P),$(PROTOCOLS)),$(addprefix $(p):,test-long test-long-race fuzz-smoke $(PARTS.$(p))))
 
 .PHONY: test-long
-test-long: ## Run the full tier of every package's tests, with new seeds
-	ASSAY_FULL=1 go test -count 1 -timeout 40m ./...
+test-long: ## Run the full tier of every package's tests, with new seeds; takes P
+	ASSAY_FULL=1 go test -count 1 -timeout 40m $(PACKAGES)
+	ASSAY_FULL=1 go test -count 1 -timeout 40m ./fuzz -run $(FUZZ_TESTS)
 
 # The protocol models start no goroutines, and their full tier would take an hour here.
 .PHONY: test-long-race
-test-long-race: ## Run the full tier under the race detector
-	ASSAY_FULL=1 go test -race -count 1 -timeout 40m $$(go list ./... | grep -v /model/)
-	go test -race -timeout 40m ./model/...
+test-long-race: ## Run the full tier under the race detector; takes P
+	ASSAY_FULL=1 go test -race -count 1 -timeout 40m $$(printf '%s\n' $(PACKAGES) | grep -v /model/)
+	ASSAY_FULL=1 go test -race -count 1 -timeout 40m ./fuzz -run $(FUZZ_TESTS)
+	printf '%s\n' $(PACKAGES) | sed -n '\|/model/|p' | xargs -r go test -race -timeout 40m
+
+EXPLORED := $(if $(P),$(filter substrate databus,$(P)),substrate databus)
 
 .PHONY: explore
-explore: ## Explore the models of substrate and data bus exhaustively
-	go run ./cmd/assay explore substrate
-	go run ./cmd/assay explore databus
+explore: ## Explore the models of substrate and data bus exhaustively; takes P
+	for protocol in $(EXPLORED); do go run ./cmd/assay explore $$protocol; done
+
+LOCKSTEP.substrate := -run '^TestSubstratePairRuns$$' -steps 2000000
+LOCKSTEP.databus := -run '^TestDatabusRuns$$' -steps 400000 -v
 
 .PHONY: lockstep
-lockstep: ## Run substrate and data bus in lockstep with their models, at length
-	ASSAY_FULL=1 go test ./fuzz -run '^TestSubstratePairRuns$$' -steps 2000000 -count 1
-	ASSAY_FULL=1 go test ./fuzz -run '^TestDatabusRuns$$' -steps 400000 -count 1 -v
+lockstep: ## Run substrate and data bus in lockstep with their models, at length; takes P
+	$(foreach p,$(EXPLORED),ASSAY_FULL=1 go test ./fuzz $(LOCKSTEP.$(p)) -count 1;)
 
 .PHONY: compat
 compat: $(APIDIFF) ## Compare the exported API and the wording of checks with each release, and open what they stored
@@ -98,9 +128,10 @@ dist: ## Write static archives of VERSION for PLATFORMS, with checksums, into di
 	.ci/dist $(VERSION) $(PLATFORMS)
 
 .PHONY: fuzz-smoke
-fuzz-smoke: ## Run each fuzz target FUZZTIME (20000x; 300x if it runs sessions): times, or a duration such as 1h
+fuzz-smoke: ## Run each fuzz target FUZZTIME (20000x; 300x if it runs sessions): times, or a duration such as 1h; takes P
 	@for package in $$(grep -rl --include='*_test.go' --exclude-dir=.cache '^func Fuzz' . | xargs -n1 dirname | sort -u); do \
-		go test $$package -list '^Fuzz' | grep '^Fuzz' | while read -r target; do \
+		if [ $$package = ./fuzz ]; then targets=$(FUZZ_TESTS); elif echo $$package | $(OWN_PATHS) -q; then targets=.; else continue; fi; \
+		go test $$package -list "$$targets" | sed -n '/^Fuzz/p' | while read -r target; do \
 			echo "fuzz $$target in $$package"; \
 			case " $(SESSION_TARGETS) " in *" $$target "*) time=$(SESSION_FUZZTIME);; *) time=$(FUZZTIME);; esac; \
 			out=$$(go test $$package -run '^$$' -fuzz "^$$target$$" -fuzztime $$time -fuzzminimizetime 1x 2>&1) || { echo "$$out"; exit 1; }; \
@@ -133,7 +164,7 @@ lint: $(STATICCHECK) $(GOFUMPT) ## Vet, staticcheck, shellcheck, formatting, and
 	go vet ./...
 	$(STATICCHECK) ./...
 	cd $(EXAMPLE) && go vet . && $(STATICCHECK) .
-	shellcheck .ci/run .ci/compat .ci/dist .ci/lint-scripts
+	shellcheck .ci/run .ci/full .ci/compat .ci/dist .ci/lint-scripts
 	.ci/lint-scripts
 	@unformatted=$$($(GOFUMPT) -l cmd conformance corpus docs fuzz impl model spec); if [ -n "$$unformatted" ]; then echo "not formatted:"; echo "$$unformatted"; exit 1; fi
 
@@ -144,8 +175,8 @@ $(GOFUMPT):
 	GOBIN=$(TOOLS) go install mvdan.cc/gofumpt@v0.12.0
 
 .PHONY: mutants
-mutants: ## Build the reference with each recorded fault and see it caught; PART=1/4: with every fourth; FRESH=1: only those of which there is no record
-	go test ./fuzz/mutants -run '^Test(EveryMutantIsCaught|ReferenceIsNoMutant)$$' $(if $(FRESH),-fresh,$(if $(PART),-part $(PART),-all)) -v -count 1 -timeout 4h
+mutants: ## Build the reference with each recorded fault and see it caught; PART=1/4: with every fourth; FRESH=1: only those of which there is no record; P: those of a protocol, and the record stays
+	go test ./fuzz/mutants -run '^Test(EveryMutantIsCaught|ReferenceIsNoMutant)$$/$(P)' $(if $(FRESH),-fresh,$(if $(PART)$(P),-part $(or $(PART),1/1),-all)) -v -count 1 -timeout 4h
 
 .PHONY: defects
 defects: ## Run the whole STOMP suite on each of 71 single faults and on 20 sets of three, and see one defect for each, with the right headline
@@ -186,12 +217,27 @@ instructions: ## Count the codec's instructions under valgrind and hold them to 
 	go test ./impl/stomp/frame -run '^TestInstructions$$' -callgrind -v -count 1
 
 .PHONY: lab-install
-lab-install: ## Install the third-party brokers, daemons and client libraries of the lab
-	conformance/lab/install.sh
+lab-install: ## Install the third-party brokers, daemons and client libraries of the lab; takes P
+	conformance/lab/install.sh $(filter stomp eventbus delivery,$(P))
+
+LAB_SUITES.stomp := stomp|stomp-client
+LAB_SUITES.eventbus := eventbus|sse-.*
+LAB_SUITES.delivery := delivery
+LAB_TEST := ASSAY_LAB=1 go test -count 1 -timeout 60m -parallel 2 -p 1 -v
 
 .PHONY: lab-test
-lab-test: ## Judge all that is installed against its baseline, in real processes and a real browser
-	ASSAY_LAB=1 go test -count 1 -timeout 60m -parallel 2 -p 1 -v -run 'Lab|Broker|Browser|Profile|Client|Testee|Qwen|Daemon' ./conformance/lab/... ./conformance/report ./cmd/assay
+lab-test: ## Judge all that is installed against its baseline, and test the lab itself, in real processes and a real browser; takes P
+ifneq ($(P),core)
+	$(LAB_TEST) -run '^TestLabKeepsItsBaselines$$/^($(if $(P),$(LAB_SUITES.$(P)),.*))$$' ./cmd/assay
+endif
+ifeq ($(filter-out core,$(P)),)
+	$(LAB_TEST) -run 'Lab|Broker|Browser|Profile|Client|Testee|Qwen|Daemon' -skip TestLabKeepsItsBaselines ./conformance/lab/... ./conformance/report ./cmd/assay
+endif
+
+.PHONY: llm-sdks
+llm-sdks: ## Compare the models of LLM streams with the Python and JavaScript SDKs of OpenAI and Anthropic
+	conformance/lab/install.sh --strict llm-sdks
+	$(LAB_TEST) ./conformance/lab/llmsdks
 
 LAB_SAMPLE := stomp.py qwen-bus-0.24.4 eventsource sse-starlette nginx-unbuffered eventsource-replay
 

@@ -4,7 +4,7 @@
 # It can be run again at any time: what is there is left alone. A part that fails is reported and the
 # others go on; with --strict the exit status is 1 if any part failed.
 #
-#   install.sh [--strict] [--list] [NAME...]      no NAME: all of them
+#   install.sh [--strict] [--list] [NAME...]      no NAME: all of them; stomp, eventbus, delivery: those of that protocol
 #
 # ASSAY_LAB_DIR              where npm, Maven and Go put theirs; default $HOME/.cache/assay/lab
 # ASSAY_LAB_CLASSIC_VERSION  ActiveMQ Classic 6.x release, default 6.3.1
@@ -39,6 +39,9 @@ for arg in "$@"; do
 		printf '%s\n' $all
 		exit 0
 		;;
+	stomp) read -r -a names <<<"${names[*]} $brokers $clients" ;;
+	eventbus) read -r -a names <<<"${names[*]} $daemons $buses $sse_servers $sse_proxies $sse_clients" ;;
+	delivery) read -r -a names <<<"${names[*]} $delivery" ;;
 	-*)
 		echo "install.sh: unknown option $arg" >&2
 		exit 64
