@@ -22,7 +22,7 @@ type DecoderLimits struct {
 //
 // The valid frames at the start of each input must decode as they do in the model, whatever their size. The decoder may accept or
 // reject the rest, but must not panic. Only the first value of a repeated header is compared, and content-length may be omitted.
-// docs/fuzzing.md lists where the specification is ambiguous.
+// docs/go-fuzz.md lists where the specification is ambiguous.
 func FuzzDecoder(f *testing.F, decode func(t *testing.T, stream []byte) []stompmodel.Frame) {
 	f.Helper()
 	FuzzDecoderWithin(f, DecoderLimits{}, decode)
