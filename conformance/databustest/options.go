@@ -4,24 +4,23 @@ import (
 	"github.com/assay/assay/conformance/databustest/internal/driver"
 )
 
-// Optional features of a target or adapter. Names in the comments refer to
-// spec/adapter-databus.md.
+// Optional features of a target or adapter. The parentheses name the operations and fields in spec/adapter-databus.md that use each.
 const (
-	ManualFlush = driver.ManualFlush // writes are held until flushed (the flush field of origin)
-	Replicated  = driver.Replicated  // each tab has its own view of the storage (sync)
-	LossyClose  = driver.LossyClose  // frames are lost when a channel closes
-	Freezes     = driver.Freezes     // freeze, thaw
-	Degrades    = driver.Degrades    // noStorage, noChannel
-	Sessions    = driver.Sessions    // session, opener
-	Failures    = driver.Failures    // writes and posts that fail
-	Traces      = driver.Traces      // trace, and trace effects (deeds in the adapter contract)
-	Manual      = driver.Manual      // opening a transport blocks until released (opens, opened)
+	ManualFlush = driver.ManualFlush // a tab's writes are held until the case flushes them (flush in origin)
+	Replicated  = driver.Replicated  // each tab has its own, possibly outdated, view of the storage (sync)
+	LossyClose  = driver.LossyClose  // closing a channel drops the frames that it has sent but that have not arrived (lossyClose)
+	Freezes     = driver.Freezes     // a tab can be frozen and resumed (freeze, thaw)
+	Degrades    = driver.Degrades    // a tab can be opened without a storage or without a channel (noStorage, noChannel)
+	Sessions    = driver.Sessions    // a tab can start with a copy of a session storage, and have an opener (session, opener)
+	Failures    = driver.Failures    // storage writes and channel posts can be made to fail (fail)
+	Traces      = driver.Traces      // the bus reports trace events and metrics (trace)
+	Manual      = driver.Manual      // opening a transport can stay pending until the case completes it (opens, opened)
 	AutoStarts  = driver.AutoStarts
 	Batches     = driver.Batches
-	Forges      = driver.Forges      // frames and records that no tab wrote (inject, put)
-	Statuses    = driver.Statuses    // the transport reports its status
-	KnownTopics = driver.KnownTopics // the known field of a snapshot
+	Forges      = driver.Forges      // a case can forge frames and storage records (inject, put)
+	Statuses    = driver.Statuses    // a case can make the transport report a connection status (status)
+	KnownTopics = driver.KnownTopics // a snapshot lists the topic keys whose names a tab has cached (known)
 	PendingKeys = driver.PendingKeys
-	Backend     = driver.Backend     // the worker behind a transport (backend-pick, backend-ping, backend-ports)
-	SlowHandler = driver.SlowHandler // handlers that take time
+	Backend     = driver.Backend     // the worker that runs a transport can be tested (backend-pick, backend-ping, backend-ports)
+	SlowHandler = driver.SlowHandler // a handler can advance the clock while it runs (takes)
 )

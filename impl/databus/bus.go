@@ -12,7 +12,7 @@ import (
 	"github.com/assay/assay/impl/databus/signal"
 )
 
-// A Handler receives the publications of a topic. It owns data. While it runs, deliveries to all handlers of the bus are queued.
+// A Handler receives the publications of a topic. It may keep or modify data. While it runs, deliveries to all handlers of the bus are queued.
 type Handler func(topic string, data json.RawMessage)
 
 // A Bus is the bus of one tab. Use [New] to make one.
@@ -65,7 +65,7 @@ func New(c Config) (*Bus, error) {
 	}
 	worker := c.WorkerID
 	if worker == "" {
-		// DATABUS-IDENTITY-001
+		// The random suffix gives each bus in a tab its own worker id (DATABUS-IDENTITY-001).
 		worker = tab + "-" + b.env.RandomID()
 	}
 	cc := cluster.Config{
@@ -171,7 +171,7 @@ func (c busClock) After(ms int64, f func()) func() { return c.b.timed(c.b.env.Cl
 
 func (c busClock) Every(ms int64, f func()) func() { return c.b.timed(c.b.env.Clock.Every, ms, f) }
 
-// timed starts a timer and returns its stop function. After a stop f never runs, even if the timer has already fired.
+// timed starts a timer and returns its stop function. Once stop has been called, f never runs, even if the timer has already fired.
 func (b *Bus) timed(start func(int64, func()) func(), ms int64, f func()) func() {
 	stopped := false
 	stop := start(ms, func() {

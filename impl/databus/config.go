@@ -15,13 +15,14 @@ type Config struct {
 	Rules       cluster.Rules
 	// ClusterKey and Prefix name the cluster; buses with different values do not see each other (DATABUS-KEY-004).
 	ClusterKey, Prefix string
-	// Page is the page that contains the bus. If it is nil, the bus gets its own.
+	// Page is the page that contains the bus. If it is nil, the bus gets a new Page of its own.
 	Page *Page
 	// TabID and WorkerID are for tests. They default to the page's tab id, and to that id with a random suffix (DATABUS-IDENTITY-001).
 	TabID, WorkerID string
-	// Heartbeat and TTL are in milliseconds. 0: 3000 and 10000.
+	// Heartbeat is the heartbeat interval, and TTL is the time without a heartbeat after which a worker counts as dead. Both are in
+	// milliseconds; 0 means 3000 and 10000 respectively.
 	Heartbeat, TTL int64
-	// MaxActive is how many workers are eligible for new routes. 0: 3.
+	// MaxActive is how many workers are eligible to own new topics. 0 means 3.
 	MaxActive int
 	// Visibility is the page's initial visibility. Empty means visible.
 	Visibility record.Visibility
@@ -30,7 +31,7 @@ type Config struct {
 	Trace     Trace
 }
 
-// Validate returns an error that names the field of c that is out of range, or nil: a [*ConfigError], or one of package cluster.
+// Validate returns a [*ConfigError], or an error from package cluster, that names the invalid field of c. It returns nil if c is valid.
 func (c *Config) Validate() error {
 	switch {
 	case c.Transport == nil:

@@ -26,7 +26,7 @@ type Environment struct {
 	// Go runs a function that blocks on the transport. A bus submits these functions one at a time, each as soon as the previous one
 	// has finished its work. Go is called from inside the bus and must not run f synchronously. Nil means a new goroutine.
 	Go func(f func())
-	// RandomID returns a unique id. Nil: 16 random hexadecimal digits.
+	// RandomID returns a unique id. If it is nil, ids are 16 random hexadecimal digits.
 	RandomID func() string
 }
 

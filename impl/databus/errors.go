@@ -42,7 +42,7 @@ func (e *OpError) Unwrap() error { return e.Err }
 
 // A TopicError reports a topic that is too long or is not UTF-8.
 type TopicError struct {
-	Limit, Found int // in bytes; if Found is within Limit, the topic is not UTF-8
+	Limit, Found int // topic lengths in bytes; if Found is within Limit, the topic is not UTF-8
 }
 
 // Error returns a one line description.

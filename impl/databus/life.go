@@ -14,8 +14,8 @@ type life struct {
 	started, stopping, suspended bool
 	halted                       bool // stopped by the application; disables AutoStart until the next Start
 	restart                      bool // Start was called while the bus was stopping
-	ready                        bool // the transport is connected and takes operations
-	proven                       bool // the transport has opened successfully since the start
+	ready                        bool // the transport is connected and accepts operations
+	proven                       bool // the transport has opened at least once since the bus started
 	status                       Status
 	flagged                      map[string]bool // topics that the transport was asked to subscribe
 	waiting                      []publication
@@ -97,7 +97,7 @@ func (b *Bus) autoStart() {
 	}
 }
 
-// pending returns a wait that completes when the transport is open. It starts an attempt to open the transport if one is needed.
+// pending returns a future that completes when the transport is open. It starts an attempt to open the transport if one is needed.
 func (b *Bus) pending() *future {
 	l := &b.life
 	switch {
@@ -288,7 +288,7 @@ func (b *Bus) Stop(ctx context.Context) error {
 	return nil
 }
 
-// end begins stopping the bus and returns a wait that completes when it has stopped.
+// end begins stopping the bus and returns a future that completes when the bus has stopped.
 func (b *Bus) end() *future {
 	l := &b.life
 	clear(b.handlers)

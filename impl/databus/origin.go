@@ -29,7 +29,7 @@ func (o *Origin) Environment() Environment {
 
 // A QuotaError reports a write that would exceed the quota.
 type QuotaError struct {
-	Limit, Found int // bytes
+	Limit, Found int // the quota, and the size that the write would need, in bytes
 }
 
 // Error returns a one line description.

@@ -12,7 +12,7 @@ import (
 // use. It is safe for concurrent use.
 type Server struct {
 	mu    sync.Mutex
-	lines []*Line // open
+	lines []*Line // the open connections
 	err   error   // set by Refuse; returned by Line.Start
 }
 
@@ -20,7 +20,7 @@ type Server struct {
 type Line struct {
 	server *Server
 	topics map[string]bool // guarded by server.mu
-	to     Receiver        // nil: closed
+	to     Receiver        // receives the connection's events; nil while it is closed
 	box    *mailbox
 }
 

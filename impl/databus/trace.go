@@ -15,16 +15,16 @@ type Trace struct {
 // A TraceEvent is either a lifecycle event of a bus or the metrics of one window.
 type TraceEvent struct {
 	Name    string   // such as start, suspend, "status connected" or metrics
-	At      int64    // milliseconds
+	At      int64    // time of the event, in milliseconds
 	Metrics *Metrics // set only in a metrics event
 }
 
 // Metrics holds the metrics of one window. A percentile is the midpoint of one of twenty 50 ms buckets, the last of which is unbounded.
 type Metrics struct {
 	Received   int   // publications received by this tab
-	Dispatched int   // calls of handlers
+	Dispatched int   // number of handler calls
 	Samples    int   // latency samples, each from the arrival of a publication to the return of a handler
-	Average    int64 // milliseconds, rounded down, like the three below
+	Average    int64 // mean latency; Average, P50, P95 and Max are in milliseconds, rounded down
 	P50, P95   int64
 	Max        int64
 }

@@ -2,7 +2,7 @@ package databus
 
 import "context"
 
-// A future is a future: the result of an asynchronous open or stop.
+// A future is the eventual result of an asynchronous open or stop.
 type future struct {
 	b    *Bus
 	over chan struct{}
@@ -12,7 +12,7 @@ type future struct {
 
 func (b *Bus) newWait() *future { return &future{b: b, over: make(chan struct{})} }
 
-// finished returns a wait that has already completed with err.
+// finished returns a future that has already completed with err.
 func (b *Bus) finished(err error) *future {
 	w := b.newWait()
 	w.finish(err)

@@ -8,32 +8,33 @@ import (
 // An Op is the kind of an action.
 type Op uint8
 
-// The kinds of action. Those up to OpLeave are fair: if they stay enabled, they are eventually taken. The others each consume a budget.
+// The kinds of action. Those up to OpLeave are fair: if they stay enabled, they are eventually taken. Each of the others is limited by a
+// count in [Budgets].
 const (
 	// OpDeliver lets Tab process the oldest frame from Peer.
 	OpDeliver Op = iota
 	// OpFlush applies Tab's pending writes to the storage. DATABUS-BATCH-001
 	OpFlush
-	// OpSync makes the oldest write that Tab has not seen yet visible to it. DATABUS-ROUTE-001
+	// OpSync lets Tab see the oldest storage write that it has not seen yet. DATABUS-ROUTE-001
 	OpSync
 	// OpLook makes Tab reread the routes of the topics whose frames it rejected. See Rules.LookAgain.
 	OpLook
 	// OpRetry retries a failed flush, after the storage has recovered. DATABUS-BATCH-003
 	OpRetry
-	// OpBeat is the heartbeat of Tab, which is due. DATABUS-HEARTBEAT-001
+	// OpBeat runs Tab's heartbeat when it is due. DATABUS-HEARTBEAT-001
 	OpBeat
 	// OpTime advances the clock. It is enabled only when nothing is in flight, except to frozen tabs.
 	OpTime
 	// OpReceive hands the publication from the transport of Tab to its bus.
 	OpReceive
-	// OpThaw ends a freeze.
+	// OpThaw resumes a frozen tab.
 	OpThaw
-	// OpLeave is the second step of a pagehide, in scopes with Config.Split.
+	// OpLeave is the second step of a pagehide, if Config.Split is set.
 	OpLeave
-	// OpSubscribe and OpUnsubscribe are calls of the application.
+	// OpSubscribe and OpUnsubscribe make Tab's application subscribe to Topic and unsubscribe from it.
 	OpSubscribe
 	OpUnsubscribe
-	// OpHide is pagehide and OpShow pageshow. DATABUS-HANDOFF-001, DATABUS-LIFECYCLE-004
+	// OpHide fires pagehide in Tab, and OpShow fires pageshow. DATABUS-HANDOFF-001, DATABUS-LIFECYCLE-004
 	OpHide
 	OpShow
 	// OpCrash kills a tab, which loses its in-memory state; OpOpen starts a worker that was absent.
@@ -59,8 +60,8 @@ func (op Op) String() string {
 type Action struct {
 	Op    Op
 	Tab   uint8
-	Peer  uint8 // the sender, of OpDeliver and OpLose
-	Topic uint8 // of OpSubscribe and OpUnsubscribe
+	Peer  uint8 // the frame's sender, for OpDeliver and OpLose
+	Topic uint8 // the topic's index, for OpSubscribe and OpUnsubscribe
 }
 
 // String returns the action in words.
@@ -140,7 +141,7 @@ func (m *Cluster) allActions() []Action {
 	return out
 }
 
-// Init returns the state after the setup.
+// Init returns the initial state, in which the actions of Config.Setup have run.
 func (m *Cluster) Init() State { return m.start }
 
 // Actions yields the actions that are possible in s.
@@ -154,7 +155,7 @@ func (m *Cluster) Actions(s State) iter.Seq[Action] {
 	}
 }
 
-// Step yields the one outcome of a possible action.
+// Step yields the result of an enabled action. There is exactly one, since actions are deterministic.
 func (m *Cluster) Step(s State, a Action) iter.Seq2[State, Outcome] {
 	return func(yield func(State, Outcome) bool) {
 		if next, o, ok := m.do(s, a); ok {

@@ -5,24 +5,24 @@ type bug uint8
 
 const (
 	_                  bug = iota
-	bugEarlyDeath          // a worker is dead after one heartbeat
-	bugNoDeath             // no worker is ever dead
+	bugEarlyDeath          // a worker counts as dead after one heartbeat interval
+	bugNoDeath             // a worker never counts as dead
 	bugOrphansStay         // subscriber records of dead tabs are not removed
-	bugRoutesStay          // routes without subscribers stay
+	bugRoutesStay          // routes without subscribers are not removed
 	bugLoadWrong           // the worker record holds a wrong load
-	bugLoadStale           // the load does not follow the assignments
+	bugLoadStale           // the load is not updated when the assignments change
 	bugGenerationZero      // an election does not raise the generation
-	bugNoConfirm           // an owner does not confirm
-	bugTransportStays      // a release leaves the transport subscribed
+	bugNoConfirm           // an owner does not confirm its route
+	bugTransportStays      // releasing a topic leaves the transport subscribed
 	bugIntentStays         // unsubscribe does not clear the tab's subscription
 	bugRecordStays         // a reconcile does not rewrite subscriber records
-	bugNoTakeover          // a reconcile takes no route over
+	bugNoTakeover          // a reconcile does not elect a new owner for a topic that needs one
 	bugNoRetry             // a reconcile does not resend SUBSCRIBE
 	bugKeepsForeign        // a reconcile keeps an assignment whose route names another worker
-	bugNoGate              // a publication passes without an assignment
+	bugNoGate              // a tab accepts publications on topics that it does not own
 	bugEcho                // an owner dispatches its own broadcast a second time
 	bugDispatchesAll       // an event is dispatched in tabs that do not subscribe
-	bugLateUnsubscribe     // a page that hides leaves the transport subscribed
+	bugLateUnsubscribe     // pagehide leaves the transport subscribed
 	bugIgnoresRegistry     // REGISTRY is ignored
 	bugNoHeartbeat         // the heartbeat does not refresh the record
 	bugCount

@@ -9,7 +9,7 @@ func (k *task) post(to uint8, f frame) {
 	}
 }
 
-// nudge tells all others to reconcile. DATABUS-REGISTRY-001
+// nudge broadcasts REGISTRY, which makes the other tabs reconcile. DATABUS-REGISTRY-001
 func (k *task) nudge() {
 	told := false
 	for w := range k.m.cfg.Tabs {
@@ -99,7 +99,7 @@ func (k *task) refuse(f frame) {
 	}
 }
 
-// assigned reports whether the tab owns x, according to its assignments or else the route. DATABUS-GATE-005
+// assigned reports whether the tab owns topic x, according to its assignments or else the route. DATABUS-GATE-005
 func (k *task) assigned(x uint8) bool {
 	r := k.route(x)
 	return k.tab.asg&bit(x) != 0 || r.there && r.owner == k.own

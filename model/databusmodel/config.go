@@ -26,32 +26,33 @@ const (
 
 // Budgets limit how often each user action and fault may occur.
 type Budgets struct {
-	User       uint8 // subscriptions and unsubscriptions
+	User       uint8 // subscribe and unsubscribe calls
 	Hide, Show uint8 // pagehide and pageshow
 	Crash      uint8
 	Open       uint8 // starts of initially absent workers
 	Freeze     uint8
 	Loss       uint8 // lost frames
-	Fail       uint8 // times that storage begins to refuse the writes of a tab
+	Fail       uint8 // times that the storage starts to reject a tab's writes
 	Visibility uint8
 	Publish    uint8 // publications by the server, all on topic 0
 }
 
-// A Config defines a scope: the bounds within which a Cluster is explored. The zero value has two tabs, one topic and no budgets.
+// A Config sets the bounds within which a Cluster is explored; one such configuration is called a scope. The zero value has two tabs, one
+// topic and all budgets at 0.
 type Config struct {
 	Rules Rules
 	// Tabs is the number of workers, at most 3; 0 means 2. Topics is the number of topics, at most 2; 0 means 1.
 	Tabs, Topics uint8
 	// TabIDs gives the tab id of each worker; the zero value gives each a different id. DATABUS-IDENTITY-001
 	TabIDs [maxTabs]uint8
-	// Absent are the workers that are opened later, as a set of bits.
+	// Absent is the bit set of workers that are not running initially and may be opened later.
 	Absent uint8
 	// Users, Hiders, Crashers, Freezers and Failers are bit sets of the workers that may subscribe and unsubscribe, hide, crash, freeze
 	// and have writes fail. 0 means all workers.
 	Users, Hiders, Crashers, Freezers, Failers uint8
-	// Stay are the workers whose users never unsubscribe, as a set of bits.
+	// Stay is the bit set of workers whose application never unsubscribes.
 	Stay uint8
-	// Wanted are the topics that users subscribe to, as a set of bits; 0: each.
+	// Wanted is the bit set of topics that applications may subscribe to. 0 means all topics.
 	Wanted uint8
 	// Late makes each flush a separate step, so other tabs can read the storage between a task and its flush. DATABUS-BATCH-001
 	Late bool
@@ -72,7 +73,7 @@ type Config struct {
 	// Setup lists the actions that produce the initial state. Each is followed by all deliveries and flushes.
 	Setup   []Action
 	Budgets Budgets
-	// Racy marks a scope in which the rules have races with permanent effects, so liveness is not checked.
+	// Racy turns off the liveness check, for configurations in which the rules allow races with permanent effects.
 	Racy bool
 	// Race, if not empty, is the law id of one of Races. The only invariant is then that this race never occurs, so a counterexample
 	// demonstrates it. Otherwise the regular invariants are checked.
@@ -171,7 +172,7 @@ func (m *Cluster) phase(t uint8) uint8 {
 	return heartbeat
 }
 
-// Shows returns the law id of the race that the scope demonstrates, if any.
+// Shows returns the law id of the race that this configuration demonstrates (Config.Race), or "".
 func (m *Cluster) Shows() string { return m.cfg.Race }
 
 // Config returns the configuration.

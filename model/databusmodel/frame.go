@@ -5,7 +5,7 @@ import "fmt"
 // A FrameKind is the type of a frame on the channel. DATABUS-CONTROL-001
 type FrameKind uint8
 
-// The kinds. The CONTROL frames are told apart by their action.
+// The kinds of frame. Each action of a CONTROL frame is a kind of its own.
 const (
 	FrameNone FrameKind = iota
 	FrameSubscribe

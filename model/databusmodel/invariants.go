@@ -7,7 +7,7 @@ import (
 	"github.com/assay/assay/model"
 )
 
-// Invariants returns the state invariants. In a scope with Config.Race, the only one is that the race does not occur.
+// Invariants returns the state invariants. If Config.Race is set, the only invariant is that this race does not occur.
 func (m *Cluster) Invariants() []model.Invariant[State] {
 	if m.cfg.Race != "" {
 		return m.raceStates()

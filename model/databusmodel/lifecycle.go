@@ -1,6 +1,6 @@
 package databusmodel
 
-// open starts the worker of a tab, or brings it back from being hidden. DATABUS-RECORD-004, DATABUS-LIFECYCLE-004
+// open starts a tab's worker, or resumes it after a pagehide. DATABUS-RECORD-004, DATABUS-LIFECYCLE-004
 func (k *task) open() {
 	t := k.tab
 	t.phase, t.age, t.load = running, 0, 0
@@ -116,7 +116,7 @@ func (k *task) crash() {
 	k.s.pub.inbox &^= bit(k.own)
 }
 
-// beat is the heartbeat. DATABUS-HEARTBEAT-001
+// beat runs the tab's heartbeat. DATABUS-HEARTBEAT-001
 func (k *task) beat() {
 	k.tab.next, k.tab.age = heartbeat, 0
 	if k.m.bug != bugNoHeartbeat {

@@ -10,7 +10,8 @@ func (m *Cluster) caughtUp(s *State, own uint8) bool {
 	return s.views[own].n == 0
 }
 
-// looks reports whether OpLook would change anything: the tab has rejected topics, and can now take one or has caught up.
+// looks reports whether OpLook would change anything: the tab has rejected frames for some topics, and can now take one of those topics or
+// sees all writes.
 func (m *Cluster) looks(s *State, own uint8) bool {
 	again := s.tabs[own].again
 	if again == 0 || m.caughtUp(s, own) {

@@ -11,20 +11,20 @@ type EffectKind uint8
 // The kinds of effect.
 const (
 	EffectNone        EffectKind = iota
-	EffectElect                  // a route is written for the election of To
-	EffectHandoff                // a route is written for the handoff to To
-	EffectConfirm                // a route is written with confirmedAt
+	EffectElect                  // the tab writes a route that elects worker To
+	EffectHandoff                // the tab writes a route that hands the topic over to worker To
+	EffectConfirm                // the tab confirms a route
 	EffectDelete                 // a route is deleted or marked as released
 	EffectStore                  // a flush stores a route
 	EffectErase                  // a flush removes a route
-	EffectPost                   // a frame is posted to To
-	EffectRefuse                 // a frame is refused
+	EffectPost                   // the tab posts a frame to worker To
+	EffectRefuse                 // the tab rejects a frame
 	EffectAccept                 // a ROUTE_RELEASED of generation Gen is accepted
-	EffectTake                   // the transport subscribes
-	EffectDrop                   // the transport unsubscribes
+	EffectTake                   // the tab's transport subscribes to the topic
+	EffectDrop                   // the tab's transport unsubscribes from the topic
 	EffectPublication            // a publication passes the ownership check
 	EffectStale                  // a publication fails the ownership check
-	EffectDispatch               // the handlers are called with the publication that To accepted
+	EffectDispatch               // the tab's handlers are called with the publication that worker To accepted
 )
 
 // An Effect is one observable side effect, caused by Tab.
@@ -49,7 +49,7 @@ type Outcome struct {
 	effects [maxEffects]Effect
 }
 
-// Effects returns what was observed, in order.
+// Effects returns the step's effects, in order.
 func (o Outcome) Effects() []Effect { return o.effects[:o.n] }
 
 func (o *Outcome) add(e Effect) {

@@ -7,7 +7,8 @@ import (
 	"github.com/assay/assay/model"
 )
 
-// A Race is a law of the RACE group: an anomaly that the protocol permits. Exactly one of state and edge is set, and detects it.
+// A Race is a law of the RACE group: an anomaly that the protocol permits. Exactly one detector is set: state for an anomaly in a state, or
+// edge for one in a transition.
 type Race struct {
 	Law, Title string
 

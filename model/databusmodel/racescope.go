@@ -10,8 +10,8 @@ const (
 
 func sub(tab, topic uint8) Action { return Action{Op: OpSubscribe, Tab: tab, Topic: topic} }
 
-// RaceScopes returns the smallest scope in which each race occurs. The rules are V010, or Drifted for races that only the code of 0.1.0
-// has.
+// RaceScopes returns, for each race, the smallest configuration in which it occurs. The rules are V010, or Drifted for races that only the
+// code of 0.1.0 has.
 func RaceScopes() []model.Scope[Config] {
 	var out []model.Scope[Config]
 	add := func(number string, r Rules, c Config) {

@@ -3,24 +3,24 @@ package databusmodel
 // A GenerationTest selects how the generation in a ROUTE_RELEASED is compared with the stored route's. DATABUS-GENERATION-003
 type GenerationTest uint8
 
-// The tests.
+// The ways to compare the generation in a ROUTE_RELEASED with the stored route's.
 const (
-	GenerationEqual    GenerationTest = iota // accepted if equal
-	GenerationNotOlder                       // accepted if not older than the route
-	GenerationInverted                       // accepted if not newer than the route: what 0.1.0 does
+	GenerationEqual    GenerationTest = iota // the frame is accepted if its generation equals the route's
+	GenerationNotOlder                       // the frame is accepted unless it is older than the route
+	GenerationInverted                       // the frame is accepted unless it is newer than the route, as in the code of 0.1.0
 )
 
 // An OldOwner is the policy for a pending handoff whose old owner is gone. DATABUS-HANDOFF-008
 type OldOwner uint8
 
-// The policies.
+// The policies for a handoff whose old owner is gone.
 const (
 	GoneNever  OldOwner = iota // the handoff stays pending, as in 0.1.0
-	GoneTTL                    // a subscriber elects once the route is older than the TTL
+	GoneTTL                    // a subscriber elects a new owner once the route is older than the TTL
 	GoneAtOnce                 // the handoff stops being pending at once
 )
 
-// Rules are the switches in which versions of the data bus differ. The zero value is none of the named sets.
+// Rules selects a variant of the protocol. The zero value differs from each of [V010], [Drifted] and [Fenced].
 type Rules struct {
 	// AuthorizeByRoute refuses a SUBSCRIBE unless the stored route names the receiver and no handoff is pending. DATABUS-CONTROL-004,
 	// DATABUS-FENCE-002

@@ -22,7 +22,7 @@ func (k *task) elect(live uint8, projected [maxTabs]uint8) uint8 {
 }
 
 func (k *task) subscribe(x uint8) {
-	// DATABUS-SUBSCRIBE-002: intent, subscriber record, then the route.
+	// Record the subscription in memory, then write the subscriber record, then the route. DATABUS-SUBSCRIBE-002
 	k.tab.sub |= bit(x)
 	k.tab.known |= bit(x)
 	k.setSubscriber(x, k.tabID(k.own))
@@ -63,8 +63,8 @@ func (k *task) generation(r route) uint8 {
 	return 0
 }
 
-// assign makes the tab the owner of x: it confirms the route if that names it, and subscribes its transport. DATABUS-CONTROL-003,
-// DATABUS-CONFIRM-001
+// assign makes the tab the owner of topic x: it confirms the route if the route names this tab, and subscribes the transport.
+// DATABUS-CONTROL-003, DATABUS-CONFIRM-001
 func (k *task) assign(x uint8) {
 	k.tab.known |= bit(x)
 	k.tab.asg |= bit(x)
@@ -73,7 +73,7 @@ func (k *task) assign(x uint8) {
 		k.write(x, r, true)
 		k.o.add(Effect{Kind: EffectConfirm, Tab: k.own, Topic: x})
 	}
-	// DATABUS-SUBSCRIBE-005
+	// The transport subscribes at most once. DATABUS-SUBSCRIBE-005
 	if k.tab.srv&bit(x) == 0 {
 		k.tab.srv |= bit(x)
 		k.o.add(Effect{Kind: EffectTake, Tab: k.own, Topic: x})
@@ -118,7 +118,7 @@ func (k *task) unsubscribe(x uint8) {
 	if k.m.bug != bugIntentStays {
 		k.tab.sub &^= bit(x)
 	}
-	// DATABUS-CACHE-004
+	// Forget the topic's name, unless the tab owns the topic. DATABUS-CACHE-004
 	if k.tab.asg&bit(x) == 0 {
 		k.tab.known &^= bit(x)
 	}
@@ -165,7 +165,7 @@ func (k *task) gone(r route, live uint8) bool {
 
 // reconcile cleans up stale records, then brings routes and assignments in line with the tab's subscriptions. DATABUS-HEARTBEAT-002
 func (k *task) reconcile() {
-	// DATABUS-FENCE-003
+	// Rewrite this worker's record if it is missing from the storage. DATABUS-FENCE-003
 	if k.m.cfg.Rules.RestoreRecord && !k.sees().workers[k.own].there && k.tab.pend.worker[k.own] == keep {
 		k.tab.age = 0
 		k.putRecord()
@@ -216,7 +216,7 @@ func (k *task) settle(x, live uint8) {
 	mine := r.there && r.owner == k.own && !r.released
 	switch {
 	case mine && k.tab.asg&bit(x) == 0:
-		// DATABUS-CONFIRM-003: only with Rules.Reclaim, and only if the topic's name is cached.
+		// Restore a lost assignment, but only with Rules.Reclaim and if the topic's name is cached. DATABUS-CONFIRM-003
 		if k.m.cfg.Rules.Reclaim && r.confirmed && k.tab.known&bit(x) != 0 {
 			k.assign(x)
 		}

@@ -6,8 +6,8 @@ import (
 	"github.com/assay/assay/model"
 )
 
-// V010Scopes returns the scopes for exploring the documented version. In scopes where users unsubscribe and resubscribe it has races with
-// permanent effects, so only invariants are checked there.
+// V010Scopes returns the bounded configurations (scopes) in which the documented version is explored. Where applications unsubscribe and
+// resubscribe, that version has races with permanent effects, so only invariants are checked there.
 func V010Scopes() []model.Scope[Config] {
 	scopes := append(calmScopes(), userScopes()...)
 	for i := range scopes {
@@ -17,8 +17,8 @@ func V010Scopes() []model.Scope[Config] {
 	return scopes
 }
 
-// FencedScopes returns the scopes in which the fenced version is explored: those of V010Scopes and some with more faults at once, all of
-// them with liveness.
+// FencedScopes returns the configurations in which the fenced version is explored: those of V010Scopes, and some with more faults at once.
+// Liveness is checked in all of them.
 func FencedScopes() []model.Scope[Config] {
 	scopes := slices.Concat(calmScopes(), userScopes(), faultScopes(), lagScopes())
 	for i := range scopes {
@@ -27,17 +27,18 @@ func FencedScopes() []model.Scope[Config] {
 	return scopes
 }
 
-// The setups. In each, A owns topic x. Its subscribers are A and B (shared), only C (third), or only B (second).
+// Values for Config.Setup. In each, worker A owns topic x. The subscribers of x are A and B (shared), only C (third), or only B (second).
 var (
 	shared = []Action{sub(0, 0), sub(1, 0)}
 	third  = []Action{sub(2, 0)}
 	second = []Action{sub(1, 0)}
 )
 
-// calmScopes returns the scopes in which users unsubscribe rarely or never.
+// calmScopes returns the configurations in which applications rarely or never unsubscribe.
 func calmScopes() []model.Scope[Config] {
 	return []model.Scope[Config]{
-		// Graceful handoffs: with lost frames, without a clock, across two pages and back, and with frames lost when the channel closes.
+		// Graceful handoffs: with lost frames, without a clock, with two topics, with pages that return, and with frames lost when the
+		// channel closes.
 		{Name: "handoff", Config: Config{
 			Tabs: 3, Topics: 1, Setup: third, Hiders: wA | wB, Clock: true,
 			Budgets: Budgets{Hide: 2, Show: 1, Loss: 1},
@@ -77,7 +78,7 @@ func calmScopes() []model.Scope[Config] {
 		{Name: "dead target", Config: Config{
 			Tabs: 3, Topics: 1, Setup: third, Hiders: wA, Crashers: wA | wB, Clock: true, Watch: true, Budgets: Budgets{Crash: 1, Hide: 1},
 		}},
-		// Frames that are lost.
+		// Lost frames.
 		{Name: "loss", Config: Config{Tabs: 3, Topics: 1, Stay: wA | wB | wC, Clock: true, Watch: true, Budgets: Budgets{User: 2, Loss: 2}}},
 		// Two workers with the same tab id; rejected writes; a cleanup concurrent with a new subscriber.
 		{Name: "one id", Config: Config{
@@ -102,7 +103,7 @@ func crashing(phases [maxTabs]uint8) Config {
 	}
 }
 
-// userScopes returns the scopes in which users subscribe and unsubscribe repeatedly.
+// userScopes returns the configurations in which applications subscribe and unsubscribe repeatedly.
 func userScopes() []model.Scope[Config] {
 	return []model.Scope[Config]{
 		{Name: "users", Config: Config{Tabs: 2, Topics: 1, Clock: true, Budgets: Budgets{User: 3, Publish: 1}}},
@@ -114,7 +115,7 @@ func userScopes() []model.Scope[Config] {
 	}
 }
 
-// faultScopes returns the scopes that combine several faults.
+// faultScopes returns the configurations that combine several faults.
 func faultScopes() []model.Scope[Config] {
 	return []model.Scope[Config]{
 		{Name: "refused user", Config: Config{
@@ -144,7 +145,7 @@ func faultScopes() []model.Scope[Config] {
 	}
 }
 
-// lagScopes returns the scopes in which a frame can arrive before its sender's earlier writes, as between browser processes.
+// lagScopes returns the configurations in which a frame can arrive before its sender's earlier writes are visible, as between browser processes.
 func lagScopes() []model.Scope[Config] {
 	return []model.Scope[Config]{
 		{Name: "lag", Config: Config{Tabs: 2, Topics: 1, Lag: maxLag, Clock: true, Budgets: Budgets{User: 3}}},

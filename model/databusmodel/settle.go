@@ -29,7 +29,7 @@ func (m *Cluster) converged(s *State, x uint8) bool {
 	return !r.there && asg == 0 && srv == 0
 }
 
-// served reports whether an awake worker owns x and its transport is subscribed to x.
+// served reports whether a worker owns topic x, has its transport subscribed to x, and is awake: running, and neither frozen nor leaving.
 func (m *Cluster) served(s *State, x uint8) bool {
 	for i := range m.cfg.Tabs {
 		if t := &s.tabs[i]; t.awake() && t.asg&t.srv&bit(x) != 0 {
@@ -39,7 +39,7 @@ func (m *Cluster) served(s *State, x uint8) bool {
 	return false
 }
 
-// wanted reports whether an awake tab subscribes to x.
+// wanted reports whether a tab that is running, and neither frozen nor leaving, subscribes to topic x.
 func (m *Cluster) wanted(s *State, x uint8) bool {
 	for i := range m.cfg.Tabs {
 		if t := &s.tabs[i]; t.awake() && t.sub&bit(x) != 0 {
@@ -130,7 +130,7 @@ const maxRounds = 50
 // forever exceeds the heartbeat rounds needed by any recovery through heartbeats or the TTL.
 const forever = 20
 
-// silent reports whether, in a quiet state, x has a subscriber but is unserved, and heartbeats and time alone never fix that.
+// silent reports whether topic x has a subscriber but is not served, although nothing is in flight, and heartbeats and time alone never fix that.
 func (m *Cluster) silent(s *State, x uint8) bool {
 	if !m.quiet(s) || !m.wanted(s, x) || m.served(s, x) {
 		return false

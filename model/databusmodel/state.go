@@ -6,25 +6,25 @@ import "math/bits"
 type phase uint8
 
 const (
-	closed    phase = iota // not started yet, or crashed
-	running                // started
-	suspended              // after pagehide: DATABUS-LIFECYCLE-005
+	closed phase = iota // not started yet, or crashed
+	running
+	suspended // after pagehide (DATABUS-LIFECYCLE-005)
 )
 
-// A record is a stored worker record. life, the number of times the worker has rejoined, stands in for registeredAt. DATABUS-RECORD-001
+// A record is a stored worker record. Its life field counts how often the worker has rejoined, and stands in for registeredAt. DATABUS-RECORD-001
 type record struct {
 	there, hidden   bool
-	life, load, age uint8 // age: seconds since heartbeatAt
+	life, load, age uint8 // age is the seconds since the last heartbeat
 }
 
-// A route is the record of a topic. DATABUS-RECORD-003
+// A route is the stored record that names a topic's owner. DATABUS-RECORD-003
 type route struct {
 	there, confirmed bool
-	released         bool  // Rules.MarkReleased
-	owner            uint8 // a worker
-	from             uint8 // the previous owner in a handoff, plus 1; 0: no handoff
-	fromLife         uint8 // the previous owner's life at the time of the handoff
-	gen, age         uint8 // age: seconds since updatedAt
+	released         bool  // the last subscriber has left, and the owner is to delete the route (Rules.MarkReleased)
+	owner            uint8 // index of the owning worker
+	from             uint8 // 1 + the index of the previous owner in a handoff; 0 if there was no handoff
+	fromLife         uint8 // the previous owner's record.life at the time of the handoff
+	gen, age         uint8 // the generation, and the seconds since the route was assigned (updatedAt)
 }
 
 // same reports whether two routes are equal apart from their age.
@@ -33,11 +33,11 @@ func (r route) same(o route) bool {
 	return r == o
 }
 
-// storage is what all tabs share. DATABUS-KEY-001
+// storage holds the records that all tabs share. DATABUS-KEY-001
 type storage struct {
 	workers [maxTabs]record
 	routes  [maxTopics]route
-	subs    [maxTopics]uint8 // sets of tabs
+	subs    [maxTopics]uint8 // for each topic, the bit set of tabs that have a subscriber record
 }
 
 // A change is the pending operation on a storage key.
@@ -56,49 +56,49 @@ type pending struct {
 	route   [maxTopics]change
 	routes  [maxTopics]route
 	base    [maxTopics]route // the stored route when the change was queued; only with Rules.DropStaleRetries
-	confirm uint8            // routes whose change is a confirmation, as a set of bits
-	setSub  [maxTopics]uint8 // sets of tabs
+	confirm uint8            // bit set of topics whose pending route write is a confirmation
+	setSub  [maxTopics]uint8 // for each topic, the bit set of tabs whose subscriber record is to be written
 	delSub  [maxTopics]uint8
 }
 
 func (p *pending) empty() bool { return *p == pending{} }
 
-// A tab is one worker in its page.
+// A tab is the in-memory state of one worker and its page.
 type tab struct {
 	phase       phase
-	frozen      bool // timers and deliveries stop
-	leaving     bool // between the two steps of a pagehide: Config.Split
+	frozen      bool // the tab's timers and deliveries are suspended
+	leaving     bool // the tab is between the two steps of a pagehide (Config.Split)
 	hidden      bool // the page is not visible
-	refusing    bool // storage refuses its writes
+	refusing    bool // the storage rejects the tab's writes
 	retrying    bool // a flush failed; the pending writes wait for OpRetry
 	incarnation uint8
-	sub         uint8 // topics that the application wants, as a set of bits: DATABUS-SUBSCRIBE-006
-	asg         uint8 // topics that it owns
-	srv         uint8 // topics that its transport is subscribed to at the server
-	again       uint8 // topics whose route it will reread: Rules.LookAgain
-	known       uint8 // topics whose name it has cached: DATABUS-CACHE-004
+	sub         uint8 // bit set of topics that the application subscribes to (DATABUS-SUBSCRIBE-006)
+	asg         uint8 // bit set of topics that the tab owns
+	srv         uint8 // bit set of topics that the tab's transport is subscribed to at the server
+	again       uint8 // bit set of topics whose route the tab will reread (Rules.LookAgain)
+	known       uint8 // bit set of topics whose name the tab has cached (DATABUS-CACHE-004)
 	load        uint8
-	age         uint8 // seconds since its last heartbeat
-	next        uint8 // seconds until its next heartbeat
+	age         uint8 // seconds since the tab's last heartbeat
+	next        uint8 // seconds until the tab's next heartbeat
 	pend        pending
 }
 
-// A publication tracks the single message that the server may publish in a scope.
+// A publication tracks the single message that the server may publish in a run of the model.
 type publication struct {
 	out      bool
-	sent     uint8 // transports that it went to, as a set of workers
-	inbox    uint8 // transports that have not passed it to their bus yet, as a set of workers
-	accepted uint8 // workers that accepted it
-	wanted   uint8 // workers that were subscribers when it was published
+	sent     uint8 // bit set of workers to whose transport the server sent the message
+	inbox    uint8 // bit set of workers whose transport has not passed the message to the bus yet
+	accepted uint8 // bit set of workers that accepted the message
+	wanted   uint8 // bit set of workers that were subscribers when the message was published
 	calls    [maxTabs][maxTabs]uint8
 }
 
 // A State is the complete state of a [Cluster].
 type State struct {
 	store   storage
-	views   [maxTabs]view // only with Config.Lag
+	views   [maxTabs]view // each tab's lagging view of the storage; used only with Config.Lag
 	tabs    [maxTabs]tab
-	wire    [maxTabs][maxTabs]queue // by sender and receiver
+	wire    [maxTabs][maxTabs]queue // frames in flight, indexed by sender and then receiver
 	pub     publication
 	idle    [maxTopics]uint8 // seconds that each topic has been in an incorrect state
 	revived uint8            // topics whose deleted route was recreated by a late confirmation

@@ -49,7 +49,7 @@ func (m *Cluster) dead(age uint8) bool {
 	return age > ttl && m.bug != bugNoDeath
 }
 
-// route returns the route of x in the view of the tab.
+// route returns the route of topic x as the tab sees it.
 func (k *task) route(x uint8) route {
 	if k.tab.pend.route[x] != keep {
 		return k.tab.pend.routes[x]
@@ -75,12 +75,12 @@ func (k *task) write(x uint8, r route, confirm bool) {
 	}
 }
 
-// subscribers returns the tabs that have a record for x in the view of the tab.
+// subscribers returns the bit set of tabs that have a subscriber record for topic x, as this tab sees the storage.
 func (k *task) subscribers(x uint8) uint8 {
 	return k.sees().subs[x]&^k.tab.pend.delSub[x] | k.tab.pend.setSub[x]
 }
 
-// DATABUS-KEY-005: each tab has its own subscriber key.
+// setSubscriber queues a write of the subscriber record of topic x and a tab id. Each tab has its own key. DATABUS-KEY-005
 func (k *task) setSubscriber(x, id uint8) {
 	k.tab.pend.setSub[x] |= bit(id)
 	k.tab.pend.delSub[x] &^= bit(id)
@@ -117,7 +117,7 @@ func (k *task) putRecord() {
 	}
 }
 
-// flush stores all that is pending, unless storage refuses it. DATABUS-BATCH-001, DATABUS-BATCH-004
+// flush applies all the tab's pending writes, unless the storage rejects them. DATABUS-BATCH-001, DATABUS-BATCH-004
 func (k *task) flush() {
 	t, p := k.tab, &k.tab.pend
 	if p.empty() {

@@ -3,7 +3,7 @@ package databusmodel
 // maxLag is the limit of Config.Lag.
 const maxLag = 4
 
-// A keyKind is a family of keys. DATABUS-KEY-001
+// A keyKind is the kind of record that a storage key holds. DATABUS-KEY-001
 type keyKind uint8
 
 const (
@@ -15,7 +15,7 @@ const (
 // A seenWrite is one storage write on its way to another tab's view.
 type seenWrite struct {
 	kind      keyKind
-	at, topic uint8 // at: the worker, or the subscriber's tab
+	at, topic uint8 // at is the worker's index in a worker key, or the tab id in a subscriber key
 	there     bool  // whether the subscriber record exists
 	rec       record
 	route     route
@@ -25,7 +25,7 @@ func (w *seenWrite) sameKey(o *seenWrite) bool {
 	return w.kind == o.kind && w.at == o.at && w.topic == o.topic
 }
 
-// apply makes the write in a storage.
+// apply applies the write to s.
 func (w *seenWrite) apply(s *storage) {
 	switch w.kind {
 	case workerKey:
@@ -47,7 +47,7 @@ type view struct {
 	behind [maxLag]seenWrite
 }
 
-// sees returns the storage as the tab of the task sees it.
+// sees returns the storage as the task's tab sees it.
 func (k *task) sees() *storage {
 	if k.m.cfg.Lag == 0 {
 		return &k.s.store

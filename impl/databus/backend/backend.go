@@ -3,7 +3,7 @@ package backend
 // A Kind is a place where a transport can run.
 type Kind string
 
-// The kinds.
+// The places where a transport can run.
 const (
 	Shared     Kind = "shared worker"
 	Dedicated  Kind = "dedicated worker"
@@ -13,7 +13,7 @@ const (
 // A Mode is the application's preference for a kind of worker.
 type Mode string
 
-// The modes. The empty mode is [ModeDedicated].
+// The preferences that an application can state. The empty mode means [ModeDedicated].
 const (
 	ModeDedicated Mode = "dedicated"
 	ModeShared    Mode = "shared"

@@ -13,7 +13,7 @@ const silences = 3
 
 // An IntervalError reports a ping interval that is not positive.
 type IntervalError struct {
-	Found float64 // milliseconds
+	Found float64 // the rejected interval, in milliseconds
 }
 
 // Error returns a one line description.
@@ -47,7 +47,7 @@ func NewPinger(clock Clock, interval float64, ping func()) (stop func(), err err
 	return clock.Every(whole(interval), ping), nil
 }
 
-// whole returns an interval in whole milliseconds, at least one.
+// whole converts an interval to whole milliseconds, with a minimum of 1.
 func whole(interval float64) int64 { return int64(max(1, min(interval, math.MaxInt32))) }
 
 // Ports tracks the tabs connected to one shared worker. Use [NewPorts] to create it.

@@ -10,28 +10,28 @@ import (
 type Cluster struct {
 	cfg       Config
 	keys      record.Keys
-	store     *writer.Writer // nil: there is no storage
+	store     *writer.Writer // nil if the tab has no storage
 	seen      seen
 	spare     []*view // free list of views
 	self      record.Worker
-	workerKey string // storage key of self
+	workerKey string // storage key of this worker's record
 
 	started     bool
 	active      bool // started, and not suspended by PageHide
 	leaving     bool
-	coordinated bool // active with storage and channel
+	coordinated bool // active, with a working storage and channel; false in local mode
 	writable    bool // the storage accepted a write when the cluster started
 	channel     Channel
 	stopBeat    func()
 
-	subscribed ordered // topic to topic key
-	assigned   ordered // topic key to topic, for owned topics
-	known      ordered // topic key to topic: a bounded cache
+	subscribed ordered // maps each subscribed topic to its topic key
+	assigned   ordered // maps the key of each owned topic to its name
+	known      ordered // bounded cache that maps topic keys to names
 	idle       places  // eviction candidates: every known topic that is not owned, plus stale entries
-	unknown    int     // frames ignored
+	unknown    int     // number of frames ignored
 
-	again     ordered // topic key to topic, for rejected frames (Rules.LookAgain)
-	lookDelay int64   // milliseconds
+	again     ordered // maps topic keys to names for rejected frames, whose routes will be reread (Rules.LookAgain)
+	lookDelay int64   // delay before the next reread, in milliseconds
 	stopLook  func()  // stops the reread timer; nil if it is not running
 }
 
@@ -77,7 +77,7 @@ func (c *Cluster) IsAssigned(topic string) bool {
 	return ok && r.WorkerID == c.self.WorkerID
 }
 
-// keyOf returns the key of a topic.
+// keyOf returns the topic key: the hash that stands for the topic in the storage.
 func (c *Cluster) keyOf(topic string) string {
 	if key, ok := c.subscribed.get(topic); ok {
 		return key
@@ -91,7 +91,7 @@ func (c *Cluster) HasSubscriber(topic string) bool {
 		return false
 	}
 	if !c.cfg.Rules.StoredInterest || !c.coordinated {
-		// DATABUS-GATE-006
+		// The subscription in memory is enough; the stored record is not consulted (DATABUS-GATE-006).
 		return true
 	}
 	_, stored := c.subscriber(c.seen.subscriberOf(c.keyOf(topic), c.self.TabID))

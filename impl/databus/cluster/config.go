@@ -37,16 +37,16 @@ type Config struct {
 	Rules Rules
 	// ClusterKey and Prefix name the cluster. An empty Prefix means [record.DefaultPrefix].
 	ClusterKey, Prefix string
-	// TabID outlives a reload, WorkerID does not (DATABUS-IDENTITY-001). Both are required.
+	// TabID and WorkerID are required. A tab keeps its TabID across a reload, but gets a new WorkerID (DATABUS-IDENTITY-001).
 	TabID, WorkerID string
 	// Heartbeat is the heartbeat interval, and TTL the heartbeat age after which a worker counts as dead, in milliseconds. 0: the
 	// defaults. With a TTL of less than two heartbeats, live workers can be declared dead (DATABUS-TTL-003).
 	Heartbeat, TTL int64
-	// MaxActive is how many workers are eligible for new routes. 0: 3 (DATABUS-OWNER-002).
+	// MaxActive is how many workers are eligible for new routes. 0 means 3 (DATABUS-OWNER-002).
 	MaxActive int
 	// Visibility is the page's initial visibility. Empty means visible.
 	Visibility record.Visibility
-	// Storage is shared with the other tabs. Nil: local mode (DATABUS-DEGRADE-001).
+	// Storage is shared with the other tabs. If it is nil, the cluster runs in local mode (DATABUS-DEGRADE-001).
 	Storage writer.Storage
 	// Open opens the named channel, on each Start and PageShow. If Open is nil or fails, the cluster runs in local mode.
 	Open func(name string) (Channel, error)

@@ -15,7 +15,7 @@ func (e *ConfigError) Error() string { return "databus cluster: " + e.Field + " 
 
 // A PostError reports a frame that could not be sent.
 type PostError struct {
-	Type string // of the frame
+	Type string // the frame's type
 	Err  error
 }
 

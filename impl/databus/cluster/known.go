@@ -21,10 +21,10 @@ func (c *Cluster) remember(topic string) string {
 	return key
 }
 
-// evict removes the oldest cached topic that is not owned and whose key is not latest.
+// evict removes the oldest cached topic that is not owned. It never removes the topic whose key is passed as latest.
 func (c *Cluster) evict(latest string) {
 	if oldest := c.known.first(); c.cfg.Rules.CapSlips && (oldest == latest || c.assigned.has(oldest)) {
-		// DATABUS-CACHE-003
+		// With CapSlips only the oldest entry may be evicted, so the cache grows past its limit (DATABUS-CACHE-003).
 		return
 	}
 	var spared *place

@@ -110,7 +110,7 @@ func (c *Cluster) leave() {
 	if c.coordinated {
 		c.stopBeat()
 		others := c.live().without(c.self.WorkerID)
-		// One scan of the subscriber keys is enough, because the whole leave is a single task.
+		// One scan of the subscriber keys is enough, because the tab leaves the cluster within a single task.
 		interests := c.subscriberKeys(c.concerns())
 		wanted := func(key string) bool { return c.subscribersAmong(interests[key], others) }
 		for _, topic := range c.subscribed.all() {
@@ -119,7 +119,7 @@ func (c *Cluster) leave() {
 		}
 		c.handOver(others, wanted)
 		c.store.Remove(c.workerKey)
-		// DATABUS-REGISTRY-004, DATABUS-BATCH-006
+		// Flush before the last REGISTRY, so that the other tabs reconcile against these writes (DATABUS-REGISTRY-004, DATABUS-BATCH-006).
 		if !c.store.Flush() && c.cfg.Rules.DiscardAtTeardown {
 			c.store.Discard()
 		}
@@ -161,7 +161,7 @@ func (c *Cluster) handOver(others *view, wanted func(key string) bool) {
 		if !ok {
 			panic("databus cluster: a topic has a live subscriber though no worker is live")
 		}
-		// DATABUS-HANDOFF-002
+		// The new route names the old owner too, and has the next generation (DATABUS-HANDOFF-002).
 		c.writeRoute(record.Route{
 			TopicKey: key, WorkerID: target.WorkerID, TabID: target.TabID, UpdatedAt: c.cfg.Clock.Now(), Generation: r.Next(),
 			HandoffFrom: c.self.WorkerID,
@@ -172,7 +172,7 @@ func (c *Cluster) handOver(others *view, wanted func(key string) bool) {
 	}
 }
 
-// close closes the channel, one task later with Rules.DeferClose (DATABUS-RACE-007).
+// close closes the channel. With Rules.DeferClose it does so one task later (DATABUS-RACE-007).
 func (c *Cluster) close() {
 	channel := c.channel
 	c.channel = nil

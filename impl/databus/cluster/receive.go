@@ -37,7 +37,7 @@ func (c *Cluster) Receive(f signal.Frame) {
 		// DATABUS-REGISTRY-002
 		c.reconcile()
 	default:
-		// DATABUS-CONTROL-005
+		// A frame of unknown type is either ignored or treated like REGISTRY (DATABUS-CONTROL-005).
 		if c.cfg.Rules.IgnoreUnknown {
 			c.unknown++
 			return
@@ -46,7 +46,7 @@ func (c *Cluster) Receive(f signal.Frame) {
 	}
 }
 
-// Ignored returns how many frames were ignored because of their type or their key (DATABUS-CONTROL-005).
+// Ignored returns how many frames were ignored because of an unknown type or a wrong topic key (DATABUS-CONTROL-005).
 func (c *Cluster) Ignored() int { return c.unknown }
 
 // obey executes a CONTROL frame addressed to this worker, and reports whether the rules allowed it.
@@ -66,7 +66,7 @@ func (c *Cluster) obey(f signal.Control) bool {
 		return true
 	}
 	if c.cfg.Rules.AuthorizeUnsubscribe && mine {
-		// DATABUS-CONTROL-004, DATABUS-FENCE-001
+		// The stored route still names this worker, so the UNSUBSCRIBE is stale (DATABUS-CONTROL-004, DATABUS-FENCE-001).
 		return false
 	}
 	c.drop(f.TopicKey)
@@ -88,7 +88,7 @@ func (c *Cluster) accept(f signal.RouteReleased) bool {
 	return true
 }
 
-// fits reports whether the generation in a ROUTE_RELEASED is acceptable for the stored route's (DATABUS-GENERATION-003).
+// fits reports whether Rules.Release accepts the generation in a ROUTE_RELEASED, given the stored route's generation (DATABUS-GENERATION-003).
 func (c *Cluster) fits(told, stored int64) bool {
 	switch c.cfg.Rules.Release {
 	case ReleaseNotOlder:

@@ -89,7 +89,7 @@ func (c *Cluster) uphold(topic string, v *view) {
 	if c.provide(topic, key, r, ok, v) {
 		return
 	}
-	// DATABUS-CONFIRM-002, DATABUS-HANDOFF-004
+	// Resend SUBSCRIBE until the route is confirmed, except while a handoff is pending (DATABUS-CONFIRM-002, DATABUS-HANDOFF-004).
 	if !r.Confirmed() && !c.waiting(&r, v) {
 		c.ask(signal.Subscribe, topic, key, r.WorkerID)
 	}

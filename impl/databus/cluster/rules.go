@@ -7,9 +7,9 @@ type Release uint8
 
 // The generations accepted in a ROUTE_RELEASED.
 const (
-	ReleaseEqual    Release = iota // the same generation
+	ReleaseEqual    Release = iota // the same generation or a greater one
 	ReleaseNotOlder                // the same or a greater one
-	ReleaseInverted                // the same or a smaller one, as in the code of 0.1.0, contrary to its documentation
+	ReleaseInverted                // the same generation or a smaller one, as in the code of 0.1.0, contrary to its documentation
 )
 
 // A Gone selects how a handoff proceeds when its old owner no longer exists (DATABUS-HANDOFF-008). An old owner that has registered again
@@ -24,7 +24,7 @@ const (
 	GoneNever         // wait forever, as in the code of 0.1.0, contrary to its documentation (DATABUS-RACE-005)
 )
 
-// Rules are the switches in which the protocol's documentation, releases and fixes differ. The zero value is [V010].
+// Rules selects a variant of the protocol. Each field is a point on which its documentation, releases and fixes differ. The zero value is [V010].
 type Rules struct {
 	// Release is the check on the generation in a ROUTE_RELEASED.
 	Release Release
@@ -60,7 +60,7 @@ type Rules struct {
 	DiscardAtTeardown bool
 	// Guard selects the pending writes that are dropped if another tab has changed their key meanwhile (DATABUS-RACE-015).
 	Guard writer.Guard
-	// DropAfter is the number of attempts after which a failing write is dropped. 0: retry forever (DATABUS-BATCH-004).
+	// DropAfter is the number of attempts after which a failing write is dropped. 0 means retry forever (DATABUS-BATCH-004).
 	DropAfter int
 	// DeferClose closes the channel one task after PageHide or Stop, so that the last frames are still sent (DATABUS-RACE-007).
 	DeferClose bool

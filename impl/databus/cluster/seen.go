@@ -21,7 +21,7 @@ type reading struct {
 	name  string
 	key   record.Key
 	value string
-	known bool // value has been decoded
+	known bool // whether value has been decoded
 	err   error
 
 	worker     record.Worker

@@ -9,7 +9,7 @@ import (
 // A RouteView is a stored route together with its topic, if the tab knows the name.
 type RouteView struct {
 	record.Route
-	Topic string // empty: not known
+	Topic string // empty if the tab does not know the topic's name
 }
 
 // A Snapshot is one tab's view of the cluster at one moment.

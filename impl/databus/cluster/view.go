@@ -56,7 +56,7 @@ func (v *view) hasTab(tabID string) bool {
 	return slices.ContainsFunc(v.workers, func(w record.Worker) bool { return w.TabID == tabID })
 }
 
-// without returns the view without one worker.
+// without returns a view that excludes the given worker.
 func (v *view) without(workerID string) *view {
 	others := slices.DeleteFunc(slices.Clone(v.workers), func(w record.Worker) bool { return w.WorkerID == workerID })
 	return (&view{workers: others}).index()
@@ -77,7 +77,7 @@ func (v *view) choose(self *record.Worker, most int) record.Worker {
 	return chosen
 }
 
-// live returns the live workers, and removes the records of the dead (DATABUS-TTL-004).
+// live returns the live workers, and removes the records of dead workers (DATABUS-TTL-004).
 func (c *Cluster) live() *view {
 	v, dead := c.look(c.store.Keys())
 	for _, key := range dead {
@@ -108,7 +108,7 @@ func (c *Cluster) look(keys []string) (v *view, dead []string) {
 		w, err := reading.worker, reading.err
 		switch {
 		case err != nil || w.WorkerID != parsed.WorkerID:
-			// DATABUS-RECORD-005
+			// A record that is unreadable, or stored under another worker's key, counts as absent (DATABUS-RECORD-005).
 		case now-w.HeartbeatAt > c.cfg.TTL:
 			dead = append(dead, key)
 		default:
@@ -149,13 +149,13 @@ func (c *Cluster) route(key string) (record.Route, bool) {
 	return c.routeAt(c.seen.routeOf(key))
 }
 
-// routeAt returns the route that is stored now.
+// routeAt reads the route under a cache entry's key from the storage, and reports whether a valid route is there.
 func (c *Cluster) routeAt(reading *reading) (record.Route, bool) {
 	value, ok := c.store.Get(reading.name)
 	if !ok {
 		return record.Route{}, false
 	}
-	// DATABUS-RECORD-005
+	// An unreadable route counts as absent (DATABUS-RECORD-005).
 	reading.read(value)
 	r, err := reading.route, reading.err
 	return r, err == nil
@@ -216,7 +216,7 @@ func (c *Cluster) subscribersAmong(keys []string, v *view) bool {
 
 // waiting reports whether a route waits for its old owner to release the topic (DATABUS-HANDOFF-004).
 func (c *Cluster) waiting(r *record.Route, v *view) bool {
-	// DATABUS-HANDOFF-008
+	// Under GoneAtOnce the wait ends as soon as the old owner is gone (DATABUS-HANDOFF-008).
 	return r.HandingOver() && (c.cfg.Rules.Gone != GoneAtOnce || !gone(r, v))
 }
 

@@ -27,7 +27,7 @@ const (
 // A channel is one bus's end of the cluster's channel: a listening socket for incoming frames, and a connection to each peer.
 type channel struct {
 	host    *Host
-	name    string // of the channel
+	name    string // the channel's name, which all buses of the cluster share
 	dir     string
 	receive func(signal.Frame)
 	ctx     context.Context // canceled when the channel's goroutines must stop
@@ -42,7 +42,7 @@ type channel struct {
 	peers    map[string]*peer      // by socket name
 	inbound  map[string]*inbound   // by the dialler's socket name
 	conns    map[net.Conn]struct{} // accepted connections, including those that have not sent a hello yet
-	over     bool                  // closed, with no peers or connections left
+	over     bool                  // the channel is closed and has no peers or connections left
 	changed  time.Time             // the folder's mtime at the last scan; zero forces a new scan
 	timer    *time.Timer
 }
@@ -157,7 +157,7 @@ func (c *channel) removePeer(p *peer) {
 	c.ended()
 }
 
-// ended marks the channel as over if it is closed and has no peers or connections left. The lock is held.
+// ended sets c.over if the channel is closed and has no peers or connections left. The lock is held.
 func (c *channel) ended() {
 	if c.closed && len(c.peers) == 0 && len(c.conns) == 0 {
 		c.over = true

@@ -30,7 +30,7 @@ type Config struct {
 	MaxBytes int64
 	// Queue limits the number of frames queued for each other process. 0: [DefaultQueue].
 	Queue int
-	// QueueBytes limits the total size of those frames, and is at least 2 MiB. 0: [DefaultQueueBytes].
+	// QueueBytes limits the total size of the frames queued for each other process, and is at least 2 MiB. 0: [DefaultQueueBytes].
 	QueueBytes int
 	// MaxPeers limits the number of other buses that one bus dials, and the number that it accepts. 0: [DefaultMaxPeers].
 	MaxPeers int

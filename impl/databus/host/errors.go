@@ -23,7 +23,7 @@ var (
 
 // A StorageError says which operation failed on which file, and why. It wraps Kind and Cause.
 type StorageError struct {
-	Op    string // open, get, set, remove, list, look, load or close
+	Op    string // open, get, set, remove, list, look (check for changes), load or close
 	Path  string
 	Kind  error // one of the errors of this package, or nil
 	Cause error // nil if this package detected the failure itself
@@ -38,7 +38,7 @@ func (e *StorageError) Error() string {
 	return text
 }
 
-// Unwrap returns those of Kind and Cause that are not nil.
+// Unwrap returns Kind and Cause, omitting either if it is nil.
 func (e *StorageError) Unwrap() []error {
 	return slices.DeleteFunc([]error{e.Kind, e.Cause}, func(err error) bool { return err == nil })
 }
@@ -46,8 +46,8 @@ func (e *StorageError) Unwrap() []error {
 // A SizeError reports a key, a value or a list of keys that is too large for the storage.
 type SizeError struct {
 	Op    string // get, set or list
-	What  string // key, value or keys
-	Limit int    // in bytes or, for keys, their number
+	What  string // what was too large: "key", "value" or "keys"
+	Limit int    // a size in bytes, or a number of keys if What is "keys"
 	Found int
 }
 

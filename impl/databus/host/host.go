@@ -17,10 +17,10 @@ import (
 	"github.com/assay/assay/impl/databus/signal"
 )
 
-// StorageName is the name of the storage in the directory.
+// StorageName is the name of the SQLite file in the host's directory.
 const StorageName = "databus.db"
 
-// maxPath is the longest path of a Unix socket that all systems take, in octets.
+// maxPath is the longest Unix socket path that all operating systems accept, in bytes.
 const maxPath = 103
 
 // stale is the age at which a temporary file or socket counts as abandoned.
@@ -33,7 +33,7 @@ type Host struct {
 	dir     string
 	storage *storage
 	count   counters
-	running sync.WaitGroup // all goroutines of its channels
+	running sync.WaitGroup // counts the goroutines of all the host's channels
 
 	mu       sync.Mutex
 	closed   bool
@@ -41,7 +41,7 @@ type Host struct {
 	channels map[*channel]struct{} // channels whose goroutines may still be running
 }
 
-// Open opens a directory. It fails with a [*ConfigError], a [*StorageError] or a [*ChannelError].
+// Open opens the shared directory c.Dir and returns a host for it. It fails with a [*ConfigError], a [*StorageError] or a [*ChannelError].
 func Open(c Config) (*Host, error) {
 	if err := c.Validate(); err != nil {
 		return nil, err
@@ -61,7 +61,8 @@ func Open(c Config) (*Host, error) {
 	if err != nil {
 		return nil, &ChannelError{"open", dir, err}
 	}
-	// Whoever can write here can forge (DATABUS-LIMIT-005). Windows has access lists, and reports 0777 for every folder.
+	// Reject a world-writable directory: anyone who can write to it can forge frames and records (DATABUS-LIMIT-005). Windows is exempt,
+	// because it uses access control lists and reports mode 0777 for every directory.
 	if runtime.GOOS != "windows" && info.Mode().Perm()&0o002 != 0 {
 		return nil, &ConfigError{"Dir", fmt.Sprintf("is world-writable (%v)", info.Mode().Perm())}
 	}
@@ -98,8 +99,8 @@ func (h *Host) Environment() databus.Environment {
 	return databus.Environment{Storage: &view{s: h.storage}, Open: h.open}
 }
 
-// New returns a bus that leaves its cluster when the host is closed. It replaces the environment in c. It fails as [databus.New] does,
-// or with [ErrClosed].
+// New returns a bus that uses the host's environment instead of the one in c, and leaves its cluster when the host is closed. It fails as
+// [databus.New] does, or with [ErrClosed].
 func (h *Host) New(c databus.Config) (*databus.Bus, error) {
 	c.Environment = h.Environment()
 	h.mu.Lock()

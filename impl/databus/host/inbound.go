@@ -12,12 +12,12 @@ import (
 
 const (
 	helloVersion = 1
-	maxHello     = 4096 // octets
+	maxHello     = 4096 // maximum length of a hello line, in bytes
 )
 
-// A hello is the first line of a connection.
+// A hello is the first line of a connection. It identifies the dialler.
 type hello struct {
-	Databus int    `json:"databus"` // version
+	Databus int    `json:"databus"` // protocol version; must be helloVersion
 	Channel string `json:"channel"`
 	From    string `json:"from"` // name of the dialler's socket
 	Turn    int64  `json:"turn"` // sequence number of this connection from the dialler

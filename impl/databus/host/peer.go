@@ -34,7 +34,7 @@ type peer struct {
 	mu     sync.Mutex
 	lines  [][]byte // queued lines, oldest first
 	octets int
-	conn   net.Conn  // nil: there is none
+	conn   net.Conn  // nil while there is no connection
 	until  time.Time // deadline for sending after Close; zero while the channel is open
 }
 
@@ -52,7 +52,7 @@ func (p *peer) put(line []byte) {
 	p.notify()
 }
 
-// shift takes the oldest line out. The lock is held.
+// shift removes and returns the oldest queued line. The lock is held.
 func (p *peer) shift() []byte {
 	line := p.lines[0]
 	p.lines[0], p.lines = nil, p.lines[1:]
@@ -68,7 +68,7 @@ func (p *peer) notify() {
 	}
 }
 
-// finish tells the goroutine to exit once the queue is sent, or at until at the latest (DATABUS-RACE-007).
+// finish tells the goroutine to exit once the queue is sent or the deadline until has passed (DATABUS-RACE-007).
 func (p *peer) finish(until time.Time) {
 	p.mu.Lock()
 	p.until = until

@@ -17,7 +17,7 @@ const (
 type reader struct {
 	conn     net.Conn
 	patience time.Duration
-	buf      []byte // read and not yet returned
+	buf      []byte // bytes read from the connection but not yet returned
 	used     int    // bytes of buf consumed by the last line
 }
 

@@ -7,10 +7,10 @@ type Stats struct {
 	Posted    int64 // frames posted, each counted once regardless of the number of recipients
 	Sent      int64 // copies of frames sent to another process
 	Dropped   int64 // copies not sent because the process was too slow or gone
-	Received  int64 // frames received and passed on
+	Received  int64 // frames received and passed to a bus
 	Malformed int64 // received lines that were not valid frames
 	Refused   int64 // connections rejected or dropped: too many, silent, of another cluster, or with a frame too long or too slow
-	Removed   int64 // sockets of processes that had died
+	Removed   int64 // stale sockets of dead processes that were removed
 	Peers     int64 // peers currently known
 }
 

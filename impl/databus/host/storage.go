@@ -10,9 +10,9 @@ import (
 
 // Limits of a storage.
 const (
-	MaxKey   = 4096      // bytes
-	MaxValue = 64 << 10  // bytes
-	MaxKeys  = 100 << 10 // keys in one listing
+	MaxKey   = 4096      // maximum length of a key, in bytes
+	MaxValue = 64 << 10  // maximum length of a value, in bytes
+	MaxKeys  = 100 << 10 // maximum number of keys in one listing
 )
 
 // A storage is a key-value store in a file shared by several processes; the last write to a key wins (DATABUS-ROUTE-001). It is safe for
@@ -142,7 +142,7 @@ func (s *storage) failed(op string, err error) error {
 	return &StorageError{Op: op, Path: s.path, Kind: kind, Cause: err}
 }
 
-// reportFault reports err to Config.Fault and returns it. The cluster itself treats an unreadable storage as empty and carries on.
+// told reports err to Config.Fault and returns it. The cluster itself treats an unreadable storage as empty and carries on.
 func (s *storage) told(err error) error {
 	s.fault(err)
 	return err

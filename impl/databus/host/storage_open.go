@@ -17,7 +17,7 @@ import (
 
 const (
 	schemaVersion = 1
-	applicationID = 0x41534442 // marks a storage of data buses
+	applicationID = 0x41534442 // SQLite application_id that identifies the file as a data bus storage
 )
 
 // A row keeps its id when its value is updated, so ids give the insertion order of the keys.
@@ -25,7 +25,7 @@ const schema = `
 CREATE TABLE entries (id INTEGER PRIMARY KEY, key TEXT NOT NULL UNIQUE, value TEXT NOT NULL) STRICT;
 `
 
-// openStorage opens the file at path, and makes it if it is not there.
+// openStorage opens the database at path, creating it if it does not exist.
 func openStorage(path string, c *Config) (*storage, error) {
 	s := &storage{path: path, busy: c.BusyTimeout, fault: c.Fault}
 	if _, err := os.Lstat(path); errors.Is(err, fs.ErrNotExist) {

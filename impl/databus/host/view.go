@@ -6,9 +6,9 @@ import (
 	"sync"
 )
 
-// Limits of a view. A larger storage is not cached, and every read goes to the file.
+// Limits of a view's cache. A larger storage is not cached, and every read goes to the file.
 const (
-	mostViewed       = 20_000 // keys
+	mostViewed       = 20_000 // number of keys
 	mostViewedOctets = 8 << 20
 )
 

@@ -12,7 +12,7 @@ import (
 	"github.com/assay/assay/impl/databus/record"
 )
 
-// DefaultMaxActive is how many workers are eligible at most (DATABUS-OWNER-002).
+// DefaultMaxActive is the default limit on the number of workers that are eligible to own new topics (DATABUS-OWNER-002).
 const DefaultMaxActive = 3
 
 // Candidates returns the preferred live workers: it keeps the healthy ones, then the visible ones, and skips a filter that would leave
@@ -28,7 +28,7 @@ func Candidates(live []record.Worker) []record.Worker {
 	return kept
 }
 
-// bestOf returns the greatest merit of the workers.
+// bestOf returns the highest merit score among the workers.
 func bestOf(live []record.Worker) int {
 	best := 0
 	for i := range live {
@@ -49,8 +49,8 @@ func merit(w *record.Worker) int {
 	return merit
 }
 
-// Cut returns the eligible workers: up to most candidates, ordered by registration time and then by id (DATABUS-OWNER-002). It ignores
-// load.
+// Cut returns the workers eligible to own new topics: the earliest of [Candidates] by registration time and then id (DATABUS-OWNER-002).
+// most limits their number. Load is ignored.
 func Cut(live []record.Worker, most int) []record.Worker {
 	candidates := Candidates(live)
 	if most > fewEligible || most >= len(candidates) {
@@ -121,7 +121,7 @@ type Plan struct {
 	eligible []record.Worker
 }
 
-// NewPlan returns a plan over these workers.
+// NewPlan returns a plan that chooses among the live workers. most limits how many are eligible, as in [Cut].
 func NewPlan(live []record.Worker, most int) *Plan {
 	return &Plan{Cut(live, most)}
 }

@@ -4,14 +4,14 @@ import "fmt"
 
 // Limits of what is stored.
 const (
-	MaxID     = 256  // octets of a worker id or a tab id
-	MaxRecord = 4096 // octets of a stored value
+	MaxID     = 256  // maximum length of a worker id or tab id, in bytes
+	MaxRecord = 4096 // maximum length of a stored value, in bytes
 )
 
 // An Error reports a stored value that is not a valid record, or a record that is invalid to store.
 type Error struct {
 	Family  Family
-	Field   string // empty: the value as a whole
+	Field   string // the invalid field; empty if the whole value is invalid
 	Problem string
 }
 

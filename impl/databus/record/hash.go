@@ -27,14 +27,14 @@ func Hash(text string) string {
 			stir(&lanes, uint32(text[i]))
 		}
 	}
-	// Each lane is mixed in place with the next one, so the last lane uses the already mixed first lane.
+	// Each of the four 32-bit state words (lanes) is mixed in place with the next one, so the last uses the already mixed first.
 	for i := range lanes {
 		lanes[i] = mix(lanes[i], lanes[(i+1)%4])
 	}
 	return render(lanes)
 }
 
-// stir mixes one code unit into each lane.
+// stir mixes one UTF-16 code unit into each of the hash's four state words.
 func stir(lanes *[4]uint32, unit uint32) {
 	lanes[0] = (lanes[0] ^ unit) * 2654435761
 	lanes[1] = (lanes[1] ^ unit) * 1597334677
@@ -44,7 +44,7 @@ func stir(lanes *[4]uint32, unit uint32) {
 
 func mix(a, b uint32) uint32 { return (a^a>>16)*2246822507 ^ (b^b>>13)*3266489909 }
 
-// render writes the lanes in order, the most significant digit of each first.
+// render formats the hash's four state words as hexadecimal, in order, most significant digit first.
 func render(lanes [4]uint32) string {
 	const digits = "0123456789abcdef"
 	var out [HashLen]byte

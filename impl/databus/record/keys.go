@@ -5,7 +5,7 @@ import "strings"
 // DefaultPrefix begins every key of a cluster whose prefix is not configured (DATABUS-KEY-001).
 const DefaultPrefix = "cross-tab-worker-databus"
 
-// A Family is one of the three families of keys, or none (DATABUS-KEY-001).
+// A Family is the kind of record that a storage key holds: worker, route, subscriber, or none of these (DATABUS-KEY-001).
 type Family uint8
 
 // The families of keys.
@@ -24,9 +24,9 @@ func (f Family) String() string {
 // A Key is a parsed storage key. Its Family determines which fields are set.
 type Key struct {
 	Family   Family
-	WorkerID string // of a worker
-	TopicKey string // of a route or a subscriber
-	TabID    string // of a subscriber
+	WorkerID string // set in worker keys
+	TopicKey string // set in route and subscriber keys
+	TabID    string // set in subscriber keys
 }
 
 // Keys builds the storage keys and channel name of one cluster. Clusters with a different prefix or cluster key share none
@@ -74,7 +74,7 @@ func (k Keys) Parse(key string) Key {
 		return Key{Family: RouteFamily, TopicKey: topic}
 	}
 	if rest, ok := strings.CutPrefix(rest, ":subscriber:"); ok {
-		// A tab id may hold a colon, a topic key cannot.
+		// Split at the first colon: a tab id may contain one, but a topic key cannot.
 		topic, tab, _ := strings.Cut(rest, ":")
 		if IsHash(topic) && tab != "" {
 			return Key{Family: SubscriberFamily, TopicKey: topic, TabID: tab}

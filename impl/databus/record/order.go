@@ -20,7 +20,7 @@ func Compare(a, b string) int {
 	if order, ok := compareASCII(a, b); ok {
 		return order
 	}
-	// A new collator per call is costly, but collators are not safe for concurrent use and non-ASCII ids are rare.
+	// Creating a collator per call is costly, but a collator is not safe for concurrent use, and non-ASCII ids are rare.
 	if order := collate.New(language.Und).CompareString(a, b); order != 0 {
 		return order
 	}

@@ -10,7 +10,7 @@ type Route struct {
 	Generation int64  `json:"generation"`
 	// HandoffFrom is the previous owner, if it handed the topic over. It stays set after confirmation (DATABUS-HANDOFF-009).
 	HandoffFrom string `json:"handoffFromWorkerId,omitempty"`
-	ConfirmedAt int64  `json:"confirmedAt,omitempty"` // 0: not confirmed
+	ConfirmedAt int64  `json:"confirmedAt,omitempty"` // 0 until the owner confirms the route
 }
 
 // Confirmed reports whether the owner has accepted the topic.
@@ -19,7 +19,8 @@ func (r *Route) Confirmed() bool { return r.ConfirmedAt != 0 }
 // HandingOver reports whether the route waits for the previous owner to release the topic (DATABUS-HANDOFF-004).
 func (r *Route) HandingOver() bool { return r.HandoffFrom != "" && !r.Confirmed() }
 
-// Next returns the generation of r's successor (DATABUS-GENERATION-001). It is capped at [MaxNumber], in case r's is forged.
+// Next returns the generation for the route that replaces r (DATABUS-GENERATION-001). It is capped at [MaxNumber], in case r's generation
+// is forged.
 func (r *Route) Next() int64 { return min(r.Generation+1, MaxNumber) }
 
 // Validate returns an [*Error] that names the invalid field of r, or nil (DATABUS-INV-001).
@@ -69,7 +70,7 @@ func DecodeRoute(topicKey, value string) (Route, error) {
 	return r, nil
 }
 
-// fields returns the members of r.
+// fields describes the JSON members of r.
 func (r *Route) fields() [7]field {
 	return [...]field{
 		{name: "topicKey", text: &r.TopicKey},

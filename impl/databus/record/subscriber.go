@@ -35,7 +35,7 @@ func DecodeSubscriber(key Key, value string) (Subscriber, error) {
 	return s, nil
 }
 
-// fields returns the members of s.
+// fields describes the JSON members of s.
 func (s *Subscriber) fields() [3]field {
 	return [...]field{
 		{name: "topicKey", text: &s.TopicKey},

@@ -33,7 +33,7 @@ const (
 type Worker struct {
 	WorkerID     string     `json:"workerId"`
 	TabID        string     `json:"tabId"`
-	Load         int        `json:"load"` // topics owned
+	Load         int        `json:"load"` // number of topics that the worker owns
 	Role         Role       `json:"role"`
 	Status       Status     `json:"status"`
 	Visibility   Visibility `json:"visibilityState"`
@@ -94,7 +94,7 @@ func DecodeWorker(value string) (Worker, error) {
 	return w, nil
 }
 
-// fields returns the members of w. The load goes through a separate int64, because w.Load is an int.
+// fields describes the JSON members of w. The load goes through a separate int64, because w.Load is an int.
 func (w *Worker) fields(load *int64) [8]field {
 	return [...]field{
 		{name: "workerId", text: &w.WorkerID},

@@ -13,13 +13,13 @@ import (
 const (
 	MaxFrame = 1 << 20
 	MaxTopic = 4096
-	maxType  = 64 // of an event type or the type of an unknown frame
+	maxType  = 64 // maximum length of an event type, or of an unknown frame's type
 )
 
 // An Error reports a frame that cannot be encoded or decoded.
 type Error struct {
-	Verb         string // encode or decode
-	Type, Member string // empty if unknown
+	Verb         string // the operation that failed: "encode" or "decode"
+	Type, Member string // the frame's type and the JSON member at fault; empty if unknown
 	Problem      string
 }
 

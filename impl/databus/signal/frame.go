@@ -17,31 +17,31 @@ type Frame interface {
 // An Action is what a [Control] asks for.
 type Action string
 
-// The actions.
+// The actions of a CONTROL frame.
 const (
 	Subscribe   Action = "SUBSCRIBE"
 	Unsubscribe Action = "UNSUBSCRIBE"
 	Publish     Action = "PUBLISH"
 )
 
-// A Control asks one worker to do something for a topic.
+// A Control asks one worker to subscribe to, unsubscribe from or publish on a topic.
 type Control struct {
 	Action         Action
 	Topic          string
 	TopicKey       string
 	SourceWorkerID string
 	TargetWorkerID string
-	Data           json.RawMessage // of a Publish; nil: none
+	Data           json.RawMessage // the data to publish if Action is Publish; nil if the frame has no data
 }
 
-// An Event is fanned out to every tab.
+// An Event is broadcast to all other tabs, usually to forward a publication.
 type Event struct {
 	SourceWorkerID string
 	EventType      string
-	Payload        json.RawMessage // nil: none
+	Payload        json.RawMessage // nil if the event has no payload
 }
 
-// A Registry tells every tab to reconcile.
+// A Registry tells all other tabs to reconcile: to reread the stored records and act on any changes.
 type Registry struct {
 	SourceWorkerID string
 }
@@ -58,7 +58,7 @@ type RouteReleased struct {
 // An Unknown is a frame of an unrecognized type.
 type Unknown struct {
 	SourceWorkerID string
-	Named          string // its type
+	Named          string // the value of the frame's "type" member
 }
 
 // Source returns the id of the sender.
@@ -88,7 +88,7 @@ func (Registry) Type() string { return registryType }
 // Type returns ROUTE_RELEASED.
 func (RouteReleased) Type() string { return releasedType }
 
-// Type returns the type that the frame claims.
+// Type returns the unrecognized type name that the frame carried.
 func (f Unknown) Type() string { return f.Named }
 
 const (

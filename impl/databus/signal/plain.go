@@ -52,7 +52,7 @@ func estimateSize(f Frame) int {
 	return 256
 }
 
-// plainFrame is a frame that is being written.
+// plainFrame builds a frame's JSON on the encoder's fast path.
 type plainFrame struct {
 	buf bytes.Buffer
 	ok  bool
@@ -81,7 +81,7 @@ func (p *plainFrame) text(begin, value string, least, most int) {
 	p.buf.WriteByte('"')
 }
 
-// raw writes a member that is JSON already.
+// raw writes a member whose value is already encoded as JSON.
 func (p *plainFrame) raw(begin string, value json.RawMessage) {
 	if len(value) == 0 || !p.ok {
 		return

@@ -30,11 +30,11 @@ func decodePlain(octets []byte) (Frame, bool) {
 	return nil, false
 }
 
-// parts are the members of a plain frame.
+// parts holds the members of a frame that the decoder's fast path has parsed.
 type parts struct {
 	kind, action, topic, topicKey, source, target, eventType member
 
-	generation int64 // 0: absent
+	generation int64 // 0 if the member is absent
 	data       json.RawMessage
 	payload    json.RawMessage
 }
@@ -119,7 +119,7 @@ func (m *member) within(least, most int) bool {
 	return m.there && len(m.text) >= least && len(m.text) <= most
 }
 
-// value copies the JSON value at the start of rest to into, and returns the remaining input.
+// value copies the JSON value at the start of rest into the given destination, and returns the remaining input.
 func value(rest string, into *json.RawMessage) (after string, ok bool) {
 	end := plain.End(rest, 0)
 	if end < 0 {

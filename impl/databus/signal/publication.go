@@ -12,7 +12,7 @@ import (
 // PublicationType is the type of the events that carry a publication, the only ones that reach handlers (DATABUS-EVENT-001).
 const PublicationType = "DATABUS_PUBLICATION"
 
-// A Publication is the payload of such an event (DATABUS-GATE-002).
+// A Publication is the payload of an event of type [PublicationType] (DATABUS-GATE-002).
 type Publication struct {
 	Topic string          `json:"topic"`
 	Data  json.RawMessage `json:"data"`

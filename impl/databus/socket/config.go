@@ -21,13 +21,13 @@ const (
 
 // A Config configures a transport. It must not be changed after [New].
 type Config struct {
-	// URL of the server, ws or wss. It is required.
+	// URL is the server's ws:// or wss:// address. It is required.
 	URL string
-	// Client makes the request. Nil: http.DefaultClient.
+	// Client sends the WebSocket handshake request. Nil means http.DefaultClient.
 	Client *http.Client
-	// Header is sent with the request.
+	// Header is sent with the handshake request.
 	Header http.Header
-	// Timeout limits each of connecting, one write, the wait for a pong, and the closing handshake. 0: [DefaultTimeout].
+	// Timeout applies separately to connecting, each write, the wait for a pong, and the closing handshake. 0: [DefaultTimeout].
 	Timeout time.Duration
 	// KeepAlive is the interval between pings to the server. 0: [DefaultKeepAlive].
 	KeepAlive time.Duration
@@ -74,7 +74,7 @@ func (c Config) normal() Config {
 	return c
 }
 
-// or sets *at to value if it is zero.
+// or sets *at to value if *at is zero.
 func or[T int | time.Duration](at *T, value T) {
 	if *at == 0 {
 		*at = value
@@ -89,7 +89,7 @@ type ServerConfig struct {
 	MaxTopics int
 	// Queue and QueueBytes limit the messages and bytes queued for one connection. 0: the defaults. QueueBytes is at least 2 MiB.
 	Queue, QueueBytes int
-	// Timeout limits each of one write, the wait for a pong, and the closing handshake. 0: [DefaultTimeout].
+	// Timeout applies separately to each write, the wait for a pong, and the closing handshake. 0: [DefaultTimeout].
 	Timeout time.Duration
 	// KeepAlive is the interval between pings to a client. 0: [DefaultKeepAlive].
 	KeepAlive time.Duration

@@ -39,7 +39,7 @@ func (e *ConfigError) Error() string { return "databus socket: " + e.Field + " "
 // A MessageError reports a message that violates the protocol or cannot be
 // sent.
 type MessageError struct {
-	Op      string // if known
+	Op      string // the message's op; empty if unknown
 	Problem string
 }
 

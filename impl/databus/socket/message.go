@@ -18,7 +18,7 @@ const (
 	MaxTopic   = signal.MaxTopic
 )
 
-// The ops.
+// The values of a message's "op" member.
 const (
 	opSubscribe   = "subscribe"
 	opUnsubscribe = "unsubscribe"
@@ -38,7 +38,7 @@ func (m *message) known() bool {
 	return m.Op == opSubscribe || m.Op == opUnsubscribe || m.Op == opPublish || m.Op == opMessage
 }
 
-// carries reports whether the op has data.
+// carries reports whether messages with this op have a data member.
 func (m *message) carries() bool { return m.Op == opPublish || m.Op == opMessage }
 
 // encode returns a message as one JSON object. It fails with a [*MessageError].
@@ -66,7 +66,7 @@ func decode(octets []byte) (message, error) {
 		return message{}, &MessageError{"", fmt.Sprintf("is longer than %d octets (%d)", MaxMessage, len(octets))}
 	}
 	if !utf8.Valid(octets) {
-		// If such data were forwarded, strict subscribers would close their connections.
+		// If the server forwarded invalid UTF-8, strict subscribers would close their connections.
 		return message{}, &MessageError{"", "is no UTF-8"}
 	}
 	var m message

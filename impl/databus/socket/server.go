@@ -17,11 +17,11 @@ type Server struct {
 	cfg     ServerConfig
 	ctx     context.Context // canceled to abort all connections
 	cancel  context.CancelFunc
-	running sync.WaitGroup // requests
+	running sync.WaitGroup // counts the HTTP requests being served
 
 	mu        sync.Mutex
 	closed    bool
-	freeSlots int // free connection slots
+	freeSlots int // how many more connections the server may accept
 	conns     map[*conn]struct{}
 	topics    map[string]map[*conn]struct{}
 	count     ServerStats
@@ -193,7 +193,8 @@ func (s *Server) Stats() ServerStats {
 	return st
 }
 
-// Close ends all connections with 1001 and waits for them. When ctx ends first they are dropped, and its error is returned.
+// Close closes all connections with code 1001 and waits for them to end. If ctx ends first, Close aborts the remaining connections and
+// returns ctx.Err().
 func (s *Server) Close(ctx context.Context) error {
 	s.mu.Lock()
 	s.closed = true

@@ -73,7 +73,7 @@ func (t *Transport) Subscribe(topic string) { t.ask(opSubscribe, topic) }
 // Unsubscribe ends the subscription to a topic.
 func (t *Transport) Unsubscribe(topic string) { t.ask(opUnsubscribe, topic) }
 
-// ask queues a subscribe or unsubscribe. These must not be lost silently, so a full queue fails the connection.
+// ask queues a subscribe or unsubscribe message. Such a message must not be lost silently, so a full queue fails the connection.
 func (t *Transport) ask(op, topic string) {
 	s := t.session()
 	if s == nil {
@@ -132,7 +132,7 @@ type session struct {
 	below   io.Closer
 	to      databus.Receiver
 	queue   *queue
-	ctx     context.Context // ends with the connection
+	ctx     context.Context // canceled when the connection ends
 	cancel  context.CancelCauseFunc
 	running sync.WaitGroup
 	leaving chan struct{} // closed when Stop is called

@@ -21,22 +21,22 @@ type Storage interface {
 // A Guard selects which pending writes are dropped at flush time if another tab has changed their key since they were queued.
 type Guard uint8
 
-// The guards.
+// The choices of which pending writes to guard.
 const (
-	Unguarded Guard = iota // none: every write is applied, however late (DATABUS-RACE-015)
-	Retries                // writes that have failed before, or were queued behind one that did
-	Every                  // all writes
+	Unguarded Guard = iota // no write is guarded: each is applied, however late (DATABUS-RACE-015)
+	Retries                // guards writes that have failed before, or were queued behind one that did
+	Every                  // guards all writes
 )
 
 // A Config holds a writer's dependencies and settings.
 type Config struct {
-	// Storage is written to. It is required.
+	// Storage receives the flushed writes. It is required.
 	Storage Storage
 	// Defer runs a function once, after the current task. It is required.
 	Defer func(func())
-	// After runs a function once after some milliseconds, unless stopped before. It is required.
+	// After runs f once after ms milliseconds, unless stop is called first. It is required.
 	After func(ms int64, f func()) (stop func())
-	// DropAfter is the number of attempts after which a failing write is dropped. 0: retry forever (DATABUS-BATCH-004).
+	// DropAfter is the number of attempts after which a failing write is dropped. 0 means retry forever (DATABUS-BATCH-004).
 	DropAfter int
 	// Guard selects the pending writes that are dropped if another tab has changed their key meanwhile.
 	Guard Guard
@@ -73,12 +73,12 @@ type entry struct {
 	value state
 	base  state // the stored value when the write was queued; set only with a Guard
 	tries int
-	late  bool // was pending during a failed flush
+	late  bool // the write was pending during a failed flush
 	// stored is the value of Writer.looks when Keys last found this key in the storage.
 	stored int
 }
 
-// A state is the value of a key, or none.
+// A state is a key's value, or the key's absence if set is false.
 type state struct {
 	text string
 	set  bool
@@ -87,9 +87,9 @@ type state struct {
 // A Writer is one tab's write-behind buffer over the storage. Use [New] to create one.
 type Writer struct {
 	cfg      Config
-	queue    []*entry // by first insertion
+	queue    []*entry // pending writes, in the order in which their keys were first queued
 	room     []*entry // the queue at the start of the last Flush, kept to reuse its backing array
-	free     []*entry // free list
+	free     []*entry // entries kept for reuse
 	pending  map[string]*entry
 	deferred bool
 	flushNow func() // the callback passed to Defer, allocated once
@@ -193,7 +193,7 @@ func (w *Writer) Keys() []string {
 // Len returns how many keys this tab sees.
 func (w *Writer) Len() int { return len(w.Keys()) }
 
-// Pending returns the keys that wait to be written or removed, in the order in which they will be.
+// Pending returns the keys with a pending write or removal, in the order in which they will be flushed.
 func (w *Writer) Pending() []string {
 	keys := make([]string, 0, len(w.queue))
 	for _, e := range w.queue {
@@ -225,7 +225,7 @@ func (w *Writer) Flush() bool {
 	return true
 }
 
-// overtaken reports whether the guard drops a write.
+// overtaken reports whether a pending write must be dropped, because Config.Guard covers it and its key has changed since it was queued.
 func (w *Writer) overtaken(e *entry) bool {
 	if w.cfg.Guard == Unguarded || w.cfg.Guard == Retries && !e.late {
 		return false

@@ -18,12 +18,12 @@ type Hooks struct {
 	settings func(*Settings)                                              // edits the settings before a bus is created
 	bus      func(Bus, Settings) Bus                                      // wraps a new bus
 	op       func(b *Bridge, op string)                                   // runs before each operation
-	Write    func(p *Page, key string, value *string) (*string, bool)     // rewrites a write; a nil value is a removal; false drops it silently
+	Write    func(p *Page, key string, value *string) (*string, bool)     // rewrites a storage write (nil value: a removal); returning false drops it
 	read     func(p *Page, key, value string, ok bool) (string, bool)     // rewrites the result of a read
 	Post     func(p *Page, message json.RawMessage) []json.RawMessage     // returns the messages to send instead, possibly none
 	Receive  func(p *Page, message json.RawMessage) []json.RawMessage     // returns the messages to deliver instead
-	told     func(p *Page, op, topic string) bool                         // op is tsub, tunsub or tpub; false drops the transport call
-	message  func(p *Page, topic string, data json.RawMessage) bool       // false drops a publication from the server
+	told     func(p *Page, op, topic string) bool                         // returning false drops a transport call; op is tsub, tunsub or tpub
+	message  func(p *Page, topic string, data json.RawMessage) bool       // returning false drops a publication from the server
 	Timer    func(p *Page, ms int64, repeats bool) int64                  // returns the delay to use instead, in ms
 	Did      func(b *Bridge, ds driver.Effects) driver.Effects            // rewrites the effects of one request
 	View     func(p *Page, v *driver.TabView)                             // edits a tab's view in a snapshot
@@ -48,7 +48,7 @@ type Bridge struct {
 	q        driver.OriginRequest
 	Now      int64
 	made     int     // sequence counter that orders timers and held messages due at the same time
-	Pages    []*Page // live pages, in opening order
+	Pages    []*Page // the pages that have not crashed, in opening order
 	sessions map[string]session
 	ids      int
 	store    store
@@ -106,7 +106,7 @@ func (b *Bridge) operations() map[string]operation {
 	return all
 }
 
-// greeting builds the reply to hello, probing the factory for the versions it supports.
+// greeting builds the reply to the hello request. It probes the factory for the protocol versions that the bus supports.
 func (b *Bridge) greeting() adapter.Greeting {
 	g := adapter.Greeting{Protocol: "databus", Software: b.software, Roles: []string{"databus", "runtime", "storage-writer"}, Options: map[string]string{}}
 	if b.extras == nil {
@@ -122,7 +122,7 @@ func (b *Bridge) greeting() adapter.Greeting {
 	return g
 }
 
-// An operation carries out a request.
+// An operation executes one kind of adapter request and returns the reply.
 type operation func(b *Bridge, r *adapter.Request) (any, error)
 
 // effectsOp returns an operation that decodes a request, runs f and any follow-up tasks, and replies with the effects.
@@ -176,7 +176,7 @@ func (b *Bridge) took() driver.Effects {
 	return out
 }
 
-// mostAtOnce is the number of consecutive tasks, frames or timers at one instant that counts as a livelock.
+// mostAtOnce is the livelock limit: the number of consecutive tasks, frames or timers that may run without the clock advancing.
 const mostAtOnce = 100_000
 
 // errLivelock reports a livelock in the target.

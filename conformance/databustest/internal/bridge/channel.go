@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance/databustest/internal/driver"
 )
 
-// A port is the end of a channel that one tab has open.
+// A port is one tab's open end of a broadcast channel.
 type port struct {
 	p       *Page
 	name    string
@@ -75,7 +75,7 @@ func (c *port) Close() {
 	}
 }
 
-// end removes the port and drops the frames in flight to it; with LossyClose, also those from it.
+// end removes the port and drops the frames in flight to it. With LossyClose it also drops the frames that the port has sent.
 func (c *port) end() {
 	c.p.ports = slices.DeleteFunc(c.p.ports, func(other *port) bool { return other == c })
 	lost := &driver.Effect{Kind: driver.DidLost}
@@ -102,7 +102,7 @@ func (c *port) arrive(message json.RawMessage) {
 	}
 }
 
-// take returns the index of an in-flight frame.
+// take returns the index in b.inFlight of the frame with the given id.
 func (b *Bridge) take(id string) (int, error) {
 	i := slices.IndexFunc(b.inFlight, func(f *frame) bool { return f.id == id })
 	if i < 0 {

@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/conformance/databustest/internal/driver"
 )
 
-// ops returns all operations except hello and the backend ones.
+// ops returns the adapter's operations by name, except hello and those in reference_backend.go.
 func ops() map[string]operation {
 	only := func(f func(*Page) error) operation {
 		return in(func(q driver.TabOnlyRequest) string { return q.Tab }, func(p *Page, _ driver.TabOnlyRequest) error { return f(p) })

@@ -11,7 +11,7 @@ import (
 	"github.com/assay/assay/conformance/databustest/internal/driver"
 )
 
-// A Page is one document of the origin with its bus.
+// A Page is one simulated browser page of the origin, with the bus that runs in it.
 type Page struct {
 	Bridge   *Bridge
 	name     string
@@ -19,13 +19,13 @@ type Page struct {
 	Bus      Bus
 	dead     bool
 	frozen   bool
-	ports    []*port // open
+	ports    []*port // the channels that the page has open
 	timers   []*timer
 	held     []due // server messages that arrived while the page was frozen
 	flushes  []func()
 	handlers map[[2]string]*handled
 	line     *line
-	replica  *cells // the page's own view of a replicated storage
+	replica  *cells // the page's own copy of the storage, if the storage is replicated
 	seen     int    // number of entries of the storage log that the page has processed
 
 	failWrites, failPosts int
@@ -43,7 +43,7 @@ func (s session) Get(key string) (string, bool) {
 // Set sets the value of a key.
 func (s session) Set(key, value string) { s[key] = value }
 
-// open opens a document. Reusing a crashed tab's name reopens that tab.
+// open opens a page in a tab. Reusing a crashed tab's name reopens that tab.
 func (b *Bridge) open(q driver.TabRequest) error {
 	if _, err := b.named(q.Tab); err == nil {
 		return fmt.Errorf("there is a tab %q already", q.Tab)

@@ -23,7 +23,7 @@ func ServeReference(ctx context.Context, r io.Reader, w io.Writer) error {
 
 var _ adapter.Adapter = ServeReference
 
-// Reference makes buses of impl/databus. It is a [Factory], and shows how one is written.
+// Reference creates a bus of impl/databus. It is a [Factory], and an example of how to write one.
 func Reference(s Settings) (Bus, error) {
 	rules := map[string]cluster.Rules{driver.V010: cluster.V010(), driver.Fenced: cluster.Fenced()}
 	r, known := rules[s.Version]
@@ -119,7 +119,7 @@ func (r referenceBus) View() View {
 	}
 }
 
-// referenceChannel encodes what the bus posts.
+// referenceChannel adapts a Channel to the reference bus: it encodes each posted frame as JSON.
 type referenceChannel struct{ c Channel }
 
 // Post sends a frame.

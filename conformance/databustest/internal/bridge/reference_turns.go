@@ -3,7 +3,7 @@ package bridge
 // coroutine runs blocking functions as coroutines. The caller resumes only when the function blocks in wait or returns, so only one goroutine
 // runs at a time. The zero value is ready to use.
 type coroutine struct {
-	back chan any // returns control when the coroutine blocks or ends; carries its panic value, or nil
+	back chan any // signals that the coroutine has blocked or ended; carries its panic value, or nil
 }
 
 // run runs f as a coroutine, until f calls wait or returns.

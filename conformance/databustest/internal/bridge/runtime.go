@@ -19,7 +19,7 @@ var ErrVersion = errors.New("databustest: the version is not known")
 
 // Settings holds the environment and configuration of one tab's bus. Zero numbers and empty strings select the target's defaults.
 type Settings struct {
-	// Version is v010 or fenced (DATABUS-FENCE-001).
+	// Version is the protocol version to run: "v010", or "fenced", which adds three fixes (DATABUS-FENCE-001).
 	Version            string
 	ClusterKey, Prefix string
 	// TabID and WorkerID are set for most tabs. If empty, the bus takes the tab id from Session and generates the worker id with Random
@@ -31,7 +31,7 @@ type Settings struct {
 	Visibility     string // visible or hidden
 	AutoStart      bool
 
-	Storage Storage // nil: storage is unavailable
+	Storage Storage // nil if the browser has no storage
 	// Open opens the named channel. Messages from other tabs are passed to receive until it is closed. If Open is nil, channels are
 	// unavailable.
 	Open      func(name string, receive func(message json.RawMessage)) (Channel, error)
@@ -49,7 +49,7 @@ type Settings struct {
 
 	Error  func(err error)
 	Status func(status string)
-	Trace  func(name string, m *Metrics) // may panic; m is set only for metrics; nil: no tracing
+	Trace  func(name string, m *Metrics) // receives trace events and may panic; m is set only for metrics events; nil disables tracing
 	Window int64                         // length of a metrics window, in milliseconds
 }
 
@@ -75,13 +75,13 @@ type Bus interface {
 type View struct {
 	TabID, WorkerID string
 	Status          string
-	Active          bool     // started and not hidden
-	Local           bool     // degraded: does not coordinate with other tabs
+	Active          bool     // the bus has started and is not suspended by PageHide
+	Local           bool     // the bus is in local mode: it does not coordinate with other tabs
 	Subscribed      []string // topics that the application subscribes to
-	Assigned        []string // topics that the runtime owns
+	Assigned        []string // topics that this tab owns
 	Known           []string // topic keys whose topic names the tab knows
-	Pending         []string // keys with pending writes
-	Role            string   // the role in the tab's own record, as held in memory
+	Pending         []string // storage keys with writes that have not been flushed
+	Role            string   // the role (active or standby) in the tab's in-memory worker record
 }
 
 // A Storage is the origin's storage, as one tab sees it. A case can make writes fail.
@@ -124,6 +124,6 @@ type Transport interface {
 
 // A Receiver receives the events of a transport.
 type Receiver struct {
-	Status  func(status string) // connecting, connected, disconnected or error
+	Status  func(status string) // status is connecting, connected, disconnected or error
 	Message func(topic string, data json.RawMessage)
 }

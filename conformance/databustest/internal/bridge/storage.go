@@ -37,9 +37,9 @@ func (c *cells) apply(key string, value *string) {
 
 // A change is one write to the storage.
 type change struct {
-	by    *Page // nil for a write by the test case
+	by    *Page // the page that wrote; nil for a write by the test case
 	key   string
-	value *string // nil: a removal
+	value *string // nil if the key was removed
 }
 
 // A store is the storage of the origin.
@@ -51,7 +51,7 @@ type store struct {
 
 func newStore(replicated bool) store { return store{replicated: replicated, all: newCells()} }
 
-// write writes a key, or removes it; the tab that does so sees it at once.
+// write sets a key, or removes it if value is nil. The writing tab sees the change at once.
 func (s *store) write(by *Page, key string, value *string) {
 	s.all.apply(key, value)
 	if s.replicated {
@@ -62,7 +62,7 @@ func (s *store) write(by *Page, key string, value *string) {
 	}
 }
 
-// sync applies the next count writes of others to the tab's replica; 0 means all. It skips writes that the tab has overwritten since.
+// sync applies the next count writes of other tabs to this tab's replica; 0 means all. It skips writes that this tab has overwritten since.
 func (p *Page) sync(count int) {
 	log := p.Bridge.store.log
 	for left := count; p.seen < len(log) && (count == 0 || left > 0); p.seen++ {

@@ -13,7 +13,7 @@ type timer struct {
 	p       *Page
 	at      int64
 	made    int
-	every   int64 // ms; 0: once
+	every   int64 // repeat interval in ms; 0 for a one-shot timer
 	f       func()
 	stopped bool
 }
@@ -21,7 +21,7 @@ type timer struct {
 // pageClock is the clock of one tab.
 type pageClock struct{ p *Page }
 
-// Now returns the time of the origin.
+// Now returns the simulated time in ms, which all tabs share.
 func (c pageClock) Now() int64 { return c.p.Bridge.Now }
 
 // After starts a timer.

@@ -14,7 +14,7 @@ import (
 const (
 	Heartbeat = 3000
 	TTL       = 10_000
-	Cooldown  = 1000 // before a transport that failed is opened again
+	Cooldown  = 1000 // delay before a failed transport is reopened
 	StartTime = 1_000_000
 )
 
@@ -27,7 +27,7 @@ type T struct {
 // onTabs adapts a function of [T] to the runner's case signature.
 var onTabs = conformance.With(NewT)
 
-// NewT starts the adapter and greets it.
+// NewT starts the adapter and sends it the hello request.
 func NewT(t *conformance.T) *T {
 	return &T{T: t, Hello: t.Greet("databus", Options())}
 }
@@ -39,7 +39,7 @@ type Origin struct {
 	All  Effects // every effect of the case so far
 	Tabs []*Tab  // in the order in which they were opened
 
-	Throws string // the law that an exception from the target violates; if empty, an exception blocks the case
+	Throws string // the law that an exception from the target violates; if empty, an exception ends the case as blocked
 }
 
 // Origin creates an origin with the rules of the version that the case runs under.
@@ -78,12 +78,12 @@ func (o *Origin) Noted(did []*Effect) Effects {
 	return did
 }
 
-// A Tab is one document of an origin with a bus.
+// A Tab is a handle on one page of an origin and the bus that runs in it.
 type Tab struct {
 	Origin *Origin
 	Name   string
-	ID     string // tabId
-	Worker string // workerId
+	ID     string // the tab id (tabId in records)
+	Worker string // the worker id (workerId in records)
 	calls  int
 }
 
@@ -95,7 +95,7 @@ func (o *Origin) Tab(name string) *Tab {
 	return t
 }
 
-// TabWith opens a document with a bus that has not started.
+// TabWith opens a tab with the given settings, without starting its bus.
 func (o *Origin) TabWith(name string, q TabRequest) *Tab {
 	t := &Tab{Origin: o, Name: name, ID: cmp.Or(q.TabID, "tab"+name), Worker: cmp.Or(q.WorkerID, "worker"+name)}
 	q.Tab, q.TabID, q.WorkerID = name, t.ID, t.Worker
@@ -147,12 +147,12 @@ func (t *Tab) Unhandle(topic, handler string) Effects {
 	return t.Origin.Do("unsubscribe", HandlerRequest{Tab: t.Name, Topic: topic, Handler: handler})
 }
 
-// Publish publishes JSON.
+// Publish makes the tab's application publish data, which is JSON text, on a topic.
 func (t *Tab) Publish(topic, data string) Effects {
 	return t.Origin.Do("publish", DataRequest{t.Name, topic, json.RawMessage(data)})
 }
 
-// Emit makes this tab's transport deliver a publication, whether or not it is subscribed to the topic.
+// Emit makes this tab's transport deliver a publication, even if the transport is not subscribed to the topic.
 func (t *Tab) Emit(topic, data string) Effects {
 	return t.Origin.Do("emit", DataRequest{t.Name, topic, json.RawMessage(data)})
 }
@@ -179,7 +179,7 @@ func (t *Tab) Visibility(state string) Effects {
 // Crash kills the page. Its memory, timers, unflushed writes and incoming frames are lost.
 func (t *Tab) Crash() Effects { return t.Origin.Do("crash", TabOnlyRequest{t.Name}) }
 
-// Freeze stops timers and deliveries of the tab.
+// Freeze suspends the tab's timers and all deliveries to the tab, until Thaw.
 func (t *Tab) Freeze() Effects { return t.Origin.Do("freeze", TabOnlyRequest{t.Name}) }
 
 // Thaw resumes a frozen tab. Each overdue timer fires once.
@@ -210,7 +210,7 @@ func (t *Tab) FailWrites(n int) Effects {
 	return t.Origin.Do("fail", FailRequest{Tab: t.Name, Writes: &n})
 }
 
-// FailPosts makes the tab's next n posts fail. -1 means all; 0 ends the failures.
+// FailPosts makes the tab's next n posts to the channel fail. -1 means all; 0 ends the failures.
 func (t *Tab) FailPosts(n int) Effects {
 	return t.Origin.Do("fail", FailRequest{Tab: t.Name, Posts: &n})
 }
@@ -242,10 +242,10 @@ func (o *Origin) Settle() Effects {
 	return append(did, o.Advance(2*(Heartbeat+TTL))...)
 }
 
-// Deliver lets one frame arrive, wherever it is in the queue.
+// Deliver delivers one frame in flight, regardless of its position in the queue.
 func (o *Origin) Deliver(f InFlight) Effects { return o.Do("deliver", FrameRequest{f.Frame}) }
 
-// Drop loses one frame.
+// Drop discards one frame in flight.
 func (o *Origin) Drop(f InFlight) Effects { return o.Do("drop", FrameRequest{f.Frame}) }
 
 // Wire returns the frames in flight, oldest first.

@@ -45,7 +45,7 @@ func normalizeJSON(raw json.RawMessage) json.RawMessage {
 	return bytes.TrimSpace(plain.Bytes())
 }
 
-// String says what happened in one line, without the tab and the time.
+// String describes the effect in one line, without the tab and the time.
 func (d *Effect) String() string {
 	words := []string{d.Kind}
 	for _, w := range []string{d.Key, d.Value, string(d.Message), d.Name, d.Topic, string(d.Data), d.Handler, d.Status, d.Error, d.Call} {

@@ -39,7 +39,7 @@ func ParseFrame(message json.RawMessage) Frame {
 	return f
 }
 
-// Kind is the action of a CONTROL and the type of any other frame.
+// Kind returns the action of a CONTROL frame, or the type of any other frame.
 func (f Frame) Kind() string {
 	if f.Type == "CONTROL" {
 		return f.Action

@@ -12,21 +12,21 @@ const (
 
 // Flush modes: when a tab's writes reach the storage.
 const (
-	flushAuto   = "auto"   // at the end of the task that wrote it; the default
+	flushAuto   = "auto"   // at the end of the task that made the writes; the default
 	FlushManual = "manual" // on a flush request, or when the tab flushes explicitly
 )
 
 // Storage modes: when a write becomes visible to other tabs.
 const (
-	StorageShared     = "shared"     // a write is seen by all at once; the default
+	StorageShared     = "shared"     // all tabs see a write at once; the default
 	StorageReplicated = "replicated" // another tab's write becomes visible on a sync request
 )
 
 // Outcomes of an attempt to open a transport.
 const (
-	OpensOK     = "ok" // the default
+	OpensOK     = "ok" // the attempt succeeds; the default
 	OpensFail   = "fail"
-	OpensManual = "manual" // stays pending until an opened request
+	OpensManual = "manual" // the attempt stays pending until an "opened" request completes it
 )
 
 // An OriginRequest creates the origin that all tabs of a case share, replacing any previous one. It is the first request after hello.
@@ -39,21 +39,21 @@ type OriginRequest struct {
 	Now        int64  `json:"now"`                  // initial clock value, in ms
 }
 
-// A TabRequest opens a document with a bus that has not started.
+// A TabRequest opens a tab without starting its bus.
 type TabRequest struct {
 	Tab        string `json:"tab"`
 	TabID      string `json:"tabId,omitempty"`
 	WorkerID   string `json:"workerId,omitempty"`
-	Visibility string `json:"visibility,omitempty"` // visible, the default, or hidden
+	Visibility string `json:"visibility,omitempty"` // "visible" (the default) or "hidden"
 	Opens      string `json:"opens,omitempty"`
 	NoStorage  bool   `json:"noStorage,omitempty"`
 	NoChannel  bool   `json:"noChannel,omitempty"`
-	Session    string `json:"session,omitempty"` // the tab whose session storage is copied; the tab's own name keeps its previous session
+	Session    string `json:"session,omitempty"` // the tab whose session storage is copied; naming this tab keeps its previous session
 	Opener     bool   `json:"opener,omitempty"`  // the page has a window.opener
 	ClusterKey string `json:"clusterKey,omitempty"`
 	Prefix     string `json:"prefix,omitempty"`
-	Heartbeat  int64  `json:"heartbeat,omitempty"` // ms
-	TTL        int64  `json:"ttl,omitempty"`       // ms
+	Heartbeat  int64  `json:"heartbeat,omitempty"` // heartbeat interval, in ms
+	TTL        int64  `json:"ttl,omitempty"`       // ms without a heartbeat after which a worker counts as dead
 	MaxActive  int    `json:"maxActive,omitempty"`
 	AutoStart  bool   `json:"autoStart,omitempty"`
 	Trace      bool   `json:"trace,omitempty"`
@@ -72,7 +72,7 @@ type CallRequest struct {
 	Call string `json:"call"`
 }
 
-// A HandlerRequest is subscribe or unsubscribe.
+// A HandlerRequest registers a handler (subscribe) or removes one (unsubscribe).
 type HandlerRequest struct {
 	Tab     string `json:"tab"`
 	Topic   string `json:"topic"`
@@ -124,16 +124,16 @@ type FrameRequest struct {
 	Frame string `json:"frame"`
 }
 
-// An InjectRequest posts a frame that no tab sent.
+// An InjectRequest delivers a forged frame to a tab.
 type InjectRequest struct {
-	Tab     string          `json:"tab"` // the receiver
+	Tab     string          `json:"tab"` // the tab that receives the frame
 	Message json.RawMessage `json:"message"`
 }
 
 // A PutRequest writes or removes a storage key directly, as another script on the origin could.
 type PutRequest struct {
 	Key   string  `json:"key"`
-	Value *string `json:"value,omitempty"` // nil: it is removed
+	Value *string `json:"value,omitempty"` // nil removes the key
 }
 
 // A SyncRequest makes the next Count writes of other tabs visible to a tab. 0 means all.
@@ -154,7 +154,7 @@ type DrainRequest struct {
 	Max int `json:"max,omitempty"`
 }
 
-// A BatchRequest makes several requests of one tab inside one task: subscribe, unsubscribe, publish.
+// A BatchRequest runs several subscribe, unsubscribe or publish requests of one tab in a single task.
 type BatchRequest struct {
 	Tab string      `json:"tab"`
 	Ops []BatchItem `json:"ops"`
@@ -167,25 +167,25 @@ type BatchItem struct {
 	Data    json.RawMessage `json:"data,omitempty"`
 }
 
-// Kinds of effect. Each comment starts with the fields that are set.
+// Kinds of effect. The parentheses list the fields of [Effect] that each kind sets.
 const (
-	DidWrite    = "write"    // key, value: reached the storage
-	DidRemove   = "remove"   // key
-	DidRefused  = "refused"  // key: a write or removal failed because of a fail request
-	DidPost     = "post"     // message, frames: one frame in flight for each receiver
-	DidLost     = "lost"     // frames: dropped by a lossy close, or because the receiver's channel closed
-	DidOpen     = "open"     // name: of a channel
-	DidClose    = "close"    // name: of a channel
-	DidTStart   = "tstart"   // the transport is asked to open
-	DidTStop    = "tstop"    // the transport is asked to close
-	DidTSub     = "tsub"     // topic
-	DidTUnsub   = "tunsub"   // topic
-	DidTPub     = "tpub"     // topic, data
-	DidDispatch = "dispatch" // topic, data, handler: a handler of the application is called
-	DidStatus   = "status"   // status: reported to the application
-	DidError    = "error"    // error: reported to the application
-	DidSettled  = "settled"  // call, error: the result of start, stop or ready; error is empty on success
-	DidTrace    = "trace"    // name, metrics
+	DidWrite    = "write"    // a write reached the storage (Key, Value)
+	DidRemove   = "remove"   // a removal reached the storage (Key)
+	DidRefused  = "refused"  // a write or removal failed because of a FailRequest (Key)
+	DidPost     = "post"     // the tab posted a message, which became one frame in flight for each receiver (Message, Frames)
+	DidLost     = "lost"     // frames were dropped by LossyClose, or because the receiver's channel closed (Frames)
+	DidOpen     = "open"     // the tab opened a channel (Name)
+	DidClose    = "close"    // the tab closed a channel (Name)
+	DidTStart   = "tstart"   // the bus asked the transport to open
+	DidTStop    = "tstop"    // the bus asked the transport to close
+	DidTSub     = "tsub"     // the bus subscribed on the transport (Topic)
+	DidTUnsub   = "tunsub"   // the bus unsubscribed on the transport (Topic)
+	DidTPub     = "tpub"     // the bus published on the transport (Topic, Data)
+	DidDispatch = "dispatch" // the bus called a handler of the application (Topic, Data, Handler)
+	DidStatus   = "status"   // the bus reported a connection status to the application (Status)
+	DidError    = "error"    // the bus reported an error to the application (Error)
+	DidSettled  = "settled"  // a start, stop or ready call completed (Call; Error if it failed)
+	DidTrace    = "trace"    // the bus emitted a trace event (Name, Metrics)
 )
 
 func didKinds() []string {
@@ -199,7 +199,7 @@ func didKinds() []string {
 type Effect struct {
 	Kind    string          `json:"kind"`
 	Tab     string          `json:"tab"`
-	At      int64           `json:"at"` // ms of the clock
+	At      int64           `json:"at"` // simulated time, in ms
 	Key     string          `json:"key,omitempty"`
 	Value   string          `json:"value,omitempty"`
 	Message json.RawMessage `json:"message,omitempty"`
@@ -219,7 +219,7 @@ type InFlight struct {
 	Frame   string          `json:"frame"`
 	From    string          `json:"from,omitempty"`
 	To      string          `json:"to"`
-	Message json.RawMessage `json:"message,omitempty"` // set only in the reply to wire
+	Message json.RawMessage `json:"message,omitempty"` // set only in the reply to a "wire" request
 }
 
 // Metrics holds the metrics of one trace window (DATABUS-TRACE-002). Times are in ms.
@@ -238,14 +238,14 @@ type EffectsReply struct {
 }
 
 type WireReply struct {
-	Frames []InFlight `json:"frames"` // the oldest first
+	Frames []InFlight `json:"frames"` // the frames in flight, oldest first
 }
 
-// A SnapshotReply is the whole origin at one moment. Taking it changes nothing.
+// A SnapshotReply is the state of the whole origin at one moment. Taking a snapshot has no side effects.
 type SnapshotReply struct {
 	Now     int64               `json:"now"`
-	Storage map[string]string   `json:"storage"` // with all flushed writes applied
-	Tabs    map[string]*TabView `json:"tabs"`    // excludes crashed tabs
+	Storage map[string]string   `json:"storage"` // the storage's contents, with all flushed writes applied
+	Tabs    map[string]*TabView `json:"tabs"`    // by tab name; excludes crashed tabs
 }
 
 // A TabView is one tab's state. Members that the adapter cannot observe are absent.
@@ -254,14 +254,14 @@ type TabView struct {
 	WorkerID   string   `json:"workerId"`
 	Channel    string   `json:"channel,omitempty"` // name of the open channel
 	Status     string   `json:"status"`
-	Active     bool     `json:"active"`            // started and not hidden
-	Local      bool     `json:"local"`             // degraded: it does not coordinate
-	Subscribed []string `json:"subscribed"`        // topics that the application wants
-	Assigned   []string `json:"assigned"`          // topics that the runtime owns
+	Active     bool     `json:"active"`            // the bus has started and is not suspended by pagehide
+	Local      bool     `json:"local"`             // the bus is in local mode: it does not coordinate with other tabs
+	Subscribed []string `json:"subscribed"`        // topics that the application subscribes to
+	Assigned   []string `json:"assigned"`          // topics that this tab owns
 	Transport  []string `json:"transport"`         // topics that the bus has subscribed on the transport
 	Server     []string `json:"server"`            // topics that the server sends to this tab
 	Known      []string `json:"known,omitempty"`   // topic keys whose topic names the tab knows
-	Pending    []string `json:"pending,omitempty"` // keys that wait to be written
+	Pending    []string `json:"pending,omitempty"` // storage keys with writes that have not been flushed
 	Role       string   `json:"role,omitempty"`    // the role in the tab's in-memory worker record
 	Frozen     bool     `json:"frozen,omitempty"`
 }
@@ -269,8 +269,8 @@ type TabView struct {
 // A BackendPickRequest asks which kind of worker runs the transport, given the kinds available (DATABUS-DEGRADE-004). It needs no origin.
 type BackendPickRequest struct {
 	Mode      string `json:"mode,omitempty"` // auto, shared or dedicated. Empty: the target's default
-	Shared    bool   `json:"shared"`         // a SharedWorker can be made
-	Dedicated bool   `json:"dedicated"`      // a Dedicated Worker can be made
+	Shared    bool   `json:"shared"`         // the browser supports SharedWorker
+	Dedicated bool   `json:"dedicated"`      // the browser supports dedicated workers
 }
 
 // The places where a transport runs.
@@ -313,12 +313,12 @@ type PortMessage struct {
 
 type BackendPortsReply struct {
 	Refused bool        `json:"refused,omitempty"`
-	Ended   []PortEnded `json:"ended,omitempty"` // in order
+	Ended   []PortEnded `json:"ended,omitempty"` // in time order
 }
 
 // A PortEnded records one of the two steps of ending a port: closing the port, or stopping its session.
 type PortEnded struct {
 	At   int64  `json:"at"`
 	Port string `json:"port"`
-	What string `json:"what"` // "port" (it is closed) or "session" (it stops and drops its subscriptions)
+	What string `json:"what"` // "port": the port closed; "session": its session stopped and dropped its subscriptions
 }

@@ -1,24 +1,24 @@
 package driver
 
-// Optional features of an adapter or its target.
+// Optional features of an adapter or its target. The parentheses name the operations and fields in spec/adapter-databus.md that use each.
 const (
-	ManualFlush = "manual-flush" // writes are held until flushed (the flush field of origin)
-	Replicated  = "replicated"   // each tab has its own view of the storage (sync)
-	LossyClose  = "lossy-close"  // frames are lost when a channel closes
-	Freezes     = "freeze"       // freeze, thaw
-	Degrades    = "degrade"      // noStorage, noChannel
-	Sessions    = "session"      // session, opener
-	Failures    = "fail"         // writes and posts that fail
-	Traces      = "trace"        // trace, and trace effects
-	Manual      = "manual-open"  // opening a transport blocks until released (opens, opened)
+	ManualFlush = "manual-flush" // a tab's writes are held until the case flushes them (flush in origin)
+	Replicated  = "replicated"   // each tab has its own, possibly outdated, view of the storage (sync)
+	LossyClose  = "lossy-close"  // closing a channel drops the frames that it has sent but that have not arrived (lossyClose)
+	Freezes     = "freeze"       // a tab can be frozen and resumed (freeze, thaw)
+	Degrades    = "degrade"      // a tab can be opened without a storage or without a channel (noStorage, noChannel)
+	Sessions    = "session"      // a tab can start with a copy of a session storage, and have an opener (session, opener)
+	Failures    = "fail"         // storage writes and channel posts can be made to fail (fail)
+	Traces      = "trace"        // the bus reports trace events and metrics (trace)
+	Manual      = "manual-open"  // opening a transport can stay pending until the case completes it (opens, opened)
 	AutoStarts  = "auto-start"
 	Batches     = "batch"
-	Forges      = "inject" // frames and records that no tab wrote (inject, put)
-	Statuses    = "status" // the transport reports its status
-	KnownTopics = "known"  // the known field of a snapshot
+	Forges      = "inject" // a case can forge frames and storage records (inject, put)
+	Statuses    = "status" // a case can make the transport report a connection status (status)
+	KnownTopics = "known"  // a snapshot lists the topic keys whose names a tab has cached (known)
 	PendingKeys = "pending"
-	Backend     = "backend" // the worker behind a transport (backend-pick, backend-ping, backend-ports)
-	SlowHandler = "slow"    // handlers that take time
+	Backend     = "backend" // the worker that runs a transport can be tested (backend-pick, backend-ping, backend-ports)
+	SlowHandler = "slow"    // a handler can advance the clock while it runs (takes)
 )
 
 // Options returns all optional features.

@@ -128,13 +128,13 @@ func (t *Tab) PutWorkerOf(name, tabID string, age int64) Effects {
 	}))
 }
 
-// PutSubscriber writes the record of a subscriber, by its tabId.
+// PutSubscriber writes a forged subscriber record for a topic and a tab id.
 func (t *Tab) PutSubscriber(topic, tabID string) Effects {
 	now := t.Origin.Snapshot().Now
 	return t.Origin.Put(t.Key("subscriber", Hash(topic), tabID), JSON(map[string]any{"topicKey": Hash(topic), "tabId": tabID, "updatedAt": now}))
 }
 
-// Nudge injects a REGISTRY from an unknown worker, which makes the tab reconcile.
+// Nudge injects a REGISTRY frame from an unknown worker, which makes the tab reconcile.
 func (t *Tab) Nudge() Effects { return t.Inject(RegistryFrame("workerNobody")) }
 
 func JSON(v any) string {

@@ -11,8 +11,8 @@ type Snapshot struct {
 	SnapshotReply
 	Workers           map[string]WorkerRecord // by workerId
 	Routes            map[string]RouteRecord  // by topicKey
-	SubscriberRecords map[string][]string     // tabIds by topicKey, sorted
-	Other             []string                // keys that are none of these, sorted
+	SubscriberRecords map[string][]string     // the sorted tab ids of each topic's subscribers, by topic key
+	Other             []string                // storage keys that are not worker, route or subscriber records, sorted
 }
 
 // A WorkerRecord is a worker as stored (DATABUS-RECORD-001); a RouteRecord is a route as stored (DATABUS-RECORD-003).
@@ -34,7 +34,7 @@ type RouteRecord struct {
 	UpdatedAt   int64  `json:"updatedAt"`
 	Generation  int64  `json:"generation"`
 	HandoffFrom string `json:"handoffFromWorkerId"`
-	ConfirmedAt int64  `json:"confirmedAt"` // 0: not confirmed
+	ConfirmedAt int64  `json:"confirmedAt"` // 0 until the owner confirms the route
 }
 
 // Snapshot returns the origin's current state. Keys that cannot be parsed as records are listed in Other.

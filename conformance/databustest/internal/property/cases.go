@@ -13,7 +13,7 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// longestHistory bounds the number of moves in a history.
+// longestHistory is the maximum number of moves in a history, which is one random sequence of actions and faults.
 const longestHistory = 50
 
 // Cases returns the cases that play random histories generated from the run's seed. Invariants are checked after each move, and
@@ -74,7 +74,7 @@ func histories(t *driver.T, scene generatorState, rests bool) generate.Campaign[
 	}
 }
 
-// An run is the state of a history while it is played.
+// A run is the state of a history while it is played.
 type run struct {
 	o            *driver.Origin
 	scene        generatorState
@@ -84,11 +84,11 @@ type run struct {
 	sent         int // number of publications sent by the server
 	broke        *conformance.Break
 
-	accepted map[string]int            // how often a publication was accepted by an owner
+	accepted map[string]int            // for each publication, how often an owner accepted it
 	called   map[string]map[string]int // handler calls, by publication and tab
 }
 
-// An tabState is one tab of a history, with its expected state.
+// A tabState is one tab of a history, with its expected state.
 type tabState struct {
 	*driver.Tab
 	lives  int
@@ -198,7 +198,7 @@ func (u *run) page(x *tabState, m Move) {
 	}
 }
 
-// flush applies a tab's pending writes before its next task, in histories with late writes.
+// flush applies a tab's pending writes before its next task, if the history delays writes (generatorState.Late).
 func (u *run) flush(x *tabState) {
 	if u.scene.Late {
 		u.saw(x.Flush())
@@ -212,7 +212,7 @@ func (u *run) flushAll() {
 	u.sync()
 }
 
-// sync brings all tabs' replicas up to date, unless the history is in its lagging phase.
+// sync brings all tabs' replicas of the storage up to date, unless the history currently lets them lag.
 func (u *run) sync() {
 	if !u.scene.Lags || !u.shown {
 		return

@@ -105,7 +105,7 @@ func (u *run) saw(did driver.Effects) driver.Effects {
 	return did
 }
 
-// dataOf is the data of a publication that an EVENT carries.
+// dataOf returns the data of the publication in an EVENT frame.
 func dataOf(f driver.Frame) string {
 	var payload struct {
 		Data json.RawMessage `json:"data"`

@@ -9,20 +9,20 @@ import (
 
 // The kinds of move in a generated history.
 const (
-	MoveWant    = "want"    // a tab subscribes to a topic, or unsubscribes
+	MoveWant    = "want"    // a tab subscribes to a topic, or unsubscribes if it is subscribed
 	movePublish = "publish" // the application of a tab publishes
 	MoveServer  = "server"  // the server publishes
 	MoveDeliver = "deliver" // the oldest frame between one sender and receiver is delivered
 	moveLose    = "lose"    // like deliver, but the frame is dropped
 	moveDrain   = "drain"   // all frames are delivered
-	MovePass    = "pass"    // time passes
-	moveHide    = "hide"    // pagehide or pageshow
+	MovePass    = "pass"    // the clock advances
+	moveHide    = "hide"    // a tab gets pagehide, or pageshow if it is suspended
 	moveLook    = "look"    // a page's visibility toggles
 	MoveFreeze  = "freeze"  // a tab freezes or thaws
 	moveCrash   = "crash"   // a tab crashes, and a new one replaces it
 	moveBreak   = "break"   // a tab's transport fails
 	MoveRefuse  = "refuse"  // the storage rejects a tab's next writes
-	MoveSync    = "sync"    // a tab sees the next writes of others
+	MoveSync    = "sync"    // the next writes of other tabs become visible to a tab
 	MoveFinish  = "finish"  // all faults end, and the cluster gets time to recover
 )
 
@@ -35,13 +35,13 @@ const (
 // and played again.
 type Move struct {
 	Op    string `json:"op"`
-	Tab   int    `json:"tab,omitempty"`   // from 0
-	Topic int    `json:"topic,omitempty"` // from 0
-	Pick  int    `json:"pick,omitempty"`  // deliver, lose: index of the frame; refuse, sync: number of writes (sync: 0 means all)
+	Tab   int    `json:"tab,omitempty"`   // index of the tab, from 0
+	Topic int    `json:"topic,omitempty"` // index of the topic, from 0
+	Pick  int    `json:"pick,omitempty"`  // the frame's index for deliver and lose; the number of writes for refuse and sync (0 syncs all)
 	MS    int64  `json:"ms,omitempty"`
 }
 
-// String says the move in a few words.
+// String describes the move in a few words.
 func (m Move) String() string {
 	switch m.Op {
 	case MoveWant, movePublish:
@@ -81,13 +81,13 @@ type generatorState struct {
 	Faults bool // frames are delayed or lost, tabs freeze, writes fail; otherwise frames arrive at once
 	Late   bool // a tab's writes are flushed only before its next task
 	Lags   bool // other tabs' writes become visible only through sync moves, in order
-	left   int  // moves still to come
+	left   int  // number of moves still to generate
 	away   [moveTabs]bool
 	asleep [moveTabs]bool
 	ended  bool
 }
 
-// String describes the faults that the scene allows.
+// String describes the faults that the history may contain.
 func (s generatorState) String() string {
 	switch {
 	case s.Late:
@@ -126,7 +126,7 @@ func (s generatorState) Allows(m Move) bool {
 	return false
 }
 
-// After returns the scene that m leads to.
+// After returns the generator's state after move m.
 func (s generatorState) After(m Move) generatorState {
 	s.left--
 	switch m.Op {
@@ -157,7 +157,7 @@ func (s generatorState) Draw(r *rand.Rand) Move {
 	}
 }
 
-// drawTabMove returns a random move, which may be invalid in the current scene.
+// drawTabMove returns a random move, which may be invalid in the generator's current state.
 func drawTabMove(r *rand.Rand) Move {
 	tab, topic := r.Intn(moveTabs), r.Intn(moveTopics)
 	switch n := r.Intn(100); {

@@ -24,7 +24,7 @@ func subscribersOf(s *driver.Snapshot, topics ...string) [][]string {
 	return out
 }
 
-// batchTaskCases are about the writes of one task.
+// batchTaskCases cover how the storage writes of one task are batched.
 func batchTaskCases() []conformance.Case {
 	const law, read = "DATABUS-BATCH-001", "DATABUS-BATCH-002"
 	return []conformance.Case{
@@ -186,7 +186,7 @@ func batchRetryCases() []conformance.Case {
 			a.Subscribe("y")
 			a.Publish("w", "1")
 			a.Subscribe("z")
-			// The laws do not say whether a new write that fails at once increases the backoff.
+			// The laws do not say whether the backoff grows when a newly queued write fails on its first attempt.
 			tries, delays := refusals(o.Advance(1600), driver.StartTime), "50 100 200 400 800"
 			var waited []string
 			for i, at := range tries {
@@ -201,7 +201,7 @@ func batchRetryCases() []conformance.Case {
 	}
 }
 
-// batchFailureCases are about a storage that fails.
+// batchFailureCases cover a tab's behaviour while storage writes fail.
 func batchFailureCases() []conformance.Case {
 	const order, harmless = "DATABUS-BATCH-004", "DATABUS-BATCH-005"
 	return []conformance.Case{

@@ -119,8 +119,8 @@ func cacheOrderCases() []conformance.Case {
 			o := t.Origin()
 			a := o.Tab("A")
 			publishMany(a, 0, maxKnown)
-			a.Publish("t0", "1") // already cached
-			a.Emit("t1", "1")    // only a lookup
+			a.Publish("t0", "1") // t0 is already cached
+			a.Emit("t1", "1")    // only looks t1 up in the cache
 			t.Equal(law, "using a topic that is already cached evicts nothing", maxKnown, size(a))
 			a.Publish("new1", "1")
 			a.Publish("new2", "1")
@@ -167,7 +167,7 @@ func cacheMoveCases() []conformance.Case {
 				t.Equal(law, "SUBSCRIBE at its target", []string{"x"}, knows(a, "x"))
 				b.Publish("y", "1")
 				t.Equal(law, "publish", []string{"y"}, knows(b, "y"))
-				o.Put(routeKey(o, driver.IsSubscribe), routeTo(o, driver.IsSubscribe, a, 1)) // without a route, a fenced worker rejects the SUBSCRIBE
+				o.Put(routeKey(o, driver.IsSubscribe), routeTo(o, driver.IsSubscribe, a, 1)) // the fenced version rejects a SUBSCRIBE without a route
 				for _, action := range []string{driver.IsPublish, driver.IsUnsubscribe, driver.IsSubscribe} {
 					a.Inject(controlFrame(action, action, b.Worker, a.Worker, "1"))
 					t.Equal(law, action+" at its target", []string{action}, knows(a, action))

@@ -304,7 +304,7 @@ func handoffNotRetried(t *driver.T) {
 		x.Subscribe("x")
 		o.Drain()
 	}
-	// Make the route newer than a's registration. Otherwise a counts as having rejoined after the handoff.
+	// Make the route newer than tab a's registration. Otherwise that tab counts as having rejoined after the handoff.
 	o.Pass(1)
 	b.PutRoute("x", driver.RouteRecord{WorkerID: b.Worker, TabID: b.ID, UpdatedAt: driver.StartTime + 1, Generation: 2, HandoffFrom: a.Worker})
 	from := len(o.All)

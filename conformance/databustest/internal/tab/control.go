@@ -12,7 +12,7 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// posted returns the posts of frames of a kind.
+// posted returns the effects that post a frame of the given kind.
 func posted(did driver.Effects, kind string) driver.Effects {
 	return did.Of(driver.DidPost).Where(func(d *driver.Effect) bool { return driver.ParseFrame(d.Message).Kind() == kind })
 }
@@ -137,7 +137,7 @@ func controlCases() []conformance.Case {
 	return slices.Concat(controlShapeCases(), controlTargetCases(), controlUnknownCases())
 }
 
-// controlShapeCases are about what frames look like.
+// controlShapeCases cover the format of frames.
 func controlShapeCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("control/shape", "every frame is one of four types, with the members of its type",
@@ -299,7 +299,7 @@ func firstTo(o *driver.Origin, to *driver.Tab, kind string) driver.InFlight {
 	return driver.InFlight{}
 }
 
-// controlUnknownCases are about frames that no bus sends.
+// controlUnknownCases cover unknown and malformed frames.
 func controlUnknownCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("control/unknown-nudges", "a frame of another type has its receiver reconcile",

@@ -41,7 +41,7 @@ func degradeCases() []conformance.Case {
 	}
 }
 
-// degrades checks a tab that cannot coordinate, because q removes its storage or channel or, if full is set, all its writes fail.
+// degrades checks that a tab falls back to local mode. Either q removes its storage or channel, or full makes all its writes fail.
 func degrades(t *driver.T, q driver.TabRequest, full bool) {
 	const law = "DATABUS-DEGRADE-001"
 	o := t.Origin()

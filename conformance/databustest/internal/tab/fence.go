@@ -89,7 +89,7 @@ func letsGoLater(t *driver.T) {
 	serves(o, "DATABUS-UNSUBSCRIBE-005", "x")
 }
 
-// flushed opens and starts a tab in an origin with manual flush, and flushes all tabs.
+// flushed opens and starts a tab in an origin with manual flush, and flushes the writes of all tabs.
 func flushed(o *driver.Origin, name string) *driver.Tab {
 	t := o.Tab(name)
 	for range 3 { // delivered frames cause more writes

@@ -55,7 +55,7 @@ func gateFirstCases() []conformance.Case {
 	}
 }
 
-// gateSecondCases are about the fan-out.
+// gateSecondCases cover how an owner forwards a publication to the other tabs.
 func gateSecondCases() []conformance.Case {
 	const law, echo = "DATABUS-GATE-002", "DATABUS-GATE-004"
 	return []conformance.Case{

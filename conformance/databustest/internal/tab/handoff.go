@@ -125,7 +125,7 @@ func leavesMany(t *driver.T) {
 	o.Drain()
 }
 
-// keyTopic is the topicKey in the key of a route or a subscriber.
+// keyTopic returns the topic key in the storage key of a route or subscriber record.
 func keyTopic(d *driver.Effect) string {
 	if parts := strings.Split(d.Key, ":"); len(parts) > 3 {
 		return parts[3]

@@ -78,7 +78,7 @@ func dropsForTheDying(t *driver.T) {
 	o.Owner(law, "afterwards", "x", nil)
 }
 
-// spreads checks how A's four topics are distributed when A leaves: B, which already owns load topics, must get toB, and C must get toC.
+// spreads checks how A's four topics are distributed when A leaves. B starts with the given load and must get toB of them; C must get toC.
 func spreads(t *driver.T, load, toB, toC int) {
 	const law = "DATABUS-HANDOFF-007"
 	o := t.Origin()

@@ -4,7 +4,7 @@ import "github.com/assay/assay/conformance/databustest/internal/driver"
 
 // handOver forges a route that hands a topic from one tab to another, with the next generation. No tab is notified.
 func handOver(o *driver.Origin, topic string, from, to *driver.Tab) driver.RouteRecord {
-	// Make the route newer than from's registration. Otherwise from counts as having rejoined after the handoff.
+	// Make the route newer than the old owner's registration. Otherwise the old owner counts as having rejoined after the handoff.
 	o.Pass(1)
 	s := o.Snapshot()
 	r, _ := s.Route(topic)
@@ -52,13 +52,13 @@ func waitsForRelease(t *driver.T) {
 	t.Equal("DATABUS-HANDOFF-004", "the control frames of three heartbeats", 0, driver.CountOf(did, "post CONTROL SUBSCRIBE"))
 	t.Equal("DATABUS-HANDOFF-003", "what is subscribed without a release", 0, driver.CountOf(did, "tsub x"))
 	o.Owner("DATABUS-HANDOFF-004", "all the while", "x", b)
-	// The old owner, whose last heartbeat was at the start, is dead at 10001 ms; the heartbeat after that is the one at 12000 ms.
+	// The old owner's last heartbeat was at 0 ms, so it counts as dead from 10001 ms. The next heartbeat is at 12000 ms.
 	did = o.Advance(driver.Heartbeat)
 	t.Equal("DATABUS-HANDOFF-008", "what is subscribed when the old owner is dead", 1, driver.CountOf(did, "tsub x"))
 	t.Equal("DATABUS-HANDOFF-008", "who owns the topic then", driver.TabNames(b), without(o.Snapshot().Assigned("x"), a.Name))
 }
 
-// without returns all without name.
+// without returns a copy of the list with name removed.
 func without(all []string, name string) []string {
 	out := []string{}
 	for _, n := range all {

@@ -149,7 +149,7 @@ func openerApart(t *driver.T) {
 	s := o.Snapshot()
 	t.Equal(law, "when the opened page leaves, its opener subscribes on", fmt.Sprint([]string{a.ID}), s.Subscribers("x"))
 	t.Equal(law, "the topic is subscribed at the server and reaches the subscriber", 1, len(s.Served("x")))
-	// b's session storage holds the id that b generated, so a reload finds it.
+	// Tab b's session storage holds the id that b generated, so the reloaded page gets the same id.
 	b.Stop()
 	b.Crash()
 	t.Equal(law, "without an opener the opened page finds its own id again", b.ID, document(o, "b", driver.TabRequest{Session: "b"}).ID)

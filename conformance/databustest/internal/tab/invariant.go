@@ -35,11 +35,11 @@ func invariantCases() []conformance.Case {
 	}
 }
 
-// A scenarioState is the state of the history scenario: each tab's expected subscriptions, and the effects of the last step.
+// A scenarioState is the state of the scenario that history runs: each tab's expected subscriptions, and the effects of the last step.
 type scenarioState struct {
 	o     *driver.Origin
 	tabs  []*driver.Tab
-	wants map[string][]string // by the name of the tab, sorted
+	wants map[string][]string // the sorted topics that each tab subscribes to, by tab name
 	did   driver.Effects
 	quiet bool // no frame is in flight and the cluster has had time to recover
 	step  int

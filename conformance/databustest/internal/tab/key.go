@@ -44,7 +44,7 @@ func keyCases() []conformance.Case {
 
 const defaultPrefix = "cross-tab-worker-databus"
 
-// root returns the common start of the keys in a tab's cluster: prefix and clusterHash.
+// root returns the part that all storage keys of a tab's cluster start with: the prefix and the hash of the cluster key.
 func root(o *driver.Origin, t *driver.Tab) string {
 	for key := range o.Snapshot().Storage {
 		if k := keyOf(key); k.family == "worker" && k.id == t.Worker {
@@ -55,7 +55,7 @@ func root(o *driver.Origin, t *driver.Tab) string {
 	return ""
 }
 
-// keyFamilies checks the form of every stored key during a random walk.
+// keyFamilies checks the format of every stored key while tabs perform random actions.
 func keyFamilies(t *driver.T) {
 	const law = "DATABUS-KEY-001"
 	root := ""
@@ -276,7 +276,7 @@ func clustersApart(t *driver.T) {
 	}
 }
 
-// hashOf returns the clusterHash in a key.
+// hashOf returns the part of a storage key that is the hash of the cluster key.
 func hashOf(key string) string {
 	if parts := strings.Split(key, ":"); len(parts) > 2 {
 		return parts[1]
@@ -328,7 +328,7 @@ func clusterAlone(t *driver.T) {
 	sameLines(t, "DATABUS-KEY-004", "beside another cluster all is as it is alone", run(false), run(true))
 }
 
-// ownSubscriber checks during a random walk that each tab writes only its own subscriber keys.
+// ownSubscriber checks that each tab writes only its own subscriber keys, while tabs perform random actions.
 func ownSubscriber(t *driver.T) {
 	newWalk(t, 150, watch{onEffect: func(w *walk, d *driver.Effect) {
 		if k := keyOf(d.Key); d.Kind == driver.DidWrite && k.family == "subscriber" {

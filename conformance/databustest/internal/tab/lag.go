@@ -241,7 +241,8 @@ func unsubscribeObeyed(t *driver.T) {
 	o.Served("DATABUS-LIVE-004", "a heartbeat later", "x")
 }
 
-// unseenBy makes B subscribe to A's topic. Before A sees B's record, A gives the topic up through goes. The topic must then recover.
+// unseenBy makes B subscribe to A's topic. Before A sees B's record, goes is called to make A give the topic up. The topic must then get an
+// owner again.
 func unseenBy(t *driver.T, law string, goes func(a *driver.Tab) driver.Effects) {
 	o, tabs := replicatedOrigin(t, "A", "B")
 	a, b := tabs[0], tabs[1]

@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// lifecycleCases are about starting, stopping, hiding and showing.
+// lifecycleCases cover start, stop, pagehide and pageshow.
 func lifecycleCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("lifecycle/concurrent-starts", "three starts at once are one opening, and all are told how it ended",
@@ -46,7 +46,7 @@ func lifecycleCases() []conformance.Case {
 	}
 }
 
-// stopCases are about stopping for good.
+// stopCases cover stopping a bus.
 func stopCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("lifecycle/stop", "a bus that stopped has forgotten everything and handed over what it owned",

@@ -166,13 +166,13 @@ func leavesInARow(t *driver.T) {
 // A lossCluster is one of several clusters that run the same scenario, each losing a different frame.
 type lossCluster struct {
 	a, b, c *driver.Tab
-	x, y    string // topics
+	x, y    string // the two topics of the scenario
 	passed  int    // number of frames delivered or dropped so far
-	lose    int    // index of the frame to drop; -1: none
+	lose    int    // index of the frame to drop; -1 drops none
 	lost    string
 }
 
-// roomOf makes a cluster of three tabs.
+// roomOf starts the nth lossCluster, which has three tabs and will drop the frame at index lose.
 func roomOf(o *driver.Origin, n, lose int) *lossCluster {
 	r := &lossCluster{x: fmt.Sprintf("x%d", n), y: fmt.Sprintf("y%d", n), lose: lose}
 	var tabs []*driver.Tab
@@ -214,7 +214,7 @@ func (r *lossCluster) run(o *driver.Origin) {
 	}
 }
 
-// state summarizes a room, naming tabs by their first letter so that rooms can be compared.
+// state summarizes the cluster, naming tabs by their first letter so that clusters can be compared.
 func (r *lossCluster) state(s *driver.Snapshot) string {
 	var out []string
 	for _, topic := range []string{r.x, r.y} {

@@ -11,7 +11,7 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// ownerCases are about who is elected, and when there is an election.
+// ownerCases cover when an owner is elected, and which worker wins.
 func ownerCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("owner/filter-table", "every combination of statuses and visibilities of three workers",
@@ -156,7 +156,7 @@ func filterTable(t *driver.T) {
 				}
 				want := views(own)
 				if connecting := views(state{"connecting", own.visibility}); got == connecting && len(x.Origin.All[from:].Of(driver.DidTStart)) > 0 {
-					want = connecting // the laws allow the tab to start reconnecting before it elects
+					want = connecting // the laws allow the tab to start reconnecting before the election
 				}
 				law := "DATABUS-OWNER-001"
 				if first == own && last == own {

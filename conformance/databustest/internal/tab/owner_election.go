@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/conformance/databustest/internal/driver"
 )
 
-// electionsOfAWalk checks that during a random walk every election happens with no route, or with a route whose owner is dead.
+// electionsOfAWalk lets tabs perform random actions, and checks that a topic has an election only if it has no route or its owner is dead.
 func electionsOfAWalk(t *driver.T) {
 	elections := 0
 	routes(t, 300, func(w *walk, d *driver.Effect) {

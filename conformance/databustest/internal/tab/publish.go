@@ -14,7 +14,7 @@ func publishCases() []conformance.Case {
 	return slices.Concat(publishRouteCases(), publishOnceCases(), publishWaitCases())
 }
 
-// publishRouteCases are about where a publication of the application goes.
+// publishRouteCases cover which tab's transport sends a publication of the application.
 func publishRouteCases() []conformance.Case {
 	const law = "DATABUS-PUBLISH-001"
 	own := func(t *driver.T, reason string, did driver.Effects, from *driver.Tab) {
@@ -170,7 +170,7 @@ func publishOnceCases() []conformance.Case {
 	}
 }
 
-// publishWaitCases are about tabs that cannot publish now.
+// publishWaitCases cover publishing from a tab that cannot send yet, or can no longer send.
 func publishWaitCases() []conformance.Case {
 	const law = "DATABUS-PUBLISH-005"
 	return []conformance.Case{

@@ -74,7 +74,7 @@ func races() []race {
 	return out
 }
 
-// A racing is an origin in which a counterexample is replayed.
+// A racing is the replay of one counterexample, with the origin that it runs in.
 type racing struct {
 	*driver.Origin
 	late bool
@@ -129,7 +129,7 @@ func (w *racing) flush() {
 func (w *racing) take(do string) {
 	words := strings.Fields(do)
 	if len(words) == 1 {
-		return // publish: each transport's delivery is a separate receive step
+		return // the step is a publish, which needs no request: each transport's delivery is a separate receive step
 	}
 	x := w.tab[words[1]]
 	switch words[0] {
@@ -201,7 +201,7 @@ func (w *racing) words() []string {
 	return out
 }
 
-// wordsOf reduces the model's description of a final state to the format of words.
+// wordsOf reduces the model's description of a final state to the format that racing.words returns.
 func wordsOf(end string) []string {
 	route := regexp.MustCompile(`^([xy]: ->[A-C] gen \d+( from [A-C])?( confirmed)?) subscribers`)
 	worker := regexp.MustCompile(`^([A-C]) (?:running|suspended) (s\S+ a\S+ t\S+)`)

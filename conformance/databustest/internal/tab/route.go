@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// routeCases are about who writes routes, and what they say.
+// routeCases cover the contents of route records, and which tabs may write them.
 func routeCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("route/last-write-wins", "a route that changed after it was read is written over all the same",
@@ -77,7 +77,7 @@ func (w *walk) subscribes(t *driver.Tab, topic string) bool {
 	return false
 }
 
-// routes runs a random walk and calls look for each route write.
+// routes lets tabs perform random actions for the given number of steps, and calls look for each write of a route.
 func routes(t *driver.T, steps int, look func(w *walk, d *driver.Effect)) {
 	newWalk(t, steps, watch{onEffect: func(w *walk, d *driver.Effect) {
 		if d.Kind == driver.DidWrite && keyOf(d.Key).family == "route" {

@@ -256,7 +256,7 @@ func ownerSubscribes(t *driver.T) {
 	t.Equal(law, "one publication reaches each once", "a: dispatch x 1 x; b: dispatch x 1 x", sorted(did.Of(driver.DidDispatch)))
 }
 
-// returns checks that a returning tab a is only a subscriber of x, which owner has taken over at generation 2.
+// returns checks that tab a, back in the cluster, only subscribes to x, and that owner has taken x over at generation 2.
 func returns(t *driver.T, o *driver.Origin, a *driver.Tab, owner *driver.Tab) {
 	const law = "DATABUS-STICKY-004"
 	s := o.Snapshot()

@@ -66,7 +66,7 @@ func subscribeCountCases() []conformance.Case {
 	}
 }
 
-// subscribeOrderCases are about what a subscription does and in which order.
+// subscribeOrderCases cover the effects of subscribing, and their order.
 func subscribeOrderCases() []conformance.Case {
 	ordered := suitedef.Laws("DATABUS-SUBSCRIBE-002")
 	const law = "DATABUS-SUBSCRIBE-002"
@@ -135,7 +135,7 @@ func subscribeOrderCases() []conformance.Case {
 	}
 }
 
-// startFlushed opens and starts a tab of an origin with manual flush, and lets what it writes reach the storage.
+// startFlushed opens and starts a tab in an origin with manual flush, and flushes the resulting writes.
 func startFlushed(o *driver.Origin, name string) *driver.Tab {
 	t := o.TabWith(name, driver.TabRequest{})
 	t.Start()
@@ -180,7 +180,7 @@ func targets(posts driver.Effects) []string {
 	return out
 }
 
-// noNudge is a filter that rejects only posts of REGISTRY.
+// noNudge is a filter that keeps every effect except posts of REGISTRY frames.
 func noNudge(d *driver.Effect) bool {
 	return d.Kind != driver.DidPost || driver.ParseFrame(d.Message).Type != driver.IsRegistry
 }

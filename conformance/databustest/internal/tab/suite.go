@@ -11,7 +11,7 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// Suite returns the suite that judges data buses, each through an adapter.
+// Suite returns the conformance suite for data buses, which it drives through an adapter.
 func Suite() *conformance.Suite {
 	return &conformance.Suite{
 		Name: "databus", Protocol: "databus", Title: "Cross-tab data bus", Cases: cases(), Schemes: []string{"exec"},
@@ -37,7 +37,7 @@ func cases() []conformance.Case {
 	)
 }
 
-// probe greets the adapter and finds out which optional features the target and adapter lack.
+// probe sends hello to the adapter and finds out which optional features the target and adapter lack.
 func probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	b := driver.NewT(t)
 	return conformance.Capabilities{Software: b.Hello.Software, Versions: b.Hello.Versions, Absent: b.Hello.Options}

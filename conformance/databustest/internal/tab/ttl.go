@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/conformance/internal/suitedef"
 )
 
-// ttlCases are about when a worker is dead.
+// ttlCases cover how long a worker may go without a heartbeat before it counts as dead.
 func ttlCases() []conformance.Case {
 	return []conformance.Case{
 		driver.Case("ttl/edge-of-a-record", "a record of 10000 ms is of a live worker, one of 10001 ms of a dead one, and whoever reads it removes it",
@@ -105,13 +105,13 @@ func sleepsLong(t *driver.T) {
 // phases returns the offsets, in ms, between the heartbeats of a crashed owner and the tab that detects the crash.
 func phases() []int64 { return []int64{0, 1, 500, 999, 1000, 1001, 1500, 2000, 2999} }
 
-// A pair is the cluster for one phase: an owner, and a tab that subscribes to its topic.
+// A pair is the cluster that tests one heartbeat offset from phases: an owner, and a tab that subscribes to the owner's topic.
 type pair struct {
 	owner, other *driver.Tab
 	phase        int64
 }
 
-// pairs creates one cluster per phase. All owners start at the current time, so their heartbeats coincide.
+// pairs creates one cluster per offset in phases. All owners start at the current time, so their heartbeats coincide.
 func pairs(t *driver.T, o *driver.Origin) []*pair {
 	var all []*pair
 	at := int64(0)
@@ -128,7 +128,7 @@ func pairs(t *driver.T, o *driver.Origin) []*pair {
 		p.owner = o.TabWith(fmt.Sprintf("A%d", n), driver.TabRequest{ClusterKey: fmt.Sprintf("k%d", n)})
 		p.owner.Start()
 		o.Drain()
-		// Each of two equal workers gets one of two topics.
+		// The two workers have the same load, so each is elected for one of the two topics.
 		p.other.Subscribe("own")
 		o.Drain()
 		p.other.Subscribe(fmt.Sprintf("x%d", n))

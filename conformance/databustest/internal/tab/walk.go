@@ -9,11 +9,11 @@ import (
 	"github.com/assay/assay/conformance/databustest/internal/driver"
 )
 
-// A walk is an origin whose tabs perform random actions, with delayed and lost frames. It keeps a copy of the storage, built from the
-// reported writes.
+// A walk is one randomized test run: the tabs of an origin perform random actions while frames are delayed and lost. It keeps a copy of the
+// storage, built from the reported writes.
 type walk struct {
 	*driver.Origin
-	names map[string]*driver.Tab // by Effect.Tab
+	names map[string]*driver.Tab // tabs by name, as in Effect.Tab
 	alive []*walker
 	store map[string]string
 	seen  int // number of the origin's effects already processed
@@ -21,20 +21,20 @@ type walk struct {
 	look  watch
 }
 
-// A walker is a live tab in a walk.
+// A walker is a tab that is still alive in a [walk].
 type walker struct {
 	*driver.Tab
 	wants map[string]bool
-	away  bool // hidden by pagehide
+	away  bool // suspended by pagehide
 }
 
-// A watch holds the callbacks that observe a walk. Either may be nil.
+// A watch holds the callbacks that observe a [walk]. Either may be nil.
 type watch struct {
-	onEffect func(w *walk, d *driver.Effect)   // for each effect, before it is applied to the walk's copy of the storage
-	rest     func(w *walk, s *driver.Snapshot) // after each request
+	onEffect func(w *walk, d *driver.Effect)   // called for each effect, before the effect is applied to w.store
+	rest     func(w *walk, s *driver.Snapshot) // called after each request
 }
 
-// newWalk runs a walk of the given number of random steps, with up to four tabs and three topics.
+// newWalk performs the given number of random actions, with up to four tabs and three topics, and reports to the callbacks in look.
 func newWalk(t *driver.T, steps int, look watch) *walk {
 	w := &walk{Origin: t.Origin(), names: map[string]*driver.Tab{}, store: map[string]string{}, look: look}
 	for range 3 {
@@ -49,7 +49,7 @@ func newWalk(t *driver.T, steps int, look watch) *walk {
 	return w
 }
 
-// rest passes the new effects to the watch and applies them to the copy of the storage.
+// rest passes the new effects to the callbacks in w.look, and applies them to the copy of the storage.
 func (w *walk) rest() {
 	for _, d := range w.All[w.seen:] {
 		if w.look.onEffect != nil {
@@ -215,10 +215,10 @@ func sameLines(t *driver.T, law, reason string, want, got []string) {
 
 // A storedKey is a parsed storage key (DATABUS-KEY-001).
 type storedKey struct {
-	root   string // prefix and clusterHash
-	family string // worker, route, subscriber, or empty: none of them
-	topic  string // topicKey of a route or a subscriber
-	id     string // workerId of a worker, tabId of a subscriber
+	root   string // the prefix and the hash of the cluster key
+	family string // "worker", "route" or "subscriber"; empty for any other key
+	topic  string // the topic key of a route or subscriber record
+	id     string // the worker id of a worker record, or the tab id of a subscriber record
 }
 
 func keyOf(key string) storedKey {
@@ -246,7 +246,7 @@ func keyOf(key string) storedKey {
 	}
 }
 
-// isHash reports whether a text has the form of DATABUS-KEY-002.
+// isHash reports whether text has the format of a hash in a storage key (DATABUS-KEY-002).
 func isHash(text string) bool {
 	return len(text) == 32 && strings.Trim(text, "0123456789abcdef") == ""
 }
