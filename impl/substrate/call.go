@@ -14,10 +14,10 @@ type Call struct {
 	verb, obj string
 	id        string
 	durable   chan struct{} // closed when the op has been written, or the write has failed
-	done      chan struct{} // closed when it is settled
+	done      chan struct{} // closed when the call has succeeded or failed
 	result    engine.Settle
 	err       error
-	object    *Object // of an open that was accepted
+	object    *Object // the opened object, if the call is an open that the peer accepted
 }
 
 func newCall(verb, obj string) *Call {
@@ -82,7 +82,7 @@ func (c *Call) abandon() {
 	close(c.done)
 }
 
-// registerCall registers a call that the engine has accepted as pending. It is called by the loop.
+// registerCall records a call that the engine has accepted, until its result arrives. It runs on the peer's loop goroutine.
 func (p *Peer) registerCall(c *Call, made engine.Call) {
 	c.id = made.ID
 	p.waiting[made.ID] = c

@@ -31,14 +31,14 @@ type peerConn struct {
 
 	mu    sync.Mutex
 	queue [][]byte
-	room  chan struct{} // closed when the queue has been taken
+	room  chan struct{} // closed when the writer has emptied queue
 	over  bool          // the connection is finished: push and end do nothing
 	bound bool          // the loop has made this the peer's connection
 	ends  sync.WaitGroup
 
-	wake     chan struct{} // one slot: there is something to write
+	wake     chan struct{} // signals that there is something to write; capacity 1
 	unread   atomic.Int64
-	consumed chan struct{} // one slot: the loop has consumed a received frame
+	consumed chan struct{} // signals that the loop has consumed a received frame; capacity 1
 }
 
 func newCarrier(conn *link.Conn) *peerConn {
@@ -73,7 +73,7 @@ func (c *peerConn) take() [][]byte {
 	return batch
 }
 
-// waitForRoom blocks until the write queue is shorter than most.
+// waitForRoom blocks until the write queue holds fewer frames than the limit, most.
 func (c *peerConn) waitForRoom(ctx context.Context, most int) error {
 	for {
 		c.mu.Lock()
@@ -208,7 +208,7 @@ func (p *Peer) enter() bool {
 	return true
 }
 
-// connected makes c the live connection, unless a newer one has taken that place already. It is called by the loop.
+// connected makes c the live connection, unless a newer connection is live already. It is called by the loop.
 func (p *Peer) connected(now time.Time, c *peerConn) {
 	if turn := c.conn.Turn(); turn != 0 {
 		if turn < p.turn {
@@ -260,7 +260,7 @@ func (p *Peer) disconnected(now time.Time, c *peerConn, err error) {
 	p.emit(Event{Name: EventEnded, Level: observe.Info, At: now, Fields: f})
 }
 
-// carrierOf returns the live connection if it has the id. It is called by the loop.
+// carrierOf returns the live connection if its id is the given one. It is called by the loop.
 func (p *Peer) carrierOf(id string) *peerConn {
 	// Only the loop changes p.conn, so the result stays valid after unlocking.
 	p.mu.Lock()

@@ -47,10 +47,11 @@ type Config struct {
 	// Journal stores, for Dial, the outbox of a side that needs no durable inbox, such as a browser. It cannot be combined with the
 	// four fields above, and this package never closes it. AcceptQueue does not work with it (SUBSTRATE-JOURNAL-007).
 	Journal *journal.Journal
-	// Feeds declares, for Dial, that the remote peer is an edge that delivers streams, which are resumed on every connection
-	// (SUBSTRATE-FEED-007).
+	// Feeds tells Dial that the remote peer is an edge (a listener with Relay) that delivers streams. Each stream is resumed on every new
+	// connection (SUBSTRATE-FEED-007).
 	Feeds bool
-	// Relay makes a listener a stateless edge (SUBSTRATE-RELAY-001). It cannot be combined with any storage.
+	// Relay makes a listener an edge: a stateless server that forwards ops to a backend (SUBSTRATE-RELAY-001). It cannot be combined with any
+	// storage.
 	Relay *Relay
 
 	// Handler receives the operations of remote peers. An operation whose function is nil is rejected.
@@ -62,20 +63,20 @@ type Config struct {
 	// MaxPeers limits the peers that a listener holds. 0 means 4096. Further peers are refused until one is released.
 	MaxPeers int
 
-	// Client and Header are for the requests of Dial. A nil Client is http.DefaultClient.
+	// Client and Header are used for the HTTP requests that Dial makes. A nil Client means http.DefaultClient.
 	Client *http.Client
 	Header http.Header
-	// Backoff returns, for Dial, how long to wait before an attempt, from 0 to most. Nil: a uniformly random duration
+	// Backoff returns how long Dial waits before a connection attempt, between 0 and most. Nil means a uniformly random duration
 	// (SUBSTRATE-RECONNECT-007).
 	Backoff func(most time.Duration) time.Duration
-	// Keepalive is, for Dial, how long a connection may be silent before it is pinged. It is dropped if as long again brings no
-	// answer, so that a half-open one does not hang. 0 means 30 s, and a negative value turns pings off.
+	// Keepalive is how long Dial lets a connection be silent before it sends a ping. If the same time passes again without an answer, Dial
+	// drops the connection, so that a half-open one does not hang. 0 means 30 s, and a negative value turns pings off.
 	Keepalive time.Duration
 	// Origins lists patterns of the hosts whose web pages may connect to a listener, besides its own.
 	Origins []string
 }
 
-// A Relay is the backend of an edge.
+// A Relay is the backend of an edge: where the edge stores incoming ops, and where it reads outgoing streams.
 type Relay struct {
 	// Sink receives the ops that browsers send. It is required, and must recognise duplicates for a week (SUBSTRATE-RELAY-007).
 	Sink relay.Sink

@@ -113,8 +113,8 @@ func dialUnknownPeer(ctx context.Context, url string, c *Config, s *storage) (*P
 	return r.p, r.err
 }
 
-// dialled registers hangUp as the function that cancels dialling and the current connection. If the peer is closed or parked, it calls
-// hangUp at once and reports false.
+// dialled registers hangUp as the function that cancels dialling and the current connection. If the peer is closed or dialling is paused,
+// dialled calls hangUp at once and reports false.
 func (p *Peer) dialled(hangUp func()) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()

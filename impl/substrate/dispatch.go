@@ -15,7 +15,7 @@ import (
 // delivers one op per object at a time, so the queues stay short.
 type lanes struct {
 	mu  sync.Mutex
-	all map[string][]func() // waiting callbacks; an object has an entry while its goroutine runs
+	all map[string][]func() // waiting callbacks by object; an object has an entry while its goroutine runs
 }
 
 // lane queues a callback behind the object's earlier callbacks. It is called by the loop.
@@ -176,7 +176,7 @@ func (p *Peer) conclude(d engine.Delivery, do func(now time.Time) error) {
 	}
 }
 
-// handled marks an op as handled. It has no effect on an op that answering has marked already.
+// handled marks an op as handled. It has no effect if an answer to the op has already done so.
 func (p *Peer) handled(d engine.Delivery) {
 	_ = p.untilWritten(d, func(now time.Time) error { return p.eng.Handled(now, d) })
 }
@@ -222,7 +222,7 @@ func (p *Peer) reply(ctx context.Context, d engine.Delivery, do func(now time.Ti
 	}
 }
 
-// answerOpen answers an opening.
+// answerOpen accepts or rejects an open from the peer.
 func (p *Peer) answerOpen(ctx context.Context, o *Opening, verb string, do func(*engine.Engine, time.Time, engine.Delivery) error) error {
 	d := o.delivery
 	err := p.reply(ctx, d, func(now time.Time) error { return do(p.eng, now, d) })

@@ -26,7 +26,7 @@ func (steps bodyFilter) apply(raw []byte) ([]byte, error) {
 	}
 	f, err := wire.Decode(raw)
 	envelope := f
-	envelope.Body = nil // a sealed body may be over the limit
+	envelope.Body = nil // an encrypted body may exceed the size limit
 	if err != nil || f.Body == nil || envelope.Check() != nil && envelope.CheckFeed() != nil {
 		return raw, nil
 	}
@@ -36,7 +36,7 @@ func (steps bodyFilter) apply(raw []byte) ([]byte, error) {
 		}
 	}
 	if f.Body == nil {
-		f.Body = []byte{} // SUBSTRATE-WIRE-004: empty is not absent
+		f.Body = []byte{} // an empty body must stay distinct from an absent one (SUBSTRATE-WIRE-004)
 	}
 	return wire.Append(nil, &f)
 }

@@ -120,9 +120,9 @@ func (f *follower) push(ctx context.Context) error {
 	}
 }
 
-// skip passes over an invalid event as if it had been trimmed. A new base would also skip earlier events that the browser dropped for
-// lack of room, so it is sent only if nothing was pushed since the resync. Otherwise the next event reveals the gap, and the browser
-// resyncs.
+// skip passes over an invalid event as if it had been trimmed. Announcing a new start of the stream (base) would also skip earlier events that
+// the browser dropped for lack of room, so skip does that only if nothing was pushed since the resync. Otherwise the next event reveals the
+// gap, and the browser resyncs.
 func (f *follower) skip(ctx context.Context, seq uint64, cause error) error {
 	f.p.log(observe.Warn, "skipping an invalid feed event", observe.Fields{Obj: f.obj, From: seq, To: seq, Err: cause})
 	if f.pushed {
@@ -131,7 +131,7 @@ func (f *follower) skip(ctx context.Context, seq uint64, cause error) error {
 	return f.inLoop(ctx, func(now time.Time) error { return f.p.eng.FeedBase(now, f.obj, f.kind, seq+1) })
 }
 
-// one pushes a single event, preceded by a new base if earlier events were trimmed (SUBSTRATE-FEED-006).
+// one pushes a single event. If earlier events were trimmed, it first announces the seq at which the stream now starts (SUBSTRATE-FEED-006).
 func (f *follower) one(ctx context.Context, e *relay.Event) error {
 	f.pushed = true
 	return f.inLoop(ctx, func(now time.Time) error {

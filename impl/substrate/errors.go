@@ -23,10 +23,10 @@ var ErrRetry = errors.New("temporary failure, retry")
 type Error struct {
 	Verb string // open, send, req, close, accept, reject, follow or take
 	Obj  string // empty if the address is invalid (SUBSTRATE-ADDR-003)
-	ID   string // of the op; empty if there is none
+	ID   string // the op's id; empty if there is none
 	// Code is the reason: a code of package wire or engine, or one that the peer chose. If it is empty, see Err.
 	Code, Msg string
-	// Remote reports that the peer, or the lack of a response from it, ended the call; otherwise nothing was queued.
+	// Remote reports that the call failed because of the peer's response, or the lack of one. If it is false, nothing was queued.
 	Remote    bool
 	Retryable bool // a retry may succeed (SUBSTRATE-FINALITY-007)
 	// Unknown reports that the op may still take effect, or may already have: it is still queued, or was sent.

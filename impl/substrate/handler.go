@@ -19,7 +19,7 @@ type Handler struct {
 	// Open is called when the peer opens an object. A method of Opening must be called to accept or reject it, either during the call
 	// or later. If Open is nil, the object is rejected with unsupported.
 	Open func(ctx context.Context, o *Opening)
-	// Send handles a message. An error is sent to the peer as the response; see [Failure]. If Send is nil, the response is unsupported.
+	// Send handles a message. A returned error is sent to the peer; see [Failure]. If Send is nil, the peer gets the error code unsupported.
 	Send func(ctx context.Context, m *Message) error
 	// Req handles a request and returns the response: a body, which may be nil; [ErrEnd]; or an error, see [Failure]. If Req is nil,
 	// the response is unsupported.
@@ -27,7 +27,7 @@ type Handler struct {
 	// Closed is called when an object ends: by the peer's close, after all earlier ops were delivered; by a local close; or by an error
 	// code that applies to the whole object.
 	Closed func(p *Peer, obj, code string)
-	// Event receives events in order. If it is too slow, some are dropped.
+	// Event receives events in order. If the function is too slow, some events are dropped.
 	Event func(e Event)
 }
 
@@ -45,7 +45,7 @@ type Opening struct {
 	Peer        *Peer
 	Object      *Object
 	ID          string // unique among the peer's ops
-	Redelivered bool   // it was delivered before, in another process
+	Redelivered bool   // the op was stored before a restart, so a handler may have seen it already
 	delivery    engine.Delivery
 
 	Kind string // session or queue
@@ -57,14 +57,14 @@ type Message struct {
 	Peer        *Peer
 	Object      *Object
 	ID          string // unique among the peer's ops
-	Redelivered bool   // it was delivered before, in another process
+	Redelivered bool   // the op was stored before a restart, so a handler may have seen it already
 	delivery    engine.Delivery
 
 	Body []byte // nil if absent; empty but not nil if it has zero bytes (SUBSTRATE-WIRE-004)
 	// Kind is send, or another kind of op from an edge's feed.
 	Kind string
 	Seq  uint64 // sequence number in the object or, for a feed, in its stream
-	Feed bool   // it came from a feed
+	Feed bool   // the message came from a feed
 }
 
 // A Request is a req op received from the peer.
@@ -72,18 +72,18 @@ type Request struct {
 	Peer        *Peer
 	Object      *Object
 	ID          string // unique among the peer's ops
-	Redelivered bool   // it was delivered before, in another process
+	Redelivered bool   // the op was stored before a restart, so a handler may have seen it already
 	delivery    engine.Delivery
 
-	Body []byte // nil: none
+	Body []byte // nil if absent
 }
 
 // An Item is a message in the inbox of a queue.
 type Item struct {
-	N    uint64 // order within the peer
+	N    uint64 // position in the commit order of all ops from this peer
 	ID   string
 	Seq  uint64
-	Body []byte // nil: none
+	Body []byte // nil if absent
 }
 
 func itemOf(r store.Inbound) Item { return Item{N: r.N, ID: r.ID, Seq: r.Seq, Body: r.Body} }

@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	// mailbox is how many calls and frames may wait while the loop writes.
+	// mailbox is how many calls and frames may be queued for the loop while it writes to the store.
 	mailbox = 256
 	// maxBatch is the most calls and frames that are batched into one transaction.
 	maxBatch = 256
@@ -19,7 +19,7 @@ const (
 // A loop is the state owned by the goroutine that drives a peer's engine. Within borrows it while that goroutine is paused.
 type loop struct {
 	eng      *engine.Engine
-	waiting  map[string]*Call // by id, until they are settled
+	waiting  map[string]*Call // pending calls, by op id
 	round    []*Call          // calls that the next transaction makes durable
 	answers  []*answer        // answers that the next transaction writes
 	turn     uint64           // accept order of the latest connection; see link.Conn.Turn
@@ -35,7 +35,7 @@ type loop struct {
 type answer struct {
 	delivery engine.Delivery
 	err      error
-	done     chan error // one slot
+	done     chan error // receives the result of the write; capacity 1
 }
 
 func (l *loop) init(eng *engine.Engine) {
@@ -85,7 +85,7 @@ func (p *Peer) run() {
 	}
 }
 
-// gather runs up to most queued functions, without waiting for more.
+// gather runs functions that are already queued, stopping at the limit, most. It does not wait for more.
 func (p *Peer) gather(most int) {
 	for range most {
 		select {

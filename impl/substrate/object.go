@@ -97,7 +97,7 @@ func (p *Peer) of(d *engine.Delivery) *Object {
 	o := p.objects[d.Obj]
 	p.mu.Unlock()
 	if d.Kind == wire.Close {
-		// The object may have been closed before its open was handed over.
+		// The peer may close an object before its open has been delivered to the handler.
 		if id := p.delivered[d.Obj]; id != "" {
 			delete(p.delivered, d.Obj)
 			p.finish(d.Obj, id, wire.Closed)
@@ -130,7 +130,7 @@ func (o *Object) end(code string) {
 	})
 }
 
-// Address returns the name.
+// Address returns the object's name.
 func (o *Object) Address() string { return o.addr }
 
 // Peer returns the peer with which the object is shared.

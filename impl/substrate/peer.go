@@ -17,7 +17,7 @@ import (
 type Peer struct {
 	cfg    *Config
 	remote string
-	store  store.Store // nil at an edge
+	store  store.Store // nil if this side is an edge, which stores nothing
 	owns   func() error
 	dials  bool // this side dials
 
@@ -47,7 +47,7 @@ type Peer struct {
 	conn       *peerConn
 	closed     bool
 	dialPaused bool               // dialling is paused by Disconnect
-	resume     chan struct{}      // closed while not parked
+	resume     chan struct{}      // closed unless dialPaused is set
 	dialling   context.CancelFunc // cancels the current connection and connection attempts
 
 	dialers sync.WaitGroup
@@ -135,21 +135,21 @@ func (p *Peer) Connected() (string, bool) {
 
 // A Status is a snapshot of a peer's state.
 type Status struct {
-	Conn    string // empty: no connection
+	Conn    string // id of the connection; empty if there is none
 	Objects []ObjectStatus
 }
 
 // An ObjectStatus is a snapshot of an object's state.
 type ObjectStatus struct {
 	Obj    string
-	Kind   string // session or queue; empty if this side has never opened or accepted it
+	Kind   string // session or queue; empty if this side has never opened or accepted the object
 	State  string // idle, opening, live, rejected or closed
-	Opener string // peer id
-	Outbox int    // outgoing ops not yet freed
+	Opener string // id of the side that opened the object
+	Outbox int    // outgoing ops that are still in the outbox
 	Inbox  int    // incoming ops not yet handled, excluding those in a queue's inbox
 }
 
-// Status returns the state of the peer, with its objects by name. It copies the state of every object.
+// Status returns the state of the peer, with its objects sorted by name. It copies the state of every object.
 func (p *Peer) Status(ctx context.Context) (Status, error) {
 	result := make(chan Status, 1)
 	err := p.post(ctx, func(time.Time) {

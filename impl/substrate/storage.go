@@ -14,11 +14,11 @@ import (
 // (SUBSTRATE-STORE-003).
 type storage struct {
 	cfg    *Config
-	shared store.Store // of all peers; nil: each has its own
-	owned  bool        // shared was opened here
+	shared store.Store // the store of all peers; nil if each has its own
+	owned  bool        // this package opened shared, and must close it
 
 	mu    sync.Mutex
-	files map[string]*file // of DBPathFor, by path
+	files map[string]*file // files opened for Config.DBPathFor, by path
 }
 
 // A file is a reference-counted SQLite store that this package opened.
@@ -92,7 +92,7 @@ func (s *storage) of(peer string) (store.Store, func() error, error) {
 	return s.open(path)
 }
 
-// open opens a file, or uses one that is open for another peer: a file has one owner (SUBSTRATE-STORE-005).
+// open opens a SQLite file, or reuses it if it is already open for another peer, because a file can have only one owner (SUBSTRATE-STORE-005).
 func (s *storage) open(path string) (store.Store, func() error, error) {
 	key, err := filepath.Abs(path)
 	if err != nil {

@@ -24,9 +24,9 @@ const (
 // An Item is one CBOR data item. Type determines which fields are used.
 type Item struct {
 	Type    ItemType
-	Number  uint64 // of an ItemUint; 0 or 1 of an ItemBool
-	Octets  string // of an ItemBytes or an ItemText
-	Items   []Item // of an ItemArray
+	Number  uint64 // value of an ItemUint; 0 or 1 for an ItemBool
+	Octets  string // content of an ItemBytes or an ItemText
+	Items   []Item // elements of an ItemArray
 	Members []Member
 }
 
@@ -168,7 +168,7 @@ func readItem(b []byte, depth int) (it Item, rest []byte, err error) {
 		it.Number = n
 		return it, b, nil
 	}
-	// No item is shorter than an octet, and a member of a map is two items.
+	// Every item takes at least one byte, and a map member is two items.
 	need := n
 	if major == ItemMap {
 		if n > maxMembers {

@@ -17,11 +17,11 @@ const (
 // A FeedEntry is one frame of the stream: an object and a stream-wide seq, so the seqs of one object may have gaps.
 type FeedEntry struct{ Object, Seq uint8 }
 
-// A FeedConfig is a scope of a Feed. Its zero value has an empty stream.
+// A FeedConfig sets the stream, limits and faults of a Feed model. Its zero value has an empty stream.
 type FeedConfig struct {
 	// Stream is sorted by seq and uses at most two objects, 0 and 1.
 	Stream []FeedEntry
-	// Denied is a bit set of the objects that the edge's authorization gate lets nobody follow.
+	// Denied is a bit set of the objects whose streams the edge's authorization check denies to everyone.
 	Denied uint8
 	// Inbox is the browser's inbox capacity per object, at most 3; 0 means 1.
 	Inbox uint8
@@ -76,7 +76,7 @@ func newFeed(cfg FeedConfig, bug feedBug) (*Feed, error) {
 	return m, nil
 }
 
-// FeedScopes returns the scopes of a Feed.
+// FeedScopes returns Feed configurations that are small enough to explore exhaustively.
 func FeedScopes() []model.Scope[FeedConfig] {
 	sparse := []FeedEntry{{0, 5}, {1, 7}, {0, 9}, {1, 10}, {0, 12}}
 	return []model.Scope[FeedConfig]{
@@ -93,9 +93,9 @@ type feedBug uint8
 
 const (
 	noFeedBug        feedBug = iota
-	bugJumpIsLoss            // 37: a jump of the seq counts as a loss
-	bugLastTooEarly          // 37: after a crash the browser skips the frames that were in its inbox
-	bugFeedFullMoves         // last advances past a frame that did not fit in the inbox
+	bugJumpIsLoss            // fault 37: a jump in seq counts as a loss
+	bugLastTooEarly          // fault 37: after a crash the browser skips the frames that were in its inbox
+	bugFeedFullMoves         // the last accepted seq advances past a frame that did not fit in the inbox
 	bugResumesAll            // the edge resumes without checking authorization
 	bugLossUnseen            // a frame is accepted although its predecessor is missing
 	bugTakesAgain            // a duplicate frame is accepted again
@@ -110,7 +110,7 @@ type FeedOp uint8
 
 // The actions. Those up to FeedHandover are fair: see FeedAction.Fair.
 const (
-	// FeedConnect connects to an edge without state. The browser at once requests each object from its last seq plus one.
+	// FeedConnect connects to a new edge, which has no state. The browser at once requests each object from its last seq plus one.
 	FeedConnect FeedOp = iota
 	// FeedPush lets the edge send the next frame of the object, if the connection has room.
 	FeedPush
@@ -159,14 +159,14 @@ func (a FeedAction) Fair() bool { return a.Op <= FeedHandover }
 type FeedOutcome struct {
 	Object uint8
 	Pushed uint8
-	// Base is the base of the resync that the edge sent ahead of the pushed frame.
+	// Base is the seq at which a trimmed stream now starts, as the edge announced it before the pushed frame.
 	Base uint8
-	// Asked are the fromSeqs of the resyncs that the browser sent, by object.
+	// Asked holds, for each object, the fromSeq of the resync that the browser sent.
 	Asked  [feedObjects]uint8
 	Handed uint8
 	// GapFrom and GapTo are the bounds of a bridge/feed-gap event that the browser reported.
 	GapFrom, GapTo uint8
-	// Resumed is the seq from which the edge starts to push. Denied reports that the gate refused the resync.
+	// Resumed is the seq from which the edge starts to push. Denied reports that the authorization check refused the resync.
 	Resumed uint8
 	Denied  bool
 	// Known reports that the frame was a duplicate.
@@ -178,12 +178,12 @@ type feedFrame struct{ object, seq, prev, base uint8 }
 
 // A FeedState is one state of a Feed. It is a plain value.
 type FeedState struct {
-	// The edge. cursor is the seq from which it pushes each object; 0: not requested.
+	// The edge's state. cursor is the seq from which the edge pushes each object, or 0 if the object was not requested.
 	up     bool
 	cursor [feedObjects]uint8
 	frames [maxFeedBox]feedFrame
 	n      uint8
-	asks   [maxFeedBox][2]uint8 // object, fromSeq
+	asks   [maxFeedBox][2]uint8 // resyncs in transit, each as {object, fromSeq}
 	asked  uint8
 	// The browser, per object: the last seq accepted, the last seq processed, the inbox, and whether frames are missing. Only handled
 	// survives a crash.
@@ -191,7 +191,7 @@ type FeedState struct {
 	inbox         [feedObjects][maxFeedInbox]uint8
 	depth         [feedObjects]uint8
 	waits         [feedObjects]bool
-	// The stream: how many entries are trimmed.
+	// trimmed is how many entries have been dropped from the start of the stream.
 	trimmed uint8
 	// The remaining fault budgets, and bit sets for the invariants: entries handed over, and entries reported as trimmed.
 	left           [4]uint8
@@ -392,7 +392,7 @@ func (m *Feed) gone(s *FeedState, object uint8) (seq uint8) {
 	return seq
 }
 
-// resume moves the edge's cursor to the seq that the browser requested, if the gate allows it. SUBSTRATE-FEED-003, SUBSTRATE-FEED-007
+// resume moves the edge's cursor to the seq that the browser requested, if authorization allows it. SUBSTRATE-FEED-003, SUBSTRATE-FEED-007
 func (m *Feed) resume(s *FeedState, o *FeedOutcome) {
 	a := s.takeAsk()
 	o.Object, o.Denied = a[0], m.denied(a[0]) && m.bug != bugResumesAll

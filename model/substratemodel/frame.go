@@ -2,13 +2,13 @@ package substratemodel
 
 import "fmt"
 
-// A Side is one of the two peers of a Pair. A runs the script and has the bytewise smaller peer id.
+// A Side is one of the two peers of a Pair. Side A makes the calls in PairConfig.Script and has the bytewise smaller peer id.
 type Side uint8
 
 const (
-	// A runs the script.
+	// A makes the calls in PairConfig.Script.
 	A Side = iota
-	// B answers, and opens or closes the object itself if the scope allows it.
+	// B answers, and opens or closes the object itself if the configuration allows it.
 	B
 )
 
@@ -90,7 +90,7 @@ type Frame struct {
 	// Op numbers the operation that the frame refers to, for the invariants: script operations count from 1, and B's are OpOpenB and
 	// OpCloseB. It is not a field of the wire format.
 	Op uint8
-	// ID is the idempotency key. It is the number of the operation, unless the scope gives operations of both sides the same one.
+	// ID is the idempotency key. It equals the operation's number, unless PairConfig.SameID makes both sides use one id.
 	ID uint8
 	// Seq and Prev are set on operations. A resync carries fromSeq in Seq, or base in Prev.
 	Seq, Prev uint8

@@ -5,7 +5,7 @@ import "fmt"
 // An Element is one parameter that the two sides of a handshake negotiate. SUBSTRATE-HANDSHAKE-002
 type Element uint8
 
-// The elements of the tuple. The id of the connection comes from the nonces of both sides (SUBSTRATE-HANDSHAKE-004).
+// The negotiated parameters. The connection id is derived from the nonces of both sides (SUBSTRATE-HANDSHAKE-004).
 const (
 	ElementVersion Element = iota
 	ElementFeatures
@@ -38,7 +38,7 @@ func (t Tampering) String() string { return name(t, "alter", "strip", "swap") }
 // A Tamper is one change to one of the two messages that open a handshake: hello, from the dialer, or hello_ok, from the listener.
 type Tamper struct {
 	Element Element
-	Reply   bool // the change is to hello_ok
+	Reply   bool // the change applies to hello_ok rather than hello
 	How     Tampering
 }
 
@@ -57,7 +57,7 @@ type Attack uint8
 const (
 	// AttackNone leaves the proofs alone.
 	AttackNone Attack = iota
-	// AttackReflect sends the proof of each side back to it.
+	// AttackReflect sends each side its own proof.
 	AttackReflect
 	// AttackSplice substitutes the proofs of a concurrent handshake between the same two sides.
 	AttackSplice
@@ -76,7 +76,7 @@ type Handshake struct {
 
 func (h Handshake) String() string { return fmt.Sprintf("%v, proofs: %v", h.Tampers, h.Attack) }
 
-// Handshakes returns every single tamper, every pair of two, and every attack on the proofs, alone and with every single tamper.
+// Handshakes returns every single Tamper, every pair of Tampers, and every Attack, alone and combined with each single Tamper.
 func Handshakes() []Handshake {
 	var single []Tamper
 	for e := range elements {
@@ -105,7 +105,7 @@ type handshakeBug uint8
 
 const (
 	// bugLeavesOut+e omits element e from the transcript, both from the tuple and from the hellos.
-	bugLeavesOut      handshakeBug = 1 // 39
+	bugLeavesOut      handshakeBug = 1 // fault 39 in the list that pairBug describes
 	bugRelativeRoles               = bugLeavesOut + handshakeBug(elements)
 	bugReusableProofs              = bugRelativeRoles + 1
 	bugNoProof                     = bugReusableProofs + 1
@@ -156,7 +156,7 @@ func (h Handshake) views() [2]view {
 		choice := nameOf(listener.hello[e])
 		if e == ElementConnID {
 			choice = nonceListen
-			// Equal nonces, or none: SUBSTRATE-HANDSHAKE-004.
+			// The listener refuses a nonce that is missing or equal to its own. SUBSTRATE-HANDSHAKE-004
 			listener.refused = listener.refused || listener.hello[e][0] == 0 || listener.hello[e][0] == nonceListen
 		} else if choice == 0 {
 			listener.refused = true
@@ -223,7 +223,7 @@ func (h Handshake) tamper(m hello, reply bool) hello {
 	return m
 }
 
-// A proof stands for a MAC by the inputs that it covers: two proofs are equal if their inputs are. SUBSTRATE-AUTH-006
+// A proof represents a MAC by the inputs that it covers: two proofs are equal if their inputs are. SUBSTRATE-AUTH-006
 type proof struct {
 	role       uint8
 	transcript [2]hello

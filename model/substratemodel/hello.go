@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// A Hello is the first message of a side. A listener's has one name per slot: its choice. SUBSTRATE-HANDSHAKE-005
+// A Hello is a side's first handshake message. A listener's Hello has one name per negotiated parameter: its choice. SUBSTRATE-HANDSHAKE-005
 type Hello struct {
 	Offer
 	Peer  string

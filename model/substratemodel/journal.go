@@ -15,11 +15,11 @@ const (
 	maxJournalRows = maxJournalOps + maxJournalHalves
 )
 
-// A JournalConfig is a scope of a Journal. Its zero value has no operations.
+// A JournalConfig sets the operations and faults of a Journal model. Its zero value has no operations.
 type JournalConfig struct {
 	// Ops is how many operations the application sends, one call after another.
 	Ops uint8
-	// Budgets: failed writes, page reloads, and JournalHalf steps, each half the resend window.
+	// The maximum numbers of failed writes, page reloads, and JournalHalf steps (each lasts half the resend window).
 	WriteFail, Reload, Halves uint8
 }
 
@@ -58,7 +58,7 @@ func newJournal(cfg JournalConfig, bug journalBug) (*Journal, error) {
 	return m, nil
 }
 
-// JournalScopes returns the scopes of a Journal.
+// JournalScopes returns Journal configurations that are small enough to explore exhaustively.
 func JournalScopes() []model.Scope[JournalConfig] {
 	return []model.Scope[JournalConfig]{
 		{Name: "J1", Config: JournalConfig{Ops: 3, WriteFail: 1, Reload: 2}},
@@ -71,8 +71,8 @@ type journalBug uint8
 
 const (
 	noJournalBug       journalBug = iota
-	bugPutIsDurable               // 38: a put that succeeded counts as durable
-	bugWriteBurns                 // 38: a failed write uses up a seq
+	bugPutIsDurable               // fault 38: a put that succeeded counts as durable before its transaction commits
+	bugWriteBurns                 // fault 38: a failed write uses up a seq
 	bugFailsSilently              // a failed write is not reported to the caller
 	bugDeletesEarly               // a row is deleted when it is sent
 	bugRestoresLast               // restored rows are queued behind new ones
@@ -173,8 +173,8 @@ type JournalState struct {
 	disk journalRows
 	last uint8
 	sent [maxJournalOps + 1]uint8
-	// The page: the number of sends so far, the operation being written and its stage, the rows in memory, whether stored rows are
-	// restored, whether the first row is in flight, and the pending deletes.
+	// The browser page's state: the number of sends so far, the operation being written and its stage, the rows in memory, whether stored rows
+	// are restored, whether the first row is in flight, and the pending deletes.
 	asked, writing, stage uint8
 	rows                  journalRows
 	restored, flight      bool

@@ -21,11 +21,11 @@ const (
 	OpDeliver
 	// OpResend fires Side's resend timer for the head of its outbox, when neither that frame nor a reply is in transit.
 	OpResend
-	// OpEscalate fires that timer after the last resend: Side ends the connection.
+	// OpEscalate fires the resend timer after the last resend, so that Side ends the connection.
 	OpEscalate
 	// OpHandover gives the first entry of Side's inbox to its application, which answers an open or a req.
 	OpHandover
-	// OpHandled is the return of the handler, in scopes where a handover is two steps.
+	// OpHandled makes the application's handler return. It is enabled only with PairConfig.Handler.
 	OpHandled
 	// OpDrop loses the first frame in transit to Side. OpDuplicate delivers it and leaves a copy. OpReorder delivers the second first.
 	OpDrop
@@ -80,7 +80,7 @@ const (
 type PairAction struct {
 	Op   PairOp
 	Side Side
-	// N is the row of OpStaleAck or the frame of OpForeign.
+	// N selects the outbox row for OpStaleAck, or the frame for OpForeign.
 	N uint8
 }
 
@@ -153,5 +153,5 @@ func (m *Pair) allActions() []PairAction {
 	return out
 }
 
-// Actions yields every action of the scope. Step yields nothing for those that are not enabled.
+// Actions yields every action that the configuration allows. Step yields nothing for those that are not enabled.
 func (m *Pair) Actions(PairState) iter.Seq[PairAction] { return slices.Values(m.actions) }

@@ -17,7 +17,7 @@ const (
 	maxBudget = 2
 )
 
-// DefaultWindow is how far ahead of the frontier (the next expected seq) a frame is buffered. SUBSTRATE-SEQ-004
+// DefaultWindow is how far ahead of the next expected seq a frame may be and still be buffered. SUBSTRATE-SEQ-004
 const DefaultWindow = 64
 
 // escalateAfter is the default number of unanswered resends after which a side ends the connection. SUBSTRATE-OUTBOX-005 says three; the
@@ -26,21 +26,21 @@ const escalateAfter = 1
 
 // Budgets limit how often each fault or optional event may happen.
 type Budgets struct {
-	Drop, Duplicate, Reorder uint8 // of frames in transit, in either direction
-	Disconnect, Takeover     uint8 // of the connection
+	Drop, Duplicate, Reorder uint8 // frames lost, duplicated or reordered, in either direction
+	Disconnect, Takeover     uint8 // connections that end, or that a newer one replaces
 	CrashA, CrashB           uint8
 	Spurious                 uint8 // resends while the frame or its ack is still in transit
-	OpenB, CloseB            uint8 // the application of B opens or closes the object by itself
-	Flip                     uint8 // changes of B's policy about the first operation
-	StoreFail                uint8 // writes that fail, of an enqueue or of a commit
-	Full                     uint8 // fresh operations that B refuses as queue_full
+	OpenB, CloseB            uint8 // B's application opens or closes the object on its own initiative
+	Flip                     uint8 // changes in whether B's authorization policy denies the first operation
+	StoreFail                uint8 // failed store writes, when enqueueing or when committing a received frame
+	Full                     uint8 // new operations that B refuses with queue_full
 	StaleAck                 uint8 // forged acks with a wrong receipt
-	Expire                   uint8 // more than seven days pass at once
+	Expire                   uint8 // clock jumps of more than seven days
 	Foreign                  uint8 // frames from a third peer that knows the object's name
-	AskB                     uint8 // reqs by B's application; excludes OpenB and CloseB
+	AskB                     uint8 // reqs by B's application; cannot be combined with OpenB or CloseB
 }
 
-// A PairConfig is a scope of a Pair. Its zero value has an empty script and no faults.
+// A PairConfig sets the calls, limits and faults of a Pair model. Its zero value has an empty script and no faults.
 type PairConfig struct {
 	// Script lists the calls of A's application, in order: open, close, send or req.
 	Script []Kind
@@ -48,9 +48,9 @@ type PairConfig struct {
 	Live bool
 	// Half, together with Live, starts with B having lost its record of the object.
 	Half bool
-	// Denied are the operations of the script, from 1, that B's policy denies at first.
+	// Denied lists the positions in Script, starting at 1, of the operations that B's authorization policy initially denies.
 	Denied []int
-	// Pipeline lets A have several operations in flight. No conforming sender does; it checks that B enforces the order itself.
+	// Pipeline lets A have several operations in flight. No conforming sender does; the option checks that B enforces the order itself.
 	Pipeline bool
 	// Flight is how many operations Pipeline allows in flight, at most 4; 0 means 2.
 	Flight uint8
@@ -58,18 +58,18 @@ type PairConfig struct {
 	Volatile bool
 	// Fails makes B's application answer a req with an error.
 	Fails bool
-	// Handler makes a handover two steps, so that a crash can come between them.
+	// Handler splits each delivery into two steps, the handler's call and its return, so that a crash can come between them.
 	Handler bool
 	// SameID gives B's own operations the id of A's first operation.
 	SameID bool
-	// Window is how far ahead of the frontier a frame is buffered; 0: DefaultWindow.
+	// Window is how far ahead of the next expected seq a frame may be and still be buffered; 0 means DefaultWindow.
 	Window uint8
-	// Resends is how many resends on one connection go unanswered before it is ended, at most 3; 0: one.
+	// Resends is how many resends may go unanswered before the sender ends the connection, at most 3; 0 means 1.
 	Resends uint8
 	// Inbox is the capacity of B's inbox, beyond which operations are refused with queue_full; 0: unlimited.
 	Inbox uint8
 	// Outbox is the outbox capacity of each side; 0: unlimited. With that many rows a side refuses its application's opens, sends and reqs.
-	// With that many unacked answers it refuses the peer's as well.
+	// With that many unacked answers it refuses those operations from the peer as well.
 	Outbox uint8
 	// Marks are the times, in ms from the start, that the clock steps through. Without marks no time passes.
 	Marks   []int64

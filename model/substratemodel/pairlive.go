@@ -2,8 +2,8 @@ package substratemodel
 
 import "github.com/assay/assay/model"
 
-// Liveness requires that once the faults stop, every queued row is eventually freed or reported futile, every inbox entry is handled, every
-// call completes, and an object that the script leaves open is live. SUBSTRATE-RECONNECT-001
+// Liveness requires that once the faults stop, every queued row is eventually freed or reported as permanently failed, every inbox entry is
+// handled, every call completes, and an object that the script leaves open is live. SUBSTRATE-RECONNECT-001
 func (m *Pair) Liveness() model.Liveness[PairState, PairAction] {
 	return model.Liveness[PairState, PairAction]{
 		Law: "SUBSTRATE-RECONNECT-001", Title: "every queued operation eventually finishes",

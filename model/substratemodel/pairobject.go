@@ -42,9 +42,9 @@ func (p *pairRun) reopen(x Side) {
 	}
 }
 
-// endIncarnation ends an incarnation of the object because the peer closed it or does not know it. Its queued rows, including answers, are purged as
-// futile, and those already sent have an unknown outcome (SUBSTRATE-FINALITY-008). A queued reject stays: it belongs to no incarnation, and
-// without it the peer's open would wait for ever.
+// endIncarnation ends an incarnation of the object because the peer closed it or does not know it. Its queued rows, including answers, are
+// purged as permanently failed, and those already sent have an unknown outcome (SUBSTRATE-FINALITY-008). A queued reject stays: it belongs to
+// no incarnation, and without it the peer's open would wait for ever.
 func (p *pairRun) endIncarnation(x Side, inc uint8, code Code) {
 	e := &p.s.side[x]
 	for i := uint8(0); i < e.queued; {
@@ -150,7 +150,8 @@ func (p *pairRun) answered(x Side, f Frame) {
 		p.o.add(WhatOrphan, x, f)
 	}
 	if f.Kind == KindErr && (settled || row) {
-		// Report futile only once: with neither caller nor row left, it may have been reported already. SUBSTRATE-FINALITY-006
+		// Emit the futile (permanent failure) event only once: with neither caller nor row left, it may have been emitted already.
+		// SUBSTRATE-FINALITY-006
 		p.futile(x, f.Op, f.Code)
 	}
 }

@@ -2,7 +2,7 @@ package substratemodel
 
 import "strings"
 
-// A What is the kind of an Effect.
+// A What says which kind of thing an Effect reports.
 type What uint8
 
 // The kinds of effects. Those up to WhatFailed are visible from outside; the rest show in the store, in events or in metrics.
@@ -15,7 +15,7 @@ const (
 	WhatAgain
 	// WhatSettled: the operation's call completed, successfully unless the frame has a code.
 	WhatSettled
-	// WhatFutile: a bridge/futile event for the operation with the code.
+	// WhatFutile: a bridge/futile event reported that the operation failed permanently, with the frame's code.
 	WhatFutile
 	// WhatEnded: the side ended the connection, for the reason in the code.
 	WhatEnded
@@ -39,7 +39,7 @@ const (
 	WhatBuffered
 	// WhatDropped: the frame was ignored, without a reply.
 	WhatDropped
-	// WhatDied: the object is closed by the other side.
+	// WhatDied: the other side has closed the object.
 	WhatDied
 	// WhatOrphan: an answer that no caller waits for.
 	WhatOrphan

@@ -27,7 +27,8 @@ func (p *pairRun) receiveWithFailedCommit(x Side, f Frame) {
 	}
 }
 
-// operation takes an operation or an answer through the checks, in the order of the laws: gate, ledger, tombstone, object, caps, sequencer, commit, ack.
+// operation takes an operation or an answer through the steps in the order that the laws require: authorization, dedupe ledger, tombstone, object
+// state, limits, sequence, commit, ack.
 func (p *pairRun) operation(x Side, f Frame) {
 	e, bug := &p.s.side[x], p.m.bug
 	denied := p.denies(x, f)
@@ -134,7 +135,7 @@ func (p *pairRun) sequence(x Side, f Frame) {
 	e, bug := &p.s.side[x], p.m.bug
 	switch {
 	case e.next == 0, bug == bugNoOrder:
-		// SUBSTRATE-SEQ-010: the first fresh operation is in sequence by definition.
+		// SUBSTRATE-SEQ-010: with no expected seq yet, the first new operation is in sequence by definition.
 	case f.Seq < e.next && bug != bugBelowIsFresh:
 		// SUBSTRATE-SEQ-005
 		p.o.add(WhatBelow, x, f)

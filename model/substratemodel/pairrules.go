@@ -78,8 +78,8 @@ func (m *Pair) oneInFlight(s PairState) error {
 }
 
 // ackedIsCommitted checks that every ack in transit is for a committed frame. The exceptions are an err for an object that is gone
-// (SUBSTRATE-BOUNCE-004), and a pipelined operation below the expected seq; in those scopes an operation's seq equals its number. Scopes
-// with forged acks are skipped.
+// (SUBSTRATE-BOUNCE-004), and a pipelined operation below the expected seq; in those configurations an operation's seq equals its number.
+// Configurations with forged acks are skipped.
 func (m *Pair) ackedIsCommitted(s PairState) error {
 	if m.cfg.Budgets.StaleAck > 0 {
 		return nil
@@ -171,7 +171,7 @@ func (m *Pair) asksByAge(s PairState) error {
 			want++
 		}
 		if s.seen[x].left != 0 {
-			// A gap left after an earlier one was filled may already be old, but still sends one resync per gapStep.
+			// A gap that remains after an earlier one was filled may already be old, but still causes only one resync per gapStep.
 			took := m.age(s.pairState, s.seen[x].left-1)
 			want = min(want, uint8(min(maxAsked, took/gapStep+min(took, 1))))
 			if e.asked > want || want > 0 && e.asked == 0 {

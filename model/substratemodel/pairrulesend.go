@@ -270,8 +270,8 @@ func refusalStays(before PairState, a PairAction, _ PairState, o PairOutcome) er
 	return nil
 }
 
-// futileIsTrue checks that an operation reported futile was not delivered, unless its outcome is unknown. It exempts operations that were
-// delivered and then denied (SUBSTRATE-AUTHZ-012) or answered with an error.
+// futileIsTrue checks that an operation reported as permanently failed (futile) was not delivered, unless its outcome is unknown. It exempts
+// operations that were delivered and then denied (SUBSTRATE-AUTHZ-012) or answered with an error.
 func (m *Pair) futileIsTrue(_ PairState, _ PairAction, after PairState, o PairOutcome) error {
 	for i := range o.Effects() {
 		e := &o.effects[i]
@@ -309,7 +309,7 @@ func phases(before PairState, a PairAction, after PairState, o PairOutcome) erro
 		ok := from == to
 		switch to {
 		case phaseOpening:
-			// When the peer's object ends, an open that had lost to it resumes in the same step.
+			// When the peer's object ends, a local open that lost a simultaneous open to the peer resumes in the same step.
 			ok = ok || from != phaseLive || o.count(WhatDied, Side(x)) > 0
 		case phaseLive, phaseRejected:
 			ok = ok || from == phaseOpening

@@ -2,8 +2,8 @@ package substratemodel
 
 import "github.com/assay/assay/model"
 
-// PairScopes returns the Pair scopes that are explored on every change. The comments give the purpose of each; a table in the tests gives
-// its size.
+// PairScopes returns the Pair configurations that are explored on every change. The comments give the purpose of each; a table in the tests
+// gives its size.
 func PairScopes() []model.Scope[PairConfig] {
 	const open, end, send, req = KindOpen, KindClose, KindSend, KindReq
 	faults := Budgets{Drop: 2, Duplicate: 1, Reorder: 1, Disconnect: 1, CrashA: 1, CrashB: 1, Spurious: 1}
@@ -13,27 +13,27 @@ func PairScopes() []model.Scope[PairConfig] {
 		{Name: "D1", Config: live(Budgets{Drop: 2, CrashB: 1, Disconnect: 1}, send, send)},
 		{Name: "D2", Config: live(faults, send, send)},
 		{Name: "D3", Config: live(faults, send, send, send)},
-		// Answers.
+		// A req and its answer.
 		{Name: "Q1", Config: live(Budgets{Drop: 1, Duplicate: 1, Disconnect: 1, CrashA: 1, CrashB: 1}, req, send)},
 		{Name: "Q2", Config: live(Budgets{Drop: 2, Duplicate: 1, Reorder: 1, Disconnect: 1, CrashB: 1, Spurious: 1}, req, req)},
 		// An object that B does not know.
 		{Name: "U1", Config: fresh(Budgets{Drop: 2, Duplicate: 1, Disconnect: 2, CrashB: 1, Spurious: 1}, send, open, send)},
 		{Name: "U2", Config: fresh(Budgets{Drop: 1, Duplicate: 1, Reorder: 1, Disconnect: 1, Spurious: 1, OpenB: 1}, send, open)},
 		{Name: "U3", Config: fresh(Budgets{Drop: 1, Disconnect: 1}, send, send, open, send)},
-		// Both open at once.
+		// Both sides open the object at once.
 		{Name: "U4", Config: fresh(Budgets{Drop: 1, Disconnect: 1, OpenB: 1}, open)},
-		// B has lost its record, and opens.
+		// B has lost its record of the object, and opens it again.
 		{Name: "U5", Config: half(live(Budgets{Drop: 1, Disconnect: 1, OpenB: 1}, send))},
 		// One of three operations is denied.
 		{Name: "X1", Config: denied(1, live(denial, send, send, send))},
 		{Name: "X2", Config: denied(2, live(denial, send, send, send))},
-		// The policy changes.
+		// B's authorization policy changes.
 		{Name: "Y1", Config: live(Budgets{Drop: 1, Duplicate: 1, Disconnect: 1, Flip: 2}, send, send)},
 		// B closes; A closes while an answer is on its way.
 		{Name: "C1", Config: live(Budgets{Drop: 1, Duplicate: 1, Disconnect: 1, Spurious: 1, CloseB: 1}, send, send)},
 		{Name: "C2", Config: failing(live(Budgets{Drop: 1, Duplicate: 1, Disconnect: 1, CloseB: 1}, req, end))},
 		{Name: "C3", Config: fresh(Budgets{Drop: 1, Duplicate: 1, Disconnect: 1}, open, end)},
-		// Closes cross opens.
+		// Closes and opens cross in transit.
 		{Name: "C4", Config: fresh(Budgets{Drop: 1, Disconnect: 1, OpenB: 1}, open, end, open)},
 		// Both sides use one id.
 		{Name: "I1", Config: sameID(live(Budgets{Drop: 1, Duplicate: 1, Disconnect: 1, CloseB: 1}, req, send))},
@@ -63,13 +63,13 @@ func PairScopes() []model.Scope[PairConfig] {
 	}
 }
 
-// NightlyScopes returns the scopes that take longer.
+// NightlyScopes returns the Pair configurations that take longer to explore.
 func NightlyScopes() []model.Scope[PairConfig] {
 	return []model.Scope[PairConfig]{{Name: "D4", Config: live(
 		Budgets{Drop: 2, Duplicate: 2, Reorder: 2, Disconnect: 2, CrashA: 1, CrashB: 1, Spurious: 2}, KindSend, KindSend, KindSend)}}
 }
 
-// live returns a scope whose object starts live; fresh returns one whose object is unknown to both sides.
+// live returns a configuration whose object starts live; fresh returns one whose object is unknown to both sides.
 func live(b Budgets, script ...Kind) PairConfig {
 	return PairConfig{Script: script, Live: true, Budgets: b}
 }

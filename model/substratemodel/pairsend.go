@@ -109,7 +109,7 @@ func (p *pairRun) setPrevAndReceipt(x Side, i uint8) {
 	e := &p.s.side[x]
 	r := &e.rows[i]
 	if e.pred < r.seq {
-		// The check is for a pipelining sender, which may already have an ack for a later row.
+		// The condition matters for a pipelining sender, which may already have an ack for a later row.
 		r.prev = e.pred
 	}
 	if r.receipt == 0 || p.m.bug != bugReceiptSurvives {
@@ -262,7 +262,7 @@ func (m *Pair) atAnswerLimit(e *endpoint) bool {
 	return m.cfg.Outbox > 0 && n >= m.cfg.Outbox
 }
 
-// purge removes a row that got neither ack nor answer, fails its call and emits a futile event. SUBSTRATE-FINALITY-006
+// purge removes a row that got neither ack nor answer, fails its call and emits a bridge/futile event. SUBSTRATE-FINALITY-006
 func (p *pairRun) purge(x Side, i uint8, code Code) {
 	r := p.s.side[x].rows[i]
 	f := r.frame()

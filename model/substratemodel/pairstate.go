@@ -22,10 +22,10 @@ type row struct {
 	id    uint8
 	seq   uint8
 	code  Code
-	inc   uint8 // the incarnation of the object that it belongs to
-	saved bool  // it survives a crash
-	sent  bool  // it was transmitted at least once; durable
-	first uint8 // the time of the first transmission, as a mark
+	inc   uint8 // the incarnation of the object that the row belongs to
+	saved bool  // the row survives a crash
+	sent  bool  // the row was transmitted at least once; this flag survives a crash
+	first uint8 // the time of the first transmission, as a position in PairConfig.Marks
 	// prev and receipt are those of the latest transmission; a crash of the owner forgets the receipt.
 	prev, receipt uint8
 }
@@ -44,40 +44,40 @@ const noIncarnation = 255
 // Times are marks: positions in PairConfig.Marks, from 1, with 0 for the start. An incarnation is one lifetime of the object, from an open
 // to its end.
 type endpoint struct {
-	// Durable.
+	// State that survives a crash.
 	rows       [maxRows]row
-	queued     uint8 // rows in use
+	queued     uint8 // number of entries of rows in use
 	last, pred uint8 // the seq assigned last, and that of the row freed last by an ack or an answer
 	epoch      uint8
 	ledger     [2]uint32 // committed ids, of operations and of answers
 	inbox      [maxInbox]arrival
-	waiting    uint8 // arrivals in use
+	waiting    uint8 // number of entries of inbox in use
 	obj        phase
-	opener     bool  // this side opened it
-	opening    uint8 // the id of the open
+	opener     bool  // this side opened the object
+	opening    uint8 // the id of the open that began this incarnation
 	inc        uint8
 	over       uint8 // when the object was rejected or closed
-	// Volatile.
+	// State that a crash loses.
 	flight  uint8    // how many rows, from the first, are in flight on this connection
 	resends uint8    // resends of the first row on this connection
 	copies  uint8    // transmissions of the first row on this connection, minus bounces; only with a capped outbox
-	calls   uint16   // operations whose callers wait
+	calls   uint16   // bit set of the operations whose callers are waiting
 	called  [8]uint8 // the incarnation of each call
-	next    uint8    // the frontier: the next expected seq; 0: not known yet
+	next    uint8    // the next expected seq; 0 if not known yet
 	built   uint8    // the peer's epoch to which next applies
 	gap     [maxGap]Frame
 	came    [maxGap]uint8 // when each buffered frame arrived
-	gaps    uint8         // frames in use
+	gaps    uint8         // number of entries of gap in use
 	since   uint8         // when the gap timer started
 	asked   uint8         // resyncs sent for the gap
 	askedAt uint8         // when the latest resync was sent
 	heard   uint8         // when the peer's latest resync was honoured, plus 1; 0: never
 	owed    uint16        // ids of rows purged in flight on this connection that still expect a reply; only if ids can recur
 	tombs   uint16
-	here    uint16 // tombstones whose error was sent on this connection
+	here    uint16 // bit set of the tombstones whose error was sent on this connection
 	codes   [16]Code
 	busy    bool // the handler of the first inbox entry is running
-	// Kept by the environment.
+	// State that the model keeps outside the simulated process.
 	run uint8 // counts the runs of the process, from 1
 }
 
@@ -90,11 +90,11 @@ type channel struct {
 // A record is the history of one side, kept for the invariants. Transitions read it only to mark redeliveries.
 type record struct {
 	enqueued    uint8  // rows ever queued
-	freed       uint16 // rows removed by an ack or an answer, by slot
+	freed       uint16 // rows removed by an ack or an answer, as a bit set indexed by Frame.slot
 	purged      uint16 // rows removed by an error, the end of the object or expiry
 	lost        uint16 // rows that a volatile outbox lost
-	futile      uint16 // operations that were reported futile
-	unknown     uint16 // of these, the ones whose outcome is not known
+	futile      uint16 // operations that were reported as permanently failed (bridge/futile)
+	unknown     uint16 // the subset of futile whose outcome is unknown
 	settled     uint16 // calls that completed
 	handed      uint16 // operations given to the application
 	interrupted uint16 // operations whose handler a crash interrupted
@@ -102,7 +102,7 @@ type record struct {
 	bounced     uint16 // operations and answers refused with an error on this connection
 	running     uint8  // the operation whose handler runs
 	began       uint8  // when the first frame of the gap arrived
-	left        uint8  // when filling an earlier gap left this one, plus 1; 0: no earlier gap
+	left        uint8  // when an earlier gap was filled and this one remained, plus 1; 0 if there was no earlier gap
 	committedAt [16]uint8
 }
 
@@ -111,14 +111,14 @@ type PairState struct{ *pairState }
 
 type pairState struct {
 	side   [2]endpoint
-	wire   [2]channel    // indexed by the receiving side
-	old    [2]oldChannel // of a superseded connection
+	wire   [2]channel    // frames in transit, indexed by the receiving side
+	old    [2]oldChannel // frames still in transit on a superseded connection
 	up     bool
 	left   Budgets
 	script uint8        // how many script operations A's application has called
 	denied uint16       // operations that B's policy denies
-	now    uint8        // the current time, as a mark
-	at     [2][16]uint8 // when each ledger entry was committed, by slot
+	now    uint8        // the current time, as a position in PairConfig.Marks
+	at     [2][16]uint8 // when each ledger entry was committed, indexed by side and Frame.slot
 	// The third peer: whether it has been sent its error, and whether its own operation is committed.
 	foreignTold, foreignKept bool
 	seen                     [2]record

@@ -4,12 +4,12 @@ package substratemodel
 const (
 	horizon   = 601_200_000 // a row expires this long after its first transmission (SUBSTRATE-OUTBOX-008)
 	retention = 604_800_000 // the minimum lifetime of a ledger entry (SUBSTRATE-DEDUPE-003)
-	gapStep   = 30_000      // an older gap triggers a resync (SUBSTRATE-SEQ-007)
+	gapStep   = 30_000      // a gap older than this triggers a resync (SUBSTRATE-SEQ-007)
 	maxAsked  = 3
 	resyncGap = 10_000 // at most one resync is honoured per interval (SUBSTRATE-SEQ-008)
 )
 
-// time returns the time of a mark, in ms from the beginning.
+// time converts a mark, a position in PairConfig.Marks, to ms since the start.
 func (m *Pair) time(mark uint8) int64 {
 	if mark == 0 {
 		return 0
@@ -20,7 +20,7 @@ func (m *Pair) time(mark uint8) int64 {
 // age returns the time since a mark, in ms.
 func (m *Pair) age(s *pairState, mark uint8) int64 { return m.time(s.now) - m.time(mark) }
 
-// stamp returns the timestamp for state that expires after days. It is always 0 in scopes whose clock never gets that far.
+// stamp returns the timestamp for state that takes days to expire. It is always 0 in configurations whose clock never gets that far.
 func (m *Pair) stamp(s *pairState) uint8 {
 	if n := len(m.cfg.Marks); n == 0 || m.cfg.Marks[n-1] < horizon {
 		return 0

@@ -10,13 +10,13 @@ type SideView struct {
 	// Rows is the outbox. The first InFlight rows are in flight on the connection.
 	Rows     []RowView
 	InFlight uint8
-	// Last is the seq assigned last, Pred that of the row freed last.
+	// Last is the seq assigned last, and Pred the seq of the last row that an ack or an answer removed.
 	Last, Pred uint8
 	// Inbox holds the committed operations that the application has not finished handling.
 	Inbox []Frame
 	// Ledger holds two bit sets of committed ids: operations and answers.
 	Ledger [2]uint32
-	// Calls and Unknown are bit sets of operations: pending calls, and operations reported futile with an unknown outcome.
+	// Calls and Unknown are bit sets of operations: pending calls, and operations reported as failed with an unknown outcome.
 	Calls, Unknown uint16
 	// Next is the next expected seq, or 0. Gap holds the buffered seqs, and Asked counts the resyncs sent for them.
 	Next  uint8

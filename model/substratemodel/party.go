@@ -31,10 +31,10 @@ const (
 
 // A Heard is the state of a party after it has received some messages.
 type Heard struct {
-	Sends    [][]byte // every message that it has sent
-	Ready    *Agreed  // set once it is ready
-	Closed   int      // its close code, if it closed the connection
-	Messages int      // how many messages it has processed
+	Sends    [][]byte // every message that the party has sent
+	Ready    *Agreed  // set once the handshake has completed
+	Closed   int      // the close code, if the party closed the connection
+	Messages int      // how many messages the party has processed
 }
 
 // An Agreed is the result of a successful handshake. SUBSTRATE-HANDSHAKE-003
@@ -78,7 +78,7 @@ type conversation struct {
 	mine                  []byte // the hello of this side
 	key                   [32]byte
 	known                 bool
-	fromDialer, fromOther []byte // challenges: of the dialer, and of the listener
+	fromDialer, fromOther []byte // the dialer's challenge and the listener's
 }
 
 func (c *conversation) send(b []byte)  { c.out.Sends = append(c.out.Sends, b) }

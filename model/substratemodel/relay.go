@@ -13,7 +13,7 @@ const (
 	maxRelayBox = 8
 )
 
-// A RelayConfig is a scope of a Relay. Its zero value has no operations.
+// A RelayConfig sets the operations and faults of a Relay model. Its zero value has no operations.
 type RelayConfig struct {
 	// Ops is how many operations the browser sends for one object. Flight is how many may be in flight at once; 0 means 1.
 	Ops, Flight uint8
@@ -57,7 +57,7 @@ func newRelay(cfg RelayConfig, bug relayBug) (*Relay, error) {
 	return m, nil
 }
 
-// RelayScopes returns the scopes of a Relay.
+// RelayScopes returns Relay configurations that are small enough to explore exhaustively.
 func RelayScopes() []model.Scope[RelayConfig] {
 	return []model.Scope[RelayConfig]{
 		{Name: "R1", Config: RelayConfig{Ops: 3, Flight: 1, StoreFail: 2, Disconnect: 2, Spurious: 1}},
@@ -70,11 +70,11 @@ type relayBug uint8
 
 const (
 	noRelayBug       relayBug = iota
-	bugAcksOnCall             // 36: the ack does not wait for the store
-	bugGoesOn                 // 36: queued store calls continue after a failure
-	bugNoRollback             // 36: the next expected seq is not rolled back after a failure
-	bugAcksByMemory           // 36: an old seq is acked without calling the store
-	bugRollsToReplay          // 36: a failed duplicate lowers the next expected seq
+	bugAcksOnCall             // fault 36: the ack does not wait for the store
+	bugGoesOn                 // fault 36: queued store calls continue after a failure
+	bugNoRollback             // fault 36: the next expected seq is not rolled back after a failure
+	bugAcksByMemory           // fault 36: an old seq is acked without calling the store
+	bugRollsToReplay          // fault 36: a failed duplicate lowers the next expected seq
 	bugStoresTwice            // the sink stores duplicates
 	bugTwoCalls               // two calls of the store for one object at once
 	bugAcksFailure            // a failed store call is acked
@@ -86,7 +86,7 @@ type RelayOp uint8
 
 // The actions. Those up to RelayEscalate are fair: see RelayAction.Fair.
 const (
-	// RelayConnect connects to an edge without state.
+	// RelayConnect connects the browser to a new edge, which has no state.
 	RelayConnect RelayOp = iota
 	// RelaySend sends the browser's next operation. RelayArrive delivers the first operation in transit to the edge, and RelayAck the first
 	// ack to the browser.
@@ -127,11 +127,11 @@ func (a RelayAction) Fair() bool { return a.Op <= RelayEscalate }
 
 // A RelayOutcome is the result of an action. Each number is a seq, or 0 for none.
 type RelayOutcome struct {
-	Sent   uint8 // by the browser
-	Called uint8 // a store call began
-	Stored uint8 // now in the sink, possibly as a duplicate
-	Acked  uint8 // by the edge
-	Freed  uint8 // the browser removed the row from its outbox
+	Sent   uint8 // the browser sent this operation
+	Called uint8 // a store call began for this operation
+	Stored uint8 // the sink stored this operation, or found it to be a duplicate
+	Acked  uint8 // the edge acked this operation
+	Freed  uint8 // the browser removed this operation from its outbox
 	Ended  bool  // the browser closed the connection
 }
 
@@ -168,9 +168,9 @@ type RelayState struct {
 	up           bool
 	next, stored uint8
 	chain, gap   relayBox
-	// The wire.
+	// The operations and acks in transit.
 	in, acks relayBox
-	// The sink.
+	// The operations that the sink has stored.
 	sink relayBox
 	// The remaining fault budgets.
 	fails, drops, early uint8

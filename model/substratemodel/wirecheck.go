@@ -9,7 +9,7 @@ type WireFault struct {
 	Echo  bool   // the reply may name the object
 }
 
-// Maxima. SUBSTRATE-WIRE-002, SUBSTRATE-SEQ-012, SUBSTRATE-LIMIT-001
+// Upper limits of field values and sizes. SUBSTRATE-WIRE-002, SUBSTRATE-SEQ-012, SUBSTRATE-LIMIT-001
 const (
 	maxBody   = 983040
 	maxNumber = 9007199254740991

@@ -29,7 +29,7 @@ func wireCode(s string) bool { return codeToken.MatchString(s) }
 // A CodeClass tells the receiver of an err or a reject how to treat its code. SUBSTRATE-FINALITY-001
 type CodeClass string
 
-// The classes.
+// The classes of error codes.
 const (
 	TerminalOp     CodeClass = "terminal-op"
 	TerminalObject CodeClass = "terminal-object"

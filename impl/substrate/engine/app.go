@@ -11,9 +11,9 @@ import (
 type Op struct {
 	Kind    string // open, close, send or req
 	Obj     string
-	ObjKind string // for open; for other ops empty, or the kind that the object is expected to have
+	ObjKind string // the object's kind: required for open; for other ops, empty or the kind that the object is expected to have
 	ID      string // generated if empty; otherwise it must differ from the id of every pending call and earlier op
-	Cap     []byte // for open: a token for the peer's authorization check (SUBSTRATE-AUTHZ-010); nil: none
+	Cap     []byte // for open, the token for the peer's authorization check, or nil (SUBSTRATE-AUTHZ-010)
 	Body    []byte // nil if absent; empty but not nil for a zero-length body (SUBSTRATE-WIRE-004)
 }
 
@@ -32,7 +32,7 @@ func (e *Engine) Req(now time.Time, obj string, body []byte) (Call, error) {
 	return e.Enqueue(now, Op{Kind: wire.Req, Obj: obj, Body: body})
 }
 
-// Close closes an object: locally at once, and at the peer when it commits the close. Ops queued earlier are still sent; calls that wait
+// Close closes an object: locally at once, and at the peer once the peer commits the close. Ops queued earlier are still sent; calls that wait
 // for an answer fail (SUBSTRATE-VERB-001, SUBSTRATE-ANSWER-006).
 func (e *Engine) Close(now time.Time, obj string) (Call, error) {
 	return e.Enqueue(now, Op{Kind: wire.Close, Obj: obj})
@@ -54,7 +54,7 @@ func (e *Engine) Enqueue(now time.Time, op Op) (Call, error) {
 	return c.Call, nil
 }
 
-// enqueueOp queues an op, or returns why not and changes nothing.
+// enqueueOp queues an op, or returns an error and changes nothing.
 func (e *Engine) enqueueOp(now time.Time, op *Op, c *call) error {
 	// SUBSTRATE-ADDR-003
 	if err := wire.ValidAddress(op.Obj); err != nil {

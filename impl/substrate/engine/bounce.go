@@ -52,7 +52,7 @@ func (e *Engine) rebounce(f *wire.Frame, old *tombstone) {
 	e.sendErr(&x)
 }
 
-// sendErr sends the err of a bounce.
+// sendErr sends a bounce: the unsequenced err frame that refuses an op.
 func (e *Engine) sendErr(x *tombstone) {
 	f := &wire.Frame{
 		V: wire.Version, Kind: wire.Err, ID: x.key.ID, Code: x.code,
@@ -126,7 +126,7 @@ func (e *Engine) consumePurgedReply(o *object, id string) bool {
 	return true
 }
 
-// inFlight returns the object whose head a bounce names, or nil. A bounce for a bad address does not name the object.
+// inFlight returns the object whose first outbox row the bounce f refers to, or nil. A bounce for an invalid address omits the object's name.
 func (e *Engine) inFlight(f *wire.Frame) *object {
 	if f.Has&wire.FieldObj != 0 {
 		if o := e.find(f.Obj); o != nil && o.transmitted() && o.rows[0].ID == f.ID {

@@ -8,7 +8,7 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// A Call names an open, send, req or close of this side until [Settle] says how it ended.
+// A Call identifies a local open, send, req or close until a [Settle] effect reports its result.
 type Call struct {
 	ID   string // the idempotency key; it never changes (SUBSTRATE-OUTBOX-003)
 	Kind string
@@ -20,13 +20,13 @@ type call struct {
 	Call
 	objKind     string
 	incarnation uint64
-	seq         uint64    // of its outbox row
-	n           uint64    // order of the calls
-	at          time.Time // when it was made
+	seq         uint64    // seq of the call's outbox row
+	n           uint64    // position in the order in which calls were made
+	at          time.Time // when the call was made
 	trace       *trace    // nil without a tracer
 }
 
-// answered reports whether an answer settles the call, rather than the ack (SUBSTRATE-VERB-001, -002, -003).
+// answered reports whether the call is completed by an answer rather than by the ack (SUBSTRATE-VERB-001, -002, -003).
 func (c *call) answered() bool { return c.Kind == wire.Open || c.Kind == wire.Req }
 
 // wait registers c as pending, replacing any call with the same id.

@@ -55,7 +55,7 @@ func (e *Engine) again(now time.Time, in *input, apply func(*store.Batch) error,
 	}
 }
 
-// refused tells the application that an input, valid at first, became invalid on replay because an earlier input failed.
+// refused tells the application that an input that was accepted became invalid on replay, because an earlier input failed.
 func (e *Engine) refused(in *input, err error) error {
 	e.fail(in.at, in, err)
 	return e.flush(in.at, nil)

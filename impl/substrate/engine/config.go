@@ -18,7 +18,7 @@ type Config struct {
 	Store store.Store
 	// Authorize is called for each inbound operation. It is required; [AllowAll] allows everything (SUBSTRATE-AUTHZ-001).
 	Authorize Interceptor
-	// Rand is where ids and receipts come from. Nil: crypto/rand. An engine panics when it fails.
+	// Rand is the source of ids and receipts. Nil means crypto/rand. The engine panics if a read fails.
 	Rand io.Reader
 	// Observe receives logs, metrics, events and spans. The zero value discards them.
 	Observe observe.Bag
@@ -35,7 +35,7 @@ type Config struct {
 	Journal bool
 }
 
-// A Relay says what the sink behind an edge promises.
+// A Relay describes the guarantees of the sink, the backend in which an edge stores ops.
 type Relay struct {
 	// Remembers is the sink's deduplication window. It must be at least [store.Horizon] (SUBSTRATE-RELAY-007).
 	Remembers time.Duration
@@ -77,8 +77,8 @@ func (c Config) normal() Config {
 	return c
 }
 
-// A Conn is a connection that has become ready.
+// A Conn is a connection whose handshake has completed.
 type Conn struct {
-	ID    string  // connId, new for every connection (SUBSTRATE-HANDSHAKE-003)
+	ID    string  // the connId from the handshake, new for every connection (SUBSTRATE-HANDSHAKE-003)
 	Epoch [8]byte // the remote outbox's epoch, from its hello (SUBSTRATE-SEQ-011)
 }

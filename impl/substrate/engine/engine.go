@@ -14,17 +14,17 @@ type Engine struct {
 	limits Limits
 	ids    *wire.IDs
 	epoch  [8]byte
-	now    time.Time // of the last input
+	now    time.Time // time of the latest input
 
 	scalars
 	objects map[string]*object
-	calls   map[string]*call // by id
+	calls   map[string]*call // pending calls, by op id
 	tombs   tombstones
 	fresh   map[store.Key]store.Entry // ledger entries staged in the current batch
 
 	timers timers
 	busy   map[*object]struct{} // objects with a non-empty outbox
-	stored map[uint64]*object   // objects with a sink call in progress, by its token
+	stored map[uint64]*object   // objects with a sink call in progress, by the call's token
 	stale  []*object            // objects whose entries in timers, busy and stored need a refresh
 
 	batch   store.Batch
@@ -37,17 +37,17 @@ type Engine struct {
 
 // scalars are the engine fields that are copied at the start of a batch and restored if it fails.
 type scalars struct {
-	conn        string // id of the live connection, empty: none
+	conn        string // id of the live connection; empty if there is none
 	remoteEpoch [8]byte
 	met         bool   // there has been a connection, so remoteEpoch is valid
 	lastN       uint64 // last inbox row number assigned
 	feedN       uint64 // last feed delivery number assigned
 	order       uint64 // counter that orders rows and calls within this process
 	token       uint64
-	live        int // objects that are opening or live
-	refusals    int // refused opens that await their ack
+	live        int // number of objects that are opening or live
+	refusals    int // number of rejects sent for the peer's opens and not yet acked
 	gapBytes    int
-	hold        time.Time // ticks are suspended until then, after a store failure
+	hold        time.Time // after a store failure, ticks are suspended until this time
 	swept       time.Time // when old entries were last removed
 	noWrites    bool      // stage no writes: the store has just failed on the input being replayed
 }

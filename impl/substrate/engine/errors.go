@@ -2,10 +2,10 @@ package engine
 
 import "fmt"
 
-// Codes of local errors that never come from the other side. The other codes are those of package wire.
+// Local error codes, which never come from the peer. Package wire defines the other codes.
 const (
 	NotLive      = "not_live"      // the object is not live, so that nothing can be sent on it (SUBSTRATE-OBJ-005)
-	SeqExhausted = "seq_exhausted" // the object has used all its numbers (SUBSTRATE-SEQ-012)
+	SeqExhausted = "seq_exhausted" // the object has used up its sequence numbers (SUBSTRATE-SEQ-012)
 	Expired      = "expired"       // unacknowledged for nearly a week after it was first sent; the outcome is unknown (SUBSTRATE-OUTBOX-008)
 	NotPending   = "not_pending"   // the op was already answered, or was never delivered
 )
@@ -16,7 +16,7 @@ const (
 	CloseTimeout    = 4008 // timed out waiting for an ack or for the answer to a resync (SUBSTRATE-OUTBOX-005, SUBSTRATE-SEQ-007)
 )
 
-// A ConfigError is a field of [Config] that is out of range.
+// A ConfigError reports a field of [Config] that is out of range.
 type ConfigError struct {
 	Field, Problem string
 }
@@ -24,9 +24,9 @@ type ConfigError struct {
 // Error returns a one line description.
 func (e *ConfigError) Error() string { return "substrate engine: " + e.Field + " " + e.Problem }
 
-// An Error is a call of the application that was refused. It has changed nothing.
+// An Error reports that the engine refused a call from the application. The call had no effect.
 type Error struct {
-	Verb string // what was tried, such as send
+	Verb string // the operation attempted, such as send
 	Obj  string // empty if the address is invalid (SUBSTRATE-ADDR-003)
 	Code string
 	// Limit and Found are the limit and the value that exceeded it, if the error is about a limit.

@@ -22,10 +22,10 @@ type feed struct {
 	due     time.Time
 }
 
-// A Following says which stream to follow.
+// A Following identifies a stream to subscribe to, and the position to start from.
 type Following struct {
 	Obj, ObjKind string
-	// Last is the seq of the last frame that the application has had, 0 for none.
+	// Last is the seq of the last frame that the application already has, or 0 for none.
 	Last uint64
 }
 
@@ -55,7 +55,7 @@ func (e *Engine) following(_ time.Time, f *Following) error {
 	return nil
 }
 
-// Followed returns the seq of the last frame of a stream that the application is done with: where to follow it from after a restart.
+// Followed returns the seq of the last frame of a stream that the application has handled. After a restart, resume the stream from there.
 func (e *Engine) Followed(obj string) uint64 {
 	if o := e.find(obj); o != nil {
 		return o.feed.handled
@@ -149,13 +149,13 @@ func (e *Engine) tickFeed(now time.Time, o *object) {
 	e.sendResync(o, wire.FieldFromSeq, s.feed.last+1)
 }
 
-// A FeedFrame is one frame of the stream of an object, on its way to the side that follows it.
+// A FeedFrame is one frame of an object's stream, which an edge sends to a subscriber.
 type FeedFrame struct {
 	Obj, ObjKind string
 	Kind         string // open, close, send, req, accept, reject, res, end or err
 	ID           string
-	Seq          uint64 // of the stream
-	Prev         uint64 // of the frame before it in the stream of this object, 0 if there is none (SUBSTRATE-FEED-001)
+	Seq          uint64 // position in the stream
+	Prev         uint64 // seq of this object's previous frame in the stream; 0 if there is none (SUBSTRATE-FEED-001)
 	Code, Msg    string
 	Body         []byte
 }

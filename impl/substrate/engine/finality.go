@@ -60,8 +60,9 @@ func (e *Engine) reopen(o *object) {
 	}
 }
 
-// endsObject reports whether an err answer ends the object. That requires a code of object scope, a peer that is a participant, and an err
-// that does not refer to an incarnation older than this side's pending open (SUBSTRATE-FINALITY-003, SUBSTRATE-ANSWER-005).
+// endsObject reports whether an err answer ends the object. That requires a code that applies to the whole object, a peer that is a
+// participant, and an err that does not refer to an incarnation older than this side's pending open (SUBSTRATE-FINALITY-003,
+// SUBSTRATE-ANSWER-005).
 func (e *Engine) endsObject(o *object, f *wire.Frame) bool {
 	_, objectScope := wire.ClassOf(f.Code)
 	r := e.record(o)

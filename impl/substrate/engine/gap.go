@@ -9,9 +9,9 @@ import (
 )
 
 const (
-	// gapAge is how long a gap may last before each resync (SUBSTRATE-SEQ-006, SUBSTRATE-SEQ-007).
+	// gapAge is how long a sequence gap lasts before each resync, the request to resend missing frames (SUBSTRATE-SEQ-006, SUBSTRATE-SEQ-007).
 	gapAge = 30 * time.Second
-	// gapResyncs is how many resyncs are sent for a gap before the connection is given up.
+	// gapResyncs is how many resyncs are sent for a gap before the connection is closed.
 	gapResyncs = 3
 	// answerEvery is the minimum interval between answers to resyncs for one object (SUBSTRATE-SEQ-008).
 	answerEvery = 10 * time.Second
@@ -19,7 +19,7 @@ const (
 	tick = time.Millisecond
 )
 
-// An early frame waits for those before it. It is neither committed nor acked (SUBSTRATE-SEQ-013).
+// An early is a frame that arrived out of order and waits for its predecessors. It is neither committed nor acked (SUBSTRATE-SEQ-013).
 type early struct {
 	f  *wire.Frame
 	at time.Time
@@ -188,7 +188,7 @@ func (e *Engine) answerResync(now time.Time, o *object, from uint64) {
 	}
 }
 
-// wireKind returns the kind under which frames about an object go out.
+// wireKind returns the objKind to put in outgoing frames about o.
 func (o *object) wireKind() string {
 	switch {
 	case o.feed.on:

@@ -7,12 +7,12 @@ import (
 
 // An OpContext describes an inbound operation to the authorization check (SUBSTRATE-AUTHZ-008).
 type OpContext struct {
-	Peer    string // authenticated
+	Peer    string // the sender's authenticated id
 	Verb    string // open, close, send, req, chunk, accept, reject, res, end, establish, or resync for a feed
-	Obj     string // as received, never parsed (SUBSTRATE-ADDR-004)
+	Obj     string // the address as received, never parsed (SUBSTRATE-ADDR-004)
 	ObjKind string
-	ID      string // none for resync
-	Cap     []byte // for open and establish, as received (SUBSTRATE-AUTHZ-010); nil: none
+	ID      string // the op's id; empty for a resync
+	Cap     []byte // capability token of an open or establish, as received; nil if absent (SUBSTRATE-AUTHZ-010)
 	Conn    string
 }
 
@@ -22,7 +22,7 @@ type Denial struct {
 	Msg  string // human-readable; not sent to the peer
 }
 
-// Deny refuses with a code.
+// Deny returns a Denial with the given code.
 func Deny(code string) Denial { return Denial{Code: code} }
 
 // An Interceptor allows or denies an inbound operation; a zero result allows it. It must not modify the operation or call the engine. A

@@ -11,7 +11,7 @@ import (
 type inbox struct {
 	queue  []*item  // committed but not yet handled, in commit order
 	handed bool     // queue[0] has been delivered to the application
-	asked  []string // ids of the reqs that were handed over and have no answer yet
+	asked  []string // ids of the reqs that were delivered and have no answer yet
 	kept   int      // upper bound on the rows waiting for the host to take them from the store
 }
 
@@ -45,7 +45,7 @@ func (e *Engine) hand(o *object, f *wire.Frame, fed bool) {
 	e.deliverNext(o)
 }
 
-// inboundOf returns the row of a frame.
+// inboundOf converts a frame to an inbox row.
 func inboundOf(f *wire.Frame) store.Inbound {
 	return store.Inbound{
 		Obj: f.Obj, ObjKind: f.ObjKind, Class: classOf(f.Kind), Kind: f.Kind, ID: f.ID, Seq: f.Seq,

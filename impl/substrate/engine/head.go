@@ -9,9 +9,9 @@ import (
 
 // Timeouts for the head of an outbox.
 const (
-	escalateAfter = 60 * time.Second // after the last retransmission (SUBSTRATE-OUTBOX-005)
-	sendHorizon   = 601200000        // ms after the first transmission (SUBSTRATE-OUTBOX-008)
-	storeRetry    = 1 * time.Second  // before retrying a failed write that must precede a transmission
+	escalateAfter = 60 * time.Second // how long to wait for an ack after the last retransmission (SUBSTRATE-OUTBOX-005)
+	sendHorizon   = 601200000        // a row expires this many ms after its first transmission (SUBSTRATE-OUTBOX-008)
+	storeRetry    = 1 * time.Second  // delay before retrying a failed write that must precede a transmission
 )
 
 // resendAfter returns how long to wait for an ack after n resends on one connection, and whether another resend follows
@@ -24,7 +24,7 @@ func resendAfter(n int) (time.Duration, bool) {
 	return delays[n], true
 }
 
-// retryAfter is the delay after the nth retryable bounce, from 1 (SUBSTRATE-FINALITY-007).
+// retryAfter returns the delay after the nth retryable bounce, counting from 1 (SUBSTRATE-FINALITY-007).
 func retryAfter(n int) time.Duration {
 	return min(time.Second<<min(n-1, 5), 30*time.Second)
 }
@@ -42,15 +42,15 @@ const (
 // A head is the first row of an outbox: the only one that is ever in flight (SUBSTRATE-OUTBOX-002).
 type head struct {
 	isSet     bool
-	receipt   [16]byte // random; generated when the row became the head in this process (SUBSTRATE-ACK-005)
+	receipt   [16]byte // random token that the ack must echo; generated when the row became the head in this process (SUBSTRATE-ACK-005)
 	prev      uint64   // seq of the latest earlier row that the peer acked or answered (SUBSTRATE-SEQ-009)
 	firstSent time.Time
-	first     time.Time // of the first transmission, by the monotonic clock if that was in this process
+	first     time.Time // time of the first transmission; has a monotonic reading if this process made it
 	sent      bool      // transmitted by this process
 	mode      mode
-	resends   int // on this connection
+	resends   int // resends on this connection
 	copies    int // transmissions on this connection that have not been bounced
-	refusals  int // retryable bounces; a reconnect does not reset it
+	refusals  int // retryable bounces received; not reset by a reconnect
 	due       time.Time
 }
 
@@ -64,7 +64,7 @@ func (e *Engine) seat(o *object) {
 // transmitted reports whether the head has ever been sent, in this process or before it.
 func (o *object) transmitted() bool { return len(o.rows) > 0 && !o.head.firstSent.IsZero() }
 
-// transmit sends the head, if there is a connection, and stages the time if it is the first time.
+// transmit sends the head if there is a connection. On the first transmission it also adds the send time to the batch.
 func (e *Engine) transmit(now time.Time, o *object) {
 	if !e.up() || len(o.rows) == 0 {
 		return
@@ -102,7 +102,7 @@ func tooLate(now, firstSent time.Time) bool {
 	return now.UnixMilli()-firstSent.UnixMilli() >= sendHorizon
 }
 
-// frame returns the frame of a row. It is the same every time in one process (SUBSTRATE-OUTBOX-004).
+// frame builds the frame for an outbox row. Within one process, every resend gets an identical frame (SUBSTRATE-OUTBOX-004).
 func (r *row) frame(h *head) *wire.Frame {
 	f := &wire.Frame{
 		V: wire.Version, Kind: r.Kind, Obj: r.Obj, ObjKind: r.ObjKind, ID: r.ID, Seq: r.Seq, Receipt: h.receipt[:], Body: r.Body,

@@ -32,7 +32,8 @@ func (e *Engine) apply(now time.Time, o *object, f *wire.Frame, fed bool) {
 	}
 }
 
-// opened begins an incarnation that the peer opens, or rejects it (SUBSTRATE-OBJ-006, SUBSTRATE-OBJ-007).
+// opened handles an open from the peer: it starts a new incarnation (lifetime) of the object, or rejects the open (SUBSTRATE-OBJ-006,
+// SUBSTRATE-OBJ-007).
 func (e *Engine) opened(now time.Time, o *object, f *wire.Frame, fed bool) {
 	if code := e.rejects(o); code != "" {
 		if fed {

@@ -6,7 +6,7 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// The kinds of inputs.
+// An inputKind says which call or event an input holds.
 type inputKind uint8
 
 const (

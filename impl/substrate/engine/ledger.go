@@ -9,7 +9,7 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// classOf tells answers from ops (SUBSTRATE-ANSWER-003).
+// classOf returns the ledger class of a frame kind: op or answer (SUBSTRATE-ANSWER-003).
 func classOf(kind string) store.Class {
 	switch kind {
 	case wire.Accept, wire.Reject, wire.Res, wire.End, wire.Err:
@@ -44,7 +44,7 @@ func (e *Engine) committed(key store.Key) (store.Entry, bool, error) {
 	return store.Entry{}, false, err
 }
 
-// sweep is how many old entries are removed at once.
+// sweep is the maximum number of expired entries removed in one pass.
 const sweep = 1024
 
 // expireStore deletes a limited number of ledger entries and ended objects that are older than store.Horizon.

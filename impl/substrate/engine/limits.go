@@ -4,8 +4,8 @@ import "strconv"
 
 // Limits bounds an engine's resources. A zero field means its default, which is the value that the laws give.
 type Limits struct {
-	// Outbox is how many outbox rows an object may have before local open, send and req are refused. It is also how many unacked answers
-	// it may have before the peer's are refused. Default 1024 (SUBSTRATE-LIMIT-002, SUBSTRATE-LIMIT-008).
+	// Outbox is how many outbox rows an object may have before local open, send and req are refused. It is also how many unacked answers the
+	// object may have before the peer's opens, sends and reqs are refused. Default 1024 (SUBSTRATE-LIMIT-002, SUBSTRATE-LIMIT-008).
 	Outbox int
 	// Inbox is how many committed ops of an object may wait for the application. Default 1024 (SUBSTRATE-LIMIT-002).
 	Inbox int
@@ -14,18 +14,18 @@ type Limits struct {
 	// Window is how far past the expected seq a frame may be and still be buffered, and how many frames are buffered per object. Default
 	// 64 (SUBSTRATE-SEQ-004).
 	Window int
-	// GapBytes bounds the bodies that are buffered for one object. Default 1 MiB (SUBSTRATE-SEQ-004).
+	// GapBytes limits the total body size of one object's out-of-order frames. Default 1 MiB (SUBSTRATE-SEQ-004).
 	GapBytes int
-	// PeerGapBytes bounds the bodies that are buffered for all objects. Default 16 MiB (SUBSTRATE-SEQ-004).
+	// PeerGapBytes limits the total body size of all objects' out-of-order frames. Default 16 MiB (SUBSTRATE-SEQ-004).
 	PeerGapBytes int
 	// Tombstones is how many bounced ops are remembered. Default 4096 (SUBSTRATE-TOMBSTONE-004).
 	Tombstones int
-	// Chain is how many ops of an object may wait behind the one that is being stored. Default 64 (SUBSTRATE-RELAY-008).
+	// Chain is how many ops of an object may wait at an edge behind the one that the sink is storing. Default 64 (SUBSTRATE-RELAY-008).
 	Chain int
 	// Names is how many object names are remembered, including those of ended objects. Beyond it, an open of a new name gets a retryable
 	// error. Default 262144.
 	Names int
-	// Refusals is how many rejects of opens may be unacked. Beyond it, an open that would be rejected gets a retryable error. Default
+	// Refusals limits the rejects that the peer has not acked. Beyond the limit, an open that would be rejected gets a retryable error. Default
 	// 1024.
 	Refusals int
 }

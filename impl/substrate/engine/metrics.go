@@ -6,7 +6,7 @@ import (
 	"github.com/assay/assay/impl/substrate/observe"
 )
 
-// The kinds of marks.
+// A markKind says which kind of metric or span update a mark holds.
 type markKind uint8
 
 const (

@@ -21,18 +21,18 @@ type object struct {
 	state
 
 	round                     uint64 // the last batch that saved a copy of state
-	dirtyRecord, dirtyCounter bool   // to be written with the batch
+	dirtyRecord, dirtyCounter bool   // the record or the counter has changed and must be written with the batch
 	stale                     bool
-	due                       time.Time // zero: no timer
+	due                       time.Time // earliest deadline; zero if there is none
 	at                        int       // index in timers plus 1; 0 if absent
-	token                     uint64    // its key in Engine.stored
+	token                     uint64    // the object's key in Engine.stored
 }
 
 // A state is the part of an object that a rollback restores. See [Engine.touch].
 type state struct {
-	rec            *store.Object // nil: none
+	rec            *store.Object // the object's stored record; nil if there is none
 	cnt            store.Counter
-	rows           []*row   // of the outbox, by seq
+	rows           []*row   // the outbox, sorted by seq
 	answers        int      // how many of rows are answers
 	head           head     // transmission state of rows[0]
 	purgedInFlight []string // ids of rows purged in flight on this connection, whose replies are outstanding; copied on write
@@ -43,7 +43,7 @@ type state struct {
 	answered       time.Time // when a resync was last answered; zero: never
 }
 
-// find returns the object of a name, or nil.
+// find returns the named object, or nil.
 func (e *Engine) find(name string) *object { return e.objects[name] }
 
 // object returns the named object, creating it if necessary.
@@ -121,7 +121,7 @@ func ended(r *store.Object, to string, now time.Time) store.Object {
 	return x
 }
 
-// incarnation returns the number under which rows of an object are queued; 0 if it has no record.
+// incarnation returns the number of the object's current lifetime (open to close), which tags its queued rows; 0 if it has no record.
 func (e *Engine) incarnation(o *object) uint64 {
 	if r := e.record(o); r != nil {
 		return r.Incarnation
@@ -129,7 +129,7 @@ func (e *Engine) incarnation(o *object) uint64 {
 	return 0
 }
 
-// blank reports whether nothing is known of an object but its name.
+// blank reports whether an object has no state other than its name.
 func (o *object) blank() bool {
 	s := &o.state
 	return s.rec == nil && s.cnt.LastAssigned == 0 && s.seq.next == 0 && len(s.rows) == 0 && len(s.in.queue) == 0 &&

@@ -14,11 +14,11 @@ const refusal = 1 << 62
 // A row is an outbox entry. It is immutable.
 type row struct {
 	store.Row
-	n  uint64    // order in this process
-	at time.Time // when it was enqueued; zero: before this process
+	n  uint64    // position in this process's enqueue order
+	at time.Time // enqueue time; zero if an earlier process enqueued the row
 }
 
-// The causes for which a row leaves the outbox (SUBSTRATE-OUTBOX-006). Each is counted, and nothing else removes one (SUBSTRATE-OBSERVE-011).
+// The reasons why a row leaves the outbox (SUBSTRATE-OUTBOX-006). Each has a counter, and nothing else removes a row (SUBSTRATE-OBSERVE-011).
 type cause uint8
 
 const (
@@ -44,15 +44,15 @@ func (e *Engine) admits(o *object, name, verb string) error {
 	return nil
 }
 
-// enqueue queues a row, with the next seq of its object (SUBSTRATE-SEQ-001), and sends it if nothing is before it (SUBSTRATE-OUTBOX-002).
-// The effects wait until the row is written (SUBSTRATE-OUTBOX-001).
+// enqueue queues a row, with the next seq of its object (SUBSTRATE-SEQ-001), and sends the row if it is first in the outbox
+// (SUBSTRATE-OUTBOX-002). The effects wait until the row is written (SUBSTRATE-OUTBOX-001).
 func (e *Engine) enqueue(now time.Time, o *object, r store.Row) {
 	s := e.touch(o)
 	s.cnt.LastAssigned++
 	o.dirtyCounter = true
 	r.Obj, r.Seq = o.name, s.cnt.LastAssigned
 	first := len(s.rows) == 0
-	// SUBSTRATE-OUTBOX-008: the time of the first transmission is written before it.
+	// SUBSTRATE-OUTBOX-008: the time of the first transmission is stored before the row is sent.
 	if first && e.up() {
 		r.FirstSent = wall(now)
 	}

@@ -82,7 +82,7 @@ func (e *Engine) refuse(now time.Time, f *wire.Frame, code string) {
 	e.bounce(now, f, code, true)
 }
 
-// establishFail refuses a stream.
+// establishFail refuses an establish frame, the request to set up a stream.
 func (e *Engine) establishFail(f *wire.Frame, code string) {
 	e.transmitFrame(&wire.Frame{
 		V: wire.Version, Kind: wire.EstablishFail, Obj: f.Obj, ObjKind: f.ObjKind, ID: f.ID, Code: code,
@@ -168,8 +168,8 @@ func (e *Engine) resume(now time.Time, f *wire.Frame, turn bool) bool {
 	return e.uncommitted(now, f, turn)
 }
 
-// uncommitted checks a new op or answer, and commits it if it is in sequence. turn says that the sequence check has already passed. It
-// reports whether the expected seq may have advanced.
+// uncommitted checks a new op or answer, and commits it if it is in sequence. turn says that the sequence check has already passed.
+// uncommitted reports whether the expected seq may have advanced.
 func (e *Engine) uncommitted(now time.Time, f *wire.Frame, turn bool) bool {
 	if old := e.tombs.find(now, keyOf(f)); old != nil {
 		e.rebounce(f, old)

@@ -8,13 +8,13 @@ import (
 )
 
 const (
-	// storeTimeout is how long a store call may take (SUBSTRATE-RELAY-008).
+	// storeTimeout is how long a call to the sink may take (SUBSTRATE-RELAY-008).
 	storeTimeout = 30 * time.Second
-	// levelStored is the level of the ack of an edge (SUBSTRATE-RELAY-003).
+	// levelStored is the value of the level field in an edge's acks: the op is in the sink (SUBSTRATE-RELAY-003).
 	levelStored = "stored"
 )
 
-// A chain is an edge's queue of one object's ops for the sink. They are stored one at a time, in order (SUBSTRATE-RELAY-002).
+// A chain is an edge's queue of one object's ops for the sink, which stores them one at a time, in order (SUBSTRATE-RELAY-002).
 type chain struct {
 	ops     []*chainOp // ops[0] is being stored if token is set
 	token   uint64
@@ -35,7 +35,7 @@ type storeResult struct {
 }
 
 // relay queues an op for the sink. The edge's own state is in memory only, and is derived from the peer's frames (SUBSTRATE-RELAY-001).
-// turn says that the frame comes from the reorder buffer. It reports whether the op was accepted.
+// turn says that the frame comes from the reorder buffer. relay reports whether the op was accepted.
 func (e *Engine) relay(now time.Time, f *wire.Frame, turn bool) bool {
 	if old := e.tombs.find(now, keyOf(f)); old != nil {
 		e.rebounce(f, old)
@@ -116,8 +116,8 @@ func (e *Engine) storeNext(now time.Time, o *object) {
 	e.emit(StoreOp{Token: s.chain.token, Peer: e.cfg.Remote, Class: classOf(f.Kind), Row: inboundOf(f)})
 }
 
-// Stored reports the result of a [StoreOp]: the sink stored the op under its own seq, found it to be a duplicate, or failed. A late or
-// repeated result is ignored (SUBSTRATE-RELAY-008).
+// Stored reports the result of a [StoreOp]: the sink stored the op, already had it (duplicate), or failed (err). The unnamed argument is
+// the op's position in the sink, which the engine does not use. A late or repeated result is ignored (SUBSTRATE-RELAY-008).
 func (e *Engine) Stored(now time.Time, token, _ uint64, duplicate bool, err error) {
 	_ = e.do(input{what: inStored, at: now, store: storeResult{token, duplicate, err != nil}})
 }
@@ -201,7 +201,7 @@ func (e *Engine) chainDue(o *object) time.Time {
 	return o.chain.started.Add(storeTimeout + tick)
 }
 
-// tickChain gives up a store call that takes too long (SUBSTRATE-RELAY-008).
+// tickChain abandons a sink call that has timed out (SUBSTRATE-RELAY-008).
 func (e *Engine) tickChain(now time.Time, o *object) {
 	if due := e.chainDue(o); !due.IsZero() && !now.Before(due) {
 		e.abandon(now, o)

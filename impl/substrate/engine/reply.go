@@ -47,8 +47,8 @@ func (e *Engine) End(now time.Time, d Delivery) error {
 	return e.replies(now, &reply{verb: wire.End, d: d})
 }
 
-// Fail answers a req, or a send that is being handled, with an error. For an open it sends a reject. A code of object scope closes the
-// object on both sides (SUBSTRATE-FINALITY-002).
+// Fail answers a req, or a send that is being handled, with an error. For an open it sends a reject. An error code that applies to the whole
+// object closes the object on both sides (SUBSTRATE-FINALITY-002).
 func (e *Engine) Fail(now time.Time, d Delivery, code, msg string) error {
 	verb := wire.Err
 	if d.Kind == wire.Open {
@@ -57,7 +57,7 @@ func (e *Engine) Fail(now time.Time, d Delivery, code, msg string) error {
 	return e.replies(now, &reply{verb: verb, d: d, code: code, msg: msg})
 }
 
-// Handled says that the application is done with a delivery, whether it has answered it or will. The next one of the object follows
+// Handled reports that the application is done with a delivery, even if its answer comes later. The object's next op is then delivered
 // (SUBSTRATE-DEDUPE-008).
 func (e *Engine) Handled(now time.Time, d Delivery) error {
 	return e.replies(now, &reply{verb: handled, d: d})

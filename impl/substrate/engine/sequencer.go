@@ -12,7 +12,7 @@ type sequencer struct {
 	gap      []early
 	gapBytes int
 	since    time.Time // arrival time of the oldest frame buffered behind the current gap
-	resyncs  int       // sent for the present gap
+	resyncs  int       // resyncs sent for the current gap
 	last     time.Time // when the last resync was sent
 }
 

@@ -16,7 +16,7 @@ import (
 type Snapshot struct {
 	Epoch      [8]byte
 	LastN      uint64
-	Conn       string           // empty: none
+	Conn       string           // id of the live connection; empty if there is none
 	Objects    []ObjectSnapshot // sorted by name; objects without any state are omitted
 	Tombstones []TombstoneSnapshot
 	Calls      []Call // in the order in which they were made
@@ -25,9 +25,9 @@ type Snapshot struct {
 // An ObjectSnapshot is the state of one object.
 type ObjectSnapshot struct {
 	Obj     string
-	Record  *store.Object // nil: idle
+	Record  *store.Object // nil if the object is idle
 	Counter store.Counter
-	Rows    []store.Row // of the outbox, by seq; the first one has the time when it was first sent
+	Rows    []store.Row // the outbox, sorted by seq; the first row has its first transmission time
 	Inbox   []store.Inbound
 
 	// The remaining fields are lost on restart.
@@ -37,7 +37,7 @@ type ObjectSnapshot struct {
 	Since   time.Time
 	Resyncs int
 	Handed  bool     // the first op has been delivered to the application
-	Asked   []string // reqs without an answer
+	Asked   []string // ids of the delivered reqs that have no answer yet
 	Last    uint64   // last seq received from the feed
 	Lost    bool
 	Chain   []uint64 // seqs queued for the sink; the first is being stored if Storing is set
@@ -47,13 +47,13 @@ type ObjectSnapshot struct {
 // A HeadSnapshot is the transmission state of the first row of an outbox.
 type HeadSnapshot struct {
 	Prev              uint64
-	InFlight          bool // on the present connection
+	InFlight          bool // the row is in flight on the current connection
 	BackingOff        bool
 	Resends, Refusals int
 	Due               time.Time
 }
 
-// A TombstoneSnapshot is one bounced op.
+// A TombstoneSnapshot is the record of one refused op.
 type TombstoneSnapshot struct {
 	store.Key
 	Code, Conn string
@@ -83,7 +83,7 @@ func (e *Engine) Snapshot() Snapshot {
 	return s
 }
 
-// snapshotOf copies the state of an object, nil if nothing is known of it.
+// snapshotOf copies an object's state, or returns nil if the object has none.
 func (e *Engine) snapshotOf(o *object) *ObjectSnapshot {
 	x := &ObjectSnapshot{
 		Obj: o.name, Counter: o.cnt, Next: o.seq.next, Since: o.seq.since, Resyncs: o.seq.resyncs,

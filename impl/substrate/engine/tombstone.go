@@ -11,7 +11,7 @@ import (
 type tombstone struct {
 	key  store.Key
 	code string
-	obj  string // as the err named it, empty if it did not
+	obj  string // the address in the err that was sent; empty if the err had none
 	kind string
 	conn string
 	at   time.Time
@@ -19,7 +19,7 @@ type tombstone struct {
 
 // tombstones holds the tombstones by key and by age, oldest first. They are not persisted (SUBSTRATE-TOMBSTONE-004).
 type tombstones struct {
-	by    map[store.Key]*tombstone // never changed, only replaced
+	by    map[store.Key]*tombstone // a tombstone is never modified, only replaced
 	order []*tombstone
 }
 
@@ -37,7 +37,7 @@ func (e *Engine) bury(x tombstone) {
 	e.tickTombstones(x.at)
 	t := &e.tombs
 	if old := t.by[x.key]; old != nil {
-		// The same op, on a later connection: it keeps its age.
+		// The same op was refused again on a later connection. Keep the original tombstone's timestamp.
 		fresh := x
 		fresh.at = old.at
 		t.by[x.key] = &fresh

@@ -3,7 +3,7 @@ package engine
 // An undo is the log for rolling the engine's memory back to the start of the batch: copies of the touched objects, and functions that
 // revert changes to maps (SUBSTRATE-STORE-008).
 type undo struct {
-	round  uint64 // of the batch
+	round  uint64 // number of the current batch
 	before scalars
 	states []savedState
 	steps  []func()

@@ -3,7 +3,7 @@ package handshake
 // A Key is shared by two peers and known to nobody else.
 type Key [32]byte
 
-// A Record is what is known of one peer.
+// A Record holds the key and the permissions of one known peer.
 type Record struct {
 	Key    Key
 	Scopes []string // what the peer may do, for [wire.ScopeAllows]
@@ -16,14 +16,14 @@ type Keys func(peer string) (Record, bool)
 // An Auth is an authentication method, as returned by [None] or [HMAC]. There is no default. One value determines both the name offered
 // to the other side and the check performed, so the two cannot differ (SUBSTRATE-AUTH-001, SUBSTRATE-AUTH-002).
 type Auth interface {
-	// Name returns the method's name in the hello's auth slot.
+	// Name returns the method's name as it appears in the auth slot (negotiated parameter) of the hello.
 	Name() string
 
 	// sealed prevents implementations in other packages.
 	sealed()
 }
 
-// Names in the auth slot.
+// The names of the authentication methods, as sent in the hello.
 const (
 	nameNone = "none"
 	nameHMAC = "mka-hmac-sha256"

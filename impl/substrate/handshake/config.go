@@ -109,7 +109,7 @@ func validPeer(s string) bool {
 	return len(s) <= MaxPeer && !strings.Contains(s, "/") && wire.ValidAddress(s) == nil
 }
 
-// A ConfigError is a field of a Config that cannot be used.
+// A ConfigError reports an invalid field of a Config.
 type ConfigError struct {
 	Field string
 	What  string

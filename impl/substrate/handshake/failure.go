@@ -14,11 +14,11 @@ const (
 	CloseProtocol = 4004
 )
 
-// A Failure is why a connection does not become ready. The peer is told the close code and nothing more.
+// A Failure describes why a handshake failed. The peer is told only the close code.
 type Failure struct {
 	CloseCode uint16
 	Reason    string
-	Law       string // id of the law
+	Law       string // id of the law that requires the failure
 }
 
 // Error returns a one line description. It is the same for all authentication failures.

@@ -9,7 +9,7 @@ import (
 type Listener struct {
 	*machine
 	stage  func([]byte) (Step, *Failure)
-	theirs []byte // challenge of the dialer
+	theirs []byte // the dialer's challenge
 }
 
 // NewListener begins the handshake of a connection that was accepted at now. It fails if c cannot be used or randomness cannot be read.

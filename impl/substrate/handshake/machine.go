@@ -11,8 +11,8 @@ import (
 
 // A Step is the outcome of processing one handshake message.
 type Step struct {
-	Send  [][]byte // to be sent, each as a binary message, in this order
-	Ready *Result  // nil until the connection is ready; then no further message goes through the machine
+	Send  [][]byte // messages to send, in order, each as a binary WebSocket message
+	Ready *Result  // nil until the handshake has completed; later messages must not be passed to the state machine
 }
 
 // A Result is the outcome of a successful handshake.
@@ -23,7 +23,7 @@ type Result struct {
 	Peer string
 	// Epoch identifies the other side's outbox (SUBSTRATE-SEQ-011).
 	Epoch [8]byte
-	// Scopes are those of the peer's record under HMAC.
+	// Scopes are the permissions in the peer's [Record], when HMAC is used.
 	Scopes []string
 	// Seal and Sign are the suites that were chosen.
 	Seal, Sign Suite
@@ -41,7 +41,7 @@ type machine struct {
 	opened time.Time
 	octets int
 	failed *Failure
-	ended  bool // ready
+	ended  bool // the handshake has completed successfully
 
 	nonce     [nonceSize]byte
 	challenge [challengeSize]byte
@@ -61,7 +61,7 @@ func newMachine(now time.Time, c Config) (*machine, error) {
 		return nil, err
 	}
 	m := &machine{config: c.filled(), opened: now}
-	// SUBSTRATE-HANDSHAKE-004, SUBSTRATE-AUTH-007: fresh for each attempt.
+	// SUBSTRATE-HANDSHAKE-004, SUBSTRATE-AUTH-007: each attempt gets new random values.
 	for _, fresh := range [][]byte{m.nonce[:], m.challenge[:], m.decoy[:]} {
 		if _, err := io.ReadFull(m.config.Rand, fresh); err != nil {
 			return nil, fmt.Errorf("substrate handshake: read %d random octets: %w", len(fresh), err)
@@ -73,7 +73,7 @@ func newMachine(now time.Time, c Config) (*machine, error) {
 	return m, nil
 }
 
-// authenticates reports whether this side asks for proof.
+// authenticates reports whether this side requires the peer to prove its identity.
 func (m *machine) authenticates() bool {
 	_, real := m.config.Auth.(hmacAuth)
 	return real

@@ -26,7 +26,7 @@ const (
 	hashSize      = 32
 )
 
-// slots has a value for each slot: the names that are offered, or the one that was chosen.
+// slots holds one value per negotiated parameter (slot): the names offered, or the name chosen.
 type slots[T any] struct {
 	Auth    T `cbor:"auth"`
 	Codec   T `cbor:"codec"`

@@ -47,7 +47,7 @@ func (r Registry) resolve(name string) Suite {
 	return nil
 }
 
-// fault returns what is wrong with r, empty if nothing is.
+// fault describes what is invalid in r, or returns "".
 func (r Registry) fault() string {
 	for i, s := range r {
 		switch {

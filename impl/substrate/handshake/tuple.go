@@ -44,7 +44,7 @@ type offer struct {
 	slots    slots[[]string]
 }
 
-// choose selects from two offers. The tuple has no connection id yet (SUBSTRATE-HANDSHAKE-006).
+// choose negotiates a tuple from two offers, leaving its connection id unset (SUBSTRATE-HANDSHAKE-006).
 func choose(dialer, listener offer) (Tuple, *Failure) {
 	const law = "SUBSTRATE-HANDSHAKE-006"
 	var t Tuple

@@ -4,7 +4,7 @@ import "fmt"
 
 // A LockedError says that a journal is already open elsewhere. Its code is journal_locked (SUBSTRATE-JOURNAL-008).
 type LockedError struct {
-	Path string // of the lock
+	Path string // path of the lock file
 	Err  error
 }
 
@@ -17,7 +17,7 @@ func (e *LockedError) Unwrap() error { return e.Err }
 // A QuotaError says that a write did not fit into the file (SUBSTRATE-JOURNAL-003).
 type QuotaError struct {
 	Path          string
-	Limit, Needed int64 // octets
+	Limit, Needed int64 // sizes in bytes
 }
 
 func (e *QuotaError) Error() string {
@@ -35,8 +35,7 @@ func (e *CorruptError) Error() string {
 	return fmt.Sprintf("journal %s: octet %d: %s", e.Path, e.Offset, e.Reason)
 }
 
-// A QueueError refuses a queue that needs a durable inbox, which a journal does not have. Its code is unsupported
-// (SUBSTRATE-JOURNAL-007).
+// A QueueError reports that a queue needs a durable inbox, which a journal does not have. Its code is unsupported (SUBSTRATE-JOURNAL-007).
 type QueueError struct {
 	Obj string
 }
@@ -45,7 +44,7 @@ func (e *QueueError) Error() string {
 	return fmt.Sprintf("unsupported: a journal keeps no inbox, and queue %s needs one", e.Obj)
 }
 
-// A NewerError says that a journal has a format of a later version.
+// A NewerError reports that a journal was written in a newer format version.
 type NewerError struct {
 	Path   string
 	Format uint32

@@ -22,7 +22,7 @@ const DefaultQuota = 1 << 30
 // compactAbove is the file size in bytes below which the journal is compacted only to stay within its quota.
 const compactAbove = 1 << 20
 
-// Options of a journal. The zero value is ready.
+// Options configures a journal. The zero value selects the defaults.
 type Options struct {
 	// Quota limits the file's size in bytes; 0 means DefaultQuota. A write that would exceed it even after compaction fails with a
 	// [*QuotaError].
@@ -249,7 +249,7 @@ func (j *Journal) write(path string) (f *os.File, size int64, err error) {
 	return f, size, nil
 }
 
-// Size returns how many octets the file has.
+// Size returns the file's size in bytes.
 func (j *Journal) Size() int64 {
 	j.mu.Lock()
 	defer j.mu.Unlock()

@@ -10,7 +10,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// acquire takes the lock that path names until the file is closed or the process ends.
+// acquire locks the file at path. The lock lasts until the file is closed or the process ends.
 func acquire(path string) (*os.File, error) {
 	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
 	if err != nil {

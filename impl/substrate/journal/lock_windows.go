@@ -7,7 +7,7 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// acquire takes the lock that path names until the file is closed or the process ends.
+// acquire locks the file at path. The lock lasts until the file is closed or the process ends.
 func acquire(path string) (*os.File, error) {
 	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
 	if err != nil {
@@ -20,5 +20,5 @@ func acquire(path string) (*os.File, error) {
 	return f, nil
 }
 
-// syncParent does nothing: NTFS keeps the entries of folders in its own journal.
+// syncParent does nothing, because NTFS journals directory entries itself.
 func syncParent(string) error { return nil }

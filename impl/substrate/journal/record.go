@@ -88,7 +88,7 @@ type live struct {
 	objects  map[string]store.Object
 	counters map[string]store.Counter
 	rows     map[store.Place]store.Row
-	bodies   int64 // octets of the bodies of rows
+	bodies   int64 // total size of the rows' bodies, in bytes
 }
 
 func newLive(epoch [8]byte) *live {

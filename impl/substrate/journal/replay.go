@@ -122,7 +122,7 @@ func nextValidRecord(f io.ReaderAt, at, size int64) (int64, error) {
 				return at, err
 			}
 		}
-		_, _ = r.Discard(1) // it was just peeked at
+		_, _ = r.Discard(1) // cannot fail: the byte was just peeked
 	}
 	return -1, nil
 }

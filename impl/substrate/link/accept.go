@@ -21,7 +21,7 @@ type Listener struct {
 
 	mu      sync.Mutex
 	pending int
-	live    map[string]*Conn // by peer
+	live    map[string]*Conn // the current connection of each peer, by peer id
 	turns   uint64
 	closed  bool
 }
@@ -30,8 +30,8 @@ type Listener struct {
 type ListenerConfig struct {
 	// Handshake is this side's handshake configuration.
 	Handshake handshake.Config
-	// Ready is called with each connection that becomes ready, in a goroutine of its own. The connection ends when it returns. It is
-	// required.
+	// Ready is called, in its own goroutine, with each connection that completes the handshake. The connection is closed when Ready returns. It
+	// is required.
 	Ready func(context.Context, *Conn)
 	// Failed, if not nil, is called for each connection that fails before it is ready.
 	Failed func(remote string, err error)
@@ -129,7 +129,7 @@ func (l *Listener) take(c *Conn) {
 	}
 }
 
-// end closes a connection in a goroutine that Close waits for. The lock is held.
+// end closes a connection in a goroutine that Close waits for. The caller holds the lock.
 func (l *Listener) end(c *Conn, code uint16) {
 	if why := (&EndError{Code: code, Local: true}); c.ended.CompareAndSwap(nil, why) {
 		l.active.Go(func() { c.closeGracefully(why) })

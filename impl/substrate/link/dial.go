@@ -22,9 +22,9 @@ const (
 	backoffReset = 10 * time.Second
 )
 
-// A Dialer keeps a connection to a listener.
+// A Dialer maintains a connection to a listener, reconnecting when it is lost.
 type Dialer struct {
-	// URL of the listener: ws or wss.
+	// URL is the listener's ws or wss URL.
 	URL string
 	// Handshake is this side's handshake configuration.
 	Handshake handshake.Config
@@ -33,7 +33,7 @@ type Dialer struct {
 	Peer string
 	// Client makes the requests. Nil: http.DefaultClient.
 	Client *http.Client
-	// Header goes with each request.
+	// Header is sent with each HTTP request.
 	Header http.Header
 	// Failed, if not nil, is called after each failed attempt, with the maximum wait before the next.
 	Failed func(err error, wait time.Duration)
@@ -75,7 +75,7 @@ type Backoff struct {
 	// Jitter is as in [Dialer].
 	Jitter func(most time.Duration) time.Duration
 
-	n int // attempts
+	n int // attempts since the last reset
 }
 
 // Next returns the wait before the next attempt.

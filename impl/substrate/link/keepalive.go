@@ -13,7 +13,7 @@ const DefaultKeepalive = 30 * time.Second
 // keepalive ends a half-open connection. It uses WebSocket pings, which every peer answers, whatever its version of the substrate.
 // Only the dialer pings: its next connection supersedes the listener's, and two pings that cross would deadlock an unbuffered transport.
 type keepalive struct {
-	interval time.Duration // not positive: no pings
+	interval time.Duration // zero or negative disables pings
 	heard    atomic.Bool   // data has arrived since the last ping
 }
 
@@ -50,7 +50,7 @@ func (k *keepalive) watch(s *socket) (stop func()) {
 	}
 }
 
-// Write notes that data has come, so that a large message on a slow link is not taken for silence.
+// Write records that data has arrived, so that a large message on a slow link is not mistaken for an idle connection.
 func (k *keepalive) Write(p []byte) (int, error) {
 	k.heard.Store(true)
 	return len(p), nil

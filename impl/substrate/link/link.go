@@ -19,15 +19,15 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// Codes with which a connection ends. Those of a handshake that fails are in package handshake.
+// WebSocket close codes. Package handshake defines the codes for a failed handshake.
 const (
-	CloseProtocol   = 4004 // a message of the wrong form (SUBSTRATE-WIRE-006)
+	CloseProtocol   = 4004 // a malformed message (SUBSTRATE-WIRE-006)
 	CloseSuperseded = 4005 // the same peer has a newer connection (SUBSTRATE-RECONNECT-004)
 	CloseOtherPeer  = 4006 // the remote id differs from the expected one (SUBSTRATE-RECONNECT-006)
 	CloseTooLarge   = 4009 // a message of more than wire.MaxFrame octets (SUBSTRATE-LIMIT-001)
 )
 
-// A Conn is a connection that is ready. One goroutine reads; any number may write and close.
+// A Conn is a connection whose handshake has completed. One goroutine may read; any number may write and close.
 type Conn struct {
 	socket
 	result *handshake.Result
@@ -56,7 +56,7 @@ func (c *Conn) Read(ctx context.Context) ([]byte, error) {
 	b, err := receive(ctx, c.ws, wire.MaxFrame, &c.alive)
 	stop()
 	if end := c.ended.Load(); end != nil {
-		// What arrives on a connection that was superseded is dropped (SUBSTRATE-RECONNECT-004).
+		// Messages on a connection that a newer one has replaced are dropped (SUBSTRATE-RECONNECT-004).
 		return nil, end
 	}
 	switch {
@@ -100,12 +100,12 @@ func (c *Conn) closeGracefully(end *EndError) {
 	c.closeWithCode(end.Code, end.Reason)
 }
 
-// closeTimeout is how long the peer may take to close as well.
+// closeTimeout is how long to wait for the peer's close frame.
 const closeTimeout = 5 * time.Second
 
 // A socket is a WebSocket together with its underlying stream, so that it can be closed gracefully or abruptly.
 type socket struct {
-	ctx   context.Context // when it ends, stop waiting for the peer's close frame
+	ctx   context.Context // once ctx ends, the socket stops waiting for the peer's close frame
 	ws    *websocket.Conn
 	below io.Closer // the stream underneath ws
 }
@@ -124,10 +124,10 @@ func (s *socket) cut() {
 
 // An EndError says how a connection ended.
 type EndError struct {
-	Code   uint16 // of the close frame; 0: none came
-	Local  bool   // this side ended it
+	Code   uint16 // the close frame's code; 0 if there was no close frame
+	Local  bool   // this side ended the connection
 	Reason string
-	Err    error // of the transport, if that is why
+	Err    error // the transport error, if one ended the connection
 }
 
 func (e *EndError) Error() string {
@@ -161,7 +161,7 @@ var (
 	errTooLarge = errors.New("a message above the limit")
 )
 
-// receive reads one binary message of at most limit bytes, and copies it to progress as it comes.
+// receive reads one binary message of at most limit bytes, and copies the bytes to progress as they arrive.
 func receive(ctx context.Context, ws *websocket.Conn, limit int64, progress io.Writer) ([]byte, error) {
 	kind, r, err := ws.Reader(ctx)
 	if err != nil {

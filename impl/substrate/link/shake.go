@@ -13,7 +13,7 @@ import (
 	"github.com/assay/assay/impl/substrate/handshake"
 )
 
-// A machine is one end of a handshake.
+// A machine is the handshake state machine of a dialer or a listener.
 type machine interface {
 	Receive(now time.Time, b []byte) (handshake.Step, *handshake.Failure)
 	Deadline() time.Time

@@ -26,7 +26,7 @@ func (l Level) String() string {
 	return "error"
 }
 
-// Fields say what a log line, an event or a span is about. An empty field is absent. It is passed by value, so that a call to a bag
+// Fields say what a log line, an event or a span is about. An empty field is absent. Fields is passed by value, so that a call to a Bag
 // without observers allocates nothing.
 type Fields struct {
 	Peer    string // authenticated id of the other side
@@ -34,8 +34,8 @@ type Fields struct {
 	Obj     string // object name; valid ones only (SUBSTRATE-ADDR-003)
 	ObjKind string
 	Verb    string
-	ID      string // of the op
-	Code    string // of an err, a reject, a denial or a close
+	ID      string // the op's id
+	Code    string // code of an err, a reject, a denial or a close
 	From    uint64 // start of a range, usually of seqs
 	To      uint64 // end of the range, inclusive
 	Unknown bool   // the outcome of the op is not known (SUBSTRATE-OUTBOX-008, SUBSTRATE-FINALITY-008)
@@ -46,7 +46,7 @@ type Fields struct {
 type Event struct {
 	Name  string
 	Level Level
-	At    time.Time // of the clock that drives the engine
+	At    time.Time // time on the clock that drives the engine
 	Fields
 }
 
@@ -55,12 +55,12 @@ type Labels struct {
 	Obj, Verb, ObjKind, Code string
 }
 
-// A Logger takes log lines. It may be called by several goroutines at once, as all observers may.
+// A Logger receives log lines. Like every observer, it may be called from several goroutines at once.
 type Logger interface {
 	Log(level Level, msg string, f Fields)
 }
 
-// Metrics takes measurements. The names are in [Signals].
+// Metrics receives measurements. [Signals] lists the metric names.
 type Metrics interface {
 	// Count adds n, which is not negative, to a counter.
 	Count(name string, l Labels, n int64)
@@ -70,7 +70,7 @@ type Metrics interface {
 	Observe(name string, l Labels, ms float64)
 }
 
-// Events takes events.
+// Events receives events.
 type Events interface {
 	Emit(e Event)
 }
@@ -83,7 +83,7 @@ type Tracer interface {
 // A Span lasts from Start until End, which is called once.
 type Span interface {
 	Mark(at time.Time, name string, f Fields)
-	// End closes the span. A code in f, or an error, says that it ended badly.
+	// End closes the span. A code or an error in f marks the span as failed.
 	End(at time.Time, f Fields)
 }
 
@@ -126,7 +126,7 @@ func (b *Bag) Observe(name string, l Labels, d time.Duration) {
 	}
 }
 
-// Emit passes an event on.
+// Emit passes an event to the Events observer.
 func (b *Bag) Emit(e Event) {
 	if b.Events != nil {
 		guardEmit(b.Events, &e)

@@ -19,7 +19,7 @@ type InMemory struct {
 	counters   map[series]int64
 	gauges     map[series]int64
 	histograms map[series]*Histogram
-	zeros      int // gauges at 0
+	zeros      int // number of gauges whose value is 0
 	dropped    int64
 }
 
@@ -35,7 +35,7 @@ type Sample struct {
 	Value int64
 }
 
-// A Histogram sums up samples in milliseconds.
+// A Histogram aggregates samples, in milliseconds.
 type Histogram struct {
 	Name string
 	Labels

@@ -21,10 +21,10 @@ const (
 
 // The events.
 const (
-	EventFutile       = "bridge/futile"        // an op will not take effect: obj, objKind, id, code (SUBSTRATE-FINALITY-006)
+	EventFutile       = "bridge/futile"        // an op will not take effect; fields: obj, objKind, id, code (SUBSTRATE-FINALITY-006)
 	EventOrphanAnswer = "bridge/orphan-answer" // an answer without a pending call (SUBSTRATE-ANSWER-005)
-	EventIDConflict   = "bridge/id-conflict"   // a known id with another body, at warn (SUBSTRATE-DEDUPE-006)
-	EventFeedGap      = "bridge/feed-gap"      // a stream was trimmed: obj, from, to (SUBSTRATE-FEED-006)
+	EventIDConflict   = "bridge/id-conflict"   // a known id arrived with a different body; level warn (SUBSTRATE-DEDUPE-006)
+	EventFeedGap      = "bridge/feed-gap"      // a stream was trimmed; fields: obj, from, to (SUBSTRATE-FEED-006)
 	EventStaleReceipt = "bridge/stale-receipt" // an ack that matches no row in flight (SUBSTRATE-ACK-004)
 	EventClosed       = "bridge/closed"        // an object was closed; once on each side (SUBSTRATE-FINALITY-009)
 )
@@ -40,9 +40,9 @@ type Instrument uint8
 
 // The instruments.
 const (
-	CounterOf   Instrument = iota + 1 // only grows
-	GaugeOf                           // is set
-	HistogramOf                       // collects samples
+	CounterOf   Instrument = iota + 1 // a counter, which only increases
+	GaugeOf                           // a gauge, which holds the value last set
+	HistogramOf                       // a histogram, which collects samples
 )
 
 // A Label is the name of a field of [Labels] as sinks show it.
@@ -56,7 +56,7 @@ const (
 	LabelCode    Label = "code"
 )
 
-// Value returns the field of l that is called k.
+// Value returns the value of label k in l.
 func (l Labels) Value(k Label) string {
 	switch k {
 	case LabelObj:
@@ -76,7 +76,7 @@ type Signal struct {
 	Name       string
 	Instrument Instrument
 	Unit       string  // in UCUM notation: ms, or {op}, {frame}, {connection} for counts
-	Labels     []Label // exactly these
+	Labels     []Label // the complete set of the metric's labels
 	About      string  // a one-line description
 }
 

@@ -14,7 +14,7 @@ type Memory struct {
 	ops    []Op
 	known  map[opKey]uint64
 	events map[feedKey][]Event
-	grown  chan struct{} // closed and replaced when an event comes
+	grown  chan struct{} // closed and replaced when an event is published
 }
 
 type opKey struct {
@@ -24,7 +24,7 @@ type opKey struct {
 
 type feedKey struct{ peer, obj string }
 
-// Store keeps op.
+// Store implements [Sink].
 func (m *Memory) Store(ctx context.Context, op Op) (Stored, error) {
 	if err := ctx.Err(); err != nil {
 		return Stored{}, err
@@ -88,7 +88,7 @@ func (m *Memory) Trim(peer, obj string, below uint64) {
 	}
 }
 
-// Resume returns the events of an object from seq from on.
+// Resume returns an object's events, starting at the given seq.
 func (m *Memory) Resume(ctx context.Context, peer, obj string, from uint64) (Events, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err

@@ -12,7 +12,7 @@ import (
 // Window is how long a sink must detect duplicates of an op (SUBSTRATE-RELAY-007).
 const Window = 7 * 24 * time.Hour
 
-// An Op is an op or an answer of a browser.
+// An Op is an operation or an answer that a browser has sent to an edge.
 type Op struct {
 	Peer    string // the browser's authenticated id
 	Obj     string
@@ -21,19 +21,19 @@ type Op struct {
 	Answer  bool   // answers and ops have separate id spaces (SUBSTRATE-ANSWER-003)
 	ID      string
 	Seq     uint64
-	Code    string // of reject and err
+	Code    string // error code of a reject or err
 	Msg     string
 	Body    []byte // nil if absent; empty but not nil for a zero-length body
 }
 
 // A Stored is the position of an op in the sink.
 type Stored struct {
-	Seq       uint64 // of the stream, from 1
+	Seq       uint64 // position in the stream, starting at 1
 	Duplicate bool   // the op had been stored before
 }
 
-// A Sink keeps what browsers send. An edge makes one call for an object at a time, in the order of the ops, and acknowledges an op
-// when its call has returned nil (SUBSTRATE-RELAY-002, SUBSTRATE-RELAY-003).
+// A Sink keeps what browsers send. An edge makes one call at a time for each object, in the order of the ops, and acknowledges an op when its
+// call has returned nil (SUBSTRATE-RELAY-002, SUBSTRATE-RELAY-003).
 type Sink interface {
 	// Store stores op once per peer, class and id, even across edges: a repeat returns Duplicate (SUBSTRATE-RELAY-006). After an error
 	// the op may or may not be stored.
@@ -62,10 +62,10 @@ func Check(s Sink) error {
 
 // A Message is the content of an event. The zero value is a send without a body.
 type Message struct {
-	Kind string // send, or any other op or answer; empty: send
+	Kind string // send, or any other kind of op or answer; empty means send
 	// ID is the op's id; for an answer, the id of the op it answers. If it is empty, an id is derived from the event's seq.
 	ID   string
-	Code string // of reject and err
+	Code string // error code of a reject or err
 	Msg  string
 	Body []byte // nil if absent; empty but not nil for a zero-length body
 }
@@ -74,7 +74,7 @@ type Message struct {
 type Event struct {
 	Message
 	Seq  uint64
-	Prev uint64 // the seq of the event before it in the same object, 0 for the first (SUBSTRATE-FEED-001)
+	Prev uint64 // seq of the same object's previous event; 0 for the first (SUBSTRATE-FEED-001)
 	// Trimmed says that requested events before this one are no longer stored (SUBSTRATE-FEED-006).
 	Trimmed bool
 }
@@ -91,9 +91,9 @@ type Events interface {
 	// Next returns the next event as soon as there is one. It fails when ctx ends or the stream does.
 	Next(ctx context.Context) (Event, error)
 
-	// Close ends the reading. It does not wait for Next.
+	// Close stops the iteration. It does not wait for a pending Next to return.
 	Close()
 }
 
-// ErrClosed is returned by Next of events that were closed.
+// ErrClosed is returned by Next after the [Events] has been closed.
 var ErrClosed = errors.New("the event stream is closed")

@@ -29,7 +29,7 @@ type peer struct {
 	rows     map[Place]Row
 	entries  map[Key]Entry
 	inbound  map[uint64]Inbound
-	inboxes  map[string][]uint64 // by object, the N of its inbound rows, ascending
+	inboxes  map[string][]uint64 // the N values of each object's inbox rows, ascending
 	depths   map[string]int
 	lastN    uint64
 }

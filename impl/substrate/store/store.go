@@ -6,8 +6,8 @@ package store
 
 import "time"
 
-// Horizon is how long a committed op is remembered: an op that is older may be forgotten, a younger one never is
-// (SUBSTRATE-DEDUPE-002, SUBSTRATE-DEDUPE-003).
+// Horizon is the dedupe window: a committed op is remembered for at least this long, and may be forgotten afterwards (SUBSTRATE-DEDUPE-002,
+// SUBSTRATE-DEDUPE-003).
 const Horizon = 7 * 24 * time.Hour
 
 // A Store holds, for each remote peer, the outbox, the inbox, the dedupe ledger and the object records (SUBSTRATE-STORE-001).
@@ -37,7 +37,7 @@ type Store interface {
 	// returns how many it removed.
 	Expire(peer string, before time.Time, limit int) (int, error)
 
-	// Close ends the use of the store. Calls that come later fail.
+	// Close closes the store. Later calls fail.
 	Close() error
 }
 
@@ -45,13 +45,13 @@ type Store interface {
 // (SUBSTRATE-ANSWER-003).
 type Class uint8
 
-// The classes of the ledger.
+// The classes of ledger entries. Each has its own id space.
 const (
 	Op     Class = 1 // open, close, send, req
 	Answer Class = 2 // accept, reject, res, end, and err that is an answer
 )
 
-// A Key names an entry of the ledger within a peer.
+// A Key identifies an entry in one peer's ledger, the record of committed ids that is used to detect duplicates.
 type Key struct {
 	Class Class
 	ID    string
@@ -62,7 +62,7 @@ type Entry struct {
 	Key
 	Obj    string
 	Kind   string
-	Digest [16]byte // of kind, object and body, to tell a redelivery from a reused id (SUBSTRATE-DEDUPE-006)
+	Digest [16]byte // hash of kind, object and body, to tell a redelivery from a reused id (SUBSTRATE-DEDUPE-006)
 	At     time.Time
 }
 
@@ -73,24 +73,24 @@ type Row struct {
 	Class       Class
 	Kind        string
 	ID          string
-	Seq         uint64    // within object and epoch, from 1
-	Incarnation uint64    // of the object, when the row was written
-	Code, Msg   string    // of reject and err
-	Cap         []byte    // of open
+	Seq         uint64    // sequence number within the object and epoch, starting at 1
+	Incarnation uint64    // the object's Incarnation when the row was written
+	Code, Msg   string    // error code and message of a reject or err
+	Cap         []byte    // capability token of an open
 	Body        []byte    // nil if absent; empty but not nil for a zero-length body
-	FirstSent   time.Time // zero: never (SUBSTRATE-OUTBOX-008)
+	FirstSent   time.Time // time of the first transmission; zero if never sent (SUBSTRATE-OUTBOX-008)
 }
 
 // A Counter holds an object's outgoing sequence numbers. It outlives the outbox rows (SUBSTRATE-OUTBOX-007).
 type Counter struct {
 	Obj          string
 	LastAssigned uint64 // the seq of the last row that was written
-	LastPred     uint64 // the seq of the last row that was freed by an ack or an answer (SUBSTRATE-SEQ-009)
+	LastPred     uint64 // the seq of the last row that an ack or an answer removed from the outbox (SUBSTRATE-SEQ-009)
 }
 
 // An Inbound row is an inbox entry: an op or answer from the peer that is committed but not yet handled.
 type Inbound struct {
-	N           uint64 // commit order within the peer, from 1
+	N           uint64 // position in the commit order of all ops from this peer, starting at 1
 	Obj         string
 	ObjKind     string
 	Class       Class
@@ -108,12 +108,12 @@ type Object struct {
 	Obj          string
 	Kind         string // session or queue
 	State        string // opening, live, rejected, closed
-	Opener       string // peer id
-	OpenID       string // of the open that began this incarnation
+	Opener       string // id of the side that opened the object
+	OpenID       string // id of the open that began this incarnation
 	Incarnation  uint64 // numbers the lifetimes (open to close) of this name, from 1
 	Participants []string
 	Queued       bool      // accepted as a queue whose inbox the host reads itself (SUBSTRATE-OBJ-008)
-	Ended        time.Time // when it was rejected or closed; zero until then
+	Ended        time.Time // when the object was rejected or closed; zero until then
 }
 
 // A State is what Load returns. The caller owns it.
@@ -121,7 +121,7 @@ type State struct {
 	Epoch    [8]byte
 	Objects  []Object
 	Counters []Counter
-	Rows     []Row     // by object, then by seq
+	Rows     []Row     // outbox rows, sorted by object and then by seq
 	Inbound  []Inbound // in commit order, excluding the rows of Queued objects
 	LastN    uint64    // the highest N ever assigned
 }
@@ -136,8 +136,8 @@ type Batch struct {
 	DropRows    []Place
 	Entries     []Entry // inserted; an existing entry is left unchanged, including its time (SUBSTRATE-DEDUPE-003)
 	Inbound     []Inbound
-	DropInbound []uint64 // by N; a missing row is not an error, because the host may have taken it
-	Durable     bool     // false: nothing in the batch needs to be on the disk before Apply returns
+	DropInbound []uint64 // N values of the inbox rows to delete; a missing row is not an error, because the host may have taken it
+	Durable     bool     // the batch must be on disk before Apply returns
 }
 
 // A Sent says when a row was first transmitted.
@@ -146,7 +146,7 @@ type Sent struct {
 	At time.Time
 }
 
-// A Place names a row of the outbox within a peer.
+// A Place identifies a row in one peer's outbox.
 type Place struct {
 	Obj string
 	Seq uint64

@@ -27,7 +27,7 @@ func addressFault(s string) string {
 // An AddressError reports an invalid address. It omits the string itself, which must never be echoed (SUBSTRATE-ADDR-003).
 type AddressError struct {
 	Code   string // RoutingNotSupported or BadAddress
-	Length int    // octets
+	Length int    // length of the address in bytes
 }
 
 // Error returns a one line description.

@@ -9,7 +9,7 @@ type Fault struct {
 	// Reply says whether to answer with an err. It is false if the frame has no valid id, is itself an err, or is a control frame; such a
 	// frame is dropped silently.
 	Reply bool
-	// Echo says whether the err may name the object: its address and kind are both present, and valid in an err (SUBSTRATE-ADDR-003).
+	// Echo says whether the err reply may name the object: the address and kind are both present and are valid in an err (SUBSTRATE-ADDR-003).
 	Echo bool
 	// Field is the faulty field, or 0 for the body.
 	Field Fields
@@ -80,7 +80,7 @@ func (f *Frame) check(feed bool) *Fault {
 	return nil
 }
 
-// outOfRange returns the fields whose values are out of range. The address has been looked at already.
+// outOfRange returns the fields whose values are out of range. It skips the address, which has already been checked.
 func (f *Frame) outOfRange() Fields {
 	var wrong Fields
 	for _, c := range [...]struct {

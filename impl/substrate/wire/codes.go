@@ -1,6 +1,6 @@
 package wire
 
-// The codes that the substrate itself gives to err, reject and establish_fail (SUBSTRATE-FINALITY-002).
+// The error codes that the substrate itself sends in err, reject and establish_fail frames (SUBSTRATE-FINALITY-002).
 const (
 	BadAddress          = "bad_address"
 	RoutingNotSupported = "routing_not_supported"

@@ -18,7 +18,7 @@ func Decode(b []byte) (Frame, error) {
 	}
 	var in incoming
 	if err := decMode().Unmarshal(b, &in); err != nil {
-		// The library decodes all other fields before it reports a type mismatch, so a mismatch that survey found can be ignored.
+		// The library decodes all other fields before it reports a type mismatch, so a mismatch that scanMessage found can be ignored.
 		var other *cbor.UnmarshalTypeError
 		if len(l.odd) == 0 || !errors.As(err, &other) {
 			return Frame{}, &Error{Rule: Library, Cause: err}

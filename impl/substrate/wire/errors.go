@@ -12,17 +12,17 @@ type Rule uint8
 const (
 	// Oversize is a message larger than MaxFrame.
 	Oversize Rule = iota + 1
-	// Truncated is a message that ends within an item, or declares more than is left of it.
+	// Truncated is a message that ends inside an item, or declares a length greater than the bytes that remain.
 	Truncated
-	// Trailing is octets after the item.
+	// Trailing is extra bytes after the top-level item.
 	Trailing
 	// Indefinite is an item of indefinite length, or the break that ends one.
 	Indefinite
 	// NotShortest is an integer or a length that has a shorter form.
 	NotShortest
-	// Reserved is additional information that CBOR has no meaning for.
+	// Reserved is an item head whose additional-information value is reserved in CBOR.
 	Reserved
-	// Tagged is a tag.
+	// Tagged is a CBOR tag.
 	Tagged
 	// Float is a floating point number.
 	Float
@@ -32,9 +32,9 @@ const (
 	Simple
 	// NotUTF8 is text that is not UTF-8.
 	NotUTF8
-	// KeyType is a key of a map that is not text.
+	// KeyType is a map key that is not text.
 	KeyType
-	// Duplicate is a key that its map has already.
+	// Duplicate is a key that occurs twice in one map.
 	Duplicate
 	// Unsorted is a map key that sorts before the previous key.
 	Unsorted

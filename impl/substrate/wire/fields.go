@@ -26,14 +26,14 @@ const (
 	FieldObjKind
 	FieldReceipt
 
-	// AllFields is every field that there is.
+	// AllFields is the set of all fields.
 	AllFields Fields = 1<<iota - 1
 )
 
-// fieldCount is how many fields there are.
+// fieldCount is the number of envelope fields.
 const fieldCount = 15
 
-// The major types of CBOR that matter here.
+// The CBOR major types that frames use.
 const (
 	majorUint  = 0
 	majorBytes = 2

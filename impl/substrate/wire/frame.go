@@ -31,11 +31,11 @@ const (
 // Has lists the envelope fields that are present. An absent field is zero, but a present field may be zero too; the two encode
 // differently.
 type Frame struct {
-	V       uint64 // version of the protocol, 1
-	Kind    string // as on the wire, unknown ones included
-	Obj     string // address
-	ObjKind string // as on the wire, unknown ones included
-	ID      string // of the op, or of the op that is answered
+	V       uint64 // protocol version, 1
+	Kind    string // the frame's kind as on the wire, even if unknown
+	Obj     string // the object's address
+	ObjKind string // the object's kind as on the wire, even if unknown
+	ID      string // the op's id; in an answer, the id of the op answered
 
 	Seq     uint64
 	Prev    uint64
@@ -56,7 +56,7 @@ type Frame struct {
 	odd []mistypedValue
 }
 
-// An mistypedValue is the raw encoding of a field value of the wrong type.
+// A mistypedValue is the raw encoding of a field value of the wrong type.
 type mistypedValue struct {
 	field Fields
 	raw   []byte

@@ -11,17 +11,16 @@ import (
 // crockford is the alphabet of ids, in the order of their values.
 const crockford = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 
-// IDs mints the ids of one producer: ULIDs, each greater than the one before it (SUBSTRATE-WIRE-007). It may be used from several
-// goroutines at once.
+// IDs generates the ids of one producer: strictly increasing ULIDs (SUBSTRATE-WIRE-007). It is safe for concurrent use.
 type IDs struct {
 	now  func() time.Time
 	rand io.Reader
 
 	mu   sync.Mutex
-	last [16]byte // 48 bits of milliseconds and 80 random ones; all zero before the first
+	last [16]byte // the latest id: a 48-bit timestamp in ms and 80 random bits; all zero before the first id
 }
 
-// NewIDs returns a source of ids with the time from now and the rest from random; a nil random means crypto/rand.
+// NewIDs returns an id generator that takes timestamps from now and random bits from random. A nil random means crypto/rand.
 func NewIDs(now func() time.Time, random io.Reader) *IDs {
 	if random == nil {
 		random = rand.Reader

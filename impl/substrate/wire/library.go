@@ -7,8 +7,8 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// decMode is the CBOR decoding mode for messages that passed survey. Keys are case-sensitive. The library's limit on array length is
-// lifted, because survey has already checked counts against the message's length.
+// decMode is the CBOR decoding mode for messages that passed scanMessage. Keys are case-sensitive. The library's limit on array length is
+// lifted, because scanMessage has already checked counts against the message's length.
 var decMode = sync.OnceValue(func() cbor.DecMode {
 	mode, err := cbor.DecOptions{
 		DupMapKey:         cbor.DupMapKeyEnforcedAPF,

@@ -2,10 +2,10 @@ package wire
 
 import "slices"
 
-// AnyVerb in a Matrix is every verb.
+// AnyVerb is the wildcard that matches every verb in a Matrix.
 const AnyVerb = "*"
 
-// A Matrix says which verbs a scope allows.
+// A Matrix maps each scope (a named permission) to the verbs that it allows.
 type Matrix map[string][]string
 
 // ScopeAllows reports whether any of scopes allows the verb. A scope missing from the matrix allows nothing. This is the only definition

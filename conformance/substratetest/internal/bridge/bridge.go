@@ -163,7 +163,7 @@ type Node struct {
 	Calls   map[string]string          // call names, by op id
 	Given   map[string]engine.Delivery // deliveries, by name
 	handed  int
-	Lives   int           // how often the process has started
+	Lives   int           // how many times the node's process has started
 	wall    time.Duration // the wall clock's offset from elapsed virtual time
 }
 

@@ -14,7 +14,7 @@ import (
 // A refLog tracks how much of a journal file is durable. The file is append-only, so two lengths are enough.
 type refLog struct {
 	Made    int64 // the file's length at the latest sync
-	Before  int64 // its length at the sync before that
+	Before  int64 // the file's length at the sync before the latest
 	failing bool  // the next sync reports an error
 }
 

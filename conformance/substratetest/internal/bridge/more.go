@@ -31,7 +31,7 @@ func limitsOf(given map[string]int) (l engine.Limits, err error) {
 	return l, nil
 }
 
-// interceptor builds a node's authorization gate.
+// interceptor builds a node's authorization chain.
 func interceptor(q driver.NewNodeRequest) (func(*Node) engine.Interceptor, error) {
 	return gateOf(q.Gate)
 }
@@ -53,7 +53,7 @@ func gateOf(members []driver.GateMember) (func(*Node) engine.Interceptor, error)
 	}, nil
 }
 
-// member builds one interceptor of the gate. It records a DidAsk effect for every call.
+// member builds one interceptor of the authorization chain. It records a DidAsk effect for every call.
 func (n *Node) member(i int, m *driver.GateMember) engine.Interceptor {
 	scopes := engine.ScopeAuthorizer(func(peer string) []string { return m.Scopes[peer] }, m.Matrix)
 	return func(c *engine.OpContext) engine.Denial {
@@ -76,7 +76,7 @@ func (n *Node) member(i int, m *driver.GateMember) engine.Interceptor {
 	}
 }
 
-// replace replaces the members of the node's gate.
+// replace replaces the interceptors in the node's authorization chain.
 func replace(q driver.GateRequest, n *Node) error {
 	gate, err := gateOf(q.Gate)
 	if err != nil {
@@ -106,7 +106,7 @@ func reportStored(q driver.StoredRequest, n *Node) error {
 	return nil
 }
 
-// push has an edge send a feed frame, or the base of a trimmed stream.
+// push has an edge send a feed frame, or announce the seq at which a trimmed stream now starts.
 func push(q driver.FeedRequest, n *Node) error {
 	if q.Base != 0 {
 		return n.Engine.FeedBase(n.Now, q.Obj, q.ObjKind, q.Base)

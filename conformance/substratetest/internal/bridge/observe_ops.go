@@ -50,7 +50,7 @@ func (s *refSeen) bag(others []string) observe.Bag {
 	return observe.Composite(append(bags, s.recorder(0))...)
 }
 
-// recorder returns a bag that records every signal, tagged with the number by.
+// recorder returns observers that record every signal, tagged with the observer number given in by.
 func (s *refSeen) recorder(by int) observe.Bag {
 	r := recorder{s, by}
 	return observe.Bag{Logger: r, Metrics: r, Events: r, Tracer: r}
@@ -201,7 +201,7 @@ func (b *nodeBridge) sink(q driver.SinkRequest) (any, error) {
 	return nil, &adapter.UnsupportedError{Reason: "sink " + q.Sink}
 }
 
-// feed records the requested measurements in to.
+// feed records the requested measurements in the given metrics sink.
 func feed(q driver.SinkRequest, to observe.Metrics) error {
 	for _, m := range q.Make {
 		for i := range m.Times {
@@ -258,7 +258,7 @@ func memorySink(q driver.SinkRequest) (any, error) {
 	return r, nil
 }
 
-// spoil overwrites samples.
+// spoil zeroes the samples of a snapshot, which must not affect the sink that they came from.
 func spoil(all []observe.Sample) {
 	for i := range all {
 		all[i] = observe.Sample{}

@@ -85,10 +85,10 @@ type storageProbe struct {
 	q      driver.StorageRequest
 	b      *nodeBridge
 	reply  driver.StorageReply
-	shared *hostStore            // of storage
-	hosts  map[string]*hostStore // of storageFor
-	files  map[string]string     // of dbPathFor, by peer
-	file   string                // of dbPath
+	shared *hostStore            // the store passed as the storage option
+	hosts  map[string]*hostStore // the stores that the storageFor option returned
+	files  map[string]string     // the paths that the dbPathFor option returned, by peer
+	file   string                // the path passed as the dbPath option
 }
 
 // storage creates a listener with the given storage options, loads the peers, and reports where their data was stored.
@@ -109,7 +109,7 @@ func (b *nodeBridge) storage(q driver.StorageRequest) (any, error) {
 	return c.reply, c.look()
 }
 
-// listens creates a listener and loads the peers. If q.Again is set it loads them again, for "restarted" on a new listener.
+// listens creates a listener and loads the peers. If q.Again is set it loads them again, on a new listener if q.Again is "restarted".
 func (c *storageProbe) listens(ctx context.Context, cfg substrate.Config) error {
 	l, err := substrate.NewListener(cfg)
 	if err != nil {

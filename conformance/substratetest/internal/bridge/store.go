@@ -24,7 +24,7 @@ type refDisk struct {
 	Path string // empty if the store is not a file
 	lost bool   // a restart loses all data
 	open func(path string) (store.Store, error)
-	Log  *refLog // of a journal
+	Log  *refLog // tracks the file's synced length if the store is a journal
 }
 
 // close closes the store, if it is open.

@@ -17,15 +17,15 @@ type Node struct {
 	Name          string
 	Local, Remote string
 	Epoch         []byte // the epoch that the simulated peer announces
-	Own           []byte // the node's own epoch
-	Conn          string // the live connection; empty: none
+	Own           []byte // the epoch that the node announces
+	Conn          string // id of the live connection; empty if there is none
 	Conns, calls  int
 	Lives         int     // restarts so far
 	feeding       bool    // the node is an edge, whose feed frames have no receipt
 	All           Effects // every effect since the node was created
 }
 
-// Invariants are the laws of frames. No case about them runs on a node, so every case checks what the node sends.
+// Invariants lists the laws on frame format. They have no node case of their own, so every case checks the frames that the node sends.
 var Invariants = []string{"SUBSTRATE-WIRE-001", "SUBSTRATE-WIRE-002", "SUBSTRATE-WIRE-003", "SUBSTRATE-CODEC-002"}
 
 // noted decodes and validates the frames among the effects, and logs every effect in the transcript.
@@ -38,7 +38,7 @@ func (n *Node) noted(did []*Effect) Effects {
 			d.Frame = wire.Decode(d.Octets)
 			for _, x := range n.faults(d.Frame) {
 				if d.Frame.Env == nil {
-					// Octets without an envelope may be the adapter's mistake.
+					// Bytes that do not decode to an envelope may be the adapter's mistake rather than the target's.
 					n.T.Blocked("substrate/peer/wire/frames-are-well-formed", "%s: %s [%s]", x.Text, d.Frame, x.Law)
 				}
 				n.T.Stopped(conformance.Break{Law: x.Law, Reason: "a node sends well-formed frames", Expected: "a well-formed frame", Seen: fmt.Sprintf("%s: %s", x.Text, d.Frame)})
@@ -125,17 +125,17 @@ func (n *Node) restart(q RestartRequest) Effects {
 	return n.noted(r.Did)
 }
 
-// Gets hands the node a frame on the live connection.
+// Gets delivers a frame to the node on the live connection.
 func (n *Node) Gets(f *wire.Frame) Effects { return n.GetsOn(n.Conn, f) }
 
-// GetsOn is Gets on any connection.
+// GetsOn is like Gets, but on the given connection.
 func (n *Node) GetsOn(conn string, f *wire.Frame) Effects {
 	f.Raw = f.Octets()
 	n.T.Event(n.Name, "gets "+f.String())
 	return n.Do("frame", NodeFrameRequest{n.Name, conn, f.Raw})
 }
 
-// Ack hands the node the ack of a frame that it sent.
+// Ack delivers to the node the ack for a frame that the node sent.
 func (n *Node) Ack(f *wire.Frame) Effects { return n.Gets(wire.AckOf(f)) }
 
 // A Call is an API call that the application made on a node.
@@ -190,7 +190,7 @@ func (n *Node) refusedBy(thrown *adapter.TargetError) *RefusedCall {
 	return r
 }
 
-// TryCall is like Call, but returns a refusal.
+// TryCall is like Call, but returns a refusal instead of blocking the case.
 func (n *Node) TryCall(verb, obj string, o CallRequest) (*Call, *RefusedCall) {
 	n.calls++
 	o.Node, o.Call, o.Obj = n.Name, fmt.Sprintf("%s-k%d", n.Name, n.calls), obj
@@ -229,7 +229,7 @@ func (n *Node) Answer(verb string, d *Effect, o AnswerRequest) Effects {
 	return did
 }
 
-// TryAnswer is like Answer, but returns a refusal.
+// TryAnswer is like Answer, but returns a refusal to the caller.
 func (n *Node) TryAnswer(verb string, d *Effect, o AnswerRequest) (Effects, *RefusedCall) {
 	o.Node, o.Delivery = n.Name, d.Delivery
 	n.T.Event(n.Name, "the application says "+verb+" to "+d.String())
@@ -251,8 +251,8 @@ func (n *Node) Respond(d *Effect, body string) Effects {
 	return n.Answer("respond", d, AnswerRequest{Body: []byte(body)})
 }
 
-// Refuse lets the next after commits succeed and then fails times commits; times -1 fails all, and 0 ends the failures. It returns the
-// commit counts so far.
+// Refuse injects commit failures: after is how many commits still succeed, and times is how many then fail (-1 for all, 0 to end the
+// failures). Refuse returns the commit counts so far.
 func (n *Node) Refuse(after, times int) RefuseReply {
 	return n.RefuseCommits(RefuseRequest{Node: n.Name, After: after, Times: times})
 }
@@ -262,7 +262,7 @@ func (n *Node) RefuseCommits(q RefuseRequest) (r RefuseReply) {
 	return r
 }
 
-// Gate replaces the members of the gate.
+// Gate replaces the interceptors in the node's authorization chain.
 func (n *Node) Gate(members ...GateMember) { n.Do("gate", GateRequest{n.Name, members}) }
 
 // Stored tells an edge how a store call ended.

@@ -12,8 +12,8 @@ type Object struct {
 	Node *Node
 	Addr string
 	Kind string
-	Seq  uint64      // last assigned by the peer
-	Open *wire.Frame // the open that created it, from either side
+	Seq  uint64      // the seq that the simulated peer assigned last
+	Open *wire.Frame // the open that created the object, from either side
 }
 
 // Object returns an unopened object with a fresh name.

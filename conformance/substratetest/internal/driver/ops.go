@@ -15,7 +15,7 @@ import (
 // StartOfTime is the virtual wall clock of a node when it is made, in ms since the epoch. Times in replies count from it.
 const StartOfTime = 1_700_000_000_000
 
-// The forms of a node.
+// The forms in which a node can run: a durable peer, a relay (edge), or a client with a journal.
 const (
 	formDurable = "durable" // the default
 	FormRelay   = "relay"
@@ -26,7 +26,7 @@ const (
 const (
 	StoreMemory = "memory" // the default: nothing outlives the process
 	StoreFile   = "file"   // a file that the substrate opens
-	StoreHost   = "host"   // a store of the host, which outlives the process of the node
+	StoreHost   = "host"   // a store that the host application provides, which outlives the node's process
 )
 
 type NewNodeRequest struct {
@@ -35,21 +35,21 @@ type NewNodeRequest struct {
 	Remote    string         `json:"remote"`
 	Form      string         `json:"form,omitempty"`
 	Store     string         `json:"store,omitempty"`
-	With      string         `json:"with,omitempty"` // the node whose store it shares
-	File      string         `json:"file,omitempty"` // the node whose file it opens too
+	With      string         `json:"with,omitempty"` // an existing node whose store the new node shares
+	File      string         `json:"file,omitempty"` // an existing node whose store file the new node also opens
 	Feeds     bool           `json:"feeds,omitempty"`
 	Remembers *int64         `json:"remembers,omitempty"` // how long a relay's sink remembers ops, in ms
 	Quota     int64          `json:"quota,omitempty"`     // a journal's size limit, in bytes
 	Limits    map[string]int `json:"limits,omitempty"`
 	Gate      []GateMember   `json:"gate,omitempty"`
-	Observe   []string       `json:"observe,omitempty"` // extra observers: panics, slow, copy; none disables all
+	Observe   []string       `json:"observe,omitempty"` // extra observers: "panics", "slow" or "copy"; "none" disables all observers
 }
 
-// A GateMember is one interceptor in the chain that authorizes inbound operations. It allows any that do not match Verb and Obj.
+// A GateMember is one interceptor in the chain that authorizes inbound operations. It allows any operation that does not match Verb and Obj.
 type GateMember struct {
 	Verb string `json:"verb,omitempty"`
 	Obj  string `json:"obj,omitempty"`
-	Then string `json:"then,omitempty"` // allow, deny, panic, unusable; empty: decide by Scopes and Matrix
+	Then string `json:"then,omitempty"` // the action: "allow", "deny", "panic" or "unusable"; if empty, Scopes and Matrix decide
 	Code string `json:"code,omitempty"` // the code for deny
 
 	Scopes map[string][]string `json:"scopes,omitempty"` // the scopes of each peer
@@ -93,7 +93,7 @@ type NodeFrameRequest struct {
 	Octets []byte `json:"octets"`
 }
 
-// A CallRequest is open, send, req or close.
+// A CallRequest holds the arguments of an open, send, req or close.
 type CallRequest struct {
 	Node    string `json:"node"`
 	Call    string `json:"call"`
@@ -104,7 +104,7 @@ type CallRequest struct {
 	Body    []byte `json:"body,omitzero"`
 }
 
-// An AnswerRequest is accept, reject, respond, end, fail or handled.
+// An AnswerRequest holds the arguments of an accept, reject, respond, end, fail or handled.
 type AnswerRequest struct {
 	Node     string `json:"node"`
 	Delivery string `json:"delivery"`
@@ -117,8 +117,8 @@ type AnswerRequest struct {
 type RefuseRequest struct {
 	Node  string `json:"node"`
 	After int    `json:"after,omitempty"` // commits that still succeed
-	Times int    `json:"times"`           // commits that fail after those; -1: all; 0: stop failing
-	Reads bool   `json:"reads,omitempty"` // look-ups are counted and refused too
+	Times int    `json:"times"`           // commits that fail after the first After; -1 fails all, 0 stops failing
+	Reads bool   `json:"reads,omitempty"` // ledger lookups are counted and failed too
 	Late  bool   `json:"late,omitempty"`  // the data is written, but its sync fails
 }
 
@@ -208,10 +208,10 @@ type SignalsReply struct {
 // A Measurement is one recorded metric update.
 type Measurement struct {
 	Name   string            `json:"name"`
-	As     string            `json:"as"` // count, gauge, sample
+	As     string            `json:"as"` // the kind of update: "count", "gauge" or "sample"
 	Labels map[string]string `json:"labels,omitempty"`
 	Value  float64           `json:"value"`        // a counter's increment, a gauge's value, or a sample in ms
-	By     int               `json:"by,omitempty"` // for a copy observer: its position in Observe, from 1
+	By     int               `json:"by,omitempty"` // the "copy" observer that received the update, as its position in Observe, from 1
 }
 
 type LogLine struct {
@@ -244,8 +244,8 @@ type ConfigRequest struct {
 	Entry     string         `json:"entry,omitempty"` // listener or dialer
 	Local     string         `json:"local,omitempty"`
 	Remote    string         `json:"remote,omitempty"`
-	Auth      string         `json:"auth,omitempty"`      // none, keys, null (unset), or nothing (no key lookup function)
-	Authorize string         `json:"authorize,omitempty"` // all, or null
+	Auth      string         `json:"auth,omitempty"`      // "none", "keys", "null" (unset), or "nothing" (no key lookup function)
+	Authorize string         `json:"authorize,omitempty"` // "all" (allow everything) or "null" (unset)
 	Feeds     bool           `json:"feeds,omitempty"`
 	Limits    map[string]int `json:"limits,omitempty"`
 }
@@ -254,10 +254,10 @@ type StorageRequest struct {
 	Options []string `json:"options"` // any of storageFor, storage, dbPathFor, dbPath
 	Peers   []string `json:"peers"`   // the peers to load, in order
 	Nothing []string `json:"nothing,omitempty"`
-	Fails   []string `json:"fails,omitempty"`   // peers for which the functions fail
+	Fails   []string `json:"fails,omitempty"`   // peers for which storageFor and dbPathFor return an error
 	Same    bool     `json:"same,omitempty"`    // dbPathFor returns the same path for every peer
 	Release bool     `json:"release,omitempty"` // release each peer before loading the next
-	Again   string   `json:"again,omitempty"`   // released or restarted: load each peer again after that
+	Again   string   `json:"again,omitempty"`   // "released" or "restarted": load each peer again after releasing it, or after restarting the listener
 }
 
 // A StorageReply reports how the storage options were used. An entry names the option and, where relevant, the peer.
@@ -300,7 +300,7 @@ type BackoffReply struct {
 
 // A SinkRequest puts measurements into a metrics sink that ships with the target.
 type SinkRequest struct {
-	Sink  string       `json:"sink"` // memory or telemetry
+	Sink  string       `json:"sink"` // which sink to use: "memory" or "telemetry"
 	Make  []SinkSeries `json:"make"`
 	Named string       `json:"named,omitempty"` // the metric whose series the reply lists
 	Spoil bool         `json:"spoil,omitempty"` // take a snapshot first and overwrite its contents
@@ -310,7 +310,7 @@ type SinkRequest struct {
 type SinkSeries struct {
 	Name   string  `json:"name"`
 	As     string  `json:"as"`
-	Label  string  `json:"label,omitempty"` // obj or code; empty: none
+	Label  string  `json:"label,omitempty"` // the label that varies: "obj" or "code"; empty for no label
 	Prefix string  `json:"prefix,omitempty"`
 	Times  int     `json:"times"`
 	Value  float64 `json:"value"`
@@ -342,17 +342,17 @@ type EffectsReply struct {
 
 // The kinds of Effect.
 const (
-	DidTransmit = "transmit" // a message on a connection
-	DidEnd      = "end"      // a connection is ended
+	DidTransmit = "transmit" // the node sent a message on a connection
+	DidEnd      = "end"      // the node closed a connection
 	DidDeliver  = "deliver"  // an op is handed to the application
 	DidArrive   = "arrive"   // an op waits in the inbox of a queue
-	DidSettle   = "settle"   // how a call ended
+	DidSettle   = "settle"   // a call completed or failed
 	DidEvent    = "event"
 	DidStore    = "store"  // an edge asks its sink to store an op
-	DidResume   = "resume" // an edge asks for a stream
-	DidCommit   = "commit" // a transaction of the store is written
+	DidResume   = "resume" // an edge asks to read a stream from a given seq
+	DidCommit   = "commit" // a store transaction is committed
 	DidRefused  = "refused"
-	DidAsk      = "ask" // a member of the gate is asked
+	DidAsk      = "ask" // an authorization interceptor is called
 )
 
 // didKinds returns every kind of Effect.
@@ -367,31 +367,31 @@ type Effect struct {
 	Kind string `json:"kind"`
 	At   int64  `json:"at"` // ms since StartOfTime
 
-	Conn   string `json:"conn,omitempty"`   // transmit, end, ask
-	Octets []byte `json:"octets,omitempty"` // transmit
-	Close  int    `json:"close,omitempty"`  // end
+	Conn   string `json:"conn,omitempty"`   // for transmit, end and ask: the connection's id
+	Octets []byte `json:"octets,omitempty"` // for transmit: the message
+	Close  int    `json:"close,omitempty"`  // for end: the close code
 
-	Delivery    string `json:"delivery,omitempty"` // deliver
+	Delivery    string `json:"delivery,omitempty"` // for deliver: the name by which an answer refers to the delivery
 	Redelivered bool   `json:"redelivered,omitempty"`
 	Feed        bool   `json:"feed,omitempty"`
 
-	Call      string `json:"call,omitempty"` // settle
+	Call      string `json:"call,omitempty"` // for settle: the call's name
 	Retryable bool   `json:"retryable,omitempty"`
-	Unknown   bool   `json:"unknown,omitempty"` // settle, event: the op may still have been delivered
+	Unknown   bool   `json:"unknown,omitempty"` // for settle and event: the op may still have been delivered
 
-	Name  string `json:"name,omitempty"` // event
+	Name  string `json:"name,omitempty"` // for event: the event's name
 	Level string `json:"level,omitempty"`
-	From  uint64 `json:"from,omitempty"` // event, resume
+	From  uint64 `json:"from,omitempty"` // for event and resume: the first seq concerned
 	To    uint64 `json:"to,omitempty"`
 
-	Token  string `json:"token,omitempty"` // store
+	Token  string `json:"token,omitempty"` // for store: identifies the sink call when its result is reported
 	Member *int   `json:"member,omitempty"`
 	Peer   string `json:"peer,omitempty"`
 
-	Durable bool `json:"durable,omitempty"` // commit: it must be synced to disk
+	Durable bool `json:"durable,omitempty"` // for commit: the transaction must be synced to disk
 
 	// The op, answer or object that the effect refers to.
-	Verb    string `json:"verb,omitempty"` // settle: the kind of frame that settled the call, if any
+	Verb    string `json:"verb,omitempty"` // for settle: the kind of frame that completed the call, if any
 	Obj     string `json:"obj,omitempty"`
 	ObjKind string `json:"objKind,omitempty"`
 	ID      string `json:"id,omitempty"`
@@ -401,42 +401,42 @@ type Effect struct {
 	Cap     []byte `json:"cap,omitzero"`
 	Body    []byte `json:"body,omitzero"`
 
-	Frame *wire.Frame `json:"-"` // transmit: the decoded Octets
-	Err   error       `json:"-"` // settle: the store error of an unwritten op; only in the reference adapter
+	Frame *wire.Frame `json:"-"` // for transmit: the decoded Octets
+	Err   error       `json:"-"` // for settle: the store error of an unwritten op; only in the reference adapter
 }
 
 // The names of the errors that a node reports.
 const (
-	ErrRefusedCall  = "Refused"      // the node refused a call or an answer; member code says why
+	ErrRefusedCall  = "Refused"      // the node refused a call or an answer; the error's "code" member says why
 	ErrStoreRefused = "StoreRefused" // the store write failed
-	ErrConfig       = "ConfigError"  // member field names the invalid field
+	ErrConfig       = "ConfigError"  // the configuration is invalid; the error's "field" member names the field
 	ErrLocked       = "StoreLocked"  // the file is in use
 )
 
 // Optional features of a target or an adapter. A case lists those that it requires in its Needs.
 const (
-	RelayForm   = "relay-form"     // the relay form; the stored and feed operations
-	JournalForm = "journal-form"   // the journal form
-	Feeds       = "feeds"          // the feeds field of new; the follow and followed operations
-	FileStore   = "file-store"     // the file store
-	HostStore   = "host-store"     // the host store and the with field
-	Refusing    = "refusing-store" // the refuse operation; the commit and refused effects
-	Lowered     = "limits"         // the limits field of new
-	GateRules   = "gate"           // the gate field of new; the gate operation; the ask effect
-	Signals     = "signals"        // the signals operation; the observe field of new
-	Happenings  = "events"         // the event effect
-	Kept        = "kept"           // the kept operation
-	HostInbox   = "host-inbox"     // the queue field of accept; the inbox operation; the arrive effect
-	WallClock   = "wall-clock"     // the clock operation
-	Construct   = "construct"      // the config operation
-	StoreChoice = "storage"        // the storage operation
-	Quota       = "quota"          // the quota field of new
-	LateRefusal = "late-refusal"   // the late field of refuse
-	TornJournal = "torn-journal"   // the torn field of restart
-	Meeting     = "meeting"        // the greet operation
-	Waits       = "backoff"        // the backoff operation
-	Sinks       = "sinks"          // the sink operation
-	ScopeRule   = "scope-rule"     // the scope operation
+	RelayForm   = "relay-form"     // a node can run as a stateless edge (form "relay"; operations "stored" and "feed")
+	JournalForm = "journal-form"   // a node can keep its outbox in a journal (form "journal")
+	Feeds       = "feeds"          // a node can follow streams (field "feeds" of "new"; operations "follow" and "followed")
+	FileStore   = "file-store"     // a node can store its state in a file (store "file")
+	HostStore   = "host-store"     // a node can use or share the host application's store (store "host"; field "with")
+	Refusing    = "refusing-store" // store failures can be injected (operation "refuse"; effects "commit" and "refused")
+	Lowered     = "limits"         // a node's limits can be set (field "limits" of "new")
+	GateRules   = "gate"           // authorization rules can be set (field "gate" of "new"; operation "gate"; effect "ask")
+	Signals     = "signals"        // metrics, logs, events and spans can be read (operation "signals"; field "observe" of "new")
+	Happenings  = "events"         // the adapter reports a node's events (effect "event")
+	Kept        = "kept"           // a node's stored state can be read (operation "kept")
+	HostInbox   = "host-inbox"     // the host can read a queue's inbox (field "queue" of "accept"; operation "inbox"; effect "arrive")
+	WallClock   = "wall-clock"     // the wall clock can be set (operation "clock")
+	Construct   = "construct"      // a configuration can be validated (operation "config")
+	StoreChoice = "storage"        // a listener's storage options can be tested (operation "storage")
+	Quota       = "quota"          // a journal's size can be limited (field "quota" of "new")
+	LateRefusal = "late-refusal"   // a sync can fail after its data was written (field "late" of "refuse")
+	TornJournal = "torn-journal"   // a restart can leave an incomplete journal record (field "torn" of "restart")
+	Meeting     = "meeting"        // the target's dialer can be connected to its listener (operation "greet")
+	Waits       = "backoff"        // the dialer's reconnect delays can be read (operation "backoff")
+	Sinks       = "sinks"          // the built-in metrics sinks can be tested (operation "sink")
+	ScopeRule   = "scope-rule"     // the scope-based authorization rule can be queried (operation "scope")
 )
 
 func Options() []string {

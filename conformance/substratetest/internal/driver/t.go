@@ -21,7 +21,7 @@ type T struct {
 // onNode adapts a function that takes this package's T to the runner.
 var onNode = conformance.With(NewT)
 
-// NewT starts the adapter and greets it.
+// NewT starts the adapter and exchanges the hello with it.
 func NewT(t *conformance.T) *T {
 	return &T{T: t, Hello: t.Greet("substrate", Options())}
 }
@@ -36,14 +36,14 @@ func Case(name, title string, laws, options []string, do func(*T)) conformance.C
 
 // A Setup configures a node. A zero field selects the target's default.
 type Setup struct {
-	Local     string // id of the node; empty: node
-	Remote    string // id of the peer; empty: peer
+	Local     string // the node's id; empty means "node"
+	Remote    string // the simulated peer's id; empty means "peer"
 	Form      string
 	Store     string
-	With      *Node // whose store it shares
-	File      *Node // whose file it opens too
+	With      *Node // an existing node whose store the new node shares
+	File      *Node // an existing node whose store file the new node also opens
 	Feeds     bool
-	Remembers *int64 // ms
+	Remembers *int64 // how long a relay's sink remembers ops, in ms
 	Quota     int64  // a journal's size limit, in bytes
 	Limits    map[string]int
 	Gate      []GateMember
@@ -132,7 +132,7 @@ func (ds Effects) Of(kind string) (out Effects) {
 	return out
 }
 
-// Outward drops the effects that are not visible outside the process: commits, failed commits and gate checks.
+// Outward drops the effects that are not visible outside the process: commits, failed commits and authorization checks.
 func (ds Effects) Outward() (out Effects) {
 	for _, d := range ds {
 		switch d.Kind {
@@ -224,7 +224,7 @@ func (d *Effect) String() string {
 	return b.String()
 }
 
-// Asked returns the indexes of the gate members that were consulted, in order.
+// Asked returns the indexes of the authorization interceptors that were called, in order.
 func (ds Effects) Asked() []int {
 	out := []int{}
 	for _, d := range ds.Of(DidAsk) {

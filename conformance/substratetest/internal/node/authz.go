@@ -32,7 +32,7 @@ func upTo(last int) []int {
 	return out
 }
 
-// chainOf returns a chain of four members that allow everything, except for the positions that then overrides.
+// chainOf returns a chain of four interceptors that allow everything, except at the positions for which the argument then gives another action.
 func chainOf(then map[int]driver.GateMember) []driver.GateMember {
 	out := slices.Repeat([]driver.GateMember{{Then: "allow"}}, 4)
 	for i, m := range then {

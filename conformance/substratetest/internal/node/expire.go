@@ -115,7 +115,7 @@ func expires(t *driver.T, n *driver.Node, after int64, pass func() driver.Effect
 			"event bridge/futile expired id="+f.ID(), got.String())
 	}
 	if n.Lives > 0 {
-		return // the caller was lost in the restart
+		return // the restart lost the pending call
 	}
 	s := c.Settled(got)
 	t.Check(s != nil && s.Code == "expired" && s.Unknown, "SUBSTRATE-OUTBOX-008", "the call is settled with expired, outcome unknown",

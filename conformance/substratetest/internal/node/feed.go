@@ -32,12 +32,12 @@ func (s *stream) prev(seq uint64) (prev uint64) {
 	return prev
 }
 
-// from returns the stream's seqs from seq on, inclusive.
+// from returns the stream's seqs that are at least seq.
 func (s *stream) from(seq uint64) []uint64 {
 	return slices.DeleteFunc(slices.Clone(s.seqs), func(x uint64) bool { return x < seq })
 }
 
-// Push has an edge push the frame of a seq.
+// Push has an edge push the frame with the given seq.
 func (s *stream) Push(seq uint64) driver.Effects {
 	return s.Node.Feed(driver.FeedRequest{
 		Obj: s.Addr, ObjKind: s.Kind, Verb: "send", ID: fmt.Sprint("f", seq), Seq: seq, Prev: s.prev(seq), Body: fmt.Append(nil, seq),
@@ -63,7 +63,7 @@ func passed(got driver.Effects) string {
 	return fmt.Sprint(all)
 }
 
-// passes returns the expected result of passed for sends with these seqs.
+// passes returns what the function passed should return for sends with these seqs.
 func (s *stream) passes(seqs []uint64) string {
 	all := []string{}
 	for _, seq := range seqs {

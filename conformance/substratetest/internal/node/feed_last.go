@@ -101,7 +101,7 @@ func trimmedCases() (out []conformance.Case) {
 	for _, x := range []struct {
 		name       string
 		last, base uint64
-		from, to   uint64 // the expected gap; 0: none
+		from, to   uint64 // the range of seqs expected in the gap event; 0 if no event is expected
 	}{
 		{"from-the-beginning", 0, 9, 1, 8},
 		{"in-the-middle", 5, 12, 6, 11},

@@ -12,10 +12,10 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// newJournal returns a connected node of the journal form.
+// newJournal returns a connected node that keeps its outbox in a journal.
 func newJournal(t *driver.T) *driver.Node { return t.Connected(driver.Setup{Form: driver.FormJournal}) }
 
-// journalCase returns a test case for the journal form.
+// journalCase returns a test case for a node that keeps its outbox in a journal.
 func journalCase(name, title string, laws, options []string, do func(*driver.T)) conformance.Case {
 	return driver.Case("journal/"+name, title, laws, append(suitedef.Needs(driver.JournalForm), options...), do)
 }

@@ -199,7 +199,7 @@ func tornCases() (out []conformance.Case) {
 	return out
 }
 
-// queueCases test that the journal form refuses acceptQueue.
+// queueCases test that a node with a journal refuses acceptQueue.
 func queueCases() (out []conformance.Case) {
 	const law = "SUBSTRATE-JOURNAL-007"
 	refused := func(t *driver.T, n *driver.Node, d *driver.Effect) {

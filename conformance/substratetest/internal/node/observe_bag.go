@@ -129,7 +129,7 @@ func runScenario(n *driver.Node, obj string) {
 	n.Gets(o.At("close", o.Seq+4, ""))
 }
 
-// observed runs life and a failed store write, and returns the node's effects and stored state with random values removed.
+// observed runs runScenario and a failed store write, and returns the node's effects and stored state with random values removed.
 func observed(t *driver.T, s driver.Setup) []string {
 	n := t.Connected(s)
 	runScenario(n, "o")
@@ -150,7 +150,7 @@ func observed(t *driver.T, s driver.Setup) []string {
 	return append(out, fmt.Sprintf("%d in the inbox, objects %v", len(kept.Inbox), kept.Objects))
 }
 
-// lines formats the signals that observer number by received.
+// lines formats the signals received by one observer, whose number is given in by.
 func lines(r *driver.SignalsReply, by int) (out []string) {
 	drawn := regexp.MustCompile(`\S*\d+\S*\.\S*`)
 	for _, m := range r.Measures {

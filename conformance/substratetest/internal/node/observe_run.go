@@ -37,7 +37,7 @@ func observeRunCases() []conformance.Case {
 	return out
 }
 
-// A randomRun is a random run: a node, its objects, and the totals of its metrics.
+// A randomRun is the state of one randomized test: a node, its objects, and the totals of its metrics.
 type randomRun struct {
 	n     *driver.Node
 	objs  []*driver.Object

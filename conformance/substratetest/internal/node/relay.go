@@ -11,7 +11,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// An edge is a connected node of the relay form. The suite acts as its browser and its sink.
+// An edge is a connected node that runs as a stateless relay. The suite acts as its browser and its sink.
 type edge struct {
 	*driver.Node
 	ended map[*driver.Effect]bool // store calls that were answered or abandoned
@@ -101,7 +101,7 @@ func (e *edge) Quiet(law, reason string, got driver.Effects) bool {
 	return e.T.Check(len(seen) == 0, law, reason, "no frame and no store call", seen.String())
 }
 
-// relayCase returns a test case for the relay form.
+// relayCase returns a test case for a node that runs as an edge.
 func relayCase(name, title string, laws, options []string, do func(*driver.T)) conformance.Case {
 	return driver.Case("relay/"+name, title, laws, append(suitedef.Needs(driver.RelayForm), options...), do)
 }
@@ -198,7 +198,7 @@ func swapCases() (out []conformance.Case) {
 	return out
 }
 
-// swapped processes op f up to the stage that when names, and then replaces the edge.
+// swapped processes op f up to the stage named by the argument when, and then replaces the edge.
 func (e *edge) swapped(when string, f *wire.Frame) {
 	if when != "before-it-comes" {
 		e.Gets(f)

@@ -169,7 +169,7 @@ func disconnectedCallCases() []conformance.Case {
 	}
 }
 
-// formCases test that the relay form keeps authorization, and that other forms do not use a sink.
+// formCases test that an edge still authorizes ops, and that other kinds of node do not use a sink.
 func formCases() []conformance.Case {
 	base := suitedef.Laws("SUBSTRATE-RELAY-009")
 	return []conformance.Case{

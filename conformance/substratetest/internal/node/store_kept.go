@@ -228,7 +228,7 @@ func storeFailureCases() []conformance.Case {
 	return out
 }
 
-// refusedAgain returns obj and refused, but blocks the case if the node itself refused the call, not its store.
+// refusedAgain returns obj and refused, but blocks the case if the refusal came from the node itself rather than from a store failure.
 func refusedAgain(n *driver.Node, refused *driver.RefusedCall, verb, obj string) (string, *driver.RefusedCall) {
 	if refused != nil && refused.Name == driver.ErrRefusedCall {
 		n.T.Blocked("prerequisite", "%s on %s is refused: %s", verb, obj, refused.Code)
@@ -247,7 +247,7 @@ type failingRun struct {
 	commits      int
 }
 
-// failing injects a store failure into every nth step, n being every, and compares memory with the store after each step.
+// failing injects a store failure into one step out of every few (the argument every), and compares memory with the store after each step.
 func failing(t *driver.T, every int) {
 	const law = "SUBSTRATE-STORE-008"
 	n := t.Durable()

@@ -21,10 +21,10 @@ type app struct {
 	end      context.CancelFunc
 
 	mu     sync.Mutex
-	logs   map[[2]string][]string      // by peer and object
-	held   map[[2]string]chan struct{} // by peer and word
+	logs   map[[2]string][]string      // delivery logs, by peer and object
+	held   map[[2]string]chan struct{} // channels that assay:free closes, by peer and the command's argument
 	closed map[[2]string]bool          // assay:release commands already run, by peer and id
-	denied map[[2]string]bool          // by peer and object
+	denied map[[2]string]bool          // objects that assay:deny has blocked, by peer and object
 }
 
 // maxLog bounds a log, in lines.
@@ -69,7 +69,7 @@ func (a *app) gate(c *engine.OpContext) engine.Denial {
 	return engine.Denial{}
 }
 
-// deny sets whether the gate denies a peer's ops on an object.
+// deny sets whether the authorization check denies a peer's ops on an object.
 func (a *app) deny(peer, obj string, denied bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()

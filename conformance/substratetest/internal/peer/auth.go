@@ -11,7 +11,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 )
 
-// proving runs a new party's handshake up to the point where it must send its proof.
+// proving runs the handshake of a new simulated peer up to the point where that peer must send its proof.
 func proving(s *wire.T) *wire.Link {
 	l := offering(s, func(wire.Fields) {})
 	l.Chosen("", "a hello is answered")

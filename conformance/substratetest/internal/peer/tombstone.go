@@ -90,7 +90,7 @@ func tombstoneCases() []conformance.Case {
 					l.Bounced("SUBSTRATE-TOMBSTONE-004", "each op is bounced", f, "no_such_object")
 				}
 			}
-			// A Fence is bounced too and would evict another tombstone, so send both frames before Never sends one.
+			// Never sends a fence frame, whose bounce would evict another tombstone, so send both frames before calling Never.
 			l.Posts(all[1], all[0])
 			l.Bounced("SUBSTRATE-TOMBSTONE-004", "the oldest is evicted first", all[0], "no_such_object")
 			l.Never("SUBSTRATE-TOMBSTONE-004", "4096 tombstones are kept", wire.HasID(all[1].ID()))

@@ -53,13 +53,13 @@ func wireBodyCases() []conformance.Case {
 		}))
 }
 
-// A invalidField is an envelope field with a list of invalid values for it.
+// An invalidField is an envelope field with a list of invalid values for it.
 type invalidField struct {
 	field  string
 	values []any
 }
 
-// spoilings omits v, because a wrong version ends the connection.
+// spoilings lists invalid values for the envelope fields. It omits v, because a wrong version ends the connection.
 var spoilings = []invalidField{
 	{"obj", []any{1, []byte("x"), []any{}, true}},
 	{"objKind", []any{1, []byte("session"), true}},

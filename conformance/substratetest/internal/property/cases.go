@@ -30,7 +30,7 @@ func Cases() []conformance.Case {
 	}
 }
 
-// Steps is the form of a sequence in a replay file.
+// Steps is a sequence of moves as stored in a replay file.
 type Steps struct {
 	Dies  bool   `json:"dies,omitempty"`
 	Early bool   `json:"early,omitempty"`

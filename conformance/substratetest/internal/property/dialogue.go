@@ -34,13 +34,13 @@ type objectState struct {
 	*driver.Object
 	out    []*wire.Frame  // the peer's outbox, in seq order; the first is in flight
 	asked  []string       // ids of the peer's ops, in the order in which they were queued
-	first  []string       // ids in the order in which the application saw them first
+	first  []string       // ids in the order of their first delivery to the application
 	fresh  map[string]int // first deliveries, counted by id
 	again  map[string]int
 	taken  []string // class and id of each frame that the peer accepted, in order
 	flying string   // class and id of the node's latest op or answer
 	acked  map[string]bool
-	freed  map[string]bool // ids of the peer's ops
+	freed  map[string]bool // ids of the peer's ops that have left its outbox
 	last   uint64
 }
 
@@ -144,7 +144,7 @@ func (h *checkedPeer) deliverToPeer() {
 
 // A fault describes the crash or store failure to inject.
 type fault struct {
-	at    int  // the request after which to crash, or the first commit to fail, from 1; 0: none
+	at    int  // the request after which to crash, or the first commit to fail, counting from 1; 0 for no fault
 	crash bool // inject a crash
 	lost  bool // the effects of the last request before the crash are lost
 	times int  // how many commits fail

@@ -26,7 +26,7 @@ const (
 	MoveFinish  = "finish"  // the faults stop, and the final checks run
 )
 
-// nodeSlots is how many objects there are.
+// nodeSlots is the number of objects that a sequence uses.
 const nodeSlots = 2
 
 // mostDays bounds the duration of a sequence, so that no row or ledger entry expires.
@@ -36,9 +36,9 @@ const mostDays = 5
 // and played again.
 type Move struct {
 	Op    string `json:"op"`
-	Obj   int    `json:"obj,omitempty"`   // from 0
+	Obj   int    `json:"obj,omitempty"`   // index of the object, from 0
 	Verb  string `json:"verb,omitempty"`  // send or req
-	Count int    `json:"count,omitempty"` // frames to deliver; commits that still succeed; or how far ahead to send
+	Count int    `json:"count,omitempty"` // depending on the move: frames to deliver, commits that still succeed, or how far ahead to send
 	Times int    `json:"times,omitempty"` // commits that fail
 	Back  bool   `json:"back,omitempty"`  // affect a frame in transit to the peer, not to the node
 	MS    int64  `json:"ms,omitempty"`
@@ -130,7 +130,7 @@ func (s nodeGenState) Allows(m Move) bool {
 	return false
 }
 
-// After returns the scene that m leads to.
+// After returns the generator's state after m.
 func (s nodeGenState) After(m Move) nodeGenState {
 	s.left--
 	switch {

@@ -32,7 +32,7 @@ func PairCases() []conformance.Case {
 	}
 }
 
-// A pairSteps is the form of a sequence in a replay file.
+// A pairSteps is a sequence of pairMoves as stored in a replay file.
 type pairSteps struct {
 	Dies  bool       `json:"dies,omitempty"`
 	Moves []pairMove `json:"moves"`
@@ -69,12 +69,12 @@ type pairSide struct {
 	given []*driver.Effect
 	// Calls since this side's last restart that have not completed.
 	pending []*driver.Call
-	called  []string // ids of sends and reqs, in order
+	called  []string // "object id" of each send and req, in call order
 	ended   map[string]*driver.Effect
 	first   []string // ids of the sends and reqs delivered here, in order of first delivery
 	fresh   map[string]int
-	closes  map[string]int // calls of close, by object
-	opens   map[string]int // by the id of an open: the value of closes when it was called
+	closes  map[string]int // number of close calls, by object
+	opens   map[string]int // for each open's id, the object's count in closes at the time of the open
 }
 
 func pairUp(t *driver.T) *pairRun {
@@ -173,7 +173,7 @@ func (r *pairRun) handed(s, from *pairSide, d *driver.Effect) {
 	}
 }
 
-// objOf returns the object of a call of this side.
+// objOf returns the object on which this side made the call with that id.
 func (s *pairSide) objOf(id string) string {
 	for _, c := range s.called {
 		if obj, of, _ := strings.Cut(c, " "); of == id {

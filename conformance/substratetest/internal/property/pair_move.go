@@ -82,7 +82,7 @@ func (s pairGenState) Allows(m pairMove) bool {
 	return false
 }
 
-// After returns the scene that m leads to.
+// After returns the generator's state after m.
 func (s pairGenState) After(m pairMove) pairGenState {
 	s.left--
 	s.ended = m.Op == MoveFinish

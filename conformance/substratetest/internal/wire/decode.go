@@ -58,7 +58,7 @@ func Decode(raw []byte) *Frame {
 func deterministic(top map[string]any, raw []byte) (same bool) {
 	defer func() {
 		if recover() != nil {
-			same = false // a float, a tag, null or a negative integer
+			same = false // the value holds a float, a tag, null or a negative integer, which frames may not use
 		}
 	}()
 	return bytes.Equal(Encode(top), raw)

@@ -67,7 +67,7 @@ func AppendPairs(dst []byte, pairs [][2][]byte) []byte {
 	return dst
 }
 
-// AppendHead writes a head in its shortest form.
+// AppendHead appends the head of a CBOR item in its shortest form.
 func AppendHead(dst []byte, major byte, n uint64) []byte {
 	switch {
 	case n < 24:

@@ -17,8 +17,8 @@ type Fields map[string]any
 // A Frame is one outgoing or received message.
 type Frame struct {
 	Env  Fields
-	Body []byte // nil: none
-	More Fields // keys besides env and body
+	Body []byte // nil if absent
+	More Fields // top-level keys other than env and body
 
 	Raw    []byte // the bytes as received
 	At     time.Time
@@ -83,7 +83,7 @@ func (f *Frame) ObjKind() string { return f.Text("objKind") }
 func (f *Frame) ID() string      { return f.Text("id") }
 func (f *Frame) Code() string    { return f.Text("code") }
 
-// Number returns an integer of the envelope, 0 if there is none.
+// Number returns the value of an integer envelope field, or 0 if it is absent.
 func (f *Frame) Number(name string) uint64 {
 	switch n := f.Env[name].(type) {
 	case uint64:

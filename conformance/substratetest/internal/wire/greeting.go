@@ -14,7 +14,7 @@ import (
 type Greeting struct {
 	Hello, HelloOK []byte // the raw messages
 	Offered, OK    Fields
-	Mine, Theirs   []byte // challenges
+	Mine, Theirs   []byte // the suite's challenge and the target's
 	ConnID         []byte
 	TranscriptHash []byte
 	Raw            [][]byte // every message received
@@ -128,7 +128,7 @@ func texts(all []any) []any {
 	return out
 }
 
-// Proof returns the proof of a role.
+// Proof returns the HMAC proof for a role, "dialer" or "listener".
 func (g *Greeting) Proof(key []byte, role string) []byte {
 	mac := hmac.New(sha256.New, key)
 	mac.Write(Encode([]any{"substrate/1 proof", role, g.TranscriptHash, g.Mine, g.Theirs}))

@@ -83,7 +83,7 @@ func (l *Link) Pull(deadline time.Time) bool {
 	return ok
 }
 
-// Open reports whether the target has not ended the connection, as far as is known.
+// Open reports whether the connection is still open, judging by what has been read so far.
 func (l *Link) Open() bool {
 	ending, _ := l.Conn.Ending()
 	return ending == conformance.Open && l.Socket.Code == 0 && l.Socket.Why == ""
@@ -206,7 +206,7 @@ func (l *Link) Fence() {
 	l.Await(IsBounce(id), l.T.Timing().Reply)
 }
 
-// Never checks that no matching frame is queued or arrives before a Fence and the quiet window have passed. A match violates law.
+// Never checks that no matching frame is queued, or arrives during a call of Fence and the quiet period after it. A match violates law.
 func (l *Link) Never(law, reason string, match func(*Frame) bool) bool {
 	l.Fence()
 	f := l.Await(match, l.T.Timing().Quiet)
@@ -224,7 +224,7 @@ func (l *Link) Never(law, reason string, match func(*Frame) bool) bool {
 // ResendAfter is how long a sender waits for an ack before it resends (SUBSTRATE-OUTBOX-005).
 const ResendAfter = 10 * time.Second
 
-// resent reports whether f may be a legitimate resend: it repeats an earlier frame, and ResendAfter has passed since ready.
+// resent reports whether f may be a legitimate resend: it repeats an earlier frame, and ResendAfter has passed since the handshake.
 func (l *Link) resent(f *Frame) bool {
 	for _, before := range l.All {
 		if before != f && f.Env != nil && f.Durable() && SameBytes(before, f) && f.At.Sub(l.since) >= ResendAfter {

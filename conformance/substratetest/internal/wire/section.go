@@ -31,13 +31,13 @@ type Peer struct {
 	None string `yaml:"none"`
 	// Session is the pattern of names that the application accepts, of either kind; empty: {name}.
 	Session string `yaml:"session"`
-	// Queue is the pattern of names that it accepts with acceptQueue and never reads from; empty: there are none.
+	// Queue is the pattern of names that the application accepts with acceptQueue and never reads from; empty: there are none.
 	Queue string `yaml:"queue"`
-	// Reject is the pattern of names that it rejects; empty: there are none.
+	// Reject is the pattern of names that the application rejects; empty: there are none.
 	Reject string `yaml:"reject"`
-	// Silent is the pattern of names whose open it leaves unanswered; empty: there are none.
+	// Silent is the pattern of names whose open the application leaves unanswered; empty: there are none.
 	Silent string `yaml:"silent"`
-	// Denied is the pattern of names on which the gate denies every operation with unauthorized; empty: there are none.
+	// Denied is the pattern of names on which the target denies every operation with the code unauthorized; empty: there are none.
 	Denied string `yaml:"denied"`
 	// Commands means that the application executes requests that begin with "assay:". The package comment of substratetest lists them.
 	Commands bool `yaml:"commands"`

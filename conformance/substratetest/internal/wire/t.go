@@ -23,14 +23,14 @@ func NewT(t *conformance.T) *T { return &T{t, time.Now()} }
 
 // Option names that a profile can declare unsupported. A feature that the profile does not configure counts as unsupported.
 const (
-	Keys     = "keys"      // substrate.key
-	Stranger = "stranger"  // substrate.stranger
-	None     = "auth-none" // substrate.none, or no key at all
-	Queues   = "queues"    // substrate.queue
-	Rejects  = "rejects"   // substrate.reject
-	Silences = "silences"  // substrate.silent
-	Denials  = "denials"   // substrate.denied
-	Commands = "commands"  // substrate.commands
+	Keys     = "keys"      // the target authenticates peers with a shared key (profile: substrate.key)
+	Stranger = "stranger"  // there are peer ids that the target has no key for (profile: substrate.stranger)
+	None     = "auth-none" // the target listens without authentication (profile: substrate.none, or no key at all)
+	Queues   = "queues"    // the application accepts some queues and never reads them (profile: substrate.queue)
+	Rejects  = "rejects"   // the application rejects some names (profile: substrate.reject)
+	Silences = "silences"  // the application leaves some opens unanswered (profile: substrate.silent)
+	Denials  = "denials"   // the target denies all operations on some names (profile: substrate.denied)
+	Commands = "commands"  // the application executes "assay:" commands (profile: substrate.commands)
 )
 
 // PeerProfile returns the profile's description of the target, with defaults filled in.
@@ -41,8 +41,8 @@ type Party struct {
 	T     *T
 	ID    string
 	Epoch []byte
-	Key   []byte // nil: auth none
-	Path  string // of the target's listener
+	Key   []byte // the shared key; nil for no authentication
+	Path  string // URL path of the target's listener
 	Link  *Link  // the latest connection to become ready
 	dials int
 	Book  *Object // the object that carries assay:log commands
@@ -163,7 +163,7 @@ type Object struct {
 	Party *Party
 	Addr  string
 	Kind  string
-	Seq   uint64   // last assigned
+	Seq   uint64   // the seq assigned last
 	Open  *Frame   // the latest open
 	Asked []string // ids of the target's reqs that were already returned to the case
 }
@@ -270,7 +270,7 @@ func (o *Object) Answer(kind string, to *Frame, body []byte) *Frame {
 	return o.Make(kind, body).With("id", to.ID())
 }
 
-// Eventually polls an object's delivery log until so returns true, to allow for a slow application. A timeout violates law.
+// Eventually polls an object's delivery log until the predicate so returns true, to allow for a slow application. A timeout violates law.
 func (p *Party) Eventually(law, reason, addr string, so func(lines []string) bool) {
 	p.T.Step()
 	deadline := time.Now().Add(p.T.Timing().Reply)

@@ -43,8 +43,8 @@ type Socket struct {
 	part *message // a fragmented message that is not complete yet
 
 	In   []message
-	Code int    // the code of the received close frame; 0: none
-	Why  string // the target's WebSocket protocol error; empty: none
+	Code int    // the code of the received close frame; 0 if none has arrived
+	Why  string // the target's WebSocket protocol error; empty if there was none
 }
 
 // upgrade performs the WebSocket handshake on conn. Its error describes any unexpected response.

@@ -21,7 +21,7 @@ const Scope = "github.com/assay/assay/impl/substrate"
 // maxSets bounds the cache of attribute sets, because peers choose the object names in them (SUBSTRATE-OBSERVE-013).
 const maxSets = 4096
 
-// Metrics is an [observe.Metrics] on a meter.
+// Metrics implements [observe.Metrics] with an OpenTelemetry meter.
 type Metrics struct {
 	counters   map[string]metric.Int64Counter
 	gauges     map[string]metric.Int64Gauge
@@ -55,7 +55,7 @@ func NewMetrics(m metric.Meter) (*Metrics, error) {
 	return s, nil
 }
 
-// Count implements [observe.Metrics]. A name that is not in [observe.Signals] is ignored, here and below.
+// Count implements [observe.Metrics]. Like Gauge and Observe, it ignores a name that is not in [observe.Signals].
 func (s *Metrics) Count(name string, l observe.Labels, n int64) {
 	if c := s.counters[name]; c != nil {
 		c.Add(context.Background(), n, s.set(l))

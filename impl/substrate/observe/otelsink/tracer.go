@@ -17,7 +17,7 @@ type Tracer struct {
 	to trace.Tracer
 }
 
-// NewTracer returns a tracer on t.
+// NewTracer returns a Tracer that records its spans with t.
 func NewTracer(t trace.Tracer) *Tracer { return &Tracer{t} }
 
 // Start implements [observe.Tracer].

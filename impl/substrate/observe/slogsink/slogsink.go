@@ -12,12 +12,12 @@ import (
 	"github.com/assay/assay/impl/substrate/observe"
 )
 
-// A Sink is a logger, an events sink and a metrics sink on one slog.Logger. It is safe for concurrent use if the handler is.
+// A Sink writes logs, events and metrics to one slog.Logger. It is safe for concurrent use if the logger's handler is.
 type Sink struct {
 	to *slog.Logger
 }
 
-// New returns a sink on l; nil stands for [slog.Default] at the time of each call.
+// New returns a Sink that writes to l. A nil l means [slog.Default] at the time of each call.
 func New(l *slog.Logger) *Sink { return &Sink{l} }
 
 // Console returns a bag that writes log lines, events and every single measurement to w as text. It is meant for debugging.
@@ -55,7 +55,7 @@ func (s *Sink) Emit(e observe.Event) {
 	l.LogAttrs(ctx, levelOf(e.Level), e.Name, attrs(all, &e.Fields)...)
 }
 
-// Count implements [observe.Metrics]. Measurements are written at debug.
+// Count implements [observe.Metrics]. Measurements are logged at level debug.
 func (s *Sink) Count(name string, l observe.Labels, n int64) {
 	s.measure("count", name, l, slog.Int64("value", n))
 }

@@ -10,10 +10,10 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// largestMessage is the largest body with room for its headers.
+// largestMessage is the size of the largest body plus room for its headers.
 const largestMessage = wire.MaxBody + 4096
 
-// A ConfigError names a setting under which a stream cannot be a sink.
+// A ConfigError names a stream setting that makes the stream unusable as a sink.
 type ConfigError struct {
 	Setting, Problem string
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/assay/assay/impl/substrate/wire"
 )
 
-// maxContended is how often Publish tries again when another publisher of the same object was faster.
+// maxContended limits how often Publish retries after losing a race with another publisher of the same object.
 const maxContended = 16
 
 // A Publisher appends events to the streams of objects.
@@ -25,7 +25,7 @@ type Publisher struct {
 	prefix string
 }
 
-// NewPublisher returns the publisher of a stream that takes PREFIX.> as its subjects.
+// NewPublisher returns a Publisher for a JetStream stream whose subjects are PREFIX.>.
 func NewPublisher(js jetstream.JetStream, stream, prefix string) *Publisher {
 	return &Publisher{js, stream, prefix}
 }
@@ -94,7 +94,7 @@ type Feed struct {
 	prefix string
 }
 
-// NewFeed returns the feed of a stream that takes PREFIX.> as its subjects.
+// NewFeed returns a Feed for a JetStream stream whose subjects are PREFIX.>.
 func NewFeed(js jetstream.JetStream, stream, prefix string) *Feed { return &Feed{js, stream, prefix} }
 
 // An UnlinkedError reports a stream message without a valid [HeaderPrev]. It was not written by a [Publisher], and a reader cannot tell
@@ -111,7 +111,7 @@ func (e *UnlinkedError) Error() string {
 // Unwrap returns a [*relay.UnreadableError], which tells an edge that it can skip the message and continue.
 func (e *UnlinkedError) Unwrap() error { return &relay.UnreadableError{Seq: e.Seq} }
 
-// Resume reads the events of an object from seq from on.
+// Resume reads an object's events, starting at the given seq.
 func (f *Feed) Resume(ctx context.Context, peer, obj string, from uint64) (relay.Events, error) {
 	c, err := f.js.OrderedConsumer(ctx, f.stream, jetstream.OrderedConsumerConfig{
 		FilterSubjects: []string{subject(f.prefix, peer, obj)},

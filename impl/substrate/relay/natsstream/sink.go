@@ -35,7 +35,7 @@ const (
 	HeaderMsg       = "Substrate-Msg"
 	HeaderMsgBase64 = "Substrate-Msg-Base64" // added when HeaderMsg would lose line breaks or surrounding spaces
 	HeaderNoBody    = "Substrate-No-Body"    // present if the body is absent, as opposed to empty
-	HeaderPrev      = "Substrate-Prev"       // seq of the event before it in the same object
+	HeaderPrev      = "Substrate-Prev"       // seq of the same object's previous event
 )
 
 // A Sink stores ops in a stream. JetStream's message ids deduplicate them by peer, class and id.
@@ -112,7 +112,7 @@ func MsgOf(h nats.Header) string {
 	return h.Get(HeaderMsg)
 }
 
-// subject returns where messages of an object go.
+// subject returns the NATS subject for an object's messages.
 func subject(prefix, peer, obj string) string {
 	token := strings.NewReplacer(".", "=")
 	return prefix + "." + token.Replace(peer) + "." + token.Replace(obj)

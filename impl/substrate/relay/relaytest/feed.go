@@ -121,7 +121,7 @@ func Feed(t *testing.T, open func(t *testing.T) Source) {
 	})
 }
 
-// sparse publishes five events of an object with others between them, and returns them.
+// sparse publishes five events of one object, interleaved with other events, and returns the five.
 func (s Source) sparse(peer, obj string) (all []relay.Event) {
 	var prev uint64
 	for i := range 5 {

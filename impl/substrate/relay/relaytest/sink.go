@@ -77,7 +77,7 @@ func Sink(t *testing.T, open func(t *testing.T) (s relay.Sink, stored func() []r
 		for obj := range 8 {
 			wg.Go(func() {
 				for i := range 20 {
-					// The same op from two replicas at once.
+					// Store the same op from two goroutines at once, as two edge replicas would.
 					o := op("p", fmt.Sprint("o", obj/2), fmt.Sprint("id-", obj/2, "-", i), uint64(i)+1)
 					if _, err := s.Store(t.Context(), o); err != nil {
 						t.Error(err)

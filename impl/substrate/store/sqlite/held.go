@@ -44,7 +44,7 @@ func (s *Store) hold(peer string, b *store.Batch) bool {
 	return true
 }
 
-// flush writes all held batches if one of them is for peer and satisfies matters.
+// flush writes all held batches if any of them belongs to peer and the function matters returns true for it.
 func (s *Store) flush(peer string, matters func(b *store.Batch) bool) error {
 	s.mu.Lock()
 	some := slices.ContainsFunc(s.held.batches, func(h held) bool { return h.peer == peer && matters(h.batch) })

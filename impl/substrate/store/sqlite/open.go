@@ -24,7 +24,7 @@ const (
 	DefaultBusyTimeout = 5 * time.Second
 	DefaultHeldBatches = 256
 	DefaultHeldBytes   = 256 << 10
-	readers            = 4 // connections that only read
+	readers            = 4 // number of read-only connections
 )
 
 // Options say how a file is used. The zero value of a field means its default.
@@ -119,7 +119,7 @@ func (s *Store) open(abs string, o Options) error {
 	if s.ownership, err = owner.Conn(ctx); err != nil {
 		return err
 	}
-	// The transaction writes nothing and lasts as long as the store.
+	// This transaction only holds the ownership lock: it writes nothing and stays open until the store is closed.
 	if _, err := s.ownership.ExecContext(ctx, `BEGIN EXCLUSIVE`); err != nil {
 		return err
 	}
@@ -144,7 +144,8 @@ func (s *Store) open(abs string, o Options) error {
 	return s.prepare(s.reader, writes, statements)
 }
 
-// creating keeps another Open of this process from locking a new file before it is closed again, which would release that lock.
+// creating keeps a concurrent Open in this process from locking a new file while createPrivate has it open: closing the file would release that
+// lock.
 var creating sync.Mutex
 
 // createPrivate creates missing files with mode 0600, which SQLite copies to the write-ahead log. Errors are ignored: SQLite then fails

@@ -10,7 +10,7 @@ import (
 
 const (
 	schemaVersion = 1
-	applicationID = 0x41535342 // marks a file of the substrate
+	applicationID = 0x41535342 // SQLite application_id that identifies a substrate store
 )
 
 // The tables are WITHOUT ROWID, so each is a single B-tree and an object's rows are adjacent. The index ledger_at is only for Expire; a

@@ -80,7 +80,7 @@ var texts = [statements]string{
 	getDepth: `SELECT count(*) FROM @inbox WHERE peer = ? AND obj = ?`,
 }
 
-// A preparer is a database or a connection.
+// A preparer is a database or a connection on which statements can be prepared.
 type preparer interface {
 	PrepareContext(ctx context.Context, query string) (*sql.Stmt, error)
 }

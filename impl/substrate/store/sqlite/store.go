@@ -12,7 +12,7 @@ import (
 type Store struct {
 	path   string
 	prefix string
-	owned  bool // made by Open, not in a host's database
+	owned  bool // the store was made by Open, rather than inside a host's database
 
 	owner      *sql.DB
 	ownership  *sql.Conn

@@ -5,7 +5,7 @@ import (
 	"database/sql"
 )
 
-// A transaction is where batches are written.
+// A transaction is the database transaction in which batches are written.
 type transaction interface {
 	stmt(i statement) *sql.Stmt
 	commit() error

@@ -7,7 +7,7 @@ import (
 	"github.com/assay/assay/impl/substrate/store"
 )
 
-// write puts a batch into a transaction, part by part, in the order that the batch prescribes (SUBSTRATE-DEDUPE-007).
+// write applies a batch within a transaction, field by field, in the order that store.Batch prescribes (SUBSTRATE-DEDUPE-007).
 func (s *Store) write(t transaction, peer string, b *store.Batch) error {
 	for i := range b.Objects {
 		o := &b.Objects[i]

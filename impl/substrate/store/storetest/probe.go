@@ -18,7 +18,7 @@ type subject struct {
 	reopen   func(store.Store) store.Store
 	crash    func(store.Store)
 	sabotage func(store.Store, Part) func()
-	tb       rapid.TB // for the property test
+	tb       rapid.TB // used by the property test to report failures
 }
 
 func (s *subject) missing(n needs) string {
@@ -33,7 +33,7 @@ func (s *subject) missing(n needs) string {
 	return ""
 }
 
-// probe is one check of one store.
+// A probe is one run of one check against one store.
 type probe struct {
 	*subject
 	check check

@@ -25,7 +25,7 @@ type Options struct {
 // A Part names a field of [store.Batch] that holds writes.
 type Part string
 
-// The parts that can be sabotaged. Each is the name of its field.
+// The parts whose writes a test can make fail. Each value is the name of the Batch field.
 const (
 	Objects     Part = "Objects"
 	Counters    Part = "Counters"

@@ -150,7 +150,7 @@ func members(g *Grammar, entries []entry, left map[string]any) bool {
 				}
 				continue
 			}
-			// A cut: the key is present, so its value must match.
+			// A cut in the sense of CDDL: once the key matches, the value must match too.
 			if !e.value.match(g, value) {
 				return false
 			}

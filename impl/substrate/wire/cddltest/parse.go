@@ -12,7 +12,7 @@ type Grammar struct {
 	rules map[string]node
 }
 
-// Parse reads a grammar. Every name that it uses must be a rule of it or one of uint, bstr, tstr and bool.
+// Parse reads a grammar. Every name used must be one of its rules, or uint, bstr, tstr or bool.
 func Parse(source string) (*Grammar, error) {
 	p := &parser{}
 	for n, line := range strings.Split(source, "\n") {
@@ -109,7 +109,7 @@ func isPrelude(name string) bool {
 	return false
 }
 
-// choice reads types with slashes between them.
+// choice parses alternative types separated by slashes.
 func (p *parser) choice() (node, error) {
 	first, err := p.controlled()
 	if err != nil || p.peek(0) != "/" {
@@ -208,7 +208,7 @@ func (p *parser) numbers(first string) (node, error) {
 	return rangeNode{low: low, high: high}, err
 }
 
-// entries reads the members of a map or a group up to its end.
+// entries parses the members of a map or group, up to the closing bracket.
 func (p *parser) entries(end string) ([]entry, error) {
 	var all []entry
 	for !p.take(end) {
