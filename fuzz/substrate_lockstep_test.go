@@ -3,7 +3,6 @@ package fuzz
 import (
 	"errors"
 	"fmt"
-	"strings"
 
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/substratemodel"
@@ -31,12 +30,13 @@ type eagerStep struct {
 // Do takes an action.
 func (m *eagerPair) Do(s substratemodel.PairState, a substratemodel.PairAction) (after substratemodel.PairState, seen *pairSeen, ok bool) {
 	defer func() {
-		if text, crowded := recover().(string); crowded {
-			if !strings.Contains(text, "room for") && !strings.Contains(text, "under way") {
-				panic(text)
-			}
+		switch v := recover().(type) {
+		case nil:
+		case substratemodel.CapacityError:
 			m.full++
 			after, seen, ok = s, nil, false
+		default:
+			panic(v)
 		}
 	}()
 	seen, m.steps = new(pairSeen), m.steps[:0]

@@ -144,7 +144,7 @@ type journalRows struct {
 
 func (b *journalRows) put(r journalRow) {
 	if b.n == maxJournalRows {
-		panic("substratemodel: journal: row list capacity exceeded")
+		panic(CapacityError("substratemodel: journal: row list capacity exceeded"))
 	}
 	b.rows[b.n] = r
 	b.n++

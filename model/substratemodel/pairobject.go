@@ -160,7 +160,7 @@ func (p *pairRun) answered(x Side, f Frame) {
 func (p *pairRun) arrive(x Side, f Frame) {
 	e := &p.s.side[x]
 	if e.waiting == maxInbox {
-		panic("substratemodel: inbox capacity exceeded")
+		panic(CapacityError("substratemodel: inbox capacity exceeded"))
 	}
 	e.inbox[e.waiting] = arrival{f.Kind, f.Op, f.ID, e.incarnation()}
 	e.waiting++

@@ -85,7 +85,7 @@ func (o PairOutcome) String() string {
 
 func (o *PairOutcome) add(w What, x Side, f Frame) {
 	if o.n == maxEffects {
-		panic("substratemodel: too many effects in one step")
+		panic(CapacityError("substratemodel: too many effects in one step"))
 	}
 	o.effects[o.n] = Effect{w, x, f}
 	o.n++

@@ -182,7 +182,7 @@ func (p *pairRun) buffer(x Side, f Frame) {
 		}
 	}
 	if e.gaps == maxGap {
-		panic("substratemodel: gap buffer capacity exceeded")
+		panic(CapacityError("substratemodel: gap buffer capacity exceeded"))
 	}
 	if e.gaps == 0 {
 		e.since, e.asked, e.askedAt = p.s.now, 0, 0

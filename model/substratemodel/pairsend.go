@@ -62,7 +62,7 @@ func (p *pairRun) enqueue(x Side, k Kind, op uint8) {
 func (p *pairRun) queue(x Side, r row) {
 	e := &p.s.side[x]
 	if e.queued == maxRows {
-		panic("substratemodel: outbox capacity exceeded")
+		panic(CapacityError("substratemodel: outbox capacity exceeded"))
 	}
 	e.last++
 	r.seq, r.inc, r.saved = e.last, e.incarnation(), true

@@ -141,7 +141,7 @@ func (m *Pair) Init() PairState {
 
 func (c *channel) put(f Frame) {
 	if c.n == maxWire {
-		panic(fmt.Sprintf("substratemodel: more than %d frames in transit", maxWire))
+		panic(CapacityError(fmt.Sprintf("substratemodel: more than %d frames in transit", maxWire)))
 	}
 	c.frames[c.n] = f
 	c.n++

@@ -143,7 +143,7 @@ type relayBox struct {
 
 func (b *relayBox) put(seq uint8) {
 	if b.n == maxRelayBox {
-		panic("substratemodel: relay: seq list capacity exceeded")
+		panic(CapacityError("substratemodel: relay: seq list capacity exceeded"))
 	}
 	b.seqs[b.n] = seq
 	b.n++
