@@ -2143,6 +2143,26 @@
   source: "decision; background: HTML standard: 9.2.7 Authoring notes"
   check: "Publish nothing and wait for two keep-alives. One that is only a little late is inconclusive."
   notes: "The standard suggests a comment every 15 seconds or so against proxies that drop idle connections, and does not require it."
+- id: EVENTBUS-STREAM-009
+  role: stream-server
+  level: MUST
+  basis: assay
+  versions: [seed, later]
+  since: seed
+  title: The official SDKs can assemble a streamed answer
+  statement: "A stream of OpenAI chat completions, Anthropic messages or OpenAI Responses has the events and fields that the stream helpers of the Python and JavaScript SDKs need, in the order that they need."
+  source: "decision; background: the stream readers of the openai and anthropic SDKs"
+  check: "Read a whole answer with the model of its format. A stream that tells of an error is judged up to there."
+- id: EVENTBUS-STREAM-010
+  role: stream-server
+  level: SHOULD
+  basis: assay
+  versions: [seed, later]
+  since: seed
+  title: A streamed answer keeps to the documentation of its format
+  statement: "A streamed answer also has the events and fields that its format documents and the SDKs can do without, such as ids, sequence numbers, the end of each block and the usage that was asked for."
+  source: "decision; background: the API references of OpenAI and Anthropic, and the Open Responses specification"
+  check: "Read a whole answer with the model of its format. Fields that only repeat the request, or would be null, are recorded."
 - id: EVENTBUS-DELIVERY-001
   role: stream-server
   level: MUST
@@ -2305,7 +2325,8 @@
   title: A relay keeps concurrent streams apart
   statement: "No client gets any part of the response to another client's request."
   source: "RFC 9110: section 7.5"
-  check: "Play several streams at once, with their writes interleaved inside events."
+  notes: "RFC 9111, section 3, forbids a shared cache to store a response that is marked private or no-store."
+  check: "Play several streams at once, with their writes interleaved inside events. Send one request twice, and answer with Cache-Control: private, no-store."
 - id: EVENTBUS-PROXY-010
   role: stream-proxy
   level: SHOULD
@@ -2322,7 +2343,7 @@
   basis: assay
   versions: [seed, later]
   since: seed
-  title: A gateway passes on the text, tool calls and ending of an answer
-  statement: "What a client library assembles from a relayed OpenAI chat completion or Anthropic message has the upstream's text, tool names, tool arguments and reason for ending. An answer that broke off does not get a reason for ending."
+  title: A gateway passes on a whole answer, in a stream that the SDKs can read
+  statement: "What the official SDKs assemble from a relayed stream of OpenAI chat completions, Anthropic messages or OpenAI Responses has the upstream's text, reasoning, refusal, tool calls, usage and reason for ending. An error is passed on, and an answer that broke off does not get a reason for ending."
   source: "decision; background: the stream readers of the openai and anthropic SDKs"
-  check: "Play valid answers and one that breaks off, and assemble both sides as the SDKs do. Chunks may be merged, split or translated."
+  check: "Play valid answers and ones that fail, and read both sides with the model of their format. What only the documentation asks for is lax, and what a translation cannot express is recorded. Chunks may be merged, split or translated."

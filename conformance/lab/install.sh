@@ -353,9 +353,12 @@ install_litellm-1.61.16() { pip_module litellm-1.61.16 litellm 'litellm[proxy]==
 
 install_litellm-1.63.14() { pip_module litellm-1.63.14 litellm 'litellm[proxy]==1.63.14'; }
 
-install_portkey-1.9.8() { npm_folder portkey-1.9.8 "$(node22)" @portkey-ai/gateway@1.9.8; }
+# With later releases of its HTTP server the gateway answers every stream with status 500.
+portkey() { npm_folder "portkey-$1" "$(node22)" "@portkey-ai/gateway@$1" @hono/node-server@1.13.8; }
 
-install_portkey-1.15.2() { npm_folder portkey-1.15.2 "$(node22)" @portkey-ai/gateway@1.15.2; }
+install_portkey-1.9.8() { portkey 1.9.8; }
+
+install_portkey-1.15.2() { portkey 1.15.2; }
 
 install_claude-code-router() { npm_folder claude-code-router "$(node22)" @musistudio/claude-code-router@2.0.0; }
 

@@ -102,7 +102,7 @@ func TestInstallScriptKnowsWhatBrokersAndClientsSay(t *testing.T) {
 		}
 		installs[c.Name] = c.Install
 	}
-	var said []string
+	said := []string{"llm-sdks"} // by make llm-sdks
 	for name, install := range installs {
 		_, part, ok := strings.Cut(install, "conformance/lab/install.sh ")
 		if !ok || !slices.Contains(script, part) {

@@ -7,13 +7,9 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"strings"
-
-	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/eventbustest"
 )
 
-// sseProxies are general proxies, releases on either side of a publicly reported bug, and an LLM gateway.
+// sseProxies are general proxies, releases on either side of a publicly reported bug, and LLM gateways.
 func sseProxies() []Broker {
 	const chat = "/v1/chat/completions"
 	return []Broker{
@@ -21,7 +17,10 @@ func sseProxies() []Broker {
 		nginx("nginx-http11", "nginx (proxy_http_version 1.1)", "proxy_http_version 1.1;"),
 		nginx("nginx-unbuffered", "nginx (HTTP 1.1, proxy_buffering off)", "proxy_http_version 1.1; proxy_buffering off;"),
 		haproxy(), caddy(), aimock("1.14.3", chat), aimock("1.14.5", chat),
-		liteLLM("openai", chat, "/v1"), liteLLM("anthropic", "/v1/messages", ""),
+		liteLLM("litellm-openai", "litellm", "openai", chat), liteLLM("litellm-anthropic", "litellm", "anthropic", "/v1/messages"),
+		liteLLM("litellm-responses", "litellm", "openai", "/v1/responses"),
+		liteLLM("litellm-1.61.16", "litellm-1.61.16", "openai", chat), liteLLM("litellm-1.63.14", "litellm-1.63.14", "openai", chat),
+		portkey("1.9.8"), portkey("1.15.2"), claudeCodeRouter(),
 	}
 }
 
@@ -128,30 +127,5 @@ func aimock(version, path string) Broker {
 			"--proxy-only", "--provider-openai", "http://" + p.addr(1), "--log-level", "silent",
 		}})
 		return nil
-	})
-}
-
-// The model has the name that the suite asks for by default.
-const liteLLMConfig = `model_list:
-  - model_name: assay
-    litellm_params: {model: %s/assay, api_base: "http://%s%s", api_key: none}
-general_settings: {master_key: %s}
-litellm_settings: {telemetry: false}
-`
-
-// liteLLM has an upstream of the provider whose format it is asked in, under the base path that the provider's client expects.
-func liteLLM(provider, path, base string) Broker {
-	return sseProxy("litellm-"+provider, "LiteLLM ("+path+")", path, pip("litellm", "litellm"), func(p *plan) error {
-		p.run(command{
-			name: "litellm", path: p.program,
-			args: []string{filepath.Join(p.root, "bin", "litellm"), "--host", "127.0.0.1", "--port", fmt.Sprint(p.ports[0]), "--config", "litellm.yaml", "--telemetry", "False"},
-			// Each LITELLM_LOCAL setting replaces a download by the copy in the package.
-			env: []string{
-				"PYTHONPATH=" + p.root, "LITELLM_LOCAL_MODEL_COST_MAP=True", "LITELLM_LOCAL_ANTHROPIC_BETA_HEADERS=True",
-				"LITELLM_LOCAL_AUTOROUTER_PRESETS=True", "LITELLM_LOCAL_BLOG_POSTS=True", "LITELLM_LOCAL_POLICY_TEMPLATES=True",
-			},
-		})
-		key := strings.TrimPrefix(conformance.SectionOf[eventbustest.Section](p.profile).HTTP.Header["Authorization"], "Bearer ")
-		return p.write("litellm.yaml", fmt.Sprintf(liteLLMConfig, provider, p.addr(1), base, key))
 	})
 }

@@ -168,7 +168,11 @@ func (d Deviation) mark(steps []Step) int {
 	if at := markEvidence(steps, evidence); at >= 0 {
 		return at
 	}
-	name, _, _ := strings.Cut(evidence, ":")
+	// Of many events with JSON, the name of the line does not tell which is meant.
+	name, value, _ := strings.Cut(evidence, ":")
+	if strings.HasPrefix(value, " {") {
+		return -1
+	}
 	return markEvidence(steps, name)
 }
 

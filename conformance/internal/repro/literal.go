@@ -49,11 +49,16 @@ func repetition(raw string) (unit string, times int) {
 
 func quoted(raw string) string {
 	var b strings.Builder
-	b.WriteString(`b"`)
+	// JSON is full of double quotes.
+	quote := byte('"')
+	if strings.Count(raw, `"`) > strings.Count(raw, "'") {
+		quote = '\''
+	}
+	b.Write([]byte{'b', quote})
 	for i := range len(raw) {
 		digitFollows := i+1 < len(raw) && raw[i+1] >= '0' && raw[i+1] <= '9'
 		switch c := raw[i]; {
-		case c == '"' || c == '\\':
+		case c == quote || c == '\\':
 			b.WriteString(`\` + string(c))
 		case c == '\n':
 			b.WriteString(`\n`)
@@ -67,7 +72,7 @@ func quoted(raw string) string {
 			b.WriteByte(c)
 		}
 	}
-	return b.String() + `"`
+	return b.String() + string(quote)
 }
 
 // comment returns text as it can stand behind a #.

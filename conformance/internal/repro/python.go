@@ -16,6 +16,8 @@ import (
 const (
 	MaxLines      = 80
 	maxLineLength = 600
+	// longestChunk is the bound for a line with events, of which one may be long.
+	longestChunk = 1500
 )
 
 // Why a program makes no script.
@@ -96,7 +98,10 @@ func render(t *template.Template, maxLines int, data any) (string, error) {
 		return "", err
 	}
 	lines := slices.Collect(strings.Lines(b.String()))
-	if len(lines) > maxLines || slices.ContainsFunc(lines, func(line string) bool { return len(line) > maxLineLength }) {
+	tooLong := func(line string) bool {
+		return len(line) > longestChunk || len(line) > maxLineLength && !strings.Contains(line, ".send(chunk(")
+	}
+	if len(lines) > maxLines || slices.ContainsFunc(lines, tooLong) {
 		return "", ErrLong
 	}
 	return b.String(), nil
@@ -155,6 +160,9 @@ func (s *script) program(r *Repro, short bool) error {
 		}
 	}
 	e := r.Expect
+	if n := len(r.Steps); e.Conn == "" && n > 0 && r.Steps[n-1].Do == Reopen {
+		return nil // the connection is all that is expected
+	}
 	if !validConn(e.Conn) {
 		return errInvalid
 	}
@@ -189,7 +197,11 @@ func (s *script) step(step Step) (known bool) {
 	case Send:
 		if step.Chunk {
 			s.Chunks = true
-			s.line("%s.send(chunk(%s))", c, literal(step.Text.Raw()))
+			var pause string
+			if step.Millis > UsualPause {
+				pause = ", pause=" + seconds(step.Millis)
+			}
+			s.line("%s.send(chunk(%s)%s)", c, literal(step.Text.Raw()), pause)
 			break
 		}
 		args := append([]string{literal(step.Text.Raw())}, arguments(step.Match)...)

@@ -87,3 +87,15 @@
   find: "m.Data = []byte(text)"
   replace: "if n, err := strconv.Atoi(text); err == nil {\ntext = strconv.Itoa(n)\n}\nm.Data = []byte(text)"
   breaks: [EVENTBUS-DELIVERY-001]
+
+- name: answer-begins-without-its-role
+  file: conformance/ssetest/internal/sseserver/reference.go
+  find: 'range events {'
+  replace: 'range events[1:] {'
+  breaks: [EVENTBUS-STREAM-009]
+
+- name: answer-is-not-closed-by-done
+  file: conformance/ssetest/internal/sseserver/reference.go
+  find: 'range events {'
+  replace: 'range events[:len(events)-1] {'
+  breaks: [EVENTBUS-STREAM-010]

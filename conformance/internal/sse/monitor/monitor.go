@@ -11,14 +11,16 @@ import (
 
 // The laws that a monitor decides, by who may break them.
 const (
-	LawStatus   = "EVENTBUS-STREAM-001"
-	LawType     = "EVENTBUS-STREAM-002"
-	LawUTF8     = "EVENTBUS-STREAM-003"
-	LawLines    = "EVENTBUS-STREAM-004"
-	LawComplete = "EVENTBUS-STREAM-005"
-	LawData     = "EVENTBUS-DELIVERY-001"
-	LawDelivery = "EVENTBUS-DELIVERY-003"
-	LawResume   = "EVENTBUS-DELIVERY-004"
+	LawStatus     = "EVENTBUS-STREAM-001"
+	LawType       = "EVENTBUS-STREAM-002"
+	LawUTF8       = "EVENTBUS-STREAM-003"
+	LawLines      = "EVENTBUS-STREAM-004"
+	LawComplete   = "EVENTBUS-STREAM-005"
+	LawReadable   = "EVENTBUS-STREAM-009"
+	LawDocumented = "EVENTBUS-STREAM-010"
+	LawData       = "EVENTBUS-DELIVERY-001"
+	LawDelivery   = "EVENTBUS-DELIVERY-003"
+	LawResume     = "EVENTBUS-DELIVERY-004"
 
 	LawIntact = "EVENTBUS-PROXY-001"
 	LawPrompt = "EVENTBUS-PROXY-002"

@@ -71,12 +71,13 @@ type Stream struct {
 	block     int // the size of the current one
 
 	lines, nonASCIILines int
-	reported             []string // headlines
+	reported             []string // laws with headlines
 	events               []eventbusmodel.StreamEvent
 	publishedBefore      int  // when the first event arrived
 	handedBefore         int  // by a known client, when it sent the request
 	endsWithEvent        bool // no line follows the last event
 	ids                  idHistory
+	answer               *answerReading // nil: the stream is no answer of a language model
 }
 
 // MaxBlock bounds the event that a monitor of endless traffic collects, in bytes.
@@ -109,6 +110,7 @@ func (s *Stream) Head(h Head) {
 		return
 	}
 	s.parser = eventbusmodel.NewStreamParser("")
+	s.readAnswer()
 	if typed {
 		s.confirm()
 	}
@@ -185,6 +187,9 @@ func (s *Stream) dispatch() {
 	if !s.confirmed {
 		s.confirm()
 	}
+	if s.answer != nil {
+		s.judgeAnswerEvent()
+	}
 	if s.m.endless() {
 		return
 	}
@@ -218,6 +223,12 @@ func (s *Stream) End(how Ending, at time.Time, fault string) {
 		s.judgeEnd(fault)
 		s.ids.finish(s.parser)
 	}
+	if s.answer != nil && !s.stalled && (how == Whole || how == Closed) {
+		s.judgeAnswerEnd()
+	}
+	if s.m.endless() {
+		s.answer = nil // the stream is remembered for its ids
+	}
 	s.parser = nil
 }
 
@@ -233,10 +244,10 @@ func (s *Stream) checked(law string) int {
 
 // serverBroke reports a finding once for each stream. shown is the part of the body that goes with it.
 func (s *Stream) serverBroke(b conformance.Break, loose bool, shown string) {
-	if slices.Contains(s.reported, b.Symptom.Headline) {
+	if slices.Contains(s.reported, b.Law+b.Symptom.Headline) {
 		return
 	}
-	s.reported = append(s.reported, b.Symptom.Headline)
+	s.reported = append(s.reported, b.Law+b.Symptom.Headline)
 	f := Finding{Stream: s, Sighting: conformance.Sighting{Break: b, Side: conformance.ServerSide, Loose: loose, Conn: s.Conn, Exchange: s.exchange(shown)}}
 	if s.confirmed {
 		s.m.found(f)

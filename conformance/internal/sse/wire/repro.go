@@ -20,9 +20,12 @@ var (
 	errHTTP2     = errors.New("the target speaks only HTTP/2, which Python's standard library does not")
 )
 
-// OfferProgram has the runner ask for the program that shows a finding of the case. The finding stays as it is.
+// OfferProgram has the runner ask for the program that shows a finding of the case. The finding stays as it is, unless Diagnose is set.
 func (w *T) OfferProgram(program func(*conformance.T, conformance.Finding) (*repro.Repro, repro.Outcome, error)) {
 	w.Explain(func(t *conformance.T, f conformance.Finding) conformance.Explanation {
+		if w.Diagnose != nil {
+			f.Symptom = w.Diagnose(t, f)
+		}
 		casecontext.From(t.Context()).Reproduce(func() (*repro.Repro, repro.Outcome, error) {
 			if w.HTTP2 {
 				return nil, repro.Outcome{}, errHTTP2

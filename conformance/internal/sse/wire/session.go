@@ -19,6 +19,9 @@ type T struct {
 	requests int
 	Patience int // times the reply deadline that an answer may take; 0: 1
 
+	// Diagnose, if not nil, gives a finding its symptom once the verdict is confirmed; see [T.OfferProgram].
+	Diagnose func(*conformance.T, conformance.Finding) conformance.Symptom
+
 	HTTP2 bool // requests go over HTTP/2
 	// Answered is whether any request got a response, and Served whether one succeeded.
 	Answered, Served bool

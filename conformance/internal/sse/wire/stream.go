@@ -73,6 +73,13 @@ func (x *Session) Ask(name string, a StreamRequest) (*Stream, error) {
 	return x.T.send(name, r, fields)
 }
 
+// AskWith is Ask for a stream that has a request of its own.
+func (x *Session) AskWith(name string, r Request) (*Stream, error) {
+	r = x.fill(r, "text", "assay")
+	r.Header["Accept"] = cmp.Or(r.Header["Accept"], "text/event-stream")
+	return x.T.send(name, r, nil)
+}
+
 func (x *Session) asking(a StreamRequest) (Request, []Field) {
 	r := x.fill(x.T.HTTP().Stream, "text", "assay")
 	r.Method, r.Path = cmp.Or(r.Method, "GET"), x.Path(a.Query)

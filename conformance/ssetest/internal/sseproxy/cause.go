@@ -9,6 +9,8 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/cause"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
+	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/model/llmmodel"
 )
 
 // difference compares the two ends of an exchange that is over. with is the circumstance for a headline that says little without.
@@ -51,9 +53,11 @@ func (x *exchange) symptom(s conformance.Symptom, with condition) conformance.Sy
 		return loses(conformance.SymptomMalformed, "Content-Encoding", "Sends Content-Encoding: gzip with a body that is not compressed")
 	case malformed:
 		return loses(conformance.SymptomMalformed, "framing", "Sends a response with broken HTTP framing")
-	case x.down.llm():
-		if misuse := x.assembled().misuse; misuse != "" && with == (condition{}) {
-			return loses(conformance.SymptomMalformed, "answer", misuse)
+	case x.down.llm() && with == (condition{}):
+		for _, f := range x.reading().Faults() {
+			if hides(f, llmmodel.TextPart) {
+				return monitor.AnswerSymptom(f)
+			}
 		}
 	}
 	if named, ok := with.name(s); ok {
@@ -73,11 +77,11 @@ func (x *exchange) symptom(s conformance.Symptom, with condition) conformance.Sy
 
 // try plays a script as a trial, and reports whether its events arrived changed.
 func (t *T) try(s script, with condition) (conformance.CaseResult, bool) {
-	res := t.T.T.Try(asCase(func(t *T) {
+	res := t.trial(func(t *T) {
 		if b, broken := t.play(s).difference(with); broken {
 			t.report(b)
 		}
-	}))
+	})
 	return res, len(res.Findings) > 0
 }
 

@@ -92,7 +92,7 @@ func (c crossing) checkFormats(t *T) {
 	t.asker = c
 	formats := []*format{nil}
 	if t.format == plainText {
-		formats = append(formats, jsonText, openAI, anthropic)
+		formats = append(formats, jsonText, openAI, anthropic, responses)
 	}
 	if c.coding == gzipUpstream && t.tryHold(crossing{coding: gzipUpstream}).Verdict == conformance.Unsupported {
 		c.coding = gzipAccepted
@@ -159,7 +159,7 @@ func (t *T) tryHold(c crossing) conformance.CaseResult {
 	defer trial.Unlock()
 	repeated := trial.readers[t.asker] != nil && trial.readers[t.asker] != t
 	if v := trial.res.Verdict; repeated || !v.Decided() && v != conformance.Unsupported {
-		trial.res, trial.readers = t.T.T.Try(asCase(func(t *T) { t.checkHold(c.hold()) })), map[crossing]*T{}
+		trial.res, trial.readers = t.trial(func(t *T) { t.checkHold(c.hold()) }), map[crossing]*T{}
 	}
 	trial.readers[t.asker] = t
 	return trial.res

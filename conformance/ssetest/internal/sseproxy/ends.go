@@ -54,8 +54,6 @@ func endsInOrder(t *T) {
 	t.Expect(x.client.Resp.End.Clean() || x.retried(), b)
 }
 
-var inventsEnding = loses(conformance.SymptomUnexpected, "ending", "Reports an answer as finished although the upstream broke off")
-
 func showsBreak(t *T) {
 	x := t.flowing()
 	x.abort(true)
@@ -69,7 +67,7 @@ func showsBreak(t *T) {
 	events := x.relay.Events()
 	told := len(events) > t.Greetings && !strings.Contains(events[len(events)-1].Data, "first.") && events[len(events)-1].Data != t.Farewell
 	if x.down.llm() {
-		told = x.down.assemble(events).failed != ""
+		told = raises(x.down.follow(events))
 	}
 	b := conformance.Break{Law: lawEnding, Reason: "a broken stream must not look complete", Expected: "a broken response, or an error event", Seen: x.client.Resp.State()}
 	b.Symptom = misbehaves(conformance.SymptomChanged, "ending", "Ends the response normally although the upstream's connection broke").After(inventsEnding)

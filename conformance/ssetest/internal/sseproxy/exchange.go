@@ -21,17 +21,21 @@ import (
 type exchange struct {
 	t        *T
 	name     string
+	token    string
+	asked    ask // of an answer
 	client   *wire.Stream
 	expected *expectation
 	call     *call
 	relay    *monitor.Relay
 	// The formats on the two sides differ if a gateway translates.
-	up, down *format
+	up       *speaker
+	down     *format
 	lineEnd  string // that write puts in place of LF; empty: LF
 	gzip     *gzip.Writer
 	sent     []byte // the upstream's body
 	received []byte // the client's
 	over     bool   // the upstream's response
+	whole    bool   // the upstream has sent all of a stream of texts
 
 	// For the headline of a difference: what the case adds to a plain stream, in words and as the features of a script.
 	circumstance condition
@@ -54,7 +58,7 @@ func (t *T) open(name string, a ask) *exchange {
 }
 
 func (t *T) tryOpen(name string, a ask, within time.Duration) (x *exchange, arrived bool) {
-	token := tokenPrefix + strings.ToLower(rand.Text()[:12])
+	token := cmp.Or(a.token, tokenPrefix+strings.ToLower(rand.Text()[:12]))
 	key := token
 	if t.tokenless {
 		// The relay passes on nothing of the request, so only its time tells whose it is.
@@ -62,7 +66,7 @@ func (t *T) tryOpen(name string, a ask, within time.Duration) (x *exchange, arri
 		defer t.opening.Unlock()
 		key = ""
 	}
-	x = &exchange{t: t, name: strings.TrimSpace("upstream " + name)}
+	x = &exchange{t: t, token: token, name: strings.TrimSpace("upstream " + name)}
 	x.relay = t.monitor.Compare(&monitor.Relay{Name: x.name, Habits: &t.Habits, Patience: t.Timing().Reply})
 	x.speak(t.format, t.format)
 	t.exchanges = append(t.exchanges, x)
@@ -79,6 +83,12 @@ func (t *T) tryOpen(name string, a ask, within time.Duration) (x *exchange, arri
 		x.received = append(x.received, body...)
 		x.relay.Delivered(body)
 	}
+	return x, x.awaitCall(within)
+}
+
+// awaitCall waits until the relay has passed the request on.
+func (x *exchange) awaitCall(within time.Duration) (arrived bool) {
+	t := x.t
 	// A relay may answer before it asks, and even end that answer.
 	for until := time.Now().Add(within); x.call == nil && time.Now().Before(until) && t.Context().Err() == nil; {
 		select {
@@ -91,22 +101,25 @@ func (t *T) tryOpen(name string, a ask, within time.Duration) (x *exchange, arri
 		}
 	}
 	if x.call == nil {
-		return x, false
+		return false
 	}
 	t.Event(x.name, fmt.Sprintf("the proxy asks: %s %s %s", x.call.Method, x.call.URL.Path, x.call.Proto))
 	if f := formatAt(x.call.URL.Path); f != nil && t.format.llm() {
 		x.speak(f, x.down)
 	}
-	return x, true
+	return true
 }
 
 func (x *exchange) speak(up, down *format) {
-	x.up, x.down, x.relay.Up, x.relay.Down = up, down, up, down
+	x.up, x.down, x.relay.Up, x.relay.Down = up.speaker(), down, up, down
 }
 
 // head sends the head of a stream. Fields are pairs of name and value.
 func (x *exchange) head(fields ...string) {
-	fields = append([]string{"Content-Type", "text/event-stream", "Cache-Control", "no-cache"}, fields...)
+	if !slices.Contains(fields, "Cache-Control") {
+		fields = append([]string{"Cache-Control", "no-cache"}, fields...)
+	}
+	fields = append([]string{"Content-Type", "text/event-stream"}, fields...)
 	var text string
 	for pair := range slices.Chunk(fields, 2) {
 		x.call.w.Header().Set(pair[0], pair[1])
@@ -161,7 +174,8 @@ func (x *exchange) say(text string) { x.write(x.up.event(text)) }
 
 // finish sends what the format ends with, and ends the response.
 func (x *exchange) finish() {
-	x.write(x.up.closing)
+	x.write(x.up.closing())
+	x.whole = true
 	x.end()
 }
 
@@ -181,6 +195,7 @@ func (x *exchange) abort(record bool) {
 	if x.call == nil || x.over {
 		return
 	}
+	x.t.sent.add(upstreamBreaks)
 	if conn, _, err := http.NewResponseController(x.call.w).Hijack(); err == nil {
 		if tcp, ok := conn.(*net.TCPConn); ok && !x.call.ProtoAtLeast(1, 1) {
 			_ = tcp.SetLinger(0)

@@ -2,51 +2,92 @@ package sseproxy
 
 import (
 	"encoding/json"
-	"maps"
 	"strings"
 
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/llmmodel"
 )
 
 // A format is how a stream carries text. A relay that parses what it passes on takes only its own.
 type format struct {
-	name             string
-	opening, closing string
-	// wrap returns the type and the data of the event that carries a text.
-	wrap func(text string) (kind, data string)
-
-	// Of an LLM format:
-	path     string
-	header   map[string]string
-	tools    any
-	answer   func(answer) []string // the events of a whole answer
-	assemble func([]eventbusmodel.StreamEvent) answer
+	name string
+	// option stands for the format of an LLM in case ids and in profiles; empty for any other.
+	option string
+	model  llmmodel.Format
 }
 
 var (
-	plainText = &format{name: "any events", wrap: func(text string) (string, string) { return "", text }}
-	jsonText  = &format{name: "JSON", wrap: func(text string) (string, string) { return "", toJSON(object{"text": text}) }}
+	plainText = &format{name: "any events"}
+	jsonText  = &format{name: "JSON"}
+
+	openAI    = llmFormat("openai", llmmodel.Chat)
+	anthropic = llmFormat("anthropic", llmmodel.Messages)
+	responses = llmFormat("responses", llmmodel.Responses)
+
+	// llmFormats is in the order of the model's.
+	llmFormats = []*format{openAI, anthropic, responses}
 )
+
+func llmFormat(option string, f llmmodel.Format) *format {
+	return &format{name: f.String(), option: option, model: f}
+}
 
 type object = map[string]any
 
-func (f *format) llm() bool { return f.assemble != nil }
+func (f *format) llm() bool { return f.option != "" }
 
 // formatAt returns the LLM format that is served at a path; nil if there is none.
 func formatAt(path string) *format {
-	path, _, _ = strings.Cut(path, "?")
-	for _, f := range []*format{openAI, anthropic} {
-		if strings.HasSuffix(path, f.path) {
-			return f
-		}
+	if f, found := llmmodel.FormatAt(path); found {
+		return llmFormats[f]
 	}
 	return nil
 }
 
-func (f *format) event(text string) string {
-	kind, data := f.wrap(text)
-	return encode(kind, data)
+// A speaker writes one stream of texts in a format.
+type speaker struct {
+	*format
+	opening string
+	writer  *llmmodel.Writer
+}
+
+func (f *format) speaker() *speaker {
+	s := &speaker{format: f}
+	if f.llm() {
+		s.writer = llmmodel.NewWriter(f.model)
+		s.opening = onTheWire(s.writer.Begin())
+	}
+	return s
+}
+
+func onTheWire(events []llmmodel.Event) string {
+	var b strings.Builder
+	for _, e := range events {
+		b.WriteString(e.String())
+	}
+	return b.String()
+}
+
+// wrap returns the type and the data of the event that carries the next text.
+func (s *speaker) wrap(text string) (kind, data string) {
+	switch {
+	case s.llm():
+		e := s.writer.Text(text)
+		return e.Type, e.Data
+	case s.format == jsonText:
+		return "", toJSON(object{"text": text})
+	}
+	return "", text
+}
+
+func (s *speaker) event(text string) string { return encode(s.wrap(text)) }
+
+func (s *speaker) closing() string {
+	if !s.llm() {
+		return ""
+	}
+	return onTheWire(s.writer.End())
 }
 
 func encode(kind, data string) string {
@@ -60,16 +101,16 @@ func encode(kind, data string) string {
 // Joins reports whether an application joins the events to one text.
 func (f *format) Joins() bool { return f.llm() }
 
-// Heeds reports whether an application reads events of a type. Only OpenAI's SDK reads all.
+// Heeds reports whether an application reads events of a type. Only OpenAI's SDKs read all.
 func (f *format) Heeds(kind string) bool {
-	own, _ := f.wrap("")
-	return kind == "message" || kind == own || f == openAI
+	own, _ := f.speaker().wrap("")
+	return kind == "message" || kind == own || f == openAI || f == responses
 }
 
 // Read returns what an application takes from the events. Of an answer that is its whole text, since a gateway may merge chunks.
 func (f *format) Read(events []eventbusmodel.StreamEvent) (out []eventdiff.Event) {
 	if f.llm() {
-		if text := f.assemble(events).text; text != "" {
+		if text := f.follow(events).Answer().Text; text != "" {
 			return []eventdiff.Event{{Data: text}}
 		}
 		return nil
@@ -84,17 +125,11 @@ func (f *format) Read(events []eventbusmodel.StreamEvent) (out []eventdiff.Event
 	return out
 }
 
-// request completes the user's body, if there is one, to a request for a streamed answer.
-func (f *format) request(body object, token string, tools bool) object {
-	whole := object{"model": "assay", "max_tokens": 1024}
-	if f == openAI {
-		delete(whole, "max_tokens")
+// follow reads the events of an answer with the model.
+func (f *format) follow(events []eventbusmodel.StreamEvent) *llmmodel.Reader {
+	r := llmmodel.NewReader(f.model)
+	for _, e := range events {
+		r.Read(llmmodel.Event{Type: e.Type, Data: e.Data})
 	}
-	maps.Copy(whole, body)
-	// The token makes each prompt new, so that no cache answers it.
-	whole["stream"], whole["messages"] = true, []object{{"role": "user", "content": token}}
-	if tools {
-		whole["tools"] = f.tools
-	}
-	return whole
+	return r
 }

@@ -48,7 +48,7 @@ func (t *T) draw(r *rand.Rand) script {
 			e.Type, e.ID = generate.OneOf(r, "", "", "update", "é", crossed.Draw(r)), generate.OneOf(r, "", "", "7", "a b", crossed.Draw(r))
 		}
 		for range r.IntN(4) {
-			e.Cuts = append(e.Cuts, uint16(1+r.IntN(min(len(s.encode(t.format, e)), 5000))))
+			e.Cuts = append(e.Cuts, uint16(1+r.IntN(min(len(s.encode(t.format.speaker(), e)), 5000))))
 		}
 		s.Events = append(s.Events, e)
 	}

@@ -23,7 +23,7 @@ func fixed(s script) func(*format) script { return func(*format) script { return
 // everyCut repeats an event, with a write that ends at each of its bytes for which at reports true.
 func everyCut(s script, text string, at func(rest string) bool) func(*format) script {
 	return func(f *format) script {
-		s, whole := s, s.encode(f, event{Text: []string{text}})
+		s, whole := s, s.encode(f.speaker(), event{Text: []string{text}})
 		for i := 1; i < len(whole); i++ {
 			// The middle of a long line of JSON is all alike, and each cut costs two pauses.
 			alike := i > 40 && len(whole)-i > 8 && i%16 != 0 && whole[i] >= ' ' && whole[i] < utf8.RuneSelf

@@ -20,11 +20,13 @@ func isolationCases() []conformance.Case {
 	apart := newCase("isolation/concurrent-streams", "concurrent streams do not mix", lawApart, concurrentStreams)
 	stalled := newCase("isolation/stalled-client", "a client that stops reading holds up no other and gets no silent gap", lawOthers, stalledClient)
 	apart.Laws, stalled.Alone = append(apart.Laws, lawOthers), true
-	return []conformance.Case{apart, stalled}
+	same := newCase("isolation/same-request", "two clients that send the same request get their own streams, if the upstream forbids sharing", lawApart, sameRequest)
+	return []conformance.Case{apart, same, stalled}
 }
 
 var (
-	streamMark = regexp.MustCompile(`stream[a-z]`)
+	// streamMark is no word that a relay would write by itself.
+	streamMark = regexp.MustCompile(`assaystream[a-z]`)
 	onlyOne    = misbehaves(conformance.SymptomDelayed, "stream", "Serves only one stream at a time")
 )
 
@@ -65,7 +67,7 @@ func (t *T) interleave(n int) (streams []*exchange, waiting *exchange) {
 	return streams, waiting
 }
 
-func (x *exchange) mark() string { return "stream" + x.name[len(x.name)-1:] }
+func (x *exchange) mark() string { return "assaystream" + x.name[len(x.name)-1:] }
 
 // foreign returns the mark of another stream that the client has got; empty if there is none.
 func (x *exchange) foreign() string {
@@ -101,6 +103,48 @@ func concurrentStreams(t *T) {
 			Seen: fmt.Sprintf("not within %v", t.Timing().Reply), Symptom: onlyOne,
 		})
 	}
+}
+
+// sameRequest repeats a request while its stream is open, and after it has ended.
+func sameRequest(t *T) {
+	private := []string{"Cache-Control", "private, no-store"}
+	first := t.open("a", ask{})
+	first.start(private...)
+	first.say(first.mark() + ".")
+	first.await(t.Timing().Quiet, func() bool { return first.has(first.mark()) })
+	repeat := func(name, when string) {
+		x, arrived := t.tryOpen(name, ask{token: first.token}, t.Timing().Reply)
+		if !first.over {
+			// A cache may keep the second request waiting until it knows the first response.
+			first.finish()
+			first.drain()
+			arrived = arrived || x.awaitCall(t.Timing().Reply)
+		}
+		if arrived {
+			x.start(private...)
+			x.say(x.mark() + ".")
+			x.finish()
+		}
+		x.drain()
+		s := loses(conformance.SymptomUnexpected, "stream", "Gives a client the stream of another that sent the same request, despite Cache-Control: private, no-store")
+		if !t.Expect(x.foreign() == "", conformance.Break{
+			Law: lawApart, Reason: "a response that may not be stored or shared goes to one client", Expected: "only " + x.mark(),
+			Seen: "the request was repeated " + when + ", and its client got " + x.foreign(), Symptom: s.After(monitor.Mixes()),
+		}) {
+			t.Stop()
+		}
+		if !arrived {
+			t.Inconclusive("the repeated request did not reach the upstream; the client has: %s", x.client.Answer())
+		}
+		x.needIntact()
+	}
+	if t.oneAtATime {
+		first.finish()
+		first.drain()
+	} else {
+		repeat("b", "while the first stream was open")
+	}
+	repeat("c", "after the first stream had ended")
 }
 
 // Enough to fill the socket buffers of both connections.
@@ -170,7 +214,11 @@ func stalledClient(t *T) {
 	x.say("xx last.")
 	x.await(t.Timing().Reply, func() bool { return len(x.received) > from })
 	evicted := x.ended()
-	x.finish()
+	if x.up.format == responses {
+		x.end() // its closing would repeat the whole text four times
+	} else {
+		x.finish()
+	}
 	x.drain()
 	if !arrived && other.ended() {
 		other.circumstance = when("while another client does not read")
@@ -211,7 +259,7 @@ func joined(events []eventdiff.Event) string {
 func (x *exchange) toldOfGap(healthy *exchange) bool {
 	events := x.relay.Events()
 	if x.down.llm() {
-		return x.down.assemble(events).failed != ""
+		return raises(x.down.follow(events))
 	}
 	events = events[min(len(events), x.t.Greetings):]
 	usual := healthy.relay.Events()

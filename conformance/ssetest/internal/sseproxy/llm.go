@@ -1,135 +1,246 @@
 package sseproxy
 
 import (
-	"cmp"
-	"encoding/json"
 	"fmt"
 	"net/http"
-	"reflect"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/internal/sse/eventdiff"
+	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/llmmodel"
 )
 
-const answerText = "Grüße, 世界! 😀 \"Quoted\", a \\ and\n\n  an indented line.\ndata: [DONE]\n"
+// A plan is an answer and the way it is written. Zero values are the simplest, so that it can be shrunk as JSON.
+type plan struct {
+	// Format is for a relay of any events; a gateway has its own.
+	Format    llmmodel.Format `json:"format,omitempty"`
+	Reasoning []string        `json:"reasoning,omitempty"`
+	Redacted  bool            `json:"redacted,omitempty"`
+	Text      []string        `json:"text,omitempty"`
+	Refusal   []string        `json:"refusal,omitempty"`
+	Calls     []string        `json:"calls,omitempty"` // their arguments
+	Ending    llmmodel.Ending `json:"ending,omitempty"`
+	Usage     bool            `json:"usage,omitempty"` // is asked for
+	llmmodel.Style
+	Packed bool `json:"packed,omitempty"` // all in one write
 
-var answers = []struct {
-	id string
-	answer
+	Failure failure `json:"failure,omitempty"`
+	// Withheld is how many more events than the one with the ending a failure keeps back.
+	Withheld int `json:"withheld,omitempty"`
+}
+
+// A failure is how an upstream fails to finish an answer, as the end of a headline.
+type failure string
+
+const (
+	breaksOff  failure = "broke off"
+	endsEarly  failure = "ended early"
+	sendsError failure = "sent an error"
+)
+
+const (
+	weather = `{"city": "Zürich 東京", "days": [1, 2], "note": "a \"b\"\n\u00e9"}`
+	oslo    = `{"city": "Oslo"}`
+)
+
+var (
+	richText  = []string{"Grüße, 世界! 😀 ", "\"Quoted\", a \\ and", "\n\n  an indented line.", "\ndata: [DONE]\n"}
+	beginning = []string{"The beginning"}
+	inFives   = llmmodel.Style{Piece: 5}
+)
+
+// answerCases each play their plans until one deviates.
+var answerCases = []struct {
+	id, title string
+	plans     []plan
 }{
-	{"text", answer{text: answerText, reason: "stop"}},
-	{"length", answer{text: "Cut sho", reason: "length"}},
-	{"tool-calls", answer{text: "Let me look.", reason: "tool_calls", calls: []toolCall{
-		{toolNames[0], `{"city": "Zürich 東京", "days": [1, 2], "note": "a \"b\"\n"}`}, {toolNames[1], `{"city": "Oslo"}`},
-	}}},
+	{"text", "arrives whole (text)", []plan{{Text: richText, Style: inFives}}},
+	{"length", "arrives whole (length)", []plan{{Text: []string{"Cut sho"}, Ending: llmmodel.Length, Style: inFives}}},
+	{"tool-calls", "arrives whole (tool-calls)", []plan{{Text: []string{"Let me look."}, Calls: []string{weather, oslo}, Style: inFives}}},
+	{"split-arguments", "keeps arguments that are split at every character, and a call without any", []plan{
+		{Calls: []string{weather}, Style: llmmodel.Style{Piece: 1}}, {Calls: []string{oslo, "{}", oslo}, Packed: true},
+	}},
+	{"interleaved-calls", "keeps parallel tool calls apart that take turns", []plan{{Calls: []string{weather, oslo}, Style: llmmodel.Style{Piece: 5, Interleaved: true}}}},
+	{"compact", "arrives whole if one event has several things", []plan{
+		{Text: beginning, Usage: true, Style: llmmodel.Style{Compact: true}},
+		{Text: beginning, Ending: llmmodel.Length, Style: llmmodel.Style{Piece: 5, Compact: true}},
+		{Calls: []string{weather, oslo}, Style: llmmodel.Style{Compact: true}},
+	}},
+	{"reasoning", "keeps its reasoning", []plan{
+		{Reasoning: []string{"Let me think."}, Text: beginning, Style: inFives},
+		{Reasoning: richText, Redacted: true, Calls: []string{oslo}, Style: inFives},
+	}},
+	{"refusal", "keeps a refusal", []plan{{Refusal: []string{"I cannot help."}, Style: inFives}}},
+	{"usage", "keeps its usage", []plan{{Text: beginning, Usage: true}, {Calls: []string{oslo}, Usage: true}}},
+	{"endings", "keeps the rarer reasons for ending", []plan{
+		{Text: beginning, Ending: llmmodel.Filtered},
+		{Text: beginning, Ending: llmmodel.StopSequence},
+		{Text: beginning, Ending: llmmodel.Paused},
+		{Text: beginning, Ending: llmmodel.ContextFull},
+	}},
+	{"pings", "arrives whole with pings between its events", []plan{{Text: beginning, Calls: []string{oslo}, Style: llmmodel.Style{Piece: 5, Pings: true}}}},
+	{"broken-off", "that breaks off does not look finished", []plan{{Text: beginning, Failure: breaksOff, Withheld: 1}}},
+	{"ended-early", "whose body ends before its last events does not look finished", []plan{
+		{Text: beginning, Style: inFives, Failure: endsEarly, Withheld: 4},
+		{Text: beginning, Failure: endsEarly},
+		{Calls: []string{oslo}, Style: llmmodel.Style{Piece: 2}, Failure: endsEarly, Withheld: 4},
+	}},
+	{"error", "passes on an error in mid-stream", []plan{{Text: beginning, Style: inFives, Failure: sendsError, Withheld: 4}}},
 }
 
 func llmCases() (cases []conformance.Case) {
-	for _, f := range []*format{openAI, anthropic} {
-		option := strings.ToLower(strings.Fields(f.name)[0])
-		for _, a := range answers {
-			title := fmt.Sprintf("an answer in the %s format arrives whole (%s)", f.name, a.id)
-			cases = append(cases, newCase("llm/"+option+"/"+a.id, title, lawAnswer, func(t *T) { relaysAnswer(t, f, a.answer) }, option))
+	for _, f := range llmFormats {
+		for _, c := range answerCases {
+			title := fmt.Sprintf("an answer in the %s format %s", f.name, c.title)
+			cases = append(cases, newCase("llm/"+f.option+"/"+c.id, title, lawAnswer, func(t *T) { t.checkAnswers(f, c.plans) }, f.option))
 		}
-		title := "an answer in the " + f.name + " format that breaks off does not look finished"
-		cases = append(cases, newCase("llm/"+option+"/broken-off", title, lawAnswer, func(t *T) { brokenAnswer(t, f) }, option))
 	}
 	return cases
 }
 
-// openAnswer opens a stream in a format, which a relay of any events is not told of.
-func (t *T) openAnswer(f *format, tools bool) *exchange {
-	x := t.open("", ask{tools: tools})
-	if !t.format.llm() {
-		x.speak(f, f)
+func (t *T) checkAnswers(f *format, plans []plan) {
+	for _, p := range plans {
+		p.Format = f.model
+		x := t.playAnswer(p)
+		if x.up.format == anthropic && (p.Interleaved || p.Compact) {
+			t.Unsupported("%s have no such way to write an answer", anthropic.name)
+		}
+		found := x.judgeAnswer(p)
+		t.reportAnswer(found)
+		// What every answer shows must not hide what only a later plan does.
+		if slices.ContainsFunc(found, func(d deviation) bool { return d.verdict != conformance.Info && !t.always(d.Symptom) }) {
+			return
+		}
 	}
+}
+
+// answer returns the plan's answer, as an upstream of that format gives it.
+func (p plan) answer(up, down *format) llmmodel.Answer {
+	a := llmmodel.Answer{Reasoning: strings.Join(p.Reasoning, ""), Text: strings.Join(p.Text, ""), Refusal: strings.Join(p.Refusal, ""), Ending: p.Ending}
+	for i, arguments := range p.Calls {
+		a.Calls = append(a.Calls, llmmodel.Call{ID: fmt.Sprint("call_assay", i), Name: toolNames[i%len(toolNames)], Arguments: arguments})
+	}
+	if a.Text+a.Refusal == "" && a.Calls == nil {
+		a.Text = probeText
+	}
+	if a.Reasoning != "" {
+		a.Signature = "c2lnbmF0dXJl"
+	}
+	if p.Redacted {
+		a.Redacted = "cmVkYWN0ZWQx"
+	}
+	switch {
+	case a.Calls != nil:
+		a.Ending = llmmodel.ToolCalls
+	case a.Refusal != "" && up == anthropic:
+		a.Ending = llmmodel.Filtered
+	}
+	if p.Usage {
+		a.Usage = llmmodel.Usage{Input: 4711, Output: 815, Total: 5526}
+		if up == down { // the formats count cached tokens in different ways
+			a.Usage.Cached = 1024
+		}
+	}
+	return a
+}
+
+// events returns what the upstream sends.
+func (p plan) events(up, down *format) []llmmodel.Event {
+	events := llmmodel.Write(up.model, p.answer(up, down), p.Style)
+	if p.Failure == "" {
+		return events
+	}
+	// The events that are sent are those before the ending, and at least as far as the first piece of the answer.
+	r, first, ending, numbered := llmmodel.NewReader(up.model), 0, len(events), 0
+	for i, e := range events {
+		if e != (llmmodel.Event{}) {
+			r.Read(e)
+		}
+		a := r.Answer()
+		if a.Ending != "" {
+			ending = i
+			break
+		}
+		if a.Reasoning+a.Text+a.Refusal == "" && a.Calls == nil {
+			first = i + 1
+		}
+	}
+	events = events[:min(ending, max(first+1, ending-p.Withheld))]
+	if p.Failure != sendsError {
+		return events
+	}
+	for _, e := range events {
+		if e != (llmmodel.Event{}) {
+			numbered++
+		}
+	}
+	return append(events, llmmodel.Fail(up.model, numbered)...)
+}
+
+// playAnswer sends the answer of a plan, and reads what comes of it.
+func (t *T) playAnswer(p plan) *exchange {
+	t.planned = &p
+	x := t.openAnswer(p)
 	x.head()
+	events := p.events(x.up.format, x.down)
+	if p.Packed {
+		x.write(onTheWire(events))
+	} else {
+		x.writeOneByOne(events)
+	}
+	if p.Failure == breaksOff {
+		x.await(t.Timing().Quiet, func() bool { return !x.relay.Behind() })
+		x.abort(true)
+	} else {
+		x.end()
+	}
+	x.await(2*t.Timing().Reply, func() bool { return x.ended() || x.reading().Closed() || x.reading().Failed() })
+	x.await(t.Timing().Quiet, x.ended)
+	if status := x.client.Resp.Status; status != http.StatusOK && (p.Failure == "" || status == 0 && !x.ended()) {
+		t.Inconclusive("the client has: %s", x.client.Answer())
+	}
 	return x
 }
 
-// assembled returns the client's answer, without the events that a plain relay adds.
-func (x *exchange) assembled() answer {
-	return x.down.assemble(x.relay.Relayed())
-}
+// lastEvents covers the ending, the usage and the closing of each format.
+const lastEvents = 4
 
-func relaysAnswer(t *T, f *format, want answer) {
-	x := t.openAnswer(f, want.calls != nil)
-	for _, event := range x.up.answer(want) {
-		x.write(event)
-		time.Sleep(pause / 3)
-	}
-	x.end()
-	x.await(2*t.Timing().Reply, func() bool { return x.ended() || x.assembled().closed })
-	got := x.assembled()
-	b := conformance.Break{Law: lawAnswer, Reason: "the answer must arrive as the upstream gave it", Timed: !x.ended() && !got.closed}
-	t.Step()
-	switch {
-	case x.client.Resp.Status != http.StatusOK:
-		t.Inconclusive("the client has: %s", x.client.Answer())
-	case got.misuse != "":
-		b.Symptom, b.Expected, b.Seen = loses(conformance.SymptomMalformed, "answer", got.misuse), strconv.Quote(want.text), strconv.Quote(got.text)
-	case got.text != want.text:
-		b.Symptom, b.Expected, b.Seen = eventdiff.Value("answer's text", want.text, got.text), strconv.Quote(want.text), strconv.Quote(got.text)
-	case !slices.EqualFunc(got.calls, want.calls, sameCall):
-		b.Symptom, b.Expected, b.Seen = changedCalls(want.calls, got.calls), fmt.Sprint(want.calls), fmt.Sprint(got.calls)
-	case got.reason != want.reason:
-		b.Symptom = loses(conformance.SymptomChanged, "ending", "Changes the reason for which an answer ended")
-		b.Expected, b.Seen = want.reason, cmp.Or(got.reason, "none")
-		if got.reason == "" {
-			b.Symptom.Headline = "Drops the reason for which an answer ended"
+// writeOneByOne makes sure that the last events are read apart: a gateway that stops at the ending sees the rest only in the same read.
+func (x *exchange) writeOneByOne(events []llmmodel.Event) {
+	for i, e := range events {
+		x.write(e.String())
+		if i < len(events)-lastEvents {
+			time.Sleep(pause / 3)
+		} else {
+			x.call.awaitRead(x.t.Timing().Quiet)
 		}
-	case !got.closed:
-		b.Symptom, b.Expected, b.Seen = loses(conformance.SymptomMissing, "ending", "Does not end an answer with message_stop"), "its closing event", "none"
-		if x.down == openAI {
-			// OpenAI's SDKs also take the end of the response, but other clients wait for the marker.
-			b.Symptom = misbehaves(conformance.SymptomMissing, "ending", "Does not end an answer with data: [DONE]")
-			t.Loose(b)
-			return
-		}
-	default:
-		return
 	}
-	if got.failed != "" {
-		b.Seen += "; then the client fails on: " + got.failed
-	}
-	t.blame(b, []feature{packed, split, nonASCII, multiLine, padded, fieldLike, withType}, samples)
 }
 
-// sameCall compares arguments as JSON, since a gateway may write them anew.
-func sameCall(a, b toolCall) bool {
-	var first, second any
-	return a.name == b.name && json.Unmarshal([]byte(a.arguments), &first) == nil && json.Unmarshal([]byte(b.arguments), &second) == nil && reflect.DeepEqual(first, second)
-}
-
-func changedCalls(want, got []toolCall) conformance.Symptom {
-	headline := "Changes the arguments of a tool call"
-	switch {
-	case len(got) == 0:
-		headline = "Drops tool calls"
-	case len(got) < len(want):
-		headline = "Merges or drops parallel tool calls"
-	case len(got) > len(want):
-		headline = "Splits one tool call into several"
-	case !slices.EqualFunc(want, got, func(a, b toolCall) bool { return a.name == b.name }):
-		headline = "Changes the name of a tool call"
+// openAnswer asks for what the plan has. A gateway may refuse to ask a model that it does not know for reasoning.
+func (t *T) openAnswer(p plan) *exchange {
+	a := ask{tools: p.Calls != nil, usage: p.Usage, reasoning: p.Reasoning != nil}
+	x, arrived := t.tryOpen("", a, 2*t.Timing().Reply)
+	if !arrived && a.reasoning && x.client.Resp.Status >= http.StatusBadRequest {
+		a.reasoning = false
+		x, arrived = t.tryOpen("", a, 2*t.Timing().Reply)
 	}
-	return loses(conformance.SymptomChanged, "tool call", headline)
+	if !arrived {
+		t.Inconclusive("the request did not reach the upstream; the client has: %s", x.client.Answer())
+	}
+	x.asked = a
+	if !t.format.llm() {
+		x.speak(llmFormats[p.Format], llmFormats[p.Format])
+	}
+	return x
 }
 
-func brokenAnswer(t *T, f *format) {
-	x := t.openAnswer(f, false)
-	x.write(x.up.opening)
-	x.say("The beginning")
-	x.await(t.Timing().Quiet, func() bool { return x.assembled().text != "" })
-	x.abort(true)
-	x.await(t.Timing().Reply, x.ended)
-	got := x.assembled()
-	t.Expect(got.reason == "" || got.reason == "error" || got.failed != "" || !x.client.Resp.End.Clean() && !got.closed, conformance.Break{
-		Law: lawAnswer, Reason: "an answer that broke off must not get a reason for ending", Expected: "an error, or no such reason",
-		Seen: "the reason " + strconv.Quote(got.reason), Symptom: inventsEnding,
-	})
+// reading returns the client's answer so far, without the events that a plain relay adds.
+func (x *exchange) reading() *llmmodel.Reader { return x.down.follow(x.relay.Relayed()) }
+
+// given returns the answer that a client of the upstream itself would have.
+func (x *exchange) given() llmmodel.Answer {
+	return x.up.follow(eventbusmodel.ParseStream(x.sent).Events).Answer()
 }

@@ -24,8 +24,9 @@ type known struct {
 	tokenless bool // no token gets through
 	opening   sync.Mutex
 	monitor.Habits
-	shown []string // the headlines that the plainest exchange has
-	holds holdTrials
+	shown   []string // the headlines that the plainest exchange has
+	holds   holdTrials
+	crashes crashTrials
 
 	oneAtATime bool
 	turn       sync.Mutex
@@ -35,7 +36,7 @@ func probe(base *conformance.T, listener net.Listener) conformance.Capabilities 
 	if listener == nil {
 		listener = base.ListenRun()
 	}
-	t := newTWith(base, &known{upstream: serveUpstream(base, listener), format: plainText})
+	t := newTWith(base, &known{upstream: serveUpstream(base, listener), format: plainText, crashes: crashTrials{byID: map[string]*crashTrial{}}})
 	if f := formatAt(t.request("", ask{}).Path); f != nil {
 		t.format, t.Rewrites = f, true
 	}
@@ -50,27 +51,31 @@ func probe(base *conformance.T, listener net.Listener) conformance.Capabilities 
 		}
 	}
 	if x.client.Resp.Status != http.StatusOK && t.format != jsonText {
-		t.Inconclusive("the upstream sent a stream of %s, and the client has: %s", t.format.name, x.client.Answer())
+		t.Inconclusive("the upstream sent a stream of %s, and the client has: %s", x.up.name, x.client.Answer())
 	}
 	if !relayed && x.expectsOtherFormat() {
 		t.Inconclusive("the proxy asks the upstream for %s and passes on no text of a stream of %s, so it may expect another format. "+
-			"Assay plays plain events, and OpenAI or Anthropic answers if the target's path ends in %s or %s", x.call.URL.Path, x.up.name, openAI.path, anthropic.path)
+			"Assay plays plain events, and the answers of an LLM if both paths end in %s, %s or %s",
+			x.call.URL.Path, x.up.name, openAI.model.Path(), anthropic.model.Path(), responses.model.Path())
 	}
 	caps := conformance.Capabilities{State: t.known, Absent: map[string]string{}}
 	caps.Software, _ = x.client.Resp.Field("Server")
 	caps.Behaviour = []conformance.Note{{Key: "relays", Value: t.format.name}, {Key: "asks the upstream with", Value: x.call.Proto}}
-	if x.up != x.down {
+	if x.up.format != x.down {
 		caps.Behaviour[0].Value += ", from " + x.up.name
 	}
 	if t.HTTP().Idle == 0 {
 		caps.Absent[watchesIdle] = "the profile has no http.idle"
 	}
-	for option, f := range map[string]*format{anyEvents: plainText, "openai": openAI, "anthropic": anthropic} {
+	for option, f := range map[string]*format{anyEvents: plainText, openAI.option: openAI, anthropic.option: anthropic, responses.option: responses} {
 		if t.format != f && t.format != plainText {
 			caps.Absent[option] = "this relay is tested with " + t.format.name
 		}
 	}
 	t.shown = t.monitor.Headlines()
+	for _, b := range x.unreadable() {
+		t.shown = append(t.shown, b.Symptom.Headline)
+	}
 	streams, waiting := t.interleave(3)
 	t.oneAtATime = waiting != nil || slices.ContainsFunc(streams, func(x *exchange) bool { return x.foreign() != "" })
 	changed := func(x *exchange) bool { return !slices.Equal(x.relay.Got(), x.relay.Want()) }

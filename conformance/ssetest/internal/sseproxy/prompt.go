@@ -61,6 +61,7 @@ func promptCases() (cases []conformance.Case) {
 func (t *T) held(h hold, name string, fields ...string) (x *exchange, arrived func() bool) {
 	x = t.open(name, ask{header: h.header})
 	x.circumstance, x.features, x.lineEnd = when(strings.TrimSpace(h.when)), h.features, h.lineEnd
+	t.sent.add(h.features...)
 	if h.format != nil {
 		x.speak(h.format, h.format)
 	}
@@ -83,6 +84,7 @@ func (t *T) held(h hold, name string, fields ...string) (x *exchange, arrived fu
 		x.say("first.")
 		x.await(t.Timing().Quiet, func() bool { return x.has("first.") })
 		from := len(x.received)
+		t.sent.add(commented)
 		x.write(": keep-alive\n\n")
 		if missing(func() bool { return commentLine.Match(x.received[from:]) }) {
 			return x, arrived
@@ -130,10 +132,10 @@ func (x *exchange) release(arrived func() bool) string {
 
 func (t *T) checkHold(h hold) {
 	isCured := sync.OnceValue(func() bool {
-		return t.T.T.Try(asCase(func(t *T) {
+		return t.trial(func(t *T) {
 			_, arrived := t.held(h, "", "X-Accel-Buffering", "no")
 			t.Check(arrived == nil, h.law, h.title, "", "")
-		})).Verdict == conformance.Pass
+		}).Verdict == conformance.Pass
 	})
 	if !t.oneAtATime && !h.crossed {
 		// On a relay that buffers both streams wait out the deadline, so they overlap.

@@ -21,6 +21,7 @@ type relay struct {
 	noHeaders, noStatus, noFlush, noCancel, noAbort, lossy bool
 	evicts                                                 bool // with lossy: it ends the stream in order where it would drop an event
 	lock                                                   *sync.Mutex
+	firstWords                                             string
 	lastWords                                              string // written when the upstream breaks
 }
 
@@ -58,7 +59,7 @@ func (y relay) build(upstream *url.URL) http.Handler {
 				w.(http.Flusher).Flush()
 			}
 		}
-		write("")
+		write(y.firstWords)
 		if y.lossy {
 			queue, done, direct := make(chan string, 400), make(chan struct{}), write
 			go func() {

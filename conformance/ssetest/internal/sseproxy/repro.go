@@ -96,7 +96,7 @@ func (x *exchange) intactClaim() *claim {
 		}
 		return parts
 	}
-	exact := x.up == plainText && x.down == plainText
+	exact := x.up.format == plainText && x.down == plainText
 	for _, e := range want {
 		switch {
 		case slices.Contains(got, e):
@@ -121,6 +121,12 @@ func (x *exchange) intactClaim() *claim {
 
 // program returns one that shows a finding of the case, and what came of it.
 func (t *T) program(run *conformance.T, f conformance.Finding) (*repro.Repro, repro.Outcome, error) {
+	if f.Kind == conformance.SymptomCrash {
+		return t.crashProgram(run)
+	}
+	if f.Law == lawAnswer && t.planned != nil {
+		return t.answerProgram(run, f)
+	}
 	if len(t.exchanges) != 1 || t.exchanges[0].call == nil {
 		return nil, repro.Outcome{}, wire.ErrNoProgram
 	}
@@ -155,7 +161,9 @@ func (x *exchange) withOneEvent(steps []repro.Step, data string) []repro.Step {
 		return nil
 	}
 	body := steps[1]
-	body.Text = repro.TextOf(x.up.opening + blocks[i] + x.up.closing)
+	alone := x.up.format.speaker()
+	alone.wrap(data) // which the closing may repeat
+	body.Text = repro.TextOf(alone.opening + blocks[i] + alone.closing())
 	ending := slices.DeleteFunc(slices.Clone(steps[1:]), func(s repro.Step) bool { return s.Text != "" })
 	return append([]repro.Step{steps[0], body}, ending...)
 }
@@ -169,10 +177,13 @@ func (x *exchange) play(run *conformance.T, steps []repro.Step, c *claim) (*repr
 	if _, err := p.Python(repro.Heading{}); err != nil {
 		return nil, repro.Outcome{}, err
 	}
-	if outcome := playOnReference(run, p); !outcome.Finished || outcome.Shows {
-		return nil, outcome, wire.ErrNoProgram
+	// The reference does not translate.
+	if x.up.format == x.down {
+		if outcome := playOnReference(run, p); !outcome.Finished || outcome.Shows {
+			return nil, outcome, wire.ErrNoProgram
+		}
 	}
-	return t.playOnTarget(run, p, tokenPattern.FindString(x.client.Request))
+	return t.playOnTarget(run, p, x.token)
 }
 
 // playOnTarget takes the relay's request from the run's upstream, which knows it by its token.

@@ -18,16 +18,20 @@ func TestAScriptShowsItsFaultAndNothingOnASoundRelay(t *testing.T) {
 				cfg.Selection.Only, cfg.Out = []string{"eventbus/proxy/" + only}, t.TempDir()
 				return s
 			})
-			script := scripttest.Of(t, res)
-			for want, one := range []relay{0: {}, 1: y} {
-				proxy, err := Serve(one.build)
-				if err != nil {
-					t.Fatal(err)
-				}
-				_ = proxy.Upstream.Close() // the script listens there
-				script.Exits(t, want, "http://"+proxy.Address, proxy.Upstream.Addr().String())
-				proxy.Stop()
-			}
+			checkScript(t, scripttest.Of(t, res), y)
 		})
+	}
+}
+
+func checkScript(t *testing.T, script scripttest.Script, faulty relay) {
+	t.Helper()
+	for want, one := range []relay{0: {}, 1: faulty} {
+		proxy, err := Serve(one.build)
+		if err != nil {
+			t.Fatal(err)
+		}
+		_ = proxy.Upstream.Close() // the script listens there
+		script.Exits(t, want, "http://"+proxy.Address, proxy.Upstream.Addr().String())
+		proxy.Stop()
 	}
 }

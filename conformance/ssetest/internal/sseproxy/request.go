@@ -20,8 +20,11 @@ const (
 
 // An ask is what a case wants of a request besides the usual.
 type ask struct {
-	header  map[string]string
-	tools   bool
+	header map[string]string
+	// Of a request for an answer:
+	tools, usage, reasoning bool
+	// token is that of an earlier request, which this one repeats; empty: a new one.
+	token   string
 	refusal int // the status for repeats of the request; 0: 503
 }
 
@@ -47,8 +50,10 @@ func (t *T) request(token string, a ask) wire.Request {
 	decoder.UseNumber()
 	isObject := decoder.Decode(&body) == nil && body != nil
 	if f := formatAt(r.Path); f != nil && t.format == f && (isObject || r.Body == "") {
-		r.Method, body = "POST", f.request(body, token, a.tools)
-		maps.Copy(r.Header, f.header)
+		r.Method, body = "POST", f.request(body, token, a)
+		if f == anthropic {
+			r.Header["Anthropic-Version"] = "2023-06-01"
+		}
 	} else if isObject && t.marking == everywhere {
 		body["assay"] = token
 	} else {
@@ -56,6 +61,43 @@ func (t *T) request(token string, a ask) wire.Request {
 	}
 	r.Body = toJSON(body)
 	return r
+}
+
+var toolNames = []string{"get_weather", "get_time"}
+
+// request completes the user's body, if there is one, to a request for a streamed answer.
+func (f *format) request(body object, token string, a ask) object {
+	whole := object{"model": "assay"}
+	if f == anthropic {
+		whole["max_tokens"] = 2048
+	}
+	maps.Copy(whole, body)
+	// The token makes each prompt new, so that no cache answers it.
+	prompt := map[bool]string{false: "messages", true: "input"}[f == responses]
+	whole["stream"], whole[prompt] = true, []object{{"role": "user", "content": token}}
+	if a.tools {
+		whole["tools"] = []object{f.tool(toolNames[0]), f.tool(toolNames[1])}
+	}
+	switch {
+	case a.usage && f == openAI:
+		whole["stream_options"] = object{"include_usage": true}
+	case a.reasoning && f == anthropic:
+		whole["thinking"] = object{"type": "enabled", "budget_tokens": 1024}
+	case a.reasoning && f == responses:
+		whole["reasoning"], whole["include"] = object{"effort": "low", "summary": "auto"}, []string{"reasoning.encrypted_content"}
+	}
+	return whole
+}
+
+func (f *format) tool(name string) object {
+	schema := object{"type": "object", "properties": object{"city": object{"type": "string"}}}
+	switch f {
+	case anthropic:
+		return object{"name": name, "input_schema": schema}
+	case responses:
+		return object{"type": "function", "name": name, "parameters": schema, "strict": false}
+	}
+	return object{"type": "function", "function": object{"name": name, "parameters": schema}}
 }
 
 // toJSON leaves characters as they are, as model servers do, so that multi-byte ones can be split.

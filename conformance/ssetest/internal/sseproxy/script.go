@@ -43,8 +43,8 @@ func texts(all ...string) (events []event) {
 }
 
 // encode returns one event in the script's style.
-func (s script) encode(f *format, e event) string {
-	kind, data := f.wrap(e.text())
+func (s script) encode(to *speaker, e event) string {
+	kind, data := to.wrap(e.text())
 	text := encode(cmp.Or(kind, e.Type), data)
 	if e.ID != "" {
 		text = "id: " + e.ID + "\n" + text
@@ -77,6 +77,7 @@ func (t *T) play(s script) *exchange {
 	}
 	x.head(fields...)
 	x.features, x.crossing = s.features(), s.crossing()
+	t.sent.add(x.features...)
 	pending := map[bool]string{true: "\ufeff"}[s.BOM] + s.lines(x.up.opening)
 	write := func(text string) {
 		x.write(pending + text)
@@ -100,7 +101,8 @@ func (t *T) play(s script) *exchange {
 		write("")
 		x.await(t.Timing().Reply, func() bool { return !x.relay.Behind() })
 	}
-	x.write(pending + s.lines(x.up.closing))
+	x.write(pending + s.lines(x.up.closing()))
+	x.whole = true
 	x.end()
 	x.drain()
 	return x
@@ -135,6 +137,7 @@ const (
 	fieldLike
 	withType
 	withID
+	upstreamBreaks // of an exchange, and never of a script
 )
 
 // String returns the feature as a headline names it.

@@ -42,13 +42,13 @@ func Suite(upstream net.Listener) *conformance.Suite {
 		Laws:       suitedef.LawsOf("eventbus"),
 		Section:    wire.Section{},
 		Cases:      slices.Concat(promptCases(), intactCases(), crossedCases(), endCases(), llmCases(), isolationCases(), forwardCases(), []conformance.Case{idleCase()}),
-		Generators: []conformance.Case{generator()},
+		Generators: []conformance.Case{generator(), answerGenerator()},
 		Reference:  func(context.Context) (*conformance.Reference, error) { return Serve(referenceProxy) },
 		SelfTest:   []string{"eventbus/proxy/intact/*"},
 		Probe:      func(_ context.Context, t *conformance.T) conformance.Capabilities { return probe(t, upstream) },
 		Share:      share,
 		Alive:      func(_ context.Context, t *conformance.T) { t.Dial("alive").Close() },
-		Invariants: []string{lawIntact, lawPrompt, lawHalf, lawApart}, // the monitor sees every case
+		Invariants: []string{lawIntact, lawPrompt, lawHalf, lawApart, lawAnswer}, // the monitor sees every case
 		Death:      lawIntact,
 		Check: func(cfg conformance.Config) error {
 			if upstream == nil && !cfg.Target.Reference() && strings.HasSuffix(cfg.Listen, ":0") {
@@ -85,21 +85,35 @@ type T struct {
 	monitor   *monitor.Monitor
 	policy    monitor.Policy
 	exchanges []*exchange
-	asker     crossing // of a crossed case; see tryHold
+	planned   *plan    // the answer that the case has played last
+	told      []string // the headlines of its answers
+	sent      *featureSet
+	crash     *crashTrial // that explains a crash
+	explains  bool        // a crash, so that nothing is judged
+	asker     crossing    // of a crossed case; see tryHold
 }
 
 func newT(t *conformance.T) *T {
 	c := newTWith(t, t.Capabilities().State.(*known))
+	c.Diagnose = c.explainCrash
 	c.OfferProgram(c.program)
 	return c
 }
 
 func newTWith(t *conformance.T, k *known) *T {
-	return &T{T: wire.NewT(t), known: k, monitor: monitor.New(monitor.Config{}), policy: monitor.Policy{Known: k.shown}}
+	return &T{T: wire.NewT(t), known: k, sent: &featureSet{}, monitor: monitor.New(monitor.Config{}), policy: monitor.Policy{Known: k.shown}}
 }
 
 func asCase(run func(*T)) func(context.Context, *conformance.T) {
 	return monitor.With(newT, (*T).reportMonitored)(run)
+}
+
+// trial runs a part of the case whose findings are not the case's own.
+func (t *T) trial(run func(*T)) conformance.CaseResult {
+	return t.T.T.Try(asCase(func(trial *T) {
+		trial.sent = t.sent
+		run(trial)
+	}))
 }
 
 func newCase(id, title, law string, run func(*T), needs ...string) conformance.Case {
@@ -108,15 +122,28 @@ func newCase(id, title, law string, run func(*T), needs ...string) conformance.C
 
 // reportMonitored adds what the monitor has found and the case has not, under the headline that a case about it would give.
 func (t *T) reportMonitored() {
+	if t.explains {
+		return
+	}
 	for _, f := range t.policy.Select(t.T.T, t.monitor.Findings()) {
 		x := t.exchanges[slices.IndexFunc(t.exchanges, func(x *exchange) bool { return x.relay == f.Relay })]
 		switch f.Law {
 		case lawIntact:
+			if t.planned != nil && t.format.llm() {
+				continue // the monitor knows only texts, and the case has compared the whole answers
+			}
 			t.blame(x.described(f.Break, x.circumstance), append(x.features, packed, split, large), samples)
 		case lawPrompt:
 			t.blameHold(f.Break, x)
 		default:
 			t.Broken(f.Break)
+		}
+	}
+	for _, x := range t.exchanges {
+		for _, b := range x.unreadable() {
+			if t.Verdict() != conformance.Fail && !slices.Contains(t.shown, b.Symptom.Headline) {
+				t.Broken(b)
+			}
 		}
 	}
 }

@@ -21,7 +21,7 @@ import (
 	"github.com/assay/assay/spec/testtier"
 )
 
-const chat, messages = "/v1/chat/completions", "/v1/messages"
+const chat, messages, responsesPath = "/v1/chat/completions", "/v1/messages", "/v1/responses"
 
 func judge(t *testing.T, y relay, path string, change func(*conformance.Suite, *conformance.Config) *conformance.Suite) (res *conformance.Result, headlines []string) {
 	t.Helper()
@@ -92,6 +92,7 @@ func TestEachFaultIsOneDefect(t *testing.T) {
 	}{
 		"sound":                       {relay{}, "/", ""},
 		"sound on an LLM path":        {relay{}, messages, ""},
+		"opens with a comment":        {relay{firstWords: ": streaming\n\n", pass: replacing("\n", "\n")}, "/", ""},
 		"writes CR LF":                {relay{pass: replacing("\n", "\r\n")}, "/", ""},
 		"adds events of its own":      {relay{pass: greeting}, "/", ""},
 		"escapes JSON anew":           {relay{pass: replacing("é", `\u00e9`)}, chat, ""},
@@ -112,12 +113,9 @@ func TestEachFaultIsOneDefect(t *testing.T) {
 		"evicts a slow client":        {relay{lossy: true, evicts: true, pass: replacing("^$", "")}, "/", ""},
 		"drops and sends pings":       {relay{lossy: true, noAbort: true, pass: replacing(`\z`, "event: ping\ndata: {}\n\n")}, "/", "fail Loses events when the client stops reading for a while"},
 		"drops under pressure":        {relay{lossy: true, noAbort: true, pass: replacing("^$", "")}, "/", "fail Loses events when the client stops reading for a while"},
-		"merges tool calls":           {relay{pass: replacing(`"index":1`, `"index":0`)}, chat, "fail Merges or drops parallel tool calls"},
-		"changes the stop reason":     {relay{pass: replacing("max_tokens", "end_turn")}, messages, "fail Changes the reason for which an answer ended"},
 		"drops ids and types":         {relay{pass: replacing(`(?m)^(id|event): [^mcp].*\n`, "")}, "/", "fail Drops the event type or id"},
-		"drops Anthropic's types":     {relay{pass: replacing(`(?m)^event:.*\n`, "")}, messages, "fail Drops the event type, without which Anthropic's SDK ignores an event"},
-		"starts no block":             {relay{pass: replacing(`^event: content_block_start\n.*\n\n`, "")}, messages, "fail Sends events of a content block without its content_block_start"},
-		"repeats a tool's name":       {relay{pass: replacing(`"arguments":"}"`, `$0,"name":"get_time"`)}, chat, "fail Changes the name of a tool call"},
+		"drops Anthropic's types":     {relay{pass: replacing(`(?m)^event:.*\n`, "")}, messages, "fail Omits the event field, which names the type of an event"},
+		"starts no block":             {relay{pass: replacing(`^event: content_block_start\n.*\n\n`, "")}, messages, "fail Omits the event content_block_start"},
 		"cuts at U+2028":              {relay{pass: replacing("\u2028", "\n")}, "/", "fail Cuts the data off at a Unicode line separator such as U+2028"},
 		"knows only LF":               {relay{pass: knowsOnlyLF}, "/", "fail Loses events when lines end with CR or CR LF"},
 		"looks for LF LF":             {relay{pass: holdsIf(`\r[^\n]|\r\n\r|\r$`)}, chat, "lax Holds back events until the upstream ends the stream when lines end with CR or CR LF"},
@@ -145,6 +143,9 @@ func TestEachFaultIsOneDefect(t *testing.T) {
 				res, headlines := judge(t, row.relay, row.path, func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
 					if !testtier.Full() && !slices.Contains(needCrossed, name) {
 						cfg.Selection.Skip = append(cfg.Selection.Skip, "**/crossed/*")
+					}
+					if !testtier.Full() && row.path == "/" && name != "sound" {
+						cfg.Selection.Skip = append(cfg.Selection.Skip, "**/llm/responses/*", "**/llm/*/{split-arguments,interleaved-calls,compact,endings,pings,usage}")
 					}
 					if row.lossy {
 						// A third of this deadline has to be enough to fill the buffers, also on a busy machine.
@@ -228,7 +229,7 @@ func TestRelayThatNeverAsksPassesNothing(t *testing.T) {
 func TestRelayOfAnotherFormatIsNotAccused(t *testing.T) {
 	silent := relay{pass: replacing(`(?s).+`, "")}
 	translating := silent
-	translating.upstreamPath = "/v1/responses"
+	translating.upstreamPath = "/v1beta/models/assay:streamGenerateContent"
 	for path, y := range map[string]relay{"/": silent, messages: translating} {
 		res, headlines := judge(t, y, path, nil)
 		if headlines != nil || !strings.Contains(res.Footer.Stopped, "may expect another format") {

@@ -33,6 +33,9 @@ func probeOver(w *wire.T) conformance.Capabilities {
 	if p.KeepAlive == 0 {
 		caps.Absent[hasKeepAlive] = "the profile has no http.keep-alive"
 	}
+	if _, _, serves := h.answerRequest(); !serves {
+		caps.Absent[hasAnswers] = "the stream is no POST to a path that ends in /chat/completions, /v1/messages or /responses"
+	}
 	for _, f := range publishedFields {
 		if !p.Publish.Sets("{" + f.placeholder + "}") {
 			caps.Absent[f.option] = "http.publish has no {" + f.placeholder + "}"

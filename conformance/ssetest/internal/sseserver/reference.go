@@ -3,6 +3,7 @@ package sseserver
 import (
 	"context"
 	"encoding/json"
+	"io"
 	"net"
 	"net/http"
 	"time"
@@ -11,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/impl/eventbus"
 	"github.com/assay/assay/impl/eventbus/sse"
+	"github.com/assay/assay/model/llmmodel"
 )
 
 const referenceRing = 100
@@ -32,6 +34,18 @@ var referenceHTTP = wire.HTTP{
 	Burst:   wire.Request{Method: "POST", Path: "/publish", Body: `{"text":"{text}","count":{count}}`},
 }
 
+// referenceAnswer asks for the reference's second stream, which has the format of an LLM.
+var referenceAnswer = wire.Request{Method: "POST", Path: "/v1/chat/completions", Body: `{"stream":true,"stream_options":{"include_usage":true}}`}
+
+func answerHandler(w http.ResponseWriter, _ *http.Request) {
+	w.Header().Set("Content-Type", "text/event-stream")
+	answer := llmmodel.Answer{Text: "Hello, world", Ending: llmmodel.Stop, Usage: llmmodel.Usage{Input: 3, Output: 4, Total: 7}}
+	events := llmmodel.Write(llmmodel.Chat, answer, llmmodel.Style{Piece: 5})
+	for _, e := range events {
+		_, _ = io.WriteString(w, e.String()) // a client may leave
+	}
+}
+
 func reference(context.Context) (*conformance.Reference, error) {
 	bus, err := eventbus.New(eventbus.Config{RingSize: referenceRing})
 	if err != nil {
@@ -46,6 +60,7 @@ func reference(context.Context) (*conformance.Reference, error) {
 func referenceHandler(bus *eventbus.Bus) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("GET /events", sse.TextHandler(bus))
+	mux.HandleFunc("POST "+referenceAnswer.Path, answerHandler)
 	mux.HandleFunc("POST /publish", func(w http.ResponseWriter, r *http.Request) {
 		var order struct {
 			Text  string

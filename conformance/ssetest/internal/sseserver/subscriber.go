@@ -44,7 +44,7 @@ func (s *subscriber) dial(name string) {
 	st.AnyType, st.Interpret = true, s.h.interpret
 	s.Stream, s.asked = st, time.Now()
 	st.Monitor = s.h.monitor.Open(monitor.Request{
-		Conn: name, Method: cmp.Or(s.h.HTTP().Stream.Method, http.MethodGet), Accepts: true, LastEventID: s.request.After, At: s.asked,
+		Conn: name, Method: cmp.Or(s.h.HTTP().Stream.Method, http.MethodGet), Path: s.h.session.Path(""), Accepts: true, LastEventID: s.request.After, At: s.asked,
 	})
 }
 

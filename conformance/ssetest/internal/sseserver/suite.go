@@ -10,21 +10,23 @@ import (
 )
 
 const (
-	lawStatus    = monitor.LawStatus
-	lawType      = monitor.LawType
-	lawUTF8      = monitor.LawUTF8
-	lawLines     = monitor.LawLines
-	lawComplete  = monitor.LawComplete
-	lawPrompt    = "EVENTBUS-STREAM-006"
-	lawGzip      = "EVENTBUS-STREAM-007"
-	lawKeepAlive = "EVENTBUS-STREAM-008"
-	lawData      = monitor.LawData
-	lawForge     = "EVENTBUS-DELIVERY-002"
-	lawDelivery  = monitor.LawDelivery
-	lawResume    = monitor.LawResume
-	lawIDs       = "EVENTBUS-DELIVERY-005"
-	lawIsolation = "EVENTBUS-DELIVERY-006"
-	lawGap       = "EVENTBUS-DELIVERY-007"
+	lawStatus     = monitor.LawStatus
+	lawType       = monitor.LawType
+	lawUTF8       = monitor.LawUTF8
+	lawLines      = monitor.LawLines
+	lawComplete   = monitor.LawComplete
+	lawPrompt     = "EVENTBUS-STREAM-006"
+	lawGzip       = "EVENTBUS-STREAM-007"
+	lawKeepAlive  = "EVENTBUS-STREAM-008"
+	lawReadable   = monitor.LawReadable
+	lawDocumented = monitor.LawDocumented
+	lawData       = monitor.LawData
+	lawForge      = "EVENTBUS-DELIVERY-002"
+	lawDelivery   = monitor.LawDelivery
+	lawResume     = monitor.LawResume
+	lawIDs        = "EVENTBUS-DELIVERY-005"
+	lawIsolation  = "EVENTBUS-DELIVERY-006"
+	lawGap        = "EVENTBUS-DELIVERY-007"
 )
 
 // Options that cases need; spec/profile.md explains them.
@@ -35,6 +37,7 @@ const (
 	hasIDs       = "ids"
 	hasReplay    = "replay"
 	hasKeepAlive = "keep-alive"
+	hasAnswers   = "answers"
 )
 
 // Suite returns the suite sse-server.
@@ -43,14 +46,14 @@ func Suite() *conformance.Suite {
 		Name: "sse-server", Protocol: "eventbus", Title: "SSE server",
 		Laws:       suitedef.LawsOf("eventbus"),
 		Section:    wire.Section{},
-		Cases:      slices.Concat(streamCases(), deliveryCases(), resumeCases(), dataCases(), fieldCases(), crossedCases(), stallCases(), idleCases()),
+		Cases:      slices.Concat(streamCases(), answerCases(), deliveryCases(), resumeCases(), dataCases(), fieldCases(), crossedCases(), stallCases(), idleCases()),
 		Generators: generators(),
 		Schemes:    []string{"http", "https"},
 		Reference:  reference,
 		SelfTest:   []string{"eventbus/sse/data/*"},
 		Probe:      probe,
 		Alive:      wire.Run(alive),
-		Invariants: []string{lawStatus, lawType, lawUTF8, lawLines, lawComplete, lawDelivery, lawData, lawResume}, // of the monitor and the controls
+		Invariants: []string{lawStatus, lawType, lawUTF8, lawLines, lawComplete, lawDelivery, lawData, lawResume, lawReadable}, // of the monitor and the controls
 		Death:      lawDelivery,
 	}
 }

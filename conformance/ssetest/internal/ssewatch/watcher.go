@@ -17,7 +17,10 @@ func Watcher() *conformance.Watcher {
 	return &conformance.Watcher{
 		Suite: suite,
 		Laws: map[conformance.Side][]string{
-			conformance.ServerSide: {monitor.LawStatus, monitor.LawType, monitor.LawUTF8, monitor.LawLines, monitor.LawComplete, monitor.LawResume},
+			conformance.ServerSide: {
+				monitor.LawStatus, monitor.LawType, monitor.LawUTF8, monitor.LawLines, monitor.LawComplete, monitor.LawResume,
+				monitor.LawReadable, monitor.LawDocumented,
+			},
 			conformance.ClientSide: {monitor.LawCutID, monitor.LawTextID, monitor.LawReportedID},
 		},
 		NewMonitor: newWatch,

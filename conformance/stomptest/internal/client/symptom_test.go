@@ -53,6 +53,10 @@ func lacksSymptom(n ast.Node) bool {
 		if !ok || len(n.Args) < 2 {
 			return false
 		}
+		// The driver's own checks take a symptom, so the compiler asks for it.
+		if receiver, ok := called.X.(*ast.Ident); ok && receiver.Name == "c" && called.Sel.Name == "Quiet" {
+			return false
+		}
 		if law, ok := n.Args[0].(*ast.BasicLit); ok && law.Value == `""` {
 			return false // a prerequisite
 		}

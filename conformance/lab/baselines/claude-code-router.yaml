@@ -1,0 +1,2 @@
+target: claude-code-router
+entries: []

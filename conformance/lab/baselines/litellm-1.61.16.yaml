@@ -1,0 +1,2 @@
+target: litellm-1.61.16
+entries: []

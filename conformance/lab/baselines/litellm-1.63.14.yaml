@@ -1,0 +1,2 @@
+target: litellm-1.63.14
+entries: []

@@ -1,0 +1,2 @@
+target: portkey-1.15.2
+entries: []

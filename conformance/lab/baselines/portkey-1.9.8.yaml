@@ -1,0 +1,2 @@
+target: portkey-1.9.8
+entries: []

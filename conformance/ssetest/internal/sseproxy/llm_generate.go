@@ -1,0 +1,83 @@
+package sseproxy
+
+import (
+	"context"
+	"encoding/json"
+	"math/rand/v2"
+	"slices"
+	"strings"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/generate"
+	"github.com/assay/assay/model/llmmodel"
+)
+
+func answerGenerator() conformance.Case {
+	c := newCase("fuzz/answers", "generated answers of an LLM arrive whole", lawAnswer, func(t *T) {
+		if t.format == jsonText {
+			t.Unsupported("this relay is tested with %s", t.format.name)
+		}
+		inputs := generate.Inputs[plan]{Runs: 32, AtOnce: 4, Draw: drawPlan, Check: func(p plan) func(context.Context, *conformance.T) {
+			return asCase(func(t *T) { t.checkGeneratedAnswer(p) })
+		}}
+		if t.oneAtATime {
+			inputs.AtOnce = 1
+		}
+		inputs.Judge(t.T.T)
+	})
+	c.Explores = true
+	return c
+}
+
+func drawPlan(r *rand.Rand) plan {
+	rarely := func() bool { return r.IntN(5) == 0 }
+	text := func() []string {
+		return generate.UpTo(r, 5, "word", " ", "\n", "\t", "é", "中", "😀", "\u2028", `\`, `"`, "<think>", "[DONE]", "data: ", "null", "0", "{", "}")
+	}
+	p := plan{
+		Format: generate.OneOf(r, llmmodel.Formats()...), Text: text(), Usage: rarely(), Packed: rarely(),
+		Style: llmmodel.Style{Piece: generate.OneOf(r, 0, 1, 2, 3, 7), Pings: rarely(), Interleaved: rarely(), Compact: rarely()},
+	}
+	if rarely() {
+		p.Reasoning, p.Redacted = append(text(), "So"), rarely()
+	}
+	switch r.IntN(6) {
+	case 0, 1:
+		for range 1 + r.IntN(4) {
+			arguments := object{}
+			for _, key := range generate.UpTo(r, 3, "city", "a b", "é") {
+				arguments[key] = generate.OneOf[any](r, strings.Join(text(), ""), 7, 0.5, nil, true, []any{}, object{"in": []any{1}})
+			}
+			p.Calls = append(p.Calls, toJSON(arguments))
+		}
+	case 2:
+		p.Ending = generate.OneOf(r, llmmodel.Length, llmmodel.Filtered, llmmodel.StopSequence, llmmodel.Paused, llmmodel.ContextFull)
+	case 3:
+		if rarely() {
+			p.Text, p.Refusal = nil, append(text(), "No")
+		}
+	}
+	if rarely() {
+		p.Failure, p.Withheld = generate.OneOf(r, breaksOff, endsEarly, sendsError), r.IntN(8)
+	}
+	return p
+}
+
+// valid reports whether a plan from a replay can be played.
+func (p plan) valid() bool {
+	notJSON := func(arguments string) bool { return !json.Valid([]byte(arguments)) }
+	return slices.Contains(llmmodel.Formats(), p.Format) && !slices.ContainsFunc(p.Calls, notJSON) &&
+		slices.Contains([]failure{"", breaksOff, endsEarly, sendsError}, p.Failure)
+}
+
+// checkGeneratedAnswer names a finding by its symptom, which stays the same while the answer is shrunk.
+func (t *T) checkGeneratedAnswer(p plan) {
+	if !p.valid() {
+		t.Unsupported("not an answer")
+	}
+	found := t.playAnswer(p).judgeAnswer(p)
+	for i, d := range found {
+		found[i].Reason += ": " + d.Symptom.Base()
+	}
+	t.reportAnswer(found)
+}

@@ -1,0 +1,202 @@
+package sseproxy
+
+import (
+	"bytes"
+	"cmp"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/scripttest"
+	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/llmmodel"
+)
+
+func onlyAnswers(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
+	cfg.Selection.Only = []string{"**/llm/**", "**/intact/plain"}
+	return s
+}
+
+// whole hands f the body once it is complete.
+func whole(f func(body string) string) func() func(string, bool) string {
+	return func() func(string, bool) string {
+		var body string
+		return func(read string, last bool) string {
+			body += read
+			if !last {
+				return ""
+			}
+			return f(body)
+		}
+	}
+}
+
+// finishing closes every stream that lacks its last event.
+func finishing(last, closing string) func() func(string, bool) string {
+	return whole(func(body string) string {
+		if strings.Contains(body, last) || strings.Contains(body, `"error":{`) {
+			return body
+		}
+		return body + closing
+	})
+}
+
+// translating is a gateway from one format to another, which alter may spoil.
+func translating(from, to llmmodel.Format, alter func(*llmmodel.Answer)) relay {
+	return relay{upstreamPath: from.Path(), pass: whole(func(body string) string {
+		r := llmFormats[from].follow(eventbusmodel.ParseStream([]byte(body)).Events)
+		if !r.Closed() {
+			return onTheWire(llmmodel.Fail(to, 0))
+		}
+		a := r.Answer()
+		if alter != nil {
+			alter(&a)
+		}
+		return onTheWire(llmmodel.Write(to, a, llmmodel.Style{}))
+	})}
+}
+
+type gateway struct {
+	relay
+	path, want string
+}
+
+func faultyGateways() map[string]gateway {
+	edit := func(pattern, with string) relay { return relay{pass: replacing(pattern, with)} }
+	fromOne := relay{pass: eachBlock(false, strings.NewReplacer(
+		`{"index":0,"id"`, `{"index":1,"id"`, `{"index":0,"function"`, `{"index":1,"function"`, `{"index":1,`, `{"index":2,`, `{"index":2,`, `{"index":3,`).Replace)}
+	return map[string]gateway{
+		"numbers calls from 1": {fromOne, chat, "fail Does not count choices[].delta.tool_calls[].index from 0 without gaps"},
+		"merges calls":         {edit(`\{"index":[12],`, `{"index":0,`), chat, "fail Gives two tool calls or items the same choices[].delta.tool_calls[].index"},
+		"writes Choices":       {edit(`"choices"`, `"Choices"`), chat, `fail Writes "Choices" for choices, in other letter case`},
+		"drops a call's id":    {edit(`"id":"call_\w+",`, ""), chat, "fail Omits choices[].delta.tool_calls[].id"},
+		"drops the role":       {edit(`"role":"assistant",?`, ""), chat, "fail Omits choices[].delta.role"},
+		"drops reasoning":      {edit(`(?s).*"reasoning_content".*`, ""), chat, "fail Drops reasoning_content"},
+		"drops usage":          {edit(`(?s).*"choices":\[\].*`, ""), chat, "fail Drops usage"},
+		"drops [DONE]":         {edit(`^data: \[DONE\]\n\n`, ""), chat, "lax Omits the event [DONE]"},
+		"drops errors":         {edit(`(?s).*"error":\{.*`, ""), chat, "fail Drops an error that the upstream sends in mid-stream"},
+		"repeats a name": {
+			edit(`"function":\{"arguments"`, `"function":{"name":"get_time","arguments"`), chat,
+			"fail Repeats choices[].delta.tool_calls[].function.name in later chunks, which OpenAI's Python SDK joins into one value",
+		},
+		"adds an ending": {
+			relay{pass: finishing("[DONE]", openAI.speaker().closing())},
+			chat,
+			"fail Adds finish_reason, so that half an answer looks finished, although the upstream broke off or ended early",
+		},
+		"drops two things":       {edit(`"role":"assistant",?|"id":"call_\w+",`, ""), chat, "fail Omits choices[].delta.role\nfail Omits choices[].delta.tool_calls[].id"},
+		"drops the last usage":   {edit(`,"usage":\{"output_tokens":\d+\}`, ""), messages, "fail Omits usage from message_delta"},
+		"drops delta.type":       {edit(`"type":"(text|thinking|signature|input_json)_delta",`, ""), messages, "fail Omits delta.type from content_block_delta"},
+		"drops the signature":    {edit(`(?s).*signature_delta.*`, ""), messages, "fail Drops signature"},
+		"changes stop_reason":    {edit("max_tokens", "end_turn"), messages, "fail Changes stop_reason, the reason for which an answer ended, from max_tokens"},
+		"adds no part":           {edit(`(?s)^event: response.content_part.added.*`, ""), responsesPath, "fail Omits the event response.content_part.added"},
+		"drops sequence numbers": {edit(`"sequence_number":\d+,`, ""), responsesPath, "lax Omits sequence_number from response.created"},
+		"translates length to stop": {
+			translating(llmmodel.Messages, llmmodel.Chat, func(a *llmmodel.Answer) {
+				a.Ending = cmp.Or(map[llmmodel.Ending]llmmodel.Ending{llmmodel.Length: llmmodel.Stop}[a.Ending], a.Ending)
+			}), chat, "fail Changes finish_reason, the reason for which an answer ended, from max_tokens",
+		},
+	}
+}
+
+func TestEachFaultOfAGatewayIsOneDefect(t *testing.T) {
+	t.Parallel()
+	rows := faultyGateways()
+	for _, from := range llmmodel.Formats() {
+		rows["passes on "+from.String()] = gateway{relay{}, "/v1" + strings.TrimPrefix(from.Path(), "/v1"), ""}
+		for _, to := range llmmodel.Formats() {
+			if from != to {
+				rows[from.String()+" to "+to.String()] = gateway{translating(from, to, nil), to.Path(), ""}
+			}
+		}
+	}
+	var wg sync.WaitGroup
+	slots := make(chan struct{}, 8) // they mostly wait
+	for name, row := range rows {
+		wg.Go(func() {
+			slots <- struct{}{}
+			defer func() { <-slots }()
+			t.Run(name, func(t *testing.T) {
+				res, headlines := judge(t, row.relay, row.path, onlyAnswers)
+				slices.Sort(headlines)
+				if strings.Join(headlines, "\n") != row.want || row.want == "" && res.Footer.Exit != conformance.ExitHeld {
+					t.Errorf("%v: defects %q, want %q", res.Footer.Counts, headlines, row.want)
+				}
+			})
+		})
+	}
+	wg.Wait()
+}
+
+func TestAScriptShowsTheFaultOfAGateway(t *testing.T) {
+	t.Parallel()
+	for name, only := range map[string]string{"numbers calls from 1": "tool-calls", "drops a call's id": "tool-calls", "adds no part": "text"} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			row := faultyGateways()[name]
+			res, _ := judge(t, row.relay, row.path, func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
+				cfg.Selection.Only, cfg.Out = []string{"**/llm/*/" + only}, t.TempDir()
+				return s
+			})
+			checkScript(t, scripttest.Of(t, res), row.relay)
+		})
+	}
+}
+
+func TestFuzzingFindsAndShrinksAFaultyAnswer(t *testing.T) {
+	t.Parallel()
+	// No fixed case has four calls.
+	res, headlines := judge(t, relay{pass: replacing(`"id":"call_assay3",`, "")}, chat, func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
+		cfg.Selection, cfg.For = conformance.Selection{Only: []string{"**/fuzz/answers*"}}, 1
+		cfg.Profile.Deadlines.Reply *= 10 // a round draws answers for that long
+		return s.Campaign()
+	})
+	if !slices.Equal(headlines, []string{"fail Omits choices[].delta.tool_calls[].id"}) {
+		t.Errorf("%v: %q", res.Footer.Counts, headlines)
+	}
+}
+
+// caching stores whole responses by their request, and with heeds only those that may be stored.
+func caching(heeds bool) func(*url.URL) http.Handler {
+	return func(upstream *url.URL) http.Handler {
+		var stored sync.Map
+		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			body, _ := io.ReadAll(r.Body)
+			key := r.URL.String() + string(body)
+			r.Body = io.NopCloser(bytes.NewReader(body))
+			response, hit := stored.Load(key)
+			if !hit {
+				recorder := httptest.NewRecorder()
+				referenceProxy(upstream).ServeHTTP(recorder, r)
+				response = recorder.Body.String()
+				if !heeds || !strings.Contains(recorder.Header().Get("Cache-Control"), "no-store") {
+					stored.Store(key, response)
+				}
+			}
+			w.Header().Set("Content-Type", "text/event-stream")
+			_, _ = io.WriteString(w, response.(string))
+		})
+	}
+}
+
+func TestCacheMayNotShareAPrivateStream(t *testing.T) {
+	t.Parallel()
+	for heeds, want := range map[bool]conformance.Verdict{true: conformance.Pass, false: conformance.Fail} {
+		proxy, err := Serve(caching(heeds))
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer proxy.Stop()
+		cfg := conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address)}
+		if c := suitetest.One(t, Suite(proxy.Upstream), cfg, "eventbus/proxy/isolation/same-request"); c.Verdict != want {
+			t.Errorf("want %s: %s", want, suitetest.Told(c))
+		}
+	}
+}
