@@ -42,9 +42,13 @@ func (t *T) interleave(n int) (streams []*exchange, waiting *exchange) {
 		streams = append(streams, x)
 	}
 	for round := range 6 {
+		var events []string
+		for _, x := range streams {
+			events = append(events, x.up.event(fmt.Sprintf("%s %d %[1]s.", x.mark(), round)))
+		}
 		for half := range 2 {
-			for _, x := range streams {
-				text := x.up.event(fmt.Sprintf("%s %d %[1]s.", x.mark(), round))
+			for i, x := range streams {
+				text := events[i]
 				// The first rounds have whole events, for a relay that cannot join halves.
 				cut := strings.LastIndex(text, x.mark())
 				if round < 3 {

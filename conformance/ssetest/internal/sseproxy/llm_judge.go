@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/model/eventbusmodel"
 	"github.com/assay/assay/model/llmmodel"
 )
 
@@ -63,6 +64,11 @@ func (x *exchange) unreadable() (all []conformance.Break) {
 	r := x.reading()
 	if x.client.Resp.End.Clean() {
 		r.End()
+	}
+	// A relay is not to blame for a stream that was unreadable when it left the upstream.
+	sent := x.up.follow(eventbusmodel.ParseStream(x.sent).Events)
+	if slices.ContainsFunc(sent.Faults(), func(f llmmodel.Fault) bool { return f.Level == llmmodel.Breaks }) {
+		return nil
 	}
 	for _, f := range monitor.Distinct(r.Faults()) {
 		if f.Level == llmmodel.Breaks {
