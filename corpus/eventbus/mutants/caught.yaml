@@ -42,6 +42,14 @@
   hash: f2fae36e1261
   law: EVENTBUS-SUBSCRIBE-007
   by: case eventbus/bus/subscribe/count-at-random@later
+- mutant: answer-begins-without-its-role
+  hash: 426c9c5c58cc
+  law: EVENTBUS-STREAM-009
+  by: case eventbus/sse/llm/readable
+- mutant: answer-is-not-closed-by-done
+  hash: 7b70a2ed5483
+  law: EVENTBUS-STREAM-010
+  by: case eventbus/sse/llm/documented
 - mutant: client-asks-for-max-queued-of-anybody
   hash: f201ba6cc6c5
   law: EVENTBUS-HTTP-013
@@ -455,51 +463,51 @@
   law: EVENTBUS-LIMIT-003
   by: case eventbus/bus/limit/every-exit-frees-a-slot@later
 - mutant: proxy-changes-the-finish-reason
-  hash: 1617da86c405
+  hash: 4c875c0065c1
   law: EVENTBUS-PROXY-011
-  by: case eventbus/proxy/llm/openai/length
+  by: case eventbus/proxy/llm/openai/compact
 - mutant: proxy-destroys-non-ascii-and-ends-the-last-event
-  hash: e51c8e3b8a4a
+  hash: 10e7a10a7fbf
   law: EVENTBUS-PROXY-001
-  by: case eventbus/proxy/intact/bom
+  by: case eventbus/proxy/crossed/unicode
 - mutant: proxy-destroys-non-ascii-and-ends-the-last-event
-  hash: e51c8e3b8a4a
+  hash: 10e7a10a7fbf
   law: EVENTBUS-PROXY-005
   by: case eventbus/proxy/end/broken-before-the-blank-line
 - mutant: proxy-drops-last-event-id-and-serves-one-at-a-time
-  hash: 9aedb1cb2075
+  hash: eb01c8e09981
   law: EVENTBUS-PROXY-008
   by: case eventbus/proxy/forward/last-event-id
 - mutant: proxy-drops-last-event-id-and-serves-one-at-a-time
-  hash: 9aedb1cb2075
+  hash: eb01c8e09981
   law: EVENTBUS-PROXY-010
   by: case eventbus/proxy/isolation/concurrent-streams
 - mutant: proxy-keeps-reading-after-the-client-has-left
-  hash: 217c8fe8c854
+  hash: 2a063c78aef5
   law: EVENTBUS-PROXY-007
   by: case eventbus/proxy/end/client-leaves-while-idle
 - mutant: proxy-looks-for-two-line-feeds
-  hash: 7ae12ae837dc
+  hash: d84418a434c0
   law: EVENTBUS-PROXY-002
   by: case eventbus/proxy/crossed/prompt-cr-40kb-identity
 - mutant: proxy-reads-the-whole-response-first
-  hash: 94ae05cfbc64
+  hash: 1c5ac734ec51
   law: EVENTBUS-PROXY-002
-  by: case eventbus/proxy/prompt/client-accepts-gzip
+  by: case eventbus/proxy/crossed/prompt-cr-40kb-identity
 - mutant: proxy-reads-the-whole-response-first
-  hash: 94ae05cfbc64
+  hash: 1c5ac734ec51
   law: EVENTBUS-PROXY-003
   by: case eventbus/proxy/prompt/head
 - mutant: proxy-reads-the-whole-response-first
-  hash: 94ae05cfbc64
+  hash: 1c5ac734ec51
   law: EVENTBUS-PROXY-004
   by: case eventbus/proxy/prompt/comment
 - mutant: proxy-reads-the-whole-response-first
-  hash: 94ae05cfbc64
+  hash: 1c5ac734ec51
   law: EVENTBUS-PROXY-006
   by: case eventbus/proxy/end/broken-upstream
 - mutant: proxy-repeats-the-last-read-of-any-stream
-  hash: 7c699b71e578
+  hash: fe2089f9c418
   law: EVENTBUS-PROXY-009
   by: case eventbus/proxy/isolation/concurrent-streams
 - mutant: publish-always-writes-an-originator
@@ -543,7 +551,7 @@
   law: EVENTBUS-PUBLISH-002
   by: case eventbus/bus/publish/on-a-bus-closed-unused@later
 - mutant: publish-panics-at-what-has-no-text
-  hash: 4aee095cc0c3
+  hash: 54489a9011c4
   law: EVENTBUS-PUBLISH-003
   by: case eventbus/bus/publish/never-throws@seed
 - mutant: publish-panics-with-a-diagnostic
@@ -1691,7 +1699,7 @@
   law: EVENTBUS-WHATWG-023
   by: case eventbus/client/retry/waits
 - mutant: whatwg-retry-may-begin-with-digits
-  hash: 84db9c8f15d6
+  hash: 1a62cc4d68ee
   law: EVENTBUS-WHATWG-024
   by: vector retry-with-signs
 - mutant: whatwg-retry-may-end-in-spaces
@@ -1699,7 +1707,7 @@
   law: EVENTBUS-WHATWG-024
   by: vector retry-with-spaces
 - mutant: whatwg-retry-may-have-a-sign
-  hash: dc0ab7ff0b09
+  hash: f2f9c3a419a3
   law: EVENTBUS-WHATWG-024
   by: vector retry-with-signs
 - mutant: whatwg-tab-is-a-space

@@ -331,7 +331,7 @@
   law: SUBSTRATE-HANDSHAKE-008
   by: vector listen-65537-octets
 - mutant: budget-of-one-message
-  hash: f2f12737d32e
+  hash: 92a39d372d8e
   law: SUBSTRATE-HANDSHAKE-008
   by: vector listen-65537-octets
 - mutant: call-is-forgotten-with-the-connection
