@@ -1,6 +1,60 @@
 target: aimock-1.14.3
 version: 1.14.3
 entries:
+- case: eventbus/proxy/crossed/prompt-cr-40kb-identity
+  verdict: lax
+  fingerprint: 2c6fe70b9ebd
+  checks: "EVENTBUS-PROXY-002#1"
+  reason: each event arrives before the next is sent
+  link: EVENTBUS-PROXY-002
+- case: eventbus/proxy/crossed/prompt-cr-5kb-gzip-upstream
+  verdict: lax
+  fingerprint: 2c6fe70b9ebd
+  checks: "EVENTBUS-PROXY-002#1"
+  reason: each event arrives before the next is sent
+  link: EVENTBUS-PROXY-002
+- case: eventbus/proxy/crossed/prompt-cr-small-accepts-gzip
+  verdict: lax
+  fingerprint: 2c6fe70b9ebd
+  checks: "EVENTBUS-PROXY-002#1"
+  reason: each event arrives before the next is sent
+  link: EVENTBUS-PROXY-002
+- case: eventbus/proxy/crossed/prompt-crlf-40kb-gzip-upstream
+  verdict: lax
+  fingerprint: 2c6fe70b9ebd
+  checks: "EVENTBUS-PROXY-002#1"
+  reason: each event arrives before the next is sent
+  link: EVENTBUS-PROXY-002
+- case: eventbus/proxy/crossed/prompt-crlf-5kb-accepts-gzip
+  verdict: lax
+  fingerprint: 2c6fe70b9ebd
+  checks: "EVENTBUS-PROXY-002#1"
+  reason: each event arrives before the next is sent
+  link: EVENTBUS-PROXY-002
+- case: eventbus/proxy/crossed/prompt-crlf-small-identity
+  verdict: lax
+  fingerprint: 2c6fe70b9ebd
+  checks: "EVENTBUS-PROXY-002#1"
+  reason: each event arrives before the next is sent
+  link: EVENTBUS-PROXY-002
+- case: eventbus/proxy/crossed/prompt-lf-40kb-accepts-gzip
+  verdict: lax
+  fingerprint: 2c6fe70b9ebd
+  checks: "EVENTBUS-PROXY-002#1"
+  reason: each event arrives before the next is sent
+  link: EVENTBUS-PROXY-002
+- case: eventbus/proxy/crossed/prompt-lf-5kb-identity
+  verdict: lax
+  fingerprint: 2c6fe70b9ebd
+  checks: "EVENTBUS-PROXY-002#1"
+  reason: each event arrives before the next is sent
+  link: EVENTBUS-PROXY-002
+- case: eventbus/proxy/crossed/prompt-lf-small-gzip-upstream
+  verdict: lax
+  fingerprint: 2c6fe70b9ebd
+  checks: "EVENTBUS-PROXY-002#1"
+  reason: each event arrives before the next is sent
+  link: EVENTBUS-PROXY-002
 - case: eventbus/proxy/end/client-leaves
   verdict: lax
   fingerprint: 0f0585bad2e4

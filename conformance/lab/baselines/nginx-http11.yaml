@@ -1,6 +1,42 @@
 target: nginx-http11
 version: 1.22.1
 entries:
+- case: eventbus/proxy/crossed/prompt-cr-40kb-identity
+  verdict: lax
+  fingerprint: 4056b57850da
+  checks: "EVENTBUS-PROXY-002#1"
+  reason: a large event arrives before the next is sent
+  link: EVENTBUS-PROXY-002
+- case: eventbus/proxy/crossed/prompt-cr-5kb-gzip-upstream
+  verdict: lax
+  fingerprint: 4056b57850da
+  checks: "EVENTBUS-PROXY-002#1"
+  reason: a large event arrives before the next is sent
+  link: EVENTBUS-PROXY-002
+- case: eventbus/proxy/crossed/prompt-crlf-40kb-gzip-upstream
+  verdict: lax
+  fingerprint: 4056b57850da
+  checks: "EVENTBUS-PROXY-002#1"
+  reason: a large event arrives before the next is sent
+  link: EVENTBUS-PROXY-002
+- case: eventbus/proxy/crossed/prompt-crlf-5kb-accepts-gzip
+  verdict: lax
+  fingerprint: 4056b57850da
+  checks: "EVENTBUS-PROXY-002#1"
+  reason: a large event arrives before the next is sent
+  link: EVENTBUS-PROXY-002
+- case: eventbus/proxy/crossed/prompt-lf-40kb-accepts-gzip
+  verdict: lax
+  fingerprint: 4056b57850da
+  checks: "EVENTBUS-PROXY-002#1"
+  reason: a large event arrives before the next is sent
+  link: EVENTBUS-PROXY-002
+- case: eventbus/proxy/crossed/prompt-lf-5kb-identity
+  verdict: lax
+  fingerprint: 4056b57850da
+  checks: "EVENTBUS-PROXY-002#1"
+  reason: a large event arrives before the next is sent
+  link: EVENTBUS-PROXY-002
 - case: eventbus/proxy/prompt/head
   verdict: lax
   fingerprint: 62a822425db2

@@ -86,13 +86,21 @@ func (t *T) explainCrash(run *conformance.T, f conformance.Finding) conformance.
 		return cause.If(t.crashes.byID[p.id].killed)
 	})
 	if !ok {
+		// A relay may die some time after the exchange that kills it, so a crash with a known cause may also be this one.
+		for _, p := range t.provocations() {
+			f.Symptom = f.Symptom.After(p.symptom())
+		}
 		return f.Symptom
 	}
 	t.crash = t.crashes.byID[found.id]
+	return found.symptom()
+}
+
+func (p provocation) symptom() conformance.Symptom {
 	s := conformance.Symptom{Kind: conformance.SymptomCrash, Consequence: conformance.Crashes, Headline: "Stops serving all clients"}
-	s.Cause = "crash " + found.id
-	if found.when != "" {
-		s.Headline += " " + found.when
+	s.Cause = "crash " + p.id
+	if p.when != "" {
+		s.Headline += " " + p.when
 	}
 	return s
 }
