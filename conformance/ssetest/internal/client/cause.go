@@ -90,7 +90,8 @@ func (q search) misreads(f feature, reads []string) (found *misreading, told boo
 	}
 	if f.field != "" && f.field != "data" && q.field != "data" {
 		// That a block without data yields no event is another feature.
-		got = slices.DeleteFunc(slices.Clone(got), func(e sseclient.Event) bool { return e.Data == "" })
+		empty := func(e sseclient.Event) bool { return e.Data == "" }
+		want, got = slices.DeleteFunc(want, empty), slices.DeleteFunc(slices.Clone(got), empty)
 	}
 	b := conformance.Break{Expected: by.list(want), Seen: by.list(got), Timed: o.stopped && !o.closed, Symptom: by.compare(want, got, !o.stopped)}
 	b.Symptom.Exception = o.exception
