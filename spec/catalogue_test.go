@@ -41,7 +41,7 @@ func TestCountsOfTheCatalogue(t *testing.T) {
 		}
 	}
 	want := map[string]int{
-		"all": 855, "withdrawn": 2,
+		"all": 857, "withdrawn": 2,
 		"stomp": 284, "stomp MUST": 103, "stomp SHOULD": 20, "stomp MAY": 15, "stomp REFERENCE": 146,
 		"stomp codec": 86, "stomp client": 38, "stomp server": 56, "stomp reference-client": 104,
 		"eventbus": 206, "eventbus MUST": 168, "eventbus SHOULD": 27, "eventbus MAY": 2, "eventbus REFERENCE": 9,

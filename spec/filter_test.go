@@ -20,7 +20,7 @@ func TestSelect(t *testing.T) {
 		filter spec.Filter
 		want   int
 	}{
-		"zero":               {spec.Filter{}, 853},
+		"zero":               {spec.Filter{}, 855},
 		"protocol":           {spec.Filter{Protocols: []string{"stomp"}}, 282},
 		"two protocols":      {spec.Filter{Protocols: []string{"databus", "STOMP"}}, 446},
 		"group everywhere":   {spec.Filter{Groups: []string{"limit"}}, 20 + 5 + 8 + 5},
