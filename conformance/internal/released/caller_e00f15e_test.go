@@ -2,11 +2,13 @@ package released
 
 import (
 	"context"
+	"testing"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest"
 	"github.com/assay/assay/conformance/eventbustest"
 	"github.com/assay/assay/conformance/stomptest"
+	"github.com/assay/assay/model/eventbusmodel"
 )
 
 // apidiff does not look behind an alias of an internal type. These are the members of such types that this release added.
@@ -31,6 +33,12 @@ func _(v eventbustest.HTTP) {
 }
 
 func _(v eventbustest.Request) { is[func(string) bool](v.Sets) }
+
+func _(v eventbustest.ParserLimits) {
+	is[*int](&v.Line)
+	is[*int](&v.Event)
+	is[func(*testing.F, eventbustest.ParserLimits, func(*testing.T, []byte) []eventbusmodel.StreamEvent)](eventbustest.FuzzParserWithin)
+}
 
 func _(v eventbustest.ClientSection) {
 	is[*string](&v.Payload)
