@@ -19,7 +19,7 @@ const (
 // Of returns the outcome of a trial.
 func Of(trial conformance.CaseResult) Outcome {
 	switch {
-	case trial.Verdict.Deviation():
+	case trial.Verdict == conformance.Fail || trial.Verdict == conformance.Lax:
 		return Fails
 	case trial.Verdict == conformance.Unsupported:
 		return Skipped

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/assay/assay/conformance"
 )
 
 func TestReduceNamesOnlyWhatWasSeenToBeNeeded(t *testing.T) {
@@ -34,6 +36,17 @@ func TestSimplestKnowsWhenAControlIsMissing(t *testing.T) {
 		})
 		if first != 2 || !found || controlled != c.want {
 			t.Errorf("after outcome %d: sample %d, found %v, controlled %v", c.second, first, found, controlled)
+		}
+	}
+}
+
+func TestOnlyAFindingMakesATrialFail(t *testing.T) {
+	for verdict, want := range map[conformance.Verdict]Outcome{
+		conformance.Fail: Fails, conformance.Lax: Fails, conformance.Pass: Passes, conformance.Info: Passes, conformance.Unsupported: Skipped,
+		conformance.Inconclusive: Undecided, conformance.Blocked: Undecided, conformance.NotRun: Undecided,
+	} {
+		if got := Of(conformance.CaseResult{Verdict: verdict}); got != want {
+			t.Errorf("%s: outcome %d, want %d", verdict, got, want)
 		}
 	}
 }

@@ -112,7 +112,8 @@ func (c crossing) checkFormats(t *T) {
 	}
 }
 
-// simplestHold returns the trial of c or, if that deviates, of as few of its features as the deviation needs.
+// simplestHold returns the trial of c or, if that deviates, of as few of its features as the deviation needs. An undecided trial
+// counts as one that deviates, so that the case ends in doubt and names no condition that lacks its control.
 func (t *T) simplestHold(c crossing) conformance.CaseResult {
 	var failed conformance.CaseResult
 	play := func(c crossing) cause.Outcome {
@@ -120,7 +121,7 @@ func (t *T) simplestHold(c crossing) conformance.CaseResult {
 		if trial.Verdict.Deviation() {
 			failed = trial
 		}
-		return cause.Of(trial)
+		return cause.If(trial.Verdict.Deviation())
 	}
 	if _, found := cause.Simplest(c.singles(), func(single crossing, _ bool) cause.Outcome { return play(single) }); found {
 		return failed

@@ -117,22 +117,13 @@ func TestEachFaultOfAGatewayIsOneDefect(t *testing.T) {
 			}
 		}
 	}
-	var wg sync.WaitGroup
-	slots := make(chan struct{}, 8) // they mostly wait
-	for name, row := range rows {
-		wg.Go(func() {
-			slots <- struct{}{}
-			defer func() { <-slots }()
-			t.Run(name, func(t *testing.T) {
-				res, headlines := judge(t, row.relay, row.path, onlyAnswers)
-				slices.Sort(headlines)
-				if strings.Join(headlines, "\n") != row.want || row.want == "" && res.Footer.Exit != conformance.ExitHeld {
-					t.Errorf("%v: defects %q, want %q", res.Footer.Counts, headlines, row.want)
-				}
-			})
-		})
-	}
-	wg.Wait()
+	sideBySide(t, rows, func(t *testing.T, _ string, row gateway) {
+		res, headlines := judge(t, row.relay, row.path, onlyAnswers)
+		slices.Sort(headlines)
+		if strings.Join(headlines, "\n") != row.want || row.want == "" && res.Footer.Exit != conformance.ExitHeld {
+			t.Errorf("%v: defects %q, want %q", res.Footer.Counts, headlines, row.want)
+		}
+	})
 }
 
 func TestAScriptShowsTheFaultOfAGateway(t *testing.T) {

@@ -42,18 +42,11 @@ func probe(base *conformance.T, listener net.Listener) conformance.Capabilities 
 	}
 	x := t.reach()
 	relayed := t.relays(x)
-	if !relayed && t.format == plainText {
-		greetings, farewell := t.Greetings, t.Farewell
-		t.format = jsonText
-		relayed = t.relays(t.open("", ask{}))
-		if !relayed {
-			t.format, t.Greetings, t.Farewell = plainText, greetings, farewell
-		}
-	}
-	if x.client.Resp.Status != http.StatusOK && t.format != jsonText {
+	relayedLater := !relayed && t.format == plainText && t.tryJSON()
+	if x.client.Resp.Status != http.StatusOK && !relayedLater {
 		t.Inconclusive("the upstream sent a stream of %s, and the client has: %s", x.up.name, x.client.Answer())
 	}
-	if !relayed && x.expectsOtherFormat() {
+	if !relayed && !relayedLater && x.expectsOtherFormat() {
 		t.Inconclusive("the proxy asks the upstream for %s and passes on no text of a stream of %s, so it may expect another format. "+
 			"Assay plays plain events, and the answers of an LLM if both paths end in %s, %s or %s",
 			x.call.URL.Path, x.up.name, openAI.model.Path(), anthropic.model.Path(), responses.model.Path())
@@ -85,6 +78,23 @@ func probe(base *conformance.T, listener net.Listener) conformance.Capabilities 
 		t.oneAtATime = !slices.ContainsFunc(alone, changed)
 	}
 	return caps
+}
+
+// tryJSON reports whether a relay that has passed on no plain text passes on JSON, and chooses the format of the run.
+func (t *T) tryJSON() (relayed bool) {
+	ofPlainText := t.Habits
+	t.format = jsonText
+	if !t.relays(t.open("", ask{})) {
+		t.format, t.Habits = plainText, ofPlainText
+		return false
+	}
+	// The first stream may only have been slow, and with JSON a third of the cases cannot run.
+	ofJSON := t.Habits
+	t.format = plainText
+	if x, arrived := t.tryOpen("", ask{}, t.Timing().Reply); !arrived || !t.relays(x) {
+		t.format, t.Habits = jsonText, ofJSON
+	}
+	return true
 }
 
 // reach finds a request that the relay passes on.

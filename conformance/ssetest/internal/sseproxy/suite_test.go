@@ -52,6 +52,20 @@ func judge(t *testing.T, y relay, path string, change func(*conformance.Suite, *
 	return res, headlines
 }
 
+// sideBySide runs more rows at a time than -parallel would, since they mostly wait.
+func sideBySide(t *testing.T, rows map[string]gateway, test func(t *testing.T, name string, row gateway)) {
+	var wg sync.WaitGroup
+	slots := make(chan struct{}, 8)
+	for name, row := range rows {
+		wg.Go(func() {
+			slots <- struct{}{}
+			defer func() { <-slots }()
+			t.Run(name, func(t *testing.T) { test(t, name, row) })
+		})
+	}
+	wg.Wait()
+}
+
 func TestEachFaultIsOneDefect(t *testing.T) {
 	greeting := func() func(string, bool) string {
 		pass, start := eachBlock(false, func(block string) string { return "event: ping\ndata: {}\n\n" + block })(), "retry: 9\ndata: connected\n\n"
@@ -86,10 +100,7 @@ func TestEachFaultIsOneDefect(t *testing.T) {
 	}
 	shared := eachBlock(false, func(block string) string { return block })()
 	var sharing sync.Mutex
-	rows := map[string]struct {
-		relay
-		path, want string
-	}{
+	rows := map[string]gateway{
 		"sound":                        {relay{}, "/", ""},
 		"sound on an LLM path":         {relay{}, messages, ""},
 		"sound on a path of Responses": {relay{}, responsesPath, ""},
@@ -134,39 +145,30 @@ func TestEachFaultIsOneDefect(t *testing.T) {
 		})}, "/", "fail Mixes the data of concurrent streams"},
 	}
 	needCrossed := []string{"sound", "adds events of its own", "looks for LF LF", "holds one format with CR LF", "parses ids", "decodes entities"}
-	var wg sync.WaitGroup
-	slots := make(chan struct{}, 8) // they mostly wait
-	for name, row := range rows {
-		wg.Go(func() {
-			slots <- struct{}{}
-			defer func() { <-slots }()
-			t.Run(name, func(t *testing.T) {
-				res, headlines := judge(t, row.relay, row.path, func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
-					if !testtier.Full() && !slices.Contains(needCrossed, name) {
-						cfg.Selection.Skip = append(cfg.Selection.Skip, "**/crossed/*")
-					}
-					if !testtier.Full() && row.path == "/" && name != "sound" {
-						cfg.Selection.Skip = append(cfg.Selection.Skip, "**/llm/responses/*", "**/llm/*/{split-arguments,interleaved-calls,compact,endings,pings,usage}")
-					}
-					if row.lossy {
-						// A third of this deadline has to be enough to fill the buffers, also on a busy machine.
-						cfg.Selection.Only, cfg.Profile.Deadlines.Case = []string{"**/stalled-client"}, conformance.Duration(5*time.Minute)
-					}
-					return s
-				})
-				if strings.Join(headlines, "\n") != row.want || row.want == "" && res.Footer.Exit != conformance.ExitHeld {
-					t.Errorf("%v: defects %q, want %q", res.Footer.Counts, headlines, row.want)
-					for _, c := range res.Cases {
-						if c.Verdict.Deviation() {
-							c.Transcript = nil
-							t.Log(c.ID, suitetest.Told(c))
-						}
-					}
-				}
-			})
+	sideBySide(t, rows, func(t *testing.T, name string, row gateway) {
+		res, headlines := judge(t, row.relay, row.path, func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
+			if !testtier.Full() && !slices.Contains(needCrossed, name) {
+				cfg.Selection.Skip = append(cfg.Selection.Skip, "**/crossed/*")
+			}
+			if !testtier.Full() && row.path == "/" && name != "sound" {
+				cfg.Selection.Skip = append(cfg.Selection.Skip, "**/llm/responses/*", "**/llm/*/{split-arguments,interleaved-calls,compact,endings,pings,usage}")
+			}
+			if row.lossy {
+				// A third of this deadline has to be enough to fill the buffers, also on a busy machine.
+				cfg.Selection.Only, cfg.Profile.Deadlines.Case = []string{"**/stalled-client"}, conformance.Duration(5*time.Minute)
+			}
+			return s
 		})
-	}
-	wg.Wait()
+		if strings.Join(headlines, "\n") != row.want || row.want == "" && res.Footer.Exit != conformance.ExitHeld {
+			t.Errorf("%v: defects %q, want %q", res.Footer.Counts, headlines, row.want)
+			for _, c := range res.Cases {
+				if c.Verdict.Deviation() {
+					c.Transcript = nil
+					t.Log(c.ID, suitetest.Told(c))
+				}
+			}
+		}
+	})
 }
 
 // The case only waits for the end of each event.

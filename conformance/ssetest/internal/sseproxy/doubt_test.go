@@ -1,0 +1,58 @@
+package sseproxy
+
+import (
+	"net/http"
+	"net/url"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/suitetest"
+)
+
+func verdictOf(t *testing.T, id string, build func(*url.URL) http.Handler) conformance.CaseResult {
+	t.Helper()
+	proxy, err := Serve(build)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer proxy.Stop()
+	cfg := conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address)}
+	return suitetest.One(t, Suite(proxy.Upstream), cfg, "eventbus/proxy/"+id)
+}
+
+func TestUndecidedControlDoesNotClearAFault(t *testing.T) {
+	var refusals atomic.Int64
+	parsesIDs := relay{pass: eachBlock(false, func(block string) string {
+		if strings.Contains(block, "id: 007") {
+			refusals.Store(2) // the case plays a control, and so does the monitor
+		}
+		return strings.ReplaceAll(block, "id: 007", "id: 7")
+	})}
+	c := verdictOf(t, "crossed/numbers", func(upstream *url.URL) http.Handler {
+		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if refusals.Add(-1) >= 0 {
+				http.Error(w, "busy", http.StatusServiceUnavailable)
+				return
+			}
+			parsesIDs.build(upstream).ServeHTTP(w, r)
+		})
+	})
+	if c.Verdict != conformance.Fail {
+		t.Error(suitetest.Told(c))
+	}
+}
+
+func TestOneLostProbeDoesNotLimitARelayToJSON(t *testing.T) {
+	var streams atomic.Int64
+	losesTheFirst := relay{pass: func() func(string, bool) string {
+		if streams.Add(1) == 1 {
+			return func(string, bool) string { return "" }
+		}
+		return func(read string, _ bool) string { return read }
+	}}
+	if c := verdictOf(t, "intact/ids", losesTheFirst.build); c.Verdict != conformance.Pass {
+		t.Error(suitetest.Told(c))
+	}
+}
