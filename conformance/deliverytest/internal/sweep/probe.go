@@ -37,15 +37,12 @@ func Probe(library driver.Library) func(context.Context, *conformance.T) conform
 	return func(ctx context.Context, t *conformance.T) conformance.Capabilities {
 		s := start(t, library)
 		defer s.attachOutput(t)
-		o := s.probe(ctx, t, play.OneMessage, 5*t.Timing().Reply)
-		if o.Counts.Arrived == 0 {
-			t.Inconclusive("no message arrives as it was sent, even without faults, so check the driver (%s)%s", o.Story(), s.Printed())
-		}
+		o := s.probe(ctx, t, play.OneMessage)
 		s.Acks = o.Counts.Acked > 0
 		if s.Expect.Forbid(deliverymodel.Unanswered) && o.Counts.Unanswered == o.Counts.Sent {
 			t.Inconclusive("--expect answered needs a driver that writes acked or failed, and this one writes neither")
 		}
-		s.measured = s.probe(ctx, t, play.Schedule{Steps: []play.Step{{Burst: exchange}}}, t.Timing().Reply)
+		s.measured = s.probe(ctx, t, play.Schedule{Steps: []play.Step{{Burst: exchange}}})
 		for link, size := range s.measured.Passed {
 			if size[0] == 0 {
 				t.Inconclusive("messages arrive without passing the %s's link: the driver must use the host and port that it is given. "+
@@ -58,14 +55,18 @@ func Probe(library driver.Library) func(context.Context, *conformance.T) conform
 	}
 }
 
-// probe plays a schedule without faults, and ends the probe if driver or broker fail.
-func (s *state) probe(ctx context.Context, t *conformance.T, schedule play.Schedule, wait time.Duration) *play.Outcome {
-	waits := func(_ play.Stall, waited time.Duration) bool { return waited < wait }
+// probe plays a schedule without faults, and ends the probe if driver or broker fail or nothing arrives. It is patient, since the
+// probe is not repeated.
+func (s *state) probe(ctx context.Context, t *conformance.T, schedule play.Schedule) *play.Outcome {
+	waits := func(_ play.Stall, waited time.Duration) bool { return waited < 5*t.Timing().Reply }
 	o := s.Play(ctx, schedule, play.Options{Timing: t.Timing(), Linger: t.Timing().Quiet, Waits: waits})
-	if o == nil {
+	switch {
+	case o == nil:
 		t.Inconclusive("%v", ctx.Err())
-	} else if o.Err != nil && o.Counts.Arrived == 0 || s.Err() != nil {
+	case o.Err != nil && o.Counts.Arrived == 0 || s.Err() != nil:
 		t.Inconclusive("%v", cmp.Or(s.Err(), o.Err))
+	case o.Counts.Arrived == 0:
+		t.Inconclusive("no message arrives as it was sent, even without faults, so check the driver (%s)%s", o.Story(), s.Printed())
 	}
 	return o
 }
