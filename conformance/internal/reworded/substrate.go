@@ -304,4 +304,8 @@ var substrate = []Change{
 	{Released: "what is settled well was handed over", Now: "an op whose call succeeded was delivered to the other node"},
 	{Released: "the application says what was handed over", Now: "the application returns its delivery log for assay:log"},
 	{Released: "what told the target to forget is acked again", Now: "the resent assay:release command is acked"},
+	{Released: "a member of the gate that does ", Now: "unknown gate member behaviour: "},
+	{Released: "an edge keeps nothing", Now: "a relay edge has no stored state"},
+	{Released: "torn writes of what is no journal", Now: "only a journal supports torn writes"},
+	{Released: "a late refusal by what is no journal", Now: "only a journal supports late refusals"},
 }

@@ -41,7 +41,7 @@ func gateOf(members []driver.GateMember) (func(*Node) engine.Interceptor, error)
 		switch m.Then {
 		case "", "allow", "deny", "panic", "unusable":
 		default:
-			return nil, &adapter.UnsupportedError{Reason: "a member of the gate that does " + m.Then}
+			return nil, &adapter.UnsupportedError{Reason: "unknown gate member behaviour: " + m.Then}
 		}
 	}
 	return func(n *Node) engine.Interceptor {
@@ -135,7 +135,7 @@ func (b *nodeBridge) inbox(q driver.InboxRequest) (any, error) {
 		return nil, err
 	}
 	if n.Disk.Store == nil {
-		return nil, &adapter.UnsupportedError{Reason: "an edge keeps nothing"}
+		return nil, &adapter.UnsupportedError{Reason: "a relay edge has no stored state"}
 	}
 	rows, err := n.Disk.Inbox(n.Request.Remote, q.Obj, 0)
 	if err != nil {
@@ -172,7 +172,7 @@ func (b *nodeBridge) kept(q driver.NodeRequest) (any, error) {
 		return nil, err
 	}
 	if n.Disk.Store == nil {
-		return nil, &adapter.UnsupportedError{Reason: "an edge keeps nothing"}
+		return nil, &adapter.UnsupportedError{Reason: "a relay edge has no stored state"}
 	}
 	s, err := n.Disk.Load(n.Request.Remote)
 	if err != nil {

@@ -223,7 +223,7 @@ func (b *nodeBridge) restart(q driver.RestartRequest) (any, error) {
 		}
 	}
 	if q.Torn != 0 && n.Disk.Log == nil {
-		return nil, &adapter.UnsupportedError{Reason: "torn writes of what is no journal"}
+		return nil, &adapter.UnsupportedError{Reason: "only a journal supports torn writes"}
 	}
 	if err := n.Disk.simulateKill(to, q.Torn); err != nil {
 		if _, corrupt := errors.AsType[*journal.CorruptError](err); corrupt {
@@ -304,7 +304,7 @@ func (b *nodeBridge) refuse(q driver.RefuseRequest) (any, error) {
 		return nil, fmt.Errorf("after %d and times %d", q.After, q.Times)
 	}
 	if q.Late && n.Disk.Log == nil {
-		return nil, &adapter.UnsupportedError{Reason: "a late refusal by what is no journal"}
+		return nil, &adapter.UnsupportedError{Reason: "only a journal supports late refusals"}
 	}
 	reply := driver.RefuseReply{Commits: r.commits, Refused: r.Refused}
 	r.after, r.Times, r.reads, r.late = q.After, q.Times, q.Reads, q.Late
