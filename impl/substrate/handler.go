@@ -96,7 +96,13 @@ func (o *Opening) Accept(ctx context.Context) error {
 // AcceptQueue accepts a queue whose messages stay in the store until they are taken from [Peer.Inbox] (SUBSTRATE-OBJ-008). Handler.Send is
 // not called for them.
 func (o *Opening) AcceptQueue(ctx context.Context) error {
-	return o.Peer.answerOpen(ctx, o, "accept", (*engine.Engine).AcceptQueue)
+	return o.Peer.answerOpen(ctx, o, "accept", func(e *engine.Engine, now time.Time, d engine.Delivery) error {
+		err := e.AcceptQueue(now, d)
+		if err == nil {
+			o.Peer.queues[d.Obj] = true
+		}
+		return err
+	})
 }
 
 // Reject rejects the object with a code and a human-readable message.

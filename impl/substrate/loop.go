@@ -159,6 +159,9 @@ func (p *Peer) settle(s *engine.Settle) {
 
 // refuse marks the answer that could not be written.
 func (p *Peer) refuse(x *engine.Refuse) {
+	if x.Delivery.Kind == wire.Open {
+		delete(p.queues, x.Delivery.Obj) // it was not accepted after all
+	}
 	for _, a := range p.answers {
 		if a.err == nil && a.delivery.Obj == x.Delivery.Obj && a.delivery.N == x.Delivery.N && a.delivery.Feed == x.Delivery.Feed {
 			a.err = &storeError{x.Err}

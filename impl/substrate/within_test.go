@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	_ "modernc.org/sqlite"
 
@@ -186,6 +187,32 @@ func TestWithinHandles(t *testing.T) {
 		if s, err := st.Load("c1"); err != nil || len(s.Inbound) != 0 {
 			t.Errorf("left to handle: %+v, %v", s.Inbound, err)
 		}
+	})
+}
+
+func TestCloseOfAnAcceptedQueueIsReported(t *testing.T) {
+	virtual(t, func(w *world) {
+		t, ctx := w.t, w.t.Context()
+		db, st := hostDB(t, filepath.Join(t.TempDir(), "host"), 1)
+		w.later(func() { must(t, db.Close()) })
+		w.later(func() { must(t, st.Close()) })
+		c := config("gate")
+		c.Storage = st
+		var b record
+		c.Handler = b.handler(t)
+		c.Handler.Open = func(ctx context.Context, o *substrate.Opening) { must(t, o.AcceptQueue(ctx)) }
+		w.listen(c)
+		d := config("c1")
+		d.Remote = "gate"
+		o, err := w.dial(d).Open(ctx, substrate.Queue, "q", substrate.OpenOptions{})
+		must(t, err)
+		must(t, o.Close(ctx))
+		time.Sleep(time.Minute) // of virtual time
+		b.note(func() {
+			if got := b.ended["q"]; len(got) != 1 {
+				t.Errorf("Handler.Closed was called with %q", got)
+			}
+		})
 	})
 }
 

@@ -87,6 +87,18 @@ func (a *app) hold(peer, word string) chan struct{} {
 	return a.held[at]
 }
 
+// free releases what waits for the word. A second release has no effect.
+func (a *app) free(peer, word string) {
+	held := a.hold(peer, word)
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	select {
+	case <-held:
+	default:
+		close(held)
+	}
+}
+
 func (a *app) open(ctx context.Context, o *substrate.Opening) {
 	name := o.Object.Address()
 	a.note(o.Peer.ID(), name, noted("open", o.ID, o.Cap))
@@ -159,7 +171,7 @@ func (a *app) req(ctx context.Context, r *substrate.Request) ([]byte, error) {
 	case "assay:hold":
 		return r.Body, a.wait(ctx, peer, rest)
 	case "assay:free":
-		close(a.hold(peer, rest))
+		a.free(peer, rest)
 		return nil, nil
 	case "assay:deny", "assay:allow":
 		a.deny(peer, rest, verb == "assay:deny")
