@@ -13,6 +13,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"testing"
 
 	"github.com/assay/assay/conformance"
@@ -250,4 +251,26 @@ func TestTakenPortCostsNoVerdict(t *testing.T) {
 			t.Errorf("%+v\n%s", res.Footer, told(res))
 		}
 	})
+}
+
+// findsAPortTaken fails to listen once, at a port that is free again at once.
+type findsAPortTaken struct {
+	toy
+	failed *atomic.Bool
+}
+
+func (y findsAPortTaken) Receiver(ctx context.Context, e deliverytest.Endpoint, events deliverytest.Events) error {
+	if !y.failed.Swap(true) {
+		return syscall.EADDRINUSE
+	}
+	return y.toy.Receiver(ctx, e, events)
+}
+
+func TestPortThatWasTakenForAMomentCostsNoVerdict(t *testing.T) {
+	t.Parallel()
+	cfg := config(suitetest.InGo(), sound)
+	cfg.Selection.Only = []string{"*/no-fault/*"}
+	if res, _ := run(t, deliverytest.SuiteFor(findsAPortTaken{failed: new(atomic.Bool)}), cfg); res.Footer.Exit != conformance.ExitHeld {
+		t.Errorf("%+v\n%s", res.Footer, told(res))
+	}
 }

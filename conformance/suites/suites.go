@@ -2,6 +2,7 @@
 package suites
 
 import (
+	"maps"
 	"reflect"
 	"slices"
 
@@ -15,12 +16,26 @@ import (
 	"github.com/assay/assay/spec"
 )
 
+// makers has each suite by its name. Making one parses the laws, which a command that needs only the names should not wait for.
+var makers = map[string]func() *conformance.Suite{
+	"databus":      databustest.Suite,
+	"delivery":     deliverytest.Suite,
+	"eventbus":     eventbustest.Suite,
+	"sse-client":   ssetest.Client,
+	"sse-proxy":    ssetest.Proxy,
+	"sse-server":   ssetest.Server,
+	"stomp":        stomptest.Server,
+	"stomp-client": stomptest.Client,
+	"substrate":    substratetest.Suite,
+}
+
 // All returns every suite in the order of their names, made afresh, so that a caller may change what it gets.
 func All() []*conformance.Suite {
-	return []*conformance.Suite{
-		databustest.Suite(), deliverytest.Suite(), eventbustest.Suite(), ssetest.Client(), ssetest.Proxy(), ssetest.Server(),
-		stomptest.Server(), stomptest.Client(), substratetest.Suite(),
+	var all []*conformance.Suite
+	for _, name := range Names() {
+		all = append(all, makers[name]())
 	}
+	return all
 }
 
 // Laws returns the laws of every suite.
@@ -37,12 +52,11 @@ func Laws() (*spec.Catalogue, error) {
 
 // Named returns one suite, made afresh.
 func Named(name string) (*conformance.Suite, bool) {
-	for _, s := range All() {
-		if s.Name == name {
-			return s, true
-		}
+	build, ok := makers[name]
+	if !ok {
+		return nil, false
 	}
-	return nil, false
+	return build(), true
 }
 
 // Sections returns a zero value of each section of a profile that some suite reads.
@@ -58,10 +72,4 @@ func Sections() []conformance.Section {
 }
 
 // Names returns the names of all, in their order.
-func Names() []string {
-	var names []string
-	for _, s := range All() {
-		names = append(names, s.Name)
-	}
-	return names
-}
+func Names() []string { return slices.Sorted(maps.Keys(makers)) }

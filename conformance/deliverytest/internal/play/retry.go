@@ -52,7 +52,7 @@ func (s *Setup) Play(ctx context.Context, schedule Schedule, o Options) *Outcome
 		case exitsSeen >= exitsUntilAlone:
 			return s.playAlone(ctx, schedule, o, o.Going)
 		case outcome.cutShort, errors.Is(outcome.Err, errOverloaded) && s.backOff(g):
-		case outcome.Counts.Arrived == 0 && r.port != 0 && !retriedPort && r.portStaysInUse(ctx):
+		case outcome.Counts.Arrived == 0 && r.port != 0 && !retriedPort && r.mayHaveLostItsPort(ctx, outcome):
 			retriedPort = true
 		default:
 			return outcome
@@ -60,9 +60,10 @@ func (s *Setup) Play(ctx context.Context, schedule Schedule, o Options) *Outcome
 	}
 }
 
-// portStaysInUse reports whether the run's port is bound although the library has been told to close it.
-func (r *run) portStaysInUse(ctx context.Context) bool {
-	return !r.await(ctx, r.timing.Quiet, func() bool { return !proxy.InUse(r.port) })
+// mayHaveLostItsPort reports whether the run's port is bound although the library has been told to close it, or may have been for a
+// moment: a child process holds Assay's own listener from its fork until its exec.
+func (r *run) mayHaveLostItsPort(ctx context.Context, outcome *Outcome) bool {
+	return errors.Is(outcome.Err, errNotOpened) || !r.await(ctx, r.timing.Quiet, func() bool { return !proxy.InUse(r.port) })
 }
 
 // backOff restarts a driver that has stalled, to give it fewer runs at a time. It reports false if it had few already.

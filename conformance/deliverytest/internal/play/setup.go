@@ -225,7 +225,7 @@ func (r *run) openSide(ctx context.Context, role string, e driver.Endpoint, with
 	select {
 	case err := <-opened:
 		if err != nil && r.Err() == nil {
-			return fmt.Errorf("the %s cannot be opened: %s", role, r.Hide(err.Error()))
+			return fmt.Errorf("the %s %w: %s", role, errNotOpened, r.Hide(err.Error()))
 		}
 		return err
 	case <-time.After(within):
@@ -237,6 +237,8 @@ func (r *run) openSide(ctx context.Context, role string, e driver.Endpoint, with
 		return ctx.Err()
 	}
 }
+
+var errNotOpened = errors.New("cannot be opened")
 
 func (r *run) notReady(role string, e driver.Endpoint, within time.Duration) error {
 	late, printed := fmt.Sprintf("the driver did not report the %s ready within %v", role, within), r.printed(r.life)
