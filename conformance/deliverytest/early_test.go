@@ -15,6 +15,7 @@ import (
 	"sync/atomic"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest"
@@ -77,7 +78,8 @@ func (y echoing) connect(ctx context.Context, e deliverytest.Endpoint, lines <-c
 		_, err := bufio.NewReader(c).ReadString('\n')
 		return err == nil
 	}
-	for line := ""; ctx.Err() == nil; {
+	// Without the pause, a broker that is down gets thousands of connections a second, and other tests no ports.
+	for line := ""; ctx.Err() == nil; time.Sleep(10 * time.Millisecond) {
 		c, err := (&net.Dialer{}).DialContext(ctx, "tcp", e.Address())
 		if err != nil {
 			continue
@@ -271,6 +273,29 @@ func TestPortThatWasTakenForAMomentCostsNoVerdict(t *testing.T) {
 	cfg := config(suitetest.InGo(), sound)
 	cfg.Selection.Only = []string{"*/no-fault/*"}
 	if res, _ := run(t, deliverytest.SuiteFor(findsAPortTaken{failed: new(atomic.Bool)}), cfg); res.Footer.Exit != conformance.ExitHeld {
+		t.Errorf("%+v\n%s", res.Footer, told(res))
+	}
+}
+
+// hangsOnce never gets the receiver of its second run ready.
+type hangsOnce struct {
+	toy
+	runs *atomic.Int64
+}
+
+func (y hangsOnce) Receiver(ctx context.Context, e deliverytest.Endpoint, events deliverytest.Events) error {
+	if y.runs.Add(1) == 2 {
+		<-ctx.Done()
+		return ctx.Err()
+	}
+	return y.toy.Receiver(ctx, e, events)
+}
+
+func TestOneStallInTheProbeCostsNoVerdict(t *testing.T) {
+	t.Parallel()
+	cfg := config(suitetest.InGo(), sound)
+	cfg.Selection.Only = []string{"*/no-fault/*"}
+	if res, _ := run(t, deliverytest.SuiteFor(hangsOnce{runs: new(atomic.Int64)}), cfg); res.Footer.Exit != conformance.ExitHeld {
 		t.Errorf("%+v\n%s", res.Footer, told(res))
 	}
 }

@@ -216,8 +216,8 @@ func (p pausable) Write(data []byte) (int, error) {
 	return p.w.Write(data)
 }
 
+// It runs alone, since a repeat after a stall would change the number of kills.
 func TestBrokerIsKilledAndPaused(t *testing.T) {
-	t.Parallel()
 	broker := &restartable{address: "127.0.0.1:0"}
 	if err := broker.start(t.Context()); err != nil {
 		t.Fatal(err)

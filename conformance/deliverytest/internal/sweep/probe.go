@@ -37,12 +37,13 @@ func Probe(library driver.Library) func(context.Context, *conformance.T) conform
 	return func(ctx context.Context, t *conformance.T) conformance.Capabilities {
 		s := start(t, library)
 		defer s.attachOutput(t)
-		o := s.probe(ctx, t, play.OneMessage)
+		o := s.probe(ctx, t, play.OneMessage, 1)
 		s.Acks = o.Counts.Acked > 0
 		if s.Expect.Forbid(deliverymodel.Unanswered) && o.Counts.Unanswered == o.Counts.Sent {
 			t.Inconclusive("--expect answered needs a driver that writes acked or failed, and this one writes neither")
 		}
-		s.measured = s.probe(ctx, t, play.Schedule{Steps: []play.Step{{Burst: exchange}}})
+		// The driver has worked once, so an exchange in which nothing arrives may have met a machine that stood still.
+		s.measured = s.probe(ctx, t, play.Schedule{Steps: []play.Step{{Burst: exchange}}}, 3)
 		for link, size := range s.measured.Passed {
 			if size[0] == 0 {
 				t.Inconclusive("messages arrive without passing the %s's link: the driver must use the host and port that it is given. "+
@@ -55,11 +56,16 @@ func Probe(library driver.Library) func(context.Context, *conformance.T) conform
 	}
 }
 
-// probe plays a schedule without faults, and ends the probe if driver or broker fail or nothing arrives. It is patient, since the
-// probe is not repeated.
-func (s *state) probe(ctx context.Context, t *conformance.T, schedule play.Schedule) *play.Outcome {
+// probe plays a schedule without faults until something arrives, and ends the probe if driver or broker fail or no attempt is left.
+func (s *state) probe(ctx context.Context, t *conformance.T, schedule play.Schedule, attempts int) *play.Outcome {
 	waits := func(_ play.Stall, waited time.Duration) bool { return waited < 5*t.Timing().Reply }
-	o := s.Play(ctx, schedule, play.Options{Timing: t.Timing(), Linger: t.Timing().Quiet, Waits: waits})
+	var o *play.Outcome
+	for range attempts {
+		o = s.Play(ctx, schedule, play.Options{Timing: t.Timing(), Linger: t.Timing().Quiet, Waits: waits})
+		if o == nil || o.Counts.Arrived > 0 || s.Err() != nil {
+			break
+		}
+	}
 	switch {
 	case o == nil:
 		t.Inconclusive("%v", ctx.Err())
