@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net"
 	"sync/atomic"
+	"syscall"
 	"time"
 )
 
@@ -43,20 +44,42 @@ func (r *redialer) dial(ctx context.Context, address string) (net.Conn, error) {
 	}
 }
 
+var errDropped = errors.New("the handshake got no answer")
+
 // attempt dials once. dropped says that it has given up before ctx did.
 func (r *redialer) attempt(ctx context.Context, address string, least time.Duration) (c net.Conn, dropped bool, err error) {
+	attempt, giveUp := context.WithCancelCause(ctx)
+	defer giveUp(nil)
 	var dialer net.Dialer
 	fastest := r.fastest.Load()
 	if fastest > 0 {
-		dialer.Timeout = least + 4*time.Duration(fastest)
+		dialer.Control = func(_, _ string, socket syscall.RawConn) error {
+			go watchHandshake(attempt, socket, least+4*time.Duration(fastest), giveUp)
+			return nil
+		}
 	}
 	began := time.Now()
-	c, err = dialer.DialContext(ctx, "tcp", address)
+	c, err = dialer.DialContext(attempt, "tcp", address)
 	if took := int64(time.Since(began)); err == nil && (fastest == 0 || took < fastest) {
 		r.fastest.Store(took)
 	}
-	deadline, bounded := ctx.Deadline()
-	over := ctx.Err() != nil || bounded && !time.Now().Before(deadline)
-	netErr, isNet := errors.AsType[net.Error](err)
-	return c, fastest > 0 && isNet && netErr.Timeout() && !over, err
+	return c, err != nil && ctx.Err() == nil && errors.Is(context.Cause(attempt), errDropped), err
+}
+
+// watchHandshake gives up if the socket has no answer after patience. It asks the kernel, since on a busy machine a dial returns long
+// after its handshake, and a plain timeout would abandon connections that the server has accepted.
+func watchHandshake(ctx context.Context, socket syscall.RawConn, patience time.Duration, giveUp context.CancelCauseFunc) {
+	ticker := time.NewTicker(patience)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-ticker.C:
+			if unanswered(socket) {
+				giveUp(errDropped)
+				return
+			}
+		}
+	}
 }
