@@ -6,6 +6,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/suitetest"
@@ -54,5 +55,17 @@ func TestOneLostProbeDoesNotLimitARelayToJSON(t *testing.T) {
 	}}
 	if c := verdictOf(t, "intact/ids", losesTheFirst.build); c.Verdict != conformance.Pass {
 		t.Error(suitetest.Told(c))
+	}
+}
+
+// The answer takes several reply deadlines, and is never silent for one.
+func TestSlowGatewayIsWaitedFor(t *testing.T) {
+	t.Parallel()
+	res, headlines := judge(t, relay{perEvent: 80 * time.Millisecond}, chat, func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
+		cfg.Selection.Only = []string{"**/llm/openai/split-arguments"}
+		return s
+	})
+	if res.Footer.Counts[conformance.Pass] != 1 {
+		t.Errorf("%v: defects %q", res.Footer.Counts, headlines)
 	}
 }

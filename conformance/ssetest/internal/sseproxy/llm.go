@@ -3,6 +3,7 @@ package sseproxy
 import (
 	"fmt"
 	"net/http"
+	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -196,12 +197,24 @@ func (t *T) playAnswer(p plan) *exchange {
 	} else {
 		x.end()
 	}
-	x.await(2*t.Timing().Reply, func() bool { return x.ended() || x.reading().Closed() || x.reading().Failed() })
+	x.awaitEnding()
 	x.await(t.Timing().Quiet, x.ended)
 	if status := x.client.Resp.Status; status != http.StatusOK && (p.Failure == "" || status == 0 && !x.ended()) {
 		t.Inconclusive("the client has: %s", x.client.Answer())
 	}
 	return x
+}
+
+// awaitEnding reads until the client's answer is over. A slow gateway gets more time for as long as the answer grows, which pings do not
+// make it do.
+func (x *exchange) awaitEnding() {
+	over := func() bool { return x.ended() || x.reading().Closed() || x.reading().Failed() }
+	for x.t.Context().Err() == nil {
+		before := x.reading().Answer()
+		if x.await(2*x.t.Timing().Reply, over) || reflect.DeepEqual(before, x.reading().Answer()) {
+			return
+		}
+	}
 }
 
 // lastEvents covers the ending, the usage and the closing of each format.

@@ -21,6 +21,7 @@ type relay struct {
 	noHeaders, noStatus, noFlush, noCancel, noAbort, lossy bool
 	evicts                                                 bool // with lossy: it ends the stream in order where it would drop an event
 	lock                                                   *sync.Mutex
+	perEvent                                               time.Duration // that it takes for each piece of a tool call
 	firstWords                                             string
 	lastWords                                              string // written when the upstream breaks
 }
@@ -60,6 +61,16 @@ func (y relay) build(upstream *url.URL) http.Handler {
 			}
 		}
 		write(y.firstWords)
+		if direct := write; y.perEvent > 0 {
+			write = func(text string) {
+				for event := range strings.SplitAfterSeq(text, "\n\n") {
+					direct(event)
+					if strings.Contains(event, "arguments") {
+						time.Sleep(y.perEvent)
+					}
+				}
+			}
+		}
 		if y.lossy {
 			queue, done, direct := make(chan string, 400), make(chan struct{}), write
 			go func() {
