@@ -268,15 +268,6 @@ func (y findsAPortTaken) Receiver(ctx context.Context, e deliverytest.Endpoint, 
 	return y.toy.Receiver(ctx, e, events)
 }
 
-func TestPortThatWasTakenForAMomentCostsNoVerdict(t *testing.T) {
-	t.Parallel()
-	cfg := config(suitetest.InGo(), sound)
-	cfg.Selection.Only = []string{"*/no-fault/*"}
-	if res, _ := run(t, deliverytest.SuiteFor(findsAPortTaken{failed: new(atomic.Bool)}), cfg); res.Footer.Exit != conformance.ExitHeld {
-		t.Errorf("%+v\n%s", res.Footer, told(res))
-	}
-}
-
 // hangsOnce never gets the receiver of its second run ready.
 type hangsOnce struct {
 	toy
@@ -291,11 +282,16 @@ func (y hangsOnce) Receiver(ctx context.Context, e deliverytest.Endpoint, events
 	return y.toy.Receiver(ctx, e, events)
 }
 
-func TestOneStallInTheProbeCostsNoVerdict(t *testing.T) {
+func TestOneMishapInTheProbeCostsNoVerdict(t *testing.T) {
 	t.Parallel()
-	cfg := config(suitetest.InGo(), sound)
-	cfg.Selection.Only = []string{"*/no-fault/*"}
-	if res, _ := run(t, deliverytest.SuiteFor(hangsOnce{runs: new(atomic.Int64)}), cfg); res.Footer.Exit != conformance.ExitHeld {
-		t.Errorf("%+v\n%s", res.Footer, told(res))
-	}
+	atOnce(t, map[string]deliverytest.Library{
+		"a port that is taken for a moment": findsAPortTaken{failed: new(atomic.Bool)},
+		"a receiver that hangs":             hangsOnce{runs: new(atomic.Int64)},
+	}, func(t *testing.T, library deliverytest.Library) {
+		cfg := config(suitetest.InGo(), sound)
+		cfg.Selection.Only = []string{"*/no-fault/*"}
+		if res, _ := run(t, deliverytest.SuiteFor(library), cfg); res.Footer.Exit != conformance.ExitHeld {
+			t.Errorf("%+v\n%s", res.Footer, told(res))
+		}
+	})
 }

@@ -45,10 +45,23 @@ func (Substrate) Sender(ctx context.Context, e Endpoint, events Events) (func(st
 	if err != nil {
 		return nil, err
 	}
+	accepted := func() error { return nil }
 	if !e.Resume {
-		err = openObject(ctx, p, !e.Listen)
+		opening, err := p.EnqueueOpen(ctx, substrate.Session, object, substrate.OpenOptions{})
+		if err != nil {
+			return nil, err
+		}
+		accepted = func() error { return opening.Wait(ctx) }
+	}
+	if !e.Listen {
+		err = accepted()
 	}
 	return func(text string) {
+		// A side that listens is ready before the other has accepted, and until then the object refuses messages.
+		if accepted() != nil {
+			events.Failed(text)
+			return
+		}
 		call, err := p.Object(object).Enqueue(ctx, []byte(text))
 		if err == nil && e.State != "" {
 			events.Acked(text) // the outbox promises it from here on, also across a crash
@@ -62,14 +75,6 @@ func (Substrate) Sender(ctx context.Context, e Endpoint, events Events) (func(st
 			}
 		}()
 	}, err
-}
-
-func openObject(ctx context.Context, p *substrate.Peer, wait bool) error {
-	opening, err := p.EnqueueOpen(ctx, substrate.Session, object, substrate.OpenOptions{})
-	if err != nil || !wait {
-		return err
-	}
-	return opening.Wait(ctx)
 }
 
 // Receiver accepts the object.

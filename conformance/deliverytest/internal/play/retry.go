@@ -61,7 +61,7 @@ func (s *Setup) Play(ctx context.Context, schedule Schedule, o Options) *Outcome
 }
 
 // mayHaveLostItsPort reports whether the run's port is bound although the library has been told to close it, or may have been for a
-// moment: a child process holds Assay's own listener from its fork until its exec.
+// moment. A driver does not say why a side failed to open, so every such failure counts.
 func (r *run) mayHaveLostItsPort(ctx context.Context, outcome *Outcome) bool {
 	return errors.Is(outcome.Err, errNotOpened) || !r.await(ctx, r.timing.Quiet, func() bool { return !proxy.InUse(r.port) })
 }
