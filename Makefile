@@ -33,10 +33,26 @@ build: ## Build the command as ./assay
 # Half of the tests' time is spent waiting for deadlines, so four packages, with four tests each, keep two cores busy. lint runs all of vet.
 JOBS ?= 4
 
+GO_TEST := GOGC=400 go test -p $(JOBS) -parallel $(JOBS) -vet=off
+
+# The tests that take longest: they run whole suites many times over, start many processes, or wait for long. The gate runs them too.
+SLOW := SelfTestsPass ReferenceBus EachFaultIsOneDefect EachFaultOfAGatewayIsOneDefect GeneratedRunsFindAndShrink DatabusFaults \
+	EveryBusInvariantCanFail EveryPairInvariantCanFail StompVectorsInEveryChunking WebSocketFaultsAndLimits \
+	ResetAtASizeLimitIsJudgedByASlowerFrame Verdicts DefectsOfADriverProgram SidesAreKilled \
+	TesteeWithoutAServerEnds ClientAdaptersKeepTheFrame ClientTargetIsACommandThatRuns \
+	Manual EveryPrintedCommandIsUnderstood StartConfirmsACrashAndReplaysIt
+SLOW_SCRIPTS := baseline campaign eventbus files guesses laws output usage
+anyOf = ($(subst $() ,|,$(strip $(1))))
+SLOW_TESTS := ^Test$(call anyOf,$(SLOW))$$|^TestScripts$$/^$(call anyOf,$(SLOW_SCRIPTS))$$
+
 .PHONY: test
-test: ## Run the quick tier of every package's tests, JOBS (4) packages at a time; needs nothing but Go
-	GOGC=400 go test -p $(JOBS) -parallel $(JOBS) -vet=off ./...
+test: ## Run the quick tier of every package's tests except the slowest, JOBS (4) packages at a time; needs nothing but Go
+	$(GO_TEST) -skip '$(SLOW_TESTS)' ./...
 	go -C $(EXAMPLE) test -vet=off .
+
+.PHONY: test-slow
+test-slow: ## Run the tests that make test leaves out of the quick tier
+	$(GO_TEST) -run '$(SLOW_TESTS)' $$(grep -rlE --include='*_test.go' --exclude-dir=.cache '^func Test$(call anyOf,$(SLOW) Scripts)\(' . | xargs -n1 dirname | sort -u)
 
 # The packages that start goroutines of their own.
 CONCURRENT := ./conformance ./conformance/adapter ./conformance/child ./conformance/deliverytest ./conformance/stomptest ./conformance/testees/... ./model \
