@@ -34,7 +34,7 @@ func (p *pairRun) foreign(n uint8) {
 	if p.s.foreignTold && p.m.bug != bugForeignToldTwice {
 		return
 	}
-	p.s.foreignTold = true
+	p.s.foreignTold, p.s.foreignToldAt = true, p.m.stamp(p.s)
 	p.o.add(WhatSent, B, Frame{Kind: KindBounce, ID: f.ID, Code: CodeNoSuchObject})
 }
 

@@ -15,6 +15,7 @@ func (m *Pair) AppendKey(dst []byte, s PairState) []byte {
 		dst = appendRecord(dst, &s.seen[x])
 		if len(m.cfg.Marks) > 0 {
 			dst = append(append(dst, s.at[x][:]...), s.seen[x].committedAt[:]...)
+			dst = append(append(dst, s.side[x].refused[:]...), s.foreignToldAt)
 		}
 	}
 	return dst

@@ -76,7 +76,7 @@ func (p *pairRun) crash(x Side) {
 	p.hangUp()
 	e, seen, bug := &p.s.side[x], &p.s.seen[x], p.m.bug
 	// The other side sees only that the connection is gone.
-	e.calls, e.tombs, e.codes, e.next = 0, 0, [16]Code{}, 0
+	e.calls, e.tombs, e.codes, e.refused, e.next = 0, 0, [16]Code{}, [16]uint8{}, 0
 	e.run++
 	if e.busy {
 		// SUBSTRATE-DEDUPE-008: the handler is called again.

@@ -281,6 +281,9 @@ func (p *pairRun) refuse(x Side, f Frame, code Code) {
 		p.o.add(WhatSwallowed, x, f)
 		return
 	}
+	if e.tombs&bit == 0 {
+		e.refused[f.tombSlot()] = p.m.stamp(p.s)
+	}
 	e.tombs |= bit
 	e.here |= bit
 	e.codes[f.tombSlot()] = code

@@ -76,7 +76,8 @@ type endpoint struct {
 	tombs   uint16
 	here    uint16 // bit set of the tombstones whose error was sent on this connection
 	codes   [16]Code
-	busy    bool // the handler of the first inbox entry is running
+	refused [16]uint8 // when each tombstone was made
+	busy    bool      // the handler of the first inbox entry is running
 	// State that the model keeps outside the simulated process.
 	run uint8 // counts the runs of the process, from 1
 }
@@ -121,6 +122,7 @@ type pairState struct {
 	at     [2][16]uint8 // when each ledger entry was committed, indexed by side and Frame.slot
 	// The third peer: whether it has been sent its error, and whether its own operation is committed.
 	foreignTold, foreignKept bool
+	foreignToldAt            uint8
 	seen                     [2]record
 }
 

@@ -35,6 +35,10 @@ func (p *pairRun) tick() {
 		p.expireRows(Side(x))
 		p.expireLedger(Side(x))
 		p.expireRecord(Side(x))
+		p.expireTombstones(Side(x))
+	}
+	if p.m.age(p.s, p.s.foreignToldAt) > retention {
+		p.s.foreignTold, p.s.foreignToldAt = false, 0
 	}
 	for x := range p.s.side {
 		p.askForGap(Side(x))
@@ -70,6 +74,26 @@ func (p *pairRun) expireRecord(x Side) {
 	e := &p.s.side[x]
 	if over := e.obj == phaseClosed || e.obj == phaseRejected; over && p.m.age(p.s, e.over) > retention && p.m.stamp(p.s) > 0 {
 		e.obj, e.over = phaseIdle, 0
+	}
+}
+
+// expireTombstones forgets refusals that are older than the retention, so that a late copy is judged afresh. SUBSTRATE-TOMBSTONE-004
+func (p *pairRun) expireTombstones(x Side) {
+	e := &p.s.side[x]
+	for slot := range uint8(len(e.refused)) {
+		if e.tombs&(1<<slot) == 0 || p.m.age(p.s, e.refused[slot]) <= retention {
+			continue
+		}
+		e.tombs &^= 1 << slot
+		e.here &^= 1 << slot
+		e.codes[slot], e.refused[slot] = CodeNone, 0
+		for op := range uint8(8) {
+			for _, answer := range []bool{false, true} {
+				if slotOf(p.m.idOf(op), answer) == slot {
+					p.s.seen[x].bounced &^= 1 << slotOf(op, answer)
+				}
+			}
+		}
 	}
 }
 
@@ -142,7 +166,7 @@ func (p *pairRun) resynced(x Side, f Frame) {
 // expireAll lets more than seven days pass at once: sent rows, ledger entries and tombstones expire. SUBSTRATE-OUTBOX-008,
 // SUBSTRATE-TOMBSTONE-004
 func (p *pairRun) expireAll() {
-	p.s.foreignTold = false
+	p.s.foreignTold, p.s.foreignToldAt = false, 0
 	for x := range p.s.side {
 		e := &p.s.side[x]
 		if e.obj == phaseClosed || e.obj == phaseRejected {
@@ -157,6 +181,6 @@ func (p *pairRun) expireAll() {
 			p.expireRow(Side(x), i)
 		}
 		e.ledger = [2]uint32{}
-		e.tombs, e.here, e.codes = 0, 0, [16]Code{}
+		e.tombs, e.here, e.codes, e.refused = 0, 0, [16]Code{}, [16]uint8{}
 	}
 }
