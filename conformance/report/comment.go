@@ -23,7 +23,7 @@ func Comment(w io.Writer, o Options, results ...*conformance.Result) error {
 			break
 		}
 		for _, d := range slices.DeleteFunc(defects, func(d Defect) bool { return d.Known }) {
-			md.fits(fmt.Sprintf("%d. %s", len(details)+1, defectItem(d)))
+			md.fits(fmt.Sprintf("%d. %s", len(details)+1, m.defectItem(t, d)))
 			details = append(details, fmt.Sprintf("<details><summary>Exchange of defect %d</summary>\n\n%s\n</details>\n\n", len(details)+1, evidenceText(t, d)))
 		}
 		md.fits("\n")

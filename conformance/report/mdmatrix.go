@@ -50,7 +50,7 @@ func (md *markdown) defects(t *Target, limit int) {
 		md.printf("%s\n\n", mdEscape(line))
 	}
 	for _, d := range defects[:min(limit, len(defects))] {
-		md.printf("- %s", defectItem(d))
+		md.printf("- %s", md.m.defectItem(t, d))
 	}
 	if len(defects) > limit {
 		md.printf("- … and %d more in the HTML report\n", len(defects)-limit)
@@ -61,7 +61,7 @@ func (md *markdown) defects(t *Target, limit int) {
 }
 
 // defectItem returns a defect as the text of a list item.
-func defectItem(d Defect) string {
+func (m *Matrix) defectItem(t *Target, d Defect) string {
 	law := mdEscape(d.Law)
 	if d.Link != "" {
 		law = "[" + law + "](" + d.Link + ")"
@@ -73,7 +73,7 @@ func defectItem(d Defect) string {
 	if d.Exception != "" {
 		item += ". The library says: " + mdCode(d.Exception)
 	}
-	if d.Repro != "" {
+	if m.scriptCommand(t, d) != "" {
 		item += ". Script: " + mdCode(d.Repro)
 	}
 	return item + "\n"

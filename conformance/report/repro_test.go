@@ -54,6 +54,23 @@ func TestADefectHasItsScriptOrAReason(t *testing.T) {
 	}
 }
 
+func TestAMatrixNamesOnlyScriptsThatAreWritten(t *testing.T) {
+	program := &conformance.Repro{
+		Protocol: repro.STOMP, Scheme: "tcp", Steps: []repro.Step{{Conn: "a", Do: repro.Open}}, Expect: repro.Expectation{Conn: "a", Closes: true},
+	}
+	one, other := resultWith(failingWith("a", "Loses a message", program)), resultWith()
+	other.Header.Target = "tcp://127.0.0.1:2"
+	for dir, want := range map[string]bool{"": false, "out": true} {
+		var text strings.Builder
+		if err := Markdown(&text, Options{Dir: dir}, one, other); err != nil {
+			t.Fatal(err)
+		}
+		if got := strings.Contains(text.String(), "loses-message.py"); got != want {
+			t.Errorf("with the folder %q, a script is named: %v, want %v", dir, got, want)
+		}
+	}
+}
+
 func TestWireTextIsShownAsItIs(t *testing.T) {
 	for escaped, want := range map[string]string{
 		`x:a\\cb\\r`: `x:a\cb\r`, `a\rb\0`: "a^Mb^@", `\xc3\xa9\xff`: "é<ff>", `\x1b[2J\xe2\x80\xae`: "^[[2J<e2><80><ae>", `a … \\`: `a … \`,
