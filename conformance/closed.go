@@ -61,6 +61,10 @@ func (r *run) settleClosed(ctx context.Context, c *closedResults) {
 			continue
 		}
 		res, ok := r.first(ctx, one.in)
+		if ok && res.closedByTarget && !suspicious(res) {
+			// The case may bring the target down itself. If it does not, killer may leave a repeat that is still to be confirmed.
+			ok = r.killer(ctx, one.in, &res) || !suspicious(res)
+		}
 		if !ok {
 			res = r.settle(ctx, one.in, res)
 		}

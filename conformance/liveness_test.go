@@ -133,6 +133,32 @@ func TestRestartAcquitsTheCaseThatSawALateDeath(t *testing.T) {
 	}
 }
 
+func TestCrashByAnExperimentAfterARestartIsNotTheNextCase(t *testing.T) {
+	t.Parallel()
+	l, cfg := new(lateTarget), lateConfig(t)
+	cfg.Revive = l.revive
+	faulty := func(ctx context.Context, t *conformance.T) {
+		t.Explain(func(t *conformance.T, f conformance.Finding) conformance.Explanation {
+			l.diesAt.Store(new(time.Now().Add(-time.Second)))
+			t.Killed()
+			l.poison(ctx, t)
+			return conformance.Explanation{Symptom: f.Symptom}
+		})
+		t.Broken(conformance.Break{Law: "STOMP-SEND-004", Reason: "it is faulty"})
+	}
+	var repeated atomic.Bool
+	innocent := func(ctx context.Context, t *conformance.T) {
+		if !repeated.Swap(true) {
+			t.Inconclusive("a doubt, so that it is judged again")
+		}
+		l.outlast(ctx, t)
+	}
+	suite := l.suite(conformance.Case{ID: "faulty", Run: faulty, Alone: true}, conformance.Case{ID: "innocent", Run: innocent, Alone: true})
+	if failed := withVerdict(suitetest.Whole(t, suite, cfg, time.Minute), conformance.Fail); !slices.Equal(failed, []string{"faulty"}) {
+		t.Errorf("failed: %v", failed)
+	}
+}
+
 func TestCloseByACrashIsNoPass(t *testing.T) {
 	t.Parallel()
 	for _, restarts := range []bool{true, false} {
@@ -166,6 +192,21 @@ func TestCloseByACrashIsNoPass(t *testing.T) {
 		if res := suitetest.Whole(t, suite, cfg, time.Minute); slices.Contains(withVerdict(res, conformance.Pass), "expects-close") {
 			t.Errorf("with restarts %v, it passes", restarts)
 		}
+	}
+}
+
+func TestCloseByTheCasesOwnCrashIsNoPass(t *testing.T) {
+	t.Parallel()
+	l, cfg := new(lateTarget), lateConfig(t)
+	crashes := func(*net.TCPConn, <-chan struct{}) { l.diesAt.Store(new(time.Now())) }
+	cfg.Parallel, cfg.Revive, cfg.Target = 2, l.revive, suitetest.Target(t, "tcp://"+peer.Serve(t, crashes))
+	expectsClose := func(ctx context.Context, t *conformance.T) {
+		t.Dial("a").Next(ctx, time.Now().Add(time.Minute))
+	}
+	other := func(context.Context, *conformance.T) {}
+	suite := l.suite(conformance.Case{ID: "other", Run: other}, conformance.Case{ID: "expects-close", Run: expectsClose})
+	if failed := withVerdict(suitetest.Whole(t, suite, cfg, time.Minute), conformance.Fail); !slices.Equal(failed, []string{"expects-close"}) {
+		t.Errorf("failed: %v", failed)
 	}
 }
 

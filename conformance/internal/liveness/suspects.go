@@ -59,11 +59,12 @@ func (s *Suspects) Begin(id string) (end func(Outcome)) {
 	}
 }
 
-// clear follows a restart: no earlier case can crash the new process.
+// clear follows a restart: no case that has ended can crash the new process. One that still runs can, such as the
+// explanation that asked for the restart.
 func (s *Suspects) clear() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.recent = nil
+	s.recent = slices.DeleteFunc(s.recent, func(x *attempt) bool { return !x.ended.IsZero() })
 }
 
 // LastAlive returns the latest time at which the target is known to have been alive.
