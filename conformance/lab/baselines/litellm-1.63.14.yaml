@@ -13,14 +13,6 @@ entries:
   checks: "EVENTBUS-PROXY-007#1"
   reason: the upstream request is closed when the client leaves
   link: EVENTBUS-PROXY-007
-- case: eventbus/proxy/forward/status-429
-  verdict: inconclusive
-  fingerprint: fa2988514888
-  reason: no answer within 20s
-- case: eventbus/proxy/isolation/stalled-client
-  verdict: inconclusive
-  fingerprint: fa2988514888
-  reason: case did not end within 40s
 - case: eventbus/proxy/llm/openai/ended-early
   verdict: fail
   fingerprint: c486f94b33e2

@@ -56,9 +56,9 @@ entries:
   reason: the answer must arrive as the upstream gave it
   link: EVENTBUS-PROXY-011
 - case: eventbus/proxy/llm/responses/split-arguments
-  verdict: inconclusive
-  fingerprint: cfc490c66738
-  checks: "EVENTBUS-PROXY-011#1/lax"
+  verdict: lax
+  fingerprint: b189b620231d
+  checks: "EVENTBUS-PROXY-011#1"
   reason: "verdict moved: fail at first, lax at 0.5 times the deadlines"
 - case: eventbus/proxy/llm/responses/text
   verdict: lax
@@ -67,9 +67,9 @@ entries:
   reason: the answer must arrive as the upstream gave it
   link: EVENTBUS-PROXY-011
 - case: eventbus/proxy/llm/responses/tool-calls
-  verdict: inconclusive
-  fingerprint: cfc490c66738
-  checks: "EVENTBUS-PROXY-011#1/lax"
+  verdict: lax
+  fingerprint: b189b620231d
+  checks: "EVENTBUS-PROXY-011#1"
   reason: "verdict moved: fail at first, lax at 0.5 times the deadlines"
 - case: eventbus/proxy/llm/responses/usage
   verdict: lax

@@ -73,12 +73,6 @@ entries:
   checks: "EVENTBUS-PROXY-001#0"
   reason: the target must go on serving new connections whatever one client does
   link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/prompt-lf-5kb-identity
-  verdict: fail
-  fingerprint: bcf45304503c
-  checks: "EVENTBUS-PROXY-001#0"
-  reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
 - case: eventbus/proxy/crossed/templates
   verdict: fail
   fingerprint: bcf45304503c
@@ -91,7 +85,13 @@ entries:
   checks: "EVENTBUS-PROXY-001#0"
   reason: the target must go on serving new connections whatever one client does
   link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/end/broken-upstream
+- case: eventbus/proxy/end/client-leaves
+  verdict: lax
+  fingerprint: 0f0585bad2e4
+  checks: "EVENTBUS-PROXY-007#1"
+  reason: the upstream request is closed when the client leaves
+  link: EVENTBUS-PROXY-007
+- case: eventbus/proxy/end/client-leaves-while-idle
   verdict: fail
   fingerprint: bcf45304503c
   checks: "EVENTBUS-PROXY-001#0"
@@ -103,19 +103,31 @@ entries:
   checks: "EVENTBUS-PROXY-001#0"
   reason: the target must go on serving new connections whatever one client does
   link: EVENTBUS-PROXY-001
+- case: eventbus/proxy/intact/cr
+  verdict: fail
+  fingerprint: bcf45304503c
+  checks: "EVENTBUS-PROXY-001#0"
+  reason: the target must go on serving new connections whatever one client does
+  link: EVENTBUS-PROXY-001
 - case: eventbus/proxy/intact/crlf
   verdict: fail
   fingerprint: bcf45304503c
   checks: "EVENTBUS-PROXY-001#0"
   reason: the target must go on serving new connections whatever one client does
   link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/intact/gzip
+- case: eventbus/proxy/intact/no-space
   verdict: fail
   fingerprint: bcf45304503c
   checks: "EVENTBUS-PROXY-001#0"
   reason: the target must go on serving new connections whatever one client does
   link: EVENTBUS-PROXY-001
 - case: eventbus/proxy/intact/split-crlf
+  verdict: fail
+  fingerprint: bcf45304503c
+  checks: "EVENTBUS-PROXY-001#0"
+  reason: the target must go on serving new connections whatever one client does
+  link: EVENTBUS-PROXY-001
+- case: eventbus/proxy/llm/openai/broken-off
   verdict: fail
   fingerprint: bcf45304503c
   checks: "EVENTBUS-PROXY-001#0"
@@ -147,8 +159,8 @@ entries:
   link: EVENTBUS-PROXY-011
 - case: eventbus/proxy/llm/openai/refusal
   verdict: fail
-  fingerprint: bcf45304503c
-  checks: "EVENTBUS-PROXY-001#0"
+  fingerprint: 4e4915240885
+  checks: "EVENTBUS-PROXY-011#1 EVENTBUS-PROXY-011#1/lax"
   reason: the answer must arrive as the upstream gave it
   link: EVENTBUS-PROXY-011
 - case: eventbus/proxy/llm/openai/split-arguments
@@ -175,6 +187,12 @@ entries:
   checks: "EVENTBUS-PROXY-011#1 EVENTBUS-PROXY-011#1"
   reason: the answer must arrive as the upstream gave it
   link: EVENTBUS-PROXY-011
+- case: eventbus/proxy/prompt/comment
+  verdict: fail
+  fingerprint: bcf45304503c
+  checks: "EVENTBUS-PROXY-001#0"
+  reason: the target must go on serving new connections whatever one client does
+  link: EVENTBUS-PROXY-001
 - case: eventbus/proxy/prompt/head
   verdict: fail
   fingerprint: bcf45304503c
