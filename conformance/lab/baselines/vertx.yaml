@@ -360,24 +360,6 @@ entries:
   checks: "STOMP-FRAME-001#147"
   reason: a frame that was cut short is not whole and not processed
   link: STOMP-FRAME-001
-- case: stomp/server/robustness/cut-disconnect@1.0
-  verdict: fail
-  fingerprint: a113a22ee55e
-  checks: "STOMP-FRAME-001#243"
-  reason: a frame that was cut short is not whole and not processed
-  link: STOMP-FRAME-001
-- case: stomp/server/robustness/cut-disconnect@1.1
-  verdict: fail
-  fingerprint: a113a22ee55e
-  checks: "STOMP-FRAME-001#243"
-  reason: a frame that was cut short is not whole and not processed
-  link: STOMP-FRAME-001
-- case: stomp/server/robustness/cut-disconnect@1.2
-  verdict: fail
-  fingerprint: a113a22ee55e
-  checks: "STOMP-FRAME-001#243"
-  reason: a frame that was cut short is not whole and not processed
-  link: STOMP-FRAME-001
 - case: stomp/server/robustness/cut-send@1.0
   verdict: fail
   fingerprint: a113a22ee55e
