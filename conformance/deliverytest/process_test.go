@@ -2,11 +2,14 @@ package deliverytest_test
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"net"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -134,8 +137,16 @@ func TestHeadlineSaysHowMuchWasPlayed(t *testing.T) {
 	cfg := config(suitetest.InGo(), sound)
 	cfg.Selection.Only, cfg.Out, cfg.Sessions = []string{"*/cut"}, t.TempDir(), 2
 	res, _ := run(t, deliverytest.SuiteFor(toy{}), cfg)
-	if text := written(t, res); !strings.Contains(text, "(100%), on 2 of their 38 schedules (5%).") {
-		t.Error(text)
+	// There is a schedule for each byte of the measured exchange, which is longer on a busy machine.
+	text := written(t, res)
+	left := regexp.MustCompile(`; (\d+) more were not`).FindStringSubmatch(text)
+	if left == nil {
+		t.Fatal(text)
+	}
+	skipped, _ := strconv.Atoi(left[1])
+	all := cfg.Sessions + skipped
+	if want := fmt.Sprintf("(100%%), on 2 of their %d schedules (%d%%).", all, 200/all); !strings.Contains(text, want) {
+		t.Errorf("want %s in:\n%s", want, text)
 	}
 }
 
