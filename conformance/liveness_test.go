@@ -203,8 +203,7 @@ func TestCloseByTheCasesOwnCrashIsNoPass(t *testing.T) {
 	expectsClose := func(ctx context.Context, t *conformance.T) {
 		t.Dial("a").Next(ctx, time.Now().Add(time.Minute))
 	}
-	other := func(context.Context, *conformance.T) {}
-	suite := l.suite(conformance.Case{ID: "other", Run: other}, conformance.Case{ID: "expects-close", Run: expectsClose})
+	suite := l.suite(conformance.Case{ID: "other", Run: l.alive}, conformance.Case{ID: "expects-close", Run: expectsClose})
 	if failed := withVerdict(suitetest.Whole(t, suite, cfg, time.Minute), conformance.Fail); !slices.Equal(failed, []string{"expects-close"}) {
 		t.Errorf("failed: %v", failed)
 	}
