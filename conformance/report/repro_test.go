@@ -19,14 +19,18 @@ func failingWith(id, headline string, program *conformance.Repro) conformance.Ca
 	}
 }
 
+func shortestProgram() *conformance.Repro {
+	return &conformance.Repro{
+		Protocol: repro.STOMP, Scheme: "tcp", Steps: []repro.Step{{Conn: "a", Do: repro.Open}}, Expect: repro.Expectation{Conn: "a", Closes: true},
+	}
+}
+
 func resultWith(cases ...conformance.CaseResult) *conformance.Result {
 	return &conformance.Result{Header: conformance.Header{Suite: "stomp", Target: "tcp://127.0.0.1:1", Software: "Broker/2"}, Cases: cases}
 }
 
 func TestADefectHasItsScriptOrAReason(t *testing.T) {
-	program := &conformance.Repro{
-		Protocol: repro.STOMP, Scheme: "tcp", Steps: []repro.Step{{Conn: "a", Do: repro.Open}}, Expect: repro.Expectation{Conn: "a", Closes: true},
-	}
+	program := shortestProgram()
 	res := resultWith(
 		failingWith("a", "Loses a message", nil), failingWith("b", "Loses a message", program), failingWith("c", "Loses the message", program),
 		failingWith("d", "../../Escapes", program), failingWith("e", "Beats late", &conformance.Repro{None: "it is timing"}), failingWith("f", "Other", nil),
@@ -55,9 +59,7 @@ func TestADefectHasItsScriptOrAReason(t *testing.T) {
 }
 
 func TestAMatrixNamesOnlyScriptsThatAreWritten(t *testing.T) {
-	program := &conformance.Repro{
-		Protocol: repro.STOMP, Scheme: "tcp", Steps: []repro.Step{{Conn: "a", Do: repro.Open}}, Expect: repro.Expectation{Conn: "a", Closes: true},
-	}
+	program := shortestProgram()
 	one, other := resultWith(failingWith("a", "Loses a message", program)), resultWith()
 	other.Header.Target = "tcp://127.0.0.1:2"
 	for dir, want := range map[string]bool{"": false, "out": true} {
