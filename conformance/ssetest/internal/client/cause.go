@@ -44,22 +44,21 @@ func (f feature) law() string { return clientLaw(f.laws[:3]) }
 func (f feature) parted() bool { return strings.Contains(f.shortest, "|") }
 
 // remove returns a stream without the feature, and whether it had it.
-func (q search) remove(f feature, reads []string) (rest []string, had bool) {
-	body := strings.Join(reads, "")
+func (q search) remove(f feature, s parsedStream) (rest []string, had bool) {
 	has := func(l line) bool { return f.has(l) && (q.field != "retry" || l.is("retry") && f.covers(q.law)) }
 	switch {
 	case f.field != "" && f.field != q.field && q.field != "data", q.idsOnly && f.field != "id":
 		return nil, false
-	case f.silent && !q.short, !slices.ContainsFunc(linesOf(body), has):
+	case f.silent && !q.short, !slices.ContainsFunc(s.lines, has):
 		return nil, false
-	case f.silent, f.parted() && len(body) > 2000: // the network parts a long body
+	case f.silent, f.parted() && len(s.body) > 2000: // the network parts a long body
 		return nil, true
 	case f.parted():
-		return []string{body}, len(reads) > 1
+		return []string{s.body}, len(s.reads) > 1
 	case f.without != nil:
-		return []string{f.without(body)}, true
+		return []string{f.without(s.body)}, true
 	}
-	return []string{withoutLines(body, f.has)}, true
+	return []string{withoutLines(s.body, f.has)}, true
 }
 
 // misreads sends a stream and returns how the client's reading differs from the model's; nil if it does not or cannot be told.
@@ -159,14 +158,14 @@ func (q search) find(reads []string) *misreading {
 
 // needs returns the features without which the client reads a stream as it should, the most unusual first.
 func (q search) needs(reads []string) []feature {
-	without := func(reads []string, f feature) ([]string, bool) {
-		rest, had := q.remove(f, reads)
-		return rest, had && rest != nil
+	without := func(s parsedStream, f feature) (parsedStream, bool) {
+		rest, had := q.remove(f, s)
+		return parseReads(rest), had && rest != nil
 	}
 	unusualFirst := slices.Clone(features)
 	slices.Reverse(unusualFirst)
-	_, needed := cause.Reduce(reads, unusualFirst, without, func(rest []string) cause.Outcome {
-		found, told := q.misreads(feature{field: q.field}, rest)
+	_, needed := cause.Reduce(parseReads(reads), unusualFirst, without, func(rest parsedStream) cause.Outcome {
+		found, told := q.misreads(feature{field: q.field}, rest.reads)
 		if !told {
 			return cause.Undecided
 		}
@@ -202,8 +201,9 @@ func (q search) plainly() *misreading {
 
 // among returns the first feature that the stream has, that the client misreads, and without which it reads the stream.
 func (q search) among(reads []string) *misreading {
+	s := parseReads(reads)
 	for i, f := range features {
-		rest, had := q.remove(f, reads)
+		rest, had := q.remove(f, s)
 		if !had || f.shortest == "" {
 			continue
 		}
@@ -215,7 +215,7 @@ func (q search) among(reads []string) *misreading {
 		if rest == nil || q.unproven || q.field == "retry" || f.covers(q.law) || q.reads(rest) {
 			return found.named(shortest)
 		}
-		reads = rest
+		s = parseReads(rest)
 	}
 	return nil
 }
@@ -227,13 +227,14 @@ func (q search) spoiled(i int, found *misreading) bool {
 	if found.Symptom.Subject == "" || found.Symptom.Subject == eventdiff.Data {
 		q.field, q.header = "data", false
 	}
+	failed := parseReads(strings.Split(found.shortest, "|"))
 	for j, f := range features {
-		rest, had := q.remove(f, strings.Split(found.shortest, "|"))
+		rest, had := q.remove(f, failed)
 		if j == i || !had || rest == nil || f.shortest == "" {
 			continue
 		}
 		shortest := strings.Split(f.shortest, "|")
-		if _, both := q.remove(features[i], shortest); both && j > i {
+		if _, both := q.remove(features[i], parseReads(shortest)); both && j > i {
 			continue // of two features that need each other, the earlier is the cause
 		}
 		if other, _ := q.misreads(f, shortest); other != nil && q.reads(rest) && (j > i || !q.spoiled(j, other)) {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
@@ -51,8 +52,10 @@ func clientLimitCases() []conformance.Case {
 	)
 }
 
-// expectsLargeEvent gives a slow client a quarter of the case, so that slowness is not taken for a limit.
-func (c *client) expectsLargeEvent() { c.told += max(0, c.Timing().Case/4-c.patience()) }
+// largeEventTime gives a slow client a quarter of the case, so that slowness is not taken for a limit.
+func (c *client) largeEventTime() time.Duration { return c.Timing().Case / 4 }
+
+func (c *client) expectsLargeEvent() { c.told += max(0, c.largeEventTime()-c.patience()) }
 
 // whole sends a large event and sees whether it is delivered whole, refused or delivered otherwise.
 func (c *client) whole(body, want string) {

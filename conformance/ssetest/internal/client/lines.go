@@ -71,6 +71,18 @@ func linesOf(body string) (all []line) {
 	return all
 }
 
+// A parsedStream keeps the lines of a stream, since a search looks at megabytes of them for each of its features.
+type parsedStream struct {
+	reads []string
+	body  string
+	lines []line
+}
+
+func parseReads(reads []string) parsedStream {
+	body := strings.Join(reads, "")
+	return parsedStream{reads, body, linesOf(body)}
+}
+
 // complete reports whether a body does not end inside a block.
 func complete(body string) bool {
 	lines := linesOf(body)

@@ -35,6 +35,11 @@ type kept struct {
 
 // try runs an experiment; nil if it could not be made.
 func (c *client) try(key string, run func(*client, *outcome)) *outcome {
+	return c.tryLonger(key, 0, run)
+}
+
+// tryLonger is try for an experiment that may take that much more than a few replies.
+func (c *client) tryLonger(key string, extra time.Duration, run func(*client, *outcome)) *outcome {
 	known := &kept{}
 	if state, ok := c.Capabilities().State.(*runState); ok {
 		entry, _ := state.outcomes.LoadOrStore(key, known)
@@ -46,7 +51,7 @@ func (c *client) try(key string, run func(*client, *outcome)) *outcome {
 		return known.last
 	}
 	// A case that runs out of time loses its finding.
-	if time.Since(c.began)+3*c.Timing().Reply > c.Deadline() {
+	if time.Since(c.began)+3*c.Timing().Reply+extra > c.Deadline() {
 		return known.last
 	}
 	o, done := &outcome{}, false
@@ -77,8 +82,13 @@ func (c *client) tryStream(reads []string, reconnect bool) *outcome {
 	if reconnect {
 		key = "reconnect "
 	}
-	return c.try(key+strings.Join(reads, "|"), func(c *client, o *outcome) {
-		if len(reads) == 1 && len(reads[0]) >= 1<<20 {
+	large := len(reads) == 1 && len(reads[0]) >= 1<<20
+	var extra time.Duration
+	if large {
+		extra = max(0, c.largeEventTime()-c.Timing().Reply)
+	}
+	return c.tryLonger(key+strings.Join(reads, "|"), extra, func(c *client, o *outcome) {
+		if large {
 			c.expectsLargeEvent()
 		}
 		s := c.start()
