@@ -169,6 +169,8 @@ func drawScript(r *rand.Rand) script {
 			l.lineEnd = end(len(l.String()))
 			if cut && some(2) {
 				l.cutInsideCharacter()
+			} else if cut {
+				l.cutBeforeMark()
 			}
 		}
 		b.Blank = end(0)
@@ -188,6 +190,14 @@ func (l *scriptLine) cutInsideCharacter() {
 			l.Cuts = append(l.Cuts, uint16(len(text)-i))
 			return
 		}
+	}
+}
+
+// cutBeforeMark starts a read with the line's last U+FEFF, if it has one. A decoder that is made anew for each read strips it there.
+func (l *scriptLine) cutBeforeMark() {
+	text := l.String() + cmp.Or(l.End, "\n")
+	if i := strings.LastIndex(text, bom); i >= 0 {
+		l.Cuts = append(l.Cuts, uint16(len(text)-i))
 	}
 }
 
