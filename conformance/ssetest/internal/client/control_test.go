@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -25,11 +26,11 @@ func TestNoUnearnedVerdict(t *testing.T) {
 		{"retry is nothing", "retry/shorter", retried, conformance.Blocked},
 		{"reports no id", "id/empty-on-reconnect", "", conformance.Blocked},
 		{"reports no id", "id/empty-without-data", "", conformance.Blocked},
-		{"keeps its timer when shut", "reconnect/shut-while-waiting", "", conformance.Fail},
+		{"keeps its timer when shut, sees the end late", "reconnect/shut-while-waiting", "", conformance.Fail},
 		{"gives up when empty", "reconnect/keeps-the-id", "", conformance.Fail},
 	} {
 		wg.Go(func() {
-			suite := faultySuite(c.fault)
+			suite := faultySuite(strings.Split(c.fault, ", ")...)
 			suite.Probe = func(context.Context, *conformance.T) conformance.Capabilities {
 				return conformance.Capabilities{Settings: map[string]string{ending: endedCleanly}, Missing: map[string]string{c.missing: "the probe says so"}}
 			}

@@ -77,6 +77,9 @@ func faultyLibrary(faults ...string) sseclient.Library {
 		}
 		for n := 0; ; n++ {
 			err := f.connect(ctx, n)
+			if f.is("sees the end late") {
+				time.Sleep(80 * time.Millisecond) // the behaviour under test
+			}
 			switch {
 			case ctx.Err() != nil:
 				return ctx.Err()
@@ -100,7 +103,7 @@ func faultyLibrary(faults ...string) sseclient.Library {
 			case <-time.After(wait):
 			case <-ctx.Done():
 				if f.is("keeps its timer when shut") {
-					client := http.Client{Timeout: 100 * time.Millisecond}
+					client := http.Client{Timeout: time.Second}
 					time.AfterFunc(time.Until(due), func() { _, _ = client.Get(order.URL) })
 				}
 				if !f.is("asks when shut") {

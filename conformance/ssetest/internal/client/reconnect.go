@@ -133,7 +133,8 @@ func clientReconnectCases() []conformance.Case {
 			s.request.send("retry: 1500\ndata: 1\n\n")
 			s.delivered(byData, silent, "an event is delivered before the end", data("1"))
 			end := s.over()
-			s.collect(maxUnseen, 50*time.Millisecond)
+			// A busy client that has not yet seen the end has no timer to forget, and would pass untested.
+			s.collect(maxUnseen, 300*time.Millisecond)
 			s.shut()
 			if c.lacks(retried) || c.Capabilities().Missing[retried] != "" {
 				c.listener.Dismiss() // it may have asked again before it was closed
