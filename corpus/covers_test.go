@@ -1,15 +1,23 @@
 package corpus_test
 
 import (
+	"sync"
 	"testing"
 
 	"github.com/assay/assay/corpus"
 	"github.com/assay/assay/spec"
 )
 
+// Parsing the corpus takes about a second, so the tests share it and must not change it.
+var (
+	loadStomp     = sync.OnceValues(corpus.StompVectors)
+	loadEventbus  = sync.OnceValues(corpus.EventbusVectors)
+	loadCitations = sync.OnceValues(corpus.Citations)
+)
+
 func citations(t *testing.T) []corpus.Citation {
 	t.Helper()
-	all, err := corpus.Citations()
+	all, err := loadCitations()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,7 +11,7 @@ import (
 
 func eventbusVectors(t *testing.T) []corpus.EventbusVector {
 	t.Helper()
-	vs, err := corpus.EventbusVectors()
+	vs, err := loadEventbus()
 	if err != nil {
 		t.Fatal(err)
 	}

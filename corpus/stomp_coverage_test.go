@@ -9,7 +9,7 @@ import (
 
 func vectors(t *testing.T) []corpus.StompVector {
 	t.Helper()
-	vs, err := corpus.StompVectors()
+	vs, err := loadStomp()
 	if err != nil {
 		t.Fatal(err)
 	}

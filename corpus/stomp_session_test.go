@@ -24,7 +24,7 @@ func sessionSides(v corpus.StompVector) (accepts, refuses bool) {
 
 func sessionVectors(t *testing.T) []corpus.StompVector {
 	t.Helper()
-	return slices.DeleteFunc(vectors(t), func(v corpus.StompVector) bool { return v.Op != corpus.RunSession })
+	return slices.DeleteFunc(slices.Clone(vectors(t)), func(v corpus.StompVector) bool { return v.Op != corpus.RunSession })
 }
 
 // notOfTheSession are the laws of the reference client that a session by itself cannot show.

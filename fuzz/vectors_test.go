@@ -2,6 +2,7 @@ package fuzz
 
 import (
 	"slices"
+	"sync"
 	"testing"
 
 	"github.com/assay/assay/corpus"
@@ -61,10 +62,13 @@ func decided(t *testing.T, v Vector) {
 	})
 }
 
+// Parsing the vectors takes about a second, so the tests share them and change only copies.
+var loadStompVectors = sync.OnceValues(corpus.StompVectors)
+
 // stompVectors returns the STOMP vectors with one of the operations.
 func stompVectors(t testing.TB, ops ...corpus.StompOp) []corpus.StompVector {
 	t.Helper()
-	return withOps(t, corpus.StompVectors, func(v corpus.StompVector) corpus.StompOp { return v.Op }, ops)
+	return withOps(t, loadStompVectors, func(v corpus.StompVector) corpus.StompOp { return v.Op }, ops)
 }
 
 // eventbusVectors returns the stream vectors with one of the operations, or all.
@@ -80,7 +84,7 @@ func withOps[V any, O comparable](t testing.TB, load func() ([]V, error), op fun
 		t.Fatal(err)
 	}
 	if len(ops) > 0 {
-		all = slices.DeleteFunc(all, func(v V) bool { return !slices.Contains(ops, op(v)) })
+		all = slices.DeleteFunc(slices.Clone(all), func(v V) bool { return !slices.Contains(ops, op(v)) })
 	}
 	if len(all) == 0 {
 		t.Fatalf("the corpus has no vector for %v", ops)

@@ -18,6 +18,10 @@ type Catalogue struct {
 	protocols []string         // in the order of first appearance
 	laws      map[string][]Law // per protocol, in file order
 	index     map[string]Law   // by id
+
+	// Every run asks for the hash, several times.
+	hashOnce sync.Once
+	hash     string
 }
 
 // embedded parses the law files of this build once: they cannot change while the program runs.

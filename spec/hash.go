@@ -10,7 +10,10 @@ import (
 
 // Hash identifies the law set: the lower-case hex SHA-256 of every field of every law but File and Line, in order of id.
 // It changes when any law changes, and not with the layout, comments or order of the files.
-func (c *Catalogue) Hash() string { return hashLaws(c.All()) }
+func (c *Catalogue) Hash() string {
+	c.hashOnce.Do(func() { c.hash = hashLaws(c.All()) })
+	return c.hash
+}
 
 // ProtocolHash is Hash over the laws of one protocol, so that a change of another protocol's laws leaves it alone. It is
 // empty for an unknown protocol.
