@@ -95,7 +95,7 @@ func clientEnvelopeCases() []conformance.Case {
 		envelopeCase("parse/frames-octet-by-octet", "a capture in pieces of one octet", []string{separators}, func(c *client) {
 			c.onEvents.when = "when a frame arrives in several reads"
 			s := c.attach()
-			s.request.pieces(strings.ReplaceAll(capture, "\n", "\r\n"), 1)
+			s.sendOctets(strings.ReplaceAll(capture, "\n", "\r\n"))
 			s.took(separators, "any split of octets gives the same events", same...)
 		}),
 		envelopeCase("field/frames-with-comments", "comment, retry and unknown lines beside data", []string{ignored},

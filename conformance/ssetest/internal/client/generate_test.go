@@ -95,3 +95,16 @@ func TestSplitReachesABusyClient(t *testing.T) {
 		t.Error(suitetest.Told(got[0]))
 	}
 }
+
+func TestSingleOctetsReachABusyClient(t *testing.T) {
+	t.Parallel()
+	if runtime.GOOS != "linux" {
+		t.Skip("only Linux tells whether a peer has read")
+	}
+	cfg := conformance.Config{Target: suitetest.Target(t, "ref")}
+	cfg.Profile.Deadlines.Reply = conformance.Duration(4 * time.Second)
+	got := suitetest.One(t, faultySuite("decodes each read", "is busy"), cfg, "eventbus/client/parse/octet-by-octet")
+	if got.Verdict != conformance.Fail {
+		t.Error(suitetest.Told(got))
+	}
+}

@@ -49,7 +49,7 @@ func clientLineCases() []conformance.Case {
 		}),
 		clientCase("parse/octet-by-octet", "a body in chunks of one octet", []string{parts}, func(c *client) {
 			s := c.start()
-			s.request.pieces("data: naïve\r\n\r\n: ☃\nevent: update\ndata: 日本\n\ndata: 😀\ndata: b\r\r", 1)
+			s.sendOctets("data: naïve\r\n\r\n: ☃\nevent: update\ndata: 日本\n\ndata: 😀\ndata: b\r\r")
 			s.gave(byType, parts, "chunks delimit nothing", typed("message", "naïve"), typed("update", "日本"), typed("message", "😀\nb"))
 		}),
 		clientCase("parse/characters-parted", "a character may be parted between packets", []string{parts}, func(c *client) {

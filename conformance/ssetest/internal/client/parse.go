@@ -94,6 +94,16 @@ func clientParseCases() []conformance.Case {
 // sendParted sends reads with a pause after each.
 func (s *source) sendParted(reads ...string) { s.request.sendAll(reads, s.pause) }
 
+// sendOctets sends a body so that the client reads each octet by itself, as far as it gets within the time of one reply.
+func (s *source) sendOctets(body string) {
+	deadline := time.Now().Add(s.c.Timing().Reply)
+	s.request.sendAll(inPieces(body, 1), func() {
+		if time.Now().Before(deadline) {
+			s.separate(time.Millisecond)
+		}
+	})
+}
+
 // pause lets what was sent arrive by itself, so that what follows comes with another read. Nothing rests on it.
 func (s *source) pause() { s.separate(s.c.Timing().Quiet / 6) }
 

@@ -195,12 +195,13 @@ func (r *clientRequest) sendClosing(blocks string) {
 func (r *clientRequest) encoded(body string) string { return r.coding.encode(body)[0] }
 
 // pieces sends a piece of the body in chunks of n octets, each written by itself.
-func (r *clientRequest) pieces(text string, n int) {
-	var reads []string
+func (r *clientRequest) pieces(text string, n int) { r.sendAll(inPieces(text, n), func() {}) }
+
+func inPieces(text string, n int) (reads []string) {
 	for ; len(text) > n; text = text[n:] {
 		reads = append(reads, text[:n])
 	}
-	r.sendAll(append(reads, text), func() {})
+	return append(reads, text)
 }
 
 // end ends the body in an orderly way and returns when it began to, which no reaction of the client can precede.

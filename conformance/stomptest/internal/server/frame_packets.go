@@ -19,16 +19,11 @@ func framePacketCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
 				p := s.Open("sender")
-				trickle := func(octets string) {
-					for i := range len(octets) {
-						p.RawString(octets[i : i+1])
-					}
-				}
-				trickle(string(s.Encode(s.ConnectFrame(s.Version()))))
+				p.OctetByOctet(s.Encode(s.ConnectFrame(s.Version())))
 				p.Expect("STOMP-FRAME-012", "a CONNECT that arrives octet by octet is whole at its NUL", "CONNECTED", wire.Is("CONNECTED"))
 				p.Version = s.Version()
 				for _, f := range r.samples() {
-					trickle(f.octets)
+					p.OctetByOctet([]byte(f.octets))
 					r.relayedAs(p, f)
 				}
 			}),

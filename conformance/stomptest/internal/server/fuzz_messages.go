@@ -97,8 +97,8 @@ func (m validSend) writeFramed(p *wire.Conn, f *wire.Frame) bool {
 	at := max(1, len(octets)*int(m.Cut)/256)
 	switch {
 	case m.Framing == "split" && !ws:
-		p.Raw(octets[:at])
-		time.Sleep(time.Millisecond) // the gap between the two packets is the input
+		p.Apart(octets[:at])
+		time.Sleep(time.Millisecond) // where the kernel does not tell, only a gap keeps the packets apart
 		p.Raw(octets[at:])
 	case m.Framing == "eols" && p.Version != "1.0":
 		p.RawString("\n")

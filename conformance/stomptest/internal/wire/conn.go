@@ -87,6 +87,19 @@ func (p *Conn) Apart(octets []byte) {
 	})
 }
 
+// OctetByOctet writes a frame so that the target reads each octet by itself. A target may limit the time that a frame takes, so a slow
+// one is waited for during half a reply only.
+func (p *Conn) OctetByOctet(frame []byte) {
+	deadline := time.Now().Add(p.T.Timing().Reply / 2)
+	for i := range frame {
+		if time.Now().Before(deadline) {
+			p.Apart(frame[i : i+1])
+		} else {
+			p.Raw(frame[i : i+1])
+		}
+	}
+}
+
 // Unmonitored returns the socket, for writes that the monitor cannot follow. No refusal in the case is then held against the target.
 func (p *Conn) Unmonitored() *conformance.Conn {
 	if p.traffic != nil {

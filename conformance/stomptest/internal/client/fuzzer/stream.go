@@ -166,7 +166,7 @@ func (r *streamCheck) connect(d *draftSession) (*wire.Conn, *conformance.Break) 
 	}
 	if d.cut > 0 {
 		at := 1 + d.cut%(len(text)-1)
-		p.RawString(text[:at])
+		p.Apart([]byte(text[:at]))
 		p.Pull(time.Now().Add(driver.LongOrder))
 		text = text[at:]
 	}
