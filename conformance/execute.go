@@ -44,7 +44,7 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 	t.mu.Lock()
 	conns := t.conns
 	t.mu.Unlock()
-	closedByTarget := slices.ContainsFunc(conns, func(c *Conn) bool {
+	closedByTarget := t.sawClose.Load() || slices.ContainsFunc(conns, func(c *Conn) bool {
 		how, _ := c.Ending()
 		return how != Open && how != Ours
 	})

@@ -31,6 +31,7 @@ type T struct {
 	untested    []string // laws
 	output      string   // of a process that the case has seen fail
 	played      any
+	sawClose    atomic.Bool
 	trialFault  atomic.Pointer[FaultError]
 	trialOutput atomic.Pointer[[]string] // of a process that kept a trial from being judged
 	env         *environment
@@ -107,6 +108,7 @@ func newT(ctx context.Context, env *environment, inst Instance, timing Timing, a
 		Laws:          inst.Case.Laws,
 		Monitored:     inst.Case.Monitored,
 		Level:         env.level,
+		SawClose:      func() { t.sawClose.Store(true) },
 		Dial:          func(ctx context.Context) (transport.Stream, error) { return t.dialer().Dial(ctx) },
 		Reproduce:     func(maker repro.Maker) { t.reproduce = maker },
 		Attach:        t.attach,

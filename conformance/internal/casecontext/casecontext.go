@@ -28,6 +28,9 @@ type Values struct {
 	Reproduce func(repro.Maker)
 	// Attach gives the findings with a headline the program that shows them, for a case that has found it by itself.
 	Attach func(headline string, program *repro.Repro)
+	// SawClose says that the target has closed a connection which the runner does not know. The result then stands only if the target
+	// is still alive afterwards.
+	SawClose func()
 	// Target controls the process of the target.
 	Target Target
 	// OnAdapterExit sets a function that is called with the last error of an adapter whose process has exited. If it returns, the case

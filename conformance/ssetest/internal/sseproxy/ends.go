@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/repro"
 )
 
@@ -140,6 +141,7 @@ func clientLeaves(t *T, idle bool) {
 		select {
 		case <-x.call.Context().Done():
 			closed = true
+			casecontext.From(t.Context()).SawClose()
 		case <-time.After(t.Timing().Reply / 20):
 			if !idle {
 				x.say("more.")
