@@ -129,6 +129,8 @@ func TestStreamsAreCutAnywhere(t *testing.T) {
 						if i == opened {
 							// The message is for a subscription.
 							p.hear(frame.SUBSCRIBE)
+							// The end of the stream drops a message that no call waits for yet (STOMP-WAIT-016).
+							synctest.Wait()
 						}
 						p.say(whole[i : i+1])
 					}
