@@ -3,13 +3,17 @@ package server
 import (
 	"bufio"
 	"context"
+	"fmt"
 	"net"
+	"strings"
 	"sync"
+	syncatomic "sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
+	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
 )
 
@@ -53,5 +57,37 @@ func TestTheRoundTripIsNotTheFirstOne(t *testing.T) {
 	}
 	if got := res.Header.Timing.RTT; got <= 0 || got >= slow {
 		t.Errorf("round trip %v, and all but the first were answered at once", got)
+	}
+}
+
+// One connection may be served later than the others. A topic that is taken for a queue loses its cases, and a destination that is
+// thought to keep messages is accused of losing them.
+func TestOneSlowConnectionDoesNotMisleadTheProbe(t *testing.T) {
+	t.Parallel()
+	const (
+		quiet = 50 * time.Millisecond
+		want  = "{topics a message goes to every subscriber, and is dropped"
+	)
+	for _, command := range []string{"SEND", "SUBSCRIBE"} {
+		t.Run(command, func(t *testing.T) {
+			t.Parallel()
+			var delayed syncatomic.Bool
+			s := setup{edit: func() func(*wire.Frame) {
+				return func(f *wire.Frame) {
+					toTopic := strings.HasPrefix(f.Get("destination"), "/topic/")
+					inTrial := string(f.Body) == "early" || f.Get("id") == "1"
+					if f.Command == command && toTopic && inTrial && !delayed.Swap(true) {
+						time.Sleep(5 * quiet)
+					}
+				}
+			}}
+			s.profile.Deadlines.Quiet = conformance.Duration(quiet)
+			cfg := s.start(t)
+			cfg.Selection = conformance.Selection{Only: []string{"connect/connected@1.2"}}
+			res := suitetest.Whole(t, Suite(), cfg, time.Minute)
+			if seen := fmt.Sprint(res.Header.Behaviour); !delayed.Load() || !strings.Contains(seen, want) {
+				t.Errorf("delayed %v; the probe does not say %q: %s", delayed.Load(), want, seen)
+			}
+		})
 	}
 }

@@ -119,8 +119,9 @@ func (s *T) probeReceipts(commands ...string) {
 type trial struct {
 	option, destination string
 	conns               []*Conn
-	early, late         int    // copies received of the message sent before, and after, they subscribed
-	refusal             string // the first ERROR, or the end of a connection
+	early, late         int            // copies received of the message sent before, and after, they subscribed
+	copies              map[string]int // received of each late message
+	refusal             string         // the first ERROR, or the end of a connection
 }
 
 // tryDestinations finds out what a queue's and a topic's name stand for. A trial that was left out has no connections.
@@ -131,37 +132,34 @@ func (s *T) tryDestinations() (queue, topic *trial) {
 			return true
 		}
 		t.destination = map[*trial]func() string{queue: s.Queue, topic: s.Topic}[t]()
+		t.copies = map[string]int{}
 		t.conns = []*Conn{s.trySession("probe-sender"), s.trySession("probe-a"), s.trySession("probe-b")}
 		if slices.Contains(t.conns, nil) {
 			t.conns = nil
 		}
 		return t.conns == nil
 	})
-	// Nothing is known yet to synchronise by, so each step is given the quiet window.
+	// Not every target gives receipts, so each step is given the quiet window.
 	step := func(do func(*trial)) {
 		for _, t := range trials {
 			do(t)
 		}
 		time.Sleep(s.Timing().Quiet)
 	}
-	step(func(t *trial) { t.conns[0].Deliver(t.destination, "early") })
+	step((*trial).sendEarly)
 	step(func(t *trial) {
 		for _, p := range t.conns[1:] {
 			p.Send(NewFrame("SUBSCRIBE", "id", "1", "destination", t.destination))
 		}
 	})
 	for round, deadline := 0, time.Now().Add(s.Timing().Reply); time.Now().Before(deadline); round++ {
-		step(func(t *trial) { t.conns[0].Deliver(t.destination, fmt.Sprint("late ", round)) })
-		for _, t := range trials {
-			copies := map[string]int{}
-			for _, m := range append(t.conns[1].Drain(Is("MESSAGE")), t.conns[2].Drain(Is("MESSAGE"))...) {
-				if body := string(m.Body); body == "early" {
-					t.early++
-				} else {
-					copies[body]++
-					t.late = max(t.late, copies[body])
-				}
+		step(func(t *trial) {
+			if round == 0 || t.undecided() {
+				t.conns[0].Deliver(t.destination, fmt.Sprint("late ", round))
 			}
+		})
+		for _, t := range trials {
+			t.count()
 		}
 		if !slices.ContainsFunc(trials, (*trial).undecided) {
 			break
@@ -176,9 +174,43 @@ func (s *T) tryDestinations() (queue, topic *trial) {
 	return queue, topic
 }
 
-// undecided reports whether a first message may still come.
+// sendEarly waits for a receipt where the target gives one: a message that a SUBSCRIBE overtakes would seem to have been kept.
+func (t *trial) sendEarly() {
+	sender := t.conns[0]
+	f := NewFrame("SEND", "destination", t.destination).Carrying("early")
+	if !sender.T.Receipts("SEND") {
+		sender.Send(f)
+		return
+	}
+	if o := sender.Ask(f); o.Error != nil {
+		sender.Inbox = slices.Insert(sender.Inbox, 0, o.Error) // the trial's refusal quotes it
+	}
+}
+
+// count takes in what the subscribers have received.
+func (t *trial) count() {
+	for _, m := range append(t.conns[1].Drain(Is("MESSAGE")), t.conns[2].Drain(Is("MESSAGE"))...) {
+		if body := string(m.Body); body == "early" {
+			t.early++
+		} else {
+			t.copies[body]++
+			t.late = max(t.late, t.copies[body])
+		}
+	}
+}
+
+// undecided reports whether a first message may still come, or a topic's copy for its other subscriber.
 func (t *trial) undecided() bool {
-	return t.late == 0 && (t.conns[1].refusal() == "" || t.conns[2].refusal() == "")
+	listening := 0
+	for _, p := range t.conns[1:] {
+		if p.refusal() == "" {
+			listening++
+		}
+	}
+	if t.option == Topics {
+		return t.late < listening
+	}
+	return t.late == 0 && listening > 0
 }
 
 // refusal quotes an ERROR that has arrived, or says that the target ended the connection; empty if neither.
