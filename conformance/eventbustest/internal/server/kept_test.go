@@ -1,9 +1,12 @@
 package server
 
 import (
+	"net/http"
 	"net/http/httptest"
 	"strings"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/wire"
@@ -11,6 +14,21 @@ import (
 	"github.com/assay/assay/impl/eventbus"
 	"github.com/assay/assay/impl/eventbus/daemon"
 )
+
+// daemonProfile describes a daemon of one dialect, without the size of its ring.
+func daemonProfile(dialect eventbus.Dialect, change func(*wire.HTTP)) conformance.Profile {
+	profile := Profile()
+	profile.Versions = []string{dialect.String()}
+	section := conformance.SectionOf[wire.Section](profile)
+	p := &section.HTTP
+	for _, path := range []*string{&p.Events, &p.Open.Path, &p.Publish.Path, &p.Burst.Path, &p.Shut.Path, &p.Capabilities} {
+		*path = strings.TrimPrefix(*path, "/{version}")
+	}
+	p.Ring = 0
+	change(p)
+	profile.Sections = []conformance.Section{section}
+	return profile
+}
 
 // EVENTBUS-RING-005: a ring of any size obeys the laws, whether the profile tells the size or not, and with sessions or without.
 func TestServerWithASmallRing(t *testing.T) {
@@ -34,16 +52,7 @@ func TestServerWithASmallRing(t *testing.T) {
 			t.Fatal(err)
 		}
 		server := httptest.NewServer(bursts(d))
-		profile := Profile()
-		profile.Versions = []string{target.dialect.String()}
-		section := conformance.SectionOf[wire.Section](profile)
-		p := &section.HTTP
-		for _, path := range []*string{&p.Events, &p.Open.Path, &p.Publish.Path, &p.Burst.Path, &p.Shut.Path, &p.Capabilities} {
-			*path = strings.TrimPrefix(*path, "/{version}")
-		}
-		p.Ring = 0
-		target.change(p)
-		profile.Sections = []conformance.Section{section}
+		profile := daemonProfile(target.dialect, target.change)
 		res, err := conformance.Run(t.Context(), Suite(), conformance.Config{Target: suitetest.Target(t, server.URL), Profile: profile, Selection: conformance.Selection{
 			Only: []string{"eventbus/server/{epoch,frame,query,replay,resume,resync,ring,stamp}/*"},
 		}})
@@ -69,5 +78,40 @@ func TestServerWithASmallRing(t *testing.T) {
 		}
 		d.Close()
 		server.Close()
+	}
+}
+
+func TestRingThatCouldNotBeMeasuredIsNotAccused(t *testing.T) {
+	t.Parallel()
+	for name, refuses := range map[string]func(*http.Request) bool{
+		"burst": func(r *http.Request) bool { return strings.HasSuffix(r.URL.Path, "/burst") },
+		"replay": func(r *http.Request) bool {
+			return r.Header.Get("Last-Event-ID") == "0" && r.URL.Query().Has("maxQueued")
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			d, err := daemon.New(daemon.Config{Dialect: eventbus.Later, RingSize: 5})
+			if err != nil {
+				t.Fatal(err)
+			}
+			var refused atomic.Bool
+			server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				if refuses(r) && !refused.Swap(true) {
+					w.WriteHeader(http.StatusServiceUnavailable)
+					return
+				}
+				bursts(d).ServeHTTP(w, r)
+			}))
+			defer server.Close()
+			defer d.Close()
+			cfg := conformance.Config{Target: suitetest.Target(t, server.URL), Profile: daemonProfile(eventbus.Later, func(*wire.HTTP) {})}
+			cfg.Profile.Deadlines.Reply = conformance.Duration(time.Second)
+			cfg.Selection.Only = []string{"eventbus/server/replay/passes-the-live-cap"}
+			counts := suitetest.Whole(t, Suite(), cfg, time.Minute).Footer.Counts
+			if !refused.Load() || counts[conformance.Blocked] != 1 {
+				t.Errorf("refused once: %v; %v, want the case to be blocked", refused.Load(), counts)
+			}
+		})
 	}
 }

@@ -53,9 +53,11 @@ func Probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 			return caps
 		}
 	}
-	kept := x.Kept()
+	kept, known := x.Kept()
 	for option, n := range map[string]int{wire.WebKeepsFew: wire.KeptFew, wire.WebKeepsMany: wire.KeptMany} {
-		if kept < n {
+		if !known {
+			caps.Missing[option] = "probe: a replay did not show how many events the target keeps; set http.ring in the profile"
+		} else if kept < n {
 			caps.Absent[option] = fmt.Sprintf("the target keeps %d events for a resumed stream", kept)
 		}
 	}
