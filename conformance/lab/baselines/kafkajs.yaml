@@ -3,8 +3,8 @@ version: 2.2.4 on kafka 3.9.1
 entries:
 - case: delivery/receiver-link/second-cut
   verdict: fail
-  fingerprint: 2f45fea9543c
-  checks: "DELIVERY-CRASH-001#7"
+  fingerprint: 5e4018a60962
+  checks: "DELIVERY-CRASH-001#7 DELIVERY-RESUME-001#5"
   reason: the library must not end its process after a fault on the receiver's link
   link: DELIVERY-CRASH-001
 - case: delivery/sender-link/cut
