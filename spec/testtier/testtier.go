@@ -48,6 +48,9 @@ func Pick[T any](quick, full T) T {
 // Bulk returns the deadline for work that moves megabytes: d, and a multiple of it under the race detector, which slows that work.
 func Bulk(d time.Duration) time.Duration { return slowdown * d }
 
+// AtOnce returns how many runs with deadlines may share the machine: n, and fewer under the race detector.
+func AtOnce(n int) int { return max(1, n/slowdown) }
+
 // Seed returns a seed for a generator other than rapid.
 func Seed() uint64 { return Pick(1, rand.Uint64()) }
 

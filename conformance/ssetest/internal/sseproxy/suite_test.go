@@ -55,7 +55,7 @@ func judge(t *testing.T, y relay, path string, change func(*conformance.Suite, *
 // sideBySide runs more rows at a time than -parallel would, since they mostly wait.
 func sideBySide(t *testing.T, rows map[string]gateway, test func(t *testing.T, name string, row gateway)) {
 	var wg sync.WaitGroup
-	slots := make(chan struct{}, 8)
+	slots := make(chan struct{}, testtier.AtOnce(8))
 	for name, row := range rows {
 		wg.Go(func() {
 			slots <- struct{}{}
