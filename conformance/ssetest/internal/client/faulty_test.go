@@ -18,6 +18,8 @@ import (
 	"github.com/assay/assay/conformance/adapters/sseclient"
 )
 
+const stallTime = time.Second
+
 // A faulty is a small client of event streams with switches, each of which breaks a law. Without any it obeys all.
 type faulty struct {
 	faults []string
@@ -266,6 +268,9 @@ func (f *faulty) read(answer *http.Response) error {
 			time.Sleep(30 * time.Millisecond) // the behaviour under test
 		}
 		n, err := answer.Body.Read(buf)
+		if n == 1 && f.is("stalls at one octet") {
+			time.Sleep(stallTime) // the behaviour under test
+		}
 		if e := f.feed(string(buf[:n])); e != nil {
 			return e
 		}

@@ -108,3 +108,16 @@ func TestSingleOctetsReachABusyClient(t *testing.T) {
 		t.Error(suitetest.Told(got))
 	}
 }
+
+func TestPiecesThatAStallJoinedAreNoPass(t *testing.T) {
+	t.Parallel()
+	if runtime.GOOS != "linux" {
+		t.Skip("only Linux tells whether a peer has read")
+	}
+	cfg := conformance.Config{Target: suitetest.Target(t, "ref")}
+	cfg.Profile.Deadlines.Reply = conformance.Duration(stallTime / 2)
+	got := suitetest.One(t, faultySuite("decodes each read", "stalls at one octet"), cfg, "eventbus/client/parse/octet-by-octet")
+	if !got.Verdict.Deviation() {
+		t.Error(suitetest.Told(got))
+	}
+}

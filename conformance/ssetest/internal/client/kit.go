@@ -28,6 +28,7 @@ type client struct {
 	began    time.Time
 	absent   map[string]string // unsupported options
 	timedOut bool              // something that was waited for did not come
+	joined   bool              // the client stalled, and may have read several pieces as one
 
 	// What it means if events are wrong, no further request comes, Last-Event-ID is wrong, or a request comes too soon.
 	onEvents, onEnd, onID circumstance

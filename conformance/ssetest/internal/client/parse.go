@@ -104,7 +104,7 @@ func (s *source) sendOctets(body string) {
 	})
 }
 
-// pause lets what was sent arrive by itself, so that what follows comes with another read. Nothing rests on it.
+// pause lets what was sent arrive by itself, so that what follows comes with another read. No finding rests on it.
 func (s *source) pause() { s.separate(s.c.Timing().Quiet / 6) }
 
 // separate waits until the client has read what was sent, and then for rest, in which its parser gets those bytes. A busy client would
@@ -120,7 +120,11 @@ func (s *source) separate(rest time.Duration) {
 		}
 		// Some adapters read only while they collect.
 		s.collect(maxUnseen, time.Millisecond)
-		s.request.unheeded = s.state == sseclient.Closed || time.Now().After(deadline)
+		closed := s.state == sseclient.Closed
+		if late := time.Now().After(deadline); closed || late {
+			s.request.unheeded = true
+			s.c.joined = s.c.joined || !closed
+		}
 	}
 	s.collect(maxUnseen, rest)
 }

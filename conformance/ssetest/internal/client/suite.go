@@ -75,7 +75,12 @@ func needing(kind string, others []string) conformance.Needs {
 
 // runClient makes a case of what is written against client.
 func runClient(run func(*client)) func(context.Context, *conformance.T) {
-	return monitor.With(clientOf, (*client).reportMonitored)(run)
+	return monitor.With(clientOf, func(c *client) {
+		c.reportMonitored()
+		if c.joined && !c.isExperiment {
+			monitor.DoubtSplit(c.T)
+		}
+	})(run)
 }
 
 func clientOf(t *conformance.T) *client {

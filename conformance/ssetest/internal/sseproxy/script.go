@@ -79,10 +79,14 @@ func (t *T) play(s script) *exchange {
 	x.features, x.crossing = s.features(), s.crossing()
 	t.sent.add(x.features...)
 	pending := map[bool]string{true: "\ufeff"}[s.BOM] + s.lines(x.up.opening)
+	patience := t.Timing().Quiet
+	if slices.ContainsFunc(s.Events, func(e event) bool { return len(e.Cuts) > 0 }) {
+		patience = t.Timing().Reply / 2
+	}
 	write := func(text string) {
 		x.write(pending + text)
 		pending = ""
-		x.call.awaitRead(t.Timing().Quiet)
+		x.call.awaitRead(patience)
 	}
 	for _, e := range s.Events {
 		text, from := s.encode(x.up, e), 0
@@ -90,6 +94,7 @@ func (t *T) play(s script) *exchange {
 			if to := len(text) - int(cut); to > from {
 				write(text[from:to])
 				from = to
+				t.joined = t.joined || x.call.unheeded
 			}
 		}
 		pending += text[from:]

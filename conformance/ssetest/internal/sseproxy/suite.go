@@ -91,6 +91,7 @@ type T struct {
 	crash     *crashTrial // that explains a crash
 	explains  bool        // a crash, so that nothing is judged
 	asker     crossing    // of a crossed case; see tryHold
+	joined    bool        // the relay stalled, and may have read several pieces as one
 }
 
 func newT(t *conformance.T) *T {
@@ -105,7 +106,12 @@ func newTWith(t *conformance.T, k *known) *T {
 }
 
 func asCase(run func(*T)) func(context.Context, *conformance.T) {
-	return monitor.With(newT, (*T).reportMonitored)(run)
+	return monitor.With(newT, func(t *T) {
+		t.reportMonitored()
+		if t.joined && !t.explains {
+			monitor.DoubtSplit(t.T.T)
+		}
+	})(run)
 }
 
 // trial runs a part of the case whose findings are not the case's own.
