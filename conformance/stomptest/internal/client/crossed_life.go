@@ -127,9 +127,7 @@ func (s sign) watch(sub *driver.Subscription, n time.Duration, began, until time
 			e = c.Next(max(time.Until(until), time.Millisecond))
 		}
 		ended := e.Kind == "error" || e.Kind == "lost" || e.Over() || driver.Over(sub.Conn)
-		if silence := c.Fed.LongestSilence(); silence > n {
-			c.Inconclusive("this machine let %v pass at a promise of %v", silence.Round(time.Millisecond), n)
-		}
+		wire.RequireWithin(c.T.T, c.Fed.LongestSilence(), n)
 		switch after := time.Since(began); {
 		case !ended:
 		case after < n-n/10:

@@ -138,22 +138,24 @@ func clientHeartBeatCases() []conformance.Case {
 				octets := raw(s, "", "trickled")
 				p.RawString(octets[:len(octets)-6])
 				began := time.Now()
-				givenUp := func() {
+				givenUp := func(silence time.Duration) {
+					wire.RequireWithin(c.T.T, silence, n)
 					givenUp(c, ignoresParts, lifeLaw, n,
 						"while an octet of a frame came every half interval", time.Since(began))
 				}
 				for i := range octets[len(octets)-6:] {
 					from := time.Now()
 					if p.Ends(n / 2) {
-						givenUp()
+						givenUp(c.Fed.LongestSilence())
 					}
 					wire.RequirePunctual(c.T.T, from, n)
 					p.RawString(octets[len(octets)-6+i : len(octets)-5+i])
 				}
 				const reason = "a frame that trickles in is delivered when it is whole"
+				silence := c.Fed.LongestSilence()
 				e := c.Await("message")
 				if e.Kind == "closed" { // a library may give the session up and leave its connection open
-					givenUp()
+					givenUp(silence)
 				}
 				c.Matches(c.ShownBody("trickled", c.RequireMessage(e, lifeLaw, reason)), lifeLaw, reason, "trickled", e.Body)
 			}),
@@ -269,19 +271,18 @@ func givenUp(c *driver.T, s driver.Symptom, law string, n time.Duration, when st
 // n is the interval that was negotiated, zero for none.
 func staysAlive(c *driver.T, s driver.Symptom, law string, p *wire.Conn, n, pace, long time.Duration, feed func(i int)) {
 	c.Step()
+	c.Promise = n
 	began := time.Now()
-	last := began
 	for i := 0; time.Since(began) < long; i++ {
 		if feed != nil {
 			feed(i)
 		}
-		last = time.Now()
+		last := time.Now()
 		for next := last.Add(pace); time.Now().Before(next); {
 			e := c.Next(max(time.Until(next), time.Millisecond))
-			if n > 0 {
-				wire.RequirePunctual(c.T.T, last, n)
-			}
+			wire.RequirePunctual(c.T.T, last, n)
 			if e.Kind == "error" || e.Kind == "lost" || e.Over() || driver.Over(p) {
+				wire.RequireWithin(c.T.T, c.Fed.LongestSilence(), n)
 				givenUp(c, s, law, n, "with "+e.String(), time.Since(began))
 			}
 		}
@@ -327,7 +328,7 @@ func keepsItsPromise(c *driver.T) {
 func noticesSilence(c *driver.T) {
 	n := beat(c)
 	p := beating(c, 0, n, driver.Millis(n)+",0")
-	from := time.Now()
+	from := time.Now().Add(-c.Fed.LongestSilence()) // when CONNECTED was sent
 	var after time.Duration
 	for after = 0; after < 5*n; after = time.Since(from) {
 		if e := c.Next(n / 4); e.Kind != "none" || driver.Over(p) {

@@ -8,8 +8,13 @@ import (
 
 // RequirePunctual ends the case when the suite itself was later than a promise of n.
 func RequirePunctual(t *conformance.T, from time.Time, n time.Duration) {
-	if late := time.Since(from); late > n {
-		t.Inconclusive("this machine let %v pass at a promise of %v", late.Round(time.Millisecond), n)
+	RequireWithin(t, time.Since(from), n)
+}
+
+// RequireWithin ends the case when a silence of the suite itself was longer than a promise of n; zero is no promise.
+func RequireWithin(t *conformance.T, silence, n time.Duration) {
+	if n > 0 && silence > n {
+		t.Inconclusive("this machine let %v pass at a promise of %v", silence.Round(time.Millisecond), n)
 	}
 }
 

@@ -91,6 +91,8 @@ func (c *T) Delivered(law, reason string) Event {
 func (c *T) RequireMessage(e Event, law, reason string) Event {
 	c.Step()
 	if e.Kind != "message" {
+		// The wait for the message is no excuse, so only the silence before it counts.
+		wire.RequireWithin(c.T.T, c.Fed.silence, c.Promise)
 		c.Stopped(conformance.Break{
 			Law: law, Reason: reason, Expected: "the message is delivered", Seen: e.String(), Timed: e.Kind == "none" || e.Hangs, Symptom: c.Unread(e),
 		})

@@ -3,6 +3,7 @@ package driver
 import (
 	"cmp"
 	"context"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -24,6 +25,9 @@ type T struct {
 	Spent     bool // the process is not kept for a later case
 	Oversized bool // the case is about a frame that may be over the client's limit
 	Breaks    int  // checks that have failed
+
+	// Promise is the interval of the heart-beats that the broker owes; zero for none.
+	Promise time.Duration
 
 	// What symptoms are made of.
 	Fed       *input        // of the latest session
