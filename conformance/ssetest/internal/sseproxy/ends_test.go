@@ -2,10 +2,13 @@ package sseproxy
 
 import (
 	"context"
+	"net"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/suitetest"
 )
 
 // A relay that dies closes its upstream requests too, which says nothing of what it does when a client leaves.
@@ -30,6 +33,36 @@ func TestUpstreamClosedByACrashIsNoPass(t *testing.T) {
 		})
 		if res.Footer.Counts[conformance.Pass] != want {
 			t.Errorf("dies %v: %v, want %d to pass", dies, res.Footer.Counts, want)
+		}
+	}
+}
+
+func TestDyingRelayIsNotAlive(t *testing.T) {
+	t.Parallel()
+	for dies, want := range map[bool]conformance.Verdict{false: conformance.Pass, true: conformance.Inconclusive} {
+		l, err := net.Listen("tcp", "127.0.0.1:0")
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer l.Close()
+		go func() {
+			c, err := l.Accept()
+			if err != nil {
+				return
+			}
+			if dies {
+				_ = l.Close()
+			}
+			_ = c.Close()
+		}()
+		const id = "eventbus/proxy/alive"
+		suite := Suite(l)
+		suite = suite.WithCases(conformance.Case{ID: id, Laws: []string{lawIntact}, Run: suite.Alive})
+		suite.Probe, suite.Alive = nil, nil
+		cfg := conformance.Config{Target: suitetest.Target(t, "http://"+l.Addr().String())}
+		cfg.Profile.Deadlines.Quiet = conformance.Duration(15 * time.Second) // the close ends the wait
+		if got := suitetest.One(t, suite, cfg, id); got.Verdict != want {
+			t.Errorf("dies %v: %s", dies, suitetest.Told(got))
 		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
@@ -47,7 +48,7 @@ func Suite(upstream net.Listener) *conformance.Suite {
 		SelfTest:   []string{"eventbus/proxy/intact/*"},
 		Probe:      func(_ context.Context, t *conformance.T) conformance.Capabilities { return probe(t, upstream) },
 		Share:      share,
-		Alive:      func(_ context.Context, t *conformance.T) { t.Dial("alive").Close() },
+		Alive:      alive,
 		Invariants: []string{lawIntact, lawPrompt, lawHalf, lawApart, lawAnswer}, // the monitor sees every case
 		Death:      lawIntact,
 		Check: func(cfg conformance.Config) error {
@@ -56,6 +57,17 @@ func Suite(upstream net.Listener) *conformance.Suite {
 			}
 			return nil
 		},
+	}
+}
+
+// alive sends no request, which would reach the upstream. The kernel still accepts connections for a process that is exiting, and
+// ends them a moment later; a relay that only turned this one away accepts another.
+func alive(ctx context.Context, t *conformance.T) {
+	c := t.Dial("alive")
+	defer c.Close()
+	c.Next(ctx, time.Now().Add(t.Timing().Quiet/3))
+	if how, _ := c.Ending(); how != conformance.Open {
+		t.Dial("alive").Close()
 	}
 }
 
