@@ -13,10 +13,6 @@ entries:
   checks: "EVENTBUS-PROXY-007#1"
   reason: the upstream request is closed when the client leaves
   link: EVENTBUS-PROXY-007
-- case: eventbus/proxy/isolation/stalled-client
-  verdict: inconclusive
-  fingerprint: fa2988514888
-  reason: "the request did not reach the upstream; the client has: no answer yet"
 - case: eventbus/proxy/llm/openai/ended-early
   verdict: fail
   fingerprint: c486f94b33e2
