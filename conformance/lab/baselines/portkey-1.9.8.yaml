@@ -67,12 +67,6 @@ entries:
   checks: "EVENTBUS-PROXY-001#0"
   reason: the target must go on serving new connections whatever one client does
   link: EVENTBUS-PROXY-001
-- case: eventbus/proxy/crossed/prompt-lf-40kb-accepts-gzip
-  verdict: fail
-  fingerprint: bcf45304503c
-  checks: "EVENTBUS-PROXY-001#0"
-  reason: the target must go on serving new connections whatever one client does
-  link: EVENTBUS-PROXY-001
 - case: eventbus/proxy/crossed/templates
   verdict: fail
   fingerprint: bcf45304503c
@@ -80,6 +74,18 @@ entries:
   reason: the target must go on serving new connections whatever one client does
   link: EVENTBUS-PROXY-001
 - case: eventbus/proxy/crossed/unicode
+  verdict: fail
+  fingerprint: bcf45304503c
+  checks: "EVENTBUS-PROXY-001#0"
+  reason: the target must go on serving new connections whatever one client does
+  link: EVENTBUS-PROXY-001
+- case: eventbus/proxy/end/broken-inside-a-line
+  verdict: fail
+  fingerprint: bcf45304503c
+  checks: "EVENTBUS-PROXY-001#0"
+  reason: the target must go on serving new connections whatever one client does
+  link: EVENTBUS-PROXY-001
+- case: eventbus/proxy/end/broken-upstream
   verdict: fail
   fingerprint: bcf45304503c
   checks: "EVENTBUS-PROXY-001#0"

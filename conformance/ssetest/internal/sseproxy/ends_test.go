@@ -3,6 +3,8 @@ package sseproxy
 import (
 	"context"
 	"net"
+	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -64,5 +66,18 @@ func TestDyingRelayIsNotAlive(t *testing.T) {
 		if got := suitetest.One(t, suite, cfg, id); got.Verdict != want {
 			t.Errorf("dies %v: %s", dies, suitetest.Told(got))
 		}
+	}
+}
+
+// A relay that dies of a broken upstream would otherwise fail these cases too, by chance.
+func TestPromptCasesEndTheirStreamsInOrder(t *testing.T) {
+	t.Parallel()
+	res, _ := judge(t, relay{}, "/", func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
+		cfg.Selection.Only = []string{"**/prompt/event"}
+		return s
+	})
+	i := slices.IndexFunc(res.Cases, func(c conformance.CaseResult) bool { return c.Verdict == conformance.Pass })
+	if i < 0 || !strings.Contains(suitetest.Told(res.Cases[i]), "the response ends") {
+		t.Errorf("%v: no case has passed with an orderly end", res.Footer.Counts)
 	}
 }

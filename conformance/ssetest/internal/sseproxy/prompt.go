@@ -98,6 +98,11 @@ func (t *T) held(h hold, name string, fields ...string) (x *exchange, arrived fu
 			return x, arrived
 		}
 	}
+	// A broken upstream kills some relays, which is for the cases about it to show.
+	t.Cleanup(func() {
+		x.finish()
+		x.await(t.Timing().Quiet, x.ended)
+	})
 	return x, nil
 }
 
