@@ -8,6 +8,7 @@ import (
 	"net"
 	"strconv"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -68,9 +69,17 @@ func TestAtomicAndIntactNeedNoExpect(t *testing.T) {
 	} {
 		t.Run(law, func(t *testing.T) {
 			t.Parallel()
-			c := loadThrough(t, Options{For: 500 * time.Millisecond}, func(p *conformance.Profile) {
-				p.Deadlines.Reply, p.Deadlines.Close = conformance.Duration(300*time.Millisecond), conformance.Duration(200*time.Millisecond)
-			}, edit)
+			// A count ends the load, since a busy machine may abort nothing within a fixed time.
+			enough := make(chan struct{})
+			stop := sync.OnceFunc(func() { close(enough) })
+			c := loadThrough(t, Options{For: time.Minute, Stop: enough}, func(p *conformance.Profile) {
+				p.Deadlines.Reply, p.Deadlines.Close = conformance.Duration(time.Second), conformance.Duration(200*time.Millisecond)
+			}, func(n int64, f string) string {
+				if n >= 200*batch {
+					stop()
+				}
+				return edit(n, f)
+			})
 			if c.Verdict != conformance.Fail || len(c.Findings) != 1 || c.Findings[0].Law != law {
 				t.Error(suitetest.Told(c))
 			}
