@@ -115,7 +115,7 @@ func (b *Baseline) Compare(cases []CaseResult, today time.Time, endedEarly bool)
 	for _, c := range cases {
 		e, listed := entries[c.ID]
 		seen[c.ID] = true
-		if c.Verdict == NotRun {
+		if c.Verdict == NotRun || e.untestedBy(c) {
 			continue
 		}
 		if endedEarly && (c.Verdict == Inconclusive || c.Verdict == Blocked) {
@@ -161,6 +161,11 @@ func (b *Baseline) Compare(cases []CaseResult, today time.Time, endedEarly bool)
 	return d
 }
 
+// untestedBy reports whether a case has passed without checking a law that its entry lists, which says nothing about the entry.
+func (e BaselineEntry) untestedBy(c CaseResult) bool {
+	return c.Verdict == Pass && slices.ContainsFunc(c.untested, func(law string) bool { return strings.Contains(e.Checks, law+"#") })
+}
+
 // Exit returns the exit status of a run that was compared with a baseline.
 func (d *BaselineDelta) Exit() int {
 	switch {
@@ -184,7 +189,7 @@ func (b *Baseline) Update(target string, cases []CaseResult) *Baseline {
 	for _, c := range cases {
 		e, listed := old[c.ID]
 		switch {
-		case c.Verdict == NotRun && listed:
+		case c.Verdict == NotRun && listed, e.untestedBy(c):
 			out.Entries = append(out.Entries, e)
 		case c.Verdict.Deviation():
 			if !listed {

@@ -96,6 +96,7 @@ func (t *T) result(fault *FaultError) CaseResult {
 		Sweeps: t.sweeps, Minimal: t.minimal, Repros: t.repros,
 	}
 	if t.untested != nil {
+		r.untested = t.untested
 		r.Laws = slices.DeleteFunc(slices.Clone(r.Laws), func(law string) bool { return slices.Contains(t.untested, law) })
 	}
 	for _, f := range r.Findings {

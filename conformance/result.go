@@ -75,8 +75,9 @@ type CaseResult struct {
 	// Output has the last lines that a process printed which failed during the case: the target, a testee or an adapter.
 	Output []string `json:"output,omitempty"`
 
-	unfinished     bool // an interrupt kept it from being judged
-	closedByTarget bool // one of its connections
+	unfinished     bool     // an interrupt kept it from being judged
+	closedByTarget bool     // one of its connections
+	untested       []string // laws
 
 	unconfirmed bool // it may yet be dropped
 	drew        bool

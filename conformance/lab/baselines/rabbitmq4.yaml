@@ -264,6 +264,18 @@ entries:
   checks: "STOMP-FRAME-014#17 STOMP-FRAME-014#17 STOMP-FRAME-014#17 STOMP-FRAME-014#17 STOMP-FRAME-014#17 STOMP-FRAME-014#17 STOMP-FRAME-014#17"
   reason: commands and headers are UTF-8
   link: STOMP-FRAME-014
+- case: stomp/server/limit/16-mib-header-line@1.1
+  verdict: lax
+  fingerprint: 45bfaa6b7515
+  checks: "STOMP-LIMIT-019#6"
+  reason: a server that limits the size of frames says so by ERROR and closes
+  link: STOMP-LIMIT-019
+- case: stomp/server/limit/16-mib-header-line@1.2
+  verdict: lax
+  fingerprint: 45bfaa6b7515
+  checks: "STOMP-LIMIT-019#6"
+  reason: a server that limits the size of frames says so by ERROR and closes
+  link: STOMP-LIMIT-019
 - case: stomp/server/limit/20-mib-body@1.1
   verdict: lax
   fingerprint: 45bfaa6b7515

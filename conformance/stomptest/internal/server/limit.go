@@ -169,6 +169,7 @@ func (v oversize) judge(s *wire.T) {
 		p.Close()
 		if share > 1 && took > s.Timing().Reply/4 {
 			s.Note("left out", "what is larger, since %d octets took %d ms", pieces*len(v.piece), took.Milliseconds())
+			s.Untested("STOMP-LIMIT-019")
 			break
 		}
 	}

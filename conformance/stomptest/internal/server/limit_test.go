@@ -3,11 +3,14 @@ package server
 import (
 	"io"
 	"net"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/reference"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
 	"github.com/assay/assay/spec/testtier"
@@ -55,5 +58,34 @@ func TestResetAtASizeLimitIsJudgedByASlowerFrame(t *testing.T) {
 		if got := suitetest.Whole(t, Suite(), cfg, hostileTime).Footer.Counts; got[want] != len(only) {
 			t.Errorf("always reset: %v: verdicts %v, want only %s", always, got, want)
 		}
+	}
+}
+
+// How large a frame gets depends on the machine, so a limit that was not reached is neither kept nor mended.
+func TestLimitThatWasNotReachedIsNotTested(t *testing.T) {
+	t.Parallel()
+	const id, law = "stomp/server/limit/20-mib-body@1.2", "STOMP-LIMIT-019"
+	s := setup{edit: func() func(*wire.Frame) {
+		return func(f *wire.Frame) {
+			if strings.HasPrefix(string(f.Body), "bbbb") {
+				time.Sleep(2 * time.Second) // the behaviour under test
+			}
+		}
+	}}
+	cfg := s.start(t)
+	cfg.Selection.Only = []string{id}
+	cfg.Baseline = &conformance.Baseline{Entries: []conformance.BaselineEntry{
+		{Case: id, Verdict: conformance.Lax, Checks: law + "#6", Reason: "seen on a faster machine"},
+	}}
+	res := suitetest.Whole(t, Suite(), cfg, time.Minute)
+	c := res.Cases[slices.IndexFunc(res.Cases, func(c conformance.CaseResult) bool { return c.ID == id })]
+	if c.Verdict != conformance.Pass || slices.Contains(c.Laws, law) {
+		t.Errorf("laws %v: %s", c.Laws, c.Verdict)
+	}
+	if fixed := res.Footer.Baseline.Fixed; len(fixed) > 0 {
+		t.Errorf("said to be fixed: %v", fixed)
+	}
+	if kept := cfg.Baseline.Update("", res.Cases).Entries; len(kept) != 1 {
+		t.Errorf("a new baseline has %v", kept)
 	}
 }
