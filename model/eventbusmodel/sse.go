@@ -32,13 +32,23 @@ func ParseStream(body []byte) Stream { return ParseStreamAfter("", body) }
 // EVENTBUS-SSE-010, EVENTBUS-SSE-012, EVENTBUS-WHATWG-003, EVENTBUS-WHATWG-004
 func ParseStreamAfter(lastEventID string, body []byte) Stream {
 	var out Stream
-	p := NewStreamParser(lastEventID)
+	// lastEventID is no part of the body, so it is not decoded. Its place is held by an id that no line can set.
+	const inherited = "\x00"
+	restore := func(id string) string {
+		if id == inherited {
+			return lastEventID
+		}
+		return id
+	}
+	p := NewStreamParser(inherited)
 	p.Feed(body, func(l StreamLine) {
 		if l.Kind == LineDispatch {
-			out.Events = append(out.Events, p.Event())
+			e := p.Event()
+			e.LastEventID = restore(e.LastEventID)
+			out.Events = append(out.Events, e)
 		}
 	})
-	out.LastEventID = DecodeText(p.LastEventID())
+	out.LastEventID = restore(DecodeText(p.LastEventID()))
 	out.Retry, out.Retried = p.Retry()
 	return out
 }
