@@ -94,7 +94,8 @@ OF_A_PROTOCOL := $(PATHS.stomp)|$(PATHS.eventbus)|$(PATHS.substrate)|$(PATHS.dat
 OWN_PATHS := $(if $(filter core,$(P)),grep -vE '$(OF_A_PROTOCOL)',grep -E '$(PATHS.$(P))')
 OWN_NAMES := $(if $(filter core,$(P)),grep -viE 'stomp|eventbus|substrate|databus',grep -iE '$(P)')
 PACKAGES := $$(go list ./... | grep -v '/fuzz$$' | $(OWN_PATHS))
-FUZZ_TESTS := "^($$(go test ./fuzz -list . | grep -E '^(Test|Fuzz)' | $(OWN_NAMES) | paste -sd '|'))$$"
+# delivery has none there, which grep reports as 1.
+FUZZ_TESTS := "^($$(go test ./fuzz -list . | grep -E '^(Test|Fuzz)' | { $(OWN_NAMES) || [ $$? = 1 ]; } | paste -sd '|'))$$"
 
 .PHONY: test-full
 test-full: ## Run the long checks of one protocol, as in P=stomp, or of all, for hours; what has passed on this source is not run again
