@@ -205,49 +205,49 @@ entries:
 - case: stomp/server/crossed/another-version@1.1
   verdict: fail
   fingerprint: b3904a3c03c2
-  checks: "STOMP-SEND-003#64"
+  checks: "STOMP-SEND-003#66"
   reason: the user headers of a SEND stand unchanged in its MESSAGE
   link: STOMP-SEND-003
 - case: stomp/server/crossed/another-version@1.2
   verdict: fail
   fingerprint: b3904a3c03c2
-  checks: "STOMP-SEND-003#64"
+  checks: "STOMP-SEND-003#66"
   reason: the user headers of a SEND stand unchanged in its MESSAGE
   link: STOMP-SEND-003
 - case: stomp/server/crossed/backlog@1.1
   verdict: fail
   fingerprint: b3904a3c03c2
-  checks: "STOMP-SEND-003#33"
+  checks: "STOMP-SEND-003#34"
   reason: the user headers of a SEND stand unchanged in its MESSAGE
   link: STOMP-SEND-003
 - case: stomp/server/crossed/backlog@1.2
   verdict: fail
   fingerprint: b3904a3c03c2
-  checks: "STOMP-SEND-003#33"
+  checks: "STOMP-SEND-003#34"
   reason: the user headers of a SEND stand unchanged in its MESSAGE
   link: STOMP-SEND-003
 - case: stomp/server/crossed/fan-out@1.1
   verdict: fail
   fingerprint: b3904a3c03c2
-  checks: "STOMP-SEND-003#97"
+  checks: "STOMP-SEND-003#100"
   reason: the user headers of a SEND stand unchanged in its MESSAGE
   link: STOMP-SEND-003
 - case: stomp/server/crossed/fan-out@1.2
   verdict: fail
   fingerprint: b3904a3c03c2
-  checks: "STOMP-SEND-003#97"
+  checks: "STOMP-SEND-003#100"
   reason: the user headers of a SEND stand unchanged in its MESSAGE
   link: STOMP-SEND-003
 - case: stomp/server/crossed/first-delivery@1.1
   verdict: fail
   fingerprint: b3904a3c03c2
-  checks: "STOMP-SEND-003#33"
+  checks: "STOMP-SEND-003#34"
   reason: the user headers of a SEND stand unchanged in its MESSAGE
   link: STOMP-SEND-003
 - case: stomp/server/crossed/first-delivery@1.2
   verdict: fail
   fingerprint: b3904a3c03c2
-  checks: "STOMP-SEND-003#33"
+  checks: "STOMP-SEND-003#34"
   reason: a valid SEND is delivered or refused
   link: STOMP-SEND-004
 - case: stomp/server/crossed/large-redelivery
@@ -295,20 +295,15 @@ entries:
 - case: stomp/server/crossed/transaction@1.1
   verdict: fail
   fingerprint: b3904a3c03c2
-  checks: "STOMP-SEND-003#33"
+  checks: "STOMP-SEND-003#34"
   reason: a valid SEND is delivered or refused
   link: STOMP-SEND-004
 - case: stomp/server/crossed/transaction@1.2
   verdict: fail
   fingerprint: b3904a3c03c2
-  checks: "STOMP-SEND-003#33"
+  checks: "STOMP-SEND-003#34"
   reason: the user headers of a SEND stand unchanged in its MESSAGE
   link: STOMP-SEND-003
-- case: stomp/server/disconnect/abrupt-close-leaves-others-alone@1.0
-  verdict: inconclusive
-  fingerprint: f6fa6c04392f
-  checks: "STOMP-ERROR-014#22/lax"
-  reason: "not reproducible: lax at first, pass at 1 times the deadlines"
 - case: stomp/server/error/closes-the-connection@1.2
   verdict: fail
   fingerprint: 0fe8631040f0
@@ -663,14 +658,14 @@ entries:
   link: STOMP-HDR-007
 - case: stomp/server/heart-beat/any-octet-is-a-sign-of-life@1.1
   verdict: fail
-  fingerprint: 52d3201a1485
-  checks: "STOMP-HEARTBEAT-007#5"
+  fingerprint: e45381c89686
+  checks: "STOMP-HEARTBEAT-007#6"
   reason: a frame that trickles in is processed when it is whole
   link: STOMP-FRAME-012
 - case: stomp/server/heart-beat/any-octet-is-a-sign-of-life@1.2
   verdict: fail
-  fingerprint: 52d3201a1485
-  checks: "STOMP-HEARTBEAT-007#5"
+  fingerprint: e45381c89686
+  checks: "STOMP-HEARTBEAT-007#6"
   reason: a frame that trickles in is processed when it is whole
   link: STOMP-FRAME-012
 - case: stomp/server/interop/artemis-scenarios@1.2
@@ -692,35 +687,39 @@ entries:
   reason: a MESSAGE that needs an ACK carries an ack header
   link: STOMP-SUBSCRIBE-011
 - case: stomp/server/limit/100000-headers@1.1
-  verdict: lax
-  fingerprint: 45bfaa6b7515
-  checks: "STOMP-LIMIT-019#2"
+  verdict: blocked
+  fingerprint: 7db90662e7e4
   reason: a server that limits the size of frames says so by ERROR and closes
   link: STOMP-LIMIT-019
 - case: stomp/server/limit/100000-headers@1.2
-  verdict: lax
-  fingerprint: 45bfaa6b7515
-  checks: "STOMP-LIMIT-019#2"
+  verdict: blocked
+  fingerprint: 7db90662e7e4
   reason: a server that limits the size of frames says so by ERROR and closes
   link: STOMP-LIMIT-019
 - case: stomp/server/limit/16-mib-header-line@1.1
-  verdict: lax
-  fingerprint: 45bfaa6b7515
-  checks: "STOMP-LIMIT-019#6"
+  verdict: blocked
+  fingerprint: 7db90662e7e4
   reason: a server that limits the size of frames says so by ERROR and closes
   link: STOMP-LIMIT-019
 - case: stomp/server/limit/16-mib-header-line@1.2
-  verdict: inconclusive
-  fingerprint: fa2988514888
+  verdict: blocked
+  fingerprint: 7db90662e7e4
   reason: "not reproducible: lax at first, info at 1 times the deadlines"
 - case: stomp/server/limit/20-mib-body@1.1
-  verdict: inconclusive
-  fingerprint: fa2988514888
+  verdict: blocked
+  fingerprint: 7db90662e7e4
   reason: "not reproducible: lax at first, info at 1 times the deadlines"
+- case: stomp/server/limit/20-mib-body@1.2
+  verdict: blocked
+  fingerprint: 7db90662e7e4
+  reason: "stomp/server/frame/every-two-way-split: a small frame in two reads also ends the connection"
+- case: stomp/server/limit/20-mib-counted-body@1.1
+  verdict: blocked
+  fingerprint: 7db90662e7e4
+  reason: "stomp/server/frame/every-two-way-split: a small frame in two reads also ends the connection"
 - case: stomp/server/limit/20-mib-counted-body@1.2
-  verdict: lax
-  fingerprint: 45bfaa6b7515
-  checks: "STOMP-LIMIT-019#8"
+  verdict: blocked
+  fingerprint: 7db90662e7e4
   reason: a server that limits the size of frames says so by ERROR and closes
   link: STOMP-LIMIT-019
 - case: stomp/server/nack/a-valid-nack-is-accepted@1.1
@@ -819,14 +818,6 @@ entries:
   checks: "STOMP-FRAME-010#2"
   reason: any number of EOLs may stand between frames
   link: STOMP-FRAME-010
-- case: stomp/server/robustness/unfinished-transactions@1.1
-  verdict: blocked
-  fingerprint: 7db90662e7e4
-  reason: "prerequisite: the target deals with the frames sent so far: expected the session goes on, seen connection closed by the target"
-- case: stomp/server/robustness/unfinished-transactions@1.2
-  verdict: blocked
-  fingerprint: 7db90662e7e4
-  reason: "prerequisite: the target deals with the frames sent so far: expected the session goes on, seen connection closed by the target"
 - case: stomp/server/send/cannot-forge-the-message-id@1.0
   verdict: fail
   fingerprint: e887602f55fc
@@ -899,11 +890,6 @@ entries:
   checks: "STOMP-SUBSCRIBE-001#3"
   reason: a subscription that cannot be created is answered with ERROR
   link: STOMP-SUBSCRIBE-001
-- case: stomp/server/subscribe/message-headers@1.0
-  verdict: blocked
-  fingerprint: dbfcb05c29e6
-  checks: "STOMP-ERROR-014#166/lax"
-  reason: "prerequisite: all messages arrive: expected MESSAGE, seen nothing"
 - case: stomp/server/subscribe/unknown-ack-mode@1.1
   verdict: lax
   fingerprint: 1d65642385d0
@@ -943,7 +929,7 @@ entries:
 - case: stomp/server/transaction/ack-takes-effect-at-commit@1.1
   verdict: fail
   fingerprint: 8df2343fbb29
-  checks: "STOMP-RECEIPT-001#25"
+  checks: "STOMP-RECEIPT-001#26"
   reason: a receipt is answered once
   link: STOMP-RECEIPT-001
 - case: stomp/server/transaction/ack-takes-effect-at-commit@1.2
@@ -973,31 +959,31 @@ entries:
 - case: stomp/server/transaction/must-be-in-progress@1.1
   verdict: fail
   fingerprint: 3ed50969d5ec
-  checks: "STOMP-ESC-006#7"
+  checks: "STOMP-ESC-006#8"
   reason: COMMIT must name a transaction in progress
   link: STOMP-TX-001
 - case: stomp/server/transaction/must-be-in-progress@1.2
   verdict: fail
   fingerprint: 4f181de1457a
-  checks: "STOMP-ESC-005#7"
+  checks: "STOMP-ESC-005#8"
   reason: COMMIT must name a transaction in progress
   link: STOMP-TX-001
 - case: stomp/server/transaction/receipt-of-a-send@1.0
   verdict: fail
   fingerprint: 8df2343fbb29
-  checks: "STOMP-RECEIPT-001#8"
+  checks: "STOMP-RECEIPT-001#9"
   reason: a receipt is answered once
   link: STOMP-RECEIPT-001
 - case: stomp/server/transaction/receipt-of-a-send@1.1
   verdict: fail
   fingerprint: 8df2343fbb29
-  checks: "STOMP-RECEIPT-001#8"
+  checks: "STOMP-RECEIPT-001#9"
   reason: a receipt is answered once
   link: STOMP-RECEIPT-001
 - case: stomp/server/transaction/receipt-of-a-send@1.2
   verdict: fail
   fingerprint: 8df2343fbb29
-  checks: "STOMP-RECEIPT-001#8"
+  checks: "STOMP-RECEIPT-001#9"
   reason: a receipt is answered once
   link: STOMP-RECEIPT-001
 - case: stomp/server/unsubscribe/by-id-or-destination-in-1.0@1.0

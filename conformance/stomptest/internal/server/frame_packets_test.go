@@ -1,14 +1,18 @@
 package server
 
 import (
+	"bytes"
 	"io"
+	"maps"
 	"net"
 	"runtime"
+	"slices"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/stomp/broker"
 )
@@ -48,5 +52,49 @@ func TestSingleOctetsReachABusyBroker(t *testing.T) {
 				t.Errorf("want %s, got %s", want, suitetest.Told(c))
 			}
 		})
+	}
+}
+
+// droppingSplitHeads is a busy broker with a small buffer, which drops the connection if a read ends within the headers of a frame.
+func droppingSplitHeads(t *testing.T) conformance.Target {
+	return proxied(t, broker.Config{}, func(_ *broker.Broker, client, server *net.TCPConn) {
+		var wg sync.WaitGroup
+		wg.Go(func() {
+			_, _ = io.Copy(client, server)
+			_ = client.CloseWrite()
+		})
+		var unfinished []byte
+		for buf := make([]byte, 4<<10); ; {
+			time.Sleep(time.Millisecond) // the behaviour under test
+			n, err := client.Read(buf)
+			unfinished = append(unfinished, buf[:n]...)
+			unfinished = unfinished[bytes.LastIndexByte(unfinished, 0)+1:]
+			if err != nil || len(unfinished) > 0 && !bytes.Contains(unfinished, []byte("\n\n")) {
+				break
+			}
+			_, _ = server.Write(buf[:n])
+		}
+		_ = server.CloseWrite()
+		wg.Wait()
+	})
+}
+
+func TestPacingLeavesASplitFrameToItsOwnCases(t *testing.T) {
+	t.Parallel()
+	if runtime.GOOS != "linux" {
+		t.Skip("only Linux tells whether a peer has read")
+	}
+	want := map[string]conformance.Verdict{
+		"stomp/server/frame/every-two-way-split@1.2": conformance.Fail,
+		"stomp/server/subscribe/message-headers@1.2": conformance.Pass,
+		"stomp/server/limit/100000-headers@1.2":      conformance.Blocked,
+	}
+	cfg := conformance.Config{Target: droppingSplitHeads(t)}
+	cfg.Profile.Sections = []conformance.Section{wire.Section{Paced: true}}
+	cfg.Selection.Only = slices.Collect(maps.Keys(want))
+	for _, c := range suitetest.Whole(t, Suite(), cfg, 2*time.Minute).Cases {
+		if verdict, chosen := want[c.ID]; chosen && c.Verdict != verdict {
+			t.Errorf("%s: want %s, got %s: %s", c.ID, verdict, c.Verdict, c.Reason)
+		}
 	}
 }

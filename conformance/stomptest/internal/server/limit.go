@@ -190,6 +190,9 @@ func withReset(p *wire.Conn, o wire.Reply) wire.Reply {
 func (v oversize) refused(p *wire.Conn, pieces int, o wire.Reply, reconnect func() *wire.Conn) {
 	s := p.T
 	o = withReset(p, o)
+	if o.Error == nil && !o.Timed && !v.nonsense && !p.Socket.OverWebSocket() {
+		needsSplitFrames(reconnect())
+	}
 	// A target that closes with unread input resets the connection, and whether it has any is chance. Sent slowly, the frame leaves none.
 	// Over WebSocket the pieces would be messages, which is another input.
 	for try := 0; try < 2 && o.Ended == conformance.Reset && !p.Socket.OverWebSocket(); try++ {
@@ -203,6 +206,16 @@ func (v oversize) refused(p *wire.Conn, pieces int, o wire.Reply, reconnect func
 		}
 	}
 	refusedForSize(s, p, v.what, o)
+}
+
+// needsSplitFrames ends the case if the target also drops a small frame in two reads, since then its size was not the cause.
+func needsSplitFrames(p *wire.Conn) {
+	defer p.Close()
+	p.Unmonitored() // the cases about splits report it
+	p.Apart([]byte(sendTo(p.T, p.T.Sink())))
+	if o := p.Behind("\nx\x00"); o.Ended != conformance.Open {
+		p.T.Blocked("stomp/server/frame/every-two-way-split", "a small frame in two reads also ends the connection")
+	}
 }
 
 func refusedForSize(s *wire.T, p *wire.Conn, what string, o wire.Reply) {

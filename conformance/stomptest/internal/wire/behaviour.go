@@ -17,6 +17,7 @@ import (
 type Behaviour struct {
 	Versions  []string // all that it negotiates, whatever the profile asks for
 	Reorders  bool     // messages of one sender were seen to overtake each other
+	paced     bool     // see [Section.Paced]
 	MaxBody   int      // the largest body that it was seen to take; 0: it took every size tried
 	MaxHeader int      // the same of a header value
 	// Reference starts the reference broker, which says what a reproduction is to expect; nil: none is made.

@@ -57,6 +57,9 @@ func (p *Conn) SendAll(frames ...*Frame) {
 // Raw writes octets as they are. A write that fails is no finding by itself: what the target did to
 // the connection shows when the case reads.
 func (p *Conn) Raw(octets []byte) {
+	if p.T.Known.paced {
+		p.awaitRead(p.T.Timing().Reply, sleepAMoment)
+	}
 	p.traffic.sent(octets)
 	if p.Tap != nil {
 		p.Tap(octets)
@@ -70,8 +73,10 @@ func (p *Conn) Raw(octets []byte) {
 
 // AwaitRead waits until the target has read what was written, as far as that can be known, so that what follows is another read for it.
 // meanwhile passes a moment, and reports whether to go on. A target that does not read is waited for only once.
-func (p *Conn) AwaitRead(meanwhile func() bool) {
-	for deadline := time.Now().Add(p.T.Timing().Quiet); !p.unheeded; p.unheeded = time.Now().After(deadline) {
+func (p *Conn) AwaitRead(meanwhile func() bool) { p.awaitRead(p.T.Timing().Quiet, meanwhile) }
+
+func (p *Conn) awaitRead(limit time.Duration, meanwhile func() bool) {
+	for deadline := time.Now().Add(limit); !p.unheeded; p.unheeded = time.Now().After(deadline) {
 		if unread, _ := p.Socket.Unread(); unread == 0 || !meanwhile() {
 			return
 		}
@@ -81,10 +86,12 @@ func (p *Conn) AwaitRead(meanwhile func() bool) {
 // Apart writes octets that the target is to read before anything that follows.
 func (p *Conn) Apart(octets []byte) {
 	p.Raw(octets)
-	p.AwaitRead(func() bool {
-		time.Sleep(time.Millisecond / 4) // the kernel announces no read
-		return true
-	})
+	p.AwaitRead(sleepAMoment)
+}
+
+func sleepAMoment() bool {
+	time.Sleep(time.Millisecond / 4) // the kernel announces no read
+	return true
 }
 
 // OctetByOctet writes a frame so that the target reads each octet by itself. A target may limit the time that a frame takes, so a slow

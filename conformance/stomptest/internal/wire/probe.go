@@ -14,6 +14,7 @@ import (
 func Probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	s := NewT(t)
 	caps := conformance.Capabilities{Missing: map[string]string{}, Absent: s.Known.absent, Settings: map[string]string{}, State: s.Known}
+	s.Known.paced = s.Section().Paced
 	s.ProbeVersions(&caps)
 	s.useListed()
 	s.recorder = newRecorder(s)

@@ -21,6 +21,8 @@ type Section struct {
 	Headers *Headers `yaml:"headers"`
 	// Destinations are existing destinations to use instead of generated ones; nil: the server creates destinations on demand.
 	Destinations *Destinations `yaml:"destinations"`
+	// Paced has each write wait until the server has read the one before, so that a burst does not split a frame by chance.
+	Paced bool `yaml:"paced"`
 }
 
 // Destinations are existing queues and topics, written as in a destination header. A run consumes any messages in them.
