@@ -29,6 +29,7 @@ type peer struct {
 	listeners []*listener
 	open      map[string]bool // transactions
 	erred     *Frame
+	ending    conformance.Ending // when the journal was read: the socket may be further on
 	connected bool
 	invalid   bool // it wrote something that the target may refuse
 	gone      bool // it left, or sent DISCONNECT
@@ -80,7 +81,7 @@ func (s *T) ledger() *ledger {
 	for _, e := range s.recorder.journal.entries {
 		p := l.peers[e.conn]
 		if p == nil {
-			p = &peer{conn: e.conn, index: len(l.peers), open: map[string]bool{}, invalid: e.conn.traffic.unseen}
+			p = &peer{conn: e.conn, index: len(l.peers), open: map[string]bool{}, invalid: e.conn.traffic.unseen, ending: e.conn.traffic.ending}
 			l.peers[e.conn] = p
 		}
 		switch {
@@ -329,9 +330,9 @@ func (l *ledger) owed(s *sent, p *peer) bool {
 
 // refuses reports whether the target ended a session, or sent ERROR, although all that it got was valid.
 func (p *peer) refuses() bool {
-	e, _ := p.conn.Socket.Ending()
+	closed := p.ending == conformance.EOF || p.ending == conformance.Reset
 	disconnected := slices.ContainsFunc(p.sent, func(s *sent) bool { return s.Command == "DISCONNECT" })
-	return !p.invalid && len(p.sent) > 0 && (p.erred != nil || !disconnected && (e == conformance.EOF || e == conformance.Reset))
+	return !p.invalid && len(p.sent) > 0 && (p.erred != nil || !disconnected && closed)
 }
 
 func (l *ledger) arrival(f *Frame) *arrival {

@@ -38,11 +38,12 @@ type traffic struct {
 	acking    bool // a subscription needs ACKs
 	volume    int  // bytes written
 	refusals  refusalWatch
-	unseen    bool   // it wrote past the recorder
-	forgotten bool   // by the journal, for its volume
-	sync      []byte // the latest SEND that only synchronises
-	scripted  bool   // it is part of a script that is played again
-	settled   int    // the volume that the target is known to have dealt with
+	ending    conformance.Ending // by the target, once all before it has been read
+	unseen    bool               // it wrote past the recorder
+	forgotten bool               // by the journal, for its volume
+	sync      []byte             // the latest SEND that only synchronises
+	scripted  bool               // it is part of a script that is played again
+	settled   int                // the volume that the target is known to have dealt with
 }
 
 func newRecorder(s *T) *recorder {
@@ -122,6 +123,7 @@ func (t *traffic) received(f *Frame) {
 
 // ended takes the end of the connection by the target, once all its bytes have been read.
 func (t *traffic) ended(how conformance.Ending, at time.Time) {
+	t.ending = how
 	o := Reply{Ended: how, Code: t.conn.Socket.CloseCode()}
 	t.refused(o, at)
 	if o.Code != 0 && o.Code != 1000 {
