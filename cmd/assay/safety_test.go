@@ -139,10 +139,15 @@ func TestRedirectToAnotherOriginStops(t *testing.T) {
 }
 
 func freeAddress(t *testing.T) string {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
+	for {
+		l, err := net.Listen("tcp", "127.0.0.1:0")
+		if err != nil {
+			t.Fatal(err)
+		}
+		_ = l.Close()
+		// A child that another test has just forked keeps the listener open until its exec.
+		if address := l.Addr().String(); !isOpen(address) {
+			return address
+		}
 	}
-	defer l.Close()
-	return l.Addr().String()
 }
