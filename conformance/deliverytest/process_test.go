@@ -94,6 +94,9 @@ func TestDefectsOfADriverProgram(t *testing.T) {
 		name := filepath.Base(t.Name())
 		cfg := configWith(program(name), want.settings)
 		cfg.Selection.Only, cfg.Out, cfg.Sessions = []string{want.only}, t.TempDir(), 12
+		if name == "panics" {
+			cfg.Sessions = 100 // all of them, since only three cut inside an ack
+		}
 		cfg.Profile.Deadlines.Reply = conformance.Duration(time.Second)
 		res, headlines := run(t, deliverytest.Suite(), cfg)
 		text := written(t, res)
