@@ -66,10 +66,10 @@ func blocks(body string, size int, first, later time.Duration) (writes []write) 
 	return writes
 }
 
+// Not parallel: times of arrival are the evidence, and tests that move megabytes in this process hold its readers up.
 func TestPromptnessWithoutPublishing(t *testing.T) {
-	t.Parallel()
 	const held, prompt, unknown = conformance.Inconclusive, conformance.Pass, conformance.Unsupported
-	whole, paced := []write{{slow, tokens(20)}}, blocks(tokens(8), len(token), slow, 60*time.Millisecond)
+	whole, paced := []write{{slow, tokens(20)}}, blocks(tokens(24), len(token), slow, 60*time.Millisecond)
 	var wg sync.WaitGroup // the streams mostly wait, so more run at once than t.Parallel allows
 	defer wg.Wait()
 	for name, c := range map[string]struct {
