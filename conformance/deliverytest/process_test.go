@@ -79,9 +79,12 @@ func TestDefectsOfADriverProgram(t *testing.T) {
 	}
 	silent := deliverytest.Settings{Expect: []string{"ordered"}, Keepalive: conformance.Duration(time.Second)}
 	backlog := deliverytest.Settings{Expect: []string{"ordered"}, Backlog: 50}
+	// On a busy machine the sends of a recovery must still come while both connections live.
+	overlapping := expect(sound)
+	overlapping.HalfOpen = conformance.Duration(4 * time.Second)
 	rows := map[string]row{
 		"panics": {expect(sound), "*/cut", "Crashes the process" + onTheLink, "the library says: panic: half an ack"},
-		"turns":  {expect(sound), "*/half-open", "Delivers messages out of order" + onTheLink, "during the recovery"},
+		"turns":  {overlapping, "*/half-open", "Delivers messages out of order" + onTheLink, "during the recovery"},
 		"window": {backlog, "*/backlog", "Stops delivering after a backlog on the sender's link", "m4-"},
 		"sound":  {silent, "*/keepalive", "Keeps a silent connection for longer than promised", "--keepalive is 1s"},
 		"loses":  {expect(sound), "*/cut", "Loses acknowledged messages" + onTheLink, "within 9s"},
