@@ -17,19 +17,22 @@ import (
 	"github.com/assay/assay/impl/stomp/broker"
 )
 
-// readingLate is a busy broker, which drops the connection if one read brings exactly the text fatal.
-func readingLate(t *testing.T, fatal string) conformance.Target {
+// readingLate is a busy broker with a small buffer, which drops the connection after a fatal read. unfinished is all since the last NUL.
+func readingLate(t *testing.T, fatal func(read, unfinished []byte) bool) conformance.Target {
 	return proxied(t, broker.Config{}, func(_ *broker.Broker, client, server *net.TCPConn) {
 		var wg sync.WaitGroup
 		wg.Go(func() {
 			_, _ = io.Copy(client, server)
 			_ = client.CloseWrite()
 		})
-		buf := make([]byte, 1<<20)
+		buf := make([]byte, 4<<10)
+		var unfinished []byte
 		for {
 			time.Sleep(2 * time.Millisecond) // the behaviour under test
 			n, err := client.Read(buf)
-			if err != nil || string(buf[:n]) == fatal {
+			unfinished = append(unfinished, buf[:n]...)
+			unfinished = unfinished[bytes.LastIndexByte(unfinished, 0)+1:]
+			if err != nil || fatal(buf[:n], unfinished) {
 				break
 			}
 			_, _ = server.Write(buf[:n])
@@ -47,7 +50,7 @@ func TestSingleOctetsReachABusyBroker(t *testing.T) {
 	for fatal, want := range map[string]conformance.Verdict{"": conformance.Pass, "O": conformance.Fail} {
 		t.Run(string(want), func(t *testing.T) {
 			t.Parallel()
-			cfg := conformance.Config{Target: readingLate(t, fatal)}
+			cfg := conformance.Config{Target: readingLate(t, func(read, _ []byte) bool { return string(read) == fatal })}
 			if c := suitetest.One(t, Suite(), cfg, "stomp/server/frame/octet-by-octet@1.2"); c.Verdict != want {
 				t.Errorf("want %s, got %s", want, suitetest.Told(c))
 			}
@@ -55,28 +58,8 @@ func TestSingleOctetsReachABusyBroker(t *testing.T) {
 	}
 }
 
-// droppingSplitHeads is a busy broker with a small buffer, which drops the connection if a read ends within the headers of a frame.
-func droppingSplitHeads(t *testing.T) conformance.Target {
-	return proxied(t, broker.Config{}, func(_ *broker.Broker, client, server *net.TCPConn) {
-		var wg sync.WaitGroup
-		wg.Go(func() {
-			_, _ = io.Copy(client, server)
-			_ = client.CloseWrite()
-		})
-		var unfinished []byte
-		for buf := make([]byte, 4<<10); ; {
-			time.Sleep(time.Millisecond) // the behaviour under test
-			n, err := client.Read(buf)
-			unfinished = append(unfinished, buf[:n]...)
-			unfinished = unfinished[bytes.LastIndexByte(unfinished, 0)+1:]
-			if err != nil || len(unfinished) > 0 && !bytes.Contains(unfinished, []byte("\n\n")) {
-				break
-			}
-			_, _ = server.Write(buf[:n])
-		}
-		_ = server.CloseWrite()
-		wg.Wait()
-	})
+func endsInHeaders(_, unfinished []byte) bool {
+	return len(unfinished) > 0 && !bytes.Contains(unfinished, []byte("\n\n"))
 }
 
 func TestPacingLeavesASplitFrameToItsOwnCases(t *testing.T) {
@@ -89,7 +72,7 @@ func TestPacingLeavesASplitFrameToItsOwnCases(t *testing.T) {
 		"stomp/server/subscribe/message-headers@1.2": conformance.Pass,
 		"stomp/server/limit/100000-headers@1.2":      conformance.Blocked,
 	}
-	cfg := conformance.Config{Target: droppingSplitHeads(t)}
+	cfg := conformance.Config{Target: readingLate(t, endsInHeaders)}
 	cfg.Profile.Sections = []conformance.Section{wire.Section{Paced: true}}
 	cfg.Selection.Only = slices.Collect(maps.Keys(want))
 	for _, c := range suitetest.Whole(t, Suite(), cfg, 2*time.Minute).Cases {

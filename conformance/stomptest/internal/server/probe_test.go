@@ -77,7 +77,7 @@ func TestOneSlowConnectionDoesNotMisleadTheProbe(t *testing.T) {
 					toTopic := strings.HasPrefix(f.Get("destination"), "/topic/")
 					inTrial := string(f.Body) == "early" || f.Get("id") == "1"
 					if f.Command == command && toTopic && inTrial && !delayed.Swap(true) {
-						time.Sleep(5 * quiet)
+						time.Sleep(5 * quiet) // the behaviour under test
 					}
 				}
 			}}
