@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"unicode/utf8"
 
 	"github.com/assay/assay/impl/databus/cluster"
@@ -172,10 +173,16 @@ func (c busClock) After(ms int64, f func()) func() { return c.b.timed(c.b.env.Cl
 func (c busClock) Every(ms int64, f func()) func() { return c.b.timed(c.b.env.Clock.Every, ms, f) }
 
 // timed starts a timer and returns its stop function. Once stop has been called, f never runs, even if the timer has already fired.
+// As in a browser, at most one tick of a timer waits for the bus: ticks that outlast their period would otherwise queue without limit.
 func (b *Bus) timed(start func(int64, func()) func(), ms int64, f func()) func() {
 	stopped := false
+	var waiting atomic.Bool
 	stop := start(ms, func() {
+		if waiting.Swap(true) {
+			return
+		}
 		b.do(func() {
+			waiting.Store(false)
 			if !stopped {
 				f()
 			}
