@@ -37,6 +37,16 @@ func serve(t testing.TB, cfg broker.Config) (*broker.Broker, string) {
 	return b, l.Addr().String()
 }
 
+// unsubscribe waits for the RECEIPT by the subscription's channel. go-stomp's Unsubscribe signals a condition without its lock, so it
+// misses a quick RECEIPT now and then. Without a RECEIPT the channel yields an error.
+func unsubscribe(t *testing.T, sub *stomp.Subscription) {
+	t.Helper()
+	go func() { _ = sub.Unsubscribe() }()
+	if m, open := <-sub.C; open {
+		t.Fatalf("in place of the RECEIPT of UNSUBSCRIBE: %q, %v", m.Body, m.Err)
+	}
+}
+
 func TestGoStompClient(t *testing.T) {
 	for _, version := range []stomp.Version{stomp.V10, stomp.V11, stomp.V12} {
 		t.Run(version.String(), func(t *testing.T) {
@@ -100,9 +110,7 @@ func TestGoStompClient(t *testing.T) {
 			if err != nil || string(three.Body) != "three" {
 				t.Fatalf("committed message: %v, %v", three, err)
 			}
-			if err := other.Unsubscribe(); err != nil {
-				t.Fatal(err)
-			}
+			unsubscribe(t, other)
 			if err := c.Disconnect(); err != nil {
 				t.Fatal(err)
 			}
