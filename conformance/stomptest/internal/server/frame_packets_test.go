@@ -15,11 +15,12 @@ import (
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/stomp/broker"
+	"github.com/assay/assay/impl/stomp/heartbeat"
 )
 
 // readingLate is a busy broker with a small buffer, which drops the connection after a fatal read. unfinished is all since the last NUL.
 func readingLate(t *testing.T, fatal func(read, unfinished []byte) bool) conformance.Target {
-	return proxied(t, broker.Config{}, func(_ *broker.Broker, client, server *net.TCPConn) {
+	return proxied(t, broker.Config{HeartBeat: heartbeat.Pair{Want: 1}}, func(_ *broker.Broker, client, server *net.TCPConn) {
 		var wg sync.WaitGroup
 		wg.Go(func() {
 			_, _ = io.Copy(client, server)
@@ -79,5 +80,16 @@ func TestPacingLeavesASplitFrameToItsOwnCases(t *testing.T) {
 		if verdict, chosen := want[c.ID]; chosen && c.Verdict != verdict {
 			t.Errorf("%s: want %s, got %s: %s", c.ID, verdict, c.Verdict, c.Reason)
 		}
+	}
+}
+
+func TestACloseAtASplitIsNoTimeout(t *testing.T) {
+	t.Parallel()
+	beforeTheNUL := func(_, unfinished []byte) bool { return bytes.HasSuffix(unfinished, []byte("trickled")) }
+	cfg := conformance.Config{Target: readingLate(t, beforeTheNUL)}
+	c := suitetest.One(t, Suite(), cfg, "stomp/server/heart-beat/any-octet-is-a-sign-of-life@1.2")
+	// A busy machine may send the octets too late for any verdict.
+	if c.Verdict != conformance.Blocked && c.Verdict != conformance.Inconclusive {
+		t.Errorf("want blocked, got %s", suitetest.Told(c))
 	}
 }

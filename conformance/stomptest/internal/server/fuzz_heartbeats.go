@@ -73,6 +73,8 @@ func checkIdleSession(s *wire.T, in idleSession) {
 			return
 		case stream == "":
 			b.Reason, b.Symptom = "a client is alive until the negotiated interval has passed", dropsEarly
+		case in.Writes == "frame" && closesAtASplit(s, []byte(stream[:1]), []byte(stream[1:])):
+			return
 		default:
 			b.Law, b.Reason, b.Symptom = "STOMP-HEARTBEAT-007", "any octet is a sign of life, also inside a frame", dropsActive
 		}

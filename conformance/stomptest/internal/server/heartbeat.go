@@ -1,6 +1,7 @@
 package server
 
 import (
+	"context"
 	"fmt"
 	"strconv"
 	"strings"
@@ -116,6 +117,9 @@ func heartBeatCases() []conformance.Case {
 					ended := p.Ends(n / 2)
 					wire.RequirePunctual(s.T, from, n)
 					if ended {
+						if closesAtASplit(s, octets[:tail], octets[tail:]) {
+							s.Blocked("stomp/server/frame/every-two-way-split", "these pieces of a frame also end a session without heart-beats")
+						}
 						s.Stopped(conformance.Break{
 							Law: "STOMP-HEARTBEAT-007", Reason: "any octet is a sign of life, also inside a frame",
 							Expected: "the connection stays open", Seen: fmt.Sprintf("closed while an octet came every %v of an interval of %v", n/2, n),
@@ -278,4 +282,20 @@ func idleThenUsable(p *wire.Conn, ended bool, law string) {
 		p.T.Stopped(conformance.Break{Law: law, Reason: reason, Expected: "the connection stays open", Seen: "connection ended by the target", Symptom: dropsIdle})
 	}
 	p.Sync()
+}
+
+// closesAtASplit reports whether a session without heart-beats ends when it gets head, and then tail octet by octet. The end of a
+// session that trickled them is then no timeout.
+func closesAtASplit(s *wire.T, head, tail []byte) bool {
+	closed := false
+	s.Try(func(_ context.Context, t *conformance.T) {
+		p := wire.NewT(t).Connect("control")
+		p.Apart(head)
+		for _, o := range tail {
+			p.Ends(t.Timing().Quiet / 10)
+			p.Apart([]byte{o})
+		}
+		closed = p.Ends(t.Timing().Quiet)
+	})
+	return closed
 }
