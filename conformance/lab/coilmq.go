@@ -11,9 +11,11 @@ func coilMQ() Broker {
 }
 
 func planCoilMQ(p *plan) error {
+	// It logs a traceback before each ERROR, under one lock for all connections, which delays ERRORs past any deadline.
+	const start = "import logging; logging.disable(); from coilmq.start import main; main()"
 	p.run(command{
 		name: "coilmq", path: p.program, env: []string{"PYTHONPATH=" + p.root},
-		args: []string{"-c", "from coilmq.start import main; main()", "-b", "127.0.0.1", "-p", strconv.Itoa(p.ports[0])},
+		args: []string{"-c", start, "-b", "127.0.0.1", "-p", strconv.Itoa(p.ports[0])},
 	})
 	p.serve("tcp", 0, "")
 	return nil

@@ -657,16 +657,14 @@ entries:
   reason: spaces at the ends of a value are kept
   link: STOMP-HDR-007
 - case: stomp/server/heart-beat/any-octet-is-a-sign-of-life@1.1
-  verdict: fail
-  fingerprint: e45381c89686
-  checks: "STOMP-HEARTBEAT-007#6"
-  reason: a frame that trickles in is processed when it is whole
+  verdict: blocked
+  fingerprint: 7db90662e7e4
+  reason: these pieces of a frame also end a session without heart-beats
   link: STOMP-FRAME-012
 - case: stomp/server/heart-beat/any-octet-is-a-sign-of-life@1.2
-  verdict: fail
-  fingerprint: e45381c89686
-  checks: "STOMP-HEARTBEAT-007#6"
-  reason: a frame that trickles in is processed when it is whole
+  verdict: blocked
+  fingerprint: 7db90662e7e4
+  reason: these pieces of a frame also end a session without heart-beats
   link: STOMP-FRAME-012
 - case: stomp/server/interop/artemis-scenarios@1.2
   verdict: fail
