@@ -19,6 +19,7 @@ func framePacketCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
 				p := s.Open("sender")
+				p.RequireApart()
 				p.OctetByOctet(s.Encode(s.ConnectFrame(s.Version())))
 				p.Expect("STOMP-FRAME-012", "a CONNECT that arrives octet by octet is whole at its NUL", "CONNECTED", wire.Is("CONNECTED"))
 				p.Version = s.Version()
@@ -37,6 +38,7 @@ func framePacketCases() []conformance.Case {
 			Run: wire.Run(func(s *wire.T) {
 				r := newRelay(s)
 				p := s.Connect("sender")
+				p.RequireApart()
 				f := r.samples()[0]
 				for cut := 1; cut < len(f.octets); cut++ {
 					p.Apart([]byte(f.octets[:cut]))
@@ -62,6 +64,7 @@ func framePacketCases() []conformance.Case {
 						continue
 					}
 					p := s.Connect("sender")
+					p.RequireApart()
 					p.Apart([]byte(strings.TrimSuffix(r.raw("SEND", "", ""), "\x00")))
 					for _, part := range parts {
 						r.witness.Sync()

@@ -93,3 +93,22 @@ func TestACloseAtASplitIsNoTimeout(t *testing.T) {
 		t.Errorf("want blocked, got %s", suitetest.Told(c))
 	}
 }
+
+func TestAStalledBrokerPassesNoSplit(t *testing.T) {
+	t.Parallel()
+	if runtime.GOOS != "linux" {
+		t.Skip("only Linux tells whether a peer has read")
+	}
+	const reply = 2 * time.Second
+	stalls := func(read, _ []byte) bool {
+		if string(read) == "BO" {
+			time.Sleep(reply * 3 / 4) // the behaviour under test
+		}
+		return string(read) == "DY"
+	}
+	cfg := conformance.Config{Target: readingLate(t, stalls)}
+	cfg.Profile.Deadlines.Reply = conformance.Duration(reply)
+	if c := suitetest.One(t, Suite(), cfg, "stomp/server/frame/body-in-many-packets@1.2"); c.Verdict == conformance.Pass {
+		t.Errorf("the piece that this broker cannot read alone was not tried: %s", suitetest.Told(c))
+	}
+}

@@ -13,7 +13,8 @@ import (
 // frames wait in an inbox until a case asks for them, so that a frame which arrives early is not
 // lost and the order of unrelated frames does not matter.
 type Conn struct {
-	unheeded bool // the target has stopped reading
+	unheeded bool          // the target has stopped reading
+	readWait time.Duration // see RequireApart
 
 	Name string
 
@@ -73,7 +74,9 @@ func (p *Conn) Raw(octets []byte) {
 
 // AwaitRead waits until the target has read what was written, as far as that can be known, so that what follows is another read for it.
 // meanwhile passes a moment, and reports whether to go on. A target that does not read is waited for only once.
-func (p *Conn) AwaitRead(meanwhile func() bool) { p.awaitRead(p.T.Timing().Quiet, meanwhile) }
+func (p *Conn) AwaitRead(meanwhile func() bool) {
+	p.awaitRead(max(p.T.Timing().Quiet, p.readWait), meanwhile)
+}
 
 func (p *Conn) awaitRead(limit time.Duration, meanwhile func() bool) {
 	for deadline := time.Now().Add(limit); !p.unheeded; p.unheeded = time.Now().After(deadline) {
@@ -87,6 +90,16 @@ func (p *Conn) awaitRead(limit time.Duration, meanwhile func() bool) {
 func (p *Conn) Apart(octets []byte) {
 	p.Raw(octets)
 	p.AwaitRead(sleepAMoment)
+}
+
+// RequireApart is for a case about splits. It waits longer for each read, and does not pass if a stall has joined pieces even so.
+func (p *Conn) RequireApart() {
+	p.readWait = p.T.Timing().Reply / 2
+	p.T.controls = append(p.T.controls, control{run: func(s *T) {
+		if p.unheeded {
+			s.Inconclusive("the target read nothing for %v, so it may have read several pieces as one; raise deadlines.reply", p.readWait)
+		}
+	}})
 }
 
 func sleepAMoment() bool {
