@@ -39,7 +39,7 @@ GO_TEST := GOGC=400 go test -p $(JOBS) -parallel $(JOBS) -vet=off
 SLOW := SelfTestsPass ReferenceBus EachFaultIsOneDefect EachFaultOfAGatewayIsOneDefect GeneratedRunsFindAndShrink DatabusFaults \
 	EveryBusInvariantCanFail EveryPairInvariantCanFail StompVectorsInEveryChunking WebSocketFaultsAndLimits \
 	ResetAtASizeLimitIsJudgedByASlowerFrame Verdicts DefectsOfADriverProgram SidesAreKilled \
-	TesteeWithoutAServerEnds ClientAdaptersKeepTheFrame ClientTargetIsACommandThatRuns \
+	AStalledBrokerPassesNoSplit ACloseAtASplitIsNoTimeout TesteeWithoutAServerEnds ClientAdaptersKeepTheFrame ClientTargetIsACommandThatRuns \
 	Manual EveryPrintedCommandIsUnderstood StartConfirmsACrashAndReplaysIt
 SLOW_SCRIPTS := baseline campaign eventbus files guesses laws output usage
 anyOf = ($(subst $() ,|,$(strip $(1))))

@@ -100,9 +100,10 @@ func TestAStalledBrokerPassesNoSplit(t *testing.T) {
 		t.Skip("only Linux tells whether a peer has read")
 	}
 	const reply = 2 * time.Second
+	stallOnce := sync.OnceFunc(func() { time.Sleep(reply * 3 / 4) }) // the behaviour under test
 	stalls := func(read, _ []byte) bool {
 		if string(read) == "BO" {
-			time.Sleep(reply * 3 / 4) // the behaviour under test
+			stallOnce()
 		}
 		return string(read) == "DY"
 	}
