@@ -311,6 +311,11 @@ func (f *faulty) feed(text string) error {
 	if f.is("splits at separators") {
 		text = strings.NewReplacer("\u2028", "\n", "\u2029", "\n").Replace(text)
 	}
+	// Byte by byte, a line of 16 MiB takes minutes under the race detector. The last byte is left to the checks of length below.
+	if len(f.line) > 4096 && text != "" && !strings.Contains(text, "\n") && !strings.Contains(text, "\r") {
+		last := len(text) - 1
+		f.line, text = append(f.line, text[:last]...), text[last:]
+	}
 	for i := range len(text) {
 		b := text[i]
 		switch {
