@@ -77,11 +77,25 @@ func sendsAtTheEnd(after time.Duration, ticks bool) func(*eventbus.Bus, http.Han
 // sendsWithOtherOutput holds the body back until other events fill the buffer.
 func sendsWithOtherOutput(_ *eventbus.Bus, reference http.Handler, w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Type", "text/event-stream")
+	var (
+		mu   sync.Mutex
+		held []byte
+		wg   sync.WaitGroup
+	)
+	hold := func(p []byte) []byte {
+		mu.Lock()
+		defer mu.Unlock()
+		held = append(held, p...)
+		return nil
+	}
+	wg.Go(func() { reference.ServeHTTP(rewriter{httptest.NewRecorder(), hold}, r) })
+	defer wg.Wait()
 	for r.Context().Err() == nil {
-		ctx, cancel := context.WithTimeout(r.Context(), 600*time.Millisecond)
-		var body []byte
-		reference.ServeHTTP(rewriter{httptest.NewRecorder(), func(p []byte) []byte { body = append(body, p...); return nil }}, r.WithContext(ctx))
-		cancel()
+		time.Sleep(600 * time.Millisecond)
+		mu.Lock()
+		body := held
+		held = nil
+		mu.Unlock()
 		w.Write(append(body, tokens(100)...))
 		w.(http.Flusher).Flush()
 	}
@@ -153,6 +167,25 @@ func TestEventPushedOutByOtherOutput(t *testing.T) {
 	p := referenceHTTP
 	p.Ring = 0
 	inert{sendsWithOtherOutput, p, map[string]conformance.Verdict{"stream/events-arrive": conformance.Inconclusive}}.check(t)
+}
+
+func TestASlowPublishHidesNoBuffer(t *testing.T) {
+	testtier.Long(t)
+	t.Parallel()
+	bus, err := eventbus.New(eventbus.Config{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	reference, p := referenceHandler(bus), referenceHTTP
+	p.Ring = 0
+	expect(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method == http.MethodGet {
+			sendsWithOtherOutput(bus, reference, w, r)
+			return
+		}
+		time.Sleep(450 * time.Millisecond) // until shortly before the buffer is sent
+		reference.ServeHTTP(w, r)
+	}), p, map[string]conformance.Verdict{"stream/events-arrive": conformance.Inconclusive})
 }
 
 // A rate limit keeps the stall from filling any buffer.

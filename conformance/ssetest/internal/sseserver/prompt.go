@@ -25,13 +25,17 @@ func (h *history) push() {
 func (s *subscriber) getsLoneEvent() bool {
 	h := s.h
 	live := s.sync()
+	// From the arrival before: a slow publish, or a stall here, would make the event look prompt by ending just before a buffer is sent.
+	since := time.Now()
+	if len(s.Events) > 0 {
+		since = s.Events[len(s.Events)-1].At
+	}
 	h.publish(1)
-	published := time.Now()
 	if !s.reaches(h.last, h.patience()) {
 		return false
 	}
 	// Not the window of this attempt: that is stretched by the delay that the probe measured, which buffering may have caused.
-	if quiet := h.Profile().Timing().Quiet; !live || time.Since(published) >= quiet {
+	if quiet := h.Profile().Timing().Quiet; !live || time.Since(since) >= quiet {
 		all := s.batches()
 		if b := all[len(all)-1]; b.events > fewEvents+h.HTTP().Publish.Events && b.mayBeFullBuffer() {
 			h.Inconclusive("the published event arrived late on stream %s, with %d others at once. %s", s.Name, b.events-1, bufferingAdvice)
