@@ -272,5 +272,8 @@ func TestChunkedStreamDoesNotAnnounceItsClose(t *testing.T) {
 		if text := string(transcript); !strings.Contains(text, "Transfer-Encoding: chunked") || strings.Contains(text, "Connection: close") {
 			t.Errorf("%s: %s", id, text)
 		}
+		if !strings.Contains(string(transcript), "Keep-Alive: timeout=0") {
+			t.Errorf("%s lets the client reuse a connection that is about to be closed: %s", id, transcript)
+		}
 	}
 }

@@ -53,10 +53,12 @@ func (r *clientRequest) get(name string) (string, bool) {
 // crossOrigin lets a page of another origin read the answer, which browsers ask for.
 const crossOrigin = "Access-Control-Allow-Origin: *\r\nAccess-Control-Allow-Headers: *\r\n"
 
-// streamHead is the head of a stream whose body is chunked. It does not say Connection: close, after which Node 20 takes a
-// connection that is cut for the end of the body.
-const streamHead = "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nCache-Control: no-cache\r\n" + crossOrigin +
-	"Transfer-Encoding: chunked\r\n\r\n"
+// chunkedOnce ends the head of a chunked body, after which the connection is closed. A client that sent its next request on it just
+// before that would get an error that no case means. After Connection: close, Node 20 would take a cut for the end of the body.
+const chunkedOnce = "Keep-Alive: timeout=0\r\nTransfer-Encoding: chunked\r\n\r\n"
+
+// streamHead is the head of a stream whose body is chunked.
+const streamHead = "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nCache-Control: no-cache\r\n" + crossOrigin + chunkedOnce
 
 // next takes the next request for a path; nil if none comes within the time. Requests for other paths are those of clients that
 // were closed, or a browser's own.
@@ -156,7 +158,7 @@ func (r *clientRequest) streamAs(status, contentType string) {
 	if contentType != "" {
 		contentType = "Content-Type: " + contentType + "\r\n"
 	}
-	r.octets("HTTP/1.1 " + status + "\r\n" + contentType + crossOrigin + "Transfer-Encoding: chunked\r\n\r\n")
+	r.octets("HTTP/1.1 " + status + "\r\n" + contentType + crossOrigin + chunkedOnce)
 }
 
 // noContent answers with status 204, which has neither length nor body.
