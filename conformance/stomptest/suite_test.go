@@ -6,25 +6,17 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/tiered"
 	"github.com/assay/assay/conformance/suitetest"
-	"github.com/assay/assay/spec/testtier"
 )
-
-// A whole suite under the race detector keeps this process so busy that the cases of other tests would outlast their deadlines.
-func aloneInTheFullTier(t *testing.T) {
-	if !testtier.Full() {
-		t.Parallel()
-	}
-}
 
 // The reference obeys every law that the suite can decide. This is the suite's own calibration.
 func TestReference(t *testing.T) {
-	aloneInTheFullTier(t)
+	tiered.ParallelIfQuick(t)
 	tiered.Calibrate(t, Server(), "stomp/server/{heart-beat,robustness}/*", conformance.Config{})
 }
 
 // So does the reference client. The second run leaves out the groups heart-beat and own, which mostly wait.
 func TestReferenceClient(t *testing.T) {
-	aloneInTheFullTier(t)
+	tiered.ParallelIfQuick(t)
 	tiered.Calibrate(t, Client(), "stomp/client/heart-beat/*", conformance.Config{}, "stomp/client/[^ho]*/*")
 }
 

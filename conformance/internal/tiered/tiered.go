@@ -30,3 +30,11 @@ func GoesRed(t *testing.T, atOnce int, all []suitetest.Broken, every []conforman
 	t.Helper()
 	suitetest.GoesRed(t, atOnce, testtier.Sample(all, 20), testtier.Pick(nil, every))
 }
+
+// ParallelIfQuick is t.Parallel for a test whose full tier runs alone. Under the race detector it keeps the process so busy that the
+// cases of other tests would outlast their deadlines.
+func ParallelIfQuick(t *testing.T) {
+	if !testtier.Full() {
+		t.Parallel()
+	}
+}

@@ -157,7 +157,7 @@ var deviantServers = []deviantServer{
 
 // For each law there is a server that breaks it, and the suite says so.
 func TestServersThatBreakALawAreFoundOut(t *testing.T) {
-	t.Parallel()
+	tiered.ParallelIfQuick(t)
 	var all []suitetest.Broken
 	for _, d := range deviantServers {
 		address, stop, err := serveReference(d.around)
