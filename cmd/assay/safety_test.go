@@ -14,6 +14,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/assay/assay/conformance"
@@ -138,11 +139,15 @@ func TestRedirectToAnotherOriginStops(t *testing.T) {
 	}
 }
 
+var portTurn atomic.Int64
+
+// freeAddress stays below the ports that the system hands out, since another test could get one of those before it is used.
 func freeAddress(t *testing.T) string {
-	for {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
+	const first, count = 7000, 3000
+	for range count {
+		l, err := net.Listen("tcp", fmt.Sprint("127.0.0.1:", first+(os.Getpid()*100+int(portTurn.Add(1)))%count))
 		if err != nil {
-			t.Fatal(err)
+			continue
 		}
 		_ = l.Close()
 		// A child that another test has just forked keeps the listener open until its exec.
@@ -150,4 +155,6 @@ func freeAddress(t *testing.T) string {
 			return address
 		}
 	}
+	t.Fatal("no free port on loopback")
+	return ""
 }

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/portclaim"
 )
 
 // A Direction is one of the two byte streams of a link.
@@ -95,7 +97,7 @@ type Link struct {
 
 // Listen starts a link on loopback.
 func Listen(cfg Config) (*Link, error) {
-	listener, unclaim, err := listen(net.ListenConfig{})
+	listener, unclaim, err := portclaim.Listen(net.ListenConfig{})
 	if err != nil {
 		return nil, err
 	}

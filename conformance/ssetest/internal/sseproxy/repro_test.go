@@ -1,10 +1,14 @@
 package sseproxy
 
 import (
+	"net"
+	"net/url"
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/portclaim"
 	"github.com/assay/assay/conformance/internal/scripttest"
+	"github.com/assay/assay/conformance/ssetest/internal/sseserver"
 )
 
 func TestAScriptShowsItsFaultAndNothingOnASoundRelay(t *testing.T) {
@@ -26,12 +30,17 @@ func TestAScriptShowsItsFaultAndNothingOnASoundRelay(t *testing.T) {
 func checkScript(t *testing.T, script scripttest.Script, faulty relay) {
 	t.Helper()
 	for want, one := range []relay{0: {}, 1: faulty} {
-		proxy, err := Serve(one.build)
+		upstream, unclaim, err := portclaim.Listen(net.ListenConfig{})
 		if err != nil {
 			t.Fatal(err)
 		}
-		_ = proxy.Upstream.Close() // the script listens there
-		script.Exits(t, want, "http://"+proxy.Address, proxy.Upstream.Addr().String())
-		proxy.Stop()
+		t.Cleanup(unclaim)
+		_ = upstream.Close() // the script listens there
+		address, stop, err := sseserver.Serve(one.build(&url.URL{Scheme: "http", Host: upstream.Addr().String()}))
+		if err != nil {
+			t.Fatal(err)
+		}
+		script.Exits(t, want, "http://"+address, upstream.Addr().String())
+		stop()
 	}
 }
