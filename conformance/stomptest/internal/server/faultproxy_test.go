@@ -3,6 +3,7 @@ package server
 import (
 	"bytes"
 	"errors"
+	"io"
 	"net"
 	"os"
 	"slices"
@@ -111,6 +112,11 @@ func (l *link) relay(to, from *net.TCPConn, faults []fault) {
 		}
 		n, err := from.Read(buf)
 		reset = from == l.client && neterr.Reset(err)
+		if from == l.client && errors.Is(err, io.EOF) {
+			// A reset is reported once, and a write may have got that report.
+			_, writeErr := from.Write(nil)
+			reset = writeErr != nil
+		}
 		var out []byte
 		behind := false
 		for piece := range bytes.SplitAfterSeq(buf[:n], []byte{0}) {

@@ -59,7 +59,7 @@ func TestAFaultInTheSetUpIsAFinding(t *testing.T) {
 				t.Errorf("want one defect like %q:%s", f.headline, headlines(defects))
 			}
 			if counts := res.Footer.Counts; counts[conformance.Fail] != 1 || counts[conformance.Pass] != 2 {
-				t.Errorf("%v, want the other two cases to pass", counts)
+				t.Errorf("%v, want the other two cases to pass; the run: %+v", counts, res.Header)
 			}
 		})
 	}
