@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance/eventbustest/internal/driver"
 	"github.com/assay/assay/conformance/internal/tiered"
 	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // A deviantServer is the reference with one law broken on its way to the client or from it.
@@ -167,6 +168,7 @@ func TestServersThatBreakALawAreFoundOut(t *testing.T) {
 		defer stop()
 		profile := Profile()
 		profile.Versions = driver.LaterOnly
+		profile.Deadlines.Case = conformance.Duration(testtier.Bulk(conformance.DefaultTiming().Case))
 		all = append(all, suitetest.Broken{Name: d.law + " " + d.name, Law: d.law, Suite: Suite(), Config: conformance.Config{
 			Target: suitetest.Target(t, "http://"+address), Profile: profile, Parallel: 4,
 		}})

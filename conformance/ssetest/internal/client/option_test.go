@@ -27,6 +27,7 @@ func parser(faults ...string) sseclient.Library {
 // configFor judges a library with the real probe.
 func configFor(library sseclient.Library, only ...string) conformance.Config {
 	cfg := conformance.Config{Target: suitetest.InGo(), Adapter: sseclient.Adapter(library)}
+	cfg.Profile.Deadlines.Case = conformance.Duration(testtier.Bulk(conformance.DefaultTiming().Case))
 	for _, glob := range only {
 		cfg.Selection.Only = append(cfg.Selection.Only, "eventbus/client/"+glob)
 	}
