@@ -29,6 +29,7 @@ import (
 var programs = map[string]deliverytest.Library{
 	"sound": toy{}, "duplicates": toy{noDedupe: true}, "panics": toy{panicOnHalfAck: true}, "turns": toy{oldTakesTurns: true},
 	"window": toy{window: 20}, "loses": toy{ackOnWrite: true}, "mute": toy{forgetsAnswers: true},
+	"slow":    toy{halfLines: true, slowStart: 1500 * time.Millisecond},
 	"crowded": &crowded{most: 20}, "dies in a crowd": &crowded{most: 20, dies: true},
 }
 
@@ -91,14 +92,15 @@ func TestDefectsOfADriverProgram(t *testing.T) {
 	}
 	if testtier.Full() {
 		rows["duplicates"] = row{expect(sound), "*/second-cut", "Delivers a message twice" + onTheLink, "arrived again"}
+		rows["slow"] = row{expect(sound), "*/cut", "Delivers a text that was never sent" + onTheLink, "m1"}
 		rows["mute"] = row{expect("answered"), "*/swallow", "Never answers a send" + onTheLink, "had no answer"}
 	}
 	atOnce(t, rows, func(t *testing.T, want row) {
 		name := filepath.Base(t.Name())
 		cfg := configWith(program(name), want.settings)
 		cfg.Selection.Only, cfg.Out, cfg.Sessions = []string{want.only}, t.TempDir(), 12
-		if name == "panics" {
-			cfg.Sessions = 100 // all of them, since only three cut inside an ack
+		if name == "panics" || name == "slow" {
+			cfg.Sessions = 100 // all of them, since few cut inside an ack or a text
 		}
 		cfg.Profile.Deadlines.Reply = conformance.Duration(time.Second)
 		res, headlines := run(t, deliverytest.Suite(), cfg)

@@ -33,6 +33,7 @@ type toy struct {
 	window                int           // from so many unacknowledged messages on, it sends nothing after a reconnect
 	late                  time.Duration // the first message of a later connection is handed over so much later
 	pause                 time.Duration // before a reconnect
+	slowStart             time.Duration // before the first message is written
 	direct                *sync.Map     // by run: the receiver's own address
 }
 
@@ -158,6 +159,9 @@ func (s *toySender) dialSpares(ctx context.Context, address string) {
 func (s *toySender) send(text string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if s.texts == nil {
+		time.Sleep(s.slowStart)
+	}
 	s.texts = append(s.texts, text)
 	fmt.Fprintln(s.conn, len(s.texts), text)
 	if !s.ackOnWrite {

@@ -21,6 +21,9 @@ func (r *run) inject(ctx context.Context, step Step) {
 	}
 	arm(step.Fault)
 	r.send(step.Burst...)
+	if r.broken == nil {
+		r.awaitBurst(ctx, link)
+	}
 	for f := step.Fault; f != nil; f = f.Then {
 		f.At = r.awaitFault(ctx, step.Link, f)
 		link.Break()
@@ -40,6 +43,17 @@ func (r *run) inject(ctx context.Context, step Step) {
 		}
 	}
 	r.afterFault(ctx, step.Fault.After, step.Link)
+}
+
+// awaitBurst gives a slow or stalled sender time to reach the first fault, which would else break an idle connection and test nothing.
+// After a fault it cannot be used: messages may then stay away for good.
+func (r *run) awaitBurst(ctx context.Context, link *proxy.Link) {
+	began := time.Now()
+	r.await(ctx, r.Patience, func() bool {
+		c := r.counts()
+		return link.Status().Triggered || c.Trailing == 0 || c.Failed > 0
+	})
+	r.outcome.Lead = time.Since(began)
 }
 
 // awaitFault waits until an armed fault is due, and returns its offset.

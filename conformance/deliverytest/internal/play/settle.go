@@ -51,6 +51,8 @@ type Outcome struct {
 	Passed map[string][2]int
 	// Reads has the offsets among those at which a side began to write, as far as the proxy can tell.
 	Reads map[string][2][]int
+	// Lead is how long the sender took to reach the first fault.
+	Lead time.Duration
 	// Silence is how long a silent connection was kept.
 	Silence time.Duration
 	// Output is the end of the log of a driver that has crashed.

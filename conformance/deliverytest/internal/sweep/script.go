@@ -2,6 +2,7 @@ package sweep
 
 import (
 	"cmp"
+	"time"
 
 	"github.com/assay/assay/conformance/deliverytest/internal/play"
 	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
@@ -10,8 +11,11 @@ import (
 )
 
 // program returns the schedule of a run as the moves of a script. They follow what a run does, with fixed pauses.
-func (w *sweep) program(a deliverymodel.Anomaly, s play.Schedule) *repro.Repro {
-	p := &program{sweep: w}
+func (w *sweep) program(a deliverymodel.Anomaly, o *play.Outcome) *repro.Repro {
+	p, s := &program{sweep: w}, o.Schedule
+	if o.Lead > slowLead {
+		p.lead = o.Lead.Round(slowLead)
+	}
 	for i, step := range s.Steps {
 		switch {
 		case step.Crash != nil:
@@ -38,7 +42,11 @@ func (w *sweep) program(a deliverymodel.Anomaly, s play.Schedule) *repro.Repro {
 type program struct {
 	*sweep
 	moves []repro.DeliveryMove
+	lead  time.Duration // that a slow sender needs to reach a fault
 }
+
+// slowLead is half of the time that a script waits for a fault in any case.
+const slowLead = 250 * time.Millisecond
 
 // scriptPause lets a library on loopback react, in milliseconds.
 const scriptPause = 50
@@ -58,7 +66,7 @@ func (p *program) arm(link string, kind proxy.Kind, back bool, at int) {
 func (p *program) fault(step play.Step) {
 	link := step.Link
 	p.arm(link, step.Fault.Kind, step.Fault.Back, step.Fault.At)
-	p.send(step.Burst, 0)
+	p.send(step.Burst, p.lead.Milliseconds())
 	for f := step.Fault; f != nil; f = f.Then {
 		state := repro.Holding
 		if f.OutageMS > 0 {

@@ -211,7 +211,7 @@ func (w *sweep) fail(a deliverymodel.Anomaly, bad, played tally) []play.Schedule
 	switch {
 	case !shown: // a report shows the finding that has a program
 	case w.Library == nil:
-		runner.Attach(s.Headline, w.program(a, least.Schedule))
+		runner.Attach(s.Headline, w.program(a, least))
 	default:
 		runner.Attach(s.Headline, &repro.Repro{None: "the library runs inside a Go test, and a script needs a driver program"})
 	}
