@@ -205,16 +205,41 @@ func (t *T) playAnswer(p plan) *exchange {
 	return x
 }
 
-// awaitEnding reads until the client's answer is over. A slow gateway gets more time for as long as the answer grows, which pings do not
-// make it do.
+func (x *exchange) answerIsOver() bool {
+	return x.ended() || x.reading().Closed() || x.reading().Failed()
+}
+
+// awaitEnding reads until the client's answer is over.
 func (x *exchange) awaitEnding() {
-	over := func() bool { return x.ended() || x.reading().Closed() || x.reading().Failed() }
+	x.whileGrowing(func() bool { return x.await(2*x.t.Timing().Reply, x.answerIsOver) })
+}
+
+// whileGrowing repeats a wait until it succeeds. A slow gateway gets more time for as long as the answer grows, which pings do not
+// make it do.
+func (x *exchange) whileGrowing(wait func() bool) bool {
 	for x.t.Context().Err() == nil {
 		before := x.reading().Answer()
-		if x.await(2*x.t.Timing().Reply, over) || reflect.DeepEqual(before, x.reading().Answer()) {
-			return
+		if wait() {
+			return true
+		}
+		if reflect.DeepEqual(before, x.reading().Answer()) {
+			break
 		}
 	}
+	return false
+}
+
+// awaitTaken reports whether the gateway reads what was written in time, or needs no more.
+func (x *exchange) awaitTaken() bool {
+	for until := time.Now().Add(x.t.Timing().Reply / 2); x.call.unread() > 0 && !x.answerIsOver(); {
+		if time.Now().After(until) {
+			return false
+		}
+		// Not x.pull, which would count this wait against the gateway: it cannot hold back what it has not read.
+		x.client.Pull(time.Now().Add(pause / 3))
+	}
+	time.Sleep(pause)
+	return true
 }
 
 // lastEvents covers the ending, the usage and the closing of each format.
@@ -226,8 +251,8 @@ func (x *exchange) writeOneByOne(events []llmmodel.Event) {
 		x.write(e.String())
 		if i < len(events)-lastEvents {
 			time.Sleep(pause / 3)
-		} else {
-			x.call.awaitRead(x.t.Timing().Quiet)
+		} else if !x.t.joined && !x.whileGrowing(x.awaitTaken) {
+			x.t.joined = i < len(events)-1
 		}
 	}
 }
