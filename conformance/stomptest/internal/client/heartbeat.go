@@ -135,21 +135,22 @@ func clientHeartBeatCases() []conformance.Case {
 				n := beat(c)
 				p := beating(c, 0, n, driver.Millis(n)+",0")
 				s := c.Subscribe(p, "auto")
-				octets := raw(s, "", "trickled")
-				p.RawString(octets[:len(octets)-6])
+				octets := raw(s, "", trickledBody)
+				tail := len(octets) - 2*lifeIntervals
+				p.RawString(octets[:tail])
 				began := time.Now()
 				givenUp := func(silence time.Duration) {
 					wire.RequireWithin(c.T.T, silence, n)
 					givenUp(c, ignoresParts, lifeLaw, n,
 						"while an octet of a frame came every half interval", time.Since(began))
 				}
-				for i := range octets[len(octets)-6:] {
+				for i := tail; i < len(octets); i++ {
 					from := time.Now()
 					if p.Ends(n / 2) {
 						givenUp(c.Fed.LongestSilence())
 					}
 					wire.RequirePunctual(c.T.T, from, n)
-					p.RawString(octets[len(octets)-6+i : len(octets)-5+i])
+					p.RawString(octets[i : i+1])
 				}
 				const reason = "a frame that trickles in is delivered when it is whole"
 				silence := c.Fed.LongestSilence()
@@ -157,7 +158,7 @@ func clientHeartBeatCases() []conformance.Case {
 				if e.Kind == "closed" { // a library may give the session up and leave its connection open
 					givenUp(silence)
 				}
-				c.Matches(c.ShownBody("trickled", c.RequireMessage(e, lifeLaw, reason)), lifeLaw, reason, "trickled", e.Body)
+				c.Matches(c.ShownBody(trickledBody, c.RequireMessage(e, lifeLaw, reason)), lifeLaw, reason, trickledBody, e.Body)
 			}),
 		},
 		{
