@@ -31,6 +31,10 @@ var programs = map[string]deliverytest.Library{
 	"window": toy{window: 20}, "loses": toy{ackOnWrite: true}, "mute": toy{forgetsAnswers: true},
 	"slow":    toy{halfLines: true, slowStart: 1500 * time.Millisecond},
 	"crowded": &crowded{most: 20}, "dies in a crowd": &crowded{most: 20, dies: true},
+	"delays":          delaying{toy{halfLines: true}, 1800 * time.Millisecond},
+	"loses, delays":   delaying{toy{ackOnWrite: true}, 1800 * time.Millisecond},
+	"sound, delays":   delaying{toy{}, 1800 * time.Millisecond},
+	"delays too long": delaying{toy{}, 6 * time.Second},
 }
 
 // crowded hangs for good, or dies, once too many runs are open.

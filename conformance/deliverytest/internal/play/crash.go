@@ -135,7 +135,7 @@ func (r *run) meetCrash(ctx context.Context, step Step) {
 		r.await(ctx, r.timing.Quiet, func() bool { return r.counts().Unanswered == 0 })
 	case link != nil:
 		link.Arm(proxy.Fault{Kind: proxy.Swallow, Direction: DirectionOf(step.Link, c.Back), At: c.At})
-		r.send(step.Burst...)
+		r.sendIntoFault(ctx, step)
 		c.At = r.awaitFault(ctx, step.Link, &Fault{Kind: proxy.Swallow, Back: c.Back, At: c.At})
 	}
 	r.round.arrived.Add(1)

@@ -20,10 +20,7 @@ func (r *run) inject(ctx context.Context, step Step) {
 		link.Arm(proxy.Fault{Kind: f.Kind, Direction: DirectionOf(step.Link, f.Back), At: f.At})
 	}
 	arm(step.Fault)
-	r.send(step.Burst...)
-	if r.broken == nil {
-		r.awaitBurst(ctx, link)
-	}
+	r.sendIntoFault(ctx, step)
 	for f := step.Fault; f != nil; f = f.Then {
 		f.At = r.awaitFault(ctx, step.Link, f)
 		link.Break()
@@ -45,15 +42,26 @@ func (r *run) inject(ctx context.Context, step Step) {
 	r.afterFault(ctx, step.Fault.After, step.Link)
 }
 
-// awaitBurst gives a slow or stalled sender time to reach the first fault, which would else break an idle connection and test nothing.
-// After a fault it cannot be used: messages may then stay away for good.
-func (r *run) awaitBurst(ctx context.Context, link *proxy.Link) {
-	began := time.Now()
-	r.await(ctx, r.Patience, func() bool {
+// sendIntoFault sends a step's burst, and gives a slow or stalled sender time to reach the armed fault, which would else break an
+// idle connection and test nothing.
+func (r *run) sendIntoFault(ctx context.Context, step Step) {
+	if len(step.Burst) == 0 {
+		return
+	}
+	own := r.Links()[0]
+	written := func() int { return r.links[own].Status().Passed[DirectionOf(own, false)] }
+	began, failedBefore, writtenBefore := time.Now(), r.counts().Failed, written()
+	r.send(step.Burst...)
+	inTime := r.await(ctx, r.Patience, func() bool {
+		// After an earlier fault messages may stay away for good, so it is enough that the sender writes.
+		if r.broken != nil && written() > writtenBefore {
+			return true
+		}
 		c := r.counts()
-		return link.Status().Triggered || c.Trailing == 0 || c.Failed > 0
+		return r.links[step.Link].Status().Triggered || c.Trailing == 0 || c.Failed > failedBefore
 	})
-	r.outcome.Lead = time.Since(began)
+	r.outcome.Missed = r.outcome.Missed || !inTime
+	r.outcome.Lead = max(r.outcome.Lead, time.Since(began))
 }
 
 // awaitFault waits until an armed fault is due, and returns its offset.

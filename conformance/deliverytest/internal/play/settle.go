@@ -33,6 +33,8 @@ type Outcome struct {
 	Err      error    // why waiting decided nothing; what was recorded still counts
 	// Incomplete says that a fault could not be played, because the library did not reconnect in time.
 	Incomplete bool
+	// Missed says that a fault came before its byte, because the burst did not get there in time.
+	Missed bool
 	// Broke says that a fault has hit a connection. On a busy machine it may come before the first is accepted.
 	Broke bool
 	// Faulted says that the run got as far as a fault or a crash.
@@ -51,7 +53,7 @@ type Outcome struct {
 	Passed map[string][2]int
 	// Reads has the offsets among those at which a side began to write, as far as the proxy can tell.
 	Reads map[string][2][]int
-	// Lead is how long the sender took to reach the first fault.
+	// Lead is the longest that the sender took to reach a fault.
 	Lead time.Duration
 	// Silence is how long a silent connection was kept.
 	Silence time.Duration

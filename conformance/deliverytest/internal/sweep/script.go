@@ -129,7 +129,7 @@ func (p *program) crash(step play.Step) {
 		p.send(step.Burst, p.timing.Reply.Milliseconds()/4)
 	default:
 		p.arm(step.Link, proxy.Swallow, c.Back, c.At)
-		p.send(step.Burst, p.timing.Reply.Milliseconds()/4)
+		p.send(step.Burst, (p.lead + p.timing.Reply/4).Milliseconds())
 	}
 	during := c.During
 	if c.Process == play.Sender {

@@ -1,0 +1,59 @@
+package deliverytest_test
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/deliverytest"
+	"github.com/assay/assay/spec/testtier"
+)
+
+// delaying is slow to write a padded message, so that a schedule can choose which fault has to wait.
+type delaying struct {
+	toy
+	delay time.Duration
+}
+
+func (y delaying) Sender(ctx context.Context, e deliverytest.Endpoint, events deliverytest.Events) (func(string), error) {
+	send, err := y.toy.Sender(ctx, e, events)
+	return func(text string) {
+		if strings.HasSuffix(text, "x") {
+			time.Sleep(y.delay)
+		}
+		send(text)
+	}, err
+}
+
+func TestFaultWaitsForItsByteOrDecidesNothing(t *testing.T) {
+	testtier.Long(t)
+	t.Parallel()
+	const (
+		cut   = `{"burst":[8],"link":"sender","fault":{"at":6}}`
+		later = `{"burst":[0],"link":"sender","fault":{}},` + cut
+		kill  = `{"burst":[8],"link":"sender","crash":{"process":"receiver","at":6}}`
+	)
+	type row struct {
+		program, only, steps string
+		exit                 int
+	}
+	atOnce(t, map[string]row{
+		"later fault in time":  {"delays", "*/sender-link/cut", later, conformance.ExitBroken},
+		"crash in time":        {"loses, delays", "*/receiver-crash/*", kill, conformance.ExitBroken},
+		"sound and in time":    {"sound, delays", "*/sender-link/cut", later, conformance.ExitHeld},
+		"first fault too late": {"delays too long", "*/sender-link/cut", cut, conformance.ExitInconclusive},
+		"later fault too late": {"delays too long", "*/sender-link/cut", later, conformance.ExitInconclusive},
+		"crash too late":       {"delays too long", "*/receiver-crash/*", kill, conformance.ExitInconclusive},
+	}, func(t *testing.T, want row) {
+		cfg := config(program(want.program), "at-least-once")
+		cfg.Selection.Only, cfg.Steps = []string{want.only}, []byte(`[{"steps":[`+want.steps+`]}]`)
+		cfg.Profile.Deadlines.Reply = conformance.Duration(time.Second)
+		res, _ := run(t, deliverytest.Suite(), cfg)
+		missed := strings.Contains(told(res), "the fault tested nothing")
+		if res.Footer.Exit != want.exit || missed != (want.exit == conformance.ExitInconclusive) {
+			t.Errorf("exit %d\n%s", res.Footer.Exit, told(res))
+		}
+	})
+}
