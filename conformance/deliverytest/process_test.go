@@ -96,7 +96,7 @@ func TestDefectsOfADriverProgram(t *testing.T) {
 	}
 	if testtier.Full() {
 		rows["duplicates"] = row{expect(sound), "*/second-cut", "Delivers a message twice" + onTheLink, "arrived again"}
-		rows["slow"] = row{expect(sound), "*/cut", "Delivers a text that was never sent" + onTheLink, "m1"}
+		rows["slow"] = row{expect(sound), "*/cut", "Delivers a text that was never sent" + onTheLink, "arrived and was never sent"}
 		rows["mute"] = row{expect("answered"), "*/swallow", "Never answers a send" + onTheLink, "had no answer"}
 	}
 	atOnce(t, rows, func(t *testing.T, want row) {
