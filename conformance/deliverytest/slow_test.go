@@ -3,6 +3,8 @@ package deliverytest_test
 import (
 	"context"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -56,4 +58,49 @@ func TestFaultWaitsForItsByteOrDecidesNothing(t *testing.T) {
 			t.Errorf("exit %d\n%s", res.Footer.Exit, told(res))
 		}
 	})
+}
+
+// stallingAcks acknowledges in order, stands still once, and notes whether it got more than a paced sender should.
+type stallingAcks struct {
+	echoing
+	stalled, overrun *atomic.Bool
+}
+
+func (y stallingAcks) Sender(ctx context.Context, e deliverytest.Endpoint, events deliverytest.Events) (func(string), error) {
+	send, err := y.echoing.Sender(ctx, e, events)
+	unacked := make(chan string, 1000)
+	go func() {
+		for {
+			select {
+			case <-ctx.Done():
+				return
+			case text := <-unacked:
+				if strings.HasPrefix(text, "m15-") {
+					y.stalled.Store(true)
+					time.Sleep(3 * time.Duration(hasty.Reply))
+				}
+				events.Acked(text)
+			}
+		}
+	}()
+	return func(text string) {
+		unacked <- text
+		if len(unacked) > 20 {
+			y.overrun.Store(true)
+		}
+		send(text)
+	}, err
+}
+
+func TestSlowAckDoesNotTurnABacklogIntoABurst(t *testing.T) {
+	testtier.Long(t)
+	t.Parallel()
+	cfg, _ := echoBroker(t)
+	cfg.Selection.Only = []string{"*/receiver-link/backlog"}
+	cfg.Steps = []byte(`[{"steps":[{"burst":[0],"link":"receiver","fault":{"during":[0` + strings.Repeat(",0", 59) + `]}}]}]`)
+	library := stallingAcks{echoing{"guest", &sync.Map{}}, &atomic.Bool{}, &atomic.Bool{}}
+	res, _ := run(t, deliverytest.SuiteFor(library), cfg)
+	if !library.stalled.Load() || library.overrun.Load() {
+		t.Errorf("stalled: %t, overrun: %t\n%s", library.stalled.Load(), library.overrun.Load(), told(res))
+	}
 }

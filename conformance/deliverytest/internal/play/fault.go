@@ -123,10 +123,13 @@ func (r *run) backlogIsTaken() bool {
 
 // sendPaced sends messages; with connected set a few at a time, since a backlog is not to test how large a burst the broker takes.
 func (r *run) sendPaced(ctx context.Context, messages Messages, connected bool) {
+	// A sender may answer only once the receiver has a message. One that has answered during the outage is just slow.
+	limit := r.timing.Reply
 	for window := range slices.Chunk(messages, 2*Backlog) {
 		r.send(window...)
 		if connected && len(messages) >= Backlog {
-			connected = r.await(ctx, r.timing.Reply, func() bool { return r.counts().Unanswered == 0 })
+			connected = r.await(ctx, limit, func() bool { return r.counts().Unanswered == 0 })
+			limit = max(limit, r.Patience)
 		}
 	}
 }
