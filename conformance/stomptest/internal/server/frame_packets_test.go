@@ -85,12 +85,24 @@ func TestPacingLeavesASplitFrameToItsOwnCases(t *testing.T) {
 
 func TestACloseAtASplitIsNoTimeout(t *testing.T) {
 	t.Parallel()
-	beforeTheNUL := func(_, unfinished []byte) bool { return bytes.HasSuffix(unfinished, []byte("trickled")) }
-	cfg := conformance.Config{Target: readingLate(t, beforeTheNUL)}
-	c := suitetest.One(t, Suite(), cfg, "stomp/server/heart-beat/any-octet-is-a-sign-of-life@1.2")
-	// A busy machine may send the octets too late for any verdict.
-	if c.Verdict != conformance.Blocked && c.Verdict != conformance.Inconclusive {
-		t.Errorf("want blocked, got %s", suitetest.Told(c))
+	for _, delay := range []time.Duration{0, 700 * time.Millisecond} {
+		t.Run(delay.String(), func(t *testing.T) {
+			t.Parallel()
+			beforeTheNUL := func(_, unfinished []byte) bool {
+				fatal := bytes.HasSuffix(unfinished, []byte("trickled"))
+				if fatal {
+					time.Sleep(delay) // the behaviour under test
+				}
+				return fatal
+			}
+			cfg := conformance.Config{Target: readingLate(t, beforeTheNUL)}
+			cfg.Profile.Deadlines.Reply = conformance.Duration(3 * time.Second)
+			c := suitetest.One(t, Suite(), cfg, "stomp/server/heart-beat/any-octet-is-a-sign-of-life@1.2")
+			// A busy machine may send the octets too late for any verdict.
+			if len(c.Findings) > 0 || c.Verdict != conformance.Blocked && c.Verdict != conformance.Inconclusive {
+				t.Errorf("want blocked, got %s", suitetest.Told(c))
+			}
+		})
 	}
 }
 

@@ -66,6 +66,7 @@ func checkIdleSession(s *wire.T, in idleSession) {
 	}
 	if ending, at := p.Socket.Ending(); ending != conformance.Open {
 		b := conformance.Break{Law: "STOMP-HEARTBEAT-003", Expected: "the connection stays open", Seen: fmt.Sprintf("closed after %v", at.Sub(opened).Round(time.Millisecond)), Timed: true}
+		restOfFrame := ":yes\n" + s.Lines("SEND", s.Sink()) + "\nslow\x00"
 		switch {
 		case client == 0:
 			b.Reason, b.Symptom = "a client that owes no heart-beats is not timed out", dropsIdle
@@ -73,7 +74,7 @@ func checkIdleSession(s *wire.T, in idleSession) {
 			return
 		case stream == "":
 			b.Reason, b.Symptom = "a client is alive until the negotiated interval has passed", dropsEarly
-		case in.Writes == "frame" && closesAtASplit(s, []byte(stream[:1]), []byte(stream[1:])):
+		case in.Writes == "frame" && !survivesPieces(s, []byte(stream[:1]), []byte(stream[1:]), restOfFrame):
 			return
 		default:
 			b.Law, b.Reason, b.Symptom = "STOMP-HEARTBEAT-007", "any octet is a sign of life, also inside a frame", dropsActive

@@ -111,15 +111,18 @@ func heartBeatCases() []conformance.Case {
 				s.Means(dropsActive)
 				octets := s.Encode(wire.NewFrame("SEND", "destination", place).Carrying("trickled"))
 				tail := len(octets) - 8
+				ruleOutSplit := func() {
+					if !survivesPieces(s, octets[:tail], octets[tail:], "") {
+						s.Blocked("stomp/server/frame/every-two-way-split", "these pieces of a frame also end a session without heart-beats")
+					}
+				}
 				p.Raw(octets[:tail])
 				for _, o := range octets[tail:] {
 					from := time.Now()
 					ended := p.Ends(n / 2)
 					wire.RequirePunctual(s.T, from, n)
 					if ended {
-						if closesAtASplit(s, octets[:tail], octets[tail:]) {
-							s.Blocked("stomp/server/frame/every-two-way-split", "these pieces of a frame also end a session without heart-beats")
-						}
+						ruleOutSplit()
 						s.Stopped(conformance.Break{
 							Law: "STOMP-HEARTBEAT-007", Reason: "any octet is a sign of life, also inside a frame",
 							Expected: "the connection stays open", Seen: fmt.Sprintf("closed while an octet came every %v of an interval of %v", n/2, n),
@@ -127,7 +130,13 @@ func heartBeatCases() []conformance.Case {
 					}
 					p.Raw([]byte{o})
 				}
-				witness.MessageOf("STOMP-HEARTBEAT-007", "a frame that trickles in is processed when it is whole", "trickled")
+				s.Step()
+				o := witness.Await(wire.HasBody("trickled"), s.Patience())
+				if o.Frame != nil {
+					return
+				}
+				ruleOutSplit()
+				witness.Miss("STOMP-HEARTBEAT-007", "a frame that trickles in is processed when it is whole", `MESSAGE with body "trickled"`, o)
 			}),
 		},
 		{
@@ -284,18 +293,18 @@ func idleThenUsable(p *wire.Conn, ended bool, law string) {
 	p.Sync()
 }
 
-// closesAtASplit reports whether a session without heart-beats ends when it gets head, and then tail octet by octet. The end of a
-// session that trickled them is then no timeout.
-func closesAtASplit(s *wire.T, head, tail []byte) bool {
-	closed := false
+// survivesPieces reports whether a session without heart-beats goes on after a frame that comes as head, trickled octet by octet,
+// and rest. If not, a session that got those pieces slowly did not end by a timeout. It needs an answer, since a close may come late.
+func survivesPieces(s *wire.T, head, trickled []byte, rest string) bool {
+	survived := false
 	s.Try(func(_ context.Context, t *conformance.T) {
 		p := wire.NewT(t).Connect("control")
 		p.Apart(head)
-		for _, o := range tail {
+		for _, o := range trickled {
 			p.Ends(t.Timing().Quiet / 10)
 			p.Apart([]byte{o})
 		}
-		closed = p.Ends(t.Timing().Quiet)
+		survived = p.Behind(rest).Frame != nil
 	})
-	return closed
+	return survived
 }
