@@ -17,15 +17,15 @@ import (
 // With "driver" as its first argument the test binary is a delivery driver, written against the contract of e00f15e.
 func TestMain(m *testing.M) {
 	if len(os.Args) == 3 && os.Args[1] == "driver" {
-		serveDriver(os.Args[2] == "dedupes")
+		serveDriver(os.Args[2])
 		return
 	}
 	os.Exit(m.Run())
 }
 
 // serveDriver sends lines, and sends them again after a reconnect until they are echoed. It exits at an operation that the released
-// contract does not have.
-func serveDriver(dedupes bool) {
+// contract does not have. Its receiver "repeats", "dedupes", or "defers": it also dedupes, but echoes a line well before it hands it over.
+func serveDriver(mode string) {
 	runs := map[string]*driverRun{}
 	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
 		var q struct {
@@ -42,7 +42,7 @@ func serveDriver(dedupes bool) {
 		switch {
 		case err != nil:
 		case q.Op == "open" && q.Role == "receiver" && q.Listen:
-			err = r.listen(address, dedupes)
+			err = r.listen(address, mode)
 		case q.Op == "open" && q.Role == "sender" && !q.Listen:
 			go r.dial(address)
 		case q.Op == "send":
@@ -89,7 +89,7 @@ func (r *driverRun) eachLine(c net.Conn, handle func(text string)) {
 	}
 }
 
-func (r *driverRun) listen(address string, dedupes bool) error {
+func (r *driverRun) listen(address, mode string) error {
 	l, err := net.Listen("tcp", address)
 	if err != nil {
 		return err
@@ -98,7 +98,11 @@ func (r *driverRun) listen(address string, dedupes bool) error {
 	go func() {
 		for c, err := l.Accept(); err == nil; c, err = l.Accept() {
 			go r.eachLine(c, func(text string) {
-				if !dedupes || !r.seen[text] {
+				switch {
+				case mode != "repeats" && r.seen[text]:
+				case mode == "defers":
+					time.AfterFunc(200*time.Millisecond, func() { r.emit("got", text) })
+				default:
 					r.emit("got", text)
 				}
 				r.seen[text] = true

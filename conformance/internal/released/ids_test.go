@@ -45,6 +45,7 @@ func TestIDs(t *testing.T) {
 	requireIDs(t, unzip(t, "testdata/ids.txt.gz"), now)
 	requireIDs(t, unzip(t, second+"ids.txt.gz"), now)
 	requireIDs(t, unzip(t, third+"ids.txt.gz"), now)
+	requireIDs(t, unzip(t, fourth+"ids.txt.gz"), now)
 }
 
 // A corpus or a replay finds its generator only among those of a campaign, so it is not enough that the id exists.
@@ -55,4 +56,5 @@ func TestGeneratorIDs(t *testing.T) {
 	}
 	requireIDs(t, read(t, second+"generators.txt"), now)
 	requireIDs(t, read(t, third+"generators.txt"), now)
+	requireIDs(t, read(t, fourth+"generators.txt"), now)
 }
