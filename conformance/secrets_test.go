@@ -75,14 +75,37 @@ func TestSecretSplitAndCutAnywhere(t *testing.T) {
 
 func TestSecretsAreFoundByTheirPlace(t *testing.T) {
 	for text, want := range map[string]string{
-		`{"auth":{"user":"me","more":[{"v":"a}b"}]},"model":"x","n":{count}}`: `{"auth":{"user":"**","more":[{"v":"***"}]},"model":"x","n":{count}}`,
-		`{"password":12345678,"max_tokens":100000}`:                           `{"password":********,"max_tokens":100000}`,
-		`auth[value]=abc&q=1`:                     `auth[value]=***&q=1`,
-		`redis-server --requirepass abc --port 1`: `redis-server --requirepass *** --port 1`,
-		`amqp://me:abc@127.0.0.1/`:                `amqp://me:***@127.0.0.1/`,
+		`{"auth":{"user":"me","more":[{"v":"a}b"}]},"model":"x","n":{count}}`:                       `{"auth":{"user":"**","more":[{"v":"***"}]},"model":"x","n":{count}}`,
+		`{"password":12345678,"max_tokens":100000}`:                                                 `{"password":********,"max_tokens":100000}`,
+		`node app.js --config "{\"api_key\":\"abc\",\"n\":\"x\"}"`:                                  `node app.js --config "{\"api_key\":\"***\",\"n\":\"x\"}"`,
+		`sh -c "app \"{\\\"token\\\": \\\"abc\\\"}\""`:                                              `sh -c "app \"{\\\"token\\\": \\\"***\\\"}\""`,
+		`'app "{'\''secret'\'': '\''abc'\''}"'`:                                                     `'app "{'\''secret'\'': '\''***'\''}"'`,
+		`app '{apiKey: "abc", password: abcdef}'`:                                                   `app '{apiKey: "***", password: ******}'`,
+		`curl -u me:abc -H 'X-Api-Key: abcdef' -H "Authorization: Basic YWJjZGVm"`:                  `curl -u me:*** -H 'X-Api-Key: ******' -H "Authorization: Basic ********"`,
+		`https\c//me\cabc@h/`:                                                                       `https\c//me\c***@h/`,
+		`http://h/hooks/x7Kq2mPz9a/token/a-long-word/events`:                                        `http://h/hooks/**********/token/***********/events`,
+		`http://h/v1beta/models/gemini-1.5-flash:streamGenerateContent http://h/auth/notifications`: `http://h/v1beta/models/gemini-1.5-flash:streamGenerateContent http://h/auth/notifications`,
+		`auth[value]=abc&q=1`:                                                                       `auth[value]=***&q=1`,
+		`redis-server --requirepass abc --port 1`:                                                   `redis-server --requirepass *** --port 1`,
+		`amqp://me:abc@127.0.0.1/`:                                                                  `amqp://me:***@127.0.0.1/`,
 	} {
 		if got := Redact(text); got != want {
 			t.Errorf("%s, want %s", got, want)
+		}
+	}
+}
+
+func TestOrdinaryValuesAreMaskedOnlyWhereTheyStand(t *testing.T) {
+	m := mask.New(mask.InHeaders(map[string]string{
+		"X-Stainless-Lang": "python", "Cookie": "theme=darkmode", "X-Api-Key": "swordfish", "X-Tenant": "x7Kq2mPz9a", "X-Script": "f(a);\n        g(b)",
+	}), "")
+	for text, want := range map[string]string{
+		`x-stainless-lang: python {"X-Stainless-Lang": "python"} theme=darkmode`: `x-stainless-lang: ****** {"X-Stainless-Lang": "******"} **************`,
+		"sdk/bin/python darkmode swordfish x7Kq2mPz9a":                           "sdk/bin/python darkmode ********* **********",
+		"captureStackTrace(err);\n      at":                                      "captureStackTrace(err);\n      at",
+	} {
+		if got := m.Text(text); got != want {
+			t.Errorf("%q, want %q", got, want)
 		}
 	}
 }

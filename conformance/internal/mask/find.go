@@ -13,11 +13,17 @@ const sensitive = `pass|pwd|token|secret|key|auth|sig|jwt|credential|ticket|cook
 // Each pattern has the secret as its last group.
 var secretPatterns = []*regexp.Regexp{
 	regexp.MustCompile(`://(?:[^/:@\s]*:)?([^/\s]+)@`),
-	regexp.MustCompile(`(?i)(?:` + sensitive + `)(?:[\w.\[\]-]|%5[BD])*=["']?([^\s"'&]+)`),
+	regexp.MustCompile(`(?i)(?:` + sensitive + `)(?:[\w.\[\]-]|%5[BD])*=["']?([^\s"'&\\][^\s"'&]*)`),
 	regexp.MustCompile(`(?i)(?:` + sensitive + `)[\w-]*"\s*:\s*"((?:[^"\\]|\\.)+)"`),
+	// An object of Python or JavaScript, a mapping of YAML, or a header in an argument.
+	regexp.MustCompile(`(?i)(?:` + sensitive + `)[\w-]*'?\s*:\s*'([^'\\]+)'`),
+	regexp.MustCompile(`(?i)(?:` + sensitive + `)[\w-]*\s*:\s*"((?:[^"\\]|\\.)+)"`),
+	regexp.MustCompile(`(?i)["'{,] ?[\w-]*(?:` + sensitive + `)[\w-]*: *(?:(?:basic|bearer|token) +)?([^\s"'\\,{}\[\]]{6,})`),
+	regexp.MustCompile(`(?:^|\s)(?:-u|--user)[ =]["']?[^\s"':]+:([^\s"']+)`),
+	regexp.MustCompile(`\b(eyJ[\w-]{8,}\.[\w-]+\.[\w-]*)`), // a JWT
 	// Limits such as max_tokens are numbers too.
 	regexp.MustCompile(`(?i)(?:` + sensitive + `|password|passcode)"\s*:\s*(\d{6,})`),
-	regexp.MustCompile(`(?i)--[\w-]*(?:password|passcode|pass|token|secret|api-key) +(?:'\\''|["'])?([^\s"'-][^\s"']*)`),
+	regexp.MustCompile(`(?i)--[\w-]*(?:password|passcode|pass|token|secret|api[-_]?key|access-key) +["']?([^\s"'\\-][^\s"']*)`),
 	// A shorter value names a method.
 	regexp.MustCompile(`--auth +["']?([^\s"'-][^\s"']{6,})`),
 	regexp.MustCompile(`(?i)\bbearer +([^\s"'.][^\s"']*)`),
@@ -29,8 +35,31 @@ var (
 	jsonToken   = regexp.MustCompile(`"((?:[^"\\]|\\.)*)"(\s*:)?|(\d{6,})|[{}\[\]]`)
 )
 
+var urlPath = regexp.MustCompile(`://[^/\s"']+(/[^\s"'?#\\]+)`)
+
+// minToken is the length of the shortest part of a path that is taken for a token.
+const minToken = 8
+
+// pathTokens returns the parts of the paths of URLs that may be tokens, as that of a webhook is.
+func pathTokens(text string) (all [][2]int) {
+	for _, m := range urlPath.FindAllStringSubmatchIndex(text, -1) {
+		at, before := m[2], ""
+		for part := range strings.SplitSeq(text[m[2]:m[3]], "/") {
+			named := sensitiveHeader.MatchString(before) || len(part) > maxShort && sensitiveHeader.MatchString(part)
+			if len(part) >= minToken && !strings.ContainsAny(part, "{$*") && (!worded(part) || named && !plainSegment.MatchString(part)) {
+				all = append(all, [2]int{at, at + len(part)})
+			}
+			at, before = at+len(part)+1, part
+		}
+	}
+	return all
+}
+
+var plainSegment = regexp.MustCompile(`^[a-z]{1,15}$`)
+
 // spans returns where text has credentials.
 func spans(text string) (all [][2]int) {
+	all = pathTokens(text)
 	for _, pattern := range secretPatterns {
 		for _, m := range pattern.FindAllStringSubmatchIndex(text, -1) {
 			all = append(all, [2]int{m[2], m[3]})
@@ -70,9 +99,17 @@ func nestedValues(text string, at int) (values [][2]int, end int) {
 	return values, at
 }
 
-// Find returns the credentials in an address, a command line or a request body: by their names, and long query values of any name.
+// Find returns the credentials in an address, a command line or a request body: by their names, and long query values of any name,
+// and parts of a path that are no words.
 // Each is also returned as its receiver may decode it.
 func Find(text string) (secrets []string) {
+	for _, v := range views(text) {
+		secrets = append(secrets, find(v.text)...)
+	}
+	return secrets
+}
+
+func find(text string) (secrets []string) {
 	for _, span := range spans(text) {
 		secret := text[span[0]:span[1]]
 		// In a connection string the next setting follows a semicolon.
@@ -95,8 +132,24 @@ func jsonUnescape(s string) (decoded string, err error) {
 // Found masks what [Find] finds.
 func Found(text string) string {
 	out := []byte(text)
-	for _, span := range spans(text) {
-		blank(out[span[0]:span[1]])
+	for _, v := range views(text) {
+		for _, span := range spans(v.text) {
+			blank(out[v.origin(span[0]):v.origin(span[1])])
+		}
 	}
 	return string(out)
+}
+
+// bareWord matches an argument, or a value inside one, that is no file name.
+var bareWord = regexp.MustCompile(`(?:^|[\s"'=])([\w-]{20,})(?:$|[\s"'\\])`)
+
+// InCommand is [Find] for a command line, where a key may also stand without a name.
+func InCommand(command string) []string {
+	secrets := Find(command)
+	for _, m := range bareWord.FindAllStringSubmatch(command, -1) {
+		if !worded(m[1]) && strings.ContainsAny(m[1], "0123456789") {
+			secrets = append(secrets, m[1])
+		}
+	}
+	return secrets
 }

@@ -17,12 +17,15 @@ const (
 	// So many bytes of a secret are recognised anywhere. Ordinary words need the longer piece, since other text has them too.
 	shortPiece, longPiece = 8, 16
 
+	// separator stands between a name and its value, in any notation.
+	separator = `(?: ?(?:\\+c|\\*["']|[:=(\[]|%3A|%3D))+ ?`
+
 	commonWords = "guest admin hello password secret localhost 127.0.0.1"
 )
 
 var (
 	// label ends the text before a value that is given as a credential: passcode: or "token":" or Bearer.
-	label     = regexp.MustCompile(`(?i)((` + sensitive + `)[\w-]*( ?(\\+c|\\*["']|[:=(\[]|%3A|%3D))+ ?|bearer )$`)
+	label     = regexp.MustCompile(`(?i)((` + sensitive + `)[\w-]*` + separator + `|bearer )$`)
 	setCookie = regexp.MustCompile(`(?i)set-cookie: *[^=\s]+=([^;\s\\]+)`)
 )
 
@@ -30,6 +33,7 @@ var (
 type Masker struct {
 	forms      map[string]bool // true: masked only behind a label
 	pieces     map[string]bool
+	inPlace    []*regexp.Regexp // their group is masked
 	vocabulary string
 }
 
@@ -42,7 +46,12 @@ func New(secrets []string, vocabulary string) *Masker {
 // with returns a masker that also knows these secrets, the pieces of raw, and more words.
 func (m *Masker) with(secrets, raw []string, vocabulary string) *Masker {
 	more := &Masker{forms: map[string]bool{}, pieces: map[string]bool{}, vocabulary: m.vocabulary + "\n" + vocabulary}
+	more.inPlace = slices.Clone(m.inPlace)
 	for _, secret := range slices.Compact(slices.Sorted(slices.Values(secrets))) {
+		if pattern := placed(secret); pattern != nil {
+			more.inPlace = append(more.inPlace, pattern)
+			continue
+		}
 		common := strings.Contains(more.vocabulary, secret)
 		for _, form := range encodings(secret) {
 			more.forms[form] = len(form) < minDistinct || common && form == secret
@@ -67,17 +76,12 @@ func (m *Masker) with(secrets, raw []string, vocabulary string) *Masker {
 
 func (m *Masker) addPieces(text string) {
 	for i := 0; i+shortPiece <= len(text); i++ {
-		if piece := text[i : i+shortPiece]; !ordinary(piece) {
+		if piece := text[i : i+shortPiece]; !ordinaryPiece(piece) {
 			m.pieces[piece] = true
 		} else if i+longPiece <= len(text) {
 			m.pieces[text[i:i+longPiece]] = true
 		}
 	}
-}
-
-// ordinary reports whether a piece could as well be prose, JSON or an escape.
-func ordinary(piece string) bool {
-	return strings.Trim(piece, "abcdefghijklmnopqrstuvwxyz0 \t\r\n\x00\"'\\:,{}[]/._-") == ""
 }
 
 // Text returns text with its secrets masked. A nil Masker masks nothing.
@@ -90,6 +94,11 @@ func (m *Masker) Text(text string) string {
 		hideForm(out, text, form, needsLabel)
 	}
 	m.hideEnds(out, text)
+	for _, pattern := range m.inPlace {
+		for _, at := range pattern.FindAllStringSubmatchIndex(text, -1) {
+			blank(out[at[2]:at[3]])
+		}
+	}
 	for _, size := range []int{shortPiece, longPiece} {
 		for i := 0; i+size <= len(text) && len(m.pieces) > 0; i++ {
 			if m.pieces[text[i:i+size]] {

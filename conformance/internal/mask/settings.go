@@ -25,8 +25,8 @@ func InHeaders(headers map[string]string) (secrets []string) {
 		case plainAddress.MatchString(value) && !sensitiveHeader.MatchString(name):
 		case name == "cookie":
 			for cookie := range strings.SplitSeq(value, ";") {
-				_, content, _ := strings.Cut(cookie, "=")
-				secrets = append(secrets, strings.TrimSpace(cookie), content)
+				key, content, _ := strings.Cut(strings.TrimSpace(cookie), "=")
+				secrets = append(secrets, strings.TrimSpace(cookie), Guessed(key, content))
 			}
 		case schemed && strings.HasSuffix(name, "authorization"):
 			secrets = append(secrets, credential)
@@ -35,7 +35,7 @@ func InHeaders(headers map[string]string) (secrets []string) {
 				secrets = append(secrets, password)
 			}
 		default:
-			secrets = append(secrets, value)
+			secrets = append(secrets, Guessed(name, value))
 			secrets = append(secrets, Find(value)...)
 		}
 	}

@@ -1,0 +1,52 @@
+package mask
+
+import (
+	"regexp"
+	"strings"
+)
+
+// maxShort is the length up to which an ordinary value is more likely a setting than a credential.
+const maxShort = 15
+
+// plainPart matches what people write between the separators of a name: words, also in camel case, and short numbers or versions.
+var plainPart = regexp.MustCompile(`^([A-Z]{0,4}[a-z]{2,15}([A-Z][a-z]{2,15})*([A-Z]{2,4}|\d{1,3})?|[A-Z]{1,10}|v\d[a-z]{1,5}\d?|[[:alnum:]]{0,5})$`)
+
+// worded reports whether a text is made of words, as a token is not.
+func worded(text string) bool {
+	for part := range strings.FieldsFuncSeq(text, func(r rune) bool { return strings.ContainsRune("-_.:/ ,", r) }) {
+		if !plainPart.MatchString(part) {
+			return false
+		}
+	}
+	return true
+}
+
+// ordinaryPiece reports whether a piece could as well be prose, JSON, an escape or source code.
+func ordinaryPiece(piece string) bool {
+	return strings.Trim(piece, "abcdefghijklmnopqrstuvwxyz0 \t\r\n\x00\"'\\:,{}[]/._-();<>=") == ""
+}
+
+var identifying = regexp.MustCompile(`(?i)` + sensitive + `|login|user|session|sid$`)
+
+// Guessed returns the secret for a value of which it is unknown whether it is a credential. A short and ordinary one, such as the
+// python of "X-Lang: python", is masked only behind its name, since it is also a word of any stack trace.
+func Guessed(name, value string) string {
+	if len(value) <= maxShort && worded(value) && !identifying.MatchString(name) {
+		return inPlace + name + ": " + value
+	}
+	return value
+}
+
+// inPlace begins a secret that is a header line, of which only the value is masked.
+const inPlace = "\n"
+
+// placed returns the pattern of a secret that [Guessed] has tied to its name; nil for any other.
+func placed(secret string) *regexp.Regexp {
+	line, tied := strings.CutPrefix(secret, inPlace)
+	name, value, named := strings.Cut(line, ": ")
+	if !tied || !named {
+		return nil
+	}
+	pattern, _ := regexp.Compile(`(?i:` + regexp.QuoteMeta(name) + `)` + separator + `(` + regexp.QuoteMeta(value) + `)`) // nil if it is not UTF-8
+	return pattern
+}
