@@ -12,12 +12,14 @@ import (
 	"github.com/assay/assay/conformance/internal/input"
 )
 
-// A Baseline lists the known deviations of one target.
+// A Baseline lists the known deviations of one target, and the cases that held.
 type Baseline struct {
 	Target string `yaml:"target"`
 	// Version is the version of the target's software. If it is set, the lab applies the baseline only to that version.
 	Version string          `yaml:"version,omitempty"`
 	Entries []BaselineEntry `yaml:"entries"`
+	// Held are globs over the ids of the cases that held. One of them that becomes unsupported is a change.
+	Held []string `yaml:"held,omitempty"`
 }
 
 // A BaselineEntry describes one known deviation.
@@ -34,7 +36,7 @@ type BaselineEntry struct {
 // A BaselineDelta describes how a run differs from its baseline. An entry in New, Changed, Fixed or Expired fails the run.
 type BaselineDelta struct {
 	New     []string `json:"new,omitempty"`     // deviates and is not listed
-	Changed []string `json:"changed,omitempty"` // deviates differently from its entry
+	Changed []string `json:"changed,omitempty"` // deviates differently from its entry, or held and is now unsupported
 	Fixed   []string `json:"fixed,omitempty"`   // listed, and no longer deviates: the entry is stale
 	Expired []string `json:"expired,omitempty"` // listed, and the entry has expired
 	Known   int      `json:"known"`             // number of deviations that match the baseline
@@ -77,6 +79,9 @@ func ParseBaseline(data []byte) (*Baseline, error) {
 	if err := input.Decode(data, &b, nil); err != nil {
 		return nil, err
 	}
+	if err := validateHeld(b.Held); err != nil {
+		return nil, err
+	}
 	seen := map[string]bool{}
 	for i, e := range b.Entries {
 		switch {
@@ -102,7 +107,7 @@ func ParseBaseline(data []byte) (*Baseline, error) {
 // Compare reports how cases differ from b on the given day. Cases that did not run are ignored. If the run ended early, so are
 // inconclusive and blocked cases, since their verdicts may only reflect the early end. An entry counts as fixed if its case no longer
 // deviates, is unsupported, or is not in cases. A monitor's finding is known in any case if a listed case shows its defect, and so is a
-// case that a listed one blocks.
+// case that a listed one blocks. A case that held and is now unsupported has changed.
 func (b *Baseline) Compare(cases []CaseResult, today time.Time, endedEarly bool) *BaselineDelta {
 	entries := map[string]BaselineEntry{}
 	for _, e := range b.Entries {
@@ -128,6 +133,9 @@ func (b *Baseline) Compare(cases []CaseResult, today time.Time, endedEarly bool)
 				e.Fingerprint = ""
 			}
 		}
+		if c.watched && e.Verdict == Fail && c.Verdict == Lax {
+			e.Verdict, e.Fingerprint = Lax, "" // the same law and side; how much a watch can prove depends on its flags
+		}
 		if c.Verdict.Deviation() && !(listed && e.matches(c)) {
 			if known, ok := defects.excuse(c, e, listed); ok {
 				e, listed = known, true
@@ -137,6 +145,8 @@ func (b *Baseline) Compare(cases []CaseResult, today time.Time, endedEarly bool)
 		switch deviates := c.Verdict.Deviation(); {
 		case !listed && deviates:
 			d.New = append(d.New, c.ID)
+		case !listed && c.Verdict == Unsupported && b.held(c.ID):
+			d.Changed = append(d.Changed, c.ID)
 		case !listed, !deviates && c.Sweeps != nil && e.showsInGroup(cases):
 		case !deviates:
 			d.Fixed = append(d.Fixed, c.ID)
@@ -178,14 +188,15 @@ func (d *BaselineDelta) Exit() int {
 	}
 }
 
-// Update returns a baseline that lists exactly the deviations in cases. Entries that still deviate keep their reason, link and expiry
-// date, stale entries are dropped, and new entries take their reason from the case's result. Entries of cases that did not run are kept.
+// Update returns a baseline that lists exactly the deviations in cases, and what held. Entries that still deviate keep their reason, link
+// and expiry date, stale entries are dropped, and new entries take their reason from the case's result. What it says of cases that did not
+// run is kept.
 func (b *Baseline) Update(target string, cases []CaseResult) *Baseline {
 	old := map[string]BaselineEntry{}
 	for _, e := range b.Entries {
 		old[e.Case] = e
 	}
-	out := &Baseline{Target: target, Version: b.Version}
+	out := &Baseline{Target: target, Version: b.Version, Held: b.heldAfter(cases)}
 	for _, c := range cases {
 		e, listed := old[c.ID]
 		switch {

@@ -2,6 +2,8 @@ package conformance
 
 import (
 	"context"
+	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -95,6 +97,37 @@ func TestSweepsAreKnownByLawAndGroup(t *testing.T) {
 	} {
 		if d := b.Compare(sweeps(now[:]...), time.Now(), false); d.Exit() != want {
 			t.Errorf("%q: %+v, want exit %d", now, d, want)
+		}
+	}
+}
+
+func TestWhatHeldMustStayTestable(t *testing.T) {
+	run := func(verdicts ...Verdict) (cases []CaseResult) {
+		for i, v := range verdicts {
+			cases = append(cases, CaseResult{ID: []string{"p/g/a@1", "p/g/a@2", "p/g/b,c", "p/g/d", "p/g/later"}[i], Verdict: v})
+		}
+		return cases
+	}
+	const pass, info, unsupported, notRun = Pass, Info, Unsupported, NotRun
+	file := filepath.Join(t.TempDir(), "known.yaml")
+	halves := (&Baseline{}).Update("x", run(pass, notRun, notRun, unsupported)).Update("x", run(notRun, pass, info, notRun))
+	if err := halves.Write(file); err != nil {
+		t.Fatal(err)
+	}
+	b, err := LoadBaseline(file)
+	if err != nil || !slices.Equal(b.Held, []string{"p/g/a@{1,2}", `p/g/b\,c`}) {
+		t.Fatalf("%+v, %v", b, err)
+	}
+	gone := run(notRun, unsupported, unsupported, unsupported, unsupported)
+	if d := b.Compare(gone, time.Now(), false); !slices.Equal(d.Changed, []string{"p/g/a@2", "p/g/b,c"}) || d.Exit() != ExitBroken {
+		t.Errorf("%+v", d)
+	}
+	for name, d := range map[string]*BaselineDelta{
+		"an old baseline": (&Baseline{}).Compare(gone, time.Now(), false),
+		"written again":   b.Update("x", gone).Compare(gone, time.Now(), false),
+	} {
+		if d.Exit() != ExitHeld {
+			t.Errorf("%s: %+v", name, d)
 		}
 	}
 }

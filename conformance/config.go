@@ -63,7 +63,8 @@ type Config struct {
 	// Accept means that the caller will update Baseline from this run. The result is then compared with the updated baseline.
 	Accept bool
 
-	launched *Launched // set by Launch
+	launched       *Launched // set by Launch
+	watchedSecrets []string  // of the command that a watch runs
 }
 
 func (cfg Config) targetProcess() casecontext.Target {

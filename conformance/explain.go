@@ -3,6 +3,7 @@ package conformance
 import (
 	"context"
 	"slices"
+	"time"
 
 	"github.com/assay/assay/conformance/internal/liveness"
 	"github.com/assay/assay/spec"
@@ -24,7 +25,14 @@ func (t *T) Explain(explain func(*T, Finding) Explanation) { t.explain = explain
 func (t *T) CanRevive() bool { return t.explaining != nil && t.explaining.health.Dead() == "" }
 
 // Killed reports whether the target has stopped responding, and restarts it if so. Call it only if [T.CanRevive] is true.
-func (t *T) Killed() bool { return !t.explaining.health.Check(t.ctx) }
+func (t *T) Killed() bool {
+	health := &t.explaining.health
+	alive, why := health.Survives(t.ctx, time.Now().Add(t.diesAfter))
+	if !alive {
+		health.MarkDead(t.ctx, why)
+	}
+	return !alive
+}
 
 // explained returns res with the explanations that its case offers.
 func (r *run) explained(ctx context.Context, res CaseResult) CaseResult {
@@ -36,7 +44,7 @@ func (r *run) explained(ctx context.Context, res CaseResult) CaseResult {
 	c.Explores = true // for its longer deadline
 	c.Run = func(_ context.Context, t *T) {
 		if r.cfg.Revive != nil && r.cfg.For == 0 {
-			t.explaining = r
+			t.explaining, t.diesAfter = r, res.diesAfter
 		}
 		for i, f := range res.Findings {
 			if f.Verdict.Deviation() {

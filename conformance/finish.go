@@ -43,11 +43,13 @@ func (r *run) finish(ctx context.Context, remains string) (*Result, error) {
 			r.health.Stop(why)
 		}
 	}
+	r.traceDeath(ctx)
 	r.health.CheckAtEnd(ctx)
 	f := Footer{
 		Type: "footer", Finished: time.Now().UTC(), Millis: float64(time.Since(r.started).Microseconds()) / 1000,
 		Counts: r.counts, Total: len(r.result.Cases), Exit: r.counts.Exit(), Stopped: r.masker.Text(r.health.Dead()),
 		Remains: remains, Unspoken: r.unspoken(), Unfinished: r.unfinished,
+		Silent: r.masker.Text(r.caps.Silent), Unread: r.unread, Connections: r.connections,
 	}
 	if ctx.Err() != nil {
 		f.Stopped, f.Exit = "interrupted", ExitInconclusive
@@ -65,8 +67,7 @@ func (r *run) finish(ctx context.Context, remains string) (*Result, error) {
 			f.Exit = ExitInconclusive
 		}
 	}
-	nothing := r.counts[Unsupported]+r.counts[NotRun] == f.Total
-	if (len(r.faults) > 0 || f.Stopped != "" || len(f.Unspoken) > 0 || nothing) && f.Exit == ExitHeld {
+	if (len(r.faults) > 0 || f.Stopped != "" || len(f.Unspoken) > 0 || r.testedNothing()) && f.Exit == ExitHeld {
 		f.Exit = ExitInconclusive
 	}
 	r.result.Footer = f
@@ -77,6 +78,17 @@ func (r *run) finish(ctx context.Context, remains string) (*Result, error) {
 		return nil, fmt.Errorf("result: %w", r.writeErr)
 	}
 	return &r.result, errors.Join(r.faults...)
+}
+
+// testedNothing reports whether a run has shown too little to be green, whatever a baseline excuses.
+func (r *run) testedNothing() bool {
+	n := r.counts
+	undecided := n[Inconclusive] + n[Blocked]
+	if n[Pass]+n[Info]+n[Lax]+n[Fail] == 0 {
+		return undecided == 0 || n[NotRun] == 0 // a part may have only cases that the baseline lists as undecided
+	}
+	// A silence that is a confirmed defect can be excused like any other.
+	return r.caps.Silent != "" && n[Inconclusive] > 0 && n[Fail] == 0
 }
 
 // reportsLastOutput reports whether a defect quotes the output already, so that the footer need not.

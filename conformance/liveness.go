@@ -107,26 +107,42 @@ func (r *run) noteFault(fault *FaultError) {
 // killer reports whether an instance that just ran, and no other, left the target unable to answer, and makes that its finding.
 // Where the target can be restarted and an earlier case may have done it, the instance must kill it again; res is then that attempt.
 func (r *run) killer(ctx context.Context, in Instance, res *CaseResult) bool {
-	if r.suite.Death == "" {
-		return false
-	}
 	var until time.Time
 	if r.chosen == 1 {
 		until = r.health.Suspects.Settled() // no later case would notice
 	}
-	for {
+	return r.killerBy(ctx, in, res, until)
+}
+
+// killerBy is killer for a target that may take until then to die.
+func (r *run) killerBy(ctx context.Context, in Instance, res *CaseResult, until time.Time) bool {
+	if r.suite.Death == "" {
+		return false
+	}
+	for repeated := false; ; repeated = true {
+		ended := time.Now()
 		alive, why := r.health.Survives(ctx, until)
 		if alive {
 			return false
 		}
+		delay := min(r.health.DiedAfter(ended), r.health.Suspects.Settling)
 		others := slices.DeleteFunc(r.health.Suspects.IDs(), func(id string) bool { return id == in.ID() })
 		r.health.MarkDead(ctx, why)
 		if ctx.Err() != nil {
 			return false
 		}
-		if r.health.Dead() != "" || len(others) == 0 {
+		// After a repeat the process has lived for one case only, so that the control is short.
+		if r.health.Dead() != "" || len(others) == 0 && (repeated || r.health.OutlivedWhenIdle()) {
+			if r.health.DiesWhenIdle(ctx) {
+				res.Verdict, res.Reason, res.Findings = Inconclusive, r.health.Dead(), nil
+				return true
+			}
+			if ctx.Err() != nil {
+				return false
+			}
 			r.blameForDeath(res, why)
 			r.qualifyBlame(res, others)
+			res.diesAfter = delay
 			return true
 		}
 		again, fault := r.attempt(ctx, in, r.timing, res.Attempts+1)

@@ -2,14 +2,17 @@ package conformance_test
 
 import (
 	"context"
+	"fmt"
 	"math/rand/v2"
 	"net"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -73,7 +76,7 @@ func withVerdict(res *conformance.Result, v conformance.Verdict) (ids []string) 
 
 func TestLateDeathIsNotGreen(t *testing.T) {
 	t.Parallel()
-	for _, by := range []string{"the last case", "the cleanup", "the last case, in the lab", "the last case, with a baseline"} {
+	for _, by := range []string{"the last case", "the cleanup", "the last case, with a baseline"} {
 		t.Run(by, func(t *testing.T) {
 			t.Parallel()
 			l, cfg := new(lateTarget), lateConfig(t)
@@ -86,8 +89,6 @@ func TestLateDeathIsNotGreen(t *testing.T) {
 					l.poison(ctx, t)
 					return ""
 				}
-			case "the last case, in the lab":
-				cfg.Revive = l.revive
 			case "the last case, with a baseline":
 				cfg.Baseline = &conformance.Baseline{}
 			}
@@ -123,13 +124,49 @@ func TestProbeThatKillsLateIsAnError(t *testing.T) {
 	}
 }
 
-func TestRestartAcquitsTheCaseThatSawALateDeath(t *testing.T) {
-	t.Parallel()
-	l, cfg := new(lateTarget), lateConfig(t)
-	cfg.Revive = l.revive
-	res := suitetest.Whole(t, l.suite(conformance.Case{ID: "guilty", Run: l.poison}, conformance.Case{ID: "innocent", Run: l.outlast}), cfg, time.Minute)
-	if f := res.Footer; f.Counts[conformance.Fail] > 0 || f.Exit != conformance.ExitInconclusive || !strings.Contains(f.Stopped, "guilty") {
-		t.Errorf("%v, exit %d: %s", f.Counts, f.Exit, f.Stopped)
+func TestRestartFindsTheCaseOfALateDeath(t *testing.T) {
+	for name, next := range map[string]func(*lateTarget) func(context.Context, *conformance.T){
+		"after the last case": func(l *lateTarget) func(context.Context, *conformance.T) { return l.alive },
+		"under another case":  func(l *lateTarget) func(context.Context, *conformance.T) { return l.outlast },
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			l, cfg := new(lateTarget), lateConfig(t)
+			cfg.Revive = l.revive
+			suite := l.suite(conformance.Case{ID: "before", Run: l.alive}, conformance.Case{ID: "guilty", Run: l.poison}, conformance.Case{ID: "innocent", Run: next(l)})
+			res := suitetest.Whole(t, suite, cfg, time.Minute)
+			stored, err := conformance.ReadResultFile(filepath.Join(res.Dir, "result.jsonl"))
+			if err != nil || !slices.Equal(withVerdict(stored, conformance.Fail), []string{"guilty"}) || res.Footer.Exit != conformance.ExitBroken || res.Footer.Stopped != "" {
+				t.Errorf("%s: %v, exit %d: %s; %v", name, res.Footer.Counts, res.Footer.Exit, res.Footer.Stopped, err)
+			}
+		})
+	}
+}
+
+func TestTargetThatDiesByItselfBlamesNobody(t *testing.T) {
+	for _, lifetime := range []time.Duration{300 * time.Millisecond, 700 * time.Millisecond, 1200 * time.Millisecond, 4 * time.Second} {
+		for _, campaign := range []time.Duration{0, 10 * time.Second} {
+			synctest.Test(t, func(t *testing.T) {
+				l, cfg := new(lateTarget), lateConfig(t)
+				cfg.Revive = func(context.Context) error {
+					l.diesAt.Store(new(time.Now().Add(lifetime)))
+					return nil
+				}
+				var cases []conformance.Case
+				for i := range 20 {
+					cases = append(cases, conformance.Case{ID: fmt.Sprint("case-", i), Run: func(ctx context.Context, t *conformance.T) {
+						t.Rand()
+						time.Sleep(400 * time.Millisecond)
+						l.alive(ctx, t)
+					}})
+				}
+				cfg.For = campaign
+				_ = cfg.Revive(t.Context())
+				f := suitetest.Whole(t, l.suite(cases...), cfg, time.Hour).Footer
+				if f.Counts[conformance.Fail] > 0 || f.Exit != conformance.ExitInconclusive || lifetime < time.Second && !strings.Contains(f.Stopped, "dies by itself") {
+					t.Errorf("after %v, in a campaign of %v: %v, exit %d: %s", lifetime, campaign, f.Counts, f.Exit, f.Stopped)
+				}
+			})
+		}
 	}
 }
 
@@ -176,10 +213,11 @@ func TestCloseByACrashIsNoPass(t *testing.T) {
 		if restarts {
 			cfg.Revive = l.revive
 		}
+		crash := sync.OnceFunc(func() { close(crashed) })
 		crashes := func(context.Context, *conformance.T) {
 			<-connected
 			l.diesAt.Store(new(time.Now()))
-			close(crashed)
+			crash()
 		}
 		expectsClose := func(ctx context.Context, t *conformance.T) {
 			c := t.Dial("a")

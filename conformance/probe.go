@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/liveness"
 	"github.com/assay/assay/conformance/internal/neterr"
 	"github.com/assay/assay/conformance/internal/transport"
 )
@@ -49,6 +50,18 @@ func (r *run) refuses(ctx context.Context) bool {
 	return neterr.Refused(err)
 }
 
+// refusesAfter is [liveness.Monitor.DiesWhenIdle] for a target that has passed no probe.
+func (r *run) refusesAfter(ctx context.Context, idle time.Duration) bool {
+	if r.cfg.Revive(ctx) != nil {
+		return false
+	}
+	select {
+	case <-time.After(idle):
+	case <-ctx.Done():
+	}
+	return r.refuses(ctx)
+}
+
 // probeAfterDeath restarts a target that has died during the probe, and probes it again. The suite may now restart it too, to find
 // frames that it survives, and leaves the death to a case. Otherwise a second death is the probe's finding, since what a probe has
 // learnt from a dying target would mislead every case.
@@ -67,6 +80,7 @@ func (r *run) probeAfterDeath(ctx context.Context, in Instance, held int) (CaseR
 		return revived
 	}
 	in.Case.Explores = true // for its longer deadline, since a restart takes time
+	began := time.Now()
 	res, fault := r.performAside(ctx, in)
 	r.restart = nil
 	switch {
@@ -79,10 +93,14 @@ func (r *run) probeAfterDeath(ctx context.Context, in Instance, held int) (CaseR
 		return died, nil
 	}
 	r.keepOutput(CaseResult{})
+	if idle := liveness.IdleSpan(time.Since(began), r.settlingTime()); r.refusesAfter(ctx, idle) {
+		died.Reason = liveness.DiesByItself(idle)
+		return died, nil
+	}
 	finished := res.Verdict == Pass
 	res.Title, res.Laws = "the probe of what it can do", []string{r.suite.Death}
 	r.blameForDeath(&res, "it died twice while it was probed")
-	if finished && r.cfg.Revive(ctx) == nil {
+	if finished && !r.refuses(ctx) {
 		res = r.explained(ctx, res)
 	}
 	res.Reason = "the target dies of what the probe sends"
@@ -154,6 +172,9 @@ type Capabilities struct {
 	RTT      time.Duration     // round trip of one request
 	// Behaviour lists, for the report, the target's choices where the specification leaves one.
 	Behaviour []Note
+	// Silent says, with the remedy, that no message or event of the target was seen. A baseline of such a run would stay green while
+	// next to nothing is tested, so the command writes none.
+	Silent string
 	// State is suite-specific data, shared by all cases of the run.
 	State any
 }

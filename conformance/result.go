@@ -78,8 +78,10 @@ type CaseResult struct {
 	unfinished     bool     // an interrupt kept it from being judged
 	closedByTarget bool     // one of its connections
 	untested       []string // laws
+	watched        bool     // it is a law in a watch
 
-	unconfirmed bool // it may yet be dropped
+	unconfirmed bool          // it may yet be dropped
+	diesAfter   time.Duration // how long the target took to die of it
 	drew        bool
 	reused      bool            // it ran in a process that had run another case
 	played      any             // by a generator, for the replay of a crash
@@ -139,6 +141,11 @@ type Footer struct {
 	Output []string `json:"output,omitempty"`
 	// Unfinished counts the selected cases that are notrun because the run ended early.
 	Unfinished int `json:"unfinished,omitempty"`
+	// Silent is [Capabilities.Silent]: why no message or event of the target was seen.
+	Silent string `json:"silent,omitempty"`
+	// Unread counts the connections of a watch that were not judged, whole or in part, among all its Connections.
+	Unread      int `json:"unread,omitempty"`
+	Connections int `json:"connections,omitempty"`
 }
 
 // A Result is one whole result file.

@@ -5,9 +5,9 @@ import (
 	"context"
 	"crypto/rand"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strings"
 	"sync"
@@ -75,7 +75,7 @@ func (r *run) createResult() (closeFile func(), err error) {
 	if err != nil {
 		return nil, fmt.Errorf("result: %w", err)
 	}
-	r.writer, r.result.Dir = NewWriter(f), r.cfg.Out
+	r.file, r.writer, r.result.Dir = f, NewWriter(f), r.cfg.Out
 	return func() { _ = f.Close() }, nil
 }
 
@@ -129,12 +129,15 @@ func (r *run) release(keep int) {
 func (r *run) useReference() error {
 	ref := r.reference
 	r.cfg.Target.Address = ref.Address
-	if r.cfg.Profile.File == "" {
-		typed := r.cfg.Profile.Sections
+	typed := r.cfg.Profile.Sections
+	switch {
+	case r.cfg.Profile.File == "":
 		r.cfg.Profile, r.timing = ref.Profile, ref.Profile.Timing()
 		if ref.Address == "" && ref.Profile.Sections == nil {
 			r.cfg.Profile.Sections = typed // there is no login that they could spoil
 		}
+	case !slices.ContainsFunc(typed, func(s Section) bool { return !reflect.ValueOf(s).IsZero() }):
+		r.cfg.Profile.Sections = ref.Profile.Sections // the file has only deadlines or the like
 	}
 	if r.suite.Clients && ref.Testee == nil && ref.Adapter == nil {
 		return &FaultError{Case: "suite " + r.suite.Name, Cause: errNoTestee}
@@ -155,7 +158,8 @@ type run struct {
 	timing    Timing
 	instances []Instance
 	selected  []bool
-	chosen    int // how many of them
+	chosen    int      // how many of them
+	file      *os.File // of the result; nil: the run has no folder
 	writer    *Writer
 	started   time.Time
 	corpus    *campaign.Corpus
@@ -163,6 +167,8 @@ type run struct {
 	repros    sync.Map // a *reproAttempts by verdict and headline
 	causes    causes
 	watched   bool // it is a watch, whose cases cannot be run again
+
+	connections, unread int // of a watch
 
 	mu       sync.Mutex
 	result   Result
@@ -217,6 +223,7 @@ func newRun(suite *Suite, cfg Config, laws *spec.Catalogue) (*run, error) {
 		environment: &environment{suite: suite, cfg: cfg, laws: laws}, started: time.Now(), counts: Counts{}, timing: cfg.Profile.Timing(),
 	}
 	r.health.Restart = cfg.Revive
+	r.health.Started()
 	if cfg.For == 0 {
 		r.health.MaxRestarts = maxRevivals
 	}
@@ -303,6 +310,13 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 	return r.finish(ctx, r.cleanUp(ctx, alive))
 }
 
+func referenceName(title, target string) string {
+	if title == target {
+		return "Assay's reference"
+	}
+	return "Assay's reference, as " + title
+}
+
 func (r *run) header(ctx context.Context, alive bool) {
 	kind := r.cfg.Kind
 	if kind == "" {
@@ -313,6 +327,9 @@ func (r *run) header(ctx context.Context, alive bool) {
 	}
 	target := r.masker.Text(Redact(r.cfg.Target.Spec))
 	name := cmp.Or(r.masker.Text(r.cfg.Title), r.cfg.Profile.Title, target)
+	if r.reference != nil && name != r.reference.Profile.Title {
+		name = referenceName(name, target) // the user's title must not make it look like the user's software
+	}
 	h := Header{
 		Assay: r.cfg.Program, Suite: r.suite.Name, Title: r.suite.Title, Target: target, Name: name, Kind: kind,
 		Profile: r.cfg.Profile.Name, Software: r.caps.Software, Versions: r.caps.Versions,
@@ -377,8 +394,8 @@ func (r *run) first(ctx context.Context, in Instance) (CaseResult, bool) {
 		return blank(in, Blocked, r.health.Dead()), true
 	}
 	res, fault := r.attempt(ctx, in, r.timing, 1)
-	if fault == nil && res.reused && res.Verdict == Unsupported {
-		res, fault = r.attempt(ctx, in, r.timing, 2) // nothing else would repeat it
+	if fault == nil && res.Verdict == Unsupported && (res.reused || r.cfg.Baseline.held(res.ID)) {
+		res, fault = r.attempt(ctx, in, r.timing.Scaled(2), 2) // nothing else would repeat it
 	}
 	r.observe(ctx, res, fault)
 	if fault == nil && (r.mayBlame(in) && suspicious(res) || r.chosen == 1 && r.health.Suspects.Settling > 0) && r.killer(ctx, in, &res) {
@@ -412,34 +429,4 @@ func (r *run) perform(ctx context.Context, in Instance, timing Timing, n int) (C
 	cctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	return newT(cctx, r.environment, in, timing, n).run(cancel)
-}
-
-// record counts and writes one final result.
-func (r *run) record(res CaseResult) {
-	res.explain, res.instance = nil, Instance{} // they hold on to all that the case read
-	res.Command = r.cfg.commandLine(Selection{Only: []string{campaign.WithoutRound(res.ID)}})
-	if r.watched || len(r.instances) == 1 && r.instances[0].Case.Lasts > 0 {
-		res.Command = r.result.Header.Command
-	}
-	r.mu.Lock()
-	if r.cfg.Out != "" && !r.watched && (res.Verdict == Fail || res.Verdict == Lax || res.suspect) {
-		name, err := r.writeReplay(res)
-		if err != nil && r.writeErr == nil {
-			r.writeErr = err
-		}
-		res.Replay = name
-	}
-	r.counts[res.Verdict]++
-	if res.unfinished {
-		r.unfinished++
-	}
-	r.result.Cases = append(r.result.Cases, res)
-	if r.writer != nil && r.writeErr == nil {
-		r.writeErr = r.writer.Case(res)
-	}
-	p := Progress{Done: len(r.result.Cases) - r.counts[NotRun], Total: r.total, Last: res, Counts: maps.Clone(r.counts)}
-	r.mu.Unlock()
-	if r.cfg.Progress != nil && res.Verdict != NotRun {
-		r.cfg.Progress(p)
-	}
 }

@@ -31,12 +31,13 @@ func (e *environment) newMasker(more ...string) *mask.Masker {
 	for _, c := range e.suite.Cases {
 		words = append(words, c.ID, c.Title)
 	}
-	secrets := slices.Concat(e.cfg.Profile.secrets(), mask.Find(e.cfg.Target.Spec), more)
+	secrets := slices.Concat(e.cfg.Profile.secrets(), mask.InCommand(e.cfg.Target.Spec), more)
 	if !e.cfg.Target.Reference() {
 		secrets = append(secrets, mask.InEnvironment()...)
 	}
+	secrets = append(secrets, e.cfg.watchedSecrets...)
 	if l := e.cfg.launched; l != nil {
-		secrets, words = append(secrets, mask.Find(l.command)...), append(words, "tcp://"+l.address)
+		secrets, words = append(secrets, mask.InCommand(l.command)...), append(words, "tcp://"+l.address)
 	}
 	// A header or a variable may repeat an address, which does not make that a secret.
 	words = append(words, e.cfg.Target.Scheme+"://"+e.cfg.Target.Address+"/", "http://"+e.cfg.Listen+"/")

@@ -67,8 +67,9 @@ type T struct {
 	reproduce repro.Maker // for the finding that is being explained
 
 	onAdapterExit func(lastError string)
-	isLoad        atomic.Bool // it has opened many connections
-	explaining    *run        // set while a finding is explained on a target that can be restarted
+	isLoad        atomic.Bool   // it has opened many connections
+	diesAfter     time.Duration // of the case that is explained
+	explaining    *run          // set while a finding is explained on a target that can be restarted
 }
 
 // environment is what all cases of a run share. But for the count and the findings it does not change while cases run.

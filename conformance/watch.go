@@ -12,6 +12,7 @@ import (
 	"github.com/dustin/go-humanize"
 	"github.com/dustin/go-humanize/english"
 
+	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/transport"
 )
 
@@ -21,6 +22,9 @@ type WatchOptions struct {
 	Listen string
 	// Bodies allows the bodies of messages in findings.
 	Bodies bool
+	// AllProducers declares that every message which a watched client receives was sent through the watch. Only then can a monitor
+	// prove which SEND a message stems from.
+	AllProducers bool
 	// During is called once Assay listens at address, and the watch ends when it returns. An error makes a watch without a new
 	// failure inconclusive. If During is nil, the watch lasts until its context ends.
 	During func(ctx context.Context, address string) error
@@ -35,6 +39,7 @@ const watchScope = "A bounded result: the traffic that passed, and the laws that
 func Watch(ctx context.Context, w *Watcher, cfg Config, o WatchOptions) (*Result, error) {
 	suite := *w.Suite
 	suite.Cases, suite.Alive, suite.Death, suite.OwnWebSocket = w.cases(), nil, "", true
+	cfg.watchedSecrets = mask.InCommand(cfg.Command)
 	r, err := prepare(&suite, cfg)
 	if err != nil {
 		return nil, err
@@ -62,7 +67,9 @@ func Watch(ctx context.Context, w *Watcher, cfg Config, o WatchOptions) (*Result
 	defer closeResult()
 
 	log := newWatchLog(r.environment, o.Say)
-	monitor := w.NewMonitor(MonitorConfig{Timing: r.timing, Bodies: o.Bodies, Found: log.found, Secret: log.secret})
+	monitor := w.NewMonitor(MonitorConfig{
+		Timing: r.timing, Bodies: o.Bodies, AllProducers: o.AllProducers, Found: log.found, Secret: log.secret, Unread: log.partNotJudged,
+	})
 	relay := startRelay(r, listener, startJudge(monitor, log))
 	if o.During != nil {
 		err = o.During(ctx, listener.Addr().String())
@@ -119,8 +126,11 @@ func (r *run) concludeWatch(ctx context.Context, relay *relay, commandErr error)
 	traffic := fmt.Sprintf("%s; %s from clients, %s from the server",
 		english.Plural(relay.accepted, "connection", ""), humanize.Bytes(relay.bytes[ClientSide].Load()), humanize.Bytes(relay.bytes[ServerSide].Load()))
 	r.caps.Behaviour = append([]Note{{"traffic", traffic}}, log.notes()...)
+	r.connections, r.unread = relay.accepted, log.unread
 	r.header(ctx, false)
+	judged := false
 	for _, in := range r.instances {
+		judged = judged || relay.judge.monitor.Checked(in.Case.side, in.Case.Laws[0]) > 0
 		r.record(r.watchedCase(ctx, in, relay.judge.monitor, log))
 	}
 	if r.cfg.launched != nil && r.refuses(ctx) {
@@ -132,8 +142,8 @@ func (r *run) concludeWatch(ctx context.Context, relay *relay, commandErr error)
 		r.health.Stop("the started target died while it was watched")
 	case relay.accepted == 0:
 		r.health.Stop(withCause(fmt.Sprintf("no client connected to %s", relay.listener.Addr()), commandErr))
-	case r.counts[NotRun] == len(r.instances):
-		r.health.Stop(withCause("nothing that passed could be judged", commandErr))
+	case !judged:
+		r.health.Stop(withCause("nothing that passed could be judged: it had no frame or event that Assay reads", commandErr))
 	case commandErr != nil:
 		r.health.Stop(commandErr.Error())
 	}

@@ -100,8 +100,8 @@ func (j *watchJudge) judges(c *judgedConn) bool {
 
 func (j *watchJudge) giveUp(c *judgedConn, reason string) {
 	c.givenUp.Store(true)
-	j.log.notJudged(c.name, reason)
 	c.monitor.Close(false)
+	j.log.notJudged(c.name, reason)
 	delete(j.conns, c)
 }
 
@@ -159,6 +159,7 @@ func (j *watchJudge) close(c *judgedConn) {
 	j.queue <- func() {
 		if j.judges(c) {
 			c.monitor.Close(true)
+			j.log.closed(c.name)
 			delete(j.conns, c)
 		}
 	}

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/dustin/go-humanize/english"
+
 	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/spec"
 )
@@ -24,7 +26,9 @@ type watchLog struct {
 	sightings []*countedSighting
 	byKey     map[sightingKey]*countedSighting
 	secrets   []string
-	unjudged  map[string]int // connections, by the reason
+	unjudged  map[string]int  // connections or parts of them, by the reason
+	unread    int             // connections with such a part
+	partly    map[string]bool // those of them that are still open
 
 	lines   chan string
 	printed sync.WaitGroup
@@ -44,7 +48,10 @@ type countedSighting struct {
 
 func newWatchLog(env *environment, say func(string)) *watchLog {
 	// The channel holds every line that can be made, so that a stalled terminal never stalls the traffic.
-	l := &watchLog{env: env, byKey: map[sightingKey]*countedSighting{}, unjudged: map[string]int{}, lines: make(chan string, maxSightings+maxWatchReasons)}
+	l := &watchLog{
+		env: env, byKey: map[sightingKey]*countedSighting{}, unjudged: map[string]int{}, partly: map[string]bool{},
+		lines: make(chan string, maxSightings+maxWatchReasons),
+	}
 	l.printed.Go(func() {
 		for line := range l.lines {
 			if say != nil {
@@ -113,20 +120,37 @@ func charged(s Symptom, side Side) Symptom {
 	return s
 }
 
-// notJudged notes why a connection, or the rest of it, is not judged. Each reason is said once.
+// notJudged notes why a connection, or the rest of it, is not judged.
 func (l *watchLog) notJudged(conn, reason string) {
+	l.countUnread(conn, reason, "connection %s is not judged from here on: %s")
+	l.closed(conn)
+}
+
+// partNotJudged notes why a part of a connection is not judged.
+func (l *watchLog) partNotJudged(conn, reason string) {
+	l.countUnread(conn, reason, "a part of connection %s is not judged: %s")
+}
+
+func (l *watchLog) closed(conn string) { delete(l.partly, conn) }
+
+// countUnread says each reason once.
+func (l *watchLog) countUnread(conn, reason, format string) {
+	if !l.partly[conn] {
+		l.partly[conn] = true
+		l.unread++
+	}
 	if l.unjudged[reason] == 0 {
 		if len(l.unjudged) == maxWatchReasons {
 			return
 		}
-		l.lines <- l.masker().Text(fmt.Sprintf("connection %s is not judged from here on: %s", conn, reason))
+		l.lines <- l.masker().Text(fmt.Sprintf(format, conn, reason))
 	}
 	l.unjudged[reason]++
 }
 
 func (l *watchLog) notes() (notes []Note) {
 	for _, reason := range slices.Sorted(maps.Keys(l.unjudged)) {
-		notes = append(notes, Note{"not judged", l.env.masker.Text(fmt.Sprintf("%d of the connections, or their rest: %s", l.unjudged[reason], reason))})
+		notes = append(notes, Note{"not judged", l.env.masker.Text(fmt.Sprintf("%s (%s)", reason, english.Plural(l.unjudged[reason], "time", "")))})
 	}
 	return notes
 }

@@ -37,6 +37,10 @@ type MonitorConfig struct {
 	Timing Timing
 	// Bodies allows the bodies of messages in findings.
 	Bodies bool
+	// AllProducers is [WatchOptions.AllProducers].
+	AllProducers bool
+	// Unread says that a part of a connection is not judged, and why. The monitor goes on with the rest.
+	Unread func(conn, reason string)
 	// Found takes a finding. Of those with one side, law and headline, the first is kept and the others are counted.
 	Found func(Sighting)
 	// Secret takes a credential that was seen in the traffic, so that it is masked wherever it is repeated.
@@ -51,7 +55,7 @@ type Monitor interface {
 	Tick(now time.Time)
 	// Finish says that no more bytes will come.
 	Finish()
-	// Checked returns how often the traffic could have broken a law.
+	// Checked returns how often the traffic could have broken a law. It is 0 for all of them until a frame or an event has been judged.
 	Checked(side Side, law string) int
 }
 

@@ -35,7 +35,7 @@ func (c *campaign) prepare(ctx context.Context, s streams, t *runFlags, suite *c
 		return cfg, nil, exit.Usage(errLabStarts)
 	}
 	if inLab {
-		t.Target = ""
+		t.Target, t.inLab = "ref", true
 	}
 	if cfg, err = t.config(suite); err != nil {
 		return cfg, nil, exit.Usage(err)

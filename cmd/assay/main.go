@@ -94,6 +94,9 @@ func execute(ctx context.Context, args []string, s streams) (status int) {
 	if err != nil {
 		return usage(s, err, "assay --help\" or \"assay COMMAND --help")
 	}
+	if err := refuseEmptyArguments(kctx); err != nil {
+		return usage(s, err, "assay "+commandName(kctx)+" --help")
+	}
 	kctx.BindTo(ctx, (*context.Context)(nil))
 	err = kctx.Run(s)
 	var code exit.Status

@@ -121,8 +121,8 @@ func (c *runFlags) concludeWithBaseline(s streams, cfg conformance.Config, res *
 	if _, isStatus := errors.AsType[exit.Status](err); !c.WriteBaseline || err != nil && !isStatus {
 		return err
 	}
-	if res.Footer.Stopped != "" {
-		return fmt.Errorf("%s is not written: the run ended early: %s", c.Baseline, res.Footer.Stopped)
+	if why := unfitForBaseline(res); why != "" {
+		return fmt.Errorf("%s is not written: %s", c.Baseline, why)
 	}
 	known := cfg.Baseline.Update(res.Header.Target, res.Cases)
 	if err := known.Write(c.Baseline); err != nil {
@@ -130,4 +130,18 @@ func (c *runFlags) concludeWithBaseline(s streams, cfg conformance.Config, res *
 	}
 	fmt.Fprintf(s.err, "assay: wrote %s: it excuses %d cases from now on; exit 0\n", c.Baseline, len(known.Entries))
 	return nil
+}
+
+// unfitForBaseline returns why a baseline of a run would excuse what was never tested; empty if it would not.
+func unfitForBaseline(res *conformance.Result) string {
+	f := res.Footer
+	switch {
+	case f.Stopped != "":
+		return "the run ended early: " + f.Stopped
+	case f.Silent != "":
+		return f.Silent
+	case !slices.ContainsFunc(res.Cases, func(c conformance.CaseResult) bool { return c.Verdict.Decided() }) && len(res.Header.Selection) == 0:
+		return "the run decided nothing"
+	}
+	return ""
 }

@@ -31,8 +31,8 @@ type runFlags struct {
 	Parallel      *int     `help:"Cases at a time, 1 to 64 (default 8; of STOMP brokers and clients 32; of SSE clients up to 24; of delivery 32, with four schedules each)." placeholder:"N"`
 	Seed          uint64   `help:"Seed of generated sessions (default 1)." placeholder:"N"`
 	Out           string   `short:"o" help:"Folder for result.jsonl, reports and replays; those of an earlier run there are replaced." placeholder:"DIR" default:"assay-report"`
-	Baseline      string   `help:"Known deviations; new, changed, fixed and expired ones are red." placeholder:"FILE"`
-	WriteBaseline bool     `help:"Write what deviates now into --baseline and exit 0; a run that ended early is refused with 2."`
+	Baseline      string   `help:"Known deviations and what held; a new, changed, fixed or expired deviation is red, and so is what can no longer be tested." placeholder:"FILE"`
+	WriteBaseline bool     `help:"Write what deviates now into --baseline and exit 0; a run that ended early, or saw no message or event, is refused with 2."`
 	Listen        string   `help:"For clients: where to play the server (default 127.0.0.1:0, free ports). For sse-proxy: where to play the upstream." placeholder:"ADDR"`
 	Shard         string   `help:"Run the I-th of N parts." placeholder:"I/N"`
 	Format        []string `help:"Formats to write into --out: terminal (result.txt), md (result.md), html (result.html), junit (junit.xml), sarif (result.sarif), badge (badge.json, badges/), json (summary.json, and on standard output), comment (comment.md, for a pull request); may be repeated or joined by commas (default terminal,md,html)." placeholder:"F"`
@@ -43,6 +43,7 @@ type runFlags struct {
 	DeliveryCases deliveryCases `embed:"" group:"Delivery"`
 
 	unexcused bool // the profile's baseline is not for this run
+	inLab     bool // the reference stands in for a target that the lab has yet to start
 }
 
 // validate refuses a wrong setting before anything is touched, and warns of those that have no effect.
@@ -87,6 +88,9 @@ func (c *runFlags) config(suite *conformance.Suite) (conformance.Config, error) 
 		}
 	}
 	if err := c.baseline(&cfg); err != nil {
+		return cfg, err
+	}
+	if err := c.refuseMissingTarget(suite, cfg); err != nil && !c.List {
 		return cfg, err
 	}
 	if err := c.Launch.check(cfg); err != nil {
@@ -156,7 +160,7 @@ func (c *runFlags) baseline(cfg *conformance.Config) error {
 // again is the command line that repeats this one for other cases.
 func (c *runFlags) again(target conformance.Target) string {
 	words := []string{"assay", "test", c.Protocol}
-	if !target.Reference() {
+	if !target.Reference() || c.Target != "" && (c.Profile != "" || c.Access.serverFlag() != "") && !c.inLab {
 		words = append(words, conformance.Quote(target.Spec))
 	}
 	if c.Listen != "" {

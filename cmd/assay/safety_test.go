@@ -12,6 +12,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -157,4 +158,22 @@ func freeAddress(t *testing.T) string {
 	}
 	t.Fatal("no free port on loopback")
 	return ""
+}
+
+func TestNoSecretOfACommandReachesAnyOutput(t *testing.T) {
+	t.Parallel()
+	const key, token, bare = "Kq7zCANARY", "x7Kq2mPz9aCANARY", "sk-9fQ2CANARYx81LmZ0pQ"
+	config := `{"api_key":"` + key + `"}`
+	address := freeAddress(t)
+	start := fmt.Sprintf("fragile-broker %s never-sent %q", address, config)
+	for _, args := range [][]string{
+		{"test", "stomp", "tcp://" + address, "--login", "me", "--passcode", "secret", "--only", "**/connect/connected", "--start", start},
+		{"watch", "sse", ticking(t, func() string { return "" }) + "/hooks/" + token, "--", "go", "version", config, fmt.Sprintf("%q", config), bare},
+	} {
+		dir := t.TempDir()
+		command(t, slices.Insert(args, 1, "-o", dir, "--format", everyFormat)...)
+		if text := readAll(t, dir); strings.Contains(text, "CANARY") || !strings.Contains(text, "api_key") {
+			t.Errorf("%s wrote a secret, or not its command: %s", args[0], regexp.MustCompile(`.{0,40}CANARY`).FindString(text))
+		}
+	}
 }

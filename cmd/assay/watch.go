@@ -24,7 +24,8 @@ type watchCommand struct {
 	Command  []string `arg:"" optional:"" help:"After --: a command to run, such as your tests. Without one, the watch lasts until Ctrl-C."`
 
 	Listen        string   `help:"Where clients connect instead of the server, without TLS (default 127.0.0.1:0, a free port). The command finds it in ASSAY_ADDRESS." placeholder:"ADDR"`
-	Bodies        bool     `help:"Show the bodies of messages in findings. They are left out otherwise."`
+	Bodies        bool     `help:"Show the bodies and user headers of messages in findings. They are left out otherwise."`
+	AllProducers  bool     `help:"For stomp: declare that every message which a watched client receives was sent through the watch. A MESSAGE that differs from its SEND is then a fail, and so is one on the wrong subscription or after its ACK."`
 	Profile       string   `help:"Profile of the server, for its TLS settings, deadlines, secrets and name." placeholder:"FILE"`
 	Verbose       bool     `help:"List every finding instead of the defects."`
 	Out           string   `short:"o" help:"Folder for result.jsonl and reports; those of an earlier run there are replaced." placeholder:"DIR" default:"assay-report"`
@@ -45,7 +46,7 @@ func (watchCommand) Help() string {
   assay watch stomp tcp://127.0.0.1:61613 --listen 127.0.0.1:61614 -- pytest tests/
   assay watch sse http://127.0.0.1:8000 --listen 127.0.0.1:8001
 
-Exit status: 0 all that was exercised held; 1 a law is broken; 2 no traffic, or the command failed; 3 the baseline is stale or expired; 64 usage.`
+Exit status: 0 all that was exercised held; 1 a law is broken; 2 no frame or event was judged, or the command failed; 3 the baseline is stale or expired; 64 usage.`
 }
 
 // Run executes the command.
@@ -72,7 +73,7 @@ func (c *watchCommand) Run(ctx context.Context, s streams) error {
 	}
 	defer stop()
 	res, fault := conformance.Watch(ctx, watcher, cfg, conformance.WatchOptions{
-		Listen: c.Listen, Bodies: c.Bodies,
+		Listen: c.Listen, Bodies: c.Bodies, AllProducers: c.AllProducers,
 		During: func(ctx context.Context, address string) error { return c.during(ctx, s, cfg, address) },
 		Say:    func(line string) { fmt.Fprintln(s.err, "assay:", report.Line(line)) },
 	})
@@ -82,6 +83,9 @@ func (c *watchCommand) Run(ctx context.Context, s streams) error {
 func (c *watchCommand) check(cfg conformance.Config) error {
 	if cfg.Target.Reference() {
 		return errors.New("watch needs the address of a server; assay serve runs a reference")
+	}
+	if c.AllProducers && c.Protocol != "stomp" {
+		return errors.New("--all-producers is for stomp: a watch of sse does not see what is published")
 	}
 	if c.Listen != "" {
 		if _, _, err := net.SplitHostPort(c.Listen); err != nil {
@@ -104,6 +108,9 @@ func (c *watchCommand) again(flags *runFlags) string {
 	words := []string{"assay", "watch", c.Protocol, conformance.Quote(c.Target)}
 	if c.Listen != "" {
 		words = append(words, "--listen", conformance.Quote(c.Listen))
+	}
+	if c.AllProducers {
+		words = append(words, "--all-producers")
 	}
 	if c.Profile != "" {
 		words = append(words, "--profile", conformance.Quote(c.Profile))

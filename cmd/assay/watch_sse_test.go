@@ -21,8 +21,13 @@ func watchSSE(t *testing.T, server http.Handler, use func(url string), flags ...
 	upstream := httptest.NewTLSServer(server)
 	defer upstream.Close()
 	ca := writeFile(t, string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: upstream.Certificate().Raw})))
+	return watchUntil(t, append([]string{"sse", upstream.URL, "--ca", ca}, flags...), func(address string) { use("http://" + address) })
+}
+
+// watchUntil is watchSSE for any watch. A later -o overrides its folder.
+func watchUntil(t *testing.T, words []string, use func(address string)) (status int, text string) {
 	address, folder := freeAddress(t), t.TempDir()
-	args := append([]string{"watch", "sse", upstream.URL, "--ca", ca, "--listen", address, "-o", folder, "--format", everyFormat}, flags...)
+	args := append([]string{"watch", "--listen", address, "-o", folder, "--format", everyFormat + ",comment"}, words...)
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
 	var out bytes.Buffer
@@ -35,7 +40,7 @@ func watchSSE(t *testing.T, server http.Handler, use func(url string), flags ...
 		case <-time.After(5 * time.Millisecond):
 		}
 	}
-	use("http://" + address)
+	use(address)
 	interrupt()
 	status = <-done
 	return status, out.String() + readAll(t, folder)

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/assay/assay/conformance"
@@ -44,6 +45,12 @@ func (m *Matrix) badge() badge {
 		b.Message, b.Color = "differs from the baseline", "red"
 	case exit == conformance.ExitInconclusive && (b.Color == "brightgreen" || b.Color == "yellow"):
 		b.Message, b.Color = "incomplete", "orange"
+	}
+	if slices.ContainsFunc(m.Targets, func(t *Target) bool { return t.Unread > 0 }) {
+		b.Message += ", some traffic not read"
+		if b.Color == "brightgreen" {
+			b.Color = "yellow"
+		}
 	}
 	return b
 }

@@ -19,7 +19,7 @@ func Comment(w io.Writer, o Options, results ...*conformance.Result) error {
 	var details []string
 	for _, t := range m.Targets {
 		defects := m.Defects(t)
-		if !md.fits("### " + mdEscape(t.Header.Suite+": "+t.title()) + "\n\n" + mdEscape(defectLine(t, defects)) + "\n\n") {
+		if !md.fits("### " + mdEscape(t.heading(t.Header.Suite+": "+t.title())) + "\n\n" + mdEscape(defectLine(t, defects)) + "\n\n") {
 			break
 		}
 		for _, d := range slices.DeleteFunc(defects, func(d Defect) bool { return d.Known }) {

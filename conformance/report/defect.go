@@ -183,13 +183,23 @@ func defectLine(t *Target, defects []Defect) string {
 		s = "Inconclusive: " + stoppedLead(t) + gistOf(t.Stopped)
 	case decided == 0:
 		s = "Inconclusive: " + gistOf(whyNothingDecided(t))
+	case t.Silent != "" && t.Exit == conformance.ExitInconclusive:
+		s = "Inconclusive: " + strings.TrimSuffix(short(t.Silent, 300), ".")
+	case t.Unread > 0:
+		s = "No defects in what was read"
 	default:
 		s = "No defects"
+	}
+	if lost := t.lostText(); lost != "" {
+		s += ", but " + lost
 	}
 	if t.Header.Watched {
 		return fmt.Sprintf("%s. The traffic exercised %d of %d checks.", s, decided, t.Counts.Total())
 	}
-	return fmt.Sprintf("%s. Decided %d of %d applicable cases (%d%%)%s.", s, decided, applicable, 100*decided/max(1, applicable), sweepCoverage(t))
+	if played := sweepCoverage(t); played != "" {
+		return fmt.Sprintf("%s. Played %s, in %d of %d applicable cases.", s, played, decided, applicable)
+	}
+	return fmt.Sprintf("%s. Decided %d of %d applicable cases (%d%%).", s, decided, applicable, 100*decided/max(1, applicable))
 }
 
 // stoppedLead stands before the reason why a run has no verdict. A watch has no end of its own to fall short of.

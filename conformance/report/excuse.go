@@ -64,6 +64,8 @@ func (t *Target) difference(id string) string {
 		return ""
 	case slices.Contains(b.New, id):
 		return "not in the baseline"
+	case slices.Contains(b.Changed, id) && t.unsupported(id) != nil:
+		return "held in the baseline, and can no longer be tested"
 	case slices.Contains(b.Changed, id):
 		return "deviates in another way than the baseline lists"
 	case slices.Contains(b.Expired, id):

@@ -116,7 +116,7 @@ func (p *page) head(m *Matrix) {
 	case 0:
 		p.Title = "No results"
 	case 1:
-		p.Title = protocols[0] + " conformance of " + m.Targets[0].title()
+		p.Title = protocols[0] + " conformance of " + m.Targets[0].heading(m.Targets[0].title())
 	default:
 		p.Title = fmt.Sprintf("%s conformance of %d targets", strings.Join(protocols, ", "), len(m.Targets))
 	}

@@ -136,7 +136,7 @@ func (out *pageTarget) baseline(t *Target) {
 		ids  []string
 	}{{"new", b.New}, {"changed", b.Changed}, {"fixed, the entry is stale", b.Fixed}, {"expired", b.Expired}} {
 		for _, id := range l.ids[:min(len(l.ids), maxPageDeviations)] {
-			out.Baseline = append(out.Baseline, l.name+": "+id)
+			out.Baseline = append(out.Baseline, l.name+": "+id+t.changeNote(id))
 		}
 	}
 }

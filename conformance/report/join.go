@@ -41,6 +41,9 @@ type Target struct {
 	Output []string
 	// Unfinished counts the selected cases that are notrun because a run ended early.
 	Unfinished int
+	// Unread counts the connections of a watch that were not judged, whole or in part, among all its Connections.
+	Unread, Connections int
+	Silent              string // why no message or event of the target was seen
 }
 
 // A Run is one result file that a target's cases came from.
@@ -144,6 +147,8 @@ func (t *Target) add(h conformance.Header, r *conformance.Result) {
 		t.Stopped, t.Output = oneline.Clean(r.Footer.Stopped, maxText), tidyOutput(r.Footer.Output)
 	}
 	t.Unfinished += max(0, r.Footer.Unfinished)
+	t.Unread, t.Connections = t.Unread+max(0, r.Footer.Unread), t.Connections+max(0, r.Footer.Connections)
+	t.Silent = firstOf(t.Silent, oneline.Clean(r.Footer.Silent, maxText))
 	t.Remains = firstOf(t.Remains, oneline.Clean(r.Footer.Remains, maxText))
 	t.Unspoken = slices.Compact(slices.Sorted(slices.Values(append(t.Unspoken, cleanAll(r.Footer.Unspoken, 40)...))))
 	t.addBaseline(r.Footer.Baseline)

@@ -49,6 +49,9 @@ func JUnit(w io.Writer, o Options, results ...*conformance.Result) error {
 		for _, r := range t.Runs {
 			s.AddProperty("seed", fmt.Sprint(r.Seed))
 		}
+		if unread := t.unreadText(); unread != "" {
+			s.AddTestcase(junit.Testcase{Name: "unread traffic", Classname: "assay", Time: "0.000", Skipped: &junit.Result{Message: unread}})
+		}
 		for _, c := range t.Cases {
 			s.AddTestcase(m.testcase(t, c))
 		}

@@ -27,7 +27,7 @@ func Markdown(w io.Writer, o Options, results ...*conformance.Result) error {
 	m := o.join(results...)
 	md := &markdown{m: m, level: 2}
 	for _, t := range m.Targets {
-		md.printf("# %s: %s\n\n", mdEscape(t.Header.Suite), mdEscape(t.title()))
+		md.printf("# %s: %s\n\n", mdEscape(t.Header.Suite), mdEscape(t.heading(t.title())))
 		md.printf("**%s; %s**\n\n", sum(t.Counts), exitSentence(t))
 		md.defects(t, maxMarkdownDetails)
 		md.facts(t)
@@ -264,7 +264,7 @@ func (md *markdown) baseline(t *Target) {
 				md.printf("- … and %d more %s\n", len(l.ids)-i, l.name)
 				break
 			}
-			md.printf("- %s: %s\n", l.name, mdCode(id))
+			md.printf("- %s: %s%s\n", l.name, mdCode(id), mdEscape(t.changeNote(id)))
 		}
 	}
 	md.printf("\n")

@@ -83,6 +83,9 @@ func (m *Matrix) sarifInvocation(t *Target) *sarif.Invocation {
 	note := func(level, text string) {
 		inv.AddToolExecutionNotification(sarif.NewNotification().WithLevel(level).WithMessage(sarif.NewTextMessage(text)))
 	}
+	if unread := t.unreadText(); unread != "" {
+		note("warning", unread)
+	}
 	if t.Stopped != "" {
 		note("error", "the run ended early: "+t.Stopped)
 	}

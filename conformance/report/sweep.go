@@ -81,14 +81,14 @@ func strip(s conformance.Sweep) pageStrip {
 	return out
 }
 
-// sweepCoverage says, as the end of a sentence, how many of the planned schedules were played; empty if all were.
+// sweepCoverage says how many of the planned schedules were played; empty if all were.
 func sweepCoverage(t *Target) string {
 	all := countPoints(t.Cases, func(Case, string) bool { return true })
 	played := countPoints(t.Cases, func(_ Case, outcome string) bool { return outcome != conformance.SweepSkipped })
 	if played == all {
 		return ""
 	}
-	return fmt.Sprintf(", on %d of their %d schedules (%d%%)", played, all, 100*played/all)
+	return fmt.Sprintf("%d of %d schedules (%d%%)", played, all, 100*played/all)
 }
 
 // sendLine says how many sends were not acknowledged; empty if all were.

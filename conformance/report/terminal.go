@@ -134,7 +134,7 @@ func exitHue(code int) string {
 
 func (p *terminal) header(t *Target) {
 	h := t.Header
-	p.line(p.paint(bold, fmt.Sprintf("%s: %s", h.Suite, h.Name)))
+	p.line(p.paint(bold, t.heading(h.Suite+": "+h.Name)))
 	field := func(name, value string) {
 		if value != "" {
 			p.hang("  ", name, value)
@@ -361,7 +361,7 @@ func (p *terminal) baseline(t *Target) {
 				p.hang("  ", "", fmt.Sprintf("… and %d more in the result file", len(l.ids)-i))
 				break
 			}
-			p.hang("  ", l.name, id)
+			p.hang("  ", l.name, id+t.changeNote(id))
 		}
 	}
 }

@@ -22,7 +22,7 @@ func (p *terminal) brief(t *Target) {
 	if h.Software != "" && h.Software != h.Name {
 		title += " (" + short(h.Software, 60) + ")"
 	}
-	p.line(p.paint(bold, title))
+	p.line(p.paint(bold, t.heading(title)))
 	p.line(defectLine(t, defects))
 	for _, line := range sweepLines(t) {
 		p.line(line)

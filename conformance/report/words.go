@@ -96,6 +96,9 @@ func exitSentence(t *Target) string {
 			m = "nothing differs from the baseline"
 		case conformance.ExitBroken:
 			m = "a deviation is new or has changed against the baseline"
+			if len(t.lost()) == len(t.Baseline.New)+len(t.Baseline.Changed) {
+				m = firstOf(t.lostText(), m)
+			}
 		case conformance.ExitInconclusive:
 			if t.Stopped != "" {
 				m = stoppedMeaning(t)
@@ -117,6 +120,12 @@ func exitSentence(t *Target) string {
 		} else {
 			m += "; " + missing
 		}
+	}
+	if unread := t.unreadText(); unread != "" {
+		m += "; " + unread
+	}
+	if played := sweepCoverage(t); played != "" && t.Exit == conformance.ExitHeld {
+		m += ", in " + played
 	}
 	return fmt.Sprintf("exit %d: %s", t.Exit, m)
 }

@@ -66,6 +66,8 @@ func Run(t *testing.T, suite *conformance.Suite, cfg conformance.Config) {
 		t.Run(c.ID, func(t *testing.T) {
 			excused := cfg.Baseline != nil && !slices.Contains(red, c.ID)
 			switch {
+			case c.Verdict == conformance.Unsupported && slices.Contains(red, c.ID):
+				t.Errorf("baseline: it held, and can no longer be tested: %s", oneline.Safe(c.Reason))
 			case c.Verdict == conformance.Unsupported:
 				t.Skip(oneline.Safe(c.Reason))
 			case c.Verdict == conformance.Pass:

@@ -37,7 +37,7 @@ func (c *campaign[R]) crashed(ctx context.Context, rounds []*round[R], why strin
 			return []*round[R]{&blamed}
 		}
 	}
-	if all := slices.Concat(rounds, earlier); len(all) > 0 && !c.Reported.Has(unrepeatedDeath) {
+	if all := slices.Concat(rounds, earlier); len(all) > 0 && !c.Reported.Has(unrepeatedDeath) && c.Health.Dead() == "" {
 		c.Reported.add(unrepeatedDeath)
 		c.runner.RecordSuspect(all[0].res, unrepeatedDeath)
 	}
@@ -122,7 +122,7 @@ func (c *campaign[R]) shrinkCrash(ctx context.Context, o *round[R]) bool {
 		return true
 	}
 	// What a generator did beside its sessions, such as shrinking, is only in the whole round.
-	if !kills(least) && (least == nil || !kills(nil)) {
+	if !kills(least) && (least == nil || !kills(nil)) || c.Health.DiesWhenIdle(ctx) {
 		return false
 	}
 	if least != nil {

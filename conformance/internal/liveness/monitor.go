@@ -34,7 +34,9 @@ type Monitor struct {
 	silent     int
 	restarts   int
 	dead       string
-	firstDeath string // of a target that was restarted
+	firstDeath string   // of a target that was restarted
+	unblamed   []string // the suspects of that death
+	life       life
 }
 
 // Answers checks the target's health up to three times, and says why it failed. A check that was interrupted counts as answered.
@@ -42,6 +44,12 @@ func (m *Monitor) Answers(ctx context.Context) (alive bool, why string) {
 	if m.Ping == nil {
 		return true, ""
 	}
+	asked := time.Now()
+	defer func() {
+		if !alive {
+			m.life.ended(asked)
+		}
+	}()
 	for n, scale := range []float64{1, 1, Patience} {
 		alive, why = m.Ping(ctx, scale, n+1)
 		if alive || ctx.Err() != nil {
@@ -143,15 +151,29 @@ func (m *Monitor) markDead(ctx context.Context, why string) {
 		m.dead = death + ". The restart failed: " + cause
 		return
 	}
+	m.Started()
 	if alive, _ := m.Answers(ctx); !alive {
 		m.dead = death
 		return
+	}
+	if m.firstDeath == "" {
+		m.unblamed = m.Suspects.IDs()
 	}
 	m.Suspects.clear()
 	if m.NamesSuspects {
 		death = "the target was restarted, and no case killed it again. Before that: " + death
 	}
 	m.firstDeath = cmp.Or(m.firstDeath, death)
+}
+
+// Unblamed returns the suspects of the target's first death, if it was restarted and no result reports a death.
+func (m *Monitor) Unblamed() []string {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.Blamed.Load() {
+		return nil
+	}
+	return m.unblamed
 }
 
 // Stop ends the run for that reason.

@@ -50,6 +50,7 @@ func Probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 		word := x.Publish()
 		if e := st.Await(wire.Containing(word), t.Timing().Reply); e == nil {
 			caps.Missing[wire.WebPublish] = fmt.Sprintf("probe: what was published did not arrive: %s", st.Seen())
+			caps.Silent = "no published event arrived; check that http.publish in the profile causes an event on this stream"
 			return caps
 		}
 	}

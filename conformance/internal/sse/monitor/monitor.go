@@ -58,6 +58,7 @@ type Monitor struct {
 	cfg      Config
 	findings []Finding
 	checked  map[string]int
+	events   int
 
 	streams []*Stream
 	relays  []*Relay
@@ -86,6 +87,9 @@ func (m *Monitor) found(f Finding) {
 
 // Missed says that exchanges may pass which the monitor is not shown.
 func (m *Monitor) Missed() { m.forgotten = true }
+
+// Events returns how many it has judged.
+func (m *Monitor) Events() int { return m.events }
 
 // Checked returns how often the traffic so far could have broken a law.
 func (m *Monitor) Checked(law string) int {

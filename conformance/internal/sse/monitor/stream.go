@@ -3,7 +3,9 @@ package monitor
 import (
 	"bytes"
 	"fmt"
+	"mime"
 	"net/http"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -34,11 +36,19 @@ type Head struct {
 	ContentType string
 }
 
-// Typed reports whether a Content-Type is that of an event stream. Of several, a browser takes the last.
-func Typed(contentType string) bool {
-	kind, _, _ := strings.Cut(contentType[strings.LastIndex(contentType, ",")+1:], ";")
-	return strings.EqualFold(strings.TrimSpace(kind), "text/event-stream")
+// Typed reports whether a Content-Type is that of an event stream. Of several, a browser takes the last that it can parse, whatever its
+// parameters (https://fetch.spec.whatwg.org/#concept-header-extract-mime-type).
+func Typed(contentType string) (typed bool) {
+	for one := range strings.SplitSeq(quotedString.ReplaceAllString(contentType, ""), ",") {
+		essence, _, _ := strings.Cut(one, ";")
+		if kind, _, err := mime.ParseMediaType(essence); err == nil && strings.Contains(kind, "/") && kind != "*/*" {
+			typed = kind == "text/event-stream"
+		}
+	}
+	return typed
 }
+
+var quotedString = regexp.MustCompile(`"(?:[^"\\]|\\.)*"?`)
 
 // An Ending says how a response has ended.
 type Ending int
@@ -187,6 +197,7 @@ func (s *Stream) dispatch() {
 	if !s.confirmed {
 		s.confirm()
 	}
+	s.m.events++
 	if s.answer != nil {
 		s.judgeAnswerEvent()
 	}

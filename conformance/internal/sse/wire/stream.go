@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -109,7 +110,7 @@ func withQuery(path, query string) string {
 func (x *Session) Path(query string) string {
 	path := cmp.Or(x.T.HTTP().Stream.Path, x.T.HTTP().Events)
 	if path == "" {
-		path = x.T.Target().URL.RequestURI()
+		path = cmp.Or(x.T.Target().URL, &url.URL{}).RequestURI() // the reference has no URL
 	}
 	path = x.fill(Request{Path: path}).Path
 	switch {

@@ -20,6 +20,8 @@ type behaviour struct {
 	shown []string      // the headlines that the plainest exchange has
 }
 
+const howToPublish = `say in a --profile how to cause one, as in http: {publish: {method: POST, path: /publish, body: '{"text":"{text}"}'}}`
+
 func probeOver(w *wire.T) conformance.Capabilities {
 	w.Patience = 4 // the first requests to a new process are slow
 	h, p := newHistory(w), w.HTTP()
@@ -65,7 +67,10 @@ func probeOver(w *wire.T) conformance.Capabilities {
 	caps.Software, _ = s.Resp.Field("Server")
 	switch {
 	case !live:
-		caps.Absent[hasEvents] = "no event arrived"
+		caps.Absent[hasEvents], caps.Silent = "no event arrived", "no event arrived; "+howToPublish
+		if h.canPublish() {
+			caps.Silent = "no published event arrived; check that http.publish in the profile causes an event on this stream"
+		}
 	case h.canPublish():
 		h.probeDelivery(s, &caps)
 	}

@@ -17,7 +17,7 @@ import (
 // maxPipelined bounds the requests of one connection that have no response yet.
 const maxPipelined = 64
 
-// Why a connection is no longer judged. None quotes the traffic, which is the user's.
+// Why a connection, or one of its responses, is no longer judged. None quotes the traffic, which is the user's.
 var (
 	errTLS       = errors.New("the client speaks TLS; point it at http://, also if the server has https")
 	errHTTP2     = errors.New("the client speaks HTTP/2, and only HTTP/1.x is judged")
@@ -25,6 +25,7 @@ var (
 	errResponse  = errors.New("a response cannot be read as HTTP/1.x: its head or its chunked framing is broken, or the head has over 64 KiB")
 	errUnasked   = errors.New("the server has answered before a request was complete")
 	errPipelined = fmt.Errorf("over %d requests wait for their responses", maxPipelined)
+	errUpgrade   = errors.New("the connection was upgraded to HTTP/2, and only HTTP/1.x is judged")
 	errCoding    = errors.New("a stream has a Content-Encoding other than gzip")
 )
 
@@ -46,7 +47,7 @@ type exchange struct {
 	stream   *monitor.Stream
 	begun    bool // the head of the response has been looked at
 	gzip     *inflater
-	err      error
+	err      error // why the rest of the response is not judged
 }
 
 func (c *conn) Wrote(side conformance.Side, data []byte, at time.Time) (err error) {
@@ -120,16 +121,28 @@ func (c *conn) readResponse(data []byte, at time.Time) (rest []byte, err error) 
 		x.readBody(body)
 	})
 	c.readHead(x)
-	switch {
+	if x.err != nil {
+		c.skipRest(x)
+	}
+	switch upgrade, _ := x.response.Field("Upgrade"); {
+	case c.tunnel && strings.EqualFold(upgrade, "h2c"):
+		return nil, errUpgrade
 	case c.tunnel:
 	case x.response.End.Malformed():
 		return nil, errResponse
-	case x.response.End != wire.BodyOpen && x.err == nil:
+	case x.response.End != wire.BodyOpen:
 		x.end(x.response.End.Ending(), at)
 		c.exchanges[0] = nil
 		c.exchanges = c.exchanges[1:]
 	}
-	return rest, x.err
+	return rest, nil
+}
+
+// skipRest gives up a response whose framing is sound, so that the next one on the connection is judged again.
+func (c *conn) skipRest(x *exchange) {
+	c.watch.cfg.Unread(c.name, x.err.Error())
+	x.stream.End(monitor.Unseen, time.Time{}, "")
+	x.err = nil
 }
 
 // readHead looks at the head of a response, once that is complete.

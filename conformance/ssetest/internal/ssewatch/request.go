@@ -54,10 +54,10 @@ const leastQuerySecret = 8
 // secrets returns the credentials of an exchange.
 func secrets(r *http.Request, response *wire.Response) []string {
 	all := mask.Find(r.RequestURI)
-	for _, values := range r.URL.Query() {
+	for name, values := range r.URL.Query() {
 		for _, value := range values {
 			if len(value) >= leastQuerySecret {
-				all = append(all, value)
+				all = append(all, mask.Guessed(name, value))
 			}
 		}
 	}

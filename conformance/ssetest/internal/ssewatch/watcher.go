@@ -34,6 +34,9 @@ type watch struct {
 }
 
 func newWatch(cfg conformance.MonitorConfig) conformance.Monitor {
+	if cfg.Unread == nil {
+		cfg.Unread = func(string, string) {}
+	}
 	w := &watch{cfg: cfg, seed: maphash.MakeSeed()}
 	w.monitor = monitor.New(monitor.Config{Redact: !cfg.Bodies, Found: func(f monitor.Finding) {
 		// A watch keeps only the latest secrets, and a stream may be older than all of them.
@@ -56,4 +59,9 @@ func (w *watch) Tick(time.Time) {}
 func (w *watch) Finish()        {}
 
 // Checked need not ask for the side, since each law binds only one.
-func (w *watch) Checked(_ conformance.Side, law string) int { return w.monitor.Checked(law) }
+func (w *watch) Checked(_ conformance.Side, law string) int {
+	if w.monitor.Events() == 0 {
+		return 0 // the heads of streams have shown next to nothing
+	}
+	return w.monitor.Checked(law)
+}

@@ -34,6 +34,7 @@ func newTraffic(bodies bool) *traffic {
 	x := &traffic{conns: map[string]conformance.ConnMonitor{}, now: time.Unix(1, 0), piece: func(left int) int { return left }}
 	x.monitor = Watcher().NewMonitor(conformance.MonitorConfig{
 		Bodies: bodies,
+		Unread: func(_, reason string) { x.said = append(x.said, reason) },
 		Secret: func(s string) { x.secrets = append(x.secrets, s) },
 		Found: func(s conformance.Sighting) {
 			doubt := map[bool]string{true: " (lax)"}[s.Loose || s.Timed]
@@ -178,7 +179,14 @@ var plays = map[string]struct {
 	"no HTTP":        {func(x *traffic) { x.ask("a", "hello\r\n\r\n") }, []string{errRequest.Error()}},
 	"a broken chunk": {func(x *traffic) { x.respond(head + "zz\r\n") }, []string{errResponse.Error()}},
 	"brotli":         {func(x *traffic) { x.respond(with("Content-Encoding: br") + chunk("\xff\n")) }, []string{errCoding.Error()}},
-	"false gzip":     {func(x *traffic) { x.respond(with("Content-Encoding: gzip") + chunk("data: not compressed\n\n")) }, []string{errGzip.Error()}},
+	"a stream behind brotli": {func(x *traffic) {
+		x.respond(with("Content-Encoding: br") + chunk("\xff\n") + lastChunk)
+		x.respond(head + chunk("data: \xe9\n\n"))
+	}, []string{errCoding.Error(), notUTF8}},
+	"a comma in a parameter": {func(x *traffic) {
+		x.respond(strings.Replace(head, "event-stream", `event-stream; x="a,b"`, 1) + chunk(threeIDs))
+	}, nil},
+	"false gzip": {func(x *traffic) { x.respond(with("Content-Encoding: gzip") + chunk("data: not compressed\n\n")) }, []string{errGzip.Error()}},
 
 	"a replay of the named event": {func(x *traffic) {
 		x.stream("a", "", threeIDs)

@@ -70,11 +70,11 @@ func (c *Conn) fromClient(f frame) {
 	case "UNSUBSCRIBE":
 		c.clientUnsubscribes(f, asked)
 	case "ACK", "NACK":
-		c.clientSettles(f)
+		c.clientSettles(f, asked)
 	case "BEGIN":
 		c.clientBegins(f)
 	case "COMMIT", "ABORT":
-		c.clientEndsTransaction(f)
+		c.clientEndsTransaction(f, asked)
 	case "DISCONNECT":
 		c.breaks(endsWithDisconnect, false)
 		// After an ERROR there is nothing left to confirm.
@@ -89,7 +89,7 @@ func (c *Conn) fromClient(f frame) {
 // clientBreaks checks a rule whose break makes the frame invalid, and reports whether it is broken. The client is not accused of
 // what a faulty server may have led it to, nor by the rules of a version that is not yet agreed.
 func (c *Conn) clientBreaks(r *rule, broken bool, f frame, symptom conformance.Symptom, before ...frame) bool {
-	if c.trusts(server) && (c.version != "" || r == connectsFirst) && c.breaks(r, broken) {
+	if c.trusts(server) && !c.extended && (c.version != "" || r == connectsFirst) && c.breaks(r, broken) {
 		c.reportFrame(r, symptom, append(before, f)...)
 	}
 	if broken {
@@ -224,7 +224,7 @@ func (c *Conn) clientSubscribes(f frame) {
 		c.clientBreaks(knowsAckModes, !known, f, miswritesAs(f.Command, "ack", "Subscribes with an ack mode that STOMP does not define"))
 	}
 	c.m.serial++
-	sub := &subscription{frame: f.kept(), serial: c.m.serial, id: f.Get("id"), destination: f.Get("destination"), acked: given && mode != "auto"}
+	sub := &subscription{frame: f.kept(), on: c, serial: c.m.serial, id: f.Get("id"), destination: f.Get("destination"), acked: given && mode != "auto"}
 	earlier := c.subscriptions[sub.key()]
 	switch {
 	case earlier == nil:
@@ -269,8 +269,8 @@ func (c *Conn) clientUnsubscribes(f frame, asked *request) {
 	}
 }
 
-func (c *Conn) clientSettles(f frame) {
-	c.transactionOf(f)
+func (c *Conn) clientSettles(f frame, asked *request) {
+	tx := c.transactionOf(f)
 	if c.version == "" {
 		c.doubt(client)
 		return
@@ -288,6 +288,7 @@ func (c *Conn) clientSettles(f frame) {
 	}
 	switch {
 	case c.ackable.has(key):
+		c.settle(f, key, tx, asked)
 	case c.version == "1.2" && c.ackable.has(c.m.hash(byMessageID, f.Get("id"))):
 		c.clientBreaks(r, true, f, At("id:", AcksByMessageID))
 	case c.ackable.forgot || c.sides[client].garbled:
@@ -331,7 +332,7 @@ func (c *Conn) clientBegins(f frame) {
 	c.transactions[id] = &transaction{conn: c}
 }
 
-func (c *Conn) clientEndsTransaction(f frame) {
+func (c *Conn) clientEndsTransaction(f frame, asked *request) {
 	if c.lacks(namesTransaction, f, "transaction") {
 		return
 	}
@@ -341,5 +342,9 @@ func (c *Conn) clientEndsTransaction(f frame) {
 		return
 	}
 	tx.end, tx.by = f.Command, f.kept()
+	if f.Command == "COMMIT" {
+		asked.confirms(tx.acks)
+	}
+	tx.acks = nil
 	delete(c.transactions, id)
 }

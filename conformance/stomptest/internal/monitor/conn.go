@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -16,7 +17,7 @@ const maxFrame = 16 << 20
 
 // Reasons why a connection is no longer judged.
 var (
-	errNotSTOMP   = errors.New("it does not begin as STOMP does")
+	errNotSTOMP   = errors.New("it does not begin as STOMP does; for SockJS, connect to its plain WebSocket at PATH/websocket")
 	errFraming    = errors.New("its frames can no longer be told apart")
 	errVersion    = errors.New("its session has a version that Assay does not know")
 	errLargeFrame = fmt.Errorf("a frame is larger than %d MiB", maxFrame>>20)
@@ -55,6 +56,12 @@ type frame struct {
 	side conformance.Side
 	conn string
 	size int // of its body, which may have been dropped
+	// stray says that it may be the rest of the body before it.
+	stray bool
+	// quotes says that it is an ERROR that may repeat what the client's bytes had in place of a frame.
+	quotes bool
+	// about names the user header that a finding is about, whose value may therefore be shown.
+	about string
 }
 
 // kept returns a copy of f that shares no memory with the reader, and has no large body.
@@ -83,7 +90,10 @@ func (c *Conn) Wrote(side conformance.Side, data []byte, at time.Time) error {
 	s.active, s.late = at, false
 	eols, crs := s.reader.EOLs, s.reader.CR
 	for f := range s.reader.Each(data, at) {
-		c.judge(frame{f, side, c.Name, len(f.Body)})
+		c.judge(frame{
+			Frame: f, side: side, conn: c.Name, size: len(f.Body), stray: s.garbled || s.last.mayEndEarly(),
+			quotes: c.sides[client].garbled || c.sides[client].reader.Partial(),
+		})
 		if c.err != nil {
 			return c.err
 		}
@@ -107,7 +117,9 @@ func (c *Conn) Wrote(side conformance.Side, data []byte, at time.Time) error {
 
 func (c *Conn) judge(f frame) {
 	s := &c.sides[f.side]
+	c.trimPadding(f)
 	if c.judgeGrammar(f) {
+		c.m.frames++
 		if f.side == client {
 			c.fromClient(f)
 		} else {
@@ -115,6 +127,29 @@ func (c *Conn) judge(f frame) {
 		}
 	}
 	s.last = f
+}
+
+// trimPadding removes the spaces that STOMP 1.0 writes behind the colon of its own headers (STOMP-HDR-008). A server may also keep them,
+// so that nothing is known of its answer to a client that writes them.
+func (c *Conn) trimPadding(f frame) {
+	if c.version != "1.0" {
+		return
+	}
+	for i, h := range f.Headers {
+		trimmed := strings.TrimLeft(h.Value, " ")
+		if trimmed == h.Value || h.Name != "receipt-id" && !slices.Contains(protocolHeaders, h.Name) {
+			continue
+		}
+		f.Headers[i].Value = trimmed
+		switch {
+		case f.side == server:
+		case h.Name == "content-length":
+			c.garbledBy(f)
+		default:
+			c.doubt(client)
+			c.m.garbled = c.m.garbled || f.Command == "SEND"
+		}
+	}
 }
 
 func (c *Conn) giveUp(err error) {

@@ -52,7 +52,12 @@ func (m *Monitor) delivered(c *Conn, sub *subscription, f frame, body uint64) {
 	if !d.msg.certain() || m.sendingUnfinished() {
 		return
 	}
-	if m.complete() && !sub.acked && !sub.reused && sub.id != "" && c.breaks(deliversOnce, d.copy > d.msg.count) {
+	m.judgeRouting(d)
+	c.awaitAck(d)
+	if m.judgeReturn(d) {
+		return
+	}
+	if (m.complete() || m.vouches(d)) && !sub.acked && !sub.reused && sub.id != "" && c.breaks(deliversOnce, d.copy > d.msg.count) {
 		c.reportFrame(deliversOnce, Twice, d.msg.sends[0].frame, f)
 	}
 	m.judgeHeaders(d) // first, since an intact copy clears what was suspected of the one before
@@ -208,7 +213,10 @@ func (m *Monitor) reportHeader(d delivery, s *send, h codec.Header) {
 	sure := m.identity(d, s)
 	switch {
 	case again:
-		sure = proven
+		sure = likely
+		if m.complete() || d.Get("message-id") == first.Get("message-id") {
+			sure = proven
+		}
 		// It was right the first time, so this is another fault than one in all deliveries.
 		symptom.Headline += " when it redelivers a message"
 		symptom.When, symptom.Cause, symptom.ExplainedBy = "", "redelivery changes headers", ""
@@ -216,7 +224,7 @@ func (m *Monitor) reportHeader(d delivery, s *send, h codec.Header) {
 		first = frame{}
 	case recognisable(symptom):
 		first, sure = frame{}, likely
-	case symptom.Kind != conformance.SymptomMissing:
+	case symptom.Kind != conformance.SymptomMissing && !m.vouches(d):
 		return // another producer's message may have the same body and its own time or id
 	default:
 		first = frame{}
@@ -224,12 +232,16 @@ func (m *Monitor) reportHeader(d delivery, s *send, h codec.Header) {
 	if sure == unknown {
 		return
 	}
+	sent := s.frame
+	if symptom.Kind != conformance.SymptomMissing { // or else its value does not matter
+		sent.about, first.about, d.about = h.Name, h.Name, h.Name
+	}
 	seen := "no such header in " + m.describe(d.frame)
 	if value, present := d.Lookup(h.Name); present {
 		seen = m.header(d.frame, codec.Header{Name: h.Name, Value: value})
 	}
-	f := d.on.finding(passesHeaders, symptom, seen, s.frame, first, d.frame)
-	f.Expected, f.Header, f.Compared = m.header(s.frame, h), h.Name, again
+	f := d.on.finding(passesHeaders, symptom, seen, sent, first, d.frame)
+	f.Expected, f.Header, f.Compared = m.header(sent, h), h.Name, again
 	m.accuse(d, sure, f)
 }
 
@@ -247,6 +259,13 @@ const maxForeign = 16
 
 // deliveredUnknown judges a MESSAGE whose body no SEND to its destination had.
 func (m *Monitor) deliveredUnknown(d delivery, body uint64) {
+	if use, known := m.bodies.get(body); known && m.cfg.AllProducers {
+		// It was sent to another destination, or so long ago that only its body is remembered.
+		if d.msg, _ = m.sends.get(use.latest); d.msg != nil {
+			m.judgeRouting(d)
+		}
+		return
+	}
 	place := m.destination(d.sub.destination)
 	place.foreign++
 	if place.foreign > maxForeign || m.bodies.has(body) || m.sendingUnfinished() {

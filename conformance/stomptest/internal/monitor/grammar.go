@@ -3,6 +3,7 @@ package monitor
 import (
 	"bytes"
 	"fmt"
+	"mime"
 	"regexp"
 	"slices"
 	"strconv"
@@ -48,13 +49,19 @@ var (
 	countsBodies      = newRule(server, "BODY-007", "a frame with a body should carry its content-length", "content-length")
 )
 
-// MediaType is the grammar of a content-type (STOMP-HDR-014): type, subtype, parameters.
-var MediaType = regexp.MustCompile(`^[!#$&^_.+0-9A-Za-z-]+/[!#$&^_.+0-9A-Za-z-]+( *; *[!#$%&'*+.^_|~0-9A-Za-z-]+=("[^"]*"|[^ ;"]*))* *;? *$`)
+// mimeComment matches a comment, which RFC 2045 allows behind a parameter.
+var mimeComment = regexp.MustCompile(`\([^()"]*\)`)
+
+// IsMediaType reports whether a text may be a content-type (STOMP-HDR-014): type, subtype, parameters.
+func IsMediaType(text string) bool {
+	kind, _, err := mime.ParseMediaType(mimeComment.ReplaceAllString(text, ""))
+	return err == nil && strings.Contains(kind, "/")
+}
 
 func isLetter(b byte) bool { return 'A' <= b && b <= 'Z' || 'a' <= b && b <= 'z' }
 
 // word matches what could be a command, and is not likely to be the rest of a body.
-var word = regexp.MustCompile(`^[A-Za-z][A-Za-z_-]{2,15}$`)
+var word = regexp.MustCompile(`^([A-Za-z][A-Za-z_-]{2,15}|[A-Z][A-Z0-9_.-]{2,39})$`)
 
 func knows(side conformance.Side, command string) bool {
 	if side == client {
@@ -121,9 +128,7 @@ func (c *Conn) judgeCommand(f frame) bool {
 	switch {
 	case excused:
 	case isWord:
-		if c.breaks(commands, true) {
-			c.report(commands, UnknownCommand, "unknown command "+codec.Quoted(f.Command, 20), f)
-		}
+		c.reportUnknown(commands, f)
 	default:
 		c.reportJunk(before, f)
 	}
@@ -132,6 +137,23 @@ func (c *Conn) judgeCommand(f frame) bool {
 		c.giveUp(errFraming)
 	}
 	return false
+}
+
+// reportUnknown reports a command that STOMP does not define. From 1.1 on, a client may send those that its server has added.
+func (c *Conn) reportUnknown(r *rule, f frame) {
+	c.extended = c.extended || r == clientCommands && c.m.cfg.Private && !knows(client, strings.ToUpper(f.Command))
+	if !c.breaks(r, true) {
+		return
+	}
+	seen := c.m.describe(f)
+	if c.m.readable(f) {
+		seen = "unknown command " + codec.Quoted(f.Command, 20)
+	}
+	found := c.finding(r, UnknownCommand, seen, f)
+	if found.Loose = c.extended && f.side == client && !knows(client, strings.ToUpper(f.Command)); found.Loose {
+		found.Reason += ", unless its server has added this one"
+	}
+	c.m.cfg.Found(found)
 }
 
 // reportJunk reports bytes that stand where a command should.
@@ -235,8 +257,8 @@ func (c *Conn) judgeFault(f frame, r *rule, filed string, exercised bool) {
 	fault := f.Faults[i]
 	symptom := Malformed(fault, c.version)
 	symptom.Evidence = conformance.EscapeMax([]byte(c.m.headerLine(f, fault.Line)), codec.MaxKeptRaw)
-	if c.m.headerLine(f, fault.Line) != fault.Line {
-		fault.Text = "a header that is not shown is malformed"
+	if shown := c.m.headerLine(f, fault.Line); shown != fault.Line {
+		fault.Text = "the malformed header line " + codec.Quoted(shown, 200)
 	}
 	c.report(r, symptom, f.Command+": "+fault.Text, f)
 }
@@ -270,7 +292,7 @@ func (c *Conn) judgeBody(f frame) {
 
 // isMediaType remembers the last valid type, since matching one takes longer than judging a frame.
 func (m *Monitor) isMediaType(text string) bool {
-	if text != m.mediaType && MediaType.MatchString(text) {
+	if text != m.mediaType && IsMediaType(text) {
 		m.mediaType = text
 	}
 	return text == m.mediaType && text != ""

@@ -12,14 +12,16 @@ const (
 	keptSendBytes = 4 << 20
 	sendOverhead  = 700 // bytes that a kept SEND takes besides its text
 	maxAlike      = 8   // SENDs with one destination and body, and different headers
-	maxLatest     = 64  // of a destination, to compare with a MESSAGE whose body nobody has sent
+	// keptBodies is of how many different bodies the SENDs are counted where all producers are known, at some 40 bytes each.
+	keptBodies = 250_000
+	maxLatest  = 64 // of a destination, to compare with a MESSAGE whose body nobody has sent
 )
 
 // messages are the latest SENDs of all connections.
 type messages struct {
 	sends        recent[*message] // by destination and body
 	destinations recent[*destination]
-	bodies       recent[struct{}] // of all SENDs, while the view is complete
+	bodies       recent[bodyUse]  // of all SENDs, where all producers are known
 	garbledSends recent[struct{}] // destinations
 	suspicions   []*suspicion
 }
@@ -27,16 +29,25 @@ type messages struct {
 func newMessages() messages {
 	return messages{
 		sends: recent[*message]{limit: keptSendBytes}, destinations: recent[*destination]{limit: 256},
-		bodies: recent[struct{}]{limit: keptSendBytes / sendOverhead}, garbledSends: recent[struct{}]{limit: remembered},
+		bodies: recent[bodyUse]{limit: keptBodies}, garbledSends: recent[struct{}]{limit: remembered},
 	}
+}
+
+// A bodyUse outlasts the SENDs with a body.
+type bodyUse struct {
+	sends  int    // to any destination
+	latest uint64 // the key of the message
 }
 
 // A message is all SENDs with one destination and body, which nothing in a MESSAGE need tell apart.
 type message struct {
 	sends   []*send
 	count   int
-	crowded bool  // there are more kinds of SEND than are kept
-	intact  frame // the latest MESSAGE that had the headers of a SEND
+	body    uint64      // its hash
+	served  bool        // a subscription to the very destination has got it
+	settled *settlement // the latest whose RECEIPT has come
+	crowded bool        // there are more kinds of SEND than are kept
+	intact  frame       // the latest MESSAGE that had the headers of a SEND
 	// copies counts its deliveries to the first few subscriptions that got it.
 	copies []copies
 
@@ -88,7 +99,7 @@ func (m *Monitor) sent(c *Conn, f frame, tx *transaction) {
 	key := m.hash(body, name)
 	msg, _ := m.sends.get(key)
 	if msg == nil {
-		msg = &message{}
+		msg = &message{body: body}
 		msg.sends, msg.copies = msg.first.sends[:0], msg.first.copies[:0]
 		d := m.destination(name)
 		if len(d.latest) == maxLatest {
@@ -96,8 +107,9 @@ func (m *Monitor) sent(c *Conn, f frame, tx *transaction) {
 		}
 		d.latest = append(d.latest, msg)
 	}
-	if m.cfg.Complete {
-		m.bodies.put(body, struct{}{}, 1)
+	if m.cfg.Complete || m.cfg.AllProducers {
+		use, _ := m.bodies.get(body)
+		m.bodies.put(body, bodyUse{use.sends + 1, key}, 1)
 	}
 	msg.count++
 	valid := c.trusts(client) && c.version != ""

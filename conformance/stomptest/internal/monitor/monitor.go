@@ -20,7 +20,10 @@ type Config struct {
 	Complete bool
 	// Cases says that the clients are Assay's own, whose messages nobody else sends, also to a destination that is not theirs alone.
 	Cases bool
-	// Private keeps credentials out of findings, and bodies too unless Bodies is set.
+	// AllProducers says that every message which these clients receive was sent by one of them. Unlike Complete, it leaves room for
+	// other consumers, and for a server that routes between destinations.
+	AllProducers bool
+	// Private keeps credentials out of findings, and unless Bodies is set all else that is the user's: bodies and user headers.
 	Private, Bodies bool
 	// Extensions are the names of headers that this server interprets, and so need not pass on.
 	Extensions []string
@@ -51,6 +54,7 @@ type Monitor struct {
 	serial  uint64         // of the latest connection or subscription
 	// garbled says that a client has sent bytes that the server may have read as other SENDs than we have.
 	garbled   bool
+	frames    int           // that have been judged
 	mediaType string        // the last valid one
 	spoken    recent[frame] // a CONNECTED, by host and version
 	messages
@@ -88,6 +92,9 @@ func (m *Monitor) Finish() {
 
 // Checked returns how often the traffic could have broken a law.
 func (m *Monitor) Checked(side conformance.Side, law string) (n int) {
+	if m.frames == 0 {
+		return 0 // a WebSocket that carries something else keeps the rules about WebSockets
+	}
 	for _, r := range rules {
 		if r.side == side && r.law == law {
 			n += m.checked[r.index]

@@ -184,23 +184,32 @@ var faulty = [][2]string{
 	},
 	{"a=1.1; a>SEND|destination:; a.", "server SEND-001 Closes the connection without an ERROR after a SEND with an empty destination"},
 	{"a=1.2; a>SUBSCRIBE|id:s|destination:; a.", "server SUBSCRIBE-001 Closes the connection without an ERROR after a SUBSCRIBE with an empty destination"},
-	{subscribed + "a>SEND|destination:q|x:007; " + aMessage + "1|x:7", "server SEND-003 Rewrites header values that look like numbers"},
-	{subscribed + "a>SEND|destination:q|x: a; " + aMessage + "1|x:a", "server SEND-003 Trims whitespace from header values"},
-	{subscribed + "a>SEND|destination:q|x:a|trace:2f0c-9a41-77de; " + aMessage + "1|trace:2f0c-9a41-77de", "server SEND-003 Drops a user header"},
 	{
 		acking + "a>SEND|destination:q|x:a; " + aMessage + "1|ack:1|x:a; a>NACK|id:1; " + aMessage + "1|ack:2",
 		"server SEND-003 Drops a user header when it redelivers a message",
 	},
-	{subscribed + "a>SEND|destination:q|content-length:2||a|; " + aMessage + "1|content-length:1||a", "server SEND-004 Trims whitespace from bodies"},
-	{subscribed + inTransaction + ordered, "server TX-003 Delivers a message sent in a transaction before its COMMIT"},
-	{subscribed + inTransaction + "b>ABORT|transaction:t; " + ordered, "server TX-003 Delivers the messages of an aborted transaction"},
-	{subscribed + inTransaction + "b,; " + ordered, "server TX-005 Delivers the messages of an uncommitted transaction when its connection ends"},
 }
 
 const (
 	inTransaction = "b=1.2; b>BEGIN|transaction:t; b>SEND|destination:q|transaction:t|content-length:15||order 2f0c-9a41; "
 	ordered       = aMessage + "1|content-length:15||order 2f0c-9a41"
 )
+
+// anyProducers are scripts whose finding is lax unless all producers are known, since a retry or a requeue looks the same.
+var anyProducers = [][2]string{
+	{subscribed + "a>SEND|destination:q|x:007; " + aMessage + "1|x:7", "server SEND-003 Rewrites header values that look like numbers"},
+	{subscribed + "a>SEND|destination:q|x: a; " + aMessage + "1|x:a", "server SEND-003 Trims whitespace from header values"},
+	{subscribed + "a>SEND|destination:q|x:a|trace:2f0c-9a41-77de; " + aMessage + "1|trace:2f0c-9a41-77de", "server SEND-003 Drops a user header"},
+	{subscribed + "a>SEND|destination:q|content-length:2||a|; " + aMessage + "1|content-length:1||a", "server SEND-004 Trims whitespace from bodies"},
+	{subscribed + inTransaction + ordered, "server TX-003 Delivers a message sent in a transaction before its COMMIT"},
+	{subscribed + inTransaction + "b>ABORT|transaction:t; " + ordered, "server TX-003 Delivers the messages of an aborted transaction"},
+	{subscribed + inTransaction + "b,; " + ordered, "server TX-005 Delivers the messages of an uncommitted transaction when its connection ends"},
+	{subscribed + "a>SEND|destination:q|x:a |y:1; a>SEND|destination:q|z:1; " + aMessage + "1|x:a|y:1", "server SEND-003 Trims whitespace from header values"},
+	{
+		acking + "a>SEND|destination:q|x:a; " + aMessage + "1|ack:1|x:a; a>NACK|id:1; " + aMessage + "2|ack:2|redelivered:true",
+		"server SEND-003 Drops a user header when it redelivers a message",
+	},
+}
 
 // unproven are scripts with their finding in a complete view, and with what is left of it where other producers may exist.
 var unproven = [][3]string{
@@ -216,10 +225,6 @@ var unproven = [][3]string{
 	{subscribed + "a>SEND|destination:q|content-length:3||one; " + aMessage + "1|content-length:3||two", "server SEND-004 Changes bodies", ""},
 	{subscribed + "a>SEND|destination:q|x:a; " + aMessage + "1|x:b", "server SEND-003 Changes header values", ""},
 	{subscribed + "a>SEND|destination:q|x:a; " + aMessage + "1", "server SEND-003 Drops a user header", "server SEND-003 Drops a user header (lax)"},
-	{
-		subscribed + "a>SEND|destination:q|x:a |y:1; a>SEND|destination:q|z:1; " + aMessage + "1|x:a|y:1",
-		"server SEND-003 Trims whitespace from header values", "server SEND-003 Trims whitespace from header values",
-	},
 	{subscribed + "a>SEND|destination:q; " + aMessage + "1; a>>SEND|destination:q||; " + aMessage + "2; a>>\x00", "", ""},
 	{"a=1.2; a>SEND|destination:q|x:a; a>SUBSCRIBE|id:s|destination:q; " + aMessage + "1", "server SEND-003 Drops a user header", ""},
 	{
@@ -255,23 +260,34 @@ func grammarScripts() (scripts [][2]string) {
 
 func TestEachRuleFindsItsFault(t *testing.T) {
 	broken := make([]int, len(rules))
-	check := func(script string, complete bool, want string) {
+	partial, complete, declared := Config{}, Config{Complete: true}, Config{AllProducers: true}
+	check := func(script string, cfg Config, want string) {
 		t.Helper()
-		m, found := play(Config{Complete: complete}, script, whole)
+		m, found := play(cfg, script, whole)
 		if got := told(found); got != want {
-			t.Errorf("%q, complete %v:\n got %s\nwant %s", script, complete, got, want)
+			t.Errorf("%q, complete %v, all producers %v:\n got %s\nwant %s", script, cfg.Complete, cfg.AllProducers, got, want)
 		}
 		for i, n := range m.broken {
 			broken[i] += n
 		}
 	}
 	for _, c := range slices.Concat(faulty, grammarScripts()) {
-		check(c[0], true, c[1])
-		check(c[0], false, c[1])
+		check(c[0], complete, c[1])
+		check(c[0], declared, c[1])
+		check(c[0], partial, c[1])
+	}
+	for _, c := range anyProducers {
+		check(c[0], complete, c[1])
+		check(c[0], declared, c[1])
+		check(c[0], partial, c[1]+" (lax)")
 	}
 	for _, c := range unproven {
-		check(c[0], true, c[1])
-		check(c[0], false, c[2])
+		check(c[0], complete, c[1])
+		check(c[0], partial, c[2])
+	}
+	for _, c := range knownProducers {
+		check(c[0], declared, c[1])
+		check(c[0], partial, "")
 	}
 	for _, r := range rules {
 		if broken[r.index] == 0 && r.reason != TextIsUTF8 {
@@ -365,6 +381,15 @@ func TestPrivateFindingsShowNoCredentialAndNoBody(t *testing.T) {
 		"a=1.2; a>SEND|destination:q||a\x00CANARY\x00SEND||",
 		"a=1.2; a>SEND|destination:q|CANARY\x00SEND||",
 		"a=1.2; a>SEND|destination:q|a:1\x00x|b:CANARY||",
+		"a=1.2; a>SEND|destination:q||a\x00CANARY||",
+		"a=1.2; a>SEND|destination:q||a\x00CANARY|CANARY:CANARY||; a<ERROR|message:no command CANARY",
+		`a=1.2; a>SEND|destination:q|{"CANARY":"CANARY","b":"CANARY"}`,
+		"a=1.2; a>SEND|destination:q|CANARY:CANARY|transaction:CANARY|CANARY\x00SEND||",
+		"a=1.2; a>SEND|destination:q|Note: CANARY at 10:30||CANARY",
+		`a=1.2; a>SEND|sid:CANARY|id:CANARY|message:CANARY|back:https\c//u\cCANARY@h/`,
+		subscribed + "a>SEND|destination:q|sid:CANARY|x:CANARY; " + aMessage + "1|x:CANARY",
+		subscribed + `a>SEND|destination:q|back: https\c//u\cCANARY@h/; ` + aMessage + `1|back:https\c//u\cCANARY@h/`,
+		"a>CONNECT|accept-version:1.2|host:h; a<CONNECTED|version:1.2|server:/1|session:CANARY",
 		subscribed + "a>SEND|destination:q|token: CANARY||CANARY; " + aMessage + "1|token:CANARY|content-length:6||CANARY",
 		subscribed + "a>SEND|destination:q||CANARY|; " + aMessage + "1|content-length:6||CANARY",
 	} {
@@ -378,7 +403,11 @@ func TestPrivateFindingsShowNoCredentialAndNoBody(t *testing.T) {
 			}
 		}
 	}
-	_, found := play(Config{Private: true, Bodies: true}, "a=1.2; a>SEND|x:1||asked for", whole)
+	_, found := play(Config{Private: true}, subscribed+"a>SEND|destination:q|x:007; "+aMessage+"1|x:7", whole)
+	if shown := fmt.Sprint(found[0].Sighting); !strings.Contains(shown, `destination:q\nx:007`) {
+		t.Errorf("what the finding is about is not shown: %s", shown)
+	}
+	_, found = play(Config{Private: true, Bodies: true}, "a=1.2; a>SEND|x:1||asked for", whole)
 	if !strings.Contains(fmt.Sprint(found[0].Exchange), "asked for") {
 		t.Errorf("the body is not shown on request: %v", found[0].Exchange)
 	}

@@ -116,6 +116,9 @@ func (c *Conn) serverConfirms(f frame) {
 	if r.ends != nil {
 		r.ends.confirmed = f.kept()
 	}
+	for _, s := range r.acks {
+		s.confirm(f)
+	}
 	if r.Command == "DISCONNECT" && c.version != "1.0" {
 		c.breaks(answersDisconnect, false)
 	}

@@ -19,6 +19,7 @@ type session struct {
 	// unprocessable is the client's first invalid frame, if it lacks a header without which the server has to refuse it.
 	unprocessable frame
 	lacking       string // that header
+	extended      bool   // the client has sent a command of an extension, which may have begun a transaction
 	fatal         bool   // a SEND without any header was sent
 
 	subscriptions map[string]*subscription // by id, and in 1.0 without one by destination
@@ -27,8 +28,9 @@ type session struct {
 	transactions  map[string]*transaction
 	requests      map[string]*request // by receipt
 	answered      recent[struct{}]
-	ackable       recent[struct{}] // what an ACK may name
-	messageIDs    recent[uint64]   // the hash of the body, by message-id, subscription and destination
+	ackable       recent[struct{}]    // what an ACK may name
+	unsettled     recent[*settlement] // by the same keys, where all producers are known
+	messageIDs    recent[uint64]      // the hash of the body, by message-id, subscription and destination
 }
 
 func newSession() session {
@@ -36,18 +38,21 @@ func newSession() session {
 		subscriptions: map[string]*subscription{}, transactions: map[string]*transaction{}, requests: map[string]*request{},
 		unsubscribed: recent[*subscription]{limit: remembered}, replyTo: recent[struct{}]{limit: remembered},
 		answered: recent[struct{}]{limit: remembered}, ackable: recent[struct{}]{limit: 4 * remembered}, messageIDs: recent[uint64]{limit: remembered},
+		unsettled: recent[*settlement]{limit: remembered},
 	}
 }
 
 // A subscription is made by a SUBSCRIBE.
 type subscription struct {
 	frame
+	on              *Conn
 	serial          uint64
 	id, destination string
 	acked           bool // its mode is client or client-individual
 	reused          bool // an earlier one had its id, and messages for that may still come
 	unsubscribe     frame
-	confirmed       frame // the RECEIPT of that UNSUBSCRIBE
+	confirmed       frame         // the RECEIPT of that UNSUBSCRIBE
+	unsettled       []*settlement // in client mode, the oldest first
 }
 
 // key is what an UNSUBSCRIBE or a MESSAGE names it by.
@@ -66,6 +71,7 @@ type transaction struct {
 	conn *Conn
 	end  string // COMMIT, ABORT or abandoned; empty: it is open
 	by   frame  // that ended it, if one did
+	acks []*settlement
 }
 
 const abandoned = "abandoned"
@@ -81,4 +87,5 @@ type request struct {
 	frame
 	open int           // a client may use one receipt for several frames
 	ends *subscription // by an UNSUBSCRIBE
+	acks []*settlement // by an ACK or a COMMIT
 }

@@ -9,6 +9,7 @@ import (
 )
 
 // STOMP has no header that ties a MESSAGE to its SEND. Where other producers may exist, a MESSAGE with the body of a SEND may be theirs.
+// An id in the body proves nothing, since a retry or a requeue keeps it.
 
 // A certainty is how sure it is that a MESSAGE stems from a SEND.
 type certainty int
@@ -16,7 +17,7 @@ type certainty int
 const (
 	unknown  certainty = iota
 	possible           // a finding is lax
-	likely             // it is a fail, unless a better MESSAGE follows
+	likely             // it is a fail if no other producer can have sent it, unless a better MESSAGE follows
 	proven
 )
 
@@ -42,11 +43,23 @@ func (m *Monitor) sharesMark(d delivery, s *send) bool {
 	})
 }
 
+// vouches reports whether a delivery can only stem from the SENDs of its message, because all producers are known. A message that
+// nobody was seen to send refutes that for its destination.
+func (m *Monitor) vouches(d delivery) bool {
+	if !m.cfg.AllProducers || m.garbled || m.bodies.forgot || !d.msg.certain() {
+		return false
+	}
+	use, _ := m.bodies.get(d.msg.body)
+	return use.sends == d.msg.count && m.destination(d.sub.destination).foreign == 0
+}
+
 // identity says how sure it is that a MESSAGE stems from a SEND with its body.
 func (m *Monitor) identity(d delivery, s *send) certainty {
 	switch {
 	case m.complete():
 		return proven
+	case m.vouches(d):
+		return likely
 	case m.cfg.Complete || m.sends.forgot || m.destination(d.sub.destination).foreign > 0 || d.copy == 0 || d.copy > d.msg.count:
 		return unknown
 	}
@@ -69,7 +82,7 @@ func (m *Monitor) bodyIdentity(d delivery, s *send, difference conformance.Sympt
 		return proven
 	case m.cfg.Complete && !m.complete():
 		return unknown
-	case recognisable(difference) && (m.complete() || len(headers) == 0 && d.sub.At.Before(s.At)):
+	case recognisable(difference) && (m.complete() || len(headers) == 0 && d.sub.At.Before(s.At)), m.cfg.AllProducers && m.sharesMark(d, s):
 		return likely
 	}
 	return possible
@@ -88,8 +101,11 @@ func (m *Monitor) accuse(d delivery, sure certainty, f Finding) {
 		m.cfg.Found(f)
 		return
 	}
-	if sure == possible {
+	if sure == possible || !m.cfg.Complete && !m.cfg.Cases && !m.vouches(d) {
 		f.Loose, f.Reason = true, f.Reason+", unless this is another producer's message with the same body"
+		if m.cfg.Private && !m.cfg.AllProducers {
+			f.Reason += "; --all-producers says that there is none"
+		}
 	}
 	place := m.destination(d.sub.destination)
 	foreign := place.foreign

@@ -38,6 +38,7 @@ const (
 // the framing of RFC 6455 and the compression of RFC 7692 are read here.
 type carried struct {
 	*Conn
+	unread           func(conn, reason string) // may be nil
 	begun, webSocket bool
 	halves           [2]half
 }

@@ -200,7 +200,7 @@ func bodyServerCases() []conformance.Case {
 			Needs:    conformance.Needs{Options: []string{wire.Delivery}},
 			Run: wire.Run(func(s *wire.T) {
 				captureSession(s).needs(s, "content-type", hasHeader("content-type")).each(s, "STOMP-HDR-014", "a content-type holds a MIME type", "type/subtype", monitor.BadContentType, func(f *wire.Frame) string {
-					if v, ok := f.Lookup("content-type"); ok && !monitor.MediaType.MatchString(v) {
+					if v, ok := f.Lookup("content-type"); ok && !monitor.IsMediaType(v) {
 						return fmt.Sprintf("content-type %q", v)
 					}
 					return ""

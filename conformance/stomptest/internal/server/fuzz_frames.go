@@ -190,7 +190,7 @@ func (v invalidFrame) checkError(p *wire.Conn, e *wire.Frame, receipt string) {
 	s := p.T
 	s.Means(monitor.ErrorLacksMessage).Check(e.Get("message") != "", "STOMP-ERROR-003", "an ERROR describes the problem in a message header", "a non-empty message header", e.String())
 	if v, ok := e.Lookup("content-type"); ok {
-		s.Means(monitor.BadContentType).Check(monitor.MediaType.MatchString(v), "STOMP-HDR-014", "a content-type is a MIME type", "type/subtype", wire.Quoted(v, 80))
+		s.Means(monitor.BadContentType).Check(monitor.IsMediaType(v), "STOMP-HDR-014", "a content-type is a MIME type", "type/subtype", wire.Quoted(v, 80))
 	}
 	if receipt != "" {
 		s.Means(monitor.ErrorLacksReceipt).CheckEqual("STOMP-ERROR-004", "an ERROR identifies the frame that it is about by receipt-id", receipt, e.Get("receipt-id"))

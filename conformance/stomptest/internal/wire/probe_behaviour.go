@@ -28,6 +28,7 @@ func (s *T) probeBehaviour(caps *conformance.Capabilities) {
 	}
 	if !s.Known.adopt(queue, topic) {
 		caps.Missing[Delivery] = "stomp/server/send/is-delivered: a subscriber of a destination did not get what was sent there"
+		caps.Silent = "no message was delivered; queue and topic in a --profile say how the broker names its destinations"
 		if !s.Receipts("SEND") {
 			s.Inconclusive("%s", s.undelivered(cmp.Or(queue.refusal, topic.refusal)))
 		}

@@ -1,0 +1,64 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/alecthomas/kong"
+
+	"github.com/assay/assay/conformance"
+)
+
+// Without a target Assay tests its own reference, which passes. A variable that is not set must not lead there.
+
+// refuseEmptyArguments catches a quoted variable that is not set. The words of a command may be empty.
+func refuseEmptyArguments(kctx *kong.Context) error {
+	for _, at := range kctx.Path {
+		if arg := at.Positional; arg != nil && arg.Target.Kind() == reflect.String && strings.TrimSpace(arg.Target.String()) == "" {
+			return fmt.Errorf("the argument <%s> is empty; is a variable not set?", arg.Name)
+		}
+	}
+	return nil
+}
+
+// refuseMissingTarget catches an unquoted one, by the settings that the reference has no use for.
+func (c *runFlags) refuseMissingTarget(suite *conformance.Suite, cfg conformance.Config) error {
+	if c.Target != "" {
+		return nil
+	}
+	setting := c.Access.serverFlag()
+	switch {
+	case setting != "":
+	case c.Launch.Start != "":
+		setting = "--start"
+	case describesServer(cfg.Profile, suite):
+		setting = "the profile " + c.Profile
+	case cfg.Baseline != nil && cmp.Or(cfg.Baseline.Target, "ref") != "ref" && (len(cfg.Baseline.Entries) == 0 || c.WriteBaseline):
+		// The entries of any other are stale on the reference, which is red.
+		setting = "the baseline " + c.Baseline
+	default:
+		return nil
+	}
+	return fmt.Errorf("%s is for a target of your own, and none is given; is a variable not set? To test Assay's reference, type ref as the target", setting)
+}
+
+// serverFlag returns the first flag that says how to get into a server; empty if there is none.
+func (a access) serverFlag() string {
+	a.Delivery = deliveryFlags{}
+	if words := a.words(); words != nil {
+		return words[0]
+	}
+	return ""
+}
+
+// describesServer reports whether a profile has a login, a path or the like, of a suite that connects to its target.
+func describesServer(p conformance.Profile, suite *conformance.Suite) bool {
+	if suite.Clients || slices.Equal(suite.Schemes, []string{"exec"}) {
+		return false
+	}
+	given := func(v any) bool { return !reflect.ValueOf(v).IsZero() }
+	return given(p.TLS) || given(p.WebSocket) || slices.ContainsFunc(p.Sections, func(s conformance.Section) bool { return given(s) })
+}

@@ -1,0 +1,60 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/assay/assay/conformance"
+)
+
+// What a run has not tested stands at the top of every format, so that no reader takes it for a pass.
+
+// unreadText says how much of a watch's traffic was not judged; empty if all was.
+func (t *Target) unreadText() string {
+	if t.Unread == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%d of %s not read, whole or in part", t.Unread, count(max(t.Unread, t.Connections), "connection"))
+}
+
+// heading returns the first line of a report on the target, given what names it.
+func (t *Target) heading(name string) string {
+	if unread := t.unreadText(); unread != "" {
+		return name + ": " + unread
+	}
+	return name
+}
+
+// lost returns the cases that held when the baseline was written, and are unsupported now.
+func (t *Target) lost() (cases []Case) {
+	for _, c := range t.Cases {
+		if t.Baseline != nil && c.Verdict == conformance.Unsupported && slices.Contains(t.Baseline.Changed, c.ID) {
+			cases = append(cases, c)
+		}
+	}
+	return cases
+}
+
+// lostText counts the lost cases; empty if there are none.
+func (t *Target) lostText() string {
+	if lost := t.lost(); lost != nil {
+		return count(len(lost), "case") + " held in the baseline and can no longer be tested"
+	}
+	return ""
+}
+
+// unsupported returns the case with that id, if it is unsupported.
+func (t *Target) unsupported(id string) *Case {
+	if i := slices.IndexFunc(t.Cases, func(c Case) bool { return c.ID == id && c.Verdict == conformance.Unsupported }); i >= 0 {
+		return &t.Cases[i]
+	}
+	return nil
+}
+
+// changeNote follows the id of a case in a list of differences from the baseline. It is empty unless the case is unsupported.
+func (t *Target) changeNote(id string) string {
+	if c := t.unsupported(id); c != nil {
+		return " is now unsupported (" + short(c.Reason, 200) + ")"
+	}
+	return ""
+}
