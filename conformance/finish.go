@@ -56,7 +56,9 @@ func (r *run) finish(ctx context.Context, remains string) (*Result, error) {
 	} else if f.Stopped != "" && !slices.ContainsFunc(r.result.Cases, r.reportsLastOutput) {
 		f.Output = r.keptOutput()
 	}
-	if r.cfg.Baseline != nil {
+	if r.cfg.Accept && f.Silent != "" {
+		f.Exit = ExitInconclusive // no baseline is made of it
+	} else if r.cfg.Baseline != nil {
 		f.Baseline = r.cfg.Baseline.Compare(r.result.Cases, time.Now(), f.Stopped != "")
 		if r.cfg.Accept && f.Stopped == "" {
 			f.Baseline = r.cfg.Baseline.Update("", r.result.Cases).Compare(r.result.Cases, time.Time{}, false)

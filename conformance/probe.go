@@ -66,7 +66,7 @@ func (r *run) refusesAfter(ctx context.Context, idle time.Duration) bool {
 // frames that it survives, and leaves the death to a case. Otherwise a second death is the probe's finding, since what a probe has
 // learnt from a dying target would mislead every case.
 func (r *run) probeAfterDeath(ctx context.Context, in Instance, held int) (CaseResult, *FaultError) {
-	died := blank(in, Inconclusive, "the target died while it was probed")
+	died, lived := blank(in, Inconclusive, "the target died while it was probed"), time.Since(r.started)
 	r.keepOutput(died)
 	died.Output = r.keptOutput()
 	if r.cfg.Revive(ctx) != nil {
@@ -88,13 +88,15 @@ func (r *run) probeAfterDeath(ctx context.Context, in Instance, held int) (CaseR
 		return res, fault
 	case restarted && !r.refuses(ctx):
 		return res, nil
-	case !r.refuses(ctx):
-		died.Reason += ", and not again after a restart"
+	}
+	diedAgain := r.refuses(ctx)
+	r.keepOutput(CaseResult{})
+	if idle := liveness.IdleSpan(max(lived, time.Since(began)), r.settlingTime()); r.refusesAfter(ctx, idle) {
+		died.Reason = liveness.DiesByItself(idle)
 		return died, nil
 	}
-	r.keepOutput(CaseResult{})
-	if idle := liveness.IdleSpan(time.Since(began), r.settlingTime()); r.refusesAfter(ctx, idle) {
-		died.Reason = liveness.DiesByItself(idle)
+	if !diedAgain {
+		died.Reason += ", and not again after a restart"
 		return died, nil
 	}
 	finished := res.Verdict == Pass

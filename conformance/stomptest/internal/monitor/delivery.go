@@ -169,6 +169,10 @@ func (m *Monitor) judgeHeaders(d delivery) {
 	if d.on.version == "1.0" || slices.ContainsFunc(d.msg.sends, func(s *send) bool { return s.from.version == "1.0" }) {
 		return
 	}
+	// That it came at all is the finding then, and may be another producer's doing.
+	if !m.cfg.Cases && !slices.ContainsFunc(d.msg.sends, func(s *send) bool { return s.tx == nil || s.tx.end == "COMMIT" }) {
+		return
+	}
 	for _, s := range d.msg.sends {
 		if headers, compared := m.missing(s, d); len(headers) == 0 {
 			m.arrivedIntact(d, compared > 0)
