@@ -125,7 +125,7 @@ func (r *run) killerBy(ctx context.Context, in Instance, res *CaseResult, until 
 		if alive {
 			return false
 		}
-		delay := min(r.health.DiedAfter(ended), r.health.Suspects.Settling)
+		delay := r.lateDeath(ended, *res)
 		others := slices.DeleteFunc(r.health.Suspects.IDs(), func(id string) bool { return id == in.ID() })
 		r.health.MarkDead(ctx, why)
 		if ctx.Err() != nil {
@@ -150,6 +150,16 @@ func (r *run) killerBy(ctx context.Context, in Instance, res *CaseResult, until 
 		r.noteFault(fault)
 		until = r.health.Suspects.Settled()
 	}
+}
+
+// lateDeath returns how long the experiments of an explanation have to wait for a death that came after the case had ended. They are
+// shorter than the case, whose first frame may have been the fatal one.
+func (r *run) lateDeath(ended time.Time, res CaseResult) time.Duration {
+	after := r.health.DiedAfter(ended)
+	if after < r.timing.Quiet/10 {
+		return 0
+	}
+	return min(after+time.Duration(res.Millis)*time.Millisecond+r.timing.Quiet, r.health.Suspects.Settling)
 }
 
 // qualifyBlame says what a blame is worth that no restart has confirmed.
