@@ -6,16 +6,15 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"text/template"
 )
 
 // MaxDeliveryLines is the length of a script that holds a proxy, and runs a driver.
-const MaxDeliveryLines = 120
+const MaxDeliveryLines = 129
 
 //go:embed delivery.py.tmpl
 var deliveryText string
 
-var deliveryTemplate = template.Must(template.New("delivery").Parse(deliveryText))
+var deliveryTemplate = parse(deliveryText)
 
 // A Delivery is one schedule of the delivery suite, to be played on a driver.
 type Delivery struct {
@@ -114,7 +113,9 @@ func (d *Delivery) python(h Heading) (string, error) {
 		Sides, Processes                    string // lists
 		Kills, StartsBroker, Split, Notices bool
 		Body                                []string
+		Secrets                             secrets
 	}{Heading: h.commented(), Delivery: d, Title: textLiteral(h.Headline), Wait: seconds(d.WaitMS), StartsBroker: d.crashesBroker()}
+	data.Secrets = secrets{Values: inheritedSecrets}
 	data.Sides, data.Processes = `["receiver", "sender"]`, `["driver"]`
 	if d.Listens == "sender" {
 		data.Sides = `["sender", "receiver"]`

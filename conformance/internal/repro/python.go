@@ -29,7 +29,13 @@ var (
 //go:embed script.py.tmpl
 var scriptText string
 
-var scriptTemplate = template.Must(template.New("script").Funcs(template.FuncMap{"join": strings.Join}).Parse(scriptText))
+var scriptTemplate = parse(scriptText)
+
+func parse(text string) *template.Template {
+	t := template.Must(template.New("script").Funcs(template.FuncMap{"join": strings.Join}).Parse(text))
+	template.Must(t.New("mask").Parse(maskText))
+	return t
+}
 
 // A Heading is what a script says of itself.
 type Heading struct{ File, Headline, Law, Link string }
@@ -51,6 +57,15 @@ type script struct {
 	Names, Variables      []string
 	Modules               string
 	Body                  []string
+	Secrets               secrets
+}
+
+// Masked returns the expression for bytes that the script may print.
+func (s script) Masked(expression string) string {
+	if s.Variables == nil {
+		return expression
+	}
+	return "mask(" + expression + ")"
 }
 
 // Python returns the program as a script. The program may come from anybody's result file: its texts become literals and comments,
@@ -85,10 +100,11 @@ func (r *Repro) python(h Heading, short bool) (string, error) {
 		s.Example += " [UPSTREAM_HOST:PORT]"
 	}
 	s.names(r.Names)
+	s.Secrets = takenSecrets(r.Names)
 	if err := s.program(r, short); err != nil {
 		return "", err
 	}
-	s.Modules = strings.Join(r.modules(s.TLS), ", ")
+	s.Modules = strings.Join(r.modules(s.TLS, s.Variables != nil), ", ")
 	return render(scriptTemplate, MaxLines, s)
 }
 
@@ -98,13 +114,16 @@ func render(t *template.Template, maxLines int, data any) (string, error) {
 		return "", err
 	}
 	lines := slices.Collect(strings.Lines(b.String()))
+	if len(lines) > maxLines {
+		lines = slices.DeleteFunc(lines, func(line string) bool { return line == "\n" })
+	}
 	tooLong := func(line string) bool {
 		return len(line) > longestChunk || len(line) > maxLineLength && !strings.Contains(line, ".send(chunk(")
 	}
 	if len(lines) > maxLines || slices.ContainsFunc(lines, tooLong) {
 		return "", ErrLong
 	}
-	return b.String(), nil
+	return strings.Join(lines, ""), nil
 }
 
 var examples = map[string]string{
@@ -112,10 +131,13 @@ var examples = map[string]string{
 	"http": "http://HOST:PORT", "https": "https://HOST:PORT",
 }
 
-func (r *Repro) modules(tls bool) []string {
+func (r *Repro) modules(tls, masks bool) []string {
 	modules := []string{"contextlib", "os", "re", "socket", "sys", "time", "urllib.parse"}
 	if r.Protocol == SSE {
 		modules = append(modules, "zlib")
+	}
+	if masks {
+		modules = append(modules, maskModules...)
 	}
 	if tls {
 		modules = append(modules, "ssl")

@@ -7,14 +7,13 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"text/template"
 	"time"
 )
 
 //go:embed serve.py.tmpl
 var serveText string
 
-var serveTemplate = template.Must(template.New("serve").Parse(serveText))
+var serveTemplate = parse(serveText)
 
 // Served is an exchange in which Assay has played the server to a client library. Its script plays that server again.
 type Served struct {
@@ -60,9 +59,9 @@ func (s Served) Python(h Heading) (string, error) {
 		}
 		w.move(m, pauseAfter(s.Moves[i:]))
 	}
-	modules := []string{"contextlib", "os", "re", "select", "socket", "sys", "time", "urllib.parse"}
+	modules := append([]string{"contextlib", "os", "re", "select", "socket", "sys", "time", "urllib.parse"}, maskModules...)
 	if s.Protocol == STOMP {
-		modules = append(modules, "base64", "hashlib")
+		modules = append(modules, "hashlib")
 	}
 	if w.resets {
 		modules = append(modules, "struct")
@@ -73,7 +72,11 @@ func (s Served) Python(h Heading) (string, error) {
 		Title, Expected, Seen, Modules string
 		SSE                            bool
 		Body                           []string
-	}{h.commented(), textLiteral(h.Headline), textLiteral(s.Expected), textLiteral(s.Seen), strings.Join(modules, ", "), s.Protocol == SSE, w.body})
+		Secrets                        secrets
+	}{
+		h.commented(), textLiteral(h.Headline), textLiteral(s.Expected), textLiteral(s.Seen), strings.Join(modules, ", "), s.Protocol == SSE, w.body,
+		secrets{Values: inheritedSecrets, Further: loginLines},
+	})
 }
 
 // pauseAfter returns the time from the first move to the server's next, in steps of the usual pause, unless the server then

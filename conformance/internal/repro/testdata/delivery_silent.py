@@ -1,7 +1,7 @@
 HEADLINE = "Loses a message"
 # DELIVERY-LOSS-001: python3 x.py -- DRIVER...
 # runs play() on a driver, up to 10 times. It exits 1 if the fault shows, 0 if not, and 2 if it cannot tell.
-import asyncio, collections, collections.abc, contextlib, json, os, shlex, signal, socket, struct, sys, time  # noqa: I001
+import asyncio, base64, collections, collections.abc, contextlib, html, json, os, re, shlex, signal, socket, struct, sys, time  # noqa: I001
 PROCESSES, SEEN = dict[str, asyncio.subprocess.Process](), collections.defaultdict[str, list[str]](list)  # SEEN: the texts of this try, by event
 SENT, RUN, OPENS, TASKS, WAIT = list[str](), [""], dict[str, dict[str, object]](), list[object](), 90
 def end(status: int, text: str) -> None:
@@ -10,7 +10,12 @@ def end(status: int, text: str) -> None:
         with contextlib.suppress(OSError):
             os.killpg(process.pid, signal.SIGKILL)
     os._exit(status)
-sys.excepthook = lambda kind, error, trace: end(2, f"Cannot tell: {error!r}" if sys.argv[1:] else "Pass the arguments that line 2 names")
+SECRETS = [form for value in [*(text for name, text in os.environ.items() if len(text) > 3 and re.search(r"(?i)PASS|TOKEN|SECRET|CREDENTIAL|JWT|COOKIE|^STOMP_|(_KEY|_PWD|AUTH|AUTHORIZATION)$", name)), *re.findall(r"://[^\s/:@]*:([^\s/@]+)@", " ".join([*os.environ.values(), *sys.argv]))] for form in (value, *re.findall(r"[ =](?=([^;,]{6,}))", value), base64.b64encode(os.fsencode(value)).decode(), os.fsencode(value).hex()) if form]
+SPELLINGS = {c: "|".join(map(re.escape, sorted({c, json.dumps(c)[1:-1], f"\\u{ord(c):04x}", f"&#{ord(c)};", html.escape(c), "%" + os.fsencode(c).hex("%"), repr(os.fsencode(c))[2:-1], {":": "\\c", " ": "+"}.get(c, "\\" + c)}, key=len, reverse=True))) for c in "".join(SECRETS)}
+PATTERNS = [f"(?:{SPELLINGS[secret[0]]})" + "".join(rf"(?:(?:\r\n[0-9a-f]+\r\n)?(?:{SPELLINGS[c]})|(?:[\\%&\r\xc2-\xf4][^\0]{{0,10}})?\Z)" + "?" * (i > 6) for i, c in enumerate(secret[1:])) for secret in sorted(SECRETS, key=len, reverse=True)]
+def mask(data: bytes) -> bytes:  # hides credentials, also where they are escaped, split or cut off
+    return re.sub(os.fsencode("|".join(PATTERNS) or "^"), lambda found: b"*" * len(found[0]), data, flags=re.IGNORECASE)
+sys.excepthook = lambda kind, error, trace: end(2, "Cannot tell: " + mask(ascii(error).encode()).decode() if sys.argv[1:] else "Pass the arguments that line 2 names")
 DRIVER = shlex.join(sys.argv[sys.argv.index("--") + 1:]) if "--" in sys.argv else sys.argv[1:][-1].removeprefix("exec:")
 async def until(seconds: float, done: collections.abc.Callable[[], object] = lambda: False) -> bool:
     deadline = time.monotonic() + seconds
@@ -63,13 +68,17 @@ async def send(paddings: list[int], pause: float = 0) -> None:
         write("sender", op="send", text=SENT[-1])
         print("send", SENT[-1][:20])
     await asyncio.sleep(pause)
+async def pass_on(errors: "asyncio.StreamReader | None") -> None:
+    while errors and (line := await errors.readline()):
+        os.write(2, mask(line))
 async def run_driver(name: str) -> None:
-    process = PROCESSES[name] = await asyncio.create_subprocess_shell("exec " + DRIVER, stdin=-1, stdout=-1, limit=1 << 21, start_new_session=True)
+    process = PROCESSES[name] = await asyncio.create_subprocess_shell("exec " + DRIVER, stdin=-1, stdout=-1, stderr=-1, limit=1 << 21, start_new_session=True)
+    TASKS.append(asyncio.create_task(pass_on(process.stderr)))
     while process.stdout and (line := await process.stdout.readline()):
         with contextlib.suppress(ValueError, KeyError, TypeError):
             if (event := json.loads(line))["run"] == RUN[0]:
                 SEEN[event["event"]].append(event.get("text") or "")
-                print(" ", event["event"], ascii(SEEN[event["event"]][-1][:20]))
+                print(" ", event["event"], mask(SEEN[event["event"]][-1].encode())[:20])
     if await process.wait() != -signal.SIGKILL:
         end(2, f"The driver has exited with status {process.returncode}.")
 async def open_side(side: str, **more: object) -> None:

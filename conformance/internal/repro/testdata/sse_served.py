@@ -1,14 +1,18 @@
 HEADLINE = "\"'\\??\u2028import evil"
 # "'\???import evil
-# python3 x.py [HOST:PORT] plays the server. Connect the library to it, and compare what it does with the
-# last lines. The script cannot see into your program, so it exits 2. Events with the data assay-end only mark the end.
-import contextlib, os, re, select, socket, struct, sys, time, urllib.parse  # noqa: I001
+# python3 x.py [HOST:PORT] plays the server. Connect the library to it, and compare what it does with the last lines. The script cannot see into your program, so it exits 2. Events with the data assay-end only mark the end.
+import base64, contextlib, html, json, os, re, select, socket, struct, sys, time, urllib.parse  # noqa: I001
 
 def end(text: str) -> None:
     print(text, "\nexpected:", "\"'\\??\u2028import evil", "\nfault:   ", "\"'\\??\u2028import evil", "\n" + HEADLINE, flush=True)
     os._exit(2)
 
-sys.excepthook = lambda kind, error, trace: end(f"Stopped early: {error!r}")
+SECRETS = [form for value in [*(text for name, text in os.environ.items() if len(text) > 3 and re.search(r"(?i)PASS|TOKEN|SECRET|CREDENTIAL|JWT|COOKIE|^STOMP_|(_KEY|_PWD|AUTH|AUTHORIZATION)$", name)), *re.findall(r"://[^\s/:@]*:([^\s/@]+)@", " ".join([*os.environ.values(), *sys.argv]))] for form in (value, *re.findall(r"[ =](?=([^;,]{6,}))", value), base64.b64encode(os.fsencode(value)).decode(), os.fsencode(value).hex()) if form]
+SPELLINGS = {c: "|".join(map(re.escape, sorted({c, json.dumps(c)[1:-1], f"\\u{ord(c):04x}", f"&#{ord(c)};", html.escape(c), "%" + os.fsencode(c).hex("%"), repr(os.fsencode(c))[2:-1], {":": "\\c", " ": "+"}.get(c, "\\" + c)}, key=len, reverse=True))) for c in "".join(SECRETS)}
+PATTERNS = [f"(?:{SPELLINGS[secret[0]]})" + "".join(rf"(?:(?:\r\n[0-9a-f]+\r\n)?(?:{SPELLINGS[c]})|(?:[\\%&\r\xc2-\xf4][^\0]{{0,10}})?\Z)" + "?" * (i > 6) for i, c in enumerate(secret[1:])) for secret in sorted(SECRETS, key=len, reverse=True)]
+def mask(data: bytes) -> bytes:  # hides credentials, also where they are escaped, split or cut off
+    return re.sub(os.fsencode("|".join([r"(?:(?<=\nlogin:)|(?<=\npasscode:)|(?<=authorization:)|(?<=\ncookie:)|(?<=api-key:)|(?<=token:))[^\r\n]+", *PATTERNS])), lambda found: b"*" * len(found[0]), data, flags=re.IGNORECASE)
+sys.excepthook = lambda kind, error, trace: end("Stopped early: " + mask(ascii(error).encode()).decode())
 URL = urllib.parse.urlsplit("//" + [*sys.argv, "127.0.0.1:8000"][1].split("//")[-1])
 SERVER = socket.create_server((URL.hostname, URL.port))
 SERVER.settimeout(120)
@@ -35,7 +39,7 @@ class Conn:
             data = self.sock.recv(1 << 20)
         self.closed = not data
         self.got += data
-        print(self.name, "<", "closed" if self.closed else data[:400], flush=True)
+        print(self.name, "<", "closed" if self.closed else mask(self.got)[len(self.got) - len(data):][:400], flush=True)
     def need(self, pattern: bytes, count: int = 1) -> bytes:
         deadline = time.monotonic() + 30
         while len(found := re.findall(pattern, self.got)) < count:

@@ -1,14 +1,18 @@
 HEADLINE = "\"'\\??\u2028import evil"
 # "'\???import evil
-# python3 x.py [HOST:PORT] plays the server. Connect the library to it, and compare what it does with the
-# last lines. The script cannot see into your program, so it exits 2.
-import base64, contextlib, hashlib, os, re, select, socket, sys, time, urllib.parse  # noqa: I001
+# python3 x.py [HOST:PORT] plays the server. Connect the library to it, and compare what it does with the last lines. The script cannot see into your program, so it exits 2.
+import base64, contextlib, hashlib, html, json, os, re, select, socket, sys, time, urllib.parse  # noqa: I001
 
 def end(text: str) -> None:
     print(text, "\nexpected:", "\"'\\??\u2028import evil", "\nfault:   ", "\"'\\??\u2028import evil", "\n" + HEADLINE, flush=True)
     os._exit(2)
 
-sys.excepthook = lambda kind, error, trace: end(f"Stopped early: {error!r}")
+SECRETS = [form for value in [*(text for name, text in os.environ.items() if len(text) > 3 and re.search(r"(?i)PASS|TOKEN|SECRET|CREDENTIAL|JWT|COOKIE|^STOMP_|(_KEY|_PWD|AUTH|AUTHORIZATION)$", name)), *re.findall(r"://[^\s/:@]*:([^\s/@]+)@", " ".join([*os.environ.values(), *sys.argv]))] for form in (value, *re.findall(r"[ =](?=([^;,]{6,}))", value), base64.b64encode(os.fsencode(value)).decode(), os.fsencode(value).hex()) if form]
+SPELLINGS = {c: "|".join(map(re.escape, sorted({c, json.dumps(c)[1:-1], f"\\u{ord(c):04x}", f"&#{ord(c)};", html.escape(c), "%" + os.fsencode(c).hex("%"), repr(os.fsencode(c))[2:-1], {":": "\\c", " ": "+"}.get(c, "\\" + c)}, key=len, reverse=True))) for c in "".join(SECRETS)}
+PATTERNS = [f"(?:{SPELLINGS[secret[0]]})" + "".join(rf"(?:(?:\r\n[0-9a-f]+\r\n)?(?:{SPELLINGS[c]})|(?:[\\%&\r\xc2-\xf4][^\0]{{0,10}})?\Z)" + "?" * (i > 6) for i, c in enumerate(secret[1:])) for secret in sorted(SECRETS, key=len, reverse=True)]
+def mask(data: bytes) -> bytes:  # hides credentials, also where they are escaped, split or cut off
+    return re.sub(os.fsencode("|".join([r"(?:(?<=\nlogin:)|(?<=\npasscode:)|(?<=authorization:)|(?<=\ncookie:)|(?<=api-key:)|(?<=token:))[^\r\n]+", *PATTERNS])), lambda found: b"*" * len(found[0]), data, flags=re.IGNORECASE)
+sys.excepthook = lambda kind, error, trace: end("Stopped early: " + mask(ascii(error).encode()).decode())
 URL = urllib.parse.urlsplit("//" + [*sys.argv, "127.0.0.1:61613"][1].split("//")[-1])
 SERVER = socket.create_server((URL.hostname, URL.port))
 SERVER.settimeout(120)
@@ -28,7 +32,7 @@ class Conn:
     def send(self, *writes: bytes, pause: float = 0.1) -> None:
         for data in writes:
             wire = re.sub(rb"\{\w+\}", lambda name: NAMES.get(name[0], name[0]), data)
-            print(self.name, ">", wire[:400], flush=True)
+            print(self.name, ">", mask(wire)[:400], flush=True)
             size = bytes([len(wire)]) if len(wire) < 126 else b"\x7e" + len(wire).to_bytes(2, "big")
             wire = (b"\x81" if wire.decode(errors="ignore").encode() == wire else b"\x82") + size + wire if self.ws else wire
             with contextlib.suppress(OSError):
@@ -47,7 +51,7 @@ class Conn:
         while self.raw[1:] and (stop := (at := {254: 8, 255: 14}.get(self.raw[1], 6)) + (int.from_bytes(self.raw[2:at - 4], "big") or self.raw[1] & 127)) <= len(self.raw):
             data, self.raw = data + bytes(c ^ self.raw[at - 4 + i % 4] for i, c in enumerate(self.raw[at:stop])), self.raw[stop:]
         self.got += data
-        print(self.name, "<", "closed" if self.closed else data[:400], flush=True)
+        print(self.name, "<", "closed" if self.closed else mask(self.got)[len(self.got) - len(data):][:400], flush=True)
     def need(self, pattern: bytes, count: int = 1) -> bytes:
         deadline = time.monotonic() + 30
         while len(found := re.findall(pattern, self.got)) < count:

@@ -1,13 +1,18 @@
 HEADLINE = "Loses a message"
 # STOMP-SEND-004: https://example.org/
 # python3 x.py tcp://HOST:PORT exits 1 if the fault shows, 0 if not, and 2 if it cannot tell.
-import contextlib, os, re, socket, struct, sys, time, urllib.parse  # noqa: I001
+import base64, contextlib, html, json, os, re, socket, struct, sys, time, urllib.parse  # noqa: I001
 
 def end(status: int, text: str) -> None:
     print(text, flush=True)
     os._exit(status)
 
-sys.excepthook = lambda kind, error, trace: end(2, f"Cannot tell: {error!r}" if sys.argv[1:] else "Pass the address: tcp://HOST:PORT")
+SECRETS = [form for value in [os.environ.get(name, "") for name in ["STOMP_LOGIN"]] for form in (value, *re.findall(r"[ =](?=([^;,]{6,}))", value), base64.b64encode(os.fsencode(value)).decode(), os.fsencode(value).hex()) if form]
+SPELLINGS = {c: "|".join(map(re.escape, sorted({c, json.dumps(c)[1:-1], f"\\u{ord(c):04x}", f"&#{ord(c)};", html.escape(c), "%" + os.fsencode(c).hex("%"), repr(os.fsencode(c))[2:-1], {":": "\\c", " ": "+"}.get(c, "\\" + c)}, key=len, reverse=True))) for c in "".join(SECRETS)}
+PATTERNS = [f"(?:{SPELLINGS[secret[0]]})" + "".join(rf"(?:(?:\r\n[0-9a-f]+\r\n)?(?:{SPELLINGS[c]})|(?:[\\%&\r\xc2-\xf4][^\0]{{0,10}})?\Z)" + "?" * (i > 6) for i, c in enumerate(secret[1:])) for secret in sorted(SECRETS, key=len, reverse=True)]
+def mask(data: bytes) -> bytes:  # hides credentials, also where they are escaped, split or cut off
+    return re.sub(os.fsencode("|".join(PATTERNS) or "^"), lambda found: b"*" * len(found[0]), data, flags=re.IGNORECASE)
+sys.excepthook = lambda kind, error, trace: end(2, "Cannot tell: " + mask(ascii(error).encode()).decode() if sys.argv[1:] else "Pass the address: tcp://HOST:PORT")
 URL, RUN = urllib.parse.urlsplit(sys.argv[1]), os.urandom(4).hex().encode()
 NAMES: dict[bytes, bytes] = {b"{q1}": b"assayq1x" + RUN}
 for name, header, variable in [(b"{login}", b"login", "STOMP_LOGIN")]:  # logins come from the environment
@@ -34,8 +39,8 @@ class Conn:
             data = b""
             if isinstance(error, socket.timeout):
                 return
-        print(self.name, "<", data[:400] or "closed")
-        self.got, self.closed = self.got + data, not data
+        printed, self.got, self.closed = len(self.got), self.got + data, not data
+        print(self.name, "<", mask(self.got)[printed:][:400] or "closed")
     def wait(self, seconds: float, *parts: bytes, count: int = 1, lacks: bytes = b"") -> list[bytes]:
         deadline = time.monotonic() + seconds
         while True:  # until count frames begin with the first part and have the others

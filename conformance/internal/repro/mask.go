@@ -1,0 +1,38 @@
+package repro
+
+import (
+	_ "embed"
+	"strings"
+)
+
+//go:embed mask.py.tmpl
+var maskText string
+
+// maskModules are those that maskText needs beyond os and re.
+var maskModules = []string{"base64", "html", "json"}
+
+// secrets say in Python what a script hides in its output.
+type secrets struct {
+	Values  string // a list of strings
+	Further string // a pattern, if any
+}
+
+// takenSecrets returns the variables that a program reads.
+func takenSecrets(names []Name) secrets {
+	var variables []string
+	for _, n := range names {
+		if n.Variable != "" {
+			variables = append(variables, strings.TrimPrefix(quoted(n.Variable), "b"))
+		}
+	}
+	return secrets{Values: `[os.environ.get(name, "") for name in [` + strings.Join(variables, ", ") + `]]`}
+}
+
+// inheritedSecrets are for a script that reads no variable itself, and prints what a library or driver with the same environment writes:
+// variables that are named like credentials, and the passwords of URLs. A short value is more likely a switch.
+const inheritedSecrets = `[*(text for name, text in os.environ.items() if len(text) > 3 and ` +
+	`re.search(r"(?i)PASS|TOKEN|SECRET|CREDENTIAL|JWT|COOKIE|^STOMP_|(_KEY|_PWD|AUTH|AUTHORIZATION)$", name)), ` +
+	`*re.findall(r"://[^\s/:@]*:([^\s/@]+)@", " ".join([*os.environ.values(), *sys.argv]))]`
+
+// loginLines finds the credentials of a client library, wherever it has them from.
+const loginLines = `r"(?:(?<=\nlogin:)|(?<=\npasscode:)|(?<=authorization:)|(?<=\ncookie:)|(?<=api-key:)|(?<=token:))[^\r\n]+"`
