@@ -133,11 +133,10 @@ func TestAServingScriptMasksTheLibrarysLogin(t *testing.T) {
 func TestADeliveryScriptMasksWhatItsDriverPrints(t *testing.T) {
 	t.Parallel()
 	const driver = `
-import json, os, sys, time
+import json, os, sys
 run, secret = json.loads(input())["run"], os.environ["STOMP_PASSCODE"]
 print("cannot log in with", secret, file=sys.stderr, flush=True)
 print(json.dumps({"run": run, "event": "failed", "text": secret}), flush=True)
-time.sleep(0.2)
 `
 	script, err := (&Repro{Delivery: &Delivery{Anomaly: "stuck", Listens: "sender"}}).Python(Heading{})
 	out, _ := command(t, script, err, "--", "python3", "-c", driver).CombinedOutput()

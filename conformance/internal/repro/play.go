@@ -41,7 +41,13 @@ type Outcome struct {
 	Unmet    []int // steps that a quick peer has not answered
 	Received map[string]Received
 	Exchange []Record
+	Refusals map[string]Refusal // by connection
+	// Again plays the program once more, with new unique names. It outlasts the case. Only a [Maker] sets it.
+	Again func(context.Context) Outcome
 }
+
+// A Refusal has the first and the last step that may have caused it.
+type Refusal struct{ First, Last int }
 
 type player struct {
 	*Repro
@@ -50,6 +56,7 @@ type player struct {
 	values map[string]string
 	conns  map[string]*playedConn
 	out    Outcome
+	acted  int // the latest step that has written or closed
 }
 
 type playedConn struct {
@@ -57,6 +64,9 @@ type playedConn struct {
 	reader *transport.Reader
 	got    Received
 	shown  int // how much the exchange has: frames, or bytes of HTTP
+	// suspect is the first step that may have caused a refusal that is not yet read: the connection's latest write, or, once that has
+	// had its pause, the next thing that another connection did.
+	suspect int
 }
 
 type unlogged struct{}
@@ -67,6 +77,7 @@ func (unlogged) Event(string)         {}
 // Play runs the program as its script does. Without an expectation it ends by taking in what a quick peer sends.
 func (r *Repro) Play(ctx context.Context, peer Peer) Outcome {
 	p := &player{Repro: r, ctx: ctx, peer: peer, values: maps.Clone(peer.Values), conns: map[string]*playedConn{}}
+	p.out.Refusals = map[string]Refusal{}
 	defer func() {
 		for _, c := range p.conns {
 			c.reader.End(c.stream.Close)
@@ -86,12 +97,15 @@ func (r *Repro) Play(ctx context.Context, peer Peer) Outcome {
 
 func (p *player) steps() bool {
 	for i, s := range p.Steps {
+		if s.Do == Send || s.Do == Close || s.Do == Reset {
+			p.act(i)
+		}
 		switch {
 		case p.step(s):
 		case s.Do == Reopen:
 			p.out.Shows = true
 			return true
-		case p.peer.Quick == 0 || s.Do == Open || s.Do == Accept || s.Token != "":
+		case p.peer.Quick == 0 || s.Do == Open || s.Do == Accept || s.Do == Control || s.Token != "":
 			return false
 		default:
 			p.out.Unmet = append(p.out.Unmet, i)
@@ -102,7 +116,22 @@ func (p *player) steps() bool {
 		return true
 	}
 	p.out.Shows = p.wait(p.Expect.Conn, p.bounded(millis(p.Expect.Millis)), p.Expect) != p.Expect.Wanted
-	return true
+	return !slices.ContainsFunc(p.Expect.Controls, p.refused)
+}
+
+func (p *player) act(step int) {
+	p.acted = step
+	for name, c := range p.conns {
+		if name == p.Steps[step].Conn || p.Steps[c.suspect].Conn == name {
+			c.suspect = step
+		}
+	}
+}
+
+// refused takes in what has arrived for as long as a script does.
+func (p *player) refused(name string) bool {
+	p.wait(name, 10*time.Millisecond, Expectation{})
+	return p.conns[name].got.Refused()
 }
 
 func millis(n int64) time.Duration { return time.Duration(n) * time.Millisecond }
@@ -134,6 +163,8 @@ func (p *player) step(s Step) bool {
 		})
 	case Accept:
 		return p.open(s.Conn, p.peer.Accept) && p.wait(s.Conn, needWithin, Expectation{Match: Matching("", " HTTP/")})
+	case Control:
+		return !p.refused(s.Conn)
 	case Close, Reset:
 		p.wait(s.Conn, 0, Expectation{})
 		end, event := c.stream.Close, transport.Ours.String()
@@ -171,7 +202,7 @@ func (p *player) open(name string, connect func(context.Context) (transport.Stre
 		p.record(name, "-", "not connected")
 		return false
 	}
-	p.conns[name] = &playedConn{stream: stream, reader: transport.NewReader(stream, unlogged{}), got: Received{Protocol: p.Protocol, Data: read}}
+	p.conns[name] = &playedConn{stream: stream, reader: transport.NewReader(stream, unlogged{}), got: Received{Protocol: p.Protocol, Data: read}, suspect: p.acted}
 	return true
 }
 
@@ -205,6 +236,9 @@ func (p *player) wait(name string, within time.Duration, event Expectation) bool
 			p.record(name, "-", transport.EOF.String())
 		}
 		break
+	}
+	if _, known := p.out.Refusals[name]; !known && c.got.Refused() {
+		p.out.Refusals[name] = Refusal{c.suspect, p.acted}
 	}
 	return event.Happened(c.got)
 }
@@ -285,5 +319,6 @@ func (r *Repro) Shown(raw string) string {
 	return raw
 }
 
-// A Maker makes a program and plays it on the target. An error says why there is none.
+// A Maker makes a program and plays it on the target. An error says why there is none. If the outcome does not show the fault, the program
+// needs a target that has just started, and counts only once it has shown it there.
 type Maker func() (*Repro, Outcome, error)

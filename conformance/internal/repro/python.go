@@ -53,6 +53,7 @@ type script struct {
 	SSE                   bool
 	Listen                string
 	Lacks, Closes, Chunks bool
+	Controls              bool
 	Upgrade               string
 	Names, Variables      []string
 	Modules               string
@@ -170,7 +171,10 @@ func (s *script) line(format string, args ...any) {
 // validConn reports whether a name is one of the letters that can stand for a connection in a script.
 func validConn(name string) bool { return len(name) == 1 && name[0] >= 'a' && name[0] <= 'z' }
 
-const faultShows = `end(1, "FAULT: " + HEADLINE)`
+const (
+	faultShows = `end(1, "FAULT: " + HEADLINE)`
+	noFault    = `end(0, "The fault does not show.")`
+)
 
 func (s *script) program(r *Repro, short bool) error {
 	for i, step := range r.Steps {
@@ -181,26 +185,37 @@ func (s *script) program(r *Repro, short bool) error {
 			s.Body = append(s.Body[:n-2], fmt.Sprintf(`(%s := Conn("%[1]s"))%s`, step.Conn, strings.TrimPrefix(s.Body[n-1], step.Conn)))
 		}
 	}
-	e := r.Expect
-	if n := len(r.Steps); e.Conn == "" && n > 0 && r.Steps[n-1].Do == Reopen {
-		return nil // the connection is all that is expected
+	if n := len(r.Steps); r.Expect.Conn == "" && n > 0 && r.Steps[n-1].Do == Reopen {
+		s.line(noFault) // the connection is all that is expected
+		return nil
 	}
-	if !validConn(e.Conn) {
+	return s.verdict(r.Expect)
+}
+
+func (s *script) verdict(e Expectation) error {
+	if !validConn(e.Conn) || slices.ContainsFunc(e.Controls, func(name string) bool { return !validConn(name) }) {
 		return errInvalid
 	}
-	wait := fmt.Sprintf("%s.wait(%s)", e.Conn, strings.Join(append([]string{seconds(e.Millis)}, arguments(e.Match)...), ", "))
+	fault := fmt.Sprintf("%s.wait(%s)", e.Conn, strings.Join(append([]string{seconds(e.Millis)}, arguments(e.Match)...), ", "))
 	switch {
 	case e.Closes && e.Wanted:
-		s.line("if not %s and not %s.closed:", wait, e.Conn)
+		fault = fmt.Sprintf("not %s and not %s.closed", fault, e.Conn)
 	case e.Closes:
-		s.line("if %s or %s.closed:", wait, e.Conn)
+		fault = fmt.Sprintf("%s or %s.closed", fault, e.Conn)
 	case e.Wanted:
-		s.line("if not %s:", wait)
-	default:
-		s.line("if %s:", wait)
+		fault = "not " + fault
 	}
-	s.line("    " + faultShows)
+	s.line("fault = %s", fault)
+	if e.Controls != nil {
+		s.control(e.Controls...)
+	}
+	s.line("%s if fault else %s", faultShows, noFault)
 	return nil
+}
+
+func (s *script) control(conns ...string) {
+	s.Controls = true
+	s.line("control(%s)", strings.Join(conns, ", "))
 }
 
 func (s *script) step(step Step) (known bool) {
@@ -238,6 +253,8 @@ func (s *script) step(step Step) (known bool) {
 		} else {
 			s.line("NAMES[%s] = %s.split(%s)[1].splitlines()[0]", quoted("{"+step.Token+"}"), need, quoted("\n"+step.Header+":"))
 		}
+	case Control:
+		s.control(c)
 	case Reset:
 		s.line(`%s.sock.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))  # close by a reset`, c)
 		fallthrough

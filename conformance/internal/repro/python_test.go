@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -40,11 +41,11 @@ func TestScripts(t *testing.T) {
 		r := sample(scheme)
 		if scheme == "wss" {
 			r.Steps = r.Steps[:3]
-			r.Expect.Conn = "a"
+			r.Expect.Conn, r.Expect.Controls = "a", []string{"a"}
 		}
 		if scheme == "https" {
 			r.Protocol, r.Listen, r.Expect.Conn = SSE, "127.0.0.1:1", "u"
-			r.Steps = []Step{{Conn: "u", Do: Accept}, {Conn: "u", Do: Send, Text: `data: a\n\n`, Chunk: true}}
+			r.Steps = []Step{{Conn: "u", Do: Accept}, {Conn: "u", Do: Send, Text: `data: a\n\n`, Chunk: true}, {Conn: "u", Do: Control}}
 		}
 		script, err := r.Python(Heading{File: "x.py", Headline: "Loses a message", Law: "STOMP-SEND-004", Link: "https://example.org/"})
 		if err != nil {
@@ -99,6 +100,19 @@ func TestALongProgramMakesNoScript(t *testing.T) {
 	}
 	if _, err := r.Python(Heading{}); !errors.Is(err, ErrLong) {
 		t.Errorf("%v, want %v", err, ErrLong)
+	}
+}
+
+// A stored result may hold a program whose script had exactly the most lines.
+func TestTheLongestStoredProgramsStillFit(t *testing.T) {
+	r := sample("tcp")
+	r.Steps = append(r.Steps, slices.Repeat([]Step{{Conn: "b", Do: Send, Text: "x"}}, 12)...)
+	if script, err := r.Python(Heading{}); err != nil || strings.Count(script, "\n") > MaxLines {
+		t.Error(err, script)
+	}
+	served := Served{Protocol: STOMP, Moves: append(slices.Repeat([]Move{{Kind: Called}}, 20), Move{Kind: Connected})}
+	if script, err := served.Python(Heading{}); err != nil || strings.Count(script, "\n") > MaxLines {
+		t.Error(err, script)
 	}
 }
 

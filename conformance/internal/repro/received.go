@@ -48,5 +48,15 @@ func (r Received) Find(m Match) []string {
 	})
 }
 
+var notSuccess = regexp.MustCompile(`^HTTP/\S+ [^2]`)
+
+// Refused reports whether a STOMP session has got an ERROR or has ended, or whether an HTTP status is not one of success.
+func (r Received) Refused() bool {
+	if r.Protocol == SSE {
+		return notSuccess.MatchString(r.Data)
+	}
+	return r.Closed || r.Count(Matching("ERROR")) > 0
+}
+
 // Count returns how many items m finds.
 func (r Received) Count(m Match) int { return len(r.Find(m)) }

@@ -78,9 +78,11 @@ const (
 	Accept Action = "accept"
 	Send   Action = "send"
 	// Need waits for a match. Without one the program cannot tell.
-	Need  Action = "need"
-	Close Action = "close"
-	Reset Action = "reset"
+	Need Action = "need"
+	// Control checks that the connection has not been refused so far. If it has, the program cannot tell.
+	Control Action = "control"
+	Close   Action = "close"
+	Reset   Action = "reset"
 )
 
 // A Step is one thing that a connection does.
@@ -128,6 +130,8 @@ type Expectation struct {
 	Closes bool   `json:"closes,omitempty"`
 	Wanted bool   `json:"wanted"`
 	Millis int64  `json:"ms"`
+	// Controls are the connections that get a [Control] behind the wait.
+	Controls []string `json:"controls,omitempty"`
 }
 
 // Happened reports whether the event is in what a connection has received.
@@ -160,4 +164,11 @@ func FromEnvironment(prefix, header string) Name {
 		token = "http_" + token
 	}
 	return Name{Token: token, Text: TextOf(header), Variable: prefix + "_" + strings.ToUpper(word)}
+}
+
+// Isolated reports whether the program uses only destinations of its own, so that it can be played beside others.
+func (r *Repro) Isolated() bool {
+	unique := slices.ContainsFunc(r.Names, func(n Name) bool { return n.Unique })
+	listed := slices.ContainsFunc(r.Names, func(n Name) bool { return !n.Unique && n.Variable == "" })
+	return r.Protocol == STOMP && unique && !listed
 }

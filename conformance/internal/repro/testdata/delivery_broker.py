@@ -77,7 +77,7 @@ async def run_driver(name: str) -> None:
         with contextlib.suppress(ValueError, KeyError, TypeError):
             if (event := json.loads(line))["run"] == RUN[0]:
                 SEEN[event["event"]].append(event.get("text") or "")
-                print(" ", event["event"], mask(SEEN[event["event"]][-1].encode())[:20])
+                print(" ", event["event"], mask(str(SEEN[event["event"]][-1]).encode())[:20])
     if await process.wait() != -signal.SIGKILL:
         end(2, f"The driver has exited with status {process.returncode}.")
 async def start(name: str) -> None:

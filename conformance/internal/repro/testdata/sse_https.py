@@ -2,11 +2,9 @@ HEADLINE = "Loses a message"
 # STOMP-SEND-004: https://example.org/
 # python3 x.py https://HOST:PORT [UPSTREAM_HOST:PORT] exits 1 if the fault shows, 0 if not, and 2 if it cannot tell.
 import base64, contextlib, html, json, os, re, socket, ssl, sys, time, urllib.parse, zlib  # noqa: I001
-
 def end(status: int, text: str) -> None:
     print(text, flush=True)
     os._exit(status)
-
 SECRETS = [form for value in [os.environ.get(name, "") for name in ["STOMP_LOGIN"]] for form in (value, *re.findall(r"[ =](?=([^;,]{6,}))", value), base64.b64encode(os.fsencode(value)).decode(), os.fsencode(value).hex()) if form]
 SPELLINGS = {c: "|".join(map(re.escape, sorted({c, json.dumps(c)[1:-1], f"\\u{ord(c):04x}", f"&#{ord(c)};", html.escape(c), "%" + os.fsencode(c).hex("%"), repr(os.fsencode(c))[2:-1], {":": "\\c", " ": "+"}.get(c, "\\" + c)}, key=len, reverse=True))) for c in "".join(SECRETS)}
 PATTERNS = [f"(?:{SPELLINGS[secret[0]]})" + "".join(rf"(?:(?:\r\n[0-9a-f]+\r\n)?(?:{SPELLINGS[c]})|(?:[\\%&\r\xc2-\xf4][^\0]{{0,10}})?\Z)" + "?" * (i > 6) for i, c in enumerate(secret[1:])) for secret in sorted(SECRETS, key=len, reverse=True)]
@@ -20,13 +18,10 @@ for name, header, variable in [(b"{login}", b"login", "STOMP_LOGIN")]:  # logins
 HOST, _, PORT = [*sys.argv, "127.0.0.1:1"][2].rpartition(":")  # where the relay sends its requests
 UPSTREAM = socket.create_server((HOST, int(PORT)))
 UPSTREAM.settimeout(10)
-
 def chunk(text: bytes) -> bytes:
     return b"%x\r\n%s\r\n" % (len(text), text)
-
 def fill(text: bytes) -> bytes:
     return re.sub(rb"\{\w+\}", lambda name: NAMES.get(name[0], name[0]), text)
-
 class Conn:
     def __init__(self, name: str, sock: "socket.socket | None" = None) -> None:
         self.name, self.got, self.closed = name, b"", False
@@ -69,10 +64,12 @@ class Conn:
         if not (found := self.wait(5, *parts, count=count)):
             end(2, f"Cannot tell: {self.name} got no {parts}")
         return found[0]
-
+def control(*conns: Conn) -> None:  # a refusal of these would say nothing about the fault
+    if refused := [conn.name for conn in conns if conn.wait(0.01) or re.match(rb"HTTP/\S+ [^2]", conn.got)]:
+        end(2, f"Cannot tell: the target has refused a step of {refused[0]} that only prepares the test")
 u = Conn("u", UPSTREAM.accept()[0])
 u.need(b"", b" HTTP/")
 u.send(chunk(b"data: a\n\n"))
-if u.wait(2, b"MESSAGE", lacks=b"\nack:") or u.closed:
-    end(1, "FAULT: " + HEADLINE)
-end(0, "The fault does not show.")
+control(u)
+fault = u.wait(2, b"MESSAGE", lacks=b"\nack:") or u.closed
+end(1, "FAULT: " + HEADLINE) if fault else end(0, "The fault does not show.")

@@ -68,6 +68,5 @@ try:
 except OSError:
     end(1, "FAULT: " + HEADLINE)
 b.send(b"SEND\n\n" + b"ab" * 4000 + b"\x001", pause=0.5)
-if b.wait(2, b"MESSAGE", lacks=b"\nack:") or b.closed:
-    end(1, "FAULT: " + HEADLINE)
-end(0, "The fault does not show.")
+fault = b.wait(2, b"MESSAGE", lacks=b"\nack:") or b.closed
+end(1, "FAULT: " + HEADLINE) if fault else end(0, "The fault does not show.")

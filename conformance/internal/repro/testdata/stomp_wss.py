@@ -65,9 +65,13 @@ class Conn:
             end(2, f"Cannot tell: {self.name} got no {parts}")
         return found[0]
 
+def control(*conns: Conn) -> None:  # a refusal of these would say nothing about the fault
+    if refused := [conn.name for conn in conns if conn.wait(0.01, b"ERROR") or conn.closed]:
+        end(2, f"Cannot tell: the target has refused a step of {refused[0]} that only prepares the test")
+
 a = Conn("a")
 a.send(b"CONNECT\n{login}\n\0", b"CONNECTED")
 NAMES[b"{id1}"] = a.need(b"MESSAGE", count=2).split(b"\nack:")[1].splitlines()[0]
-if a.wait(2, b"MESSAGE", lacks=b"\nack:") or a.closed:
-    end(1, "FAULT: " + HEADLINE)
-end(0, "The fault does not show.")
+fault = a.wait(2, b"MESSAGE", lacks=b"\nack:") or a.closed
+control(a)
+end(1, "FAULT: " + HEADLINE) if fault else end(0, "The fault does not show.")

@@ -2,7 +2,10 @@ package wire
 
 import (
 	"cmp"
+	"context"
+	"crypto/rand"
 	"errors"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -89,21 +92,28 @@ func (p *Program) Name(n repro.Name, value string) {
 	}
 }
 
-// Target returns the target as the peer of the program.
+// Target returns the target as the peer of one play of the program. A unique name gets as many new letters as a script appends.
 func (p *Program) Target(t *conformance.T) repro.Peer {
-	return repro.Peer{Dial: casecontext.From(t.Context()).Dial, Values: p.values}
+	values := maps.Clone(p.values)
+	for _, n := range p.Names {
+		if n.Unique {
+			values[n.Token] = n.Text.Raw() + strings.ToLower(rand.Text()[:8])
+		}
+	}
+	return repro.Peer{Dial: casecontext.From(t.Context()).Dial, Values: values}
 }
 
 // Confirm plays the program, and returns it if it makes a script and the fault shows.
-func (p *Program) Confirm(t *conformance.T, peer repro.Peer) (*repro.Repro, repro.Outcome, error) {
+func (p *Program) Confirm(t *conformance.T, play func(context.Context, *repro.Repro) repro.Outcome) (*repro.Repro, repro.Outcome, error) {
 	if _, err := p.Python(repro.Heading{}); err != nil {
 		return nil, repro.Outcome{}, err
 	}
 	r := p.Repro
-	outcome := r.Play(t.Context(), peer)
+	outcome := play(t.Context(), &r)
 	if !outcome.Finished || !outcome.Shows {
 		return nil, outcome, ErrNotAgain
 	}
+	outcome.Again = func(ctx context.Context) repro.Outcome { return play(ctx, &r) }
 	return &r, outcome, nil
 }
 

@@ -183,11 +183,13 @@ func (x *exchange) play(run *conformance.T, steps []repro.Step, c *claim) (*repr
 			return nil, outcome, wire.ErrNoProgram
 		}
 	}
-	return t.playOnTarget(run, p, x.token)
+	return p.Confirm(run, func(ctx context.Context, r *repro.Repro) repro.Outcome {
+		return t.playOnTarget(ctx, r, p.Target(run), x.token)
+	})
 }
 
 // playOnTarget takes the relay's request from the run's upstream, which knows it by its token.
-func (t *T) playOnTarget(run *conformance.T, p *wire.Program, token string) (*repro.Repro, repro.Outcome, error) {
+func (t *T) playOnTarget(ctx context.Context, r *repro.Repro, peer repro.Peer, token string) repro.Outcome {
 	if t.oneAtATime {
 		t.turn.Lock()
 		defer t.turn.Unlock()
@@ -199,7 +201,6 @@ func (t *T) playOnTarget(run *conformance.T, p *wire.Program, token string) (*re
 	}
 	expected := t.upstream.expect(token, http.StatusServiceUnavailable)
 	defer t.upstream.forget(token, expected)
-	peer := p.Target(run)
 	peer.Accept = func(ctx context.Context) (transport.Stream, string, error) {
 		select {
 		case <-ctx.Done():
@@ -215,7 +216,7 @@ func (t *T) playOnTarget(run *conformance.T, p *wire.Program, token string) (*re
 			return transport.TCP(tcp), string(head), nil
 		}
 	}
-	return p.Confirm(run, peer)
+	return r.Play(ctx, peer)
 }
 
 // referenceIsDone is far longer than the reference needs to pass something on, also on a busy machine.

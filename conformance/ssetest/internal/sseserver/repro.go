@@ -1,7 +1,7 @@
 package sseserver
 
 import (
-	"crypto/rand"
+	"context"
 	"errors"
 	"fmt"
 	"maps"
@@ -34,7 +34,7 @@ type program struct {
 func (h *history) program(t *conformance.T, f conformance.Finding) (*repro.Repro, repro.Outcome, error) {
 	w := wire.NewT(t)
 	p := &program{Program: w.NewProgram(), h: h, session: &wire.Session{T: w, Place: h.session.Place}}
-	p.Name(repro.Name{Token: "unique", Unique: true}, strings.ToLower(rand.Text()[:8]))
+	p.Names = append(p.Names, repro.Name{Token: "unique", Unique: true})
 	if err := p.openSession(); err != nil {
 		return nil, repro.Outcome{}, err
 	}
@@ -47,10 +47,9 @@ func (h *history) program(t *conformance.T, f conformance.Finding) (*repro.Repro
 	err = wire.ErrNoProgram
 	for _, claim := range claims {
 		p.Expect = claim
-		if r, outcome, err = p.Confirm(t, p.Target(t)); err == nil {
+		if r, outcome, err = p.Confirm(t, func(ctx context.Context, r *repro.Repro) repro.Outcome { return r.Play(ctx, p.Target(t)) }); err == nil {
 			break
 		}
-		p.Name(repro.Name{Token: "unique", Unique: true}, strings.ToLower(rand.Text()[:8]))
 	}
 	return r, outcome, err
 }
@@ -90,7 +89,14 @@ func (p *program) publish(before, after string) (event repro.Match, text string)
 }
 
 func (p *program) expects(conn string, m repro.Match, wanted bool) repro.Expectation {
-	return repro.Expectation{Conn: conn, Match: m, Wanted: wanted, Millis: p.h.patience().Milliseconds()}
+	e := p.expectsHead(conn, m)
+	e.Wanted, e.Controls = wanted, []string{conn}
+	return e
+}
+
+// expectsHead has no control, since the refusal of the stream may be the fault.
+func (p *program) expectsHead(conn string, m repro.Match) repro.Expectation {
+	return repro.Expectation{Conn: conn, Match: m, Wanted: true, Millis: p.h.patience().Milliseconds()}
 }
 
 // write adds the steps, and returns the expectations that a server with the finding may break and that any other keeps.
@@ -114,7 +120,7 @@ func (p *program) write(f conformance.Finding) ([]repro.Expectation, error) {
 	event, _ := p.publish("", "")
 	switch {
 	case f.Law == lawStatus:
-		return []repro.Expectation{p.expects("s", repro.Matching("HTTP/1.1 200"), true)}, nil
+		return []repro.Expectation{p.expectsHead("s", repro.Matching("HTTP/1.1 200"))}, nil
 	case f.Law == lawType:
 		return []repro.Expectation{p.expects("s", repro.Matching("HTTP/1.1", "\ncontent-type:text/event-stream"), true)}, nil
 	case f.Law == lawIsolation || f.Law == lawGap || f.Law == lawKeepAlive:
@@ -173,7 +179,7 @@ func (p *program) writeResumption(f conformance.Finding) []repro.Expectation {
 	var claims []repro.Expectation
 	switch f.Kind {
 	case conformance.SymptomRefused:
-		claims = append(claims, p.expects("r", repro.Matching("HTTP/1.1 200"), true))
+		claims = append(claims, p.expectsHead("r", repro.Matching("HTTP/1.1 200")))
 	case conformance.SymptomStaysOpen:
 		claims = append(claims, p.expects("r", live, true))
 	case conformance.SymptomDuplicate:
