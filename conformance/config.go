@@ -35,7 +35,8 @@ type Config struct {
 	// Calibrate returns the outcome of the self-test; see [Calibrator]. It is called after the probe has passed. If it is nil, the header
 	// names the law set and reports the reference as not run.
 	Calibrate func(ctx context.Context, laws *spec.Catalogue) Calibration
-	// Revive restarts a target that has stopped responding. If it is nil, the run ends at that point.
+	// Revive restarts a target that has stopped responding, and a live one once at the end, to try the scripts of its defects. If it is
+	// nil, a target that stops ends the run.
 	Revive func(ctx context.Context) error
 	// Kill ends the target with SIGKILL, after which Revive starts it on the same data. Pause stops it with SIGSTOP until resume. Cases
 	// that crash the target on purpose need all three.

@@ -82,10 +82,7 @@ func (r *run) apply(res *CaseResult, f *Finding, e Explanation) {
 		f.Checked, f.Law, f.Level = f.Law, law.ID, string(law.Level)
 	}
 	if _, known := res.Minimal[f.Headline]; e.Exchange != nil && !known {
-		if res.Minimal == nil {
-			res.Minimal = map[string][]Record{}
-		}
-		res.Minimal[f.Headline] = slices.Clone(e.Exchange)
+		res.exhibit(f.Headline, slices.Clone(e.Exchange))
 	}
 }
 

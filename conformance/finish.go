@@ -43,7 +43,6 @@ func (r *run) finish(ctx context.Context, remains string) (*Result, error) {
 			r.health.Stop(why)
 		}
 	}
-	r.traceDeath(ctx)
 	r.health.CheckAtEnd(ctx)
 	f := Footer{
 		Type: "footer", Finished: time.Now().UTC(), Millis: float64(time.Since(r.started).Microseconds()) / 1000,

@@ -50,10 +50,21 @@ func (r *run) reproduce(t *T, res *CaseResult, f Finding) {
 		return
 	}
 	attempts.found, res.Repros[f.Headline] = true, program
-	if res.Minimal == nil {
-		res.Minimal = map[string][]Record{}
+	switch {
+	case r.cfg.Revive != nil && f.Kind != SymptomCrash: // the target was restarted just before the program of a crash was played
+		r.rechecks.add(program, outcome)
+	case outcome.Finished && outcome.Shows:
+		res.exhibit(f.Headline, recordsOf(program, outcome))
+	default:
+		res.Repros[f.Headline] = &Repro{None: errNeedsRestart.Error()}
 	}
-	res.Minimal[f.Headline] = recordsOf(program, outcome)
+}
+
+func (c *CaseResult) exhibit(headline string, exchange []Record) {
+	if c.Minimal == nil {
+		c.Minimal = map[string][]Record{}
+	}
+	c.Minimal[headline] = exchange
 }
 
 func (t *T) attach(headline string, program *Repro) {

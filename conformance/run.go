@@ -165,6 +165,7 @@ type run struct {
 	corpus    *campaign.Corpus
 	health    liveness.Monitor
 	repros    sync.Map // a *reproAttempts by verdict and headline
+	rechecks  rechecks
 	causes    causes
 	watched   bool // it is a watch, whose cases cannot be run again
 
@@ -285,7 +286,7 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 	}
 	if r.cfg.For > 0 {
 		r.campaign(ctx, append(parallel, alone...))
-		return r.finish(ctx, r.cleanUp(ctx, alive))
+		return r.finish(ctx, r.windUp(ctx, alive))
 	}
 	alone = r.inParallel(ctx, parallel, alone)
 	// Those that load the target or measure time come last, and each is settled at once: what one of them does
@@ -307,7 +308,7 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 		}
 		r.record(r.explained(ctx, res))
 	}
-	return r.finish(ctx, r.cleanUp(ctx, alive))
+	return r.finish(ctx, r.windUp(ctx, alive))
 }
 
 func referenceName(title, target string) string {

@@ -2062,6 +2062,10 @@
   hash: 4150f04f928e
   law: STOMP-SUBSCRIBE-002
   by: case stomp/server/subscribe/message-names-the-subscription-in-1.0@1.0
+- mutant: subscribe-is-refused-after-the-last-subscriber-of-a-topic-has-left
+  hash: 70439ef33a6a
+  law: STOMP-ERROR-014
+  by: case stomp/server/subscribe/after-the-last-subscriber-left
 - mutant: subscribe-message-ids-repeat
   hash: cd0a0d422ccf
   law: STOMP-SUBSCRIBE-010

@@ -91,3 +91,19 @@
     	if id, ok := s.get(f, "transaction"); ok {
     		return h.stageSettle
   breaks: [STOMP-SUBSCRIBE-006]
+
+- name: subscribe-is-refused-after-the-last-subscriber-of-a-topic-has-left
+  file: impl/stomp/broker/hub/handle.go
+  find: |-
+    d, p := h.find(name)
+    	if p == nil {
+  replace: |-
+    if used := name + "\x00"; strings.HasPrefix(name, TopicPrefix) {
+    		if h.dests[used] != nil && h.dests[name] == nil {
+    			return problem("no such topic")
+    		}
+    		h.create(used)
+    	}
+    	d, p := h.find(name)
+    	if p == nil {
+  breaks: [STOMP-ERROR-014]

@@ -1,6 +1,7 @@
 package sseproxy
 
 import (
+	"context"
 	"net"
 	"net/url"
 	"testing"
@@ -18,10 +19,15 @@ func TestAScriptShowsItsFaultAndNothingOnASoundRelay(t *testing.T) {
 	} {
 		t.Run(only, func(t *testing.T) {
 			t.Parallel()
+			restarts := 0
 			res, _ := judge(t, y, "/", func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
 				cfg.Selection.Only, cfg.Out = []string{"eventbus/proxy/" + only}, t.TempDir()
+				cfg.Revive = func(context.Context) error { restarts++; return nil }
 				return s
 			})
+			if restarts != 1 {
+				t.Errorf("%d restarts, want one to try the script", restarts)
+			}
 			checkScript(t, scripttest.Of(t, res), y)
 		})
 	}

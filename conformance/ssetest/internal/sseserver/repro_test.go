@@ -1,6 +1,8 @@
 package sseserver
 
 import (
+	"context"
+	"net/http"
 	"testing"
 	"time"
 
@@ -15,7 +17,12 @@ func TestAScriptShowsItsFaultAndNothingOnASoundServer(t *testing.T) {
 			t.Parallel()
 			cfg := conformance.Config{Selection: conformance.Selection{Only: []string{"eventbus/sse/" + only}}, Out: t.TempDir()}
 			cfg.Profile.Deadlines.Reply = conformance.Duration(time.Second)
+			restarts := 0
+			cfg.Revive = func(context.Context) error { restarts++; return nil }
 			script := scripttest.Of(t, judgeWith(t, Suite(), &faulty{faults: []string{fault}}, byForm, cfg))
+			if restarts != 1 {
+				t.Errorf("%d restarts, want one to try the script", restarts)
+			}
 			for want, faults := range [][]string{0: nil, 1: {fault}} {
 				address, stop, err := Serve(&faulty{faults: faults})
 				if err != nil {
@@ -26,4 +33,24 @@ func TestAScriptShowsItsFaultAndNothingOnASoundServer(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestAScriptWhoseStreamIsRefusedCannotTell(t *testing.T) {
+	t.Parallel()
+	cfg := conformance.Config{Selection: conformance.Selection{Only: []string{"eventbus/sse/resume/missed-events"}}, Out: t.TempDir()}
+	cfg.Profile.Deadlines.Reply = conformance.Duration(time.Second)
+	server := &faulty{faults: []string{"replays one more"}}
+	script := scripttest.Of(t, judgeWith(t, Suite(), server, byForm, cfg))
+	address, stop, err := Serve(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Header.Get("Last-Event-ID") != "" {
+			w.WriteHeader(http.StatusServiceUnavailable)
+			return
+		}
+		server.ServeHTTP(w, r)
+	}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer stop()
+	script.Exits(t, 2, "http://"+address)
 }

@@ -14,6 +14,7 @@ type draft struct {
 	repro.Repro
 	*renamer
 	letters map[int]string
+	origins []*unit                   // of each step
 	got     map[int][]string          // renamed
 	seen    map[string]repro.Received // by the case
 	sent    string                    // all that it writes
@@ -49,6 +50,7 @@ func newDraft(f *Finding, part []*unit, got map[int][]string) *draft {
 	}
 	for i := range renamed {
 		d.add(renamed, i)
+		d.origins = append(d.origins, slices.Repeat(renamed[i:i+1], len(d.Steps)-len(d.origins))...)
 	}
 	d.Protocol, d.Scheme = repro.STOMP, f.TargetScheme
 	d.upgrade()

@@ -17,6 +17,8 @@ type Event struct {
 	Wrote         []byte
 	Got           []byte
 	Closes, Reset bool
+	// Features are those things that the headline names and that the write has.
+	Features []string
 }
 
 // A unit is the writes of one connection up to the end of a frame, or its leaving. A program has all of a unit or nothing.
@@ -24,6 +26,7 @@ type unit struct {
 	conn          int
 	writes        []write
 	frames        []*codec.Frame
+	features      []string
 	closes, reset bool
 	seen          int  // frames that its connection had received before it
 	synchronises  bool // it only asks whether the target has gone on
@@ -92,6 +95,7 @@ func units(events []Event) (all []*unit, got map[int][]string) {
 		}
 		reader.Version = e.Version
 		u.writes, u.frames = append(u.writes, write{string(e.Wrote), e.At}), append(u.frames, reader.Feed(e.Wrote, e.At)...)
+		u.features = append(u.features, e.Features...)
 		u.synchronises = synchronising.FindString(u.text()) == u.text()
 		unfinished[e.Conn] = u
 		if !reader.Partial() {

@@ -65,6 +65,9 @@ func Program(f *Finding) (*repro.Repro, repro.Outcome, error) {
 	all, got := units(f.Events)
 	for _, conn := range f.Suspects {
 		for _, part := range parts(all, conn, got, mayBeAlone(f.Symptom)) {
+			if !hasFeatures(part, all) {
+				continue
+			}
 			d := newDraft(f, part, got)
 			if d == nil {
 				s.tooLong = true
@@ -80,6 +83,26 @@ func Program(f *Finding) (*repro.Repro, repro.Outcome, error) {
 		return nil, repro.Outcome{}, repro.ErrLong
 	}
 	return nil, repro.Outcome{}, errNoClaim
+}
+
+// Whole returns the program of all of an exchange that was written for its finding. It expects a message on the last connection, whose
+// refusal shows the fault too. What comes before has to work.
+func Whole(f *Finding, body string) (*repro.Repro, repro.Outcome, error) {
+	all, got := units(f.Events)
+	d := newDraft(f, all, got)
+	last := comparison{draft: d, conn: string(rune('a' + len(d.letters) - 1))}
+	r := d.with(last.wanted(repro.Matching("MESSAGE", bodyPart(body))))
+	if _, err := r.Python(repro.Heading{}); err != nil {
+		return nil, repro.Outcome{}, err
+	}
+	if reference := f.OnReference(r); !reference.Finished || reference.Shows {
+		return nil, repro.Outcome{}, errNoClaim
+	}
+	outcome := f.OnTarget(r, d.places)
+	if outcome.Finished && !outcome.Shows {
+		return nil, outcome, errNotAgain
+	}
+	return r, outcome, nil
 }
 
 func (s *search) try(d *draft, suspect int) (*repro.Repro, repro.Outcome) {
@@ -105,12 +128,15 @@ func (s *search) try(d *draft, suspect int) (*repro.Repro, repro.Outcome) {
 		if s.targetPlays == maxTargetPlays || !s.fits(r) {
 			continue
 		}
-		if again := s.OnReference(r); !again.Finished || again.Shows {
+		again := s.OnReference(r)
+		if !again.Finished || again.Shows {
 			break // what it answers varies
 		}
 		s.targetPlays++
-		if outcome := s.OnTarget(r, d.places); outcome.Finished && outcome.Shows {
-			return r, outcome
+		if outcome := s.OnTarget(r, d.places); outcome.Finished && outcome.Shows && d.sameRefusals(outcome, again) {
+			if d.addControls(r, outcome, again); s.fits(r) {
+				return r, outcome
+			}
 		}
 		break // the part is more likely to lack something than the claim to be wrong
 	}
@@ -164,7 +190,7 @@ func (d *draft) reconnect() bool {
 func (d *draft) dropUnmet(unmet []int) {
 	for _, i := range slices.Backward(unmet) {
 		if d.Steps[i].Do == repro.Need {
-			d.Steps = slices.Delete(d.Steps, i, i+1)
+			d.Steps, d.origins = slices.Delete(d.Steps, i, i+1), slices.Delete(d.origins, i, i+1)
 		} else {
 			d.Steps[i].Match = repro.Match{}
 		}

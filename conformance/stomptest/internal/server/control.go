@@ -22,6 +22,12 @@ func (r *relay) controlled(f sample) sample {
 	return f
 }
 
+// works reports whether a plain message arrives.
+func (r *relay) works() bool {
+	r.s.Connect("control").Deliver(r.place, "control")
+	return r.witness.Await(wire.HasBody("control"), r.s.Patience()).Frame != nil
+}
+
 // passes reports whether the target relays a header as it was sent.
 func (r *relay) passes(name, value string) bool {
 	octets := r.s.Encode(wire.NewFrame("SEND", "destination", r.place, name, value).Carrying("control"))

@@ -1,6 +1,9 @@
 package server
 
 import (
+	"fmt"
+	"time"
+
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -36,16 +39,18 @@ func deliveryCases() []conformance.Case {
 			}),
 		},
 		{
-			ID:    "stomp/server/ambiguity/order-in-a-burst",
-			Title: "whether 500 messages of one sender arrive in order",
-			Laws:  []string{"STOMP-SEND-009"},
+			ID:    wire.BurstCase,
+			Title: "500 messages of one sender arrive, in order or not",
+			Laws:  []string{"STOMP-SEND-009", "STOMP-SEND-004"},
 			Needs: relayed,
-			Run: wire.Run(func(s *wire.T) {
-				r := newRelay(s)
-				seen, overtaken, _ := wire.Burst(s.Connect("sender"), r.witness, r.place)
-				s.Chose("STOMP-SEND-009", "STOMP does not promise the order of messages", seen)
-				s.Note("inversions", "%d", overtaken)
-			}),
+			Run:   wire.Run(burst),
+		},
+		{
+			ID:    wire.StoppageCase,
+			Title: "a destination delivers again after its last subscriber has left",
+			Laws:  []string{"STOMP-SEND-004", wire.RefusalLaw},
+			Needs: conformance.Needs{Options: []string{wire.Delivery}},
+			Run:   wire.JudgeStoppages,
 		},
 		{
 			ID:    "stomp/server/ambiguity/after-the-consumer-left",
@@ -65,6 +70,32 @@ func deliveryCases() []conformance.Case {
 				s.Chose("STOMP-SEND-009", "STOMP does not promise that a message waits for a consumer", seen)
 			}),
 		},
+	}
+}
+
+func burst(s *wire.T) {
+	r, sender := newRelay(s), s.Connect("sender")
+	b := wire.SendBurst(sender, r.witness, r.place)
+	// What the probe has seen may need several bursts to come again.
+	for deadline := time.Now().Add(s.Timing().Reply); s.Known.LostInBurst && b.Arrived == b.Sent && time.Now().Before(deadline); {
+		b = wire.SendBurst(sender, r.witness, r.place)
+	}
+	if b.Arrived > 0 {
+		s.Chose("STOMP-SEND-009", "STOMP does not promise the order of messages", b.Order())
+		s.Note("inversions", "%d", b.Overtaken)
+	}
+	switch {
+	case b.Lost:
+		s.Broken(conformance.Break{
+			Law: "STOMP-SEND-004", Reason: "a subscriber gets each message that the server has taken without ERROR", Timed: true,
+			Expected: fmt.Sprint(b.Sent, " messages"), Seen: b.String(), Symptom: wire.LosesInBurst,
+		})
+	case b.Refusal != "": // the check of every connection judges that
+		s.Note("burst", "%s", b)
+	case b.Arrived < b.Sent:
+		s.Inconclusive("%s", b)
+	case s.Known.LostInBurst:
+		s.Inconclusive("a burst of the probe lost messages, and those of this case lost none")
 	}
 }
 

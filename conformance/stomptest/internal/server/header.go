@@ -263,6 +263,9 @@ func headerRepeatCases() []conformance.Case {
 					s.RecordAnswer("STOMP-HDR-009", "a server may refuse a SEND with two destinations", refusal)
 					return
 				}
+				if o.Frame == nil && other == nil && !first.works() {
+					s.Blocked("stomp/server/send/is-delivered", "a SEND with one destination does not arrive there either")
+				}
 				if o.Frame == nil || other != nil {
 					repeated(s, reason, "a MESSAGE at the first destination only", fmt.Sprintf("first: %s; second: %s; the sender got %s", o, other, refusal), monitor.At("destination:", lastHeaderWins))
 				}

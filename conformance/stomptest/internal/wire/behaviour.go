@@ -15,11 +15,12 @@ import (
 
 // Behaviour is how a target acts where STOMP leaves it a choice. The probe fills it in, and cases read it.
 type Behaviour struct {
-	Versions  []string // all that it negotiates, whatever the profile asks for
-	Reorders  bool     // messages of one sender were seen to overtake each other
-	paced     bool     // see [Section.Paced]
-	MaxBody   int      // the largest body that it was seen to take; 0: it took every size tried
-	MaxHeader int      // the same of a header value
+	Versions    []string // all that it negotiates, whatever the profile asks for
+	Reorders    bool     // messages of one sender were seen to overtake each other
+	LostInBurst bool     // a burst of the probe has lost messages
+	paced       bool     // see [Section.Paced]
+	MaxBody     int      // the largest body that it was seen to take; 0: it took every size tried
+	MaxHeader   int      // the same of a header value
 	// Reference starts the reference broker, which says what a reproduction is to expect; nil: none is made.
 	Reference func(context.Context) (*conformance.Reference, error)
 
@@ -29,6 +30,8 @@ type Behaviour struct {
 	absent                     map[string]string // options, with the reason
 	noQueueNames, noTopicNames bool              // nothing is delivered under such a name
 	listed                     *listed           // nil: destinations are generated
+	stopped                    []stoppage        // listed destinations that the probe has seen stop working
+	noneLeft                   bool              // too few of the others are left for any case
 	acksBySubscription         bool              // an ACK of 1.0 is refused unless it names the subscription, as one of 1.1 does
 	redeliveryDelay            time.Duration     // after the consumer has left
 	forms                      []form            // that it insists on

@@ -35,6 +35,7 @@ type Conn struct {
 	awaited Match     // by the latest Await
 
 	uncopied []*Frame // messages whose second copy has not come
+	numbered int      // messages of bursts so far
 }
 
 // Bounds of what a peer keeps.

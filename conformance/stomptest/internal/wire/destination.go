@@ -97,6 +97,9 @@ func (s *T) Lines(command, destination string) string {
 // Cleanup takes the messages that the run left in destinations, and says what may remain.
 func Cleanup(_ context.Context, t *conformance.T) string {
 	s := NewT(t)
+	if s.Known.noneLeft {
+		return ""
+	}
 	if s.Known.listed != nil {
 		return s.drainListed()
 	}

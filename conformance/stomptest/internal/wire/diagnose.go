@@ -19,6 +19,9 @@ func (s *T) offerExplanation() {
 	ledger := sync.OnceValue(s.ledger)
 	explain := func(t *conformance.T, f conformance.Finding) explanation {
 		l, x := ledger(), s.suspicions[f.Symptom]
+		if f.Symptom == LosesInBurst {
+			return explanation{Explanation: conformance.Explanation{Symptom: f.Symptom}}
+		}
 		if f.Kind == conformance.SymptomCrash {
 			return l.explainCrash(NewT(t), f)
 		}
@@ -55,8 +58,14 @@ func (s *T) offerExplanation() {
 		if f.Monitored && e.Symptom.Cause == "" && !e.Symptom.Always {
 			e.Symptom = e.Symptom.After(e.Symptom)
 		}
+		if e.mayFollowStoppage(ledger()) {
+			e.Symptom = e.Symptom.After(stopsWorking)
+		}
+		if e.mayBeLostInBurst(ledger()) {
+			e.Symptom = e.Symptom.After(LosesInBurst)
+		}
 		if e.Symptom.Headline != "" {
-			casecontext.From(t.Context()).Reproduce(NewT(t).reproducer(e.Symptom, e.least, source{s.recorder, e.on}))
+			casecontext.From(t.Context()).Reproduce(NewT(t).reproducer(e.Symptom, e.needs, e.least, source{s.recorder, e.on}))
 		}
 		return e.Explanation
 	})
@@ -67,6 +76,7 @@ type explanation struct {
 	conformance.Explanation
 	least source // that of an experiment
 	on    *Conn  // the connection of the case
+	needs []need // that the experiment has found
 }
 
 // diagnoses are those that a run has made of one symptom, so that hundreds of findings of one fault take one minimisation.
@@ -132,7 +142,7 @@ func (x suspicion) explain(s *T, law string) explanation {
 		}
 		return fallback
 	}
-	e := explanation{conformance.Explanation{Symptom: d.symptom(), Exchange: d.exchange}, source{d.peer.conn.traffic.recorder, d.peer.conn}, x.on}
+	e := explanation{conformance.Explanation{Symptom: d.symptom(), Exchange: d.exchange}, source{d.peer.conn.traffic.recorder, d.peer.conn}, x.on, d.needs}
 	if !d.breaks(law) {
 		e.Law = d.home(s.Version())
 	} else if x.own.Kind == e.Symptom.Kind && x.own.Subject == e.Symptom.Subject && len(d.needs) > 0 && !slices.ContainsFunc(d.needs, func(n need) bool { return !n.session }) {

@@ -54,6 +54,11 @@ func Share(ctx context.Context, caps conformance.Capabilities, c *conformance.Ca
 	if known == nil || known.listed == nil {
 		return start(ctx, c.Run)
 	}
+	if known.noneLeft && c.ID != StoppageCase {
+		return start(ctx, func(_ context.Context, t *conformance.T) {
+			t.Blocked(StoppageCase, "the destinations that the profile lists stop working; list some that outlast their subscribers")
+		})
+	}
 	from := known.listed.pool
 	outer, _ := ctx.Value(leaseKey{}).(*lease)
 	if outer != nil {
@@ -143,10 +148,37 @@ func (s *T) useListed() {
 	if given == nil {
 		return
 	}
+	s.list(given)
+	if working := s.stillWorking(given); len(working.Queues)+len(working.Topics) >= 2 {
+		s.list(working)
+		s.Known.note("destinations", "%d queues and %d topics that the profile lists, drained between cases", len(working.Queues), len(working.Topics))
+	} else {
+		s.Known.noneLeft = true
+	}
+}
+
+// stillWorking leaves out each kind of which a destination has not outlasted its subscribers. Every case would meet it dead, and blame
+// what it is about.
+func (s *T) stillWorking(given *Destinations) *Destinations {
+	working := *given
+	s.Known.stopped, _ = s.findStoppages([2][]string{queueKind: given.Queues, topicKind: given.Topics}, &afterDrain)
+	for _, x := range s.Known.stopped {
+		s.Known.note("destinations", "%s stops working after its last subscriber has left, so no case uses the listed %s", x.name, x.kind)
+		s.Known.absent[[]string{queueKind: Queues, topicKind: Topics}[x.kind]] = "the listed " + x.kind.String() + " stop working"
+		if x.kind == queueKind {
+			working.Queues = nil
+		} else {
+			working.Topics = nil
+		}
+	}
+	return &working
+}
+
+func (s *T) list(given *Destinations) {
 	l := newListed(given, s.Timing().Quiet)
 	s.Known.listed, s.lease = l, &lease{pool: newPool(l.all), lacks: func(kind) {}}
 	for k, option := range []string{queueKind: Queues, topicKind: Topics} {
-		if l.size[k] == 0 {
+		if l.size[k] == 0 && s.Known.absent[option] == "" {
 			s.Known.absent[option] = fmt.Sprintf("the profile leaves cases none: list more under destinations.%s", kind(k))
 		}
 	}
@@ -159,5 +191,4 @@ func (s *T) useListed() {
 			}
 		}
 	}
-	s.Known.note("destinations", "%d queues and %d topics that the profile lists, drained between cases", len(given.Queues), len(given.Topics))
 }

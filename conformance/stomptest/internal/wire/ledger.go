@@ -72,11 +72,18 @@ type arrival struct {
 
 // ledger parses the journal, after taking in what has arrived. It is empty if the case is not monitored.
 func (s *T) ledger() *ledger {
+	if s.recorder != nil {
+		s.recorder.takeIn()
+	}
+	return s.ledgerSoFar()
+}
+
+// ledgerSoFar changes nothing, so that several cases may call it for one experiment.
+func (s *T) ledgerSoFar() *ledger {
 	l := &ledger{s: s, peers: map[*Conn]*peer{}, sends: map[string][]*sent{}}
 	if s.recorder == nil {
 		return l
 	}
-	s.recorder.takeIn()
 	var writer *Conn
 	for _, e := range s.recorder.journal.entries {
 		p := l.peers[e.conn]

@@ -28,6 +28,16 @@ type need struct {
 	weak         bool // it is worth naming only if nothing else is
 }
 
+// in reports whether a step has the feature.
+func (n need) in(st step) bool {
+	if n.remove == nil || st.leaves || st.invalid != nil {
+		return n.family == st.Command
+	}
+	without := script{st}.clone()
+	n.remove(&without[0])
+	return without[0].id == 0 || without.key() != script{st}.key()
+}
+
 // commandLaws are those that a refusal of the command breaks.
 var commandLaws = map[string][]string{
 	"CONNECT": {"CONNECT-007", "NEGOTIATE"}, "SUBSCRIBE": {"SUBSCRIBE-004", "SUBSCRIBE-005"}, "UNSUBSCRIBE": {"UNSUBSCRIBE"},
@@ -51,6 +61,11 @@ var spellingNeeds = []need{
 const severalMessages = "several messages" // the family of that need
 
 var splitNeed = need{when: "a frame is split across packets", family: "split", laws: []string{"FRAME-012", "WS-001"}, spelling: true, remove: func(st *step) { st.cuts = nil }}
+
+var repeatNeed = need{when: "a header is repeated", family: "repeated header", laws: []string{"SEND-004", "HDR-009", "HDR-01"}, remove: func(st *step) {
+	seen := map[string]bool{}
+	st.Headers = slices.DeleteFunc(st.Headers, func(h Header) bool { defer func() { seen[h.Name] = true }(); return seen[h.Name] })
+}}
 
 var sessionNeeds = []need{
 	{when: "it is in a transaction", family: "transaction", laws: []string{"TX"}, remove: func(st *step) {
@@ -272,10 +287,7 @@ func (m *minimiser) eachHeader(change func(Header) Header) func(*step) {
 }
 
 func (m *minimiser) dropHeaders() {
-	m.try(need{when: "a header is repeated", family: "repeated header", laws: []string{"SEND-004", "HDR-009", "HDR-01"}, remove: func(st *step) {
-		seen := map[string]bool{}
-		st.Headers = slices.DeleteFunc(st.Headers, func(h Header) bool { defer func() { seen[h.Name] = true }(); return seen[h.Name] })
-	}})
+	m.try(repeatNeed)
 	var names []string
 	for i, st := range m.script {
 		for _, h := range st.Headers {
@@ -388,10 +400,13 @@ func (m *minimiser) dropText(what string, part func(*Header) *string) {
 // although it goes without them too.
 func (m *minimiser) needsItsName(each func(func(string) string) func(*step)) bool {
 	var names []string
-	otherLetters := each(func(name string) string {
+	m.edited(each(func(name string) string {
 		if name != "" && !slices.Contains(names, name) {
 			names = append(names, name)
 		}
+		return name
+	}))
+	otherLetters := each(func(name string) string {
 		return strings.Map(func(r rune) rune {
 			switch {
 			case 'a' <= r && r <= 'z':
@@ -424,6 +439,8 @@ func (m *minimiser) conclude(a *anomaly) []need {
 	has := func(family string) bool {
 		return slices.ContainsFunc(needs, func(n need) bool { return n.family == family })
 	}
+	// A feature may have seemed needed because of the target's state, and have gone since with the frame that had it.
+	needs = slices.DeleteFunc(needs, func(n need) bool { return n.remove != nil && !slices.ContainsFunc(m.script, n.in) })
 	// What the command cannot be sent without is no news.
 	needs = slices.DeleteFunc(needs, func(n need) bool {
 		return n.family == "transaction" && slices.Equal(commandLaws[command], []string{"TX"})

@@ -17,6 +17,10 @@ func Probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	s.Known.paced = s.Section().Paced
 	s.ProbeVersions(&caps)
 	s.useListed()
+	if s.Known.noneLeft {
+		caps.Behaviour = s.Known.notes
+		return caps
+	}
 	s.recorder = newRecorder(s)
 	defer s.offerExplanation() // of a crash
 	s.probeBehaviour(&caps)
@@ -126,6 +130,8 @@ func (s *T) refused(o Reply) string {
 func Alive(_ context.Context, t *conformance.T) {
 	s := NewT(t)
 	p := s.Connect("alive")
-	p.Sync()
+	if !s.Known.noneLeft {
+		p.Sync()
+	}
 	p.Close()
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -276,40 +275,15 @@ func (p *Conn) trySubscribe(mode string) string {
 	return place
 }
 
-// Burst sends 500 messages at once, or fewer to a slow target, and says in which order the subscribed receiver got them.
-func Burst(sender, receiver *Conn, place string) (seen string, overtaken int, perFrame time.Duration) {
-	s := sender.T
-	for _, n := range []int{10, probedSends} {
-		if time.Duration(n)*perFrame > 3*s.Timing().Reply {
-			break
-		}
-		start, got, last := time.Now(), 0, -1
-		for i := range n {
-			sender.Deliver(place, strconv.Itoa(i))
-		}
-		for overtaken = 0; got < n; got++ {
-			m := receiver.Await(Is("MESSAGE"), s.Timing().Reply).Frame
-			if m == nil {
-				return fmt.Sprintf("%d of a burst of %d arrived", got, n), overtaken, 0
-			}
-			i, _ := strconv.Atoi(string(m.Body))
-			if i < last {
-				overtaken++
-			}
-			last = i
-		}
-		perFrame, seen = time.Since(start)/time.Duration(n), fmt.Sprintf("kept in a burst of %d", n)
-		if overtaken > 0 {
-			seen = fmt.Sprintf("not kept in a burst of %d", n)
-		}
-	}
-	return seen, overtaken, perFrame
-}
-
 func (s *T) probeOrder(sender, receiver *Conn) {
-	seen, overtaken, perFrame := Burst(sender, receiver, receiver.trySubscribe("auto"))
-	s.Known.Reorders, s.Known.perFrame = overtaken > 0, perFrame
-	s.Known.note("order", "%s (%d inversions)", seen, overtaken)
+	b := SendBurst(sender, receiver, receiver.trySubscribe("auto"))
+	s.Known.Reorders, s.Known.perFrame, s.Known.LostInBurst = b.Overtaken > 0, b.perFrame, b.Lost
+	if b.Arrived > 0 {
+		s.Known.note("order", "%s (%d inversions)", b.Order(), b.Overtaken)
+	}
+	if b.Arrived < b.Sent {
+		s.Known.note("burst", "%s; %s judges that", b, BurstCase)
+	}
 }
 
 // arrives reports whether a message comes that was sent before, giving up a quiet window after a control message has.

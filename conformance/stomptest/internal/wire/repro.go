@@ -14,6 +14,7 @@ import (
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/transport"
 	"github.com/assay/assay/conformance/stomptest/internal/codec"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/reproduce"
 )
 
@@ -29,13 +30,16 @@ type source struct {
 var errNoRestart = errors.New("playing it again would bring the target down, and Assay cannot restart it without --start")
 
 // reproducer returns the function that makes the program for a symptom, from the first of the sources that yields one.
-func (s *T) reproducer(symptom conformance.Symptom, sources ...source) repro.Maker {
+func (s *T) reproducer(symptom conformance.Symptom, needs []need, sources ...source) repro.Maker {
 	if s.Known.Reference == nil {
 		return nil
 	}
 	return func() (r *repro.Repro, outcome repro.Outcome, err error) {
 		if symptom.Kind == conformance.SymptomCrash && !s.CanRevive() {
 			return nil, outcome, errNoRestart
+		}
+		if symptom == LosesInBurst {
+			return nil, outcome, repro.ErrLong // a single message of the burst would be lost only by chance
 		}
 		ref, err := s.Known.Reference(s.Context())
 		if err != nil {
@@ -46,8 +50,8 @@ func (s *T) reproducer(symptom conformance.Symptom, sources ...source) repro.Mak
 			if from.recorder == nil {
 				continue
 			}
-			f := s.finding(symptom, from)
-			f.OnReference = func(r *repro.Repro) repro.Outcome { return playOnReference(s.Context(), r, ref) }
+			f := s.finding(symptom, ref)
+			from.describe(f, needs)
 			if r, outcome, err = reproduce.Program(f); err == nil {
 				break
 			}
@@ -59,11 +63,13 @@ func (s *T) reproducer(symptom conformance.Symptom, sources ...source) repro.Mak
 // maxSuspects is how many connections are tried where a check does not say which has shown its finding.
 const maxSuspects = 4
 
-func (s *T) finding(symptom conformance.Symptom, from source) *reproduce.Finding {
+// finding returns one that still lacks its exchange.
+func (s *T) finding(symptom conformance.Symptom, ref *conformance.Reference) *reproduce.Finding {
 	f := &reproduce.Finding{
 		Symptom: symptom, ClosedByTarget: map[int]bool{}, TargetScheme: s.Target().Scheme, Login: s.secretHeaders(),
 		Handshake: s.handshake(), Listed: map[string]reproduce.Place{}, Timing: s.Timing(), Pause: 4 * s.Known.perFrame,
 	}
+	f.OnReference = func(r *repro.Repro) repro.Outcome { return playOnReference(s.Context(), r, ref) }
 	f.OnTarget = func(r *repro.Repro, places map[string]reproduce.Place) repro.Outcome {
 		outcome := s.playOnTarget(r, places)
 		if symptom.Kind == conformance.SymptomCrash {
@@ -79,13 +85,19 @@ func (s *T) finding(symptom conformance.Symptom, from source) *reproduce.Finding
 			f.Listed[name] = reproduce.Topic
 		}
 	}
-	conns := from.recorder.conns
+	return f
+}
+
+// describe gives a finding the exchange.
+func (from source) describe(f *reproduce.Finding, needs []need) {
+	conns, features := from.recorder.conns, from.features(f.Symptom, needs)
 	for _, e := range from.recorder.journal.entries {
 		n := slices.Index(conns, e.conn)
 		event := reproduce.Event{Conn: n, At: e.at, Version: e.version, Wrote: e.wrote, Closes: e.leaves, Reset: e.reset}
 		if e.got != nil {
 			event.Got = wholeFrame(e.got)
 		}
+		event.Features = features[write{e.conn, e.at}]
 		f.Events = append(f.Events, event)
 		f.Suspects = slices.Insert(slices.DeleteFunc(f.Suspects, func(o int) bool { return o == n }), 0, n)
 	}
@@ -100,7 +112,32 @@ func (s *T) finding(symptom conformance.Symptom, from source) *reproduce.Finding
 	if n := slices.Index(conns, from.conn); n >= 0 {
 		f.Suspects = []int{n}
 	}
-	return f
+}
+
+// A write is known by its connection and its time.
+type write struct {
+	conn *Conn
+	at   time.Time
+}
+
+// features returns what the headline names, by the writes that end a frame which has it.
+func (from source) features(symptom conformance.Symptom, needs []need) map[write][]string {
+	if symptom.Base() == monitor.LastHeaderWins.Headline {
+		needs = append(slices.Clip(needs), repeatNeed)
+	}
+	features := map[write][]string{}
+	for _, st := range from.recorder.s.ledgerSoFar().steps {
+		w := write{st.peer.conn, st.At}
+		for _, n := range needs {
+			if n.in(st.step) {
+				features[w] = append(features[w], n.when)
+			}
+		}
+		if symptom.InvalidInput && !st.valid {
+			features[w] = append(features[w], "a frame is invalid")
+		}
+	}
+	return features
 }
 
 func wholeFrame(f *Frame) []byte {
@@ -159,7 +196,16 @@ func (s *T) playOnTarget(r *repro.Repro, places map[string]reproduce.Place) (out
 				r.Names[i].Text = repro.TextOf(values[n.Token]) // the script uses the listed destinations that it was played on
 			}
 		}
-		outcome = r.Play(ctx, repro.Peer{Dial: casecontext.From(ctx).Dial, Values: values})
+		peer := repro.Peer{Dial: casecontext.From(ctx).Dial, Values: values}
+		outcome = r.Play(ctx, peer)
+		outcome.Again = func(ctx context.Context) repro.Outcome {
+			for _, n := range r.Names {
+				if n.Unique {
+					values[n.Token] = x.valueOf(n, places[n.Token])
+				}
+			}
+			return r.Play(ctx, peer)
+		}
 	})
 	return outcome
 }
