@@ -1444,7 +1444,7 @@
   title: "Order and retention are the server's choice"
   statement: "A server may reorder messages, drop those that have no subscriber, and give each to one subscriber or to all."
   source: "STOMP 1.1/1.2 spec: Protocol Overview; SEND"
-  check: "Send a burst of 500, and one message after the consumer has left; record what arrives."
+  check: "Send a burst of 500, and one message after the consumer has left; record the order, and whether that message waits. A message that the burst loses breaks STOMP-SEND-004."
 # ---- SUBSCRIBE
 - id: STOMP-SUBSCRIBE-001
   role: server

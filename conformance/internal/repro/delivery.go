@@ -9,7 +9,7 @@ import (
 )
 
 // MaxDeliveryLines is the length of a script that holds a proxy, and runs a driver.
-const MaxDeliveryLines = 129
+const MaxDeliveryLines = 120
 
 //go:embed delivery.py.tmpl
 var deliveryText string
@@ -138,7 +138,7 @@ func (d *Delivery) python(h Heading) (string, error) {
 		data.Processes = `["broker", "driver"]`
 	}
 	data.Body = append(data.Body, shows...)
-	return render(deliveryTemplate, MaxDeliveryLines, data)
+	return render(deliveryTemplate, MaxDeliveryLines, true, data)
 }
 
 // python returns the lines of a move; nil if it is not valid.

@@ -8,6 +8,9 @@ import (
 //go:embed mask.py.tmpl
 var maskText string
 
+// maskLines are those that masking adds to a script. They do not count against its length, so that every stored program still fits.
+const maskLines = 18
+
 // maskModules are those that maskText needs beyond os and re.
 var maskModules = []string{"base64", "html", "json"}
 

@@ -106,10 +106,10 @@ func (r *Repro) python(h Heading, short bool) (string, error) {
 		return "", err
 	}
 	s.Modules = strings.Join(r.modules(s.TLS, s.Variables != nil), ", ")
-	return render(scriptTemplate, MaxLines, s)
+	return render(scriptTemplate, MaxLines, s.Variables != nil, s)
 }
 
-func render(t *template.Template, maxLines int, data any) (string, error) {
+func render(t *template.Template, maxLines int, masks bool, data any) (string, error) {
 	var b strings.Builder
 	if err := t.Execute(&b, data); err != nil {
 		return "", err
@@ -117,6 +117,9 @@ func render(t *template.Template, maxLines int, data any) (string, error) {
 	lines := slices.Collect(strings.Lines(b.String()))
 	if len(lines) > maxLines {
 		lines = slices.DeleteFunc(lines, func(line string) bool { return line == "\n" })
+	}
+	if masks {
+		maxLines += maskLines
 	}
 	tooLong := func(line string) bool {
 		return len(line) > longestChunk || len(line) > maxLineLength && !strings.Contains(line, ".send(chunk(")

@@ -107,11 +107,11 @@ func TestALongProgramMakesNoScript(t *testing.T) {
 func TestTheLongestStoredProgramsStillFit(t *testing.T) {
 	r := sample("tcp")
 	r.Steps = append(r.Steps, slices.Repeat([]Step{{Conn: "b", Do: Send, Text: "x"}}, 12)...)
-	if script, err := r.Python(Heading{}); err != nil || strings.Count(script, "\n") > MaxLines {
+	if script, err := r.Python(Heading{}); err != nil || strings.Count(script, "\n") > MaxLines+maskLines {
 		t.Error(err, script)
 	}
 	served := Served{Protocol: STOMP, Moves: append(slices.Repeat([]Move{{Kind: Called}}, 20), Move{Kind: Connected})}
-	if script, err := served.Python(Heading{}); err != nil || strings.Count(script, "\n") > MaxLines {
+	if script, err := served.Python(Heading{}); err != nil || strings.Count(script, "\n") > MaxLines+maskLines {
 		t.Error(err, script)
 	}
 }

@@ -67,7 +67,7 @@ func (s Served) Python(h Heading) (string, error) {
 		modules = append(modules, "struct")
 	}
 	slices.Sort(modules)
-	return render(serveTemplate, MaxLines, struct {
+	return render(serveTemplate, MaxLines, true, struct {
 		Heading
 		Title, Expected, Seen, Modules string
 		SSE                            bool

@@ -2,23 +2,29 @@ HEADLINE = "\"'\\??\u2028import evil"
 # "'\???import evil
 # python3 x.py [HOST:PORT] plays the server. Connect the library to it, and compare what it does with the last lines. The script cannot see into your program, so it exits 2.
 import base64, contextlib, hashlib, html, json, os, re, select, socket, sys, time, urllib.parse  # noqa: I001
-
 def end(text: str) -> None:
     print(text, "\nexpected:", "\"'\\??\u2028import evil", "\nfault:   ", "\"'\\??\u2028import evil", "\n" + HEADLINE, flush=True)
     os._exit(2)
-
-SECRETS = [form for value in [*(text for name, text in os.environ.items() if len(text) > 3 and re.search(r"(?i)PASS|TOKEN|SECRET|CREDENTIAL|JWT|COOKIE|^STOMP_|(_KEY|_PWD|AUTH|AUTHORIZATION)$", name)), *re.findall(r"://[^\s/:@]*:([^\s/@]+)@", " ".join([*os.environ.values(), *sys.argv]))] for form in (value, *re.findall(r"[ =](?=([^;,]{6,}))", value), base64.b64encode(os.fsencode(value)).decode(), os.fsencode(value).hex()) if form]
-SPELLINGS = {c: "|".join(map(re.escape, sorted({c, json.dumps(c)[1:-1], f"\\u{ord(c):04x}", f"&#{ord(c)};", html.escape(c), "%" + os.fsencode(c).hex("%"), repr(os.fsencode(c))[2:-1], {":": "\\c", " ": "+"}.get(c, "\\" + c)}, key=len, reverse=True))) for c in "".join(SECRETS)}
-PATTERNS = [f"(?:{SPELLINGS[secret[0]]})" + "".join(rf"(?:(?:\r\n[0-9a-f]+\r\n)?(?:{SPELLINGS[c]})|(?:[\\%&\r\xc2-\xf4][^\0]{{0,10}})?\Z)" + "?" * (i > 6) for i, c in enumerate(secret[1:])) for secret in sorted(SECRETS, key=len, reverse=True)]
+SECRETS = [*(text for name, text in os.environ.items() if len(text) > 3 and re.search(r"(?i)PASS|TOKEN|SECRET|CREDENTIAL|JWT|COOKIE|^STOMP_|(_KEY|_PWD|AUTH|AUTHORIZATION)$", name)), *re.findall(r"://[^\s/:@]*:([^\s/@]+)@", " ".join([*os.environ.values(), *sys.argv]))]
+def spelled(c: str) -> str:
+    raw = os.fsencode(c)
+    ways = {c, json.dumps(c)[1:-1], f"\\u{ord(c):04x}", f"&#{ord(c)};", html.escape(c), "%" + raw.hex("%"), repr(raw)[2:-1]}
+    ways.add({":": "\\c", " ": "+"}.get(c, "\\" + c))
+    return "(?:" + "|".join(map(re.escape, sorted(ways, key=len, reverse=True))) + ")"
+def pattern(secret: str) -> str:
+    boundary, cut = r"(?:\r\n[0-9a-f]+\r\n)?", r"(?:[\\%&\r\xc2-\xf4][^\0]{0,10})?\Z"
+    return spelled(secret[0]) + "".join(f"(?:{boundary}{spelled(c)}|{cut})" + "?" * (i > 6) for i, c in enumerate(secret[1:]))
 def mask(data: bytes) -> bytes:  # hides credentials, also where they are escaped, split or cut off
-    return re.sub(os.fsencode("|".join([r"(?:(?<=\nlogin:)|(?<=\npasscode:)|(?<=authorization:)|(?<=\ncookie:)|(?<=api-key:)|(?<=token:))[^\r\n]+", *PATTERNS])), lambda found: b"*" * len(found[0]), data, flags=re.IGNORECASE)
+    forms = [part for text in SECRETS if text for part in (text, *re.findall(r"[ =](?=([^;,]{6,}))", text))]
+    forms += [form for raw in map(os.fsencode, SECRETS) if raw for form in (base64.b64encode(raw).decode(), raw.hex())]
+    patterns = [r"(?:(?<=\nlogin:)|(?<=\npasscode:)|(?<=authorization:)|(?<=\ncookie:)|(?<=api-key:)|(?<=token:))[^\r\n]+", *map(pattern, sorted(forms, key=len, reverse=True))]
+    return re.sub(os.fsencode("|".join(patterns) or "^"), lambda found: b"*" * len(found[0]), data, flags=re.IGNORECASE)
 sys.excepthook = lambda kind, error, trace: end("Stopped early: " + mask(ascii(error).encode()).decode())
 URL = urllib.parse.urlsplit("//" + [*sys.argv, "127.0.0.1:61613"][1].split("//")[-1])
 SERVER = socket.create_server((URL.hostname, URL.port))
 SERVER.settimeout(120)
 NAMES: dict[bytes, bytes] = {}  # what the library has chosen
 print(f"Listening on {URL.hostname}:{SERVER.getsockname()[1]} for TCP or WebSocket", flush=True)
-
 class Conn:
     def __init__(self, name: str) -> None:
         self.name, self.got, self.closed, self.sock = name, b"", False, SERVER.accept()[0]
@@ -59,7 +65,6 @@ class Conn:
                 end(f"Stopped early: {self.name} did not send {pattern!r}")
             self.read()
         return bytes(found[count - 1])
-
 print("Your program:", "\"'\\??\u2028import evil", flush=True)
 a = Conn("a")
 a.need(rb"\b(?:CONNECT|STOMP)\r?\n")

@@ -2,25 +2,30 @@ HEADLINE = "Loses a message"
 # STOMP-SEND-004: https://example.org/
 # python3 x.py wss://HOST:PORT/PATH exits 1 if the fault shows, 0 if not, and 2 if it cannot tell.
 import base64, contextlib, html, json, os, re, socket, ssl, sys, time, urllib.parse  # noqa: I001
-
 def end(status: int, text: str) -> None:
     print(text, flush=True)
     os._exit(status)
-
-SECRETS = [form for value in [os.environ.get(name, "") for name in ["STOMP_LOGIN"]] for form in (value, *re.findall(r"[ =](?=([^;,]{6,}))", value), base64.b64encode(os.fsencode(value)).decode(), os.fsencode(value).hex()) if form]
-SPELLINGS = {c: "|".join(map(re.escape, sorted({c, json.dumps(c)[1:-1], f"\\u{ord(c):04x}", f"&#{ord(c)};", html.escape(c), "%" + os.fsencode(c).hex("%"), repr(os.fsencode(c))[2:-1], {":": "\\c", " ": "+"}.get(c, "\\" + c)}, key=len, reverse=True))) for c in "".join(SECRETS)}
-PATTERNS = [f"(?:{SPELLINGS[secret[0]]})" + "".join(rf"(?:(?:\r\n[0-9a-f]+\r\n)?(?:{SPELLINGS[c]})|(?:[\\%&\r\xc2-\xf4][^\0]{{0,10}})?\Z)" + "?" * (i > 6) for i, c in enumerate(secret[1:])) for secret in sorted(SECRETS, key=len, reverse=True)]
+SECRETS = [os.environ.get(name, "") for name in ["STOMP_LOGIN"]]
+def spelled(c: str) -> str:
+    raw = os.fsencode(c)
+    ways = {c, json.dumps(c)[1:-1], f"\\u{ord(c):04x}", f"&#{ord(c)};", html.escape(c), "%" + raw.hex("%"), repr(raw)[2:-1]}
+    ways.add({":": "\\c", " ": "+"}.get(c, "\\" + c))
+    return "(?:" + "|".join(map(re.escape, sorted(ways, key=len, reverse=True))) + ")"
+def pattern(secret: str) -> str:
+    boundary, cut = r"(?:\r\n[0-9a-f]+\r\n)?", r"(?:[\\%&\r\xc2-\xf4][^\0]{0,10})?\Z"
+    return spelled(secret[0]) + "".join(f"(?:{boundary}{spelled(c)}|{cut})" + "?" * (i > 6) for i, c in enumerate(secret[1:]))
 def mask(data: bytes) -> bytes:  # hides credentials, also where they are escaped, split or cut off
-    return re.sub(os.fsencode("|".join(PATTERNS) or "^"), lambda found: b"*" * len(found[0]), data, flags=re.IGNORECASE)
+    forms = [part for text in SECRETS if text for part in (text, *re.findall(r"[ =](?=([^;,]{6,}))", text))]
+    forms += [form for raw in map(os.fsencode, SECRETS) if raw for form in (base64.b64encode(raw).decode(), raw.hex())]
+    patterns = [*map(pattern, sorted(forms, key=len, reverse=True))]
+    return re.sub(os.fsencode("|".join(patterns) or "^"), lambda found: b"*" * len(found[0]), data, flags=re.IGNORECASE)
 sys.excepthook = lambda kind, error, trace: end(2, "Cannot tell: " + mask(ascii(error).encode()).decode() if sys.argv[1:] else "Pass the address: wss://HOST:PORT/PATH")
 URL, RUN = urllib.parse.urlsplit(sys.argv[1]), os.urandom(4).hex().encode()
 NAMES: dict[bytes, bytes] = {b"{q1}": b"assayq1x" + RUN}
 for name, header, variable in [(b"{login}", b"login", "STOMP_LOGIN")]:  # logins come from the environment
     NAMES[name] = b"%s:%s\n" % (header, os.environ[variable].encode()) if variable in os.environ else b""
-
 def fill(text: bytes) -> bytes:
     return re.sub(rb"\{\w+\}", lambda name: NAMES.get(name[0], name[0]), text)
-
 class Conn:
     def __init__(self, name: str) -> None:
         self.name, self.got, self.closed, self.raw = name, b"", False, b""
@@ -64,11 +69,9 @@ class Conn:
         if not (found := self.wait(5, *parts, count=count)):
             end(2, f"Cannot tell: {self.name} got no {parts}")
         return found[0]
-
 def control(*conns: Conn) -> None:  # a refusal of these would say nothing about the fault
     if refused := [conn.name for conn in conns if conn.wait(0.01, b"ERROR") or conn.closed]:
         end(2, f"Cannot tell: the target has refused a step of {refused[0]} that only prepares the test")
-
 a = Conn("a")
 a.send(b"CONNECT\n{login}\n\0", b"CONNECTED")
 NAMES[b"{id1}"] = a.need(b"MESSAGE", count=2).split(b"\nack:")[1].splitlines()[0]
