@@ -157,7 +157,7 @@ func TestHeadlineSaysHowMuchWasPlayed(t *testing.T) {
 	}
 	skipped, _ := strconv.Atoi(left[1])
 	all := cfg.Sessions + skipped
-	if want := fmt.Sprintf("(100%%), on 2 of their %d schedules (%d%%).", all, 200/all); !strings.Contains(text, want) {
+	if want := fmt.Sprintf("No defects. Played 2 of %d schedules (%d%%), in", all, 200/all); !strings.Contains(text, want) || strings.Contains(text, "100%") {
 		t.Errorf("want %s in:\n%s", want, text)
 	}
 }
