@@ -24,7 +24,7 @@ type Case struct {
 	Needs    Needs
 	// Alone prevents other cases from running at the same time. Set it if the case puts the target under load or measures time.
 	Alone bool
-	// Idles marks an Alone case that only measures time. It is first tried in parallel with the last of the other cases, or the
+	// Idles marks an Alone case that mostly waits, and is no load. It is first tried in parallel with the last of the other cases, or the
 	// first if it is Long, and runs alone only if it does not pass there.
 	Idles bool
 	// Explores marks a case that generates its input. It may take ExploreFactor times the case deadline, to shrink what it finds. Its

@@ -1,295 +1,111 @@
 package conformance
 
 import (
-	"context"
+	"cmp"
 	"fmt"
 	"slices"
-	"sync"
-	"time"
-
-	"github.com/assay/assay/conformance/internal/liveness"
 )
 
-// confirmAtOnce is how many suspects are judged again at the same time, or half as many as cases run at first if that is more,
-// so that a target is less loaded when it counts.
-const confirmAtOnce = 4
-
-// inParallel judges instances side by side. Suspects are judged again once the last instance has begun, since the load only falls
-// from then on; those of a testee at once. Those whose verdict moves, and all of them once the target has died in this run, are then
-// settled one by one with nothing beside. It returns those of later that have not passed meanwhile; see [Case.Idles].
-func (r *run) inParallel(ctx context.Context, instances, later []Instance) []Instance {
-	var (
-		wg      sync.WaitGroup
-		mu      sync.Mutex
-		moved   []suspect
-		passed  []Instance
-		closed  closedResults
-		begun   = make(chan struct{})
-		running = make(slots, r.cfg.Parallel)
-		again   = make(slots, max(confirmAtOnce, r.cfg.Parallel/2))
-	)
-	r.load = load{} // what ran before is over
-	confirm := func(s suspect) {
-		// The load of testees does not fall, since each repeat starts a process. A case that is a load holds up all timed repeats.
-		if urgent := r.load.has(s.in.ID()) && !s.first.silent() && !s.first.timed(); !r.suite.Testees && !urgent {
-			<-begun
-		}
-		if s.first.timed() {
-			r.load.await(ctx, s.in.ID())
-		}
-		defer again.take()()
-		if res, known := r.knownCause(ctx, s.first); known {
-			r.record(res)
-			return
-		}
-		res, held := r.again(ctx, s, running)
-		// A doubt that more patience has cleared needs no run alone: its repeat is the first verdict.
-		if !held && s.first.unsure() && res.Verdict.Decided() && !r.health.HasDied() {
-			s.first, held = res, !suspicious(res)
-			if !held {
-				res, held = r.again(ctx, s, running)
-			}
-		}
-		if held {
-			defer running.take()()
-			r.record(r.confirmed(ctx, res))
-			return
-		}
-		mu.Lock()
-		defer mu.Unlock()
-		moved = append(moved, s)
-	}
-	tryIdle := func(long bool) {
-		for _, in := range later {
-			if !in.Case.Idles || in.Case.Long != long || r.oneByOne() {
-				continue
-			}
-			wg.Go(func() {
-				defer running.take()()
-				defer r.load.settled(in.ID())
-				if r.health.HasDied() || ctx.Err() != nil {
-					return
-				}
-				res, fault := r.attempt(ctx, in, r.timing, 1)
-				if fault == nil && res.Verdict == Pass {
-					r.record(res)
-					mu.Lock()
-					defer mu.Unlock()
-					passed = append(passed, in)
-				}
-			})
-		}
-	}
-	tryIdle(true)
-	for _, in := range instances {
-		release := running.take()
-		wg.Go(func() {
-			defer r.load.settled(in.ID())
-			restarts := r.health.Restarts()
-			res, ok := r.first(ctx, in)
-			switch {
-			case ok && r.mayRestOnACrash(res):
-				closed.add(closedResult{in, res, time.Now(), restarts})
-			case ok:
-				r.record(r.explained(ctx, res))
-			}
-			r.recordOutlived(&closed)
-			release()
-			if !ok {
-				confirm(suspect{in, res})
-			}
-		})
-	}
-	close(begun)
-	tryIdle(false)
-	wg.Wait()
-	for _, s := range moved {
-		r.record(r.explained(ctx, r.settle(ctx, s.in, s.first)))
-	}
-	r.settleClosed(ctx, &closed)
-	return slices.DeleteFunc(later, func(in Instance) bool { return slices.Contains(passed, in) })
-}
-
-// slots bound how many things run at a time.
-type slots chan struct{}
-
-func (s slots) take() (release func()) {
-	s <- struct{}{}
-	return func() { <-s }
-}
-
-// again repeats a suspect as settle does, at all scales at once, and tells whether the verdict held each time.
-func (r *run) again(ctx context.Context, s suspect, running slots) (CaseResult, bool) {
-	scales := s.first.scales()
-	repeats := make([]CaseResult, len(scales))
-	var wg sync.WaitGroup
-	for i, scale := range scales {
-		release := running.take()
-		wg.Go(func() {
-			defer release()
-			if r.health.HasDied() || ctx.Err() != nil {
-				return
-			}
-			res, fault := r.attempt(ctx, s.in, r.timing.Scaled(scale), i+2)
-			r.observe(ctx, res, fault)
-			if fault == nil {
-				repeats[i] = res
-			}
-		})
-	}
-	wg.Wait()
-	last := repeats[len(repeats)-1]
-	if r.health.HasDied() || slices.ContainsFunc(repeats, func(res CaseResult) bool { return res.Verdict != s.first.Verdict }) {
-		return last, false
-	}
-	defer running.take()()
-	if last.silent() && !r.health.Check(ctx) {
-		return last, false
-	}
-	if s.first.timed() {
-		last.Timing = "steady"
-	}
-	return last, true
-}
-
-// silent reports whether the case ended because something did not come.
-func (c CaseResult) silent() bool {
-	return c.unsure() || c.Verdict == Fail && c.timed()
-}
+// suspicious reports whether a verdict needs a second look before it is said of somebody's software.
+func suspicious(res CaseResult) bool { return res.Verdict.Deviation() }
 
 // unsure reports whether the case came to a doubt.
 func (c CaseResult) unsure() bool { return c.Verdict == Inconclusive || c.Verdict == Blocked }
 
-// scales are the factors by which the deadlines are multiplied when a verdict is judged again: half
-// and double for one that rests on a deadline, more patience for a doubt.
-func (c CaseResult) scales() []float64 {
-	switch {
-	case c.unsure():
-		return []float64{2}
-	case c.timed():
-		return []float64{0.5, 2}
-	default:
-		return []float64{1}
-	}
+// timed reports whether the verdict rests on a deadline.
+func (c CaseResult) timed() bool {
+	return slices.ContainsFunc(c.Findings, func(f Finding) bool { return f.Timed && f.Verdict == c.Verdict })
 }
 
-// settle confirms a suspect verdict, with no other case running, and returns the outcome. A verdict
-// that moves is never a fail.
-func (r *run) settle(ctx context.Context, in Instance, first CaseResult) CaseResult {
-	if ctx.Err() == nil {
-		if res := r.repeatAlone(ctx, in, first); ctx.Err() == nil {
-			return res
-		}
-	}
-	switch first.Verdict {
-	case Fail, Lax:
-		first.Verdict, first.Reason = Inconclusive, "interrupted before it could be confirmed: "+first.Reason
-	case Inconclusive, Blocked:
-		first = first.interrupted()
-	}
-	return first
-}
+// silent reports whether the case ended because something did not come.
+func (c CaseResult) silent() bool { return c.unsure() || c.Verdict == Fail && c.timed() }
 
-func (r *run) repeatAlone(ctx context.Context, in Instance, first CaseResult) CaseResult {
-	tries := 1
-	if first.reused && r.health.Dead() == "" {
-		// What earlier cases left in the process may have caused it.
-		fresh, done := r.once(ctx, in, 1, &tries)
-		if !suspicious(fresh) {
-			fresh.Notes = append(fresh.Notes, Note{"reused process", fmt.Sprintf("%s in a process that had run other cases: %s", first.Verdict, first.Reason)})
-		}
-		first = fresh
-		if done {
-			return first
-		}
+// patience returns with how much of it a result has to come again.
+func (c CaseResult) patience() (needed patience) {
+	if c.unsure() {
+		return doubled
 	}
-	if in.Case.Alone && r.mayBlame(in) && suspicious(first) && r.health.Dead() == "" && r.killer(ctx, in, &first) {
-		// Nothing has run since the case but the dialogue that the target still had room for.
-		return first
-	}
-	if suspicious(first) && r.health.Dead() == "" && (!r.health.Check(ctx) || r.health.HasDied()) && r.health.Dead() == "" {
-		// The first verdict may be another case's doing: that one killed the target under this one.
-		var done bool
-		first, done = r.once(ctx, in, 1, &tries)
-		if done {
-			return first
-		}
-	}
-	// A doubt that turns into a finding has to be confirmed like any other finding, hence twice around.
-	for round := range 2 {
-		if !suspicious(first) {
-			break
-		}
-		if dead := r.health.Dead(); dead != "" {
-			first.Verdict, first.Reason = Inconclusive, fmt.Sprintf("%s once, could not be judged again: %s", first.Verdict, dead)
-			break
-		}
-		doubt := first.unsure()
-		last, moved, cleared := first, "", true
-		for _, scale := range first.scales() {
-			var done bool
-			last, done = r.once(ctx, in, scale, &tries)
-			if !done && !doubt && last.unsure() {
-				// A doubt neither confirms nor refutes what was found.
-				scale *= liveness.Patience
-				last, done = r.once(ctx, in, scale, &tries)
-			}
-			if done {
-				return last
-			}
-			cleared = cleared && !suspicious(last)
-			if last.Verdict != first.Verdict && moved == "" {
-				moved = fmt.Sprintf("%s at first, %s at %g times the deadlines", first.Verdict, last.Verdict, scale)
-			}
-		}
+	for _, f := range c.Findings {
 		switch {
-		case moved == "":
-			if first.timed() {
-				last.Timing = "steady"
-			}
-			return last
-		case doubt && (round == 0 || !suspicious(last)):
-			first = last
-		case first.timed() && cleared:
-			return r.stalled(ctx, in, first, moved, &tries)
+		case !f.Timed || !f.Verdict.Deviation():
+		case f.Kind == SymptomDelayed || f.Kind == SymptomStaysOpen:
+			needed = max(needed, doubled)
 		default:
-			return movedVerdict(first, last, moved)
+			needed = utmost
 		}
 	}
-	return first
+	return needed
 }
 
-// stalled settles a verdict that rested on a deadline and that did not come again, not even with half the patience. When it
-// stays away a third time, something stood still once, on either side, and the case is what it is otherwise; the report still
-// says so.
-func (r *run) stalled(ctx context.Context, in Instance, first CaseResult, moved string, tries *int) CaseResult {
-	last, done := r.once(ctx, in, 1, tries)
-	switch {
-	case done:
-	case suspicious(last):
-		last = movedVerdict(first, last, moved)
-	default:
-		last.Timing = "sensitive"
-		last.Notes = append(last.Notes, Note{"stall", moved + " and at the deadlines themselves"})
+// A repeat plays a case again. With stop, its result is the outcome as it is.
+type repeat func(patience) (res CaseResult, stop bool)
+
+// maxClaims is how often a repeat may bring another result that needs confirming, as when a doubt turns into a finding.
+const maxClaims = 3
+
+// confirm returns the outcome of a case whose first result is suspicious. A finding stands if it comes again with the patience that it
+// calls for. moved says that it did not, which is never a fail.
+func confirm(claim CaseResult, again repeat) (res CaseResult, moved bool) {
+	if claim.reused {
+		// What earlier cases left in the process may have caused it.
+		fresh, stop := again(usual)
+		if !suspicious(fresh) {
+			fresh.Notes = append(fresh.Notes, Note{"reused process", fmt.Sprintf("%s in a process that had run other cases: %s", claim.Verdict, claim.Reason)})
+		}
+		if stop || !suspicious(fresh) {
+			return fresh, false
+		}
+		claim = fresh
 	}
-	return last
+	for n := 1; ; n++ {
+		with := claim.patience()
+		next, stop := again(with)
+		if !stop && next.unsure() && !claim.unsure() { // a doubt neither confirms nor refutes
+			with = utmost
+			next, stop = again(with)
+		}
+		change := fmt.Sprintf("%s at first, %s at %v", claim.Verdict, next.Verdict, with)
+		switch same := next.Verdict == claim.Verdict; {
+		case stop, claim.unsure() && !suspicious(next):
+			return next, false
+		case same && next.patience() <= with:
+			if next.timed() {
+				next.Timing = "steady"
+			}
+			return next, false
+		case n < maxClaims && (same || claim.unsure() || suspicious(next) && claim.timed()):
+			claim = next
+		case claim.timed() && !suspicious(next):
+			return afterAStall(claim, next, change, again)
+		default:
+			return movedVerdict(claim, next, change), true
+		}
+	}
 }
 
-// once runs an instance alone. done is true when its result is final: a fault of ours, or a case that
-// killed the target.
-func (r *run) once(ctx context.Context, in Instance, scale float64, tries *int) (res CaseResult, done bool) {
-	*tries++
-	res, fault := r.attempt(ctx, in, r.timing.Scaled(scale), *tries)
-	r.observe(ctx, res, fault)
-	return res, fault != nil || (r.health.HasDied() || res.silent()) && r.killer(ctx, in, &res)
+// afterAStall settles a finding that more patience has cleared. If it stays away twice at the usual deadlines too, the target stood
+// still once, and the report says so. Otherwise the target is slower than those deadlines allow.
+func afterAStall(claim, last CaseResult, change string, again repeat) (res CaseResult, moved bool) {
+	for range 2 {
+		next, stop := again(usual)
+		if stop {
+			return next, false
+		}
+		if suspicious(next) {
+			return movedVerdict(claim, next, change), true
+		}
+		last = next
+	}
+	last.Timing, last.Notes = "sensitive", append(last.Notes, Note{"stall", change + ", and twice at the usual deadlines"})
+	return last, false
 }
 
 // movedVerdict is the doubt that remains when a verdict did not hold.
-func movedVerdict(first, last CaseResult, moved string) CaseResult {
+func movedVerdict(first, last CaseResult, change string) CaseResult {
 	if first.timed() {
-		last.Timing, last.Reason = "sensitive", "verdict moved: "+moved+lateCloseHint(first)
+		last.Timing, last.Reason = "sensitive", "verdict moved: "+change+lateHint(first)
 	} else {
-		last.Timing, last.Reason = "", "not reproducible: "+moved
+		last.Timing, last.Reason = "", "not reproducible: "+change
 	}
 	last.Verdict = Inconclusive
 	if len(last.Findings) == 0 {
@@ -298,22 +114,27 @@ func movedVerdict(first, last CaseResult, moved string) CaseResult {
 	return last
 }
 
-// timed reports whether the verdict rests on a deadline.
-func (c CaseResult) timed() bool {
-	for _, f := range c.Findings {
-		if f.Timed && f.Verdict == c.Verdict {
-			return true
-		}
-	}
-	return false
-}
-
-// lateCloseHint returns the remedy for a verdict that moved because the target closed a connection late; empty for any other.
-func lateCloseHint(res CaseResult) string {
+// lateHint returns the remedy for a verdict that moved because the target was late; empty if no deadline of a profile is to blame.
+func lateHint(res CaseResult) string {
 	for _, f := range res.Findings {
 		if f.Timed && f.Kind == SymptomStaysOpen && (f.Subject == "ERROR" || f.Subject == "DISCONNECT") {
 			return "; the target closes late: if that is intended, raise deadlines.close in the profile"
 		}
 	}
+	if res.patience() == utmost {
+		return "; the target answers late: if that is intended, raise deadlines.reply in the profile"
+	}
 	return ""
+}
+
+// leftUnconfirmed returns a suspicious result that the end of the run has kept from being repeated.
+func leftUnconfirmed(res CaseResult) CaseResult {
+	if res.unsure() {
+		return res.interrupted()
+	}
+	if i := slices.IndexFunc(res.Findings, func(f Finding) bool { return f.Verdict == res.Verdict }); i >= 0 {
+		res.Reason = cmp.Or(res.Findings[i].Headline, res.Reason)
+	}
+	res.Verdict, res.Unconfirmed, res.Reason = Inconclusive, res.Verdict, "interrupted before it could be confirmed: "+res.Reason
+	return res
 }

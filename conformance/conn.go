@@ -41,6 +41,9 @@ type Conn struct {
 	write  time.Duration
 }
 
+// manyConnections is the number from which an attempt is a load on the target.
+const manyConnections = 50
+
 // newConn records s, and closes it with the case.
 func (t *T) newConn(name string, s transport.Stream, record *Transcript) *Conn {
 	c := &Conn{Name: name, stream: s, log: connLog{record, name}, write: t.timing.Reply}
@@ -50,7 +53,6 @@ func (t *T) newConn(name string, s transport.Stream, record *Transcript) *Conn {
 	defer t.mu.Unlock()
 	t.conns = append(t.conns, c)
 	if len(t.conns) == manyConnections {
-		t.env.load.add(t.inst.ID())
 		t.isLoad.Store(true)
 	}
 	return c

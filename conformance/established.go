@@ -61,13 +61,15 @@ func (r *run) confirmed(ctx context.Context, res CaseResult) CaseResult {
 
 // knownCause returns a suspect as final if other cases have established its faults. One symptom may have many causes, so it is the
 // experiments of its explanation that have to arrive at a known one.
-func (r *run) knownCause(ctx context.Context, first CaseResult) (CaseResult, bool) {
-	if first.explain == nil || !first.Verdict.Deviation() || first.reused || r.health.HasDied() || !r.causes.established(causesOf(first, false)) {
+func (r *run) knownCause(ctx context.Context, first CaseResult, explaining slots) (CaseResult, bool) {
+	if first.explain == nil || !first.Verdict.Deviation() || first.reused || !r.health.Going(ctx) || !r.causes.established(causesOf(first, false)) {
 		return first, false
 	}
+	defer explaining.take()()
+	restarts := r.health.Restarts()
 	first.Findings, first.unconfirmed = slices.Clone(first.Findings), true
 	res := r.explained(ctx, first)
-	if !r.causes.established(causesOf(res, true)) || ctx.Err() != nil || r.health.HasDied() || res.silent() && !r.health.Check(ctx) {
+	if !r.causes.established(causesOf(res, true)) || ctx.Err() != nil || !r.outlived(ctx, res, restarts) {
 		return first, false
 	}
 	res.Notes = append(res.Notes, Note{"confirmation", "not repeated: other cases have confirmed the same cause"})

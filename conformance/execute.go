@@ -28,6 +28,7 @@ var errCaseDeadline = errors.New("case deadline")
 // apart and makes the result inconclusive.
 func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 	var fault *FaultError
+	began := time.Now()
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
@@ -72,6 +73,10 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 	res := t.result(fault)
 	res.drew, res.played, res.Timeline, res.explain, res.instance = t.drew, t.played, t.timeline, t.explain, t.inst
 	res.reused, res.closedByTarget = reused, closedByTarget
+	// What generates or lasts is too long to be played again, and has its sessions as trials. An adapter's time is no real time.
+	if c := t.inst.Case; !c.Explores && c.Lasts == 0 && !t.unrepeatable && (len(conns) > 0 || suspicious(res)) {
+		res.clocked = began
+	}
 	return res, fault
 }
 

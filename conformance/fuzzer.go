@@ -60,7 +60,7 @@ func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (Ca
 	c.input = append([]byte{}, input...)
 	in, hasty := Instance{&c, generator.Version}, f.r.timing.Scaled(0.5)
 	hasty.Quiet = min(hasty.Quiet, quickWatch)
-	first, fault := f.r.shared(ctx, in, hasty, 1)
+	first, fault := f.r.play(ctx, attempt{in: in, timing: hasty, number: 1})
 	if fault != nil {
 		return first, fault
 	}
@@ -77,7 +77,7 @@ func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (Ca
 	}
 	patient := f.r.timing
 	patient.Reply, patient.Close = 2*patient.Reply, 2*patient.Close
-	again, fault := f.r.shared(ctx, in, patient, 2)
+	again, fault := f.r.play(ctx, attempt{in: in, timing: patient, number: 2})
 	if fault != nil {
 		return again, fault
 	}

@@ -35,8 +35,7 @@ func (r *run) traceDeath(ctx context.Context) {
 	if !r.health.Going(ctx) {
 		return
 	}
-	res, fault := r.attempt(ctx, suspects[0], r.timing, 2)
-	r.noteFault(fault)
+	res, _ := r.attempt(ctx, attempt{in: suspects[0], number: 2})
 	if r.killerBy(ctx, suspects[0], &res, r.health.Suspects.Settled()) && res.Verdict == Fail {
 		r.amend(r.explained(ctx, res))
 	}
@@ -53,8 +52,7 @@ func (r *run) kills(ctx context.Context, instances []Instance) bool {
 		release := running.take()
 		wg.Go(func() {
 			defer release()
-			_, fault := r.attempt(ctx, in, r.timing, 2)
-			r.noteFault(fault)
+			_, _ = r.attempt(ctx, attempt{in: in, number: 2}) // the run keeps a fault
 		})
 		if in.Case.Alone {
 			wg.Wait()

@@ -5,12 +5,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance/child"
 	"github.com/assay/assay/conformance/internal/mask"
+	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/service"
 	"github.com/assay/assay/conformance/internal/shell"
 )
@@ -82,7 +82,7 @@ func Launch(ctx context.Context, suite *Suite, cfg *Config, o LaunchOptions) (*L
 func (l *Launched) String() string { return l.masker.Text(Redact(l.command)) }
 
 func (l *Launched) listening(ctx context.Context) bool {
-	c, err := (&net.Dialer{Timeout: time.Second}).DialContext(ctx, "tcp", l.address)
+	c, err := network.DialWithin(ctx, l.address, time.Second)
 	if err == nil {
 		_ = c.Close()
 	}

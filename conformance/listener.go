@@ -5,6 +5,7 @@ import (
 	"net"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/transport"
 )
 
@@ -32,7 +33,7 @@ func (t *T) ListenRun() net.Listener {
 	if ref := t.env.reference; ref != nil && ref.Upstream != nil {
 		return ref.Upstream
 	}
-	l, err := net.Listen("tcp", t.env.cfg.Listen)
+	l, err := network.Listen(t.ctx, t.env.cfg.Listen)
 	if err != nil {
 		t.Inconclusive("Assay cannot play the upstream; stop whatever listens there: %v", err)
 	}

@@ -85,17 +85,6 @@ func (r *run) performAside(ctx context.Context, in Instance) (CaseResult, *Fault
 	return res, fault
 }
 
-// observe tells the health monitor how an attempt went.
-func (r *run) observe(ctx context.Context, res CaseResult, fault *FaultError) {
-	r.noteFault(fault)
-	switch {
-	case res.silent():
-		r.health.Silent(ctx)
-	case res.Verdict == Pass:
-		r.health.Passed()
-	}
-}
-
 func (r *run) noteFault(fault *FaultError) {
 	if fault != nil {
 		r.mu.Lock()
@@ -145,9 +134,7 @@ func (r *run) killerBy(ctx context.Context, in Instance, res *CaseResult, until 
 			res.diesAfter = delay
 			return true
 		}
-		again, fault := r.attempt(ctx, in, r.timing, res.Attempts+1)
-		*res = again
-		r.noteFault(fault)
+		*res, _ = r.attempt(ctx, attempt{in: in, number: res.Attempts + 1})
 		until = r.health.Suspects.Settled()
 	}
 }

@@ -2,12 +2,12 @@ package conformance
 
 import (
 	"context"
-	"net"
 	"slices"
 	"time"
 
 	"github.com/assay/assay/conformance/internal/liveness"
 	"github.com/assay/assay/conformance/internal/neterr"
+	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/transport"
 )
 
@@ -22,7 +22,14 @@ func (r *run) probe(ctx context.Context) (failed *CaseResult, alive bool) {
 		}
 	}
 	held := len(r.atEnd)
+	began := time.Now()
 	res, fault := r.performAside(ctx, in)
+	// What it concludes from a silence misleads every case. A suite whose probe is long has its experiments as trials.
+	for n := 1; n < len(stallScales) && fault == nil && ctx.Err() == nil && !res.clocked.IsZero() && r.stalls.Since(began) >= time.Duration(n)*max(leastStall, r.timing.Quiet/3); n++ {
+		r.release(held)
+		began = time.Now()
+		res, fault = r.performAside(ctx, in)
+	}
 	reached := len(res.Transcript) > 0 && !res.neverConnected()
 	if fault == nil && reached && r.cfg.Revive != nil && r.suite.Death != "" && r.refuses(ctx) {
 		res, fault = r.probeAfterDeath(ctx, in, held)
@@ -43,7 +50,7 @@ func (r *run) probe(ctx context.Context) (failed *CaseResult, alive bool) {
 
 // refuses reports whether nothing listens at the target's address. The suite's health check cannot be used before a probe has passed.
 func (r *run) refuses(ctx context.Context) bool {
-	c, err := (&net.Dialer{Timeout: r.timing.Reply}).DialContext(ctx, "tcp", r.cfg.Target.Address)
+	c, err := network.DialWithin(ctx, r.cfg.Target.Address, r.timing.Reply)
 	if err == nil {
 		_ = c.Close()
 	}

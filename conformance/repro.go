@@ -3,8 +3,8 @@ package conformance
 import (
 	"slices"
 	"strings"
-	"sync"
 
+	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/repro"
 )
@@ -18,7 +18,7 @@ type Repro = repro.Repro
 const maxReproAttempts = 4
 
 type reproAttempts struct {
-	sync.Mutex
+	longlock.Mutex
 	cases []string
 	found bool
 }

@@ -58,13 +58,15 @@ type CaseResult struct {
 	Notes    []Note    `json:"notes,omitempty"`
 	// Timing is set if a verdict depended on a deadline and the case was repeated: "steady" if the verdict held, "sensitive" if it
 	// changed. A "sensitive" pass missed a deadline once and then passed three times.
-	Timing     string   `json:"timing,omitempty"`
-	Attempts   int      `json:"attempts,omitempty"`
-	Millis     float64  `json:"ms"`
-	WindowMS   int64    `json:"window_ms,omitempty"` // longest wait used to establish that nothing arrived
-	Replay     string   `json:"replay,omitempty"`    // file name, relative to the result file
-	Command    string   `json:"command,omitempty"`   // command that repeats only this case
-	Transcript []Record `json:"transcript,omitempty"`
+	Timing string `json:"timing,omitempty"`
+	// Unconfirmed is the verdict that the case had once, if an interrupt kept it from being repeated.
+	Unconfirmed Verdict  `json:"unconfirmed,omitempty"`
+	Attempts    int      `json:"attempts,omitempty"`
+	Millis      float64  `json:"ms"`
+	WindowMS    int64    `json:"window_ms,omitempty"` // longest wait used to establish that nothing arrived
+	Replay      string   `json:"replay,omitempty"`    // file name, relative to the result file
+	Command     string   `json:"command,omitempty"`   // command that repeats only this case
+	Transcript  []Record `json:"transcript,omitempty"`
 	// Minimal maps the headline of a finding to the shortest exchange found that reproduces it.
 	Minimal map[string][]Record `json:"minimal,omitempty"`
 	// Repros maps the headline of a finding to the program that shows it. Of the cases with one headline, one has it.
@@ -81,6 +83,7 @@ type CaseResult struct {
 	watched        bool     // it is a law in a watch
 
 	unconfirmed bool          // it may yet be dropped
+	clocked     time.Time     // when it began, if a stall since then voids it
 	diesAfter   time.Duration // how long the target took to die of it
 	drew        bool
 	reused      bool            // it ran in a process that had run another case

@@ -38,9 +38,8 @@ func (r rounds) instance(round campaign.Round) Instance {
 	return Instance{&c, in.Version}
 }
 
-func (r rounds) Attempt(ctx context.Context, round campaign.Round, attempt int) (CaseResult, bool) {
-	res, fault := r.attempt(ctx, r.instance(round), r.timing, attempt)
-	r.noteFault(fault)
+func (r rounds) Attempt(ctx context.Context, round campaign.Round, n int) (CaseResult, bool) {
+	res, fault := r.attempt(ctx, attempt{in: r.instance(round), number: n})
 	return res, fault == nil
 }
 

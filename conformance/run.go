@@ -15,7 +15,9 @@ import (
 
 	"github.com/assay/assay/conformance/internal/campaign"
 	"github.com/assay/assay/conformance/internal/liveness"
+	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/outdir"
+	"github.com/assay/assay/conformance/internal/stall"
 	"github.com/assay/assay/spec"
 )
 
@@ -97,8 +99,12 @@ func (r *run) connect(ctx context.Context) (stop func(), err error) {
 		r.idleAdapters.close()
 		r.release(0)
 	}
+	var stopDetector func()
+	r.stalls, stopDetector = stall.Start(ctx)
+	r.atEnd = append(r.atEnd, stopDetector)
 	if r.cfg.Target.Reference() {
-		if r.reference, err = r.suite.Reference(ctx); err != nil {
+		if r.reference, err = r.suite.Reference(network.ForTarget(ctx)); err != nil {
+			stop()
 			return nil, fmt.Errorf("start the reference: %w", err)
 		}
 		r.atEnd, err = append(r.atEnd, r.reference.Stop), r.useReference()
@@ -288,26 +294,7 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 		r.campaign(ctx, append(parallel, alone...))
 		return r.finish(ctx, r.windUp(ctx, alive))
 	}
-	alone = r.inParallel(ctx, parallel, alone)
-	// Those that load the target or measure time come last, and each is settled at once: what one of them does
-	// to the target must not be laid at the next one's door.
-	for len(alone) > 0 {
-		in, n := alone[0], 1
-		for r.suite.Parallel > 0 && !r.oneByOne() && n < len(alone) && alone[n].Case == in.Case {
-			n++
-		}
-		versions := alone[:n]
-		alone = alone[n:]
-		if n > 1 {
-			r.inParallel(ctx, versions, nil)
-			continue
-		}
-		res, ok := r.first(ctx, in)
-		if !ok {
-			res = r.settle(ctx, in, res)
-		}
-		r.record(r.explained(ctx, res))
-	}
+	r.judge(ctx, parallel, alone)
 	return r.finish(ctx, r.windUp(ctx, alive))
 }
 
@@ -375,59 +362,4 @@ func blank(in Instance, v Verdict, reason string) CaseResult {
 	return CaseResult{
 		Type: "case", ID: in.ID(), Title: in.Case.Title, Verdict: v, Laws: in.Case.Laws, Version: in.Version, Reason: reason,
 	}
-}
-
-// suspect is a case whose first verdict has to be confirmed.
-type suspect struct {
-	in    Instance
-	first CaseResult
-}
-
-// first runs an instance for the first time; ok is false when its verdict must be confirmed.
-func (r *run) first(ctx context.Context, in Instance) (CaseResult, bool) {
-	if ctx.Err() != nil {
-		return blank(in, Pass, "").interrupted(), true
-	}
-	if dead := r.health.Dead(); dead != "" {
-		return blank(in, Blocked, dead), true
-	}
-	if (in.Case.Alone || r.oneByOne()) && !r.health.Check(ctx) && r.health.Dead() != "" {
-		return blank(in, Blocked, r.health.Dead()), true
-	}
-	res, fault := r.attempt(ctx, in, r.timing, 1)
-	if fault == nil && res.Verdict == Unsupported && (res.reused || r.cfg.Baseline.held(res.ID)) {
-		res, fault = r.attempt(ctx, in, r.timing.Scaled(2), 2) // nothing else would repeat it
-	}
-	r.observe(ctx, res, fault)
-	if fault == nil && (r.mayBlame(in) && suspicious(res) || r.chosen == 1 && r.health.Suspects.Settling > 0) && r.killer(ctx, in, &res) {
-		return res, true
-	}
-	return res, fault != nil || !suspicious(res) || in.Case.Lasts > 0
-}
-
-// mayBlame reports whether the end of the target, right after an instance ran and when nobody revives it, is that instance's doing.
-func (r *run) mayBlame(in Instance) bool {
-	return r.cfg.Revive == nil && (in.Case.Alone || r.oneByOne())
-}
-
-// oneByOne reports whether no two cases run at the same time, so that what happens to the target is the doing of one of them.
-func (r *run) oneByOne() bool { return r.cfg.Parallel == 1 || r.chosen == 1 }
-
-// suspicious reports whether a verdict needs a second look before it is said of somebody's software.
-func suspicious(res CaseResult) bool {
-	return res.Verdict == Fail || res.Verdict == Lax || res.Verdict == Inconclusive || res.Verdict == Blocked
-}
-
-// attempt runs an instance once.
-func (r *run) attempt(ctx context.Context, in Instance, timing Timing, n int) (CaseResult, *FaultError) {
-	end := r.health.Suspects.Begin(in.ID())
-	res, fault := r.shared(ctx, in, timing, n)
-	end(res.outcome())
-	return res, fault
-}
-
-func (r *run) perform(ctx context.Context, in Instance, timing Timing, n int) (CaseResult, *FaultError) {
-	cctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	return newT(cctx, r.environment, in, timing, n).run(cancel)
 }

@@ -124,7 +124,7 @@ func TestSuspectsAreConfirmed(t *testing.T) {
 		does("never", func(t *T) { t.Broken(Break{Law: "STOMP-FRAME-001", Reason: "it comes in time", Timed: true}) }),
 		does("doubted-repeat", func(t *T) {
 			once["repeat"]++
-			if once["repeat"] == 2 || once["repeat"] == 3 {
+			if once["repeat"] == 2 {
 				t.Inconclusive("a hiccup")
 			}
 			broken("STOMP-FRAME-001")(t)
@@ -158,7 +158,7 @@ func TestSuspectsAreConfirmed(t *testing.T) {
 			}
 		case "stomp/test/never":
 			if c.Timing != "steady" {
-				t.Errorf("a verdict that holds at half and double time is %q", c.Timing)
+				t.Errorf("a verdict that holds with more patience is %q", c.Timing)
 			}
 		}
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/repro"
+	"github.com/assay/assay/conformance/internal/stall"
 	"github.com/assay/assay/conformance/internal/transport"
 	"github.com/assay/assay/spec"
 )
@@ -37,6 +38,7 @@ type T struct {
 	env         *environment
 	inst        Instance
 	timing      Timing
+	patience    patience
 	attempt     int
 	serial      uint64 // among all that the run makes
 	ctx         context.Context
@@ -67,6 +69,7 @@ type T struct {
 	reproduce repro.Maker // for the finding that is being explained
 
 	onAdapterExit func(lastError string)
+	unrepeatable  bool          // a stall does not void it
 	isLoad        atomic.Bool   // it has opened many connections
 	diesAfter     time.Duration // of the case that is explained
 	explaining    *run          // set while a finding is explained on a target that can be restarted
@@ -91,21 +94,30 @@ type environment struct {
 	restart    func() bool         // for the probe; nil: the target has not died
 
 	idleAdapters idleAdapters
-	load         load
+	stalls       *stall.Detector
 }
 
-func newT(ctx context.Context, env *environment, inst Instance, timing Timing, attempt int) *T {
+func newT(ctx context.Context, env *environment, a attempt) *T {
+	inst := a.in
 	var source rand.Source = rand.NewPCG(env.cfg.Seed, hash64(inst.ID()))
 	if input := inst.Case.input; input != nil {
 		source = &inputSource{input: input}
 	}
 	t := &T{
-		env: env, inst: inst, timing: timing, attempt: attempt, serial: env.made.Add(1), record: newTranscript(),
+		env: env, inst: inst, timing: a.timing, patience: a.patience, attempt: a.number, serial: env.made.Add(1), record: newTranscript(),
 		rand:    rand.New(source),
 		verdict: Pass,
 	}
+	rest := a.rest
+	if inst.Case.Explores {
+		rest = nil
+	}
 	t.ctx = casecontext.With(ctx, casecontext.Values{
 		Masker:        env.masker,
+		Patient:       a.patience == utmost,
+		Rest:          rest,
+		Stalled:       env.stalls.Since,
+		Unrepeatable:  func() { t.unrepeatable = true },
 		Laws:          inst.Case.Laws,
 		Monitored:     inst.Case.Monitored,
 		Level:         env.level,

@@ -11,6 +11,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/oneline"
+	"github.com/assay/assay/conformance/internal/virtual"
 )
 
 // Options configures the test of a user's target. The zero value runs every case, without a baseline.
@@ -96,7 +97,7 @@ func One(t testing.TB, suite *conformance.Suite, cfg conformance.Config, id stri
 // run runs a suite; no result at all ends the test.
 func run(t testing.TB, suite *conformance.Suite, cfg conformance.Config) *conformance.Result {
 	t.Helper()
-	res, err := conformance.Run(t.Context(), suite, cfg)
+	res, err := conformance.Run(virtual.Context(t), suite, cfg)
 	if err != nil {
 		t.Fatal(err)
 	}

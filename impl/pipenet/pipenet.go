@@ -1,5 +1,5 @@
-// Package pipenet is a network of pipes for tests under virtual time: what is dialled is accepted, a side that does not read stops the other
-// at once, since nothing is buffered, and no goroutine waits where testing/synctest cannot see it.
+// Package pipenet has networks in memory for tests under virtual time: no goroutine waits where testing/synctest cannot see it. On a
+// [Network] a side that does not read stops the other at once, since nothing is buffered. A [Host] acts as TCP does.
 package pipenet
 
 import (

@@ -3,6 +3,7 @@ package casecontext
 
 import (
 	"context"
+	"time"
 
 	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/repro"
@@ -15,6 +16,16 @@ type Values struct {
 	// Laws and Monitored are those of the case.
 	Laws      []string
 	Monitored bool
+	// Patient says that the reply deadline is ten times the usual one, so that what has not come by then counts as lost. A suite may
+	// end such a wait early if the order of later answers proves the loss.
+	Patient bool
+	// Rest says that the case has its answer and only listens from now on, so that the next one may begin. It is nil where the
+	// case is not to stay: in a trial, and in the first attempt of a case that runs alone.
+	Rest func()
+	// Stalled returns the longest time for which this process has stood still since then.
+	Stalled func(since time.Time) time.Duration
+	// Unrepeatable keeps a stall from voiding the attempt or trial, whose function cannot be called twice or sees to stalls itself.
+	Unrepeatable func()
 	// Level returns the level of a law.
 	Level func(law string) spec.Level
 	// Masker knows the run's secrets, for a suite that has to mask evidence before it shortens it.

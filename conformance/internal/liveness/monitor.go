@@ -6,9 +6,10 @@ import (
 	"context"
 	"fmt"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/longlock"
 )
 
 // Patience multiplies the deadlines of the last health check: a target that is busy for a while is not dead.
@@ -30,7 +31,8 @@ type Monitor struct {
 	// Blamed says that some result reports the target's death.
 	Blamed atomic.Bool
 
-	mu         sync.Mutex // held through a check, so that no case starts meanwhile
+	mu         longlock.Mutex // held through a check, so that no case starts meanwhile
+	asking     longlock.Mutex
 	silent     int
 	restarts   int
 	dead       string
@@ -39,7 +41,7 @@ type Monitor struct {
 	life       life
 }
 
-// Answers checks the target's health up to three times, and says why it failed. A check that was interrupted counts as answered.
+// Answers checks the target's health, with more patience if need be, and says why it failed. A check that was interrupted counts as answered.
 func (m *Monitor) Answers(ctx context.Context) (alive bool, why string) {
 	if m.Ping == nil {
 		return true, ""
@@ -50,13 +52,33 @@ func (m *Monitor) Answers(ctx context.Context) (alive bool, why string) {
 			m.life.ended(asked)
 		}
 	}()
-	for n, scale := range []float64{1, 1, Patience} {
-		alive, why = m.Ping(ctx, scale, n+1)
-		if alive || ctx.Err() != nil {
-			return true, ""
-		}
+	ask := func(scale float64, attempt int) bool {
+		alive, why = m.Ping(ctx, scale, attempt)
+		return alive || ctx.Err() != nil
+	}
+	if ask(1, 1) || ask(1, 2) {
+		return true, ""
+	}
+	// After a pause a target is quick again. One that has worn out is not, and nothing could be judged on it until it is restarted.
+	if ask(Patience, 3) && (m.Restart == nil || ask(1, 4) || ask(1, 5)) {
+		return true, ""
 	}
 	return false, why
+}
+
+// Outlived reports whether the process that ran after so many restarts has answered since some time. It asks the target if no case has
+// shown that, and restarts it if it does not answer.
+func (m *Monitor) Outlived(ctx context.Context, restarts int, since time.Time) bool {
+	m.asking.Lock() // so that one answer serves all who wait
+	defer m.asking.Unlock()
+	same := func() bool { return m.Restarts() == restarts && m.Dead() == "" }
+	if same() && m.Ping != nil && !m.Suspects.LastAlive().After(since) {
+		// The first try holds up no case.
+		if alive, _ := m.Ping(ctx, 1, 1); !alive && same() {
+			m.Check(ctx)
+		}
+	}
+	return same()
 }
 
 // Survives is Answers at the given time. It asks at growing intervals before, so that an early death is not waited out.

@@ -9,6 +9,8 @@ import (
 	"net"
 	"net/http"
 	"os"
+
+	"github.com/assay/assay/conformance/internal/network"
 )
 
 // Options say how to get into a target.
@@ -41,6 +43,7 @@ func NewDialer(target Address, o Options) (*Dialer, error) {
 		d.header.Set("Origin", o.Origin)
 	}
 	transport := &http.Transport{Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true}
+	transport.DialContext = func(ctx context.Context, _, address string) (net.Conn, error) { return network.Dial(ctx, address) }
 	d.client = &http.Client{Transport: transport, CheckRedirect: sameOrigin}
 	if !target.secure() {
 		return d, nil
@@ -75,14 +78,18 @@ func (d *Dialer) Dial(ctx context.Context) (Stream, error) {
 		if err != nil {
 			return nil, err
 		}
-		return tcpStream{c.(*net.TCPConn)}, nil
+		return tcpStream{c}, nil
 	case "tls", "https":
-		td := tls.Dialer{Config: d.tls}
-		c, err := td.DialContext(ctx, "tcp", d.target.HostPort)
+		c, err := network.Dial(ctx, d.target.HostPort)
 		if err != nil {
 			return nil, err
 		}
-		return tlsStream{c.(*tls.Conn)}, nil
+		secure := tls.Client(c, d.tls)
+		if err := secure.HandshakeContext(ctx); err != nil {
+			_ = c.Close()
+			return nil, err
+		}
+		return tlsStream{secure}, nil
 	case "ws", "wss":
 		return d.dialWebSocket(ctx)
 	default:

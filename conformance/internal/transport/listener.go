@@ -8,6 +8,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/network"
 )
 
 const (
@@ -28,7 +30,7 @@ type Listener struct {
 
 // Listen listens at address. With webSocket, a connection whose first byte is G is taken for a WebSocket handshake.
 func Listen(ctx context.Context, address string, webSocket bool, subprotocols []string) (*Listener, error) {
-	nl, err := (&net.ListenConfig{}).Listen(ctx, "tcp", address)
+	nl, err := network.Listen(ctx, address)
 	if err != nil {
 		return nil, err
 	}
@@ -75,7 +77,7 @@ func (x *Listener) Close() {
 
 // A caller is an accepted connection. Its first byte tells a WebSocket from plain TCP.
 type caller struct {
-	conn   *net.TCPConn
+	conn   network.Conn
 	known  chan struct{} // closed when stream is set, or the connection has failed
 	silent bool          // was waited for while a later one had sent data; only Take uses it
 	stream Stream
@@ -88,7 +90,7 @@ func (x *Listener) accept() {
 		if err != nil {
 			return
 		}
-		k := &caller{conn: c.(*net.TCPConn), known: make(chan struct{})}
+		k := &caller{conn: c.(network.Conn), known: make(chan struct{})}
 		x.mu.Lock()
 		full := len(x.callers) >= maxAccepted
 		if !full {
@@ -114,7 +116,7 @@ func (x *Listener) accept() {
 }
 
 // sniff waits for the first bytes and returns the stream that they belong to.
-func sniff(c *net.TCPConn, webSocket bool, choose Chooser) (Stream, error) {
+func sniff(c network.Conn, webSocket bool, choose Chooser) (Stream, error) {
 	if err := c.SetReadDeadline(time.Now().Add(firstByteTimeout)); err != nil {
 		return nil, err
 	}
@@ -141,7 +143,7 @@ type peekedStream struct {
 
 func (s peekedStream) Read(p []byte) (int, error) {
 	n, err := s.r.Read(p)
-	acknowledgeAtOnce(s.TCPConn)
+	acknowledgeAtOnce(s.Conn)
 	return n, err
 }
 

@@ -5,4 +5,4 @@ package transport
 import "net"
 
 // acknowledgeAtOnce does nothing: other systems have no such switch for one connection.
-func acknowledgeAtOnce(*net.TCPConn) {}
+func acknowledgeAtOnce(net.Conn) {}

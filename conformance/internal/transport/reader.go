@@ -165,7 +165,7 @@ func signal(ch chan struct{}) {
 // arrived by then or the connection has ended, which Ending tells apart.
 func (r *Reader) Next(ctx context.Context, deadline time.Time) (chunk Chunk, ok bool) {
 	var timer *time.Timer
-	for {
+	for expired := false; ; {
 		r.mu.Lock()
 		if len(r.unread) > 0 && ctx.Err() == nil {
 			chunk = r.unread[0]
@@ -175,9 +175,9 @@ func (r *Reader) Next(ctx context.Context, deadline time.Time) (chunk Chunk, ok 
 			signal(r.room)
 			return chunk, true
 		}
-		over := r.ending != Open
+		over, held := r.ending != Open, r.held
 		r.mu.Unlock()
-		if over || ctx.Err() != nil {
+		if over || expired || ctx.Err() != nil {
 			return Chunk{}, false
 		}
 		if timer == nil {
@@ -187,10 +187,25 @@ func (r *Reader) Next(ctx context.Context, deadline time.Time) (chunk Chunk, ok 
 		select {
 		case <-r.wake:
 		case <-timer.C:
-			return Chunk{}, false
+			expired = true
+			if !held && readable(r.stream) {
+				r.awaitRead()
+			}
 		case <-ctx.Done():
 			return Chunk{}, false
 		}
+	}
+}
+
+// readingTime is how long the reading goroutine gets for bytes that have arrived. They may be a part of a TLS record, which it does not
+// hand out.
+const readingTime = 50 * time.Millisecond
+
+// awaitRead keeps a deadline from passing over bytes that came in time, and that only this process was late for.
+func (r *Reader) awaitRead() {
+	select {
+	case <-r.wake:
+	case <-time.After(readingTime):
 	}
 }
 

@@ -7,6 +7,8 @@ import (
 	"sync/atomic"
 	"syscall"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/network"
 )
 
 // The shortest times for which a TCP handshake is waited for: usually, and while the server is known to drop some.
@@ -23,7 +25,10 @@ type redialer struct {
 	turn    chan struct{}
 }
 
-func (r *redialer) dial(ctx context.Context, address string) (net.Conn, error) {
+func (r *redialer) dial(ctx context.Context, address string) (network.Conn, error) {
+	if network.From(ctx) != nil {
+		return network.Dial(ctx, address) // it drops no handshake
+	}
 	if r.waiting.Load() == 0 {
 		if c, dropped, err := r.attempt(ctx, address, leastRedial); !dropped {
 			return c, err
@@ -47,7 +52,7 @@ func (r *redialer) dial(ctx context.Context, address string) (net.Conn, error) {
 var errDropped = errors.New("the handshake got no answer")
 
 // attempt dials once. dropped says that it has given up before ctx did.
-func (r *redialer) attempt(ctx context.Context, address string, least time.Duration) (c net.Conn, dropped bool, err error) {
+func (r *redialer) attempt(ctx context.Context, address string, least time.Duration) (c network.Conn, dropped bool, err error) {
 	attempt, giveUp := context.WithCancelCause(ctx)
 	defer giveUp(nil)
 	var dialer net.Dialer
@@ -59,7 +64,8 @@ func (r *redialer) attempt(ctx context.Context, address string, least time.Durat
 		}
 	}
 	began := time.Now()
-	c, err = dialer.DialContext(attempt, "tcp", address)
+	socket, err := dialer.DialContext(attempt, "tcp", address)
+	c, _ = socket.(network.Conn)
 	if took := int64(time.Since(began)); err == nil && (fastest == 0 || took < fastest) {
 		r.fastest.Store(took)
 	}

@@ -5,7 +5,10 @@ import (
 	"crypto/tls"
 	"io"
 	"net"
+	"syscall"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/network"
 )
 
 // A Stream is a connection over any transport.
@@ -19,30 +22,48 @@ type Stream interface {
 	SetWriteDeadline(time.Time) error
 }
 
-type tcpStream struct{ *net.TCPConn }
+type tcpStream struct{ network.Conn }
 
 // TCP returns c as a Stream.
-func TCP(c *net.TCPConn) Stream { return tcpStream{c} }
+func TCP(c network.Conn) Stream { return tcpStream{c} }
 
-func (s tcpStream) Reset() error {
-	_ = s.SetLinger(0)
-	return s.Close()
+func (s tcpStream) Reset() error { return network.Reset(s.Conn) }
+
+// NetConn returns the socket, as [tls.Conn] does.
+func (s tcpStream) NetConn() net.Conn { return s.Conn }
+
+// socketOf returns the socket beneath a stream; nil if it is not known.
+func socketOf(s io.Writer) net.Conn {
+	if above, ok := s.(interface{ NetConn() net.Conn }); ok {
+		return above.NetConn()
+	}
+	c, _ := s.(net.Conn)
+	return c
+}
+
+// readable reports whether bytes have arrived on a stream that nobody has read yet, as far as that is known.
+func readable(s Stream) bool {
+	switch c := socketOf(s).(type) {
+	case interface{ Readable() bool }:
+		return c.Readable()
+	case syscall.Conn:
+		return hasArrived(c)
+	}
+	return false
 }
 
 type tlsStream struct{ *tls.Conn }
 
-func (s tlsStream) Reset() error {
-	if c, ok := s.NetConn().(*net.TCPConn); ok {
-		_ = c.SetLinger(0)
-	}
-	return s.NetConn().Close()
-}
+func (s tlsStream) Reset() error { return network.Reset(s.NetConn().(network.Conn)) }
 
 // Unread returns how many bytes have reached the peer of a stream and wait for it to read them. That is known only on Linux, for a
 // peer in the same network namespace, and not for a WebSocket.
 func Unread(s io.Writer) (n int, known bool) {
-	c, ok := s.(net.Conn)
-	if !ok {
+	c := socketOf(s)
+	if inMemory, ok := c.(interface{ Unread() int }); ok {
+		return inMemory.Unread(), true
+	}
+	if c == nil {
 		return 0, false
 	}
 	peer, isTCP := c.RemoteAddr().(*net.TCPAddr)

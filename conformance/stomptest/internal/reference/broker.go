@@ -3,10 +3,12 @@ package reference
 import (
 	"context"
 	"fmt"
-	"net"
-	"net/http/httptest"
+	"net/http"
+	"sync"
+	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/impl/stomp/broker"
 	"github.com/assay/assay/impl/stomp/heartbeat"
@@ -30,30 +32,33 @@ func Profile() conformance.Profile {
 }
 
 // Start starts the reference broker on a free port of the loopback interface.
-func Start(context.Context) (*conformance.Reference, error) {
+func Start(ctx context.Context) (*conformance.Reference, error) {
 	b, err := broker.New(Config())
 	if err != nil {
 		return nil, err
 	}
-	l, err := net.Listen("tcp", "127.0.0.1:0")
+	l, err := network.Listen(ctx, conformance.DefaultListen)
 	if err != nil {
 		return nil, fmt.Errorf("listen: %w", err)
 	}
-	web := httptest.NewServer(b)
-	done := make(chan struct{})
-	go func() {
-		defer close(done)
-		_ = b.Serve(context.Background(), l)
-	}()
+	webListener, err := network.Listen(ctx, conformance.DefaultListen)
+	if err != nil {
+		_ = l.Close()
+		return nil, fmt.Errorf("listen: %w", err)
+	}
+	web := &http.Server{Handler: b, ReadHeaderTimeout: time.Minute}
+	var serving sync.WaitGroup
+	serving.Go(func() { _ = b.Serve(context.Background(), l) })
+	serving.Go(func() { _ = web.Serve(webListener) })
 	return &conformance.Reference{
 		Address:    l.Addr().String(),
 		Profile:    Profile(),
-		WebSocket:  "ws://" + web.Listener.Addr().String(),
+		WebSocket:  "ws://" + webListener.Addr().String(),
 		Transports: []string{"tcp", "ws"},
 		Stop: func() {
 			_ = b.Close()
-			web.Close()
-			<-done
+			_ = web.Close()
+			serving.Wait()
 		},
 	}, nil
 }

@@ -24,6 +24,7 @@ type Behaviour struct {
 	// Reference starts the reference broker, which says what a reproduction is to expect; nil: none is made.
 	Reference func(context.Context) (*conformance.Reference, error)
 
+	probing                    bool // so that it is not known yet which frames the target takes
 	host, best                 string
 	unreceipted                map[string]bool   // commands
 	refused                    map[string]string // commands, with the message of the ERROR

@@ -174,6 +174,10 @@ func (p *Conn) Pull(deadline time.Time) bool {
 	}
 	frames := p.Reader.Feed(chunk.Data, chunk.At)
 	for _, f := range frames {
+		if p.traffic != nil && isAside(f) {
+			p.traffic.receivedAside(f)
+			continue
+		}
 		if !p.isKnownCopy(f) {
 			p.Inbox = append(p.Inbox, f)
 		}
@@ -270,11 +274,21 @@ func (o Reply) Kind() string {
 
 // Await waits for the first frame that matches and takes it out of the inbox. It ends early when an
 // ERROR arrives that does not match, or the connection ends. It gives no verdict.
-func (p *Conn) Await(match Match, within time.Duration) Reply {
-	deadline := time.Now().Add(within)
+func (p *Conn) Await(match Match, within time.Duration) (o Reply) {
 	if within > 0 {
 		p.awaited = match // and not a glance at what else has come
 	}
+	o.Timed = true
+	p.wait(within, func(deadline time.Time) bool {
+		if o.Timed {
+			o = p.awaitUntil(match, deadline)
+		}
+		return !o.Timed
+	})
+	return o
+}
+
+func (p *Conn) awaitUntil(match Match, deadline time.Time) Reply {
 	var over *Reply
 	for seen := 0; ; {
 		for ; seen < len(p.Inbox); seen++ {
@@ -375,7 +389,12 @@ func (p *Conn) End(law, reason string) {
 	if !p.erred.IsZero() {
 		within -= time.Since(p.erred)
 	}
-	if !p.Ends(max(0, within)) {
+	ended := false
+	p.wait(max(p.T.Timing().Quiet, within), func(deadline time.Time) bool {
+		ended = p.Ends(time.Until(deadline))
+		return ended
+	})
+	if !ended {
 		symptom := monitor.StaysOpen
 		symptom.InvalidInput, symptom.Evidence = true, "ERROR"
 		p.T.Broken(conformance.Break{
@@ -407,20 +426,26 @@ func (p *Conn) Quiet(law, reason string, match Match) bool {
 
 // Watch waits for a frame that matches, for the whole of within; nil when none came. Unlike Await
 // it does not end early at an ERROR, and records the window of the absence.
-func (p *Conn) Watch(match Match, within time.Duration) *Frame {
-	deadline := time.Now().Add(within)
-	for seen := 0; ; {
-		for ; seen < len(p.Inbox); seen++ {
-			if f := p.Inbox[seen]; match(f) {
-				p.Inbox = slices.Delete(p.Inbox, seen, seen+1)
-				return f
+func (p *Conn) Watch(match Match, within time.Duration) (found *Frame) {
+	p.wait(within, func(deadline time.Time) bool {
+		for seen, more := 0, true; found == nil; more = p.Pull(deadline) {
+			if i := slices.IndexFunc(p.Inbox[seen:], match); i >= 0 {
+				found = p.Inbox[seen+i]
+				p.Inbox = slices.Delete(p.Inbox, seen+i, seen+i+1)
+				return true
 			}
+			if !more {
+				break
+			}
+			seen = len(p.Inbox)
 		}
-		if !p.Pull(deadline) {
-			p.T.Watched(within)
-			return nil
-		}
+		how, _ := p.Socket.Ending()
+		return found != nil || how != conformance.Open
+	})
+	if found == nil {
+		p.T.Watched(within)
 	}
+	return found
 }
 
 // Drain takes every frame that matches out of the inbox, without waiting.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
 
@@ -81,7 +82,7 @@ type explanation struct {
 
 // diagnoses are those that a run has made of one symptom, so that hundreds of findings of one fault take one minimisation.
 type diagnoses struct {
-	sync.Mutex
+	longlock.Mutex
 	found    []*diagnosis
 	failures int
 }

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
+
+	"github.com/assay/assay/conformance/internal/longlock"
 )
 
 // A kind of destination.
@@ -35,7 +37,7 @@ func (d *existing) retired() bool { return d.failures.Load() >= 2 }
 
 // A pool lends existing destinations. A borrower gets all that it asks for at once and never waits for more, so none can deadlock.
 type pool struct {
-	turn sync.Mutex // held by the borrower that is next, so that small loans do not starve a large one
+	turn longlock.Mutex // held by the borrower that is next, so that small loans do not starve a large one
 
 	mu       sync.Mutex
 	returned *sync.Cond

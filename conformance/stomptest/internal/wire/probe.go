@@ -15,6 +15,8 @@ func Probe(_ context.Context, t *conformance.T) conformance.Capabilities {
 	s := NewT(t)
 	caps := conformance.Capabilities{Missing: map[string]string{}, Absent: s.Known.absent, Settings: map[string]string{}, State: s.Known}
 	s.Known.paced = s.Section().Paced
+	s.Known.probing = true
+	defer func() { s.Known.probing = false }()
 	s.ProbeVersions(&caps)
 	s.useListed()
 	if s.Known.noneLeft {

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"cmp"
 	"hash/crc32"
 	"strings"
 	"time"
@@ -17,7 +18,8 @@ type recorder struct {
 	findings []monitor.Finding
 	undrawn  map[string]int // by destination: SENDs less deliveries that need no ACK
 	arrived  map[messageKey]bool
-	heavy    bool // a connection sent more than heavyTraffic, or past the recorder
+	senders  map[string]*Conn // the latest, by destination
+	heavy    bool             // a connection sent more than heavyTraffic, or past the recorder
 	journal  journal
 }
 
@@ -43,11 +45,15 @@ type traffic struct {
 	forgotten bool               // by the journal, for its volume
 	sync      []byte             // the latest SEND that only synchronises
 	scripted  bool               // it is part of a script that is played again
+	connected bool               // CONNECTED has come
+	served    bool               // a MESSAGE has come
+	caughtUp  int                // the volume when it was last asked for a receipt aside
+	asides    []string           // the receipts and bodies that have come of frames written aside
 	settled   int                // the volume that the target is known to have dealt with
 }
 
 func newRecorder(s *T) *recorder {
-	r := &recorder{s: s, undrawn: map[string]int{}, arrived: map[messageKey]bool{}}
+	r := &recorder{s: s, undrawn: map[string]int{}, arrived: map[messageKey]bool{}, senders: map[string]*Conn{}}
 	// A destination that the profile lists may hold other messages.
 	cfg := monitor.Config{Timing: s.Timing(), Complete: s.Section().Destinations == nil, Cases: true, Found: r.found}
 	for _, h := range s.Section().Headers.of("SEND") {
@@ -91,6 +97,7 @@ func (t *traffic) sent(octets []byte) {
 			t.acking = t.acking || strings.HasPrefix(f.Get("ack"), "client")
 		case f.Command == "SEND" && named && !t.garbled:
 			t.undrawn[destination]++
+			t.senders[destination] = t.conn
 			t.s.lease.saw(f, false)
 		}
 	}
@@ -110,14 +117,24 @@ func (t *traffic) received(f *Frame) {
 	t.journal.add(entry{conn: t.conn, got: f})
 	t.watchReceived(f)
 	switch f.Command {
+	case "CONNECTED":
+		t.connected = true
 	case "ERROR":
 		t.s.Known.errs.Store(true)
 	case "MESSAGE":
-		t.arrived[keyOf(f)] = true
+		t.arrived[keyOf(f)], t.served = true, true
 		if !t.acking {
 			t.undrawn[f.Get("destination")]--
 		}
 		t.s.lease.saw(f, t.acking)
+	}
+}
+
+// receivedAside takes the answer to a frame that no case has sent.
+func (t *traffic) receivedAside(f *Frame) {
+	t.asides = append(t.asides, strings.TrimSpace(cmp.Or(f.Get("receipt-id"), string(f.Body))))
+	if f.Command == "MESSAGE" && !t.acking {
+		t.undrawn[f.Get("destination")]--
 	}
 }
 

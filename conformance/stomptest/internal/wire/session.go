@@ -16,12 +16,13 @@ type T struct {
 	*conformance.T
 	Known *Behaviour // what the probe found
 
-	recorder  *recorder // nil: the suite plays the broker
-	markers   *markers
-	lease     *lease // nil unless the profile lists destinations
-	controls  []control
-	asWritten bool
-	busyUntil time.Time // by when a slow target can have worked off what was sent
+	recorder   *recorder // nil: the suite plays the broker
+	markers    *markers
+	lease      *lease // nil unless the profile lists destinations
+	controls   []control
+	asWritten  bool
+	unanswered bool      // a connection has not answered a frame that was written aside
+	busyUntil  time.Time // by when a slow target can have worked off what was sent
 
 	meaning    conformance.Symptom
 	suspicions map[conformance.Symptom]suspicion
@@ -33,11 +34,13 @@ func Run(run func(*T)) func(context.Context, *conformance.T) {
 		s := NewT(t)
 		s.recorder = newRecorder(s)
 		defer s.offerExplanation()
+		defer s.doubtSilence()
 		defer s.recorder.report()
 		run(s)
 		for i := 0; i < len(s.controls) && s.Verdict() == conformance.Pass; i++ {
 			s.controls[i].run(s.Means(conformance.Symptom{}))
 		}
+		s.listenOn()
 	}
 }
 

@@ -2,6 +2,7 @@ package fuzzer
 
 import (
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 )
 
@@ -35,6 +36,7 @@ func (s *search) try(in edits) conformance.CaseResult {
 }
 
 func (w *worker) serve(c *driver.T, g generator) {
+	casecontext.From(c.Context()).Unrepeatable() // it has taken inputs from the channel; what it finds is played again in any case
 	play := func(in edits) *conformance.Break {
 		c.Rewind()
 		c.Situation, c.Condition, c.Taken, c.Suspects, c.Acked = "", "", nil, nil, driver.Event{}

@@ -1,0 +1,146 @@
+package conformance
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance/internal/liveness"
+)
+
+// A patience says for how long an attempt waits. One observation at a long deadline tells the verdict at every shorter one.
+type patience int
+
+const (
+	usual patience = iota
+	// doubled is for a doubt, and for a time that the target has to keep. A longer wait would meet the target's own timeouts.
+	doubled
+	// utmost is for an answer that has no set time. It is late, and not lost, until ten reply deadlines have passed.
+	utmost
+)
+
+func (p patience) of(t Timing) Timing {
+	longer := t.Scaled(float64(min(p, doubled) + 1))
+	if p == utmost {
+		longer.Reply, longer.Case = liveness.Patience*t.Reply, liveness.Patience*t.Case
+	}
+	return longer
+}
+
+func (p patience) String() string {
+	return [...]string{"the usual deadlines", "twice the deadlines", "ten times the reply deadline"}[p]
+}
+
+// A Start runs a function as the body of the case, with a new T whose deadline starts at the call. See [Suite.Share].
+type Start func(ctx context.Context, run func(context.Context, *T)) CaseResult
+
+// An attempt is one run of a case or of a trial.
+type attempt struct {
+	in       Instance
+	timing   Timing
+	patience patience // that timing has
+	number   int      // among the attempts of the case
+	// rest says that the case only waits from now on; nil: it is a trial or a session of a generator, which does not stay to listen.
+	rest func()
+}
+
+// attempt runs an instance once, as a suspect of a crash.
+func (r *run) attempt(ctx context.Context, a attempt) (CaseResult, *FaultError) {
+	a.timing = a.patience.of(r.timing)
+	end := r.health.Suspects.Begin(a.in.ID())
+	res, fault := r.play(ctx, a)
+	end(res.outcome())
+	r.noteFault(fault)
+	return res, fault
+}
+
+// leastStall is the shortest stall that voids an attempt. Shorter ones are the usual lot of a process on a busy machine.
+const leastStall = 100 * time.Millisecond
+
+// stallScales lengthen the deadlines of an attempt that is played again. A single stall needs no more time, and stalls that keep
+// coming stop mattering beside longer windows.
+var stallScales = []float64{1, 1, 2, 4, 8}
+
+// play runs an attempt, and runs it again if this process has stood still meanwhile.
+func (e *environment) play(ctx context.Context, a attempt) (res CaseResult, fault *FaultError) {
+	timing := a.timing
+	var stalled time.Duration
+	for _, scale := range stallScales {
+		a.timing = timing.Scaled(scale)
+		res, fault = e.share(ctx, a)
+		if fault != nil || ctx.Err() != nil || res.clocked.IsZero() {
+			return res, fault
+		}
+		stalled = e.stalls.Since(res.clocked)
+		if float64(stalled) < scale*float64(max(leastStall, timing.Quiet/3)) {
+			return res, nil
+		}
+	}
+	res.Verdict, res.Findings = Inconclusive, nil
+	res.Reason = fmt.Sprintf("Assay itself stood still in each of %d attempts, at last for %v; give it a machine with less load", len(stallScales), stalled.Round(time.Millisecond))
+	return res, nil
+}
+
+// share runs an attempt through the suite's Share.
+func (e *environment) share(ctx context.Context, a attempt) (CaseResult, *FaultError) {
+	var fault *FaultError
+	start := func(ctx context.Context, run func(context.Context, *T)) CaseResult {
+		c := *a.in.Case
+		c.Run = run
+		turn := e.testees.await(ctx, c.reuses(a.number))
+		ctx, cancel := context.WithCancelCause(ctx)
+		defer cancel(nil)
+		own := a
+		own.in.Case = &c
+		t := newT(ctx, e, own)
+		t.turn = turn
+		res, f := t.run(cancel)
+		if f != nil {
+			fault = f
+		}
+		return res
+	}
+	if e.suite.Share == nil {
+		res := start(ctx, a.in.Case.Run)
+		return res, fault
+	}
+	res := e.suite.Share(ctx, e.caps, a.in.Case, start)
+	return res, fault
+}
+
+// perform runs what is no case and shares nothing: the probe, a health check, an explanation.
+func (r *run) perform(ctx context.Context, in Instance, timing Timing, n int) (CaseResult, *FaultError) {
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	return newT(ctx, r.environment, attempt{in: in, timing: timing, number: n}).run(cancel)
+}
+
+// Try runs a trial: it calls run with a new T and returns the result, without affecting the case's own. It calls run again if this
+// process has stood still meanwhile. It is safe for concurrent use.
+func (t *T) Try(run func(context.Context, *T)) CaseResult {
+	t.turn.started() // the trial may have to wait for it
+	c := *t.inst.Case
+	c.Run, c.Explores, c.Lasts = run, false, 0
+	res, fault := t.env.play(t.ctx, attempt{in: Instance{&c, t.inst.Version}, timing: t.timing, patience: t.patience, number: t.attempt})
+	if fault != nil {
+		t.trialFault.Store(fault)
+	}
+	if res.Verdict == Inconclusive && res.Output != nil {
+		t.trialOutput.Store(&res.Output)
+	}
+	return res
+}
+
+// Adopt adds findings from a [T.Try] to the case, and replaces the case's transcript with that trial's.
+func (t *T) Adopt(trial CaseResult, findings ...Finding) {
+	for _, f := range findings {
+		t.Step()
+		t.add(Break{Law: f.Law, Reason: f.Reason, Expected: f.Expected, Seen: f.Seen, Timed: f.Timed, Monitored: f.Monitored, Symptom: f.Symptom}, f.Verdict)
+	}
+	t.explain, t.output = trial.explain, strings.Join(trial.Output, "\n")
+	t.record.mu.Lock()
+	defer t.record.mu.Unlock()
+	t.record.records = slices.Clone(trial.Transcript)
+}

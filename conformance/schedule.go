@@ -1,0 +1,285 @@
+package conformance
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+)
+
+// A job is a case that has no final result yet.
+type job struct {
+	in   Instance
+	seen CaseResult // its suspicious result; zero: it has not been played
+	// void says that the target has died since the case began, so that seen may be another case's doing.
+	void bool
+	// optional marks an Alone case that is tried beside others, where only a pass counts.
+	optional bool
+}
+
+// judge records a result for each of the instances.
+func (r *run) judge(ctx context.Context, together, alone []Instance) {
+	if r.oneByOne() {
+		for _, in := range slices.Concat(together, alone) {
+			r.judgeAlone(ctx, job{in: in})
+		}
+		return
+	}
+	var jobs []job
+	for _, in := range together {
+		jobs = append(jobs, job{in: in})
+	}
+	for _, in := range alone {
+		switch one := (job{in: in, optional: true}); {
+		case in.Case.Idles && in.Case.Long:
+			jobs = slices.Insert(jobs, 0, one)
+		case in.Case.Idles:
+			jobs = append(jobs, one)
+		}
+	}
+	unpassed := r.judgeTogether(ctx, jobs)
+	alone = slices.DeleteFunc(alone, func(in Instance) bool { return in.Case.Idles && !slices.Contains(unpassed, in) })
+	// Those that load the target or measure time come last, and each is settled at once: what one of them does to the target must not
+	// be laid at the next one's door.
+	for len(alone) > 0 {
+		versions := []job{{in: alone[0]}}
+		for alone = alone[1:]; r.suite.Parallel > 0 && len(alone) > 0 && alone[0].Case == versions[0].in.Case; alone = alone[1:] {
+			versions = append(versions, job{in: alone[0]})
+		}
+		if len(versions) == 1 {
+			r.judgeAlone(ctx, versions[0])
+		} else {
+			r.judgeTogether(ctx, versions)
+		}
+	}
+}
+
+// oneByOne reports whether no two cases run at the same time, so that what happens to the target is the doing of one of them.
+func (r *run) oneByOne() bool { return r.cfg.Parallel == 1 || r.chosen == 1 }
+
+// judgeTogether judges jobs side by side as far as that can be done, and the rest alone. It returns the optional ones that have not passed.
+func (r *run) judgeTogether(ctx context.Context, jobs []job) (unpassed []Instance) {
+	var survivors, moved []job
+	for _, j := range r.sideBySide(ctx, jobs) {
+		switch {
+		case j.optional:
+			unpassed = append(unpassed, j.in)
+		case !j.void || !r.health.Going(ctx):
+			moved = append(moved, j)
+		default:
+			// Only a run alone shows whether the case kills the target. Those that do not need not wait for each other.
+			if res, final := r.first(ctx, j); final {
+				r.record(r.explained(ctx, res))
+			} else {
+				survivors = append(survivors, job{in: j.in, seen: res})
+			}
+		}
+	}
+	for _, j := range append(moved, r.sideBySide(ctx, survivors)...) {
+		r.judgeAlone(ctx, j)
+	}
+	return unpassed
+}
+
+// sideBySide judges jobs at the same time, and confirms their findings as they come. It returns those whose verdict has moved, or that
+// a death of the target has touched.
+func (r *run) sideBySide(ctx context.Context, jobs []job) (left []job) {
+	var (
+		wg         sync.WaitGroup
+		mu         sync.Mutex
+		turns      = newTurns(r.cfg.Parallel, r.suite.Clients)
+		explaining = make(slots, max(4, r.cfg.Parallel/2))
+	)
+	for _, j := range jobs {
+		rest, end := turns.take()
+		wg.Go(func() {
+			defer end()
+			if res, done := r.judgeBeside(ctx, &j, rest, explaining); done {
+				r.record(res)
+				return
+			}
+			mu.Lock()
+			defer mu.Unlock()
+			left = append(left, j)
+		})
+	}
+	wg.Wait()
+	return left
+}
+
+// judgeBeside judges a job while others run. Unless done, j holds what has been seen of it.
+func (r *run) judgeBeside(ctx context.Context, j *job, rest func(), explaining slots) (res CaseResult, done bool) {
+	tries := j.seen.Attempts
+	again := func(p patience) (CaseResult, bool) {
+		restarts := r.health.Restarts()
+		if !r.health.Going(ctx) {
+			return CaseResult{}, true
+		}
+		tries++
+		res, fault := r.try(ctx, attempt{in: j.in, patience: p, number: tries, rest: rest})
+		j.void = fault == nil && !r.outlived(ctx, res, restarts)
+		return res, fault != nil || j.void || ctx.Err() != nil
+	}
+	if j.seen.Verdict == "" {
+		res, stop := again(usual)
+		switch {
+		case j.optional:
+			return res, !stop && res.Verdict == Pass
+		case res.Verdict == "" || j.void:
+			j.seen = res
+			return res, false
+		case stop && ctx.Err() == nil || !suspicious(res) || j.in.Case.Lasts > 0:
+			return res, true
+		}
+		j.seen = res
+	}
+	rest()
+	if res, known := r.knownCause(ctx, j.seen, explaining); known {
+		return res, true
+	}
+	res, moved := confirm(j.seen, again)
+	if moved || j.void || res.Verdict == "" || ctx.Err() != nil {
+		return res, false
+	}
+	defer explaining.take()()
+	return r.confirmed(ctx, res), true
+}
+
+// try is an attempt that tells the health monitor how it went.
+func (r *run) try(ctx context.Context, a attempt) (CaseResult, *FaultError) {
+	res, fault := r.attempt(ctx, a)
+	if fault == nil && a.number == 1 && res.Verdict == Unsupported && (res.reused || r.cfg.Baseline.held(res.ID)) {
+		a.patience, a.number = doubled, 2 // nothing else would repeat it
+		res, fault = r.attempt(ctx, a)
+	}
+	switch {
+	case res.silent():
+		r.health.Silent(ctx)
+	case res.Verdict == Pass:
+		r.health.Passed()
+	}
+	return res, fault
+}
+
+// outlived reports whether a result that was reached beside other cases is not the effect of a crash. A case that expects the target
+// to close a connection also passes if another has just killed it. restarts were those before the attempt.
+func (r *run) outlived(ctx context.Context, res CaseResult, restarts int) bool {
+	closed := res.closedByTarget && r.health.Suspects.Settling > 0
+	switch {
+	case r.suite.Death != "" && (suspicious(res) || closed), res.Attempts > 1 && res.silent():
+		return r.health.Outlived(ctx, restarts, time.Now())
+	case suspicious(res):
+		return r.health.Restarts() == restarts && r.health.Dead() == ""
+	}
+	return true
+}
+
+// judgeAlone records the result of a job, with no other case running.
+func (r *run) judgeAlone(ctx context.Context, j job) {
+	res, final := j.seen, false
+	if !suspicious(j.seen) || j.void && r.health.Going(ctx) {
+		res, final = r.first(ctx, j)
+	}
+	if !final {
+		if known, ok := r.knownCause(ctx, res, make(slots, 1)); ok {
+			r.record(known)
+			return
+		}
+		res = r.settle(ctx, j.in, res)
+	}
+	r.record(r.confirmed(ctx, res))
+}
+
+// first runs a job alone. Unless final, its verdict has to be confirmed.
+func (r *run) first(ctx context.Context, j job) (res CaseResult, final bool) {
+	in := j.in
+	if ctx.Err() != nil {
+		return blank(in, Pass, "").interrupted(), true
+	}
+	if r.health.Dead() == "" {
+		r.health.Check(ctx)
+	}
+	if dead := r.health.Dead(); dead != "" {
+		return blank(in, Blocked, dead), true
+	}
+	a := attempt{in: in, number: 1}
+	if !in.Case.Alone {
+		a.rest = func() {}
+	}
+	res, fault := r.try(ctx, a)
+	mayHaveKilled := suspicious(res) && (r.cfg.Revive == nil || j.void) || j.void && res.closedByTarget || r.chosen == 1 && r.health.Suspects.Settling > 0
+	if fault != nil || mayHaveKilled && r.killer(ctx, in, &res) {
+		return res, true
+	}
+	return res, !suspicious(res) || in.Case.Lasts > 0
+}
+
+// settle confirms a suspicious result with no other case running.
+func (r *run) settle(ctx context.Context, in Instance, first CaseResult) CaseResult {
+	tries := first.Attempts
+	again := func(p patience) (CaseResult, bool) {
+		if dead := r.health.Dead(); dead != "" || ctx.Err() != nil {
+			res := first
+			res.Verdict, res.Reason = Inconclusive, fmt.Sprintf("%s once, could not be judged again: %s", first.Verdict, dead)
+			return res, true
+		}
+		tries++
+		res, fault := r.try(ctx, attempt{in: in, patience: p, number: tries, rest: func() {}})
+		return res, fault != nil || ctx.Err() != nil || (r.health.HasDied() || res.silent()) && r.killer(ctx, in, &res)
+	}
+	res, stop := first, false
+	switch {
+	case !r.health.Going(ctx):
+	case in.Case.Alone && r.cfg.Revive == nil:
+		stop = r.killer(ctx, in, &res) // it may have had room for one more health check
+	case !r.health.Check(ctx) && r.health.Dead() == "":
+		res, stop = again(usual) // another case may have killed the target under this one
+	}
+	if !stop && suspicious(res) {
+		res, _ = confirm(res, again)
+	}
+	if ctx.Err() != nil {
+		return leftUnconfirmed(first)
+	}
+	return res
+}
+
+// slots bound how many things run at a time.
+type slots chan struct{}
+
+func (s slots) take() (release func()) {
+	s <- struct{}{}
+	return func() { <-s }
+}
+
+// turns bound how many cases run at a time. One that mostly waits from some point on leaves its turn to the next, as far as there is room.
+type turns struct{ running, resting slots }
+
+// restingFactor is how many cases may rest for each that runs. Each has a few open connections.
+const restingFactor = 4
+
+func newTurns(parallel int, haveProcesses bool) turns {
+	if haveProcesses {
+		return turns{make(slots, parallel), make(slots, parallel/2)}
+	}
+	return turns{make(slots, parallel), make(slots, restingFactor*parallel)}
+}
+
+// take waits for a turn. Only one goroutine at a time may call rest and end.
+func (t turns) take() (rest, end func()) {
+	t.running <- struct{}{}
+	held := t.running
+	rest = func() {
+		if held != t.running {
+			return
+		}
+		select {
+		case t.resting <- struct{}{}:
+			<-t.running
+			held = t.resting
+		default:
+		}
+	}
+	return rest, func() { <-held }
+}

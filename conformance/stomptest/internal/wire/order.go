@@ -1,0 +1,194 @@
+package wire
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/liveness"
+)
+
+// That nothing has come for a while proves nothing if the target, or the way to it, stood still. So a wait that has run out asks each
+// connection for a later answer, which cannot overtake what was on its way. No case sees these frames or their answers.
+
+// asidePrefix begins the receipts and bodies of such frames.
+const asidePrefix = "assayaside"
+
+// maxWindows is how often a window is watched again because something stood still meanwhile.
+const maxWindows = 3
+
+// isAside reports whether a frame answers one that no case has sent.
+func isAside(f *Frame) bool {
+	return f.Command == "RECEIPT" && strings.Contains(f.Get("receipt-id"), asidePrefix) || f.Command == "MESSAGE" && bytes.Contains(f.Body, []byte(asidePrefix))
+}
+
+// wait calls look, which takes in frames until a deadline and reports whether the wait is over, for as long as it takes to show that
+// nothing has come within that time.
+func (p *Conn) wait(within time.Duration, look func(deadline time.Time) bool) {
+	s := p.T
+	if p.traffic == nil || within < s.Timing().Quiet/3 {
+		look(time.Now().Add(within)) // a glance, or the suite plays the broker
+		return
+	}
+	end := time.Now().Add(within)
+	// A wait that has utmost patience ends as soon as order has proved the loss.
+	early := casecontext.From(s.Context()).Patient && within >= s.Timing().Reply
+	if early {
+		within = 2 * within / liveness.Patience
+	}
+	for range maxWindows {
+		if look(time.Now().Add(within)) {
+			return
+		}
+		if s.catchUp(p) {
+			break
+		}
+	}
+	// A server closes a connection without a session by itself, often after ten seconds, which is no answer.
+	if !early || !p.traffic.connected && !p.traffic.awaitsSession() || p.overtaken(end, look) {
+		end = time.Now()
+	}
+	look(end)
+}
+
+// awaitsSession reports whether all that the client has sent is an ordinary CONNECT.
+func (t *traffic) awaitsSession() bool { return t.refusals.opened && !t.refusals.done }
+
+// askable reports whether one more valid frame changes nothing about what a connection is to show, and gets a RECEIPT.
+func (p *Conn) askable() bool {
+	t := p.traffic
+	how, _ := p.Socket.Ending()
+	return how == conformance.Open && t.refusals.connected && !t.refusals.done && !t.refusals.client.leaving && !t.written.Partial() &&
+		!t.heavy && p.erred.IsZero() && p.T.Receipts("SEND") && !p.T.Known.probing
+}
+
+// writeAside writes a frame that only the monitor is told of.
+func (p *Conn) writeAside(f *Frame) {
+	if p.T.Known.paced {
+		p.awaitRead(p.T.Timing().Reply, sleepAMoment)
+	}
+	octets := p.Encode(f)
+	_ = p.traffic.monitored.Wrote(conformance.ClientSide, octets, time.Now()) // the frame is valid
+	p.traffic.undrawn[f.Get("destination")]++
+	_, _ = p.Socket.Write(octets) // the wait for its answer shows a failure
+}
+
+// answered waits for the answer to a frame that was written aside. An ERROR or the end of the connection shows as well that all
+// before them has come.
+func (p *Conn) answered(id string, deadline time.Time) bool {
+	for {
+		more := p.Pull(deadline)
+		if how, _ := p.Socket.Ending(); slices.Contains(p.traffic.asides, id) || !p.erred.IsZero() || how != conformance.Open {
+			return true
+		}
+		if !more {
+			return false
+		}
+	}
+}
+
+// roundTrips asks connections for a receipt, all at once. It reports whether each has answered.
+func (s *T) roundTrips(conns []*Conn) bool {
+	if conns == nil {
+		return true
+	}
+	id, sink := s.Unique(asidePrefix), s.Sink()
+	for _, p := range conns {
+		p.writeAside(NewFrame("SEND", "destination", sink, "receipt", id).Carrying(id))
+		p.traffic.caughtUp = p.traffic.volume
+	}
+	deadline := time.Now().Add(s.Patience())
+	return !slices.ContainsFunc(conns, func(p *Conn) bool { return !p.answered(id, deadline) })
+}
+
+// catchUp returns when the target has dealt with what the other connections have sent, and all that it has sent to the waiting ones has
+// come. It reports whether that was so at once, so that nothing can have stood still.
+func (s *T) catchUp(waiting ...*Conn) (prompt bool) {
+	began := time.Now()
+	var senders, askable []*Conn
+	for _, p := range s.recorder.conns {
+		switch {
+		case !p.askable():
+		case slices.Contains(waiting, p):
+			askable = append(askable, p)
+		case p.traffic.caughtUp != p.traffic.volume:
+			senders = append(senders, p)
+		}
+	}
+	answered := s.roundTrips(senders) && s.roundTrips(askable)
+	if len(senders)+len(askable) == 0 && !s.Known.probing {
+		s.Try(greet) // at least the target as a whole has not stood still
+	}
+	if !answered {
+		s.unanswered = true
+	}
+	return !answered || time.Since(began) < s.Timing().Quiet/2+4*s.Known.perFrame
+}
+
+// greet opens a session, and gives no verdict.
+func greet(_ context.Context, t *conformance.T) { NewT(t).trySession("control") }
+
+// overtaken reports whether later frames on every way to p have come, so that what it waits for is lost. It also does if the wait is over.
+func (p *Conn) overtaken(deadline time.Time, look func(time.Time) bool) bool {
+	s := p.T
+	subscriptions := p.traffic.refusals.client.subscriptions
+	if s.unanswered || !p.askable() {
+		return false
+	}
+	if len(subscriptions) == 0 {
+		return true // its receipt has come
+	}
+	// What a client has done that cannot be asked, or has left, may still be on its way.
+	if s.Known.Reorders || slices.ContainsFunc(s.recorder.conns, func(o *Conn) bool { return !o.askable() && o.traffic.caughtUp != o.traffic.volume }) {
+		return false
+	}
+	var markers []string
+	for _, sub := range subscriptions {
+		id := s.Unique(asidePrefix)
+		sender := cmp.Or(s.recorder.senders[sub.destination], p)
+		if !sender.askable() {
+			return false
+		}
+		sender.writeAside(NewFrame("SEND", "destination", sub.destination).Carrying(id))
+		markers = append(markers, id)
+	}
+	for time.Now().Before(deadline) && s.Context().Err() == nil {
+		if look(time.Now().Add(s.Timing().Quiet)) || !slices.ContainsFunc(markers, func(id string) bool { return !slices.Contains(p.traffic.asides, id) }) {
+			return true
+		}
+	}
+	return false
+}
+
+// listenOn leaves the connections of a case that has its answer open for a while, so that the monitor sees what comes late.
+func (s *T) listenOn() {
+	rest := casecontext.From(s.Context()).Rest
+	var open []*Conn
+	for _, p := range s.recorder.conns {
+		if p.askable() && p.traffic.served {
+			open = append(open, p)
+		}
+	}
+	// Listed destinations are few, and the monitor does not know all that they hold.
+	if rest == nil || open == nil || s.lease != nil || s.Verdict().Deviation() {
+		return
+	}
+	rest()
+	select {
+	case <-time.After(min(s.Timing().Reply/2, time.Second)):
+		s.catchUp(open...)
+	case <-s.Context().Done():
+	}
+}
+
+// doubtSilence keeps a case from passing whose silences may have been those of a connection that stands still.
+func (s *T) doubtSilence() {
+	if s.unanswered && !s.Verdict().Deviation() {
+		s.Inconclusive("a connection gave no receipt within %v, so what did not arrive on it may only be late", s.Timing().Reply)
+	}
+}
