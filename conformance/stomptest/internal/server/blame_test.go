@@ -1,17 +1,17 @@
 package server
 
 import (
-	"net"
 	"regexp"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/network"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
-	"github.com/assay/assay/conformance/suitetest/peer"
 	"github.com/assay/assay/impl/stomp/broker"
 	"github.com/assay/assay/impl/stomp/frame"
 )
@@ -37,8 +37,7 @@ func TestFaultsGetTheirOwnLaw(t *testing.T) {
 		{replacing(`(?s)^RECEIPT.*`, ""), "{receipt/send,ack/*,unsubscribe/*}@1.2", "STOMP-RECEIPT-001"},
 		{replacing(`^CONNECTED\n`, "${0}version:1.3\n"), "negotiate/single-version", "STOMP-NEGOTIATE-003"},
 	} {
-		t.Run(tc.law, func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, tc.law, func(t *testing.T) {
 			cfg := tc.broken.start(t)
 			cfg.Selection.Only = []string{"stomp/server/" + tc.only}
 			res := suitetest.Whole(t, Suite(), cfg, time.Minute)
@@ -61,28 +60,32 @@ func TestFaultsGetTheirOwnLaw(t *testing.T) {
 
 func TestVersionThatIsNotJudgedIsNotGreen(t *testing.T) {
 	t.Parallel()
-	s := replacing("^$", "")
-	s.config = broker.Config{Versions: []frame.Version{frame.V10}}
-	cfg := s.start(t)
-	cfg.Selection = conformance.Selection{Version: "1.2", Only: []string{"stomp/server/{connect/connected,robustness/http-request}"}}
-	cfg.Baseline = &conformance.Baseline{}
-	if f := suitetest.Whole(t, Suite(), cfg, time.Minute).Footer; f.Exit != conformance.ExitInconclusive || f.Counts[conformance.Pass] != 1 {
-		t.Errorf("%+v", f)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		s := replacing("^$", "")
+		s.config = broker.Config{Versions: []frame.Version{frame.V10}}
+		cfg := s.start(t)
+		cfg.Selection = conformance.Selection{Version: "1.2", Only: []string{"stomp/server/{connect/connected,robustness/http-request}"}}
+		cfg.Baseline = &conformance.Baseline{}
+		if f := suitetest.Whole(t, Suite(), cfg, time.Minute).Footer; f.Exit != conformance.ExitInconclusive || f.Counts[conformance.Pass] != 1 {
+			t.Errorf("%+v", f)
+		}
+	})
 }
 
 func TestQueuesAreLeftEmpty(t *testing.T) {
 	t.Parallel()
-	b, err := broker.New(broker.Config{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer b.Close()
-	address := peer.Serve(t, func(c *net.TCPConn, _ <-chan struct{}) { _ = b.ServeConn(t.Context(), c) })
-	res := suitetest.Whole(t, Suite(), conformance.Config{
-		Target: suitetest.Target(t, "tcp://"+address), Selection: conformance.Selection{Only: []string{"stomp/server/{unsubscribe,subscribe}/*"}},
-	}, time.Minute)
-	if n := b.Stats().Messages; n != 0 || !strings.Contains(res.Footer.Remains, wire.Prefix) {
-		t.Errorf("%d messages remain: %s", n, res.Footer.Remains)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		b, err := broker.New(broker.Config{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer b.Close()
+		address := virtual.Serve(t, func(c network.Conn) { _ = b.ServeConn(t.Context(), c) })
+		res := suitetest.Whole(t, Suite(), conformance.Config{
+			Target: suitetest.Target(t, "tcp://"+address), Selection: conformance.Selection{Only: []string{"stomp/server/{unsubscribe,subscribe}/*"}},
+		}, time.Minute)
+		if n := b.Stats().Messages; n != 0 || !strings.Contains(res.Footer.Remains, wire.Prefix) {
+			t.Errorf("%d messages remain: %s", n, res.Footer.Remains)
+		}
+	})
 }

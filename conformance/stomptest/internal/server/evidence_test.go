@@ -13,6 +13,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/scripttest"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -67,7 +68,7 @@ func configOf(t *testing.T, apply func(*link, *passing), only ...string) conform
 // stored returns the result as its file has it, and its defects.
 func stored(t *testing.T, cfg conformance.Config) (*conformance.Result, []report.Defect) {
 	t.Helper()
-	if _, err := conformance.Run(t.Context(), Suite(), cfg); err != nil {
+	if _, err := conformance.Run(virtual.Context(t), Suite(), cfg); err != nil {
 		t.Fatal(err)
 	}
 	res, err := conformance.ReadResultFile(filepath.Join(cfg.Out, "result.jsonl"))
@@ -148,7 +149,7 @@ func TestAScriptDoesNotBlameAnotherRefusal(t *testing.T) {
 			}}, "id")
 		}),
 	})
-	res, err := conformance.Run(t.Context(), suite, cfg)
+	res, err := conformance.Run(virtual.Context(t), suite, cfg)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -160,8 +161,7 @@ func TestAScriptDoesNotBlameAnotherRefusal(t *testing.T) {
 func TestAScriptIsTriedOnARestartedTarget(t *testing.T) {
 	t.Parallel()
 	for name, cured := range map[string]bool{"the fault stays": false, "the fault needs state": true} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, name, func(t *testing.T) {
 			var restarts syncatomic.Int32
 			cfg := configOf(t, refusingIf(func(_ *link, f *passing) bool { return f.is("ABORT") && (!cured || restarts.Load() == 0) }), "transaction/abort-drops")
 			cfg.Revive = func(context.Context) error { restarts.Add(1); return nil }
@@ -178,11 +178,13 @@ func TestAScriptIsTriedOnARestartedTarget(t *testing.T) {
 
 func TestAFailedRestartIsNoFaultOfTheTarget(t *testing.T) {
 	t.Parallel()
-	cfg := configOf(t, faultNamed("refuses-abort").apply, "transaction/abort-drops@1.2")
-	cfg.Revive = func(context.Context) error { return os.ErrPermission }
-	if res, defects := stored(t, cfg); len(defects) != 1 || !strings.Contains(res.Footer.Stopped, "did not start again") {
-		t.Errorf("stopped: %q%s", res.Footer.Stopped, headlines(defects))
-	}
+	virtual.Test(t, func(t *testing.T) {
+		cfg := configOf(t, faultNamed("refuses-abort").apply, "transaction/abort-drops@1.2")
+		cfg.Revive = func(context.Context) error { return os.ErrPermission }
+		if res, defects := stored(t, cfg); len(defects) != 1 || !strings.Contains(res.Footer.Stopped, "did not start again") {
+			t.Errorf("stopped: %q%s", res.Footer.Stopped, headlines(defects))
+		}
+	})
 }
 
 func TestALossInABurstIsADefect(t *testing.T) {
@@ -205,8 +207,7 @@ func TestALossInABurstIsADefect(t *testing.T) {
 			}
 		}, conformance.Info},
 	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, name, func(t *testing.T) {
 			res, defects := stored(t, configOf(t, c.apply, "ambiguity/order-in-a-burst"))
 			lost := slices.ContainsFunc(defects, func(d report.Defect) bool { return strings.HasPrefix(d.Headline, "Loses messages") })
 			if res.Footer.Counts[c.want] != 1 || lost != (c.want == conformance.Fail) {

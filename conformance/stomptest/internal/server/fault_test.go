@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/model/stompmodel"
@@ -244,7 +245,7 @@ func defectsOf(t *testing.T, only []string, faults ...fault) []report.Defect {
 	if *defectsOut != "" {
 		cfg.Out = filepath.Join(*defectsOut, filepath.Base(t.Name()))
 	}
-	res, err := conformance.Run(t.Context(), Suite(), cfg)
+	res, err := conformance.Run(virtual.Context(t), Suite(), cfg)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -263,8 +264,7 @@ func TestEachFaultIsOneDefect(t *testing.T) {
 		t.Skip("runs the whole suite on each fault: run make defects")
 	}
 	for _, f := range slices.Concat(faults, laterFaults) {
-		t.Run(f.name, func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, f.name, func(t *testing.T) {
 			defects := defectsOf(t, nil, f)
 			t.Log(headlines(defects))
 			if len(defects) != 1 || !regexp.MustCompile(f.headline).MatchString(defects[0].Headline) {
@@ -286,8 +286,7 @@ func TestTheCauseIsFoundByExperiment(t *testing.T) {
 		{"refuses-raw-colons", "STOMP-HDR-004", `SEND\ndestination:/queue/q1\nname:a:b\n\nhello\0`, []string{"escape/encoded-from-1.0@1.2"}},
 		{"twice", "STOMP-SEND-004", `SEND\ndestination:/queue/q1\n\nhello\0`, []string{"send/is-delivered@1.2"}},
 	} {
-		t.Run(c.fault, func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, c.fault, func(t *testing.T) {
 			f := faultNamed(c.fault)
 			defects := defectsOf(t, c.cases, f)
 			if len(defects) != 1 || !regexp.MustCompile(f.headline).MatchString(defects[0].Headline) || !slices.Equal(defects[0].Laws, []string{c.law}) {
@@ -307,8 +306,7 @@ func TestTheMonitorFindsWhatCrossedCasesProvoke(t *testing.T) {
 		"numbers": "crossed/{first-delivery,fan-out}@1.2", "json-bodies": "crossed/transaction@1.1", "redelivers-bare": "crossed/{first-delivery,redelivery,nack}@1.2",
 		"closes-on-empty": "crossed/required-headers@1.2", "frames-for-beats": "heart-beat/header-syntax@1.2",
 	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, name, func(t *testing.T) {
 			f := faultNamed(name)
 			if defects := defectsOf(t, []string{only}, f); len(defects) != 1 || !regexp.MustCompile(f.headline).MatchString(defects[0].Headline) {
 				t.Errorf("want one defect like %q:%s", f.headline, headlines(defects))
@@ -319,25 +317,27 @@ func TestTheMonitorFindsWhatCrossedCasesProvoke(t *testing.T) {
 
 func TestAMovedFindingKeepsItsBaselineAndItsSecret(t *testing.T) {
 	t.Parallel()
-	const passcode = "s3cr3t-passcode"
-	cfg := conformance.Config{Target: faulty(t, faultNamed("refuses-hyphens")), Selection: conformance.Selection{Only: []string{"body/line-ends@1.2"}}}
-	cfg.Profile.Sections = []conformance.Section{wire.Section{Login: "user", Passcode: passcode}}
-	cfg.Profile.Deadlines = shortDeadlines
-	res, err := conformance.Run(t.Context(), Suite(), cfg)
-	if err != nil {
-		t.Fatal(err)
-	}
-	c := res.Cases[slices.IndexFunc(res.Cases, func(c conformance.CaseResult) bool { return c.Verdict == conformance.Fail })]
-	if slices.Contains(c.Laws, "STOMP-BODY-014") || c.Findings[0].Checked != "STOMP-BODY-014" {
-		t.Fatalf("the case still accuses bodies: %v %+v", c.Laws, c.Findings)
-	}
-	before := conformance.CaseResult{Verdict: c.Verdict, Findings: []conformance.Finding{{Law: "STOMP-BODY-014", Verdict: c.Verdict, Reason: c.Findings[0].Reason}}}
-	if before.Fingerprint() != c.Fingerprint() {
-		t.Error("a baseline that was written without the explanation no longer matches")
-	}
-	if minimal := fmt.Sprint(c.Minimal); !strings.Contains(minimal, "passcode:") || strings.Contains(minimal, passcode) {
-		t.Errorf("the minimal exchange does not mask the passcode: %s", minimal)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		const passcode = "s3cr3t-passcode"
+		cfg := conformance.Config{Target: faulty(t, faultNamed("refuses-hyphens")), Selection: conformance.Selection{Only: []string{"body/line-ends@1.2"}}}
+		cfg.Profile.Sections = []conformance.Section{wire.Section{Login: "user", Passcode: passcode}}
+		cfg.Profile.Deadlines = shortDeadlines
+		res, err := conformance.Run(virtual.Context(t), Suite(), cfg)
+		if err != nil {
+			t.Fatal(err)
+		}
+		c := res.Cases[slices.IndexFunc(res.Cases, func(c conformance.CaseResult) bool { return c.Verdict == conformance.Fail })]
+		if slices.Contains(c.Laws, "STOMP-BODY-014") || c.Findings[0].Checked != "STOMP-BODY-014" {
+			t.Fatalf("the case still accuses bodies: %v %+v", c.Laws, c.Findings)
+		}
+		before := conformance.CaseResult{Verdict: c.Verdict, Findings: []conformance.Finding{{Law: "STOMP-BODY-014", Verdict: c.Verdict, Reason: c.Findings[0].Reason}}}
+		if before.Fingerprint() != c.Fingerprint() {
+			t.Error("a baseline that was written without the explanation no longer matches")
+		}
+		if minimal := fmt.Sprint(c.Minimal); !strings.Contains(minimal, "passcode:") || strings.Contains(minimal, passcode) {
+			t.Errorf("the minimal exchange does not mask the passcode: %s", minimal)
+		}
+	})
 }
 
 func TestTwoFaultsAreTwoDefects(t *testing.T) {
@@ -349,8 +349,7 @@ func TestTwoFaultsAreTwoDefects(t *testing.T) {
 		{"twice", "abort-commits", "{send/is-delivered,transaction/abort-drops}@1.2"},
 		{"normalises-line-ends", "twice", "{send/is-delivered,body/line-ends}@1.2"},
 	} {
-		t.Run(c.a+"+"+c.b, func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, c.a+"+"+c.b, func(t *testing.T) {
 			a, b := faultNamed(c.a), faultNamed(c.b)
 			defects := defectsOf(t, []string{c.cases}, a, b)
 			for _, f := range []fault{a, b} {

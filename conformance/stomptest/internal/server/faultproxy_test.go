@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"io"
-	"net"
 	"os"
 	"slices"
 	"strings"
@@ -14,6 +13,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/neterr"
+	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/impl/stomp/broker"
 )
@@ -27,7 +27,7 @@ type fault struct {
 
 // A link is one connection through the proxy.
 type link struct {
-	client, server  *net.TCPConn
+	client, server  network.Conn
 	version         string
 	mu              sync.Mutex
 	overlooksResets bool     // the broker is not told of a client's reset
@@ -83,7 +83,7 @@ func (l *link) refuse(f *passing) {
 // faulty returns the reference behind a proxy with those faults.
 func faulty(t *testing.T, faults ...fault) conformance.Target {
 	t.Helper()
-	return proxied(t, broker.Config{}, func(_ *broker.Broker, client, server *net.TCPConn) {
+	return proxied(t, broker.Config{}, func(_ *broker.Broker, client, server network.Conn) {
 		l := &link{client: client, server: server, version: "1.2"}
 		var wg sync.WaitGroup
 		wg.Go(func() { l.relay(server, client, faults) })
@@ -93,7 +93,7 @@ func faulty(t *testing.T, faults ...fault) conformance.Target {
 }
 
 // relay passes frames on. Bytes that do not become a frame in time go on as they are.
-func (l *link) relay(to, from *net.TCPConn, faults []fault) {
+func (l *link) relay(to, from network.Conn, faults []fault) {
 	reset := false
 	defer func() {
 		l.mu.Lock()

@@ -4,14 +4,16 @@ import (
 	"bytes"
 	"io"
 	"maps"
-	"net"
 	"runtime"
 	"slices"
 	"sync"
+	syncatomic "sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/network"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/stomp/broker"
@@ -20,7 +22,7 @@ import (
 
 // readingLate is a busy broker with a small buffer, which drops the connection after a fatal read. unfinished is all since the last NUL.
 func readingLate(t *testing.T, fatal func(read, unfinished []byte) bool) conformance.Target {
-	return proxied(t, broker.Config{HeartBeat: heartbeat.Pair{Want: 1}}, func(_ *broker.Broker, client, server *net.TCPConn) {
+	return proxied(t, broker.Config{HeartBeat: heartbeat.Pair{Want: 1}}, func(_ *broker.Broker, client, server network.Conn) {
 		var wg sync.WaitGroup
 		wg.Go(func() {
 			_, _ = io.Copy(client, server)
@@ -65,29 +67,27 @@ func endsInHeaders(_, unfinished []byte) bool {
 
 func TestPacingLeavesASplitFrameToItsOwnCases(t *testing.T) {
 	t.Parallel()
-	if runtime.GOOS != "linux" {
-		t.Skip("only Linux tells whether a peer has read")
-	}
-	want := map[string]conformance.Verdict{
-		"stomp/server/frame/every-two-way-split@1.2": conformance.Fail,
-		"stomp/server/subscribe/message-headers@1.2": conformance.Pass,
-		"stomp/server/limit/100000-headers@1.2":      conformance.Blocked,
-	}
-	cfg := conformance.Config{Target: readingLate(t, endsInHeaders)}
-	cfg.Profile.Sections = []conformance.Section{wire.Section{Paced: true}}
-	cfg.Selection.Only = slices.Collect(maps.Keys(want))
-	for _, c := range suitetest.Whole(t, Suite(), cfg, 2*time.Minute).Cases {
-		if verdict, chosen := want[c.ID]; chosen && c.Verdict != verdict {
-			t.Errorf("%s: want %s, got %s: %s", c.ID, verdict, c.Verdict, c.Reason)
+	virtual.Test(t, func(t *testing.T) {
+		want := map[string]conformance.Verdict{
+			"stomp/server/frame/every-two-way-split@1.2": conformance.Fail,
+			"stomp/server/subscribe/message-headers@1.2": conformance.Pass,
+			"stomp/server/limit/100000-headers@1.2":      conformance.Blocked,
 		}
-	}
+		cfg := conformance.Config{Target: readingLate(t, endsInHeaders)}
+		cfg.Profile.Sections = []conformance.Section{wire.Section{Paced: true}}
+		cfg.Selection.Only = slices.Collect(maps.Keys(want))
+		for _, c := range suitetest.Whole(t, Suite(), cfg, 2*time.Minute).Cases {
+			if verdict, chosen := want[c.ID]; chosen && c.Verdict != verdict {
+				t.Errorf("%s: want %s, got %s: %s", c.ID, verdict, c.Verdict, c.Reason)
+			}
+		}
+	})
 }
 
 func TestACloseAtASplitIsNoTimeout(t *testing.T) {
 	t.Parallel()
 	for _, delay := range []time.Duration{0, 700 * time.Millisecond} {
-		t.Run(delay.String(), func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, delay.String(), func(t *testing.T) {
 			beforeTheNUL := func(_, unfinished []byte) bool {
 				fatal := bytes.HasSuffix(unfinished, []byte("trickled"))
 				if fatal {
@@ -98,8 +98,7 @@ func TestACloseAtASplitIsNoTimeout(t *testing.T) {
 			cfg := conformance.Config{Target: readingLate(t, beforeTheNUL)}
 			cfg.Profile.Deadlines.Reply = conformance.Duration(3 * time.Second)
 			c := suitetest.One(t, Suite(), cfg, "stomp/server/heart-beat/any-octet-is-a-sign-of-life@1.2")
-			// A busy machine may send the octets too late for any verdict.
-			if len(c.Findings) > 0 || c.Verdict != conformance.Blocked && c.Verdict != conformance.Inconclusive {
+			if len(c.Findings) > 0 || c.Verdict != conformance.Blocked {
 				t.Errorf("want blocked, got %s", suitetest.Told(c))
 			}
 		})
@@ -108,20 +107,19 @@ func TestACloseAtASplitIsNoTimeout(t *testing.T) {
 
 func TestAStalledBrokerPassesNoSplit(t *testing.T) {
 	t.Parallel()
-	if runtime.GOOS != "linux" {
-		t.Skip("only Linux tells whether a peer has read")
-	}
-	const reply = 2 * time.Second
-	stallOnce := sync.OnceFunc(func() { time.Sleep(reply * 3 / 4) }) // the behaviour under test
-	stalls := func(read, _ []byte) bool {
-		if string(read) == "BO" {
-			stallOnce()
+	virtual.Test(t, func(t *testing.T) {
+		const reply = 2 * time.Second
+		var stalled syncatomic.Bool
+		stalls := func(read, _ []byte) bool {
+			if string(read) == "BO" && !stalled.Swap(true) {
+				time.Sleep(reply * 3 / 4) // the behaviour under test
+			}
+			return string(read) == "DY"
 		}
-		return string(read) == "DY"
-	}
-	cfg := conformance.Config{Target: readingLate(t, stalls)}
-	cfg.Profile.Deadlines.Reply = conformance.Duration(reply)
-	if c := suitetest.One(t, Suite(), cfg, "stomp/server/frame/body-in-many-packets@1.2"); c.Verdict == conformance.Pass {
-		t.Errorf("the piece that this broker cannot read alone was not tried: %s", suitetest.Told(c))
-	}
+		cfg := conformance.Config{Target: readingLate(t, stalls)}
+		cfg.Profile.Deadlines.Reply = conformance.Duration(reply)
+		if c := suitetest.One(t, Suite(), cfg, "stomp/server/frame/body-in-many-packets@1.2"); c.Verdict == conformance.Pass {
+			t.Errorf("the piece that this broker cannot read alone was not tried: %s", suitetest.Told(c))
+		}
+	})
 }

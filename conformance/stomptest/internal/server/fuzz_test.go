@@ -4,35 +4,37 @@ import (
 	"bufio"
 	"context"
 	"io"
-	"net"
 	"testing"
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/network"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
-	"github.com/assay/assay/conformance/suitetest/peer"
 )
 
 // A broker that stops beating and leaves the socket open is at fault only if the client has kept its own promise.
 func TestMissingBeatsAreChargedOnlyToABrokerWithALiveClient(t *testing.T) {
 	t.Parallel()
-	address := peer.Serve(t, func(c *net.TCPConn, _ <-chan struct{}) {
-		r := bufio.NewReader(c)
-		_, _ = r.ReadString(0)
-		_, _ = io.WriteString(c, "CONNECTED\nversion:1.2\nheart-beat:100,100\n\n\x00\n")
-		_, _ = io.Copy(io.Discard, r)
-	})
-	cfg := conformance.Config{Target: suitetest.Target(t, "tcp://"+address)}
-	cfg.Profile.Deadlines.HeartBeat = conformance.Duration(100 * time.Millisecond)
-	for in, want := range map[idleSession]conformance.Verdict{{Send: 1, Want: 1}: conformance.Pass, {Want: 1}: conformance.Fail} {
-		suite := Suite().WithCases(conformance.Case{
-			ID: "stomp/server/idle", Laws: []string{"STOMP-HEARTBEAT-004"}, Versions: wire.Only12, Run: wire.Run(func(s *wire.T) { checkIdleSession(s, in) }),
+	virtual.Test(t, func(t *testing.T) {
+		address := virtual.Serve(t, func(c network.Conn) {
+			r := bufio.NewReader(c)
+			_, _ = r.ReadString(0)
+			_, _ = io.WriteString(c, "CONNECTED\nversion:1.2\nheart-beat:100,100\n\n\x00\n")
+			_, _ = io.Copy(io.Discard, r)
 		})
-		suite.Probe = func(context.Context, *conformance.T) conformance.Capabilities { return conformance.Capabilities{} }
-		suite.Alive, suite.Cleanup = nil, nil
-		if c := suitetest.One(t, suite, cfg, "stomp/server/idle@1.2"); c.Verdict != want {
-			t.Errorf("%+v: want %s, got %s", in, want, suitetest.Told(c))
+		cfg := conformance.Config{Target: suitetest.Target(t, "tcp://"+address)}
+		cfg.Profile.Deadlines.HeartBeat = conformance.Duration(100 * time.Millisecond)
+		for in, want := range map[idleSession]conformance.Verdict{{Send: 1, Want: 1}: conformance.Pass, {Want: 1}: conformance.Fail} {
+			suite := Suite().WithCases(conformance.Case{
+				ID: "stomp/server/idle", Laws: []string{"STOMP-HEARTBEAT-004"}, Versions: wire.Only12, Run: wire.Run(func(s *wire.T) { checkIdleSession(s, in) }),
+			})
+			suite.Probe = func(context.Context, *conformance.T) conformance.Capabilities { return conformance.Capabilities{} }
+			suite.Alive, suite.Cleanup = nil, nil
+			if c := suitetest.One(t, suite, cfg, "stomp/server/idle@1.2"); c.Verdict != want {
+				t.Errorf("%+v: want %s, got %s", in, want, suitetest.Told(c))
+			}
 		}
-	}
+	})
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
@@ -122,8 +123,7 @@ var inert = []struct {
 func TestInertVariantsPassNothingOfTheirFeature(t *testing.T) {
 	t.Parallel()
 	for _, v := range inert {
-		t.Run(v.name, func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, v.name, func(t *testing.T) {
 			cfg := v.setup().start(t)
 			cfg.Selection = conformance.Selection{Only: []string{"stomp/server/" + v.about}, Skip: []string{"stomp/server/header/later-*"}}
 			if !testtier.Full() {
@@ -144,20 +144,24 @@ func TestInertVariantsPassNothingOfTheirFeature(t *testing.T) {
 
 func TestIgnoredNackIsNotCalledDiscarded(t *testing.T) {
 	t.Parallel()
-	c := suitetest.One(t, Suite(), inert[0].setup().start(t), "stomp/server/ambiguity/nack-effect@1.2")
-	if c.Verdict != conformance.Info || strings.Contains(c.Findings[0].Seen, "discarded") {
-		t.Error(suitetest.Told(c))
-	}
+	virtual.Test(t, func(t *testing.T) {
+		c := suitetest.One(t, Suite(), inert[0].setup().start(t), "stomp/server/ambiguity/nack-effect@1.2")
+		if c.Verdict != conformance.Info || strings.Contains(c.Findings[0].Seen, "discarded") {
+			t.Error(suitetest.Told(c))
+		}
+	})
 }
 
 func TestGeneratorsDoNotVouchForIgnoredAcks(t *testing.T) {
 	t.Parallel()
-	cfg := inert[0].setup().start(t)
-	cfg.For, cfg.Sessions, cfg.Selection = 1, 3, conformance.Selection{Only: []string{"{fuzz/acks,property/one-connection}@1.2"}}
-	res := suitetest.Whole(t, Suite().Campaign(), cfg, time.Minute)
-	for _, c := range res.Cases {
-		if c.Verdict != conformance.NotRun && (!c.Verdict.Decided() || slices.Contains(c.Laws, "STOMP-SUBSCRIBE-006")) {
-			t.Errorf("%s is %s, about %v", c.ID, c.Verdict, c.Laws)
+	virtual.Test(t, func(t *testing.T) {
+		cfg := inert[0].setup().start(t)
+		cfg.For, cfg.Sessions, cfg.Selection = 1, 3, conformance.Selection{Only: []string{"{fuzz/acks,property/one-connection}@1.2"}}
+		res := suitetest.Whole(t, Suite().Campaign(), cfg, time.Minute)
+		for _, c := range res.Cases {
+			if c.Verdict != conformance.NotRun && (!c.Verdict.Decided() || slices.Contains(c.Laws, "STOMP-SUBSCRIBE-006")) {
+				t.Errorf("%s is %s, about %v", c.ID, c.Verdict, c.Laws)
+			}
 		}
-	}
+	})
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 )
@@ -29,8 +30,7 @@ func refusingHeader(refused func(wire.Header) bool) *setup {
 func TestPlainNamesWhereHyphensAreRefused(t *testing.T) {
 	t.Parallel()
 	for _, header := range []string{"destination", "transaction"} {
-		t.Run(header, func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, header, func(t *testing.T) {
 			cfg := refusingHeader(func(h wire.Header) bool { return h.Name == header && strings.Contains(h.Value, "-") }).start(t)
 			cfg.Selection.Only = []string{"stomp/server/send/is-delivered@1.2", "stomp/server/transaction/two-at-once@1.2"}
 			res := suitetest.Whole(t, Suite(), cfg, time.Minute)
@@ -43,23 +43,27 @@ func TestPlainNamesWhereHyphensAreRefused(t *testing.T) {
 
 func TestFailedProbeQuotesTheError(t *testing.T) {
 	t.Parallel()
-	_, err := conformance.Probe(t.Context(), Suite(), refusingHeader(func(h wire.Header) bool { return h.Name == "destination" }).start(t))
-	if err == nil || !strings.Contains(err.Error(), `ERROR "`) || !strings.Contains(err.Error(), "list existing ones") {
-		t.Errorf("the probe says: %v", err)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		_, err := conformance.Probe(virtual.Context(t), Suite(), refusingHeader(func(h wire.Header) bool { return h.Name == "destination" }).start(t))
+		if err == nil || !strings.Contains(err.Error(), `ERROR "`) || !strings.Contains(err.Error(), "list existing ones") {
+			t.Errorf("the probe says: %v", err)
+		}
+	})
 }
 
 func TestLateCloseNamesItsDeadline(t *testing.T) {
 	t.Parallel()
-	cfg := refusingHeader(func(wire.Header) bool { return false }).start(t)
-	cfg.Profile.Deadlines.Close = conformance.Duration(50 * time.Millisecond)
-	late := conformance.Case{ID: "stomp/server/error/late", Title: "late", Laws: []string{"STOMP-ERROR-001"}, Run: wire.Run(func(s *wire.T) {
-		// An attempt with twice the time would see the end.
-		if s.Timing().Close <= s.Profile().Timing().Measured(s.Timing().RTT).Close {
-			s.Connect("a").End("STOMP-ERROR-001", "the connection ends")
+	virtual.Test(t, func(t *testing.T) {
+		cfg := refusingHeader(func(wire.Header) bool { return false }).start(t)
+		cfg.Profile.Deadlines.Close = conformance.Duration(50 * time.Millisecond)
+		late := conformance.Case{ID: "stomp/server/error/late", Title: "late", Laws: []string{"STOMP-ERROR-001"}, Run: wire.Run(func(s *wire.T) {
+			// An attempt with twice the time would see the end.
+			if s.Timing().Close <= s.Profile().Timing().Measured(s.Timing().RTT).Close {
+				s.Connect("a").End("STOMP-ERROR-001", "the connection ends")
+			}
+		})}
+		if c := suitetest.One(t, Suite().WithCases(late), cfg, late.ID); c.Verdict != conformance.Inconclusive || !strings.Contains(c.Reason, "deadlines.close") {
+			t.Error(suitetest.Told(c))
 		}
-	})}
-	if c := suitetest.One(t, Suite().WithCases(late), cfg, late.ID); c.Verdict != conformance.Inconclusive || !strings.Contains(c.Reason, "deadlines.close") {
-		t.Error(suitetest.Told(c))
-	}
+	})
 }

@@ -4,7 +4,7 @@ import (
 	"bufio"
 	"context"
 	"fmt"
-	"net"
+	"io"
 	"strings"
 	"sync"
 	syncatomic "sync/atomic"
@@ -12,52 +12,53 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/network"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
-	"github.com/assay/assay/conformance/suitetest/peer"
 )
 
 // The round trip is the least of those that the probe sees: the first session of a target can be slow for reasons that never
 // come again.
 func TestTheRoundTripIsNotTheFirstOne(t *testing.T) {
-	const slow = time.Second
-	var once sync.Once
-	address := peer.Serve(t, func(c *net.TCPConn, stop <-chan struct{}) {
-		first := false
-		once.Do(func() { first = true })
-		if _, err := bufio.NewReader(c).ReadString(0); err != nil {
-			return
-		}
-		if first {
-			select {
-			case <-time.After(slow):
-			case <-stop:
+	virtual.Test(t, func(t *testing.T) {
+		const slow = time.Second
+		var once sync.Once
+		address := virtual.Serve(t, func(c network.Conn) {
+			first := false
+			once.Do(func() { first = true })
+			if _, err := bufio.NewReader(c).ReadString(0); err != nil {
+				return
 			}
+			if first {
+				time.Sleep(slow)
+			}
+			time.Sleep(time.Millisecond)
+			_, _ = c.Write([]byte(connected))
+			_, _ = io.Copy(io.Discard, c)
+		})
+		target, err := conformance.ParseTarget("tcp://" + address)
+		if err != nil {
+			t.Fatal(err)
 		}
-		_, _ = c.Write([]byte(connected))
-		peer.Silent(c, stop)
+		// This target answers nothing after CONNECT: only the first half of the probe is looked at.
+		suite := Suite()
+		suite.Alive = nil
+		suite.Probe = func(_ context.Context, t *conformance.T) conformance.Capabilities {
+			caps := conformance.Capabilities{Settings: map[string]string{}}
+			wire.NewT(t).ProbeVersions(&caps)
+			return caps
+		}
+		res, err := conformance.Run(virtual.Context(t), suite, conformance.Config{
+			Target: target, Selection: conformance.Selection{Only: []string{"stomp/server/connect/connected@1.2"}},
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := res.Header.Timing.RTT; got <= 0 || got >= slow {
+			t.Errorf("round trip %v, and all but the first were answered at once", got)
+		}
 	})
-	target, err := conformance.ParseTarget("tcp://" + address)
-	if err != nil {
-		t.Fatal(err)
-	}
-	// This target answers nothing after CONNECT: only the first half of the probe is looked at.
-	suite := Suite()
-	suite.Alive = nil
-	suite.Probe = func(_ context.Context, t *conformance.T) conformance.Capabilities {
-		caps := conformance.Capabilities{Settings: map[string]string{}}
-		wire.NewT(t).ProbeVersions(&caps)
-		return caps
-	}
-	res, err := conformance.Run(t.Context(), suite, conformance.Config{
-		Target: target, Selection: conformance.Selection{Only: []string{"stomp/server/connect/connected@1.2"}},
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if got := res.Header.Timing.RTT; got <= 0 || got >= slow {
-		t.Errorf("round trip %v, and all but the first were answered at once", got)
-	}
 }
 
 // One connection may be served later than the others. A topic that is taken for a queue loses its cases, and a destination that is
@@ -69,8 +70,7 @@ func TestOneSlowConnectionDoesNotMisleadTheProbe(t *testing.T) {
 		want  = "{topics a message goes to every subscriber, and is dropped"
 	)
 	for _, command := range []string{"SEND", "SUBSCRIBE"} {
-		t.Run(command, func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, command, func(t *testing.T) {
 			var delayed syncatomic.Bool
 			s := setup{edit: func() func(*wire.Frame) {
 				return func(f *wire.Frame) {

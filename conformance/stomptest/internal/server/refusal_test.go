@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
 )
@@ -79,8 +80,7 @@ func TestRefusalOfValidFramesIsAFinding(t *testing.T) {
 			"send/cannot-forge-the-subscription", "STOMP-SUBSCRIBE-010", conformance.Fail,
 		},
 	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, name, func(t *testing.T) {
 			cfg := tc.broker.start(t)
 			c := suitetest.One(t, Suite(), cfg, "stomp/server/"+tc.id+"@1.2")
 			if len(c.Findings) != 1 || c.Findings[0].Law != tc.law || c.Findings[0].Verdict != tc.want {
@@ -92,64 +92,70 @@ func TestRefusalOfValidFramesIsAFinding(t *testing.T) {
 
 func TestRefusedCommandIsNoMissingReceipt(t *testing.T) {
 	t.Parallel()
-	for want, broker := range map[string]*setup{
-		"":        hasty(globalTransactions()),
-		"refused": hasty(refusing(1, wire.Is("COMMIT"))),
-	} {
-		caps, err := conformance.Probe(t.Context(), Suite(), broker.start(t))
-		if err != nil {
-			t.Fatal(err)
+	virtual.Test(t, func(t *testing.T) {
+		for want, broker := range map[string]*setup{
+			"":        hasty(globalTransactions()),
+			"refused": hasty(refusing(1, wire.Is("COMMIT"))),
+		} {
+			caps, err := conformance.Probe(virtual.Context(t), Suite(), broker.start(t))
+			if err != nil {
+				t.Fatal(err)
+			}
+			notes := map[string]string{}
+			for _, n := range caps.Behaviour {
+				notes[n.Key] = n.Value
+			}
+			if notes["receipts"] != "for every command tried" || strings.Contains(notes["refused"], "COMMIT") != (want != "") {
+				t.Errorf("%v", notes)
+			}
 		}
-		notes := map[string]string{}
-		for _, n := range caps.Behaviour {
-			notes[n.Key] = n.Value
-		}
-		if notes["receipts"] != "for every command tried" || strings.Contains(notes["refused"], "COMMIT") != (want != "") {
-			t.Errorf("%v", notes)
-		}
-	}
+	})
 }
 
 func TestGeneratedSessionThatIsRefusedIsShrunk(t *testing.T) {
 	t.Parallel()
-	cfg := hasty(refusing(2, wire.Is("BEGIN"))).start(t)
-	cfg.For, cfg.Selection = 1, conformance.Selection{Only: []string{"property/one-connection@1.2"}}
-	res := suitetest.Whole(t, Suite().Campaign(), cfg, 2*time.Minute)
-	i := slices.IndexFunc(res.Cases, func(c conformance.CaseResult) bool { return c.Verdict != conformance.NotRun })
-	c := res.Cases[i]
-	moves := slices.DeleteFunc(slices.Clone(c.Notes), func(n conformance.Note) bool { return !strings.HasPrefix(n.Key, "move") })
-	if c.Verdict != conformance.Fail || c.Findings[0].Law != wire.RefusalLaw || len(moves) > 3 {
-		t.Errorf("%v: %s", moves, suitetest.Told(c))
-	}
+	virtual.Test(t, func(t *testing.T) {
+		cfg := hasty(refusing(2, wire.Is("BEGIN"))).start(t)
+		cfg.For, cfg.Selection = 1, conformance.Selection{Only: []string{"property/one-connection@1.2"}}
+		res := suitetest.Whole(t, Suite().Campaign(), cfg, 2*time.Minute)
+		i := slices.IndexFunc(res.Cases, func(c conformance.CaseResult) bool { return c.Verdict != conformance.NotRun })
+		c := res.Cases[i]
+		moves := slices.DeleteFunc(slices.Clone(c.Notes), func(n conformance.Note) bool { return !strings.HasPrefix(n.Key, "move") })
+		if c.Verdict != conformance.Fail || c.Findings[0].Law != wire.RefusalLaw || len(moves) > 3 {
+			t.Errorf("%v: %s", moves, suitetest.Told(c))
+		}
+	})
 }
 
 // The fault needs a large body and several subscribers at once.
 func TestFeaturesAreCombined(t *testing.T) {
 	t.Parallel()
-	s := hasty(nil)
-	var copies sync.Map
-	s.rewrite = append(s.rewrite, func(f string) string {
-		_, id, _ := strings.Cut(f, "\ndestination:")
-		id, _, _ = strings.Cut(id, "\n")
-		n, _ := copies.LoadOrStore(id+f[len(f)-min(len(f), 40):], new(syncatomic.Int32))
-		if len(f) > 100_000 && n.(*syncatomic.Int32).Add(1) == 3 {
-			return ""
+	virtual.Test(t, func(t *testing.T) {
+		s := hasty(nil)
+		var copies sync.Map
+		s.rewrite = append(s.rewrite, func(f string) string {
+			_, id, _ := strings.Cut(f, "\ndestination:")
+			id, _, _ = strings.Cut(id, "\n")
+			n, _ := copies.LoadOrStore(id+f[len(f)-min(len(f), 40):], new(syncatomic.Int32))
+			if len(f) > 100_000 && n.(*syncatomic.Int32).Add(1) == 3 {
+				return ""
+			}
+			return f
+		})
+		cfg := s.start(t)
+		cfg.For, cfg.Selection = time.Minute, conformance.Selection{Only: []string{"fuzz/deliveries@1.2"}}
+		ctx, stop := context.WithCancel(virtual.Context(t))
+		defer stop()
+		cfg.Progress = func(p conformance.Progress) {
+			if p.Counts[conformance.Fail] > 0 {
+				stop()
+			}
 		}
-		return f
+		res, err := conformance.Run(ctx, Suite().Campaign(), cfg)
+		if err != nil || !slices.ContainsFunc(res.Cases, func(c conformance.CaseResult) bool {
+			return c.Verdict == conformance.Fail && strings.Contains(c.Findings[0].Seen, " bytes to only ")
+		}) {
+			t.Errorf("%v, %v", res.Footer.Counts, err)
+		}
 	})
-	cfg := s.start(t)
-	cfg.For, cfg.Selection = time.Minute, conformance.Selection{Only: []string{"fuzz/deliveries@1.2"}}
-	ctx, stop := context.WithCancel(t.Context())
-	defer stop()
-	cfg.Progress = func(p conformance.Progress) {
-		if p.Counts[conformance.Fail] > 0 {
-			stop()
-		}
-	}
-	res, err := conformance.Run(ctx, Suite().Campaign(), cfg)
-	if err != nil || !slices.ContainsFunc(res.Cases, func(c conformance.CaseResult) bool {
-		return c.Verdict == conformance.Fail && strings.Contains(c.Findings[0].Seen, " bytes to only ")
-	}) {
-		t.Errorf("%v, %v", res.Footer.Counts, err)
-	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/scripttest"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/stomptest/internal/reference"
 )
@@ -27,7 +28,7 @@ func TestAScriptShowsItsFaultAndNothingOnTheReference(t *testing.T) {
 			t.Parallel()
 			cfg := conformance.Config{Target: faulty(t, faultNamed(name)), Selection: conformance.Selection{Only: []string{only}}, Out: t.TempDir()}
 			cfg.Profile.Deadlines = shortDeadlines
-			res, err := conformance.Run(t.Context(), Suite(), cfg)
+			res, err := conformance.Run(virtual.Context(t), Suite(), cfg)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -45,12 +46,11 @@ func TestAFaultInTheSetUpIsAFinding(t *testing.T) {
 		"needs-an-ack-header": {"subscribe/every-ack-mode-is-accepted@1.2", "subscribe/message-headers@1.2", "receipt/subscribe-and-unsubscribe@1.2"},
 		"overlooks-resets":    {"disconnect/reset-ends-subscriptions", "ack/client-mode-is-cumulative@1.2", "ack/settles-in-client-mode@1.2"},
 	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, name, func(t *testing.T) {
 			f := faultNamed(name)
 			cfg := conformance.Config{Target: faulty(t, f), Selection: conformance.Selection{Only: only}}
 			cfg.Profile.Deadlines = shortDeadlines
-			res, err := conformance.Run(t.Context(), Suite(), cfg)
+			res, err := conformance.Run(virtual.Context(t), Suite(), cfg)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -67,10 +67,12 @@ func TestAFaultInTheSetUpIsAFinding(t *testing.T) {
 
 func TestAConditionIsNamedOnlyIfItSuffices(t *testing.T) {
 	t.Parallel()
-	f := faultNamed("refuses-one-name")
-	if defects := defectsOf(t, []string{"header/letter-case-is-relayed@1.2"}, f); len(defects) != 1 || !regexp.MustCompile(f.headline).MatchString(defects[0].Headline) {
-		t.Errorf("want one defect like %q:%s", f.headline, headlines(defects))
-	}
+	virtual.Test(t, func(t *testing.T) {
+		f := faultNamed("refuses-one-name")
+		if defects := defectsOf(t, []string{"header/letter-case-is-relayed@1.2"}, f); len(defects) != 1 || !regexp.MustCompile(f.headline).MatchString(defects[0].Headline) {
+			t.Errorf("want one defect like %q:%s", f.headline, headlines(defects))
+		}
+	})
 }
 
 // kindOf returns what a fault is about. Two faults of a kind may hide each other, or be one to any observer.
@@ -100,8 +102,7 @@ func TestThreeFaultsAreThreeDefects(t *testing.T) {
 		// A fault that repeats a frame writes it as it is by then, which would undo the faults behind it.
 		repeats := func(f fault) int { return strings.Count(f.name, "twice") }
 		slices.SortStableFunc(set, func(a, b fault) int { return repeats(a) - repeats(b) })
-		t.Run(strings.Join(names, "+"), func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, strings.Join(names, "+"), func(t *testing.T) {
 			defects := defectsOf(t, nil, set...)
 			unnamed := slices.ContainsFunc(set, func(f fault) bool {
 				return !slices.ContainsFunc(defects, func(d report.Defect) bool { return regexp.MustCompile(f.headline).MatchString(d.Headline) })

@@ -17,10 +17,11 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/network"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/stomptest/internal/stress"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
-	"github.com/assay/assay/conformance/suitetest/peer"
 	"github.com/assay/assay/impl/stomp/broker"
 	"github.com/assay/assay/impl/stomp/frame"
 	"github.com/assay/assay/spec/testtier"
@@ -42,20 +43,20 @@ type setup struct {
 }
 
 // proxied starts the reference broker, and returns the address of a proxy that has relay serve each connection to it.
-func proxied(t *testing.T, config broker.Config, relay func(b *broker.Broker, client, server *net.TCPConn)) conformance.Target {
+func proxied(t *testing.T, config broker.Config, relay func(b *broker.Broker, client, server network.Conn)) conformance.Target {
 	t.Helper()
 	b, err := broker.New(config)
 	if err != nil {
 		t.Fatal(err)
 	}
-	inner := peer.Serve(t, func(c *net.TCPConn, _ <-chan struct{}) { _ = b.ServeConn(context.Background(), c) })
-	address := peer.Serve(t, func(client *net.TCPConn, _ <-chan struct{}) {
-		server, err := net.Dial("tcp", inner)
+	inner := virtual.Serve(t, func(c network.Conn) { _ = b.ServeConn(context.Background(), c) })
+	address := virtual.Serve(t, func(client network.Conn) {
+		server, err := network.Dial(virtual.TargetContext(t), inner)
 		if err != nil {
 			return
 		}
 		defer server.Close()
-		relay(b, client, server.(*net.TCPConn))
+		relay(b, client, server)
 	})
 	t.Cleanup(func() { _ = b.Close() })
 	return suitetest.Target(t, "tcp://"+address)
@@ -63,7 +64,7 @@ func proxied(t *testing.T, config broker.Config, relay func(b *broker.Broker, cl
 
 func (s *setup) start(t *testing.T) conformance.Config {
 	t.Helper()
-	target := proxied(t, s.config, func(b *broker.Broker, client, server *net.TCPConn) {
+	target := proxied(t, s.config, func(b *broker.Broker, client, server network.Conn) {
 		var wg sync.WaitGroup
 		wg.Go(func() {
 			if s.edit != nil {
@@ -221,8 +222,7 @@ func TestLegalVariants(t *testing.T) {
 	testtier.Long(t)
 	t.Parallel()
 	for _, v := range legal {
-		t.Run(v.name, func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, v.name, func(t *testing.T) {
 			var s setup
 			v.apply(&s)
 			if seen := fmt.Sprint(acquit(t, &s).Header.Behaviour); !strings.Contains(seen, v.seen) {
@@ -242,8 +242,7 @@ func TestLegalCombinations(t *testing.T) {
 			legal[i].apply(&s)
 			names = append(names, legal[i].name)
 		}
-		t.Run(strings.Join(names, "+"), func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, strings.Join(names, "+"), func(t *testing.T) {
 			acquit(t, &s)
 		})
 	}
@@ -265,8 +264,7 @@ func TestNoCaseUsesWhatIsDeclaredUnsupported(t *testing.T) {
 		{wire.Nack},
 		{wire.ClientIndividual},
 	}, 6) {
-		t.Run(strings.Join(options, "+"), func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, strings.Join(options, "+"), func(t *testing.T) {
 			s := setup{profile: conformance.Profile{Unsupported: map[string]string{}}}
 			var patterns []string
 			for _, option := range options {
@@ -288,8 +286,7 @@ var fuzzFor = flag.Duration("fuzz-for", 0, "how long each legal variant is fuzze
 func TestFuzzingAcquitsLegalVariants(t *testing.T) {
 	testtier.Long(t)
 	for _, v := range legal {
-		t.Run(v.name, func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, v.name, func(t *testing.T) {
 			var s setup
 			v.apply(&s)
 			cfg := s.start(t)
@@ -311,7 +308,7 @@ func TestFuzzingAcquitsLegalVariants(t *testing.T) {
 func TestStressAcquitsLegalVariants(t *testing.T) {
 	testtier.Long(t)
 	for _, v := range legal[:len(legal)-1] { // the slow one would drain for minutes
-		t.Run(v.name, func(t *testing.T) {
+		virtual.Run(t, v.name, func(t *testing.T) {
 			var s setup
 			v.apply(&s)
 			expect := slices.DeleteFunc(stress.Guarantees(), func(g string) bool { return g == "ordered" && s.swaps })
