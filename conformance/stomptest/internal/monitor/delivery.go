@@ -79,7 +79,7 @@ func (d delivery) judgeEndedSubscription() {
 		return
 	}
 	r, symptom := endsSubscriptions, InFlight
-	if d.msg != nil && c.m.complete() && !slices.ContainsFunc(d.msg.sends, func(s *send) bool { return s.At.Before(sub.confirmed.At) }) {
+	if d.msg != nil && c.m.complete() && !slices.ContainsFunc(d.msg.sends, func(s *send) bool { return !s.At.After(sub.confirmed.At) }) {
 		r, symptom = stopsSubscribers, Unsubscribed
 	}
 	if c.breaks(r, true) {

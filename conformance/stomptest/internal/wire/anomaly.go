@@ -81,7 +81,7 @@ func (l *ledger) answer(s *sent) *anomaly {
 		return nil
 	}
 	for _, a := range p.got {
-		if a.Command == "RECEIPT" && a.of == nil && s.Command != "CONNECT" && a.At.After(s.At) {
+		if a.Command == "RECEIPT" && a.of == nil && s.Command != "CONNECT" && !a.At.Before(s.At) {
 			return wrongID(s, a)
 		}
 	}
@@ -367,8 +367,8 @@ func (l *ledger) disruption() *anomaly {
 		if a.Command != "MESSAGE" || a.of == nil {
 			continue
 		}
-		// What a case sees after a NACK is no duplicate, but one before it is.
-		if a.repeats != nil && !slices.ContainsFunc(a.peer.sent, func(s *sent) bool { return (s.Command == "NACK" || s.Command == "ABORT") && s.At.Before(a.At) }) &&
+		// What a case sees after a NACK is no duplicate, but one before it is. A coarse clock gives both the same time.
+		if a.repeats != nil && !slices.ContainsFunc(a.peer.sent, func(s *sent) bool { return (s.Command == "NACK" || s.Command == "ABORT") && !s.At.After(a.At) }) &&
 			(!acks || a.peer.rejects || a.repeats.Get("message-id") != a.Get("message-id")) {
 			return &anomaly{Symptom: monitor.Twice, class: duplicated, law: "STOMP-SEND-004", step: a.of, peer: a.peer}
 		}
