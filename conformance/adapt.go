@@ -2,6 +2,7 @@ package conformance
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -48,7 +49,7 @@ func (t *T) startAdapter() (*adapted, error) {
 		Timeout: startPatience,
 		Record: func(dir byte, line []byte) {
 			if record := a.record.Load(); record != nil {
-				record.octets(adapterName, string(dir), line)
+				record.Octets(adapterName, string(dir), line)
 			}
 		},
 	}
@@ -167,10 +168,10 @@ func (a *adapted) explain(err error) error {
 	exit := a.proc.Exit()
 	what := fmt.Sprintf("ended before it answered %q (%s)", fault.Op, exit.Status)
 	// These are the shell's statuses for a program that it could not start.
-	switch exit.Status {
-	case "exit status 126":
+	switch a.proc.ExitCode() {
+	case 126:
 		what = "cannot be executed"
-	case "exit status 127":
+	case 127:
 		what = "names a program that was not found"
 	}
 	if out := shell.ErrorLine(a.proc.Process); out != "" {
@@ -184,4 +185,41 @@ func (t *T) MustAsk(op string, request, reply any) {
 	if thrown := t.Ask(op, request, reply); thrown != nil {
 		t.Blocked("prerequisite", "the target threw %s: %s", thrown.Name, thrown.Message)
 	}
+}
+
+// ReuseAdapter lets the case share its adapter's process with earlier and later cases. Call it before the first request. Only a
+// first attempt gets a used process, so that every finding is confirmed in a new one.
+//
+// reset is called when the case has ended and its connections are closed. It undoes what the case did, and reports whether the
+// process is fit for another case. Its requests are not recorded.
+func (t *T) ReuseAdapter(reset func(context.Context, *adapter.Conn) bool) { t.resetAdapter = reset }
+
+// usedAdapter returns the process of an earlier case, or nil if this case needs a new one.
+func (t *T) usedAdapter() *adapted {
+	if t.resetAdapter == nil || t.attempt > 1 {
+		return nil
+	}
+	a := t.env.adapters.Take()
+	if a != nil {
+		t.reusedAdapter = true
+		a.record.Store(t.record)
+	}
+	return a
+}
+
+// releaseAdapter passes the case's adapter on, or else ends it and returns its fault.
+func (t *T) releaseAdapter() error {
+	a := t.adapted
+	if t.resetAdapter != nil && a.proc != nil && t.verdict.Decided() {
+		a.record.Store(nil)
+		ctx, cancel := context.WithTimeout(t.ctx, t.timing.Reply)
+		defer cancel()
+		if t.resetAdapter(ctx, a.conn) && t.env.adapters.Offer(a) {
+			return nil
+		}
+		if ctx.Err() != nil {
+			a.proc.Kill() // it is stuck, and would only use up its time to exit
+		}
+	}
+	return a.end()
 }

@@ -3,35 +3,11 @@ package conformance
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/liveness"
+	"github.com/assay/assay/conformance/internal/confirm"
 )
-
-// A patience says for how long an attempt waits. One observation at a long deadline tells the verdict at every shorter one.
-type patience int
-
-const (
-	usual patience = iota
-	// doubled is for a doubt, and for a time that the target has to keep. A longer wait would meet the target's own timeouts.
-	doubled
-	// utmost is for an answer that has no set time. It is late, and not lost, until ten reply deadlines have passed.
-	utmost
-)
-
-func (p patience) of(t Timing) Timing {
-	longer := t.Scaled(float64(min(p, doubled) + 1))
-	if p == utmost {
-		longer.Reply, longer.Case = liveness.Patience*t.Reply, liveness.Patience*t.Case
-	}
-	return longer
-}
-
-func (p patience) String() string {
-	return [...]string{"the usual deadlines", "twice the deadlines", "ten times the reply deadline"}[p]
-}
 
 // A Start runs a function as the body of the case, with a new T whose deadline starts at the call. See [Suite.Share].
 type Start func(ctx context.Context, run func(context.Context, *T)) CaseResult
@@ -40,18 +16,18 @@ type Start func(ctx context.Context, run func(context.Context, *T)) CaseResult
 type attempt struct {
 	in       Instance
 	timing   Timing
-	patience patience // that timing has
-	number   int      // among the attempts of the case
+	patience confirm.Patience // that timing has
+	number   int              // among the attempts of the case
 	// rest says that the case only waits from now on; nil: it is a trial or a session of a generator, which does not stay to listen.
 	rest func()
 }
 
 // attempt runs an instance once, as a suspect of a crash.
 func (r *run) attempt(ctx context.Context, a attempt) (CaseResult, *FaultError) {
-	a.timing = a.patience.of(r.timing)
+	a.timing = a.patience.Of(r.timing)
 	end := r.health.Suspects.Begin(a.in.ID())
 	res, fault := r.play(ctx, a)
-	end(res.outcome())
+	end(outcomeOf(res))
 	r.noteFault(fault)
 	return res, fault
 }
@@ -70,10 +46,10 @@ func (e *environment) play(ctx context.Context, a attempt) (res CaseResult, faul
 	for _, scale := range stallScales {
 		a.timing = timing.Scaled(scale)
 		res, fault = e.share(ctx, a)
-		if fault != nil || ctx.Err() != nil || res.clocked.IsZero() {
+		if fault != nil || ctx.Err() != nil || res.Clocked.IsZero() {
 			return res, fault
 		}
-		stalled = e.stalls.Since(res.clocked)
+		stalled = e.stalls.Since(res.Clocked)
 		if float64(stalled) < scale*float64(max(leastStall, timing.Quiet/3)) {
 			return res, nil
 		}
@@ -89,7 +65,7 @@ func (e *environment) share(ctx context.Context, a attempt) (CaseResult, *FaultE
 	start := func(ctx context.Context, run func(context.Context, *T)) CaseResult {
 		c := *a.in.Case
 		c.Run = run
-		turn := e.testees.await(ctx, c.reuses(a.number))
+		turn := e.testees.Await(ctx, c.reuses(a.number))
 		ctx, cancel := context.WithCancelCause(ctx)
 		defer cancel(nil)
 		own := a
@@ -120,7 +96,7 @@ func (r *run) perform(ctx context.Context, in Instance, timing Timing, n int) (C
 // Try runs a trial: it calls run with a new T and returns the result, without affecting the case's own. It calls run again if this
 // process has stood still meanwhile. It is safe for concurrent use.
 func (t *T) Try(run func(context.Context, *T)) CaseResult {
-	t.turn.started() // the trial may have to wait for it
+	t.turn.Started() // the trial may have to wait for it
 	c := *t.inst.Case
 	c.Run, c.Explores, c.Lasts = run, false, 0
 	res, fault := t.env.play(t.ctx, attempt{in: Instance{&c, t.inst.Version}, timing: t.timing, patience: t.patience, number: t.attempt})
@@ -137,10 +113,8 @@ func (t *T) Try(run func(context.Context, *T)) CaseResult {
 func (t *T) Adopt(trial CaseResult, findings ...Finding) {
 	for _, f := range findings {
 		t.Step()
-		t.add(Break{Law: f.Law, Reason: f.Reason, Expected: f.Expected, Seen: f.Seen, Timed: f.Timed, Monitored: f.Monitored, Symptom: f.Symptom}, f.Verdict)
+		t.add(Break{Law: f.Law, ID: f.Check, Reason: f.Reason, Expected: f.Expected, Seen: f.Seen, Timed: f.Timed, Monitored: f.Monitored, Symptom: f.Symptom}, f.Verdict)
 	}
-	t.explain, t.output = trial.explain, strings.Join(trial.Output, "\n")
-	t.record.mu.Lock()
-	defer t.record.mu.Unlock()
-	t.record.records = slices.Clone(trial.Transcript)
+	t.explain, t.output = originOf(trial).explain, strings.Join(trial.Output, "\n")
+	t.record.Replace(trial.Transcript)
 }

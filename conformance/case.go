@@ -120,3 +120,14 @@ func ValidateCases(cases []Case, known func(law string) bool) error {
 	}
 	return nil
 }
+
+// CaseEvidence returns one item of evidence for each law that each case cites.
+func CaseEvidence(cases []Case) []Evidence {
+	var out []Evidence
+	for _, c := range cases {
+		for _, law := range c.Laws {
+			out = append(out, Evidence{Law: law, Kind: ByCase, Where: c.ID})
+		}
+	}
+	return out
+}

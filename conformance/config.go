@@ -6,7 +6,11 @@ import (
 	"fmt"
 	"net"
 	"os"
+	"strings"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/dial"
+	"github.com/assay/assay/conformance/internal/launch"
 
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/internal/casecontext"
@@ -64,8 +68,8 @@ type Config struct {
 	// Accept means that the caller will update Baseline from this run. The result is then compared with the updated baseline.
 	Accept bool
 
-	launched       *Launched // set by Launch
-	watchedSecrets []string  // of the command that a watch runs
+	launched       *launch.Target // set by Launch
+	watchedSecrets []string       // of the command that a watch runs
 }
 
 func (cfg Config) targetProcess() casecontext.Target {
@@ -91,7 +95,7 @@ func (cfg Config) Validate(suite *Suite) error {
 	if info, err := os.Stat(cfg.Out); err == nil && !info.IsDir() {
 		return fmt.Errorf("out %s is a file, not a folder", cfg.Out)
 	}
-	_, err = newDialer(cfg.Target.carrier(suite), cfg.Profile, nil)
+	_, err = dial.New(suite.carrier(cfg.Target), cfg.Profile, nil)
 	return err
 }
 
@@ -114,4 +118,25 @@ func fits(suite *Suite, cfg *Config) error {
 		cfg.Parallel = 1
 	}
 	return nil
+}
+
+// defaultSeed is the seed of a run that is given none.
+const defaultSeed = 1
+
+// commandLine returns the command that makes this run again with another selection, to be given in the folder in which
+// the run was started; it is empty when nobody said what command that is. The default seed is left out: it says nothing,
+// and not every command takes one.
+func (cfg Config) commandLine(s Selection) string {
+	if cfg.Command == "" {
+		return ""
+	}
+	words := []string{cfg.Command}
+	for _, selected := range s.Strings() {
+		flag, value, _ := strings.Cut(selected, " ")
+		words = append(words, flag, Quote(value))
+	}
+	if cfg.Seed != defaultSeed && cfg.Seed != 0 {
+		words = append(words, fmt.Sprintf("--seed %d", cfg.Seed))
+	}
+	return strings.Join(words, " ")
 }

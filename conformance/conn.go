@@ -2,25 +2,14 @@ package conformance
 
 import (
 	"context"
+	"io"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/dial"
+	"github.com/assay/assay/conformance/internal/transcript"
 
 	"github.com/assay/assay/conformance/internal/transport"
 )
-
-// Ending says how a connection ended.
-type Ending int
-
-// The ways in which a connection ends.
-const (
-	Open   = Ending(transport.Open)   // it has not ended
-	EOF    = Ending(transport.EOF)    // the target closed it
-	Reset  = Ending(transport.Reset)  // it was reset; bytes in flight may be lost
-	Broken = Ending(transport.Broken) // another I/O error
-	Ours   = Ending(transport.Ours)   // this side closed it
-)
-
-// String returns a phrase for a report.
-func (e Ending) String() string { return transport.Ending(e).String() }
 
 // A Chunk is the data of one read.
 type Chunk struct {
@@ -37,7 +26,7 @@ type Conn struct {
 	Name   string
 	stream transport.Stream
 	reader *transport.Reader
-	log    connLog
+	log    transcript.Conn
 	write  time.Duration
 }
 
@@ -46,7 +35,7 @@ const manyConnections = 50
 
 // newConn records s, and closes it with the case.
 func (t *T) newConn(name string, s transport.Stream, record *Transcript) *Conn {
-	c := &Conn{Name: name, stream: s, log: connLog{record, name}, write: t.timing.Reply}
+	c := &Conn{Name: name, stream: s, log: transcript.Conn{Transcript: record, Name: name}, write: t.timing.Reply}
 	c.log.Event(transport.EventConnected)
 	c.reader = transport.NewReader(s, c.log)
 	t.mu.Lock()
@@ -114,4 +103,13 @@ func (c *Conn) Close() { c.reader.End(c.stream.Close) }
 func (c *Conn) Reset() {
 	c.log.Event(transport.EventReset)
 	c.reader.End(c.stream.Reset)
+}
+
+// Dial opens a byte stream to a target as a run does, over TCP, TLS or WebSocket. ctx applies only to connecting.
+func Dial(ctx context.Context, target Target, p Profile, subprotocols []string) (io.ReadWriteCloser, error) {
+	d, err := dial.New(target, p, subprotocols)
+	if err != nil {
+		return nil, err
+	}
+	return d.Dial(ctx)
 }

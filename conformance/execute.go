@@ -9,6 +9,9 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/confirm"
+	"github.com/assay/assay/conformance/internal/evidence"
 )
 
 // A FaultError reports a bug in Assay or in a suite, such as a panic in a case. It is never a verdict on the target.
@@ -71,11 +74,12 @@ func (t *T) run(cancel context.CancelCauseFunc) (CaseResult, *FaultError) {
 	}
 	fault = cmp.Or(fault, t.trialFault.Load())
 	res := t.result(fault)
-	res.drew, res.played, res.Timeline, res.explain, res.instance = t.drew, t.played, t.timeline, t.explain, t.inst
-	res.reused, res.closedByTarget = reused, closedByTarget
+	res.Drew, res.Played, res.Timeline, res.Origin = t.drew, t.played, t.timeline, origin{t.inst, t.explain}
+	res.Unreached, res.DialError, res.ReplaySteps = t.unreached, t.dialError, t.steps
+	res.Reused, res.ClosedByTarget = reused, closedByTarget
 	// What generates or lasts is too long to be played again, and has its sessions as trials. An adapter's time is no real time.
-	if c := t.inst.Case; !c.Explores && c.Lasts == 0 && !t.unrepeatable && (len(conns) > 0 || suspicious(res)) {
-		res.clocked = began
+	if c := t.inst.Case; !c.Explores && c.Lasts == 0 && !t.unrepeatable && (len(conns) > 0 || confirm.Suspicious(res)) {
+		res.Clocked = began
 	}
 	return res, fault
 }
@@ -97,11 +101,11 @@ func (t *T) result(fault *FaultError) CaseResult {
 	r := CaseResult{
 		Type: "case", ID: t.inst.ID(), Title: t.inst.Case.Title, Verdict: t.verdict, Laws: t.inst.Case.Laws,
 		Version: t.inst.Version, Reason: t.reason, Findings: t.findings, Notes: t.notes, Attempts: t.attempt,
-		Millis: t.record.since(), WindowMS: t.window.Milliseconds(), Transcript: t.record.Records(), steps: t.steps,
+		Millis: t.record.Millis(), WindowMS: t.window.Milliseconds(), Transcript: t.record.Records(),
 		Sweeps: t.sweeps, Minimal: t.minimal, Repros: t.repros,
 	}
 	if t.untested != nil {
-		r.untested = t.untested
+		r.UntestedLaws = t.untested
 		r.Laws = slices.DeleteFunc(slices.Clone(r.Laws), func(law string) bool { return slices.Contains(t.untested, law) })
 	}
 	for _, f := range r.Findings {
@@ -116,7 +120,10 @@ func (t *T) result(fault *FaultError) CaseResult {
 		r.Verdict = r.Verdict.Worse(Inconclusive)
 		r.Reason = fmt.Sprintf("case did not end within %v", t.Deadline())
 	case t.ctx.Err() != nil && r.Verdict != Fail:
-		r = r.interrupted()
+		r = confirm.Interrupted(r)
+	}
+	if r.Verdict == Blocked {
+		r.BlockedBy = t.blockedBy
 	}
 	if r.Verdict != Pass {
 		r.Output = splitLines(t.output)
@@ -124,13 +131,7 @@ func (t *T) result(fault *FaultError) CaseResult {
 	if output := t.trialOutput.Load(); output != nil && r.Output == nil && r.Verdict == Inconclusive {
 		r.Output = *output
 	}
-	return r.masked(t.env.masker)
-}
-
-// interrupted returns c as a case that the end of the run kept from being judged.
-func (c CaseResult) interrupted() CaseResult {
-	c.Verdict, c.Reason, c.unfinished = NotRun, "the run was interrupted", true
-	return c
+	return evidence.Masked(r, t.env.masker)
 }
 
 func splitLines(text string) []string {

@@ -5,6 +5,10 @@ import (
 	"slices"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/confirm"
+	"github.com/assay/assay/conformance/internal/evidence"
+	"github.com/assay/assay/conformance/internal/pool"
+
 	"github.com/assay/assay/conformance/internal/liveness"
 	"github.com/assay/assay/spec"
 )
@@ -34,31 +38,46 @@ func (t *T) Killed() bool {
 	return !alive
 }
 
+// An origin is the case that a result stems from.
+type origin struct {
+	Instance
+	explain func(*T, Finding) Explanation
+}
+
+func originOf(res CaseResult) origin {
+	from, _ := res.Origin.(origin)
+	return from
+}
+
 // explained returns res with the explanations that its case offers.
 func (r *run) explained(ctx context.Context, res CaseResult) CaseResult {
 	// A load test counts unrelated things, and no short exchange repeats it.
-	if res.explain == nil || res.instance.Case.Lasts > 0 || !res.Verdict.Deviation() && res.Verdict != Blocked {
+	from := originOf(res)
+	if from.explain == nil || from.Case.Lasts > 0 || !res.Verdict.Deviation() && res.Verdict != Blocked {
 		return res
 	}
-	c := *res.instance.Case
+	c := *from.Case
 	c.Explores = true // for its longer deadline
 	c.Run = func(_ context.Context, t *T) {
 		if r.cfg.Revive != nil && r.cfg.For == 0 {
-			t.explaining, t.diesAfter = r, res.diesAfter
+			t.explaining, t.diesAfter = r, res.DiesAfter
 		}
 		for i, f := range res.Findings {
 			if f.Verdict.Deviation() {
 				// An experiment that is interrupted shows nothing, which would be taken for the absence of the symptom.
 				t.reproduce = nil
-				if e := res.explain(t, f); ctx.Err() == nil {
+				if e := from.explain(t, f); ctx.Err() == nil {
 					r.apply(&res, &res.Findings[i], e)
-					r.reproduce(t, &res, res.Findings[i])
+					reported := r.cfg.Out != "" || r.cfg.Keep != ""
+					if t.reproduce != nil && reported && !res.Provisional && !r.cfg.Target.Reference() {
+						r.programs.Make(t.ctx, &res, res.Findings[i], t.reproduce)
+					}
 				}
 			}
 		}
 	}
 	end := r.health.Suspects.Begin(res.ID)
-	_, fault := r.perform(ctx, Instance{&c, res.instance.Version}, r.timing, 1)
+	_, fault := r.perform(ctx, Instance{&c, from.Version}, r.timing, 1)
 	end(liveness.Unknown)
 	r.noteFault(fault)
 	if r.health.HasDied() && r.health.Dead() == "" {
@@ -72,7 +91,7 @@ func (r *run) explained(ctx context.Context, res CaseResult) CaseResult {
 			res.Laws = append(slices.Clip(res.Laws), f.Law)
 		}
 	}
-	return res.masked(r.masker)
+	return evidence.Masked(res, r.masker)
 }
 
 func (r *run) apply(res *CaseResult, f *Finding, e Explanation) {
@@ -82,7 +101,7 @@ func (r *run) apply(res *CaseResult, f *Finding, e Explanation) {
 		f.Checked, f.Law, f.Level = f.Law, law.ID, string(law.Level)
 	}
 	if _, known := res.Minimal[f.Headline]; e.Exchange != nil && !known {
-		res.exhibit(f.Headline, slices.Clone(e.Exchange))
+		evidence.Exhibit(res, f.Headline, slices.Clone(e.Exchange))
 	}
 }
 
@@ -94,4 +113,31 @@ func (t *T) Exhibit(headline string, exchange []Record) {
 		t.Adopt(CaseResult{Transcript: exchange})
 	}
 	t.minimal[headline] = slices.Clone(exchange)
+}
+
+// confirmed explains a result whose verdict has held, and counts its causes.
+func (r *run) confirmed(ctx context.Context, res CaseResult) CaseResult {
+	seen := confirm.CausesOf(res, false)
+	res = r.explained(ctx, res)
+	if res.Verdict.Deviation() {
+		r.causes.Add(append(seen, confirm.CausesOf(res, true)...))
+	}
+	return res
+}
+
+// knownCause returns a suspect as final if other cases have established its faults. One symptom may have many causes, so it is the
+// experiments of its explanation that have to arrive at a known one.
+func (r *run) knownCause(ctx context.Context, first CaseResult, explaining pool.Slots) (CaseResult, bool) {
+	if originOf(first).explain == nil || !first.Verdict.Deviation() || first.Reused || !r.health.Going(ctx) || !r.causes.Established(confirm.CausesOf(first, false)) {
+		return first, false
+	}
+	defer explaining.Take()()
+	restarts := r.health.Restarts()
+	first.Findings, first.Provisional = slices.Clone(first.Findings), true
+	res := r.explained(ctx, first)
+	if !r.causes.Established(confirm.CausesOf(res, true)) || ctx.Err() != nil || !r.outlived(ctx, res, restarts) {
+		return first, false
+	}
+	res.Notes = append(res.Notes, Note{Key: "confirmation", Value: "not repeated: other cases have confirmed the same cause"})
+	return res, true
 }

@@ -1,6 +1,7 @@
 package conformance
 
 import (
+	"cmp"
 	"fmt"
 	"runtime"
 	"slices"
@@ -37,20 +38,6 @@ func (t *T) Step() int {
 	defer t.mu.Unlock()
 	t.step++
 	return t.step
-}
-
-// A Break describes an expectation that did not hold.
-type Break struct {
-	Law      string // the law that is broken
-	Reason   string // what should hold, and why
-	Expected string
-	Seen     string
-	Timed    bool // the finding depends on a deadline
-	Symptom  Symptom
-	// Recorded says that the finding rests only on what was seen before the case's context ended. Any other is dropped after that.
-	Recorded bool
-	// Monitored says that a monitor found it, which sees every case. A baseline then knows it by its defect; see [Baseline.Compare].
-	Monitored bool
 }
 
 // Broken records that b.Law is broken; the case continues. The verdict follows from the law's level: fail for MUST, lax for SHOULD and
@@ -120,13 +107,19 @@ func (t *T) add(b Break, v Verdict) {
 	}
 	if len(t.findings) < maxFindings {
 		t.findings = append(t.findings, Finding{
-			Law: b.Law, Level: string(law.Level), Verdict: v, Step: t.step, Reason: b.Reason,
+			Law: b.Law, Level: string(law.Level), Verdict: v, Step: t.step, Check: checkID(b), Reason: b.Reason,
 			Expected: clip(b.Expected), Seen: clip(b.Seen), Timed: b.Timed, Monitored: b.Monitored || t.inst.Case.Monitored, Symptom: b.Symptom,
 		})
 	}
 	if t.verdict.Worse(v) != t.verdict {
 		t.verdict, t.reason = v, b.Reason
 	}
+}
+
+// checkID returns what tells a check from the others of its law in a case; empty if it has nothing but its words and its place.
+func checkID(b Break) string {
+	derived := strings.Trim(string(b.Symptom.Kind)+":"+b.Symptom.Subject, ":")
+	return strings.Join(strings.Fields(cmp.Or(b.ID, derived)), "-")
 }
 
 func clip(s string) string {
@@ -145,6 +138,9 @@ func (t *T) Unsupported(format string, args ...any) { t.end(Unsupported, format,
 
 // Blocked ends the case as blocked: the named prerequisite did not hold.
 func (t *T) Blocked(prerequisite, format string, args ...any) {
+	t.mu.Lock()
+	t.blockedBy = cmp.Or(t.blockedBy, prerequisite)
+	t.mu.Unlock()
 	t.end(Blocked, prerequisite+": "+format, args...)
 }
 
@@ -167,12 +163,12 @@ func (t *T) Note(key, format string, args ...any) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if len(t.notes) < maxFindings {
-		t.notes = append(t.notes, Note{key, clip(fmt.Sprintf(format, args...))})
+		t.notes = append(t.notes, Note{Key: key, Value: clip(fmt.Sprintf(format, args...))})
 	}
 }
 
 // Event adds an event to the transcript of the named connection.
-func (t *T) Event(conn, text string) { t.record.event(conn, text) }
+func (t *T) Event(conn, text string) { t.record.Event(conn, text) }
 
 // Watched records that the case waited for d to establish that something did not arrive (STOMP-INTEROP-002).
 func (t *T) Watched(d time.Duration) {
@@ -180,3 +176,22 @@ func (t *T) Watched(d time.Duration) {
 	defer t.mu.Unlock()
 	t.window = max(t.window, d)
 }
+
+// OnFailure sets the symptom for subsequent failed checks that do not name their own. The zero Symptom clears it.
+func (t *T) OnFailure(s Symptom) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.onFailure = s
+}
+
+// Sample adds an interval to the case's timeline.
+func (t *T) Sample(s Sample) { t.timeline = append(t.timeline, s) }
+
+// Promised records the violation of a guarantee that the user asked for. The verdict is fail, whatever the level of the law.
+func (t *T) Promised(b Break) { t.add(b, Fail) }
+
+// Sweep adds a sweep to the case's result.
+func (t *T) Sweep(s Sweep) { t.sweeps = append(t.sweeps, s) }
+
+// Sent records bytes that the case has sent on a connection which is no [Conn].
+func (t *T) Sent(conn string, p []byte) { t.record.Octets(conn, ">", p) }

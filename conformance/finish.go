@@ -7,7 +7,52 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/evidence"
 )
+
+// windUp cleans up, looks for a late death, and rechecks the programs. It returns what may remain on the target.
+func (r *run) windUp(ctx context.Context, alive bool) (remains string) {
+	remains = r.cleanUp(ctx, alive) // first, since a target may keep messages across a restart
+	r.traceDeath(ctx)
+	var programs []*Repro
+	for _, res := range r.result.Cases {
+		programs = append(programs, r.programs.Pending(res)...)
+	}
+	if programs == nil {
+		return remains
+	}
+	reason := evidence.ErrNeedsRestart
+	if r.restartAfresh(ctx) {
+		r.programs.PlayAgain(ctx, programs, r.cfg.Parallel)
+		remains, reason = r.cleanUp(ctx, alive), evidence.ErrNeedsState
+	}
+	for i, res := range r.result.Cases {
+		if r.programs.Pending(res) != nil {
+			r.result.Cases[i] = evidence.Masked(r.programs.Rechecked(res, reason), r.masker)
+		}
+	}
+	r.rewrite()
+	return remains
+}
+
+// restartAfresh goes past the health monitor, for which a restart is a death. It leaves a target that has died as it is, so that
+// the end of the run reports that.
+func (r *run) restartAfresh(ctx context.Context) bool {
+	if !r.health.Going(ctx) {
+		return false
+	}
+	if alive, _ := r.health.Survives(ctx, r.health.Suspects.Settled()); !alive || ctx.Err() != nil {
+		return false
+	}
+	if err := r.cfg.Revive(ctx); err != nil {
+		cause, _, _ := strings.Cut(err.Error(), "\n")
+		r.health.Stop("Assay stopped the target to try the scripts on a fresh one, and it did not start again: " + cause)
+		return false
+	}
+	r.health.Started()
+	return true
+}
 
 // cleanUp has the suite tidy the target, also after an interrupt, and returns what may remain there.
 func (r *run) cleanUp(ctx context.Context, alive bool) (remains string) {

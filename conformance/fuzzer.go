@@ -5,6 +5,8 @@ import (
 	"errors"
 	"math/rand/v2"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/confirm"
 )
 
 // A Fuzzer probes a target once and then runs one generated session for each input, so that a coverage-guided fuzzer can choose the
@@ -42,7 +44,7 @@ func NewFuzzer(ctx context.Context, suite *Suite, cfg Config) (*Fuzzer, error) {
 // Generators returns the selected generators that the target supports.
 func (f *Fuzzer) Generators() (usable []Instance) {
 	for i, in := range f.r.instances {
-		if _, reason := f.r.unmet(in); f.r.selected[i] && reason == "" {
+		if _, unmet := f.r.unmet(in); f.r.selected[i] && !unmet {
 			usable = append(usable, in)
 		}
 	}
@@ -64,7 +66,7 @@ func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (Ca
 	if fault != nil {
 		return first, fault
 	}
-	if first.Verdict != Fail && !first.unsure() {
+	if first.Verdict != Fail && !confirm.Unsure(first) {
 		return first, nil
 	}
 	if alive, _ := f.r.ping(ctx, 1, 1); !alive {
@@ -73,7 +75,7 @@ func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (Ca
 		}
 	}
 	if first.Verdict == Fail {
-		c.steps = first.steps
+		c.steps = first.ReplaySteps
 	}
 	patient := f.r.timing
 	patient.Reply, patient.Close = 2*patient.Reply, 2*patient.Close
@@ -82,7 +84,7 @@ func (f *Fuzzer) Play(ctx context.Context, generator Instance, input []byte) (Ca
 		return again, fault
 	}
 	if first.Verdict != Fail && again.Verdict == Fail {
-		return movedVerdict(first, again, "undecided at first, then fail"), nil
+		return confirm.Moved(first, again, "undecided at first, then fail"), nil
 	}
 	return again, nil
 }

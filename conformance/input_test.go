@@ -105,7 +105,7 @@ func TestBaselineKeepsComments(t *testing.T) {
 	for range 2 {
 		b, err := LoadBaseline(file)
 		if err == nil {
-			err = b.Update("x", []CaseResult{deviating("a", Fail), deviating("b", Fail)}).Write(file)
+			err = b.Update("x", []CaseResult{{ID: "a", Verdict: Fail}, {ID: "b", Verdict: Fail}}).Write(file)
 		}
 		now, _ := os.ReadFile(file)
 		for _, want := range []string{"# head\ntarget:", "# about b\n- case: b # beside\n", "  # why\n  reason:", "# about c\n# foot\n"} {

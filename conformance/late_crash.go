@@ -4,6 +4,8 @@ import (
 	"context"
 	"slices"
 	"sync"
+
+	"github.com/assay/assay/conformance/internal/pool"
 )
 
 // A target may die a while after the case that harms it, when that has passed and others run. Where Assay can restart the target, it
@@ -47,9 +49,9 @@ func (r *run) kills(ctx context.Context, instances []Instance) bool {
 		return false
 	}
 	var wg sync.WaitGroup
-	running := make(slots, r.cfg.Parallel)
+	running := make(pool.Slots, r.cfg.Parallel)
 	for _, in := range instances {
-		release := running.take()
+		release := running.Take()
 		wg.Go(func() {
 			defer release()
 			_, _ = r.attempt(ctx, attempt{in: in, number: 2}) // the run keeps a fault

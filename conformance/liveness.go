@@ -26,7 +26,7 @@ func (r *run) ping(ctx context.Context, scale float64, attempt int) (alive bool,
 	in := Instance{Case: &Case{ID: r.suite.Name + "/alive", Run: r.suite.Alive, Reuses: true}}
 	end := r.health.Suspects.Begin("")
 	res, fault := r.perform(ctx, in, r.timing.Scaled(scale), attempt)
-	end(res.outcome())
+	end(outcomeOf(res))
 	alive = fault == nil && res.Verdict == Pass
 	if !alive && scale >= liveness.Patience && ctx.Err() == nil {
 		r.keepOutput(res)
@@ -55,18 +55,14 @@ func (r *run) keptOutput() []string {
 	return slices.Clone(r.lastOutput)
 }
 
-func (c CaseResult) outcome() liveness.Outcome {
+func outcomeOf(c CaseResult) liveness.Outcome {
 	switch {
 	case c.Verdict == Pass:
 		return liveness.Passed
-	case c.neverConnected():
+	case c.Unreached:
 		return liveness.NotConnected
 	}
 	return liveness.Unknown
-}
-
-func (c CaseResult) neverConnected() bool {
-	return len(c.Transcript) > 0 && c.Transcript[0].Dir == "-" && strings.HasPrefix(c.Transcript[0].Text, notConnected)
 }
 
 // performAside runs the probe or the cleanup. They pass whatever they meet, so their pass does not prove the target alive.
@@ -77,7 +73,7 @@ func (r *run) performAside(ctx context.Context, in Instance) (CaseResult, *Fault
 	switch {
 	case len(res.Transcript) == 0:
 		end(liveness.SentNothing)
-	case res.neverConnected():
+	case res.Unreached:
 		end(liveness.NotConnected)
 	default:
 		end(liveness.Unknown)
@@ -131,7 +127,7 @@ func (r *run) killerBy(ctx context.Context, in Instance, res *CaseResult, until 
 			}
 			r.blameForDeath(res, why)
 			r.qualifyBlame(res, others)
-			res.diesAfter = delay
+			res.DiesAfter = delay
 			return true
 		}
 		*res, _ = r.attempt(ctx, attempt{in: in, number: res.Attempts + 1})
@@ -158,8 +154,11 @@ func (r *run) qualifyBlame(res *CaseResult, others []string) {
 	if len(others) > 0 {
 		text += "; other suspects, latest first: " + liveness.List(others)
 	}
-	res.Findings[len(res.Findings)-1].Seen += ". " + text
+	blame := &res.Findings[len(res.Findings)-1]
+	blame.Seen, blame.Doubt = blame.Seen+". "+text, text
 }
+
+const deathCheck = "serves-others"
 
 const deathReason = "the target must go on serving new connections whatever one client does"
 
@@ -169,24 +168,24 @@ func (r *run) blameForDeath(res *CaseResult, why string) {
 	// What did not come from a target that is dead is no finding of its own, and that it is dead is said once.
 	res.Findings = slices.DeleteFunc(res.Findings, func(f Finding) bool { return f.Timed || f.Law == law.ID })
 	res.Findings = append(res.Findings, Finding{
-		Law: law.ID, Level: string(law.Level), Verdict: Fail, Reason: deathReason, Expected: "a new connection is served",
+		Law: law.ID, Level: string(law.Level), Verdict: Fail, Check: deathCheck, Reason: deathReason, Expected: "a new connection is served",
 		Seen:      fmt.Sprintf("the target no longer answers a new connection, at last within %s: %s", r.timing.Scaled(liveness.Patience).Reply, why),
-		Monitored: res.instance.Case != nil && res.instance.Case.Monitored,
+		Monitored: originOf(*res).Case != nil && originOf(*res).Case.Monitored,
 		// Without an explanation nothing says that two cases bring the target down in the same way.
 		Symptom: Symptom{Kind: SymptomCrash, Consequence: Crashes, Headline: "Stops serving all clients", Cause: "crash in " + name}.For("(" + res.Title + ")"),
 	})
-	if res.steps == nil {
-		res.steps = res.crashSteps()
+	if res.ReplaySteps == nil {
+		res.ReplaySteps = crashSteps(*res)
 	}
 	res.Verdict, res.Reason, res.Output = Fail, deathReason, r.keptOutput()
 	r.health.Blamed.Store(true)
 }
 
 // crashSteps returns what to play again to see the target die; nil: the whole round.
-func (c CaseResult) crashSteps() json.RawMessage {
-	if c.played == nil {
-		return c.steps
+func crashSteps(c CaseResult) json.RawMessage {
+	if c.Played == nil {
+		return c.ReplaySteps
 	}
-	steps, _ := json.Marshal(c.played) // nil on an error
+	steps, _ := json.Marshal(c.Played) // nil on an error
 	return steps
 }

@@ -3,7 +3,12 @@ package conformance
 import (
 	"context"
 	"slices"
+	"strings"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/dial"
+	"github.com/assay/assay/conformance/internal/evidence"
+	"github.com/assay/assay/conformance/internal/launch"
 
 	"github.com/assay/assay/conformance/internal/liveness"
 	"github.com/assay/assay/conformance/internal/neterr"
@@ -25,24 +30,24 @@ func (r *run) probe(ctx context.Context) (failed *CaseResult, alive bool) {
 	began := time.Now()
 	res, fault := r.performAside(ctx, in)
 	// What it concludes from a silence misleads every case. A suite whose probe is long has its experiments as trials.
-	for n := 1; n < len(stallScales) && fault == nil && ctx.Err() == nil && !res.clocked.IsZero() && r.stalls.Since(began) >= time.Duration(n)*max(leastStall, r.timing.Quiet/3); n++ {
+	for n := 1; n < len(stallScales) && fault == nil && ctx.Err() == nil && !res.Clocked.IsZero() && r.stalls.Since(began) >= time.Duration(n)*max(leastStall, r.timing.Quiet/3); n++ {
 		r.release(held)
 		began = time.Now()
 		res, fault = r.performAside(ctx, in)
 	}
-	reached := len(res.Transcript) > 0 && !res.neverConnected()
+	reached := len(res.Transcript) > 0 && !res.Unreached
 	if fault == nil && reached && r.cfg.Revive != nil && r.suite.Death != "" && r.refuses(ctx) {
 		res, fault = r.probeAfterDeath(ctx, in, held)
 	}
 	if fault != nil || res.Verdict != Pass {
-		if h := transport.Hint(r.cfg.Target.address(), res.Reason); h != "" {
+		if h := transport.Hint(dial.Address(r.cfg.Target), res.DialError); h != "" {
 			res.Reason += "; " + h
 		}
 		r.keepOutput(res)
 		r.health.Stop(res.Reason)
 		return &res, false
 	}
-	r.caps.Software, r.caps.Behaviour = r.masker.Text(r.caps.Software), CaseResult{Notes: r.caps.Behaviour}.masked(r.masker).Notes
+	r.caps.Software, r.caps.Behaviour = r.masker.Text(r.caps.Software), evidence.Masked(CaseResult{Notes: r.caps.Behaviour}, r.masker).Notes
 	r.timing = r.timing.Measured(r.caps.RTT)
 	r.health.Suspects.Settling = r.settlingTime()
 	return nil, true
@@ -156,12 +161,12 @@ func Probe(ctx context.Context, suite *Suite, cfg Config) (Capabilities, error) 
 	}
 	defer stop()
 	if failed, alive := r.probe(ctx); !alive {
-		return Capabilities{}, quoting(failed.Reason, r.keptOutput())
+		return Capabilities{}, launch.Quoting(failed.Reason, r.keptOutput())
 	}
 	r.cleanUp(ctx, true)
 	r.health.CheckAtEnd(ctx)
 	if r.health.Dead() != "" {
-		return Capabilities{}, quoting(r.health.Dead(), r.keptOutput())
+		return Capabilities{}, launch.Quoting(r.health.Dead(), r.keptOutput())
 	}
 	return r.caps, nil
 }
@@ -172,7 +177,7 @@ type Capabilities struct {
 	// Transports are the values of [Needs.Transports] over which a client connected; nil for a target that is dialled.
 	Transports []string
 	Software   string // the name and version that it reports
-	// Missing maps options that the target should support, but that did not work, to the reason and the case that tests them. A case that
+	// Missing maps options that the target should support, but that did not work, to the case that tests them and the reason, as "ID: reason". A case that
 	// needs one is blocked, unless the profile lists the option as unsupported.
 	Missing map[string]string
 	// Absent maps options that the target lacks, as the specification allows, to the reason. A case that needs one is unsupported.
@@ -186,4 +191,51 @@ type Capabilities struct {
 	Silent string
 	// State is suite-specific data, shared by all cases of the run.
 	State any
+}
+
+// unmet returns the result of an instance that cannot run on the target.
+func (r *run) unmet(in Instance) (res CaseResult, unmet bool) {
+	if asked := r.cfg.Profile.Versions; in.Version != "" && len(asked) > 0 && !slices.Contains(asked, in.Version) {
+		return blank(in, Unsupported, "profile: versions does not list "+in.Version), true
+	}
+	if in.Version != "" && r.caps.Versions != nil && !slices.Contains(r.caps.Versions, in.Version) {
+		return blank(in, Unsupported, "the target does not negotiate version "+in.Version), true
+	}
+	for _, option := range in.Case.Needs.Options {
+		if reason, ok := r.cfg.Profile.Unsupported[option]; ok {
+			return blank(in, Unsupported, "profile: "+option+": "+reason), true
+		}
+		if reason, ok := r.caps.Absent[option]; ok {
+			res = blank(in, Unsupported, "probe: "+option+": "+reason)
+			res.Absent = option
+			return res, true
+		}
+	}
+	if n := in.Case.Needs.Transports; n != nil && !slices.ContainsFunc(r.transports(), func(by string) bool { return slices.Contains(n, by) }) {
+		return blank(in, Unsupported, "the experiment cannot be made over "+strings.Join(r.transports(), " or ")), true
+	}
+	for _, option := range in.Case.Needs.Options {
+		if reason, ok := r.caps.Missing[option]; ok {
+			res = blank(in, Blocked, reason)
+			res.BlockedBy, _ = res.Blocker()
+			return res, true
+		}
+	}
+	return res, false
+}
+
+// transports returns those over which the target can be judged.
+func (r *run) transports() []string {
+	switch ref := r.reference; {
+	case r.cfg.Adapter != nil:
+		return []string{"exec"}
+	case ref == nil && r.caps.Transports != nil:
+		return r.caps.Transports
+	case ref == nil:
+		return []string{r.cfg.Target.Scheme}
+	case ref.Transports == nil:
+		return []string{"tcp"}
+	default:
+		return ref.Transports
+	}
 }

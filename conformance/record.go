@@ -11,14 +11,14 @@ import (
 
 // record counts and writes one final result.
 func (r *run) record(res CaseResult) {
-	res.explain, res.instance = nil, Instance{} // they hold on to all that the case read
-	res.watched = r.watched
+	res.Origin = nil // it holds on to all that the case read
+	res.InWatch = r.watched
 	res.Command = r.cfg.commandLine(Selection{Only: []string{campaign.WithoutRound(res.ID)}})
 	if r.watched || len(r.instances) == 1 && r.instances[0].Case.Lasts > 0 {
 		res.Command = r.result.Header.Command
 	}
 	r.mu.Lock()
-	if r.cfg.Out != "" && !r.watched && (res.Verdict == Fail || res.Verdict == Lax || res.suspect) {
+	if r.cfg.Out != "" && !r.watched && (res.Verdict == Fail || res.Verdict == Lax || res.Suspect) {
 		name, err := r.writeReplay(res)
 		if err != nil && r.writeErr == nil {
 			r.writeErr = err
@@ -26,7 +26,7 @@ func (r *run) record(res CaseResult) {
 		res.Replay = name
 	}
 	r.counts[res.Verdict]++
-	if res.unfinished {
+	if res.Unfinished {
 		r.unfinished++
 	}
 	r.result.Cases = append(r.result.Cases, res)

@@ -57,14 +57,14 @@ var classes = map[Verdict]campaign.Class{
 
 func (rounds) Describe(res CaseResult) campaign.Outcome {
 	out := campaign.Outcome{
-		ID: res.ID, Reason: res.Reason, Class: classes[res.Verdict], Steps: res.steps, CrashSteps: res.crashSteps,
-		Size: len(res.Transcript), Generated: res.drew,
+		ID: res.ID, Reason: res.Reason, Class: classes[res.Verdict], Steps: res.ReplaySteps, CrashSteps: func() json.RawMessage { return crashSteps(res) },
+		Size: len(res.Transcript), Generated: res.Drew,
 	}
 	for _, f := range res.Findings {
 		key := cmp.Or(f.Checked, f.Law) + f.Reason
 		if f.Verdict == Info {
 			key += res.Version // it may be a fail in another
-		} else if f.Reason == deathReason {
+		} else if f.Check == deathCheck {
 			key = campaign.CrashKey(res.ID)
 		}
 		if f.Verdict != Info || f.Expected != "" {
@@ -82,7 +82,7 @@ func (rounds) Inconclusive(res CaseResult, reason string) CaseResult {
 func (r rounds) Crashed(res CaseResult, why string, steps json.RawMessage) CaseResult {
 	res.Findings = nil
 	r.blameForDeath(&res, why)
-	res.steps = steps
+	res.ReplaySteps = steps
 	return res
 }
 
@@ -91,12 +91,12 @@ func (r rounds) Explain(ctx context.Context, res CaseResult) CaseResult { return
 func (r rounds) Record(res CaseResult) { r.record(res) }
 
 func (r rounds) RecordSuspect(res CaseResult, reason string) {
-	res.steps, res.Findings, res.suspect, res.Output = res.crashSteps(), nil, true, r.keptOutput()
+	res.ReplaySteps, res.Findings, res.Suspect, res.Output = crashSteps(res), nil, true, r.keptOutput()
 	r.record(r.Inconclusive(res, reason))
 }
 
 func (r rounds) RecordRounds(generator int, last CaseResult, note string) {
-	last.ID, last.Notes = r.generators[generator].ID(), append(last.Notes, Note{"rounds", note})
+	last.ID, last.Notes = r.generators[generator].ID(), append(last.Notes, Note{Key: "rounds", Value: note})
 	r.record(last)
 }
 

@@ -13,6 +13,12 @@ import (
 	"sync"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/confirm"
+	"github.com/assay/assay/conformance/internal/dial"
+	"github.com/assay/assay/conformance/internal/evidence"
+	"github.com/assay/assay/conformance/internal/filelock"
+	"github.com/assay/assay/conformance/internal/pool"
+
 	"github.com/assay/assay/conformance/internal/campaign"
 	"github.com/assay/assay/conformance/internal/liveness"
 	"github.com/assay/assay/conformance/internal/network"
@@ -95,10 +101,7 @@ func prepare(suite *Suite, cfg Config) (*run, error) {
 
 // connect makes the target reachable. It starts the reference if that is the target, and stop ends it.
 func (r *run) connect(ctx context.Context) (stop func(), err error) {
-	stop = func() {
-		r.idleAdapters.close()
-		r.release(0)
-	}
+	stop = func() { r.release(0) }
 	var stopDetector func()
 	r.stalls, stopDetector = stall.Start(ctx)
 	r.atEnd = append(r.atEnd, stopDetector)
@@ -110,13 +113,18 @@ func (r *run) connect(ctx context.Context) (stop func(), err error) {
 		r.atEnd, err = append(r.atEnd, r.reference.Stop), r.useReference()
 	}
 	if r.suite.Testees && !r.cfg.Target.Reference() {
-		r.testees = newTesteePool(r.cfg)
-		r.atEnd = append(r.atEnd, r.testees.close)
+		room := r.cfg.Parallel
+		if !strings.HasSuffix(r.cfg.Listen, ":0") {
+			room = 0 // a kept process would hold a fixed port against the next one
+		}
+		r.testees = pool.NewProcesses(room, (*Testee).end)
 	}
+	r.adapters = pool.NewProcesses(r.cfg.Parallel, func(a *adapted) { _ = a.end() }) // no case is left to blame
+	r.atEnd = append(r.atEnd, r.testees.Close, r.adapters.Close)
 	if err == nil {
 		r.masker = r.newMasker()
 		r.cfg.Command = r.masker.Text(Redact(r.cfg.Command))
-		r.dialer, err = newDialer(r.cfg.Target.carrier(r.suite), r.cfg.Profile, r.suite.Subprotocols)
+		r.dialer, err = dial.New(r.suite.carrier(r.cfg.Target), r.cfg.Profile, r.suite.Subprotocols)
 	}
 	if err != nil {
 		stop()
@@ -153,7 +161,7 @@ func (r *run) useReference() error {
 	}
 	target, err := ParseTarget(ref.WebSocket)
 	if err == nil {
-		r.webSocket, err = newDialer(target, Profile{}, r.suite.Subprotocols)
+		r.webSocket, err = dial.New(target, Profile{}, r.suite.Subprotocols)
 	}
 	return err
 }
@@ -170,9 +178,8 @@ type run struct {
 	started   time.Time
 	corpus    *campaign.Corpus
 	health    liveness.Monitor
-	repros    sync.Map // a *reproAttempts by verdict and headline
-	rechecks  rechecks
-	causes    causes
+	programs  evidence.Programs
+	causes    confirm.Causes
 	watched   bool // it is a watch, whose cases cannot be run again
 
 	connections, unread int // of a watch
@@ -229,7 +236,7 @@ func newRun(suite *Suite, cfg Config, laws *spec.Catalogue) (*run, error) {
 	r := &run{
 		environment: &environment{suite: suite, cfg: cfg, laws: laws}, started: time.Now(), counts: Counts{}, timing: cfg.Profile.Timing(),
 	}
-	r.health.Restart = cfg.Revive
+	r.health.Restart, r.programs.Restartable = cfg.Revive, cfg.Revive != nil
 	r.health.Started()
 	if cfg.For == 0 {
 		r.health.MaxRestarts = maxRevivals
@@ -269,19 +276,21 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 	bearer := r.bearerOf(probe)
 	var parallel, alone []Instance
 	for i, in := range r.instances {
-		verdict, reason := r.unmet(in)
+		unmet, isUnmet := r.unmet(in)
 		idle := r.idle(i, alive)
 		switch {
 		case idle != "":
 			r.record(blank(in, NotRun, idle))
 		case !alive && ctx.Err() != nil:
-			r.record(blank(in, Pass, "").interrupted())
+			r.record(confirm.Interrupted(blank(in, Pass, "")))
 		case !alive && i == bearer:
 			r.record(failedProbe(in, probe))
 		case !alive:
-			r.record(blank(in, Blocked, r.suite.Name+"/probe: "+r.health.Dead()))
-		case reason != "":
-			r.record(blank(in, verdict, r.masker.Text(reason)))
+			res := blank(in, Blocked, r.suite.Name+"/probe: "+r.health.Dead())
+			res.BlockedBy = r.suite.Name + "/probe"
+			r.record(res)
+		case isUnmet:
+			r.record(evidence.Masked(unmet, r.masker))
 		case in.Case.Alone:
 			alone = append(alone, in)
 		case in.Case.Explores || in.Case.Long: // the longest go first
@@ -362,4 +371,54 @@ func blank(in Instance, v Verdict, reason string) CaseResult {
 	return CaseResult{
 		Type: "case", ID: in.ID(), Title: in.Case.Title, Verdict: v, Laws: in.Case.Laws, Version: in.Version, Reason: reason,
 	}
+}
+
+// lawTexts leaves out the laws that every reader of a result has.
+func lawTexts(laws []spec.Law) (texts []LawText) {
+	builtIn, _ := spec.Load() // the run has loaded them
+	for _, l := range laws {
+		if _, known := builtIn.Law(l.ID); known {
+			continue
+		}
+		texts = append(texts, LawText{
+			ID: l.ID, Level: l.Level, Title: l.Title, Statement: l.Statement, Source: l.Source, Basis: l.Basis, Role: l.Role,
+			Versions: l.Versions, Check: l.Check, Notes: l.Notes, Withdrawn: l.Withdrawn,
+		})
+	}
+	return texts
+}
+
+// eachLock calls do with the lock file of each place that the run writes. A corpus is locked by file, so that shards can share a folder.
+func (r *run) eachLock(do func(file string) error) error {
+	if r.cfg.Out != "" {
+		if err := do(outdir.LockFile(r.cfg.Out)); err != nil {
+			return fmt.Errorf("out %s: %w; give this run a folder of its own with --out", r.cfg.Out, err)
+		}
+	}
+	if r.corpus.File != "" {
+		if err := do(r.corpus.File + ".lock"); err != nil {
+			return fmt.Errorf("corpus %s: %w; give this run another --corpus, --seed or --shard", r.corpus.File, err)
+		}
+	}
+	return nil
+}
+
+// lock takes the run's locks. The caller must release them, also after an error.
+func (r *run) lock() (release func(), err error) {
+	var held []func()
+	err = r.eachLock(func(file string) error {
+		release, err := filelock.Acquire(file)
+		if err == nil {
+			held = append(held, release)
+		}
+		return err
+	})
+	if err == nil {
+		err = r.corpus.Reload() // another run may have advanced it until now
+	}
+	return func() {
+		for _, release := range held {
+			release()
+		}
+	}, err
 }

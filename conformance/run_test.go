@@ -468,3 +468,20 @@ func TestSettingsThatCannotWork(t *testing.T) {
 		}
 	}
 }
+
+// A run that ended early is inconclusive whatever its baseline says, unless it proved a break before.
+func TestEarlyEndOutweighsBaseline(t *testing.T) {
+	silent := scripted(Case{ID: "stomp/server/a/x", Laws: []string{"STOMP-FRAME-001"}, Run: func(ctx context.Context, t *T) {}}, Case{ID: "stomp/server/a/y", Laws: []string{"STOMP-FRAME-001"}, Run: func(ctx context.Context, t *T) {}})
+	silent.Probe = func(ctx context.Context, t *T) Capabilities {
+		t.Inconclusive("connection refused")
+		return Capabilities{}
+	}
+	res, err := Run(t.Context(), silent, Config{Target: Target{Spec: "ref", Scheme: "ref"}, Baseline: &Baseline{Entries: []BaselineEntry{{Case: "stomp/server/a/gone", Verdict: Fail, Reason: "r"}}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	b := res.Footer.Baseline
+	if res.Footer.Exit != ExitInconclusive || len(b.New)+len(b.Changed) > 0 || b.Unjudged != 2 {
+		t.Errorf("exit %d, stopped %q, baseline %+v: want exit 2 and nothing new", res.Footer.Exit, res.Footer.Stopped, b)
+	}
+}

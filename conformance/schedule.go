@@ -6,6 +6,9 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/confirm"
+	"github.com/assay/assay/conformance/internal/pool"
 )
 
 // A job is a case that has no final result yet.
@@ -88,11 +91,11 @@ func (r *run) sideBySide(ctx context.Context, jobs []job) (left []job) {
 	var (
 		wg         sync.WaitGroup
 		mu         sync.Mutex
-		turns      = newTurns(r.cfg.Parallel, r.suite.Clients)
-		explaining = make(slots, max(4, r.cfg.Parallel/2))
+		turns      = pool.NewTurns(r.cfg.Parallel, r.suite.Clients)
+		explaining = make(pool.Slots, max(4, r.cfg.Parallel/2))
 	)
 	for _, j := range jobs {
-		rest, end := turns.take()
+		rest, end := turns.Take()
 		wg.Go(func() {
 			defer end()
 			if res, done := r.judgeBeside(ctx, &j, rest, explaining); done {
@@ -109,9 +112,9 @@ func (r *run) sideBySide(ctx context.Context, jobs []job) (left []job) {
 }
 
 // judgeBeside judges a job while others run. Unless done, j holds what has been seen of it.
-func (r *run) judgeBeside(ctx context.Context, j *job, rest func(), explaining slots) (res CaseResult, done bool) {
+func (r *run) judgeBeside(ctx context.Context, j *job, rest func(), explaining pool.Slots) (res CaseResult, done bool) {
 	tries := j.seen.Attempts
-	again := func(p patience) (CaseResult, bool) {
+	again := func(p confirm.Patience) (CaseResult, bool) {
 		restarts := r.health.Restarts()
 		if !r.health.Going(ctx) {
 			return CaseResult{}, true
@@ -122,14 +125,14 @@ func (r *run) judgeBeside(ctx context.Context, j *job, rest func(), explaining s
 		return res, fault != nil || j.void || ctx.Err() != nil
 	}
 	if j.seen.Verdict == "" {
-		res, stop := again(usual)
+		res, stop := again(confirm.Usual)
 		switch {
 		case j.optional:
 			return res, !stop && res.Verdict == Pass
 		case res.Verdict == "" || j.void:
 			j.seen = res
 			return res, false
-		case stop && ctx.Err() == nil || !suspicious(res) || j.in.Case.Lasts > 0:
+		case stop && ctx.Err() == nil || !confirm.Suspicious(res) || j.in.Case.Lasts > 0:
 			return res, true
 		}
 		j.seen = res
@@ -138,23 +141,23 @@ func (r *run) judgeBeside(ctx context.Context, j *job, rest func(), explaining s
 	if res, known := r.knownCause(ctx, j.seen, explaining); known {
 		return res, true
 	}
-	res, moved := confirm(j.seen, again)
+	res, moved := confirm.Outcome(j.seen, again)
 	if moved || j.void || res.Verdict == "" || ctx.Err() != nil {
 		return res, false
 	}
-	defer explaining.take()()
+	defer explaining.Take()()
 	return r.confirmed(ctx, res), true
 }
 
 // try is an attempt that tells the health monitor how it went.
 func (r *run) try(ctx context.Context, a attempt) (CaseResult, *FaultError) {
 	res, fault := r.attempt(ctx, a)
-	if fault == nil && a.number == 1 && res.Verdict == Unsupported && (res.reused || r.cfg.Baseline.held(res.ID)) {
-		a.patience, a.number = doubled, 2 // nothing else would repeat it
+	if fault == nil && a.number == 1 && res.Verdict == Unsupported && (res.Reused || r.cfg.Baseline.Holds(res.ID)) {
+		a.patience, a.number = confirm.Doubled, 2 // nothing else would repeat it
 		res, fault = r.attempt(ctx, a)
 	}
 	switch {
-	case res.silent():
+	case confirm.Silent(res):
 		r.health.Silent(ctx)
 	case res.Verdict == Pass:
 		r.health.Passed()
@@ -165,11 +168,11 @@ func (r *run) try(ctx context.Context, a attempt) (CaseResult, *FaultError) {
 // outlived reports whether a result that was reached beside other cases is not the effect of a crash. A case that expects the target
 // to close a connection also passes if another has just killed it. restarts were those before the attempt.
 func (r *run) outlived(ctx context.Context, res CaseResult, restarts int) bool {
-	closed := res.closedByTarget && r.health.Suspects.Settling > 0
+	closed := res.ClosedByTarget && r.health.Suspects.Settling > 0
 	switch {
-	case r.suite.Death != "" && (suspicious(res) || closed), res.Attempts > 1 && res.silent():
+	case r.suite.Death != "" && (confirm.Suspicious(res) || closed), res.Attempts > 1 && confirm.Silent(res):
 		return r.health.Outlived(ctx, restarts, time.Now())
-	case suspicious(res):
+	case confirm.Suspicious(res):
 		return r.health.Restarts() == restarts && r.health.Dead() == ""
 	}
 	return true
@@ -178,11 +181,11 @@ func (r *run) outlived(ctx context.Context, res CaseResult, restarts int) bool {
 // judgeAlone records the result of a job, with no other case running.
 func (r *run) judgeAlone(ctx context.Context, j job) {
 	res, final := j.seen, false
-	if !suspicious(j.seen) || j.void && r.health.Going(ctx) {
+	if !confirm.Suspicious(j.seen) || j.void && r.health.Going(ctx) {
 		res, final = r.first(ctx, j)
 	}
 	if !final {
-		if known, ok := r.knownCause(ctx, res, make(slots, 1)); ok {
+		if known, ok := r.knownCause(ctx, res, make(pool.Slots, 1)); ok {
 			r.record(known)
 			return
 		}
@@ -195,7 +198,7 @@ func (r *run) judgeAlone(ctx context.Context, j job) {
 func (r *run) first(ctx context.Context, j job) (res CaseResult, final bool) {
 	in := j.in
 	if ctx.Err() != nil {
-		return blank(in, Pass, "").interrupted(), true
+		return confirm.Interrupted(blank(in, Pass, "")), true
 	}
 	if r.health.Dead() == "" {
 		r.health.Check(ctx)
@@ -208,17 +211,17 @@ func (r *run) first(ctx context.Context, j job) (res CaseResult, final bool) {
 		a.rest = func() {}
 	}
 	res, fault := r.try(ctx, a)
-	mayHaveKilled := suspicious(res) && (r.cfg.Revive == nil || j.void) || j.void && res.closedByTarget || r.chosen == 1 && r.health.Suspects.Settling > 0
+	mayHaveKilled := confirm.Suspicious(res) && (r.cfg.Revive == nil || j.void) || j.void && res.ClosedByTarget || r.chosen == 1 && r.health.Suspects.Settling > 0
 	if fault != nil || mayHaveKilled && r.killer(ctx, in, &res) {
 		return res, true
 	}
-	return res, !suspicious(res) || in.Case.Lasts > 0
+	return res, !confirm.Suspicious(res) || in.Case.Lasts > 0
 }
 
 // settle confirms a suspicious result with no other case running.
 func (r *run) settle(ctx context.Context, in Instance, first CaseResult) CaseResult {
 	tries := first.Attempts
-	again := func(p patience) (CaseResult, bool) {
+	again := func(p confirm.Patience) (CaseResult, bool) {
 		if dead := r.health.Dead(); dead != "" || ctx.Err() != nil {
 			res := first
 			res.Verdict, res.Reason = Inconclusive, fmt.Sprintf("%s once, could not be judged again: %s", first.Verdict, dead)
@@ -226,7 +229,7 @@ func (r *run) settle(ctx context.Context, in Instance, first CaseResult) CaseRes
 		}
 		tries++
 		res, fault := r.try(ctx, attempt{in: in, patience: p, number: tries, rest: func() {}})
-		return res, fault != nil || ctx.Err() != nil || (r.health.HasDied() || res.silent()) && r.killer(ctx, in, &res)
+		return res, fault != nil || ctx.Err() != nil || (r.health.HasDied() || confirm.Silent(res)) && r.killer(ctx, in, &res)
 	}
 	res, stop := first, false
 	switch {
@@ -234,52 +237,13 @@ func (r *run) settle(ctx context.Context, in Instance, first CaseResult) CaseRes
 	case in.Case.Alone && r.cfg.Revive == nil:
 		stop = r.killer(ctx, in, &res) // it may have had room for one more health check
 	case !r.health.Check(ctx) && r.health.Dead() == "":
-		res, stop = again(usual) // another case may have killed the target under this one
+		res, stop = again(confirm.Usual) // another case may have killed the target under this one
 	}
-	if !stop && suspicious(res) {
-		res, _ = confirm(res, again)
+	if !stop && confirm.Suspicious(res) {
+		res, _ = confirm.Outcome(res, again)
 	}
 	if ctx.Err() != nil {
-		return leftUnconfirmed(first)
+		return confirm.Left(first)
 	}
 	return res
-}
-
-// slots bound how many things run at a time.
-type slots chan struct{}
-
-func (s slots) take() (release func()) {
-	s <- struct{}{}
-	return func() { <-s }
-}
-
-// turns bound how many cases run at a time. One that mostly waits from some point on leaves its turn to the next, as far as there is room.
-type turns struct{ running, resting slots }
-
-// restingFactor is how many cases may rest for each that runs. Each has a few open connections.
-const restingFactor = 4
-
-func newTurns(parallel int, haveProcesses bool) turns {
-	if haveProcesses {
-		return turns{make(slots, parallel), make(slots, parallel/2)}
-	}
-	return turns{make(slots, parallel), make(slots, restingFactor*parallel)}
-}
-
-// take waits for a turn. Only one goroutine at a time may call rest and end.
-func (t turns) take() (rest, end func()) {
-	t.running <- struct{}{}
-	held := t.running
-	rest = func() {
-		if held != t.running {
-			return
-		}
-		select {
-		case t.resting <- struct{}{}:
-			<-t.running
-			held = t.resting
-		default:
-		}
-	}
-	return rest, func() { <-held }
 }

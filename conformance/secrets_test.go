@@ -6,19 +6,22 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/assay/assay/conformance/internal/evidence"
+	"github.com/assay/assay/conformance/internal/transcript"
+
 	"github.com/assay/assay/conformance/internal/mask"
 )
 
 func TestSecretSplitAtEveryByte(t *testing.T) {
 	const secret = "s3:cr\\é"
 	m := mask.New([]string{secret}, "")
-	record := newTranscript()
+	record := transcript.New()
 	for _, b := range []byte("a " + secret + " z") {
-		record.octets("one", "<", []byte{b})
-		record.octets("other", "<", []byte("|"))
+		record.Octets("one", "<", []byte{b})
+		record.Octets("other", "<", []byte("|"))
 	}
 	got := ""
-	for _, r := range (CaseResult{Transcript: record.Records()}).masked(m).Transcript {
+	for _, r := range evidence.Masked(CaseResult{Transcript: record.Records()}, m).Transcript {
 		got += strings.Trim(r.Text, "|")
 	}
 	if got != "a ******** z" {
@@ -48,19 +51,19 @@ func TestSecretSplitAndCutAnywhere(t *testing.T) {
 		for i := range letters {
 			letters[i] = "BDFGHJKQVWXZbdfgjkqvwz123456789"[r.IntN(31)]
 		}
-		secret, record := string(letters), newTranscript()
+		secret, record := string(letters), transcript.New()
 		at := r.IntN(len(secret))
 		// The limit of a record falls inside the first secret, and the stream ends inside the last.
-		record.octets("one", "<", []byte(strings.Repeat(".", maxRecordOctets-at)+secret[:(at+len(secret))/2]))
+		record.Octets("one", "<", []byte(strings.Repeat(".", transcript.MaxRecordOctets-at)+secret[:(at+len(secret))/2]))
 		for rest := secret[(at+len(secret))/2:] + " " + secret + " " + secret[:at]; rest != ""; {
 			n := 1 + r.IntN(len(rest))
-			record.octets("one", "<", []byte(rest[:n]))
+			record.Octets("one", "<", []byte(rest[:n]))
 			rest = rest[n:]
 		}
-		c := CaseResult{
+		c := evidence.Masked(CaseResult{
 			Transcript: record.Records(), Reason: EscapeMax(letters, at), Output: []string{mask.Cut + secret[at:]},
 			Notes: []Note{{Value: fmt.Sprintf("%q… (%d octets)", secret[:at], len(secret))}},
-		}.masked(mask.New([]string{secret}, ""))
+		}, mask.New([]string{secret}, ""))
 		shown := []string{c.Reason, c.Output[0], c.Notes[0].Value, c.Transcript[0].Text, ""}
 		for _, r := range c.Transcript[1:] {
 			shown[4] += r.Text

@@ -7,6 +7,7 @@ import (
 	"net"
 	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/assay/assay/conformance/adapter"
@@ -168,4 +169,26 @@ func (s *Suite) WithCases(cases ...Case) *Suite {
 	c := *s
 	c.Cases, c.whole = cases, s
 	return &c
+}
+
+// ParseTarget is like the function [ParseTarget], but reads a bare host:port as tcp://host:port if the suite supports tcp.
+func (s *Suite) ParseTarget(spec string) (Target, error) {
+	_, port, _ := net.SplitHostPort(spec)
+	if _, err := strconv.ParseUint(port, 10, 16); err == nil && slices.Contains(s.Schemes, "tcp") {
+		spec = "tcp://" + spec
+	}
+	return ParseTarget(spec)
+}
+
+// carrier returns the target as the suite dials it.
+func (s *Suite) carrier(t Target) Target {
+	if s.OwnWebSocket {
+		switch t.Scheme {
+		case "ws":
+			t.Scheme = "tcp"
+		case "wss":
+			t.Scheme = "tls"
+		}
+	}
+	return t
 }

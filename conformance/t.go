@@ -7,9 +7,14 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/confirm"
+	"github.com/assay/assay/conformance/internal/pool"
+	"github.com/assay/assay/conformance/internal/transcript"
 
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/internal/campaign"
@@ -38,27 +43,30 @@ type T struct {
 	env         *environment
 	inst        Instance
 	timing      Timing
-	patience    patience
+	patience    confirm.Patience
 	attempt     int
 	serial      uint64 // among all that the run makes
 	ctx         context.Context
 	record      *Transcript
 	rand        *rand.Rand
 
-	mu       sync.Mutex
-	step     int
-	verdict  Verdict
-	reason   string
-	findings []Finding
-	notes    []Note
-	conns    []*Conn
-	names    int
-	window   time.Duration
-	steps    json.RawMessage
-	testee   *Testee
-	turn     testeeTurn
-	cleanups []func() // the case's goroutine's
-	adapted  *adapted
+	mu        sync.Mutex
+	step      int
+	verdict   Verdict
+	reason    string
+	blockedBy string
+	unreached bool // its first connection could not be opened
+	dialError error
+	findings  []Finding
+	notes     []Note
+	conns     []*Conn
+	names     int
+	window    time.Duration
+	steps     json.RawMessage
+	testee    *Testee
+	turn      pool.Turn[Testee]
+	cleanups  []func() // the case's goroutine's
+	adapted   *adapted
 
 	resetAdapter  func(context.Context, *adapter.Conn) bool
 	reusedAdapter bool
@@ -87,14 +95,14 @@ type environment struct {
 	caps      Capabilities
 	reference *Reference
 	masker    *mask.Masker
-	testees   *testeePool // nil unless the target is a testee's command
-	atEnd     []func()    // added by the probe
+	testees   *pool.Processes[Testee] // nil unless the target is a testee's command
+	atEnd     []func()                // added by the probe
 
 	maskOutput func(string) string // set by the probe; nil: the masker is enough
 	restart    func() bool         // for the probe; nil: the target has not died
 
-	idleAdapters idleAdapters
-	stalls       *stall.Detector
+	adapters *pool.Processes[adapted]
+	stalls   *stall.Detector
 }
 
 func newT(ctx context.Context, env *environment, a attempt) *T {
@@ -104,7 +112,7 @@ func newT(ctx context.Context, env *environment, a attempt) *T {
 		source = &inputSource{input: input}
 	}
 	t := &T{
-		env: env, inst: inst, timing: a.timing, patience: a.patience, attempt: a.number, serial: env.made.Add(1), record: newTranscript(),
+		env: env, inst: inst, timing: a.timing, patience: a.patience, attempt: a.number, serial: env.made.Add(1), record: transcript.New(),
 		rand:    rand.New(source),
 		verdict: Pass,
 	}
@@ -114,7 +122,7 @@ func newT(ctx context.Context, env *environment, a attempt) *T {
 	}
 	t.ctx = casecontext.With(ctx, casecontext.Values{
 		Masker:        env.masker,
-		Patient:       a.patience == utmost,
+		Patient:       a.patience == confirm.Utmost,
 		Rest:          rest,
 		Stalled:       env.stalls.Since,
 		Unrepeatable:  func() { t.unrepeatable = true },
@@ -200,8 +208,6 @@ func (t *T) Dial(name string) *Conn {
 	return c
 }
 
-const notConnected = "not connected: "
-
 // TryDial is like [T.Dial], but returns the error, for cases that expect to be refused.
 func (t *T) TryDial(name string) (*Conn, error) { return t.tryDial(name, t.dialer().Dial) }
 
@@ -215,7 +221,10 @@ func (t *T) tryDial(name string, dial func(context.Context) (transport.Stream, e
 	defer cancel()
 	s, err := dial(ctx)
 	if err != nil {
-		t.record.event(name, notConnected+err.Error())
+		t.record.Event(name, "not connected: "+err.Error())
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		t.unreached, t.dialError = t.unreached || len(t.record.Records()) == 1, err
 		return nil, err
 	}
 	return t.newConn(name, s, t.record), nil
@@ -257,4 +266,33 @@ func (t *T) Steps(steps any) {
 func (t *T) Played(steps any) { t.played = steps }
 
 // Rewind clears the transcript. A generator calls it before each session, so that the transcript shows only the session that it reports.
-func (t *T) Rewind() { t.record.rewind() }
+func (t *T) Rewind() { t.record.Rewind() }
+
+func (t *T) attach(headline string, program *Repro) {
+	if t.repros == nil {
+		t.repros = map[string]*Repro{}
+	}
+	t.repros[headline] = program
+}
+
+// newMasker returns the masker of a run. The laws and the cases supply the words that evidence is made of.
+func (e *environment) newMasker(more ...string) *mask.Masker {
+	var words []string
+	for _, l := range e.laws.Laws(e.suite.Protocol) {
+		words = append(words, l.Statement)
+	}
+	for _, c := range e.suite.Cases {
+		words = append(words, c.ID, c.Title)
+	}
+	secrets := slices.Concat(e.cfg.Profile.AllSecrets(), mask.InCommand(e.cfg.Target.Spec), more)
+	if !e.cfg.Target.Reference() {
+		secrets = append(secrets, mask.InEnvironment()...)
+	}
+	secrets = append(secrets, e.cfg.watchedSecrets...)
+	if l := e.cfg.launched; l != nil {
+		secrets, words = append(secrets, mask.InCommand(l.Command)...), append(words, "tcp://"+l.Address)
+	}
+	// A header or a variable may repeat an address, which does not make that a secret.
+	words = append(words, e.cfg.Target.Scheme+"://"+e.cfg.Target.Address+"/", "http://"+e.cfg.Listen+"/")
+	return mask.New(secrets, strings.Join(words, "\n"))
+}

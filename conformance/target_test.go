@@ -9,10 +9,10 @@ func TestCarrier(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := target.carrier(&Suite{OwnWebSocket: true}); got.Scheme != want || got.Address != target.Address {
+		if got := (&Suite{OwnWebSocket: true}).carrier(target); got.Scheme != want || got.Address != target.Address {
 			t.Errorf("%s is dialled as %s at %s, want %s", spec, got.Scheme, got.Address, want)
 		}
-		if got := target.carrier(&Suite{}); got.Scheme != target.Scheme {
+		if got := (&Suite{}).carrier(target); got.Scheme != target.Scheme {
 			t.Errorf("%s is dialled as %s", spec, got.Scheme)
 		}
 	}

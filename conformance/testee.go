@@ -7,6 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/transcript"
+
 	"github.com/assay/assay/conformance/internal/shell"
 )
 
@@ -104,7 +106,7 @@ func (x *Testee) Accept(name string) (*Conn, error) {
 func (x *Testee) AcceptWithin(name string, d time.Duration) (*Conn, error) {
 	c, err := x.take(name, d, x.t.record, x)
 	if err == nil {
-		x.t.turn.started() // not at the control connection: a library may load most of its code to connect
+		x.t.turn.Started() // not at the control connection: a library may load most of its code to connect
 	}
 	return c, err
 }
@@ -112,7 +114,7 @@ func (x *Testee) AcceptWithin(name string, d time.Duration) (*Conn, error) {
 // AcceptControl is like [Testee.Accept], for the connection over which the suite controls the testee. It waits long enough for an
 // interpreter to start, and does not record the traffic.
 func (x *Testee) AcceptControl(name string) (*Conn, error) {
-	return x.take(name, startPatience, newTranscript(), x)
+	return x.take(name, startPatience, transcript.New(), x)
 }
 
 // Ended describes how the testee exited, with the last error or line that it printed. It returns "" while the testee is running.
@@ -179,3 +181,48 @@ func (x *Testee) end() {
 }
 
 var errNoTestee = errors.New("the suite judges clients, and its reference has none")
+
+func (c *Case) reuses(attempt int) bool { return c.Reuses && attempt == 1 }
+
+// Keep offers the process to a later case that is marked [Case.Reuses], which gets state from [Testee.Kept]. control stays open. Call
+// it last, when the testee is idle. The process is stopped all the same if a check of this case did not hold.
+func (x *Testee) Keep(control *Conn, state any) { x.control, x.state = control, state }
+
+// Kept returns the state that an earlier case passed to [Testee.Keep], or nil if the process is new.
+func (x *Testee) Kept() any { return x.left }
+
+// keptTestee returns a kept process for the case, or nil if it has to start one.
+func (t *T) keptTestee() *Testee {
+	x := t.turn.Kept
+	t.turn.Kept = nil
+	if x == nil && t.inst.Case.reuses(t.attempt) {
+		x = t.env.testees.Take()
+	}
+	if x == nil {
+		return nil
+	}
+	t.turn.Started()
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.conns = append(t.conns, x.control)
+	x.t, x.reused, x.left, x.control, x.state = t, true, x.state, nil, nil
+	return x
+}
+
+// keepsTestee reports whether the process outlives the case.
+func (t *T) keepsTestee() bool {
+	failed := slices.ContainsFunc(t.findings, func(f Finding) bool { return f.Expected != "" })
+	return t.env.testees != nil && t.testee != nil && t.testee.control != nil && t.ctx.Err() == nil &&
+		(t.verdict == Pass || t.verdict == Info) && !failed
+}
+
+// releaseTestee keeps or stops the case's process, and gives back what the case has waited for and not used.
+func (t *T) releaseTestee(keep bool) {
+	if t.testee != nil && !(keep && t.env.testees.Offer(t.testee)) {
+		t.testee.end()
+	}
+	if unused := t.turn.Kept; unused != nil && !t.env.testees.Offer(unused) {
+		unused.end()
+	}
+	t.turn.Started()
+}

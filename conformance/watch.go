@@ -7,7 +7,13 @@ import (
 	"net"
 	"slices"
 	"strings"
+	"sync"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/dial"
+	"github.com/assay/assay/conformance/internal/launch"
+	"github.com/assay/assay/conformance/internal/neterr"
+	"github.com/assay/assay/conformance/internal/relay"
 
 	"github.com/dustin/go-humanize"
 	"github.com/dustin/go-humanize/english"
@@ -15,6 +21,16 @@ import (
 	"github.com/assay/assay/conformance/internal/mask"
 	"github.com/assay/assay/conformance/internal/transport"
 )
+
+// A Watcher judges the traffic between other people's clients and servers; see [Watch].
+type Watcher struct {
+	// Suite gives the name, the protocol, the title, the schemes and the greeting. Its cases are not run.
+	Suite *Suite
+	// Laws are those that the monitor can decide, by the side that may break them.
+	Laws map[Side][]string
+	// NewMonitor returns the monitor of one watch.
+	NewMonitor func(MonitorConfig) Monitor
+}
 
 // WatchOptions configure [Watch].
 type WatchOptions struct {
@@ -66,23 +82,61 @@ func Watch(ctx context.Context, w *Watcher, cfg Config, o WatchOptions) (*Result
 	}
 	defer closeResult()
 
-	log := newWatchLog(r.environment, o.Say)
-	monitor := w.NewMonitor(MonitorConfig{
-		Timing: r.timing, Bodies: o.Bodies, AllProducers: o.AllProducers, Found: log.found, Secret: log.secret, Unread: log.partNotJudged,
-	})
-	relay := startRelay(r, listener, startJudge(monitor, log))
+	log := relay.NewLog(r.laws, r.newMasker, o.Say)
+	x := &watching{run: r, address: listener.Addr(), log: log, monitor: w.NewMonitor(MonitorConfig{
+		Timing: r.timing, Bodies: o.Bodies, AllProducers: o.AllProducers, Found: log.Found, Secret: log.Secret, Unread: log.PartNotJudged,
+	})}
+	x.relay = relay.Start(listener, x.dial, x.monitor, log)
 	if o.During != nil {
 		err = o.During(ctx, listener.Addr().String())
 	} else {
 		<-ctx.Done()
 	}
-	relay.stop(ctx)
-	relay.judge.finish()
-	log.close()
+	x.relay.Stop(ctx)
+	log.Close()
 	if ctx.Err() != nil {
 		err = nil // the command was interrupted too
 	}
-	return r.concludeWatch(context.WithoutCancel(ctx), relay, err)
+	return x.conclude(context.WithoutCancel(ctx), err)
+}
+
+// watching is the state of one watch.
+type watching struct {
+	*run
+	address net.Addr
+	relay   *relay.Relay
+	monitor Monitor
+	log     *relay.Log
+
+	reviving sync.Mutex
+	deaths   int
+}
+
+// dial connects to the target, and restarts one that Assay has started and that has died.
+func (r *watching) dial(ctx context.Context) (transport.Stream, error) {
+	once := func() (transport.Stream, error) {
+		ctx, cancel := context.WithTimeout(ctx, 5*r.timing.Reply)
+		defer cancel()
+		return r.dialer.Dial(ctx)
+	}
+	server, err := once()
+	if !neterr.Refused(err) || r.cfg.Revive == nil {
+		return server, err
+	}
+	r.reviving.Lock()
+	defer r.reviving.Unlock()
+	if r.deaths < maxRevivals && r.refuses(ctx) {
+		r.died()
+		if err := r.cfg.Revive(ctx); err != nil {
+			return nil, err
+		}
+	}
+	return once()
+}
+
+func (r *watching) died() {
+	r.deaths++
+	r.keepOutput(CaseResult{})
 }
 
 func (w *Watcher) cases() (cases []Case) {
@@ -105,10 +159,10 @@ func (r *run) listenForClients(ctx context.Context, address string) (net.Listene
 	server, err := r.dialer.Dial(limited)
 	if err != nil {
 		reason := fmt.Sprintf("%s cannot be reached: %v", Redact(r.cfg.Target.Spec), err)
-		if hint := transport.Hint(r.cfg.Target.address(), err.Error()); hint != "" {
+		if hint := transport.Hint(dial.Address(r.cfg.Target), err); hint != "" {
 			reason += "; " + hint
 		}
-		return nil, quoting(r.masker.Text(reason), nil)
+		return nil, launch.Quoting(r.masker.Text(reason), nil)
 	}
 	_ = server.Close()
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", address)
@@ -118,30 +172,30 @@ func (r *run) listenForClients(ctx context.Context, address string) (net.Listene
 	return listener, nil
 }
 
-func (r *run) concludeWatch(ctx context.Context, relay *relay, commandErr error) (*Result, error) {
-	log := relay.judge.log
+func (r *watching) conclude(ctx context.Context, commandErr error) (*Result, error) {
+	accepted, fromClients, fromServer := r.relay.Traffic()
 	// A login that the traffic has shown may also be on the command line, or in what the target printed.
-	r.masker = log.masker()
+	r.masker = r.log.Masker()
 	r.cfg.Command, r.lastOutput = r.masker.Text(r.cfg.Command), splitLines(r.masker.Text(strings.Join(r.lastOutput, "\n")))
 	traffic := fmt.Sprintf("%s; %s from clients, %s from the server",
-		english.Plural(relay.accepted, "connection", ""), humanize.Bytes(relay.bytes[ClientSide].Load()), humanize.Bytes(relay.bytes[ServerSide].Load()))
-	r.caps.Behaviour = append([]Note{{"traffic", traffic}}, log.notes()...)
-	r.connections, r.unread = relay.accepted, log.unread
+		english.Plural(accepted, "connection", ""), humanize.Bytes(fromClients), humanize.Bytes(fromServer))
+	r.caps.Behaviour = append([]Note{{Key: "traffic", Value: traffic}}, r.log.Notes()...)
+	r.connections, r.unread = accepted, r.log.Unread
 	r.header(ctx, false)
 	judged := false
 	for _, in := range r.instances {
-		judged = judged || relay.judge.monitor.Checked(in.Case.side, in.Case.Laws[0]) > 0
-		r.record(r.watchedCase(ctx, in, relay.judge.monitor, log))
+		judged = judged || r.monitor.Checked(in.Case.side, in.Case.Laws[0]) > 0
+		r.record(r.watchedCase(ctx, in))
 	}
 	if r.cfg.launched != nil && r.refuses(ctx) {
-		relay.died()
+		r.died()
 	}
 	switch {
 	case r.failsAnew():
-	case relay.deaths > 0:
+	case r.deaths > 0:
 		r.health.Stop("the started target died while it was watched")
-	case relay.accepted == 0:
-		r.health.Stop(withCause(fmt.Sprintf("no client connected to %s", relay.listener.Addr()), commandErr))
+	case accepted == 0:
+		r.health.Stop(withCause(fmt.Sprintf("no client connected to %s", r.address), commandErr))
 	case !judged:
 		r.health.Stop(withCause("nothing that passed could be judged: it had no frame or event that Assay reads", commandErr))
 	case commandErr != nil:
@@ -165,10 +219,10 @@ func (r *run) failsAnew() bool {
 	return r.cfg.Baseline.Compare(r.result.Cases, time.Now(), false).Exit() == ExitBroken
 }
 
-func (r *run) watchedCase(ctx context.Context, in Instance, monitor Monitor, log *watchLog) CaseResult {
+func (r *watching) watchedCase(ctx context.Context, in Instance) CaseResult {
 	side, law := in.Case.side, in.Case.Laws[0]
-	sightings := slices.DeleteFunc(slices.Clone(log.sightings), func(s *countedSighting) bool { return s.Side != side || s.Law != law })
-	checked := monitor.Checked(side, law)
+	sightings := slices.DeleteFunc(slices.Clone(r.log.Sightings), func(s *relay.Counted) bool { return s.Side != side || s.Law != law })
+	checked := r.monitor.Checked(side, law)
 	if checked == 0 && len(sightings) == 0 {
 		return blank(in, NotRun, "the traffic did not exercise this law")
 	}
@@ -177,9 +231,9 @@ func (r *run) watchedCase(ctx context.Context, in Instance, monitor Monitor, log
 		t.Note("checked", "%s", english.Plural(max(checked, len(sightings)), "time", ""))
 		for _, s := range sightings {
 			s.Monitored = false // a law has one case here, and a defect of one side must not excuse the other
-			t.add(s.Break, s.verdict)
+			t.add(s.Break, s.Verdict)
 			t.Exhibit(s.Symptom.Headline, s.Exchange)
-			t.Note("seen", "at least %s, first on connection %s: %s", english.Plural(s.times, "time", ""), s.Conn, s.Symptom.Headline)
+			t.Note("seen", "at least %s, first on connection %s: %s", english.Plural(s.Times, "time", ""), s.Conn, s.Symptom.Headline)
 		}
 	}
 	res, fault := r.perform(ctx, Instance{Case: &c}, r.timing, 1)

@@ -3,16 +3,23 @@ package main
 import (
 	"fmt"
 	"sync"
+	"time"
 
 	"github.com/assay/assay/conformance"
 )
 
-// progress shows how far a run is, on a terminal only.
+// logEvery is how often progress is printed where a line cannot be replaced, so that a log shows that the run goes on.
+const logEvery = 30 * time.Second
+
+// progress shows how far a run is.
 type progress struct {
 	mu   sync.Mutex
 	s    streams
 	name string
 	used bool
+
+	latest  string
+	logging *time.Timer // nil: nothing is to be printed
 }
 
 func newProgress(s streams, name string) *progress { return &progress{s: s, name: name} }
@@ -30,19 +37,35 @@ func (p *progress) calibrating(at conformance.Progress) {
 
 // line replaces what is shown.
 func (p *progress) line(text string) {
-	if !p.s.terminal {
-		return
-	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.used = true
-	fmt.Fprintf(p.s.err, "\r\x1b[K%s %s", p.name, text)
+	p.latest = text
+	switch {
+	case p.s.terminal:
+		p.used = true
+		fmt.Fprintf(p.s.err, "\r\x1b[K%s %s", p.name, text)
+	case p.logging == nil:
+		p.logging = time.AfterFunc(logEvery, p.log)
+	}
+}
+
+func (p *progress) log() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.logging != nil {
+		fmt.Fprintln(p.s.err, p.name, p.latest)
+		p.logging.Reset(logEvery)
+	}
 }
 
 // done clears the line.
 func (p *progress) done() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	if p.logging != nil {
+		p.logging.Stop()
+		p.logging = nil
+	}
 	if p.used {
 		fmt.Fprint(p.s.err, "\r\x1b[K")
 	}

@@ -169,6 +169,14 @@ func (p *Process) Alive() bool {
 	}
 }
 
+// ExitCode returns the exit status of the process, or -1 while it runs and if a signal has ended it.
+func (p *Process) ExitCode() int {
+	if p.Alive() {
+		return -1
+	}
+	return p.state.ExitCode()
+}
+
 // Exit returns how the process ended, or nil while it runs. An exit with status 0 is returned too: whether it is a
 // fault is the caller's to say.
 func (p *Process) Exit() *ExitError {

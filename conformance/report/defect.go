@@ -130,7 +130,7 @@ func (m *Matrix) defect(t *Target, c *cause) Defect {
 		*list = slices.Compact(*list)
 	}
 	for _, c := range t.Cases {
-		if by, _, _ := strings.Cut(c.Reason, ": "); c.Verdict == conformance.Blocked && names[by] {
+		if by, _ := c.Blocker(); c.Verdict == conformance.Blocked && names[by] {
 			d.Blocks = append(d.Blocks, c.ID)
 		}
 	}

@@ -175,7 +175,7 @@ func TestSchemaAndTypesAgree(t *testing.T) {
 		var fields, required, properties []string
 		typ := reflect.TypeOf(value)
 		for _, f := range reflect.VisibleFields(typ) {
-			if !f.IsExported() || f.Anonymous {
+			if !f.IsExported() || f.Anonymous || !typ.Field(f.Index[0]).IsExported() {
 				continue
 			}
 			name, options, _ := strings.Cut(f.Tag.Get("json"), ",")

@@ -61,6 +61,7 @@ func (p *terminal) brief(t *Target) {
 		p.line(fmt.Sprintf("… and %d more", n))
 	}
 	p.line("")
+	p.unconfirmed(t)
 	p.undecided(t)
 	if t.Exit != conformance.ExitHeld {
 		p.baseline(t)
@@ -79,8 +80,8 @@ func (p *terminal) evidence(t *Target, d Defect) {
 	}
 	p.line(indent + short(d.Rule, 200))
 	p.line(indent + p.paint(dim, d.lawLine()+"; "+d.scope()))
-	if _, doubt, ok := strings.Cut(d.Seen, ". The blame is "); ok && d.Symptom == conformance.SymptomCrash {
-		p.line(indent + "The blame is " + doubt)
+	if doubt := d.shown.Finding.Doubt; doubt != "" {
+		p.line(indent + doubt)
 	}
 	if n := len(d.Exchange); n > 1 && d.Exchange[0].Conn == scheduleConn {
 		p.line(indent + "schedule: " + short(d.Exchange[0].Text, 400))
@@ -194,7 +195,7 @@ func (p *terminal) undecided(t *Target) {
 			continue
 		}
 		list = slices.DeleteFunc(list, func(r Reason) bool {
-			return !slices.ContainsFunc(r.Cases, func(c Case) bool { return c.Excuse == nil })
+			return !slices.ContainsFunc(r.Cases, func(c Case) bool { return c.Excuse == nil && c.Unconfirmed == "" })
 		})
 		slices.SortStableFunc(list, func(a, b Reason) int { return len(b.Cases) - len(a.Cases) })
 		for _, r := range list[:min(len(list), 3)] {
@@ -205,6 +206,17 @@ func (p *terminal) undecided(t *Target) {
 			p.line(p.paint(hue(v), string(v)) + " (" + which + "): " + short(r.Text, 300))
 			p.undecidedOutput(t, r)
 		}
+	}
+}
+
+// unconfirmed lists what an interrupted run has seen once.
+func (p *terminal) unconfirmed(t *Target) {
+	list := slices.DeleteFunc(t.Reasons(conformance.Inconclusive), func(r Reason) bool { return r.Cases[0].Unconfirmed == "" })
+	for _, r := range list[:min(len(list), briefInAll)] {
+		p.line(p.paint(hue(conformance.Inconclusive), "unconfirmed "+string(r.Cases[0].Unconfirmed)) + " (" + r.Cases[0].ID + "): " + short(r.Text, 300))
+	}
+	if n := len(list) - briefInAll; n > 0 {
+		p.line(fmt.Sprintf("… and %d more", n))
 	}
 }
 

@@ -59,8 +59,9 @@ func (m *Monitor) Answers(ctx context.Context) (alive bool, why string) {
 	if ask(1, 1) || ask(1, 2) {
 		return true, ""
 	}
-	// After a pause a target is quick again. One that has worn out is not, and nothing could be judged on it until it is restarted.
-	if ask(Patience, 3) && (m.Restart == nil || ask(1, 4) || ask(1, 5)) {
+	// After a pause a target is quick again, though it may have given up on the connection that has waited. One that has worn out
+	// stays slow, and nothing could be judged on it until it is restarted.
+	if ask(Patience, 3) && m.Restart == nil || ask(1, 4) || ask(1, 5) {
 		return true, ""
 	}
 	return false, why

@@ -1,32 +1,35 @@
 package transport
 
-import "strings"
+import (
+	"crypto/tls"
+	"errors"
+	"io"
+	"net"
 
-// Hint returns the likely remedy for a connection that failed with that message; empty if none is known.
-func Hint(target Address, reason string) string {
-	has := func(words ...string) bool {
-		for _, w := range words {
-			if strings.Contains(reason, w) {
-				return true
-			}
-		}
-		return false
-	}
-	secure := target.secure()
+	"github.com/assay/assay/conformance/internal/neterr"
+)
+
+// Hint returns the likely remedy for a connection that could not be opened; empty if none is known.
+func Hint(target Address, err error) string {
+	name, _ := errors.AsType[*net.DNSError](err)
+	op, _ := errors.AsType[*net.OpError](err)
+	_, untrusted := errors.AsType[*tls.CertificateVerificationError](err)
+	_, noTLS := errors.AsType[tls.RecordHeaderError](err)
 	switch {
 	case target.HostPort == "":
 		return ""
-	case has("connection refused", "actively refused"):
+	case neterr.Refused(err):
 		return "does the target run, and is " + target.HostPort + " where it listens?"
-	case has("no such host"):
+	case name != nil && name.IsNotFound:
 		return "is the name right?"
-	case secure && has("certificate required", "bad certificate"):
-		return "the target wants a client certificate: --cert FILE --key FILE"
-	case secure && has("x509:"):
-		return "a profile names the authority to trust and the name to verify: tls: {ca: FILE, server-name: NAME}"
-	case secure && has("cannot be opened") && has("EOF", "first record does not look like a TLS handshake", "connection reset", "forcibly closed"):
-		return "the TLS handshake failed: does " + target.HostPort + " speak TLS?"
-	default:
+	case !target.secure():
 		return ""
+	case op != nil && op.Op == "remote error": // a TLS alert, whose type is not exported
+		return "does the target want a client certificate? Pass --cert FILE --key FILE"
+	case untrusted:
+		return "a profile names the authority to trust and the name to verify: tls: {ca: FILE, server-name: NAME}"
+	case noTLS || errors.Is(err, io.EOF) || neterr.Reset(err):
+		return "the TLS handshake failed: does " + target.HostPort + " speak TLS?"
 	}
+	return ""
 }

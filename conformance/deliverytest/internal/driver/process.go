@@ -140,7 +140,7 @@ func (p *Process) whyOutputEnded() error {
 	}
 	exit := p.proc.Exit()
 	err := fmt.Errorf("the driver ended (%s)%s", exit.Status, p.Printed())
-	if exit.Status == "exit status 0" {
+	if p.proc.ExitCode() == 0 {
 		return err
 	}
 	return &ExitError{err, cmp.Or(shell.ErrorLine(p.proc.Process), exit.Status), p.LastLines()}

@@ -2,7 +2,6 @@ package crossed
 
 import (
 	"context"
-	"strings"
 
 	"github.com/assay/assay/conformance"
 )
@@ -26,7 +25,7 @@ func Case(c conformance.Case) conformance.Case {
 		case conformance.Unsupported:
 			t.Unsupported("%s", trial.Reason)
 		case conformance.Blocked:
-			prerequisite, reason, _ := strings.Cut(trial.Reason, ": ")
+			prerequisite, reason := trial.Blocker()
 			t.Blocked(prerequisite, "%s", reason)
 		}
 	}

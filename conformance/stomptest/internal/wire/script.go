@@ -119,7 +119,7 @@ func (x *player) pause(d time.Duration) {
 
 // play returns what came of the script's target, and the exchange.
 func (sc script) play(t *conformance.T, c class, wait time.Duration) (found *anomaly, exchange []conformance.Record) {
-	res := t.Try(func(_ context.Context, t *conformance.T) {
+	trial := func(_ context.Context, t *conformance.T) {
 		x := newPlayer(t, sc, wait)
 		if x.write() && t.Context().Err() == nil {
 			found = x.outcome(c)
@@ -130,8 +130,9 @@ func (sc script) play(t *conformance.T, c class, wait time.Duration) (found *ano
 			}
 		}
 		found = nil
-	})
-	if res.Verdict != conformance.Pass {
+	}
+	// A trial that came to no end would be taken for one without the anomaly.
+	if t.Try(trial).Verdict != conformance.Pass && t.Try(trial).Verdict != conformance.Pass {
 		return nil, nil
 	}
 	return found, exchange
@@ -248,6 +249,7 @@ func (x *player) settle(p *Conn) {
 // outcome watches until the anomaly of that class has shown, or cannot any more.
 func (x *player) outcome(c class) *anomaly {
 	var found *anomaly
+	windows := 0
 	for seen, since := -1, time.Now(); x.Context().Err() == nil; x.pause(gap / 2) {
 		if now := x.recorder.takeIn(); now != seen {
 			seen, since, found = now, time.Now(), x.examine(c)
@@ -261,9 +263,16 @@ func (x *player) outcome(c class) *anomaly {
 		case found == nil && c != refusal:
 			return nil
 		}
-		if time.Since(since) > patience {
-			break
+		if time.Since(since) <= patience {
+			continue
 		}
+		// That nothing has shown would name a condition of the fault, so it must not be the effect of a pause.
+		windows++
+		if found != nil || windows > maxWindows || x.catchUp(x.recorder.conns...) {
+			x.recorder.takeIn()
+			return x.examine(c)
+		}
+		since = time.Now()
 	}
 	return found
 }

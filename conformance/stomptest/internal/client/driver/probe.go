@@ -134,7 +134,7 @@ func (x *Prober) connects() bool {
 		x.t.Adopt(*failed)
 		reason := failed.Reason
 		if failed.Verdict == conformance.Blocked {
-			_, reason, _ = strings.Cut(reason, ": ") // without the name of the prerequisite
+			_, reason = failed.Blocker()
 			reason = "the testee cannot connect: " + reason
 		}
 		x.t.Inconclusive("%s", reason)

@@ -1,0 +1,218 @@
+package conformance
+
+import (
+	"io"
+
+	"github.com/assay/assay/conformance/baseline"
+	"github.com/assay/assay/conformance/coverage"
+	"github.com/assay/assay/conformance/internal/mask"
+	"github.com/assay/assay/conformance/internal/repro"
+	"github.com/assay/assay/conformance/internal/shell"
+	"github.com/assay/assay/conformance/internal/transcript"
+	"github.com/assay/assay/conformance/profile"
+	"github.com/assay/assay/conformance/result"
+	"github.com/assay/assay/conformance/target"
+	"github.com/assay/assay/conformance/watch"
+)
+
+// The names in this file let a suite, and a program that runs one, import only this package. Their own packages document them.
+
+// The types of package [result].
+type (
+	Writer        = result.Writer
+	LawText       = result.LawText
+	Header        = result.Header
+	Calibration   = result.Calibration
+	CaseResult    = result.CaseResult
+	Finding       = result.Finding
+	Note          = result.Note
+	Record        = result.Record
+	Footer        = result.Footer
+	Result        = result.Result
+	Break         = result.Break
+	BaselineDelta = result.BaselineDelta
+	Excuse        = result.Excuse
+	Sample        = result.Sample
+	Sweep         = result.Sweep
+	SweepPoint    = result.SweepPoint
+	Symptom       = result.Symptom
+	SymptomKind   = result.SymptomKind
+	Consequence   = result.Consequence
+	Verdict       = result.Verdict
+	Counts        = result.Counts
+)
+
+// The constants of package [result].
+const (
+	SchemaVersion       = result.SchemaVersion
+	SweepClean          = result.SweepClean
+	SweepAllowed        = result.SweepAllowed
+	SweepUndecided      = result.SweepUndecided
+	SweepSkipped        = result.SweepSkipped
+	SymptomMissing      = result.SymptomMissing
+	SymptomDuplicate    = result.SymptomDuplicate
+	SymptomUnexpected   = result.SymptomUnexpected
+	SymptomChanged      = result.SymptomChanged
+	SymptomReordered    = result.SymptomReordered
+	SymptomDelayed      = result.SymptomDelayed
+	SymptomTrimmed      = result.SymptomTrimmed
+	SymptomTruncated    = result.SymptomTruncated
+	SymptomCutAtNUL     = result.SymptomCutAtNUL
+	SymptomEscapedTwice = result.SymptomEscapedTwice
+	SymptomNotEscaped   = result.SymptomNotEscaped
+	SymptomRecoded      = result.SymptomRecoded
+	SymptomWrongLength  = result.SymptomWrongLength
+	SymptomMalformed    = result.SymptomMalformed
+	SymptomRefused      = result.SymptomRefused
+	SymptomAccepted     = result.SymptomAccepted
+	SymptomCloses       = result.SymptomCloses
+	SymptomStaysOpen    = result.SymptomStaysOpen
+	SymptomCrash        = result.SymptomCrash
+	Crashes             = result.Crashes
+	LosesData           = result.LosesData
+	RefusesValid        = result.RefusesValid
+	Misbehaves          = result.Misbehaves
+	ToleratesInvalid    = result.ToleratesInvalid
+	Fail                = result.Fail
+	Lax                 = result.Lax
+	Inconclusive        = result.Inconclusive
+	Blocked             = result.Blocked
+	Unsupported         = result.Unsupported
+	Info                = result.Info
+	Pass                = result.Pass
+	NotRun              = result.NotRun
+	ExitHeld            = result.ExitHeld
+	ExitBroken          = result.ExitBroken
+	ExitInconclusive    = result.ExitInconclusive
+	ExitBaseline        = result.ExitBaseline
+	ExitUsage           = result.ExitUsage
+)
+
+// ErrTruncated is [result.ErrTruncated].
+var ErrTruncated = result.ErrTruncated
+
+// Escape is [result.Escape].
+func Escape(p []byte) string { return result.Escape(p) }
+
+// EscapeMax is [result.EscapeMax].
+func EscapeMax(p []byte, limit int) string { return result.EscapeMax(p, limit) }
+
+// NewWriter is [result.NewWriter].
+func NewWriter(w io.Writer) *Writer { return result.NewWriter(w) }
+
+// ReadResultFile is [result.ReadResultFile].
+func ReadResultFile(name string) (*Result, error) { return result.ReadResultFile(name) }
+
+// ReadResult is [result.ReadResult].
+func ReadResult(r io.Reader) (*Result, error) { return result.ReadResult(r) }
+
+// Verdicts is [result.Verdicts].
+func Verdicts() []Verdict { return result.Verdicts() }
+
+// ParseVerdict is [result.ParseVerdict].
+func ParseVerdict(name string) (Verdict, error) { return result.ParseVerdict(name) }
+
+// The types of package [baseline].
+type (
+	Baseline      = baseline.Baseline
+	BaselineEntry = baseline.BaselineEntry
+)
+
+// LoadBaseline is [baseline.LoadBaseline].
+func LoadBaseline(file string) (*Baseline, error) { return baseline.LoadBaseline(file) }
+
+// ParseBaseline is [baseline.ParseBaseline].
+func ParseBaseline(data []byte) (*Baseline, error) { return baseline.ParseBaseline(data) }
+
+// The types of package [profile].
+type (
+	Profile          = profile.Profile
+	Section          = profile.Section
+	ProfileDeadlines = profile.ProfileDeadlines
+	ProfileTLS       = profile.ProfileTLS
+	ProfileWebSocket = profile.ProfileWebSocket
+	Duration         = profile.Duration
+	Timing           = profile.Timing
+)
+
+// SectionOf is [profile.SectionOf].
+func SectionOf[S Section](p Profile) S { return profile.SectionOf[S](p) }
+
+// LoadProfile is [profile.LoadProfile].
+func LoadProfile(file string, sections ...Section) (Profile, error) {
+	return profile.LoadProfile(file, sections...)
+}
+
+// ParseProfile is [profile.ParseProfile].
+func ParseProfile(data []byte, sections ...Section) (Profile, error) {
+	return profile.ParseProfile(data, sections...)
+}
+
+// DefaultTiming is [profile.DefaultTiming].
+func DefaultTiming() Timing { return profile.DefaultTiming() }
+
+// The types of package [target].
+type (
+	Target = target.Target
+)
+
+// ParseTarget is [target.ParseTarget].
+func ParseTarget(spec string) (Target, error) { return target.ParseTarget(spec) }
+
+// ExecTarget is [target.ExecTarget].
+func ExecTarget(argv []string) Target { return target.ExecTarget(argv) }
+
+// The types of package [watch].
+type (
+	Side          = watch.Side
+	MonitorConfig = watch.MonitorConfig
+	Monitor       = watch.Monitor
+	ConnMonitor   = watch.ConnMonitor
+	Sighting      = watch.Sighting
+	Ending        = watch.Ending
+)
+
+// The constants of package [watch].
+const (
+	ClientSide = watch.ClientSide
+	ServerSide = watch.ServerSide
+	Open       = watch.Open
+	EOF        = watch.EOF
+	Reset      = watch.Reset
+	Broken     = watch.Broken
+	Ours       = watch.Ours
+)
+
+// The types of package [coverage].
+type (
+	Evidence = coverage.Evidence
+	Coverage = coverage.Coverage
+)
+
+// The constants of package [coverage].
+const (
+	ByCase    = coverage.ByCase
+	ByMachine = coverage.ByMachine
+	ByFuzz    = coverage.ByFuzz
+	ByMonitor = coverage.ByMonitor
+	ByMutant  = coverage.ByMutant
+)
+
+// Kinds is [coverage.Kinds].
+func Kinds() []string { return coverage.Kinds() }
+
+// NewCoverage is [coverage.NewCoverage].
+func NewCoverage(evidence []Evidence) *Coverage { return coverage.NewCoverage(evidence) }
+
+// A Transcript records what went over the wire in one case. It is safe for concurrent use.
+type Transcript = transcript.Transcript
+
+// A Repro is the evidence of a finding as a program: connections, what is written, and what is expected. It was played on the target
+// before it was reported. Reports write it as a Python script. If there is no program, None says why.
+type Repro = repro.Repro
+
+// Quote quotes a word for a POSIX shell, if necessary.
+func Quote(word string) string { return shell.Quote(word) }
+
+// Redact masks the credentials in a text that may quote an address or a command line. Results are masked already.
+func Redact(text string) string { return mask.Found(text) }

@@ -1,0 +1,203 @@
+// Package baseline reads, writes and applies the lists of a target's known deviations.
+package baseline
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance/result"
+
+	"github.com/goccy/go-yaml"
+	"github.com/google/renameio/v2/maybe"
+
+	"github.com/assay/assay/conformance/internal/input"
+)
+
+// A Baseline lists the known deviations of one target, and the cases that held.
+type Baseline struct {
+	Target string `yaml:"target"`
+	// Version is the version of the target's software. If it is set, the lab applies the baseline only to that version.
+	Version string          `yaml:"version,omitempty"`
+	Entries []BaselineEntry `yaml:"entries"`
+	// Held are globs over the ids of the cases that held. One of them that becomes unsupported is a change.
+	Held []string `yaml:"held,omitempty"`
+}
+
+// A BaselineEntry describes one known deviation.
+type BaselineEntry struct {
+	Case        string         `yaml:"case"`                  // id with version
+	Verdict     result.Verdict `yaml:"verdict"`               // fail, lax, inconclusive or blocked
+	Fingerprint string         `yaml:"fingerprint,omitempty"` // of checks that have no id; see [result.CaseResult.Fingerprint]
+	Checks      string         `yaml:"checks,omitempty"`      // the failing checks, each by its law and its id or number
+	Reason      string         `yaml:"reason"`
+	Link        string         `yaml:"link,omitempty"`    // a law id or a URL
+	Expires     string         `yaml:"expires,omitempty"` // YYYY-MM-DD, the first day on which the entry no longer applies
+}
+
+// LoadBaseline reads a baseline file. It rejects unknown keys, duplicate cases, verdicts that are not deviations, missing reasons and
+// malformed dates.
+func LoadBaseline(file string) (*Baseline, error) {
+	data, err := input.ReadFile(file, input.MaxYAML)
+	if err != nil {
+		return nil, fmt.Errorf("baseline: %w", err)
+	}
+	b, err := ParseBaseline(data)
+	if err != nil {
+		return nil, fmt.Errorf("baseline %s: %w", file, err)
+	}
+	return b, nil
+}
+
+// ParseBaseline reads a baseline from YAML.
+func ParseBaseline(data []byte) (*Baseline, error) {
+	var b Baseline
+	if err := input.Decode(data, &b, nil); err != nil {
+		return nil, err
+	}
+	if err := validateHeld(b.Held); err != nil {
+		return nil, err
+	}
+	seen := map[string]bool{}
+	for i, e := range b.Entries {
+		switch {
+		case e.Case == "":
+			return nil, fmt.Errorf("entry %d names no case", i+1)
+		case seen[e.Case]:
+			return nil, fmt.Errorf("case %s is listed twice", e.Case)
+		case !e.Verdict.Deviation():
+			return nil, fmt.Errorf("case %s: verdict %q is not a deviation", e.Case, e.Verdict)
+		case strings.TrimSpace(e.Reason) == "":
+			return nil, fmt.Errorf("case %s: no reason", e.Case)
+		}
+		if e.Expires != "" {
+			if _, err := time.Parse(time.DateOnly, e.Expires); err != nil {
+				return nil, fmt.Errorf("case %s: expires: %w", e.Case, err)
+			}
+		}
+		seen[e.Case] = true
+	}
+	return &b, nil
+}
+
+// Compare reports how cases differ from b on the given day. Cases that did not run are ignored. If the run ended early, so are
+// inconclusive and blocked cases, since their verdicts may only reflect the early end. An entry counts as fixed if its case no longer
+// deviates, is unsupported, or is not in cases. A monitor's finding is known in any case if a listed case shows its defect, and so is a
+// case that a listed one blocks. A case that held and is now unsupported has changed.
+func (b *Baseline) Compare(cases []result.CaseResult, today time.Time, endedEarly bool) *result.BaselineDelta {
+	entries := map[string]BaselineEntry{}
+	for _, e := range b.Entries {
+		entries[e.Case] = e
+	}
+	d := &result.BaselineDelta{}
+	day := today.UTC().Format(time.DateOnly)
+	seen := map[string]bool{}
+	defects := b.knownDefects(cases, day)
+	for _, c := range cases {
+		e, listed := entries[c.ID]
+		seen[c.ID] = true
+		if c.Verdict == result.NotRun || e.untestedBy(c) {
+			continue
+		}
+		if endedEarly && (c.Verdict == result.Inconclusive || c.Verdict == result.Blocked) {
+			d.Unjudged++
+			continue
+		}
+		if c.Sweeps != nil && c.Verdict == result.Fail {
+			if known, ok := b.excusesSweep(c); ok {
+				e, listed = known.forAny(known.Verdict), true
+			}
+		}
+		if c.InWatch && e.Verdict == result.Fail && c.Verdict == result.Lax {
+			e = e.forAny(result.Lax) // the same law and side; how much a watch can prove depends on its flags
+		}
+		if c.Verdict.Deviation() && !(listed && e.matches(c)) {
+			if known, ok := defects.excuse(c, e, listed); ok {
+				e, listed = known.forAny(c.Verdict), true
+			}
+		}
+		switch deviates := c.Verdict.Deviation(); {
+		case !listed && deviates:
+			d.New = append(d.New, c.ID)
+		case !listed && c.Verdict == result.Unsupported && b.Holds(c.ID):
+			d.Changed = append(d.Changed, c.ID)
+		case !listed, !deviates && c.Sweeps != nil && e.showsInGroup(cases):
+		case !deviates:
+			d.Fixed = append(d.Fixed, c.ID)
+		case e.Expires != "" && day >= e.Expires:
+			d.Expired = append(d.Expired, c.ID)
+		case !e.matches(c):
+			d.Changed = append(d.Changed, c.ID)
+		default:
+			d.Known++
+			d.Excused = append(d.Excused, result.Excuse{Case: c.ID, Reason: e.Reason, Link: e.Link})
+		}
+	}
+	slices.SortFunc(d.Excused, func(a, b result.Excuse) int { return strings.Compare(a.Case, b.Case) })
+	for _, e := range b.Entries {
+		if !seen[e.Case] {
+			d.Fixed = append(d.Fixed, e.Case)
+		}
+	}
+	for _, list := range [][]string{d.New, d.Changed, d.Fixed, d.Expired} {
+		slices.Sort(list)
+	}
+	return d
+}
+
+// untestedBy reports whether a case has passed without checking a law that its entry lists, which says nothing about the entry.
+func (e BaselineEntry) untestedBy(c result.CaseResult) bool {
+	return c.Verdict == result.Pass && slices.ContainsFunc(c.UntestedLaws, func(law string) bool { return strings.Contains(e.Checks, law+"#") })
+}
+
+// Update returns a baseline that lists exactly the deviations in cases, and what held. Entries that still deviate keep their reason, link
+// and expiry date, stale entries are dropped, and new entries take their reason from the case's result. What it says of cases that did not
+// run is kept.
+func (b *Baseline) Update(target string, cases []result.CaseResult) *Baseline {
+	old := map[string]BaselineEntry{}
+	for _, e := range b.Entries {
+		old[e.Case] = e
+	}
+	out := &Baseline{Target: target, Version: b.Version, Held: b.heldAfter(cases)}
+	for _, c := range cases {
+		e, listed := old[c.ID]
+		switch {
+		case c.Verdict == result.NotRun && listed, e.untestedBy(c):
+			out.Entries = append(out.Entries, e)
+		case c.Verdict.Deviation():
+			if !listed {
+				e = BaselineEntry{Case: c.ID, Reason: c.Reason}
+				for _, f := range c.Findings {
+					if f.Verdict == c.Verdict {
+						e.Link = f.Law
+						break
+					}
+				}
+				if e.Reason == "" {
+					e.Reason = "observed"
+				}
+			}
+			e.Verdict = c.Verdict
+			e.Fingerprint, e.Checks = identify(c)
+			out.Entries = append(out.Entries, e)
+		}
+	}
+	slices.SortFunc(out.Entries, func(a, b BaselineEntry) int { return strings.Compare(a.Case, b.Case) })
+	return out
+}
+
+// Write writes b to a file atomically and preserves the file's comments.
+func (b *Baseline) Write(file string) error {
+	data, err := yaml.MarshalWithOptions(b, yaml.IndentSequence(false))
+	if err != nil {
+		return fmt.Errorf("baseline: %w", err)
+	}
+	if old, err := input.ReadFile(file, input.MaxYAML); err == nil {
+		data = input.KeepComments(old, data)
+	}
+	if err := maybe.WriteFile(file, data, 0o644); err != nil {
+		return fmt.Errorf("baseline: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,70 @@
+package baseline
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/assay/assay/conformance/result"
+)
+
+// An entry names the checks that fail by their ids, as in STOMP-ACK-001#duplicate. Where a check has none, and in the files of earlier
+// releases, it has their numbers within the case, as in STOMP-ACK-001#4, and a hash of their wording.
+
+// identify returns what an entry for c says of its checks.
+func identify(c result.CaseResult) (fingerprint, checks string) {
+	if ids := byID(c); ids != "" {
+		return "", ids
+	}
+	return c.Fingerprint(), byNumber(c)
+}
+
+// byID is empty if a check has no id. Which symptoms a watch or a sweep sees is chance, so they give none.
+func byID(c result.CaseResult) string {
+	anonymous := func(f result.Finding) bool { return f.Verdict.Deviation() && f.Check == "" }
+	if c.InWatch || c.Sweeps != nil || slices.ContainsFunc(c.Findings, anonymous) {
+		return ""
+	}
+	return strings.Join(slices.Compact(checksOf(c, func(f result.Finding) string { return f.Check })), " ")
+}
+
+func byNumber(c result.CaseResult) string {
+	return strings.Join(checksOf(c, func(f result.Finding) string { return strconv.Itoa(f.Step) }), " ")
+}
+
+func checksOf(c result.CaseResult, name func(result.Finding) string) (checks []string) {
+	for _, f := range c.Findings {
+		if !f.Verdict.Deviation() {
+			continue
+		}
+		check := cmp.Or(f.Checked, f.Law) + "#" + name(f)
+		if f.Verdict != c.Verdict {
+			check += "/" + string(f.Verdict)
+		}
+		checks = append(checks, check)
+	}
+	slices.Sort(checks)
+	return checks
+}
+
+var hasID = regexp.MustCompile(`#\d*[^\d/ ]`)
+
+// matches reports whether c deviates as e says. Without ids either identity will do: rewording a check keeps its number, and adding a
+// check before it keeps its wording.
+func (e BaselineEntry) matches(c result.CaseResult) bool {
+	switch {
+	case e.Verdict != c.Verdict:
+		return false
+	case hasID.MatchString(e.Checks):
+		return e.Checks == byID(c)
+	}
+	return e.Fingerprint == "" || e.Fingerprint == c.Fingerprint() || e.Checks != "" && e.Checks == byNumber(c)
+}
+
+// forAny returns e as the excuse for any deviation with that verdict.
+func (e BaselineEntry) forAny(v result.Verdict) BaselineEntry {
+	e.Verdict, e.Fingerprint, e.Checks = v, "", ""
+	return e
+}

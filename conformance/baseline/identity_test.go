@@ -1,0 +1,63 @@
+package baseline
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/assay/assay/conformance/result"
+
+	"github.com/assay/assay/conformance/internal/reworded"
+)
+
+func TestIdentityOfACheck(t *testing.T) {
+	b := new(Baseline).Update("x", []result.CaseResult{deviating("a", result.Fail)})
+	for name, tc := range map[string]struct {
+		change func(*result.Finding)
+		known  int
+	}{
+		"reworded":                      {func(f *result.Finding) { f.Reason = "other words" }, 1},
+		"renumbered":                    {func(f *result.Finding) { f.Step++ }, 1},
+		"another check of the same law": {func(f *result.Finding) { f.Reason, f.Step = "other words", 7 }, 0},
+		"another law":                   {func(f *result.Finding) { f.Law = "STOMP-FRAME-002" }, 0},
+	} {
+		c := deviating("a", result.Fail)
+		tc.change(&c.Findings[0])
+		if d := b.Compare([]result.CaseResult{c}, time.Now(), false); d.Known != tc.known || len(d.Changed) != 1-tc.known {
+			t.Errorf("%s: %+v", name, d)
+		}
+	}
+}
+
+func TestReleasedFingerprintSurvivesRewording(t *testing.T) {
+	c := deviating("a", result.Fail)
+	entry := listed(c, "reported upstream")
+	c.Findings[0].Reason = "other words"
+	if entry.matches(c) {
+		t.Fatal("an unlisted wording matches")
+	}
+	defer func(was []reworded.Change) { reworded.Changes = was }(reworded.Changes)
+	reworded.Changes = append(slices.Clip(reworded.Changes), reworded.Change{Released: "it must hold", Now: "other words"})
+	if !entry.matches(c) {
+		t.Error("a listed wording does not match")
+	}
+}
+
+func TestACheckWithAnIDIsKnownByItAlone(t *testing.T) {
+	failing := func(change func(*result.Finding)) []result.CaseResult {
+		c := deviating("a", result.Fail)
+		c.Findings[0].Check = "missing:RECEIPT"
+		change(&c.Findings[0])
+		return []result.CaseResult{c}
+	}
+	b := new(Baseline).Update("x", failing(func(*result.Finding) {}))
+	if e := b.Entries[0]; e.Fingerprint != "" || e.Checks != "STOMP-FRAME-001#missing:RECEIPT" {
+		t.Fatalf("%+v", e)
+	}
+	if d := b.Compare(failing(func(f *result.Finding) { f.Reason, f.Step = "other words", 7 }), time.Now(), false); d.Known != 1 {
+		t.Errorf("reworded and moved: %+v", d)
+	}
+	if d := b.Compare(failing(func(f *result.Finding) { f.Check = "duplicate" }), time.Now(), false); len(d.Changed) != 1 {
+		t.Errorf("another check: %+v", d)
+	}
+}

@@ -1,0 +1,29 @@
+// Package casestate holds what a run knows of a case beyond its result.
+package casestate
+
+import (
+	"encoding/json"
+	"time"
+)
+
+// A State is part of a result in memory, and is never stored.
+type State struct {
+	Unfinished     bool     // an interrupt kept it from being judged
+	ClosedByTarget bool     // one of its connections
+	Unreached      bool     // its first connection could not be opened
+	DialError      error    // the latest
+	UntestedLaws   []string // that it cites and could not check
+	InWatch        bool     // it is a law in a watch
+
+	Provisional bool          // it may yet be dropped
+	Clocked     time.Time     // when it began, if a stall since then voids it
+	DiesAfter   time.Duration // how long the target took to die of it
+	Drew        bool          // it has used randomness
+	Reused      bool          // it ran in a process that had run another case
+	Played      any           // by a generator, for the replay of a crash
+	Suspect     bool          // of a crash, and so worth a replay
+	ReplaySteps json.RawMessage
+
+	// Origin is the runner's: the case, and how to explain its findings.
+	Origin any
+}

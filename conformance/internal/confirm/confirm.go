@@ -1,0 +1,178 @@
+// Package confirm decides from the repeats of a case whether a finding stands.
+package confirm
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/assay/assay/conformance/internal/liveness"
+	"github.com/assay/assay/conformance/profile"
+	"github.com/assay/assay/conformance/result"
+)
+
+// A Patience says for how long an attempt waits. One observation at a long deadline tells the verdict at every shorter one.
+type Patience int
+
+// The degrees of patience.
+const (
+	Usual Patience = iota
+	// Doubled is for a doubt, and for a time that the target has to keep. A longer wait would meet the target's own timeouts.
+	Doubled
+	// Utmost is for an answer that has no set time. It is late, and not lost, until ten reply deadlines have passed.
+	Utmost
+)
+
+// Of returns the deadlines with that patience.
+func (p Patience) Of(t profile.Timing) profile.Timing {
+	longer := t.Scaled(float64(min(p, Doubled) + 1))
+	if p == Utmost {
+		longer.Reply, longer.Case = liveness.Patience*t.Reply, liveness.Patience*t.Case
+	}
+	return longer
+}
+
+func (p Patience) String() string {
+	return [...]string{"the usual deadlines", "twice the deadlines", "ten times the reply deadline"}[p]
+}
+
+// Suspicious reports whether a verdict needs a second look before it is said of somebody's software.
+func Suspicious(res result.CaseResult) bool { return res.Verdict.Deviation() }
+
+// Unsure reports whether the case came to a doubt.
+func Unsure(c result.CaseResult) bool {
+	return c.Verdict == result.Inconclusive || c.Verdict == result.Blocked
+}
+
+// timed reports whether the verdict rests on a deadline.
+func timed(c result.CaseResult) bool {
+	return slices.ContainsFunc(c.Findings, func(f result.Finding) bool { return f.Timed && f.Verdict == c.Verdict })
+}
+
+// Silent reports whether the case ended because something did not come.
+func Silent(c result.CaseResult) bool { return Unsure(c) || c.Verdict == result.Fail && timed(c) }
+
+// needed returns with how much patience a result has to come again.
+func needed(c result.CaseResult) (most Patience) {
+	if Unsure(c) {
+		return Doubled
+	}
+	for _, f := range c.Findings {
+		switch {
+		case !f.Timed || !f.Verdict.Deviation():
+		case f.Kind == result.SymptomDelayed || f.Kind == result.SymptomStaysOpen:
+			most = max(most, Doubled)
+		default:
+			most = Utmost
+		}
+	}
+	return most
+}
+
+// A Repeat plays a case again. With stop, its result is the outcome as it is.
+type Repeat func(Patience) (res result.CaseResult, stop bool)
+
+// maxClaims is how often a repeat may bring another result that needs confirming, as when a doubt turns into a finding.
+const maxClaims = 3
+
+// Outcome returns the outcome of a case whose first result is suspicious. A finding stands if it comes again with the patience that it
+// calls for. moved says that it did not, which is never a fail.
+func Outcome(claim result.CaseResult, again Repeat) (res result.CaseResult, moved bool) {
+	if claim.Reused {
+		// What earlier cases left in the process may have caused it.
+		fresh, stop := again(Usual)
+		if !Suspicious(fresh) {
+			fresh.Notes = append(fresh.Notes, result.Note{Key: "reused process", Value: fmt.Sprintf("%s in a process that had run other cases: %s", claim.Verdict, claim.Reason)})
+		}
+		if stop || !Suspicious(fresh) {
+			return fresh, false
+		}
+		claim = fresh
+	}
+	for n := 1; ; n++ {
+		with := needed(claim)
+		next, stop := again(with)
+		if !stop && Unsure(next) && !Unsure(claim) { // a doubt neither confirms nor refutes
+			with = Utmost
+			next, stop = again(with)
+		}
+		change := fmt.Sprintf("%s at first, %s at %v", claim.Verdict, next.Verdict, with)
+		switch same := next.Verdict == claim.Verdict; {
+		case stop, Unsure(claim) && !Suspicious(next):
+			return next, false
+		case same && needed(next) <= with:
+			if timed(next) {
+				next.Timing = "steady"
+			}
+			return next, false
+		case n < maxClaims && (same || Unsure(claim) || Suspicious(next) && timed(claim)):
+			claim = next
+		case timed(claim) && !Suspicious(next):
+			return afterAStall(claim, next, change, again)
+		default:
+			return Moved(claim, next, change), true
+		}
+	}
+}
+
+// afterAStall settles a finding that more patience has cleared. If it stays away twice at the usual deadlines too, the target stood
+// still once, and the report says so. Otherwise the target is slower than those deadlines allow.
+func afterAStall(claim, last result.CaseResult, change string, again Repeat) (res result.CaseResult, moved bool) {
+	for range 2 {
+		next, stop := again(Usual)
+		if stop {
+			return next, false
+		}
+		if Suspicious(next) {
+			return Moved(claim, next, change), true
+		}
+		last = next
+	}
+	last.Timing, last.Notes = "sensitive", append(last.Notes, result.Note{Key: "stall", Value: change + ", and twice at the usual deadlines"})
+	return last, false
+}
+
+// Moved is the doubt that remains when a verdict did not hold.
+func Moved(first, last result.CaseResult, change string) result.CaseResult {
+	if timed(first) {
+		last.Timing, last.Reason = "sensitive", "verdict moved: "+change+lateHint(first)
+	} else {
+		last.Timing, last.Reason = "", "not reproducible: "+change
+	}
+	last.Verdict = result.Inconclusive
+	if len(last.Findings) == 0 {
+		last.Findings = first.Findings
+	}
+	return last
+}
+
+// lateHint returns the remedy for a verdict that moved because the target was late; empty if no deadline of a profile is to blame.
+func lateHint(res result.CaseResult) string {
+	for _, f := range res.Findings {
+		if f.Timed && f.Kind == result.SymptomStaysOpen && (f.Subject == "ERROR" || f.Subject == "DISCONNECT") {
+			return "; the target closes late: if that is intended, raise deadlines.close in the profile"
+		}
+	}
+	if needed(res) == Utmost {
+		return "; the target answers late: if that is intended, raise deadlines.reply in the profile"
+	}
+	return ""
+}
+
+// Left returns a suspicious result that the end of the run has kept from being repeated.
+func Left(res result.CaseResult) result.CaseResult {
+	if Unsure(res) {
+		return Interrupted(res)
+	}
+	if i := slices.IndexFunc(res.Findings, func(f result.Finding) bool { return f.Verdict == res.Verdict }); i >= 0 {
+		res.Reason = cmp.Or(res.Findings[i].Headline, res.Reason)
+	}
+	res.Verdict, res.Unconfirmed, res.Reason = result.Inconclusive, res.Verdict, "interrupted before it could be confirmed: "+res.Reason
+	return res
+}
+
+// Interrupted returns c as a case that the end of the run kept from being judged.
+func Interrupted(c result.CaseResult) result.CaseResult {
+	c.Verdict, c.Reason, c.Unfinished = result.NotRun, "the run was interrupted", true
+	return c
+}

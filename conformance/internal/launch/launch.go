@@ -1,0 +1,117 @@
+// Package launch starts, restarts and stops a target that is a server.
+package launch
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/assay/assay/conformance/child"
+	"github.com/assay/assay/conformance/internal/mask"
+	"github.com/assay/assay/conformance/internal/network"
+	"github.com/assay/assay/conformance/internal/service"
+	"github.com/assay/assay/conformance/internal/shell"
+)
+
+// How long a target gets between SIGTERM and SIGKILL: at the end, and when it has stopped answering and so may ignore the signal.
+const stopGrace, reviveGrace = 10 * time.Second, 2 * time.Second
+
+// A Target is a server that Assay runs. Calls of its methods must not overlap.
+type Target struct {
+	Command string                      // for a shell
+	Address string                      // HOST:PORT
+	Timeout time.Duration               // for its first answer
+	Ask     func(context.Context) error // see [Readiness]
+	Masker  *mask.Masker
+
+	Service *service.Service // set by Start
+}
+
+// Start returns when the target answers. An error quotes the last lines of its output, masked.
+func (l *Target) Start(ctx context.Context) error {
+	l.Service = service.New(service.Command{
+		Start: func(variable string) (*child.Process, error) {
+			return shell.StartServer(l.Command, variable, stopGrace)
+		},
+		Ready: l.awaitAnswer,
+	})
+	if failed, ok := errors.AsType[*service.StartError](l.Service.Start(ctx)); ok {
+		lines := strings.FieldsFunc(l.Masker.Text(failed.Output), func(r rune) bool { return r == '\n' })
+		return Quoting(l.Masker.Text(failed.Error()), lines)
+	}
+	return nil
+}
+
+// String returns the command, masked.
+func (l *Target) String() string { return l.Masker.Text(mask.Found(l.Command)) }
+
+// Listening reports whether anything accepts connections at the address.
+func (l *Target) Listening(ctx context.Context) bool {
+	c, err := network.DialWithin(ctx, l.Address, time.Second)
+	if err == nil {
+		_ = c.Close()
+	}
+	return err == nil
+}
+
+func (l *Target) awaitAnswer(ctx context.Context, proc *child.Process) error {
+	limited, cancel := context.WithTimeout(ctx, l.Timeout)
+	defer cancel()
+	_, err := service.Await(limited, proc, answerPatience, l.Ask)
+	switch exit := proc.Exit(); {
+	case ctx.Err() != nil:
+		return errors.New("interrupted while the target was starting")
+	case proc.ExitCode() == 0:
+		return fmt.Errorf("the command that starts the target ended with status 0; it must stay in the foreground and serve at %s", l.Address)
+	case exit != nil:
+		return fmt.Errorf("the command that starts the target ended (%s) before it answered at %s", exit.Status, l.Address)
+	case err != nil && !l.Listening(ctx):
+		return fmt.Errorf("the started target does not listen at %s after %v; check the port, or raise --start-timeout", l.Address, l.Timeout)
+	}
+	// The probe says better what is wrong with a target that listens and does not answer.
+	return nil
+}
+
+// Quoting returns an error with the last lines of a process below it.
+func Quoting(reason string, output []string) error {
+	return errors.New(strings.Join(append([]string{reason}, output...), "\n  | "))
+}
+
+// Revive stops the target, starts it again, and returns when it answers.
+func (l *Target) Revive(ctx context.Context) error {
+	grace, cancel := context.WithTimeout(ctx, reviveGrace)
+	defer cancel()
+	_ = l.Service.Stop(grace) // that it had to be killed is no news
+	return l.startAgain(ctx)
+}
+
+// KillAndRestart kills the target with SIGKILL, starts it again, and returns when it answers.
+func (l *Target) KillAndRestart(ctx context.Context) error {
+	l.Service.Kill()
+	return l.startAgain(ctx)
+}
+
+func (l *Target) startAgain(ctx context.Context) error {
+	if !l.awaitClosed(ctx) {
+		return fmt.Errorf("%s still accepts connections after all processes of the command were killed", l.Address)
+	}
+	return l.Service.Start(ctx)
+}
+
+// awaitClosed waits for processes that were killed, and that Assay cannot reap, to give up the port.
+func (l *Target) awaitClosed(ctx context.Context) bool {
+	for deadline := time.Now().Add(stopGrace / 2); l.Listening(ctx); time.Sleep(20 * time.Millisecond) {
+		if time.Now().After(deadline) {
+			return false
+		}
+	}
+	return true
+}
+
+// Stop ends all processes of the command, with SIGTERM and after ten seconds with SIGKILL.
+func (l *Target) Stop() {
+	_ = l.Service.Stop(context.Background()) // nothing is judged any more
+	l.awaitClosed(context.Background())
+}

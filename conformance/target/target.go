@@ -1,0 +1,59 @@
+// Package target names the implementation under test.
+package target
+
+import (
+	"errors"
+	"fmt"
+	"net/url"
+	"strings"
+
+	"github.com/assay/assay/conformance/internal/mask"
+
+	"github.com/assay/assay/conformance/internal/shell"
+	"github.com/assay/assay/conformance/internal/transport"
+)
+
+// A Target identifies the implementation under test.
+type Target struct {
+	Spec    string   // as given
+	Scheme  string   // "ref", "tcp", "tls", "ws", "wss", "http", "https" or "exec"
+	Address string   // host:port, for the network schemes
+	URL     *url.URL // whole address, for the network schemes
+	Command string   // for exec: a shell command line
+}
+
+// ParseTarget reads a target: ref (or nothing), tcp://host:port, tls://host:port, ws://…, wss://…,
+// http://…, https://… or exec:COMMAND. stomp:// means tcp://; stomp+ssl:// and ssl:// mean tls://.
+func ParseTarget(spec string) (Target, error) {
+	t, err := parseTarget(spec)
+	if err != nil && mask.Found(spec) != spec {
+		err = errors.New(mask.Found(err.Error()))
+	}
+	return t, err
+}
+
+func parseTarget(spec string) (Target, error) {
+	if spec == "" || spec == "ref" {
+		return Target{Spec: "ref", Scheme: "ref"}, nil
+	}
+	if command, ok := strings.CutPrefix(spec, "exec:"); ok {
+		if strings.TrimSpace(command) == "" {
+			return Target{}, fmt.Errorf("target %q names no command", spec)
+		}
+		return Target{Spec: spec, Scheme: "exec", Command: command}, nil
+	}
+	a, err := transport.ParseAddress(spec)
+	if err != nil {
+		return Target{}, err
+	}
+	return Target{Spec: spec, Scheme: a.Scheme, Address: a.HostPort, URL: a.URL}, nil
+}
+
+// ExecTarget returns an exec target for a command and its arguments.
+func ExecTarget(argv []string) Target {
+	command := shell.Join(argv)
+	return Target{Spec: "exec:" + command, Scheme: "exec", Command: command}
+}
+
+// Reference reports whether the target is Assay's in-process reference.
+func (t Target) Reference() bool { return t.Scheme == "ref" }
