@@ -206,11 +206,7 @@ func (r *run) first(ctx context.Context, j job) (res CaseResult, final bool) {
 	if dead := r.health.Dead(); dead != "" {
 		return blank(in, Blocked, dead), true
 	}
-	a := attempt{in: in, number: 1}
-	if !in.Case.Alone {
-		a.rest = func() {}
-	}
-	res, fault := r.try(ctx, a)
+	res, fault := r.try(ctx, attempt{in: in, number: 1, rest: func() {}})
 	mayHaveKilled := confirm.Suspicious(res) && (r.cfg.Revive == nil || j.void) || j.void && res.ClosedByTarget || r.chosen == 1 && r.health.Suspects.Settling > 0
 	if fault != nil || mayHaveKilled && r.killer(ctx, in, &res) {
 		return res, true

@@ -117,8 +117,8 @@ func newT(ctx context.Context, env *environment, a attempt) *T {
 		verdict: Pass,
 	}
 	rest := a.rest
-	if inst.Case.Explores {
-		rest = nil
+	if inst.Case.Explores || inst.Case.Alone {
+		rest = nil // nothing else would go on meanwhile
 	}
 	t.ctx = casecontext.With(ctx, casecontext.Values{
 		Masker:        env.masker,

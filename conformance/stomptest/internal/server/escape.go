@@ -427,8 +427,9 @@ func fatal(s *wire.T, delivered conformance.Symptom, trials []trial) {
 
 // closesWithoutBackslash is the control of a trial whose octet may be invalid by itself, as a colon, an LF or half a character is.
 func closesWithoutBackslash(r *relay, v variant) bool {
-	control := variant{v.name + " alone", func(token string) string { return strings.Replace(v.octets(token), "x:a\\", "x:a", 1) }}
-	return r.try(control)[0].answer.Ended == conformance.EOF
+	p := r.s.Connect("without-backslash")
+	defer p.Close()
+	return behind(p, strings.Replace(v.octets("control"), "x:a\\", "x:a", 1)).Ended == conformance.EOF
 }
 
 const maxEscapeControls = 8
@@ -459,7 +460,7 @@ func everyEscape(s *wire.T) {
 			ignored, symptoms[1] = append(ignored, t.name), t.showing(monitor.At("x:", wire.NoError(anUndefinedEscape, t.answer).After(undefinedEscape, doesNoEscapes)))
 		case t.answer.Ended == conformance.EOF:
 			mute = append(mute, t.name)
-			// Each control takes a quiet window, and a target may close for every octet that is not ASCII.
+			// A target may close for every octet that is not ASCII.
 			if !forTheEscape && len(mute) <= maxEscapeControls {
 				what := "a malformed header line"
 				forTheEscape = !closesWithoutBackslash(r, variants[i])
