@@ -70,6 +70,9 @@ func Dialer(ctx context.Context) func(ctx context.Context, network, address stri
 	return func(ctx context.Context, _, address string) (net.Conn, error) { return Dial(With(ctx, n), address) }
 }
 
+// DialContext is [Dial] for an HTTP transport whose requests carry the network.
+func DialContext(ctx context.Context, _, address string) (net.Conn, error) { return Dial(ctx, address) }
+
 // Listen listens at HOST:PORT. It accepts each connection as a [Conn].
 func Listen(ctx context.Context, address string) (net.Listener, error) {
 	if n := From(ctx); n != nil {
