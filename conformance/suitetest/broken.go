@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/virtual"
 )
 
 // A Broken is a target that deliberately violates a law.
@@ -41,7 +42,7 @@ func GoesRed(t *testing.T, atOnce int, all []Broken, every []conformance.Case) {
 			if len(b.Only) == 0 {
 				b.Config.Selection.Only = []string{b.Law}
 			}
-			outcomes[i].res, outcomes[i].err = conformance.Run(t.Context(), b.Suite, b.Config)
+			outcomes[i].res, outcomes[i].err = conformance.Run(virtual.Context(t), b.Suite, b.Config)
 		})
 	}
 	wg.Wait()
@@ -52,7 +53,7 @@ func GoesRed(t *testing.T, atOnce int, all []Broken, every []conformance.Case) {
 			id, _, _ := strings.Cut(c.ID, "@")
 			reached[id] = true
 		}
-		t.Run(b.Name, func(t *testing.T) {
+		virtual.Subtest(t, b.Name, func(t *testing.T) {
 			if outcomes[i].err != nil {
 				t.Fatal(outcomes[i].err)
 			}

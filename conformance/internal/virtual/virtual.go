@@ -39,6 +39,17 @@ func Run(t *testing.T, name string, f func(t *testing.T)) {
 	})
 }
 
+// Subtest is t.Run, except under [Test], which has no subtests: there f runs as a part of t.
+func Subtest(t *testing.T, name string, f func(t *testing.T)) {
+	t.Helper()
+	if worldOf(t) == nil {
+		t.Run(name, f)
+		return
+	}
+	t.Log(name)
+	f(t)
+}
+
 // Context returns the context of a test, for a run of Assay. Outside [Test] its network is the machine's.
 func Context(t testing.TB) context.Context {
 	if w := worldOf(t); w != nil {
