@@ -19,7 +19,7 @@ import (
 // not apply are skipped.
 func TestServer(t *testing.T, h http.Handler, path string, o suitetest.Options) {
 	t.Helper()
-	address, stop, err := sseserver.Serve(h)
+	address, stop, err := sseserver.Serve(t.Context(), h)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -31,7 +31,7 @@ func TestServer(t *testing.T, h http.Handler, path string, o suitetest.Options) 
 // /v1/messages or /responses marks an LLM gateway. Subtests pass and fail as in [TestServer].
 func TestProxy(t *testing.T, build func(upstream *url.URL) http.Handler, path string, o suitetest.Options) {
 	t.Helper()
-	proxy, err := sseproxy.Serve(build)
+	proxy, err := sseproxy.Serve(t.Context(), build)
 	if err != nil {
 		t.Fatal(err)
 	}

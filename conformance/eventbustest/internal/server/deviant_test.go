@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/driver"
 	"github.com/assay/assay/conformance/internal/tiered"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -158,10 +159,14 @@ var deviantServers = []deviantServer{
 
 // For each law there is a server that breaks it, and the suite says so.
 func TestServersThatBreakALawAreFoundOut(t *testing.T) {
-	tiered.ParallelIfQuick(t)
+	t.Parallel()
+	virtual.Test(t, testServersThatBreakALaw)
+}
+
+func testServersThatBreakALaw(t *testing.T) {
 	var all []suitetest.Broken
 	for _, d := range deviantServers {
-		address, stop, err := serveReference(d.around)
+		address, stop, err := serveReference(virtual.TargetContext(t), d.around)
 		if err != nil {
 			t.Fatal(err)
 		}

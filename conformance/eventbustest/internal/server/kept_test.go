@@ -1,15 +1,17 @@
 package server
 
 import (
+	"fmt"
 	"net/http"
-	"net/http/httptest"
 	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/eventbus"
 	"github.com/assay/assay/impl/eventbus/daemon"
@@ -30,6 +32,19 @@ func daemonProfile(dialect eventbus.Dialect, change func(*wire.HTTP)) conformanc
 	return profile
 }
 
+// serve serves h on the network of the test.
+func serve(t *testing.T, h http.Handler) conformance.Target {
+	t.Helper()
+	l, err := network.Listen(virtual.TargetContext(t), "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	server := &http.Server{Handler: h}
+	go func() { _ = server.Serve(l) }() // ends with Close
+	t.Cleanup(func() { _ = server.Close() })
+	return suitetest.Target(t, "http://"+l.Addr().String())
+}
+
 // EVENTBUS-RING-005: a ring of any size obeys the laws, whether the profile tells the size or not, and with sessions or without.
 func TestServerWithASmallRing(t *testing.T) {
 	t.Parallel()
@@ -47,37 +62,38 @@ func TestServerWithASmallRing(t *testing.T) {
 		{255, eventbus.Later, func(p *wire.HTTP) { p.Ring = 255 }},
 		{256, eventbus.Later, func(*wire.HTTP) {}},
 	} {
-		d, err := daemon.New(daemon.Config{Dialect: target.dialect, RingSize: target.ring, MaxSessions: 10_000})
-		if err != nil {
-			t.Fatal(err)
-		}
-		server := httptest.NewServer(bursts(d))
-		profile := daemonProfile(target.dialect, target.change)
-		res, err := conformance.Run(t.Context(), Suite(), conformance.Config{Target: suitetest.Target(t, server.URL), Profile: profile, Selection: conformance.Selection{
-			Only: []string{"eventbus/server/{epoch,frame,query,replay,resume,resync,ring,stamp}/*"},
-		}})
-		if err != nil {
-			t.Fatal(err)
-		}
-		keeps := 0
-		for _, c := range res.Cases {
-			switch c.Verdict {
-			case conformance.Fail, conformance.Lax, conformance.Inconclusive, conformance.Blocked:
-				t.Errorf("ring of %d, %v: %s", target.ring, target.dialect, strings.SplitN(suitetest.Told(c), "\n", 2)[0]+" "+c.ID)
-			case conformance.Pass:
-				if strings.HasPrefix(c.ID, "eventbus/server/resume/every-cursor") {
-					keeps = max(keeps, wire.KeptFew)
-				}
-				if strings.HasPrefix(c.ID, "eventbus/server/replay/passes-the-live-cap") {
-					keeps = wire.KeptMany
+		virtual.Run(t, fmt.Sprint("ring of ", target.ring, " ", target.dialect), func(t *testing.T) {
+			d, err := daemon.New(daemon.Config{Dialect: target.dialect, RingSize: target.ring, MaxSessions: 10_000})
+			if err != nil {
+				t.Fatal(err)
+			}
+			at := serve(t, bursts(d))
+			defer d.Close()
+			profile := daemonProfile(target.dialect, target.change)
+			res, err := conformance.Run(virtual.Context(t), Suite(), conformance.Config{Target: at, Profile: profile, Selection: conformance.Selection{
+				Only: []string{"eventbus/server/{epoch,frame,query,replay,resume,resync,ring,stamp}/*"},
+			}})
+			if err != nil {
+				t.Fatal(err)
+			}
+			keeps := 0
+			for _, c := range res.Cases {
+				switch c.Verdict {
+				case conformance.Fail, conformance.Lax, conformance.Inconclusive, conformance.Blocked:
+					t.Errorf("ring of %d, %v: %s", target.ring, target.dialect, strings.SplitN(suitetest.Told(c), "\n", 2)[0]+" "+c.ID)
+				case conformance.Pass:
+					if strings.HasPrefix(c.ID, "eventbus/server/resume/every-cursor") {
+						keeps = max(keeps, wire.KeptFew)
+					}
+					if strings.HasPrefix(c.ID, "eventbus/server/replay/passes-the-live-cap") {
+						keeps = wire.KeptMany
+					}
 				}
 			}
-		}
-		if want := map[bool]int{true: wire.KeptFew}[target.ring >= wire.KeptFew]; target.ring < wire.KeptMany && keeps != want || target.ring >= wire.KeptMany && keeps != wire.KeptMany {
-			t.Errorf("ring of %d: judged as one that keeps %d", target.ring, keeps)
-		}
-		d.Close()
-		server.Close()
+			if want := map[bool]int{true: wire.KeptFew}[target.ring >= wire.KeptFew]; target.ring < wire.KeptMany && keeps != want || target.ring >= wire.KeptMany && keeps != wire.KeptMany {
+				t.Errorf("ring of %d: judged as one that keeps %d", target.ring, keeps)
+			}
+		})
 	}
 }
 
@@ -89,23 +105,21 @@ func TestRingThatCouldNotBeMeasuredIsNotAccused(t *testing.T) {
 			return r.Header.Get("Last-Event-ID") == "0" && r.URL.Query().Has("maxQueued")
 		},
 	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
+		virtual.Run(t, name, func(t *testing.T) {
 			d, err := daemon.New(daemon.Config{Dialect: eventbus.Later, RingSize: 5})
 			if err != nil {
 				t.Fatal(err)
 			}
 			var refused atomic.Bool
-			server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			at := serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 				if refuses(r) && !refused.Swap(true) {
 					w.WriteHeader(http.StatusServiceUnavailable)
 					return
 				}
 				bursts(d).ServeHTTP(w, r)
 			}))
-			defer server.Close()
 			defer d.Close()
-			cfg := conformance.Config{Target: suitetest.Target(t, server.URL), Profile: daemonProfile(eventbus.Later, func(*wire.HTTP) {})}
+			cfg := conformance.Config{Target: at, Profile: daemonProfile(eventbus.Later, func(*wire.HTTP) {})}
 			cfg.Profile.Deadlines.Reply = conformance.Duration(time.Second)
 			cfg.Selection.Only = []string{"eventbus/server/replay/passes-the-live-cap"}
 			counts := suitetest.Whole(t, Suite(), cfg, time.Minute).Footer.Counts

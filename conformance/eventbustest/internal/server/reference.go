@@ -14,6 +14,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/driver"
+	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/impl/eventbus"
 	"github.com/assay/assay/impl/eventbus/daemon"
@@ -48,7 +49,7 @@ func Profile() conformance.Profile {
 
 // serveReference serves the reference daemon on a free loopback port, in both dialects, until stop is called. Around is put
 // around it.
-func serveReference(around func(http.Handler) http.Handler) (address string, stop func(), err error) {
+func serveReference(ctx context.Context, around func(http.Handler) http.Handler) (address string, stop func(), err error) {
 	mux := http.NewServeMux()
 	var daemons []*daemon.Daemon
 	for place, cfg := range map[string]daemon.Config{
@@ -64,7 +65,7 @@ func serveReference(around func(http.Handler) http.Handler) (address string, sto
 		daemons = append(daemons, d)
 		mux.Handle("/"+place+"/", http.StripPrefix("/"+place, bursts(d)))
 	}
-	l, err := net.Listen("tcp", "127.0.0.1:0")
+	l, err := network.Listen(ctx, "127.0.0.1:0")
 	if err != nil {
 		return "", nil, fmt.Errorf("listen: %w", err)
 	}
@@ -73,7 +74,9 @@ func serveReference(around func(http.Handler) http.Handler) (address string, sto
 		ErrorLog: slog.NewLogLogger(slog.DiscardHandler, slog.LevelError),
 		// A reader that takes nothing is behind the sooner, the less the system holds for it.
 		ConnContext: func(ctx context.Context, c net.Conn) context.Context {
-			_ = c.(*net.TCPConn).SetWriteBuffer(referenceSend)
+			if tcp, ok := c.(*net.TCPConn); ok {
+				_ = tcp.SetWriteBuffer(referenceSend)
+			}
 			return ctx
 		},
 	}
@@ -132,8 +135,8 @@ func bursts(d http.Handler) http.Handler {
 }
 
 // Reference starts the reference daemon.
-func Reference(context.Context) (*conformance.Reference, error) {
-	address, stop, err := serveReference(func(h http.Handler) http.Handler { return h })
+func Reference(ctx context.Context) (*conformance.Reference, error) {
+	address, stop, err := serveReference(ctx, func(h http.Handler) http.Handler { return h })
 	if err != nil {
 		return nil, err
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/eventbustest/internal/driver"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
@@ -63,6 +64,10 @@ func endsLargeQueuesInABurst(reference http.Handler) http.Handler {
 // The case that looks for a refusal or a loss reports it, and is not blocked by it.
 func TestRefusalOfValidRequestIsAFinding(t *testing.T) {
 	t.Parallel()
+	virtual.Test(t, testRefusalOfValidRequest)
+}
+
+func testRefusalOfValidRequest(t *testing.T) {
 	has := func(header, value string) func(http.Handler) http.Handler {
 		return refusing(http.StatusInternalServerError, func(r *http.Request) bool { return strings.HasPrefix(r.Header.Get(header), value) })
 	}
@@ -84,7 +89,7 @@ func TestRefusalOfValidRequestIsAFinding(t *testing.T) {
 		}}.around},
 		{DeathLaw, "robust/readers-that-vanish", endsLargeQueuesInABurst},
 	} {
-		address, stop, err := serveReference(c.around)
+		address, stop, err := serveReference(virtual.TargetContext(t), c.around)
 		if err != nil {
 			t.Fatal(err)
 		}

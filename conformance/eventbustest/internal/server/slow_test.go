@@ -32,7 +32,7 @@ func (w *slowWriter) Write(p []byte) (int, error) {
 func TestServerThatEvictsSlowly(t *testing.T) {
 	testtier.Long(t)
 	t.Parallel()
-	address, stop, err := serveReference(func(h http.Handler) http.Handler {
+	address, stop, err := serveReference(t.Context(), func(h http.Handler) http.Handler {
 		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if strings.Contains(r.URL.RawQuery, "maxQueued=16") {
 				w = &slowWriter{w, time.Second}

@@ -5,8 +5,8 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/tiered"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/suitetest"
-	"github.com/assay/assay/spec/testtier"
 )
 
 // butIdle names the cases that do not wait 17 s for a heartbeat.
@@ -15,9 +15,11 @@ const butIdle = "eventbus/server/[^i]*/*"
 // The reference obeys every law that the suite can decide, in both dialects. This is the suite's own calibration. The second run is
 // of the cases that race with the server.
 func TestServerReference(t *testing.T) {
-	if !testtier.Full() {
-		t.Parallel() // the cases that need the machine to themselves are left out
-	}
+	t.Parallel()
+	virtual.Test(t, testServerReference)
+}
+
+func testServerReference(t *testing.T) {
 	for _, c := range tiered.Calibrate(t, Suite(), "eventbus/server/{idle,evict,robust}/*", conformance.Config{}, "eventbus/server/{evict,end,limit,warn}/*").Cases {
 		if c.Verdict != conformance.Pass {
 			t.Errorf("%s is %s", c.ID, suitetest.Told(c))

@@ -3,7 +3,6 @@ package client
 import (
 	"context"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -14,8 +13,6 @@ import (
 // A client without a feature passes no case about it, and one that gives up or comes back late is reported by the case that saw it.
 func TestNoUnearnedVerdict(t *testing.T) {
 	t.Parallel()
-	var wg sync.WaitGroup // the cases mostly wait, so more run at once than t.Parallel allows
-	defer wg.Wait()
 	for _, c := range []struct {
 		fault, id string
 		missing   string // what the probe finds of such a client
@@ -29,18 +26,16 @@ func TestNoUnearnedVerdict(t *testing.T) {
 		{"keeps its timer when shut, sees the end late", "reconnect/shut-while-waiting", "", conformance.Fail},
 		{"gives up when empty", "reconnect/keeps-the-id", "", conformance.Fail},
 	} {
-		wg.Go(func() {
-			suite := faultySuite(strings.Split(c.fault, ", ")...)
-			suite.Probe = func(context.Context, *conformance.T) conformance.Capabilities {
-				return conformance.Capabilities{Settings: map[string]string{ending: endedCleanly}, Missing: map[string]string{c.missing: "the probe says so"}}
+		suite := faultySuite(strings.Split(c.fault, ", ")...)
+		suite.Probe = func(context.Context, *conformance.T) conformance.Capabilities {
+			return conformance.Capabilities{Settings: map[string]string{ending: endedCleanly}, Missing: map[string]string{c.missing: "the probe says so"}}
+		}
+		cfg := conformance.Config{Target: suitetest.Target(t, "ref")}
+		cfg.Profile.Deadlines.Reply = conformance.Duration(400 * time.Millisecond)
+		t.Run(c.fault+" "+c.id, func(t *testing.T) {
+			if got := runOne(t, suite, cfg, "eventbus/client/"+c.id); got.Verdict != c.want {
+				t.Errorf("want %s, got %s", c.want, suitetest.Told(got))
 			}
-			cfg := conformance.Config{Target: suitetest.Target(t, "ref")}
-			cfg.Profile.Deadlines.Reply = conformance.Duration(400 * time.Millisecond)
-			t.Run(c.fault+" "+c.id, func(t *testing.T) {
-				if got := suitetest.One(t, suite, cfg, "eventbus/client/"+c.id); got.Verdict != c.want {
-					t.Errorf("want %s, got %s", c.want, suitetest.Told(got))
-				}
-			})
 		})
 	}
 }

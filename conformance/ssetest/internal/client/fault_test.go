@@ -11,6 +11,7 @@ import (
 	"github.com/assay/assay/conformance/adapters/sseclient"
 	"github.com/assay/assay/conformance/internal/suitedef"
 	"github.com/assay/assay/conformance/internal/tiered"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -224,17 +225,14 @@ func TestTwoFaultsHaveTwoHeadlines(t *testing.T) {
 // deviations returns what some cases find of a client with faults, which is something.
 func deviations(t *testing.T, cases string, faults ...string) (all []conformance.Finding) {
 	t.Helper()
-	res, err := conformance.Run(t.Context(), faultySuite(faults...), conformance.Config{
+	results := run(t, faultySuite(faults...), conformance.Config{
 		Target: suitetest.Target(t, "ref"), Selection: conformance.Selection{Only: []string{"eventbus/client/" + cases}},
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, c := range res.Cases {
+	for _, c := range results {
 		all = append(all, slices.DeleteFunc(c.Findings, func(f conformance.Finding) bool { return !f.Verdict.Deviation() })...)
 	}
 	if len(all) == 0 {
-		t.Errorf("nothing was found: %v", res.Footer.Counts)
+		t.Errorf("nothing was found in %d cases", len(results))
 	}
 	return all
 }
@@ -255,8 +253,8 @@ func faultySuite(faults ...string) *conformance.Suite {
 			return conformance.Capabilities{Settings: map[string]string{ending: endedCleanly}, State: &runState{}}
 		}
 	}
-	suite.Reference = func(context.Context) (*conformance.Reference, error) {
-		return &conformance.Reference{Adapter: sseclient.Adapter(faultyLibrary(faults...)), Profile: profile, Stop: func() {}}, nil
+	suite.Reference = func(ctx context.Context) (*conformance.Reference, error) {
+		return &conformance.Reference{Adapter: onNetworkOf(ctx, sseclient.Adapter(faultyLibrary(faults...))), Profile: profile, Stop: func() {}}, nil
 	}
 	return suite
 }
@@ -278,14 +276,16 @@ func TestClientFaults(t *testing.T) {
 	for _, b := range all {
 		requireHeadlines(t, b.Suite)
 	}
-	tiered.GoesRed(t, 6, all, slices.DeleteFunc(Suite().Cases, func(c conformance.Case) bool { return records(c.ID) }))
+	virtual.Test(t, func(t *testing.T) {
+		tiered.GoesRed(t, 6, all, slices.DeleteFunc(Suite().Cases, func(c conformance.Case) bool { return records(c.ID) }))
+	})
 }
 
 // The socket buffers do not hold the event, so a write has to wait for longer than a reply may take.
 func TestSlowReaderGetsAnIntactStream(t *testing.T) {
 	testtier.Long(t)
 	t.Parallel()
-	got := suitetest.One(t, faultySuite("reads late"), conformance.Config{Target: suitetest.Target(t, "ref")}, "eventbus/client/limit/line-of-8-mib")
+	got := runOne(t, faultySuite("reads late"), conformance.Config{Target: suitetest.Target(t, "ref")}, "eventbus/client/limit/line-of-8-mib")
 	if got.Verdict != conformance.Pass {
 		t.Errorf("%s: %s", got.Verdict, got.Reason)
 	}
@@ -309,11 +309,7 @@ func requireHeadlines(t *testing.T, suite *conformance.Suite) {
 func TestFaultlessClient(t *testing.T) {
 	testtier.Long(t)
 	t.Parallel()
-	res, err := conformance.Run(t.Context(), faultySuite(), conformance.Config{Target: suitetest.Target(t, "ref"), Parallel: manyClients})
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, c := range res.Cases {
+	for _, c := range run(t, faultySuite(), conformance.Config{Target: suitetest.Target(t, "ref"), Parallel: manyClients}) {
 		if c.Verdict != conformance.Pass && (c.Verdict != conformance.Info || !records(c.ID)) {
 			t.Errorf("%s is %s", c.ID, suitetest.Told(c))
 		}

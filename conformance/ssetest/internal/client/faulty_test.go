@@ -16,6 +16,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/assay/assay/conformance/adapters/sseclient"
+	"github.com/assay/assay/conformance/internal/network"
 )
 
 const stallTime = time.Second
@@ -105,18 +106,23 @@ func faultyLibrary(faults ...string) sseclient.Library {
 			case <-time.After(wait):
 			case <-ctx.Done():
 				if f.is("keeps its timer when shut") {
-					client := http.Client{Timeout: time.Second}
+					client := plainClient(ctx, time.Second)
 					time.AfterFunc(time.Until(due), func() { _, _ = client.Get(order.URL) })
 				}
 				if !f.is("asks when shut") {
 					return ctx.Err()
 				}
-				client := http.Client{Timeout: 100 * time.Millisecond}
+				client := plainClient(ctx, 100*time.Millisecond)
 				_, _ = client.Get(order.URL)
 				return ctx.Err()
 			}
 		}
 	}}
+}
+
+// plainClient is on the network of ctx, and does not end with it.
+func plainClient(ctx context.Context, timeout time.Duration) *http.Client {
+	return &http.Client{Timeout: timeout, Transport: &http.Transport{DialContext: network.Dialer(ctx), DisableKeepAlives: true}}
 }
 
 func (f *faulty) request(ctx context.Context, n int) (*http.Request, error) {
@@ -178,7 +184,7 @@ func (f *faulty) connect(ctx context.Context, n int) error {
 	if f.order.MaxQueued != 0 {
 		known := f.is("asks for maxQueued always")
 		if at, _, ok := strings.Cut(f.order.URL, "/stream/"); ok && !known {
-			if r, err := http.Get(at + "/capabilities"); err == nil {
+			if r, err := plainClient(ctx, 0).Get(at + "/capabilities"); err == nil {
 				text, _ := io.ReadAll(r.Body)
 				_ = r.Body.Close()
 				known = strings.Contains(string(text), "slow_client_warning")
@@ -193,7 +199,7 @@ func (f *faulty) connect(ctx context.Context, n int) error {
 	if err != nil {
 		return errOver
 	}
-	transport := &http.Transport{DisableKeepAlives: true, DisableCompression: true}
+	transport := &http.Transport{DialContext: network.DialContext, DisableKeepAlives: true, DisableCompression: true}
 	client := http.Client{Transport: transport, CheckRedirect: func(next *http.Request, _ []*http.Request) error {
 		if f.is("follows nothing") || f.is("follows old redirects") && next.Response.StatusCode >= 307 {
 			return http.ErrUseLastResponse

@@ -16,14 +16,15 @@ import (
 func explainGenerated(t *conformance.T, s script, symptom conformance.Symptom) conformance.Explanation {
 	var exchange []conformance.Record
 	shows := func(s script) (misread bool) {
+		var shown conformance.Symptom
 		trial := t.Try(runClient(func(c *client) {
-			c.isExperiment = true
+			misread, c.isExperiment = false, true // a stall may have voided an earlier call
 			if b, found := c.play(s.reads()); b != nil && found == nil && !b.Timed {
-				misread, symptom = true, b.Symptom
+				misread, shown = true, b.Symptom
 			}
 		}))
 		if misread {
-			exchange = trial.Transcript
+			exchange, symptom = trial.Transcript, shown
 		}
 		return misread
 	}

@@ -81,9 +81,6 @@ func TestFuzzingFindsAndNamesFaults(t *testing.T) {
 // A client that reads late gets two writes in one read, unless Assay waits for the first to be taken.
 func TestSplitReachesABusyClient(t *testing.T) {
 	t.Parallel()
-	if runtime.GOOS != "linux" {
-		t.Skip("only Linux tells whether a peer has read")
-	}
 	split := clientCase("split", "", []string{lawEvents}, func(c *client) {
 		c.isExperiment = true
 		if b, _ := c.play([]string{"data: \xe6", "\x97\xa5\n\n"}); b == nil {
@@ -96,6 +93,7 @@ func TestSplitReachesABusyClient(t *testing.T) {
 	}
 }
 
+// On real sockets, where the kernel has to be asked.
 func TestSingleOctetsReachABusyClient(t *testing.T) {
 	t.Parallel()
 	if runtime.GOOS != "linux" {
@@ -111,12 +109,9 @@ func TestSingleOctetsReachABusyClient(t *testing.T) {
 
 func TestPiecesThatAStallJoinedAreNoPass(t *testing.T) {
 	t.Parallel()
-	if runtime.GOOS != "linux" {
-		t.Skip("only Linux tells whether a peer has read")
-	}
 	cfg := conformance.Config{Target: suitetest.Target(t, "ref")}
 	cfg.Profile.Deadlines.Reply = conformance.Duration(stallTime / 2)
-	got := suitetest.One(t, faultySuite("decodes each read", "stalls at one octet"), cfg, "eventbus/client/parse/octet-by-octet")
+	got := runOne(t, faultySuite("decodes each read", "stalls at one octet"), cfg, "eventbus/client/parse/octet-by-octet")
 	if !got.Verdict.Deviation() {
 		t.Error(suitetest.Told(got))
 	}

@@ -194,7 +194,7 @@ func (s *source) until(done func() bool) bool {
 			return true
 		case s.state == sseclient.Closed:
 			return false
-		case time.Now().After(deadline), s.c.Context().Err() != nil:
+		case !time.Now().Before(deadline), s.c.Context().Err() != nil:
 			s.c.timedOut = true
 			return false
 		}

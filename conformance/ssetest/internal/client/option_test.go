@@ -13,6 +13,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -34,13 +35,35 @@ func configFor(library sseclient.Library, only ...string) conformance.Config {
 	return cfg
 }
 
-func run(t *testing.T, suite *conformance.Suite, cfg conformance.Config) []conformance.CaseResult {
+// onVirtualTime calls f with a configuration whose adapter, if it has one, is on the network in memory.
+func onVirtualTime(t *testing.T, cfg conformance.Config, f func(*testing.T, conformance.Config)) {
 	t.Helper()
-	res, err := conformance.Run(t.Context(), suite, cfg)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return slices.DeleteFunc(res.Cases, func(c conformance.CaseResult) bool { return c.Verdict == conformance.NotRun })
+	virtual.Test(t, func(t *testing.T) {
+		if cfg.Adapter != nil {
+			cfg.Adapter = onNetworkOf(virtual.TargetContext(t), cfg.Adapter)
+		}
+		f(t, cfg)
+	})
+}
+
+// run returns the cases that have run, on virtual time.
+func run(t *testing.T, suite *conformance.Suite, cfg conformance.Config) (cases []conformance.CaseResult) {
+	t.Helper()
+	onVirtualTime(t, cfg, func(t *testing.T, cfg conformance.Config) {
+		res, err := conformance.Run(virtual.Context(t), suite, cfg)
+		if err != nil {
+			t.Fatal(err)
+		}
+		cases = slices.DeleteFunc(res.Cases, func(c conformance.CaseResult) bool { return c.Verdict == conformance.NotRun })
+	})
+	return cases
+}
+
+// runOne is [suitetest.One] on virtual time.
+func runOne(t *testing.T, suite *conformance.Suite, cfg conformance.Config, id string) (res conformance.CaseResult) {
+	t.Helper()
+	onVirtualTime(t, cfg, func(t *testing.T, cfg conformance.Config) { res = suitetest.One(t, suite, cfg, id) })
+	return res
 }
 
 // blamed returns the distinct deviations of results, each as the number of its law and its headline.
@@ -131,10 +154,12 @@ func TestProbeDoesNotWaitForAReconnection(t *testing.T) {
 		}
 		cfg := configFor(library)
 		cfg.Profile.Unsupported = map[string]string{option: "not its job"}
-		caps, err := conformance.Probe(t.Context(), Suite(), cfg)
-		if err != nil || opened.Load() != 1 || caps.Absent[sseclient.Reconnects] == "" || caps.Absent[again] == "" {
-			t.Errorf("%s: opened %d times, %+v, %v", option, opened.Load(), caps, err)
-		}
+		onVirtualTime(t, cfg, func(t *testing.T, cfg conformance.Config) {
+			caps, err := conformance.Probe(virtual.Context(t), Suite(), cfg)
+			if err != nil || opened.Load() != 1 || caps.Absent[sseclient.Reconnects] == "" || caps.Absent[again] == "" {
+				t.Errorf("%s: opened %d times, %+v, %v", option, opened.Load(), caps, err)
+			}
+		})
 	}
 }
 
@@ -164,7 +189,7 @@ func TestOneFaultOfAParserIsOneDefect(t *testing.T) {
 func TestSizeLimitIsNotBlamedOnTheField(t *testing.T) {
 	t.Parallel()
 	for fault, want := range map[string]conformance.Verdict{"limits lines": conformance.Info, "ends at long lines other than data": conformance.Fail} {
-		if got := suitetest.One(t, Suite(), configFor(parser(fault)), "eventbus/client/limit/long-comment"); got.Verdict != want {
+		if got := runOne(t, Suite(), configFor(parser(fault)), "eventbus/client/limit/long-comment"); got.Verdict != want {
 			t.Errorf("%s: %s: %s", fault, got.Verdict, got.Reason)
 		}
 	}
@@ -175,7 +200,7 @@ func TestClientThatIgnoresEnvelopesIsNotAccused(t *testing.T) {
 	t.Parallel()
 	library := parser("lines decide")
 	delete(library.Absent, sseclient.Envelope)
-	if got := suitetest.One(t, Suite(), configFor(library), "eventbus/client/parse/frames-lf"); got.Verdict != conformance.Unsupported {
+	if got := runOne(t, Suite(), configFor(library), "eventbus/client/parse/frames-lf"); got.Verdict != conformance.Unsupported {
 		t.Error(suitetest.Told(got))
 	}
 }
@@ -187,7 +212,7 @@ func TestOneShotReaderIsJudgedOnStatuses(t *testing.T) {
 		library.Absent = map[string]string{sseclient.Reconnects: "not its job"}
 		cfg := configFor(library)
 		cfg.Profile.Deadlines.Quiet = conformance.Duration(10 * time.Millisecond)
-		if got := suitetest.One(t, Suite(), cfg, "eventbus/client/status/404"); got.Verdict != want {
+		if got := runOne(t, Suite(), cfg, "eventbus/client/status/404"); got.Verdict != want {
 			t.Errorf("%v: %s", faults, suitetest.Told(got))
 		}
 	}
@@ -249,7 +274,7 @@ func TestClientOfMessagesIsJudgedWithAPayload(t *testing.T) {
 		"empties the id": "reconnect/keeps-the-id", "keeps the last data": "field/data-lines", "decodes each read": "parse/characters-parted",
 		"CR LF is two": "parse/crlf", "folds names": "field/letter-case", "flushes at the end": "parse/end-in-a-line",
 	} {
-		if got := suitetest.One(t, Suite(), withPayload(configFor(ofMessages(faultyLibrary(fault)))), "eventbus/client/"+id); got.Verdict != conformance.Fail {
+		if got := runOne(t, Suite(), withPayload(configFor(ofMessages(faultyLibrary(fault)))), "eventbus/client/"+id); got.Verdict != conformance.Fail {
 			t.Errorf("%s: %s", fault, suitetest.Told(got))
 		}
 	}
@@ -269,7 +294,7 @@ func TestChunkedStreamDoesNotAnnounceItsClose(t *testing.T) {
 	t.Parallel()
 	for _, id := range []string{"parse/one-event", "status/type-with-parameters"} {
 		cfg := configFor(sseclient.Library{Run: RunReference, Absent: map[string]string{sseclient.Reconnects: "not needed"}})
-		transcript, _ := json.Marshal(suitetest.One(t, Suite(), cfg, "eventbus/client/"+id).Transcript)
+		transcript, _ := json.Marshal(runOne(t, Suite(), cfg, "eventbus/client/"+id).Transcript)
 		if text := string(transcript); !strings.Contains(text, "Transfer-Encoding: chunked") || strings.Contains(text, "Connection: close") {
 			t.Errorf("%s: %s", id, text)
 		}

@@ -2,27 +2,36 @@ package client
 
 import (
 	"context"
+	"io"
 	"net/http"
 	"net/url"
 	"strconv"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/adapters/sseclient"
+	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/suitedef"
 	"github.com/assay/assay/impl/eventbus/sse"
 )
 
 // clientReference is our own client of event streams behind its adapter, inside the process.
-func clientReference(context.Context) (*conformance.Reference, error) {
+func clientReference(ctx context.Context) (*conformance.Reference, error) {
 	return &conformance.Reference{
-		Adapter: sseclient.Adapter(sseclient.Library{Software: "assay sse", Run: RunReference}),
+		Adapter: onNetworkOf(ctx, sseclient.Adapter(sseclient.Library{Software: "assay sse", Run: RunReference})),
 		Profile: conformance.Profile{Name: "ref", Title: "Assay's reference client of event streams", Deadlines: suitedef.InProcessDeadlines()},
 		Stop:    func() {},
 	}, nil
 }
 
+// onNetworkOf has an adapter in this process dial on the network of ctx.
+func onNetworkOf(ctx context.Context, serve adapter.Adapter) adapter.Adapter {
+	n := network.From(ctx)
+	return func(ctx context.Context, r io.Reader, w io.Writer) error { return serve(network.With(ctx, n), r, w) }
+}
+
 func RunReference(ctx context.Context, order sseclient.Order, source *sseclient.Source) error {
-	transport := &http.Transport{DisableCompression: true}
+	transport := &http.Transport{DialContext: network.DialContext, DisableCompression: true}
 	defer transport.CloseIdleConnections()
 	header := http.Header{}
 	for name, value := range order.Headers {

@@ -12,6 +12,7 @@ import (
 	"github.com/assay/assay/conformance/adapter"
 	"github.com/assay/assay/conformance/adapters/sseclient"
 	"github.com/assay/assay/conformance/internal/tiered"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -22,7 +23,9 @@ const manyClients = 24
 // The reference client obeys every law that the suite can decide.
 func TestReferenceClient(t *testing.T) {
 	t.Parallel()
-	tiered.Calibrate(t, Suite(), "eventbus/client/{retry,status}/*", conformance.Config{Parallel: manyClients})
+	virtual.Test(t, func(t *testing.T) {
+		tiered.Calibrate(t, Suite(), "eventbus/client/{retry,status}/*", conformance.Config{Parallel: manyClients})
+	})
 }
 
 // An adapter that speaks for another protocol, or that calls an unknown option absent, is at fault itself.
@@ -34,7 +37,7 @@ func TestClientProbeDoubts(t *testing.T) {
 			return ctx.Err()
 		}},
 	} {
-		got := suitetest.One(t, Suite(), conformance.Config{
+		got := runOne(t, Suite(), conformance.Config{
 			Target: suitetest.InGo(), Adapter: sseclient.Adapter(library),
 			Profile: conformance.Profile{Deadlines: conformance.ProfileDeadlines{Reply: conformance.Duration(300 * time.Millisecond)}},
 		}, "eventbus/client/parse/one-event")
@@ -50,7 +53,7 @@ func TestClientThatFloods(t *testing.T) {
 	flood := make([]sseclient.Event, 40_000)
 	library := sseclient.Adapter(sseclient.Library{Run: RunReference})
 	serve := func(ctx context.Context, r io.Reader, w io.Writer) error {
-		inner := adapter.Local(library, adapter.Config{})
+		inner := adapter.Local(onNetworkOf(ctx, library), adapter.Config{})
 		defer inner.Close()
 		return adapter.Serve(ctx, r, w, func(ctx context.Context, request *adapter.Request) (any, error) {
 			if request.Op == "collect" {
@@ -67,7 +70,7 @@ func TestClientThatFloods(t *testing.T) {
 			return reply, err
 		})
 	}
-	got := suitetest.One(t, Suite(), conformance.Config{Target: suitetest.InGo(), Adapter: serve}, "eventbus/client/parse/one-event")
+	got := runOne(t, Suite(), conformance.Config{Target: suitetest.InGo(), Adapter: serve}, "eventbus/client/parse/one-event")
 	if got.Verdict != conformance.Inconclusive || !strings.Contains(got.Reason, "more than any case sends") {
 		t.Error(suitetest.Told(got))
 	}

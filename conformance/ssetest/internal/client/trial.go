@@ -8,6 +8,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/adapters/sseclient"
+	"github.com/assay/assay/conformance/internal/longlock"
 )
 
 // An outcome is what a client of its own did in an experiment that looks for the cause of a failure.
@@ -28,9 +29,9 @@ type outcome struct {
 type outcomes struct{ sync.Map }
 
 type kept struct {
-	sync.Mutex // held during the experiment, so that other cases wait for its outcome
-	last       *outcome
-	final      bool
+	longlock.Mutex // held during the experiment, so that other cases wait for its outcome
+	last           *outcome
+	final          bool
 }
 
 // try runs an experiment; nil if it could not be made.
@@ -55,7 +56,8 @@ func (c *client) tryLonger(key string, extra time.Duration, run func(*client, *o
 		return known.last
 	}
 	o, done := &outcome{}, false
-	o.trial = c.Try(runClient(func(c *client) {
+	trial := c.Try(runClient(func(c *client) {
+		*o, done = outcome{}, false // a stall may have voided an earlier call
 		c.replies, c.isExperiment = 1, true
 		defer func() { o.crash, done = c.crash, done || c.crash != "" }()
 		run(c, o)
@@ -64,6 +66,7 @@ func (c *client) tryLonger(key string, extra time.Duration, run func(*client, *o
 	if !done {
 		return nil
 	}
+	o.trial = trial
 	// What rests on timing may be different next time, so it has to be seen twice.
 	known.final = !o.parted && o.crash == "" && !o.held && (!o.stopped || o.closed) || o.repeats(known.last)
 	known.last = o

@@ -7,6 +7,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/cause"
+	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 )
@@ -53,7 +54,7 @@ func (s *featureSet) lacks(f feature) bool {
 
 // crashTrials keeps what came of each provocation, since every crash costs a restart.
 type crashTrials struct {
-	sync.Mutex
+	longlock.Mutex
 	byID map[string]*crashTrial
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/cause"
+	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/ssetest/internal/crossed"
 )
 
@@ -144,9 +145,9 @@ func (c crossing) without(remove func(*crossing)) (crossing, bool) {
 type holdTrials struct{ sync.Map }
 
 type holdTrial struct {
-	sync.Mutex // held during the trial, so that other cases wait for its result
-	res        conformance.CaseResult
-	readers    map[crossing]*T // by the case
+	longlock.Mutex // held during the trial, so that other cases wait for its result
+	res            conformance.CaseResult
+	readers        map[crossing]*T // by the case
 }
 
 func (t *T) tryHold(c crossing) conformance.CaseResult {

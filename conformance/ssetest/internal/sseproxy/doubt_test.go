@@ -9,18 +9,18 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/suitetest"
 )
 
-func verdictOf(t *testing.T, id string, build func(*url.URL) http.Handler) conformance.CaseResult {
+func verdictOf(t *testing.T, id string, build func(*url.URL) http.Handler) (res conformance.CaseResult) {
 	t.Helper()
-	proxy, err := Serve(build)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer proxy.Stop()
-	cfg := conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address)}
-	return suitetest.One(t, Suite(proxy.Upstream), cfg, "eventbus/proxy/"+id)
+	virtual.Test(t, func(t *testing.T) {
+		proxy := serve(t, build)
+		cfg := conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address)}
+		res = suitetest.One(t, Suite(proxy.Upstream), cfg, "eventbus/proxy/"+id)
+	})
+	return res
 }
 
 func TestUndecidedControlDoesNotClearAFault(t *testing.T) {

@@ -5,12 +5,12 @@ import (
 	"compress/gzip"
 	"crypto/rand"
 	"fmt"
-	"net"
 	"net/http"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
@@ -197,7 +197,7 @@ func (x *exchange) abort(record bool) {
 	}
 	x.t.sent.add(upstreamBreaks)
 	if conn, _, err := http.NewResponseController(x.call.w).Hijack(); err == nil {
-		if tcp, ok := conn.(*net.TCPConn); ok && !x.call.ProtoAtLeast(1, 1) {
+		if tcp, ok := conn.(network.Conn); ok && !x.call.ProtoAtLeast(1, 1) {
 			_ = tcp.SetLinger(0)
 		}
 		_ = conn.Close()

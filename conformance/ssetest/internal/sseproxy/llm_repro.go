@@ -21,6 +21,7 @@ func (t *T) answerProgram(run *conformance.T, f conformance.Finding) (*repro.Rep
 	var claims []repro.Expectation
 	shows := func(p plan) (found bool) {
 		run.Try(asCase(func(t *T) {
+			found = false // a stall may have voided an earlier call
 			x := t.playAnswer(p)
 			for _, d := range x.judgeAnswer(p) {
 				if d.Symptom.Base() == f.Base() {

@@ -14,6 +14,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/scripttest"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/model/eventbusmodel"
 	"github.com/assay/assay/model/llmmodel"
@@ -132,7 +133,7 @@ func TestAScriptShowsTheFaultOfAGateway(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			row := faultyGateways()[name]
-			res, _ := judge(t, row.relay, row.path, func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
+			res, _ := serveAndJudge(t, row.relay, row.path, func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
 				cfg.Selection.Only, cfg.Out = []string{"**/llm/*/" + only}, t.TempDir()
 				return s
 			})
@@ -180,14 +181,12 @@ func caching(heeds bool) func(*url.URL) http.Handler {
 func TestCacheMayNotShareAPrivateStream(t *testing.T) {
 	t.Parallel()
 	for heeds, want := range map[bool]conformance.Verdict{true: conformance.Pass, false: conformance.Fail} {
-		proxy, err := Serve(caching(heeds))
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer proxy.Stop()
-		cfg := conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address)}
-		if c := suitetest.One(t, Suite(proxy.Upstream), cfg, "eventbus/proxy/isolation/same-request"); c.Verdict != want {
-			t.Errorf("want %s: %s", want, suitetest.Told(c))
-		}
+		virtual.Run(t, string(want), func(t *testing.T) {
+			proxy := serve(t, caching(heeds))
+			cfg := conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address)}
+			if c := suitetest.One(t, Suite(proxy.Upstream), cfg, "eventbus/proxy/isolation/same-request"); c.Verdict != want {
+				t.Errorf("want %s: %s", want, suitetest.Told(c))
+			}
+		})
 	}
 }

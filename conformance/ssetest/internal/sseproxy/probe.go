@@ -8,10 +8,10 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 )
@@ -22,21 +22,21 @@ type known struct {
 	format    *format
 	marking   marking
 	tokenless bool // no token gets through
-	opening   sync.Mutex
+	opening   longlock.Mutex
 	monitor.Habits
 	shown   []string // the headlines that the plainest exchange has
 	holds   holdTrials
 	crashes crashTrials
 
 	oneAtATime bool
-	turn       sync.Mutex
+	turn       longlock.Mutex
 }
 
-func probe(base *conformance.T, listener net.Listener) conformance.Capabilities {
+func probe(base *conformance.T, listener net.Listener, played *upstreams) conformance.Capabilities {
 	if listener == nil {
 		listener = base.ListenRun()
 	}
-	t := newTWith(base, &known{upstream: serveUpstream(base, listener), format: plainText, crashes: crashTrials{byID: map[string]*crashTrial{}}})
+	t := newTWith(base, &known{upstream: played.at(listener), format: plainText, crashes: crashTrials{byID: map[string]*crashTrial{}}})
 	if f := formatAt(t.request("", ask{}).Path); f != nil {
 		t.format, t.Rewrites = f, true
 	}

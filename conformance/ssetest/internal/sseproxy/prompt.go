@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/longlock"
 )
 
 // A hold is something that a relay may keep back.
@@ -136,12 +136,19 @@ func (x *exchange) release(arrived func() bool) string {
 }
 
 func (t *T) checkHold(h hold) {
-	isCured := sync.OnceValue(func() bool {
-		return t.trial(func(t *T) {
-			_, arrived := t.held(h, "", "X-Accel-Buffering", "no")
-			t.Check(arrived == nil, h.law, h.title, "", "")
-		}).Verdict == conformance.Pass
-	})
+	var trying longlock.Mutex
+	var remedy conformance.CaseResult
+	isCured := func() bool {
+		trying.Lock()
+		defer trying.Unlock()
+		if remedy.Verdict == "" {
+			remedy = t.trial(func(t *T) {
+				_, arrived := t.held(h, "", "X-Accel-Buffering", "no")
+				t.Check(arrived == nil, h.law, h.title, "", "")
+			})
+		}
+		return remedy.Verdict == conformance.Pass
+	}
 	if !t.oneAtATime && !h.crossed {
 		// On a relay that buffers both streams wait out the deadline, so they overlap.
 		early := time.AfterFunc(t.Timing().Quiet, func() { isCured() })

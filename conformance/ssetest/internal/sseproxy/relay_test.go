@@ -9,8 +9,10 @@ import (
 	"net/url"
 	"regexp"
 	"strings"
-	"sync"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/longlock"
+	"github.com/assay/assay/conformance/internal/network"
 )
 
 // A relay is written as people write them: it reads the upstream, and writes what pass makes of each read. Its zero value is sound.
@@ -20,13 +22,15 @@ type relay struct {
 	// Deviations:
 	noHeaders, noStatus, noFlush, noCancel, noAbort, lossy bool
 	evicts                                                 bool // with lossy: it ends the stream in order where it would drop an event
-	lock                                                   *sync.Mutex
+	lock                                                   *longlock.Mutex
 	perEvent                                               time.Duration // that it takes for each piece of a tool call
 	firstWords                                             string
 	lastWords                                              string // written when the upstream breaks
 }
 
-var upstreamClient = &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
+func upstreamClient() *http.Client {
+	return &http.Client{Transport: &http.Transport{DialContext: network.DialContext, DisableKeepAlives: true}}
+}
 
 func (y relay) build(upstream *url.URL) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -44,7 +48,7 @@ func (y relay) build(upstream *url.URL) http.Handler {
 			request.Header = r.Header.Clone()
 			request.Header.Del("Accept-Encoding")
 		}
-		resp, err := upstreamClient.Do(request)
+		resp, err := upstreamClient().Do(request)
 		if err != nil {
 			http.Error(w, err.Error(), http.StatusBadGateway)
 			return

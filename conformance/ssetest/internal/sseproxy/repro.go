@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"net/http"
 	"net/http/httputil"
 	"regexp"
@@ -13,6 +12,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/repro"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/wire"
@@ -209,7 +209,7 @@ func (t *T) playOnTarget(ctx context.Context, r *repro.Repro, peer repro.Peer, t
 			defer close(c.done)
 			head, _ := httputil.DumpRequest(c.Request, false)
 			conn, _, err := http.NewResponseController(c.w).Hijack()
-			tcp, isTCP := conn.(*net.TCPConn)
+			tcp, isTCP := conn.(network.Conn)
 			if !isTCP {
 				return nil, "", fmt.Errorf("the upstream's connection cannot be taken over: %w", err)
 			}
@@ -223,7 +223,7 @@ func (t *T) playOnTarget(ctx context.Context, r *repro.Repro, peer repro.Peer, t
 const referenceIsDone = 300 * time.Millisecond
 
 func playOnReference(run *conformance.T, p *wire.Program) repro.Outcome {
-	ref, err := Serve(referenceProxy)
+	ref, err := Serve(run.Context(), referenceProxy)
 	if err != nil {
 		return repro.Outcome{}
 	}
@@ -240,7 +240,7 @@ func playOnReference(run *conformance.T, p *wire.Program) repro.Outcome {
 		if err != nil {
 			return nil, "", err
 		}
-		return transport.TCP(conn.(*net.TCPConn)), "", nil
+		return transport.TCP(conn.(network.Conn)), "", nil
 	}
 	return p.Play(run.Context(), peer)
 }

@@ -20,7 +20,7 @@ func TestAScriptShowsItsFaultAndNothingOnASoundRelay(t *testing.T) {
 		t.Run(only, func(t *testing.T) {
 			t.Parallel()
 			restarts := 0
-			res, _ := judge(t, y, "/", func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
+			res, _ := serveAndJudge(t, y, "/", func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
 				cfg.Selection.Only, cfg.Out = []string{"eventbus/proxy/" + only}, t.TempDir()
 				cfg.Revive = func(context.Context) error { restarts++; return nil }
 				return s
@@ -42,7 +42,7 @@ func checkScript(t *testing.T, script scripttest.Script, faulty relay) {
 		}
 		t.Cleanup(unclaim)
 		_ = upstream.Close() // the script listens there
-		address, stop, err := sseserver.Serve(one.build(&url.URL{Scheme: "http", Host: upstream.Addr().String()}))
+		address, stop, err := sseserver.Serve(t.Context(), one.build(&url.URL{Scheme: "http", Host: upstream.Addr().String()}))
 		if err != nil {
 			t.Fatal(err)
 		}

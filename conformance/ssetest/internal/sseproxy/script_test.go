@@ -1,7 +1,6 @@
 package sseproxy
 
 import (
-	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -11,9 +10,6 @@ import (
 
 func TestPiecesThatAStallJoinedAreNoPass(t *testing.T) {
 	t.Parallel()
-	if runtime.GOOS != "linux" {
-		t.Skip("only Linux tells whether a peer has read")
-	}
 	decodesEachRead := relay{pass: eachRead(func(read string) string {
 		if strings.Contains(read, "stall") {
 			time.Sleep(750 * time.Millisecond) // the behaviour under test
@@ -34,9 +30,6 @@ func TestPiecesThatAStallJoinedAreNoPass(t *testing.T) {
 
 func TestLastEventsThatAStallJoinedAreNoPass(t *testing.T) {
 	t.Parallel()
-	if runtime.GOOS != "linux" {
-		t.Skip("only Linux tells whether a peer has read")
-	}
 	for _, stall := range []time.Duration{300 * time.Millisecond, 1500 * time.Millisecond} {
 		stopsAtTheEnding := relay{pass: func() func(string, bool) string {
 			var stalled, ended bool

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/conformance/internal/suitedef"
@@ -38,15 +39,16 @@ const anyEvents = "any-events"
 
 // Suite returns the suite sse-proxy. It plays the upstream at the listener or, with nil, where the run's settings say.
 func Suite(upstream net.Listener) *conformance.Suite {
+	played := new(upstreams)
 	return &conformance.Suite{
 		Name: "sse-proxy", Protocol: "eventbus", Title: "SSE proxy", Schemes: []string{"http", "https"}, Proxies: true, Parallel: 12,
 		Laws:       suitedef.LawsOf("eventbus"),
 		Section:    wire.Section{},
 		Cases:      slices.Concat(promptCases(), intactCases(), crossedCases(), endCases(), llmCases(), isolationCases(), forwardCases(), []conformance.Case{idleCase()}),
 		Generators: []conformance.Case{generator(), answerGenerator()},
-		Reference:  func(context.Context) (*conformance.Reference, error) { return Serve(referenceProxy) },
+		Reference:  func(ctx context.Context) (*conformance.Reference, error) { return Serve(ctx, referenceProxy) },
 		SelfTest:   []string{"eventbus/proxy/intact/*"},
-		Probe:      func(_ context.Context, t *conformance.T) conformance.Capabilities { return probe(t, upstream) },
+		Probe:      func(_ context.Context, t *conformance.T) conformance.Capabilities { return probe(t, upstream, played) },
 		Share:      share,
 		Alive:      alive,
 		Invariants: []string{lawIntact, lawPrompt, lawHalf, lawApart, lawAnswer}, // the monitor sees every case
@@ -72,12 +74,12 @@ func alive(ctx context.Context, t *conformance.T) {
 }
 
 // Serve starts the relay that build makes, with a listener for its upstream.
-func Serve(build func(upstream *url.URL) http.Handler) (*conformance.Reference, error) {
-	upstream, err := net.Listen("tcp", "127.0.0.1:0")
+func Serve(ctx context.Context, build func(upstream *url.URL) http.Handler) (*conformance.Reference, error) {
+	upstream, err := network.Listen(ctx, "127.0.0.1:0")
 	if err != nil {
 		return nil, err
 	}
-	address, stop, err := sseserver.Serve(build(&url.URL{Scheme: "http", Host: upstream.Addr().String()}))
+	address, stop, err := sseserver.Serve(network.ForTarget(ctx), build(&url.URL{Scheme: "http", Host: upstream.Addr().String()}))
 	if err != nil {
 		return nil, errors.Join(err, upstream.Close())
 	}

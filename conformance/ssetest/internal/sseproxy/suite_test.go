@@ -13,7 +13,9 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/ssetest/internal/crossed"
 	"github.com/assay/assay/conformance/suitetest"
@@ -23,13 +25,28 @@ import (
 
 const chat, messages, responsesPath = "/v1/chat/completions", "/v1/messages", "/v1/responses"
 
-func judge(t *testing.T, y relay, path string, change func(*conformance.Suite, *conformance.Config) *conformance.Suite) (res *conformance.Result, headlines []string) {
+// serve starts a relay on the network of the test.
+func serve(t *testing.T, build func(*url.URL) http.Handler) *conformance.Reference {
 	t.Helper()
-	proxy, err := Serve(y.build)
+	proxy, err := Serve(virtual.Context(t), build)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer proxy.Stop()
+	t.Cleanup(proxy.Stop)
+	return proxy
+}
+
+// judge runs the suite on virtual time.
+func judge(t *testing.T, y relay, path string, change func(*conformance.Suite, *conformance.Config) *conformance.Suite) (res *conformance.Result, headlines []string) {
+	t.Helper()
+	virtual.Test(t, func(t *testing.T) { res, headlines = serveAndJudge(t, y, path, change) })
+	return res, headlines
+}
+
+// serveAndJudge runs the suite on the network of the test.
+func serveAndJudge(t *testing.T, y relay, path string, change func(*conformance.Suite, *conformance.Config) *conformance.Suite) (res *conformance.Result, headlines []string) {
+	t.Helper()
+	proxy := serve(t, y.build)
 	cfg := conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address+path)}
 	cfg.Profile.Deadlines = conformance.ProfileDeadlines{Reply: conformance.Duration(time.Second), Quiet: conformance.Duration(150 * time.Millisecond), Close: conformance.Duration(10 * time.Millisecond)}
 	cfg.Profile.Deadlines.Case = conformance.Duration(testtier.Bulk(conformance.DefaultTiming().Case))
@@ -40,7 +57,7 @@ func judge(t *testing.T, y relay, path string, change func(*conformance.Suite, *
 	if change != nil {
 		suite = change(suite, &cfg)
 	}
-	res, err = conformance.Run(t.Context(), suite, cfg)
+	res, err := conformance.Run(virtual.Context(t), suite, cfg)
 	laws, lawsErr := spec.Load()
 	if err != nil || lawsErr != nil {
 		t.Fatal(err, lawsErr)
@@ -52,18 +69,13 @@ func judge(t *testing.T, y relay, path string, change func(*conformance.Suite, *
 	return res, headlines
 }
 
-// sideBySide runs more rows at a time than -parallel would, since they mostly wait.
 func sideBySide(t *testing.T, rows map[string]gateway, test func(t *testing.T, name string, row gateway)) {
-	var wg sync.WaitGroup
-	slots := make(chan struct{}, testtier.AtOnce(8))
 	for name, row := range rows {
-		wg.Go(func() {
-			slots <- struct{}{}
-			defer func() { <-slots }()
-			t.Run(name, func(t *testing.T) { test(t, name, row) })
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			test(t, name, row)
 		})
 	}
-	wg.Wait()
 }
 
 func TestEachFaultIsOneDefect(t *testing.T) {
@@ -115,7 +127,7 @@ func TestEachFaultIsOneDefect(t *testing.T) {
 		"buffers":                      {relay{noFlush: true}, "/", "lax Holds back events until a buffer is full, despite X-Accel-Buffering: no"},
 		"does not cancel":              {relay{noCancel: true}, "/", "lax Keeps the upstream request open after the client has left"},
 		"hides a break":                {relay{noAbort: true}, "/", "lax Ends the response normally although the upstream's connection broke"},
-		"one at a time":                {relay{lock: new(sync.Mutex)}, "/", "lax Serves only one stream at a time"},
+		"one at a time":                {relay{lock: new(longlock.Mutex)}, "/", "lax Serves only one stream at a time"},
 		"drops comments":               {relay{pass: replacing(`(?m)^:.*\n`, "")}, "/", "lax Drops comments, which keep an idle stream open"},
 		"decodes each read":            {relay{pass: eachRead(func(s string) string { return string([]rune(s)) })}, "/", "fail Destroys a multi-byte character that is split between reads"},
 		"decodes each LLM read":        {relay{pass: eachRead(func(s string) string { return string([]rune(s)) })}, chat, "fail Destroys a multi-byte character that is split between reads"},
@@ -213,16 +225,12 @@ func TestFuzzingNamesTheCause(t *testing.T) {
 }
 
 func TestRelayThatNeverAsksPassesNothing(t *testing.T) {
-	proxy, err := Serve(func(*url.URL) http.Handler {
+	proxy := serve(t, func(*url.URL) http.Handler {
 		return http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 			w.Header().Set("Content-Type", "text/event-stream")
 			_, _ = io.WriteString(w, "data: canned\n\n")
 		})
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer proxy.Stop()
 	res, err := conformance.Run(t.Context(), Suite(proxy.Upstream), conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address)})
 	if err != nil || res.Footer.Counts[conformance.Pass] > 0 || !strings.Contains(res.Footer.Stopped, "no request reached the upstream") {
 		t.Errorf("%v, %+v", err, res.Footer)
@@ -243,21 +251,19 @@ func TestRelayOfAnotherFormatIsNotAccused(t *testing.T) {
 
 func TestIdleStreamIsTimed(t *testing.T) {
 	for want, timeout := range map[string]time.Duration{"is ended after": 400 * time.Millisecond, "survives 800ms": time.Minute} {
-		proxy, err := Serve(func(upstream *url.URL) http.Handler {
-			return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-				ctx, cancel := context.WithTimeout(r.Context(), timeout)
-				defer cancel()
-				referenceProxy(upstream).ServeHTTP(w, r.WithContext(ctx))
+		virtual.Run(t, want, func(t *testing.T) {
+			proxy := serve(t, func(upstream *url.URL) http.Handler {
+				return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+					ctx, cancel := context.WithTimeout(r.Context(), timeout)
+					defer cancel()
+					referenceProxy(upstream).ServeHTTP(w, r.WithContext(ctx))
+				})
 			})
+			cfg := conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address)}
+			cfg.Profile.Sections = []conformance.Section{wire.Section{HTTP: wire.HTTP{Idle: conformance.Duration(800 * time.Millisecond)}}}
+			if c := suitetest.One(t, Suite(proxy.Upstream), cfg, "eventbus/proxy/isolation/idle-stream"); c.Verdict != conformance.Info || !strings.Contains(c.Reason, want) {
+				t.Errorf("want %s: %s", want, suitetest.Told(c))
+			}
 		})
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer proxy.Stop()
-		cfg := conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address)}
-		cfg.Profile.Sections = []conformance.Section{wire.Section{HTTP: wire.HTTP{Idle: conformance.Duration(800 * time.Millisecond)}}}
-		if c := suitetest.One(t, Suite(proxy.Upstream), cfg, "eventbus/proxy/isolation/idle-stream"); c.Verdict != conformance.Info || !strings.Contains(c.Reason, want) {
-			t.Errorf("want %s: %s", want, suitetest.Told(c))
-		}
 	}
 }

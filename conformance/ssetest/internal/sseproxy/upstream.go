@@ -11,7 +11,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/transport"
 )
 
@@ -64,12 +63,22 @@ func (c *call) awaitRead(limit time.Duration) {
 	time.Sleep(pause)
 }
 
-func serveUpstream(t *conformance.T, l net.Listener) *upstream {
+// upstreams keeps the *upstream at each listener. One ends with its listener and not with the probe, which may be played again at the
+// same one.
+type upstreams struct{ sync.Map }
+
+func (all *upstreams) at(l net.Listener) *upstream {
 	u := &upstream{address: l.Addr().String(), expected: map[string]*expectation{}}
+	if running, ok := all.LoadOrStore(l, u); ok {
+		return running.(*upstream)
+	}
 	server := &http.Server{Handler: u, ReadHeaderTimeout: 10 * time.Second, ErrorLog: log.New(io.Discard, "", 0)}
 	server.ConnContext = func(ctx context.Context, c net.Conn) context.Context { return context.WithValue(ctx, connKey{}, c) }
-	go func() { _ = server.Serve(l) }()
-	t.CleanupRun(func() { _ = server.Close() })
+	go func() {
+		defer all.Delete(l)
+		_ = server.Serve(l)
+		_ = server.Close()
+	}()
 	return u
 }
 

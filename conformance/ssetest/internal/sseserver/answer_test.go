@@ -6,6 +6,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/model/llmmodel"
 )
@@ -31,9 +32,8 @@ func TestAnswerOfAServerIsJudged(t *testing.T) {
 		"other format": {"/v1/messages", "{}", sound, readable, conformance.Inconclusive, ""},
 		"other path":   {"/chat", "{}", sound, readable, conformance.Unsupported, ""},
 	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			address, stop, err := Serve(script{writes: []write{{text: c.body}}})
+		virtual.Run(t, name, func(t *testing.T) {
+			address, stop, err := Serve(virtual.TargetContext(t), script{writes: []write{{text: c.body}}})
 			if err != nil {
 				t.Fatal(err)
 			}

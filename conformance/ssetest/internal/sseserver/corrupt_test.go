@@ -5,9 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"strings"
-	"sync"
 	"testing"
-	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/wire"
@@ -18,7 +16,7 @@ type verdicts = map[string]conformance.Verdict
 // A relay sends each open stream the block that it makes of a request to publish. It refuses a request of which it makes none.
 type relay struct {
 	block func(*http.Request) string
-	log   variant
+	log   journal[string]
 }
 
 func (v *relay) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -31,7 +29,7 @@ func (v *relay) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	w.Header().Set("Content-Type", "text/event-stream")
-	for next := len(v.log.log()); r.Context().Err() == nil; time.Sleep(time.Millisecond) {
+	for next := len(v.log.log()); r.Context().Err() == nil; v.log.await(r, next) {
 		for _, block := range v.log.log()[next:] {
 			next++
 			fmt.Fprint(w, block)
@@ -62,14 +60,13 @@ func wantHeadline(t *testing.T, res *conformance.Result, headline string) {
 	}
 }
 
-func testCorruptionInsideAnEnvelope(t *testing.T) {
+func TestCorruptionInsideAnEnvelope(t *testing.T) {
+	t.Parallel()
 	const destroys, splits = "Destroys multi-byte characters in the data when the text is long", "Takes characters other than CR and LF for line ends in the data"
 	const fail, info, pass = conformance.Fail, conformance.Info, conformance.Pass
 	wrapped := func(change func(string) string) func(string) string {
 		return func(text string) string { return dataBlock(inJSON(change(text))) }
 	}
-	var wg sync.WaitGroup
-	defer wg.Wait()
 	for name, c := range map[string]struct {
 		block    func(string) string
 		want     verdicts
@@ -90,20 +87,15 @@ func testCorruptionInsideAnEnvelope(t *testing.T) {
 		"shortens":          {wrapped(func(s string) string { return s[:min(len(s), 5900)] }), verdicts{"data/long-non-ascii": info}, ""},
 		"drops emoji":       {wrapped(strings.NewReplacer("\U0001F600", "").Replace), verdicts{"data/large-non-ascii": info}, ""},
 	} {
-		wg.Go(func() {
-			t.Run(name, func(t *testing.T) {
-				wantHeadline(t, expect(t, ofText(c.block), byForm, c.want), c.headline)
-			})
+		t.Run(name, func(t *testing.T) {
+			wantHeadline(t, expect(t, ofText(c.block), byForm, c.want), c.headline)
 		})
 	}
 }
 
-func testReplacementCharacterIsRemarked(t *testing.T) {
-	var wg sync.WaitGroup
-	defer wg.Wait()
+func TestReplacementCharacterIsRemarked(t *testing.T) {
+	t.Parallel()
 	for data, want := range (verdicts{"a\ufffd": conformance.Info, `"a\uFFFD"`: conformance.Info, "\u65e5": conformance.Pass}) {
-		wg.Go(func() {
-			expect(t, script{writes: []write{{0, dataBlock(data)}}}, wire.HTTP{}, verdicts{"stream/utf-8": want})
-		})
+		expect(t, script{writes: []write{{0, dataBlock(data)}}}, wire.HTTP{}, verdicts{"stream/utf-8": want})
 	}
 }

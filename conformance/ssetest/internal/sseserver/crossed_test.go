@@ -9,9 +9,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
-	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/wire"
@@ -22,18 +20,10 @@ import (
 type hub struct {
 	kind, replayedID, cursor func(string) string
 
-	mu     sync.Mutex
-	events []hubEvent
+	journal[hubEvent]
 }
 
 type hubEvent struct{ kind, id, text string }
-
-func (h *hub) log(add ...hubEvent) []hubEvent {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	h.events = append(h.events, add...)
-	return h.events
-}
 
 func through(change func(string) string, text string) string {
 	if change == nil {
@@ -50,7 +40,7 @@ func (h *hub) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	before, cursor := h.log(), through(h.cursor, r.Header.Get("Last-Event-ID"))
 	next := cmp.Or(1+slices.IndexFunc(before, func(e hubEvent) bool { return e.id == cursor }), len(before))
 	w.Header().Set("Content-Type", "text/event-stream")
-	for ; r.Context().Err() == nil; time.Sleep(time.Millisecond) {
+	for ; r.Context().Err() == nil; h.await(r, next) {
 		for _, e := range h.log()[next:] {
 			if next < len(before) {
 				e.id = through(h.replayedID, e.id)

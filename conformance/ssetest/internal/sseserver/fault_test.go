@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 	"unicode"
@@ -140,8 +139,7 @@ func (f *faulty) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	defer f.count(-1)
 	w.Header().Set("Content-Type", "text/event-stream")
 	var held string
-	// It polls its log, so that events published together go out in one batch, as some of the faults need.
-	for sent := 0; r.Context().Err() == nil; time.Sleep(time.Millisecond) {
+	for sent := 0; r.Context().Err() == nil; f.await(r, next) {
 		var blocks []string
 		for _, text := range f.log()[next:] {
 			next++
@@ -217,26 +215,22 @@ func TestOneFaultHasOneHeadline(t *testing.T) {
 	t.Parallel()
 	p := byForm
 	p.Ring = 100
-	var wg sync.WaitGroup // the servers mostly wait, so more run at once than t.Parallel allows
-	defer wg.Wait()
 	for _, f := range testtier.Pick(serverFaults[:8], serverFaults) {
-		wg.Go(func() {
-			t.Run(f.fault, func(t *testing.T) {
-				cfg := conformance.Config{Selection: conformance.Selection{Only: []string{"eventbus/sse/" + f.cases}}}
-				cfg.Profile.Deadlines.Reply = conformance.Duration(time.Second)
-				res, found := judgeWith(t, Suite(), &faulty{faults: []string{f.fault}}, p, cfg), false
-				for _, c := range res.Cases {
-					for _, finding := range c.Findings {
-						if finding.Verdict.Deviation() && finding.Headline != f.headline {
-							t.Errorf("%q: %s is %s", finding.Headline, c.ID, suitetest.Told(c))
-						}
-						found = found || finding.Verdict.Deviation()
+		t.Run(f.fault, func(t *testing.T) {
+			cfg := conformance.Config{Selection: conformance.Selection{Only: []string{"eventbus/sse/" + f.cases}}}
+			cfg.Profile.Deadlines.Reply = conformance.Duration(time.Second)
+			res, found := judgeWith(t, Suite(), &faulty{faults: []string{f.fault}}, p, cfg), false
+			for _, c := range res.Cases {
+				for _, finding := range c.Findings {
+					if finding.Verdict.Deviation() && finding.Headline != f.headline {
+						t.Errorf("%q: %s is %s", finding.Headline, c.ID, suitetest.Told(c))
 					}
+					found = found || finding.Verdict.Deviation()
 				}
-				if !found {
-					t.Errorf("not found: %v", res.Footer.Counts)
-				}
-			})
+			}
+			if !found {
+				t.Errorf("not found: %v", res.Footer.Counts)
+			}
 		})
 	}
 }

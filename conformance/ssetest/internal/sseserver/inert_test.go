@@ -16,7 +16,6 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/impl/eventbus"
-	"github.com/assay/assay/spec/testtier"
 )
 
 // An inert variant is the reference without one feature. No case about that feature may pass on it.
@@ -129,8 +128,6 @@ func TestInertVariants(t *testing.T) {
 	undecided := verdicts{"stream/events-arrive": conformance.Inconclusive, "stream/events-arrive-with-gzip": conformance.Inconclusive}
 	noPromise, hugePromise := referenceHTTP, referenceHTTP
 	noPromise.Ring, hugePromise.Ring = 0, 5000
-	var wg sync.WaitGroup // the variants mostly wait, so more run at once than t.Parallel allows
-	defer wg.Wait()
 	for name, v := range map[string]inert{
 		"sends everything at the end":             {sendsAtTheEnd(500*time.Millisecond, true), wire.HTTP{Events: "/events"}, undecided},
 		"sends what was published at the end":     {sendsAtTheEnd(300*time.Millisecond, false), noPromise, undecided},
@@ -155,14 +152,11 @@ func TestInertVariants(t *testing.T) {
 		}), referenceHTTP, verdicts{"data/cannot-forge-with-lf": conformance.Info}},
 		"sends nothing": {rewrites(func([]byte) []byte { return nil }), wire.HTTP{Events: "/events"}, verdicts{"stream/complete": conformance.Unsupported}},
 	} {
-		wg.Go(func() {
-			t.Run(name, v.check)
-		})
+		t.Run(name, v.check)
 	}
 }
 
 func TestEventPushedOutByOtherOutput(t *testing.T) {
-	testtier.Long(t)
 	t.Parallel()
 	p := referenceHTTP
 	p.Ring = 0
@@ -170,7 +164,6 @@ func TestEventPushedOutByOtherOutput(t *testing.T) {
 }
 
 func TestASlowPublishHidesNoBuffer(t *testing.T) {
-	testtier.Long(t)
 	t.Parallel()
 	bus, err := eventbus.New(eventbus.Config{})
 	if err != nil {

@@ -5,33 +5,12 @@ import (
 	"fmt"
 	"net/http"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 )
-
-// These mostly wait, so more run at once than t.Parallel allows.
-func TestSmallServers(t *testing.T) {
-	t.Parallel()
-	var wg sync.WaitGroup
-	defer wg.Wait()
-	for name, test := range map[string]func(*testing.T){
-		"CorruptionInsideAnEnvelope":       testCorruptionInsideAnEnvelope,
-		"ReplacementCharacterIsRemarked":   testReplacementCharacterIsRemarked,
-		"ResumeByQuery":                    testResumeByQuery,
-		"Base64":                           testBase64,
-		"LargestEvent":                     testLargestEvent,
-		"LineEndsInTypeAndID":              testLineEndsInTypeAndID,
-		"KeepAlive":                        testKeepAlive,
-		"HTTP2":                            testHTTP2,
-		"RefusalOverHTTP2IsTheOneReported": testRefusalOverHTTP2IsTheOneReported,
-	} {
-		wg.Go(func() { t.Run(name, test) })
-	}
-}
 
 // A trial is a server, what its profile adds to byForm, and what must come of it.
 type trial struct {
@@ -42,15 +21,11 @@ type trial struct {
 }
 
 func runTrials(t *testing.T, trials map[string]trial) {
-	var wg sync.WaitGroup
-	defer wg.Wait()
 	for name, c := range trials {
-		wg.Go(func() {
-			t.Run(name, func(t *testing.T) {
-				p := byForm
-				c.profile(&p)
-				wantHeadline(t, expect(t, c.server, p, c.want), c.headline)
-			})
+		t.Run(name, func(t *testing.T) {
+			p := byForm
+			c.profile(&p)
+			wantHeadline(t, expect(t, c.server, p, c.want), c.headline)
 		})
 	}
 }
@@ -59,7 +34,8 @@ func ofText(block func(text string) string) *relay {
 	return &relay{block: func(r *http.Request) string { return block(r.FormValue("text")) }}
 }
 
-func testResumeByQuery(t *testing.T) {
+func TestResumeByQuery(t *testing.T) {
+	t.Parallel()
 	since := func(p *wire.HTTP) { p.Events, p.Resume = "/?since=now&a=b", "?since={id}" }
 	byQuery := func(h http.Handler) http.HandlerFunc {
 		return func(w http.ResponseWriter, r *http.Request) {
@@ -88,7 +64,8 @@ func TestMember(t *testing.T) {
 	}
 }
 
-func testBase64(t *testing.T) {
+func TestBase64(t *testing.T) {
+	t.Parallel()
 	in := func(where string) func(*wire.HTTP) { return func(p *wire.HTTP) { p.Base64 = where } }
 	encode := func(s string) string { return base64.StdEncoding.EncodeToString([]byte(s)) }
 	intact := verdicts{"data/crlf": conformance.Pass, "data/leading-spaces": conformance.Pass, "data/long-non-ascii": conformance.Pass}
@@ -109,7 +86,8 @@ func testBase64(t *testing.T) {
 	})
 }
 
-func testLargestEvent(t *testing.T) {
+func TestLargestEvent(t *testing.T) {
+	t.Parallel()
 	limit := func(size int) func(*wire.HTTP) { return func(p *wire.HTTP) { p.LargestEvent = size } }
 	cutsAt := func(size int) *relay {
 		return ofText(func(s string) string { return dataBlock(s[:min(len(s), size)]) })
@@ -127,7 +105,8 @@ func testLargestEvent(t *testing.T) {
 	})
 }
 
-func testLineEndsInTypeAndID(t *testing.T) {
+func TestLineEndsInTypeAndID(t *testing.T) {
+	t.Parallel()
 	fields := func(p *wire.HTTP) { p.Publish.Body += "&type={type}&id={id}" }
 	writes := func(pairs ...string) *relay {
 		clean := strings.NewReplacer(pairs...).Replace
@@ -149,7 +128,8 @@ func testLineEndsInTypeAndID(t *testing.T) {
 	})
 }
 
-func testKeepAlive(t *testing.T) {
+func TestKeepAlive(t *testing.T) {
+	t.Parallel()
 	const interval = 400 * time.Millisecond
 	promise := func(p *wire.HTTP) { *p = wire.HTTP{KeepAlive: conformance.Duration(interval)} }
 	sends := func(text string, times int, every time.Duration) script {

@@ -6,13 +6,11 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/wire"
-	"github.com/assay/assay/spec/testtier"
 )
 
 // A write is a piece of a body and the pause before it.
@@ -66,12 +64,10 @@ func blocks(body string, size int, first, later time.Duration) (writes []write) 
 	return writes
 }
 
-// Not parallel: times of arrival are the evidence, and tests that move megabytes in this process hold its readers up.
 func TestPromptnessWithoutPublishing(t *testing.T) {
+	t.Parallel()
 	const held, prompt, unknown = conformance.Inconclusive, conformance.Pass, conformance.Unsupported
 	whole, paced := []write{{slow, tokens(20)}}, blocks(tokens(24), len(token), slow, 60*time.Millisecond)
-	var wg sync.WaitGroup // the streams mostly wait, so more run at once than t.Parallel allows
-	defer wg.Wait()
 	for name, c := range map[string]struct {
 		script
 		method string
@@ -94,19 +90,14 @@ func TestPromptnessWithoutPublishing(t *testing.T) {
 		"one late event":               {script{writes: []write{{slow, token}}}, "POST", unknown},
 		"one event and left open":      {script{writes: []write{{0, token}}, staysOpen: true}, "GET", unknown},
 	} {
-		wg.Go(func() {
-			t.Run(name, func(t *testing.T) {
-				if c.want == held && c.staysOpen {
-					testtier.Long(t) // each attempt waits for its whole deadline
-				}
-				res := expect(t, c.script, wire.HTTP{Stream: wire.Request{Method: c.method}}, map[string]conformance.Verdict{
-					"stream/status": conformance.Pass, "stream/events-arrive": c.want, "stream/events-arrive-with-gzip": c.want,
-				})
-				pointsAtProxy := slices.ContainsFunc(res.Cases, func(c conformance.CaseResult) bool { return strings.Contains(c.Reason, "proxy_buffering") })
-				if pointsAtProxy != (c.want == held) || (res.Footer.Exit == conformance.ExitHeld) != (c.want != held) {
-					t.Errorf("exit %d, points at a proxy: %v", res.Footer.Exit, pointsAtProxy)
-				}
+		t.Run(name, func(t *testing.T) {
+			res := expect(t, c.script, wire.HTTP{Stream: wire.Request{Method: c.method}}, map[string]conformance.Verdict{
+				"stream/status": conformance.Pass, "stream/events-arrive": c.want, "stream/events-arrive-with-gzip": c.want,
 			})
+			pointsAtProxy := slices.ContainsFunc(res.Cases, func(c conformance.CaseResult) bool { return strings.Contains(c.Reason, "proxy_buffering") })
+			if pointsAtProxy != (c.want == held) || (res.Footer.Exit == conformance.ExitHeld) != (c.want != held) {
+				t.Errorf("exit %d, points at a proxy: %v", res.Footer.Exit, pointsAtProxy)
+			}
 		})
 	}
 }

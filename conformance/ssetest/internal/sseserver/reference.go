@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/impl/eventbus"
 	"github.com/assay/assay/impl/eventbus/sse"
@@ -17,13 +18,14 @@ import (
 
 const referenceRing = 100
 
-// Serve serves h on a free loopback port until stop is called.
-func Serve(h http.Handler) (address string, stop func(), err error) {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
+// Serve serves h on a free loopback port until stop is called. Its requests carry the network of ctx.
+func Serve(ctx context.Context, h http.Handler) (address string, stop func(), err error) {
+	l, err := network.Listen(ctx, "127.0.0.1:0")
 	if err != nil {
 		return "", nil, err
 	}
 	server := &http.Server{Handler: h, ReadHeaderTimeout: 10 * time.Second}
+	server.BaseContext = func(net.Listener) context.Context { return context.WithoutCancel(ctx) }
 	go func() { _ = server.Serve(l) }() // ends with Close
 	return l.Addr().String(), func() { _ = server.Close() }, nil
 }
@@ -46,12 +48,12 @@ func answerHandler(w http.ResponseWriter, _ *http.Request) {
 	}
 }
 
-func reference(context.Context) (*conformance.Reference, error) {
+func reference(ctx context.Context) (*conformance.Reference, error) {
 	bus, err := eventbus.New(eventbus.Config{RingSize: referenceRing})
 	if err != nil {
 		return nil, err
 	}
-	address, stop, err := Serve(referenceHandler(bus))
+	address, stop, err := Serve(ctx, referenceHandler(bus))
 	return &conformance.Reference{Address: address, Stop: stop, Transports: []string{"http"}, Profile: conformance.Profile{
 		Name: "ref", Title: "Assay's reference SSE server", Sections: []conformance.Section{wire.Section{HTTP: referenceHTTP}},
 	}}, err

@@ -14,6 +14,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec/testtier"
 )
@@ -25,15 +26,43 @@ type variant struct {
 	ring                                 int
 	gap                                  bool // a fault: what is published just after a replay is lost
 
-	mu    sync.Mutex
-	texts []string
+	journal[string]
 }
 
-func (v *variant) log(add ...string) []string {
-	v.mu.Lock()
-	defer v.mu.Unlock()
-	v.texts = append(v.texts, add...)
-	return v.texts
+// A journal is what has been published to a server.
+type journal[E any] struct {
+	mu      sync.Mutex
+	entries []E
+	grown   chan struct{} // nil: nobody waits
+}
+
+func (j *journal[E]) log(add ...E) []E {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	j.entries = append(j.entries, add...)
+	if add != nil && j.grown != nil {
+		close(j.grown)
+		j.grown = nil
+	}
+	return j.entries
+}
+
+// await waits for more than n entries, or for the end of the request. It then waits a moment more, so that events published together
+// go out in one batch, as some of the faults need.
+func (j *journal[E]) await(r *http.Request, n int) {
+	j.mu.Lock()
+	if j.grown == nil {
+		j.grown = make(chan struct{})
+	}
+	grown, behind := j.grown, n < len(j.entries)
+	j.mu.Unlock()
+	if !behind {
+		select {
+		case <-grown:
+		case <-r.Context().Done():
+		}
+	}
+	time.Sleep(time.Millisecond)
 }
 
 func (v *variant) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -64,7 +93,7 @@ func (v *variant) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if !v.lateHead {
 		write(v.opening)
 	}
-	for ; r.Context().Err() == nil; time.Sleep(time.Millisecond) {
+	for ; r.Context().Err() == nil; v.await(r, next) {
 		for _, text := range v.log()[next:] {
 			next++
 			if v.wrap {
@@ -97,16 +126,24 @@ func judge(t *testing.T, suite *conformance.Suite, h http.Handler, p wire.HTTP, 
 	return judgeWith(t, suite, h, p, conformance.Config{Selection: sel})
 }
 
-func judgeWith(t *testing.T, suite *conformance.Suite, h http.Handler, p wire.HTTP, cfg conformance.Config) *conformance.Result {
+// judgeWith runs a suite on virtual time.
+func judgeWith(t *testing.T, suite *conformance.Suite, h http.Handler, p wire.HTTP, cfg conformance.Config) (res *conformance.Result) {
 	t.Helper()
-	address, stop, err := Serve(h)
+	virtual.Test(t, func(t *testing.T) { res = serveAndJudge(t, suite, h, p, cfg) })
+	return res
+}
+
+// serveAndJudge runs a suite on the network of the test.
+func serveAndJudge(t *testing.T, suite *conformance.Suite, h http.Handler, p wire.HTTP, cfg conformance.Config) *conformance.Result {
+	t.Helper()
+	address, stop, err := Serve(virtual.TargetContext(t), h)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer stop()
 	cfg.Profile.Deadlines.Close = noLateCrash
 	cfg.Target, cfg.Profile.Sections = suitetest.Target(t, "http://"+address), []conformance.Section{wire.Section{HTTP: p}}
-	res, err := conformance.Run(t.Context(), suite, cfg)
+	res, err := conformance.Run(virtual.Context(t), suite, cfg)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,11 +15,13 @@ type attempt struct {
 }
 
 func try(t *conformance.T, http2 bool) (a attempt) {
-	a.CaseResult = t.Try(wire.Run(func(w *wire.T) {
+	res := t.Try(wire.Run(func(w *wire.T) {
+		a = attempt{} // a stall may have voided an earlier call
 		defer func() { a.answered, a.served = w.Answered, w.Served }()
 		w.HTTP2 = http2
 		a.caps = probeOver(w)
 	}))
+	a.CaseResult = res
 	return a
 }
 

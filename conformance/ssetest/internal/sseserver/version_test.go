@@ -59,7 +59,8 @@ func overHTTP2(t *testing.T, secure bool, h http.Handler, p wire.HTTP, want verd
 	return res
 }
 
-func testHTTP2(t *testing.T) {
+func TestHTTP2(t *testing.T) {
+	t.Parallel()
 	var wg sync.WaitGroup
 	defer wg.Wait()
 	for _, secure := range []bool{false, true} {
@@ -82,7 +83,8 @@ func testHTTP2(t *testing.T) {
 	}), wire.HTTP{}, verdicts{"stream/complete": conformance.Unsupported})
 }
 
-func testRefusalOverHTTP2IsTheOneReported(t *testing.T) {
+func TestRefusalOverHTTP2IsTheOneReported(t *testing.T) {
+	t.Parallel()
 	res := overHTTP2(t, true, http.NotFoundHandler(), wire.HTTP{}, verdicts{"stream/status": conformance.Inconclusive})
 	if !strings.Contains(res.Footer.Stopped, "404") {
 		t.Error(res.Footer.Stopped)
