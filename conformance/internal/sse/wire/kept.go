@@ -58,10 +58,10 @@ func (x *Session) emits() bool {
 		if err != nil {
 			return false
 		}
-		made.Read(w.reply())
+		made.Read(w.Reply())
 		made.Close()
 		for range count {
-			if live.Await(Containing(word), w.reply()) == nil {
+			if live.Await(Containing(word), w.Reply()) == nil {
 				return false
 			}
 		}

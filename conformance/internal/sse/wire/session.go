@@ -18,6 +18,8 @@ type T struct {
 	sessions []*Session
 	requests int
 	Patience int // times the reply deadline that an answer may take; 0: 1
+	// Outwaits gives a request as long as a target may stand still.
+	Outwaits bool
 
 	// Diagnose, if not nil, gives a finding its symptom once the verdict is confirmed; see [T.OfferProgram].
 	Diagnose func(*conformance.T, conformance.Finding) conformance.Symptom
@@ -45,9 +47,6 @@ func (w *T) Connect(name string) (*conformance.Conn, error) {
 
 // HTTP is what the profile says of the target.
 func (w *T) HTTP() HTTP { return conformance.SectionOf[Section](w.Profile()).HTTP }
-
-// reply is how long an answer may take.
-func (w *T) reply() time.Duration { return time.Duration(max(w.Patience, 1)) * w.Timing().Reply }
 
 // Run makes a case of what is written against T.
 var Run = conformance.With(NewT)
@@ -149,7 +148,7 @@ func (x *Session) Offer(text string, pairs ...string) *Stream {
 	if err != nil {
 		x.T.Inconclusive("connection publish cannot be opened: %v", err)
 	}
-	st.Read(x.T.reply())
+	st.Read(x.T.Reply())
 	return st
 }
 
@@ -211,7 +210,7 @@ func (w *T) request(name string, r Request) *Stream {
 	if err != nil {
 		w.Inconclusive("connection %s cannot be opened: %v", name, err)
 	}
-	st.Read(w.reply())
+	st.Read(w.Reply())
 	if !r.Worked(st.Resp.Status) {
 		w.Blocked("prerequisite", "%s %s: expected %s, seen %s", r.Method, r.Path, wanted(r), st.Answer())
 	}

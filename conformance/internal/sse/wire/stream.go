@@ -157,7 +157,7 @@ func (st *Stream) Typed() bool {
 
 // head waits for the head of the answer and, if it is no event stream, for the rest of it.
 func (st *Stream) head() {
-	deadline := time.Now().Add(st.T.reply())
+	deadline := time.Now().Add(st.T.Reply())
 	for !(st.Resp.headed() && st.Streams()) && st.Pull(deadline) {
 	}
 }

@@ -77,10 +77,13 @@ func (x *exchange) symptom(s conformance.Symptom, with condition) conformance.Sy
 
 // try plays a script as a trial, and reports whether its events arrived changed.
 func (t *T) try(s script, with condition) (conformance.CaseResult, bool) {
-	res := t.trial(func(t *T) {
-		if b, broken := t.play(s).difference(with); broken {
-			t.report(b)
-		}
+	res, _ := t.Control(func(outwaits bool) conformance.CaseResult {
+		return t.trial(func(t *T) {
+			t.Outwaits = outwaits
+			if b, broken := t.play(s).difference(with); broken {
+				t.report(b)
+			}
+		})
 	})
 	return res, len(res.Findings) > 0
 }

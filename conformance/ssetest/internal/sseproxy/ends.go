@@ -95,6 +95,9 @@ func halfEvent(t *T, unsent int, broken bool) {
 		x.end()
 	}
 	x.await(t.Timing().Reply, x.ended)
+	if _, found := x.relay.HalfEvent(); !found && !x.ended() && t.endsResponse(broken) {
+		x.outwait()
+	}
 	x.claims(lawHalf, atClient(false, "EVENT", "unfinished"))
 	b, found := x.relay.HalfEvent()
 	if found {
@@ -102,6 +105,22 @@ func halfEvent(t *T, unsent int, broken bool) {
 	}
 	b.Monitored = true
 	t.Expect(!found, b)
+}
+
+// endsResponse reports whether the relay ends the client's response after the upstream's, in a stream of whole events.
+func (t *T) endsResponse(broken bool) bool {
+	if !broken {
+		return t.passesEndOn
+	}
+	control := t.trial(func(t *T) {
+		t.Outwaits = true
+		x := t.flowing()
+		x.abort(true)
+		if !x.await(t.Timing().Reply, x.ended) {
+			t.Unsupported("the response stays open")
+		}
+	})
+	return control.Verdict != conformance.Unsupported
 }
 
 // explainHalf names the defects that would also complete half an event: a relay that takes every read or line for an event does the

@@ -50,7 +50,7 @@ type exchange struct {
 
 // open sends a request and waits until the relay has passed it on.
 func (t *T) open(name string, a ask) *exchange {
-	x, arrived := t.tryOpen(name, a, 2*t.Timing().Reply)
+	x, arrived := t.tryOpen(name, a, max(2*t.Timing().Reply, t.Reply()))
 	if !arrived {
 		t.Inconclusive("the request did not reach the upstream; the client has: %s", x.client.Answer())
 	}
@@ -233,15 +233,28 @@ func (x *exchange) await(limit time.Duration, done func() bool) bool {
 	return true
 }
 
-// drain reads the client's response to its end, for as long as something keeps coming. Some relays keep it open, which is not waited
-// out once all has arrived.
+// outwait follows a wait that has run out, where a pass rests on something not having come: the relay or a connection may stand still.
+// It waits for the end of the response or for more of it, which cannot overtake what was on its way.
+func (x *exchange) outwait() {
+	before := len(x.received)
+	x.await(wire.LongReply(x.t.T.T), func() bool { return x.ended() || len(x.received) > before || x.retried() })
+	x.await(x.t.Timing().Quiet, x.ended)
+}
+
+// drain reads the client's response to its end, for as long as something keeps coming. Some relays keep every response open, which is
+// not waited out once all has arrived.
 func (x *exchange) drain() {
 	for !x.ended() && x.t.Context().Err() == nil {
 		before := len(x.received)
 		if x.await(x.t.Timing().Quiet, x.ended) || len(x.received) > before {
 			continue
 		}
-		if slices.Equal(x.relay.Got(), x.relay.Want()) || !x.await(x.t.Timing().Reply, func() bool { return len(x.received) > before }) {
+		if !slices.Equal(x.relay.Got(), x.relay.Want()) {
+			x.await(x.t.Timing().Reply, func() bool { return len(x.received) > before })
+		} else if x.over && x.t.passesEndOn {
+			x.outwait() // a duplicate may still come
+		}
+		if len(x.received) == before {
 			return
 		}
 	}

@@ -22,7 +22,9 @@ type known struct {
 	format    *format
 	marking   marking
 	tokenless bool // no token gets through
-	opening   longlock.Mutex
+	// passesEndOn says that the client's response ends when the upstream's does.
+	passesEndOn bool
+	opening     longlock.Mutex
 	monitor.Habits
 	shown   []string // the headlines that the plainest exchange has
 	holds   holdTrials
@@ -150,6 +152,7 @@ func (t *T) relays(x *exchange) bool {
 	}
 	x.finish()
 	x.drain()
+	t.passesEndOn = x.ended()
 	got := x.relay.Got()
 	ours := func(e eventdiff.Event) bool { return strings.Contains(e.Data, probeText) || e.Data == "" }
 	if !x.has(probeText) {

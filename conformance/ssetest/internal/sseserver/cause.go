@@ -19,16 +19,23 @@ import (
 // be the cause.
 func (h *history) control(run func(*history)) (trial conformance.CaseResult, found conformance.Finding, failed bool) {
 	// A case that runs out of time loses its finding.
-	if h.isControl || time.Since(h.began) > h.Timing().Case/2 {
+	late := time.Since(h.began) > h.Timing().Case/2
+	if late && h.paused {
+		h.Inconclusive("the server stood still, which left no time to find the cause of a deviation")
+	}
+	if late || h.isControl {
 		return trial, found, false
 	}
 	for _, s := range h.subscribers {
 		s.Close()
 	}
-	trial = h.T.T.Try(monitored(func(c *history) {
-		c.isControl = true
-		run(c)
-	}))
+	trial, paused := h.Control(func(outwaits bool) conformance.CaseResult {
+		return h.T.T.Try(monitored(func(c *history) {
+			c.isControl, c.Outwaits = true, outwaits
+			run(c)
+		}))
+	})
+	h.paused = h.paused || paused
 	i := slices.IndexFunc(trial.Findings, func(f conformance.Finding) bool { return f.Verdict.Deviation() })
 	if i < 0 {
 		return trial, found, false

@@ -33,6 +33,7 @@ type history struct {
 	fields      []publishedField // that are known to arrive
 	choices     []string         // reasons that choseOnce has recorded
 	isControl   bool             // it runs no controls of its own
+	paused      bool             // the target or a connection has stood still during a control
 	resumes     bool             // a stream was asked for with Last-Event-ID
 	missed      int              // events, before the newest such stream
 	changed     int              // the event whose text the monitor has found changed; 0: none

@@ -43,6 +43,9 @@ func (s *subscriber) getsLoneEvent() bool {
 		if s.until(quiet, s.ended) {
 			h.Inconclusive("the published event arrived only at the end of stream %s. %s", s.Name, bufferingAdvice)
 		}
+		// A request that was held up in an earlier attempt may have published an event behind it, which this stream does not show yet.
+		h.publish(1)
+		return s.reaches(h.last, h.patience()) || s.ended()
 	}
 	return true
 }

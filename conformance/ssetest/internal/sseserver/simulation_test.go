@@ -1,0 +1,63 @@
+package sseserver
+
+import (
+	"math/rand/v2"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/virtual"
+	"github.com/assay/assay/conformance/ssetest/internal/simulation"
+	"github.com/assay/assay/spec/testtier"
+)
+
+// simulatedFaults have the cases that show them, by their ids without eventbus/sse/.
+var simulatedFaults = []struct{ fault, cases string }{
+	{"does not split", "data/line-feed data/crlf data/blank-line data/cannot-forge-with-lf"},
+	{"twice", "delivery/in-order delivery/every-subscriber resume/missed-events"},
+	{"every tenth", "delivery/in-order delivery/every-subscriber delivery/after-another-leaves resume/while-events-are-published"},
+	{"round robin", "delivery/every-subscriber"},
+	{"tires", "delivery/in-order"},
+	{"one behind", "stream/events-arrive"},
+	{"keeps the rest of a buffer", "stream/large-events-arrive"},
+	{"trims", "data/leading-spaces data/final-line-feed"},
+	{"first line", "data/line-feed data/crlf data/blank-line"},
+	{"ASCII", "data/non-ascii data/long-non-ascii"},
+	{"drops large", "data/large resume/after-a-cut"},
+	{"numbers in a replay", "crossed/numbers"},
+	{"replays one more", "resume/missed-events resume/nothing-missed resume/after-a-cut"},
+	{"replays one less", "resume/missed-events resume/after-a-cut resume/from-a-replayed-event"},
+	{"replays without ids", "resume/from-a-replayed-event"},
+	{"refuses ids", "resume/missed-events"},
+}
+
+func TestSimulation(t *testing.T) {
+	t.Parallel()
+	// These move megabytes or publish a thousand events.
+	light := slices.DeleteFunc(Suite().Cases, func(c conformance.Case) bool {
+		return strings.Contains(c.ID, "/stall/") || strings.HasSuffix(c.ID, "/buffer-size")
+	})
+	virtual.Simulate(t, testtier.Pick[uint64](20, 2000), func(t *testing.T, r *rand.Rand) {
+		p, cfg := byForm, conformance.Config{}
+		p.Ring = 100
+		var server func() http.Handler
+		isFaulty := r.IntN(2) == 0
+		if isFaulty {
+			f := simulatedFaults[r.IntN(len(simulatedFaults))]
+			t.Log(f.fault)
+			cases := strings.Fields(f.cases)
+			cfg.Selection.Only = []string{"eventbus/sse/" + cases[r.IntN(len(cases))]}
+			server = func() http.Handler { return &faulty{faults: []string{f.fault}} }
+		} else {
+			lateHead, wrap, history := r.IntN(2) == 0, r.IntN(2) == 0, r.IntN(2) == 0
+			if r.IntN(4) == 0 {
+				p.Ring = 0 // the probe finds the depth
+			}
+			cfg.Selection.Only = simulation.Some(r, 2, light)
+			server = func() http.Handler { return &variant{lateHead: lateHead, wrap: wrap, history: history} }
+		}
+		simulation.Check(t, r, isFaulty, func() *conformance.Result { return serveAndJudge(t, Suite(), server(), p, cfg) })
+	})
+}
