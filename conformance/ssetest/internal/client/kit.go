@@ -55,7 +55,13 @@ var clientTypes = append([]string{
 }, crossed.Texts()...)
 
 // patience is how long something is waited for that has to happen; browsers let 3 s and more pass before they reconnect.
-func (c *client) patience() time.Duration { return time.Duration(c.replies)*c.Timing().Reply + c.told }
+// The attempt that has ten reply deadlines does not multiply those.
+func (c *client) patience() time.Duration { return max(c.shortPatience(), c.Timing().Reply+c.told) }
+
+// shortPatience is patience for a client that is seen not to stand still.
+func (c *client) shortPatience() time.Duration {
+	return time.Duration(c.replies)*wire.ShortReply(c.T) + c.told
+}
 
 // call asks the adapter. What the library throws is no verdict on the client, unless a stream explains it.
 func (c *client) call(op string, request, reply any) {
@@ -184,21 +190,37 @@ const (
 // until collects until done, the end of the client or the end of our patience, which begins anew with everything that comes, and
 // returns whether it was done.
 func (s *source) until(done func() bool) bool {
-	for deadline, total := time.Now().Add(s.c.patience()), s.total; ; total = s.total {
-		s.collect(1, min(500*time.Millisecond, max(0, time.Until(deadline))))
+	const turn = 500 * time.Millisecond
+	heard := time.Now()
+	working := heard // since when the client has had nothing to read, and its adapter has answered at once
+	for {
+		total, asked := s.total, time.Now()
+		s.collect(1, min(turn, max(0, s.c.patience()-time.Since(heard))))
 		if s.total > total {
-			deadline = time.Now().Add(s.c.patience())
+			heard = time.Now()
+		}
+		if s.total > total || time.Since(asked) > turn+s.c.Timing().Quiet || !s.hasRead() {
+			working = time.Now()
 		}
 		switch {
 		case done():
 			return true
 		case s.state == sseclient.Closed:
 			return false
-		case !time.Now().Before(deadline), s.c.Context().Err() != nil:
+		case time.Since(heard) >= s.c.patience(), time.Since(working) >= s.c.shortPatience(), s.c.Context().Err() != nil:
 			s.c.timedOut = true
 			return false
 		}
 	}
+}
+
+// hasRead reports whether the client has read all that was sent, as far as the kernel tells.
+func (s *source) hasRead() bool {
+	if s.request == nil {
+		return true
+	}
+	unread, known := s.request.conn.Unread()
+	return known && unread == 0
 }
 
 // toBarrier sends the barrier, waits for it and returns what came before it. complete is false if it did not come.
