@@ -21,7 +21,7 @@ func Some(r *rand.Rand, n int, cases []conformance.Case) (ids []string) {
 }
 
 // Check calls run without pauses, and again with some. Each call has to judge a new target of the same kind, and a faulty one only with
-// cases that show its fault.
+// cases that show its fault. Assay notices its own pauses, so those change no verdict at all.
 func Check(t *testing.T, r *rand.Rand, faulty bool, run func() *conformance.Result) {
 	t.Helper()
 	calm := run()
@@ -29,6 +29,7 @@ func Check(t *testing.T, r *rand.Rand, faulty bool, run func() *conformance.Resu
 	t.Log(pauses)
 	virtual.Inject(t, pauses...)
 	paused := run()
+	onlyAssay := !slices.ContainsFunc(pauses, func(p virtual.Pause) bool { return p.Of != virtual.Assay })
 	for _, before := range calm.Cases {
 		if before.Verdict == conformance.NotRun {
 			continue
@@ -37,6 +38,9 @@ func Check(t *testing.T, r *rand.Rand, faulty bool, run func() *conformance.Resu
 			t.Fatalf("without pauses %s is %s", before.ID, suitetest.Told(before))
 		}
 		after := paused.Cases[slices.IndexFunc(paused.Cases, func(c conformance.CaseResult) bool { return c.ID == before.ID })]
+		if onlyAssay && after.Verdict != before.Verdict {
+			t.Errorf("a stall of Assay turns %s from %s into %s", after.ID, before.Verdict, suitetest.Told(after))
+		}
 		if faulty && after.Verdict == conformance.Pass {
 			t.Errorf("%s misses %q: %s", after.ID, before.Findings[0].Headline, suitetest.Told(after))
 		}

@@ -15,6 +15,8 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/model/eventbusmodel"
+	"github.com/assay/assay/model/llmmodel"
 )
 
 // An exchange is one stream through the relay, seen from both ends.
@@ -36,6 +38,10 @@ type exchange struct {
 	received []byte // the client's
 	over     bool   // the upstream's response
 	whole    bool   // the upstream has sent all of a stream of texts
+
+	// The client's answer as far as answerIsOver has read it.
+	follower *llmmodel.Reader
+	followed []eventbusmodel.StreamEvent
 
 	// For the headline of a difference: what the case adds to a plain stream, in words and as the features of a script.
 	circumstance condition
@@ -67,7 +73,7 @@ func (t *T) tryOpen(name string, a ask, within time.Duration) (x *exchange, arri
 		key = ""
 	}
 	x = &exchange{t: t, token: token, name: strings.TrimSpace("upstream " + name)}
-	x.relay = t.monitor.Compare(&monitor.Relay{Name: x.name, Habits: &t.Habits, Patience: t.Timing().Reply})
+	x.relay = t.monitor.Compare(&monitor.Relay{Name: x.name, Habits: &t.Habits, Patience: wire.ShortReply(t.T.T)})
 	x.speak(t.format, t.format)
 	t.exchanges = append(t.exchanges, x)
 	x.expected = t.upstream.expect(key, cmp.Or(a.refusal, http.StatusServiceUnavailable))

@@ -13,6 +13,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/model/eventbusmodel"
 )
 
@@ -198,7 +199,7 @@ func stalledClient(t *T) {
 		if written.Load() != last || x.call.unread() != unread {
 			moved = time.Now()
 		}
-		filled = len(flooded) > 0 || time.Since(moved) > t.Timing().Reply
+		filled = len(flooded) > 0 || time.Since(moved) > wire.ShortReply(t.T.T)
 	}
 	t.Event(x.name, fmt.Sprintf("has sent %d events of %d bytes", written.Load(), floodSize))
 	other, arrived := t.tryOpen("other", ask{}, 2*t.Timing().Reply)

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/model/eventbusmodel"
 	"github.com/assay/assay/model/llmmodel"
 )
@@ -205,24 +206,37 @@ func (t *T) playAnswer(p plan) *exchange {
 	return x
 }
 
+// answerIsOver is asked at every turn of a wait, so it parses each event only once.
 func (x *exchange) answerIsOver() bool {
-	return x.ended() || x.reading().Closed() || x.reading().Failed()
+	if x.ended() {
+		return true
+	}
+	events := x.relay.Relayed()
+	if n := len(x.followed); x.follower == nil || n > len(events) || !slices.Equal(x.followed, events[:n]) {
+		x.follower, x.followed = x.down.follow(nil), nil
+	}
+	for _, e := range events[len(x.followed):] {
+		x.follower.Read(llmmodel.Event{Type: e.Type, Data: e.Data})
+	}
+	x.followed = events
+	return x.follower.Closed() || x.follower.Failed()
 }
 
 // awaitEnding reads until the client's answer is over.
 func (x *exchange) awaitEnding() {
-	x.whileGrowing(func() bool { return x.await(2*x.t.Timing().Reply, x.answerIsOver) })
+	limit := max(2*wire.ShortReply(x.t.T.T), x.t.Timing().Reply)
+	x.whileGrowing(func() bool { return x.await(limit, x.answerIsOver) })
 }
 
 // whileGrowing repeats a wait until it succeeds. A slow gateway gets more time for as long as the answer grows, which pings do not
 // make it do.
 func (x *exchange) whileGrowing(wait func() bool) bool {
 	for x.t.Context().Err() == nil {
-		before := x.reading().Answer()
+		before := x.relay.Relayed()
 		if wait() {
 			return true
 		}
-		if reflect.DeepEqual(before, x.reading().Answer()) {
+		if reflect.DeepEqual(x.down.follow(before).Answer(), x.reading().Answer()) {
 			break
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/longlock"
+	"github.com/assay/assay/conformance/internal/sse/wire"
 )
 
 // A hold is something that a relay may keep back.
@@ -72,7 +73,7 @@ func (t *T) held(h hold, name string, fields ...string) (x *exchange, arrived fu
 	x.head(fields...)
 	missing := func(test func() bool) bool {
 		arrived = test
-		return !x.await(t.Timing().Reply, test)
+		return !x.await(wire.ShortReply(t.T.T), test)
 	}
 	x.claims(lawHead, atClient(true, "HTTP/"))
 	if h.law == lawHead && missing(func() bool { return x.client.Resp.Status != 0 }) {
@@ -177,7 +178,7 @@ func (t *T) checkHold(h hold) {
 		until = strings.Replace(until, "next", "first", 1)
 	}
 	x.abort(false) // or a relay that serves one stream at a time would keep the trial waiting
-	b.Seen = fmt.Sprintf("nothing within %v; it was held %s", t.Timing().Reply, until)
+	b.Seen = fmt.Sprintf("nothing within %v; it was held %s", wire.ShortReply(t.T.T), until)
 	if h.crossed {
 		b.Symptom = misbehaves(conformance.SymptomDelayed, h.id, fmt.Sprintf("Holds back %s %s%s", h.what, until, h.when))
 		b.Symptom.When = h.varies

@@ -121,6 +121,8 @@ func eachRead(f func(string) string) func() func(string, bool) string {
 	return func() func(string, bool) string { return func(read string, _ bool) string { return f(read) } }
 }
 
+var toLF = strings.NewReplacer("\r\n", "\n", "\r", "\n")
+
 // eachBlock hands f the complete blocks, with LF for every line end. With flush it also gets what is left at the end.
 func eachBlock(flush bool, f func(block string) string) func() func(string, bool) string {
 	return func() func(string, bool) string {
@@ -132,7 +134,7 @@ func eachBlock(flush bool, f func(block string) string) func() func(string, bool
 				if afterCR {
 					read = strings.TrimPrefix(read, "\n")
 				}
-				rest, afterCR = rest+strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(read), endsWithCR
+				rest, afterCR = rest+toLF.Replace(read), endsWithCR
 			}
 			if flush && last && rest != "" {
 				rest = strings.TrimSuffix(rest, "\n") + "\n\n"
@@ -145,6 +147,11 @@ func eachBlock(flush bool, f func(block string) string) func() func(string, bool
 			return out
 		}
 	}
+}
+
+// appending passes on whole blocks, each with a text behind it.
+func appending(text string) func() func(string, bool) string {
+	return eachBlock(false, func(block string) string { return block + text })
 }
 
 func replacing(pattern, with string) func() func(string, bool) string {

@@ -104,7 +104,7 @@ func (t *T) play(s script) *exchange {
 	}
 	if s.Waits {
 		write("")
-		x.await(t.Timing().Reply, func() bool { return !x.relay.Behind() })
+		x.await(x.relay.Patience, func() bool { return !x.relay.Behind() })
 	}
 	x.write(pending + s.lines(x.up.closing()))
 	x.whole = true
