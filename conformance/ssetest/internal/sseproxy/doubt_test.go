@@ -69,3 +69,16 @@ func TestSlowGatewayIsWaitedFor(t *testing.T) {
 		t.Errorf("%v: defects %q", res.Footer.Counts, headlines)
 	}
 }
+
+// The probe is played again, at the same upstream.
+func TestProbeThatAssayHasStalledIn(t *testing.T) {
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		proxy := serve(t, referenceProxy)
+		virtual.Inject(t, virtual.Pause{Of: virtual.Assay, Connection: 1, Length: 10 * time.Second})
+		cfg := conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address)}
+		if c := suitetest.One(t, Suite(proxy.Upstream), cfg, "eventbus/proxy/intact/ids"); c.Verdict != conformance.Pass {
+			t.Error(suitetest.Told(c))
+		}
+	})
+}

@@ -133,7 +133,7 @@ func TestAScriptShowsTheFaultOfAGateway(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			row := faultyGateways()[name]
-			res, _ := serveAndJudge(t, row.relay, row.path, func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
+			res, _ := judge(t, row.relay, row.path, func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
 				cfg.Selection.Only, cfg.Out = []string{"**/llm/*/" + only}, t.TempDir()
 				return s
 			})

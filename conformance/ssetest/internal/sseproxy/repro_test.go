@@ -20,7 +20,11 @@ func TestAScriptShowsItsFaultAndNothingOnASoundRelay(t *testing.T) {
 		t.Run(only, func(t *testing.T) {
 			t.Parallel()
 			restarts := 0
-			res, _ := serveAndJudge(t, y, "/", func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
+			run := judge
+			if y.noAbort {
+				run = serveAndJudge // how a connection breaks is for real sockets to show
+			}
+			res, _ := run(t, y, "/", func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
 				cfg.Selection.Only, cfg.Out = []string{"eventbus/proxy/" + only}, t.TempDir()
 				cfg.Revive = func(context.Context) error { restarts++; return nil }
 				return s

@@ -19,7 +19,7 @@ func TestAScriptShowsItsFaultAndNothingOnASoundServer(t *testing.T) {
 			cfg.Profile.Deadlines.Reply = conformance.Duration(time.Second)
 			restarts := 0
 			cfg.Revive = func(context.Context) error { restarts++; return nil }
-			script := scripttest.Of(t, serveAndJudge(t, Suite(), &faulty{faults: []string{fault}}, byForm, cfg))
+			script := scripttest.Of(t, judgeWith(t, Suite(), &faulty{faults: []string{fault}}, byForm, cfg))
 			if restarts != 1 {
 				t.Errorf("%d restarts, want one to try the script", restarts)
 			}
@@ -39,8 +39,9 @@ func TestAScriptWhoseStreamIsRefusedCannotTell(t *testing.T) {
 	t.Parallel()
 	cfg := conformance.Config{Selection: conformance.Selection{Only: []string{"eventbus/sse/resume/missed-events"}}, Out: t.TempDir()}
 	cfg.Profile.Deadlines.Reply = conformance.Duration(time.Second)
-	server := &faulty{faults: []string{"replays one more"}}
-	script := scripttest.Of(t, serveAndJudge(t, Suite(), server, byForm, cfg))
+	faults := []string{"replays one more"}
+	script := scripttest.Of(t, judgeWith(t, Suite(), &faulty{faults: faults}, byForm, cfg))
+	server := &faulty{faults: faults}
 	address, stop, err := Serve(t.Context(), http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Header.Get("Last-Event-ID") != "" {
 			w.WriteHeader(http.StatusServiceUnavailable)
