@@ -2,7 +2,6 @@ package client
 
 import (
 	"math/rand/v2"
-	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -93,15 +92,11 @@ func TestSplitReachesABusyClient(t *testing.T) {
 	}
 }
 
-// On real sockets, where the kernel has to be asked.
 func TestSingleOctetsReachABusyClient(t *testing.T) {
 	t.Parallel()
-	if runtime.GOOS != "linux" {
-		t.Skip("only Linux tells whether a peer has read")
-	}
 	cfg := conformance.Config{Target: suitetest.Target(t, "ref")}
 	cfg.Profile.Deadlines.Reply = conformance.Duration(4 * time.Second)
-	got := suitetest.One(t, faultySuite("decodes each read", "is busy"), cfg, "eventbus/client/parse/octet-by-octet")
+	got := runOne(t, faultySuite("decodes each read", "is busy"), cfg, "eventbus/client/parse/octet-by-octet")
 	if got.Verdict != conformance.Fail {
 		t.Error(suitetest.Told(got))
 	}
