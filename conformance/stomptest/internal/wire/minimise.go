@@ -32,10 +32,17 @@ func newMinimiser(s *T, x suspicion) *minimiser {
 func (m *minimiser) shows(sc script) bool {
 	key := sc.key()
 	if _, known := m.tried[key]; !known && time.Now().Before(m.deadline) {
-		found, _ := sc.play(m.T.T, m.class, m.wait)
+		found, _ := m.play(sc, m.wait)
 		m.tried[key] = m.same(found)
 	}
 	return m.tried[key]
+}
+
+// play does not count a pause of the target against the time for the search.
+func (m *minimiser) play(sc script, wait time.Duration) (*anomaly, []conformance.Record) {
+	found, exchange, lost := sc.play(m.T.T, m.class, wait)
+	m.deadline = m.deadline.Add(lost)
+	return found, exchange
 }
 
 func (m *minimiser) same(a *anomaly) bool {
@@ -110,7 +117,7 @@ func (m *minimiser) minimise() *diagnosis {
 		}
 		m.dropFeatures()
 		m.dropSteps()
-		found, exchange := m.script.play(m.T.T, m.class, max(m.wait, m.Timing().Reply/2))
+		found, exchange := m.play(m.script, max(m.wait, m.Timing().Reply/2))
 		if m.same(found) && time.Now().Before(m.deadline) {
 			return &diagnosis{found, m.conclude(found), exchange}
 		}

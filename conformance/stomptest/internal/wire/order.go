@@ -133,6 +133,13 @@ func (s *T) catchUp(waiting ...*Conn) (prompt bool) {
 // greet opens a session, and gives no verdict.
 func greet(_ context.Context, t *conformance.T) { NewT(t).trySession("control") }
 
+// awaitGreeting waits until the target opens a session, for as long as an answer is only late.
+func awaitGreeting(t *conformance.T) {
+	for n, opened := 0, false; n < liveness.Patience && !opened; n++ {
+		t.Try(func(_ context.Context, t *conformance.T) { opened = NewT(t).trySession("control") != nil })
+	}
+}
+
 // overtaken reports whether later frames on every way to p have come, so that what it waits for is lost. It also does if the wait is over.
 func (p *Conn) overtaken(deadline time.Time, look func(time.Time) bool) bool {
 	s := p.T

@@ -96,10 +96,12 @@ const gap = 5 * time.Millisecond
 type player struct {
 	*T
 	script
-	wait   time.Duration // for something that is owed
-	conns  map[int]*Conn
-	names  map[string]string
-	target [2]int // its connection, and its place among the steps of that
+	wait  time.Duration // for something that is owed
+	conns map[int]*Conn
+	names map[string]string
+	// noSession says that a CONNECT before the last step got no answer in time.
+	noSession bool
+	target    [2]int // its connection, and its place among the steps of that
 }
 
 func newPlayer(t *conformance.T, sc script, wait time.Duration) *player {
@@ -117,25 +119,35 @@ func (x *player) pause(d time.Duration) {
 	}
 }
 
-// play returns what came of the script's target, and the exchange.
-func (sc script) play(t *conformance.T, c class, wait time.Duration) (found *anomaly, exchange []conformance.Record) {
-	trial := func(_ context.Context, t *conformance.T) {
-		x := newPlayer(t, sc, wait)
-		if x.write() && t.Context().Err() == nil {
-			found = x.outcome(c)
-			if found != nil && t.Context().Err() == nil {
-				own := func(e *entry) bool { return e.conn.traffic.scripted }
-				exchange = x.recorder.journal.excerpt(own, found.peer.conn)
-				return
+// maxPlays is how often a script is played because the target or a connection seemed to stand still.
+const maxPlays = 3
+
+// play returns what came of the script's target, and the exchange. lost is the time that has gone to plays which did not count.
+func (sc script) play(t *conformance.T, c class, wait time.Duration) (found *anomaly, exchange []conformance.Record, lost time.Duration) {
+	began := time.Now()
+	for n := 1; ; n++ {
+		void := false
+		res := t.Try(func(_ context.Context, t *conformance.T) {
+			x := newPlayer(t, sc, wait)
+			found, exchange = nil, nil
+			if x.write() {
+				found = x.outcome(c)
 			}
+			// A fault may itself leave a connection without answers, but not before its session is open.
+			void = x.noSession || x.unanswered && found == nil
+			if found != nil {
+				exchange = x.recorder.journal.excerpt(func(e *entry) bool { return e.conn.traffic.scripted }, found.peer.conn)
+			}
+		})
+		switch ended := res.Verdict == conformance.Pass; {
+		case ended && (!void || n == maxPlays):
+			return found, exchange, lost
+		case n == maxPlays || t.Context().Err() != nil:
+			return nil, nil, lost
 		}
-		found = nil
+		awaitGreeting(t)
+		lost = time.Since(began)
 	}
-	// A trial that came to no end would be taken for one without the anomaly.
-	if t.Try(trial).Verdict != conformance.Pass && t.Try(trial).Verdict != conformance.Pass {
-		return nil, nil
-	}
-	return found, exchange
 }
 
 // write plays the steps, and reports whether it got as far as the target or to a refusal.
@@ -226,7 +238,7 @@ func (x *player) await(p *Conn, st step, last bool) {
 	switch {
 	case last:
 	case st.Command == "CONNECT":
-		p.Await(Is("CONNECTED"), x.Timing().Reply)
+		x.noSession = p.Await(Is("CONNECTED"), x.Timing().Reply).Timed || x.noSession
 	case asks && x.Receipts(st.Command):
 		p.Await(Is("RECEIPT"), x.wait)
 	default:
@@ -242,7 +254,7 @@ func (x *player) settle(p *Conn) {
 	}
 	x.pause(gap)
 	x.recorder.journal.aside = true
-	p.Behind("")
+	x.unanswered = p.Behind("").Timed && x.Receipts("SEND") || x.unanswered
 	x.recorder.journal.aside, p.traffic.settled = false, p.traffic.volume
 }
 
