@@ -20,6 +20,8 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest"
 	"github.com/assay/assay/conformance/deliverytest/internal/driver"
+	"github.com/assay/assay/conformance/internal/network"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/conformance/suitetest/peer"
 )
@@ -46,8 +48,8 @@ func (w watched) Receiver(ctx context.Context, e deliverytest.Endpoint, events d
 
 func TestInterruptKeepsWhatWasRecorded(t *testing.T) {
 	t.Parallel()
-	atOnce(t, map[string]bool{"test": false, "fuzz": true}, func(t *testing.T, campaign bool) {
-		ctx, interrupt := context.WithCancel(t.Context())
+	each(t, map[string]bool{"test": false, "fuzz": true}, func(t *testing.T, campaign bool) {
+		ctx, interrupt := context.WithCancel(virtual.Context(t))
 		defer interrupt()
 		var seen sync.Map
 		suite := deliverytest.SuiteFor(watched{toy{noDedupe: true}, func(run, text string) {
@@ -80,7 +82,7 @@ func (y echoing) connect(ctx context.Context, e deliverytest.Endpoint, lines <-c
 	}
 	// Without the pause, a broker that is down gets thousands of connections a second, and other tests no ports.
 	for line := ""; ctx.Err() == nil; time.Sleep(10 * time.Millisecond) {
-		c, err := (&net.Dialer{}).DialContext(ctx, "tcp", e.Address())
+		c, err := network.Dial(ctx, e.Address())
 		if err != nil {
 			continue
 		}
@@ -130,48 +132,47 @@ func (y echoing) Sender(ctx context.Context, e deliverytest.Endpoint, _ delivery
 }
 
 func echoBroker(t *testing.T) (cfg conformance.Config, stop func()) {
-	address, stop, err := peer.Listen(func(c *net.TCPConn, _ <-chan struct{}) { _, _ = io.Copy(c, c) })
-	if err != nil {
-		t.Fatal(err)
-	}
-	stop = sync.OnceFunc(stop)
-	t.Cleanup(stop)
+	broker := startBroker(t)
 	cfg = config(suitetest.InGo(), "")
-	cfg.Profile.Sections[0] = deliverytest.Section{Delivery: deliverytest.Settings{Expect: []string{"at-most-once"}, Patience: patience, Broker: "tcp://" + address}}
-	return cfg, stop
+	cfg.Profile.Sections[0] = deliverytest.Section{Delivery: deliverytest.Settings{Expect: []string{"at-most-once"}, Patience: patience, Broker: "tcp://" + broker.address}}
+	return cfg, broker.stop
 }
 
 func TestBrokerThatIsGoneEndsTheRun(t *testing.T) {
 	t.Parallel()
-	cfg, stop := echoBroker(t)
-	cfg.Sessions, cfg.Output = 0, func() string { return "logged in as <CANARY7q>" }
-	var delivered atomic.Int64
-	res, _ := run(t, deliverytest.SuiteFor(watched{echoing{"CANARY7q", new(sync.Map)}, func(string, string) {
-		if delivered.Add(1) == 20 {
-			go stop()
+	virtual.Test(t, func(t *testing.T) {
+		cfg, stop := echoBroker(t)
+		cfg.Sessions, cfg.Output = 0, func() string { return "logged in as <CANARY7q>" }
+		var delivered atomic.Int64
+		res, _ := run(t, deliverytest.SuiteFor(watched{echoing{"CANARY7q", new(sync.Map)}, func(string, string) {
+			if delivered.Add(1) == 20 {
+				go stop()
+			}
+		}}), cfg)
+		if !strings.Contains(res.Footer.Stopped, "is gone") || strings.Contains(told(res)+res.Footer.Stopped, "deadlines.reply") ||
+			!slices.Equal(res.Footer.Output, []string{"logged in as <********>"}) {
+			t.Errorf("%+v\n%s", res.Footer, told(res))
 		}
-	}}), cfg)
-	if !strings.Contains(res.Footer.Stopped, "is gone") || strings.Contains(told(res)+res.Footer.Stopped, "deadlines.reply") ||
-		!slices.Equal(res.Footer.Output, []string{"logged in as <********>"}) {
-		t.Errorf("%+v\n%s", res.Footer, told(res))
-	}
+	})
 }
 
 func TestUnknownLoginIsInNoFile(t *testing.T) {
 	t.Parallel()
-	const login = "CANARY7q"
-	cfg, _ := echoBroker(t)
-	cfg.Out, cfg.Selection.Only, cfg.Sessions = t.TempDir(), []string{"*/sender-link/cut"}, 4
-	res, headlines := run(t, deliverytest.SuiteFor(echoing{login, new(sync.Map)}), cfg)
-	replays, _ := filepath.Glob(filepath.Join(cfg.Out, "replays", "*"))
-	if headlines == nil || replays == nil {
-		t.Fatal(told(res))
-	}
-	for _, name := range append(replays, filepath.Join(cfg.Out, "result.jsonl")) {
-		if data, _ := os.ReadFile(name); strings.Contains(string(data), login[:6]) || !strings.Contains(string(data), "may hold a login") {
-			t.Errorf("%s: %s", name, data)
+	virtual.Test(t, func(t *testing.T) {
+		const login = "CANARY7q"
+		cfg, _ := echoBroker(t)
+		cfg.Out, cfg.Selection.Only, cfg.Sessions = t.TempDir(), []string{"*/sender-link/cut"}, 4
+		res, headlines := run(t, deliverytest.SuiteFor(echoing{login, new(sync.Map)}), cfg)
+		replays, _ := filepath.Glob(filepath.Join(cfg.Out, "replays", "*"))
+		if headlines == nil || replays == nil {
+			t.Fatal(told(res))
 		}
-	}
+		for _, name := range append(replays, filepath.Join(cfg.Out, "result.jsonl")) {
+			if data, _ := os.ReadFile(name); strings.Contains(string(data), login[:6]) || !strings.Contains(string(data), "may hold a login") {
+				t.Errorf("%s: %s", name, data)
+			}
+		}
+	})
 }
 
 // With "toy" the test binary is the driver of one of the programs.
@@ -284,7 +285,7 @@ func (y hangsOnce) Receiver(ctx context.Context, e deliverytest.Endpoint, events
 
 func TestOneMishapInTheProbeCostsNoVerdict(t *testing.T) {
 	t.Parallel()
-	atOnce(t, map[string]deliverytest.Library{
+	each(t, map[string]deliverytest.Library{
 		"a port that is taken for a moment": findsAPortTaken{failed: new(atomic.Bool)},
 		"a receiver that hangs":             hangsOnce{runs: new(atomic.Int64)},
 	}, func(t *testing.T, library deliverytest.Library) {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"net"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -18,7 +17,10 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest"
+	"github.com/assay/assay/conformance/internal/longlock"
+	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/scripttest"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec"
@@ -122,7 +124,7 @@ func TestDefectsOfADriverProgram(t *testing.T) {
 
 func TestAnotherConnectionIsNoNoticeOfSilence(t *testing.T) {
 	t.Parallel()
-	atOnce(t, map[string]toy{"pool": {spare: true}, "replaces": {spare: true, replaces: true}}, func(t *testing.T, library toy) {
+	each(t, map[string]toy{"pool": {spare: true}, "replaces": {spare: true, replaces: true}}, func(t *testing.T, library toy) {
 		cfg := configWith(suitetest.InGo(), deliverytest.Settings{Expect: []string{"at-least-once"}, Keepalive: conformance.Duration(3 * time.Second)})
 		cfg.Selection.Only = []string{"*/sender-link/keepalive"}
 		res, headlines := run(t, deliverytest.SuiteFor(library), cfg)
@@ -146,36 +148,40 @@ func TestDriverThatCannotServeManyRuns(t *testing.T) {
 
 func TestHeadlineSaysHowMuchWasPlayed(t *testing.T) {
 	t.Parallel()
-	cfg := config(suitetest.InGo(), sound)
-	cfg.Selection.Only, cfg.Out, cfg.Sessions = []string{"*/cut"}, t.TempDir(), 2
-	res, _ := run(t, deliverytest.SuiteFor(toy{}), cfg)
-	// There is a schedule for each byte of the measured exchange, which is longer on a busy machine.
-	text := written(t, res)
-	left := regexp.MustCompile(`; (\d+) more were not`).FindStringSubmatch(text)
-	if left == nil {
-		t.Fatal(text)
-	}
-	skipped, _ := strconv.Atoi(left[1])
-	all := cfg.Sessions + skipped
-	if want := fmt.Sprintf("No defects. Played 2 of %d schedules (%d%%), in", all, 200/all); !strings.Contains(text, want) || strings.Contains(text, "100%") {
-		t.Errorf("want %s in:\n%s", want, text)
-	}
+	virtual.Test(t, func(t *testing.T) {
+		cfg := config(suitetest.InGo(), sound)
+		cfg.Selection.Only, cfg.Out, cfg.Sessions = []string{"*/cut"}, t.TempDir(), 2
+		res, _ := run(t, deliverytest.SuiteFor(toy{}), cfg)
+		// There is a schedule for each byte of the measured exchange, which is longer on a busy machine.
+		text := written(t, res)
+		left := regexp.MustCompile(`; (\d+) more were not`).FindStringSubmatch(text)
+		if left == nil {
+			t.Fatal(text)
+		}
+		skipped, _ := strconv.Atoi(left[1])
+		all := cfg.Sessions + skipped
+		if want := fmt.Sprintf("No defects. Played 2 of %d schedules (%d%%), in", all, 200/all); !strings.Contains(text, want) || strings.Contains(text, "100%") {
+			t.Errorf("want %s in:\n%s", want, text)
+		}
+	})
 }
 
 func TestReplayCarriesWhatWasExpected(t *testing.T) {
 	t.Parallel()
-	cfg := config(suitetest.InGo(), "at-most-once")
-	cfg.Selection.Only, cfg.Out = []string{"*/cut"}, t.TempDir()
-	suite := deliverytest.SuiteFor(toy{noDedupe: true})
-	run(t, suite, cfg)
-	replay, err := conformance.ReadReplay(filepath.Join(cfg.Out, "replays", "delivery_sender-link_cut.json"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	cfg.Out, cfg.Steps, cfg.Profile.Sections = "", replay.Steps, nil
-	if res, _ := run(t, suite, cfg); res.Footer.Exit != conformance.ExitBroken {
-		t.Errorf("exit %d\n%s", res.Footer.Exit, told(res))
-	}
+	virtual.Test(t, func(t *testing.T) {
+		cfg := config(suitetest.InGo(), "at-most-once")
+		cfg.Selection.Only, cfg.Out = []string{"*/cut"}, t.TempDir()
+		suite := deliverytest.SuiteFor(toy{noDedupe: true})
+		run(t, suite, cfg)
+		replay, err := conformance.ReadReplay(filepath.Join(cfg.Out, "replays", "delivery_sender-link_cut.json"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		cfg.Out, cfg.Steps, cfg.Profile.Sections = "", replay.Steps, nil
+		if res, _ := run(t, suite, cfg); res.Footer.Exit != conformance.ExitBroken {
+			t.Errorf("exit %d\n%s", res.Footer.Exit, told(res))
+		}
+	})
 }
 
 func TestSidesAreKilled(t *testing.T) {
@@ -204,13 +210,24 @@ func TestSidesAreKilled(t *testing.T) {
 
 // restartable is a broker that echoes, and can be started again at its address.
 type restartable struct {
+	ctx     context.Context
 	address string
 	stop    func()
-	paused  sync.RWMutex
+	paused  longlock.Mutex
+}
+
+// startBroker starts one that ends with the test.
+func startBroker(t *testing.T) *restartable {
+	b := &restartable{ctx: virtual.TargetContext(t), address: "127.0.0.1:0"}
+	if err := b.start(b.ctx); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { b.stop() })
+	return b
 }
 
 func (b *restartable) start(context.Context) error {
-	l, err := net.Listen("tcp", b.address)
+	l, err := network.Listen(b.ctx, b.address)
 	if err != nil {
 		return err
 	}
@@ -230,36 +247,34 @@ func (b *restartable) start(context.Context) error {
 
 type pausable struct {
 	w      io.Writer
-	paused *sync.RWMutex
+	paused *longlock.Mutex
 }
 
 func (p pausable) Write(data []byte) (int, error) {
-	p.paused.RLock()
-	defer p.paused.RUnlock()
+	p.paused.Lock()
+	defer p.paused.Unlock()
 	return p.w.Write(data)
 }
 
-// It runs alone, since a repeat after a stall would change the number of kills.
 func TestBrokerIsKilledAndPaused(t *testing.T) {
-	broker := &restartable{address: "127.0.0.1:0"}
-	if err := broker.start(t.Context()); err != nil {
-		t.Fatal(err)
-	}
-	defer func() { broker.stop() }()
-	cfg := configWith(suitetest.InGo(), deliverytest.Settings{Expect: []string{"at-most-once"}, Broker: broker.address, Crash: []string{"broker"}})
-	kills := 0
-	cfg.Selection.Only, cfg.Sessions, cfg.Revive = []string{"delivery/broker-crash/*"}, 12, broker.start
-	cfg.Kill = func() {
-		kills++
-		broker.stop()
-	}
-	cfg.Pause = func() (func(), error) {
-		broker.paused.Lock()
-		return broker.paused.Unlock, nil
-	}
-	res, headlines := run(t, deliverytest.SuiteFor(echoing{"me", new(sync.Map)}), cfg)
-	// One kill serves the twelve schedules, and one the repeats.
-	if !slices.Equal(headlines, []string{"Delivers a message twice after the broker is killed"}) || kills != 2 || res.Footer.Counts[conformance.Pass] != 1 {
-		t.Errorf("%d kills, defects %q\n%s", kills, headlines, told(res))
-	}
+	t.Parallel()
+	virtual.Test(t, func(t *testing.T) {
+		broker := startBroker(t)
+		cfg := configWith(suitetest.InGo(), deliverytest.Settings{Expect: []string{"at-most-once"}, Broker: broker.address, Crash: []string{"broker"}})
+		kills := 0
+		cfg.Selection.Only, cfg.Sessions, cfg.Revive = []string{"delivery/broker-crash/*"}, 12, broker.start
+		cfg.Kill = func() {
+			kills++
+			broker.stop()
+		}
+		cfg.Pause = func() (func(), error) {
+			broker.paused.Lock()
+			return broker.paused.Unlock, nil
+		}
+		res, headlines := run(t, deliverytest.SuiteFor(echoing{"me", new(sync.Map)}), cfg)
+		// One kill serves the twelve schedules, and one the repeats.
+		if !slices.Equal(headlines, []string{"Delivers a message twice after the broker is killed"}) || kills != 2 || res.Footer.Counts[conformance.Pass] != 1 {
+			t.Errorf("%d kills, defects %q\n%s", kills, headlines, told(res))
+		}
+	})
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/spec/testtier"
 )
 
@@ -93,14 +94,15 @@ func (y stallingAcks) Sender(ctx context.Context, e deliverytest.Endpoint, event
 }
 
 func TestSlowAckDoesNotTurnABacklogIntoABurst(t *testing.T) {
-	testtier.Long(t)
 	t.Parallel()
-	cfg, _ := echoBroker(t)
-	cfg.Selection.Only = []string{"*/receiver-link/backlog"}
-	cfg.Steps = []byte(`[{"steps":[{"burst":[0],"link":"receiver","fault":{"during":[0` + strings.Repeat(",0", 59) + `]}}]}]`)
-	library := stallingAcks{echoing{"guest", &sync.Map{}}, &atomic.Bool{}, &atomic.Bool{}}
-	res, _ := run(t, deliverytest.SuiteFor(library), cfg)
-	if !library.stalled.Load() || library.overrun.Load() {
-		t.Errorf("stalled: %t, overrun: %t\n%s", library.stalled.Load(), library.overrun.Load(), told(res))
-	}
+	virtual.Test(t, func(t *testing.T) {
+		cfg, _ := echoBroker(t)
+		cfg.Selection.Only = []string{"*/receiver-link/backlog"}
+		cfg.Steps = []byte(`[{"steps":[{"burst":[0],"link":"receiver","fault":{"during":[0` + strings.Repeat(",0", 59) + `]}}]}]`)
+		library := stallingAcks{echoing{"guest", &sync.Map{}}, &atomic.Bool{}, &atomic.Bool{}}
+		res, _ := run(t, deliverytest.SuiteFor(library), cfg)
+		if !library.stalled.Load() || library.overrun.Load() {
+			t.Errorf("stalled: %t, overrun: %t\n%s", library.stalled.Load(), library.overrun.Load(), told(res))
+		}
+	})
 }

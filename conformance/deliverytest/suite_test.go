@@ -12,9 +12,11 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/report"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/spec"
+	"github.com/assay/assay/spec/testtier"
 )
 
 const (
@@ -42,7 +44,7 @@ func configWith(target conformance.Target, s deliverytest.Settings) conformance.
 
 func run(t testing.TB, suite *conformance.Suite, cfg conformance.Config) (res *conformance.Result, headlines []string) {
 	t.Helper()
-	res, err := conformance.Run(t.Context(), suite, cfg)
+	res, err := conformance.Run(virtual.Context(t), suite, cfg)
 	laws, lawsErr := spec.Load()
 	if err != nil || lawsErr != nil {
 		t.Fatal(err, lawsErr)
@@ -54,7 +56,14 @@ func run(t testing.TB, suite *conformance.Suite, cfg conformance.Config) (res *c
 	return res, headlines
 }
 
-// atOnce runs subtests that mostly wait, beyond the limit of -parallel.
+// each runs subtests on virtual time.
+func each[V any](t *testing.T, all map[string]V, test func(*testing.T, V)) {
+	for name, v := range all {
+		virtual.Run(t, name, func(t *testing.T) { test(t, v) })
+	}
+}
+
+// atOnce runs subtests that mostly wait for a process, beyond the limit of -parallel.
 func atOnce[V any](t *testing.T, all map[string]V, test func(*testing.T, V)) {
 	var wg sync.WaitGroup
 	for name, v := range all {
@@ -80,7 +89,7 @@ func TestVerdicts(t *testing.T) {
 		verdict conformance.Verdict // of the case that cuts
 		says    string              // its one defect, or part of its reason
 	}
-	atOnce(t, map[string]row{
+	each(t, map[string]row{
 		"sound":                 {toy{}, sound, conformance.Pass, ""},
 		"slow to reconnect":     {toy{pause: 2 * time.Second}, sound, conformance.Pass, ""},
 		"allowed duplicates":    {toy{noDedupe: true}, "at-least-once,ordered", conformance.Info, "duplicated"},
@@ -101,49 +110,67 @@ func TestVerdicts(t *testing.T) {
 		"deaf":                  {toy{deafAfterReconnect: true}, sound, conformance.Fail, "Stops delivering" + onTheLink},
 		"gives up at some cuts": {toy{giveUpOnHalfAck: true}, sound, conformance.Fail, "Does not reconnect" + onTheLink},
 	}, func(t *testing.T, want row) {
-		for cfg := config(suitetest.InGo(), want.expect); ; cfg.Profile.Deadlines.Reply *= 4 {
-			res, headlines := run(t, deliverytest.SuiteFor(want.toy), cfg)
-			cut := res.Cases[slices.IndexFunc(res.Cases, func(c conformance.CaseResult) bool { return c.ID == "delivery/sender-link/cut" })]
-			said := headlines == nil && strings.Contains(cut.Reason, want.says)
-			if want.verdict == conformance.Fail {
-				said = slices.Equal(headlines, []string{want.says})
-			}
-			if cut.Verdict == want.verdict && said {
-				return
-			}
-			// A busy machine may hide a defect from such short deadlines, but must never invent one.
-			if headlines != nil && !said || cfg.Profile.Deadlines != hasty {
-				t.Fatalf("defects %q, want %s: %s\n%s", headlines, want.verdict, want.says, told(res))
-			}
+		res, headlines := run(t, deliverytest.SuiteFor(want.toy), config(suitetest.InGo(), want.expect))
+		cut := res.Cases[slices.IndexFunc(res.Cases, func(c conformance.CaseResult) bool { return c.ID == "delivery/sender-link/cut" })]
+		said := headlines == nil && strings.Contains(cut.Reason, want.says)
+		if want.verdict == conformance.Fail {
+			said = slices.Equal(headlines, []string{want.says})
+		}
+		if cut.Verdict != want.verdict || !said {
+			t.Errorf("defects %q, want %s: %s\n%s", headlines, want.verdict, want.says, told(res))
 		}
 	})
 }
 
 func TestSoundLibraryPassesEveryKindOfFault(t *testing.T) {
 	t.Parallel()
-	deliverytest.Test(t, toy{}, deliverytest.Settings{Expect: strings.Split(sound, ",")}, suitetest.Options{Profile: conformance.Profile{Deadlines: hasty}})
+	type row struct {
+		suite    *conformance.Suite
+		target   conformance.Target
+		sessions int
+		passes   int
+	}
+	each(t, map[string]row{
+		"toy":       {deliverytest.SuiteFor(toy{}), suitetest.InGo(), 0, 9},
+		"reference": {deliverytest.Suite(), suitetest.Target(t, "ref"), testtier.Pick(8, 0), 9},
+	}, func(t *testing.T, want row) {
+		cfg := config(want.target, sound)
+		cfg.Selection, cfg.Sessions = conformance.Selection{}, want.sessions
+		if res, _ := run(t, want.suite, cfg); res.Footer.Exit != conformance.ExitHeld || res.Footer.Counts[conformance.Pass] != want.passes {
+			t.Errorf("%+v\n%s", res.Footer, told(res))
+		}
+	})
+}
+
+func TestSoundLibraryPassesOnRealSockets(t *testing.T) {
+	t.Parallel()
+	deliverytest.Test(t, toy{}, deliverytest.Settings{Expect: strings.Split(sound, ",")}, suitetest.Options{
+		Profile: conformance.Profile{Deadlines: hasty}, Only: testtier.Pick([]string{"delivery/*/{bursts,reset,half-open,held-handshake,long-outage}"}, nil),
+	})
 }
 
 func TestFuzzingShrinksAndReplays(t *testing.T) {
 	t.Parallel()
-	cfg := config(suitetest.InGo(), sound)
-	cfg.Selection, cfg.For, cfg.Out = conformance.Selection{}, 1, t.TempDir()
-	suite := deliverytest.SuiteFor(toy{noDedupe: true})
-	res, headlines := run(t, suite.Campaign(), cfg)
-	if len(headlines) != 1 {
-		t.Fatalf("defects %q\n%s", headlines, told(res))
-	}
-	replay, err := conformance.ReadReplay(filepath.Join(cfg.Out, res.Cases[0].Replay))
-	if err != nil || bytes.Count(replay.Steps, []byte(`"fault"`)) != 1 {
-		t.Fatalf("%v: %s", err, replay.Steps)
-	}
-	cfg.For, cfg.Out, cfg.Steps, cfg.Sessions = 0, "", replay.Steps, 0
-	cfg.Selection.Only = []string{replay.Case}
-	for library, want := range map[toy]int{{noDedupe: true}: conformance.ExitBroken, {}: conformance.ExitHeld} {
-		if res, _ := run(t, deliverytest.SuiteFor(library).ForReplay(replay.Case), cfg); res.Footer.Exit != want {
-			t.Errorf("%+v: exit %d\n%s", library, res.Footer.Exit, told(res))
+	virtual.Test(t, func(t *testing.T) {
+		cfg := config(suitetest.InGo(), sound)
+		cfg.Selection, cfg.For, cfg.Out = conformance.Selection{}, 1, t.TempDir()
+		suite := deliverytest.SuiteFor(toy{noDedupe: true})
+		res, headlines := run(t, suite.Campaign(), cfg)
+		if len(headlines) != 1 {
+			t.Fatalf("defects %q\n%s", headlines, told(res))
 		}
-	}
+		replay, err := conformance.ReadReplay(filepath.Join(cfg.Out, res.Cases[0].Replay))
+		if err != nil || bytes.Count(replay.Steps, []byte(`"fault"`)) != 1 {
+			t.Fatalf("%v: %s", err, replay.Steps)
+		}
+		cfg.For, cfg.Out, cfg.Steps, cfg.Sessions = 0, "", replay.Steps, 0
+		cfg.Selection.Only = []string{replay.Case}
+		for library, want := range map[toy]int{{noDedupe: true}: conformance.ExitBroken, {}: conformance.ExitHeld} {
+			if res, _ := run(t, deliverytest.SuiteFor(library).ForReplay(replay.Case), cfg); res.Footer.Exit != want {
+				t.Errorf("%+v: exit %d\n%s", library, res.Footer.Exit, told(res))
+			}
+		}
+	})
 }
 
 // It runs alone, because a flood takes a core.

@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/deliverytest"
+	"github.com/assay/assay/conformance/internal/longlock"
+	"github.com/assay/assay/conformance/internal/network"
 )
 
 // A toy is a library that sends numbered lines and resends them until they are acknowledged. Each field is a deviation.
@@ -38,7 +40,7 @@ type toy struct {
 }
 
 func (y toy) Receiver(ctx context.Context, e deliverytest.Endpoint, events deliverytest.Events) error {
-	l, err := net.Listen("tcp", e.Address())
+	l, err := network.Listen(ctx, e.Address())
 	if err != nil {
 		return err
 	}
@@ -107,7 +109,7 @@ func (y toy) Receiver(ctx context.Context, e deliverytest.Endpoint, events deliv
 type toySender struct {
 	toy
 	events  deliverytest.Events
-	mu      sync.Mutex
+	mu      longlock.Mutex
 	conn    net.Conn
 	texts   []string
 	unacked []int
@@ -120,7 +122,7 @@ func (y toy) Sender(ctx context.Context, e deliverytest.Endpoint, events deliver
 		own, _ := y.direct.Load(e.Run)
 		address = own.(string)
 	}
-	c, err := net.Dial("tcp", address)
+	c, err := network.Dial(ctx, address)
 	if err != nil {
 		return nil, err
 	}
@@ -135,7 +137,7 @@ func (y toy) Sender(ctx context.Context, e deliverytest.Endpoint, events deliver
 				return
 			case <-time.After(y.pause + 5*time.Millisecond):
 			}
-			if c, err = net.Dial("tcp", address); err == nil {
+			if c, err = network.Dial(ctx, address); err == nil {
 				s.resend(c)
 			}
 		}
@@ -145,7 +147,7 @@ func (y toy) Sender(ctx context.Context, e deliverytest.Endpoint, events deliver
 
 func (s *toySender) dialSpares(ctx context.Context, address string) {
 	for ; ctx.Err() == nil; time.Sleep(400 * time.Millisecond) {
-		c, err := net.Dial("tcp", address)
+		c, err := network.Dial(ctx, address)
 		if err != nil {
 			continue
 		}

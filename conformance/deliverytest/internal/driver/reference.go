@@ -2,13 +2,13 @@ package driver
 
 import (
 	"context"
-	"net"
 	"net/http"
 	"os"
 	"path/filepath"
 	"sync/atomic"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/shell"
 	"github.com/assay/assay/impl/substrate"
 	"github.com/assay/assay/impl/substrate/engine"
@@ -122,6 +122,7 @@ func peer(ctx context.Context, e Endpoint, id, remote string, h substrate.Handle
 	}
 	if !e.Listen {
 		cfg.Remote, cfg.Backoff = remote, func(most time.Duration) time.Duration { return most / 50 }
+		cfg.Client = &http.Client{Transport: &http.Transport{DialContext: network.Dialer(ctx), DisableKeepAlives: true}}
 		p, err := substrate.Dial(ctx, "ws://"+e.Address(), cfg)
 		if err == nil {
 			context.AfterFunc(ctx, func() { _ = p.Close(ctx) })
@@ -134,7 +135,7 @@ func peer(ctx context.Context, e Endpoint, id, remote string, h substrate.Handle
 	}
 	server := &http.Server{Handler: l, ReadHeaderTimeout: 10 * time.Second}
 	context.AfterFunc(ctx, func() { _, _ = server.Close(), l.Close(ctx) })
-	socket, err := net.Listen("tcp", e.Address())
+	socket, err := network.Listen(ctx, e.Address())
 	if err != nil {
 		return nil, err
 	}

@@ -4,6 +4,9 @@ import (
 	"net"
 	"testing"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/network"
+	"github.com/assay/assay/conformance/internal/virtual"
 )
 
 type eventLog chan string
@@ -15,14 +18,19 @@ func (l eventLog) Gap()               { l <- "gap" }
 
 // The receiver is ready once it has stored its accept, which a sender that listens may learn of much later.
 func TestReferenceHoldsAMessageUntilItsObjectIsAccepted(t *testing.T) {
-	free, err := net.Listen("tcp", "127.0.0.1:0")
+	virtual.Test(t, holdsAMessage)
+}
+
+func holdsAMessage(t *testing.T) {
+	ctx := virtual.TargetContext(t)
+	free, err := network.Listen(ctx, "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
 	e := Endpoint{Host: "127.0.0.1", Port: free.Addr().(*net.TCPAddr).Port, Listen: true}
 	free.Close()
 	sender, receiver := make(eventLog, 1), make(eventLog, 1)
-	send, err := Substrate{}.Sender(t.Context(), e, sender)
+	send, err := Substrate{}.Sender(ctx, e, sender)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -33,7 +41,7 @@ func TestReferenceHoldsAMessageUntilItsObjectIsAccepted(t *testing.T) {
 	case <-time.After(100 * time.Millisecond):
 	}
 	e.Listen = false
-	if err := (Substrate{}).Receiver(t.Context(), e, receiver); err != nil {
+	if err := (Substrate{}).Receiver(ctx, e, receiver); err != nil {
 		t.Fatal(err)
 	}
 	if event := <-sender; event != "acked m1" {

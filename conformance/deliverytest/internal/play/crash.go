@@ -89,8 +89,8 @@ func (s *Setup) playRound(ctx context.Context, schedules []Schedule, options fun
 // crash takes a process down, and brings it back.
 func (s *Setup) crash(ctx context.Context, g *generation, c *Crash, together *round) error {
 	// Meanwhile nobody may conclude that the broker is gone.
-	s.checking.Lock()
-	defer s.checking.Unlock()
+	s.checking <- struct{}{}
+	defer func() { <-s.checking }()
 	wentDown := func(d time.Duration) {
 		close(together.down)
 		sleep(ctx, d)

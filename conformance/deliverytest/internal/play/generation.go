@@ -12,6 +12,7 @@ import (
 
 	"github.com/assay/assay/conformance/deliverytest/internal/driver"
 	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
+	"github.com/assay/assay/conformance/internal/longlock"
 )
 
 // A generation is one life of the driver. Most runs share one. A run that outlives its generation says nothing about the library.
@@ -26,7 +27,7 @@ type generation struct {
 	runs      map[*run]bool              // whether the run is suspected of having ended it
 	lent      map[int]bool               // ports
 
-	controlling sync.Mutex
+	controlling longlock.Mutex
 	controlled  time.Time
 	controlErr  error
 }
@@ -152,7 +153,7 @@ func (g *generation) portIsTaken() bool {
 	if g.split {
 		return false // the other side may still listen
 	}
-	return slices.ContainsFunc(slices.Collect(maps.Keys(g.lent)), proxy.InUse)
+	return slices.ContainsFunc(slices.Collect(maps.Keys(g.lent)), func(port int) bool { return proxy.InUse(g.ctx, port) })
 }
 
 // lastFaulted returns the runs whose faults came last.
@@ -197,7 +198,7 @@ func (g *generation) serve(ctx context.Context, r *run) (outcome *Outcome, suspe
 
 // lendPort returns a port for the driver to listen at, which counts as its own until release.
 func (g *generation) lendPort() (port int, release func(), err error) {
-	port, unclaim, err := proxy.FreePort()
+	port, unclaim, err := proxy.FreePort(g.ctx)
 	if err != nil {
 		return 0, nil, err
 	}

@@ -4,9 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"os"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/network"
 )
 
 const brokerDialTimeout = 2 * time.Second
@@ -45,7 +46,7 @@ func (s *Setup) brokerIsGone() bool {
 
 // DialBroker reports why the broker does not accept a connection.
 func (s *Setup) DialBroker() error {
-	c, err := net.DialTimeout("tcp", s.Broker, brokerDialTimeout)
+	c, err := network.DialWithin(s.base, s.Broker, brokerDialTimeout)
 	if err != nil {
 		return errors.Unwrap(err)
 	}
@@ -54,10 +55,12 @@ func (s *Setup) DialBroker() error {
 
 // checkBroker ends all runs if the broker is gone. A proxy calls it when it cannot reach the broker.
 func (s *Setup) checkBroker() {
-	if !s.checking.TryLock() {
+	select {
+	case s.checking <- struct{}{}:
+		defer func() { <-s.checking }()
+	default:
 		return
 	}
-	defer s.checking.Unlock()
 	if s.Err() != nil {
 		return
 	}
@@ -73,7 +76,7 @@ func (s *Setup) Recheck() error {
 	switch {
 	case s.brokerIsGone() && s.DialBroker() == nil:
 		s.mu.Lock()
-		s.epoch, s.endEpoch = context.WithCancelCause(context.Background())
+		s.epoch, s.endEpoch = context.WithCancelCause(s.base)
 		s.mu.Unlock()
 	case s.Broker != "":
 		s.checkBroker()

@@ -63,7 +63,7 @@ func (s *Setup) Play(ctx context.Context, schedule Schedule, o Options) *Outcome
 // mayHaveLostItsPort reports whether the run's port is bound although the library has been told to close it, or may have been for a
 // moment. A driver does not say why a side failed to open, so every such failure counts.
 func (r *run) mayHaveLostItsPort(ctx context.Context, outcome *Outcome) bool {
-	return errors.Is(outcome.Err, errNotOpened) || !r.await(ctx, r.timing.Quiet, func() bool { return !proxy.InUse(r.port) })
+	return errors.Is(outcome.Err, errNotOpened) || !r.await(ctx, r.timing.Quiet, func() bool { return !proxy.InUse(ctx, r.port) })
 }
 
 // backOff restarts a driver that has stalled, to give it fewer runs at a time. It reports false if it had few already.

@@ -21,6 +21,7 @@ import (
 	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
 	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/mask"
+	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/model/deliverymodel"
 )
 
@@ -47,13 +48,14 @@ type Setup struct {
 	ShowHandshake bool
 	Masker        *mask.Masker
 
+	base                 context.Context // has the network, and never ends
 	open, opening, alone chan struct{}
 	nonce                string
 	serial               atomic.Int64
 	foreign              atomic.Pointer[string] // a text that reached the receiver of another run
 	first                atomic.Pointer[handshakes]
 	active               atomic.Int64   // when a run last got ready or heard from the library, in Unix nanoseconds
-	checking             sync.Mutex     // held while the broker is checked, or is down on purpose
+	checking             chan struct{}  // full while the broker is checked, or is down on purpose
 	watchers             sync.WaitGroup // of the drivers' processes
 
 	mu           sync.Mutex
@@ -71,9 +73,10 @@ type Setup struct {
 // maxOpening keeps a burst of new connections within the backlog of a small broker.
 const maxOpening = 16
 
-// Init prepares s for so many runs at a time.
-func (s *Setup) Init(atOnce int) {
-	s.epoch, s.endEpoch = context.WithCancelCause(context.Background())
+// Init prepares s for so many runs at a time, on the network of ctx.
+func (s *Setup) Init(ctx context.Context, atOnce int) {
+	s.base, s.checking = context.WithoutCancel(ctx), make(chan struct{}, 1)
+	s.epoch, s.endEpoch = context.WithCancelCause(s.base)
 	s.open, s.opening, s.alone = make(chan struct{}, atOnce), make(chan struct{}, maxOpening), make(chan struct{}, min(atOnce, maxAlone))
 	s.atOnce, s.nonce, s.exits.repeated = atOnce, strings.ToLower(rand.Text()[:8]), map[string]bool{}
 }
@@ -153,7 +156,7 @@ func (r *run) connect(ctx context.Context) error {
 			if r.Broker != "" {
 				cfg.Unreachable = r.checkBroker
 			}
-			link, err := proxy.Listen(cfg)
+			link, err := proxy.Listen(ctx, cfg)
 			if err != nil {
 				return err
 			}
@@ -195,7 +198,7 @@ func (r *run) openSide(ctx context.Context, role string, e driver.Endpoint, with
 	} else if library == nil {
 		return cmp.Or(context.Cause(r.life.ctx), errors.New("the driver does not run"))
 	}
-	ctx, r.closeSide[role] = context.WithCancel(ctx)
+	ctx, r.closeSide[role] = context.WithCancel(network.ForTarget(ctx))
 	if role == Sender && e.Resume {
 		// What was not yet written to the dead process has died with it.
 		r.outbox = make(chan string, cap(r.outbox))

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"github.com/assay/assay/conformance/internal/network"
 )
 
 const (
@@ -20,18 +22,17 @@ const (
 // A conn is one connection through a link. The link's lock guards it.
 type conn struct {
 	id     int
-	ends   [2]*net.TCPConn // by the direction that is read from each; ends[Down] is nil until upstream has been dialled
+	ends   [2]network.Conn // by the direction that is read from each; ends[Down] is nil until upstream has been dialled
 	spoke  [2]bool
 	broken bool // nothing passes any more
 	stale  bool
-	kept   []*net.TCPConn // stale ends that stay open until EndStale
+	kept   []network.Conn // stale ends that stay open until EndStale
 	view   view
 }
 
-func reset(c *net.TCPConn) {
+func reset(c network.Conn) {
 	if c != nil {
-		_ = c.SetLinger(0)
-		_ = c.Close()
+		_ = network.Reset(c)
 	}
 }
 
@@ -66,7 +67,7 @@ func (l *Link) accept() {
 			return
 		}
 		l.serial++
-		c := &conn{id: l.serial, ends: [2]*net.TCPConn{client.(*net.TCPConn)}}
+		c := &conn{id: l.serial, ends: [2]network.Conn{client.(network.Conn)}}
 		l.status.Accepted++
 		if l.closed || len(l.conns) >= maxConns {
 			reset(c.ends[Up])
@@ -109,7 +110,7 @@ func (l *Link) connect(c *conn) bool {
 		return false
 	}
 	l.mu.Unlock()
-	server, err := net.DialTimeout("tcp", l.cfg.Upstream, dialTimeout)
+	server, err := network.DialWithin(l.ctx, l.cfg.Upstream, dialTimeout)
 	if err != nil && l.cfg.Unreachable != nil {
 		l.cfg.Unreachable()
 	}
@@ -119,7 +120,7 @@ func (l *Link) connect(c *conn) bool {
 		c.broken = true
 		return false
 	}
-	c.ends[Down] = server.(*net.TCPConn)
+	c.ends[Down] = server
 	return !c.broken
 }
 
@@ -145,7 +146,7 @@ func (l *Link) pump(c *conn, d Direction) {
 		case !open:
 			l.mu.Lock()
 			l.status.Abandoned = l.status.Abandoned || d == Up && slices.Contains(c.kept, from)
-			c.kept = slices.DeleteFunc(c.kept, func(end *net.TCPConn) bool { return end == from })
+			c.kept = slices.DeleteFunc(c.kept, func(end network.Conn) bool { return end == from })
 			l.mu.Unlock()
 			reset(from)
 		case errors.Is(err, io.EOF):

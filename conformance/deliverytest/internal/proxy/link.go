@@ -2,12 +2,11 @@
 package proxy
 
 import (
+	"context"
 	"net"
 	"slices"
 	"sync"
 	"time"
-
-	"github.com/assay/assay/conformance/internal/portclaim"
 )
 
 // A Direction is one of the two byte streams of a link.
@@ -79,6 +78,7 @@ type Status struct {
 
 // A Link forwards the connections of one client. After a break it holds new connections until Restore.
 type Link struct {
+	ctx      context.Context // has the network
 	cfg      Config
 	listener net.Listener
 	wg       sync.WaitGroup
@@ -95,14 +95,14 @@ type Link struct {
 	serial  int
 }
 
-// Listen starts a link on loopback.
-func Listen(cfg Config) (*Link, error) {
-	listener, unclaim, err := portclaim.Listen(net.ListenConfig{})
+// Listen starts a link on loopback. It lasts until Close, even if ctx ends.
+func Listen(ctx context.Context, cfg Config) (*Link, error) {
+	listener, unclaim, err := listen(ctx, net.ListenConfig{})
 	if err != nil {
 		return nil, err
 	}
 	unclaim() // it is bound for as long as it is needed
-	l := &Link{cfg: cfg, listener: listener}
+	l := &Link{ctx: context.WithoutCancel(ctx), cfg: cfg, listener: listener}
 	l.changed = sync.NewCond(&l.mu)
 	l.wg.Go(l.accept)
 	return l, nil

@@ -1,17 +1,28 @@
 package proxy
 
 import (
+	"context"
 	"fmt"
 	"net"
 
+	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/portclaim"
 )
 
 func address(port int) string { return fmt.Sprint("127.0.0.1:", port) }
 
+// listen binds a free loopback port. Only those of the machine have to be claimed against other processes.
+func listen(ctx context.Context, lc net.ListenConfig) (l net.Listener, unclaim func(), err error) {
+	if network.From(ctx) == nil {
+		return portclaim.Listen(lc)
+	}
+	l, err = network.Listen(ctx, address(0))
+	return l, func() {}, err
+}
+
 // FreePort returns a loopback port for somebody else to listen at. No other Assay takes it until unclaim is called.
-func FreePort() (port int, unclaim func(), err error) {
-	l, unclaim, err := portclaim.Listen(net.ListenConfig{Control: withoutReuse})
+func FreePort(ctx context.Context) (port int, unclaim func(), err error) {
+	l, unclaim, err := listen(ctx, net.ListenConfig{Control: withoutReuse})
 	if err != nil {
 		return 0, nil, err
 	}
@@ -20,8 +31,8 @@ func FreePort() (port int, unclaim func(), err error) {
 }
 
 // InUse reports whether some program has bound a loopback port.
-func InUse(port int) bool {
-	l, err := net.Listen("tcp4", address(port))
+func InUse(ctx context.Context, port int) bool {
+	l, err := network.Listen(context.WithoutCancel(ctx), address(port))
 	if err == nil {
 		_ = l.Close()
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/assay/assay/conformance/deliverytest/internal/driver"
 	"github.com/assay/assay/conformance/deliverytest/internal/play"
 	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/model/deliverymodel"
 )
 
@@ -107,6 +108,8 @@ func start(t *conformance.T, library driver.Library) *state {
 	if slices.Contains(given.Crash, play.Broker) && s.Target.Kill == nil {
 		t.Inconclusive("--crash broker needs --start, since Assay kills only what it has started")
 	}
+	// A run mostly waits, so several fit where one case of another suite does.
+	s.Init(t.Context(), t.Parallel()*min(t.Parallel(), 4))
 	s.Broker, _ = given.BrokerAddress()
 	if s.Broker != "" {
 		if err := s.DialBroker(); err != nil {
@@ -114,15 +117,17 @@ func start(t *conformance.T, library driver.Library) *state {
 		}
 	}
 	s.Library, s.Command = library, t.Target().Command
-	if reference {
+	switch {
+	case reference && network.From(t.Context()) != nil:
+		// No other process can reach a network in memory, and this one cannot be killed.
+		s.Library, s.settings.Crash = driver.Substrate{}, nil
+	case reference:
 		command, err := driver.ReferenceCommand()
 		if err != nil {
 			t.Inconclusive("the reference cannot be started: %v", err)
 		}
 		s.Library, s.Command = nil, command
 	}
-	// A run mostly waits, so several fit where one case of another suite does.
-	s.Init(t.Parallel() * min(t.Parallel(), 4))
 	t.CleanupRun(s.Close)
 	runner.MaskOutput(s.Hide)
 	return s
