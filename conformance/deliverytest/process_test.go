@@ -245,6 +245,11 @@ func (b *restartable) start(context.Context) error {
 	return nil
 }
 
+func (b *restartable) pause() (resume func(), err error) {
+	b.paused.Lock()
+	return b.paused.Unlock, nil
+}
+
 type pausable struct {
 	w      io.Writer
 	paused *longlock.Mutex
@@ -267,10 +272,7 @@ func TestBrokerIsKilledAndPaused(t *testing.T) {
 			kills++
 			broker.stop()
 		}
-		cfg.Pause = func() (func(), error) {
-			broker.paused.Lock()
-			return broker.paused.Unlock, nil
-		}
+		cfg.Pause = broker.pause
 		res, headlines := run(t, deliverytest.SuiteFor(echoing{"me", new(sync.Map)}), cfg)
 		// One kill serves the twelve schedules, and one the repeats.
 		if !slices.Equal(headlines, []string{"Delivers a message twice after the broker is killed"}) || kills != 2 || res.Footer.Counts[conformance.Pass] != 1 {

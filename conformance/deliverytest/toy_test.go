@@ -36,6 +36,7 @@ type toy struct {
 	late                  time.Duration // the first message of a later connection is handed over so much later
 	pause                 time.Duration // before a reconnect
 	slowStart             time.Duration // before the first message is written
+	repeatsAfter          time.Duration // so long after a reconnect, the newest message is written again
 	direct                *sync.Map     // by run: the receiver's own address
 }
 
@@ -182,10 +183,21 @@ func (s *toySender) resend(c net.Conn) {
 	}
 	s.resent = append(s.resent, s.unacked...)
 	s.conn = c
+	if s.repeatsAfter > 0 {
+		time.AfterFunc(s.repeatsAfter, func() { s.repeatNewest(c) })
+	}
 	if s.newestFirst {
-		slices.Reverse(s.unacked)
+		slices.SortFunc(s.unacked, func(a, b int) int { return b - a })
 	}
 	for _, n := range s.unacked {
+		fmt.Fprintln(c, n, s.texts[n-1])
+	}
+}
+
+func (s *toySender) repeatNewest(c net.Conn) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if n := len(s.texts); n > 0 {
 		fmt.Fprintln(c, n, s.texts[n-1])
 	}
 }

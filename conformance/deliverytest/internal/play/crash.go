@@ -33,8 +33,10 @@ func (s *Setup) RoundSize() int {
 }
 
 // PlayRound plays schedules that all have the same kind of crash, so that they meet it together. No other run may be in progress.
-func (s *Setup) PlayRound(ctx context.Context, schedules []Schedule, options func(Schedule) Options) []*Outcome {
-	play := func(from, to int) []*Outcome { return s.playRound(ctx, schedules[from:to], options) }
+func (s *Setup) PlayRound(ctx context.Context, schedules []Schedule, quiet time.Duration, options func(Schedule) Options) []*Outcome {
+	play := func(from, to int) []*Outcome {
+		return s.untilValid(ctx, quiet, func(a attempt) []*Outcome { return s.playRound(ctx, schedules[from:to], options, a) })
+	}
 	exited := func(outcomes []*Outcome) bool {
 		return slices.ContainsFunc(outcomes, func(o *Outcome) bool { return o.exit != nil })
 	}
@@ -58,7 +60,7 @@ func (s *Setup) PlayRound(ctx context.Context, schedules []Schedule, options fun
 	return outcomes
 }
 
-func (s *Setup) playRound(ctx context.Context, schedules []Schedule, options func(Schedule) Options) []*Outcome {
+func (s *Setup) playRound(ctx context.Context, schedules []Schedule, options func(Schedule) Options, a attempt) []*Outcome {
 	crash := schedules[0].Crash()
 	g := s.privateGeneration(crash.Process != Broker)
 	defer g.end(nil)
@@ -67,7 +69,7 @@ func (s *Setup) playRound(ctx context.Context, schedules []Schedule, options fun
 	outcomes := make([]*Outcome, len(schedules))
 	var playing sync.WaitGroup
 	for i, schedule := range schedules {
-		r := s.newRun(g, schedule, options(schedule))
+		r := s.newRun(g, schedule, options(schedule), a)
 		r.round, r.arrive = together, sync.OnceFunc(together.arriving.Done)
 		playing.Go(func() {
 			defer r.arrive()

@@ -123,15 +123,32 @@ func (r *run) backlogIsTaken() bool {
 
 // sendPaced sends messages; with connected set a few at a time, since a backlog is not to test how large a burst the broker takes.
 func (r *run) sendPaced(ctx context.Context, messages Messages, connected bool) {
-	// A sender may answer only once the receiver has a message. One that has answered during the outage is just slow.
-	limit := r.timing.Reply
+	paced := connected && len(messages) >= Backlog
 	for window := range slices.Chunk(messages, 2*Backlog) {
 		r.send(window...)
-		if connected && len(messages) >= Backlog {
-			connected = r.await(ctx, limit, func() bool { return r.counts().Unanswered == 0 })
-			limit = max(limit, r.Patience)
+		if !paced {
+			continue
+		}
+		// A sender may answer only once the receiver has a message. One that has ever answered in an outage is just slow.
+		answered := r.await(ctx, r.timing.Reply, r.newestIsAnswered) ||
+			(r.options.patient || r.answersAlone.Load()) && r.await(ctx, r.Patience, r.newestIsAnswered)
+		switch {
+		case answered:
+			r.answersAlone.Store(true)
+		case r.answersAlone.Load():
+			r.outcome.HeldBack = true
+			return
+		default:
+			paced, r.outcome.unpaced = false, r.Acks
 		}
 	}
+}
+
+// newestIsAnswered reports whether the sender has got as far as the last message. An earlier one may never be answered.
+func (r *run) newestIsAnswered() bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.unanswered == ""
 }
 
 // silence waits for the library to give up a silent connection, and spreads the messages of the outage over that time.

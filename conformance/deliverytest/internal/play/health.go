@@ -1,6 +1,7 @@
 package play
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance/internal/network"
+	"github.com/assay/assay/conformance/internal/stall"
 )
 
 const brokerDialTimeout = 2 * time.Second
@@ -45,12 +47,18 @@ func (s *Setup) brokerIsGone() bool {
 }
 
 // DialBroker reports why the broker does not accept a connection.
-func (s *Setup) DialBroker() error {
-	c, err := network.DialWithin(s.base, s.Broker, brokerDialTimeout)
-	if err != nil {
-		return errors.Unwrap(err)
-	}
-	return c.Close()
+func (s *Setup) DialBroker() (err error) {
+	gaveUp := stall.Repeat(brokerDialTimeout, func(_ float64, tolerated time.Duration) time.Duration {
+		began := time.Now()
+		var c network.Conn
+		if c, err = network.DialWithin(s.base, s.Broker, brokerDialTimeout); err == nil {
+			_ = c.Close() // it has been accepted
+		} else if stalled := s.Stalled(began); stalled >= tolerated {
+			return stalled
+		}
+		return 0
+	})
+	return cmp.Or(gaveUp, errors.Unwrap(err), err)
 }
 
 // checkBroker ends all runs if the broker is gone. A proxy calls it when it cannot reach the broker.
@@ -92,26 +100,28 @@ var OneMessage = Schedule{Steps: []Step{{Burst: make(Messages, 1)}}}
 
 // control shows that driver, broker and machine work, so that a stall is its own run's. Runs that ask at once share one.
 func (r *run) control(ctx context.Context) error {
+	if ctx.Err() != nil {
+		return ctx.Err() // the other runs must not share that
+	}
 	asked, g := time.Now(), r.life
 	g.controlling.Lock()
 	defer g.controlling.Unlock()
 	if g.controlled.After(asked) {
 		return g.controlErr
 	}
-	fresh := r.newRun(g, OneMessage, Options{Timing: r.timing})
-	fresh.isControl, g.controlErr = true, nil
-	if fresh.play(ctx).Counts.Arrived == 0 || time.Since(asked) > 5*r.timing.Reply {
+	var began time.Time
+	o := r.validRun(ctx, g, OneMessage, Options{Timing: r.timing, Unjudged: true}, func(fresh *run) *Outcome {
+		began = fresh.began
+		return fresh.play(ctx)
+	})
+	g.controlErr = nil
+	if o.voidedBy > 0 {
+		g.controlErr = o.Err
+	} else if o.Counts.Arrived == 0 || time.Since(began) > 5*r.timing.Reply {
 		g.controlErr = fmt.Errorf("%w: a new run without faults does not work promptly either; try --parallel 1%s", errOverloaded, r.printed(g))
 	}
 	g.controlled = time.Now()
 	return g.controlErr
-}
-
-// GiveUp ends all runs with err, unless some run has made progress since that time.
-func (s *Setup) GiveUp(since time.Time, err error) {
-	if s.active.Load() < since.UnixNano() {
-		s.stop(err)
-	}
 }
 
 // Close ends the drivers, and removes their stores.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"github.com/assay/assay/conformance/deliverytest/internal/proxy"
 	"github.com/assay/assay/model/deliverymodel"
@@ -24,10 +25,10 @@ type exits struct {
 }
 
 // Play plays a schedule without a crash; nil: it was left out. The caller has reserved a run. A run that something else has spoilt is
-// played again: another program that took its port, another run that ended the driver, or too many runs at once.
+// played again: a stall of this process, another run that ended the driver, or too many runs at once. So is, once and with all
+// patience, one that did not get started, or whose anomalies may come of a wait that was too short.
 func (s *Setup) Play(ctx context.Context, schedule Schedule, o Options) *Outcome {
-	exitsSeen, retriedPort := 0, false
-	for {
+	for exitsSeen := 0; ; {
 		g := s.sharedGeneration()
 		release, ok := acquire(ctx, g.slots)
 		if !ok {
@@ -37,8 +38,13 @@ func (s *Setup) Play(ctx context.Context, schedule Schedule, o Options) *Outcome
 			release()
 			return nil
 		}
-		r := s.newRun(g, schedule, o)
-		outcome, suspect := g.serve(ctx, r)
+		var r *run
+		var suspect bool
+		outcome := s.validRun(ctx, g, schedule, o, func(next *run) (outcome *Outcome) {
+			r = next
+			outcome, suspect = g.serve(ctx, r)
+			return outcome
+		})
 		release()
 		if outcome.exit != nil {
 			exitsSeen++
@@ -47,23 +53,40 @@ func (s *Setup) Play(ctx context.Context, schedule Schedule, o Options) *Outcome
 		case suspect:
 			defer s.suspectIsCleared()
 			return s.playAlone(ctx, schedule, o, nil)
-		case ctx.Err() != nil || s.Err() != nil:
+		case ctx.Err() != nil || s.Err() != nil || outcome.voidedBy > 0:
 			return outcome
 		case exitsSeen >= exitsUntilAlone:
 			return s.playAlone(ctx, schedule, o, o.Going)
 		case outcome.cutShort, errors.Is(outcome.Err, errOverloaded) && s.backOff(g):
-		case outcome.Counts.Arrived == 0 && r.port != 0 && !retriedPort && r.mayHaveLostItsPort(ctx, outcome):
-			retriedPort = true
+		case o.patient:
+			return outcome
+		case r.nothingStarts(outcome):
+			s.stop(outcome.Err)
+			return outcome
+		case r.failedToStart(ctx, outcome), outcome.unpaced && !outcome.Clean():
+			o.patient, o.Going = true, nil
 		default:
 			return outcome
 		}
 	}
 }
 
-// mayHaveLostItsPort reports whether the run's port is bound although the library has been told to close it, or may have been for a
-// moment. A driver does not say why a side failed to open, so every such failure counts.
-func (r *run) mayHaveLostItsPort(ctx context.Context, outcome *Outcome) bool {
-	return errors.Is(outcome.Err, errNotOpened) || !r.await(ctx, r.timing.Quiet, func() bool { return !proxy.InUse(ctx, r.port) })
+// failedToStart reports whether a run has met something that may be over by now: a burst of connections, or another program at its
+// port. A driver does not say why a side failed to open, so every such failure counts, unless the driver has never got ready.
+func (r *run) failedToStart(ctx context.Context, outcome *Outcome) bool {
+	if !outcome.Opened && (r.active.Load() != 0 || errors.Is(outcome.Err, errNotOpened)) {
+		return true
+	}
+	return outcome.Counts.Arrived == 0 && r.port != 0 && !r.await(ctx, r.timing.Quiet, func() bool { return !proxy.InUse(ctx, r.port) })
+}
+
+// nothingStarts reports whether no run has got anywhere while this one waited to get ready, so that the rest would only wait as long.
+func (r *run) nothingStarts(outcome *Outcome) bool {
+	r.Setup.mu.Lock()
+	defer r.Setup.mu.Unlock()
+	within := r.ReadyWithin(r.timing)
+	idle := time.Since(time.Unix(0, r.active.Load()))
+	return r.works && !outcome.Opened && time.Since(r.began) >= within && idle > within-r.timing.Reply
 }
 
 // backOff restarts a driver that has stalled, to give it fewer runs at a time. It reports false if it had few already.
@@ -101,7 +124,7 @@ func (s *Setup) playAlone(ctx context.Context, schedule Schedule, o Options, goi
 	return s.confirmExit(func() *Outcome {
 		g := s.privateGeneration(false)
 		defer g.end(nil)
-		return s.newRun(g, schedule, o).play(ctx)
+		return s.validRun(ctx, g, schedule, o, func(r *run) *Outcome { return r.play(ctx) })
 	})
 }
 

@@ -42,6 +42,11 @@ type Options struct {
 	Linger time.Duration
 	// Going, if not nil, reports whether a run that had to wait for the driver should still be played.
 	Going func() bool
+	// Unjudged says that a stall of the run accuses nobody, and so needs no control.
+	Unjudged bool
+
+	// patient makes a run wait for the patience where it would else guess, after a short wait, that nothing more will come.
+	patient bool
 }
 
 // A run is one schedule being played. It is the library's [driver.Events].
@@ -49,12 +54,15 @@ type run struct {
 	*Setup
 	life    *generation
 	options Options
+	attempt attempt
 	timing  conformance.Timing
 	name    string
 	tag     string // ends each text, so that one from another run is recognised
 	links   map[string]*proxy.Link
 	outbox  chan string
 	began   time.Time
+	looked  time.Time // when it last looked for a stall of this process
+	end     func()
 	outcome Outcome
 
 	port        int // at which one side listens; 0 with a broker
@@ -64,7 +72,6 @@ type run struct {
 	broken      []string // the links that the last fault or crash has hit
 	maxEvents   int
 	lastTaken   atomic.Int64 // when the library last took a message, in Unix nanoseconds
-	isControl   bool
 
 	round  *round // if it has a crash
 	arrive func() // tells the round not to wait for this run
@@ -76,14 +83,16 @@ type run struct {
 	lastEvent  time.Time
 	lastAnswer time.Time
 	lastFault  time.Time
+	unanswered string // the newest message, until it is answered
 	events     int
 	early      []deliverymodel.Anomaly // see Outcome
 }
 
-func (s *Setup) newRun(g *generation, schedule Schedule, o Options) *run {
+func (s *Setup) newRun(g *generation, schedule Schedule, o Options, a attempt) *run {
+	o.Linger = time.Duration(a.scale * float64(o.Linger))
 	serial, messages := s.serial.Add(1), schedule.MessageCount()
 	r := &run{
-		Setup: s, life: g, options: o, timing: o.Timing, began: time.Now(),
+		Setup: s, life: g, options: o, attempt: a, timing: o.Timing.Scaled(a.scale), began: time.Now(), looked: time.Now(),
 		links: map[string]*proxy.Link{}, endpoints: map[string]driver.Endpoint{}, closeSide: map[string]func(){},
 		outbox: make(chan string, messages+spareMessages), maxEvents: spareEvents + 4*messages,
 		// Names and texts have one length in all runs, so that byte offsets mean the same.
@@ -99,7 +108,8 @@ func (s *Setup) newRun(g *generation, schedule Schedule, o Options) *run {
 
 func (r *run) play(ctx context.Context) *Outcome {
 	ctx, cancel := context.WithCancel(ctx)
-	defer r.close(cancel)
+	r.end = cancel
+	defer r.close()
 	defer context.AfterFunc(r.life.ctx, cancel)()
 	err := r.connect(ctx)
 	r.outcome.Opened = err == nil
@@ -112,10 +122,13 @@ func (r *run) play(ctx context.Context) *Outcome {
 		r.touch()
 		r.playSteps(ctx, r.outcome.Schedule.Steps)
 	}
+	r.lookForStall()
 	if ended := context.Cause(r.life.ctx); ended != nil {
 		r.outcome.cutShort = true
 		r.outcome.exit, _ = errors.AsType[*driver.ExitError](ended)
 		err = errors.New(r.Hide(ended.Error()))
+	} else if r.outcome.voidedBy > 0 {
+		err = errVoid
 	} else if ctx.Err() != nil {
 		err = ctx.Err()
 	}
@@ -146,6 +159,9 @@ func (r *run) playSteps(ctx context.Context, steps []Step) {
 }
 
 func (r *run) send(messages ...int) {
+	if r.outcome.voidedBy > 0 {
+		return // its waits end at once, so all that is left would be one burst
+	}
 	for _, padding := range messages {
 		text := fmt.Sprint("m", r.counts().Sent+1, r.tag, strings.Repeat("x", padding))
 		r.add(deliverymodel.Sent, text)
@@ -181,6 +197,11 @@ func (r *run) add(kind deliverymodel.Kind, text string) {
 	}
 	if kind == deliverymodel.Acked || kind == deliverymodel.Failed {
 		r.lastAnswer = r.lastEvent
+		if text == r.unanswered {
+			r.unanswered = ""
+		}
+	} else if kind == deliverymodel.Sent {
+		r.unanswered = text
 	}
 	r.log.events = append(r.log.events, e)
 	if kind == deliverymodel.Got || kind == deliverymodel.Acked {
@@ -239,12 +260,13 @@ func (r *run) awaitStall(ctx context.Context, s Stall, done func() bool) bool {
 	return done()
 }
 
-// await polls until done, the limit, or the end of the driver. It polls less often the longer it waits.
+// await polls until done, the limit, or the end of the driver or the run. It polls less often the longer it waits.
 func (r *run) await(ctx context.Context, limit time.Duration, done func() bool) bool {
 	for start := time.Now(); !done(); {
 		if waited := time.Since(start); waited > limit || r.Err() != nil || !sleep(ctx, min(moment/6+waited/2, 3*moment)) {
 			return false
 		}
+		r.lookForStall()
 	}
 	return true
 }

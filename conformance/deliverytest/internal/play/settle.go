@@ -35,6 +35,8 @@ type Outcome struct {
 	Incomplete bool
 	// Missed says that a fault came before its byte, because the burst did not get there in time.
 	Missed bool
+	// HeldBack says that a backlog was left unfinished, because the sender stopped answering.
+	HeldBack bool
 	// Broke says that a fault has hit a connection. On a busy machine it may come before the first is accepted.
 	Broke bool
 	// Faulted says that the run got as far as a fault or a crash.
@@ -62,6 +64,8 @@ type Outcome struct {
 	// Recovery is the longest that the run waited for something that then came.
 	Recovery time.Duration
 
+	voidedBy   time.Duration     // a stall of this process
+	unpaced    bool              // a backlog went out as one burst, since the sender seemed to answer only once the receiver has a message
 	cutShort   bool              // by the end of its generation
 	exit       *driver.ExitError // if that was the reason
 	keptSilent bool              // the library kept a silent connection for the whole wait
@@ -162,11 +166,11 @@ func (r *run) settle(ctx context.Context, last bool) bool {
 				probes, nextProbe = probes+1, 2*idle
 			}
 			return false
-		case idle >= r.Patience && !r.isControl && !controlled:
+		case idle >= r.Patience && !r.options.Unjudged && !controlled:
 			// The run is looked at again afterwards: a driver that stood still may have caught up.
 			r.outcome.Err, controlled = r.control(ctx), true
 			if v.stall > Missing {
-				// While this process stood still it sent nothing, and a library that has reconnected since has had nothing to deliver.
+				// The last message may be half the wait old, and a library that has recovered since has had nothing to deliver.
 				r.send(0)
 				lastChance = time.Now().Add(r.timing.Reply)
 			}
@@ -198,7 +202,7 @@ func (r *run) conclude(err error) *Outcome {
 	for _, a := range deliverymodel.Anomalies() {
 		texts := r.history.Shows(a, r.Expect)
 		switch {
-		case texts == nil:
+		case texts == nil, o.voidedBy > 0:
 		// What an event after the wait has brought about was not waited for.
 		case a == deliverymodel.Stuck && (o.Err != nil || o.Stall <= Missing):
 		case a == deliverymodel.Lost && (o.Err != nil || r.Expect.Forbid(a) && o.Stall != Missing):
@@ -207,6 +211,9 @@ func (r *run) conclude(err error) *Outcome {
 		default:
 			o.Shows[a] = slices.Clone(texts)
 		}
+	}
+	if o.cutShort {
+		o.voidedBy = 0 // it cannot be played again in this generation
 	}
 	o.Faulted, o.Redelivered = !r.lastFault.IsZero() || r.broken != nil, slices.Clone(r.history.Redelivered())
 	o.Early, o.Announced, o.Counts, o.evidence = r.early, r.history.Announced(), r.history.Counts(), r.log

@@ -47,6 +47,8 @@ type Setup struct {
 	// ShowHandshake keeps in the evidence what a dialling side writes before a message.
 	ShowHandshake bool
 	Masker        *mask.Masker
+	// Stalled returns the longest time for which this process has stood still since then.
+	Stalled func(since time.Time) time.Duration
 
 	base                 context.Context // has the network, and never ends
 	open, opening, alone chan struct{}
@@ -55,6 +57,7 @@ type Setup struct {
 	foreign              atomic.Pointer[string] // a text that reached the receiver of another run
 	first                atomic.Pointer[handshakes]
 	active               atomic.Int64   // when a run last got ready or heard from the library, in Unix nanoseconds
+	answersAlone         atomic.Bool    // the sender has answered while the receiver's link was down
 	checking             chan struct{}  // full while the broker is checked, or is down on purpose
 	watchers             sync.WaitGroup // of the drivers' processes
 
@@ -267,8 +270,8 @@ func (r *run) unreachable() error {
 }
 
 // close gives the library a moment to disconnect by itself, so that it can remove what it keeps on a broker.
-func (r *run) close(cancel func()) {
-	cancel()
+func (r *run) close() {
+	r.end()
 	for _, link := range r.links {
 		r.await(context.Background(), r.timing.Quiet, func() bool { return link.Status().Open == 0 })
 		link.Close()

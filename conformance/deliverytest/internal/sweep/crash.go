@@ -75,7 +75,7 @@ func (w *sweep) playRounds(schedules []play.Schedule, going func() bool) []*play
 		if !w.going() || len(outcomes) > 0 && going != nil && !going() {
 			break
 		}
-		for _, o := range w.PlayRound(w.ctx, round, w.options) {
+		for _, o := range w.PlayRound(w.ctx, round, w.timing.Quiet, w.options) {
 			outcomes = append(outcomes, w.kept(o))
 		}
 	}

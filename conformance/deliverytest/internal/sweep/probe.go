@@ -13,6 +13,7 @@ import (
 	"github.com/assay/assay/conformance/deliverytest/internal/driver"
 	"github.com/assay/assay/conformance/deliverytest/internal/play"
 	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/liveness"
 	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/model/deliverymodel"
 )
@@ -38,13 +39,12 @@ func Probe(library driver.Library) func(context.Context, *conformance.T) conform
 	return func(ctx context.Context, t *conformance.T) conformance.Capabilities {
 		s := start(t, library)
 		defer s.attachOutput(t)
-		o := s.probe(ctx, t, play.OneMessage, 1)
+		o := s.probe(ctx, t, play.OneMessage)
 		s.Acks = o.Counts.Acked > 0
 		if s.Expect.Forbid(deliverymodel.Unanswered) && o.Counts.Unanswered == o.Counts.Sent {
 			t.Inconclusive("--expect answered needs a driver that writes acked or failed, and this one writes neither")
 		}
-		// The driver has worked once, so an exchange in which nothing arrives may have met a machine that stood still.
-		s.measured = s.probe(ctx, t, play.Schedule{Steps: []play.Step{{Burst: exchange}}}, 3)
+		s.measured = s.probe(ctx, t, play.Schedule{Steps: []play.Step{{Burst: exchange}}})
 		for link, size := range s.measured.Passed {
 			if size[0] == 0 {
 				t.Inconclusive("messages arrive without passing the %s's link: the driver must use the host and port that it is given. "+
@@ -57,16 +57,15 @@ func Probe(library driver.Library) func(context.Context, *conformance.T) conform
 	}
 }
 
-// probe plays a schedule without faults until something arrives, and ends the probe if driver or broker fail or no attempt is left.
-func (s *state) probe(ctx context.Context, t *conformance.T, schedule play.Schedule, attempts int) *play.Outcome {
-	waits := func(_ play.Stall, waited time.Duration) bool { return waited < 5*t.Timing().Reply }
-	var o *play.Outcome
-	for range attempts {
-		o = s.Play(ctx, schedule, play.Options{Timing: t.Timing(), Linger: t.Timing().Quiet, Waits: waits})
-		if o == nil || o.Counts.Arrived > 0 || s.Err() != nil {
-			break
-		}
+// probe plays a schedule without faults, and ends the probe if driver or broker fail. A message is late until the longest wait has passed.
+func (s *state) probe(ctx context.Context, t *conformance.T, schedule play.Schedule) *play.Outcome {
+	// The probe has to say why it ends before its own deadline does.
+	longest := min(liveness.Patience*t.Timing().Reply, 3*t.Deadline()/4)
+	// A message that a later one has overtaken shows that the driver works, and is for the cases to judge.
+	waits := func(stall play.Stall, waited time.Duration) bool {
+		return waited < 5*t.Timing().Reply || stall > play.Missing && waited < longest
 	}
+	o := s.Play(ctx, schedule, play.Options{Timing: t.Timing(), Linger: t.Timing().Quiet, Waits: waits, Unjudged: true})
 	switch {
 	case o == nil:
 		t.Inconclusive("%v", ctx.Err())
@@ -101,7 +100,7 @@ func start(t *conformance.T, library driver.Library) *state {
 	given, _ := settingsOf(t.Profile(), t.Replaying()) // Check has seen them
 	runner, reference := casecontext.From(t.Context()), t.Target().Reference()
 	s := &state{healthy: make(chan struct{}), smallest: map[string]play.Schedule{}, settings: given.withDefaults(reference, t.Timing())}
-	s.largestBurst = given.Backlog
+	s.largestBurst, s.Stalled = given.Backlog, runner.Stalled
 	s.Listens, s.Expect, s.ShowHandshake = given.Listens, s.settings.Expect, given.ShowHandshake
 	s.Patience, s.HalfOpen = time.Duration(s.settings.Patience), time.Duration(s.settings.HalfOpen)
 	s.Masker, s.Target, s.Stateful = runner.Masker, runner.Target, given.Crash != nil && !reference

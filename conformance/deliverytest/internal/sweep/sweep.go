@@ -59,17 +59,9 @@ func (w *sweep) options(s play.Schedule) play.Options {
 
 // play plays a schedule in a run that the caller has reserved; nil: it was left out.
 func (w *sweep) play(s play.Schedule, going func() bool) *play.Outcome {
-	options, began := w.options(s), time.Now()
+	options := w.options(s)
 	options.Going = going
-	o := w.Play(w.ctx, s, options)
-	if o == nil || o.Opened || !w.going() {
-		return o
-	}
-	// If no run has got anywhere in all that time, the rest would only wait as long.
-	if time.Since(began) >= w.ReadyWithin(w.timing) {
-		w.GiveUp(time.Now().Add(w.timing.Reply-w.ReadyWithin(w.timing)), o.Err)
-	}
-	return w.Play(w.ctx, s, options) // a burst of connections may have been too much
+	return w.Play(w.ctx, s, options)
 }
 
 // kept returns what counts of an outcome. A run that was interrupted counts only for what it has recorded.

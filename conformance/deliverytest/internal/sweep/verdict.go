@@ -59,6 +59,8 @@ func (w *sweep) doubt(o *play.Outcome) string {
 		return "some runs stalled, and none was waited out" + remedy
 	case o.Missed && !w.recorded(o):
 		return fmt.Sprintf("the library did not get to the byte of the fault within %v, so the fault tested nothing%s", w.Patience, remedy)
+	case o.HeldBack && !w.recorded(o):
+		return fmt.Sprintf("the sender answered no more of a backlog within %v, so the rest was not sent%s, and if the broker holds senders back, lower --backlog", w.Patience, remedy)
 	case w.Expect.Forbid(deliverymodel.Lost) && o.Counts.Acked == 0 && o.Counts.Arrived < o.Counts.Sent && !w.Acks:
 		return "messages are missing, but the driver reports none as acked, so at-least-once cannot be judged"
 	}
