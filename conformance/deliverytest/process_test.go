@@ -189,15 +189,18 @@ func TestSidesAreKilled(t *testing.T) {
 	reference, _ := conformance.ParseTarget("ref")
 	type row struct {
 		target conformance.Target
+		side   string
 		want   []string
 	}
 	atOnce(t, map[string]row{
-		"reference": {reference, nil},
+		"sender of the reference":   {reference, "sender", nil},
+		"receiver of the reference": {reference, "receiver", nil},
+		"receiver without a store":  {program("sound"), "receiver", nil},
 		// A new sender numbers from 1 again, and the receiver takes that for a duplicate.
-		"no store": {program("sound"), []string{"Stops delivering after the sender is killed"}},
+		"sender without a store": {program("sound"), "sender", []string{"Stops delivering after the sender is killed"}},
 	}, func(t *testing.T, row row) {
-		cfg := configWith(row.target, deliverytest.Settings{Expect: strings.Split(sound, ","), Crash: []string{"sender", "receiver"}})
-		cfg.Selection.Only, cfg.Sessions, cfg.Profile.Deadlines.Reply = []string{"delivery/{sender,receiver}-crash/*"}, 6, conformance.Duration(time.Second)
+		cfg := configWith(row.target, deliverytest.Settings{Expect: strings.Split(sound, ","), Crash: []string{row.side}})
+		cfg.Selection.Only, cfg.Sessions, cfg.Profile.Deadlines.Reply = []string{"delivery/" + row.side + "-crash/*"}, 6, conformance.Duration(time.Second)
 		res, headlines := run(t, deliverytest.Suite(), cfg)
 		for i, headline := range headlines {
 			headlines[i] = strings.Replace(headline, "Loses acknowledged messages", "Stops delivering", 1) // once its numbers have caught up

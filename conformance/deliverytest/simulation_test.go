@@ -50,8 +50,8 @@ type scenario struct {
 	library deliverytest.Library
 	cfg     conformance.Config
 	correct bool
-	// watched says that the defect shows only while Assay watches for duplicates. A target that pauses meanwhile can hide it.
-	watched bool
+	// timed says that a timer of the library decides what it shows. Its own pause may rightly change that, and one of Assay may not.
+	timed bool
 }
 
 func oneOf[V any](r *rand.Rand, all []V) V { return all[r.IntN(len(all))] }
@@ -59,17 +59,23 @@ func oneOf[V any](r *rand.Rand, all []V) V { return all[r.IntN(len(all))] }
 func drawScenario(t *testing.T, r *rand.Rand) scenario {
 	s := scenario{cfg: conformance.Config{Target: suitetest.InGo()}}
 	var settings deliverytest.Settings
-	if r.IntN(10) == 0 {
+	switch r.IntN(10) {
+	case 0:
 		s.library, s.correct = limited{echoing: echoing{"guest", new(sync.Map)}}, true
 		settings = deliverytest.Settings{Expect: []string{"at-least-once"}, Broker: startBroker(t).address, Backlog: 2 * limitOfABurst}
 		s.cfg.Selection.Only, s.cfg.Sessions = []string{"delivery/receiver-link/backlog"}, 8
-	} else {
+	case 1:
+		// It repeats a message only if the link stands still, and no schedule of this case has it do so.
+		s.library, s.correct, s.timed = toy{noDedupe: true, resendsAfter: time.Second}, true, true
+		settings = deliverytest.Settings{Expect: strings.Split(sound, ",")}
+		s.cfg.Selection.Only, s.cfg.Sessions = []string{"delivery/no-fault/bursts"}, 2+r.IntN(7)
+	default:
 		v := oneOf(r, faulty)
 		if s.correct = r.IntN(4) == 0; s.correct {
 			v = oneOf(r, correct)
 		}
 		v.pause = oneOf(r, []time.Duration{20 * time.Millisecond, 100 * time.Millisecond})
-		s.library, s.watched = v.toy, v.repeatsAfter > 0
+		s.library, s.timed = v.toy, v.repeatsAfter > 0
 		settings = deliverytest.Settings{Expect: strings.Split(v.expect, ","), Backlog: 24}
 		s.cfg.Selection.Only, s.cfg.Sessions = []string{"delivery/sender-link/" + oneOf(r, v.faults)}, 2+r.IntN(7)
 		if r.IntN(4) == 0 {
@@ -119,7 +125,7 @@ func TestSimulation(t *testing.T) {
 		// Most connections of a run that finds something belong to its repeats.
 		pauses := virtual.Draw(r, min(virtual.Connections(t), 4+4*s.cfg.Sessions*len(s.cfg.Selection.Only)))
 		for i := range pauses {
-			if s.watched {
+			if s.timed {
 				pauses[i].Of = virtual.Assay
 			}
 		}

@@ -37,6 +37,7 @@ type toy struct {
 	pause                 time.Duration // before a reconnect
 	slowStart             time.Duration // before the first message is written
 	repeatsAfter          time.Duration // so long after a reconnect, the newest message is written again
+	resendsAfter          time.Duration // a message that is not acknowledged by then is written again
 	direct                *sync.Map     // by run: the receiver's own address
 }
 
@@ -167,6 +168,9 @@ func (s *toySender) send(text string) {
 	}
 	s.texts = append(s.texts, text)
 	fmt.Fprintln(s.conn, len(s.texts), text)
+	if n := len(s.texts); s.resendsAfter > 0 {
+		time.AfterFunc(s.resendsAfter, func() { s.resendUnacked(n) })
+	}
 	if !s.ackOnWrite {
 		s.unacked = append(s.unacked, len(s.texts))
 	} else if !s.noAcks {
@@ -191,6 +195,14 @@ func (s *toySender) resend(c net.Conn) {
 	}
 	for _, n := range s.unacked {
 		fmt.Fprintln(c, n, s.texts[n-1])
+	}
+}
+
+func (s *toySender) resendUnacked(n int) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if slices.Contains(s.unacked, n) {
+		fmt.Fprintln(s.conn, n, s.texts[n-1])
 	}
 }
 
