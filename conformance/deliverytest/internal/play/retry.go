@@ -40,9 +40,10 @@ func (s *Setup) Play(ctx context.Context, schedule Schedule, o Options) *Outcome
 		}
 		var r *run
 		var suspect bool
-		outcome := s.validRun(ctx, g, schedule, o, func(next *run) (outcome *Outcome) {
+		outcome := s.validRun(ctx, g, schedule, o, func(next *run) *Outcome {
 			r = next
-			outcome, suspect = g.serve(ctx, r)
+			outcome, suspected := g.serve(ctx, r)
+			suspect = suspect || suspected // a void run may have ended the driver too, and the case waits until that is cleared
 			return outcome
 		})
 		release()
