@@ -2,11 +2,11 @@ package conformance
 
 import (
 	"context"
-	"fmt"
 	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance/internal/confirm"
+	"github.com/assay/assay/conformance/internal/stall"
 )
 
 // A Start runs a function as the body of the case, with a new T whose deadline starts at the call. See [Suite.Share].
@@ -32,31 +32,29 @@ func (r *run) attempt(ctx context.Context, a attempt) (CaseResult, *FaultError) 
 	return res, fault
 }
 
-// leastStall is the shortest stall that voids an attempt. Shorter ones are the usual lot of a process on a busy machine.
-const leastStall = 100 * time.Millisecond
-
-// stallScales lengthen the deadlines of an attempt that is played again. A single stall needs no more time, and stalls that keep
-// coming stop mattering beside longer windows.
-var stallScales = []float64{1, 1, 2, 4, 8}
-
 // play runs an attempt, and runs it again if this process has stood still meanwhile.
 func (e *environment) play(ctx context.Context, a attempt) (res CaseResult, fault *FaultError) {
 	timing := a.timing
-	var stalled time.Duration
-	for _, scale := range stallScales {
+	err := stall.Repeat(timing.Quiet, func(scale float64, tolerated time.Duration) time.Duration {
 		a.timing = timing.Scaled(scale)
 		res, fault = e.share(ctx, a)
-		if fault != nil || ctx.Err() != nil || res.Clocked.IsZero() {
-			return res, fault
-		}
-		stalled = e.stalls.Since(res.Clocked)
-		if float64(stalled) < scale*float64(max(leastStall, timing.Quiet/3)) {
-			return res, nil
-		}
+		return e.voiding(ctx, res, fault, tolerated)
+	})
+	if err != nil {
+		res.Verdict, res.Reason, res.Findings = Inconclusive, err.Error(), nil
 	}
-	res.Verdict, res.Findings = Inconclusive, nil
-	res.Reason = fmt.Sprintf("Assay itself stood still in each of %d attempts, at last for %v; give it a machine with less load", len(stallScales), stalled.Round(time.Millisecond))
-	return res, nil
+	return res, fault
+}
+
+// voiding returns the stall that voids a result; 0 if there is none.
+func (e *environment) voiding(ctx context.Context, res CaseResult, fault *FaultError, tolerated time.Duration) time.Duration {
+	if fault != nil || ctx.Err() != nil || res.Clocked.IsZero() {
+		return 0
+	}
+	if stalled := e.stalls.Since(res.Clocked); stalled >= tolerated {
+		return stalled
+	}
+	return 0
 }
 
 // share runs an attempt through the suite's Share.

@@ -9,6 +9,7 @@ import (
 	"github.com/assay/assay/conformance/internal/dial"
 	"github.com/assay/assay/conformance/internal/evidence"
 	"github.com/assay/assay/conformance/internal/launch"
+	"github.com/assay/assay/conformance/internal/stall"
 
 	"github.com/assay/assay/conformance/internal/liveness"
 	"github.com/assay/assay/conformance/internal/neterr"
@@ -27,14 +28,14 @@ func (r *run) probe(ctx context.Context) (failed *CaseResult, alive bool) {
 		}
 	}
 	held := len(r.atEnd)
-	began := time.Now()
-	res, fault := r.performAside(ctx, in)
-	// What it concludes from a silence misleads every case. A suite whose probe is long has its experiments as trials.
-	for n := 1; n < len(stallScales) && fault == nil && ctx.Err() == nil && !res.Clocked.IsZero() && r.stalls.Since(began) >= time.Duration(n)*max(leastStall, r.timing.Quiet/3); n++ {
+	var res CaseResult
+	var fault *FaultError
+	// What it concludes from a silence misleads every case. If stalls keep coming, the cases will say so.
+	_ = stall.Repeat(r.timing.Quiet, func(_ float64, tolerated time.Duration) time.Duration {
 		r.release(held)
-		began = time.Now()
 		res, fault = r.performAside(ctx, in)
-	}
+		return r.voiding(ctx, res, fault, tolerated)
+	})
 	reached := len(res.Transcript) > 0 && !res.Unreached
 	if fault == nil && reached && r.cfg.Revive != nil && r.suite.Death != "" && r.refuses(ctx) {
 		res, fault = r.probeAfterDeath(ctx, in, held)
