@@ -128,14 +128,21 @@ func (r *run) confirmed(ctx context.Context, res CaseResult) CaseResult {
 // knownCause returns a suspect as final if other cases have established its faults. One symptom may have many causes, so it is the
 // experiments of its explanation that have to arrive at a known one.
 func (r *run) knownCause(ctx context.Context, first CaseResult, explaining pool.Slots) (CaseResult, bool) {
-	if originOf(first).explain == nil || !first.Verdict.Deviation() || first.Reused || !r.health.Going(ctx) || !r.causes.Established(confirm.CausesOf(first, false)) {
+	from := originOf(first)
+	if from.explain == nil || !first.Verdict.Deviation() || first.Reused || !r.health.Going(ctx) {
+		return first, false
+	}
+	// The repeat of a silence is long, and that of a case which runs alone holds up the run. So experiments are worth a try there.
+	familiar := r.causes.Established(confirm.CausesOf(first, false))
+	if !familiar && !(from.Case.Alone && confirm.Silent(first)) {
 		return first, false
 	}
 	defer explaining.Take()()
 	restarts := r.health.Restarts()
 	first.Findings, first.Provisional = slices.Clone(first.Findings), true
 	res := r.explained(ctx, first)
-	if !r.causes.Established(confirm.CausesOf(res, true)) || ctx.Err() != nil || !r.outlived(ctx, res, restarts) {
+	untried := slices.ContainsFunc(res.Findings, func(f Finding) bool { return f.Verdict.Deviation() && !f.Conditional })
+	if !familiar && untried || !r.causes.Established(confirm.CausesOf(res, true)) || ctx.Err() != nil || !r.outlived(ctx, res, restarts) {
 		return first, false
 	}
 	res.Notes = append(res.Notes, Note{Key: "confirmation", Value: "not repeated: other cases have confirmed the same cause"})

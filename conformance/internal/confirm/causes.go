@@ -27,6 +27,9 @@ type Cause struct {
 func CausesOf(res result.CaseResult, explained bool) (all []Cause) {
 	for _, f := range res.Findings {
 		c := Cause{explained, f.Verdict, f.Headline, f.Cause}
+		if explained && f.Conditional && f.Cause != "" {
+			c.headline = f.When // the same input may show in several ways
+		}
 		if f.Verdict.Deviation() && !slices.Contains(all, c) {
 			all = append(all, c)
 		}

@@ -13,15 +13,13 @@ func (s Slots) Take() (release func()) {
 // Turns bound how many cases run at a time. One that mostly waits from some point on leaves its turn to the next, as far as there is room.
 type Turns struct{ running, resting Slots }
 
-// restingFactor is how many cases may rest for each that runs. Each has a few open connections.
-const restingFactor = 4
-
-// NewTurns returns so many turns. Cases that have a process each get little room to rest.
+// NewTurns returns so many turns, and as much room to rest: the open connections of many more cases would slow a target down. Cases
+// that have a process each get half of that.
 func NewTurns(parallel int, haveProcesses bool) Turns {
 	if haveProcesses {
 		return Turns{make(Slots, parallel), make(Slots, parallel/2)}
 	}
-	return Turns{make(Slots, parallel), make(Slots, restingFactor*parallel)}
+	return Turns{make(Slots, parallel), make(Slots, parallel)}
 }
 
 // Take waits for a turn. Only one goroutine at a time may call rest and end.

@@ -45,6 +45,14 @@ func (s *T) Sink() string {
 	return s.Topic()
 }
 
+// syncSink is the Sink of the frames that only synchronise. A target may keep each destination for ever, and be slower for it.
+func (s *T) syncSink() string {
+	if s.sink == "" || s.Known.probing { // the probe may change how names are spelt
+		s.sink = s.Sink()
+	}
+	return s.sink
+}
+
 // MakesUpNames reports whether a case may make up a destination, as by adding to the name of one.
 func (s *T) MakesUpNames() bool { return s.Known.listed == nil }
 

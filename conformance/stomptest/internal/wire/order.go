@@ -67,6 +67,12 @@ func (p *Conn) askable() bool {
 		!t.heavy && p.erred.IsZero() && p.T.Receipts("SEND") && !p.T.Known.probing
 }
 
+// dropped reports whether the target has closed the connection, and so is done with all that it will ever read of it.
+func (p *Conn) dropped() bool {
+	how, _ := p.Socket.Ending()
+	return how == conformance.EOF && !p.traffic.refusals.client.leaving
+}
+
 // writeAside writes a frame that only the monitor is told of.
 func (p *Conn) writeAside(f *Frame) {
 	if p.T.Known.paced {
@@ -97,7 +103,7 @@ func (s *T) roundTrips(conns []*Conn) bool {
 	if conns == nil {
 		return true
 	}
-	id, sink := s.Unique(asidePrefix), s.Sink()
+	id, sink := s.Unique(asidePrefix), s.syncSink()
 	for _, p := range conns {
 		p.writeAside(NewFrame("SEND", "destination", sink, "receipt", id).Carrying(id))
 		p.traffic.caughtUp = p.traffic.volume
@@ -151,13 +157,17 @@ func (p *Conn) overtaken(deadline time.Time, look func(time.Time) bool) bool {
 		return true // its receipt has come
 	}
 	// What a client has done that cannot be asked, or has left, may still be on its way.
-	if s.Known.Reorders || slices.ContainsFunc(s.recorder.conns, func(o *Conn) bool { return !o.askable() && o.traffic.caughtUp != o.traffic.volume }) {
+	underWay := func(o *Conn) bool { return !o.askable() && !o.dropped() && o.traffic.caughtUp != o.traffic.volume }
+	if s.Known.Reorders || slices.ContainsFunc(s.recorder.conns, underWay) {
 		return false
 	}
 	var markers []string
 	for _, sub := range subscriptions {
 		id := s.Unique(asidePrefix)
 		sender := cmp.Or(s.recorder.senders[sub.destination], p)
+		if sender.dropped() && s.Has(Loopback) {
+			sender = p
+		}
 		if !sender.askable() {
 			return false
 		}

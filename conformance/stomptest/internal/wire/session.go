@@ -20,6 +20,7 @@ type T struct {
 	markers    *markers
 	lease      *lease // nil unless the profile lists destinations
 	controls   []control
+	sink       string
 	asWritten  bool
 	unanswered bool      // a connection has not answered a frame that was written aside
 	busyUntil  time.Time // by when a slow target can have worked off what was sent

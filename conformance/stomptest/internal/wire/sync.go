@@ -17,7 +17,7 @@ func (s *T) Patience() time.Duration { return s.Timing().Reply + max(0, time.Unt
 func (p *Conn) Behind(octets string) Reply {
 	s := p.T
 	id := s.Unique("sync")
-	last := NewFrame("SEND", "destination", s.Sink(), "receipt", id).Carrying("sync")
+	last := NewFrame("SEND", "destination", s.syncSink(), "receipt", id).Carrying("sync")
 	if !s.Receipts("SEND") {
 		if !s.openMarkers() {
 			return Reply{Timed: true}
