@@ -35,18 +35,16 @@ JOBS ?= 4
 
 GO_TEST := GOGC=400 go test -p $(JOBS) -parallel $(JOBS) -vet=off
 
-# The tests that take longest: they run whole suites many times over, start many processes, or wait for long. The gate runs them too.
-SLOW := SelfTestsPass ReferenceBus EachFaultIsOneDefect EachFaultOfAGatewayIsOneDefect GeneratedRunsFindAndShrink DatabusFaults \
-	EveryBusInvariantCanFail EveryPairInvariantCanFail StompVectorsInEveryChunking WebSocketFaultsAndLimits \
-	ResetAtASizeLimitIsJudgedByASlowerFrame Verdicts DefectsOfADriverProgram SidesAreKilled \
-	AStalledBrokerPassesNoSplit ACloseAtASplitIsNoTimeout TesteeWithoutAServerEnds ClientAdaptersKeepTheFrame ClientTargetIsACommandThatRuns \
-	Manual EveryPrintedCommandIsUnderstood StartConfirmsACrashAndReplaysIt
-SLOW_SCRIPTS := baseline campaign eventbus files guesses laws output usage
+# Tests that start many processes or wait for them, which virtual time cannot shorten. The gate runs them too.
+SLOW := DefectsOfADriverProgram SidesAreKilled DatabusFaults TesteeWithoutAServerEnds ClientAdaptersKeepTheFrame ClientTargetIsACommandThatRuns \
+	StartConfirmsACrashAndReplaysIt StartInOtherCommands ABrokerThatDiesOfTheProbeIsJudgedWithFramesThatItSurvives CrashReplayGivesItsVerdict \
+	ADestinationThatStopsWorkingIsOneDefect AScriptShowsItsFaultAndNothingOnTheReference
+SLOW_SCRIPTS := baseline campaign delivery eventbus files guesses laws output typed usage
 anyOf = ($(subst $() ,|,$(strip $(1))))
 SLOW_TESTS := ^Test$(call anyOf,$(SLOW))$$|^TestScripts$$/^$(call anyOf,$(SLOW_SCRIPTS))$$
 
 .PHONY: test
-test: ## Run the quick tier of every package's tests except the slowest, JOBS (4) packages at a time; needs nothing but Go
+test: ## Run the quick tier of every package's tests except slow ones of processes, JOBS (4) packages at a time; needs nothing but Go
 	$(GO_TEST) -skip '$(SLOW_TESTS)' ./...
 	go -C $(EXAMPLE) test -vet=off .
 

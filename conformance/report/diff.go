@@ -31,7 +31,7 @@ var (
 // conduct says what a target did in a case, without ids, wording and timing; empty if the case was not decided.
 func conduct(c Case) string {
 	switch {
-	case c.Verdict == conformance.Unsupported && c.Absent != "":
+	case c.FoundAbsent():
 		return "not supported"
 	case !c.Verdict.Decided():
 		return ""

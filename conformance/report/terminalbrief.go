@@ -80,7 +80,7 @@ func (p *terminal) evidence(t *Target, d Defect) {
 	}
 	p.line(indent + short(d.Rule, 200))
 	p.line(indent + p.paint(dim, d.lawLine()+"; "+d.scope()))
-	if doubt := d.shown.Finding.Doubt; doubt != "" {
+	if doubt := d.shown.Finding.BlameDoubt(); doubt != "" {
 		p.line(indent + doubt)
 	}
 	if n := len(d.Exchange); n > 1 && d.Exchange[0].Conn == scheduleConn {

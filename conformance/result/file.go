@@ -7,7 +7,6 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"strings"
 
 	"github.com/assay/assay/conformance/internal/input"
 )
@@ -118,7 +117,7 @@ func (r *Result) readLine(data []byte) error {
 		if err := json.Unmarshal(data, &c); err != nil {
 			return err
 		}
-		r.Cases = append(r.Cases, upgraded(c))
+		r.Cases = append(r.Cases, c)
 		_, err := ParseVerdict(string(c.Verdict))
 		return err
 	case "footer":
@@ -143,17 +142,4 @@ func (r *Result) addsUp() error {
 		}
 	}
 	return nil
-}
-
-// upgraded fills in the fields that results of earlier releases have only in their prose.
-func upgraded(c CaseResult) CaseResult {
-	if rest, ok := strings.CutPrefix(c.Reason, "probe: "); ok && c.Verdict == Unsupported && c.Absent == "" {
-		c.Absent, _, _ = strings.Cut(rest, ": ")
-	}
-	for i, f := range c.Findings {
-		if at := strings.Index(f.Seen, ". The blame is "); at >= 0 && f.Kind == SymptomCrash && f.Doubt == "" {
-			c.Findings[i].Doubt = f.Seen[at+len(". "):]
-		}
-	}
-	return c
 }

@@ -2,7 +2,6 @@
 package result
 
 import (
-	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance/internal/casestate"
@@ -209,13 +208,4 @@ func (d *BaselineDelta) Exit() int {
 	default:
 		return ExitHeld
 	}
-}
-
-// Blocker returns what a blocked case lacks, and the rest of its reason. Results of earlier releases have the first only in the reason.
-func (c CaseResult) Blocker() (by, why string) {
-	if c.BlockedBy != "" {
-		return c.BlockedBy, strings.TrimPrefix(c.Reason, c.BlockedBy+": ")
-	}
-	by, why, _ = strings.Cut(c.Reason, ": ")
-	return by, why
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/suites"
 )
 
@@ -60,8 +61,15 @@ func TestSelfTestsPass(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, s := range suites.All() {
-		if got := (conformance.Calibrator{Suite: s}).Calibrate(t.Context(), laws); got.Reference != "green" || got.Cases < 10 {
-			t.Errorf("%s: %+v", s.Name, got)
+		passes := func(t *testing.T) {
+			if got := (conformance.Calibrator{Suite: s}).Calibrate(virtual.Context(t), laws); got.Reference != "green" || got.Cases < 10 {
+				t.Errorf("%s: %+v", s.Name, got)
+			}
+		}
+		if s.Name == "stomp-client" || s.Name == "substrate" { // their references open sockets of their own
+			passes(t)
+		} else {
+			virtual.Run(t, s.Name, passes)
 		}
 	}
 }
