@@ -197,7 +197,7 @@ func (r *watching) conclude(ctx context.Context, commandErr error) (*Result, err
 	case accepted == 0:
 		r.health.Stop(withCause(fmt.Sprintf("no client connected to %s", r.address), commandErr))
 	case !judged:
-		r.health.Stop(withCause("nothing that passed could be judged: it had no frame or event that Assay reads", commandErr))
+		r.health.Stop(withCause("nothing that passed could be judged", commandErr) + "; the traffic had no frame or event that Assay reads")
 	case commandErr != nil:
 		r.health.Stop(commandErr.Error())
 	}

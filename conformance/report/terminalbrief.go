@@ -209,7 +209,7 @@ func (p *terminal) undecided(t *Target) {
 	}
 }
 
-// unconfirmed lists what an interrupted run has seen once.
+// unconfirmed lists what a run that ended early has seen once.
 func (p *terminal) unconfirmed(t *Target) {
 	list := slices.DeleteFunc(t.Reasons(conformance.Inconclusive), func(r Reason) bool { return r.Cases[0].Unconfirmed == "" })
 	for _, r := range list[:min(len(list), briefInAll)] {

@@ -67,7 +67,7 @@ type CaseResult struct {
 	// Timing is set if a verdict depended on a deadline and the case was repeated: "steady" if the verdict held, "sensitive" if it
 	// changed. A "sensitive" pass missed a deadline once and then passed three times.
 	Timing string `json:"timing,omitempty"`
-	// Unconfirmed is the verdict that the case had once, if an interrupt kept it from being repeated.
+	// Unconfirmed is the verdict that the case had once, if the end of the run kept it from being repeated.
 	Unconfirmed Verdict  `json:"unconfirmed,omitempty"`
 	Attempts    int      `json:"attempts,omitempty"`
 	Millis      float64  `json:"ms"`

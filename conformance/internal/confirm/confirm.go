@@ -160,14 +160,14 @@ func lateHint(res result.CaseResult) string {
 }
 
 // Left returns a suspicious result that the end of the run has kept from being repeated.
-func Left(res result.CaseResult) result.CaseResult {
+func Left(res result.CaseResult, why string) result.CaseResult {
 	if Unsure(res) {
 		return Interrupted(res)
 	}
 	if i := slices.IndexFunc(res.Findings, func(f result.Finding) bool { return f.Verdict == res.Verdict }); i >= 0 {
 		res.Reason = cmp.Or(res.Findings[i].Headline, res.Reason)
 	}
-	res.Verdict, res.Unconfirmed, res.Reason = result.Inconclusive, res.Verdict, "interrupted before it could be confirmed: "+res.Reason
+	res.Verdict, res.Unconfirmed, res.Reason = result.Inconclusive, res.Verdict, why+" before it could be confirmed: "+res.Reason
 	return res
 }
 
