@@ -71,8 +71,8 @@ func runCalm(t *testing.T, cfg conformance.Config) (calm calmRun) {
 	return calm
 }
 
-// runPaused puts most of the pauses behind the probe, which opens more connections than the cases.
-func runPaused(t *testing.T, r *rand.Rand, cfg conformance.Config, calm calmRun) *conformance.Result {
+// runPaused puts most of the pauses behind the probe, which opens more connections than the cases. own says that all were Assay's.
+func runPaused(t *testing.T, r *rand.Rand, cfg conformance.Config, calm calmRun) (res *conformance.Result, own bool) {
 	pauses := virtual.Draw(r, calm.cases)
 	for i := range pauses {
 		pauses[i].Connection += calm.probe
@@ -82,7 +82,7 @@ func runPaused(t *testing.T, r *rand.Rand, cfg conformance.Config, calm calmRun)
 	}
 	t.Log(cfg.Selection.Only, pauses)
 	virtual.Inject(t, pauses...)
-	return suitetest.Whole(t, Suite(), cfg, time.Hour)
+	return suitetest.Whole(t, Suite(), cfg, time.Hour), !slices.ContainsFunc(pauses, func(p virtual.Pause) bool { return p.Of != virtual.Assay })
 }
 
 func onReference(t *testing.T, only ...string) conformance.Config {
@@ -111,13 +111,15 @@ func TestNoPauseAccusesACorrectBroker(t *testing.T) {
 				only = append(only, all[i].ID())
 			}
 		}
-		paused := runPaused(t, r, onReference(t, only...), calm)
+		paused, own := runPaused(t, r, onReference(t, only...), calm)
 		accuses := func(f conformance.Finding) bool {
 			promisedTime := f.Timed && (f.Kind == conformance.SymptomDelayed || f.Kind == conformance.SymptomStaysOpen)
 			return f.Verdict.Deviation() && !promisedTime
 		}
 		for _, c := range paused.Cases {
-			if (c.Verdict == conformance.Fail || c.Verdict == conformance.Lax) && slices.ContainsFunc(c.Findings, accuses) {
+			accused := (c.Verdict == conformance.Fail || c.Verdict == conformance.Lax) && slices.ContainsFunc(c.Findings, accuses)
+			// Assay knows of its own pauses, so they leave no doubt either.
+			if accused || own && (c.Verdict.Deviation() || c.Timing != "") {
 				t.Errorf("%s is %s", c.ID, suitetest.Told(c))
 			}
 		}
@@ -142,7 +144,8 @@ func TestNoPauseHidesOrRenamesAFault(t *testing.T) {
 			calmRuns.Store(name, known)
 		}
 		calm := known.(calmRun)
-		want, got := of(calm.result), of(runPaused(t, r, config(t, name), calm))
+		paused, _ := runPaused(t, r, config(t, name), calm)
+		want, got := of(calm.result), of(paused)
 		if want.Verdict != conformance.Fail && want.Verdict != conformance.Lax {
 			t.Fatalf("%s does not show: %s", name, suitetest.Told(want))
 		}
