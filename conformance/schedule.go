@@ -222,7 +222,7 @@ func (r *run) settle(ctx context.Context, in Instance, first CaseResult) CaseRes
 			res := first
 			res.Verdict, res.Reason = Inconclusive, fmt.Sprintf("%s once, could not be judged again: %s", first.Verdict, dead)
 			if first.Verdict.Decided() && !confirm.Silent(first) { // a silence may be that of the dead target
-				res = confirm.Left(first, "the target died")
+				res = confirm.Left(first, "the target died before it could be confirmed: ")
 			}
 			return res, true
 		}
@@ -242,7 +242,7 @@ func (r *run) settle(ctx context.Context, in Instance, first CaseResult) CaseRes
 		res, _ = confirm.Outcome(res, again)
 	}
 	if ctx.Err() != nil {
-		return confirm.Left(first, "interrupted")
+		return confirm.Left(first, "interrupted before it could be confirmed: ")
 	}
 	return res
 }

@@ -159,15 +159,15 @@ func lateHint(res result.CaseResult) string {
 	return ""
 }
 
-// Left returns a suspicious result that the end of the run has kept from being repeated.
-func Left(res result.CaseResult, why string) result.CaseResult {
+// Left returns a suspicious result that the end of the run has kept from being repeated. opening begins its reason.
+func Left(res result.CaseResult, opening string) result.CaseResult {
 	if Unsure(res) {
 		return Interrupted(res)
 	}
 	if i := slices.IndexFunc(res.Findings, func(f result.Finding) bool { return f.Verdict == res.Verdict }); i >= 0 {
 		res.Reason = cmp.Or(res.Findings[i].Headline, res.Reason)
 	}
-	res.Verdict, res.Unconfirmed, res.Reason = result.Inconclusive, res.Verdict, why+" before it could be confirmed: "+res.Reason
+	res.Verdict, res.Unconfirmed, res.Reason = result.Inconclusive, res.Verdict, opening+res.Reason
 	return res
 }
 
