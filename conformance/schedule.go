@@ -181,7 +181,7 @@ func (r *run) outlived(ctx context.Context, res CaseResult, restarts int) bool {
 // judgeAlone records the result of a job, with no other case running.
 func (r *run) judgeAlone(ctx context.Context, j job) {
 	res, final := j.seen, false
-	if !confirm.Suspicious(j.seen) || j.void && r.health.Going(ctx) {
+	if !confirm.Suspicious(j.seen) || j.void && (ctx.Err() != nil || r.health.Dead() == "") {
 		res, final = r.first(ctx, j)
 	}
 	if !final {
