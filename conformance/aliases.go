@@ -32,6 +32,7 @@ type (
 	Break         = result.Break
 	BaselineDelta = result.BaselineDelta
 	Excuse        = result.Excuse
+	Search        = result.Search
 	Sample        = result.Sample
 	Sweep         = result.Sweep
 	SweepPoint    = result.SweepPoint

@@ -94,10 +94,23 @@ func (r *run) perform(ctx context.Context, in Instance, timing Timing, n int) (C
 // Try runs a trial: it calls run with a new T and returns the result, without affecting the case's own. It calls run again if this
 // process has stood still meanwhile. It is safe for concurrent use.
 func (t *T) Try(run func(context.Context, *T)) CaseResult {
-	t.turn.Started() // the trial may have to wait for it
 	c := *t.inst.Case
 	c.Run, c.Explores, c.Lasts = run, false, 0
-	res, fault := t.env.play(t.ctx, attempt{in: Instance{&c, t.inst.Version}, timing: t.timing, patience: t.patience, number: t.attempt})
+	return t.try(t.ctx, Instance{&c, t.inst.Version})
+}
+
+// TryCase is [T.Try] for another case of the suite, or for any version of one. ctx has to derive from [T.Context]. The result is
+// unsupported or blocked if the target lacks what the case needs.
+func (t *T) TryCase(ctx context.Context, in Instance) CaseResult {
+	if res, unmet := t.env.unmet(in); unmet {
+		return res
+	}
+	return t.try(ctx, in)
+}
+
+func (t *T) try(ctx context.Context, in Instance) CaseResult {
+	t.turn.Started() // the trial may have to wait for it
+	res, fault := t.env.play(ctx, attempt{in: in, timing: t.timing, patience: t.patience, number: t.attempt})
 	if fault != nil {
 		t.trialFault.Store(fault)
 	}
@@ -111,7 +124,7 @@ func (t *T) Try(run func(context.Context, *T)) CaseResult {
 func (t *T) Adopt(trial CaseResult, findings ...Finding) {
 	for _, f := range findings {
 		t.Step()
-		t.add(Break{Law: f.Law, ID: f.Check, Reason: f.Reason, Expected: f.Expected, Seen: f.Seen, Timed: f.Timed, Monitored: f.Monitored, Symptom: f.Symptom}, f.Verdict)
+		t.keep(Break{Law: f.Law, ID: f.Check, Reason: f.Reason, Expected: f.Expected, Seen: f.Seen, Timed: f.Timed, Monitored: f.Monitored, Symptom: f.Symptom}, f.Verdict)
 	}
 	t.explain, t.output = originOf(trial).explain, strings.Join(trial.Output, "\n")
 	t.record.Replace(trial.Transcript)

@@ -39,8 +39,16 @@ func (t *T) Reported(law, reason string) bool {
 
 // TimeUp reports whether the campaign is over or the case's context is done. A generator must then start no new session.
 func (t *T) TimeUp() bool {
-	until := t.inst.Case.until
-	return t.ctx.Err() != nil || t.attempt == 1 && !until.IsZero() && time.Now().After(until)
+	until := t.until()
+	return t.ctx.Err() != nil || !until.IsZero() && time.Now().After(until)
+}
+
+// until is zero if there is no limit, as in an attempt that confirms a round.
+func (t *T) until() time.Time {
+	if t.attempt > 1 {
+		return time.Time{}
+	}
+	return t.inst.Case.until
 }
 
 // Parallel returns how many cases or trials may run at a time.

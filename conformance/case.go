@@ -31,6 +31,11 @@ type Case struct {
 	// findings on nondeterministic software vary between runs, so outside a campaign it runs on a target other than the reference only if
 	// [Selection.Only] selects it.
 	Explores bool
+	// Endless marks a generator that goes on until [T.TimeUp], in a campaign that has a time limit. Its rounds get a few seconds each.
+	Endless bool
+	// Last marks a case that plays a fixed sample of generated input, alone and after all others. It can leave out what they have
+	// found. Its finding is confirmed by its steps; see [T.Steps].
+	Last bool
 	// Monitored marks a case that only provokes, and leaves the judging to a monitor. All its findings count as [Break.Monitored].
 	Monitored bool
 	// Long marks a case that takes seconds on a healthy target. Such cases start first, so that the run does not end by waiting for one.

@@ -92,10 +92,15 @@ func (t *T) levelVerdict(id string) Verdict {
 }
 
 func (t *T) add(b Break, v Verdict) {
-	law, _ := t.env.laws.Law(b.Law)
 	if !slices.Contains(t.inst.Case.Laws, b.Law) && !slices.Contains(t.env.suite.Invariants, b.Law) {
 		panic("case decides " + b.Law + " without citing it")
 	}
+	t.keep(b, v)
+}
+
+// keep is add for a law that the case of a trial has cited.
+func (t *T) keep(b Break, v Verdict) {
+	law, _ := t.env.laws.Law(b.Law)
 	if t.ctx.Err() != nil && !b.Recorded {
 		// Every wait returns at once by now, so what is missing is not the target's fault.
 		return

@@ -100,14 +100,13 @@ func (r *run) finish(ctx context.Context, remains string) (*Result, error) {
 	} else if f.Stopped != "" && !slices.ContainsFunc(r.result.Cases, r.reportsLastOutput) {
 		f.Output = r.keptOutput()
 	}
+	if r.cfg.For > 0 {
+		f.Search = new(r.coverage.Summary())
+	}
 	if r.cfg.Accept && f.Silent != "" {
 		f.Exit = ExitInconclusive // no baseline is made of it
 	} else if r.cfg.Baseline != nil {
-		f.Baseline = r.cfg.Baseline.Compare(r.result.Cases, time.Now(), f.Stopped != "")
-		if r.cfg.Accept && f.Stopped == "" {
-			f.Baseline = r.cfg.Baseline.Update("", r.result.Cases).Compare(r.result.Cases, time.Time{}, false)
-		}
-		f.Exit = f.Baseline.Exit()
+		f.Baseline, f.Exit = r.compare(f.Stopped != "")
 		// Of what a run could not judge to its end it cannot say that nothing differs.
 		if f.Stopped != "" && f.Exit != ExitBroken {
 			f.Exit = ExitInconclusive
@@ -124,6 +123,25 @@ func (r *run) finish(ctx context.Context, remains string) (*Result, error) {
 		return nil, fmt.Errorf("result: %w", r.writeErr)
 	}
 	return &r.result, errors.Join(r.faults...)
+}
+
+// compare returns how the run differs from its baseline, and the exit status for that.
+func (r *run) compare(endedEarly bool) (delta *BaselineDelta, exit int) {
+	b, today, cases := r.cfg.Baseline, time.Now(), r.result.Cases
+	update, compare := (*Baseline).Update, (*Baseline).Compare
+	if r.cfg.For > 0 {
+		update, compare = (*Baseline).UpdateDefects, (*Baseline).CompareDefects
+	}
+	if r.cfg.Accept && !endedEarly {
+		b, today = update(b, "", cases), time.Time{}
+	}
+	delta = compare(b, cases, today, endedEarly)
+	// What a campaign cannot decide differs from run to run, and is no sign of a change.
+	found := func(c CaseResult) bool { return c.Verdict.Decided() && slices.Contains(delta.New, c.ID) }
+	if r.cfg.For > 0 && delta.New != nil && !slices.ContainsFunc(cases, found) {
+		return delta, ExitInconclusive
+	}
+	return delta, delta.Exit()
 }
 
 // testedNothing reports whether a run has shown too little to be green, whatever a baseline excuses.

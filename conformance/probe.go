@@ -195,28 +195,28 @@ type Capabilities struct {
 }
 
 // unmet returns the result of an instance that cannot run on the target.
-func (r *run) unmet(in Instance) (res CaseResult, unmet bool) {
-	if asked := r.cfg.Profile.Versions; in.Version != "" && len(asked) > 0 && !slices.Contains(asked, in.Version) {
+func (e *environment) unmet(in Instance) (res CaseResult, unmet bool) {
+	if asked := e.cfg.Profile.Versions; in.Version != "" && len(asked) > 0 && !slices.Contains(asked, in.Version) {
 		return blank(in, Unsupported, "profile: versions does not list "+in.Version), true
 	}
-	if in.Version != "" && r.caps.Versions != nil && !slices.Contains(r.caps.Versions, in.Version) {
+	if in.Version != "" && e.caps.Versions != nil && !slices.Contains(e.caps.Versions, in.Version) {
 		return blank(in, Unsupported, "the target does not negotiate version "+in.Version), true
 	}
 	for _, option := range in.Case.Needs.Options {
-		if reason, ok := r.cfg.Profile.Unsupported[option]; ok {
+		if reason, ok := e.cfg.Profile.Unsupported[option]; ok {
 			return blank(in, Unsupported, "profile: "+option+": "+reason), true
 		}
-		if reason, ok := r.caps.Absent[option]; ok {
+		if reason, ok := e.caps.Absent[option]; ok {
 			res = blank(in, Unsupported, "probe: "+option+": "+reason)
 			res.Absent = option
 			return res, true
 		}
 	}
-	if n := in.Case.Needs.Transports; n != nil && !slices.ContainsFunc(r.transports(), func(by string) bool { return slices.Contains(n, by) }) {
-		return blank(in, Unsupported, "the experiment cannot be made over "+strings.Join(r.transports(), " or ")), true
+	if n := in.Case.Needs.Transports; n != nil && !slices.ContainsFunc(e.transports(), func(by string) bool { return slices.Contains(n, by) }) {
+		return blank(in, Unsupported, "the experiment cannot be made over "+strings.Join(e.transports(), " or ")), true
 	}
 	for _, option := range in.Case.Needs.Options {
-		if reason, ok := r.caps.Missing[option]; ok {
+		if reason, ok := e.caps.Missing[option]; ok {
 			res = blank(in, Blocked, reason)
 			res.BlockedBy, _ = res.Blocker()
 			return res, true
@@ -226,14 +226,14 @@ func (r *run) unmet(in Instance) (res CaseResult, unmet bool) {
 }
 
 // transports returns those over which the target can be judged.
-func (r *run) transports() []string {
-	switch ref := r.reference; {
-	case r.cfg.Adapter != nil:
+func (e *environment) transports() []string {
+	switch ref := e.reference; {
+	case e.cfg.Adapter != nil:
 		return []string{"exec"}
-	case ref == nil && r.caps.Transports != nil:
-		return r.caps.Transports
+	case ref == nil && e.caps.Transports != nil:
+		return e.caps.Transports
 	case ref == nil:
-		return []string{r.cfg.Target.Scheme}
+		return []string{e.cfg.Target.Scheme}
 	case ref.Transports == nil:
 		return []string{"tcp"}
 	default:

@@ -17,14 +17,14 @@ type rounds struct {
 
 func (r *run) campaign(ctx context.Context, generators []Instance) {
 	cfg := campaign.Config{
-		For: r.cfg.For, Parallel: r.cfg.Parallel, Patience: r.timing.Case, Corpus: r.corpus, Health: &r.health,
+		For: r.cfg.For, Parallel: r.cfg.Parallel, Patience: r.timing.Case, Corpus: r.corpus, Coverage: &r.coverage, Health: &r.health,
 		BlameCrashes: r.suite.Death != "", Reported: &r.reported, Independent: r.suite.Clients,
 	}
 	if r.cfg.Out != "" {
 		cfg.Replays = r.cfg.Out + "/replays"
 	}
 	for _, in := range generators {
-		cfg.Generators = append(cfg.Generators, campaign.Generator{Case: in.Case.ID, Version: in.Version, Alone: in.Case.Alone})
+		cfg.Generators = append(cfg.Generators, campaign.Generator{Case: in.Case.ID, Version: in.Version, Alone: in.Case.Alone, Endless: in.Case.Endless})
 	}
 	if err := campaign.Run(ctx, rounds{r, generators}, cfg); err != nil {
 		r.faults = append(r.faults, err)
@@ -106,7 +106,7 @@ func (r rounds) NotRun(generator int, reason string) CaseResult {
 
 func (r rounds) Progress(round int, last CaseResult) {
 	if r.cfg.Progress != nil {
-		r.cfg.Progress(Progress{Done: round, Counts: maps.Clone(r.counts), Last: last})
+		r.cfg.Progress(Progress{Done: round, Counts: maps.Clone(r.counts), Last: last, Search: new(r.coverage.Summary())})
 	}
 }
 

@@ -32,6 +32,7 @@ type Progress struct {
 	Done, Total int // cases that are not run are not counted
 	Counts      Counts
 	Last        CaseResult
+	Search      *Search // set after each round of a campaign
 }
 
 // Scope is the statement of a result's limits that every report includes (STOMP-INTEROP-003).
@@ -176,7 +177,6 @@ type run struct {
 	file      *os.File // of the result; nil: the run has no folder
 	writer    *Writer
 	started   time.Time
-	corpus    *campaign.Corpus
 	health    liveness.Monitor
 	programs  evidence.Programs
 	causes    confirm.Causes
@@ -274,7 +274,7 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 		}
 	}
 	bearer := r.bearerOf(probe)
-	var parallel, alone []Instance
+	var parallel, alone, last []Instance
 	for i, in := range r.instances {
 		unmet, isUnmet := r.unmet(in)
 		idle := r.idle(i, alive)
@@ -291,6 +291,8 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 			r.record(res)
 		case isUnmet:
 			r.record(evidence.Masked(unmet, r.masker))
+		case in.Case.Last:
+			last = append(last, in)
 		case in.Case.Alone:
 			alone = append(alone, in)
 		case in.Case.Explores || in.Case.Long: // the longest go first
@@ -304,6 +306,7 @@ func (r *run) all(ctx context.Context) (*Result, error) {
 		return r.finish(ctx, r.windUp(ctx, alive))
 	}
 	r.judge(ctx, parallel, alone)
+	r.judgeLast(ctx, last)
 	return r.finish(ctx, r.windUp(ctx, alive))
 }
 

@@ -86,7 +86,11 @@ type T struct {
 // environment is what all cases of a run share. But for the count and the findings it does not change while cases run.
 type environment struct {
 	reported  campaign.Keys // the checks that a campaign has seen fail
-	made      atomic.Uint64 // how many Ts; attempts may repeat their number, names must not
+	coverage  campaign.Coverage
+	corpus    *campaign.Corpus
+	shared    sync.Map            // by the generators
+	earlier   casecontext.Earlier // set before the cases that come last
+	made      atomic.Uint64       // how many Ts; attempts may repeat their number, names must not
 	suite     *Suite
 	cfg       Config // nothing is left to a default; on the reference with its address and, unless another is given, its profile
 	dialer    *transport.Dialer
@@ -122,6 +126,7 @@ func newT(ctx context.Context, env *environment, a attempt) *T {
 	}
 	t.ctx = casecontext.With(ctx, casecontext.Values{
 		Masker:        env.masker,
+		Search:        casecontext.Search{Coverage: &env.coverage, Corpus: env.corpus, Shared: &env.shared, Until: t.until(), Earlier: env.earlier},
 		Patient:       a.patience == confirm.Utmost,
 		Rest:          rest,
 		Stalled:       env.stalls.Since,

@@ -9,6 +9,7 @@ import (
 
 	"github.com/assay/assay/cmd/assay/internal/exit"
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/report"
 )
 
 type fuzzCommand struct {
@@ -16,32 +17,35 @@ type fuzzCommand struct {
 	Target  string   `arg:"" optional:"" help:"As in assay test, or lab:NAME; default: the reference."`
 	Command []string `arg:"" optional:"" help:"Arguments of a testee or an adapter."`
 
-	For      time.Duration `help:"Start no new session after this time." default:"1m" placeholder:"D"`
-	Profile  string        `help:"As in assay test." placeholder:"FILE"`
-	Version  string        `help:"As in assay test." placeholder:"V"`
-	Only     []string      `help:"Only these generators." placeholder:"GLOB" sep:"none"`
-	Skip     []string      `help:"Leave out these generators." placeholder:"GLOB" sep:"none"`
-	List     bool          `help:"List the selected generators with their laws and exit."`
-	Parallel *int          `help:"Generators at a time." placeholder:"N"`
-	Shard    string        `help:"Run every N-th round, from the I-th." placeholder:"I/N"`
-	Corpus   string        `help:"Keep findings and position in this folder, and resume from it." placeholder:"DIR"`
-	Listen   string        `help:"For sse-proxy: where to play the upstream." placeholder:"ADDR"`
-	Launch   startFlags    `embed:""`
-	Campaign campaign      `embed:""`
-	Access   access        `embed:"" group:"Access"`
-	Delivery deliveryFlags `embed:"" group:"Delivery"`
+	For           time.Duration `help:"Search for this long. Confirming findings takes further time." default:"1m" placeholder:"D"`
+	Profile       string        `help:"As in assay test." placeholder:"FILE"`
+	Version       string        `help:"As in assay test." placeholder:"V"`
+	Only          []string      `help:"Only these generators." placeholder:"GLOB" sep:"none"`
+	Skip          []string      `help:"Leave out these generators." placeholder:"GLOB" sep:"none"`
+	List          bool          `help:"List the selected generators with their laws and exit."`
+	Parallel      *int          `help:"Generators at a time." placeholder:"N"`
+	Shard         string        `help:"Run every N-th round, from the I-th." placeholder:"I/N"`
+	Corpus        string        `help:"Keep findings, position and the sessions that reached something new in this folder, and resume from it." placeholder:"DIR"`
+	Baseline      string        `help:"Known defects; any other is red." placeholder:"FILE"`
+	WriteBaseline bool          `help:"Add the defects of this run to --baseline and exit 0."`
+	Listen        string        `help:"For sse-proxy: where to play the upstream." placeholder:"ADDR"`
+	Launch        startFlags    `embed:""`
+	Campaign      campaign      `embed:""`
+	Access        access        `embed:"" group:"Access"`
+	Delivery      deliveryFlags `embed:"" group:"Delivery"`
 }
 
 // Help is shown below the flags.
 func (fuzzCommand) Help() string {
 	return `Examples:
   assay fuzz stomp tcp://127.0.0.1:61613 --profile rabbitmq --for 10m
+  assay fuzz stomp tcp://127.0.0.1:61613 --baseline known.yaml --corpus fuzz-corpus
   assay fuzz stomp --list --only 'property/*'
   assay fuzz stomp-client -- python3 testee.py
   assay fuzz eventbus -- node adapter.mjs
   assay fuzz delivery tcp://127.0.0.1:1883 --expect exactly-once -- node driver.mjs
 
-Exit status: 0 nothing found; 1 a law is broken; 2 inconclusive; 64 usage.`
+Exit status: 0 nothing new found; 1 a law is broken; 2 inconclusive; 3 a defect of the baseline has expired; 64 usage.`
 }
 
 // Run executes the command.
@@ -55,6 +59,7 @@ func (c *fuzzCommand) Run(ctx context.Context, s streams) error {
 	}
 	suite := whole.Campaign()
 	t := &runFlags{Protocol: c.Suite, Target: c.Target, Command: c.Command, Profile: c.Profile, Version: c.Version, Only: c.Only, Skip: c.Skip, Parallel: c.Parallel, Listen: c.Listen, Launch: c.Launch, Access: c.Access, Delivery: c.Delivery}
+	t.Baseline, t.WriteBaseline = c.Baseline, c.WriteBaseline
 	if c.List {
 		return t.list(suite, conformance.Config{Selection: conformance.Selection{Only: c.Only, Skip: c.Skip, Version: c.Version}}, s.out)
 	}
@@ -74,16 +79,14 @@ func (c *fuzzCommand) Run(ctx context.Context, s streams) error {
 	if err := cfg.Validate(suite); err != nil {
 		return exit.Usage(err)
 	}
-	bar, start, rounds := newProgress(s, "fuzz"), time.Now(), 0
+	bar := newProgress(s, "fuzz")
 	cfg.Calibrate = conformance.Calibrator{Suite: whole, Dir: conformance.CacheDir()}.Calibrate
 	cfg.Progress = func(p conformance.Progress) {
-		if p.Total == 0 {
-			rounds++
+		if p.Search != nil {
+			bar.line(fmt.Sprintf("%.0fs of %v: %s; fail %d, lax %d", p.Search.Seconds, c.For, report.Explored(*p.Search), p.Counts[conformance.Fail], p.Counts[conformance.Lax]))
 		}
-		bar.line(fmt.Sprintf("%v of %v, %d rounds, fail %d, lax %d", time.Since(start).Round(time.Second), c.For, rounds, p.Counts[conformance.Fail], p.Counts[conformance.Lax]))
 	}
 	res, fault := conformance.Run(ctx, suite, cfg)
 	bar.done()
-	fmt.Fprintf(s.err, "assay: %d generator rounds in %v\n", rounds, time.Since(start).Round(time.Second))
-	return t.conclude(s, res, fault)
+	return t.concludeWithBaseline(s, cfg, res, fault)
 }

@@ -125,10 +125,15 @@ func (c *runFlags) concludeWithBaseline(s streams, cfg conformance.Config, res *
 		return fmt.Errorf("%s is not written: %s", c.Baseline, why)
 	}
 	known := cfg.Baseline.Update(res.Header.Target, res.Cases)
+	excused := fmt.Sprint(len(known.Entries), " cases")
+	if cfg.For > 0 {
+		known = cfg.Baseline.UpdateDefects(res.Header.Target, res.Cases)
+		excused = fmt.Sprint(len(known.Defects), " defects")
+	}
 	if err := known.Write(c.Baseline); err != nil {
 		return err
 	}
-	fmt.Fprintf(s.err, "assay: wrote %s: it excuses %d cases from now on; exit 0\n", c.Baseline, len(known.Entries))
+	fmt.Fprintf(s.err, "assay: wrote %s: it excuses %s from now on; exit 0\n", c.Baseline, excused)
 	return nil
 }
 

@@ -23,6 +23,8 @@ type Baseline struct {
 	Entries []BaselineEntry `yaml:"entries"`
 	// Held are globs over the ids of the cases that held. One of them that becomes unsupported is a change.
 	Held []string `yaml:"held,omitempty"`
+	// Defects are those that campaigns have found. Only a campaign is compared with them, and with nothing else.
+	Defects []Defect `yaml:"defects,omitempty"`
 }
 
 // A BaselineEntry describes one known deviation.
@@ -57,6 +59,9 @@ func ParseBaseline(data []byte) (*Baseline, error) {
 		return nil, err
 	}
 	if err := validateHeld(b.Held); err != nil {
+		return nil, err
+	}
+	if err := validateDefects(b.Defects); err != nil {
 		return nil, err
 	}
 	seen := map[string]bool{}
@@ -159,7 +164,7 @@ func (b *Baseline) Update(target string, cases []result.CaseResult) *Baseline {
 	for _, e := range b.Entries {
 		old[e.Case] = e
 	}
-	out := &Baseline{Target: target, Version: b.Version, Held: b.heldAfter(cases)}
+	out := &Baseline{Target: target, Version: b.Version, Held: b.heldAfter(cases), Defects: b.Defects}
 	for _, c := range cases {
 		e, listed := old[c.ID]
 		switch {

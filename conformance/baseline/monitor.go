@@ -32,7 +32,7 @@ func (b *Baseline) knownDefects(cases []result.CaseResult, day string) knownDefe
 		name, _, _ := strings.Cut(e.Case, "@")
 		known.byCase[name] = e
 		if c.Verdict == result.NotRun {
-			for _, law := range e.listedLaws() {
+			for _, law := range e.ListedLaws() {
 				known.byLaw[law] = e
 			}
 			continue
@@ -52,8 +52,8 @@ func (b *Baseline) knownDefects(cases []result.CaseResult, day string) knownDefe
 
 func defectName(s result.Symptom) string { return cmp.Or(s.Cause, s.Base()) }
 
-// listedLaws returns the laws of the entry's checks, or else that of its link.
-func (e BaselineEntry) listedLaws() (laws []string) {
+// ListedLaws returns the laws of the entry's checks, or else that of its link.
+func (e BaselineEntry) ListedLaws() (laws []string) {
 	for check := range strings.FieldsSeq(cmp.Or(e.Checks, e.Link)) {
 		law, _, _ := strings.Cut(check, "#")
 		laws = append(laws, law)
@@ -98,7 +98,7 @@ func (k knownDefects) excuse(c result.CaseResult, own BaselineEntry, listed bool
 		// What the entry lists may be a monitor's finding too.
 		unlisted := without(c, func(f result.Finding) bool {
 			_, known := k.entryOf(f)
-			return known && !slices.Contains(own.listedLaws(), f.Law)
+			return known && !slices.Contains(own.ListedLaws(), f.Law)
 		})
 		entry, ok = own, own.matches(rest) || own.matches(unlisted) || hidden || c.Verdict == result.Inconclusive && !rest.Verdict.Deviation()
 	}

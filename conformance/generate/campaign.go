@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
 )
 
 // A Play is one sequence in progress.
@@ -117,6 +118,7 @@ func (r *run[S, M]) begin(scene S) *playing[S, M] {
 		r.shrinks++
 	default:
 		r.runs++
+		casecontext.From(r.t.Context()).Search.Coverage.Played()
 	}
 	return r.open(scene)
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/shrink"
 )
 
@@ -47,6 +48,7 @@ func (g Inputs[I]) Judge(t *conformance.T) {
 				return
 			}
 			last = res
+			casecontext.From(t.Context()).Search.Coverage.Played()
 			if res.Verdict.Decided() {
 				decided++
 			}

@@ -10,6 +10,7 @@ import (
 
 type pageTarget struct {
 	Timeline                                                                           *pageTimeline
+	Searches                                                                           []pageSearch
 	Sweeps                                                                             []pageSweeps
 	SweepLine                                                                          string
 	Label, Software, Versions, Brief, Cases, ExitText, Stopped, Calibration, Reference string
@@ -95,6 +96,7 @@ func newPageTarget(m *Matrix, t *Target) pageTarget {
 	}
 	out.baseline(t)
 	out.facts(t)
+	out.Searches = searches(t)
 	out.Timeline, out.Sweeps, out.SweepLine = timeline(t), sweeps(t), sweepLine(t)
 	return out
 }

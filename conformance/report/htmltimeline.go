@@ -44,8 +44,14 @@ func timeline(t *Target) *pageTimeline {
 		}
 		out.Rows = append(out.Rows, pageSeries{fmt.Sprintf("%s (peak %.0f)", name, peak), points.String()})
 	}
-	for quarter := range 5 {
-		out.Ticks = append(out.Ticks, fmt.Sprintf("%.1f s", end*float64(quarter)/4))
-	}
+	out.Ticks = ticks(end)
 	return out
+}
+
+// ticks labels a time axis that ends at so many seconds.
+func ticks(end float64) (labels []string) {
+	for quarter := range 5 {
+		labels = append(labels, fmt.Sprintf("%.1f s", end*float64(quarter)/4))
+	}
+	return labels
 }

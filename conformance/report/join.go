@@ -56,6 +56,7 @@ type Run struct {
 	Command   string // makes the run again; empty when nobody knows
 	Dir       string // folder of its result file; empty when nobody knows
 	Exit      int
+	Search    *conformance.Search // nil unless it was a campaign
 	baseline  bool
 }
 
@@ -139,7 +140,7 @@ func (t *Target) add(h conformance.Header, r *conformance.Result) {
 	}
 	run := Run{
 		Started: h.Started, Millis: finite(r.Footer.Millis), Seed: h.Seed, Nonce: h.Nonce, Selection: h.Selection, Dir: r.Dir,
-		Command: runCommand(h, r.Cases), Exit: r.Footer.Exit, baseline: r.Footer.Baseline != nil,
+		Command: runCommand(h, r.Cases), Exit: r.Footer.Exit, baseline: r.Footer.Baseline != nil, Search: tidySearch(r.Footer.Search),
 	}
 	t.Runs = append(t.Runs, run)
 	excuse := excuses(r.Footer.Baseline, r.Cases)

@@ -24,7 +24,7 @@ func (p *terminal) brief(t *Target) {
 	}
 	p.line(p.paint(bold, t.heading(title)))
 	p.line(defectLine(t, defects))
-	for _, line := range sweepLines(t) {
+	for _, line := range append(searchLines(t), sweepLines(t)...) {
 		p.line(line)
 	}
 	if h.Calibration.Reference == "red" {

@@ -149,6 +149,8 @@ type Footer struct {
 	// Unread counts the connections of a watch that were not judged, whole or in part, among all its Connections.
 	Unread      int `json:"unread,omitempty"`
 	Connections int `json:"connections,omitempty"`
+	// Search is set if the run was a campaign.
+	Search *Search `json:"search,omitempty"`
 }
 
 // A Result is one whole result file.

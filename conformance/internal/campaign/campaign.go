@@ -19,6 +19,7 @@ type Config struct {
 	// Patience bounds the shrinking of a crash and the time between two cleanups.
 	Patience time.Duration
 	Corpus   *Corpus
+	Coverage *Coverage
 	Health   *liveness.Monitor
 	// BlameCrashes says that a crash is a finding of the round that causes it.
 	BlameCrashes bool
@@ -53,9 +54,12 @@ type round[R any] struct {
 	Round
 	of    *generator[R]
 	res   R
-	final bool      // needs no confirmation
-	end   time.Time // of the campaign
+	final bool // needs no confirmation
+	ended time.Time
+	first bool // of its generator, and so played however late it is
 }
+
+func (o *round[R]) late() bool { return !o.Until.IsZero() && time.Now().After(o.Until) }
 
 func (o *round[R]) id() string { return Generator{Case: o.Case, Version: o.of.Version}.ID() }
 
@@ -68,11 +72,13 @@ func Run[R any](ctx context.Context, runner Runner[R], cfg Config) error {
 		all, c.alone[g.Case] = append(all, &generator[R]{Generator: g, index: i}), g.Alone
 	}
 	c.recheck(ctx)
-	if end := time.Now().Add(c.For); c.Independent && c.Parallel > 1 {
-		c.playIndependently(ctx, all, end)
+	c.Coverage.begin()
+	if c.Independent && c.Parallel > 1 {
+		c.playIndependently(ctx, all)
 	} else {
-		c.playInStep(ctx, all, end)
+		c.playInStep(ctx, all)
 	}
+	c.Coverage.end()
 	c.awaitCrash(ctx)
 	for _, u := range c.unconfirmed {
 		c.recordFinding(u.res, u.steps)
@@ -84,29 +90,52 @@ func Run[R any](ctx context.Context, runner Runner[R], cfg Config) error {
 	return c.err
 }
 
-// playInStep plays one round of every generator at a time, and checks the target's health after each.
-func (c *campaign[R]) playInStep(ctx context.Context, all []*generator[R], end time.Time) {
+// wholeRounds is the time below which a campaign cannot be cut into parts. It plays the first round of each generator whole.
+const wholeRounds = time.Second
+
+// turn is for how long generators that play side by side start sessions, before the target's health is checked.
+const turn = 5 * time.Second
+
+// end returns when the search is over. Time that goes to findings does not count.
+func (c *campaign[R]) end() time.Time { return c.Coverage.after(c.For) }
+
+// playInStep plays one round of every generator at a time, and checks the target's health after each. Those that need the target to
+// themselves take turns, within their share of the time.
+func (c *campaign[R]) playInStep(ctx context.Context, all []*generator[R]) {
+	var spentAlone time.Duration
 	for cleaned := time.Now(); ; {
-		var together, alone []*round[R]
+		var together []*round[R]
+		var alone []*generator[R]
 		for _, g := range all {
 			switch {
 			case g.retired:
 			case c.alone[g.Case] || c.Parallel == 1:
-				alone = append(alone, g.round(c.Corpus.Next, end))
+				alone = append(alone, g)
 			default:
-				together = append(together, g.round(c.Corpus.Next, end))
+				together = append(together, c.round(g, c.Corpus.Next))
 			}
 		}
-		for _, one := range alone {
+		slices.SortStableFunc(alone, func(a, b *generator[R]) int { return a.rounds - b.rounds })
+		for _, g := range alone {
+			before := c.Coverage.elapsed()
+			share := (before + turn) * time.Duration(len(alone)) / time.Duration(len(alone)+len(together))
+			if c.For >= wholeRounds && together != nil && spentAlone > share {
+				break
+			}
+			one := c.round(g, c.Corpus.Next)
 			c.play(ctx, one)
 			if c.Reported.Has(CrashKey(one.Case)) {
 				c.awaitCrash(ctx) // or the next generator's round would be spoilt
 			}
+			spentAlone += c.Coverage.elapsed() - before
+		}
+		for _, o := range together {
+			o.Until = c.until(o.of)
 		}
 		c.play(ctx, together...)
 		c.Corpus.Next += c.Corpus.stride
 		c.saveCorpus()
-		if !c.Health.Going(ctx) || len(together)+len(alone) == 0 || time.Now().After(end) {
+		if !c.Health.Going(ctx) || len(together)+len(alone) == 0 || time.Now().After(c.end()) {
 			break
 		}
 		// A long campaign leaves more than one cleanup can take within its deadline.
@@ -117,13 +146,24 @@ func (c *campaign[R]) playInStep(ctx context.Context, all []*generator[R], end t
 	}
 }
 
-// round returns the round with that number. The first one is played whole, however short the campaign.
-func (g *generator[R]) round(number int, end time.Time) *round[R] {
-	o := &round[R]{Round: Round{Generator: g.index, Case: fmt.Sprint(g.Case, "/round-", number), Alone: g.Alone}, of: g, end: end}
-	if g.rounds > 0 {
-		o.Until = end
+// round returns the round with that number.
+func (c *campaign[R]) round(g *generator[R], number int) *round[R] {
+	return &round[R]{
+		Round: Round{Generator: g.index, Case: fmt.Sprint(g.Case, "/round-", number), Alone: g.Alone, Until: c.until(g)},
+		of:    g, first: g.rounds == 0,
 	}
-	return o
+}
+
+// until returns the time after which a round that begins now starts no session.
+func (c *campaign[R]) until(g *generator[R]) time.Time {
+	switch end := c.end(); {
+	case g.rounds == 0 && c.For < wholeRounds:
+		return time.Time{}
+	case g.Endless && time.Until(end) > turn:
+		return time.Now().Add(turn)
+	default:
+		return end
+	}
 }
 
 // recheck plays the findings of earlier campaigns, so that every run reports a defect that is still there.
@@ -156,22 +196,34 @@ func (c *campaign[R]) summarise(g *generator[R]) {
 
 // play runs rounds side by side, and then confirms what is new with nothing else running.
 func (c *campaign[R]) play(ctx context.Context, rounds ...*round[R]) {
-	rounds = slices.DeleteFunc(rounds, func(o *round[R]) bool { return !o.Until.IsZero() && time.Now().After(o.Until) })
+	rounds = slices.DeleteFunc(rounds, func(o *round[R]) bool { return !o.first && o.late() })
 	if len(rounds) == 0 || !c.Health.Going(ctx) {
 		return
 	}
 	var wg sync.WaitGroup
+	began := time.Now()
 	slots := make(chan struct{}, c.Parallel)
 	for _, o := range rounds {
 		slots <- struct{}{}
 		wg.Go(func() {
 			defer func() { <-slots }()
 			res, ok := c.runner.Attempt(ctx, o.Round, 1)
-			o.res, o.final = res, o.final || !ok
+			o.res, o.final, o.ended = res, o.final || !ok, time.Now()
 		})
 	}
 	wg.Wait()
-	switch alive, why := c.Health.Answers(ctx); {
+	// A round with a finding that has gone on after the others was shrinking it.
+	searchedUntil := began
+	for _, o := range rounds {
+		if !c.isNew(c.runner.Describe(o.res)) && o.ended.After(searchedUntil) {
+			searchedUntil = o.ended
+		}
+	}
+	alive, why := c.Health.Answers(ctx)
+	if !alive || slices.ContainsFunc(rounds, func(o *round[R]) bool { return c.isNew(c.runner.Describe(o.res)) }) {
+		defer c.Coverage.suspend(searchedUntil)()
+	}
+	switch {
 	case !alive && !c.BlameCrashes:
 		// No round is a suspect, and one that needs no confirmation keeps what it has found.
 		c.Health.MarkDead(ctx, why)
@@ -204,6 +256,7 @@ func (c *campaign[R]) tally(o *round[R]) (isNew bool) {
 		return false
 	}
 	g.rounds++
+	c.Coverage.countRound()
 	switch {
 	case c.isNew(out):
 		return true

@@ -84,9 +84,9 @@ func (c *campaign[R]) awaitCrash(ctx context.Context) {
 func (c *campaign[R]) playEachAlone(ctx context.Context, rounds []*round[R]) (diedAgain bool) {
 	before := c.Health.Restarts()
 	for _, o := range rounds {
-		o.Until = (time.Time{})
+		o.Until, o.first = time.Time{}, false
 		if c.Health.Restarts() > before {
-			o.Until = o.end
+			o.Until = c.end()
 		}
 		c.play(ctx, o)
 	}

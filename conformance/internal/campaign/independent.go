@@ -9,10 +9,11 @@ import (
 
 // playIndependently lets each generator play its rounds at its own pace, and confirms findings beside them. Confirming a loss takes
 // seconds of waiting, so a library with many defects would otherwise get few rounds.
-func (c *campaign[R]) playIndependently(ctx context.Context, all []*generator[R], end time.Time) {
+func (c *campaign[R]) playIndependently(ctx context.Context, all []*generator[R]) {
 	var (
 		wg                  sync.WaitGroup
 		mu                  sync.Mutex // guards c and the generators
+		lastConfirmed       time.Time
 		playing, confirming = make(chan struct{}, c.Parallel), make(chan struct{}, c.Parallel)
 	)
 	// Rounds that find nothing mostly compute. More of them than processors would only slow down those that shrink and confirm.
@@ -25,6 +26,7 @@ func (c *campaign[R]) playIndependently(ctx context.Context, all []*generator[R]
 		defer mu.Unlock()
 		c.conclude(ctx, &o, res)
 		release()
+		lastConfirmed = time.Now()
 		c.saveCorpus()
 	}
 	play := func(g *generator[R], number int) (goOn bool) {
@@ -34,8 +36,8 @@ func (c *campaign[R]) playIndependently(ctx context.Context, all []*generator[R]
 		}
 		playing <- struct{}{}
 		defer func() { <-playing }()
-		o := g.round(number, end)
-		if g.retired || !c.Health.Going(ctx) || !o.Until.IsZero() && time.Now().After(o.Until) {
+		o := c.round(g, number)
+		if g.retired || !c.Health.Going(ctx) || !o.first && o.late() {
 			return false
 		}
 		res, ok := c.runner.Attempt(ctx, o.Round, 1)
@@ -53,7 +55,7 @@ func (c *campaign[R]) playIndependently(ctx context.Context, all []*generator[R]
 			c.saveCorpus()
 		}
 		c.runner.Progress(c.Corpus.Next, res)
-		return time.Now().Before(end)
+		return time.Now().Before(c.end())
 	}
 	first := c.Corpus.Next
 	for _, g := range all {
@@ -63,4 +65,7 @@ func (c *campaign[R]) playIndependently(ctx context.Context, all []*generator[R]
 		})
 	}
 	wg.Wait()
+	if end := c.end(); end.Before(lastConfirmed) {
+		c.Coverage.suspend(end)()
+	}
 }

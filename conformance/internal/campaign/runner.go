@@ -40,6 +40,7 @@ type Runner[R any] interface {
 type Generator struct {
 	Case, Version string
 	Alone         bool
+	Endless       bool // a round goes on for as long as it is allowed to
 }
 
 // ID returns the id of its results.

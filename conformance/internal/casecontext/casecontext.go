@@ -27,7 +27,8 @@ type Values struct {
 	// Unrepeatable keeps a stall from voiding the attempt or trial, whose function cannot be called twice or sees to stalls itself.
 	Unrepeatable func()
 	// Level returns the level of a law.
-	Level func(law string) spec.Level
+	Level  func(law string) spec.Level
+	Search Search
 	// Masker knows the run's secrets, for a suite that has to mask evidence before it shortens it.
 	Masker *mask.Masker
 	// SetOutput attaches the last lines of a process to the result of the case, if that is undecided.

@@ -6,10 +6,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"github.com/assay/assay/conformance/internal/shrink"
+	"github.com/assay/assay/conformance/stomptest/internal/grammar"
 )
 
 // A need is a feature of an exchange without which an anomaly does not show.
@@ -95,68 +94,6 @@ func ackMode(from, to string) func(*step) {
 		}
 	}
 }
-
-// A textFeature is a kind of character that a header or body may have.
-type textFeature struct {
-	what, family string
-	laws         []string
-	remove       func(string) string
-}
-
-func replacing(match func(rune) bool) func(string) string {
-	return func(s string) string {
-		var b strings.Builder
-		for len(s) > 0 {
-			r, n := utf8.DecodeRuneInString(s)
-			if match(r) {
-				b.WriteByte('a')
-			} else {
-				b.WriteString(s[:n])
-			}
-			s = s[n:]
-		}
-		return b.String()
-	}
-}
-
-// isControl leaves out those that have a feature of their own.
-func isControl(r rune) bool { return unicode.IsControl(r) && !strings.ContainsRune("\x00\t\r\n", r) }
-
-func anyOf(chars string) func(string) string {
-	return replacing(func(r rune) bool { return strings.ContainsRune(chars, r) })
-}
-
-var (
-	escapeLaws = []string{"SEND-003", "ESC", "HDR-003", "FRAME-007", "FRAME-008"}
-	nonASCII   = replacing(func(r rune) bool { return r >= utf8.RuneSelf })
-
-	headerFeatures = []textFeature{
-		{"is empty", "empty header", []string{"HDR-002"}, func(s string) string { return cmp.Or(s, "a") }},
-		{"begins or ends with a space", "padding", []string{"HDR-007"}, func(s string) string { return cmp.Or(strings.Trim(s, " \t"), strings.Repeat("a", len(s))) }},
-		{"contains a space", "padding", []string{"SEND-003", "HDR-007"}, anyOf(" \t")},
-		{"contains non-ASCII characters", "non-ASCII header", []string{"FRAME-014"}, nonASCII},
-		{"contains an escaped CR", "escape", escapeLaws, anyOf("\r")},
-		{"contains an escaped LF", "escape", escapeLaws, anyOf("\n")},
-		{"contains a backslash", "escape", escapeLaws, anyOf(`\`)},
-		{"contains a colon", "escape", append(slices.Clip(escapeLaws), "HDR-004"), anyOf(":")},
-		{"contains a control character", "control character", []string{"SEND-003"}, replacing(isControl)},
-		{"contains a capital letter", "capital", []string{"SEND-003", "HDR-006"}, replacing(unicode.IsUpper)},
-		{"contains a hyphen", "hyphen", []string{"SEND-003"}, anyOf("-")},
-		{"contains punctuation", "punctuation", []string{"SEND-003"}, anyOf(`!"#$%&'()*+,./;<=>?@[]^_{|}~`)},
-		{"contains a digit", "digit", []string{"SEND-003"}, anyOf("0123456789")},
-	}
-	bodyLaws     = []string{"SEND-004", "BODY-014", "BODY-003", "BODY-005", "BODY-008"}
-	bodyFeatures = []textFeature{
-		{"is empty", "empty body", []string{"SEND-004"}, func(s string) string { return cmp.Or(s, "a") }},
-		{"is not valid UTF-8", "non-ASCII body", bodyLaws, func(s string) string { return strings.ToValidUTF8(s, "a") }},
-		{"contains non-ASCII characters", "non-ASCII body", bodyLaws, nonASCII},
-		{"contains a NUL", "NUL", append(slices.Clip(bodyLaws), "BODY-006", "HDR-009"), anyOf("\x00")},
-		{"begins or ends with whitespace", "whitespace in a body", bodyLaws, func(s string) string { return cmp.Or(strings.TrimSpace(s), strings.Repeat("a", len(s))) }},
-		{"contains a line break", "whitespace in a body", bodyLaws, anyOf("\r\n")},
-		{"contains a backslash or a colon", "escape in a body", bodyLaws, anyOf(`\:`)},
-		{"contains a control character", "control character in a body", bodyLaws, replacing(isControl)},
-	}
-)
 
 // dropFeatures tries each feature of the script's frames.
 func (m *minimiser) dropFeatures() {
@@ -244,8 +181,8 @@ func (m *minimiser) dropBodies() {
 		halved = m.simplify(each(func(_ *step, body string) string { return body[:len(body)-len(body)/2] })) ||
 			m.simplify(each(func(_ *step, body string) string { return body[len(body)/2:] }))
 	}
-	for _, f := range bodyFeatures {
-		m.try(need{when: "the body " + f.what, family: f.family, laws: f.laws, remove: each(func(_ *step, body string) string { return f.remove(body) })})
+	for _, f := range grammar.BodyFeatures {
+		m.try(need{when: "the body " + f.What, family: f.Family, laws: f.Laws, remove: each(func(_ *step, body string) string { return f.Remove(body) })})
 		if n := len(m.needs); n > 1 && m.needs[n-2].family == m.needs[n-1].family {
 			m.needs = m.needs[:n-1] // the earlier one implies it
 		}
@@ -381,12 +318,12 @@ func (m *minimiser) dropText(what string, part func(*Header) *string) {
 	if what == "name" && m.needsItsName(each) {
 		return
 	}
-	for _, f := range headerFeatures {
-		n := need{when: "a header " + what + " " + f.what, family: f.family, laws: f.laws, since11: true, remove: each(f.remove)}
-		if target := m.script.target(); f.family == "escape" && target != nil && target.version == "1.0" {
-			n.family, n.when = "raw character in 1.0", "a STOMP 1.0 header "+what+" "+strings.Replace(f.what, "an escaped", "a", 1)
+	for _, f := range grammar.HeaderFeatures {
+		n := need{when: "a header " + what + " " + f.What, family: f.Family, laws: f.Laws, since11: true, remove: each(f.Remove)}
+		if target := m.script.target(); f.Family == "escape" && target != nil && target.version == "1.0" {
+			n.family, n.when = "raw character in 1.0", "a STOMP 1.0 header "+what+" "+strings.Replace(f.What, "an escaped", "a", 1)
 			n.laws, n.since11 = []string{"ESC-010", "HDR-003", "FRAME-007"}, false
-			if strings.HasSuffix(f.what, "colon") {
+			if strings.HasSuffix(f.What, "colon") {
 				n.family, n.laws = "raw colon in 1.0", []string{"HDR-004"}
 			}
 		}

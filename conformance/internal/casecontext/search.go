@@ -1,0 +1,42 @@
+package casecontext
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/assay/assay/conformance/internal/campaign"
+)
+
+// Search is what the generators of a run share.
+type Search struct {
+	Coverage *campaign.Coverage
+	Corpus   *campaign.Corpus
+	Shared   *sync.Map // see [Shared]
+	// Until is when the round starts no more sessions; zero: it plays a number of them.
+	Until time.Time
+	// Earlier is set for the cases that come last.
+	Earlier Earlier
+}
+
+// Shared returns the value that all cases of the run have under a key. It is zero at first.
+func Shared[V any](ctx context.Context, key any) *V {
+	v, _ := From(ctx).Search.Shared.LoadOrStore(key, new(V))
+	return v.(*V)
+}
+
+// Earlier is what the other cases of a run have found, and what its baseline lists for them.
+type Earlier struct {
+	Cases     []string // the ids of those that deviate
+	Laws      []string
+	Headlines []string // without their conditions
+}
+
+// Breaks reports whether a law is broken whose id begins with one of the prefixes.
+func (e Earlier) Breaks(prefixes ...string) bool {
+	return slices.ContainsFunc(e.Laws, func(law string) bool {
+		return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(law, prefix) })
+	})
+}

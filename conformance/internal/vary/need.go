@@ -1,0 +1,62 @@
+package vary
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
+)
+
+// A Need is something about an input without which a failure was seen not to show.
+type Need struct {
+	When string `json:"when"` // as a clause of the headline: "a header name contains an underscore"
+	// Family is what the needs of one fault share. It has no number that another run may find otherwise.
+	Family string `json:"family"`
+	// Laws are the beginnings of the ids of the laws about it.
+	Laws []string `json:"-"`
+}
+
+// maxClauses is how many needs a headline names. The exchange shows the others.
+const maxClauses = 3
+
+// Conditioned returns a finding under a headline that names its needs, the most telling first. Its reason ends with that headline, so
+// that a campaign tells it from other failures of the same check.
+func Conditioned(f conformance.Finding, needs []Need) conformance.Finding {
+	if f.Headline == "" {
+		f.Headline = "Breaks the rule that " + f.Reason
+	}
+	if len(needs) > 0 {
+		var clauses, families []string
+		for _, n := range needs {
+			clauses, families = append(clauses, n.When), append(families, n.Family)
+			f.Symptom = f.After(conformance.Symptom{Cause: "needs " + n.Family})
+		}
+		slices.Sort(families)
+		f.Cause, f.Always = cmp.Or(f.Cause, f.Base())+" needs "+strings.Join(slices.Compact(families), ", "), false
+		f.Symptom = f.If(strings.Join(clauses[:min(len(clauses), maxClauses)], " and "))
+	}
+	f.Reason += ": " + f.Headline
+	return f
+}
+
+// FoundEarlier reports whether a finding of a case that comes last may be a defect that other cases have shown, or that the baseline
+// lists for them. It errs on that side: such a case must not report a known defect under a new name.
+func FoundEarlier(t *conformance.T, f conformance.Finding, needs []Need) bool {
+	earlier := casecontext.From(t.Context()).Search.Earlier
+	return earlier.Breaks(f.Law) || slices.Contains(earlier.Headlines, f.Base()) || len(needs) == 0 && len(earlier.Laws) > 0 ||
+		slices.ContainsFunc(needs, func(n Need) bool { return earlier.Breaks(n.Laws...) })
+}
+
+// Deviations returns the findings of a trial that are a fail or lax, the worst first.
+func Deviations(res conformance.CaseResult) (found []conformance.Finding) {
+	for _, v := range []conformance.Verdict{conformance.Fail, conformance.Lax} {
+		for _, f := range res.Findings {
+			if f.Verdict == v {
+				found = append(found, f)
+			}
+		}
+	}
+	return found
+}

@@ -1,0 +1,49 @@
+package conformance
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/confirm"
+)
+
+// judgeLast records the results of the cases that come last.
+func (r *run) judgeLast(ctx context.Context, last []Instance) {
+	for i, in := range last {
+		r.earlier = r.foundBefore(last[i:])
+		res, final := r.first(ctx, job{in: in})
+		if !final && confirm.Suspicious(res) {
+			c := *in.Case
+			c.steps = res.ReplaySteps
+			res = r.settle(ctx, Instance{&c, in.Version}, res)
+		}
+		r.record(r.explained(ctx, res))
+	}
+}
+
+// foundBefore includes the baseline, since a shard has seen only some of the cases. What it lists for those that are still to come
+// has to be found again.
+func (r *run) foundBefore(toCome []Instance) (e casecontext.Earlier) {
+	for _, c := range r.result.Cases {
+		if !c.Verdict.Deviation() {
+			continue
+		}
+		e.Cases = append(e.Cases, c.ID)
+		for _, f := range c.Findings {
+			if f.Verdict.Deviation() {
+				e.Laws, e.Headlines = append(e.Laws, f.Law, cmp.Or(f.Checked, f.Law)), append(e.Headlines, f.Base())
+			}
+		}
+	}
+	if b := r.cfg.Baseline; b != nil {
+		for _, entry := range b.Entries {
+			ran := slices.ContainsFunc(r.result.Cases, func(c CaseResult) bool { return c.ID == entry.Case && c.Verdict != NotRun })
+			if !ran && !slices.ContainsFunc(toCome, func(in Instance) bool { return in.ID() == entry.Case }) {
+				e.Cases, e.Laws = append(e.Cases, entry.Case), append(e.Laws, entry.ListedLaws()...)
+			}
+		}
+	}
+	return e
+}
