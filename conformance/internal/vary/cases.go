@@ -20,6 +20,8 @@ type Cases struct {
 	Dimensions []Dimension
 	// Versions lets a case play in one of these that it does not list. Only a crash or a monitor's finding counts there.
 	Versions []string
+	// Portable reports whether what a case sends and asks for is legal in a version that it does not list; nil: it always is.
+	Portable func(conformance.Instance) bool
 	// Sampled is how many varied cases a plain run ends with.
 	Sampled int
 	// AtOnce is how many play side by side.

@@ -43,8 +43,12 @@ func (s *search) candidates() (groups [][]conformance.Instance) {
 			at, index[path.Dir(c.ID)], groups = len(groups), len(groups), append(groups, nil)
 		}
 		for _, v := range versions {
+			in := conformance.Instance{Case: c, Version: v}
+			if unlisted(in) && s.Portable != nil && !s.Portable(in) {
+				continue
+			}
 			if spoken := s.t.Capabilities().Versions; v == "" || spoken == nil || slices.Contains(spoken, v) {
-				groups[at] = append(groups[at], conformance.Instance{Case: c, Version: v})
+				groups[at] = append(groups[at], in)
 			}
 		}
 	}

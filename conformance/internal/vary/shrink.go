@@ -155,12 +155,15 @@ func (p *pursuit) shrink() bool {
 	const repeats = 2
 	steady := make([]bool, repeats*(1+len(needed)))
 	var wg sync.WaitGroup
+	running := make(chan struct{}, p.AtOnce)
 	for i := range steady {
 		in, want := p.least.input, cause.Fails
 		if n := i / repeats; n < len(needed) {
 			in, want = in.with(needed[n].Name, ""), cause.Passes
 		}
+		running <- struct{}{}
 		wg.Go(func() {
+			defer func() { <-running }()
 			got, _ := p.try(in)
 			steady[i] = got == want
 		})
