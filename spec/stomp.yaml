@@ -1618,6 +1618,16 @@
   source: "STOMP 1.0 spec: SUBSCRIBE; STOMP 1.1/1.2 spec: SUBSCRIBE ack Header"
   check: "A user subscribes in each mode that the version has; the scripted server sees that value, or none for auto."
   notes: "client-individual came with 1.1; a client that is asked for it in 1.0 may refuse."
+- id: STOMP-SUBSCRIBE-019
+  role: client
+  versions: ["1.0"]
+  level: MUST
+  basis: derived
+  title: "A 1.0 client hands on the messages of its open subscriptions"
+  statement: "A client hands each MESSAGE for an open subscription to its user, also after a MESSAGE that the server sent for another subscription before it read its UNSUBSCRIBE."
+  source: "STOMP 1.0 spec: SUBSCRIBE, UNSUBSCRIBE"
+  check: "The scripted 1.0 server sends a MESSAGE after the client has written UNSUBSCRIBE, and then one for another subscription, which is shown. The first may be shown or dropped."
+  notes: "The text has messages delivered until the subscription is removed, so no server can keep one from crossing UNSUBSCRIBE. STOMP-SUBSCRIBE-016 covers later versions."
 # ---- UNSUBSCRIBE
 - id: STOMP-UNSUBSCRIBE-001
   role: client
@@ -2012,6 +2022,16 @@
   statement: "A client takes a RECEIPT as the confirmation of the frame whose receipt header held its receipt-id, decoded as the version says, and of no other frame, in whatever order receipts come."
   source: "STOMP 1.0/1.1/1.2 spec: RECEIPT"
   check: "Receipts asked for in one order and given in another are told under the right ids; a RECEIPT for another id completes nothing."
+- id: STOMP-RECEIPT-008
+  role: client
+  versions: ["1.0", "1.1", "1.2"]
+  level: SHOULD
+  basis: assay
+  title: "A call that waits for a RECEIPT should have a time limit"
+  statement: "If a RECEIPT never comes and the connection stays open, a call that waits for it should return within a time that its user can set."
+  source: "decision; background: STOMP 1.1/1.2 spec: DISCONNECT, RECEIPT"
+  check: "The testee sets every time limit that its library has, and says so. The scripted server withholds a RECEIPT; the call returns, with or without an error."
+  notes: "The texts set no time limit and tell a client to wait for the RECEIPT of DISCONNECT, hence SHOULD. Without heart-beats, a server that has stopped would block the user for good."
 # ---- ERROR
 - id: STOMP-ERROR-001
   role: server

@@ -43,7 +43,7 @@ func run(address string) error {
 			}
 		}
 	}
-	t := gotestee.Testee{Library: "go-stomp", Release: release(), Can: can, New: func(e *gotestee.Events) gotestee.Subject {
+	t := gotestee.Testee{Library: "go-stomp", Release: release(), Can: can, SetsTimeouts: true, New: func(e *gotestee.Events) gotestee.Subject {
 		return &subject{address: address, events: e, subs: map[string]*stomp.Subscription{}, txs: map[string]*stomp.Transaction{}}
 	}}
 	return t.Serve(context.Background(), orders, func(report []byte) error { return control.Send("/assay/reports", "", report) })

@@ -31,6 +31,9 @@ func (s *subject) Connect(ctx context.Context, o gotestee.Order) (version string
 		send, want := time.Duration(o.Beats[0])*time.Millisecond, time.Duration(o.Beats[1])*time.Millisecond
 		opts = append(opts, stomp.ConnOpt.HeartBeat(send, want))
 	}
+	if limit := time.Duration(o.Timeout) * time.Millisecond; limit > 0 {
+		opts = append(opts, stomp.ConnOpt.RcvReceiptTimeout(limit), stomp.ConnOpt.DisconnectReceiptTimeout(limit), stomp.ConnOpt.UnsubscribeReceiptTimeout(limit))
+	}
 	if s.conn, err = stomp.DialWithContext(ctx, "tcp", s.address, opts...); err == nil {
 		version = string(s.conn.Version())
 	}

@@ -37,6 +37,8 @@ type Testee struct {
 	Can              []string // see the contract
 	// New returns a subject that is not connected and tells its events to e.
 	New func(e *Events) Subject
+	// SetsTimeouts says that the subject gives its library every time limit that it takes: [Order.Timeout], or that of the context.
+	SetsTimeouts bool
 }
 
 // An Order is the body of one MESSAGE of the control connection.
@@ -47,6 +49,7 @@ type Order struct {
 	Headers                                                         map[string]string
 	Body                                                            []byte
 	Receipt, Text                                                   bool
+	Timeout                                                         int // of connect, in ms; 0: the library's defaults
 }
 
 // Content is the body of a message to send.
@@ -155,6 +158,9 @@ func (s *session) try(ctx context.Context, o Order, r Report) (err error) {
 	case o.Do == "connect":
 		if s.before != nil {
 			s.before.Close()
+		}
+		if o.Timeout > 0 && s.testee.SetsTimeouts {
+			r["timeout"] = true
 		}
 		r["version"], err = s.subject.Connect(ctx, o)
 		return err

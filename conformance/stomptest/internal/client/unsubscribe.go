@@ -166,7 +166,7 @@ func crossing(c *driver.T, p *wire.Conn, id string, meanwhile func()) {
 	p.Receipts = false
 	o := c.Order("unsubscribe", driver.Fields{"id": id})
 	f := c.Takes(p, "", "the client unsubscribes", "UNSUBSCRIBE")
-	c.Meets("a MESSAGE that follows one for a subscription that is ending")
+	c.Meets(driver.AfterCrossing)
 	c.Suspect(driver.Symptom{Cause: driver.Reading(afterUnsubscribe)})
 	meanwhile()
 	p.Confirm(f)

@@ -44,7 +44,7 @@ func Run(ctx context.Context, address string) error {
 			}
 		}
 	}
-	t := gotestee.Testee{Library: "assay", Can: can, New: func(e *gotestee.Events) gotestee.Subject {
+	t := gotestee.Testee{Library: "assay", Can: can, SetsTimeouts: true, New: func(e *gotestee.Events) gotestee.Subject {
 		return newSubject(address, e)
 	}}
 	return t.Serve(ctx, orders, func(report []byte) error {

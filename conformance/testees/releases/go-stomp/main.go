@@ -18,7 +18,8 @@ var can = []string{"beats", "binary", "headers", "nack", "ack-mode", "closed-eve
 type order struct {
 	N           int               `json:"n"`
 	Do          string            `json:"do"`
-	Wait        int64             `json:"wait"` // ms
+	Wait        int64             `json:"wait"`    // ms
+	Timeout     int64             `json:"timeout"` // ms
 	Version     string            `json:"version"`
 	Login       string            `json:"login"`
 	Passcode    string            `json:"passcode"`

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"reflect"
 	"time"
 
 	"github.com/go-stomp/stomp/v3"
@@ -54,11 +55,24 @@ func (s *subject) connect(address string, o order) (report, error) {
 		// The margin of the library, five seconds unless the user chooses, would hide what it takes for the interval.
 		opts = append(opts, stomp.ConnOpt.HeartBeat(send, want), stomp.ConnOpt.HeartBeatError(margin))
 	}
+	if o.Timeout > 0 {
+		opts = append(opts, timeouts(time.Duration(o.Timeout)*time.Millisecond)...)
+	}
 	var err error
 	if s.conn, err = stomp.Dial("tcp", address, opts...); err != nil {
 		return nil, err
 	}
-	return report{"version": string(s.conn.Version())}, nil
+	return report{"version": string(s.conn.Version()), "timeout": o.Timeout > 0}, nil
+}
+
+// timeouts looks the options up by name, since each came with another release.
+func timeouts(limit time.Duration) (opts []func(*stomp.Conn) error) {
+	for _, name := range []string{"RcvReceiptTimeout", "DisconnectReceiptTimeout", "UnsubscribeReceiptTimeout"} {
+		if option := reflect.ValueOf(stomp.ConnOpt).FieldByName(name); option.IsValid() {
+			opts = append(opts, option.Interface().(func(time.Duration) func(*stomp.Conn) error)(limit))
+		}
+	}
+	return opts
 }
 
 func (s *subject) subscribe(o order) error {

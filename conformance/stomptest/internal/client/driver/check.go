@@ -17,6 +17,12 @@ func (c *T) Broken(b conformance.Break) {
 	c.T.Broken(b)
 }
 
+// Stopped is that of the runner, under the law that binds in the session's version.
+func (c *T) Stopped(b conformance.Break) {
+	b.Law = c.binding(b.Law)
+	c.T.Stopped(b)
+}
+
 func (c *T) Expect(ok bool, b conformance.Break) bool {
 	if !ok {
 		c.Breaks++

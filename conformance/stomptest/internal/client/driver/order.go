@@ -33,6 +33,7 @@ type Report struct {
 	Unsupported string            `json:"unsupported"`
 	Error       string            `json:"error"`
 	Hangs       bool              `json:"hangs"`
+	Timeout     bool              `json:"timeout"`
 	Library     string            `json:"library"`
 	Release     string            `json:"version"` // of the library for hello, of the protocol for connect
 	Language    string            `json:"language"`
@@ -135,6 +136,8 @@ type Order struct {
 	Text   string
 	Wait   time.Duration
 	Sent   time.Time
+
+	respelled bool // it introduces an id that a seed has chosen
 }
 
 // Order tells the testee to do something. Its report must be taken before the next order. What may block
@@ -145,6 +148,7 @@ func (c *T) Order(do string, f Fields) *Order {
 	n := c.ordered + c.Numbered
 	all := Fields{"n": n, "do": do}
 	maps.Copy(all, f)
+	respelled := c.respell(do, all) || c.MayRefuseID
 	wait := c.Timing().Reply
 	if w, ok := all["wait"].(time.Duration); ok {
 		wait = w
@@ -164,7 +168,7 @@ func (c *T) Order(do string, f Fields) *Order {
 		m.With("subscription", c.orders)
 	}
 	c.ControlConn.Send(m.With("content-type", "application/json").Carrying(text))
-	c.pending = &Order{c, n, do, wait, time.Now()}
+	c.pending = &Order{c, n, do, wait, time.Now(), respelled}
 	return c.pending
 }
 
@@ -227,6 +231,9 @@ func (o *Order) read(f *wire.Frame) (Report, error) {
 	c.pending, c.Spent = nil, c.Spent || r.Hangs
 	if r.Unsupported != "" {
 		c.Unsupported("the testee says: %s", r.Unsupported)
+	}
+	if o.respelled && r.Error != "" && !r.Hangs {
+		c.Unsupported("the library refuses that id, as it may: %s", r.Error)
 	}
 	return r, nil
 }

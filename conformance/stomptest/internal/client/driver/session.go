@@ -3,11 +3,13 @@ package driver
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -131,6 +133,12 @@ func (c *T) Connect() *wire.Conn { return c.ConnectWith(nil) }
 
 // ConnectWith is Connect with more fields in the order.
 func (c *T) ConnectWith(f Fields, connected ...string) *wire.Conn {
+	call, silent := c.unanswered()
+	if silent {
+		limited := Fields{"timeout": c.Timing().Quiet.Milliseconds()}
+		maps.Copy(limited, f)
+		f = limited
+	}
 	p, connect, o := c.Dial(f)
 	if !Offers(connect, p.Version) {
 		c.Unsupported("the client does not offer %s: accept-version %q", p.Version, connect.Get("accept-version"))
@@ -143,6 +151,10 @@ func (c *T) ConnectWith(f Fields, connected ...string) *wire.Conn {
 		c.Blocked("stomp/client/connect/opens-a-session", "%v", err)
 	case r.Error != "":
 		c.Blocked("stomp/client/connect/opens-a-session", "the library failed: %s", r.Error)
+	}
+	c.playHistory(p)
+	if silent {
+		c.staySilent(p, call, r.Timeout)
 	}
 	return p
 }
@@ -169,7 +181,7 @@ func (c *T) SubscribeAs(p *wire.Conn, id, ack string) *Subscription {
 
 // SubscribeUnder is SubscribeAs for a case about subscribing, where a failure breaks law.
 func (c *T) SubscribeUnder(law string, p *wire.Conn, id, ack string) *Subscription {
-	dest := "/queue/" + c.Unique("q")
+	dest := "/queue/" + c.Unique("q") + vary.Choice(c.Context(), destinationEnd)
 	o := c.Order("subscribe", Fields{"id": id, "destination": dest, "ack": ack})
 	// The report comes first: it may say that the testee cannot ask its library for this, and then no frame is due.
 	o.DoneUnder(law)
@@ -185,13 +197,14 @@ func (c *T) SubscribeUnder(law string, p *wire.Conn, id, ack string) *Subscripti
 func (s *Subscription) MessageFrame(body string, kv ...string) *wire.Frame {
 	s.Client.Messages++
 	n := s.Client.Messages
-	f := wire.NewFrame("MESSAGE", "destination", s.Destination, "message-id", fmt.Sprintf("m-%d", n))
+	f := wire.NewFrame("MESSAGE", "destination", s.Destination, "message-id", s.Client.spelled(messageID, fmt.Sprintf("m-%d", n)))
 	if s.ID != "" {
 		f.With("subscription", s.ID)
 	}
 	if s.Conn.Version == "1.2" && s.Ack != "auto" {
-		f.With("ack", fmt.Sprintf("a-%d", n))
+		f.With("ack", s.Client.spelled(messageID, fmt.Sprintf("a-%d", n)))
 	}
+	s.Client.addChosenHeader(f)
 	for i := 0; i+1 < len(kv); i += 2 {
 		f.With(kv[i], kv[i+1])
 	}

@@ -21,10 +21,12 @@ type T struct {
 	Subjects []*wire.Conn
 	Messages int // MESSAGE frames made
 	traffic  traffic
+	varied   variation
 
-	Spent     bool // the process is not kept for a later case
-	Oversized bool // the case is about a frame that may be over the client's limit
-	Breaks    int  // checks that have failed
+	Spent       bool // the process is not kept for a later case
+	Oversized   bool // the case is about a frame that may be over the client's limit
+	MayRefuseID bool // the orders from now on introduce an id that a seed has chosen
+	Breaks      int  // checks that have failed
 
 	// Promise is the interval of the heart-beats that the broker owes; zero for none.
 	Promise time.Duration

@@ -57,6 +57,7 @@ func (w *sessionWriter) write(octets []byte) {
 	if size := w.largestFrame(); k.FrameLimit > 0 && size > k.FrameLimit && !c.Oversized {
 		c.Unsupported("the case needs a frame of %d bytes, and the client's limit is %d", size, k.FrameLimit)
 	}
+	c.delayAnswer(w.in.completed)
 	if !w.in.webSocket {
 		_, _ = w.p.Socket.Write(octets)
 		return

@@ -15,6 +15,20 @@ func AckLaw(version string) string {
 // HandsOn is the law that a subscription gets its messages.
 const HandsOn = "STOMP-SUBSCRIBE-016"
 
+// GoesOnIn10 is what STOMP 1.0, where a subscription needs no id, has of HandsOn.
+const GoesOnIn10 = "STOMP-SUBSCRIBE-019"
+
+// GoesOnLaw returns the law that a subscription gets its messages after another has ended.
+func GoesOnLaw(version string) string {
+	if version == "1.0" {
+		return GoesOnIn10
+	}
+	return HandsOn
+}
+
+// AfterCrossing completes "Loses …" for a client that a MESSAGE has reached after its UNSUBSCRIBE.
+const AfterCrossing = "a MESSAGE that follows one for a subscription that is ending"
+
 // AckHeader returns the header by which a version's ACK names its message.
 func AckHeader(version string) string {
 	if version == "1.2" {
