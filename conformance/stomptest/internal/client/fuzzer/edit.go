@@ -8,6 +8,7 @@ import (
 
 	"github.com/assay/assay/conformance/generate"
 	"github.com/assay/assay/conformance/internal/cause"
+	"github.com/assay/assay/conformance/stomptest/internal/grammar"
 )
 
 // An edit is one way in which a generated session differs from the plainest one. Any subset of an input's edits is a valid input, so
@@ -17,9 +18,11 @@ type edit struct {
 	Text []string `json:"text,omitempty"` // pieces of the kind's alphabet; none: the first
 	N    int      `json:"n,omitempty"`    // a size, or which of several places
 	// Text stands between two letters unless it is First or Last. With Joined it goes into the header of the edit before.
-	First  bool `json:"first,omitempty"`
-	Last   bool `json:"last,omitempty"`
-	Joined bool `json:"joined,omitempty"`
+	First  bool   `json:"first,omitempty"`
+	Last   bool   `json:"last,omitempty"`
+	Joined bool   `json:"joined,omitempty"`
+	ID     string `json:"id,omitempty"`    // from the grammar
+	Needs  string `json:"needs,omitempty"` // what a failure needs of ID or N, as a clause of its headline
 }
 
 type edits []edit
@@ -36,8 +39,10 @@ type kind struct {
 	// Over WebSocket, a frame spans messages, or shares one with what comes before it.
 	spans, shares bool
 	alphabet      []string
-	inside        bool  // its text is never First or Last
-	sizes         []int // ascending; a client may refuse these as too large
+	inside        bool          // its text is never First or Last
+	sizes         []int         // ascending; a client may refuse these as too large
+	part          *grammar.Part // that its ID stands in
+	most          int           // if its N is a count
 	apply         func(*draft, edit)
 }
 
@@ -60,6 +65,10 @@ func (in edits) check(all []kind) error {
 			return fmt.Errorf("no kind of edit is named %q", e.Kind)
 		case e.N < 0 || e.N > maxN:
 			return fmt.Errorf("n of %s is %d, allowed are 0 to %d", e.Kind, e.N, maxN)
+		case k.most > 0 && e.N > k.most:
+			return fmt.Errorf("n of %s is %d, allowed are 0 to %d", e.Kind, e.N, k.most)
+		case strings.Contains(e.ID, "\x00"):
+			return fmt.Errorf("the id of %s has a NUL", e.Kind)
 		case slices.ContainsFunc(e.Text, func(piece string) bool { return !slices.Contains(k.alphabet, piece) }):
 			return fmt.Errorf("%s has no text %q", e.Kind, e.Text)
 		}

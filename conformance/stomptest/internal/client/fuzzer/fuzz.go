@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
 	"github.com/assay/assay/conformance/internal/shrink"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -86,6 +87,7 @@ func (s *search) run() {
 		return
 	}
 	drawn := draw(s.t.Rand(), s.t.Sessions(inputsPerRound), s.fitting(s.own), s.fitting(s.all))
+	s.drawValues(s.t.Rand(), drawn)
 	if len(drawn) == 0 {
 		s.t.Unsupported("the client lacks what each of these inputs needs")
 	}
@@ -103,6 +105,9 @@ func (s *search) run() {
 			continue
 		}
 		res := s.try(in)
+		if res.Verdict.Decided() {
+			casecontext.From(s.t.Context()).Search.Coverage.Played(s.points(in)...)
+		}
 		if res.Verdict.Deviation() {
 			in = s.shrink(in)
 			if s.known(in) {
@@ -203,7 +208,7 @@ func (s *search) shrink(in edits) edits {
 			}
 		}
 	}
-	return in
+	return s.reduceValues(in, func(less edits) bool { return time.Now().Before(deadline) && shows(less) })
 }
 
 // alone plays an input in a new process, with the full deadlines.
@@ -222,6 +227,9 @@ func (s *search) report(in edits, res conformance.CaseResult) {
 	if at >= 0 {
 		f := res.Findings[at]
 		f.Reason = s.reason(in.kinds(s.all, false))
+		if condition := in.condition(); condition != "" {
+			f.Symptom = f.If(condition)
+		}
 		s.t.Steps(append(edits{}, in...))
 		s.t.Exhibit(f.Headline, essence(res.Transcript))
 		s.t.Adopt(res, f)

@@ -8,13 +8,14 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/stomptest/internal/client/driver"
+	"github.com/assay/assay/conformance/stomptest/internal/grammar"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/model/stompmodel"
 )
 
 var orderLaws = slices.Concat(driver.AckLaws, driver.EncodingLaws, driver.WireLaws, []string{
 	driver.HandsOn, plainLaw, driver.SendCarries, driver.SubscribeCarries, driver.UnsubscribeCarries, driver.TransactionCarries, driver.JoinsTransaction,
-	"STOMP-SUBSCRIBE-003", "STOMP-SUBSCRIBE-018", "STOMP-UNSUBSCRIBE-001", "STOMP-TX-002", "STOMP-ESC-012",
+	"STOMP-SUBSCRIBE-003", "STOMP-SUBSCRIBE-018", "STOMP-UNSUBSCRIBE-001", "STOMP-TX-002", "STOMP-ESC-012", driver.GoesOnIn10,
 })
 
 var (
@@ -42,6 +43,12 @@ var orderKinds = []kind{
 		needs: []string{driver.ChoiceOfAck, wire.Nack, wire.Transactions, driver.TransactionAcks},
 	},
 	{name: "ack-by-name", what: "an ack of a message with a colon or a backslash in its id", needs: acking, basics: []string{"ack"}, alphabet: []string{":", `\`, `\n`}},
+	{name: "unsubscribe-crossed", what: "an unsubscribe that a MESSAGE crosses", basics: []string{"deliver", "unsubscribe"}},
+	{name: "subscribe-as", what: "a subscribe with an unusual id", needs: []string{driver.ChoiceOfID}, basics: []string{"deliver", "unsubscribe"}, part: &grammar.SubscriptionID},
+	{name: "begin-as", what: "a transaction with an unusual id", needs: inTransaction, basics: []string{"send-in-transaction", "commit"}, part: &grammar.TransactionID},
+	{name: "ack-as", what: "an ack of a message with an unusual id", needs: acking, basics: []string{"ack"}, part: &driver.MessageID},
+	// The session model keeps 256 subscriptions, transactions and messages.
+	{name: "repeat", what: "a step that is repeated", most: 129, after: []string{"send", "deliver", "subscribe", "commit", "send-in-transaction", "ack"}},
 }
 
 func orderLawsOf(k kind, version string) []string {
@@ -52,13 +59,16 @@ func orderLawsOf(k kind, version string) []string {
 	switch do, _, _ := strings.Cut(k.name, "-"); do {
 	case "subscribe":
 		laws = append(laws, driver.SubscribeCarries, "STOMP-SUBSCRIBE-003")
-		if k.name != do {
+		if k.name != do && k.part == nil {
 			laws = append(laws, "STOMP-SUBSCRIBE-018")
 		}
 	case "deliver":
 		laws = append(laws, plainLaw, driver.HandsOn)
 	case "unsubscribe":
 		laws = append(laws, commandLaw("UNSUBSCRIBE", version))
+		if k.name != do {
+			laws = append(laws, driver.GoesOnLaw(version))
+		}
 	case "begin", "commit", "abort":
 		laws = append(laws, driver.TransactionCarries, "STOMP-TX-002")
 	case "ack", "nack":
@@ -80,6 +90,8 @@ type dialogue struct {
 	begun   []driver.OpenTransaction
 	unacked []delivery
 	named   int
+	passed  []string // bodies of messages that have crossed an UNSUBSCRIBE, which may be shown at any time
+	chosen  []string // ids from the grammar
 }
 
 type openSubscription struct {
@@ -101,7 +113,7 @@ func playOrders(c *driver.T, in edits, _ bool) *conformance.Break {
 	d := &dialogue{T: c, p: c.Connect(), model: model, state: model.Init()}
 	d.follow(stompmodel.Sends(0, "CONNECT", "host", "assay", "accept-version", c.Version()))
 	d.follow(stompmodel.Delivers(0, stompmodel.NewFrame("CONNECTED", "version", c.Version())))
-	for _, e := range in {
+	for _, e := range in.unrolled() {
 		d.play(e)
 		if c.Verdict() != conformance.Pass {
 			return nil
@@ -116,12 +128,26 @@ func playOrders(c *driver.T, in edits, _ bool) *conformance.Break {
 	return nil
 }
 
+// unrolled writes out the first repetition. Several would take too long, and outgrow the session model.
+func (in edits) unrolled() (steps edits) {
+	repeated := false
+	for _, e := range in {
+		switch {
+		case e.Kind != "repeat":
+			steps = append(steps, e)
+		case len(steps) > 0 && !repeated:
+			steps, repeated = append(steps, slices.Repeat(steps[len(steps)-1:], max(0, e.N-1))...), true
+		}
+	}
+	return steps
+}
+
 func (d *dialogue) play(e edit) {
 	var tx driver.OpenTransaction
 	do, inside := strings.CutSuffix(e.Kind, "-in-transaction")
 	if inside || do == "commit" || do == "abort" {
 		if len(d.begun) == 0 {
-			d.begin()
+			d.begin(d.name("tx"))
 		}
 		tx = d.begun[e.N%len(d.begun)]
 	}
@@ -136,13 +162,22 @@ func (d *dialogue) play(e edit) {
 	case "unsubscribe":
 		d.unsubscribe(d.open[e.N%len(d.open)])
 	case "begin":
-		d.begin()
+		d.begin(d.name("tx"))
 	case "commit", "abort":
-		d.Order(do, driver.Fields{"transaction": tx.Name}).DoneUnder(driver.TransactionCarries)
-		f := d.Takes(d.p, driver.TransactionCarries, "the transaction ends", strings.ToUpper(do))
-		d.Carries(f, driver.TransactionCarries, f.Command+" names its transaction", "transaction", tx.ID)
-		d.wrote(f)
-		d.begun = slices.DeleteFunc(d.begun, func(other driver.OpenTransaction) bool { return other == tx })
+		d.end(do, tx)
+	case "unsubscribe-crossed":
+		d.crossUnsubscribe()
+	case "subscribe-as":
+		s := d.subscribeAs(d.unused(e.ID), "auto")
+		d.deliver(s, "")
+		d.unsubscribe(s)
+	case "begin-as":
+		tx = d.begin(d.unused(e.ID))
+		d.send(tx)
+		d.end("commit", tx)
+	case "ack-as":
+		d.deliverAs(d.inClientMode(), d.unused(e.ID))
+		d.settle("ack", d.unacked[len(d.unacked)-1], tx)
 	case "ack", "nack":
 		if len(d.unacked) == 0 {
 			d.deliver(d.inClientMode(), "")
@@ -159,6 +194,15 @@ func (d *dialogue) play(e edit) {
 func (d *dialogue) name(prefix string) string {
 	d.named++
 	return fmt.Sprint(prefix, "-", d.named)
+}
+
+// unused returns id, or a plain one if the session has had it. A library may refuse to use one again.
+func (d *dialogue) unused(id string) string {
+	if id == "" || slices.Contains(d.chosen, id) {
+		return d.name("again")
+	}
+	d.chosen = append(d.chosen, id)
+	return id
 }
 
 func (d *dialogue) send(tx driver.OpenTransaction) {
@@ -180,16 +224,28 @@ func (d *dialogue) belongs(f *wire.Frame, tx driver.OpenTransaction) {
 	}
 }
 
-func (d *dialogue) begin() {
-	name := d.name("tx")
+func (d *dialogue) begin(name string) driver.OpenTransaction {
 	f := d.Begins(d.p, name)
 	d.wrote(f)
 	d.begun = append(d.begun, driver.OpenTransaction{Name: name, ID: f.Get("transaction")})
+	return d.begun[len(d.begun)-1]
 }
 
-func (d *dialogue) subscribe(mode string) *openSubscription {
-	s := &openSubscription{name: d.name("s")}
+func (d *dialogue) end(do string, tx driver.OpenTransaction) {
+	d.Order(do, driver.Fields{"transaction": tx.Name}).DoneUnder(driver.TransactionCarries)
+	f := d.Takes(d.p, driver.TransactionCarries, "the transaction ends", strings.ToUpper(do))
+	d.Carries(f, driver.TransactionCarries, f.Command+" names its transaction", "transaction", tx.ID)
+	d.wrote(f)
+	d.begun = slices.DeleteFunc(d.begun, func(other driver.OpenTransaction) bool { return other == tx })
+}
+
+func (d *dialogue) subscribe(mode string) *openSubscription { return d.subscribeAs(d.name("s"), mode) }
+
+func (d *dialogue) subscribeAs(name, mode string) *openSubscription {
+	s := &openSubscription{name: name}
+	d.MayRefuseID = slices.Contains(d.chosen, name)
 	s.Subscription = d.SubscribeUnder(driver.SubscribeCarries, d.p, s.name, mode)
+	d.MayRefuseID = false
 	d.Carries(s.Frame, driver.SubscribeCarries, "SUBSCRIBE names what is subscribed to", "destination", s.Destination)
 	if mode != "auto" || driver.HeaderNamed(s.Frame, "ack") && d.Has(driver.ChoiceOfAck) {
 		d.Carries(s.Frame, "STOMP-SUBSCRIBE-018", "the ack header says how messages are acknowledged", "ack", mode)
@@ -219,6 +275,30 @@ func (d *dialogue) inClientMode() *openSubscription {
 func (d *dialogue) unsubscribe(s *openSubscription) {
 	d.Order("unsubscribe", driver.Fields{"id": s.name}).DoneUnder(commandLaw("UNSUBSCRIBE", d.Version()))
 	f := d.Takes(d.p, commandLaw("UNSUBSCRIBE", d.Version()), "the client unsubscribes", "UNSUBSCRIBE")
+	d.unsubscribed(s, f)
+}
+
+// crossUnsubscribe sends a message for a subscription before the broker deals with its UNSUBSCRIBE. Another one has to go on.
+func (d *dialogue) crossUnsubscribe() {
+	const reason = "a broker may send until it reads UNSUBSCRIBE; other subscriptions go on"
+	law, late, body := driver.GoesOnLaw(d.Version()), d.name("late"), d.name("message")
+	ending, other := d.subscribe("auto"), d.subscribe("auto")
+	d.p.Receipts = false
+	o := d.Order("unsubscribe", driver.Fields{"id": ending.name})
+	f := o.LeadsTo(d.p, "UNSUBSCRIBE")
+	d.Meets(driver.AfterCrossing)
+	d.p.Send(ending.Named(d.name("auto")).Carrying(late))
+	d.p.Confirm(f)
+	d.p.Receipts = true
+	o.Survived(law)
+	d.p.Send(other.Named(d.name("auto")).Carrying(body))
+	d.passed = append(d.passed, late)
+	d.shown(law, reason, body)
+	d.Meets("")
+	d.unsubscribed(ending, f)
+}
+
+func (d *dialogue) unsubscribed(s *openSubscription, f *wire.Frame) {
 	d.NamesSubscription(f, s.Subscription)
 	d.wrote(d.withID(f, "id", s))
 	d.open = slices.DeleteFunc(d.open, func(other *openSubscription) bool { return other == s })
@@ -227,12 +307,14 @@ func (d *dialogue) unsubscribe(s *openSubscription) {
 }
 
 // deliver sends a message, whose id ends with suffix.
-func (d *dialogue) deliver(s *openSubscription, suffix string) {
+func (d *dialogue) deliver(s *openSubscription, suffix string) { d.deliverAs(s, d.name(s.Ack)+suffix) }
+
+func (d *dialogue) deliverAs(s *openSubscription, id string) {
 	body := d.name("message")
-	m := s.Named(d.name(s.Ack) + suffix).Carrying(body)
+	m := s.Named(id).Carrying(body)
 	d.Meets("a MESSAGE that follows other orders")
 	d.p.Send(m)
-	e := d.DeliveredAs(plainLaw, "an open subscription gets its messages", body)
+	e := d.shown(plainLaw, "an open subscription gets its messages", body)
 	d.Meets("")
 	d.follow(stompmodel.Delivers(0, modelFrame(d.withID(m, "subscription", s))))
 	if s.Ack != "auto" {
@@ -240,9 +322,20 @@ func (d *dialogue) deliver(s *openSubscription, suffix string) {
 	}
 }
 
-// acksAutomatically reports whether f acknowledges a message of mode auto, which is a library's choice.
+// shown waits for the message with that body.
+func (d *dialogue) shown(law, reason, body string) driver.Event {
+	e := d.Delivered(law, reason)
+	for slices.Contains(d.passed, e.Body) && !e.Again {
+		e = d.Delivered(law, reason)
+	}
+	d.Matches(d.ShownBody(body, e), law, reason, body, e.Body)
+	return e
+}
+
+// acksAutomatically reports whether f acknowledges a message of mode auto, or refuses one that came too late, which is a library's choice.
 func (d *dialogue) acksAutomatically(f *wire.Frame) bool {
-	return f.Command == "ACK" && !slices.ContainsFunc(f.Headers, func(h wire.Header) bool { return strings.HasPrefix(h.Value, "client") })
+	settles := f.Command == "ACK" || f.Command == "NACK" && d.passed != nil
+	return settles && !slices.ContainsFunc(f.Headers, func(h wire.Header) bool { return strings.HasPrefix(h.Value, "client") })
 }
 
 func (d *dialogue) settle(do string, m delivery, tx driver.OpenTransaction) {
