@@ -78,8 +78,9 @@ func (h *history) numbersIn(data string) (found []int) {
 func (h *history) publish(count int) {
 	for range count {
 		h.last++
-		h.session.PublishText(h.encode(h.token(h.last)))
-		h.ledger.Published(h.last, monitor.Publication{Text: h.token(h.last)})
+		text := h.markerText(h.last)
+		h.session.PublishText(h.encode(text))
+		h.ledger.Published(h.last, monitor.Publication{Text: text})
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/ssetest/internal/crossed"
 )
 
@@ -15,7 +16,9 @@ import (
 func monitored(run func(*history)) func(context.Context, *conformance.T) {
 	begin := func(t *conformance.T) *history {
 		h := newHistory(wire.NewT(t))
-		h.OfferProgram(h.program)
+		if !vary.Active(t.Context()) { // a program knows nothing of the choices
+			h.OfferProgram(h.program)
+		}
 		return h
 	}
 	return monitor.With(begin, (*history).reportMonitored)(run)
@@ -34,6 +37,8 @@ func (h *history) reportMonitored() {
 			// Nothing here makes a server break off, so the end of its connection is the end of its response.
 			h.Broken(f.Break)
 		case failed || undelivered != nil:
+		case f.Law == lawData && h.isEmpty(f.Publication):
+			h.Loose(f.Break) // many libraries take an empty text for no data, as they take a final line feed for no line
 		case f.Law == lawDelivery:
 			undelivered, h.when = &f.Break, whenText(text)
 		case f.Symptom.Kind == conformance.SymptomMissing && f.Symptom.Subject == "":
@@ -46,6 +51,11 @@ func (h *history) reportMonitored() {
 	if undelivered != nil {
 		h.undelivered(*undelivered) // which ends the case
 	}
+}
+
+func (h *history) isEmpty(n int) bool {
+	text, unmarked := h.alone[n]
+	return unmarked && text == ""
 }
 
 // named returns the symptom of a finding with the kind of value that it concerns, unless the path is to blame.

@@ -9,6 +9,7 @@ import (
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/conformance/internal/vary"
 )
 
 // A subscriber is one stream and the events of a history that it has brought.
@@ -115,13 +116,25 @@ func (s *subscriber) sync() bool {
 
 // subscribe returns a stream that is known to be live.
 func (h *history) subscribe(name string) *subscriber {
+	if len(h.subscribers) == 0 && vary.Active(h.Context()) {
+		return h.subscribeVaried(name)
+	}
+	return h.subscribePlain(name)
+}
+
+func (h *history) subscribePlain(name string) *subscriber {
 	s := h.open(name, "", "identity")
 	if !s.sync() {
 		h.Inconclusive("no published event arrived on the new stream %s: %s", name, s)
 	}
-	s.reaches(h.last, h.Timing().Quiet)
-	s.after, s.got = s.newest, nil
+	s.settle()
 	return s
+}
+
+// settle has the stream owed only what is published from now on.
+func (s *subscriber) settle() {
+	s.reaches(s.h.last, s.h.Timing().Quiet)
+	s.after, s.got = s.newest, nil
 }
 
 // String says what the stream has brought.
@@ -134,7 +147,10 @@ func (s *subscriber) String() string {
 
 // compare returns what the stream should have brought up to its newest event, and what it did.
 func (s *subscriber) compare() (want, got []int) {
-	optional := func(n int) bool { return s.h.refused[n] || s.h.alone[n] != "" || s.request.After == "" && n <= s.after }
+	optional := func(n int) bool {
+		_, unmarked := s.h.alone[n]
+		return s.h.refused[n] || unmarked || s.request.After == "" && n <= s.after
+	}
 	return slices.DeleteFunc(expected(s.after, max(s.after, s.newest)), optional), slices.DeleteFunc(slices.Clone(s.got), optional)
 }
 

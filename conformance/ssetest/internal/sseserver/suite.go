@@ -42,12 +42,13 @@ const (
 
 // Suite returns the suite sse-server.
 func Suite() *conformance.Suite {
+	cases := slices.Concat(streamCases(), answerCases(), deliveryCases(), resumeCases(), dataCases(), fieldCases(), crossedCases(), stallCases(), idleCases())
 	return &conformance.Suite{
 		Name: "sse-server", Protocol: "eventbus", Title: "SSE server",
 		Laws:       suitedef.LawsOf("eventbus"),
 		Section:    wire.Section{},
-		Cases:      slices.Concat(streamCases(), answerCases(), deliveryCases(), resumeCases(), dataCases(), fieldCases(), crossedCases(), stallCases(), idleCases()),
-		Generators: generators(),
+		Cases:      cases,
+		Generators: append(generators(), variedGenerator(cases)),
 		Schemes:    []string{"http", "https"},
 		Reference:  reference,
 		SelfTest:   []string{"eventbus/sse/data/*"},
