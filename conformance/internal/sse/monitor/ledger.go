@@ -203,7 +203,7 @@ func (l *Ledger) change(n int, f field, views []view) (finding Finding, found bo
 	switch {
 	case right != nil:
 		b.Symptom = onPath(b.Symptom, *right, *wrong)
-	case f.name == eventdiff.Data && (!l.Bare || Escaped(got, f.sent)):
+	case f.name == eventdiff.Data && (!l.Bare || got != "" && Escaped(got, f.sent)):
 		return finding, false // an application may change a text inside a format of its own
 	case f.name != eventdiff.Data && b.Symptom.Kind != conformance.SymptomRecoded:
 		return finding, false // and may keep unusual characters out of these fields
