@@ -19,11 +19,13 @@ type Amount struct {
 	Fits func(conformance.Instance) bool
 }
 
-// Of returns the amount for a case, if one is chosen. See [Choice].
+// Of returns the amount for a case; 0 if none is chosen. See [Choice].
 func (a Amount) Of(ctx context.Context) (n int, chosen bool) {
 	n, err := strconv.Atoi(Choice(ctx, a.Name))
-	// A replay file may hold any number.
-	return min(max(n, a.Least), a.Most), err == nil
+	if err != nil {
+		return 0, false
+	}
+	return min(max(n, a.Least), a.Most), true // a replay file may hold any number
 }
 
 // Dimension returns the amount for [Cases.Dimensions].
