@@ -136,7 +136,7 @@ type BrokerState struct {
 	used     uint64 // actions of the scope that were taken
 }
 
-// A leak is a destination where a session that nobody reads any more may swallow messages.
+// A leak is a queue where a session that nobody reads any more may swallow messages.
 type leak struct {
 	dest    string
 	session int

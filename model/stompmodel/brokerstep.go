@@ -134,7 +134,8 @@ func (b *Broker) leave(s *BrokerState, si int) {
 			dests = append(dests, f.Destination)
 		}
 	}
-	for _, dest := range dests {
+	// A subscriber of a topic takes nothing from the others.
+	for _, dest := range slices.DeleteFunc(dests, b.cfg.Topic) {
 		l := leak{dest, si}
 		if !slices.Contains(s.leaky, l) {
 			s.leaky = append(s.leaky, l)

@@ -159,13 +159,6 @@ func unescape(s, version string) (decoded string, ok bool) {
 	return b.String(), true
 }
 
-func (f *Frame) InTx(slot int) *Frame {
-	if slot > 0 {
-		f.With("transaction", fmt.Sprintf("t%d", slot))
-	}
-	return f
-}
-
 // Without returns f with no header of that name.
 func (f *Frame) Without(name string) *Frame {
 	f.Headers = slices.DeleteFunc(f.Headers, func(h Header) bool { return h.Name == name })

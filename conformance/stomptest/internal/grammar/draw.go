@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"strconv"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	"github.com/assay/assay/conformance/internal/vary"
@@ -105,6 +106,12 @@ func Similar(r *rand.Rand, id string) string {
 	return []string{strings.ToUpper(id), strings.ToLower(id), id + "0", "0" + id, id + id}[r.IntN(5)]
 }
 
+// AreSimilar reports whether [Similar] could have made one id of the other.
+func AreSimilar(a, b string) bool {
+	a, b = strings.ToLower(a), strings.ToLower(b)
+	return strings.Contains(a, b) || strings.Contains(b, a)
+}
+
 // Name draws the name of a user header.
 func Name(r *rand.Rand, version string) string {
 	for {
@@ -142,4 +149,25 @@ func Body(r *rand.Rand, binary bool) string {
 // Suffix draws an end for the name of a destination. Their syntax is the server's, so it has only what names are made of everywhere.
 func Suffix(r *rand.Rand) string {
 	return text(r, []class{upper, digit, oneOf("_")}, longestID)
+}
+
+// Carries reports whether a header of that version can hold a text.
+func Carries(version, text string) bool {
+	switch version {
+	case "1.0":
+		return !strings.ContainsFunc(text, func(r rune) bool { return r < ' ' || r > '~' || r == ':' || r == '\\' }) && text == strings.TrimSpace(text)
+	case "1.1":
+		return IsText(text) && !strings.Contains(text, "\r")
+	}
+	return IsText(text)
+}
+
+// IsText reports whether a body is not binary.
+func IsText(body string) bool { return utf8.ValidString(body) && !strings.Contains(body, "\x00") }
+
+// IsSuffix reports whether a text can end a made-up destination without making it that of somebody else.
+func IsSuffix(text string) bool {
+	return !strings.ContainsFunc(text, func(r rune) bool {
+		return r >= utf8.RuneSelf || r != '_' && !unicode.IsLetter(r) && !unicode.IsDigit(r)
+	})
 }

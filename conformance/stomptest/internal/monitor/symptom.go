@@ -38,6 +38,9 @@ var (
 	StaysOpen      = Fault(conformance.SymptomStaysOpen, "ERROR", conformance.Misbehaves, "Keeps the connection open after ERROR")
 )
 
+// DeliversUnfinished is the symptom of a MESSAGE whose SEND never came to its end.
+var DeliversUnfinished = At("MESSAGE", Fault(conformance.SymptomAccepted, "NUL", conformance.LosesData, "Delivers a SEND that was cut off before its closing NUL"))
+
 // Lacks is the symptom of a frame without a header that it must have.
 func Lacks(command, header string) conformance.Symptom {
 	s := Fault(conformance.SymptomMissing, header, conformance.Misbehaves, command+" has no "+header+" header")

@@ -14,6 +14,7 @@ type book struct {
 	sessions []*pageSession
 	posts    map[string]*post
 	hands    []*handed
+	byBody   map[string][]*handed
 	nacked   *handed // what the latest frame of all refused, nil if it was no NACK
 }
 
@@ -24,6 +25,7 @@ type pageSession struct {
 	subs     []*pageSub
 	receipts map[string]receiptState
 	ended    bool // by DISCONNECT
+	gone     bool // in any way
 }
 
 type receiptState int
@@ -84,11 +86,12 @@ type handed struct {
 	viaTx     bool
 	receipt   string // of the frame that settled it, "" if it had none
 	confirmed bool   // that receipt came
+	repeated  bool   // its subscription has had the message again since
 	undone    bool   // it was named in a transaction that was not committed
 }
 
 func newBook(version string, topics []string, conns int) *book {
-	b := &book{version: version, topics: topics, posts: map[string]*post{}}
+	b := &book{version: version, topics: topics, posts: map[string]*post{}, byBody: map[string][]*handed{}}
 	for c := range conns {
 		b.open(c).greeted = true
 	}
@@ -239,6 +242,7 @@ func (b *book) finish(s *pageSession, tx string, commit bool, receipt string) {
 
 // abandon ends the open transactions of s (STOMP-TX-005).
 func (b *book) abandon(s *pageSession) {
+	s.gone = true
 	for _, p := range b.posts {
 		if p.session == s && p.fate == postStaged {
 			p.fate = postAbandoned
@@ -266,9 +270,13 @@ func (b *book) read(conn int, f *wire.Frame) {
 		if p := b.posts[h.body]; h.sub == nil && p != nil {
 			h.sub = s.to(p.dest)
 		}
-		if h.sub != nil {
-			b.hands = append(b.hands, h)
+		if h.sub == nil {
+			return
 		}
+		for _, earlier := range b.byBody[h.body] {
+			earlier.repeated = earlier.repeated || earlier.sub == h.sub
+		}
+		b.hands, b.byBody[h.body] = append(b.hands, h), append(b.byBody[h.body], h)
 	case "RECEIPT":
 		id := f.Get("receipt-id")
 		s.receipts[id] = receiptAnswered
@@ -287,27 +295,21 @@ func (b *book) read(conn int, f *wire.Frame) {
 
 // waiting returns the deliveries of conn that a client may acknowledge without any target having a reason to
 // refuse: of an open subscription that acknowledges, neither settled nor staged, nor together with one that is staged.
-func (b *book) waiting(conn int) []*handed {
+func (b *book) waiting(conn int) (out []*handed) {
 	s := b.session(conn)
-	var out []*handed
-	for i, h := range b.hands {
-		if h.session == s && !h.sub.closing && h.sub.mode != "auto" && h.state == handWaiting && b.latest(h) && !b.stagedWith(i) {
+	// A cumulative ACK may meet an earlier delivery that an open transaction settles. In 1.0, where some targets are cumulative and some
+	// are not, it may meet any.
+	staged := map[*pageSub]bool{}
+	for _, h := range b.hands {
+		switch {
+		case h.session != s || h.sub.closing || h.sub.mode == "auto":
+		case h.state == handStaged && h.sub.mode == "client":
+			staged[h.sub] = true
+		case h.state == handWaiting && !h.repeated && !staged[h.sub]:
 			out = append(out, h)
 		}
 	}
-	return out
-}
-
-// stagedWith reports whether a cumulative ACK of delivery i may meet one that an open transaction settles: an earlier
-// one, or in 1.0, where some targets are cumulative and some are not, any.
-func (b *book) stagedWith(i int) bool {
-	h := b.hands[i]
-	for j, other := range b.hands {
-		if other.sub == h.sub && other.state == handStaged && h.sub.mode == "client" && (j < i || b.version == "1.0") {
-			return true
-		}
-	}
-	return false
+	return slices.DeleteFunc(out, func(h *handed) bool { return b.version == "1.0" && staged[h.sub] })
 }
 
 // nackIsAmbiguous reports whether a cumulative NACK of h could cover a delivery to another subscription. STOMP limits a cumulative
@@ -318,26 +320,22 @@ func (b *book) nackIsAmbiguous(h *handed) bool {
 	})
 }
 
-// latest reports whether nobody got the message of h on a queue after it.
-func (b *book) latest(h *handed) bool {
-	for _, other := range slices.Backward(b.hands) {
-		if other == h {
-			return true
-		}
-		if other.body == h.body && other.sub == h.sub {
-			return false
+// deliveries returns how often the message of that body arrived.
+func (b *book) deliveries(body string) int { return len(b.byBody[body]) }
+
+// subscribers returns the open subscriptions to a destination.
+func (b *book) subscribers(dest string) (subs []*pageSub) {
+	for _, s := range b.sessions {
+		for _, sub := range s.subs {
+			if sub.dest == dest && !sub.closing && !s.gone {
+				subs = append(subs, sub)
+			}
 		}
 	}
-	return true
+	return subs
 }
 
-// deliveries returns how often the message of that body arrived.
-func (b *book) deliveries(body string) int {
-	n := 0
-	for _, h := range b.hands {
-		if h.body == body {
-			n++
-		}
-	}
-	return n
+// idle reports whether a subscription can take one more message, whatever its prefetch.
+func (b *book) idle(sub *pageSub) bool {
+	return sub.mode == "auto" || !slices.ContainsFunc(b.hands, func(h *handed) bool { return h.sub == sub && (h.state != handAcked || !h.confirmed) })
 }

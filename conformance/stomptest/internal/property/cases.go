@@ -1,55 +1,143 @@
 package property
 
 import (
+	"cmp"
 	"encoding/json"
-	"fmt"
+	"maps"
+	"math/rand/v2"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/generate"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
-// What the notes show.
-const (
-	shownMoves     = 30  // of the sequence that was found
-	shownReasons   = 3   // why sequences ended early
-	inconclusiveIf = 0.5 // share of sequences about which nothing could be said
-)
+// A preset is the generator with some of its choices made.
+type preset struct {
+	id, title string
+	peers     int
+	// narrow changes the swarm of each session; nil: it stays as it was drawn.
+	narrow func(w *swarm, r *rand.Rand)
+	// perRound is how many sessions it plays in a round of a campaign, whose time belongs to the whole generator.
+	perRound      int
+	whole, sample bool
+	needs         conformance.Needs
+	anyVersion    bool // it plays in the best one only
+	migrate       func(json.RawMessage, abilities) ([][]move, error)
+}
 
-// Cases are sessions that are generated from the run's seed, judged by the broker machine, and made as
-// small as they can be when the machine does not allow what the target did.
-func Cases() []conformance.Case {
-	var laws []string
-	for _, l := range propertyLaws {
-		laws = append(laws, l.law)
+func (p preset) swarm(a abilities, r *rand.Rand) *swarm {
+	w := newSwarm(a, r)
+	if p.narrow != nil {
+		p.narrow(w, r)
 	}
-	build := func(name, title string, conns int) conformance.Case {
-		return conformance.Case{
-			ID: "stomp/server/property/" + name, Title: title, Laws: laws, Versions: wire.AllVersions, Explores: true,
-			Needs: conformance.Needs{Options: []string{wire.Delivery, wire.Loopback}},
-			Run:   wire.Run(func(s *wire.T) { property(s, conns) }),
-		}
+	return w
+}
+
+func (p preset) asCase() conformance.Case {
+	c := conformance.Case{
+		ID: p.id, Title: p.title, Laws: laws, Needs: p.needs, Run: p.run,
+		Explores: !p.sample, Last: p.sample, Endless: p.whole, Monitored: true,
+	}
+	c.Needs.Options = append([]string{wire.Delivery}, c.Needs.Options...)
+	if !p.anyVersion {
+		c.Versions = wire.AllVersions
+	}
+	return c
+}
+
+// laws are those that a session can find broken, besides the monitor's.
+var laws = []string{
+	"STOMP-CONNECT-007", "STOMP-SEND-003", "STOMP-SEND-004", "STOMP-SUBSCRIBE-001", "STOMP-SUBSCRIBE-002", "STOMP-SUBSCRIBE-005", "STOMP-SUBSCRIBE-006",
+	"STOMP-SUBSCRIBE-007", "STOMP-SUBSCRIBE-008", "STOMP-SUBSCRIBE-010", "STOMP-UNSUBSCRIBE-002", "STOMP-UNSUBSCRIBE-003", "STOMP-NACK-002",
+	"STOMP-TX-003", "STOMP-TX-004", "STOMP-TX-005", "STOMP-RECEIPT-001", "STOMP-ERROR-004", wire.RefusalLaw,
+	"STOMP-FRAME-001", "STOMP-FRAME-006", "STOMP-FRAME-010", "STOMP-FRAME-012", "STOMP-WS-001", "STOMP-WS-003",
+}
+
+// sampled is how many sessions a plain run ends with.
+const sampled = 80
+
+// Cases are sessions that are generated from the run's seed, judged by the broker model and the monitor, and made as small as they can
+// be when the target does what those do not allow.
+func Cases() []conformance.Case {
+	over := func(name, title string, peers int) conformance.Case {
+		return preset{
+			id: "stomp/server/property/" + name, title: title, peers: peers, perRound: 4, needs: conformance.Needs{Options: []string{wire.Loopback}},
+			narrow: func(w *swarm, _ *rand.Rand) { w.peers = peers },
+		}.asCase()
 	}
 	return []conformance.Case{
-		build("one-connection", "generated sessions over one connection do what the machine allows", 1),
-		build("two-connections", "generated sessions over two connections do what the machine allows", 2),
-		build("three-connections", "generated sessions over three connections do what the machine allows", 3),
+		over("one-connection", "generated sessions over one connection do what the model allows", 1),
+		over("two-connections", "generated sessions over two connections do what the model allows", 2),
+		over("three-connections", "generated sessions over three connections do what the model allows", 3),
+		preset{
+			id: "stomp/server/varied/sessions", title: "a sample of generated sessions does what the model allows", peers: 3, sample: true, anyVersion: true,
+		}.asCase(),
 	}
 }
 
+// Generators are those that only a campaign runs.
+func Generators() (cases []conformance.Case) {
+	texts := func(w *swarm, _ *rand.Rand) {
+		w.only(opSend, opSubscribe, opAck, opDrop, opConnect)
+		w.headers, w.bodies, w.framed = 0.8, 0.8, 0.5
+	}
+	for _, p := range []preset{
+		{id: "sessions", title: "sessions that are drawn from the whole protocol do what the model allows", peers: maxPeers, whole: true},
+		{
+			id: "messages", title: "generated headers and bodies, in any pieces, arrive unchanged", peers: 2, perRound: 4,
+			narrow: texts, migrate: migrating(storedMessages.session),
+		},
+		{
+			id: "websocket", title: "generated messages in WebSocket fragments arrive unchanged", peers: 2, perRound: 4, anyVersion: true,
+			needs: conformance.Needs{Transports: []string{"ws", "wss"}}, migrate: migrating(storedMessages.session),
+			narrow: func(w *swarm, r *rand.Rand) {
+				texts(w, r)
+				w.framing = generate.OneOf(r, "fragments", "ping", "eols")
+			},
+		},
+		{
+			id: "acks", title: "valid ACKs and NACKs are accepted in any order, and settle their messages", peers: 3, perRound: 4,
+			needs: conformance.Needs{Options: []string{wire.Acks}}, migrate: migrating(storedConsumer.session),
+			narrow: func(w *swarm, _ *rand.Rand) {
+				w.weights[opAck] += 20
+				w.only(opSend, opSubscribe, opAck, opNack, opUnsubscribe, opDrop, opConnect)
+				w.dests, w.modes = []int{0}, []string{"client", "client-individual", "client", "client-individual", "auto"}
+			},
+		},
+		{
+			id: "deliveries", title: "messages of any size reach any number of subscribers, in any ack mode and with transactions", peers: maxPeers, perRound: 1,
+			migrate: migrating(storedWorkload.session),
+			narrow: func(w *swarm, r *rand.Rand) {
+				w.only(opSend, opSubscribe, opAck, opBegin, opCommit)
+				w.peers, w.sized, w.counted, w.largest, w.heavy = 2+r.IntN(maxPeers-1), 0.5, 0, largestBody, 3
+			},
+		},
+	} {
+		p.id = "stomp/server/fuzz/" + p.id
+		cases = append(cases, p.asCase())
+	}
+	return cases
+}
+
+// only leaves a swarm no other kinds of move.
+func (w *swarm) only(kept ...string) {
+	maps.DeleteFunc(w.weights, func(op string, _ int) bool { return !slices.Contains(kept, op) })
+}
+
 func abilitiesOf(s *wire.T, conns int) abilities {
-	v := s.Version()
+	v := cmp.Or(s.Version(), s.Best())
 	return abilities{
 		peers: conns, version: v, acks: s.Has(wire.Acks), individual: s.Has(wire.ClientIndividual) && v != "1.0",
 		nack: s.Has(wire.Nack) && s.Has(wire.Acks) && v != "1.0", txs: s.Has(wire.Transactions), topics: s.Has(wire.Topics),
-		reorders: s.Known.Reorders,
+		reorders: s.Known.Reorders, noLoopback: !s.Has(wire.Loopback), binary: s.Has(wire.BinaryBodies) && v != "1.0",
+		stream: s.Has(wire.ByteStream), webSocket: strings.HasPrefix(s.Target().Scheme, "ws"), maxBody: s.Known.MaxBody, maxHeader: s.Known.MaxHeader,
 	}
 }
 
 // untested returns the laws that no session can break on this target.
-func (a abilities) untested(s *wire.T) (laws []string) {
+func (a abilities) untested(s *wire.T) (untested []string) {
 	// Only redelivery shows whether a message is settled.
 	settles := a.acks && s.Has(wire.Redelivery)
 	for law, tested := range map[string]bool{
@@ -57,125 +145,12 @@ func (a abilities) untested(s *wire.T) (laws []string) {
 		"STOMP-SUBSCRIBE-008": settles, "STOMP-NACK-002": settles && a.nack, "STOMP-TX-004": settles && a.txs,
 		"STOMP-TX-003": a.txs, "STOMP-TX-005": a.txs, "STOMP-RECEIPT-001": s.Has(wire.Receipts),
 		"STOMP-ERROR-004": false, // it needs an ERROR, which valid frames do not get
+		"STOMP-FRAME-006": a.version == "1.2", "STOMP-FRAME-010": a.version != "1.0", "STOMP-FRAME-012": a.stream,
+		"STOMP-WS-001": a.webSocket, "STOMP-WS-003": a.webSocket,
 	} {
 		if !tested {
-			laws = append(laws, law)
+			untested = append(untested, law)
 		}
 	}
-	return laws
-}
-
-// property plays generated sessions over that many connections, or the one of a replay.
-func property(s *wire.T, conns int) {
-	if !s.Has(wire.Queues) && !s.Has(wire.Topics) {
-		s.Unsupported("the model knows queues and topics, and the target's destinations are neither")
-	}
-	c := newCampaign(s, abilitiesOf(s, conns))
-	s.Untested(c.abilities.untested(s)...)
-	if raw := s.Replaying(); raw != nil {
-		c.replay(raw)
-	} else if input := s.Input(); input != nil {
-		c.playInput(input)
-	} else {
-		c.generate()
-	}
-	c.report()
-}
-
-// replay plays the steps of a replay file.
-func (c *campaign) replay(raw json.RawMessage) {
-	var several [][]move
-	if json.Unmarshal(raw, &several) == nil && len(several) > 0 {
-		c.replayCrash(several)
-		return
-	}
-	var moves []move
-	if err := json.Unmarshal(raw, &moves); err != nil {
-		c.s.Inconclusive("the steps of the replay cannot be read: %v", err)
-	}
-	state := newScene(c.abilities, len(moves), mixed)
-	for i, m := range moves {
-		if !state.Allows(m) {
-			c.s.Inconclusive("step %d of the replay (%s) makes no sense there, or the target cannot do it", i+1, m)
-		}
-		state = state.After(m)
-	}
-	c.repeating = true
-	// A race needs several tries. Each is judged by itself, so that more of them accuse nobody wrongly.
-	for start, try := time.Now(), 0; try < 20 && c.worst == nil && time.Since(start) < c.s.Timing().Reply; try++ {
-		c.again(moves)
-		if !c.s.Try(wire.Alive).Verdict.Decided() {
-			break // another try would replace the evidence of a crash
-		}
-	}
-}
-
-// replayCrash plays the sequences that came before a crash. The runner judges what they do to the target.
-func (c *campaign) replayCrash(sequences [][]move) {
-	c.repeating = true
-	// A race needs several tries.
-	for start, try := time.Now(), 0; try == 0 || try < 20 && time.Since(start) < c.s.Timing().Reply/2; try++ {
-		for _, moves := range sequences {
-			c.again(c.abilities.possible(moves))
-			if !c.s.Try(wire.Alive).Verdict.Decided() {
-				return // another one would replace the evidence
-			}
-		}
-	}
-}
-
-// report gives the verdict.
-func (c *campaign) report() {
-	c.s.Note("redelivers", "%v", c.redelivers)
-	c.s.Note("sequences", "%d played, %d to the end, %d beyond what the machine can follow; %d more to shrink", c.runs, c.ended, c.lost, c.shrinks)
-	var reasons []string
-	for reason, e := range c.early {
-		reasons = append(reasons, fmt.Sprintf("%3d: %s: %s", e.n, reason, lines(e.moves)))
-	}
-	slices.Sort(reasons)
-	slices.Reverse(reasons)
-	for _, reason := range reasons[:min(len(reasons), shownReasons)] {
-		c.s.Note("ended early", "%s", strings.TrimSpace(reason))
-	}
-	if f := c.worst; f != nil {
-		for i, m := range f.moves[:min(len(f.moves), shownMoves)] {
-			c.s.Note(fmt.Sprintf("move %02d", i+1), "%s", m)
-		}
-		c.s.Steps(f.moves)
-		c.broken(f)
-	}
-	told := map[string]bool{}
-	for _, f := range c.aside {
-		c.s.Note("also seen", "%s: %s", f.law, lines(f.moves))
-		if (c.worst == nil || c.worst.law != f.law) && !told[f.law] {
-			c.broken(f)
-		}
-		told[f.law] = true
-	}
-	switch {
-	case c.worst != nil || len(c.aside) > 0:
-	case float64(c.lost) > inconclusiveIf*float64(c.runs):
-		c.s.Inconclusive("%d of %d sequences left more states possible than the machine may keep", c.lost, c.runs)
-	case c.ended == 0 && c.s.Replaying() == nil:
-		c.s.Inconclusive("none of %d sequences came to its end: %s", c.runs, strings.Join(reasons, "; "))
-	}
-}
-
-func (c *campaign) broken(f *find) {
-	c.s.Step()
-	b := conformance.Break{Law: f.law, Reason: f.reason, Expected: f.expected, Seen: f.seen, Timed: f.timed, Symptom: f.symptom}
-	if f.loose {
-		c.s.Tolerated(b)
-	} else {
-		c.s.Broken(b)
-	}
-}
-
-// lines words a sequence on one line.
-func lines(moves []move) string {
-	var out []string
-	for _, m := range moves {
-		out = append(out, m.String())
-	}
-	return strings.Join(out, "; ")
+	return untested
 }

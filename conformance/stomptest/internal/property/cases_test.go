@@ -2,68 +2,64 @@ package property
 
 import (
 	"encoding/json"
-	"math/rand"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/assay/assay/conformance"
-	"github.com/assay/assay/conformance/generate"
 	"github.com/assay/assay/conformance/stomptest/internal/reference"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
-	"github.com/assay/assay/spec"
 )
 
 // everything is what a target without limits can do.
 func everything(version string, peers int) abilities {
 	late := version != "1.0"
-	return abilities{peers: peers, version: version, acks: true, individual: late, nack: late, txs: true, topics: true}
+	return abilities{peers: peers, version: version, acks: true, individual: late, nack: late, txs: true, topics: true, stream: true, binary: late}
 }
 
-// sequence generates one sequence of n moves as a campaign does, and checks on the way that each move makes sense.
-func sequence(t *testing.T, a abilities, seed int64, n int) []move {
+// sequence draws a session as a campaign does, mutates it, and checks that each move of both makes sense.
+func sequence(t *testing.T, a abilities, seed int64) []move {
 	t.Helper()
-	r := rand.New(rand.NewSource(seed))
-	s := newScene(a, n, theme(seed%int64(themes)))
-	var out []move
-	for range n {
-		m := s.Draw(r)
-		if !s.Allows(m) {
-			t.Fatalf("after %s: %s makes no sense", lines(out), m)
+	r := rand.New(rand.NewPCG(uint64(seed), 0))
+	w := newSwarm(a, r)
+	moves := w.session(r)
+	for _, session := range [][]move{moves, w.mutate(moves, w.session(r), r)} {
+		if possible := a.possible(session); !sameMoves(possible, session) {
+			t.Fatalf("%s makes no sense; %s would", lines(session), lines(possible))
 		}
-		out = append(out, m)
-		s = s.After(m)
 	}
-	return out
+	return moves
 }
 
-func TestSequencesAreMostlySessionsAndEndOnce(t *testing.T) {
+func TestSessionsHaveEveryFeatureAndEndOnce(t *testing.T) {
 	counts := map[string]int{}
 	for seed := range int64(200) {
-		for i, v := range wire.AllVersions {
-			moves := sequence(t, everything(v, 1+i), seed, 20)
+		for _, v := range wire.AllVersions {
+			moves := sequence(t, everything(v, maxPeers), seed)
 			if at := slices.IndexFunc(moves, func(m move) bool { return m.Op == opEnd }); at != len(moves)-1 {
 				t.Fatalf("the end is move %d of %d", at+1, len(moves))
 			}
-			for _, m := range moves {
-				counts[m.Op]++
+			for _, f := range plainFeatures {
+				counts[f.When] += one(f.in(moves))
 			}
 		}
 	}
-	for _, w := range propertyWeights {
-		// 12000 moves: none of the kinds is a rarity.
-		if counts[w.op] < 60 {
-			t.Errorf("%s was generated %d times in %v", w.op, counts[w.op], counts)
+	for when, n := range counts {
+		// A swarm leaves each out of many sessions, and none out of all.
+		if ofWebSocket := when == framings["fragments"].when || when == framings["ping"].when; !ofWebSocket && (n < 3 || n > 500) {
+			t.Errorf("in %d of 600 sessions %s", n, when)
 		}
 	}
 }
 
 func TestGeneratorKeepsToWhatTheTargetCanDo(t *testing.T) {
 	for seed := range int64(200) {
-		for _, m := range sequence(t, abilities{peers: 2, version: "1.2"}, seed, 20) {
+		for _, m := range sequence(t, abilities{peers: 2, version: "1.2"}, seed) {
 			switch {
 			case m.Op == opNack || m.Op == opAck || m.Op == opBegin || m.Tx != 0:
 				t.Fatalf("%s for a target that has auto mode only", m)
@@ -73,7 +69,7 @@ func TestGeneratorKeepsToWhatTheTargetCanDo(t *testing.T) {
 				t.Fatalf("%s for a target without topics", m)
 			}
 		}
-		for _, m := range sequence(t, everything("1.0", 3), seed, 20) {
+		for _, m := range sequence(t, everything("1.0", 3), seed) {
 			if m.Op == opNack || m.Mode == "client-individual" {
 				t.Fatalf("%s in 1.0", m)
 			}
@@ -82,7 +78,7 @@ func TestGeneratorKeepsToWhatTheTargetCanDo(t *testing.T) {
 }
 
 func TestScenesRefuseWhatMakesNoSense(t *testing.T) {
-	start := newScene(everything("1.2", 2), 9, mixed)
+	start := newScene(everything("1.2", 2))
 	subscribed := start.After(move{Op: opSubscribe, Mode: "client"})
 	for name, tc := range map[string]struct {
 		scene scene
@@ -116,7 +112,7 @@ func TestScenesRefuseWhatMakesNoSense(t *testing.T) {
 
 func TestMovesSurviveJSON(t *testing.T) {
 	for seed := range int64(50) {
-		moves := sequence(t, everything("1.1", 3), seed, 20)
+		moves := sequence(t, everything("1.1", 3), seed)
 		data, err := json.Marshal(moves)
 		if err != nil {
 			t.Fatal(err)
@@ -131,49 +127,65 @@ func TestMovesSurviveJSON(t *testing.T) {
 	}
 }
 
-// commitless is a target that cannot do COMMIT: a sequence that got there is what is looked for.
-type commitless struct {
-	moves []move
-	found *[]move
-}
-
-func (c *commitless) Play(m move) bool {
-	c.moves = append(c.moves, m)
-	if m.Op == opCommit {
-		*c.found = c.moves
+func TestShrinkingNamesWhatAFailureNeeds(t *testing.T) {
+	a := everything("1.2", 3)
+	// A target that loses a large SEND in a transaction with a colon in its name.
+	fails := func(moves []move) bool {
+		names := map[[2]int]string{}
+		return slices.ContainsFunc(moves, func(m move) bool {
+			if m.Op == opBegin {
+				names[[2]int{m.Conn, m.Tx}] = string(m.Name)
+			}
+			return m.Op == opSend && m.Size > 5000 && strings.Contains(names[[2]int{m.Conn, m.Tx}], ":")
+		})
 	}
-	return m.Op != opCommit
-}
-
-func (c *commitless) Close() {}
-
-func TestShrinkingASequenceKeepsItSensible(t *testing.T) {
-	search := (&campaign{abilities: everything("1.2", 2), seed: 3}).search()
-	search.Runs, search.Shortest, search.Longest = 20, 20, 21
-	var small []move
-	search.Open = func(scene) generate.Player[move] { return &commitless{found: &small} }
-	search.Run()
-	// A COMMIT needs its BEGIN, and nothing else.
-	if len(small) != 2 || small[0].Op != opBegin || small[1].Op != opCommit {
-		t.Errorf("the smallest sequence is %s", lines(small))
+	moves := []move{
+		{Op: opSubscribe, Conn: 1, Mode: "client", Name: "07"},
+		{Op: opBegin, Conn: 2, Tx: 2, Name: "é:B"},
+		{Op: opSend, Body: "x", More: 9},
+		{Op: opAck, Conn: 1},
+		{Op: opSend, Conn: 2, Tx: 2, Size: 65537, Headers: []header{{"a_b", "1"}}, Framing: "eols"},
+		{Op: opCommit, Conn: 2, Tx: 2},
+		{Op: opEnd},
 	}
-}
-
-// TestPropertyLawsAreThoseOfTheCatalogue: what the campaign takes for a breach must be one to the runner.
-func TestPropertyLawsAreThoseOfTheCatalogue(t *testing.T) {
-	laws, err := spec.Load()
-	if err != nil {
-		t.Fatal(err)
+	s := &shrinker{abilities: a, moves: moves, fails: fails, tried: map[string]bool{}, deadline: time.Now().Add(time.Hour)}
+	var named []string
+	needs := s.reduce()
+	for _, n := range worthNaming(needs, "STOMP-TX-003", false) {
+		named = append(named, n.When)
 	}
-	levels := map[spec.Level]int{spec.Must: weightMust, spec.Should: weightShould, spec.May: weightMay}
-	for _, l := range propertyLaws {
-		law, ok := laws.Law(l.law)
-		if !ok {
-			t.Errorf("%s is no law", l.law)
-			continue
+	if want := []string{"a transaction id contains a colon", "the body has 5001 bytes or more"}; len(s.moves) != 2 || !slices.Equal(named, want) {
+		t.Errorf("%s needs %q, want %q", lines(s.moves), named, want)
+	}
+	known := triggers{list: []*trigger{{needs: needs, versions: []string{a.version}}}}
+	for seed := range uint64(20) {
+		if avoided := a.possible(known.avoid(moves, a.version, rand.New(rand.NewPCG(seed, 0)))); fails(avoided) || len(avoided) < 5 {
+			t.Errorf("to avoid it, the session became %s", lines(avoided))
 		}
-		if levels[law.Level] != l.weight || !slices.Equal(law.Versions, l.versions) {
-			t.Errorf("%s is a %s of %v, the campaign takes it for %d of %v", l.law, law.Level, law.Versions, l.weight, l.versions)
+	}
+}
+
+func TestStoredInputsBecomeSessions(t *testing.T) {
+	for _, c := range []struct {
+		migrate      func(json.RawMessage, abilities) ([][]move, error)
+		stored, want string
+	}{
+		{
+			migrating(storedConsumer.session), `[{"mode":"client","picks":[1,0,0],"nack_last":true}]`,
+			"c1 subscribe s0 to queue 0, ack client; c0 send to queue 0; c0 send to queue 0; c0 send to queue 0; c1 ack of waiting delivery 1; c1 nack of waiting delivery 0; end",
+		},
+		{
+			migrating(storedWorkload.session), `[{"topic":true,"subscribers":[{"ack":"client"}],"size":[{},{}],"transaction":true}]`,
+			"c1 subscribe s0 to the topic, ack client; c0 begin t1; c0 send to the topic in t1, 256 bytes; c0 commit t1; c1 ack of waiting delivery 0; end",
+		},
+		{
+			migrating(storedMessages.session), `[{"sends":[{"headers":[{"name":"ua","value":["a",":"]}],"framing":"crlf"}],"unfinished":1}]`,
+			`c1 subscribe s0 to queue 0, ack auto; c0 send to queue 0, header "ua":"a:", no body, framing crlf; c0 drop, by a cut; end`,
+		},
+	} {
+		a := everything("1.2", maxPeers)
+		if sessions, err := c.migrate(json.RawMessage(c.stored), a); err != nil || lines(a.possible(sessions[0])) != c.want {
+			t.Errorf("%s: %v, %v", c.stored, sessions, err)
 		}
 	}
 }
@@ -213,8 +225,8 @@ func TestReplayPlaysExactlyItsSteps(t *testing.T) {
 	}
 	want := []string{
 		"c1 SUBSCRIBE", "c0 BEGIN", "c0 SEND", "c0 SEND", "c0 COMMIT", "c1 ACK",
-		// The end looks into the queue that was used.
-		"c0-2 SUBSCRIBE", "c0-2 SEND",
+		// The end looks into the queue that was used, up to a marker.
+		"c0 SUBSCRIBE", "c0 SEND", "c0-2 SUBSCRIBE", "c0-2 SEND",
 	}
 	if diff := cmp.Diff(want, sent); diff != "" {
 		t.Error(diff)

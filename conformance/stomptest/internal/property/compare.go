@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"math/rand"
+	"math/rand/v2"
 	"slices"
 	"sync"
 	"time"
@@ -41,10 +41,10 @@ func newComparison(a, b *conformance.T) *comparison {
 	both, other := abilitiesOf(left, 2), abilitiesOf(right, 2)
 	both.acks, both.individual, both.nack = both.acks && other.acks, both.individual && other.individual, both.nack && other.nack
 	both.txs, both.topics, both.reorders = both.txs && other.txs, both.topics && other.topics, both.reorders || other.reorders
-	receipts := &campaign{mute: map[string]bool{}}
-	receipts.muteUnreceipted(left)
-	receipts.muteUnreceipted(right)
-	return &comparison{sides: [2]*conformance.T{a, b}, abilities: both, mute: receipts.mute, quiet: max(a.Timing().Quiet, b.Timing().Quiet)}
+	both.noLoopback = both.noLoopback || other.noLoopback
+	mute := unreceipted(left)
+	maps.Copy(mute, unreceipted(right))
+	return &comparison{sides: [2]*conformance.T{a, b}, abilities: both, mute: mute, quiet: max(a.Timing().Quiet, b.Timing().Quiet)}
 }
 
 // Repeat plays the moves of a [Difference] on two brokers, and returns it if it shows again.
@@ -54,7 +54,7 @@ func Repeat(a, b *conformance.T, steps json.RawMessage) ([]Difference, error) {
 	if err := json.Unmarshal(steps, &moves); err != nil {
 		return nil, fmt.Errorf("the steps of the replay cannot be read: %w", err)
 	}
-	if len(moves) == 0 || !slices.Equal(moves, c.abilities.determinate(moves)) {
+	if len(moves) == 0 || !sameMoves(moves, c.abilities.determinate(moves)) {
 		return nil, errors.New("the steps of the replay make no sense, or a broker cannot do one of them")
 	}
 	if !c.confirm(moves) {
@@ -68,7 +68,7 @@ func Compare(a, b *conformance.T, end time.Time, progress func(compared, found i
 	c := newComparison(a, b)
 	var wg sync.WaitGroup
 	for range min(12, a.Parallel()) {
-		r := rand.New(rand.NewSource(a.Rand().Int64()))
+		r := rand.New(rand.NewPCG(a.Rand().Uint64(), 0))
 		wg.Go(func() {
 			for first := true; (first || time.Now().Before(end)) && b.Context().Err() == nil; first = false {
 				if !c.examine(c.draw(r)) {
@@ -88,12 +88,7 @@ func Compare(a, b *conformance.T, end time.Time, progress func(compared, found i
 
 // draw returns a session without the moves that would make it show a known difference again.
 func (c *comparison) draw(r *rand.Rand) (moves []move) {
-	s := newScene(c.abilities, 8+r.Intn(16), theme(r.Intn(int(themes))))
-	var drawn []move
-	for s.left > 1 {
-		m := s.Draw(r)
-		s, drawn = s.After(m), append(drawn, m)
-	}
+	drawn := changed(plainSwarm(c.abilities, r).extend(nil, 8+r.IntN(16), r), func(m *move) { m.Leaves = "" })
 	// A new consumer at the end shows what is left in the queue.
 	for _, m := range append(drawn, move{Op: opDrop}, move{Op: opDrop, Conn: 1}, move{Op: opConnect}, move{Op: opSubscribe, Mode: "auto"}) {
 		if longer := c.abilities.determinate(append(moves, m)); !c.known(longer) {
@@ -103,8 +98,8 @@ func (c *comparison) draw(r *rand.Rand) (moves []move) {
 	return moves
 }
 
-// features are the kinds of move in a session. One that has all those of a known difference is taken to show that one.
-func features(moves []move) map[string]bool {
+// kindsOfMove returns those of a session. One that has all those of a known difference is taken to show that one.
+func kindsOfMove(moves []move) map[string]bool {
 	set := map[string]bool{}
 	for _, m := range moves {
 		if m.Op != opConnect { // whether a connection is new or another one makes no difference
@@ -127,7 +122,7 @@ func includes(set, part map[string]bool) bool {
 func (c *comparison) known(moves []move) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return slices.ContainsFunc(c.found, func(d Difference) bool { return includes(features(moves), d.features) })
+	return slices.ContainsFunc(c.found, func(d Difference) bool { return includes(kindsOfMove(moves), d.features) })
 }
 
 // play runs a session several times on each broker, all at once. A side is empty unless its runs agree.
@@ -160,7 +155,7 @@ func (c *comparison) examine(moves []move) bool {
 	}
 	shrink.Minimise(moves, time.Now().Add(2*c.sides[0].Timing().Case), func(fewer []move) bool {
 		fewer = c.abilities.determinate(fewer)
-		shows := slices.Equal(fewer, moves) || len(fewer) <= len(moves) && !c.known(fewer) && differ(c.play(fewer, quick, 2))
+		shows := sameMoves(fewer, moves) || len(fewer) <= len(moves) && !c.known(fewer) && differ(c.play(fewer, quick, 2))
 		if shows {
 			moves = fewer
 		}
@@ -175,7 +170,7 @@ func (c *comparison) confirm(moves []move) bool {
 	// Ten times slower, so that a broker which is only late makes no difference.
 	a, b := c.play(moves, c.quiet, 8)
 	if differ(a, b) {
-		d := Difference{A: a, B: b, features: features(moves)}
+		d := Difference{A: a, B: b, features: kindsOfMove(moves)}
 		for _, m := range moves {
 			d.Steps = append(d.Steps, m.String())
 		}

@@ -1,49 +1,84 @@
 package property
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
+	"maps"
+	"os"
 	"slices"
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // A dialogue is one run of a sequence of moves over connections and destinations of its own.
 type dialogue struct {
-	s        *wire.T
-	campaign *campaign // told what is found; nil: nobody is
-	version  string
-	judge    *judge
-	peers    []*wire.Conn // nil while closed
-	opened   []int        // connections opened so far, by index
-	dests    []string
-	played   []move
-	number   int
-	over     string // why nothing more is played; empty while it goes on
-	ended    bool   // the end was reached
-	serial   int    // of receipts and bodies
-	hasty    bool   // what is owed is missed early
+	s *wire.T
+	abilities
+	// mute holds the commands whose receipts the target does not give. The model then knows less of what it owes, and still refuses what
+	// it must not send.
+	mute   map[string]bool
+	judge  *judge
+	peers  []*wire.Conn // nil while closed
+	opened []int        // connections opened so far, by index
+	dests  [propertyDests]string
+	played []move
+	over   string // why nothing more is played; empty while it goes on
+	ended  bool   // the end was reached
+	serial int    // of receipts and bodies
+	hasty  bool   // what is owed is missed early
+	tardy  bool   // the target keeps the RECEIPT of a transactional frame back until COMMIT
+
+	names    map[slot]string         // on the wire
+	messages map[string]*sentMessage // by body
+	sent     []*sentMessage
+	framed   map[*wire.Conn]string // the latest unusual framing of each connection
+	refused  bool                  // the target has ended a session
+	stuck    bool                  // a write has timed out, so that the target may have half a frame
+	heard    time.Time             // when the latest bytes came
+	observer observer
 }
 
-// newDialogue opens the connections of the run of that number.
-func newDialogue(s *wire.T, number, conns int, redelivers bool) *dialogue {
+// A slot is a subscription or a transaction of a connection, as moves name it.
+type slot struct {
+	op       string
+	conn, at int
+}
+
+// newDialogue opens the connections that the moves use.
+func newDialogue(s *wire.T, a abilities, moves []move, redelivers bool) *dialogue {
 	s.Recycle()
-	s.Rewind()
-	queue := s.Queue
-	if !s.Has(wire.Queues) {
-		queue = s.Topic
+	a.peers = a.leastPeers()
+	for _, m := range moves {
+		a.peers = max(a.peers, m.Conn+1)
 	}
 	d := &dialogue{
-		s: s, number: number, version: s.Version(),
-		dests: []string{queue(), queue(), s.Topic()}, peers: make([]*wire.Conn, conns), opened: make([]int, conns),
+		s: s, abilities: a, mute: unreceipted(s), peers: make([]*wire.Conn, a.peers), opened: make([]int, a.peers),
+		names: map[slot]string{}, messages: map[string]*sentMessage{}, framed: map[*wire.Conn]string{},
 	}
-	topics := d.dests[topicDest:]
-	if !s.Has(wire.Queues) {
-		topics = d.dests
+	var topics []string
+	for dest := range d.dests {
+		uses := func(m move) bool { return m.hasDestination() && m.Dest == dest }
+		if !slices.ContainsFunc(moves, uses) {
+			continue
+		}
+		fresh, topic := s.Queue, dest == topicDest || !s.Has(wire.Queues)
+		if topic {
+			fresh = s.Topic
+		}
+		d.dests[dest] = fresh()
+		if i := slices.IndexFunc(moves, func(m move) bool { return uses(m) && m.Suffix != "" }); i >= 0 {
+			d.dests[dest] = s.Suffixed(d.dests[dest], "z"+string(moves[i].Suffix))
+		}
+		if topic {
+			topics = append(topics, d.dests[dest])
+		}
 	}
-	d.judge = newJudge(d.version, conns, topics, redelivers)
-	for c := range conns {
+	d.judge = newJudge(a.version, a.peers, topics, redelivers)
+	for c := range d.peers {
 		if !d.dial(c) {
 			break
 		}
@@ -53,6 +88,16 @@ func newDialogue(s *wire.T, number, conns int, redelivers bool) *dialogue {
 		}
 	}
 	return d
+}
+
+func unreceipted(s *wire.T) map[string]bool {
+	mute := map[string]bool{}
+	for _, o := range ops {
+		if command := (move{Op: o.op}).command(); command != "" && !s.Receipts(command) {
+			mute[command] = true
+		}
+	}
+	return mute
 }
 
 func (d *dialogue) stop(format string, args ...any) {
@@ -73,13 +118,19 @@ func (d *dialogue) dial(c int) bool {
 		d.stop("connection %s cannot be opened: %v", name, err)
 		return false
 	}
-	d.peers[c] = d.s.Wrap(name, conn)
-	d.peers[c].Send(d.s.ConnectFrame(d.version))
+	p := d.s.Wrap(name, conn)
+	p.Version, d.peers[c] = d.version, p
+	p.Heard = func(chunk conformance.Chunk) { d.heard = chunk.At }
+	p.Write = func(octets []byte) {
+		// Any other error shows when the connection is read.
+		if _, err := conn.Write(octets); errors.Is(err, os.ErrDeadlineExceeded) {
+			d.stuck = true
+			d.stop("the target did not read %d bytes within %v", len(octets), d.s.Timing().Reply)
+		}
+	}
+	p.Send(d.s.ConnectFrame(d.version))
 	return true
 }
-
-// Close ends the dialogue for its campaign.
-func (d *dialogue) Close() { d.campaign.finish(d) }
 
 // close ends what is still open.
 func (d *dialogue) close() {
@@ -103,27 +154,23 @@ func (d *dialogue) going() bool {
 // open reports whether there is a point in going on with connection c.
 func (d *dialogue) open(c int) bool { return d.going() && d.peers[c] != nil }
 
-// Play plays one move and reports whether the target kept to the machine. Once the dialogue is over, moves do
-// nothing.
-func (d *dialogue) Play(m move) bool {
+// play plays one move. Once the dialogue is over, moves do nothing.
+func (d *dialogue) play(m move) {
 	if !d.going() {
-		return true
+		return
 	}
-	if d.campaign.mute[m.command()] {
+	if d.mute[m.command()] {
 		if m.Op == opUnsubscribe {
-			return true
+			return
 		}
 		m.Bare = true
 	}
 	d.played = append(d.played, m)
+	defer d.observer.step(d, m)()
 	d.perform(m)
-	if d.campaign.mute[m.command()] {
+	if d.mute[m.command()] {
 		d.linger() // nothing else lets the frame take effect before the next
 	}
-	if !d.held() {
-		return !d.campaign.weigh(d)
-	}
-	return true
 }
 
 func (d *dialogue) perform(m move) {
@@ -143,91 +190,133 @@ func (d *dialogue) perform(m move) {
 	}
 	switch m.Op {
 	case opDrop:
-		d.drop(m.Conn)
+		d.drop(m)
 	case opDisconnect:
-		if d.write(m.Conn, wire.NewFrame("DISCONNECT"), nil, !m.Bare) {
+		if d.write(m, nil, wire.NewFrame("DISCONNECT")) {
 			d.leave(m.Conn)
 		}
 	case opSubscribe:
-		f := wire.NewFrame("SUBSCRIBE", "id", fmt.Sprintf("s%d", m.Sub), "destination", d.dests[m.Dest], "ack", m.Mode)
-		d.write(m.Conn, f, nil, !m.Bare)
+		d.write(m, nil, d.several(m, slot{opSubscribe, m.Conn, m.Sub}, func(id string) *wire.Frame {
+			return wire.NewFrame("SUBSCRIBE", "id", id, "destination", d.dests[m.Dest], "ack", m.Mode)
+		})...)
 	case opUnsubscribe:
 		d.unsubscribe(m)
 	case opSend:
-		d.serial++
-		// No body is found in another run, nor begins another one, so that what is seen has one source.
-		f := wire.NewFrame("SEND", "destination", d.dests[m.Dest]).Carrying(fmt.Sprintf("%d-m%d.", d.number, d.serial))
-		d.write(m.Conn, f.InTx(m.Tx), nil, !m.Bare)
+		var frames []*wire.Frame
+		for range m.More + 1 {
+			frames = append(frames, d.inTransaction(m, d.sendFrame(m)))
+		}
+		d.write(m, nil, frames...)
 	case opAck, opNack:
-		d.acknowledge(m)
-	case opBegin, opCommit, opAbort:
-		d.write(m.Conn, wire.NewFrame(m.command()).InTx(m.Tx), nil, !m.Bare)
+		for n := m.More; n >= 0 && d.acknowledge(m, n > 0); n-- {
+		}
+	case opBegin:
+		d.write(m, nil, d.several(m, slot{opBegin, m.Conn, m.Tx}, func(id string) *wire.Frame { return wire.NewFrame("BEGIN", "transaction", id) })...)
+	case opCommit, opAbort:
+		f := d.inTransaction(m, wire.NewFrame(m.command()))
+		delete(d.names, slot{opBegin, m.Conn, m.Tx})
+		d.write(m, nil, f)
 	}
 	d.drain()
 }
 
-// write sends f on connection c, with a receipt that is waited for if asked; false if the dialogue is over.
-func (d *dialogue) write(c int, f *wire.Frame, hand *handed, receipt bool) bool {
-	p := d.peers[c]
-	id := ""
-	if receipt {
+// several returns the frames that open the subscription or transaction of a slot, and those that come before it.
+func (d *dialogue) several(m move, own slot, opening func(id string) *wire.Frame) (frames []*wire.Frame) {
+	letter := map[string]string{opSubscribe: "s", opBegin: "t"}[own.op]
+	for range m.More {
 		d.serial++
-		id = fmt.Sprintf("r%d", d.serial)
-		f.With("receipt", id)
+		frames = append(frames, opening(fmt.Sprint(letter, "more", d.serial)))
 	}
-	d.judge.sent(c, f, hand)
-	p.Send(f)
-	if id == "" {
+	name := string(m.Name)
+	for other, used := range d.names {
+		if other.op == own.op && other.conn == own.conn && used == name {
+			name = ""
+		}
+	}
+	// A drawn name has no s and no t.
+	d.names[own] = cmp.Or(name, fmt.Sprint(letter, own.at))
+	return append(frames, opening(d.names[own]))
+}
+
+func (d *dialogue) inTransaction(m move, f *wire.Frame) *wire.Frame {
+	if m.Tx > 0 {
+		f.With("transaction", d.names[slot{opBegin, m.Conn, m.Tx}])
+	}
+	return f
+}
+
+// write sends the frames of a move. Unless that is bare, the last asks for a receipt, which is waited for. hand is the delivery that an
+// ACK or NACK names. It reports false if the dialogue is over.
+func (d *dialogue) write(m move, hand *handed, frames ...*wire.Frame) bool {
+	c, last, id := m.Conn, frames[len(frames)-1], ""
+	if !m.Bare {
+		d.serial++
+		id = string(m.Receipt)
+		if id == "" || d.judge.book.session(c).receipts[id] != neverAsked {
+			id = fmt.Sprintf("r%d", d.serial)
+		}
+		last.With("receipt", id)
+	}
+	for _, f := range frames {
+		d.judge.sent(c, d.modelled(f), hand)
+	}
+	d.emit(d.peers[c], m, frames)
+	// A target may answer for a transactional frame at COMMIT only.
+	if id == "" || m.inTransaction() && d.tardy {
 		return d.going()
 	}
 	within := d.patience()
-	tx := f.Get("transaction") != "" && f.Command != "COMMIT" && f.Command != "ABORT"
-	if tx {
-		// A target may answer for a transactional frame at COMMIT only.
-		if d.campaign.tardy {
-			return d.going()
-		}
+	if m.inTransaction() {
 		within = d.s.Timing().Quiet
 	}
-	if !d.await(c, id, time.Now().Add(within)) && d.open(c) {
-		if tx {
-			d.campaign.tardy = true
-		} else {
-			d.late(f.Command)
-		}
+	switch answered := d.await(c, id, within); {
+	case answered || !d.open(c):
+	case m.inTransaction():
+		d.tardy = true
+	default:
+		d.late(last.Command)
 	}
 	return d.going()
 }
 
-// patience is how long an answer may take.
+// patience is for how long the target may be silent while it owes something.
 func (d *dialogue) patience() time.Duration {
 	if d.hasty {
-		return d.s.Timing().Reply / 5
+		return d.s.Patience() - d.s.Timing().Reply + d.s.Timing().Quiet
 	}
-	return d.s.Timing().Reply
+	return d.s.Patience()
 }
 
 // late ends the dialogue because the RECEIPT of a frame did not come.
 func (d *dialogue) late(command string) {
 	d.s.Watched(d.patience())
 	d.judge.found = d.judge.unmet()
-	if d.judge.found == nil {
+	switch found := d.judge.found; {
+	case found == nil:
 		d.stop("no RECEIPT of %s within %v", command, d.patience())
+	case found.law == "STOMP-RECEIPT-001":
+		found.symptom = monitor.NoReceipt(command)
 	}
 }
 
 // await reads connection c, and no other, until the receipt of that id came.
-func (d *dialogue) await(c int, id string, deadline time.Time) bool {
-	s := d.judge.book.session(c)
+func (d *dialogue) await(c int, id string, within time.Duration) bool {
+	s, began := d.judge.book.session(c), time.Now()
 	for {
 		d.take(c)
-		if s.receipts[id] == receiptAnswered {
-			return true
-		}
-		if !d.open(c) || !d.read(c, deadline) || time.Now().After(deadline) {
+		deadline := d.extended(began, within)
+		if s.receipts[id] == receiptAnswered || !d.open(c) || time.Now().After(deadline) || !d.read(c, deadline) {
 			return s.receipts[id] == receiptAnswered
 		}
 	}
+}
+
+// extended returns the deadline of a wait. A target that is still sending gets more time, but not without end.
+func (d *dialogue) extended(began time.Time, within time.Duration) time.Time {
+	if d.heard.After(began) {
+		return earlier(d.heard.Add(within), began.Add(4*within))
+	}
+	return began.Add(within)
 }
 
 // take judges the frames of connection c that have been read, in order.
@@ -242,18 +331,28 @@ func (d *dialogue) take(c int) {
 			d.stop("the target sent %s", f)
 			return
 		}
-		d.judge.received(c, f)
+		d.observer.answered(f)
+		if f.Command == "MESSAGE" && d.judge.acc != nil {
+			d.judge.found = d.inspect(f)
+		}
+		d.judge.received(c, d.modelled(f))
 		if f.Command == "ERROR" && d.held() {
 			d.stop("ERROR %q after %s", f.Get("message"), d.lastMove())
-			d.refused(p)
+			d.judgeRefusal(p, f.String())
 		}
 	}
 }
 
-// refused takes over the monitor's finding, so that it is shrunk like the model's. The model itself lets a broker refuse any frame.
-func (d *dialogue) refused(p *wire.Conn) {
-	if r := p.TakeRefusal(); r != nil && d.judge.acc != nil && d.held() {
+// judgeRefusal takes over the monitor's finding, so that it is shrunk like the model's. The model itself lets a broker refuse any frame.
+// The monitor does not follow an unusual framing, so a refusal after one is a suspicion that the same session in plain frames has to confirm.
+func (d *dialogue) judgeRefusal(p *wire.Conn, seen string) {
+	d.refused = true
+	switch r, how := p.TakeRefusal(), framings[d.framed[p]]; {
+	case d.judge.acc == nil || !d.held():
+	case r != nil:
 		d.judge.found = &departure{law: r.Law, reason: r.Reason, expected: r.Expected, seen: r.Seen, timed: r.Timed, loose: r.Loose, symptom: r.Why()}
+	case how.law != "":
+		d.judge.found = &departure{law: how.law, reason: how.reason, expected: "the session goes on", seen: seen, symptom: monitor.EndsSession, ofFraming: true}
 	}
 }
 
@@ -285,7 +384,7 @@ func (d *dialogue) read(c int, deadline time.Time) bool {
 	p.Close()
 	if !d.judge.book.session(c).ended {
 		d.stop("connection %s after %s", e, d.lastMove())
-		d.refused(p)
+		d.judgeRefusal(p, "connection "+e.String())
 	}
 	return true
 }
@@ -294,23 +393,29 @@ func (d *dialogue) read(c int, deadline time.Time) bool {
 func (d *dialogue) drain() { d.collect(time.Now()) }
 
 // collect reads all connections in turn until the deadline.
-func (d *dialogue) collect(deadline time.Time) {
-	const slice = 3 * time.Millisecond
-	if !slices.ContainsFunc(d.peers, func(p *wire.Conn) bool { return p != nil }) {
-		time.Sleep(time.Until(deadline)) // there is no read to wait in
-		return
-	}
+func (d *dialogue) collect(deadline time.Time) { d.until(func() bool { return false }, deadline) }
+
+// until is collect that ends as soon as done holds, which it reports. It asks only when something has come.
+func (d *dialogue) until(done func() bool, deadline time.Time) bool {
 	// A target that never stops sending does not hold the case.
 	enough := deadline.Add(d.s.Timing().Quiet)
-	for first := true; first || time.Now().Before(deadline); first = false {
+	for slice, news := time.Duration(0), true; ; slice = min(2*slice+time.Millisecond/4, 10*time.Millisecond) {
+		waited := false
 		for c := range d.peers {
 			d.take(c)
-			for d.open(c) && d.read(c, earlier(deadline, time.Now().Add(slice))) && time.Now().Before(enough) {
-				continue
+			waited = waited || d.open(c)
+			for wait := slice; d.open(c) && time.Now().Before(enough) && d.read(c, earlier(deadline, time.Now().Add(wait))); wait = 0 {
+				news = true
 			}
-			if !d.going() {
-				return
-			}
+		}
+		if news && done() {
+			return true
+		}
+		if news = false; !waited && d.going() {
+			time.Sleep(time.Until(deadline)) // there is no read to wait in
+		}
+		if !d.going() || !time.Now().Before(deadline) {
+			return false
 		}
 	}
 }
@@ -324,18 +429,20 @@ func earlier(a, b time.Time) time.Time {
 
 // linger watches all connections for a part of the quiet window: what is wrong and comes late is caught by one
 // of the many runs.
-func (d *dialogue) linger() {
-	wait := d.s.Timing().Quiet / 8
+func (d *dialogue) linger() { d.collect(time.Now().Add(d.moment())) }
+
+func (d *dialogue) moment() time.Duration {
 	if d.s.Input() != nil && d.s.Replaying() == nil {
-		wait = 0 // a fuzzer needs many sessions a second, and the receipt at the end of each brings out what is wrong
+		return 0 // a fuzzer needs many sessions a second, and the markers at the end of each bring out what is wrong
 	}
-	d.collect(time.Now().Add(wait))
+	return d.s.Timing().Quiet / 8
 }
 
 func (d *dialogue) connect(c int) {
 	if d.peers[c] != nil || !d.dial(c) {
 		return
 	}
+	maps.DeleteFunc(d.names, func(s slot, _ string) bool { return s.conn == c })
 	d.judge.sent(c, wire.NewFrame("CONNECT"), nil)
 	session := d.judge.book.session(c)
 	for deadline := time.Now().Add(d.s.Timing().Reply); ; {
@@ -349,16 +456,23 @@ func (d *dialogue) connect(c int) {
 	}
 }
 
-func (d *dialogue) drop(c int) {
+func (d *dialogue) drop(m move) {
 	d.drain()
-	if d.open(c) {
-		d.peers[c].Reset()
-		d.peers[c] = nil
-		d.judge.dropped(c)
+	if !d.open(m.Conn) {
+		return
 	}
+	p := d.peers[m.Conn]
+	if dest := cmp.Or(d.dests[:]...); m.Leaves == byCutting && dest != "" {
+		whole := p.Encode(wire.NewFrame("SEND", "destination", dest).Carrying(unfinished))
+		p.Raw(whole[:len(whole)-1-int(m.Cut)%4])
+	}
+	if m.Leaves == "" {
+		p.Reset()
+	}
+	d.leave(m.Conn)
 }
 
-// leave closes connection c after its DISCONNECT was answered.
+// leave closes connection c.
 func (d *dialogue) leave(c int) {
 	if d.open(c) {
 		d.peers[c].Close()
@@ -368,37 +482,41 @@ func (d *dialogue) leave(c int) {
 }
 
 func (d *dialogue) unsubscribe(m move) {
-	id := fmt.Sprintf("s%d", m.Sub)
-	sub := d.judge.book.session(m.Conn).sub(id)
+	own := slot{opSubscribe, m.Conn, m.Sub}
+	sub := d.judge.book.session(m.Conn).sub(d.names[own])
 	if sub == nil || sub.closing {
 		return
 	}
-	f := wire.NewFrame("UNSUBSCRIBE", "id", id)
+	f := wire.NewFrame("UNSUBSCRIBE", "id", sub.id)
 	if m.ByDestination && d.version == "1.0" {
 		f = wire.NewFrame("UNSUBSCRIBE", "destination", sub.dest)
 	}
-	d.write(m.Conn, f, nil, true)
+	delete(d.names, own)
+	d.write(m, nil, f)
 }
 
-// acknowledge sends ACK or NACK of one of the deliveries that wait for it on the connection; of none when
-// nothing waits.
-func (d *dialogue) acknowledge(m move) {
-	waiting := d.judge.book.waiting(m.Conn)
-	if len(waiting) == 0 {
-		d.linger()
+// acknowledge sends ACK or NACK of one of the deliveries that wait for it on the connection, and reports whether there was one.
+func (d *dialogue) acknowledge(m move, bare bool) bool {
+	var waiting []*handed
+	found := func() bool {
 		waiting = d.judge.book.waiting(m.Conn)
-		if len(waiting) == 0 || !d.open(m.Conn) {
-			return
-		}
+		return len(waiting) > 0
+	}
+	// A message that the model does not count on, as after a consumer has left, gets a moment.
+	if !d.until(func() bool { return found() || d.judge.unmet() == nil }, time.Now().Add(d.s.Timing().Quiet)) || len(waiting) == 0 {
+		d.until(found, time.Now().Add(d.moment()))
+	}
+	if len(waiting) == 0 || !d.open(m.Conn) {
+		return false
 	}
 	h := waiting[m.Pick%len(waiting)]
 	if m.Op == opNack && d.judge.book.nackIsAmbiguous(h) {
-		return
+		return false
 	}
 	f := d.peers[m.Conn].AckFrame(m.command(), h.frame)
 	if f.Headers[0].Value == "" {
-		// The MESSAGE lacks what an ACK has to repeat, which other cases judge.
-		return
+		return false // the MESSAGE lacks what an ACK has to repeat, which the monitor judges
 	}
-	d.write(m.Conn, f.InTx(m.Tx), h, !m.Bare)
+	m.Bare = m.Bare || bare
+	return d.write(m, h, d.inTransaction(m, f))
 }

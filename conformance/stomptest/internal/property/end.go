@@ -2,38 +2,116 @@ package property
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"time"
 
+	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/liveness"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
-// end waits for what is owed, then drops all connections and reads what is left in the queues: nothing that was
-// settled may be there, nor anything of a transaction that was not committed.
+// end reads what is left in the queues and waits for what is owed. Then it drops all connections and looks again: nothing that was
+// settled may be there, nor anything of a transaction that was not committed. Markers take the place of windows, since what was wrongly
+// delivered comes before them.
 func (d *dialogue) end() {
-	d.demand()
-	if !d.going() {
-		return
+	b := d.judge.book
+	queues := slices.DeleteFunc(slices.Clone(d.dests[:]), func(dest string) bool { return !d.sentTo(dest) || b.isTopic(dest) })
+	d.empty(queues, "left")
+	acked := slices.ContainsFunc(b.hands, func(h *handed) bool { return h.sub.mode != "auto" && !b.isTopic(h.sub.dest) })
+	staged := slices.ContainsFunc(slices.Collect(maps.Values(b.posts)), func(p *post) bool { return p.fate == postStaged && !b.isTopic(p.dest) })
+	if d.going() && (acked || staged) {
+		for c := range d.peers {
+			d.drain()
+			d.leave(c)
+		}
+		d.judge.fresh = true
+		d.empty(queues, "rest")
+		d.linger() // a broker may learn later of a consumer's end than of the next one's SUBSCRIBE
 	}
-	for c := range d.peers {
-		d.drain()
-		d.leave(c)
-	}
-	if !d.going() {
-		return
-	}
-	d.connect(0)
-	d.judge.fresh = true
-	for i, q := range d.dests[:topicDest] {
-		if d.open(0) && d.sentTo(q) {
-			d.write(0, wire.NewFrame("SUBSCRIBE", "id", fmt.Sprintf("rest-%d", i), "destination", q, "ack", "auto"), nil, false)
+	d.ended = d.going()
+}
+
+// empty gives each of the queues a subscriber that takes whatever it holds, and flushes.
+func (d *dialogue) empty(queues []string, name string) {
+	b, reader := d.judge.book, d.leastPeers()-1
+	for i, q := range queues {
+		if !d.going() || slices.ContainsFunc(b.subscribers(q), func(sub *pageSub) bool { return sub.mode == "auto" }) {
+			continue
+		}
+		d.connect(reader)
+		// In 1.0 a connection has one subscription to a destination.
+		if own := b.session(reader).to(q); d.open(reader) && (d.version != "1.0" || own == nil || own.closing) {
+			d.write(move{Conn: reader, Bare: d.mute["SUBSCRIBE"]}, nil, wire.NewFrame("SUBSCRIBE", "id", fmt.Sprint(name, "-", i), "destination", q, "ack", "auto"))
+			if d.mute["SUBSCRIBE"] {
+				d.linger()
+			}
 		}
 	}
-	if d.open(0) {
-		// Nobody wants this one: its RECEIPT says that the target has come so far.
-		d.write(0, wire.NewFrame("SEND", "destination", d.dests[topicDest]).Carrying("last"), nil, !d.campaign.mute["SEND"])
+	d.flush()
+}
+
+// flush sends a marker to each destination that has a subscriber, and waits for all that is owed.
+func (d *dialogue) flush() {
+	var markers []string
+	for dest, name := range d.dests {
+		if name != "" && d.judge.book.subscribers(name) != nil {
+			markers = append(markers, d.mark(dest))
+		}
 	}
-	d.demand()
-	d.ended = d.going()
+	d.demand(markers)
+	for dest, name := range d.dests[:topicDest] {
+		if name != "" && !d.judge.book.isTopic(name) {
+			d.demandService(dest, markers)
+		}
+	}
+}
+
+// mark returns the key of a plain message that it has sent; empty if it could not.
+func (d *dialogue) mark(dest int) string {
+	sender := slices.IndexFunc(d.peers, func(p *wire.Conn) bool { return p != nil })
+	if d.going() && (d.noLoopback || sender < 0) {
+		sender = 0
+		d.connect(sender)
+	}
+	if !d.going() || !d.open(sender) {
+		return ""
+	}
+	m := move{Op: opSend, Conn: sender, Dest: dest, Bare: d.mute["SEND"]}
+	f := d.sendFrame(m)
+	d.write(m, nil, f)
+	return string(f.Body)
+}
+
+// demandService judges a queue of which the model demands nothing, since a consumer has left it and may have taken messages along.
+// Once the broker has had the time to notice that, an idle subscriber has to get some.
+func (d *dialogue) demandService(dest int, markers []string) {
+	b, queue := d.judge.book, d.dests[dest]
+	served := func() bool {
+		return slices.ContainsFunc(markers, func(key string) bool { return b.deliveries(key) > 0 && b.posts[key].dest == queue })
+	}
+	if !slices.ContainsFunc(b.subscribers(queue), b.idle) || d.mute["SUBSCRIBE"] {
+		return
+	}
+	within := d.patience()
+	if !d.hasty {
+		within += d.s.Timing().Close
+	}
+	for began, pause := time.Now(), d.s.Timing().Quiet/4; !d.until(served, time.Now().Add(pause)) && d.going(); pause = min(2*pause, within/4) {
+		if !slices.ContainsFunc(b.subscribers(queue), b.idle) {
+			return // it has got an earlier message, and has no room for a marker
+		}
+		if time.Since(began) > within {
+			d.s.Watched(within)
+			d.judge.found = &departure{
+				law: "STOMP-SEND-004", reason: "an idle subscriber of a queue gets its messages", expected: "one of " + fmt.Sprint(len(markers), " messages"),
+				seen: "nothing arrives", timed: true, symptom: monitor.Lost.After(monitor.KeepsDeparted),
+			}
+			return
+		}
+		markers = append(markers, d.mark(dest))
+	}
 }
 
 func (d *dialogue) sentTo(dest string) bool {
@@ -45,35 +123,56 @@ func (d *dialogue) sentTo(dest string) bool {
 	return false
 }
 
-// demand waits until the target may owe nothing any more, then a moment longer. What is still owed after the
-// reply deadline is a departure.
-func (d *dialogue) demand() {
-	for deadline := time.Now().Add(d.patience()); ; {
-		d.linger()
-		if !d.going() {
-			return
-		}
-		owed := d.judge.unmet()
-		if owed == nil {
-			return
-		}
-		if time.Now().After(deadline) {
-			d.s.Watched(d.patience())
-			d.judge.found = owed
-			return
-		}
+// demand waits until the target may owe nothing any more. What is still owed after the reply deadline is a departure.
+func (d *dialogue) demand(markers []string) {
+	var owed *departure
+	settled := func() bool {
+		owed = d.judge.unmet()
+		return owed == nil
 	}
+	for began, within := time.Now(), d.patience(); !d.until(settled, time.Now().Add(d.s.Timing().Quiet/3)) && d.going(); {
+		limit := within
+		if casecontext.From(d.s.Context()).Patient && d.overtaken(owed, markers) {
+			limit = 2 * within / liveness.Patience
+		}
+		if time.Now().Before(d.extended(began, limit)) {
+			continue
+		}
+		// A silence proves nothing while a connection stands still.
+		if open := slices.DeleteFunc(slices.Clone(d.peers), func(p *wire.Conn) bool { return p == nil }); !d.s.CatchUp(open...) && time.Since(began) < 2*within {
+			began = time.Now()
+			within /= 2
+			continue
+		}
+		if d.drain(); !settled() && d.going() {
+			d.s.Watched(limit)
+			d.judge.found = owed
+		}
+		return
+	}
+	if d.mute["SEND"] {
+		d.linger()
+	}
+}
+
+// overtaken reports whether a message that has never come was passed by a later one on each way that it could take.
+func (d *dialogue) overtaken(owed *departure, markers []string) bool {
+	b := d.judge.book
+	missing := b.posts[owed.body]
+	return missing != nil && !d.reorders && b.deliveries(owed.body) == 0 && slices.ContainsFunc(markers, func(key string) bool {
+		return key != "" && b.posts[key].dest == missing.dest && b.posts[key].session == missing.session && b.deliveries(key) >= len(b.subscribers(missing.dest))
+	})
 }
 
 // redelivers finds out, by an experiment of its own, whether the target makes an unsettled message available
 // again both when its consumer's connection is lost and at UNSUBSCRIBE. Only then can a message that does not
 // come back be missed: the laws leave redelivery to the server (STOMP-SUBSCRIBE-008).
-func redelivers(s *wire.T) bool {
-	d := newDialogue(s, 0, 2, false)
-	defer d.close()
-	if d.over != "" || !s.Receipts("SEND") || !s.Has(wire.Acks) || !s.Has(wire.Redelivery) {
+func redelivers(s *wire.T, a abilities) bool {
+	if !s.Receipts("SEND") || !s.Has(wire.Acks) || !s.Has(wire.Redelivery) || a.noLoopback {
 		return false
 	}
+	d := newDialogue(s, a, []move{{Op: opSend, Conn: 1}}, false)
+	defer d.close()
 	await := func(c int) bool {
 		return d.over == "" && d.peers[c] != nil && d.peers[c].Await(wire.Is("MESSAGE"), s.Timing().Reply/2).Frame != nil
 	}

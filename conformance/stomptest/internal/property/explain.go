@@ -7,58 +7,6 @@ import (
 	"github.com/assay/assay/model/stompmodel"
 )
 
-// How much a law demands.
-const (
-	weightMay = iota
-	weightShould
-	weightMust
-)
-
-// The laws that a generated session can find broken, with the versions in which each speaks of the target and how
-// much it demands there. Elsewhere a departure is only recorded.
-var propertyLaws = []struct {
-	law      string
-	versions []string
-	weight   int
-}{
-	{"STOMP-CONNECT-007", wire.AllVersions, weightMust},
-	{"STOMP-SEND-004", wire.AllVersions, weightMust},
-	{"STOMP-SUBSCRIBE-001", wire.Since11, weightMust},
-	{"STOMP-SUBSCRIBE-002", wire.Only10, weightShould},
-	{"STOMP-SUBSCRIBE-005", wire.Only10, weightMust},
-	{"STOMP-SUBSCRIBE-006", wire.Since11, weightMust},
-	{"STOMP-SUBSCRIBE-007", wire.Since11, weightMust},
-	{"STOMP-SUBSCRIBE-008", wire.AllVersions, weightMay},
-	{"STOMP-SUBSCRIBE-010", wire.AllVersions, weightMust},
-	{"STOMP-UNSUBSCRIBE-002", wire.Only10, weightMust},
-	{"STOMP-UNSUBSCRIBE-003", wire.AllVersions, weightMust},
-	{"STOMP-NACK-002", wire.Since11, weightMust},
-	{"STOMP-TX-003", wire.AllVersions, weightMust},
-	{"STOMP-TX-004", wire.AllVersions, weightShould},
-	{"STOMP-TX-005", wire.Since11, weightMust},
-	{"STOMP-RECEIPT-001", wire.AllVersions, weightMust},
-	{"STOMP-ERROR-004", wire.Since11, weightShould},
-	{wire.RefusalLaw, wire.AllVersions, weightMust},
-}
-
-// propertyWeight tells how much a law demands in a version.
-func propertyWeight(law, version string) int {
-	for _, l := range propertyLaws {
-		if l.law == law && slices.Contains(l.versions, version) {
-			return l.weight
-		}
-	}
-	return weightMay
-}
-
-// weight tells how bad a departure is in a version.
-func (d departure) weight(version string) int {
-	if d.loose {
-		return weightShould
-	}
-	return propertyWeight(d.law, version)
-}
-
 // explain names the law that f, which the machine rejected on conn, breaks, and the rule in words. The
 // fallback is a MAY: where no other law fits, nobody is blamed.
 func (b *book) explain(conn int, f *wire.Frame) (law, rule string) {
@@ -174,6 +122,8 @@ func (b *book) missing(o stompmodel.Obligation) (law, rule string) {
 	}
 	const stays = ": the target redelivers what is not acknowledged, and this does not come back"
 	switch {
+	case last == nil && o.Law == "STOMP-SUBSCRIBE-001" && b.version == "1.0":
+		return "STOMP-SEND-004", owedRule(o.Law)
 	case last == nil:
 		return o.Law, owedRule(o.Law)
 	case last.undone:

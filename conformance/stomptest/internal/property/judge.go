@@ -35,6 +35,9 @@ type departure struct {
 	symptom  conformance.Symptom
 	timed    bool
 	loose    bool // of a MUST, where the specification leaves room
+	// ofFraming says that the target has refused a session, for which only an unusual framing could be to blame.
+	ofFraming bool
+	body      string // of the message that is missing
 }
 
 // A judge follows one sequence with the broker machine. It does no I/O: it is told what was sent and seen.
@@ -96,7 +99,7 @@ func (j *judge) closed(conn int) {
 
 // own takes a step that the machine allows whatever the target did.
 func (j *judge) own(step stompmodel.TraceStep) {
-	if j.acc == nil {
+	if j.acc == nil || j.lost {
 		return
 	}
 	err := j.acc.Step(step.Action, step.Outcome)
@@ -154,7 +157,7 @@ func (j *judge) unmet() *departure {
 				}
 			}
 			law, reason := j.book.missing(o)
-			lists[i] = append(lists[i], departure{law: law, reason: reason, expected: o.What, seen: "nothing arrives", timed: true, symptom: cmp.Or(absences[law], monitor.Lost)})
+			lists[i] = append(lists[i], departure{law: law, reason: reason, expected: o.What, seen: "nothing arrives", timed: true, body: o.Body, symptom: cmp.Or(absences[law], monitor.Lost)})
 		}
 		if len(lists[i]) == 0 {
 			return nil

@@ -2,7 +2,12 @@ package property
 
 import (
 	"fmt"
+	"reflect"
+	"slices"
 	"strings"
+
+	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // What a move does.
@@ -24,6 +29,7 @@ const (
 
 // Sizes of what a sequence plays with.
 const (
+	maxPeers      = 6
 	propertyDests = 3 // two queues and a topic
 	propertySubs  = 3 // of one connection
 	propertyTxs   = 2 // of one connection
@@ -46,7 +52,39 @@ type move struct {
 	Bare bool `json:"bare,omitempty"`
 	// ByDestination makes a 1.0 UNSUBSCRIBE name the destination.
 	ByDestination bool `json:"byDestination,omitempty"`
+	// More is how many others of its kind come first: SENDs, ACKs, or subscriptions and transactions that stay open.
+	More int `json:"more,omitempty"`
+	// Leaves is how a connection is dropped; empty: by a reset.
+	Leaves string `json:"leaves,omitempty"`
+
+	// Each of the texts is a plain one if it is empty, or in use.
+	Name    vary.Text `json:"name,omitempty"`    // of the subscription or transaction that the move begins
+	Suffix  vary.Text `json:"suffix,omitempty"`  // of the destination's name, for the whole session
+	Receipt vary.Text `json:"receipt,omitempty"` // that the frame asks for
+	Headers []header  `json:"headers,omitempty"`
+	Body    vary.Text `json:"body,omitempty"`
+	Empty   bool      `json:"empty,omitempty"` // the body is
+	Size    int       `json:"size,omitempty"`  // to which the body is padded
+	Typed   bool      `json:"typed,omitempty"` // the SEND has a content-type
+	// Tagged adds a header that names the message, and so shows if it turns up in another.
+	Tagged    bool `json:"tagged,omitempty"`
+	Uncounted bool `json:"uncounted,omitempty"` // the SEND has no content-length, if it can do without
+
+	Framing string `json:"framing,omitempty"` // a key of framings
+	Cut     uint8  `json:"cut,omitempty"`     // where a frame is split, in 256ths
 }
+
+// A header is one of the user's. One without a name has a plain one.
+type header struct {
+	Name  vary.Text `json:"name,omitempty"`
+	Value vary.Text `json:"value"`
+}
+
+// Other ways to drop a connection.
+const (
+	byClosing = "close"
+	byCutting = "cut" // in the middle of a SEND
+)
 
 // command returns the command of the frame that the move sends, empty if it sends none.
 func (m move) command() string {
@@ -59,38 +97,57 @@ func (m move) command() string {
 
 // String says the move in a few words.
 func (m move) String() string {
-	var b strings.Builder
-	fmt.Fprintf(&b, "c%d %s", m.Conn, m.Op)
+	words := []string{fmt.Sprintf("c%d %s", m.Conn, m.Op)}
+	add := func(applies bool, format string, args ...any) {
+		if applies {
+			words = append(words, fmt.Sprintf(format, args...))
+		}
+	}
 	switch m.Op {
 	case opWatch, opEnd:
 		return m.Op
 	case opSubscribe:
-		fmt.Fprintf(&b, " s%d to %s, ack %s", m.Sub, destLabel(m.Dest), m.Mode)
+		words[0] += fmt.Sprintf(" s%d to %s, ack %s", m.Sub, destLabel(m.Dest), m.Mode)
 	case opUnsubscribe:
-		fmt.Fprintf(&b, " s%d", m.Sub)
+		words[0] += fmt.Sprintf(" s%d", m.Sub)
 		if m.ByDestination {
-			b.WriteString(" by destination")
+			words[0] += " by destination"
 		}
 	case opSend:
-		fmt.Fprintf(&b, " to %s", destLabel(m.Dest))
+		words[0] += " to " + destLabel(m.Dest)
 	case opAck, opNack:
-		fmt.Fprintf(&b, " of waiting delivery %d", m.Pick)
+		words[0] += fmt.Sprintf(" of waiting delivery %d", m.Pick)
 	case opBegin, opCommit, opAbort:
-		fmt.Fprintf(&b, " t%d", m.Tx)
-		return b.String() + m.bareness()
+		words[0] += fmt.Sprintf(" t%d", m.Tx)
 	}
-	if m.Tx > 0 {
-		fmt.Fprintf(&b, " in t%d", m.Tx)
+	if m.inTransaction() {
+		words[0] += fmt.Sprintf(" in t%d", m.Tx)
 	}
-	return b.String() + m.bareness()
+	add(m.More > 0, "%d times", m.More+1)
+	add(m.Leaves != "", "by a %s", m.Leaves)
+	add(m.Name != "", "named %s", wire.Quoted(string(m.Name), 40))
+	add(m.Suffix != "", "whose name ends with %s", wire.Quoted(string(m.Suffix), 40))
+	for _, h := range m.Headers {
+		add(true, "header %s:%s", wire.Quoted(string(h.Name), 40), wire.Quoted(string(h.Value), 40))
+	}
+	add(m.Body != "", "body %s", wire.Quoted(string(m.Body), 40))
+	add(m.Empty, "no body")
+	add(m.Size > 0, "%d bytes", m.Size)
+	add(m.Typed, "content-type")
+	add(m.Tagged, "tagged")
+	add(m.Uncounted, "no content-length")
+	add(m.Framing != "", "framing %s", m.Framing)
+	add(m.Receipt != "", "receipt %s", wire.Quoted(string(m.Receipt), 40))
+	add(m.Bare, "no receipt")
+	return strings.Join(words, ", ")
 }
 
-func (m move) bareness() string {
-	if m.Bare {
-		return ", no receipt"
-	}
-	return ""
+// inTransaction reports whether the move joins a transaction, and does not begin or end one.
+func (m move) inTransaction() bool {
+	return m.Tx > 0 && (m.Op == opSend || m.Op == opAck || m.Op == opNack)
 }
+
+func (m move) hasDestination() bool { return m.Op == opSend || m.Op == opSubscribe }
 
 func destLabel(dest int) string {
 	if dest == topicDest {
@@ -99,23 +156,29 @@ func destLabel(dest int) string {
 	return fmt.Sprintf("queue %d", dest)
 }
 
-// Simpler returns moves that do less than m, for shrinking.
-func (m move) Simpler() []move {
-	var out []move
-	if m.Bare {
-		c := m
-		c.Bare = false
-		out = append(out, c)
+// lines words a sequence on one line.
+func lines(moves []move) string {
+	var out []string
+	for _, m := range moves {
+		out = append(out, m.String())
 	}
-	if m.Pick > 0 {
-		c := m
-		c.Pick = 0
-		out = append(out, c)
+	return strings.Join(out, "; ")
+}
+
+// changed returns a copy of moves after change has seen each. It drops those whose Op it has cleared.
+func changed(moves []move, change func(*move)) []move {
+	moves = slices.Clone(moves)
+	for i := range moves {
+		moves[i].Headers = slices.Clone(moves[i].Headers)
+		change(&moves[i])
 	}
-	if m.Tx > 0 && (m.Op == opSend || m.Op == opAck || m.Op == opNack) {
-		c := m
-		c.Tx = 0
-		out = append(out, c)
-	}
-	return out
+	return slices.DeleteFunc(moves, func(m move) bool { return m.Op == "" })
+}
+
+func sameMoves(a, b []move) bool {
+	return slices.EqualFunc(a, b, func(x, y move) bool {
+		same := slices.Equal(x.Headers, y.Headers)
+		x.Headers, y.Headers = nil, nil
+		return same && reflect.DeepEqual(x, y)
+	})
 }

@@ -15,14 +15,14 @@ import (
 // session could not be played.
 func (c *comparison) outcome(t *conformance.T, moves []move, pause time.Duration) (seen string) {
 	res := t.Try(wire.Run(func(s *wire.T) {
-		d := newDialogue(s, 0, c.abilities.peers, false)
-		d.campaign, d.judge.acc = (&campaign{mute: c.mute, tardy: true}), nil
+		d := newDialogue(s, c.abilities, moves, false)
+		d.mute, d.tardy, d.judge.acc = c.mute, true, nil
 		if d.over != "" {
 			return
 		}
 		steps := map[string]int{} // of the SEND, by body
 		for i, m := range moves {
-			d.Play(m)
+			d.play(m)
 			for body := range d.judge.book.posts {
 				steps[body] = cmp.Or(steps[body], i+1)
 			}
@@ -63,7 +63,7 @@ func describeDeliveries(b *book, steps map[string]int) string {
 // determinate returns moves without those whose effect is the broker's free pick each time: a second consumer of a queue, and an
 // ACK on a connection where deliveries to several subscriptions may have come in any order.
 func (a abilities) determinate(moves []move) (kept []move) {
-	s := newScene(a, len(moves), mixed)
+	s := newScene(a)
 	for _, m := range moves {
 		m.Bare = false
 		if !s.Allows(m) || m.Op == opWatch || m.Op == opEnd {

@@ -1,22 +1,43 @@
 package property
 
+import (
+	"slices"
+
+	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/stomptest/internal/grammar"
+)
+
 // abilities are what the generator may use: connections, version, and what the target can do.
 type abilities struct {
 	peers                               int
 	version                             string
 	acks, individual, nack, txs, topics bool
 	reorders                            bool // so that nobody knows what a cumulative ACK covers
+	noLoopback                          bool // so that the first connection only sends, and the others only subscribe
+	binary                              bool
+	// The target reads a stream, in which frames may be split and packed; and the stream is a WebSocket.
+	stream, webSocket bool
+	// The largest that it is known to take; 0: no limit was found.
+	maxBody, maxHeader int
 }
+
+// Bounds of one session, whatever a replay file says.
+const (
+	mostMessages = 1100 // that are sent, and that arrive if each subscription gets each
+	largestBody  = 4<<20 + 1
+	mostBytes    = 24 << 20 // of the bodies that arrive
+	mostOpen     = 130      // subscriptions or transactions of one move
+)
 
 // A scene is what a sequence of moves has come to, as far as it can be known before it is played. It is a
 // value: After returns a new one.
 type scene struct {
 	abilities
-	conns [3]sceneConn
+	conns [maxPeers]sceneConn
 	sent  [propertyDests]int // SENDs so far
-	theme theme
-	left  int // moves still to come
-	ended bool
+	// The messages and bytes that were sent, and the subscriptions that were made.
+	messages, bytes, subscriptions int
+	ended                          bool
 }
 
 type sceneConn struct {
@@ -31,18 +52,13 @@ type sceneSub struct {
 	mode string
 }
 
-// newScene returns the scene in which every sequence of n moves begins.
-func newScene(a abilities, n int, t theme) scene {
-	s := scene{abilities: a, left: n, theme: t}
+// newScene returns the scene in which every sequence begins.
+func newScene(a abilities) scene {
+	s := scene{abilities: a}
 	for i := range a.peers {
 		s.conns[i].open = true
 	}
 	return s
-}
-
-// String tells what sequences that begin in s are mostly about.
-func (s scene) String() string {
-	return [...]string{"mixed", "transacting", "acking", "fanning"}[s.theme]
 }
 
 // Allows reports whether m makes sense: everything that is legal of a client, the odd but legal included.
@@ -58,7 +74,7 @@ func (s scene) Allows(m move) bool {
 		return false
 	}
 	c := s.conns[m.Conn]
-	if c.open == (m.Op == opConnect) {
+	if c.open == (m.Op == opConnect) || !s.carries(m) || !s.hasRoomFor(m) {
 		return false
 	}
 	if m.Tx > 0 && m.Op != opBegin && !c.txs[m.Tx-1] {
@@ -68,14 +84,14 @@ func (s scene) Allows(m move) bool {
 	case opConnect, opDrop, opDisconnect:
 		return true
 	case opSubscribe:
-		return !c.subs[m.Sub].open && s.modeKnown(m.Mode) && (m.Dest != topicDest || s.topics) &&
+		return !c.subs[m.Sub].open && s.modeKnown(m.Mode) && (m.Dest != topicDest || s.topics) && (!s.noLoopback || m.Conn > 0) &&
 			// In 1.0 an ACK names a message alone, which two subscriptions might share.
-			(s.version != "1.0" || !c.subscribed(m.Dest))
+			(s.version != "1.0" || !c.subscribed(m.Dest) && m.More == 0)
 	case opUnsubscribe:
 		// Without its receipt there is no boundary between what is in flight and what is wrong.
 		return c.subs[m.Sub].open && !m.Bare && (!m.ByDestination || s.version == "1.0")
 	case opSend:
-		return m.Dest != topicDest || s.topics
+		return (m.Dest != topicDest || s.topics) && (!s.noLoopback || m.Conn == 0)
 	case opAck, opNack:
 		return (m.Op == opAck || s.nack) && s.waits(c)
 	case opBegin:
@@ -84,6 +100,45 @@ func (s scene) Allows(m move) bool {
 		return m.Tx > 0
 	}
 	return false
+}
+
+// hasRoomFor reports whether the session stays within its bounds.
+func (s scene) hasRoomFor(m move) bool {
+	if m.More < 0 || m.More >= mostMessages || m.Size < 0 || m.Size > largestBody || m.Op != opSend && m.More >= mostOpen {
+		return false
+	}
+	s.count(m)
+	copies := max(1, s.subscriptions)
+	return s.messages*copies <= mostMessages && s.bytes*copies <= mostBytes
+}
+
+func (s *scene) count(m move) {
+	switch m.Op {
+	case opSend:
+		s.messages, s.bytes = s.messages+m.More+1, s.bytes+(m.More+1)*m.Size
+	case opSubscribe:
+		// Of the subscriptions to queues, one gets each message.
+		if m.Dest == topicDest || m.More > 0 {
+			s.subscriptions += m.More + 1
+		}
+	}
+}
+
+// carries reports whether the version and the target take the texts of a move, and the way in which it is written.
+func (a abilities) carries(m move) bool {
+	if m.Framing != "" && (framings[m.Framing].allowed == nil || !framings[m.Framing].allowed(a)) {
+		return false
+	}
+	texts := []vary.Text{m.Name, m.Receipt}
+	for _, h := range m.Headers {
+		texts = append(texts, h.Name, h.Value)
+		if h.Value == "" && a.version == "1.0" || a.maxHeader > 0 && len(h.Name)+len(h.Value) > a.maxHeader {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(texts, func(text vary.Text) bool { return !grammar.Carries(a.version, string(text)) }) &&
+		grammar.IsSuffix(string(m.Suffix)) && (a.binary || grammar.IsText(string(m.Body))) && (a.maxBody == 0 || m.Size <= a.maxBody) &&
+		(m.Leaves == "" || m.Leaves == byClosing || m.Leaves == byCutting && a.stream)
 }
 
 func (s scene) modeKnown(mode string) bool {
@@ -119,7 +174,7 @@ func (s scene) waits(c sceneConn) bool {
 
 // After returns the scene that m leads to.
 func (s scene) After(m move) scene {
-	s.left--
+	s.count(m)
 	if m.Op == opEnd {
 		s.ended = true
 		return s
@@ -149,7 +204,7 @@ func (s scene) After(m move) scene {
 
 // possible returns moves without those that make no sense where they stand.
 func (a abilities) possible(moves []move) (kept []move) {
-	s := newScene(a, len(moves), mixed)
+	s := newScene(a)
 	for _, m := range moves {
 		if s.Allows(m) {
 			s, kept = s.After(m), append(kept, m)

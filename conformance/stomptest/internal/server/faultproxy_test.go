@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	syncatomic "sync/atomic"
 	"testing"
 	"time"
 
@@ -30,8 +31,9 @@ type link struct {
 	client, server  network.Conn
 	version         string
 	mu              sync.Mutex
-	overlooksResets bool     // the broker is not told of a client's reset
-	staged          []string // receipts of frames in a transaction
+	overlooksResets bool            // the broker is not told of a client's reset
+	gone            syncatomic.Bool // the client has ended the connection
+	staged          []string        // receipts of frames in a transaction
 }
 
 // A passing frame may be changed by its fields, or replaced by setting out.
@@ -96,6 +98,7 @@ func faulty(t *testing.T, faults ...fault) conformance.Target {
 func (l *link) relay(to, from network.Conn, faults []fault) {
 	reset := false
 	defer func() {
+		l.gone.Store(true)
 		l.mu.Lock()
 		defer l.mu.Unlock()
 		if !reset || !l.overlooksResets {

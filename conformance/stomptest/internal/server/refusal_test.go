@@ -153,7 +153,7 @@ func TestFeaturesAreCombined(t *testing.T) {
 		}
 		res, err := conformance.Run(ctx, Suite().Campaign(), cfg)
 		if err != nil || !slices.ContainsFunc(res.Cases, func(c conformance.CaseResult) bool {
-			return c.Verdict == conformance.Fail && strings.Contains(c.Findings[0].Seen, " bytes to only ")
+			return c.Verdict == conformance.Fail && strings.Contains(c.Findings[0].Headline, " bytes or more")
 		}) {
 			t.Errorf("%v, %v", res.Footer.Counts, err)
 		}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/property"
 	"github.com/assay/assay/conformance/stomptest/internal/reference"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -13,38 +14,41 @@ import (
 
 // Suite returns the suite that judges a STOMP server: laws of the roles codec and server.
 func Suite() *conformance.Suite {
+	written := slices.Concat(
+		connectCases(),
+		negotiateCases(),
+		heartBeatCases(),
+		receiptCases(),
+		errorCases(),
+		disconnectCases(),
+		sendCases(),
+		subscribeCases(),
+		unsubscribeCases(),
+		ackCases(),
+		frameCases(),
+		headerCases(),
+		escapeCases(),
+		bodyCases(),
+		limitCases(),
+		robustCases(),
+		cutCases(),
+		nackCases(),
+		transactionCases(),
+		interopCases(),
+		deliveryCases(),
+		crossedCases(),
+		webSocketCases(),
+	)
+	varied := vary.Cases{
+		Group: "stomp/server/varied", Law: "STOMP-SEND-004", All: written, Dimensions: wire.Dimensions(), Versions: wire.AllVersions, Sampled: 40, AtOnce: 20,
+	}
 	return &conformance.Suite{
 		Name: "stomp", Protocol: "stomp", Title: "STOMP",
-		Laws:    suitedef.LawsOf("stomp"),
-		Section: wire.Section{},
-		Schemes: []string{"tcp", "tls", "ws", "wss"},
-		Cases: slices.Concat(
-			connectCases(),
-			negotiateCases(),
-			heartBeatCases(),
-			receiptCases(),
-			errorCases(),
-			disconnectCases(),
-			sendCases(),
-			subscribeCases(),
-			unsubscribeCases(),
-			ackCases(),
-			frameCases(),
-			headerCases(),
-			escapeCases(),
-			bodyCases(),
-			limitCases(),
-			robustCases(),
-			cutCases(),
-			nackCases(),
-			transactionCases(),
-			interopCases(),
-			deliveryCases(),
-			crossedCases(),
-			webSocketCases(),
-			property.Cases(),
-		),
-		Generators:   generators(),
+		Laws:         suitedef.LawsOf("stomp"),
+		Section:      wire.Section{},
+		Schemes:      []string{"tcp", "tls", "ws", "wss"},
+		Cases:        slices.Concat(written, property.Cases(), []conformance.Case{varied.Sample()}),
+		Generators:   append(generators(), varied.Generator()),
 		Subprotocols: wire.Subprotocols,
 		Reference:    reference.Start,
 		SelfTest:     []string{"stomp/server/{negotiate,send,subscribe}/*"},

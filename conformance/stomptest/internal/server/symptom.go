@@ -38,7 +38,7 @@ var (
 var (
 	undefinedEscape = accepts("an undefined escape sequence in a header").After(doesNoEscapes)
 	ignoresLength   = monitor.At("content-length:", accepts("a SEND whose content-length does not match its body")).After(cutsAtNUL)
-	incompleteFrame = monitor.At("MESSAGE", harms(conformance.SymptomAccepted, "NUL", "Delivers a SEND that was cut off before its closing NUL"))
+	incompleteFrame = monitor.DeliversUnfinished
 	beforeConnect   = monitor.At("SEND", accepts("frames before CONNECT"))
 	lastHeaderWins  = monitor.LastHeaderWins
 

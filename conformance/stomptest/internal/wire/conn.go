@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
 
@@ -59,6 +60,7 @@ func (p *Conn) SendAll(frames ...*Frame) {
 // Raw writes octets as they are. A write that fails is no finding by itself: what the target did to
 // the connection shows when the case reads.
 func (p *Conn) Raw(octets []byte) {
+	octets = p.T.varying.outgoing(p, octets)
 	if p.T.Known.paced {
 		p.awaitRead(p.T.Timing().Reply, sleepAMoment)
 	}
@@ -123,6 +125,9 @@ func (p *Conn) OctetByOctet(frame []byte) {
 
 // Unmonitored returns the socket, for writes that the monitor cannot follow. No refusal in the case is then held against the target.
 func (p *Conn) Unmonitored() *conformance.Conn {
+	if p.T.varying != nil {
+		vary.Spoil(p.T.Context())
+	}
 	if p.traffic != nil {
 		p.traffic.heavy, p.traffic.unseen = true, true
 		p.traffic.monitored.Unseen()
@@ -179,7 +184,7 @@ func (p *Conn) Pull(deadline time.Time) bool {
 			continue
 		}
 		if !p.isKnownCopy(f) {
-			p.Inbox = append(p.Inbox, f)
+			p.Inbox = append(p.Inbox, p.T.varying.incoming(f))
 		}
 		p.traffic.received(f)
 		if f.Command == "ERROR" && p.erred.IsZero() {
@@ -285,6 +290,9 @@ func (p *Conn) Await(match Match, within time.Duration) (o Reply) {
 		}
 		return !o.Timed
 	})
+	if o.Frame != nil && o.Frame.Command == "CONNECTED" {
+		p.liveHistory(o.Frame)
+	}
 	return o
 }
 

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/stomptest/internal/grammar"
 )
 
 // Queue returns the destination of a fresh queue.
@@ -15,7 +17,7 @@ func (s *T) Queue() string {
 	if s.Known.listed != nil {
 		return s.borrow(queueKind)
 	}
-	return s.Section().QueueName(s.Unique(s.Known.prefix() + "q"))
+	return s.Section().QueueName(s.Unique(s.Known.prefix()+"q") + s.variedSuffix())
 }
 
 // Topic returns the destination of a fresh topic, or of a queue where the target takes none.
@@ -26,7 +28,15 @@ func (s *T) Topic() string {
 	if s.Known.listed != nil {
 		return s.borrow(topicKind)
 	}
-	return s.Section().TopicName(s.Unique(s.Known.prefix() + "t"))
+	return s.Section().TopicName(s.Unique(s.Known.prefix()+"t") + s.variedSuffix())
+}
+
+// variedSuffix is empty in a plain run. The letter keeps a digit from making the name that of another destination.
+func (s *T) variedSuffix() string {
+	if suffix := vary.Choice(s.Context(), byDestination); suffix != "" && grammar.IsSuffix(suffix) {
+		return "z" + suffix
+	}
+	return ""
 }
 
 // isQueue reports whether a destination of the case is a queue.

@@ -28,7 +28,7 @@ func (s *T) offerExplanation() {
 		}
 		// A difference that was seen in a frame stands for itself. What a case concludes may not.
 		seen := x.anomaly == nil && x.excerpt != nil || x.anomaly != nil && (x.class == wrongBody || x.class == wrongHeader || x.class == unrepeatable || x.class == malformed)
-		if a := l.disruption(); a != nil && !seen && !f.InvalidInput {
+		if a := l.disruption(); a != nil && !seen && !f.InvalidInput && (!f.Conditional || x.anomaly != nil) {
 			a.basic = true
 			x = l.suspicion(a)
 		}

@@ -59,7 +59,7 @@ func (p *Conn) WhyMissed() conformance.Symptom {
 // WhyNot returns why no frame that matches has come; zero if the exchange does not tell.
 func (p *Conn) WhyNot(match Match) conformance.Symptom {
 	l := p.T.ledger()
-	return p.T.suspect(l, l.missed(l.peers[p], match))
+	return p.T.suspect(l, l.missed(l.peers[p], func(f *Frame) bool { return match(p.T.varying.incoming(f)) }))
 }
 
 // WhyRefused returns the symptom of a session that was refused although its frames were valid; zero if it was not.

@@ -3,7 +3,6 @@ package wire
 import (
 	"bytes"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -145,14 +144,6 @@ func (st *step) pieces() (out [][]byte) {
 		}
 	}
 	return append(out, raw[from:])
-}
-
-// setBody keeps content-length true.
-func (st *step) setBody(body string) {
-	if i := slices.IndexFunc(st.Headers, func(h Header) bool { return h.Name == "content-length" }); i >= 0 && body != string(st.Body) {
-		st.Headers[i].Value = strconv.Itoa(len(body))
-	}
-	st.Body = []byte(body)
 }
 
 // excerpt returns the entries that keep accepts, and may shorten, as a transcript, and then how the connections in ends stand.

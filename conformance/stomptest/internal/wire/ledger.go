@@ -343,6 +343,7 @@ func (p *peer) refuses() bool {
 }
 
 func (l *ledger) arrival(f *Frame) *arrival {
+	f = l.s.varying.onWire(f)
 	if i := slices.IndexFunc(l.arrivals, func(a *arrival) bool { return a.Frame == f }); i >= 0 {
 		return l.arrivals[i]
 	}

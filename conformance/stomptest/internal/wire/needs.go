@@ -132,7 +132,7 @@ func (m *minimiser) dropFeatures() {
 	}})
 	m.try(need{when: "it has a body", family: "body", laws: []string{"BODY-002"}, remove: func(st *step) {
 		if st.Command != "SEND" {
-			st.setBody("")
+			setBody(&st.Frame, "")
 		}
 	}})
 	m.dropBodies()
@@ -152,7 +152,7 @@ func (m *minimiser) dropBodies() {
 	each := func(change func(*step, string) string) func(*step) {
 		return func(st *step) {
 			if st.Command == "SEND" {
-				st.setBody(change(st, string(st.Body)))
+				setBody(&st.Frame, change(st, string(st.Body)))
 			}
 		}
 	}

@@ -45,7 +45,7 @@ func (p *Conn) wait(within time.Duration, look func(deadline time.Time) bool) {
 		if look(time.Now().Add(within)) {
 			return
 		}
-		if s.catchUp(p) {
+		if s.CatchUp(p) {
 			break
 		}
 	}
@@ -112,9 +112,9 @@ func (s *T) roundTrips(conns []*Conn) bool {
 	return !slices.ContainsFunc(conns, func(p *Conn) bool { return !p.answered(id, deadline) })
 }
 
-// catchUp returns when the target has dealt with what the other connections have sent, and all that it has sent to the waiting ones has
+// CatchUp returns when the target has dealt with what the other connections have sent, and all that it has sent to the waiting ones has
 // come. It reports whether that was so at once, so that nothing can have stood still.
-func (s *T) catchUp(waiting ...*Conn) (prompt bool) {
+func (s *T) CatchUp(waiting ...*Conn) (prompt bool) {
 	began := time.Now()
 	var senders, askable []*Conn
 	for _, p := range s.recorder.conns {
@@ -198,7 +198,7 @@ func (s *T) listenOn() {
 	rest()
 	select {
 	case <-time.After(min(s.Timing().Reply/2, time.Second)):
-		s.catchUp(open...)
+		s.CatchUp(open...)
 	case <-s.Context().Done():
 	}
 }

@@ -280,7 +280,7 @@ func (x *player) outcome(c class) *anomaly {
 		}
 		// That nothing has shown would name a condition of the fault, so it must not be the effect of a pause.
 		windows++
-		if found != nil || windows > maxWindows || x.catchUp(x.recorder.conns...) {
+		if found != nil || windows > maxWindows || x.CatchUp(x.recorder.conns...) {
 			x.recorder.takeIn()
 			return x.examine(c)
 		}

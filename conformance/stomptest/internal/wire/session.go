@@ -16,7 +16,8 @@ type T struct {
 	*conformance.T
 	Known *Behaviour // what the probe found
 
-	recorder   *recorder // nil: the suite plays the broker
+	recorder   *recorder  // nil: the suite plays the broker
+	varying    *variation // nil: the case is played as it is written
 	markers    *markers
 	lease      *lease // nil unless the profile lists destinations
 	controls   []control
@@ -33,7 +34,7 @@ type T struct {
 func Run(run func(*T)) func(context.Context, *conformance.T) {
 	return func(_ context.Context, t *conformance.T) {
 		s := NewT(t)
-		s.recorder = newRecorder(s)
+		s.recorder, s.varying = newRecorder(s), newVariation(s)
 		defer s.offerExplanation()
 		defer s.doubtSilence()
 		defer s.recorder.report()

@@ -1,0 +1,255 @@
+package property
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/stomptest/internal/grammar"
+)
+
+// A feature is something that a session may have and a failure may need. The same features name a finding, keep later sessions clear of
+// it, and count as coverage.
+type feature struct {
+	vary.Need
+	in     func([]move) bool
+	remove func([]move) []move
+	// weak says that it is worth naming only if nothing more telling is.
+	weak bool
+	// inStepName says that it is in which frames are sent, and not in how they are written.
+	inStepName bool
+}
+
+// ofMoves returns the feature that any move has which remove changes.
+func ofMoves(when, family string, laws []string, remove func(*move)) feature {
+	f := feature{Need: vary.Need{When: when, Family: family}}
+	for _, law := range laws {
+		f.Laws = append(f.Laws, "STOMP-"+law)
+	}
+	f.remove = func(moves []move) []move { return changed(moves, remove) }
+	f.in = func(moves []move) bool { return !sameMoves(moves, f.remove(moves)) }
+	return f
+}
+
+func ofSteps(when, family string, laws []string, remove func(*move)) feature {
+	f := ofMoves(when, family, laws, remove)
+	f.inStepName = true
+	return f
+}
+
+func weak(f feature) feature {
+	f.weak = true
+	return f
+}
+
+// instead returns the edit that puts another op in the place of one. The empty one drops the move.
+func instead(op, other string) func(*move) {
+	return func(m *move) {
+		if m.Op == op {
+			*m = move{Op: other, Conn: m.Conn, Tx: m.Tx, Pick: m.Pick, More: m.More}
+		}
+	}
+}
+
+func insteadOfMode(mode, other string) func(*move) {
+	return func(m *move) {
+		if m.Mode == mode {
+			m.Mode = other
+		}
+	}
+}
+
+func insteadOfLeaving(how, other string) func(*move) {
+	return func(m *move) {
+		if m.Op == opDrop && m.Leaves == how {
+			m.Leaves = other
+		}
+	}
+}
+
+var ackLaws = []string{"SUBSCRIBE-005", "SUBSCRIBE-006", "SUBSCRIBE-007", "SUBSCRIBE-011", "ACK"}
+
+// plainFeatures are those without a number or a text. Shrinking takes them out in this order, and a headline names them in it.
+var plainFeatures = slices.Concat(framingFeatures(), []feature{
+	ofMoves("the body is empty", "empty body", []string{"SEND-004"}, func(m *move) { m.Empty = false }),
+	ofMoves("a SEND has no content-length", "no content-length", []string{"BODY"}, func(m *move) { m.Uncounted = false }),
+	ofMoves("a frame has a content-type header", "content-type", []string{"HDR-014"}, func(m *move) { m.Typed = false }),
+	weak(ofMoves("a frame has a user header", "user header", []string{"SEND-003"}, func(m *move) { m.Tagged, m.Headers = false, nil })),
+	ofSteps("UNSUBSCRIBE names the destination", "by destination", []string{"UNSUBSCRIBE"}, func(m *move) { m.ByDestination = false }),
+	ofSteps("a NACK is sent", "NACK", []string{"NACK"}, instead(opNack, opAck)),
+	ofSteps("a transaction is aborted", "ABORT", []string{"TX"}, instead(opAbort, "")),
+	ofSteps("it is in a transaction", "transaction", []string{"TX"}, func(m *move) {
+		if m.Op == opBegin || m.Op == opCommit || m.Op == opAbort {
+			m.Op = ""
+		}
+		m.Tx = 0
+	}),
+	ofSteps("a subscription is ended", "UNSUBSCRIBE", []string{"UNSUBSCRIBE"}, instead(opUnsubscribe, "")),
+	ofSteps("a connection ends inside a frame", "cut", []string{"FRAME-001"}, insteadOfLeaving(byCutting, byClosing)),
+	ofSteps("a client sends DISCONNECT", "DISCONNECT", []string{"DISCONNECT"}, instead(opDisconnect, opDrop)),
+	ofSteps("a client's connection is reset", "reset", []string{"DISCONNECT"}, insteadOfLeaving("", byClosing)),
+	ofSteps("a client's connection ends", "leaving", []string{"DISCONNECT"}, instead(opDrop, "")),
+	ofSteps("an ACK is sent", "ACK", ackLaws, instead(opAck, "")),
+	ofSteps("the ack mode is client-individual", "ack mode", ackLaws, insteadOfMode("client-individual", "client")),
+	weak(ofSteps("the ack mode is not auto", "ack mode", ackLaws, func(m *move) {
+		if m.Op == opSubscribe {
+			m.Mode = "auto"
+		}
+	})),
+	ofSteps("the destination is a topic", "topic", nil, func(m *move) { m.Dest %= topicDest }),
+	weak(ofMoves("a frame follows another without waiting for a receipt", "no receipt", nil, func(m *move) { m.Bare = false })),
+	weak(ofSteps("two destinations are in use", "two queues", nil, func(m *move) {
+		if m.Dest != topicDest {
+			m.Dest = 0
+		}
+	})),
+})
+
+func framingFeatures() (all []feature) {
+	for _, name := range slices.Sorted(maps.Keys(framings)) {
+		f := ofMoves(framings[name].when, framings[name].family, nil, func(m *move) {
+			if m.Framing == name {
+				m.Framing, m.Cut = "", 0
+			}
+		})
+		f.Laws = []string{framings[name].law}
+		all = append(all, f)
+	}
+	return all
+}
+
+// implied are the families that go without saying where another is named.
+var implied = map[string][]string{
+	"ABORT": {"transaction"}, "NACK": {"ACK"}, "by destination": {"UNSUBSCRIBE"}, "cut": {"leaving"}, "reset": {"leaving"},
+}
+
+// A quantity is a number of a session that a failure may need some of.
+type quantity struct {
+	when, family string // when takes the number
+	of           func(*move) *int
+	counts       func(move) bool // nil: the largest number matters, and not how many such moves there are
+}
+
+func repeats(op ...string) quantity {
+	counts := func(m move) bool { return slices.Contains(op, m.Op) }
+	return quantity{counts: counts, of: func(m *move) *int {
+		if counts(*m) {
+			return &m.More
+		}
+		return new(int)
+	}}
+}
+
+func (q quantity) named(when, family string) quantity {
+	q.when, q.family = when, family
+	return q
+}
+
+var quantities = []quantity{
+	{when: "the body has %d bytes or more", family: "size of body", of: func(m *move) *int { return &m.Size }},
+	repeats(opSend).named("%d messages are sent", "several messages"),
+	repeats(opSubscribe).named("%d subscriptions are made", "several subscriptions"),
+	repeats(opBegin).named("%d transactions are begun", "several transactions"),
+	repeats(opAck, opNack).named("%d messages are acknowledged", "several ACKs"),
+}
+
+func (q quantity) in(moves []move) (n int) {
+	for _, m := range moves {
+		switch {
+		case q.counts == nil:
+			n = max(n, *q.of(&m))
+		case q.counts(m):
+			n += *q.of(&m) + 1
+		}
+	}
+	return n
+}
+
+// few is how many moves of a kind any session has, so that needing them tells little.
+const few = 3
+
+// atLeast returns the feature of having that much.
+func (q quantity) atLeast(n int) feature {
+	return feature{
+		Need: vary.Need{When: fmt.Sprintf(q.when, n), Family: q.family}, weak: n <= few,
+		in: func(moves []move) bool { return q.in(moves) >= n },
+		remove: func(moves []move) []move {
+			left := n - 1
+			return changed(moves, func(m *move) {
+				switch number := q.of(m); {
+				case q.counts == nil:
+					*number = min(*number, n-1)
+				case !q.counts(*m):
+				case left == 0:
+					m.Op = ""
+				default:
+					*number = min(*number, left-1)
+					left -= *number + 1
+				}
+			})
+		},
+	}
+}
+
+func manyHeaders(n int) feature {
+	return ofMoves(fmt.Sprintf("a frame has %d user headers or more", n), "size of header list", []string{"LIMIT"}, func(m *move) {
+		m.Headers = m.Headers[:min(len(m.Headers), n-1)]
+	})
+}
+
+// A textField is a place of a move that holds a text.
+type textField struct {
+	grammar.Part
+	of func(*move) []*vary.Text
+	// plain is the text that has no feature.
+	plain vary.Text
+}
+
+func nameOf(op string) func(*move) []*vary.Text {
+	return func(m *move) []*vary.Text {
+		if m.Op != op {
+			return nil
+		}
+		return []*vary.Text{&m.Name}
+	}
+}
+
+func eachHeader(part func(*header) *vary.Text) func(*move) []*vary.Text {
+	return func(m *move) (texts []*vary.Text) {
+		for i := range m.Headers {
+			texts = append(texts, part(&m.Headers[i]))
+		}
+		return texts
+	}
+}
+
+var textFields = []textField{
+	{grammar.SubscriptionID, nameOf(opSubscribe), ""},
+	{grammar.TransactionID, nameOf(opBegin), ""},
+	{grammar.ReceiptID, func(m *move) []*vary.Text { return []*vary.Text{&m.Receipt} }, ""},
+	{grammar.Destination, func(m *move) []*vary.Text { return []*vary.Text{&m.Suffix} }, ""},
+	{grammar.HeaderName, eachHeader(func(h *header) *vary.Text { return &h.Name }), ""},
+	{grammar.HeaderValue, eachHeader(func(h *header) *vary.Text { return &h.Value }), "b"},
+	{grammar.BodyText, func(m *move) []*vary.Text { return []*vary.Text{&m.Body} }, ""},
+}
+
+func (f textField) traits(text vary.Text) []grammar.Trait {
+	if text == f.plain {
+		return nil
+	}
+	return f.Traits(string(text))
+}
+
+// with returns the feature of having a text with a trait.
+func (f textField) with(trait grammar.Trait) feature {
+	out := ofMoves(trait.When, trait.Family, nil, func(m *move) {
+		for _, text := range f.of(m) {
+			if *text != f.plain && trait.In(string(*text)) {
+				*text = f.plain
+			}
+		}
+	})
+	out.Laws = trait.Laws
+	return out
+}

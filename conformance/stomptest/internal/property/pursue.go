@@ -1,0 +1,231 @@
+package property
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
+)
+
+// A defect would end session after session, and hide what lies behind it. So a run learns what each one needs, and leaves one of those
+// features out of later sessions.
+
+type triggersKey struct{}
+
+// triggers are the failures that a run has pursued or is pursuing, in any preset and version.
+type triggers struct {
+	mu   sync.Mutex
+	list []*trigger
+}
+
+type trigger struct {
+	kind     kind
+	needs    []feature // nil while it is pursued, and if any session will do
+	versions []string  // in which it has shown
+}
+
+// A kind is what stays the same while a failure is shrunk.
+type kind struct {
+	law, headline string
+	verdict       conformance.Verdict
+}
+
+func kindOf(f conformance.Finding) kind { return kind{f.Law, f.Base(), f.Verdict} }
+
+func (t *trigger) within(moves []move) bool {
+	return !slices.ContainsFunc(t.needs, func(f feature) bool { return !f.in(moves) })
+}
+
+// explain reports whether a failure is one that is known. The caller holds the lock.
+func (ts *triggers) explain(k kind, moves []move, version string) bool {
+	for _, t := range ts.list {
+		if t.kind == k && t.within(moves) {
+			if !slices.Contains(t.versions, version) {
+				t.versions = append(t.versions, version)
+			}
+			return true
+		}
+	}
+	return false
+}
+
+// claim keeps others from pursuing a failure of the same kind until release says what it needs, or that it has not come again.
+func (ts *triggers) claim(k kind, moves []move, version string) (release func(needs []feature, stays bool)) {
+	ts.mu.Lock()
+	defer ts.mu.Unlock()
+	if ts.explain(k, moves, version) {
+		return nil
+	}
+	t := &trigger{kind: k, versions: []string{version}}
+	ts.list = append(ts.list, t)
+	return func(needs []feature, stays bool) {
+		ts.mu.Lock()
+		defer ts.mu.Unlock()
+		t.needs = needs
+		ts.list = slices.DeleteFunc(ts.list, func(other *trigger) bool { return other == t && !stays })
+	}
+}
+
+func (ts *triggers) avoid(moves []move, version string, r *rand.Rand) []move {
+	ts.mu.Lock()
+	defer ts.mu.Unlock()
+	for _, t := range ts.list {
+		if len(t.needs) > 0 && slices.Contains(t.versions, version) && t.within(moves) {
+			// The needs are in the order of how much they tell, and leaving out the first costs least of the protocol.
+			moves = t.needs[min(r.IntN(len(t.needs)), r.IntN(len(t.needs)))].remove(moves)
+		}
+	}
+	return moves
+}
+
+func (x *search) isKnown(f conformance.Finding, moves []move) bool {
+	switch earlier := x.shared.Earlier; {
+	case x.sample:
+		return earlier.Breaks(f.Law) || slices.Contains(earlier.Headlines, f.Base())
+	case x.t.Input() != nil:
+		return f.Verdict != conformance.Fail // only that ends a test, and an input has to show it every time
+	}
+	x.known.mu.Lock()
+	defer x.known.mu.Unlock()
+	return x.known.explain(kindOf(f), moves, x.version)
+}
+
+// A counterexample is the least session that shows a failure, as a replay file holds it.
+type counterexample struct {
+	Moves []move      `json:"moves"`
+	Law   string      `json:"law,omitempty"`
+	Needs []vary.Need `json:"needs,omitempty"`
+	Racy  bool        `json:"racy,omitempty"` // the same moves do not always show it
+}
+
+// A pursuit is the repeats of one failure.
+type pursuit struct {
+	*search
+	kind    kind
+	latest  outcome // that has shown it
+	finding conformance.Finding
+}
+
+// shown plays a session n times at once, and returns in how many of them the failure has shown.
+func (p *pursuit) shown(n int, moves []move, hasty bool) (times int) {
+	for _, o := range p.playAll(n, moves, hasty) {
+		if i := slices.IndexFunc(o.found, func(f conformance.Finding) bool { return kindOf(f) == p.kind }); i >= 0 {
+			p.latest, p.finding = o, o.found[i]
+			times++
+		}
+	}
+	return times
+}
+
+// How often a session is played to tell a steady failure from a race, and to see a race again.
+const steadyPlays, racyPlays = 3, 12
+
+// pursue shrinks the first failure of a session, and reports it unless it has turned out to be known or a delay.
+func (x *search) pursue(o outcome) (reported bool) {
+	first := o.found[0]
+	p := &pursuit{search: x, kind: kindOf(first), latest: o, finding: first}
+	if x.t.Input() != nil {
+		x.report(p.shrinkForTest())
+		return true
+	}
+	release := x.known.claim(p.kind, o.moves, x.version)
+	if release == nil {
+		return false
+	}
+	times := p.shown(steadyPlays, o.moves, false)
+	steady := times == steadyPlays
+	if !steady && (x.sample || times == 0 && first.Timed) {
+		release(nil, false)
+		return false
+	}
+	var needs []feature
+	if times > 0 || p.shown(2*racyPlays, o.moves, false) > 0 {
+		needs, steady = p.shrink(steady)
+	} else {
+		needs = featuresIn(o.moves)
+	}
+	release(needs, true)
+	found := counterexample{Moves: p.latest.moves, Law: p.kind.law, Racy: !steady}
+	if steady {
+		found.Needs = worthNaming(needs, p.kind.law, p.kind.headline == monitor.Lost.Headline)
+	}
+	var all []vary.Need
+	for _, f := range needs {
+		all = append(all, f.Need)
+	}
+	if named := found.name(p.finding); x.t.Reported(named.Law, named.Reason) || x.sample && (!steady || vary.FoundEarlier(x.t, p.finding, all)) {
+		return false
+	}
+	x.report(found, p.latest.res, p.finding)
+	return true
+}
+
+// featuresIn stands for the needs of a failure that could not be shrunk.
+func featuresIn(moves []move) []feature {
+	return slices.DeleteFunc(slices.Clone(plainFeatures), func(f feature) bool { return !f.in(moves) })
+}
+
+// shrink returns what the failure needs, and whether the least session shows it every time. Only then can a session that passes say
+// anything of the cause.
+func (p *pursuit) shrink(steady bool) (needs []feature, stillSteady bool) {
+	plays, first := 1, *p
+	if !steady {
+		plays = racyPlays
+	}
+	s := &shrinker{abilities: p.abilities, moves: p.latest.moves, tried: map[string]bool{}, deadline: time.Now().Add(p.t.Timing().Case)}
+	s.fails = func(moves []move) bool { return p.shown(plays, moves, true) > 0 }
+	if !steady {
+		s.deadline = time.Now().Add(p.t.Timing().Case / 4)
+	}
+	needs = s.reduce()
+	late := s.late()
+	switch times := p.shown(steadyPlays, s.moves, false); {
+	case times == steadyPlays && steady:
+		// A need is named only if the failure was seen to stay away without it, for which shrinking may have had no time.
+		return slices.DeleteFunc(needs, func(f feature) bool { return late && !p.passes(f, s.moves) }), true
+	case times == 0 && (p.finding.Timed || p.shown(racyPlays, s.moves, false) == 0):
+		*p = first // haste has taken a delay for the failure
+		return featuresIn(first.latest.moves), false
+	}
+	return needs, false
+}
+
+// passes reports whether a session shows nothing without a feature.
+func (p *pursuit) passes(f feature, moves []move) bool {
+	control := *p
+	return control.shown(1, p.possible(f.remove(moves)), true) == 0
+}
+
+// shrinkForTest shrinks briefly, since go test gives an input only ten seconds.
+func (p *pursuit) shrinkForTest() (counterexample, conformance.CaseResult, conformance.Finding) {
+	if !p.finding.Timed {
+		s := &shrinker{abilities: p.abilities, moves: p.latest.moves, tried: map[string]bool{}, deadline: time.Now().Add(p.t.Timing().Reply / 2)}
+		s.fails = func(moves []move) bool { return p.shown(1, moves, false) > 0 }
+		s.reduce()
+	}
+	return counterexample{Moves: p.latest.moves, Law: p.kind.law}, p.latest.res, p.finding
+}
+
+func (c counterexample) name(f conformance.Finding) conformance.Finding {
+	if c.Racy && f.Headline != "" {
+		f.Symptom = f.For(strings.TrimSpace(f.When + " in some sessions"))
+	}
+	return vary.Conditioned(f, c.Needs)
+}
+
+// shownMoves is how many moves of a counterexample the notes show.
+const shownMoves = 30
+
+func (x *search) report(c counterexample, res conformance.CaseResult, f conformance.Finding) {
+	for i, m := range c.Moves[:min(len(c.Moves), shownMoves)] {
+		x.t.Note(fmt.Sprintf("move %02d", i+1), "%s", m)
+	}
+	x.t.Steps(c)
+	x.t.Adopt(res, c.name(f))
+}

@@ -1,0 +1,78 @@
+package property
+
+import (
+	"encoding/json"
+	"slices"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+// replay plays the steps of a replay file: a counterexample, or the sessions that came before a crash.
+func (x *search) replay(raw json.RawMessage) {
+	var found counterexample
+	var several [][]move
+	if json.Unmarshal(raw, &several) != nil {
+		several = nil
+	}
+	switch {
+	case len(several) > 0:
+	case json.Unmarshal(raw, &found) == nil && len(found.Moves) > 0:
+	case x.migrate != nil:
+		var err error
+		if several, err = x.migrate(raw, x.abilities); err != nil || len(several) == 0 {
+			x.t.Inconclusive("the steps of the replay cannot be read: %v", err)
+		}
+	default:
+		// Earlier releases have the moves alone.
+		if err := json.Unmarshal(raw, &found.Moves); err != nil || len(found.Moves) == 0 {
+			x.t.Inconclusive("the steps of the replay cannot be read: %v", err)
+		}
+	}
+	if len(several) > 0 {
+		x.t.Played(several)
+		x.repeat(counterexample{}, several, x.t.Timing().Reply/2)
+		return
+	}
+	state := newScene(x.abilities)
+	for i, m := range found.Moves {
+		if !state.Allows(m) {
+			x.t.Inconclusive("step %d of the replay (%s) makes no sense there, or the target cannot do it", i+1, m)
+		}
+		state = state.After(m)
+	}
+	x.t.Steps(found)
+	x.repeat(found, [][]move{found.Moves}, x.t.Timing().Reply)
+}
+
+// repeat plays sessions until one fails. A race needs several tries. Each is judged by itself, so that more of them accuse nobody wrongly.
+func (x *search) repeat(want counterexample, sessions [][]move, within time.Duration) {
+	tries, width := 20, 1
+	if want.Racy {
+		width = racyPlays
+	} else if want.Law != "" {
+		tries = steadyPlays
+	}
+	var last outcome
+	for start, try := time.Now(), 0; try == 0 || try < tries && time.Since(start) < within; try++ {
+		for _, moves := range sessions {
+			for _, o := range x.playAll(width, x.possible(moves), false) {
+				if i := slices.IndexFunc(o.found, func(f conformance.Finding) bool { return f.Law == want.Law || want.Law == "" }); i >= 0 {
+					want.Moves, want.Law = o.moves, o.found[i].Law
+					x.report(want, o.res, o.found[i])
+					return
+				}
+				last = o
+			}
+			x.t.Adopt(last.res)
+			if !x.t.Try(wire.Alive).Verdict.Decided() {
+				return // another try would replace the evidence of a crash, which the runner judges
+			}
+		}
+	}
+	if !last.connected {
+		x.t.Inconclusive("the session could not be played: %s", last.over)
+	}
+	x.t.Step()
+}

@@ -1,0 +1,292 @@
+package property
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
+)
+
+// A search is one round of a preset, or the sample with which a plain run ends.
+type search struct {
+	preset
+	abilities
+	t          *conformance.T
+	shared     casecontext.Search
+	known      *triggers
+	redelivers bool
+
+	mu            sync.Mutex
+	played, ended int
+	lost          int            // sessions that left more states possible than the model may keep
+	early         map[string]int // why sessions ended early
+	recent        [][]move
+	failed        []outcome
+	complete      bool // every session that was planned has been played
+}
+
+// An outcome is what came of a session.
+type outcome struct {
+	moves []move
+	res   conformance.CaseResult
+	found []conformance.Finding
+	// What the dialogue says of itself.
+	ended, lost, refused, connected bool
+	over                            string
+	points                          []string
+}
+
+func newSearch(t *conformance.T, p preset) *search {
+	s := wire.NewT(t)
+	if !s.Has(wire.Queues) && !s.Has(wire.Topics) {
+		s.Unsupported("the model knows queues and topics, and the target's destinations are neither")
+	}
+	x := &search{
+		preset: p, abilities: abilitiesOf(s, p.peers), t: t, shared: casecontext.From(t.Context()).Search,
+		known: casecontext.Shared[triggers](t.Context(), triggersKey{}), early: map[string]int{},
+	}
+	x.webSocket = x.webSocket || p.needs.Transports != nil // as on the reference, whose cases have TCP unless they ask
+	if x.abilities.peers < x.leastPeers() {
+		s.Unsupported("the target delivers nothing to the connection that has sent it")
+	}
+	x.redelivers = s.Known.Once("redelivers in "+x.version, func() (does bool) {
+		t.Try(wire.Run(func(s *wire.T) { does = redelivers(s, x.abilities) }))
+		return does
+	})
+	return x
+}
+
+// play runs a session as a trial. In haste it takes for lost what has not come within the quiet window.
+func (x *search) play(moves []move, hasty bool) outcome {
+	o := outcome{moves: moves}
+	var d *dialogue
+	o.res = x.t.Try(wire.Run(func(s *wire.T) {
+		d = newDialogue(s, x.abilities, moves, x.redelivers)
+		defer d.close()
+		d.hasty, o.connected = hasty, d.over == ""
+		for _, m := range moves {
+			d.play(m)
+		}
+		d.report()
+	}))
+	if d == nil || d.stuck || x.t.Context().Err() != nil {
+		o.over = cmp.Or(o.res.Reason, "the target stopped reading")
+		return o
+	}
+	o.found, o.points = vary.Deviations(o.res), d.observer.points
+	o.ended, o.lost, o.refused, o.over = d.ended || d.going(), d.judge.lost, d.refused, d.over
+	if f := d.judge.found; f != nil && f.ofFraming {
+		if plain := x.play(changed(moves, func(m *move) { m.Framing = "" }), hasty); !plain.ended {
+			o.found = slices.DeleteFunc(o.found, func(found conformance.Finding) bool { return found.Law == f.law })
+		}
+	}
+	return o
+}
+
+// report records the departure of a dialogue, if it has one. The monitor adds its findings when the trial ends.
+func (d *dialogue) report() {
+	f := d.judge.found
+	if f == nil {
+		return
+	}
+	d.s.Step()
+	b := conformance.Break{Law: f.law, Reason: f.reason, Expected: f.expected, Seen: f.seen, Timed: f.timed, Symptom: f.symptom}
+	if f.loose {
+		d.s.Tolerated(b)
+	} else {
+		d.s.Broken(b)
+	}
+}
+
+// Bounds of a round.
+const (
+	sessionsPerRound = 36   // if it has no time limit
+	mostPerRound     = 5000 // on a virtual clock, time need not pass
+	// mostUnconnected is after how many sessions that could not begin the target may be dead, which the runner finds out.
+	mostUnconnected = 4
+	// mostRecent is how many sessions the replay of a crash gets.
+	mostRecent = 48
+)
+
+// explore plays sessions side by side until the round is over or one has failed in a new way.
+func (x *search) explore() {
+	r, count, width := x.t.Rand(), x.t.Sessions(sessionsPerRound), min(4, x.t.Parallel())
+	began := time.Now()
+	limit := x.t.Timing().Case * 6 / 10
+	switch versions := max(1, len(x.t.Capabilities().Versions)); {
+	case x.sample:
+		r, count, width, limit = rand.New(rand.NewPCG(0, 0)), sampled, min(12, x.t.Parallel()), x.t.Timing().Case/3
+	case x.shared.Until.IsZero():
+	case x.whole:
+		count, width = x.t.Sessions(mostPerRound), max(1, x.t.Parallel()*3/4/versions)
+	default:
+		count, width = x.t.Sessions(x.perRound), 1
+	}
+	x.shared.Coverage.Aim(x.goals()...)
+	var wg sync.WaitGroup
+	running, unconnected := make(chan struct{}, width), 0
+	for n := range count {
+		running <- struct{}{}
+		x.mu.Lock()
+		// The sample goes on, since which session fails first depends on timing.
+		over := len(x.failed) > 0 && !x.sample || unconnected >= mostUnconnected
+		x.mu.Unlock()
+		if n > 0 && (over || x.t.TimeUp() || time.Since(began) > limit) {
+			break
+		}
+		moves, keeping := x.draw(r), rand.New(rand.NewPCG(r.Uint64(), 0))
+		wg.Go(func() {
+			defer func() { <-running }()
+			o := x.play(moves, false)
+			x.mu.Lock()
+			defer x.mu.Unlock()
+			if unconnected++; o.connected {
+				unconnected = 0
+			}
+			x.tally(o, keeping)
+		})
+	}
+	wg.Wait()
+	if len(x.recent) > 0 {
+		x.t.Played(x.recent)
+	}
+	x.complete = x.played == count
+}
+
+// draw returns a new session, or a mutation of one that has reached something new.
+func (x *search) draw(r *rand.Rand) []move {
+	w := x.swarm(x.abilities, r)
+	if x.sample {
+		// Frames that do not wait for each other race, and a plain run has to give the same result every time.
+		w.bare, w.mostCount, w.largest, w.length = 0, min(w.mostCount, 129), min(w.largest, 64<<10+1), min(w.length, 40)
+		return w.session(r)
+	}
+	stored := func(data []byte) (moves []move) {
+		_ = json.Unmarshal(data, &moves) // what a damaged file holds is no session
+		return x.possible(moves)
+	}
+	var moves []move
+	if corpus := x.shared.Corpus; x.whole && !x.shared.Until.IsZero() {
+		moves = stored(corpus.Unplayed(x.corpusKey()))
+		if moves == nil && r.IntN(2) == 0 {
+			if parent := stored(corpus.Pick(x.corpusKey(), r)); parent != nil {
+				moves = w.mutate(parent, stored(corpus.Pick(x.corpusKey(), r)), r)
+			}
+		}
+	}
+	if moves == nil {
+		moves = w.session(r)
+	}
+	return x.possible(x.known.avoid(moves, x.version, r))
+}
+
+func (x *search) corpusKey() string { return x.id + "@" + x.version }
+
+func (x *search) tally(o outcome, r *rand.Rand) {
+	if !o.connected {
+		x.early[o.over]++
+		return
+	}
+	x.played++
+	x.recent = append(x.recent[max(0, len(x.recent)-mostRecent+1):], o.moves)
+	switch {
+	case o.lost:
+		x.lost++
+	case o.ended:
+		x.ended++
+	case o.over != "":
+		x.early[o.over]++
+	}
+	o.found = slices.DeleteFunc(o.found, func(f conformance.Finding) bool { return x.isKnown(f, o.moves) })
+	if len(o.found) > 0 {
+		x.failed = append(x.failed, o)
+	}
+	if x.shared.Coverage.Played(o.points...) && x.whole && o.ended && len(o.found) == 0 && cheap(o.moves) {
+		x.shared.Corpus.Keep(x.corpusKey(), encode(o.moves), r)
+	}
+}
+
+// cheap reports whether a session is worth mutating. Coverage favours long and heavy ones, whose offspring would take over the search.
+func cheap(moves []move) bool {
+	var s scene
+	for _, m := range moves {
+		s.count(m)
+	}
+	return len(moves) <= 32 && s.messages*max(1, s.subscriptions) <= 140 && s.bytes <= 128<<10
+}
+
+func encode(moves []move) []byte {
+	data, _ := json.Marshal(moves) // plain fields
+	return data
+}
+
+// playAll runs a session several times at once.
+func (x *search) playAll(n int, moves []move, hasty bool) []outcome {
+	outcomes := make([]outcome, n)
+	for some := range slices.Chunk(outcomes, x.t.Parallel()) {
+		var wg sync.WaitGroup
+		for i := range some {
+			wg.Go(func() { some[i] = x.play(moves, hasty) })
+		}
+		wg.Wait()
+	}
+	return outcomes
+}
+
+func (p preset) run(_ context.Context, t *conformance.T) {
+	x := newSearch(t, p)
+	t.Untested(x.untested(wire.NewT(t))...)
+	if raw := t.Replaying(); raw != nil {
+		x.replay(raw)
+		return
+	}
+	if input := t.Input(); input != nil {
+		x.tally(x.play(fromInput(input, func(r *rand.Rand) *swarm { return x.swarm(x.abilities, r) }), false), t.Rand())
+		t.Played(x.recent)
+	} else {
+		x.explore()
+	}
+	slices.SortStableFunc(x.failed, func(a, b outcome) int {
+		return cmp.Or(len(a.moves)-len(b.moves), bytes.Compare(encode(a.moves), encode(b.moves)))
+	})
+	if !slices.ContainsFunc(x.failed, x.pursue) {
+		x.conclude()
+	}
+}
+
+// conclude gives the verdict of a round that has found nothing new.
+func (x *search) conclude() {
+	x.t.Note("redelivers", "%v", x.redelivers)
+	x.t.Note("sessions", "%d played, %d to the end, %d beyond what the model can follow", x.played, x.ended, x.lost)
+	reasons := slices.SortedFunc(maps.Keys(x.early), func(a, b string) int { return cmp.Or(x.early[b]-x.early[a], strings.Compare(a, b)) })
+	const shown = 3
+	reasons = reasons[:min(len(reasons), shown)]
+	for _, reason := range reasons {
+		x.t.Note("ended early", "%d: %s", x.early[reason], reason)
+	}
+	undecided := x.t.Inconclusive
+	if x.sample {
+		undecided = x.t.Unsupported // other cases have said why, or it is no defect
+	}
+	switch {
+	case x.played == 0, x.ended == 0 && x.lost < x.played && (x.played > few || x.shared.Until.IsZero()):
+		undecided("none of %d sessions came to its end: %s", x.played, strings.Join(reasons, "; "))
+	case 2*x.lost > x.played && x.played > few:
+		undecided("%d of %d sessions left more states possible than the model may keep", x.lost, x.played)
+	case x.sample && !x.complete:
+		// A finding that the baseline lists may be among the sessions that a slow target has left no time for.
+		x.t.Untested(laws...)
+	}
+	x.t.Step()
+}
