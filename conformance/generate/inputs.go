@@ -21,6 +21,8 @@ type Inputs[I any] struct {
 	// Check returns the test for one input, which reports as a case does. Findings are identified by their reasons, so
 	// a reason must not quote the input.
 	Check func(I) func(context.Context, *conformance.T)
+	// Features, if not nil, names what an input has. Each pair of them that a campaign plays counts as coverage.
+	Features func(I) []string
 }
 
 // Judge tries generated inputs, or those of a replay, until one gives a finding that the campaign has not yet reported.
@@ -48,7 +50,7 @@ func (g Inputs[I]) Judge(t *conformance.T) {
 				return
 			}
 			last = res
-			casecontext.From(t.Context()).Search.Coverage.Played()
+			casecontext.From(t.Context()).Search.Coverage.Played(g.points(inputs[at+i])...)
 			if res.Verdict.Decided() {
 				decided++
 			}
@@ -64,6 +66,19 @@ func (g Inputs[I]) Judge(t *conformance.T) {
 	} else if decided == 0 {
 		t.Inconclusive("no input could be judged: %s", last.Reason)
 	}
+}
+
+func (g Inputs[I]) points(input I) (points []string) {
+	if g.Features == nil {
+		return nil
+	}
+	features := slices.Compact(slices.Sorted(slices.Values(g.Features(input))))
+	for i, feature := range features {
+		for _, other := range features[:i+1] {
+			points = append(points, other+" with "+feature)
+		}
+	}
+	return points
 }
 
 func (g Inputs[I]) inputs(t *conformance.T) (inputs []I) {

@@ -3,6 +3,7 @@ package client
 import (
 	"context"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/assay/assay/conformance"
@@ -15,12 +16,23 @@ const lawEvents = monitor.LawEvents
 
 func generator() conformance.Case {
 	c := clientCase("fuzz/streams", "generated streams, in generated chunks, yield the events of the parser model", []string{lawEvents}, func(c *client) {
-		generate.Inputs[script]{Runs: 200, AtOnce: fewestAtOnce, Draw: drawScript, Check: func(s script) func(context.Context, *conformance.T) {
+		generate.Inputs[script]{Runs: 200, AtOnce: fewestAtOnce, Draw: drawScript, Features: script.coverage, Check: func(s script) func(context.Context, *conformance.T) {
 			return runClient(func(c *client) { c.checkGenerated(s) })
 		}}.Judge(c.T)
 	})
 	c.Explores = true
 	return c
+}
+
+// coverage names the features that a stream has by their numbers.
+func (s script) coverage() (names []string) {
+	lines := linesOf(strings.Join(s.reads(), ""))
+	for i, f := range features {
+		if slices.ContainsFunc(lines, f.has) {
+			names = append(names, strconv.Itoa(i))
+		}
+	}
+	return names
 }
 
 // checkGenerated names a finding by its cause, or else by its symptom, since neither changes while the stream is shrunk.

@@ -2,6 +2,7 @@ package sseproxy
 
 import (
 	"context"
+	"fmt"
 	"math/rand/v2"
 	"slices"
 
@@ -13,7 +14,7 @@ import (
 
 func generator() conformance.Case {
 	c := newCase("fuzz/streams", "generated streams, in generated chunks, arrive unchanged", lawIntact, func(t *T) {
-		inputs := generate.Inputs[script]{Runs: 32, AtOnce: 4, Draw: t.draw, Check: func(s script) func(context.Context, *conformance.T) {
+		inputs := generate.Inputs[script]{Runs: 32, AtOnce: 4, Draw: t.draw, Features: script.coverage, Check: func(s script) func(context.Context, *conformance.T) {
 			return asCase(func(t *T) { t.checkGenerated(s) })
 		}}
 		if t.oneAtATime {
@@ -53,6 +54,13 @@ func (t *T) draw(r *rand.Rand) script {
 		s.Events = append(s.Events, e)
 	}
 	return s
+}
+
+func (s script) coverage() (names []string) {
+	for _, f := range s.features() {
+		names = append(names, fmt.Sprint(f))
+	}
+	return names
 }
 
 // checkGenerated names a finding by its symptom, which stays the same while the stream is shrunk.

@@ -3,6 +3,7 @@ package sseproxy
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -17,7 +18,7 @@ func answerGenerator() conformance.Case {
 		if t.format == jsonText {
 			t.Unsupported("this relay is tested with %s", t.format.name)
 		}
-		inputs := generate.Inputs[plan]{Runs: 32, AtOnce: 4, Draw: drawPlan, Check: func(p plan) func(context.Context, *conformance.T) {
+		inputs := generate.Inputs[plan]{Runs: 32, AtOnce: 4, Draw: drawPlan, Features: plan.coverage, Check: func(p plan) func(context.Context, *conformance.T) {
 			return asCase(func(t *T) { t.checkGeneratedAnswer(p) })
 		}}
 		if t.oneAtATime {
@@ -61,6 +62,13 @@ func drawPlan(r *rand.Rand) plan {
 		p.Failure, p.Withheld = generate.OneOf(r, breaksOff, endsEarly, sendsError), r.IntN(8)
 	}
 	return p
+}
+
+func (p plan) coverage() []string {
+	return []string{
+		fmt.Sprint("format ", p.Format), fmt.Sprint("ending ", p.Ending), fmt.Sprint("failure ", p.Failure), fmt.Sprint("calls ", len(p.Calls)),
+		fmt.Sprint("reasoning ", p.Reasoning != nil), fmt.Sprint("refusal ", p.Refusal != nil), fmt.Sprint("usage ", p.Usage), fmt.Sprint("piece ", p.Piece),
+	}
 }
 
 // valid reports whether a plan from a replay can be played.
