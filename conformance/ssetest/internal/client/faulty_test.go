@@ -583,6 +583,9 @@ func (f *faulty) dispatch() {
 	f.id = f.pending
 	text := f.data.String()
 	kind := f.kind
+	if f.is("forgets types in a long stream") && f.heard >= 100 {
+		kind = ""
+	}
 	if !f.is("keeps types") && (f.has || !f.is("keeps types without data")) {
 		f.kind = ""
 	}

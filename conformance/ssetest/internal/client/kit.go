@@ -125,6 +125,7 @@ func newPath(folder string) string { return fmt.Sprintf("/%s/%d", folder, paths.
 func (c *client) start() *source {
 	s := c.open()
 	s.first().stream()
+	s.playHistory()
 	return s
 }
 

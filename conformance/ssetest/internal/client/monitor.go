@@ -6,6 +6,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
+	"github.com/assay/assay/conformance/internal/vary"
 )
 
 // reportMonitored adds what the monitor has found to a case that has found nothing itself. A case knows best what its own streams
@@ -38,7 +39,8 @@ func (r *clientRequest) wholeBody() []string {
 // stream that was written for another purpose may meet several defects, so that removing one feature proves nothing.
 func (c *client) reportFinding(f monitor.Finding) {
 	c.Step()
-	if c.kind != nil && f.Law == lawEvents {
+	// A varied case is reported only if its values are read correctly without the choices.
+	if c.kind != nil && f.Law == lawEvents && !vary.Active(c.Context()) {
 		f.Symptom = c.kind.Name(f.Symptom)
 	}
 	for _, s := range c.sources {

@@ -19,6 +19,7 @@ const maxHead = 64 << 10
 
 // A clientRequest is one request of the client under judgement and the connection on which it is answered.
 type clientRequest struct {
+	client *client
 	conn   *conformance.Conn
 	method string
 	target string
@@ -29,6 +30,7 @@ type clientRequest struct {
 	patience            time.Duration // for a write
 	stalled             bool          // a write has timed out
 	unheeded            bool          // the client has stopped reading
+	hasHistory          bool          // the stream began with what a seed has chosen
 	coding              coding
 	status, contentType string
 	sent                []string // the pieces of a stream's body, before the coding
@@ -111,7 +113,7 @@ func (c *client) head(conn *conformance.Conn) *clientRequest {
 		if len(words) != 3 {
 			return nil
 		}
-		r := &clientRequest{conn: conn, method: words[0], target: words[1], header: map[string][]string{}, at: chunk.At}
+		r := &clientRequest{client: c, conn: conn, method: words[0], target: words[1], header: map[string][]string{}, at: chunk.At}
 		r.patience = max(c.Timing().Reply, c.Timing().Case/4)
 		for _, line := range lines[1:] {
 			name, value, _ := strings.Cut(line, ":")
@@ -176,12 +178,13 @@ func (r *clientRequest) send(text string) { r.sendAll([]string{text}, func() {})
 
 // sendAll sends each read as a chunk and calls after. A line may go over several reads, but not over several calls.
 func (r *clientRequest) sendAll(reads []string, after func()) {
+	r.requireFit(reads)
 	for i, text := range r.coding.encode(reads...) {
 		if reads[i] != "" {
 			r.sent = append(r.sent, reads[i])
 		}
 		if text != "" {
-			r.octets(chunked(text))
+			r.writeChunks(text)
 			after()
 		}
 	}
