@@ -102,7 +102,7 @@ func (f *faulty) block(id int, text string, replayed bool) string {
 		return "event: update\n" + block
 	case f.is("Latin-1 comment in a replay") && replayed:
 		return ": zur\xfcck\n" + block
-	case f.is("drops null") && text == "null":
+	case f.is("drops null") && text == "null", f.is("drops empty") && text == "", f.is("drops 1 to 2 KB") && len(text) > 1000 && len(text) <= 2000:
 		return ""
 	case f.is("twice"), f.is("large twice") && len(text) > 50_000:
 		return block + block

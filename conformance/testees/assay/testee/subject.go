@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/testees/gotestee"
 	"github.com/assay/assay/impl/stomp/client"
 	"github.com/assay/assay/impl/stomp/frame"
@@ -20,6 +21,7 @@ func (s *subject) Connect(ctx context.Context, o gotestee.Order) (string, error)
 	if len(o.Beats) == 2 {
 		cfg.HeartBeat = heartbeat.Pair{Send: o.Beats[0], Want: o.Beats[1]}
 	}
+	cfg.Dialer = network.DialContext
 	c, err := client.Dial(ctx, s.address, cfg)
 	if err != nil {
 		return "", err

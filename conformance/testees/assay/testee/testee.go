@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/testees/gotestee"
 	"github.com/assay/assay/impl/stomp/client"
 	"github.com/assay/assay/impl/stomp/frame"
@@ -26,7 +27,7 @@ func Run(ctx context.Context, address string) error {
 	if !strings.HasPrefix(address, "ws://") {
 		address = "tcp://" + address
 	}
-	control, err := client.Dial(ctx, address, client.Config{Host: "assay", Login: "assay", Passcode: "assay", Versions: every})
+	control, err := client.Dial(ctx, address, client.Config{Host: "assay", Login: "assay", Passcode: "assay", Versions: every, Dialer: network.DialContext})
 	if err != nil {
 		return fmt.Errorf("control connection: %w", err)
 	}

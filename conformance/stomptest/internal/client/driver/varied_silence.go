@@ -90,7 +90,7 @@ func (c *T) staySilent(p *wire.Conn, call blockingCall, limited bool) {
 	b := conformance.Break{
 		Law: givesUp, Reason: "a call that waits for a RECEIPT can be given a time limit",
 		Expected: fmt.Sprintf("%s returns after %v", call.do, c.Timing().Quiet), Seen: r.Error,
-		Symptom: Symptom{Kind: conformance.SymptomCrash, Subject: call.command(), Consequence: conformance.Crashes},
+		Symptom: Symptom{Kind: conformance.SymptomCrash, Subject: call.command(), Consequence: conformance.Crashes, Evidence: call.command()},
 	}
 	if err != nil {
 		b.Seen = err.Error()
