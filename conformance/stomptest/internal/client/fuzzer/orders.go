@@ -291,6 +291,10 @@ func (d *dialogue) crossUnsubscribe() {
 	d.p.Confirm(f)
 	d.p.Receipts = true
 	o.Survived(law)
+	// A library that reads only when it is asked would otherwise get both messages at once, and be blamed for the wrong thing.
+	if e := d.Next(driver.LongOrder); e.Over() {
+		d.RequireMessage(e, law, reason)
+	}
 	d.p.Send(other.Named(d.name("auto")).Carrying(body))
 	d.passed = append(d.passed, late)
 	d.shown(law, reason, body)
