@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/model/eventbusmodel"
 )
 
@@ -71,6 +72,10 @@ func intactCases() (cases []conformance.Case) {
 		}
 		cases = append(cases, newCase("intact/"+s.id, strings.TrimSpace("events arrive unchanged "+s.with.when), lawIntact, func(t *T) {
 			stream := s.script(t.format)
+			if vary.Active(t.Context()) {
+				t.checkVaried(stream)
+				return
+			}
 			if b, broken := t.play(stream).difference(s.with); broken {
 				t.blame(b, stream.features(), samples[:i+1])
 			}

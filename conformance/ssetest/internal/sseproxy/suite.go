@@ -17,6 +17,7 @@ import (
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/conformance/internal/suitedef"
+	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/ssetest/internal/sseserver"
 )
 
@@ -40,12 +41,13 @@ const anyEvents = "any-events"
 // Suite returns the suite sse-proxy. It plays the upstream at the listener or, with nil, where the run's settings say.
 func Suite(upstream net.Listener) *conformance.Suite {
 	played := new(upstreams)
+	cases := slices.Concat(promptCases(), intactCases(), crossedCases(), endCases(), llmCases(), isolationCases(), forwardCases(), []conformance.Case{idleCase()})
 	return &conformance.Suite{
 		Name: "sse-proxy", Protocol: "eventbus", Title: "SSE proxy", Schemes: []string{"http", "https"}, Proxies: true, Parallel: 12,
 		Laws:       suitedef.LawsOf("eventbus"),
 		Section:    wire.Section{},
-		Cases:      slices.Concat(promptCases(), intactCases(), crossedCases(), endCases(), llmCases(), isolationCases(), forwardCases(), []conformance.Case{idleCase()}),
-		Generators: []conformance.Case{generator(), answerGenerator()},
+		Cases:      cases,
+		Generators: []conformance.Case{generator(), answerGenerator(), variedGenerator(cases)},
 		Reference:  func(ctx context.Context) (*conformance.Reference, error) { return Serve(ctx, referenceProxy) },
 		SelfTest:   []string{"eventbus/proxy/intact/*"},
 		Probe:      func(_ context.Context, t *conformance.T) conformance.Capabilities { return probe(t, upstream, played) },
@@ -111,7 +113,9 @@ type T struct {
 func newT(t *conformance.T) *T {
 	c := newTWith(t, t.Capabilities().State.(*known))
 	c.Diagnose = c.explainCrash
-	c.OfferProgram(c.program)
+	if !vary.Active(t.Context()) { // a program shows one stream, without those before it
+		c.OfferProgram(c.program)
+	}
 	return c
 }
 
