@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -52,7 +53,7 @@ func Run(run func(*T)) CaseFunc {
 
 func Of(t *conformance.T) *T {
 	known, _ := t.Capabilities().State.(traits)
-	return &T{T: wire.NewT(t), Traits: known, Fed: &input{}, Spent: true}
+	return &T{T: wire.NewT(t), Traits: known, Fed: &input{}, Spent: true, varied: variation{active: vary.Active(t.Context())}}
 }
 
 // Options of a client: what hello lists (spec/testee.md). Receipts, Nack, Transactions and HeartBeats are

@@ -66,6 +66,7 @@ func textDimension(name string, part grammar.Part, draw func(*rand.Rand, string)
 
 // variation is what a varied case has done so far.
 type variation struct {
+	active  bool                // false also where frames are made outside a case
 	ids     map[string][]string // by dimension: those of the case, in the order of their first use
 	delayed int                 // answers
 }
@@ -75,7 +76,7 @@ var arbitraryID = regexp.MustCompile(`^(s|tx|m|a)-?[0-9]+$`)
 
 // spelled returns what stands for an id of the case. All begin with the chosen text, so that one is a prefix of the others.
 func (c *T) spelled(dimension, id string) string {
-	if !vary.Active(c.Context()) || !arbitraryID.MatchString(id) {
+	if !c.varied.active || !arbitraryID.MatchString(id) {
 		return id
 	}
 	chosen := vary.Choice(c.Context(), dimension)
@@ -108,6 +109,9 @@ func (c *T) respell(do string, order Fields) (introduces bool) {
 
 // addChosenHeader gives a MESSAGE a header of its sender's.
 func (c *T) addChosenHeader(f *wire.Frame) {
+	if !c.varied.active {
+		return
+	}
 	if name := vary.Choice(c.Context(), headerName); name != "" {
 		f.With(name, "v")
 	}
