@@ -73,7 +73,7 @@ func unwrittenFaults() []fault {
 				f.set("id", strconv.Itoa(n))
 			}
 		})},
-		{"small-transactions", "^Does not deliver a message when 101 messages are sent and it is in a transaction$", perLink(func(staged *map[string]int, _ *link, f *passing) {
+		{"small-transactions", "^Does not deliver a message when it is in a transaction and 101 messages are sent$", perLink(func(staged *map[string]int, _ *link, f *passing) {
 			if tx := f.Get("transaction"); f.is("BEGIN") {
 				*staged = map[string]int{}
 			} else if f.is("SEND") && tx != "" {
