@@ -4,6 +4,7 @@ import (
 	"embed"
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 	"sync"
@@ -34,7 +35,10 @@ var embedded = sync.OnceValues(func() (*Catalogue, error) {
 		if err != nil {
 			return nil, fmt.Errorf("read embedded law file: %w", err)
 		}
-		laws, err := Parse(file, protocol, data)
+		laws, ok := parseSimple(file, protocol, data)
+		if !ok {
+			laws, err = Parse(file, protocol, data)
+		}
 		if err != nil {
 			faults = append(faults, err)
 			continue
@@ -90,7 +94,7 @@ func (c *Catalogue) With(laws ...Law) (*Catalogue, error) {
 		l.Protocol, l.Group = strings.ToLower(prefix), parts.group
 		if known, ok := c.index[l.ID]; !ok {
 			added = append(added, l)
-		} else if hashLaws([]Law{known}) != hashLaws([]Law{l}) {
+		} else if !reflect.DeepEqual(known, l) && hashLaws([]Law{known}) != hashLaws([]Law{l}) {
 			return nil, fmt.Errorf("law %s is already defined, with another text", l.ID)
 		}
 	}

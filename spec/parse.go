@@ -31,6 +31,10 @@ func parse(file string, d dialect, data []byte) ([]Law, error) {
 	if len(faults) > 0 {
 		return nil, faults.sorted()
 	}
+	return readLaws(file, d, seq)
+}
+
+func readLaws(file string, d dialect, seq *ast.SequenceNode) ([]Law, error) {
 	r := reader{file: file, dialect: d, line: map[string]int{}, highest: map[string]int{}}
 	laws := make([]Law, 0, len(seq.Values))
 	for _, n := range seq.Values {
