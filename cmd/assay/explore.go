@@ -29,6 +29,16 @@ type exploreCommand struct {
 	Version string        `help:"Version of the protocol; the default is ${machines_versions}." placeholder:"V"`
 }
 
+// setExploreVars gives exploreVars to the one command that uses them. Kong expands each variable anew for every flag that can see it.
+func setExploreVars(k *kong.Kong) error {
+	for _, command := range k.Model.Children {
+		if command.Name == "explore" {
+			command.Tag.Vars = exploreVars()
+		}
+	}
+	return nil
+}
+
 // exploreVars are the words of exploreCommand that depend on which machines there are.
 func exploreVars() kong.Vars {
 	var names, helps, versions []string

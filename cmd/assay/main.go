@@ -126,7 +126,7 @@ func newParser(c *cli, s streams, quit func(code int)) (*kong.Kong, error) {
 		c,
 		kong.Name("assay"),
 		kong.Description("Test messaging software for protocol conformance."),
-		exploreVars(),
+		kong.PostBuild(setExploreVars),
 		kong.Vars{"suites": strings.Join(suites.Names(), ", ")},
 		kong.Writers(s.out, s.err),
 		kong.Exit(quit),

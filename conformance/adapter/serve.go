@@ -36,16 +36,17 @@ func (r *Request) Decode(v any) error {
 	if err != nil {
 		return err
 	}
+	dec := json.NewDecoder(bytes.NewReader(rest))
+	dec.DisallowUnknownFields()
+	refusal := dec.Decode(v)
+	if refusal == nil {
+		return nil
+	}
 	if err := json.Unmarshal(rest, v); err != nil {
 		return fmt.Errorf("request %q: %w", r.Op, err)
 	}
-	// What still fails now is a member that v does not have.
-	dec := json.NewDecoder(bytes.NewReader(rest))
-	dec.DisallowUnknownFields()
-	if err := dec.Decode(v); err != nil {
-		return &UnsupportedError{Op: r.Op, Reason: err.Error()}
-	}
-	return nil
+	// What only the strict decoder refuses is a member that v does not have.
+	return &UnsupportedError{Op: r.Op, Reason: refusal.Error()}
 }
 
 // Op decodes a request into a Q, as [Request.Decode] does, and calls f with it.

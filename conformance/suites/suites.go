@@ -3,7 +3,6 @@ package suites
 
 import (
 	"maps"
-	"reflect"
 	"slices"
 
 	"github.com/assay/assay/conformance"
@@ -61,14 +60,10 @@ func Named(name string) (*conformance.Suite, bool) {
 
 // Sections returns a zero value of each section of a profile that some suite reads.
 func Sections() []conformance.Section {
-	var out []conformance.Section
-	for _, s := range All() {
-		listed := func(o conformance.Section) bool { return reflect.TypeOf(o) == reflect.TypeOf(s.Section) }
-		if s.Section != nil && !slices.ContainsFunc(out, listed) {
-			out = append(out, s.Section)
-		}
+	// They are listed here because making every suite takes longer than a short run.
+	return []conformance.Section{
+		deliverytest.Section{}, eventbustest.Section{}, ssetest.ClientSection{}, stomptest.Section{}, substratetest.Section{},
 	}
-	return out
 }
 
 // Names returns the names of all, in their order.

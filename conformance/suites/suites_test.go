@@ -1,6 +1,7 @@
 package suites_test
 
 import (
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -71,5 +72,18 @@ func TestSelfTestsPass(t *testing.T) {
 		} else {
 			virtual.Run(t, s.Name, passes)
 		}
+	}
+}
+
+func TestSectionsAreThoseOfTheSuites(t *testing.T) {
+	var want []conformance.Section
+	for _, s := range suites.All() {
+		listed := func(o conformance.Section) bool { return reflect.TypeOf(o) == reflect.TypeOf(s.Section) }
+		if s.Section != nil && !slices.ContainsFunc(want, listed) {
+			want = append(want, s.Section)
+		}
+	}
+	if got := suites.Sections(); !reflect.DeepEqual(got, want) {
+		t.Errorf("got %#v, want %#v", got, want)
 	}
 }

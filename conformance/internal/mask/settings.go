@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"sync"
 )
 
 var (
@@ -52,9 +53,20 @@ func InEnvironment() (secrets []string) {
 		if sensitiveVariable.MatchString(name) && !namesFile(value) {
 			secrets = append(secrets, value)
 		}
-		secrets = append(secrets, Find(value)...)
+		secrets = append(secrets, findInVariable(value)...)
 	}
 	return secrets
+}
+
+// foundInVariable has the result of [Find] by the value of a variable. Each run reads the whole environment, which seldom changes.
+var foundInVariable sync.Map
+
+func findInVariable(value string) []string {
+	found, ok := foundInVariable.Load(value)
+	if !ok {
+		found, _ = foundInVariable.LoadOrStore(value, Find(value))
+	}
+	return found.([]string)
 }
 
 // namesFile reports whether a value only says where a secret is kept. Masking it would garble every path in the same folder.

@@ -6,6 +6,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/suites"
@@ -37,7 +38,7 @@ func Coverage() (*conformance.Coverage, error) {
 			all = append(all, conformance.Evidence{Law: law, Kind: conformance.ByFuzz, Where: o.Target})
 		}
 	}
-	vectors, err := corpus.Citations()
+	vectors, err := citations()
 	if err != nil {
 		return nil, err
 	}
@@ -70,3 +71,6 @@ func Coverage() (*conformance.Coverage, error) {
 func Monitored(l spec.Law, coverage *conformance.Coverage) bool {
 	return len(coverage.Where(l.ID, conformance.ByMonitor)) > 0
 }
+
+// citations parses the embedded vectors once: they cannot change while the program runs.
+var citations = sync.OnceValues(corpus.Citations)
