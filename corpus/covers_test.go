@@ -12,6 +12,7 @@ import (
 var (
 	loadStomp     = sync.OnceValues(corpus.StompVectors)
 	loadEventbus  = sync.OnceValues(corpus.EventbusVectors)
+	loadSubstrate = sync.OnceValues(corpus.SubstrateVectors)
 	loadCitations = sync.OnceValues(corpus.Citations)
 )
 

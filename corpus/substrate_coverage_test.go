@@ -11,7 +11,7 @@ import (
 
 func substrateVectors(t *testing.T) []corpus.SubstrateVector {
 	t.Helper()
-	vs, err := corpus.SubstrateVectors()
+	vs, err := loadSubstrate()
 	if err != nil {
 		t.Fatal(err)
 	}

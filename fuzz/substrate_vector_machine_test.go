@@ -14,7 +14,7 @@ import (
 // substrateVectors returns the vectors of the substrate with one of the operations, or all.
 func substrateVectors(t testing.TB, ops ...corpus.SubstrateOp) []corpus.SubstrateVector {
 	t.Helper()
-	return withOps(t, corpus.SubstrateVectors, func(v corpus.SubstrateVector) corpus.SubstrateOp { return v.Op }, ops)
+	return withOps(t, loadSubstrateVectors, func(v corpus.SubstrateVector) corpus.SubstrateOp { return v.Op }, ops)
 }
 
 // machineSubstrate runs a vector on the machine, which knows of no rules but only that a message is no frame.

@@ -63,7 +63,11 @@ func decided(t *testing.T, v Vector) {
 }
 
 // Parsing the vectors takes about a second, so the tests share them and change only copies.
-var loadStompVectors = sync.OnceValues(corpus.StompVectors)
+var (
+	loadStompVectors     = sync.OnceValues(corpus.StompVectors)
+	loadEventbusVectors  = sync.OnceValues(corpus.EventbusVectors)
+	loadSubstrateVectors = sync.OnceValues(corpus.SubstrateVectors)
+)
 
 // stompVectors returns the STOMP vectors with one of the operations.
 func stompVectors(t testing.TB, ops ...corpus.StompOp) []corpus.StompVector {
@@ -74,7 +78,7 @@ func stompVectors(t testing.TB, ops ...corpus.StompOp) []corpus.StompVector {
 // eventbusVectors returns the stream vectors with one of the operations, or all.
 func eventbusVectors(t testing.TB, ops ...corpus.EventbusOp) []corpus.EventbusVector {
 	t.Helper()
-	return withOps(t, corpus.EventbusVectors, func(v corpus.EventbusVector) corpus.EventbusOp { return v.Op }, ops)
+	return withOps(t, loadEventbusVectors, func(v corpus.EventbusVector) corpus.EventbusOp { return v.Op }, ops)
 }
 
 func withOps[V any, O comparable](t testing.TB, load func() ([]V, error), op func(V) O, ops []O) []V {

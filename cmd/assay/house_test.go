@@ -10,6 +10,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 )
 
@@ -28,11 +29,16 @@ type listed struct {
 	Deps         []string
 }
 
+// goList takes most of a second, so the tests share its output.
+var goList = sync.OnceValues(func() ([]byte, error) {
+	cmd := exec.Command("go", "list", "-json=ImportPath,Name,Imports,TestImports,XTestImports,Deps", "./...")
+	cmd.Dir = "../.."
+	return cmd.Output()
+})
+
 func packages(t *testing.T) []listed {
 	t.Helper()
-	cmd := exec.CommandContext(t.Context(), "go", "list", "-json=ImportPath,Name,Imports,TestImports,XTestImports,Deps", "./...")
-	cmd.Dir = "../.."
-	out, err := cmd.Output()
+	out, err := goList()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -38,8 +38,9 @@ func printed(t *testing.T, name string, data []byte) []string {
 		text = strings.ReplaceAll(text, "`", "\n")
 	}
 	var out []string
+	label := regexp.MustCompile(`^(│ )?((replay|run again|Replay:|Run again:) +)?`)
 	for line := range strings.SplitSeq(text, "\n") {
-		line = regexp.MustCompile(`^(│ )?((replay|run again|Replay:|Run again:) +)?`).ReplaceAllString(line, "")
+		line = label.ReplaceAllString(line, "")
 		line = strings.TrimSpace(line)
 		if strings.HasPrefix(line, "assay ") {
 			out = append(out, line)
@@ -167,6 +168,7 @@ func TestEveryPrintedCommandIsUnderstood(t *testing.T) {
 	for _, r := range results {
 		sets[r.Header.Name] = []*conformance.Result{r}
 	}
+	checked := map[string]bool{} // most formats print the same commands
 	for dir, set := range sets {
 		paths, err := report.WriteFiles(dir, formats, report.Options{Laws: laws}, set...)
 		if err != nil {
@@ -186,6 +188,10 @@ func TestEveryPrintedCommandIsUnderstood(t *testing.T) {
 				if strings.HasPrefix(command, "assay replay ") {
 					replays++
 				}
+				if checked[command] {
+					continue
+				}
+				checked[command] = true
 				if err := understood(t, command); err != nil {
 					t.Errorf("%s prints %q: %v", path, command, err)
 				}

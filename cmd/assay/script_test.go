@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"os"
 	"strconv"
 	"testing"
 	"time"
@@ -32,6 +33,8 @@ func TestScripts(t *testing.T) {
 			// Calibrations are remembered per binary; a script must not find another run's.
 			env.Setenv("XDG_CACHE_HOME", env.WorkDir+"/cache")
 			env.Setenv("HOME", env.WorkDir)
+			// A script inherits no variables, and its short commands would spend much of their time collecting garbage.
+			env.Setenv("GOGC", os.Getenv("GOGC"))
 			address, stop, err := startBroker()
 			if err != nil {
 				return err
