@@ -5,13 +5,14 @@ import (
 	"testing"
 
 	"github.com/assay/assay/corpus"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // STOMP-FRAME-012: a short stream comes to the same in every way to cut it, on the reference and on the machine.
 func TestStompVectorsInEveryChunking(t *testing.T) {
 	seen := map[string]bool{}
 	var c cutter
-	for _, v := range stompVectors(t, corpus.Decode) {
+	for _, v := range testtier.Sample(stompVectors(t, corpus.Decode), 5) {
 		stream := v.Stream()
 		for _, name := range v.Versions {
 			key := fmt.Sprintf("%s %q %v", name, stream, v.Limits)

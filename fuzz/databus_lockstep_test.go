@@ -99,7 +99,7 @@ func TestDatabusLockstep(t *testing.T) {
 	} {
 		for _, scope := range scopes {
 			t.Run(name+"/"+scope.Name, func(t *testing.T) {
-				differs, ok := stepDatabus(t, scope.Config, rules[scope.Config.Rules], databusWalks)
+				differs, ok := stepDatabus(t, scope.Config, rules[scope.Config.Rules], testtier.Pick[uint64](databusWalks/4, databusWalks))
 				if differs != nil {
 					t.Error(differs)
 				}

@@ -11,13 +11,14 @@ import (
 	"github.com/assay/assay/conformance/eventbustest/internal/bridge"
 	"github.com/assay/assay/conformance/eventbustest/internal/server"
 	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // TestBusOfAUser judges the reference as a user's own bus is, where nothing is held against it that is about the
 // reference alone.
 func TestBusOfAUser(t *testing.T) {
 	t.Parallel()
-	TestBus(t, bridge.Reference, suitetest.Options{Only: []string{"EVENTBUS-ID-*"}})
+	TestBus(t, bridge.Reference, suitetest.Options{Only: []string{testtier.Pick("EVENTBUS-ID-003", "EVENTBUS-ID-*")}})
 }
 
 // A server of a user's own is judged as the reference is.

@@ -6,13 +6,13 @@ import (
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/machinetest"
 
-	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
+	"github.com/assay/assay/spec/testtier"
 )
 
 // TestEveryLawCanFail: each fault is seen by an invariant, or where fair steps no longer lead to where all is well, and each invariant is
 // broken by a fault.
 func TestEveryLawCanFail(t *testing.T) {
-	machinetest.Faults(t, model.Bounds{States: 4000}, bugCount, func(cfg Config, b bug) *Cluster { return mustCluster(t, cfg, b) }, faults(t))
+	machinetest.Faults(t, model.Bounds{States: testtier.Pick(500, 4000)}, bugCount, func(cfg Config, b bug) *Cluster { return mustCluster(t, cfg, b) }, faults(t))
 }
 
 func faults(t *testing.T) []machinetest.Fault[Config, bug] {

@@ -83,7 +83,7 @@ func TestScopesHold(t *testing.T) {
 				continue
 			}
 			t.Run(v.name+" "+tc.scope, func(t *testing.T) {
-				if v.states > 10_000 {
+				if v.states > 4000 {
 					testtier.Long(t)
 				}
 				machinetest.Holds(t, mustCluster(t, machinetest.Named(t, v.scopes, tc.scope), 0), v.states, v.edges)
@@ -123,7 +123,7 @@ func TestWorstCases(t *testing.T) {
 // TestExpands: Expand and Step are one machine.
 func TestExpands(t *testing.T) {
 	for _, sc := range slices.Concat(V010Scopes(), FencedScopes(), RaceScopes()) {
-		if err := model.CheckExpander(t.Context(), mustCluster(t, sc.Config, 0), model.Bounds{States: 200}); err != nil {
+		if err := model.CheckExpander(t.Context(), mustCluster(t, sc.Config, 0), model.Bounds{States: testtier.Pick(50, 200)}); err != nil {
 			t.Errorf("%s: %v", sc.Name, err)
 		}
 	}

@@ -6,12 +6,12 @@ import (
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/machinetest"
 
-	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
+	"github.com/assay/assay/spec/testtier"
 )
 
 // TestEveryBusInvariantCanFail: each fault breaks a law, and each invariant is broken by a fault.
 func TestEveryBusInvariantCanFail(t *testing.T) {
-	machinetest.Faults(t, model.Bounds{States: 4000}, busBugCount, func(cfg BusConfig, bug busBug) *Bus {
+	machinetest.Faults(t, model.Bounds{States: testtier.Pick(500, 4000)}, busBugCount, func(cfg BusConfig, bug busBug) *Bus {
 		m := mustBus(t, cfg)
 		m.bug = bug
 		return m

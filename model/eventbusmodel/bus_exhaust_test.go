@@ -48,7 +48,7 @@ func TestBusScopesHold(t *testing.T) {
 			} else {
 				cfg.Events = tc.events
 			}
-			if tc.edges > 44_000 {
+			if tc.edges > 40_000 {
 				testtier.Long(t)
 			}
 			machinetest.Holds(t, mustBus(t, cfg), tc.states, tc.edges)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/assay/assay/model"
 	"github.com/assay/assay/model/machinetest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 func mustFeed(t testing.TB, cfg FeedConfig, bug feedBug) *Feed {
@@ -21,14 +22,19 @@ func mustFeed(t testing.TB, cfg FeedConfig, bug feedBug) *Feed {
 func TestFeedScopesHold(t *testing.T) {
 	for i, n := range [][2]int64{{133182, 516746}, {3538, 11386}, {2645, 8813}, {342, 983}, {5408, 17977}} {
 		sc := FeedScopes()[i]
-		t.Run(sc.Name, func(t *testing.T) { machinetest.Holds(t, mustFeed(t, sc.Config, 0), n[0], n[1]) })
+		t.Run(sc.Name, func(t *testing.T) {
+			if n[0] > 10_000 {
+				testtier.Long(t)
+			}
+			machinetest.Holds(t, mustFeed(t, sc.Config, 0), n[0], n[1])
+		})
 	}
 }
 
 func TestEveryFeedInvariantCanFail(t *testing.T) {
 	in := func(scope string) FeedConfig { return machinetest.Named(t, FeedScopes(), scope) }
 	seed, stuck := machinetest.Seed[FeedConfig, feedBug], machinetest.Stuck[FeedConfig, feedBug]
-	machinetest.Faults(t, model.Bounds{States: 4000}, feedBugCount, func(cfg FeedConfig, bug feedBug) *Feed { return mustFeed(t, cfg, bug) },
+	machinetest.Faults(t, model.Bounds{States: testtier.Pick(500, 4000)}, feedBugCount, func(cfg FeedConfig, bug feedBug) *Feed { return mustFeed(t, cfg, bug) },
 		[]machinetest.Fault[FeedConfig, feedBug]{
 			seed(bugJumpIsLoss, in("sparse"), "SUBSTRATE-FEED-002", "triggers no resync", 6),
 			stuck(bugJumpIsLoss, in("sparse"), 0), // SUBSTRATE-FEED-003

@@ -70,7 +70,7 @@ func TestPairScopesHold(t *testing.T) {
 	}
 	for _, tc := range exploredPairs {
 		t.Run(tc.scope, func(t *testing.T) {
-			if tc.states > 25_000 {
+			if tc.states > 10_000 {
 				testtier.Long(t)
 			}
 			machinetest.Holds(t, mustPair(t, machinetest.Named(t, PairScopes(), tc.scope), 0), tc.states, tc.edges)
@@ -91,7 +91,7 @@ func TestNightlyScopesHold(t *testing.T) {
 // TestPairExpands: Expand and Step are one machine.
 func TestPairExpands(t *testing.T) {
 	for _, sc := range PairScopes() {
-		if err := model.CheckExpander(t.Context(), mustPair(t, sc.Config, 0), model.Bounds{States: 300}); err != nil {
+		if err := model.CheckExpander(t.Context(), mustPair(t, sc.Config, 0), model.Bounds{States: testtier.Pick(100, 300)}); err != nil {
 			t.Errorf("%s: %v", sc.Name, err)
 		}
 	}

@@ -5,6 +5,8 @@ import (
 	"encoding/hex"
 	"slices"
 	"testing"
+
+	"github.com/assay/assay/spec/testtier"
 )
 
 func examplePair() (dialer, listener Party) {
@@ -84,7 +86,8 @@ func TestNothingIsReadyThatWasChanged(t *testing.T) {
 	dialer, listener := examplePair()
 	last := 6
 	for n := range last {
-		for bit := 0; ; bit++ {
+		// A step of 7 still changes every octet, and each of the eight bits in some.
+		for bit := 0; ; bit += testtier.Pick(7, 1) {
 			out := false
 			d, l := converse(dialer, listener, func(at int, b []byte) []byte {
 				if at != n {

@@ -12,9 +12,10 @@ import (
 
 	"github.com/assay/assay/impl/substrate/observe"
 	"github.com/assay/assay/impl/substrate/wire"
+	"github.com/assay/assay/spec/testtier"
 )
 
-var schedules = flag.Int("schedules", 1000, "how many random schedules the properties try")
+var schedules = flag.Int("schedules", testtier.Pick(300, 1000), "how many random schedules the properties try")
 
 // manySchedules makes rapid try as many schedules as were asked for, unless it was asked itself.
 func manySchedules(t *testing.T, n int) {

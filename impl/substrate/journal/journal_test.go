@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 	"time"
 
@@ -15,7 +16,7 @@ import (
 
 	"github.com/assay/assay/impl/substrate/store"
 
-	_ "github.com/assay/assay/spec/testtier" // fixes rapid's seed
+	"github.com/assay/assay/spec/testtier"
 )
 
 func open(t testing.TB, path string, o Options) *Journal {
@@ -119,6 +120,10 @@ func TestEveryTornEnd(t *testing.T) { // SUBSTRATE-JOURNAL-002
 		t.Fatal(err)
 	}
 	for cut := marks[0].size; cut <= int64(len(whole)); cut++ {
+		between := !slices.ContainsFunc(marks, func(m mark) bool { return m.size-1 <= cut && cut <= m.size+1 })
+		if !testtier.Full() && between && cut%5 != 0 {
+			continue
+		}
 		// The disk may also have made room for what it did not write.
 		for _, tail := range [][]byte{nil, make([]byte, 16)} {
 			torn := filepath.Join(t.TempDir(), "j")

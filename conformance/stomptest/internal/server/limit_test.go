@@ -56,7 +56,14 @@ func TestResetAtASizeLimitIsJudgedByASlowerFrame(t *testing.T) {
 		for always, want := range map[bool]conformance.Verdict{false: conformance.Lax, true: conformance.Info} {
 			cfg := conformance.Config{Target: suitetest.Target(t, "tcp://"+virtual.Serve(t, limited(t, ref.Address, always))), Profile: reference.Profile()}
 			cfg.Selection.Only = only
-			if got := suitetest.Whole(t, Suite(), cfg, hostileTime).Footer.Counts; got[want] != len(only) {
+			// Whole writes a report, whose script takes seconds to make of so large a frame.
+			var res *conformance.Result
+			if testtier.Full() {
+				res = suitetest.Whole(t, Suite(), cfg, hostileTime)
+			} else if res, err = conformance.Run(virtual.Context(t), Suite(), cfg); err != nil {
+				t.Fatal(err)
+			}
+			if got := res.Footer.Counts; got[want] != len(only) {
 				t.Errorf("always reset: %v: verdicts %v, want only %s", always, got, want)
 			}
 		}

@@ -13,6 +13,7 @@ import (
 	"github.com/assay/assay/conformance/substratetest/internal/property"
 	"github.com/assay/assay/conformance/substratetest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/spec/testtier"
 )
 
 // generated runs one of the generated cases against nodes with hooks, with steps to repeat, if not nil.
@@ -97,6 +98,9 @@ func TestGeneratedRunsFindAndShrink(t *testing.T) {
 			continue
 		}
 		t.Run(d.law+" "+d.name, func(t *testing.T) {
+			if d.law != "SUBSTRATE-OUTBOX-006" {
+				testtier.Long(t)
+			}
 			got := generated(t, d.adapter(), "crashes", nil)
 			if got.Verdict != conformance.Fail {
 				t.Fatalf("%s: %s", got.Verdict, got.Reason)
