@@ -30,21 +30,22 @@ help: ## Print this list
 build: ## Build the command as ./assay
 	go build -o assay ./cmd/assay
 
-# Half of the tests' time is spent waiting for deadlines, so four packages, with four tests each, keep two cores busy. lint runs all of vet.
-JOBS ?= 4
+# Half of the tests' time is spent waiting for deadlines, so six packages, with four tests each, keep two cores busy. lint runs all of vet.
+JOBS ?= 6
 
-GO_TEST := GOGC=400 go test -p $(JOBS) -parallel $(JOBS) -vet=off
+GO_TEST := GOGC=400 go test -p $(JOBS) -parallel 4 -vet=off
 
 # Tests that start many processes or wait for them, which virtual time cannot shorten. The gate runs them too.
 SLOW := DefectsOfADriverProgram SidesAreKilled DatabusFaults TesteeWithoutAServerEnds ClientAdaptersKeepTheFrame ClientTargetIsACommandThatRuns \
 	StartConfirmsACrashAndReplaysIt StartInOtherCommands ABrokerThatDiesOfTheProbeIsJudgedWithFramesThatItSurvives CrashReplayGivesItsVerdict \
-	ADestinationThatStopsWorkingIsOneDefect AScriptShowsItsFaultAndNothingOnTheReference
+	ADestinationThatStopsWorkingIsOneDefect AScriptShowsItsFaultAndNothingOnTheReference AScriptShowsItsFaultAndNothingOnASoundRelay \
+	AScriptShowsItsFaultAndNothingOnASoundServer AScriptShowsTheFaultOfAGateway AParserThatDiesOfAStream
 SLOW_SCRIPTS := baseline campaign delivery eventbus files guesses laws output typed usage
 anyOf = ($(subst $() ,|,$(strip $(1))))
 SLOW_TESTS := ^Test$(call anyOf,$(SLOW))$$|^TestScripts$$/^$(call anyOf,$(SLOW_SCRIPTS))$$
 
 .PHONY: test
-test: ## Run the quick tier of every package's tests except slow ones of processes, JOBS (4) packages at a time; needs nothing but Go
+test: ## Run the quick tier of every package's tests except slow ones of processes, JOBS (6) packages at a time; needs nothing but Go
 	$(GO_TEST) -skip '$(SLOW_TESTS)' ./...
 	go -C $(EXAMPLE) test -vet=off .
 
