@@ -39,7 +39,9 @@ GO_TEST := GOGC=400 go test -p $(JOBS) -parallel 4 -vet=off
 SLOW := DefectsOfADriverProgram SidesAreKilled DatabusFaults TesteeWithoutAServerEnds ClientAdaptersKeepTheFrame ClientTargetIsACommandThatRuns \
 	StartConfirmsACrashAndReplaysIt StartInOtherCommands ABrokerThatDiesOfTheProbeIsJudgedWithFramesThatItSurvives CrashReplayGivesItsVerdict \
 	ADestinationThatStopsWorkingIsOneDefect AScriptShowsItsFaultAndNothingOnTheReference AScriptShowsItsFaultAndNothingOnASoundRelay \
-	AScriptShowsItsFaultAndNothingOnASoundServer AScriptShowsTheFaultOfAGateway AParserThatDiesOfAStream
+	AScriptShowsItsFaultAndNothingOnASoundServer AScriptShowsTheFaultOfAGateway AParserThatDiesOfAStream \
+	ARefusedSetUpCannotTell ProcessIsKeptOnlyWhereThatIsSound \
+	DatabusOperations DatabusRepeats JavaReadsTheKeyStore
 SLOW_SCRIPTS := baseline campaign delivery eventbus files guesses laws output typed usage
 anyOf = ($(subst $() ,|,$(strip $(1))))
 SLOW_TESTS := ^Test$(call anyOf,$(SLOW))$$|^TestScripts$$/^$(call anyOf,$(SLOW_SCRIPTS))$$

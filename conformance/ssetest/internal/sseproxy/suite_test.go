@@ -3,6 +3,7 @@ package sseproxy
 import (
 	"context"
 	"io"
+	"maps"
 	"net/http"
 	"net/url"
 	"regexp"
@@ -70,10 +71,14 @@ func serveAndJudge(t *testing.T, y relay, path string, change func(*conformance.
 }
 
 func sideBySide(t *testing.T, rows map[string]gateway, test func(t *testing.T, name string, row gateway)) {
-	for name, row := range rows {
+	for i, name := range slices.Sorted(maps.Keys(rows)) {
 		t.Run(name, func(t *testing.T) {
+			// Each row is a run of the whole suite, so the quick tier takes every second one, and the plain relay.
+			if i%2 == 1 && name != "sound" {
+				testtier.Long(t)
+			}
 			t.Parallel()
-			test(t, name, row)
+			test(t, name, rows[name])
 		})
 	}
 }
