@@ -41,9 +41,9 @@ func TestCountsOfTheCatalogue(t *testing.T) {
 		}
 	}
 	want := map[string]int{
-		"all": 857, "withdrawn": 2,
-		"stomp": 284, "stomp MUST": 103, "stomp SHOULD": 20, "stomp MAY": 15, "stomp REFERENCE": 146,
-		"stomp codec": 86, "stomp client": 38, "stomp server": 56, "stomp reference-client": 104,
+		"all": 859, "withdrawn": 2,
+		"stomp": 286, "stomp MUST": 104, "stomp SHOULD": 21, "stomp MAY": 15, "stomp REFERENCE": 146,
+		"stomp codec": 86, "stomp client": 40, "stomp server": 56, "stomp reference-client": 104,
 		"eventbus": 206, "eventbus MUST": 168, "eventbus SHOULD": 27, "eventbus MAY": 2, "eventbus REFERENCE": 9,
 		"eventbus bus": 98, "eventbus sse-server": 23, "eventbus sse-client": 47, "eventbus reducer": 10, "eventbus stream-server": 17,
 		"eventbus stream-proxy": 11, "eventbus seed": 187, "eventbus later": 19,

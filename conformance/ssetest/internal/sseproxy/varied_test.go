@@ -13,7 +13,8 @@ import (
 func playVaried(t *testing.T, y relay, path string, seed uint64, cases int) (*conformance.Result, []string) {
 	t.Helper()
 	return judge(t, y, path, func(s *conformance.Suite, cfg *conformance.Config) *conformance.Suite {
-		cfg.For, cfg.Seed, cfg.Sessions, cfg.Selection.Only = time.Nanosecond, seed, cases, []string{"eventbus/proxy/varied/*"}
+		cfg.For, cfg.Seed, cfg.Sessions = time.Nanosecond, seed, cases
+		cfg.Selection = conformance.Selection{Only: []string{"eventbus/proxy/varied/*"}}
 		return s.Campaign()
 	})
 }
