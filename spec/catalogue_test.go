@@ -68,7 +68,7 @@ func TestVersionCountsOfStomp(t *testing.T) {
 			}
 		}
 	}
-	want := map[string]int{"1.0": 177 + 1 + 14, "1.1": 177 + 1 + 64 + 7, "1.2": 177 + 64 + 21}
+	want := map[string]int{"1.0": 178 + 1 + 15, "1.1": 178 + 1 + 64 + 7, "1.2": 178 + 64 + 21}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("laws per version differ (-want +got):\n%s", diff)
 	}

@@ -538,6 +538,10 @@
   hash: 3f888e7d8027
   law: STOMP-CONNECT-018
   by: case stomp/client/connect/bare-connected@1.1
+- mutant: client-wire-crossing-message-ends-all-in-1.0
+  hash: 0e1587a8c65b
+  law: STOMP-SUBSCRIBE-019
+  by: case stomp/client/fuzz/orders@1.0
 - mutant: client-wire-error-has-known-headers-only
   hash: 04f6e5c8e7c7
   law: STOMP-HDR-012

@@ -176,6 +176,18 @@
     	return nil
   breaks: [STOMP-SUBSCRIBE-016]
 
+- name: client-wire-crossing-message-ends-all-in-1.0
+  file: impl/stomp/client/dispatch.go
+  find: |
+    return c.subs[id]
+  replace: |
+    if c.session.Version() == frame.V10 && len(c.leaving) > 0 {
+    		c.stop(exceeded("receive", "events", 0, 1), severed)
+    		return nil
+    	}
+    	return c.subs[id]
+  breaks: [STOMP-SUBSCRIBE-019]
+
 - name: client-wire-unsubscribe-by-destination
   file: impl/stomp/session/subscription.go
   find: |-

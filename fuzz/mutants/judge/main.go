@@ -120,6 +120,13 @@ func judge(ctx context.Context, laws []string) (mutants.Verdict, error) {
 func suite(ctx context.Context, s *conformance.Suite, catalogue *spec.Catalogue, laws []string, caught map[string]string, explores bool) error {
 	undecided := slices.DeleteFunc(slices.Clone(laws), func(law string) bool { return caught[law] != "" })
 	s.Reference = hasty(*patience, s.Reference)
+	// The generators of a campaign judge only what no case does.
+	uncited := slices.DeleteFunc(slices.Clone(undecided), func(law string) bool { return citedBy(s.Cases, law) })
+	for _, g := range s.Generators {
+		if explores && cites(g.Laws, uncited) {
+			s.Cases = append(s.Cases, g)
+		}
+	}
 	s.Cases = slices.DeleteFunc(s.Cases, func(c conformance.Case) bool { return c.Explores != explores || !cites(c.Laws, undecided) })
 	_, delivery := s.Section.(deliverytest.Section)
 	together := slices.DeleteFunc(slices.Clone(s.Cases), func(c conformance.Case) bool { return c.Alone })

@@ -22,6 +22,10 @@ func Coverage() (*conformance.Coverage, error) {
 	var all []conformance.Evidence
 	for _, s := range suites.All() {
 		all = append(all, conformance.CaseEvidence(s.Cases)...)
+		for _, e := range conformance.CaseEvidence(s.Generators) {
+			e.Kind = conformance.ByFuzz
+			all = append(all, e)
+		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(suites.Watchers())) {
 		for _, side := range []conformance.Side{conformance.ClientSide, conformance.ServerSide} {
