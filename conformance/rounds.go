@@ -7,6 +7,7 @@ import (
 	"maps"
 
 	"github.com/assay/assay/conformance/internal/campaign"
+	"github.com/assay/assay/conformance/internal/pool"
 )
 
 // rounds plays the rounds of a campaign; it is a [campaign.Runner].
@@ -48,6 +49,14 @@ func (r rounds) Confirm(ctx context.Context, round campaign.Round, first CaseRes
 		return r.settle(ctx, in, first)
 	}
 	return first
+}
+
+func (r rounds) ConfirmBeside(ctx context.Context, round campaign.Round, first CaseResult) (CaseResult, bool) {
+	in := r.instance(round)
+	if in.Case.Lasts > 0 {
+		return first, false
+	}
+	return r.judgeBeside(ctx, &job{in: in, seen: first}, func() {}, make(pool.Slots, 1))
 }
 
 var classes = map[Verdict]campaign.Class{

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/assay/assay/conformance/internal/liveness"
@@ -92,9 +91,6 @@ func Run[R any](ctx context.Context, runner Runner[R], cfg Config) error {
 
 // wholeRounds is the time below which a campaign cannot be cut into parts. It plays the first round of each generator whole.
 const wholeRounds = time.Second
-
-// turn is for how long generators that play side by side start sessions, before the target's health is checked.
-const turn = 5 * time.Second
 
 // end returns when the search is over. Time that goes to findings does not count.
 func (c *campaign[R]) end() time.Time { return c.Coverage.after(c.For) }
@@ -191,61 +187,6 @@ func (c *campaign[R]) summarise(g *generator[R]) {
 	}
 	if g.last != nil { // or else every round had a finding
 		c.runner.RecordRounds(g.index, *g.last, fmt.Sprintf("%d, of which %d found nothing new", g.rounds, g.clean))
-	}
-}
-
-// play runs rounds side by side, and then confirms what is new with nothing else running.
-func (c *campaign[R]) play(ctx context.Context, rounds ...*round[R]) {
-	rounds = slices.DeleteFunc(rounds, func(o *round[R]) bool { return !o.first && o.late() })
-	if len(rounds) == 0 || !c.Health.Going(ctx) {
-		return
-	}
-	var wg sync.WaitGroup
-	began := time.Now()
-	slots := make(chan struct{}, c.Parallel)
-	for _, o := range rounds {
-		slots <- struct{}{}
-		wg.Go(func() {
-			defer func() { <-slots }()
-			res, ok := c.runner.Attempt(ctx, o.Round, 1)
-			o.res, o.final, o.ended = res, o.final || !ok, time.Now()
-		})
-	}
-	wg.Wait()
-	// A round with a finding that has gone on after the others was shrinking it.
-	searchedUntil := began
-	for _, o := range rounds {
-		if !c.isNew(c.runner.Describe(o.res)) && o.ended.After(searchedUntil) {
-			searchedUntil = o.ended
-		}
-	}
-	alive, why := c.Health.Answers(ctx)
-	if !alive || slices.ContainsFunc(rounds, func(o *round[R]) bool { return c.isNew(c.runner.Describe(o.res)) }) {
-		defer c.Coverage.suspend(searchedUntil)()
-	}
-	switch {
-	case !alive && !c.BlameCrashes:
-		// No round is a suspect, and one that needs no confirmation keeps what it has found.
-		c.Health.MarkDead(ctx, why)
-	case !alive:
-		rounds = c.crashed(ctx, rounds, why)
-	default:
-		for _, o := range rounds {
-			c.played = append(c.played, new(*o)) // a confirmation changes the round
-		}
-		c.played = c.suspects(c.played)
-	}
-	// Of several rounds with one finding the first is reported, so the shortest go first.
-	slices.SortStableFunc(rounds, func(a, b *round[R]) int { return c.runner.Describe(a.res).Size - c.runner.Describe(b.res).Size })
-	for _, o := range rounds {
-		c.finish(ctx, o)
-		c.runner.Progress(c.Corpus.Next, o.res)
-	}
-}
-
-func (c *campaign[R]) finish(ctx context.Context, o *round[R]) {
-	if c.tally(o) {
-		c.conclude(ctx, o, c.confirm(ctx, o))
 	}
 }
 

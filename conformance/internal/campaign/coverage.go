@@ -108,6 +108,13 @@ func (c *Coverage) elapsed() time.Duration {
 	return c.searched()
 }
 
+// running is false while the findings of earlier campaigns are checked.
+func (c *Coverage) running() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return !c.began.IsZero()
+}
+
 func (c *Coverage) begin() {
 	c.mu.Lock()
 	defer c.mu.Unlock()

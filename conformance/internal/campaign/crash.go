@@ -73,9 +73,7 @@ func (c *campaign[R]) awaitCrash(ctx context.Context) {
 		return
 	}
 	if alive, why := c.Health.Survives(ctx, c.Health.Suspects.Settled()); !alive {
-		for _, o := range c.crashed(ctx, nil, why) {
-			c.finish(ctx, o)
-		}
+		c.finish(ctx, c.crashed(ctx, nil, why))
 	}
 }
 
@@ -84,6 +82,10 @@ func (c *campaign[R]) awaitCrash(ctx context.Context) {
 func (c *campaign[R]) playEachAlone(ctx context.Context, rounds []*round[R]) (diedAgain bool) {
 	before := c.Health.Restarts()
 	for _, o := range rounds {
+		if o.of.Endless {
+			// Its round would not come as far a second time.
+			o.Steps = c.runner.Describe(o.res).CrashSteps()
+		}
 		o.Until, o.first = time.Time{}, false
 		if c.Health.Restarts() > before {
 			o.Until = c.end()

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
+	"sync"
 )
 
 // maxSightings is how often a finding that does not come again is pursued. A race in one session must not hide a session that
@@ -33,13 +34,49 @@ func (c *campaign[R]) isNew(out Outcome) bool {
 	return slices.ContainsFunc(out.Findings, func(f Finding) bool { return f.Decisive && !c.Reported.Has(f.Key) && !c.Reported.Pending(f.Key) })
 }
 
-// confirm repeats the steps of a round with a new finding, and returns the result that holds.
+// confirm repeats the steps of a round with a new finding, and returns the result that holds, with its causes.
 func (c *campaign[R]) confirm(ctx context.Context, o *round[R]) R {
 	o.Steps = c.runner.Describe(o.res).Steps
 	if o.final {
-		return o.res
+		return c.runner.Explain(ctx, o.res)
 	}
-	return c.runner.Confirm(ctx, o.Round, o.res)
+	res := c.runner.Confirm(ctx, o.Round, o.res)
+	if c.Health.Dead() != "" {
+		return res
+	}
+	return c.runner.Explain(ctx, res)
+}
+
+// confirmTogether is confirm for the first round with each new finding, side by side, since confirming is mostly waiting. It leaves
+// out the rounds that have to be confirmed alone.
+func (c *campaign[R]) confirmTogether(ctx context.Context, rounds []*round[R]) map[*round[R]]R {
+	var chosen []*round[R]
+	var keys []string
+	for _, o := range rounds {
+		out := c.runner.Describe(o.res)
+		isFirst := slices.ContainsFunc(c.unreported(out), func(key string) bool { return !slices.Contains(keys, key) })
+		if c.isNew(out) && isFirst && !o.final && !o.Alone {
+			chosen, keys = append(chosen, o), append(keys, c.unreported(out)...)
+		}
+	}
+	if len(chosen) < 2 || !c.Health.Going(ctx) {
+		return nil
+	}
+	var wg sync.WaitGroup
+	var mu sync.Mutex
+	confirmed := map[*round[R]]R{}
+	for _, o := range chosen {
+		o.Steps = c.runner.Describe(o.res).Steps
+		wg.Go(func() {
+			if res, done := c.runner.ConfirmBeside(ctx, o.Round, o.res); done {
+				mu.Lock()
+				defer mu.Unlock()
+				confirmed[o] = res
+			}
+		})
+	}
+	wg.Wait()
+	return confirmed
 }
 
 // conclude records what confirm returned.
@@ -64,7 +101,7 @@ func (c *campaign[R]) conclude(ctx context.Context, o *round[R], res R) {
 		c.unconfirmed = append(c.unconfirmed, u)
 		return
 	}
-	c.recordFinding(c.runner.Explain(ctx, res), u.steps)
+	c.recordFinding(res, u.steps)
 }
 
 // recordFinding has later rounds pass over what res has found. A stall that did not come again is a pass by now, and so does not

@@ -16,6 +16,8 @@ type Runner[R any] interface {
 	Attempt(ctx context.Context, round Round, attempt int) (res R, ok bool)
 	// Confirm repeats a round, with no other on the same target, and returns the result that holds.
 	Confirm(ctx context.Context, round Round, first R) R
+	// ConfirmBeside is Confirm and Explain while other rounds are confirmed. Unless done, the round has to be confirmed alone.
+	ConfirmBeside(ctx context.Context, round Round, first R) (res R, done bool)
 	Describe(R) Outcome
 	// Inconclusive returns res with that verdict and reason.
 	Inconclusive(res R, reason string) R

@@ -14,6 +14,8 @@ type Need struct {
 	When string `json:"when"` // as a clause of the headline: "a header name contains an underscore"
 	// Family is what the needs of one fault share. It has no number that another run may find otherwise.
 	Family string `json:"family"`
+	// Of is the part of the input whose text it is about, if it is: "a header name".
+	Of string `json:"of,omitempty"`
 	// Laws are the beginnings of the ids of the laws about it.
 	Laws []string `json:"-"`
 }
@@ -28,13 +30,20 @@ func Conditioned(f conformance.Finding, needs []Need) conformance.Finding {
 		f.Headline = "Breaks the rule that " + f.Reason
 	}
 	if len(needs) > 0 {
+		if f.Cause != "" {
+			f.Symptom = f.After(f.Symptom)
+		}
 		var clauses, families []string
+		subject := cmp.Or(f.Cause, f.Base())
 		for _, n := range needs {
 			clauses, families = append(clauses, n.When), append(families, n.Family)
 			f.Symptom = f.After(conformance.Symptom{Cause: "needs " + n.Family})
+			if n.Of != "" {
+				subject = n.Of // one mishandled text has many symptoms
+			}
 		}
 		slices.Sort(families)
-		f.Cause, f.Always = cmp.Or(f.Cause, f.Base())+" needs "+strings.Join(slices.Compact(families), ", "), false
+		f.Cause, f.Always = subject+" needs "+strings.Join(slices.Compact(families), ", "), false
 		f.Symptom = f.If(strings.Join(clauses[:min(len(clauses), maxClauses)], " and "))
 	}
 	f.Reason += ": " + f.Headline

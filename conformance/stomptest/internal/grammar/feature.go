@@ -111,7 +111,7 @@ type Trait struct {
 }
 
 func (p Part) trait(what, family string, laws []string, in func(string) bool) Trait {
-	t := Trait{Need: vary.Need{When: p.Name + " " + what, Family: family}, In: in}
+	t := Trait{Need: vary.Need{When: p.Name + " " + what, Family: family, Of: p.Name}, In: in}
 	for _, law := range laws {
 		t.Laws = append(t.Laws, "STOMP-"+law)
 	}

@@ -250,6 +250,6 @@ func (f textField) with(trait grammar.Trait) feature {
 			}
 		}
 	})
-	out.Laws = trait.Laws
+	out.Need = trait.Need
 	return out
 }

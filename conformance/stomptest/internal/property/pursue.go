@@ -100,6 +100,7 @@ func (x *search) isKnown(f conformance.Finding, moves []move) bool {
 type counterexample struct {
 	Moves []move      `json:"moves"`
 	Law   string      `json:"law,omitempty"`
+	Base  string      `json:"headline,omitempty"` // without its conditions
 	Needs []vary.Need `json:"needs,omitempty"`
 	Racy  bool        `json:"racy,omitempty"` // the same moves do not always show it
 }
@@ -150,8 +151,12 @@ func (x *search) pursue(o outcome) (reported bool) {
 	} else {
 		needs = featuresIn(o.moves)
 	}
+	if known := p.knownCause(steady); known != nil {
+		release(known, true)
+		return false
+	}
 	release(needs, true)
-	found := counterexample{Moves: p.latest.moves, Law: p.kind.law, Racy: !steady}
+	found := counterexample{Moves: p.latest.moves, Law: p.kind.law, Base: p.kind.headline, Racy: !steady}
 	if steady {
 		found.Needs = worthNaming(needs, p.kind.law, p.kind.headline == monitor.Lost.Headline)
 	}
@@ -166,9 +171,45 @@ func (x *search) pursue(o outcome) (reported bool) {
 	return true
 }
 
+// knownCause returns the needs of another failure without which a race does not show. What a known defect leads to in a session is
+// often a matter of chance, and such a session cannot be shrunk far enough to tell.
+func (p *pursuit) knownCause(steady bool) []feature {
+	if steady {
+		return nil
+	}
+	p.known.mu.Lock()
+	var telling []feature
+	for _, t := range p.known.list {
+		if len(t.needs) > 0 && t.needs[0].Of != "" && t.needs[0].in(p.latest.moves) {
+			telling = append(telling, t.needs[0])
+		}
+	}
+	p.known.mu.Unlock()
+	for _, f := range telling[:min(len(telling), few)] {
+		if control := *p; control.shown(2*racyPlays, p.possible(f.remove(p.latest.moves)), true) == 0 {
+			return []feature{f}
+		}
+	}
+	return nil
+}
+
 // featuresIn stands for the needs of a failure that could not be shrunk.
 func featuresIn(moves []move) []feature {
 	return slices.DeleteFunc(slices.Clone(plainFeatures), func(f feature) bool { return !f.in(moves) })
+}
+
+// textTraitsIn returns one trait of each text that is not plain.
+func textTraitsIn(moves []move) (features []feature) {
+	for _, m := range moves {
+		for _, field := range textFields {
+			for _, text := range field.of(&m) {
+				if traits := field.traits(*text); len(traits) > 0 && len(features) < few {
+					features = append(features, field.with(traits[0]))
+				}
+			}
+		}
+	}
+	return features
 }
 
 // shrink returns what the failure needs, and whether the least session shows it every time. Only then can a session that passes say
@@ -188,7 +229,10 @@ func (p *pursuit) shrink(steady bool) (needs []feature, stillSteady bool) {
 	switch times := p.shown(steadyPlays, s.moves, false); {
 	case times == steadyPlays && steady:
 		// A need is named only if the failure was seen to stay away without it, for which shrinking may have had no time.
-		return slices.DeleteFunc(needs, func(f feature) bool { return late && !p.passes(f, s.moves) }), true
+		if late {
+			needs = slices.DeleteFunc(append(textTraitsIn(s.moves), needs...), func(f feature) bool { return !p.passes(f, s.moves) })
+		}
+		return needs, true
 	case times == 0 && (p.finding.Timed || p.shown(racyPlays, s.moves, false) == 0):
 		*p = first // haste has taken a delay for the failure
 		return featuresIn(first.latest.moves), false

@@ -54,14 +54,19 @@ func (x *search) repeat(want counterexample, sessions [][]move, within time.Dura
 	} else if want.Law != "" {
 		tries = steadyPlays
 	}
-	var last outcome
+	var last, similar outcome
 	for start, try := time.Now(), 0; try == 0 || try < tries && time.Since(start) < within; try++ {
 		for _, moves := range sessions {
 			for _, o := range x.playAll(width, x.possible(moves), false) {
-				if i := slices.IndexFunc(o.found, func(f conformance.Finding) bool { return f.Law == want.Law || want.Law == "" }); i >= 0 {
+				o.found = slices.DeleteFunc(o.found, func(f conformance.Finding) bool { return f.Law != want.Law && want.Law != "" })
+				if i := slices.IndexFunc(o.found, func(f conformance.Finding) bool { return f.Base() == want.Base || want.Base == "" }); i >= 0 {
 					want.Moves, want.Law = o.moves, o.found[i].Law
 					x.report(want, o.res, o.found[i])
 					return
+				}
+				// A race may break one law in several ways, of which the one that was seen first is to be confirmed.
+				if len(o.found) > 0 {
+					similar = o
 				}
 				last = o
 			}
@@ -70,6 +75,10 @@ func (x *search) repeat(want counterexample, sessions [][]move, within time.Dura
 				return // another try would replace the evidence of a crash, which the runner judges
 			}
 		}
+	}
+	if len(similar.found) > 0 {
+		x.report(want, similar.res, similar.found[0])
+		return
 	}
 	if !last.connected {
 		x.t.Inconclusive("the session could not be played: %s", last.over)

@@ -72,6 +72,7 @@ func (x *search) play(moves []move, hasty bool) outcome {
 	o := outcome{moves: moves}
 	var d *dialogue
 	o.res = x.t.Try(wire.Run(func(s *wire.T) {
+		s.Generated = true
 		d = newDialogue(s, x.abilities, moves, x.redelivers)
 		defer d.close()
 		d.hasty, o.connected = hasty, d.over == ""

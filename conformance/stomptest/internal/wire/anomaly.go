@@ -162,7 +162,7 @@ func (l *ledger) refusal(p *peer) *anomaly {
 	if p.erred != nil {
 		a.Headline, a.Evidence = "Answers a valid "+culprit.Command+" with ERROR", "ERROR"
 		if message := p.erred.Get("message"); message != "" {
-			a.Cause, a.Evidence = "refuses "+strings.TrimPrefix(culprit.Command, "N")+": "+particulars.ReplaceAllString(message, ""), "message:"
+			a.Symptom, a.Evidence = l.refusedWith(a.Symptom, particulars.ReplaceAllString(message, "")), "message:"
 		}
 	}
 	if culprit.Command == "SEND" {
@@ -172,6 +172,20 @@ func (l *ledger) refusal(p *peer) *anomaly {
 		a.Symptom = a.After(monitor.Misnamed...)
 	}
 	return a
+}
+
+// refusedWith gives a refusal its cause. In a generated session an ERROR may come late, behind any frame, so only its message tells.
+func (l *ledger) refusedWith(s conformance.Symptom, message string) conformance.Symptom {
+	of := func(command string) string { return "refuses " + strings.TrimPrefix(command, "N") + ": " + message }
+	if !l.s.Generated {
+		s.Cause = of(s.Subject)
+		return s
+	}
+	s.Cause = of("a frame")
+	for _, command := range append([]string{"ACK"}, receiptCommands...) {
+		s = s.After(conformance.Symptom{Cause: of(command)})
+	}
+	return s
 }
 
 // unreadable returns the anomaly of a connection on which a frame was not where it should be, so that later ones may be lost too.

@@ -54,6 +54,9 @@ func (s *T) offerExplanation() {
 	}
 	s.Explain(func(t *conformance.T, f conformance.Finding) conformance.Explanation {
 		e := explain(t, f)
+		if (s.Generated || s.varying != nil) && f.When != "" {
+			e.Symptom = f.Symptom // the generator has shrunk it already, in ways that no experiment here has
+		}
 		e.Symptom = monitor.InVersion(e.Symptom, cmp.Or(s.Version(), s.Best()))
 		// The monitor sees a fault in exchanges that no experiment can repeat. Another case may have found what it needs.
 		if f.Monitored && e.Symptom.Cause == "" && !e.Symptom.Always {

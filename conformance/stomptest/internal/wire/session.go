@@ -15,6 +15,8 @@ import (
 type T struct {
 	*conformance.T
 	Known *Behaviour // what the probe found
+	// Generated says that a generator plays the session, and finds out by itself what a failure needs.
+	Generated bool
 
 	recorder   *recorder  // nil: the suite plays the broker
 	varying    *variation // nil: the case is played as it is written

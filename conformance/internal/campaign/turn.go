@@ -1,0 +1,109 @@
+package campaign
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+)
+
+const (
+	// turn is for how long generators that play side by side start sessions, before the target's health is checked.
+	turn = 5 * time.Second
+	// extraRound is how long a round lasts that is played because another has not ended.
+	extraRound = 2 * time.Second
+)
+
+// play runs rounds side by side, and then confirms what is new while no generator runs.
+func (c *campaign[R]) play(ctx context.Context, rounds ...*round[R]) {
+	rounds = slices.DeleteFunc(rounds, func(o *round[R]) bool { return !o.first && o.late() })
+	if len(rounds) == 0 || !c.Health.Going(ctx) {
+		return
+	}
+	searchedUntil := time.Now()
+	rounds = c.attemptAll(ctx, rounds)
+	// A round with a finding that has gone on after the others was shrinking it.
+	for _, o := range rounds {
+		if !c.isNew(c.runner.Describe(o.res)) && o.ended.After(searchedUntil) {
+			searchedUntil = o.ended
+		}
+	}
+	if end := c.end(); c.For >= wholeRounds && c.Coverage.running() && end.Before(searchedUntil) {
+		searchedUntil = end // no session has begun since
+	}
+	alive, why := c.Health.Answers(ctx)
+	if !alive || slices.ContainsFunc(rounds, func(o *round[R]) bool { return c.isNew(c.runner.Describe(o.res)) }) {
+		defer c.Coverage.suspend(searchedUntil)()
+	}
+	switch {
+	case !alive && !c.BlameCrashes:
+		// No round is a suspect, and one that needs no confirmation keeps what it has found.
+		c.Health.MarkDead(ctx, why)
+	case !alive:
+		rounds = c.crashed(ctx, rounds, why)
+	default:
+		for _, o := range rounds {
+			c.played = append(c.played, new(*o)) // a confirmation changes the round
+		}
+		c.played = c.suspects(c.played)
+	}
+	c.finish(ctx, rounds)
+}
+
+// attemptAll returns the rounds that it has played. An endless generator plays further ones while another round waits or shrinks a
+// finding, which takes many seconds in which the target would have nothing to do.
+func (c *campaign[R]) attemptAll(ctx context.Context, rounds []*round[R]) (played []*round[R]) {
+	var (
+		wg      sync.WaitGroup
+		mu      sync.Mutex // guards played, running and the number of the next round
+		running = slices.Clone(rounds)
+		began   = time.Now()
+		slots   = make(chan struct{}, c.Parallel)
+	)
+	holdsUp := func(o *round[R]) bool { return !o.of.Endless || time.Since(o.Until) > extraRound }
+	next := func(o *round[R]) *round[R] {
+		mu.Lock()
+		defer mu.Unlock()
+		played, running = append(played, o), slices.DeleteFunc(running, func(other *round[R]) bool { return other == o })
+		class, now := c.runner.Describe(o.res).Class, time.Now()
+		open := o.of.Endless && !o.Until.IsZero() && now.Before(c.end()) && now.Sub(began) < c.Patience && len(rounds) <= c.Parallel
+		if !open || o.final || class != Clean && class != Deviates || !slices.ContainsFunc(running, holdsUp) {
+			return nil
+		}
+		c.Corpus.Next += c.Corpus.stride
+		again := c.round(o.of, c.Corpus.Next)
+		again.Until = slices.MinFunc([]time.Time{again.Until, now.Add(extraRound)}, time.Time.Compare)
+		running = append(running, again)
+		return again
+	}
+	for _, o := range rounds {
+		slots <- struct{}{}
+		wg.Go(func() {
+			defer func() { <-slots }()
+			for ; o != nil; o = next(o) {
+				res, ok := c.runner.Attempt(ctx, o.Round, 1)
+				o.res, o.final, o.ended = res, o.final || !ok, time.Now()
+			}
+		})
+	}
+	wg.Wait()
+	slices.SortStableFunc(played, func(a, b *round[R]) int { return a.Generator - b.Generator })
+	return played
+}
+
+// finish counts rounds, and confirms and records their findings.
+func (c *campaign[R]) finish(ctx context.Context, rounds []*round[R]) {
+	// Of several rounds with one finding the first is reported, so the shortest go first.
+	slices.SortStableFunc(rounds, func(a, b *round[R]) int { return c.runner.Describe(a.res).Size - c.runner.Describe(b.res).Size })
+	confirmed := c.confirmTogether(ctx, rounds)
+	for _, o := range rounds {
+		if c.tally(o) {
+			res, done := confirmed[o]
+			if !done {
+				res = c.confirm(ctx, o)
+			}
+			c.conclude(ctx, o, res)
+		}
+		c.runner.Progress(c.Corpus.Next, o.res)
+	}
+}
