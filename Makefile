@@ -204,6 +204,11 @@ defects: ## Run the whole STOMP suite on each of 71 single faults and on 20 sets
 fuzz-mutants: ## Fuzz SAMPLE (40) STOMP broker mutants for 30 s each, without the fixed cases, and see 80 % found
 	go test ./fuzz/mutants -run '^TestFuzzingFindsMutants$$' -results "$$(mktemp -d)" -sample $(or $(SAMPLE),40) -parallel 3 -v -count 1 -timeout 1h
 
+.PHONY: yardstick
+yardstick: ## Count the frozen mechanical mutants of the STOMP broker that test and 30 s of fuzz catch; ARGS="-open" takes the others
+	go build -o .cache/bin/assay ./cmd/assay
+	go run ./fuzz/internal/yardstick $(ARGS) .cache/bin/assay
+
 .PHONY: mutants-left-out
 mutants-left-out: ## Test 60 STOMP mutants without the cases that were written to catch them, and see half still caught
 	go test ./fuzz/mutants -run '^TestMutantsAreCaughtWithoutTheirCases$$' -left-out -parallel 2 -v -count 1 -timeout 2h

@@ -117,7 +117,12 @@ func (b *Baseline) UpdateDefects(target string, cases []result.CaseResult) *Base
 	out.Target, out.Defects = target, slices.Clone(b.Defects)
 	for _, c := range cases {
 		for _, s := range sightings(c) {
-			if c.Verdict.Deviation() && !slices.ContainsFunc(out.Defects, func(d Defect) bool { return d.excuses(s) }) {
+			if !c.Verdict.Deviation() || slices.ContainsFunc(out.Defects, func(d Defect) bool { return d.excuses(s) }) {
+				continue
+			}
+			if i := slices.IndexFunc(out.Defects, func(d Defect) bool { return d.name() == s.name() }); i >= 0 {
+				out.Defects[i].Verdict = s.Verdict // it is listed as a lesser one
+			} else {
 				out.Defects = append(out.Defects, s.Defect)
 			}
 		}

@@ -118,6 +118,16 @@ func (c *Conn) judgeCommand(f frame) bool {
 		c.breaks(commands, false)
 		return true
 	}
+	if meant := strings.ToUpper(f.Command); f.side == server && knows(server, meant) && !c.sides[client].garbled {
+		// The rest of the session is judged all the same, or this one fault would hide every other.
+		if c.breaks(commands, true) {
+			found := c.finding(commands, At(f.Command, LowerCaseCommand), "the command "+codec.Quoted(f.Command, 20), f)
+			found.Compared = true
+			c.m.cfg.Found(found)
+		}
+		f.Command = meant
+		return true
+	}
 	before := c.sides[f.side].last
 	isWord := word.MatchString(f.Command) && !strings.Contains(f.Head, "\x00")
 	if before.Frame == nil && (!isWord || f.side == client && !knows(client, strings.ToUpper(f.Command))) {

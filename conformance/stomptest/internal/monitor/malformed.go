@@ -11,10 +11,11 @@ import (
 
 // Symptoms of frames that break the grammar.
 var (
-	UnknownCommand = misbehaves(conformance.SymptomMalformed, "command", "Sends a frame whose command STOMP does not define")
-	NoBlankLine    = Fault(conformance.SymptomMalformed, "EOL", conformance.LosesData, "Sends a frame without the blank line after its headers")
-	NULInHead      = Fault(conformance.SymptomMalformed, "NUL", conformance.LosesData, "Sends a NUL before the blank line of a frame").After(NoBlankLine)
-	BadContentType = At("content-type:", misbehaves(conformance.SymptomMalformed, "content-type", "Sends a content-type that is not a MIME type"))
+	UnknownCommand   = misbehaves(conformance.SymptomMalformed, "command", "Sends a frame whose command STOMP does not define")
+	LowerCaseCommand = misbehaves(conformance.SymptomMalformed, "command", "Writes a command in lower case")
+	NoBlankLine      = Fault(conformance.SymptomMalformed, "EOL", conformance.LosesData, "Sends a frame without the blank line after its headers")
+	NULInHead        = Fault(conformance.SymptomMalformed, "NUL", conformance.LosesData, "Sends a NUL before the blank line of a frame").After(NoBlankLine)
+	BadContentType   = At("content-type:", misbehaves(conformance.SymptomMalformed, "content-type", "Sends a content-type that is not a MIME type"))
 
 	withBody = misbehaves(conformance.SymptomUnexpected, "body", "Sends a body")
 )

@@ -141,7 +141,7 @@ func (x *search) pursue(o outcome) (reported bool) {
 	}
 	times := p.shown(steadyPlays, o.moves, false)
 	steady := times == steadyPlays
-	if !steady && (x.sample || times == 0 && first.Timed) {
+	if !steady && (x.sample || o.ofFraming || times == 0 && first.Timed) {
 		release(nil, false)
 		return false
 	}
@@ -150,6 +150,10 @@ func (x *search) pursue(o outcome) (reported bool) {
 		needs, steady = p.shrink(steady)
 	} else {
 		needs = featuresIn(o.moves)
+	}
+	if !steady && p.latest.ofFraming {
+		release(nil, false) // that the plain frames were taken once says nothing of a race
+		return false
 	}
 	if known := p.knownCause(steady); known != nil {
 		release(known, true)

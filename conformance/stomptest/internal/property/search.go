@@ -42,9 +42,9 @@ type outcome struct {
 	res   conformance.CaseResult
 	found []conformance.Finding
 	// What the dialogue says of itself.
-	ended, lost, refused, connected bool
-	over                            string
-	points                          []string
+	ended, lost, refused, connected, ofFraming bool
+	over                                       string
+	points                                     []string
 }
 
 func newSearch(t *conformance.T, p preset) *search {
@@ -88,6 +88,7 @@ func (x *search) play(moves []move, hasty bool) outcome {
 	o.found, o.points = vary.Deviations(o.res), d.observer.points
 	o.ended, o.lost, o.refused, o.over = d.ended || d.going(), d.judge.lost, d.refused, d.over
 	if f := d.judge.found; f != nil && f.ofFraming {
+		o.ofFraming = true
 		if plain := x.play(changed(moves, func(m *move) { m.Framing = "" }), hasty); !plain.ended {
 			o.found = slices.DeleteFunc(o.found, func(found conformance.Finding) bool { return found.Law == f.law })
 		}

@@ -23,6 +23,10 @@ func (s *shrinker) late() bool { return time.Now().After(s.deadline) }
 
 // try keeps other moves if they fail too.
 func (s *shrinker) try(moves []move) bool {
+	// Without the end, what the target sends last would be read only by chance.
+	if end := s.moves[len(s.moves)-1]; end.Op == opEnd {
+		moves = append(slices.Clip(moves), end)
+	}
 	moves = s.possible(moves)
 	key := string(encode(moves))
 	if _, known := s.tried[key]; !known && !s.late() {

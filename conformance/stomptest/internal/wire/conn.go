@@ -3,6 +3,7 @@ package wire
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -179,6 +180,9 @@ func (p *Conn) Pull(deadline time.Time) bool {
 	}
 	frames := p.Reader.Feed(chunk.Data, chunk.At)
 	for _, f := range frames {
+		if meant := (&Frame{Command: strings.ToUpper(f.Command)}); p.traffic != nil && fromServer(meant) {
+			f.Command = meant.Command // the monitor reports the spelling, and the case goes on
+		}
 		if p.traffic != nil && isAside(f) {
 			p.traffic.receivedAside(f)
 			continue
