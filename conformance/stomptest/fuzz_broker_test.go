@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -70,7 +71,9 @@ func TestQuickSessionsStillSeeWhatMustNotCome(t *testing.T) {
 	cfg.Profile.Deadlines.Close = conformance.Duration(100 * time.Millisecond)
 	fuzzer, fails := newFuzzer(t, cfg), 0
 	for b := range byte(40) {
-		c, err := fuzzer.Play(t.Context(), fuzzer.Generators()[0], []byte{b, b, b, b})
+		input := make([]byte, 32)
+		_, _ = rand.NewChaCha8([32]byte{b}).Read(input)
+		c, err := fuzzer.Play(t.Context(), fuzzer.Generators()[0], input)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -101,7 +104,9 @@ func TestBytesChooseTheMoves(t *testing.T) {
 		return sent
 	}
 	short, long := commands([]byte("-abcdef")), commands([]byte("-abcdefghijklmnopqrstuvwxyz"))
-	if len(short) < 3 || len(long) <= len(short) || !strings.HasPrefix(strings.Join(long, " "), strings.Join(short, " ")) {
+	// Behind CONNECT and the moves come the frames with which every session ends.
+	const alike = 3
+	if len(short) < alike || len(long) <= len(short) || !slices.Equal(long[:alike], short[:alike]) {
 		t.Errorf("%v\n%v", short, long)
 	}
 }

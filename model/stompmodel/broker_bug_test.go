@@ -35,8 +35,8 @@ func TestBrokerScopesHold(t *testing.T) {
 		{V12, "NACK requeues", 760, 1499},
 		{V12, "NACK discards", 417, 850},
 		{V12, "NACK makes dead letters", 509, 1030},
-		{V12, "topic", 8776, 16098},
-		{V12, "topic, judging", 2414, 4602},
+		{V12, "topic", 8648, 15978},
+		{V12, "topic, judging", 2382, 4594},
 		{V12, "connect, disconnect, errors", 42756, 117599},
 		{V11, "errors, judging", 4676, 19110},
 	} {

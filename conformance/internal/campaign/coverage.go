@@ -138,11 +138,12 @@ func (c *Coverage) suspend(since time.Time) (resume func()) {
 	}
 }
 
-// after returns when the search will have lasted that long, if nothing more is found.
-func (c *Coverage) after(d time.Duration) time.Time {
+// after returns when the search will have lasted that long, if nothing more is found. Of the time that confirming has
+// taken, at most some is made up for.
+func (c *Coverage) after(d, most time.Duration) time.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.began.Add(c.confirming + d)
+	return c.began.Add(min(c.confirming, most) + d)
 }
 
 func (c *Coverage) countRound() {

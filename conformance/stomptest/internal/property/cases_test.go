@@ -151,10 +151,10 @@ func TestShrinkingNamesWhatAFailureNeeds(t *testing.T) {
 	s := &shrinker{abilities: a, moves: moves, fails: fails, tried: map[string]bool{}, deadline: time.Now().Add(time.Hour)}
 	var named []string
 	needs := s.reduce()
-	for _, n := range worthNaming(needs, "STOMP-TX-003", false) {
+	for _, n := range worthNaming(needs, conformance.Finding{Law: "STOMP-TX-003"}) {
 		named = append(named, n.When)
 	}
-	if want := []string{"a transaction id contains a colon", "the body has 5001 bytes or more"}; len(s.moves) != 2 || !slices.Equal(named, want) {
+	if want := []string{"a transaction id contains a colon", "the body has 5001 bytes or more"}; len(s.moves) != 3 || !slices.Equal(named, want) {
 		t.Errorf("%s needs %q, want %q", lines(s.moves), named, want)
 	}
 	known := triggers{list: []*trigger{{needs: needs, versions: []string{a.version}}}}

@@ -92,7 +92,7 @@ var plainFeatures = slices.Concat(framingFeatures(), []feature{
 	ofSteps("a client's connection ends", "leaving", []string{"DISCONNECT"}, instead(opDrop, "")),
 	ofSteps("an ACK is sent", "ACK", ackLaws, instead(opAck, "")),
 	ofSteps("the ack mode is client-individual", "ack mode", ackLaws, insteadOfMode("client-individual", "client")),
-	weak(ofSteps("the ack mode is not auto", "ack mode", ackLaws, func(m *move) {
+	weak(ofSteps("the ack mode is not auto", "not auto", ackLaws, func(m *move) {
 		if m.Op == opSubscribe {
 			m.Mode = "auto"
 		}
@@ -121,7 +121,7 @@ func framingFeatures() (all []feature) {
 
 // implied are the families that go without saying where another is named.
 var implied = map[string][]string{
-	"ABORT": {"transaction"}, "NACK": {"ACK"}, "by destination": {"UNSUBSCRIBE"}, "cut": {"leaving"}, "reset": {"leaving"},
+	"ABORT": {"transaction"}, "NACK": {"ACK"}, "ACK": {"not auto"}, "ack mode": {"not auto"}, "by destination": {"UNSUBSCRIBE"}, "cut": {"leaving"}, "reset": {"leaving"},
 }
 
 // A quantity is a number of a session that a failure may need some of.

@@ -10,7 +10,6 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/vary"
-	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
 
 // A defect would end session after session, and hide what lies behind it. So a run learns what each one needs, and leaves one of those
@@ -102,7 +101,8 @@ type counterexample struct {
 	Law   string      `json:"law,omitempty"`
 	Base  string      `json:"headline,omitempty"` // without its conditions
 	Needs []vary.Need `json:"needs,omitempty"`
-	Racy  bool        `json:"racy,omitempty"` // the same moves do not always show it
+	Racy  bool        `json:"racy,omitempty"`  // the same moves do not always show it
+	Timed bool        `json:"timed,omitempty"` // it is a silence
 }
 
 // A pursuit is the repeats of one failure.
@@ -160,9 +160,9 @@ func (x *search) pursue(o outcome) (reported bool) {
 		return false
 	}
 	release(needs, true)
-	found := counterexample{Moves: p.latest.moves, Law: p.kind.law, Base: p.kind.headline, Racy: !steady}
+	found := counterexample{Moves: p.latest.moves, Law: p.kind.law, Base: p.kind.headline, Racy: !steady, Timed: p.finding.Timed}
 	if steady {
-		found.Needs = worthNaming(needs, p.kind.law, p.kind.headline == monitor.Lost.Headline)
+		found.Needs = worthNaming(needs, p.finding)
 	}
 	var all []vary.Need
 	for _, f := range needs {

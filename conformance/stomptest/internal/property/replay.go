@@ -49,9 +49,10 @@ func (x *search) replay(raw json.RawMessage) {
 // repeat plays sessions until one fails. A race needs several tries. Each is judged by itself, so that more of them accuse nobody wrongly.
 func (x *search) repeat(want counterexample, sessions [][]move, within time.Duration) {
 	tries, width := 20, 1
-	if want.Racy {
+	switch {
+	case want.Racy && !want.Timed: // a target may be silent because many plays at once have overloaded it
 		width = racyPlays
-	} else if want.Law != "" {
+	case !want.Racy && want.Law != "":
 		tries = steadyPlays
 	}
 	var last, similar outcome

@@ -112,6 +112,14 @@ func (s scene) hasRoomFor(m move) bool {
 	return s.messages*copies <= mostMessages && s.bytes*copies <= mostBytes
 }
 
+// sceneOf has only the counts of a session.
+func sceneOf(moves []move) (s scene) {
+	for _, m := range moves {
+		s.count(m)
+	}
+	return s
+}
+
 func (s *scene) count(m move) {
 	switch m.Op {
 	case opSend:

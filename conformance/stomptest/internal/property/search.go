@@ -14,6 +14,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/casecontext"
+	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -67,8 +68,18 @@ func newSearch(t *conformance.T, p preset) *search {
 	return x
 }
 
+// Sessions in which more than heavyBytes arrive take turns, since dozens at once would exhaust the memory of a sound broker.
+const heavyBytes = 2 << 20
+
+type heavyKey struct{}
+
 // play runs a session as a trial. In haste it takes for lost what has not come within the quiet window.
 func (x *search) play(moves []move, hasty bool) outcome {
+	if s := sceneOf(moves); s.bytes*max(1, s.subscriptions) > heavyBytes {
+		heavy := casecontext.Shared[longlock.Mutex](x.t.Context(), heavyKey{})
+		heavy.Lock()
+		defer heavy.Unlock()
+	}
 	o := outcome{moves: moves}
 	var d *dialogue
 	o.res = x.t.Try(wire.Run(func(s *wire.T) {
@@ -221,10 +232,7 @@ func (x *search) tally(o outcome, r *rand.Rand) {
 
 // cheap reports whether a session is worth mutating. Coverage favours long and heavy ones, whose offspring would take over the search.
 func cheap(moves []move) bool {
-	var s scene
-	for _, m := range moves {
-		s.count(m)
-	}
+	s := sceneOf(moves)
 	return len(moves) <= 32 && s.messages*max(1, s.subscriptions) <= 140 && s.bytes <= 128<<10
 }
 
@@ -254,7 +262,9 @@ func (p preset) run(_ context.Context, t *conformance.T) {
 		return
 	}
 	if input := t.Input(); input != nil {
-		x.tally(x.play(fromInput(input, func(r *rand.Rand) *swarm { return x.swarm(x.abilities, r) }), false), t.Rand())
+		o := x.play(fromInput(input, func(r *rand.Rand) *swarm { return x.swarm(x.abilities, r) }), false)
+		x.tally(o, t.Rand())
+		t.Adopt(o.res)
 		t.Played(x.recent)
 	} else {
 		x.explore()

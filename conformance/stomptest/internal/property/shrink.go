@@ -5,9 +5,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/shrink"
 	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/grammar"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 )
 
 // A shrinker makes a failing session smaller, and finds the features without which it does not fail.
@@ -184,13 +186,15 @@ func (s *shrinker) reduceText(i int, field textField, at int) (needs []feature) 
 	return needs
 }
 
-// worthNaming leaves out the needs that another need, or the law that is broken, implies.
-func worthNaming(needs []feature, law string, lost bool) (named []vary.Need) {
+// worthNaming leaves out the needs that another need, or the finding itself, implies.
+func worthNaming(needs []feature, found conformance.Finding) (named []vary.Need) {
+	law, lost := found.Law, found.Base() == monitor.Lost.Headline
 	telling := slices.ContainsFunc(needs, func(f feature) bool { return !f.weak && !f.inStepName })
 	for i, f := range needs {
 		said := slices.ContainsFunc(needs, func(o feature) bool { return slices.Contains(implied[o.Family], f.Family) }) ||
 			slices.ContainsFunc(needs[:i], func(o feature) bool { return o.When == f.When || f.weak && o.Family == f.Family })
 		ofTheLaw := f.inStepName && !lost && slices.ContainsFunc(f.Laws, func(prefix string) bool { return strings.HasPrefix(law, prefix) })
+		said = said || f.inStepName && f.Family == found.Subject
 		if !said && !ofTheLaw && !(f.weak && (telling || len(named) > 1)) {
 			named = append(named, f.Need)
 		}
