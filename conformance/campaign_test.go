@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -229,4 +230,47 @@ func TestIndependentRoundsReportAFindingOnce(t *testing.T) {
 	if err != nil || res.Footer.Counts[conformance.Fail] != 1 || confirmations.Load() != 1 {
 		t.Errorf("%v after %d confirmations, %v", res.Footer.Counts, confirmations.Load(), err)
 	}
+}
+
+func sleeper(id string, endless bool, run func(*conformance.T)) conformance.Case {
+	return conformance.Case{ID: id, Laws: []string{"STOMP-SEND-004"}, Explores: true, Endless: endless, Run: func(_ context.Context, t *conformance.T) {
+		t.Rand()
+		t.Steps(1)
+		run(t)
+	}}
+}
+
+func TestSearchGoesOnBesideASlowRoundAndEndsOnTime(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		sessions := 0
+		suite := new(digitTarget).suite().WithCases(
+			sleeper("slow", false, func(*conformance.T) { time.Sleep(15 * time.Second) }),
+			sleeper("endless", true, func(t *conformance.T) {
+				for ; !t.TimeUp(); sessions++ {
+					time.Sleep(101 * time.Millisecond)
+				}
+			}),
+		)
+		res := suitetest.Whole(t, suite, conformance.Config{Target: suitetest.Target(t, "ref"), For: 14 * time.Second}, time.Hour)
+		if sessions < 135 || sessions > 140 {
+			t.Errorf("%d sessions of 101 ms in 14 s: %+v", sessions, res.Footer.Search)
+		}
+	})
+}
+
+func TestFindingsOfOneTurnAreConfirmedSideBySide(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var cases []conformance.Case
+		for _, id := range []string{"a", "b", "c"} {
+			cases = append(cases, sleeper(id, false, func(t *conformance.T) {
+				time.Sleep(2 * time.Second)
+				t.Check(t.Reported("STOMP-SEND-004", id), "STOMP-SEND-004", id, "m", "nothing")
+			}))
+		}
+		cfg := conformance.Config{Target: suitetest.Target(t, "ref"), For: time.Second}
+		f := suitetest.Whole(t, new(digitTarget).suite().WithCases(cases...), cfg, time.Hour).Footer
+		if f.Counts[conformance.Fail] != 3 || f.Search.Confirming < 2 || f.Search.Confirming > 5 {
+			t.Errorf("%v after %+v", f.Counts, f.Search)
+		}
+	})
 }

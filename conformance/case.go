@@ -53,6 +53,7 @@ type Case struct {
 	input []byte          // of a Fuzzer
 	side  Side            // that a case of a watch is about
 	until time.Time       // after which a campaign's round starts no session; zero: no limit
+	end   time.Time       // of the campaign's search
 }
 
 // ExploreFactor multiplies the deadline of a case marked Explores.

@@ -35,7 +35,7 @@ func (r *run) campaign(ctx context.Context, generators []Instance) {
 func (r rounds) instance(round campaign.Round) Instance {
 	in := r.generators[round.Generator]
 	c := *in.Case
-	c.ID, c.steps, c.until, c.Alone = round.Case, round.Steps, round.Until, round.Alone
+	c.ID, c.steps, c.until, c.end, c.Alone = round.Case, round.Steps, round.Until, round.End, round.Alone
 	return Instance{&c, in.Version}
 }
 

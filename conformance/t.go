@@ -126,7 +126,7 @@ func newT(ctx context.Context, env *environment, a attempt) *T {
 	}
 	t.ctx = casecontext.With(ctx, casecontext.Values{
 		Masker:        env.masker,
-		Search:        casecontext.Search{Coverage: &env.coverage, Corpus: env.corpus, Shared: &env.shared, Until: t.until(), Earlier: env.earlier},
+		Search:        casecontext.Search{Coverage: &env.coverage, Corpus: env.corpus, Shared: &env.shared, Until: t.until(), End: a.in.Case.end, Earlier: env.earlier},
 		Patient:       a.patience == confirm.Utmost,
 		Rest:          rest,
 		Stalled:       env.stalls.Since,

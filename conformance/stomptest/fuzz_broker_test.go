@@ -97,13 +97,13 @@ func TestBytesChooseTheMoves(t *testing.T) {
 			t.Fatal(err, suitetest.Told(c))
 		}
 		for _, r := range c.Transcript {
-			if command, _, _ := strings.Cut(r.Text, `\n`); r.Dir == ">" && r.Conn == "c0" {
+			if command, _, _ := strings.Cut(r.Text, `\n`); r.Dir == ">" {
 				sent = append(sent, command)
 			}
 		}
 		return sent
 	}
-	short, long := commands([]byte("-abcdef")), commands([]byte("-abcdefghijklmnopqrstuvwxyz"))
+	short, long := commands([]byte("-abcdefghijklm")), commands([]byte("-abcdefghijklmnopqrstuvwxyz0123456789ABCDEFGHIJKLMNOP"))
 	// Behind CONNECT and the moves come the frames with which every session ends.
 	const alike = 3
 	if len(short) < alike || len(long) <= len(short) || !slices.Equal(long[:alike], short[:alike]) {

@@ -126,7 +126,7 @@ func (c *campaign[R]) playInStep(ctx context.Context, all []*generator[R]) {
 			spentAlone += c.Coverage.elapsed() - before
 		}
 		for _, o := range together {
-			o.Until = c.until(o.of)
+			o.Until, o.End = c.until(o.of), c.end()
 		}
 		c.play(ctx, together...)
 		c.Corpus.Next += c.Corpus.stride
@@ -145,7 +145,7 @@ func (c *campaign[R]) playInStep(ctx context.Context, all []*generator[R]) {
 // round returns the round with that number.
 func (c *campaign[R]) round(g *generator[R], number int) *round[R] {
 	return &round[R]{
-		Round: Round{Generator: g.index, Case: fmt.Sprint(g.Case, "/round-", number), Alone: g.Alone, Until: c.until(g)},
+		Round: Round{Generator: g.index, Case: fmt.Sprint(g.Case, "/round-", number), Alone: g.Alone, Until: c.until(g), End: c.end()},
 		of:    g, first: g.rounds == 0,
 	}
 }

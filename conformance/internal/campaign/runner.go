@@ -54,6 +54,7 @@ type Round struct {
 	Case      string          // with the round's number, which changes its random numbers
 	Steps     json.RawMessage // to repeat; nil: generate
 	Until     time.Time       // after which no session starts; zero: no limit
+	End       time.Time       // of the search, as far as it is known; it holds only with Until
 	Alone     bool
 }
 

@@ -17,6 +17,8 @@ type Search struct {
 	Shared   *sync.Map // see [Shared]
 	// Until is when the round starts no more sessions; zero: it plays a number of them.
 	Until time.Time
+	// End is when a campaign that has an Until is over, so that a session which is still under way is not worth the wait.
+	End time.Time
 	// Earlier is set for the cases that come last.
 	Earlier Earlier
 }

@@ -115,7 +115,7 @@ func (s *search) playRound() []outcome {
 		defer time.AfterFunc(s.t.Timing().Case/3, cancel).Stop()
 	case !s.shared.Until.IsZero():
 		count = s.t.Sessions(100 * inputsPerRound)
-		defer time.AfterFunc(max(time.Until(s.shared.Until), s.t.Timing().Reply/2), cancel).Stop()
+		defer time.AfterFunc(max(time.Until(s.shared.End), s.t.Timing().Reply/2), cancel).Stop()
 	}
 	var (
 		wg       sync.WaitGroup
@@ -135,7 +135,7 @@ func (s *search) playRound() []outcome {
 			defer func() { <-running }()
 			*o = s.play(ctx, in)
 			s.count(*o)
-			*o = s.controlled(ctx, *o)
+			*o = s.controlled(s.t.Context(), *o)
 		})
 	}
 	wg.Wait()

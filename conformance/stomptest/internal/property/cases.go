@@ -52,8 +52,10 @@ var laws = []string{
 	"STOMP-CONNECT-007", "STOMP-SEND-003", "STOMP-SEND-004", "STOMP-SUBSCRIBE-001", "STOMP-SUBSCRIBE-002", "STOMP-SUBSCRIBE-005", "STOMP-SUBSCRIBE-006",
 	"STOMP-SUBSCRIBE-007", "STOMP-SUBSCRIBE-008", "STOMP-SUBSCRIBE-010", "STOMP-UNSUBSCRIBE-002", "STOMP-UNSUBSCRIBE-003", "STOMP-NACK-002",
 	"STOMP-TX-003", "STOMP-TX-004", "STOMP-TX-005", "STOMP-RECEIPT-001", "STOMP-ERROR-004", wire.RefusalLaw,
-	"STOMP-FRAME-001", "STOMP-FRAME-006", "STOMP-FRAME-010", "STOMP-FRAME-012", "STOMP-WS-001", "STOMP-WS-003",
 }
+
+// framingLaws are cited by the generators of a campaign alone, so that a plain run of one of these laws plays no sessions.
+var framingLaws = []string{"STOMP-FRAME-001", "STOMP-FRAME-006", "STOMP-FRAME-010", "STOMP-FRAME-012", "STOMP-WS-001", "STOMP-WS-003"}
 
 // sampled is how many sessions a plain run ends with.
 const sampled = 80
@@ -116,7 +118,9 @@ func Generators() (cases []conformance.Case) {
 		},
 	} {
 		p.id = "stomp/server/fuzz/" + p.id
-		cases = append(cases, p.asCase())
+		c := p.asCase()
+		c.Laws = slices.Concat(laws, framingLaws)
+		cases = append(cases, c)
 	}
 	return cases
 }

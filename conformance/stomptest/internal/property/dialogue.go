@@ -39,6 +39,7 @@ type dialogue struct {
 	refused  bool                  // the target has ended a session
 	stuck    bool                  // a write has timed out, so that the target may have half a frame
 	heard    time.Time             // when the latest bytes came
+	reusable []string              // its destinations that later dialogues may have
 	observer observer
 }
 
@@ -48,8 +49,8 @@ type slot struct {
 	conn, at int
 }
 
-// newDialogue opens the connections that the moves use.
-func newDialogue(s *wire.T, a abilities, moves []move, redelivers bool) *dialogue {
+// newDialogue opens the connections that the moves use. reuses says that it may have the destinations of earlier ones.
+func newDialogue(s *wire.T, a abilities, moves []move, redelivers, reuses bool) *dialogue {
 	s.Recycle()
 	a.peers = a.leastPeers()
 	for _, m := range moves {
@@ -72,6 +73,9 @@ func newDialogue(s *wire.T, a abilities, moves []move, redelivers bool) *dialogu
 		d.dests[dest] = fresh()
 		if i := slices.IndexFunc(moves, func(m move) bool { return uses(m) && m.Suffix != "" }); i >= 0 {
 			d.dests[dest] = s.Suffixed(d.dests[dest], "z"+string(moves[i].Suffix))
+		} else if reuses {
+			d.dests[dest] = cmp.Or(emptiedOf(s).take(topic, s.Timing().Close), d.dests[dest])
+			d.reusable = append(d.reusable, d.dests[dest])
 		}
 		if topic {
 			topics = append(topics, d.dests[dest])

@@ -171,7 +171,7 @@ func redelivers(s *wire.T, a abilities) bool {
 	if !s.Receipts("SEND") || !s.Has(wire.Acks) || !s.Has(wire.Redelivery) || a.noLoopback {
 		return false
 	}
-	d := newDialogue(s, a, []move{{Op: opSend, Conn: 1}}, false)
+	d := newDialogue(s, a, []move{{Op: opSend, Conn: 1}}, false, false)
 	defer d.close()
 	await := func(c int) bool {
 		return d.over == "" && d.peers[c] != nil && d.peers[c].Await(wire.Is("MESSAGE"), s.Timing().Reply/2).Frame != nil

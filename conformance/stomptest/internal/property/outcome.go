@@ -15,7 +15,7 @@ import (
 // session could not be played.
 func (c *comparison) outcome(t *conformance.T, moves []move, pause time.Duration) (seen string) {
 	res := t.Try(wire.Run(func(s *wire.T) {
-		d := newDialogue(s, c.abilities, moves, false)
+		d := newDialogue(s, c.abilities, moves, false, false)
 		d.mute, d.tardy, d.judge.acc = c.mute, true, nil
 		if d.over != "" {
 			return

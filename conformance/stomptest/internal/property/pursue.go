@@ -146,9 +146,13 @@ func (x *search) pursue(o outcome) (reported bool) {
 		return false
 	}
 	var needs []feature
-	if times > 0 || p.shown(2*racyPlays, o.moves, false) > 0 {
+	switch {
+	case times > 0 || p.shown(2*racyPlays, o.moves, false) > 0:
 		needs, steady = p.shrink(steady)
-	} else {
+	case o.reused:
+		release(nil, false) // an earlier session may have left something behind
+		return false
+	default:
 		needs = featuresIn(o.moves)
 	}
 	if !steady && p.latest.ofFraming {

@@ -43,9 +43,9 @@ type outcome struct {
 	res   conformance.CaseResult
 	found []conformance.Finding
 	// What the dialogue says of itself.
-	ended, lost, refused, connected, ofFraming bool
-	over                                       string
-	points                                     []string
+	ended, lost, refused, connected, ofFraming, reused bool
+	over                                               string
+	points                                             []string
 }
 
 func newSearch(t *conformance.T, p preset) *search {
@@ -73,18 +73,26 @@ const heavyBytes = 2 << 20
 
 type heavyKey struct{}
 
-// play runs a session as a trial. In haste it takes for lost what has not come within the quiet window.
-func (x *search) play(moves []move, hasty bool) outcome {
-	if s := sceneOf(moves); s.bytes*max(1, s.subscriptions) > heavyBytes {
-		heavy := casecontext.Shared[longlock.Mutex](x.t.Context(), heavyKey{})
-		heavy.Lock()
-		defer heavy.Unlock()
+func (x *search) awaitTurn(moves []move) (done func()) {
+	if s := sceneOf(moves); s.bytes*max(1, s.subscriptions) <= heavyBytes {
+		return func() {}
 	}
-	o := outcome{moves: moves}
+	heavy := casecontext.Shared[longlock.Mutex](x.t.Context(), heavyKey{})
+	heavy.Lock()
+	return heavy.Unlock
+}
+
+// play runs a session as a trial. In haste it takes for lost what has not come within the quiet window.
+func (x *search) play(moves []move, hasty bool) outcome { return x.playOn(moves, hasty, false) }
+
+// playOn is play, on the destinations of earlier sessions if reuses says so.
+func (x *search) playOn(moves []move, hasty, reuses bool) outcome {
+	o := outcome{moves: moves, reused: reuses}
 	var d *dialogue
+	done := x.awaitTurn(moves)
 	o.res = x.t.Try(wire.Run(func(s *wire.T) {
 		s.Generated = true
-		d = newDialogue(s, x.abilities, moves, x.redelivers)
+		d = newDialogue(s, x.abilities, moves, x.redelivers, reuses)
 		defer d.close()
 		d.hasty, o.connected = hasty, d.over == ""
 		for _, m := range moves {
@@ -92,12 +100,16 @@ func (x *search) play(moves []move, hasty bool) outcome {
 		}
 		d.report()
 	}))
+	done()
 	if d == nil || d.stuck || x.t.Context().Err() != nil {
 		o.over = cmp.Or(o.res.Reason, "the target stopped reading")
 		return o
 	}
 	o.found, o.points = vary.Deviations(o.res), d.observer.points
 	o.ended, o.lost, o.refused, o.over = d.ended || d.going(), d.judge.lost, d.refused, d.over
+	if len(o.found) == 0 {
+		d.giveBack()
+	}
 	if f := d.judge.found; f != nil && f.ofFraming {
 		o.ofFraming = true
 		if plain := x.play(changed(moves, func(m *move) { m.Framing = "" }), hasty); !plain.ended {
@@ -148,6 +160,7 @@ func (x *search) explore() {
 	}
 	x.shared.Coverage.Aim(x.goals()...)
 	var wg sync.WaitGroup
+	reuses := !x.shared.Until.IsZero() && wire.NewT(x.t).MakesUpNames()
 	running, unconnected := make(chan struct{}, width), 0
 	for n := range count {
 		running <- struct{}{}
@@ -161,7 +174,7 @@ func (x *search) explore() {
 		moves, keeping := x.draw(r), rand.New(rand.NewPCG(r.Uint64(), 0))
 		wg.Go(func() {
 			defer func() { <-running }()
-			o := x.play(moves, false)
+			o := x.playOn(moves, false, reuses && (n+1)%freshEvery > 0)
 			x.mu.Lock()
 			defer x.mu.Unlock()
 			if unconnected++; o.connected {

@@ -84,7 +84,10 @@ func newSwarm(a abilities, r *rand.Rand) *swarm {
 	w.headers, w.bodies, w.framed = sometimes(r, 3), sometimes(r, 4), sometimes(r, 6)
 	w.sized, w.counted = sometimes(r, 5), sometimes(r, 6)
 	w.heavy = 1 + r.IntN(2)
-	w.framing = generate.OneOf(r, slices.Sorted(maps.Keys(framings))...)
+	refused := func(name string) bool { return !framings[name].allowed(a) }
+	if allowed := slices.DeleteFunc(slices.Sorted(maps.Keys(framings)), refused); len(allowed) > 0 {
+		w.framing = generate.OneOf(r, allowed...)
+	}
 	// The cost of a session grows with these, so the largest are rare.
 	w.mostCount, w.largest = 129, 64<<10+1
 	switch n := r.IntN(96); {
@@ -234,7 +237,7 @@ func (w *swarm) adorn(m move, before []move, r *rand.Rand) move {
 	if m.command() != "" && !m.Bare && with(w.receipts) {
 		m.Receipt = vary.Text(grammar.ID(r, w.version))
 	}
-	if m.command() != "" && with(w.framed) && framings[w.framing].allowed(w.abilities) {
+	if m.command() != "" && with(w.framed) && w.framing != "" && framings[w.framing].allowed(w.abilities) {
 		m.Framing, m.Cut = w.framing, uint8(r.Uint32())
 	}
 	return m

@@ -1,7 +1,9 @@
 package server
 
 import (
+	"bytes"
 	"context"
+	"io"
 	"math/rand/v2"
 	"regexp"
 	"strconv"
@@ -11,10 +13,13 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/report"
+	"github.com/assay/assay/conformance/stomptest/internal/reference"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 	"github.com/assay/assay/conformance/suitetest"
+	"github.com/assay/assay/impl/stomp/broker"
 	"github.com/assay/assay/spec/testtier"
 )
 
@@ -101,6 +106,55 @@ func TestSessionsFindWhatNoCaseHas(t *testing.T) {
 			}
 		})
 	}
+}
+
+// beatsUntilAMessage returns the reference behind a proxy that passes no heart-beat once the connection has had a MESSAGE.
+func beatsUntilAMessage(t *testing.T) conformance.Target {
+	t.Helper()
+	return proxied(t, broker.Config{HeartBeat: reference.Config().HeartBeat}, func(_ *broker.Broker, client, server network.Conn) {
+		var wg sync.WaitGroup
+		defer wg.Wait()
+		wg.Go(func() {
+			_, _ = io.Copy(server, client)
+			_ = server.CloseWrite()
+		})
+		served, buf := false, make([]byte, 8<<10)
+		for {
+			n, err := server.Read(buf)
+			served = served || bytes.Contains(buf[:n], []byte("MESSAGE\n"))
+			if !served || string(buf[:n]) != "\n" {
+				_, _ = client.Write(buf[:n])
+			}
+			if err != nil {
+				_ = client.CloseWrite()
+				return
+			}
+		}
+	})
+}
+
+func TestVariedCasesFindWhatNeedsAHistory(t *testing.T) {
+	t.Parallel()
+	virtual.Run(t, "beats", func(t *testing.T) {
+		defects := fuzzUntilFound(t, conformance.Config{Target: beatsUntilAMessage(t), Seed: testtier.Seed()}, "varied/cases")
+		if len(defects) != 1 || !regexp.MustCompile("heart-beat.* when the connection has received a MESSAGE$").MatchString(defects[0].Headline) {
+			t.Errorf("found:%s", headlines(defects))
+		}
+	})
+}
+
+func TestCommandInLowerCaseHidesNoOtherDefect(t *testing.T) {
+	t.Parallel()
+	lower := fault{apply: on("MESSAGE", func(_ *link, f *passing) { f.Command = "message" })}
+	commits := fault{apply: on("ABORT", func(_ *link, f *passing) { f.Command = "COMMIT" })}
+	virtual.Run(t, "both", func(t *testing.T) {
+		cfg := conformance.Config{Target: faulty(t, lower, commits), Selection: conformance.Selection{Only: []string{"transaction/*", "STOMP-FRAME-004"}, Version: "1.2"}}
+		res := suitetest.Whole(t, Suite(), cfg, time.Hour)
+		found := headlines(report.Join(nil, res).Summary().Targets[0].Defects)
+		if res.Footer.Counts[conformance.Blocked] > 0 || !strings.Contains(found, "lower case") || !strings.Contains(found, "aborted transaction") {
+			t.Errorf("%v:%s", res.Footer.Counts, found)
+		}
+	})
 }
 
 func TestVariedCasesHoldOnTheReference(t *testing.T) {

@@ -82,6 +82,9 @@ func (b *Behaviour) neverErrs() bool {
 	return kinds >= 3 && !b.errs.Load()
 }
 
+// TopicsRetain reports whether a topic keeps a message for a later subscriber.
+func (b *Behaviour) TopicsRetain() bool { return b.topicsRetain }
+
 // leave takes over the balance of messages that a case sent and did not take.
 func (b *Behaviour) leave(balance map[string]int) {
 	b.mu.Lock()
