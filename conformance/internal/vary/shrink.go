@@ -24,7 +24,8 @@ func (s *search) controlled(ctx context.Context, o outcome) outcome {
 		if slices.ContainsFunc(other.found, sameAs(o.found[0])) {
 			return s.controlled(ctx, other)
 		}
-		if other.Verdict.Decided() {
+		// What a monitor finds may follow from the case being invalid in that version, which is no condition of the defect.
+		if other.Verdict.Decided() && !o.found[0].Monitored {
 			o.Needs = []Need{{When: "the version is " + instance.Version, Family: "version " + instance.Version}}
 		}
 		return o

@@ -188,7 +188,7 @@ func (p *pursuit) knownCause(steady bool) []feature {
 	p.known.mu.Lock()
 	var telling []feature
 	for _, t := range p.known.list {
-		if len(t.needs) > 0 && t.needs[0].Of != "" && t.needs[0].in(p.latest.moves) {
+		if len(t.needs) > 0 && (t.needs[0].Of != "" || t.kind.law == p.kind.law && !t.needs[0].inStepName) && t.needs[0].in(p.latest.moves) {
 			telling = append(telling, t.needs[0])
 		}
 	}
@@ -267,6 +267,9 @@ func (p *pursuit) shrinkForTest() (counterexample, conformance.CaseResult, confo
 func (c counterexample) name(f conformance.Finding) conformance.Finding {
 	if c.Racy && f.Headline != "" {
 		f.Symptom = f.For(strings.TrimSpace(f.When + " in some sessions"))
+	}
+	if c.Racy && f.Kind == conformance.SymptomRefused && f.Cause == "" {
+		f.Cause = "drops the connection in some sessions" // which frame was the last before that is chance
 	}
 	return vary.Conditioned(f, c.Needs)
 }
