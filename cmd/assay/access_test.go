@@ -88,7 +88,7 @@ func TestInitWritesAProfileThatWorks(t *testing.T) {
 	t.Setenv("ASSAY_HEADER_AUTHORIZATION", "Bearer CANARYtoken")
 	out := t.TempDir()
 	assay(t, "test", "stomp", target, "--profile", file, "--only", "STOMP-WS-*", "--skip", "STOMP-WS-004", "--out", out)
-	if f := result(t, out).Footer; f.Exit != 0 || f.Counts[conformance.Pass] != 3 {
+	if f := result(t, out).Footer; f.Exit != 0 || f.Counts[conformance.Pass] != 4 {
 		t.Errorf("%+v", f)
 	}
 }

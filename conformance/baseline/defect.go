@@ -32,7 +32,7 @@ func validateDefects(defects []Defect) error {
 		case strings.TrimSpace(d.Headline) == "":
 			return fmt.Errorf("defect %d has no headline", i+1)
 		case !d.Verdict.Deviation():
-			return fmt.Errorf("defect %q: verdict %q is not a deviation", d.Headline, d.Verdict)
+			return fmt.Errorf("defect %q: verdict is %q, and not fail, lax, inconclusive or blocked", d.Headline, d.Verdict)
 		case d.Expires != "" && err != nil:
 			return fmt.Errorf("defect %q: expires is %q, and not a date such as 2027-03-31", d.Headline, d.Expires)
 		}

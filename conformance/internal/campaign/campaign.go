@@ -131,7 +131,7 @@ func (c *campaign[R]) playInStep(ctx context.Context, all []*generator[R]) {
 		c.play(ctx, together...)
 		c.Corpus.Next += c.Corpus.stride
 		c.saveCorpus()
-		if !c.Health.Going(ctx) || len(together)+len(alone) == 0 || time.Now().After(c.end()) {
+		if !c.Health.Going(ctx) || len(together)+len(alone) == 0 || !time.Now().Before(c.end()) {
 			break
 		}
 		// A long campaign leaves more than one cleanup can take within its deadline.

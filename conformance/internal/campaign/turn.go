@@ -28,11 +28,12 @@ func (c *campaign[R]) play(ctx context.Context, rounds ...*round[R]) {
 			searchedUntil = o.ended
 		}
 	}
-	if end := c.end(); c.For >= wholeRounds && c.Coverage.running() && end.Before(searchedUntil) {
-		searchedUntil = end // no session has begun since
+	overdue := c.For >= wholeRounds && c.Coverage.running() && c.end().Before(searchedUntil)
+	if overdue {
+		searchedUntil = c.end() // no session has begun since
 	}
 	alive, why := c.Health.Answers(ctx)
-	if !alive || slices.ContainsFunc(rounds, func(o *round[R]) bool { return c.isNew(c.runner.Describe(o.res)) }) {
+	if overdue || !alive || slices.ContainsFunc(rounds, func(o *round[R]) bool { return c.isNew(c.runner.Describe(o.res)) }) {
 		defer c.Coverage.suspend(searchedUntil)()
 	}
 	switch {

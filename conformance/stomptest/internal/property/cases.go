@@ -22,6 +22,7 @@ type preset struct {
 	// perRound is how many sessions it plays in a round of a campaign, whose time belongs to the whole generator.
 	perRound      int
 	whole, sample bool
+	plainFrames   bool // so that it does not cite the laws of framing, and a run of those laws does not play it
 	needs         conformance.Needs
 	anyVersion    bool // it plays in the best one only
 	migrate       func(json.RawMessage, abilities) ([][]move, error)
@@ -29,15 +30,25 @@ type preset struct {
 
 func (p preset) swarm(a abilities, r *rand.Rand) *swarm {
 	w := newSwarm(a, r)
+	if p.plainFrames {
+		w.framing, w.stream = "", false
+	}
 	if p.narrow != nil {
 		p.narrow(w, r)
 	}
 	return w
 }
 
+func (p preset) laws() []string {
+	if p.plainFrames {
+		return laws
+	}
+	return slices.Concat(laws, framingLaws)
+}
+
 func (p preset) asCase() conformance.Case {
 	c := conformance.Case{
-		ID: p.id, Title: p.title, Laws: laws, Needs: p.needs, Run: p.run,
+		ID: p.id, Title: p.title, Laws: p.laws(), Needs: p.needs, Run: p.run,
 		Explores: !p.sample, Last: p.sample, Endless: p.whole, Monitored: true,
 	}
 	c.Needs.Options = append([]string{wire.Delivery}, c.Needs.Options...)
@@ -54,7 +65,7 @@ var laws = []string{
 	"STOMP-TX-003", "STOMP-TX-004", "STOMP-TX-005", "STOMP-RECEIPT-001", "STOMP-ERROR-004", wire.RefusalLaw,
 }
 
-// framingLaws are cited by the generators of a campaign alone, so that a plain run of one of these laws plays no sessions.
+// framingLaws are those about how frames are written, or cut off.
 var framingLaws = []string{"STOMP-FRAME-001", "STOMP-FRAME-006", "STOMP-FRAME-010", "STOMP-FRAME-012", "STOMP-WS-001", "STOMP-WS-003"}
 
 // sampled is how many sessions a plain run ends with.
@@ -65,7 +76,7 @@ const sampled = 80
 func Cases() []conformance.Case {
 	over := func(name, title string, peers int) conformance.Case {
 		return preset{
-			id: "stomp/server/property/" + name, title: title, peers: peers, perRound: 4, needs: conformance.Needs{Options: []string{wire.Loopback}},
+			id: "stomp/server/property/" + name, title: title, peers: peers, perRound: 4, plainFrames: true, needs: conformance.Needs{Options: []string{wire.Loopback}},
 			narrow: func(w *swarm, _ *rand.Rand) { w.peers = peers },
 		}.asCase()
 	}
@@ -118,9 +129,7 @@ func Generators() (cases []conformance.Case) {
 		},
 	} {
 		p.id = "stomp/server/fuzz/" + p.id
-		c := p.asCase()
-		c.Laws = slices.Concat(laws, framingLaws)
-		cases = append(cases, c)
+		cases = append(cases, p.asCase())
 	}
 	return cases
 }

@@ -311,7 +311,7 @@ func (x *search) conclude() {
 		undecided("%d of %d sessions left more states possible than the model may keep", x.lost, x.played)
 	case x.sample && !x.complete:
 		// A finding that the baseline lists may be among the sessions that a slow target has left no time for.
-		x.t.Untested(laws...)
+		x.t.Untested(x.laws()...)
 	}
 	x.t.Step()
 }
