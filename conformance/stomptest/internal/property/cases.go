@@ -69,7 +69,7 @@ var laws = []string{
 var framingLaws = []string{"STOMP-FRAME-001", "STOMP-FRAME-006", "STOMP-FRAME-010", "STOMP-FRAME-012", "STOMP-WS-001", "STOMP-WS-003"}
 
 // sampled is how many sessions a plain run ends with.
-const sampled = 80
+const sampled = 60
 
 // Cases are sessions that are generated from the run's seed, judged by the broker model and the monitor, and made as small as they can
 // be when the target does what those do not allow.

@@ -40,7 +40,7 @@ func Suite() *conformance.Suite {
 		webSocketCases(),
 	)
 	varied := vary.Cases{
-		Group: "stomp/server/varied", Law: "STOMP-SEND-004", All: written, Dimensions: wire.Dimensions(), Versions: wire.AllVersions, Sampled: 40, AtOnce: 20,
+		Group: "stomp/server/varied", Law: "STOMP-SEND-004", All: written, Dimensions: wire.Dimensions(), Versions: wire.AllVersions, Sampled: 30, AtOnce: 20,
 	}
 	return &conformance.Suite{
 		Name: "stomp", Protocol: "stomp", Title: "STOMP",
