@@ -10,6 +10,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
 // A defect would end session after session, and hide what lies behind it. So a run learns what each one needs, and leaves one of those
@@ -129,6 +130,7 @@ const steadyPlays, racyPlays = 3, 12
 
 // pursue shrinks the first failure of a session, and reports it unless it has turned out to be known or a delay.
 func (x *search) pursue(o outcome) (reported bool) {
+	o = x.withReceipts(o)
 	first := o.found[0]
 	p := &pursuit{search: x, kind: kindOf(first), latest: o, finding: first}
 	if x.t.Input() != nil {
@@ -177,6 +179,19 @@ func (x *search) pursue(o outcome) (reported bool) {
 	}
 	x.report(found, p.latest.res, p.finding)
 	return true
+}
+
+// withReceipts returns the same refusal in a session whose frames wait for their receipts, if it shows there. Only those tell which
+// frame was refused.
+func (x *search) withReceipts(o outcome) outcome {
+	waiting := changed(o.moves, func(m *move) { m.Bare = false })
+	if o.found[0].Law != wire.RefusalLaw || sameMoves(waiting, o.moves) {
+		return o
+	}
+	if other := x.play(waiting, false); len(other.found) > 0 && other.found[0].Law == wire.RefusalLaw {
+		return other
+	}
+	return o
 }
 
 // knownCause returns the needs of another failure without which a race does not show. What a known defect leads to in a session is
