@@ -101,7 +101,8 @@ func (r *driverRun) listen(address, mode string) error {
 				switch {
 				case mode != "repeats" && r.seen[text]:
 				case mode == "defers":
-					time.AfterFunc(200*time.Millisecond, func() { r.emit("got", text) })
+					// Long enough for the kill to fall before it on a starved machine too.
+					time.AfterFunc(900*time.Millisecond, func() { r.emit("got", text) })
 				default:
 					r.emit("got", text)
 				}

@@ -22,6 +22,18 @@ var removed = []Change{
 	{Released: "DISCONNECT is answered"},
 	{Released: "connecting once more"},
 	{Released: "the frame is valid in its session"},
+	// These were checks of generators, to which no baseline applied.
+	{Released: "a body arrives unchanged"},
+	{Released: "a user header arrives unchanged"},
+	{Released: "a user header is passed on"},
+	{Released: "a user header keeps the white space at its ends"},
+	{Released: "of a repeated header the first value counts"},
+	{Released: "a valid ack mode is accepted"},
+	{Released: "the ACK of an unsettled message is accepted"},
+	{Released: "the NACK of an unsettled message is accepted"},
+	{Released: "a message that was acknowledged, or needs no ACK, does not come back"},
+	{Released: "redelivery is the server's choice"},
+	{Released: "a message reaches every subscriber of a topic, and one of a queue, whatever its size and their ack modes"},
 }
 
 // Original returns a reason in its released wording.
