@@ -129,6 +129,11 @@ func (s *search) playRound() []outcome {
 		if !ok || i > 0 && s.t.TimeUp() {
 			break
 		}
+		// Nothing that such a case finds is reported, and it may wait out a deadline.
+		if s.sample && slices.Contains(s.shared.Earlier.Cases, s.instance(in).ID()) {
+			<-running
+			continue
+		}
 		o := &outcome{}
 		outcomes, played = append(outcomes, o), append(played, in)
 		wg.Go(func() {
