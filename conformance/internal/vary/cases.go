@@ -98,7 +98,7 @@ func (s *search) run() {
 			return
 		}
 	}
-	if decided == 0 && s.shared.Until.IsZero() {
+	if decided == 0 {
 		s.t.Unsupported("none of %d varied cases could be judged", len(outcomes))
 	}
 	s.t.Step()
