@@ -89,7 +89,7 @@ var plainFeatures = slices.Concat(framingFeatures(), []feature{
 	ofSteps("a connection ends inside a frame", "cut", []string{"FRAME-001"}, insteadOfLeaving(byCutting, byClosing)),
 	ofSteps("a client sends DISCONNECT", "DISCONNECT", []string{"DISCONNECT"}, instead(opDisconnect, opDrop)),
 	ofSteps("a client's connection is reset", "reset", []string{"DISCONNECT"}, insteadOfLeaving("", byClosing)),
-	ofSteps("a client's connection ends", "leaving", []string{"DISCONNECT"}, instead(opDrop, "")),
+	ofSteps("a client's connection ends", "leaving", []string{"DISCONNECT", "TX-005"}, instead(opDrop, "")),
 	ofSteps("an ACK is sent", "ACK", ackLaws, instead(opAck, "")),
 	ofSteps("the ack mode is client-individual", "ack mode", ackLaws, insteadOfMode("client-individual", "client")),
 	weak(ofSteps("the ack mode is not auto", "not auto", ackLaws, func(m *move) {
