@@ -10,6 +10,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/vary"
+	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
 
@@ -36,7 +37,13 @@ type kind struct {
 	verdict       conformance.Verdict
 }
 
-func kindOf(f conformance.Finding) kind { return kind{f.Law, f.Base(), f.Verdict} }
+func kindOf(f conformance.Finding) kind {
+	// Whether a message that has escaped its transaction is read before or after the end of that is chance.
+	if base := f.Base(); base == monitor.AfterAbort.Base() || base == monitor.AfterLeaving.Base() {
+		return kind{"STOMP-TX-003", monitor.BeforeCommit.Base(), f.Verdict}
+	}
+	return kind{f.Law, f.Base(), f.Verdict}
+}
 
 func (t *trigger) within(moves []move) bool {
 	return !slices.ContainsFunc(t.needs, func(f feature) bool { return !f.in(moves) })
@@ -130,7 +137,7 @@ const steadyPlays, racyPlays = 3, 12
 
 // pursue shrinks the first failure of a session, and reports it unless it has turned out to be known or a delay.
 func (x *search) pursue(o outcome) (reported bool) {
-	o = x.withReceipts(o)
+	o = x.steadier(o)
 	first := o.found[0]
 	p := &pursuit{search: x, kind: kindOf(first), latest: o, finding: first}
 	if x.t.Input() != nil {
@@ -166,7 +173,7 @@ func (x *search) pursue(o outcome) (reported bool) {
 		return false
 	}
 	release(needs, true)
-	found := counterexample{Moves: p.latest.moves, Law: p.kind.law, Base: p.kind.headline, Racy: !steady, Timed: p.finding.Timed}
+	found := counterexample{Moves: p.latest.moves, Law: p.finding.Law, Base: p.finding.Base(), Racy: !steady, Timed: p.finding.Timed}
 	if steady {
 		found.Needs = worthNaming(needs, p.finding)
 	}
@@ -181,14 +188,20 @@ func (x *search) pursue(o outcome) (reported bool) {
 	return true
 }
 
-// withReceipts returns the same refusal in a session whose frames wait for their receipts, if it shows there. Only those tell which
-// frame was refused.
-func (x *search) withReceipts(o outcome) outcome {
-	waiting := changed(o.moves, func(m *move) { m.Bare = false })
-	if o.found[0].Law != wire.RefusalLaw || sameMoves(waiting, o.moves) {
+// steadier returns the same failure in a session that leaves less to chance, if it shows there. Only receipts tell which frame was
+// refused, and a message that comes before its COMMIT may be read behind it.
+func (x *search) steadier(o outcome) outcome {
+	moves, k := o.moves, kindOf(o.found[0])
+	switch {
+	case k.law == wire.RefusalLaw:
+		moves = changed(moves, func(m *move) { m.Bare = false })
+	case k.headline == monitor.BeforeCommit.Base():
+		moves = x.possible(changed(moves, instead(opCommit, opAbort)))
+	}
+	if sameMoves(moves, o.moves) {
 		return o
 	}
-	if other := x.play(waiting, false); len(other.found) > 0 && other.found[0].Law == wire.RefusalLaw {
+	if other := x.play(moves, false); len(other.found) > 0 && kindOf(other.found[0]).law == k.law {
 		return other
 	}
 	return o
@@ -276,7 +289,7 @@ func (p *pursuit) shrinkForTest() (counterexample, conformance.CaseResult, confo
 		s.fails = func(moves []move) bool { return p.shown(1, moves, false) > 0 }
 		s.reduce()
 	}
-	return counterexample{Moves: p.latest.moves, Law: p.kind.law}, p.latest.res, p.finding
+	return counterexample{Moves: p.latest.moves, Law: p.finding.Law}, p.latest.res, p.finding
 }
 
 func (c counterexample) name(f conformance.Finding) conformance.Finding {

@@ -87,8 +87,7 @@ func unwrittenFaults() []fault {
 				}
 			}
 		})},
-		// Whether the message is seen before or after its transaction ends is chance, and each headline is true of the fault.
-		{"large-escapes", "(before its COMMIT|of an aborted transaction|uncommitted transaction when its connection ends) when the body has 10241 bytes or more$", on("SEND", func(_ *link, f *passing) {
+		{"large-escapes", "before its COMMIT when the body has 10241 bytes or more$", on("SEND", func(_ *link, f *passing) {
 			if len(f.Body) > 10<<10 {
 				f.Without("transaction")
 			}
