@@ -9,8 +9,18 @@ import (
 	"github.com/assay/assay/conformance/internal/confirm"
 )
 
-// judgeLast records the results of the cases that come last.
+// judgeLast records the results of the cases that come last. They mostly wait, so they are tried side by side. One that does not pass
+// there runs alone, and then knows what those before it have found.
 func (r *run) judgeLast(ctx context.Context, last []Instance) {
+	if len(last) > 1 && !r.oneByOne() {
+		var jobs []job
+		for _, in := range last {
+			jobs = append(jobs, job{in: in, optional: true})
+		}
+		r.earlier = r.foundBefore(last)
+		unpassed := r.judgeTogether(ctx, jobs)
+		last = slices.DeleteFunc(last, func(in Instance) bool { return !slices.Contains(unpassed, in) })
+	}
 	for i, in := range last {
 		r.earlier = r.foundBefore(last[i:])
 		res, final := r.first(ctx, job{in: in})

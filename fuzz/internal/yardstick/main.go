@@ -20,12 +20,13 @@ import (
 var (
 	open     = flag.Bool("open", false, "take the half that checks may be written for, not the frozen one")
 	sample   = flag.Int("sample", 1000, "the most mutants to take")
+	skip     = flag.Int("skip", 0, "how many mutants to leave out first, such as those that have been read")
 	parallel = flag.Int("parallel", 2, "how many mutants run at a time")
 	fuzzFor  = flag.Duration("for", 30*time.Second, "how long a mutant that passes test is fuzzed")
 )
 
 func main() {
-	if flag.Parse(); flag.NArg() == 0 || *parallel < 1 || *sample < 1 {
+	if flag.Parse(); flag.NArg() == 0 || *parallel < 1 || *sample < 1 || *skip < 0 {
 		log.Fatal("usage: yardstick [flags] ASSAY...")
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
@@ -41,7 +42,7 @@ func measure(ctx context.Context, builds []string) error {
 		return err
 	}
 	half := slices.DeleteFunc(slices.Clone(all), func(m mutant) bool { return m.frozen() == *open })
-	chosen := half[:min(len(half), *sample)]
+	chosen := half[min(len(half), *skip):min(len(half), *skip+*sample)]
 	fmt.Printf("%d mutants, %d in this half, %d taken\n", len(all), len(half), len(chosen))
 	// A build that accuses the broker as it is would catch every mutant.
 	control, err := try(ctx, nil, builds)

@@ -203,7 +203,7 @@ var anyProducers = [][2]string{
 	{subscribed + "a>SEND|destination:q|content-length:2||a|; " + aMessage + "1|content-length:1||a", "server SEND-004 Trims whitespace from bodies"},
 	{subscribed + inTransaction + ordered, "server TX-003 Delivers a message sent in a transaction before its COMMIT"},
 	{subscribed + inTransaction + "b>ABORT|transaction:t; " + ordered, "server TX-003 Delivers the messages of an aborted transaction"},
-	{subscribed + inTransaction + "b,; " + ordered, "server TX-005 Delivers the messages of an uncommitted transaction when its connection ends"},
+	{subscribed + inTransaction + "b,; " + ordered, "server TX-005 Delivers the messages of an uncommitted transaction at the end of its connection"},
 	{subscribed + "a>SEND|destination:q|x:a |y:1; a>SEND|destination:q|z:1; " + aMessage + "1|x:a|y:1", "server SEND-003 Trims whitespace from header values"},
 	{
 		acking + "a>SEND|destination:q|x:a; " + aMessage + "1|ack:1|x:a; a>NACK|id:1; " + aMessage + "2|ack:2|redelivered:true",

@@ -18,7 +18,7 @@ var (
 	Lost           = Fault(conformance.SymptomMissing, "", conformance.LosesData, "Does not deliver a message")
 	BeforeCommit   = Fault(conformance.SymptomUnexpected, "transaction", conformance.LosesData, "Delivers a message sent in a transaction before its COMMIT")
 	AfterAbort     = Fault(conformance.SymptomUnexpected, "ABORT", conformance.LosesData, "Delivers the messages of an aborted transaction").After(BeforeCommit)
-	AfterLeaving   = Fault(conformance.SymptomUnexpected, "DISCONNECT", conformance.LosesData, "Delivers the messages of an uncommitted transaction when its connection ends").After(BeforeCommit)
+	AfterLeaving   = Fault(conformance.SymptomUnexpected, "DISCONNECT", conformance.LosesData, "Delivers the messages of an uncommitted transaction at the end of its connection").After(BeforeCommit)
 	Unsubscribed   = Fault(conformance.SymptomUnexpected, "UNSUBSCRIBE", conformance.LosesData, "Goes on delivering to a subscription after UNSUBSCRIBE")
 	KeepsDeparted  = Fault(conformance.SymptomMissing, "reset", conformance.LosesData, "Goes on giving a queue's messages to a consumer whose connection was reset")
 	SecondReceipt  = Fault(conformance.SymptomDuplicate, "RECEIPT", conformance.Misbehaves, "Sends a RECEIPT twice").After(WrongReceiptID)

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/assay/assay/conformance/internal/casecontext"
-	"github.com/assay/assay/conformance/internal/liveness"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
 )
@@ -132,8 +130,8 @@ func (d *dialogue) demand(markers []string) {
 	}
 	for began, within := time.Now(), d.patience(); !d.until(settled, time.Now().Add(d.s.Timing().Quiet/3)) && d.going(); {
 		limit := within
-		if casecontext.From(d.s.Context()).Patient && d.overtaken(owed, markers) {
-			limit = 2 * within / liveness.Patience
+		if d.overtaken(owed, markers) {
+			limit = d.s.WithoutUtmost(within)
 		}
 		if time.Now().Before(d.extended(began, limit)) {
 			continue

@@ -307,6 +307,8 @@ func (x *search) conclude() {
 	switch {
 	case x.played == 0, x.ended == 0 && x.lost < x.played && (x.played > few || x.shared.Until.IsZero()):
 		undecided("none of %d sessions came to its end: %s", x.played, strings.Join(reasons, "; "))
+	case x.ended == 0 && x.lost < x.played:
+		x.t.Untested(x.laws()...) // a few sessions may all meet a known defect
 	case 2*x.lost > x.played && x.played > few:
 		undecided("%d of %d sessions left more states possible than the model may keep", x.lost, x.played)
 	case x.sample && !x.complete:

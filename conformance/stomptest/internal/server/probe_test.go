@@ -91,3 +91,31 @@ func TestOneSlowConnectionDoesNotMisleadTheProbe(t *testing.T) {
 		})
 	}
 }
+
+// A broker that has no queues refuses them, or the profile says so. One that confirms their messages and delivers none is not green.
+func TestDestinationsThatDeliverNothingAreNotGreen(t *testing.T) {
+	t.Parallel()
+	for option, prefix := range map[string]string{wire.Queues: "/queue/", wire.Topics: "/topic/"} {
+		under := func(f *passing) bool { return strings.HasPrefix(f.Get("destination"), prefix) }
+		loses := fault{apply: on("MESSAGE", func(_ *link, f *passing) { f.drop = under(f) })}
+		refuses := fault{apply: refusingIf(func(_ *link, f *passing) bool { return f.is("SEND", "SUBSCRIBE") && under(f) })}
+		for name, c := range map[string]struct {
+			fault       fault
+			unsupported map[string]string
+			want        conformance.Verdict
+		}{
+			"lost":     {loses, nil, conformance.Inconclusive},
+			"declared": {loses, map[string]string{option: "it has none"}, conformance.Pass},
+			"refused":  {refuses, nil, conformance.Pass},
+		} {
+			virtual.Run(t, option+" "+name, func(t *testing.T) {
+				cfg := conformance.Config{Target: faulty(t, c.fault), Selection: conformance.Selection{Only: []string{"send/is-delivered@1.2"}}}
+				cfg.Profile.Unsupported = c.unsupported
+				res := suitetest.Whole(t, Suite(), cfg, time.Hour)
+				if res.Footer.Counts[c.want] != 1 {
+					t.Errorf("%v, want %s", res.Footer.Counts, c.want)
+				}
+			})
+		}
+	}
+}

@@ -25,6 +25,9 @@ func sendCases() []conformance.Case {
 				s.Connect("producer").Deliver(place, "hello")
 				c.MessageOf("STOMP-SEND-004", "a MESSAGE carries the body of the SEND", "hello")
 				c.Quiet("STOMP-SEND-004", "one SEND makes one MESSAGE", wire.HasBody("hello"))
+				if s.Known.Undelivered != "" {
+					s.Inconclusive("%s", s.Known.Undelivered)
+				}
 			}),
 		},
 		{

@@ -98,7 +98,7 @@ func (p *Conn) Apart(octets []byte) {
 
 // RequireApart is for a case about splits. It waits longer for each read, and does not pass if a stall has joined pieces even so.
 func (p *Conn) RequireApart() {
-	p.readWait = p.T.Timing().Reply / 2
+	p.readWait = p.T.WithoutUtmost(p.T.Timing().Reply) / 2
 	p.T.controls = append(p.T.controls, control{run: func(s *T) {
 		if p.unheeded {
 			s.Inconclusive("the target read nothing for %v, so it may have read several pieces as one; raise deadlines.reply", p.readWait)
@@ -114,7 +114,7 @@ func sleepAMoment() bool {
 // OctetByOctet writes a frame so that the target reads each octet by itself. A target may limit the time that a frame takes, so a slow
 // one is waited for during half a reply only.
 func (p *Conn) OctetByOctet(frame []byte) {
-	deadline := time.Now().Add(p.T.Timing().Reply / 2)
+	deadline := time.Now().Add(p.T.WithoutUtmost(p.T.Timing().Reply) / 2)
 	for i := range frame {
 		if time.Now().Before(deadline) {
 			p.Apart(frame[i : i+1])

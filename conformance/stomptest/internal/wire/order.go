@@ -39,7 +39,7 @@ func (p *Conn) wait(within time.Duration, look func(deadline time.Time) bool) {
 	// A wait that has utmost patience ends as soon as order has proved the loss.
 	early := casecontext.From(s.Context()).Patient && within >= s.Timing().Reply
 	if early {
-		within = 2 * within / liveness.Patience
+		within = s.WithoutUtmost(within)
 	}
 	for range maxWindows {
 		if look(time.Now().Add(within)) {
@@ -54,6 +54,15 @@ func (p *Conn) wait(within time.Duration, look func(deadline time.Time) bool) {
 		end = time.Now()
 	}
 	look(end)
+}
+
+// WithoutUtmost returns a time that an attempt with utmost patience has lengthened as it would be with doubled deadlines. Only an
+// answer that may be lost is worth the longer wait.
+func (s *T) WithoutUtmost(d time.Duration) time.Duration {
+	if casecontext.From(s.Context()).Patient {
+		return 2 * d / liveness.Patience
+	}
+	return d
 }
 
 // awaitsSession reports whether all that the client has sent is an ordinary CONNECT.
@@ -76,7 +85,7 @@ func (p *Conn) dropped() bool {
 // writeAside writes a frame that only the monitor is told of.
 func (p *Conn) writeAside(f *Frame) {
 	if p.T.Known.paced {
-		p.awaitRead(p.T.Timing().Reply, sleepAMoment)
+		p.awaitRead(p.T.WithoutUtmost(p.T.Timing().Reply), sleepAMoment)
 	}
 	octets := p.Encode(f)
 	_ = p.traffic.monitored.Wrote(conformance.ClientSide, octets, time.Now()) // the frame is valid

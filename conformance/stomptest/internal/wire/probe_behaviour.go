@@ -33,6 +33,7 @@ func (s *T) probeBehaviour(caps *conformance.Capabilities) {
 		}
 		return
 	}
+	s.Known.Undelivered = cmp.Or(s.confirmedInVain(queue, "queue", s.Section().QueueName), s.confirmedInVain(topic, "topic", s.Section().TopicName))
 	s.recorder.notePlainFaults()
 	if s.Known.noTopicNames {
 		s.probeReceipts("SEND", "SUBSCRIBE", "UNSUBSCRIBE")
@@ -65,6 +66,16 @@ func (s *T) undelivered(refusal string) string {
 		return "the target answers CONNECT and nothing after it: no RECEIPT, and no MESSAGE at " + at + "; " + remedy
 	}
 	return "the target refuses " + at + ", also with letters and digits only: " + refusal + "; " + remedy
+}
+
+// confirmedInVain tells a broker that has no such destinations, and says so or ignores the frames, from one whose destinations may be
+// broken. STOMP leaves their meaning open, so only a profile can settle the second.
+func (s *T) confirmedInVain(t *trial, field string, spell func(name string) string) string {
+	if !t.confirmed || t.late > 0 || t.refusal != "" || s.Known.listed != nil {
+		return ""
+	}
+	return fmt.Sprintf("the target confirms a SEND to %s, and delivers nothing from there. If it spells them otherwise, set %s in a profile; "+
+		"if it has none, list %s under unsupported", spell("NAME"), field, t.option)
 }
 
 var receiptCommands = []string{"SEND", "SUBSCRIBE", "UNSUBSCRIBE", "BEGIN", "COMMIT", "ABORT", "DISCONNECT"}
@@ -121,6 +132,7 @@ type trial struct {
 	conns               []*Conn
 	early, late         int            // copies received of the message sent before, and after, they subscribed
 	copies              map[string]int // received of each late message
+	confirmed           bool           // a SEND got its RECEIPT
 	refusal             string         // the first ERROR, or the end of a connection
 }
 
@@ -182,9 +194,11 @@ func (t *trial) sendEarly() {
 		sender.Send(f)
 		return
 	}
-	if o := sender.Ask(f); o.Error != nil {
+	o := sender.Ask(f)
+	if o.Error != nil {
 		sender.Inbox = slices.Insert(sender.Inbox, 0, o.Error) // the trial's refusal quotes it
 	}
+	t.confirmed = o.Frame != nil
 }
 
 // count takes in what the subscribers have received.
