@@ -102,6 +102,10 @@ func (m *Matrix) defect(t *Target, c *cause) Defect {
 	// A lax fault may explain a fail, which must then be the evidence.
 	if worst := slices.MinFunc(group, simpler); worst.Finding.Verdict != best.Finding.Verdict {
 		best = withProgram(worst, group, simpler)
+		// Experiments have shown what that one needs, while a race may even name the wrong frame.
+		if shown := best.symptom(); shown.Conditional && !s.Conditional && shown.Kind == s.Kind {
+			s = shown
+		}
 	} else {
 		best = withProgram(best, c.own, simpler)
 	}

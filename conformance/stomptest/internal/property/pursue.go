@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/pool"
 	"github.com/assay/assay/conformance/internal/vary"
 	"github.com/assay/assay/conformance/stomptest/internal/monitor"
 	"github.com/assay/assay/conformance/stomptest/internal/wire"
@@ -123,6 +124,9 @@ type pursuit struct {
 
 // shown plays a session n times at once, and returns in how many of them the failure has shown.
 func (p *pursuit) shown(n int, moves []move, hasty bool) (times int) {
+	if !cheap(moves) {
+		n = min(n, max(steadyPlays, n/4)) // dozens at once would keep a broker busy for many seconds
+	}
 	for _, o := range p.playAll(n, moves, hasty) {
 		if i := slices.IndexFunc(o.found, func(f conformance.Finding) bool { return kindOf(f) == p.kind }); i >= 0 {
 			p.latest, p.finding = o, o.found[i]
@@ -188,6 +192,9 @@ func (x *search) pursue(o outcome) (reported bool) {
 	return true
 }
 
+// overdue reports whether a round has spent too long on its failures to begin more experiments. All other rounds wait for it.
+func (x *search) overdue() bool { return time.Since(x.pursuing) > x.t.Timing().Case }
+
 // steadier returns the same failure in a session that leaves less to chance, if it shows there. Only receipts tell which frame was
 // refused, and a message that comes before its COMMIT may be read behind it.
 func (x *search) steadier(o outcome) outcome {
@@ -210,7 +217,7 @@ func (x *search) steadier(o outcome) outcome {
 // knownCause returns the needs of another failure without which a race does not show. What a known defect leads to in a session is
 // often a matter of chance, and such a session cannot be shrunk far enough to tell.
 func (p *pursuit) knownCause(steady bool) []feature {
-	if steady {
+	if steady || p.overdue() {
 		return nil
 	}
 	p.known.mu.Lock()
@@ -266,7 +273,7 @@ func (p *pursuit) shrink(steady bool) (needs []feature, stillSteady bool) {
 	case times == steadyPlays && steady:
 		// A need is named only if the failure was seen to stay away without it, for which shrinking may have had no time.
 		if late {
-			needs = slices.DeleteFunc(append(textTraitsIn(s.moves), needs...), func(f feature) bool { return !p.passes(f, s.moves) })
+			needs = p.needed(append(textTraitsIn(s.moves), needs...), s.moves)
 		}
 		return needs, true
 	case times == 0 && (p.finding.Timed || p.shown(racyPlays, s.moves, false) == 0):
@@ -276,10 +283,24 @@ func (p *pursuit) shrink(steady bool) (needs []feature, stillSteady bool) {
 	return needs, false
 }
 
-// passes reports whether a session shows nothing without a feature.
-func (p *pursuit) passes(f feature, moves []move) bool {
-	control := *p
-	return control.shown(1, p.possible(f.remove(moves)), true) == 0
+// needed returns the features without which a session shows nothing. It tries several at once, since the session may take seconds.
+func (p *pursuit) needed(features []feature, moves []move) (needs []feature) {
+	passes, running := make([]bool, len(features)), make(pool.Slots, min(racyPlays, p.t.Parallel()))
+	var wg sync.WaitGroup
+	for i, f := range features {
+		control, release := *p, running.Take()
+		wg.Go(func() {
+			defer release()
+			passes[i] = control.shown(1, p.possible(f.remove(moves)), true) == 0
+		})
+	}
+	wg.Wait()
+	for i, f := range features {
+		if passes[i] {
+			needs = append(needs, f)
+		}
+	}
+	return needs
 }
 
 // shrinkForTest shrinks briefly, since go test gives an input only ten seconds.

@@ -34,7 +34,8 @@ type search struct {
 	early         map[string]int // why sessions ended early
 	recent        [][]move
 	failed        []outcome
-	complete      bool // every session that was planned has been played
+	complete      bool      // every session that was planned has been played
+	pursuing      time.Time // since when
 }
 
 // An outcome is what came of a session.
@@ -285,9 +286,17 @@ func (p preset) run(_ context.Context, t *conformance.T) {
 	slices.SortStableFunc(x.failed, func(a, b outcome) int {
 		return cmp.Or(len(a.moves)-len(b.moves), bytes.Compare(encode(a.moves), encode(b.moves)))
 	})
-	if !slices.ContainsFunc(x.failed, x.pursue) {
-		x.conclude()
+	x.pursuing = time.Now()
+	for i, o := range x.failed {
+		// A campaign meets the other failures again, but the sample has only this round.
+		if i > 0 && !x.sample && x.overdue() {
+			break
+		}
+		if x.pursue(o) {
+			return
+		}
 	}
+	x.conclude()
 }
 
 // conclude gives the verdict of a round that has found nothing new.

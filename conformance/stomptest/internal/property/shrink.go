@@ -54,6 +54,9 @@ func (s *shrinker) editAt(at int, change func(*move)) bool {
 
 // reduce returns what the least session needs, the most telling first.
 func (s *shrinker) reduce() []feature {
+	if len(s.moves) > longSession {
+		s.halve()
+	}
 	s.dropAdornments()
 	for before := len(s.moves) + 1; len(s.moves) < before; {
 		before = len(s.moves)
@@ -79,6 +82,18 @@ func (s *shrinker) reduce() []feature {
 	needs = slices.DeleteFunc(needs, func(f feature) bool { return !f.in(s.moves) })
 	slices.SortStableFunc(needs, func(a, b feature) int { return one(a.weak) - one(b.weak) })
 	return needs
+}
+
+// A session of more than longSession moves takes seconds, which leaves time for few tries.
+const longSession = 40
+
+// halve keeps either half of a session for as long as one fails.
+func (s *shrinker) halve() {
+	for half := len(s.moves) / 2; half > longSession/4; half = len(s.moves) / 2 {
+		if !s.try(s.moves[:half]) && !s.try(s.moves[half:]) {
+			return
+		}
+	}
 }
 
 // dropAdornments takes out whole kinds of them first, which makes every later try cheaper.
