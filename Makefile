@@ -36,7 +36,8 @@ JOBS ?= 6
 GO_TEST := GOGC=400 go test -p $(JOBS) -parallel 4 -vet=off
 
 # Tests that start many processes or wait for them, which virtual time cannot shorten. The gate runs them too.
-SLOW := DefectsOfADriverProgram SidesAreKilled DatabusFaults TesteeWithoutAServerEnds ClientAdaptersKeepTheFrame ClientTargetIsACommandThatRuns \
+SLOW := DefectsOfADriverProgram SidesAreKilled ReceiverIsKilledAtEachPoint WorkersCompete \
+	DatabusFaults TesteeWithoutAServerEnds ClientAdaptersKeepTheFrame ClientTargetIsACommandThatRuns \
 	StartConfirmsACrashAndReplaysIt StartInOtherCommands ABrokerThatDiesOfTheProbeIsJudgedWithFramesThatItSurvives CrashReplayGivesItsVerdict \
 	ADestinationThatStopsWorkingIsOneDefect AScriptShowsItsFaultAndNothingOnTheReference AScriptShowsItsFaultAndNothingOnASoundRelay \
 	AScriptShowsItsFaultAndNothingOnASoundServer AScriptShowsTheFaultOfAGateway AParserThatDiesOfAStream \

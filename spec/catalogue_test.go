@@ -52,7 +52,7 @@ func TestCountsOfTheCatalogue(t *testing.T) {
 		"substrate acceptor": 6, "substrate relay": 14, "substrate journal": 8, "substrate model": 3,
 		"databus": 164, "databus MUST": 121, "databus SHOULD": 6, "databus REFERENCE": 37, "databus decision": 4,
 		"databus databus": 28, "databus runtime": 95, "databus storage-writer": 6, "databus model": 35,
-		"delivery": 10, "delivery MUST": 10, "delivery channel": 10,
+		"delivery": 12, "delivery MUST": 12, "delivery channel": 12,
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("counts differ (-want +got):\n%s", diff)

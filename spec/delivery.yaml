@@ -22,11 +22,14 @@
   statement: >-
     Under at-least-once, each message that the sender's library has acknowledged is handed to the receiver's application, although the broker, the
     receiver or the sender is killed and started again on its store, or the broker is paused. What a killed sender had not acknowledged may arrive
-    or not.
+    or not. If the receiver has a store, the message's effect is in it. Among competing workers, some worker finishes the message, although another
+    is killed, stopped or paused.
   kind: safety
   source: SUBSTRATE-OUTBOX-001, SUBSTRATE-OUTBOX-007, SUBSTRATE-DEDUPE-008
   check: Send SIGKILL while many streams are each at another point of an exchange, start the process again, and wait for every acknowledged message.
-  notes: SIGKILL leaves the system's page cache intact, so this does not test fsync.
+  notes: >-
+    SIGKILL leaves the system's page cache intact, so this does not test fsync. Without a store, one message may have been handled just before a
+    kill of the receiver, and never be reported.
 
 - id: DELIVERY-DUPLICATE-001
   role: channel
@@ -46,7 +49,8 @@
   title: A crash does not bring back an old message
   statement: >-
     Under at-most-once, no message is handed to the receiver's application twice, although a process is killed and started again on its store, or
-    the broker is paused. Only a message that was being handed over when the receiver was killed may come once more.
+    the broker is paused. Only a message that was being handed over when the receiver was killed may come once more. If the receiver has a store,
+    no effect is in it twice, without exception. Among competing workers without a store, no message is started twice.
   kind: safety
   source: SUBSTRATE-DEDUPE-002, SUBSTRATE-DEDUPE-008, SUBSTRATE-OUTBOX-003
   check: Deliver some messages and let the receiver rest, send more, kill the process, start it again, and count the deliveries of each message.
@@ -122,3 +126,26 @@
   kind: liveness
   source: SUBSTRATE-RECONNECT-001
   check: Drop all bytes of a link and keep both sockets open, while it is idle and while messages are sent.
+
+- id: DELIVERY-ACCEPT-001
+  role: channel
+  level: MUST
+  basis: derived
+  title: No send fails because of a fault that heals
+  statement: >-
+    Under accepted, the sender's library reports no message as failed. It keeps what it cannot send during an outage, and sends it afterwards.
+  kind: safety
+  source: SUBSTRATE-RECONNECT-001
+  check: Break a link at every byte of an exchange, send during the outage, restore the link, and count the sends that failed.
+
+- id: DELIVERY-EXCLUSIVE-001
+  role: channel
+  level: MUST
+  basis: derived
+  title: One handler at a time works on a message
+  statement: >-
+    Under exclusive, no handler finishes a message after another has started it. One that is killed, or that gives up without its work being
+    done, overlaps no other.
+  kind: safety
+  source: SUBSTRATE-DEDUPE-001
+  check: Let workers compete with handlers that take time. Kill, stop, pause or cut off one of them, and compare the starts and ends of each message.

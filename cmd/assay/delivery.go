@@ -14,13 +14,15 @@ import (
 
 // deliveryFlags override the key delivery of a profile.
 type deliveryFlags struct {
-	Expect  []string `help:"What the library promises: at-least-once, at-most-once, exactly-once, ordered, answered. Required with a driver." placeholder:"G"`
+	Expect  []string `help:"What the library promises: at-least-once, at-most-once, exactly-once, ordered, answered, accepted, exclusive. Required with a driver." placeholder:"G"`
 	Listens string   `help:"Without a broker, the side that listens: receiver (default) or sender." placeholder:"SIDE"`
 	Broker  string   `help:"Broker that both sides dial; the same as an address before the driver's command." placeholder:"tcp://HOST:PORT"`
 
 	Patience time.Duration `help:"How long a stalled run waits; a fail needs three times that (default 30s)." placeholder:"D" json:",omitempty"`
 	Outage   time.Duration `help:"Length of a long outage, and of a broker's pause (default 3s)." placeholder:"D" json:",omitempty"`
 	HalfOpen time.Duration `help:"How long a half-open connection lasts (default 2s)." placeholder:"D" json:",omitempty"`
+
+	Redelivery time.Duration `help:"Time within which the system delivers again what a receiver had taken, such as its lease; a loss needs that and --patience." placeholder:"D" json:",omitempty"`
 
 	ShowHandshake bool `help:"Show in reports what a side writes on a connection before a message. Only for a broker without logins."`
 
@@ -33,6 +35,8 @@ type deliveryCases struct {
 	Crash     []string      `help:"Also kill and restart these processes: broker (needs --start), receiver, sender." placeholder:"WHO"`
 	Keepalive time.Duration `help:"Also silence a link; the library must give it up within this time." placeholder:"D"`
 	Backlog   int           `help:"The most messages sent during one outage (default 600), and if given also in one burst." placeholder:"N"`
+	Receivers int           `help:"Also let so many workers compete, each in a process, and kill, stop, pause and cut off one of them." placeholder:"N" json:",omitempty"`
+	Work      time.Duration `help:"The longest that a worker's handler is told to take (default 2s)." placeholder:"D" json:",omitempty"`
 }
 
 // over returns d with what it leaves open taken from earlier.
@@ -46,6 +50,8 @@ func (d deliveryFlags) over(earlier deliveryFlags) deliveryFlags {
 	d.Listens, d.Broker = cmp.Or(d.Listens, earlier.Listens), cmp.Or(d.Broker, earlier.Broker)
 	d.Patience, d.Outage, d.HalfOpen = cmp.Or(d.Patience, earlier.Patience), cmp.Or(d.Outage, earlier.Outage), cmp.Or(d.HalfOpen, earlier.HalfOpen)
 	d.Cases.Keepalive, d.Cases.Backlog = cmp.Or(d.Cases.Keepalive, earlier.Cases.Keepalive), cmp.Or(d.Cases.Backlog, earlier.Cases.Backlog)
+	d.Cases.Receivers, d.Cases.Work = cmp.Or(d.Cases.Receivers, earlier.Cases.Receivers), cmp.Or(d.Cases.Work, earlier.Cases.Work)
+	d.Redelivery = cmp.Or(d.Redelivery, earlier.Redelivery)
 	d.ShowHandshake = d.ShowHandshake || earlier.ShowHandshake
 	return d
 }
@@ -59,9 +65,10 @@ func (d deliveryFlags) apply(section deliverytest.Section) deliverytest.Section 
 		s.Crash = d.Cases.Crash
 	}
 	s.Listens, s.Broker, s.Backlog = cmp.Or(d.Listens, s.Listens), cmp.Or(d.Broker, s.Broker), cmp.Or(d.Cases.Backlog, s.Backlog)
-	s.ShowHandshake = s.ShowHandshake || d.ShowHandshake
+	s.ShowHandshake, s.Receivers = s.ShowHandshake || d.ShowHandshake, cmp.Or(d.Cases.Receivers, s.Receivers)
 	for key, flag := range map[*conformance.Duration]time.Duration{
 		&s.Patience: d.Patience, &s.Outage: d.Outage, &s.HalfOpen: d.HalfOpen, &s.Keepalive: d.Cases.Keepalive,
+		&s.Redelivery: d.Redelivery, &s.Work: d.Cases.Work,
 	} {
 		*key = cmp.Or(conformance.Duration(flag), *key)
 	}
@@ -80,6 +87,9 @@ func (d deliveryFlags) words() (words []string) {
 		{"--crash", strings.Join(d.Cases.Crash, ",")},
 		{"--keepalive", d.Cases.Keepalive},
 		{"--backlog", d.Cases.Backlog},
+		{"--receivers", d.Cases.Receivers},
+		{"--work", d.Cases.Work},
+		{"--redelivery", d.Redelivery},
 		{"--patience", d.Patience},
 		{"--outage", d.Outage},
 		{"--half-open", d.HalfOpen},

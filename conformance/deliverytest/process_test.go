@@ -17,6 +17,7 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest"
+	"github.com/assay/assay/conformance/deliverytest/internal/driver"
 	"github.com/assay/assay/conformance/internal/longlock"
 	"github.com/assay/assay/conformance/internal/network"
 	"github.com/assay/assay/conformance/internal/scripttest"
@@ -33,10 +34,13 @@ var programs = map[string]deliverytest.Library{
 	"window": toy{window: 20}, "loses": toy{ackOnWrite: true}, "mute": toy{forgetsAnswers: true},
 	"slow":    toy{halfLines: true, slowStart: 1500 * time.Millisecond},
 	"crowded": &crowded{most: 20}, "dies in a crowd": &crowded{most: 20, dies: true},
-	"delays":          delaying{toy{halfLines: true}, 1800 * time.Millisecond},
-	"loses, delays":   delaying{toy{ackOnWrite: true}, 1800 * time.Millisecond},
-	"sound, delays":   delaying{toy{}, 1800 * time.Millisecond},
-	"delays too long": delaying{toy{}, 6 * time.Second},
+	"delays":        delaying{toy{halfLines: true}, 1800 * time.Millisecond},
+	"loses, delays": delaying{toy{ackOnWrite: true}, 1800 * time.Millisecond},
+	"sound, delays": delaying{toy{}, 1800 * time.Millisecond},
+	"atomic inbox":  inbox{}, "effect first": inbox{first: "effect"}, "mark first": inbox{first: "mark"},
+	"queue": driver.Queue{}, "queue that goes on": faultyQueue{goesOn: true}, "queue that marks starts": faultyQueue{marksStarts: true},
+	"queue without handlers": faultyQueue{silent: true},
+	"delays too long":        delaying{toy{}, 6 * time.Second},
 }
 
 // crowded hangs for good, or dies, once too many runs are open.
@@ -204,6 +208,9 @@ func TestSidesAreKilled(t *testing.T) {
 		res, headlines := run(t, deliverytest.Suite(), cfg)
 		for i, headline := range headlines {
 			headlines[i] = strings.Replace(headline, "Loses acknowledged messages", "Stops delivering", 1) // once its numbers have caught up
+		}
+		if unproven := strings.Contains(told(res), "exactly-once is not proven"); unproven != (row.side == "receiver" && !row.target.Reference()) {
+			t.Errorf("said to be unproven: %v", unproven)
 		}
 		if !slices.Equal(slices.Compact(headlines), row.want) || res.Footer.Counts[conformance.Inconclusive] > 0 {
 			t.Errorf("defects %q\n%s", headlines, told(res))

@@ -2,12 +2,13 @@
 // its processes are killed. It needs no knowledge of the protocol: a TCP proxy on each link injects the faults, and package deliverymodel
 // judges what the sender and the receiver saw.
 //
-// Implement [Library] around your library and call [Test]. docs/delivery.md describes the faults, the verdicts, and drivers in other
+// Implement [Library] around your library and call [Test]. docs/delivery.md is the guide, and spec/driver.md describes drivers in other
 // languages.
 package deliverytest
 
 import (
 	"context"
+	"io"
 	"testing"
 
 	"github.com/assay/assay/conformance"
@@ -31,11 +32,23 @@ type (
 	Endpoint = driver.Endpoint
 	// Events takes what a library tells its user: Got(text), Acked(text), Failed(text) and Gap(). It is safe for concurrent use.
 	Events = driver.Events
+	// A Handler takes what the application behind a receiver does:
+	//
+	//	Store(read func(context.Context) ([]string, error))   before Receiver returns: its effects can be read, and are what is judged
+	//	Reach(point, text string)                             a point of the handler at which a kill is to be tried
+	//	Started(text), Finished(text), Aborted(text)          in place of Got, if the Endpoint names a Worker, who takes its Work time
+	Handler = driver.Handler
 	// Settings have the guarantees to Expect, and either a Broker's address or the side that Listens. The rest is optional.
 	Settings = sweep.Settings
 	// Section is the key delivery of a profile, with the Settings as its field Delivery.
 	Section = sweep.Section
 )
+
+// HandlerOf returns the Handler that goes with the Events of a receiver.
+func HandlerOf(events Events) Handler { return driver.HandlerOf(events) }
+
+// Serve makes a driver program of a library, and returns when in ends. Only such a program can be killed, or be one of several workers.
+func Serve(library Library, in io.Reader, out io.Writer) { driver.Serve(library, in, out) }
 
 // Suite returns the suite for a driver program, or for the reference.
 func Suite() *conformance.Suite { return SuiteFor(nil) }

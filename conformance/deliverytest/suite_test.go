@@ -108,6 +108,11 @@ func TestVerdicts(t *testing.T) {
 		"reorders":              {toy{newestFirst: true}, sound, conformance.Fail, "Delivers messages out of order" + onTheLink},
 		"delivers half a line":  {toy{halfLines: true}, sound, conformance.Fail, "Delivers a text that was never sent" + onTheLink},
 		"deaf":                  {toy{deafAfterReconnect: true}, sound, conformance.Fail, "Stops delivering" + onTheLink},
+		"dials and is mute":     {toy{muteAfterReconnect: true}, sound, conformance.Fail, "Dials again but writes nothing" + onTheLink},
+		"accepts":               {toy{}, "accepted", conformance.Pass, ""},
+		"may fail sends":        {toy{failsUnacked: true}, sound, conformance.Info, "failed"},
+		"fails sends":           {toy{failsUnacked: true}, "accepted", conformance.Fail, "Fails a send" + onTheLink},
+		"neither acks or fails": {toy{ackOnWrite: true, noAcks: true}, "accepted", conformance.Blocked, "writes neither"},
 		"gives up at some cuts": {toy{giveUpOnHalfAck: true}, sound, conformance.Fail, "Does not reconnect" + onTheLink},
 	}, func(t *testing.T, want row) {
 		res, headlines := run(t, deliverytest.SuiteFor(want.toy), config(suitetest.InGo(), want.expect))

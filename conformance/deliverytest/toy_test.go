@@ -28,10 +28,13 @@ type toy struct {
 	giveUpOnHalfAck       bool
 	panicOnHalfAck        bool
 	noAcks                bool
+	failsUnacked          bool          // at a reconnect, instead of resending
+	muteAfterReconnect    bool          // the sender dials, and writes nothing
 	spare                 bool          // it dials again and again, like a pool
 	replaces              bool          // and then goes on with that connection, without closing the old one
 	forgetsAnswers        bool          // of what it has resent
 	oldTakesTurns         bool          // while two connections live, the old one holds every other message, once the new one has carried some
+	padding               int           // spaces behind each message on the wire
 	window                int           // from so many unacknowledged messages on, it sends nothing after a reconnect
 	late                  time.Duration // the first message of a later connection is handed over so much later
 	pause                 time.Duration // before a reconnect
@@ -167,7 +170,7 @@ func (s *toySender) send(text string) {
 		time.Sleep(s.slowStart)
 	}
 	s.texts = append(s.texts, text)
-	fmt.Fprintln(s.conn, len(s.texts), text)
+	fmt.Fprintln(s.conn, len(s.texts), text+strings.Repeat(" ", s.padding))
 	if n := len(s.texts); s.resendsAfter > 0 {
 		time.AfterFunc(s.resendsAfter, func() { s.resendUnacked(n) })
 	}
@@ -184,6 +187,12 @@ func (s *toySender) resend(c net.Conn) {
 	if s.window > 0 && len(s.unacked) >= s.window {
 		fmt.Fprintln(c, 1, s.texts[0]) // only so that the connection is seen to work
 		return
+	}
+	if s.muteAfterReconnect {
+		return
+	}
+	for ; s.failsUnacked && len(s.unacked) > 0; s.unacked = s.unacked[1:] {
+		s.events.Failed(s.texts[s.unacked[0]-1])
 	}
 	s.resent = append(s.resent, s.unacked...)
 	s.conn = c

@@ -1,7 +1,7 @@
-// BullMQ: a job for each message, under its text as the job's id, and one worker.
+// BullMQ: a job for each message, under its text as the job's id, and one worker for each receiver.
 //
 //   npm install bullmq ioredis
-//   assay test delivery tcp://127.0.0.1:6379 --expect at-least-once -- node bullmq.mjs
+//   assay test delivery tcp://127.0.0.1:6379 --expect at-least-once --receivers 3 -- node bullmq.mjs
 import { Queue, Worker } from "bullmq";
 import { serve } from "./serve.mjs";
 
@@ -18,9 +18,11 @@ serve({
       queue.add("message", text, { jobId: text.split("x")[0] }).then(() => side.emit("acked", text), () => side.emit("failed", text));
   },
   async receiver(side) {
-    // A job whose reply was lost stays locked. By default it comes again after about a minute.
-    const worker = new Worker(side.run, async (job) => side.emit("got", job.data), { connection: connectionOf(side) });
+    // A job whose reply was lost stays locked. By default it comes again after about a minute, so competing workers get a shorter lease.
+    const lease = side.worker ? { lockDuration: 3000, stalledInterval: 1000, maxStalledCount: 10 } : {};
+    const worker = new Worker(side.run, (job) => side.handle(job.data), { connection: connectionOf(side), ...lease });
     side.onClose(() => worker.close(true));
+    side.onStop(() => worker.close());
     worker.on("error", () => {});
     await worker.waitUntilReady();
   },

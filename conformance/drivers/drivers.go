@@ -1,10 +1,10 @@
 // Package drivers holds example drivers for the delivery suite: short programs around a messaging library that speak the JSON lines of
-// docs/delivery.md. They are embedded, so that the lab can run them and users can extract and copy them.
+// spec/driver.md. They are embedded, so that the lab can run them and users can extract and copy them.
 package drivers
 
 import "embed"
 
-// Sources are the drivers in JavaScript, Python and Go, and serve.mjs, which those in JavaScript import.
+// Sources are the drivers in JavaScript, Python and Go, and serve.mjs and serve.py, which they import.
 //
 //go:embed *.mjs *.py paho/main.go franz/main.go
 var Sources embed.FS

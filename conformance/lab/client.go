@@ -24,6 +24,8 @@ type Client struct {
 	Software
 	// Skip lists cases that the library fails only now and then, which no baseline can say. They run if they are asked for.
 	Skip []string
+	// Parallel is how many cases it bears at a time; 0: as many as the suite's default.
+	Parallel int
 
 	script  string // file of scripts; empty for a compiled one
 	scripts fs.FS  // what is written into folder, of the lab

@@ -2,6 +2,7 @@ package lab
 
 import (
 	"context"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/deliverytest"
@@ -51,6 +52,18 @@ func deliveryClients() []Client {
 			binary:   "driver-franz", delivery: s, broker: kafka(),
 		}
 	}
+	// competing adds three workers to a target whose system returns a message within that time.
+	competing := func(c Client, redelivery time.Duration) Client {
+		c.delivery.Receivers, c.delivery.Redelivery = 3, conformance.Duration(redelivery)
+		return c
+	}
+	python := func(name, title, file, distribution string, s deliverytest.Settings) Client {
+		c := script(name, title, file, pip("celery", distribution), s, redis("without a store", "--save", ""))
+		c.env, c.Parallel = "PYTHONPATH="+inHome("celery"), 4
+		return c
+	}
+	pgBoss := script("pg-boss", "pg-boss", "pg-boss.mjs", ownNode(inDelivery, "pg-boss"), atLeastOnce(), postgres())
+	pgBoss.env, pgBoss.Parallel = "PGUSER=assay", 4
 	socketIO := ownNode(inDelivery, "socket.io")
 	clients := []Client{
 		mqttJS("mqttjs-mosquitto", mosquitto()),
@@ -72,7 +85,10 @@ func deliveryClients() []Client {
 		onlyCrashing(franz("franz-go-crash", "At least once: franz-go", atLeastOnce("ordered")), "broker"),
 		crashing(script("amqp-connection-manager", "amqp-connection-manager", "amqp.mjs", ownNode(inDelivery, "amqp-connection-manager"),
 			atLeastOnce("ordered", "answered"), rabbitAMQP()), "broker"),
-		crashing(bullMQ("bullmq", "BullMQ", redis("with its append-only file", "--appendonly", "yes")), "broker"),
+		competing(crashing(bullMQ("bullmq", "BullMQ", redis("with its append-only file", "--appendonly", "yes")), "broker"), 0),
+		competing(crashing(pgBoss, "broker"), 15*time.Second),
+		competing(python("celery", "Celery with acks_late", "celery_tasks.py", "celery", atLeastOnce()), 10*time.Second),
+		crashing(python("redis-inbox", "An inbox in SQLite, with redis-py", "inbox.py", "redis", exactlyOnce), "receiver"),
 		// Both products document that they lose what they have not yet saved.
 		onlyCrashing(bullMQ("bullmq-snapshot-crash", "Documented loss: BullMQ", redis("saving on a timer")), "broker"),
 		onlyCrashing(script("mqttjs-mosquitto-crash", "Documented loss, saved on a timer: MQTT.js", "mqtt.mjs", ownNode(inDelivery, "mqtt"), exactlyOnce,

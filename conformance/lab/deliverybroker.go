@@ -3,12 +3,15 @@ package lab
 import (
 	"context"
 	_ "embed"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
+	"os/user"
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 )
@@ -135,4 +138,43 @@ func rabbitAMQP() *Broker {
 	return deliveryBroker("rabbitmq", 3, findRabbitMQ, func(p *plan) error {
 		return p.runRabbitMQ([]string{"listeners.tcp.1 = " + p.addr(0)}, "", 1, 2)
 	})
+}
+
+// postgres is Debian's, with one user, assay, who needs no password.
+func postgres() *Broker {
+	find := func(context.Context, string) (found, error) {
+		bin, version, err := newest("/usr/lib/postgresql/*/bin")
+		return found{version: version, root: bin}, err
+	}
+	return deliveryBroker("postgresql", 1, find, func(p *plan) error {
+		as, err := unprivileged(p, "postgres")
+		if err != nil {
+			return err
+		}
+		initdb := slices.Concat(as, []string{p.root + "/initdb", "--auth", "trust", "--username", "assay", "--no-sync", p.path("data")})
+		if out, err := exec.Command(initdb[0], initdb[1:]...).CombinedOutput(); err != nil {
+			return fmt.Errorf("create PostgreSQL's store: %w: %.500s", err, out)
+		}
+		server := slices.Concat(as, []string{p.root + "/postgres", "-D", p.path("data"), "-h", "127.0.0.1", "-p", fmt.Sprint(p.ports[0]), "-k", "", "-N", "400"})
+		p.run(command{name: "postgres", path: server[0], args: server[1:]})
+		return nil
+	})
+}
+
+// unprivileged returns the words that run a program which refuses to be root, and gives that user the data folder.
+func unprivileged(p *plan, name string) ([]string, error) {
+	if os.Geteuid() != 0 {
+		return nil, nil
+	}
+	u, err := user.Lookup(name)
+	if err != nil {
+		return nil, err
+	}
+	setpriv, err := program("setpriv")
+	if err != nil {
+		return nil, err
+	}
+	uid, _ := strconv.Atoi(u.Uid) // a number on Linux
+	err = errors.Join(os.Chmod(p.path(), 0o711), os.Chown(p.path("data"), uid, -1))
+	return []string{setpriv, "--reuid", u.Uid, "--regid", u.Gid, "--clear-groups", "--pdeathsig", "keep"}, err
 }

@@ -140,6 +140,10 @@ func (m *Matrix) defect(t *Target, c *cause) Defect {
 	}
 	d.shown, d.Exception = best, short(f.Exception, 300)
 	d.Share, d.Output = sweepShare(t, c.own, d.Symptom), best.Case.Output
+	isCrash := func(g conformance.Finding) bool { return g.Consequence == conformance.Crashes }
+	if !isCrash(f) && slices.ContainsFunc(best.Case.Findings, isCrash) {
+		d.Output = nil // it is that of the crash
+	}
 	return d
 }
 
@@ -196,6 +200,9 @@ func defectLine(t *Target, defects []Defect) string {
 	}
 	if lost := t.lostText(); lost != "" {
 		s += ", but " + lost
+	}
+	if failed := failedShare(t); failed != "" {
+		s += "; " + failed
 	}
 	if t.Header.Watched {
 		return fmt.Sprintf("%s. The traffic exercised %d of %d checks.", s, decided, t.Counts.Total())

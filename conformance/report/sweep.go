@@ -91,18 +91,35 @@ func sweepCoverage(t *Target) string {
 	return fmt.Sprintf("%d of %d schedules (%d%%)", played, all, 100*played/all)
 }
 
-// sendLine says how many sends were not acknowledged; empty if all were.
-func sendLine(t *Target) string {
-	var sends, failed, unanswered int
+// sweepTotals adds up the counts of all sweeps.
+func sweepTotals(t *Target) (sum conformance.Sweep) {
 	for _, c := range t.Cases {
 		for _, s := range c.Sweeps {
-			sends, failed, unanswered = sends+s.Sends, failed+s.Failed, unanswered+s.Unanswered
+			sum.Sends, sum.Failed, sum.Unanswered, sum.Missed = sum.Sends+s.Sends, sum.Failed+s.Failed, sum.Unanswered+s.Unanswered, sum.Missed+s.Missed
 		}
 	}
-	if failed+unanswered == 0 {
+	return sum
+}
+
+// failedShare says how many of the sends have failed; empty if none has.
+func failedShare(t *Target) string {
+	sum := sweepTotals(t)
+	switch {
+	case sum.Failed == 0:
+		return ""
+	case 100*sum.Failed < sum.Sends:
+		return "under 1% of the sends failed"
+	}
+	return fmt.Sprintf("%d%% of the sends failed", 100*sum.Failed/max(1, sum.Sends))
+}
+
+// sendLine says how many sends were not acknowledged; empty if all were.
+func sendLine(t *Target) string {
+	sum := sweepTotals(t)
+	if sum.Failed+sum.Unanswered == 0 {
 		return ""
 	}
-	return fmt.Sprintf(" Of %s, %d failed and %d had no answer when their run ended.", count(sends, "send"), failed, unanswered)
+	return fmt.Sprintf(" Of %s, %d failed and %d had no answer when their run ended.", count(sum.Sends, "send"), sum.Failed, sum.Unanswered)
 }
 
 // countPoints counts the points of the cases' sweeps for which match reports true.
@@ -136,8 +153,12 @@ func sweepLine(t *Target) string {
 	if n := with(conformance.SweepUndecided); n > 0 {
 		line += fmt.Sprintf(", %d undecided", n)
 	}
-	if skipped > 0 && t.Stopped == "" {
-		line += fmt.Sprintf("; %d more were not (deadlines.case in a profile gives more time)", skipped)
+	missed := sweepTotals(t).Missed
+	if skipped > missed && t.Stopped == "" {
+		line += fmt.Sprintf("; %d more were not (deadlines.case in a profile gives more time)", skipped-missed)
+	}
+	if missed > 0 {
+		line += fmt.Sprintf("; %d more do not count, as their fault missed its byte or its handler", missed)
 	}
 	return line + "." + sendLine(t)
 }

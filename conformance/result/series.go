@@ -20,6 +20,8 @@ type Sweep struct {
 	Sends      int `json:"sends,omitempty"`
 	Failed     int `json:"failed,omitempty"`
 	Unanswered int `json:"unanswered,omitempty"`
+	// Missed counts the points that are skipped because their fault did not meet what it was meant for, such as its byte.
+	Missed int `json:"missed,omitempty"`
 }
 
 // A SweepPoint is the outcome at one offset.
@@ -34,5 +36,5 @@ const (
 	SweepClean     = "clean"
 	SweepAllowed   = "allowed" // something happened that the expectations allow
 	SweepUndecided = "undecided"
-	SweepSkipped   = "skipped" // for lack of time
+	SweepSkipped   = "skipped" // for lack of time, or see [Sweep.Missed]
 )

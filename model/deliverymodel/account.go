@@ -22,20 +22,22 @@ const (
 	Unanswered                // a send was neither acknowledged nor reported as failed
 	Crashed                   // the library has ended its process
 	Unnoticed                 // the library has kept using a connection that went silent
+	Rejected                  // a send was reported as failed
+	Overlapped                // two handlers have worked on one message at the same time
 )
 
 // Anomalies returns all of them, in order.
 func Anomalies() []Anomaly {
-	return []Anomaly{Lost, Duplicated, Reordered, Corrupted, Stuck, Unanswered, Crashed, Unnoticed}
+	return []Anomaly{Lost, Duplicated, Reordered, Corrupted, Stuck, Unanswered, Crashed, Unnoticed, Rejected, Overlapped}
 }
 
 func (a Anomaly) String() string {
-	return [...]string{"lost", "duplicated", "reordered", "corrupted", "stuck", "unanswered", "crashed", "unnoticed"}[a]
+	return [...]string{"lost", "duplicated", "reordered", "corrupted", "stuck", "unanswered", "crashed", "unnoticed", "rejected", "overlapped"}[a]
 }
 
 // Law returns the id of the law that forbids a.
 func (a Anomaly) Law() string {
-	return "DELIVERY-" + [...]string{"LOSS", "DUPLICATE", "ORDER", "INTACT", "RESUME", "ANSWER", "CRASH", "KEEPALIVE"}[a] + "-001"
+	return "DELIVERY-" + [...]string{"LOSS", "DUPLICATE", "ORDER", "INTACT", "RESUME", "ANSWER", "CRASH", "KEEPALIVE", "ACCEPT", "EXCLUSIVE"}[a] + "-001"
 }
 
 // LawAcrossCrash returns the id of the law that forbids a when a process is killed.
@@ -52,17 +54,18 @@ func (a Anomaly) LawAcrossCrash() string {
 
 // Guarantee returns the name of the guarantee that forbids a. It is empty for those that all of them forbid.
 func (a Anomaly) Guarantee() string {
-	return [...]string{"at-least-once", "at-most-once", "ordered", "intact", "", "answered", "", ""}[a]
+	return [...]string{"at-least-once", "at-most-once", "ordered", "intact", "", "answered", "", "", "accepted", "exclusive"}[a]
 }
 
-// Guarantees are the names of what is promised: at-least-once, at-most-once, exactly-once (both), ordered, answered, and intact.
+// Guarantees are the names of what is promised: at-least-once, at-most-once, exactly-once (both), ordered, answered, accepted,
+// exclusive, and intact.
 type Guarantees []string
 
 // Validate reports the first name that is not known.
 func (g Guarantees) Validate() error {
 	for _, name := range g {
 		if name == "" || name != "exactly-once" && !slices.ContainsFunc(Anomalies(), func(a Anomaly) bool { return a.Guarantee() == name }) {
-			return fmt.Errorf("%q is no guarantee, known: at-least-once, at-most-once, exactly-once, ordered, answered, intact", name)
+			return fmt.Errorf("%q is no guarantee, known: at-least-once, at-most-once, exactly-once, ordered, answered, accepted, exclusive, intact", name)
 		}
 	}
 	return nil

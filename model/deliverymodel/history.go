@@ -20,6 +20,11 @@ const (
 	Exited         Kind = "exited"   // a process ended by itself; the text is its last error
 	Silenced       Kind = "silenced" // the link that the text names has begun to drop everything
 	Noticed        Kind = "noticed"  // the library has given up that connection
+
+	Stores    Kind = "stores"    // the receiver keeps its effects in a store, so that what it hands over proves nothing
+	Read      Kind = "read"      // that store was read, and the events that follow at once are all that it holds
+	Stored    Kind = "stored"    // one effect in it
+	Competing Kind = "competing" // several workers share the messages; see [History.Start]
 )
 
 // An Event is one entry of a history. The texts of sent messages differ from each other.
@@ -33,6 +38,8 @@ const (
 	abandoned // its sender was killed, so no answer is due
 	handling  // it was handed over, and nothing shows that the receiver has finished with it
 	cutShort  // the receiver was killed while handling it, so it may come once more
+	inFlight  // it had not arrived when the receiver was killed
+	reported  // it has been delivered, whatever a later read of the store says
 )
 
 // A History is the events of one stream, in the order in which they were seen. The zero value is empty.
@@ -49,6 +56,11 @@ type History struct {
 	again    []string // delivered again, as a kill allows
 	exits    []string
 	silent   []string
+	kills    int // of the receiver
+
+	stores bool
+	read   int // how many of the arrivals a read of the store has shown
+	workers
 }
 
 // Add appends an event, and reports whether it was the first delivery of a message.
@@ -69,11 +81,14 @@ func (h *History) Add(e Event) (first bool) {
 		if sent {
 			h.states[n] |= failed
 		}
-	case Got:
-		if sent {
-			return h.deliver(n)
-		}
-		h.invented = append(h.invented, e.Text)
+	case Got, Stored:
+		return h.receive(e)
+	case Stores:
+		h.stores = true
+	case Read:
+		h.forgetDeliveries()
+	case Competing:
+		h.competing = true
 	case Gap:
 		h.gaps = append(h.gaps, len(h.arrivals))
 	case Restored:
@@ -81,6 +96,9 @@ func (h *History) Add(e Event) (first bool) {
 	case Settled, ReceiverKilled, SenderKilled:
 		for n, s := range h.states {
 			h.states[n] = s.after(e.Kind)
+		}
+		if e.Kind == ReceiverKilled {
+			h.kills++
 		}
 	case Exited:
 		h.exits = append(h.exits, e.Text)
@@ -92,18 +110,45 @@ func (h *History) Add(e Event) (first bool) {
 	return false
 }
 
+// receive takes in a hand-over or an effect in the store.
+func (h *History) receive(e Event) (first bool) {
+	n, sent := h.numbers[e.Text]
+	switch {
+	case e.Kind == Got && h.timed:
+		return false // handlers report their start and end
+	case e.Kind == Got && h.stores:
+		// It only tells that waiting is over, until the next read.
+		return sent && h.states[n]&Delivered == 0 && h.deliver(n)
+	case !sent:
+		h.invented = append(h.invented, e.Text)
+		return false
+	}
+	first = h.deliver(n)
+	if e.Kind == Stored {
+		h.read = len(h.arrivals)
+	}
+	return first
+}
+
+func (h *History) forgetDeliveries() {
+	for n := range h.states {
+		h.states[n] &^= Delivered
+	}
+	h.arrivals, h.repeated, h.invented, h.newest, h.read = nil, nil, nil, 0, 0
+}
+
 func (h *History) deliver(n int) (first bool) {
 	was := h.states[n]
-	h.states[n] = (was | Delivered | handling) &^ cutShort
+	h.states[n] = (was | Delivered | reported | handling) &^ cutShort
 	switch {
-	case was&cutShort != 0:
+	case was&cutShort != 0 && !h.stores:
 		h.again = append(h.again, h.texts[n])
 	case was&Delivered != 0:
 		h.repeated = append(h.repeated, h.texts[n])
 	default:
 		h.arrivals, h.newest = append(h.arrivals, n), max(h.newest, n+1)
 	}
-	return was&Delivered == 0
+	return was&reported == 0
 }
 
 // after returns the state of a message after an event that concerns all of them.
@@ -113,6 +158,8 @@ func (s State) after(event Kind) State {
 		return s &^ handling
 	case event == ReceiverKilled && s&handling != 0:
 		return s | cutShort
+	case event == ReceiverKilled && s&Delivered == 0:
+		return s | inFlight
 	case event == SenderKilled:
 		return s | abandoned
 	}
@@ -122,10 +169,14 @@ func (s State) after(event Kind) State {
 func (s State) awaitsAnswer() bool { return s&(Acknowledged|failed|abandoned) == 0 }
 
 // Shows returns the texts by which the history shows an anomaly, if it ends here; nil if it does not show it. More events can take
-// back Lost, Stuck, Unanswered and Unnoticed, so the caller has to have waited for them. Unanswered shows only if g forbids it.
+// back Lost, Stuck, Unanswered and Unnoticed, so the caller has to have waited for them. Unanswered and Rejected show only if g
+// forbids them.
 func (h *History) Shows(a Anomaly, g Guarantees) []string {
 	switch a {
 	case Lost:
+		if h.Unreported() != nil {
+			return nil
+		}
 		// Nobody knows which message a corrupted text was.
 		lost := h.missing(Overtaken, false)
 		return append([]string(nil), lost[min(len(lost), len(h.invented)):]...)
@@ -137,7 +188,7 @@ func (h *History) Shows(a Anomaly, g Guarantees) []string {
 		return h.invented
 	case Unanswered:
 		if g.Forbid(a) {
-			return h.unanswered()
+			return h.where(State.awaitsAnswer)
 		}
 	case Crashed:
 		return h.exits
@@ -145,13 +196,19 @@ func (h *History) Shows(a Anomaly, g Guarantees) []string {
 		return h.silent
 	case Stuck:
 		return h.stuck(g)
+	case Rejected:
+		if g.Forbid(a) {
+			return h.where(func(s State) bool { return s&failed != 0 })
+		}
+	case Overlapped:
+		return h.overlapped
 	}
 	return nil
 }
 
-func (h *History) unanswered() (texts []string) {
+func (h *History) where(holds func(State) bool) (texts []string) {
 	for n, s := range h.states {
-		if s.awaitsAnswer() {
+		if holds(s) {
 			texts = append(texts, h.texts[n])
 		}
 	}
@@ -178,6 +235,24 @@ func (h *History) stuck(g Guarantees) []string {
 // Redelivered returns the messages that were being handed over when the receiver was killed, and came again. That is no anomaly.
 func (h *History) Redelivered() []string { return h.again }
 
+// Unreported returns the missing messages if each may have been handled just before a kill of the receiver, and no store can tell. That
+// is no anomaly.
+func (h *History) Unreported() []string {
+	if h.stores || h.kills == 0 {
+		return nil
+	}
+	lost := h.missing(Overtaken, false)
+	if len(lost) > h.kills || slices.ContainsFunc(lost, func(text string) bool { return h.states[h.numbers[text]]&inFlight == 0 }) {
+		return nil
+	}
+	return lost
+}
+
+// Absent returns the acknowledged messages that have not been delivered, whether or not something excuses that.
+func (h *History) Absent() []string {
+	return h.where(func(s State) bool { return s&(Acknowledged|Delivered) == Acknowledged })
+}
+
 // Announced returns the acknowledged messages that did not arrive and that a gap excuses.
 func (h *History) Announced() []string {
 	return append(h.missing(Overtaken, true), h.missing(Overdue, true)...)
@@ -194,8 +269,13 @@ func (h *History) missing(fate Fate, excused bool) (texts []string) {
 
 // late returns the messages that first arrived after a later one.
 func (h *History) late() (texts []string) {
-	newest := -1
-	for _, n := range h.arrivals {
+	newest, arrivals := -1, h.arrivals
+	if h.competing {
+		return nil
+	} else if h.stores {
+		arrivals = arrivals[:h.read]
+	}
+	for _, n := range arrivals {
 		switch {
 		case h.states[n]&failed != 0:
 		case n < newest:
@@ -214,6 +294,7 @@ func (h *History) excused(n int) bool {
 	}
 	inOrder := slices.IsSorted(h.arrivals)
 	return slices.ContainsFunc(h.gaps, func(at int) bool {
+		at = min(at, len(h.arrivals)) // a store may hold less than was handed over
 		if !inOrder {
 			// Position says little then, so the gap takes all up to the newest message that had arrived, or came next.
 			return at == len(h.arrivals) || n < slices.Max(h.arrivals[:at+1])

@@ -37,11 +37,16 @@ func (l *Target) Start(ctx context.Context) error {
 		},
 		Ready: l.awaitAnswer,
 	})
-	if failed, ok := errors.AsType[*service.StartError](l.Service.Start(ctx)); ok {
+	return l.quoted(l.Service.Start(ctx))
+}
+
+// quoted returns the error of a start with what that start has printed.
+func (l *Target) quoted(err error) error {
+	if failed, ok := errors.AsType[*service.StartError](err); ok {
 		lines := strings.FieldsFunc(l.Masker.Text(failed.Output), func(r rune) bool { return r == '\n' })
 		return Quoting(l.Masker.Text(failed.Error()), lines)
 	}
-	return nil
+	return err
 }
 
 // String returns the command, masked.
@@ -97,7 +102,7 @@ func (l *Target) startAgain(ctx context.Context) error {
 	if !l.awaitClosed(ctx) {
 		return fmt.Errorf("%s still accepts connections after all processes of the command were killed", l.Address)
 	}
-	return l.Service.Start(ctx)
+	return l.quoted(l.Service.Start(ctx))
 }
 
 // awaitClosed waits for processes that were killed, and that Assay cannot reap, to give up the port.

@@ -11,6 +11,9 @@ import (
 // MaxDeliveryLines is the length of a script that holds a proxy, and runs a driver.
 const MaxDeliveryLines = 120
 
+// storeLines is how many more it has with a store and a point.
+const storeLines = 25
+
 //go:embed delivery.py.tmpl
 var deliveryText string
 
@@ -24,6 +27,9 @@ type Delivery struct {
 	Start   string `json:"start,omitempty"`
 	Listens string `json:"listens"` // the side, if there is no broker
 	State   bool   `json:"state,omitempty"`
+	// Store says that the receiver's store is read, and is what counts.
+	Store   bool     `json:"store,omitempty"`
+	Workers *Workers `json:"workers,omitempty"` // in place of the moves
 	// WaitMS is how long something must stay away to show the fault.
 	WaitMS int64          `json:"wait_ms"`
 	Moves  []DeliveryMove `json:"moves"`
@@ -33,7 +39,7 @@ type Delivery struct {
 type DeliveryMove struct {
 	Do       DeliveryAction `json:"do"`
 	Link     string         `json:"link,omitempty"` // or the process
-	Kind     string         `json:"kind,omitempty"` // of the fault, or the state of the link behind it
+	Kind     string         `json:"kind,omitempty"` // of the fault, the state of the link behind it, or the point
 	Way      int            `json:"way,omitempty"`  // 0: from the side that dials
 	At       int            `json:"at,omitempty"`
 	Paddings []int          `json:"paddings,omitempty"` // one for each message
@@ -48,6 +54,7 @@ const (
 	SendMessages  DeliveryAction = "send"   // and then pause
 	SendSlower    DeliveryAction = "slower" // with a pause behind each that doubles
 	SendPaced     DeliveryAction = "paced"  // with a pause behind each
+	SendToPoint   DeliveryAction = "point"  // at which the handler is kept, once At messages have passed
 	AwaitDelivery DeliveryAction = "await"
 	Rest          DeliveryAction = "rest" // so that what has been delivered is old
 	ArmFault      DeliveryAction = "arm"
@@ -81,6 +88,27 @@ var showsInPython = map[string][]string{
 	"unanswered": {`return not await until(WAIT, lambda: set(SENT) <= {*SEEN["acked"], *SEEN["failed"], *SEEN["no answer is due"]})`},
 	"crashed":    {awaitAll, `return False`},
 	"unnoticed":  {`return not noticed`},
+	"rejected":   {awaitAll, `return SEEN["failed"]`},
+}
+
+// shows returns the lines that end a try; nil for an anomaly that is not known.
+func (d *Delivery) shows() []string {
+	lines := showsInPython[d.Anomaly]
+	killsReceiver := slices.ContainsFunc(d.Moves, func(m DeliveryMove) bool { return m.Do == KillProcess && m.Link == "receiver" })
+	switch lost := d.Anomaly == "lost"; {
+	case lost && d.Store:
+		return []string{
+			`deadline = await resumes(WAIT) and time.monotonic() + WAIT`,
+			`while await read() and (missing := {*SEEN["acked"]} - {*SEEN["got"], *SEEN["failed"]}) and time.monotonic() < deadline:`,
+			`    await asyncio.sleep(1)`,
+			`return deadline and missing and not SEEN["gap"]`,
+		}
+	case lost && killsReceiver: // one message may have been handled, and not reported
+		return []string{`return await resumes(WAIT) and not await until(WAIT, lambda: SEEN["gap"] or len({*SEEN["acked"]} - {*SEEN["got"], *SEEN["failed"]}) <= 1)`}
+	case d.Store && len(lines) > 1:
+		return slices.Insert(slices.Clone(lines), 1, "await read()")
+	}
+	return lines
 }
 
 const awaitAll = `await until(WAIT, lambda: SENT[-1] in SEEN["got"] + SEEN["failed"]) and await until(2)`
@@ -102,18 +130,21 @@ func (d *Delivery) Arguments() (words []string) {
 
 func (d *Delivery) python(h Heading) (string, error) {
 	sides := []string{"receiver", "sender"}
-	shows, known := showsInPython[d.Anomaly]
-	if !known || !slices.Contains(sides, d.Listens) {
+	if d.Workers != nil {
+		return d.workersInPython(h)
+	}
+	shows := d.shows()
+	if shows == nil || !slices.Contains(sides, d.Listens) {
 		return "", errInvalid
 	}
 	data := struct {
 		Heading
 		*Delivery
-		Title, Wait                         string
-		Sides, Processes                    string // lists
-		Kills, StartsBroker, Split, Notices bool
-		Body                                []string
-		Secrets                             secrets
+		Title, Wait                                 string
+		Sides, Processes                            string // lists
+		Kills, StartsBroker, Split, Notices, Points bool
+		Body                                        []string
+		Secrets                                     secrets
 	}{Heading: h.commented(), Delivery: d, Title: textLiteral(h.Headline), Wait: seconds(d.WaitMS), StartsBroker: d.crashesBroker()}
 	data.Secrets = secrets{Values: inheritedSecrets}
 	data.Sides, data.Processes = `["receiver", "sender"]`, `["driver"]`
@@ -126,7 +157,7 @@ func (d *Delivery) python(h Heading) (string, error) {
 			return "", errInvalid
 		}
 		data.Body = append(data.Body, lines...)
-		data.Notices = data.Notices || m.Do == AwaitNotice
+		data.Notices, data.Points = data.Notices || m.Do == AwaitNotice, data.Points || m.Do == SendToPoint
 		if m.Do == KillProcess {
 			data.Kills = true
 			if m.Link != "broker" {
@@ -138,6 +169,9 @@ func (d *Delivery) python(h Heading) (string, error) {
 		data.Processes = `["broker", "driver"]`
 	}
 	data.Body = append(data.Body, shows...)
+	if d.Store || data.Points {
+		return render(deliveryTemplate, MaxDeliveryLines+storeLines, true, data)
+	}
 	return render(deliveryTemplate, MaxDeliveryLines, true, data)
 }
 
@@ -152,6 +186,9 @@ func (m DeliveryMove) python(broker bool) []string {
 		return append(line("for n, padding in enumerate(%s):", paddings(m.Paddings)), line("    await send([padding], pause=%s * 2**n)", pause)...)
 	case SendPaced:
 		return append(line("for padding in %s:", paddings(m.Paddings)), line("    await send([padding], pause=%s)", pause)...)
+	case SendToPoint:
+		return slices.Concat(line(`SEEN["pass"], SEEN["hold"] = [""] * %d, [%s]`, m.At, textLiteral(m.Kind)), line("await send(%s)", paddings(m.Paddings)),
+			line(`await until(10, lambda: SEEN["held"])`), line(`SEEN["hold"].clear()`))
 	case AwaitDelivery:
 		return line(`await until(%s, lambda: set(SENT) <= set(SEEN["got"]))`, pause)
 	case Rest:

@@ -173,6 +173,11 @@ func TestDeliveryScripts(t *testing.T) {
 		"silent":   {Anomaly: "unnoticed", Moves: append(fault[:3:3], DeliveryMove{Do: AwaitNotice, Link: "receiver", Millis: 3000})},
 		"broker":   {Anomaly: "lost", Broker: "127.0.0.1:1", State: true, Moves: kill("broker")},
 		"receiver": {Anomaly: "duplicated", State: true, Moves: kill("receiver")},
+		"point": {Anomaly: "lost", State: true, Store: true, Moves: []DeliveryMove{
+			{Do: SendToPoint, Kind: "mark written", At: 1, Paddings: []int{0, 0}}, {Do: KillProcess, Link: "receiver"}, send,
+		}},
+		"workers":       {Anomaly: "overlapped", Workers: &Workers{Count: 3, WorkMS: 2000, Fault: "pause", LeaseMS: 30_000}},
+		"workers_store": {Anomaly: "duplicated", Store: true, Workers: &Workers{Count: 2, WorkMS: 500, Fault: "cut", LeaseMS: 30_000}},
 	} {
 		d.Listens, d.WaitMS = "sender", 90_000
 		script, err := (&Repro{Delivery: &d}).Python(Heading{File: "x.py", Headline: "Loses a message", Law: "DELIVERY-LOSS-001"})

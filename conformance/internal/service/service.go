@@ -8,6 +8,7 @@ import (
 	"errors"
 	"os"
 	"slices"
+	"strings"
 	"sync"
 	"syscall"
 	"time"
@@ -33,6 +34,8 @@ type Service struct {
 	mu    sync.Mutex
 	procs []*child.Process
 	asked bool // for their end
+	// failure is what the latest start has printed, if it has failed after an earlier one succeeded.
+	failure string
 }
 
 // New returns a service that does not run yet. The last command is the server.
@@ -44,6 +47,8 @@ func New(commands ...Command) *Service {
 type StartError struct {
 	Err    error
 	Output string // the last lines that it printed
+
+	exited bool // by itself
 }
 
 func (e *StartError) Error() string { return e.Err.Error() }
@@ -51,6 +56,35 @@ func (e *StartError) Unwrap() error { return e.Err }
 
 // Start starts the commands in order. ctx bounds only the start. An error is a [*StartError].
 func (s *Service) Start(ctx context.Context) error {
+	if s.Processes() == nil {
+		return s.start(ctx)
+	}
+	err := s.start(ctx)
+	// What a killed server has held, such as a lock file or shared memory, may look in use for a moment more.
+	for try := 1; try < restartTries && exitedEarly(err); try++ {
+		select {
+		case <-time.After(time.Duration(try) * restartPause):
+			err = s.start(ctx)
+		case <-ctx.Done():
+		}
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.failure = ""
+	if failed, ok := errors.AsType[*StartError](err); ok {
+		s.failure = strings.TrimSpace(failed.Output + "\n(it did not start again)")
+	}
+	return err
+}
+
+const restartTries, restartPause = 3, 300 * time.Millisecond
+
+func exitedEarly(err error) bool {
+	failed, ok := errors.AsType[*StartError](err)
+	return ok && failed.exited
+}
+
+func (s *Service) start(ctx context.Context) error {
 	var procs []*child.Process
 	for _, c := range s.commands {
 		proc, err := c.Start(s.marker)
@@ -59,8 +93,9 @@ func (s *Service) Start(ctx context.Context) error {
 			err = c.Ready(ctx, proc)
 		}
 		if err != nil {
+			exited := proc != nil && !proc.Alive()
 			s.kill(procs)
-			return &StartError{err, lastLines(procs)}
+			return &StartError{err, lastLines(procs), exited}
 		}
 	}
 	s.mu.Lock()
@@ -104,8 +139,15 @@ func (s *Service) Crash() *child.ExitError {
 // exitPatience is how long a server that has closed its port is given to finish its stack trace and exit.
 const exitPatience = 300 * time.Millisecond
 
-// Output returns the last lines that the server has printed, and then whether it has ended.
+// Output returns the last lines that the server has printed, and then whether it has ended. After a restart that failed, they are
+// those of that start.
 func (s *Service) Output() string {
+	s.mu.Lock()
+	failure := s.failure
+	s.mu.Unlock()
+	if failure != "" {
+		return failure
+	}
 	server, state := s.Server(), "(the process is still running)"
 	select {
 	case <-server.Done():
@@ -128,10 +170,11 @@ func (s *Service) ending() []*child.Process {
 	return s.procs
 }
 
-// Kill ends all processes with SIGKILL.
+// Kill ends all processes with SIGKILL, and returns when they are gone.
 func (s *Service) Kill() { s.kill(s.ending()) }
 
 func (s *Service) kill(procs []*child.Process) {
+	defer adoptOrphans(s.marker, procs)()
 	signalAll(strays(s.marker, procs), os.Kill)
 	for _, p := range slices.Backward(procs) {
 		p.Kill()

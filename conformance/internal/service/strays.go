@@ -14,6 +14,17 @@ import (
 // are known by the marker in their environment, or in that of an ancestor, since some servers overwrite theirs. It finds them only
 // where there is a /proc like that of Linux.
 func strays(marker string, leaders []*child.Process) (found []*os.Process) {
+	_, left := members(marker, leaders)
+	for _, pid := range left {
+		if handle, err := os.FindProcess(pid); err == nil {
+			found = append(found, handle)
+		}
+	}
+	return found
+}
+
+// members returns the processes of a service other than its leaders: those in their groups, and those that have left them.
+func members(marker string, leaders []*child.Process) (grouped, left []int) {
 	type process struct {
 		parent, group int
 		marked        bool
@@ -35,18 +46,18 @@ func strays(marker string, leaders []*child.Process) (found []*os.Process) {
 	}
 	for pid, p := range all {
 		if slices.ContainsFunc(leaders, func(leader *child.Process) bool { return leader.PID() == p.group }) {
+			if pid != p.group {
+				grouped = append(grouped, pid)
+			}
 			continue
 		}
 		// The bound guards against a loop among numbers that were reused during the scan.
 		for depth := 0; !p.marked && p.parent != 0 && depth < len(all); depth++ {
 			p = all[p.parent]
 		}
-		if !p.marked {
-			continue
-		}
-		if handle, err := os.FindProcess(pid); err == nil {
-			found = append(found, handle)
+		if p.marked {
+			left = append(left, pid)
 		}
 	}
-	return found
+	return grouped, left
 }

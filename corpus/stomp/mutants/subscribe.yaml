@@ -107,3 +107,9 @@
     	d, p := h.find(name)
     	if p == nil {
   breaks: [STOMP-ERROR-014]
+
+- name: subscribe-queue-of-workers-fans-out
+  file: impl/stomp/broker/hub/destination.go
+  find: 'topic: strings.HasPrefix(name, TopicPrefix)}'
+  replace: 'topic: strings.HasPrefix(name, TopicPrefix) || strings.HasPrefix(name, "/queue/r")}'
+  breaks: [DELIVERY-EXCLUSIVE-001]

@@ -282,3 +282,15 @@
   find: 's.cut()'
   replace: 'timer.Reset(interval)'
   breaks: [DELIVERY-KEEPALIVE-001]
+
+- name: calls-fail-with-the-connection
+  file: impl/substrate/engine/resend.go
+  find: 'e.conn, e.remoteEpoch, e.met = c.ID, c.Epoch, true'
+  replace: |-
+    for id := range e.calls {
+    		if e.met {
+    			e.settle(id, Settle{Code: "unavailable"})
+    		}
+    	}
+    	e.conn, e.remoteEpoch, e.met = c.ID, c.Epoch, true
+  breaks: [DELIVERY-ACCEPT-001]

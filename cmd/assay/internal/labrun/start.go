@@ -84,6 +84,7 @@ func startClient(ctx context.Context, stderr io.Writer, client lab.Client, o lab
 	if given.Expect != nil {
 		section.Delivery.Expect = given.Expect
 	}
+	cfg.Parallel = cmp.Or(cfg.Parallel, client.Parallel)
 	// The lab's brokers have no logins, or their makers' defaults.
 	section.Delivery.ShowHandshake = true
 	if broker != nil {

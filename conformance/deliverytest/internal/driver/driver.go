@@ -1,10 +1,11 @@
-// Package driver reaches the library under test: in this process, or through a program that speaks the JSON lines of docs/delivery.md.
+// Package driver reaches the library under test: in this process, or through a program that speaks the JSON lines of spec/driver.md.
 package driver
 
 import (
 	"context"
 	"net"
 	"strconv"
+	"time"
 )
 
 // A Library opens senders and receivers. Many runs are open at once. Both methods return when their side is ready, and that side is
@@ -23,6 +24,10 @@ type Endpoint struct {
 	Listen bool
 	State  string // a folder for the store of this side; empty unless processes are to be killed
 	Resume bool   // this side was open before, in a process that has been killed
+
+	Points bool          // the handler is to stop at its points; see [Handler]
+	Worker int           // which of several competing receivers it is, from 1; 0: there is only one
+	Work   time.Duration // how long a worker's handler is to take
 }
 
 // Address returns host:port.
@@ -35,3 +40,32 @@ type Events interface {
 	Failed(text string) // the sender's library reported that a message failed
 	Gap()               // the receiver's library announced a loss
 }
+
+// A Handler takes what the application behind a receiver does with its messages. It is safe for concurrent use.
+type Handler interface {
+	// Store, called before the receiver is ready, says that its effects can be read: all of the run, in order, with repeats.
+	Store(read func(context.Context) ([]string, error))
+	// Reach names a point in the handling of a message. It returns when the handler may go on, unless the process is killed there.
+	Reach(point, text string)
+	// A worker reports these in place of Got. A handler that gives up, as when its lease is gone, ends with Aborted.
+	Started(text string)
+	Finished(text string)
+	Aborted(text string)
+}
+
+// HandlerOf returns the Handler that goes with the Events of a receiver.
+func HandlerOf(events Events) Handler {
+	if h, ok := events.(Handler); ok {
+		return h
+	}
+	return handOvers{events}
+}
+
+// handOvers is the Handler of Events that are not Assay's, such as those of a library's own test.
+type handOvers struct{ events Events }
+
+func (handOvers) Store(func(context.Context) ([]string, error)) {}
+func (handOvers) Reach(string, string)                          {}
+func (handOvers) Started(string)                                {}
+func (h handOvers) Finished(text string)                        { h.events.Got(text) }
+func (handOvers) Aborted(string)                                {}

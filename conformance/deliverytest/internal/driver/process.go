@@ -39,11 +39,13 @@ type Process struct {
 	runs  map[string]*run
 	log   string // its last line that was no event
 	ended error
+	reads int // that have not been answered
 }
 
 type run struct {
 	events Events
-	ready  chan struct{}
+	ready  chan bool // whether the side has a store
+	stored chan []string
 }
 
 type request struct {
@@ -55,6 +57,10 @@ type request struct {
 	Listen bool   `json:"listen,omitempty"`
 	State  string `json:"state,omitempty"`
 	Resume bool   `json:"resume,omitempty"`
+	Points bool   `json:"points,omitempty"`
+	Worker int    `json:"worker,omitempty"`
+	WorkMS int64  `json:"work_ms,omitempty"`
+	Point  string `json:"point,omitempty"`
 	Text   string `json:"text,omitempty"`
 }
 
@@ -82,6 +88,30 @@ func (p *Process) Done() <-chan struct{} { return p.read }
 // Kill sends SIGKILL, and returns when all events that the driver has written have been passed on.
 func (p *Process) Kill() {
 	p.proc.Kill()
+	p.drain()
+}
+
+// Stop is Kill that begins with SIGTERM, to the driver alone and not to its children, and waits for so long. It calls signalled at once.
+func (p *Process) Stop(ctx context.Context, grace time.Duration, signalled func()) error {
+	err := shell.Signal(p.proc, shell.Terminate)
+	signalled()
+	if err == nil {
+		select {
+		case <-p.proc.Done():
+		case <-time.After(grace):
+		case <-ctx.Done():
+		}
+	}
+	p.Kill()
+	return err
+}
+
+// Pause stops the driver and its children with SIGSTOP, until resume.
+func (p *Process) Pause() (resume func(), err error) {
+	return func() { _ = shell.Signal(p.proc, shell.Resume) }, shell.Signal(p.proc, shell.Pause) // its end shows on its output
+}
+
+func (p *Process) drain() {
 	select {
 	case <-p.read:
 	case <-time.After(time.Second): // a process that has left the group holds the pipe
@@ -148,14 +178,24 @@ func (p *Process) whyOutputEnded() error {
 
 func (p *Process) readLines() error {
 	lines := bufio.NewScanner(input.UTF8(p.stdout))
-	lines.Buffer(make([]byte, 64<<10), maxLine)
+	lines.Buffer(make([]byte, 64<<10), floodBytes)
+	lines.Split(func(data []byte, atEOF bool) (int, []byte, error) {
+		n, line, err := bufio.ScanLines(data, atEOF)
+		if (line == nil && len(data) > maxLine || len(line) > maxLine) && !p.isRead() {
+			return 0, nil, bufio.ErrTooLong
+		}
+		return n, line, err
+	})
 	var since time.Time
 	var count, size int
 	for lines.Scan() {
 		if time.Since(since) > floodWindow {
 			since, count, size = time.Now(), 0, 0
 		}
-		count, size = count+1, size+len(lines.Bytes())
+		count++
+		if !p.isRead() {
+			size += len(lines.Bytes())
+		}
 		if count > floodLines || size > floodBytes {
 			return fmt.Errorf("the driver floods its output: the limit is %d lines or %d MiB in %v", floodLines, floodBytes>>20, floodWindow)
 		}
@@ -169,11 +209,21 @@ func (p *Process) readLines() error {
 	return nil
 }
 
+// isRead reports whether the whole of a store may come in one line.
+func (p *Process) isRead() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.reads > 0
+}
+
+// An event is a line of a driver. Its values are decoded by the kind of event, since others may give those names another meaning.
+type event struct {
+	Run, Event                string
+	Text, Texts, Store, Point json.RawMessage
+}
+
 func (p *Process) handle(line []byte) error {
-	var e struct {
-		Run, Event string
-		Text       json.RawMessage
-	}
+	var e event
 	named := bytes.Contains(line, []byte(`"event"`))
 	isEvent := named && json.Unmarshal(line, &e) == nil && e.Event != "" && e.Run != ""
 	p.mu.Lock()
@@ -189,25 +239,62 @@ func (p *Process) handle(line []byte) error {
 	if !isEvent || r == nil {
 		return nil
 	}
-	var text string
-	withText := map[string]func(string){"got": r.events.Got, "acked": r.events.Acked, "failed": r.events.Failed}[e.Event]
-	switch {
-	case withText != nil && (string(e.Text) == "null" || json.Unmarshal(e.Text, &text) != nil):
-		return fmt.Errorf("the driver's event %q needs a string as its text: %s", e.Event, conformance.EscapeMax(line, shownLog))
-	case withText != nil:
-		withText(text)
-	case e.Event == "gap":
-		r.events.Gap()
-	case e.Event == "ready":
-		select {
-		case r.ready <- struct{}{}:
-		default:
-		}
+	if needs := p.pass(e, r); needs != "" {
+		return fmt.Errorf("the driver's event %q needs %s: %s", e.Event, needs, conformance.EscapeMax(line, shownLog))
 	}
 	return nil
 }
 
-var gluedEvent = regexp.MustCompile(`\{ ?"(run": ?"\w+", ?"event|event)": ?"(got|gap|failed)"`)
+// pass gives an event to its run, or returns what it lacks.
+func (p *Process) pass(e event, r *run) (needs string) {
+	decode := func(raw json.RawMessage, into any) bool {
+		return string(raw) != "null" && json.Unmarshal(raw, into) == nil
+	}
+	handler := HandlerOf(r.events)
+	withText := map[string]func(string){
+		"got": r.events.Got, "acked": r.events.Acked, "failed": r.events.Failed,
+		"started": handler.Started, "finished": handler.Finished, "aborted": handler.Aborted,
+	}[e.Event]
+	var text, point string
+	if (withText != nil || e.Event == "point") && !decode(e.Text, &text) {
+		return "a string as its text"
+	}
+	switch e.Event {
+	case "gap":
+		r.events.Gap()
+	case "ready":
+		offer(r.ready, string(e.Store) == "true")
+	case "stored":
+		var texts []string
+		if json.Unmarshal(e.Texts, &texts) != nil { // null is how Go writes an empty list
+			return "a list of strings as its texts"
+		}
+		offer(r.stored, texts)
+	case "point":
+		if !decode(e.Point, &point) || point == "" {
+			return "a name as its point"
+		}
+		go func() {
+			handler.Reach(point, text)
+			p.write(request{Op: "continue", Run: e.Run, Point: point, Text: text})
+		}()
+	default:
+		if withText != nil {
+			withText(text)
+		}
+	}
+	return ""
+}
+
+// offer drops an answer that nobody has asked for.
+func offer[T any](answers chan T, answer T) {
+	select {
+	case answers <- answer:
+	default:
+	}
+}
+
+var gluedEvent = regexp.MustCompile(`\{ ?"(run": ?"\w+", ?"event|event)": ?"(got|gap|failed|started|finished|aborted|point|stored)"`)
 
 func (p *Process) write(q request) {
 	line, _ := json.Marshal(q) // plain fields
@@ -220,7 +307,7 @@ func (p *Process) open(ctx context.Context, role string, e Endpoint, events Even
 	p.mu.Lock()
 	r := p.runs[e.Run]
 	if r == nil {
-		r = &run{events, make(chan struct{}, 1)}
+		r = &run{events, make(chan bool, 1), make(chan []string, 1)}
 		p.runs[e.Run] = r
 		context.AfterFunc(ctx, func() {
 			p.mu.Lock()
@@ -234,12 +321,39 @@ func (p *Process) open(ctx context.Context, role string, e Endpoint, events Even
 	case <-r.ready: // the other side said it twice
 	default:
 	}
-	p.write(request{Op: "open", Run: e.Run, Role: role, Host: e.Host, Port: e.Port, Listen: e.Listen, State: e.State, Resume: e.Resume})
+	p.write(request{
+		Op: "open", Run: e.Run, Role: role, Host: e.Host, Port: e.Port, Listen: e.Listen, State: e.State, Resume: e.Resume,
+		Points: e.Points, Worker: e.Worker, WorkMS: e.Work.Milliseconds(),
+	})
 	select {
-	case <-r.ready:
+	case store := <-r.ready:
+		if store && role == "receiver" {
+			HandlerOf(events).Store(func(ctx context.Context) ([]string, error) { return p.readStore(ctx, e.Run, r) })
+		}
 		return nil
 	case <-ctx.Done(): // whoever watches Done ends it if the driver dies
 		return ctx.Err()
+	}
+}
+
+func (p *Process) readStore(ctx context.Context, name string, r *run) ([]string, error) {
+	count := func(n int) {
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		p.reads += n
+	}
+	select {
+	case <-r.stored: // it is older than this read
+	default:
+	}
+	count(1)
+	p.write(request{Op: "read", Run: name})
+	select {
+	case texts := <-r.stored:
+		count(-1)
+		return texts, nil
+	case <-ctx.Done():
+		return nil, ctx.Err() // a late answer is still no flood
 	}
 }
 

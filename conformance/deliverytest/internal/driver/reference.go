@@ -25,12 +25,18 @@ func init() {
 		Serve(Substrate{}, os.Stdin, os.Stdout)
 		os.Exit(0)
 	}
+	if len(os.Args) == 2 && os.Args[1] == queueFlag {
+		Serve(Queue{}, os.Stdin, os.Stdout)
+		os.Exit(0)
+	}
 }
 
 // ReferenceCommand returns the command line of the reference's driver.
-func ReferenceCommand() (string, error) {
+func ReferenceCommand() (string, error) { return ownCommand(referenceFlag) }
+
+func ownCommand(flag string) (string, error) {
 	program, err := os.Executable()
-	return shell.Join([]string{program, referenceFlag}), err
+	return shell.Join([]string{program, flag}), err
 }
 
 // Substrate is the reference: one object between two peers of the substrate. Their stores are SQLite files if there is a state folder,
@@ -79,6 +85,14 @@ func (Substrate) Sender(ctx context.Context, e Endpoint, events Events) (func(st
 
 // Receiver accepts the object.
 func (Substrate) Receiver(ctx context.Context, e Endpoint, events Events) error {
+	apply := func(string) error { return nil }
+	if e.State != "" {
+		store, err := openEffects(ctx, e.State, HandlerOf(events))
+		if err != nil {
+			return err
+		}
+		apply = store.apply
+	}
 	opened, accepted := context.WithCancel(ctx)
 	var handled atomic.Int64
 	busy := func() {
@@ -97,6 +111,9 @@ func (Substrate) Receiver(ctx context.Context, e Endpoint, events Events) error 
 		},
 		Send: func(_ context.Context, m *substrate.Message) error {
 			busy()
+			if err := apply(string(m.Body)); err != nil {
+				return err
+			}
 			events.Got(string(m.Body))
 			return nil
 		},

@@ -6,6 +6,7 @@ import (
 	"io"
 	"log"
 	"sync"
+	"time"
 )
 
 // Serve is the other end of a [Process]: it makes a driver program of a library, until its input ends.
@@ -19,7 +20,7 @@ func Serve(library Library, in io.Reader, out io.Writer) {
 		}
 		r := runs[q.Run]
 		if r == nil {
-			r = &servedRun{name: q.Run, output: output, outbox: make(chan string, servedOutbox)}
+			r = &servedRun{name: q.Run, output: output, outbox: make(chan string, servedOutbox), held: map[place]chan struct{}{}}
 			r.ctx, r.close = context.WithCancel(context.Background())
 			runs[q.Run] = r
 		}
@@ -28,6 +29,10 @@ func Serve(library Library, in io.Reader, out io.Writer) {
 			go r.serve(library, q)
 		case "send":
 			r.outbox <- q.Text
+		case "read":
+			go r.answerRead()
+		case "continue":
+			r.release(place{q.Point, q.Text})
 		case "close":
 			r.close()
 			delete(runs, q.Run)
@@ -49,10 +54,24 @@ type servedRun struct {
 	close  func()
 	outbox chan string
 	output *eventWriter
+
+	mu     sync.Mutex
+	read   func(context.Context) ([]string, error)
+	points bool
+	held   map[place]chan struct{}
 }
 
+// A place is where a handler waits.
+type place struct{ point, text string }
+
 func (r *servedRun) serve(library Library, q request) {
-	e := Endpoint{Run: q.Run, Host: q.Host, Port: q.Port, Listen: q.Listen, State: q.State, Resume: q.Resume}
+	e := Endpoint{
+		Run: q.Run, Host: q.Host, Port: q.Port, Listen: q.Listen, State: q.State, Resume: q.Resume,
+		Points: q.Points, Worker: q.Worker, Work: time.Duration(q.WorkMS) * time.Millisecond,
+	}
+	r.mu.Lock()
+	r.points = r.points || q.Points
+	r.mu.Unlock()
 	var send func(string)
 	var err error
 	if q.Role == "sender" {
@@ -64,7 +83,7 @@ func (r *servedRun) serve(library Library, q request) {
 		log.Printf("%s of %s: %v", q.Role, q.Run, err)
 		return
 	}
-	r.emit("ready", "")
+	r.write(map[string]any{"event": "ready", "store": r.store() != nil})
 	for send != nil {
 		select {
 		case text := <-r.outbox:
@@ -75,13 +94,72 @@ func (r *servedRun) serve(library Library, q request) {
 	}
 }
 
-func (r *servedRun) emit(event, text string) {
+func (r *servedRun) write(event map[string]any) {
+	event["run"] = r.name
 	r.output.mu.Lock()
 	defer r.output.mu.Unlock()
-	_ = r.output.encoder.Encode(map[string]string{"run": r.name, "event": event, "text": text}) // the input ends too
+	_ = r.output.encoder.Encode(event) // the input ends too
 }
 
-func (r *servedRun) Got(text string)    { r.emit("got", text) }
-func (r *servedRun) Acked(text string)  { r.emit("acked", text) }
-func (r *servedRun) Failed(text string) { r.emit("failed", text) }
-func (r *servedRun) Gap()               { r.emit("gap", "") }
+func (r *servedRun) emit(event, text string) { r.write(map[string]any{"event": event, "text": text}) }
+
+func (r *servedRun) Got(text string)      { r.emit("got", text) }
+func (r *servedRun) Acked(text string)    { r.emit("acked", text) }
+func (r *servedRun) Failed(text string)   { r.emit("failed", text) }
+func (r *servedRun) Gap()                 { r.emit("gap", "") }
+func (r *servedRun) Started(text string)  { r.emit("started", text) }
+func (r *servedRun) Finished(text string) { r.emit("finished", text) }
+func (r *servedRun) Aborted(text string)  { r.emit("aborted", text) }
+
+func (r *servedRun) Store(read func(context.Context) ([]string, error)) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.read = read
+}
+
+func (r *servedRun) store() func(context.Context) ([]string, error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.read
+}
+
+func (r *servedRun) answerRead() {
+	read := r.store()
+	if read == nil {
+		return
+	}
+	texts, err := read(r.ctx)
+	if err != nil {
+		log.Printf("store of %s: %v", r.name, err)
+		return
+	}
+	r.write(map[string]any{"event": "stored", "texts": texts})
+}
+
+func (r *servedRun) Reach(point, text string) {
+	at := place{point, text}
+	r.mu.Lock()
+	if !r.points {
+		r.mu.Unlock()
+		return
+	}
+	if r.held[at] == nil {
+		r.held[at] = make(chan struct{})
+	}
+	released := r.held[at]
+	r.mu.Unlock()
+	r.write(map[string]any{"event": "point", "point": point, "text": text})
+	select {
+	case <-released:
+	case <-r.ctx.Done():
+	}
+}
+
+func (r *servedRun) release(at place) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if released := r.held[at]; released != nil {
+		close(released)
+		delete(r.held, at)
+	}
+}

@@ -21,6 +21,7 @@ const roundSize = 32
 // A round is runs that meet one crash. Each channel is closed when the round has got that far.
 type round struct {
 	arriving          sync.WaitGroup // of the runs that have yet to get to the crash
+	waiting           sync.WaitGroup // of those that need a worker to stay paused
 	arrived           atomic.Int64
 	at                time.Time
 	planned, down, up chan struct{}
@@ -32,7 +33,8 @@ func (s *Setup) RoundSize() int {
 	return min(roundSize, atOnce)
 }
 
-// PlayRound plays schedules that all have the same kind of crash, so that they meet it together. No other run may be in progress.
+// PlayRound plays schedules that all have the same kind of crash, so that they meet it together, or the same workers. No other
+// run may be in progress while the broker crashes.
 func (s *Setup) PlayRound(ctx context.Context, schedules []Schedule, quiet time.Duration, options func(Schedule) Options) []*Outcome {
 	play := func(from, to int) []*Outcome {
 		return s.untilValid(ctx, quiet, func(a attempt) []*Outcome { return s.playRound(ctx, schedules[from:to], options, a) })
@@ -62,17 +64,19 @@ func (s *Setup) PlayRound(ctx context.Context, schedules []Schedule, quiet time.
 
 func (s *Setup) playRound(ctx context.Context, schedules []Schedule, options func(Schedule) Options, a attempt) []*Outcome {
 	crash := schedules[0].Crash()
-	g := s.privateGeneration(crash.Process != Broker)
+	g := s.privateGeneration(crash == nil || crash.Process != Broker, schedules[0].Workers)
 	defer g.end(nil)
 	together := &round{planned: make(chan struct{}), down: make(chan struct{}), up: make(chan struct{})}
 	together.arriving.Add(len(schedules))
+	together.waiting.Add(len(schedules))
 	outcomes := make([]*Outcome, len(schedules))
 	var playing sync.WaitGroup
 	for i, schedule := range schedules {
 		r := s.newRun(g, schedule, options(schedule), a)
-		r.round, r.arrive = together, sync.OnceFunc(together.arriving.Done)
+		r.round, r.arrive, r.waited = together, sync.OnceFunc(together.arriving.Done), sync.OnceFunc(together.waiting.Done)
 		playing.Go(func() {
 			defer r.arrive()
+			defer r.waited()
 			outcomes[i] = r.play(ctx)
 		})
 	}
@@ -90,6 +94,9 @@ func (s *Setup) playRound(ctx context.Context, schedules []Schedule, options fun
 
 // crash takes a process down, and brings it back.
 func (s *Setup) crash(ctx context.Context, g *generation, c *Crash, together *round) error {
+	if c.Process == Worker {
+		return s.disturbWorker(ctx, g, c, together)
+	}
 	// Meanwhile nobody may conclude that the broker is gone.
 	s.checking <- struct{}{}
 	defer func() { <-s.checking }()
@@ -112,7 +119,7 @@ func (s *Setup) crash(ctx context.Context, g *generation, c *Crash, together *ro
 			return fmt.Errorf("the broker does not start again after SIGKILL: %s", s.Hide(err.Error()))
 		}
 	default:
-		g.kill(c.Process)
+		g.release(c.Process).Kill()
 		wentDown(4 * moment)
 		s.mu.Lock()
 		s.startProcess(g, c.Process)
@@ -129,6 +136,8 @@ func (r *run) meetCrash(ctx context.Context, step Step) {
 		r.add(deliverymodel.Settled, "")
 	}
 	switch link := r.links[step.Link]; {
+	case c.Point != "":
+		r.sendToPoint(ctx, step)
 	case c.Offline:
 		link.Break()
 		link.Refuse()
@@ -145,7 +154,7 @@ func (r *run) meetCrash(ctx context.Context, step Step) {
 	if !reached(ctx, r.round.planned) {
 		return
 	}
-	if step.Link == "" {
+	if step.Link == "" && c.Point == "" {
 		sleep(ctx, time.Until(r.round.at)-time.Duration(c.LeadMS)*time.Millisecond)
 		r.send(step.Burst...)
 	}
@@ -170,6 +179,7 @@ func (r *run) crashed(c *Crash, links []string) {
 		r.add(deliverymodel.SenderKilled, "")
 		r.closeSide[Sender]()
 	case Receiver:
+		r.arm(nil)
 		r.add(deliverymodel.ReceiverKilled, "")
 		r.closeSide[Receiver]()
 	}

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -26,6 +25,9 @@ const (
 type evidence struct {
 	records    []record
 	events     []deliverymodel.Event
+	stored     []string // at the last read; nil: there was none
+	absent     []string // acknowledged, and not delivered
+	handlers   []handling
 	masker     *mask.Masker
 	handshakes *handshakes // nil: they are shown
 }
@@ -39,6 +41,13 @@ type record struct {
 	dropped bool
 	hidden  bool
 	at      time.Duration
+}
+
+// A handling is what a worker has done with a message.
+type handling struct {
+	worker     int
+	verb, text string
+	at         time.Duration
 }
 
 // A source is one direction of one connection.
@@ -134,37 +143,12 @@ func short(text string) string {
 	return `"` + conformance.EscapeMax([]byte(text), 60) + `"`
 }
 
-// Story returns what the applications saw, on one line.
-func (o *Outcome) Story() string {
-	const most = 24
-	list := func(kinds ...deliverymodel.Kind) string {
-		var names []string
-		for _, e := range o.evidence.events {
-			switch {
-			case !slices.Contains(kinds, e.Kind):
-			case e.Kind == deliverymodel.Gap:
-				names = append(names, "(gap)")
-			case wellFormed.MatchString(e.Text):
-				names = append(names, e.Text[:strings.Index(e.Text, "-")])
-			default:
-				names = append(names, o.Short(e.Text))
-			}
-		}
-		if len(names) > most {
-			names = slices.Concat(names[:most-4], []string{"…"}, names[len(names)-4:])
-		}
-		return cmp.Or(strings.Join(names, " "), "none")
-	}
-	text := fmt.Sprintf("sent %d; acked %s", o.Counts.Sent, list(deliverymodel.Acked))
-	if failed := list(deliverymodel.Failed); failed != "none" {
-		text += "; failed " + failed
-	}
-	return text + "; delivered " + list(deliverymodel.Got, deliverymodel.Gap)
-}
-
 // Exchange returns the bytes that matter most for an anomaly of that text: those that carry it, those around each fault, and the
 // start of each reconnect.
 func (o *Outcome) Exchange(text string) []conformance.Record {
+	if o.Schedule.Workers > 0 {
+		return o.timeline(text)
+	}
 	records := o.evidence.masked()
 	needle := []byte(text[:min(len(text), len("m1-0000"))])
 	distance := make([]int, len(records))
@@ -210,6 +194,24 @@ func (o *Outcome) Exchange(text string) []conformance.Record {
 			out = append(out, records[i].shown())
 		}
 	}
+	return append(out, conformance.Record{Millis: out[len(out)-1].Millis, Dir: "-", Conn: "history", Text: o.Story()})
+}
+
+// timeline is Exchange for workers: what was done to them, and what they did with the message.
+func (o *Outcome) timeline(text string) []conformance.Record {
+	var out []conformance.Record
+	for _, r := range o.evidence.records {
+		if r.conn == 0 {
+			out = append(out, r.shown())
+		}
+	}
+	for _, h := range o.evidence.handlers {
+		if h.text == text && len(out) < shownRecords {
+			out = append(out, conformance.Record{Millis: float64(h.at.Microseconds()) / 1000, Dir: "-", Conn: workerName(h.worker), Text: h.verb + " " + o.Short(text)})
+		}
+	}
+	slices.SortStableFunc(out, func(a, b conformance.Record) int { return cmp.Compare(a.Millis, b.Millis) })
+	out = slices.Insert(out, 0, conformance.Record{Dir: "-", Conn: "schedule", Text: o.Schedule.String()})
 	return append(out, conformance.Record{Millis: out[len(out)-1].Millis, Dir: "-", Conn: "history", Text: o.Story()})
 }
 

@@ -64,6 +64,9 @@ func (r *run) sendIntoFault(ctx context.Context, step Step) {
 	r.outcome.Lead = max(r.outcome.Lead, time.Since(began))
 }
 
+// AtTheEnd is the offset of a fault that is to meet an idle link.
+const AtTheEnd = math.MaxInt32
+
 // awaitFault waits until an armed fault is due, and returns its offset.
 func (r *run) awaitFault(ctx context.Context, name string, f *Fault) (at int) {
 	link := r.links[name]
@@ -74,7 +77,9 @@ func (r *run) awaitFault(ctx context.Context, name string, f *Fault) (at int) {
 		r.await(ctx, r.timing.Quiet, quiet)
 	}
 	if status := link.Status(); !status.Triggered {
-		return status.Passed[DirectionOf(name, f.Back)]
+		passed := status.Passed[DirectionOf(name, f.Back)]
+		r.outcome.InVain = r.outcome.InVain || passed < f.At && f.At != AtTheEnd
+		return passed
 	}
 	return f.At
 }

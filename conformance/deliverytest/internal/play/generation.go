@@ -43,14 +43,20 @@ const (
 	maxSuspects     = 8 // of one exit
 )
 
-// newGeneration starts the driver, with split once for each side. The caller holds s.mu, and must end the generation.
-func (s *Setup) newGeneration(split bool) *generation {
+// newGeneration starts the driver, with split once for each side and worker. The caller holds s.mu, and must end the generation.
+func (s *Setup) newGeneration(split bool, workers int) *generation {
 	g := &generation{
 		split: split, slots: make(chan struct{}, s.atOnce), processes: map[string]*driver.Process{}, runs: map[*run]bool{}, lent: map[int]bool{},
 	}
 	g.ctx, g.end = context.WithCancelCause(s.epoch)
 	switch {
 	case s.Library != nil:
+	case workers > 0:
+		s.startProcess(g, Sender)
+		for n := 1; n < workers; n++ {
+			s.startProcess(g, workerName(n))
+		}
+		s.startProcess(g, workerName(workers), Receiver) // which a control has
 	case split:
 		s.startProcess(g, Sender)
 		s.startProcess(g, Receiver)
@@ -61,10 +67,10 @@ func (s *Setup) newGeneration(split bool) *generation {
 }
 
 // privateGeneration is newGeneration for runs that keep apart from the others.
-func (s *Setup) privateGeneration(split bool) *generation {
+func (s *Setup) privateGeneration(split bool, workers int) *generation {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.newGeneration(split)
+	return s.newGeneration(split, workers)
 }
 
 // sharedGeneration returns the one that serves ordinary runs, and starts it if the last has ended.
@@ -72,7 +78,7 @@ func (s *Setup) sharedGeneration() *generation {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.shared == nil || s.shared.ctx.Err() != nil && s.epoch.Err() == nil {
-		s.shared = s.newGeneration(false)
+		s.shared = s.newGeneration(false, 0)
 	}
 	return s.shared
 }
@@ -110,13 +116,13 @@ func (g *generation) process(side string) *driver.Process {
 	return g.processes[side]
 }
 
-// kill ends the process of one side, and leaves the generation alive.
-func (g *generation) kill(side string) {
+// release returns the process of one side, whose end then leaves the generation alive.
+func (g *generation) release(side string) *driver.Process {
 	g.mu.Lock()
+	defer g.mu.Unlock()
 	p := g.processes[side]
 	delete(g.processes, side)
-	g.mu.Unlock()
-	p.Kill()
+	return p
 }
 
 // driverEnded ends the generation of a driver that can no longer be used, and all others unless a new one may do better.

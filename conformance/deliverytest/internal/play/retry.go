@@ -123,7 +123,7 @@ func (s *Setup) playAlone(ctx context.Context, schedule Schedule, o Options, goi
 		return nil
 	}
 	return s.confirmExit(func() *Outcome {
-		g := s.privateGeneration(false)
+		g := s.privateGeneration(false, 0)
 		defer g.end(nil)
 		return s.validRun(ctx, g, schedule, o, func(r *run) *Outcome { return r.play(ctx) })
 	})

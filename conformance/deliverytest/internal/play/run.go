@@ -44,6 +44,8 @@ type Options struct {
 	Going func() bool
 	// Unjudged says that a stall of the run accuses nobody, and so needs no control.
 	Unjudged bool
+	// FindsPoints has the receiver name the points of its handler, with a state folder as under a crash.
+	FindsPoints bool
 
 	// patient makes a run wait for the patience where it would else guess, after a short wait, that nothing more will come.
 	patient bool
@@ -75,6 +77,7 @@ type run struct {
 
 	round  *round // if it has a crash
 	arrive func() // tells the round not to wait for this run
+	waited func() // tells it that a paused worker may go on
 
 	mu         sync.Mutex
 	history    deliverymodel.History
@@ -86,6 +89,9 @@ type run struct {
 	unanswered string // the newest message, until it is answered
 	events     int
 	early      []deliverymodel.Anomaly // see Outcome
+	busyUntil  time.Time               // when the latest handler of a worker is due to end
+	store      store
+	points     points
 }
 
 func (s *Setup) newRun(g *generation, schedule Schedule, o Options, a attempt) *run {
@@ -99,6 +105,9 @@ func (s *Setup) newRun(g *generation, schedule Schedule, o Options, a attempt) *
 		name: fmt.Sprintf("%s%07d", "r"+s.nonce, serial), tag: fmt.Sprintf("-%04d", serial%10000),
 	}
 	r.outcome.Schedule, r.log.masker = schedule.clone(), s.Masker
+	if schedule.Workers > 0 {
+		r.add(deliverymodel.Competing, "")
+	}
 	if !s.ShowHandshake {
 		r.log.handshakes = &handshakes{run: r.name, tag: r.tag, conns: map[connID]*handshake{}}
 		s.first.CompareAndSwap(nil, r.log.handshakes)
@@ -108,7 +117,7 @@ func (s *Setup) newRun(g *generation, schedule Schedule, o Options, a attempt) *
 
 func (r *run) play(ctx context.Context) *Outcome {
 	ctx, cancel := context.WithCancel(ctx)
-	r.end = cancel
+	r.end, r.points.over = cancel, ctx.Done()
 	defer r.close()
 	defer context.AfterFunc(r.life.ctx, cancel)()
 	err := r.connect(ctx)
@@ -142,6 +151,8 @@ func (r *run) play(ctx context.Context) *Outcome {
 func (r *run) playSteps(ctx context.Context, steps []Step) {
 	for i, step := range steps {
 		switch {
+		case step.Crash != nil && step.Crash.Process == Worker:
+			r.meetWorkerFault(ctx, step)
 		case step.Crash != nil:
 			r.meetCrash(ctx, step)
 		case step.Fault != nil:
@@ -183,14 +194,10 @@ func (r *run) add(kind deliverymodel.Kind, text string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.events++
-	if r.events > r.maxEvents {
+	if r.events > r.maxEvents || kind == deliverymodel.Got && r.isForeign(text) {
 		return
 	}
-	if m := wellFormed.FindStringSubmatch(text); kind == deliverymodel.Got && m != nil && m[1] != r.tag && r.wasIssued(m[1]) {
-		r.foreign.Store(&text)
-		return
-	}
-	e := deliverymodel.Event{Kind: kind, Text: text[:min(len(text), 2*maxPadding)]}
+	e := deliverymodel.Event{Kind: kind, Text: bounded(text)}
 	r.lastEvent = time.Now()
 	if r.history.Add(e) {
 		r.progress = r.lastEvent
@@ -209,22 +216,41 @@ func (r *run) add(kind deliverymodel.Kind, text string) {
 	}
 }
 
+func bounded(text string) string { return text[:min(len(text), 2*maxPadding)] }
+
+// isForeign notes a received text that belongs to another run.
+func (r *run) isForeign(text string) bool {
+	m := wellFormed.FindStringSubmatch(text)
+	foreign := m != nil && m[1] != r.tag && r.wasIssued(m[1])
+	if foreign {
+		r.foreign.Store(&text)
+	}
+	return foreign
+}
+
 // wasIssued reports whether some run has had that tag.
 func (r *run) wasIssued(tag string) bool {
 	n, _ := strconv.ParseInt(tag[1:], 10, 64)
 	return n <= r.serial.Load()
 }
 
+// final are the anomalies that no later event takes back.
+var final = []deliverymodel.Anomaly{
+	deliverymodel.Duplicated, deliverymodel.Reordered, deliverymodel.Corrupted, deliverymodel.Rejected, deliverymodel.Overlapped,
+}
+
 func (r *run) record(link string, p proxy.Record) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.log.add(link, p, time.Since(r.began))
+	// Among workers the evidence is who has handled what, which the polling of several would crowd out.
+	if r.outcome.Schedule.Workers == 0 || p.Event != "" {
+		r.log.add(link, p, time.Since(r.began))
+	}
 	if p.Dropped == 0 && p.Event == "" {
 		return
 	}
 	if r.lastFault.IsZero() {
-		r.early = slices.DeleteFunc([]deliverymodel.Anomaly{deliverymodel.Duplicated, deliverymodel.Reordered, deliverymodel.Corrupted},
-			func(a deliverymodel.Anomaly) bool { return r.history.Shows(a, r.Expect) == nil })
+		r.early = slices.DeleteFunc(slices.Clone(final), func(a deliverymodel.Anomaly) bool { return r.history.Shows(a, r.Expect) == nil })
 	}
 	r.lastFault = time.Now()
 }

@@ -20,9 +20,22 @@ const (
 // Broker is the third process that can crash.
 const Broker = "broker"
 
+// Worker is the process of a crash that meets the first of several receivers.
+const Worker = "worker"
+
+// What can be done to a worker other than killing it.
+const (
+	Stop  = "stop"  // SIGTERM
+	Pause = "pause" // SIGSTOP, until another worker has taken over
+	Cut   = "cut"   // its link is down until then
+)
+
 // A Schedule is the messages and faults of one run. Zero values are the simplest, so that it can be shrunk as JSON.
 type Schedule struct {
 	Steps []Step `json:"steps"`
+	// Workers compete in place of the receiver, and take WorkMS for each message.
+	Workers int `json:"workers,omitempty"`
+	WorkMS  int `json:"work_ms,omitempty"`
 }
 
 // A Step sends a burst. Its fault counts bytes from the start of that burst.
@@ -43,9 +56,18 @@ type Crash struct {
 	At      int      `json:"at,omitempty"`
 	LeadMS  int      `json:"lead_ms,omitempty"` // the burst is sent so long before
 	During  Messages `json:"during,omitempty"`  // sent while it is down, unless it is the sender
+	Point   string   `json:"point,omitempty"`   // the receiver's handler waits there for the kill, once At messages have passed
+	How     string   `json:"how,omitempty"`     // a worker is not killed, but meets Stop, Pause or Cut
+}
+
+var workerVerbs = map[string]string{
+	"": "kill worker 1 for good (SIGKILL)", Stop: "stop worker 1 for good (SIGTERM)", Pause: "pause worker 1 (SIGSTOP)", Cut: "cut the link of worker 1",
 }
 
 func (c *Crash) verb() string {
+	if c.Process == Worker {
+		return workerVerbs[c.How]
+	}
 	if c.PauseMS > 0 {
 		return fmt.Sprintf("pause the broker for %v (SIGSTOP)", time.Duration(c.PauseMS)*time.Millisecond)
 	}
@@ -57,7 +79,7 @@ func (c *Crash) Like(other *Crash) bool {
 	if c == nil || other == nil {
 		return c == other
 	}
-	return c.Process == other.Process && c.PauseMS == other.PauseMS
+	return c.Process == other.Process && c.PauseMS == other.PauseMS && c.How == other.How
 }
 
 // Messages has an element for each message: the bytes by which its text is padded.
@@ -86,10 +108,14 @@ const (
 	maxPadding  = 64 << 10
 	maxFaults   = 20
 	maxOutageMS = 20 * 60_000
+	MaxWorkers  = 16
 )
 
 // Validate reports why s cannot be played on these links.
 func (s Schedule) Validate(links []string) error {
+	if err := s.validateWorkers(); err != nil {
+		return err
+	}
 	faults, crashes := 0, 0
 	for _, step := range s.Steps {
 		if (step.Fault != nil || step.Crash != nil && step.Link != "") && !slices.Contains(links, step.Link) {
@@ -105,7 +131,7 @@ func (s Schedule) Validate(links []string) error {
 			continue
 		}
 		crashes++
-		if crashes > 1 || step.Fault != nil || !step.Crash.valid() || step.Crash.Offline && step.Link == "" {
+		if crashes > 1 || step.Fault != nil || !step.Crash.valid() || step.Crash.Offline && step.Link == "" || step.Crash.Point != "" && step.Link != "" {
 			return errors.New("its crash is not one that Assay knows")
 		}
 		if own := step.Crash.Process; step.Link != "" && step.Link != own && slices.Contains(links, own) {
@@ -119,6 +145,19 @@ func (s Schedule) Validate(links []string) error {
 	return nil
 }
 
+func (s Schedule) validateWorkers() error {
+	crash := s.Crash()
+	switch ofWorker := crash != nil && crash.Process == Worker; {
+	case s.Workers == 0 && s.WorkMS == 0 && !ofWorker:
+		return nil
+	case s.Workers < 2 || s.Workers > MaxWorkers || !validTime(s.WorkMS):
+		return fmt.Errorf("a schedule has 2 to %d workers, or none", MaxWorkers)
+	case s.Links() != nil || crash != nil && !ofWorker:
+		return errors.New("a schedule with workers has no other fault than that of a worker")
+	}
+	return nil
+}
+
 func validTime(ms int) bool { return ms >= 0 && ms <= maxOutageMS }
 
 func (f *Fault) valid() bool {
@@ -128,7 +167,8 @@ func (f *Fault) valid() bool {
 
 func (c *Crash) valid() bool {
 	return c.At >= 0 && validTime(c.PauseMS) && c.LeadMS >= 0 && int64(c.LeadMS) <= MaxLead.Milliseconds() &&
-		(c.Process == Broker || c.PauseMS == 0 && (c.Process == Sender || c.Process == Receiver))
+		(c.Process == Broker || c.PauseMS == 0 && slices.Contains([]string{Sender, Receiver, Worker}, c.Process)) &&
+		(c.Point == "" || c.Process == Receiver) && (c.How == "" || c.Process == Worker && workerVerbs[c.How] != "")
 }
 
 func (s Schedule) messages() (all Messages) {
@@ -191,6 +231,9 @@ var verbs = map[proxy.Kind]string{
 // String describes s for a report.
 func (s Schedule) String() string {
 	var parts []string
+	if s.Workers > 0 {
+		parts = append(parts, fmt.Sprintf("%d workers take %v for a message", s.Workers, time.Duration(s.WorkMS)*time.Millisecond))
+	}
 	for _, step := range s.Steps {
 		link := "the " + step.Link + "'s link"
 		if step.Crash != nil && step.Crash.Offline {
@@ -247,6 +290,10 @@ func (c *Crash) describe(step Step, link string) string {
 	text := c.verb()
 	switch {
 	case c.Offline:
+	case c.Process == Worker:
+		text = "keep the workers busy; " + text + " while its handler runs"
+	case c.Point != "":
+		text = fmt.Sprintf("%s while its handler waits at %s with message %d of these", text, Quoted(c.Point), c.At+1)
 	case step.Link != "":
 		text = fmt.Sprintf("drop bytes on %s after byte %d %s, then %s", link, c.At, Way(c.Back), text)
 	case len(step.Burst) > 0:

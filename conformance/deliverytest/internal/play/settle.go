@@ -35,6 +35,14 @@ type Outcome struct {
 	Incomplete bool
 	// Missed says that a fault came before its byte, because the burst did not get there in time.
 	Missed bool
+	// InVain says that a fault has not met what it was meant for: its byte, its point, or a running handler.
+	InVain bool
+	// Mute says that the library has dialled again, and written nothing on that connection.
+	Mute bool
+	// Stored says that the receiver's store was read, and is what has been judged. Timed says that workers have reported their handlers.
+	Stored, Timed bool
+	// Points are those that the receiver's handler has named.
+	Points []string
 	// HeldBack says that a backlog was left unfinished, because the sender stopped answering.
 	HeldBack bool
 	// Broke says that a fault has hit a connection. On a busy machine it may come before the first is accepted.
@@ -50,7 +58,9 @@ type Outcome struct {
 	Announced []string
 	// Redelivered were being handed over when the receiver was killed, and came again.
 	Redelivered []string
-	Counts      deliverymodel.Counts
+	// Unreported may have been handled just before that kill, and did not come again.
+	Unreported []string
+	Counts     deliverymodel.Counts
 	// Passed has the bytes on each link since its last fault was armed: towards the receiver, and back.
 	Passed map[string][2]int
 	// Reads has the offsets among those at which a side began to write, as far as the proxy can tell.
@@ -79,9 +89,9 @@ func (o *Outcome) Clean() bool {
 
 // A view is the state of a run at one moment.
 type view struct {
-	stall                         Stall
-	unanswered, flooded           bool
-	progress, lastEvent, lastByte time.Time
+	stall                           Stall
+	unanswered, flooded, mute, busy bool
+	progress, lastEvent, lastByte   time.Time
 }
 
 func (r *run) view() view {
@@ -105,11 +115,15 @@ func (r *run) view() view {
 	}
 	looping := link.Answered > attempts && time.Since(link.LastAnswered) < r.Patience/2
 	c := r.history.Counts()
+	v.mute = link.Open > 0 && !link.Written
 	v.progress, v.lastEvent, v.unanswered, v.flooded = r.progress, r.lastEvent, r.Acks && c.Unanswered > 0, r.events > r.maxEvents
+	if time.Now().Before(r.busyUntil) {
+		v.busy, v.lastEvent = true, time.Now()
+	}
 	switch stuck := r.history.Shows(deliverymodel.Stuck, r.Expect) != nil; {
 	case c.Refused:
 		v.stall = Refusing
-	case stuck && (link.Established || looping):
+	case stuck && (link.Established || link.Open > 0 || looping):
 		v.stall = Silent
 	case stuck:
 		v.stall = Disconnected
@@ -134,7 +148,7 @@ func (r *run) settle(ctx context.Context, last bool) bool {
 	var since, lastChance time.Time
 	var nextProbe time.Duration
 	probes, controlled, retried := 0, false, false
-	r.await(ctx, math.MaxInt64, func() bool {
+	over := func() bool {
 		v := r.view()
 		if v.progress != since {
 			if !since.IsZero() {
@@ -143,11 +157,13 @@ func (r *run) settle(ctx context.Context, last bool) bool {
 			since, nextProbe, controlled = v.progress, r.timing.Reply/8, false
 		}
 		idle := time.Since(since)
-		r.outcome.Stall, r.outcome.Waited = v.stall, idle
+		r.outcome.Stall, r.outcome.Waited, r.outcome.Mute = v.stall, idle, v.mute
 		switch {
 		case v.flooded:
 			r.outcome.Err = fmt.Errorf("the driver floods its output: the limit is %d events in one run", r.maxEvents)
 			return true
+		case v.busy && idle < r.Patience+time.Duration(r.outcome.Schedule.WorkMS)*time.Millisecond:
+			return false // more messages would only make more work
 		case v.stall == NoStall || v.stall <= Missing && !last:
 			// Heart-beats or a missing acknowledgement must not keep a run open.
 			quiet := time.Since(v.lastEvent) > r.options.Linger && time.Since(v.lastByte) > 3*moment
@@ -177,6 +193,20 @@ func (r *run) settle(ctx context.Context, last bool) bool {
 			return r.outcome.Err != nil
 		case controlled && time.Now().Before(lastChance):
 			return false
+		}
+		return true
+	}
+	r.await(ctx, math.MaxInt64, func() bool {
+		if r.pollStore(ctx); r.outcome.Err != nil {
+			return true
+		}
+		if !over() {
+			return false
+		}
+		// What was handed over is not what counts, so the store may give the run more to wait for.
+		if r.outcome.Err == nil && r.hasStore() {
+			r.readStore(ctx)
+			return r.outcome.Err != nil || over()
 		}
 		return true
 	})
@@ -216,6 +246,8 @@ func (r *run) conclude(err error) *Outcome {
 		o.voidedBy = 0 // it cannot be played again in this generation
 	}
 	o.Faulted, o.Redelivered = !r.lastFault.IsZero() || r.broken != nil, slices.Clone(r.history.Redelivered())
+	o.Stored, o.Timed, o.Points, o.Unreported = r.log.stored != nil, r.history.Timed(), slices.Clone(r.points.named), r.history.Unreported()
+	r.log.absent = r.history.Absent()
 	o.Early, o.Announced, o.Counts, o.evidence = r.early, r.history.Announced(), r.history.Counts(), r.log
 	return &o
 }

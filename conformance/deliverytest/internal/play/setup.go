@@ -40,6 +40,8 @@ type Setup struct {
 	Stateful bool
 	// Patience is how long nothing must arrive for a run to count as stalled.
 	Patience time.Duration
+	// Redelivery is the time within which the system promises to deliver again what a receiver had taken; 0: none is known.
+	Redelivery time.Duration
 	// HalfOpen is how long a half-open connection lasts.
 	HalfOpen time.Duration
 	// Acks says that the sender acknowledges messages, so that waiting for that makes sense.
@@ -152,9 +154,22 @@ func (r *run) connect(ctx context.Context) error {
 			slices.Reverse(roles)
 		}
 	}
+	schedule, workers := r.outcome.Schedule, map[string]int{}
+	if schedule.Workers > 0 {
+		roles = []string{Sender}
+		for n := schedule.Workers; n > 0; n-- {
+			roles, workers[workerName(n)] = slices.Insert(roles, 0, workerName(n)), n
+		}
+	}
 	for _, role := range roles {
-		e := driver.Endpoint{Run: r.name, Host: loopback, Port: r.port, Listen: true}
-		if slices.Contains(r.Links(), role) {
+		e := driver.Endpoint{Run: r.name, Host: loopback, Port: r.port, Listen: true, Worker: workers[role]}
+		if e.Worker > 0 {
+			e.Work = time.Duration(schedule.WorkMS) * time.Millisecond
+		}
+		if crash := schedule.Crash(); role == Receiver {
+			e.Points = r.options.FindsPoints || crash != nil && crash.Point != ""
+		}
+		if e.Worker > 0 || slices.Contains(r.Links(), role) {
 			cfg := proxy.Config{Upstream: upstream, StaleFor: r.HalfOpen, Log: func(p proxy.Record) { r.record(role, p) }}
 			if r.Broker != "" {
 				cfg.Unreachable = r.checkBroker
@@ -178,10 +193,14 @@ func (r *run) connect(ctx context.Context) error {
 	return nil
 }
 
-// stateFolder makes the folder of one side, if it gets one.
+// stateFolder makes the folder of one side, if it gets one. Workers share theirs.
 func (r *run) stateFolder(role string) (dir string, err error) {
-	if !r.Stateful && r.outcome.Schedule.Crash() == nil {
+	schedule := r.outcome.Schedule
+	if !r.Stateful && !r.options.FindsPoints && schedule.Crash() == nil && schedule.Workers == 0 {
 		return "", nil
+	}
+	if role != Sender {
+		role = Receiver
 	}
 	r.Setup.mu.Lock()
 	defer r.Setup.mu.Unlock()
@@ -191,7 +210,7 @@ func (r *run) stateFolder(role string) (dir string, err error) {
 		}
 	}
 	dir = filepath.Join(r.stateRoot, r.name+"-"+role)
-	return dir, os.Mkdir(dir, 0o700)
+	return dir, os.MkdirAll(dir, 0o700)
 }
 
 func (r *run) openSide(ctx context.Context, role string, e driver.Endpoint, within time.Duration) error {
@@ -209,7 +228,11 @@ func (r *run) openSide(ctx context.Context, role string, e driver.Endpoint, with
 	outbox := r.outbox
 	opened := make(chan error, 1)
 	go func() {
-		if role == Receiver {
+		switch {
+		case e.Worker > 0:
+			opened <- library.Receiver(ctx, e, worker{r, e.Worker})
+			return
+		case role == Receiver:
 			opened <- library.Receiver(ctx, e, r)
 			return
 		}

@@ -72,6 +72,7 @@ type Status struct {
 	// Since the last break: connections accepted, those that carried bytes both ways, and whether one of those is still open.
 	Accepted, Answered int
 	Established        bool
+	Written            bool // by the client, on a connection that is still open
 	LastAnswered       time.Time
 	Unreachable        error // of the last attempt to dial upstream
 }
@@ -119,6 +120,7 @@ func (l *Link) Status() Status {
 	for _, c := range l.conns {
 		if !c.broken {
 			s.Open++
+			s.Written = s.Written || c.spoke[Up]
 			s.Established = s.Established || c.spoke[Up] && c.spoke[Down]
 		} else if c.stale {
 			s.Stale++

@@ -2,7 +2,6 @@ package sweep
 
 import (
 	"fmt"
-	"math"
 	"path"
 	"slices"
 	"strings"
@@ -61,7 +60,7 @@ func (w *sweep) bothWays(link, name string, f play.Fault, most int) (all []serie
 // secondCuts first plays each first fault alone, to measure the recovery from it.
 func (w *sweep) secondCuts(link string) (all []series) {
 	for _, first := range []play.Fault{{Kind: proxy.Swallow}, {Kind: proxy.Swallow, Back: true}} {
-		pilot := w.playOnce(broken(link, first, false))
+		pilot := w.playOnce(broken(link, first, false), play.Options{})
 		for way, size := range pilot.Passed[link] {
 			name := fmt.Sprintf("second cut %s, after bytes %s were dropped", play.Way(way == 1), play.Way(first.Back))
 			all = append(all, series{name, offsets(size, pilot.Reads[link][way], ofRecovery), size, func(at int) play.Schedule {
@@ -84,7 +83,7 @@ func (w *sweep) backlogs(link string) (all []series) {
 		s := series{name: "backlog, by the number of short messages", schedule: func(n int) play.Schedule {
 			// A library that is only kept waiting may think that it is connected, and queue nothing.
 			refused := int(w.timing.Quiet.Milliseconds())
-			return broken(link, play.Fault{At: math.MaxInt32, OutageMS: refused, During: slices.Repeat(play.Messages{padding}, n)}, false)
+			return broken(link, play.Fault{At: play.AtTheEnd, OutageMS: refused, During: slices.Repeat(play.Messages{padding}, n)}, false)
 		}}
 		if padding > 0 {
 			s.name = "backlog, by the number of messages of 8 KB"
@@ -102,7 +101,7 @@ func (w *sweep) backlogs(link string) (all []series) {
 func (w *sweep) silences(link string) []series {
 	return []series{{name: "silence, by the messages sent into it", offsets: []int{0, 1, 10}, schedule: func(n int) play.Schedule {
 		promised := int(time.Duration(w.settings.Keepalive).Milliseconds())
-		return broken(link, play.Fault{Kind: proxy.Silent, At: math.MaxInt32, NoticeMS: promised, During: make(play.Messages, n)}, false)
+		return broken(link, play.Fault{Kind: proxy.Silent, At: play.AtTheEnd, NoticeMS: promised, During: make(play.Messages, n)}, false)
 	}}}
 }
 
@@ -174,21 +173,24 @@ func Cases() []conformance.Case {
 		c.Needs.Options, c.Alone = []string{link + "-link", "keepalive"}, true
 		cases = append(cases, c)
 	}
-	return append(cases, crashCases()...)
+	return slices.Concat(cases, workerCases(), crashCases())
 }
 
 // A kind says what a case does beyond breaking links, and so which laws it cites.
 type kind struct {
 	crash  string // the process
 	silent bool
+	// competing says that there are workers, and how what is done to one of them, if it is the crash's process.
+	competing bool
+	how       string
 }
 
 // law returns the one that forbids an anomaly; empty if such a case cannot show it.
 func (k kind) law(a deliverymodel.Anomaly) string {
 	switch {
-	case a == deliverymodel.Unnoticed && !k.silent:
+	case a == deliverymodel.Unnoticed && !k.silent, a == deliverymodel.Overlapped && !k.competing, a == deliverymodel.Reordered && k.competing:
 		return ""
-	case k.crash != "":
+	case k.crash != "" && k.how != play.Cut:
 		return a.LawAcrossCrash()
 	}
 	return a.Law()

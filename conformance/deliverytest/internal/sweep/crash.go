@@ -2,7 +2,6 @@ package sweep
 
 import (
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 
@@ -24,6 +23,8 @@ func crashCases() (cases []conformance.Case) {
 		c.Needs.Options, c.Alone = []string{process + "-crash"}, true
 		cases = append(cases, c)
 	}
+	// It goes first, since a defect is reported by the schedule that repeats best.
+	add(play.Receiver, "points", "the receiver is killed at each point that its handler names", (*sweep).killsAtPoints)
 	for _, process := range processes {
 		add(process, "kill", "the "+process+" is killed and started again", (*sweep).kills)
 	}
@@ -84,7 +85,7 @@ func (w *sweep) playRounds(schedules []play.Schedule, going func() bool) []*play
 
 // needsCrash reports whether an anomaly stays away if the schedule's crash only cuts the links; otherwise on which link it shows.
 func (w *sweep) needsCrash(a deliverymodel.Anomaly, s play.Schedule) (link string, needed bool) {
-	if !w.going() || a == deliverymodel.Crashed || s.Crash().PauseMS > 0 {
+	if !w.going() || a == deliverymodel.Crashed || s.Crash().PauseMS > 0 || s.Crash().Point != "" || w.competing {
 		return "", true
 	}
 	var cuts []play.Schedule
@@ -92,7 +93,7 @@ func (w *sweep) needsCrash(a deliverymodel.Anomaly, s play.Schedule) (link strin
 		steps := slices.Clone(s.Steps)
 		for i, step := range steps {
 			if c := step.Crash; c != nil {
-				f := &play.Fault{At: math.MaxInt32, During: c.During}
+				f := &play.Fault{At: play.AtTheEnd, During: c.During}
 				switch {
 				case step.Link != link:
 				case c.Offline:
@@ -135,7 +136,8 @@ func crashCandidates(bad tally, most int) tally {
 		offline bool
 	}
 	kindOf := func(o *play.Outcome) kind {
-		return kind{strings.Join(o.Schedule.Links(), " "), o.Schedule.Crash().Offline}
+		crash := o.Schedule.Crash()
+		return kind{strings.Join(o.Schedule.Links(), " "), crash != nil && crash.Offline}
 	}
 	var candidates tally
 	for _, o := range slices.Concat(bad[:1], bad.where(func(o *play.Outcome) bool { return kindOf(o).offline }), bad) {

@@ -22,6 +22,7 @@ import (
 type state struct {
 	play.Setup
 	settings     Settings
+	queue        *state        // for the cases of workers, on the reference
 	largestBurst int           // that the user has asked for
 	measured     *play.Outcome // of the exchange, without a fault
 	healthy      chan struct{} // closed when the case without faults has ended
@@ -41,8 +42,10 @@ func Probe(library driver.Library) func(context.Context, *conformance.T) conform
 		defer s.attachOutput(t)
 		o := s.probe(ctx, t, play.OneMessage)
 		s.Acks = o.Counts.Acked > 0
-		if s.Expect.Forbid(deliverymodel.Unanswered) && o.Counts.Unanswered == o.Counts.Sent {
-			t.Inconclusive("--expect answered needs a driver that writes acked or failed, and this one writes neither")
+		for _, a := range []deliverymodel.Anomaly{deliverymodel.Unanswered, deliverymodel.Rejected} {
+			if s.Expect.Forbid(a) && o.Counts.Unanswered == o.Counts.Sent {
+				t.Inconclusive("--expect %s needs a driver that writes acked or failed, and this one writes neither", a.Guarantee())
+			}
 		}
 		s.measured = s.probe(ctx, t, play.Schedule{Steps: []play.Step{{Burst: exchange}}})
 		for link, size := range s.measured.Passed {
@@ -90,25 +93,36 @@ func (s *state) absent() map[string]string {
 			absent[process+"-crash"] = "it runs with --crash " + process
 		}
 	}
+	if s.settings.Receivers < 2 {
+		absent["workers"] = "it runs with --receivers N"
+	}
 	if s.settings.Keepalive == 0 {
 		absent["keepalive"] = "it runs with --keepalive TIME"
 	}
 	return absent
 }
 
+// newState returns one that has neither a library nor a broker yet. It is closed at the end of the run.
+func newState(t *conformance.T, settings Settings) *state {
+	runner := casecontext.From(t.Context())
+	s := &state{healthy: make(chan struct{}), smallest: map[string]play.Schedule{}, settings: settings}
+	s.Listens, s.Expect, s.ShowHandshake = settings.Listens, settings.Expect, settings.ShowHandshake
+	s.Patience, s.HalfOpen, s.Redelivery = time.Duration(settings.Patience), time.Duration(settings.HalfOpen), time.Duration(settings.Redelivery)
+	s.Masker, s.Target, s.Stalled = runner.Masker, runner.Target, runner.Stalled
+	// A run mostly waits, so several fit where one case of another suite does.
+	s.Init(t.Context(), t.Parallel()*min(t.Parallel(), 4))
+	t.CleanupRun(s.Close)
+	return s
+}
+
 func start(t *conformance.T, library driver.Library) *state {
 	given, _ := settingsOf(t.Profile(), t.Replaying()) // Check has seen them
-	runner, reference := casecontext.From(t.Context()), t.Target().Reference()
-	s := &state{healthy: make(chan struct{}), smallest: map[string]play.Schedule{}, settings: given.withDefaults(reference, t.Timing())}
-	s.largestBurst, s.Stalled = given.Backlog, runner.Stalled
-	s.Listens, s.Expect, s.ShowHandshake = given.Listens, s.settings.Expect, given.ShowHandshake
-	s.Patience, s.HalfOpen = time.Duration(s.settings.Patience), time.Duration(s.settings.HalfOpen)
-	s.Masker, s.Target, s.Stateful = runner.Masker, runner.Target, given.Crash != nil && !reference
+	reference := t.Target().Reference()
+	s := newState(t, given.withDefaults(reference, t.Timing()))
+	s.largestBurst, s.Stateful = given.Backlog, given.Crash != nil && !reference
 	if slices.Contains(given.Crash, play.Broker) && s.Target.Kill == nil {
 		t.Inconclusive("--crash broker needs --start, since Assay kills only what it has started")
 	}
-	// A run mostly waits, so several fit where one case of another suite does.
-	s.Init(t.Context(), t.Parallel()*min(t.Parallel(), 4))
 	s.Broker, _ = given.BrokerAddress()
 	if s.Broker != "" {
 		if err := s.DialBroker(); err != nil {
@@ -119,16 +133,18 @@ func start(t *conformance.T, library driver.Library) *state {
 	switch {
 	case reference && network.From(t.Context()) != nil:
 		// No other process can reach a network in memory, and this one cannot be killed.
-		s.Library, s.settings.Crash = driver.Substrate{}, nil
+		s.Library, s.settings.Crash, s.settings.Receivers = driver.Substrate{}, nil, 0
 	case reference:
 		command, err := driver.ReferenceCommand()
 		if err != nil {
 			t.Inconclusive("the reference cannot be started: %v", err)
 		}
 		s.Library, s.Command = nil, command
+		if s.settings.Receivers > 1 {
+			s.queue = startQueue(t, s)
+		}
 	}
-	t.CleanupRun(s.Close)
-	runner.MaskOutput(s.Hide)
+	casecontext.From(t.Context()).MaskOutput(s.Hide)
 	return s
 }
 

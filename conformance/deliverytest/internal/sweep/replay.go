@@ -20,11 +20,12 @@ type replayed struct {
 
 // carried are the settings without which a replay would test something else. None of them names an address or a command.
 type carried struct {
-	Expect     []string `json:"expect"`
-	Broker     bool     `json:"broker,omitempty"`
-	Listens    string   `json:"listens,omitempty"`
-	PatienceMS int64    `json:"patience_ms,omitempty"`
-	HalfOpenMS int64    `json:"half_open_ms,omitempty"`
+	Expect       []string `json:"expect"`
+	Broker       bool     `json:"broker,omitempty"`
+	Listens      string   `json:"listens,omitempty"`
+	PatienceMS   int64    `json:"patience_ms,omitempty"`
+	HalfOpenMS   int64    `json:"half_open_ms,omitempty"`
+	RedeliveryMS int64    `json:"redelivery_ms,omitempty"`
 }
 
 const maxReplayed = 64
@@ -34,7 +35,10 @@ func (w *sweep) attachReplay(schedules []play.Schedule) {
 	for i, s := range schedules {
 		steps[i].Schedule = s
 	}
-	steps[0].Settings = &carried{w.Expect, w.Broker != "", w.Listens, w.Patience.Milliseconds(), w.HalfOpen.Milliseconds()}
+	steps[0].Settings = &carried{w.Expect, w.Broker != "", w.Listens, w.Patience.Milliseconds(), w.HalfOpen.Milliseconds(), w.Redelivery.Milliseconds()}
+	if w.competing && w.t.Target().Reference() {
+		steps[0].Settings = nil // its queue has its own
+	}
 	w.t.Steps(steps)
 }
 
@@ -45,9 +49,10 @@ func settingsOf(p conformance.Profile, steps json.RawMessage) (Settings, error) 
 	if steps == nil || json.Unmarshal(steps, &schedules) != nil || len(schedules) == 0 {
 		return s, nil // the case says what is wrong with them
 	}
-	if crash := schedules[0].Crash(); crash != nil && s.Crash == nil {
+	if crash := schedules[0].Crash(); crash != nil && crash.Process != play.Worker && s.Crash == nil {
 		s.Crash = []string{crash.Process}
 	}
+	s.Receivers = cmp.Or(schedules[0].Workers, s.Receivers)
 	for _, step := range schedules[0].Steps {
 		if step.Fault != nil {
 			s.Keepalive = cmp.Or(s.Keepalive, milliseconds(int64(step.Fault.NoticeMS)))
@@ -63,6 +68,7 @@ func settingsOf(p conformance.Profile, steps json.RawMessage) (Settings, error) 
 		if s.Broker == "" {
 			s.Listens = cmp.Or(s.Listens, c.Listens)
 		}
+		s.Redelivery = cmp.Or(s.Redelivery, milliseconds(c.RedeliveryMS))
 		s.Patience, s.HalfOpen = cmp.Or(s.Patience, milliseconds(c.PatienceMS)), cmp.Or(s.HalfOpen, milliseconds(c.HalfOpenMS))
 	}
 	if err := (Section{s}).Validate(); err != nil {
@@ -88,7 +94,7 @@ func (w *sweep) replay() bool {
 	}
 	for _, s := range schedules {
 		err = cmp.Or(err, s.Validate(w.Links()), w.fits(s))
-		if !s.Crash().Like(schedules[0].Crash()) {
+		if !s.Crash().Like(schedules[0].Crash()) || s.Workers != schedules[0].Workers {
 			err = cmp.Or(err, errors.New("they differ in their crashes"))
 		}
 	}
@@ -102,7 +108,7 @@ func (w *sweep) replay() bool {
 // fits reports why a schedule is not one for this case, whose laws differ from those of another kind.
 func (w *sweep) fits(s play.Schedule) error {
 	crash := s.Crash()
-	if (crash == nil) != (w.crash == "") || crash != nil && crash.Process != w.crash {
+	if (crash == nil) != (w.crash == "") || crash != nil && (crash.Process != w.crash || crash.How != w.how) || (s.Workers > 0) != w.competing {
 		return errors.New("their crash is not that of the case")
 	}
 	return nil

@@ -13,6 +13,17 @@ import (
 // program returns the schedule of a run as the moves of a script. They follow what a run does, with fixed pauses.
 func (w *sweep) program(a deliverymodel.Anomaly, o *play.Outcome) *repro.Repro {
 	p, s := &program{sweep: w}, o.Schedule
+	d := &repro.Delivery{
+		Anomaly: a.String(), Broker: w.Broker, Listens: cmp.Or(w.Listens, play.Receiver), Store: o.Stored,
+		State: w.Stateful || s.Crash() != nil, WaitMS: w.longWait(o.Stall).Milliseconds(),
+	}
+	if s.Workers > 0 {
+		d.Workers = &repro.Workers{Count: s.Workers, WorkMS: int64(s.WorkMS), LeaseMS: w.Lease(w.timing.Reply).Milliseconds()}
+		if c := s.Crash(); c != nil {
+			d.Workers.Fault = cmp.Or(c.How, "kill")
+		}
+		return &repro.Repro{Delivery: d}
+	}
 	if o.Lead > slowLead {
 		p.lead = o.Lead.Round(slowLead)
 	}
@@ -29,10 +40,7 @@ func (w *sweep) program(a deliverymodel.Anomaly, o *play.Outcome) *repro.Repro {
 			p.add(repro.DeliveryMove{Do: repro.AwaitDelivery, Millis: w.timing.Reply.Milliseconds()})
 		}
 	}
-	d := &repro.Delivery{
-		Anomaly: a.String(), Broker: w.Broker, Listens: cmp.Or(w.Listens, play.Receiver), Moves: p.moves,
-		State: w.Stateful || s.Crash() != nil, WaitMS: w.longWait().Milliseconds(),
-	}
+	d.Moves = p.moves
 	if w.crash == play.Broker {
 		d.Start = w.Target.Command
 	}
@@ -121,6 +129,8 @@ func (p *program) crash(step play.Step) {
 	c := step.Crash
 	p.add(repro.DeliveryMove{Do: repro.Rest, Millis: p.timing.Reply.Milliseconds()})
 	switch {
+	case c.Point != "":
+		p.add(repro.DeliveryMove{Do: repro.SendToPoint, Kind: c.Point, At: c.At, Paddings: step.Burst})
 	case step.Link == "":
 		p.send(step.Burst, int64(c.LeadMS))
 	case c.Offline:

@@ -21,7 +21,8 @@ type Section struct {
 
 // Settings say what is promised, how sender and receiver reach each other, and how hard they are tried.
 type Settings struct {
-	// Expect names the guarantees: at-least-once, at-most-once, exactly-once, ordered, answered. It is required, except on the reference.
+	// Expect names the guarantees: at-least-once, at-most-once, exactly-once, ordered, answered, accepted, exclusive. It is required,
+	// except on the reference.
 	Expect []string `yaml:"expect"`
 	// Broker is tcp://HOST:PORT of a server that both sides dial. Without one, one side listens.
 	Broker string `yaml:"broker"`
@@ -41,6 +42,13 @@ type Settings struct {
 	HalfOpen conformance.Duration `yaml:"half-open"`
 	// Backlog is the most messages that are sent during one outage; 0: 600. If it is set, bursts without a fault grow to that size too.
 	Backlog int `yaml:"backlog"`
+	// Redelivery is the time within which the system delivers again what a receiver has taken and not finished, such as a lease. A
+	// message is lost once that and the patience have passed; 0: three times the patience.
+	Redelivery conformance.Duration `yaml:"redelivery"`
+	// Receivers is how many workers compete in the cases of workers, each in a process of its own; 0 or 1: those do not run.
+	Receivers int `yaml:"receivers"`
+	// Work is the longest that a worker's handler is told to take; 0: the reply deadline.
+	Work conformance.Duration `yaml:"work"`
 }
 
 // defaultBacklog passes the usual windows, and stays below the 1,000 messages at which brokers commonly drop by design.
@@ -62,15 +70,17 @@ func (s Section) Validate() error {
 		return errors.New("delivery.listens: with a broker both sides dial, and neither listens")
 	case d.Backlog != 0 && (d.Backlog < play.Backlog || d.Backlog > play.MaxBacklog):
 		return fmt.Errorf("delivery.backlog: %d, allowed are %d to %d messages", d.Backlog, play.Backlog, play.MaxBacklog)
+	case d.Receivers < 0 || d.Receivers > play.MaxWorkers:
+		return fmt.Errorf("delivery.receivers: %d, allowed are 1 to %d", d.Receivers, play.MaxWorkers)
 	}
 	for _, process := range d.Crash {
 		if !slices.Contains(processes, process) {
 			return fmt.Errorf("delivery.crash: %q is no process, known: %s", process, strings.Join(processes, ", "))
 		}
 	}
-	for i, value := range []conformance.Duration{d.Keepalive, d.Patience, d.Outage, d.HalfOpen} {
+	for i, value := range []conformance.Duration{d.Keepalive, d.Patience, d.Outage, d.HalfOpen, d.Redelivery, d.Work} {
 		if v := time.Duration(value); v != 0 && (v < shortestTime || v > longestTime) {
-			key := []string{"keepalive", "patience", "outage", "half-open"}[i]
+			key := []string{"keepalive", "patience", "outage", "half-open", "redelivery", "work"}[i]
 			return fmt.Errorf("delivery.%s: %v, allowed are %v to %v", key, v, shortestTime, longestTime)
 		}
 	}
@@ -109,13 +119,14 @@ func (s Section) Secrets() []string {
 func (s Settings) withDefaults(reference bool, timing conformance.Timing) Settings {
 	reply := conformance.Duration(timing.Reply)
 	if reference && len(s.Expect) == 0 {
-		s.Expect, s.Keepalive = []string{"exactly-once", "ordered", "answered"}, cmp.Or(s.Keepalive, conformance.Duration(3*time.Second))
+		s.Expect, s.Keepalive = []string{"exactly-once", "ordered", "answered", "accepted"}, cmp.Or(s.Keepalive, conformance.Duration(3*time.Second))
+		s.Receivers, s.Work = cmp.Or(s.Receivers, 3), cmp.Or(s.Work, reply/2)
 		if s.Crash == nil {
 			s.Crash = []string{play.Receiver, play.Sender}
 		}
 	}
 	s.Patience, s.Outage, s.HalfOpen = cmp.Or(s.Patience, 15*reply), cmp.Or(s.Outage, 3*reply/2), cmp.Or(s.HalfOpen, reply)
-	s.Backlog = cmp.Or(s.Backlog, defaultBacklog)
+	s.Backlog, s.Work = cmp.Or(s.Backlog, defaultBacklog), cmp.Or(s.Work, reply)
 	return s
 }
 
@@ -133,6 +144,15 @@ func Check(cfg conformance.Config) error {
 		return errors.New("--crash broker needs a broker: assay test delivery tcp://HOST:PORT --start 'COMMAND' --crash broker …")
 	case cfg.Target.Scheme != "exec" && !cfg.Target.Reference() && (slices.Contains(s.Crash, play.Sender) || slices.Contains(s.Crash, play.Receiver)):
 		return errors.New("delivery.crash: only a driver program can be killed, and not a library in this process")
+	case cfg.Target.Reference():
+	case s.Receivers > 1 && cfg.Target.Scheme != "exec":
+		return errors.New("delivery.receivers: each worker is a process, so make a driver program of the library with deliverytest.Serve")
+	case s.Receivers > 1 && s.Broker == "":
+		return errors.New("--receivers needs a broker at which they compete: assay test delivery tcp://HOST:PORT --receivers 3 …")
+	case s.Receivers < 2 && deliverymodel.Guarantees(s.Expect).Forbid(deliverymodel.Overlapped) && cfg.Steps == nil:
+		return errors.New("--expect exclusive is about competing workers, so it needs assay test delivery with --receivers 2 or more")
+	case s.Receivers < 2 && s.Work > 0:
+		return errors.New("--work is how long the handlers of competing workers take, so it needs --receivers 2 or more")
 	}
 	return nil
 }

@@ -34,8 +34,12 @@ func newSweep(t *conformance.T, group string, k kind) *sweep {
 	reported := func(a deliverymodel.Anomaly, links ...string) bool {
 		return t.Reported(a.Law(), rule(a, circumstance{links: links}))
 	}
+	s := t.Capabilities().State.(*state)
+	if k.competing && s.queue != nil {
+		s = s.queue
+	}
 	return &sweep{
-		state: t.Capabilities().State.(*state), kind: k, t: t, ctx: t.Context(), timing: t.Timing(), group: group,
+		state: s, kind: k, t: t, ctx: t.Context(), timing: t.Timing(), group: group,
 		stalls: stalls{confirmed: map[play.Stall]bool{}, patient: map[*play.Outcome]bool{}, waiters: map[play.Stall]int{}},
 		known: func(s play.Schedule, a deliverymodel.Anomaly) bool {
 			return reported(a) || reported(a, s.Links()...) || slices.ContainsFunc(s.Links(), func(link string) bool { return reported(a, link) })
@@ -51,7 +55,7 @@ func (w *sweep) options(s play.Schedule) play.Options {
 	defer w.mu.Unlock()
 	// A duplicate that waits for a timer needs a longer watch than all runs can afford.
 	w.started++
-	if w.started%16 == 1 || w.crash != "" {
+	if w.started%16 == 1 || w.crash != "" || w.competing {
 		o.Linger = w.timing.Reply
 	}
 	return o
@@ -77,7 +81,7 @@ func (w *sweep) kept(o *play.Outcome) *play.Outcome {
 
 // playAll plays schedules side by side. Once going reports false all but the first may be left out, and their outcomes are nil.
 func (w *sweep) playAll(schedules []play.Schedule, going func() bool) []*play.Outcome {
-	if len(schedules) > 0 && schedules[0].Crash() != nil {
+	if len(schedules) > 0 && (schedules[0].Crash() != nil || schedules[0].Workers > 0) {
 		return w.playRounds(schedules, going)
 	}
 	outcomes := make([]*play.Outcome, len(schedules))
@@ -105,12 +109,12 @@ func (w *sweep) playAll(schedules []play.Schedule, going func() bool) []*play.Ou
 }
 
 // playOnce plays a schedule that is not judged, and so need not wait a stall out.
-func (w *sweep) playOnce(s play.Schedule) *play.Outcome {
+func (w *sweep) playOnce(s play.Schedule, options play.Options) *play.Outcome {
 	var o *play.Outcome
 	if release, ok := w.Reserve(w.ctx); ok {
 		defer release()
-		waits := func(_ play.Stall, waited time.Duration) bool { return waited < w.Patience/3 }
-		o = w.Play(w.ctx, s, play.Options{Timing: w.timing, Waits: waits})
+		options.Timing, options.Waits = w.timing, func(_ play.Stall, waited time.Duration) bool { return waited < w.Patience/3 }
+		o = w.Play(w.ctx, s, options)
 	}
 	if o == nil || !w.going() {
 		w.t.Inconclusive("%v", cmp.Or(w.Err(), w.ctx.Err()))
@@ -144,9 +148,13 @@ func (w *sweep) judge(plan func(*sweep) []series) {
 		schedules[i] = all[p.series].schedule(all[p.series].offsets[p.index])
 	}
 	outcomes := w.decide(schedules, w.budget())
+	w.retryPoints(schedules, outcomes)
 	for i, p := range places {
 		strip := &strips[p.series]
 		strip.Points[p.index].Outcome = w.label(outcomes[i])
+		if w.inVain(outcomes[i]) {
+			strip.Missed++
+		}
 		if o := outcomes[i]; o != nil && o.Err == nil && w.Acks {
 			strip.Sends, strip.Failed, strip.Unanswered = strip.Sends+o.Counts.Sent, strip.Failed+o.Counts.Failed, strip.Unanswered+o.Counts.Unanswered
 		}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
@@ -41,17 +42,25 @@ var wording = map[deliverymodel.Anomaly]struct {
 	deliverymodel.Unnoticed: {
 		conformance.SymptomStaysOpen, conformance.Misbehaves, "Keeps a silent connection", "a silent connection must be given up in time", "closed or replaced",
 	},
+	deliverymodel.Rejected: {
+		conformance.SymptomRefused, conformance.RefusesValid, "Fails a send", "no send may fail", "acked",
+	},
+	deliverymodel.Overlapped: {
+		"overlap", conformance.Misbehaves, "Runs two handlers on one message at a time", "only one handler at a time may work on a message", "one at a time",
+	},
 }
 
 // A circumstance is what came before an anomaly.
 type circumstance struct {
 	links []string
 	crash *play.Crash
+	// competing says that there are workers.
+	competing bool
 }
 
 func circumstanceOf(s play.Schedule) circumstance {
 	if c := s.Crash(); c != nil {
-		return circumstance{crash: c}
+		return circumstance{crash: c, competing: s.Workers > 0}
 	}
 	return circumstance{links: s.Links()}
 }
@@ -59,15 +68,24 @@ func circumstanceOf(s play.Schedule) circumstance {
 // before returns what came before an anomaly of a run.
 func before(o *play.Outcome, a deliverymodel.Anomaly) circumstance {
 	if slices.Contains(o.Early, a) || !o.Faulted {
-		return circumstance{}
+		return circumstance{competing: o.Schedule.Workers > 0}
 	}
 	return circumstanceOf(o.Schedule)
 }
 
 func (c circumstance) none() bool { return c.crash == nil && c.links == nil }
 
+var afterWorkerFault = map[string]string{
+	"": "after a worker is killed", play.Stop: "after a worker is stopped with SIGTERM", play.Pause: "after a worker is paused",
+	play.Cut: "after a worker's link is cut",
+}
+
 func (c circumstance) String() string {
 	switch {
+	case c.competing && c.crash == nil:
+		return "among workers, without any fault"
+	case c.competing:
+		return afterWorkerFault[c.crash.How]
 	case c.crash != nil && c.crash.PauseMS > 0:
 		return "after the broker is paused"
 	case c.crash != nil:
@@ -86,8 +104,11 @@ func rule(a deliverymodel.Anomaly, c circumstance) string { return wording[a].ru
 func symptom(a deliverymodel.Anomaly, c circumstance) conformance.Symptom {
 	s := conformance.Symptom{Kind: wording[a].kind, Consequence: wording[a].consequence, Headline: wording[a].headline + " " + c.String()}
 	s.Cause = s.Headline
-	if !c.none() {
+	if !c.none() || c.competing {
 		s = s.After(symptom(a, circumstance{}))
+	}
+	if !c.none() && c.competing {
+		s = s.After(symptom(a, circumstance{competing: true}))
 	}
 	if len(c.links) > 1 {
 		s = s.After(symptom(a, circumstance{links: c.links[:1]}), symptom(a, circumstance{links: c.links[1:]}))
@@ -115,6 +136,8 @@ func (w *sweep) diagnose(a deliverymodel.Anomaly, least *play.Outcome, played []
 		s.Headline, s.Cause = "Keeps a silent connection for longer than promised", wording[a].headline
 	case a == deliverymodel.Stuck && least.Stall == play.Disconnected:
 		s.Headline = "Does not reconnect " + c.String()
+	case a == deliverymodel.Stuck && least.Mute:
+		s.Headline = "Dials again but writes nothing " + c.String()
 	case c.crash != nil:
 		if link, needed := w.needsCrash(a, least.Schedule); !needed {
 			s = s.After(symptom(a, circumstance{links: []string{link}}))
@@ -124,22 +147,65 @@ func (w *sweep) diagnose(a deliverymodel.Anomaly, least *play.Outcome, played []
 		s.Headline = fmt.Sprintf("%s after a backlog on the %s's link", wording[a].headline, c.links[0])
 		s.Cause = s.Headline
 	}
+	s.Headline = w.refined(s.Headline, a, least)
 	return s
+}
+
+// refined returns a headline with what the store, the point or the workers of a run tell of its anomaly.
+func (w *sweep) refined(headline string, a deliverymodel.Anomaly, o *play.Outcome) string {
+	c := before(o, a)
+	if a == deliverymodel.Duplicated && (o.Stored || o.Timed) {
+		verb := "Starts a message twice"
+		if o.Stored {
+			verb = "Stores the effect of a message twice"
+		}
+		headline = verb + strings.TrimPrefix(headline, wording[a].headline)
+	}
+	if c.crash != nil && c.crash.Point != "" && a != deliverymodel.Crashed {
+		headline += " at " + play.Quoted(c.crash.Point)
+	}
+	if a == deliverymodel.Lost && w.mayBeLeased(c) {
+		headline += fmt.Sprint(", or does not redeliver them within ", w.longWait(play.Missing))
+	}
+	return headline
+}
+
+// mayBeLeased reports whether a broker may be keeping a missing message for a receiver that has gone, for a time that nobody has named.
+func (w *sweep) mayBeLeased(c circumstance) bool {
+	ofReceiver := slices.Contains(c.links, play.Receiver) || c.crash != nil && (c.crash.Process == play.Receiver || c.crash.Process == play.Worker)
+	return ofReceiver && w.Broker != "" && w.Redelivery == 0
 }
 
 // seen says how a run shows an anomaly.
 func (w *sweep) seen(a deliverymodel.Anomaly, o *play.Outcome) string {
 	text := o.Short(o.Shows[a][0])
-	within := fmt.Sprint("within ", w.longWait())
-	if o.Waited < w.longWait() {
+	within := fmt.Sprint("within ", w.longWait(o.Stall))
+	if o.Waited < w.longWait(o.Stall) {
 		within = fmt.Sprint("within ", o.Waited.Round(100*time.Millisecond), ", nor ", within, " in another such run")
 	}
-	within += fmt.Sprintf(" (%d times --patience)", play.LongWait)
+	switch {
+	case w.byRedelivery(o.Stall):
+		within += " (--redelivery plus --patience)"
+	case w.mayBeLeased(before(o, a)):
+		within += fmt.Sprintf(" (%d times --patience; if a lease lasts longer, pass it as --redelivery)", play.LongWait)
+	default:
+		within += fmt.Sprintf(" (%d times --patience)", play.LongWait)
+	}
+	arrives, arrivedAgain := " did not arrive ", " arrived again"
+	if o.Stored {
+		arrives, arrivedAgain = " was not stored ", " is in the store twice"
+	} else if o.Timed {
+		arrives, arrivedAgain = " was not finished ", " was started again"
+	}
 	switch a {
 	case deliverymodel.Lost:
-		return text + " did not arrive " + within
+		return text + arrives + within
 	case deliverymodel.Duplicated:
-		return text + " arrived again"
+		return text + arrivedAgain
+	case deliverymodel.Rejected:
+		return fmt.Sprintf("%s was reported as failed (%d of %d sends)", text, o.Counts.Failed, o.Counts.Sent)
+	case deliverymodel.Overlapped:
+		return "a handler finished " + text + " after another had started it"
 	case deliverymodel.Reordered:
 		return text + " arrived after a later message"
 	case deliverymodel.Corrupted:

@@ -51,6 +51,7 @@ func (w *sweep) doubt(o *play.Outcome) string {
 	case o.Err != nil:
 		return o.Err.Error()
 	case o.Stall != play.NoStall && (w.breaks(o, stalled) || w.known(o.Schedule, stalled)):
+	case o.Stall == play.Refusing && w.breaks(o, deliverymodel.Rejected):
 	case o.Stall == play.Refusing:
 		return "the sender reports every message after the fault as failed, so recovery cannot be judged"
 	case o.Stall == play.Disconnected || o.Incomplete:
@@ -67,6 +68,12 @@ func (w *sweep) doubt(o *play.Outcome) string {
 	return ""
 }
 
+// inVain reports whether a run has shown nothing, and its fault has missed what it was meant for. It counts as not played. The offsets
+// of generated schedules are only estimates.
+func (w *sweep) inVain(o *play.Outcome) bool {
+	return o != nil && o.InVain && !w.generated && w.doubt(o) == "" && !w.recorded(o)
+}
+
 // label returns the outcome of a point of a strip.
 func (w *sweep) label(o *play.Outcome) string {
 	var kinds []string
@@ -76,7 +83,7 @@ func (w *sweep) label(o *play.Outcome) string {
 		}
 	}
 	switch {
-	case o == nil:
+	case o == nil, w.inVain(o):
 		return conformance.SweepSkipped
 	case kinds != nil:
 		return strings.Join(kinds, " ")
@@ -102,7 +109,7 @@ func (all tally) share(of tally) string {
 // report turns the outcomes of a case into its findings.
 func (w *sweep) report(outcomes []*play.Outcome) {
 	t := w.t
-	played := tally(outcomes).where(func(o *play.Outcome) bool { return o != nil })
+	played := tally(outcomes).where(func(o *play.Outcome) bool { return o != nil && !w.inVain(o) })
 	slices.SortStableFunc(played, func(a, b *play.Outcome) int { return compareSize(a.Schedule, b.Schedule) })
 	t.Note("schedules", "%d played of %d", len(played), len(outcomes))
 	t.Watched(2 * w.timing.Quiet)
@@ -112,6 +119,7 @@ func (w *sweep) report(outcomes []*play.Outcome) {
 		replay = append(replay, w.reportAnomaly(a, played)...)
 	}
 	w.reportAllowed(played)
+	w.reportUnproven(played)
 	if replay != nil {
 		w.attachReplay(replay)
 	}
@@ -127,6 +135,10 @@ func (w *sweep) report(outcomes []*play.Outcome) {
 		t.Note("undecided", "%s; first: %s (%s)", played.share(doubts), doubts[0].Schedule, doubts[0].Story())
 		t.Inconclusive("%s", w.doubt(doubts[0]))
 	}
+	if len(played) == 0 && slices.ContainsFunc(outcomes, w.inVain) {
+		t.Inconclusive("no fault met what it was meant for: its byte, its point, or a running handler of worker 1")
+	}
+	w.reportHandlers(played)
 }
 
 // reportAnomaly records what the outcomes say of one law, and returns the schedules that repeat a fail.
@@ -141,7 +153,11 @@ func (w *sweep) reportAnomaly(a deliverymodel.Anomaly, played tally) (replay []p
 	case !w.Expect.Forbid(a):
 		w.t.Untested(law)
 		if allowed := played.where(func(o *play.Outcome) bool { return o.Shows[a] != nil }); len(allowed) > 0 {
-			w.t.Chose(law, fmt.Sprintf("messages are %s, which the expected guarantees allow", a), played.share(allowed))
+			happens := fmt.Sprint("messages are ", a)
+			if a == deliverymodel.Overlapped {
+				happens = "two handlers work on one message at a time"
+			}
+			w.t.Chose(law, happens+", which the expected guarantees allow", played.share(allowed))
 		}
 		return nil
 	}
@@ -177,7 +193,10 @@ func (w *sweep) reportAllowed(played tally) {
 	note(deliverymodel.Duplicated, "a message that was being handed over when the receiver was killed comes again", func(o *play.Outcome) bool {
 		return o.Redelivered != nil
 	})
-	if slowest := w.slowest; slowest > w.Patience {
+	note(deliverymodel.Lost, "a message that may have been handled when the receiver was killed is not reported", func(o *play.Outcome) bool {
+		return o.Unreported != nil
+	})
+	if slowest := w.slowest; slowest > max(w.Patience, w.Redelivery) {
 		w.t.Chose(deliverymodel.Stuck.Law(), "a recovery takes longer than --patience", fmt.Sprint("up to ", slowest.Round(time.Second)))
 	}
 }
@@ -197,7 +216,7 @@ func (w *sweep) fail(a deliverymodel.Anomaly, bad, played tally) []play.Schedule
 	case !w.generated && !w.smallestSoFar(a, least):
 		shown = false
 	case !w.going():
-	case w.crash != "":
+	case w.crash != "" || w.competing:
 		least, again = w.repeatCrash(a, bad)
 	default:
 		least, again = w.repeat(a, least)
@@ -298,12 +317,14 @@ func compareSize(a, b play.Schedule) int {
 			}
 			if step.Crash != nil {
 				offsets += step.Crash.At
-				if step.Link == "" && len(step.Burst) > 0 {
+				if step.Crash.Point != "" {
+					faults-- // a point repeats best
+				} else if step.Link == "" && len(step.Burst) > 0 {
 					faults++ // a race repeats less well than an offset
 				}
 			}
 		}
-		return []int{faults, s.MessageCount(), offsets}
+		return []int{faults, s.MessageCount(), offsets, -s.WorkMS} // a longer handler is met more surely
 	}
 	return slices.Compare(size(a), size(b))
 }

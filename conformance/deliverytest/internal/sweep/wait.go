@@ -31,7 +31,19 @@ type stallKey struct {
 	stall play.Stall
 }
 
-func (w *sweep) longWait() time.Duration { return play.LongWait * w.Patience }
+// longWait returns how long a stall lasts before it is a defect.
+func (w *sweep) longWait(stall play.Stall) time.Duration {
+	if w.byRedelivery(stall) {
+		return w.Redelivery + w.Patience
+	}
+	return play.LongWait * w.Patience
+}
+
+// byRedelivery reports whether that promise sets the long wait. It may shorten the wait for one message, and lengthen any: a message
+// that is leased may hold up those behind it.
+func (w *sweep) byRedelivery(stall play.Stall) bool {
+	return w.Redelivery > 0 && (stall == play.Missing || w.Redelivery+w.Patience > play.LongWait*w.Patience)
+}
 
 // proven reports whether a run of the case's group has stayed in a stall for the long wait, without which it is no defect.
 func (w *sweep) proven(stall play.Stall) bool {
@@ -55,7 +67,7 @@ var stallAnomalies = map[play.Stall]deliverymodel.Anomaly{
 func (r *waiter) waits(stall play.Stall, waited time.Duration) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	short := min(max(r.timing.Reply, 3*r.slowest), r.longWait())
+	short := min(max(r.timing.Reply, 3*r.slowest), r.longWait(stall))
 	r.full = false
 	switch {
 	case stall == play.NoStall:
@@ -71,9 +83,9 @@ func (r *waiter) waits(stall play.Stall, waited time.Duration) bool {
 	case !r.hold(stall):
 		return waited < short
 	}
-	limit := r.longWait()
+	limit := r.longWait(stall)
 	if r.proven(stall) {
-		limit = max(short, r.Patience)
+		limit = max(short, r.Patience, r.Redelivery+r.timing.Reply)
 	}
 	r.full = waited >= limit
 	return !r.full
@@ -102,7 +114,7 @@ func (r *waiter) ended(o *play.Outcome) {
 	switch {
 	case o.Stall != play.NoStall && r.full:
 		r.confirmed[o.Stall], r.patient[o] = true, true
-		if o.Waited >= r.longWait() {
+		if o.Waited >= r.longWait(o.Stall) {
 			r.longStalls.Store(stallKey{r.group, o.Stall}, true)
 		}
 	case o.Stall <= play.Missing && o.Broke:

@@ -146,6 +146,7 @@ func abilitiesOf(s *wire.T, conns int) abilities {
 		nack: s.Has(wire.Nack) && s.Has(wire.Acks) && v != "1.0", txs: s.Has(wire.Transactions), topics: s.Has(wire.Topics),
 		reorders: s.Known.Reorders, noLoopback: !s.Has(wire.Loopback), binary: s.Has(wire.BinaryBodies) && v != "1.0",
 		stream: s.Has(wire.ByteStream), webSocket: strings.HasPrefix(s.Target().Scheme, "ws"), maxBody: s.Known.MaxBody, maxHeader: s.Known.MaxHeader,
+		maxHeaders: s.Known.MaxHeaders,
 	}
 }
 

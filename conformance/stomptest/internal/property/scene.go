@@ -18,7 +18,7 @@ type abilities struct {
 	// The target reads a stream, in which frames may be split and packed; and the stream is a WebSocket.
 	stream, webSocket bool
 	// The largest that it is known to take; 0: no limit was found.
-	maxBody, maxHeader int
+	maxBody, maxHeader, maxHeaders int
 }
 
 // Bounds of one session, whatever a replay file says.
@@ -135,6 +135,10 @@ func (s *scene) count(m move) {
 // carries reports whether the version and the target take the texts of a move, and the way in which it is written.
 func (a abilities) carries(m move) bool {
 	if m.Framing != "" && (framings[m.Framing].allowed == nil || !framings[m.Framing].allowed(a)) {
+		return false
+	}
+	const others = 4 // a tag, content-type, receipt and transaction
+	if a.maxHeaders > 0 && len(m.Headers) > max(0, a.maxHeaders-others) {
 		return false
 	}
 	texts := []vary.Text{m.Name, m.Receipt}

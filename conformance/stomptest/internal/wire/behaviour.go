@@ -21,6 +21,7 @@ type Behaviour struct {
 	paced       bool     // see [Section.Paced]
 	MaxBody     int      // the largest body that it was seen to take; 0: it took every size tried
 	MaxHeader   int      // the same of a header value
+	MaxHeaders  int      // the same of the number of user headers
 	// Undelivered says, with the remedy, that the target confirms what is sent to its queues or its topics and delivers none of it.
 	Undelivered string
 	// Reference starts the reference broker, which says what a reproduction is to expect; nil: none is made.

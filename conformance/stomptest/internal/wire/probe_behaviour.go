@@ -437,4 +437,16 @@ func (s *T) probeLimits(first, second *Conn) {
 	s.Known.MaxBody, body = largest(first, "body", (*Frame).Carrying, 256, 512, 4097, probedBody)
 	s.Known.MaxHeader, header = largest(second, "header", func(f *Frame, v string) *Frame { return f.With("long", v).Carrying("x") }, 100, probedHeader)
 	s.Known.note("limits", "%s; %s", body, header)
+	if third := s.trySession("probe-headers"); third != nil {
+		defer third.Close()
+		s.Known.MaxHeaders, _ = largest(third, "list of headers", withHeaders, 4, 8, 16, 40)
+	}
+}
+
+// withHeaders adds one header for each byte of text.
+func withHeaders(f *Frame, text string) *Frame {
+	for i := range text {
+		f.With(fmt.Sprint("x", i), "x")
+	}
+	return f.Carrying("x")
 }

@@ -1,0 +1,2 @@
+target: pg-boss
+entries: []
