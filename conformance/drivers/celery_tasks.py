@@ -11,7 +11,7 @@ from multiprocessing.connection import Connection
 from typing import Any
 
 from celery import Celery, signals
-from kombu.exceptions import OperationalError
+
 from serve import Side, serve, spawn
 
 # By default a dead worker's task returns after an hour, and workers look for such tasks every 100 s.
@@ -34,17 +34,13 @@ def app_of(run: str, host: str, port: int) -> Any:
 
 def sender(side: Side) -> Callable[[str], None]:
     app = app_of(side.run, side.host, side.port)
-    connection = app.connection_for_write()
-    connection.ensure_connection()
-    side.on_close = connection.release
+    with app.producer_or_acquire() as producer:
+        producer.channel.client.ping()
+    side.on_close = app.close
 
     def send(text: str) -> None:
-        try:
-            app.send_task("message", [text], connection=connection, ignore_result=True)
-        except OperationalError:
-            side.emit("failed", text)
-        else:
-            side.emit("acked", text)
+        app.send_task("message", [text], ignore_result=True)
+        side.emit("acked", text)
 
     return send
 

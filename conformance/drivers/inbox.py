@@ -16,6 +16,9 @@ from pathlib import Path
 from typing import Any
 
 import redis
+from redis.backoff import NoBackoff
+from redis.retry import Retry
+
 from serve import Side, serve, spawn
 
 ORDER = sys.argv[1] if len(sys.argv) > 1 else "atomic"
@@ -23,7 +26,7 @@ WRITES = {"effect": "INSERT INTO effects VALUES (?)", "mark": "INSERT INTO seen 
 
 
 def connect(side: Side) -> Any:
-    return redis.Redis(side.host, side.port, decode_responses=True, socket_timeout=2, retry=None)
+    return redis.Redis(side.host, side.port, decode_responses=True, socket_timeout=2, retry=Retry(NoBackoff(), 0))
 
 
 def sender(side: Side) -> Callable[[str], None]:

@@ -10,10 +10,8 @@ import { serve } from "./serve.mjs";
  * @param {boolean} supervise Whether it returns expired jobs to their queue.
  */
 async function start({ host, port, run, onClose }, supervise) {
-  const boss = new PgBoss({
-    host, port, database: "postgres", max: 2, schedule: false, supervise, superviseIntervalSeconds: 2, monitorIntervalSeconds: 2,
-    query_timeout: 3000, connectionTimeoutMillis: 3000,
-  });
+  const pool = { host, port, database: "postgres", max: 2, query_timeout: 3000, connectionTimeoutMillis: 3000 };
+  const boss = new PgBoss({ ...pool, schedule: false, supervise, superviseIntervalSeconds: 2, monitorIntervalSeconds: 2 });
   boss.on("error", () => {}); // its pool dials again
   onClose(() => boss.stop({ graceful: false }));
   await boss.start();

@@ -42,7 +42,10 @@ function sideOf({ run, host, port, state, resume, worker, points, work_ms = 0 },
   return {
     run, host, port, state, resume, worker, emit,
     async handle(text, signal) {
-      if (!worker) return emit("got", text);
+      if (!worker) {
+        emit("got", text);
+        return;
+      }
       emit("started", text);
       try {
         await setTimeout(work_ms, undefined, { signal });

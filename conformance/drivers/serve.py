@@ -82,13 +82,22 @@ def spawn(target: Callable[..., object], *args: object) -> threading.Thread:
     return thread
 
 
+def _send(side: Side, send: Callable[[str], object], text: str) -> None:
+    try:
+        send(text)
+    except Exception:  # noqa: BLE001
+        # The library has refused the message, and must not seem to hang.
+        traceback.print_exc()
+        side.emit("failed", text)
+
+
 def _open(side: Side, role: str, sender: Sender, receiver: Receiver) -> None:
     try:
         if role == "sender":
             send = sender(side)
             _write(run=side.run, event="ready")
             while (text := side._outbox.get()) is not None and not side.closed.is_set():
-                send(text)
+                _send(side, send, text)
         else:
             receiver(side)
             _write(run=side.run, event="ready", store=side.on_read is not None)
@@ -114,7 +123,10 @@ def _answer(side: Side, request: dict[str, Any]) -> None:
 
 
 def serve(sender: Sender, receiver: Receiver) -> None:
-    """Serves runs until the input ends. Both functions return when their side is ready; sender returns what sends, which may block."""
+    """Serves runs until the input ends. Both functions return when their side is ready; sender returns what sends, which may block.
+
+    If that raises, the message has failed.
+    """
     runs: dict[str, dict[str, Side]] = {}
 
     def stop() -> None:

@@ -158,7 +158,7 @@ func sweepLine(t *Target) string {
 		line += fmt.Sprintf("; %d more were not (deadlines.case in a profile gives more time)", skipped-missed)
 	}
 	if missed > 0 {
-		line += fmt.Sprintf("; %d more do not count, as their fault missed its byte or its handler", missed)
+		line += fmt.Sprintf("; not counted: %d whose fault missed its byte or its handler", missed)
 	}
 	return line + "." + sendLine(t)
 }

@@ -11,7 +11,7 @@ var workersText string
 var workersTemplate = parse(workersText)
 
 // maxWorkersLines is the length of a script that runs several workers.
-const maxWorkersLines = 160
+const maxWorkersLines = MaxDeliveryLines
 
 // Workers are competing receivers, of which a fault meets the first while its handler runs.
 type Workers struct {

@@ -33,8 +33,8 @@ entries:
   link: DELIVERY-LOSS-001
 - case: delivery/receiver-link/second-cut
   verdict: fail
-  fingerprint: da9125d7791f
-  checks: "DELIVERY-LOSS-001#1"
+  fingerprint: 914ece81f457
+  checks: "DELIVERY-LOSS-001#1 DELIVERY-RESUME-001#5"
   reason: every acknowledged message must arrive after a fault on the receiver's link
   link: DELIVERY-LOSS-001
 - case: delivery/receiver-link/swallow
@@ -43,44 +43,8 @@ entries:
   checks: "DELIVERY-LOSS-001#1"
   reason: every acknowledged message must arrive after a fault on the receiver's link
   link: DELIVERY-LOSS-001
-- case: delivery/sender-link/cut
-  verdict: fail
-  fingerprint: 7393aba7d2e5
-  checks: "DELIVERY-RESUME-001#5"
-  reason: delivery must resume after a fault on the sender's link
-  link: DELIVERY-RESUME-001
-- case: delivery/sender-link/half-open
-  verdict: fail
-  fingerprint: 7393aba7d2e5
-  checks: "DELIVERY-RESUME-001#5"
-  reason: delivery must resume after a fault on the sender's link
-  link: DELIVERY-RESUME-001
-- case: delivery/sender-link/held-handshake
-  verdict: fail
-  fingerprint: 7393aba7d2e5
-  checks: "DELIVERY-RESUME-001#5"
-  reason: delivery must resume after a fault on the sender's link
-  link: DELIVERY-RESUME-001
-- case: delivery/sender-link/reset
-  verdict: fail
-  fingerprint: 7393aba7d2e5
-  checks: "DELIVERY-RESUME-001#5"
-  reason: delivery must resume after a fault on the sender's link
-  link: DELIVERY-RESUME-001
-- case: delivery/sender-link/second-cut
-  verdict: fail
-  fingerprint: 7393aba7d2e5
-  checks: "DELIVERY-RESUME-001#5"
-  reason: delivery must resume after a fault on the sender's link
-  link: DELIVERY-RESUME-001
-- case: delivery/sender-link/swallow
-  verdict: fail
-  fingerprint: 7393aba7d2e5
-  checks: "DELIVERY-RESUME-001#5"
-  reason: delivery must resume after a fault on the sender's link
-  link: DELIVERY-RESUME-001
 held:
 - delivery/no-fault/bursts
 - delivery/receiver-link/backlog
-- delivery/sender-link/{backlog,long-outage}
+- delivery/sender-link/{backlog,cut,half-open,held-handshake,long-outage,reset,second-cut,swallow}
 - delivery/workers/{cut,kill,no-fault,pause,stop}
