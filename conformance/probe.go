@@ -182,9 +182,11 @@ type Capabilities struct {
 	// needs one is blocked, unless the profile lists the option as unsupported.
 	Missing map[string]string
 	// Absent maps options that the target lacks, as the specification allows, to the reason. A case that needs one is unsupported.
-	Absent   map[string]string
-	Settings map[string]string // values that the probe chose, such as the host header
-	RTT      time.Duration     // round trip of one request
+	Absent map[string]string
+	// Pointless maps options that mean nothing for this kind of target to the reason. A case that needs one is not run.
+	Pointless map[string]string
+	Settings  map[string]string // values that the probe chose, such as the host header
+	RTT       time.Duration     // round trip of one request
 	// Behaviour lists, for the report, the target's choices where the specification leaves one.
 	Behaviour []Note
 	// Silent says, with the remedy, that no message or event of the target was seen. A baseline of such a run would stay green while
@@ -201,6 +203,11 @@ func (e *environment) unmet(in Instance) (res CaseResult, unmet bool) {
 	}
 	if in.Version != "" && e.caps.Versions != nil && !slices.Contains(e.caps.Versions, in.Version) {
 		return blank(in, Unsupported, "the target does not negotiate version "+in.Version), true
+	}
+	for _, option := range in.Case.Needs.Options {
+		if reason, ok := e.caps.Pointless[option]; ok {
+			return blank(in, NotRun, reason), true
+		}
 	}
 	for _, option := range in.Case.Needs.Options {
 		if reason, ok := e.cfg.Profile.Unsupported[option]; ok {

@@ -182,7 +182,7 @@ func (r *watching) conclude(ctx context.Context, commandErr error) (*Result, err
 	r.caps.Behaviour = append([]Note{{Key: "traffic", Value: traffic}}, r.log.Notes()...)
 	r.connections, r.unread = accepted, r.log.Unread
 	r.header(ctx, false)
-	judged := false
+	judged := len(r.log.Sightings) > 0
 	for _, in := range r.instances {
 		judged = judged || r.monitor.Checked(in.Case.side, in.Case.Laws[0]) > 0
 		r.record(r.watchedCase(ctx, in))
@@ -231,9 +231,10 @@ func (r *watching) watchedCase(ctx context.Context, in Instance) CaseResult {
 		t.Note("checked", "%s", english.Plural(max(checked, len(sightings)), "time", ""))
 		for _, s := range sightings {
 			s.Monitored = false // a law has one case here, and a defect of one side must not excuse the other
+			s.Symptom.Occurred = s.Occurred()
 			t.add(s.Break, s.Verdict)
 			t.Exhibit(s.Symptom.Headline, s.Exchange)
-			t.Note("seen", "at least %s, first on connection %s: %s", english.Plural(s.Times, "time", ""), s.Conn, s.Symptom.Headline)
+			t.Note("seen", "%s: %s", s.Symptom.Headline, s.Symptom.Occurred)
 		}
 	}
 	res, fault := r.perform(ctx, Instance{Case: &c}, r.timing, 1)

@@ -2163,6 +2163,16 @@
   statement: "A streamed answer also has the events and fields that its format documents and the SDKs can do without, such as ids, sequence numbers, the end of each block and the usage that was asked for."
   source: "decision; background: the API references of OpenAI and Anthropic, and the Open Responses specification"
   check: "Read a whole answer with the model of its format. Fields that only repeat the request, or would be null, are recorded."
+- id: EVENTBUS-STREAM-011
+  role: stream-server
+  level: MUST
+  basis: assay
+  versions: [seed, later]
+  since: seed
+  title: An answer that is cut at the limit of output tokens says so
+  statement: "An answer that the request's limit of output tokens has cut ends with the format's reason for that: length, max_tokens, or the status incomplete."
+  source: "decision; background: the API references of OpenAI and Anthropic"
+  check: "Ask with a small limit. An answer that does not say that it is cut must not use up that limit and the next two."
 - id: EVENTBUS-DELIVERY-001
   role: stream-server
   level: MUST
@@ -2313,7 +2323,7 @@
   versions: [seed, later]
   since: seed
   title: A relay passes on the status and Last-Event-ID
-  statement: "The upstream's status reaches the client, and the client's Last-Event-ID reaches the upstream. Status 204 is what stops a browser from reconnecting."
+  statement: "The upstream's status reaches the client, 429 with a Retry-After, and the client's Last-Event-ID reaches the upstream. Status 204 is what stops a browser from reconnecting."
   source: "decision; background: HTML standard: 9.2.3 Processing model"
   check: "Answer with 204 and 429. Send the header, and look for it in the upstream request."
 - id: EVENTBUS-PROXY-009

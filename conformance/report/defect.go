@@ -31,6 +31,9 @@ type Defect struct {
 
 	Symptom      conformance.SymptomKind `json:"symptom,omitempty"`
 	InvalidInput bool                    `json:"invalid_input,omitempty"` // a peer that follows the specification never meets it
+	Rare         bool                    `json:"rare,omitempty"`          // it needs valid input that real peers hardly ever send
+	Effect       string                  `json:"effect,omitempty"`        // what users get
+	Occurred     string                  `json:"occurred,omitempty"`      // in a watch: how often, and when and with which client first
 	Basis        spec.Basis              `json:"basis,omitempty"`         // of Law
 	Exception    string                  `json:"exception,omitempty"`     // that the library raised
 	Share        string                  `json:"share,omitempty"`         // of the schedules of a sweep that show it
@@ -45,7 +48,7 @@ type Defect struct {
 }
 
 // Defects returns a target's defects: new before known, fail before lax, what hurts a correct peer before what needs invalid input,
-// then by consequence.
+// common input before rare, then by consequence.
 func (m *Matrix) Defects(t *Target) []Defect {
 	defects := []Defect{}
 	for _, group := range byCause(append(m.Deviations(t, conformance.Fail), m.Deviations(t, conformance.Lax)...)) {
@@ -53,6 +56,7 @@ func (m *Matrix) Defects(t *Target) []Defect {
 	}
 	slices.SortStableFunc(defects, func(a, b Defect) int {
 		return cmp.Or(falseFirst(a.Known, b.Known), cmp.Compare(a.Verdict, b.Verdict), falseFirst(a.harmless(), b.harmless()),
+			falseFirst(a.Rare, b.Rare),
 			severity(conformance.Consequence(a.Consequence))-severity(conformance.Consequence(b.Consequence)),
 			falseFirst(a.Symptom != conformance.SymptomMissing, b.Symptom != conformance.SymptomMissing), len(b.Cases)-len(a.Cases))
 	})
@@ -138,7 +142,8 @@ func (m *Matrix) defect(t *Target, c *cause) Defect {
 			d.Blocks = append(d.Blocks, c.ID)
 		}
 	}
-	d.shown, d.Exception = best, short(f.Exception, 300)
+	d.shown, d.Exception, d.Effect, d.Occurred = best, short(f.Exception, 300), short(f.Effect, 300), short(f.Occurred, 300)
+	d.Rare = s.Rare && s.Consequence != conformance.Crashes && !slices.ContainsFunc(c.own, func(d Deviation) bool { return !d.Finding.Rare })
 	d.Share, d.Output = sweepShare(t, c.own, d.Symptom), best.Case.Output
 	isCrash := func(g conformance.Finding) bool { return g.Consequence == conformance.Crashes }
 	if !isCrash(f) && slices.ContainsFunc(best.Case.Findings, isCrash) {

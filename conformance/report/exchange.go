@@ -283,6 +283,9 @@ func bugReport(t *Target, d Defect) string {
 
 func evidenceText(t *Target, d Defect) string {
 	lines := []string{"expected: " + short(d.Expected, 600), "seen:     " + short(d.Seen, 600), ""}
+	if d.Effect != "" {
+		lines = slices.Insert(lines, 0, "effect: "+d.Effect)
+	}
 	if d.Exception != "" {
 		lines = slices.Insert(lines, 0, "the library says: "+d.Exception)
 	}

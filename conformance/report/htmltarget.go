@@ -18,7 +18,7 @@ type pageTarget struct {
 	Output                 []string
 	DeviationLine, RunLine string
 	Exit, Total            int
-	FewDeviations          bool
+	FewDeviations, Watched bool
 	Bar                    []pageBar
 	Defects                []pageDefect
 	Undecided              []pageUndecided
@@ -63,7 +63,7 @@ func newPageTarget(m *Matrix, t *Target) pageTarget {
 		Label: t.Label, Software: short(h.Software, 120), Versions: strings.Join(h.Versions, ", "), Brief: brief(t.Counts),
 		Cases: count(t.Counts.Total(), "case"), ExitText: exitSentence(t), Stopped: t.Stopped, Output: t.Output, Calibration: calibrationShort(h), Reference: h.Calibration.Reference,
 		Exit: t.Exit, Total: max(1, t.Counts.Total()), Commands: reproduceCommands(t),
-		RunLine: count(len(t.Runs), "run") + ", " + h.Target,
+		RunLine: count(len(t.Runs), "run") + ", " + h.Target, Watched: h.Watched,
 	}
 	if out.Software == t.Label {
 		out.Software = ""

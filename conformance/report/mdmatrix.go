@@ -70,6 +70,11 @@ func (m *Matrix) defectItem(t *Target, d Defect) string {
 		law += ", " + basis
 	}
 	item := fmt.Sprintf("**%s** %s. Rule: %s (%s; %s)", d.Verdict, mdEscape(d.Headline), mdEscape(short(d.Rule, 120)), law, mdEscape(d.scope()))
+	for _, more := range []string{d.Effect, d.Occurred} {
+		if more != "" {
+			item += "; " + mdEscape(more)
+		}
+	}
 	if d.Exception != "" {
 		item += ". The library says: " + mdCode(d.Exception)
 	}

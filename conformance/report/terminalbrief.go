@@ -78,6 +78,11 @@ func (p *terminal) evidence(t *Target, d Defect) {
 	if d.Exception != "" {
 		p.line(indent + "the library says: " + d.Exception)
 	}
+	for _, line := range []string{d.Effect, d.Occurred} {
+		if line != "" {
+			p.line(indent + line)
+		}
+	}
 	p.line(indent + short(d.Rule, 200))
 	p.line(indent + p.paint(dim, d.lawLine()+"; "+d.scope()))
 	if doubt := d.shown.Finding.BlameDoubt(); doubt != "" {

@@ -19,6 +19,9 @@ func (t *Target) unreadText() string {
 
 // heading returns the first line of a report on the target, given what names it.
 func (t *Target) heading(name string) string {
+	if t.Header.Watched {
+		name += " and its clients"
+	}
 	if unread := t.unreadText(); unread != "" {
 		return name + ": " + unread
 	}

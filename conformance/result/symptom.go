@@ -31,6 +31,12 @@ type Symptom struct {
 	Always bool `json:"always,omitempty"`
 	// InvalidInput means that only invalid input triggers the symptom, so a conforming peer never sees it.
 	InvalidInput bool `json:"invalid_input,omitempty"`
+	// Rare means that only valid input which real peers hardly ever send was seen to trigger it.
+	Rare bool `json:"rare,omitempty"`
+	// Effect says what users get, where the headline does not: "the second tool call arrives with empty arguments".
+	Effect string `json:"effect,omitempty"`
+	// Occurred says how often a watch has seen the symptom, and when and with which client first.
+	Occurred string `json:"occurred,omitempty"`
 	// Exception is what the library under test raised, or printed as it crashed.
 	Exception string `json:"exception,omitempty"`
 	// Evidence is the start of the offending line, as [Escape] writes it. Reports mark the last line that starts with it.

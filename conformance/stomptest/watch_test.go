@@ -14,6 +14,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"slices"
 	"strings"
@@ -98,9 +99,12 @@ func TestWatchChargesEachSideAndKeepsNoData(t *testing.T) {
 	cfg := answering(t, connected, "ERROR\nmessage:denied: CANARY-7q2x\ncontent-length:7\n\nPRIVATE\x00")
 	cfg.Out, cfg.Command = t.TempDir(), "assay watch -- client CANARY-7q2x"
 	res, said := watch(t, cfg, sending(connect, "SEND\nx:1\n\nPRIVATE\x00"))
+	for i := range said {
+		said[i] = regexp.MustCompile(`at [\d:]{8} UTC with the client at 127.0.0.1:\d+`).ReplaceAllString(said[i], "ORIGIN")
+	}
 	want := []string{
-		"FAIL Client: Sends SEND without the destination header (STOMP-SEND-007, connection 1)",
-		"FAIL Server: Does not escape the headers that it sends (colon) (STOMP-ESC-005, connection 1)",
+		"FAIL Client: Sends SEND without the destination header (STOMP-SEND-007, ORIGIN)",
+		"FAIL Server: Does not escape the headers that it sends (colon) (STOMP-ESC-005, ORIGIN)",
 	}
 	if !slices.Equal(said, want) || res.Footer.Exit != conformance.ExitBroken {
 		t.Fatalf("exit %d after %q", res.Footer.Exit, said)
@@ -161,7 +165,7 @@ func TestWatchGoesOnRelayingWhatItCannotJudge(t *testing.T) {
 		}
 		return nil
 	})
-	if len(said) != 1 || !strings.Contains(said[0], "connection 1 is not judged") {
+	if len(said) != 1 || !strings.Contains(said[0], "is not judged from here on") {
 		t.Errorf("it said %q", said)
 	}
 }

@@ -76,6 +76,7 @@ type Sighting struct {
 	Side     Side            // that is at fault
 	Loose    bool            // at most lax
 	Conn     string          // the name of the connection
+	Agent    string          // the User-Agent of its client, if it has one
 	Exchange []result.Record // only what shows it; ">" is from the client
 }
 

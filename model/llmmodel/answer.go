@@ -16,7 +16,19 @@ type Answer struct {
 	Refusal  string `json:"refusal,omitempty"`
 	Calls    []Call `json:"calls,omitempty"`
 	Ending   Ending `json:"ending,omitempty"`
+	// Sequence is the stop sequence that ended the answer. Only Anthropic tells it.
+	Sequence string `json:"sequence,omitempty"`
 	Usage    Usage  `json:"usage,omitzero"`
+	// Tokens are the log probabilities of the text. Only chat completions are read for them.
+	Tokens []Token `json:"tokens,omitempty"`
+	// Others are the further choices of a chat completion. Usage counts for all, so they have none.
+	Others []Answer `json:"others,omitempty"`
+}
+
+// A Token is a piece of the text with its log probability.
+type Token struct {
+	Text    string  `json:"token"`
+	Logprob float64 `json:"logprob"`
 }
 
 // A Call asks the client to run a tool.
@@ -26,12 +38,16 @@ type Call struct {
 	Arguments string `json:"arguments,omitempty"` // JSON
 }
 
-// Usage counts tokens. Input includes Cached.
+// Usage counts tokens. Input includes Cached and Written, and Output includes Reasoning.
 type Usage struct {
 	Input  int `json:"input,omitempty"`
 	Cached int `json:"cached,omitempty"`
 	Output int `json:"output,omitempty"`
 	Total  int `json:"total,omitempty"`
+	// Written are the tokens that were put into the cache. Only Anthropic counts them.
+	Written int `json:"written,omitempty"`
+	// Reasoning is counted only by OpenAI's formats.
+	Reasoning int `json:"reasoning,omitempty"`
 }
 
 // An Ending is the reason for which an answer ended; empty if the stream gives none.
@@ -99,6 +115,7 @@ const (
 	UsagePart
 	// AnyPart stands for an event that could not be read, and so may have held any.
 	AnyPart
+	TokensPart
 )
 
 // Field returns the format's name for the field that holds a part; empty if it has none.
@@ -106,7 +123,7 @@ func (f Format) Field(p Part) string {
 	return [...]map[Part]string{
 		Chat: {
 			ReasoningPart: "reasoning_content", TextPart: "content", RefusalPart: "refusal", CallsPart: "tool_calls",
-			EndingPart: "finish_reason", UsagePart: "usage",
+			EndingPart: "finish_reason", UsagePart: "usage", TokensPart: "logprobs",
 		},
 		Messages: {
 			ReasoningPart: "thinking", SignaturePart: "signature", TextPart: "text", CallsPart: "tool_use", EndingPart: "stop_reason", UsagePart: "usage",

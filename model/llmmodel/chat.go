@@ -29,6 +29,7 @@ type choice struct {
 	calls                    []*chatCall
 	byIndex                  map[int]*chatCall
 	ending                   Ending
+	tokens                   []Token
 }
 
 type chatCall struct {
@@ -51,8 +52,13 @@ func (m *chatMachine) read(e Event) {
 	}
 	chunk := m.parse(e)
 	switch {
-	case reportsError(e, chunk):
+	case hasError(chunk):
 		m.failed = true
+	case e.Type == "error":
+		m.failed = true
+		if chunk.present() { // Python's SDK passes over it, and returns the answer so far
+			m.add(Fault{Kind: Omitted, Level: Breaks, Event: e.Type, Field: "error"})
+		}
 	case !chunk.present():
 		m.notJSON()
 	default:
@@ -87,8 +93,9 @@ func (m *chatMachine) readChunk(chunk value) {
 	if usage.present() {
 		m.usage = Usage{
 			Input: usage.get("prompt_tokens", required).tokens(), Output: usage.get("completion_tokens", required).tokens(),
-			Total:  usage.get("total_tokens", required).tokens(),
-			Cached: usage.get("prompt_tokens_details", optional).object().get("cached_tokens", optional).tokens(),
+			Total:     usage.get("total_tokens", required).tokens(),
+			Cached:    usage.get("prompt_tokens_details", optional).object().get("cached_tokens", optional).tokens(),
+			Reasoning: usage.get("completion_tokens_details", optional).object().get("reasoning_tokens", optional).tokens(),
 		}
 	}
 }
@@ -124,6 +131,7 @@ func (m *chatMachine) readChoice(v value) {
 	for _, call := range delta.of(CallsPart).get("tool_calls", optional).objects() {
 		c.readCall(call)
 	}
+	c.readTokens(v.of(TokensPart).get("logprobs", optional).object())
 
 	reason := v.of(EndingPart).get("finish_reason", need{absent: Remark, malformed: Breaks, nullable: true})
 	switch reason.json {
@@ -133,6 +141,15 @@ func (m *chatMachine) readChoice(v value) {
 		c.ending = ToolCalls
 	default:
 		c.ending = cmp.Or(reason.ending(), c.ending)
+	}
+}
+
+func (c *choice) readTokens(logprobs value) {
+	for _, v := range logprobs.get("content", optional).objects() {
+		// A token may be a part of a character, so its text is not held to the rule about surrogates.
+		text, _ := as[string](v.get("token", optional), "a string")
+		logprob, _ := as[float64](v.get("logprob", optional), "a number")
+		c.tokens = append(c.tokens, Token{Text: text, Logprob: logprob})
 	}
 }
 
@@ -235,11 +252,16 @@ func (c *choice) toolCalls() (all []Call) {
 	return all
 }
 
-// answer returns that of the first choice.
-func (m *chatMachine) answer() Answer {
-	if len(m.choices) == 0 {
-		return Answer{Usage: m.usage}
+func (m *chatMachine) answer() (first Answer) {
+	for i, index := range slices.Sorted(maps.Keys(m.choices)) {
+		c := m.choices[index]
+		a := Answer{Reasoning: c.reasoning.String(), Text: c.text.String(), Refusal: c.refusal.String(), Calls: c.toolCalls(), Ending: c.ending, Tokens: c.tokens}
+		if i == 0 {
+			first = a
+		} else {
+			first.Others = append(first.Others, a)
+		}
 	}
-	c := m.choices[slices.Min(slices.Collect(maps.Keys(m.choices)))]
-	return Answer{Reasoning: c.reasoning.String(), Text: c.text.String(), Refusal: c.refusal.String(), Calls: c.toolCalls(), Ending: c.ending, Usage: m.usage}
+	first.Usage = m.usage
+	return first
 }

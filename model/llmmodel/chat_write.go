@@ -1,12 +1,17 @@
 package llmmodel
 
+import "slices"
+
 type chatComposer struct {
 	*Writer
+	index  int    // of the choice
 	member string // of the delta, for the open text
 	calls  int
 	// held is the latest delta of a compact stream, which the ending may join.
 	held object
 	role object // that the next delta has yet to name
+	// tokens are those that no chunk has had yet.
+	tokens []Token
 }
 
 func (w *chatComposer) chunk(choices []object, more ...any) {
@@ -14,8 +19,26 @@ func (w *chatComposer) chunk(choices []object, more ...any) {
 	w.events = append(w.events, Event{Data: append(chunk, more...).String()})
 }
 
-func choices(delta object, reason any) []object {
-	return []object{{"index", 0, "delta", delta, "finish_reason", reason}}
+func (w *chatComposer) choices(delta object, reason any) []object {
+	choice := object{"index", w.index, "delta", delta}
+	// Servers send a token in the chunk that has its text.
+	if i := slices.Index(delta, any("content")); i >= 0 && i%2 == 0 {
+		text, _ := delta[i+1].(string)
+		if tokens := w.tokensOf(text); tokens != nil {
+			choice = append(choice, "logprobs", object{"content", tokens, "refusal", nil})
+		}
+	}
+	return []object{append(choice, "finish_reason", reason)}
+}
+
+// tokensOf takes the next tokens, as many as cover a piece of the text.
+func (w *chatComposer) tokensOf(piece string) (taken []object) {
+	for covered := 0; covered < len(piece) && len(w.tokens) > 0; w.tokens = w.tokens[1:] {
+		t := w.tokens[0]
+		covered += len(t.Text)
+		taken = append(taken, object{"token", t.Text, "logprob", t.Logprob, "bytes", nil, "top_logprobs", []object{}})
+	}
+	return taken
 }
 
 func (w *chatComposer) delta(members ...any) {
@@ -25,7 +48,7 @@ func (w *chatComposer) delta(members ...any) {
 		delta, w.held = w.held, delta
 	}
 	if delta != nil {
-		w.chunk(choices(delta, nil))
+		w.chunk(w.choices(delta, nil))
 	}
 }
 
@@ -61,21 +84,54 @@ func (w *chatComposer) call(calls []Call) {
 	w.calls += len(calls)
 }
 
-func (w *chatComposer) end(e Ending) {
-	last := choices(append(w.role, w.held...), Chat.Word(e))
+func (w *chatComposer) end(a Answer) {
+	last := w.choices(append(w.role, w.held...), Chat.Word(a.Ending))
+	switch {
+	case w.index > 0:
+		w.chunk(last) // the stream is that of the first choice, which ends it
+		return
+	case w.usage == Usage{}:
+		w.chunk(last)
+	case w.style.Compact, w.style.Unasked:
+		w.chunk(last, "usage", w.counts())
+	default:
+		w.chunk(last)
+		w.chunk([]object{}, "usage", w.counts())
+	}
+	w.events = append(w.events, Event{Data: done})
+}
+
+func (w *chatComposer) counts() object {
 	usage := object{
 		"prompt_tokens", w.usage.Input, "completion_tokens", w.usage.Output, "total_tokens", w.usage.Total,
 		"prompt_tokens_details",
 		object{"cached_tokens", w.usage.Cached},
 	}
-	switch {
-	case w.usage == Usage{}:
-		w.chunk(last)
-	case w.style.Compact:
-		w.chunk(last, "usage", usage)
-	default:
-		w.chunk(last)
-		w.chunk([]object{}, "usage", usage)
+	if w.usage.Reasoning > 0 {
+		usage = append(usage, "completion_tokens_details", object{"reasoning_tokens", w.usage.Reasoning})
 	}
-	w.events = append(w.events, Event{Data: done})
+	return usage
+}
+
+// writeChoices returns the chunks of all choices in turn, as servers generate them side by side. The first choice is the last to end.
+func writeChoices(a Answer, s Style) (events []Event) {
+	var streams [][]Event
+	var closing []Event
+	for i, choice := range append([]Answer{a}, a.Others...) {
+		w := newWriter(Chat, s, a.Usage)
+		w.composer = &chatComposer{Writer: w, index: i, tokens: choice.Tokens}
+		w.write(choice)
+		if i == 0 {
+			streams = append(streams, w.take())
+		}
+		choice.Ending = Chat.Nearest(choice.Ending)
+		w.composer.end(choice)
+		if i == 0 {
+			closing = w.take()
+		} else {
+			streams = append(streams, w.take())
+		}
+	}
+	inTurn(streams, func(_ int, e Event) { events = append(events, e) })
+	return append(events, closing...)
 }

@@ -3,6 +3,7 @@ package llmmodel
 import (
 	"cmp"
 	"encoding/json"
+	"slices"
 	"strings"
 )
 
@@ -67,7 +68,7 @@ const (
 	WrongValue
 	// WrongIndex: the Field does not count from 0 without gaps.
 	WrongIndex
-	// Shared: two calls or items have the same value in the Field.
+	// Shared: two calls or items have the same value in the Field. Detail, if any, is the type of the later block.
 	Shared
 	// Repeated: the Field comes again in a later chunk, and Python's SDK joins the two.
 	Repeated
@@ -77,7 +78,14 @@ const (
 	Inconsistent
 	// NotIncreasing: the Field is not greater than in the event before.
 	NotIncreasing
+	// LoneSurrogate: the Field has half of a UTF-16 surrogate pair. Python does not join two halves, and cannot encode one.
+	LoneSurrogate
 )
+
+// Derails reports whether a reader has to guess, from the fault on, where events belong. Later faults may then be its consequences.
+func (f Fault) Derails() bool {
+	return f.Level == Breaks && slices.Contains([]Kind{NotJSON, MissingEvent, RepeatedEvent, LateEvent, WrongIndex, Shared, Inconsistent}, f.Kind)
+}
 
 // Values returns what the data of an event has in the fault's field, each value as JSON.
 func (f Fault) Values(data string) (texts []string) {

@@ -29,6 +29,7 @@ type messageMachine struct {
 	blocks         []*block
 	byIndex        map[int]*block
 	ending         Ending
+	sequence       string
 	// The three counts of input tokens exclude each other.
 	input, cacheRead, cacheWritten, output int
 }
@@ -36,6 +37,7 @@ type messageMachine struct {
 type block struct {
 	kind      string // empty: not known yet
 	position  int
+	index     int // as its start has it
 	stopped   bool
 	id, name  string
 	input     string // of the start, which deltas replace
@@ -156,7 +158,7 @@ func (m *messageMachine) count(usage value, input, output need) {
 }
 
 func (m *messageMachine) newBlock(index int) *block {
-	b := &block{position: len(m.blocks)}
+	b := &block{position: len(m.blocks), index: index}
 	m.blocks, m.byIndex[index] = append(m.blocks, b), b
 	return b
 }
@@ -168,7 +170,9 @@ func (m *messageMachine) startBlock(data value) {
 	if !numbered {
 		n = len(m.blocks)
 	}
-	if n != len(m.blocks) {
+	if n < len(m.blocks) && m.blocks[n].index == n {
+		index.fault(Shared, Deviates, "")
+	} else if n != len(m.blocks) {
 		index.fault(WrongIndex, Deviates, "")
 	}
 	b := m.newBlock(n)
@@ -211,7 +215,9 @@ func (m *messageMachine) blockAt(data value) *block {
 	b := m.byIndex[n]
 	switch {
 	case numbered && b != nil:
-		if b.position != n {
+		if n < b.position && m.blocks[n].index == n {
+			m.add(Fault{Kind: Shared, Level: Breaks, Event: blockStart, Field: "index", Detail: b.kind})
+		} else if b.position != n {
 			index.fault(WrongIndex, Breaks, "")
 		}
 		return b
@@ -265,7 +271,7 @@ func (m *messageMachine) endMessage(data value) {
 		reason.fault(Erased, Breaks, "")
 	}
 	m.ending, m.ended = cmp.Or(reason.ending(), m.ending), true
-	delta.get("stop_sequence", formal).text()
+	m.sequence = cmp.Or(delta.get("stop_sequence", formal).text(), m.sequence)
 	m.count(data.of(UsagePart).get("usage", required).object(), optional, required)
 }
 
@@ -310,7 +316,8 @@ func (m *messageMachine) inputLevel(input string) Level {
 }
 
 func (m *messageMachine) answer() Answer {
-	a := Answer{Ending: m.ending, Usage: Usage{Input: m.input + m.cacheRead + m.cacheWritten, Cached: m.cacheRead, Output: m.output}}
+	a := Answer{Ending: m.ending, Sequence: m.sequence}
+	a.Usage = Usage{Input: m.input + m.cacheRead + m.cacheWritten, Cached: m.cacheRead, Written: m.cacheWritten, Output: m.output}
 	a.Usage.Total = a.Usage.Input + a.Usage.Output
 	for _, b := range m.blocks {
 		switch b.kind {

@@ -1,5 +1,7 @@
 package llmmodel
 
+import "cmp"
+
 type messageComposer struct {
 	*Writer
 	blocks int
@@ -11,7 +13,10 @@ func (w *messageComposer) emit(kind string, members ...any) {
 }
 
 func (w *messageComposer) begin() {
-	usage := object{"input_tokens", w.usage.Input - w.usage.Cached, "cache_read_input_tokens", w.usage.Cached, "output_tokens", 1}
+	usage := object{"input_tokens", w.usage.Input - w.usage.Cached - w.usage.Written, "cache_read_input_tokens", w.usage.Cached, "output_tokens", 1}
+	if w.usage.Written > 0 {
+		usage = append(usage, "cache_creation_input_tokens", w.usage.Written)
+	}
 	w.emit(messageStart, "message", object{
 		"id", "msg_assay", "type", "message", "role", "assistant", "model", modelName, "content",
 		[]object{},
@@ -70,12 +75,12 @@ func (w *messageComposer) call(calls []Call) {
 	}
 }
 
-func (w *messageComposer) end(e Ending) {
+func (w *messageComposer) end(a Answer) {
 	w.stop()
 	var sequence any
-	if e == StopSequence {
-		sequence = "END"
+	if a.Ending == StopSequence {
+		sequence = cmp.Or(a.Sequence, "END")
 	}
-	w.emit(messageDelta, "delta", object{"stop_reason", Messages.Word(e), "stop_sequence", sequence}, "usage", object{"output_tokens", w.usage.Output})
+	w.emit(messageDelta, "delta", object{"stop_reason", Messages.Word(a.Ending), "stop_sequence", sequence}, "usage", object{"output_tokens", w.usage.Output})
 	w.emit(messageStop)
 }

@@ -2,7 +2,9 @@ package llmmodel
 
 import (
 	"encoding/json"
+	"regexp"
 	"slices"
+	"strings"
 )
 
 // A Reader follows one stream. Where an SDK would give up, it records a fault and goes on with what the sender must have meant, so that
@@ -13,6 +15,7 @@ type Reader struct {
 	faults  []Fault
 	events  int
 	event   string // the type of the one that is being read
+	halved  bool   // its data has a lone surrogate, which decoding has turned into U+FFFD
 
 	recognised, failed, closed bool
 }
@@ -98,16 +101,24 @@ func (r *Reader) parse(e Event) value {
 	if json.Unmarshal([]byte(e.Data), &members) != nil || members == nil {
 		return value{r: r}
 	}
+	r.halved = hasLoneSurrogate(e.Data)
 	return value{r: r, json: members}
+}
+
+// escape matches, in turn, a surrogate pair, half of one, and any other escape of JSON.
+var escape = regexp.MustCompile(`(?i)\\ud[89ab]..\\ud[c-f]..|(\\ud[89a-f]..)|\\.`)
+
+func hasLoneSurrogate(data string) bool {
+	return strings.Contains(data, `\u`) && slices.ContainsFunc(escape.FindAllStringSubmatch(data, -1), func(m []string) bool { return m[1] != "" })
 }
 
 func (r *Reader) notJSON() { r.add(Fault{Kind: NotJSON, Level: Breaks, Part: AnyPart}) }
 
-// reportsError reports whether OpenAI's SDKs raise the event as an error.
-func reportsError(e Event, data value) bool {
+// hasError reports whether OpenAI's SDKs raise the data of an event as an error, whatever the event's name.
+func hasError(data value) bool {
 	members, _ := data.json.(map[string]any)
 	told := members["error"]
-	return e.Type == "error" || told != nil && told != false && told != "" && told != 0.0
+	return told != nil && told != false && told != "" && told != 0.0
 }
 
 // sharesID reports whether two calls have the same id.

@@ -49,7 +49,24 @@ func drawStream(t *rapid.T) (Format, Answer, []Event) {
 		arguments := object{"a", rapid.String().Draw(t, "argument")}.String()
 		a.Calls, a.Ending = append(a.Calls, Call{ID: fmt.Sprint("call_", i), Name: "tool", Arguments: arguments}), ToolCalls
 	}
-	s := Style{rapid.IntRange(0, 4).Draw(t, "piece"), rapid.Bool().Draw(t, "pings"), rapid.Bool().Draw(t, "interleaved"), rapid.Bool().Draw(t, "compact")}
+	switch f {
+	case Chat:
+		for _, r := range a.Text {
+			a.Tokens = append(a.Tokens, Token{string(r), -0.5})
+		}
+		for i := range rapid.IntRange(0, 2).Draw(t, "others") {
+			a.Others = append(a.Others, Answer{Text: fmt.Sprint("choice ", i), Calls: a.Calls, Ending: a.Ending})
+		}
+		a.Usage.Reasoning = 1
+	case Messages:
+		a.Usage.Written = 4
+		if a.Ending == StopSequence {
+			a.Sequence = "###"
+		}
+	case Responses:
+		a.Usage.Reasoning = 1
+	}
+	s := Style{rapid.IntRange(0, 4).Draw(t, "piece"), rapid.Bool().Draw(t, "pings"), rapid.Bool().Draw(t, "interleaved"), rapid.Bool().Draw(t, "compact"), rapid.Bool().Draw(t, "unasked")}
 	return f, a, Write(f, a, s)
 }
 
@@ -91,6 +108,11 @@ func TestEachChangeIsOneFault(t *testing.T) {
 		{Chat, `"chat.completion.chunk"`, `"chat.completion"`, "breaks object"},
 		{Chat, `"finish_reason":"tool_calls"`, `"finish_reason":"tool_use"`, "deviates choices[].finish_reason"},
 		{Chat, `"created":1700000000,`, "", "deviates created"},
+		{Chat, `"Hello"`, `"Hello\ud83d"`, "breaks choices[].delta.content"},
+		{Chat, `"Hello"`, `"\uDE00Hello"`, "breaks choices[].delta.content"},
+		{Chat, `"Hello"`, `"\ud83d\ude00 \\ud83d \ufffd"`, ""},
+		{Messages, `"Hello"`, `"\ud83d"`, "breaks delta.text"},
+		{Responses, `"output":[{`, `"items":[{`, "breaks response.output"},
 		{Chat, `,"finish_reason":null`, "", ""},
 		{Chat, `"index":0,"function":{`, `"index":0,"id":null,"function":{"name":"",`, ""},
 		{Messages, `"type":"text_delta",`, "", "breaks delta.type"},
@@ -110,6 +132,15 @@ func TestEachChangeIsOneFault(t *testing.T) {
 		}
 		if got := strings.Join(findings(read(c.format, events)), "|"); got != c.want || slices.Equal(events, valid) {
 			t.Errorf("%s, %s for %s: %q, want %q", c.format, c.new, c.old, got, c.want)
+		}
+	}
+}
+
+func TestAnErrorEventNeedsAnErrorMember(t *testing.T) {
+	for data, want := range map[string][]string{`{"message":"no"}`: {"breaks error"}, `{"error":{"message":"no"}}`: nil, "no": nil} {
+		r := read(Chat, append(NewWriter(Chat).Begin(), Event{"error", data}))
+		if !r.Failed() || !slices.Equal(findings(r), want) {
+			t.Errorf("%s: failed %v, with %q", data, r.Failed(), findings(r))
 		}
 	}
 }

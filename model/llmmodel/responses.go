@@ -39,7 +39,7 @@ func (m *responseMachine) read(e Event) {
 	}
 	data := m.parse(e)
 	switch {
-	case reportsError(e, data):
+	case hasError(data), e.Type == "error": // the SDKs raise at the latest when they miss the last event
 		m.failed = true
 		return
 	case !data.present():
@@ -67,7 +67,8 @@ func (m *responseMachine) read(e Event) {
 	m.created = true
 	switch m.event {
 	case responseCreated, responseQueued, responseInProgress:
-		m.readResponse(data).get("output", need{absent: Deviates, malformed: Breaks}).objects()
+		// Release 6 of the JavaScript SDK appends the items to the list of the first event.
+		m.readResponse(data).get("output", need{absent: requiredIf(m.event == responseCreated).absent, malformed: Breaks}).objects()
 	case responseCompleted, responseIncomplete:
 		m.finish(m.readResponse(data))
 	case responseFailed:
@@ -156,7 +157,7 @@ func (m *responseMachine) readResponse(data value) value {
 func (m *responseMachine) finish(response value) {
 	m.closed = true
 	slices.SortStableFunc(m.items, func(a, b *item) int { return cmp.Compare(a.index, b.index) })
-	// Without the list they fall back on the items that were done.
+	// Without the list, release 6 of the JavaScript SDK throws. The others fall back on the items that were done.
 	var done []*item
 	for _, it := range m.items {
 		if it.whole != nil {
@@ -164,7 +165,7 @@ func (m *responseMachine) finish(response value) {
 		}
 	}
 	final := assemble(done, false)
-	output := response.get("output", need{absent: requiredIf(len(done) < len(m.items)).absent, malformed: Breaks})
+	output := response.get("output", required)
 	if output.present() {
 		final = m.wholeOutput(output)
 	}
@@ -173,11 +174,12 @@ func (m *responseMachine) finish(response value) {
 	}
 	final.Ending = m.readEnding(response, final.Calls != nil)
 	usage := response.of(UsagePart).get("usage", need{absent: Deviates, malformed: Breaks, holdsAnswer: true}).object()
+	details := need{absent: Remark, malformed: Breaks, nullable: true}
 	final.Usage = Usage{
 		Input: usage.get("input_tokens", required).tokens(), Output: usage.get("output_tokens", required).tokens(), Total: usage.get("total_tokens", required).tokens(),
-		Cached: usage.get("input_tokens_details", need{absent: Remark, malformed: Breaks, nullable: true}).object().get("cached_tokens", optional).tokens(),
+		Cached: usage.get("input_tokens_details", details).object().get("cached_tokens", optional).tokens(),
 	}
-	usage.get("output_tokens_details", formal)
+	final.Usage.Reasoning = usage.get("output_tokens_details", details).object().get("reasoning_tokens", optional).tokens()
 	for _, key := range settings {
 		response.get(key, formal)
 	}

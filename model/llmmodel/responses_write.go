@@ -128,18 +128,18 @@ func (w *responseComposer) call(calls []Call) {
 	}
 }
 
-func (w *responseComposer) end(e Ending) {
+func (w *responseComposer) end(a Answer) {
 	status := "completed"
 	var details any
-	if e == Length || e == Filtered {
-		status, details = "incomplete", object{"reason", Responses.Word(e)}
+	if a.Ending == Length || a.Ending == Filtered {
+		status, details = "incomplete", object{"reason", Responses.Word(a.Ending)}
 	}
 	w.stop(status)
 	usage := object{
 		"input_tokens", w.usage.Input, "input_tokens_details",
 		object{"cached_tokens", w.usage.Cached},
 		"output_tokens", w.usage.Output, "output_tokens_details",
-		object{"reasoning_tokens", 0},
+		object{"reasoning_tokens", w.usage.Reasoning},
 		"total_tokens", w.usage.Total,
 	}
 	w.emit("response."+status, "response", response(status, nil, details, w.output, usage))

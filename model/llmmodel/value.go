@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"unicode/utf8"
 )
 
 // A need says how much depends on a field.
@@ -135,6 +136,9 @@ func (v value) objects() (all []value) {
 
 func (v value) text() string {
 	text, _ := as[string](v, "a string")
+	if v.r.halved && strings.ContainsRune(text, utf8.RuneError) {
+		v.fault(LoneSurrogate, v.need.malformed, "")
+	}
 	return text
 }
 

@@ -17,6 +17,8 @@ type Style struct {
 	// Compact uses few events: a chunk has the role, whole calls, the ending or usage beside other things, and a response no deltas of
 	// arguments.
 	Compact bool `json:"compact,omitempty"`
+	// Unasked puts usage into the chunk with the ending, as do the servers of chat completions that send it without being asked.
+	Unasked bool `json:"unasked,omitempty"`
 }
 
 func (s Style) pieces(text string) (all []string) {
@@ -35,7 +37,12 @@ func (s Style) fragments(calls []Call, f func(call int, piece string)) {
 	for _, c := range calls {
 		rest = append(rest, s.pieces(c.Arguments))
 	}
-	for slices.ContainsFunc(rest, func(pieces []string) bool { return len(pieces) > 0 }) {
+	inTurn(rest, f)
+}
+
+// inTurn calls f for the first element of each list, then for the second of each, and so on. It empties the lists.
+func inTurn[T any](rest [][]T, f func(list int, element T)) {
+	for slices.ContainsFunc(rest, func(list []T) bool { return len(list) > 0 }) {
 		for i := range rest {
 			if len(rest[i]) > 0 {
 				f(i, rest[i][0])
@@ -54,7 +61,8 @@ type composer interface {
 	// seal adds to the reasoning what a client must send back with it.
 	seal(signature, redacted string)
 	call([]Call)
-	end(Ending)
+	// end takes the ending, which the format has, and the stop sequence.
+	end(Answer)
 }
 
 // A Writer writes a stream event by event.
@@ -84,6 +92,9 @@ func newWriter(f Format, s Style, usage Usage) *Writer {
 	return w
 }
 
+// Count sets the usage that the stream tells. Call it before Begin.
+func (w *Writer) Count(u Usage) { w.usage = u }
+
 func (w *Writer) take() []Event {
 	events := w.events
 	w.events = nil
@@ -105,16 +116,41 @@ func (w *Writer) Text(piece string) Event {
 
 // End returns the events that come after the text.
 func (w *Writer) End() []Event {
-	w.composer.end(Stop)
+	w.composer.end(Answer{Ending: Stop})
 	return w.take()
 }
 
 // Write returns a valid stream of an answer, or of as much of it as the format can hold. A [Reader] tells how much that is.
 func Write(f Format, a Answer, s Style) []Event {
-	w := newWriter(f, s, a.Usage)
+	var events []Event
+	if f == Chat {
+		events = writeChoices(a, s)
+	} else {
+		w := newWriter(f, s, a.Usage)
+		w.write(a)
+		a.Ending = f.Nearest(a.Ending)
+		w.composer.end(a)
+		events = w.take()
+	}
+	if !s.Pings {
+		return events
+	}
+	var ping Event
+	if f == Messages {
+		ping = typed("ping")
+	}
+	var spaced []Event
+	for _, e := range events {
+		spaced = append(spaced, e, ping)
+	}
+	return spaced[:len(spaced)-1]
+}
+
+// write writes an answer up to its ending.
+func (w *Writer) write(a Answer) {
 	write := func(p Part, text string) {
 		w.composer.open(p)
-		for _, piece := range s.pieces(text) {
+		for _, piece := range w.style.pieces(text) {
 			w.composer.say(piece)
 		}
 	}
@@ -130,25 +166,12 @@ func Write(f Format, a Answer, s Style) []Event {
 		write(RefusalPart, a.Refusal)
 	}
 	together := 1
-	if s.Interleaved || s.Compact {
+	if w.style.Interleaved || w.style.Compact {
 		together = max(1, len(a.Calls))
 	}
 	for calls := range slices.Chunk(a.Calls, together) {
 		w.composer.call(calls)
 	}
-	w.composer.end(f.Nearest(a.Ending))
-	if !s.Pings {
-		return w.take()
-	}
-	var ping Event
-	if f == Messages {
-		ping = typed("ping")
-	}
-	var events []Event
-	for _, e := range w.take() {
-		events = append(events, e, ping)
-	}
-	return events[:len(events)-1]
 }
 
 // Fail returns the events with which a server tells of an error, after it has sent so many.

@@ -6,8 +6,10 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/assay/assay/conformance/internal/evidence"
+	"github.com/assay/assay/conformance/internal/oneline"
 	"github.com/assay/assay/conformance/result"
 	"github.com/assay/assay/conformance/watch"
 
@@ -22,6 +24,7 @@ const (
 	maxSightings    = 500
 	maxWatchSecrets = 1000
 	maxWatchReasons = 20
+	maxAgent        = 160
 )
 
 // A Log keeps the findings of a watch, and what kept connections from being judged. Only the judge's goroutine writes it.
@@ -50,6 +53,23 @@ type Counted struct {
 	watch.Sighting
 	Verdict result.Verdict
 	Times   int
+	First   time.Time
+}
+
+// Occurred says how often the finding was seen, and when and with whom first.
+func (c *Counted) Occurred() string {
+	if c.Times == 1 {
+		return "seen " + c.origin()
+	}
+	return fmt.Sprintf("seen at least %d times, first %s", c.Times, c.origin())
+}
+
+func (c *Counted) origin() string {
+	origin := fmt.Sprintf("at %s with the client at %s", c.First.UTC().Format("15:04:05 UTC"), c.Conn)
+	if c.Agent != "" {
+		origin += ", " + c.Agent
+	}
+	return origin
 }
 
 // NewLog returns an empty log. newMasker returns the masker of the watch, with more secrets. say, if not nil, takes a line for each news.
@@ -99,10 +119,11 @@ func (l *Log) Found(s watch.Sighting) {
 	masked := evidence.Masked(result.CaseResult{Transcript: s.Exchange, Findings: []result.Finding{{Expected: s.Expected, Seen: s.Seen, Symptom: s.Symptom}}}, l.Masker())
 	f := masked.Findings[0]
 	s.Expected, s.Seen, s.Symptom = f.Expected, f.Seen, charged(f.Symptom, s.Side)
-	kept := &Counted{Sighting: s, Verdict: l.verdict(s), Times: 1}
+	s.Agent = oneline.Clean(l.Masker().Text(s.Agent), maxAgent)
+	kept := &Counted{Sighting: s, Verdict: l.verdict(s), Times: 1, First: time.Now()}
 	l.Sightings, l.byKey[key] = append(l.Sightings, kept), kept
 	if kept.Verdict.Deviation() {
-		l.lines <- fmt.Sprintf("%-4s %s (%s, connection %s)", strings.ToUpper(string(kept.Verdict)), s.Symptom.Headline, s.Law, s.Conn)
+		l.lines <- fmt.Sprintf("%-4s %s (%s, %s)", strings.ToUpper(string(kept.Verdict)), s.Symptom.Headline, s.Law, kept.origin())
 	}
 }
 
@@ -132,13 +153,13 @@ func charged(s result.Symptom, side watch.Side) result.Symptom {
 
 // notJudged notes why a connection, or the rest of it, is not judged.
 func (l *Log) notJudged(conn, reason string) {
-	l.countUnread(conn, reason, "connection %s is not judged from here on: %s")
+	l.countUnread(conn, reason, "the connection from %s is not judged from here on: %s")
 	l.closed(conn)
 }
 
 // PartNotJudged notes why a part of a connection is not judged.
 func (l *Log) PartNotJudged(conn, reason string) {
-	l.countUnread(conn, reason, "a part of connection %s is not judged: %s")
+	l.countUnread(conn, reason, "a part of the connection from %s is not judged: %s")
 }
 
 func (l *Log) closed(conn string) { delete(l.partly, conn) }

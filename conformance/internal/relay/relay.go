@@ -7,7 +7,6 @@ import (
 	"io"
 	"net"
 	"os"
-	"strconv"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -77,7 +76,7 @@ func (x *Relay) accept() {
 			continue
 		}
 		x.accepted++
-		name := strconv.Itoa(x.accepted)
+		name := client.RemoteAddr().String()
 		x.serving.Go(func() { x.serve(name, transport.TCP(client.(*net.TCPConn))) })
 	}
 }

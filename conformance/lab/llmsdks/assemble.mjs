@@ -46,6 +46,7 @@ async function chat() {
       output: usage.completion_tokens,
       total: usage.total_tokens,
       cached: usage.prompt_tokens_details?.cached_tokens ?? 0,
+      reasoning: usage.completion_tokens_details?.reasoning_tokens ?? 0,
     },
   };
 }
@@ -88,6 +89,7 @@ async function responses() {
       output: usage.output_tokens,
       total: usage.total_tokens,
       cached: usage.input_tokens_details?.cached_tokens ?? 0,
+      reasoning: usage.output_tokens_details?.reasoning_tokens ?? 0,
     },
   };
 }

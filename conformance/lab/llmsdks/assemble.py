@@ -33,6 +33,7 @@ def chat(client: openai.OpenAI) -> Answer:
         "usage": usage and {
             "input": usage.prompt_tokens, "output": usage.completion_tokens, "total": usage.total_tokens,
             "cached": usage.prompt_tokens_details and usage.prompt_tokens_details.cached_tokens or 0,
+            "reasoning": usage.completion_tokens_details and usage.completion_tokens_details.reasoning_tokens or 0,
         },
     }
 
@@ -77,6 +78,7 @@ def responses(client: openai.OpenAI) -> Answer:
         "usage": usage and {
             "input": usage.input_tokens, "output": usage.output_tokens, "total": usage.total_tokens,
             "cached": usage.input_tokens_details and usage.input_tokens_details.cached_tokens or 0,
+            "reasoning": usage.output_tokens_details and usage.output_tokens_details.reasoning_tokens or 0,
         },
     }
 

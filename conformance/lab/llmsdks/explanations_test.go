@@ -30,6 +30,10 @@ var explanations = []explanation{
 		"the last event is right, but an application that runs a call when it is done uses the altered one",
 	},
 	{
+		llmmodel.Responses, breaks, `\w+ (everywhere|response\.(created|completed|incomplete)) response\.[oO]utput`,
+		"these releases do without the list, but openai 6.49 for JavaScript, which Node 20 gets, throws a TypeError",
+	},
+	{
 		llmmodel.Responses, deviates, `(drop|empty) (response\.output_text\.delta|everywhere)( delta)?`,
 		"without any delta the text is right, but arrives only at the end",
 	},

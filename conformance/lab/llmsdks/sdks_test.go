@@ -19,7 +19,7 @@ import (
 )
 
 var (
-	usage = llmmodel.Usage{Input: 31, Cached: 4, Output: 17, Total: 48}
+	usage = llmmodel.Usage{Input: 31, Cached: 4, Output: 17, Reasoning: 5, Total: 48}
 	calls = []llmmodel.Call{{ID: "call_a", Name: "weather", Arguments: `{"c":"Oslo"}`}, {ID: "call_b", Name: "time", Arguments: `{"z":1}`}}
 )
 
@@ -157,6 +157,15 @@ func TestSDKsRaiseAnErrorInMidStream(t *testing.T) {
 	}
 }
 
+func TestPythonPassesOverAnErrorEventWithoutAnErrorMember(t *testing.T) {
+	needLab(t)
+	w := llmmodel.NewWriter(llmmodel.Chat)
+	m := mutant{format: llmmodel.Chat, events: append(w.Begin(), w.Text("The beginning"), llmmodel.Event{Type: "error", Data: `{"message":"no"}`})}
+	if o := assemble(t, []mutant{m})[0][0]; o.Error != "" || judge(m, read(m).Answer()) != breaks {
+		t.Errorf("%s%s, and the model has %+v", o.Answer, o.Error, read(m).Faults())
+	}
+}
+
 // A verdict is what the model says of a mutant.
 type verdict string
 
@@ -195,9 +204,12 @@ func TestModelAgreesWithTheSDKsOnEveryMutant(t *testing.T) {
 	}
 	outcomes := assemble(t, streams)
 	counts, used, unexplained := map[verdict]int{}, make([]int, len(explanations)), map[string]string{}
+	seen := effects{}
+	defer seen.check(t)
 	for i, m := range streams {
 		var hurt []string
 		for s, sdk := range sdks {
+			seen.note(m, s, outcomes[s][i], outcomes[s][original[i]])
 			if o := outcomes[s][i]; o.Error != "" || !llmmodel.SameJSON(string(o.Answer), string(outcomes[s][original[i]].Answer)) {
 				hurt = append(hurt, fmt.Sprintf("%s: %s%s", sdk, o.Error, o.Answer))
 			}

@@ -99,3 +99,9 @@
   find: 'range events {'
   replace: 'range events[:len(events)-1] {'
   breaks: [EVENTBUS-STREAM-010]
+
+- name: answer-cut-at-the-limit-ends-as-usual
+  file: conformance/ssetest/internal/sseserver/reference.go
+  find: 'answer.Text[:asked.Limit], llmmodel.Length'
+  replace: 'answer.Text[:asked.Limit], llmmodel.Stop'
+  breaks: [EVENTBUS-STREAM-011]

@@ -2074,6 +2074,10 @@
   hash: cd0a0d422ccf
   law: STOMP-SUBSCRIBE-010
   by: case stomp/server/subscribe/message-headers@1.0
+- mutant: subscribe-queue-of-workers-fans-out
+  hash: 4123c45b1f18
+  law: DELIVERY-EXCLUSIVE-001
+  by: case delivery/workers/cut
 - mutant: subscribe-without-destination-is-dropped
   hash: 1cf4c0ee7393
   law: STOMP-ERROR-002

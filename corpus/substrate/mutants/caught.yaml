@@ -346,6 +346,10 @@
   hash: 667fe21d6c0d
   law: SUBSTRATE-RECONNECT-005
   by: case substrate/node/outbox/offline-order
+- mutant: calls-fail-with-the-connection
+  hash: 558083adf35c
+  law: DELIVERY-ACCEPT-001
+  by: case delivery/sender-link/backlog
 - mutant: chain-goes-on-after-a-denial
   hash: a1ca2b8ac19a
   law: SUBSTRATE-AUTHZ-005

@@ -128,11 +128,23 @@ func suite(ctx context.Context, s *conformance.Suite, catalogue *spec.Catalogue,
 		}
 	}
 	s.Cases = slices.DeleteFunc(s.Cases, func(c conformance.Case) bool { return c.Explores != explores || !cites(c.Laws, undecided) })
-	_, delivery := s.Section.(deliverytest.Section)
-	together := slices.DeleteFunc(slices.Clone(s.Cases), func(c conformance.Case) bool { return c.Alone })
-	if delivery && !slices.ContainsFunc(undecided, func(law string) bool { return citedBy(s.Cases, law) && !citedBy(together, law) }) {
-		s.Cases = together // the others take long, one after the other
+	if _, delivery := s.Section.(deliverytest.Section); !delivery {
+		return run(ctx, s, catalogue, undecided, caught, explores)
 	}
+	// Those that run alone take long, one after the other, so they run only for what the others have not caught.
+	cases := s.Cases
+	for _, alone := range []bool{false, true} {
+		undecided = slices.DeleteFunc(undecided, func(law string) bool { return caught[law] != "" })
+		s.Cases = slices.DeleteFunc(slices.Clone(cases), func(c conformance.Case) bool { return c.Alone != alone || !cites(c.Laws, undecided) })
+		if err := run(ctx, s, catalogue, undecided, caught, explores); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// run runs all cases of s, and notes the first that sees each of the undecided laws broken.
+func run(ctx context.Context, s *conformance.Suite, catalogue *spec.Catalogue, undecided []string, caught map[string]string, explores bool) error {
 	if len(s.Cases) == 0 {
 		return nil
 	}
@@ -144,7 +156,7 @@ func suite(ctx context.Context, s *conformance.Suite, catalogue *spec.Catalogue,
 	if !explores {
 		cfg.Sessions = 32 // of each sweep
 	}
-	if delivery {
+	if _, delivery := s.Section.(deliverytest.Section); delivery {
 		wait := conformance.Duration(*patience) * conformance.Duration(3*time.Second)
 		cfg.Profile.Sections = []conformance.Section{deliverytest.Section{Delivery: deliverytest.Settings{Patience: wait}}}
 	}

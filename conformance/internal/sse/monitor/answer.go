@@ -67,7 +67,7 @@ func (s *Stream) reportAnswerFaults(loose bool) {
 	s.m.checked[LawReadable]++
 	s.m.checked[LawDocumented]++
 	faults := a.Faults()
-	for _, f := range Distinct(faults[a.judged:]) {
+	for _, f := range Distinct(Causes(faults, a.judged)) {
 		var data, shown string
 		if s.ending == Open && f.At == a.Events()-1 {
 			data = s.parser.Event().Data
@@ -85,6 +85,21 @@ func (s *Stream) reportAnswerFaults(loose bool) {
 		s.serverBroke(b, loose, shown)
 	}
 	a.judged = len(faults)
+}
+
+// Causes returns the faults from some number on, without those that may only follow from an earlier one: after a fault that derails the
+// reader, those about the order and the sum of events.
+func Causes(faults []llmmodel.Fault, from int) (causes []llmmodel.Fault) {
+	derailed := false
+	for i, f := range faults {
+		asIfBreaking := f
+		asIfBreaking.Level = llmmodel.Breaks
+		if i >= from && (!derailed || !asIfBreaking.Derails()) {
+			causes = append(causes, f)
+		}
+		derailed = derailed || f.Derails() || f.Kind == llmmodel.LoneSurrogate
+	}
+	return causes
 }
 
 // Distinct returns one fault for each defect, the worst first. A field that is missing in several types of event is one defect.
@@ -107,7 +122,9 @@ func AnswerBreak(format llmmodel.Format, f llmmodel.Fault, data string) conforma
 		Law: LawReadable, Reason: "the official SDKs can assemble the answer", Symptom: AnswerSymptom(f),
 		Expected: format.String() + " as the SDKs read them; with this, one raises an error or assembles another answer",
 	}
-	if f.Level != llmmodel.Breaks {
+	if f.Level == llmmodel.Breaks {
+		b.Symptom.Effect = effect(format, f)
+	} else {
 		b.Law, b.Reason, b.Expected = LawDocumented, "an answer keeps to the documentation of its format", format.String()+" as documented"
 	}
 	switch values := f.Values(data); {
@@ -159,6 +176,10 @@ func AnswerSymptom(f llmmodel.Fault) conformance.Symptom {
 		return s
 	case llmmodel.Omitted:
 		s.Kind, s.Headline, in = conformance.SymptomMissing, "Omits "+f.Field, "from "
+		if f.Event == "error" {
+			s.Headline = "Sends an error event whose data has no error member"
+			return s
+		}
 	case llmmodel.Miscased:
 		s.Kind, s.Cause, s.Headline = conformance.SymptomRecoded, "letter case of keys", "Writes "+strconv.Quote(f.Detail)+" for "+f.Field+", in other letter case"
 		return s
@@ -183,6 +204,9 @@ func AnswerSymptom(f llmmodel.Fault) conformance.Symptom {
 		if f.Detail != "" {
 			s.Headline = "Sends " + f.Field + " whose " + f.Detail + " differs from what was streamed"
 		}
+	case llmmodel.LoneSurrogate:
+		s.Kind, s.Cause, s.Headline = conformance.SymptomRecoded, "lone surrogates", "Parts a character such as an emoji into two surrogates, in "+f.Field
+		return s
 	case llmmodel.NotIncreasing:
 		s.Kind, s.Headline = conformance.SymptomChanged, "Does not increase "+f.Field+" with each event"
 		return s

@@ -68,16 +68,12 @@ func (s *Stream) judgeEnd(fault string) {
 		return
 	}
 	s.m.checked[LawComplete]++
-	data, _, partial := s.parser.Block()
-	var shown string
-	switch {
-	case bytes.HasPrefix(partial, []byte("data:")):
-		shown = s.m.show(partial)
-	case len(data) > 0:
-		last := data[bytes.LastIndexByte(data[:len(data)-1], '\n')+1 : len(data)-1]
-		shown = s.m.show(append([]byte("data: "), last...)) + "\n"
-	default:
+	shown, size := s.unfinished()
+	if size == 0 {
 		return
+	}
+	if _, _, partial := s.parser.Block(); !bytes.HasPrefix(partial, []byte("data:")) {
+		shown += "\n"
 	}
 	s.serverBroke(conformance.Break{
 		Law: LawComplete, Reason: "a browser drops an event that no blank line ends", Expected: "a blank line before the end of the response",

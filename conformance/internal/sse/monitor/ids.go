@@ -26,14 +26,16 @@ type issue struct{ id, data uint64 }
 
 // An idHistory is what a stream has said about ids.
 type idHistory struct {
-	inBlock bool    // the current block has an id field
-	count   int     // of all issues
+	inBlock bool // the current block has an id field
+	count   int  // of all issues
+	first   issue
 	recent  []issue // a ring of the last of them
 	repeats bool    // two issues in a row had the same id, so that an id names no event
 
 	resumed  resumption
 	answered bool // by a request that continues the stream
 	timely   int  // requests in a row, up to that of this stream, that came on time with a wrong id
+	early    int  // likewise, that came before the reconnection time was over
 
 	// Once the stream has ended:
 	last, cut string // the last event id, and another that an unfinished block holds
@@ -74,8 +76,14 @@ func (s *Stream) issued() {
 	h.inBlock = false
 	data, id, _ := s.parser.Block()
 	now := issue{maphash.Bytes(s.m.seed, bytes.Trim(id, " \t")), maphash.Bytes(s.m.seed, data)}
-	if h.count == 0 && len(data) > 0 {
+	switch {
+	case h.count > 0:
+		s.judgeRestart(now)
+	case len(data) > 0:
 		s.judgeReplay(now)
+	}
+	if h.count == 0 {
+		h.first = now
 	}
 	h.repeats = h.repeats || h.count > 0 && h.at(h.count-1).id == now.id
 	if len(h.recent) < maxIDs {
@@ -118,6 +126,7 @@ type resumption struct {
 	known       bool
 	named, next issue
 	hasNext     bool
+	first       issue // of the stream that had the named event
 }
 
 func (m *Monitor) resumption(r Request) (out resumption) {
@@ -136,9 +145,9 @@ func (m *Monitor) resumption(r Request) (out resumption) {
 			return resumption{}
 		case i == 0:
 		case i+1 < s.ids.count:
-			out = resumption{true, s.ids.at(i), s.ids.at(i + 1), true}
+			out = resumption{known: true, named: s.ids.at(i), next: s.ids.at(i + 1), hasNext: true, first: s.ids.first}
 		case !out.known:
-			out = resumption{known: true, named: s.ids.at(i)}
+			out = resumption{known: true, named: s.ids.at(i), first: s.ids.first}
 		}
 	}
 	return out
@@ -159,4 +168,19 @@ func (s *Stream) judgeReplay(first issue) {
 			Symptom: At(line, eventdiff.Resumed(named, nil, nil, named)),
 		}, !r.hasNext, line+"\n")
 	}
+}
+
+// judgeRestart judges a later event with an id. The first alone may be a greeting, so the stream has to go on to the named one.
+func (s *Stream) judgeRestart(now issue) {
+	r := s.ids.resumed
+	if !r.known || now != r.named || s.ids.first != r.first {
+		return
+	}
+	line := "id: " + clip(s.LastEventID)
+	// The standard does not say what a server does with the header.
+	s.serverBroke(conformance.Break{
+		Law: LawResume, Reason: ReasonResume, Expected: fmt.Sprintf("the events after id %q", clip(s.LastEventID)),
+		Seen:    fmt.Sprintf("the %d events up to that one again", s.ids.count+1),
+		Symptom: At(line, loses(conformance.SymptomDuplicate, LastEventIDHeader, "Ignores Last-Event-ID, and replays the stream from its start")),
+	}, true, line+"\n")
 }

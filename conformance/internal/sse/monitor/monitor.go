@@ -16,6 +16,8 @@ const (
 	LawUTF8       = "EVENTBUS-STREAM-003"
 	LawLines      = "EVENTBUS-STREAM-004"
 	LawComplete   = "EVENTBUS-STREAM-005"
+	LawSent       = "EVENTBUS-STREAM-006"
+	LawFlushed    = "EVENTBUS-STREAM-007"
 	LawReadable   = "EVENTBUS-STREAM-009"
 	LawDocumented = "EVENTBUS-STREAM-010"
 	LawData       = "EVENTBUS-DELIVERY-001"
@@ -30,7 +32,9 @@ const (
 	LawEvents     = "EVENTBUS-WHATWG-009"
 	LawCutID      = "EVENTBUS-WHATWG-020"
 	LawTextID     = "EVENTBUS-WHATWG-022"
+	LawRetry      = "EVENTBUS-WHATWG-023"
 	LawReportedID = "EVENTBUS-WHATWG-027"
+	LawNoContent  = "EVENTBUS-WHATWG-031"
 )
 
 // A Finding is a broken law, and who broke it. A relay is the server of its clients.
@@ -67,6 +71,7 @@ type Monitor struct {
 
 	seed      maphash.Seed
 	forgotten bool // ids may have passed that no stream remembers
+	dismissed []*dismissal
 }
 
 // New returns a monitor that has seen nothing.

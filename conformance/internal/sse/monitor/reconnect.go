@@ -69,8 +69,13 @@ func (m *Monitor) judgeReconnection(s *Stream) {
 		}
 	}
 	if i := slices.IndexFunc(before, func(old *Stream) bool { return old.ids.last != "" && old.ids.last == s.LastEventID }); i >= 0 {
+		s.judgeRetry(before[i])
 		m.passReconnection(before[i])
 		return
+	}
+	if len(before) > 0 && before[0].ids.last == "" && s.LastEventID == before[0].LastEventID {
+		s.judgeRetry(before[0]) // which has set no id
+		before[0].ids.answered = before[0].ids.count == 0 && before[0].ids.cut == ""
 	}
 	if s.LastEventID != "" && !m.mayHaveIssued(s.LastEventID) {
 		for _, old := range before {
@@ -183,6 +188,9 @@ func (s *Stream) clientBroke(b conformance.Break, old *Stream) {
 	if old.ids.cut != "" {
 		shown += "id: " + clip(old.ids.cut) + "\n"
 	}
-	exchange := append(old.exchange(shown), s.requestRecord())
-	s.m.found(Finding{Stream: s, Sighting: conformance.Sighting{Break: b, Side: conformance.ClientSide, Conn: s.Conn, Exchange: exchange}})
+	s.blameClient(b, false, append(old.exchange(shown), s.requestRecord()))
+}
+
+func (s *Stream) blameClient(b conformance.Break, loose bool, exchange []conformance.Record) {
+	s.m.found(Finding{Stream: s, Sighting: conformance.Sighting{Break: b, Side: conformance.ClientSide, Loose: loose, Conn: s.Conn, Agent: s.Agent, Exchange: exchange}})
 }

@@ -3,6 +3,7 @@ package monitor
 import (
 	"bytes"
 	"fmt"
+	"hash/maphash"
 	"mime"
 	"net/http"
 	"regexp"
@@ -21,6 +22,7 @@ type Request struct {
 	Method      string
 	Path        string // as a finding may show it
 	Accepts     bool   // it names text/event-stream in Accept
+	Agent       string // its User-Agent
 	LastEventID string
 	At          time.Time
 	// Resource is equal for requests that are equal but for Last-Event-ID.
@@ -87,6 +89,8 @@ type Stream struct {
 	handedBefore         int  // by a known client, when it sent the request
 	endsWithEvent        bool // no line follows the last event
 	ids                  idHistory
+	pace                 pace
+	doubles              doubles
 	answer               *answerReading // nil: the stream is no answer of a language model
 }
 
@@ -103,6 +107,7 @@ const maxUntyped = 128 << 10
 func (m *Monitor) Open(r Request) *Stream {
 	s := &Stream{Request: r, m: m}
 	if m.endless() {
+		m.judgeDismissed(s)
 		m.judgeReconnection(s)
 		s.ids.resumed = m.resumption(r)
 	}
@@ -115,6 +120,9 @@ func (s *Stream) Head(h Head) {
 		return
 	}
 	s.head = h
+	if h.Status == http.StatusNoContent && s.m.endless() {
+		s.m.dismiss(s)
+	}
 	typed := Typed(h.ContentType)
 	if h.Status/100 != 2 || h.Status == http.StatusNoContent || h.Status == http.StatusPartialContent || !typed && !s.Accepts {
 		return
@@ -190,6 +198,9 @@ func (s *Stream) line(l eventbusmodel.StreamLine) {
 		s.block += len(l.Text)
 		s.ids.inBlock = s.ids.inBlock || l.Kind == eventbusmodel.LineID
 		s.judgeLine(l)
+		if s.m.endless() && (l.Kind == eventbusmodel.LineData || l.Kind == eventbusmodel.LineEvent) {
+			s.doubles.add(maphash.Bytes(s.m.seed, l.Text))
+		}
 	}
 }
 
@@ -202,6 +213,8 @@ func (s *Stream) dispatch() {
 		s.judgeAnswerEvent()
 	}
 	if s.m.endless() {
+		s.pace.dispatched()
+		s.judgeDoubling()
 		return
 	}
 	if s.events == nil && s.m.ledger != nil {
@@ -259,7 +272,7 @@ func (s *Stream) serverBroke(b conformance.Break, loose bool, shown string) {
 		return
 	}
 	s.reported = append(s.reported, b.Law+b.Symptom.Headline)
-	f := Finding{Stream: s, Sighting: conformance.Sighting{Break: b, Side: conformance.ServerSide, Loose: loose, Conn: s.Conn, Exchange: s.exchange(shown)}}
+	f := Finding{Stream: s, Sighting: conformance.Sighting{Break: b, Side: conformance.ServerSide, Loose: loose, Conn: s.Conn, Agent: s.Agent, Exchange: s.exchange(shown)}}
 	if s.confirmed {
 		s.m.found(f)
 	} else {

@@ -132,3 +132,6 @@ func (x *Session) PublishingText(text string) string { return x.T.encode(x.publi
 
 // AskingText returns the request for the event stream.
 func (x *Session) AskingText(a StreamRequest) string { return x.T.encode(x.asking(a)) }
+
+// RequestText returns the request that AskWith sends.
+func (x *Session) RequestText(r Request) string { return x.T.encode(x.askingWith(r), nil) }

@@ -76,9 +76,13 @@ func (x *Session) Ask(name string, a StreamRequest) (*Stream, error) {
 
 // AskWith is Ask for a stream that has a request of its own.
 func (x *Session) AskWith(name string, r Request) (*Stream, error) {
+	return x.T.send(name, x.askingWith(r), nil)
+}
+
+func (x *Session) askingWith(r Request) Request {
 	r = x.fill(r, "text", "assay")
 	r.Header["Accept"] = cmp.Or(r.Header["Accept"], "text/event-stream")
-	return x.T.send(name, r, nil)
+	return r
 }
 
 func (x *Session) asking(a StreamRequest) (Request, []Field) {

@@ -31,6 +31,7 @@ func (x *exchange) described(b conformance.Break, with condition) conformance.Br
 	resp, evidence := &x.client.Resp, b.Symptom.Evidence
 	b.Symptom = x.symptom(b.Symptom, with)
 	b.Symptom.Evidence = evidence
+	b.Symptom.Rare = slices.Contains(x.features, cr) || slices.Contains(x.features, byteOrderMark) // no server in use writes these
 	if !resp.End.Clean() || resp.Status != http.StatusOK {
 		b.Seen += fmt.Sprintf("; status %d, %s", resp.Status, resp.State())
 	}

@@ -198,7 +198,11 @@ func forwardsStatus(t *T, status int) {
 	x := t.open("", ask{refusal: status})
 	t.Event(x.name, fmt.Sprint("answers with status ", status))
 	refuse(x.call.w, status)
-	x.loggedHead(status, "Content-Length: 0\r\n")
+	fields := "Content-Length: 0\r\n"
+	if status == http.StatusTooManyRequests {
+		fields += retryAfter + ": " + retryAfterSeconds + "\r\n"
+	}
+	x.loggedHead(status, fields)
 	x.end()
 	x.claims(lawForward, atClient(true, fmt.Sprint("HTTP/1.1 ", status)))
 	// A gateway may try again a few times.
@@ -209,4 +213,13 @@ func forwardsStatus(t *T, status int) {
 	s.Evidence = "HTTP/1."
 	t.OnFailure(s)
 	t.Equal(lawForward, "the status is passed on", status, x.client.Resp.Status)
+	if status != http.StatusTooManyRequests || x.client.Resp.Status != status {
+		return
+	}
+	x.claims(lawForward, atClient(true, "HTTP/1.1 429", "\nretry-after:"))
+	s = misbehaves(conformance.SymptomMissing, retryAfter, "Drops Retry-After from the upstream's status 429")
+	s.Effect, s.Evidence = "clients try again after their own backoff, while the limit still holds", "HTTP/1."
+	// A gateway may know better than the upstream when it will serve again, so any value counts.
+	_, passed := x.client.Resp.Field(retryAfter)
+	t.Expect(passed, conformance.Break{Law: lawForward, Reason: "Retry-After is passed on", Expected: retryAfter, Seen: "no such header", Symptom: s})
 }

@@ -24,7 +24,8 @@ type exchange struct {
 	t        *T
 	name     string
 	token    string
-	asked    ask // of an answer
+	asked    ask  // of an answer
+	played   plan // by the upstream, which does as the gateway asks
 	client   *wire.Stream
 	expected *expectation
 	call     *call
@@ -117,7 +118,11 @@ func (x *exchange) awaitCall(within time.Duration) (arrived bool) {
 }
 
 func (x *exchange) speak(up, down *format) {
-	x.up, x.down, x.relay.Up, x.relay.Down = up.speaker(), down, up, down
+	var asks options
+	if x.call != nil {
+		asks = x.call.asks
+	}
+	x.up, x.down, x.relay.Up, x.relay.Down = up.speakerFor(asks), down, up, down
 }
 
 // head sends the head of a stream. Fields are pairs of name and value.

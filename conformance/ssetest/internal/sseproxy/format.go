@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/assay/assay/conformance/internal/sse/eventdiff"
+	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/model/eventbusmodel"
 	"github.com/assay/assay/model/llmmodel"
 )
@@ -52,21 +53,19 @@ type speaker struct {
 	writer  *llmmodel.Writer
 }
 
-func (f *format) speaker() *speaker {
+func (f *format) speaker() *speaker { return f.speakerFor(options{}) }
+
+// speakerFor returns a speaker that answers a request with those options.
+func (f *format) speakerFor(asks options) *speaker {
 	s := &speaker{format: f}
 	if f.llm() {
 		s.writer = llmmodel.NewWriter(f.model)
-		s.opening = onTheWire(s.writer.Begin())
+		if asks.Stream.Usage {
+			s.writer.Count(plainUsage)
+		}
+		s.opening = wire.OnTheWire(s.writer.Begin())
 	}
 	return s
-}
-
-func onTheWire(events []llmmodel.Event) string {
-	var b strings.Builder
-	for _, e := range events {
-		b.WriteString(e.String())
-	}
-	return b.String()
 }
 
 // wrap returns the type and the data of the event that carries the next text.
@@ -87,7 +86,7 @@ func (s *speaker) closing() string {
 	if !s.llm() {
 		return ""
 	}
-	return onTheWire(s.writer.End())
+	return wire.OnTheWire(s.writer.End())
 }
 
 func encode(kind, data string) string {

@@ -1,6 +1,7 @@
 package sseproxy
 
 import (
+	"bytes"
 	"fmt"
 	"net/http"
 	"regexp"
@@ -22,7 +23,38 @@ func isolationCases() []conformance.Case {
 	stalled := newCase("isolation/stalled-client", "a client that stops reading holds up no other and gets no silent gap", lawOthers, stalledClient)
 	apart.Laws, stalled.Alone = append(apart.Laws, lawOthers), true
 	same := newCase("isolation/same-request", "two clients that send the same request get their own streams, if the upstream forbids sharing", lawApart, sameRequest)
-	return []conformance.Case{apart, same, stalled}
+	other := newCase("isolation/other-request", "a request does not get the stream of an earlier, different one", lawApart, otherRequest)
+	other.Needs = wire.Needs()
+	return []conformance.Case{other, apart, same, stalled}
+}
+
+const otherRequestID = "eventbus/proxy/isolation/other-request"
+
+// servedFromCache reports whether a request that has not reached the upstream was answered with what the upstream once sent to another.
+func (x *exchange) servedFromCache() bool {
+	return x.call == nil && (streamMark.Match(x.received) || bytes.Contains(x.received, []byte(probeText+"0")))
+}
+
+// otherRequest sends a request after the stream of another has ended. The first may itself get what a cache has kept of the probe.
+func otherRequest(t *T) {
+	for _, name := range []string{"a", "b"} {
+		x, arrived := t.tryOpen(name, ask{}, max(2*t.Timing().Reply, t.Reply()))
+		s := loses(conformance.SymptomUnexpected, "stream", "Caches one client's stream and serves it to others, whatever their requests")
+		s.Effect = "every client gets the events of the first; turn the cache off for this path"
+		if !t.Expect(!x.servedFromCache(), conformance.Break{
+			Law: lawApart, Reason: "a client gets only its own stream", Expected: "a request to the upstream", Symptom: s,
+			Seen: fmt.Sprintf("none, and the client got %.100q", x.received),
+		}) {
+			return
+		}
+		if !arrived {
+			t.Inconclusive("the request did not reach the upstream; the client has: %s", x.client.Answer())
+		}
+		x.start()
+		x.say(x.mark() + ".")
+		x.finish()
+		x.drain()
+	}
 }
 
 var (

@@ -5,41 +5,12 @@ import (
 	"net/http"
 	"reflect"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/model/eventbusmodel"
 	"github.com/assay/assay/model/llmmodel"
-)
-
-// A plan is an answer and the way it is written. Zero values are the simplest, so that it can be shrunk as JSON.
-type plan struct {
-	// Format is for a relay of any events; a gateway has its own.
-	Format    llmmodel.Format `json:"format,omitempty"`
-	Reasoning []string        `json:"reasoning,omitempty"`
-	Redacted  bool            `json:"redacted,omitempty"`
-	Text      []string        `json:"text,omitempty"`
-	Refusal   []string        `json:"refusal,omitempty"`
-	Calls     []string        `json:"calls,omitempty"` // their arguments
-	Ending    llmmodel.Ending `json:"ending,omitempty"`
-	Usage     bool            `json:"usage,omitempty"` // is asked for
-	llmmodel.Style
-	Packed bool `json:"packed,omitempty"` // all in one write
-
-	Failure failure `json:"failure,omitempty"`
-	// Withheld is how many more events than the one with the ending a failure keeps back.
-	Withheld int `json:"withheld,omitempty"`
-}
-
-// A failure is how an upstream fails to finish an answer, as the end of a headline.
-type failure string
-
-const (
-	breaksOff  failure = "broke off"
-	endsEarly  failure = "ended early"
-	sendsError failure = "sent an error"
 )
 
 const (
@@ -76,6 +47,14 @@ var answerCases = []struct {
 	}},
 	{"refusal", "keeps a refusal", []plan{{Refusal: []string{"I cannot help."}, Style: inFives}}},
 	{"usage", "keeps its usage", []plan{{Text: beginning, Usage: true}, {Calls: []string{oslo}, Usage: true}}},
+	{"cached-tokens", "keeps the counts of cached and reasoning tokens", []plan{{Text: beginning, Usage: true, Details: true}}},
+	{"usage-ignored", "arrives whole from an upstream that ignores include_usage", []plan{{Text: beginning, Uncounted: true}}},
+	{"choices", "keeps two choices apart", []plan{{Text: beginning, Others: 1, Style: inFives}}},
+	{"choices-with-calls", "keeps the tool calls of two choices apart", []plan{
+		{Calls: []string{oslo}, Others: 1, Style: inFives},
+		{Calls: []string{oslo, weather}, Others: 1, Style: llmmodel.Style{Compact: true}},
+	}},
+	{"logprobs", "keeps its log probabilities", []plan{{Text: beginning, Logprobs: true, Style: inFives}}},
 	{"endings", "keeps the rarer reasons for ending", []plan{
 		{Text: beginning, Ending: llmmodel.Filtered},
 		{Text: beginning, Ending: llmmodel.StopSequence},
@@ -95,6 +74,9 @@ var answerCases = []struct {
 func llmCases() (cases []conformance.Case) {
 	for _, f := range llmFormats {
 		for _, c := range answerCases {
+			if f != openAI && (c.plans[0].Others > 0 || c.plans[0].Logprobs) {
+				continue
+			}
 			title := fmt.Sprintf("an answer in the %s format %s", f.name, c.title)
 			cases = append(cases, newCase("llm/"+f.option+"/"+c.id, title, lawAnswer, func(t *T) { t.checkAnswers(f, c.plans) }, f.option))
 		}
@@ -106,79 +88,19 @@ func (t *T) checkAnswers(f *format, plans []plan) {
 	for _, p := range plans {
 		p.Format = f.model
 		x := t.playAnswer(p)
-		if x.up.format == anthropic && (p.Interleaved || p.Compact) {
+		switch {
+		case x.up.format == anthropic && (p.Interleaved || p.Compact):
 			t.Unsupported("%s have no such way to write an answer", anthropic.name)
+		case x.played.Others < p.Others, p.Logprobs && !x.played.Logprobs, p.Uncounted && !x.played.Uncounted:
+			t.Unsupported("the relay does not ask its upstream for that")
 		}
 		found := x.judgeAnswer(p)
-		t.reportAnswer(found)
+		t.reportAnswer(x, p, found)
 		// What every answer shows must not hide what only a later plan does.
-		if slices.ContainsFunc(found, func(d deviation) bool { return d.verdict != conformance.Info && !t.always(d.Symptom) }) {
+		if slices.ContainsFunc(found, t.isNews) {
 			return
 		}
 	}
-}
-
-// answer returns the plan's answer, as an upstream of that format gives it.
-func (p plan) answer(up, down *format) llmmodel.Answer {
-	a := llmmodel.Answer{Reasoning: strings.Join(p.Reasoning, ""), Text: strings.Join(p.Text, ""), Refusal: strings.Join(p.Refusal, ""), Ending: p.Ending}
-	for i, arguments := range p.Calls {
-		a.Calls = append(a.Calls, llmmodel.Call{ID: fmt.Sprint("call_assay", i), Name: toolNames[i%len(toolNames)], Arguments: arguments})
-	}
-	if a.Text+a.Refusal == "" && a.Calls == nil {
-		a.Text = probeText
-	}
-	if a.Reasoning != "" {
-		a.Signature = "c2lnbmF0dXJl"
-	}
-	if p.Redacted {
-		a.Redacted = "cmVkYWN0ZWQx"
-	}
-	switch {
-	case a.Calls != nil:
-		a.Ending = llmmodel.ToolCalls
-	case a.Refusal != "" && up == anthropic:
-		a.Ending = llmmodel.Filtered
-	}
-	if p.Usage {
-		a.Usage = llmmodel.Usage{Input: 4711, Output: 815, Total: 5526}
-		if up == down { // the formats count cached tokens in different ways
-			a.Usage.Cached = 1024
-		}
-	}
-	return a
-}
-
-// events returns what the upstream sends.
-func (p plan) events(up, down *format) []llmmodel.Event {
-	events := llmmodel.Write(up.model, p.answer(up, down), p.Style)
-	if p.Failure == "" {
-		return events
-	}
-	// The events that are sent are those before the ending, and at least as far as the first piece of the answer.
-	r, first, ending, numbered := llmmodel.NewReader(up.model), 0, len(events), 0
-	for i, e := range events {
-		if e != (llmmodel.Event{}) {
-			r.Read(e)
-		}
-		a := r.Answer()
-		if a.Ending != "" {
-			ending = i
-			break
-		}
-		if a.Reasoning+a.Text+a.Refusal == "" && a.Calls == nil {
-			first = i + 1
-		}
-	}
-	events = events[:min(ending, max(first+1, ending-p.Withheld))]
-	if p.Failure != sendsError {
-		return events
-	}
-	for _, e := range events {
-		if e != (llmmodel.Event{}) {
-			numbered++
-		}
-	}
-	return append(events, llmmodel.Fail(up.model, numbered)...)
 }
 
 // playAnswer sends the answer of a plan, and reads what comes of it.
@@ -186,9 +108,9 @@ func (t *T) playAnswer(p plan) *exchange {
 	t.planned = &p
 	x := t.openAnswer(p)
 	x.head()
-	events := p.events(x.up.format, x.down)
+	events := x.played.events(x.up.format, x.down)
 	if p.Packed {
-		x.write(onTheWire(events))
+		x.write(wire.OnTheWire(events))
 	} else {
 		x.writeOneByOne(events)
 	}
@@ -271,21 +193,24 @@ func (x *exchange) writeOneByOne(events []llmmodel.Event) {
 	}
 }
 
-// openAnswer asks for what the plan has. A gateway may refuse to ask a model that it does not know for reasoning.
+// openAnswer asks for what the plan has. A gateway may refuse to ask a model that it does not know for more than tools and usage.
 func (t *T) openAnswer(p plan) *exchange {
-	a := ask{tools: p.Calls != nil, usage: p.Usage, reasoning: p.Reasoning != nil}
+	a := ask{tools: p.Calls != nil, usage: p.Usage, reasoning: p.Reasoning != nil, others: p.Others, logprobs: p.Logprobs}
 	x, arrived := t.tryOpen("", a, 2*t.Timing().Reply)
-	if !arrived && a.reasoning && x.client.Resp.Status >= http.StatusBadRequest {
-		a.reasoning = false
+	if !arrived && (a.reasoning || a.logprobs || a.others > 0) && x.client.Resp.Status >= http.StatusBadRequest {
+		a = ask{tools: a.tools, usage: a.usage}
 		x, arrived = t.tryOpen("", a, 2*t.Timing().Reply)
 	}
 	if !arrived {
 		t.Inconclusive("the request did not reach the upstream; the client has: %s", x.client.Answer())
 	}
-	x.asked = a
-	if !t.format.llm() {
+	asks := x.call.asks
+	if !t.format.llm() { // the request is the user's, and the relay passes on any answer
 		x.speak(llmFormats[p.Format], llmFormats[p.Format])
+		asks = options{N: 1 + p.Others, Logprobs: p.Logprobs}
+		asks.Stream.Usage = p.Usage
 	}
+	x.asked, x.played = a, p.fitted(x.up.format, asks)
 	return x
 }
 

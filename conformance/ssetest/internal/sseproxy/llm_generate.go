@@ -58,6 +58,10 @@ func drawPlan(r *rand.Rand) plan {
 			p.Text, p.Refusal = nil, append(text(), "No")
 		}
 	}
+	p.Details, p.Logprobs = p.Usage && r.IntN(2) == 0, rarely()
+	if rarely() {
+		p.Others = 1 + r.IntN(2)
+	}
 	if rarely() {
 		p.Failure, p.Withheld = generate.OneOf(r, breaksOff, endsEarly, sendsError), r.IntN(8)
 	}
@@ -68,13 +72,14 @@ func (p plan) coverage() []string {
 	return []string{
 		fmt.Sprint("format ", p.Format), fmt.Sprint("ending ", p.Ending), fmt.Sprint("failure ", p.Failure), fmt.Sprint("calls ", len(p.Calls)),
 		fmt.Sprint("reasoning ", p.Reasoning != nil), fmt.Sprint("refusal ", p.Refusal != nil), fmt.Sprint("usage ", p.Usage), fmt.Sprint("piece ", p.Piece),
+		fmt.Sprint("details ", p.Details), fmt.Sprint("logprobs ", p.Logprobs), fmt.Sprint("others ", p.Others),
 	}
 }
 
 // valid reports whether a plan from a replay can be played.
 func (p plan) valid() bool {
 	notJSON := func(arguments string) bool { return !json.Valid([]byte(arguments)) }
-	return slices.Contains(llmmodel.Formats(), p.Format) && !slices.ContainsFunc(p.Calls, notJSON) &&
+	return slices.Contains(llmmodel.Formats(), p.Format) && !slices.ContainsFunc(p.Calls, notJSON) && p.Others >= 0 && p.Others <= maxOthers &&
 		slices.Contains([]failure{"", breaksOff, endsEarly, sendsError}, p.Failure)
 }
 
@@ -83,9 +88,10 @@ func (t *T) checkGeneratedAnswer(p plan) {
 	if !p.valid() {
 		t.Unsupported("not an answer")
 	}
-	found := t.playAnswer(p).judgeAnswer(p)
+	x := t.playAnswer(p)
+	found := x.judgeAnswer(p)
 	for i, d := range found {
 		found[i].Reason += ": " + d.Symptom.Base()
 	}
-	t.reportAnswer(found)
+	t.reportAnswer(x, p, found)
 }

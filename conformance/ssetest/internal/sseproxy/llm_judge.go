@@ -1,7 +1,6 @@
 package sseproxy
 
 import (
-	"cmp"
 	"fmt"
 	"net/http"
 	"slices"
@@ -10,7 +9,6 @@ import (
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/repro"
-	"github.com/assay/assay/conformance/internal/sse/eventdiff"
 	"github.com/assay/assay/conformance/internal/sse/monitor"
 	"github.com/assay/assay/model/eventbusmodel"
 	"github.com/assay/assay/model/llmmodel"
@@ -24,6 +22,12 @@ type deviation struct {
 	verdict conformance.Verdict
 	// ofBytes says that a fault in passing on any events would show in the same way.
 	ofBytes bool
+	// derails says that the rest of the answer is lost or misread, so that one bug may show under many headlines.
+	derails bool
+	// vague says that the headline names no part of the answer.
+	vague bool
+	// named says that the headline has its condition already.
+	named bool
 	// claims are what a script might expect, the most telling first.
 	claims []repro.Expectation
 }
@@ -41,7 +45,8 @@ func raises(r *llmmodel.Reader) bool {
 func (x *exchange) faultDeviation(f llmmodel.Fault) deviation {
 	d := deviation{Break: monitor.AnswerBreak(x.down.model, f, x.dataOf(f)), verdict: conformance.Fail}
 	d.Law, d.Reason, d.Monitored = lawAnswer, reasonWhole, true
-	d.ofBytes = f.Kind == llmmodel.NotJSON || !x.t.Rewrites
+	d.ofBytes, d.derails = f.Kind == llmmodel.NotJSON || !x.t.Rewrites, f.Derails()
+	d.vague = d.derails && f.Field == ""
 	if f.Level == llmmodel.Deviates {
 		d.verdict = conformance.Lax
 	}
@@ -70,7 +75,7 @@ func (x *exchange) unreadable() (all []conformance.Break) {
 	if slices.ContainsFunc(sent.Faults(), func(f llmmodel.Fault) bool { return f.Level == llmmodel.Breaks }) {
 		return nil
 	}
-	for _, f := range monitor.Distinct(r.Faults()) {
+	for _, f := range monitor.Distinct(monitor.Causes(r.Faults(), 0)) {
 		if f.Level == llmmodel.Breaks {
 			all = append(all, x.faultDeviation(f).Break)
 		}
@@ -78,8 +83,27 @@ func (x *exchange) unreadable() (all []conformance.Break) {
 	return all
 }
 
+// consequences returns the headlines of the faults that may only follow from an earlier one.
+func (x *exchange) consequences() (headlines []string) {
+	if !x.t.format.llm() {
+		return nil
+	}
+	r := x.reading()
+	r.End()
+	causes := monitor.Causes(r.Faults(), 0)
+	for _, f := range r.Faults() {
+		if !slices.Contains(causes, f) {
+			headlines = append(headlines, monitor.AnswerSymptom(f).Headline)
+		}
+	}
+	return headlines
+}
+
 // always reports whether even the plainest stream shows a symptom.
 func (t *T) always(s conformance.Symptom) bool { return slices.Contains(t.shown, s.Headline) }
+
+// isNews reports whether a deviation is a defect that the plainest stream does not show.
+func (t *T) isNews(d deviation) bool { return d.verdict != conformance.Info && !t.always(d.Symptom) }
 
 // judgeAnswer compares the two ends of an answer that has been played.
 func (x *exchange) judgeAnswer(p plan) (all []deviation) {
@@ -91,48 +115,83 @@ func (x *exchange) judgeAnswer(p plan) (all []deviation) {
 	if r.Failed() || x.ended() && !x.client.Resp.End.Clean() && !r.Closed() {
 		d := x.differs(conformance.Fail, conformance.SymptomCloses, "answer", "Turns a valid answer into an error", "the answer", x.lastWords())
 		d.ofBytes, d.claims = true, []repro.Expectation{atClient(true, "EVENT", strconv.Quote(x.down.model.Word(x.down.model.Nearest(x.given().Ending))))}
-		if unusual := p.unusual(); unusual != "" {
-			d.Symptom = d.Symptom.For("when " + unusual)
-		}
-		return []deviation{d}
+		d.derails, d.vague = true, true
+		all = []deviation{d}
+	} else {
+		r.End()
+		c := comparison{exchange: x, plan: p, want: x.given(), got: r.Answer(), faults: r.Faults(), translated: x.up.format != x.down}
+		all = c.deviations(r.Events())
 	}
-	r.End()
-	c := comparison{exchange: x, plan: p, want: x.given(), got: r.Answer(), faults: r.Faults(), translated: x.up.format != x.down}
-	for _, f := range monitor.Distinct(c.faults) {
-		if f.Level == llmmodel.Remark {
-			continue
-		}
-		d := x.faultDeviation(f)
-		d.claims = x.faultClaims(p, f)
-		if f.Kind == llmmodel.WrongValue && c.got.Ending == llmmodel.Unknown && f.Detail == "" && c.keepsEnding() {
-			d.verdict = conformance.Fail // the application does not learn why the answer ended
-		}
-		all = append(all, d)
-	}
-	all = append(all, c.differences()...)
 	for i := range all {
-		all[i].Timed = !x.ended() && !r.Closed()
-		// The formats allow it, but the official servers finish one call before they begin the next.
-		if p.Interleaved && all[i].verdict == conformance.Fail && !x.t.always(all[i].Symptom) {
-			all[i].verdict = conformance.Lax
+		all[i].Timed = !x.ended() && !r.Closed() && !r.Failed()
+		// The formats allow the first, but the official servers finish one call before they begin the next. They also heed include_usage.
+		if (p.Interleaved || x.played.Uncounted) && all[i].verdict == conformance.Fail && !x.t.always(all[i].Symptom) {
+			all[i].verdict, all[i].Symptom.Rare = conformance.Lax, true
 		}
 	}
 	return all
 }
 
-// unusual names what a plan has beyond text.
-func (p plan) unusual() string {
-	switch {
-	case p.Reasoning != nil:
-		return "it has reasoning"
-	case p.Refusal != nil:
-		return "it is a refusal"
-	case p.Calls != nil:
-		return "it has tool calls"
-	case p.Ending != "":
-		return "it ends with " + string(p.Ending)
+// deviations returns those of a stream of so many events, up to the first that derails it: all later ones may be its consequences.
+// What every stream has hides nothing, since the reader has been seen to cope with it.
+func (c *comparison) deviations(events int) (all []deviation) {
+	if d, lost := c.lostChoices(); lost {
+		return []deviation{d}
 	}
-	return ""
+	var faults []llmmodel.Fault
+	derailed := false
+	for _, f := range c.faults {
+		d := c.faultDeviation(f)
+		switch {
+		case f.Level == llmmodel.Remark:
+		case c.t.always(d.Symptom):
+			faults = append(faults, f)
+		case derailed, slices.Contains(c.t.following, d.Symptom.Headline):
+		case f.At == events && c.stopsShort():
+			derailed = true
+			all = append(all, c.stopped())
+		default:
+			derailed = f.Derails()
+			faults = append(faults, f)
+		}
+	}
+	for _, f := range monitor.Distinct(faults) {
+		d := c.faultDeviation(f)
+		d.claims = c.faultClaims(c.played, f)
+		for _, next := range faults {
+			if f.Kind == llmmodel.UnknownEvent && next.Kind == llmmodel.MissingEvent && next.At == f.At+1 {
+				d.Symptom = d.Symptom.After(monitor.AnswerSymptom(next)) // it is that event, misspelt
+			}
+		}
+		if f.Kind == llmmodel.WrongValue && c.got.Ending == llmmodel.Unknown && f.Detail == "" && c.keepsEnding() {
+			d.verdict = conformance.Fail // the application does not learn why the answer ended
+		}
+		all = append(all, d)
+	}
+	if derailed {
+		return all
+	}
+	return append(all, c.differences()...)
+}
+
+// stopsShort reports whether the stream is over before the answer's content is.
+func (c *comparison) stopsShort() bool {
+	size := func(a llmmodel.Answer) int {
+		n := len(a.Text)
+		for _, call := range a.Calls {
+			n += len(call.Name) + len(call.Arguments)
+		}
+		return n
+	}
+	return c.got.Ending == "" && size(c.got) < size(c.want) && strings.HasPrefix(c.want.Text, c.got.Text)
+}
+
+func (c *comparison) stopped() deviation {
+	d := c.differs(conformance.Fail, conformance.SymptomTruncated, "answer", "Stops silently in the middle of an answer", "the whole answer", c.lastWords())
+	d.ofBytes, d.derails, d.vague = true, true, true
+	d.Symptom.Effect = fmt.Sprintf("the client has %d of %d bytes of the text, and %d of %d tool calls", len(c.got.Text), len(c.want.Text), len(c.got.Calls), len(c.want.Calls))
+	d.claims = []repro.Expectation{atClient(true, "EVENT", strconv.Quote(c.down.model.Word(c.down.model.Nearest(c.want.Ending))))}
+	return d
 }
 
 func (x *exchange) lastWords() string {
@@ -155,6 +214,12 @@ var inventsEnding = conformance.Symptom{Cause: "invented ending"}
 // judgeFailure sees that the client can tell that the answer is not finished.
 func (x *exchange) judgeFailure(p plan, r *llmmodel.Reader) []deviation {
 	broken := x.client.Resp.Status != http.StatusOK || x.ended() && !x.client.Resp.End.Clean() && !r.Closed()
+	unraised := func(f llmmodel.Fault) bool { return f.Kind == llmmodel.Omitted && f.Event == "error" }
+	if i := slices.IndexFunc(r.Faults(), unraised); i >= 0 && !broken {
+		d := x.faultDeviation(r.Faults()[i])
+		d.claims = []repro.Expectation{atClient(true, "EVENT", `"error":`)}
+		return []deviation{d}
+	}
 	if broken || raises(r) {
 		return nil
 	}
@@ -190,218 +255,19 @@ func (x *exchange) judgeFailure(p plan, r *llmmodel.Reader) []deviation {
 	return []deviation{d}
 }
 
-// A comparison holds the upstream's answer against the client's.
-type comparison struct {
-	*exchange
-	plan       plan
-	want, got  llmmodel.Answer
-	faults     []llmmodel.Fault
-	translated bool
-	found      []deviation
-}
-
-func (c *comparison) differences() []deviation {
-	for _, part := range []struct {
-		llmmodel.Part
-		compare func()
-	}{
-		{llmmodel.TextPart, c.text},
-		{llmmodel.ReasoningPart, c.reasoning},
-		{llmmodel.SignaturePart, c.signature},
-		{llmmodel.RefusalPart, c.refusal},
-		{llmmodel.CallsPart, c.calls},
-		{llmmodel.EndingPart, c.ending},
-		{llmmodel.UsagePart, c.usage},
-	} {
-		if !slices.ContainsFunc(c.faults, func(f llmmodel.Fault) bool { return hides(f, part.Part) }) {
-			part.compare()
-		}
-	}
-	return c.found
-}
-
-// field returns the name of a part at the client or, if its format has none, at the upstream.
-func (c *comparison) field(p llmmodel.Part) string {
-	return cmp.Or(c.down.model.Field(p), c.up.model.Field(p))
-}
-
-// value compares one text of the answers.
-func (c *comparison) value(v conformance.Verdict, field, want, got string) {
-	kind, verb := conformance.SymptomChanged, "Changes "
-	switch {
-	case want == got:
-		return
-	case got == "":
-		kind, verb = conformance.SymptomMissing, "Drops "
-	case want == "":
-		kind, verb = conformance.SymptomUnexpected, "Adds "
-	}
-	d := c.differs(v, kind, field, verb+field, strconv.Quote(want), strconv.Quote(got))
-	d.claims = lostWords(want)
-	c.found = append(c.found, d)
-}
-
-// unlessTranslated returns fail for a gateway that keeps the format, and v for one that translates.
-func (c *comparison) unlessTranslated(v conformance.Verdict) conformance.Verdict {
-	if c.translated {
-		return v
-	}
-	return conformance.Fail
-}
-
-// reasoningInText reports whether the reasoning stands before the text, as some gateways offer for clients that know no other place.
-func (c *comparison) reasoningInText() bool {
-	return c.want.Reasoning != "" && strings.Contains(c.got.Text, c.want.Reasoning) && strings.HasSuffix(c.got.Text, c.want.Text)
-}
-
-func (c *comparison) refusalInText() bool {
-	return c.translated && c.want.Refusal != "" && c.got.Text == c.want.Text+c.want.Refusal
-}
-
-func (c *comparison) text() {
-	if c.want.Text == c.got.Text || c.reasoningInText() || c.refusalInText() {
-		return
-	}
-	d := c.differs(conformance.Fail, "", "", "", strconv.Quote(c.want.Text), strconv.Quote(c.got.Text))
-	d.Symptom, d.ofBytes, d.claims = eventdiff.Value("answer's text", c.want.Text, c.got.Text), true, lostWords(c.want.Text)
-	c.found = append(c.found, d)
-}
-
-func (c *comparison) reasoning() {
-	v := c.unlessTranslated(conformance.Lax)
-	// OpenAI's chat completions have no field of their own for it.
-	unofficial := c.translated && (c.up.format == openAI || c.down == openAI)
-	if unofficial || c.reasoningInText() || !c.asked.reasoning && c.down != openAI {
-		v = conformance.Info
-	}
-	c.value(v, c.field(llmmodel.ReasoningPart), c.want.Reasoning, c.got.Reasoning)
-}
-
-// signature is judged only where it can be sent back as it is.
-func (c *comparison) signature() {
-	if c.want.Reasoning == "" || c.got.Reasoning != c.want.Reasoning {
-		return
-	}
-	if c.want.Signature != "" && (!c.translated || c.got.Signature == "") {
-		c.value(c.unlessTranslated(conformance.Info), c.field(llmmodel.SignaturePart), c.want.Signature, c.got.Signature)
-	}
-	if c.want.Redacted != "" {
-		c.value(c.unlessTranslated(conformance.Info), "redacted_thinking", c.want.Redacted, c.got.Redacted)
-	}
-}
-
-func (c *comparison) refusal() {
-	v := conformance.Fail
-	if c.translated && (c.down == anthropic || c.up.format == anthropic || c.refusalInText()) {
-		v = conformance.Info
-	}
-	c.value(v, "refusal", c.want.Refusal, c.got.Refusal)
-}
-
-func (c *comparison) calls() {
-	want, got := c.want.Calls, c.got.Calls
-	same := func(equal func(a, b llmmodel.Call) bool) bool { return slices.EqualFunc(want, got, equal) }
-	v, headline := conformance.Fail, ""
-	var claims []repro.Expectation
-	for _, call := range want {
-		claims = slices.Concat(claims, lostWords(call.Name), lostWords(call.Arguments))
-	}
-	switch {
-	case len(got) == 0 && len(want) > 0:
-		headline = "Drops tool calls"
-	case len(got) < len(want):
-		headline = "Merges or drops parallel tool calls"
-	case len(got) > len(want):
-		headline = "Splits one tool call into several"
-	case !same(func(a, b llmmodel.Call) bool { return a.Name == b.Name }):
-		headline = "Changes the name of a tool call"
-	case !same(func(a, b llmmodel.Call) bool { return llmmodel.SameJSON(a.Arguments, cmp.Or(b.Arguments, "{}")) }):
-		headline = "Changes the arguments of a tool call"
-	case !same(func(_, b llmmodel.Call) bool { return b.Arguments != "" }):
-		v, headline = conformance.Lax, "Leaves the arguments of a tool call without parameters empty, which is not JSON"
-		claims = []repro.Expectation{atClient(true, "EVENT", `"{}"`)}
-	case !same(func(a, b llmmodel.Call) bool { return a.ID == b.ID }):
-		v, headline = conformance.Info, "Changes the id of a tool call" // which works, since the next request has both the call and its result
-	default:
-		return
-	}
-	d := c.differs(v, conformance.SymptomChanged, "tool call", headline, shownCalls(want), shownCalls(got))
-	d.claims = claims
-	c.found = append(c.found, d)
-}
-
-// keepsEnding reports whether the client's format has a word that means just what the upstream's does.
-func (c *comparison) keepsEnding() bool {
-	if c.want.Ending == llmmodel.Filtered {
-		return !c.translated || c.up.format != anthropic && c.down != anthropic
-	}
-	return c.down.model.Word(c.want.Ending) != ""
-}
-
-func (c *comparison) ending() {
-	want, got := c.want.Ending, c.got.Ending
-	refused := c.translated && c.want.Refusal != "" && got == llmmodel.Filtered
-	// A response has no word for tool calls, and an unknown word is a fault of the stream.
-	followsCalls := c.down == responses && len(c.want.Calls) != len(c.got.Calls)
-	if want == got || refused || followsCalls || got == llmmodel.Unknown {
-		return
-	}
-	v, word := conformance.Info, c.down.model.Word(c.down.model.Nearest(want))
-	if c.keepsEnding() {
-		v = conformance.Fail
-	}
-	field := c.field(llmmodel.EndingPart)
-	d := c.differs(v, conformance.SymptomChanged, "ending", "Changes "+field+", the reason for which an answer ended,", c.up.model.Word(want), c.down.model.Word(got))
-	d.Symptom, d.claims = d.Symptom.For("from "+c.up.model.Word(want)), []repro.Expectation{atClient(true, "EVENT", strconv.Quote(word))}
-	c.found = append(c.found, d)
-}
-
-func (c *comparison) usage() {
-	want, got := c.want.Usage, c.got.Usage
-	if !c.plan.Usage || want == got {
-		return
-	}
-	v, kind, headline, lost := conformance.Fail, conformance.SymptomChanged, "", want.Output
-	switch {
-	case got == llmmodel.Usage{}:
-		kind, headline = conformance.SymptomMissing, "Drops usage"
-	case got.Output != want.Output:
-		headline = "Changes the output tokens in usage"
-	case got.Cached != want.Cached:
-		headline, lost = "Changes the cached tokens in usage", want.Cached
-	case got.Input != want.Input:
-		headline, lost = "Changes the input tokens in usage", want.Input
-		if c.translated && c.down == anthropic && got.Input <= 1 {
-			v = conformance.Info // message_start is due before the upstream has counted
-		}
-	default:
-		headline, lost = "Changes total_tokens in usage", want.Total
-	}
-	d := c.differs(v, kind, "usage", headline, shownUsage(want), shownUsage(got))
-	d.claims = []repro.Expectation{atClient(true, "EVENT", "usage", strconv.Itoa(lost))}
-	c.found = append(c.found, d)
-}
-
-func shownUsage(u llmmodel.Usage) string {
-	return fmt.Sprintf("%d input tokens (%d cached), %d output, %d in all", u.Input, u.Cached, u.Output, u.Total)
-}
-
-func shownCalls(calls []llmmodel.Call) string {
-	var shown []string
-	for _, c := range calls {
-		shown = append(shown, fmt.Sprintf("%s %s(%s)", c.ID, c.Name, c.Arguments))
-	}
-	return cmp.Or(strings.Join(shown, ", "), "no tool call")
-}
-
 // reportAnswer reports deviations, or in their place a simpler failure that explains them.
-func (t *T) reportAnswer(all []deviation) {
+func (t *T) reportAnswer(x *exchange, p plan, all []deviation) {
 	if slices.ContainsFunc(all, func(d deviation) bool { return d.ofBytes && d.verdict != conformance.Info }) {
-		if res, ok := t.simplerFailure([]feature{packed, split, nonASCII, multiLine, padded, fieldLike, withType}, samples); ok {
+		features := []feature{packed, split, nonASCII, multiLine, padded, fieldLike, withType}
+		if p.Pings && x.up.format != anthropic {
+			features = append(features, commented)
+		}
+		if res, ok := t.simplerFailure(features, samples); ok {
 			t.adopt(res, false)
 			t.Stop()
 		}
 	}
+	t.findCauses(p, all)
 	for _, d := range all {
 		if slices.Contains(t.told, d.Symptom.Headline) {
 			continue

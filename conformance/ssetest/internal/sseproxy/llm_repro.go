@@ -3,7 +3,6 @@ package sseproxy
 import (
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -36,7 +35,7 @@ func (t *T) answerProgram(run *conformance.T, f conformance.Finding) (*repro.Rep
 	}
 	p := shrink.Minimise(*t.planned, time.Now().Add(t.Timing().Reply), shows)
 	// A claim must hold for a stream that is right, and not for the one that came.
-	right, came := asReceived(onTheWire(p.events(least.down, least.up.format))), asReceived(string(least.received))
+	right, came := wire.AsReceived(wire.OnTheWire(p.events(least.down, least.up.format))), wire.AsReceived(string(least.received))
 	for _, e := range claims {
 		if !e.Broken(right) && e.Broken(came) {
 			least.claims(lawAnswer, e)
@@ -44,10 +43,6 @@ func (t *T) answerProgram(run *conformance.T, f conformance.Finding) (*repro.Rep
 		}
 	}
 	return nil, repro.Outcome{}, wire.ErrNoProgram
-}
-
-func asReceived(body string) repro.Received {
-	return repro.Received{Protocol: repro.SSE, Data: "HTTP/1.1 200 OK\r\n\r\n" + body}
 }
 
 // longestWrite fits a line of a script, with its escapes.
@@ -82,55 +77,7 @@ func lostWords(text string) (claims []repro.Expectation) {
 	return claims
 }
 
-// faultClaims returns what a script, which does not parse JSON, could look for to see a fault.
-func (x *exchange) faultClaims(p plan, f llmmodel.Fault) (claims []repro.Expectation) {
-	event := []string{"EVENT"}
-	if f.Event != "" {
-		event = append(event, strconv.Quote(f.Event))
-	}
-	with := func(wanted bool, parts ...string) repro.Expectation {
-		return atClient(wanted, slices.Concat(event, parts)...)
-	}
-	twice := func(e repro.Expectation) repro.Expectation {
-		e.Match = e.Match.Times(2)
-		return e
-	}
-	key := strconv.Quote(f.Field[strings.LastIndexByte(f.Field, '.')+1:])
-	right := p.events(x.down, x.up.format)
-	data := x.dataOf(f)
-	switch f.Kind {
-	case llmmodel.MissingEvent:
-		return []repro.Expectation{with(true), atClient(true, "EVENT", "\n\n"+f.Event), twice(with(true))}
-	case llmmodel.RepeatedEvent:
-		return []repro.Expectation{twice(with(false))}
-	case llmmodel.Unnamed, llmmodel.Misnamed:
-		for _, e := range right {
-			claims = append(claims, atClient(true, "EVENT", "\nevent:"+e.Type+"\n"))
-		}
-	case llmmodel.Miscased:
-		return []repro.Expectation{atClient(false, "EVENT", strconv.Quote(f.Detail))}
-	case llmmodel.Omitted:
-		lacking := with(false)
-		lacking.Match.Lacks = repro.TextOf(key)
-		claims = append(claims, with(true, key), lacking)
-		for _, e := range right {
-			for _, value := range f.Values(e.Data) {
-				if f.Event == "" || e.Type == f.Event {
-					claims = append(claims, with(true, value))
-				}
-			}
-		}
-	default:
-		for _, value := range f.Values(data) {
-			member := regexp.MustCompile(regexp.QuoteMeta(key) + `\s*:\s*` + regexp.QuoteMeta(value)).FindString(data)
-			switch {
-			case member == "":
-			case f.Kind == llmmodel.Repeated || f.Kind == llmmodel.Shared && value[0] == '"':
-				claims = append(claims, twice(with(false, member)))
-			case !with(false, key+":"+value).Broken(asReceived(onTheWire(right))): // whatever the spaces
-				claims = append(claims, with(false, member))
-			}
-		}
-	}
-	return claims
+// faultClaims returns what a script could look for to see a fault.
+func (x *exchange) faultClaims(p plan, f llmmodel.Fault) []repro.Expectation {
+	return wire.FaultClaims(clientConn, f, x.dataOf(f), p.events(x.down, x.up.format), true)
 }

@@ -3,17 +3,23 @@ package sseproxy
 import (
 	"bytes"
 	"cmp"
+	"fmt"
 	"io"
+	"math/rand/v2"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
+	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/assay/assay/conformance"
 	"github.com/assay/assay/conformance/internal/scripttest"
+	"github.com/assay/assay/conformance/internal/sse/wire"
 	"github.com/assay/assay/conformance/internal/virtual"
 	"github.com/assay/assay/conformance/suitetest"
 	"github.com/assay/assay/model/eventbusmodel"
@@ -54,13 +60,13 @@ func translating(from, to llmmodel.Format, alter func(*llmmodel.Answer)) relay {
 	return relay{upstreamPath: from.Path(), pass: whole(func(body string) string {
 		r := llmFormats[from].follow(eventbusmodel.ParseStream([]byte(body)).Events)
 		if !r.Closed() {
-			return onTheWire(llmmodel.Fail(to, 0))
+			return wire.OnTheWire(llmmodel.Fail(to, 0))
 		}
 		a := r.Answer()
 		if alter != nil {
 			alter(&a)
 		}
-		return onTheWire(llmmodel.Write(to, a, llmmodel.Style{}))
+		return wire.OnTheWire(llmmodel.Write(to, a, llmmodel.Style{}))
 	})}
 }
 
@@ -72,7 +78,8 @@ type gateway struct {
 func faultyGateways() map[string]gateway {
 	edit := func(pattern, with string) relay { return relay{pass: replacing(pattern, with)} }
 	fromOne := relay{pass: eachBlock(false, strings.NewReplacer(
-		`{"index":0,"id"`, `{"index":1,"id"`, `{"index":0,"function"`, `{"index":1,"function"`, `{"index":1,`, `{"index":2,`, `{"index":2,`, `{"index":3,`).Replace)}
+		`{"index":0,"id"`, `{"index":1,"id"`, `{"index":0,"function"`, `{"index":1,"function"`, `{"index":1,"delta"`, `{"index":1,"delta"`,
+		`{"index":1,`, `{"index":2,`, `{"index":2,`, `{"index":3,`).Replace)}
 	return map[string]gateway{
 		"numbers calls from 1": {fromOne, chat, "fail Does not count choices[].delta.tool_calls[].index from 0 without gaps"},
 		"merges calls":         {edit(`\{"index":[12],`, `{"index":0,`), chat, "fail Gives two tool calls or items the same choices[].delta.tool_calls[].index"},
@@ -91,6 +98,27 @@ func faultyGateways() map[string]gateway {
 			relay{pass: finishing("[DONE]", openAI.speaker().closing())},
 			chat,
 			"fail Adds finish_reason, so that half an answer looks finished, although the upstream broke off or ended early",
+		},
+		"merges choices":         {edit(`"choices":\[\{"index":1`, `"choices":[{"index":0`), chat, "fail Passes on several choices as choice 0"},
+		"drops logprobs":         {edit(`"logprobs":\{.*"refusal":null\},`, ""), chat, "fail Drops logprobs"},
+		"drops reasoning tokens": {edit(`,"completion_tokens_details":\{[^}]*\}`, ""), chat, "lax Loses the reasoning tokens from usage"},
+		"names an error without its member": {
+			edit(`^data: \{"error":(.*)\}\n`, "event: error\ndata: $1\n"), chat, "fail Sends an error event whose data has no error member",
+		},
+		"drops the stop sequence": {edit(`"THE END"`, "null"), messages, "lax Drops stop_sequence"},
+		"stops at a ping": {
+			relay{pass: whole(func(body string) string { return strings.Split(body, "event: ping")[0] })},
+			messages, "fail Stops silently in the middle of an answer when a ping stands between the events",
+		},
+		"counts cached tokens twice": {
+			translating(llmmodel.Chat, llmmodel.Messages, func(a *llmmodel.Answer) { a.Usage.Input += a.Usage.Cached }), messages, "fail Counts cached tokens twice in usage",
+		},
+		"leaves cached tokens out": {
+			translating(llmmodel.Messages, llmmodel.Chat, func(a *llmmodel.Answer) { a.Usage.Input -= a.Usage.Cached }), chat,
+			"fail Leaves cached tokens out of the input tokens in usage",
+		},
+		"starts two blocks with one index": {
+			edit(`"index":[1-9]`, `"index":0`), messages, "fail Gives two tool calls or items the same index in content_block_start",
 		},
 		"drops two things":       {edit(`"role":"assistant",?|"id":"call_\w+",`, ""), chat, "fail Omits choices[].delta.role\nfail Omits choices[].delta.tool_calls[].id"},
 		"drops the last usage":   {edit(`,"usage":\{"output_tokens":\d+\}`, ""), messages, "fail Omits usage from message_delta"},
@@ -125,6 +153,57 @@ func TestEachFaultOfAGatewayIsOneDefect(t *testing.T) {
 			t.Errorf("%v: defects %q, want %q", res.Footer.Counts, headlines, row.want)
 		}
 	})
+}
+
+// countedOnly is a gateway that asks its upstream for usage, and ends its own answer only once that has come.
+func countedOnly(upstream *url.URL) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		body, _ := io.ReadAll(r.Body)
+		asking := `{"stream_options":{"include_usage":true},` + string(body[1:])
+		r.Body, r.ContentLength = io.NopCloser(strings.NewReader(asking)), int64(len(asking))
+		recorder := httptest.NewRecorder()
+		referenceProxy(upstream).ServeHTTP(recorder, r)
+		answer := recorder.Body.String()
+		if !strings.Contains(answer, "prompt_tokens") {
+			answer = regexp.MustCompile(`"finish_reason":"\w+"`).ReplaceAllString(answer, `"finish_reason":null`)
+		}
+		w.Header().Set("Content-Type", "text/event-stream")
+		_, _ = io.WriteString(w, answer)
+	})
+}
+
+func TestUpstreamSendsTheUsageThatAGatewayAsksFor(t *testing.T) {
+	t.Parallel()
+	for id, want := range map[string]conformance.Verdict{"intact/plain": conformance.Pass, "llm/openai/text": conformance.Pass, "llm/openai/usage-ignored": conformance.Lax} {
+		virtual.Run(t, id, func(t *testing.T) {
+			proxy := serve(t, countedOnly)
+			c := suitetest.One(t, Suite(proxy.Upstream), conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address+chat)}, "eventbus/proxy/"+id)
+			if c.Verdict != want || want == conformance.Lax && !c.Findings[0].Conditional {
+				t.Errorf("want %s: %s", want, suitetest.Told(c))
+			}
+		})
+	}
+}
+
+// A field that is added to the model has to be drawn, or its loss would not show.
+func TestEveryFieldOfAnAnswerIsDrawn(t *testing.T) {
+	r, drawn := rand.New(rand.NewPCG(1, 2)), map[string]bool{}
+	fields := func(v any, note func(name string, set bool)) {
+		for field, value := range reflect.ValueOf(v).Fields() {
+			note(fmt.Sprintf("%T.%s", v, field.Name), !value.IsZero())
+		}
+	}
+	for range 500 {
+		a := drawPlan(r).answer(openAI, openAI)
+		for _, v := range []any{a, a.Usage} {
+			fields(v, func(name string, set bool) { drawn[name] = drawn[name] || set })
+		}
+	}
+	for name, set := range drawn {
+		if !set {
+			t.Errorf("no answer has %s", name)
+		}
+	}
 }
 
 func TestAScriptShowsTheFaultOfAGateway(t *testing.T) {
@@ -189,4 +268,23 @@ func TestCacheMayNotShareAPrivateStream(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestCacheThatIgnoresTheRequestIsOneDefectAndBlocksTheRest(t *testing.T) {
+	t.Parallel()
+	virtual.Run(t, "", func(t *testing.T) {
+		proxy := serve(t, func(upstream *url.URL) http.Handler {
+			var first sync.Once
+			stored := httptest.NewRecorder()
+			return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				first.Do(func() { referenceProxy(upstream).ServeHTTP(stored, r) })
+				w.Header().Set("Content-Type", "text/event-stream")
+				_, _ = w.Write(stored.Body.Bytes())
+			})
+		})
+		res := suitetest.Whole(t, Suite(proxy.Upstream), conformance.Config{Target: suitetest.Target(t, "http://"+proxy.Address)}, time.Hour)
+		if n := res.Footer.Counts; n[conformance.Fail] != 1 || n[conformance.Blocked] < 100 || n[conformance.Inconclusive]+n[conformance.Pass] > 0 {
+			t.Errorf("%v", n)
+		}
+	})
 }

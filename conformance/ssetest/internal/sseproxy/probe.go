@@ -26,9 +26,11 @@ type known struct {
 	passesEndOn bool
 	opening     longlock.Mutex
 	monitor.Habits
-	shown   []string // the headlines that the plainest exchange has
-	holds   holdTrials
-	crashes crashTrials
+	shown []string // the headlines that the plainest exchange has
+	// following are those that it has too, and that may follow from one of them.
+	following []string
+	holds     holdTrials
+	crashes   crashTrials
 
 	oneAtATime bool
 	turn       longlock.Mutex
@@ -71,7 +73,12 @@ func probe(base *conformance.T, listener net.Listener, played *upstreams) confor
 	for _, b := range x.unreadable() {
 		t.shown = append(t.shown, b.Symptom.Headline)
 	}
+	t.following = x.consequences()
 	streams, waiting := t.interleave(3)
+	if waiting != nil && waiting.servedFromCache() {
+		caps.Missing = map[string]string{ownStreams: otherRequestID + ": the proxy answers every request with a stream that it has stored"}
+		return caps
+	}
 	t.oneAtATime = waiting != nil || slices.ContainsFunc(streams, func(x *exchange) bool { return x.foreign() != "" })
 	changed := func(x *exchange) bool { return !slices.Equal(x.relay.Got(), x.relay.Want()) }
 	if !t.oneAtATime && slices.ContainsFunc(streams, changed) {
@@ -120,6 +127,8 @@ func (t *T) reach() *exchange {
 	}
 	remedy := "does the proxy pass this path on to http://" + t.upstream.address + "?"
 	switch status := first.client.Resp.Status; {
+	case first.servedFromCache():
+		remedy = "that is a stream of an earlier run, which the proxy has cached and serves whatever the request; turn its cache off for this path"
 	case status == http.StatusUnauthorized || status == http.StatusForbidden:
 		remedy = "pass credentials with --header 'Authorization: Bearer ...'"
 	case t.format.llm() && status/100 == 4:

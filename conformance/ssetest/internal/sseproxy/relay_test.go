@@ -56,6 +56,7 @@ func (y relay) build(upstream *url.URL) http.Handler {
 		defer resp.Body.Close()
 		w.Header().Set("Content-Type", resp.Header.Get("Content-Type"))
 		if !y.noStatus {
+			w.Header()[retryAfter] = resp.Header[retryAfter]
 			w.WriteHeader(resp.StatusCode)
 		}
 		write := func(text string) {

@@ -161,7 +161,7 @@ func (x *exchange) withOneEvent(steps []repro.Step, data string) []repro.Step {
 		return nil
 	}
 	body := steps[1]
-	alone := x.up.format.speaker()
+	alone := x.up.speakerFor(x.call.asks)
 	alone.wrap(data) // which the closing may repeat
 	body.Text = repro.TextOf(alone.opening + blocks[i] + alone.closing())
 	ending := slices.DeleteFunc(slices.Clone(steps[1:]), func(s repro.Step) bool { return s.Text != "" })

@@ -22,7 +22,8 @@ const (
 type ask struct {
 	header map[string]string
 	// Of a request for an answer:
-	tools, usage, reasoning bool
+	tools, usage, reasoning, logprobs bool
+	others                            int // choices beyond the first
 	// token is that of an earlier request, which this one repeats; empty: a new one.
 	token   string
 	refusal int // the status for repeats of the request; 0: 503
@@ -77,6 +78,15 @@ func (f *format) request(body object, token string, a ask) object {
 	whole["stream"], whole[prompt] = true, []object{{"role": "user", "content": token}}
 	if a.tools {
 		whole["tools"] = []object{f.tool(toolNames[0]), f.tool(toolNames[1])}
+	}
+	if f == openAI {
+		delete(whole, "n") // the cases expect one choice, unless they ask for more
+		if a.others > 0 {
+			whole["n"] = 1 + a.others
+		}
+		if a.logprobs {
+			whole["logprobs"] = true
+		}
 	}
 	switch {
 	case a.usage && f == openAI:

@@ -38,6 +38,9 @@ const (
 // anyEvents is the option of cases that send more than text; spec/profile.md explains it.
 const anyEvents = "any-events"
 
+// ownStreams is the option of every case that needs its request to reach the upstream.
+const ownStreams = "own-streams"
+
 // Suite returns the suite sse-proxy. It plays the upstream at the listener or, with nil, where the run's settings say.
 func Suite(upstream net.Listener) *conformance.Suite {
 	played := new(upstreams)
@@ -141,7 +144,7 @@ func (t *T) trial(run func(*T)) conformance.CaseResult {
 }
 
 func newCase(id, title, law string, run func(*T), needs ...string) conformance.Case {
-	return conformance.Case{ID: "eventbus/proxy/" + id, Title: title, Laws: []string{law}, Needs: wire.Needs(needs...), Run: asCase(run)}
+	return conformance.Case{ID: "eventbus/proxy/" + id, Title: title, Laws: []string{law}, Needs: wire.Needs(append(needs, ownStreams)...), Run: asCase(run)}
 }
 
 // reportMonitored adds what the monitor has found and the case has not, under the headline that a case about it would give.
@@ -165,8 +168,8 @@ func (t *T) reportMonitored() {
 	}
 	for _, x := range t.exchanges {
 		for _, b := range x.unreadable() {
-			if t.Verdict() != conformance.Fail && !slices.Contains(t.shown, b.Symptom.Headline) {
-				t.Broken(b)
+			if t.Verdict() != conformance.Fail && !slices.Contains(t.shown, b.Symptom.Headline) && !slices.Contains(t.following, b.Symptom.Headline) {
+				t.blame(b, append(x.features, packed), samples)
 			}
 		}
 	}

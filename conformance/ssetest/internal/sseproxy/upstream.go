@@ -2,6 +2,7 @@ package sseproxy
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"io"
 	"log"
@@ -39,8 +40,18 @@ type call struct {
 	*http.Request
 	w    http.ResponseWriter
 	done chan struct{}
+	asks options
 
 	unheeded bool // the relay has stopped reading
+}
+
+// options are the members of a request for chat completions that change what the answer has.
+type options struct {
+	N        int  `json:"n"`
+	Logprobs bool `json:"logprobs"`
+	Stream   struct {
+		Usage bool `json:"include_usage"`
+	} `json:"stream_options"`
 }
 
 type connKey struct{}
@@ -86,6 +97,7 @@ func (u *upstream) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body, _ := io.ReadAll(io.LimitReader(r.Body, 1<<20))
 	token := tokenPattern.FindString(fmt.Sprint(r.URL, r.Header, string(body)))
 	c := &call{Request: r, w: w, done: make(chan struct{})}
+	_ = json.Unmarshal(body, &c.asks) // any other body asks for nothing
 	switch status := u.hand(token, c); status {
 	case 0:
 		<-c.done
@@ -115,9 +127,15 @@ func (u *upstream) hand(token string, c *call) (status int) {
 	return 0
 }
 
+// A gateway may wait for so long before each of its own retries.
+const retryAfter, retryAfterSeconds = "Retry-After", "1"
+
 // refuse answers with an error that the clients of both LLM formats can read.
 func refuse(w http.ResponseWriter, status int) {
 	w.Header().Set("Content-Type", "application/json")
+	if status == http.StatusTooManyRequests {
+		w.Header().Set(retryAfter, retryAfterSeconds)
+	}
 	w.WriteHeader(status)
 	fmt.Fprintf(w, `{"type":"error","error":{"type":"api_error","message":%q}}`, http.StatusText(status))
 }

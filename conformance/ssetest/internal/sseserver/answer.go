@@ -17,6 +17,7 @@ func answerCases() []conformance.Case {
 	return []conformance.Case{
 		newCase("llm/readable", "the official SDKs can assemble the answer", lawReadable, func(h *history) { h.judgeAnswer(lawReadable) }, hasAnswers),
 		newCase("llm/documented", "the answer keeps to the documentation of its format", lawDocumented, documentedAnswer, hasAnswers),
+		newCase("llm/limit", "an answer that is cut at the limit of output tokens says so", lawLimit, cutAnswer, hasAnswers),
 	}
 }
 
@@ -31,9 +32,8 @@ func (h *history) answerRequest() (r wire.Request, f llmmodel.Format, serves boo
 	return r, f, serves && r.Method == http.MethodPost
 }
 
-// judgeAnswer reads a whole answer, and reports all that the monitor finds against one law.
-func (h *history) judgeAnswer(law string) (*llmmodel.Reader, llmmodel.Format) {
-	r, format, _ := h.answerRequest()
+// readAnswer reads the whole answer to a request. The reader is nil if no stream of the format has come.
+func (h *history) readAnswer(r wire.Request) (*wire.Stream, *llmmodel.Reader) {
 	st, err := h.session.AskWith("answer", r)
 	if err != nil {
 		h.Inconclusive("connection answer cannot be opened: %v", err)
@@ -48,10 +48,20 @@ func (h *history) judgeAnswer(law string) (*llmmodel.Reader, llmmodel.Format) {
 	}
 	a := st.Monitor.Answer()
 	if a == nil || !a.Recognised() {
-		h.Inconclusive("%s gives no stream of %s (%s)", r.Path, format, st.Answer())
+		return st, nil
 	}
 	if a.Closed() {
 		st.Monitor.End(monitor.Whole, time.Now(), "") // a client stops reading here
+	}
+	return st, a
+}
+
+// judgeAnswer reads a whole answer, and reports all that the monitor finds against one law.
+func (h *history) judgeAnswer(law string) (*llmmodel.Reader, llmmodel.Format) {
+	r, format, _ := h.answerRequest()
+	st, a := h.readAnswer(r)
+	if a == nil {
+		h.Inconclusive("%s gives no stream of %s (%s)", r.Path, format, st.Answer())
 	}
 	h.Step()
 	for _, f := range h.monitor.Findings() {
@@ -73,6 +83,8 @@ func (h *history) judgeAnswer(law string) (*llmmodel.Reader, llmmodel.Format) {
 	return a, format
 }
 
+var omitsUsage = llmmodel.Fault{Kind: llmmodel.Omitted, Level: llmmodel.Deviates, Field: "usage"}
+
 func documentedAnswer(h *history) {
 	a, format := h.judgeAnswer(lawDocumented)
 	if a.Failed() {
@@ -86,7 +98,9 @@ func documentedAnswer(h *history) {
 	}
 	r, _, _ := h.answerRequest()
 	if json.Unmarshal([]byte(r.Body), &asked) == nil && asked.Options.Usage && format == llmmodel.Chat {
-		b := monitor.AnswerBreak(format, llmmodel.Fault{Kind: llmmodel.Omitted, Level: llmmodel.Deviates, Field: "usage", At: a.Events() - 1}, "")
+		f := omitsUsage
+		f.At = a.Events() - 1
+		b := monitor.AnswerBreak(format, f, "")
 		b.Symptom = b.Symptom.For("although stream_options.include_usage asks for it")
 		h.Expect(answer.Usage != llmmodel.Usage{}, b)
 	}

@@ -179,7 +179,7 @@ func cannotForge(h *history, eol string) {
 	}
 	for _, e := range s.Events {
 		if slices.Contains(e.EventLines, word) || slices.Contains(e.IDLines, word) || strings.HasPrefix(e.Data(), word) {
-			own := loses(conformance.SymptomNotEscaped, eventdiff.Data, "Lets published text add fields or events to the stream")
+			own := injects("")
 			h.Stopped(conformance.Break{
 				Law: lawForge, Reason: "published text stays inside the data field", Expected: "each line prefixed with data:", Seen: fmt.Sprintf("%q", e.Raw),
 				Symptom: h.textCause("", text, monitor.At(e.Lines[slices.IndexFunc(e.Lines, containing(word))], own)),

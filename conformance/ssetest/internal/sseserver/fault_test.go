@@ -172,7 +172,7 @@ func (f *faulty) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 // serverFaults have the cases that show them, by their ids without eventbus/sse/, and the one headline that all must give.
 var serverFaults = []struct{ fault, cases, headline string }{
 	{"keeps the rest of a buffer", "{stream/*-arrive,stall/holds-up-nobody}", "Holds a large event back until the next event is sent"},
-	{"does not split", "data/{line-feed,crlf,carriage-return,cannot-*}", "Does not start a new data field after a line feed in the data"},
+	{"does not split", "data/{line-feed,crlf,carriage-return,cannot-*}", "Lets published text inject events, since a line feed in it starts no new data field"},
 	{"twice", "{delivery/*,resume/missed-events}", "Delivers events more than once"},
 	{"replays one more", "resume/{missed-events,nothing-missed,after-a-cut}", "Replays the event that Last-Event-ID names"},
 	{"numbers in a replay", "crossed/numbers", "Parses the data and writes it anew when it looks like a number on a resumed stream"},

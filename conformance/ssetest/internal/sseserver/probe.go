@@ -37,6 +37,8 @@ func probeOver(w *wire.T) conformance.Capabilities {
 	}
 	if _, _, serves := h.answerRequest(); !serves {
 		caps.Absent[hasAnswers] = "the stream is no POST to a path that ends in /chat/completions, /v1/messages or /responses"
+	} else if !h.canPublish() {
+		caps.Pointless = map[string]string{hasPublish: "nothing is published to the server of an LLM"}
 	}
 	for _, f := range publishedFields {
 		if !p.Publish.Sets("{" + f.placeholder + "}") {

@@ -39,9 +39,17 @@ var referenceHTTP = wire.HTTP{
 // referenceAnswer asks for the reference's second stream, which has the format of an LLM.
 var referenceAnswer = wire.Request{Method: "POST", Path: "/v1/chat/completions", Body: `{"stream":true,"stream_options":{"include_usage":true}}`}
 
-func answerHandler(w http.ResponseWriter, _ *http.Request) {
+func answerHandler(w http.ResponseWriter, r *http.Request) {
+	var asked struct {
+		Limit int `json:"max_tokens"`
+	}
+	_ = json.NewDecoder(http.MaxBytesReader(w, r.Body, 1<<20)).Decode(&asked) // any other body has no limit
 	w.Header().Set("Content-Type", "text/event-stream")
-	answer := llmmodel.Answer{Text: "Hello, world", Ending: llmmodel.Stop, Usage: llmmodel.Usage{Input: 3, Output: 4, Total: 7}}
+	answer := llmmodel.Answer{Text: "Hello, world", Ending: llmmodel.Stop}
+	if asked.Limit > 0 && asked.Limit < len(answer.Text) { // a token is a letter
+		answer.Text, answer.Ending = answer.Text[:asked.Limit], llmmodel.Length
+	}
+	answer.Usage = llmmodel.Usage{Input: 3, Output: len(answer.Text), Total: 3 + len(answer.Text)}
 	events := llmmodel.Write(llmmodel.Chat, answer, llmmodel.Style{Piece: 5})
 	for _, e := range events {
 		_, _ = io.WriteString(w, e.String()) // a client may leave

@@ -38,7 +38,7 @@ func (h *history) program(t *conformance.T, f conformance.Finding) (*repro.Repro
 	if err := p.openSession(); err != nil {
 		return nil, repro.Outcome{}, err
 	}
-	claims, err := p.write(f)
+	claims, err := p.write(t, f)
 	if err != nil {
 		return nil, repro.Outcome{}, err
 	}
@@ -100,10 +100,12 @@ func (p *program) expectsHead(conn string, m repro.Match) repro.Expectation {
 }
 
 // write adds the steps, and returns the expectations that a server with the finding may break and that any other keeps.
-func (p *program) write(f conformance.Finding) ([]repro.Expectation, error) {
+func (p *program) write(t *conformance.T, f conformance.Finding) ([]repro.Expectation, error) {
 	h := p.h
 	switch {
-	case !h.canPublish():
+	case f.Law == lawReadable || f.Law == lawDocumented || f.Law == lawLimit:
+		return p.writeAnswer(t, f)
+	case !h.canPublish() && f.Law != lawStatus && f.Law != lawType:
 		return nil, errNoPublish
 	case h.HTTP().Base64 != "":
 		return nil, errFormat
@@ -117,7 +119,10 @@ func (p *program) write(f conformance.Finding) ([]repro.Expectation, error) {
 		coding = "gzip"
 	}
 	p.subscribe("s", "", coding)
-	event, _ := p.publish("", "")
+	var event repro.Match
+	if h.canPublish() {
+		event, _ = p.publish("", "")
+	}
 	switch {
 	case f.Law == lawStatus:
 		return []repro.Expectation{p.expectsHead("s", repro.Matching("HTTP/1.1 200"))}, nil

@@ -20,6 +20,7 @@ const (
 	lawKeepAlive  = "EVENTBUS-STREAM-008"
 	lawReadable   = monitor.LawReadable
 	lawDocumented = monitor.LawDocumented
+	lawLimit      = "EVENTBUS-STREAM-011"
 	lawData       = monitor.LawData
 	lawForge      = "EVENTBUS-DELIVERY-002"
 	lawDelivery   = monitor.LawDelivery

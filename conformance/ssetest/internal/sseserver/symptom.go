@@ -26,7 +26,14 @@ func unsplit(text, line string) conformance.Symptom {
 	if strings.Contains(text, "\n") {
 		end = "line feed"
 	}
-	return monitor.At(line, loses(conformance.SymptomNotEscaped, eventdiff.Data, "Does not start a new data field after a "+end+" in the data"))
+	return monitor.At(line, injects(", since a "+end+" in it starts no new data field"))
+}
+
+// injects is the symptom of a server whose published text can be fields and events of its own.
+func injects(how string) conformance.Symptom {
+	s := loses(conformance.SymptomNotEscaped, eventdiff.Data, "Lets published text inject events"+how)
+	s.Effect = "lines of a text are lost, and whoever can publish one can forge events with any event: and id:"
+	return s
 }
 
 // cursorName is what carries the id of a resumed stream: the header, or the profile's query parameter.

@@ -26,7 +26,6 @@ var (
 	errUnasked   = errors.New("the server has answered before a request was complete")
 	errPipelined = fmt.Errorf("over %d requests wait for their responses", maxPipelined)
 	errUpgrade   = errors.New("the connection was upgraded to HTTP/2, and only HTTP/1.x is judged")
-	errCoding    = errors.New("a stream has a Content-Encoding other than gzip")
 )
 
 // A conn pairs the requests of one connection with their responses.
@@ -45,12 +44,19 @@ type exchange struct {
 	request  *http.Request
 	response wire.Response
 	stream   *monitor.Stream
-	begun    bool // the head of the response has been looked at
-	gzip     *inflater
-	err      error // why the rest of the response is not judged
+	begun    bool      // the head of the response has been looked at
+	inflater *inflater // nil: the body is not compressed
+	// silent is since when nothing of a compressed body could be decoded, as far as the relay was reading.
+	silent time.Time
+	idle   bool  // a compressed body has had no byte for long
+	err    error // why the rest of the response is not judged
 }
 
 func (c *conn) Wrote(side conformance.Side, data []byte, at time.Time) (err error) {
+	if len(data) == 0 && side == conformance.ServerSide && len(c.exchanges) > 0 {
+		c.exchanges[0].stream.Paused(at)
+		c.exchanges[0].silent = time.Time{}
+	}
 	for len(data) > 0 && !c.tunnel && err == nil {
 		if side == conformance.ClientSide {
 			data, err = c.readRequest(data, at)
@@ -116,6 +122,7 @@ func (c *conn) readResponse(data []byte, at time.Time) (rest []byte, err error) 
 		return nil, errUnasked
 	}
 	x := c.exchanges[0]
+	x.stream.Heard(at)
 	rest = x.response.Feed(data, func(body []byte) {
 		c.readHead(x)
 		x.readBody(body)
@@ -131,7 +138,7 @@ func (c *conn) readResponse(data []byte, at time.Time) (rest []byte, err error) 
 	case x.response.End.Malformed():
 		return nil, errResponse
 	case x.response.End != wire.BodyOpen:
-		x.end(x.response.End.Ending(), at)
+		c.end(x, x.response.End.Ending(), at)
 		c.exchanges[0] = nil
 		c.exchanges = c.exchanges[1:]
 	}
@@ -164,10 +171,11 @@ func (c *conn) readHead(x *exchange) {
 		return
 	}
 	x.stream.Head(head)
-	switch coding, _ := x.response.Field("Content-Encoding"); {
-	case !x.stream.Reads(), coding == "", strings.EqualFold(coding, "identity"):
-	case x.response.Gzipped():
-		x.gzip = newInflater(x.stream.Body)
+	coding, _ := x.response.Field("Content-Encoding")
+	switch coding = strings.ToLower(coding); {
+	case !x.stream.Reads(), coding == "", coding == "identity":
+	case decoders[coding] != nil:
+		x.inflater = newInflater(coding, x.stream.Body)
 	case monitor.Typed(head.ContentType):
 		x.err = errCoding
 	default:
@@ -178,15 +186,22 @@ func (c *conn) readHead(x *exchange) {
 func (x *exchange) readBody(body []byte) {
 	switch {
 	case x.err != nil || !x.stream.Reads():
-	case x.gzip != nil:
-		x.err = x.gzip.write(body)
+	case x.inflater != nil:
+		if len(x.inflater.undecoded) == 0 {
+			x.silent = time.Time{} // the wait for a flush begins with the first byte
+		}
+		x.err = x.inflater.write(body)
 	default:
 		x.err = x.stream.Body(body)
 	}
 }
 
-func (x *exchange) end(how monitor.Ending, at time.Time) {
-	if x.gzip != nil && x.gzip.close() != nil {
+func (c *conn) end(x *exchange, how monitor.Ending, at time.Time) {
+	if x.idle && how == monitor.Left && !x.inflater.decoded && len(x.inflater.undecoded) == 0 {
+		x.idle = false
+		c.watch.cfg.Unread(c.name, errNoBytes.Error())
+	}
+	if x.inflater != nil && x.inflater.close() != nil {
 		how = monitor.Unseen
 	}
 	x.stream.End(how, at, "")
@@ -197,9 +212,9 @@ func (c *conn) Ended(side conformance.Side, how conformance.Ending, at time.Time
 		switch {
 		case side == conformance.ServerSide:
 			x.response.Over(how == conformance.EOF)
-			x.end(x.response.End.Ending(), at)
+			c.end(x, x.response.End.Ending(), at)
 		case x.begun:
-			x.end(monitor.Left, at)
+			c.end(x, monitor.Left, at)
 		default:
 			// A client may close its sending direction and go on reading, but a server may take that for its leaving.
 			x.stream.Stalled()
@@ -207,7 +222,26 @@ func (c *conn) Ended(side conformance.Side, how conformance.Ending, at time.Time
 	}
 }
 
-func (c *conn) Tick(time.Time) {}
+// Tick judges the response that is being read by what it has not brought.
+func (c *conn) Tick(now time.Time) {
+	if len(c.exchanges) == 0 || !c.exchanges[0].stream.Reads() {
+		return
+	}
+	x, patience := c.exchanges[0], c.watch.cfg.Timing.Reply
+	z := x.inflater
+	switch {
+	case z == nil || z.decoded && z.caughtUp():
+		x.stream.Tick(now, patience, z != nil)
+	case z.decoded || !monitor.Typed(x.response.Head().ContentType):
+	case x.silent.IsZero():
+		x.silent = now
+	case now.Sub(x.silent) < patience:
+	case len(z.undecoded) == 0:
+		x.idle, x.silent = true, time.Time{}
+	case z.holdsBack():
+		x.stream.NotFlushed(z.coding, len(z.undecoded), patience)
+	}
+}
 
 func (c *conn) Close(whole bool) {
 	how := monitor.Left
@@ -216,6 +250,6 @@ func (c *conn) Close(whole bool) {
 		c.watch.monitor.Missed()
 	}
 	for _, x := range c.exchanges {
-		x.end(how, time.Now())
+		c.end(x, how, time.Now())
 	}
 }

@@ -20,7 +20,7 @@ func (c *conn) describe(r *http.Request, at time.Time) monitor.Request {
 		parts = append(parts, r.Header.Values(name)...)
 	}
 	return monitor.Request{
-		Conn: c.name, Method: strings.Clone(r.Method), Path: shownPath(r), At: at,
+		Conn: c.name, Method: strings.Clone(r.Method), Path: shownPath(r), At: at, Agent: strings.Clone(wire.Clip(r.UserAgent(), 200)),
 		Accepts:     strings.Contains(strings.ToLower(strings.Join(r.Header.Values("Accept"), ",")), "text/event-stream"),
 		LastEventID: strings.Join(r.Header.Values(monitor.LastEventIDHeader), ", "),
 		Resource:    maphash.String(c.watch.seed, strings.Join(parts, "\n")),

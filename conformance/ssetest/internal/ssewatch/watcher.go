@@ -2,6 +2,7 @@
 package ssewatch
 
 import (
+	"cmp"
 	"hash/maphash"
 	"time"
 
@@ -19,9 +20,9 @@ func Watcher() *conformance.Watcher {
 		Laws: map[conformance.Side][]string{
 			conformance.ServerSide: {
 				monitor.LawStatus, monitor.LawType, monitor.LawUTF8, monitor.LawLines, monitor.LawComplete, monitor.LawResume,
-				monitor.LawReadable, monitor.LawDocumented,
+				monitor.LawReadable, monitor.LawDocumented, monitor.LawSent, monitor.LawFlushed, monitor.LawDelivery,
 			},
-			conformance.ClientSide: {monitor.LawCutID, monitor.LawTextID, monitor.LawReportedID},
+			conformance.ClientSide: {monitor.LawCutID, monitor.LawTextID, monitor.LawReportedID, monitor.LawRetry, monitor.LawNoContent},
 		},
 		NewMonitor: newWatch,
 	}
@@ -37,6 +38,7 @@ func newWatch(cfg conformance.MonitorConfig) conformance.Monitor {
 	if cfg.Unread == nil {
 		cfg.Unread = func(string, string) {}
 	}
+	cfg.Timing.Reply = cmp.Or(cfg.Timing.Reply, conformance.DefaultTiming().Reply)
 	w := &watch{cfg: cfg, seed: maphash.MakeSeed()}
 	w.monitor = monitor.New(monitor.Config{Redact: !cfg.Bodies, Found: func(f monitor.Finding) {
 		// A watch keeps only the latest secrets, and a stream may be older than all of them.
@@ -54,9 +56,10 @@ func (w *watch) hide(secrets []string) {
 
 func (w *watch) Open(name string) conformance.ConnMonitor { return &conn{watch: w, name: name} }
 
-// Tick and Finish have nothing to do, since no verdict waits for time to pass.
-func (w *watch) Tick(time.Time) {}
-func (w *watch) Finish()        {}
+func (w *watch) Tick(now time.Time) { w.monitor.Tick(now) }
+
+// Finish has nothing to do, since no finding waits for more evidence.
+func (w *watch) Finish() {}
 
 // Checked need not ask for the side, since each law binds only one.
 func (w *watch) Checked(_ conformance.Side, law string) int {

@@ -126,6 +126,7 @@ const (
 	notUTF8     = "server: Sends text that is not UTF-8"
 	noBlankLine = "server: Does not end an event with a blank line, so that clients drop it"
 	replaysIt   = "server: Replays the event that Last-Event-ID names"
+	startsAnew  = "server: Ignores Last-Event-ID, and replays the stream from its start (lax)"
 	forgetsIt   = "client: Reconnects without Last-Event-ID (lax)"
 )
 
@@ -178,15 +179,15 @@ var plays = map[string]struct {
 	"HTTP/2":         {func(x *traffic) { x.ask("a", "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n") }, []string{errHTTP2.Error()}},
 	"no HTTP":        {func(x *traffic) { x.ask("a", "hello\r\n\r\n") }, []string{errRequest.Error()}},
 	"a broken chunk": {func(x *traffic) { x.respond(head + "zz\r\n") }, []string{errResponse.Error()}},
-	"brotli":         {func(x *traffic) { x.respond(with("Content-Encoding: br") + chunk("\xff\n")) }, []string{errCoding.Error()}},
-	"a stream behind brotli": {func(x *traffic) {
-		x.respond(with("Content-Encoding: br") + chunk("\xff\n") + lastChunk)
+	"another coding": {func(x *traffic) { x.respond(with("Content-Encoding: compress") + chunk("\xff\n")) }, []string{errCoding.Error()}},
+	"a stream behind another coding": {func(x *traffic) {
+		x.respond(with("Content-Encoding: compress") + chunk("\xff\n") + lastChunk)
 		x.respond(head + chunk("data: \xe9\n\n"))
 	}, []string{errCoding.Error(), notUTF8}},
 	"a comma in a parameter": {func(x *traffic) {
 		x.respond(strings.Replace(head, "event-stream", `event-stream; x="a,b"`, 1) + chunk(threeIDs))
 	}, nil},
-	"false gzip": {func(x *traffic) { x.respond(with("Content-Encoding: gzip") + chunk("data: not compressed\n\n")) }, []string{errGzip.Error()}},
+	"false gzip": {func(x *traffic) { x.respond(with("Content-Encoding: gzip") + chunk("data: not compressed\n\n")) }, []string{errDecoding.Error()}},
 
 	"a replay of the named event": {func(x *traffic) {
 		x.stream("a", "", threeIDs)
@@ -200,6 +201,10 @@ var plays = map[string]struct {
 		for _, id := range []string{"", "1", "2", "3"} {
 			x.stream("a", id, threeIDs)
 		}
+	}, []string{startsAnew, startsAnew}},
+	"a greeting with an id of its own": {func(x *traffic) {
+		x.stream("a", "", threeIDs)
+		x.stream("a", "2", "id: 1\ndata: a\n\nid: 3\ndata: c\n\n")
 	}, nil},
 	"a greeting with the client's id": {func(x *traffic) {
 		x.stream("a", "", threeIDs)
@@ -273,12 +278,12 @@ func TestOnlyWhatCouldFailIsChecked(t *testing.T) {
 	x.respond(retyped("text/plain") + chunk("né\n") + lastChunk)
 	exercised()
 	x.cut("b", threeIDs)
-	exercised("STREAM-001", "STREAM-002", "STREAM-004")
+	exercised("STREAM-001", "STREAM-002", "STREAM-004", "DELIVERY-003")
 	x.stream("c", "3", "id: 04\ndata: é\n\nid: 5\n")
-	exercised("STREAM-001", "STREAM-002", "STREAM-003", "STREAM-004", "STREAM-005", "WHATWG-027")
+	exercised("STREAM-001", "STREAM-002", "STREAM-003", "STREAM-004", "STREAM-005", "DELIVERY-003", "WHATWG-027")
 	x.stream("c", "04", ": nothing\n")
 	x.stream("d", "2", "id: 3\ndata: c\n\n")
-	exercised("STREAM-001", "STREAM-002", "STREAM-003", "STREAM-004", "STREAM-005", "DELIVERY-004", "WHATWG-020", "WHATWG-022", "WHATWG-027")
+	exercised("STREAM-001", "STREAM-002", "STREAM-003", "STREAM-004", "STREAM-005", "DELIVERY-004", "DELIVERY-003", "WHATWG-020", "WHATWG-022", "WHATWG-027")
 }
 
 func TestLimitsEndTheJudging(t *testing.T) {

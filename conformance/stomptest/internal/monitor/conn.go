@@ -17,7 +17,7 @@ const maxFrame = 16 << 20
 
 // Reasons why a connection is no longer judged.
 var (
-	errNotSTOMP   = errors.New("it does not begin as STOMP does; for SockJS, connect to its plain WebSocket at PATH/websocket")
+	errNotSTOMP   = errors.New("it does not begin as STOMP does")
 	errFraming    = errors.New("its frames can no longer be told apart")
 	errVersion    = errors.New("its session has a version that Assay does not know")
 	errLargeFrame = fmt.Errorf("a frame is larger than %d MiB", maxFrame>>20)
@@ -30,6 +30,7 @@ type Conn struct {
 	Name string
 
 	m      *Monitor
+	agent  string // the User-Agent of a WebSocket's client
 	serial uint64
 	sides  [2]sideState
 	err    error // why it is no longer judged

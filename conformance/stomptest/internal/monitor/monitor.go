@@ -131,6 +131,7 @@ func (c *Conn) finding(r *rule, symptom conformance.Symptom, seen string, frames
 	}
 	f := Finding{On: c, Version: c.version, Racy: r.racy}
 	f.Side, f.Conn, f.Loose, f.Exchange = r.side, c.Name, r.loose, c.m.exchange(frames)
+	f.Agent = c.agent
 	f.Break = conformance.Break{Law: r.law, Reason: r.reason, Expected: r.expected, Seen: seen, Timed: r.timed, Symptom: symptom, Monitored: true}
 	if len(frames) > 0 && frames[len(frames)-1].Frame != nil {
 		last := frames[len(frames)-1]

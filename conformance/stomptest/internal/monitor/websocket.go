@@ -25,7 +25,7 @@ const TextIsUTF8 = "a WebSocket text message is valid UTF-8"
 var InvalidText = Fault(conformance.SymptomMalformed, "WebSocket", conformance.LosesData, "Sends a binary body in a WebSocket text message, which clients reject")
 
 var (
-	errNoWebSocket = errors.New("it is HTTP, and no WebSocket was opened")
+	errNoWebSocket = errors.New("it is HTTP, and no WebSocket was opened; of SockJS, only that transport is read")
 	errWebSocket   = errors.New("its WebSocket frames cannot be read")
 )
 
@@ -41,12 +41,15 @@ type carried struct {
 	unread           func(conn, reason string) // may be nil
 	begun, webSocket bool
 	halves           [2]half
+	// info says that the latest request has asked for SockJS's transports. The connection may be used again for the WebSocket.
+	info, sockJS bool
 }
 
 // A half is one direction of a WebSocket.
 type half struct {
 	buffer   []byte
 	upgraded bool
+	spoken   bool // a whole message has passed
 
 	message          []byte
 	text, compressed bool
@@ -95,6 +98,10 @@ func (c *carried) Wrote(side conformance.Side, data []byte, at time.Time) error 
 
 func (c *carried) readHandshake(side conformance.Side) error {
 	h := &c.halves[side]
+	if side == server && c.info {
+		h.buffer = nil
+		return nil
+	}
 	head, rest, whole := bytes.Cut(h.buffer, []byte("\r\n\r\n"))
 	if !whole {
 		if len(h.buffer) > maxHandshake {
@@ -109,10 +116,19 @@ func (c *carried) readHandshake(side conformance.Side) error {
 		}
 	} else {
 		request, err := http.ReadRequest(bufio.NewReader(bytes.NewReader(h.buffer)))
-		if err != nil || !strings.EqualFold(request.Header.Get("Upgrade"), "websocket") {
+		if err != nil {
+			return errNoWebSocket
+		}
+		upgrades := strings.EqualFold(request.Header.Get("Upgrade"), "websocket")
+		if c.info = !upgrades && asksForSockJSInfo(request); c.info {
+			h.buffer = rest
+			return nil
+		}
+		if !upgrades {
 			return errNoWebSocket
 		}
 		c.learnSecrets(request)
+		c.agent = request.UserAgent()
 	}
 	h.buffer, h.upgraded = rest, true
 	return nil
@@ -205,6 +221,15 @@ func (c *carried) take(side conformance.Side, f webSocketFrame, at time.Time) er
 		if message, err = h.inflate(message); err != nil {
 			return err
 		}
+	}
+	first := !h.spoken
+	h.spoken = true
+	switch {
+	case c.sockJS:
+		return c.takeSockJS(side, message, at)
+	case first && side == server && !c.halves[client].spoken && string(message) == sockJSOpen:
+		c.sockJS = true
+		return nil
 	}
 	err := c.Conn.Wrote(side, message, at)
 	if err == nil && h.text && c.breaks(textIsUTF8[side], !utf8.Valid(message)) {

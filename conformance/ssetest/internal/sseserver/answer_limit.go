@@ -1,0 +1,87 @@
+package sseserver
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"strings"
+
+	"github.com/assay/assay/conformance"
+	"github.com/assay/assay/conformance/internal/sse/wire"
+	"github.com/assay/assay/model/llmmodel"
+)
+
+// leastLimits are tried in turn, since OpenAI's Responses refuse one below 16.
+var leastLimits = []int{3, 16}
+
+// limited returns the request for an answer with a limit of output tokens.
+func (h *history) limited(limit int) wire.Request {
+	r, format, _ := h.answerRequest()
+	var body map[string]json.RawMessage
+	if json.Unmarshal([]byte(r.Body), &body) != nil || body == nil {
+		h.Unsupported("the body of the request is no JSON object")
+	}
+	key := "max_tokens"
+	switch {
+	case format == llmmodel.Responses:
+		key = "max_output_tokens"
+	case body["max_completion_tokens"] != nil:
+		key = "max_completion_tokens"
+	}
+	body[key] = fmt.Append(nil, limit)
+	var b bytes.Buffer
+	encoder := json.NewEncoder(&b)
+	encoder.SetEscapeHTML(false)
+	_ = encoder.Encode(body) // it was decoded from JSON
+	r.Body = string(bytes.TrimSpace(b.Bytes()))
+	return r
+}
+
+// answerWithin returns the whole answer under a limit; false if the server refuses that.
+func (h *history) answerWithin(limit int) (a llmmodel.Answer, accepted bool) {
+	st, r := h.readAnswer(h.limited(limit))
+	if r == nil && (st.Resp.Status == http.StatusBadRequest || st.Resp.Status == http.StatusUnprocessableEntity) {
+		return a, false
+	}
+	if r == nil || r.Failed() {
+		h.Inconclusive("no whole answer comes with a limit of %d tokens (%s)", limit, st.Answer())
+	}
+	if r.Answer().Ending == "" {
+		h.Blocked("eventbus/sse/llm/readable", "the answer has no reason for ending")
+	}
+	return r.Answer(), true
+}
+
+func cutAnswer(h *history) {
+	for _, limit := range leastLimits {
+		if short, accepted := h.answerWithin(limit); accepted {
+			h.limit = limit
+			h.judgeCut(short)
+			return
+		}
+	}
+	h.Unsupported("the server refuses a small limit of output tokens")
+}
+
+// judgeCut takes an answer for cut only if it is so under three limits: a model may come to its end just at one by chance.
+func (h *history) judgeCut(short llmmodel.Answer) {
+	_, format, _ := h.answerRequest()
+	for a, more := short, 1; short.Ending != llmmodel.Length && more <= 2; more++ {
+		next, _ := h.answerWithin(h.limit + more)
+		usedUp := a.Usage.Output == h.limit+more-1 && next.Usage.Output == h.limit+more
+		// Without usage only the texts tell.
+		goesOn := a.Usage.Output == 0 && a.Text != "" && len(next.Text) > len(a.Text) && strings.HasPrefix(next.Text, a.Text)
+		if !usedUp && !goesOn || next.Ending != short.Ending {
+			h.Unsupported("the server does not cut the answer at %d tokens; it ignores the limit, or the answer is too short", h.limit)
+		}
+		a = next
+	}
+	word := format.Word(short.Ending)
+	s := loses(conformance.SymptomChanged, "ending", "Marks an answer that is cut at the limit of output tokens as finished")
+	s.Effect = "an application takes half an answer for the whole"
+	h.Expect(short.Ending == llmmodel.Length, conformance.Break{
+		Law: lawLimit, Reason: "an answer that is cut at the limit says so", Symptom: s, Expected: "the reason " + format.Word(llmmodel.Length),
+		Seen: fmt.Sprintf("%q under each limit from %d to %d tokens, which the answer uses up", word, h.limit, h.limit+2),
+	})
+}
